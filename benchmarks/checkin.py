@@ -1,9 +1,10 @@
 """A check-in, whole, beside the bare floor: requests/s, p50, p99, CPU per message, and the ratios.
 
-    python -m benchmarks.checkin [--rounds 7] [--conc 32] [--secs 2] [--burst 300]
+    python -m benchmarks.checkin [--rounds 21] [--conc 32] [--secs 0.7] [--burst 300]
 
 Both servers run at once on one core, in shuffled order within a round, against the same generator on the other
 core; the data bases lie on a real disk. Ratios of one round are paired; the median of the rounds is what counts.
+Rounds are short and many, for the speed of a shared machine changes from second to second.
 """
 
 import argparse
@@ -17,7 +18,7 @@ import sys
 import tempfile
 import time
 import urllib.request
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -44,9 +45,9 @@ def main() -> None:
     parser = argparse.ArgumentParser(
         description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter
     )
-    parser.add_argument("--rounds", type=int, default=7)
+    parser.add_argument("--rounds", type=int, default=21)
     parser.add_argument("--conc", type=int, default=32)
-    parser.add_argument("--secs", type=float, default=2.0)
+    parser.add_argument("--secs", type=float, default=0.7)
     parser.add_argument("--burst", type=int, default=300)
     arguments = parser.parse_args()
     folder = Path(tempfile.mkdtemp(prefix="bench-", dir=Path.cwd()))
@@ -167,19 +168,26 @@ async def measure(servers: list[Server], arguments: argparse.Namespace) -> None:
             unsent[server.name] = list(feed)
     for server in servers:
         show(server.name, table[server.name])
-    for label, value in (("rps bot/floor", "rate"), ("CPU bot/floor", "cpu_each")):
-        ratios = [
-            getattr(b, value) / getattr(f, value) for b, f in zip(table["bot"], table["floor"], strict=True)
-        ]
-        print(
-            f"RATIO {label:14} min {min(ratios):.2f} med {statistics.median(ratios):.2f} max {max(ratios):.2f} n {len(ratios)}"
-        )
-    for server in servers:
-        ready = letters(numbers[server.name], arguments.burst)
-        burst = await send_all(server.port, iter(ready), arguments.burst, 60, server.process.pid)
-        print(
-            f"{server.name:6} burst of {arguments.burst}: last answer after {burst.at(1):.0f} ms, bad {burst.bad}"
-        )
+    compare("rps", table, lambda result: result.rate)
+    compare("CPU", table, lambda result: result.cpu_each)
+    bursts: dict[str, list[Result]] = {server.name: [] for server in servers}
+    for number in range(arguments.rounds):
+        for server in servers if number % 2 else reversed(servers):
+            ready = iter(letters(numbers[server.name], arguments.burst))
+            bursts[server.name].append(
+                await send_all(server.port, ready, arguments.burst, 60, server.process.pid)
+            )
+    for name, results in bursts.items():
+        last, bad = statistics.median(one.at(1) for one in results), sum(one.bad for one in results)
+        print(f"{name:6} burst of {arguments.burst}: last answer after {last:.0f} ms, bad {bad}")
+    compare("burst", bursts, lambda result: result.at(1))
+
+
+def compare(label: str, table: dict[str, list[Result]], value: Callable[[Result], float]) -> None:
+    ratios = [value(bot) / value(floor) for bot, floor in zip(table["bot"], table["floor"], strict=True)]
+    print(
+        f"RATIO {label:5} bot/floor min {min(ratios):.2f} med {statistics.median(ratios):.2f} max {max(ratios):.2f} n {len(ratios)}"
+    )
 
 
 def show(name: str, results: list[Result]) -> None:

@@ -32,7 +32,7 @@ from bot.web.entrances import PATH as ENTRANCES
 from bot.web.entrances import Entrances
 from bot.web.link import LinkDoor
 from bot.web.login import LoginDoor
-from bot.web.pages import PAGES
+from bot.web.on_demand import PagesOnDemand
 from bot.web.site import Site
 from handlers import all_routes
 from reminders import ALL
@@ -139,18 +139,16 @@ def build(
     sending = Embedded(courier)
     sources = {name: platform.source for name, platform in platforms.items()}
     collecting = Rounds("collector", Collector(store, sources, house.files, clock).round, COLLECT_EVERY_S)
-    renewing = Rounds(
-        "renewer", Renewer(store, house, clock, owner).round, RENEW_EVERY_S, first_after_s=SETTLED_S
-    )
+    renewer = Renewer(store, house, clock, owner, lambda: dispatcher.heard)
+    renewing = Rounds("renewer", renewer.round, RENEW_EVERY_S, first_after_s=SETTLED_S)
     app = web.Application(client_max_size=1024 * 1024)
     logins = {name: platform.login for name, platform in platforms.items() if platform.login is not None}
     several = len(logins) > 1 or (platforms and not logins)
     entrance = entrance or (ENTRANCES if several else f"/login/{next(iter(logins), settings.home)}")
     site = Site(store, house, nudge, address=settings.server.public_url, entrance=entrance)
     if part is not ProcessRole.WORKER:
-        app.add_routes(
-            [*site.ground(), *site.routes(PAGES), *Entrances(site, logins).routes(), *LinkDoor(site).routes()]
-        )
+        app.add_routes([*site.ground(), *Entrances(site, logins).routes(), *LinkDoor(site).routes()])
+        app.router.register_resource(PagesOnDemand(site))
         for platform in platforms.values():
             app.add_routes(platform.routes)
         for name, login in logins.items():

@@ -32,6 +32,8 @@ ORPHANED = timedelta(seconds=15)
 AT_A_TIME = 5
 """So many branches' standings are computed together."""
 LEASE_S = 60.0
+GIVE_WAY_S, LONGEST_REST_S = 0.1, 10.0
+"""For each message that came while they were computed the next ones wait so much longer, and so long at the most."""
 
 
 @dataclass(frozen=True)
@@ -42,16 +44,20 @@ class Renewer:
     house: House
     clock: Clock
     owner: str
+    heard: Callable[[], int] = lambda: 0
+    """How many messages have come so far."""
 
     async def round(self) -> int:
         """A few at a time, found out on a reader and with as long a rest afterwards: who checks in comes first."""
         if not await self.store.run(lambda work: work.leases.take("standings", self.owner, LEASE_S)):
             return 0
         begun, today = asyncio.get_running_loop().time(), self.clock().date()
+        heard = self.heard()
         lot = await self.store.read(lambda work: kept.renewed(work, self.house, today, AT_A_TIME))
         if lot.computed:
             await self.store.run(lambda work: kept.keep(work, lot))
-            await asyncio.sleep(asyncio.get_running_loop().time() - begun)
+            for_others = min(GIVE_WAY_S * (self.heard() - heard), LONGEST_REST_S)
+            await asyncio.sleep(asyncio.get_running_loop().time() - begun + for_others)
         return len(lot.computed)
 
 

@@ -47,6 +47,8 @@ class Dispatcher:
         nudge: Callable[[], None],
         news: Callable[[Address], str] = lambda address: "",
     ) -> None:
+        self.heard = 0
+        """How many messages have come to this process."""
         self._store = store
         self._news = news
         self._dialogue = dialogue
@@ -128,6 +130,7 @@ class Dispatcher:
 
     def _begin(self, incoming: Incoming) -> InHand:
         """What writes is given to the store, which calls back; a question is answered in steps."""
+        self.heard += 1
         hand = self._in_hand[incoming.id] = InHand(self._alarm)
         try:
             heard = self._listen(incoming)

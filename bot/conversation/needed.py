@@ -34,5 +34,7 @@ NEEDED: Mapping[Intent, Mapping[str, str]] = {
 
 def lacking(reading: Reading) -> str | None:
     """The question for the first thing that is missing; None where nothing is."""
-    needed = NEEDED.get(reading.intent, {})
-    return next((asks for slots, asks in needed.items() if not set(slots.split()) & set(reading.slots)), None)
+    for slots, asks in NEEDED.get(reading.intent, {}).items():
+        if reading.slots.keys().isdisjoint(slots.split()):
+            return asks
+    return None

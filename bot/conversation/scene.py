@@ -3,6 +3,7 @@
 import re
 from dataclasses import replace
 from datetime import date, timedelta
+from operator import add
 
 from bot import wording
 from bot.affairs import leave
@@ -162,7 +163,7 @@ def _names_others(message: Message) -> bool:
     if _OTHERS.search(text) is not None:
         return True
     names = message.roster.short_names(message.sender.branch)
-    return any(text[at : at + 2] in names for at in range(len(text) - 1))
+    return not names.isdisjoint(map(add, text, text[1:]))
 
 
 def _asks(understanding: Understanding) -> bool:

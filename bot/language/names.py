@@ -5,8 +5,6 @@ from collections import defaultdict
 from collections.abc import Iterable
 from dataclasses import dataclass
 
-from rapidfuzz.distance import OSA
-
 from bot.domain.people import Office, Person, Roster
 from bot.language.away import LEAVE, STATUS
 from bot.language.marks import NAME, MarkKind, Marks
@@ -280,6 +278,8 @@ class _Branch:
         """One character wrong, missing or too many in a name of three; in one of two too little would be left of it."""
         if words[0] not in SURNAMES or len(words) < 3:
             return []
+        from rapidfuzz.distance import OSA  # here: five megabytes that only a slip in a name needs
+
         return [
             person
             for person in self._members

@@ -89,7 +89,7 @@ def _bound(compiled: _Compiled, values: Mapping[str, Any]) -> Any:
     """The values as the driver takes them."""
     if compiled.constants:
         values = {**compiled.constants, **values}
-    given = [values[name] for name in compiled.names]
+    given = list(map(values.__getitem__, compiled.names))
     for index, process in compiled.binds:
         given[index] = process(given[index])
     return given if compiled.positional else dict(zip(compiled.names, given, strict=True))

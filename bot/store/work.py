@@ -140,7 +140,7 @@ class Savepoint:
         self._work = work
         self._keep = keep
         self._noted, self._promised = work.audit.mark(), work.promised
-        connection: Any = work.connection.connection.driver_connection
+        connection: Any = work.connection.connection.dbapi_connection
         self._connection = connection
         self._cursor = connection.cursor() if work.transaction.apart or not keep else None
 

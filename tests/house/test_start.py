@@ -7,7 +7,7 @@ from bot.platforms import MAKERS
 
 LATE = (
     "alembic", "jinja2", "procrastinate", "psycopg", "pypinyin", "python_calamine", "requests", "resvg_py", "rich",
-    "sqlalchemy.dialects.postgresql", "xlsxwriter", *MAKERS.values(),
+    "sqlalchemy.dialects.postgresql", "xlsxwriter", "rapidfuzz", "bot.web.pages", *MAKERS.values(),
 )  # fmt: skip
 """Loaded by whoever needs it first; each costs every start up to a tenth of a second and ten megabytes."""
 

@@ -13,11 +13,10 @@ import secrets
 import struct
 from dataclasses import dataclass
 
-from bot.platforms.wecom.cipher import Cipher
+from bot.platforms.wecom.cipher import BLOCK, RunningCipher
 
 _ENCRYPT = re.compile(rb"<Encrypt>\s*(?:<!\[CDATA\[)?([^<>\]]*+)(?:\]\]>)?\s*</Encrypt>")
 _ANY_ENCRYPT = b"<Encrypt"
-_BLOCK = 16
 _PADDING = 32
 
 
@@ -36,7 +35,7 @@ class Seal:
         self._token = token
         self._receive_id = receive_id.encode()
         # the key's last character may have spare bits set; ciphertexts are read strictly
-        self._cipher = Cipher(base64.b64decode(encoding_aes_key + "="))
+        self._cipher = RunningCipher(base64.b64decode(encoding_aes_key + "="))
 
     def sign(self, timestamp: str, nonce: str, encrypted: str) -> str:
         return hashlib.sha1("".join(sorted((self._token, timestamp, nonce, encrypted))).encode()).hexdigest()  # noqa: S324 - the protocol's
@@ -57,9 +56,9 @@ class Seal:
             sealed = base64.b64decode(encrypted, validate=True)
         except (binascii.Error, ValueError):
             raise BadCallback("bad_base64") from None
-        if not sealed or len(sealed) % _BLOCK:
+        if not sealed or len(sealed) % BLOCK:
             raise BadCallback("bad_block")
-        plain: bytes = self._cipher.decrypt(sealed)
+        plain = self._cipher.decrypt(sealed)
         padding = plain[-1]
         if not 1 <= padding <= _PADDING or plain[-padding:] != bytes([padding]) * padding:
             raise BadCallback("bad_padding")
@@ -79,7 +78,7 @@ class Seal:
         length = struct.pack(">I", len(text))
         plain = b"".join(((random16 or secrets.token_hex(8)).encode(), length, text, self._receive_id))
         padding = _PADDING - len(plain) % _PADDING
-        sealed: bytes = self._cipher.encrypt(plain + bytes([padding]) * padding)
+        sealed = self._cipher.encrypt(plain + bytes([padding]) * padding)
         return base64.b64encode(sealed).decode()
 
     def envelope(self, message: str, timestamp: str, nonce: str, *, random16: str = "") -> str:

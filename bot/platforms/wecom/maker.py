@@ -8,20 +8,12 @@ question came, and everything else goes out by the application.
 import asyncio
 from collections.abc import Callable, Mapping
 from contextlib import suppress
-from dataclasses import replace
-from functools import partial
 
 from bot.chat import PlatformTrouble
 from bot.config import WeCom
 from bot.ground.clock import Clock
 from bot.ground.diagnosis import Diagnosis
 from bot.platforms import Conversation, Owing, Platform
-from bot.platforms.wecom.aibot.door import AibotDoor
-from bot.platforms.wecom.aibot.holding import Holder
-from bot.platforms.wecom.aibot.media import EitherSource, Media
-from bot.platforms.wecom.aibot.messenger import AibotMessenger
-from bot.platforms.wecom.aibot.mouth import Speech
-from bot.platforms.wecom.aibot.settings import aibot_settings_of
 from bot.platforms.wecom.callback import WeComDoor
 from bot.platforms.wecom.client import WeComClient
 from bot.platforms.wecom.login import WeComLogin
@@ -32,38 +24,10 @@ from bot.platforms.wecom.settings import WeComSettings
 def make(section: WeCom, conversation: Owing, clock: Clock) -> Platform:
     if not section.has_bot:
         return _application(section, conversation, clock)
-    speech = Speech(Media(section.proxy.get_secret_value()))
-    door = AibotDoor(conversation, speech, clock)
-    holder = Holder(aibot_settings_of(section), door.take)
-    if section.has_app:
-        return _beside(_application(section, conversation, clock), holder, speech.media)
-    return Platform(
-        AibotMessenger(speech, lambda: holder.line),
-        speech.media,
-        routes=(),
-        close=speech.media.close,
-        login=None,
-        hold=holder.hold,
-        here=lambda: holder.line is not None,
-        look=partial(_look, holder),
-    )
+    from bot.platforms.wecom.aibot.maker import with_bot  # here: a unit without one does not load it
 
-
-async def _look(holder: Holder) -> Mapping[str, Diagnosis]:
-    return {"aibot": holder.wrong} if holder.wrong is not None else {}
-
-
-def _beside(application: Platform, holder: Holder, media: Media) -> Platform:
-    async def close() -> None:
-        await media.close()
-        await application.close()
-
-    async def look() -> Mapping[str, Diagnosis]:
-        known = await application.look() if application.look is not None else {}
-        return {**known, **await _look(holder)}
-
-    source = EitherSource(application.source, media)
-    return replace(application, source=source, close=close, hold=holder.hold, look=look)
+    application = _application(section, conversation, clock) if section.has_app else None
+    return with_bot(application, section, conversation, clock)
 
 
 def _application(section: WeCom, conversation: Conversation, clock: Clock) -> Platform:
