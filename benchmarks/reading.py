@@ -6,13 +6,11 @@ python -m benchmarks.reading [NAME …]      each takes a minute or two
 import json
 import sys
 from collections.abc import Sequence
-from importlib import import_module
 from time import process_time
 
 from bot.ground.almanac import load_calendar
 from bot.language.intents import WRITES, Intent, Reading, Understanding
 from bot.language.understand import Reader
-from bot.language.weighing import shipped
 from bot.standards import shipped_standard
 from learning.examples import WAITING, Line, lines, names, roster
 from learning.reader import tables
@@ -23,9 +21,7 @@ NOT_COMPARED = frozenset({"topic", "place", "text", "note", "kind", "detail", "n
 
 def main() -> None:
     for name in sys.argv[1:] or [name for name in names() if not name.startswith(WAITING)]:
-        for table, text in tables(without=name):
-            import_module(f"bot.language.weights.{table}").TABLE = text  # type: ignore[attr-defined]
-        shipped.cache_clear()
+        dict(tables(without=name))
         said = list(lines(name))
         print(f"{name}: {len(said)} messages, {_measured(said)}", flush=True)
 

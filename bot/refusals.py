@@ -93,6 +93,16 @@ def _(reason: why.NotOpenHere) -> str:
 
 
 @sentence.register
+def _(_reason: why.OneBranchOnly) -> str:
+    return "这个要一个支部一个支部地算，请说是哪个支部；看全部可以说“各支部得分排一下”。"
+
+
+@sentence.register
+def _(_reason: why.NoLeaveWaits) -> str:
+    return "没有找到等您批准的这条请假，可能已经批过或撤回了。"
+
+
+@sentence.register
 def _(reason: why.NotFound) -> str:
     return f"没有找到{reason.what}。请说明是哪项活动、哪一天，例如“11月20日周五学习”。"
 

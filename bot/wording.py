@@ -10,7 +10,7 @@ from datetime import date, datetime
 from decimal import Decimal
 
 from bot.domain.activity import EVENT_NAMES, Activity, Event, Leave, Presence, Reason
-from bot.domain.measures.outcome import Advice
+from bot.domain.measures.outcome import Advice, periods
 from bot.domain.people import Person
 
 _WEEKDAYS = "一二三四五六日"
@@ -200,3 +200,19 @@ def line_of(meeting: Activity) -> str:
     place = f"，{meeting.place}" if meeting.place else ""
     topic = f"，主题：{meeting.topic}" if meeting.topic else ""
     return f"{what}{place}{topic}"
+
+
+def stretch(first: date, last: date) -> str:
+    """11月, 四季度, or from day to day."""
+    whole = [*periods(first.year, "month"), *periods(first.year, "quarter")]
+    if (first, last) == (date(first.year, 1, 1), date(first.year, 12, 31)):
+        return f"{first.year}年"
+    names = (period.name for period in whole if (period.first, period.last) == (first, last))
+    return next(names, days(first, last))
+
+
+def cost_of_leave(days_to_make_up: int) -> str:
+    return (
+        f"请假本身不扣分，但计入应到、不计入实到，到会率和参学率会降低；{days_to_make_up}天内补学的按到会计算。"
+        "无故缺席每人次另行扣分。"
+    )

@@ -38,6 +38,10 @@ def _received(message: Message, work: Work, attachment: Attachment) -> Reply | Q
         return Reply(_only_words())
     if attachment.name and must_not_enter(attachment.name):
         return Reply(_secret())
+    found = evidence.just_found(work, message.sender, message.at - SPOKEN_OF)
+    if found is not None and attachment.kind == "image":
+        evidence.receive_scene(work, message.sender, message.address.platform, attachment, found)
+        return Reply(f"收到，已作为{found.item.branch}{problems.label(found.item)}的现场照片。")
     studied = may_give_material(message.sender, message.sender.branch, message.today)
     if attachment.kind == "link":
         page = {"url": attachment.media_id, "topic": attachment.name}

@@ -14,7 +14,7 @@ from bot.domain.measures.kind import OfRecords
 from bot.domain.measures.meeting_count import MeetingCount
 from bot.domain.measures.outcome import ZERO, Advice, rounded
 from bot.domain.rectification import Item
-from bot.domain.refusal import NotAllowed
+from bot.domain.refusal import NotAllowed, OneBranchOnly
 from bot.domain.scoring import Standing, standing
 from bot.domain.standard import Indicator
 from bot.language import questions
@@ -59,6 +59,8 @@ def what_if(message: Message, work: Work) -> Reply:
 
 def _facts(message: Message, work: Work) -> BranchYear:
     branch, today = str(message.slots.get("branch", message.sender.branch)), message.today
+    if message.roster.branch(branch) is None:
+        raise OneBranchOnly
     return year_of(work, message.house, message.sender, branch, today.year, today)
 
 

@@ -1,6 +1,7 @@
 """整改查询: which problems a branch has, how each of them stands, and what was done about it."""
 
 from collections.abc import Callable, Sequence
+from dataclasses import replace
 from datetime import date
 
 from bot import wording
@@ -28,6 +29,19 @@ SHOWN_STEPS = 8
     in_group=which_problem.IN_PRIVATE,
 )
 def query_items(message: Message, work: Work) -> Reply | Question:
+    coded = (
+        [
+            case.item.number
+            for case in problems.visible(work, message.sender)
+            if not case.item.number.isdecimal()
+        ]
+        if "-" in message.text
+        else []
+    )
+    if number := next(
+        (one for one in coded if one and one in message.text), ""
+    ):  # as the office's old lists have it
+        message = replace(message, slots={"item": {"number": number}})
     if "item" in message.slots or pointing.only_points(message.text):
         meant = which_problem.meant(message, work, lambda _case: True, "这个问题")
         if isinstance(meant, Question):
@@ -100,6 +114,7 @@ def _in_state(message: Message, cases: Sequence[Case], state: str) -> list[Case]
     of_state: dict[str, Callable[[Case], bool]] = {
         "open": lambda case: case.open,
         "overdue": lambda case: _days_over(message, case) > 0,
+        "submitted": lambda case: case.stage is Stage.SUBMITTED,
         "closed": lambda case: case.stage is Stage.CLOSED,
     }
     fits = of_state.get(state, _any)
@@ -116,7 +131,7 @@ def _days_over(message: Message, case: Case) -> int:
 
 # ---------------------------------------------------------------------- the sentences
 
-_STATES = {"open": "未销号", "overdue": "逾期", "closed": "已销号", "all": ""}
+_STATES = {"open": "未销号", "overdue": "逾期", "submitted": "待验收", "closed": "已销号", "all": ""}
 
 STAGE_NAMES = {
     Stage.ISSUED: "待签收",

@@ -12,7 +12,7 @@ from bot.conversation.router import Audience, Message, Question, Router
 from bot.conversation.slots import day_of, event_of
 from bot.domain.activity import Event, Leave, Reason
 from bot.domain.people import Person
-from bot.domain.refusal import NotFound, NotOpenHere
+from bot.domain.refusal import NoLeaveWaits, NotFound, NotOpenHere
 from bot.language.intents import Choice, Intent
 from bot.store.work import Work
 
@@ -100,7 +100,7 @@ def _meant(message: Message, work: Work) -> list[Leave] | Question:
 
     Raises:
         NotOpenHere: requests of another kind; nobody can have made one yet.
-        NotFound: none waits for this sender.
+        NoLeaveWaits: none waits for this sender.
     """
     kind = message.slots.get("what", "leave")
     if kind != "leave":
@@ -117,8 +117,9 @@ def _meant(message: Message, work: Work) -> list[Leave] | Question:
         and leave.concerns(request.leave, event_of(message), None)
     ]
     if not fitting:
-        raise NotFound(leave_requests.to_be_decided())
-    if name != "all" and len(fitting) > 1:
+        raise NoLeaveWaits
+    # two sessions of one day are one absence
+    if name != "all" and len({(one.person.account, one.leave.start, one.leave.end) for one in fitting}) > 1:
         return _which(fitting, "批准" if message.intent is Intent.APPROVE else "不同意")
     return [request.leave for request in fitting]
 
@@ -153,7 +154,7 @@ def _which(requests: list[Request], verdict: str) -> Question:
         one.person.name + (wording.day(one.leave.start) if names.count(one.person.name) > 1 else "")
         for one in requests
     ]
-    choices = [Choice(one, sentence=f"{verdict}{one}请假") for one in whole[:MOST_CHOICES]]
+    choices = [Choice(one, sentence=f"{verdict}{one}请假") for one in dict.fromkeys(whole[:MOST_CHOICES])]
     if len(set(names)) > 1:
         choices.insert(0, Choice("全部", sentence=f"{verdict}全部请假"))
     return Question(

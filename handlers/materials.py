@@ -141,4 +141,5 @@ def _given(message: Message, to: Target) -> str:
 
 def _none(message: Message, lesson: Lesson | None) -> str:
     which = wording.what_and_when(lesson.session) if lesson is not None else "近期的学习"
-    return f"{which}还没有材料。可以问{whom.to_ask(message)}。"
+    about = f"学的是“{lesson.session.topic}”，" if lesson is not None and lesson.session.topic else ""
+    return f"{which}{about}还没有材料。可以问{whom.to_ask(message)}。"

@@ -1,7 +1,7 @@
 """谁没签到, 支委会开了没有, 哪些支部没开: who is not there yet and what is not logged yet."""
 
 from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from datetime import date, timedelta
 
 from bot import wording
@@ -15,7 +15,6 @@ from bot.conversation.slots import event_of, period_of
 from bot.domain import permissions
 from bot.domain.activity import EVENT_NAMES, Activity, Attendance, Event, Leave, Presence, State
 from bot.domain.duties import Duty, running
-from bot.domain.measures.outcome import periods
 from bot.domain.people import Branch, Person
 from bot.domain.refusal import NotFound
 from bot.language import questions
@@ -46,8 +45,12 @@ def missing(message: Message, work: Work) -> Reply:
         on = _last_of_the_kind(message, work)
         return _of_person(message, work, *(period_of(message) or (on, on)))
     name = str(message.slots.get("branch", message.sender.branch))
-    if name != "all" and event_of(message) is None and questions.about_papers(message.text):
+    unnamed = event_of(message) is None and message.tap is None
+    of_meetings = questions.about_meetings(message.text)
+    if unnamed and questions.about_papers(message.text) and (name != "all" or not of_meetings):
         return Reply(_not_kept(message))
+    if unnamed and not of_meetings and not message.text.isdecimal():
+        return Reply("没听明白您要查什么。我能查谁没到、哪些会没开，以及谈话、补学、党费、整改还差谁。")
     if name == "all":
         return _of_all_branches(message, work)
     branch = message.roster.branch(name)
@@ -85,7 +88,7 @@ def on_leave(message: Message, work: Work) -> Reply:
     if logged:
         return _joined([_turnout(one) for one in logged])
     found = leave.on_leave(work, message.sender, branch, first, last, message.today, event_of(message))
-    return _who_is_on_leave(branch, _when(first, last), *found)
+    return _who_is_on_leave(branch, wording.stretch(first, last), *found)
 
 
 def _of_the_next(message: Message, work: Work) -> tuple[date, date] | None:
@@ -113,8 +116,13 @@ def _session(message: Message, work: Work, branch: Branch) -> Activity | None:
     None when a longer time is asked about, or a kind of meeting of which none was held: then it is about duties.
     """
     first, last = period_of(message) or (None, None)
-    if first != last:
-        return None
+    if first != last or (
+        first is None
+        and event_of(message) is Event.GROUP_MEETING
+        and branch.groups > 1
+        and "开" in message.text
+    ):
+        return None  # that one group has met says nothing of the other
     return attendance.latest_session(
         work, message.house, branch.name, message.today, on=first, event=event_of(message)
     )
@@ -191,16 +199,17 @@ def _duties(message: Message, work: Work, branch: Branch) -> list[str]:
     planned = [a for a in held if a.state is State.PLANNED and a.held_on >= today]
     logged = [a for a in held if a.state is not State.PLANNED and a.held_on <= today]
     if event is None:
-        lines = [_all_duties(branch, _when(first, last), owed)]
+        lines = [_all_duties(branch, wording.stretch(first, last), owed)]
     else:
         lines = [_logged(meeting) for meeting in logged[-LATEST:]]
         if owed:
             lines.append(_to_be_held(owed, today))
         elif not logged:
-            lines.append(f"{_when(first, last)}没有{EVENT_NAMES[event]}的登记。")
+            lines.append(f"{wording.stretch(first, last)}没有{EVENT_NAMES[event]}的登记。")
     return [*lines, *(f"已安排：{wording.what_and_when(meeting)}。" for meeting in planned[:NEXT])]
 
 
+@routes.on(Intent.QUERY_MISSING, title="哪些支部落后", reads=True, audience=Audience.ORGAN, about="behind")
 def _of_all_branches(message: Message, work: Work) -> Reply:
     """这季度哪些支部没开支委会: for those who oversee all branches."""
     event, (first, last) = event_of(message), _time(message)
@@ -211,12 +220,20 @@ def _of_all_branches(message: Message, work: Work) -> Reply:
     head = f"{what}尚未登记的支部{len(owed)}个："
     one_each = all(len(of_branch) == 1 for of_branch in owed.values())
     if event not in (None, Event.GROUP_MEETING) and one_each:
-        return Reply(f"{head}{wording.listed(owed)}。")
+        return Reply(f"{head}{_these(owed, message)}。")
     common = _common(owed)
     rest = {name: [one for one in missed if duties.label(one) not in common] for name, missed in owed.items()}
     lines = [f"其中大多数支部都差{wording.listed(common)}，另外："] if common else []
     lines += [_of_branch(name, missed, event) for name, missed in rest.items() if missed]
     return Reply("\n".join([head, *lines]))
+
+
+def _these(owed: Collection[str], message: Message) -> str:
+    """Of nearly all, those that are not among them are quicker to read."""
+    others = [one.name for one in message.roster.branches if one.name not in owed]
+    if len(owed) <= 2 * MANY or len(others) > MANY:
+        return wording.listed(owed)
+    return f"除{wording.listed(others)}以外的全部支部" if others else "全部支部"
 
 
 def _common(owed: Mapping[str, Sequence[Duty]]) -> list[str]:
@@ -263,7 +280,7 @@ def _who_is_on_leave(branch: str, when: str, named: Sequence[OnLeave], others: i
         return Reply(f"{branch}{when}没有请假的登记。")
     counts = f"{branch}{when}请假{people}人"
     if not named:
-        return Reply(f"{counts}。")
+        return Reply(f"{counts}。是谁请的，可以问书记或组长。")
     lines = [
         f"{one.person.name}：{wording.leave(one.leave)}，{wording.LEAVE_STATES[one.leave.state]}"
         for one in named[:NAMES]
@@ -355,14 +372,9 @@ def _of_branch(name: str, owed: Sequence[Duty], event: Event | None) -> str:
 
 def _asked_about(event: Event | None, first: date, last: date) -> str:
     if event is None:
-        return f"{_when(first, last)}应开的会和学习"
-    return wording.session(event, first) if first == last else f"{_when(first, last)}{EVENT_NAMES[event]}"
-
-
-def _when(first: date, last: date) -> str:
-    """11月, 四季度, or from day to day."""
-    whole = [*periods(first.year, "month"), *periods(first.year, "quarter")]
-    if (first, last) == (date(first.year, 1, 1), date(first.year, 12, 31)):
-        return f"{first.year}年"
-    names = (period.name for period in whole if (period.first, period.last) == (first, last))
-    return next(names, wording.days(first, last))
+        return f"{wording.stretch(first, last)}应开的会和学习"
+    return (
+        wording.session(event, first)
+        if first == last
+        else f"{wording.stretch(first, last)}{EVENT_NAMES[event]}"
+    )

@@ -15,12 +15,15 @@ from bot.domain.application import closing_day, opening_day
 from bot.domain.case import Case, Stage
 from bot.domain.inspection import Inspection, Progress
 from bot.domain.ledger import Application
+from bot.domain.people import Role
 from bot.domain.refusal import NotAllowed
 from bot.language.branches import ALL
 from bot.language.intents import Intent
 from bot.store.work import Work
 
 routes = Router()
+
+MOST_BRANCHES = 30
 
 
 @routes.on(
@@ -64,6 +67,31 @@ def not_inspected(message: Message, work: Work) -> Reply:
     if not running:
         return Reply(f"{'今年' if first.year == message.today.year else f'{first.year}年'}还没有启动检查。")
     return Reply("\n".join(_progress(message, one) for one in running))
+
+
+@routes.on(Intent.QUERY_MISSING, title="谁去检查", reads=True, about="inspectors", in_group="分工已私信您。")
+def who_inspects(message: Message, work: Work) -> Reply:
+    """Of the latest inspection; spot checks are told to nobody."""
+    known = work.inspections.of_year(message.today.year)
+    if not known:
+        inspectors = wording.listed(one.name for one in message.roster.holders(Role.INSPECTOR))
+        return Reply(
+            f"今年还没有启动检查，分工在启动时排定。{f'检查员有{inspectors}' if inspectors else '名册里还没有检查员'}。"
+        )
+    inspection, named, by = known[-1], message.slots.get("branches"), message.sender
+    lines = [
+        f"{duty.branch}：{wording.listed(problems.name_of(message.roster, one) for one in duty.inspectors)}"
+        for duty in inspection.duties
+        if not named or duty.branch in named
+        if permissions.may_rank(by) or duty.branch == by.branch or by.account in duty.inspectors
+    ]
+    if not lines:
+        raise NotAllowed("机关党委")
+    if permissions.allows(permissions.require_opening, by):
+        lines = [*lines[:MOST_BRANCHES], f"全部分工、换人和改时间：{message.house.address}/board/inspection"]
+    return Reply(
+        "\n".join([f"{inspection.title}，{wording.days(inspection.first, inspection.last)}：", *lines])
+    )
 
 
 @routes.on(

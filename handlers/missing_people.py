@@ -31,6 +31,7 @@ NAMES = 30
 @routes.on(Intent.QUERY_MISSING, title="谁没有承诺", reads=True, audience=Audience.BRANCH, about="pledge")
 @routes.on(Intent.QUERY_MISSING, title="谁没参加培训", reads=True, audience=Audience.BRANCH, about="training")
 @routes.on(Intent.QUERY_MISSING, title="谁没补学", reads=True, audience=Audience.BRANCH, about="make_up")
+@routes.on(Intent.QUERY_MISSING, title="谁学时不够", reads=True, audience=Audience.BRANCH, about="hours")
 def who_lacks(message: Message, work: Work) -> Reply:
     branch = str(message.slots.get("branch", message.sender.branch))
     if branch == ALL:
@@ -44,7 +45,8 @@ def who_lacks(message: Message, work: Work) -> Reply:
         return _of_person(message, found)
     counts = "\n".join(_counted(message, branch, one) for one in found)
     if not any(one.named for one in found):
-        return Reply(counts)
+        hidden = any(one.others for one in found) and message.slots["duty"] == "talk"
+        return Reply(counts + ("名单只有书记、副书记能看。" if hidden else ""))
     return Reply("\n".join(_named(message, branch, one) for one in found), aside=f"{counts}\n名单已私信您。")
 
 

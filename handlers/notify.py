@@ -11,10 +11,12 @@ from bot.conversation import which_problem
 from bot.conversation.router import Audience, Message, Proposal, Router
 from bot.conversation.slots import day_of, event_of
 from bot.conversation.spoken_of import shown_last
+from bot.domain import permissions
 from bot.domain.activity import Event
 from bot.domain.refusal import Refusal
 from bot.language.branches import ALL
 from bot.language.intents import Intent
+from bot.language.questions import about_overdue
 from bot.store.work import Work
 
 routes = Router()
@@ -28,6 +30,9 @@ _SHOWN = (
 """What an answer or a push spoke of."""
 _NAMES = {
     "branches": "没开齐会的支部书记",
+    "leaders": "该开小组会的组长",
+    "inspectors": "还要去查的检查员",
+    "verifiers": "该验收的同志",
     "check_in": "没签到的",
     "make_up": "没补学的",
     "item": "整改没交的",
@@ -44,12 +49,18 @@ def notify(message: Message, work: Work) -> Reply | Proposal:
         return Reply(_only_these())
     if not found:
         return Reply(f"没有{_NAMES[what]}，不用提醒。")
+    until = day_of(message, "until")
     if message.confirmed:
+        found = [nudges.sooner(one, message.sender, until) if until else one for one in found]
         many = nudges.send(work, message.house, found, what, message.at)
         return Reply(_told(message, many), done="已提醒")
     names = wording.listed(one.person.name for one in found[:MOST_NAMES])
     more = "等" if len(found) > MOST_NAMES else ""
-    facts = (("通知", f"{len(found)}人"), ("名单", f"{names}{more}"))
+    facts = (
+        ("通知", f"{len(found)}人"),
+        ("名单", f"{names}{more}"),
+        *([("期限", f"{wording.day(until)}前")] if until else []),
+    )
     slots = {**message.slots, "what": what, "names": [one.person.name for one in found]}
     return Proposal(f"提醒{_NAMES[what]}", facts, slots, correctable=False)
 
@@ -60,6 +71,11 @@ def _meant(message: Message, work: Work) -> tuple[str, list[Nudge]]:
     names = message.slots.get("names") or [person.name for person in which_problem.people_named(message)]
     if what in _NAMES:
         return what, _of(names, _found(message, work, what))
+    if "branch" in message.slots and message.sender.roles:  # of another branch no meeting is announced
+        late = [] if "event" in message.slots else _owed(message, work, "item")
+        return ("item", late) if late else ("branches", _found(message, work, "branches"))
+    if permissions.may_rank(message.sender) and not message.sender.offices and "event" in message.slots:
+        return "branches", _found(message, work, "branches")
     if {"event", "date"} & set(message.slots):
         return what, []
     shown = shown_last(message, work)
@@ -117,7 +133,10 @@ def _to_hold(message: Message, work: Work, event: Event | None) -> Reply | Propo
         )
     return Proposal(
         f"提醒{names}",
-        (("内容", found[0].text.partition("】")[2].rstrip("。")),),
+        tuple(
+            (one.person.name if found[1:] else "内容", one.text.partition("】")[2].rstrip("。"))
+            for one in found
+        ),
         message.slots,
         correctable=False,
     )
@@ -126,14 +145,23 @@ def _to_hold(message: Message, work: Work, event: Event | None) -> Reply | Propo
 def _found(message: Message, work: Work, what: str) -> list[Nudge]:
     house, by, today = message.house, message.sender, message.today
     if what == "branches":
-        return nudges.behind(work, house, by, message.slots.get("branches", ()), today)
+        named = {*message.slots.get("branches", ()), message.slots.get("branch", ALL)} - {ALL}
+        return nudges.behind(work, house, by, named, today, event_of(message))
+    if what == "inspectors":
+        return nudges.still_to_visit(work, by, today)
+    if what == "verifiers":
+        return nudges.still_to_verify(work, by, today)
+    if what == "leaders":
+        group = message.slots.get("group")
+        people = [one for one in message.roster.members(by.branch, today) if group in (None, one.group)]
+        return nudges.owing_meetings(work, house, by, people, None, today)
     if what == "check_in":
         return nudges.not_checked_in(work, house, by, today)
     if what == "make_up":
         return nudges.owing_study(work, house, by, today)
     branch = str(message.slots.get("branch", ALL if by.roles & problems.LOOKS_EVERYWHERE else by.branch))
     if branch == ALL:
-        return nudges.with_problems_anywhere(work, house, by, today)
+        return nudges.with_problems_anywhere(work, house, by, today, overdue=about_overdue(message.said))
     return nudges.with_problems(work, house, by, branch, today)
 
 

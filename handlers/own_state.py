@@ -1,14 +1,18 @@
 """我请假批了没, 还欠不欠补学: how one's own requests stand, and what one still owes."""
 
 from datetime import date, timedelta
+from decimal import Decimal
 
 from bot import wording
-from bot.affairs import leave, study
+from bot.affairs import leave, records, study
 from bot.chat import Reply
+from bot.conversation import waiting
+from bot.conversation.own_record import last_own
 from bot.conversation.router import Message, Router
 from bot.conversation.slots import period_of
 from bot.domain import permissions
 from bot.domain.activity import Leave, Presence
+from bot.domain.measures.volunteer import Volunteering
 from bot.language.doubts import knows_of_no_leave
 from bot.language.intents import Intent
 from bot.store.work import Work
@@ -60,6 +64,47 @@ def own_make_up(message: Message, work: Work) -> Reply:
     ]
     example = f"学完后请说“{wording.day(owed[0].held_on)}的学习我补完了”。"
     return Reply("\n".join([f"您还有{len(owed)}次学习要补：", *lines, example]), aside=_in_private())
+
+
+@routes.on(Intent.QUERY_OWN, title="我的志愿服务", reads=True, about="own_service")
+def own_service(message: Message, work: Work) -> Reply:
+    year = message.today.year
+    first, last = period_of(message) or (date(year, 1, 1), date(year, 12, 31))
+    served = sorted(records.services(work, message.sender, first, last), key=lambda one: one.on)
+    hours = sum((one.hours or 0 for one in served), Decimal(0))
+    asked = message.house.standard.measure_of(Volunteering)
+    head = f"{wording.stretch(first, last)}您参加志愿服务{len(served)}次"
+    head += f"，共{wording.number(hours)}小时。" if hours else "。"
+    head += f"全年要求{asked.member_per_year}次。" if asked is not None else ""
+    lines = (f"{wording.day(one.on)} {one.topic}".rstrip() for one in served[-LATEST:])
+    return Reply("\n".join([head, *lines]), aside=_in_private())
+
+
+@routes.on(Intent.QUERY_OWN, title="请假为什么没批", reads=True, about="why_refused")
+def why_refused(message: Message, work: Work) -> Reply:
+    mine = _asked_for(message, work, message.today - LATELY, message.today + AHEAD)
+    approver = permissions.leave_approver(message.roster, message.sender, message.today)
+    if not mine or mine[-1].state != "refused" or approver is None:
+        return own_leave(message, work)
+    return Reply(
+        f"{wording.leave(mine[-1])}未获批准。原因我这里不记，请问{wording.comrade(approver)}。",
+        aside=_in_private(),
+    )
+
+
+@routes.on(Intent.QUERY_OWN, title="刚才的记上没有", reads=True, about="recorded")
+def recorded(message: Message, work: Work) -> Reply:
+    """What still waits is named first: it is what people take for done."""
+    waits, own = waiting.current(message, work), last_own(message, work)
+    lines = []
+    if waits is not None and waits.expires_at > message.at:
+        card = f"“{waits.shown}”还没有办，等您回复“确认”。"
+        lines.append(card if waits.shown else f"刚才的事还没有登记，等您回答：{waiting.question(waits)}")
+    if own is not None:
+        lines.append(
+            f"您最近登记上的是{own.name}（{wording.day(own.at.date())}{wording.clock_time(own.at)}）。"
+        )
+    return Reply("\n".join(lines) or "最近一天没有您的新登记。更早的可以说“我的记录”。", aside=_in_private())
 
 
 def _made_up_lately(message: Message, work: Work) -> str:

@@ -66,12 +66,21 @@ def move(message: Message, work: Work) -> Reply | Proposal:
         if message.confirmed:
             moved = plans.move(work, message.sender, meeting, to, message.at)
             told = _tell(message, work, moved, announcements.moved(moved, meeting.held_on))
+            if moved.held_on == meeting.held_on and not to.starts_at:
+                return Reply(f"已更改：{wording.line_of(moved)}。{told}", done="已更改")
             return Reply(f"已改期：{wording.line_of(moved)}，原定{was}。{told}", done="已改期")
         planned = plans.planned(work, message.sender, meeting, message.at)
         moved = plans.relocated(planned, to)
         was = _when(planned) if moved.held_on == planned.held_on else was
     except NotFound:
         return _plan_anew(message, work, meeting, to)
+    elsewhere = (_when(moved), moved.place) != (_when(planned), planned.place)
+    if elsewhere and planned.id and announcements.told(work, planned):  # or they come in vain
+        message = replace(message, slots={**message.slots, "notify": True})
+    if _when(moved) == _when(planned):
+        return Proposal(
+            f"更改{_name(moved)}", (*_facts(moved), *_to_tell(message, work, moved)), message.slots
+        )
     where = (("地点", to.place),) if to.place else ()
     return Proposal(
         f"{_name(moved)}改期",

@@ -19,7 +19,7 @@ from bot.domain.case import Case
 from bot.domain.ledger import Pledge
 from bot.domain.measures.outcome import rounded
 from bot.language.intents import Intent
-from bot.language.referring import of_leave
+from bot.language.referring import of_leave, of_problem
 from bot.store.entry import OwnRecord
 from bot.store.work import Work
 
@@ -27,7 +27,7 @@ routes = Router()
 
 LATEST = 5
 _ONLY_HOURS = re.compile("学[习时]?[^，。]{0,4}(?:还)?(?:差|够|达标|欠)|(?:差|够|欠)[^，。]{0,4}学[习时]")
-NEARBY, AHEAD = timedelta(days=3), timedelta(days=180)
+NEARBY, A_MONTH, AHEAD = timedelta(days=3), timedelta(days=31), timedelta(days=180)
 
 
 @routes.on(Intent.QUERY_OWN, title="我的记录", examples=("我的记录", "我这个月学了几个学时"), reads=True)
@@ -51,6 +51,9 @@ def own_records(message: Message, work: Work) -> Reply:
         lines.append(_tally(mine))
     if what in ("all", "hours"):
         lines.append(_hours(message, work, first, last) + _not_counted_yet(mine, message))
+    if what == "attendance":  # of a month each one, of a year those that were missed
+        told_of = [pair for pair in mine if last - first <= A_MONTH or pair[1].presence not in THERE]
+        lines += [_line(activity, mark) for activity, mark in told_of[-2 * LATEST :]]
     if what == "all":
         lines.append(_beside(message, work, first, last))
         lines += [_line(activity, mark) for activity, mark in mine[-LATEST:]]
@@ -72,7 +75,16 @@ def revoke(message: Message, work: Work) -> Reply | Proposal:
     another = _named_another(message, entry, case)
     if another:
         return Reply(another)
-    if case is not None and not names_one and (entry is None or entry.recorded_at < case.steps[-1].at):
+    of_a_problem = of_problem(message.said)
+    if of_a_problem and case is None:
+        return Reply("没有找到您刚办的检查问题，什么也没有撤销。登错了的问题可以说“2号登错了，作废”。")
+    if case is not None and (
+        of_a_problem or (not names_one and (entry is None or entry.recorded_at < case.steps[-1].at))
+    ):
+        if not (message.confirmed or entry is None or entry.recorded_at < case.steps[-1].at) or names_one:
+            return Proposal(
+                f"撤销{problems.last_done(case)}", (("支部", case.item.branch),), {}, correctable=False
+            )
         problems.take_back(work, message.house, message.sender, case, message.at)
         return Reply(f"已撤销：{problems.last_done(case)}。")
     event, on = event_of(message), day_of(message)

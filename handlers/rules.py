@@ -130,10 +130,7 @@ def _study(standard: Standard, words: str) -> str:
     if questions.about_make_up(words):
         return f"请假或缺席的，应在活动之后{study.makeup_within_days}天内补学；按期补学的计入参学率，超过的只保留记录。"
     if questions.about_cost_of_leave(words):
-        return (
-            f"请假本身不扣分，但计入应到、不计入实到，到会率和参学率会降低；{study.makeup_within_days}天内补学的按到会计算。"
-            "无故缺席每人次另行扣分。"
-        )
+        return wording.cost_of_leave(study.makeup_within_days)
     return ""
 
 

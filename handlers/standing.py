@@ -59,7 +59,12 @@ def our_standing(message: Message, work: Work) -> Reply:
     if asks_detail and not may_detail:
         raise NotAllowed("支部书记、支委或党小组长")
     if not in_detail:
-        return Reply(_lines(_summary(now, in_detail=False)))
+        hidden = (
+            ["扣在哪里，只有书记、支委和组长能查。"]
+            if questions.asks_why(message.text) and not may_detail
+            else []
+        )
+        return Reply(_lines([*hidden, *_summary(now, in_detail=False)]))
     if asks_detail:
         score = now.score(indicator) if indicator is not None else None
         return Reply(_lines(_aspect(now, str(aspect)) if score is None else _one(now, score)))
@@ -163,7 +168,10 @@ def _why_in_short(now: Standing) -> list[str]:
     names = wording.listed(
         f"{wording.short(one.indicator.name)}{wording.points(one.lost)}" for one in lost[:REASONS]
     )
-    return [f"已扣{wording.points(now.lost)}，扣得最多的是：{names}。", "想看每一项的原因，请说“扣分明细”。"]
+    return [
+        f"已扣{wording.points(now.lost)}，{_best(now)}。扣得最多的是：{names}。",
+        "想看每一项的原因，请说“扣分明细”。",
+    ]
 
 
 def _aspect(now: Standing, aspect: str) -> list[str]:

@@ -15,9 +15,15 @@ routes = Router()
 
 @routes.on(Intent.LOG_TALK, title="登记谈心谈话", examples=("我和张明、李娜各谈了一次话",))
 def log_talk(message: Message, work: Work) -> Reply:
+    if "by" in message.slots:  # everybody logs his own [privacy 1]
+        return Reply(_by_himself(message.slots["by"]), aside="谈心谈话请本人登记。")
     on, partners = date.fromisoformat(message.slots["date"]), message.slots["names"]
     activities.log_talks(work, message.sender, partners, on, message.at)
     return Reply(_logged(on, partners), aside="谈心谈话已登记，详情已私信您。")
+
+
+def _by_himself(name: str) -> str:
+    return f"没有登记：谈心谈话要由参加的人自己登记，请{name}同志跟我说一声。是您谈的，请说“我和……谈了话”。"
 
 
 def _logged(on: date, partners: Sequence[str]) -> str:

@@ -1,29 +1,42 @@
 """The weights by which messages are read (bot/language/weights/), from the corpora.
 
 python -m learning.reader              writes them
-python -m learning.reader --judge …    how they would do on corpora that were left out
+python -m benchmarks.reading           how they would do on corpora that were left out
 """
 
 import argparse
 import hashlib
 from collections import Counter
 from collections.abc import Iterator, Sequence
+from importlib import import_module
 from pathlib import Path
 
 from bot.ground.almanac import load_calendar
-from bot.language import reasons, tallying, weighing, which
+from bot.language import gists, matters, reasons, tallying, weighing, which
 from bot.language.intents import Intent, Reading, Slots
 from bot.language.said import Said
 from bot.language.tallying import AWAY, NOTHING, ROLES, Tally
 from bot.language.topics import take_topic
 from bot.language.understand import Reader
 from bot.standards import shipped_standard
-from learning import absences, gatherings, house, ways
+from learning import absences, gatherings, house, seams, ways
+from learning import gists as of_gists
 from learning.examples import CORPORA, WAITING, Line, lines, names, reader
 from learning.tables import Lesson, learnt
 
-FACTS = {"intents": 0.15, "numbers": 0.4, "names": 0.4, "away": 0.4, "everyone": 0.6, "reasons": 0.4}
+FACTS = {
+    "intents": 0.15,
+    "numbers": 0.4,
+    "names": 0.4,
+    "away": 0.4,
+    "everyone": 0.6,
+    "reasons": 0.4,
+    "gists": 0.15,
+    "seams": 0.3,
+}
 """The tables, and what a fact counts in each."""
+KEPT = {"intents": 17_600, "gists": 4_000}
+"""So many features of the large tables are kept, those that say most."""
 
 FOLDER = Path(weighing.__file__).with_name("weights")
 FEW = 15
@@ -51,6 +64,8 @@ def _house_lessons() -> Iterator[tuple[str, Lesson]]:
     for code, who, at, text in house.short_sayings():
         said = at_home.whole(text, house.roster().named(who)[0], at)
         yield "intents", _of_intent("house", said, Intent(code))
+        yield from _without_gist("house", said, text)
+    yield from (("gists", lesson) for lesson in of_gists.lessons(at_home))
     yield from _lessons_put_together(at_home)
     for intent, speaker, text in ways.said():
         yield "intents", _of_intent("house", at_home.whole(text, speaker, ways.WEDNESDAY), intent)
@@ -81,7 +96,14 @@ def _of_intent(corpus: str, said: Said, intent: Intent) -> Lesson:
 
 
 def _taught_by(corpus: str, line: Line) -> Iterator[tuple[str, Lesson]]:
-    yield from _taught(corpus, reader().whole(line.text, line.speaker, line.at), line.readings)
+    said = reader().whole(line.text, line.speaker, line.at)
+    yield from _taught(corpus, said, line.readings)
+    yield from _without_gist(corpus, said, line.text)
+
+
+def _without_gist(corpus: str, said: Said, text: str) -> Iterator[tuple[str, Lesson]]:
+    if text not in of_gists.examples() and len(text) <= gists.LONGEST:
+        yield "gists", of_gists.lesson(corpus, said)
 
 
 def _taught(corpus: str, said: Said, readings: Sequence[Reading]) -> Iterator[tuple[str, Lesson]]:
@@ -182,6 +204,10 @@ def fingerprint() -> str:
     for path in [
         *corpora,
         Path(which.__file__),
+        Path(gists.__file__),
+        Path(matters.__file__),
+        Path(seams.__file__),
+        Path(of_gists.__file__),
         Path(tallying.__file__),
         Path(weighing.__file__),
         Path(ways.__file__),
@@ -195,14 +221,34 @@ def fingerprint() -> str:
 
 
 def tables(without: str = "") -> Iterator[tuple[str, str]]:
-    """The name and the text of each table, learnt from all corpora but one."""
+    """The name and the text of each table, learnt from all corpora but one; this process reads by it from then on."""
     taught = [(table, lesson) for table, lesson in lessons() if lesson.corpus != without]
     heard = Counter(lesson.answer for table, lesson in taught if table == "intents")
     taught = [
         (table, lesson) for table, lesson in taught if table != "intents" or heard[lesson.answer] >= FEW
     ]
     for name, fact in FACTS.items():
-        yield name, learnt([lesson for table, lesson in taught if table == name], fact, fingerprint())
+        own = _of_seams(without) if name == matters.TABLE else (one for table, one in taught if table == name)
+        text = learnt(list(own), fact, fingerprint(), KEPT.get(name))
+        import_module(f"bot.language.weights.{name}").TABLE = text  # type: ignore[attr-defined]
+        weighing.shipped.cache_clear()
+        yield name, text
+
+
+def _of_seams(without: str) -> Iterator[Lesson]:
+    at_home, people = Reader(house.roster(), load_calendar(), shipped_standard()), house.roster()
+    for collection in house.collections():
+        for one in house.utterances(collection):
+            said = at_home.marked(one.text, people.named(one.who)[0], one.at)
+            yield from seams.lessons("house", said, {Intent(given["intent"]) for given in one.readings})
+    for code, who, at, text in house.short_sayings():
+        yield from seams.lessons("house", at_home.marked(text, people.named(who)[0], at), {Intent(code)})
+    for text, intents in seams.put_together((Intent(code), text) for code, *_, text in house.short_sayings()):
+        yield from seams.lessons("house", at_home.marked(text, ways.SECRETARY, ways.WEDNESDAY), intents)
+    for name in names():
+        for line in lines(name) if name != without and not name.startswith(WAITING) else ():
+            said = reader().marked(line.text, line.speaker, line.at)
+            yield from seams.lessons(name, said, {reading.intent for reading in line.readings})
 
 
 def _module(text: str) -> str:

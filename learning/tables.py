@@ -12,8 +12,6 @@ from learning.separating import Example, separated
 
 SELDOM = 1
 """A feature seen no more often than this teaches nothing."""
-MOST = 22_000
-"""So many features are kept, those that say most."""
 HIGHEST = 126 - ZERO
 
 
@@ -25,8 +23,8 @@ class Lesson:
     answer: str
 
 
-def learnt(lessons: Sequence[Lesson], fact: float, made_from: str) -> str:
-    """The text of the table, as bot/language/weighing.py reads it."""
+def learnt(lessons: Sequence[Lesson], fact: float, made_from: str, most: int | None = None) -> str:
+    """The text of the table, as bot/language/weighing.py reads it; of `most` features where that is said."""
     seen = Counter(feature for one in lessons for feature in _features(one))
     features = {feature: at for at, feature in enumerate(sorted(f for f, n in seen.items() if n > SELDOM))}
     examples = [_numbered(one, features) for one in lessons]
@@ -35,7 +33,7 @@ def learnt(lessons: Sequence[Lesson], fact: float, made_from: str) -> str:
     with ProcessPoolExecutor() as both:
         columns = list(both.map(partial(_column, examples, right, len(features), fact), answers))
     loudest = sorted(features.values(), key=lambda at: -max(abs(column[at]) for column in columns))
-    kept = set(loudest[:MOST])
+    kept = set(loudest[:most])
     rows = [
         "".join(_written(column[at]) for column in columns) + feature
         for feature, at in features.items()

@@ -111,6 +111,8 @@ def invitation(meeting: Activity, to_read: str = "") -> str:
 
 def moved(meeting: Activity, was: date) -> str:
     name = wording.event_name(meeting.event, meeting.group)
+    if was == meeting.held_on:
+        return f"【会议变更】{meeting.branch}：{wording.line_of(meeting)}。"
     return f"【会议改期】{meeting.branch}{name}改到{_when_and_where(meeting)}（原定{wording.day(was)}）。"
 
 

@@ -69,6 +69,17 @@ def keep_scene(work: Work, house: House, by: Person, case: Case, data: bytes) ->
     _keep(work, house, by, case, Attachment(SCENE, ""), data)
 
 
+def just_found(work: Work, by: Person, since: datetime) -> Case | None:
+    """The problem that this inspector handed out last, if he has done nothing to another since."""
+    case = next(iter(work.cases.touched(by.account, since)), None)
+    return case if case is not None and case.inspector == by.account and case.being_worked_on else None
+
+
+def receive_scene(work: Work, by: Person, platform: str, sent: Attachment, case: Case) -> None:
+    """His picture of it, sent in the chat."""
+    work.evidence.add(platform, by.account, replace(sent, kind=SCENE), case.item.id)
+
+
 def _keep(work: Work, house: House, by: Person, case: Case, sent: Attachment, data: bytes) -> None:
     """The same file may show something of several problems: its handle is the problem's."""
     data = without_traces(data)

@@ -12,6 +12,7 @@ from bot.domain.ledger import PLEDGE_STEP_NAMES
 from bot.domain.measures.cadre_training import CadreTraining, to_be_trained
 from bot.domain.measures.coverage import assessed_members
 from bot.domain.measures.pledge import Pledges, without_step
+from bot.domain.measures.study_hours import StudyHours, short_of_hours
 from bot.domain.measures.talk_coverage import TalkCoverage, without_talk
 from bot.domain.measures.volunteer import Volunteering, seldom_out
 from bot.domain.people import Person
@@ -116,7 +117,13 @@ def _trainings(facts: BranchYear) -> _Lists:
     return [("党务干部培训", "还没有参加党务干部培训", people)]
 
 
+def _hours(facts: BranchYear) -> _Lists:
+    given = facts.standard.measure_of(StudyHours)
+    return [("学时", "学时还不够", short_of_hours(facts, given))] if given is not None else []
+
+
 _LISTS: Mapping[str, Callable[[BranchYear], _Lists]] = {
+    "hours": _hours,
     "talk": _talks,
     "volunteering": _services,
     "pledge": _pledges,

@@ -10,13 +10,14 @@ from bot.affairs.attendance import latest_session
 from bot.affairs.house import House
 from bot.affairs.notices import opening
 from bot.affairs.study import make_up_by
+from bot.affairs.todo import to_visit
 from bot.chat import Reply
 from bot.domain import permissions
 from bot.domain.activity import Activity, Event, State
 from bot.domain.case import Case, Stage
 from bot.domain.duties import running
 from bot.domain.measures.outcome import periods
-from bot.domain.people import Office, Person
+from bot.domain.people import Office, Person, Role
 from bot.domain.refusal import NothingToCheckIn
 from bot.domain.turnout import turnout
 from bot.store.work import Work
@@ -95,14 +96,16 @@ def owing_meetings(
     return found
 
 
-def behind(work: Work, house: House, by: Person, branches: Collection[str], today: date) -> list[Nudge]:
+def behind(
+    work: Work, house: House, by: Person, branches: Collection[str], today: date, event: Event | None = None
+) -> list[Nudge]:
     """The secretaries of branches that have meetings of this quarter to hold or to log; of all branches where none is named.
 
     Raises:
         NotAllowed: for those alone who oversee all branches.
     """
     quarter = next(one for one in periods(today.year, "quarter") if today <= one.last)
-    owed = duties.branches_behind(work, house, by, quarter.first, quarter.last, today)
+    owed = duties.branches_behind(work, house, by, quarter.first, quarter.last, today, event)
     roster = work.people.roster()
     found = []
     for branch, missed in owed.items():
@@ -113,13 +116,53 @@ def behind(work: Work, house: House, by: Person, branches: Collection[str], toda
     return found
 
 
-def with_problems(work: Work, house: House, by: Person, branch: str, today: date) -> list[Nudge]:
+def still_to_visit(work: Work, by: Person, today: date) -> list[Nudge]:
+    """The inspectors who have not been to all their branches yet.
+
+    Raises:
+        NotAllowed
+    """
+    permissions.require_opening(by)
+    return [
+        Nudge(
+            person,
+            f"【检查提醒】{one.title}{wording.day(one.last)}截止，您还没有检查：{wording.listed(left)}。",
+        )
+        for person in work.people.roster().holders(Role.INSPECTOR)
+        for one in work.inspections.of_inspector(person.account, today)
+        if (left := to_visit(one, person))
+    ]
+
+
+def still_to_verify(work: Work, by: Person, today: date) -> list[Nudge]:
+    """Who has to verify what was handed in: for those who oversee, and for a branch of its own."""
+    waiting: dict[Person, list[str]] = {}
+    for case in problems.visible(work, by):
+        if case.stage is Stage.SUBMITTED and permissions.may_export(by, case.item.branch, today):
+            for person in problems.verifiers(work.people.roster(), case, today):
+                waiting.setdefault(person, []).append(f"{case.item.branch}{problems.label(case.item)}")
+    return [
+        Nudge(person, f"【验收提醒】{'；'.join(cases)}已提交整改，等您验收。")
+        for person, cases in waiting.items()
+        if person != by
+    ]
+
+
+def sooner(nudge: Nudge, by: Person, until: date) -> Nudge:
+    """With the day by which whoever reminds wants it done."""
+    return Nudge(nudge.person, f"{nudge.text}\n{wording.comrade(by)}希望您{wording.day(until)}前就办完。")
+
+
+def with_problems(
+    work: Work, house: House, by: Person, branch: str, today: date, *, overdue: bool = False
+) -> list[Nudge]:
     """Who answers for a branch's problems that are still to be put right.
 
     Raises:
         NotAllowed: the branch's problems are not for this person.
     """
     cases = [case for case in problems.of_branch(work, by, branch) if case.being_worked_on]
+    cases = [case for case in cases if not overdue or problems.due(house, case) < today]
     if not cases:
         return []
     lines = [_to_put_right(house, case) for case in cases]
@@ -131,7 +174,9 @@ def with_problems(work: Work, house: House, by: Person, branch: str, today: date
     ]
 
 
-def with_problems_anywhere(work: Work, house: House, by: Person, today: date) -> list[Nudge]:
+def with_problems_anywhere(
+    work: Work, house: House, by: Person, today: date, *, overdue: bool = False
+) -> list[Nudge]:
     """The same of all branches, for those who look after all.
 
     Raises:
@@ -139,7 +184,9 @@ def with_problems_anywhere(work: Work, house: House, by: Person, today: date) ->
     """
     branches = {case.item.branch for case in problems.of_all(work, by)}
     order = [branch.name for branch in work.people.roster().branches if branch.name in branches]
-    return [nudge for branch in order for nudge in with_problems(work, house, by, branch, today)]
+    return [
+        nudge for branch in order for nudge in with_problems(work, house, by, branch, today, overdue=overdue)
+    ]
 
 
 def send(work: Work, house: House, nudges: Iterable[Nudge], what: str, at: datetime) -> int:

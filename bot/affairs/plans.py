@@ -59,9 +59,11 @@ def move(work: Work, by: Person, meeting: Activity, to: Activity, at: datetime) 
 
 
 def relocated(meeting: Activity, to: Activity) -> Activity:
-    """The meeting on another day; its time and place stay unless others are said."""
+    """The meeting on another day; its time, place and topic stay unless others are said."""
     starts_at, place = to.starts_at or meeting.starts_at, to.place or meeting.place
-    return replace(meeting, held_on=to.held_on, starts_at=starts_at, place=place)
+    return replace(
+        meeting, held_on=to.held_on, starts_at=starts_at, place=place, topic=to.topic or meeting.topic
+    )
 
 
 def cancel(work: Work, by: Person, meeting: Activity, at: datetime) -> Activity:

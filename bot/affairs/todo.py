@@ -16,10 +16,10 @@ from bot.domain.duties import Duty
 from bot.domain.inspection import Inspection, Progress
 from bot.domain.measures.outcome import periods
 from bot.domain.people import Office, Person
-from bot.domain.permissions import LEADING
+from bot.domain.permissions import RECORDING
 from bot.store.work import Work
 
-HOLDS_MEETINGS = LEADING | {Office.GROUP_LEADER}
+HOLDS_MEETINGS = RECORDING | {Office.GROUP_LEADER}
 
 
 @dataclass(frozen=True, slots=True)
@@ -97,7 +97,7 @@ def _puts_right(work: Work, person: Person, case: Case, today: date) -> bool:
 def _meetings(work: Work, house: House, person: Person, today: date) -> list[Duty]:
     """Of this month and this quarter, and of the last while they may still be logged.
 
-    For those who lead the branch all, for a group leader his group's.
+    For those who keep the branch's records all, for a group leader his group's.
     """
     branch = work.people.roster().branch(person.branch)
     if branch is None or not person.offices_on(today) & HOLDS_MEETINGS:

@@ -20,6 +20,10 @@ _NAMED = (
 )
 
 
+_A_NAME = re.compile("的[^，。 个张成]{2,4}[表单册]")
+"""检查的分工表: one that does not exist, and not what was shown."""
+
+
 def as_file(message: Message, understanding: Understanding, work: Work) -> Understanding:
     """The same, with the document that the words or the last question speak of, where none was named."""
     reading, asked = understanding.readings[0], understanding.asked
@@ -27,7 +31,9 @@ def as_file(message: Message, understanding: Understanding, work: Work) -> Under
         return understanding
     named = next((code for code, words in _NAMED if words.search(message.text)), None)
     last = asked_last(message, work)
-    document = named or (_OF.get(last.intent) if last is not None else None)
+    document = named or (
+        _OF.get(last.intent) if last is not None and not _A_NAME.search(message.text) else None
+    )
     if document is None:
         return understanding
     return Understanding((Reading(Intent.EXPORT, {**reading.slots, "document": document}),))

@@ -4,10 +4,11 @@ import re
 from dataclasses import replace
 from datetime import datetime
 
-from bot.affairs import decisions
+from bot.affairs import decisions, leave_requests
 from bot.conversation.deciding import before_him, named_by
 from bot.conversation.outcomes import onto_card
 from bot.conversation.router import Message
+from bot.conversation.spoken_of import shown_last
 from bot.conversation.which_problem import likest
 from bot.language.afresh import after_a_no
 from bot.language.branches import ALL
@@ -41,9 +42,20 @@ def as_known(
     )
     if told:
         return Settled(Settles.AMEND, told)
+    if _decides_on_leave(message, work):
+        return Settled(Settles.NEW)
     if message.intent in (Intent.CONFIRM, Intent.CANCEL) or verdict(said) is None:
         return None
     return Settled(Settles.NEW) if _is_of_another(message, said, waits, asked_at, work) else None
+
+
+def _decides_on_leave(message: Message, work: Work) -> bool:
+    """那同意, 都批了: of the requests that were shown since, not of the older card."""
+    if message.intent not in (Intent.APPROVE, Intent.REFUSE):
+        return False
+    shown = shown_last(message, work)
+    waiting = leave_requests.waiting(work, message.sender, message.today)
+    return "确认" not in shown and any(one.person.name in shown for one in waiting)
 
 
 def afresh(message: Message, reader: Reader) -> tuple[Message, Understanding] | None:
@@ -51,7 +63,8 @@ def afresh(message: Message, reader: Reader) -> tuple[Message, Understanding] | 
     rest = after_a_no(message.text)
     found = reader.read(rest, message.sender, message.at) if rest else None
     first = found.readings[0] if found is not None and found.readings else None
-    if found is None or first is None or first.intent in (Intent.REVOKE, Intent.OTHER, Intent.AMEND):
+    of_the_card = (Intent.REVOKE, Intent.OTHER, *(() if "撤" in message.text else (Intent.AMEND,)))
+    if found is None or first is None or first.intent in of_the_card:
         return None
     if found.asked is not None and found.asked.lacks != "item":
         return None

@@ -19,7 +19,7 @@ from bot.store.entry import OwnRecord
 from bot.store.work import Work
 
 JUST, LATELY = timedelta(minutes=10), timedelta(days=3)
-SHORT = 30
+SHORT = 50
 INSTEAD = "instead"
 """The slot that says so: the newest own record makes room for this one."""
 

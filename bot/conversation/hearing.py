@@ -11,6 +11,7 @@ from bot.conversation.router import Router
 from bot.domain.people import Person, Roster
 from bot.language.card_matters import gives_topic, may_drop_one
 from bot.language.following import names_only
+from bot.language.gists import has_gist
 from bot.language.intents import Intent, Understanding
 from bot.language.said import Said
 from bot.language.settling import tells_of_oneself, tells_of_somebody, tells_who_was_there
@@ -18,6 +19,7 @@ from bot.language.understand import Reader, alike
 
 _LABEL = re.compile(r"\d{1,4}号 ")
 """As a problem stands on a button: 2号 主题党日没签到表."""
+_SOUND_LIKE_A_TOPIC = frozenset({Intent.QUERY_RULE, Intent.QUERY_CALENDAR})
 
 
 @dataclass(frozen=True, slots=True)
@@ -78,7 +80,7 @@ class Listener:
         return Heard(incoming, roster, speaker, text, sense)
 
     def _sense(self, incoming: Incoming, speaker: Person, text: str, reader: Reader) -> Sense:
-        understanding = reader.read(text, speaker, incoming.at)
+        understanding = (reader.closely if incoming.tap is None else reader.read)(text, speaker, incoming.at)
         if incoming.tap is None and last_question.may_go_on(text, speaker, incoming.at, reader):
             return Sense(understanding, goes_on=True)
         only_reads = self._only_reads(incoming, understanding) and not _may_be_more(
@@ -98,6 +100,10 @@ class Listener:
 
 def _may_be_more(said: Said, understanding: Understanding) -> bool:
     """Sounds like a question, and may be an answer (三支部), a decision (同意吧), or tell something (王芳也没来)."""
+    if has_gist(understanding):
+        return not said.puts_a_question
+    if not said.puts_a_question and understanding.readings[0].intent in _SOUND_LIKE_A_TOPIC:
+        return True
     asks_who = any(one.intent is Intent.QUERY_MISSING for one in understanding.readings)
     tells = (
         (tells_of_somebody, tells_who_was_there, tells_of_oneself) if asks_who or "假" in said.words else ()

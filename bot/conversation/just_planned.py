@@ -1,38 +1,99 @@
-"""The meeting that this person planned a moment ago, with what he says of it now: 哎不对，改成四点."""
+"""A meeting that is planned, with what is said of it now: 哎不对，改成四点; 15号小组会的主题是学党章."""
 
+from collections.abc import Sequence
+from datetime import date
+
+from bot.affairs.plans import COMING
 from bot.conversation.just_said import JUST
+from bot.conversation.own_record import last_meeting
 from bot.conversation.router import Message
+from bot.domain import permissions
 from bot.domain.activity import Activity, State
-from bot.language.card_matters import moves
-from bot.language.changes import in_that_week
+from bot.language.apart import each
+from bot.language.card_matters import gives_topic, moves
+from bot.language.changes import amend, in_that_week, without_old_values
 from bot.language.days import Tense
-from bot.language.intents import Intent, Reading, Understanding
-from bot.language.marks import DAY
+from bot.language.intents import Intent, Reading, Slots, Understanding
+from bot.language.marks import DAY, EVENT
 from bot.language.said import Said
 from bot.language.said import reading as said_of
-from bot.language.topics import place
+from bot.language.telling import asks_for_notice
+from bot.language.topics import place, take_topic
 from bot.store.work import Work
 
 _MAY_BE = frozenset({Intent.OTHER, Intent.AMEND, Intent.MOVE_MEETING})
+_OF_A_PLAN, _WHICH = {"time", "place", "topic"}, {"event", "date", "group"}
 
 
-def of_the_last_plan(
-    message: Message, understanding: Understanding, said: Said, work: Work
-) -> Understanding | None:
-    """Another day, hour or place for it; None where the words name another meeting, or none was planned just now."""
+def of_a_plan(message: Message, understanding: Understanding, said: Said, work: Work) -> Understanding | None:
+    """Another day, hour, place or topic for it, or its notice; None where no planned meeting is meant."""
     reading = understanding.readings[0]
-    if reading.intent not in _MAY_BE or "date" in reading.slots or not moves(said) or said.puts_a_question:
+    if said.puts_a_question or not (reading.intent in _MAY_BE or gives_topic(said.words)):
         return None
-    planned = _last_plan(message, work)
+    if reading.intent is Intent.OTHER and asks_for_notice(said.words) and _last_plan(message, work):
+        return Understanding((Reading(Intent.NOTIFY, {"what": "event"}),))
+    return (
+        _of_that_day(message, reading, work)
+        or _moved(message, reading, said, work)
+        or _put_right(message, reading, said, work)
+    )
+
+
+def _moved(message: Message, reading: Reading, said: Said, work: Work) -> Understanding | None:
+    planned = _last_plan(message, work) if "date" not in reading.slots and moves(said) else None
     if planned is None or said.event_code() not in (None, planned.event.value):
         return None
     time, target = said.time(), said.first(DAY)
     day = in_that_week(said, target, planned.held_on, said.day(Tense.FUTURE)) if target is not None else None
-    new = said_of(Intent.MOVE_MEETING, to=day, time=time.at if time else None, place=place(said)).slots
-    known = said_of(
-        Intent.MOVE_MEETING, event=planned.event.value, date=planned.held_on, group=planned.group
-    ).slots
-    return Understanding((Reading(Intent.MOVE_MEETING, {**known, **new}),)) if new else None
+    new = said_of(Intent.MOVE_MEETING, to=day, time=time.at if time else None, place=place(said))
+    return _changed([planned], new.slots)
+
+
+def _put_right(message: Message, reading: Reading, said: Said, work: Work) -> Understanding | None:
+    told = amend(said) if reading.intent is Intent.AMEND or gives_topic(said.words) else None
+    if told is None or not told.slots.keys() <= _OF_A_PLAN | _WHICH:
+        return None
+    parts = each(take_topic(said.part(without_old_values(said.text)))[1], EVENT)
+    new = {name: value for name, value in told.slots.items() if name in _OF_A_PLAN}
+    return _changed([one for part in parts if (one := _meant(message, part, work)) is not None], new)
+
+
+def _of_that_day(message: Message, reading: Reading, work: Work) -> Understanding | None:
+    """明天的会换到三楼: whatever is planned for the day."""
+    if reading.intent is not Intent.MOVE_MEETING or "event" in reading.slots or "date" not in reading.slots:
+        return None
+    by, day = message.sender, date.fromisoformat(reading.slots["date"])
+    found = tuple(
+        said_of(reading.intent, **{**reading.slots, "event": one.event.value, "group": one.group})
+        for one in work.records.on_day(by.branch, day)
+        if one.state is State.PLANNED and permissions.may_log(by, one, message.today)
+    )
+    return Understanding(found) if found else None
+
+
+def _meant(message: Message, said: Said, work: Work) -> Activity | None:
+    """Of that day; without a day the one just planned, or the only one of its kind unless a record was just made."""
+    by, today, event, day = message.sender, message.today, said.event_code(), said.glance(Tense.FUTURE)
+    last = _last_plan(message, work)
+    if last is not None and event in (None, last.event) and day in (None, last.held_on):
+        return last
+    if day is None and (event is None or "上次" in said.words or last_meeting(message, work) is not None):
+        return None
+    coming = [
+        one
+        for one in work.records.find(by.branch, today, today + COMING, states=[State.PLANNED])
+        if event in (None, one.event) and day in (None, one.held_on) and said.group() in (None, one.group)
+        if permissions.may_log(by, one, today)
+    ]
+    return coming[0] if len(coming) == 1 else None
+
+
+def _changed(planned: Sequence[Activity], new: Slots) -> Understanding | None:
+    moved = (
+        said_of(Intent.MOVE_MEETING, event=one.event.value, date=one.held_on, group=one.group, **new)
+        for one in planned
+    )
+    return Understanding(tuple(moved)) if new and planned else None
 
 
 def _last_plan(message: Message, work: Work) -> Activity | None:

@@ -29,7 +29,8 @@ def of_the_last(message: Message, understanding: Understanding, said: Said, work
     if reading.intent in (Intent.MOVE_MEETING, Intent.LOG_MEETING):
         return _day_put_right(message, reading, said, work) or understanding
     says_nothing_new = reading.intent is Intent.AMEND and understanding.asked is not None
-    if reading != Reading(Intent.OTHER) and not says_nothing_new:
+    mistaken = reading == Reading(Intent.OTHER, {"kind": "mistake"}) and added(said) is not None
+    if reading != Reading(Intent.OTHER) and not says_nothing_new and not mistaken:
         return understanding
     if only_wrong(message.text) and last_own(message, work, JUST) is not None:
         return Understanding((Reading(Intent.OTHER, {"kind": "wrong"}),))

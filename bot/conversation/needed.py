@@ -15,11 +15,11 @@ NEEDED: Mapping[Intent, Mapping[str, str]] = {
     Intent.MOVE_MEETING: {
         "event": _MEETING,
         "date": "请问是原定哪一天的？",
-        "to time place": "请问改到哪一天？",
+        "to time place topic": "请问改到哪一天？",
     },
     Intent.CANCEL_MEETING: {"event": _MEETING, "date": "请问是原定哪一天的？"},
     Intent.LOG_ACTIVITY: {"date": _DAY},
-    Intent.LOG_TALK: {"names": "请问和哪几位同志谈的？", "date": _DAY},
+    Intent.LOG_TALK: {"names by": "请问和哪几位同志谈的？", "date": _DAY},
     Intent.LOG_BALLOTS: {
         "name": "请问是哪位同志的述职测评？",
         "group": "请说明是哪一方的测评，例如“张华述职测评，机关党委好4票”。",

@@ -39,6 +39,8 @@ def of_all_branches(message: Message, understanding: Understanding, said: Said) 
         return Understanding((Reading(Intent.QUERY_MISSING, {"duty": "inspection"}),))
     if len(branches) > 1 and _COMPARES.search(words) and not _REMINDS.search(words):
         return Understanding(tuple(Reading(Intent.QUERY_STANDING, {"branch": one}) for one in branches))
+    if len(branches) == 1 and understanding.readings[0].intent is Intent.QUERY_RANKING and "怎么" in words:
+        return Understanding((Reading(Intent.QUERY_STANDING, {"branch": branches[0]}),))
     reminds = _REMINDS.search(words) and _OWED.search(words) and not _NOT_SO.search(words)
     if oversees and reminds and "event" not in understanding.readings[0].slots:
         to = {"branches": branches} if branches else {}

@@ -64,7 +64,8 @@ def described(entry: OwnRecord) -> str:
     if entry.study is not None:
         return f"{wording.day(entry.study.on)}的学习登记"
     if entry.leave is not None:
-        return f"{wording.day(entry.leave.start)}的请假"
+        until = f"至{wording.day(entry.leave.end)}" if entry.leave.end != entry.leave.start else ""
+        return f"{wording.day(entry.leave.start)}{until}的请假"
     if entry.talk is not None:
         return f"{wording.day(entry.talk.on)}的谈心谈话登记"
     if entry.books:

@@ -4,6 +4,7 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field
 from datetime import date, datetime
 from enum import StrEnum
+from typing import TypeVar
 
 from bot.affairs.house import House
 from bot.chat import Address, Attachment, Reply, Tap
@@ -102,6 +103,7 @@ class Question:
 
 
 Handler = Callable[[Message, Work], Reply | Proposal | Question]
+H = TypeVar("H", bound=Handler)
 Knows = Callable[[Message, Work], Sequence[date]]
 """The days that an undated sentence may mean, from what the store holds: the one planned meeting, say."""
 
@@ -145,10 +147,10 @@ class Router:
         about: str = "",
         finds: bool = False,
         in_group: str = "",
-    ) -> Callable[[Handler], Handler]:
+    ) -> Callable[[H], H]:
         """Register the handler of an intent."""
 
-        def register(handler: Handler) -> Handler:
+        def register(handler: H) -> H:
             self.add(Route(intent, handler, title, examples, reads, audience, knows, about, finds, in_group))
             return handler
 

@@ -1,13 +1,15 @@
 """还有党费，两个人没交: the next problem is of the branch that the last one was found at, or that was asked about."""
 
+from dataclasses import replace
 from datetime import timedelta
 
 from bot.conversation.last_question import asked_last
 from bot.conversation.router import Message
+from bot.conversation.spoken_of import shown_last
 from bot.conversation.which_problem import people_named
 from bot.domain.case import Action
 from bot.language.branches import ALL
-from bot.language.intents import Intent, Reading, Understanding
+from bot.language.intents import WRITES, Intent, Reading, Understanding
 from bot.store.work import Work
 
 WITHIN = timedelta(hours=2)
@@ -21,6 +23,23 @@ def at_the_same_branch(message: Message, understanding: Understanding, work: Wor
         return None
     branch = _of_person(message) or _asked_about(message, work) or _found_last(message, work)
     return Understanding((Reading(first.intent, {**first.slots, "branch": branch}),)) if branch else None
+
+
+def of_their_branch(message: Message, understanding: Understanding, work: Work) -> Understanding:
+    """他们有没有人缺课: for who looks after other branches, the one that the last answer was about."""
+    if not message.sender.roles or "他们" not in message.text:
+        return understanding
+    shown, own = shown_last(message, work), message.sender.branch
+    named = [one.name for one in message.roster.branches if one.name in shown]
+    if len(named) != 1 or any(one.intent in WRITES for one in understanding.readings):
+        return understanding
+    readings = tuple(
+        Reading(one.intent, {**one.slots, "branch": named[0]})
+        if one.intent is not Intent.OTHER and one.slots.get("branch", own) in (own, ALL)
+        else one
+        for one in understanding.readings
+    )
+    return replace(understanding, readings=readings)
 
 
 def _of_person(message: Message) -> str:

@@ -12,19 +12,22 @@ from bot.affairs.today import expected, is_for, on_now, to_report
 from bot.conversation.about_problems import of_problems
 from bot.conversation.as_file import as_file
 from bot.conversation.completing import STUDIES, of_the_last_deed
-from bot.conversation.just_planned import of_the_last_plan
+from bot.conversation.held_together import of_them_all
+from bot.conversation.just_planned import of_a_plan
 from bot.conversation.just_said import JUST, of_the_last, one_more
 from bot.conversation.no_detour import without_detour
 from bot.conversation.of_all_branches import of_all_branches
 from bot.conversation.outcomes import of_a_record
 from bot.conversation.own_record import last_own
 from bot.conversation.router import Message
+from bot.conversation.same_branch import of_their_branch
 from bot.conversation.spoken_of import of_what_was_shown
 from bot.conversation.verdicts import on_requests
 from bot.domain.activity import Activity, State
 from bot.language.card_matters import gives_topic
 from bot.language.days import Tense
 from bot.language.doubts import about_leave, forgotten, misses_oneself
+from bot.language.gists import has_gist
 from bot.language.intents import Asked, Choice, Intent, Reading, Slots, Understanding
 from bot.language.kinds import is_talk
 from bot.language.questions import about_everybodys_attendance
@@ -50,6 +53,13 @@ SOON, MOST_SESSIONS = timedelta(days=10), 3
 
 def in_scene(message: Message, understanding: Understanding, work: Work, reader: Reader) -> Understanding:
     """What was said, completed by what is known of this day and this person; as it was where that tells nothing."""
+    understanding = of_their_branch(message, understanding, work)
+    if has_gist(understanding):
+        return understanding
+    return of_them_all(message, _completed(message, understanding, work, reader), work)
+
+
+def _completed(message: Message, understanding: Understanding, work: Work, reader: Reader) -> Understanding:
     question = forgotten(message.text)
     if question is not None:
         return Understanding((_of_oneself(reader.read(question, message.sender, message.at).readings[0]),))
@@ -91,7 +101,7 @@ def in_scene(message: Message, understanding: Understanding, work: Work, reader:
     hurried = _own_leave_hurried(message, understanding, work)
     if hurried is not None:
         return hurried
-    known = _reported(understanding, said) or of_the_last_plan(message, understanding, said, work)
+    known = _reported(understanding, said) or of_a_plan(message, understanding, said, work)
     known = (
         known
         or one_more(message, said, work, reader)
@@ -219,7 +229,7 @@ def _is_whole(understanding: Understanding, text: str) -> bool:
     reading = understanding.readings[0]
     may_add = reading.intent in STUDIES and bool({"minutes", "topic"} & set(reading.slots))
     plain = reading.intent not in _DOUBTFUL | _OF_RECORDS and understanding.asked is None
-    return plain and not may_add and not may_point_back(text)
+    return plain and not may_add and not may_point_back(text) and not gives_topic(text)
 
 
 def _which_leave(message: Message, understanding: Understanding, work: Work) -> Understanding:

@@ -6,12 +6,17 @@ from typing import Any
 from bot.conversation.router import Message
 from bot.domain.activity import Event, Reason
 from bot.domain.minutes import Away
-from bot.domain.people import Person
+from bot.domain.people import Branch, Person
 
 
 def event_of(message: Message) -> Event | None:
     """The kind of meeting that was named."""
     return Event(message.slots["event"]) if "event" in message.slots else None
+
+
+def branch_of(message: Message) -> Branch:
+    """The one that was named, else the sender's."""
+    return message.roster.branch(str(message.slots.get("branch", ""))) or message.branch
 
 
 def day_of(message: Message, slot: str = "date") -> date | None:

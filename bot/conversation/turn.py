@@ -10,7 +10,7 @@ from dataclasses import replace
 from bot import refusals, wording
 from bot.affairs.house import House
 from bot.chat import ENTERED, NOTHING, Address, Incoming, Reply
-from bot.conversation import binding, last_question, needed, pages, waiting
+from bot.conversation import binding, last_question, needed, pages, waiting, whom
 from bot.conversation.card_or_not import afresh, as_known
 from bot.conversation.hearing import Heard, Listener
 from bot.conversation.joining import joined
@@ -18,6 +18,7 @@ from bot.conversation.router import SAID, Message, Proposal, Question, Route, Ro
 from bot.conversation.scene import in_scene, may_be_of_a_leave, takes_back
 from bot.domain.people import Person, Roster
 from bot.domain.refusal import ConfirmationExpired, NothingPending, NotOnRoster, NotOpenHere, Refusal
+from bot.language.gists import has_gist
 from bot.language.intents import (
     NONE_OF_THESE,
     Asked,
@@ -84,7 +85,7 @@ class Dialogue:
             with work.savepoint():
                 return _discreetly(message, self._answer(message, understanding, pending, work), work)
         except Refusal as refused:
-            return Reply(refusals.sentence(refused))
+            return whom.refusal(message, refused)
 
     # ------------------------------------------------------------------ what was waiting
 
@@ -121,7 +122,7 @@ class Dialogue:
             return self._own_matter(message, understanding, work)
         if settled.how is Settles.ASIDE:
             return NOTHING if is_polite(message.text) else Reply(_keeps_waiting(pending))
-        if settled.asked is not None and settled.readings == waiting.waits(pending).readings:
+        if _is_as_before(settled, pending):
             # that something is wrong was said, not what: it stands as it did
             return Reply(_not_understood(pending))
         work.pending.drop(pending.address)
@@ -141,7 +142,7 @@ class Dialogue:
             with work.savepoint():
                 return self._together(message, settled.readings, work)
         except Refusal as refused:  # it has been answered: to go on asking would swallow what is said next
-            return Reply(refusals.sentence(refused))
+            return whom.refusal(message, refused)
 
     def _settled(
         self, message: Message, understanding: Understanding, pending: Pending, work: Work
@@ -167,6 +168,8 @@ class Dialogue:
         settled = self._listener.reader(message.roster).settle(
             message.text, message.sender, message.at, waits
         )
+        if has_gist(understanding) and settled.how is not Settles.AMEND:
+            return None
         changes = settled.how in (Settles.AMEND, Settles.ANSWER)
         of_another_day = pending.asked_at.date() != message.today
         return None if changes and of_another_day and _stands_alone(understanding) else settled
@@ -180,7 +183,8 @@ class Dialogue:
         if asked is None:
             return self._together(message, readings, work)
         route = self._route(message.reading)  # what is not open here need not be asked about
-        if route.finds and asked.lacks == "item":
+        several_planned = route.knows and asked.lacks == "date" and len(readings) > 1
+        if several_planned or (route.finds and asked.lacks == "item"):
             return self._together(message, readings, work)
         days = route.knows(message, work) if route.knows and asked.lacks == "date" else ()
         choices = tuple(
@@ -244,7 +248,7 @@ class Dialogue:
             with work.savepoint():
                 return self._handled(message, work)
         except Refusal as refused:
-            return Reply(refusals.sentence(refused))
+            return whom.refusal(message, refused)
 
     def _route(self, reading: Reading) -> Route:
         route = self._router.get(reading)
@@ -319,6 +323,14 @@ def privacy_notice(address: Address) -> tuple[str, Reply]:
 def _unread(incoming: Incoming) -> Reading:
     """What came without words: a picture or file belongs to something, the rest is small talk."""
     return Reading(Intent.OTHER if incoming.attachment is None else Intent.ATTACH)
+
+
+def _is_as_before(settled: Settled, pending: Pending) -> bool:
+    """To choose the first of an offer is an answer, though it is what was read anyhow."""
+    waits = waiting.waits(pending)
+    if settled.asked is None or settled.readings != waits.readings:
+        return False
+    return settled.asked.text == waits.question or not any(choice.readings for choice in waits.choices)
 
 
 def _is_offered(message: Message, pending: Pending | None) -> bool:

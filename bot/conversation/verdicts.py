@@ -2,6 +2,7 @@
 
 from bot.affairs import leave_requests
 from bot.conversation.router import Message
+from bot.conversation.spoken_of import shown_last
 from bot.language.deciding import may_decide, verdicts
 from bot.language.intents import Intent, Understanding
 from bot.language.understand import Reader
@@ -27,5 +28,12 @@ def on_requests(
         return None
     found = verdicts(reader.marked(message.text, message.sender, message.at), waiting)
     decides = any(one.intent in (Intent.APPROVE, Intent.REFUSE) for one in understanding.readings)
+    if (
+        decides
+        and understanding.asked is not None
+        and len(found) == 1
+        and "请假" in shown_last(message, work)
+    ):
+        return Understanding(tuple(found))  # 那同意, of the request before his eyes
     meant = [one for one in found if "name" in one.slots or (decides and {"date", "event"} & set(one.slots))]
     return Understanding(tuple(meant)) if meant and meant == found else None

@@ -13,6 +13,7 @@ from typing import Any
 from bot.chat import Button, Card, Reply
 from bot.conversation.router import SAID, Message, Proposal
 from bot.language.intents import Asked, Choice, Intent, Reading, Slots, Waiting
+from bot.language.offering import SAY_YES
 from bot.store.pendings import Pending
 from bot.store.work import Work
 
@@ -48,12 +49,16 @@ def propose(message: Message, work: Work, proposed: Sequence[tuple[Reading, Prop
             subtitle="".join(replaced),
             facts=facts,
             note="；".join(remarks),
-            buttons=(
-                Button("确认", f"{CONFIRM}:{token}", says="确认"),
-                Button("取消", f"{CANCEL}:{token}", says="取消", style=2),
-            ),
+            buttons=_yes_and_no(token),
         ),
         aside=f"收到“{title}”，内容已私信您，请在与我的单聊里确认。",
+    )
+
+
+def _yes_and_no(token: str) -> tuple[Button, ...]:
+    return (
+        Button("确认", f"{CONFIRM}:{token}", says="确认"),
+        Button("取消", f"{CANCEL}:{token}", says="取消", style=2),
     )
 
 
@@ -71,7 +76,8 @@ def ask(
     labels = [choice.label for choice in asked.choices]
     text = "\n".join([asked.text, *([_offered(labels)] if len(labels) > 1 else []), *replaced])
     aside = _ASK_IN_PRIVATE if private else ""
-    if not labels:
+    buttons = tuple(Button(label, f"{SAY}:{label}", says=label) for label in labels)
+    if not buttons and not asked.text.endswith(SAY_YES):
         return Reply(text, aside=aside)
     return Reply(
         text=text,
@@ -79,7 +85,7 @@ def ask(
             task_id=f"ask-{message.sender.account}-{token}",
             title="请选择",
             subtitle="\n".join([*_in_full(asked.text, labels), *replaced]),
-            buttons=tuple(Button(label, f"{SAY}:{label}", says=label) for label in labels),
+            buttons=buttons or _yes_and_no(token),
         ),
         aside=aside,
     )

@@ -1,7 +1,10 @@
 """Who knows more: named by the roster, where the bot does not know."""
 
+from bot import refusals
+from bot.chat import Reply
 from bot.conversation.router import Message
 from bot.domain.people import ROLE_NAMES, Office, Role
+from bot.domain.refusal import NotAllowed, Refusal
 
 
 def secretary(message: Message) -> str:
@@ -22,11 +25,28 @@ def secretary(message: Message) -> str:
 
 def to_ask(message: Message) -> str:
     """支部书记张华，或机关党委办公室吴敏: by the roster; the office is there also where nobody is named for it."""
-    known = secretary(message)
+    known, above = secretary(message), office(message)
+    return f"{message.slots.get('branch', '支部')}书记{known}，或{above}" if known else above
+
+
+def refusal(message: Message, reason: Refusal) -> Reply:
+    """Who may not do a thing hears the name of somebody who may; a group is told no names."""
+    if type(reason) is not NotAllowed or message.address.chat:
+        return Reply(refusals.sentence(reason))
+    own = message.slots.get("branch", message.sender.branch) == message.sender.branch
+    names = [secretary(message)] if own and reason.who.startswith("支部书记") else []
+    for role in (Role.ORGAN_OFFICE, Role.FULL_TIME_DEPUTY, Role.ORGAN_SECRETARY):
+        if ROLE_NAMES[role] in reason.who or reason.who.endswith("机关党委"):
+            names += [one.name for one in message.roster.holders(role) if one != message.sender]
+    name = next(filter(None, names), "")
+    return Reply(f"这件事由{reason.who}办理，可以找{name}同志。" if name else refusals.sentence(reason))
+
+
+def office(message: Message) -> str:
+    """机关党委办公室吴敏"""
     roles = (Role.ORGAN_OFFICE, Role.FULL_TIME_DEPUTY)
     held = [(ROLE_NAMES[role], person.name) for role in roles for person in message.roster.holders(role)]
     where, who = next(
         (one for one in held if one[1] != message.sender.name), (ROLE_NAMES[Role.ORGAN_OFFICE], "")
     )
-    above = f"{'' if where.startswith('机关党委') else '机关党委'}{where}{who}"
-    return f"{message.slots.get('branch', '支部')}书记{known}，或{above}" if known else above
+    return f"{'' if where.startswith('机关党委') else '机关党委'}{where}{who}"

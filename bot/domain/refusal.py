@@ -26,6 +26,16 @@ class NotAllowed(Refusal):
 
 
 @dataclass(eq=False)
+class OneBranchOnly(Refusal):
+    """What is computed for one branch was asked of all."""
+
+
+@dataclass(eq=False)
+class NoLeaveWaits(Refusal):
+    """No such request waits for this person's word."""
+
+
+@dataclass(eq=False)
 class AlreadyCheckedIn(Refusal):
     what: str
     at: datetime | None

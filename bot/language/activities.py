@@ -120,7 +120,7 @@ def _kind(said: Said) -> tuple[str, re.Pattern[str]]:
 def _done_on(said: Said) -> date | None:
     """The day that was said, else today."""
     day = said.day(Tense.PAST)
-    if day is None and said.first(DAY) is None:
+    if day is None and not said.names_a_day():
         if any(period.shift is not None and period.shift < 0 for period in said.values(PERIOD)):
             said.ask(_which_day(), lacks="date")  # 上周谈的
             return None
@@ -138,8 +138,13 @@ def _count(said: Said) -> int | None:
     return int(said.marks.value(found[1])) if found is not None else None
 
 
+_DID_NOT_GO = phrase(f"{NAME}[\u4e00-\u9fff]{{0,5}}没(?:去|来|参加)")
+
+
 def _names(said: Said) -> list[str] | None:
-    people = [person.name for person in said.named() if person.account != said.speaker.account]
+    people = [
+        person.name for person in said.part(_DID_NOT_GO.sub("", said.text)).named() if person != said.speaker
+    ]
     return list(dict.fromkeys(people)) or None
 
 
@@ -157,13 +162,27 @@ def _aim(said: Said, kind: str, words: re.Pattern[str]) -> str | None:
     for one in named[: len(_NAMED)]:
         if one is not None and len(called := said.plain(one["t"])) > 1:
             return called  # as it is called, word for word: 八项规定 keeps its number
+    beside.sort(key=lambda clause: _WHERE.search(clause) is None)  # what was done, before any preamble
     found = [*(one["t"] for one in named if one), *beside]
     within = [pattern.search(said.text) for pattern in (_WHERE, _BEFORE_THE_KIND)]
     for candidate in [*found, *(one["t"] for one in within if one)]:
         text = _LED_IN.sub("", said.plain(_ORNAMENT.sub("", candidate)))
         if len(text) > 1 and not _SAYS_NOTHING.fullmatch(text):
             return text
-    return None
+    return _beside_the_kind(said, words)
+
+
+def _beside_the_kind(said: Said, words: re.Pattern[str]) -> str | None:
+    """志愿服务 上午东湖社区普法 两小时: set apart by blanks alone."""
+    pieces = (said.plain(_ORNAMENT.sub("", piece)) for piece in said.text.split(" ") if "，" not in piece)
+    return next(
+        (
+            one
+            for one in pieces
+            if len(one) > 3 and not words.search(one) and not _SAYS_NOTHING.fullmatch(one)
+        ),
+        None,
+    )
 
 
 _ITS_NUMBERS = phrase(f"(?:一共|共|去了|来了|出动|时长)?{NUMBER}[个名位]?(?:人|同志|党员)|时长|{LENGTH}$")
@@ -195,7 +214,7 @@ def read_talk(said: Said) -> list[Reading]:
     return talk(said)
 
 
-_NOT_YET = phrase(f"{NAME}(?:同志)?(?:还|都|倒)*[没未]")
+_NOT_YET = phrase(f"{NAME}(?:同志)?(?:(?:还|都|倒)*[没未]|放到|改天|下次)")
 
 
 def talk(said: Said) -> list[Reading]:
@@ -203,7 +222,21 @@ def talk(said: Said) -> list[Reading]:
     day = _done_on(said)
     if not people:
         said.ask(_with_whom())
+    other = None if "我" in _FOR_ME.sub("", said.text) else _TALKED_TO.search(said.text)
+    if other is not None and (led := said.who(other[1])) is not None and people and led.name in people:
+        return [
+            reading(
+                Intent.LOG_TALK, date=day, by=led.name, names=[n for n in people if n != led.name] or None
+            )
+        ]
     return [reading(Intent.LOG_TALK, date=day, names=people)]
+
+
+_TALKED_TO = phrase(
+    f"(?:^|[，。 是]|{DAY}|{PART})({NAME})(?:{DAY}|{PART}|分别|又|也|刚|已经?)*(?:[跟找与]|和(?!{NAME}[都也各]))(?:{NAME}|[他她]们?)[^，。]*[谈聊]"
+)
+"""张书记分别和祁佳、郑一帆谈了心: the speaker was not there."""
+_FOR_ME = phrase("(?:[帮给替]|不是)我|我们")
 
 
 # ---------------------------------------------------------------------- dues
@@ -215,7 +248,7 @@ _ALL_PAID = phrase(
     "|上交)|收缴完毕|交纳完毕|齐了|无欠缴|没有欠"
 )
 _UNPAID = phrase(
-    r"(?:没(?:有)?|未|不)(?:交|缴|收|上交|按时|齐|够)|欠|差|还有|还剩|除了?|除去|就剩|只剩|只差|拖|漏|缺|待交|未收"
+    r"(?:没(?:有)?|未|不)(?:交|缴|收|上交|按时|齐|够)|欠|差|还有|还剩|除了?|除去|就剩|只剩|只差|拖|漏(?![登记录报])|缺|待交|未收"
 )
 
 
@@ -232,12 +265,15 @@ _NAMED_WITHOUT = phrase(f"{NAME}[^，。；]{{0,6}}[没未]|[没未][^，。；]
 """Whoever is named with any 没 has not paid: 党费收了，崔浩还没给."""
 
 
+_HAS_PAID = phrase(f"{NAME}的?(?:刚才?|已经?|也)+(?:转|交|补)[过来上交]*了")
+
+
 def dues(said: Said) -> list[Reading]:
     """Which month, and who has not paid."""
     slots: dict[str, Any] = {"period": said.span(Tense.PAST) or _this_month(said)}
     excepted = _UNPAID.search(said.text) or _NAMED_WITHOUT.search(said.text)
     asked = len(said.questions)
-    names = [person.name for person in said.named()] if excepted else []
+    names = [person.name for person in said.part(_HAS_PAID.sub("", said.text)).named()] if excepted else []
     if names:
         slots["unpaid"] = list(dict.fromkeys(names))
     elif excepted and (number := _unpaid_count(said)) is not None:

@@ -3,15 +3,16 @@
 import re
 
 from bot.language.branches import ALL
-from bot.language.marks import DAY, LENGTH
+from bot.language.marks import DAY, LENGTH, NAME
 from bot.language.said import Said
 
-_AND = "(?:[、，和跟与及 ]|还有|以及)+"
+_AND = "(?:[、，和跟与及加暨 ]|还有|以及)+"
 
 
 def each(said: Said, mark: str) -> list[Said]:
     """One part of the message for each, the same words otherwise."""
-    found = re.search(f"{mark}(?:{_AND}{mark})+", said.text)
+    between = f"(?:{_AND})?" if mark == NAME else _AND
+    found = re.search(f"{mark}(?:{between}{mark})+", said.text)
     if found is None:
         return [said]
     named = {said.marks.value(one): one for one in re.findall(mark, found[0])}
@@ -22,11 +23,16 @@ def each(said: Said, mark: str) -> list[Said]:
 
 def each_dated_length(said: Said) -> list[Said]:
     """周一学了四十分钟，周二又学了一小时: one part for each, without the clauses of the other days."""
+    return each_clause(said, f"{DAY}[^，]*{LENGTH}")
+
+
+def each_clause(said: Said, *marks: str) -> list[Said]:
+    """周一跟韩冬谈的，昨天跟宋华谈的: one part for each clause that names one of each of these; the rest holds for all."""
     clauses = re.split("([，。；\n]+)", said.text)
-    dated = [at for at, clause in enumerate(clauses) if re.search(f"{DAY}[^，]*{LENGTH}", clause)]
-    if len(dated) < 2:
+    own = [at for at, clause in enumerate(clauses) if all(re.search(mark, clause) for mark in marks)]
+    if len(own) < 2:
         return [said]
     return [
-        said.part("".join(clause for at, clause in enumerate(clauses) if at == own or at not in dated))
-        for own in dated
+        said.part("".join(clause for at, clause in enumerate(clauses) if at == one or at not in own))
+        for one in own
     ]

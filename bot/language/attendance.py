@@ -32,10 +32,6 @@ class WhoCame:
         """Somebody's presence or absence was reported [talk 10]."""
         return self.unknown > 0 or any(name in self.slots for name in ("present", "leave", "absent"))
 
-    @property
-    def has_numbers(self) -> bool:
-        return any(name in self.slots for name in ("due", "present"))
-
 
 def attendance(said: Said) -> WhoCame:
     counts: Values = dict(head_count(said.text, said.marks))

@@ -19,6 +19,10 @@ _EVERY = phrase(
 )
 """哪些支部 keeps its question word, or the sentence would no longer be seen to ask."""
 _OWN = phrase("(?:我们|咱们|咱|俺们?|我|本|自己)(?:的|这个|这)?党?支部")
+_IN_A_ROW = phrase(
+    f"(?<![周期拜{CHINESE}])[{CHINESE}]{{1,3}}(?=(?:[、和跟]第?[{CHINESE}]{{1,3}}){{1,6}}党?支部)"
+)
+"""第十三、第十九党支部: the word is said once for all."""
 _LONGEST = 12
 _NOT_BEFORE_ORDINAL = phrase("[哪每这那另某第]$")
 _CONCERNS = (
@@ -59,7 +63,7 @@ class BranchNames:
                 ),
                 text,
             )
-            text = self._named(text, marks)
+            text = self._named(_IN_A_ROW.sub(r"\g<0>支部", text), marks)
         if self._department is not None and not marks.has(MarkKind.BRANCH):
             text = self._department.sub(
                 lambda found: marks.put(MarkKind.BRANCH, self._departments[found[0]], found[0]), text

@@ -19,7 +19,7 @@ def may_drop_one(said: Said) -> bool:
     return _DROPPED.search(said.text) is not None
 
 
-_ONLY = phrase(f"(?:就|只|光|先)(?:要|用|记|登|报|留|办|算)(?:一下|今天的?|那个)*(?P<a>{EVENT})")
+_ONLY = phrase(f"(?:就|只|光|先)(?:要|用|记|登|报|留|办|算|开)(?:一下|今天的?|那个)*(?P<a>{EVENT})")
 
 
 def still_wanted(said: Said, waiting: Waiting) -> tuple[Reading, ...]:
@@ -44,7 +44,7 @@ _MOVED = phrase(
 )
 _OF_IT = phrase(f"(?P<a>{EVENT})(?:的)?(?:主题|议题|内容|题目|时间|地点|地方)")
 _TOPIC = phrase(
-    "^(?:[，。 ]|那个?|会议|学习|把|再|刚才?|说|开会?|的)*(?:主题|议题|内容|题目)(?:是|为|：|改|加|补|写|就|，| )[^？]*$"
+    "^(?:[，。 ]|那个?|等[等下]|对了|[哦哎]呀?|还有|会议|学习|把|再|刚才?|说|开会?|的)*(?:主题|议题|内容|题目)(?:是|为|：|改|加|补|写|就|，| )[^？]*$"
 )
 _OTHER_KIND = phrase(f"(?:不是|不对)[，的]*{EVENT}[，。 ]*(?:而?是|应该是){EVENT}")
 

@@ -16,7 +16,7 @@ from bot.language.times import Length, Time
 from bot.language.topics import place, take_topic
 
 _TO = phrase(
-    "(?:[挪改移换]|(?<![借抽])调|推迟|提前|延期|延后|顺延|推后|调整|变更|推|延)(?:期|开"
+    "(?:[挪改移换串]|(?<![借抽])调|推迟|提前|延期|延后|顺延|推后|调整|变更|推|延)(?:期|开"
     f"|个时间)?(?:(?:到|至|为|成|在)了?[^，。；{DAY[1:-1]}]{{0,6}}?|了)?({DAY})"
 )
 _BY = phrase(rf"(?:推迟|延后|顺延|延期|往后推|推后|(?P<sooner>提前|往前提|前移))(?:了|个)?(?P<by>{LENGTH})")
@@ -50,7 +50,7 @@ def move(said: Said) -> Reading:
         date=planned,
         to=to,
         time=time.at if time else None,
-        place=(_new_room(said) or place(said))
+        place=(_new_room(said) or place(said.part(_MOVES_TO.split(said.text)[-1])) or place(said))
         if target is None
         else place(said.part(said.text[target.end() :])),
         group=said.group(),
@@ -69,6 +69,10 @@ def in_that_week(said: Said, target: Day, planned: date, to: date | None) -> dat
 _TO_TIME = phrase(
     rf"(?:[挪改移调换]|推迟|提前|延后|顺延|推)(?:期|开)?(?:到|至|为|成|在)了?[^，。；{TIME[1:-1]}]{{0,6}}?({TIME})"
 )
+
+
+_MOVES_TO = phrase("[挪改移换](?=[到至在去])")
+"""The room that is named before it is the one that cannot be had."""
 
 
 def _new_time(said: Said) -> Time | None:
@@ -248,7 +252,7 @@ def _new_role(said: Said) -> dict[str, object]:
 
 
 _CAME = phrase(
-    rf"{NAME}(?:同志)?(?:其实|实际上?|后来|也|都|是|已经?)*(?:(?:视频|线上|在线|远程)(?:方式)?(?:参加|参会|到会)|来了|到了|到会了?|到场了?|在场|参加了|没(?:有)?(?:请假|缺席))"
+    rf"{NAME}(?:同志)?(?:其实|实际上?|后来|也|都|是|已经?|改[成为]|[记算]成?)*(?:(?:视频|线上|在线|远程)(?:方式)?(?:参加|参会|到会)|来了|到了|到会了?|到场了?|在场|参加了|没(?:有)?(?:请假|缺席))"
 )
 
 

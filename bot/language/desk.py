@@ -82,7 +82,10 @@ _DOCUMENTS = (
     ),
     ("roster", phrase("花名册|党员名(?:册|单)")),
     ("dues", phrase("党费(?:的)?(?:收缴|缴纳|交纳)?(?:登记|情况)?(?:表|册|台账)")),
-    ("services", phrase("(?:志愿服务|结对共建|志愿者)(?:活动)?(?:的)?(?:登记|情况|记录)?(?:表|册|台账)")),
+    (
+        "services",
+        phrase("(?:志愿服务|结对共建|志愿者)(?:活动)?(?:的)?(?:登记|情况|记录|统计|汇总)?(?:表|册|台账)"),
+    ),
     ("room", phrase("八有(?:的)?(?:检查|情况)?表")),
     ("talks", phrase("谈心?谈?话(?:的)?(?:登记|记录|情况)?(?:表|册|本|台账)")),
     ("application", phrase("(?:星级|五星)?(?:创评)?申报(?:表|书)")),
@@ -90,7 +93,12 @@ _DOCUMENTS = (
     ("ballot", phrase("(?:述职)?(?:评议)?测评(?:表|票)")),
     ("inspection_notice", phrase("检查(?:的)?通知")),
     ("bulletin", phrase("(?:检查)?(?:情况)?(?:的)?通报")),
-    ("rectification", phrase("整改(?:台账|情况表|汇总|登记|表|销号表)|整改台帐|销号(?:台账|表|情况)")),
+    (
+        "rectification",
+        phrase(
+            "整改(?:台账|清单|情况表|汇总|登记|表|销号表)|整改台帐|[没未](?:销号|整改|改完)的问题|销号(?:台账|表|情况)"
+        ),
+    ),
     (
         "findings",
         phrase("问题(?:清单|汇总|列表|表|台账)|检查(?:出来?)?(?:的)?(?:问题|清单|发现)|查出来?的问题"),
@@ -140,6 +148,7 @@ def _checkin_code(said: Said) -> Reading:
     )
 
 
+_NOT_WANTED = phrase("(?:放|存|装|归)[进到入在]?台账|[^，。]*不用[发导给]")
 _NEEDED_BY = phrase(f"{DAY}(?:{PART})?[前就]?(?:要|用|交|给)")
 
 
@@ -151,7 +160,7 @@ def _of_what_time(said: Said) -> dict[str, str] | None:
 
 def documents(said: Said) -> list[Reading]:
     """Which documents, of which time and branch; none where none is named."""
-    words = said.words
+    words = _NOT_WANTED.sub("", said.words)
     period, branch = _of_what_time(said), said.branch_name(default=False)
     if _DOCUMENTS[-1][1].search(words):
         return [reading(Intent.EXPORT, document="pack", period=period, branch=branch)]

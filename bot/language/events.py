@@ -35,7 +35,10 @@ _NAMES: tuple[tuple[str, Event | None], ...] = (
         "|委员会会议",
         Event.COMMITTEE_MEETING,
     ),
-    (rf"(?:党小组|小组)(?:会议?|{_MEET}|活动)|(?<=组){_MEET}|(?<=组)(?:组会|会议)", Event.GROUP_MEETING),
+    (
+        rf"(?:党小组|小组)(?:会议?|{_MEET}|活动)|(?<=组){_MEET}|(?<=小组[昨今前]天){_MEET}|(?<=组)(?:组会|会议)",
+        Event.GROUP_MEETING,
+    ),
     ("(?<!微)(?:廉政|专题|书记|主题|警示)?党课", Event.PARTY_LECTURE),
     ("(?:主题)?党日(?:主题)?(?:活动)?|党员(?:主题)?活动日|主题党员日", Event.THEME_DAY),
     ("(?:专题|年度)?组织生活会", Event.ORG_LIFE_MEETING),

@@ -10,9 +10,9 @@ from bot.language.changes import amend, in_that_week, without_old_values
 from bot.language.days import Tense
 from bot.language.findings import fault_instead, severity_of
 from bot.language.intents import Intent, Reading, Slots, Values
-from bot.language.items import numbered
+from bot.language.items import as_items, numbered
 from bot.language.leave import when
-from bot.language.marks import BRANCH, DAY, EVENT, NUMBER
+from bot.language.marks import BRANCH, DAY, EVENT, NAME, NUMBER, PERIOD
 from bot.language.meeting_changes import changed_meeting, with_topic
 from bot.language.phrase import phrase
 from bot.language.said import Said
@@ -46,6 +46,10 @@ def in_words(said: Said) -> str:
 _SAID_BEFORE = phrase("^我?(?:刚才?|已经|不是|前面)(?:都|就)?(?:说|讲)(?:过|了)+(?:吗|嘛)?[，。 ]*(?=.{2})")
 
 
+_WILL_NOT_DO = phrase(f"{DAY}[^，。 ]{{0,3}}(?:不行|不中|有庭|开庭|有事|没空|冲突)了?[，。 ](?=.*{DAY})")
+"""周三不行，周四吧"""
+
+
 def filled(said: Said, reading: Reading, wanted: Iterable[str] = ()) -> Reading:
     """The reading with what the message says of it; the same slots where it says nothing that fits.
 
@@ -62,16 +66,21 @@ def filled(said: Said, reading: Reading, wanted: Iterable[str] = ()) -> Reading:
             if corrected is None
             else Reading(reading.intent, _corrected(reading.slots, corrected.slots))
         )
-    new = said.part(without_old_values(said.text))
+    new = said.part(_WILL_NOT_DO.sub("", without_old_values(said.text)))
     told: Values = {}
     for take in _TAKES.get(reading.intent, ()):
         told |= take(new, {**reading.slots, **told})
+    if "name" in asked_for and reading.intent is Intent.LEAVE:
+        told |= _person(new, {})
     answers = {name: value for name, value in told.items() if name in asked_for or name in ("from", "to")}
     free = next((slot for slot in asked_for if reading.intent in FREE.get(slot, ())), None)
     if free is not None and not answers:
         answers = {free: in_words(said)}
-    slots = _laid_over(reading.slots, answers or told)
-    return Reading(reading.intent, slots)
+    if answers and "time" in told:
+        answers["time"] = told["time"]  # 下周二下午三点, where the day was asked for
+    if reading.intent is Intent.MOVE_MEETING:  # its `to` is no end of a stretch: the day as planned stays
+        return Reading(reading.intent, {**reading.slots, **(answers or told)})
+    return Reading(reading.intent, _laid_over(reading.slots, answers or told))
 
 
 def _corrected(before: Slots, told: Slots) -> Slots:
@@ -94,8 +103,13 @@ def _day(slot: str, tense: Tense = Tense.FUTURE) -> Take:
     return take
 
 
+_TO_ANOTHER_DAY = phrase(f"[改挪推换][到成为在]?(?={DAY})")
+"""A day before it tells why."""
+
+
 def _planned_for(said: Said, slots: Slots) -> Values:
     """改周四吧: a bare weekday is one of the week that the meeting was planned for."""
+    said = said.part(_TO_ANOTHER_DAY.split(said.text)[-1])
     found, target = _day("date")(said, slots), said.first(DAY)
     if target is None or not found or "date" not in slots:
         return found
@@ -199,13 +213,30 @@ def _people(slot: str) -> Take:
 
     def take(said: Said, slots: Slots) -> Values:
         named = [person.name for person in said.named() if person != said.speaker]
+        if len(named) == 2 and named[0] in slots.get(slot, ()) and _IN_HIS_PLACE.search(said.text):
+            return {slot: [named[1] if name == named[0] else name for name in slots[slot]]}
         before = slots.get(slot, []) if _IN_ADDITION.search(said.words) else []
         return {slot: list(dict.fromkeys([*before, *named]))} if named else {}
 
     return take
 
 
+_IN_HIS_PLACE = phrase(f"{NAME}[改换][成为]?{NAME}")
 _IN_ADDITION = phrase("还有|加上?|也|另外|再")
+
+
+def _whom(said: Said, slots: Slots) -> Values:
+    """潘斌不用催, 还有周建平: of those who are to be reminded."""
+    spared = {person.name for found in _SPARED.finditer(said.text) for person in said.part(found[0]).named()}
+    if not spared:
+        return _people("names")(said, slots)
+    rest = [name for name in slots.get("names", ()) if name not in spared]
+    return {"names": rest} if rest else {}
+
+
+_SPARED = phrase(
+    f"{NAME}[^。；]{{0,8}}?(?:不用|别|不[催发]|去掉|算了)|(?:去掉|除了|不[用要]?[催发]给?|别[催发]给?){NAME}"
+)
 
 
 def _person(said: Said, _: Slots) -> Values:
@@ -219,8 +250,16 @@ def _unpaid(said: Said, slots: Slots) -> Values:
     return _people("unpaid")(said, slots)
 
 
+def _month(said: Said, _: Slots) -> Values:
+    return {} if said.first(PERIOD) is None else {"period": said.span(Tense.PAST)}
+
+
+def _indicator(said: Said, _: Slots) -> Values:
+    return {} if said.by_id() is None else {"indicator": said.by_id()}
+
+
 def _item(said: Said, _: Slots) -> Values:
-    numbers = numbered(said) or [int(number) for number in said.values(NUMBER)]
+    numbers = numbered(as_items(said)) or [int(number) for number in said.values(NUMBER)]
     return {"item": numbers[0]} if numbers else {}
 
 
@@ -250,14 +289,15 @@ def _until(said: Said, slots: Slots) -> Values:
 _PAST = _day("date", Tense.PAST)
 _TAKES: Mapping[Intent, tuple[Take, ...]] = {
     Intent.PLAN_MEETING: (_kind, _planned_for, _time, _place, _topic, _group),
-    Intent.MOVE_MEETING: (_kind, _new_day, _time, _place),
+    Intent.MOVE_MEETING: (_kind, _new_day, _time, _place, _topic),
     Intent.CANCEL_MEETING: (_kind, _day("date"), _group),
     Intent.LEAVE: (_days_off, _event, _reason),
     Intent.LOG_STUDY: (_PAST, _minutes, _topic),
     Intent.MAKE_UP: (_PAST, _event, _minutes, _topic),
     Intent.LOG_TALK: (_PAST, _people("names")),
     Intent.LOG_ACTIVITY: (_PAST, _minutes, _people("names"), _last_number("count"), _topic),
-    Intent.LOG_DUES: (_unpaid,),
+    Intent.LOG_DUES: (_month, _unpaid),
+    Intent.CHECK_IN: (_PAST, _event),
     Intent.REVOKE: (_PAST, _event),
     Intent.APPROVE: (_person, _item, _until),
     Intent.REFUSE: (_person, _item),
@@ -267,10 +307,12 @@ _TAKES: Mapping[Intent, tuple[Take, ...]] = {
     Intent.PLAN_ITEM: (_person, _day("due_on")),
     Intent.REGRADE_ITEM: (_severity,),
     Intent.ADD_FINDING: (_branch, _severity, _term("due_on"), _fault),
+    Intent.OPEN_INSPECTION: (_branch,),
+    Intent.NOTIFY: (_whom,),
     Intent.LOG_TERM: (_day("date"),),
     Intent.LOG_BALLOTS: (_person,),
     Intent.DRAW_SPOT_CHECK: (_last_number("count", 1),),
     Intent.APPLY_STAR: (_last_number("star", 1, 5),),
-    Intent.GRADE: (_branch, _last_number("points", 0, 100)),
+    Intent.GRADE: (_branch, _indicator, _last_number("points", 0, 100)),
 }  # fmt: skip
 """What can be changed of each matter, or was missing from it."""

@@ -61,7 +61,7 @@ _LED_IN = phrase(
     f"^(?:{DAY}|{PART}|刚才?|刚刚|录入?(?=一|个|条)|今天|我们?|检查组?|抽查|现场|检查|这次|去|在|到|查看?|看完|台账"
     "|发现|查到|查出|查的|看到|看|记(?=[一上个条下])|登记(?=[一个条问：])|录入|新增|加|添加|存在|列|一个|一条|个|条"
     rf"|一下|下|了|着|的|啊|哈|诶|哎|那个|问题|是|有(?!的)|如下|：|；|，|。|、| |\n|{BRANCH}|给|那边|这边|他们|该支部|指标|对应|整改"
-    rf"|按|关于|被查|记上|{NUMBER}[、.，)）]|报告|另外|还有|第?{NUMBER}[条个项](?!人)|[A-E]\d\d(?:项|指标)?|{PERIOD}检查"
+    rf"|查了|{NUMBER}[个条]问题|按|关于|被查|记上|{NUMBER}[、.，)）]|报告|另外|还有|第?{NUMBER}[条个项](?!人)|[A-E]\d\d(?:项|指标)?|{PERIOD}检查"
     "|[:：])+"
 )
 _FAULT = phrase(
@@ -93,11 +93,14 @@ def findings(said: Said) -> list[Reading]:
         return [
             _finding(said.part(one if re.search(BRANCH, one) else f"{branch}{one}"), said) for one in apart
         ]
+    counted = _as_many_as_announced(said)
+    if counted:
+        return counted
     parts = [part for part in _EVENTS_OF_THEIR_OWN.split(said.text) if part.strip(" ，。；")]
     faults = [part for part in parts if _fact(said, part)]
     if len(faults) < 2 or (
         len({mark for part in faults for mark in re.findall(BRANCH, part)}) < 2
-        and not all(has_term(said, part) for part in faults)
+        and not all(has_term(said, part) or _RATED.search(part) for part in faults)
     ):
         return [_finding(said, said)]
     readings = []
@@ -108,6 +111,20 @@ def findings(said: Said) -> list[Reading]:
         if part in faults and branch:
             readings.append(_finding(said.part(part if named or not branch else f"{branch}{part}"), said))
     return readings
+
+
+def _as_many_as_announced(said: Said) -> list[Reading]:
+    """四支部两个问题 记录太简单，签到表有代签: a clause each."""
+    announced = re.search(f"({NUMBER})[个条]问题[ ：，]", said.text)
+    clauses = re.split("[，；。]", said.text[announced.end() :].rstrip("。")) if announced else []
+    if (
+        announced is None
+        or len(clauses) != said.marks.value(announced[1])
+        or not all(_fact(said, one) for one in clauses)
+    ):
+        return []
+    head = said.part(said.text[: announced.start()])
+    return [_finding(said.part(f"{head.text}，{one}"), head) for one in clauses]
 
 
 _LISTED = phrase(

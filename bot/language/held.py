@@ -12,7 +12,9 @@ from bot.language.said import Said
 from bot.language.times import Time
 
 _LIMIT = phrase("之?前|以前")
-_HELD = phrase(rf"(?:{PART}|{TIME}|才|又|补|[ 的])*(?:开的|开了|补开|召开|搞的|搞了|上的|学的|办的)")
+_HELD = phrase(
+    rf"(?:{PART}|{TIME}|才|又|补|[ 的])*(?:(?<=才)把|开的|开了|补开|召开|搞的|搞了|上的|学的|办的)"
+)
 _IS_THE_END = phrase("(?:多|左右|才|就|时|准时|[ ，])*(?:散|结束|完|收场|下课)")
 _UNTIL = phrase("(?:到|至)[了 ]?$")
 LONGEST = 480
@@ -25,6 +27,7 @@ def held_on(said: Said, event: EventSaid | None) -> date | None:
     Without a day it was today; an impossible one is asked about.
     """
     days = [found for found in re.finditer(DAY, said.text) if not _LIMIT.match(said.text, found.end())]
+    days = [found for found in days if said.marks.plain(found[0]) not in ("年底", "年末")]
     if len(days) > 1:
         past = [found for found in days if not _to_come(said, said.marks.value(found[0]))] or days
         told = [found for found in past if _HELD.match(said.text, found.end())]

@@ -9,7 +9,7 @@ from collections.abc import Mapping
 
 from bot.language.intents import WRITES, Intent, Reading
 from bot.language.items import as_items
-from bot.language.mood import held_back, is_not_there, supposes, told_to_somebody
+from bot.language.mood import came_to_nothing, held_back, is_not_there, supposes, told_to_somebody
 from bot.language.offering import offer, shall_i
 from bot.language.said import Said
 from bot.language.slots import OF_ITEMS, fill
@@ -30,11 +30,21 @@ def judged(said: Said, weights: Weights) -> list[Reading]:
     likeliest = max(weights, key=lambda intent: weights[intent])
     if weights[likeliest] < (PLAINLY if likeliest in _YES_OR_NO else ENOUGH):
         likeliest = Intent.OTHER
+    if _is_of_nothing(said, likeliest):
+        return []
     found = fill(as_items(said) if likeliest in OF_ITEMS else said, likeliest)
     offer(said, found, weights)
     if found and found[0].intent in WRITES and not said.questions and _is_not_told(said):
         said.ask(shall_i(found[0]))
     return found
+
+
+def _is_of_nothing(said: Said, intent: Intent) -> bool:
+    """It did not happen, or was none of the bot's events [talk 10]."""
+    if intent in (Intent.CHECK_IN, Intent.LOG_STUDY) and said.outside() and "学" not in said.text:
+        return True
+    undoes = intent in (Intent.REVOKE, Intent.AMEND, Intent.MAKE_UP)
+    return intent in WRITES and not undoes and came_to_nothing(said.words)
 
 
 def _is_not_told(said: Said) -> bool:

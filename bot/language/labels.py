@@ -80,7 +80,7 @@ def named(reading: Reading) -> str:
     values = {
         "event": _event(slots.get("event")) or "会议",
         "activity": _ACTIVITIES.get(slots.get("activity", ""), "活动"),
-        "name": f"{slots['name']}" if "name" in slots else "",
+        "name": "全部" if slots.get("name") == "all" else slots.get("name", ""),
         "what": _DECIDED.get(slots.get("what", ""), "申请"),
         "item": f"{slots['item']}号" if isinstance(slots.get("item"), int) else "",
         "branch": _branch(slots.get("branch")),

@@ -1,11 +1,13 @@
 """Asking for leave, for oneself or another [talk 7]."""
 
 import re
+from collections.abc import Sequence
 from datetime import date, timedelta
 from itertools import pairwise
 
 from bot.domain.activity import Event
 from bot.language import away
+from bot.language.apart import each, each_clause
 from bot.language.days import Day, Tense, nearest_weekday
 from bot.language.events import EventSaid
 from bot.language.intents import Choice, Intent, Reading
@@ -34,10 +36,12 @@ _PAST_MISS = phrase(
 )
 _RANGE = phrase(rf"({DAY})(?:{PART})?(?:开始|起|往后)?(?:，)?(?:到|至|-|~|—)(?:{PART})?({DAY})")
 _LONG_RANGE = phrase(rf"({DAY})[^。；{DAY[1:-1]}]{{0,14}}(?:住|待|休|出差|一直|养|忙)到({DAY})")
-_UNTIL = phrase(rf"(?:到|至)({DAY})")
+_UNTIL = phrase(rf"(?<![排改挪定推调约])(?:到|至)({DAY})")
 _FROM = phrase(rf"({DAY})(?:{PART})?(?:开始|起(?!床))")
 _DAYS_OF_A_MONTH = phrase(rf"({NUMBER})号?(?:到|至|[-~—])({DAY})")
 _THAT_DAYS_SESSION = phrase(f"(?:{DAY}|{PART})(?:{PART}|的|那[个次场天]?)*(?:{EVENT}|会|活动)")
+_HAS_LASTED = phrase(f"(?<![请休批])了(?:快|都|有)?{LENGTH}|{LENGTH}多?(?:了|没)")
+"""等了一个月了: how long something has been is not how long the leave is."""
 _TWO = phrase(rf"({DAY})[和、与跟 ]?({DAY})")
 _HOW_MANY = phrase(f"请假[： ]?{NUMBER}(?=[人个名位]|[，。；]|$)|{NUMBER}(?:人|个人?|名|位)(?:同志)?请假")
 
@@ -93,6 +97,7 @@ def each_person(said: Said) -> list[Said]:
 
 
 _ASKS_TOO = phrase(rf"[，。；！ \n]+{NAME}(?:同志)?(?:也|，也)(?:要|得|想)?(?:请|来不|去不|不来)")
+_SO_MANY_ASK = phrase(f"{NUMBER}[个位]?人?请假|都请假")
 _TOGETHER = phrase(f"我们?{NUMBER}|俩|两人|两个人|一块|一起|一同|都")
 
 
@@ -100,7 +105,7 @@ def each_request(said: Said) -> list[Said]:
     """我今天请假，程鹏也请假，我们俩去送达: one part for each, with the day and the event, and with what both do."""
     found = _ASKS_TOO.search(said.text)
     if found is None:
-        return [said]
+        return each_clause(said, f"^{NAME}.*{away.REASON}") if said.has(_SO_MANY_ASK) else [said]
     first, second = said.text[: found.start()], said.text[found.start() :]
     of_both = [clause for clause in re.split("[，。； \n]", second) if _TOGETHER.search(clause)]
     when_and_what = "".join(re.findall(f"{DAY}|{PART}|{EVENT}", first))
@@ -109,13 +114,18 @@ def each_request(said: Said) -> list[Said]:
 
 def each_event(said: Said) -> list[Said]:
     """明天党课、周五学习我都请假: one part for each event, with the day that stands before it."""
-    events = list(re.finditer(EVENT, said.text))
+    events = [found for found in re.finditer(EVENT, said.text) if said.marks.value(found[0]).event]
     kinds = {said.marks.value(found[0]).event for found in events}
-    if len(kinds) < 2 or None in kinds or len(kinds) != len(events):
+    if len(kinds) < 2 or len(kinds) != len(events):
         return [said]
+    side_by_side = each(said, EVENT)
+    if len(side_by_side) == len(events) and not any(said.marks.value(one[0]).on_friday for one in events):
+        return side_by_side
     clauses = [clause for clause in re.split("[。；\n]", said.text) if re.search(EVENT, clause)]
     if len(clauses) == len(events):
         return [said.part(clause) for clause in clauses]
+    if all(_TOLD_OF_IT.match(said.text, one.end(), other.start()) for one, other in pairwise(events)):
+        return _by_clause(said, events)
     days = list(re.finditer(DAY, said.text))
     if len(days) > 1 and days[0].start() > events[0].start():  # 支委会从周二改到周三，党日从周四改到周五
         starts = [0, *(found.start() for found in events[1:]), len(said.text)]
@@ -128,6 +138,26 @@ def each_event(said: Said) -> list[Said]:
         said.part(f"{'' if shared in piece or said.marks.value(found[0]).on_friday else shared}{piece}{tail}")
         for found, piece in zip(events, pieces, strict=True)
     ]
+
+
+_TOLD_OF_IT = phrase(".{3,}[， ]|[， ](?:顺便|会后|然后|接着|完了)")
+"""Something is said of one event before the clause of the next begins."""
+_OF_ALL = phrase("[， ][^， ]{0,4}(?:都|一起|一并|假).*")
+
+
+def _by_clause(said: Said, events: Sequence[re.Match[str]]) -> list[Said]:
+    """周三党课我开庭，周五学习要拔牙，都请假: each with its own words, what is said of all, and the day before it."""
+    text = said.text
+    of_all = _OF_ALL.search(text, events[-1].end())
+    end = of_all.start() if of_all else len(text)
+    cuts = [0, *(max(text.rfind(pause, 0, one.start()) for pause in "， ") for one in events[1:]), end]
+    day, parts = "", []
+    for (first, last), event in zip(pairwise(cuts), events, strict=True):
+        own = "".join(re.findall(DAY, text[first:last])[:1])
+        known = own or said.marks.value(event[0]).on_friday
+        parts.append(said.part(f"{'' if known else day}{text[first:last]}{text[end:]}"))
+        day = own or day
+    return parts
 
 
 def read_leaves(said: Said) -> list[Reading]:
@@ -208,11 +238,13 @@ def when(said: Said, study: bool) -> dict[str, date | None]:
         last = _after(said, said.marks.value(two[2]), first)
         if first and last and (last - first).days == 1:
             return {"from": first, "to": last}
-    length: Length | None = next((n for n in said.values(LENGTH) if n.is_several_days), None)
+    length: Length | None = next(
+        (n for n in said.part(_HAS_LASTED.sub("", said.text)).values(LENGTH) if n.is_several_days), None
+    )
     if length is not None and not said.has(_THAT_DAYS_SESSION):
         first = said.day(tense) or said.today
         return {"from": first, "to": length.last_day(first, said.calendar)}
-    day = said.session_day(said.event(), tense)
+    day = _where_it_is_asked(said).session_day(said.event(), tense)
     if day is None and said.first(DAY) is None and said.event() is not None and said.first(PART) is not None:
         day = said.today  # 我下午要开庭，学习请个假
     if day is not None and (day - said.today).days > FARTHEST:
@@ -228,6 +260,13 @@ def when(said: Said, study: bool) -> dict[str, date | None]:
     if period is not None and not (study and named is not None and named.unit == "week"):
         return {"from": date.fromisoformat(period["from"]), "to": date.fromisoformat(period["to"])}
     return {}
+
+
+def _where_it_is_asked(said: Said) -> Said:
+    """昨晚吃坏了，今天请假: of several days the one in the clause that asks, unless one stands with the session."""
+    clauses = [said.part(one) for one in re.split("[，。；！ ]", said.text) if re.search(DAY, one)]
+    asking = [one for one in clauses if asks_leave(one)]
+    return asking[0] if asking and not said.has(_THAT_DAYS_SESSION) else said
 
 
 def _study_day_among_others(said: Said, tense: Tense) -> date | None:

@@ -50,24 +50,6 @@ LENGTH = _class(MarkKind.LENGTH)
 NUMBER = _class(MarkKind.NUMBER)
 ITEM = _class(MarkKind.ITEM)
 
-_CLASSES = (NAME, BRANCH, EVENT, DAY, PERIOD, TIME, LENGTH, NUMBER)
-_CORRECTED = phrase(
-    "(?:"
-    + "|".join(
-        rf"{one}[^，。；\n\ue000-\uf8ff]{{0,4}}(?:[，。…、 \\-]|[哦噢啊呃额诶欸哎唉哟呀]|那个)+(?:不对|不是(?=[，。…、 是])"
-        "|不(?=[，。…、 ])|错了|说错了|打错了|写错了|口误|等等|等下)+"
-        rf"(?:[，。…、： ]|[哦噢啊呃额])*(?:应该是|应当是|是)?(?={one})"
-        for one in _CLASSES
-    )
-    + ")"
-)
-
-
-def as_corrected(text: str) -> str:
-    """昨天，不对，前天下午: what was taken back in the same breath is dropped [talk 17]."""
-    return _CORRECTED.sub("", text) if any(hint in text for hint in "不错误等") else text
-
-
 ANY_MARK = phrase("[\ue000-\uf8ff]")
 
 

@@ -1,152 +1,129 @@
 """Several matters in one message: 我们几分？顺便请个假 — told from what merely goes on about the same one.
 
-Where a message is cut is weighed like everything else: it is, where each part speaks for a matter of its own nearly as
-clearly as the whole speaks for one.
+Every seam of a message is weighed: by what each side would be about on its own, how clearly, and by the words at the seam.
+The weights come from the corpora (learning/seams.py).
 """
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass
-from itertools import pairwise
 
 from bot.language.intents import WRITES, Intent
-from bot.language.marks import ANY_MARK, kind_of
-from bot.language.mood import Mood, mood
+from bot.language.marks import ANY_MARK, DAY, ITEM, NAME, PERIOD, kind_of
+from bot.language.mood import mood
 from bot.language.phrase import phrase
+from bot.language.weighing import shipped
 
-MOST_PIECES, MOST_MATTERS = 8, 4
-"""A message in more pieces than these is one document."""
-FAINT, LESS = -0.25, 0.6
-"""So much must speak for the faintest of several matters, and so much less than for the whole as one."""
-HARDLY = -0.85
-"""So little at least, for a clause by itself to make it worth while to look for several."""
-FLOWS = 0.7
-"""So much more where the sentence does not end between them."""
-FINER = 0.3
-"""So much less, too, for the finer of two cuts."""
-ANOTHER = 0.3
-"""So much less where each names a day, a person or a number of its own."""
-
-BESIDES = 0.4
-"""So much less where the words say that it is another matter: 另：, 完了又……"""
+TABLE, CUT, WHOLE = "seams", "cut", "whole"
+MOST_SEAMS, LONGEST = 8, 120
+"""A message with more of them, or longer, is one document."""
+HARDLY, PLAINLY = -0.7, -0.1
+"""So much at least must speak for the matter of either side, and so much that somebody was there."""
+_WRITTEN_AT_ONCE = frozenset({Intent.CHECK_IN, Intent.LOG_STUDY})
+LEVELS = (-0.5, -0.25, 0.0, 0.25, 0.5, 0.75, 1.0)
 
 Weigh = Callable[[str], Mapping[Intent, float]]
 
-_CLAUSE = phrase("[^，。；？！\n~ ]*[，。；？！\n~ ]*")
-_LABELLED = phrase("(?:^|[\n，。；])[\u4e00-\u9fff]{2,5}：")
-_SENTENCE = phrase("[^。；？！\n]*[。；？！\n]*")
-_ENDS = phrase("[。；！？\n]|(?<=[，~ ])(?:另外|顺便|对了|还有|再|完了|然后)")
-_BESIDES = phrase("[，。； \n]*(?:另外?|还有|顺便|对了|完了|散会以?后|会后)(?!的)")
-_BARE_QUESTION = phrase(
-    "[，。 ]*(?:(?:这样|这个|那|我?看|你看|大家)?(?:行不行|可以吗|可以不|行吗|行不|算数吗|有效吗|有效不|够吗|够不够"
-    "|对吗|对不对|好吗|成不成|中不中|怎么办|是不是|是吗|合规吗|算不算))[？。啊呢 ]*"
+_SEAM = phrase(
+    "[，。；？！\n~ ]+(?=[^，。；？！\n~ ].)"
+    "|(?<=[^，。；？！\n~ ]{3})(?:(?=然后|另外|顺便|还有就是|对了|散了?会)"
+    f"|(?<=[了到意批过])(?<![挪改推延前请调移]到)(?={DAY}|{PERIOD}|{ITEM}|{NAME}的))"
 )
-_YES_OR_NO = phrase("(?:吗|了没有?|没有|过没|不|么)[啊呀呢]?[？。 ]*$")
-_ASKS_FOR_SOMETHING = phrase("谁|哪|几|多少|什么|啥|怎|还|我的|我们|假批")
-_TO_BE_SHOWN = phrase("[看查列发导报算]|告诉|给我|还[剩差欠]")
+"""A pause, or where somebody who dictates goes on without one."""
+_SENTENCE = phrase("[。；？！\n]+(?=..)")
+_LABELLED = phrase("(?:^|[\n，。；])[\u4e00-\u9fff]{2,5}：")
+_BARE_QUESTION = phrase(
+    "[，。 ](?:(?:这样|这个|那|我?看|你看|大家)?(?:行不行|可以吗|可以不|行吗|行不|算数吗|有效吗|有效不|够吗|够不够"
+    "|对吗|对不对|好吗|成不成|中不中|怎么办|是不是|是吗|合规吗|算不算))[？。啊呢 ]*$"
+)
+"""It asks for nothing of its own, and puts all in question [talk 1]: 应到5实到5，对吗."""
+_YES_OR_NO = phrase("(?:吗|了没有?|过没)[啊呀呢]?[？。 ]*$")
+_ASKS_FOR_SOMETHING = phrase("谁|哪|几|多少|什么|啥|怎|还|我的|我们|假批|够")
 _NO_MATTER = frozenset({Intent.OTHER, Intent.CONFIRM, Intent.CANCEL, Intent.REFUSE_SECRET})
 
 
 @dataclass(frozen=True, slots=True)
-class _Part:
+class Side:
+    """Some words, and what they would be about on their own."""
+
     text: str
     intent: Intent
     weight: float
 
 
+@dataclass(frozen=True, slots=True)
+class Seam:
+    before: Side
+    behind: Side
+
+    @property
+    def fainter(self) -> float:
+        return min(self.before.weight, self.behind.weight)
+
+
 def matters(text: str, weigh: Weigh) -> list[str]:
     """The texts of the matters that a marked message is about; one when it is about one thing."""
-    pieces = _pieces(text)
-    if not 1 < len(pieces) <= MOST_PIECES or any(map(_puts_all_in_question, pieces)):
+    cuts = [seam for seam in seams(text, weigh) if shipped(TABLE).best(*noticed(seam)) == CUT]
+    if not cuts:
+        return _between_two_alike(text, weigh)
+    best = max(cuts, key=lambda seam: shipped(TABLE).weighed(*noticed(seam))[CUT])
+    return [*matters(best.before.text, weigh), *matters(best.behind.text, weigh)]
+
+
+def _between_two_alike(text: str, weigh: Weigh) -> list[str]:
+    """A meeting; a talk; another meeting: no seam shows until the last sentence is left aside."""
+    ends = [found.end() for found in _SENTENCE.finditer(text)]
+    if len(ends) != 2 or len(text) > LONGEST or _YES_OR_NO.search(text):
         return [text]
-    alone = [_part(piece, weigh) for piece in pieces]
-    if len({part.intent for part in alone if part.weight > HARDLY} - _NO_MATTER) < 2:
-        return [text]
-    whole = _part(text, weigh)
-    parts = max(_cuts(pieces, weigh), key=lambda cut: _faintest(cut) + FINER * len(cut), default=[whole])
-    if _faintest(parts) > max(FAINT, whole.weight - LESS):
-        return [part.text for part in parts]
-    return [text]
+    *first, last = matters(text[: ends[-1]], weigh)
+    return [*first, *matters(last + text[ends[-1] :], weigh)] if first else [text]
 
 
-def _pieces(text: str) -> list[str]:
-    """Its clauses, or its sentences where it is long; a form (时间：… 地点：…) is one piece."""
-    if len(_LABELLED.findall(text)) > 1:
-        return [text]
-    clauses = [piece for piece in _CLAUSE.findall(text) if piece]
-    return clauses if len(clauses) <= MOST_PIECES else [piece for piece in _SENTENCE.findall(text) if piece]
-
-
-def _puts_all_in_question(piece: str) -> bool:
-    """A yes-or-no question that asks for nothing of its own [talk 1]: 应到5实到5，对吧."""
-    bare = _BARE_QUESTION.fullmatch(piece) is not None
-    return bare or (_YES_OR_NO.search(piece) is not None and _ASKS_FOR_SOMETHING.search(piece) is None)
-
-
-def _cuts(pieces: Sequence[str], weigh: Weigh) -> Iterator[list[_Part]]:
-    """Every way to make two or more matters of the pieces."""
-    known: dict[tuple[int, int], _Part] = {}
-
-    def part(start: int, end: int) -> _Part:
-        if (start, end) not in known:
-            known[start, end] = _part("".join(pieces[start:end]), weigh)
-        return known[start, end]
-
-    def from_here(start: int, before: list[_Part]) -> Iterator[list[_Part]]:
-        if start == len(pieces):
-            yield before
+def seams(text: str, weigh: Weigh) -> Iterator[Seam]:
+    """Where both sides may be about a matter, each another. A form (时间：… 地点：…) has none."""
+    if len(text) > LONGEST or len(_LABELLED.findall(text)) > 1 or _BARE_QUESTION.search(text):
+        return
+    places = [found.end() for found in _SEAM.finditer(text)]
+    if len(places) > MOST_SEAMS:
+        places = [found.end() for found in _SENTENCE.finditer(text)][:MOST_SEAMS]
+    for place in places:
+        if _YES_OR_NO.search(text) and not _ASKS_FOR_SOMETHING.search(text, place):
             return
-        for end in range(start + 1, len(pieces) + 1):
-            if (start, end) == (0, len(pieces)) or len(before) == MOST_MATTERS:
-                continue
-            next_one = part(start, end)
-            if next_one.weight > FAINT and _stands_beside(next_one, before):
-                yield from from_here(end, [*before, next_one])
-
-    return from_here(0, [])
+        behind = _side(text[place:], weigh)
+        before = _side(text[:place], weigh) if behind is not None else None
+        if before is not None and behind is not None and before.intent is not behind.intent:
+            yield Seam(before, behind)
 
 
-def _stands_beside(part: _Part, before: Sequence[_Part]) -> bool:
-    if part.intent in _NO_MATTER or (before and before[-1].intent is part.intent):
-        return False
-    if before and _belongs(part, before[-1]):
-        return False
-    both = [*before[-1:], part]
-    return len({one.intent in WRITES for one in both}) < 2 or all(
-        one.intent in WRITES or _asks(one.text) for one in both
+def _side(text: str, weigh: Weigh) -> Side | None:
+    weights = weigh(text.rstrip("，。； \n"))
+    best = max(weights, key=weights.__getitem__)
+    least = PLAINLY if best in _WRITTEN_AT_ONCE else HARDLY
+    return Side(text, best, weights[best]) if weights[best] > least and best not in _NO_MATTER else None
+
+
+def noticed(seam: Seam) -> tuple[list[str], list[str]]:
+    """The words at the seam, and the facts of both sides."""
+    before, behind = (
+        ANY_MARK.sub(lambda mark: str(kind_of(mark[0]).value), side.text.replace("\n", "/"))
+        for side in (seam.before, seam.behind)
     )
+    words = [*(f"{before[-size:]}|" for size in (1, 2, 3)), *(f"|{behind[:size]}" for size in (1, 2, 3))]
+    facts = [
+        f"{seam.before.intent} {seam.behind.intent}",
+        *(f"both above {level}" for level in LEVELS if seam.fainter > level),
+        *_of_side("before", seam.before),
+        *_of_side("behind", seam.behind),
+        *(f"each its {kind}" for kind in sorted(_kinds(seam.before) & _kinds(seam.behind))),
+    ]
+    return list(dict.fromkeys([*words, *(f">{one}" for one in behind if one in "也又再还另顺就都")])), facts
 
 
-def _belongs(part: _Part, to: _Part) -> bool:
-    """下周三开党课，主题是学党章，通知大家一声: what is said of the meeting, by itself, would be a correction or a notice."""
-    of_it = part.intent is Intent.AMEND or (part.intent is Intent.NOTIFY and "催" not in part.text)
-    one_report = {part.intent, to.intent} == {Intent.CHECK_IN, Intent.LOG_MEETING}
-    return one_report or (of_it and to.intent in _MEETINGS)
+def _of_side(name: str, side: Side) -> Iterator[str]:
+    yield f"{name} {side.intent}"
+    yield f"{name} {'writes' if side.intent in WRITES else 'reads'} {mood(side.text.rstrip('，。 '))[0].value}"
+    yield from (f"{name} above {level}" for level in LEVELS if side.weight > level)
+    yield from (f"{name} {side.intent} {kind}" for kind in sorted(_kinds(side)))
 
 
-_MEETINGS = frozenset({Intent.LOG_MEETING, Intent.PLAN_MEETING, Intent.MOVE_MEETING, Intent.CANCEL_MEETING})
-
-
-def _asks(text: str) -> bool:
-    """Beside something to be written down a question sounds like one."""
-    return _TO_BE_SHOWN.search(text) is not None or mood(text)[0] is not Mood.STATEMENT
-
-
-def _part(text: str, weigh: Weigh) -> _Part:
-    weights = weigh(text)
-    best = max(weights, key=lambda intent: weights[intent])
-    return _Part(text, best, weights[best])
-
-
-def _faintest(parts: Sequence[_Part]) -> float:
-    """How much speaks for them all; less where the sentence goes on, more where another day or person is named."""
-    weight = min(part.weight for part in parts)
-    for one, another in pairwise(parts):
-        weight -= FLOWS * (_ENDS.search(one.text[-1] + another.text[:2]) is None)
-        weight += ANOTHER * _names_another(one.text, another.text)
-        weight += BESIDES * (_BESIDES.match(another.text) is not None)
-    return weight
-
-
-def _names_another(one: str, other: str) -> bool:
-    ours, theirs = set(ANY_MARK.findall(one)), set(ANY_MARK.findall(other))
-    return not {kind_of(mark) for mark in ours - theirs}.isdisjoint(kind_of(mark) for mark in theirs - ours)
+def _kinds(side: Side) -> set[str]:
+    return {kind_of(mark).name for mark in ANY_MARK.findall(side.text)}

@@ -22,6 +22,7 @@ _SWAPPED = phrase("主持.{0,6}记录.{0,4}反|记录.{0,6}主持.{0,4}反")
 ON_ROSTER = "on_roster"
 """The slot for how many the roster expects, where another number was said: 哦那就11个 takes it over."""
 
+_WRITE_DOWN = phrase(f"(?<=[人持录讲学])(?:写|填|[改换][成为])(?={NAME})")
 _THESE_ARE_THEY = phrase("的是|只有|就是|只|不是|应该是|搞错|说错|改成|换成|不对")
 
 
@@ -29,7 +30,7 @@ def changed_meeting(said: Said, before: Slots, wanted: Sequence[str]) -> Values:
     """The meeting's slots with what was said laid over them."""
     new = said.part(without_old_values(said.text))
     topic, rest = take_topic(new)
-    told = attendance(rest).slots
+    told = attendance(rest.part(_WRITE_DOWN.sub("", rest.text))).slots
     told |= _asked_by_name(rest, told, wanted)
     slots = {**before, **_when_and_where(new, before), **_parts(told)}
     if topic is not None:
@@ -179,5 +180,7 @@ _ALONE = phrase(f"^.{{0,4}}{NUMBER}(?:个|名|位|人)*.{{0,2}}$|{NUMBER}(?:个|
 def _number_alone(said: Said, wanted: Sequence[str]) -> Values:
     """4个人: what was asked for, else how many came. 再加一句 counts nobody."""
     numbers = [int(number) for number in said.values(NUMBER)] if wanted or said.has(_ALONE) else []
+    if len(numbers) == 2 and {"due", "present"} <= set(wanted):
+        return dict(zip(("due", "present"), numbers, strict=True))
     slot = next((name for name in wanted if name in ("due", "present", "group", "observers")), "present")
     return {slot: numbers[-1]} if numbers else {}

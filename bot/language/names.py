@@ -35,6 +35,9 @@ _POSITION = phrase(
 _ON_THE_WAY = phrase(rf"(?:要|在|去|因|得)[^，。；、\n]{{0,6}}?{STATUS}")
 """慧敏要在家照顾老人: the status comes a few words later."""
 
+_BEFORE_A_GIVEN = phrase(f"{_BOUNDARY.pattern}|(?:找|剩|还有|催)$")
+_DOES = phrase("[明今昨后][天儿]|[和跟，]|还有|分别|各?谈|[打来]电话|请?的假|做?的?记录|还?没交|负责")
+"""What only a person does, or is listed with."""
 _NOT_A_NAME = {
     "周": "上下本这两每一几单双", "于": "由关对等位处终至利", "万": "千百十几", "时": "到按准及随同小", "党": "入建爱全",
     "应": "相", "和": "总", "向": "方", "任": "责", "成": "完", "方": "地对双官", "金": "资奖", "田": "农",
@@ -71,15 +74,15 @@ _LABEL = (
     "(?:请假|缺席|缺|迟到|主持人?|记录[人员]?|主讲人?|领学人?|授课人?|病假|事假|出差|未到|没来|名单"
     "|人员)[:的是有为了 ]*"
 )
-_BEFORE = rf"^|[^{_CJK}]|除了?|还有|只有|就是|其中|另外|因为|只差|就差|今儿|[{_LIST}缺差是就有]"
+_BEFORE = rf"^|[^{_CJK}]|除了?|还有|只有|就是|其中|另外|因为|只差|就差|今儿|[{_LIST}缺差是就有找]"
 _INEXACT = phrase(
     f"(?P<pre>{_BEFORE})(?P<name>[{_CJK}]{{2,4}}?)(?=(?:同志)?(?:[也都又还要在去说因]|因为"
-    rf"|(?:去|在|要|到)[\u4e00-\u9fff]{{0,3}}|封闭)?[ （]?{STATUS}|请[^，。]{{1,8}}假|、{NAME})"
+    rf"|(?:去|在|要|到)[\u4e00-\u9fff]{{0,3}}|封闭)?[ （]?{STATUS}|请[^，。]{{1,8}}假|、{NAME}|(?:各|分别)?谈[心话了])"
     rf"|(?P<pre2>{_LABEL}|{NAME}[、和跟])(?P<name2>[{_CJK}]{{2,4}}?)(?=[、，。；（） \n]|$|[{_LIST}]{NAME})"
 )
-_INEXACT_HINT = phrase(rf"{LEAVE}|{STATUS}|请.{{1,8}}假")
+_INEXACT_HINT = phrase(rf"{LEAVE}|{STATUS}|请.{{1,8}}假|谈[心话了]")
 _FUNCTION_WORDS = phrase(
-    "[我你他她它们的了在是不没有这那也都就要人个咱俺谁哪几多少吗吧呢啊]|大家|学习|会议|党课|上午|下午"
+    "[我你他她它们的了在是不没有这那也都就要人个咱俺谁哪几多少吗吧呢啊]|大家|谈[心话]|分别|单独|学习|会议|党课|上午|下午"
 )
 
 
@@ -128,7 +131,11 @@ class Directory:
 
     def _is_meant(self, text: str, at: int, words: str, people: Iterable[Person], speaker: Person) -> bool:
         before = text[at - 1] if at else ""
-        if before and before in _NOT_A_NAME.get(words[0], ""):
+        if (
+            before
+            and (len(words) < 3 or words[1] in "一二三四五六日天末")
+            and before in _NOT_A_NAME.get(words[0], "")
+        ):
             return False
         if before and before in "老小" and words[-1] in "明今昨后" and text.startswith("天", at + len(words)):
             return False  # 老张明天来不了
@@ -136,19 +143,6 @@ class Directory:
         return own or (
             len(words) > 2 and (words[0] not in _NOT_A_NAME or _BOUNDARY.search(text[:at]) is not None)
         )
-
-    def mark_elsewhere(self, text: str, speaker: Person, marks: Marks) -> str:
-        """Two-character names of other branches, which may be ordinary words (田野, 秦岭): only where names stand."""
-        for at in range(len(text) - 1):
-            words = text[at : at + 2]
-            if (
-                words in self._exact
-                and _BOUNDARY.search(text[max(0, at - 2) : at] or "")
-                and _POSITION.match(text, at + 2)
-            ):
-                mark = marks.put(MarkKind.NAME, self._said(words, speaker), words)
-                return text[:at] + mark + self.mark_elsewhere(text[at + 2 :], speaker, marks)
-        return text
 
     def mark_spoken(self, text: str, speaker: Person, marks: Marks) -> str:
         """Aliases, 老/小 and surname, given names, offices: of the sender's branch."""
@@ -212,8 +206,8 @@ class _Branch:
             at = text.find(given)
             if (
                 at >= 0
-                and _BOUNDARY.search(text[max(0, at - 2) : at])
-                and (_POSITION.match(text, at + 2) or _ON_THE_WAY.match(text, at + 2))
+                and _BEFORE_A_GIVEN.search(text[max(0, at - 2) : at])
+                and any(behind.match(text, at + 2) for behind in (_POSITION, _ON_THE_WAY, _DOES))
             ):
                 text = (
                     text[:at]

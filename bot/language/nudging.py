@@ -9,11 +9,8 @@ from bot.language.marks import BRANCH, NAME
 from bot.language.phrase import phrase
 from bot.language.said import Said, reading
 
-_NOT = phrase(
-    "(?:别|不要|不用|先不|莫|老|总|没|谁)(?:是|再|来)?(?:催|提醒|通知)|(?:催|提醒|通知)(?:我|过|给我)|(?:提醒|通知)(?:先|都)?(?:停|关|送)|^提醒我|你去"
-)
 _WHAT = (
-    ("item", phrase("整改|问题|销号")),
+    ("item", phrase("整改|问题|销号|签收|[逾超]期")),
     (
         "make_up",
         phrase("(?:没|未|欠|该|还没|要)[^，。]{0,4}补(?:学|课)?|补学|补课|补一?补|(?<!签)补(?:了|掉|上|齐)"),
@@ -27,7 +24,7 @@ _WHAT = (
 def notice(said: Said) -> list[Reading]:
     """Who is to be told, and of what: of a meeting where nothing else is named."""
     what = _what(said)
-    people = [person.name for person in said.named()] if re.search(NAME, said.text) else []
+    people = [person.name for person in _without_their_offices(said).named()]
     of_session = what in ("event", "make_up", "check_in")
     day = said.session_day(said.event(), Tense.PAST if what == "make_up" else Tense.FUTURE)
     if what == "check_in" or (what == "make_up" and day is not None and day > said.today):
@@ -42,6 +39,15 @@ def notice(said: Said) -> list[Reading]:
             branch=ALL if said.first(BRANCH) == ALL else said.branch_name(default=False),
         )
     ]
+
+
+def _without_their_offices(said: Said) -> Said:
+    """催一下四支部，让彭书记签收: their secretary, who is nobody of the speaker's branch."""
+    if said.branch_name(default=False) is None:
+        return said
+    return said.part(
+        re.sub(NAME, lambda found: "" if "书记" in said.marks.plain(found[0]) else found[0], said.text)
+    )
 
 
 def _what(said: Said) -> str:

@@ -35,6 +35,7 @@ from bot.language.slots import OF_ITEMS, fill
 from bot.language.which import facts_of
 
 MOST = 3
+SAY_YES = "需要请回复“确认”。"
 AT_ONCE, WITH_A_CARD, ONLY_READS, SMALL_TALK = 0.0, -0.5, -0.75, -0.5
 """So clearly must a matter be meant: what is written at once, what is shown first, what writes nothing.
 
@@ -64,6 +65,7 @@ _OF_THE_BOT = frozenset({Intent.PRIVACY, Intent.WHOAMI, Intent.HELP})
 """Talk about the bot itself (说话像我妈) resembles these; who means them is answered all the same."""
 
 _TO_BE_HELD = phrase(f"{TIME}|{PART}|召?开|[定搞办上学]|安排|预告|通知|集合|集中")
+_ONLY_NAMED = phrase(".{1,4}的事[儿情]?")
 _MAY_I = phrase("能不能|能否|可否|可不可以|行不行|[行好]吗|行不$|可以[吗不]|能[^，。]{1,12}[不吗]")
 
 Weights = Mapping[Intent, float]
@@ -73,6 +75,8 @@ def offer(said: Said, found: Sequence[Reading], spoken_for: Weights) -> None:
     """Ask what is meant, where `found` is not clearly it."""
     intents = {one.intent for one in found} or {Intent.OTHER}
     (intent, *more) = intents
+    if more and intents <= WRITES and not said.questions and _asks_leave_to(said):
+        said.ask(shall_i(found[0]))
     if more or intent not in spoken_for or intent in _NEVER - {Intent.OTHER}:
         return
     if intent is Intent.OTHER:
@@ -94,7 +98,7 @@ def clearness(intent: Intent, spoken_for: Weights) -> float:
 def shall_i(reading: Reading) -> str:
     """需要同意李强请假吗: of what was put as a question."""
     slots = {slot: value for slot, value in reading.slots.items() if slot != "event"}
-    return f"需要{named(Reading(reading.intent, slots))}吗？需要请回复“确认”。"
+    return f"需要{named(Reading(reading.intent, slots))}吗？{SAY_YES}"
 
 
 def _needed(said: Said, intent: Intent) -> float:
@@ -103,7 +107,7 @@ def _needed(said: Said, intent: Intent) -> float:
     needed = WITH_A_CARD if intent in CARDS else AT_ONCE
     if intent is Intent.PLAN_MEETING and not _TO_BE_HELD.search(said.text):
         needed += HARDLY_FOR_US / 2  # 明天学习的事 names a meeting, and plans none
-    if not _FOR_OTHERS.isdisjoint(facts_of(said)):
+    if _ONLY_NAMED.fullmatch(said.text) or not _FOR_OTHERS.isdisjoint(facts_of(said)):
         return needed + HARDLY_FOR_US
     return needed + ASKING * (said.puts_a_question or denies(said.words))
 

@@ -22,7 +22,7 @@ _ANSWERED_BY = {
 """The marks that answer a question for these slots."""
 _BESIDE_IT = phrase("[，。 ！、的是就吧啊那呀哦]|支部|我说|同志|应该|[这那]个")
 _NO_YES = phrase(
-    "(?:没|没有|别|莫|不要|不用)(?:让|叫|要|说过?|给我|帮我|你)*(?:登|记(?!错))|(?<!没问题)[吗么][？?]?$|[？?]$"
+    "(?:没|没有|别|莫|不要|不用)(?:让|叫|要|说过?|给我|帮我|你)*(?:登|记(?!错))|(?<!没问题)[吗么][？?]?$|[？?]$|(?<![不别])(?<!不用)[改换][成为到]|确认不了|(?:不能|没法|[先暂][不别])确认"
 )
 """刚才那个没登记吧, 我没让你登记."""
 _YES = phrase(
@@ -43,6 +43,7 @@ _BOTH = phrase("(?:算了|罢了)[，。 ]*(?:就|那就)?(?:这样|这么着)(?
 _WITH_A_TERM = frozenset({Intent.ADD_FINDING, Intent.EXTEND_ITEM, Intent.PLAN_ITEM})
 _TERM = phrase(f"^[^，。]{{0,6}}{DAY}(?:之前|以前|前)|期限[^，。]{{0,4}}{DAY}")
 """24号之前吧, while a problem with its term is on the card."""
+_WILL_FIND_OUT = phrase("等我|我先?去?(?:问问|问一?下|请示|查查|核实|核对|翻翻|商量)")
 SHORT = 24
 
 
@@ -52,6 +53,10 @@ def plainly(how: Settles, said: Said, waiting: Waiting) -> Settles:
         return Settles.ANSWER
     if not waiting.question and waiting.readings[0].intent in _WITH_A_TERM and _TERM.search(said.text):
         return Settles.AMEND
+    if how is Settles.CANCEL and _spares_some(said, waiting):
+        return Settles.AMEND
+    if how is Settles.NEW and _WILL_FIND_OUT.match(said.words):
+        return Settles.ASIDE
     if how in CHANGES and _IS_IT_DOWN.search(said.words):
         return Settles.ASIDE
     if how is Settles.CANCEL and not waiting.question and not _SAYS_NO.search(said.source.lower()):
@@ -63,6 +68,12 @@ def plainly(how: Settles, said: Said, waiting: Waiting) -> Settles:
     if not waiting.question and _YES.fullmatch(normalize("NFKC", said.source).lower()):
         return Settles.CONFIRM
     return Settles.ASIDE if how is Settles.CONFIRM and _NO_YES.search(said.words) else how
+
+
+def _spares_some(said: Said, waiting: Waiting) -> bool:
+    """周建平不用催: a no to him, not to reminding the others."""
+    card, named = waiting.readings[0], {one.person.name for one in said.values(NAME) if one.person}
+    return card.intent is Intent.NOTIFY and bool(named) and named < set(card.slots.get("names", ()))
 
 
 def _is_just_the_answer(said: Said, waiting: Waiting) -> bool:

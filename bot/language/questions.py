@@ -8,7 +8,7 @@ from bot.language.phrase import phrase
 # ---------------------------------------------------------------------- points
 
 _WHY = phrase(
-    "为什么|为啥|凭啥|凭什么|咋(?:个|就)?扣|怎么扣|因为[啥什]|扣在哪|扣了哪|哪里扣|哪儿扣|扣了?什么|明细|扣分(?:情况|项|原因)"
+    "为什么|为啥|凭啥|凭什么|咋(?:个|就)?扣|怎么扣|因为[啥什]|扣在?(?:哪|什么|啥)|扣了哪|哪里扣|哪儿扣|扣了?什么|明细|扣分(?:情况|项|原因)"
 )
 _PICTURE = phrase("图")
 _NOT_HELD = phrase("不开|没开|不搞|不上|少开|缺")
@@ -52,8 +52,16 @@ def by_when(text: str, today: date) -> date:
 # ---------------------------------------------------------------------- what is not written down
 
 _PAPERS = phrase(
-    "心得|笔记|材料|申请书|思想汇报|作业|[交写填](?:了|过|齐|完)*(?:没|吗|的|[？。]|$)|(?:没|未)[交写填]"
+    "心得|述职|总结|笔记|材料|申请书|思想汇报|作业|[交写填](?:了|过|齐|完)*(?:没|吗|的|[？。]|$)|(?:没|未)[交写填]"
 )
+
+
+_OF_MEETINGS = phrase("[会课学到来签开缺假勤登漏差齐完迟]|参加|党日|活动|组织生活|情况|进度|动静|落后|人数")
+
+
+def about_meetings(text: str) -> bool:
+    """Whether a list of meetings, or of who came, can be the answer at all."""
+    return _OF_MEETINGS.search(text) is not None
 
 
 def about_papers(text: str) -> bool:
@@ -75,6 +83,10 @@ def about_everybodys_attendance(text: str) -> bool:
 _UNDECIDED = phrase("(?:没有?|未|待|等(?:着|我|您|待)*)(?:我|您)?(?:批|审批|处理|同意|点头)(?!准的假)|批没批")
 
 
+def about_overdue(text: str) -> bool:
+    return re.search("[逾超过]了?期|超时", text) is not None
+
+
 def about_undecided(text: str) -> bool:
     """有谁请假还没批的: only what waits for a word."""
     return _UNDECIDED.search(text) is not None
@@ -84,7 +96,7 @@ def about_undecided(text: str) -> bool:
 
 _DECISIONS = (
     ("election", phrase("选举|换届|改选|补选|差额|投票选")),
-    ("admission_vote", phrase("接收|发展党员|预备党员|转正|入党|吸收")),
+    ("admission_vote", phrase("接收|发展党员|(?:表决|讨论|通过)[^，。？]*预备党员|转正|入党|吸收")),
     ("committee", phrase("支委会|支部委员会|委员会|支委")),
     ("assembly_vote", phrase("表决|决议|党员大会|支部大会|投票|通过|开会|到会|人数|法定|半数")),
 )

@@ -53,7 +53,7 @@ _DONE = phrase(
 )
 _NOT_DONE = phrase(
     "(?:还|都|也|一直|就)?(?:没有?|未|尚未|冇)(?:能|来得及|人|全部?|怎么|开始|完全)?(?:整改|改|弄|补|完成|做|处理"
-    "|落实|解决|提交|动|搞|装|贴|挂|到位)|不是.{0,8}(?:改|弄|整改)[好完]|(?:正在|在)(?:整改|改|弄|办|做|补)|改不了"
+    "|落实|解决|提交|动|搞|装|贴|挂|到位)|不是.{0,8}(?:改|弄|整改)[好完]|(?:正在?|在)(?:整改|改|弄|办|做|补)|改不了"
     "|(?:准备|打算|计划|争取|马上就?|尽快|一定|保证|回头|明天|下周)(?:再|就|去|把)?(?:改|整改|弄|补|落实)"
 )
 _SIGNS = phrase(
@@ -96,12 +96,13 @@ _OF_SOMEBODY = phrase(
 
 def decision(said: Said, intent: Intent) -> list[Reading]:
     """Whose request, and for what: a name alone is for leave, a number alone for more time."""
-    what = next((code for code, words in _WHAT if words.search(said.words)), None)
+    of_it = said.up_to(_OF_LEAVE).words  # 假同意了，回来补学: what follows is a condition
+    what = next((code for code, words in _WHAT if words.search(of_it)), None)
     wanted = items(said) if what in (None, "extension") else []
     numbers: list[int | None] = [item for item in wanted if isinstance(item, int)]
     people = said.named() if re.search(NAME, said.text) else []
     for_all = said.has(_ALL) and not said.has(_OF_SOMEBODY)
-    what = what or ("extension" if numbers else "leave" if people else None)
+    what = what or ("extension" if numbers else "leave" if people or for_all else None)
     if what is None:
         said.ask("请问批的是哪一件？")
     return [
@@ -158,10 +159,28 @@ def _by_item(said: Said) -> list[str]:
 
 def item_action(said: Said, intent: Intent) -> list[Reading]:
     """What is known to be done about an item: which one, and what is said beside it."""
-    pattern, more = next((pattern, more) for one, pattern, more in _ACTIONS if one is intent)
     parts = _by_item(said)
-    pieces = [said.part(part) for part in parts] if len(parts) > 1 else [said]
-    return [one for piece in pieces for one in _readings(piece, intent, pattern.search(piece.text), more)]
+    if len(parts) < 2:
+        return _done_about(said, [intent])
+    alike = next((deeds for deeds in _OF_ONE_HAND if intent in deeds), ())
+    return [one for part in parts for one in _done_about(said.part(part), [*alike, intent])]
+
+
+_OF_ONE_HAND = (
+    (Intent.RETURN_ITEM, Intent.VERIFY_ITEM),
+    (Intent.OBJECT_ITEM, Intent.EXTEND_ITEM, Intent.SUBMIT_ITEM, Intent.ACKNOWLEDGE_ITEM),
+)
+"""6号通过，7号退回: what the same person does, each with an item of its own."""
+
+
+def _done_about(said: Said, deeds: Sequence[Intent]) -> list[Reading]:
+    """The first of the deeds that the words name, else the last."""
+    known = {deed: (pattern, more) for deed, pattern, more in _ACTIONS}
+    deed = next((one for one in deeds if said.has(known[one][0])), deeds[-1])
+    if len(deeds) > 1 and deed is Intent.SUBMIT_ITEM and _NOT_DONE.search(said.words):
+        return []
+    pattern, more = known[deed]
+    return _readings(said, deed, pattern.search(said.text), more)
 
 
 def _readings(

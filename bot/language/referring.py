@@ -30,6 +30,11 @@ def can_come_after_all(said: Said) -> bool:
     return len(said.words) <= LONG and not said.puts_a_question and _CAN_COME.search(said.words) is not None
 
 
+def of_problem(text: str) -> bool:
+    """刚才下的1号问题撤回: never a leave or a meeting instead."""
+    return re.search("(?<![有没点])问题|整改|验收|销号", text) is not None
+
+
 def of_leave(text: str) -> bool:
     """请假撤回, 不请了, 撤了 我去了: what is taken back is a leave."""
     if "签" in text:  # 签到点错了，撤了吧

@@ -1,5 +1,6 @@
 """Reports and plans of meetings (log_meeting, plan_meeting) [talk 2, 3, 10, 11]."""
 
+import re
 from collections.abc import Sequence
 
 from bot.domain.activity import EVENT_NAMES, Event
@@ -9,7 +10,7 @@ from bot.language.attendance import WhoCame
 from bot.language.days import Tense
 from bot.language.events import EventSaid
 from bot.language.held import began, held_on, lasted
-from bot.language.intents import Asked, Choice, Intent, Reading
+from bot.language.intents import Asked, Choice, Intent, Reading, Slots
 from bot.language.marks import DAY, EVENT, NAME, NUMBER, PART
 from bot.language.mood import Mood, denies
 from bot.language.phrase import phrase
@@ -49,11 +50,19 @@ def read_report(said: Said, *, surely: bool = False) -> list[Reading]:
     topic, without_topic = take_topic(said)
     found = sessions(without_topic)
     if len(found) == 1:
-        one = _report(Gathering(found[0].event or said.event(), found[0].group, said), said, surely)
+        one = _report(
+            Gathering(found[0].event or _unnamed(said, without_topic), found[0].group, said), said, surely
+        )
         return [] if one is None else [one]
     merged = len({session.said.text for session in found}) == 1
     readings = [_report(session, said, surely) for session in found]
     return [_of_its_own(one, found, topic) if merged else one for one in readings if one is not None]
+
+
+def _unnamed(said: Said, without_topic: Said) -> EventSaid | None:
+    """二组其实开了，学习党章: what a group holds is its meeting, whatever was studied there."""
+    held = said.group() is not None and re.search("开[了过的]", without_topic.text)
+    return EventSaid(Event.GROUP_MEETING) if held else said.event()
 
 
 def _of_its_own(one: Reading, found: Sequence[Gathering], topic: Topic | None) -> Reading:
@@ -75,6 +84,8 @@ def _report(session: Gathering, whole: Said, surely: bool) -> Reading | None:
     event = session.event
     code = event.event.value if event is not None and event.event is not None else None
     come = tallied(said)
+    if _too_many_votes(come.slots):
+        said.ask("票数比实到的人还多，请核对。")
     if not come.is_said:
         held = code is not None and (_is_report(said, event.event if event else None) or _counts(said, come))
         if not (surely or held):
@@ -104,6 +115,11 @@ def _report(session: Gathering, whole: Said, surely: bool) -> Reading | None:
     if lacking is not None:
         said.questions.append(lacking)
     return meeting
+
+
+def _too_many_votes(slots: Slots) -> bool:
+    present = slots.get("due") if slots.get("present") == "all" else slots.get("present")
+    return isinstance(present, int) and sum(slots.get(part, 0) for part in ("yes", "no", "abstain")) > present
 
 
 def _own_group(said: Said, event: EventSaid | None) -> int | None:

@@ -31,7 +31,7 @@ _CLAUSE = phrase("[^，。；？！\n]+")
 _IN_ALL = phrase(f"(?:[一总]共|合计|加起来|准确说|[，。 ]算)(?:是|学了|有)?({LENGTH})")
 _DAY_OF_EVENT = phrase(f"({DAY})(?:{PART}|{TIME}|的|[那这]个?[天次场堂]?)*{EVENT}")
 _FROM_ONE_TO_ANOTHER = phrase(f"({PERIOD}|{DAY})(?:到|至|[-~—、，和])({PERIOD}|{DAY})")
-_STILL = phrase("(?:还|都还|也还)?(?:欠|差|剩|缺)(?!席)")
+_STILL = phrase("(?:还|都还|也还)?(?:欠|差|剩|缺)(?!席)|了|结案|冲|忙|事多|案子")
 _LIMIT = phrase("之?前|以前")
 _OUR_GROUP = phrase("(?:我们|咱们?|我|俺们?|本)(?:党)?(?:小)?组(?!织)")
 _GROUP_OF = phrase(
@@ -128,6 +128,9 @@ class Said:
         said = self._day_said()
         return None if said is None else said.on(self.today, tense, self.calendar)
 
+    def names_a_day(self) -> bool:
+        return self._day_said() is not None
+
     def _day_said(self) -> Day | None:
         of_event = _DAY_OF_EVENT.search(self.text)
         found = [mark for mark in re.finditer(DAY, self.text) if not self._is_until_then(mark)]
@@ -139,7 +142,8 @@ class Said:
     def _is_until_then(self, mark: re.Match[str]) -> bool:
         """年底还欠啥: no day of anything."""
         ends = self.marks.plain(mark[0]) in ("年底", "年末", "月底")
-        return ends and _STILL.match(self.text, mark.end()) is not None
+        is_a_limit = self.text[: mark.start()].endswith(("到", "至", "在"))
+        return ends and not is_a_limit and _STILL.match(self.text, mark.end()) is not None
 
     def resolve(self, said: Day, tense: Tense) -> date | None:
         day = said.on(self.today, tense, self.calendar)
@@ -171,6 +175,8 @@ class Said:
         period: DaySpan | None = self.first(PERIOD)
         if period is not None:
             first, last = period.span(self.today, tense)
+            if period.unit != "year" and re.search(f"{PERIOD}(?:以来|至今|到现在)", self.text):
+                last = max(last, self.today)
             return {"from": first.isoformat(), "to": last.isoformat()}
         day = self.day(tense)
         return None if day is None else {"from": day.isoformat(), "to": day.isoformat()}

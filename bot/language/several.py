@@ -35,7 +35,7 @@ class Gathering:
 
 def sessions(said: Said) -> list[Gathering]:
     """One session for each event, or for each group of one event; the words after a mention belong to it."""
-    said = _without_mere_study(said)
+    said = _without_mere_study(_without_count_of_groups(said))
     mentions = [said.marks.value(found[0]) for found in re.finditer(EVENT, said.text)]
     own = [mention for mention in mentions if mention.event is not None]
     events = list(dict.fromkeys(mention.event for mention in own))
@@ -59,6 +59,12 @@ def sessions(said: Said) -> list[Gathering]:
             replace(session, event=event) for session in _split(said, lambda clause: _group_in(said, clause))
         ]
     return [Gathering(own[0] if own else None, said.group(), said)]
+
+
+def _without_count_of_groups(said: Said) -> Said:
+    """俩组都开了: two of them, not the second."""
+    text = _GROUP.sub(lambda found: "" if said.marks.plain(found[1]) in "俩仨两" else found[0], said.text)
+    return said if text == said.text else said.part(text)
 
 
 def _each_group(session: Gathering) -> list[Gathering]:

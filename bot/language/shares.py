@@ -4,7 +4,7 @@ import re
 
 from bot.language.days import Tense
 from bot.language.headcount import EVERYONE, head_count
-from bot.language.marks import DAY, EVENT, NUMBER, MarkKind
+from bot.language.marks import DAY, EVENT, NAME, NUMBER, MarkKind
 from bot.language.phrase import phrase
 from bot.language.said import Said
 
@@ -51,4 +51,6 @@ def _may_be_its_day(said: Said, found: re.Match[str], parts: tuple[int, int], ha
         return True
     day = said.marks.value(found[1]).on(said.today, Tense.PAST, said.calendar)
     recent = day is not None and 0 <= (said.today - day).days <= RECENT
+    if re.search(NAME, said.text) and parts[1] - parts[0] == len(re.findall(NAME, said.text)):
+        return False  # 8/9 潘刚缺
     return recent and (parts[0] != parts[1] or EVERYONE.search(said.text) is not None)

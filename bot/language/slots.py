@@ -21,13 +21,13 @@ from bot.language import (
     study,
     todo,
 )
-from bot.language.apart import each, each_dated_length
+from bot.language.apart import each, each_clause, each_dated_length
 from bot.language.days import Tense
 from bot.language.home_study import at_home_instead
 from bot.language.intents import Choice, Intent, Reading
 from bot.language.item_matters import belonging, item_matter, names_an_objection, objection_settled
 from bot.language.items import as_days
-from bot.language.marks import BRANCH, EVENT, NAME
+from bot.language.marks import BRANCH, DAY, EVENT, ITEM, NAME, PERIOD
 from bot.language.phrase import phrase
 from bot.language.rectification import decision, item_action
 from bot.language.said import Said, reading
@@ -46,12 +46,32 @@ def _apart(kind: str, fill_one: Fill) -> Fill:
     return lambda said: [one for part in each(said, kind) for one in fill_one(part)]
 
 
+def _by_clause(fill_one: Fill, *marks: str) -> Fill:
+    """The same of several that have a clause each."""
+    return lambda said: [one for part in each_clause(said, *marks) for one in fill_one(part)]
+
+
 def _each_meeting(said: Said) -> list[Said]:
     """What is studied at a meeting (主题是学习党章) is no meeting beside it."""
     topic, rest = take_topic(said)
     if topic is not None and len({event.event for event in rest.values(EVENT)}) == 1:
         return [said]
     return [one for part in study.each_session(said) for one in leave.each_event(part)]
+
+
+def _plans(said: Said) -> list[Reading]:
+    """What follows on the same day is in the same room, unless another is named."""
+    first, *others = map(reports.plan, _each_meeting(said))
+    room = {"place": first.slots["place"]} if "place" in first.slots else {}
+    return [
+        first,
+        *(
+            Reading(one.intent, {**room, **one.slots})
+            if one.slots.get("date") == first.slots.get("date")
+            else one
+            for one in others
+        ),
+    ]
 
 
 def _each_study(said: Said) -> list[Said]:
@@ -126,7 +146,7 @@ def _of_item(intent: Intent) -> Fill:
 
 
 def _on_item(intent: Intent) -> Fill:
-    return lambda said: item_matter(said, intent)
+    return _by_clause(lambda said: item_matter(said, intent), ITEM, NAME)
 
 
 def _decided(intent: Intent) -> Fill:
@@ -141,14 +161,14 @@ FILLS: Mapping[Intent, Fill] = {
     ),
     Intent.LEAVE: _leaves,
     Intent.LOG_MEETING: lambda said: reports.read_report(said, surely=True),
-    Intent.PLAN_MEETING: _each(_each_meeting, reports.plan),
+    Intent.PLAN_MEETING: _plans,
     Intent.MOVE_MEETING: _each(leave.each_event, changes.move),
     Intent.CANCEL_MEETING: _each(leave.each_event, changes.called_off),
     Intent.AMEND: _changed,
     Intent.REVOKE: lambda said: [revoking.revoke(said)],
-    Intent.LOG_TALK: activities.talk,
+    Intent.LOG_TALK: _by_clause(activities.talk, f"{DAY}.*{NAME}.*[谈聊]"),
     Intent.LOG_ACTIVITY: lambda said: [one for part in each_dated_length(said) for one in activities.activity(part)],
-    Intent.LOG_DUES: activities.dues,
+    Intent.LOG_DUES: _by_clause(activities.dues, f"{PERIOD}.*[齐差]"),
     Intent.LOG_ROOM: registers.room,
     Intent.LOG_BALLOTS: registers.ballots,
     Intent.LOG_TERM: registers.term_matter,

@@ -106,12 +106,12 @@ def _clock(n: int) -> str:
     """One time of day, its groups numbered so that a range can hold two."""
     return (
         rf"(?:(?P<part{n}>{_PART})的?\ ?)?(?:(?P<h{n}>\d{{1,2}}):(?P<m{n}>\d{{2}})(?!\d)"
-        rf"|(?P<H{n}>{_HOUR})(?:点(?!{_NOT_A_POINT})|时(?![候间常]))(?:钟|整)?"
+        rf"|(?P<H{n}>{_HOUR})(?:点(?!{_NOT_A_POINT}|(?<=[给打].点)[一二三四五六七八九](?!十))|时(?![候间常]))(?:钟|整)?"
         rf"(?P<M{n}>半|[一三]刻|[零过]?(?:\d{{1,2}}|[{CHINESE}]{{1,3}})分?(?![个人名楼层组支党\d]))?)"
     )
 
 
-TIME = rf"{_clock(1)}(?:\ ?(?:到|至|[-~—–]+)\ ?{_clock(2)})?"
+TIME = rf"{_clock(1)}(?:\ ?(?:(?:一直)?[讲学干忙开搞]?到|至|[-~—–]+)\ ?{_clock(2)})?"
 """Pattern of a time of day or a range of two, to be compiled with re.VERBOSE."""
 
 _AFTERNOON = phrase("中午|正午|午后|下午|傍晚|晚|夜")

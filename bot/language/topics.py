@@ -21,8 +21,8 @@ _LABELLED = phrase(
     f"|没|错)(?:的话|就|应该?|也)*(?:是|为|叫做?|改一?下，是|改[成为]?|换[成为]|[加补写定](?:上|成|为|个|一?下)*)?[：: ]*(?:是|为)?{_BODY.format('t')}{_END}"
 )
 _DECIDED = phrase(
-    "(?P<verb>研究部署|研究讨论|学习讨论|传达学习|学习传达|集体学习|研究|讨论|传达|部署|安排|听取|通过|审议|选举"
-    "|表决|通报|观看|参观(?!了?$)|围绕|重温|交流|商量|商议|商讨|议一?议|议(?=了|的是)|研讨|定了?(?!在|于|到|为)"
+    "(?P<verb>研究部署|研究讨论|学习讨论|传达学习|学习传达|集体学习|研究|讨论|传达|部署|安排(?!.个?会)|听取|通过|审议|选举"
+    "|表决(?!结果|情况|[：赞同]|.票)|通报|观看|参观(?!了?$)|围绕|重温|交流|商量|商议|商讨|议一?议|议(?=了|的是)|研讨|定了?(?!在|于|到|为)"
     f"|讲(?!课|党课|话|评|座|人|师))(?:了|的是|的|一下)?{_BODY.format('t')}{_END}"
 )
 _STUDIED = phrase(
@@ -30,13 +30,17 @@ _STUDIED = phrase(
     f"|{EVENT}(?:了|的是|的|完了?)|(?:学|看|读)(?={LENGTH})|(?<=打卡)[，：: ]?|材料(?:是|为)"
     f"|{EVENT}(?={LENGTH}))(?:{LENGTH}的?)?{_BODY.format('t')}{_END}"
 )
+_STUDIED_THERE = phrase(
+    f"(?<=[， ])(?P<verb>{EVENT}|学)(?P<t>[^，。；\n ]{{0,20}}(?:精神|讲话|条例|准则|党章|党史|规定|思想|报告|法典?))(?=[，。； ]|$)"
+)
+"""…陈立主持，学习党章，9人全到: what was done at a meeting that has been named before."""
 _AT_THE_END = phrase(
     f"[到齐来席假了。][，。 ](?:就是|关于)?(?P<t>(?![有没无])[^，。；\n ]{{0,24}}(?:工作|精神|讲话|总结|规划|计划|方案|条例|准则|党章|纪律|建设|事项|问题|{EVENT}))[。 ]*$"
 )
 """5个人都到了，三季度工作: behind who came, in the words of an agenda."""
 _TITLE = phrase("《(?P<t>[^》\n]{1,60})》")
 _PARTY_WORK = phrase(
-    "(?:研究|部署|安排|谋划|讨论|审议|分析)[^，。；]{0,16}党(?:建|的建设)"
+    "(?:研究|部署|安排|谋划|听取|讨论|审议|分析)[^，。；]{0,16}党(?:建|的建设)"
     "|党(?:建|的建设)[^，。；]{0,10}(?:研究|部署|安排|谋划)"
 )
 _NOT_A_TOPIC = phrase(
@@ -51,7 +55,7 @@ _EDGES = phrase(
 
 _MARKED = "".join(kind[1:-1] for kind in (NAME, EVENT, DAY, PART, TIME, LENGTH))
 PLACE = phrase(
-    rf"(?:会议)?地点(?:改|换|变更|定)?(?:是|在|为|到)?[：: ]*(?P<a>[^，。；\n ：]{{1,24}})"
+    rf"(?:会议)?(?<!同一)(?<!原)地点(?:也|还|都|就|应该)*(?:改|换|变更|定|[补加写]上?)?(?:是|在|为|到|成)*[：: ]*(?P<a>[^，。；\n ：]{{1,24}})"
     rf"|(?:^|[^\u4e00-\u9fff{NAME[1:-1]}现存]|我们|大家|都|统一|一起|支部|到|定|还是|全体)在(?!家|外地|岗|线|职|座|场"
     rf"|校|会上|这|那里)(?P<b>[^，。；\n ：{_MARKED}]{{2,20}}?)(?=召开|举行|开|集合|搞|上课|上|举办|进行|学|看|听|做"
     rf"|参加|讲|组织|，|。|；|\n| |{EVENT}|$)"
@@ -73,7 +77,7 @@ _WENT_TO_DO = phrase(
 """去社区普法: what is done there; where they meet is said beside it."""
 _MEET_AT = phrase(rf"(?P<p>[\u4e00-\u9fff{NUMBER[1:-1]}]{{2,10}}?)(?:集合|碰头|会合)")
 _IS_THE_TOPIC = phrase(
-    "(?:^|[，。 ])(?P<t>[^，。 ]{2,24}?)(?:才|就)?是(?:活动|会议)?(?:主题|内容|议题|题目)(?=[，。 ]|$)"
+    "(?:^|[，。 ])(?P<t>[^，。 ]{2,24}?)(?:才|就)?是(?:活动|会议|[\ue400-\ue5ff]的)?(?:主题|内容|议题|题目)(?=[，。 ]|$)"
 )
 
 
@@ -104,6 +108,13 @@ def take_topic(said: Said, *, studied: bool = False) -> tuple[Topic | None, Said
                 return Topic(text, party_work), said.part(
                     _without_more(rest) if pattern is _LABELLED else rest
                 )
+    there = _STUDIED_THERE.search(said.text)
+    if (
+        there
+        and said.plain(there["verb"]) in "学习"
+        and re.search(f"{EVENT}|小组", said.text[: there.start()])
+    ):
+        return Topic(_readable(said, there[0]), False), said.part(said.text.replace(there[0], ""))
     last = _AT_THE_END.search(said.text) if counts_people(said.text) else None
     if (
         last is not None
@@ -114,6 +125,8 @@ def take_topic(said: Said, *, studied: bool = False) -> tuple[Topic | None, Said
     doing = _WENT_TO_DO.search(said.text) if said.event_code() == Event.THEME_DAY else None
     if doing is not None and PLACE.search(doing[0]) is None:
         return Topic(_readable(said, doing["t"]), False), said.part(said.text.replace(doing[0], "，"))
+    if doing is not None:
+        return Topic(_readable(said, doing["t"]), False), said
     title = _TITLE.search(said.text)
     if title is not None:
         return Topic(_readable(said, title["t"]), False), said.part(said.text.replace(title[0], "，"))
@@ -128,8 +141,8 @@ def counts_people(text: str) -> bool:
 def _is_of_another(said: Said, found: re.Match[str], pattern: re.Pattern[str]) -> bool:
     """支委会议了民主评议, 党员大会，主题是民主评议: one meeting may be what another is about."""
     about, rest = found["t"], said.text[: found.start()] + said.text[found.end() :]
-    named = re.fullmatch(EVENT, about) is not None and re.search(EVENT, rest) is not None
-    return named and (pattern is _LABELLED or found["verb"] in _TALKED_OVER)
+    named = re.fullmatch(f"(?:{DAY}的?)?{EVENT}", about) is not None and re.search(EVENT, rest) is not None
+    return named and (pattern is _LABELLED or found.groupdict().get("verb") in _TALKED_OVER)
 
 
 _TALKED_OVER = (
@@ -171,5 +184,5 @@ def place(said: Said) -> str | None:
     return where if where and not _NO_PLACE.search(where) else None
 
 
-_NO_PLACE = phrase(f"(?:{away.REASON})(?!.*[室心楼馆厅处所园])|不了|不成|不开")
+_NO_PLACE = phrase(f"(?:{away.REASON})(?!.*[室心楼馆厅处所园])|不了|不成|不开|不[变动改]|照[旧常]|一样|同上")
 """What somebody is away for: 在窗口值班, 去送达文书, 去不了."""

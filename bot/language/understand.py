@@ -1,19 +1,22 @@
 """From a message to what it says: marked, cut into its matters, each judged; and what it is to what waits for an answer."""
 
+import re
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime
 from functools import cache
 
 from bot.domain.calendar import WorkCalendar
-from bot.domain.people import Branch, Person, Roster
+from bot.domain.people import Person, Roster
 from bot.domain.standard import Standard
 from bot.language.branches import BranchNames
-from bot.language.card_matters import changes_it, moves, still_wanted
+from bot.language.card_changes import complete, only_new_values, with_changes
+from bot.language.card_matters import changes_it, still_wanted
+from bot.language.corrections import as_corrected
 from bot.language.dates import mark_dates
 from bot.language.events import mark_events
-from bot.language.filling import filled, in_words
 from bot.language.findings import findings, lists_findings
+from bot.language.gists import may_have_one, refined
 from bot.language.intents import (
     BLANK,
     Asked,
@@ -28,9 +31,9 @@ from bot.language.intents import (
 from bot.language.items import mark_items
 from bot.language.judging import judged
 from bot.language.kinds import kind
-from bot.language.marks import ANY_MARK, MarkKind, Marks, as_corrected
+from bot.language.marks import BRANCH, MarkKind, Marks
 from bot.language.materials import cited, link_in, names_material, of_material
-from bot.language.matters import matters
+from bot.language.matters import Weigh, matters
 from bot.language.mood import (
     Mood,
     forwarded,
@@ -42,11 +45,10 @@ from bot.language.normalise import as_meant, as_restarted, clean, without_pictur
 from bot.language.numbers import mark_numbers
 from bot.language.offering import guesses, picked, taken
 from bot.language.plain_answers import plainly, several
-from bot.language.reports import what_lacks
 from bot.language.resolving import without_outcome
 from bot.language.said import Said, reading
 from bot.language.secrecy import must_not_enter
-from bot.language.settling import chosen, offered, settles, tells_who_came, wanted
+from bot.language.settling import chosen, offered, settles, tells_who_came
 from bot.language.subjects import Subjects
 from bot.language.tables import as_sentences
 from bot.language.talk import settled
@@ -102,6 +104,11 @@ class Reader:
             self._refrains[anywhere] = known
         return known
 
+    def closely(self, text: str, speaker: Person, at: datetime) -> Understanding:
+        """The same, or more exactly what is wanted where the intents have no name for it: what a conversation goes by."""
+        read = self.read(text, speaker, at)
+        return refined(self.whole(text, speaker, at), read) if may_have_one(text, read) else read
+
     def _anywhere(self, text: str, speaker: Person, at: datetime) -> Position:
         """Everything that words take their meaning from where they are about no branch; nothing where they may be."""
         branch, marks = self._roster.branch(speaker.branch), Marks()
@@ -142,10 +149,11 @@ class Reader:
             return _found([studied], whole)
         if lists_findings(whole):
             return _found(findings(whole), whole)
-        weigh = cache(lambda text: likely(_in_its_mood(whole, text, [])))
+        weigh = weigher(whole)
         found: list[Reading] = []
         for text in matters(whole.text, weigh):
-            readings = judged(_in_its_mood(whole, text, whole.questions), weigh(text))
+            weights = weigh(text if text == whole.text else text.rstrip("，。； \n"))
+            readings = judged(_in_its_mood(whole, _with_their_branch(text, whole), whole.questions), weights)
             found += _of_the_same_item(readings, found, whole.questions)
         return _found(with_notice(found, whole.words) or [self._small_talk(whole)], whole)
 
@@ -201,18 +209,20 @@ class Reader:
         whole = self.whole(text, speaker, at)
         who_came = tells_who_came(whole, waiting)
         if who_came is not None:
-            return _changed(Settles.AMEND, self.marked(who_came, speaker, at), waiting)
+            return with_changes(Settles.AMEND, self.marked(who_came, speaker, at), waiting)
         if asks_for_notice(text) and with_notice(waiting.readings, text) != list(waiting.readings):
             return Settled(Settles.AMEND, waiting.readings)
         kept = still_wanted(whole, waiting)
         if kept:
-            return _complete(Settles.AMEND, kept, whole.branch)
+            return complete(Settles.AMEND, kept, whole.branch)
         if changes_it(whole, waiting):
-            changed = _changed(Settles.AMEND, whole, waiting)
+            changed = with_changes(Settles.AMEND, whole, waiting)
             return Settled(Settles.ASIDE) if changed.readings == waiting.readings else changed
         alone = self.read(text, speaker, at)
         said = self.marked(text, speaker, at)
         how = plainly(settles(text, said, alone, waiting), said, waiting)
+        if how in (Settles.ASIDE, Settles.CONFIRM) and only_new_values(whole, waiting):
+            how = Settles.AMEND
         if how is Settles.ANSWER and _says_it_again(alone, waiting):
             how = Settles.NEW
         to_an_offer = picked(text, how, alone, waiting, said.branch)
@@ -223,7 +233,7 @@ class Reader:
         if how is Settles.CONFIRM:
             return Settled(how, waiting.readings)
         if how is Settles.AMEND:
-            return _changed(how, said, waiting)
+            return with_changes(how, said, waiting)
         return self._answered(text, said, waiting) if how is Settles.ANSWER else Settled(how)
 
     def _answered(self, text: str, said: Said, waiting: Waiting) -> Settled:
@@ -234,7 +244,7 @@ class Reader:
         if len(named) == 1:
             sentence = waiting.name_into.replace(BLANK, named[0].name)
             return self._meant(sentence, said.speaker, said.at)
-        return _changed(Settles.ANSWER, said, waiting)
+        return with_changes(Settles.ANSWER, said, waiting)
 
     def _chosen(self, choice: Choice, speaker: Person, at: datetime, waiting: Waiting) -> Settled:
         of_an_offer = taken(choice, self._roster.branch(speaker.branch))
@@ -245,8 +255,8 @@ class Reader:
         if choice.slots:
             first, *others = waiting.readings
             laid_over = Reading(first.intent, {**first.slots, **choice.slots})
-            return _complete(Settles.ANSWER, (laid_over, *others), self._roster.branch(speaker.branch))
-        return _changed(Settles.ANSWER, self.marked(choice.label, speaker, at), waiting)
+            return complete(Settles.ANSWER, (laid_over, *others), self._roster.branch(speaker.branch))
+        return with_changes(Settles.ANSWER, self.marked(choice.label, speaker, at), waiting)
 
     def _meant(self, sentence: str, speaker: Person, at: datetime) -> Settled:
         """What was said first, with the one word put right that was asked about."""
@@ -271,7 +281,7 @@ class Reader:
         text = mark_items(text, marks)
         text = mark_dates(text, marks)
         text = self._people.mark_inexact(text, speaker, marks)
-        text = as_corrected(mark_numbers(text, marks))
+        text = as_corrected(mark_numbers(text, marks), marks)
         branch = self._roster.branch(speaker.branch)
         return Said(
             text,
@@ -287,6 +297,11 @@ class Reader:
         )
 
 
+def weigher(whole: Said) -> Weigh:
+    """What speaks for each intent in any part of a message; each part is weighed once."""
+    return cache(lambda text: likely(_in_its_mood(whole, text, [])))
+
+
 def _of_the_same_item(
     readings: Sequence[Reading], before: Sequence[Reading], questions: list[Asked]
 ) -> Sequence[Reading]:
@@ -296,6 +311,12 @@ def _of_the_same_item(
         return readings
     questions.pop()
     return [Reading(one.intent, {"item": item, **one.slots}) for one in readings]
+
+
+def _with_their_branch(text: str, whole: Said) -> str:
+    """十四支部几分，他们有没有超期的: the branch that was named in a matter before."""
+    named = re.findall(BRANCH, whole.text.partition(text)[0]) if "他们" in text else []
+    return text.replace("他们", named[-1], 1) if named else text
 
 
 def _only_reads(alone: Understanding) -> bool:
@@ -316,55 +337,6 @@ def _says_it_again(alone: Understanding, waiting: Waiting) -> bool:
     )
 
 
-def _changed(how: Settles, said: Said, waiting: Waiting) -> Settled:
-    """What waits with the values that were said; where none was understood, that is asked."""
-    readings = list(waiting.readings)
-    at = _meant(said, readings)
-    if how is Settles.ANSWER and waiting.fills:
-        readings[at] = Reading(readings[at].intent, {**readings[at].slots, waiting.fills: in_words(said)})
-        return Settled(how, tuple(readings))
-    before = readings[at]
-    readings[at] = filled(said, before, wanted(waiting.question) if how is Settles.ANSWER else ())
-    if said.event() is None:
-        readings = [_moved_along(one, before, readings[at]) for one in readings]
-    if readings == list(waiting.readings) and not _repeats(said, waiting):
-        return Settled(how, waiting.readings, Asked(waiting.question or _what_is_wrong()))
-    if said.questions:
-        return Settled(how, tuple(readings), said.questions[0])
-    return _complete(how, tuple(readings), said.branch)
-
-
-def _moved_along(one: Reading, before: Reading, now: Reading) -> Reading:
-    """党员大会、民主评议 planned for one day are moved together."""
-    together = one.intent is before.intent is Intent.PLAN_MEETING and one.slots.get(
-        "date"
-    ) == before.slots.get("date")
-    return (
-        Reading(one.intent, {**one.slots, "date": now.slots["date"]})
-        if together and "date" in now.slots
-        else one
-    )
-
-
-def _meant(said: Said, readings: Sequence[Reading]) -> int:
-    """Which of several matters a change is of: the one of the event that is named, else the one that is moved, or the first."""
-    event = said.event_code()
-    if event is None and len(readings) > 1 and moves(said):
-        return next((at for at, one in enumerate(readings) if one.intent is Intent.PLAN_MEETING), 0)
-    return next((at for at, one in enumerate(readings) if event in (None, one.slots.get("event"))), 0)
-
-
-def _repeats(said: Said, waiting: Waiting) -> bool:
-    """请假1, of a meeting whose one absence is known: the answer is that it stands as it is."""
-    return bool(waiting.question) and ANY_MARK.search(said.text) is not None
-
-
-def _complete(how: Settles, readings: tuple[Reading, ...], branch: Branch | None) -> Settled:
-    """A meeting may still need something else."""
-    lacking = next((what_lacks(one, branch) for one in readings if one.intent is Intent.LOG_MEETING), None)
-    return Settled(how, readings, lacking)
-
-
 def _found(readings: Sequence[Reading], whole: Said) -> Understanding:
     asked = whole.questions[0] if whole.questions else None
     return Understanding(tuple(readings) or (Reading(Intent.OTHER),), asked)
@@ -375,7 +347,3 @@ def _in_its_mood(whole: Said, text: str, questions: list[Asked]) -> Said:
     words = whole.marks.plain(text)
     feeling, unwrapped = mood(text)
     return replace(whole, text=unwrapped, words=words, mood=feeling, questions=questions)
-
-
-def _what_is_wrong() -> str:
-    return "没有听懂要改什么。"

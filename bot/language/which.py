@@ -4,12 +4,10 @@ Nothing decides by its place in a list. A new way of saying something is a line 
 not a pattern here.
 """
 
-import re
 from collections.abc import Iterator
 from functools import cache
 from math import sqrt
 
-from bot.language import away
 from bot.language.branches import ALL, OWN
 from bot.language.days import Tense
 from bot.language.intents import Intent
@@ -21,9 +19,6 @@ from bot.language.talk import is_polite
 from bot.language.weighing import Table, pieces, shipped, shown
 
 TABLE = "intents"
-NOTHING = "-"
-MEANT, CLEARLY = 0.9, 0.8
-"""So much must speak for a reason that no word names, and so much more than for none."""
 LONGEST_PIECE = 3
 LONGEST = 200
 """So many characters of a message are weighed: what comes after them tells nothing new of the matter."""
@@ -89,19 +84,3 @@ def _named(said: Said) -> Iterator[str]:
         yield "all branches" if branch == ALL else "another branch"
     if any(name.person is said.speaker for name in said.values(NAME)):
         yield "own name"
-
-
-def reason(said: Said) -> str | None:
-    """Why leave is asked for; None where no reason is said."""
-    known = away.reason(said.words)
-    if known is not None:
-        return known.value
-    likely = shipped("reasons").weighed(*of_reason(said))
-    why = max(likely, key=lambda reason: likely[reason])
-    return why if likely[why] > max(MEANT, likely[NOTHING] + CLEARLY) else None
-
-
-def of_reason(said: Said) -> tuple[list[str], list[str]]:
-    """What tells why somebody asks for leave."""
-    clauses = [away.reason(clause) for clause in re.split("[，。；\n]", said.words)]
-    return words_of(said), [reason.value for reason in dict.fromkeys(clauses) if reason is not None]

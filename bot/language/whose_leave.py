@@ -33,6 +33,7 @@ _SUBJECT = phrase(rf"(?P<me>{_MYSELF})|(?<![{_MET}])(?P<who>{NAME})")
 _ON_BEHALF = phrase(
     rf"(?:帮|替|代|给|为)(?:一下)?(?:我们组的?)?(?P<who>{NAME})(?:同志)?(?:[^，。；\n]{{0,12}}假|[说讲报登记打]|(?=[，。； ]|$))"
 )
+_HIS = phrase("(?<![跟向和找])[他她]请个?假")
 _LEAVE = phrase(
     f"{away.LEAVE}|请假|的假|[来去到加学席开听][不没]|[赶回抽脱走][不没]|不(?:能|便|来|去)|没(?:法|空|时间)|走不开"
 )
@@ -53,6 +54,9 @@ def who_is_away(said: Said) -> str | None:
     if asked_for is not None:
         return asked_for["who"]
     leave = _LEAVE.search(said.text)
+    named = re.findall(NAME, said.text)
+    if len(named) == 1 and _HIS.search(said.text):
+        return str(named[0])
     at = leave.start() if leave else len(said.text)
     subjects = list(_SUBJECT.finditer(said.text))
     before = [found for found in subjects if found.start() < at]

@@ -7,6 +7,7 @@ import pytest
 
 from bot.ground.clock import ZONE
 from bot.store.schema import upgrade
+from learning import gists
 from learning.examples import WAITING, lines, names
 from tests.dialogs.test_transcripts import Stage
 
@@ -23,6 +24,7 @@ async def test_every_message_and_a_yes_to_it_are_answered(first: int, who: str, 
     stage.fill()
     stage.now = datetime(2026, 11, 27, 15, 2, tzinfo=ZONE)
     texts = [line.text for name in names() if not name.startswith(WAITING) for line in lines(name)]
+    texts += gists.examples()
     try:
         broken = [
             text

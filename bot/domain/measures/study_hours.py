@@ -30,25 +30,30 @@ class StudyHours(OfMembers):
 
 def measure(facts: BranchYear, indicator: Indicator, given: StudyHours) -> Outcome:
     assessed = assessed_members(facts, given)
+    return by_share(
+        facts,
+        indicator,
+        len(assessed) - len(short_of_hours(facts, given)),
+        len(assessed),
+        lacking="{n}名党员集中学习学时未达标",
+        to_do="督促{n}名党员补足集中学习学时",
+    )
+
+
+def short_of_hours(facts: BranchYear, given: StudyHours) -> list[Person]:
+    """Who does not have the year's hours yet."""
     known = [session for session in (*facts.sessions, *facts.elsewhere) if facts.known(session.on)]
     study = facts.standard.study
     collective, trainings = _collective(known, study), defaultdict[str, list[Training]](list)
     for training in facts.trainings:
         if facts.known(training.on):
             trainings[training.account].append(training)
-    qualified = 0
-    for person in assessed:
+
+    def is_short(person: Person) -> bool:
         needed = hours_required(facts, given, person)
-        trained = _trained(trainings[person.account], study, needed)
-        qualified += collective[person.account] + trained >= needed
-    return by_share(
-        facts,
-        indicator,
-        qualified,
-        len(assessed),
-        lacking="{n}名党员集中学习学时未达标",
-        to_do="督促{n}名党员补足集中学习学时",
-    )
+        return collective[person.account] + _trained(trainings[person.account], study, needed) < needed
+
+    return list(filter(is_short, assessed_members(facts, given)))
 
 
 def hours_required(facts: BranchYear, given: StudyHours, person: Person) -> Fraction:

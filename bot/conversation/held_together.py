@@ -1,0 +1,28 @@
+"""董思源也没来, of a 党员大会 and a 党课 that were logged in one breath: both are put right, on one card."""
+
+from datetime import date
+
+from bot.conversation.own_record import last_meeting
+from bot.conversation.router import Message
+from bot.language.intents import Intent, Reading, Understanding
+from bot.store.work import Work
+
+_WHO_CAME = {"leave", "absent", "names"}
+_BESIDE_IT = {"record", "date"}
+
+
+def of_them_all(message: Message, understanding: Understanding, work: Work) -> Understanding:
+    """Who came, where no meeting is named, holds for all of that day that had the same people."""
+    if understanding.asked is not None or [one.intent for one in understanding.readings] != [Intent.AMEND]:
+        return understanding
+    slots = understanding.readings[0].slots
+    if _WHO_CAME.isdisjoint(slots) or not slots.keys() <= _WHO_CAME | _BESIDE_IT:
+        return understanding
+    last = last_meeting(message, work)
+    day = date.fromisoformat(slots["date"]) if "date" in slots else last and last.held_on
+    held = [one for one in work.records.on_day(message.sender.branch, day) if one.due] if day else []
+    if len(held) < 2 or len({(one.group, one.due, one.present) for one in held}) > 1:
+        return understanding
+    return Understanding(
+        tuple(Reading(Intent.AMEND, {**slots, "event": one.event.value, "record": one.id}) for one in held)
+    )

@@ -1,0 +1,110 @@
+"""What waits, as it stands after a change or an answer."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from bot.domain.people import Branch
+from bot.language.card_matters import moves
+from bot.language.filling import filled, in_words
+from bot.language.intents import (
+    Asked,
+    Intent,
+    Reading,
+    Settled,
+    Settles,
+    Waiting,
+)
+from bot.language.leave import each_event
+from bot.language.marks import ANY_MARK, DAY, LENGTH, NUMBER, PART, TIME
+from bot.language.phrase import phrase
+from bot.language.reports import what_lacks
+from bot.language.said import Said
+from bot.language.settling import wanted
+from bot.language.topics import take_topic
+
+_VALUE = f"{DAY}|{PART}|{TIME}|{LENGTH}|{NUMBER}[分星]|[A-E]\\d\\d|一般|较重|严重"
+_ONLY_VALUES = phrase(f"(?:{_VALUE}|[，。 给打定就那是吧哈算按]|直接|开始|指标|还是|太[长短紧])++")
+_ALL_OF_THEM = phrase("(?:都|一起)(?:改|挪|推|换|定?在)")
+
+
+def with_changes(how: Settles, said: Said, waiting: Waiting) -> Settled:
+    """What waits with the values that were said; where none was understood, that is asked."""
+    readings = list(waiting.readings)
+    at = _meant(said, readings)
+    apart = _of_each(said, readings)
+    if apart and how is Settles.AMEND:
+        return complete(how, apart, said.branch)
+    if how is Settles.ANSWER and waiting.fills:
+        readings[at] = Reading(readings[at].intent, {**readings[at].slots, waiting.fills: in_words(said)})
+        return Settled(how, tuple(readings))
+    before = readings[at]
+    readings[at] = filled(said, before, wanted(waiting.question) if how is Settles.ANSWER else ())
+    if said.event() is None:
+        readings = [_moved_along(one, before, readings[at]) for one in readings]
+    if readings == list(waiting.readings) and not _repeats(said, waiting):
+        return Settled(how, waiting.readings, Asked(waiting.question or _what_is_wrong()))
+    if said.questions:
+        return Settled(how, tuple(readings), said.questions[0])
+    return complete(how, tuple(readings), said.branch)
+
+
+def only_new_values(said: Said, waiting: Waiting) -> bool:
+    """八点半开始哈, 给2分吧: nothing but a value that the card has otherwise. That is never a yes to the old one."""
+    if (
+        waiting.question
+        or said.puts_a_question
+        or len(said.words) < 3
+        or not _ONLY_VALUES.fullmatch(said.text)
+    ):
+        return False
+    return with_changes(Settles.AMEND, replace(said, questions=[]), waiting).readings != waiting.readings
+
+
+def _of_each(said: Said, readings: Sequence[Reading]) -> tuple[Reading, ...]:
+    """大会三点，党课四点: several meetings of one card, each with what is said of it; nothing where fewer are named."""
+    parts = {part.event_code(): part for part in each_event(said)}
+    if len(parts) < 2 and len(readings) > 1 and _ALL_OF_THEM.search(said.text):
+        return tuple(filled(said, one) for one in readings)
+    if len(each_event(take_topic(said)[1])) < 2:
+        return ()  # 大会的主题是民主评议
+    if len(parts.keys() & {one.slots.get("event") for one in readings}) < 2:
+        return ()
+    return tuple(
+        filled(part, one) if (part := parts.get(one.slots.get("event"))) is not None else one
+        for one in readings
+    )
+
+
+def _moved_along(one: Reading, before: Reading, now: Reading) -> Reading:
+    """党员大会、民主评议 planned for one day are moved together."""
+    together = one.intent is before.intent is Intent.PLAN_MEETING and one.slots.get(
+        "date"
+    ) == before.slots.get("date")
+    return (
+        Reading(one.intent, {**one.slots, "date": now.slots["date"]})
+        if together and "date" in now.slots
+        else one
+    )
+
+
+def _meant(said: Said, readings: Sequence[Reading]) -> int:
+    """Which of several matters a change is of: the one of the event that is named, else the one that is moved, or the first."""
+    event = said.event_code()
+    if event is None and len(readings) > 1 and moves(said):
+        return next((at for at, one in enumerate(readings) if one.intent is Intent.PLAN_MEETING), 0)
+    return next((at for at, one in enumerate(readings) if event in (None, one.slots.get("event"))), 0)
+
+
+def _repeats(said: Said, waiting: Waiting) -> bool:
+    """请假1, of a meeting whose one absence is known: the answer is that it stands as it is."""
+    return bool(waiting.question) and ANY_MARK.search(said.text) is not None
+
+
+def complete(how: Settles, readings: tuple[Reading, ...], branch: Branch | None) -> Settled:
+    """A meeting may still need something else."""
+    lacking = next((what_lacks(one, branch) for one in readings if one.intent is Intent.LOG_MEETING), None)
+    return Settled(how, readings, lacking)
+
+
+def _what_is_wrong() -> str:
+    return "没有听懂要改什么。"

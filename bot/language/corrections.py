@@ -1,0 +1,60 @@
+"""昨天，不对，前天; 给2分，等下，给1.5: what is taken back in the same breath gives way to what is said instead [talk 17]."""
+
+import re
+
+from bot.language.marks import ANY_MARK, Marks, kind_of
+from bot.language.phrase import phrase
+
+_MARK, _WORD = ANY_MARK.pattern, "[^，。；\n\ue000-\uf8ff]"
+_PAUSE, _OH = "[，。…、： -]", "[哦噢啊呃额诶欸哎唉哟呀嗯]"
+_NO = (
+    f"不对|不是(?={_PAUSE}|是)|不(?={_PAUSE})|(?<={_OH})不是|[说打写看搞弄]?[错岔]了|口误|呸|等等|等下|算了|我说的是"
+    f"|(?<={_OH})是|没(?:那么|恁)[久长多]"
+)
+_REPAIR = phrase(
+    f"(?:(?:{_PAUSE}|{_OH}|那个){{1,6}}|(?=不对))(?:(?:{_NO})(?:{_PAUSE}|{_OH}){{0,4}}){{1,3}}"
+    f"(?:应[该当]是|还是|是|加上我)?(?P<lead>{_WORD}{{0,2}})(?P<new>{_MARK})(?P<tail>[个人分的吧]{{0,3}}(?={_PAUSE}|$))?"
+)
+_NOT_THIS = phrase(f"(?:{_PAUSE}|{_OH}|不对){{1,6}}不是(?P<old>{_MARK}){_PAUSE}?而?是(?P<new>{_MARK})")
+NEAR, WITHIN_REACH = 4, 12
+"""So many characters back what is taken back stands, and so many where nothing but the new value follows."""
+MOST = 3
+_OF_A_RECORD = phrase("刚才|那条|登的|[登记写报]成|更正|改一下")
+"""There the old value tells which record is to be put right."""
+
+
+def as_corrected(text: str, marks: Marks) -> str:
+    """The marked text as it would have been said without the slip."""
+    for _ in range(MOST):
+        mended = _named_again(text, marks) or _said_again(text)
+        if not mended:
+            break
+        text = mended
+    return text
+
+
+def _named_again(text: str, marks: Marks) -> str:
+    """张明缺席，哦不是张明是于明: the slip is repeated."""
+    found = _NOT_THIS.search(text)
+    if found is None or kind_of(found["old"]) != kind_of(found["new"]) or _OF_A_RECORD.search(text):
+        return ""
+    before, wrong = text[: found.start()], marks.plain(found["old"])
+    old = next((mark for mark in ANY_MARK.findall(before) if marks.plain(mark) == wrong), None)
+    rest = text[found.end() :]
+    return before.replace(old, found["new"]) + ("" if before.endswith(rest) else rest) if old else ""
+
+
+def _said_again(text: str) -> str:
+    """The nearest of its kind gives way, if the same words lead to both."""
+    for found in _REPAIR.finditer(text):
+        before = text[: found.start()]
+        alike = [one for one in ANY_MARK.finditer(before) if kind_of(one[0]) == kind_of(found["new"])]
+        old = next((one for one in reversed(alike) if before.endswith(found["lead"], 0, one.start())), None)
+        if old is None:
+            continue
+        between = before[old.end() :]
+        if found["tail"] is not None and len(between) <= WITHIN_REACH and not _OF_A_RECORD.search(text):
+            return f"{before[: old.start()]}{found['new']}{between}{text[found.end() :]}"
+        if re.fullmatch(f"{_WORD}{{0,{NEAR}}}", between):
+            return before[: old.start()] + text[found.start("new") :]
+    return ""

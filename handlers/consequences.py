@@ -1,0 +1,123 @@
+"""用不用补, 扣不扣分, 一票否决清了没, 什么时候申报: what follows from the standard in force."""
+
+from bot import wording
+from bot.affairs import standings, study
+from bot.chat import Reply
+from bot.conversation import whom
+from bot.conversation.router import Message, Router
+from bot.conversation.slots import branch_of, event_of
+from bot.domain import permissions
+from bot.domain.activity import Event
+from bot.domain.application import closing_day, opening_day
+from bot.domain.ledger import Application
+from bot.domain.rectification import SEVERITY_NAMES
+from bot.domain.scoring import Standing
+from bot.domain.standard import Standard
+from bot.language.intents import Intent
+from bot.store.work import Work
+
+routes = Router()
+
+
+@routes.on(Intent.QUERY_RULE, title="用不用补学", reads=True, about="must_make_up")
+def must_make_up(message: Message, work: Work) -> Reply:
+    house, event = message.house, event_of(message)
+    rule = (
+        f"周五学习请假或缺席的，应在{house.standard.study.makeup_within_days}天内补学，按期补的计入参学率。"
+        "学完说一声“补学完了”就行。"
+    )
+    if event is not None and event is not Event.FRIDAY_STUDY:
+        rule = f"{wording.event_name(event)}要不要补由支部定，补了也可以告诉我登记。{rule}"
+    owed = [
+        f"您要补的：{wording.what_and_when(one)}，{wording.day(study.make_up_by(house, one.held_on))}前。"
+        for one in study.owed(work, house, message.sender, message.today)
+    ]
+    return Reply("\n".join([rule, *owed]), aside=rule if owed else "")
+
+
+@routes.on(Intent.QUERY_RULE, title="请假扣不扣分", reads=True, about="cost_of_absence")
+def cost_of_absence(message: Message, work: Work) -> Reply:
+    del work
+    return Reply(wording.cost_of_leave(message.house.standard.study.makeup_within_days))
+
+
+@routes.on(Intent.QUERY_RULE, title="检查问题扣不扣分", reads=True, about="cost_of_problem")
+def cost_of_problem(message: Message, work: Work) -> Reply:
+    del work
+    daily = message.house.standard.daily
+    each = wording.listed(
+        f"{SEVERITY_NAMES[one]}{wording.points(off)}" for one, off in daily.deduction.items()
+    )
+    back = f"按期销号的返还{float(daily.restored):.0%}，" if daily.restored else ""
+    return Reply(
+        f"检查问题从当季的日常检查分里扣，每项{each}。{back}逾期每满一周加扣{wording.points(daily.overdue_extra)}。\n"
+        "日常检查分计入综合得分。想知道对星级的影响，可以问“整改月底前改完能到几分”。"
+    )
+
+
+@routes.on(Intent.QUERY_RULE, title="一票否决", reads=True, about="veto")
+def veto(message: Message, work: Work) -> Reply:
+    by, today, branch = message.sender, message.today, branch_of(message).name
+    rule = _vetoes(message.house.standard) or "今年的标准没有一票否决。"
+    facts = standings.year_of(work, message.house, by, branch, today.year, today)
+    now = standings.as_read_by(by, facts, today)
+    head = f"{branch}{'已经' if now.vetoes else '目前没有'}触及一票否决。"
+    in_detail = permissions.may_read_detail(by, branch, today) and not message.address.chat
+    return Reply("\n".join([head, *(_at_stake(now) if in_detail else ()), rule]))
+
+
+@routes.on(Intent.QUERY_RULE, title="怎么申报星级", reads=True, about="applying")
+def applying(message: Message, work: Work) -> Reply:
+    standard, year = message.house.standard, message.today.year
+    opens, closes = opening_day(standard, year), closing_day(standard, year)
+    ours = [one for one in work.ledger.find(Application, year=year) if one.branch == message.sender.branch]
+    state = f"本支部今年申报了{wording.star(ours[-1].star)}" if ours else "本支部今年没有申报"
+    lines = (
+        f"按{standard.year}年度标准，{wording.day(opens)}至{wording.day(closes)}申报，书记或副书记说一声“我们申报五星”就行。",
+        _bands(standard),
+        _vetoes(standard),
+        f"{state}{'，申报已截止' if message.today > closes else ''}。有疑问可以找{whom.office(message)}。",
+    )
+    return Reply("\n".join(filter(None, lines)), aside=lines[0])
+
+
+@routes.on(Intent.QUERY_RULE, title="星级怎么评", reads=True, about="standard")
+def in_short(message: Message, work: Work) -> Reply:
+    del work
+    standard, quota = message.house.standard, message.house.standard.quota
+    aspects = wording.listed(f"{one.name}{wording.points(one.points)}" for one in standard.aspects)
+    lines = (
+        f"检查和评星都按{standard.year}年度标准，共{len(standard.indicators)}项：{aspects}。",
+        f"{_bands(standard)}{wording.star(quota.star)}最多占{wording.number(quota.max_percent)}%。",
+        _vetoes(standard),
+        f"每一项的要求：{message.house.address}/standard",
+    )
+    return Reply("\n".join(filter(None, lines)))
+
+
+def _bands(standard: Standard) -> str:
+    bands = wording.listed(
+        f"{wording.star(one.star)}{wording.points(one.min)}" for one in standard.bands if one.min
+    )
+    return f"综合得分至少要：{bands}。{'评定不高于申报的星级。' if standard.award_is_capped else ''}"
+
+
+def _vetoes(standard: Standard) -> str:
+    return "".join(
+        wording.listed(wording.short(one.name) for one in standard.indicators if one.id in veto.indicators)
+        + f"要做到“{veto.name}”，否则最高评{wording.star(veto.cap_star)}。"
+        for veto in standard.vetoes
+        if veto.enabled
+    )
+
+
+def _at_stake(now: Standing) -> list[str]:
+    failed = [score for one in now.vetoes for id_ in one.failed if (score := now.score(id_)) is not None]
+    return [
+        *(f"原因：{score.losses[0].text}" for score in failed if score.losses),
+        *(
+            f"还要做：{wording.by(step.by, now.as_of)}{wording.to_do(step)}"
+            for step, indicator in now.steps()
+            if now.cap_if_lost(indicator) is not None
+        ),
+    ]

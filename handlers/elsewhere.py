@@ -1,0 +1,74 @@
+"""What people often want and the bot does not do: it says so, and names who does."""
+
+from bot import wording
+from bot.affairs import registers
+from bot.chat import Reply
+from bot.conversation import quoting, whom
+from bot.conversation.router import Message, Router
+from bot.conversation.slots import period_of
+from bot.domain import permissions
+from bot.language.intents import Intent
+from bot.store.work import Work
+
+routes = Router()
+
+IN_PRIVATE = "已私信您。"
+
+
+@routes.on(Intent.QUERY_OWN, title="我的党费交了没有", reads=True, about="own_dues", in_group=IN_PRIVATE)
+def own_dues(message: Message, work: Work) -> Reply:
+    """Only whether the branch's are complete is kept [privacy 3]."""
+    month = min((period_of(message) or (message.today,))[-1], message.today).replace(day=1)
+    if registers.dues_complete(work, message.sender.branch, month):
+        return Reply(f"支部{month.month}月党费已登记收齐，没有人欠交。")
+    return Reply(f"支部{month.month}月党费还没有登记收齐。每个人交没交我这里不记，请问{_keeper(message)}。")
+
+
+@routes.on(Intent.HELP, title="党费怎么交", reads=True, about="paying", in_group=IN_PRIVATE)
+def paying(message: Message, work: Work) -> Reply:
+    return _with_the_rule(message, work, f"党费不在我这里交。交多少、怎么交，请问{_keeper(message)}。")
+
+
+@routes.on(Intent.HELP, title="组织关系和名册", reads=True, about="transfer", in_group=IN_PRIVATE)
+def transfer(message: Message, work: Work) -> Reply:
+    if permissions.may_take_over(message.sender):
+        return Reply(f"名册不在聊天里改。请改好党员名册，到这里导入：{message.house.address}/board/import")
+    return _with_the_rule(message, work, f"转组织关系、改名册我办不了，请找{whom.office(message)}。")
+
+
+@routes.on(Intent.HELP, title="心得交给谁", reads=True, about="hand_in", in_group=IN_PRIVATE)
+def hand_in(message: Message, work: Work) -> Reply:
+    del work
+    return Reply(f"心得、笔记、思想汇报我这里不收。交给谁，请问{_keeper(message)}。")
+
+
+@routes.on(Intent.HELP, title="写稿", reads=True, about="drafting")
+def drafting(message: Message, work: Work) -> Reply:
+    del work
+    exports = permissions.may_export(message.sender, message.sender.branch, message.today)
+    papers = "；会议记录、述职报告可以按登记的内容生成，如“把述职报告导出来”" if exports else ""
+    return Reply(f"稿子我不会写，也没有范文。要用数字可以说“我的记录”“今年开了哪些会”{papers}。")
+
+
+@routes.on(Intent.HELP, title="代签", reads=True, about="by_proxy", in_group="不能代签，请本人说“签到”。")
+def by_proxy(message: Message, work: Work) -> Reply:
+    del work
+    if message.sender.offices_on(message.today):
+        return Reply("人确实到了的，您可以统一登记：说出名字，再加一句“到了，给他签上”。没到的不能签。")
+    who = whom.secretary(message) or "书记"
+    return Reply(f"不能代签。人到了没带手机的，请{who}或组长登记，也可以事后自己说一声；来不了的请说“请假”。")
+
+
+@routes.on(Intent.HELP, title="捎话", reads=True, about="relay")
+def relay(message: Message, work: Work) -> Reply:
+    del message, work
+    return Reply("这句话没有转告，请直接和本人说。我只转请假、晚到、开会通知和催办。")
+
+
+def _keeper(message: Message) -> str:
+    keeper = registers.dues_keeper(message.roster, message.sender.branch, message.today)
+    return whom.to_ask(message) if keeper is None or keeper == message.sender else wording.comrade(keeper)
+
+
+def _with_the_rule(message: Message, work: Work, sentence: str) -> Reply:
+    return quoting.quoted(message, work, message.text) or Reply(sentence)

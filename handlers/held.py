@@ -1,0 +1,80 @@
+"""开过哪些会, 上回学的什么, 还欠哪几个会: a branch's year, looking back and ahead."""
+
+from collections import Counter
+from datetime import date, timedelta
+
+from bot import wording
+from bot.affairs import duties
+from bot.chat import Reply
+from bot.conversation.router import Message, Router
+from bot.conversation.slots import branch_of, event_of, period_of
+from bot.domain import permissions
+from bot.domain.activity import EVENT_NAMES, Activity, Event, State
+from bot.language.intents import Intent
+from bot.store.work import Work
+
+routes = Router()
+
+LINES = 10
+LATELY, LATEST = timedelta(days=366), 3
+"""Where no time is named: so far is looked back, and so many are told."""
+
+
+@routes.on(Intent.QUERY_MISSING, title="开过哪些会", reads=True, about="held")
+def held(message: Message, work: Work) -> Reply:
+    branch, today, event, period = (
+        branch_of(message).name,
+        message.today,
+        event_of(message),
+        period_of(message),
+    )
+    permissions.require_reading_total(message.sender, branch, today)
+    first, last = period or (today - LATELY, today)
+    found = [
+        one
+        for one in work.records.find(branch, first, min(last, today), event=event)
+        if one.state is not State.PLANNED and _of_the_group(message, one.event, one.group)
+    ]
+    when = wording.stretch(first, last) if period else "最近"
+    if not found:
+        return Reply(f"{branch}{when}没有{EVENT_NAMES[event] if event else '会议和学习'}的登记。")
+    if period is None:
+        return Reply("\n".join([f"{branch}最近登记的：", *map(_line, reversed(found[-LATEST:]))]))
+    counted = wording.listed(
+        f"{EVENT_NAMES[kind]}{many}次" for kind, many in Counter(a.event for a in found).items()
+    )
+    meetings = [one for one in found if len(found) <= LINES or one.event is not Event.FRIDAY_STUDY] or found
+    latest = "最近的：" if len(meetings) > LINES else ""
+    return Reply("\n".join([f"{branch}{when}已登记{counted}。{latest}", *map(_line, meetings[-LINES:])]))
+
+
+@routes.on(Intent.QUERY_MISSING, title="还欠哪些会", reads=True, about="owed")
+def owed(message: Message, work: Work) -> Reply:
+    """Of the whole year, unless a time is named that is over: who asks what is left wants no surprise."""
+    branch, today = branch_of(message), message.today
+    first, last = period_of(message) or (today, today)
+    if last >= today or first == last:
+        first, last = date(today.year, 1, 1), date(today.year, 12, 31)
+    missed = duties.unlogged(work, message.house, message.sender, branch, first, last, today)
+    missed = [one for one in missed if _of_the_group(message, one.event, one.group)]
+    whose = f"{branch.name}{wording.stretch(first, last)}"
+    if not missed:
+        return Reply(f"{whose}到现在应开的会和学习都已登记。")
+    over = [one for one in missed if one.is_over(today)]
+    coming = [one for one in missed if one not in over]
+    lines = [
+        f"{wording.day(day)}前：{duties.listed([one for one in coming if one.period.last == day])}"
+        for day in sorted({one.period.last for one in coming})
+    ]
+    lines += [f"已过期，开过的请补登记：{duties.listed(over)}"] if over else []
+    return Reply("\n".join([f"{whose}还没有登记的：", *lines]))
+
+
+def _of_the_group(message: Message, event: Event, group: int | None) -> bool:
+    named = message.slots.get("group")
+    return named in (None, group) or (group is None and event is event_of(message))
+
+
+def _line(meeting: Activity) -> str:
+    came = f"，实到{meeting.present}人" if meeting.present is not None else ""
+    return f"{wording.what_and_when(meeting)}{came}，{meeting.topic or '没有登记主题'}"

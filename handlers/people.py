@@ -1,0 +1,104 @@
+"""我们组都有谁, 组织委员是哪位, 怎么应到是17: what the roster knows, for those who may [privacy 1]."""
+
+from collections.abc import Sequence
+
+from bot import wording
+from bot.chat import Reply
+from bot.conversation import whom
+from bot.conversation.router import Message, Router
+from bot.conversation.slots import branch_of
+from bot.domain import permissions
+from bot.domain.people import OFFICE_NAMES, Office, Person, Status
+from bot.language.branches import ALL
+from bot.language.intents import Intent
+from bot.store.work import Work
+
+routes = Router()
+
+MOST_BRANCHES = 40
+IN_PRIVATE = "名单已私信您。"
+
+
+@routes.on(Intent.WHOAMI, title="支部和小组有谁", reads=True, about="members", in_group=IN_PRIVATE)
+def members(message: Message, work: Work) -> Reply:
+    del work
+    if message.slots.get("branch") == ALL:
+        return _of_all_branches(message)
+    group = message.slots.get("group")
+    people = [one for one in _members(message) if group in (None, one.group)]
+    whose = f"{branch_of(message).name}{wording.group_name(group) if group else ''}"
+    known = [one for one in _known(message, people) if message.sender.offices or message.sender.roles]
+    rest = [f"完整的名单可以问{whom.to_ask(message)}。"] if len(known) < len(people) else []
+    return Reply("\n".join([f"{whose}{_counted(people)}。", *_by_group(known), *rest]))
+
+
+@routes.on(Intent.WHOAMI, title="支委和组长是谁", reads=True, about="officers", in_group=IN_PRIVATE)
+def officers(message: Message, work: Work) -> Reply:
+    del work
+    people = sorted(_members(message), key=lambda one: one.group or 0)
+    lines = [
+        f"{_post(one, office)}：{one.name}"
+        for office in Office
+        for one in people
+        if office in one.offices_on(message.today)
+    ]
+    return Reply("\n".join([f"{branch_of(message).name}：", *(lines or ["名册里还没有登记职务。"])]))
+
+
+@routes.on(Intent.WHOAMI, title="应到人数怎么来的", reads=True, about="expected", in_group=IN_PRIVATE)
+def expected(message: Message, work: Work) -> Reply:
+    del work
+    people, branch, today = _members(message), branch_of(message).name, message.today
+    due = message.roster.due(branch, today)
+    left_out = [
+        f"{one.name}（{'流动在外' if one.is_mobile(today) else '经批准免于参加'}）"
+        for one in _known(message, people)
+        if one not in due
+    ]
+    who = f"：{wording.listed(left_out)}" if left_out else ""
+    return Reply(
+        f"{branch}有党员{len(people)}人，应到{len(due)}人。流动在外和经批准免于参加的不算应到{who}。\n"
+        f"请假的仍算应到；支委会只算支委，小组会只算本组。名册有误请找{whom.office(message)}。"
+    )
+
+
+def _of_all_branches(message: Message) -> Reply:
+    permissions.require_overseeing(message.sender)
+    each = {
+        one.name: list(message.roster.members(one.name, message.today)) for one in message.roster.branches
+    }
+    everybody = [person for people in each.values() for person in people]
+    counts = wording.listed(f"{name}{len(people)}人" for name, people in list(each.items())[:MOST_BRANCHES])
+    more = "等" if len(each) > MOST_BRANCHES else ""
+    return Reply(f"{len(each)}个支部共{_counted(everybody)}。\n{counts}{more}。\n要名单请说“导出花名册”。")
+
+
+def _counted(people: Sequence[Person]) -> str:
+    probationary = sum(one.status is not Status.FULL for one in people)
+    return f"有党员{len(people)}人" + (f"，其中预备党员{probationary}人" if probationary else "")
+
+
+def _members(message: Message) -> list[Person]:
+    branch = branch_of(message).name
+    permissions.require_reading_total(message.sender, branch, message.today)
+    return list(message.roster.members(branch, message.today))
+
+
+def _known(message: Message, people: Sequence[Person]) -> list[Person]:
+    """Names of the own branch only: who looks at another's does so on a page, where it is logged."""
+    by, today = message.sender, message.today
+    return [one for one in people if one.branch == by.branch and permissions.may_read_records(by, one, today)]
+
+
+def _by_group(people: Sequence[Person]) -> list[str]:
+    return [
+        (f"{wording.group_name(group)}：" if group else "")
+        + wording.listed(one.name for one in people if one.group == group)
+        for group in sorted({one.group for one in people}, key=lambda group: group or 0)
+    ]
+
+
+def _post(person: Person, office: Office) -> str:
+    if office is Office.GROUP_LEADER and person.group:
+        return f"{wording.group_name(person.group)}组长"
+    return OFFICE_NAMES[office]

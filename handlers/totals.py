@@ -1,0 +1,69 @@
+"""今年全院开了多少次党课, 志愿服务多少人次, 到会率哪个支部最低: sums over all branches."""
+
+from collections import Counter
+from collections.abc import Sequence
+from datetime import date
+from decimal import Decimal
+
+from bot import wording
+from bot.chat import Reply
+from bot.conversation.router import Audience, Message, Router
+from bot.conversation.slots import event_of, period_of
+from bot.domain import permissions
+from bot.domain.activity import COUNTED, EVENT_NAMES, Activity
+from bot.domain.ledger import Service, ServiceKind
+from bot.language.intents import Intent
+from bot.store.work import Work
+
+routes = Router()
+
+LOWEST = 3
+
+
+@routes.on(
+    Intent.QUERY_MISSING,
+    title="全部支部合计",
+    reads=True,
+    audience=Audience.ORGAN,
+    about="totals",
+    in_group="合计已私信您。",
+)
+def totals(message: Message, work: Work) -> Reply:
+    permissions.require_overseeing(message.sender)
+    year, event = message.today.year, event_of(message)
+    first, last = period_of(message) or (date(year, 1, 1), date(year, 12, 31))
+    held = work.records.of_branches([one.name for one in message.roster.branches], first, last, COUNTED)
+    served = [
+        one
+        for one in work.ledger.find(Service)
+        if one.kind is ServiceKind.VOLUNTEERING and first <= one.on <= last
+    ]
+    kinds = Counter(one.event for one in held)
+    lines = (
+        f"{wording.stretch(first, last)}各支部合计，按已登记的算：",
+        wording.listed(
+            f"{name}{kinds[kind]}次" for kind, name in EVENT_NAMES.items() if kinds[kind] or kind is event
+        ),
+        _turnout([one for one in held if event in (None, one.event)], EVENT_NAMES[event] if event else ""),
+        _service(served),
+    )
+    return Reply("\n".join(filter(None, lines)))
+
+
+def _turnout(held: Sequence[Activity], of_what: str) -> str:
+    due, came = Counter[str](), Counter[str]()
+    for one in held:
+        if one.due and one.present is not None:
+            due[one.branch] += one.due
+            came[one.branch] += one.present
+    if not due:
+        return ""
+    lowest = sorted(due, key=lambda name: came[name] / due[name])[:LOWEST]
+    each = wording.listed(f"{name}{came[name] / due[name]:.1%}" for name in lowest)
+    return f"{of_what}实到占应到{came.total() / due.total():.1%}，最低的是{each}"
+
+
+def _service(served: Sequence[Service]) -> str:
+    people = sum(len(one.participants) for one in served)
+    hours = sum(((one.hours or 0) * len(one.participants) for one in served), Decimal(0))
+    return f"志愿服务{len(served)}次，{people}人次，各人时长合计{wording.number(hours)}小时"

@@ -1,0 +1,42 @@
+"""六支部看完了，没问题: an inspector has looked a branch through."""
+
+from bot.affairs import inspections
+from bot.chat import Reply
+from bot.conversation.router import Audience, Message, Proposal, Question, Router
+from bot.domain.inspection import Progress
+from bot.language.intents import Intent
+from bot.store.work import Work
+
+routes = Router()
+
+
+@routes.on(
+    Intent.OPEN_INSPECTION,
+    title="查完一个支部",
+    audience=Audience.INSPECTION,
+    about="inspected",
+    in_group="已私信您。",
+)
+def looked_through(message: Message, work: Work) -> Reply | Proposal | Question:
+    branch = message.roster.branch(str(message.slots.get("branch", "")))
+    if branch is None:
+        return Question("请问是哪个支部？")
+    within = work.inspections.covering(branch.name, message.sender.account, message.today)
+    if within is None:
+        return Reply(f"眼下没有分给您检查{branch.name}的任务，没有登记。")
+    with work.savepoint(keep=message.confirmed):
+        inspections.move(
+            work,
+            message.house,
+            message.sender,
+            within.inspection_id,
+            branch.name,
+            Progress.SCORED,
+            message.at,
+        )
+    if message.confirmed:
+        return Reply(f"已登记：{branch.name}{within.title}已查完，等专职副书记签发。", done="已登记")
+    facts = (("已查完", branch.name),)
+    return Proposal(
+        within.title, facts, message.slots, "还有问题或评分要记的，请先记再确认。", correctable=False
+    )
