@@ -206,6 +206,7 @@ class DingTalk(Section):
     robot_code: Text = ""
     corp_id: Text = ""
     card_template: Text = ""
+    card_callback: Annotated[Text, AfterValidator(_address_or_none)] = ""
     mode: Literal["stream", "http"] = "stream"
     api_base: Address = "https://api.dingtalk.com"
     oapi_base: Address = "https://oapi.dingtalk.com"
@@ -219,6 +220,11 @@ class DingTalk(Section):
     def robot(self) -> str:
         """The robot's code, which is the application's unless it has one of its own."""
         return self.robot_code or self.client_id
+
+    @property
+    def has_own_cards(self) -> bool:
+        """There is a template, and a way on which a tap on it comes to us."""
+        return bool(self.card_template) and (self.mode == "stream" or bool(self.card_callback))
 
 
 class Reminders(Section):

@@ -39,6 +39,7 @@ class FakeDingTalkApi:
     """So many uploads are refused."""
     media: dict[str, tuple[str, bytes]] = field(default_factory=dict)
     accepted: list[Json] = field(default_factory=list)
+    callbacks: dict[str, Json] = field(default_factory=dict)
     contacts: FakeContacts = field(init=False)
     _tokens: dict[str, datetime] = field(default_factory=dict)
     _cards: set[str] = field(default_factory=set)
@@ -53,6 +54,7 @@ class FakeDingTalkApi:
             ("robot/groupMessages/send", self.send_to_group),
             ("robot/messageFiles/download", self.where_a_file_is),
             ("card/instances/createAndDeliver", self.deliver_card),
+            ("card/callbacks/register", self.register_callback),
         ]
         return [
             web.post("/v1.0/oauth2/accessToken", self.token),
@@ -154,6 +156,11 @@ class FakeDingTalkApi:
             raise Refused("invalid.openConversationId")
         self._show(message, "", message["openConversationId"])
         return self._taken(message)
+
+    async def register_callback(self, request: web.Request) -> Json:
+        wanted = await request.json()
+        self.callbacks[wanted["callbackRouteKey"]] = wanted
+        return {"success": True}
 
     async def deliver_card(self, request: web.Request) -> Json:
         card = await request.json()

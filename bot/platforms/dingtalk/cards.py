@@ -12,6 +12,8 @@ from bot.platforms.neutral import neutral
 
 SAYS = "dtmd://dingtalkclient/sendMessage?content="
 """A button with this address makes the phone send the sentence behind it, as if its owner had typed it."""
+ROUTE = "fivestar"
+"""Under this name the platform knows where taps are posted to."""
 MOST_BUTTONS = 5
 """A card has no more; with more they are links below the text."""
 TEMPLATE_BUTTONS, MOST_OF_A_VALUE, MOST_OF_AN_ID = 6, 1000, 64
@@ -75,7 +77,8 @@ def from_template(card: Card, text: str, to: Address, section: DingTalk) -> Json
     return {
         "cardTemplateId": section.card_template,
         "outTrackId": card.task_id[-MOST_OF_AN_ID:],
-        "callbackType": "STREAM",
+        "callbackType": section.mode.upper(),
+        **({"callbackRouteKey": ROUTE} if section.mode == "http" else {}),
         "userIdType": 1,
         "cardData": {"cardParamMap": shown},
         "openSpaceId": f"dtv1.card//{space}",

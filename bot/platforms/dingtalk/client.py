@@ -10,6 +10,7 @@ import aiohttp
 from bot.chat import Undeliverable
 from bot.ground.exchange import Json
 from bot.platforms.dingtalk.codes import trouble
+from bot.platforms.dingtalk.signature import tap_secret
 from bot.platforms.dingtalk.wire import (
     MEDIA_TIMEOUT,
     PLAIN,
@@ -52,6 +53,12 @@ class DingTalkClient(Wire):
         if not all(one.get("success") for one in delivered):
             raise trouble("systemBusy")
         return str(card["outTrackId"])
+
+    async def register_taps(self, route: str) -> None:
+        """Where taps on cards are to be posted, and what they are signed with."""
+        secret = tap_secret(self.section.client_secret.get_secret_value())
+        where = {"callbackRouteKey": route, "callbackUrl": self.section.card_callback}
+        await self.api("card/callbacks/register", {**where, "apiSecret": secret, "forceUpdate": True})
 
     async def answer_session(self, address: str, message: Json) -> None:
         """Answer by the address that came with a message [dingtalk 7]; whether it is one, the caller has seen to."""

@@ -7,6 +7,7 @@ have got through waits for a minute before it is repeated [dingtalk 6].
 import asyncio
 import base64
 import json
+import logging
 from pathlib import PurePath
 
 from bot.chat import Address, Limits, Pace, Receipt, Reply, TemporaryTrouble, Undeliverable, split_bytes
@@ -16,6 +17,8 @@ from bot.platforms.dingtalk import PLATFORM, cards
 from bot.platforms.dingtalk.client import DingTalkClient
 from bot.platforms.dingtalk.codes import CARD_REFUSED, MONTH_USED_UP, Unsure, cure
 from bot.platforms.dingtalk.sessions import Sessions
+
+log = logging.getLogger(__name__)
 
 TEXT_BYTES = 6_000
 """The platform takes 15,000 with everything around it; a phone shows two thousand characters well."""
@@ -37,6 +40,7 @@ class DingTalkMessenger:
         self._through: dict[str, int] = {}  # by key: how many steps of a message got through
         self._doubted: dict[str, float] = {}  # by key: since when it may have got through
         self._used_up_until = float("-inf")
+        self._registered: bool | None = True if section.mode == "stream" else None  # None: not asked yet
 
     def render(self, to: Address, reply: Reply, key: str) -> str:
         """The steps as one JSON document: texts in order, the card last, and the bytes of a picture or file."""
@@ -77,7 +81,7 @@ class DingTalkMessenger:
         return cure(code)
 
     def _own_card(self, reply: Reply, text: str, to: Address) -> Json | None:
-        if reply.card is None or not self._section.card_template or self._section.mode != "stream":
+        if reply.card is None or not self._section.has_own_cards:
             return None
         return cards.from_template(reply.card, text, to, self._section)
 
@@ -114,13 +118,25 @@ class DingTalkMessenger:
         if "upload" in step:
             media_id = await self._client.upload(step["upload"], step["name"], base64.b64decode(step["data"]))
             step = _shown(step["upload"], step["name"], media_id)
-        if "card" in step:
+        if "card" in step and await self._taps_arrive():
             try:
                 return await self._client.deliver_card(step["card"])
             except Undeliverable as refused:
                 if refused.code not in CARD_REFUSED:
                     raise
         return await self._client.say(user, chat, step["kind"], step["with"])
+
+    async def _taps_arrive(self) -> bool:
+        """Over HTTP the platform is told our address before the first card; where it will not have it, plain buttons do."""
+        if self._registered is None:
+            try:
+                await self._client.register_taps(cards.ROUTE)
+            except Undeliverable as refused:
+                log.warning("card_callback was refused (%s): cards have plain buttons", refused.code)
+                self._registered = False
+            else:
+                self._registered = True
+        return self._registered
 
 
 def _say(kind: str, parameters: dict[str, str]) -> Json:
