@@ -6,6 +6,7 @@ from datetime import date
 from bot import wording
 from bot.affairs import glance, problems
 from bot.affairs.kept import NAMED, ThisYear, Whole
+from bot.affairs.unreached import unreached
 from bot.domain.activity import Event
 from bot.domain.duties import kinds
 from bot.domain.people import Branch
@@ -49,6 +50,7 @@ def show(visit: Visit) -> Page:
             "aim": "申报的星级" if whole[glance.APPLIED].lacking else "应有的星级",
             "falling_short": whole[glance.FALLS_SHORT].lacking,
             "short_of": [row for row in rated if row.short_of],
+            "unreached": _unreached(visit, sheet.part(fitting)),
             "others": [row for row in rated if not row.short_of],
         },
     )
@@ -71,6 +73,15 @@ def leader(visit: Visit) -> Page:
             "asks": _asks(whole),
         },
     )
+
+
+def _unreached(visit: Visit, listed: Sequence[Branch]) -> dict[str, list[str]]:
+    """By branch, the names of those whom no notice can reach."""
+    names: dict[str, list[str]] = {branch.name: [] for branch in listed}
+    for person in unreached(visit.work, visit.house.known_only):
+        if person.branch in names:
+            names[person.branch].append(person.name)
+    return {branch: people for branch, people in names.items() if people}
 
 
 def _fitting(branches: Sequence[Branch], wanted: str) -> Sequence[Branch]:

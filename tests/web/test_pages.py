@@ -8,7 +8,8 @@ from pathlib import Path
 import pytest
 from sqlalchemy import select
 
-from bot.chat import Attachment
+from bot.chat import Address, Attachment
+from bot.config.sections import Settings
 from bot.domain.activity import Event, Presence
 from bot.domain.people import Office, Role, Roster
 from bot.domain.rectification import Item, Severity
@@ -212,3 +213,26 @@ async def test_who_owes_study_is_reminded_once_a_day(office: Browser, ours: str)
     assert (await office.press("/me/made-up", on="2026-11-20", back="/me")).status == 303
     assert "补上11月20日的学习" not in words(await office.read("/me"))
     assert (await office.press("/me/made-up", on="<b>")).status == 409
+
+
+async def test_the_board_names_who_cannot_be_reached_until_he_has_written(
+    store: Store, clock: StandingClock, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(Settings, "known_only", frozenset({"wecom"}))
+    store.run_now(_organ)
+    async with browser(store, clock, tmp_path) as opened:
+        await opened.login("office")
+        before = (await opened.read("/board")).partition('id="unreached"')[2]
+        store.run_now(lambda work: work.chats.open(Address("wecom", "neighbour")))
+        after = (await opened.read("/board")).partition('id="unreached"')[2]
+
+    assert "15人收不到" in before
+    assert "邻书记" in before
+    assert MARKUP not in before
+    assert "14人收不到" in after
+    assert "邻书记" not in after
+
+
+async def test_where_everybody_can_be_reached_the_board_says_nothing_of_it(office: Browser) -> None:
+    await office.login("office")
+    assert "收不到" not in await office.read("/board")
