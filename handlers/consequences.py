@@ -62,6 +62,7 @@ def veto(message: Message, work: Work) -> Reply:
     facts = standings.year_of(work, message.house, by, branch, today.year, today)
     now = standings.as_read_by(by, facts, today)
     head = f"{branch}{'已经' if now.vetoes else '目前没有'}触及一票否决。"
+    rule += "能否豁免由机关党委会议决定。" if now.vetoes else ""
     in_detail = permissions.may_read_detail(by, branch, today) and not message.address.chat
     return Reply("\n".join([head, *(_at_stake(now) if in_detail else ()), rule]))
 

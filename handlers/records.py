@@ -98,6 +98,7 @@ def revoke(message: Message, work: Work) -> Reply | Proposal:
 def _standing_leave(message: Message, work: Work, on: date | None) -> Leave | None:
     """One's own that is not over; of several the one of the day that was named, else the next."""
     standing = leave.standing(work, message.sender, message.today, message.today + AHEAD)
+    standing = [one for one in standing if leave.concerns(one, event_of(message), None)]
     named = [one for one in standing if on is not None and one.start <= on <= one.end]
     return next(iter(named or standing), None)
 

@@ -24,6 +24,8 @@ def looked_through(message: Message, work: Work) -> Reply | Proposal | Question:
     within = work.inspections.covering(branch.name, message.sender.account, message.today)
     if within is None:
         return Reply(f"眼下没有分给您检查{branch.name}的任务，没有登记。")
+    if _is_done(message, work, within.inspection_id, branch.name):
+        return Reply(f"{branch.name}{within.title}已经登记查完，不用再说。")
     with work.savepoint(keep=message.confirmed):
         inspections.move(
             work,
@@ -40,3 +42,9 @@ def looked_through(message: Message, work: Work) -> Reply | Proposal | Question:
     return Proposal(
         within.title, facts, message.slots, "还有问题或评分要记的，请先记再确认。", correctable=False
     )
+
+
+def _is_done(message: Message, work: Work, inspection_id: int, branch: str) -> bool:
+    inspection = work.inspections.get(inspection_id)
+    duties = inspection.of_inspector(message.sender.account) if inspection is not None else ()
+    return any(one.branch == branch and one.progress is Progress.SCORED for one in duties)

@@ -185,7 +185,8 @@ def withdraw(work: Work, by: Person, leave: Leave) -> None:
         raise NotFound(_to_be_withdrawn())
     work.studies.decide_leave(leave.id, "revoked")
     for session, mark in work.records.attended(leave.account, leave.start, leave.end):
-        if session.state is State.PLANNED and mark.presence is Presence.ON_LEAVE:
+        of_it = leave.event in (None, session.event) and mark.presence is Presence.ON_LEAVE
+        if session.state is State.PLANNED and of_it:
             work.records.unmark(mark)
     roster = work.people.roster()
     person, asker = roster.person(leave.account), roster.person(leave.asked_by)

@@ -25,6 +25,8 @@ INSTEAD = "instead"
 
 STUDIES = frozenset({Intent.LOG_STUDY, Intent.MAKE_UP})
 _PUTS_RIGHT = re.compile("不对|不是|错|改[成为到]|应该?是|其实|[，。 ]是|^是")
+_OF_A_QUESTION = re.compile("(?:问|查|要看?)的(?:不)?是|我是(?:想|在)?[问查]")
+"""我问的是党小组会: an answer is put right, and no record."""
 _MISSING: Mapping[Intent, tuple[tuple[str, str], ...]] = {
     Intent.LEAVE: (("reason", "请假是什么原因？"),),
     Intent.LOG_STUDY: (("minutes", "学了多长时间？"), ("topic", "学的是什么内容？")),
@@ -41,6 +43,8 @@ def of_the_last_deed(
     more = reading.intent in STUDIES and names_no_time(said)
     unclear = understanding.asked is not None or reading.intent in (Intent.OTHER, Intent.AMEND)
     if not (unclear or more) or said.puts_a_question or len(said.words) > SHORT:
+        return None
+    if _OF_A_QUESTION.search(said.words):
         return None
     own = work.own.last(message.sender.account, message.at - _how_long(said))
     before = _as_said(own, message) if own is not None else None

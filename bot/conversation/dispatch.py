@@ -13,7 +13,7 @@ from datetime import timedelta
 from typing import Any
 
 from bot.chat import ENTERED, NOTHING, Address, Incoming, Reply, TemporaryTrouble
-from bot.conversation.hearing import Heard
+from bot.conversation.hearing import Heard, MustWrite
 from bot.conversation.in_hand import Alarm, InHand
 from bot.conversation.turn import Dialogue, privacy_notice
 from bot.domain.people import Person, Roster
@@ -223,9 +223,14 @@ class Dispatcher:
         return await self._read(incoming)
 
     async def _read(self, incoming: Incoming) -> Reply:
-        reply = await self._store.read(
-            lambda work: self._dialogue.turn(self._fresh(incoming, None, work), work)
-        )
+        def answer(work: Work, *, may_write: bool = True) -> Reply:
+            return self._dialogue.turn(self._fresh(incoming, None, work), work, may_write=may_write)
+
+        try:
+            reply = await self._store.read(lambda work: answer(work, may_write=False))
+        except MustWrite:
+            reply = await self._store.run(answer)
+            self._nudge()
         # Settling saves a second reading of a repeated delivery, nothing more: the answer need not wait for it.
         # Of a message that comes once it says that the answer got through, which only the door knows.
         if not (incoming.once and reply):

@@ -49,6 +49,10 @@ class Heard:
 NO_SENSE = Sense(Understanding(()))
 
 
+class MustWrite(Exception):
+    """What seemed only to read has to be answered by the writer."""
+
+
 class Listener:
     """Has a reader for the roster of the moment."""
 

@@ -1,5 +1,6 @@
 """A meeting that is planned, with what is said of it now: 哎不对，改成四点; 15号小组会的主题是学党章."""
 
+import re
 from collections.abc import Sequence
 from datetime import date
 
@@ -21,6 +22,7 @@ from bot.language.telling import asks_for_notice
 from bot.language.topics import place, take_topic
 from bot.store.work import Work
 
+_OF_SOMETHING_ELSE = re.compile("(?:补学|自学|志愿服务)的?(?:内容|主题)")
 _MAY_BE = frozenset({Intent.OTHER, Intent.AMEND, Intent.MOVE_MEETING})
 _OF_A_PLAN, _WHICH = {"time", "place", "topic"}, {"event", "date", "group"}
 
@@ -29,6 +31,8 @@ def of_a_plan(message: Message, understanding: Understanding, said: Said, work: 
     """Another day, hour, place or topic for it, or its notice; None where no planned meeting is meant."""
     reading = understanding.readings[0]
     if said.puts_a_question or not (reading.intent in _MAY_BE or gives_topic(said.words)):
+        return None
+    if _OF_SOMETHING_ELSE.search(said.words):
         return None
     if reading.intent is Intent.OTHER and asks_for_notice(said.words) and _last_plan(message, work):
         return Understanding((Reading(Intent.NOTIFY, {"what": "event"}),))

@@ -26,8 +26,8 @@ def at_the_same_branch(message: Message, understanding: Understanding, work: Wor
 
 
 def of_their_branch(message: Message, understanding: Understanding, work: Work) -> Understanding:
-    """他们有没有人缺课: for who looks after other branches, the one that the last answer was about."""
-    if not message.sender.roles or "他们" not in message.text:
+    """他们有没有人缺课, 扣分明细: for who looks after other branches, the one that the last answer was about."""
+    if not message.sender.roles or not ("他们" in message.text or message.text == "扣分明细"):
         return understanding
     shown, own = shown_last(message, work), message.sender.branch
     named = [one.name for one in message.roster.branches if one.name in shown]

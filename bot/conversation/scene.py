@@ -93,14 +93,12 @@ def _completed(message: Message, understanding: Understanding, work: Work, reade
         return others
     if takes_back(message, work):
         return Understanding((Reading(Intent.OTHER, {"kind": "mistake"}),))
-    if _is_whole(understanding, message.text):
-        return understanding
+    hurried = _own_leave_hurried(message, understanding, work)
+    if hurried is not None or _is_whole(understanding, message.text):
+        return hurried or understanding
     needless = _needless_leave(message, understanding, said, work)
     if needless is not None:
         return needless
-    hurried = _own_leave_hurried(message, understanding, work)
-    if hurried is not None:
-        return hurried
     known = _reported(understanding, said) or of_a_plan(message, understanding, said, work)
     known = (
         known

@@ -12,7 +12,7 @@ from bot.affairs.house import House
 from bot.chat import ENTERED, NOTHING, Address, Incoming, Reply
 from bot.conversation import binding, last_question, needed, pages, waiting, whom
 from bot.conversation.card_or_not import afresh, as_known
-from bot.conversation.hearing import Heard, Listener
+from bot.conversation.hearing import Heard, Listener, MustWrite
 from bot.conversation.joining import joined
 from bot.conversation.router import SAID, Message, Proposal, Question, Route, Router
 from bot.conversation.scene import in_scene, may_be_of_a_leave, takes_back
@@ -55,8 +55,12 @@ class Dialogue:
         incoming = heard.incoming
         last_question.remember(incoming.address, heard.text, heard.sense.understanding, incoming.at, work)
 
-    def turn(self, heard: Heard, work: Work) -> Reply:
-        """Answer. A refusal undoes what its handler did and becomes a sentence."""
+    def turn(self, heard: Heard, work: Work, *, may_write: bool = True) -> Reply:
+        """Answer. A refusal undoes what its handler did and becomes a sentence.
+
+        Raises:
+            MustWrite: it may not, and the scene made more of a question than its words showed.
+        """
         incoming, speaker = heard.incoming, heard.speaker
         if speaker is None:
             return NOTHING if incoming.event else Reply(refusals.sentence(NotOnRoster(incoming.address.user)))
@@ -72,7 +76,7 @@ class Dialogue:
             if link is not None:
                 return _discreetly(message, link, work)
             if heard.sense.only_reads:  # a matter of its own, answered where nothing can be written
-                reply = self._own_matter(message, heard.sense.understanding, work)
+                reply = self._own_matter(message, heard.sense.understanding, work, may_write=may_write)
                 return _inviting(reply, message, work) if incoming.event == ENTERED else reply
             pending = self._pending(message, work)
             reader = self._listener.reader(message.roster)
@@ -176,10 +180,14 @@ class Dialogue:
 
     # ------------------------------------------------------------------ the handlers
 
-    def _own_matter(self, message: Message, understanding: Understanding, work: Work) -> Reply:
+    def _own_matter(
+        self, message: Message, understanding: Understanding, work: Work, *, may_write: bool = True
+    ) -> Reply:
         """What is said for its own sake: asked about where something is missing, else given to its handlers."""
         understanding = in_scene(message, understanding, work, self._listener.reader(message.roster))
         readings, asked = understanding.readings or (message.reading,), understanding.asked
+        if not may_write and (asked is not None or not all(self._route(one).reads for one in readings)):
+            raise MustWrite
         if asked is None:
             return self._together(message, readings, work)
         route = self._route(message.reading)  # what is not open here need not be asked about

@@ -11,6 +11,7 @@ from bot.conversation import waiting
 from bot.conversation.router import SAID, Router
 from bot.domain.activity import Event, Reason
 from bot.domain.people import Roster
+from bot.language.gists import GIST
 from bot.language.intents import Asked, Reading, Settles
 from bot.language.understand import Reader
 from bot.store import Store
@@ -63,7 +64,7 @@ class Readings:
             return ""
         reader = Reader(roster, self._house.calendar, self._house.standard)
         if pending is None or pending.expires_at <= at:
-            understood = reader.read(text, speaker, at)
+            understood = reader.closely(text, speaker, at)
             return "\n".join(self._said(understood.readings, understood.asked))
         settled = reader.settle(text, speaker, at, waiting.waits(pending))
         said = [] if settled.how in (Settles.CANCEL, Settles.ASIDE) else settled.readings
@@ -78,7 +79,7 @@ class Readings:
         slots = "，".join(
             f"{NAMES.get(name, name)} {in_words(value)}"
             for name, value in reading.slots.items()
-            if name != SAID
+            if name not in (SAID, GIST, "branches") and (name != "what" or GIST not in reading.slots)
         )
         return f"{title}：{slots}" if slots else title
 

@@ -15,7 +15,7 @@ from bot.language.intents import (
     Waiting,
 )
 from bot.language.leave import each_event
-from bot.language.marks import ANY_MARK, DAY, LENGTH, NUMBER, PART, TIME
+from bot.language.marks import ANY_MARK, BRANCH, DAY, LENGTH, NUMBER, PART, TIME
 from bot.language.phrase import phrase
 from bot.language.reports import what_lacks
 from bot.language.said import Said
@@ -38,6 +38,9 @@ def with_changes(how: Settles, said: Said, waiting: Waiting) -> Settled:
         readings[at] = Reading(readings[at].intent, {**readings[at].slots, waiting.fills: in_words(said)})
         return Settled(how, tuple(readings))
     before = readings[at]
+    if how is Settles.ANSWER and before.slots.get("what") == "inspected" and said.first(BRANCH):
+        named = dict.fromkeys(said.values(BRANCH))
+        return Settled(how, tuple(Reading(before.intent, {**before.slots, "branch": one}) for one in named))
     readings[at] = filled(said, before, wanted(waiting.question) if how is Settles.ANSWER else ())
     if said.event() is None:
         readings = [_moved_along(one, before, readings[at]) for one in readings]

@@ -2,11 +2,12 @@
 
 import re
 
-from bot.language.intents import Intent, Reading, Waiting
+from bot.language.intents import Intent, Reading, Understanding, Waiting
 from bot.language.marks import DAY, EVENT, TIME
 from bot.language.mood import Mood
 from bot.language.phrase import phrase
 from bot.language.said import Said
+from bot.language.topics import PUT_RIGHT
 
 _NOT = "(?:不要|不用|去掉|删掉?|取消|划掉|先不|先别|别|不)(?:记|登|报|弄|算|管|要)?"
 _DROPPED = phrase(
@@ -52,6 +53,8 @@ _OTHER_KIND = phrase(f"(?:不是|不对)[，的]*{EVENT}[，。 ]*(?:而?是|应
 def changes_it(said: Said, waiting: Waiting) -> bool:
     """Of a meeting on a card: another day or hour, its topic, what is said of the one that is named, another kind."""
     events = {one.slots.get("event") for one in waiting.readings}
+    if not waiting.question and "topic" in waiting.readings[0].slots and PUT_RIGHT.search(said.text):
+        return said.mood is not Mood.QUESTION
     of_meetings = all(one.intent in _CARDS for one in waiting.readings)
     if waiting.question or not of_meetings or said.mood is Mood.QUESTION:
         return False
@@ -60,6 +63,18 @@ def changes_it(said: Said, waiting: Waiting) -> bool:
     plans = any(one.intent is not Intent.LOG_MEETING for one in waiting.readings)
     moved = plans and said.event_code() in (None, *events) and moves(said)
     return moved or not _named(said, _OF_IT).isdisjoint(events)
+
+
+def is_another_meeting(said: Said, alone: Understanding, waiting: Waiting) -> bool:
+    """主题党日定在18号, while a 党课 waits: whole by itself, and none of those on the card."""
+    if waiting.question or alone.asked is not None or _CORRECTS.search(said.words):
+        return False
+    plans = all(one.intent is Intent.PLAN_MEETING for one in (*alone.readings, *waiting.readings))
+    events = {one.slots.get("event") for one in waiting.readings}
+    return plans and any(one.slots.get("event") not in {None, *events} for one in alone.readings)
+
+
+_CORRECTS = phrase("不是|不对|错|改|换")
 
 
 def gives_topic(text: str) -> bool:

@@ -129,6 +129,7 @@ _NEW_TITLE = phrase(
     "(?:题目?|主题|内容|议题)[^。；]{0,10}(?:改成|改为|应该?是|应为|换成"
     r"|更正为)[：]?(?:[“《](?P<t>[^”》\n]{2,40})[”》]|(?P<plain>[\u4e00-\u9fffA-Za-z][^，。；”》\n]{1,39}))"
 )
+_WAS_ON_LEAVE = phrase("(?:改|记|算)(?:成|为|作)?(?:公务|因公)?(?:请假|[公病事]假)")
 _COUNTED = {
     "应到": "due",
     "实到": "present",
@@ -153,6 +154,8 @@ def amend(said: Said) -> Reading | None:
     slots: dict[str, object] = {**_new_role(new), **attendance(new).slots}
     to = _new_date(new)
     there = came(new)
+    if "leave" not in slots and new.has(_WAS_ON_LEAVE) and len(named := new.named()) == 1:
+        slots = {"leave": [reading(Intent.LEAVE, name=named[0].name, reason=reason(new)).slots]}
     if not slots and not there:
         slots.update(
             {

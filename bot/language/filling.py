@@ -13,7 +13,7 @@ from bot.language.intents import Intent, Reading, Slots, Values
 from bot.language.items import as_items, numbered
 from bot.language.leave import when
 from bot.language.marks import BRANCH, DAY, EVENT, NAME, NUMBER, PERIOD
-from bot.language.meeting_changes import changed_meeting, with_topic
+from bot.language.meeting_changes import changed_meeting, united, with_topic
 from bot.language.phrase import phrase
 from bot.language.said import Said
 from bot.language.topics import place, take_topic
@@ -86,8 +86,12 @@ def filled(said: Said, reading: Reading, wanted: Iterable[str] = ()) -> Reading:
 def _corrected(before: Slots, told: Slots) -> Slots:
     """The same record, with what is now said of it; who is named beside others is added to them."""
     new = {name: value for name, value in told.items() if name not in ("event", "date", "branch")}
-    lists = {name: value for name, value in new.items() if isinstance(value, list) and name in before}
-    return {**before, **new, **{name: [*before[name], *value] for name, value in lists.items()}}
+    lists = {
+        name: value
+        for name, value in new.items()
+        if isinstance(value, list) and isinstance(before.get(name), list)
+    }
+    return {**before, **new, **{name: united(before[name], value) for name, value in lists.items()}}
 
 
 def _laid_over(before: Slots, told: Values) -> Values:
@@ -139,6 +143,8 @@ _TOO_SHORT = phrase("[^，。]*太(?:紧|短|长|久|赶|急)了?[，。 ]")
 """10天太紧了: what is wrong is no new term."""
 
 
+_OF_A_MEETING = phrase(f"{DAY}(?=那[次场回]|的?{EVENT}(?!之?前))")
+"""11月18日那次: the day of what was found."""
 _BEFORE = phrase(f"({DAY})(?:之前|以前|前)")
 """24号之前吧，别拖到年底: the limit is the day before which it is to be done."""
 
@@ -147,7 +153,7 @@ def _term(slot: str) -> Take:
     """给一个礼拜, 放宽到月底: how long there is for a problem, or until when."""
 
     def take(said: Said, _: Slots) -> Values:
-        said = said.part(_TOO_SHORT.sub("", said.text))
+        said = said.part(_OF_A_MEETING.sub("", _TOO_SHORT.sub("", said.text)))
         limit = _BEFORE.search(said.text)
         last = said.resolve(said.marks.value(limit[1]), Tense.FUTURE) if limit is not None else None
         if last is not None:

@@ -7,7 +7,7 @@ from bot.language.branches import ALL
 from bot.language.days import Tense
 from bot.language.eves import eve
 from bot.language.intents import Intent, Reading, Values
-from bot.language.marks import BRANCH, DAY, ITEM, LENGTH, NAME, NUMBER, PART, PERIOD
+from bot.language.marks import BRANCH, DAY, EVENT, ITEM, LENGTH, NAME, NUMBER, PART, PERIOD
 from bot.language.numbers import CHINESE, small
 from bot.language.phrase import phrase
 from bot.language.said import Said, reading
@@ -58,7 +58,7 @@ _PAPERS = phrase(
     "|(?:没有?|缺|漏|少)(?:了)?[^，。；]{0,10}(?:记录|台账|笔记|签到表|材料|资料|照片|公示|档案|纪要|讲稿|计划|总结)"
 )
 _LED_IN = phrase(
-    f"^(?:{DAY}|{PART}|刚才?|刚刚|录入?(?=一|个|条)|今天|我们?|检查组?|抽查|现场|检查|这次|去|在|到|查看?|看完|台账"
+    f"^(?:{DAY}(?!的?{EVENT})|{PART}|刚才?|刚刚|录入?(?=一|个|条)|今天|我们?|检查组?|抽查|现场|检查|这次|去|在|到|查看?|看完|台账"
     "|发现|查到|查出|查的|看到|看|记(?=[一上个条下])|登记(?=[一个条问：])|录入|新增|加|添加|存在|列|一个|一条|个|条"
     rf"|一下|下|了|着|的|啊|哈|诶|哎|那个|问题|是|有(?!的)|如下|：|；|，|。|、| |\n|{BRANCH}|给|那边|这边|他们|该支部|指标|对应|整改"
     rf"|查了|{NUMBER}[个条]问题|按|关于|被查|记上|{NUMBER}[、.，)）]|报告|另外|还有|第?{NUMBER}[条个项](?!人)|[A-E]\d\d(?:项|指标)?|{PERIOD}检查"
@@ -230,12 +230,15 @@ def wrong_first(words: str) -> bool:
 
 def fault_instead(said: Said) -> str:
     """不对，问题是党费没交: what takes the place of the fault on a card; empty where none is told."""
+    if dictated := DICTATED.search(said.text):
+        return _fact(said, dictated[1])
     if not _PUT_RIGHT.search(said.words):
         return ""
     fault = _PUT_RIGHT.sub("", _fact(said, _PUT_RIGHT.sub("，", said.text)))
     return fault if _FAULT.search(fault) else ""
 
 
+DICTATED = phrase("(?:问题|内容|描述)(?:改[成为]|写成)：(.+)")
 _PUT_RIGHT = phrase(
     "(?:不对|错了)[，。 ]*(?:问题|内容)?(?:应该)?(?:是|写成)?|(?:问题|内容)(?:应该)?(?:是|改[成为]|写成)|(?:改|写)成|应该是"
 )
@@ -294,14 +297,19 @@ _OF_THE_FAULT = phrase("(?:缺|断|少|差|晚|欠|漏|空|超|拖|同)了?$")
 """缺一周, 断了三个月: how long something was missing is no time to put it right."""
 
 
+def _is_of_the_fault(length: re.Match[str]) -> bool:
+    """Also 半年没更新."""
+    before, behind = length.string[: length.start()], length.string[length.end() :]
+    return bool(_OF_THE_FAULT.search(before) or re.match("[多都也]{0,2}[没未]", behind))
+
+
 def _any_term(said: Said) -> Values:
     """给个二十天, 12月18日。: the time there is for it, where no other is named."""
     days = next(
         (
             length.days
             for found in re.finditer(LENGTH, said.text)
-            if (length := said.marks.value(found[0])).days
-            and not _OF_THE_FAULT.search(said.text[: found.start()])
+            if (length := said.marks.value(found[0])).days and not _is_of_the_fault(found)
         ),
         None,
     )
@@ -325,7 +333,10 @@ def _fact(said: Said, text: str) -> str:
     text = _SEVERITY_CLAUSE.sub("，", text)
     text = _TERM.sub(
         lambda found: (
-            "，" if re.search(_TERM_WORDS, found[0]) or re.fullmatch(LENGTH, found[0]) else found[0]
+            "，"
+            if re.search(_TERM_WORDS, found[0])
+            or (re.fullmatch(LENGTH, found[0]) and not _is_of_the_fault(found))
+            else found[0]
         ),
         text,
     )
@@ -340,7 +351,7 @@ def _fact(said: Said, text: str) -> str:
 
 
 _COSTS = phrase(f"扣(?:了|个|掉)?(?:{NUMBER}|[零点一二三四五六七八九半\\d.])+分?(?:吧|了)?(?=[，。；]|$)")
-_LEFT_OVER = phrase("[ ，](?:这个?|那个?|就|算|这个算)$")
+_LEFT_OVER = phrase("[ ，](?:[这那][个条]?|就|算|这个算)$")
 """Of 这个算较重吧, once the severity has been read."""
 _TIME_FOR = phrase(f"(?:给|让|限|叫)(?:{NAME}|他们?|她们?|人家|他们支部)(?:同志)?(?:个|也)?({LENGTH})")
 """给老孟一周: the week is the term, and he is no part of the fault."""
@@ -358,7 +369,7 @@ _BESIDE_IT = phrase(
 
 
 _NO_FACT = phrase(
-    "^(?:请|要求|限期?|整改|记[上下一]+|登记|列入|清单|问题|麻烦|谢谢|的|吧|了|内|前|之|给|到|立即|马上|尽快"
+    "^(?:[这那][个条]|算|请|要求|限期?|整改|记[上下一]+|登记|列入|清单|问题|麻烦|谢谢|的|吧|了|内|前|之|给|到|立即|马上|尽快"
     "|立行立改|书记|对应|指标|程度|定|按期|到位|落实|完成|同意|销号)*$"
 )
 

@@ -41,6 +41,8 @@ GISTS: Mapping[str, tuple[Intent, Slots]] = {
 _OF_ALL_BRANCHES = {"held": "totals", "own_service": "totals", "own_year": "totals", "owed": "behind"}
 _OF_THE_ORGAN = frozenset({"inspected", "urge_branches", "urge_inspectors"})
 _FOR_HIM = phrase("[帮给替代][他她]也?签")
+_LOOK_UP = frozenset({Intent.QUERY_OWN, Intent.QUERY_MISSING})
+_TO_BE_WRITTEN = phrase("(?:帮我|给我|请|麻烦)(?:登记|记)(?:一?下|一笔)")
 _LIMIT = phrase(f"({DAY})[之以]?前")
 
 _PLAIN = frozenset({Intent.CONFIRM, Intent.CANCEL, Intent.REFUSE_SECRET})
@@ -67,9 +69,15 @@ def refined(said: Said, read: Understanding) -> Understanding:
         gist == "urge_leaders" and not said.speaker.offices
     ):
         return read
+    if GISTS[gist][0] in _LOOK_UP and _TO_BE_WRITTEN.search(said.words):
+        return read
     if _of_all(said):
         gist = _OF_ALL_BRANCHES.get(gist, gist)
+    elif gist == "totals" and not said.speaker.roles:
+        gist = "held"
     intent, slots = GISTS[gist]
+    if gist == "inspected" and len(several := _named(said)["branches"] or ()) > 1:
+        return Understanding(tuple(reading(intent, branch=one, **slots, **{GIST: gist}) for one in several))
     return Understanding((reading(intent, **_named(said), **slots, **{GIST: gist}),))
 
 

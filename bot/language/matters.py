@@ -38,6 +38,8 @@ _BARE_QUESTION = phrase(
 """It asks for nothing of its own, and puts all in question [talk 1]: 应到5实到5，对吗."""
 _YES_OR_NO = phrase("(?:吗|了没有?|过没)[啊呀呢]?[？。 ]*$")
 _ASKS_FOR_SOMETHING = phrase("谁|哪|几|多少|什么|啥|怎|还|我的|我们|假批|够")
+_ONLY_EXPLAINS = phrase("(?:我?(?:并未|[并又]?没)[^，。]{0,6}(?:请过?假|签过?到)|[都已经]+补签了?)[，。； ]*")
+"""What was not asked for, and how a paper was put right: cut off, either would be written without a card."""
 _NO_MATTER = frozenset({Intent.OTHER, Intent.CONFIRM, Intent.CANCEL, Intent.REFUSE_SECRET})
 
 
@@ -95,6 +97,8 @@ def seams(text: str, weigh: Weigh) -> Iterator[Seam]:
 
 
 def _side(text: str, weigh: Weigh) -> Side | None:
+    if _ONLY_EXPLAINS.fullmatch(text):
+        return None
     weights = weigh(text.rstrip("，。； \n"))
     best = max(weights, key=weights.__getitem__)
     least = PLAINLY if best in _WRITTEN_AT_ONCE else HARDLY

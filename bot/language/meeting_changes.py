@@ -102,7 +102,7 @@ def _missing(said: Said, before: Slots, told: Values) -> Values:
         known, more = before.get(name), told.get(name)
         if isinstance(more, list):
             added = isinstance(known, list) and _adds(said, before, more)
-            found[name] = _united(known if added and isinstance(known, list) else [], more)
+            found[name] = united(known if added and isinstance(known, list) else [], more)
         elif more is not None:
             found[name] = known if isinstance(known, list) and len(known) == more else more
         elif isinstance(known, list) and there:
@@ -129,7 +129,8 @@ def _adds(said: Said, before: Slots, more: list[Any]) -> bool:
     return len(known) + len(more) <= room
 
 
-def _united(known: list[Any], more: list[Any]) -> list[Any]:
+def united(known: list[Any], more: list[Any]) -> list[Any]:
+    """Everybody once, with the most that is known of him."""
     by_name = {_name(one): one for one in known}
     by_name |= {
         _name(one): one for one in more if isinstance(one, str) or len(one) > 1 or _name(one) not in by_name

@@ -61,7 +61,11 @@ def plainly(how: Settles, said: Said, waiting: Waiting) -> Settles:
         return Settles.ASIDE
     if how is Settles.CANCEL and not waiting.question and not _SAYS_NO.search(said.source.lower()):
         return Settles.ASIDE
-    if how is Settles.CANCEL and _NAMES_ONE.search(said.words) and chosen(said.words, waiting) is not None:
+    if (
+        how in (Settles.CANCEL, Settles.ASIDE)
+        and _NAMES_ONE.search(said.words)
+        and chosen(said.words, waiting) is not None
+    ):
         return Settles.ANSWER
     if how is Settles.CANCEL and _BOTH.search(said.words):
         return Settles.ASIDE
@@ -87,15 +91,15 @@ _SEVERAL = phrase(
     r"(?:(?:第|号|条|个|和|跟|[、，, ])*(?<!\d)\d{1,3}(?!\d)(?:号|条|个)?){2,}(?:都|全|是|要|了|吧|[。 ])*"
 )
 _ALL = phrase(
-    r"(?:[两三四五六几\d][个条]|所有|[，。 ])*(?:都|全)(?:是|部|签|收到?|要|改|好|了|的|吧|[，。 ])*"
+    r"(?:[两三四五六几\d][个条]|俩|小?组|所有|[，。 ])*(?:都|全)(?:是|部|签|开|通?过|收到?|要|改|好|了|的|吧|[，。 ])*"
 )
 
 
 def several(text: str, waiting: Waiting) -> list[int]:
-    """1 2 3, 都是: the choices that are meant where each is a problem of its own; none where one is meant."""
+    """1 2 3, 都是: the choices that are meant where each is a problem or a group of its own; none where one is meant."""
     if len(text) > SHORT or len(waiting.choices) < 2:
         return []
-    if any("item" not in choice.slots for choice in waiting.choices):
+    if any("item" not in choice.slots and set(choice.slots) != {"group"} for choice in waiting.choices):
         return []
     if _ALL.fullmatch(text):
         return list(range(len(waiting.choices)))

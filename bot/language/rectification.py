@@ -231,7 +231,8 @@ def _note(said: Said, action: re.Match[str] | None) -> str | None:
     if action is None:
         return _kept(said, re.split(r"[，。；\n]", said.text))
     start = max(said.text.rfind(mark, 0, action.start()) for mark in "，。；\n") + 1
-    rest = [said.text[action.end() :], said.text[:start]]
+    goes_on = re.match("[了的][^，。；\n ]{2}", said.text[action.end() :]) and not re.search(ITEM, said.text)
+    rest = [said.text[start if goes_on else action.end() :], said.text[:start]]  # 换了新的 is not cut in two
     after = re.split(r"[，。；\n]", rest[0])
     before = re.split(r"[，。；\n]", rest[1])
     return _kept(said, [*before, *after])

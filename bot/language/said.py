@@ -104,6 +104,10 @@ class Said:
     def plain(self, text: str) -> str:
         """Words as they were said, without the punctuation around them."""
         words = self.marks.plain(text).strip(" ，。；：、\n“”（）()【】")
+        if "”" in words.partition("“")[0]:  # quotation marks around a part of it stay a pair
+            words = f"“{words}"
+        if "“" in words.rpartition("”")[2]:
+            words += "”"
         return words.strip("《》") if "》" not in words[:-1].strip("《") else words
 
     def values(self, marks_of: str) -> Iterator[Any]:

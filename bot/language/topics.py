@@ -20,9 +20,15 @@ _LABELLED = phrase(
     f"(?:会议)?(?:议题(?:{NUMBER})?|主题|题目|(?:学习|会议|活动|主要)?内容|课题|讲题|议程|标题)(?!填|写|漏|登|报|有"
     f"|没|错)(?:的话|就|应该?|也)*(?:是|为|叫做?|改一?下，是|改[成为]?|换[成为]|[加补写定](?:上|成|为|个|一?下)*)?[：: ]*(?:是|为)?{_BODY.format('t')}{_END}"
 )
+_ITS_NAME = "(?:主题|议题|题目|内容)"
+PUT_RIGHT = phrase(
+    f"{_ITS_NAME}(?:(?![是为：])[^，。；]{{0,4}}[不少多错漏误][^，。；]{{0,12}})?[，。； ]{{1,3}}"
+    f"{_ITS_NAME}?(?:应该?是|应为|改[成为]|而?是)：?{_BODY.format('t')}{_END}"
+)
+"""主题不完整，应为…: what is wrong with it is not the topic."""
 _DECIDED = phrase(
     "(?P<verb>研究部署|研究讨论|学习讨论|传达学习|学习传达|集体学习|研究|讨论|传达|部署|安排(?!.个?会)|听取|通过|审议|选举"
-    "|表决(?!结果|情况|[：赞同]|.票)|通报|观看|参观(?!了?$)|围绕|重温|交流|商量|商议|商讨|议一?议|议(?=了|的是)|研讨|定了?(?!在|于|到|为)"
+    "|表决(?!结果|情况|[：赞同]|.票)|通报|观看|参观(?!了?$)|围绕|重温|交流|商量|商议|商讨|议一?议|议(?=了|的是)|(?<=，)议(?![题程定])|研讨|(?<!规)定了?(?!在|于|到|为)"
     f"|讲(?!课|党课|话|评|座|人|师))(?:了|的是|的|一下)?{_BODY.format('t')}{_END}"
 )
 _STUDIED = phrase(
@@ -46,7 +52,7 @@ _PARTY_WORK = phrase(
 _NOT_A_TOPIC = phrase(
     "^(?:开始|结束|时间|日期|地点|地方|主持|记录|应到|实到|人数|签到|会议室|主讲|到会|请假|缺席|那条|那次|情况).*"
     f"|^(?:{DAY}|{PART}|{TIME})+(?:再|要|就)?(?:召?开|上|搞|办|举行|进行|去).*"  # another meeting is planned
-    f"|^(?:{LENGTH}|{NUMBER}|{TIME}|{DAY}|{PART}|{EVENT}|了|的|完|过|堂|节|场|次|刚|通知|一下|一次|一堂|一节|一课|会"
+    f"|^(?:{LENGTH}|{NUMBER}|{TIME}|{DAY}|{PART}|{EVENT}|了|的|完|毕|过|堂|节|场|次|刚|通知|一下|一次|一堂|一节|一课|会"
     f"|党课|个|人|好|记录|{NUMBER}(?:个|次|人|遍|堂|节|条|遍|课))*$"
 )
 _EDGES = phrase(
@@ -91,12 +97,14 @@ class Topic:
 
 def take_topic(said: Said, *, studied: bool = False) -> tuple[Topic | None, Said]:
     """The topic, and the sentence without it: words of a topic are no slots of their own."""
-    named = _IS_THE_TOPIC.search(said.text)
+    named = PUT_RIGHT.search(said.text) or _IS_THE_TOPIC.search(said.text)
     if named is not None:
         return Topic(_readable(said, named["t"]), False), said.part(said.text.replace(named[0], "，"))
     patterns = (_LABELLED, _STUDIED, _DECIDED) if studied else (_LABELLED, _DECIDED, _STUDIED)
     for pattern in patterns:
         for found in pattern.finditer(said.text):
+            if "“" in said.text[: found.start()].rpartition("”")[2]:
+                continue  # the 定 of “三个规定” decides nothing
             words = _EDGES.sub("", found["t"].strip(" ："))
             text = _readable(said, words)
             if text and (not _NOT_A_TOPIC.match(words) or _is_of_another(said, found, pattern)):
@@ -184,5 +192,7 @@ def place(said: Said) -> str | None:
     return where if where and not _NO_PLACE.search(where) else None
 
 
-_NO_PLACE = phrase(f"(?:{away.REASON})(?!.*[室心楼馆厅处所园])|不了|不成|不开|不[变动改]|照[旧常]|一样|同上")
+_NO_PLACE = phrase(
+    f"(?:{away.REASON})(?!.*[室心楼馆厅处所园])|不了|不成|不开|不[变动改]|照[旧常]|一样|同上|[漏错忘]了|没[写填]|不对|有误"
+)
 """What somebody is away for: 在窗口值班, 去送达文书, 去不了."""

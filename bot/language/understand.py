@@ -11,7 +11,7 @@ from bot.domain.people import Person, Roster
 from bot.domain.standard import Standard
 from bot.language.branches import BranchNames
 from bot.language.card_changes import complete, only_new_values, with_changes
-from bot.language.card_matters import changes_it, still_wanted
+from bot.language.card_matters import changes_it, is_another_meeting, still_wanted
 from bot.language.corrections import as_corrected
 from bot.language.dates import mark_dates
 from bot.language.events import mark_events
@@ -223,7 +223,9 @@ class Reader:
         how = plainly(settles(text, said, alone, waiting), said, waiting)
         if how in (Settles.ASIDE, Settles.CONFIRM) and only_new_values(whole, waiting):
             how = Settles.AMEND
-        if how is Settles.ANSWER and _says_it_again(alone, waiting):
+        if (how is Settles.ANSWER and _says_it_again(alone, waiting)) or is_another_meeting(
+            said, alone, waiting
+        ):
             how = Settles.NEW
         to_an_offer = picked(text, how, alone, waiting, said.branch)
         if to_an_offer is not None:

@@ -5,6 +5,7 @@ from dataclasses import replace
 from datetime import date, timedelta
 from decimal import Decimal
 from random import Random  # noqa: TID251 - always the same deeds
+from unittest.mock import AsyncMock
 
 import pytest
 
@@ -32,7 +33,7 @@ from bot.ground.almanac import load_calendar
 from bot.standards import shipped_standard
 from bot.store import Store, Work
 from bot.store.standings import Basis, Sum
-from bot.tasks import Renewer
+from bot.tasks import LONGEST_REST_S, Renewer
 from tests import make
 from tests.conftest import StandingClock
 from tests.rules.kept_records import ELSEWHERE
@@ -255,3 +256,14 @@ async def test_one_worker_renews_until_nothing_is_old(store: Store, clock: Stand
 
     assert [await one.round(), await other.round(), await one.round()] == [1, 0, 0]
     assert store.read_now(lambda work: work.standings.fresh(Basis(2026, work.today, HOUSE.rules)))
+
+
+async def test_who_renews_rests_longer_while_messages_come(
+    store: Store, clock: StandingClock, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    rest = AsyncMock()
+    monkeypatch.setattr("asyncio.sleep", rest)
+
+    await Renewer(store, HOUSE, clock, "one", heard=iter((0, 1000)).__next__).round()
+
+    assert rest.call_args.args[0] >= LONGEST_REST_S

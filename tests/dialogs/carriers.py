@@ -1,6 +1,6 @@
 """Each platform's envelope around a conversation: what is said has to arrive as it was said, what is answered to be shown as it was answered.
 
-The transcripts are spoken once. On the way in and out every word goes through the formats of all platforms, under their limits.
+The transcripts are spoken on each platform. On the way in and out every word goes through the formats of all platforms, under their limits.
 """
 
 import json

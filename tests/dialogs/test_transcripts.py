@@ -192,13 +192,13 @@ def blocks(text: str) -> list[str]:
     return found
 
 
+@pytest.mark.parametrize("platform", PLATFORMS)
 @pytest.mark.parametrize("path", sorted(HERE.glob("[0-9]*.txt")), ids=lambda path: path.stem)
-async def test_the_conversation_goes_as_written(path: Path, tmp_path: Path) -> None:
+async def test_the_conversation_goes_as_written(path: Path, platform: str, tmp_path: Path) -> None:
     script = blocks(path.read_text(encoding="utf-8"))  # noqa: ASYNC240 - a test reads its own file
     url = f"sqlite:///{tmp_path / 'stage.db'}"
     upgrade(url)
-    number = int(path.name.partition("-")[0])
-    stage = Stage(url, PLATFORMS[number % len(PLATFORMS)])  # each speaks on one, and is carried by all
+    stage = Stage(url, platform)
     stage.fill()
     answer = ""
     try:

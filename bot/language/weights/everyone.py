@@ -1,6 +1,6 @@
 """Made by `make reader`; not written by hand."""
 
-TABLE = """65508afa3dd5d656f33c20d22978d7b3cad2e5b3e930694f413d11e9423046cf
+TABLE = """c213d54ff5b6a85699c69aad61f2a5b503cadfa7e6cf70dac148b0ee5263ac39
 0.6
 all some
 -0.210 0.210
@@ -32,7 +32,7 @@ g7 rules True
 QM 全
 OO 全体
 OO 全体M
-PN 全到
+QM 全到
 OO 其
 OO 其余
 OO 其余悉
@@ -73,12 +73,12 @@ OOBDEM
 OOD 
 OOD 全
 OOD 全体
-ZDDE
+XFDE
 OODE 
 OODE M
 PNDEM
 PNDEM个
-RLDE人
+OODE人
 PNDE全
 UIDE没
 OODE没来
@@ -118,7 +118,7 @@ MQEN没来
 OOE。
 OOE。全
 OOE。全体
-WGE人
+TJE人
 PNE全
 OOE全体
 OOE全体M
@@ -130,8 +130,8 @@ OOE没来
 OOE没来，
 VHE满
 PNE，
-GWE，M
-GWE，M个
+HVE，M
+HVE，M个
 QME，全
 QME，全体
 SKE：
@@ -144,7 +144,7 @@ RLL，M
 RLL，M个
 UIL，全
 UIL，全体
-`>M个
+a=M个
 PNM个$
 ZDM个不
 ZDM个不少
@@ -161,7 +161,7 @@ OOM个人悉
 OOM个人来
 PNM个人没
 HVM个人缺
-a=M个人都
+b<M个人都
 HVM个人里
 TJM个人除
 SKM个人齐
@@ -169,7 +169,7 @@ GWM个人，
 NPM个人；
 OOM个党
 OOM个党员
-OOM个全
+PNM个全
 OOM个全在
 QMM个列
 QMM个列席
@@ -211,7 +211,7 @@ UIM人无M
 UIM人没
 UIM人没人
 OOM人没有
-PNM人都
+QMM人都
 OOM人都到
 OOM人都在
 ZDM人，
@@ -219,8 +219,8 @@ ZDM人，
 QMM人，整
 PNM人，无
 LRM人，没
-]AM位
-YEM位，
+ZDM位
+ZDM位，
 NPM没
 LRM组
 NPM组E
@@ -260,7 +260,7 @@ OON无故
 OON无故没
 OON晚
 IUN没
-MQN没到
+LRN没到
 MQN没到，
 LRN没来
 LRN没来，
@@ -287,7 +287,7 @@ OON，N没
 UIN，全
 MQN，都
 NPN，都来
-PNQE
+OOQE
 PNQE/
 MQQE/全
 OOQEM
@@ -307,11 +307,11 @@ WG^D
 WG^DE
 PN^DEM
 PN^DE全
-QM^E
+RL^E
 PN^EM
 PN^EM个
 IU^E，
-DZ^E，M
+EY^E，M
 QM^E，全
 LR^M
 NP^M个
@@ -367,7 +367,7 @@ OO一共M
 OO一共M个
 OO一直
 OO一直没
-RL下$
+SK下$
 OO下M
 OO下M个
 LR下的
@@ -413,7 +413,7 @@ PN个人没
 PN个人没有
 HV个人缺
 HV个人缺M
-a=个人都
+b<个人都
 UI个人都到
 UI个人都听
 OO个人都在
@@ -440,7 +440,7 @@ UI个党员全
 SK个党员都
 MQ个党员，
 IU个党员；
-OO个全
+PN个全
 OO个全在
 QM个列
 QM个列席
@@ -485,7 +485,7 @@ OO个；
 PN主持
 HV也没
 QM了 
-YE了$
+ZD了$
 KS了/
 UI了E
 OO了E。
@@ -566,7 +566,7 @@ MQ人缺M个
 OO人缺席
 VH人请
 UI人请假
-d:人都
+b<人都
 SK人都到
 TJ人都到了
 NP人都到齐
@@ -636,10 +636,10 @@ OO们组M个
 PN伙都
 PN伙都到
 UI会议
-RL会，
+QM会，
 OO会，E
 OO会，E全
-YE位，
+ZD位，
 IU体M
 KS体M人
 RL体M人整
@@ -716,9 +716,9 @@ MQ全来
 MQ全来了
 OO全来了。
 MQ全来了，
-UI全票
-UI全票通
-UI全票通过
+TJ全票
+TJ全票通
+TJ全票通过
 UI全部
 OO全部出
 OO全部出席
@@ -773,7 +773,7 @@ NP别的
 NP别的都
 NP别的都到
 OO到 
-QM到$
+RL到$
 [C到M
 MQ到M个
 WG到M人
@@ -789,7 +789,7 @@ OO到了（
 PN到了，
 OO到了；
 UI到会
-[C到吧
+\\B到吧
 PN到场
 OO到场 
 OO到场$
@@ -894,7 +894,7 @@ OO员都在，
 SK员都坐
 SK员都坐满
 LR员除
-_?员齐
+`>员齐
 VH员，
 ZD员，M
 ZD员，M个
@@ -944,7 +944,7 @@ QM外加M个
 MQ外都
 MQ外都到
 MQ外都到了
-ZD委员
+[C委员
 OO委员全
 OO委员都
 OO委员都到
@@ -964,7 +964,7 @@ OO少$
 IU少M
 IU少M个
 IU少M个，
-YE少，
+ZD少，
 RL就N
 OO就没
 OO就没来
@@ -1056,8 +1056,8 @@ OO来
 NP来$
 OO来E
 OO来E，
-QM来M
-QM来M个
+PN来M
+PN来M个
 TJ来了
 OO来了 
 RL来了$
@@ -1113,7 +1113,7 @@ OO没来E，
 NP没来的
 NP没来的是
 OO没来的都
-GW没来，
+HV没来，
 MQ没来，N
 OO没来，其
 OO没来，剩
@@ -1126,7 +1126,7 @@ RL没缺，
 OO没缺，M
 [C没落
 VH没落下
-RL没落下$
+SK没落下$
 IU没请
 IU没请假
 JT没请假，
@@ -1175,8 +1175,8 @@ MQ的，M个
 XF的，N
 SK的，没
 OO直没
-UI票通
-UI票通过
+TJ票通
+TJ票通过
 OO私事
 TJ组E
 OO组E 
@@ -1212,7 +1212,7 @@ PN老家
 PN老家伙
 PN老家伙都
 VH落下
-RL落下$
+SK落下$
 OO落都
 OO落都到
 OO落都到了
@@ -1220,7 +1220,7 @@ NP计，
 OO议题
 OO议题M
 OO议题M个
-PN记录
+QM记录
 OO记录，
 OO记录，M
 QM讲的
@@ -1252,7 +1252,7 @@ PN连N都
 OO迟到
 OO送达
 OO送达没
-UI通过
+TJ通过
 QM部M
 QM部M个
 QM部M个党
@@ -1320,7 +1320,7 @@ NP都来了，
 NP都没
 NP都没请
 NP都没请假
-RL都齐
+OO都齐
 NP里M
 NP里M个
 NP里M个人
@@ -1351,7 +1351,7 @@ OO齐了$
 SK齐了，
 SK齐了，N
 OO齐了，记
-ZD齐活
+[C齐活
 SK齐活$
 XF齐的
 XF齐的，
@@ -1360,8 +1360,8 @@ XF齐的，N
 VH齐齐。
 RL齐齐，
 RL齐齐，W
-e9齐，
-SK齐，M
+c;齐，
+PN齐，M
 XF齐，N
 OO齐，N做
 RL齐，W
@@ -1387,8 +1387,8 @@ OO，E全
 OO，E全体
 QM，L
 OO，L，
-]A，M
-ZD，M个
+\\B，M
+[C，M个
 XF，M个不
 GW，M个人
 LR，M个在
@@ -1396,11 +1396,11 @@ LR，M个委
 UI，M个支
 `>，M个没
 DZ，M个都
-OO，M人
+PN，M人
 NP，M人M
 OO，M人全
-PN，M人都
-\\B，N
+QM，M人都
+]A，N
 OO，N做
 OO，N晚
 KS，N没

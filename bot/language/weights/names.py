@@ -1,6 +1,6 @@
 """Made by `make reader`; not written by hand."""
 
-TABLE = """65508afa3dd5d656f33c20d22978d7b3cad2e5b3e930694f413d11e9423046cf
+TABLE = """c213d54ff5b6a85699c69aad61f2a5b503cadfa7e6cf70dac148b0ee5263ac39
 0.4
 - away chair late lecturer recorder
 -0.445 -0.642 -0.719 -0.913 -0.934 -0.642

@@ -1,6 +1,6 @@
 """Made by `make reader`; not written by hand."""
 
-TABLE = """65508afa3dd5d656f33c20d22978d7b3cad2e5b3e930694f413d11e9423046cf
+TABLE = """c213d54ff5b6a85699c69aad61f2a5b503cadfa7e6cf70dac148b0ee5263ac39
 0.4
 - family illness official_duty other
 -1.400 -0.793 -0.090 -0.209 -0.574

@@ -1,37 +1,33 @@
 """Made by `make reader`; not written by hand."""
 
-TABLE = """65508afa3dd5d656f33c20d22978d7b3cad2e5b3e930694f413d11e9423046cf
+TABLE = """c213d54ff5b6a85699c69aad61f2a5b503cadfa7e6cf70dac148b0ee5263ac39
 0.3
 cut whole
--2.194 2.194
-KS 0 |
+-2.162 2.162
+LR 0 |
 OO 0/|
-LR 2 |
-MQ 3 |
+NP 2 |
+KS 3 |
 OO 6 |
 NP 7 |
-EY 8 |
-OO acknowledge_item add_finding
-OO acknowledge_item extend_item
-KS acknowledge_item help
-MQ acknowledge_item object_item
-ZD acknowledge_item plan_item
-WG acknowledge_item query_items
+DZ 8 |
+IU acknowledge_item help
+LR acknowledge_item object_item
+[C acknowledge_item plan_item
+YE acknowledge_item query_items
 OO acknowledge_item query_rule
 OO acknowledge_item query_standing
 OO acknowledge_item query_todo
-IU acknowledge_item refuse
+JT acknowledge_item refuse
 OO acknowledge_item submit_item
 OO add_finding amend
 OO add_finding approve
 OO add_finding cancel_item
-OO add_finding draw_spot_check
 OO add_finding export
-MQ add_finding extend_item
+LR add_finding extend_item
 OO add_finding grade
 OO add_finding help
-OO add_finding leave
-MQ add_finding log_meeting
+LR add_finding log_meeting
 OO add_finding mute
 LR add_finding notify
 OO add_finding object_item
@@ -45,528 +41,519 @@ DZ add_finding regrade_item
 OO add_finding reopen_item
 OO add_finding return_item
 OO add_finding revoke
-LR add_finding submit_item
-TJ add_finding verify_item
+MQ add_finding submit_item
+SK add_finding verify_item
 OO add_finding whoami
 OO amend add_finding
 OO amend approve
 OO amend cancel_meeting
 OO amend check_in
-OO amend draw_spot_check
-\\B amend export
+_? amend export
 OO amend extend_item
 OO amend help
-JT amend leave
-EY amend log_meeting
+GW amend leave
+HV amend log_meeting
 OO amend log_talk
 OO amend move_meeting
 OO amend notify
 OO amend object_item
-MQ amend plan_meeting
+LR amend plan_meeting
 OO amend query_calendar
-OO amend query_items
-MQ amend query_missing
+KS amend query_missing
 OO amend query_own
 OO amend query_rule
-MQ amend query_standing
+NP amend query_standing
 OO amend refuse
 OO amend return_item
-QM amend revoke
-GW amend submit_item
-UI apply_star export
+PN amend revoke
+JT amend submit_item
+RL apply_star export
 OO apply_star grade
 OO apply_star help
-ZD apply_star log_meeting
+[C apply_star log_meeting
 OO apply_star notify
-NP apply_star plan_meeting
-MQ apply_star query_gap
+OO apply_star plan_meeting
+NP apply_star query_gap
 OO apply_star query_items
 OO apply_star query_missing
-OO apply_star query_own
 OO apply_star query_rule
-KS apply_star query_standing
-JT apply_star query_todo
-JT apply_star submit_item
+MQ apply_star query_standing
+HV apply_star query_todo
+LR apply_star submit_item
 OO approve add_finding
-WG approve cancel_item
-LR approve leave
+XF approve cancel_item
+NP approve leave
 OO approve log_term
-WG approve move_meeting
-OO approve notify
-NP approve open_inspection
-MQ approve plan_meeting
+VH approve move_meeting
+NP approve notify
+LR approve open_inspection
+JT approve plan_meeting
 OO approve query_calendar
 OO approve query_missing
 OO approve query_rule
 OO approve query_standing
->` approve query_todo
-h6 approve refuse
+@^ approve query_todo
+j4 approve refuse
 OO approve regrade_item
-KS approve return_item
-OO approve revoke
-NP approve verify_item
+MQ approve return_item
+LR approve verify_item
 OO attach log_meeting
-\\B before above -0.25
-KS before above -0.5
-XF before above 0.0
-ZD before above 0.25
-^@ before above 0.5
-ZD before above 0.75
-XF before above 1.0
-MQ before acknowledge_item
+ZD before above -0.25
+QM before above -0.5
+[C before above 0.0
+RL before above 0.25
+a= before above 0.5
+]A before above 0.75
+WG before above 1.0
+NP before acknowledge_item
 LR before acknowledge_item BRANCH
 OO before acknowledge_item DAY
-TJ before acknowledge_item ITEM
+RL before acknowledge_item ITEM
 OO before acknowledge_item NAME
 LR before acknowledge_item NUMBER
-?_ before add_finding
-?_ before add_finding BRANCH
-JT before add_finding DAY
-C[ before add_finding EVENT
+>` before add_finding
+>` before add_finding BRANCH
+LR before add_finding DAY
+EY before add_finding EVENT
 OO before add_finding ITEM
-KS before add_finding LENGTH
-LR before add_finding NAME
-EY before add_finding NUMBER
+JT before add_finding LENGTH
+MQ before add_finding NAME
+DZ before add_finding NUMBER
 OO before add_finding PART
 DZ before add_finding PERIOD
-B\\ before amend
-SK before amend DAY
-SK before amend EVENT
-IU before amend ITEM
+DZ before amend
+TJ before amend DAY
+OO before amend EVENT
+MQ before amend ITEM
 OO before amend LENGTH
 NP before amend NAME
-GW before amend NUMBER
+FX before amend NUMBER
+OO before amend PART
 OO before amend PERIOD
 OO before amend TIME
-RL before apply_star
-HV before apply_star BRANCH
+UI before apply_star
+DZ before apply_star BRANCH
 OO before apply_star EVENT
-OO before apply_star NAME
 VH before apply_star NUMBER
 OO before apply_star PERIOD
-UI before approve
-KS before approve BRANCH
-YE before approve DAY
-OO before approve EVENT
+XF before approve
+MQ before approve BRANCH
+VH before approve DAY
 [C before approve ITEM
 XF before approve NAME
-UI before approve NUMBER
-OO before approve PERIOD
-NP before attach
+XF before approve NUMBER
+MQ before attach
 OO before attach DAY
 OO before attach EVENT
-NP before attach NAME
-NP before cancel_item
+MQ before attach NAME
+LR before cancel_item
 OO before cancel_item BRANCH
-NP before cancel_item DAY
+LR before cancel_item DAY
 OO before cancel_item ITEM
 OO before cancel_item NUMBER
 OO before cancel_item PERIOD
-@^ before cancel_meeting
-JT before cancel_meeting DAY
-@^ before cancel_meeting EVENT
+?_ before cancel_meeting
+KS before cancel_meeting DAY
+?_ before cancel_meeting EVENT
 OO before cancel_meeting NUMBER
 OO before cancel_meeting PART
-MQ before cancel_meeting PERIOD
+JT before cancel_meeting PERIOD
 OO before cancel_meeting TIME
-TJ before check_in
-[C before check_in DAY
+RL before check_in
+^@ before check_in DAY
 DZ before check_in EVENT
-/o before check_in NAME
-NP before check_in NUMBER
-d: before check_in PART
+6h before check_in NAME
+JT before check_in NUMBER
+XF before check_in PART
 PN before draw_spot_check
 OO before draw_spot_check BRANCH
 OO before draw_spot_check DAY
-QM before draw_spot_check NUMBER
-RL before draw_spot_check PERIOD
-SK before export
+SK before draw_spot_check NUMBER
+QM before draw_spot_check PERIOD
+QM before export
 OO before export BRANCH
-TJ before export DAY
-SK before export EVENT
+RL before export DAY
+QM before export EVENT
 OO before export NAME
 GW before export NUMBER
 MQ before export PERIOD
-RL before extend_item
+SK before extend_item
 JT before extend_item BRANCH
 LR before extend_item DAY
-UI before extend_item ITEM
-YE before extend_item LENGTH
-[C before extend_item NUMBER
-NP before extend_item PERIOD
+TJ before extend_item ITEM
+WG before extend_item LENGTH
+\\B before extend_item NUMBER
+OO before extend_item PERIOD
 MQ before grade
 MQ before grade BRANCH
 OO before grade EVENT
 MQ before grade NUMBER
-DZ before help
-OO before help NUMBER
-C[ before leave
+GW before help
+OO before help EVENT
+NP before help NUMBER
+FX before leave
 QM before leave BRANCH
-FX before leave DAY
+HV before leave DAY
 f8 before leave EVENT
 [C before leave LENGTH
-LR before leave NAME
-HV before leave NUMBER
-LR before leave PART
+KS before leave NAME
+JT before leave NUMBER
+NP before leave PART
 OO before leave PERIOD
 f8 before log_activity
-RL before log_activity BRANCH
-c; before log_activity DAY
-NP before log_activity EVENT
-f8 before log_activity LENGTH
-NP before log_activity NAME
-IU before log_activity NUMBER
+MQ before log_activity BRANCH
+d: before log_activity DAY
+RL before log_activity EVENT
+g7 before log_activity LENGTH
+MQ before log_activity NAME
+KS before log_activity NUMBER
 VH before log_activity PART
-HV before log_activity PERIOD
-RL before log_activity TIME
+GW before log_activity PERIOD
+QM before log_activity TIME
 OO before log_ballots
 OO before log_ballots NAME
 OO before log_ballots NUMBER
-b< before log_dues
-TJ before log_dues BRANCH
+a= before log_dues
+SK before log_dues BRANCH
 XF before log_dues DAY
-^@ before log_dues NAME
-XF before log_dues NUMBER
+`> before log_dues NAME
+YE before log_dues NUMBER
 ZD before log_dues PERIOD
-OO before log_dues TIME
-SK before log_meeting
-GW before log_meeting BRANCH
-B\\ before log_meeting DAY
-TJ before log_meeting EVENT
-JT before log_meeting LENGTH
-C[ before log_meeting NAME
+UI before log_meeting
+@^ before log_meeting BRANCH
+FX before log_meeting DAY
+PN before log_meeting EVENT
+LR before log_meeting LENGTH
+B\\ before log_meeting NAME
 KS before log_meeting NUMBER
-FX before log_meeting PART
-RL before log_meeting PERIOD
-GW before log_meeting TIME
-LR before log_room
+JT before log_meeting PART
+TJ before log_meeting PERIOD
+FX before log_meeting TIME
+KS before log_room
 LR before log_room BRANCH
-LR before log_room NUMBER
+KS before log_room NUMBER
 MQ before log_study
-QM before log_study DAY
-s+ before log_study EVENT
+OO before log_study DAY
+m1 before log_study EVENT
 YE before log_study LENGTH
 OO before log_study NAME
-LR before log_study NUMBER
-GW before log_study PART
+KS before log_study NUMBER
+HV before log_study PART
 OO before log_study TIME
 ~  before log_talk
 NP before log_talk DAY
-SK before log_talk LENGTH
-HV before log_talk NAME
-YE before log_talk NUMBER
-RL before log_talk PART
-OO before log_talk PERIOD
-IU before log_term
+QM before log_talk EVENT
+UI before log_talk LENGTH
+IU before log_talk NAME
+\\B before log_talk NUMBER
+TJ before log_talk PART
+HV before log_term
 OO before log_term BRANCH
 LR before log_term DAY
 OO before log_term EVENT
-MQ before log_term NAME
+OO before log_term NAME
 NP before log_term NUMBER
-B\\ before make_up
+@^ before make_up
 OO before make_up BRANCH
-^@ before make_up DAY
-d: before make_up EVENT
-YE before make_up LENGTH
+[C before make_up DAY
+e9 before make_up EVENT
+ZD before make_up LENGTH
 WG before make_up NAME
-UI before make_up NUMBER
+TJ before make_up NUMBER
 ZD before make_up PART
-RL before make_up PERIOD
+TJ before make_up PERIOD
+OO before make_up TIME
 FX before move_meeting
 QM before move_meeting DAY
 GW before move_meeting EVENT
 OO before move_meeting LENGTH
-LR before move_meeting NAME
-QM before move_meeting NUMBER
+OO before move_meeting NAME
+RL before move_meeting NUMBER
 NP before move_meeting PART
 ZD before move_meeting PERIOD
-IU before move_meeting TIME
-RL before mute
+JT before move_meeting TIME
+TJ before mute
 OO before mute DAY
-TJ before mute PERIOD
-+s before notify
-OO before notify BRANCH
+OO before mute NUMBER
+SK before mute PERIOD
+&x before notify
+KS before notify BRANCH
 OO before notify DAY
 OO before notify EVENT
 OO before notify ITEM
 OO before notify LENGTH
-DZ before notify NAME
+EY before notify NAME
 JT before notify NUMBER
 OO before notify PART
 OO before notify PERIOD
 OO before notify TIME
-EY before object_item
+B\\ before object_item
 OO before object_item BRANCH
-RL before object_item DAY
-LR before object_item EVENT
+VH before object_item DAY
+OO before object_item EVENT
 XF before object_item ITEM
 OO before object_item LENGTH
 OO before object_item NAME
 OO before object_item NUMBER
-LR before object_item PERIOD
-C[ before open_inspection
-PN before open_inspection BRANCH
-NP before open_inspection DAY
+OO before object_item PERIOD
+A] before open_inspection
+OO before open_inspection BRANCH
+LR before open_inspection DAY
 OO before open_inspection NUMBER
-OO before open_inspection PERIOD
-IU before plan_item
+NP before open_inspection PERIOD
+HV before plan_item
 OO before plan_item BRANCH
-MQ before plan_item DAY
-MQ before plan_item EVENT
+LR before plan_item DAY
+LR before plan_item EVENT
 KS before plan_item ITEM
-IU before plan_item NAME
-MQ before plan_item NUMBER
-WG before plan_meeting
-MQ before plan_meeting BRANCH
-SK before plan_meeting DAY
-C[ before plan_meeting EVENT
-QM before plan_meeting LENGTH
-KS before plan_meeting NAME
-WG before plan_meeting NUMBER
-_? before plan_meeting PART
-NP before plan_meeting PERIOD
-UI before plan_meeting TIME
-LR before privacy
+OO before plan_item LENGTH
+HV before plan_item NAME
+LR before plan_item NUMBER
+[C before plan_meeting
+QM before plan_meeting BRANCH
+VH before plan_meeting DAY
+DZ before plan_meeting EVENT
+SK before plan_meeting LENGTH
+LR before plan_meeting NAME
+UI before plan_meeting NUMBER
+a= before plan_meeting PART
+PN before plan_meeting PERIOD
+RL before plan_meeting TIME
+JT before privacy
 C[ before query_calendar
-EY before query_calendar DAY
-XF before query_calendar EVENT
+GW before query_calendar DAY
+VH before query_calendar EVENT
 OO before query_calendar LENGTH
-LR before query_calendar NAME
-MQ before query_calendar NUMBER
+OO before query_calendar NUMBER
 OO before query_calendar PART
-PN before query_calendar PERIOD
+NP before query_calendar PERIOD
 OO before query_calendar TIME
 GW before query_gap
 OO before query_gap BRANCH
 GW before query_gap NUMBER
-HV before query_gap PERIOD
+GW before query_gap PERIOD
 OO before query_gap TIME
-;c before query_items
-NP before query_items BRANCH
-NP before query_items DAY
-NP before query_items EVENT
-TJ before query_items ITEM
+:d before query_items
+OO before query_items BRANCH
+MQ before query_items DAY
+OO before query_items EVENT
+QM before query_items ITEM
 OO before query_items LENGTH
-OO before query_items NUMBER
-MQ before query_items PERIOD
+NP before query_items NUMBER
+OO before query_items PERIOD
 OO before query_items TIME
 OO before query_material
 OO before query_material EVENT
 >` before query_missing
-^@ before query_missing BRANCH
+b< before query_missing BRANCH
 NP before query_missing DAY
 JT before query_missing EVENT
 OO before query_missing LENGTH
 HV before query_missing NAME
-KS before query_missing NUMBER
+MQ before query_missing NUMBER
 OO before query_missing PART
-KS before query_missing PERIOD
-6h before query_own
-OO before query_own DAY
+LR before query_missing PERIOD
+8f before query_own
+NP before query_own DAY
 OO before query_own EVENT
 OO before query_own LENGTH
 LR before query_own NAME
-KS before query_own NUMBER
+LR before query_own NUMBER
 OO before query_own PART
 JT before query_own PERIOD
 [C before query_ranking
-[C before query_ranking BRANCH
+ZD before query_ranking BRANCH
 OO before query_ranking EVENT
 OO before query_ranking NUMBER
 OO before query_ranking PERIOD
-FX before query_reminders
-QM before query_reminders DAY
+IU before query_reminders
+PN before query_reminders DAY
 OO before query_reminders EVENT
 OO before query_reminders PERIOD
 <b before query_rule
 OO before query_rule BRANCH
-JT before query_rule EVENT
+OO before query_rule DAY
+HV before query_rule EVENT
 OO before query_rule LENGTH
-JT before query_rule NAME
-=a before query_rule NUMBER
+NP before query_rule NAME
+?_ before query_rule NUMBER
 OO before query_rule PART
 OO before query_rule PERIOD
-~  before query_standing
-OO before query_standing BRANCH
-MQ before query_standing DAY
+{# before query_standing
+RL before query_standing BRANCH
+KS before query_standing DAY
 UI before query_standing EVENT
-LR before query_standing LENGTH
-UI before query_standing NAME
-WG before query_standing NUMBER
-UI before query_standing PART
-[C before query_standing PERIOD
-LR before query_standing TIME
-TJ before query_term
-UI before query_term BRANCH
-UI before query_term NUMBER
-NP before query_term PERIOD
-|\" before query_todo
+OO before query_standing LENGTH
+RL before query_standing NAME
+VH before query_standing NUMBER
+QM before query_standing PART
+ZD before query_standing PERIOD
+JT before query_standing TIME
+RL before query_term
+SK before query_term BRANCH
+RL before query_term NUMBER
+y% before query_todo
 SK before query_todo BRANCH
-TJ before query_todo DAY
+SK before query_todo DAY
 OO before query_todo EVENT
-LR before query_todo LENGTH
-VH before query_todo NAME
-OO before query_todo NUMBER
-c; before query_todo PERIOD
-DZ before query_what_if
-RL before query_what_if DAY
-HV before query_what_if EVENT
-JT before query_what_if ITEM
+NP before query_todo LENGTH
+SK before query_todo NAME
+MQ before query_todo NUMBER
+`> before query_todo PERIOD
+EY before query_what_if
+PN before query_what_if DAY
+GW before query_what_if EVENT
+OO before query_what_if ITEM
 IU before query_what_if NUMBER
-LR before query_what_if PERIOD
-e9 before read_standard
-]A before read_standard NUMBER
+JT before query_what_if PERIOD
+a= before read_standard
+\\B before read_standard NUMBER
 OO before read_standard PERIOD
-OO before reads question
+NP before reads question
 QM before reads request
-6h before reads statement
+7g before reads statement
 HV before refuse
-KS before refuse BRANCH
+IU before refuse BRANCH
 OO before refuse DAY
 OO before refuse EVENT
-NP before refuse ITEM
+MQ before refuse ITEM
 OO before refuse LENGTH
-TJ before refuse NAME
-SK before refuse NUMBER
+QM before refuse NAME
+QM before refuse NUMBER
 OO before refuse PERIOD
 QM before regrade_item
 NP before regrade_item DAY
-PN before regrade_item ITEM
+QM before regrade_item ITEM
 OO before regrade_item LENGTH
 NP before regrade_item NAME
-PN before regrade_item NUMBER
-PN before reopen_item
-LR before reopen_item DAY
+OO before regrade_item NUMBER
+QM before reopen_item
+NP before reopen_item DAY
 OO before reopen_item EVENT
-VH before reopen_item ITEM
+WG before reopen_item ITEM
 KS before reopen_item LENGTH
 OO before reopen_item NAME
-NP before reopen_item NUMBER
-NP before reopen_item PERIOD
+OO before reopen_item NUMBER
+OO before reopen_item PERIOD
 TJ before return_item
+OO before return_item BRANCH
 OO before return_item DAY
-VH before return_item ITEM
+ZD before return_item ITEM
 OO before return_item NAME
 NP before return_item NUMBER
 NP before return_item PERIOD
 QM before revoke
 [C before revoke DAY
 RL before revoke EVENT
-OO before revoke ITEM
 OO before revoke LENGTH
 OO before revoke NAME
-LR before revoke NUMBER
+NP before revoke NUMBER
 OO before revoke PART
-MQ before revoke PERIOD
-WG before submit_item
-JT before submit_item BRANCH
-^@ before submit_item DAY
-\\B before submit_item EVENT
-TJ before submit_item ITEM
+OO before revoke PERIOD
+\\B before submit_item
+NP before submit_item BRANCH
+\\B before submit_item DAY
+^@ before submit_item EVENT
+QM before submit_item ITEM
 OO before submit_item LENGTH
-RL before submit_item NAME
-LR before submit_item NUMBER
+OO before submit_item NAME
+PN before submit_item NUMBER
 OO before submit_item PART
 OO before submit_item PERIOD
-b< before unmute
+c; before unmute
 OO before unmute NAME
-JT before verify_item
-NP before verify_item BRANCH
-PN before verify_item DAY
-NP before verify_item EVENT
-MQ before verify_item ITEM
-OO before verify_item LENGTH
-OO before verify_item NAME
-JT before verify_item NUMBER
-NP before verify_item PERIOD
-JT before whoami
-SK before whoami BRANCH
-OO before whoami DAY
-0n before whoami NAME
-MQ before whoami NUMBER
-^@ before writes question
-IU before writes request
+HV before verify_item
+OO before verify_item BRANCH
+KS before verify_item DAY
+OO before verify_item EVENT
+PN before verify_item ITEM
+GW before verify_item NUMBER
+LR before verify_item PERIOD
+OO before whoami
+UI before whoami BRANCH
+1m before whoami NAME
+NP before whoami NUMBER
+`> before writes question
+HV before writes request
 PN before writes statement
-VH behind above -0.25
-QM behind above -0.5
-YE behind above 0.0
-_? behind above 0.25
-WG behind above 0.5
-PN behind above 0.75
-WG behind above 1.0
-C[ behind acknowledge_item
+WG behind above -0.25
+PN behind above -0.5
+\\B behind above 0.0
+YE behind above 0.25
+UI behind above 0.5
+RL behind above 0.75
+XF behind above 1.0
+B\\ behind acknowledge_item
 NP behind acknowledge_item BRANCH
-KS behind acknowledge_item DAY
+OO behind acknowledge_item DAY
 OO behind acknowledge_item EVENT
 OO behind acknowledge_item ITEM
 OO behind acknowledge_item NAME
-KS behind acknowledge_item NUMBER
-EY behind add_finding
-KS behind add_finding BRANCH
+JT behind acknowledge_item NUMBER
+GW behind add_finding
+JT behind add_finding BRANCH
 OO behind add_finding DAY
-JT behind add_finding EVENT
+KS behind add_finding EVENT
 HV behind add_finding LENGTH
 OO behind add_finding NAME
-OO behind add_finding NUMBER
+PN behind add_finding NUMBER
+OO behind add_finding PART
 LR behind add_finding PERIOD
 ,r behind amend
-NP behind amend DAY
-FX behind amend EVENT
-OO behind amend ITEM
+OO behind amend DAY
+C[ behind amend EVENT
 IU behind amend LENGTH
-GW behind amend NAME
-HV behind amend NUMBER
+FX behind amend NAME
+JT behind amend NUMBER
 OO behind amend PART
 OO behind amend PERIOD
 OO behind amend TIME
-ZD behind apply_star
+[C behind apply_star
 SK behind apply_star BRANCH
-[C behind apply_star NUMBER
+\\B behind apply_star NUMBER
 OO behind apply_star TIME
-DZ behind approve
-NP behind approve DAY
-OO behind approve EVENT
+B\\ behind approve
+OO behind approve DAY
 OO behind approve ITEM
 OO behind approve LENGTH
-e9 behind approve NAME
-IU behind approve NUMBER
+c; behind approve NAME
+HV behind approve NUMBER
 OO behind approve PART
 OO behind attach
 OO behind attach EVENT
 VH behind cancel_item
 OO behind cancel_item BRANCH
 OO behind cancel_item DAY
-OO behind cancel_item EVENT
 VH behind cancel_item ITEM
-PN behind cancel_item NUMBER
-MQ behind cancel_meeting
-NP behind cancel_meeting DAY
+OO behind cancel_item NUMBER
+NP behind cancel_meeting
+OO behind cancel_meeting DAY
 NP behind cancel_meeting EVENT
-TJ behind cancel_meeting NUMBER
-MQ behind cancel_meeting PART
+SK behind cancel_meeting NUMBER
+LR behind cancel_meeting PART
 OO behind cancel_meeting PERIOD
-@^ behind check_in
-]A behind check_in DAY
-SK behind check_in EVENT
-B\\ behind check_in NAME
-EY behind check_in NUMBER
+EY behind check_in
+^@ behind check_in DAY
+VH behind check_in EVENT
+A] behind check_in NAME
+DZ behind check_in NUMBER
 UI behind draw_spot_check
-OO behind draw_spot_check NAME
 UI behind draw_spot_check NUMBER
-UI behind export
+OO behind draw_spot_check PERIOD
+XF behind export
 OO behind export BRANCH
 ZD behind export DAY
 OO behind export EVENT
-KS behind export NUMBER
-NP behind export PERIOD
-EY behind extend_item
+JT behind export NUMBER
+HV behind export PERIOD
+HV behind extend_item
 OO behind extend_item BRANCH
-MQ behind extend_item DAY
+QM behind extend_item DAY
 OO behind extend_item EVENT
-QM behind extend_item ITEM
-ZD behind extend_item LENGTH
-PN behind extend_item NAME
-QM behind extend_item NUMBER
+PN behind extend_item ITEM
+`> behind extend_item LENGTH
+OO behind extend_item NAME
+SK behind extend_item NUMBER
 NP behind extend_item PERIOD
 OO behind extend_item TIME
 KS behind grade
@@ -575,284 +562,284 @@ KS behind grade NUMBER
 <b behind help
 OO behind help EVENT
 OO behind help LENGTH
-NP behind help NUMBER
-FX behind leave
-PN behind leave BRANCH
-`> behind leave DAY
-d: behind leave EVENT
-SK behind leave LENGTH
-OO behind leave NAME
+OO behind help NUMBER
+EY behind leave
+QM behind leave BRANCH
+^@ behind leave DAY
+g7 behind leave EVENT
+WG behind leave LENGTH
+TJ behind leave NAME
 YE behind leave NUMBER
 JT behind leave PART
-PN behind leave PERIOD
+MQ behind leave PERIOD
 OO behind leave TIME
-o/ behind log_activity
+h6 behind log_activity
 [C behind log_activity BRANCH
-VH behind log_activity DAY
-f8 behind log_activity LENGTH
-MQ behind log_activity NAME
-QM behind log_activity NUMBER
-OO behind log_activity PART
-FX behind log_activity PERIOD
-WG behind log_activity TIME
-i5 behind log_dues
+XF behind log_activity DAY
+g7 behind log_activity LENGTH
+KS behind log_activity NAME
+XF behind log_activity NUMBER
+XF behind log_activity PART
+GW behind log_activity PERIOD
+MQ behind log_activity TIME
+h6 behind log_dues
 UI behind log_dues BRANCH
 UI behind log_dues DAY
-TJ behind log_dues NAME
-LR behind log_dues NUMBER
-ZD behind log_dues PERIOD
-UI behind log_meeting
-MQ behind log_meeting BRANCH
-PN behind log_meeting DAY
-\\B behind log_meeting EVENT
-QM behind log_meeting LENGTH
-:d behind log_meeting NAME
-NP behind log_meeting NUMBER
-KS behind log_meeting PART
-<b behind log_meeting PERIOD
+VH behind log_dues NAME
+NP behind log_dues NUMBER
+\\B behind log_dues PERIOD
+VH behind log_meeting
+OO behind log_meeting BRANCH
+QM behind log_meeting DAY
+]A behind log_meeting EVENT
+LR behind log_meeting LENGTH
+9e behind log_meeting NAME
+PN behind log_meeting NUMBER
+IU behind log_meeting PART
+?_ behind log_meeting PERIOD
 MQ behind log_meeting TIME
-OO behind log_room
-OO behind log_room NUMBER
-9e behind log_study
-PN behind log_study DAY
-[C behind log_study EVENT
+NP behind log_room
+NP behind log_room NUMBER
+:d behind log_study
+SK behind log_study DAY
+ZD behind log_study EVENT
 =a behind log_study LENGTH
-MQ behind log_study NAME
+OO behind log_study NAME
 OO behind log_study NUMBER
 UI behind log_study PART
 OO behind log_study TIME
 ~  behind log_talk
-XF behind log_talk DAY
-PN behind log_talk LENGTH
-ZD behind log_talk NAME
-WG behind log_talk NUMBER
-OO behind log_talk PART
-TJ behind log_talk PERIOD
+SK behind log_talk DAY
+RL behind log_talk EVENT
+QM behind log_talk LENGTH
+WG behind log_talk NAME
+\\B behind log_talk NUMBER
+NP behind log_talk PART
 OO behind log_term
 OO behind log_term DAY
-OO behind log_term NAME
 KS behind make_up
-[C behind make_up DAY
-_? behind make_up EVENT
-MQ behind make_up LENGTH
+^@ behind make_up DAY
+a= behind make_up EVENT
+KS behind make_up LENGTH
 OO behind make_up NAME
-EY behind make_up NUMBER
-NP behind make_up PART
+FX behind make_up NUMBER
+OO behind make_up PART
 OO behind make_up PERIOD
 OO behind make_up TIME
 NP behind move_meeting
 NP behind move_meeting DAY
-NP behind move_meeting EVENT
-IU behind move_meeting LENGTH
+PN behind move_meeting EVENT
+JT behind move_meeting LENGTH
 OO behind move_meeting NAME
 OO behind move_meeting NUMBER
-NP behind move_meeting PART
-TJ behind move_meeting PERIOD
-NP behind move_meeting TIME
-i5 behind mute
-ZD behind mute DAY
-OO behind mute LENGTH
+MQ behind move_meeting PART
+UI behind move_meeting PERIOD
+OO behind move_meeting TIME
+l2 behind mute
+[C behind mute DAY
+NP behind mute LENGTH
 QM behind mute PERIOD
-A] behind notify
-UI behind notify BRANCH
+=a behind notify
+VH behind notify BRANCH
 OO behind notify DAY
-MQ behind notify EVENT
+NP behind notify EVENT
 OO behind notify LENGTH
 QM behind notify NAME
-GW behind notify NUMBER
+EY behind notify NUMBER
 OO behind notify TIME
-FX behind object_item
-LR behind object_item BRANCH
+EY behind object_item
+KS behind object_item BRANCH
 a= behind object_item DAY
 OO behind object_item EVENT
 PN behind object_item ITEM
-FX behind object_item NUMBER
-LR behind object_item PERIOD
-LR behind open_inspection
+IU behind object_item NUMBER
+KS behind object_item PERIOD
+JT behind open_inspection
 OO behind open_inspection DAY
 OO behind open_inspection NAME
 OO behind open_inspection NUMBER
 MQ behind open_inspection PERIOD
-VH behind plan_item
-IU behind plan_item DAY
-WG behind plan_item ITEM
-VH behind plan_item NAME
+XF behind plan_item
+HV behind plan_item DAY
+XF behind plan_item ITEM
+WG behind plan_item NAME
 OO behind plan_item NUMBER
-TJ behind plan_meeting
-XF behind plan_meeting BRANCH
-^@ behind plan_meeting DAY
-NP behind plan_meeting EVENT
-LR behind plan_meeting LENGTH
-RL behind plan_meeting NAME
-SK behind plan_meeting NUMBER
-_? behind plan_meeting PART
-LR behind plan_meeting PERIOD
-TJ behind plan_meeting TIME
-XF behind privacy
+XF behind plan_meeting
+WG behind plan_meeting BRANCH
+[C behind plan_meeting DAY
+QM behind plan_meeting EVENT
+KS behind plan_meeting LENGTH
+UI behind plan_meeting NAME
+VH behind plan_meeting NUMBER
+YE behind plan_meeting PART
+OO behind plan_meeting PERIOD
+UI behind plan_meeting TIME
+YE behind privacy
 KS behind query_calendar
-NP behind query_calendar DAY
-`> behind query_calendar EVENT
+MQ behind query_calendar DAY
+a= behind query_calendar EVENT
 OO behind query_calendar LENGTH
-OO behind query_calendar NUMBER
-PN behind query_calendar PART
-ZD behind query_calendar PERIOD
-KS behind query_calendar TIME
-QM behind query_gap
-LR behind query_gap BRANCH
+@^ behind query_calendar NUMBER
+NP behind query_calendar PART
+TJ behind query_calendar PERIOD
+MQ behind query_calendar TIME
+VH behind query_gap
+NP behind query_gap BRANCH
 VH behind query_gap NUMBER
-GW behind query_items
-LR behind query_items BRANCH
+C[ behind query_items
+JT behind query_items BRANCH
 OO behind query_items DAY
-OO behind query_items ITEM
+LR behind query_items ITEM
 OO behind query_items LENGTH
 OO behind query_items NUMBER
 OO behind query_items PERIOD
-MQ behind query_material
-:d behind query_missing
-TJ behind query_missing BRANCH
-QM behind query_missing DAY
-RL behind query_missing EVENT
+OO behind query_material
+>` behind query_missing
+VH behind query_missing BRANCH
+PN behind query_missing DAY
+UI behind query_missing EVENT
 OO behind query_missing LENGTH
-FX behind query_missing NAME
-OO behind query_missing NUMBER
-IU behind query_missing PERIOD
+B\\ behind query_missing NAME
+PN behind query_missing NUMBER
+HV behind query_missing PERIOD
 KS behind query_own
-OO behind query_own DAY
+QM behind query_own DAY
 OO behind query_own LENGTH
 OO behind query_own NAME
 B\\ behind query_own NUMBER
 ]A behind query_own PERIOD
-MQ behind query_ranking
-SK behind query_ranking BRANCH
-PN behind query_ranking NUMBER
+LR behind query_ranking
+QM behind query_ranking BRANCH
+OO behind query_ranking NUMBER
 OO behind query_ranking PERIOD
-NP behind query_reminders
+LR behind query_reminders
 OO behind query_reminders DAY
-)u behind query_rule
-MQ behind query_rule EVENT
+(v behind query_rule
+IU behind query_rule EVENT
 >` behind query_rule LENGTH
-NP behind query_rule NAME
-NP behind query_rule NUMBER
-m1 behind query_standing
-LR behind query_standing BRANCH
-MQ behind query_standing DAY
-WG behind query_standing EVENT
-[C behind query_standing LENGTH
-\\B behind query_standing NAME
+MQ behind query_rule NAME
+PN behind query_rule NUMBER
+k3 behind query_standing
+KS behind query_standing BRANCH
+NP behind query_standing DAY
+XF behind query_standing EVENT
+OO behind query_standing LENGTH
+XF behind query_standing NAME
 YE behind query_standing NUMBER
 OO behind query_standing PART
-^@ behind query_standing PERIOD
-[C behind query_standing TIME
-o/ behind query_term
+XF behind query_standing PERIOD
+RL behind query_standing TIME
+h6 behind query_term
 `> behind query_term BRANCH
-NP behind query_term NUMBER
-_? behind query_todo
-NP behind query_todo BRANCH
-OO behind query_todo DAY
+OO behind query_term NUMBER
+]A behind query_todo
+QM behind query_todo BRANCH
+QM behind query_todo DAY
 OO behind query_todo ITEM
-RL behind query_todo LENGTH
-IU behind query_todo NAME
-EY behind query_todo NUMBER
+VH behind query_todo LENGTH
+MQ behind query_todo NAME
+FX behind query_todo NUMBER
 OO behind query_todo PART
 ]A behind query_todo PERIOD
 OO behind query_todo TIME
-KS behind query_what_if
-LR behind query_what_if DAY
-HV behind query_what_if EVENT
+MQ behind query_what_if
+MQ behind query_what_if DAY
+JT behind query_what_if EVENT
 RL behind query_what_if ITEM
 OO behind query_what_if NUMBER
 OO behind query_what_if PERIOD
 DZ behind read_standard
-^@ behind reads question
-LR behind reads request
+[C behind reads question
+MQ behind reads request
 B\\ behind reads statement
 QM behind refuse
-YE behind refuse DAY
-NP behind refuse EVENT
-LR behind refuse ITEM
+ZD behind refuse DAY
+MQ behind refuse EVENT
+KS behind refuse ITEM
 OO behind refuse LENGTH
-`> behind refuse NAME
-C[ behind refuse NUMBER
-MQ behind refuse PERIOD
-HV behind regrade_item
+[C behind refuse NAME
+HV behind refuse NUMBER
+LR behind refuse PERIOD
+FX behind regrade_item
 MQ behind regrade_item DAY
 OO behind regrade_item ITEM
 JT behind regrade_item LENGTH
 OO behind regrade_item NAME
-JT behind regrade_item NUMBER
+IU behind regrade_item NUMBER
 IU behind reopen_item
 OO behind reopen_item BRANCH
-PN behind reopen_item DAY
+QM behind reopen_item DAY
 OO behind reopen_item EVENT
 QM behind reopen_item ITEM
 OO behind reopen_item LENGTH
-YE behind reopen_item NAME
-MQ behind reopen_item NUMBER
+[C behind reopen_item NAME
+NP behind reopen_item NUMBER
 MQ behind reopen_item PERIOD
-OO behind return_item
+MQ behind return_item
 b< behind return_item DAY
 OO behind return_item EVENT
 TJ behind return_item ITEM
 OO behind return_item LENGTH
 OO behind return_item NAME
-OO behind return_item NUMBER
+QM behind return_item NUMBER
 <b behind return_item PERIOD
 OO behind return_item TIME
-FX behind revoke
+IU behind revoke
 XF behind revoke DAY
-YE behind revoke EVENT
+XF behind revoke EVENT
 OO behind revoke NAME
 OO behind revoke NUMBER
-LR behind revoke PART
+OO behind revoke PART
 OO behind revoke PERIOD
-ZD behind submit_item
-IU behind submit_item DAY
-TJ behind submit_item EVENT
-]A behind submit_item ITEM
+XF behind submit_item
+JT behind submit_item DAY
+XF behind submit_item EVENT
+^@ behind submit_item ITEM
 WG behind submit_item LENGTH
-QM behind submit_item NAME
-WG behind submit_item NUMBER
+PN behind submit_item NAME
+TJ behind submit_item NUMBER
 OO behind submit_item TIME
-VH behind unmute
->` behind verify_item
-RL behind verify_item BRANCH
-QM behind verify_item DAY
+XF behind unmute
+<b behind verify_item
+SK behind verify_item BRANCH
+OO behind verify_item DAY
 OO behind verify_item EVENT
-OO behind verify_item ITEM
-NP behind verify_item NUMBER
-VH behind whoami
-UI behind whoami BRANCH
-HV behind whoami NAME
-RL behind whoami NUMBER
-OO behind writes question
-GW behind writes request
-KS behind writes statement
-n0 both above -0.25
-ZD both above -0.5
-b< both above 0.0
-ZD both above 0.25
-RL both above 0.5
-_? both above 0.75
-WG both above 1.0
+PN behind verify_item ITEM
+OO behind verify_item NUMBER
+WG behind whoami
+TJ behind whoami BRANCH
+FX behind whoami NAME
+XF behind whoami NUMBER
+PN behind writes question
+IU behind writes request
+JT behind writes statement
+l2 both above -0.25
+_? both above -0.5
+c; both above 0.0
+_? both above 0.25
+TJ both above 0.5
+\\B both above 0.75
+VH both above 1.0
 OO cancel_item acknowledge_item
 OO cancel_item add_finding
+OO cancel_item draw_spot_check
 OO cancel_item query_rule
 OO cancel_item regrade_item
-OO cancel_item return_item
 OO cancel_item revoke
 OO cancel_item verify_item
+OO cancel_meeting amend
 OO cancel_meeting approve
 OO cancel_meeting export
 OO cancel_meeting extend_item
 OO cancel_meeting leave
 OO cancel_meeting log_meeting
-JT cancel_meeting move_meeting
-IU cancel_meeting notify
+IU cancel_meeting move_meeting
+JT cancel_meeting notify
 OO cancel_meeting plan_meeting
 OO cancel_meeting query_calendar
 OO cancel_meeting query_ranking
 OO cancel_meeting query_rule
-MQ cancel_meeting query_standing
+JT cancel_meeting query_standing
 OO cancel_meeting query_what_if
 OO cancel_meeting refuse
 OO cancel_meeting revoke
@@ -860,50 +847,48 @@ OO cancel_meeting unmute
 OO check_in acknowledge_item
 KS check_in amend
 OO check_in draw_spot_check
-LR check_in help
-j4 check_in leave
-VH check_in log_activity
+MQ check_in help
+f8 check_in leave
+MQ check_in log_activity
 /o check_in log_meeting
 PN check_in log_study
-QM check_in make_up
-XF check_in mute
-QM check_in notify
-HV check_in plan_meeting
+OO check_in make_up
+`> check_in mute
+RL check_in notify
+FX check_in plan_meeting
 OO check_in privacy
-OO check_in query_calendar
-OO check_in query_missing
-FX check_in query_own
-PN check_in query_rule
-B\\ check_in query_todo
-DZ check_in read_standard
-KS check_in revoke
+XF check_in query_calendar
+NP check_in query_missing
+GW check_in query_own
+OO check_in query_rule
+C[ check_in query_todo
+EY check_in read_standard
+IU check_in revoke
 MQ check_in submit_item
 PN check_in whoami
-NP draw_spot_check add_finding
-OO draw_spot_check amend
-QM draw_spot_check export
+LR draw_spot_check add_finding
+SK draw_spot_check export
 MQ draw_spot_check open_inspection
 OO draw_spot_check query_missing
-RL draw_spot_check query_ranking
-OO draw_spot_check query_rule
-XF each its BRANCH
-d: each its DAY
-s+ each its EVENT
-g7 each its ITEM
+QM draw_spot_check query_ranking
+WG each its BRANCH
+e9 each its DAY
+l2 each its EVENT
+j4 each its ITEM
 GW each its LENGTH
 `> each its NAME
-MQ each its NUMBER
-]A each its PART
-KS each its PERIOD
-XF each its TIME
-LR export add_finding
+NP each its NUMBER
+YE each its PART
+IU each its PERIOD
+OO each its TIME
+MQ export add_finding
 OO export amend
-HV export check_in
+GW export check_in
 OO export help
 OO export log_dues
 OO export log_meeting
-SK export log_talk
-MQ export notify
+QM export log_talk
+LR export notify
 OO export query_items
 UI export query_missing
 OO export query_own
@@ -915,14 +900,15 @@ OO export revoke
 OO export submit_item
 OO export verify_item
 GW extend_item approve
+OO extend_item export
 OO extend_item leave
 OO extend_item log_meeting
 OO extend_item notify
-QM extend_item object_item
-RL extend_item plan_item
-YE extend_item query_calendar
+RL extend_item object_item
+QM extend_item plan_item
+ZD extend_item query_calendar
 OO extend_item query_rule
-NP extend_item query_standing
+OO extend_item query_standing
 OO extend_item query_todo
 LR extend_item refuse
 OO extend_item return_item
@@ -930,189 +916,181 @@ OO extend_item submit_item
 NP grade add_finding
 OO grade amend
 OO grade log_dues
-OO grade log_meeting
 OO grade query_missing
 OO grade query_ranking
-NP grade query_rule
+OO grade query_rule
 OO grade query_standing
 OO help add_finding
-QM help leave
-MQ help log_activity
-OO help log_meeting
+RL help leave
+MQ help log_meeting
 OO help log_study
-JT help make_up
+KS help query_items
 LR help query_rule
-MQ help query_standing
+LR help query_standing
 OO help query_todo
 OO help revoke
-OO leave amend
-B\\ leave approve
+NP leave amend
+A] leave approve
 OO leave cancel_meeting
 UI leave check_in
-TJ leave export
 KS leave extend_item
-UI leave help
+SK leave help
 MQ leave log_activity
-LR leave log_meeting
-NP leave log_study
-JT leave make_up
+JT leave log_meeting
+LR leave log_study
+HV leave make_up
 OO leave move_meeting
-\\B leave mute
-IU leave notify
-IU leave plan_meeting
-OO leave privacy
-KS leave query_calendar
-NP leave query_own
-NP leave query_rule
-NP leave query_standing
-MQ leave query_todo
-KS leave query_what_if
-JT leave refuse
-JT leave revoke
-^@ leave submit_item
+^@ leave mute
+GW leave notify
+HV leave plan_meeting
+MQ leave privacy
+NP leave query_calendar
+QM leave query_own
+OO leave query_rule
+OO leave query_standing
+LR leave query_todo
+LR leave query_what_if
+IU leave refuse
+LR leave revoke
+_? leave submit_item
 OO leave verify_item
-OO log_activity acknowledge_item
 OO log_activity add_finding
-KS log_activity amend
+MQ log_activity amend
 JT log_activity check_in
 OO log_activity draw_spot_check
-MQ log_activity export
+LR log_activity export
 OO log_activity extend_item
 OO log_activity grade
-MQ log_activity help
-SK log_activity leave
+LR log_activity help
+WG log_activity leave
 TJ log_activity log_dues
-]A log_activity log_meeting
-C[ log_activity log_study
-TJ log_activity log_talk
+[C log_activity log_meeting
+DZ log_activity log_study
+SK log_activity log_talk
 OO log_activity make_up
-\\B log_activity plan_meeting
+[C log_activity plan_meeting
 OO log_activity query_calendar
-A] log_activity query_missing
-DZ log_activity query_own
-OO log_activity query_rule
-NP log_activity query_standing
+DZ log_activity query_missing
+EY log_activity query_own
+NP log_activity query_rule
+IU log_activity query_standing
 VH log_activity query_todo
-OO log_activity return_item
-KS log_activity revoke
-d: log_activity submit_item
-NP log_activity verify_item
+NP log_activity return_item
+OO log_activity revoke
+`> log_activity submit_item
+OO log_activity verify_item
 OO log_ballots regrade_item
-MQ log_dues acknowledge_item
+LR log_dues acknowledge_item
 OO log_dues add_finding
 OO log_dues amend
-RL log_dues apply_star
+SK log_dues apply_star
 OO log_dues extend_item
 OO log_dues help
-SK log_dues leave
+UI log_dues leave
 SK log_dues log_activity
-UI log_dues log_meeting
-TJ log_dues log_talk
+QM log_dues log_meeting
+SK log_dues log_talk
 TJ log_dues notify
-IU log_dues query_missing
-OO log_dues query_rule
-]A log_dues query_standing
-HV log_dues query_todo
+GW log_dues query_missing
+^@ log_dues query_standing
+JT log_dues query_todo
 OO log_dues return_item
-@^ log_dues submit_item
-OO log_meeting acknowledge_item
+?_ log_dues submit_item
 OO log_meeting add_finding
-DZ log_meeting amend
-TJ log_meeting apply_star
+A] log_meeting amend
+UI log_meeting apply_star
 B\\ log_meeting approve
 OO log_meeting attach
 OO log_meeting cancel_meeting
-GW log_meeting check_in
+FX log_meeting check_in
 OO log_meeting draw_spot_check
 OO log_meeting export
 OO log_meeting extend_item
-QM log_meeting help
-5i log_meeting leave
-NP log_meeting log_activity
-VH log_meeting log_dues
-MQ log_meeting log_study
-_? log_meeting log_talk
-OO log_meeting make_up
-TJ log_meeting move_meeting
+UI log_meeting help
+6h log_meeting leave
+IU log_meeting log_activity
+WG log_meeting log_dues
+KS log_meeting log_study
+b< log_meeting log_talk
+MQ log_meeting make_up
+UI log_meeting move_meeting
 YE log_meeting notify
 OO log_meeting object_item
-IU log_meeting plan_item
-OO log_meeting plan_meeting
-NP log_meeting query_calendar
+KS log_meeting plan_item
+SK log_meeting plan_meeting
+IU log_meeting query_calendar
 OO log_meeting query_gap
 JT log_meeting query_missing
-HV log_meeting query_own
+IU log_meeting query_own
 OO log_meeting query_ranking
-:d log_meeting query_rule
-g7 log_meeting query_standing
+<b log_meeting query_rule
+h6 log_meeting query_standing
 QM log_meeting query_term
-e9 log_meeting query_todo
-NP log_meeting query_what_if
-LR log_meeting refuse
+`> log_meeting query_todo
+OO log_meeting query_what_if
+KS log_meeting refuse
 OO log_meeting return_item
 OO log_meeting revoke
-`> log_meeting submit_item
-OO log_meeting verify_item
+b< log_meeting submit_item
 OO log_meeting whoami
-OO log_room add_finding
+NP log_room add_finding
 LR log_room grade
-NP log_study amend
-FX log_study check_in
+MQ log_study amend
+KS log_study check_in
 NP log_study grade
-B\\ log_study help
+C[ log_study help
 XF log_study leave
 OO log_study log_activity
 KS log_study log_meeting
 NP log_study make_up
-YE log_study mute
+WG log_study mute
 OO log_study notify
-QM log_study query_calendar
-GW log_study query_own
-OO log_study query_rule
+EY log_study query_calendar
+EY log_study query_own
+MQ log_study query_rule
 OO log_study query_standing
 OO log_study submit_item
-OO log_study unmute
-[C log_study whoami
+b< log_study whoami
 OO log_talk amend
 OO log_talk approve
-LR log_talk export
-LR log_talk help
+JT log_talk export
+MQ log_talk help
 OO log_talk leave
-VH log_talk log_activity
+TJ log_talk log_activity
 OO log_talk log_dues
-RL log_talk log_meeting
+VH log_talk log_meeting
 OO log_talk notify
 OO log_talk object_item
-ZD log_talk plan_meeting
-OO log_talk query_missing
+XF log_talk plan_meeting
+PN log_talk query_missing
 OO log_talk query_rule
-j4 log_talk query_standing
-_? log_talk query_todo
-HV log_talk reopen_item
-OO log_talk revoke
-EY log_talk submit_item
+h6 log_talk query_standing
+b< log_talk query_todo
+FX log_talk reopen_item
+NP log_talk revoke
+HV log_talk submit_item
 OO log_talk whoami
 OO log_term leave
 OO log_term log_meeting
-MQ log_term plan_meeting
-LR log_term submit_item
+OO log_term plan_meeting
+JT log_term submit_item
 LR make_up acknowledge_item
-NP make_up amend
-]A make_up check_in
-DZ make_up extend_item
+OO make_up amend
+_? make_up check_in
+FX make_up extend_item
 OO make_up grade
 OO make_up help
-WG make_up leave
-KS make_up log_meeting
-:d make_up log_study
+TJ make_up leave
+LR make_up log_meeting
+=a make_up log_study
 JT make_up mute
 OO make_up notify
 OO make_up object_item
-NP make_up privacy
-SK make_up query_calendar
+LR make_up privacy
+UI make_up query_calendar
 OO make_up query_items
-LR make_up query_missing
-f8 make_up query_own
+JT make_up query_missing
+d: make_up query_own
 OO make_up query_ranking
 OO make_up query_rule
 OO make_up query_standing
@@ -1125,183 +1103,181 @@ IU make_up submit_item
 IU make_up verify_item
 LR move_meeting amend
 WG move_meeting approve
-WG move_meeting cancel_meeting
+VH move_meeting cancel_meeting
 OO move_meeting extend_item
 OO move_meeting help
-JT move_meeting leave
+IU move_meeting leave
 OO move_meeting log_meeting
-QM move_meeting notify
-JT move_meeting plan_item
-EY move_meeting plan_meeting
+RL move_meeting notify
+LR move_meeting plan_item
+DZ move_meeting plan_meeting
 NP move_meeting query_calendar
 OO move_meeting query_rule
 NP move_meeting query_standing
-OO move_meeting refuse
 OO move_meeting reopen_item
+OO move_meeting return_item
 OO mute check_in
 OO mute leave
 ZD mute make_up
-NP mute query_calendar
-HV mute unmute
-OO notify acknowledge_item
-OO notify add_finding
-IU notify cancel_meeting
-SK notify export
-NP notify help
-GW notify leave
-LR notify log_dues
+OO mute notify
+OO mute query_calendar
+IU mute unmute
+NP notify add_finding
+OO notify approve
+JT notify cancel_meeting
+OO notify check_in
+QM notify export
+LR notify help
+IU notify leave
+KS notify log_dues
 OO notify log_meeting
 OO notify make_up
 FX notify move_meeting
-:d notify plan_meeting
-KS notify query_calendar
+;c notify plan_meeting
+JT notify query_calendar
 OO notify query_gap
-OO notify query_items
+LR notify query_items
 OO notify query_material
-]A notify query_missing
+^@ notify query_missing
 OO notify query_own
-NP notify query_reminders
+LR notify query_reminders
 OO notify query_rule
 OO notify query_todo
 OO notify refuse
 OO notify return_item
 OO notify submit_item
 OO notify verify_item
-]A object_item acknowledge_item
-OO object_item add_finding
-MQ object_item amend
-OO object_item apply_star
-OO object_item approve
+^@ object_item acknowledge_item
+KS object_item amend
+NP object_item approve
 OO object_item cancel_item
 OO object_item draw_spot_check
 OO object_item export
-MQ object_item extend_item
+LR object_item extend_item
 OO object_item help
+OO object_item log_meeting
 OO object_item move_meeting
-QM object_item plan_item
-LR object_item plan_meeting
-OO object_item query_items
+SK object_item plan_item
+NP object_item query_items
+OO object_item query_missing
 OO object_item query_rule
-IU object_item query_standing
+GW object_item query_standing
 OO object_item refuse
 OO object_item reopen_item
 OO object_item return_item
 OO object_item revoke
-EY object_item submit_item
+C[ object_item submit_item
 OO object_item verify_item
 MQ open_inspection add_finding
 OO open_inspection cancel_item
 XF open_inspection draw_spot_check
-LR open_inspection export
 OO open_inspection help
-JT open_inspection log_dues
+HV open_inspection log_dues
 OO open_inspection notify
 OO open_inspection object_item
 MQ open_inspection query_items
-GW open_inspection query_missing
-PN open_inspection query_ranking
+HV open_inspection query_missing
+OO open_inspection query_ranking
 OO open_inspection query_rule
 OO open_inspection query_standing
-NP open_inspection query_todo
-OO plan_item add_finding
+LR open_inspection query_todo
+OO plan_item amend
 JT plan_item extend_item
 OO plan_item help
 OO plan_item leave
-NP plan_item mute
+MQ plan_item mute
 WG plan_item object_item
 OO plan_item open_inspection
 OO plan_item query_calendar
 OO plan_item query_items
-IU plan_item submit_item
-IU plan_meeting amend
+OO plan_item return_item
+HV plan_item submit_item
+OO plan_meeting add_finding
+JT plan_meeting amend
 OO plan_meeting cancel_meeting
-QM plan_meeting check_in
+PN plan_meeting check_in
 OO plan_meeting extend_item
 OO plan_meeting help
-OO plan_meeting leave
-TJ plan_meeting log_activity
-PN plan_meeting log_dues
-5i plan_meeting log_meeting
+MQ plan_meeting leave
+VH plan_meeting log_activity
+SK plan_meeting log_dues
+0n plan_meeting log_meeting
 OO plan_meeting log_study
-JT plan_meeting log_talk
+GW plan_meeting log_talk
 OO plan_meeting make_up
 IU plan_meeting move_meeting
-DZ plan_meeting notify
+EY plan_meeting notify
 OO plan_meeting plan_item
-MQ plan_meeting query_calendar
-LR plan_meeting query_items
-GW plan_meeting query_missing
+TJ plan_meeting query_calendar
+KS plan_meeting query_items
+LR plan_meeting query_missing
 OO plan_meeting query_ranking
-LR plan_meeting query_rule
-h6 plan_meeting query_standing
-NP plan_meeting query_term
-e9 plan_meeting query_todo
+KS plan_meeting query_rule
+d: plan_meeting query_standing
+OO plan_meeting query_term
+`> plan_meeting query_todo
 OO plan_meeting query_what_if
-OO plan_meeting refuse
-OO plan_meeting return_item
 WG plan_meeting revoke
-d: plan_meeting submit_item
+g7 plan_meeting submit_item
 OO privacy export
-MQ privacy help
+KS privacy help
 OO privacy leave
 OO privacy make_up
 OO privacy query_own
 OO privacy query_rule
+OO privacy query_todo
 OO query_calendar amend
 OO query_calendar cancel_meeting
 OO query_calendar check_in
-OO query_calendar draw_spot_check
 NP query_calendar help
-IU query_calendar leave
+LR query_calendar leave
 OO query_calendar log_activity
 OO query_calendar log_meeting
 OO query_calendar log_study
 OO query_calendar make_up
-OO query_calendar move_meeting
+NP query_calendar move_meeting
+NP query_calendar mute
 OO query_calendar notify
-OO query_calendar open_inspection
-NP query_calendar plan_meeting
+MQ query_calendar plan_meeting
 OO query_calendar privacy
-LR query_calendar query_missing
-]A query_calendar query_own
-A] query_calendar query_rule
+JT query_calendar query_missing
+_? query_calendar query_own
+B\\ query_calendar query_rule
 OO query_calendar query_standing
 OO query_calendar query_todo
 OO query_calendar query_what_if
 OO query_calendar return_item
-OO query_calendar submit_item
 OO query_calendar unmute
-OO query_calendar whoami
 OO query_gap apply_star
 OO query_gap notify
-RL query_gap query_items
-OO query_gap query_missing
-HV query_gap query_own
+SK query_gap query_items
+GW query_gap query_own
 OO query_gap query_rule
 KS query_gap query_standing
-OO query_gap query_todo
+NP query_gap query_todo
 HV query_items acknowledge_item
 OO query_items add_finding
 OO query_items amend
 OO query_items cancel_item
-NP query_items export
+OO query_items export
 OO query_items extend_item
 OO query_items help
 OO query_items notify
-NP query_items object_item
-OO query_items plan_item
-KS query_items query_calendar
-MQ query_items query_gap
+MQ query_items object_item
+PN query_items plan_item
+NP query_items query_calendar
+OO query_items query_gap
 OO query_items query_missing
-UI query_items query_own
-OO query_items query_ranking
+RL query_items query_own
 OO query_items query_rule
-GW query_items query_standing
-NP query_items query_todo
+DZ query_items query_standing
+MQ query_items query_todo
 OO query_items query_what_if
-OO query_items regrade_item
-MQ query_items reopen_item
+OO query_items refuse
+NP query_items regrade_item
+NP query_items reopen_item
 OO query_items return_item
+OO query_items revoke
 OO query_items submit_item
 OO query_items unmute
 OO query_items verify_item
@@ -1310,24 +1286,23 @@ OO query_missing add_finding
 OO query_missing amend
 OO query_missing approve
 OO query_missing check_in
-OO query_missing export
+MQ query_missing export
 OO query_missing help
 OO query_missing leave
-KS query_missing log_dues
-OO query_missing log_meeting
+LR query_missing log_dues
+NP query_missing log_meeting
 OO query_missing make_up
-OO query_missing mute
-OO query_missing notify
-JT query_missing object_item
+NP query_missing mute
+HV query_missing notify
 OO query_missing plan_meeting
-NP query_missing query_calendar
+MQ query_missing query_calendar
 NP query_missing query_items
 OO query_missing query_own
 OO query_missing query_ranking
 OO query_missing query_rule
-MQ query_missing query_standing
+VH query_missing query_standing
 OO query_missing query_todo
-OO query_missing refuse
+MQ query_missing refuse
 OO query_missing regrade_item
 OO query_missing return_item
 OO query_missing revoke
@@ -1335,37 +1310,36 @@ MQ query_missing submit_item
 OO query_missing whoami
 OO query_own amend
 OO query_own check_in
-KS query_own help
+JT query_own help
 OO query_own leave
 OO query_own log_meeting
 OO query_own log_study
-MQ query_own make_up
+NP query_own make_up
 OO query_own notify
 OO query_own object_item
 OO query_own plan_meeting
 OO query_own privacy
-LR query_own query_calendar
+MQ query_own query_calendar
 OO query_own query_gap
-MQ query_own query_items
+NP query_own query_items
 OO query_own query_missing
 OO query_own query_rule
-QM query_own query_standing
+RL query_own query_standing
 IU query_own query_todo
-OO query_own return_item
-NP query_own revoke
-EY query_own whoami
-OO query_ranking draw_spot_check
+OO query_own revoke
+DZ query_own whoami
 QM query_ranking export
 OO query_ranking log_meeting
+OO query_ranking open_inspection
 OO query_ranking query_gap
 OO query_ranking query_items
 YE query_ranking query_missing
 OO query_ranking query_standing
 OO query_ranking verify_item
+OO query_reminders acknowledge_item
 OO query_reminders help
-MQ query_reminders notify
-QM query_reminders query_missing
-OO query_reminders query_standing
+NP query_reminders notify
+PN query_reminders query_missing
 OO query_reminders query_todo
 OO query_reminders unmute
 OO query_rule acknowledge_item
@@ -1374,135 +1348,135 @@ OO query_rule amend
 OO query_rule apply_star
 OO query_rule approve
 OO query_rule cancel_meeting
-KS query_rule check_in
+LR query_rule check_in
 OO query_rule draw_spot_check
 OO query_rule export
-OO query_rule extend_item
+NP query_rule extend_item
 OO query_rule grade
-NP query_rule help
+LR query_rule help
 NP query_rule leave
 OO query_rule log_activity
 OO query_rule log_dues
 LR query_rule log_meeting
 OO query_rule log_study
-MQ query_rule log_talk
-SK query_rule make_up
+LR query_rule log_talk
+RL query_rule make_up
+OO query_rule move_meeting
 OO query_rule notify
-FX query_rule object_item
+HV query_rule object_item
 OO query_rule open_inspection
-LR query_rule plan_meeting
+OO query_rule plan_meeting
 OO query_rule privacy
-OO query_rule query_calendar
+LR query_rule query_calendar
 OO query_rule query_gap
 OO query_rule query_items
 OO query_rule query_missing
 OO query_rule query_own
 OO query_rule query_ranking
 MQ query_rule query_standing
-SK query_rule query_term
-NP query_rule query_todo
+WG query_rule query_term
+LR query_rule query_todo
 OO query_rule query_what_if
 OO query_rule read_standard
 OO query_rule refuse
-NP query_rule regrade_item
+MQ query_rule regrade_item
 OO query_rule return_item
 OO query_rule revoke
 OO query_rule submit_item
 OO query_rule verify_item
+OO query_rule whoami
 OO query_standing acknowledge_item
 OO query_standing add_finding
-LR query_standing amend
-PN query_standing apply_star
+OO query_standing amend
+OO query_standing apply_star
 OO query_standing export
 OO query_standing extend_item
 OO query_standing grade
-B\\ query_standing help
-_? query_standing log_activity
+DZ query_standing help
+[C query_standing log_activity
 XF query_standing log_dues
-a= query_standing log_meeting
+_? query_standing log_meeting
 OO query_standing log_room
-`> query_standing log_talk
+b< query_standing log_talk
 OO query_standing move_meeting
-HV query_standing object_item
-^@ query_standing plan_meeting
-OO query_standing query_calendar
-MQ query_standing query_gap
-IU query_standing query_items
-OO query_standing query_missing
-FX query_standing query_own
-IU query_standing query_ranking
-OO query_standing query_rule
-QM query_standing query_term
-^@ query_standing query_todo
+FX query_standing object_item
+a= query_standing plan_meeting
+NP query_standing query_calendar
+JT query_standing query_gap
+KS query_standing query_items
+QM query_standing query_missing
+DZ query_standing query_own
+KS query_standing query_ranking
+NP query_standing query_rule
+OO query_standing query_term
+`> query_standing query_todo
 OO query_standing regrade_item
 OO query_standing reopen_item
 OO query_standing return_item
-RL query_standing submit_item
+PN query_standing submit_item
 OO query_standing verify_item
-NP query_term query_calendar
+MQ query_term query_calendar
 OO query_term query_items
-QM query_term query_standing
+SK query_term query_standing
 MQ query_todo apply_star
 OO query_todo approve
 LR query_todo cancel_meeting
-IU query_todo export
-GW query_todo extend_item
+HV query_todo export
 OO query_todo leave
-ZD query_todo log_activity
-YE query_todo log_dues
-d: query_todo log_meeting
-WG query_todo log_talk
-IU query_todo notify
-e9 query_todo plan_meeting
-JT query_todo query_items
-OO query_todo query_missing
-OO query_todo query_ranking
-_? query_todo query_standing
+[C query_todo log_activity
+WG query_todo log_dues
+i5 query_todo log_meeting
+ZD query_todo log_talk
+KS query_todo notify
+d: query_todo plan_meeting
+IU query_todo query_items
+QM query_todo query_missing
+MQ query_todo query_ranking
+^@ query_todo query_standing
+KS query_todo query_term
 JT query_todo refuse
 JT query_todo revoke
-UI query_todo submit_item
+SK query_todo submit_item
+OO query_what_if log_meeting
 OO query_what_if plan_meeting
-OO query_what_if query_rule
-DZ query_what_if query_standing
+EY query_what_if query_standing
 LR read_standard acknowledge_item
-ZD read_standard apply_star
+YE read_standard apply_star
 OO read_standard mute
 GW read_standard query_own
-TJ read_standard query_rule
+UI read_standard query_rule
 OO read_standard query_standing
-TJ read_standard query_todo
+SK read_standard query_todo
 OO read_standard refuse
 OO refuse add_finding
-`> refuse approve
-JT refuse extend_item
-OO refuse leave
+^@ refuse approve
+KS refuse extend_item
 OO refuse log_study
 OO refuse move_meeting
-MQ refuse notify
+LR refuse notify
 OO refuse object_item
-KS refuse plan_meeting
+IU refuse plan_meeting
 OO refuse query_rule
-LR refuse query_standing
-LR refuse query_todo
-OO refuse return_item
+OO refuse query_standing
+OO refuse query_todo
+NP refuse return_item
 OO refuse revoke
 LR refuse submit_item
 OO refuse verify_item
 OO regrade_item amend
-PN regrade_item cancel_item
+OO regrade_item cancel_item
 OO regrade_item object_item
 OO reopen_item add_finding
-OO reopen_item approve
 NP reopen_item cancel_item
 OO reopen_item export
-UI reopen_item regrade_item
+WG reopen_item regrade_item
 OO reopen_item return_item
 OO reopen_item submit_item
-NP reopen_item unmute
-MQ return_item add_finding
+OO reopen_item unmute
+OO return_item add_finding
 OO return_item amend
 OO return_item draw_spot_check
-LR return_item export
+NP return_item export
 OO return_item extend_item
 SK return_item notify
 OO return_item object_item
@@ -1510,259 +1484,248 @@ OO return_item query_items
 OO return_item query_rule
 NP return_item refuse
 OO return_item regrade_item
-RL return_item reopen_item
+SK return_item reopen_item
 OO return_item revoke
 OO return_item submit_item
-TJ return_item verify_item
+SK return_item verify_item
 OO revoke acknowledge_item
-NP revoke amend
+OO revoke amend
 OO revoke cancel_item
-PN revoke check_in
+QM revoke check_in
+OO revoke export
 OO revoke help
-QM revoke leave
-PN revoke log_activity
-QM revoke log_meeting
-UI revoke log_study
+OO revoke leave
+OO revoke log_activity
+TJ revoke log_meeting
+WG revoke log_study
 OO revoke make_up
 OO revoke plan_meeting
 NP revoke privacy
-LR revoke query_calendar
+MQ revoke query_calendar
 OO revoke query_items
 OO revoke query_own
-OO revoke query_rule
-IU revoke query_todo
+NP revoke query_rule
+GW revoke query_todo
 OO revoke regrade_item
 OO revoke return_item
 OO revoke submit_item
-OO revoke unmute
-OO revoke whoami
-KS submit_item acknowledge_item
+JT submit_item acknowledge_item
+OO submit_item add_finding
 OO submit_item amend
-LR submit_item apply_star
+MQ submit_item apply_star
+OO submit_item cancel_item
 OO submit_item check_in
-JT submit_item export
-YE submit_item extend_item
-QM submit_item leave
-KS submit_item log_activity
-[C submit_item log_dues
+MQ submit_item export
+SK submit_item extend_item
+RL submit_item leave
+LR submit_item log_activity
+\\B submit_item log_dues
 l2 submit_item log_meeting
-GW submit_item make_up
+RL submit_item log_talk
+LR submit_item make_up
 OO submit_item notify
 UI submit_item object_item
-PN submit_item plan_item
+MQ submit_item plan_item
 MQ submit_item plan_meeting
-JT submit_item query_gap
-WG submit_item query_items
-OO submit_item query_ranking
+OO submit_item query_calendar
+MQ submit_item query_gap
+XF submit_item query_items
 OO submit_item query_rule
->` submit_item query_standing
+=a submit_item query_standing
 QM submit_item query_todo
 MQ submit_item query_what_if
-OO submit_item regrade_item
+LR submit_item regrade_item
 MQ submit_item reopen_item
 OO submit_item return_item
 OO submit_item revoke
-OO submit_item unmute
 EY submit_item verify_item
-KS unmute log_meeting
-RL unmute query_calendar
-e9 unmute query_own
-NP unmute query_todo
-OO unmute revoke
+QM unmute query_calendar
+h6 unmute query_own
+OO unmute query_todo
 MQ verify_item acknowledge_item
-OO verify_item add_finding
-NP verify_item approve
-OO verify_item cancel_item
+PN verify_item add_finding
+OO verify_item amend
+OO verify_item approve
 OO verify_item export
-OO verify_item grade
 OO verify_item query_gap
 OO verify_item query_items
 EY verify_item query_standing
 NP verify_item query_todo
 OO verify_item query_what_if
 OO verify_item regrade_item
-RL verify_item reopen_item
-XF verify_item return_item
+QM verify_item reopen_item
+WG verify_item return_item
 OO verify_item revoke
 OO verify_item submit_item
-MQ whoami check_in
+OO whoami check_in
 \\B whoami help
 FX whoami leave
 LR whoami log_meeting
 OO whoami log_study
 OO whoami privacy
-RL whoami query_calendar
+OO whoami query_calendar
 OO whoami query_items
-OO whoami query_own
+KS whoami query_own
 NP whoami query_rule
-IU whoami query_todo
-OO whoami submit_item
-:d |
+8f |
 OO 签 |
 OO/1 |
-MQ/|
-FX0 |
+KS/|
+KS0 |
 OO0/|
-OO00，|
 OO01，|
 OO03 |
 OO03，|
 OO04，|
 OO06，|
-DZ0。|
-JT0到，|
+GW0。|
+EY0到，|
 OO0嘛，|
-IU0病，|
-IU0讲，|
-OO0），|
-GW0，|
-OO0；|
-KS1 |
+JT0讲，|
+FX0，|
+NP0；|
+JT1 |
 OO12 |
 OO12，|
-DZ1。|
-OO1的，|
-OO1，|
-@^2 |
-KS2/|
+GW1。|
+KS1，|
+<b2 |
+OO2/|
 IU23，|
 OO26，|
-WG27，|
->`2。|
+UI27，|
+:d2。|
 OO2了，|
 OO2哈，|
 OO2嘛，|
-B\\2换到|
-EY2，|
-PN2？|
-HV3 |
+DZ2换到|
+?_2，|
+NP2？|
+C[3 |
 LR32 |
-JT32，|
+LR32，|
 OO35，|
-MQ36 |
-MQ36，|
-IU37，|
-ZD3。|
+LR36 |
+HV36/|
+NP36，|
+OO37，|
+\\B3。|
 OO3了，|
 OO3到|
-NP3吧，|
+MQ3吧，|
 OO3的 |
-NP3的，|
+MQ3的，|
 OO3退，|
 C[3，|
 OO3；|
-OO3？|
-OO4 |
+MQ4 |
 OO42 |
 OO42，|
+OO4开，|
 OO4比，|
 OO4的，|
 NP4，|
 OO52 |
-RL52，|
-OO5啊，|
+MQ52，|
 NP5，|
-MQ6 |
-GW6/|
-PN62，|
-KS6吧，|
-ZD6开，|
+LR6 |
+HV6/|
+A]62，|
+LR6吧，|
+WG6开，|
 IU6，|
-YE7 |
-MQ7/|
+XF7 |
+>`7/|
 OO7|
-JT7。|
+OO7。|
 OO7了，|
 OO7的，|
-QM7！|
+PN7！|
 NP7，|
 OO7；|
-LR7？|
-EY8 |
-NP8/|
+KS7？|
+B\\8 |
+OO8/|
 OO82，|
 OO8。|
 LR8个 |
-IU8个，|
-OO8串，|
-GW8了，|
+FX8个，|
+TJ8串，|
+FX8了，|
 OO8人 |
-MQ8人。|
-OO8人，|
+LR8人。|
+MQ8人，|
 OO8人；|
-PN8份，|
+OO8份，|
 VH8位，|
 OO8分。|
-RL8分，|
-OO8到，|
+NP8分，|
+LR8到，|
 OO8半，|
 YE8句，|
 OO8名，|
-LR8啊，|
-GW8回，|
+HV8回，|
 OO8堆，|
 OO8声 |
-RL8声，|
+TJ8声，|
 OO8处，|
 OO8天，|
 OO8头，|
 GW8实，|
 OO8届，|
 MQ8年，|
-VH8星 |
+XF8星 |
 OO8星。|
-@^8星，|
+:d8星，|
 OO8月，|
 KS8有，|
-HV8条，|
-LR8楼/|
+KS8条，|
+KS8楼/|
 OO8楼，|
 OO8次 |
 OO8次/|
-RL8次，|
-KS8比，|
+PN8次，|
 OO8眼，|
 OO8票 |
-LR8票，|
-NP8组，|
+KS8票，|
+OO8组，|
 OO8节，|
-MQ8遍，|
+NP8遍，|
 OO8页，|
-OO8项，|
-VH8，|
-NP8；|
-HV9 |
-PN9，|
-g7>也
+YE8，|
+OO8；|
+GW9 |
+MQ9，|
+h6>也
 b<>再
-WG>又
-UI>另
-B\\>就
-YE>还
-UI>都
-ZD>顺
+VH>又
+XF>另
+C[>就
+[C>还
+QM>都
+YE>顺
 OOd，|
 OOe |
 OOm |
 OOve |
-MQ|+
-GW|0
-MQ|0 
+LR|+
+LR|0
+OO|0 
 OO|0 0
-MQ|00
-MQ|000
-TJ|02
-TJ|02请
-OO|03
+OO|00
+OO|000
+WG|02
+WG|02请
+LR|03
 OO|032
 UI|03请
 NP|0、
 NP|0、0
-b<|0不
+^@|0不
 OO|0不在
 OO|0不是
-C[|0主
-C[|0主持
+LR|0主
+LR|0主持
 OO|0主讲
 IU|0也
 OO|0产
@@ -1770,24 +1733,22 @@ OO|0产假
 MQ|0休
 MQ|0休假
 OO|0休年
-SK|0住
-SK|0住院
+QM|0住
+QM|0住院
 OO|0假
-NP|0出
-OO|0出差
+JT|0出
+NP|0出差
 FX|0到
-GW|0到了
-OO|0到，
-KS|0去
+JT|0到了
+KS|0到，
+LR|0去
 OO|0发
-HV|0和
-HV|0和0
+LR|0和
+LR|0和0
 OO|0嗓
 OO|0嗓子
-NP|0在
-SK|0在路
-LR|0培
-LR|0培训
+PN|0在
+PN|0在路
 OO|0堵
 OO|0年
 OO|0年假
@@ -1796,385 +1757,375 @@ OO|0开庭
 XF|0无
 XF|0无故
 OO|0是
-LR|0来
+IU|0来
 OO|0没
 OO|0没来
 OO|0病
 OO|0病假
 OO|0病，
 ZD|0的
-RL|0的不
+PN|0的不
 OO|0的请
 OO|0缺
-OO|0缺席
 OO|0补
 OO|0补学
-QM|0让
-QM|0让我
-OO|0记
-OO|0记录
-EY|0讲
+RL|0让
+RL|0让我
+NP|0记
+NP|0记录
+JT|0讲
 OO|0讲了
 OO|0讲的
 OO|0说
 OO|0说那
-EY|0请
+A]|0请
 OO|0请了
-LR|0请假
-IU|0请婚
-MQ|0请病
-OO|0负
-OO|0负责
+IU|0请假
+JT|0请婚
+KS|0请病
+MQ|0负
+MQ|0负责
 HV|0还
 OO|0还在
-SK|0这
+TJ|0这
 OO|0迟
 OO|0迟到
-PN|0那
-PN|0那个
-NP|0陪
+RL|0那
+RL|0那个
+KS|0陪
 OO|0领
 OO|0领学
 OO|0（
 OO|0，
 OO|0，到
-SK|1
-RL|1 
+UI|1
+OO|1 
 OO|1 8
-OO|12
+QM|12
 OO|13
-TJ|14
-KS|142
-IU|18
-IU|18个
-OO|18有
-OO|19
-UI|1分
-UI|1分数
+VH|14
+LR|142
+KS|18
+LR|18个
+NP|18有
+NP|19
+TJ|1分
+TJ|1分数
 OO|1制
 OO|1制度
-OO|1去
-OO|1去了
+NP|1去
+NP|1去了
 ;c|1呢
-RL|1哪
-HV|1哪几
-OO|1就
-QM|1报
+QM|1哪
+GW|1哪几
+QM|1就
+OO|1报
 OO|1换
 OO|1换届
 OO|1有
-OO|1没
-SK|1申
-SK|1申报
-PN|1的
-OO|1的分
+TJ|1申
+TJ|1申报
+RL|1的
 NP|1签
 NP|1签收
-OO|1请
-OO|1请假
 OO|1还
-OO|1这
-LR|1都
+MQ|1都
 OO|1都算
-TJ|1，
+SK|1，
 PN|2
-TJ|2 
-TJ|2 8
+WG|2 
+QM|2 8
 OO|2 主
-UI|2 应
+XF|2 应
 WG|23
 OO|236
-OO|26
-A]|28
-LR|28个
-SK|28人
-DZ|2。
+C[|28
+KS|28个
+UI|28人
+GW|2。
 OO|2不
 OO|2也
 OO|2也开
 OO|2内
 OO|2内容
 b<|2去
-OO|2取
-OO|2取消
+NP|2取
+NP|2取消
 OO|2就
 OO|2就不
 OO|2开
 OO|2往
-FX|2我
+LR|2我
 OO|2我不
-MQ|2挪
+OO|2我们
+NP|2挪
 NP|2挪到
-NP|2改
-NP|2改到
+MQ|2改
+MQ|2改到
 OO|2时
 OO|2时间
 OO|2是
 OO|2是5
 OO|2没
 OO|2没开
-GW|2照
+A]|2照
 OO|2的
-KS|2签
-KS|2签到
-HV|2缺
-HV|2缺席
+JT|2签
+JT|2签到
+IU|2缺
+IU|2缺席
 OO|2能
 OO|2能不
-OO|2要
+PN|2要
 OO|2要表
 OO|2记
 OO|2记录
-QM|2请
-QM|2请假
-PN|2那
+RL|2请
+RL|2请假
+MQ|2那
 OO|2那个
 OO|2那天
 RL|2那条
 LR|2那项
-EY|2，
+B\\|2，
 OO|2，0
 OO|2，3
-DZ|2，6
+B\\|2，6
 OO|2，8
 OO|2，到
-OO|2，议
-UI|3
-B\\|3 
+QM|3
+A]|3 
 OO|3 0
 OO|3 2
-LR|3 6
+NP|3 6
 OO|3 8
 OO|3 |
 TJ|30
-PN|32
-VH|32 
-NP|328
-NP|32不
+QM|32
+XF|32 
+PN|328
+OO|32不
 OO|32到
-RL|32取
-WG|32在
-NP|32应
-QM|32我
-OO|32来
-OO|32要
+SK|32取
+SK|32在
+LR|32应
+OO|32我
+QM|32来
+LR|32要
 OO|32请
-MQ|32，
+KS|32，
 OO|33
 OO|33请
-NP|35
-WG|352
+IU|35
+UI|352
 OO|358
-HV|35上
-MQ|35在
-UI|35开
+GW|35上
+OO|35在
+SK|35开
 OO|35我
 TJ|35的
-IU|35，
->`|36
+LR|35，
+8f|36
 OO|36 
-NP|362
+HV|362
 OO|36再
->`|36咱
-MQ|36开
-PN|36，
+?_|36咱
+OO|36开
+HV|36，
 IU|37
 EY|38
 HV|38个
 OO|3、
 OO|3、3
-RL|3。
-IU|3上
-IU|3上2
-a=|3不
-ZD|3不是
-MQ|3之
-MQ|3之前
+QM|3。
+JT|3上
+JT|3上2
+c;|3不
+YE|3不是
+LR|3之
+LR|3之前
 QM|3也
 OO|3也别
-LR|3交
+JT|3交
 OO|3以
 OO|3以前
 A]|3先
-NP|3再
-NP|3再开
-`>|3出
-OO|3出差
+OO|3再
+OO|3再开
+_?|3出
+RL|3出差
 OO|3别
 OO|3别再
 OO|3到
 OO|3到期
-MQ|3前
+LR|3前
 OO|3前交
-MQ|3前完
+KS|3前完
 OO|3前把
 OO|3前改
 OO|3前整
 OO|3前补
-MQ|3午
-RL|3去
+NP|3午
+TJ|3去
 HV|3吧
-JT|3吧，
-PN|3和
-OO|3在
+IU|3吧，
+SK|3和
+NP|3在
 OO|3在家
 OO|3在社
 OO|3学
-FX|3完
-FX|3完成
+GW|3完
+GW|3完成
 RL|3就
 OO|3就整
-RL|3开
+QM|3开
 LR|3开2
 SK|3开会
 OO|3开的
-RL|3得
-PN|3我
+PN|3得
+QM|3我
 ZD|3我们
 OO|3我和
 OO|3我在
 OO|3我是
 OO|3我要
 OO|3我请
-[C|3整
-KS|3整改
-DZ|3早
+`>|3整
+LR|3整改
+EY|3早
 OO|3早2
-NP|3是
+OO|3是
 OO|3是2
-IU|3晚
+FX|3晚
 OO|3晚把
-OO|3机
+QM|3机
 OO|3照
-RL|3的
-MQ|3的2
-NP|3的会
-RL|3的假
+PN|3的
+KS|3的2
+OO|3的会
+SK|3的假
 OO|3的课
 OO|3的那
-IU|3的，
-ZD|3签
-ZD|3签到
+LR|3的，
+WG|3签
+WG|3签到
 OO|3算
-OO|3给
-OO|3给他
-SK|3自
+UI|3自
 OO|3至
 OO|3至3
 OO|3行
 OO|3行不
-KS|3补
-XF|3要
-XF|3要出
-OO|3要我
-PN|3讲
+HV|3补
+WG|3要
+WG|3要出
+OO|3讲
 OO|3请
 UI|3请假
-QM|3谁
-QM|3谁没
+PN|3谁
+PN|3谁没
 OO|3起
 OO|3跟
 MQ|3还
 OO|3还在
 OO|3这
-\\B|3那
-ZD|3那个
+^@|3那
+XF|3那个
 OO|3那堂
 OO|3那天
-NP|3那次
+OO|3那次
 OO|3那节
-4j|3，
+1m|3，
 OO|3，3
-OO|3，6
+NP|3，6
 OO|3，7
 OO|3，8
 OO|3，地
 OO|3，我
-LR|3，那
-QM|4
+JT|3，那
+RL|4
 OO|4 
-PN|41
+RL|41
 OO|42
 OO|42我
 OO|42没
 OO|42缺
-NP|4党
-IU|4党建
-UI|4党费
+JT|4党
+GW|4党建
+RL|4党费
 OO|4别
-MQ|4去
-MQ|4去看
+LR|4去
+LR|4去看
 OO|4又
 IU|4我
 OO|4我还
-QM|4提
-QM|4提醒
-KS|4最
-KS|4最后
-]A|4有
-YE|4有啥
+RL|4提
+RL|4提醒
+NP|4最
+NP|4最后
+UI|4有
+XF|4有啥
 OO|4没
-]A|4的
-QM|4的2
-TJ|4的党
+\\B|4的
+PN|4的2
+UI|4的党
 OO|4的记
 OO|4的，
+LR|4看
 OO|4要
-HV|4谁
-QM|4还
+GW|4谁
+TJ|4还
 OO|4还是
-QM|4还有
+TJ|4还有
 OO|4那
 OO|4那个
-KS|4，
-OO|5
-MQ|52
-VH|5我
-B\\|5的
-B\\|5的2
+IU|4，
+SK|5
+LR|52
+QM|5我
+A]|5的
+A]|5的2
 NP|6
 OO|6开
 NP|6，
 OO|6，0
 OO|6，8
 OO|6，先
-PN|7
+GW|7
 OO|7 
 OO|78
-MQ|7。
-OO|7。3
+OO|7。
 OO|7内
 OO|7内补
-OO|7出
-OO|7出头
-KS|7前
+NP|7出
+NP|7出头
+OO|7前
 OO|7改
 OO|7改完
 OO|7整
 OO|7整改
 OO|7的
+OO|7的事
 OO|7重
 OO|7重开
-FX|7，
+HV|7，
 OO|7，3
 OO|7，8
 MQ|7，学
 OO|7，我
-OO|7，收
-OO|7，记
-KS|7，讲
-IU|8
-LR|8 
+LR|7，讲
+KS|8
+OO|8 
 TJ|8-
 TJ|8-8
-[C|8.
-SK|8.9
-XF|8、
-TJ|8、3
+ZD|8.
+UI|8.9
+YE|8、
+OO|8、3
+JT|8、参
 OO|8、时
 DZ|8个
 OO|8个不
-VH|8个人
+TJ|8个人
 OO|8个党
 OO|8个到
 OO|8个同
@@ -2183,105 +2134,103 @@ OO|8个在
 OO|8个委
 OO|8个应
 OO|8个支
->`|8个来
+B\\|8个来
 OO|8个没
-OO|8个签
 OO|8个组
 OO|8个老
-MQ|8个腿
+KS|8个腿
 OO|8个请
 OO|8个都
 OO|8个，
-?_|8人
-UI|8人全
+A]|8人
+PN|8人全
 OO|8人出
 OO|8人到
-KS|8人参
+OO|8人参
 OO|8人实
-LR|8人应
+MQ|8人应
 KS|8人来
-MQ|8人都
-LR|8人，
+OO|8人都
+NP|8人，
 OO|8位
-MQ|8分
-MQ|8到
-MQ|8到8
+NP|8分
+LR|8到
+LR|8到8
 OO|8句
 OO|8句话
-RL|8号
+XF|8号
+PN|8号完
 OO|8同
 OO|8同意
 OO|8名
 OO|8名党
-NP|8年
+OO|8年
 IU|8应
-OO|8应8
+NP|8应8
 OO|8张
-JT|8星
-OO|8星有
-QM|8星汇
-MQ|8星还
-JT|8条
-OO|8楼
-LR|8次
-LR|8次性
+KS|8星
+MQ|8星有
+PN|8星汇
+OO|8星还
+HV|8条
+EY|8楼
+EY|8楼会
+JT|8次
+JT|8次性
 OO|8票
 OO|8票全
 OO|8票同
 OO|8票弃
-i5|8组
+j4|8组
 KS|8组2
-QM|8组3
-HV|8组4
+RL|8组3
+IU|8组4
 OO|8组8
 OO|8组的
-OO|8缺
-OO|8缺8
-g7|9
-TJ|9 
+e9|9
+QM|9 
 MQ|9不
 LR|9不行
 PN|9不认
-TJ|9也
+UI|9也
 MQ|9作
 MQ|9作废
 MQ|9可
 MQ|9可以
 OO|9处
 OO|9处理
-C[|9完
-C[|9完成
+B\\|9完
+B\\|9完成
 QM|9已
 QM|9已经
 IU|9延
-OO|9延到
 IU|9延期
 NP|9异
 NP|9异议
-d:|9我
+a=|9我
 OO|9我们
-ZD|9我弄
+\\B|9我弄
 JT|9改
-GW|9改好
+FX|9改好
 OO|9改成
 OO|9材
 OO|9材料
 OO|9由
 OO|9由0
-PN|9申
-PN|9申请
+OO|9申
+OO|9申请
 OO|9签
 OO|9签收
-WG|9让
-WG|9让0
-VH|9过
-VH|9退
-VH|9退回
-HV|9通
-HV|9通过
+UI|9让
+UI|9让0
+UI|9过
+UI|9退
+UI|9退回
+GW|9通
+GW|9通过
 OO|9验
 OO|9验收
-OO|9，
+PN|9，
 OO|A
 OO|A0
 OO|A04
@@ -2296,25 +2245,23 @@ OO|D01
 OO|E
 OO|E0
 OO|E04
-OO|e
-RL|一
-XF|一共
-ZD|一共几
-IU|一般
+VH|一
+ZD|一共
+]A|一共几
+KS|一般
 OO|一般8
-OO|一般。
+NP|一般。
 NP|一般问
-LR|一般，
+NP|一般，
 OO|一起
-WG|上
-]A|上回
-NP|上次
-OO|上面
-PN|下
+\\B|上
+\\B|上回
+OO|上次
+QM|下
 IU|下8
 IU|下8个
-OO|下回
-OO|下回2
+PN|下回
+PN|下回2
 VH|下次
 VH|下次2
 OO|下班
@@ -2323,89 +2270,81 @@ EY|不
 OO|不予
 OO|不准
 OO|不去
-OO|不合
-TJ|不同
-TJ|不同意
-OO|不对
-OO|不对，
+OO|不去了
+NP|不合
+QM|不同
+QM|不同意
+NP|不对
+NP|不对，
 OO|不开
 OO|不归
-JT|不批
-KS|不批，
-MQ|不是
-MQ|不是3
+GW|不批
+JT|不批，
+NP|不是
+OO|不是2
+NP|不是3
 OO|不是7
 OO|不是8
 OO|不是他
 OO|不是我
 OO|不是支
-SK|不用
-OO|不算
-NP|不能
+UI|不用
+NP|不算
+OO|不能
 OO|不能算
 OO|不行
 OO|不认
-OO|不认，
-KS|不过
-OO|与
-OO|与3
-OO|与其
+OO|不过
+NP|与
+NP|与3
 OO|专
 NP|严
 NP|严重
 OO|严重，
 OO|中
 OO|中间
-NP|为
-NP|为什
-NP|为什么
-DZ|主
+OO|为
+OO|为什
+OO|为什么
+EY|主
 OO|主持
 OO|主持0
 OO|主要
 OO|主要是
 KS|主讲
-LR|主讲0
+OO|主讲0
 OO|主讲人
-NP|主讲：
-HV|主题
+KS|主讲：
+IU|主题
 OO|主题“
 IU|主题是
 OO|举
-OO|么
-OO|么样
-MQ|之
-MQ|之前
-LR|也
-LR|也算
+KS|之
+KS|之前
+IU|也
+IU|也算
 OO|予
 OO|予以
 OO|予以撤
 OO|事
-NP|交
+OO|交
 OO|交整
 OO|交整改
-VH|人
-OO|人不
-OO|人家
-TJ|人数
+WG|人
+VH|人数
 OO|人齐
 OO|人齐，
-QM|什
-QM|什么
-QM|什么时
+OO|什
+OO|什么
 OO|今
-MQ|从
+KS|从
 OO|从6
-MQ|从哪
-IU|他
-NP|他们
+KS|从哪
+JT|他
+OO|他们
 OO|他们3
-NP|他们5
-OO|他们又
-OO|他们自
+OO|他们5
 OO|他是
-OO|他的
 OO|他给
 OO|他给我
 OO|他讲
@@ -2413,22 +2352,22 @@ TJ|以
 TJ|以后
 OO|任
 OO|任期
-OO|休
-HV|会
-]A|会上
+QM|休
+DZ|会
+OO|会上
 OO|会上定
-OO|会上的
-NP|会不
-NP|会不会
-MQ|会后
-FX|会后开
+OO|会不
+OO|会不会
+PN|会后
+IU|会后开
 VH|会后我
+OO|会少
+OO|会少多
 OO|会开
-NP|会扣
 OO|会掉
-?_|会议
+C[|会议
 OO|会议室
-DZ|会议由
+EY|会议由
 VH|会议记
 OO|但
 OO|但是
@@ -2437,75 +2376,74 @@ OO|作
 OO|作为
 OO|作废
 OO|作废吧
-NP|你
-KS|你们
+OO|你
+NP|你们
 OO|你先
-IU|你再
+HV|你再
 SK|你再催
 OO|你别
-LR|你发
-DZ|你帮
-DZ|你帮我
+MQ|你发
+EY|你帮
+EY|你帮我
 OO|你把
-OO|你看
-OO|你看看
-NP|你给
-NP|你给我
+NP|你看
+NP|你看看
+LR|你给
+LR|你给我
 OO|你说
-KS|你那
+JT|你那
 SK|你都
 OO|依
 OO|依据
-RL|信
-RL|信息
-RL|信息中
-KS|俺
+UI|信
+UI|信息
+UI|信息中
+LR|俺
 OO|俺没
 OO|俺还
 OO|俺还有
-SK|借
-OO|值
-OO|值班
-HV|假
+RL|借
+KS|假
 OO|假不
 OO|假先
 OO|假先请
-HV|假如
-OO|假撤
+KS|假如
 OO|假条
 OO|假条啊
-]A|催
-KS|催他
-KS|催他们
-IU|先
+_?|催
+IU|催他
+IU|催他们
+GW|先
 OO|先把
 OO|先理
 OO|先理8
 OO|先给
 OO|先给我
-MQ|先记
-MQ|先记志
-GW|先锋
+KS|先记
+KS|先记志
+JT|先锋
 OO|先锋创
-RL|党
+OO|光
+OO|光说
+QM|党
 SK|党务
 SK|党务公
-EY|党员
+FX|党员
 OO|党员名
-EY|党员承
+FX|党员承
 OO|党员活
-PN|党小
+OO|党小
 OO|党校
-XF|党费
+VH|党费
 OO|党费 
-IU|党费台
-LR|党费收
+FX|党费台
+KS|党费收
 OO|党费那
-NP|入
-NP|入一
-NP|入一下
-KS|全
-MQ|全交
+MQ|入
+MQ|入一
+MQ|入一下
+HV|全
+KS|全交
 OO|全到
 OO|全勤
 OO|全支
@@ -2513,35 +2451,34 @@ OO|全支部
 OO|全程
 OO|全部
 OO|全院
-OO|全齐
 OO|八
-NP|公
-NP|公示
+LR|公
+LR|公示
 OO|共
-EY|其
+GW|其
 OO|其他
 OO|其他人
 OO|其他都
-LR|其余
+KS|其余
 LR|其余8
-GW|其实
-LR|其实是
-MQ|具
-MQ|具体
-KS|内
-KS|内容
+KS|其实
+MQ|其实是
+KS|具
+KS|具体
+MQ|内
+MQ|内容
 OO|内容是
-NP|冇
-NP|冇得
-\\B|再
-NP|再帮
-NP|再帮我
-SK|再把
+OO|冇
+OO|冇得
+_?|再
+MQ|再帮
+MQ|再帮我
+RL|再把
 OO|再报
 OO|再抽
 OO|再抽8
-WG|再看
-WG|再看看
+XF|再看
+XF|再看看
 OO|再给
 OO|写
 OO|写得
@@ -2549,44 +2486,46 @@ OO|写成
 OO|写的
 OO|写进
 OO|写进问
-FX|决
-MQ|决定
+JT|决
+NP|决定
 OO|决议
-NP|准
+OO|准
 OO|准了
-JT|几
+KS|几
 OO|几个
 TJ|几分
 OO|几号
-JT|几条
+IU|几条
 OO|凡
 OO|凡是
 OO|凡是等
-KS|出
+IU|出
 RL|出差
 OO|分
 OO|分会
-IU|分支
-IU|分支部
+JT|分支
+JT|分支部
 OO|分数
 OO|分数会
 OO|分能
 OO|分能回
-SK|刑
-SK|刑8
-SK|刑8庭
-NP|列
+RL|刑
+RL|刑8
+RL|刑8庭
+MQ|列
+NP|列一
+NP|列一下
 OO|列入
 OO|列入问
 NP|列席
 NP|列席8
 OO|列给
 OO|列给我
-LR|刚
-JT|刚刚
-NP|刚才
-NP|刚才那
-RL|刚散
+OO|刚
+KS|刚刚
+OO|刚才
+OO|刚才那
+TJ|刚散
 OO|删
 OO|删了
 OO|删了吧
@@ -2594,27 +2533,25 @@ OO|删掉
 B\\|别
 NP|别人
 IU|别再
-NP|别又
-MQ|别的
-LR|别给
-LR|别给我
-YE|到
+LR|别的
+MQ|别给
+MQ|别给我
+WG|到
 OO|到3
 OO|到8
 OO|到8 
 OO|到8个
-]A|到了
+^@|到了
 OO|到了8
 OO|到会
 OO|到会8
 WG|到底
 OO|到课
-PN|制
-PN|制度
-OO|制度上
-PN|制度执
+OO|制
+OO|制度
+OO|制度执
 OO|前
-LR|剩
+OO|剩
 OO|剩下
 OO|剩下8
 OO|办
@@ -2625,133 +2562,129 @@ OO|加起来
 OO|卫
 OO|卫东
 OO|卫东参
-HV|压
-EY|压在
-EY|压在我
-IU|原
-KS|原因
+IU|压
+IU|压在
+IU|压在我
+MQ|原
+JT|原因
 OO|原定
 OO|原定3
-QM|原本
-KS|原来
-OO|原来那
-B\\|去
+RL|原本
+OO|原来
+NP|原来那
+C[|去
 OO|去掉
-FX|去的
-FX|去的敬
+GW|去的
+GW|去的敬
 OO|去的方
-NP|参
-NP|参加
+MQ|参
+MQ|参加
 OO|参加8
-NP|参加了
+MQ|参加了
 OO|参加，
 OO|又
-HV|反
+FX|反
 OO|反对
 OO|反对8
-KS|反正
-GW|发
-LR|发一
-LR|发一下
+IU|反正
+EY|发
+KS|发一
+KS|发一下
 OO|发展
 OO|发展对
-OO|发我
-UI|发言
 OO|变
 OO|变多
 OO|变多少
-e9|另
-^@|另外
+d:|另
+\\B|另外
 OO|另外1
 OO|另外3
-OO|另外4
+PN|另外4
 OO|另外8
-`>|另外我
-YE|另外看
+a=|另外我
+XF|另外看
 OO|另有
 OO|另有8
 OO|另，
 OO|另，3
 VH|另：
-NP|只
-OO|只能
+OO|只
 OO|叫
 OO|叫他
-DZ|可
-LR|可以
+OO|叫他们
+C[|可
+MQ|可以
 OO|可以验
-LR|可以，
-FX|可我
+MQ|可以，
+EY|可我
 OO|可是
-LR|台
+KS|台
 NP|台下
 NP|台下8
-MQ|台账
+LR|台账
 OO|各
 OO|各8
 OO|各8次
 ^@|合
 OO|合格
->`|同
+=a|同
 OO|同8
 OO|同上
->`|同意
-HV|同意8
+=a|同意
+FX|同意8
 OO|同意延
-NP|名
-NP|名单
+LR|名
+LR|名单
 OO|名单上
 OO|名字
-RL|后
+OO|后
 OO|后头
-MQ|后来
-TJ|后面
+OO|后来
+OO|后面
 OO|后面那
-RL|听
+VH|听
 OO|告
 OO|告诉
 OO|周
-@^|咋
+>`|咋
 OO|咋还
 WG|和
-A]|咱
+@^|咱
 OO|咱们
-QM|咱去
-QM|咱去了
+RL|咱去
+RL|咱去了
 OO|哎
-OO|哎。
-OO|哎。8
 OO|哦
 OO|哦不
-IU|哪
+FX|哪
 OO|哪个
 OO|哪个1
-ZD|哪些
+\\B|哪些
 \\B|哪些1
-VH|哪些是
+YE|哪些是
 OO|哪几
 OO|哪几个
-MQ|哪天
-C[|哪条
+JT|哪天
+B\\|哪条
 OO|哪来
 OO|哪来的
 OO|唔
-HV|啥
-HV|啥情
-HV|啥情况
+JT|啥
+JT|啥情
+JT|啥情况
 OO|啥时
 OO|啥时候
 OO|嗯
 OO|嗯，
-VH|回
-VH|回头
-OO|回来
-VH|因
-VH|因为
-SK|国
-SK|国庆
-SK|国庆前
-KS|在
+XF|回
+YE|回头
+NP|回来
+TJ|因
+TJ|因为
+RL|国
+RL|国庆
+RL|国庆前
+HV|在
 OO|在8
 OO|在8楼
 OO|在党
@@ -2759,25 +2692,24 @@ OO|在党员
 OO|在哪
 GW|地
 GW|地点
-MQ|地点8
-KS|地点改
-OO|地点老
+LR|地点8
+JT|地点改
 KS|均
 OO|坐
 OO|堆
 OO|堆在
 OO|堆在我
 OO|外
-OO|外出
-JT|多
-JT|多少
-JT|多少分
+IU|多
+IU|多少
+IU|多少分
 OO|多的
-B\\|够
+A]|够
 OO|够不
 OO|够不够
-\\B|大
-\\B|大家
+a=|大
+OO|大伙
+a=|大家
 OO|头
 OO|头8
 OO|她
@@ -2787,38 +2719,34 @@ OO|字
 OO|字太
 OO|字太小
 OO|存
-B\\|学
+FX|学
 OO|学8
 OO|学习
 OO|学习材
 OO|学习笔
-GW|学了
-GW|学了7
-OO|学咗
-OO|学咗7
-OO|学时
-VH|学时够
-JT|学的
+DZ|学了
+DZ|学了7
+TJ|学时
+[C|学时够
+MQ|学的
 OO|学的8
 OO|学的是
-KS|学的监
+NP|学的监
 SK|孩
 SK|孩子
 SK|孩子发
 OO|安
 OO|安排
-HV|完
-VH|完了
-VH|完了把
-QM|完事
-C[|完成
-SK|定
-OO|定性
-QM|实
-OO|实8
-QM|实到
+JT|完
+WG|完了
+WG|完了把
+OO|完事
+EY|完成
+RL|定
+RL|实
+RL|实到
 XF|实到8
-HV|实到是
+IU|实到是
 OO|实际
 RL|宣
 RL|宣传
@@ -2829,22 +2757,21 @@ OO|家
 OO|家事
 OO|家事庭
 OO|家里
-NP|宽
-NP|宽限
-NP|宽限7
-UI|对
-RL|对了
-OO|对了4
-TJ|对了我
-_?|对照
-JT|对，
+OO|宽
+OO|宽限
+OO|宽限7
+SK|对
+VH|对了
+QM|对了4
+XF|对了我
+\\B|对照
+IU|对，
 OO|导
-KS|小
+NP|小
 OO|少
 OO|少8
 OO|少的
-OO|少的是
-NP|就
+MQ|就
 OO|就0
 OO|就08
 OO|就3
@@ -2855,70 +2782,63 @@ OO|就定
 OO|就定3
 OO|就差
 MQ|就是
-OO|就是3
 QM|就看
 OO|就说
 OO|就说我
-NP|就这
-NP|就这8
+MQ|就这
+MQ|就这8
 OO|局
 OO|局支
 OO|局支部
 OO|属
 OO|属实
 OO|属实，
-LR|工
-PN|差
-UI|差8
-UI|差8人
-OO|差多
-OO|差多少
+RL|差
+VH|差8
+VH|差8人
 OO|差的
 DZ|已
-KS|已完
-KS|已完成
+JT|已完
+JT|已完成
 OO|已经
-NP|带
-UI|带老
-UI|带老人
-^@|帮
+LR|带
+SK|带老
+SK|带老人
+\\B|帮
 OO|帮忙
-OO|帮我
-PN|帮我登
+QM|帮我
 OO|帮我看
-PN|帮我记
-OO|平
-FX|年
-@^|应
-LR|应8
-LR|应8 
+DZ|帮我跟
+OO|年
+A]|应
+KS|应8
+KS|应8 
 OO|应8到
 OO|应8实
-C[|应到
-DZ|应到8
+DZ|应到
+HV|应到8
 OO|应到也
-MQ|应到人
+LR|应到人
 OO|应到：
 OO|应知
 OO|应知应
 OO|应该
 OO|应该是
 OO|应该来
-[C|庭
-OO|延
+VH|庭
+LR|延
 OO|延7
-OO|延到
-OO|延到3
+LR|延到
+LR|延到3
 OO|延期
 IU|开
 OO|开2
-HV|开了
+FX|开了
 OO|开会
 OO|开会用
 OO|开庭
 OO|异
 OO|异议
-OO|异议不
 OO|弃
 OO|弃权
 OO|弃权8
@@ -2927,33 +2847,33 @@ OO|归我
 OO|归我管
 OO|当
 OO|当时
-OO|当时检
 JT|录
 OO|往
 OO|往后
 OO|往后推
-TJ|待
-QM|得
-TJ|得分
+OO|往后顺
+UI|待
+OO|得
+UI|得分
 OO|得分8
 OO|得分变
-QM|心
-QM|志
-QM|志愿
+RL|心
+RL|志
+RL|志愿
 OO|志愿时
-QM|志愿服
-B\\|忘
-B\\|忘了
-B\\|忘了跟
-<b|怎
-<b|怎么
+RL|志愿服
+DZ|忘
+DZ|忘了
+DZ|忘了跟
+=a|怎
+=a|怎么
 OO|怎么个
 OO|怎么写
-LR|怎么弄
+KS|怎么弄
 KS|怎么改
 OO|怎么没
 OO|怎么能
-OO|怎么还
+NP|怎么还
 OO|性
 OO|性质
 OO|性质严
@@ -2961,239 +2881,232 @@ DZ|总
 MQ|总共
 MQ|总共几
 FX|总分
-IU|总分变
-LR|总分多
+JT|总分变
+KS|总分多
 OO|恢
 OO|恢复
 OO|恢复吧
-HV|想
-QM|想问
+OO|情
+OO|情况
+GW|想
+XF|想问
+OO|感
 RL|成
 RL|成绩
 RL|成绩单
 LR|我
-QM|我3
+NP|我3
 OO|我35
-NP|我3晚
-MQ|我3要
-KS|我4
-QM|我4学
-XF|我4请
+KS|我3晚
+OO|我3要
+NP|我4
+RL|我4学
+\\B|我4请
 OO|我8
-OO|我、
-OO|我、0
-LR|我不
+OO|我不
 OO|我不抽
-XF|我个
-XF|我个人
-OO|我主
-OO|我主持
-NP|我也
+TJ|我个
+TJ|我个人
+NP|我主
+NP|我主持
+LR|我也
 KS|我人
 KS|我人在
-RL|我们
-KS|我们4
+UI|我们
 OO|我们8
 OO|我们会
-RL|我们几
-HV|我们去
+MQ|我们几
+JT|我们去
 OO|我们开
-OO|我们得
-OO|我们报
+NP|我们得
 OO|我们现
 OO|我们的
 OO|我们离
-A]|我们组
-OO|我们能
-QM|我们还
-VH|我们这
+C[|我们组
+SK|我们能
+RL|我们还
+[C|我们这
 OO|我做
 OO|我做了
 OO|我先
 OO|我全
 OO|我全程
-UI|我出
-UI|我出差
+OO|我写
+XF|我出
+XF|我出差
 OO|我刚
 OO|我到
 OO|我到了
-OO|我去
-OO|我去看
-JT|我参
-JT|我参加
-MQ|我又
+NP|我去
+NP|我去看
+OO|我参
+OO|我参加
+NP|我又
 OO|我同
 OO|我同意
 OO|我和
 OO|我哪
-e9|我回
+c;|我回
 OO|我在
 OO|我好
 OO|我学
-MQ|我就
+OO|我学时
+KS|我就
 OO|我已
 OO|我已经
 OO|我怎
 OO|我怎么
 OO|我怕
-JT|我想
+HV|我想
 OO|我想知
 OO|我手
 OO|我拿
-IU|我是
-FX|我是0
-MQ|我是不
+KS|我是
+C[|我是0
+LR|我是不
 OO|我是说
 OO|我替
 OO|我替他
 OO|我有
-OO|我有8
 OO|我有点
-EY|我来
+C[|我来
 OO|我查
 OO|我没
-OO|我点
-SK|我现
-SK|我现在
+RL|我现
+RL|我现在
 OO|我登
 OO|我登的
-XF|我的
+ZD|我的
 OO|我看
 OO|我看看
-OO|我答
+MQ|我答
 OO|我签
 OO|我签收
 VH|我组
 OO|我给
 e9|我自
 e9|我自己
-VH|我补
+RL|我补
 WG|我补学
-OO|我被
-FX|我要
+IU|我要
 OO|我要去
 OO|我要申
 OO|我要的
-FX|我记
-LR|我记录
+OO|我觉
+OO|我觉得
+HV|我记
+NP|我记录
 OO|我记得
 OO|我记混
-IU|我记的
+HV|我记的
 JT|我讲
 JT|我讲的
-NP|我说
+OO|我说
 OO|我说的
 OO|我请
 OO|我请假
 OO|我谈
-OO|我还
+QM|我还
 KS|我还差
-TJ|我还有
+UI|我还有
 OO|我还欠
 C[|我这
-OO|我这个
 OO|我这条
-SK|我这边
+TJ|我这边
 @^|我这还
 OO|我都
-OO|我重
-OO|我重新
 OO|我，
 OO|我，请
-RL|截
+SK|截
 OO|截图
-RL|截止
-MQ|所
-NP|所以
-QM|所以我
+SK|截止
+NP|所
+RL|所以
+RL|所以我
 OO|所以请
+OO|所以这
 OO|手
-OO|手机
-FX|打
+DZ|打
 OO|打回
 OO|打回去
 OO|打开
-IU|扣
-RL|扣分
+RL|扣
+OO|扣分
 OO|扣多
 OO|扣完
 OO|扣完还
-PN|执
-PN|执行
-PN|执行局
+SK|执
+SK|执行
+SK|执行局
 OO|扫
-QM|批
+MQ|批
 GW|批了
 OO|批了吧
-NP|批准
+OO|批准
 OO|找
-VH|承
-VH|承诺
-RL|把
-WG|把2
+XF|承
+XF|承诺
+OO|把
+XF|把2
 OO|把3
 OO|把3的
 OO|把4
 OO|把他
+OO|把他从
+OO|把我
 OO|投
-OO|投票
-HV|报
-HV|报8
-OO|报8星
-OO|报一
-OO|报一下
-OO|押
-OO|押解
-SK|抽
-SK|抽8
-SK|抽8个
+IU|报
+FX|报8
+RL|报一
+RL|报一下
+SK|押
+SK|押解
+UI|抽
+UI|抽8
+UI|抽8个
 OO|拿
-NP|按
+MQ|按
 OO|按7
 OO|按严
 OO|按严重
 OO|按支
 OO|按支部
-c;|换
+f8|换
 OO|换到
 OO|换到3
-c;|换届
+f8|换届
 OO|换成
-OO|掉
-OO|掉多
-OO|掉多少
+UI|掉
 OO|排
-NP|接
-NP|接下
-NP|接下来
+OO|接
+OO|接下
+OO|接下来
 LR|推
 OO|推到
 OO|推到3
-VH|提
+TJ|提
 OO|提交
 OO|提交整
 OO|提前
 OO|提异
 OO|提异议
-XF|提醒
+VH|提醒
 OO|提醒一
-OO|提醒也
-JT|提醒他
+PN|提醒也
+HV|提醒他
 OO|提醒关
-NP|撤
+JT|撤
 OO|撤了
-OO|撤了吧
 OO|撤回
-NP|撤掉
-OO|撤销
-]A|支
+LR|撤掉
+NP|撤销
+[C|支
 YE|支委
-XF|支委都
-UI|支部
+WG|支委都
+VH|支部
 OO|支部这
-MQ|支队
-SK|收
-VH|改
+OO|收
+WG|改
 OO|改3
 OO|改35
 OO|改6
@@ -3201,65 +3114,63 @@ OO|改7
 OO|改一
 OO|改一下
 OO|改一般
-LR|改了
+OO|改为
+KS|改了
 OO|改到
 OO|改到3
-YE|改完
-SK|改完了
-UI|改完把
-PN|改成
+XF|改完
+QM|改完了
+VH|改完把
+QM|改成
 OO|改成0
 OO|改成7
 OO|改过
 OO|改过来
 OO|放
-ZD|教
-KS|散
-KS|散了
-KS|散了支
+YE|教
+LR|散
+LR|散了
+LR|散了支
 OO|散会
-VH|整
+UI|整
 VH|整改
 OO|整改3
 OO|整改到
-TJ|整改完
-MQ|整改期
-RL|整改还
-QM|整改逾
-OO|整整
-OO|整整7
+UI|整改完
+NP|整改期
+SK|整改还
+PN|整改逾
+NP|整整
+NP|整整7
 OO|文
 OO|文件
-]A|新
+\\B|新
 OO|无
 OO|无故
 OO|无故缺
 OO|既
 OO|既然
-IU|日
-IU|日期
+HV|日
+HV|日期
 OO|早
 KS|时
-MQ|时长
-NP|时长7
+NP|时长
+OO|时长7
 LR|时间
 OO|时间3
 OO|时间不
-OO|时间是
 OO|星
 OO|星级
-=a|是
+@^|是
 OO|是2
 OO|是3
 OO|是3，
 OO|是8
 OO|是8个
-HV|是不
-HV|是不是
-OO|是升
-OO|是升还
-OO|是压
-OO|是压根
+IU|是不
+IU|是不是
+NP|是升
+NP|是升还
 MQ|是哪
 OO|是哪些
 MQ|是哪天
@@ -3269,222 +3180,214 @@ OO|是按
 OO|是第
 OO|是第几
 OO|是要
-GW|显
-GW|显示
+FX|显
+FX|显示
 QM|晚
 QM|晚点
 KS|替
 KS|替0
 OO|替他
-LR|最
+MQ|最
 OO|最后
 OO|最后8
-LR|最近
+MQ|最近
 OO|最近该
-NP|有
-OO|有8
-OO|有什
-OO|有什么
-NP|有几
-OO|有几条
-NP|有啥
+UI|有
+NP|有8
+RL|有什
+RL|有什么
+MQ|有几
+MQ|有几条
+OO|有啥
 OO|有异
 OO|有异议
-QM|有没
-QM|有没有
-OO|望
-OO|望批
-OO|望批准
-OO|期
+PN|有没
+PN|有没有
+NP|望
+NP|望批
+NP|望批准
+MQ|期
 OO|期间
 OO|期间不
-OO|期限
-KS|未
+MQ|期限
+IU|未
 OO|本
 OO|本人
 OO|本人全
 OO|本子
 OO|本来
-OO|本来8
-UI|机
-UI|机关
+OO|本来想
+TJ|机
+TJ|机关
 OO|李
-KS|材
-KS|材料
+LR|材
+LR|材料
 OO|材料我
-JT|条
-JT|条件
-JT|条件够
-GW|来
+NP|条
+NP|条件
+NP|条件够
+HV|来
 OO|来8
 OO|来8个
 OO|来不
-IU|来了
-NP|来了8
+OO|来不了
+HV|来了
+OO|来了8
 OO|来了多
 OO|来回
 OO|来回7
-\\B|查
-b<|查出
-b<|查出来
-OO|标
-OO|标准
-RL|标准我
+UI|查
+[C|查出
+[C|查出来
+NP|标
+NP|标准
+QM|标准我
 OO|标准里
 OO|检
 OO|检查
-MQ|欠
-MQ|欠的
-MQ|欠的那
+NP|欠
+NP|欠的
+NP|欠的那
 OO|正
+OO|正式
 OO|正确
 OO|民
 OO|民法
 OO|民法典
 OO|求
 IU|没
-OO|没人
 OO|没到
 OO|没到的
 JT|没意
 JT|没意见
 OO|没改
-NP|没有
+OO|没有
 OO|没有党
 OO|没有请
 OO|没来
 OO|没来得
 OO|没来的
-YE|没签
-OO|没签到
-YE|没签的
+XF|没签
+XF|没签的
+OO|没过
 OO|没问
 OO|没问题
-SK|法
-SK|法官
-VH|活
-OO|活动
+QM|法
+QM|法官
+WG|活
+NP|活动
 OO|活动室
-UI|清
-UI|清明
+SK|清
+SK|清明
 OO|漏
-OO|点
-IU|烦
-^@|然
-^@|然后
+KS|烦
+`>|然
+`>|然后
 OO|然后3
-YE|照
-SK|照片
+RL|照
+RL|照片
 XF|照片补
 OO|照片里
-JT|特
-JT|特此
-IU|现
-IU|现在
+LR|特
+LR|特此
+JT|现
+JT|现在
 OO|现在8
 OO|现在不
-KS|现在又
-MQ|现在多
-MQ|现在就
+HV|现在又
+OO|现在多
+OO|现在就
 OO|现在是
-OO|现在显
+MQ|现在显
 OO|现在补
-EY|现在说
+@^|现在说
 OO|现已
 OO|现已补
 OO|理
 OO|理由
-OO|理由充
 OO|用
 OO|用时
 OO|用时7
-RL|由
-RL|由0
-RL|由0负
+PN|由
+PN|由0
+PN|由0负
 QM|申
-QM|申报
+RL|申报
 OO|申报8
 OO|申诉
-OO|申请
-OO|申请8
+NP|申请
 OO|申请延
 OO|病
 OO|病假
 PN|登
 OO|登8
 OO|登8条
+OO|登个
 OO|登了
 PN|登记
 OO|登记8
 OO|登记，
 OO|登问
 OO|登问题
-OO|白
 OO|目
 OO|目前
-NP|直
-NP|直接
-LR|看
-EY|看了
-FX|看了7
-NP|看看
-NP|看看我
+OO|直
+OO|直接
+IU|看
+DZ|看了
+GW|看了7
+PN|看看
+QM|看看我
 OO|眼
 OO|眼下
-OO|瞅
-OO|瞅瞅
-IU|研
-IU|研究
+LR|研
+LR|研究
 OO|研究4
-IU|研究了
+LR|研究了
 OO|确
 OO|确实
 OO|确实是
 PN|社
 PN|社区
-KS|票
+MQ|票
 OO|票数
-PN|离
-PN|离8
-PN|离8星
+OO|离
+OO|离8
+OO|离8星
 OO|空
-OO|窗
-OO|窗口
-SK|立
-SK|立案
-SK|立案庭
-MQ|笔
-MQ|笔记
-MQ|笔记也
+TJ|立
+TJ|立案
+QM|立案庭
+NP|笔
+NP|笔记
+NP|笔记也
 OO|符
 OO|符合
 OO|符合要
-SK|第
-SK|第8
+TJ|第
+TJ|第8
 OO|第8，
-UI|等
-OO|答
-XF|签
+XF|等
+NP|答
+QM|签
 OO|签 
 OO|签了
-JT|签到
-HV|签到表
+C[|签到
+MQ|签到表
 OO|签字
 WG|签收
 OO|签收了
 OO|签收吧
-NP|签收，
-JT|算
+MQ|签收，
+IU|算
 OO|算8
 OO|算8个
 OO|算一
 OO|算一般
-NP|算不
-NP|算不算
+OO|算不
+OO|算不算
 OO|算到
 OO|算到会
-NP|算参
-NP|算参加
 OO|算我
 OO|算补
 OO|算补学
@@ -3492,23 +3395,21 @@ OO|算请
 OO|算请假
 OO|糊
 OO|糊弄
-HV|系
-HV|系统
-HV|系统里
-OO|纪
-OO|纪要
-YE|组
-WG|组织
-WG|组织生
-QM|组里
+FX|系
+FX|系统
+FX|系统里
+HV|纪
+WG|组
+VH|组织
+VH|组织生
+PN|组里
 OO|终
 OO|终于
-OO|结
-SK|结对
-SK|结对共
-LR|结果
-MQ|结论
-PN|给
+RL|结
+RL|结对
+RL|结对共
+OO|结论
+OO|给
 OO|给7
 KS|给8
 KS|给8分
@@ -3517,17 +3418,19 @@ OO|给个数
 OO|给他
 OO|给他们
 OO|给他过
-UI|给我
+OO|给农
+OO|给农民
+NP|给加
+VH|给我
 OO|给我们
-NP|给我列
+OO|给我列
 OO|给我撤
 IU|给我看
-OO|给我算
-KS|给我记
-MQ|给补
+LR|给我记
+NP|给补
 HV|给过
-JT|缺
-LR|缺0
+GW|缺
+OO|缺0
 OO|缺0（
 OO|缺0，
 OO|缺8
@@ -3543,83 +3446,81 @@ OO|缺席的
 OO|缺的
 OO|缺的是
 OO|缺的那
-OO|缺签
-OO|缺签到
+LR|缺签
+LR|缺签到
 OO|缺记
 OO|缺记录
 OO|缺谁
-LR|群
-LR|群里
+JT|群
+JT|群里
 OO|翻
-]A|老
-PN|老伙
-PN|老伙计
-KS|老同
-KS|老同志
+[C|老
+OO|老伙
+OO|老伙计
+LR|老同
+LR|老同志
 OO|老段
-EY|能
-KS|能不
-KS|能不能
-OO|脚
-WG|腿
+B\\|能
+HV|能不
+HV|能不能
+PN|脚
+\\B|腿
 LR|自
 OO|自学
-NP|自己
+OO|自己
 OO|自评
 OO|自评8
-\\B|节
-KS|范
-KS|范围
-KS|范围是
-]A|莫
-LR|落
-LR|落下
-LR|落下啥
+[C|节
+MQ|范
+MQ|范围
+MQ|范围是
+[C|莫
+MQ|落
+MQ|落下
+MQ|落下啥
 OO|行
 OO|行，
-XF|补
+PN|补
 OO|补8
 OO|补上
 OO|补个
 OO|补了
 OO|补假
-QM|补学
+NP|补学
 OO|补的
 OO|补的是
 OO|补签
-OO|补课
-RL|补齐
-NP|表
-NP|表决
+PN|补齐
+MQ|表
+MQ|表决
 OO|表决预
 OO|被
-IU|要
-SK|要是
-SK|要是9
+FX|要
+RL|要是
+RL|要是9
 OO|要求
 OO|要求3
 OO|规
 OO|规定
-FX|计
-EY|认
+C[|计
+FX|认
 OO|讨
 OO|讨论
 OO|讨论0
 HV|让
-HV|让他
+OO|让0
+IU|让他
 OO|让他们
 OO|让他重
-LR|议
+PN|议
 OO|议了
-MQ|议题
-JT|议题8
+PN|议题
 OO|议题为
-RL|议题党
+PN|议题党
 OO|议题是
 OO|议题：
-IU|记
+KS|记
 OO|记8
-OO|记8条
 OO|记一
 OO|记一般
 OO|记上
@@ -3633,33 +3534,32 @@ OO|记录0
 OO|记录人
 OO|记录在
 OO|记录本
-OO|记我
-NP|记较
-NP|记较重
-PN|讲
+OO|记较
+OO|记较重
+QM|讲
 OO|讲8
 OO|讲了
 OO|讲了7
 OO|讲的
 OO|讲的是
-PN|讲稿
+QM|讲稿
 LR|讲稿有
 OO|讲课
 OO|讲课人
-@^|评
-UI|诉
-UI|诉服
-NP|该
+A]|评
+TJ|诉
+TJ|诉服
+OO|该
 OO|语
 OO|语音
-HV|说
+DZ|说
 OO|说不
 OO|说了
 OO|说明
 OO|说的
 OO|说的是
-NP|说错
->`|请
+OO|说错
+@^|请
 OO|请0
 OO|请1
 OO|请7
@@ -3667,9 +3567,9 @@ OO|请了
 OO|请了假
 OO|请予
 OO|请予登
-OO|请他
-OO|请他们
-IU|请假
+NP|请他
+NP|请他们
+JT|请假
 OO|请假 
 OO|请假8
 OO|请假几
@@ -3690,42 +3590,40 @@ OO|请查收
 OO|请登
 OO|请登记
 OO|请的
-OO|请的党
 OO|请补
+OO|请补上
 OO|请过
 OO|请过假
-_?|请问
-RL|请问4
+f8|请问
+NP|请问4
 OO|请验
 OO|请验收
-OO|课
-OO|课补
-ZD|谁
+YE|谁
 OO|谁没
-VH|谁的
-KS|谁还
-KS|谁还没
-OO|谁都
-PN|调
-OO|调到
-UI|谈
-RL|谈心
-RL|谈心谈
-RL|谈话
-RL|谈话记
+UI|谁的
+JT|谁还
+JT|谁还没
+QM|调
+VH|谈
+PN|谈心
+PN|谈心谈
+OO|谈的
+OO|谈的是
+UI|谈话
+UI|谈话记
 OO|责
 OO|责任
 OO|赞
 OO|赞成
 OO|赞成8
-MQ|走
-MQ|走之
-MQ|走之前
+LR|走
+LR|走之
+LR|走之前
 OO|赶
 OO|赶不
 OO|赶紧
-LR|超
-YE|跟
+KS|超
+ZD|跟
 OO|跟0
 OO|跟你
 OO|跟你说
@@ -3733,879 +3631,839 @@ MQ|跟大
 MQ|跟大家
 OO|跟我
 OO|跟我请
-OO|路
-NP|较
-NP|较重
+KS|较
+KS|较重
 OO|较重，
-IU|过
+OO|过
 OO|过关
-OO|还
-HV|还剩
+MQ|还
+GW|还剩
 LR|还剩哪
-B\\|还差
+A]|还差
 LR|还差哪
 OO|还差谁
 OO|还是
-^@|还有
-XF|还有3
-TJ|还有4
-JT|还有8
+OO|还是有
+a=|还有
+YE|还有3
+UI|还有4
+MQ|还有8
 OO|还有什
-OO|还有冇
-EY|还有几
-MQ|还有别
-HV|还有哪
+FX|还有几
+LR|还有别
+LR|还有哪
 OO|还有啥
-YE|还有我
-HV|还有没
+WG|还有我
+FX|还有没
 OO|还有谁
-PN|还有，
-[C|还欠
+OO|还有，
+XF|还欠
 a=|还欠别
-FX|还欠多
+EY|还欠多
 KS|还缺
 KS|还缺哪
-TJ|这
+WG|这
 MQ|这8
 OO|这8条
-OO|这不
-OO|这不叫
-JT|这个
+NP|这不
+GW|这个
 OO|这个严
-OO|这个我
 OO|这个要
-JT|这个问
-OO|这几
-OO|这几天
-UI|这回
+GW|这个问
+ZD|这回
 NP|这是
-]A|这条
-UI|这条我
+c;|这条
+ZD|这条我
 IU|这次
 OO|这次就
 OO|这算
 OO|连
 OO|连看
 OO|连看门
-ZD|迟
+YE|迟
 OO|迟到
 OO|迟到8
 OO|述
 OO|述职
-OO|退
+NP|退
 OO|退了
-OO|退回
-OO|退回去
+NP|退回
+NP|退回去
 OO|退回补
 OO|退回重
 MQ|选
-OO|选举
 MQ|选支
 MQ|选支委
 C[|通
-C[|通知
-GW|通知一
-NP|通知下
-NP|通知大
+DZ|通知
+LR|通知一
+KS|通知下
+OO|通知大
 NP|通过
 OO|通过吧
 OO|那
-OO|那2
+NP|那2
 OO|那2那
-WG|那个
-KS|那天
+XF|那个
+LR|那天
 OO|那天2
-OO|那天忘
 OO|那天我
 OO|那天是
-OO|那天的
-NP|那就
-OO|那就3
-NP|那就把
+KS|那就
+KS|那就把
 OO|那就签
-NP|那我
+OO|那我
 OO|那时
 OO|那时候
 LR|那条
 OO|那条我
-PN|那条报
+QM|那条报
 OO|那条销
-PN|那次
+RL|那次
 OO|那现
 OO|那现在
-C[|都
+LR|部
+LR|部署
+?_|都
 OO|都准
-IU|都批
-KS|都是
-OO|都是7
-KS|都是什
-LR|都有
-EY|都有什
+LR|都批
+MQ|都是
+MQ|都是什
+HV|都有
+GW|都有什
 OO|都给
 OO|都补
 OO|都补学
 OO|都说
 OO|都请
 OO|都请了
-PN|重
+OO|重
 OO|重开
-QM|重新
+OO|重新
 OO|重新交
 OO|重新开
-NP|重新打
-QM|重新报
+OO|重新打
+SK|重新报
 OO|重新挂
 OO|重新整
 OO|销
 OO|销号
-TJ|问
-PN|问下
+VH|问
+OO|问下
 OO|问题
-OO|队
-OO|队8
-OO|队8教
-GW|附
-GW|附件
-GW|限
-OO|限3
-OO|限7
-GW|限期
+FX|附
+FX|附件
+HV|限
+NP|限7
+HV|限期
 OO|限期7
 OO|除
 OO|除了
 OO|除了0
-YE|陪
-QM|陪他
-QM|陪他说
+XF|陪
+RL|陪他
+RL|陪他说
 PN|随
 OO|随机
 OO|随机抽
 OO|需
 OO|需要
 OO|韦
-a=|顺
-_?|顺便
-MQ|顺便把
+`>|顺
+UI|顺便
+LR|顺便把
 OO|顺便看
 OO|顺便问
-YE|顺带
-GW|顺手
-GW|顺手把
+[C|顺带
 KS|预
-MQ|预备
-MQ|预备党
-OO|领
-OO|领导
-PN|题
-PN|题目
-OO|题目《
-PN|题目是
+NP|预备
+NP|预备党
+OO|题
+OO|题目
+OO|题目是
 OO|驳
 OO|驳回
-OO|验
-OO|验收
+PN|验
+PN|验收
 OO|验收合
-FX|验收通
+IU|验收通
 OO|高
-HV|麻
-HV|麻烦
+JT|麻
+JT|麻烦
 OO|麻烦你
-MQ|麻烦提
-OO|麻烦改
 OO|麻烦给
 OO|麻烦通
 GW|齐
-KS|齐了
-KS|齐了，
-PN~|
+LR|齐了
+LR|齐了，
+QM~|
 OO”。|
-LR”，|
+MQ”，|
 OO…不，|
 OO、0，|
-OO。/|
-KS。7。|
-_?。|
-LR》，|
+JT。/|
+IU。7。|
+`>。|
+KS》，|
 OO一2，|
 OO一下 |
-SK一下。|
-JT一下，|
+RL一下。|
+KS一下，|
 OO一块，|
 NP一般，|
 OO上 |
-IU上2 |
-\\B上2，|
-MQ上。|
-VH上了，|
+HV上2 |
+^@上2，|
+LR上。|
+PN上了 |
+ZD上了，|
 OO上嘛，|
-XF上来，|
+WG上来，|
 RL上，|
 OO下 |
-SK下。|
+RL下。|
 KS下来，|
-VH下，|
+WG下，|
 OO不上，|
-JT不了，|
-UI不了；|
+IU不了，|
+TJ不了；|
 _?不准，|
-NP不动，|
+OO不动，|
 IU不同意|
-DZ不在，|
+EY不在，|
 OO不够 |
-MQ不够，|
+NP不够，|
 OO不完，|
 OO不对 |
 OO不对，|
 OO不少，|
-LR不开 |
+OO不差，|
+HV不开 |
 OO不开，|
-MQ不成，|
-JT不批，|
+LR不成，|
+IU不批，|
 OO不改，|
 OO不是，|
 OO不服，|
-LR不来，|
+KS不来，|
 OO不清，|
 OO不稳，|
-OO不符，|
-OO不算，|
-MQ不管，|
-LR不行，|
-OO不认，|
+NP不符，|
+LR不算，|
+KS不管，|
+MQ不行，|
+JT不认，|
 OO不过，|
-KS不，|
-KS专项，|
-NP业，|
+MQ不，|
+MQ专项，|
 OO东西，|
 OO丢了，|
-OO两样，|
+NP两样，|
 OO严重，|
-KS个 |
+LR个 |
 OO个2 |
 SK个2，|
-OO个。|
 OO个人 |
-IU个人，|
+JT个人，|
 OO个会，|
 LR个假，|
-OO个分，|
-OO个到，|
+KS个分，|
+QM个到，|
 OO个庭，|
 OO个数，|
-JT个星，|
+NP个星，|
 NP个点，|
 OO个醒，|
 DZ个，|
-HV个？|
 OO中心 |
-OO中心，|
-OO串，|
+TJ串，|
 OO主持 |
 OO主持。|
 FX主持，|
 OO主讲，|
 NP主题，|
-RL么会，|
-NP么样，|
-SK么，|
+QM么会，|
+MQ么样，|
+PN么，|
 OO之2，|
 OO之8，|
 OO之前，|
 OO之间，|
-ZD也在，|
 OO也是，|
 OO也行，|
 OO书记，|
-EY书，|
-ZD了 |
-SK了/|
+C[书，|
+[C了 |
+RL了/|
 OO了2，|
-UI了7 |
-MQ了7/|
+XF了7 |
+OO了7/|
 OO了7。|
-QM了7，|
-HV了8，|
-C[了|
-LR了。|
+PN了7，|
+FX了8，|
+GW了|
+NP了。|
 DZ了吗，|
 VH了吧。|
-JT了吧，|
+MQ了吧，|
 OO了吧？|
 OO了呀，|
-NP了哈，|
+IU了哈 |
+KS了哈，|
 OO了啊，|
-KS了嘛，|
-UI了心，|
-IU了没，|
+MQ了嘛，|
+SK了心，|
+HV了没，|
 OO了没？|
 GW了的，|
 OO了话。|
 LR了！|
 GW了，|
-ZD了；|
-?_了？|
-LR事。|
+WG了；|
+>`了？|
+MQ事。|
 OO事假，|
-KS事情，|
-MQ事没，|
-C[事，|
-MQ些事，|
-OO些，|
+JT事情，|
+NP事没，|
+FX事，|
+NP些事，|
+MQ些，|
 OO交 |
-UI交了，|
-SK交的，|
-TJ交，|
-KS亮，|
+TJ交了，|
+RL交的，|
+RL交，|
+IU亮，|
 OO人 |
 OO人0，|
-MQ人。|
-RL人全，|
+NP人。|
+PN人全，|
 OO人员，|
 OO人少，|
 OO人数，|
 OO人的，|
+OO人齐，|
 OO人），|
 KS人，|
 OO人；|
-SK什么，|
+PN什么，|
 OO从6，|
 OO他们，|
 OO他到|
 OO代签，|
-UI以后，|
+TJ以后，|
 OO以，|
 OO们吗，|
-QM们的，|
-PN们，|
+PN们的，|
+OO们组，|
+RL们，|
 OO件事，|
 OO件，|
-QM任务，|
-PN份，|
-OO休假 |
-HV休假，|
-WG会 |
-JT会8，|
+OO任务，|
+OO份，|
+MQ休假 |
+GW休假，|
+ZD会 |
+MQ会8，|
 OO会”，|
 WG会。|
 OO会了，|
-SK会儿，|
-OO会吗，|
+TJ会儿，|
 OO会场，|
-^@会，|
-GW位了，|
-QM位，|
+RL会，|
+JT位了，|
+PN位，|
 OO住院，|
 OO体检，|
+OO体，|
 OO作废 |
-EY作废，|
-KS作，|
-LR例》，|
+GW作废，|
+LR作，|
+KS例》，|
 OO例，|
 OO保全，|
-KS修，|
-XF值班。|
-PN值班，|
+MQ修，|
+UI值班。|
+SK值班，|
 OO值班；|
-QM假 |
+PN假 |
 OO假/|
 OO假8 |
-KS假8，|
+LR假8，|
 VH假。|
-KS假了|
-OO假了，|
+IU假了|
 OO假条 |
 OO假条，|
 OO假的，|
-EY假，|
+C[假，|
 OO假；|
-OO假？|
+MQ假？|
 OO做了，|
-HV做完，|
-SK做，|
+GW做完，|
+RL做，|
 OO停了，|
 OO催办，|
 OO催，|
-OO儿了，|
-NP儿，|
-IU党员，|
+QM儿，|
+JT党员，|
 OO党建，|
-SK党章，|
+OO党徽，|
 MQ党课，|
 OO党费 |
-FX党费，|
+EY党费，|
 OO入，|
-LR全到 |
+KS全到 |
 OO全到。|
-PN全到，|
-RL全到；|
+OO全到，|
+SK全到；|
 OO全的，|
-RL全，|
+OO全，|
 OO公示，|
-OO共7，|
 JT共建，|
 OO内容，|
-OO冇去，|
 OO册，|
-LR写了，|
+JT写了，|
 OO写的，|
 OO写，|
 OO冲突，|
 OO决。|
 OO决，|
-QM况，|
+PN况，|
 OO准 |
 OO准。|
-SK准了 |
+RL准了 |
 YE准了，|
 OO准假，|
-YE准，|
-MQ几个，|
+\\B准，|
+OO几个，|
 OO几分 |
-IU几分，|
+JT几分，|
 PN几分？|
-OO几回，|
-ZD几星，|
-LR几条，|
-FX几条？|
-JT几次，|
+\\B几星，|
+MQ几条，|
+KS几次，|
 OO几点，|
-OO几，|
-RL出差。|
-MQ出差，|
+OO出勤，|
+OO出差。|
+LR出差，|
 OO出席，|
-IU出庭。|
+LR出庭。|
 OO出庭，|
-TJ出来，|
+UI出来，|
 OO出，|
 OO分 |
 OO分。|
-:d分了，|
-UI分数，|
+;c分了，|
+OO分子，|
+YE分数，|
 LR分钟，|
-RL分，|
-RL分？|
+QM分，|
+PN分？|
 OO划，|
 OO列，|
-NP刚过，|
+MQ刚过，|
 OO删掉，|
-MQ判，|
-GW到 |
-VH到3 |
+LR判，|
+EY到 |
+TJ到3 |
 PN到3，|
 NP到4，|
 NP到5，|
-NP到6，|
-OO到8 |
+OO到6，|
+NP到8 |
 OO到8/|
 OO到8。|
-KS到8，|
-NP到8；|
-4j到|
-ZD到。|
-TJ到了 |
+OO到8，|
+OO到8；|
+;c到|
+\\B到。|
+SK到了 |
 OO到了/|
-LR到了。|
-_?到了，|
+IU到了。|
+ZD到了，|
 OO到了；|
-e9到会，|
-OO到位，|
-LR到场，|
-KS到尾，|
-NP到表，|
-OO到账，|
+OO到会，|
+MQ到位，|
+KS到场，|
+LR到表，|
 OO到齐。|
-[C到齐，|
-WG到！|
-ZD到，|
-RL到；|
-PN到？|
+_?到齐，|
+XF到！|
+XF到，|
+SK到；|
+OO到？|
 OO前7，|
 OO前交，|
 OO前提到|
-NP前，|
+OO前，|
 OO剩7，|
-JT办了，|
+KS办了，|
+KS办案，|
 OO办的，|
 XF办，|
 OO加2，|
 OO加7，|
 OO加上，|
 OO加了，|
-NP加，|
-HV务 |
-QM务7 |
+PN加，|
+B\\务 |
+OO务7 |
 OO务7，|
 OO务。|
-PN务，|
+OO务，|
 OO动了，|
 OO动室，|
-OO动，|
+KS动，|
 OO勤，|
 NP区 |
 OO半，|
 OO单 |
-OO单，|
-JT卡 |
-NP卡，|
+NP单，|
+LR卡 |
+OO卡，|
 OO去 |
 OO去7，|
-VH去了 |
-NP去了。|
-OO去了，|
+XF去了 |
+MQ去了。|
+PN去了，|
 OO去吧，|
-MQ去成，|
+KS去成，|
 TJ去的，|
-C[去，|
+EY去，|
 OO去？|
-NP参加，|
+PN参加，|
 OO及了，|
 OO双责 |
 OO反了，|
-OO反对，|
 OO发了，|
-^@发烧，|
+YE发烧，|
 OO发现，|
 OO发，|
-HV取消，|
+GW取消，|
 OO变，|
 YE句，|
 OO叫0，|
-MQ召开，|
+NP召开，|
 OO可以，|
 OO台账 |
 OO台账，|
 OO史馆，|
 OO号 |
-NP号，|
+OO号的，|
+OO号，|
 KS各位，|
 OO合 |
-QM合格，|
+RL合格，|
 OO合，|
-NP同志，|
-FX同意|
-KS同意，|
+OO同志，|
+DZ同意|
+NP同意，|
 OO名 |
-OO名了，|
 OO名单，|
 OO名字，|
-OO名，|
-OO后2，|
-UI后，|
+TJ名，|
+RL后2，|
+TJ后，|
 OO吗 |
-NP吗，|
-JT吗？|
-QM吧 |
+KS吗，|
+OO吗？|
+TJ吧 |
 VH吧。|
-PN吧，|
-EY吧？|
+QM吧，|
+DZ吧？|
 VH听了，|
 OO听的，|
 OO听课，|
-ZD听，|
+WG听，|
 MQ启动，|
-YE呀 |
+WG呀 |
 NP呀，|
-JT告，|
-HV员/|
-FX员0，|
+FX告，|
+KS员/|
+B\\员0，|
 IU员，|
-OO呛，|
-MQ呢，|
-YE呢？|
-OO咋样，|
-[C和0，|
+KS呢，|
+XF呢？|
+NP咋样，|
+]A和0，|
 b<咯，|
-NP哈 |
-MQ哈，|
+IU哈 |
+JT哈，|
 OO哦，|
-OO哩，|
-OO哪些，|
-OO哪天，|
+UI哪了，|
+MQ哪些，|
+LR哪天，|
 IU哪，|
 OO唦，|
 OO啊 |
-XF啊，|
-RL啊？|
-SK啥，|
+[C啊，|
+SK啊？|
+UI啥，|
 RL啦！|
-PN啦，|
-OO喽，|
+QM啦，|
 OO嗯，|
 KS嘛，|
 OO嘞，|
-RL回 |
+TJ回 |
 OO回2，|
 LR回。|
-LR回去，|
-LR回来，|
-JT回，|
+MQ回去，|
+JT回来，|
+MQ回，|
 OO园，|
 OO图，|
-OO在 |
-OO在2，|
+PN在 |
 OO在3，|
-SK在。|
+QM在。|
 IU在哪，|
 OO在场，|
 OO在的，|
 PN在，|
 OO场 |
-MQ场2，|
-OO场了，|
-OO场，|
+KS场2，|
+NP场了，|
+MQ场，|
 OO坐着，|
 OO块，|
 OO培训，|
 OO堂2，|
 OO堂。|
-MQ堂，|
-FX堆，|
+LR堂，|
+EY堆，|
 OO墙，|
-SK壁，|
+RL壁，|
 OO声 |
-RL声，|
+TJ声，|
 OO处，|
 OO备注/|
 OO备，|
-OO复议，|
-PN复，|
+SK复，|
 OO外出，|
 OO外，|
 OO多了，|
 OO多大，|
-UI多少，|
+RL多少，|
 OO多，|
 OO够 |
 OO够了，|
-OO够呛，|
-MQ够，|
-KS大家，|
+OO够用，|
+NP够，|
+NP大家，|
 OO大，|
 OO天了，|
-VH天，|
+NP天，|
 NP失，|
 OO头了，|
 OO头，|
-C[好 |
+HV好 |
 OO好8 |
 OO好8，|
 OO好了 |
-PN好了，|
-PN好啦，|
-LR好的，|
+OO好了，|
+OO好啦，|
+MQ好的，|
 [C好，|
-KS妥，|
-OO始，|
-NP委员，|
-DZ子，|
-NP字，|
-MQ孙子，|
+JT妥，|
+NP始，|
+OO委员，|
+HV子，|
+OO字，|
+KS孙子，|
 OO季度，|
 OO学 |
-A]学7，|
-NP学了，|
+>`学7，|
+OO学了，|
 NP学时，|
 OO学的 |
 OO学的，|
-OO学，|
+MQ学，|
+i5学？|
 OO孩子，|
 OO安排，|
-DZ完 |
-WG完/|
-IU完了 |
+@^完 |
+TJ完/|
+KS完了 |
 OO完了|
-QM完了，|
-RL完咯，|
-OO完啦，|
-SK完成 |
-SK完成。|
-ZD完成，|
+RL完了，|
+OO完了？|
+NP完咯，|
+NP完啦，|
+UI完成 |
+QM完成。|
+XF完成，|
 OO完成；|
-RL完毕 |
-LR完毕，|
+PN完毕 |
+RL完毕，|
 OO完的，|
 KS完，|
-^@完？|
+_?完？|
 SK定了，|
-RL定，|
+QM定，|
 OO实到，|
 OO实的，|
 GW实，|
-MQ审判，|
+LR审判，|
 OO审，|
-NP室 |
-GW室/|
+OO室 |
+JT室/|
 OO室2，|
-KS室，|
-KS家，|
+FX室，|
+NP家，|
 OO容，|
-KS宽限到|
+NP宽限到|
 OO对 |
-OO对8 |
 OO对了，|
 OO对，|
-OO小时，|
 OO小组，|
-HV少了，|
-QM少分，|
-QM少分？|
-OO少条，|
-UI少，|
-PN就3，|
+JT少了，|
+SK少分，|
+OO少分？|
+RL少，|
+RL就3，|
 OO就7，|
-PN就行，|
+OO就行，|
 OO尾了，|
-KS尾，|
-UI届，|
+PN届，|
 OO屋，|
 OO展，|
 OO属实，|
-OO山，|
 OO工作，|
 OO工，|
 OO差7，|
-RL差。|
+OO差。|
 OO差了，|
-OO差的，|
-OO差距，|
-YE差）。|
-MQ差，|
-KS己，|
+OO差）。|
+LR差，|
+OO已补，|
 UI已阅 |
 FX已阅。|
-ZD已阅，|
+XF已阅，|
 OO师，|
-DZ席。|
+FX席。|
 OO席，|
 OO常，|
-OO干啥，|
-OO平，|
+MQ平，|
 DZ年了，|
 OO年假。|
 OO年假，|
 MQ年，|
-OO应到，|
+NP应到，|
 OO废 |
-EY废，|
+GW废，|
 OO度，|
 OO座谈，|
 OO座，|
 OO庭 |
 KS庭2，|
-IU庭。|
+LR庭。|
 OO庭了，|
-UI庭的，|
-QM庭，|
+VH庭的，|
+TJ庭，|
 OO延7，|
-LR延7？|
+KS延7？|
 OO延期 |
-DZ延期，|
+B\\延期，|
 OO延，|
 JT建，|
-LR开 |
-KS开2 |
-HV开2。|
-IU开2，|
+HV开 |
+JT开2 |
+DZ开2。|
+KS开2，|
 OO开上，|
-SK开了，|
-OO开会 |
+RL开了，|
 WG开会。|
 NP开会，|
-PN开吧，|
+OO开吧，|
 OO开啊，|
 OO开头，|
-OO开始，|
+NP开始，|
 OO开完，|
 OO开展，|
 OO开庭 |
-OO开庭，|
+MQ开庭，|
 OO开成，|
-@^开的，|
-YE开，|
-QM开；|
+FX开的，|
+XF开，|
+PN开；|
 VH异议，|
-YE弄好，|
-KS弄完，|
+XF弄好，|
+NP弄完，|
 OO弄的，|
-PN弄，|
+YE弄，|
 OO张，|
-NP弹了，|
+OO弹了，|
 OO归档，|
 OO录 |
 OO录0，|
-IU录。|
+HV录。|
 OO录本，|
-UI录，|
+TJ录，|
 OO影，|
 XF待办，|
 OO得上，|
-TJ得了，|
-OO得分，|
-OO得，|
+PN得分，|
+MQ得，|
+OO徽，|
 OO心 |
+OO心7，|
 OO心得，|
-\\B心，|
+[C心，|
 OO志愿，|
-NP志，|
+OO志，|
 OO忘了，|
-HV念馆，|
-SK思想，|
-SK总分，|
-RL恢复，|
+LR念馆，|
+UI思想，|
+TJ总分，|
 OO息，|
-QM情况，|
-KS情，|
-SK想，|
-NP意8，|
-FX意|
-OO意了，|
-ZD意见，|
-KS意，|
-JT愿者，|
+PN情况，|
+JT情，|
+UI想，|
+MQ意8，|
+DZ意|
+YE意见，|
+NP意，|
+LR愿者，|
 OO愿，|
-SK成 |
-UI成0，|
+UI成 |
+VH成0，|
 OO成7，|
-ZD成8，|
+XF成8，|
 OO成8；|
-SK成。|
-YE成了，|
+QM成。|
+ZD成了，|
 OO成的，|
-VH成立，|
-UI成，|
+WG成立，|
+QM成，|
 OO成；|
 OO我 |
 OO我3到|
 OO我7，|
-SK我了，|
-PN我们，|
-TJ我吗，|
-OO我认，|
-`>我，|
+RL我了，|
+RL我们，|
+UI我吗，|
+a=我，|
 OO手写，|
 OO手机，|
 OO手续，|
 OO才回，|
-JT打卡 |
-NP打卡，|
-SK打开，|
-RL扣，|
-YE执行，|
-MQ批 |
+LR打卡 |
+OO打卡，|
+QM打开，|
+OO扣，|
+WG执行，|
+OO批 |
 OO批了。|
-LR批了，|
+OO批了，|
 OO批的，|
-TJ批，|
-JT承诺，|
-OO抄的 |
+PN批，|
+OO承诺，|
 OO抄的，|
-OO护法，|
+NP护法，|
 OO报了，|
-\\B报到，|
-JT报告，|
-KS报，|
+^@报到，|
+FX报告，|
+MQ报，|
 VH押解，|
-WG抽，|
+UI抽，|
 OO拖了，|
 OO拖到|
 OO拿掉，|
@@ -4615,145 +4473,140 @@ OO持0，|
 OO持2，|
 OO持。|
 FX持，|
-YE挂上，|
-OO按时，|
-DZ按的，|
-B\\换到|
-UI换届，|
+A]按的，|
+DZ换到|
+PN换届，|
 OO换，|
-LR据，|
-UI掉。|
+KS据，|
+QM掉。|
 OO掉了。|
 OO掉了，|
 OO掉吧，|
 JT掉，|
-LR排上，|
+MQ排上，|
 OO排，|
-KS接，|
-QM提交，|
+LR接，|
+OO提交，|
 OO提到|
 OO提醒 |
 OO提醒。|
-g7提醒，|
-GW搞2，|
+f8提醒，|
+JT搞2，|
 OO搞了，|
 OO搞完，|
-WG搞定，|
+SK搞定，|
 OO搞的，|
+OO搬家，|
 OO撞了，|
-\\B撤了，|
+ZD撤了，|
 OO撤回，|
-KS撤销，|
-MQ支部，|
-VH收 |
-JT收。|
-NP收了 |
-YE收了，|
+LR撤销，|
+LR支部，|
+ZD收 |
+IU收。|
+OO收了 |
+\\B收了，|
 OO收过，|
-MQ收齐，|
-MQ收，|
-GW收；|
+JT收齐，|
+PN收，|
+FX收；|
 OO改 |
-QM改3，|
-OO改8，|
-GW改了，|
-<b改完，|
-NP改完？|
+RL改3，|
+FX改了，|
+=a改完，|
+PN改完？|
 OO改掉，|
 OO改期到|
-NP改的 |
+LR改的 |
 LR改，|
-NP放假，|
-OO放到|
-NP放，|
+OO放假，|
+NP放到|
+LR放，|
 OO效，|
-OO散会，|
 OO数 |
-LR数据，|
-TJ数，|
+KS数据，|
+UI数，|
 OO整到|
 OO整改 |
-NP整改，|
+PN整改，|
 OO整，|
 OO文件，|
 OO料，|
 OO日6，|
-OO日子，|
 OO日期，|
 OO日，|
-MQ早了，|
+OO早了，|
 OO时长，|
 OO时间，|
 NP时，|
-RL明细，|
+SK明细，|
 OO明，|
-VH星 |
+XF星 |
 OO星。|
 OO星吧，|
 OO星级，|
-EY星，|
-EY是0，|
-OO是2，|
-KS是3，|
+FX星，|
+DZ是0，|
+MQ是2，|
+JT是3，|
 OO是4，|
-OO是5，|
 OO是6，|
 OO是7，|
-FX是8，|
+GW是8，|
 OO是到|
-OO是吧，|
+MQ是吧，|
 XF是啥，|
 OO是我，|
 OO是，|
+OO普法，|
 OO月，|
-LR有2，|
+OO有2，|
 LR有了，|
-IU有事，|
-OO有庭，|
-OO有空，|
-ZD有，|
-TJ有？|
-HV服务 |
+KS有事，|
+NP有庭，|
+YE有，|
+QM有？|
+B\\服务 |
 OO服务。|
 OO服务，|
 OO服，|
 OO期 |
-NP期7，|
+OO期7，|
 OO期了。|
 OO期了，|
 OO期到|
 OO期嘛，|
 OO期的，|
-DZ期，|
+B\\期，|
 OO本人，|
 OO本，|
 OO机，|
 OO权8，|
 OO权，|
 OO材料，|
-OO束，|
+NP束，|
 OO条 |
 OO条2，|
 OO条例，|
-DZ条，|
-FX条？|
-OO来2，|
-QM来。|
-IU来了 |
+EY条，|
+HV条？|
+NP来2，|
+RL来。|
+KS来了 |
 OO来了。|
-TJ来了，|
+RL来了，|
 NP来吗，|
 OO来吧，|
-KS来的，|
-JT来着，|
-YE来着？|
-NP来，|
-MQ果，|
+LR来的，|
+IU来着，|
+ZD来着？|
+PN来，|
+OO果，|
 OO查 |
 OO查1，|
 OO查。|
 OO查），|
-GW查，|
+EY查，|
 OO标准 |
 OO标准，|
 OO标识，|
@@ -4761,202 +4614,200 @@ OO标，|
 OO树 |
 NP样，|
 OO核，|
-QM格，|
+RL格，|
 OO案 |
-OO案，|
+KS案，|
 OO档，|
-KS检修，|
+MQ检修，|
 OO检查 |
-DZ检查，|
+FX检查，|
 OO检，|
 OO植树 |
 OO楚，|
-LR楼/|
+KS楼/|
 OO楼，|
-SK欠，|
+TJ欠，|
 OO次 |
 OO次/|
-MQ次2，|
-IU次，|
->`正好，|
+OO次2，|
+HV次，|
+?_正好，|
 OO正，|
-KS比，|
-RL毕 |
-LR毕，|
+LR比，|
+PN毕 |
+RL毕，|
 LR毛病，|
-RL气，|
+SK气，|
 OO汇报，|
-OO没了，|
 OO没交 |
-GW没交，|
-SK没做，|
+IU没交，|
+RL没做，|
+QM没动，|
 OO没去 |
 OO没去，|
 OO没少，|
 NP没开，|
 OO没换，|
-MQ没改，|
-GW没有，|
-TJ没有？|
-MQ没来，|
+OO没改，|
+EY没有，|
+QM没有？|
+OO没来，|
 OO没登，|
 OO没补，|
 OO没贴，|
 OO没跑，|
-LR没，|
+KS没，|
 OO没？|
-OO法庭，|
-JT法，|
+LR法，|
 OO注/|
-LR活动，|
-JT活，|
+KS活动，|
+GW活，|
 OO消息，|
 OO消掉，|
-HV消，|
+GW消，|
 OO混了，|
-OO清单，|
+NP清单，|
 OO清楚，|
 OO清，|
 OO满7，|
 OO满分，|
 OO漏登，|
-OO点分，|
+NP点分，|
 NP点，|
 OO烈，|
-^@烧，|
+YE烧，|
 OO照常，|
-PN照片，|
-PN片，|
-MQ版，|
+TJ照片，|
+TJ片，|
+OO版，|
 OO犯了，|
 OO环节，|
-NP现，|
-XF班。|
-PN班，|
+OO现，|
+UI班。|
+RL班，|
 OO班；|
-MQ理，|
+NP理，|
 OO生病。|
 OO用的，|
 OO用等到|
 OO用，|
 OO由，|
-KS申报，|
+LR申报，|
 OO申请，|
 OO电脑，|
 OO电话，|
 SK疼。|
 OO病。|
-IU病假，|
+HV病假，|
 OO病假；|
 KS病，|
-OO登 |
-PN登上，|
-MQ登了，|
-OO登的，|
+MQ登 |
+OO登上，|
+KS登了，|
+MQ登的，|
 OO登记，|
 OO登，|
 VH白，|
-VH的 |
+UI的 |
 LR的0，|
 OO的2 |
 DZ的2，|
 OO的。|
 OO的了，|
-OO的事，|
+PN的事，|
 OO的人，|
 OO的会，|
-KS的假 |
+NP的假 |
 GW的假，|
->`的分，|
-OO的吗，|
-MQ的吗？|
+A]的分，|
+MQ的吗，|
 OO的吧，|
 OO的呀，|
-JT的活，|
-OO的话，|
+GW的活，|
+NP的话，|
 OO的课，|
 OO的错，|
-NP的队 |
-RL的，|
-PN的？|
-OO目，|
+LR的队 |
+VH的，|
+KS的？|
+OO盯的，|
 OO看。|
-KS看了，|
+MQ看了，|
 OO看完，|
 TJ看病，|
 OO看的，|
-UI看看，|
+YE看看，|
 OO看过，|
-VH看，|
+XF看，|
 OO看；|
 OO眼，|
 OO着了，|
-RL着吗，|
-QM着我，|
+UI着吗，|
+PN着我，|
 NP着，|
-YE着？|
-IU知，|
-IU研究了|
-OO确认，|
+ZD着？|
+JT知，|
+OO码，|
+GW研究了|
 OO示，|
 NP社区 |
 OO神，|
 OO票 |
-LR票，|
+KS票，|
 OO私事，|
 OO种，|
 OO稳，|
-IU究了|
+GW究了|
 OO空的，|
 OO空着，|
-OO空，|
 OO突了，|
 OO突，|
-VH立，|
+WG立，|
 PN章，|
 OO笔记，|
-OO符，|
-]A第8，|
+NP符，|
+[C第8，|
 OO等到|
-QM等，|
-OO签 |
+OO等，|
+LR签 |
 OO签了，|
 QM签到 |
-FX签到。|
-WG签到！|
-RL签到，|
-PN签到？|
+SK签到。|
+XF签到！|
+VH签到，|
+OO签到？|
 OO签名，|
 OO签字，|
-VH签收 |
-JT签收。|
-LR签收，|
-GW签收；|
+ZD签收 |
+IU签收。|
+KS签收，|
+FX签收；|
 OO签的，|
 KS签，|
 OO算 |
-NP算了，|
-LR算到，|
+OO算了，|
+OO算到，|
 OO算数，|
 OO算缺，|
-OO算，|
+LR算，|
 OO算？|
-MQ管，|
+KS管，|
 OO精神，|
 OO系，|
+OO索，|
 OO级，|
-OO纪要，|
 OO线，|
 OO组2 |
 OO组2，|
+OO组了，|
 OO组会 |
 OO组会，|
 OO组的，|
-NP组，|
-VH组？|
-RL细，|
+OO组，|
+YE组？|
+SK细，|
 OO织2，|
-OO结束，|
+NP结束，|
 OO结，|
 OO给0，|
 OO给他到|
@@ -4965,109 +4816,108 @@ OO绩，|
 OO续，|
 OO编，|
 OO缺 |
-PN缺0，|
+OO缺0，|
 OO缺7，|
-C[缺8，|
+EY缺8，|
 NP缺失，|
 OO缺席，|
 OO缺，|
-QM老人，|
+RL老人，|
 OO老师，|
 OO考核，|
-JT者，|
-KS能到，|
-FX能去，|
-NP能开，|
-NP能请，|
+LR者，|
+JT能到，|
+GW能去，|
+MQ能请，|
+OO能过，|
 OO脑，|
-KS自己，|
 NP般，|
 OO节课，|
 OO节，|
 OO落实，|
-OO行 |
-KS行了，|
+NP行了，|
 OO行动，|
 VH行，|
 OO补 |
 OO补上，|
 OO补了 |
-IU补了，|
+JT补了，|
 OO补学 |
 OO补学，|
+i5补学？|
 OO补完了|
 OO补完，|
-OO补登 |
-KS补的，|
+MQ补登 |
+MQ补的，|
 OO补课，|
 OO补，|
 OO表决。|
 OO表决，|
 OO表格，|
-NP表，|
+LR表，|
 OO西，|
-JT要了 |
-SK要弄，|
+IU要了 |
+ZD要弄，|
 OO要用，|
 OO要，|
-ZD见，|
-JT规定，|
-UI解，|
+YE见，|
+MQ规定，|
+VH解，|
 OO誓词，|
 OO计划，|
-WG认，|
-KS讨论，|
-OO训班，|
+UI认，|
+JT讨论，|
+NP训班，|
 OO训，|
-MQ议了，|
-NP议室 |
-GW议室/|
-LR议室，|
-EY议的，|
+JT议了，|
+OO议室 |
+JT议室/|
+FX议室，|
+IU议的，|
 VH议，|
-KS记上，|
+IU记上，|
 OO记吧，|
-OO记录 |
-IU记录。|
+HV记录。|
 UI记录，|
-RL记，|
+PN记，|
 OO讲2，|
-KS讲了，|
-NP讲的，|
+LR讲了，|
+MQ讲的，|
 OO讲话，|
-EY讲，|
-KS论，|
+FX讲，|
+JT论，|
 OO证，|
 OO评议，|
 OO识，|
 OO词，|
 OO话。|
-LR话，|
+QM话，|
 OO误，|
-EY说吧，|
+GW说吧，|
+OO说声，|
 OO说法，|
 OO说的，|
-PN说话，|
+UI说话，|
 LR说过，|
-HV说，|
-OO请了，|
-UI请假 |
+OO说，|
+TJ请假 |
 OO请假/|
 VH请假。|
-UI请假，|
+VH请假，|
 OO请假；|
-OO请假？|
-NP请，|
-EY诺书，|
+MQ请假？|
+OO请吧，|
+MQ请，|
+C[诺书，|
 UI诺，|
 OO课 |
-KS课的，|
+IU课的，|
 MQ课，|
 OO调整到|
 \\B调，|
 OO谈了，|
 QM谈的，|
-NP谈话，|
+LR谈话，|
 OO谈，|
 OO象0，|
 OO象，|
@@ -5075,170 +4925,161 @@ OO负责，|
 OO责 |
 OO责，|
 OO账 |
-NP账，|
+OO账，|
 OO贴，|
 OO费 |
-FX费，|
+EY费，|
 OO赞成，|
 OO走，|
-MQ赶上，|
+OO赶上，|
 OO起，|
 OO足会，|
 OO跑，|
-OO距，|
+OO跟0，|
 OO路上，|
-YE践诺，|
+UI践诺，|
 OO车，|
 OO转正，|
 OO较重 |
 OO较重。|
 RL较重，|
-MQ边，|
+OO边，|
 OO过 |
-TJ过2，|
-XF过|
-OO过。|
-PN过了 |
-KS过了|
+QM过2，|
+RL过|
+QM过。|
+QM过了 |
+HV过了|
 OO过了。|
-RL过了，|
-KS过会，|
+SK过了，|
+OO过会，|
 OO过半，|
-OO过的，|
-IU过，|
+FX过，|
 SK过；|
-OO还2，|
 OO还8，|
-c;还有，|
+b<还有，|
 OO这个，|
-OO这项，|
-OO进展，|
-JT远，|
+NP这项，|
+IU远，|
 OO迹，|
 OO退了，|
-RL退回 |
-QM退回，|
+TJ退回 |
+TJ退回，|
 OO退，|
-IU通知，|
+JT通知，|
 OO通过 |
 OO通过。|
-;c通过，|
+8f通过，|
 SK通过；|
 OO遍了，|
-MQ遍，|
-IU道，|
+NP遍，|
+HV道，|
 OO那7，|
 OO那个 |
 LR那个，|
 OO那回，|
 OO那场 |
-OO那场，|
-MQ那堂，|
-MQ那条，|
+LR那堂，|
+LR那条，|
 KS那次，|
 OO那种，|
 OO那间，|
 OO部2，|
 WG部分，|
-MQ部，|
-SK都在。|
-RL都在，|
+LR部，|
+QM都在。|
+OO都在，|
 OO都有，|
 OO都行，|
 OO都齐，|
 OO醒 |
 OO醒1，|
 OO醒。|
-OO醒吧，|
+LR醒吧，|
 OO醒我，|
-g7醒，|
-OO里面，|
-\\B里，|
+e9醒，|
+ZD里，|
 OO重 |
 OO重。|
-NP重了，|
+LR重了，|
 MQ重复，|
 RL重，|
 OO量，|
 LR钟，|
-FX钱，|
-OO销了，|
+JT钱，|
+PN销了，|
 OO销号 |
-NP销号，|
+OO销号，|
 JT销掉，|
-KS销，|
+LR销，|
 OO锁门，|
 OO锋日，|
-PN错了，|
+OO错了，|
 OO错，|
 OO长，|
 OO门，|
-NP问题 |
-JT问题，|
+OO问题 |
+KS问题，|
 OO间6，|
 OO间，|
 UI阅 |
 FX阅。|
-ZD阅，|
-NP队 |
-OO队，|
-OO附件，|
-KS限到|
+XF阅，|
+LR队 |
+NP限到|
 OO院 |
-KS院了，|
-RL院，|
+OO院了，|
+TJ院，|
 OO除外，|
 OO陵园，|
-SK隔壁，|
+RL隔壁，|
 OO集合 |
 OO集训，|
-NP静音，|
 OO面，|
-NP音，|
 OO页，|
-SK项，|
+TJ项，|
 OO频，|
 OO颗星，|
-NP题 |
-HV题，|
-HV馆，|
+OO题 |
+JT题，|
+LR馆，|
 OO驳回，|
+TJ验收，|
 OO高，|
-JT黄了，|
+LR黄了，|
 OO齐。|
 OO齐了。|
-QM齐了！|
-EY齐了，|
-YE齐，|
-PN！7！|
-SK！|
-HV（0，|
+RL齐了！|
+DZ齐了，|
+ZD齐，|
+OO！7！|
+RL！|
 OO） |
 OO）/|
-RL）。|
-RL），|
+FX）。|
+QM），|
 OO）；|
 TJ，0，|
 OO，1，|
-LR，2，|
-@^，3，|
+NP，2，|
+B\\，3，|
 OO，4，|
 OO，5，|
-OO，6，|
-RL，7。|
-KS，7，|
+JT，6，|
+OO，7。|
+JT，7，|
 OO，7；|
-XF，9，|
-7g，|
+WG，9，|
+9e，|
 OO，准。|
 OO，嗯，|
 OO，对，|
-OO：/|
-NP：0，|
+NP：/|
+OO：0，|
 OO：1 |
 OO：1，|
 OO：3 |
-UI：3，|
-r,；|
-QM？|
-QM？，|"""
+QM：3，|
+o/；|
+PN？|
+OO？，|"""
