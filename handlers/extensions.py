@@ -28,7 +28,7 @@ def extend(message: Message, work: Work) -> Reply | Proposal | Question:
     if message.sender.roles and not permissions.may_answer(
         message.sender, message.sender.branch, message.today
     ):
-        return Reply("期限没有改。延期要由该支部的书记申请，如“3号申请延期到30号”，再由专职副书记批准。")
+        return Reply("这件事由该支部的书记申请，再由专职副书记批准。期限没有改。")
     meant = which_problem.meant(message, work, which_problem.ours(message), "正在整改的问题")
     if isinstance(meant, Question):
         return meant

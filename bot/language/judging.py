@@ -7,8 +7,10 @@ asked first (is anything to be written at all?), the likeliest is filled (slots.
 
 from collections.abc import Mapping
 
+from bot.language.days import Tense
 from bot.language.intents import WRITES, Intent, Reading
 from bot.language.items import as_items
+from bot.language.marks import DAY
 from bot.language.mood import came_to_nothing, held_back, is_not_there, supposes, told_to_somebody
 from bot.language.offering import offer, shall_i
 from bot.language.said import Said
@@ -26,7 +28,9 @@ _YES_OR_NO = frozenset({Intent.CONFIRM, Intent.CANCEL})
 def judged(said: Said, weights: Weights) -> list[Reading]:
     """What a sentence says, nothing where it is about no matter; what is not clearly meant is asked about."""
     if is_not_there(said.words):
-        weights = {intent: weight for intent, weight in weights.items() if intent is not Intent.CHECK_IN}
+        weights = _without(Intent.CHECK_IN, weights)
+    if weights[Intent.PLAN_MEETING] >= ENOUGH and _is_over(said):
+        weights = _without(Intent.PLAN_MEETING, weights)
     likeliest = max(weights, key=lambda intent: weights[intent])
     if weights[likeliest] < (PLAINLY if likeliest in _YES_OR_NO else ENOUGH):
         likeliest = Intent.OTHER
@@ -37,6 +41,16 @@ def judged(said: Said, weights: Weights) -> list[Reading]:
     if found and found[0].intent in WRITES and not said.questions and _is_not_told(said):
         said.ask(shall_i(found[0]))
     return found
+
+
+def _without(ruled_out: Intent, weights: Weights) -> Weights:
+    return {intent: weight for intent, weight in weights.items() if intent is not ruled_out}
+
+
+def _is_over(said: Said) -> bool:
+    """The only day that is named is past, however it is read: nothing is planned for yesterday."""
+    day = said.glance(Tense.FUTURE)
+    return day is not None and day < said.today and len(list(said.values(DAY))) == 1
 
 
 def _is_of_nothing(said: Said, intent: Intent) -> bool:

@@ -40,6 +40,8 @@ _YES_OR_NO = phrase("(?:吗|了没有?|过没)[啊呀呢]?[？。 ]*$")
 _ASKS_FOR_SOMETHING = phrase("谁|哪|几|多少|什么|啥|怎|还|我的|我们|假批|够")
 _ONLY_EXPLAINS = phrase("(?:我?(?:并未|[并又]?没)[^，。]{0,6}(?:请过?假|签过?到)|[都已经]+补签了?)[，。； ]*")
 """What was not asked for, and how a paper was put right: cut off, either would be written without a card."""
+_LEADS_TO_IT = phrase(f"，(?:{ITEM}|{DAY})(?:还得|还要|还没|来不及)[^，。；]{{0,4}}，$")
+"""…，10号还得等等，申请延期: the reason stays with what it is the reason for."""
 _NO_MATTER = frozenset({Intent.OTHER, Intent.CONFIRM, Intent.CANCEL, Intent.REFUSE_SECRET})
 
 
@@ -67,7 +69,8 @@ def matters(text: str, weigh: Weigh) -> list[str]:
     cuts = [seam for seam in seams(text, weigh) if shipped(TABLE).best(*noticed(seam)) == CUT]
     if not cuts:
         return _between_two_alike(text, weigh)
-    best = max(cuts, key=lambda seam: shipped(TABLE).weighed(*noticed(seam))[CUT])
+    announced = [seam for seam in cuts if seam.behind.text.startswith(("另：", "另，", "另外"))]
+    best = max(announced or cuts, key=lambda seam: shipped(TABLE).weighed(*noticed(seam))[CUT])
     return [*matters(best.before.text, weigh), *matters(best.behind.text, weigh)]
 
 
@@ -90,6 +93,8 @@ def seams(text: str, weigh: Weigh) -> Iterator[Seam]:
     for place in places:
         if _YES_OR_NO.search(text) and not _ASKS_FOR_SOMETHING.search(text, place):
             return
+        if _LEADS_TO_IT.search(text, 0, place):
+            continue
         behind = _side(text[place:], weigh)
         before = _side(text[:place], weigh) if behind is not None else None
         if before is not None and behind is not None and before.intent is not behind.intent:

@@ -32,6 +32,8 @@ _YES = phrase(
 """Who taps 1 or says 行 to a card means it."""
 _IS_IT_DOWN = phrase("(?:写|记|登|报)(?:进去|上去|上|下来|好)?了?(?:没有|没|吗)[啊呀]?[。？]*$")
 """那三个事到底写进去没有, while it is still asked for."""
+_PRAISE = phrase("[^，。]{0,10}[讲开搞办]得[真挺很蛮太](?:不错|好|棒|精彩)[了啊呀。！]*")
+"""Of the meeting, and no yes to its card."""
 _SAYS_NO = phrase(
     "[不没别莫未勿停免撤删消废错罢否甭误]|算了|先放|再说|重[来新]|等等|等会|等下|放弃|退|拉倒|扔|算求|唔|维持|原来|搁|歇|放一|先放|暂|照旧|留着?|录过|discard|cancel|0|2|no|👎|❌|✖|×"
 )
@@ -57,7 +59,8 @@ def plainly(how: Settles, said: Said, waiting: Waiting) -> Settles:
         return Settles.AMEND
     if how is Settles.NEW and _WILL_FIND_OUT.match(said.words):
         return Settles.ASIDE
-    if how in CHANGES and _IS_IT_DOWN.search(said.words):
+    praises = not waiting.question and _PRAISE.fullmatch(said.text)
+    if how in CHANGES and (praises or _IS_IT_DOWN.search(said.words)):
         return Settles.ASIDE
     if how is Settles.CANCEL and not waiting.question and not _SAYS_NO.search(said.source.lower()):
         return Settles.ASIDE

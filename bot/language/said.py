@@ -28,6 +28,8 @@ _GROUP = phrase(rf"第?({NUMBER})(?:党?小?组(?!织)|(?={EVENT}))")
 _HOW_LATE = phrase("(?:迟到?|晚到?|来晚|晚来|早退|早走|提前走)(?:了|个)?$|前$|中途[^，。]{0,4}$")
 """The length of a lateness, or of what was before or amid, is no length of the session."""
 _CLAUSE = phrase("[^，。；？！\n]+")
+_ON_THE_WAY = phrase(f"[^{LENGTH[1:-1]}]*{LENGTH}的?(?:[火汽班]?车|高铁|飞机|路程|庭(?!审))")
+"""三个小时的车，学了五十分钟: the first length is that of something else."""
 _IN_ALL = phrase(f"(?:[一总]共|合计|加起来|准确说|[，。 ]算)(?:是|学了|有)?({LENGTH})")
 _DAY_OF_EVENT = phrase(f"({DAY})(?:{PART}|{TIME}|的|[那这]个?[天次场堂]?)*{EVENT}")
 _FROM_ONE_TO_ANOTHER = phrase(f"({PERIOD}|{DAY})(?:到|至|[-~—、，和])({PERIOD}|{DAY})")
@@ -220,6 +222,7 @@ class Said:
             for found in re.finditer(LENGTH, self.text)
             if not _HOW_LATE.search(self.text[: found.start()])
         ]
+        lengths = lengths[1:] if len(lengths) > 1 and _ON_THE_WAY.match(self.text) else lengths
         in_all = _IN_ALL.search(self.text)
         if in_all is not None:
             lengths.insert(0, self.marks.value(in_all[1]))

@@ -1,6 +1,6 @@
 """Made by `make reader`; not written by hand."""
 
-TABLE = """c213d54ff5b6a85699c69aad61f2a5b503cadfa7e6cf70dac148b0ee5263ac39
+TABLE = """e71935cc6ec3ae01a9a0fd3519d677b67e030d84be46a13cfb272a9127d9dc1f
 0.4
 absent family illness leave official_duty other
 -0.823 -0.601 -0.702 -1.330 -0.547 -0.727

@@ -1,6 +1,6 @@
 """Made by `make reader`; not written by hand."""
 
-TABLE = """c213d54ff5b6a85699c69aad61f2a5b503cadfa7e6cf70dac148b0ee5263ac39
+TABLE = """e71935cc6ec3ae01a9a0fd3519d677b67e030d84be46a13cfb272a9127d9dc1f
 0.4
 - absent abstain due late leave no observers present yes
 -0.082 -1.054 -0.845 -1.309 -0.905 -1.107 -0.965 -0.714 -0.925 -1.018
