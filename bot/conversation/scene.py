@@ -162,7 +162,7 @@ def _speaks_for_itself(message: Message, understanding: Understanding) -> bool:
     return not may_sign_in_others(message.text) or not _names_others(message)
 
 
-_OTHERS = re.compile("[给帮替他她都们俩仨]|大家|[老小][\u4e00-\u9fff]")
+_OTHERS = re.compile("[给帮替他她都们俩仨]|大家|[老小](?!组)[\u4e00-\u9fff]")
 
 
 def _names_others(message: Message) -> bool:

@@ -48,6 +48,8 @@ class Watch:
 
     def news(self, address: Address) -> str:
         """What an administrator could not be told otherwise; empty for anybody else."""
+        if not self._untold:
+            return ""
         untold = [what for what, whom in self._untold.items() if address in whom]
         return "\n".join(_to_admin(self.found[what]) for what in untold if what in self.found)
 

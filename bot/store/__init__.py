@@ -93,6 +93,7 @@ class Store:
         work = Work(together, self._clock(), self._rosters)
         result = fn(work)
         work.finish()
+        work.close()
         return result
 
     def _read(self, fn: Callable[[Work], T], together: Transaction) -> T:

@@ -126,6 +126,10 @@ class Work:
         if noted:
             self.standings.touch(noted)
 
+    def close(self) -> None:
+        """It and its rooms hold each other: let go, their memory serves the next message and no collector has to find them."""
+        self.__dict__.clear()
+
 
 class Savepoint:
     """`with work.savepoint():`, written out, because every message goes through it.
