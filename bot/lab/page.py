@@ -2,7 +2,7 @@
 
 import asyncio
 import json
-from collections.abc import Awaitable, Callable, Sequence
+from collections.abc import Awaitable, Callable, Mapping, Sequence
 from dataclasses import asdict, dataclass
 from datetime import datetime, timedelta
 from pathlib import Path
@@ -58,7 +58,10 @@ class LabPage:
         on_travel: OnTravel,
         explain: Explain,
         organ: str,
+        neighbours: Mapping[str, str],
     ) -> None:
+        """`neighbours`: the sandboxes of other organs, name → address."""
+        self._neighbours = neighbours
         self.phones, self.owners = phones, owners
         self._platforms = {platform.name: platform for platform in platforms}
         self._places = {place.id: place for platform in platforms for place in platform.places}
@@ -87,7 +90,11 @@ class LabPage:
 
     async def page(self, _request: web.Request) -> web.Response:
         html = self._template.render(
-            phones=self.phones, owners=self.owners, organ=self._organ, places=self._places.values()
+            phones=self.phones,
+            owners=self.owners,
+            organ=self._organ,
+            places=self._places.values(),
+            neighbours=self._neighbours,
         )
         return web.Response(text=html, content_type="text/html", headers={"Content-Security-Policy": CSP})
 

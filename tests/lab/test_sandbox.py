@@ -1,6 +1,7 @@
 """`fivestar demo` as somebody meets it: a real process, a real browser, the encrypted callback in between."""
 
 import json
+import re
 import time
 import urllib.request
 from collections.abc import Iterator
@@ -59,6 +60,24 @@ def test_some_are_on_another_platform_and_in_a_group_there(sandbox: str) -> None
     answers(sandbox, "zhanghua", "谁没签到", group)
     until_shown(sandbox, "zhanghua", group, "名单已私信您")
     until_shown(sandbox, "zhanghua", "dingtalk/", "未签到：")
+
+
+def test_a_second_organ_lives_on_dingtalk_alone_and_knows_nothing_of_the_first(sandbox: str) -> None:
+    with urllib.request.urlopen(sandbox) as page:
+        (district,) = re.findall('href="([^"]+)">换到示例区人民法院', page.read().decode())
+    for account, said, answered in (
+        ("shuwan", "签到", "签到成功"),
+        ("jihaibo", "我们几分", "审判党支部"),
+        ("minliqun", "审判支部10月党课讲稿没有归档，一般，7天整改", "请确认"),
+        ("minliqun", "确认", "1号"),
+    ):
+        answers(district, account, said, "dingtalk/")
+        until_shown(district, account, "dingtalk/", answered)
+    until_shown(district, "jihaibo", "dingtalk/", "1号")
+
+    assert "签到成功" in answers(sandbox, "zhangming", "签到")[0]
+    answers(district, "zhangming", "签到", "dingtalk/")
+    until_shown(district, "zhangming", "dingtalk/", "名册")
 
 
 def test_the_ai_bot_answers_where_it_is_asked_and_the_application_tells_the_others(sandbox: str) -> None:

@@ -1,4 +1,4 @@
-"""The people of the sample organ: two tables as in the roster workbook, read by the same rules."""
+"""The people of a sample organ: two tables as in the roster workbook, read by the same rules."""
 
 import csv
 import re
@@ -13,27 +13,28 @@ from bot.documents.roster import BRANCHES, PEOPLE, parse_roster
 from bot.documents.workbook import Table
 from bot.domain.people import Roster
 
-HERE = Path(__file__).parent
+INTERMEDIATE, DISTRICT = (Path(__file__).parent / court for court in ("intermediate", "district"))
+"""Where the tables lie: of 24 branches with 300 members, and of 3 with 25."""
 
 WRITTEN_ON = date(2026, 10, 1)
 """The dates in the tables lie before this day; with every year that passes they move along."""
 
 
-def sample_roster(today: date) -> Roster:
-    """24 branches with 300 members, none of them real."""
-    read = parse_roster(sample_tables(today))
+def sample_roster(today: date, court: Path = INTERMEDIATE) -> Roster:
+    """None of them is real."""
+    read = parse_roster(sample_tables(today, court))
     if read.faults:
         raise ValueError("\n".join(str(fault) for fault in read.faults))
     return read.roster
 
 
-def sample_tables(today: date) -> dict[str, Table]:
+def sample_tables(today: date, court: Path = INTERMEDIATE) -> dict[str, Table]:
     """The sheets of the roster workbook, with dates as they would stand on the day."""
     passed = (today.month, today.day) >= (WRITTEN_ON.month, WRITTEN_ON.day)
     years = today.year - WRITTEN_ON.year - (not passed)
     return {
-        BRANCHES.name: _table("branches.csv", years),
-        PEOPLE.name: _table("people.csv", years),
+        BRANCHES.name: _table(court / "branches.csv", years),
+        PEOPLE.name: _table(court / "people.csv", years),
     }
 
 
@@ -57,8 +58,8 @@ def write_roster_workbook(path: Path, today: date) -> None:
             sheet.set_column(0, len(table[0]) - 1, 13)
 
 
-def _table(name: str, years: int) -> Table:
-    with (HERE / name).open(encoding="utf-8", newline="") as file:
+def _table(path: Path, years: int) -> Table:
+    with path.open(encoding="utf-8", newline="") as file:
         return [[_cell(word, years) for word in row] for row in csv.reader(file)]
 
 

@@ -1,6 +1,6 @@
 """What waits for somebody on the day the sandbox is furnished: problems on their way, and a secretary's leave.
 
-Nothing of it concerns 第三党支部, whose people have the phones: what they say there begins from nothing.
+Nothing of it concerns the branch whose people have the phones: what they say there begins from nothing.
 """
 
 from datetime import date, timedelta
@@ -25,10 +25,11 @@ _AWAY = 9
 
 def let_wait(work: Work, today: date, calendar: WorkCalendar) -> None:
     branches = work.people.roster().branches
+    last = len(branches) - 1  # in a small organ it stands for those that there are not
     work.ledger.save(
         Item(
             f"{today.year}-抽-{place:02d}",
-            branches[number].name,
+            branches[min(number, last)].name,
             found := today - timedelta(days=ago),
             problem,
             severity,
@@ -39,7 +40,7 @@ def let_wait(work: Work, today: date, calendar: WorkCalendar) -> None:
         )
         for place, (number, indicator, problem, severity, ago, handed_in) in enumerate(_FOUND, 1)
     )
-    secretary = work.people.roster().secretary(branches[_AWAY].name, today)
+    secretary = work.people.roster().secretary(branches[min(_AWAY, last)].name, today)
     friday = today + timedelta(days=(4 - today.weekday()) % 7)
     if secretary is not None and calendar.is_study_friday(friday):
         asked = Leave(secretary.account, friday, friday, Event.FRIDAY_STUDY, Reason.OFFICIAL_DUTY)
