@@ -30,7 +30,7 @@ from bot.ground.almanac import load_calendar
 from bot.ground.clock import ZONE
 from bot.standards import shipped_standard
 from bot.store import Store, Work
-from bot.tasks import AT_A_TIME
+from bot.tasks import at_a_time
 from bot.web import board, branch, inspection, menu
 from bot.web.assets import Assets
 from bot.web.rendering import Renderer
@@ -102,7 +102,9 @@ def measure(url: str, branches: int, rounds: int) -> list[dict[str, object]]:
 
 def renew(store: Store, house: House) -> None:
     """Everything that is not kept as it stands now."""
-    while (lot := store.read_now(lambda work: kept.renewed(work, house, work.today, AT_A_TIME))).computed:
+    while (
+        lot := store.read_now(lambda work: kept.renewed(work, house, work.today, at_a_time(work)))
+    ).computed:
         store.run_now(lambda work, lot=lot: kept.keep(work, lot))  # type: ignore[misc]
 
 

@@ -9,6 +9,7 @@ from aiohttp import web
 
 from bot.affairs.checkup import folders
 from bot.affairs.house import House, furnish
+from bot.affairs.standards import as_in_force
 from bot.config import Settings
 from bot.config.sections import Privacy
 from bot.conversation.dispatch import Dispatcher
@@ -38,7 +39,7 @@ from handlers import all_routes
 from reminders import ALL
 from reminders.planner import fallen_due, promise, rung_until
 
-COLLECT_EVERY_S, RENEW_EVERY_S = 5.0, 60.0
+COLLECT_EVERY_S, RENEW_EVERY_S, FOLLOW_EVERY_S = 5.0, 60.0, 5.0
 SETTLED_S = 10.0
 """Pages compute for themselves what is not there yet."""
 LOT = 50
@@ -62,6 +63,14 @@ class Program:
     owner: str
     watch: Watch
     tasks: Tasks = field(init=False)
+
+    async def follow_standard(self) -> int:
+        """Go by what is in force now: another process may have put it there, or a new year has begun."""
+        house = await self.store.read(lambda work: as_in_force(work, self.house, work.today.year))
+        if house is not self.house:
+            self.house = self.site.house = house
+            self.dispatcher.go_by(Dialogue(all_routes(), house))
+        return 0
 
     async def tidy(self) -> None:
         """Forget what need not be kept: what was heard and asked, and later what was sent (`[privacy]`)."""
@@ -139,7 +148,7 @@ def build(
     sending = Embedded(courier)
     sources = {name: platform.source for name, platform in platforms.items()}
     collecting = Rounds("collector", Collector(store, sources, house.files, clock).round, COLLECT_EVERY_S)
-    renewer = Renewer(store, house, clock, owner, lambda: dispatcher.heard)
+    renewer = Renewer(store, lambda: built.house, clock, owner, lambda: dispatcher.heard)
     renewing = Rounds("renewer", renewer.round, RENEW_EVERY_S, first_after_s=SETTLED_S)
     app = web.Application(client_max_size=1024 * 1024)
     logins = {name: platform.login for name, platform in platforms.items() if platform.login is not None}
@@ -161,7 +170,9 @@ def build(
         for name, platform in platforms.items()
         if platform.hold is not None
     ]
-    watching = Rounds("watch", watch.round, EVERY_S, first_after_s=SETTLED_S)
+    watching = [Rounds("watch", watch.round, EVERY_S, first_after_s=SETTLED_S)]
+    if not settings.standard.file:
+        watching.append(Rounds("standard", built.follow_standard, FOLLOW_EVERY_S))
     built.tasks = Tasks(
         part,
         watching,

@@ -19,6 +19,7 @@ from bot.delivery.held import Held
 from bot.delivery.rounds import Rounds, report
 from bot.ground.clock import ZONE, Clock
 from bot.store import Store
+from bot.store.work import Work
 
 log = logging.getLogger(__name__)
 
@@ -29,11 +30,14 @@ ORPHANED = timedelta(seconds=15)
 """An accepted question that nobody has answered for so long belongs to a process that died."""
 
 
-AT_A_TIME = 5
-"""So many branches' standings are computed together."""
 LEASE_S = 60.0
 GIVE_WAY_S, LONGEST_REST_S = 0.1, 10.0
 """For each message that came while they were computed the next ones wait so much longer, and so long at the most."""
+
+
+def at_a_time(work: Work) -> int:
+    """So many standings are computed together: more of many branches, where it costs to find out which are old."""
+    return max(5, len(work.people.roster().branches) // 200)
 
 
 @dataclass(frozen=True)
@@ -41,7 +45,7 @@ class Renewer:
     """Computes where those branches stand whose facts, rules or day have changed, for the pages that show them all."""
 
     store: Store
-    house: House
+    house: Callable[[], House]
     clock: Clock
     owner: str
     heard: Callable[[], int] = lambda: 0
@@ -53,7 +57,7 @@ class Renewer:
             return 0
         begun, today = asyncio.get_running_loop().time(), self.clock().date()
         heard = self.heard()
-        lot = await self.store.read(lambda work: kept.renewed(work, self.house, today, AT_A_TIME))
+        lot = await self.store.read(lambda work: kept.renewed(work, self.house(), today, at_a_time(work)))
         if lot.computed:
             await self.store.run(lambda work: kept.keep(work, lot))
             for_others = min(GIVE_WAY_S * (self.heard() - heard), LONGEST_REST_S)
@@ -74,7 +78,7 @@ class Tasks:
     """Started with the process and stopped with it, in this order and back."""
 
     part: ProcessRole
-    watch: Rounds
+    watches: Sequence[Rounds]  # what every process looks after
     dispatcher: Dispatcher
     courier: Rounds
     collector: Rounds
@@ -91,7 +95,8 @@ class Tasks:
         return self.part is ProcessRole.WEB or self.courier.alive
 
     async def start(self) -> None:
-        self.watch.start()
+        for watch in self.watches:
+            watch.start()
         if self.part is ProcessRole.WEB:
             return
         await self.dispatcher.resume(timedelta(0) if self.alone else ORPHANED)
@@ -112,7 +117,8 @@ class Tasks:
         await _reported(self.remind)()
 
     async def stop(self) -> None:
-        await self.watch.drop()
+        for watch in self.watches:
+            await watch.drop()
         if self.part is not ProcessRole.WEB:
             self._scheduler.shutdown(wait=False)
             self._catching_up.cancel()

@@ -20,7 +20,7 @@ NOWHERE = Files(Path("files"))
 
 @dataclass(frozen=True)
 class House:
-    """Made once for a process. `window` is when anything may be said unasked."""
+    """Made once for a process and a standard. `window` is when anything may be said unasked."""
 
     standard: Standard
     calendar: WorkCalendar

@@ -11,6 +11,7 @@ from datetime import date
 from bot.affairs import overview, shorthand
 from bot.affairs.glance import Glance, figures, glance
 from bot.affairs.house import House
+from bot.affairs.standards import in_year
 from bot.affairs.standings import years
 from bot.domain import permissions
 from bot.domain.people import Branch, Person
@@ -138,7 +139,9 @@ def renewed(work: Work, house: House, today: date, most: int) -> Lot:
     """
     lot = renewed_of(work, house, today.year, today, most)
     last = work.ratings.being_rated(today)
-    return lot if lot.computed or last == today.year else renewed_of(work, house, last, today, most)
+    if lot.computed or last == today.year:
+        return lot
+    return renewed_of(work, in_year(work, house, last), last, today, most)
 
 
 def renewed_of(work: Work, house: House, year: int, today: date, most: int) -> Lot:

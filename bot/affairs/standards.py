@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import date, datetime
+from functools import lru_cache
 
 from bot.affairs.house import House
 from bot.affairs.notices import tell_secretaries
@@ -22,7 +23,7 @@ from bot.domain.scoring import standing
 from bot.domain.standard import Standard
 from bot.domain.standard.changes import changes
 from bot.domain.standard.life import STEPS, StandardState, require_drafting
-from bot.standards import parse_document, parse_standard
+from bot.standards import parse_document, parse_standard, shipped_standard
 from bot.store.standards import KeptStandard
 from bot.store.work import Work
 from bot.store.year import branch_years
@@ -99,8 +100,20 @@ def worsened(work: Work, house: House, before: Standard, after: Standard, today:
 
 def in_year(work: Work, house: House, year: int) -> House:
     """The house with the standard that a year is measured by: in January last year's rating still goes by last year's."""
-    kept = work.standards.in_force(year) if house.standard.year != year else None
-    return house if kept is None else replace(house, standard=parse_standard(kept.document))
+    return house if year == work.today.year else as_in_force(work, house, year)
+
+
+def as_in_force(work: Work, house: House, year: int) -> House:
+    """The very same house as long as it goes by what is in force. What was adopted for one year serves no other."""
+    kept = work.standards.in_force(year)
+    if kept is not None:
+        standard = _parsed(kept.document)
+    else:
+        standard = shipped_standard() if work.standards.get(house.standard.name) else house.standard
+    return house if standard == house.standard else replace(house, standard=standard)
+
+
+_parsed = lru_cache(maxsize=4)(parse_standard)
 
 
 def comment(work: Work, by: Person, name: str, text: str, at: datetime) -> None:

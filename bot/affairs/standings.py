@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 from datetime import date
 
 from bot.affairs.house import House
+from bot.affairs.standards import in_year
 from bot.domain import permissions
 from bot.domain.facts import BranchYear
 from bot.domain.people import Branch, Person
@@ -23,7 +24,8 @@ def year_of(work: Work, house: House, by: Person, branch: str, year: int, today:
     """
     if not permissions.may_read_total(by, branch, today):
         raise NotAllowed("机关党委")
-    facts = branch_year(work, branch, year, today, house.standard, house.calendar)
+    standard = (house if year == today.year else in_year(work, house, year)).standard
+    facts = branch_year(work, branch, year, today, standard, house.calendar)
     facts.require_founded()
     return facts
 

@@ -95,6 +95,10 @@ class Dispatcher:
         await self.push(incoming, reply)
         return Reply("", done=reply.done) if reply.done and incoming.tap is not None else None
 
+    def go_by(self, dialogue: Dialogue) -> None:
+        """From the next message on."""
+        self._dialogue = dialogue
+
     async def push(self, incoming: Incoming, reply: Reply | None) -> None:
         """Promise the reply instead of giving it directly; the key makes a second promise of it a no-op."""
         if reply:

@@ -252,7 +252,7 @@ def test_only_those_who_oversee_all_compare(store: Store) -> None:
 
 
 async def test_one_worker_renews_until_nothing_is_old(store: Store, clock: StandingClock) -> None:
-    one, other = (Renewer(store, HOUSE, clock, name) for name in ("one", "other"))
+    one, other = (Renewer(store, lambda: HOUSE, clock, name) for name in ("one", "other"))
 
     assert [await one.round(), await other.round(), await one.round()] == [1, 0, 0]
     assert store.read_now(lambda work: work.standings.fresh(Basis(2026, work.today, HOUSE.rules)))
@@ -264,6 +264,6 @@ async def test_who_renews_rests_longer_while_messages_come(
     rest = AsyncMock()
     monkeypatch.setattr("asyncio.sleep", rest)
 
-    await Renewer(store, HOUSE, clock, "one", heard=iter((0, 1000)).__next__).round()
+    await Renewer(store, lambda: HOUSE, clock, "one", heard=iter((0, 1000)).__next__).round()
 
     assert rest.call_args.args[0] >= LONGEST_REST_S

@@ -1,12 +1,14 @@
 """The standard as its readers meet it: on its way, in force, beside the own points."""
 
+import asyncio
 from collections.abc import AsyncIterator
 from pathlib import Path
 
 import pytest
 
+from bot.affairs.standards import in_year
 from bot.domain.people import Role, Roster
-from bot.domain.standard.life import StandardState
+from bot.domain.standard.life import STEPS, StandardState
 from bot.standards import DEFAULT, parse_standard
 from bot.store import Store, Work
 from tests import make
@@ -114,3 +116,35 @@ async def test_a_form_of_another_site_does_nothing(site: Browser) -> None:
     kept = site.store.read_now(lambda work: work.standards.get(NAME))
     assert kept is not None
     assert kept.state is StandardState.DRAFT
+
+
+async def test_what_comes_into_force_counts_without_a_restart_and_for_its_year_alone(
+    store: Store, clock: StandingClock, tmp_path: Path
+) -> None:
+    store.run_now(_organ)
+    text = TEXT.replace("2.0.0", "3.0.0").replace("min = 95.0", "min = 94.0")
+
+    def enforce(work: Work) -> None:
+        deputy, standard = work.people.roster().person("deputy"), parse_standard(text)
+        work.standards.add(standard, text)
+        for step in ("circulate", "table", "adopt", "enforce"):
+            kept = work.standards.get(standard.name)
+            assert kept
+            assert deputy
+            work.standards.step(kept, STEPS[step], deputy, "1号", amends=True)
+
+    async def until(site: Browser, shown: str) -> None:
+        async with asyncio.timeout(30):
+            while shown not in words(await site.read("/standard")):  # noqa: ASYNC110 - as somebody who loads it again
+                await asyncio.sleep(0.5)
+
+    async with browser(store, clock, tmp_path) as site:
+        await site.login("m0")
+        assert "95分以上" in words(await site.read("/standard"))
+        store.run_now(enforce)
+        await until(site, "94分以上")
+        clock.move(days=60)
+        await site.login("m0")
+        await until(site, "95分以上")
+        last = store.read_now(lambda work: in_year(work, site.house, 2026))
+        assert last.standard.version == "3.0.0"
