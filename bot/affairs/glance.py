@@ -65,8 +65,8 @@ def in_short(session: Session) -> Held:
 
 # ---------------------------------------------------------------------- its part in the sums of all
 
-TALKS, LACKING, APPLIED, NOT_APPLIED, FALLS_SHORT, BARRED = (
-    "talks", "lacking", "applied", "not_applied", "falls_short", "barred"
+TALKS, LACKING, APPLIED, NOT_APPLIED, FALLS_SHORT, BARRED, ATTAINABLE = (
+    "talks", "lacking", "applied", "not_applied", "falls_short", "barred", "attainable"
 )  # fmt: skip
 """Names of sums beside those of the meetings, which are called by their kind."""
 
@@ -85,4 +85,5 @@ def figures(now: Glance) -> tuple[Figure, ...]:
         FALLS_SHORT: standing.falls_short,
         f"{BARRED}{min(caps, default=0)}": bool(caps) and (standing.applied or 0) > min(caps),
     }
-    return (*meetings, *spoken, *(Figure(name, missing=1) for name, true in said.items() if true))
+    star = Figure(f"{ATTAINABLE}{0 if standing.not_applied else standing.star_attainable}", done=1)
+    return (*meetings, *spoken, star, *(Figure(name, missing=1) for name, true in said.items() if true))

@@ -1,11 +1,13 @@
 """The year's results: noticed, objected to, published; frozen with the standard's version and the hash of the facts."""
 
+import json
 from dataclasses import asdict, dataclass, replace
 from datetime import date
 from decimal import Decimal
+from functools import cached_property, lru_cache
 from typing import TYPE_CHECKING, Any
 
-from sqlalchemy import insert, select, update
+from sqlalchemy import Text, cast, insert, select, update
 
 from bot.domain.people import Branch
 from bot.domain.publication import Result, ResultStage
@@ -17,11 +19,13 @@ if TYPE_CHECKING:
     from bot.store.work import Work
 
 
+_COLUMNS = [cast(one, Text).label(one.name) if one.name == "results" else one for one in ratings.c]
+
 LATEST_MONTH = 3
 """Until the end of this month last year is rated [stars 9]."""
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class YearResult:
     """A year's result as it stands. `minutes` decided on the notice, `publication_minutes` on the publication."""
 
@@ -39,8 +43,12 @@ class YearResult:
     published_on: date | None
     decided_by: str
 
+    @cached_property
+    def _by_branch(self) -> dict[str, Result]:
+        return {result.branch: result for result in self.results}
+
     def of(self, branch: str) -> Result | None:
-        return next((result for result in self.results if result.branch == branch), None)
+        return self._by_branch.get(branch)
 
 
 @dataclass(frozen=True, slots=True)
@@ -63,7 +71,7 @@ class Ratings:
     def current(self, year: int) -> YearResult | None:
         """What is noticed or published of a year; None before."""
         statement = (
-            select(ratings)
+            select(*_COLUMNS)
             .where(ratings.c.year == year, ratings.c.stage != ResultStage.WITHDRAWN.value)
             .order_by(ratings.c.id.desc())
             .limit(1)
@@ -230,6 +238,12 @@ def _result(document: Columns) -> Result:
     )
 
 
+@lru_cache(maxsize=4)
+def _results(text: str) -> tuple[Result, ...]:
+    """Every standing looks at last year's result, and a province's is long."""
+    return tuple(map(_result, json.loads(text)))
+
+
 def _year_result(row: Any) -> YearResult:
     return YearResult(
         row["id"],
@@ -238,7 +252,7 @@ def _year_result(row: Any) -> YearResult:
         row["as_of"],
         row["standard"],
         row["facts_hash"],
-        tuple(_result(document) for document in row["results"]),
+        _results(row["results"]),
         row["minutes"],
         row["noticed_on"],
         row["notice_until"],

@@ -1,6 +1,7 @@
-"""Stylesheets and scripts: read once, and kept by browsers until they change."""
+"""Stylesheets and scripts: read once, when a page is first asked for, and kept by browsers until they change."""
 
 import hashlib
+from functools import cached_property
 from pathlib import Path
 
 from aiohttp import web
@@ -14,8 +15,15 @@ FOR_EVER = "public, max-age=31536000, immutable"
 
 class Assets:
     def __init__(self, folder: Path = FOLDER) -> None:
-        self._files = {file.name: file.read_bytes() for file in folder.iterdir() if file.suffix in KINDS}
-        self._marks = {name: hashlib.sha256(data).hexdigest()[:12] for name, data in self._files.items()}
+        self._folder = folder
+
+    @cached_property
+    def _files(self) -> dict[str, bytes]:
+        return {file.name: file.read_bytes() for file in self._folder.rglob("*") if file.suffix in KINDS}
+
+    @cached_property
+    def _marks(self) -> dict[str, str]:
+        return {name: hashlib.sha256(data).hexdigest()[:12] for name, data in self._files.items()}
 
     def address(self, name: str) -> str:
         """/static/style.css?v=…: another one when the file has changed."""

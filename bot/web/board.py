@@ -37,7 +37,8 @@ def show(visit: Visit) -> Page:
                 *inspection.to_decide(visit),
                 *tasks.to_decide(visit),
             ],
-            **rating_steps.last_year(visit),
+            **rating_steps.last_year(visit, sheet.part(fitting)),
+            "years": stars.of_the_years(visit, whole),
             "page": sheet.page,
             "pages": sheet.pages,
             "wanted": wanted,
@@ -98,6 +99,7 @@ def _problems(visit: Visit) -> dict[str, object]:
     groups = problem_list.groups(visit, cases, named=False)
     return {
         "problems": groups,
+        "ages": problem_list.by_age(groups, visit.today),
         "found": found,
         "closed": found - sum(case.item.found_on.year == year for case in cases),
         "open": problem_list.count(groups),

@@ -1,5 +1,7 @@
 """Problems by state and age, each with what was done about it."""
 
+from bisect import bisect_left
+from collections import Counter
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
@@ -10,6 +12,7 @@ from bot.affairs import problems, verification
 from bot.domain.case import Case, Stage
 from bot.domain.rectification import SEVERITY_NAMES
 from bot.store.evidence import Piece
+from bot.web.counts import Counts
 from bot.web.near import When, left_until
 from bot.web.visit import Visit
 
@@ -41,17 +44,19 @@ class Row:
         return address(self.number, "evidence", str(piece.id))
 
 
+AGES, AGE_NAMES = (7, 15, 30), ("7天内", "8–15天", "16–30天", "更久")
 SHOWN = 50
 """So many of one state on a page; the others are counted."""
 
 
 @dataclass(frozen=True, slots=True)
 class Group:
-    """`rows` are the most urgent of `size` problems."""
+    """`rows` are the most urgent of `size` problems; `found_on` is of them all."""
 
     name: str
     size: int
     rows: tuple[Row, ...]
+    found_on: tuple[date, ...]
 
 
 def groups(visit: Visit, cases: Iterable[Case], *, named: bool) -> list[Group]:
@@ -60,7 +65,11 @@ def groups(visit: Visit, cases: Iterable[Case], *, named: bool) -> list[Group]:
     for case in cases:
         if case.stage is not Stage.CANCELLED:
             found[_group(visit, case)].append(case)
-    return [Group(name, len(its), _rows(visit, its, named=named)) for name, its in found.items() if its]
+    return [
+        Group(name, len(its), _rows(visit, its, named=named), tuple(case.item.found_on for case in its))
+        for name, its in found.items()
+        if its
+    ]
 
 
 def _rows(visit: Visit, cases: Sequence[Case], *, named: bool) -> tuple[Row, ...]:
@@ -71,6 +80,14 @@ def _rows(visit: Visit, cases: Sequence[Case], *, named: bool) -> tuple[Row, ...
 def count(listed: Sequence[Group], *names: str) -> int:
     """How many there are in these groups, or in all."""
     return sum(group.size for group in listed if not names or group.name in names)
+
+
+def by_age(listed: Sequence[Group], today: date) -> Counts:
+    def counted(group: Group) -> list[int]:
+        ages = Counter(bisect_left(AGES, (today - day).days) for day in group.found_on)
+        return [ages[place] for place in range(len(AGE_NAMES))]
+
+    return Counts("发现多久了", "现在", AGE_NAMES, {one.name: counted(one) for one in listed}, OVERDUE)
 
 
 def with_pieces(visit: Visit, listed: Sequence[Group], cases: Iterable[Case]) -> list[Group]:

@@ -1,7 +1,7 @@
 """How far a year's rating is, in words: when, what, who; and what of it waits for the committee today."""
 
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
 
@@ -10,6 +10,7 @@ from bot.affairs import rating_year, ratings, standards
 from bot.affairs.house import House
 from bot.affairs.rating_year import Milestone, RatingYear, Step
 from bot.domain.ledger import Application
+from bot.domain.people import Branch
 from bot.domain.publication import ResultStage
 from bot.domain.rating import Rating
 from bot.store.ratings import YearResult
@@ -134,10 +135,10 @@ def afterwards(house: House, now: RatingYear) -> Iterator[Line]:
         yield Line(when, what, branches, "later" if over else "now")
 
 
-def last_year(visit: Visit) -> dict[str, object]:
-    """For the board: last year's result, and every branch's star by it, else by the roster."""
+def last_year(visit: Visit, listed: Sequence[Branch]) -> dict[str, object]:
+    """For the board: last year's result, and each listed branch's star by it, else by the roster."""
     work, year = visit.work, visit.today.year
-    branches = work.ratings.with_last_year(work.people.roster().branches, year)
+    branches = work.ratings.with_last_year(tuple(listed), year)
     stars = {one.name: one.previous_star for one in branches}
     return {"awarded": work.ratings.published(year - 1), "last_year": stars}
 

@@ -5,7 +5,7 @@ from collections.abc import Awaitable, Callable, Iterable, Sequence
 from contextlib import nullcontext
 from dataclasses import replace
 from datetime import timedelta
-from urllib.parse import quote
+from urllib.parse import quote, unquote
 
 from aiohttp import web
 
@@ -162,6 +162,8 @@ class Site:
                 shown: Shown = _OUT_OF_DATE
             else:
                 shown = _without_refusal(act, visit, writes=writes, presses=presses)
+            if isinstance(shown, GoTo) and _leaves_the_page(request, shown):
+                return self._whole_page(shown), visit, work.promised
             return self._response(shown, visit, secret), visit, work.promised
 
         try:
@@ -210,6 +212,9 @@ class Site:
             },
         )
 
+    def _whole_page(self, shown: GoTo) -> web.Response:
+        return web.Response(headers=HEADERS | {"HX-Redirect": self.address + own_path(shown.path)})
+
     def _html(self, page: Page, ground: dict[str, object]) -> web.Response:
         html = self._renderer.render(page, organ=self.house.organ, **ground)
         return web.Response(text=html, content_type="text/html", status=page.status, headers=HEADERS)
@@ -218,6 +223,15 @@ class Site:
 _OUT_OF_DATE = Page(
     "refused.html", {"heading": "没有办理", "sentence": "这一页打开得太久了，请返回刷新后再按一次。"}, 403
 )
+
+
+def _leaves_the_page(request: web.Request, shown: GoTo) -> bool:
+    """Whether a form that was sent in place leads elsewhere: then the browser has to go there, address and all."""
+    sent_from = request.headers.get("HX-Current-URL")
+    if sent_from is None:
+        return False
+    here = "/" + sent_from.split("/", 3)[-1]
+    return unquote(here.partition("#")[0]) != unquote(shown.path.partition("#")[0])
 
 
 def _reading(read: Callable[[Visit], object], found: list[object]) -> Callable[[Visit], Shown]:

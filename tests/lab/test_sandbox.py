@@ -70,6 +70,7 @@ def test_a_second_organ_lives_on_dingtalk_alone_and_knows_nothing_of_the_first(s
         ("jihaibo", "我们几分", "审判党支部"),
         ("minliqun", "审判支部10月党课讲稿没有归档，一般，7天整改", "请确认"),
         ("minliqun", "确认", "1号"),
+        ("liumingxia", "启动四季度检查", "请确认"),
     ):
         answers(district, account, said, "dingtalk/")
         until_shown(district, account, "dingtalk/", answered)

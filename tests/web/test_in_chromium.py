@@ -159,10 +159,73 @@ def test_a_decision_is_taken_on_the_board(page: Page, address: str) -> None:
     page.goto(address)
     page.locator("li", has_text="专职副书记").get_by_role("link", name="进入").click()
     expect(page.locator("h1")).to_have_text("今天要定2件事")
-    page.get_by_role("button", name="同意", exact=True).click()
+    page.locator("#stars .fold > summary").click()
+    page.get_by_role("button", name="同意", exact=True).dblclick()
     expect(page.locator("h1")).to_have_text("今天要定1件事")
+    expect(page.locator("h1")).to_be_focused()
+    expect(page.locator("#stars .fold")).to_have_attribute("open", "")
+    expect(page.locator("#stars canvas")).to_have_count(2)
     page.get_by_role("link", name="看分工，启动").click()
     expect(page.locator("h1")).to_have_text("还没有启动")
+
+
+def test_stars_and_ages_are_charts_at_a_desk_and_tables_on_a_phone(page: Page, address: str) -> None:
+    page.set_viewport_size({"width": 360, "height": 740})
+    page.goto(f"{address}/login/demo?account=xulixin&next=/board")
+    rows = page.locator("#stars .counts tbody tr")
+    expect(rows.locator("th")).to_have_text(["2025年", "今年最高可评"])
+    told = [int(cell) for cell in rows.last.locator("td").all_inner_texts()]
+    listed = page.locator("td[data-label=最高可评]").all_text_contents()
+    assert (sum(told), told[0]) == (24, listed.count("五星"))
+    assert page.evaluate("typeof echarts") == "undefined"
+
+    page.set_viewport_size({"width": 1440, "height": 900})
+    expect(page.locator("#problems canvas").first).to_be_visible()
+    drawn = page.locator("#stars .chart").last.evaluate(
+        "one => echarts.getInstanceByDom(one).getOption().series[0].data"
+    )
+    assert [count or 0 for count in drawn] == told
+
+
+def test_what_was_typed_outlasts_a_refusal_a_dead_spot_and_another_form(
+    chromium: Browser, address: str
+) -> None:
+    with chromium.new_context() as context:
+        page = context.new_page()
+        page.goto(f"{address}/login/demo?account=zhaomingyuan&next=/branch/5/finding")
+        words, send = page.get_by_label("什么问题"), page.get_by_role("button", name="下达给")
+        words.fill("机密★10年的文件放在活动室")
+        send.click()
+        expect(page.get_by_role("alert")).to_contain_text("密")
+        expect(words).to_have_value("机密★10年的文件放在活动室")
+
+        words.fill("党旗褪色")
+        context.set_offline(True)
+        send.click()
+        expect(page.get_by_role("alert")).to_contain_text("没有收到答复")
+        context.set_offline(False)
+        send.click()
+        expect(page.locator("#noted h2")).to_have_text("今天记了1个")
+        expect(words).to_have_value("")
+
+        words.fill("还没写完")
+        page.get_by_role("button", name="撤回").click()
+        expect(page.get_by_role("button", name="撤回")).to_have_count(0)
+        expect(words).to_have_value("还没写完")
+
+        context.clear_cookies()
+        send.click()
+        expect(page.get_by_role("alert")).to_contain_text("登录已经过期")
+
+
+def test_a_form_needs_no_script(chromium: Browser, address: str) -> None:
+    with chromium.new_context(java_script_enabled=False) as context:
+        page = context.new_page()
+        page.goto(f"{address}/login/demo?account=zhaomingyuan&next=/branch/7/finding")
+        page.get_by_label("什么问题").fill("党旗褪色")
+        page.get_by_role("button", name="下达给").click()
+        page.get_by_role("button", name="撤回").click()
+        expect(page.get_by_role("button", name="撤回")).to_have_count(0)
 
 
 def test_a_cell_opens_what_lies_behind_it_also_by_keyboard(page: Page, address: str) -> None:
@@ -187,7 +250,8 @@ def test_an_inspection_goes_from_opening_to_closing_without_a_shell(page: Page, 
         page.goto(f"{address}/login/demo?account={account}&next={path}")
 
     def press(name: str) -> None:
-        page.get_by_role("button", name=name).click()
+        with page.expect_response(lambda answer: answer.request.method == "GET"):
+            page.get_by_role("button", name=name).click()
 
     come("xulixin", "/board/inspection")
     press("启动，通知检查员和支部书记")

@@ -83,7 +83,7 @@ async def test_markup_in_names_is_text(member: Browser) -> None:
     await member.press("/rename", name="<script>alert(1)</script>")
     html = await member.read("/names/x?q=<img src=x onerror=alert(1)>")
     assert "&lt;script&gt;" in html
-    assert "<script" not in html
+    assert html.count("<script") == html.count('<script src="/static/')
     assert "<img" not in html
 
 
