@@ -3,11 +3,9 @@
 import re
 from datetime import date
 
-from bot.language.branches import ALL
 from bot.language.days import Tense
-from bot.language.intents import Intent, Reading
 from bot.language.phrase import phrase
-from bot.language.said import Said, reading
+from bot.language.said import Said
 
 DUTIES: tuple[tuple[str, re.Pattern[str]], ...] = (
     ("signature", phrase("签收")),
@@ -30,11 +28,6 @@ OF_BRANCHES = frozenset({"signature", "application", "rectification", "inspectio
 OF_SESSIONS = frozenset({"leave", "make_up"})
 """What is owed or told of a session: the event is named beside it."""
 
-_WHO = "谁(?!批|来|能|可以|知道|负责)|哪(?:些|几|个|位|家)|名单|有(?:几|多少)(?:个|名|位)?(?:人|支部|请假)"
-_LISTED = phrase(
-    "(?:没|未)[^，。？]{1,8}的?(?:支部|同志|党员)(?:有吗|有没有|没|呢)?(?:[，。？]|$)|(?:没|未)[^，。？]{1,8}的(?:名单|有谁|是谁)?[。？]?$"
-)
-"""没签收的, 谈话没做完的支部: the list itself is what is asked for."""
 _BRANCHES = phrase(
     "(?:哪|几)(?:些|几|个|家)?(?:个|家)?支部|哪几家|各(?:个)?支部|(?:没|未|剩|差|逾期)[^，。？]{0,10}(?<![我本咱们])支部(?!的|谁|还|都|里)"
 )
@@ -56,21 +49,6 @@ def time_of(said: Said, duty: str | None) -> dict[str, str] | None:
         return said.span(Tense.PAST)
     said = said.up_to(dict(DUTIES)[duty])
     return _about_now(said) if duty == "leave" else _until_now(said)
-
-
-def _of_person(said: Said, duty: str) -> list[Reading]:
-    people, period = said.named(), _about_now(said)
-    name = people[0].name if people else None
-    return [reading(Intent.QUERY_MISSING, duty=duty, name=name, event=said.event_code(), period=period)]
-
-
-def _whose(said: Said, duty: str) -> str | None:
-    named = said.branch_name(default=False)
-    if _BRANCHES.search(said.words) or (
-        duty in OF_BRANCHES and named is None and not said.names_own_branch()
-    ):
-        return ALL
-    return said.branch_name()
 
 
 def _about_now(said: Said) -> dict[str, str] | None:

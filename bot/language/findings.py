@@ -7,7 +7,7 @@ from bot.language.branches import ALL
 from bot.language.days import Tense
 from bot.language.eves import eve
 from bot.language.intents import Intent, Reading, Values
-from bot.language.marks import BRANCH, DAY, EVENT, ITEM, LENGTH, NAME, NUMBER, PART, PERIOD
+from bot.language.marks import BRANCH, DAY, EVENT, LENGTH, NAME, NUMBER, PART, PERIOD
 from bot.language.numbers import CHINESE, small
 from bot.language.phrase import phrase
 from bot.language.said import Said, reading
@@ -30,7 +30,6 @@ _TERM = phrase(
     f"|：){{0,4}}(?P<day>{DAY})(?:之|以)?前?(?:要|必须|务必|得|把|给)?(?:整改|改|补|完成|解决|落实|销号"
     "|交|说明|说清)?(?:[好完齐上正]|到位|完毕|结束|掉)?"
 )
-_AN_ITEM = phrase(ITEM)
 _RATED = phrase(
     "(?:^|[，。；、 （])(?:程度|定为|属|算|性质|按)?(?:较为?严重|比较重|较重|一般|严重|轻微)(?:问题|程度)?(?=$"
     "|[，。；、 ）])"
@@ -40,23 +39,7 @@ _LIMITED = phrase("(?:[限期改]|整改|务必|最迟|必须)(?:在|于|到|至
 _BY_THEN = phrase(
     "(?:之|以)?[内前](?:要|整改|改|补|完|解决|落实|销号|交|务必|必须|到位|弄|$|[，。；])|整改|改|补|完成"
 )
-_AT_ONCE = phrase("立行立改|(?:立即|马上|当场|尽快|限期)整改")
 POINTS_OFF = phrase(rf"扣(?:掉|除|了)?{NUMBER}分?")
-_FOUND = phrase(
-    r"(?:^|[，。；\n])(?:刚|今天|我们)*(?:检查|抽查|现场|这次)?(?:发现|查到|查出|查的|看到|记|登记|登|录|列|加|存在"
-    "|添)(?:了|一个|一条|个|条|一下|下|在)*(?:问题)?(?:是|有|如下)?[：，]?|记(?:上|录)?(?:一个|一条|个|条|下)问题"
-    "|列(?:入|进)?(?:问题)?清单|(?:登记|录入|新增|增加|添加)(?:一个|一条|个|条)?(?:问题|整改)|(?:问题|整改)(?:是|：)"
-    "|检查(?:发现|出)|查(?:出|到|见)"
-)
-_CHECKED = phrase(
-    "(?:检查|抽查|督查|巡查|核查|抽检)[^，。；]{0,8}(?:发现|查到|查出|看到)"
-    "|(?:登记|录入?|记|新增|列)(?:一个|一条|个|条|下)?问题"
-)
-_PAPERS = phrase(
-    "(?:记录|台账|笔记|签到表|材料|资料|照片|公示|档案|纪要|讲稿|计划|总结|报表|手册)[^，。；]{0,8}(?:没"
-    "|不[全够齐规完实一]|缺|未|漏|少|雷同|代签|空白|造假|有问题)"
-    "|(?:没有?|缺|漏|少)(?:了)?[^，。；]{0,10}(?:记录|台账|笔记|签到表|材料|资料|照片|公示|档案|纪要|讲稿|计划|总结)"
-)
 _LED_IN = phrase(
     f"^(?:{DAY}(?!的?{EVENT})|{PART}|刚才?|刚刚|录入?(?=一|个|条)|今天|我们?|检查组?|抽查|现场|检查|这次|去|在|到|查看?|看完|台账"
     "|发现|查到|查出|查的|看到|看|记(?=[一上个条下])|登记(?=[一个条问：])|录入|新增|加|添加|存在|列|一个|一条|个|条"
@@ -71,16 +54,6 @@ _FAULT = phrase(
 _EVENTS_OF_THEIR_OWN = phrase(r"(?:[；。\n]|，(?=(?:另外|还有)?[\ue200-\ue3ff]))")
 _AND_ANOTHER = phrase("，(?:还有|另外)(?:一个|一条)?(?:就?是)?(?:那个|他们)")
 """还有那个学习笔记…: a fault of its own."""
-
-
-_MISTAKEN = phrase("(?<!没)(?:[写登记报填]|查|扣)错了|更正")
-
-
-def read_findings(said: Said) -> list[Reading]:
-    """Each fault found at a branch, with its severity and its term. Several may stand in one message."""
-    if said.has(_AN_ITEM) or _MISTAKEN.search(said.words) or not _tells_of_a_fault(said):
-        return []
-    return findings(said)
 
 
 def findings(said: Said) -> list[Reading]:
@@ -169,29 +142,6 @@ def _findings_of_list(said: Said) -> list[Reading]:
 
 def _with_term(one: Reading, above: Said) -> Reading:
     return reading(one.intent, **one.slots, **_any_term(above))
-
-
-def _tells_of_a_fault(said: Said) -> bool:
-    fact = _fact(said, said.text)
-    if fact and said.has(_RATED) and said.branch_name(default=False) is not None:
-        return True
-    named = said.by_id() is not None and said.branch_name(default=False) is not None
-    told = (
-        has_term(said, said.text)
-        or severity_of(said.words)
-        or said.has(_FOUND)
-        or said.has(_AT_ONCE)
-        or _CHECKED.search(said.words)
-        or _looked_at_papers(said)
-        or named
-    )
-    return bool(told) and _FAULT.search(fact) is not None
-
-
-def _looked_at_papers(said: Said) -> bool:
-    """Who oversees other branches says of one what its papers lack: 五支部支委会记录不全."""
-    elsewhere = said.branch_name(default=False) not in (None, said.speaker.branch, ALL)
-    return elsewhere and bool(said.speaker.roles) and _PAPERS.search(said.words) is not None
 
 
 def has_term(said: Said, text: str) -> bool:

@@ -54,9 +54,6 @@ def objection_settled(said: Said, intent: Intent) -> list[Reading]:
     return [reading(intent, item=item, what="objection", note=note) for item in numbers or [None]]
 
 
-_NAMED = phrase(ITEM)
-
-
 _GIVEN_TO = "(?:[^，。]{0,12}[那这][条个项](?:问题|事)?)?(?:责任人(?:是|为|：)?|由|让|交?给|归|安排)"
 
 

@@ -43,7 +43,6 @@ _THAT_DAYS_SESSION = phrase(f"(?:{DAY}|{PART})(?:{PART}|的|那[个次场天]?)*
 _HAS_LASTED = phrase(f"(?<![请休批])了(?:快|都|有)?{LENGTH}|{LENGTH}多?(?:了|没)")
 """等了一个月了: how long something has been is not how long the leave is."""
 _TWO = phrase(rf"({DAY})[和、与跟 ]?({DAY})")
-_HOW_MANY = phrase(f"请假[： ]?{NUMBER}(?=[人个名位]|[，。；]|$)|{NUMBER}(?:人|个人?|名|位)(?:同志)?请假")
 
 
 _SOMEBODY_ELSES = phrase(

@@ -4,45 +4,19 @@ import re
 
 from bot.domain.people import Role
 from bot.language.branches import ALL
-from bot.language.days import DaySpan, Tense
+from bot.language.days import Tense
 from bot.language.duties import OF_BRANCHES, OF_SESSIONS, asks_of_branches, duty_named, time_of
 from bot.language.headcount import head_count
 from bot.language.intents import Intent, Reading
 from bot.language.items import in_words, numbered
-from bot.language.marks import BRANCH, DAY, LENGTH, NUMBER, PERIOD, TIME
+from bot.language.marks import BRANCH, DAY
 from bot.language.phrase import phrase
 from bot.language.said import Said, reading
 
 # ---------------------------------------------------------------------- one's own records
 
-_MINE = phrase(
-    "(?:(?<![帮给替告跟和向对])(?<!告诉)我|本人|俺|自己)(?!们|支|组|院)(?:的|今年|这个?月|上个?月|本月|这|上|在|那"
-    "|还|都|一共|现在|目前|到底|到现在|全年)*[^，。？]{0,12}?(?:记录|学时|课时|出勤|考勤"
-    "|签到(?:情况|记录|了|成功|上)|开会|到了(?:几|多少)|来了(?:几|多少)|签上|登上|记上|记了|到会|参加"
-    "|请(?:了|过)?(?:几|多少)[次回天个]|请假|缺席|缺勤|迟到|缺课|缺了|缺过|缺(?:几|多少)|学习情况|学了|学够|够了"
-    "|够不够|够没|达标|补学|参学|旷)"
-    "|^(?:查一?下?|查查|看看|看一下|帮我[查看]+|调)?我的(?:记录|情况|学习|考勤|出勤|档案)"
-    "|(?:学时|学习时长|考勤|到会|出勤)[^，。？]{0,8}(?:我|本人)(?!们)|个人(?:记录|学时|考勤|出勤)"
-    "|(?:我|本人|俺)(?!们).{0,8}(?:[还差欠]+(?:多少|几)(?:个)?(?:学时|小时|课时|次)|(?:多少|几)个?(?:学时|课时))"
-    "|^(?:我|本人|俺)(?:现在|今年|目前|到现在)*还?(?:差|欠|缺|要补)(?:着)?多少[？。]?$"
-)
-
 
 # ---------------------------------------------------------------------- who has, who has not, what was logged
-
-_WHO = phrase(
-    "(?<!你是)(?<!书记是)(?<!书记叫)(?<!委员是)(?<!组长是)(?<!负责人是)(?<!联系人是)谁(?!是(?:我们|咱们?"
-    "|支部)?(?:的)?(?:支部)?(?:副?书记|组长|.{0,2}委员)|也|都[没不]|来|去|帮|有空|有时间|能帮|带|知道)"
-    "|哪(?:些|几个|几位|个|位|几家|家|几)(?:人|同志|党员|支部|党支部|组|小组|单位"
-    "|(?:会议?|活动|组织生活|课|学习)?(?:没|还(?:没|未|缺|差)|未|已|缺|漏))"
-    "|(?:人|支部|同志|党员|小组)(?:都)?(?:有|是)(?:哪些|哪几个|谁)"
-    "|还有(?:谁|哪(?!些?个?(?:会|活动|学习|安排|党课|任务)))"
-    "|(?:几|多少)(?:个|名|位)?(?:人|同志|党员|支部)[^，。？]{0,6}(?:没|未|还|签|到|请|缺|来|报|登|参)"
-    "|(?:到|来|签|请假|缺席|缺|参加|报)(?:了|到)?(?:几|多少)(?:个|名|位)?(?:人|同志|支部|$)|名单"
-)
-
-
-_OURS = phrase("签|到|来|请|假|缺|登|报|参加|开|学|交|漏|没|迟|补|记|完成|谈|主持|课|会|名单|去|勤|未|少|差")
 
 
 def missing(said: Said) -> list[Reading]:
@@ -128,11 +102,6 @@ def calendar(said: Said) -> list[Reading]:
 
 # ---------------------------------------------------------------------- what the rules say
 
-_DECIDED = phrase("表决|选举|接收|转正|换届|改选|投票|决议|开会|召开|法定|到会|有效|支委会|党员大会")
-
-
-_VOTES = phrase("选举|表决|投票")
-
 
 def rule(said: Said) -> list[Reading]:
     """The question itself, and the numbers said with it."""
@@ -217,6 +186,3 @@ def list_of_items(said: Said) -> list[Reading]:
             item=numbers[0] if numbers else ({"text": words} if words else None),
         )
     ]
-
-
-_ = (LENGTH, NUMBER, PERIOD, TIME, DaySpan)

@@ -3,21 +3,14 @@
 import re
 from collections.abc import Callable, Sequence
 from datetime import date
-from typing import Any
 
 from bot.language.days import Day, Tense
 from bot.language.intents import Intent, Reading, Values
 from bot.language.items import items
 from bot.language.marks import DAY, ITEM, LENGTH, NAME, PERIOD
-from bot.language.mood import of_other_business
 from bot.language.phrase import phrase
 from bot.language.said import Said, reading
 
-_ABOUT_ITEMS = phrase(
-    f"{ITEM}|整改|销号|验收|问题清单|清单|佐证|(?:[那这该]|哪一)(?:[一两几三])?[条项]|^(?:已|都|我们?)*签收(?:了|吧)?$|[那这该](?:个|些)?问题|的问题|复核"
-    f"|异议|(?:材料|照片).{{0,6}}(?:退回|打回|不行|驳回)|(?:退回|打回|驳回).{{0,6}}材料"
-)
-_SURELY = phrase("整改|销号|问题清单|验收")
 _OBJECTS = phrase(
     "异议|不认(?!识|真|为|得)|不服|申诉|复核|不认[可同]|[与跟和同](?:事实|实际|当时)(?:的)?(?:情况)?(?:不符|不一致"
     "|不一样|有出入)|不符合?(?:事实|实际)|有(?:不同)?意见|冤枉|想不通|提出?申辩|弄错了吧|查错了"
@@ -72,10 +65,6 @@ _FILLER = phrase(
     "|咱们?|支部|这边|行吗?|好吗?|能否|能不能|可否|帮忙|给|过|准|核实|再|今天|现在|已|都|也|通过|整改|完成|到位"
     "|没问题|可|就|把|对|按时|提交|退回|去|先|异议|有|延期|申请延期|宽限|，|。|、| |？)*$"
 )
-_DECIDES = phrase(
-    "^(?:我)?(?:(?P<no>不同意|不批准?|不准|拒绝|驳回|不予批准|不行)"
-    f"|(?P<yes>同意|批准|准(?=了|予|许|假|{NAME})|批了?|可以批))"
-)
 _WHAT = (
     ("extension", phrase("延期|宽限|延长|延到|缓|展期|按期(?:完成|整改)|期限")),
     ("make_up", phrase("补学|补课")),
@@ -117,29 +106,6 @@ def decision(said: Said, intent: Intent) -> list[Reading]:
     ]
 
 
-def read_item(said: Said) -> list[Reading]:
-    """One reading for each item that something is done about."""
-    if not said.has(_ABOUT_ITEMS) or (of_other_business(said.words) and not _SURELY.search(said.words)):
-        return []
-    parts = _by_item(said)
-    if len(parts) > 1:
-        return [one for part in parts for one in _one_item(said.part(part))]
-    for intent, pattern, more in _ACTIONS:
-        found = pattern.search(said.text)
-        if found is not None and not (intent is Intent.SUBMIT_ITEM and _NOT_DONE.search(said.words)):
-            return _readings(said, intent, found, more)
-    return []
-
-
-def _one_item(said: Said) -> list[Reading]:
-    """What one of several clauses says of its item; a clause that does nothing is asked about, not passed over."""
-    found = read_item(said)
-    if not found and said.has(_NAMED):
-        said.ask(_what_of(items(said)))
-    return found
-
-
-_NAMED = phrase(ITEM)
 _NOTHING_BUT_ITEMS = phrase(f"(?:{ITEM}|[，。；、 和跟与及]|还有|以及|问题|整改|的)*")
 
 
@@ -259,11 +225,6 @@ _ASKS = {
     Intent.RETURN_ITEM: "请问退回哪一条？请说编号，如“第2条退回，要补签到表”。",
     Intent.ACKNOWLEDGE_ITEM: "请问签收哪一条？请说编号，如“第1条已签收”。",
 }
-
-
-def _what_of(wanted: list[Any]) -> str:
-    numbers = "、".join(f"第{one}条" for one in wanted if isinstance(one, int)) or "其余的"
-    return f"{numbers}没有听懂，请说明是通过、退回，还是整改完成了。"
 
 
 def _which_item(intent: Intent) -> str:

@@ -9,8 +9,6 @@ from bot.language.said import Said, reading
 
 # ---------------------------------------------------------------------- 八有
 
-_ROOM = phrase("八有")
-
 
 def room(said: Said) -> list[Reading]:
     return [reading(Intent.LOG_ROOM, branch=said.branch_name())]

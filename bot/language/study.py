@@ -5,20 +5,11 @@ import re
 from bot.language.days import Tense
 from bot.language.home_study import is_no_attendance
 from bot.language.intents import Intent, Reading
-from bot.language.marks import DAY, EVENT, LENGTH, NAME, NUMBER, PART
+from bot.language.marks import DAY, EVENT, PART
 from bot.language.phrase import phrase
 from bot.language.said import Said, reading
 from bot.language.topics import take_topic
 
-_STUDIED = phrase(
-    f"(?:自学|学习?|看|读|念|啃|听)(?:了|过|完|的是)|自学|{EVENT}(?:了|完了?|完成|过)|学(?:完|好|毕|过)"
-    f"|(?:学|看|读)(?={LENGTH}|的)|学时|补记|(?:观看|收看|阅读)"
-)
-_MAKE_UP = phrase(
-    "补(?:学|课|看|完|过|听|上(?!传|报)|齐|读|好|习|了)|补一?下(?:课|学)|(?:后来|事后|回来)补"
-    "|(?:没(?:有)?(?:去|来|参加|赶上|到)|缺).*(?:录像|回放|视频)[^，。]{0,4}(?:看|听)(?:完|了)"
-    "|(?:没(?:有)?(?:去|来|参加|赶上|到)|缺).*(?:看|听)(?:完|了)[^，。]{0,8}(?:录像|回放|视频)"
-)
 _FEELING = phrase(
     "收获|感触|感想|真是|真好|太好|满满|哈哈|精彩|受益|有意思|辛苦|讲得|真不错|不错|很好|有点长|好累|无聊|感谢|谢谢|期待"
 )
@@ -87,14 +78,6 @@ def check_in(said: Said) -> Reading:
     day = said.day(Tense.PAST)
     said.check_not_future(day)
     return reading(Intent.CHECK_IN, event=said.event_code(), date=day)
-
-
-_FROM_TO = phrase(f"{DAY}(?:到|至)(?:{DAY}|{NUMBER})")
-
-
-_LISTED = phrase(
-    rf"{NAME}(?:同志|书记|领导)?(?:，|：| )(?:我|报告|签到)|(?:报告|你好|您好){NAME}|{NAME}(?:讲|主讲|上|主持|领学|授课)"
-)
 
 
 def study(said: Said) -> Reading:

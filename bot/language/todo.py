@@ -25,7 +25,6 @@ _WAYS = (
     f"待办|必须{_DO}完的",
 )
 _TO_DO = phrase("|".join(_WAYS))
-_TELLS = phrase("我(?:先|再|正在)|(?:想|看|问)(?:看|问)?(?:他|她)")
 _CLAUSES = phrase("[，。；？！\n]+")
 
 
