@@ -23,6 +23,15 @@ def main() -> None:
             _take_page(browser, lab, "xulixin", "/board/rating", LONG)
             _take_page(browser, lab, "zhaomingyuan", "/inspecting", PHONE)
             _take_page(browser, lab, "zhangming", "/handbook?q=预备期", PHONE)
+            for width in (360, 768, 1440):
+                _take_page(
+                    browser,
+                    lab,
+                    "xulixin",
+                    "/board%23stars",
+                    {"width": width, "height": 800},
+                    f"stars-{width}",
+                )
         browser.close()
 
 
@@ -81,11 +90,14 @@ def _keep_image(page: Page, image: Locator) -> None:
     (PICTURES / "score.png").write_bytes(page.request.get(source).body())
 
 
-def _take_page(browser: Browser, lab: str, account: str, path: str, size: ViewportSize) -> None:
-    """The first screen of a page, named by the last word of its path."""
+def _take_page(
+    browser: Browser, lab: str, account: str, path: str, size: ViewportSize, name: str = ""
+) -> None:
+    """The first screen of a page, named by the last word of its path unless a name is given."""
     page = browser.new_page(viewport=size, device_scale_factor=2 if size is PHONE else 1)
     page.goto(f"{lab.removesuffix('/lab')}/login/demo?account={account}&next={path}")
-    name = path.partition("?")[0].rpartition("/")[2]
+    page.wait_for_load_state("networkidle")
+    name = name or path.partition("?")[0].rpartition("/")[2]
     page.screenshot(path=PICTURES / f"{name}.png")
     page.close()
 

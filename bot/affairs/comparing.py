@@ -1,6 +1,7 @@
 """The roster beside a platform's own list of people: what does not agree is proposed, and nothing is done."""
 
-from collections.abc import Iterator
+from collections import Counter
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 from enum import StrEnum
@@ -38,6 +39,14 @@ def compare(roster: Roster, found: Found, platform: str, today: date) -> list[Di
     ]
     new = [Difference(Kind.NEW, member=one) for account, one in members.items() if account not in people]
     return known + new
+
+
+def of_all(platforms: Sequence[Sequence[Difference]]) -> list[Difference]:
+    """What several platforms tell, each thing once. Only who is on none of them has left."""
+    every = [one for found in platforms for one in found]
+    gone = Counter(one.person for one in every if one.kind is Kind.LEFT)
+    once = {(one.kind, one.becomes or one.member): one for one in every}
+    return [one for one in once.values() if one.kind is not Kind.LEFT or gone[one.person] == len(platforms)]
 
 
 def _of(

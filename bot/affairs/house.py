@@ -33,6 +33,7 @@ class House:
     keeps_misses: bool = True  # what was not understood, without names
     address: str = ""  # of the pages, as phones know it
     known_only: frozenset[str] = frozenset()  # platforms on which we may write only to who has written to us
+    private_only: frozenset[str] = frozenset()  # platforms on which notices reach no group
     programs: str = TITLES[HOME]  # what members open to talk to us
     secret: bytes = field(default_factory=lambda: fresh_nonce().encode(), repr=False)  # for seals
 
@@ -61,6 +62,7 @@ def furnish(settings: Settings, standard: Standard, font: ChineseFont | None = N
         keeps_misses=keeps,
         address=server.public_url or f"http://{server.host}:{server.port}",
         known_only=settings.known_only,
+        private_only=settings.private_only,
         programs=settings.programs,
         secret=(settings.shared_secret or fresh_nonce()).encode(),
     )

@@ -8,7 +8,7 @@ from typing import Annotated
 import typer
 
 from bot import wording
-from bot.affairs.comparing import Difference, Kind, compare
+from bot.affairs.comparing import Difference, Kind, compare, of_all
 from bot.chat import PlatformTrouble
 from bot.commands.common import (
     DEFAULT_CONFIG,
@@ -55,21 +55,19 @@ def sync(
 
 async def _differences(sections: dict[str, object], roster: Roster, today: date) -> list[Difference]:
     """Of all platforms that show us their people."""
-    found: list[Difference] = []
-    seen = False
+    found: list[list[Difference]] = []
     for name, section in sections.items():
         look_up = directory_of(name, section)
         if look_up is None:
             continue
-        seen = True
         try:
             there = await look_up([person.account_on(name).lower() for person in roster.people])
         except PlatformTrouble as trouble:
             fail(f"平台没有给出通讯录（错误码{trouble.code}）。请执行 fivestar doctor 查看原因。")
-        found += compare(roster, there, name, today)
-    if not seen:
+        found.append(compare(roster, there, name, today))
+    if not found:
         fail("现在接通的平台看不到通讯录，没法对照。企业微信要接通自建应用：fivestar init。")
-    return found
+    return of_all(found)
 
 
 def _document(one: Difference) -> dict[str, object]:

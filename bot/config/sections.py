@@ -294,6 +294,11 @@ class Settings(Section):
         return frozenset({"wecom"} if alone else ())
 
     @property
+    def private_only(self) -> frozenset[str]:
+        """The platforms on which notices reach no group: an application sends them, and it is in none."""
+        return frozenset({"wecom"} if self.wecom.has_app else ())
+
+    @property
     def programs(self) -> str:
         """What members open to talk to us: 企业微信或钉钉."""
         enabled = [title for name, title in TITLES.items() if getattr(self, name).enabled]

@@ -22,6 +22,8 @@ def answered(message: Message, work: Work) -> Reply | None:
     if bind is None:
         was_bound = bound_chats.unbind(work, message.sender, message.address)
         return Reply("已解除绑定，以后的通知逐个私信。" if was_bound else "本群没有绑定过支部。")
+    if message.address.platform in message.house.private_only:
+        return Reply("没有绑定：本单位的通知由应用逐个私信，发不进这个群。在群里 @我 照常能办事。")
     named = bind["branch"] or message.branch.name
     branch = message.roster.branch(named)
     if branch is None:

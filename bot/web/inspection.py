@@ -50,9 +50,7 @@ class Opened:
 def show(visit: Visit) -> Page:
     permissions.require_overseeing(visit.person)
     sheet = Sheet.of(visit, len(visit.work.people.roster().branches))
-    opened = [
-        _opened(visit, one, sheet) for one in reversed(visit.work.inspections.of_year(visit.today.year))
-    ]
+    opened = [_opened(visit, one, sheet) for one in reversed(_current(visit))]
     planned, obstacle = _planned(visit, sheet)
     return Page(
         "inspection.html",
@@ -80,12 +78,18 @@ def to_decide(visit: Visit) -> list[Task]:
         what = f"{QUARTERS[quarter]}检查{wording.day(first)}开始，还没有启动"
         link = ("/board/inspection", "看分工，启动")
         tasks.append(Task(by, until(by, visit.today), what, "检查员的分工已经排好。", link=link))
-    for one in visit.work.inspections.of_year(visit.today.year):
+    for one in _current(visit):
         ready = inspections.ready(one, visit.person)
         if ready:
             what = f"{one.title}，{len(ready)}个支部查完了，等签发"
             tasks.append(Task(visit.today, When("今天"), what, link=("/board/inspection", "去签发")))
     return tasks
+
+
+def _current(visit: Visit) -> list[Inspection]:
+    """This year's; and last year's whose lists are still to be issued, as the fourth quarter's often are."""
+    last, this = (visit.work.inspections.of_year(visit.today.year - ago) for ago in (1, 0))
+    return [*(one for one in last if inspections.ready(one, visit.person)), *this]
 
 
 def _planned(visit: Visit, sheet: Sheet) -> tuple[dict[str, object] | None, str]:

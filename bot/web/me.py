@@ -16,6 +16,7 @@ from bot.domain.measures.talk_coverage import TalkCoverage
 from bot.domain.measures.volunteer import Volunteering
 from bot.domain.people import OFFICE_NAMES, Office, Person
 from bot.domain.refusal import NotFound
+from bot.domain.refused_work import FilledWrong
 from bot.web import tasks
 from bot.web.decisions import back, day_of
 from bot.web.near import When
@@ -182,10 +183,10 @@ def made_up(visit: Visit) -> GoTo:
 def ask_leave(visit: Visit) -> GoTo:
     start = day_of(visit, "start")
     end = day_of(visit, "end") if visit.fields.get("end") else start
+    if end < start:
+        raise FilledWrong("到哪一天", f"{wording.day(start)}或更晚")
     reason = visit.fields.get("reason", "")
-    asked = Leave(
-        visit.person.account, start, max(start, end), reason=Reason(reason) if reason in set(Reason) else None
-    )
+    asked = Leave(visit.person.account, start, end, reason=Reason(reason) if reason in set(Reason) else None)
     leave.ask(visit.work, visit.house, visit.person, asked, visit.at)
     return back(visit)
 

@@ -81,6 +81,15 @@ def test_a_second_organ_lives_on_dingtalk_alone_and_knows_nothing_of_the_first(s
     until_shown(district, "zhangming", "dingtalk/", "名册")
 
 
+def test_a_group_that_no_notice_would_reach_is_not_bound(sandbox: str) -> None:
+    group = "aibot/wrDEMOGROUP0000000001"
+    for _ in range(100):  # the bot connects a moment after the page is there
+        if answers(sandbox, "zhanghua", "绑定支部 第三党支部", group):
+            break
+        time.sleep(0.1)
+    until_shown(sandbox, "zhanghua", group, "没有绑定")
+
+
 def test_the_ai_bot_answers_where_it_is_asked_and_the_application_tells_the_others(sandbox: str) -> None:
     """Both doors of WeCom at once: a greeting, an answer in the bot's chat, the request in the application's."""
     opened = json.dumps({"account": "liqiang", "place": "aibot/"}).encode()

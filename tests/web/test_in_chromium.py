@@ -280,6 +280,10 @@ def test_an_inspection_goes_from_opening_to_closing_without_a_shell(page: Page, 
     come("zhaomingyuan", "/board/problems")
     waiting = page.locator("section", has_text="签到表已经补齐")
     expect(waiting.get_by_role("img")).to_have_count(2)
+    note = waiting.get_by_label("退回的，写明还要补什么")
+    note.evaluate("note => note.form.addEventListener('submit', () => window.sent = true)")
+    note.press("Enter")
+    assert page.evaluate("window.sent") is None
     waiting.get_by_role("button", name="通过，销号").click()
     expect(page.locator("main")).not_to_contain_text("签到表已经补齐")
     come("zhanghua", "/branch/3")

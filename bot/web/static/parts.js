@@ -38,6 +38,7 @@
         if (before) edited.add(Object.assign(field, { value: before.value, checked: before.checked }));
       }
       const heading = (all(".part")[part] ?? document).querySelector("h1, h2");
+      heading.after(Object.assign(document.createElement("p"), { className: "done", textContent: "已办理" }));
       heading.tabIndex = -1;
       heading.focus();   // the heading is the answer, and the keyboard goes on from there
       document.getElementById("told").textContent = "已办理";
