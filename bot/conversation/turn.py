@@ -18,6 +18,7 @@ from bot.conversation.router import SAID, Message, Proposal, Question, Route, Ro
 from bot.conversation.scene import in_scene, may_be_of_a_leave, takes_back
 from bot.domain.people import Person, Roster
 from bot.domain.refusal import ConfirmationExpired, NothingPending, NotOnRoster, NotOpenHere, Refusal
+from bot.language.choosing import offered
 from bot.language.gists import has_gist
 from bot.language.intents import (
     NONE_OF_THESE,
@@ -30,7 +31,6 @@ from bot.language.intents import (
     Understanding,
 )
 from bot.language.offering import CARDS, none_of_these
-from bot.language.settling import offered
 from bot.language.talk import is_polite
 from bot.store.pendings import Pending
 from bot.store.work import Work

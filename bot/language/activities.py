@@ -46,7 +46,7 @@ _COUNT = phrase(
     f"|参加人数|人数)?(?:的)?[：]?({NUMBER})(?:个|名|位|来?人)?(?:党员|同志|人|干警|同事|老同志|志愿者|法官|青年"
     "|年轻人|委员|口|组员|小伙子|姑娘)+(?!民|大|份|次)"
 )
-_COUNT_BARE = phrase(rf"({NUMBER})(?:个|名|位)(?:一起|参加|都去|去的)")
+_COUNT_BARE = phrase(rf"({NUMBER})(?:个|名|位)(?:一起|参加|都去|去的|(?<=[去来]了..)(?=$|[，。 ]))")
 _NAMED = (
     phrase("《(?P<t>[^》\n]{2,40})》"),
     phrase(
@@ -265,7 +265,14 @@ _NAMED_WITHOUT = phrase(f"{NAME}[^，。；]{{0,6}}[没未]|[没未][^，。；]
 """Whoever is named with any 没 has not paid: 党费收了，崔浩还没给."""
 
 
-_HAS_PAID = phrase(f"{NAME}的?(?:刚才?|已经?|也)+(?:转|交|补)[过来上交]*了")
+_HAS_PAID = phrase(
+    f"(?<![差剩欠除])(?<!除了){NAME}(?:[、和跟]?{NAME})*[^，。；没未不其别都外{NAME[1:-1]}]{{0,12}}(?:转|交|缴|补|带|给|送|付)[过来上交给我齐清]*[了啦]"
+)
+
+
+def have_paid(said: Said) -> set[str]:
+    """侯凯刚转给我了"""
+    return {person.name for found in _HAS_PAID.finditer(said.text) for person in said.part(found[0]).named()}
 
 
 def dues(said: Said) -> list[Reading]:

@@ -1,6 +1,7 @@
 """Branches by all their names: 第三党支部, 三支部, 民一庭支部, 我们支部, 各支部 [talk 9]."""
 
 import re
+from collections import Counter
 
 from bot.domain.people import Roster
 from bot.language.marks import MarkKind, Marks
@@ -24,11 +25,13 @@ _IN_A_ROW = phrase(
 )
 """第十三、第十九党支部: the word is said once for all."""
 _LONGEST = 12
-_NOT_BEFORE_ORDINAL = phrase("[哪每这那另某第]$")
+_NOT_BEFORE_ORDINAL = phrase("(?:[哪每这那另某第]|[这本上下]周|星期|礼拜)$")
 _CONCERNS = (
     "的?(?:现在|目前|今年|去年|这个?季度|上?季度)?(?:[几多]少?分|得|扣|换届|哪天|离|申报|能|报|的?整改|问题|[A-E]0"
     "|C0)"
 )
+_NO_ROOM = "(?!(?<=[在去到回进委我的])办公室)"
+_DOES_NOT_ACT = "(?!说|让|叫|通知|要|催|问|发|借|开[会庭]|帮|等)"
 
 
 class BranchNames:
@@ -37,6 +40,7 @@ class BranchNames:
     def __init__(self, roster: Roster) -> None:
         self._by_stem: dict[str, str] = {}
         departments: dict[str, str] = {}
+        sharing = Counter(branch.department for branch in roster.branches)
         for branch in roster.branches:
             for stem in (_stem(branch.name), _stem(branch.short_name), branch.department):
                 if not stem:
@@ -44,13 +48,16 @@ class BranchNames:
                 self._by_stem.setdefault(stem, branch.name)
                 for spoken in _spoken(stem):
                     self._by_stem.setdefault(spoken, branch.name)
-            short = _stem(branch.short_name)
-            if len(short) > 2 and short[-1] in "庭局室队处心":
-                departments[short] = branch.name
+            for short in (
+                _stem(branch.short_name),
+                branch.department if sharing[branch.department] == 1 else "",
+            ):
+                if len(short) > 2 and short[-1] in "庭局室队处心部科":
+                    departments[short] = branch.name
         self._departments = departments
-        self._department = (
-            phrase(f"(?:{'|'.join(map(re.escape, departments))})(?={_CONCERNS})") if departments else None
-        )
+        any_of = "|".join(map(re.escape, sorted(departments, key=len, reverse=True))) or "(?!)"
+        self._department = phrase(f"(?:{any_of})(?={_CONCERNS})")
+        self._any_department = phrase(f"{_NO_ROOM}(?:{any_of}){_DOES_NOT_ACT}")
 
     def mark(self, text: str, marks: Marks) -> str:
         """Replace what names a branch; the value is its full name, ALL or OWN."""
@@ -64,10 +71,16 @@ class BranchNames:
                 text,
             )
             text = self._named(_IN_A_ROW.sub(r"\g<0>支部", text), marks)
-        if self._department is not None and not marks.has(MarkKind.BRANCH):
+        if not marks.has(MarkKind.BRANCH):
             text = self._department.sub(
                 lambda found: marks.put(MarkKind.BRANCH, self._departments[found[0]], found[0]), text
             )
+        return text
+
+    def mark_departments(self, text: str, marks: Marks) -> str:
+        """审监庭去年几分: where it is known that a branch is spoken of, its department names it."""
+        for found in self._any_department.finditer(marks.plain(text)):
+            text = marks.put_over(text, found, MarkKind.BRANCH, self._departments[found[0]])
         return text
 
     def _named(self, text: str, marks: Marks) -> str:

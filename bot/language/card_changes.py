@@ -5,6 +5,7 @@ from dataclasses import replace
 
 from bot.domain.people import Branch
 from bot.language.card_matters import moves
+from bot.language.choosing import wanted
 from bot.language.filling import filled, in_words
 from bot.language.intents import (
     Asked,
@@ -19,12 +20,13 @@ from bot.language.marks import ANY_MARK, BRANCH, DAY, LENGTH, NUMBER, PART, TIME
 from bot.language.phrase import phrase
 from bot.language.reports import what_lacks
 from bot.language.said import Said
-from bot.language.settling import wanted
 from bot.language.topics import take_topic
 
 _VALUE = f"{DAY}|{PART}|{TIME}|{LENGTH}|{NUMBER}[分星]|[A-E]\\d\\d|一般|较重|严重"
 _ONLY_VALUES = phrase(f"(?:{_VALUE}|[，。 给打定就那是吧哈算按]|直接|开始|指标|还是|太[长短紧])++")
-_ALL_OF_THEM = phrase("(?:都|一起)(?:改|挪|推|换|定?在)")
+_ALL_OF_THEM = phrase(
+    f"(?:都|一起)(?:改|挪|推|换|定?在|写|是{DAY})|{NUMBER}[个场条]?会?的?(?:地点|日期|时间)?都[是改写]"
+)
 
 
 def with_changes(how: Settles, said: Said, waiting: Waiting) -> Settled:

@@ -16,7 +16,7 @@ from bot.language.times import Length, Time
 from bot.language.topics import place, take_topic
 
 _TO = phrase(
-    "(?:[挪改移换串]|(?<![借抽])调|推迟|提前|延期|延后|顺延|推后|调整|变更|推|延)(?:期|开"
+    "(?:[挪改移换串]|(?<![借抽])调|推迟|提前|延期|延后|顺延|推后|调整|变更|推|延|[提顺放排定](?=到))(?:期|开"
     f"|个时间)?(?:(?:到|至|为|成|在)了?[^，。；{DAY[1:-1]}]{{0,6}}?|了)?({DAY})"
 )
 _BY = phrase(rf"(?:推迟|延后|顺延|延期|往后推|推后|(?P<sooner>提前|往前提|前移))(?:了|个)?(?P<by>{LENGTH})")
@@ -26,7 +26,7 @@ _OLD_VALUE = phrase(
     f"|误登?为)[^，。；不]{{1,14}}?(?=$|[，。；]|，?(?:而?是|应该?(?:是|为)|改))"
     f"|原来(?:是|写的|登的)?[^，。；]{{1,10}}|(?:由|从)[^，。；]{{1,12}}?(?=改|更正|变更|调|换)"
     f"|(?:{LENGTH}|{NUMBER}|{DAY}|{TIME}) ?(?:→|->|=>)"
-    f"|{NUMBER}(?:个|人|名)?(?:=?改(?:成|为))(?={NUMBER})"
+    f"|哪里?有(?:{LENGTH}|{NUMBER})|[够算]不上(?:较重|严重)|{NUMBER}(?:个|人|名)?(?:=?改(?:成|为))(?={NUMBER})"
 )
 _NUMBER_ALONE = phrase(rf"(?:是|改成|改为|应该是?|应为|为)({NUMBER})(?=$|[，。；、 个名位人才吧了啊哈])")
 
@@ -156,14 +156,14 @@ def amend(said: Said) -> Reading | None:
     there = came(new)
     if "leave" not in slots and new.has(_WAS_ON_LEAVE) and len(named := new.named()) == 1:
         slots = {"leave": [reading(Intent.LEAVE, name=named[0].name, reason=reason(new)).slots]}
-    if not slots and not there:
+    if not slots:
         slots.update(
             {
                 _COUNTED[found[1]]: int(said.marks.value(found[2]))
                 for found in _COUNT_CHANGED.finditer(said.text)
             }
         )
-    if not slots and not there:
+    if not slots:
         alone = _NUMBER_ALONE.search(new.text) if to is None else None
         if alone is not None:
             label = _LABELS_OF_NUMBERS.findall(said.text[: said.text.rfind(alone[1])])
@@ -255,7 +255,8 @@ def _new_role(said: Said) -> dict[str, object]:
 
 
 _CAME = phrase(
-    rf"{NAME}(?:同志)?(?:其实|实际上?|后来|也|都|是|已经?|改[成为]|[记算]成?)*(?:(?:视频|线上|在线|远程)(?:方式)?(?:参加|参会|到会)|来了|到了|到会了?|到场了?|在场|参加了|没(?:有)?(?:请假|缺席))"
+    rf"{NAME}(?:同志)?(?:(?:不是|没有?)(?:请假|缺席)，?[他她人]?|其实|实际上?|后[来头面]|最后|中途|开会前|刚|人|{DAY}|带病|也|都|是|已经?|改[成为]|[记算]成?)*"
+    "(?:(?:视频|线上|在线|远程)(?:方式)?(?:参加|参会|到会)|(?:从[^，。没]{1,4})?赶(?:回来|过来|来|到|上)|进?来[了的]|到了|到会了?|到场了?|在[场的]|参加了|没有?缺)"
 )
 
 

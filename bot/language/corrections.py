@@ -8,7 +8,7 @@ from bot.language.phrase import phrase
 _MARK, _WORD = ANY_MARK.pattern, "[^，。；\n\ue000-\uf8ff]"
 _PAUSE, _OH = "[，。…、： -]", "[哦噢啊呃额诶欸哎唉哟呀嗯]"
 _NO = (
-    f"不对|不是(?={_PAUSE}|是)|不(?={_PAUSE})|(?<={_OH})不是|[说打写看搞弄]?[错岔]了|口误|呸|等等|等下|算了|我说的是"
+    f"不对|不是(?={_PAUSE}|是)|不(?={_PAUSE})|(?<={_OH})不是|[说打写看搞弄]?[错岔]了|[说报][多少]了|口误|呸|等等|等下|算了|我说的是"
     f"|(?<={_OH})是|没(?:那么|恁)[久长多]"
 )
 _REPAIR = phrase(

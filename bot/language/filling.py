@@ -2,11 +2,12 @@
 
 import re
 from collections.abc import Callable, Iterable, Mapping
-from datetime import date
+from datetime import date, timedelta
 
 from bot.domain.activity import Event
 from bot.language import away
-from bot.language.changes import amend, in_that_week, without_old_values
+from bot.language.activities import have_paid
+from bot.language.changes import amend, in_that_week
 from bot.language.days import Tense
 from bot.language.findings import fault_instead, severity_of
 from bot.language.intents import Intent, Reading, Slots, Values
@@ -14,9 +15,11 @@ from bot.language.items import as_items, numbered
 from bot.language.leave import when
 from bot.language.marks import BRANCH, DAY, EVENT, NAME, NUMBER, PERIOD
 from bot.language.meeting_changes import changed_meeting, united, with_topic
+from bot.language.new_values import new_event, new_place, new_time, what_is_new
 from bot.language.phrase import phrase
+from bot.language.reasons import reason
 from bot.language.said import Said
-from bot.language.topics import place, take_topic
+from bot.language.topics import take_topic
 
 Take = Callable[[Said, Slots], Values]
 """What a message says of one thing, as slots; nothing where it says nothing."""
@@ -32,6 +35,8 @@ FREE: Mapping[str, frozenset[Intent]] = {
 """Slots that hold the words as they were said, and the matters that have them."""
 _INSTEAD = ({"date", "from", "to"}, {"days", "until", "due_on"}, {"present", "unpaid"})
 """One day or a stretch of them, a term or its end: what is said takes the place of the other."""
+_BESIDE_AN_ANSWER = ("time", "due_on", "reason", "minutes", "severity")
+
 _LEADS_IN = phrase(
     "^(?:嗯|就|是|的|那|叫|学的是|讲的是|看了?|内容|题目|主题|理由|原因|因为|在|放在?|去|：|，| )+(?=.{2})"
 )
@@ -66,18 +71,23 @@ def filled(said: Said, reading: Reading, wanted: Iterable[str] = ()) -> Reading:
             if corrected is None
             else Reading(reading.intent, _corrected(reading.slots, corrected.slots))
         )
-    new = said.part(_WILL_NOT_DO.sub("", without_old_values(said.text)))
+    said = said.with_departments() if _branch in _TAKES.get(reading.intent, ()) else said
+    new = what_is_new(said.part(_WILL_NOT_DO.sub("", said.text)), reading.slots)
     told: Values = {}
     for take in _TAKES.get(reading.intent, ()):
         told |= take(new, {**reading.slots, **told})
-    if "name" in asked_for and reading.intent is Intent.LEAVE:
-        told |= _person(new, {})
+    if reading.intent is Intent.LEAVE and "name" in (*asked_for, *reading.slots):
+        told |= _person(new, reading.slots)
+    if "item" in asked_for:
+        told = _item(new, {}) or told
+    if reading.intent is Intent.LEAVE and "reason" in asked_for and (why := reason(new)) is not None:
+        told = {"reason": why}
     answers = {name: value for name, value in told.items() if name in asked_for or name in ("from", "to")}
     free = next((slot for slot in asked_for if reading.intent in FREE.get(slot, ())), None)
     if free is not None and not answers:
         answers = {free: in_words(said)}
-    if answers and "time" in told:
-        answers["time"] = told["time"]  # 下周二下午三点, where the day was asked for
+    if answers:  # 下周二下午三点, where the day was asked for
+        answers |= {name: told[name] for name in _BESIDE_AN_ANSWER if name in told}
     if reading.intent is Intent.MOVE_MEETING:  # its `to` is no end of a stretch: the day as planned stays
         return Reading(reading.intent, {**reading.slots, **(answers or told)})
     return Reading(reading.intent, _laid_over(reading.slots, answers or told))
@@ -124,7 +134,16 @@ def _planned_for(said: Said, slots: Slots) -> Values:
 
 def _days_off(said: Said, slots: Slots) -> Values:
     study = slots.get("event") == Event.FRIDAY_STUDY
-    return {name: day.isoformat() for name, day in when(said, study).items() if day is not None}
+    days = {name: day.isoformat() for name, day in when(said, study).items() if day is not None}
+    began, ends = slots.get("from") or slots.get("date"), days.get("to") or days.get("date")
+    longer = len(re.findall(DAY, said.text)) == 1 and ("to" in days or _ALSO.search(said.text))
+    if longer and said.length() is None and began and ends and began < ends:  # 一直请到周五, 周五也要请
+        in_a_row = date.fromisoformat(ends) - date.fromisoformat(slots.get("to", began)) <= timedelta(days=1)
+        return {"from": began, "to": ends} if "to" in days or in_a_row else days
+    return days
+
+
+_ALSO = phrase(f"{DAY}也")
 
 
 def _new_day(said: Said, slots: Slots) -> Values:
@@ -165,9 +184,9 @@ def _term(slot: str) -> Take:
     return take
 
 
-def _time(said: Said, _: Slots) -> Values:
-    time = said.time()
-    return {} if time is None else {"time": time.at}
+def _time(said: Said, slots: Slots) -> Values:
+    time = new_time(said, slots)
+    return {} if time is None else {"time": time}
 
 
 def _minutes(said: Said, _: Slots) -> Values:
@@ -175,8 +194,8 @@ def _minutes(said: Said, _: Slots) -> Values:
     return {} if minutes is None else {"minutes": minutes}
 
 
-def _place(said: Said, _: Slots) -> Values:
-    where = place(said)
+def _place(said: Said, slots: Slots) -> Values:
+    where = new_place(said, slots)
     return {} if where is None else {"place": where}
 
 
@@ -187,8 +206,8 @@ def _topic(said: Said, slots: Slots) -> Values:
 
 
 def _reason(said: Said, _: Slots) -> Values:
-    reason = away.reason(said.words)
-    return {} if reason is None else {"reason": reason.value}
+    why = away.reason(said.words)
+    return {} if why is None else {"reason": why.value}
 
 
 def _event(said: Said, _: Slots) -> Values:
@@ -197,12 +216,9 @@ def _event(said: Said, _: Slots) -> Values:
 
 
 def _kind(said: Said, slots: Slots) -> Values:
-    """不是民主评议，是支委会: another kind only where it is said to be one; what a meeting is about is none."""
-    rest = take_topic(said)[1]
-    return _event(rest, slots) if "event" not in slots or _IS_ANOTHER.search(rest.text) else {}
-
-
-_IS_ANOTHER = phrase(f"(?:^|[，。 ])(?:而?是|应该?是|改[成为]|换成)(?:开|上|搞)?{EVENT}")
+    """What a meeting is about is no other kind of meeting."""
+    code = new_event(take_topic(said)[1], slots)
+    return {} if code is None else {"event": code}
 
 
 def _group(said: Said, _: Slots) -> Values:
@@ -221,14 +237,22 @@ def _people(slot: str) -> Take:
         named = [person.name for person in said.named() if person != said.speaker]
         if len(named) == 2 and named[0] in slots.get(slot, ()) and _IN_HIS_PLACE.search(said.text):
             return {slot: [named[1] if name == named[0] else name for name in slots[slot]]}
-        before = slots.get(slot, []) if _IN_ADDITION.search(said.words) else []
+        known = slots[slot] if isinstance(slots.get(slot), list) else []
+        out = {one.name for found in _NOT_HIM.finditer(said.text) for one in said.part(found[0]).named()}
+        if out & set(known):
+            rest = [name for name in dict.fromkeys([*known, *named]) if name not in out]
+            return {slot: rest} if rest else {}
+        before = known if _IN_ADDITION.search(said.words) else []
         return {slot: list(dict.fromkeys([*before, *named]))} if named else {}
 
     return take
 
 
 _IN_HIS_PLACE = phrase(f"{NAME}[改换][成为]?{NAME}")
-_IN_ADDITION = phrase("还有|加上?|也|另外|再")
+_IN_ADDITION = phrase("还有|加上?|也|另外|再|漏|落了|少[写记了]|添|补上")
+_NOT_HIM = phrase(
+    f"{NAME}[^，。{NAME[1:-1]}]{{0,5}}(?:没(?:去|来|参加|谈)|[去拿划删]掉|不算)|(?:[去拿划删]掉|没有){NAME}"
+)
 
 
 def _whom(said: Said, slots: Slots) -> Values:
@@ -245,15 +269,23 @@ _SPARED = phrase(
 )
 
 
-def _person(said: Said, _: Slots) -> Values:
-    named = [person for person in said.named() if person != said.speaker]
+def _person(said: Said, slots: Slots) -> Values:
+    named = [one for one in said.named() if one != said.speaker and one.name != slots.get("name")]
     return {"name": named[0].name} if named else {}
 
 
 def _unpaid(said: Said, slots: Slots) -> Values:
-    if re.search("齐了?|都交|全交|全部|没有了", said.words):
+    if re.search("(?<![没不])(?<![没不].)齐|都交|全交|全部|没有?了", said.words) and not re.search(
+        f"[差剩除]了?{NAME}|{NAME}还?没", said.text
+    ):
         return {"present": "all"}
-    return _people("unpaid")(said, slots)
+    paid, known = have_paid(said), slots.get("unpaid")
+    owing = _people("unpaid")(said, slots)
+    if not paid:
+        return owing
+    everybody = [*(known if isinstance(known, list) else ()), *owing.get("unpaid", ())]
+    rest = [name for name in dict.fromkeys(everybody) if name not in paid]
+    return {"unpaid": rest} if rest else {"present": "all"} if isinstance(known, list) else {}
 
 
 def _month(said: Said, _: Slots) -> Values:
@@ -275,6 +307,12 @@ def _last_number(slot: str, least: int = 0, most: int = 1000) -> Take:
         return {slot: numbers[-1]} if numbers else {}
 
     return take
+
+
+def _heads(said: Said, slots: Slots) -> Values:
+    """Beside a length a bare number counts no people: 哪有三个小时，就两个."""
+    doubtful = said.length() is not None and not re.search("人|位|名|同志", said.words)
+    return {} if doubtful else _last_number("count", 1)(said, slots)
 
 
 def _severity(said: Said, _: Slots) -> Values:
@@ -301,7 +339,7 @@ _TAKES: Mapping[Intent, tuple[Take, ...]] = {
     Intent.LOG_STUDY: (_PAST, _minutes, _topic),
     Intent.MAKE_UP: (_PAST, _event, _minutes, _topic),
     Intent.LOG_TALK: (_PAST, _people("names")),
-    Intent.LOG_ACTIVITY: (_PAST, _minutes, _people("names"), _last_number("count"), _topic),
+    Intent.LOG_ACTIVITY: (_PAST, _minutes, _people("names"), _heads, _topic),
     Intent.LOG_DUES: (_month, _unpaid),
     Intent.CHECK_IN: (_PAST, _event),
     Intent.REVOKE: (_PAST, _event),

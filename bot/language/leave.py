@@ -159,9 +159,15 @@ def _by_clause(said: Said, events: Sequence[re.Match[str]]) -> list[Said]:
     return parts
 
 
+_WILL_COME = phrase(
+    f"(?:^|(?<=[，。； ]))[^，。； 不没假]*(?:{DAY}|{EVENT})[^，。； 不没假]{{0,3}}(?:(?:照常|正常|能|可以|会|我)(?:来|去|到|参加)|没问题)的?(?:[，。； ]|$)"
+)
+"""这周的学习我照常来，下周的请假"""
+
+
 def read_leaves(said: Said) -> list[Reading]:
     """One reading for each day, and for each event, that is not in one stretch."""
-    said = without_messengers(said)
+    said = without_messengers(said.part(_WILL_COME.sub("", said.text)))
     people = [one for request in each_request(said) for one in each_person(request)]
     parts = [one for who in people for part in each_event(who) for one in each_day(part)]
     return [one for part in parts if (one := read_leave(part)) is not None]

@@ -7,7 +7,9 @@ ordinary regular expressions over marked text: `rf"应到{NUMBER}"` finds a numb
 member whose name is 明天宇 can never be taken for tomorrow, because he is a mark before days are looked for.
 """
 
+import re
 from enum import IntEnum
+from itertools import accumulate
 from typing import Any
 
 from bot.language.phrase import phrase
@@ -73,6 +75,14 @@ class Marks:
         self._values[mark] = value
         self._surfaces[mark] = self.plain(words)
         return mark
+
+    def put_over(self, text: str, found: re.Match[str], kind: MarkKind, value: object) -> str:
+        """One mark for what was found in the plain words of a marked text, other marks among them; not for half a mark."""
+        starts = [0, *accumulate(len(self._surfaces.get(one, one)) for one in text)]
+        if found.start() not in starts or found.end() not in starts:
+            return text
+        first, last = starts.index(found.start()), starts.index(found.end())
+        return text[:first] + self.put(kind, value, found[0]) + text[last:]
 
     def has(self, kind: MarkKind) -> bool:
         return self._count[kind] > 0

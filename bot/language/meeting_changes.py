@@ -1,24 +1,27 @@
 """A reported meeting that still waits: numbers, names, day and parts played are said again, or for the first time."""
 
+import re
 from collections.abc import Sequence
 from typing import Any
 
 from bot.domain.activity import Event
 from bot.language import away
 from bot.language.attendance import attendance
-from bot.language.changes import came, without_old_values
+from bot.language.changes import came
 from bot.language.days import Tense
 from bot.language.headcount import REST
 from bot.language.intents import Slots, Values
-from bot.language.marks import DAY, NAME, NUMBER, TIME
+from bot.language.marks import DAY, LENGTH, NAME, NUMBER, TIME
+from bot.language.new_values import new_event, new_place, what_is_new
 from bot.language.phrase import phrase
 from bot.language.said import Said
-from bot.language.topics import place, take_topic
+from bot.language.topics import take_topic
 
 _IN_ADDITION = phrase("也|还有|另外|加上|再加|再减|又|少了?一个")
 _SWAPPED = phrase("主持.{0,6}记录.{0,4}反|记录.{0,6}主持.{0,4}反")
 
 
+_AWAY = ("leave", "absent")
 ON_ROSTER = "on_roster"
 """The slot for how many the roster expects, where another number was said: 哦那就11个 takes it over."""
 
@@ -28,34 +31,71 @@ _THESE_ARE_THEY = phrase("的是|只有|就是|只|不是|应该是|搞错|说�
 
 def changed_meeting(said: Said, before: Slots, wanted: Sequence[str]) -> Values:
     """The meeting's slots with what was said laid over them."""
-    new = said.part(without_old_values(said.text))
+    if _SWAPPED.search(said.text) and {"chair", "recorder"} <= set(before):
+        return {**before, "chair": before["recorder"], "recorder": before["chair"]}
+    new = what_is_new(said, before)
     topic, rest = take_topic(new)
-    told = attendance(rest.part(_WRITE_DOWN.sub("", rest.text))).slots
-    told |= _asked_by_name(rest, told, wanted)
+    told = attendance(rest.part(_WRITE_DOWN.sub("", _SET_TO.sub(r"\1", rest.text)))).slots
+    told = _by_name(rest, before, told, wanted) | told
     slots = {**before, **_when_and_where(new, before), **_parts(told)}
+    if (event := new_event(rest, before) or (None if "event" in before else new.event_code())) is not None:
+        slots["event"] = event
     if topic is not None:
         slots["topic"] = with_topic(said, before, topic.text)
-    if _SWAPPED.search(said.text) and {"chair", "recorder"} <= set(before):
-        slots["chair"], slots["recorder"] = before["recorder"], before["chair"]
     missing = _missing(said, before, told)
+    counts = _counts(said, rest, before, told, wanted, named=bool(missing))
+    slots |= missing | counts
+    if missing and "present" not in counts and not _still_unnamed(before, slots):
+        slots = _recounted(slots)
+    return _agreeing(slots, counts, told)
+
+
+_SET_TO = phrase(
+    f"(应到|实到|列席)(?:的|人数)*(?:[打写报说记填弄搞数]?[错多少]了?，?)?(?:应该?|要|也|其实|只有)*(?:改[成为到]?|写成?|填|记|是|算)?(?={NUMBER})"
+)
+"""实到打错了，也是12"""
+
+
+def _counts(
+    said: Said, rest: Said, before: Slots, told: Values, wanted: Sequence[str], *, named: bool
+) -> Values:
+    """The numbers that are said. `named`: those who were away are others now."""
     counts: Values = {
         name: told[name] for name in ("due", "present", "observers", "yes", "no", "abstain") if name in told
     }
-    if wanted and not told and not missing and REST.search(rest.text):
+    if wanted and not told and not named and REST.search(rest.text):
         counts = {
             "present": "all"
         }  # 其他人也到了, where it was asked who was away, and nobody is known to have been
-    elif not told and not missing:
-        counts = _number_alone(rest, wanted)
+    elif not counts and ((not told and not named) or "due" in wanted):
+        counts = _number_alone(rest, [one for one in wanted if one not in before] or wanted, told)
     known, present = before.get(ON_ROSTER), before.get("present")
     if known is not None and "due" not in counts and known in said.values(NUMBER):
         counts = {"due": known}
-        if not missing and isinstance(present, int):
+        if not named and isinstance(present, int):
             counts["present"] = min(known, present)
-    slots |= missing | counts
-    if missing and "present" not in counts:
-        slots = _recounted(slots)
-    return slots
+    return counts
+
+
+def _away(slots: Slots) -> int:
+    return sum(one if isinstance(one, int) else len(one) for one in (slots.get(name, 0) for name in _AWAY))
+
+
+def _names_away(slots: Slots) -> list[str]:
+    return [_name(one) for name in _AWAY if isinstance(slots.get(name), list) for one in slots[name]]
+
+
+def _still_unnamed(before: Slots, now: Slots) -> bool:
+    """Of two who are missing one is named: the other has not come for that."""
+    due, present = now.get("due"), now.get("present")
+    return isinstance(due, int) and isinstance(present, int) and _away(before) <= _away(now) < due - present
+
+
+def _agreeing(slots: Values, counts: Values, told: Values) -> Values:
+    """Where all are now said to have come, nobody stays on the card as away."""
+    all_came = "present" in counts and counts["present"] in ("all", slots.get("due"))
+    gone = [name for name in _AWAY if all_came and name not in told]
+    return {name: value for name, value in slots.items() if value != [] and name not in gone}
 
 
 _ONE_MORE = phrase("题[^，。]{0,3}(?:再|还有|加)|(?:再|还)加[^，。]{0,4}题|还(?:议|讲|学|研究|讨论)了")
@@ -67,6 +107,7 @@ def with_topic(said: Said, before: Slots, topic: str) -> str:
     return f"{known}、{topic}" if known and known != topic and _ONE_MORE.search(said.words) else topic
 
 
+_HE_WENT = phrase(f"(?:{NAME}|[他她])[^，。；]{{0,3}}[去在]")
 _CAME_THEN = phrase(f"{NAME}[^，。；]{{0,4}}{TIME}[^，。；]{{0,3}}(?:到|来|进|走)")
 """刘洋是四点到的: his hour, not the meeting's."""
 
@@ -79,11 +120,9 @@ def _when_and_where(said: Said, before: Slots) -> Values:
         found["time"] = time.at
     if (minutes := said.minutes()) is not None:
         found["minutes"] = minutes
-    if (where := place(said)) is not None:
+    if (where := new_place(said, before)) is not None and not said.has(_HE_WENT):
         found["place"] = where
-    if (event := said.event_code()) is not None and "event" not in before:
-        found["event"] = event
-    if before.get("event", found.get("event")) in (Event.GROUP_MEETING, Event.FRIDAY_STUDY):
+    if {before.get("event"), said.event_code()} & {Event.GROUP_MEETING, Event.FRIDAY_STUDY}:
         group = said.group()
         if group is not None:
             found["group"] = group
@@ -96,13 +135,16 @@ def _parts(told: Values) -> Values:
 
 def _missing(said: Said, before: Slots, told: Values) -> Values:
     """Who was away now: 王芳也请假了 adds to those named, 请假的是王芳 says who they are, 孙涛来了 takes one out."""
-    there = set(came(said))
+    there = {*came(said), *(told["late"] if isinstance(told.get("late"), list) else ())}
+    if said.has(_NOT_HIM):  # 请假的不是熊欣，是刘芳
+        there |= {one.name for found in _NOT_HIM.finditer(said.text) for one in said.part(found[0]).named()}
     found: Values = {}
     for name in ("leave", "absent"):
         known, more = before.get(name), told.get(name)
         if isinstance(more, list):
             added = isinstance(known, list) and _adds(said, before, more)
-            found[name] = united(known if added and isinstance(known, list) else [], more)
+            others = known if isinstance(known, list) and (added or there or _all_known(more, before)) else []
+            found[name] = [one for one in united(others, more) if _name(one) not in there]
         elif more is not None:
             found[name] = known if isinstance(known, list) and len(known) == more else more
         elif isinstance(known, list) and there:
@@ -113,6 +155,16 @@ def _missing(said: Said, before: Slots, told: Values) -> Values:
         if isinstance(known, list) and name not in told and any(_name(one) in elsewhere for one in known):
             found[name] = [one for one in known if _name(one) not in elsewhere]
     return {name: value for name, value in found.items() if value != before.get(name)}
+
+
+_NOT_HIM = phrase(f"不是{NAME}(?![主记讲])")
+
+
+def _all_known(more: list[Any], before: Slots) -> bool:
+    """Only why they were away is new."""
+    return all(
+        isinstance(one, dict) and "reason" in one and one["name"] in _names_away(before) for one in more
+    )
 
 
 def _adds(said: Said, before: Slots, more: list[Any]) -> bool:
@@ -145,42 +197,72 @@ def _name(one: Any) -> str:
 def _recounted(slots: Values) -> Values:
     """As many came as were due, less those who were away; unknown where somebody has no name."""
     slots = {name: value for name, value in slots.items() if value != []}
-    missing = [slots.get(name, []) for name in ("leave", "absent")]
-    count = sum(one if isinstance(one, int) else len(one) for one in missing)
     due, present = slots.get("due"), slots.get("present")
     if isinstance(due, int):
-        return slots | {"present": due - count}
+        return slots | {"present": due - _away(slots)}
     return (
         {name: value for name, value in slots.items() if name != "present"} if present is not None else slots
     )
 
 
-def _asked_by_name(said: Said, told: Values, wanted: Sequence[str]) -> Values:
-    """韦佳, where it was asked who did not come: a name without a part plays the one that was asked for."""
-    part = next((name for name in wanted if name in _PARTS), None)
-    if part is None or set(_PARTS) & set(told) or (part in ("leave", "absent") and came(said)):
+def _by_name(said: Said, before: Slots, told: Values, wanted: Sequence[str]) -> Values:
+    """韦佳, where it was asked who did not come: a name without a part plays the one that is spoken of."""
+    if set(_PARTS) & set(told):
+        return {}
+    if "late" not in told and re.search(f"{away.LATE}|[晚迟]了{LENGTH}", said.text) and came(said):
+        return {"late": came(said)}
+    part = _part_meant(said, before, wanted)
+    if part is None or "late" in told or (part in _AWAY and came(said)):
         return {}
     named = [person.name for person in said.named()]
-    if not named:
-        return {}
-    reason = away.reason(said.words)
-    more = {"reason": reason.value} if reason is not None else {}
-    return {
-        part: [{"name": name, **more} for name in named]
-        if part == "leave"
-        else named
-        if part == "absent"
-        else named[0]
-    }
+    if part not in _AWAY:
+        new = [name for name in named if name != before.get(part)] or [said.speaker.name] * said.has(_MYSELF)
+        return {part: new[0]} if new else {}
+    if not named and len(_names_away(before)) == 1 and ("reason" in wanted or said.has(_WHY)):
+        named = _names_away(before)
+    why = away.reason(said.words)
+    if part == "absent" and why is None:
+        return {part: named} if named else {}
+    return (
+        {"leave": [{"name": name, **({"reason": why.value} if why else {})} for name in named]}
+        if named
+        else {}
+    )
 
 
+_MYSELF = phrase("^[就是]*我(?:自己|本人|亲自|来|$)|[是写]我(?!们)")
+_WHY = phrase("理由|原因|事由|[他她](?:其实)?是")
+_OF_A_PART = (
+    ("chair", phrase("主持")),
+    ("recorder", phrase("[记纪]录")),
+    ("lecturer", phrase("主讲|[讲授]课|讲的")),
+)
+
+
+def _part_meant(said: Said, before: Slots, wanted: Sequence[str]) -> str | None:
+    """The one that was asked for, else the only one that is named, else that of those whom the card names."""
+    asked = next((name for name in wanted if name in _PARTS), None)
+    named = [part for part, words in _OF_A_PART if said.has(words)]
+    if asked is not None or named:
+        return asked or (named[0] if len(named) == 1 else None)
+    if away.reason(said.words) is not None:
+        return "leave"
+    lists = [name for name in _AWAY if isinstance(before.get(name), list)]
+    return lists[0] if len(lists) == 1 and _ONLY_NAMES.fullmatch(said.text) else None
+
+
+_ONLY_NAMES = phrase(
+    f"(?:[，。 ]|不对|错了|哦)*(?:还有|漏了个?|再?加上?个?|是|应该是)(?:{NAME}[、和]?)+[，。 啊哈]*"
+)
 _PARTS = ("leave", "absent", "chair", "recorder", "lecturer")
 _ALONE = phrase(f"^.{{0,4}}{NUMBER}(?:个|名|位|人)*.{{0,2}}$|{NUMBER}(?:个|名|位)?(?:人|同志|党员)")
 
 
-def _number_alone(said: Said, wanted: Sequence[str]) -> Values:
+def _number_alone(said: Said, wanted: Sequence[str], told: Values) -> Values:
     """4个人: what was asked for, else how many came. 再加一句 counts nobody."""
-    numbers = [int(number) for number in said.values(NUMBER)] if wanted or said.has(_ALONE) else []
+    asked = not {"due", "present", "group", "observers"}.isdisjoint(wanted)
+    numbers = [int(number) for number in said.values(NUMBER)] if asked or said.has(_ALONE) else []
+    numbers = [number for number in numbers if number not in told.values()]
     if len(numbers) == 2 and {"due", "present"} <= set(wanted):
         return dict(zip(("due", "present"), numbers, strict=True))
     slot = next((name for name in wanted if name in ("due", "present", "group", "observers")), "present")

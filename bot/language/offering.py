@@ -10,6 +10,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from bot.domain.people import Branch
+from bot.language.choosing import chosen
 from bot.language.intents import (
     NONE_OF_THESE,
     WRITES,
@@ -30,7 +31,7 @@ from bot.language.mood import Mood, denies, mood
 from bot.language.phrase import phrase
 from bot.language.reports import what_lacks
 from bot.language.said import Said
-from bot.language.settling import CHANGES, chosen
+from bot.language.settling import CHANGES
 from bot.language.slots import OF_ITEMS, fill
 from bot.language.which import facts_of
 

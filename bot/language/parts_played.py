@@ -31,7 +31,7 @@ _ROLES = (
     ("lecturer", phrase(away.LECTURER)),
 )
 _REASON = phrase(away.REASON)
-_LEAVE = phrase(away.LEAVE + "|请假")
+_LEAVE = phrase(away.LEAVE)
 _ABSENT = phrase(away.ABSENT)
 _LATE = phrase(away.LATE)
 _NOT_COUNTED = phrase(away.NOT_COUNTED)

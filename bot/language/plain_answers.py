@@ -3,14 +3,16 @@
 import re
 from unicodedata import normalize
 
+from bot.language.choosing import chosen, wanted
 from bot.language.intents import Intent, Settles, Waiting
-from bot.language.marks import ANY_MARK, BRANCH, DAY, NAME
+from bot.language.marks import ANY_MARK, BRANCH, DAY, ITEM, NAME
 from bot.language.phrase import phrase
 from bot.language.said import Said
-from bot.language.settling import CHANGES, chosen, wanted
+from bot.language.settling import CHANGES
 
 _ANSWERED_BY = {
     "branch": BRANCH,
+    "item": ITEM,
     "date": DAY,
     "to": DAY,
     "until": DAY,
@@ -27,7 +29,7 @@ _NO_YES = phrase(
 """刚才那个没登记吧, 我没让你登记."""
 _YES = phrase(
     "(?:(?:1|好的?|好嘞|行|可以|嗯+|对|是的?|没错|没问题|确认|同意|ok|okay|就这样|登吧|记吧)(?:的|吧|呀|啊|了|滴|哒)?[，,。.！!~～ 👌👍🙏✅]*){1,3}"
-    "(?:(?:再|顺便|麻烦)*(?:通知|告诉|跟)(?:一下)?(?:大家|各位|大伙|他们)?说?(?:一[下声])?)?|[👌👍✅]+"
+    "(?:(?:再|顺便|麻烦)*(?:通知|告诉|跟)(?:一下)?(?:大家|各位|大伙|他们)?说?(?:一[下声])?)?"
 )
 """Who taps 1 or says 行 to a card means it."""
 _IS_IT_DOWN = phrase("(?:写|记|登|报)(?:进去|上去|上|下来|好)?了?(?:没有|没|吗)[啊呀]?[。？]*$")
@@ -35,9 +37,10 @@ _IS_IT_DOWN = phrase("(?:写|记|登|报)(?:进去|上去|上|下来|好)?了?(?
 _PRAISE = phrase("[^，。]{0,10}[讲开搞办]得[真挺很蛮太](?:不错|好|棒|精彩)[了啊呀。！]*")
 """Of the meeting, and no yes to its card."""
 _SAYS_NO = phrase(
-    "[不没别莫未勿停免撤删消废错罢否甭误]|算了|先放|再说|重[来新]|等等|等会|等下|放弃|退|拉倒|扔|算求|唔|维持|原来|搁|歇|放一|先放|暂|照旧|留着?|录过|discard|cancel|0|2|no|👎|❌|✖|×"
+    "[不没别莫未勿停免撤删消废错罢否甭误]|算了|先放|再说|重[来新]|等等|等会|等下|放弃|退|拉倒|扔|算求|唔|维持|原来|搁|歇|放一|先放|暂|照旧|留着?|[录登报]过|手滑|玩笑|照开|discard|cancel|0|2|no|👎|❌|✖|×"
 )
 """带笔记本 drops no card."""
+_IN_CHINESE = phrase("[\u4e00-\u9fff]")
 _NAMES_ONE = phrase("不是[，。 ]*(?:我)?(?:是|说|讲|要)")
 """不是，我是说学习去不了: a no to how it was taken, and the answer."""
 _BOTH = phrase("(?:算了|罢了)[，。 ]*(?:就|那就)?(?:这样|这么着)(?:吧|了)")
@@ -45,24 +48,31 @@ _BOTH = phrase("(?:算了|罢了)[，。 ]*(?:就|那就)?(?:这样|这么着)(?
 _WITH_A_TERM = frozenset({Intent.ADD_FINDING, Intent.EXTEND_ITEM, Intent.PLAN_ITEM})
 _TERM = phrase(f"^[^，。]{{0,6}}{DAY}(?:之前|以前|前)|期限[^，。]{{0,4}}{DAY}")
 """24号之前吧, while a problem with its term is on the card."""
-_WILL_FIND_OUT = phrase("等我|我先?去?(?:问问|问一?下|请示|查查|核实|核对|翻翻|商量)")
+_WILL_FIND_OUT = phrase(
+    "(?:^|[，。 ])(?:你?[稍先]?等我(?![批审验])|[容让]?我[先再得]?去?(?:问问|请示|查查|核实|核对|翻翻|翻一?下|商量|想想|数数)|我先问)"
+)
 SHORT = 24
 
 
 def plainly(how: Settles, said: Said, waiting: Waiting) -> Settles:
     """What was weighed, unless the words are plain: 三支部, where it was asked which branch."""
+    if said.words == "确认" and sum(bool(choice.readings) for choice in waiting.choices) == 1:
+        return Settles.CONFIRM
     if _is_just_the_answer(said, waiting):
         return Settles.ANSWER
     if not waiting.question and waiting.readings[0].intent in _WITH_A_TERM and _TERM.search(said.text):
         return Settles.AMEND
     if how is Settles.CANCEL and _spares_some(said, waiting):
         return Settles.AMEND
-    if how is Settles.NEW and _WILL_FIND_OUT.match(said.words):
-        return Settles.ASIDE
     praises = not waiting.question and _PRAISE.fullmatch(said.text)
     if how in CHANGES and (praises or _IS_IT_DOWN.search(said.words)):
         return Settles.ASIDE
-    if how is Settles.CANCEL and not waiting.question and not _SAYS_NO.search(said.source.lower()):
+    if (
+        how is Settles.CANCEL
+        and not waiting.question
+        and _IN_CHINESE.search(said.source)
+        and not _SAYS_NO.search(said.source.lower())
+    ):
         return Settles.ASIDE
     if (
         how in (Settles.CANCEL, Settles.ASIDE)
@@ -75,6 +85,19 @@ def plainly(how: Settles, said: Said, waiting: Waiting) -> Settles:
     if not waiting.question and _YES.fullmatch(normalize("NFKC", said.source).lower()):
         return Settles.CONFIRM
     return Settles.ASIDE if how is Settles.CONFIRM and _NO_YES.search(said.words) else how
+
+
+def nods(text: str, waiting: Waiting) -> bool:
+    """Nothing but pictures that say yes to a card; they are gone from a text that is marked."""
+    return not waiting.question and _NODS.fullmatch(text) is not None
+
+
+_NODS = phrase("(?:[👌👍✅✔√🆗]\ufe0f? ?)+")
+
+
+def wants_time(said: Said) -> bool:
+    """等我两分钟, 我先问问崔浩请没请假: the question in it is not put to the bot."""
+    return _WILL_FIND_OUT.search(said.words) is not None
 
 
 def _spares_some(said: Said, waiting: Waiting) -> bool:

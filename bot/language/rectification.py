@@ -6,7 +6,7 @@ from datetime import date
 
 from bot.language.days import Day, Tense
 from bot.language.intents import Intent, Reading, Values
-from bot.language.items import items
+from bot.language.items import as_items, items
 from bot.language.marks import DAY, ITEM, LENGTH, NAME, PERIOD
 from bot.language.phrase import phrase
 from bot.language.said import Said, reading
@@ -87,7 +87,7 @@ def decision(said: Said, intent: Intent) -> list[Reading]:
     """Whose request, and for what: a name alone is for leave, a number alone for more time."""
     of_it = said.up_to(_OF_LEAVE).words  # 假同意了，回来补学: what follows is a condition
     what = next((code for code, words in _WHAT if words.search(of_it)), None)
-    wanted = items(said) if what in (None, "extension") else []
+    wanted = items(as_items(said) if what else said) if what in (None, "extension") else []
     numbers: list[int | None] = [item for item in wanted if isinstance(item, int)]
     people = said.named() if re.search(NAME, said.text) else []
     for_all = said.has(_ALL) and not said.has(_OF_SOMEBODY)
@@ -118,7 +118,9 @@ def _by_item(said: Said) -> list[str]:
         return [said.text]
     pieces = [said.text[a:b] for a, b in zip([0, *starts[1:]], [*starts[1:], len(said.text)], strict=True)]
     acted = [any(pattern.search(piece) for _, pattern, _ in _ACTIONS) for piece in pieces]
-    if all(_NOTHING_BUT_ITEMS.fullmatch(piece) is None for piece in pieces) and any(acted):
+    if all(_NOTHING_BUT_ITEMS.fullmatch(piece) is None for piece in pieces) and (
+        any(acted) or said.has(_NOT_DONE)
+    ):
         return pieces
     return [said.text]
 

@@ -9,7 +9,7 @@ from typing import Any
 from bot.domain.activity import Event
 from bot.domain.calendar import WorkCalendar
 from bot.domain.people import Branch, Person
-from bot.language.branches import ALL, OWN
+from bot.language.branches import ALL, OWN, BranchNames
 from bot.language.days import Day, DaySpan, Tense, nearest_weekday
 from bot.language.events import EventSaid
 from bot.language.intents import BLANK, Asked, Choice, Intent, Reading
@@ -37,7 +37,7 @@ _STILL = phrase("(?:还|都还|也还)?(?:欠|差|剩|缺)(?!席)|了|结案|冲
 _LIMIT = phrase("之?前|以前")
 _OUR_GROUP = phrase("(?:我们|咱们?|我|俺们?|本)(?:党)?(?:小)?组(?!织)")
 _GROUP_OF = phrase(
-    f"({NAME})(?:同志)?(?:[他她]们|带的|那个?|的)+(?:(?:党)?(?:小)?组(?!织|长)|(?P<meeting>{EVENT}))"
+    f"({NAME})(?:同志)?(?:[他她]们|带的|那个?|的|当)+(?:(?:党)?(?:小)?组(?!织|长(?!的))|(?P<meeting>{EVENT}))"
 )
 """老周他们组"""
 
@@ -58,6 +58,7 @@ class Said:
     at: datetime
     calendar: WorkCalendar
     subjects: Subjects
+    branches: BranchNames
     source: str = ""
     words: str = ""
     questions: list[Asked] = field(default_factory=list)
@@ -78,6 +79,12 @@ class Said:
     def part(self, text: str) -> "Said":
         """The same sentence, or a part of it, with other words; questions go to the same list."""
         return replace(self, text=text, words=self.marks.plain(text))
+
+    def with_departments(self) -> "Said":
+        """With departments for their branches, unless a branch is named as one."""
+        if "支部" in self.marks.plain("".join(re.findall(BRANCH, self.text))):
+            return self
+        return replace(self, text=self.branches.mark_departments(self.text, self.marks))
 
     def up_to(self, pattern: re.Pattern[str]) -> "Said":
         """The clause that has such words, or all before it where it names no time itself.

@@ -7,11 +7,15 @@ from examples (learning/settling.py).
 import re
 import unicodedata
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
 from functools import cache
 from math import exp
 
 from bot.language.away import LEAVE, REASON
+from bot.language.card_changes import with_changes
+from bot.language.choosing import ASKED_FOR, chosen, wanted
 from bot.language.days import Tense
+from bot.language.filling import FREE
 from bot.language.intents import WRITES, Intent, Settles, Understanding, Waiting
 from bot.language.marks import ANY_MARK, NAME, MarkKind, kind_of
 from bot.language.mood import Mood
@@ -19,6 +23,7 @@ from bot.language.phrase import phrase
 from bot.language.reports import turnout_alone
 from bot.language.said import Said
 from bot.language.topics import counts_people
+from bot.language.which import facts_of
 
 KINDS = tuple(Settles)
 CHANGES = frozenset({Settles.CONFIRM, Settles.AMEND, Settles.ANSWER})
@@ -33,44 +38,12 @@ _LETTERS = dict(zip(MarkKind, "NBEDPTHLXI", strict=True))
 _LATIN_OR_PICTURE = phrase("[A-Za-z]+|[\u2190-\u2bff\U0001f000-\U0001faff]")
 _LENGTHS = (2, 4, 7, 11, 17, 26, 40)
 
-_ASKED_FOR: tuple[tuple[re.Pattern[str], tuple[str, ...], str], ...] = (
-    (phrase("应到(?!、实到).{0,3}几|应到、实到"), ("due",), "X"),
-    (phrase("实到.{0,3}几|几人"), ("present",), "X"),
-    (phrase("谁没到|没到的|没来的|缺席的|谁缺席"), ("absent",), "N"),
-    (phrase("谁请假|请假的(?!原因)"), ("leave",), "N"),
-    (phrase("没交|未交"), ("unpaid",), "N"),
-    (phrase("主持"), ("chair",), "N"),
-    (phrase("记录人|谁记录"), ("recorder",), "N"),
-    (phrase("主讲|谁讲"), ("lecturer",), "N"),
-    (phrase("谁|哪一?位"), ("name", "names"), "N"),
-    (phrase("哪一?天|什么时候|哪一?次|哪一?场|几号|日期|哪天"), ("date", "to", "until"), "D"),
-    (phrase("几点"), ("time",), "H"),
-    (phrase("多久|多长|几天|几个?小时|几个?学时"), ("minutes", "days"), "L"),
-    (phrase("哪一?个支部"), ("branch",), "B"),
-    (phrase("小组"), ("group",), "X"),
-    (phrase("哪一?[条项]|编号"), ("item",), "I"),
-    (phrase("哪一?[级档]|程度"), ("severity",), ""),
-    (phrase("几星|哪一?星"), ("star",), "X"),
-    (phrase("几分"), ("points",), "X"),
-    (phrase("哪项|什么会|哪个会|什么活动"), ("event",), "E"),
-    (phrase("哪个月|几月"), ("period",), "P"),
-    (phrase("原因|理由|异议"), ("reason", "note"), ""),
-    (phrase("哪里|什么地方|地点"), ("place",), ""),
-    (phrase("什么问题"), ("text",), ""),
-    (phrase("补什么|说明"), ("note",), ""),
-    (phrase("内容|学了?什么|什么题|题目|主题|名称"), ("topic",), ""),
-)
-"""Words of a question, the slots they ask for, and the mark that would answer them."""
-
-
-def wanted(question: str) -> list[str]:
-    """The slots that a question asks for, in its order of importance."""
-    return [slot for words, slots, _ in _ASKED_FOR if words.search(question) for slot in slots]
-
 
 def settles(text: str, said: Said, understanding: Understanding, waiting: Waiting) -> Settles:
     """The most likely of the six."""
-    return decided(tuple(features(text, said, understanding, waiting)), _table(), SCALE, waiting)
+    return decided(
+        tuple(dict.fromkeys(features(text, said, understanding, waiting))), _table(), SCALE, waiting
+    )
 
 
 def decided(
@@ -93,7 +66,10 @@ def _as_asked(waiting: Waiting) -> Settles:
     if not waiting.question:
         return Settles.AMEND
     asks_for_something = waiting.choices or waiting.fills or waiting.name_into or wanted(waiting.question)
-    return Settles.ANSWER if asks_for_something else Settles.CONFIRM
+    return Settles.ANSWER if asks_for_something or _OPEN.search(waiting.question) else Settles.CONFIRM
+
+
+_OPEN = phrase("[几哪谁啥]|什么|多少|核对")
 
 
 def features(words: str, said: Said, understanding: Understanding, waiting: Waiting) -> Iterator[str]:
@@ -113,11 +89,40 @@ def features(words: str, said: Said, understanding: Understanding, waiting: Wait
     yield f" for {waiting.readings[0].intent.value}"
     letters = {letter.upper() for letter in text if letter.isascii() and letter.isalpha()}
     yield from (f" {mode}has {letter}" for letter in sorted(letters & set(_LETTERS.values())))
-    for question, _, letter in _ASKED_FOR:
+    for question, _, letter in ASKED_FOR:
         if waiting.question and question.search(waiting.question):
             yield f" asked {letter}" + (" given" if letter in letters else "")
     if chosen(said.words, waiting) is not None:
         yield " chosen"
+    yield from (f" {manner}" for manner in facts_of(said) if manner in _MANNERS)
+    yield from (f" {mode}{fact}" for fact in _tried_on(said, waiting, size))
+    clauses = _CLAUSE.findall(text)
+    if len(clauses) > 1:
+        yield from (f" is {clause}" for clause in (clauses[0], clauses[-1]) if len(clause) <= SHORT)
+
+
+_MANNERS = frozenset(
+    {"supposes", "denies", "forwarded", "held back", "other business", "polite", "addressed", "draft", "quoted", "makes sure", "laughs", "told"}
+)  # fmt: skip
+"""Facts that show whether it is meant, and for whom."""
+_CLAUSE = phrase("[^^$，。；！？~ ]+")
+
+
+def _tried_on(said: Said, waiting: Waiting, size: int) -> Iterator[str]:
+    """What would become of what waits if the message were about it."""
+    how = Settles.ANSWER if waiting.question else Settles.AMEND
+    after = with_changes(how, replace(said, questions=[]), waiting).readings
+    changed = {
+        slot: "changes" if slot in before.slots else "adds"
+        for before, now in zip(waiting.readings, after, strict=False)
+        for slot, value in now.slots.items()
+        if value != before.slots.get(slot)
+    }
+    yield from (f"{way} {slot}" for slot, way in changed.items())
+    ways = sorted({way for slot, way in changed.items() if slot not in FREE}) or ["leaves it"]
+    yield from (fact for way in ways for fact in (way, f"{way} {size}"))
+    if (changed.keys() - FREE.keys()) & set(wanted(waiting.question)):
+        yield "gives what is asked"
 
 
 _OF_ONESELF = phrase("(?<![帮给跟让替向和])(?:我|本人)(?![们组庭])")
@@ -176,65 +181,6 @@ def _single(names: object) -> str:
 
 _HE = phrase("(?<!其)[他她](?!们)")
 _ON_LEAVE = phrase(f"{LEAVE}|{REASON}")
-
-
-def offered(text: str, waiting: Waiting) -> int | None:
-    """The choice whose label was tapped or typed, word for word."""
-    words = text.strip(" 。.，,")
-    return next((at for at, choice in enumerate(waiting.choices) if choice.label == words), None)
-
-
-def chosen(words: str, waiting: Waiting) -> int | None:
-    """Which of the choices is meant: by its number, its place, its label or a part that only it has."""
-    labels = [choice.label for choice in waiting.choices]
-    bare = unicodedata.normalize("NFKC", words).strip(" 。.，,！!~～吧呀啊的呢嘛")
-    number = re.fullmatch("(?:第|选|就)?([0-9]|[一二三四五六])(?:个|号|条|项)?", bare)
-    if number is not None:
-        place = int(number[1]) if number[1].isdecimal() else "一二三四五六".index(number[1]) + 1
-        of_its_own = [at for at, label in enumerate(labels) if re.match(rf"{number[1]}(?!\d)", label)]
-        return of_its_own[0] if len(of_its_own) == 1 else place - 1 if place <= len(labels) else None
-    for pattern, at in _PLACES:
-        if len(labels) > 1 and pattern.search(bare):
-            return at if at >= 0 else len(labels) + at
-    fitting = [at for at, label in enumerate(labels) if label in bare or (len(bare) > 1 and bare in label)]
-    if len(fitting) == 1:
-        return fitting[0]
-    return _by_its_own_words(bare, labels)
-
-
-_PLACES = (
-    (phrase("^(?:选|就)?(?:前面?|头一?|上面)(?:那|这)?(?:个|条|位|场)"), 0),
-    (phrase("^(?:选|就)?中间(?:那|这)?(?:个|条|位|场)"), 1),
-    (phrase("^(?:选|就)?(?:后面?|最后|末尾|下面)(?:那|这)?一?(?:个|条|位|场)"), -1),
-)
-
-
-_ANOTHER_DAY = phrase("(?:上上?|下下?|这|本)个?(?:周|星期|礼拜)[一二三四五六日天]?|[今明昨前后]天")
-
-
-def _by_its_own_words(words: str, labels: Sequence[str]) -> int | None:
-    """谈话那个: the one label that shares two characters, or a name's one, with what was said.
-
-    上周五 is a day, and none of 周五学习.
-    """
-    words = _ANOTHER_DAY.sub("", words)
-    shared = [
-        max(
-            (
-                size
-                for size in (3, 2)
-                for at in range(len(label) - size + 1)
-                if label[at : at + size] in words
-            ),
-            default=0,
-        )
-        for label in labels
-    ]
-    best = max(shared, default=0)
-    if best and shared.count(best) == 1:
-        return shared.index(best)
-    single = [at for at, label in enumerate(labels) if len(words) == 1 and words in label]
-    return single[0] if len(single) == 1 else None
 
 
 def _relative(said: Said, waiting: Waiting) -> str:

@@ -166,7 +166,7 @@ FILLS: Mapping[Intent, Fill] = {
     Intent.CANCEL_MEETING: _each(leave.each_event, changes.called_off),
     Intent.AMEND: _changed,
     Intent.REVOKE: lambda said: [revoking.revoke(said)],
-    Intent.LOG_TALK: _by_clause(activities.talk, f"{DAY}.*{NAME}.*[谈聊]"),
+    Intent.LOG_TALK: _by_clause(activities.talk, f"{DAY}(?:.*{NAME}.*[谈聊]|[是跟和找与 ]?(?:{NAME}[、和]?)+$)"),
     Intent.LOG_ACTIVITY: lambda said: [one for part in each_dated_length(said) for one in activities.activity(part)],
     Intent.LOG_DUES: _by_clause(activities.dues, f"{PERIOD}.*[齐差]"),
     Intent.LOG_ROOM: registers.room,
@@ -216,6 +216,14 @@ OF_ITEMS = frozenset(
 """Of these 2号 is an item, not a day."""
 
 
+_OF_BRANCHES = frozenset(
+    {
+        Intent.ADD_FINDING, Intent.GRADE, Intent.OPEN_INSPECTION, Intent.NOTIFY, Intent.QUERY_STANDING, Intent.QUERY_GAP,
+        Intent.QUERY_WHAT_IF, Intent.QUERY_TERM, Intent.QUERY_MISSING, Intent.QUERY_ITEMS,
+    }
+)  # fmt: skip
+"""Of these 立案庭 is a branch, not a place."""
+
 NAMES_ITEMS = OF_ITEMS | {Intent.APPROVE, Intent.REFUSE, Intent.ATTACH, Intent.NOTIFY}
 
 
@@ -223,4 +231,5 @@ def fill(said: Said, intent: Intent) -> list[Reading]:
     """The readings of a sentence that is about this; none for what is about nothing."""
     if intent not in FILLS:
         return []
+    said = said.with_departments() if intent in _OF_BRANCHES else said
     return list(FILLS[intent](said if intent in NAMES_ITEMS else as_days(said)))

@@ -12,6 +12,7 @@ from bot.domain.standard import Standard
 from bot.language.branches import BranchNames
 from bot.language.card_changes import complete, only_new_values, with_changes
 from bot.language.card_matters import changes_it, is_another_meeting, still_wanted
+from bot.language.choosing import chosen, offered
 from bot.language.corrections import as_corrected
 from bot.language.dates import mark_dates
 from bot.language.events import mark_events
@@ -44,18 +45,18 @@ from bot.language.names import Directory
 from bot.language.normalise import as_meant, as_restarted, clean, without_pictures
 from bot.language.numbers import mark_numbers
 from bot.language.offering import guesses, picked, taken
-from bot.language.plain_answers import plainly, several
+from bot.language.plain_answers import nods, plainly, several, wants_time
 from bot.language.resolving import without_outcome
 from bot.language.said import Said, reading
 from bot.language.secrecy import must_not_enter
-from bot.language.settling import chosen, offered, settles, tells_who_came
+from bot.language.settling import settles, tells_who_came
 from bot.language.subjects import Subjects
 from bot.language.tables import as_sentences
 from bot.language.talk import settled
 from bot.language.taught import Taught
 from bot.language.telling import asks_for_notice, with_notice
 from bot.language.topics import take_topic
-from bot.language.which import likely
+from bot.language.which import facts_of, likely
 
 REFRAIN, REFRAINS = 20, 2_000
 """So many characters may be said by many alike, and so many readings of them are remembered."""
@@ -206,6 +207,8 @@ class Reader:
             first = waiting.readings[0]
             meant = [{**first.slots, **waiting.choices[place].slots} for place in places]
             return Settled(Settles.ANSWER, tuple(Reading(first.intent, slots) for slots in meant))
+        if nods(text, waiting):
+            return Settled(Settles.CONFIRM, waiting.readings)
         whole = self.whole(text, speaker, at)
         who_came = tells_who_came(whole, waiting)
         if who_came is not None:
@@ -223,14 +226,18 @@ class Reader:
         how = plainly(settles(text, said, alone, waiting), said, waiting)
         if how in (Settles.ASIDE, Settles.CONFIRM) and only_new_values(whole, waiting):
             how = Settles.AMEND
-        if (how is Settles.ANSWER and _says_it_again(alone, waiting)) or is_another_meeting(
+        if (how is Settles.ANSWER and _says_it_again(said, alone, waiting)) or is_another_meeting(
             said, alone, waiting
         ):
             how = Settles.NEW
         to_an_offer = picked(text, how, alone, waiting, said.branch)
         if to_an_offer is not None:
             return to_an_offer
-        if how is Settles.NEW or (how is Settles.ASIDE and _only_reads(alone)):
+        if how in (Settles.NEW, Settles.ASIDE) and wants_time(said):
+            return Settled(Settles.ASIDE)
+        if how is Settles.NEW or (
+            how is Settles.ASIDE and _only_reads(alone) and "addressed" not in facts_of(said)
+        ):
             return Settled(Settles.NEW, alone.readings, alone.asked)
         if how is Settles.CONFIRM:
             return Settled(how, waiting.readings)
@@ -294,6 +301,7 @@ class Reader:
             at,
             self._calendar,
             self._subjects,
+            self._branches,
             source,
             marks.plain(text),
         )
@@ -326,17 +334,20 @@ def _only_reads(alone: Understanding) -> bool:
     return alone.asked is None and all(one.intent.value.startswith("query_") for one in alone.readings)
 
 
-def _says_it_again(alone: Understanding, waiting: Waiting) -> bool:
-    """今天的学习我看完了，两小时, where it was asked which study was made up for: the whole matter, with all it needs."""
-    same = [one.intent for one in alone.readings] == [one.intent for one in waiting.readings]
-    return (
-        same
-        and alone.asked is None
-        and all(
-            set(before.slots) <= set(now.slots)
-            for before, now in zip(waiting.readings, alone.readings, strict=True)
-        )
+def _says_it_again(said: Said, alone: Understanding, waiting: Waiting) -> bool:
+    """今天的学习我看完了，两小时, where it was asked which study was made up for: the whole matter, and more than an answer."""
+    if alone.asked is not None or [one.intent for one in alone.readings] != [
+        one.intent for one in waiting.readings
+    ]:
+        return False
+    answered = with_changes(Settles.ANSWER, replace(said, questions=[]), waiting).readings
+    if any("date" in one.slots for one in waiting.readings) and not said.names_a_day():
+        return False  # on its own it would be of today
+    whole = all(
+        set(before.slots) <= set(now.slots)
+        for before, now in zip(waiting.readings, alone.readings, strict=True)
     )
+    return whole and answered != alone.readings
 
 
 def _found(readings: Sequence[Reading], whole: Said) -> Understanding:

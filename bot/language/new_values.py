@@ -1,0 +1,88 @@
+"""九点太晚了，八点半吧: whoever corrects a card often repeats what is wrong. What the card says already is no new value."""
+
+import re
+from collections.abc import Callable
+
+from bot.language.changes import without_old_values
+from bot.language.days import Tense
+from bot.language.intents import Slots
+from bot.language.marks import BRANCH, DAY, EVENT, LENGTH, PERIOD, TIME
+from bot.language.phrase import phrase
+from bot.language.said import Said
+from bot.language.topics import place
+
+_CLAUSE = phrase("[^，。；！？\n ]+")
+_A_STRETCH = phrase(f"{DAY}(?:请到|[到至和跟、~-])?{DAY}")
+
+
+def what_is_new(said: Said, card: Slots) -> Said:
+    """The message without the values that it calls wrong, or repeats beside others of their kind."""
+    text = without_old_values(said.text)
+    for kind, is_known in _KNOWN:
+        marks = re.findall(kind, _A_STRETCH.sub("", text))
+        old = [mark for mark in marks if is_known(said.part(mark), card)] if len(marks) > 1 else []
+        for mark in old if len(old) < len(marks) else ():
+            text = text.replace(mark, "")
+    return said.part(text)
+
+
+def _is_the_day(one: Said, card: Slots) -> bool:
+    days = {str(one.glance(tense)) for tense in Tense}
+    return any(card.get(slot) in days for slot in ("date", "to", "until", "due_on"))
+
+
+def _is_the_term(one: Said, card: Slots) -> bool:
+    length = one.length()
+    if length is None:
+        return _is_the_day(one, card)
+    return bool(length.minutes == card.get("minutes", 0) or length.days == card.get("days", 0))
+
+
+_KNOWN: tuple[tuple[str, Callable[[Said, Slots], bool]], ...] = (
+    (f"{DAY}|{LENGTH}", _is_the_term),
+    (TIME, lambda one, card: any(time.at == card.get("time") for time in one.values(TIME))),
+    (PERIOD, lambda one, card: one.span(Tense.PAST) == card.get("period")),
+    (f"{EVENT}(?!.*(?:题|内容|议|研究|讨论))", lambda one, card: one.event_code() == card.get("event")),
+    (BRANCH, lambda one, card: one.branch_name() == card.get("branch")),
+)
+
+_ELSEWHERE = phrase(
+    "[挪改移换](?:到|至|在|去|成|为|用)?(?P<to>[^，。；\n ]{1,16}(?:[室厅馆堂园楼院]|法庭|门口|中心|广场|基地|旧址|社区))"
+)
+
+
+def new_place(said: Said, card: Slots) -> str | None:
+    """三楼被占了，换到调解室: where it is moved to, else the first place that the card does not name."""
+    moved = _ELSEWHERE.search(said.text)
+    if moved is not None and not re.search(f"{DAY}|{TIME}", moved["to"]):
+        return said.plain(moved["to"])
+    named = (place(said), *(place(said.part(clause)) for clause in _CLAUSE.findall(said.text)))
+    return next((one for one in named if one is not None and one not in str(card.get("place", ""))), None)
+
+
+_SHIFTED = phrase(
+    f"(?:(?P<sooner>提[前早]|往前[提挪]?|早)|推[迟后]?|往后[推挪延]?|延后|晚)个?(?P<by>{LENGTH})"
+)
+
+
+def new_time(said: Said, card: Slots) -> str | None:
+    """The hour that is said, or that of the card 推后半小时."""
+    time, shifted = said.time(), _SHIFTED.search(said.text)
+    if time is not None:
+        return time.at
+    if shifted is None or "time" not in card:
+        return None
+    by = said.marks.value(shifted["by"])
+    hour, minute = map(int, card["time"].split(":"))
+    hour, minute = divmod(60 * hour + minute + (by.minutes or 0) * (-1 if shifted["sooner"] else 1), 60)
+    return f"{hour:02}:{minute:02}" if not by.days and 0 <= hour < 24 else None
+
+
+_IS_ANOTHER = phrase(
+    f"(?:^|[，。 ]|这[回次个]|[开上搞办]的|其实)(?:而?是|算|应该?[是算]|[改记登][成为]|换成)(?:开|上|搞)?{EVENT}"
+)
+
+
+def new_event(said: Said, card: Slots) -> str | None:
+    """不是民主评议，是支委会: another kind only where it is said to be one."""
+    return said.event_code() if "event" not in card or said.has(_IS_ANOTHER) else None
