@@ -29,7 +29,7 @@ def main() -> None:
                     lab,
                     "xulixin",
                     "/board%23stars",
-                    {"width": width, "height": 800},
+                    {"width": width, "height": 880},
                     f"stars-{width}",
                 )
         browser.close()
