@@ -24,7 +24,7 @@ _ANSWERED_BY = {
 """The marks that answer a question for these slots."""
 _BESIDE_IT = phrase("[，。 ！、的是就吧啊那呀哦]|支部|我说|同志|应该|[这那]个")
 _NO_YES = phrase(
-    "(?:没|没有|别|莫|不要|不用)(?:让|叫|要|说过?|给我|帮我|你)*(?:登|记(?!错))|(?<!没问题)[吗么][？?]?$|[？?]$|(?<![不别])(?<!不用)[改换][成为到]|确认不了|(?:不能|没法|[先暂][不别])确认"
+    "(?:没|没有|别|莫|不要|不用)(?:让|叫|要|说过?|给我|帮我|你)*(?:登|记(?!错))|(?<!没问题)[吗么][？?]?$|[？?]$|(?<![不别])(?<!不用)[改换][成为到]|确认不了|(?:一下|了|完|会儿?|后)再(?:确认|登|说)|(?:不能|没法|[先暂][不别])确认"
 )
 """刚才那个没登记吧, 我没让你登记."""
 _YES = phrase(
@@ -98,6 +98,16 @@ _NODS = phrase("(?:[👌👍✅✔√🆗]\ufe0f? ?)+")
 def wants_time(said: Said) -> bool:
     """等我两分钟, 我先问问崔浩请没请假: the question in it is not put to the bot."""
     return _WILL_FIND_OUT.search(said.words) is not None
+
+
+def is_for_an_outsider(said: Said) -> bool:
+    """王律师，开庭改到26号了: typed into the wrong chat, whatever days and numbers it holds."""
+    return _TO_AN_OUTSIDER.match(said.text) is not None
+
+
+_TO_AN_OUTSIDER = phrase(
+    "(?:[\u4e00-\u9fff]{1,2}(?:律师|大夫|医生|教练|师傅|经理)|房东|老婆|老公|[爸妈]{1,2})(?:[您你]好)?[，： ]."
+)
 
 
 def _spares_some(said: Said, waiting: Waiting) -> bool:

@@ -45,7 +45,7 @@ from bot.language.names import Directory
 from bot.language.normalise import as_meant, as_restarted, clean, without_pictures
 from bot.language.numbers import mark_numbers
 from bot.language.offering import guesses, picked, taken
-from bot.language.plain_answers import nods, plainly, several, wants_time
+from bot.language.plain_answers import is_for_an_outsider, nods, plainly, several, wants_time
 from bot.language.resolving import without_outcome
 from bot.language.said import Said, reading
 from bot.language.secrecy import must_not_enter
@@ -210,6 +210,8 @@ class Reader:
         if nods(text, waiting):
             return Settled(Settles.CONFIRM, waiting.readings)
         whole = self.whole(text, speaker, at)
+        if is_for_an_outsider(whole):
+            return Settled(Settles.ASIDE)
         who_came = tells_who_came(whole, waiting)
         if who_came is not None:
             return with_changes(Settles.AMEND, self.marked(who_came, speaker, at), waiting)

@@ -5,7 +5,7 @@ from datetime import datetime
 import pytest
 
 from bot.ground.clock import ZONE
-from bot.language.intents import Intent, Reading, Slots, Waiting
+from bot.language.intents import Intent, Reading, Settles, Slots, Waiting
 from learning.examples import reader, roster
 
 AT = datetime(2026, 11, 23, 16, 40, tzinfo=ZONE)
@@ -41,3 +41,8 @@ def test_only_what_is_new_changes(card: Reading, text: str, changed: Slots) -> N
 def test_a_department_names_its_branch() -> None:
     read = reader().read("民三庭过了期限还没改的是哪几条", roster().named("许立新")[0], AT)
     assert read.readings[0].slots["branch"] == "第五党支部"
+
+
+@pytest.mark.parametrize("text", ["王律师，开庭改到26号上午十点了", "我跟记录本核对一下再确认"])
+def test_what_is_for_another_or_for_later_leaves_the_card_waiting(text: str) -> None:
+    assert reader().settle(text, roster().named("张华")[0], AT, Waiting((PLAN,))).how is Settles.ASIDE
