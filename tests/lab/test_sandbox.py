@@ -6,6 +6,7 @@ import time
 import urllib.request
 from collections.abc import Iterator
 from pathlib import Path
+from urllib.error import HTTPError
 
 import pytest
 from playwright.sync_api import Page, expect, sync_playwright
@@ -65,6 +66,7 @@ def test_some_are_on_another_platform_and_in_a_group_there(sandbox: str) -> None
 def test_a_second_organ_lives_on_dingtalk_alone_and_knows_nothing_of_the_first(sandbox: str) -> None:
     with urllib.request.urlopen(sandbox) as page:
         (district,) = re.findall('href="([^"]+)">换到示例区人民法院', page.read().decode())
+    district = district.replace("localhost", "127.0.0.1")  # browsers know the name; a bare machine may not
     for account, said, answered in (
         ("shuwan", "签到", "签到成功"),
         ("jihaibo", "我们几分", "审判党支部"),
@@ -77,8 +79,9 @@ def test_a_second_organ_lives_on_dingtalk_alone_and_knows_nothing_of_the_first(s
     until_shown(district, "jihaibo", "dingtalk/", "1号")
 
     assert "签到成功" in answers(sandbox, "zhangming", "签到")[0]
-    answers(district, "zhangming", "签到", "dingtalk/")
-    until_shown(district, "zhangming", "dingtalk/", "名册")
+    with pytest.raises(HTTPError, match="403") as refused:
+        urllib.request.urlopen(district.replace("/lab", "/login/demo?account=zhangming"))
+    refused.value.close()
 
 
 def test_a_group_that_no_notice_would_reach_is_not_bound(sandbox: str) -> None:
