@@ -76,8 +76,8 @@ def filled(said: Said, reading: Reading, wanted: Iterable[str] = ()) -> Reading:
     told: Values = {}
     for take in _TAKES.get(reading.intent, ()):
         told |= take(new, {**reading.slots, **told})
-    if reading.intent is Intent.LEAVE and "name" in (*asked_for, *reading.slots):
-        told |= _person(new, reading.slots)
+    if reading.intent is Intent.LEAVE and "name" in asked_for:
+        told |= _person(new, {})
     if "item" in asked_for:
         told = _item(new, {}) or told
     if reading.intent is Intent.LEAVE and "reason" in asked_for and (why := reason(new)) is not None:
@@ -269,8 +269,8 @@ _SPARED = phrase(
 )
 
 
-def _person(said: Said, slots: Slots) -> Values:
-    named = [one for one in said.named() if one != said.speaker and one.name != slots.get("name")]
+def _person(said: Said, _: Slots) -> Values:
+    named = [one for one in said.named() if one != said.speaker]
     return {"name": named[0].name} if named else {}
 
 
