@@ -23,11 +23,14 @@ from bot.commands.common import (
 )
 from bot.commands.running import running
 from bot.config import ConfigFaults, Settings, load
+from bot.config.platforms import ACCOUNT_COLUMNS, TITLES
+from bot.domain.people import Roster
 from bot.ground.clock import wall_clock
 from bot.ground.diagnosis import Diagnosis, State
 from bot.ground.logs import set_up_logging
 from bot.platforms.setup import Surroundings, check_of, enabled_sections, mend
 
+NAMED = 5
 MARKS = {State.OK: "通过", State.WARN: "警告", State.FAIL: "失败"}
 
 
@@ -90,11 +93,27 @@ async def _steps(settings: Settings, config: Path, *, offline: bool) -> AsyncIte
     sections = enabled_sections(settings)
     if not sections:
         yield Diagnosis("平台", State.WARN, "还没有接通企业微信等平台", "请执行 fivestar init")
-    for name, section in sections.items() if not offline else ():
-        people = {person.account_on(name): person.name for person in roster.people}
-        if check := check_of(name):
+    for name, section in sections.items():
+        people = {account: person.name for account, person in roster.accounts(name).items()}
+        if len(people) < len(roster.people):
+            yield _left_out(roster, name)
+        if not offline and (check := check_of(name)):
             async for one in check(section, Surroundings(settings.server.public_url, people, wall_clock)):
                 yield one
+
+
+def _left_out(roster: Roster, platform: str) -> Diagnosis:
+    """Who is not recognised there: in order on a second platform, which not everybody uses."""
+    known = {person.account for person in roster.accounts(platform).values()}
+    others = [person.name for person in roster.people if person.account not in known]
+    who = "、".join(others[:NAMED]) + (f"等{len(others)}人" if len(others) > NAMED else "")
+    title, column = TITLES[platform], ACCOUNT_COLUMNS[platform]
+    return Diagnosis(
+        f"谁能用{title}",
+        State.WARN if platform == roster.home else State.OK,
+        f"{len(known)}人能用；{who}没有自己的{column}，在{title}里认不出",
+        f"他们也要用{title}的话，请在名册的“{column}”一列填好后重新导入",
+    )
 
 
 def _plain(one: Diagnosis) -> dict[str, str]:

@@ -13,6 +13,7 @@ from datetime import datetime, timedelta
 from bot.chat import Address, Limits, Postman, TemporaryTrouble, Undeliverable
 from bot.delivery import allowance
 from bot.delivery.alerts import raise_alert
+from bot.delivery.forwarding import can_go, forward
 from bot.delivery.limits import next_free
 from bot.delivery.recorder import Recorder
 from bot.ground.clock import Clock
@@ -101,13 +102,10 @@ class Courier:
         ready: list[Promise] = []
         fresh: list[tuple[Promise, str]] = []
         for promise in claimed:
-            postman = self._postmen.get(promise.to.platform)
-            if postman is None:  # this process does not serve it; another one may, or the configuration will
-                work.promises.held_back(promise, work.at + NOT_SERVED)
+            if not can_go(work, promise.to, self._postmen):
+                forward(work, promise, self._postmen)
                 continue
-            if postman.limits.known_only and not work.chats.is_open(promise.to):
-                work.promises.wait_for(promise)
-                continue
+            postman = self._postmen[promise.to.platform]
             free = self._free(work, promise, postman.limits)
             if free > work.at:
                 work.promises.held_back(promise, free)
@@ -191,7 +189,6 @@ class Courier:
         return now + wait
 
 
-NOT_SERVED = timedelta(minutes=5)
 LONGEST_PAUSE = timedelta(minutes=10)
 """A pause that seems longer than this was set by a clock that has been put back since."""
 

@@ -10,7 +10,7 @@ import logging
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 
 from bot.chat import Address, PlatformTrouble, Postman, Reply
-from bot.domain.people import Person, Role
+from bot.domain.people import Person, Role, Roster
 from bot.ground.diagnosis import Diagnosis, State
 from bot.store import Store, Work
 from bot.store.trouble import FULL, Words, trouble_of
@@ -90,12 +90,13 @@ class Watch:
         """
         work.leases.take("watch", "watch", EVERY_S)
         return [
-            list(dict.fromkeys([work.people.reach(admin), *self._accounts(admin)]))
+            list(dict.fromkeys([work.people.reach(admin), *self._accounts(work.people.roster(), admin)]))
             for admin in work.people.roster().holders(Role.SYSADMIN)
         ]
 
-    def _accounts(self, admin: Person) -> list[Address]:
-        return [Address(name, admin.account_on(name)) for name in self._postmen]
+    def _accounts(self, roster: Roster, admin: Person) -> list[Address]:
+        ways = (Address(name, admin.account_on(name)) for name in self._postmen)
+        return [way for way in ways if roster.at(way.platform, way.user) is admin]
 
     async def _tell(self, what: str, one: Diagnosis) -> None:
         for addresses in self._admins:

@@ -1,7 +1,7 @@
 """Branches and their people, as they stand on a day [members 1, 2, 3]."""
 
 from collections.abc import Iterable, Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date
 from enum import StrEnum
 from functools import cached_property
@@ -177,11 +177,15 @@ class Saying:
 
 @dataclass(frozen=True)
 class Roster:
-    """All branches and people of the organ, in roster order, and what the organ taught of how they speak."""
+    """All branches and people of the organ, in roster order, and what the organ taught of how they speak.
+
+    `home` is the platform whose accounts stand in the column 账号.
+    """
 
     branches: tuple[Branch, ...] = ()
     people: tuple[Person, ...] = ()
     sayings: tuple[Saying, ...] = ()
+    home: str = field(default="", compare=False)
 
     @cached_property
     def _by_account(self) -> dict[str, Person]:
@@ -231,10 +235,18 @@ class Roster:
     def at(self, platform: str, account: str) -> Person | None:
         """Who has this account on a platform.
 
-        Where the roster names accounts of a platform only those count there: another person's account may look like one's own.
+        Where the roster names accounts of a second platform only those count there: a stranger's may look like one's own.
         """
         there = self._elsewhere.get(platform)
-        return self.person(account) if there is None else there.get(account.lower())
+        if there is None:
+            return self.person(account)
+        own = self.person(account) if platform == self.home else None
+        return there.get(account.lower(), own if own and platform not in dict(own.elsewhere) else None)
+
+    def accounts(self, platform: str) -> dict[str, Person]:
+        """Everybody who is recognised on a platform, by his account there."""
+        known = ((person.account_on(platform), person) for person in self.people)
+        return {account: person for account, person in known if self.at(platform, account) is person}
 
     def branch(self, name: str) -> Branch | None:
         """The branch of that 支部名称 or 简称."""

@@ -85,11 +85,11 @@ class People:
 
     def reach(self, person: Person) -> Address:
         """Where somebody is written to: on the platform that he himself uses."""
-        return contacts.reach(self._work, person, self._cache.home)
+        return contacts.reach(self._work, person)
 
     def meet(self, person: Person, address: Address) -> None:
         """He spoke to us there: that is where he is reached from now on."""
-        contacts.meet(self._work, person, address, self._cache.home)
+        contacts.meet(self._work, person, address)
 
     def save(self, new: Roster) -> Saved:
         """Bring the roster up to date by account and branch name. Nobody is removed, nothing is duplicated."""
@@ -265,7 +265,9 @@ class People:
         ]
         return Known(
             version=version,
-            roster=Roster(tuple(read_branches.values()), tuple(people), self._work.sayings.in_use()),
+            roster=Roster(
+                tuple(read_branches.values()), tuple(people), self._work.sayings.in_use(), self._cache.home
+            ),
             branch_ids={branch.name: branch.id for branch in read_branches.values()},
             branch_names={branch.id: branch.name for branch in read_branches.values()},
             member_ids={person.account: person.id for person in people},

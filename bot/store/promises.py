@@ -213,6 +213,12 @@ class Promises:
         again = self._work.at + timedelta(hours=12)
         self._set(promise, state="due", not_before=again, attempts=0, error=UNMET, lease_owner=None)
 
+    def forward(self, promise: Promise, to: Address) -> None:
+        """To the same person on another platform, for which it is rendered anew."""
+        anew = {"request": None, "attempts": 0, "error": None, "lease_owner": None, "lease_until": None}
+        self._set(promise, state="due", recipient=str(to), **anew)
+        self._work.promised = True
+
     def release(self, to: Address) -> None:
         """Somebody has written there: what waited for it goes out."""
         freed = self._work.connection.execute(

@@ -7,7 +7,7 @@ import sqlite3
 import sys
 from collections.abc import AsyncIterator, Callable
 from contextlib import closing
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Any
 
@@ -148,6 +148,24 @@ async def test_the_doctor_names_the_cure(
     lines = capsys.readouterr().out.splitlines()
     assert [line for line in lines if line.strip().startswith("→") and cure in line], lines
     assert "s" * 43 not in "".join(lines)
+
+
+async def test_the_doctor_says_who_is_not_recognised_on_the_second_platform(
+    installation: Installation, capsys: pytest.CaptureFixture[str]
+) -> None:
+    first = replace(MEMBERS.people[0], elsewhere=(("dingtalk", "d-1"),))
+    with closing(Store.open(installation.data_base, wall_clock)) as store:
+        store.run_now(lambda work: work.people.save(replace(MEMBERS, people=(first,))))
+    installation.document["dingtalk"] = {
+        "enabled": True,
+        "client_id": "ding0123456789abcdef",
+        "client_secret": "s" * 64,
+    }
+    installation.write()
+
+    await examine(installation.config, offline=True)
+
+    assert f"谁能用钉钉：1人能用；{MEMBERS.people[1].name}、" in capsys.readouterr().out
 
 
 async def test_a_full_disk(
