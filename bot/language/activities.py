@@ -113,6 +113,11 @@ def _activity(said: Said) -> list[Reading]:
     ]
 
 
+def kind_named(said: Said) -> str:
+    """Empty where none is."""
+    return _kind(said)[0] or ("training" if said.words == "培训" else "")
+
+
 def _kind(said: Said) -> tuple[str, re.Pattern[str]]:
     return next(((kind, words) for kind, words in _KINDS if words.search(said.words)), ("", _DID))
 
@@ -215,10 +220,11 @@ def read_talk(said: Said) -> list[Reading]:
 
 
 _NOT_YET = phrase(f"{NAME}(?:同志)?(?:(?:还|都|倒)*[没未]|放到|改天|下次)")
+_ONLY_WITH = phrase(f"只[跟和找与](?={NAME})")
 
 
 def talk(said: Said) -> list[Reading]:
-    people = _names(said.part(_NOT_YET.sub("", said.text)))
+    people = _names(said.part(_NOT_YET.sub("", _ONLY_WITH.split(said.text)[-1])))
     day = _done_on(said)
     if not people:
         said.ask(_with_whom())
@@ -248,7 +254,7 @@ _ALL_PAID = phrase(
     "|上交)|收缴完毕|交纳完毕|齐了|无欠缴|没有欠"
 )
 _UNPAID = phrase(
-    r"(?:没(?:有)?|未|不)(?:交|缴|收|上交|按时|齐|够)|欠|差|还有|还剩|除了?|除去|就剩|只剩|只差|拖|漏(?![登记录报])|缺|待交|未收"
+    r"(?:没(?:有)?|未|不)(?:交|缴|收|上交|按时|齐|够)|没(?:来得及|顾上)[交收]|欠|差|还有(?!.?[桩件]|.?个?事)|还剩|除了?|除去|就剩|只剩|只差|拖|漏(?![登记录报])|缺|待交|未收"
 )
 
 

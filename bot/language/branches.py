@@ -16,6 +16,7 @@ _BRANCH = phrase("(?:联合)?党?支部(?!书记|大会|委员|党员(?!活动|�
 _EVERY = phrase(
     "(?:全院|全机关)?(?:的)?(?P<which>还有(?:几|多少)个|哪些个?|哪几个|哪几家|哪个|几个|多少个?)?(?(which)"
     "|(?:各个?|所有的?|全部的?|全体|每个|每一个))党?支部"
+    rf"|[{CHINESE}\d]{{2,3}}个党?支部(?=全覆盖|全面|[全都]部?[查要])"
     rf"|全院(?:支部)?(?=[排得都的哪几谁])|全院党?支部|(?<![{CHINESE}\d庭局室队处心休干])党?支部(?=(?:都|还)?(?:有|是)(?:哪|几个|谁))"
 )
 """哪些支部 keeps its question word, or the sentence would no longer be seen to ask."""
@@ -24,6 +25,8 @@ _IN_A_ROW = phrase(
     f"(?<![周期拜{CHINESE}])[{CHINESE}]{{1,3}}(?=(?:[、和跟]第?[{CHINESE}]{{1,3}}){{1,6}}党?支部)"
 )
 """第十三、第十九党支部: the word is said once for all."""
+_IN_A_DATE = phrase(r"(?<=\d[./月])\d\d")
+"""7.17支部活动: the day, and no seventeenth branch."""
 _LONGEST = 12
 _NOT_BEFORE_ORDINAL = phrase("(?:[哪每这那另某第]|[这本上下]周|星期|礼拜)$")
 _CONCERNS = (
@@ -88,7 +91,7 @@ class BranchNames:
         done = 0
         for found in _BRANCH.finditer(text):
             start = self._stem_before(text, done, found.start(), "联合" in found[0])
-            if start is None:
+            if start is None or _IN_A_DATE.match(text, start):
                 continue
             stem = text[start : found.start()] + ("联合" if found[0].startswith("联合") else "")
             name = self._by_stem.get(stem) or self._by_stem[stem.removesuffix("联合")]

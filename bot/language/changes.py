@@ -10,6 +10,7 @@ from bot.language.intents import Intent, Reading
 from bot.language.marks import DAY, LENGTH, NAME, NUMBER, PART, TIME
 from bot.language.phrase import phrase
 from bot.language.reasons import reason
+from bot.language.restating import SHIFTED
 from bot.language.revoking import moment_of_logging
 from bot.language.said import FRIDAY, Said, reading
 from bot.language.times import Length, Time
@@ -19,23 +20,23 @@ _TO = phrase(
     "(?:[挪改移换串]|(?<![借抽])调|推迟|提前|延期|延后|顺延|推后|调整|变更|推|延|[提顺放排定](?=到))(?:期|开"
     f"|个时间)?(?:(?:到|至|为|成|在)了?[^，。；{DAY[1:-1]}]{{0,6}}?|了)?({DAY})"
 )
-_BY = phrase(rf"(?:推迟|延后|顺延|延期|往后推|推后|(?P<sooner>提前|往前提|前移))(?:了|个)?(?P<by>{LENGTH})")
-"""推迟一天: by how much instead of to when."""
 _OLD_VALUE = phrase(
-    "(?:不该(?:算|是|记)|不应(?:算|记)|不能?算|不是|并非|而不是|写成了?|登成了?|记成了?|报成了?|错写成|误写?成"
-    f"|误登?为)[^，。；不]{{1,14}}?(?=$|[，。；]|，?(?:而?是|应该?(?:是|为)|改))"
+    "(?:[别莫]|不要)[记写算]成?(?:缺席|请假|公务)|(?:不该(?:算|是|记)|不应(?:算|记)|不能?算|不是|并非|而不是|写成了?|登成了?|记成了?|报成了?|错写成|误写?成"
+    f"|误登?为)[^，。；不]{{1,14}}?(?=$|[，。；]|[， ]?(?:而?是|应该?(?:是|为)|改))"
     f"|原来(?:是|写的|登的)?[^，。；]{{1,10}}|(?:由|从)[^，。；]{{1,12}}?(?=改|更正|变更|调|换)"
     f"|(?:{LENGTH}|{NUMBER}|{DAY}|{TIME}) ?(?:→|->|=>)"
-    f"|哪里?有(?:{LENGTH}|{NUMBER})|[够算]不上(?:较重|严重)|{NUMBER}(?:个|人|名)?(?:=?改(?:成|为))(?={NUMBER})"
+    f"|哪里?有(?:{LENGTH}|{NUMBER})|(?:[够算]不上|不至于)(?:较重|严重)|{NUMBER}(?:个|人|名)?(?:=?改(?:成|为))(?={NUMBER})"
 )
-_NUMBER_ALONE = phrase(rf"(?:是|改成|改为|应该是?|应为|为)({NUMBER})(?=$|[，。；、 个名位人才吧了啊哈])")
+_NUMBER_ALONE = phrase(
+    rf"(?<!地点)(?<!{NUMBER})(?:是|改成?|改为|应该是?|应为|为)({NUMBER})(?=$|[，。；、 个名位人才吧了啊哈])"
+)
 
 
 def move(said: Said) -> Reading:
     """Which meeting, of which day, to when and where."""
     target = _TO.search(said.text)
     time = _new_time(said) or said.time()
-    by = _BY.search(said.text) if target is None else None
+    by = SHIFTED.search(said.text) if target is None else None
     to = said.resolve(said.marks.value(target[1]), Tense.FUTURE) if target else None
     planned = _planned_day(said, target[1] if target else "", to)
     to = in_that_week(said, said.marks.value(target[1]), planned, to) if target and planned else to
@@ -143,6 +144,16 @@ _COUNT_CHANGED = phrase(rf"(应到|实到|列席)(?:人数)?(?:应该?|要)?(?:�
 """支委会应到改成6: the label says which number is meant."""
 
 
+_IN_TRUTH = phrase(f"实[为系]|(?<=[，人])[系为](?={NAME})|[补订修纠]正为|更改为")
+"""As offices write it."""
+_SAID_OF_HIM = phrase(f"({NAME})([^{NAME[1:-1]}]*?)(?<!其)[他她](?!们)")
+
+
+def by_his_name(text: str) -> str:
+    """冤枉徐波了，他是病假: where one person is named, 他 is he."""
+    return _SAID_OF_HIM.sub(r"\2\1", text) if len(re.findall(NAME, text)) == 1 else text
+
+
 def without_old_values(text: str) -> str:
     """不是熊欣，是刘芳 → 是刘芳: what was wrong is no value."""
     return _OLD_VALUE.sub("，", text)
@@ -150,8 +161,12 @@ def without_old_values(text: str) -> str:
 
 def amend(said: Said) -> Reading | None:
     """The new values, and the record they are of; None where no value is said."""
+    said = said.part(_IN_TRUTH.sub("应为", said.text))
     new = said.part(without_old_values(said.text))
-    slots: dict[str, object] = {**_new_role(new), **attendance(new).slots}
+    slots: dict[str, object] = {
+        **_new_role(new),
+        **(attendance(new).slots or attendance(new.part(by_his_name(new.text))).slots),
+    }
     to = _new_date(new)
     there = came(new)
     if "leave" not in slots and new.has(_WAS_ON_LEAVE) and len(named := new.named()) == 1:
@@ -223,7 +238,7 @@ def _how_many(said: Said) -> str:
 
 
 _PLACE_CHANGED = phrase(
-    r"地[点方][^。；]{0,8}?(?:改成|改为|改到|应该?是|应为|换成|更正为|(?<!不)是)(?:在)?(?P<p>[^，。；\n]{1,20})"
+    r"地[点方儿][^。；]{0,8}?(?:改成|改为|改到|应该?是|应为|换成|更正为|(?<!不)是)(?:在)?(?P<p>[^，。；\n]{1,20})"
 )
 _GROUP_CHANGED = phrase(rf"(?:改成|改为|应该?是|应为|[，]是|更正为)第?({NUMBER})(?:党?小?组)")
 
@@ -241,7 +256,7 @@ def _new_group(said: Said) -> int | None:
 
 
 _ROLE_CHANGED = phrase(
-    f"(?P<role>主持|记录|主讲|授课|讲课|领学)[^。；]{{0,14}}?(?:应该?是|应为|改成|改为|换成|更正为|实际是|(?<!不)是"
+    f"(?P<role>主持|记录(?![^。；]*(?:主持|主讲))|主讲|授课|讲课|领学)[^。；]{{0,14}}?(?:应该?是|应为|改成|改为|改|换成?|更正为|实际是|(?<!不)是"
     f"|写成)({NAME})"
 )
 _ROLES = {"主持": "chair", "记录": "recorder"}
@@ -255,8 +270,8 @@ def _new_role(said: Said) -> dict[str, object]:
 
 
 _CAME = phrase(
-    rf"{NAME}(?:同志)?(?:(?:不是|没有?)(?:请假|缺席)，?[他她人]?|其实|实际上?|后[来头面]|最后|中途|开会前|刚|人|{DAY}|带病|也|都|是|已经?|改[成为]|[记算]成?)*"
-    "(?:(?:视频|线上|在线|远程)(?:方式)?(?:参加|参会|到会)|(?:从[^，。没]{1,4})?赶(?:回来|过来|来|到|上)|进?来[了的]|到了|到会了?|到场了?|在[场的]|参加了|没有?缺)"
+    rf"{NAME}(?:同志)?(?:(?:不是|没有?)(?:请假|缺席)，?[他她人]?|其实|实际上?|后[来头面]|最后|中途|开会前|刚|人|{DAY}|带病|[拄撑]着.{{1,2}}|也|都|是|已经?|改[成为]|[记算]成?)*"
+    "(?:(?:视频|线上|在线|远程)(?:方式)?(?:参加|参会|到会)|(?:从[^，。没]{1,4})?赶(?:回来|过来|来|到|上)|进?来[了的]|到了|到会了?|到场了?|在[场的呢]|参加了|没有?缺)"
 )
 
 

@@ -4,12 +4,13 @@ import re
 import unicodedata
 from collections.abc import Sequence
 
-from bot.language.intents import Waiting
+from bot.language.intents import NONE_OF_THESE, Waiting
 from bot.language.phrase import phrase
 
 ASKED_FOR: tuple[tuple[re.Pattern[str], tuple[str, ...], str], ...] = (
     (phrase("应到(?!、实到).{0,3}几|应到、实到"), ("due",), "X"),
-    (phrase("实到.{0,3}几|几人"), ("present",), "X"),
+    (phrase("实到.{0,3}(?:几|多少)|几人|到了(?:几|多少)"), ("present",), "X"),
+    (phrase("(?:到会|出勤|出席)情况(?!：)|核对人数"), ("present", "due"), "X"),
     (phrase("谁没到|没到的|没来的|缺席的|谁缺席"), ("absent",), "N"),
     (phrase("谁请假|请假的(?!原因)"), ("leave",), "N"),
     (phrase("没交|未交"), ("unpaid",), "N"),
@@ -17,7 +18,7 @@ ASKED_FOR: tuple[tuple[re.Pattern[str], tuple[str, ...], str], ...] = (
     (phrase("记录人|谁记录"), ("recorder",), "N"),
     (phrase("主讲|谁讲"), ("lecturer",), "N"),
     (phrase("谁|哪一?位"), ("name", "names"), "N"),
-    (phrase("哪一?天|什么时候|哪一?次|哪一?场|几号|日期|哪天"), ("date", "to", "until"), "D"),
+    (phrase("哪[一几]?天|什么时候|哪一?次|哪一?场|几号|日期|哪天"), ("date", "to", "until"), "D"),
     (phrase("几点"), ("time",), "H"),
     (phrase("多久|多长|几天|几个?小时|几个?学时"), ("minutes", "days"), "L"),
     (phrase("哪一?个支部"), ("branch",), "B"),
@@ -29,7 +30,9 @@ ASKED_FOR: tuple[tuple[re.Pattern[str], tuple[str, ...], str], ...] = (
     (phrase("几分"), ("points",), "X"),
     (phrase("哪项|什么会|哪个会|什么活动"), ("event",), "E"),
     (phrase("哪个月|几月"), ("period",), "P"),
-    (phrase("原因|理由|异议"), ("reason", "note"), ""),
+    (phrase("导出|哪一?份"), ("document",), ""),
+    (phrase("哪一?类"), ("activity",), ""),
+    (phrase("原因|理由|事由|异议"), ("reason", "note"), ""),
     (phrase("哪里|什么地方|地点|在哪|哪儿"), ("place",), ""),
     (phrase("什么问题"), ("text",), ""),
     (phrase("补什么|说明"), ("note",), ""),
@@ -53,14 +56,10 @@ def chosen(words: str, waiting: Waiting) -> int | None:
     """Which of the choices is meant: by its number, its place, its label or a part that only it has."""
     labels = [choice.label for choice in waiting.choices]
     bare = unicodedata.normalize("NFKC", words).strip(" 。.，,！!~～吧呀啊的呢嘛")
-    number = _BY_NUMBER.fullmatch(bare) or _AMID_WORDS.search(bare)
-    if number is not None:
-        place = int(number[1]) if number[1].isdecimal() else "一二三四五六".index(number[1]) + 1
-        of_its_own = [at for at, label in enumerate(labels) if re.match(rf"{number[1]}(?!\d)", label)]
-        return of_its_own[0] if len(of_its_own) == 1 else place - 1 if place <= len(labels) else None
-    for pattern, at in _PLACES:
-        if len(labels) > 1 and pattern.search(bare):
-            return at if at >= 0 else len(labels) + at
+    clauses = [one.rstrip("吧呀啊呢嘛呗哈噻") for one in _CLAUSES.split(bare) if not _TURNED_DOWN.search(one)]
+    pointed_at = next((at for one in (bare, *clauses) if (at := _pointed_at(one, labels)) is not None), None)
+    if pointed_at is not None or _BY_NUMBER.fullmatch(bare):
+        return pointed_at
     denied = _NOT_THAT.search(bare)
     if denied is not None and bare not in labels:
         wrong, right = chosen(denied[1], waiting), chosen(bare.replace(denied[0], "").strip(", "), waiting)
@@ -70,19 +69,40 @@ def chosen(words: str, waiting: Waiting) -> int | None:
     fitting = [at for at, label in enumerate(labels) if label in bare or (len(bare) > 1 and bare in label)]
     if len(fitting) == 1:
         return fitting[0]
+    if fitting and (
+        stressed := [at for at in fitting if re.search(f"(?<!不)是{re.escape(labels[at])}", bare)]
+    ):
+        return stressed[0]
     return _by_its_own_words(bare, labels)
 
 
-_BY_NUMBER = phrase("(?:第|选|就)?([0-9]|[一二三四五六])(?:个|号|条|项|[\ufe0f\u20e3]+)?")
+def _pointed_at(words: str, labels: Sequence[str]) -> int | None:
+    """By a number, which is a label's own before it is its place, or by where it stands."""
+    number = _BY_NUMBER.fullmatch(words) or _AMID_WORDS.search(words)
+    if number is not None:
+        place = int(number[1]) if number[1].isdecimal() else "一二三四五六".index(number[1]) + 1
+        of_its_own = [at for at, label in enumerate(labels) if re.match(rf"第?{number[1]}(?![\d月])", label)]
+        return of_its_own[0] if len(of_its_own) == 1 else place - 1 if 0 < place <= len(labels) else None
+    offered = [label for label in labels if label != NONE_OF_THESE.label]
+    return next((at % len(offered) for where, at in _PLACES if len(offered) > 1 and where.match(words)), None)
+
+
+_CLAUSES = phrase("[,。;!~ ]+")
+_TURNED_DOWN = phrase("[不没莫别]|还差")
+
+_BY_NUMBER = phrase("(?:第|选|就是?)?([0-9]|[一二三四五六])(?:个|号|条|项|位|种|[\ufe0f\u20e3]+)?")
 _AMID_WORDS = phrase("(?:^|[选要就,，]|(?<!不)是)第([1-6一二三四五六])个(?:吧|[,，。 ]|$)")
 _NOT_THAT = phrase("^不是([^,。 ]{1,10}?)(?=[,。 是]|$)")
-_CALLED = phrase("(?:姓|^[老小])(.)|^(.)(?:哥|姐|老师|法官|$)")
+_CALLED = phrase("(?:姓|^[老小]|^..的(?=.(?:那个|[,呀啊]|$)))(.)|^(.)(?:哥|姐|老师|法官|,|$)")
+"""姓史的, 楠木的楠"""
+_TAKE = "(?:[^不没,]*[选就是按挑要报给算过]个?)?"
+_ONE = "[面头边]?儿?的?[那这]?一?[个条位场者项次档种张]"
 _PLACES = (
-    (phrase("^(?:选|就)?(?:前[面头边]?|头|上[面头边])的?(?:那|这)?一?(?:个|条|位|场|者)"), 0),
-    (phrase("^(?:选|就)?中间(?:那|这)?(?:个|条|位|场)"), 1),
-    (phrase("^(?:选|就)?(?:后[面头边]?|最后|末尾|下[面头边])的?(?:那|这)?一?(?:个|条|位|场|者)"), -1),
+    (phrase(f"{_TAKE}(?:最?[前头早近]{_ONE}|最?上(?=[面头边]){_ONE}|最[早短轻低少](?:的|$))"), 0),
+    (phrase(f"{_TAKE}中间(?:{_ONE}|的?$)"), 1),
+    (phrase(f"{_TAKE}(?:最?(?:[后晚]|末尾?|底下|下(?=[面头边])){_ONE}|最[晚长重高](?:的|$))"), -1),
 )
-
+"""Choices are offered in rising order."""
 
 _ANOTHER_DAY = phrase("(?:上上?|下下?|这|本)个?(?:周|星期|礼拜)[一二三四五六日天]?|[今明昨前后]天")
 

@@ -8,14 +8,16 @@ from bot.language.phrase import phrase
 _MARK, _WORD = ANY_MARK.pattern, "[^，。；\n\ue000-\uf8ff]"
 _PAUSE, _OH = "[，。…、： -]", "[哦噢啊呃额诶欸哎唉哟呀嗯]"
 _NO = (
-    f"不对|不是(?={_PAUSE}|是)|不(?={_PAUSE})|(?<={_OH})不是|[说打写看搞弄]?[错岔]了|[说报][多少]了|口误|呸|等等|等下|算了|我说的是"
-    f"|(?<={_OH})是|没(?:那么|恁)[久长多]"
+    f"不对|不是(?={_PAUSE}|是)|不(?={_PAUSE})|(?<={_OH})不是?|[说打写看搞弄]?[错岔]了|[说打写]错|[说报][多少]了|口误|呸|等等|等下|算了|我说的是"
+    f"|(?<={_OH})(?:是|加上?我)|没[有得]?(?:那么|恁)[久长多]"
 )
 _REPAIR = phrase(
-    f"(?:(?:{_PAUSE}|{_OH}|那个){{1,6}}|(?=不对))(?:(?:{_NO})(?:{_PAUSE}|{_OH}){{0,4}}){{1,3}}"
+    f"(?:(?:{_PAUSE}|{_OH}|那个){{1,6}}|(?=不对|算了|说错了))(?:(?:{_NO})(?:{_PAUSE}|{_OH}){{0,4}}){{1,3}}"
     f"(?:应[该当]是|还是|是|加上我)?(?P<lead>{_WORD}{{0,2}})(?P<new>{_MARK})(?P<tail>[个人分的吧]{{0,3}}(?={_PAUSE}|$))?"
 )
-_NOT_THIS = phrase(f"(?:{_PAUSE}|{_OH}|不对){{1,6}}不是(?P<old>{_MARK}){_PAUSE}?而?是(?P<new>{_MARK})")
+_NOT_THIS = phrase(
+    f"(?:{_PAUSE}|{_OH}|不对){{1,6}}(?P<no>不是)?(?P<old>{_MARK})(?(no){_PAUSE}?而?是|不[行中]{_PAUSE}?(?:改|那就)?)(?P<new>{_MARK})"
+)
 NEAR, WITHIN_REACH = 4, 12
 """So many characters back what is taken back stands, and so many where nothing but the new value follows."""
 MOST = 3
@@ -39,7 +41,7 @@ def _named_again(text: str, marks: Marks) -> str:
     if found is None or kind_of(found["old"]) != kind_of(found["new"]) or _OF_A_RECORD.search(text):
         return ""
     before, wrong = text[: found.start()], marks.plain(found["old"])
-    old = next((mark for mark in ANY_MARK.findall(before) if marks.plain(mark) == wrong), None)
+    old = next((mark for mark in ANY_MARK.findall(before) if marks.plain(mark).endswith(wrong)), None)
     rest = text[found.end() :]
     return before.replace(old, found["new"]) + ("" if before.endswith(rest) else rest) if old else ""
 

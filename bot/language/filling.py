@@ -5,21 +5,30 @@ from collections.abc import Callable, Iterable, Mapping
 from datetime import date, timedelta
 
 from bot.domain.activity import Event
-from bot.language import away
-from bot.language.activities import have_paid
+from bot.language import activities, away, desk, new_names
 from bot.language.changes import amend, in_that_week
 from bot.language.days import Tense
 from bot.language.findings import fault_instead, severity_of
 from bot.language.intents import Intent, Reading, Slots, Values
 from bot.language.items import as_items, numbered
 from bot.language.leave import when
-from bot.language.marks import BRANCH, DAY, EVENT, NAME, NUMBER, PERIOD
+from bot.language.marks import BRANCH, DAY, EVENT, PERIOD
 from bot.language.meeting_changes import changed_meeting, united, with_topic
 from bot.language.new_values import new_event, new_place, new_time, what_is_new
 from bot.language.phrase import phrase
 from bot.language.reasons import reason
+from bot.language.restating import (
+    new_end,
+    new_minutes,
+    new_number,
+    new_points,
+    new_words,
+    shifted,
+    speaks_of_hours,
+)
 from bot.language.said import Said
 from bot.language.topics import take_topic
+from bot.language.whose_leave import without_messengers
 
 Take = Callable[[Said, Slots], Values]
 """What a message says of one thing, as slots; nothing where it says nothing."""
@@ -35,7 +44,7 @@ FREE: Mapping[str, frozenset[Intent]] = {
 """Slots that hold the words as they were said, and the matters that have them."""
 _INSTEAD = ({"date", "from", "to"}, {"days", "until", "due_on"}, {"present", "unpaid"})
 """One day or a stretch of them, a term or its end: what is said takes the place of the other."""
-_BESIDE_AN_ANSWER = ("time", "due_on", "reason", "minutes", "severity")
+_BESIDE_AN_ANSWER = ("time", "due_on", "days", "reason", "minutes", "severity", "event", "place", "period")
 
 _LEADS_IN = phrase(
     "^(?:嗯|就|是|的|那|叫|学的是|讲的是|看了?|内容|题目|主题|理由|原因|因为|在|放在?|去|：|，| )+(?=.{2})"
@@ -49,10 +58,6 @@ def in_words(said: Said) -> str:
 
 
 _SAID_BEFORE = phrase("^我?(?:刚才?|已经|不是|前面)(?:都|就)?(?:说|讲)(?:过|了)+(?:吗|嘛)?[，。 ]*(?=.{2})")
-
-
-_WILL_NOT_DO = phrase(f"{DAY}[^，。 ]{{0,3}}(?:不行|不中|有庭|开庭|有事|没空|冲突)了?[，。 ](?=.*{DAY})")
-"""周三不行，周四吧"""
 
 
 def filled(said: Said, reading: Reading, wanted: Iterable[str] = ()) -> Reading:
@@ -72,12 +77,14 @@ def filled(said: Said, reading: Reading, wanted: Iterable[str] = ()) -> Reading:
             else Reading(reading.intent, _corrected(reading.slots, corrected.slots))
         )
     said = said.with_departments() if _branch in _TAKES.get(reading.intent, ()) else said
-    new = what_is_new(said.part(_WILL_NOT_DO.sub("", said.text)), reading.slots)
+    new = what_is_new(_with_items(said, reading), reading.slots)
     told: Values = {}
     for take in _TAKES.get(reading.intent, ()):
         told |= take(new, {**reading.slots, **told})
-    if reading.intent is Intent.LEAVE and "name" in asked_for:
-        told |= _person(new, {})
+    if not asked_for:
+        told |= _restated(new, reading)
+    if reading.intent is Intent.LEAVE and "name" in (*asked_for, *reading.slots):
+        told |= new_names.person(without_messengers(new), reading.slots)
     if "item" in asked_for:
         told = _item(new, {}) or told
     if reading.intent is Intent.LEAVE and "reason" in asked_for and (why := reason(new)) is not None:
@@ -91,6 +98,26 @@ def filled(said: Said, reading: Reading, wanted: Iterable[str] = ()) -> Reading:
     if reading.intent is Intent.MOVE_MEETING:  # its `to` is no end of a stretch: the day as planned stays
         return Reading(reading.intent, {**reading.slots, **(answers or told)})
     return Reading(reading.intent, _laid_over(reading.slots, answers or told))
+
+
+def _restated(said: Said, card: Reading) -> Values:
+    """What any card may have wrong: which problem it is of, and its free words."""
+    told: Values = {}
+    if "item" in card.slots and numbered(said):
+        told["item"] = numbered(said)[0]
+    for slot in ("note", "topic", "text"):
+        if (slot in card.slots or card.intent in FREE[slot]) and "加" not in said.text[:8]:
+            told |= new_words(said, slot)
+    return told
+
+
+def _with_items(said: Said, card: Reading) -> Said:
+    """是9号，不是8号: problems, unless the card has a day that may be meant and its own number is not said."""
+    if "item" not in card.slots:
+        return said
+    of_items = as_items(said)
+    has_days = card.intent in (Intent.EXTEND_ITEM, Intent.PLAN_ITEM, Intent.APPROVE)
+    return said if has_days and card.slots["item"] not in numbered(of_items) else of_items
 
 
 def _corrected(before: Slots, told: Slots) -> Slots:
@@ -123,6 +150,9 @@ _TO_ANOTHER_DAY = phrase(f"[改挪推换][到成为在]?(?={DAY})")
 
 def _planned_for(said: Said, slots: Slots) -> Values:
     """改周四吧: a bare weekday is one of the week that the meeting was planned for."""
+    moved = shifted(said, slots["date"]) if "date" in slots and not said.has(_TO_ANOTHER_DAY) else None
+    if moved is not None:
+        return {"date": moved}
     said = said.part(_TO_ANOTHER_DAY.split(said.text)[-1])
     found, target = _day("date")(said, slots), said.first(DAY)
     if target is None or not found or "date" not in slots:
@@ -133,6 +163,8 @@ def _planned_for(said: Said, slots: Slots) -> Values:
 
 
 def _days_off(said: Said, slots: Slots) -> Values:
+    if stretch := new_end(said, slots):
+        return stretch
     study = slots.get("event") == Event.FRIDAY_STUDY
     days = {name: day.isoformat() for name, day in when(said, study).items() if day is not None}
     began, ends = slots.get("from") or slots.get("date"), days.get("to") or days.get("date")
@@ -189,11 +221,6 @@ def _time(said: Said, slots: Slots) -> Values:
     return {} if time is None else {"time": time}
 
 
-def _minutes(said: Said, _: Slots) -> Values:
-    minutes = said.minutes()
-    return {} if minutes is None else {"minutes": minutes}
-
-
 def _place(said: Said, slots: Slots) -> Values:
     where = new_place(said, slots)
     return {} if where is None else {"place": where}
@@ -205,8 +232,10 @@ def _topic(said: Said, slots: Slots) -> Values:
     return {} if topic is None or topic.text in who else {"topic": with_topic(said, slots, topic.text)}
 
 
-def _reason(said: Said, _: Slots) -> Values:
-    why = away.reason(said.words)
+def _reason(said: Said, slots: Slots) -> Values:
+    """莫写公务，私事: another one than on the card, where several are named."""
+    named = [away.reason(words) for words in (said.words, *re.split("[，。； ]", said.words))]
+    why = next((one for one in named if one is not None and one != slots.get("reason")), named[0])
     return {} if why is None else {"reason": why.value}
 
 
@@ -230,64 +259,6 @@ def _branch(said: Said, _: Slots) -> Values:
     return {} if said.first(BRANCH) is None else {"branch": said.branch_name()}
 
 
-def _people(slot: str) -> Take:
-    """还有马国庆: together with those named before, else instead of them."""
-
-    def take(said: Said, slots: Slots) -> Values:
-        named = [person.name for person in said.named() if person != said.speaker]
-        if len(named) == 2 and named[0] in slots.get(slot, ()) and _IN_HIS_PLACE.search(said.text):
-            return {slot: [named[1] if name == named[0] else name for name in slots[slot]]}
-        known = slots[slot] if isinstance(slots.get(slot), list) else []
-        out = {one.name for found in _NOT_HIM.finditer(said.text) for one in said.part(found[0]).named()}
-        if out & set(known):
-            rest = [name for name in dict.fromkeys([*known, *named]) if name not in out]
-            return {slot: rest} if rest else {}
-        before = known if _IN_ADDITION.search(said.words) else []
-        return {slot: list(dict.fromkeys([*before, *named]))} if named else {}
-
-    return take
-
-
-_IN_HIS_PLACE = phrase(f"{NAME}[改换][成为]?{NAME}")
-_IN_ADDITION = phrase("还有|加上?|也|另外|再|漏|落了|少[写记了]|添|补上")
-_NOT_HIM = phrase(
-    f"{NAME}[^，。{NAME[1:-1]}]{{0,5}}(?:没(?:去|来|参加|谈)|[去拿划删]掉|不算)|(?:[去拿划删]掉|没有){NAME}"
-)
-
-
-def _whom(said: Said, slots: Slots) -> Values:
-    """潘斌不用催, 还有周建平: of those who are to be reminded."""
-    spared = {person.name for found in _SPARED.finditer(said.text) for person in said.part(found[0]).named()}
-    if not spared:
-        return _people("names")(said, slots)
-    rest = [name for name in slots.get("names", ()) if name not in spared]
-    return {"names": rest} if rest else {}
-
-
-_SPARED = phrase(
-    f"{NAME}[^。；]{{0,8}}?(?:不用|别|不[催发]|去掉|算了)|(?:去掉|除了|不[用要]?[催发]给?|别[催发]给?){NAME}"
-)
-
-
-def _person(said: Said, _: Slots) -> Values:
-    named = [one for one in said.named() if one != said.speaker]
-    return {"name": named[0].name} if named else {}
-
-
-def _unpaid(said: Said, slots: Slots) -> Values:
-    if re.search("(?<![没不])(?<![没不].)齐|都交|全交|全部|没有?了", said.words) and not re.search(
-        f"[差剩除]了?{NAME}|{NAME}还?没", said.text
-    ):
-        return {"present": "all"}
-    paid, known = have_paid(said), slots.get("unpaid")
-    owing = _people("unpaid")(said, slots)
-    if not paid:
-        return owing
-    everybody = [*(known if isinstance(known, list) else ()), *owing.get("unpaid", ())]
-    rest = [name for name in dict.fromkeys(everybody) if name not in paid]
-    return {"unpaid": rest} if rest else {"present": "all"} if isinstance(known, list) else {}
-
-
 def _month(said: Said, _: Slots) -> Values:
     return {} if said.first(PERIOD) is None else {"period": said.span(Tense.PAST)}
 
@@ -297,27 +268,49 @@ def _indicator(said: Said, _: Slots) -> Values:
 
 
 def _item(said: Said, _: Slots) -> Values:
-    numbers = numbered(as_items(said)) or [int(number) for number in said.values(NUMBER)]
+    numbers = numbered(as_items(said)) or [int(one) for one in [new_number(said, None, 1)] if one]
     return {"item": numbers[0]} if numbers else {}
 
 
 def _last_number(slot: str, least: int = 0, most: int = 1000) -> Take:
-    def take(said: Said, _: Slots) -> Values:
-        numbers = [number for number in said.values(NUMBER) if least <= number <= most]
-        return {slot: numbers[-1]} if numbers else {}
+    def take(said: Said, slots: Slots) -> Values:
+        number = new_number(said, slots.get(slot), least, most)
+        return {} if number is None else {slot: number}
 
     return take
 
 
 def _heads(said: Said, slots: Slots) -> Values:
-    """Beside a length a bare number counts no people: 哪有三个小时，就两个."""
-    doubtful = said.length() is not None and not re.search("人|位|名|同志", said.words)
-    return {} if doubtful else _last_number("count", 1)(said, slots)
+    return {} if speaks_of_hours(said) else _last_number("count", 1)(said, slots)
 
 
-def _severity(said: Said, _: Slots) -> Values:
-    severity = severity_of(said.words)
+def _severity(said: Said, slots: Slots) -> Values:
+    named = (severity_of(words) for words in re.split("[，。； ]", said.words))
+    severity = next((one for one in named if one not in (None, slots.get("severity"))), None)
     return {} if severity is None else {"severity": severity}
+
+
+def _activity(said: Said, _: Slots) -> Values:
+    kind = activities.kind_named(said)
+    return {"activity": kind} if kind else {}
+
+
+def _document(said: Said, _: Slots) -> Values:
+    return next(({"document": one.slots["document"]} for one in desk.documents(said)), {})
+
+
+def _silence(said: Said, _: Slots) -> Values:
+    return dict(desk.silence(said)[0].slots)
+
+
+def _like_its_day(said: Said, slots: Slots) -> Values:
+    """Of what may be past or to come, as the day on the card is."""
+    coming = slots.get("date", "") > said.today.isoformat()
+    return _day("date", Tense.FUTURE if coming else Tense.PAST)(said, slots)
+
+
+def _whose_request(said: Said, slots: Slots) -> Values:
+    return {} if slots.get("what") in ("leave", "make_up") else _item(said, slots)
 
 
 def _fault(said: Said, _: Slots) -> Values:
@@ -336,27 +329,29 @@ _TAKES: Mapping[Intent, tuple[Take, ...]] = {
     Intent.MOVE_MEETING: (_kind, _new_day, _time, _place, _topic),
     Intent.CANCEL_MEETING: (_kind, _day("date"), _group),
     Intent.LEAVE: (_days_off, _event, _reason),
-    Intent.LOG_STUDY: (_PAST, _minutes, _topic),
-    Intent.MAKE_UP: (_PAST, _event, _minutes, _topic),
-    Intent.LOG_TALK: (_PAST, _people("names")),
-    Intent.LOG_ACTIVITY: (_PAST, _minutes, _people("names"), _heads, _topic),
-    Intent.LOG_DUES: (_month, _unpaid),
+    Intent.LOG_STUDY: (_PAST, new_minutes, _topic),
+    Intent.MAKE_UP: (_PAST, _event, new_minutes, _topic),
+    Intent.LOG_TALK: (_PAST, new_names.people("names")),
+    Intent.LOG_ACTIVITY: (_PAST, new_minutes, new_names.people("names"), _heads, _topic, _activity),
+    Intent.LOG_DUES: (_month, new_names.unpaid),
     Intent.CHECK_IN: (_PAST, _event),
-    Intent.REVOKE: (_PAST, _event),
-    Intent.APPROVE: (_person, _item, _until),
-    Intent.REFUSE: (_person, _item),
+    Intent.REVOKE: (_like_its_day, _event),
+    Intent.APPROVE: (new_names.person, _whose_request, _until),
+    Intent.REFUSE: (new_names.person, _whose_request),
     Intent.SUBMIT_ITEM: (_item,),
     Intent.EXTEND_ITEM: (_term("until"),),
     Intent.VERIFY_ITEM: (_item,),
-    Intent.PLAN_ITEM: (_person, _day("due_on")),
+    Intent.PLAN_ITEM: (new_names.person, _day("due_on")),
     Intent.REGRADE_ITEM: (_severity,),
     Intent.ADD_FINDING: (_branch, _severity, _term("due_on"), _fault),
-    Intent.OPEN_INSPECTION: (_branch,),
-    Intent.NOTIFY: (_whom,),
+    Intent.OPEN_INSPECTION: (_branch, _month),
+    Intent.EXPORT: (_document, _month),
+    Intent.MUTE: (_silence,),
+    Intent.NOTIFY: (new_names.whom, _branch),
     Intent.LOG_TERM: (_day("date"),),
-    Intent.LOG_BALLOTS: (_person,),
+    Intent.LOG_BALLOTS: (new_names.person,),
     Intent.DRAW_SPOT_CHECK: (_last_number("count", 1),),
     Intent.APPLY_STAR: (_last_number("star", 1, 5),),
-    Intent.GRADE: (_branch, _indicator, _last_number("points", 0, 100)),
+    Intent.GRADE: (_branch, _indicator, new_points),
 }  # fmt: skip
 """What can be changed of each matter, or was missing from it."""

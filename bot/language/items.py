@@ -27,10 +27,11 @@ _ITEM = phrase(
   | 第(?P<nth>{_N}{_MORE})(?:条|项(?!议[题程])|个(?:问题|整改)|号(?:问题|整改))(?:{_MATTER})?
   | 编号[为是：#]?(?P<coded>{_N}{_MORE})(?:号)?(?:的)?(?:{_MATTER})?
   | (?:整改|问题|清单)(?:编号|项)?[：#]?(?P<behind>{_N}(?:号)?(?:(?:{_AND}|(?<=号)){_N}号?)*)(?<=号)(?:那[条项])?
-  | (?:整改|问题)(?P<bare>\d{{1,4}})(?![\d个条项处天家月日点周次名人位年分.])
+  | (?:整改|问题|(?=\#))\#?(?P<bare>\d{{1,4}}(?:、\d{{1,4}})*)(?![\d个条项处天家月日点周次名人位年分.])
   | (?P<lead>(?:退回|打回|驳回|通过|销掉|签收|同意|撤销|作废|取消)(?:了|掉)?)(?P<after>{_N})号(?!楼|线|的?[\ue000-\uf8ff])
+  | (?<=的是)(?P<stressed>{_N})号(?=，{_N}号)
   | (?<![\d月第.年{CHINESE}])(?P<list>{_N}(?:号{_AND}?|{_AND})){{0,9}}(?P<number>{_N})号(?:的)?(?:(?:{_MATTER})|(?=[，、 ]?(?:都|全部?|均|也|一起|可以|已经?|就|我看)*(?:{_ACTED_ON})))
-  | (?<![\d月第.年{CHINESE}])(?P<pair>{_N}、{_N})(?:这|那)?[两俩三][条项个](?:问题|整改)?
+  | (?<![\d月第.年{CHINESE}])(?P<pair>{_N}(?:[、和 ]{_N}){{1,5}}?)[ ]?(?:这|那)?[两俩三四五几][条项个](?:问题|整改)?
     """,
     re.VERBOSE,
 )
@@ -45,7 +46,7 @@ def mark_items(text: str, marks: Marks) -> str:
             first, last = small(found["from"]), small(found["to"])
             numbers = tuple(range(first, last + 1)) if 0 < first <= last < first + 20 else ()
         else:
-            numbers = tuple(small(one) for one in _EACH.findall(found[0]) if small(one))
+            numbers = tuple(small(one) for one in _EACH.findall(found["pair"] or found[0]) if small(one))
         lead = found["lead"] or ""
         return lead + marks.put(MarkKind.ITEM, numbers, found[0][len(lead) :]) if numbers else found[0]
 
@@ -59,12 +60,12 @@ _TO_A_DAY = phrase(f"(?<!第)({NUMBER})(?:到|至|[-~—])({DAY})")
 _LISTED = phrase(f"{NUMBER}(?=(?:[、和跟]{NUMBER})*[、和跟]{ITEM})")
 """22、23、24号: those before the last have no word of their own."""
 _NO_DAY = phrase(f"(?<!到)(?<!至)({DAY})(?!之?前|以前|之后|以后|那天|开|上午|下午|晚上|{EVENT}|的?学习)")
+_ANOTHER = phrase(f"(?:^|(?<=[，。； ])){DAY}(?=还[得要没差]|也|来不及|先|想)")
+"""3号改好了，5号还得一礼拜: spoken of in the same way as the item beside it."""
 
 
 def as_items(said: Said) -> Said:
     """2号由李娜负责: of somebody who speaks of an item, no day. 20号前 still is one, and so is any day beside a named item."""
-    if re.search(ITEM, said.text):
-        return said
 
     def number(found: re.Match[str]) -> str:
         known = _NUMBER.fullmatch(said.marks.plain(found[0]))
@@ -79,6 +80,8 @@ def as_items(said: Said) -> Said:
         numbers = range(int(said.marks.value(found[1])), small(last[1]) + 1) if last is not None else ()
         return said.marks.put(MarkKind.ITEM, tuple(numbers), found[0]) if 1 < len(numbers) < 20 else found[0]
 
+    if re.search(ITEM, said.text):
+        return said.part(_ANOTHER.sub(number, said.text))
     said = said.part(_TO_A_DAY.sub(from_to, said.text))
     text = _COUNTED.sub(counted, _FROM_TO.sub(counted, _NO_DAY.sub(number, said.text)))
     text = _LISTED.sub(counted, text)
@@ -115,11 +118,11 @@ _LED_IN = phrase(
 )
 _IN_WORDS = phrase(
     rf"(?P<t>[^，。；：\n]{{2,30}}?)(?:的)?(?:(?:那|这)(?:一|{NUMBER})?[条项点个](?:问题|整改|事)?|[那这]个?事[儿情]?|的单子|的问题|问题(?![清有是])|的整改"
-    "|的事[儿情]?|一[条项])"
+    f"|的事[儿情]?|一[条项]|(?<=”){NUMBER}[条项])"
 )
 _EMPTY = phrase(
     r"^(?:[的了吧呢啊]|检查|整改|问题|清单|所有|全部|几[条项个]|[一两二三四五六七八九十\d]+[条项个]?|这|那|该|其他"
-    "|剩下|最后|上次|指出|新?下来|书记|上面|你们?|以上|提出?|说|刚才?|[交报]上?来|前面)*$"
+    "|剩下|最后|上次|指出|新?下来|书记|上面|你们?|以上|提出?|说|刚才?|[交报](?:上?来)?|前面)*$"
 )
 
 

@@ -12,6 +12,7 @@ from bot.language.intents import WRITES, Intent, Reading
 from bot.language.items import as_items
 from bot.language.marks import DAY
 from bot.language.mood import came_to_nothing, held_back, is_not_there, supposes, told_to_somebody
+from bot.language.not_done import is_denied, is_of_outsiders
 from bot.language.offering import offer, shall_i
 from bot.language.said import Said
 from bot.language.slots import OF_ITEMS, fill
@@ -56,6 +57,8 @@ def _is_over(said: Said) -> bool:
 def _is_of_nothing(said: Said, intent: Intent) -> bool:
     """It did not happen, or was none of the bot's events [talk 10]."""
     if intent in (Intent.CHECK_IN, Intent.LOG_STUDY) and said.outside() and "学" not in said.text:
+        return True
+    if is_denied(said, intent) or is_of_outsiders(said, intent):
         return True
     undoes = intent in (Intent.REVOKE, Intent.AMEND, Intent.MAKE_UP)
     return intent in WRITES and not undoes and came_to_nothing(said.words)

@@ -36,6 +36,7 @@ _PAST_MISS = phrase(
 )
 _RANGE = phrase(rf"({DAY})(?:{PART})?(?:开始|起|往后)?(?:，)?(?:到|至|-|~|—)(?:{PART})?({DAY})")
 _LONG_RANGE = phrase(rf"({DAY})[^。；{DAY[1:-1]}]{{0,14}}(?:住|待|休|出差|一直|养|忙)到({DAY})")
+_THERE_AND_BACK = phrase(f"({DAY})(?:{PART})?(?:走|去|出发|动身)[， ]?({DAY})(?:{PART})?才?能?回")
 _UNTIL = phrase(rf"(?<![排改挪定推调约])(?:到|至)({DAY})")
 _FROM = phrase(rf"({DAY})(?:{PART})?(?:开始|起(?!床))")
 _DAYS_OF_A_MONTH = phrase(rf"({NUMBER})号?(?:到|至|[-~—])({DAY})")
@@ -165,9 +166,17 @@ _WILL_COME = phrase(
 """这周的学习我照常来，下周的请假"""
 
 
+def _without_what_is_attended(said: Said) -> Said:
+    """下周的, 下周五那次 are another session of the kind that was named there."""
+    rest = _WILL_COME.sub("", said.text)
+    if not re.search(EVENT, rest) and (named := re.search(EVENT, said.text)):
+        rest = re.sub(f"({DAY}|{PERIOD})(?:的|那[次回场个])", rf"\1{named[0]}", rest, count=1)
+    return said.part(rest)
+
+
 def read_leaves(said: Said) -> list[Reading]:
     """One reading for each day, and for each event, that is not in one stretch."""
-    said = without_messengers(said.part(_WILL_COME.sub("", said.text)))
+    said = without_messengers(_without_what_is_attended(said))
     people = [one for request in each_request(said) for one in each_person(request)]
     parts = [one for who in people for part in each_event(who) for one in each_day(part)]
     return [one for part in parts if (one := read_leave(part)) is not None]
@@ -221,7 +230,7 @@ def _who(said: Said) -> tuple[str | None, bool]:
 
 def when(said: Said, study: bool) -> dict[str, date | None]:
     tense = Tense.PAST if said.has(_PAST_MISS) else Tense.FUTURE
-    found = _RANGE.search(said.text) or _LONG_RANGE.search(said.text)
+    found = _RANGE.search(said.text) or _LONG_RANGE.search(said.text) or _THERE_AND_BACK.search(said.text)
     if found is not None:
         first = said.resolve(said.marks.value(found[1]), tense)
         last = _after(said, said.marks.value(found[2]), first)

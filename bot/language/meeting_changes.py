@@ -10,11 +10,13 @@ from bot.language.attendance import attendance
 from bot.language.changes import came
 from bot.language.days import Tense
 from bot.language.headcount import REST
+from bot.language.held import LONGEST
 from bot.language.intents import Slots, Values
 from bot.language.marks import DAY, LENGTH, NAME, NUMBER, TIME
 from bot.language.new_values import new_event, new_place, what_is_new
 from bot.language.phrase import phrase
 from bot.language.said import Said
+from bot.language.shares import with_shares
 from bot.language.topics import take_topic
 
 _IN_ADDITION = phrase("也|还有|另外|加上|再加|再减|又|少了?一个")
@@ -25,7 +27,7 @@ _AWAY = ("leave", "absent")
 ON_ROSTER = "on_roster"
 """The slot for how many the roster expects, where another number was said: 哦那就11个 takes it over."""
 
-_WRITE_DOWN = phrase(f"(?<=[人持录讲学])(?:写|填|[改换][成为])(?={NAME})")
+_WRITE_DOWN = phrase(f"(?<=[人持录讲学])(?:写|填|[改换][成为]?)(?={NAME}|我)")
 _THESE_ARE_THEY = phrase("的是|只有|就是|只|不是|应该是|搞错|说错|改成|换成|不对")
 
 
@@ -33,7 +35,7 @@ def changed_meeting(said: Said, before: Slots, wanted: Sequence[str]) -> Values:
     """The meeting's slots with what was said laid over them."""
     if _SWAPPED.search(said.text) and {"chair", "recorder"} <= set(before):
         return {**before, "chair": before["recorder"], "recorder": before["chair"]}
-    new = what_is_new(said, before)
+    new = what_is_new(_written_out(said, wanted), before)
     topic, rest = take_topic(new)
     told = attendance(rest.part(_WRITE_DOWN.sub("", _SET_TO.sub(r"\1", rest.text)))).slots
     told = _by_name(rest, before, told, wanted) | told
@@ -48,6 +50,15 @@ def changed_meeting(said: Said, before: Slots, wanted: Sequence[str]) -> Values:
     if missing and "present" not in counts and not _still_unnamed(before, slots):
         slots = _recounted(slots)
     return _agreeing(slots, counts, told)
+
+
+_BOTH_COUNTS = phrase(f"应到[、和跟]?实到(?:人数)?[都均全](?:[是为写填]|改[成为]?)?({NUMBER})")
+
+
+def _written_out(said: Said, wanted: Sequence[str]) -> Said:
+    """应到实到都是14; 6/6, where heads were asked for."""
+    said = said.part(_BOTH_COUNTS.sub(r"应到\1实到\1", said.text))
+    return with_shares(said, surely=True) if "present" in wanted else said
 
 
 _SET_TO = phrase(
@@ -118,7 +129,7 @@ def _when_and_where(said: Said, before: Slots) -> Values:
         found["date"] = day.isoformat()
     if (time := said.time()) is not None and not said.has(_CAME_THEN):
         found["time"] = time.at
-    if (minutes := said.minutes()) is not None:
+    if (minutes := said.minutes()) is not None and minutes < LONGEST and "了半天" not in said.words:
         found["minutes"] = minutes
     if (where := new_place(said, before)) is not None and not said.has(_HE_WENT):
         found["place"] = where
@@ -169,7 +180,7 @@ def _all_known(more: list[Any], before: Slots) -> bool:
 
 def _adds(said: Said, before: Slots, more: list[Any]) -> bool:
     """Further people beside those named: unless it is said who they are, or that they are all."""
-    if _IN_ADDITION.search(said.words):
+    if _IN_ADDITION.search(said.words) and "的是" not in said.words:
         return True
     if not _THESE_ARE_THEY.search(said.words):
         return True
@@ -231,7 +242,7 @@ def _by_name(said: Said, before: Slots, told: Values, wanted: Sequence[str]) -> 
 
 
 _MYSELF = phrase("^[就是]*我(?:自己|本人|亲自|来|$)|[是写]我(?!们)")
-_WHY = phrase("理由|原因|事由|[他她](?:其实)?是")
+_WHY = phrase("理由|原因|事由|(?<!其)[他她](?!们)")
 _OF_A_PART = (
     ("chair", phrase("主持")),
     ("recorder", phrase("[记纪]录")),

@@ -35,8 +35,10 @@ _POSITION = phrase(
 _ON_THE_WAY = phrase(rf"(?:要|在|去|因|得)[^，。；、\n]{{0,6}}?{STATUS}")
 """慧敏要在家照顾老人: the status comes a few words later."""
 
-_BEFORE_A_GIVEN = phrase(f"{_BOUNDARY.pattern}|(?:找|剩|还有|催)$")
-_DOES = phrase("[明今昨后][天儿]|[和跟，]|还有|分别|各?谈|[打来]电话|请?的假|做?的?记录|还?没交|负责")
+_BEFORE_A_GIVEN = phrase(f"{_BOUNDARY.pattern}|(?:找|剩|还有|[催喊叫个了])$")
+_DOES = phrase(
+    "[明今昨后][天儿]|[和跟，姐哥弄]|还有|分别|一[个人]|各?谈|[打来]电话|请?的假|做?的?记录|还?没交|负责"
+)
 """What only a person does, or is listed with."""
 _NOT_A_NAME = {
     "周": "上下本这两每一几单双", "于": "由关对等位处终至利", "万": "千百十几", "时": "到按准及随同小", "党": "入建爱全",

@@ -6,8 +6,9 @@ from collections.abc import Callable
 from bot.language.changes import without_old_values
 from bot.language.days import Tense
 from bot.language.intents import Slots
-from bot.language.marks import BRANCH, DAY, EVENT, LENGTH, PERIOD, TIME
+from bot.language.marks import BRANCH, DAY, EVENT, ITEM, LENGTH, PERIOD, TIME
 from bot.language.phrase import phrase
+from bot.language.restating import SHIFTED
 from bot.language.said import Said
 from bot.language.topics import place
 
@@ -21,9 +22,22 @@ def what_is_new(said: Said, card: Slots) -> Said:
     for kind, is_known in _KNOWN:
         marks = re.findall(kind, _A_STRETCH.sub("", text))
         old = [mark for mark in marks if is_known(said.part(mark), card)] if len(marks) > 1 else []
+        old = old or [mark for mark in marks if _is_turned_down(text, mark)]
         for mark in old if len(old) < len(marks) else ():
             text = text.replace(mark, "")
     return said.part(text)
+
+
+_WILL_NOT_DO = phrase("不(?![变过好])|没(?!错|问题)|[冇莫太]|有(?:个?庭|事|会)|开庭|冲突|照[开旧常]")
+_WAS_MEANT = phrase("(?:本来|原[定本来先])[^，。]{0,2}$")
+
+
+def _is_turned_down(text: str, mark: str) -> bool:
+    """周四不行，周五; 原定20号，22号才去成."""
+    before, _, behind = text.partition(mark)
+    return bool(
+        _WAS_MEANT.search(before) or _WILL_NOT_DO.search(re.split("[，。；！ \ue000-\uf8ff]", behind)[0])
+    )
 
 
 def _is_the_day(one: Said, card: Slots) -> bool:
@@ -43,11 +57,12 @@ _KNOWN: tuple[tuple[str, Callable[[Said, Slots], bool]], ...] = (
     (TIME, lambda one, card: any(time.at == card.get("time") for time in one.values(TIME))),
     (PERIOD, lambda one, card: one.span(Tense.PAST) == card.get("period")),
     (f"{EVENT}(?!.*(?:题|内容|议|研究|讨论))", lambda one, card: one.event_code() == card.get("event")),
+    (ITEM, lambda one, card: one.first(ITEM) == (card.get("item"),)),
     (BRANCH, lambda one, card: one.branch_name() == card.get("branch")),
 )
 
 _ELSEWHERE = phrase(
-    "[挪改移换](?:到|至|在|去|成|为|用)?(?P<to>[^，。；\n ]{1,16}(?:[室厅馆堂园楼院]|法庭|门口|中心|广场|基地|旧址|社区))"
+    "(?:[挪改移换]|放(?=到))(?:到|至|在|去|成|为|用)?(?P<to>[^，。；\n ]{1,16}(?:[室厅馆堂园楼院]|法庭|门口|中心|广场|基地|旧址|社区))"
 )
 
 
@@ -60,15 +75,10 @@ def new_place(said: Said, card: Slots) -> str | None:
     return next((one for one in named if one is not None and one not in str(card.get("place", ""))), None)
 
 
-_SHIFTED = phrase(
-    f"(?:(?P<sooner>提[前早]|往前[提挪]?|早)|推[迟后]?|往后[推挪延]?|延后|晚)个?(?P<by>{LENGTH})"
-)
-
-
 def new_time(said: Said, card: Slots) -> str | None:
     """The hour that is said, or that of the card 推后半小时."""
-    time, shifted = said.time(), _SHIFTED.search(said.text)
-    if time is not None:
+    time, shifted = said.time(), SHIFTED.search(said.text)
+    if time is not None and (shifted is None or not re.search(TIME, said.text[: shifted.start()])):
         return time.at
     if shifted is None or "time" not in card:
         return None
@@ -79,7 +89,7 @@ def new_time(said: Said, card: Slots) -> str | None:
 
 
 _IS_ANOTHER = phrase(
-    f"(?:^|[，。 ]|这[回次个]|[开上搞办]的|其实)(?:而?是|算|应该?[是算]|[改记登][成为]|换成)(?:开|上|搞)?{EVENT}"
+    f"(?:^|[，。 ]|这[回次个]|那个|[开上搞办停消]的|其实)(?:而?是|算|应该?[是算]|[改记登][成为]|换成)(?:开|上|搞|{DAY}的?)?{EVENT}"
 )
 
 

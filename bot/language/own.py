@@ -1,5 +1,7 @@
 """我请假批了没, 还欠不欠补学, 怎么没有我: how one's own leave, make-up studies and entries stand."""
 
+import re
+
 from bot.language.days import Tense
 from bot.language.intents import Intent, Reading
 from bot.language.phrase import phrase
@@ -31,7 +33,7 @@ _STATES = (("attendance", _NOT_THERE), ("leave", _LEAVE), ("make_up", _OWED))
 
 def own(said: Said) -> list[Reading]:
     """Which of one's records, and of what time: leave may still be to come, everything else is past."""
-    what = "all" if _EVERYTHING.search(said.words) else own_state(said.words) or _record(said.words)
+    what = "all" if _wants_all(said.words) else own_state(said.words) or _record(said.words)
     coming = what == "leave" and "几" not in said.words
     asked = said.up_to(_ASKED_FOR.get(what, _ANY_RECORD))
     return [reading(Intent.QUERY_OWN, what=what, period=asked.span(Tense.FUTURE if coming else Tense.PAST))]
@@ -40,16 +42,21 @@ def own(said: Said) -> list[Reading]:
 _EVERYTHING = phrase("(?:所有|全部|各种|什么)的?[^，。？]{0,4}记录|啥都")
 
 
+def _wants_all(words: str) -> bool:
+    named = {one[0] for one in re.findall("学时|[考出]勤|请假|补[学课]", words)}
+    return len(named) > 2 or _EVERYTHING.search(words) is not None
+
+
 def _record(words: str) -> str:
     named = [what for what, pattern in _RECORDS if pattern.search(words)]
-    return "all" if len(named) > 2 else "hours" if _HOURS.search(words) else named[0] if named else "all"
+    return "hours" if _HOURS.search(words) else named[0] if named else "all"
 
 
 _HOURS = phrase(
     "几个?钟头|学时|课时|学了(?:多久|多少|几)|学够|多少(?:个)?小时|几(?:个)?小时|学习时[长间]|还?(?:差|欠|缺)(?:着)?多少|够[0-9]+"
 )
 _ATTENDED = phrase(
-    "到会|开会|全勤|来了(?:几|多少)|(?:次|回|堂|节)都?没[缺落漏]|缺没缺|名[字单]|到了(?:几|多少)|几回|参加|出勤|考勤|签到|签上|签没签|请假|请(?:了|过)?(?:几|多少)|缺过?[席勤课]"
+    "到会|开会|全勤|来了(?:几|多少)|(?:次|回|堂|节)都?没[缺落漏]|缺没缺|名[字单]|到了(?:几|多少)|几回|参加|出勤|考勤|签到|签[上起]|签没签|请假|请(?:了|过)?(?:几|多少)|缺过?[席勤课]"
     "|缺(?:几|多少)|迟到|几次|多少次|哪几次|登上|记上|到了没|旷|补学|补上|算[上到]?"
 )
 _RECORDS = (

@@ -17,7 +17,7 @@ NEAR = 40
 """A label stands so near the names it is for."""
 _LABEL_AT_END = phrase(
     rf"(?P<sep>^|.*[\s，、。；：（）)]|.*{NUMBER}[个名人]*)?(?P<label>{away.PART_PLAYED}|{away.LEAVE}|{away.ABSENT}"
-    f"|{away.LATE}|病假|事假|公差|出差|缺|(?:就|只)?差|只有|列席)"
+    f"|{away.LATE}|病假|事假|公差|出差|缺|(?:就|只)?差|只有|(?<![人位名个])列席)"
     rf"(?P<gap>(?:的|的是|的有|是|有|由|为|了|人员|人数|同志)*(?:{NUMBER}[个名位]?人?)?[：:（(是有 ，]*)$",
     re.DOTALL,
 )
@@ -37,7 +37,7 @@ _LATE = phrase(away.LATE)
 _NOT_COUNTED = phrase(away.NOT_COUNTED)
 _NOW_REASON = phrase(rf"^(?:他|她|他们|是|说是|因为?|在|去|要|有|说|都|两人都|确实)*.{{0,6}}{away.REASON}")
 _ME = phrase(
-    f"我(?=自己|来|也)?(?=(?:自己|来)?(?:{away.PART_PLAYED}|请假|{away.LATE}))|(?<=主持[：:是])我"
+    f"(?:我|本人)(?=(?:自己|亲自|来)?(?:{away.PART_PLAYED}|请假|{away.LATE}))|(?<=主持[：:是])我"
     "|(?<=[持录讲]人[是：])我|(?<=记录[：:是])我|(?<=主讲[：:是])我|(?<=[持录讲学])我(?=$|[，。 ])"
 )
 
@@ -74,7 +74,7 @@ def parts_played(said: Said) -> PartsPlayed:
 
 def with_me(said: Said) -> str:
     """我主持 names the sender; as a name only where a part follows or precedes."""
-    if "我" not in said.text:
+    if "我" not in said.text and "本人" not in said.text:
         return said.text
     me = NameSaid(said.speaker.name, (said.speaker,))
     return _ME.sub(lambda found: said.marks.put(MarkKind.NAME, me, "我"), said.text)

@@ -92,7 +92,7 @@ def nods(text: str, waiting: Waiting) -> bool:
     return not waiting.question and _NODS.fullmatch(text) is not None
 
 
-_NODS = phrase("(?:[👌👍✅✔√🆗]\ufe0f? ?)+")
+_NODS = phrase("(?:[👌👍✅✔√🆗][\ufe0f\U0001f3fb-\U0001f3ff]? ?)+")
 
 
 def wants_time(said: Said) -> bool:

@@ -61,7 +61,7 @@ def read_report(said: Said, *, surely: bool = False) -> list[Reading]:
 
 def _unnamed(said: Said, without_topic: Said) -> EventSaid | None:
     """二组其实开了，学习党章: what a group holds is its meeting, whatever was studied there."""
-    held = said.group() is not None and re.search("开[了过的]", without_topic.text)
+    held = said.group() is not None and re.search("开[了过的会]", without_topic.text)
     return EventSaid(Event.GROUP_MEETING) if held else said.event()
 
 

@@ -58,6 +58,8 @@ def decided(
         return Settles.ASIDE
     if chosen is Settles.ANSWER and waiting is not None:
         return _as_asked(waiting)
+    if chosen is Settles.AMEND and " askgives what is asked" in found:
+        return Settles.ANSWER
     return chosen
 
 
@@ -69,7 +71,7 @@ def _as_asked(waiting: Waiting) -> Settles:
     return Settles.ANSWER if asks_for_something or _OPEN.search(waiting.question) else Settles.CONFIRM
 
 
-_OPEN = phrase("[几哪谁啥]|什么|多少|核对")
+_OPEN = phrase("[几哪谁啥怎]|什么|多[少久长]|如何|核对|情况")
 
 
 def features(words: str, said: Said, understanding: Understanding, waiting: Waiting) -> Iterator[str]:

@@ -49,12 +49,12 @@ def sessions(said: Said) -> list[Gathering]:
     if len(events) > 1:
         apart = _split(said, lambda clause: _event_in(said, clause))
         return [one for session in apart for one in (_each_group(session) or [session])]
-    if len(events) == 1 and len(set(_ON_A_DAY.findall(said.text))) > 1:
-        return _split(said, _day_in)
+    if len(events) == 1 and len(set(_ON_A_DAY.findall(said.text))) > 1 and (days := _split(said, _day_in)):
+        return [replace(session, event=own[0]) for session in days]
     if len(groups) > 1 and len(events) == 1 and events[0] in _IN_GROUPS and _MERGED.search(said.text):
         return [Gathering(own[0], group, said) for group in groups]
     if len(groups) > 1 and (not events or events[0] in _IN_GROUPS):
-        event = own[0] if own else None
+        event = own[0] if own else EventSaid(Event.GROUP_MEETING) if "开" in said.text else None
         return [
             replace(session, event=event) for session in _split(said, lambda clause: _group_in(said, clause))
         ]
@@ -104,7 +104,9 @@ def _event_in(said: Said, clause: str) -> object:
     return next((mention.event for mention in found if mention.event is not None), None)
 
 
-_ON_A_DAY = phrase(rf"({DAY})(?:{PART})?的?{EVENT}(?=.*{NUMBER})")
+_ON_A_DAY = phrase(
+    rf"({DAY})(?:{PART})?(?:的?{EVENT}(?=.*{NUMBER})|(?:那次|的|：)?(?=应到|全到|{NUMBER}[个人]))"
+)
 
 
 def _day_in(clause: str) -> object:

@@ -14,8 +14,8 @@ RECENT = 14
 """Days after which somebody still reports a meeting by its bare date."""
 
 
-def with_shares(said: Said) -> Said:
-    """The same report with every such share written out: 应到8实到8."""
+def with_shares(said: Said, *, surely: bool = False) -> Said:
+    """The same report with every such share written out: 应到8实到8. `surely`: its day is known."""
     if "/" not in said.words:
         return said
     shares = {found.start(): parts for found in _SHARE.finditer(said.text) if (parts := _parts(said, found))}
@@ -27,7 +27,9 @@ def with_shares(said: Said) -> Said:
 
     def written_out(found: re.Match[str]) -> str:
         parts = shares.get(found.start())
-        if parts is None or (found[1] and (counted or _may_be_its_day(said, found, parts, bool(days)))):
+        if parts is None or (
+            found[1] and (counted or _may_be_its_day(said, found, parts, surely or bool(days)))
+        ):
             return found[0]
         present, due = (said.marks.put(MarkKind.NUMBER, number, str(number)) for number in sorted(parts))
         return f"应到{due}实到{present}"

@@ -28,6 +28,7 @@ from bot.language.intents import Choice, Intent, Reading
 from bot.language.item_matters import belonging, item_matter, names_an_objection, objection_settled
 from bot.language.items import as_days
 from bot.language.marks import BRANCH, DAY, EVENT, ITEM, NAME, PERIOD
+from bot.language.pauses import with_pauses
 from bot.language.phrase import phrase
 from bot.language.rectification import decision, item_action
 from bot.language.said import Said, reading
@@ -72,6 +73,15 @@ def _plans(said: Said) -> list[Reading]:
             for one in others
         ),
     ]
+
+
+_STAYS = phrase(f"[^，。； ]*{EVENT}(?:还是|还|就|先)?(?:照[旧常开]|不[变动]|正常|如期|按原|保留)[^，。； ]*")
+
+
+def _each_changed(said: Said) -> list[Said]:
+    """党员大会照旧，支委会不开了: what stays as it is, is neither moved nor called off."""
+    rest = said.part(_STAYS.sub("", said.text))
+    return leave.each_event(rest if rest.event() is not None else said)
 
 
 def _each_study(said: Said) -> list[Said]:
@@ -162,13 +172,13 @@ FILLS: Mapping[Intent, Fill] = {
     Intent.LEAVE: _leaves,
     Intent.LOG_MEETING: lambda said: reports.read_report(said, surely=True),
     Intent.PLAN_MEETING: _plans,
-    Intent.MOVE_MEETING: _each(leave.each_event, changes.move),
-    Intent.CANCEL_MEETING: _each(leave.each_event, changes.called_off),
+    Intent.MOVE_MEETING: _each(_each_changed, changes.move),
+    Intent.CANCEL_MEETING: _each(_each_changed, changes.called_off),
     Intent.AMEND: _changed,
     Intent.REVOKE: lambda said: [revoking.revoke(said)],
-    Intent.LOG_TALK: _by_clause(activities.talk, f"{DAY}(?:.*{NAME}.*[谈聊]|[是跟和找与 ]?(?:{NAME}[、和]?)+$)"),
+    Intent.LOG_TALK: _by_clause(activities.talk, f"{DAY}(?:.*{NAME}.*[谈聊]|谈的是?{NAME}|[是跟和找与 ]?(?:{NAME}[、和]?)+$)"),
     Intent.LOG_ACTIVITY: lambda said: [one for part in each_dated_length(said) for one in activities.activity(part)],
-    Intent.LOG_DUES: _by_clause(activities.dues, f"{PERIOD}.*[齐差]"),
+    Intent.LOG_DUES: _by_clause(activities.dues, f"{PERIOD}.*[齐差交]"),
     Intent.LOG_ROOM: registers.room,
     Intent.LOG_BALLOTS: registers.ballots,
     Intent.LOG_TERM: registers.term_matter,
@@ -177,7 +187,7 @@ FILLS: Mapping[Intent, Fill] = {
         Intent.SUBMIT_ITEM, Intent.EXTEND_ITEM, Intent.OBJECT_ITEM, Intent.VERIFY_ITEM, Intent.RETURN_ITEM, Intent.ACKNOWLEDGE_ITEM,
     )},
     **{intent: _on_item(intent) for intent in (Intent.PLAN_ITEM, Intent.REOPEN_ITEM, Intent.REGRADE_ITEM, Intent.CANCEL_ITEM)},
-    Intent.APPROVE: _apart(NAME, _decided(Intent.APPROVE)),
+    Intent.APPROVE: _by_clause(_apart(NAME, _decided(Intent.APPROVE)), f"{NAME}的[^不没]*(?:[批准]|同意)"),
     Intent.REFUSE: _apart(NAME, _decided(Intent.REFUSE)),
     Intent.ADD_FINDING: _apart(BRANCH, findings.findings),
     Intent.OPEN_INSPECTION: _apart(BRANCH, inspection.inspection),
@@ -224,6 +234,8 @@ _OF_BRANCHES = frozenset(
 )  # fmt: skip
 """Of these 立案庭 is a branch, not a place."""
 
+_DICTATED = frozenset({Intent.LOG_MEETING, Intent.LOG_STUDY, Intent.LOG_TALK, Intent.APPROVE, Intent.REFUSE})
+
 NAMES_ITEMS = OF_ITEMS | {Intent.APPROVE, Intent.REFUSE, Intent.ATTACH, Intent.NOTIFY}
 
 
@@ -232,4 +244,5 @@ def fill(said: Said, intent: Intent) -> list[Reading]:
     if intent not in FILLS:
         return []
     said = said.with_departments() if intent in _OF_BRANCHES else said
+    said = with_pauses(said) if intent in _DICTATED else said
     return list(FILLS[intent](said if intent in NAMES_ITEMS else as_days(said)))

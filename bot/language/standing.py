@@ -10,7 +10,7 @@ from bot.language.phrase import phrase
 from bot.language.said import Said, reading
 
 _STAR = rf"{NUMBER}颗?星(?:级)?(?:党?支部)?"
-_WHICH_STAR = phrase(rf"(?<!再上)(?<!再升)(?<!再加)(?<!上够)(?<!多)({NUMBER})颗?星")
+_WHICH_STAR = phrase(rf"(?<!再上)(?<![再上]升)(?<!再加)(?<!上够)(?<![多涨])({NUMBER})颗?星")
 
 
 def _star(said: Said) -> int | None:

@@ -9,10 +9,11 @@ from functools import cache
 from bot.domain.calendar import WorkCalendar
 from bot.domain.people import Person, Roster
 from bot.domain.standard import Standard
+from bot.language.answering import meant, together, with_the_rest
 from bot.language.branches import BranchNames
 from bot.language.card_changes import complete, only_new_values, with_changes
 from bot.language.card_matters import changes_it, is_another_meeting, still_wanted
-from bot.language.choosing import chosen, offered
+from bot.language.choosing import offered
 from bot.language.corrections import as_corrected
 from bot.language.dates import mark_dates
 from bot.language.events import mark_events
@@ -205,8 +206,8 @@ class Reader:
         places = several(clean(text), waiting)
         if places:
             first = waiting.readings[0]
-            meant = [{**first.slots, **waiting.choices[place].slots} for place in places]
-            return Settled(Settles.ANSWER, tuple(Reading(first.intent, slots) for slots in meant))
+            each = [{**first.slots, **waiting.choices[place].slots} for place in places]
+            return Settled(Settles.ANSWER, tuple(Reading(first.intent, slots) for slots in each))
         if nods(text, waiting):
             return Settled(Settles.CONFIRM, waiting.readings)
         whole = self.whole(text, speaker, at)
@@ -248,13 +249,18 @@ class Reader:
         return self._answered(text, said, waiting) if how is Settles.ANSWER else Settled(how)
 
     def _answered(self, text: str, said: Said, waiting: Waiting) -> Settled:
-        place = chosen(text, waiting)
-        if place is not None:
-            return self._chosen(waiting.choices[place], said.speaker, said.at, waiting)
-        named = said.named() if waiting.name_into else []
-        if len(named) == 1:
-            sentence = waiting.name_into.replace(BLANK, named[0].name)
-            return self._meant(sentence, said.speaker, said.at)
+        speaker, at = said.speaker, said.at
+        places = meant(text, said, waiting, lambda label: self.marked(label, speaker, at))
+        choices = [waiting.choices[place] for place in places]
+        if len(choices) == 1:
+            return with_the_rest(said, waiting, self._chosen(choices[0], speaker, at, waiting))
+        named = said.named() if waiting.name_into and not choices else []
+        if waiting.name_into and (choices or len(named) == 1):
+            who = "和".join(one.label for one in choices) or named[0].name
+            return self._meant(waiting.name_into.replace(BLANK, who), speaker, at)
+        if choices:
+            each = together([self._chosen(one, speaker, at, waiting).readings[0] for one in choices])
+            return complete(Settles.ANSWER, (*each, *waiting.readings[1:]), said.branch)
         return with_changes(Settles.ANSWER, said, waiting)
 
     def _chosen(self, choice: Choice, speaker: Person, at: datetime, waiting: Waiting) -> Settled:
@@ -271,8 +277,8 @@ class Reader:
 
     def _meant(self, sentence: str, speaker: Person, at: datetime) -> Settled:
         """What was said first, with the one word put right that was asked about."""
-        meant = self.read(sentence, speaker, at)
-        return Settled(Settles.ANSWER, meant.readings, meant.asked)
+        read = self.read(sentence, speaker, at)
+        return Settled(Settles.ANSWER, read.readings, read.asked)
 
     def whole(self, text: str, speaker: Person, at: datetime) -> Said:
         """The same, in the mood in which it is said."""

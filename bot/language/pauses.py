@@ -1,0 +1,18 @@
+"""Who dictates makes no pauses. They are put where a count, a group or another day begins, so that each has its clause."""
+
+from bot.language.marks import DAY, LENGTH, NAME, NUMBER
+from bot.language.phrase import phrase
+from bot.language.said import Said
+
+_BEGINS = (
+    f"(?<![共有组部们他余下的里到来体员另外]){NUMBER}(?:个人?|人|位)(?:[到来]了?{NUMBER}|[全都]部?[到来])",
+    f"(?<![第和跟与们]){NUMBER}组(?:应到|全到|{NUMBER})",
+    f"(?<![和跟与到]){DAY}又?(?:[学看读]了{LENGTH}|[跟找和]{NAME})",
+    f"(?<=[了准批意]){NAME}的",
+)
+_WITHOUT_A_PAUSE = phrase(f"(?<=[^，。；：、（\n ]{{4}})(?={'|'.join(_BEGINS)})")
+
+
+def with_pauses(said: Said) -> Said:
+    text = _WITHOUT_A_PAUSE.sub("，", said.text)
+    return said if text == said.text else said.part(text)
