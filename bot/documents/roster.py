@@ -18,6 +18,7 @@ from bot.documents.roster_checks import (
     check_secretaries,
     without_doubles,
 )
+from bot.documents.roster_printed import not_taken
 from bot.documents.workbook import Row, Sheet, Table, read_sheet, read_tables
 from bot.domain.people import OFFICE_NAMES, ROLE_NAMES, STATUS_NAMES, Branch, Person, Roster, Span
 
@@ -78,7 +79,8 @@ def parse_roster(tables: Mapping[str, Table], known: Roster = _NOBODY) -> Roster
     people = _people(people_sheet, branches, known)
     faults = _in_order(branch_sheet.faults, people_sheet.faults)
     roster = Roster() if faults else Roster(tuple({b.name: b for b in branches.values()}.values()), people)
-    return RosterFile(roster, faults, _in_order(branch_sheet.warnings, people_sheet.warnings))
+    ignored = [] if faults else list(not_taken(tables, roster))
+    return RosterFile(roster, faults, _in_order(ignored, branch_sheet.warnings, people_sheet.warnings))
 
 
 def _in_order(*sheets: list[Fault]) -> list[Fault]:
@@ -125,7 +127,8 @@ def _branch(row: Row) -> Branch:
 
 
 def _people(sheet: Sheet, branches: Mapping[str, Branch], known: Roster) -> tuple[Person, ...]:
-    listed = [(row, _person(row, branches)) for row in sheet.rows]
+    everywhere = {**{branch.name: branch for branch in known.branches}, **branches}
+    listed = [(row, _person(row, branches, everywhere)) for row in sheet.rows]
     read = [(row, same_person(one, known.person(one.account), sheet.columns)) for row, one in listed]
     people = without_doubles(read)
     check_secretaries(people)
@@ -133,9 +136,10 @@ def _people(sheet: Sheet, branches: Mapping[str, Branch], known: Roster) -> tupl
     return tuple(person for _, person in people)
 
 
-def _person(row: Row, branches: Mapping[str, Branch]) -> Person:
+def _person(row: Row, branches: Mapping[str, Branch], everywhere: Mapping[str, Branch]) -> Person:
+    """He may have come from a branch that this file does not list."""
     branch = _branch_named(row, "支部", branches, required=True)
-    former = _branch_named(row, "原支部", branches)
+    former = _branch_named(row, "原支部", everywhere)
     person = Person(
         name=row.need("姓名", cells.name) or "",
         account=row.need("账号", cells.account) or "",

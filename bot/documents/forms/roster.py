@@ -1,4 +1,6 @@
-"""党员花名册: names and offices, nothing that a list on a wall may not say. Behind that of all branches the roster as it is imported."""
+"""党员花名册: names and offices, nothing that a list on a wall may not say. Behind it the roster as it is imported."""
+
+from dataclasses import replace
 
 from bot import wording
 from bot.affairs.exports import Wanted
@@ -7,6 +9,7 @@ from bot.config.platforms import ACCOUNT_COLUMNS
 from bot.documents.forms.scope import members
 from bot.documents.listing import Cell, Column, Listing, carried, workbook
 from bot.documents.roster import BRANCHES, PEOPLE
+from bot.documents.roster_printed import PRINTED, printed
 from bot.domain.people import OFFICE_NAMES, ROLE_NAMES, STATUS_NAMES, Branch, Person, Span
 from bot.store.work import Work
 
@@ -15,30 +18,24 @@ COLUMNS = (
     Column("流动/免除标注", 14), Column("备注", 30),
 )  # fmt: skip
 
+OF_A_BRANCH = replace(PEOPLE, columns=[column for column in PEOPLE.columns if column != "角色"])
+"""Roles are the organ's to give: a branch's file says nothing of them, and they stay [workbooks 10]."""
+
 
 def make(work: Work, _house: House, wanted: Wanted) -> bytes:
     rows = [_row(number, wanted, person) for number, person in enumerate(members(work, wanted), 1)]
-    first = Listing("党员花名册", COLUMNS, rows, wanted)
-    if wanted.branch:
-        return workbook(first)
     whole = work.people.roster()
+    branches = [one for one in whole.branches if wanted.branch in ("", one.name)]
+    people = [one for one in whole.people if wanted.branch in ("", one.branch)]
     return workbook(
-        first,
-        carried(BRANCHES, map(branch_cells, whole.branches), wanted),
-        carried(PEOPLE, map(person_cells, whole.people), wanted),
+        Listing(PRINTED.name, COLUMNS, rows, wanted),
+        carried(BRANCHES, map(branch_cells, branches), wanted),
+        carried(OF_A_BRANCH if wanted.branch else PEOPLE, map(person_cells, people), wanted),
     )
 
 
 def _row(number: int, wanted: Wanted, person: Person) -> list[Cell]:
-    day = wanted.as_of
-    offices = person.offices_on(day)
-    marks = [("流动", person.is_mobile(day)), ("免除", person.is_exempt(day))]
-    group = wording.group_name(person.group) if person.group else ""
-    return [
-        number, person.name, f"{person.branch}{group}", STATUS_NAMES[person.status],
-        wording.listed(name for office, name in OFFICE_NAMES.items() if office in offices),
-        wording.listed(name for name, there in marks if there), "",
-    ]  # fmt: skip
+    return [number, *printed(person, wanted.as_of).values(), ""]
 
 
 # ---------------------------------------------------------------------- as it is imported [workbooks 7]
