@@ -89,7 +89,7 @@ def look(work: Work, house: House, by: Person, year: int, today: date) -> Rating
     permissions.require_overseeing(by)
     result = work.ratings.current(year)
     objections = tuple(work.ratings.objections(result)) if result is not None else ()
-    changed = _changed(work, house, result, today)
+    changed = changed_since_notice(work, house, result, today)
     again = changed or any(one.upheld for one in objections)
     proposal = ratings.propose(work, house, year, today) if result is None or again else None
     disputed = any(one.upheld is None for one in objections)
@@ -97,7 +97,7 @@ def look(work: Work, house: House, by: Person, year: int, today: date) -> Rating
     return RatingYear(year, today, proposal, result, objections, changed, steps)
 
 
-def _changed(work: Work, house: House, result: YearResult | None, today: date) -> bool:
+def changed_since_notice(work: Work, house: House, result: YearResult | None, today: date) -> bool:
     """Asked when it matters, for all records are gone through: once the notice has been up and before it is published."""
     if result is None or result.stage is not ResultStage.NOTICED or today <= result.notice_until:
         return False

@@ -144,7 +144,7 @@ def last_year(visit: Visit, listed: Sequence[Branch]) -> dict[str, object]:
 
 
 def to_decide(visit: Visit) -> list[Task]:
-    """For the board: what of the rating waits for the committee. Said without going through the scores again."""
+    """For the board: what of the rating waits for the committee. The scores are gone through only before 公布 is advised."""
     year, today = rating_year.being_rated(visit.work, visit.house, visit.today), visit.today
     result = visit.work.ratings.current(year)
     if result is None:
@@ -168,8 +168,15 @@ def to_decide(visit: Visit) -> list[Task]:
 
 
 def _about_notice(visit: Visit, result: YearResult) -> list[tuple[date, str, str]]:
-    today = visit.today
-    open_ = [one for one in visit.work.ratings.objections(result) if one.upheld is None]
-    if not open_ and today > result.notice_until:
+    today, objections = visit.today, visit.work.ratings.objections(result)
+    if open_ := [one for one in objections if one.upheld is None]:
+        return [(today, f"{one.branch}对评定结果有异议", f"{one.text}。") for one in open_]
+    again = f"{result.year}年度评定结果要重新公示"
+    if any(one.upheld for one in objections):
+        return [(today, again, "异议成立，请提交机关党委会议重新研究。")]
+    house = standards.in_year(visit.work, visit.house, result.year)
+    if rating_year.changed_since_notice(visit.work, house, result, today):
+        return [(today, again, "公示以后记录有改动，请提交机关党委会议重新研究。")]
+    if today > result.notice_until:
         return [(today, f"{result.year}年度评定结果公示期满", "没有异议的，由机关党委书记公布。")]
-    return [(today, f"{one.branch}对评定结果有异议", f"{one.text}。") for one in open_]
+    return []

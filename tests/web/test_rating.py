@@ -172,6 +172,7 @@ async def test_an_upheld_objection_and_a_changed_record_ask_for_a_new_notice(
     await site.login("office")
     await site.press(PRESSES[2], branch=make.BRANCH, note="属实", answer="yes")
     assert "异议成立， 请重新公示" in words(await site.read("/board/rating"))
+    assert "评定结果要重新公示 异议成立" in words(await site.read("/board"))
     await site.press(PRESSES[0], **HELD)
     assert "正在公示" in words(await site.read("/board/rating"))
 
@@ -179,6 +180,9 @@ async def test_an_upheld_objection_and_a_changed_record_ask_for_a_new_notice(
     _at(clock, 2027, 1, 18)
     await site.login("office")
     assert "记录有改动， 请重新公示" in words(await site.read("/board/rating"))
+    board = words(await site.read("/board"))
+    assert "评定结果要重新公示 公示以后记录有改动" in board
+    assert "由机关党委书记公布" not in board
 
 
 @pytest.mark.parametrize(
