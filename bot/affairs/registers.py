@@ -75,6 +75,19 @@ def log_ballots(
     return ballots
 
 
+def clear_ballots(work: Work, by: Person, reporter: Person, level: str, group: str, at: datetime) -> None:
+    """The group was not asked after all.
+
+    Raises:
+        NotAllowed
+    """
+    permissions.require_proposing(by)
+    year = work.ratings.being_rated(at.date())
+    for one in work.ledger.of_people(Ballots, [reporter.account]):
+        if (one.year, one.level, one.group) == (year, level, group):
+            work.ledger.revoke(one)
+
+
 # ---------------------------------------------------------------------- grades
 
 
@@ -104,6 +117,19 @@ def grade(
         Grade(branch, year, indicator.id, part.id, score, note, by.name) for part, score in scores.items()
     )
     return year
+
+
+def clear_grade(work: Work, by: Person, branch: str, indicator: Indicator, part: Part, at: datetime) -> None:
+    """The part is to be scored again, which is not the same as no points.
+
+    Raises:
+        NotAllowed
+    """
+    permissions.require_grading(by, branch, at.date())
+    year = work.ratings.being_rated(at.date())
+    for one in work.ledger.of_branch(Grade, branch):
+        if (one.year, one.indicator, one.part) == (year, indicator.id, part.id):
+            work.ledger.revoke(one)
 
 
 def _require_fitting(part: Part, score: Decimal) -> None:

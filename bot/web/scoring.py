@@ -133,19 +133,24 @@ def _groups(visit: Visit, house: House, secretary: Person, year: int) -> list[Gr
 
 
 def grade(visit: Visit) -> GoTo:
-    """What was filled in anew: the others keep their inspector's name, what was left empty stays to be scored."""
+    """What was filled in anew: the others keep their inspector's name, what was emptied is to be scored again."""
     branch, year, house = _branch(visit)
     note, given = written(visit.fields.get("note", "")), _given(visit, branch, year)
     for indicator in house.standard.indicators:
-        said = {
-            part: _number(part, text)
-            for part in indicator.graded
-            if (text := visit.fields.get(f"{indicator.id}.{part.id}", "").strip())
-        }
+        fields = {part: f"{indicator.id}.{part.id}" for part in indicator.graded}
+        texts = {part: visit.fields[name].strip() for part, name in fields.items() if _edited(visit, name)}
+        for part in (part for part, text in texts.items() if not text):
+            registers.clear_grade(visit.work, visit.person, branch.name, indicator, part, visit.at)
+        said = {part: _number(part, text) for part, text in texts.items() if text}
         scores = {part: score for part, score in said.items() if given.get((indicator.id, part.id)) != score}
         if scores:
             registers.grade(visit.work, visit.person, branch.name, indicator, scores, note, visit.at)
     return GoTo(f"/branch/{branch.id}/scores")
+
+
+def _edited(visit: Visit, field: str) -> bool:
+    """Not as the page showed it: a page that has been open for a while must not wipe out what others entered since."""
+    return field in visit.fields and visit.fields[field].strip() != visit.fields.get(f"was.{field}")
 
 
 def _number(part: Part, said: str) -> Decimal:
@@ -176,9 +181,13 @@ def count_ballots(visit: Visit) -> GoTo:
     if secretary is None or review is None:
         raise NotHere
     for group in house.standard.reviewing.weights.get(review.level, {}):
+        if not any(_edited(visit, f"{group}.{name}") for name in GRADES):
+            continue
         votes = {name: _votes(visit.fields.get(f"{group}.{name}", "")) for name in GRADES}
         if any(votes.values()):
             registers.log_ballots(visit.work, visit.person, secretary, review.level, group, votes, visit.at)
+        else:
+            registers.clear_ballots(visit.work, visit.person, secretary, review.level, group, visit.at)
     return GoTo(f"/branch/{branch.id}/scores")
 
 

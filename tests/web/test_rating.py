@@ -1,5 +1,6 @@
 """A year's rating on the pages: applied for, decided on, noticed, objected to, published."""
 
+import re
 from collections.abc import AsyncIterator
 from datetime import date, datetime
 from pathlib import Path
@@ -282,3 +283,23 @@ async def test_an_organ_of_two_branches_is_told_that_it_has_no_place(
     async with browser(store, clock, tmp_path) as site:
         await site.login("office")
         assert "第三党支部的得分够最高一档，但支部太少" in words(await site.read("/board/rating"))
+
+
+@pytest.mark.parametrize(
+    ("form", "field"), [("scores", "E05.satisfaction"), ("ballots", "organ_committee.good")]
+)
+async def test_what_was_entered_can_be_cleared_but_not_by_a_page_that_never_showed_it(
+    site: Browser, form: str, field: str
+) -> None:
+    async def shown() -> dict[str, str]:
+        html = await site.read(_page(site).replace("application", "scores"))
+        return dict(re.findall(r'name="([\w.]+)" value="([^"]*)"', html))
+
+    await site.login("office")
+    path, empty = _page(site).replace("application", form), await shown()
+    await site.post(path, **empty | {field: "88"})
+    await site.post(path, **empty)
+    assert (await shown())[field] == "88"
+    for text in ("", "88"):
+        await site.post(path, **await shown() | {field: text})
+        assert (await shown())[field] == text

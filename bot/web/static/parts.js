@@ -9,7 +9,7 @@
 
   // The same thing in the page before and after, wherever it has moved to.
   const foldName = (fold) => fold.querySelector("summary").textContent + (fold.closest("tr")?.cells[0].textContent ?? "");
-  const formName = (form) => form.getAttribute("action") + [...form.querySelectorAll("[type=hidden]")].map((one) => one.value);
+  const formName = (form) => form.getAttribute("action") + [...form.querySelectorAll("[type=hidden]:not([name^='was.'])")].map((one) => one.value);
   const fieldName = (field) => formName(field.form) + field.name + (/radio|checkbox/.test(field.type) ? field.value : "");
 
   function sayBeside(form, sentence) {
