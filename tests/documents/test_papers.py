@@ -177,3 +177,16 @@ def test_a_pack_says_first_what_is_missing(store: Store) -> None:
     assert names[0] == "00_目录.docx"
     assert names[1:] == sorted(names[1:], key=lambda name: name[:2])
     assert "缺支委会10月" in text(packed.read(names[0]))
+
+
+def test_the_bulletin_praises_only_for_what_has_fallen_due(store: Store) -> None:
+    def on(today: date) -> str:
+        return text(
+            store.read_now(
+                lambda work: FORMS["bulletin"].make(work, HOUSE, replace(wanted(work), today=today))
+            )
+        )
+
+    assert make.BRANCH not in on(date(2026, 10, 8))
+    hold(store, replace(MEETING, event=Event.FRIDAY_STUDY, held_on=date(2026, 10, 9), due=12, present=12))
+    assert "第三党支部已到期的周五学习均已开展并登记" in on(date(2026, 10, 12))

@@ -12,12 +12,14 @@ from bot.affairs import extensions, objections
 from bot.affairs.house import House
 from bot.domain.case import Stage
 from bot.domain.people import Office, Role, Roster
+from bot.domain.rectification import Item, Severity
 from bot.ground.almanac import load_calendar
 from bot.standards import shipped_standard
 from bot.store import Store, Work
 from bot.web.safety import form_token
 from tests import make
 from tests.conftest import StandingClock
+from tests.documents.test_papers import text
 from tests.web.browser import HTML, Browser, browser, words
 
 HOUSE = House(shipped_standard(), load_calendar())
@@ -242,3 +244,32 @@ def _object_and_ask_for_time(work: Work) -> None:
     assert case is not None
     case = objections.object_to(work, HOUSE, secretary, case, "签到表在档案室", work.at)
     extensions.ask(work, HOUSE, secretary, case, date(2026, 12, 28), "柜子没到", work.at)
+
+
+async def _inspect_one(site: Browser) -> None:
+    """第三党支部 is through, with one problem; its list is not issued."""
+    await _open(site)
+    await site.login("away1")
+    await _find(site, "10月主题党日没有签到表")
+    (through,) = re.findall(r'action="(/inspecting/\d+)"', await site.read(_finding(site)))
+    await site.press(through, branch=make.BRANCH)
+
+
+async def test_last_years_lists_stay_until_they_are_issued(site: Browser, clock: StandingClock) -> None:
+    await _inspect_one(site)
+    clock.move(days=27)
+    await site.login("deputy")
+    (issue,) = re.findall(r'action="(/board/inspection/\d+)"', await site.read("/board/inspection"))
+    assert (await site.press(issue)).status == 303
+    assert "2026年四季度检查" not in await site.read("/board/inspection")
+
+
+async def test_the_bulletin_counts_the_problems_of_inspected_branches(site: Browser) -> None:
+    await _inspect_one(site)
+    other = Item("70", ELSEWHERE, date(2026, 11, 2), "党课没有讲稿", Severity.MINOR, date(2026, 11, 10))
+    site.store.run_now(lambda work: work.ledger.save([other]))
+    await site.login("deputy")
+    told = text(await (await site.get("/board/forms/file?paper=bulletin&period=2026")).read())
+    assert "检查了1个党支部，发现问题1项（较重1项），涉及1个党支部" in told
+    assert "另有1项" in told
+    assert "讲稿" not in told

@@ -10,6 +10,7 @@ from bot.affairs.house import House
 from bot.documents.forms.scope import branches
 from bot.documents.papers.filling import filled
 from bot.documents.papers.year import cases_found
+from bot.domain.activity import EVENT_NAMES
 from bot.domain.case import Case, Stage
 from bot.domain.inspection import Progress
 from bot.domain.people import Roster
@@ -21,15 +22,19 @@ SEEN = frozenset({Progress.SCORED, Progress.SIGNED, Progress.ISSUED})
 
 
 def make(work: Work, house: House, wanted: Wanted) -> bytes:
-    cases = cases_found(work, wanted)
-    inspected = _inspected(work, wanted)
+    found, inspected = cases_found(work, wanted), _inspected(work, wanted)
+    # lists that were only imported are all that is known of their inspection
+    cases = [case for case in found if not inspected or case.item.branch in inspected]
     known = bool(inspected or cases)  # of an inspection that nobody recorded nothing can be told
     return filled(
         house,
         "bulletin",
         {
             "时间": wanted.time,
-            "总体情况": [_as_a_whole(house, wanted, inspected, cases) if known else BY_HAND],
+            "总体情况": [
+                _as_a_whole(house, wanted, inspected, cases) if known else BY_HAND,
+                *_left_out(len(found) - len(cases)),
+            ],
             "好的方面": list(_praised(work, house, wanted, inspected, cases)) or [BY_HAND],
             "存在问题": list(_by_kind(house, work.people.roster(), cases))
             or ["本次检查没有发现问题。" if known else BY_HAND],
@@ -48,7 +53,7 @@ def _inspected(work: Work, wanted: Wanted) -> list[str]:
         for one in work.inspections.of_year(wanted.year)
         if one.first <= wanted.last and one.last >= wanted.first
         for duty in one.duties
-        if duty.progress in SEEN
+        if duty.progress in SEEN and wanted.branch in ("", duty.branch)
     ]
     return list(dict.fromkeys(found))
 
@@ -74,17 +79,24 @@ def _as_a_whole(house: House, wanted: Wanted, inspected: Collection[str], cases:
     )
 
 
+def _left_out(count: int) -> list[str]:
+    """The list that is attached has them, so the difference is explained."""
+    return [f"问题清单中另有{count}项属于未检查或尚未查完的党支部，没有计入。"] if count else []
+
+
 def _praised(
     work: Work, house: House, wanted: Wanted, inspected: Sequence[str], cases: Sequence[Case]
 ) -> Iterator[str]:
-    """Who kept every duty of the time, and where nothing was found."""
-    faultless = []
+    """Who kept every duty that has fallen due, and where nothing was found."""
+    faultless: dict[str, list[str]] = {}
     for branch in branches(work, wanted):
         owed = kept(work, house, wanted.by, branch, wanted.first, wanted.last, wanted.as_of)
-        if owed and all(done or not duty.is_over(wanted.today) for duty, done in owed):
-            faultless.append(branch.name)
-    if faultless:
-        yield f"{wording.listed(faultless)}按期开展“三会一课”、主题党日和周五学习，登记齐全。"
+        due = [(duty.event, done) for duty, done in owed if duty.is_over(wanted.today)]
+        if due and all(done for _, done in due):
+            kinds = wording.listed(name for event, name in EVENT_NAMES.items() if (event, True) in due)
+            faultless.setdefault(kinds, []).append(branch.name)
+    for kinds, names in faultless.items():
+        yield f"截至{wording.day(wanted.as_of)}，{wording.listed(names)}已到期的{kinds}均已开展并登记。"
     troubled = {case.item.branch for case in cases}
     clean = [name for name in inspected if name not in troubled]
     if clean:
