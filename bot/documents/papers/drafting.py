@@ -1,6 +1,7 @@
 """A Word document as offices send them out: A4, 小标宋 titles, 仿宋 in 三号, a page number between dashes."""
 
 from collections.abc import Sequence
+from copy import deepcopy
 from pathlib import Path
 
 from docx import Document
@@ -71,6 +72,12 @@ class Draft:
         for line in ("", "", *lines):
             self._written(line, BODY, side="right").paragraph_format.keep_with_next = True
 
+    def together_from(self, heading: str) -> None:
+        """What stands from there on goes to a new page as a whole."""
+        paragraphs = self._document.paragraphs
+        for paragraph in paragraphs[[one.text for one in paragraphs].index(heading) :]:
+            paragraph.paragraph_format.keep_with_next = True
+
     def gap(self, lines: int = 1) -> None:
         for _ in range(lines):
             self._written("", BODY)
@@ -119,6 +126,26 @@ class Draft:
                 _fill(cell, text, SMALL, asks=texts is head or title not in left)
         properties = table.rows[0]._tr.get_or_add_trPr()
         properties.append(OxmlElement("w:tblHeader"))
+
+    def end_list(self, loop: str, label: str, height: float) -> None:
+        """The list above goes on with its last lines and room to write in, which share a page.
+
+        Its lines are set close, and equally high in every font.
+        """
+        table = self._document.tables[-1]
+        for line in table.rows[1:]:
+            table._tbl.append(deepcopy(line._tr))
+        table.rows[-3].cells[0].paragraphs[0].runs[0].text = f"{{%tr {loop} %}}"
+        for cell in table.rows[-2].cells:
+            cell.paragraphs[0].paragraph_format.keep_with_next = True
+        for cell in (cell for line in table.rows for cell in line.cells):
+            cell.paragraphs[0].paragraph_format.line_spacing = Pt(14)
+        room = table.add_row()  # type: ignore[no-untyped-call]
+        _keep_whole(room._tr)
+        room.height, room.height_rule = Mm(height), WD_ROW_HEIGHT_RULE.AT_LEAST
+        _fill(room.cells[0].merge(room.cells[-1]), label, SMALL, asks=False, middle=False)
+        # Word ends every document with a paragraph: one of full height might get a page of its own
+        self._written("", BODY, 1).paragraph_format.line_spacing = Pt(1)
 
     def _table(self, rows: int, widths: Sequence[float]) -> Table:
         table: Table = self._document.add_table(rows, len(widths), style="Table Grid")

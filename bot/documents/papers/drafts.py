@@ -83,21 +83,20 @@ def duty_report(draft: Draft) -> None:
             draft.control("endfor")
         draft.gap(2)
     draft.text("{{ 日期 }}", side="right", indent=0)
+    draft.together_from("三、存在问题及原因")
 
 
 def ballot(draft: Draft) -> None:
     """述职测评表: anonymous, and so without any name but those of the reporters."""
     draft.title("{{ 年度 }}年度党支部书记述职测评表")
-    draft.text("请在对应的栏内画“√”，每人只选一项。本表无记名，不要写自己的姓名。", size=14)
-    draft.gap()
+    draft.text("请在对应的栏内画“√”，每人只选一项。本表无记名，不要写自己的姓名。", size=12, indent=0)
     draft.list(
         ("序号", "党支部", "述职人", "好", "较好", "一般", "差"),
-        "for 人 in 述职人",
+        "for 人 in 述职人[:-4]",
         ("{{ 人.序号 }}", "{{ 人.支部 }}", "{{ 人.姓名 }}", "", "", "", ""),
         (13, 47, 32, 16, 16, 16, 16),
     )
-    draft.gap()
-    draft.table([["意见建议", ""]], (26, 130), heights=(60,))
+    draft.end_list("for 人 in 述职人[-4:]", "意见建议：", 28)
 
 
 def bulletin(draft: Draft) -> None:
