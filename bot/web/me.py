@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 
 from bot import wording
-from bot.affairs import attendance, lacking, leave, materials, records, standings, study, today
+from bot.affairs import attendance, corrections, lacking, leave, materials, records, standings, study, today
 from bot.affairs.took_part import attended
 from bot.domain import permissions
 from bot.domain.activity import Activity, Event, Leave, Reason
@@ -64,6 +64,10 @@ def show(visit: Visit) -> Page:
                 for session, mark in reversed(marks)
             ],
             "whom": list(_whom(visit)),
+            "corrector": corrections.corrector(visit.work.people.roster(), person, visit.today),
+            "matters": corrections.MATTERS,
+            "faults": corrections.FAULTS,
+            "asked": "asked" in visit.fields,
             "forms": _forms(visit),
             "reasons": {reason.value: name for reason, name in REASONS.items()},
         },
@@ -200,9 +204,17 @@ def withdraw_leave(visit: Visit) -> GoTo:
     return back(visit)
 
 
+def ask_correction(visit: Visit) -> GoTo:
+    on = day_of(visit, "on") if visit.fields.get("on") else None
+    matter, fault = visit.fields.get("matter", ""), visit.fields.get("fault", "")
+    corrections.ask(visit.work, visit.house, visit.person, matter, fault, on, visit.at)
+    return GoTo("/me?asked=1#record")
+
+
 PAGES = (
     Look("/me", show),
     Look("/me/record", take_away),
+    Press("/me/correction", ask_correction),
     Press("/me/here", be_here),
     Press("/me/made-up", made_up),
     Press("/me/leave", ask_leave),

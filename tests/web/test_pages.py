@@ -236,3 +236,23 @@ async def test_the_board_names_who_cannot_be_reached_until_he_has_written(
 async def test_where_everybody_can_be_reached_the_board_says_nothing_of_it(office: Browser) -> None:
     await office.login("office")
     assert "收不到" not in await office.read("/board")
+
+
+async def test_a_wish_to_correct_ones_record_reaches_the_secretary_once(office: Browser) -> None:
+    await office.login("m9")
+    assert 'action="/me/correction"' in await office.read("/me")
+    wish = {"matter": "党课", "on": "2026-10-13", "fault": "参加了，没有记上"}
+    for wrong in ({"fault": "那天住院"}, {"on": "2027-10-13"}):
+        assert (await office.press("/me/correction", **wish | wrong)).status == 409
+    for _ in range(2):
+        assert (await office.press("/me/correction", **wish)).status == 303
+    (told,) = office.store.read_now(lambda work: work.promises.of())
+    assert told.to == Address("wecom", "m0")
+    assert "党员9同志说本人的记录有误：2026年10月13日党课，参加了，没有记上" in told.reply.text
+
+
+async def test_a_leave_cannot_end_before_it_begins(office: Browser) -> None:
+    await office.login("m9")
+    answer = await office.press("/me/leave", start="2026-12-11", end="2026-12-04", reason="family")
+    assert (answer.status, "12月11日或更晚" in await answer.text()) == (409, True)
+    assert "近一个月没有请假" in await office.read("/me")
