@@ -5,7 +5,7 @@ Only what the meeting says as a whole. Whose words they were, and what is said o
 
 import re
 from collections.abc import Collection, Iterable, Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from bot.language.phrase import phrase
 from bot.language.secrecy import without_numbers
@@ -82,6 +82,15 @@ _NEVER = phrase(
     "(?<!自我)批评(?!和自我)|检讨|反省|剖析|处分|警告|记过|诫勉|违纪|违法|立案|举报|涉嫌|吵|[病癌]|住院|手术|怀孕|离婚|贫困|欠债|工资|身份证|不服|意见不一"
 )
 """Held against persons, or of how they are and what they have."""
+_SUMMED_UP = phrase("(?:发言(?:要点|摘要|情况)|讨论情况)(?:改成|改为|应该?是|是)?[：:]?")
+_ALL_SAY = phrase(
+    "(?:大家|会议|与会(?:同志|党员|人员)|(?:同志|委员|党员)们)(?:一致|普遍|都)?(?:认为|表示|提出|建议|指出|强调)"
+)
+_SOMEBODY = phrase(
+    "[：:她你某]|我(?![们院])|(?<!其)他|本人|有人|同志|书记|委员|主任|法官|[组庭院局处科]长|[老小](?!党员|干部|组|时|区|结)|[姐哥]"
+    r"|(?<=[\u4e00-\u9fff])(?<!是)(?:说|讲了|认为|觉得|表示|提[出到议]|建议|指出|强调|谈[到了]|发言|反对)"
+)
+"""A speaker, or one who is spoken of, whether the roster knows him or not."""
 
 
 _MAY_TELL = phrase("定了|决[议定]|议定|商定|通过|同意|强调|要求|指出|提出|选举|推[荐选]|发言|[：:]")
@@ -95,7 +104,7 @@ def outcome(text: str, names: Collection[str] = ()) -> Outcome:
     Args:
         names: of people: what follows one is his speech, and a point that names one is about him.
     """
-    told = _told(text, names)
+    told = list(_of_nobody(_told(text, names), names))
     points = [words for words in _of(told, POINT) if not any(name in words for name in names)]
     speeches = any(one.kind == SPEECH for one in told)
     return Outcome(_kept(_of(told, TOPIC)), _kept(points), _kept(_of(told, RESOLUTION)), speeches)
@@ -114,7 +123,17 @@ def without_outcome(text: str, names: Collection[str] = ()) -> str:
 def is_headed(text: str) -> bool:
     """决议：…, 支委会决议：…: about nothing else, whatever meetings and days it names."""
     label = _LABEL.match(text)
-    return label is not None and label.lastgroup in (POINT, RESOLUTION) and label.end() < len(text)
+    kinds = (POINT, RESOLUTION, SPEECH) if _SUMMED_UP.search(text) else (POINT, RESOLUTION)
+    return label is not None and label.lastgroup in kinds and label.end() < len(text)
+
+
+def _of_nobody(told: list[_Told], names: Collection[str]) -> Iterator[_Told]:
+    """发言要点 are points of the meeting where no person stands in them. Where one does, any line may be his."""
+    spoken = "\n".join(part for one in told if one.kind == SPEECH for part in one.parts)
+    words = _ALL_SAY.sub("", _SUMMED_UP.sub("", spoken))
+    personal = _SOMEBODY.search(words) or _NEVER.search(words) or any(name[-2:] in words for name in names)
+    common = _SUMMED_UP.search(spoken) is not None and bool(_of(told, SPEECH)) and not personal
+    return (replace(one, kind=POINT) if common and one.kind == SPEECH else one for one in told)
 
 
 def _of(told: Iterable[_Told], kind: str) -> list[str]:

@@ -57,3 +57,30 @@ def test_speeches_are_noticed_and_left_out() -> None:
 def test_what_is_left_tells_of_the_meeting_alone() -> None:
     said = "昨天党员大会全到，决定12月18日开展主题党日，由王芳负责"
     assert without_outcome(said, PEOPLE) == "昨天党员大会全到"
+
+
+@pytest.mark.parametrize(
+    "said",
+    [
+        "发言要点：1.学习要结合办案 2.大家认为台账要及时登记",
+        "发言要点\n一是学习要结合办案\n二是大家认为台账要及时登记",
+    ],
+)
+def test_what_was_said_is_kept_where_it_is_summed_up_without_a_person(said: str) -> None:
+    found = outcome(said, PEOPLE)
+    assert (found.points, found.has_speeches) == (("学习要结合办案", "大家认为台账要及时登记"), False)
+
+
+@pytest.mark.parametrize(
+    "said",
+    [
+        "李娜：名单要早定\n经费也要早批",
+        "老周学习不认真",
+        "钱进认为名单要早定",
+        "我学得不够",
+        "名单要早定（王芳）",
+    ],
+)
+def test_a_heading_does_not_let_in_what_one_person_said(said: str) -> None:
+    found = outcome(f"发言要点：\n{said}", PEOPLE)
+    assert (found.points, found.has_speeches) == ((), True)
