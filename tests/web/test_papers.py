@@ -4,6 +4,7 @@ from collections.abc import AsyncIterator
 from datetime import date
 from io import BytesIO
 from pathlib import Path
+from urllib.parse import unquote
 from zipfile import ZipFile
 
 import pytest
@@ -12,7 +13,7 @@ from sqlalchemy import select
 from bot.documents.forms import FORMS
 from bot.documents.workbook import read_tables
 from bot.domain.activity import Event, Presence
-from bot.domain.people import Office, Role, Roster
+from bot.domain.people import Branch, Office, Role, Roster
 from bot.store import Store, Work
 from bot.store.tables import audit
 from tests import make
@@ -120,3 +121,13 @@ async def test_everybody_takes_away_his_own_record_and_nobody_elses(
         ["2026-11-20", "周五学习", "", "已补学", "2026-11-24", "1.0"],
     ]
     assert "党员8" not in str(sheets)
+
+
+async def test_a_branch_is_called_as_in_the_chat_but_never_guessed(office: Browser) -> None:
+    more = (Branch("第五党支部", "执行一支部", "执行局"), Branch("第六党支部", "执行二支部", "执行局"))
+    office.store.run_now(lambda work: work.people.save(Roster(more)))
+    path = "/board/forms/file?period=2026&paper=roster&branch="
+    for name in ("五支部", "第5支部"):
+        assert "第五党支部" in unquote((await office.get(path + name)).headers["Content-Disposition"])
+    for name in ("十五支部", "执行局支部", "各支部", "五"):
+        assert (await office.get(path + name)).status == 409
