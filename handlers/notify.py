@@ -49,6 +49,9 @@ def notify(message: Message, work: Work) -> Reply | Proposal:
         return Reply(_only_these())
     if not found:
         return Reply(f"没有{_NAMES[what]}，不用提醒。")
+    found = nudges.not_yet_sent(work, message.house, found, what, message.at)
+    if not found:
+        return Reply(_told(message, 0))
     until = day_of(message, "until")
     if message.confirmed:
         found = [nudges.sooner(one, message.sender, until) if until else one for one in found]
@@ -126,6 +129,9 @@ def _to_hold(message: Message, work: Work, event: Event | None) -> Reply | Propo
     )
     if not found:
         return Reply(_owes_no_meeting(message.slots["names"]))
+    found = nudges.not_yet_sent(work, message.house, found, "meeting", message.at)
+    if not found:
+        return Reply(_told(message, 0))
     names = wording.listed(one.person.name for one in found)
     if message.confirmed:
         return Reply(

@@ -189,12 +189,22 @@ def with_problems_anywhere(
     ]
 
 
+def not_yet_sent(work: Work, house: House, nudges: Iterable[Nudge], what: str, at: datetime) -> list[Nudge]:
+    """Those that `send` would let through."""
+    moment = opening(house, at)
+    return [one for one in nudges if not work.promises.has(_key(one, what, moment))]
+
+
+def _key(nudge: Nudge, what: str, moment: datetime) -> str:
+    return f"nudge:{what}:{moment:%Y-%m-%d}:{nudge.person.account}"
+
+
 def send(work: Work, house: House, nudges: Iterable[Nudge], what: str, at: datetime) -> int:
     """Tell each at the next hour at which anything is said unasked, once a day about one matter. Returns how many."""
     moment = opening(house, at)
     return sum(
         work.promises.add(
-            f"nudge:{what}:{moment:%Y-%m-%d}:{one.person.account}",
+            _key(one, what, moment),
             work.people.reach(one.person),
             Reply(one.text),
             not_before=moment,
