@@ -107,7 +107,8 @@ def require_exporting(person: Person, branch: str, today: date) -> None:
         NotAllowed: anybody else.
     """
     if not may_export(person, branch, today):
-        raise NotAllowed("支部书记、副书记或机关党委")
+        whose = "支部" if person.branch_on(today) == branch else f"{branch}的"
+        raise NotAllowed(f"{whose}书记、副书记或机关党委")
 
 
 def may_export(person: Person, branch: str, today: date) -> bool:
