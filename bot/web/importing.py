@@ -20,7 +20,7 @@ from bot.domain.refusal import NotAllowed
 from bot.store.books import Kept
 from bot.web.near import When
 from bot.web.tasks import Button, Task
-from bot.web.visit import Download, Look, NotHere, Page, Press, Upload, Visit
+from bot.web.visit import Download, GoTo, Look, NotHere, Page, Press, Upload, Visit
 
 MOST = limits.MAX_BYTES * 4 // 3 + 1024 * 1024
 """The largest workbook as the page sends it along from one press to the next: the server keeps none that is not written."""
@@ -52,7 +52,16 @@ def choose(visit: Visit) -> Page:
     open_to = {kind: one.title for kind, one in IMPORTS.items() if one.may(visit.person)}
     if not open_to:
         raise NotAllowed("检查员、专职副书记或机关党委办公室")
-    return Page("import.html", {"kinds": open_to, "undoable": _undoable(visit)})
+    return _written(visit) or Page("import.html", {"kinds": open_to, "undoable": _undoable(visit)})
+
+
+def _written(visit: Visit) -> Page | None:
+    """What `write` leads to, as long as that import can be undone."""
+    count, path = visit.fields.get("written", ""), f"/board/import/{visit.fields.get('number')}/undo"
+    task = next((one for one in _undoable(visit) if one.buttons[0].path == path), None)
+    if count.isdecimal() and (task is not None or count == "0"):
+        return Page("written.html", {"count": count, "task": task})
+    return None
 
 
 def _undoable(visit: Visit) -> list[Task]:
@@ -93,11 +102,20 @@ def blank(visit: Visit) -> Download:
 
 def look(visit: Visit) -> Page:
     """What the workbook would change: it is done, and taken back."""
-    return _page(visit, written=False)
+    sent, cures = _sent(visit), _cures(visit)
+    return _page(visit, sent, cures, *_take(visit, sent, cures, keep=False))
 
 
-def write(visit: Visit) -> Page:
-    return _page(visit, written=True)
+def write(visit: Visit) -> Page | GoTo:
+    """What was written is told at an address of its own: loading that again writes nothing."""
+    sent, cures = _sent(visit), _cures(visit)
+    before = visit.work.imports.recent()
+    tables, taken = _take(visit, sent, cures, keep=True)
+    if taken.faults:
+        return _page(visit, sent, cures, tables, taken)
+    new = [one for one in undoing.undoable(visit.work, visit.person) if one not in before]
+    total = sum((taken.kept or {}).values(), Kept())
+    return GoTo(f"/board/import?written={total.added + total.changed}&number={new[0].id if new else ''}")
 
 
 def with_marks(visit: Visit) -> Download:
@@ -107,9 +125,7 @@ def with_marks(visit: Visit) -> Download:
     return Download(f"{PurePath(sent.name).stem}_标出错处.xlsx", marked(tables, taken.faults))
 
 
-def _page(visit: Visit, *, written: bool) -> Page:
-    sent, cures = _sent(visit), _cures(visit)
-    tables, taken = _take(visit, sent, cures, keep=written)
+def _page(visit: Visit, sent: Upload, cures: Cures, tables: Mapping[str, Table], taken: TakenIn) -> Page:
     kinds = together(taken.faults, lambda fault: text_at(tables, fault))
     faults = [_shown(tables, alike) for alike in kinds[:SHOWN]]
     asked = {one.field for one in faults}
@@ -129,8 +145,6 @@ def _page(visit: Visit, *, written: bool) -> Page:
             "total": sum(kept.values(), Kept()),
             "notes": taken.notes,
             "read_as": read_as(tables, IMPORTS[visit.fields["kind"]].layouts),
-            "written": written and not taken.faults,
-            "undoable": _undoable(visit)[:1] if written and not taken.faults else [],
         },
     )
 

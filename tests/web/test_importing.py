@@ -15,7 +15,7 @@ from bot.web.importing import MOST
 from tests import make
 from tests.conftest import StandingClock
 from tests.documents.sheets import Rows, written
-from tests.web.browser import Browser, browser, words
+from tests.web.browser import Browser, browser, own, words
 
 ELSEWHERE = "第九党支部"
 HEADER = ["姓名", "账号", "支部", "党员身份", "入党日期"]
@@ -76,7 +76,8 @@ async def test_a_roster_with_a_fault_is_put_right_on_the_page_and_then_written(
     assert not _knows(office, "newcomer")
 
     done = await office.post("/board/import/write", **_along(html))
-    assert "已写入2条" in words(await done.text())
+    assert done.status == 303
+    assert "已写入2条" in await office.read(own(done.headers["Location"]))
     assert _knows(office, "newcomer")
     assert _knows(office, "another")
 

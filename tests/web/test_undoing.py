@@ -15,7 +15,7 @@ from tests.conftest import StandingClock
 from tests.documents.ledger_house import CHANGES, EVERYTHING, House
 from tests.documents.ledger_house import ROSTER as NAMED
 from tests.documents.sheets import written
-from tests.web.browser import Browser, browser, words
+from tests.web.browser import Browser, browser, own, words
 
 OFFICE = make.person("办公室同志", "office", roles=[Role.ORGAN_OFFICE])
 INSPECTOR = make.person("检查员", "inspector", at="第六党支部", roles=[Role.INSPECTOR])
@@ -34,7 +34,8 @@ async def office(store: Store, clock: StandingClock, tmp_path: Path) -> AsyncIte
 async def _write(office: Browser, clock: StandingClock, kind: str, book: Path) -> str:
     """Brought in on the page, five minutes after the last; the address that undoes it."""
     clock.move(minutes=5)
-    page = await (await office.upload("/board/import/write", _sent(book), kind=kind)).text()
+    done = await office.upload("/board/import/write", _sent(book), kind=kind)
+    page = await office.read(own(done.headers["Location"]))
     assert "已写入" in page, words(page)
     clock.move(minutes=5)
     (address,) = re.findall(r'action="(/board/import/\d+/undo)"', page)
