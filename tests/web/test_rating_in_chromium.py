@@ -71,6 +71,10 @@ def test_a_rating_goes_from_application_to_publication(
         _fits(page, pictures("january"))
         minutes("#decision", "〔2027〕2号")
         page.get_by_label("按已得的分评定").check()
+        page.locator("#decision [name=number]").fill(" ")
+        press("开始公示")
+        expect(page.locator("#decision .refusal")).to_contain_text("文号")
+        page.locator("#decision [name=number]").fill("〔2027〕2号")
         press("开始公示")
         expect(page.locator("h1")).to_contain_text("正在公示")
 
