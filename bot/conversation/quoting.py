@@ -5,6 +5,7 @@ from bot.affairs.handbook import Found
 from bot.chat import Button, Card, Reply
 from bot.conversation.router import Message
 from bot.conversation.waiting import SAY
+from bot.language.intents import Intent, Reading, Understanding
 from bot.language.mood import Mood, mood
 from bot.store.work import Work
 
@@ -22,6 +23,14 @@ def quoted(message: Message, work: Work, question: str) -> Reply | None:
 def if_asked(message: Message, work: Work) -> Reply | None:
     """The same for words that were taken for nothing in particular: only where they ask."""
     return quoted(message, work, message.text) if mood(message.text)[0] is not Mood.STATEMENT else None
+
+
+def before_guessing(message: Message, understanding: Understanding, work: Work) -> Understanding:
+    """A unit's own rules use words that the reader never met: what they answer is not asked back."""
+    guessed = understanding.asked is not None and understanding.readings == (Reading(Intent.OTHER),)
+    if guessed and if_asked(message, work) is not None:
+        return Understanding((Reading(Intent.QUERY_RULE, {"topic": message.text}),))
+    return understanding
 
 
 def _which(message: Message, found: list[Found]) -> Reply:

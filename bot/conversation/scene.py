@@ -19,6 +19,7 @@ from bot.conversation.no_detour import without_detour
 from bot.conversation.of_all_branches import of_all_branches
 from bot.conversation.outcomes import of_a_record
 from bot.conversation.own_record import last_own
+from bot.conversation.quoting import before_guessing
 from bot.conversation.router import Message
 from bot.conversation.same_branch import of_their_branch
 from bot.conversation.spoken_of import of_what_was_shown
@@ -56,7 +57,8 @@ def in_scene(message: Message, understanding: Understanding, work: Work, reader:
     understanding = of_their_branch(message, understanding, work)
     if has_gist(understanding):
         return understanding
-    return of_them_all(message, _completed(message, understanding, work, reader), work)
+    completed = of_them_all(message, _completed(message, understanding, work, reader), work)
+    return before_guessing(message, completed, work)
 
 
 def _completed(message: Message, understanding: Understanding, work: Work, reader: Reader) -> Understanding:
