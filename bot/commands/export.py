@@ -55,7 +55,7 @@ def export(
         fail(f"没有“{document}”。可以导出：{_known()}")
     if template:
         shipped = template_of(name) or fail(f"{FORMS[name].title}不是用 Word 模板做的，没有模板可以改。")
-        print(f"已导出 {_written([shipped], out)[0]}")
+        _tell(_written([shipped], out), as_json=as_json)
         return
     if name == "sign_in" and on is None:
         fail(
@@ -70,7 +70,10 @@ def export(
         wanted = Wanted.of(house, by, today, branch=branch, year=year, quarter=quarter, on=day, event=kind)
         return make(work, house, name, wanted)
 
-    files = _written(act(config, work_out), out)
+    _tell(_written(act(config, work_out), out), as_json=as_json)
+
+
+def _tell(files: list[Path], *, as_json: bool) -> None:
     print_json([str(file) for file in files]) if as_json else print(
         "\n".join(f"已导出 {file}" for file in files)
     )

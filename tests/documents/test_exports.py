@@ -1,5 +1,6 @@
 """`fivestar export`: the office's forms, as people print them and as programs read them."""
 
+import json
 from datetime import date
 from pathlib import Path
 
@@ -155,3 +156,8 @@ def test_the_last_page_never_holds_a_line_alone() -> None:
     for rows in range(1, 80):
         ends = [*page_breaks([30.0, *[24.0] * rows]), rows + 1]
         assert len(ends) == 1 or ends[-1] - ends[-2] >= FEWEST
+
+
+def test_a_template_is_named_in_json_where_that_is_asked_for(house: House) -> None:
+    _, said = house.run("export", "会议记录", "--template", "--json", "--out", house.folder)
+    assert json.loads(said) == [str(house.folder / "会议记录.docx")]
