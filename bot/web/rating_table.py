@@ -53,7 +53,7 @@ def groups(visit: Visit, house: House, now: RatingYear) -> list[Group]:
     decided = now.result.results if now.result is not None else ()
     named = [
         (wording.star(one.star), _decided(house, one, branches[one.branch], applied.get(one.branch)))
-        for one in decided
+        for one in sorted(decided, key=lambda one: -one.star)
         if one.branch in branches
     ]
     return _together(named)

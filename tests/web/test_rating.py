@@ -303,3 +303,12 @@ async def test_what_was_entered_can_be_cleared_but_not_by_a_page_that_never_show
     for text in ("", "88"):
         await site.post(path, **await shown() | {field: text})
         assert (await shown())[field] == text
+
+
+async def test_who_won_a_tie_stands_first(site: Browser, clock: StandingClock) -> None:
+    await _apply(site)
+    _at(clock, 2027, 1, 8)
+    await site.login("office")
+    await site.press(PRESSES[0], **HELD, chosen=ELSEWHERE)
+    told = words(await site.read("/board/rating"))
+    assert re.findall(r"(\w+星) 1个", told) == ["五星", "四星", "三星", "未定星"]
