@@ -327,7 +327,7 @@ def test_a_quarters_papers_are_one_press(page: Page, address: str) -> None:
 def test_a_refused_handbook_leaves_the_form_as_it_was(
     chromium: Browser, address: str, tmp_path: Path
 ) -> None:
-    def upload(name: str, text: str) -> None:
+    def upload(page: Page, name: str, text: str) -> None:
         (tmp_path / name).write_text(text, encoding="utf-8")
         page.locator("#file").set_input_files(tmp_path / name)
         page.get_by_role("button", name="上传").click()
@@ -336,7 +336,7 @@ def test_a_refused_handbook_leaves_the_form_as_it_was(
         page = context.new_page()
         page.goto(f"{address}/login/demo?account=xulixin&next=/board/handbook")
         page.get_by_label("叫什么").fill("借阅办法")
-        upload("甲.txt", "机密★10年\n第一条 图书借期三十天。")
+        upload(page, "甲.txt", "机密★10年\n第一条 图书借期三十天。")
         expect(page.locator(".refusal")).to_be_visible()
-        upload("乙.txt", "第一条 党员活动室的图书借期三十天，到期可以续借一次。")
+        upload(page, "乙.txt", "第一条 党员活动室的图书借期三十天，到期可以续借一次。")
         expect(page.locator("h1")).to_have_text("《借阅办法》可以查了")
