@@ -12,6 +12,7 @@ from aiohttp import web
 from jinja2 import Environment, FileSystemLoader
 
 from bot.ground.clock import ZONE
+from bot.ground.outgoing import at_most
 from bot.lab.phones import Bubble
 from bot.lab.platform import FakePlatform, Place, World
 from bot.lab.travel import TravellingClock
@@ -170,7 +171,7 @@ class LabPage:
 
     async def picture(self, request: web.Request) -> web.Response:
         account, place = request.query["account"], self._place(request.query.get("place", ""))
-        data = await request.content.read(MAX_PICTURE + 1)
+        data = await at_most(request.content, MAX_PICTURE + 1)
         if len(data) > MAX_PICTURE:
             raise web.HTTPRequestEntityTooLarge(MAX_PICTURE, len(data))
         platform = self._platforms[place.platform]

@@ -15,7 +15,7 @@ import aiohttp
 from bot.chat import TemporaryTrouble, Undeliverable
 from bot.ground.clock import ahead_of
 from bot.ground.exchange import Json
-from bot.ground.outgoing import session
+from bot.ground.outgoing import at_most, session
 from bot.platforms.token import Token
 from bot.platforms.wecom.codes import OK, STALE_TOKEN, trouble
 from bot.platforms.wecom.settings import WeComSettings
@@ -132,7 +132,7 @@ class WeComClient:
             if "json" in got.content_type or got.content_type == "text/plain":
                 answer = await got.json(content_type=None)
                 raise trouble(int(answer.get("errcode", -1)), answer)
-            data = await got.content.read(MAX_MEDIA + 1)
+            data = await at_most(got.content, MAX_MEDIA + 1)
             if len(data) > MAX_MEDIA:
                 raise Undeliverable("media_too_large")
             return data

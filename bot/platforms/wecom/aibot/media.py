@@ -14,7 +14,7 @@ from urllib.parse import unquote
 import aiohttp
 
 from bot.chat import Attachment, Incoming, Source, TemporaryTrouble, Undeliverable
-from bot.ground.outgoing import session
+from bot.ground.outgoing import at_most, session
 from bot.platforms.wecom.aibot.line import Line
 from bot.platforms.wecom.cipher import Cipher
 from bot.platforms.wecom.client import MAX_MEDIA, MEDIA_TIMEOUT
@@ -50,7 +50,7 @@ class Media:
         try:
             async with self._get(wanted["url"]) as answer:
                 _require(answer.status)
-                sealed = await answer.content.read(MAX_MEDIA + PADDING + 1)
+                sealed = await at_most(answer.content, MAX_MEDIA + PADDING + 1)
         except (aiohttp.ClientError, TimeoutError, OSError) as error:
             raise TemporaryTrouble(type(error).__name__) from None
         if len(sealed) > MAX_MEDIA + PADDING:
