@@ -207,3 +207,25 @@ def test_secrets_do_not_show(clock: StandingClock) -> None:
     assert not {"s3cret", "t0ken", "K" * 43} & set(repr(settings).replace("'", " ").split())
     rendered = json.loads(WeComMessenger(WeComClient(replace(settings))).render(TO, Reply("x"), "k"))
     assert rendered["messages"][0]["text"] == {"content": "x"}
+
+
+async def test_a_photo_that_comes_in_many_pieces_is_fetched_whole(clock: StandingClock) -> None:
+    async with meet(clock) as met:
+        assert len(await met.client.media(met.api.keep("照片", bytes(3_000_000)))) == 3_000_000
+        with pytest.raises(Undeliverable, match="media_too_large"):
+            await met.client.media(met.api.keep("录像", bytes(21 * 1024 * 1024)))
+
+
+async def test_a_card_whose_number_is_taken_is_said_in_words(clock: StandingClock) -> None:
+    """Cards are numbered by the time of their message, and the platform tells whole seconds."""
+    async with meet(clock) as met:
+        await met.messenger.send(TO, Reply("一", card=CARDS["buttons"]))
+        await met.messenger.send(TO, Reply("二", card=replace(CARDS["buttons"], title="另一张")))
+        assert met.shown()[1:] == ["二"]
+
+
+async def test_who_asks_twice_is_answered_twice(clock: StandingClock) -> None:
+    async with meet(clock) as met:
+        for key in ("first", "first", "second"):
+            await met.messenger.send(TO, Reply("签到码在这里。"), key=key)
+        assert met.shown() == ["签到码在这里。"] * 2

@@ -13,8 +13,9 @@ from bot.ground.exchange import Json
 from bot.platforms.neutral import neutral
 from bot.platforms.wecom.cards import template_card
 from bot.platforms.wecom.client import WeComClient
-from bot.platforms.wecom.codes import CARD_REFUSED, cure
+from bot.platforms.wecom.codes import CARD_REFUSED, CARD_THERE, cure
 from bot.platforms.wecom.letters import PLATFORM
+from bot.platforms.wecom.repeats import Repeats
 
 BETWEEN_PARTS_S = 0.5
 """WeCom does not keep the order of messages sent at once [wecom 16]."""
@@ -33,15 +34,12 @@ class WeComMessenger:
         self.limits = Limits(PER_MEMBER, per_day)
         self._client = client
         self._plain = plain_text_only
+        self._repeats = Repeats(DUPLICATE_WINDOW_S)
 
     def render(self, to: Address, reply: Reply, key: str) -> str:
         """The requests as one JSON document: messages in order, and the bytes of a picture or file."""
         messages: list[Json] = []
-        twin = [
-            self._message(to, "text", {"content": part})
-            for part in split_bytes(neutral(reply.text), TEXT_BYTES)
-            if part
-        ]
+        twin = [self._text(to, part, key) for part in split_bytes(neutral(reply.text), TEXT_BYTES) if part]
         if reply.card is not None and not self._plain:
             messages.append(self._message(to, "template_card", template_card(reply.card)))
         else:
@@ -73,7 +71,8 @@ class WeComMessenger:
         try:
             answer = await self._send_all(document["messages"])
         except Undeliverable as refused:
-            if refused.code not in CARD_REFUSED or not document["twin"]:
+            # a repetition is swallowed, so a number that is taken is another card's
+            if refused.code not in {*CARD_REFUSED, CARD_THERE} or not document["twin"]:
                 raise
             answer = await self._send_all(document["twin"])
         if "media" in document:
@@ -108,6 +107,11 @@ class WeComMessenger:
             # one recipient, and it is not in the application's range
             raise Undeliverable(81013)
         return answer
+
+    def _text(self, to: Address, words: str, key: str) -> Json:
+        """What is meant to be said again goes unchecked: a rare double is better than no answer."""
+        again = self._repeats.is_one(to.user, words, key)
+        return self._message(to, "text", {"content": words}) | {"enable_duplicate_check": int(not again)}
 
     @staticmethod
     def _message(to: Address, kind: str, body: Json) -> Json:
