@@ -2,6 +2,7 @@
 
 import asyncio
 import secrets
+import time
 from collections import defaultdict, deque
 from collections.abc import Awaitable, Callable
 from dataclasses import dataclass, field
@@ -13,6 +14,7 @@ from bot.ground.exchange import Json
 from bot.lab.dingtalk.contacts import FakeContacts
 from bot.lab.dingtalk.errors import Refused, numbered, shown
 from bot.lab.dingtalk.messages import checked, drawn, own_card, seen
+from bot.lab.dingtalk.older import UPLOAD, as_number, check_body, check_upload
 from bot.lab.dingtalk.visitors import HEADER
 from bot.lab.phones import Phones
 from bot.lab.platform import World
@@ -20,6 +22,7 @@ from bot.lab.platform import World
 TOKEN_LIFE = timedelta(seconds=7200)
 A_SECOND, MOST_PEOPLE = 20, 20
 Answer = Callable[[web.Request], Awaitable[Json]]
+Handler = Callable[[web.Request], Awaitable[web.Response]]
 
 
 @dataclass
@@ -37,6 +40,8 @@ class FakeDingTalkApi:
     """A permission that the application was not given."""
     full: int = 0
     """So many uploads are refused."""
+    seconds: Callable[[], float] = time.monotonic
+    """What the calls of a second are counted by: the world's clock may stand still."""
     media: dict[str, tuple[str, bytes]] = field(default_factory=dict)
     accepted: list[Json] = field(default_factory=list)
     callbacks: dict[str, Json] = field(default_factory=dict)
@@ -59,7 +64,7 @@ class FakeDingTalkApi:
         return [
             web.post("/v1.0/oauth2/accessToken", self.token),
             web.get("/files/{id}", self.file),
-            web.post("/media/upload", self._old(self.upload)),
+            web.post(UPLOAD, self._old(self.upload)),
             web.post("/topapi/v2/user/get", self._old(self.contacts.user)),
             web.post("/topapi/v2/department/listsub", self._old(self.contacts.departments)),
             web.post("/topapi/user/listsimple", self._old(self.contacts.members)),
@@ -72,31 +77,33 @@ class FakeDingTalkApi:
 
     # ------------------------------------------------------------------ around every call
 
-    def _new(self, answer: Answer) -> Callable[[web.Request], Awaitable[web.StreamResponse]]:
-        async def handle(request: web.Request) -> web.StreamResponse:
+    def _new(self, answer: Answer) -> Handler:
+        async def call(request: web.Request) -> web.Response:
+            await self._gate(request.path, request.headers.get(HEADER, ""))
+            return shown(await answer(request))
+
+        return self._handled(call, Refused.answered)
+
+    def _old(self, answer: Answer) -> Handler:
+        """Behind the same gate, whose refusals are numbers here."""
+
+        async def call(request: web.Request) -> web.Response:
+            await self._gate(request.path, request.query.get("access_token", ""))
+            await check_body(request)
+            return numbered(0, **await answer(request))
+
+        return self._handled(call, as_number)
+
+    def _handled(self, call: Handler, refusal: Callable[[Refused], web.Response]) -> Handler:
+        async def handle(request: web.Request) -> web.Response:
             try:
-                await self._gate(request.path, request.headers.get(HEADER, ""))
-                document = await answer(request)
+                response = await call(request)
             except Refused as refused:
                 self.world.faults.counts[refused.code] += 1
-                return refused.answered()
+                return refusal(refused)
             if self.world.faults.take("lose_answer") and request.transport is not None:
                 request.transport.abort()
-            return shown(document)
-
-        return handle
-
-    def _old(self, answer: Answer) -> Callable[[web.Request], Awaitable[web.StreamResponse]]:
-        async def handle(request: web.Request) -> web.StreamResponse:
-            if (
-                self._tokens.get(request.query.get("access_token", ""), self.world.clock())
-                <= self.world.clock()
-            ):
-                return numbered(40014)
-            try:
-                return numbered(0, **await answer(request))
-            except Refused as refused:
-                return numbered(int(refused.code))
+            return response
 
         return handle
 
@@ -117,14 +124,20 @@ class FakeDingTalkApi:
             raise Refused("Forbidden.AccessDenied.IpNotInWhiteList", 403)
         if faults.take("busy"):
             raise Refused("systemBusy")
-        now, calls = asyncio.get_running_loop().time(), self._calls[path]
+        self._count(path)
+
+    def _count(self, path: str) -> None:
+        """Towards the second, and but for contacts towards the month [dingtalk 10]."""
+        faults, now, calls = self.world.faults, self.seconds(), self._calls[path]
         while calls and calls[0] <= now - 1:
             calls.popleft()
         if faults.take("over_limit") or (faults.limits and len(calls) >= A_SECOND):
             raise Refused("Forbidden.AccessDenied.QpsLimitForAppkeyAndApi", 403)
+        calls.append(now)
+        if path.startswith("/topapi/"):
+            return
         if self.allowance <= 0:
             raise Refused("Forbidden.AccessDenied.ApiCountLimitForOrg", 403)
-        calls.append(now)
         self.allowance -= 1
 
     async def token(self, request: web.Request) -> web.Response:
@@ -216,9 +229,11 @@ class FakeDingTalkApi:
             self.full -= 1
             raise Refused("-1")
         part = await (await request.multipart()).next()
-        if not isinstance(part, BodyPartReader):
+        if not isinstance(part, BodyPartReader) or part.name != "media" or not part.filename:
             raise Refused("40035")
-        return {"media_id": self.keep(part.filename or "file", bytes(await part.read()))}
+        data = bytes(await part.read())
+        check_upload(request.query.get("type", ""), part.filename, len(data))
+        return {"media_id": self.keep(part.filename, data)}
 
     async def where_a_file_is(self, request: web.Request) -> Json:
         wanted = await request.json()

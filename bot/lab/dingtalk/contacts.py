@@ -8,7 +8,7 @@ from aiohttp import web
 from bot.ground.exchange import Json
 from bot.lab.dingtalk.errors import Refused
 
-ROOT = 1
+ROOT, LONGEST_PAGE = 1, 100
 
 
 @dataclass
@@ -40,11 +40,20 @@ class FakeContacts:
     async def members(self, request: web.Request) -> Json:
         """A page of two at a time."""
         asked = await request.json()
+        self._check_page(asked)
         there = [account for account in self.people if asked["dept_id"] in self._of(account)]
         page = there[asked["cursor"] : asked["cursor"] + min(asked["size"], 2)]
         after = asked["cursor"] + len(page)
         listed = [{"userid": account, "name": self.people[account]} for account in page]
         return {"result": {"list": listed, "has_more": after < len(there), "next_cursor": after}}
+
+    def _check_page(self, asked: Json) -> None:
+        if asked["dept_id"] not in (ROOT, *self.units):
+            raise Refused("60003")
+        if asked["cursor"] < 0:
+            raise Refused("40068")
+        if not 0 < asked["size"] <= LONGEST_PAGE:
+            raise Refused("40069")
 
     def _of(self, account: str) -> tuple[int, ...]:
         return self.belongs.get(account, (ROOT,))

@@ -1,6 +1,7 @@
 """What the bot asks of DingTalk, call by call."""
 
 from datetime import timedelta
+from io import BytesIO
 from ipaddress import ip_address
 from typing import Any
 from urllib.parse import urlsplit
@@ -70,7 +71,7 @@ class DingTalkClient(Wire):
 
         def form() -> dict[str, Any]:
             made = aiohttp.FormData(quote_fields=False)
-            made.add_field("media", data, filename=name, content_type="application/octet-stream")
+            made.add_field("media", BytesIO(data), filename=name, content_type="application/octet-stream")
             return {"data": made}
 
         return str((await self.oapi("media/upload", form, type=kind))["media_id"])
