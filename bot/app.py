@@ -147,7 +147,8 @@ def build(
     )
     sending = Embedded(courier)
     sources = {name: platform.source for name, platform in platforms.items()}
-    collecting = Rounds("collector", Collector(store, sources, house.files, clock).round, COLLECT_EVERY_S)
+    collector = Collector(store, sources, house.files, clock, postmen)
+    collecting = Rounds("collector", collector.round, COLLECT_EVERY_S)
     renewer = Renewer(store, lambda: built.house, clock, owner, lambda: dispatcher.heard)
     renewing = Rounds("renewer", renewer.round, RENEW_EVERY_S, first_after_s=SETTLED_S)
     app = web.Application(client_max_size=1024 * 1024)

@@ -203,6 +203,7 @@ class Limits:
     """How fast a platform may be written to: each recipient at these paces, all together `per_day` (0: not known).
 
     Of what is allowed `per_month`, out and in, nothing is held back; the administrator hears in time that it will be used up.
+    `calls` tells how much of it one message takes.
 
     `known_only`: nothing may be said in a chat before somebody has written there.
     """
@@ -212,6 +213,7 @@ class Limits:
     known_only: bool = False
     per_month: int = 0
     heard_per_month: int = 0
+    calls: Callable[[Reply], int] = lambda _reply: 1
 
 
 class Postman(Protocol):

@@ -4,24 +4,23 @@ from datetime import date
 
 from bot.chat import Postman, Reply
 from bot.domain.people import Role
-from bot.store.promises import Promise
 from bot.store.work import Work
 
 WARNED_AT = (90, 70)
 """In percent of the month's allowance."""
 
 
-def count(work: Work, promise: Promise, postman: Postman) -> None:
-    """One more goes out. Looked at each time that another hundredth is used."""
+def count(work: Work, platform: str, postman: Postman, calls: int) -> None:
+    """So many more calls are made. Looked at each time that another hundredth is used."""
     out, heard = postman.limits.per_month, postman.limits.heard_per_month
     if not out:
         return
-    platform, month = promise.to.platform, work.today.replace(day=1)
-    used = work.throttle.count(f"month:{platform}", month)
-    if used % max(out // 100, 1):
+    month = work.today.replace(day=1)
+    used = work.throttle.count(f"month:{platform}", month, calls)
+    if used * 100 // out == (used - calls) * 100 // out:
         return
-    _warn(work, postman, platform, month, "发出的消息", used, out)
-    _warn(work, postman, platform, month, "收到的消息", work.inbox.heard(platform, month), heard)
+    _warn(work, postman, platform, month, "发消息、收发文件", used, out)
+    _warn(work, postman, platform, month, "收消息", work.inbox.heard(platform, month), heard)
 
 
 def _warn(work: Work, postman: Postman, platform: str, month: date, what: str, used: int, most: int) -> None:
@@ -30,7 +29,7 @@ def _warn(work: Work, postman: Postman, platform: str, month: date, what: str, u
     if not percent:
         return
     words = Reply(
-        f"【用量提醒】{month.month}月{what}已有{used}条，超过平台每月{most}条的{percent}%。{postman.cure('month')}"
+        f"【用量提醒】{month.month}月{what}已用{used}次，达到平台每月{most}次的{percent}%。{postman.cure('month')}"
     )
     for admin in work.people.roster().holders(Role.SYSADMIN):
         key = f"allowance:{platform}:{what}:{month}:{percent}:{admin.account}"

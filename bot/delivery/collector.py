@@ -10,7 +10,8 @@ from collections.abc import Mapping
 from datetime import timedelta
 
 from bot.affairs.entering import is_secret
-from bot.chat import Address, PlatformTrouble, Reply, Source, Undeliverable
+from bot.chat import Address, PlatformTrouble, Postman, Reply, Source, Undeliverable
+from bot.delivery import allowance
 from bot.delivery.courier import back_off
 from bot.ground.clock import Clock
 from bot.ground.files import Files
@@ -26,7 +27,16 @@ BATCH = 20
 class Collector:
     """Brings in what is wanted; `round` is called again and again by the loop."""
 
-    def __init__(self, store: Store, sources: Mapping[str, Source], files: Files, clock: Clock) -> None:
+    def __init__(
+        self,
+        store: Store,
+        sources: Mapping[str, Source],
+        files: Files,
+        clock: Clock,
+        postmen: Mapping[str, Postman] | None = None,
+    ) -> None:
+        """`postmen` know what their platforms allow in a month."""
+        self._postmen = postmen or {}
         self._store = store
         self._sources = sources
         self._files = files
@@ -47,6 +57,7 @@ class Collector:
             return False
         try:
             data = await source.media(piece.way or piece.media_id)
+            await self._count(piece.platform)
             if await asyncio.to_thread(is_secret, piece.name, data):
                 await self._store.run(lambda work: _refuse(work, piece))
                 return False
@@ -61,6 +72,12 @@ class Collector:
             return False
         await self._store.run(lambda work: work.evidence.kept(piece, digest, len(data)))
         return True
+
+    async def _count(self, platform: str) -> None:
+        """To ask for a file is one of the month's calls."""
+        postman = self._postmen.get(platform)
+        if postman is not None and postman.limits.per_month:
+            await self._store.run(lambda work: allowance.count(work, platform, postman, 1))
 
 
 def _later(work: Work, piece: Piece, keeps: timedelta) -> None:

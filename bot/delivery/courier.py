@@ -113,7 +113,7 @@ class Courier:
                 ready.append(promise)
             else:
                 fresh.append((promise, postman.render(promise.to, promise.reply, promise.key)))
-                allowance.count(work, promise, postman)
+                allowance.count(work, promise.to.platform, postman, postman.limits.calls(promise.reply))
         if len(claimed) >= BATCH:
             work.promised = True  # there is more: somebody else may take it up meanwhile
         frozen = {promise.id: promise for promise in [*ready, *work.promises.freeze(fresh)]}

@@ -58,12 +58,12 @@ class Throttle:
         _move(self._work.connection, k=key, at=0, n=used + 1)
         return True
 
-    def count(self, name: str, since: date) -> int:
-        """One more of a time that began on that day. Returns how many there are now."""
+    def count(self, name: str, since: date, more: int) -> int:
+        """So many more of a time that began on that day. Returns how many there are now."""
         key = f"{name}:{since.isoformat()}"
         _, used = self._bucket(key, 0)
-        _move(self._work.connection, k=key, at=0, n=used + 1)
-        return used + 1
+        _move(self._work.connection, k=key, at=0, n=used + more)
+        return used + more
 
     def _bucket(self, key: str, now: int) -> tuple[int, int]:
         rows = _read(self._work.connection, k=key)

@@ -339,7 +339,7 @@ async def test_the_administrator_hears_before_the_month_is_used_up(
 
     told = [text.split("|")[1] for text in platform.got if text.startswith("admin")]
     assert told == [
-        f"【用量提醒】11月发出的消息已有{used}条，超过平台每月10条的{percent}%。请处理month。"
+        f"【用量提醒】11月发消息、收发文件已用{used}次，达到平台每月10次的{percent}%。请处理month。"
         for used, percent in ((7, 70), (9, 90))
     ]
 

@@ -1,5 +1,8 @@
 """Sending to DingTalk, against a fake that enforces the documented limits."""
 
+from io import BytesIO
+from zipfile import ZipFile
+
 import pytest
 
 from bot.chat import Address, Button, Card, Document, Picture, Reply, TemporaryTrouble, Undeliverable
@@ -13,6 +16,7 @@ CARD = Card(
     buttons=(Button("确认", "confirm:1", says="确认"), Button("取消", "cancel:1", says="取消")),
 )
 ASKS = Reply("【请确认】支委会：应到5人。\n确认请回复“确认”。", CARD)
+LONG = Reply("记录缺请假人员名单，请补齐后提交。\n" * 400)
 
 
 def card_of(one: Met) -> Bubble:
@@ -152,3 +156,47 @@ async def test_what_was_sent_to_us_is_fetched() -> None:
         assert await one.ours.source.media(code) == b"\x89PNG a record"
         with pytest.raises(Undeliverable):
             await one.ours.source.media("unknown")
+
+
+@pytest.mark.parametrize("left", [0, 1, 2])
+async def test_who_asks_for_a_file_when_the_calls_run_out_hears_why_it_does_not_come(left: int) -> None:
+    async with met() as one, heard(one):
+        await one.fake.says("zhangming", "导出台账", "")
+        one.fake.api.allowance = left
+        await one.send(Reply("表格在这里。", document=Document("台账.xlsx", b"PK")))
+        words, why = one.shown
+        assert words == "表格在这里。"
+        assert why.startswith("“台账.xlsx”没有发出：本单位这个月的钉钉用量已经用完")
+
+
+async def test_a_long_answer_needs_none_of_the_months_calls_either() -> None:
+    async with met() as one, heard(one):
+        await one.fake.says("zhangming", "整改清单", "")
+        one.fake.api.allowance = 0
+        await one.send(LONG)
+        assert "".join(one.shown) == LONG.text
+
+
+@pytest.mark.parametrize(
+    "reply",
+    [
+        ASKS,
+        LONG,
+        Reply("见图。", picture=Picture("得分.png", b"PNG")),
+        Reply("", document=Document("a.pdf", b"PDF")),
+    ],
+)
+async def test_a_message_is_counted_as_the_platform_counts_it(reply: Reply) -> None:
+    async with met() as one:
+        before = one.fake.api.allowance
+        await one.send(reply)
+        assert one.ours.postman.limits.calls(reply) == before - one.fake.api.allowance
+
+
+@pytest.mark.parametrize("name", ["党课.pptx", "党课.wps", "党课"])
+async def test_a_kind_of_file_that_a_robot_may_not_send_comes_packed(name: str) -> None:
+    async with met() as one:
+        await one.send(Reply("", document=Document(name, b"slides")))
+        ((packed, data),) = one.fake.api.media.values()
+        assert one.shown == [packed] == [f"{name}.zip"]
+        assert ZipFile(BytesIO(data)).read(name) == b"slides"

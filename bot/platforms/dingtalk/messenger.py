@@ -10,8 +10,21 @@ import json
 import logging
 from pathlib import PurePath
 
-from bot.chat import Address, Limits, Pace, Receipt, Reply, TemporaryTrouble, Undeliverable, split_bytes
+from bot.chat import (
+    Address,
+    Card,
+    Document,
+    Limits,
+    Pace,
+    Picture,
+    Receipt,
+    Reply,
+    TemporaryTrouble,
+    Undeliverable,
+    split_bytes,
+)
 from bot.config import DingTalk
+from bot.ground.archive import archived
 from bot.ground.exchange import Json
 from bot.platforms.dingtalk import PLATFORM, cards
 from bot.platforms.dingtalk.client import DingTalkClient
@@ -24,6 +37,8 @@ TEXT_BYTES = 6_000
 """The platform takes 15,000 with everything around it; a phone shows two thousand characters well."""
 PER_CONVERSATION = (Pace("minute", 4_000, 5),)
 """No sliding minute of a conversation holds more than twenty [dingtalk 10]."""
+FILES = frozenset({"xlsx", "pdf", "zip", "rar", "doc", "docx"})
+"""A robot may send no others [dingtalk 6]."""
 DOUBT_S = 60.0
 USED_UP_S = 600.0
 """So often it is tried whether the month's calls are still used up."""
@@ -34,7 +49,10 @@ class DingTalkMessenger:
 
     def __init__(self, client: DingTalkClient, section: DingTalk, sessions: Sessions) -> None:
         self.limits = Limits(
-            PER_CONVERSATION, per_month=section.monthly_calls, heard_per_month=section.monthly_messages
+            PER_CONVERSATION,
+            per_month=section.monthly_calls,
+            heard_per_month=section.monthly_messages,
+            calls=_calls,
         )
         self._client, self._section, self._sessions = client, section, sessions
         self._through: dict[str, int] = {}  # by key: how many steps of a message got through
@@ -45,18 +63,13 @@ class DingTalkMessenger:
     def render(self, to: Address, reply: Reply, key: str) -> str:
         """The steps as one JSON document: texts in order, the card last, and the bytes of a picture or file."""
         *before, last = split_bytes(reply.text, TEXT_BYTES)
-        steps: list[Json] = [_say(*cards.message(part, None)) for part in before]
+        steps = [_words(part, None) for part in before]
         if last or reply.card is not None:
             own = self._own_card(reply, last, to)
-            steps.append(_say(*cards.message(last, reply.card)) | ({"card": own} if own else {}))
-        carried = reply.picture or reply.document
-        if carried is not None:
-            kind = "image" if reply.picture is not None else "file"
-            data = base64.b64encode(carried.data).decode()
-            steps.append({"upload": kind, "name": carried.name, "data": data})
+            steps.append(_words(last, reply.card) | ({"card": own} if own else {}))
+        if carried := reply.picture or reply.document:
+            steps.append(_upload(carried))
         document: Json = {"key": key, "user": to.user, "chat": to.chat, "steps": steps}
-        if carried is None and not before:
-            document["answer"] = cards.answer(reply)
         return json.dumps(document, ensure_ascii=False, sort_keys=True)
 
     async def deliver(self, request: str) -> Receipt:
@@ -109,9 +122,10 @@ class DingTalkMessenger:
                     raise
                 self._used_up_until = now + USED_UP_S
         session = self._sessions.of(Address(PLATFORM, document["user"], document["chat"]))
-        if not session or "answer" not in document:
+        answer = step.get("answer") or document.get("answer")  # what an earlier version froze has one for all
+        if not session or not answer:
             raise TemporaryTrouble("90020")
-        await self._client.answer_session(session, document["answer"])
+        await self._client.answer_session(session, answer)
         return ""
 
     async def _send(self, user: str, chat: str, step: Json) -> str:
@@ -139,6 +153,30 @@ class DingTalkMessenger:
         return self._registered
 
 
+def _calls(reply: Reply) -> int:
+    """One for each part of the text; a picture or file is brought up, and then shown [dingtalk 10]."""
+    parts = len(split_bytes(reply.text, TEXT_BYTES)) if reply.text or reply.card else 0
+    return parts + (2 if reply.picture or reply.document else 0)
+
+
+def _words(text: str, card: Card | None) -> Json:
+    """Every step has an `answer`: what is said in its place when the month's calls are used up."""
+    return _say(*cards.message(text, card)) | {"answer": cards.answer(Reply(text, card))}
+
+
+def _upload(carried: Picture | Document) -> Json:
+    """Slides, and whatever else a robot may not send, go in an archive."""
+    kind, name, data = "image" if isinstance(carried, Picture) else "file", carried.name, carried.data
+    if kind == "file" and _ending(name) not in FILES:
+        name, data = f"{name}.zip", archived([(name, data)])
+    instead = cards.answer(Reply(_not_sent(carried.name)))
+    return {"upload": kind, "name": name, "data": base64.b64encode(data).decode(), "answer": instead}
+
+
+def _ending(name: str) -> str:
+    return PurePath(name).suffix.removeprefix(".").lower()
+
+
 def _say(kind: str, parameters: dict[str, str]) -> Json:
     return {"kind": kind, "with": cards.as_text(parameters)}
 
@@ -147,5 +185,11 @@ def _shown(kind: str, name: str, media_id: str) -> Json:
     """The message that shows an uploaded picture or file."""
     if kind == "image":
         return _say("sampleImageMsg", {"photoURL": media_id})
-    ending = PurePath(name).suffix.removeprefix(".")
-    return _say("sampleFile", {"mediaId": media_id, "fileName": name, "fileType": ending})
+    return _say("sampleFile", {"mediaId": media_id, "fileName": name, "fileType": _ending(name)})
+
+
+def _not_sent(name: str) -> str:
+    return (
+        f"“{name}”没有发出：本单位这个月的钉钉用量已经用完，图片和文件发不了，下月1日恢复后请再要一次。"
+        "急用请说“登录网页”到网页上找，或请系统管理员增加用量。"
+    )
