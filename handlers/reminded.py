@@ -4,7 +4,7 @@ from datetime import date, datetime, time
 
 from bot import wording
 from bot.affairs import announcements
-from bot.affairs.unreached import unreached
+from bot.affairs.unreached import unreached, where_all_are
 from bot.chat import Reply
 from bot.conversation.router import Audience, Message, Router
 from bot.domain import permissions
@@ -38,7 +38,9 @@ def query_reminders(message: Message, work: Work) -> Reply:
     )
     silent = unreached(work, message.house.known_only)
     counted = _counted(first, last, total(work.reminded.report(start, min(end, message.at))))
-    return Reply(f"{counted}\n{_silent(silent)}" if silent else counted, aside=counted if silent else "")
+    if not silent:
+        return Reply(counted)
+    return Reply(f"{counted}\n{_silent(silent, message.house.address)}", aside=counted)
 
 
 def _span(message: Message) -> tuple[date, date]:
@@ -67,8 +69,10 @@ def _of_meeting(message: Message, work: Work, meeting: Activity) -> str:
     return f"{name}：{when}。想现在就通知，请说“通知大家”。"
 
 
-def _silent(people: list[Person]) -> str:
-    return f"{wording.people(names(people))}还没有和助手说过话，通知发不到。请他们打开助手，随便说一句。"
+def _silent(people: list[Person], address: str) -> str:
+    said = f"{wording.people(names(people))}还没有和助手说过话，通知发不到。请他们打开助手，随便说一句。"
+    rest = where_all_are(people, address)
+    return f"{said}{rest}。" if rest else said
 
 
 def _counted(first: date, last: date, tally: Tally) -> str:

@@ -5,7 +5,7 @@ from datetime import timedelta
 from pathlib import Path
 
 from bot import wording
-from bot.affairs.unreached import unreached
+from bot.affairs.unreached import unreached, where_all_are
 from bot.config import Settings
 from bot.domain.people import Role, Roster, names
 from bot.ground.almanac import load_calendar
@@ -100,6 +100,8 @@ def _silent(settings: Settings, clock: Clock) -> list[Diagnosis]:
     if not people:
         return [Diagnosis("通知发得到", State.OK, "每位党员都和机器人说过话")]
     cure = "请他们在企业微信里打开机器人，随便说一句；或者再接通自建应用（fivestar init），就能发给每一位"
+    if rest := where_all_are(people, settings.server.public_url):
+        cure += f"。{rest}"
     return [
         Diagnosis(
             "通知发得到", State.WARN, f"{wording.people(names(people))}还没有和机器人说过话，通知发不到", cure
