@@ -23,7 +23,7 @@ from bot.commands.common import (
 from bot.documents.roster_changes import roster_changes
 from bot.domain.people import Roster
 from bot.ground.clock import wall_clock
-from bot.platforms.setup import directory_of, enabled_sections
+from bot.platforms.setup import directory_of, enabled_sections, why_no_directory
 
 NAMED = 10
 
@@ -63,7 +63,8 @@ async def _differences(sections: dict[str, object], roster: Roster, today: date)
         try:
             there = await look_up([person.account_on(name).lower() for person in roster.people])
         except PlatformTrouble as trouble:
-            fail(f"平台没有给出通讯录（错误码{trouble.code}）。请执行 fivestar doctor 查看原因。")
+            why = why_no_directory(name, section, trouble) or "请执行 fivestar doctor 查看原因。"
+            fail(f"平台没有给出通讯录（错误码{trouble.code}）。{why}")
         found.append(compare(roster, there, name, today))
     if not found:
         fail("现在接通的平台看不到通讯录，没法对照。企业微信要接通自建应用：fivestar init。")
@@ -95,6 +96,8 @@ def _lines(found: list[Difference], out: Path | None) -> list[str]:
     changes = [line for one in found if (line := _line(one))]
     new = [f"{one.member.name}（{one.member.account}）" for one in found if one.member and not one.person]
     lines = changes or ["名册里的人在平台上都对得上。"]
+    if any(one.kind is Kind.LEFT for one in found):
+        lines.append("列为离开而人还在单位的，是名册里的账号写错了：请照平台通讯录改正后重新导入。")
     if new:
         more = f"等{len(new)}人" if len(new) > NAMED else ""
         lines.append(f"平台上有、名册里没有：{'、'.join(new[:NAMED])}{more}。其中有党员的，请补进名册。")

@@ -131,6 +131,12 @@ def directory_of(name: str, section: Any) -> LookUp | None:
     return found.directory(section) if found else None
 
 
+def why_no_directory(name: str, section: Any, trouble: PlatformTrouble) -> str:
+    """Reason and cure, where the platform's `directory.py` has them `explained`; else empty."""
+    explained = getattr(_part(name, "directory"), "explained", None)
+    return str(explained(trouble, section)) if explained else ""
+
+
 def enabled_sections(settings: Settings) -> dict[str, Any]:
     """The sections of the platforms that are switched on, by name."""
     sections = {name: getattr(settings, name) for name in MAKERS}

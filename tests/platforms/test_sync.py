@@ -2,6 +2,8 @@
 
 import asyncio
 import json
+import subprocess
+import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import replace
@@ -16,13 +18,16 @@ from bot.__main__ import build
 from bot.documents.roster import read_roster
 from bot.domain.people import Branch, Roster
 from bot.ground.clock import wall_clock
+from bot.lab.dingtalk.platform import FakeDingTalk
 from bot.lab.faults import Faults
 from bot.lab.phones import Phones
+from bot.lab.platform import World
 from bot.lab.wecom_api import FakeApi
 from bot.platforms.dingtalk.directory import directory
 from bot.store import Store
 from tests import make
 from tests.platforms.dingtalk import met
+from tests.platforms.test_dingtalk_killed import configuration
 
 THIRD = Branch("第三党支部", "三支部", "民三庭")
 FOURTH = Branch("第四党支部", "四支部", "民四庭")
@@ -47,7 +52,7 @@ def platform() -> FakeApi:
 
 
 @contextmanager
-def served(api: FakeApi) -> Iterator[str]:
+def served(api: FakeApi | FakeDingTalk) -> Iterator[str]:
     """In a thread of its own: the command has its own loop."""
     loop = asyncio.new_event_loop()
     runner = web.AppRunner(api.application())
@@ -93,6 +98,7 @@ def test_differences_are_proposed_and_nothing_is_changed(url: str, tmp_path: Pat
         "改名：李华（lihua，第三党支部） → 李骅",
         "调动：王芳（wangfang，第三党支部） → 第四党支部，现在民四庭。党内职务和党小组请重新填写",
         "离开：张明（zhangming，第三党支部），平台上已没有这个账号",
+        "列为离开而人还在单位的，是名册里的账号写错了：请照平台通讯录改正后重新导入。",
         "平台上有、名册里没有：钱新（newone）。其中有党员的，请补进名册。",
         f"已写入 {out}。请核对，不对的行删掉，再导入：fivestar import roster {out}",
     ]
@@ -136,3 +142,28 @@ async def test_dingtalk_tells_its_people_page_by_page() -> None:
         ("d4", "丁", ()),
     ]
     assert found.gone == {"left1"}
+
+
+@pytest.mark.parametrize("url", ["sqlite"], indirect=True)
+@pytest.mark.parametrize(
+    ("lacks", "cure"), [("", "请照平台通讯录改正"), ("qyapi_get_member", "通讯录部门成员读权限")]
+)
+def test_what_dingtalk_refuses_is_said_in_a_sentence_with_its_cure(
+    url: str, tmp_path: Path, lacks: str, cure: str
+) -> None:
+    """In a process of its own, where what is logged reaches the terminal."""
+    seeded(url)
+    fake = FakeDingTalk(World(wall_clock, {"lihua": "李华"}, ""))
+    fake.api.lacks = lacks
+    with served(fake) as base:
+        command = [
+            sys.executable,
+            "-m",
+            "bot",
+            "sync",
+            "--config",
+            str(configuration(tmp_path, url, fake, base)),
+        ]
+        done = subprocess.run(command, capture_output=True, text=True, check=False)
+    assert "errcode" not in done.stderr
+    assert cure in done.stdout + done.stderr

@@ -2,14 +2,18 @@
 
 from collections.abc import AsyncIterator, Collection
 
-from bot.chat import Found, LookUp, Member, Undeliverable
+from bot.chat import Found, LookUp, Member, PlatformTrouble, Undeliverable
 from bot.config import DingTalk
 from bot.ground.exchange import Json
 from bot.platforms.dingtalk.client import DingTalkClient
+from bot.platforms.dingtalk.guide import APP
+from bot.platforms.dingtalk.refusals import refused_step
 
 ROOT, PAGE = 1, 100
 GONE = frozenset({"33012", "60121", "60111", "40003", "60019"})
 """There is no such account."""
+FORBIDDEN = frozenset({"60011", "50002", "50004"})
+"""The application may not see it."""
 
 
 def directory(section: DingTalk) -> LookUp:
@@ -23,6 +27,19 @@ def directory(section: DingTalk) -> LookUp:
             await client.close()
 
     return look_up
+
+
+def explained(trouble: PlatformTrouble, section: DingTalk) -> str:
+    """Why the platform does not tell its people, and the cure; empty where that is not known."""
+    if trouble.code in FORBIDDEN:
+        return (
+            f"应用没有看钉钉通讯录的权限。请在{APP} → 权限管理 中申请成员信息读权限、通讯录部门信息读权限和"
+            "通讯录部门成员读权限，范围选全部员工，再发布新版本。"
+        )
+    if trouble.code in ("60020", "invalidClientIdOrSecret"):
+        found = refused_step(trouble, section)
+        return f"{found.reason}。{found.cure}。"
+    return ""
 
 
 async def _members(client: DingTalkClient) -> dict[str, Member]:

@@ -23,17 +23,19 @@ _LINE = (
     f"请在{APP} → {FEATURES} 中把消息接收模式设为 Stream 模式，{_PUBLISHED}",
 )
 _ALLOWANCE = (ALLOWANCE, "本月的用量已经用完", "到下月1日恢复；可请钉钉管理员购买用量包或升级版本")
+_ADDRESS = (
+    ROBOT,
+    "本机的出口IP不在钉钉的白名单里",
+    f"请在{APP} → 安全设置 → 服务器出口IP 中加入本机访问外网时的IP",
+)
 _MEANINGS: Mapping[str, tuple[str, str, str]] = {
     "invalidClientIdOrSecret": _SECRET,
     "authFailed": _SECRET,
     "systemError": _LINE,
     "Forbidden.AccessDenied.ApiCountLimitForOrg": _ALLOWANCE,
     "90020": _ALLOWANCE,
-    "Forbidden.AccessDenied.IpNotInWhiteList": (
-        ROBOT,
-        "本机的出口IP不在钉钉的白名单里",
-        f"请在{APP} → 安全设置 → 服务器出口IP 中加入本机访问外网时的IP",
-    ),
+    "Forbidden.AccessDenied.IpNotInWhiteList": _ADDRESS,
+    "60020": _ADDRESS,
     "Forbidden.AccessDenied.AccessTokenPermissionDenied": (
         ROBOT,
         "应用没有使用机器人的权限",

@@ -104,7 +104,7 @@ class Wire:
                 return answer
         found = _named(got.status, answer)
         if found.code not in STALE_TOKEN:
-            log.warning("dingtalk %s: %s %s", path, found.code, found.hint)
+            log.info("dingtalk %s: %s %s", path, found.code, found.hint)
         raise found
 
     async def _fetch_token(self) -> tuple[str, float]:
@@ -181,5 +181,7 @@ def refuse_numbered(answer: Json) -> Json:
         code = str(answer.get("sub_code") or "-1")
     if code == "0":
         return answer
-    log.warning("dingtalk: errcode %s", code)
+    log.info(
+        "dingtalk: errcode %s", code
+    )  # whether it is worth a warning, and in which words, the caller knows
     raise trouble(code)
