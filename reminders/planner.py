@@ -105,7 +105,7 @@ def preview(
             (letter.common_key, letter.text),
             _item(letter.at, letter.kind, letter.common_key, letter.text, letter.why),
         )
-        to, key = _addressed(letter, work) if letter.shared else (None, letter.key)
+        to, key = _addressed(letter, work, house) if letter.shared else (None, letter.key)
         reader = f"{CHAT}{to.chat}" if to is not None and to.chat else letter.account
         if reader not in item["to"]:
             item["to"].append(reader)
@@ -154,7 +154,7 @@ def _moved(notice: Notice, window: Window) -> Notice:
 
 def _promise(letter: Letter, work: Work, now: datetime, house: House) -> int:
     """Note what it says, and promise it where anything of it is new."""
-    to, key = _addressed(letter, work)
+    to, key = _addressed(letter, work, house)
     noted = [
         work.reminded.note(one.key, one.kind, one.notice.account, one.notice.at, one.notice.why, key)
         for one in letter.owed
@@ -177,7 +177,7 @@ def _promise(letter: Letter, work: Work, now: datetime, house: House) -> int:
     )
 
 
-def _addressed(letter: Letter, work: Work) -> tuple[Address | None, str]:
+def _addressed(letter: Letter, work: Work, house: House) -> tuple[Address | None, str]:
     """Where it is said and under which key: what the whole branch hears once for all, where it has a conversation of its own.
 
     Nowhere, where its reader has left the roster.
@@ -185,7 +185,7 @@ def _addressed(letter: Letter, work: Work) -> tuple[Address | None, str]:
     person = work.people.roster().person(letter.account)
     if person is None:
         return None, letter.key
-    to = bound_chats.where(work, person) if letter.shared else work.people.reach(person)
+    to = bound_chats.where(work, house, person) if letter.shared else work.people.reach(person)
     return to, f"{letter.common_key}:{to}" if to.chat else letter.key
 
 

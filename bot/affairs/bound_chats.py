@@ -1,5 +1,6 @@
 """绑定支部: a branch's own group conversation, and where what concerns the whole branch is said."""
 
+from bot.affairs.house import House
 from bot.chat import Address
 from bot.domain.people import Person
 from bot.domain.permissions import require_binding
@@ -18,7 +19,9 @@ def unbind(work: Work, by: Person, conversation: Address) -> bool:
     return work.bound_chats.leave(conversation)
 
 
-def where(work: Work, person: Person) -> Address:
+def where(work: Work, house: House, person: Person) -> Address:
     """Where this person hears what everybody in his branch hears: in its conversation on his platform, else in private."""
     private = work.people.reach(person)
+    if private.platform in house.private_only:  # whatever was bound while notices still reached groups
+        return private
     return work.bound_chats.of(person.branch, private.platform) or private

@@ -21,9 +21,10 @@ class Chats:
         self._work = work
 
     def open(self, address: Address) -> None:
-        """Somebody wrote here; the first time, what waited for that goes out."""
-        if _open.changed(self._work.connection, address=str(address), since=self._work.at):
-            self._work.promises.release(address)
+        """Somebody wrote here; the first time, what waited for that goes out. One member opens a group for all."""
+        for chat in dict.fromkeys((address.conversation, address)):
+            if _open.changed(self._work.connection, address=str(chat), since=self._work.at):
+                self._work.promises.release(chat)
 
     def is_open(self, address: Address) -> bool:
         return bool(_find(self._work.connection, a=str(address)))

@@ -1,11 +1,12 @@
 """绑定支部: what the whole branch hears is said once in its own group, and in private to who is not on that platform."""
 
+from dataclasses import replace
 from datetime import date, datetime, timedelta
 
 import pytest
 
 from bot.affairs import bound_chats
-from bot.chat import Address
+from bot.chat import Address, Limits
 from bot.domain.refusal import NotAllowed
 from bot.ground.clock import ZONE
 from bot.store import Store
@@ -14,6 +15,7 @@ from reminders import ALL
 from reminders.planner import preview, run
 from tests import make
 from tests.conftest import StandingClock
+from tests.delivery.test_courier import Platform, courier
 from tests.reminders.test_november import THE_HOUSE
 
 GROUP = Address("dingtalk", "m0", "cid1==")
@@ -51,7 +53,9 @@ def test_a_group_belongs_to_one_branch_and_only_its_secretary_says_so(store: Sto
         store.run_now(lambda work: bound_chats.bind(work, member, make.BRANCH, GROUP))
     secretary = store.read_now(lambda work: work.people.roster().people[0])
     assert store.run_now(lambda work: bound_chats.unbind(work, secretary, GROUP))
-    assert store.read_now(lambda work: bound_chats.where(work, secretary)) == Address("dingtalk", "m0")
+    assert store.read_now(lambda work: bound_chats.where(work, THE_HOUSE, secretary)) == Address(
+        "dingtalk", "m0"
+    )
 
 
 def test_what_is_said_on_a_day_without_study_is_said_in_private(store: Store, clock: StandingClock) -> None:
@@ -61,3 +65,34 @@ def test_what_is_said_on_a_day_without_study_is_said_in_private(store: Store, cl
     promised = store.read_now(lambda work: work.promises.of(first=clock(), last=clock() + timedelta(hours=1)))
     assert promised
     assert not any(one.to.chat for one in promised)
+
+
+def bind_by_the_ai_bot(work: Work) -> None:
+    group = Address("wecom", "m0", "wr1")
+    work.acting(actor="m0", source="wecom")
+    work.chats.open(group)
+    bound_chats.bind(work, work.people.roster().people[0], make.BRANCH, group)
+
+
+def test_a_group_that_was_bound_before_the_application_came_swallows_nothing(
+    store: Store, clock: StandingClock
+) -> None:
+    clock.moment = THURSDAY
+    store.run_now(bind_by_the_ai_bot)
+    house = replace(THE_HOUSE, private_only=frozenset({"wecom"}))
+    store.run_now(lambda work: run(ALL, work, clock(), house))
+    promised = store.read_now(lambda work: work.promises.of())
+    assert {str(one.to) for one in promised} == {f"wecom:m{number}" for number in range(10)}
+
+
+async def test_an_ai_bot_alone_speaks_in_a_bound_group_whoever_wrote_there(
+    store: Store, clock: StandingClock
+) -> None:
+    clock.moment = THURSDAY
+    store.run_now(bind_by_the_ai_bot)
+    store.run_now(lambda work: run(ALL, work, clock(), THE_HOUSE))
+    clock.move(minutes=10)
+    platform = Platform(Limits(known_only=True))
+    await courier(store, platform, clock).round()
+    (said,) = platform.got
+    assert said.endswith("wecom:@wr1")
