@@ -1,4 +1,4 @@
-"""The bot is killed while people talk to it on DingTalk: what it acknowledged it did, once, and everybody gets an answer."""
+"""The bot is killed, or frozen, while people talk to it on DingTalk: what it acknowledged it did, once, and everybody gets an answer."""
 
 import asyncio
 import os
@@ -9,14 +9,15 @@ from collections import Counter
 from pathlib import Path
 
 from aiohttp.test_utils import TestServer
+from sqlalchemy import text
 
 from bot.ground.clock import wall_clock
 from bot.lab.dingtalk.platform import FakeDingTalk
 from bot.lab.platform import World
-from bot.store import Store
-from bot.store.facts import facts
+from bot.store import Store, Work
 from tests import make
-from tests.delivery.test_processes import until
+from tests.delivery.test_processes import until, workers
+from tests.platforms.test_aibot_processes import stored
 
 REPOSITORY = Path(__file__).parents[2]
 MEMBERS, KILLS = 45, 3
@@ -40,13 +41,19 @@ def start(config: Path) -> "subprocess.Popen[bytes]":
     return subprocess.Popen(command, cwd=REPOSITORY)
 
 
-async def test_every_acknowledged_check_in_is_stored_once_and_answered(url: str, tmp_path: Path) -> None:
+def organisation(url: str) -> FakeDingTalk:
+    """The same people in the store and on a platform that brings a message until it is acknowledged."""
     seeded = Store.open(url, wall_clock)
     seeded.run_now(lambda work: work.people.save(make.roster(MEMBERS)))
     seeded.close()
     world = World(wall_clock, {f"m{n}": f"党员{n}" for n in range(MEMBERS)}, "")
     fake = FakeDingTalk(world)
     fake.gateway.again_s, fake.gateway.deliveries = 0.3, 1000
+    return fake
+
+
+async def test_every_acknowledged_check_in_is_stored_once_and_answered(url: str, tmp_path: Path) -> None:
+    fake = organisation(url)
     async with TestServer(fake.application()) as server:
         config = configuration(tmp_path, url, fake, f"http://127.0.0.1:{server.port}")
         process = start(config)
@@ -65,12 +72,49 @@ async def test_every_acknowledged_check_in_is_stored_once_and_answered(url: str,
             process.terminate()
             assert await asyncio.to_thread(process.wait, 15) == 0
 
-    left = Store.open(url, wall_clock)
-    stored = Counter(
-        f["member"] for f in left.read_now(lambda work: facts(work, kind="party_lecture")) if "member" in f
-    )
-    left.close()
-    assert stored == Counter({f"m{n}": 1 for n in range(MEMBERS)})
+    assert stored(url) == Counter({f"m{n}": 1 for n in range(MEMBERS)})
+
+
+async def test_a_frozen_process_is_replaced_and_does_nothing_twice_when_it_wakes(
+    url: str, tmp_path: Path
+) -> None:
+    """Its connection stays open and is given messages, which it finds when the other has long stored them."""
+    fake = organisation(url)
+    gateway = fake.gateway
+    async with TestServer(fake.application()) as server:
+        config = configuration(tmp_path, url, fake, f"http://127.0.0.1:{server.port}")
+        with workers(config, 1) as (first,):
+            await until(lambda: gateway.opened == 1, 60)
+            await asyncio.to_thread(freeze, first, url)
+            with workers(config, 1):
+                await check_in(fake, range(5))
+                taken_over = gateway.connections[-1]
+                first.send_signal(signal.SIGCONT)
+                await until(lambda: gateway.connections == [taken_over], 60)
+                await check_in(fake, range(5, 10))
+                await until(lambda: all(answered(fake, n) for n in range(10)), 60)
+    once = Counter(f"m{n}" for n in range(10))
+    assert stored(url) == once
+    assert Counter(one.account for one in fake.phones.bubbles if "签到成功" in one.text) == once
+
+
+def freeze(process: "subprocess.Popen[bytes]", url: str) -> None:
+    """Between two transactions: who is frozen within one keeps SQLite's only writer, or its lease's row, to himself."""
+
+    def holding_both(work: Work) -> None:
+        work.connection.execute(text("UPDATE leases SET owner = owner"))
+        process.send_signal(signal.SIGSTOP)
+        os.waitpid(process.pid, os.WUNTRACED)
+
+    store = Store.open(url, wall_clock)
+    store.run_now(holding_both)
+    store.close()
+
+
+async def check_in(fake: FakeDingTalk, numbers: range) -> None:
+    """Until each is acknowledged."""
+    async with asyncio.timeout(180):
+        assert set(await asyncio.gather(*(fake.says(f"m{n}", "签到 党课", "") for n in numbers))) == {200}
 
 
 def answered(fake: FakeDingTalk, number: int) -> bool:

@@ -32,7 +32,9 @@ class Gateway:
     deaf: bool = False  # connections are alive and hear nothing
     frozen: bool = False  # connections are open with nobody at this end
     connections: list[web.WebSocketResponse] = field(default_factory=list)
+    unheard: list[web.WebSocketResponse] = field(default_factory=list)  # half-open: nothing comes from these
     opened: int = 0
+    _wire: asyncio.Transport | None = None
     _tickets: dict[str, float] = field(default_factory=dict)
     _waiting: dict[str, "asyncio.Future[Any]"] = field(default_factory=dict)
 
@@ -54,17 +56,27 @@ class Gateway:
         until = self._tickets.pop(request.query.get("ticket", ""), 0.0)
         if until < asyncio.get_running_loop().time():
             return web.Response(status=401)
-        socket = web.WebSocketResponse(autoping=not self.frozen)
+        socket, frozen = web.WebSocketResponse(autoping=False), self.frozen
         await socket.prepare(request)
         self.connections.append(socket)
         self.opened += 1
+        self._wire = request.transport
         try:
             async for message in socket:
-                if message.type is WSMsgType.TEXT:
+                if socket in self.unheard:
+                    continue
+                if message.type is WSMsgType.PING and not frozen:
+                    await socket.pong(message.data)
+                elif message.type is WSMsgType.TEXT:
                     self._take(json.loads(message.data))
         finally:
             self.connections.remove(socket)
         return socket
+
+    def cut(self) -> None:
+        """The newest connection breaks, without a word."""
+        if self._wire is not None:
+            self._wire.abort()
 
     async def deliver(self, topic: str, data: Json) -> Any:
         """Bring something to the bot. Returns what it was acknowledged with, None where nobody did."""
