@@ -34,7 +34,7 @@ def tell(work: Work, request: Request, approver: Person, at: datetime) -> None:
     all_waiting = undecided(work, approver, at.date())
     to = work.people.reach(approver)
     if len(all_waiting) < 2:
-        work.promises.add(f"leave:{request.leave.id}:ask", to, _asks(request, approver), urgent=True)
+        _ask(work, request, approver, "ask")
         return
     key, later = _gathered(approver, at)
     work.promises.rewrite(key, to, _asks_together(all_waiting, key), urgent=True, not_before=later)
@@ -42,8 +42,13 @@ def tell(work: Work, request: Request, approver: Person, at: datetime) -> None:
 
 def tell_again(work: Work, request: Request, approver: Person, at: datetime) -> None:
     """The request with what was added to it, or because it is urgent."""
-    key = f"leave:{request.leave.id}:again:{at:%Y-%m-%dT%H:%M:%S}"
-    work.promises.add(key, work.people.reach(approver), _asks(request, approver), urgent=True)
+    _ask(work, request, approver, f"again:{at:%Y-%m-%dT%H:%M:%S}")
+
+
+def _ask(work: Work, request: Request, approver: Person, occasion: str) -> bool:
+    """Once for each occasion, and each time on a card of its own: no platform shows a card's number twice."""
+    key = f"leave:{request.leave.id}:{occasion}"
+    return work.promises.add(key, work.people.reach(approver), _asks(request, key), urgent=True)
 
 
 def hurry(work: Work, by: Person, at: datetime) -> tuple[Person, bool] | None:
@@ -57,15 +62,7 @@ def hurry(work: Work, by: Person, at: datetime) -> tuple[Person, bool] | None:
     approver = permissions.leave_approver(work.people.roster(), by, at.date())
     if not asked or approver is None:
         return None
-    told = [
-        work.promises.add(
-            f"leave:{one.id}:hurry:{at.date()}",
-            work.people.reach(approver),
-            _asks(Request(one, by, approver), approver),
-            urgent=True,
-        )
-        for one in asked
-    ]
+    told = [_ask(work, Request(one, by, approver), approver, f"hurry:{at.date()}") for one in asked]
     return approver, any(told)
 
 
@@ -130,7 +127,7 @@ def to_be_decided() -> str:
     return "等待您批准的请假"
 
 
-def _asks(request: Request, approver: Person) -> Reply:
+def _asks(request: Request, key: str) -> Reply:
     leave, name = request.leave, request.person.name
     asked = f"{wording.comrade(request.person)}：{wording.leave_and_why(leave)}"
     yes, no = f"批准{name}请假", f"不同意{name}请假"
@@ -138,7 +135,7 @@ def _asks(request: Request, approver: Person) -> Reply:
     return Reply(
         text=f"【请假申请】{asked}。\n回复“{yes}”或“{no}”。",
         card=Card(
-            task_id=f"leave-{leave.id}-{approver.account}",
+            task_id=key.replace(":", "-"),
             title="请假申请",
             subtitle=asked,
             # the button means this very request, whatever else the same person has asked for since
