@@ -66,7 +66,7 @@ def revoke(message: Message, work: Work) -> Reply | Proposal:
     since = message.at - REVOCABLE
     entry = work.own.last(message.sender.account, since)
     case = problems.last_step(work, message.sender, since)
-    names_one = bool(message.slots.keys() - {SAID})
+    names_one = bool(message.slots.keys() - {SAID}) or _names(message, entry)
     may_be = entry is None or entry.mark is not None  # 撤了，我去了: the leave, never the check-in
     asked = _standing_leave(message, work, day_of(message)) if may_be and of_leave(message.said) else None
     if asked is not None:
@@ -115,6 +115,11 @@ def _leave_meant(message: Message, work: Work, on: date | None) -> Proposal | No
     return Proposal(
         f"撤回{wording.leave(one)}", (("状态", wording.LEAVE_STATES[one.state]),), slots, correctable=False
     )
+
+
+def _names(message: Message, entry: OwnRecord | None) -> bool:
+    """撤销党费登记 means that record, also where a problem was dealt with after it."""
+    return entry is not None and any(kind in message.text and kind in described(entry) for kind in _KINDS)
 
 
 def _named_another(message: Message, entry: OwnRecord | None, case: Case | None) -> str:
