@@ -57,7 +57,7 @@ class FakeWeCom:
         return await self._deliverer.event(account, "enter_agent", {"EventKey": ""})
 
     async def says(self, account: str, text: str, _room: str) -> int:
-        return await self._deliverer.message(account, "text", {"Content": text})
+        return await self.brings(account, "text", {"Content": text})
 
     async def taps(self, bubble: Bubble, key: str, chosen: Mapping[str, list[str]]) -> int:
         """A tap on a card: a fresh response code each time."""
@@ -78,7 +78,11 @@ class FakeWeCom:
 
     async def shows(self, account: str, picture: str, _room: str) -> int:
         fields = {"PicUrl": f"https://wework.example/pic/{picture}", "MediaId": picture}
-        return await self._deliverer.message(account, "image", fields)
+        return await self.brings(account, "image", fields)
+
+    async def brings(self, account: str, kind: str, fields: Mapping[str, str]) -> int:
+        """A member's message of any kind."""
+        return await self._deliverer.message(account, kind, fields)
 
     def keep(self, name: str, data: bytes) -> str:
         return self._api.keep(name, data)

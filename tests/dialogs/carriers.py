@@ -1,6 +1,6 @@
 """Each platform's envelope around a conversation: what is said has to arrive as it was said, what is answered to be shown as it was answered.
 
-The transcripts are spoken on each platform. On the way in and out every word goes through the formats of all platforms, under their limits.
+For sentences that are too many to be spoken over the wire: on the way in and out every word goes through the formats of all platforms, under their limits.
 """
 
 import json
@@ -8,10 +8,9 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any, Protocol
 from unicodedata import normalize
-from urllib.parse import unquote
 from xml.sax.saxutils import escape
 
-from bot.chat import Address, Attachment, Button, Incoming, Reply
+from bot.chat import Address, Attachment, Incoming, Reply
 from bot.ground.clock import wall_clock
 from bot.lab.aibot.chats import TEXT_LIMIT as MARKDOWN_LIMIT
 from bot.lab.dingtalk.messages import checked, seen
@@ -43,10 +42,6 @@ class Carrier(Protocol):
         """Whether a phone shows the reply's words. Raises whatever the platform would refuse."""
         ...
 
-    def taps(self, button: Button) -> str:
-        """The sentence that a tap says in its owner's name; empty where the tap itself is told."""
-        ...
-
 
 class OfWeCom:
     def __init__(self) -> None:
@@ -74,9 +69,6 @@ class OfWeCom:
         return all(len(text.encode()) <= TEXT_LIMIT for text in texts) and "".join(texts) == neutral(
             reply.text
         )
-
-    def taps(self, button: Button) -> str:
-        return ""
 
 
 class OfDingTalk:
@@ -112,10 +104,6 @@ class OfDingTalk:
         as_card, _ = seen("sampleMarkdown", {"text": markdown(reply.text)})
         return "".join(texts) in (neutral(reply.text), as_card)
 
-    def taps(self, button: Button) -> str:
-        """Without a template of the unit's own a button is a sentence."""
-        return unquote(button.says)
-
 
 class OfAibot:
     """企业微信智能机器人: the same people, by its other door."""
@@ -147,16 +135,12 @@ class OfAibot:
         short = all(len(text.encode()) <= MARKDOWN_LIMIT for text in texts)
         return short and _read("".join(texts)) == _read(neutral(reply.text))
 
-    def taps(self, button: Button) -> str:
-        return ""
-
 
 def _read(text: str) -> str:
     """But for the width of signs and blanks."""
     return "".join(normalize("NFKC", text).split())
 
 
-PLATFORMS = ("wecom", "dingtalk")
 CARRIERS: Mapping[str, Carrier] = {"wecom": OfWeCom(), "dingtalk": OfDingTalk(), "aibot": OfAibot()}
 
 

@@ -1,13 +1,13 @@
-"""The transcripts beside this file, spoken to the real program on a real store."""
+"""The transcripts beside this file, spoken to the real program on a real store, through each door of each platform."""
 
-from datetime import date, datetime, timedelta
+from datetime import date, datetime
 from pathlib import Path
 
 import pytest
 
 from bot.affairs import handbook
 from bot.affairs.house import House
-from bot.chat import ENTERED, Address, Attachment, Button, Incoming, Reply, Tap
+from bot.chat import ENTERED, Address, Attachment, Incoming, Reply
 from bot.conversation.dispatch import Dispatcher
 from bot.conversation.turn import Dialogue
 from bot.delivery.collector import Collector
@@ -19,16 +19,13 @@ from bot.lab.sample.reading import HANDBOOK
 from bot.platforms import MAKERS
 from bot.standards import shipped_standard
 from bot.store import Store
-from bot.store.schema import upgrade
 from handlers import all_routes
-from tests.dialogs.carriers import CARRIERS, PLATFORMS, carried, shown
+from tests.dialogs.carriers import carried, shown
+from tests.dialogs.members import END
+from tests.dialogs.wires import DOORS, PATIENCE, Wire, wired
 
 HERE = Path(__file__).parent
 SILENCE = "（不回答）"
-PATIENCE = 60.0
-"""What is said is tested here, not how fast: other tests run beside."""
-
-
 NONCE = "5eed" * 16
 """What chance gives on this stage."""
 
@@ -72,15 +69,6 @@ FILES = (".docx", ".pdf", ".pptx", ".mp4")
 OFFICE = Person("办公室", "office", "第三党支部", roles=frozenset({Role.ORGAN_OFFICE}))
 
 
-class Platform:
-    """Hands out a file for everything that was sent to it."""
-
-    keeps = timedelta(days=3)
-
-    async def media(self, media_id: str) -> bytes:
-        return b"%PDF-1.7 " + media_id.encode()
-
-
 class Stage:
     """The program between restarts: one data base file, a settable clock, and what each phone shows."""
 
@@ -92,7 +80,7 @@ class Stage:
         self._said = 0
         self.file = ""  # the name of the one that came with the last answer
         self.roster = read_roster()
-        self._buttons: dict[str, tuple[Button, ...]] = {}
+        self.wire: Wire | None = None  # without one, words are handed to the dispatcher
         self._open()
 
     def _open(self) -> None:
@@ -111,6 +99,8 @@ class Stage:
     def fill(self, more: str = "") -> None:
         self.roster = read_roster(more)
         self.store.run_now(lambda work: work.people.save(self.roster))
+        if self.wire is not None:
+            self.wire.admit(self.roster)
 
     def restart(self) -> None:
         self.store.close()
@@ -118,15 +108,15 @@ class Stage:
 
     async def says(self, speaker: str, text: str, quoted: str = "") -> str:
         name, group, _ = speaker.partition("（群）")
-        return await self._hear(name, text=text, chat="g1" if group else "", quoted=quoted)
+        room = self.wire.group if self.wire is not None else "g1"
+        return await self._hear(name, text=text, chat=room if group else "", quoted=quoted)
 
     async def opens(self, name: str) -> str:
         return await self._hear(name, event=ENTERED)
 
     async def taps(self, name: str, label: str) -> str:
-        pressed = next(button for button in self._buttons[name] if button.label == label)
-        said = CARRIERS[self.platform].taps(pressed)
-        return await self._hear(name, said, None if said else Tap(pressed.key))
+        assert self.wire is not None
+        return self._read(await self.wire.taps(self._address(name), label))
 
     async def sends(self, name: str, what: str) -> str:
         kind = "file" if what.endswith(FILES) else "image"
@@ -142,43 +132,44 @@ class Stage:
 
     async def collect(self) -> None:
         """The platform hands out what was sent to it."""
-        platforms = {self.platform: Platform()}
-        await Collector(self.store, platforms, self.house.files, lambda: self.now).round()
+        assert self.wire is not None
+        sources = {self.platform: self.wire.ours.source}
+        assert await Collector(self.store, sources, self.house.files, lambda: self.now).round()
+        assert all(file.read_bytes().endswith(END) for file in self._folder.rglob("*") if file.is_file())
+
+    def _address(self, name: str, chat: str = "") -> Address:
+        accounts = {"外人": "stranger"} | {
+            person.name: person.account for person in reversed(self.roster.people)
+        }
+        return Address(self.platform, accounts[name], chat)
 
     async def _hear(
         self,
         name: str,
         text: str = "",
-        tap: Tap | None = None,
         chat: str = "",
         attachment: Attachment | None = None,
         event: str = "",
         quoted: str = "",
     ) -> str:
         self._said += 1
-        account = (
-            next(p.account for p in self.roster.people if p.name == name) if name != "外人" else "stranger"
-        )
-        address = Address(self.platform, account, chat)
-        incoming = Incoming(f"m{self._said}", address, self.now, text, tap, attachment, event, quoted=quoted)
+        address = self._address(name, chat)
+        incoming = Incoming(f"m{self._said}", address, self.now, text, None, attachment, event, quoted=quoted)
+        if self.wire is not None:
+            return self._read(await self.wire.says(incoming))
         reply = await self.dispatcher.answer(carried(incoming), PATIENCE, lambda _reply: True)
         assert reply is not None
-        shown(address, reply)
-        if reply.card is not None:
-            self._buttons[name] = reply.card.buttons
+        await self.dispatcher.finish()
+        return self._read(shown(address, reply))
+
+    def _read(self, reply: Reply) -> str:
         sent = reply.document or reply.picture
         self.file = sent.name if sent is not None else ""
-        await self.dispatcher.finish()
         return reply.text or SILENCE
 
     def pushed_to(self, name: str) -> list[Reply]:
-        account = next(p.account for p in self.roster.people if p.name == name)
-        promised = self.store.read_now(lambda work: work.promises.of(Address(self.platform, account)))
-        for promise in promised:
-            if promise.reply.card is not None:
-                self._buttons[name] = promise.reply.card.buttons
-        replies = [promise.reply for promise in promised if not promise.key.startswith("notice:")]
-        return [shown(Address(self.platform, account), reply) for reply in replies]
+        promised = self.store.read_now(lambda work: work.promises.of(self._address(name)))
+        return [promise.reply for promise in promised if not promise.key.startswith(("notice:", "answer:"))]
 
 
 def blocks(text: str) -> list[str]:
@@ -192,51 +183,56 @@ def blocks(text: str) -> list[str]:
     return found
 
 
-@pytest.mark.parametrize("platform", PLATFORMS)
-@pytest.mark.parametrize("path", sorted(HERE.glob("[0-9]*.txt")), ids=lambda path: path.stem)
-async def test_the_conversation_goes_as_written(path: Path, platform: str, tmp_path: Path) -> None:
-    script = blocks(path.read_text(encoding="utf-8"))  # noqa: ASYNC240 - a test reads its own file
-    url = f"sqlite:///{tmp_path / 'stage.db'}"
-    upgrade(url)
-    stage = Stage(url, platform)
-    stage.fill()
+async def play(stage: Stage, script: list[str]) -> None:
     answer = ""
+    for block in script:
+        speaker, _, words = block.partition("：")
+        if block.startswith("时间 "):
+            stage.now = datetime.fromisoformat(block[3:]).replace(tzinfo=ZONE)
+        elif block.startswith("名册 "):
+            stage.fill(block[3:])
+        elif block.startswith("手册 "):
+            stage.uploads(block[3:])
+        elif block == "取回文件":
+            await stage.collect()
+        elif block == "重启":
+            stage.restart()
+        elif "按“" in speaker:
+            name, _, label = block.partition("按“")
+            answer = await stage.taps(name, label.removesuffix("”"))
+        elif block.endswith("打开聊天"):
+            answer = await stage.opens(block.removesuffix("打开聊天"))
+        elif "引用“" in speaker:
+            name, _, quoted = speaker.partition("引用“")
+            answer = await stage.says(name, words, quoted.removesuffix("”"))
+        elif speaker.endswith("转来"):
+            answer = await stage.passes_on(speaker.removesuffix("转来"), *words.split(" "))
+        elif speaker.endswith("发来"):
+            answer = await stage.sends(speaker.removesuffix("发来"), words)
+        elif speaker == "文件":
+            assert stage.file == words
+        elif speaker == "助手":
+            assert answer == words
+        elif speaker.startswith("推送给"):
+            assert stage.pushed_to(speaker.removeprefix("推送给"))[-1].text == words
+        else:
+            answer = await stage.says(speaker, words)
+
+
+@pytest.mark.parametrize("url", ["sqlite"], indirect=True)
+@pytest.mark.parametrize("door", DOORS)
+@pytest.mark.parametrize("path", sorted(HERE.glob("[0-9]*.txt")), ids=lambda path: path.stem)
+async def test_the_conversation_goes_as_written(path: Path, door: str, url: str) -> None:
+    script = blocks(path.read_text(encoding="utf-8"))  # noqa: ASYNC240 - a test reads its own file
+    stage = Stage(url, DOORS[door])
     try:
-        for block in script:
-            speaker, _, words = block.partition("：")
-            if block.startswith("时间 "):
-                stage.now = datetime.fromisoformat(block[3:]).replace(tzinfo=ZONE)
-            elif block.startswith("名册 "):
-                stage.fill(block[3:])
-            elif block.startswith("手册 "):
-                stage.uploads(block[3:])
-            elif block == "取回文件":
-                await stage.collect()
-            elif block == "重启":
-                stage.restart()
-            elif "按“" in speaker:
-                name, _, label = block.partition("按“")
-                answer = await stage.taps(name, label.removesuffix("”"))
-            elif block.endswith("打开聊天"):
-                answer = await stage.opens(block.removesuffix("打开聊天"))
-            elif "引用“" in speaker:
-                name, _, quoted = speaker.partition("引用“")
-                answer = await stage.says(name, words, quoted.removesuffix("”"))
-            elif speaker.endswith("转来"):
-                answer = await stage.passes_on(speaker.removesuffix("转来"), *words.split(" "))
-            elif speaker.endswith("发来"):
-                answer = await stage.sends(speaker.removesuffix("发来"), words)
-            elif speaker == "文件":
-                assert stage.file == words
-            elif speaker == "助手":
-                assert answer == words
-            elif speaker.startswith("推送给"):
-                assert stage.pushed_to(speaker.removeprefix("推送给"))[-1].text == words
-            else:
-                answer = await stage.says(speaker, words)
+        async with wired(door, stage) as stage.wire:
+            stage.fill()
+            await play(stage, script)
+            await stage.wire.end()
     finally:
         stage.store.close()
 
 
 def test_every_platform_carries_the_conversations() -> None:
-    assert set(PLATFORMS) == set(MAKERS)
+    assert set(DOORS.values()) == set(MAKERS)

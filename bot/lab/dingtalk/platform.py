@@ -61,10 +61,10 @@ class FakeDingTalk:
 
     async def says(self, account: str, text: str, room: str) -> int:
         words = f" {text}" if room else text  # what stands before it is the robot's name, which is left out
-        return await self._post(account, room, {"msgtype": "text", "text": {"content": words}})
+        return await self.brings(account, room, {"msgtype": "text", "text": {"content": words}})
 
     async def shows(self, account: str, picture: str, room: str) -> int:
-        return await self._post(account, room, {"msgtype": "picture", "content": {"downloadCode": picture}})
+        return await self.brings(account, room, {"msgtype": "picture", "content": {"downloadCode": picture}})
 
     async def taps(self, bubble: Bubble, key: str, chosen: Mapping[str, list[str]]) -> int:
         """A button says something for its owner, or calls the robot, which may change the card."""
@@ -94,7 +94,7 @@ class FakeDingTalk:
             "content": dumped(pressed),
         }
 
-    async def _post(self, account: str, room: str, said: Json) -> int:
+    async def brings(self, account: str, room: str, said: Json) -> int:
         """A robot's post, as it comes over its connection. Who is not heard by anybody is lost."""
         post = self.post(account, room, said)
         self.world.traffic.append({"direction": "in", "xml": dumped(post)})
