@@ -76,7 +76,7 @@ def test_a_second_organ_lives_on_dingtalk_alone_and_knows_nothing_of_the_first(s
     ):
         answers(district, account, said, "dingtalk/")
         until_shown(district, account, "dingtalk/", answered)
-    until_shown(district, "jihaibo", "dingtalk/", "1号")
+    until_shown(district, "jihaibo", "dingtalk/", "问题清单：1项")
 
     assert "签到成功" in answers(sandbox, "zhangming", "签到")[0]
     with pytest.raises(HTTPError, match="403") as refused:
