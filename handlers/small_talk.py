@@ -15,6 +15,7 @@ from bot.conversation.own_record import Own, last_meeting, last_own
 from bot.conversation.router import Message, Proposal, Router
 from bot.conversation.useful import useful_now
 from bot.domain.activity import COUNTED, THERE, Activity, due_people
+from bot.language.following import OF_WHAT
 from bot.language.intents import NONE_OF_THESE, Intent
 from bot.language.mood import denies, forwarded, supposes
 from bot.language.study import praises
@@ -223,7 +224,7 @@ _ANSWERS: dict[str, Callable[[Message, Work], Reply | Proposal]] = {
     "left open": _leave_open,
     "more rest": _nothing_more("刚才问的，登记的就是这些。"),
     "more detail": _nothing_more("刚才问的，登记的就是这些，没有更详细的了。"),
-    "more what": _nothing_more("没听明白您想问什么。请把话说全，如“上个月支委会开了吗”。"),
+    "more what": _nothing_more(OF_WHAT),
     "more why": _nothing_more("原因我这里没有登记。想知道哪里扣了分，可以问“为什么扣分”。"),
     "more picture": _nothing_more("这件事没有图。得分有图，可以说“我们几分，发张图”。"),
 }

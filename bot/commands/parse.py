@@ -24,7 +24,9 @@ from bot.domain.people import Person, Roster
 from bot.ground.almanac import load_calendar
 from bot.ground.clock import ZONE
 from bot.ground.exchange import Json
+from bot.language.following import OF_WHAT, leans, names_only
 from bot.language.intents import Asked, Choice, Intent, Reading, Waiting
+from bot.language.normalise import clean
 from bot.language.understand import Reader
 from bot.standards import shipped_standard
 
@@ -69,7 +71,10 @@ def read_one(reader: Reader, people: Roster, name: str, at: str, text: str) -> J
     Raises:
         ValueError: unknown speaker or moment, in Chinese.
     """
-    understood = reader.read(text, _speaker(people, name), _moment(at))
+    speaker, moment = _speaker(people, name), _moment(at)
+    if leans(clean(text)) and names_only(reader.marked(text.removeprefix("那"), speaker, moment)):
+        return _document((), Asked(OF_WHAT))  # as in a chat where nothing was asked before
+    understood = reader.read(text, speaker, moment)
     return _document(understood.readings, understood.asked)
 
 

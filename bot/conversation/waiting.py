@@ -9,6 +9,7 @@ from collections import Counter
 from collections.abc import Mapping, Sequence
 from datetime import datetime, time, timedelta
 from typing import Any
+from zlib import crc32
 
 from bot.chat import Button, Card, Reply
 from bot.conversation.router import SAID, Message, Proposal
@@ -147,7 +148,7 @@ def _keep(
         ],
         fills=asked.fills,
         name_into=asked.name_into,
-        token=f"{message.at:%Y%m%d%H%M%S%f}",
+        token=f"{message.at:%Y%m%d%H%M%S}{crc32(message.id.encode()):010}",  # platforms tell whole seconds
         asked_at=message.at,
         expires_at=until,
     )

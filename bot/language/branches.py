@@ -12,7 +12,9 @@ ALL = "all"
 OWN = "own"
 
 _ORDINAL = phrase(rf"(?P<kind>离?退休|老干部?|老)?第?(?P<n>[{CHINESE}]{{1,3}}|\d{{1,2}})(?P<joint>联合)?")
-_BRANCH = phrase("(?:联合)?党?支部(?!书记|大会|委员|党员(?!活动|学习)|会)|支部(?=大会|委员会|党员大会)")
+_BRANCH = phrase(
+    "(?:联合)?党?支部(?!书记|大会|委员|党员(?!活动|学习)|会(?!议记录))|支部(?=大会|委员会|党员大会)"
+)
 _EVERY = phrase(
     "(?:全院|全机关)?(?:的)?(?P<which>还有(?:几|多少)个|哪些个?|哪几个|哪几家|哪个|几个|多少个?)?(?(which)"
     "|(?:各个?|所有的?|全部的?|全体|每个|每一个))党?支部"
@@ -28,7 +30,8 @@ _IN_A_ROW = phrase(
 _IN_A_DATE = phrase(r"(?<=\d[./月])\d\d")
 """7.17支部活动: the day, and no seventeenth branch."""
 _LONGEST = 12
-_NOT_BEFORE_ORDINAL = phrase("(?:[哪每这那另某第]|[这本上下]周|星期|礼拜)$")
+_NOT_BEFORE_ORDINAL = phrase("(?:[哪每这那另某](?=一)|[第十]|(?:周|星期|礼拜)(?=[一二三四五六])).$")
+"""With its first character: 那一支部, 周四支部大会."""
 _CONCERNS = (
     "的?(?:现在|目前|今年|去年|这个?季度|上?季度)?(?:[几多]少?分|得|扣|换届|哪天|离|申报|能|报|的?整改|问题|[A-E]0"
     "|C0)"
@@ -106,7 +109,7 @@ class BranchNames:
         for start in range(max(done, end - _LONGEST), end + bool(joint)):
             stem = text[start:end]
             if (stem + suffix in self._by_stem or stem in self._by_stem) and not (
-                stem[:1] in CHINESE and _NOT_BEFORE_ORDINAL.search(text[done:start])
+                stem[:1] in CHINESE and _NOT_BEFORE_ORDINAL.search(text[done : start + 1])
             ):
                 return start
         return None

@@ -140,7 +140,9 @@ _COUNTED = {
     "迟到": "late",
 }
 _LABELS_OF_NUMBERS = phrase("应到|实到|列席|请假|缺席|迟到")
-_COUNT_CHANGED = phrase(rf"(应到|实到|列席)(?:人数)?(?:应该?|要)?(?:改(?:成|为|到)?|是|为)({NUMBER})")
+_COUNT_CHANGED = phrase(
+    rf"(应到|实到|列席)(?:人数)?(?:应该?|要)?(?:改(?:成|为|到)?|是|为|写(?!成))({NUMBER})"
+)
 """支委会应到改成6: the label says which number is meant."""
 
 
@@ -171,13 +173,8 @@ def amend(said: Said) -> Reading | None:
     there = came(new)
     if "leave" not in slots and new.has(_WAS_ON_LEAVE) and len(named := new.named()) == 1:
         slots = {"leave": [reading(Intent.LEAVE, name=named[0].name, reason=reason(new)).slots]}
-    if not slots:
-        slots.update(
-            {
-                _COUNTED[found[1]]: int(said.marks.value(found[2]))
-                for found in _COUNT_CHANGED.finditer(said.text)
-            }
-        )
+    counted = _COUNT_CHANGED.finditer(new.text if slots else said.text)
+    slots = {_COUNTED[found[1]]: int(said.marks.value(found[2])) for found in counted} | slots
     if not slots:
         alone = _NUMBER_ALONE.search(new.text) if to is None else None
         if alone is not None:

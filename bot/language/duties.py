@@ -14,7 +14,7 @@ DUTIES: tuple[tuple[str, re.Pattern[str]], ...] = (
     ("dues", phrase("党费")),
     ("volunteering", phrase("志愿")),
     ("pledge", phrase("承诺|践诺|评诺|先锋创绩")),
-    ("rectification", phrase("整改[^，。？]*(?:交|逾期|上来|报)|(?:交|逾期)[^，。？]*整改")),
+    ("rectification", phrase("整改[^，。？]*(?:交|逾期|上来|报)|(?:交|报|逾期)[^，。？]*整改")),
     ("training", phrase("培训")),
     ("make_up", phrase("补学|补课|补的?课|没补(?!登|录|记|签)|欠着?课")),
     ("leave", phrase("请(?:了|过|的)?假|休假|病假|事假|的假(?![期日的])|假条")),

@@ -7,15 +7,16 @@ other sentence: 支委会这个月开了吗, 那上个月的呢 → 支委会上
 import re
 from enum import StrEnum
 
-from bot.language.marks import BRANCH, DAY, EVENT, NAME, NUMBER, PERIOD
+from bot.language.marks import BRANCH, DAY, EVENT, LENGTH, NAME, NUMBER, PERIOD
 from bot.language.phrase import phrase
 from bot.language.said import Said
 
 SHORT = 16
 """Longer messages speak for themselves."""
+OF_WHAT = "没听明白您想问什么。请把话说全，如“上个月支委会开了吗”。"
 _LINKS = "(?:那么?|我?想?要(?!是|求)|给我|再|哦|噢|嗯+|好的?|还有|[，。 ])*"
 _END = r"[？?。！!~～，. 啊呀呐嘛]*"
-_LEANS = phrase(rf"^(?:那|还有|我?想?要|给我).+|.+(?:呢|咋样|怎么样|如何){_END}$")
+_LEANS = phrase(rf"^(?:那|还有|我?想?要|给我).+|.+(?:[呢咧喃嘞]|咋样|怎么样|如何){_END}$")
 
 _DAY = f"[{DAY[1:-1]}{PERIOD[1:-1]}]"
 _GROUP = f"第?{NUMBER}(?:党?小?组)"
@@ -25,7 +26,8 @@ _KINDS = (_DAY, BRANCH, NAME, _GROUP, _STAR, EVENT, _INDICATOR)
 """Of each kind a question names one thing, and another can take its place."""
 _THING = phrase("|".join(_KINDS))
 _THINGS = phrase(
-    f"{_LINKS}(?:我们|咱们?|[他她]们?)?(?:(?:{_THING.pattern})(?:同志)?(?:的|那个|那次|那天|[，。 ])*)+(?:呢|咋样|怎么样|如何)?{_END}"
+    f"{_LINKS}(?:我们|咱们?|[他她]们?)?(?:(?:{_THING.pattern})(?:同志)?(?:的|那个|那次|那天|[，。 ])*)+(?:[呢咧喃嘞]|咋样|怎么样|如何)?{_END}"
+    f"|{_LINKS}(?:[他她]们?的|往?[前后上]{NUMBER}个(?:月|季度)的?|往?[前后上]{LENGTH}的?)[呢咧喃嘞]{_END}"
 )
 _OURS, _MINE = "(?:我们|咱们?|俺们)(?!组)", "(?:我|本人|俺)(?!们|支|院)(?:自己)?"
 _WHICH = "(?:还有)?(?:哪些个?|哪几[个家]|哪个|几个|多少个?)"

@@ -23,6 +23,8 @@ _DRAW = phrase(
     "(?:抽|随机(?:选|挑|定|查)|摇|挑|选)(?:查|取|检|签|出|选|个|一下)*(?:签|抽)?[，、 ]?(?:随机)?(?:抽|选"
     f"|取)?(?:出)?({NUMBER})(?:个|家|个党|所)?(?:党?支部|单位|家|$|[，。吧来去出]|下|进行|看看|的|暗访|检查|抽查)"
 )
+_RATHER = phrase(f"[， ](?:那就|还是|改成?)?抽?({NUMBER})[个家](?:吧|好了|就行)?。?$")
+"""抽五个，人手不够，三个吧"""
 _COUNT_OF_BRANCHES = phrase(rf"({NUMBER})(?:个|家)(?:党?支部|单位)?")
 
 
@@ -30,6 +32,7 @@ def draw(said: Said) -> list[Reading]:
     found = _DRAW.search(said.text) or _COUNT_OF_BRANCHES.search(said.text)
     if found is None:
         said.ask(_how_many())
+    found = _RATHER.search(said.text) or found
     return [reading(Intent.DRAW_SPOT_CHECK, count=int(said.marks.value(found[1])) if found else None)]
 
 
@@ -120,7 +123,7 @@ def grades(said: Said) -> list[Reading]:
 _INDICATOR = phrase(r"[A-E]\d\d", re.IGNORECASE)
 
 
-_EACH_GRADE = phrase(r"[，；。、\n]| (?=[A-E]\d\d)", re.IGNORECASE)
+_EACH_GRADE = phrase(rf"[，；。、\n]| (?=[A-E]\d\d)|(?<={NUMBER}分)(?!半)", re.IGNORECASE)
 
 
 def _is_graded(clause: Said) -> bool:

@@ -82,7 +82,7 @@ def each_day(said: Said) -> list[Said]:
 
 
 _SEVERAL_PEOPLE = phrase(
-    rf"(?:我|{NAME})(?:同志)?(?:[、，和跟与及]*{NAME}(?:同志)?)+(?:[、，和跟与及]+我)?|{NAME}[、，和跟与及]+我"
+    rf"(?:我|本人|{NAME})(?:同志)?(?:[、，和跟与及]*{NAME}(?:同志)?)+(?:[、，和跟与及]+我)?|{NAME}[、，和跟与及]+我"
     rf"|(?<=请假)[： ]*{NAME}(?:[ ]{NAME})+"
 )
 
@@ -92,7 +92,7 @@ def each_person(said: Said) -> list[Said]:
     found = _SEVERAL_PEOPLE.search(said.text)
     if found is None:
         return [said]
-    people = re.findall(f"我|{NAME}", found[0])
+    people = re.findall(f"我|本人|{NAME}", found[0])
     return [said.part(said.text.replace(found[0], one)) for one in people]
 
 

@@ -37,7 +37,7 @@ _ON_THE_WAY = phrase(rf"(?:要|在|去|因|得)[^，。；、\n]{{0,6}}?{STATUS}
 
 _BEFORE_A_GIVEN = phrase(f"{_BOUNDARY.pattern}|(?:找|剩|还有|[催喊叫个了])$")
 _DOES = phrase(
-    "[明今昨后][天儿]|[和跟，姐哥弄]|还有|分别|一[个人]|各?谈|[打来]电话|请?的假|做?的?记录|还?没交|负责"
+    "[明今昨后][天儿]|[和跟，姐哥弄]|同志|[今明昨]日|还有|分别|一[个人]|各?谈|[打来]电话|请?的假|做?的?记录|还?没交|负责"
 )
 """What only a person does, or is listed with."""
 _NOT_A_NAME = {

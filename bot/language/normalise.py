@@ -63,7 +63,12 @@ def clean(text: str) -> str:
     if _PLAIN.fullmatch(text):
         return text[:LONGEST]
     text = _ARROW.sub("改为", text.replace("➕", "+"))
-    text = _CIRCLED.sub(lambda found: f"{unicodedata.normalize('NFKC', found[0])}、", text)
+    text = _CIRCLED.sub(
+        lambda found: (
+            f"{unicodedata.normalize('NFKC', found[0])}{'）' if found.string[found.end() :][:1].isdigit() else '、'}"
+        ),
+        text,
+    )
     if len(_TICKED.findall(text)) > 1:
         text = _TICKED.sub(lambda found: "到" if found[0] in _TICKS else "缺席", text)
     text = _PICTURE.sub("", text.replace("\r\n", "\n"))
@@ -159,6 +164,10 @@ _CONFUSIONS: tuple[tuple[str, str], ...] = (
     ("啥辰光", "什么时候"),
     ("阿拉(?![伯善])", "我们"),
     ("啷个", "怎么"),
+    ("上一?年度", "去年"),
+    ("(?<![基根文])本日", "今天"),
+    ("今晨", "今天早晨"),
+    ("原订", "原定"),
     ("何日", "哪天"),
     ("学西", "学习"),
     ("请个[价架驾]", "请个假"),

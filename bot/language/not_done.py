@@ -18,6 +18,8 @@ _VERBS: Mapping[Intent, str] = {
     Intent.LOG_TALK: "[谈聊](?!心?谈?[心话]的?[，还没都])",
     Intent.LOG_ACTIVITY: "[去做搞讲交]|参加",
     Intent.MUTE: "关|停|静音|[别莫不甭勿].{0,5}(?:提醒|发|催|吵|烦|弹)",
+    Intent.APPROVE: "同意|[批准]|通过|认可|可以|行",
+    Intent.READ_STANDARD: "[看读阅学]|知悉",
     Intent.OBJECT_ITEM: "异议|申诉|意见|不[认服]",
     Intent.EXTEND_ITEM: "延|宽限|缓",
     Intent.VERIFY_ITEM: "通过|销|合格|过[了吧]",
@@ -31,8 +33,8 @@ _VERBS: Mapping[Intent, str] = {
 """By which a deed is told or asked for."""
 _DEEDS = {intent: phrase(verbs) for intent, verbs in _VERBS.items()}
 _NOT = phrase(
-    "(?:(?<![能要用可得行])不|(?<![分个特告级])别|(?<!有)没|[莫甭勿未冇无]|差点|谈不上)"
-    "(?:[有用要必需须准许忙就再点能]|急着|着急|打算|顾得?上|来得及|给我|帮我|申请|提)*$"
+    "(?:(?<![能要用可得行])不|(?<![分个特告级])别|(?<!有)没|[莫甭勿未冇无]|差点|谈不上|并非)"
+    "(?:[有用要必需须准许忙就再点能得]|[急忙]着|说|着急|打算|顾得?上|来得及|给我|帮我|申请|提)*$"
 )
 
 
@@ -43,7 +45,7 @@ def is_denied(said: Said, intent: Intent) -> bool:
 
 
 KIN = (
-    "孩子|小孩|娃|崽|伢|儿子|女儿|闺女|丫头|孙[子女娃]|外孙|[大二宝]宝|老[婆公伴妹弟姐哥爸妈]|媳妇|爱人|婆婆|侄[子女]|外甥|邻居"
+    "孩子|小孩|娃|崽|伢|儿子|女儿|闺女|丫头|孙[子女娃儿]|外孙|[大二宝]宝|老[婆公伴妹弟姐哥爸妈]|媳妇|爱人|婆婆|侄[子女]|外甥|邻居"
     "|我[爸妈妹弟姐哥]"
 )
 PARTIES = (

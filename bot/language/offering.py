@@ -26,7 +26,7 @@ from bot.language.intents import (
 from bot.language.items import as_items
 from bot.language.kinds import kind
 from bot.language.labels import label, named
-from bot.language.marks import PART, TIME
+from bot.language.marks import DAY, EVENT, ITEM, PART, TIME
 from bot.language.mood import Mood, denies, mood
 from bot.language.phrase import phrase
 from bot.language.reports import what_lacks
@@ -44,6 +44,8 @@ And so clearly another matter than small talk, to be offered where the message m
 """
 ASKING, HARDLY_FOR_US = 0.3, 2.0
 """So much clearer must be what is written where the words ask, and where they seem to be meant for somebody else."""
+LACKING = 0.6
+"""So much clearer what does not even say which one it is about: it is asked anyway, and better whether it is meant at all."""
 _FOR_OTHERS = frozenset({"addressed", "draft", "quoted", "forwarded", "told", "makes sure"})
 _BESIDE = _FOR_OTHERS | {"supposes", "other business", "polite", "not ours", "laughs"}
 """Facts about a message (which.py): nobody who chats is to be pestered."""
@@ -61,12 +63,17 @@ CARDS = frozenset(
     }
 )  # fmt: skip
 """What is shown before it is written, or takes the place of what was said before."""
+_TAKING_PART = frozenset({Intent.CHECK_IN, Intent.LOG_STUDY})
+"""Of a session both tell the same."""
 _NEVER = frozenset({Intent.OTHER, Intent.CONFIRM, Intent.CANCEL, Intent.REFUSE_SECRET})
 _OF_THE_BOT = frozenset({Intent.PRIVACY, Intent.WHOAMI, Intent.HELP})
 """Talk about the bot itself (说话像我妈) resembles these; who means them is answered all the same."""
 
 _TO_BE_HELD = phrase(f"{TIME}|{PART}|召?开|[定搞办上学]|安排|预告|通知|集合|集中")
 _ONLY_NAMED = phrase(".{1,4}的事[儿情]?")
+_YES_OR_NO = phrase("[吗么？]$|[吧没不]有?[啊呀]?$|是不是|是否|要不要")
+_OF_THE_MATTER = phrase(f"{EVENT}|{ITEM}|{DAY}|假|[登记签报批算]")
+"""Any other question beside the matter is a sigh: 哪个庭不忙."""
 _MAY_I = phrase("能不能|能否|可否|可不可以|行不行|[行好]吗|行不$|可以[吗不]|能[^，。]{1,12}[不吗]")
 
 Weights = Mapping[Intent, float]
@@ -92,7 +99,11 @@ def offer(said: Said, found: Sequence[Reading], spoken_for: Weights) -> None:
 
 def clearness(intent: Intent, spoken_for: Weights) -> float:
     """How much speaks for it, and how much more than for the next."""
-    next_best = max(weight for other, weight in spoken_for.items() if other is not intent)
+    next_best = max(
+        weight
+        for other, weight in spoken_for.items()
+        if other is not intent and {intent, other} != _TAKING_PART
+    )
     return 2 * spoken_for[intent] - next_best
 
 
@@ -108,6 +119,8 @@ def _needed(said: Said, intent: Intent) -> float:
     needed = WITH_A_CARD if intent in CARDS else AT_ONCE
     if intent is Intent.PLAN_MEETING and not _TO_BE_HELD.search(said.text):
         needed += HARDLY_FOR_US / 2  # 明天学习的事 names a meeting, and plans none
+    if any(question.lacks for question in said.questions):
+        needed += LACKING
     if _ONLY_NAMED.fullmatch(said.text) or not _FOR_OTHERS.isdisjoint(facts_of(said)):
         return needed + HARDLY_FOR_US
     return needed + ASKING * (said.puts_a_question or denies(said.words))
@@ -118,7 +131,11 @@ def _asks_leave_to(said: Said) -> bool:
     if said.mood is not Mood.QUESTION:
         return said.mood is Mood.REQUEST
     first, *others = re.split("[，。；！\n ]+", said.text.strip("，。！ \n"))
-    ends = (first, *others[-1:])
+    ends = [
+        end
+        for end in (first, *others[-1:])
+        if not others or _YES_OR_NO.search(end) or _OF_THE_MATTER.search(end)
+    ]
     return bool(_MAY_I.search(said.words)) or any(mood(end)[0] is not Mood.STATEMENT for end in ends)
 
 

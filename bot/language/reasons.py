@@ -17,6 +17,8 @@ MEANT, CLEARLY = 0.0, 0.3
 """So much must speak for a reason that no word names, and so much more than for none."""
 LONGEST_PIECE = 2
 
+_HOLIDAY = phrase("[休歇请]年休?假|婚假|(?<!陪)产假")
+"""With whomever it is spent."""
 _CLAUSES = phrase("[，。；：！\n ]+")
 _NO_REASON = phrase(
     "请.{0,2}假|告假|(?:来|去|到|参加|赶|学|出席|开|听)不(?:了|成|到|上)|学习|支部|开会|[A-Z，。；：！/ ]+"
@@ -27,6 +29,8 @@ _NO_REASON = phrase(
 def reason(said: Said) -> str | None:
     """The code of the reason; None where none is said. Another's illness is of the family, whatever else is named."""
     named = [why.value for why in _named(said)]
+    if _HOLIDAY.search(said.words):
+        return Reason.OTHER.value
     if Reason.FAMILY.value in named:
         return Reason.FAMILY.value
     whole = shipped(TABLE).weighed(*of_reason(said))

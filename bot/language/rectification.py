@@ -58,6 +58,7 @@ _UNTIL = phrase(
     f"(?:延期?(?:整改|完成)?|宽限|推迟|展期|延后|延长|放宽|缓|顺延|拖|晚|后推|往后推|期限)[^，。；]{{0,4}}?(?:到"
     f"|至)了?(?:本|这)?({DAY})|({DAY})(?:之?前|以前|再|完成|交|整改|改|能|才能)|(?:到|至)({DAY})"
 )
+_MORE_TIME = phrase(f"(?:[延缓给]|宽限)[^，。]{{0,3}}({LENGTH})")
 _UNTIL_PERIOD = phrase(rf"(?:到|至)({PERIOD})(?:底|末)?")
 _FILLER = phrase(
     "^(?:请|麻烦|烦请|望|恳请|希望|谢谢|感谢|辛苦|多谢|拜托|您好|你好|领导|书记|同志|报告|老师|各位|检查组|大家|批准"
@@ -76,6 +77,7 @@ _WHAT = (
 _ALL = phrase("全部|所有|都|一起|一并|全[批准同]")
 
 
+_WHOSE = phrase(f"{NAME}(?=的?(?:请?假|补学))")
 _OF_LEAVE = phrase("假")
 _OF_SOMEBODY = phrase(
     f"{NAME}|(?<=[\u4e00-\u9fff]{{2}})(?<!大家)(?<!他们)(?<!她们)(?<!这些)(?<!那些)(?<!所有)(?<!全部)(?<!一起)(?<!人)(?<!同志)(?<!位)的请?假"
@@ -89,7 +91,7 @@ def decision(said: Said, intent: Intent) -> list[Reading]:
     what = next((code for code, words in _WHAT if words.search(of_it)), None)
     wanted = items(as_items(said) if what else said) if what in (None, "extension") else []
     numbers: list[int | None] = [item for item in wanted if isinstance(item, int)]
-    people = said.named() if re.search(NAME, said.text) else []
+    people = said.named("".join(_WHOSE.findall(said.text))) if re.search(NAME, said.text) else []
     for_all = said.has(_ALL) and not said.has(_OF_SOMEBODY)
     what = what or ("extension" if numbers else "leave" if people or for_all else None)
     if what is None:
@@ -172,7 +174,10 @@ def new_term(said: Said) -> Values:
     if found is not None:
         mark: Day = said.marks.value(found[1] or found[2] or found[3])
         return {"until": said.resolve(mark, Tense.FUTURE)}
-    length = next((one for one in said.values(LENGTH) if one.days or one.workdays or one.minutes), None)
+    asked_for = said.part("".join(_MORE_TIME.findall(said.text))).length()
+    length = asked_for or next(
+        (one for one in said.values(LENGTH) if one.days or one.workdays or one.minutes), None
+    )
     if length is not None and length.days:
         return {"days": length.days}
     if length is not None and length.workdays:

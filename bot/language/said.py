@@ -25,7 +25,9 @@ MOST_GROUPS = 20
 MOST_CHOICES = 6
 """So many buttons a card has."""
 _GROUP = phrase(rf"第?({NUMBER})(?:党?小?组(?!织)|(?={EVENT}))")
-_HOW_LATE = phrase("(?:迟到?|晚到?|来晚|晚来|早退|早走|提前走)(?:了|个)?$|前$|中途[^，。]{0,4}$")
+_HOW_LATE = phrase(
+    "(?:迟到?|晚到?|来晚|晚来|早退|早走|提前走)(?:了|个)?$|前$|中途[^，。]{0,4}$|(?:说好|原定|本来说|[等憋堵]了)$"
+)
 """The length of a lateness, or of what was before or amid, is no length of the session."""
 _CLAUSE = phrase("[^，。；？！\n]+")
 _ON_THE_WAY = phrase(f"[^{LENGTH[1:-1]}]*{LENGTH}的?(?:[火汽班]?车|高铁|飞机|路程|庭(?!审))")
@@ -33,7 +35,7 @@ _ON_THE_WAY = phrase(f"[^{LENGTH[1:-1]}]*{LENGTH}的?(?:[火汽班]?车|高铁|�
 _IN_ALL = phrase(f"(?:[一总]共|合计|加起来|准确说|[，。 ]算)(?:是|学了|有)?({LENGTH})")
 _DAY_OF_EVENT = phrase(f"({DAY})(?:{PART}|{TIME}|的|[那这]个?[天次场堂]?)*{EVENT}")
 _FROM_ONE_TO_ANOTHER = phrase(f"({PERIOD}|{DAY})(?:到|至|[-~—、，和])({PERIOD}|{DAY})")
-_STILL = phrase("(?:还|都还|也还)?(?:欠|差|剩|缺)(?!席)|了|结案|冲|忙|事多|案子")
+_STILL = phrase("(?:还|都还|也还)?(?:欠|差|剩|缺)(?!席)|了|结案|冲|忙|事|赶|案子")
 _LIMIT = phrase("之?前|以前")
 _OUR_GROUP = phrase("(?:我们|咱们?|我|俺们?|本)(?:党)?(?:小)?组(?!织)")
 _GROUP_OF = phrase(

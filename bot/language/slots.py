@@ -97,6 +97,13 @@ def _took_part(said: Said) -> Reading:
     return study.study(said) if alone else study.check_in(said)
 
 
+def _was_there(said: Said) -> Reading:
+    """To have taken part in a study session is one's study, unless a check-in is asked for [talk 12]."""
+    studied = said.event_code() == Event.FRIDAY_STUDY and "参加" in said.words and not said.has(_ARRIVES)
+    return study.study(said) if studied else study.check_in(said)
+
+
+_ARRIVES = phrase("[签到来]|打卡|在")
 _OF_SOMEBODY = phrase(f"({NAME})(?:同志)?[^，。？ ]{{0,5}}(?:假|学时|补)")
 
 
@@ -164,7 +171,7 @@ def _decided(intent: Intent) -> Fill:
 
 
 FILLS: Mapping[Intent, Fill] = {
-    Intent.CHECK_IN: _each(study.each_session, study.check_in),
+    Intent.CHECK_IN: _each(study.each_session, _was_there),
     Intent.LOG_STUDY: _each(_each_study, _took_part),
     Intent.MAKE_UP: _each(
         lambda said: [one for part in study.each_session(said) for one in leave.each_day(part)], study.make_up
@@ -178,7 +185,7 @@ FILLS: Mapping[Intent, Fill] = {
     Intent.REVOKE: lambda said: [revoking.revoke(said)],
     Intent.LOG_TALK: _by_clause(activities.talk, f"{DAY}(?:.*{NAME}.*[谈聊]|谈的是?{NAME}|[是跟和找与 ]?(?:{NAME}[、和]?)+$)"),
     Intent.LOG_ACTIVITY: lambda said: [one for part in each_dated_length(said) for one in activities.activity(part)],
-    Intent.LOG_DUES: _by_clause(activities.dues, f"{PERIOD}.*[齐差交]"),
+    Intent.LOG_DUES: _by_clause(_apart(PERIOD, activities.dues), f"{PERIOD}.*[齐差交]"),
     Intent.LOG_ROOM: registers.room,
     Intent.LOG_BALLOTS: registers.ballots,
     Intent.LOG_TERM: registers.term_matter,
@@ -187,7 +194,7 @@ FILLS: Mapping[Intent, Fill] = {
         Intent.SUBMIT_ITEM, Intent.EXTEND_ITEM, Intent.OBJECT_ITEM, Intent.VERIFY_ITEM, Intent.RETURN_ITEM, Intent.ACKNOWLEDGE_ITEM,
     )},
     **{intent: _on_item(intent) for intent in (Intent.PLAN_ITEM, Intent.REOPEN_ITEM, Intent.REGRADE_ITEM, Intent.CANCEL_ITEM)},
-    Intent.APPROVE: _by_clause(_apart(NAME, _decided(Intent.APPROVE)), f"{NAME}的[^不没]*(?:[批准]|同意)"),
+    Intent.APPROVE: _by_clause(_apart(NAME, _decided(Intent.APPROVE)), f"{NAME}(?:的|请假)[^不没]*(?:[批准]|同意)"),
     Intent.REFUSE: _apart(NAME, _decided(Intent.REFUSE)),
     Intent.ADD_FINDING: _apart(BRANCH, findings.findings),
     Intent.OPEN_INSPECTION: _apart(BRANCH, inspection.inspection),

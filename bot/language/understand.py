@@ -1,6 +1,5 @@
 """From a message to what it says: marked, cut into its matters, each judged; and what it is to what waits for an answer."""
 
-import re
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime
@@ -13,6 +12,7 @@ from bot.language.answering import meant, together, with_the_rest
 from bot.language.branches import BranchNames
 from bot.language.card_changes import complete, only_new_values, with_changes
 from bot.language.card_matters import changes_it, is_another_meeting, still_wanted
+from bot.language.carried_over import going_on, with_their_branch
 from bot.language.choosing import offered
 from bot.language.corrections import as_corrected
 from bot.language.dates import mark_dates
@@ -33,7 +33,7 @@ from bot.language.intents import (
 from bot.language.items import mark_items
 from bot.language.judging import judged
 from bot.language.kinds import kind
-from bot.language.marks import BRANCH, MarkKind, Marks
+from bot.language.marks import MarkKind, Marks
 from bot.language.materials import cited, link_in, names_material, of_material
 from bot.language.matters import Weigh, matters
 from bot.language.mood import (
@@ -155,8 +155,8 @@ class Reader:
         found: list[Reading] = []
         for text in matters(whole.text, weigh):
             weights = weigh(text if text == whole.text else text.rstrip("，。； \n"))
-            readings = judged(_in_its_mood(whole, _with_their_branch(text, whole), whole.questions), weights)
-            found += _of_the_same_item(readings, found, whole.questions)
+            readings = judged(_in_its_mood(whole, with_their_branch(text, whole), whole.questions), weights)
+            found += going_on(readings, found, whole.questions)
         return _found(with_notice(found, whole.words) or [self._small_talk(whole)], whole)
 
     def _without_outcome(
@@ -318,23 +318,6 @@ class Reader:
 def weigher(whole: Said) -> Weigh:
     """What speaks for each intent in any part of a message; each part is weighed once."""
     return cache(lambda text: likely(_in_its_mood(whole, text, [])))
-
-
-def _of_the_same_item(
-    readings: Sequence[Reading], before: Sequence[Reading], questions: list[Asked]
-) -> Sequence[Reading]:
-    """2号收到了，让李娜去办: the second matter is of 2号, too."""
-    item = before[-1].slots.get("item") if before else None
-    if item is None or not questions or questions[-1].lacks != "item":
-        return readings
-    questions.pop()
-    return [Reading(one.intent, {"item": item, **one.slots}) for one in readings]
-
-
-def _with_their_branch(text: str, whole: Said) -> str:
-    """十四支部几分，他们有没有超期的: the branch that was named in a matter before."""
-    named = re.findall(BRANCH, whole.text.partition(text)[0]) if "他们" in text else []
-    return text.replace("他们", named[-1], 1) if named else text
 
 
 def _only_reads(alone: Understanding) -> bool:

@@ -1,0 +1,45 @@
+"""What one matter of a message names holds for the next, where that one leaves it out."""
+
+import re
+from collections.abc import Sequence
+from datetime import date
+
+from bot.domain.activity import Event
+from bot.language.intents import Asked, Intent, Reading
+from bot.language.marks import BRANCH
+from bot.language.said import FRIDAY, Said
+
+
+def going_on(readings: Sequence[Reading], before: Sequence[Reading], questions: list[Asked]) -> list[Reading]:
+    return [
+        _like(before[-1], one) if before else one for one in _of_the_same_item(readings, before, questions)
+    ]
+
+
+def _like(before: Reading, one: Reading) -> Reading:
+    """上周的学习补了，这周五还得请假; 党费差邹健，催他一下."""
+    studied = before.slots.get("event") == Event.FRIDAY_STUDY
+    on_friday = "date" in one.slots and date.fromisoformat(one.slots["date"]).isoweekday() == FRIDAY
+    if one.intent is Intent.LEAVE and studied and on_friday:
+        return Reading(one.intent, {"event": Event.FRIDAY_STUDY.value, **one.slots})
+    owing = before.slots.get("unpaid")
+    if one.intent is Intent.NOTIFY and isinstance(owing, list) and set(one.slots) == {"what"}:
+        return Reading(one.intent, {"what": "dues", "names": owing})
+    return one
+
+
+def _of_the_same_item(
+    readings: Sequence[Reading], before: Sequence[Reading], questions: list[Asked]
+) -> Sequence[Reading]:
+    """2号收到了，让李娜去办: the second matter is of 2号, too."""
+    item = before[-1].slots.get("item") if before else None
+    if item is None or not questions or questions[-1].lacks != "item":
+        return readings
+    questions.pop()
+    return [Reading(one.intent, {"item": item, **one.slots}) for one in readings]
+
+
+def with_their_branch(text: str, whole: Said) -> str:
+    """十四支部几分，他们有没有超期的: the branch that was named in a matter before."""
+    named = re.findall(BRANCH, whole.text.partition(text)[0]) if "他们" in text else []
+    return text.replace("他们", named[-1], 1) if named else text
