@@ -8,7 +8,6 @@ import argparse
 import hashlib
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from importlib import import_module
 from pathlib import Path
 
 from bot.ground.almanac import load_calendar
@@ -35,8 +34,8 @@ FACTS = {
     "seams": 0.3,
 }
 """The tables, and what a fact counts in each."""
-KEPT = {"intents": 17_600, "gists": 4_000}
-"""So many features of the large tables are kept, those that say most."""
+FAINT = {"intents": 0.06, "gists": 0.08}
+"""Smaller weights of the large tables are left out."""
 
 FOLDER = Path(weighing.__file__).with_name("weights")
 FEW = 15
@@ -137,7 +136,7 @@ def _taught_by_meeting(corpus: str, whole: Tally, slots: Slots) -> Iterator[tupl
         yield "everyone", Lesson(corpus, *_both(tallying.of_everyone(whole)), all_came)
 
 
-def _both(noticed: tallying.Noticed) -> tuple[tuple[str, ...], tuple[str, ...]]:
+def _both(noticed: weighing.Noticed) -> tuple[tuple[str, ...], tuple[str, ...]]:
     words, facts = noticed
     return tuple(words), tuple(facts)
 
@@ -220,8 +219,8 @@ def fingerprint() -> str:
     return digest.hexdigest()
 
 
-def tables(without: str = "") -> Iterator[tuple[str, str]]:
-    """The name and the text of each table, learnt from all corpora but one; this process reads by it from then on."""
+def tables(without: str = "") -> Iterator[tuple[str, bytes]]:
+    """The name and the bytes of each table, learnt from all corpora but one; this process reads by it from then on."""
     taught = [(table, lesson) for table, lesson in lessons() if lesson.corpus != without]
     heard = Counter(lesson.answer for table, lesson in taught if table == "intents")
     taught = [
@@ -229,10 +228,9 @@ def tables(without: str = "") -> Iterator[tuple[str, str]]:
     ]
     for name, fact in FACTS.items():
         own = _of_seams(without) if name == matters.TABLE else (one for table, one in taught if table == name)
-        text = learnt(list(own), fact, fingerprint(), KEPT.get(name))
-        import_module(f"bot.language.weights.{name}").TABLE = text  # type: ignore[attr-defined]
-        weighing.shipped.cache_clear()
-        yield name, text
+        packed = learnt(list(own), fact, fingerprint(), FAINT.get(name, weighing.STEP / 2))
+        weighing.IN_USE[name] = weighing.Table(packed)
+        yield name, packed
 
 
 def _of_seams(without: str) -> Iterator[Lesson]:
@@ -251,17 +249,12 @@ def _of_seams(without: str) -> Iterator[Lesson]:
             yield from seams.lessons(name, said, {reading.intent for reading in line.readings})
 
 
-def _module(text: str) -> str:
-    escaped = text.replace("\\", "\\\\").replace('"', '\\"')
-    return f'"""Made by `make reader`; not written by hand."""\n\nTABLE = """{escaped}"""\n'
-
-
 def main() -> None:
     argparse.ArgumentParser(
         description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter
     ).parse_args()
-    for name, text in tables():
-        (FOLDER / f"{name}.py").write_text(_module(text), encoding="utf-8")
+    for name, packed in tables():
+        (FOLDER / f"{name}.bin").write_bytes(packed)
 
 
 if __name__ == "__main__":

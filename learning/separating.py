@@ -22,6 +22,7 @@ class Example:
     words: tuple[int, ...]
     share: float
     facts: tuple[int, ...]
+    counts: float
 
 
 def separated(examples: Sequence[Example], ours: Sequence[bool], size: int, fact: float) -> list[float]:
@@ -29,8 +30,8 @@ def separated(examples: Sequence[Example], ours: Sequence[bool], size: int, fact
     weights = [0.0] * (size + 1)
     weight_of = weights.__getitem__
     pull = [0.0] * len(examples)
-    slack = 1 / (2 * COST)
-    lengths = [1 + len(one.words) * one.share**2 + len(one.facts) * fact**2 + slack for one in examples]
+    slack = [1 / (2 * COST * one.counts) for one in examples]
+    lengths = [1 + len(one.words) * one.share**2 + len(one.facts) * fact**2 for one in examples]
     order = list(range(len(examples)))
     for number in range(ROUNDS):
         order.sort(key=lambda at: crc32(b"%d %d" % (number, at)))
@@ -38,13 +39,13 @@ def separated(examples: Sequence[Example], ours: Sequence[bool], size: int, fact
         for at in order:
             one, side = examples[at], 1 if ours[at] else -1
             says = one.share * sum(map(weight_of, one.words)) + fact * sum(map(weight_of, one.facts))
-            error = side * (weights[size] + says) - 1 + slack * pull[at]
+            error = side * (weights[size] + says) - 1 + slack[at] * pull[at]
             if error >= 0 and pull[at] == 0:
                 if error > FAR and number > 1:
                     far.add(at)
                 continue
             worst = max(worst, abs(error))
-            before, pull[at] = pull[at], max(pull[at] - error / lengths[at], 0.0)
+            before, pull[at] = pull[at], max(pull[at] - error / (lengths[at] + slack[at]), 0.0)
             step = (pull[at] - before) * side
             for feature in one.words:
                 weights[feature] += step * one.share

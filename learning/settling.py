@@ -10,28 +10,24 @@ Besides the messages that answered a card, every corpus teaches what is a matter
 import argparse
 import hashlib
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import datetime
-from math import exp, sqrt
 from pathlib import Path
 
 from bot.domain.people import Person
 from bot.ground.almanac import load_calendar
-from bot.language import settling
+from bot.language import settling, which
 from bot.language.intents import Intent, Settles, Waiting
 from bot.language.understand import Reader
+from bot.language.weighing import Noticed, Table, shipped
 from bot.standards import shipped_standard
 from learning import cards, house
 from learning.examples import CORPORA, WAITING, Line, lines, names, reader
+from learning.reader import FOLDER
+from learning.tables import Lesson, learnt
 
-TARGET = Path(settling.__file__).with_name("settling_weights.py")
-KINDS = settling.KINDS
-ROUNDS, RATE, SHRINK = 12, 0.5, 0.0002
-FAINT, MOST = 4, 46
-"""Steps: a feature that weighs less is left out, and none counts more."""
-SELDOM = 2
-"""A feature seen no more often than this teaches nothing."""
+FACT, FAINT = 0.18, 0.06
 BORROWED = 0.25
 """What a message from another corpus counts beside one that was really said to a card."""
 PARTS = 5
@@ -40,7 +36,7 @@ PARTS = 5
 @dataclass(frozen=True)
 class Example:
     id: str
-    features: tuple[str, ...]
+    found: Noticed
     kind: Settles
     weight: float
     text: str
@@ -96,7 +92,7 @@ def _example(
     weight: float,
 ) -> Example:
     said, understanding = reads.marked(text, speaker, at), reads.read(text, speaker, at)
-    found = tuple(dict.fromkeys(settling.features(text, said, understanding, waiting)))
+    found = settling.noticed(text, said, understanding, waiting)
     return Example(id_, found, kind, weight, text, waiting)
 
 
@@ -105,53 +101,16 @@ def _chance(text: str) -> int:
     return int.from_bytes(hashlib.sha256(text.encode()).digest()[:6])
 
 
-def learnt(taught: Sequence[Example]) -> dict[str, list[float]]:
-    """Logistic regression over the six kinds, every kind counting the same, by small steps."""
-    seen = Counter(feature for one in taught for feature in one.features)
-    of_kind = Counter[Settles]()
-    for one in taught:
-        of_kind[one.kind] += one.weight  # type: ignore[assignment]
-    fair = {kind: sum(of_kind.values()) / len(KINDS) / of_kind[kind] for kind in KINDS}
-    weights = {feature: [0.0] * len(KINDS) for feature, count in seen.items() if count > SELDOM}
-    steps = dict.fromkeys(weights, 1e-06)
-    for number in range(ROUNDS):
-        for one in sorted(taught, key=lambda one: _chance(f"{number}{one.id}")):
-            known = [feature for feature in one.features if feature in weights]
-            _step(weights, steps, known, KINDS.index(one.kind), one.weight * fair[one.kind])
-    return weights
-
-
-def _step(
-    weights: dict[str, list[float]], steps: dict[str, float], known: Sequence[str], right: int, weight: float
-) -> None:
-    rows = [weights[feature] for feature in known]
-    sums = [sum(column) for column in zip(*rows, strict=True)] if rows else [0.0] * len(KINDS)
-    top = max(sums)
-    shares = [exp(one - top) for one in sums]
-    whole = sum(shares)
-    errors = [(share / whole - (at == right)) * weight for at, share in enumerate(shares)]
-    size = sum(error * error for error in errors)
-    for feature, row in zip(known, rows, strict=True):
-        steps[feature] += size
-        rate = RATE / sqrt(steps[feature]) / len(known) ** 0.5
-        for at, error in enumerate(errors):
-            row[at] -= rate * (error + SHRINK * row[at])
-
-
-def written(weights: dict[str, list[float]]) -> str:
-    """The module that the program reads: a line for each feature."""
-    rows = []
-    for feature, row in sorted(weights.items()):
-        rounded = [max(-MOST, min(MOST, round(settling.SCALE * one))) for one in row]
-        if max(map(abs, rounded)) >= FAINT:
-            rows.append("".join(chr(settling.ZERO + one) for one in rounded) + feature)
-    text = "\n".join(rows).replace("\\", "\\\\").replace('"', '\\"')
-    return f'"""Made by `python -m learning.settling`; not written by hand."""\n\nMADE_FROM = "{fingerprint()}"\nWEIGHTS = """\n{text}\n"""\n'
+def packed(taught: Iterable[Example]) -> bytes:
+    lessons = [
+        Lesson(one.id, tuple(one.found[0]), tuple(one.found[1]), one.kind.value, one.weight) for one in taught
+    ]
+    return learnt(lessons, FACT, fingerprint(), FAINT)
 
 
 def fingerprint() -> str:
     """Of the corpora and of what is looked at: weights made from others do not belong here."""
-    digest = hashlib.sha256()
+    digest = hashlib.sha256(shipped(which.TABLE).made_from.encode())
     corpora = [*sorted(CORPORA.glob("*.jsonl")), *sorted(cards.HERE.glob("*.tsv"))]
     for path in [*corpora, Path(settling.__file__), Path(__file__), Path(cards.__file__)]:
         digest.update(path.read_bytes())
@@ -163,9 +122,9 @@ def judged(taught: Sequence[Example]) -> Iterator[tuple[Example, Settles]]:
     for part in range(PARTS):
         apart = [one for one in taught if one.weight == 1 and _chance(one.id) % PARTS == part]
         ids = {one.id for one in apart}
-        weights = learnt([one for one in taught if one.id not in ids])
+        table = Table(packed(one for one in taught if one.id not in ids))
         for one in apart:
-            yield one, settling.decided(one.features, weights, 1.0, one.waiting)
+            yield one, settling.decided(table, one.found, one.waiting)
 
 
 def main() -> None:
@@ -177,7 +136,7 @@ def main() -> None:
     if parser.parse_args().judge:
         _report(list(judged(taught)))
     else:
-        TARGET.write_text(written(learnt(taught)), encoding="utf-8")
+        (FOLDER / f"{settling.TABLE}.bin").write_bytes(packed(taught))
 
 
 def _report(results: Sequence[tuple[Example, Settles]]) -> None:
@@ -187,9 +146,9 @@ def _report(results: Sequence[tuple[Example, Settles]]) -> None:
     print(
         f"{len(results)} messages, settled right {right / len(results):.1%}, changes nobody meant {len(wrong)}"
     )
-    for kind in KINDS:
+    for kind in Settles:
         counts = Counter(got for one, got in results if one.kind is kind)
-        print(f"  {kind:8}" + "".join(f"{counts[got]:6}" for got in KINDS))
+        print(f"  {kind:8}" + "".join(f"{counts[got]:6}" for got in Settles))
     for one, got in wrong:
         print(f"  {one.kind} → {got}: {one.text}")
 

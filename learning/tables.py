@@ -1,5 +1,8 @@
 """A table of weights from lessons: what was noticed, and the right answer."""
 
+import json
+import zlib
+from array import array
 from collections import Counter
 from collections.abc import Sequence
 from concurrent.futures import ProcessPoolExecutor
@@ -7,12 +10,12 @@ from dataclasses import dataclass
 from functools import partial
 from math import sqrt
 
-from bot.language.weighing import STEP, ZERO
+from bot.language.weighing import STEP, key_of
 from learning.separating import Example, separated
 
 SELDOM = 1
 """A feature seen no more often than this teaches nothing."""
-HIGHEST = 126 - ZERO
+HIGHEST = 127
 
 
 @dataclass(frozen=True)
@@ -21,10 +24,12 @@ class Lesson:
     words: tuple[str, ...]
     facts: tuple[str, ...]
     answer: str
+    counts: float = 1.0
+    """How much it matters that this one comes out right."""
 
 
-def learnt(lessons: Sequence[Lesson], fact: float, made_from: str, most: int | None = None) -> str:
-    """The text of the table, as bot/language/weighing.py reads it; of `most` features where that is said."""
+def learnt(lessons: Sequence[Lesson], fact: float, made_from: str, faint: float = STEP / 2) -> bytes:
+    """The table, as bot/language/weighing.py reads it, without the weights that are no more than `faint`."""
     seen = Counter(feature for one in lessons for feature in _features(one))
     features = {feature: at for at, feature in enumerate(sorted(f for f, n in seen.items() if n > SELDOM))}
     examples = [_numbered(one, features) for one in lessons]
@@ -32,15 +37,26 @@ def learnt(lessons: Sequence[Lesson], fact: float, made_from: str, most: int | N
     right = [one.answer for one in lessons]
     with ProcessPoolExecutor() as both:
         columns = list(both.map(partial(_column, examples, right, len(features), fact), answers))
-    loudest = sorted(features.values(), key=lambda at: -max(abs(column[at]) for column in columns))
-    kept = set(loudest[:most])
-    rows = [
-        "".join(_written(column[at]) for column in columns) + feature
+    rows = {
+        key_of(feature): row
         for feature, at in features.items()
-        if at in kept
-    ]
-    bias = " ".join(f"{column[-1]:.3f}" for column in columns)
-    return "\n".join([made_from, str(fact), " ".join(answers), bias, *rows])
+        if (row := {answer: _steps(one[at]) for answer, one in enumerate(columns) if abs(one[at]) > faint})
+    }
+    bias = [round(column[-1], 3) for column in columns]
+    return _packed({"made_from": made_from, "fact": fact, "answers": answers, "bias": bias}, rows)
+
+
+def _packed(head: dict[str, object], rows: dict[int, dict[int, int]]) -> bytes:
+    """A line of JSON; the features in order; how many weights each has; for which answers; the weights."""
+    keys = sorted(rows)
+    parts = (
+        json.dumps({**head, "features": len(keys)}).encode() + b"\n",
+        array("I", keys).tobytes(),
+        bytes(len(rows[key]) for key in keys),
+        bytes(answer for key in keys for answer in rows[key]),
+        array("b", (steps for key in keys for steps in rows[key].values())).tobytes(),
+    )
+    return zlib.compress(b"".join(parts), 9)
 
 
 def _column(
@@ -56,8 +72,8 @@ def _features(one: Lesson) -> list[str]:
 def _numbered(one: Lesson, features: dict[str, int]) -> Example:
     words = tuple(features[word] for word in one.words if word in features)
     facts = tuple(features[f" {fact}"] for fact in one.facts if f" {fact}" in features)
-    return Example(words, 1 / sqrt(len(one.words) or 1), facts)
+    return Example(words, 1 / sqrt(len(one.words) or 1), facts, one.counts)
 
 
-def _written(weight: float) -> str:
-    return chr(ZERO + max(-HIGHEST, min(HIGHEST, round(weight / STEP))))
+def _steps(weight: float) -> int:
+    return max(-HIGHEST, min(HIGHEST, round(weight / STEP)))

@@ -6,10 +6,8 @@ from examples (learning/settling.py).
 
 import re
 import unicodedata
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator
 from dataclasses import replace
-from functools import cache
-from math import exp
 
 from bot.language.away import LEAVE, REASON
 from bot.language.card_changes import with_changes
@@ -18,49 +16,48 @@ from bot.language.days import Tense
 from bot.language.filling import FREE
 from bot.language.intents import WRITES, Intent, Settles, Understanding, Waiting
 from bot.language.marks import ANY_MARK, NAME, MarkKind, kind_of
-from bot.language.mood import Mood
+from bot.language.mood import Mood, mood
 from bot.language.phrase import phrase
 from bot.language.reports import turnout_alone
 from bot.language.said import Said
 from bot.language.topics import counts_people
-from bot.language.which import facts_of
+from bot.language.weighing import Noticed, Table, bearings, pieces, shipped
+from bot.language.which import LONGEST, facts_of, likely
 
-KINDS = tuple(Settles)
+TABLE = "settling"
 CHANGES = frozenset({Settles.CONFIRM, Settles.AMEND, Settles.ANSWER})
 """What makes a record of what waits, or another one of it: it must be meant."""
 SHORT = 4
 """So few characters are weighed as a whole, too."""
-SURE, CERTAIN = 0.65, 0.7
-"""So likely it must be, and so likely a yes or a no: who is asked once more loses a word, who is misunderstood a true record."""
+SURE, CERTAIN = 0.25, 0.15
+"""So much more must speak for a change than for leaving it, and for a yes or a no than for anything else.
+
+Who is asked once more loses a word, who is misunderstood a true record.
+"""
+_LEVELS = (-1.0, -0.5, 0.0, 0.5)
 
 _LETTERS = dict(zip(MarkKind, "NBEDPTHLXI", strict=True))
 """One letter for each kind of mark; small where the card says the same."""
 _LATIN_OR_PICTURE = phrase("[A-Za-z]+|[\u2190-\u2bff\U0001f000-\U0001faff]")
-_LENGTHS = (2, 4, 7, 11, 17, 26, 40)
+_LENGTHS = (2, 5, 9, 15, 24, 38)
 
 
 def settles(text: str, said: Said, understanding: Understanding, waiting: Waiting) -> Settles:
     """The most likely of the six."""
-    return decided(
-        tuple(dict.fromkeys(features(text, said, understanding, waiting))), _table(), SCALE, waiting
-    )
+    return decided(shipped(TABLE), noticed(text, said, understanding, waiting), waiting)
 
 
-def decided(
-    found: Sequence[str], weights: Mapping[str, Sequence[float]], scale: float, waiting: Waiting | None
-) -> Settles:
-    """By these weights. What would change anything must be more likely than not."""
-    likely = _weighed(found, weights, scale)
-    chosen = max(likely, key=lambda kind: likely[kind])
-    if chosen in CHANGES and sum(likely[kind] for kind in CHANGES) < SURE:
-        return max((kind for kind in KINDS if kind not in CHANGES), key=lambda kind: likely[kind])
-    if chosen in (Settles.CONFIRM, Settles.CANCEL) and likely[chosen] < CERTAIN:
+def decided(table: Table, found: Noticed, waiting: Waiting) -> Settles:
+    spoken_for = {Settles(kind): weight for kind, weight in table.weighed(*found).items()}
+    first, *others = sorted(spoken_for, key=lambda kind: -spoken_for[kind])
+    harmless = next(kind for kind in others if kind not in CHANGES)
+    if first in CHANGES and spoken_for[first] - spoken_for[harmless] < SURE:
+        return Settles.NEW if harmless is Settles.NEW else Settles.ASIDE
+    if first in (Settles.CONFIRM, Settles.CANCEL) and spoken_for[first] - spoken_for[others[0]] < CERTAIN:
         return Settles.ASIDE
-    if chosen is Settles.ANSWER and waiting is not None:
-        return _as_asked(waiting)
-    if chosen is Settles.AMEND and " askgives what is asked" in found:
+    if first is Settles.AMEND and "askgives what is asked" in found[1]:
         return Settles.ANSWER
-    return chosen
+    return _as_asked(waiting) if first is Settles.ANSWER else first
 
 
 def _as_asked(waiting: Waiting) -> Settles:
@@ -74,40 +71,63 @@ def _as_asked(waiting: Waiting) -> Settles:
 _OPEN = phrase("[几哪谁啥怎]|什么|多[少久长]|如何|核对|情况")
 
 
-def features(words: str, said: Said, understanding: Understanding, waiting: Waiting) -> Iterator[str]:
-    """All that is weighed, each a short text. `words` are those that were typed, with their pictures."""
-    text = f"^{_relative(said, waiting)}$"
-    yield from (f"~{word.lower()}" for word in _LATIN_OR_PICTURE.findall(words))
-    whole = unicodedata.normalize("NFKC", words).strip(" 。.，,!！~～").lower()
-    if len(whole) <= SHORT:
-        yield f" is {whole}"
-    for length in (1, 2, 3):
-        for start in range(len(text) - length + 1):
-            yield text[start : start + length]
+def noticed(typed: str, said: Said, understanding: Understanding, waiting: Waiting) -> Noticed:
+    """All that is weighed. `typed` still has its pictures."""
+    text = _relative(said, waiting)[:LONGEST]
+    words = [*pieces(f"^{text}$", 3), *bearings(text)]
+    words += [f"~{word.lower()}" for word in _LATIN_OR_PICTURE.findall(typed)]
+    if waiting.readings[0].intent in _UNDOING:
+        words += [f"!{piece}" for piece in pieces(text, 2)]
+    whole, clauses = (
+        unicodedata.normalize("NFKC", typed).strip(" 。.，,!！~～").lower(),
+        _CLAUSE.findall(text),
+    )
+    facts = [f"is {one}" for one in (whole, *clauses[:1], *clauses[-1:]) if len(one) <= SHORT]
+    facts += [*_beside_it(text, said, understanding, waiting), *_leanings(said, waiting)]
+    return list(dict.fromkeys(words)), list(dict.fromkeys(facts))
+
+
+_UNDOING = frozenset(
+    {Intent.CANCEL_MEETING, Intent.REVOKE, Intent.CANCEL_ITEM, Intent.REFUSE, Intent.RETURN_ITEM, Intent.MUTE}
+)
+"""To these 不开了 is a yes, and 照开 a no."""
+
+
+def _beside_it(text: str, said: Said, understanding: Understanding, waiting: Waiting) -> Iterator[str]:
+    """How the message fits what waits."""
     mode = "card" if not waiting.question else "pick" if waiting.choices else "ask"
     size = sum(len(text) > limit for limit in _LENGTHS)
     alone = _by_itself(understanding, waiting)
-    yield from (f" {mode}", f" {size}", f" {mode}{size}", f" {alone}", f" {mode}{alone}")
-    yield f" for {waiting.readings[0].intent.value}"
+    yield from (mode, f"{size}", f"{mode}{size}", alone, f"{mode}{alone}", mood(said.text)[0].value)
+    yield f"for {waiting.readings[0].intent.value}"
     letters = {letter.upper() for letter in text if letter.isascii() and letter.isalpha()}
-    yield from (f" {mode}has {letter}" for letter in sorted(letters & set(_LETTERS.values())))
+    yield from (f"{mode}has {letter}" for letter in sorted(letters & set(_LETTERS.values())))
     for question, _, letter in ASKED_FOR:
         if waiting.question and question.search(waiting.question):
-            yield f" asked {letter}" + (" given" if letter in letters else "")
+            yield f"asked {letter}" + (" given" if letter in letters else "")
     if chosen(said.words, waiting) is not None:
-        yield " chosen"
-    yield from (f" {manner}" for manner in facts_of(said) if manner in _MANNERS)
-    yield from (f" {mode}{fact}" for fact in _tried_on(said, waiting, size))
-    clauses = _CLAUSE.findall(text)
-    if len(clauses) > 1:
-        yield from (f" is {clause}" for clause in (clauses[0], clauses[-1]) if len(clause) <= SHORT)
+        yield "chosen"
+    yield from (manner for manner in facts_of(said) if manner in _MANNERS)
+    yield from (f"{mode}{fact}" for fact in _tried_on(said, waiting, size))
 
 
+def _leanings(said: Said, waiting: Waiting) -> Iterator[str]:
+    """How clearly it would be small talk, a correction, the same matter or another one, if nothing waited."""
+    weights = likely(said)
+    near = {"talk": Intent.OTHER, "correction": Intent.AMEND, "same": waiting.readings[0].intent}
+    found = {name: weights.pop(intent) for name, intent in near.items() if intent in weights}
+    found["another"] = max(weight for intent, weight in weights.items() if intent not in _YES_OR_NO)
+    yield from (
+        f"{name} above {level}" for name, weight in found.items() for level in _LEVELS if weight > level
+    )
+
+
+_YES_OR_NO = (Intent.CONFIRM, Intent.CANCEL, Intent.REVOKE)
 _MANNERS = frozenset(
-    {"supposes", "denies", "forwarded", "held back", "other business", "polite", "addressed", "draft", "quoted", "makes sure", "laughs", "told"}
+    {"supposes", "denies", "forwarded", "held back", "other business", "polite", "addressed", "draft", "quoted", "makes sure", "laughs", "told", "kin", "parties"}
 )  # fmt: skip
 """Facts that show whether it is meant, and for whom."""
-_CLAUSE = phrase("[^^$，。；！？~ ]+")
+_CLAUSE = phrase("[^，。；！？~ ]+")
 
 
 def _tried_on(said: Said, waiting: Waiting, size: int) -> Iterator[str]:
@@ -210,34 +230,3 @@ def _by_itself(understanding: Understanding, waiting: Waiting) -> str:
     if intent in (Intent.AMEND, Intent.REVOKE, Intent.CONFIRM, Intent.CANCEL, Intent.OTHER):
         return f"{intent.value}{asks}"
     return f"{'writes' if intent in WRITES else 'reads'}{asks}"
-
-
-# ---------------------------------------------------------------------- the weights
-
-
-def _weighed(
-    found: Sequence[str], weights: Mapping[str, Sequence[float]], scale: float
-) -> dict[Settles, float]:
-    rows = [weights[feature] for feature in found if feature in weights]
-    sums = [sum(column) / scale for column in zip(*rows, strict=True)] or [0.0] * len(KINDS)
-    top = max(sums)
-    shares = [exp(one - top) for one in sums]
-    whole = sum(shares)
-    return {kind: share / whole for kind, share in zip(KINDS, shares, strict=True)}
-
-
-SCALE = 100 / 3
-"""Steps to the unit."""
-ZERO = 80
-"""The character that stands for nothing; each weight is one, so many steps above or below it."""
-
-
-@cache
-def _table() -> Mapping[str, tuple[int, ...]]:
-    from bot.language.settling_weights import WEIGHTS
-
-    many = len(KINDS)
-    return {
-        line[many:]: tuple(ord(letter) - ZERO for letter in line[:many])
-        for line in WEIGHTS.strip("\n").split("\n")
-    }

@@ -17,7 +17,7 @@ from bot.language.names import NameSaid
 from bot.language.parts_played import PartsPlayed
 from bot.language.phrase import phrase
 from bot.language.said import Said
-from bot.language.weighing import pieces, shipped, shown
+from bot.language.weighing import Noticed, pieces, shipped, shown
 
 NOTHING = "-"
 COUNTS = ("due", "present", "observers", "yes", "no", "abstain")
@@ -282,9 +282,6 @@ def _parts_of_names(whole: Tally, likely: Likely, gap: str) -> dict[int, str]:
 
 
 # ---------------------------------------------------------------------- what is noticed
-
-Noticed = tuple[list[str], list[str]]
-"""Words and facts, as a table weighs them."""
 
 
 def of_number(whole: Tally, place: int) -> Noticed:

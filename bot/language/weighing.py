@@ -1,30 +1,50 @@
 """Weights made from examples (learning/): what is noticed about a message speaks for or against each of several answers."""
 
+import json
 import re
-from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass
-from functools import cache
-from importlib import import_module
+import zlib
+from array import array
+from bisect import bisect_left
+from collections.abc import Iterable, Sequence
+from functools import lru_cache
+from importlib.resources import files
+from itertools import accumulate
 from math import sqrt
 
 from bot.language.marks import ANY_MARK, MarkKind, kind_of
+from bot.language.phrase import phrase
 from bot.language.said import Said
 
-ZERO, STEP = 79, 0.05
-"""A weight is written as one character: so many steps above or below this one."""
+STEP = 0.05
+"""A weight is a whole number of these."""
+ZERO = 1 << 24
+"""What stands for nothing in a sum, so that no answer borrows from its neighbour."""
+REMEMBERED = 3_000
+"""So many features of a table are at hand; the others are looked up."""
 _LETTERS = dict(zip(MarkKind, "NBEDPQTLMI", strict=True))
 
 
-@dataclass(frozen=True, eq=False)
-class Table:
-    """For each feature the weights of all answers in one long number, so that one addition adds them all."""
+Noticed = tuple[list[str], list[str]]
+"""Words and facts, as a table weighs them."""
 
-    made_from: str
-    fact: float
-    """What a fact counts; all words together count one."""
-    answers: tuple[str, ...]
-    bias: tuple[float, ...]
-    rows: Mapping[str, int]
+
+class Table:
+    """As learning/tables.py writes it: features are known by their checksums, and have weights for some answers only."""
+
+    def __init__(self, packed: bytes) -> None:
+        head, _, body = zlib.decompress(packed).partition(b"\n")
+        known = json.loads(head)
+        self.made_from: str = known["made_from"]
+        self.fact: float = known["fact"]  # what a fact counts; all words together count one
+        self.answers: tuple[str, ...] = tuple(known["answers"])
+        self.bias: tuple[float, ...] = tuple(known["bias"])
+        many, view = known["features"], memoryview(body)
+        self._keys = view[: 4 * many].cast("I")
+        self._starts = array("I", accumulate(view[4 * many : 5 * many], initial=0))
+        self._for = view[5 * many : 5 * many + self._starts[-1]]
+        self._steps = view[5 * many + self._starts[-1] :].cast("b")
+        self._nothing = sum(ZERO << 32 * at for at in range(len(self.answers)))
+        self._row = lru_cache(REMEMBERED)(self._looked_up)
 
     def weighed(self, words: Sequence[str], facts: Iterable[str]) -> dict[str, float]:
         """How much speaks for each answer; above zero more does than against it."""
@@ -45,28 +65,33 @@ class Table:
         return max(likely, key=lambda answer: likely[answer])
 
     def _sum(self, features: Sequence[str]) -> list[int]:
-        found = [row for feature in features if (row := self.rows.get(feature)) is not None]
-        lanes = sum(found).to_bytes(4 * len(self.answers), "little")
-        nothing = ZERO * len(found)
-        return [one - nothing for one in memoryview(lanes).cast("I")]
+        lanes = sum(map(self._row, features), self._nothing).to_bytes(4 * len(self.answers), "little")
+        return [one - ZERO for one in memoryview(lanes).cast("I")]
+
+    def _looked_up(self, feature: str) -> int:
+        """The weights of all answers in one long number, so that one addition adds them all."""
+        key = key_of(feature)
+        at = bisect_left(self._keys, key)
+        if at == len(self._keys) or self._keys[at] != key:
+            return 0
+        own = slice(self._starts[at], self._starts[at + 1])
+        return sum(
+            [steps << 32 * answer for answer, steps in zip(self._for[own], self._steps[own], strict=True)]
+        )
 
 
-def table(text: str) -> Table:
-    """As learning/tables.py writes it: a line for each feature, a character for each answer."""
-    made_from, fact, answers, bias, *lines = text.split("\n")
-    kinds = tuple(answers.split())
-    rows = {}
-    for line in lines:
-        lanes = bytearray(4 * len(kinds))
-        lanes[::4] = line[: len(kinds)].encode("ascii")
-        rows[line[len(kinds) :]] = int.from_bytes(lanes, "little")
-    return Table(made_from, float(fact), kinds, tuple(map(float, bias.split())), rows)
+def key_of(feature: str) -> int:
+    return zlib.crc32(feature.encode(errors="replace"))
 
 
-@cache
+IN_USE: dict[str, Table] = {}
+"""By name; whoever learns puts his own here."""
+
+
 def shipped(name: str) -> Table:
-    text: str = import_module(f"bot.language.weights.{name}").TABLE
-    return table(text)
+    if name not in IN_USE:
+        IN_USE[name] = Table((files("bot.language.weights") / f"{name}.bin").read_bytes())
+    return IN_USE[name]
 
 
 def shown(said: Said) -> str:
@@ -87,3 +112,13 @@ def pieces(text: str, longest: int) -> list[str]:
     """Every few characters that stand side by side, once each."""
     found = (text[at : at + size] for size in range(1, longest + 1) for at in range(len(text) - size + 1))
     return list(dict.fromkeys(found))
+
+
+_CLAUSE = phrase("[^，。；！？~/ ]+")
+_DENIED = phrase("[不没别莫甭勿未无冇]([^，。 ]{1,4})")
+
+
+def bearings(text: str) -> list[str]:
+    """What pieces do not show: with what each clause begins and ends, and what stands behind a no."""
+    edges = (edge for clause in _CLAUSE.findall(text) for edge in (f"|{clause[0]}", f"{clause[-1]}|"))
+    return list(dict.fromkeys([*edges, *(f"¬{one}" for one in "".join(_DENIED.findall(text)))]))

@@ -13,10 +13,11 @@ from bot.language.days import Tense
 from bot.language.intents import Intent
 from bot.language.marks import ANY_MARK, BRANCH, NAME, kind_of
 from bot.language.mood import denies, forwarded, held_back, of_other_business, supposes, told_to_somebody
+from bot.language.not_done import KIN, PARTIES
 from bot.language.phrase import phrase
 from bot.language.said import Said
 from bot.language.talk import is_polite
-from bot.language.weighing import Table, pieces, shipped, shown
+from bot.language.weighing import Table, bearings, pieces, shipped, shown
 
 TABLE = "intents"
 LONGEST_PIECE = 3
@@ -24,10 +25,12 @@ LONGEST = 200
 """So many characters of a message are weighed: what comes after them tells nothing new of the matter."""
 
 _MANNERS = (
-    ("addressed", phrase("^[，。 ]*(?:@|[\u4e00-\u9fff]{1,3}(?:老师|大夫|医生|教练|总|师傅|律师|房东|阿姨|姐|哥|主任|庭长|院长|经理)(?:您好|你好|好|，|：| ))")),
+    ("addressed", phrase("^[，。 ]*(?:@|[\u4e00-\u9fff]{1,3}(?:老师|大夫|医生|教练|总|师傅|律师|房东|阿姨|姐|哥|主任|庭长|院长|经理)(?:您好|你好|好|早|。|，|：| ))")),
     ("draft", phrase("草稿|范文|模板|样板|练习|举例|示例|我编的|请勿登|先存着|先别(?:登|记|报)|(?:不要|不用|别)(?:登记|登|记录|上报)|不算数")),
     ("quoted", phrase("“[^”]{6,}”")),
     ("makes sure", phrase("(?:对吧|是吧|没错吧|是不是|对不对|对吗|没记错吧|了吧|有吧|是真的吗|真的假的)[？。！啊呀]*$|(?:对吧|是不是|对不对)[？，]")),
+    ("kin", phrase(KIN)),
+    ("parties", phrase(PARTIES)),
     ("laughs", phrase("哈哈|笑死|呜呜|累瘫|怀疑人生|气死|[\U0001f600-\U0001f64f]")),
 )  # fmt: skip
 _JUDGED = (
@@ -49,7 +52,7 @@ def _intents(table: Table) -> list[Intent]:
 
 def words_of(said: Said) -> list[str]:
     text = shown(said).replace(" ", "")
-    return pieces(f"^{text[:LONGEST]}$", LONGEST_PIECE)
+    return pieces(f"^{text[:LONGEST]}$", LONGEST_PIECE) + bearings(text[:LONGEST])
 
 
 def facts_of(said: Said) -> Iterator[str]:

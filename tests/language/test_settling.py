@@ -9,7 +9,7 @@ from typer.testing import CliRunner
 from bot.__main__ import build
 from bot.language import settling
 from bot.language.intents import Choice, Intent, Reading, Settles, Waiting
-from bot.language.settling_weights import MADE_FROM
+from bot.language.weighing import shipped
 from learning.examples import CORPORA, Line, lines, reader
 from learning.settling import fingerprint
 
@@ -23,7 +23,7 @@ def settled(line: Line) -> Settles:
 
 def test_the_weights_belong_to_the_corpora() -> None:
     """Else: python -m learning.settling"""
-    assert fingerprint() == MADE_FROM
+    assert fingerprint() == shipped(settling.TABLE).made_from
 
 
 def test_what_waits_is_settled_as_it_was_meant_and_nothing_changes_that_nobody_meant() -> None:
