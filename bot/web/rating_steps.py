@@ -20,6 +20,8 @@ from bot.web.tasks import Task
 from bot.web.visit import Visit
 
 SOON = timedelta(days=7)
+CHECKED_HERE = 30
+"""The records of so many branches are held against the notice while the board is awaited."""
 NAMES = {
     Step.APPLYING: ("支部申报星级", "各支部书记"),
     Step.SCORING: ("检查评分，补齐记录", "检查员、各支部书记和机关党委办公室"),
@@ -174,9 +176,12 @@ def _about_notice(visit: Visit, result: YearResult) -> list[tuple[date, str, str
     again = f"{result.year}年度评定结果要重新公示"
     if any(one.upheld for one in objections):
         return [(today, again, "异议成立，请提交机关党委会议重新研究。")]
+    if today <= result.notice_until:
+        return []
+    over = f"{result.year}年度评定结果公示期满"
+    if len(result.results) > CHECKED_HERE:
+        return [(today, over, "请到评定页核对：记录没有改动的，由机关党委书记公布。")]
     house = standards.in_year(visit.work, visit.house, result.year)
     if rating_year.changed_since_notice(visit.work, house, result, today):
         return [(today, again, "公示以后记录有改动，请提交机关党委会议重新研究。")]
-    if today > result.notice_until:
-        return [(today, f"{result.year}年度评定结果公示期满", "没有异议的，由机关党委书记公布。")]
-    return []
+    return [(today, over, "没有异议的，由机关党委书记公布。")]
