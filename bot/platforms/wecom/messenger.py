@@ -109,9 +109,9 @@ class WeComMessenger:
         return answer
 
     def _text(self, to: Address, words: str, key: str) -> Json:
-        """What is meant to be said again goes unchecked: a rare double is better than no answer."""
-        again = self._repeats.is_one(to.user, words, key)
-        return self._message(to, "text", {"content": words}) | {"enable_duplicate_check": int(not again)}
+        """What is meant to be said again differs by blanks at its end; an attempt that is repeated does not."""
+        blanks = min(self._repeats.before(to.user, words, key), TEXT_BYTES - len(words.encode()))
+        return self._message(to, "text", {"content": words + " " * blanks})
 
     @staticmethod
     def _message(to: Address, kind: str, body: Json) -> Json:

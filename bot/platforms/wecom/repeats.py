@@ -5,16 +5,18 @@ from collections import OrderedDict
 
 
 class Repeats:
-    """What this process has said lately, by its hash: under which key first, and when."""
+    """What this process has said lately, by its hash: under which keys, and when last."""
 
     def __init__(self, within_s: float) -> None:
         self._within_s = within_s
-        self._said: OrderedDict[int, tuple[str, float]] = OrderedDict()
+        self._said: OrderedDict[int, tuple[list[str], float]] = OrderedDict()
 
-    def is_one(self, user: str, words: str, key: str) -> bool:
-        """Whether he got these words in another message."""
+    def before(self, user: str, words: str, key: str) -> int:
+        """In how many other messages he got these words."""
         now = time.monotonic()
         while self._said and next(iter(self._said.values()))[1] < now - self._within_s:
             self._said.popitem(last=False)
-        first, _ = self._said.setdefault(hash((user, words)), (key, now))
-        return first != key
+        keys, _ = self._said.pop(hash((user, words)), ([], now))
+        keys = keys if key in keys else [*keys, key]
+        self._said[hash((user, words))] = keys, now
+        return keys.index(key)
