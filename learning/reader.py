@@ -8,6 +8,7 @@ import argparse
 import hashlib
 from collections import Counter
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from pathlib import Path
 
 from bot.ground.almanac import load_calendar
@@ -38,6 +39,8 @@ FAINT = {"intents": 0.06, "gists": 0.08}
 """Smaller weights of the large tables are left out."""
 
 FOLDER = Path(weighing.__file__).with_name("weights")
+PROMISED, SURELY = ("dialogs", "buttons", "everyday"), 4
+"""What the bot itself tells people to say, and what all say every day, counts so much more."""
 FEW = 15
 """An intent with fewer examples is left to the grammar."""
 
@@ -60,9 +63,13 @@ def _house_lessons() -> Iterator[tuple[str, Lesson]]:
             yield from _taught(
                 "house", at_home.whole(one.text, house.roster().named(one.who)[0], one.at), readings
             )
+    promised = {text for name in PROMISED for *_, text in house.sayings(name)}
     for code, who, at, text in house.short_sayings():
         said = at_home.whole(text, house.roster().named(who)[0], at)
-        yield "intents", _of_intent("house", said, Intent(code))
+        yield (
+            "intents",
+            replace(_of_intent("house", said, Intent(code)), counts=SURELY if text in promised else 1),
+        )
         yield from _without_gist("house", said, text)
     yield from (("gists", lesson) for lesson in of_gists.lessons(at_home))
     yield from _lessons_put_together(at_home)

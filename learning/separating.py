@@ -3,8 +3,10 @@
 In plain Python, because a court's own machine learns, too, and has nothing else installed.
 """
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
+from functools import cache, cached_property
+from operator import itemgetter
 from zlib import crc32
 
 COST = 1.5
@@ -15,7 +17,10 @@ FAR = 0.4
 """An example so far on its own side is not looked at again."""
 
 
-@dataclass(frozen=True, slots=True)
+Picking = Callable[[list[float]], Sequence[float]]
+
+
+@dataclass(frozen=True)
 class Example:
     """Features by number: the words, which count `share` each, and the facts."""
 
@@ -24,33 +29,49 @@ class Example:
     facts: tuple[int, ...]
     counts: float
 
+    @cached_property
+    def of_words(self) -> Picking:
+        return _picking(self.words)
+
+    @cached_property
+    def of_facts(self) -> Picking:
+        return _picking(self.facts)
+
+
+def _picking(places: tuple[int, ...]) -> Picking:
+    """All weights at these places in one call: most of the time of learning is spent here."""
+    return itemgetter(*places) if len(places) > 1 else lambda weights: [weights[at] for at in places]
+
+
+@cache
+def _shuffled(number: int, many: int) -> list[int]:
+    return [crc32(b"%d %d" % (number, at)) for at in range(many)]
+
 
 def separated(examples: Sequence[Example], ours: Sequence[bool], size: int, fact: float) -> list[float]:
     """The weight of each feature, and last the bias: above zero for `ours`, below for the others."""
     weights = [0.0] * (size + 1)
-    weight_of = weights.__getitem__
     pull = [0.0] * len(examples)
-    slack = [1 / (2 * COST * one.counts) for one in examples]
-    lengths = [1 + len(one.words) * one.share**2 + len(one.facts) * fact**2 for one in examples]
     order = list(range(len(examples)))
     for number in range(ROUNDS):
-        order.sort(key=lambda at: crc32(b"%d %d" % (number, at)))
+        order.sort(key=_shuffled(number, len(examples)).__getitem__)
         worst, far = 0.0, set()
         for at in order:
             one, side = examples[at], 1 if ours[at] else -1
-            says = one.share * sum(map(weight_of, one.words)) + fact * sum(map(weight_of, one.facts))
-            error = side * (weights[size] + says) - 1 + slack[at] * pull[at]
+            says = one.share * sum(one.of_words(weights)) + fact * sum(one.of_facts(weights))
+            slack = 1 / (2 * COST * one.counts)
+            error = side * (weights[size] + says) - 1 + slack * pull[at]
             if error >= 0 and pull[at] == 0:
                 if error > FAR and number > 1:
                     far.add(at)
                 continue
             worst = max(worst, abs(error))
-            before, pull[at] = pull[at], max(pull[at] - error / (lengths[at] + slack[at]), 0.0)
+            length = 1 + len(one.words) * one.share**2 + len(one.facts) * fact**2 + slack
+            before, pull[at] = pull[at], max(pull[at] - error / length, 0.0)
             step = (pull[at] - before) * side
-            for feature in one.words:
-                weights[feature] += step * one.share
-            for feature in one.facts:
-                weights[feature] += step * fact
+            for features, by in ((one.words, step * one.share), (one.facts, step * fact)):
+                for feature in features:
+                    weights[feature] += by
             weights[size] += step
         if worst < ENOUGH:
             break

@@ -35,8 +35,8 @@ def learnt(lessons: Sequence[Lesson], fact: float, made_from: str, faint: float 
     examples = [_numbered(one, features) for one in lessons]
     answers = sorted({one.answer for one in lessons})
     right = [one.answer for one in lessons]
-    with ProcessPoolExecutor() as both:
-        columns = list(both.map(partial(_column, examples, right, len(features), fact), answers))
+    with ProcessPoolExecutor(initializer=_hand_over, initargs=(examples,)) as both:
+        columns = list(both.map(partial(_column, right, len(features), fact), answers))
     rows = {
         key_of(feature): row
         for feature, at in features.items()
@@ -59,10 +59,16 @@ def _packed(head: dict[str, object], rows: dict[int, dict[int, int]]) -> bytes:
     return zlib.compress(b"".join(parts), 9)
 
 
-def _column(
-    examples: Sequence[Example], right: Sequence[str], size: int, fact: float, answer: str
-) -> list[float]:
-    return separated(examples, [one == answer for one in right], size, fact)
+_examples: list[Example] = []
+"""In each process that helps: handed over once, not for every answer."""
+
+
+def _hand_over(examples: Sequence[Example]) -> None:
+    _examples[:] = examples
+
+
+def _column(right: Sequence[str], size: int, fact: float, answer: str) -> Sequence[float]:
+    return array("d", separated(_examples, [one == answer for one in right], size, fact))
 
 
 def _features(one: Lesson) -> list[str]:

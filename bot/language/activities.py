@@ -73,7 +73,7 @@ _ORNAMENT = phrase(
 )
 _SAYS_NOTHING = phrase(
     "(?:登记?|记|上|一下|报|帮|麻烦|谢谢|请|给|完成|结束|了|啦|已经?|都|一共|共|总共|参加|参与|搞|做|开展|进行|活动"
-    "|去|来|到|在|的|吧|啊|人|学|也|哈|呗|呀|下|录|个|一笔|顺便)*"
+    "|去|来|到|在|的|吧|啊|人|学|也|哈|呗|呀|下|录|个|一笔|顺便|[您你]好?|辛苦|老师|微党课)*"
 )
 _LED_IN = phrase("^(?:(?:结对|共建)+的|去|到|赴|在|参加|参与|搞|做|开展|完成|组织|的|是|上|还)+")
 
@@ -139,7 +139,11 @@ def _which_day() -> str:
 
 
 def _count(said: Said) -> int | None:
-    found = _COUNT.search(said.text) or _COUNT_BARE.search(said.text)
+    found = (
+        _COUNT.search(said.text)
+        or _COUNT_BARE.search(said.text)
+        or re.search(f"人数[： ]?({NUMBER})", said.text)
+    )
     return int(said.marks.value(found[1])) if found is not None else None
 
 
@@ -276,6 +280,9 @@ _HAS_PAID = phrase(
 )
 
 
+_SENDS_WORD = phrase(f"{NAME}[让托叫]我")
+
+
 def have_paid(said: Said) -> set[str]:
     """侯凯刚转给我了"""
     return {person.name for found in _HAS_PAID.finditer(said.text) for person in said.part(found[0]).named()}
@@ -286,7 +293,11 @@ def dues(said: Said) -> list[Reading]:
     slots: dict[str, Any] = {"period": said.span(Tense.PAST) or _this_month(said)}
     excepted = _UNPAID.search(said.text) or _NAMED_WITHOUT.search(said.text)
     asked = len(said.questions)
-    names = [person.name for person in said.part(_HAS_PAID.sub("", said.text)).named()] if excepted else []
+    names = (
+        [person.name for person in said.part(_SENDS_WORD.sub("", _HAS_PAID.sub("", said.text))).named()]
+        if excepted
+        else []
+    )
     if names:
         slots["unpaid"] = list(dict.fromkeys(names))
     elif excepted and (number := _unpaid_count(said)) is not None:

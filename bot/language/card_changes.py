@@ -25,7 +25,7 @@ from bot.language.topics import take_topic
 _VALUE = f"{DAY}|{PART}|{TIME}|{LENGTH}|{NUMBER}[分星]|[A-E]\\d\\d|一般|较重|严重"
 _ONLY_VALUES = phrase(f"(?:{_VALUE}|[，。 给打定就那是吧哈算按]|直接|开始|指标|还是|太[长短紧])++")
 _ALL_OF_THEM = phrase(
-    f"(?:都|一起)(?:改|挪|推|换|定?在|写|是{DAY})|{NUMBER}[个场条]?会?的?(?:地点|日期|时间)?都[是改写]"
+    f"(?:都|一起)(?:改|挪|推|换|定?在|写|是{DAY})|{NUMBER}[个场条]?会?的?(?:地点|日期|时间)?都[是改写]|均[为于是]"
 )
 
 
@@ -95,6 +95,8 @@ def _moved_along(one: Reading, before: Reading, now: Reading) -> Reading:
 def _meant(said: Said, readings: Sequence[Reading]) -> int:
     """Which of several matters a change is of: the one of the event that is named, else the one that is moved, or the first."""
     event = said.event_code()
+    if len({one.intent for one in readings}) > 1 and event is None and "假" in said.text[:4]:
+        return next((at for at, one in enumerate(readings) if one.intent is Intent.LEAVE), 0)
     if event is None and len(readings) > 1 and moves(said):
         return next((at for at, one in enumerate(readings) if one.intent is Intent.PLAN_MEETING), 0)
     return next((at for at, one in enumerate(readings) if event in (None, one.slots.get("event"))), 0)

@@ -10,14 +10,14 @@ from bot.language.intents import Intent, Reading
 from bot.language.marks import DAY, LENGTH, NAME, NUMBER, PART, TIME
 from bot.language.phrase import phrase
 from bot.language.reasons import reason
-from bot.language.restating import SHIFTED
+from bot.language.restating import SHIFTED, new_minutes
 from bot.language.revoking import moment_of_logging
 from bot.language.said import FRIDAY, Said, reading
 from bot.language.times import Length, Time
 from bot.language.topics import place, take_topic
 
 _TO = phrase(
-    "(?:[挪改移换串]|(?<![借抽])调|推迟|提前|延期|延后|顺延|推后|调整|变更|推|延|[提顺放排定](?=到))(?:期|开"
+    "(?:[挪改移换串]|(?<![借抽])调|推迟|提前|延期|延后|顺延|推后|调整|变更|推|延|[提顺放排定](?=到)|现定[于：]?)(?:期|开"
     f"|个时间)?(?:(?:到|至|为|成|在)了?[^，。；{DAY[1:-1]}]{{0,6}}?|了)?({DAY})"
 )
 _OLD_VALUE = phrase(
@@ -146,7 +146,7 @@ _COUNT_CHANGED = phrase(
 """支委会应到改成6: the label says which number is meant."""
 
 
-_IN_TRUTH = phrase(f"实[为系]|(?<=[，人])[系为](?={NAME})|[补订修纠]正为|更改为")
+_IN_TRUTH = phrase(f"实[为系]|(?<=[，人])[系为](?={NAME})|[补订修纠]正为|更改为|应作")
 """As offices write it."""
 _SAID_OF_HIM = phrase(f"({NAME})([^{NAME[1:-1]}]*?)(?<!其)[他她](?!们)")
 
@@ -175,6 +175,8 @@ def amend(said: Said) -> Reading | None:
         slots = {"leave": [reading(Intent.LEAVE, name=named[0].name, reason=reason(new)).slots]}
     counted = _COUNT_CHANGED.finditer(new.text if slots else said.text)
     slots = {_COUNTED[found[1]]: int(said.marks.value(found[2])) for found in counted} | slots
+    if not slots and said.minutes() is not None and new.minutes() is None and "人数" not in said.text:
+        slots = _length_without_unit(new)
     if not slots:
         alone = _NUMBER_ALONE.search(new.text) if to is None else None
         if alone is not None:
@@ -229,6 +231,12 @@ def _new_minutes(new: Said) -> int | None:
     return int(new.marks.value(found["bare"])) if found["bare"] else new.part(found[1]).minutes()
 
 
+def _length_without_unit(new: Said) -> dict[str, object]:
+    """不是60分钟，改成80; 不是一个钟头，是一个半."""
+    bare = _NUMBER_ALONE.search(new.text) if "分钟" in new.source else None
+    return {"minutes": int(new.marks.value(bare[1]))} if bare else new_minutes(new, {})
+
+
 def _how_many(said: Said) -> str:
     """Those who took part in an activity are counted; at a meeting they are present."""
     return "count" if re.search("志愿|共建|慰问", said.words) else "present"
@@ -254,7 +262,7 @@ def _new_group(said: Said) -> int | None:
 
 _ROLE_CHANGED = phrase(
     f"(?P<role>主持|记录(?![^。；]*(?:主持|主讲))|主讲|授课|讲课|领学)[^。；]{{0,14}}?(?:应该?是|应为|改成|改为|改|换成?|更正为|实际是|(?<!不)是"
-    f"|写成)({NAME})"
+    f"|写成)({NAME}|我(?=$|[，。 自本]))"
 )
 _ROLES = {"主持": "chair", "记录": "recorder"}
 
@@ -262,6 +270,8 @@ _ROLES = {"主持": "chair", "记录": "recorder"}
 def _new_role(said: Said) -> dict[str, object]:
     """党课的主讲写错了，应该是叶青."""
     found = _ROLE_CHANGED.search(said.text)
+    if found is not None and found[2] == "我":
+        return {_ROLES.get(found["role"], "lecturer"): said.speaker.name}
     person = said.who(found[2]) if found is not None else None
     return {} if found is None or person is None else {_ROLES.get(found["role"], "lecturer"): person.name}
 
@@ -286,7 +296,7 @@ def _new_date(said: Said) -> date | None:
     ):
         return None
     found = re.search(
-        rf"(?:改[成为到]|应该?是|应为|其实是|实际上?是|[，： ]是|^是|日期是?)({DAY})", said.text
+        rf"(?:改[成为到]|应该?是|应为|其实是|实际上?是|[，： ]是|^是|日期[是为]?)({DAY})", said.text
     )
     return said.resolve(said.marks.value(found[1]), Tense.PAST) if found else None
 

@@ -20,8 +20,8 @@ ASKED_FOR: tuple[tuple[re.Pattern[str], tuple[str, ...], str], ...] = (
     (phrase("谁|哪一?位"), ("name", "names"), "N"),
     (phrase("哪[一几]?天|什么时候|哪一?次|哪一?场|几号|日期|哪天"), ("date", "to", "until"), "D"),
     (phrase("几点"), ("time",), "H"),
-    (phrase("多久|多长|几天|几个?小时|几个?学时"), ("minutes", "days"), "L"),
-    (phrase("哪一?个支部"), ("branch",), "B"),
+    (phrase("多久|多长|几天|多少天|期限|几个?小时|几个?学时"), ("minutes", "days", "due_on"), "L"),
+    (phrase("哪[一几]?[个些]支部"), ("branch",), "B"),
     (phrase("小组"), ("group",), "X"),
     (phrase("哪一?[条项](?!活动|学习)|第几[条项]|编号"), ("item",), "I"),
     (phrase("哪一?[级档]|程度"), ("severity",), ""),
@@ -32,11 +32,11 @@ ASKED_FOR: tuple[tuple[re.Pattern[str], tuple[str, ...], str], ...] = (
     (phrase("哪个月|几月"), ("period",), "P"),
     (phrase("导出|哪一?份"), ("document",), ""),
     (phrase("哪一?类"), ("activity",), ""),
-    (phrase("原因|理由|事由|异议"), ("reason", "note"), ""),
+    (phrase("原因|理由|事由|异议|[因为]什么"), ("reason", "note"), ""),
     (phrase("哪里|什么地方|地点|在哪|哪儿"), ("place",), ""),
     (phrase("什么问题"), ("text",), ""),
     (phrase("补什么|说明"), ("note",), ""),
-    (phrase("内容|[学讲做议][了的]?是?什么|什么题|题目|主题|名称"), ("topic",), ""),
+    (phrase("内容|[学讲做议][了的]?是?什么|什么题|题目|[主议]题|名称"), ("topic",), ""),
 )
 """Words of a question, the slots they ask for, and the mark that would answer them."""
 
@@ -90,8 +90,8 @@ def _pointed_at(words: str, labels: Sequence[str]) -> int | None:
 _CLAUSES = phrase("[,。;!~ ]+")
 _TURNED_DOWN = phrase("[不没莫别]|还差")
 
-_BY_NUMBER = phrase("(?:第|选|就是?)?([0-9]|[一二三四五六])(?:个|号|条|项|位|种|[\ufe0f\u20e3]+)?")
-_AMID_WORDS = phrase("(?:^|[选要就,，]|(?<!不)是)第([1-6一二三四五六])个(?:吧|[,，。 ]|$)")
+_BY_NUMBER = phrase("(?:第|选|就是?)?([0-9]|[一二三四五六])(?:个|号|条|项|位|种|档|[\ufe0f\u20e3]+)?")
+_AMID_WORDS = phrase("(?:^|[选要就按,，]|(?<!不)是)第([1-6一二三四五六])[个项](?:吧|就|登|[,，。 ]|$)")
 _NOT_THAT = phrase("^不是([^,。 ]{1,10}?)(?=[,。 是]|$)")
 _CALLED = phrase("(?:姓|^[老小]|^..的(?=.(?:那个|[,呀啊]|$)))(.)|^(.)(?:哥|姐|老师|法官|,|$)")
 """姓史的, 楠木的楠"""

@@ -7,7 +7,7 @@ from datetime import date
 from bot.domain.activity import Event
 from bot.language.days import Tense
 from bot.language.intents import Intent, Reading
-from bot.language.marks import DAY, NAME, NUMBER
+from bot.language.marks import DAY, ITEM, NAME, NUMBER
 from bot.language.mood import Mood, mood
 from bot.language.phrase import phrase
 from bot.language.said import Said, reading
@@ -61,3 +61,15 @@ def verdicts(said: Said, asked_for_leave: Collection[str]) -> list[Reading]:
         found += [Reading(intent, {"name": name, **of_what.slots}) for name in names] or [of_what]
         day, event = None, None
     return found
+
+
+_OF_A_REQUEST = phrase(f"^(?:{NAME}(?:的|请假|补学)|{ITEM}).*(?:[批准]|同意|通过|认可|驳回)")
+
+
+def each_verdict(said: Said) -> list[tuple[Said, Intent]]:
+    """Nothing where fewer than two clauses name a request and decide on it."""
+    clauses = [one for one in _CLAUSE.findall(said.text) if _OF_A_REQUEST.match(one) and "没" not in one]
+    found = [
+        (said.part(one), Intent.REFUSE if re.search("不|驳回", one) else Intent.APPROVE) for one in clauses
+    ]
+    return found if len(found) > 1 else []

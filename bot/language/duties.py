@@ -18,7 +18,7 @@ DUTIES: tuple[tuple[str, re.Pattern[str]], ...] = (
     ("training", phrase("培训")),
     ("make_up", phrase("补学|补课|补的?课|没补(?!登|录|记|签)|欠着?课")),
     ("leave", phrase("请(?:了|过|的)?假|休假|病假|事假|的假(?![期日的])|假条")),
-    ("inspection", phrase("检查(?!组|出|发现)|没(?:被)?查(?:到|过)")),
+    ("inspection", phrase("检查(?!组|出|发现)|没被?查(?:[到过]|$)")),
 )
 """By what people call it. The first that fits is meant: 整改单没签收 is about the signature."""
 

@@ -6,13 +6,15 @@ from datetime import date, timedelta
 
 from bot.domain.activity import Event
 from bot.language import activities, away, desk, new_names
+from bot.language.branches import ALL
 from bot.language.changes import amend, in_that_week
 from bot.language.days import Tense
 from bot.language.findings import fault_instead, severity_of
+from bot.language.inspection import of_all_branches
 from bot.language.intents import Intent, Reading, Slots, Values
 from bot.language.items import as_items, numbered
 from bot.language.leave import when
-from bot.language.marks import BRANCH, DAY, EVENT, PERIOD
+from bot.language.marks import BRANCH, DAY, EVENT, NUMBER, PERIOD
 from bot.language.meeting_changes import changed_meeting, united, with_topic
 from bot.language.new_values import new_event, new_place, new_time, what_is_new
 from bot.language.phrase import phrase
@@ -44,7 +46,17 @@ FREE: Mapping[str, frozenset[Intent]] = {
 """Slots that hold the words as they were said, and the matters that have them."""
 _INSTEAD = ({"date", "from", "to"}, {"days", "until", "due_on"}, {"present", "unpaid"})
 """One day or a stretch of them, a term or its end: what is said takes the place of the other."""
-_BESIDE_AN_ANSWER = ("time", "due_on", "days", "reason", "minutes", "severity", "event", "place", "period")
+_BESIDE_AN_ANSWER = (
+    "time",
+    "due_on",
+    "days",
+    "reason",
+    "minutes",
+    "severity",
+    "event",
+    "place",
+    "period",
+)
 
 _LEADS_IN = phrase(
     "^(?:嗯|就|是|的|那|叫|学的是|讲的是|看了?|内容|题目|主题|理由|原因|因为|在|放在?|去|：|，| )+(?=.{2})"
@@ -211,6 +223,7 @@ def _term(slot: str) -> Take:
             return {slot: last.isoformat()}
         length = said.length()
         days = (length.days or length.workdays) if length is not None else None
+        days = days or (said.first(NUMBER) if len(said.text) == 1 else None)
         return {"days": days} if days else _day(slot)(said, {})
 
     return take
@@ -257,6 +270,10 @@ def _group(said: Said, _: Slots) -> Values:
 
 def _branch(said: Said, _: Slots) -> Values:
     return {} if said.first(BRANCH) is None else {"branch": said.branch_name()}
+
+
+def _scope(said: Said, slots: Slots) -> Values:
+    return {"branch": ALL} if of_all_branches(said) else _branch(said, slots)
 
 
 def _month(said: Said, _: Slots) -> Values:
@@ -344,7 +361,7 @@ _TAKES: Mapping[Intent, tuple[Take, ...]] = {
     Intent.PLAN_ITEM: (new_names.person, _day("due_on")),
     Intent.REGRADE_ITEM: (_severity,),
     Intent.ADD_FINDING: (_branch, _severity, _term("due_on"), _fault),
-    Intent.OPEN_INSPECTION: (_branch, _month),
+    Intent.OPEN_INSPECTION: (_scope, _month),
     Intent.EXPORT: (_document, _month),
     Intent.MUTE: (_silence,),
     Intent.NOTIFY: (new_names.whom, _branch),

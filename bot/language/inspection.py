@@ -23,7 +23,7 @@ _DRAW = phrase(
     "(?:抽|随机(?:选|挑|定|查)|摇|挑|选)(?:查|取|检|签|出|选|个|一下)*(?:签|抽)?[，、 ]?(?:随机)?(?:抽|选"
     f"|取)?(?:出)?({NUMBER})(?:个|家|个党|所)?(?:党?支部|单位|家|$|[，。吧来去出]|下|进行|看看|的|暗访|检查|抽查)"
 )
-_RATHER = phrase(f"[， ](?:那就|还是|改成?)?抽?({NUMBER})[个家](?:吧|好了|就行)?。?$")
+_RATHER = phrase(f"[， ](?:那就|还?是|改成?)?抽?({NUMBER})[个家](?:吧|好了|就行|。?$)")
 """抽五个，人手不够，三个吧"""
 _COUNT_OF_BRANCHES = phrase(rf"({NUMBER})(?:个|家)(?:党?支部|单位)?")
 
@@ -36,9 +36,17 @@ def draw(said: Said) -> list[Reading]:
     return [reading(Intent.DRAW_SPOT_CHECK, count=int(said.marks.value(found[1])) if found else None)]
 
 
+_EVERY_ONE = phrase("全覆盖|一个不[落漏]|^全[部院]$|(?:十.?|\\d\\d)个党?支部")
+
+
+def of_all_branches(said: Said) -> bool:
+    named = said.first(BRANCH)
+    return named == ALL or (named is None and _EVERY_ONE.search(said.words) is not None)
+
+
 def inspection(said: Said) -> list[Reading]:
     """A campaign where one is named, else that of a quarter."""
-    branch = ALL if said.first(BRANCH) == ALL else said.branch_name(default=False)
+    branch = ALL if of_all_branches(said) else said.branch_name(default=False)
     if not said.has(_CAMPAIGN):
         period = said.span(Tense.PAST) if said.first(PERIOD) else None
         return [reading(Intent.OPEN_INSPECTION, kind="quarterly_inspection", period=period, branch=branch)]
@@ -95,9 +103,9 @@ def _campaign_title(said: Said) -> str | None:
 
 _GRADED = phrase(
     f"(?:给|打|得|评|定|记|算|为|：|是|扣到|按|改成|就)?(?:了|个|他们|它|到)?(?P<n>{NUMBER})分(?!钟|之|别|数|析)"
-    f"|(?:给|打|得|评|记)(?:了|个)?(?P<m>{NUMBER})(?=$|[，。；])"
+    f"|(?:给|打|得|评|记|分[值数]?：)(?:了|个)?(?P<m>{NUMBER})(?=$|[，。；吧\n])"
 )
-_BARE_POINTS = phrase(rf"(?P<n>{NUMBER})(?P<m>)(?=$|[，。；])")
+_BARE_POINTS = phrase(rf"(?P<n>{NUMBER})(?P<m>)(?=$|[，。； 吧份])")
 _HALF = phrase(rf"({NUMBER})分半")
 
 
@@ -138,7 +146,9 @@ _BRANCH_AND_POINTS = phrase(f"^ *{BRANCH}[ ：]*{NUMBER} *$")
 
 def _grade(said: Said, whole: Said, note: str) -> Reading | None:
     found = _GRADED.search(said.text)
-    if found is None and whole.by_id() is not None and whole.first(BRANCH) is not None:
+    for later in _GRADED.finditer(said.text):  # 给2分，等会儿，给1.5吧
+        found = later if later[0][0] in "给打改" else found
+    if found is None and whole.indicator() is not None and whole.first(BRANCH) is not None:
         found = _BARE_POINTS.search(said.text)
     if found is None:
         return None

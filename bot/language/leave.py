@@ -22,7 +22,7 @@ FARTHEST = 180
 """So many days ahead at most leave is asked for."""
 
 _ASKS_LEAVE = phrase(
-    f"{away.LEAVE}|请假|把假请|假(?:给)?请(?:了|上|好)|(?:请|补|告)[^，。请]{{0,10}}的假|准(?:我|个)?假"
+    f"{away.LEAVE}|请假|也请(?=$|[，。 ])|把假请|假(?:给)?请(?:了|上|好)|(?:请|补|告)[^，。请]{{0,10}}的假|准(?:我|个)?假"
     f"|(?:请|补|告)(?:一|半|{LENGTH}的?)?个?(?:{LENGTH})?(?:的)?[病事公长]?假|请(?:{LENGTH}|{DAY}|{PERIOD})的?假"
 )
 _CANNOT = phrase(
@@ -35,8 +35,9 @@ _PAST_MISS = phrase(
     "没(?:去|来|到|参加)(?:成)?.{0,12}补(?:请)?(?:个|一个)?假|没来得及请假|补上?个?假条|补请|补(?:个|一个|请|办)?(?:了)?(?:病|事|公)?假"
 )
 _RANGE = phrase(rf"({DAY})(?:{PART})?(?:开始|起|往后)?(?:，)?(?:到|至|-|~|—)(?:{PART})?({DAY})")
-_LONG_RANGE = phrase(rf"({DAY})[^。；{DAY[1:-1]}]{{0,14}}(?:住|待|休|出差|一直|养|忙)到({DAY})")
+_LONG_RANGE = phrase(rf"({DAY})[^。；{DAY[1:-1]}]{{0,14}}(?:住|待|休|出差|一直|养|忙|请假?)到({DAY})")
 _THERE_AND_BACK = phrase(f"({DAY})(?:{PART})?(?:走|去|出发|动身)[， ]?({DAY})(?:{PART})?才?能?回")
+_AS_ON_A_FORM = phrase(f"(?:起|开始)[^\n]{{0,3}}：({DAY})\n(?:止|结束|截止)[^\n]{{0,3}}：({DAY})")
 _UNTIL = phrase(rf"(?<![排改挪定推调约])(?:到|至)({DAY})")
 _FROM = phrase(rf"({DAY})(?:{PART})?(?:开始|起(?!床))")
 _DAYS_OF_A_MONTH = phrase(rf"({NUMBER})号?(?:到|至|[-~—])({DAY})")
@@ -83,7 +84,7 @@ def each_day(said: Said) -> list[Said]:
 
 _SEVERAL_PEOPLE = phrase(
     rf"(?:我|本人|{NAME})(?:同志)?(?:[、，和跟与及]*{NAME}(?:同志)?)+(?:[、，和跟与及]+我)?|{NAME}[、，和跟与及]+我"
-    rf"|(?<=请假)[： ]*{NAME}(?:[ ]{NAME})+"
+    rf"|{NAME}(?:[ ]{NAME})+"
 )
 
 
@@ -97,7 +98,7 @@ def each_person(said: Said) -> list[Said]:
 
 
 _ASKS_TOO = phrase(rf"[，。；！ \n]+{NAME}(?:同志)?(?:也|，也)(?:要|得|想)?(?:请|来不|去不|不来)")
-_SO_MANY_ASK = phrase(f"{NUMBER}[个位]?人?请假|都请假")
+_SO_MANY_ASK = phrase(f"{NUMBER}[个位]?人?请假|都给?请个?假|请假(?:名单|人员)")
 _TOGETHER = phrase(f"我们?{NUMBER}|俩|两人|两个人|一块|一起|一同|都")
 
 
@@ -105,7 +106,9 @@ def each_request(said: Said) -> list[Said]:
     """我今天请假，程鹏也请假，我们俩去送达: one part for each, with the day and the event, and with what both do."""
     found = _ASKS_TOO.search(said.text)
     if found is None:
-        return each_clause(said, f"^{NAME}.*{away.REASON}") if said.has(_SO_MANY_ASK) else [said]
+        if said.has(_SO_MANY_ASK):
+            return each_clause(said, f"^(?:{NUMBER}[.、）])?(?:{NAME}|我(?![们俩])).*{away.REASON}")
+        return each_clause(said, f"{DAY}.*(?:请.?假|也请)") if "也请" in said.text else [said]
     first, second = said.text[: found.start()], said.text[found.start() :]
     of_both = [clause for clause in re.split("[，。； \n]", second) if _TOGETHER.search(clause)]
     when_and_what = "".join(re.findall(f"{DAY}|{PART}|{EVENT}", first))
@@ -179,7 +182,8 @@ def read_leaves(said: Said) -> list[Reading]:
     said = without_messengers(_without_what_is_attended(said))
     people = [one for request in each_request(said) for one in each_person(request)]
     parts = [one for who in people for part in each_event(who) for one in each_day(part)]
-    return [one for part in parts if (one := read_leave(part)) is not None]
+    found = [one for part in parts if (one := read_leave(part)) is not None]
+    return [one for at, one in enumerate(found) if one not in found[:at]]
 
 
 def read_leave(said: Said) -> Reading | None:
@@ -230,7 +234,12 @@ def _who(said: Said) -> tuple[str | None, bool]:
 
 def when(said: Said, study: bool) -> dict[str, date | None]:
     tense = Tense.PAST if said.has(_PAST_MISS) else Tense.FUTURE
-    found = _RANGE.search(said.text) or _LONG_RANGE.search(said.text) or _THERE_AND_BACK.search(said.text)
+    found = next(
+        filter(
+            None, (way.search(said.text) for way in (_RANGE, _LONG_RANGE, _THERE_AND_BACK, _AS_ON_A_FORM))
+        ),
+        None,
+    )
     if found is not None:
         first = said.resolve(said.marks.value(found[1]), tense)
         last = _after(said, said.marks.value(found[2]), first)

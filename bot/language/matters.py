@@ -24,8 +24,8 @@ LEVELS = (-0.5, -0.25, 0.0, 0.25, 0.5, 0.75, 1.0)
 Weigh = Callable[[str], Mapping[Intent, float]]
 
 _SEAM = phrase(
-    "[，。；？！\n~ ]+(?=[^，。；？！\n~ ].)"
-    "|(?<=[^，。；？！\n~ ]{3})(?:(?=然后|另外|顺便|[捎顺]带|再就是|还有就是|对了|散了?会)"
+    "[，。；？！\n~+ ]+(?=[^，。；？！\n~ ].)"
+    "|(?<=[^，。；？！\n~ ]{3})(?:(?=然后|另外|顺便|[捎顺]带|再就是|还有就是|还有个事|再问|你算算|对了|散了?会)"
     f"|(?<=[了到意批过])(?<![挪改推延前请调移]到)(?={DAY}|{PERIOD}|{ITEM}|{NAME}的))"
 )
 """A pause, or where somebody who dictates goes on without one."""
@@ -38,7 +38,9 @@ _BARE_QUESTION = phrase(
 """It asks for nothing of its own, and puts all in question [talk 1]: 应到5实到5，对吗."""
 _YES_OR_NO = phrase("(?:吗|了没有?|过没)[啊呀呢]?[？。 ]*$")
 _ASKS_FOR_SOMETHING = phrase("谁|哪|几|多少|什么|啥|怎|还|我的|我们|假批|够|影响|扣|对了|另外|顺便")
-_ONLY_EXPLAINS = phrase("(?:我?(?:并未|[并又]?没)[^，。]{0,6}(?:请过?假|签过?到)|[都已经]+补签了?)[，。； ]*")
+_ONLY_EXPLAINS = phrase(
+    "(?:我?(?:并未|[并又]?没)[^，。]{0,6}(?:请过?假|签过?到)|[都已经]+补签了?|(?:[报汇][告报])?完毕|已提交)[，。； ]*"
+)
 """What was not asked for, and how a paper was put right: cut off, either would be written without a card."""
 _LEADS_TO_IT = phrase(f"，(?:{ITEM}|{DAY})(?:还得|还要|还没|来不及)[^，。；]{{0,4}}，$")
 """…，10号还得等等，申请延期: the reason stays with what it is the reason for."""

@@ -7,7 +7,7 @@ from typing import Any
 from bot.domain.activity import Event
 from bot.language import away
 from bot.language.attendance import attendance
-from bot.language.changes import came
+from bot.language.changes import by_his_name, came
 from bot.language.days import Tense
 from bot.language.headcount import REST
 from bot.language.held import LONGEST
@@ -146,7 +146,11 @@ def _parts(told: Values) -> Values:
 
 def _missing(said: Said, before: Slots, told: Values) -> Values:
     """Who was away now: 王芳也请假了 adds to those named, 请假的是王芳 says who they are, 孙涛来了 takes one out."""
-    there = {*came(said), *(told["late"] if isinstance(told.get("late"), list) else ())}
+    there = {
+        *came(said.part(by_his_name(said.text))),
+        *came(said),
+        *(told["late"] if isinstance(told.get("late"), list) else ()),
+    }
     if said.has(_NOT_HIM):  # 请假的不是熊欣，是刘芳
         there |= {one.name for found in _NOT_HIM.finditer(said.text) for one in said.part(found[0]).named()}
     found: Values = {}

@@ -58,7 +58,7 @@ _TITLES: dict[str, tuple[Office, ...]] = {
     "小组长": (Office.GROUP_LEADER,),
     "组长": (Office.GROUP_LEADER,),
 }
-_TITLE = rf"(?<!总)(?<!党委)(?<!党组)(?<!当)(?:{'|'.join(_TITLES)})(?!员|抓|述职|处|是谁|办)"
+_TITLE = rf"(?<!总)(?<!党委)(?<!党组)(?<!当)(?:{'|'.join(_TITLES)})(?!员|抓|培训|述职|处|是谁|办)"
 _SURNAME = f"(?:{'|'.join(COMPOUND_SURNAMES)}|[{''.join(sorted(SURNAMES))}])"
 _COURTESY = (
     "庭长|副庭长|局长|院长|主任|处长|科长|队长|法官|老师|大姐|大哥|大爷|大妈|阿姨|师傅|[姐哥叔姨工]"
@@ -149,7 +149,7 @@ class Directory:
     def mark_spoken(self, text: str, speaker: Person, marks: Marks) -> str:
         """Aliases, 老/小 and surname, given names, offices: of the sender's branch."""
         branch = self._branch(speaker.branch)
-        text = branch.mark_known(text, marks)
+        text = branch.mark_known(branch.mark_mistyped(text, marks), marks)
         if marks.has(MarkKind.NAME):
             text = _TITLE_BESIDE.sub(lambda found: found[1] or found[2], text)
         if _SPOKEN_HINT.search(text):
@@ -200,6 +200,16 @@ class _Branch:
             elif len(given) == 2:
                 self._given[given].append(person)
 
+    def mark_mistyped(self, text: str, marks: Marks) -> str:
+        """沈可心 for 沈可欣: two characters of three are right and all sound the same, wherever it stands."""
+        for person in self._members:
+            name = person.name
+            at = text.find(name[0]) if len(name) == 3 else -1
+            words = text[at : at + 3]
+            if at >= 0 and sum(map(str.__eq__, words, name)) == 2 and self._sounding(words) == [person]:
+                text = text.replace(words, marks.put(MarkKind.NAME, NameSaid(words, (person,)), words))
+        return text
+
     def mark_known(self, text: str, marks: Marks) -> str:
         for alias, people in self._known.items():
             if alias in text:
@@ -235,7 +245,8 @@ class _Branch:
             return marks.put(
                 MarkKind.NAME, NameSaid(words, self._holders(found["title"], found["titled"], speaker)), words
             )
-        people = self._by_surname.get(found["styled"], [])
+        guest = found.string.endswith(("党校", "党校的", "大学", "大学的"), 0, found.start())
+        people = [] if guest else self._by_surname.get(found["styled"], [])
         return marks.put(MarkKind.NAME, NameSaid(words, tuple(people)), words) if people else words
 
     def _holders(self, title: str, surname: str | None, speaker: Person) -> tuple[Person, ...]:

@@ -45,7 +45,7 @@ def is_denied(said: Said, intent: Intent) -> bool:
 
 
 KIN = (
-    "孩子|小孩|娃|崽|伢|儿子|女儿|闺女|丫头|孙[子女娃儿]|外孙|[大二宝]宝|老[婆公伴妹弟姐哥爸妈]|媳妇|爱人|婆婆|侄[子女]|外甥|邻居"
+    "孩子|小孩|娃|崽|伢|儿子|女儿|闺女|丫头|孙[子女娃儿]|外孙|[大二宝]宝|老[婆公伴妹弟姐哥爸妈]|儿?媳妇|爱人|婆婆|侄[子女]|外甥|邻居"
     "|我[爸妈妹弟姐哥]"
 )
 PARTIES = (
@@ -56,6 +56,11 @@ _SOMEBODY_ELSE_DOES = phrase(
     f"(?:^(?:我家?的?|俺家?)?|[陪给])(?:{KIN})[^，。 我睡完了]{{0,10}}(?:补[课习完上了]|学了|志愿|签到|打卡|报到|开.{{0,4}}会)"
 )
 _WITH_SOMEBODY_ELSE = phrase(f"(?:[跟和找与催]|提醒|通知)(?:一?下|那个?|我家?)?(?:{KIN}|{PARTIES})")
+_OF_THE_COURT = phrase("审限|举证|执行异议|管辖|承办人|合同|用印|标的|取保|诉讼费|本院认为|工单|等保")
+_DECISIONS = frozenset(
+    {Intent.APPROVE, Intent.REFUSE, Intent.OBJECT_ITEM, Intent.EXTEND_ITEM, Intent.RETURN_ITEM}
+)
+_OF_THE_BRANCH = phrase("假|补学|整改|支部|问题|党|[，。 ].*[号条项]|[号条项].{0,6}[延退异]")
 _AND_I = phrase("[，。 ].*(?:[党记登]|我.*[学补到])")
 
 
@@ -63,5 +68,7 @@ def is_of_outsiders(said: Said, intent: Intent) -> bool:
     """A child's lesson is nobody's study, a word with the plaintiff no talk with a member."""
     if intent in _ONES_OWN:
         return bool(_SOMEBODY_ELSE_DOES.search(said.words)) and not _AND_I.search(said.words)
+    if intent in _DECISIONS:
+        return bool(_OF_THE_COURT.search(said.words)) and not _OF_THE_BRANCH.search(said.words)
     alone = intent in (Intent.LOG_TALK, Intent.NOTIFY) and not re.search(NAME, said.text)
     return alone and _WITH_SOMEBODY_ELSE.search(said.words) is not None

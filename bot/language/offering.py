@@ -37,15 +37,15 @@ from bot.language.which import facts_of
 
 MOST = 3
 SAY_YES = "需要请回复“确认”。"
-AT_ONCE, WITH_A_CARD, ONLY_READS, SMALL_TALK = 0.0, -0.5, -0.75, -0.5
+AT_ONCE, WITH_A_CARD, ONLY_READS, SMALL_TALK = 0.3, -0.4, -0.75, -0.35
 """So clearly must a matter be meant: what is written at once, what is shown first, what writes nothing.
 
 And so clearly another matter than small talk, to be offered where the message may be for somebody else.
 """
 ASKING, HARDLY_FOR_US = 0.3, 2.0
 """So much clearer must be what is written where the words ask, and where they seem to be meant for somebody else."""
-LACKING = 0.6
-"""So much clearer what does not even say which one it is about: it is asked anyway, and better whether it is meant at all."""
+LACKING = 0.8
+"""So much clearer what does not even say which problem it is about: it is asked anyway, and better whether it is meant at all."""
 _FOR_OTHERS = frozenset({"addressed", "draft", "quoted", "forwarded", "told", "makes sure"})
 _BESIDE = _FOR_OTHERS | {"supposes", "other business", "polite", "not ours", "laughs"}
 """Facts about a message (which.py): nobody who chats is to be pestered."""
@@ -91,7 +91,8 @@ def offer(said: Said, found: Sequence[Reading], spoken_for: Weights) -> None:
         if not said.questions and _is_whole(said) and not _for_others(said):
             _ask(said, (), _beside_small_talk(spoken_for), spoken_for)
         return
-    if _is_whole(said) and clearness(intent, spoken_for) < _needed(said, intent):
+    needed = _needed(said, intent) + HARDLY_FOR_US * any(_is_a_pastime(said, one) for one in found)
+    if _is_whole(said) and clearness(intent, spoken_for) < needed:
         _ask(said, found, intent, spoken_for)
     if intent in WRITES and not said.questions and _asks_leave_to(said):
         said.ask(shall_i(found[0]))
@@ -119,11 +120,22 @@ def _needed(said: Said, intent: Intent) -> float:
     needed = WITH_A_CARD if intent in CARDS else AT_ONCE
     if intent is Intent.PLAN_MEETING and not _TO_BE_HELD.search(said.text):
         needed += HARDLY_FOR_US / 2  # 明天学习的事 names a meeting, and plans none
-    if any(question.lacks for question in said.questions):
+    if any(question.lacks == "item" for question in said.questions):
         needed += LACKING
     if _ONLY_NAMED.fullmatch(said.text) or not _FOR_OTHERS.isdisjoint(facts_of(said)):
         return needed + HARDLY_FOR_US
     return needed + ASKING * (said.puts_a_question or denies(said.words))
+
+
+def _is_a_pastime(said: Said, one: Reading) -> bool:
+    """学了一上午葫芦丝: something is named that has nothing of the Party or the law in it."""
+    named = one.intent is Intent.LOG_STUDY and "topic" in one.slots and said.event() is None
+    return named and _STUDIED_HERE.search(said.words) is None
+
+
+_STUDIED_HERE = phrase(
+    "[《党习纪规例史政论廉宪则记登]|(?<!书)法|自学|精神|思想|文[件章选]|[报公][告报]|讲话|全会|材料|强国|教育|著作|求是|经验"
+)
 
 
 def _asks_leave_to(said: Said) -> bool:

@@ -49,7 +49,7 @@ def new_points(said: Said, card: Slots) -> Values:
     return {} if points is None else {"points": points + 0.5 if "分半" in said.text else points}
 
 
-_HOURS_LEFT_OUT = phrase(f"({NUMBER})个(半)?(?=[，。吧啊 ]|$)")
+_HOURS_LEFT_OUT = phrase(f"({NUMBER})个(?:(半)|(?=[，。吧啊 ]|$))")
 
 
 def new_minutes(said: Said, card: Slots) -> Values:
@@ -69,7 +69,7 @@ def speaks_of_hours(said: Said) -> bool:
     return bool(re.search("小时|钟头", said.source)) and not re.search("人|位|名|同志|[去来]了", said.source)
 
 
-_BEGINS = phrase(f"({DAY})就?(?:开始|起|走|出发)|(?:开始|起始)[^，。]{{0,5}}?({DAY})")
+_BEGINS = phrase(f"({DAY})就?(?:开始|算?起|得?走|出发)|(?:开始|起始)[^，。]{{0,5}}?({DAY})")
 _ENDS = phrase(
     f"({DAY})(?:才能?|就)?(?:回|为?止|结束)|(?:(?:结束|截止)[^，。]{{0,5}}?|[请延休住待]到)({DAY})"
 )

@@ -9,6 +9,7 @@ import unicodedata
 from collections.abc import Iterator
 from dataclasses import replace
 
+from bot.language import which
 from bot.language.away import LEAVE, REASON
 from bot.language.card_changes import with_changes
 from bot.language.choosing import ASKED_FOR, chosen, wanted
@@ -83,7 +84,7 @@ def noticed(typed: str, said: Said, understanding: Understanding, waiting: Waiti
         _CLAUSE.findall(text),
     )
     facts = [f"is {one}" for one in (whole, *clauses[:1], *clauses[-1:]) if len(one) <= SHORT]
-    facts += [*_beside_it(text, said, understanding, waiting), *_leanings(said, waiting)]
+    facts += [*_beside_it(text, said, understanding, waiting), *_leanings(said, waiting), *_strangeness(text)]
     return list(dict.fromkeys(words)), list(dict.fromkeys(facts))
 
 
@@ -109,6 +110,15 @@ def _beside_it(text: str, said: Said, understanding: Understanding, waiting: Wai
         yield "chosen"
     yield from (manner for manner in facts_of(said) if manner in _MANNERS)
     yield from (f"{mode}{fact}" for fact in _tried_on(said, waiting, size))
+
+
+def _strangeness(text: str) -> Iterator[str]:
+    """好的，煤气罐搁门口吧: how many of its words nobody has ever said to the bot."""
+    strange = sum(not shipped(which.TABLE).knows(pair) for pair in _PAIRS.findall(text))
+    yield from (f"strange {many}" for many in (1, 2, 3, 5) if strange >= many)
+
+
+_PAIRS = phrase("(?=([\u4e00-\u9fff]{2}))")
 
 
 def _leanings(said: Said, waiting: Waiting) -> Iterator[str]:

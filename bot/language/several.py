@@ -17,6 +17,7 @@ _MERGED = phrase(
     rf"|{EVENT}(?:和|跟|与|、|加|及|还有|\+|暨){EVENT}"
 )
 _GROUP = phrase(rf"第?({NUMBER})(?:党?小?组(?!织)|(?={EVENT}))")
+_NOT_HELD = phrase("组的?[还尚]?[没未]召?开")
 _ONLY_WHEN = phrase(rf"(?:{DAY}|{PART}|{TIME}|[，。；、\n ]|{NUMBER}[、.，)）])+")
 _SHARED = phrase(
     "^(?:两个会?|三个会?|全部|全)?(?:都|均)(?!到|在|来|参加)(?:是)?.*"
@@ -56,7 +57,9 @@ def sessions(said: Said) -> list[Gathering]:
     if len(groups) > 1 and (not events or events[0] in _IN_GROUPS):
         event = own[0] if own else EventSaid(Event.GROUP_MEETING) if "开" in said.text else None
         return [
-            replace(session, event=event) for session in _split(said, lambda clause: _group_in(said, clause))
+            replace(session, event=event)
+            for session in _split(said, lambda clause: _group_in(said, clause))
+            if not session.said.has(_NOT_HELD)
         ]
     return [Gathering(own[0] if own else None, said.group(), said)]
 

@@ -23,6 +23,7 @@ from bot.language import (
 )
 from bot.language.apart import each, each_clause, each_dated_length
 from bot.language.days import Tense
+from bot.language.deciding import each_verdict
 from bot.language.home_study import at_home_instead
 from bot.language.intents import Choice, Intent, Reading
 from bot.language.item_matters import belonging, item_matter, names_an_objection, objection_settled
@@ -167,7 +168,14 @@ def _on_item(intent: Intent) -> Fill:
 
 
 def _decided(intent: Intent) -> Fill:
-    return lambda said: (objection_settled if names_an_objection(said) else decision)(said, intent)
+    """7号同意延期，8号不同意: each request that has a clause has its own yes or no."""
+
+    def decide(said: Said) -> list[Reading]:
+        read = objection_settled if names_an_objection(said) else decision
+        parts = each_verdict(said) or [(said, intent)]
+        return [one for part, verdict in parts for whose in each(part, NAME) for one in read(whose, verdict)]
+
+    return decide
 
 
 FILLS: Mapping[Intent, Fill] = {
@@ -194,8 +202,8 @@ FILLS: Mapping[Intent, Fill] = {
         Intent.SUBMIT_ITEM, Intent.EXTEND_ITEM, Intent.OBJECT_ITEM, Intent.VERIFY_ITEM, Intent.RETURN_ITEM, Intent.ACKNOWLEDGE_ITEM,
     )},
     **{intent: _on_item(intent) for intent in (Intent.PLAN_ITEM, Intent.REOPEN_ITEM, Intent.REGRADE_ITEM, Intent.CANCEL_ITEM)},
-    Intent.APPROVE: _by_clause(_apart(NAME, _decided(Intent.APPROVE)), f"{NAME}(?:的|请假)[^不没]*(?:[批准]|同意)"),
-    Intent.REFUSE: _apart(NAME, _decided(Intent.REFUSE)),
+    Intent.APPROVE: _decided(Intent.APPROVE),
+    Intent.REFUSE: _decided(Intent.REFUSE),
     Intent.ADD_FINDING: _apart(BRANCH, findings.findings),
     Intent.OPEN_INSPECTION: _apart(BRANCH, inspection.inspection),
     Intent.DRAW_SPOT_CHECK: inspection.draw,

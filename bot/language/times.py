@@ -45,13 +45,14 @@ class Length:
 LENGTH = rf"""
     (?P<half_of>半)个?(?P<half_unit>小时|钟头|钟(?![点声表])|学时|课时|天|日|个?月|年)
   | (?:(?<![后前第])|(?<=[推延往提][后前])) (?P<whole>一整?个?(?:上午|下午|晚上|天(?![前后半]|到晚|.遍)))
-  | (?<!第) (?P<n>{_N}) 个? (?P<and_half>半)? (?P<unit>小时|钟头|(?<=个)钟(?![点声表])|学时|课时|h(?![a-z])|hours?)
+  | (?<!第) (?P<n>{_N}) 个? (?P<and_half>半)? (?P<unit>小时|钟头|(?<=[个半])钟(?![点声表])|学时|课时|h(?![a-z])|hours?)
         (?: (?P<extra>[零又]?\d{{1,2}}|[零又]?[{CHINESE}]{{1,3}})分钟? | (?P<half_more>半) )?
   | (?<!几)学时[：是 ]?(?P<credits>\d(?:\.5)?)(?![\d个])
   | (?P<minutes>{_N}|[{CHINESE}]{{1,4}})(?:分钟|min(?![a-z]))
   | (?P<quarters>[一二两三123])刻钟
   | (?<!第) (?P<workdays>{_N})个?(?:工作日|工作天)
-  | (?:(?<![第月这后前])|(?<=[推延往提][后前])) (?P<days>{_N}) (?: 整?天(?P<days_half>半)?(?![前后以之]|气|使|天|到晚|.遍) | 日(?=[内整之以]|期限|(?<=延.日)|(?<=延[期长].日)|(?<=宽限.日)) )
+  | (?:(?<![第月这后前])|(?<=[推延往提][后前])) (?P<days>{_N}) (?: 整?天(?P<days_half>半)?(?![前后以之]|气|使|天|到晚|.遍) | 日(?=[内整]|[之以]内|期限) )
+  | (?:(?<=[延迟])|(?<=延[期长])|(?<=宽限|提前|推后)) (?P<more_days>{_N})日(?![之以]?前)
   | (?<![第]) (?P<weeks>{_N})个?(?:周|星期|礼拜)(?![一二三四五六日天前后])
   | (?P<months>{_N})个月(?!前|后|底)
 """
@@ -90,6 +91,8 @@ def length(found: re.Match[str]) -> Length | None:
             if count is None
             else Length(round(count * _DAY) + (_HALF_DAY if group["days_half"] else 0), round(count))
         )
+    if group["more_days"]:
+        return Length(days=small(group["more_days"]))
     if group["weeks"]:
         return Length(days=7 * int(parse(group["weeks"]) or 0))
     return Length(days=30 * int(parse(group["months"]) or 0))

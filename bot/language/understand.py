@@ -46,6 +46,7 @@ from bot.language.names import Directory
 from bot.language.normalise import as_meant, as_restarted, clean, without_pictures
 from bot.language.numbers import mark_numbers
 from bot.language.offering import guesses, picked, taken
+from bot.language.phrase import phrase
 from bot.language.plain_answers import is_for_an_outsider, nods, plainly, several, wants_time
 from bot.language.resolving import without_outcome
 from bot.language.said import Said, reading
@@ -61,6 +62,8 @@ from bot.language.which import facts_of, likely
 
 REFRAIN, REFRAINS = 20, 2_000
 """So many characters may be said by many alike, and so many readings of them are remembered."""
+
+_CALLS_UPON = phrase(r"@(\w{2,4})\s[^我@]*(?:你|自己|记得)")
 
 Position = tuple[object, ...]
 
@@ -143,7 +146,7 @@ class Reader:
         done = settled(plain)
         if done is not None:
             return Understanding((done,))
-        if forwarded(plain):
+        if forwarded(plain) or self._is_for_a_colleague(text):
             return Understanding((Reading(Intent.OTHER),))
         whole = self._marked(plain, speaker, at, marks)
         studied = of_material(_in_its_mood(whole, whole.text, [])) if names_material(plain) else None
@@ -158,6 +161,11 @@ class Reader:
             readings = judged(_in_its_mood(whole, with_their_branch(text, whole), whole.questions), weights)
             found += going_on(readings, found, whole.questions)
         return _found(with_notice(found, whole.words) or [self._small_talk(whole)], whole)
+
+    def _is_for_a_colleague(self, text: str) -> bool:
+        """@高翔 到了自己签"""
+        called = _CALLS_UPON.match(text)
+        return called is not None and self._people.is_name(called[1])
 
     def _without_outcome(
         self, text: str, speaker: Person, at: datetime, marks: Marks
@@ -227,6 +235,8 @@ class Reader:
         alone = self.read(text, speaker, at)
         said = self.marked(text, speaker, at)
         how = plainly(settles(text, said, alone, waiting), said, waiting)
+        if how is Settles.NEW and waiting.fills and alone.asked is not None:
+            how = Settles.ANSWER  # any words were asked for, and these are no whole matter
         if how in (Settles.ASIDE, Settles.CONFIRM) and only_new_values(whole, waiting):
             how = Settles.AMEND
         if (how is Settles.ANSWER and _says_it_again(said, alone, waiting)) or is_another_meeting(

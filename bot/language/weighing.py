@@ -64,6 +64,9 @@ class Table:
         likely = self.weighed(words, facts)
         return max(likely, key=lambda answer: likely[answer])
 
+    def knows(self, word: str) -> bool:
+        return self._row(word) != 0
+
     def _sum(self, features: Sequence[str]) -> list[int]:
         lanes = sum(map(self._row, features), self._nothing).to_bytes(4 * len(self.answers), "little")
         return [one - ZERO for one in memoryview(lanes).cast("I")]
