@@ -30,6 +30,9 @@ from bot.language.normalise import clean
 from bot.language.understand import Reader
 from bot.standards import shipped_standard
 
+OUR_OWN = frozenset({"alone"})
+"""What the reader tells handlers beside the slots of the printed form."""
+
 
 def parse(
     text: Annotated[str, typer.Argument(help="要读的话；以 - 开头时前面加 --")] = "",
@@ -126,7 +129,10 @@ def _document(readings: Sequence[Reading], asked: Asked | None) -> Json:
 
 
 def _printed(readings: Sequence[Reading]) -> list[Json]:
-    return [{"intent": one.intent.value, "slots": dict(one.slots)} for one in readings]
+    return [
+        {"intent": one.intent.value, "slots": {k: v for k, v in one.slots.items() if k not in OUR_OWN}}
+        for one in readings
+    ]
 
 
 def _speaker(people: Roster, name: str) -> Person:

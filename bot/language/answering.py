@@ -4,20 +4,24 @@ import re
 from collections.abc import Callable, Sequence
 from dataclasses import replace
 
+from bot.language.card_changes import complete
 from bot.language.choosing import chosen
 from bot.language.days import Tense
 from bot.language.filling import filled
 from bot.language.intents import NONE_OF_THESE, Intent, Reading, Settled, Waiting
-from bot.language.items import as_items, numbered
-from bot.language.marks import BRANCH, DAY, NUMBER
+from bot.language.items import as_days, as_items, numbered
+from bot.language.marks import BRANCH, DAY, NAME, NUMBER
 from bot.language.new_values import what_is_new
 from bot.language.phrase import phrase
 from bot.language.said import Said
 
-_ALL = phrase("(?:^|[，。 ]|其实)(?:[两三四][个条场次位样项人]|[他她]?[俩仨])人?[都全](?!不[是对]|没)")
+_ALL = phrase(
+    "(?:^|[，。 ]|其实)(?:[两三四][个条场次位样项人]|[他她]?[俩仨])人?(?:[都全]|一[并起块])(?!不[是对]|没)|^都(?:通?过|批|准|签|要)了?吧?。?$"
+)
 _THE_FIRST_TWO = phrase("^前[面头边]?[两俩](?![^，。]*[不没])")
 _SIDE_BY_SIDE = phrase(r"\d[号条日]?[、和跟]第?\d")
 _TURNED_DOWN = phrase("[^，。 ]*(?:不是|还[没不]| 不)[^，。 是]*")
+_NAMES = phrase(f"^{NAME}(?:[、和跟]{NAME})+")
 _MY_GROUP = phrase("[我俺咱](?:们|自己|所?在|的|[这那]个?)*党?小?组")
 
 
@@ -28,6 +32,10 @@ def meant(text: str, said: Said, waiting: Waiting, marked: Callable[[str], Said]
     if alike or (labels and waiting.name_into):
         if _THE_FIRST_TWO.search(said.words):
             return [0, 1]
+        if len(named := [at for at, one in enumerate(labels) if one.words in said.words]) > 1 and said.has(
+            _NAMES
+        ):
+            return named
         if _ALL.search(said.words):
             return list(range(len(labels)))
     fitting = _by_value(what_is_new(said.part(_TURNED_DOWN.sub("", said.text)), {}), labels) if alike else []
@@ -49,14 +57,18 @@ def _by_value(said: Said, labels: Sequence[Said]) -> list[int]:
 def _values(said: Said) -> set[tuple[str, object]]:
     """Days, problems, branches and groups, however they are called."""
     return {
-        *(("day", day.on(said.today, tense, said.calendar)) for day in said.values(DAY) for tense in Tense),
+        *(
+            ("day", day.on(said.today, tense, said.calendar))
+            for day in as_days(said).values(DAY)
+            for tense in Tense
+        ),
         *(("item", number) for number in numbered(as_items(said))),
         *(("branch", name) for name in said.with_departments().values(BRANCH)),
         *(("group", group) for group in [said.group()] if group),
     }
 
 
-_IN_PASSING = ("lecturer", "chair", "leave", "minutes", "days", "period")
+_IN_PASSING = ("lecturer", "chair", "leave", "group", "minutes", "days", "period")
 
 
 def with_the_rest(said: Said, waiting: Waiting, settled: Settled) -> Settled:
@@ -68,7 +80,12 @@ def with_the_rest(said: Said, waiting: Waiting, settled: Settled) -> Settled:
     more = {
         slot: told[slot] for slot in _IN_PASSING if slot in told and now.slots.get(slot) == before.get(slot)
     }
-    return replace(settled, readings=(Reading(now.intent, {**now.slots, **more}),))
+    readings = (Reading(now.intent, {**now.slots, **more}),)
+    return (
+        complete(settled.how, readings, said.branch)
+        if "group" in more
+        else replace(settled, readings=readings)
+    )
 
 
 def together(readings: Sequence[Reading]) -> tuple[Reading, ...]:

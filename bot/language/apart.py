@@ -3,7 +3,7 @@
 import re
 
 from bot.language.branches import ALL
-from bot.language.marks import DAY, LENGTH, NAME
+from bot.language.marks import DAY, LENGTH, NAME, PERIOD
 from bot.language.phrase import phrase
 from bot.language.said import Said
 
@@ -14,7 +14,7 @@ _AND = "(?:[、，和跟与及加暨 ]|还有|以及)+"
 
 def each(said: Said, mark: str) -> list[Said]:
     """One part of the message for each, the same words otherwise."""
-    between = f"(?:{_AND})?" if mark == NAME else _AND
+    between = f"(?:{_AND})?" if mark in (NAME, PERIOD) else _AND
     found = re.search(f"{mark}(?:{between}{mark})+", said.text)
     if found is None:
         return [said]

@@ -25,7 +25,7 @@ from bot.language.topics import take_topic
 _VALUE = f"{DAY}|{PART}|{TIME}|{LENGTH}|{NUMBER}[分星]|[A-E]\\d\\d|一般|较重|严重"
 _ONLY_VALUES = phrase(f"(?:{_VALUE}|[，。 给打定就那是吧哈算按]|直接|开始|指标|还是|太[长短紧])++")
 _ALL_OF_THEM = phrase(
-    f"(?:都|一起)(?:改|挪|推|换|定?在|写|是{DAY})|{NUMBER}[个场条]?会?的?(?:地点|日期|时间)?都[是改写]|均[为于是]"
+    f"(?:都|一起)(?:改|挪|推|换|定?在|写|是{DAY})|{NUMBER}[个场条]?会?的?(?:地点|日期|时间)?都[是改写]|均[为于是改更]"
 )
 
 
@@ -63,6 +63,16 @@ def only_new_values(said: Said, waiting: Waiting) -> bool:
     ):
         return False
     return with_changes(Settles.AMEND, replace(said, questions=[]), waiting).readings != waiting.readings
+
+
+_BUT = phrase("[，。 ](?:不过|但是?|只是|就是再?[添加改]|[啊哎诶]?等[等下])")
+
+
+def yes_but(said: Said, waiting: Waiting) -> bool:
+    """都对，不过是周四: what is shown is not yet what is meant."""
+    but = _BUT.search(said.text) if not waiting.question else None
+    rest = replace(said.part(said.text[but.start() :]), questions=[]) if but else None
+    return rest is not None and with_changes(Settles.AMEND, rest, waiting).readings != waiting.readings
 
 
 def _of_each(said: Said, readings: Sequence[Reading]) -> tuple[Reading, ...]:

@@ -69,11 +69,14 @@ def is_another_meeting(said: Said, alone: Understanding, waiting: Waiting) -> bo
     """主题党日定在18号, while a 党课 waits: whole by itself, and none of those on the card."""
     if waiting.question or alone.asked is not None or _CORRECTS.search(said.words):
         return False
+    if _NEXT.match(said.words):
+        return alone.readings[0].intent is waiting.readings[0].intent
     plans = all(one.intent is Intent.PLAN_MEETING for one in (*alone.readings, *waiting.readings))
     events = {one.slots.get("event") for one in waiting.readings}
     return plans and any(one.slots.get("event") not in {None, *events} for one in alone.readings)
 
 
+_NEXT = phrase("下一[个条家]|再[记登来]一[个条]")
 _CORRECTS = phrase("不是|不对|错|改|换")
 
 

@@ -17,11 +17,11 @@ from bot.language.times import Length, Time
 from bot.language.topics import place, take_topic
 
 _TO = phrase(
-    "(?:[挪改移换串]|(?<![借抽])调|推迟|提前|延期|延后|顺延|推后|调整|变更|推|延|[提顺放排定](?=到)|现定[于：]?)(?:期|开"
+    "(?:[挪改移换串]|(?<![借抽])调|推迟|提前|延期|延后|顺延|推后|调整|变更|推|延|[提顺放排定错](?=[到至])|现定[于：]?)(?:期|开"
     f"|个时间)?(?:(?:到|至|为|成|在)了?[^，。；{DAY[1:-1]}]{{0,6}}?|了)?({DAY})"
 )
 _OLD_VALUE = phrase(
-    "(?:[别莫]|不要)[记写算]成?(?:缺席|请假|公务)|(?:不该(?:算|是|记)|不应(?:算|记)|不能?算|不是|并非|而不是|写成了?|登成了?|记成了?|报成了?|错写成|误写?成"
+    "(?:[别莫]|不要)(?:给人家?)?[记写算]成?(?:缺席|请假|公务)|(?:不该(?:算|是|记)|不应(?:算|记)|不能?算|不是|并非|而不是|[写说]成了?|登成了?|记成了?|报成了?|错写成|误写?成"
     f"|误登?为)[^，。；不]{{1,14}}?(?=$|[，。；]|[， ]?(?:而?是|应该?(?:是|为)|改))"
     f"|原来(?:是|写的|登的)?[^，。；]{{1,10}}|(?:由|从)[^，。；]{{1,12}}?(?=改|更正|变更|调|换)"
     f"|(?:{LENGTH}|{NUMBER}|{DAY}|{TIME}) ?(?:→|->|=>)"
@@ -174,7 +174,8 @@ def amend(said: Said) -> Reading | None:
     if "leave" not in slots and new.has(_WAS_ON_LEAVE) and len(named := new.named()) == 1:
         slots = {"leave": [reading(Intent.LEAVE, name=named[0].name, reason=reason(new)).slots]}
     counted = _COUNT_CHANGED.finditer(new.text if slots else said.text)
-    slots = {_COUNTED[found[1]]: int(said.marks.value(found[2])) for found in counted} | slots
+    told = [found for found in counted if "改" in found[0] or _COUNTED[found[1]] not in slots]
+    slots |= {_COUNTED[found[1]]: int(said.marks.value(found[2])) for found in told}
     if not slots and said.minutes() is not None and new.minutes() is None and "人数" not in said.text:
         slots = _length_without_unit(new)
     if not slots:
@@ -197,7 +198,7 @@ def amend(said: Said) -> Reading | None:
         "topic": said.plain(title["t"] or title["plain"])
         if title is not None
         else topic.text
-        if topic and re.search("题|内容", new.text)
+        if topic and re.search("题|内容|讲的", new.text)
         else None,
         "minutes": _new_minutes(new),
         "reason": reason(new) if _REASON_CHANGED.search(said.words) and "leave" not in slots else None,
@@ -207,7 +208,9 @@ def amend(said: Said) -> Reading | None:
     slots = {name: value.isoformat() if isinstance(value, date) else value for name, value in slots.items()}
     return reading(
         Intent.AMEND,
-        event=said.event_code(),
+        event=None
+        if topic and said.event_code() == Event.FRIDAY_STUDY and topic.text.startswith("学习")
+        else said.event_code(),
         date=_record_day(said, to),
         branch=said.branch_name(default=False),
         **(slots | {"group": said.group()} if slots.get("group") is None else slots),

@@ -12,7 +12,7 @@ from bot.language.days import Tense
 from bot.language.findings import fault_instead, severity_of
 from bot.language.inspection import of_all_branches
 from bot.language.intents import Intent, Reading, Slots, Values
-from bot.language.items import as_items, numbered
+from bot.language.items import as_days, as_items, numbered
 from bot.language.leave import when
 from bot.language.marks import BRANCH, DAY, EVENT, NUMBER, PERIOD
 from bot.language.meeting_changes import changed_meeting, united, with_topic
@@ -29,6 +29,7 @@ from bot.language.restating import (
     speaks_of_hours,
 )
 from bot.language.said import Said
+from bot.language.slots import NAMES_ITEMS
 from bot.language.topics import take_topic
 from bot.language.whose_leave import without_messengers
 
@@ -72,6 +73,10 @@ def in_words(said: Said) -> str:
 _SAID_BEFORE = phrase("^我?(?:刚才?|已经|不是|前面)(?:都|就)?(?:说|讲)(?:过|了)+(?:吗|嘛)?[，。 ]*(?=.{2})")
 
 
+_ANOTHER_RECORD = phrase(f"{DAY}(?:开的)?那[次回场条]")
+"""是7号那次: which record is put right."""
+
+
 def filled(said: Said, reading: Reading, wanted: Iterable[str] = ()) -> Reading:
     """The reading with what the message says of it; the same slots where it says nothing that fits.
 
@@ -82,6 +87,8 @@ def filled(said: Said, reading: Reading, wanted: Iterable[str] = ()) -> Reading:
     if reading.intent is Intent.LOG_MEETING:
         return Reading(reading.intent, changed_meeting(said, reading.slots, asked_for))
     if reading.intent is Intent.AMEND:
+        if other := _ANOTHER_RECORD.search(what_is_new(said, reading.slots).text):
+            return Reading(reading.intent, {**reading.slots, **_PAST(said.part(other[0]), {})})
         corrected = amend(said)
         return (
             reading
@@ -126,7 +133,7 @@ def _restated(said: Said, card: Reading) -> Values:
 def _with_items(said: Said, card: Reading) -> Said:
     """是9号，不是8号: problems, unless the card has a day that may be meant and its own number is not said."""
     if "item" not in card.slots:
-        return said
+        return said if card.intent in NAMES_ITEMS else as_days(said)
     of_items = as_items(said)
     has_days = card.intent in (Intent.EXTEND_ITEM, Intent.PLAN_ITEM, Intent.APPROVE)
     return said if has_days and card.slots["item"] not in numbered(of_items) else of_items
@@ -326,6 +333,10 @@ def _like_its_day(said: Said, slots: Slots) -> Values:
     return _day("date", Tense.FUTURE if coming else Tense.PAST)(said, slots)
 
 
+def _day_of_notice(said: Said, slots: Slots) -> Values:
+    return _like_its_day(said, slots) if "date" in slots else {}
+
+
 def _whose_request(said: Said, slots: Slots) -> Values:
     return {} if slots.get("what") in ("leave", "make_up") else _item(said, slots)
 
@@ -364,7 +375,7 @@ _TAKES: Mapping[Intent, tuple[Take, ...]] = {
     Intent.OPEN_INSPECTION: (_scope, _month),
     Intent.EXPORT: (_document, _month),
     Intent.MUTE: (_silence,),
-    Intent.NOTIFY: (new_names.whom, _branch),
+    Intent.NOTIFY: (new_names.whom, _branch, _day_of_notice),
     Intent.LOG_TERM: (_day("date"),),
     Intent.LOG_BALLOTS: (new_names.person,),
     Intent.DRAW_SPOT_CHECK: (_last_number("count", 1),),

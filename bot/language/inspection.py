@@ -131,7 +131,7 @@ def grades(said: Said) -> list[Reading]:
 _INDICATOR = phrase(r"[A-E]\d\d", re.IGNORECASE)
 
 
-_EACH_GRADE = phrase(rf"[，；。、\n]| (?=[A-E]\d\d)|(?<={NUMBER}分)(?!半)", re.IGNORECASE)
+_EACH_GRADE = phrase(rf"[，；。、\n]|(?<!{BRANCH}) (?=[A-E]\d\d)|(?<={NUMBER}分)(?!半)", re.IGNORECASE)
 
 
 def _is_graded(clause: Said) -> bool:
@@ -153,7 +153,7 @@ def _grade(said: Said, whole: Said, note: str) -> Reading | None:
     if found is None:
         return None
     points = said.marks.value(found["n"] or found["m"])
-    if _HALF.search(said.text):
+    if _HALF.match(said.text, found.start("n" if found["n"] else "m")):
         points += 0.5
     branch = said.branch_name(default=False) or whole.branch_name(default=False)
     if branch is None and whole.names_own_branch():

@@ -2,6 +2,7 @@
 
 import re
 
+from bot.domain.activity import Event
 from bot.domain.people import Role
 from bot.language.branches import ALL
 from bot.language.days import Tense
@@ -97,7 +98,7 @@ def calendar(said: Said) -> list[Reading]:
         reading(
             Intent.QUERY_CALENDAR,
             branch=said.branch_name(default=False),
-            event=said.event_code(),
+            event=said.event_code() or (Event.FRIDAY_STUDY.value if "学不学" in said.words else None),
             period=period,
         )
     ]

@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass
 
 from bot.language.intents import WRITES, Intent
-from bot.language.marks import ANY_MARK, DAY, ITEM, NAME, PERIOD, kind_of
+from bot.language.marks import ANY_MARK, DAY, ITEM, LENGTH, NAME, PERIOD, kind_of
 from bot.language.mood import mood
 from bot.language.phrase import phrase
 from bot.language.weighing import shipped
@@ -19,6 +19,8 @@ MOST_SEAMS, LONGEST = 8, 120
 HARDLY, PLAINLY = -0.7, -0.1
 """So much at least must speak for the matter of either side, and so much that somebody was there."""
 _WRITTEN_AT_ONCE = frozenset({Intent.CHECK_IN, Intent.LOG_STUDY})
+_WAS_THERE = phrase(f"[签到来在了过已啦咧完]|参加|打卡|出席|{LENGTH}")
+"""Not 学习我是真想去."""
 LEVELS = (-0.5, -0.25, 0.0, 0.25, 0.5, 0.75, 1.0)
 
 Weigh = Callable[[str], Mapping[Intent, float]]
@@ -108,6 +110,8 @@ def _side(text: str, weigh: Weigh) -> Side | None:
         return None
     weights = weigh(text.rstrip("，。； \n"))
     best = max(weights, key=weights.__getitem__)
+    if best in _WRITTEN_AT_ONCE and not _WAS_THERE.search(text):
+        return None
     least = PLAINLY if best in _WRITTEN_AT_ONCE else HARDLY
     return Side(text, best, weights[best]) if weights[best] > least and best not in _NO_MATTER else None
 

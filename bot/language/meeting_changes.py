@@ -15,6 +15,7 @@ from bot.language.intents import Slots, Values
 from bot.language.marks import DAY, LENGTH, NAME, NUMBER, TIME
 from bot.language.new_values import new_event, new_place, what_is_new
 from bot.language.phrase import phrase
+from bot.language.restating import new_words
 from bot.language.said import Said
 from bot.language.shares import with_shares
 from bot.language.topics import take_topic
@@ -44,6 +45,7 @@ def changed_meeting(said: Said, before: Slots, wanted: Sequence[str]) -> Values:
         slots["event"] = event
     if topic is not None:
         slots["topic"] = with_topic(said, before, topic.text)
+    slots |= new_words(said, "topic") if topic is None else {}
     missing = _missing(said, before, told)
     counts = _counts(said, rest, before, told, wanted, named=bool(missing))
     slots |= missing | counts
@@ -246,7 +248,7 @@ def _by_name(said: Said, before: Slots, told: Values, wanted: Sequence[str]) -> 
 
 
 _MYSELF = phrase("^[就是]*我(?:自己|本人|亲自|来|$)|[是写]我(?!们)")
-_WHY = phrase("理由|原因|事由|(?<!其)[他她](?!们)")
+_WHY = phrase("理由|原因|事由|(?<!其)[他她](?!们)|人家")
 _OF_A_PART = (
     ("chair", phrase("主持")),
     ("recorder", phrase("[记纪]录")),

@@ -34,7 +34,7 @@ _VERBS: Mapping[Intent, str] = {
 _DEEDS = {intent: phrase(verbs) for intent, verbs in _VERBS.items()}
 _NOT = phrase(
     "(?:(?<![能要用可得行])不|(?<![分个特告级])别|(?<!有)没|[莫甭勿未冇无]|差点|谈不上|并非)"
-    "(?:[有用要必需须准许忙就再点能得]|[急忙]着|说|着急|打算|顾得?上|来得及|给我|帮我|申请|提)*$"
+    "(?:[有用要必需须准许忙就再点能得]|(?<=能)算|[急忙]着|说|着急|打算|顾得?上|来得及|给我|帮我|申请|提)*$"
 )
 
 
@@ -55,7 +55,7 @@ _ONES_OWN = frozenset({Intent.CHECK_IN, Intent.LOG_STUDY, Intent.MAKE_UP, Intent
 _SOMEBODY_ELSE_DOES = phrase(
     f"(?:^(?:我家?的?|俺家?)?|[陪给])(?:{KIN})[^，。 我睡完了]{{0,10}}(?:补[课习完上了]|学了|志愿|签到|打卡|报到|开.{{0,4}}会)"
 )
-_WITH_SOMEBODY_ELSE = phrase(f"(?:[跟和找与催]|提醒|通知)(?:一?下|那个?|我家?)?(?:{KIN}|{PARTIES})")
+_WITH_SOMEBODY_ELSE = phrase(f"(?:[跟和找与催]|提醒|通知)(?:一?下|那个?|[我俺]家?)?(?:{KIN}|{PARTIES})")
 _OF_THE_COURT = phrase("审限|举证|执行异议|管辖|承办人|合同|用印|标的|取保|诉讼费|本院认为|工单|等保")
 _DECISIONS = frozenset(
     {Intent.APPROVE, Intent.REFUSE, Intent.OBJECT_ITEM, Intent.EXTEND_ITEM, Intent.RETURN_ITEM}

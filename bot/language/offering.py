@@ -45,7 +45,8 @@ And so clearly another matter than small talk, to be offered where the message m
 ASKING, HARDLY_FOR_US = 0.3, 2.0
 """So much clearer must be what is written where the words ask, and where they seem to be meant for somebody else."""
 LACKING = 0.8
-"""So much clearer what does not even say which problem it is about: it is asked anyway, and better whether it is meant at all."""
+"""So much clearer what speaks of a case and lacks something: it is asked anyway, and better whether it is meant at all."""
+_OF_A_CASE = frozenset({"other business", "parties"})
 _FOR_OTHERS = frozenset({"addressed", "draft", "quoted", "forwarded", "told", "makes sure"})
 _BESIDE = _FOR_OTHERS | {"supposes", "other business", "polite", "not ours", "laughs"}
 """Facts about a message (which.py): nobody who chats is to be pestered."""
@@ -120,7 +121,7 @@ def _needed(said: Said, intent: Intent) -> float:
     needed = WITH_A_CARD if intent in CARDS else AT_ONCE
     if intent is Intent.PLAN_MEETING and not _TO_BE_HELD.search(said.text):
         needed += HARDLY_FOR_US / 2  # 明天学习的事 names a meeting, and plans none
-    if any(question.lacks == "item" for question in said.questions):
+    if any(question.lacks for question in said.questions) and not _OF_A_CASE.isdisjoint(facts_of(said)):
         needed += LACKING
     if _ONLY_NAMED.fullmatch(said.text) or not _FOR_OTHERS.isdisjoint(facts_of(said)):
         return needed + HARDLY_FOR_US
@@ -209,6 +210,8 @@ def _readings(
     for intent in sorted(near, key=lambda one: -spoken_for[one])[:MOST]:
         alone = replace(said, questions=[])
         readings = fill(as_items(alone) if intent in OF_ITEMS else alone, intent)
+        if intent is not likeliest and said.event() and any(one.lacks == "item" for one in alone.questions):
+            continue  # a meeting is named, and no problem
         if readings and not any(_is_lost(question, readings, said) for question in alone.questions):
             yield readings
 

@@ -4,6 +4,7 @@ import re
 
 from bot.language.days import Tense
 from bot.language.intents import Intent, Reading
+from bot.language.marks import DAY, PERIOD
 from bot.language.phrase import phrase
 from bot.language.said import Said, reading
 
@@ -19,7 +20,7 @@ _OWED = phrase(
     "|补学?[^，。？]{0,8}(?:算|确认|齐|补上|补完)[^，。？]{0,6}(?:没|吗|伐|了|不)|有一?次要补|哪次没补"
 )
 _NOT_THERE = phrase(
-    "(?:怎么|为什么|为啥|咋)就?(?:没有?|没记|没登|不见)(?:上|着)?我(?!们)|(?:怎么|咋)[^，。？]{0,4}(?:说|算)我(?:没|缺)|考勤"
+    "(?:怎么|为什么|为啥|咋)就?(?:没有?|没记|没登|不见)(?:上|着)?我(?!们)|(?:怎么|咋)[^，。？]{0,4}(?:说|算)我(?:没|缺)|考勤|我不是也?[在去到来]"
 )
 
 
@@ -35,10 +36,12 @@ def own(said: Said) -> list[Reading]:
     """Which of one's records, and of what time: leave may still be to come, everything else is past."""
     what = "all" if _wants_all(said.words) else own_state(said.words) or _record(said.words)
     coming = what == "leave" and "几" not in said.words
-    asked = said.up_to(_ASKED_FOR.get(what, _ANY_RECORD))
+    asked = said.part(_HANDED_IN.sub("", said.text)).up_to(_ASKED_FOR.get(what, _ANY_RECORD))
     return [reading(Intent.QUERY_OWN, what=what, period=asked.span(Tense.FUTURE if coming else Tense.PAST))]
 
 
+_HANDED_IN = phrase(f"(?:{DAY}|{PERIOD})(?=[递交提]的)|都{DAY}了")
+"""When it was asked for, and how late it is, are not what is asked about."""
 _EVERYTHING = phrase("(?:所有|全部|各种|什么)的?[^，。？]{0,4}记录|啥都")
 
 

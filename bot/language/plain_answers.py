@@ -49,14 +49,18 @@ _WITH_A_TERM = frozenset({Intent.ADD_FINDING, Intent.EXTEND_ITEM, Intent.PLAN_IT
 _TERM = phrase(f"^[^，。]{{0,6}}{DAY}(?:之前|以前|前)|期限[^，。]{{0,4}}{DAY}")
 """24号之前吧, while a problem with its term is on the card."""
 _WILL_FIND_OUT = phrase(
-    "(?:^|[，。 ])(?:你?[稍先]?等我(?![批审验])|[容让]?我[先再得]?去?(?:问问|请示|查查|核实|核对|翻翻|翻一?下|商量|想想|数数)|我先问)"
+    "(?:^|[，。 ])(?:你?[稍先]?等我(?![批审验])|[容让]?我[先再得]?去?(?:问问|请示|查查|核实|核对|翻翻|翻一?下|商量|想想|数数|瞅一?[眼瞅下])|我先问)"
 )
 SHORT = 24
 
 
 def plainly(how: Settles, said: Said, waiting: Waiting) -> Settles:
     """What was weighed, unless the words are plain: 三支部, where it was asked which branch."""
-    if said.words == "确认" and sum(bool(choice.readings) for choice in waiting.choices) == 1:
+    if (
+        said.words != "1"
+        and _YES.fullmatch(said.words)
+        and sum(bool(choice.readings) for choice in waiting.choices) == 1
+    ):
         return Settles.CONFIRM
     if _is_just_the_answer(said, waiting):
         return Settles.ANSWER
@@ -80,7 +84,7 @@ def plainly(how: Settles, said: Said, waiting: Waiting) -> Settles:
         and chosen(said.words, waiting) is not None
     ):
         return Settles.ANSWER
-    if how is Settles.CANCEL and _BOTH.search(said.words):
+    if how in (Settles.CANCEL, Settles.CONFIRM) and _BOTH.search(said.words):
         return Settles.ASIDE
     if not waiting.question and _YES.fullmatch(normalize("NFKC", said.source).lower()):
         return Settles.CONFIRM

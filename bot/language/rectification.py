@@ -133,7 +133,8 @@ def item_action(said: Said, intent: Intent) -> list[Reading]:
     if len(parts) < 2:
         return _done_about(said, [intent])
     alike = next((deeds for deeds in _OF_ONE_HAND if intent in deeds), ())
-    return [one for part in parts for one in _done_about(said.part(part), [*alike, intent])]
+    found = [one for part in parts for one in _done_about(said.part(part), [*alike, intent])]
+    return list({(one.intent, str(one.slots.get("item"))): one for one in found}.values())
 
 
 _OF_ONE_HAND = (

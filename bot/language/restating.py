@@ -3,7 +3,7 @@
 import re
 from datetime import date, timedelta
 
-from bot.language.days import Tense
+from bot.language.days import Day, Tense
 from bot.language.intents import Slots, Values
 from bot.language.marks import DAY, LENGTH, NUMBER
 from bot.language.numbers import CHINESE, mark_numbers, parse
@@ -12,7 +12,7 @@ from bot.language.said import Said
 from bot.language.secrecy import without_numbers
 
 _MORE_OR_LESS = (
-    "(?:(?P<less>[减扣刨][掉去]?|去掉|(?<![至最多])少)|加上?|添|(?<![最顶至不])多)[给来抽算记]?个?"
+    "(?:(?P<less>[减扣刨压降][掉去]?|去掉|(?<![至最多])少)|加上?|添|(?<![最顶至不])多)[给来抽算记]?个?"
 )
 _BY_NUMBER = phrase(f"{_MORE_OR_LESS}(?P<by>{NUMBER}|半(?=分))")
 _BY_LENGTH = phrase(f"{_MORE_OR_LESS}(?P<by>{LENGTH})")
@@ -71,7 +71,7 @@ def speaks_of_hours(said: Said) -> bool:
 
 _BEGINS = phrase(f"({DAY})就?(?:开始|算?起|得?走|出发)|(?:开始|起始)[^，。]{{0,5}}?({DAY})")
 _ENDS = phrase(
-    f"({DAY})(?:才能?|就)?(?:回|为?止|结束)|(?:(?:结束|截止)[^，。]{{0,5}}?|[请延休住待]到)({DAY})"
+    f"({DAY})(?:才能?|就)?(?:回|为?止|结束)|(?:(?:结束|截止)[^，。]{{0,5}}?|[请延休住待，]到)({DAY})"
 )
 
 
@@ -80,12 +80,20 @@ def new_end(said: Said, card: Slots) -> Values:
     ends = {
         slot: str(day)
         for slot, pattern in (("from", _BEGINS), ("to", _ENDS))
-        if (found := pattern.search(said.text)) and (day := said.part(found[0]).glance(Tense.FUTURE))
+        if (found := pattern.search(said.text))
+        and (day := _day_in(said.part(found[0]), card.get("from") if slot == "to" else None))
     }
     if len(ends) != 1 or not {"from", "to"} <= set(card) or re.search(f"{DAY}.?[到至]{DAY}", said.text):
         return {}
     stretch = {"from": card["from"], "to": card["to"], **ends}
     return stretch if stretch["from"] < stretch["to"] else {}
+
+
+def _day_in(said: Said, begins: str | None) -> date | None:
+    """A bare weekday at the end is the first such after the beginning."""
+    day: Day = next(said.values(DAY))
+    bare = begins is not None and day.weekday is not None and day.week is None
+    return day.on(date.fromisoformat(str(begins)) if bare else said.today, Tense.FUTURE, said.calendar)
 
 
 def shifted(said: Said, day: str) -> str | None:
@@ -108,7 +116,7 @@ _CALLED = {
 }
 _REWORDED = {
     slot: phrase(
-        f"(?:{words})(?:[^。；]{{0,10}}?(?:[改换写][成为]|应该?[是为]|请写|：|[， ][是叫])|是)[：，]?(“[^”]+”|[^，。；]{{2,}})"
+        f"(?:{words})(?:[^。；]{{0,10}}?(?:[改换写][成为]|应该?[是为]|请写|写上|：|[， ][是叫])|是)[：，]?(“[^”]+”|[^，。；]{{2,}})"
     )
     for slot, words in _CALLED.items()
 }

@@ -26,7 +26,7 @@ MOST_CHOICES = 6
 """So many buttons a card has."""
 _GROUP = phrase(rf"第?({NUMBER})(?:党?小?组(?!织)|(?={EVENT}))")
 _HOW_LATE = phrase(
-    "(?:迟到?|晚到?|来晚|晚来|早退|早走|提前走)(?:了|个)?$|前$|中途[^，。]{0,4}$|(?:说好|原定|(?:本来|原本)说|[等憋堵]了|耽误[您你])$"
+    "(?:迟到?|晚到?|来晚|晚来|早退|早走|提前走)(?:了|个)?$|前$|中途[^，。]{0,4}$|(?:说好|原定|(?:本来|原本)(?:说|想.)|[等憋堵]了|耽误[您你])$"
 )
 """The length of a lateness, or of what was before or amid, is no length of the session."""
 _CLAUSE = phrase("[^，。；？！\n]+")

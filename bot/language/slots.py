@@ -193,7 +193,7 @@ FILLS: Mapping[Intent, Fill] = {
     Intent.REVOKE: lambda said: [revoking.revoke(said)],
     Intent.LOG_TALK: _by_clause(activities.talk, f"{DAY}(?:.*{NAME}.*[谈聊]|谈的是?{NAME}|[是跟和找与 ]?(?:{NAME}[、和]?)+$)"),
     Intent.LOG_ACTIVITY: lambda said: [one for part in each_dated_length(said) for one in activities.activity(part)],
-    Intent.LOG_DUES: _by_clause(_apart(PERIOD, activities.dues), f"{PERIOD}.*[齐差交]"),
+    Intent.LOG_DUES: _by_clause(_apart(PERIOD, activities.dues), f"{PERIOD}.*[齐差交缴]"),
     Intent.LOG_ROOM: registers.room,
     Intent.LOG_BALLOTS: registers.ballots,
     Intent.LOG_TERM: registers.term_matter,

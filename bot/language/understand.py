@@ -10,8 +10,8 @@ from bot.domain.people import Person, Roster
 from bot.domain.standard import Standard
 from bot.language.answering import meant, together, with_the_rest
 from bot.language.branches import BranchNames
-from bot.language.card_changes import complete, only_new_values, with_changes
-from bot.language.card_matters import changes_it, is_another_meeting, still_wanted
+from bot.language.card_changes import complete, with_changes
+from bot.language.card_matters import changes_it, still_wanted
 from bot.language.carried_over import going_on, with_their_branch
 from bot.language.choosing import offered
 from bot.language.corrections import as_corrected
@@ -46,19 +46,20 @@ from bot.language.names import Directory
 from bot.language.normalise import as_meant, as_restarted, clean, without_pictures
 from bot.language.numbers import mark_numbers
 from bot.language.offering import guesses, picked, taken
+from bot.language.overruling import what_it_is
 from bot.language.phrase import phrase
-from bot.language.plain_answers import is_for_an_outsider, nods, plainly, several, wants_time
+from bot.language.plain_answers import is_for_an_outsider, nods, several
 from bot.language.resolving import without_outcome
 from bot.language.said import Said, reading
 from bot.language.secrecy import must_not_enter
-from bot.language.settling import settles, tells_who_came
+from bot.language.settling import tells_who_came
 from bot.language.subjects import Subjects
 from bot.language.tables import as_sentences
 from bot.language.talk import settled
 from bot.language.taught import Taught
 from bot.language.telling import asks_for_notice, with_notice
 from bot.language.topics import take_topic
-from bot.language.which import facts_of, likely
+from bot.language.which import likely
 
 REFRAIN, REFRAINS = 20, 2_000
 """So many characters may be said by many alike, and so many readings of them are remembered."""
@@ -234,23 +235,11 @@ class Reader:
             return Settled(Settles.ASIDE) if changed.readings == waiting.readings else changed
         alone = self.read(text, speaker, at)
         said = self.marked(text, speaker, at)
-        how = plainly(settles(text, said, alone, waiting), said, waiting)
-        if how is Settles.NEW and waiting.fills and alone.asked is not None:
-            how = Settles.ANSWER  # any words were asked for, and these are no whole matter
-        if how in (Settles.ASIDE, Settles.CONFIRM) and only_new_values(whole, waiting):
-            how = Settles.AMEND
-        if (how is Settles.ANSWER and _says_it_again(said, alone, waiting)) or is_another_meeting(
-            said, alone, waiting
-        ):
-            how = Settles.NEW
+        how = what_it_is(text, said, whole, alone, waiting)
         to_an_offer = picked(text, how, alone, waiting, said.branch)
         if to_an_offer is not None:
             return to_an_offer
-        if how in (Settles.NEW, Settles.ASIDE) and wants_time(said):
-            return Settled(Settles.ASIDE)
-        if how is Settles.NEW or (
-            how is Settles.ASIDE and _only_reads(alone) and "addressed" not in facts_of(said)
-        ):
+        if how is Settles.NEW:
             return Settled(Settles.NEW, alone.readings, alone.asked)
         if how is Settles.CONFIRM:
             return Settled(how, waiting.readings)
@@ -328,27 +317,6 @@ class Reader:
 def weigher(whole: Said) -> Weigh:
     """What speaks for each intent in any part of a message; each part is weighed once."""
     return cache(lambda text: likely(_in_its_mood(whole, text, [])))
-
-
-def _only_reads(alone: Understanding) -> bool:
-    """A question of its own is answered, and what waits goes on waiting."""
-    return alone.asked is None and all(one.intent.value.startswith("query_") for one in alone.readings)
-
-
-def _says_it_again(said: Said, alone: Understanding, waiting: Waiting) -> bool:
-    """今天的学习我看完了，两小时, where it was asked which study was made up for: the whole matter, and more than an answer."""
-    if alone.asked is not None or [one.intent for one in alone.readings] != [
-        one.intent for one in waiting.readings
-    ]:
-        return False
-    answered = with_changes(Settles.ANSWER, replace(said, questions=[]), waiting).readings
-    if any("date" in one.slots for one in waiting.readings) and not said.names_a_day():
-        return False  # on its own it would be of today
-    whole = all(
-        set(before.slots) <= set(now.slots)
-        for before, now in zip(waiting.readings, alone.readings, strict=True)
-    )
-    return whole and answered != alone.readings
 
 
 def _found(readings: Sequence[Reading], whole: Said) -> Understanding:

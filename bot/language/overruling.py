@@ -1,0 +1,60 @@
+"""What a message is to what waits: as it is weighed, unless laying it over the card or reading it alone shows otherwise."""
+
+from dataclasses import replace
+
+from bot.language.card_changes import only_new_values, with_changes, yes_but
+from bot.language.card_matters import is_another_meeting
+from bot.language.intents import WRITES, Settles, Understanding, Waiting
+from bot.language.marks import ANY_MARK
+from bot.language.plain_answers import plainly, wants_time
+from bot.language.said import Said
+from bot.language.settling import settles
+from bot.language.which import facts_of
+
+
+def what_it_is(text: str, said: Said, whole: Said, alone: Understanding, waiting: Waiting) -> Settles:
+    """`whole` is `said` in its mood; `alone` what it would be if nothing waited."""
+    if is_another_meeting(said, alone, waiting):
+        return Settles.NEW
+    how = plainly(settles(text, said, alone, waiting), said, waiting)
+    match how:
+        case Settles.NEW | Settles.ASIDE if wants_time(said):
+            return Settles.ASIDE
+        case Settles.NEW if waiting.fills and not _stands_alone(said, alone):
+            return Settles.ANSWER
+        case Settles.ASIDE | Settles.CONFIRM if only_new_values(whole, waiting):
+            return Settles.AMEND
+        case Settles.CONFIRM if yes_but(said, waiting):
+            return Settles.AMEND
+        case Settles.ANSWER if _says_it_again(said, alone, waiting):
+            return Settles.NEW
+        case Settles.ASIDE if _only_reads(alone) and "addressed" not in facts_of(said):
+            return Settles.NEW
+    return how
+
+
+def _only_reads(alone: Understanding) -> bool:
+    """A question of its own is answered, and what waits goes on waiting."""
+    return alone.asked is None and all(one.intent.value.startswith("query_") for one in alone.readings)
+
+
+def _stands_alone(said: Said, alone: Understanding) -> bool:
+    """Not 要补签到表, where a reason was asked for."""
+    named = ANY_MARK.search(said.text) is not None or len(said.words) < 4
+    return alone.asked is None and (named or all(one.intent not in WRITES for one in alone.readings))
+
+
+def _says_it_again(said: Said, alone: Understanding, waiting: Waiting) -> bool:
+    """今天的学习我看完了，两小时, where it was asked which study was made up for: the whole matter, and more than an answer."""
+    if alone.asked is not None or [one.intent for one in alone.readings] != [
+        one.intent for one in waiting.readings
+    ]:
+        return False
+    answered = with_changes(Settles.ANSWER, replace(said, questions=[]), waiting).readings
+    if any("date" in one.slots for one in waiting.readings) and not said.names_a_day():
+        return False  # on its own it would be of today
+    whole = all(
+        set(before.slots) <= set(now.slots)
+        for before, now in zip(waiting.readings, alone.readings, strict=True)
+    )
+    return whole and answered != alone.readings
