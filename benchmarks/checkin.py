@@ -29,6 +29,8 @@ from bot.ground.clock import wall_clock
 from bot.store import Store
 
 BRANCHES, EACH = 100, 30
+SETTLED_S = 20
+"""By then reminders have been planned and standings computed."""
 EVENTS = ("党课", "主题党日", "支部党员大会", "组织生活会", "民主评议", "周五学习", "党建大讲堂", "党小组会")
 
 
@@ -56,8 +58,10 @@ def main() -> None:
         pin(os.getpid(), 1)
         servers.append(start_floor(folder))
         servers.append(start_bot(folder))
+        time.sleep(SETTLED_S)
         for server in servers:
-            print(f"{server.name:6} start {server.started:.2f} s CPU, idle {server.idle_mib:.0f} MiB")
+            idle = f"{server.idle_mib:.0f} MiB, {resident_mib(server.process.pid):.0f} after its first rounds"
+            print(f"{server.name:6} start {server.started:.2f} s CPU, idle {idle}")
         asyncio.run(measure(servers, arguments))
     finally:
         for server in servers:

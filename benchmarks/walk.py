@@ -67,6 +67,7 @@ def roster() -> Roster:
     people = (
         Person("张华", "zhanghua", branch.name, offices=frozenset({Office.SECRETARY})),
         Person("张明", "zhangming", branch.name),
+        Person("李强", "liqiang", branch.name),
     )
     return Roster((branch,), people)
 
@@ -107,7 +108,7 @@ async def walk(folder: Path, *, files: bool) -> None:
         now += timedelta(minutes=31)
         await way.along("一条提醒", built.remind, files=files)
         now += timedelta(hours=23)
-        await say("zhanghua", "签到")
+        await say("liqiang", "签到")  # words are read anew for somebody with another office
         await way.along("签到", lambda: say("zhangming", "签到"), files=files)
     finally:
         await runner.cleanup()

@@ -159,9 +159,8 @@ def _keep(
 
 def _names_others(message: Message, asked: Asked) -> bool:
     """Whether a question says who is meant, or might be: not for a whole group to read."""
-    words = [asked.text, *(choice.label for choice in asked.choices)]
-    others = (person.name for person in message.roster.people if person != message.sender)
-    return any(name in line for name in others for line in words)
+    words = "\n".join([asked.text, *(choice.label for choice in asked.choices)])
+    return any(person.name in words and person != message.sender for person in message.roster.people)
 
 
 # ---------------------------------------------------------------------- the sentences

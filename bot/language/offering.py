@@ -101,12 +101,9 @@ def offer(said: Said, found: Sequence[Reading], spoken_for: Weights) -> None:
 
 def clearness(intent: Intent, spoken_for: Weights) -> float:
     """How much speaks for it, and how much more than for the next."""
-    next_best = max(
-        weight
-        for other, weight in spoken_for.items()
-        if other is not intent and {intent, other} != _TAKING_PART
-    )
-    return 2 * spoken_for[intent] - next_best
+    same = _TAKING_PART if intent in _TAKING_PART else {intent}
+    next_best = max(weight for other, weight in spoken_for.items() if other not in same)
+    return 2 * max(spoken_for[one] for one in same if one in spoken_for) - next_best
 
 
 def shall_i(reading: Reading) -> str:
@@ -210,8 +207,8 @@ def _readings(
     for intent in sorted(near, key=lambda one: -spoken_for[one])[:MOST]:
         alone = replace(said, questions=[])
         readings = fill(as_items(alone) if intent in OF_ITEMS else alone, intent)
-        if intent is not likeliest and said.event() and any(one.lacks == "item" for one in alone.questions):
-            continue  # a meeting is named, and no problem
+        if intent is not likeliest and intent in OF_ITEMS and _ONLY_NAMED.fullmatch(said.text):
+            continue  # 支委会的事 names no problem
         if readings and not any(_is_lost(question, readings, said) for question in alone.questions):
             yield readings
 

@@ -3,8 +3,9 @@
 import importlib.util
 from pathlib import Path
 
-from bot.language.weighing import shipped
+from bot.language.weighing import Table, shipped
 from learning.reader import FACTS, FOLDER, fingerprint
+from learning.tables import Lesson, learnt
 
 MOST = 2_000_000
 
@@ -21,3 +22,13 @@ def test_they_are_small_and_only_who_learns_needs_the_corpora() -> None:
         path.name for path in program.rglob("*.py") if "from learning" in path.read_text(encoding="utf-8")
     ]
     assert learns == ["learn.py"]
+
+
+def test_a_table_gives_back_what_it_was_taught() -> None:
+    taught = [
+        Lesson("", (word, "了"), ("plain",), answer) for word, answer in (("到", "here"), ("假", "away"))
+    ]
+    table = Table(learnt(taught * 2, 0.2, "these"))
+    weights = table.weighed(["假", "\ud800"], ["plain"])
+    assert weights["here"] < 0 < weights["away"]
+    assert (table.knows("到"), table.knows("无")) == (True, False)
