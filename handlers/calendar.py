@@ -33,6 +33,8 @@ def calendar(message: Message, work: Work) -> Reply:
     if period_of(message) is None and (_HOUR.search(message.text) or _ROOM.search(message.text)):
         held = held[:1]  # 几点？哪个会议室？ is of the next one
     lines = [f"{wording.line_of(meeting)}{_to_read(message, work, meeting)}" for meeting in held]
+    if event is not None and held and held[-1].held_on < message.today < last:
+        lines.append(f"以上已经过去，下一次{EVENT_NAMES[event]}还没有安排。")
     lines += _free(message, first, last) if event in (None, Event.FRIDAY_STUDY) else []
     if any(working_days.is_provisional(meeting.held_on) for meeting in held):
         lines.append(f"{last.year}年放假安排尚未公布，以上暂按法定节假日推算。")

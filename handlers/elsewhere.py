@@ -71,4 +71,10 @@ def _keeper(message: Message) -> str:
 
 
 def _with_the_rule(message: Message, work: Work, sentence: str) -> Reply:
-    return quoting.quoted(message, work, message.text) or Reply(sentence)
+    """Who asks for a person is told one."""
+    quoted = (
+        None
+        if any(word in message.text for word in ("谁", "哪个", "哪位"))
+        else quoting.quoted(message, work, message.text)
+    )
+    return quoted or Reply(sentence)

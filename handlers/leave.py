@@ -8,7 +8,8 @@ from bot.affairs.leave_requests import Request
 from bot.affairs.plans import planned_days
 from bot.chat import Reply
 from bot.conversation.completing import made_before
-from bot.conversation.router import Audience, Message, Question, Router
+from bot.conversation.leave_again import REPLACES
+from bot.conversation.router import Audience, Message, Proposal, Question, Router
 from bot.conversation.slots import day_of, event_of
 from bot.domain.activity import Event, Leave, Reason
 from bot.domain.people import Person
@@ -31,10 +32,13 @@ def _days(message: Message, work: Work) -> list[date]:
 
 
 @routes.on(Intent.LEAVE, title="请假", examples=("明天的学习我请个假，要开庭",), knows=_days)
-def ask_for_leave(message: Message, work: Work) -> Reply:
-    before, wanted = made_before(message, work), _leave(message)
-    if before is not None and before.leave is not None:
-        request = leave.change(work, message.house, message.sender, before.leave, wanted, message.at)
+def ask_for_leave(message: Message, work: Work) -> Reply | Proposal:
+    before, wanted = _replaced(message, work), _leave(message)
+    if before is not None and REPLACES in message.slots and not message.confirmed:
+        facts = (("原来", wording.leave(before)), ("改到", f"{wording.day(wanted.end)}止"))
+        return Proposal("更改请假", facts, message.slots, "改后要重新批准。", correctable=False)
+    if before is not None:
+        request = leave.change(work, message.house, message.sender, before, wanted, message.at)
     else:
         request = leave.ask(work, message.house, message.sender, wanted, message.at)
     if request.approver is None:
@@ -74,6 +78,14 @@ def hurry(message: Message, work: Work) -> Reply:
 
 
 # ---------------------------------------------------------------------- reading the slots
+
+
+def _replaced(message: Message, work: Work) -> Leave | None:
+    if REPLACES in message.slots:
+        standing = leave.standing(work, message.sender, message.today, message.today + leave.AHEAD)
+        return next((one for one in standing if one.id == message.slots[REPLACES]), None)
+    before = made_before(message, work)
+    return before.leave if before is not None else None
 
 
 def _leave(message: Message) -> Leave:

@@ -67,11 +67,11 @@ def revoke(message: Message, work: Work) -> Reply | Proposal:
     entry = work.own.last(message.sender.account, since)
     case = problems.last_step(work, message.sender, since)
     names_one = bool(message.slots.keys() - {SAID}) or _names(message, entry)
-    may_be = entry is None or entry.mark is not None  # 撤了，我去了: the leave, never the check-in
-    asked = _standing_leave(message, work, day_of(message)) if may_be and of_leave(message.said) else None
-    if asked is not None:
-        leave.withdraw(work, message.sender, asked)
-        return Reply(f"已撤回：{wording.leave(asked)}。")
+    # 撤了，我去了: the leave, never the check-in; but of a meeting that he logged, the leave is another's
+    may_be = entry is None or entry.mark is not None or (entry.activity is None and entry.leave is None)
+    can_come = may_be and of_leave(message.said) and _standing_leave(message, work, None) is not None
+    if can_come or (_ONES_LEAVE.search(message.said) and entry is not None and entry.leave is None):
+        return _leave_alone(message, work)
     another = _named_another(message, entry, case)
     if another:
         return Reply(another)
@@ -93,6 +93,20 @@ def revoke(message: Message, work: Work) -> Reply | Proposal:
         return other
     taken_back = records.take_back(work, message.sender, message.at, event=event, on=on)
     return Reply(f"已撤销：{described(taken_back)}。")
+
+
+_ONES_LEAVE = re.compile(
+    "(?:撤[回销掉]?|取消)[^，。]{0,12}假(?:$|[，。吧])|假(?:条|给我|帮我|就)*(?:撤|取消|不用?请)|销假"
+)
+
+
+def _leave_alone(message: Message, work: Work) -> Reply:
+    """Who names a leave loses nothing else."""
+    asked = _standing_leave(message, work, day_of(message))
+    if asked is None:
+        return Reply("没有找到您可以撤回的请假，什么也没有撤销。")
+    leave.withdraw(work, message.sender, asked)
+    return Reply(f"已撤回：{wording.leave(asked)}。")
 
 
 def _standing_leave(message: Message, work: Work, on: date | None) -> Leave | None:

@@ -17,7 +17,7 @@ from bot.conversation.useful import useful_now
 from bot.domain.activity import COUNTED, THERE, Activity, due_people
 from bot.language.following import OF_WHAT
 from bot.language.intents import NONE_OF_THESE, Intent
-from bot.language.mood import denies, forwarded, supposes
+from bot.language.mood import Mood, denies, forwarded, mood, supposes
 from bot.language.study import praises
 from bot.language.talk import is_polite
 from bot.store.work import Work
@@ -55,6 +55,8 @@ def small_talk(message: Message, work: Work) -> Reply | Proposal:
     if why_not:
         return Reply(why_not)
     not_understood(work, message.house, message.sender, message.text, message.at)
+    if mood(message.text)[0] is Mood.QUESTION and len(message.text) > REFUSAL and not message.address.chat:
+        return Reply(f"这个我不知道，可以问{whom.to_ask(message)}。")
     examples = "".join(f"“{hint.says}”" for hint in useful_now(message, work))
     return Reply(f"没有听懂，您说的没有登记。可以这样说：{examples}；或回复“帮助”。")
 
@@ -222,6 +224,7 @@ _ANSWERS: dict[str, Callable[[Message, Work], Reply | Proposal]] = {
     "wrong": _ask_what,
     "can come": _no_leave_needed,
     "left open": _leave_open,
+    "restore": _nothing_more("撤销了的不能直接恢复，请把那件事再说一遍，我重新登记。"),
     "more rest": _nothing_more("刚才问的，登记的就是这些。"),
     "more detail": _nothing_more("刚才问的，登记的就是这些，没有更详细的了。"),
     "more what": _nothing_more(OF_WHAT),

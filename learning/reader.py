@@ -13,7 +13,7 @@ from pathlib import Path
 
 from bot.ground.almanac import load_calendar
 from bot.language import gists, matters, reasons, tallying, weighing, which
-from bot.language.intents import Intent, Reading, Slots
+from bot.language.intents import WRITES, Intent, Reading, Slots
 from bot.language.said import Said
 from bot.language.tallying import AWAY, NOTHING, ROLES, Tally
 from bot.language.topics import take_topic
@@ -41,6 +41,8 @@ FAINT = {"intents": 0.06, "gists": 0.08}
 FOLDER = Path(weighing.__file__).with_name("weights")
 PROMISED, SURELY = ("dialogs", "buttons", "everyday"), 4
 """What the bot itself tells people to say, and what all say every day, counts so much more."""
+UNSIFTED = ("-8", "-9")
+"""Nobody has looked for gists in the questions of these corpora, so they do not teach that there are none."""
 FEW = 15
 """An intent with fewer examples is left to the grammar."""
 
@@ -104,7 +106,8 @@ def _of_intent(corpus: str, said: Said, intent: Intent) -> Lesson:
 def _taught_by(corpus: str, line: Line) -> Iterator[tuple[str, Lesson]]:
     said = reader().whole(line.text, line.speaker, line.at)
     yield from _taught(corpus, said, line.readings)
-    yield from _without_gist(corpus, said, line.text)
+    if not corpus.endswith(UNSIFTED) or {one.intent for one in line.readings} <= WRITES - {Intent.NOTIFY}:
+        yield from _without_gist(corpus, said, line.text)
 
 
 def _without_gist(corpus: str, said: Said, text: str) -> Iterator[tuple[str, Lesson]]:

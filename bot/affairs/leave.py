@@ -1,5 +1,6 @@
 """请假: asked for by the member, decided by the group leader, the secretary or the deputy [members 6]."""
 
+from calendar import FRIDAY
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, datetime, timedelta
@@ -37,6 +38,7 @@ def ask(work: Work, house: House, by: Person, leave: Leave, at: datetime) -> Req
     person = roster.person(leave.account)
     if person is None or person.branch != by.branch:
         raise NotFound(member_of_branch(person.name if person is not None else leave.account))
+    leave = _where_it_is_held(work, person, leave)
     for known in work.studies.leaves(person.account, leave.start, leave.end):
         if known.state != "refused" and (known.start, known.end, known.event) == (
             leave.start,
@@ -63,6 +65,17 @@ def ask(work: Work, house: House, by: Person, leave: Leave, at: datetime) -> Req
     if approver is not None:
         leave_requests.tell(work, request, approver, at)
     return request
+
+
+def _where_it_is_held(work: Work, person: Person, leave: Leave) -> Leave:
+    """这周学习请假 is of the day to which this week's study was moved."""
+    if leave.event is not Event.FRIDAY_STUDY or leave.start != leave.end or leave.start.weekday() != FRIDAY:
+        return leave
+    monday = leave.start - timedelta(days=FRIDAY)
+    held = work.records.find(person.branch, monday, monday + timedelta(days=6), event=leave.event)
+    own = [one for one in held if _is_expected(one, person)]
+    moved = len(own) == 1 and own[0].state is State.PLANNED and own[0].held_on >= work.today
+    return replace(leave, start=own[0].held_on, end=own[0].held_on) if moved else leave
 
 
 def _next_study(house: House, today: date) -> date | None:

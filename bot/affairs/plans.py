@@ -87,7 +87,10 @@ def planned_days(work: Work, branch: str, event: Event, today: date, group: int 
 def agenda(work: Work, house: House, branch: str, first: date, last: date) -> list[Activity]:
     """What a branch has in a time, with the usual study of each Friday, unless that week's was moved."""
     held = work.records.find(branch, first, last)
-    weeks = {one.held_on.isocalendar()[:2] for one in held if one.event is Event.FRIDAY_STUDY}
+    sooner = work.records.find(
+        branch, first - timedelta(days=first.weekday()), first, event=Event.FRIDAY_STUDY
+    )
+    weeks = {one.held_on.isocalendar()[:2] for one in (*sooner, *held) if one.event is Event.FRIDAY_STUDY}
     usual = [
         Activity(branch, Event.FRIDAY_STUDY, on)
         for on in days(first, min(last, first + COMING))

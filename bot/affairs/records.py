@@ -122,4 +122,8 @@ def _is_of(entry: OwnRecord, event: Event | None, on: date | None) -> bool:
     if entry.leave is not None:
         return leave.concerns(entry.leave, event, on)
     activity = entry.activity
-    return activity is None or (event in (None, activity.event) and on in (None, activity.held_on))
+    if activity is not None:
+        return event in (None, activity.event) and on in (None, activity.held_on)
+    day = entry.study.on if entry.study else entry.talk.on if entry.talk else None
+    of_event = event is None or (entry.study is not None and event is Event.FRIDAY_STUDY)
+    return of_event and (on is None or (on == day if day else on <= entry.recorded_at.date()))

@@ -24,7 +24,7 @@ def to_attend(work: Work, house: House, person: Person, at: datetime) -> list[Ac
 
 
 def on_now(work: Work, house: House, person: Person, at: datetime) -> list[Activity]:
-    """What is held at this hour, else the day's study, else what has no hour. Without an id: nobody has written it down."""
+    """What is held at this hour, else the day's study, else what has no hour or has begun and is not logged. Without an id: nobody has written it down."""
     today = at.date()
     held = held_for(work, person, today)
     near = [one for one in held if _is_near(one, at)]
@@ -33,7 +33,7 @@ def on_now(work: Work, house: House, person: Person, at: datetime) -> list[Activ
     if is_study_day(work, house.calendar, person.branch, today):
         known = existing(work, person.branch, Event.FRIDAY_STUDY, today)
         return [known or Activity(person.branch, Event.FRIDAY_STUDY, today, state=State.PLANNED)]
-    return [one for one in held if not one.starts_at]
+    return [one for one in held if not one.starts_at or (one.state is State.PLANNED and _has_begun(one, at))]
 
 
 def held_for(work: Work, person: Person, on: date) -> list[Activity]:

@@ -14,7 +14,7 @@ from bot.language.understand import Reader
 from bot.store.work import Work
 
 _HOW_FAR = re.compile(
-    "(?:交|报|改|换|补|弄|记|登|录|签|过|销|办|整改|处理|落实)(?:上来|上去|上|完|好|掉|号|齐)?了?(?:没有?|冇|冒|吗|么|不)[啊呀呢]?[。？]*$"
+    "(?:交|报|改|换|补|弄|记|登|录|签|过|销|办|整改|处理|落实|启动|开始)(?:上来|上去|上|完|好|掉|号|齐)?了?(?:没有?|冇|冒|吗|么|不)[啊呀呢]?[。？]*$"
     "|(?:怎么样|咋样|咋回事|到哪一?步|什么情况|啥情况)了?[啊呀呢]?[。？]*$"
 )
 _OF_A_PROBLEM = frozenset(
@@ -29,6 +29,8 @@ def without_detour(
     approved = _leave_that_is_granted(message, understanding, reader)
     if approved is not None:
         return approved
+    if _RESTORE.search(said.words):
+        return Understanding((Reading(Intent.OTHER, {"kind": "restore"}),))
     if _is_only_late(understanding, said):
         return Understanding((Reading(Intent.OTHER, {"kind": "late"}),))
     busy = _busy_that_day(message, understanding, said, work)
@@ -43,9 +45,14 @@ def without_detour(
     if reading.intent in _OF_A_PROBLEM and _HOW_FAR.search(said.words):
         where = {"branch": reading.slots["branch"]} if "branch" in reading.slots else {}
         return Understanding((Reading(Intent.QUERY_ITEMS, where),))
+    if reading.intent is Intent.OPEN_INSPECTION and _HOW_FAR.search(said.words):
+        return Understanding((Reading(Intent.QUERY_MISSING, {"branch": "all", "duty": "inspection"}),))
     return Understanding((reading,)) if reading.intent in CARDS else understanding
 
 
+_RESTORE = re.compile(
+    "[撤删]销?错了|恢复[^，。]{0,6}(?:那条|记录|登记)|(?:怎么|咋|为啥)又?把我[^，。]{0,8}[删撤]了"
+)
 _LATE = re.compile(
     "迟到|(?:晚|迟)(?:一?[点会]儿?|[^，。]{1,4}分钟|个把小时)?(?:再)?(?:到(?!不)|来(?!不)|过[来去])"
 )

@@ -15,6 +15,7 @@ from bot.conversation.completing import STUDIES, of_the_last_deed
 from bot.conversation.held_together import of_them_all
 from bot.conversation.just_planned import of_a_plan
 from bot.conversation.just_said import JUST, of_the_last, one_more
+from bot.conversation.leave_again import with_another_end
 from bot.conversation.no_detour import without_detour
 from bot.conversation.of_all_branches import of_all_branches
 from bot.conversation.outcomes import of_a_record
@@ -76,9 +77,9 @@ def _completed(message: Message, understanding: Understanding, work: Work, reade
         return understanding
     said = reader.whole(message.text, message.sender, message.at)
     if understanding.readings:
-        organ = of_all_branches(message, understanding, said)
-        if organ is not None:
-            return organ
+        meant = of_all_branches(message, understanding, said) or with_another_end(message, said, work)
+        if meant is not None:
+            return meant
         understanding = as_file(message, without_detour(message, understanding, said, reader, work), work)
     found = of_problems(message, understanding, said, work)
     if found is not None:

@@ -9,7 +9,7 @@ from bot.language.said import Said
 
 DUTIES: tuple[tuple[str, re.Pattern[str]], ...] = (
     ("signature", phrase("签收")),
-    ("application", phrase("申报|(?:没|未)报(?:星|[一二三四五]星)|报星")),
+    ("application", phrase("申报|(?:没|未)报(?:星|[一二三四五]星)|报星|报了?[一二三四五]星")),
     ("talk", phrase("谈话|谈心|谈过|没谈|谈到")),
     ("dues", phrase("党费")),
     ("volunteering", phrase("志愿")),

@@ -32,7 +32,7 @@ def judged(said: Said, weights: Weights) -> list[Reading]:
         weights = _without(Intent.CHECK_IN, weights)
     if weights[Intent.PLAN_MEETING] >= ENOUGH and _is_over(said):
         weights = _without(Intent.PLAN_MEETING, weights)
-    likeliest = max(weights, key=lambda intent: weights[intent])
+    likeliest = max(weights, key=weights.__getitem__)
     if weights[likeliest] < (PLAINLY if likeliest in _YES_OR_NO else ENOUGH):
         likeliest = Intent.OTHER
     if _is_of_nothing(said, likeliest):

@@ -28,6 +28,7 @@ class MarkKind(IntEnum):
     ITEM = 9
 
 
+_KINDS = tuple(MarkKind)
 _BASE = 0xE000
 _ROOM = 0x200  # marks of one kind in one message; more are left as plain words
 
@@ -38,7 +39,7 @@ def _class(kind: MarkKind) -> str:
 
 
 def kind_of(mark: str) -> MarkKind:
-    return MarkKind((ord(mark) - _BASE) // _ROOM)
+    return _KINDS[(ord(mark) - _BASE) // _ROOM]
 
 
 NAME = _class(MarkKind.NAME)

@@ -178,6 +178,8 @@ _CONFUSIONS: tuple[tuple[str, str], ...] = (
     ("[Qq]3(?!\\d)", "三季度"),
     ("[Qq]4(?!\\d)", "四季度"),
     ("本人(?=主[持讲]|讲|记录|领学)", "我"),
+    ("啵(?=$|[，。？ ])", "吗"),
+    ("除了?(?:已经?)?请[了过]?假的(?:同志|人)?[以之]?外?，?(?:其[他余]的?人?)?(?=[都全]部?[到来])", ""),
     ("原订", "原定"),
     ("何日", "哪天"),
     ("学西", "学习"),
@@ -200,7 +202,9 @@ _TEN_FOR_REAL = phrase(
     "((?:应|英|因|硬|迎)到[ ：]?[二三四五六七八九]?十[一二三四五六七八九])十到(?=[ ：]?[0-9一二两三四五六七八九十廿])"
 )
 """应到十三十到十二: after a whole number 十到 is 实到."""
-_VOICE = phrase("|".join(f"(?P<v{i}>{heard})" for i, (heard, _) in enumerate(_CONFUSIONS)))
+_VOICE = phrase("|".join(heard for heard, _ in _CONFUSIONS))
+_EACH = tuple((phrase(heard), meant) for heard, meant in _CONFUSIONS)
+"""Asked only where one was found: with a group for each, the search takes three times as long."""
 
 
 _NOT_THAT_DAY = phrase(
@@ -220,6 +224,6 @@ def as_meant(text: str, is_name: Callable[[str, int, int], bool]) -> str:
     def replace(found: re.Match[str]) -> str:
         if is_name(text, found.start(), found.end()):
             return found[0]
-        return _CONFUSIONS[int(str(found.lastgroup)[1:])][1]
+        return next(meant for heard, meant in _EACH if heard.match(found.string, found.start()))
 
     return _VOICE.sub(replace, _TEN_FOR_REAL.sub(r"\1实到", text))

@@ -72,6 +72,8 @@ _OF_THE_BOT = frozenset({Intent.PRIVACY, Intent.WHOAMI, Intent.HELP})
 
 _TO_BE_HELD = phrase(f"{TIME}|{PART}|召?开|[定搞办上学]|安排|预告|通知|集合|集中")
 _ONLY_NAMED = phrase(".{1,4}的事[儿情]?")
+_OF_A_MEETING = (Intent.LOG_MEETING, Intent.QUERY_TODO, Intent.PLAN_MEETING)
+"""What is most often wanted of one that is only named."""
 _YES_OR_NO = phrase("[吗么？]$|[吧没不]有?[啊呀]?$|是不是|是否|要不要")
 _OF_THE_MATTER = phrase(f"{EVENT}|{ITEM}|{DAY}|假|[登记签报批算]")
 """Any other question beside the matter is a sigh: 哪个庭不忙."""
@@ -92,8 +94,8 @@ def offer(said: Said, found: Sequence[Reading], spoken_for: Weights) -> None:
         if not said.questions and _is_whole(said) and not _for_others(said):
             _ask(said, (), _beside_small_talk(spoken_for), spoken_for)
         return
-    needed = _needed(said, intent) + HARDLY_FOR_US * any(_is_a_pastime(said, one) for one in found)
-    if _is_whole(said) and clearness(intent, spoken_for) < needed:
+    clearly = clearness(intent, spoken_for) - HARDLY_FOR_US * any(_is_a_pastime(said, one) for one in found)
+    if _is_whole(said) and clearly < AT_ONCE + LACKING + HARDLY_FOR_US and clearly < _needed(said, intent):
         _ask(said, found, intent, spoken_for)
     if intent in WRITES and not said.questions and _asks_leave_to(said):
         said.ask(shall_i(found[0]))
@@ -204,11 +206,12 @@ def _readings(
         for one in spoken_for.keys() - _NEVER
         if spoken_for[one] >= least and one not in {r.intent for r in found}
     ]
-    for intent in sorted(near, key=lambda one: -spoken_for[one])[:MOST]:
+    near = sorted(near, key=lambda one: -spoken_for[one])[:MOST]
+    if said.event() is not None and _ONLY_NAMED.fullmatch(said.text):
+        near = [one for one in _OF_A_MEETING if one not in {r.intent for r in found}]
+    for intent in near:
         alone = replace(said, questions=[])
         readings = fill(as_items(alone) if intent in OF_ITEMS else alone, intent)
-        if intent is not likeliest and intent in OF_ITEMS and _ONLY_NAMED.fullmatch(said.text):
-            continue  # 支委会的事 names no problem
         if readings and not any(_is_lost(question, readings, said) for question in alone.questions):
             yield readings
 
@@ -228,7 +231,12 @@ def picked(
     """What is said to an offer; None where nothing was offered, or where it is no answer to it."""
     offers = [choice for choice in waiting.choices if choice.readings]
     undoes = next((choice for choice in offers if choice.readings[0].intent is Intent.REVOKE), None)
-    if undoes is not None and alone.readings and alone.readings[0].intent is Intent.REVOKE:
+    if (
+        undoes is not None
+        and alone.readings
+        and alone.readings[0].intent is Intent.REVOKE
+        and "都不是" not in text
+    ):
         return taken(undoes, branch)  # 我没让你登记，撤销 is no 都不是
     if not offers or how not in CHANGES:
         return None

@@ -1,10 +1,12 @@
 """那天, 参加了, 我去不了: words whose day and meeting were named before, by the bot or by who speaks."""
 
 import re
+from datetime import date
 
 from bot.domain.activity import EVENT_NAMES, Event
+from bot.language.days import Tense
 from bot.language.intents import Intent, Understanding
-from bot.language.marks import DAY, EVENT, PART, PERIOD
+from bot.language.marks import DAY, EVENT, NAME, PART, PERIOD
 from bot.language.phrase import phrase
 from bot.language.said import Said
 
@@ -98,3 +100,14 @@ def another(said: Said, kind: Event) -> str:
     return (
         f"{said.marks.plain(found['before'])}{EVENT_NAMES[kind]}{said.marks.plain(said.text[found.end() :])}"
     )
+
+
+_ANOTHER_END = phrase(
+    f"假(?:期|条)?[^，。]{{0,3}}(?:缩短|延长|[续延]|请(?=到{DAY}就))[到至]({DAY})|续假[到至]({DAY})"
+)
+
+
+def new_last_day(said: Said) -> date | None:
+    """Of one's own leave."""
+    found = _ANOTHER_END.search(said.text) if said.first(NAME) is None and not said.asks else None
+    return said.part(found[0]).glance(Tense.FUTURE) if found else None

@@ -96,17 +96,16 @@ class Reader:
         known = self._refrains.get(position)
         if known is not None:
             return known
-        anywhere = self._anywhere(text, speaker, at)
+        anywhere, marks = self._anywhere(text, speaker, at), Marks()
         known = self._refrains.get(anywhere)
-        if known is None:
-            marks = Marks()
+        if known is None or self._names_any(text, speaker, at):
             known = self._taught.instead(self._read(text, speaker, at, marks), text, speaker, at)
             if len(text) > REFRAIN or marks.has(MarkKind.NAME) or speaker.name in str(known):
                 return known
         if len(self._refrains) >= REFRAINS:
             self._refrains.clear()
         self._refrains[position] = known
-        if anywhere and speaker.branch not in str(known):
+        if anywhere and not marks.has(MarkKind.BRANCH) and speaker.branch not in str(known):
             self._refrains[anywhere] = known
         return known
 
@@ -116,14 +115,16 @@ class Reader:
         return refined(self.whole(text, speaker, at), read) if may_have_one(text, read) else read
 
     def _anywhere(self, text: str, speaker: Person, at: datetime) -> Position:
-        """Everything that words take their meaning from where they are about no branch; nothing where they may be."""
-        branch, marks = self._roster.branch(speaker.branch), Marks()
-        if len(text) > REFRAIN or branch is None:
-            return ()
-        self._marked(clean(text), speaker, at, marks)
-        if marks.has(MarkKind.NAME) or marks.has(MarkKind.BRANCH):
-            return ()
-        return text, at.date(), branch.groups, speaker.group, speaker.roles, speaker.offices
+        """Everything that words take their meaning from where they are about no branch."""
+        branch = self._roster.branch(speaker.branch)
+        return (
+            (text, at.date(), branch.groups, speaker.group, speaker.roles, speaker.offices) if branch else ()
+        )
+
+    def _names_any(self, text: str, speaker: Person, at: datetime) -> bool:
+        """What names nobody in one branch may do so in another."""
+        marks = self.marked(text, speaker, at).marks
+        return marks.has(MarkKind.NAME) or marks.has(MarkKind.BRANCH)
 
     def remembers(self, said_by_many: Position) -> bool:
         """Whether the same was read of somebody `alike`, and is read no more."""

@@ -10,6 +10,7 @@ from functools import lru_cache
 from importlib.resources import files
 from itertools import accumulate
 from math import sqrt
+from string import ascii_lowercase, ascii_uppercase
 
 from bot.language.marks import ANY_MARK, MarkKind, kind_of
 from bot.language.phrase import phrase
@@ -19,10 +20,12 @@ STEP = 0.05
 """A weight is a whole number of these."""
 ZERO = 1 << 24
 """What stands for nothing in a sum, so that no answer borrows from its neighbour."""
-REMEMBERED = 3_000
+REMEMBERED = 12_000
 """So many features of a table are at hand; the others are looked up."""
 _LETTERS = dict(zip(MarkKind, "NBEDPQTLMI", strict=True))
 
+
+_PLAIN = str.maketrans(f"{ascii_uppercase}\n", f"{ascii_lowercase}/")
 
 Noticed = tuple[list[str], list[str]]
 """Words and facts, as a table weighs them."""
@@ -56,7 +59,7 @@ class Table:
         of_facts = self._sum([f" {fact}" for fact in facts])
         share, each = STEP / sqrt(len(words) or 1), STEP * self.fact
         return [
-            bias + share * word + each * fact
+            bias + share * (word - ZERO) + each * (fact - ZERO)
             for bias, word, fact in zip(self.bias, of_words, of_facts, strict=True)
         ]
 
@@ -69,7 +72,7 @@ class Table:
 
     def _sum(self, features: Sequence[str]) -> list[int]:
         lanes = sum(map(self._row, features), self._nothing).to_bytes(4 * len(self.answers), "little")
-        return [one - ZERO for one in memoryview(lanes).cast("I")]
+        return memoryview(lanes).cast("I").tolist()
 
     def _looked_up(self, feature: str) -> int:
         """The weights of all answers in one long number, so that one addition adds them all."""
@@ -107,13 +110,13 @@ def shown(said: Said) -> str:
         kind, value = kind_of(mark[0]), said.marks.value(mark[0])
         return "O" if kind is MarkKind.EVENT and value.event is None else _LETTERS[kind]
 
-    text = "".join(one.lower() if one.isascii() else one for one in said.text)
-    return ANY_MARK.sub(letter, text.replace("\n", "/"))
+    text = said.text.translate(_PLAIN)
+    return ANY_MARK.sub(letter, text)
 
 
 def pieces(text: str, longest: int) -> list[str]:
     """Every few characters that stand side by side, once each."""
-    found = (text[at : at + size] for size in range(1, longest + 1) for at in range(len(text) - size + 1))
+    found = [text[at : at + size] for size in range(1, longest + 1) for at in range(len(text) - size + 1)]
     return list(dict.fromkeys(found))
 
 

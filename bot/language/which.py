@@ -11,7 +11,7 @@ from math import sqrt
 from bot.language.branches import ALL, OWN
 from bot.language.days import Tense
 from bot.language.intents import Intent
-from bot.language.marks import ANY_MARK, BRANCH, NAME, kind_of
+from bot.language.marks import ANY_MARK, BRANCH, NAME, MarkKind, kind_of
 from bot.language.mood import denies, forwarded, held_back, of_other_business, supposes, told_to_somebody
 from bot.language.not_done import KIN, PARTIES
 from bot.language.phrase import phrase
@@ -67,7 +67,7 @@ def facts_of(said: Said) -> Iterator[str]:
     if told_to_somebody(said.text):
         yield "told"
     yield from _named(said)
-    for tense in Tense:
+    for tense in Tense if said.marks.has(MarkKind.DAY) else ():
         if (day := said.glance(tense)) is not None:
             yield f"{tense.value} {(day > said.today) - (day < said.today)}"
     yield f"length {min(6, int(sqrt(len(said.words))) // 2)}"
@@ -76,14 +76,12 @@ def facts_of(said: Said) -> Iterator[str]:
 
 def _named(said: Said) -> Iterator[str]:
     kinds = [kind_of(mark) for mark in ANY_MARK.findall(said.text)]
-    for kind in set(kinds):
+    for kind in dict.fromkeys(kinds):
         yield f"{'many' if kinds.count(kind) > 1 else 'one'} {kind.name}"
-    if (event := said.event_code()) is not None:
-        yield event
-    if said.outside():
-        yield "not ours"
-    branch = said.first(BRANCH)
+    if MarkKind.EVENT in kinds:
+        yield said.event_code() or "not ours"
+    branch = said.first(BRANCH) if MarkKind.BRANCH in kinds else None
     if branch not in (None, OWN, said.speaker.branch):
         yield "all branches" if branch == ALL else "another branch"
-    if any(name.person is said.speaker for name in said.values(NAME)):
+    if MarkKind.NAME in kinds and any(name.person is said.speaker for name in said.values(NAME)):
         yield "own name"
