@@ -8,6 +8,7 @@ from typing import Any
 from bot import wording
 from bot.affairs import meetings
 from bot.chat import Reply
+from bot.conversation import whom
 from bot.conversation.just_said import JUST
 from bot.conversation.known_leave import with_known_leave
 from bot.conversation.own_record import last_meeting, last_own
@@ -29,6 +30,12 @@ RECENT = timedelta(days=60)
 @routes.on(Intent.AMEND, title="更正记录", examples=("支委会应到改成6",), audience=Audience.BRANCH)
 def amend(message: Message, work: Work) -> Reply | Proposal:
     other = _something_else(message, work)
+    if (
+        "志愿服务" in message.text
+        and "志愿服务" not in other
+        and not {"event", "record", "topic"} & set(message.slots)
+    ):
+        return Reply(f"早先登记的志愿服务不能在这里改，什么也没有改动。请找{whom.office(message)}更正。")
     if other:
         return Reply(_say_it_anew(other))
     record = _meant(message, work)

@@ -37,6 +37,7 @@ _NAMES = {
     "make_up": "没补学的",
     "item": "整改没交的",
 }
+_OUR_GROUP = re.compile("(?:我们?|咱们?|本)党?小?组(?![织长会])|(?<![一二三四五各])组里")
 _OF_PEOPLE = ("check_in", "make_up", "item")
 
 
@@ -72,6 +73,9 @@ def _meant(message: Message, work: Work) -> tuple[str, list[Nudge]]:
     """What is owed, and by whom: as it is said, else what was shown last, else whatever the named person owes."""
     what = str(message.slots.get("what", ""))
     names = message.slots.get("names") or [person.name for person in which_problem.people_named(message)]
+    if not names and message.sender.group and _OUR_GROUP.search(message.said):
+        members = message.roster.members(message.sender.branch, message.today)
+        names = [one.name for one in members if one.group == message.sender.group]
     if what in _NAMES:
         return what, _of(names, _found(message, work, what))
     if "branch" in message.slots and message.sender.roles:  # of another branch no meeting is announced

@@ -19,7 +19,7 @@ from bot.domain.case import Case
 from bot.domain.ledger import Pledge
 from bot.domain.measures.outcome import rounded
 from bot.language.intents import Intent
-from bot.language.referring import of_leave, of_problem
+from bot.language.referring import called_by, of_leave, of_problem
 from bot.store.entry import OwnRecord
 from bot.store.work import Work
 
@@ -27,12 +27,15 @@ routes = Router()
 
 LATEST = 5
 _ONLY_HOURS = re.compile("学[习时]?[^，。]{0,4}(?:还)?(?:差|够|达标|欠)|(?:差|够|欠)[^，。]{0,4}学[习时]")
+_SIGNED_IN = re.compile("^(?:那|我|刚才?|算|给我|到底)*签[上到](?:成功)?了?[吗没啵不么]")
+"""Of today."""
 NEARBY, A_MONTH, AHEAD = timedelta(days=3), timedelta(days=31), timedelta(days=180)
 
 
 @routes.on(Intent.QUERY_OWN, title="我的记录", examples=("我的记录", "我这个月学了几个学时"), reads=True)
 def own_records(message: Message, work: Work) -> Reply:
-    first, last = period_of(message) or (date(message.today.year, 1, 1), message.today)
+    since = message.today if _SIGNED_IN.search(message.text) else date(message.today.year, 1, 1)
+    first, last = period_of(message) or (since, message.today)
     mine = attended(work, message.house, message.sender, first, last)
     what = message.slots.get("what", "all")
     if what == "all" and _ONLY_HOURS.search(message.text):
@@ -91,6 +94,16 @@ def revoke(message: Message, work: Work) -> Reply | Proposal:
     other = _leave_meant(message, work, on) if entry is None or entry.leave is not None else None
     if other is not None:
         return other
+    called = "" if names_one or message.confirmed else called_by(message.said)
+    if entry is not None and called not in described(entry):
+        remark = f"这是您最近登记的一条，不是“{called}”那条的话请取消。"
+        return Proposal(
+            f"撤销{described(entry)}",
+            (("登记于", wording.day(entry.recorded_at.date())),),
+            {},
+            remark,
+            correctable=False,
+        )
     taken_back = records.take_back(work, message.sender, message.at, event=event, on=on)
     return Reply(f"已撤销：{described(taken_back)}。")
 

@@ -1,7 +1,7 @@
 """我们几分: in at most eight lines, the veto first, what to do next and by when [scoring 28]."""
 
 from collections.abc import Sequence
-from datetime import timedelta
+from datetime import date, timedelta
 from decimal import Decimal
 
 from bot import wording
@@ -52,6 +52,12 @@ def our_standing(message: Message, work: Work) -> Reply:
     # what was published is for everybody to read; what it was made of is not
     if result is not None and not asks_detail and not questions.asks_why(message.text):
         return Reply(_published(result, year, house))
+    if (
+        year < today.year
+        and result is None
+        and not work.records.find(branch, date(year, 1, 1), date(year, 12, 31))
+    ):
+        return Reply(_before_our_time(message, branch, year))
     now = as_read_by(message.sender, year_of(work, house, message.sender, branch, year, today), today)
     # a group conversation reads totals only, whoever asks [privacy 2]
     may_detail = permissions.may_read_detail(message.sender, branch, today)
@@ -73,6 +79,15 @@ def our_standing(message: Message, work: Work) -> Reply:
     if not message.alone:
         return Reply(_beside_others(now))
     return Reply(_lines(_told(message, now)))
+
+
+def _before_our_time(message: Message, name: str, year: int) -> str:
+    """A year without records is not a year without meetings."""
+    permissions.require_reading_total(message.sender, name, message.today)
+    branch = message.roster.branch(name)
+    star = branch.previous_star if branch is not None and year == message.today.year - 1 else None
+    by_roster = f"名册上记的上年星级是{star}星。" if star else ""
+    return f"这里没有{name}{year}年的登记，算不出得分。{by_roster}"
 
 
 def _told(message: Message, now: Standing) -> list[str]:

@@ -1,6 +1,7 @@
 """The pictures of the README, taken of the running demo: `python -m tests.pictures`."""
 
 import socket
+from itertools import product
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
@@ -9,6 +10,12 @@ from playwright.sync_api import Browser, FloatRect, Locator, Page, ViewportSize,
 from tests.demo import CHROMIUM, QUIET, ROOT, demo
 
 PICTURES = ROOT / "docs" / "pictures"
+AT_EVERY_WIDTH = {
+    "stars": "/board%23stars",
+    "inspection": "/board/inspection",
+    "rating": "/board/rating",
+    "import": "/board/import",
+}
 PHONE: ViewportSize = {"width": 360, "height": 640}
 DESK: ViewportSize = {"width": 1280, "height": 760}
 LONG: ViewportSize = {"width": 1280, "height": 1040}
@@ -23,15 +30,8 @@ def main() -> None:
             _take_page(browser, lab, "xulixin", "/board/rating", LONG)
             _take_page(browser, lab, "zhaomingyuan", "/inspecting", PHONE)
             _take_page(browser, lab, "zhangming", "/handbook?q=预备期", PHONE)
-            for width in (360, 768, 1440):
-                _take_page(
-                    browser,
-                    lab,
-                    "xulixin",
-                    "/board%23stars",
-                    {"width": width, "height": 880},
-                    f"stars-{width}",
-                )
+            for (name, path), width in product(AT_EVERY_WIDTH.items(), (360, 768, 1440)):
+                _take_page(browser, lab, "xulixin", path, {"width": width, "height": 880}, f"{name}-{width}")
         browser.close()
 
 

@@ -27,6 +27,7 @@ STUDIES = frozenset({Intent.LOG_STUDY, Intent.MAKE_UP})
 _PUTS_RIGHT = re.compile("不对|不是|错|改[成为到]|应该?是|其实|[，。 ]是|^是")
 _OF_A_QUESTION = re.compile("(?:问|查|要看?)的(?:不)?是|我是(?:想|在)?[问查]")
 """我问的是党小组会: an answer is put right, and no record."""
+_OF_ANOTHER_KIND = re.compile("不是(?:补学|请假|学习)|志愿服务|共建|微党课|谈心|党费")
 _MISSING: Mapping[Intent, tuple[tuple[str, str], ...]] = {
     Intent.LEAVE: (("reason", "请假是什么原因？"),),
     Intent.LOG_STUDY: (("minutes", "学了多长时间？"), ("topic", "学的是什么内容？")),
@@ -44,7 +45,7 @@ def of_the_last_deed(
     unclear = understanding.asked is not None or reading.intent in (Intent.OTHER, Intent.AMEND)
     if not (unclear or more) or said.puts_a_question or len(said.words) > SHORT:
         return None
-    if _OF_A_QUESTION.search(said.words):
+    if _OF_A_QUESTION.search(said.words) or _OF_ANOTHER_KIND.search(said.words):
         return None
     own = work.own.last(message.sender.account, message.at - _how_long(said))
     before = _as_said(own, message) if own is not None else None

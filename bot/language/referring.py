@@ -111,3 +111,13 @@ def new_last_day(said: Said) -> date | None:
     """Of one's own leave."""
     found = _ANOTHER_END.search(said.text) if said.first(NAME) is None and not said.asks else None
     return said.part(found[0]).glance(Tense.FUTURE) if found else None
+
+
+_DESCRIBED = phrase("(?:^|[，。 把])([^，。 把]{2,10}?)的?那[条笔]")
+_THE_LAST = phrase("刚|方才|[上前][面头边一]|最后|我|[登记报发说错]|[撤删]")
+
+
+def called_by(text: str) -> str:
+    """扫雪那条删了: by what a record is called; empty where it is only the last one."""
+    found = _DESCRIBED.search(text)
+    return found[1] if found and not _THE_LAST.search(found[1]) else ""

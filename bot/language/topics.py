@@ -41,7 +41,7 @@ _STUDIED_THERE = phrase(
 )
 """…陈立主持，学习党章，9人全到: what was done at a meeting that has been named before."""
 _AT_THE_END = phrase(
-    f"[到齐来席假了。][，。 ](?:就是|关于)?(?P<t>(?![有没无])[^，。；\n ]{{0,24}}(?:工作|精神|讲话|总结|规划|计划|方案|条例|准则|党章|纪律|建设|事项|问题|{EVENT}))[。 ]*$"
+    f"[到齐来席假了。][，。 ](?:就是|关于)?(?P<t>(?![有没无])(?!.*[讲上开]了{EVENT})[^，。；\n ]{{0,24}}(?:工作|精神|讲话|总结|规划|计划|方案|条例|准则|党章|纪律|建设|事项|问题|{EVENT}))[。 ]*$"
 )
 """5个人都到了，三季度工作: behind who came, in the words of an agenda."""
 _TITLE = phrase("《(?P<t>[^》\n]{1,60})》")

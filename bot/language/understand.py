@@ -42,6 +42,7 @@ from bot.language.mood import (
     mood,
     speaks_of_somebody,
 )
+from bot.language.named_at_all import names_its_subject
 from bot.language.names import Directory
 from bot.language.normalise import as_meant, as_restarted, clean, without_pictures
 from bot.language.numbers import mark_numbers
@@ -112,7 +113,9 @@ class Reader:
     def closely(self, text: str, speaker: Person, at: datetime) -> Understanding:
         """The same, or more exactly what is wanted where the intents have no name for it: what a conversation goes by."""
         read = self.read(text, speaker, at)
-        return refined(self.whole(text, speaker, at), read) if may_have_one(text, read) else read
+        closer = refined(self.whole(text, speaker, at), read) if may_have_one(text, read) else read
+        fitting = (one for one in (closer, read) if names_its_subject(text, one))
+        return next(fitting, Understanding((Reading(Intent.OTHER),)))
 
     def _anywhere(self, text: str, speaker: Person, at: datetime) -> Position:
         """Everything that words take their meaning from where they are about no branch."""
