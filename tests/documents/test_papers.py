@@ -132,6 +132,13 @@ def test_an_application_says_what_was_applied_for(store: Store) -> None:
     assert {"四星", "95.5分"} <= set(page)
 
 
+@pytest.mark.parametrize("name", ["application", "duty_report"])
+def test_a_years_paper_counts_from_january_though_a_quarter_was_chosen(store: Store, name: str) -> None:
+    hold(store, replace(MEETING, held_on=date(2026, 3, 23)))
+    hold(store, MEETING)
+    assert "支委会2次" in text(made(store, name))
+
+
 def test_a_unit_may_replace_a_template(tmp_path: Path) -> None:
     own, house = Document(), replace(HOUSE, templates=tmp_path)
     own.add_paragraph("本院 {{ 年度 }} 年测评")

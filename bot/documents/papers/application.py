@@ -6,7 +6,7 @@ from bot.affairs.house import House
 from bot.affairs.standings import as_read_by, year_of
 from bot.documents.papers.filling import filled
 from bot.documents.papers.minutes import numbered
-from bot.documents.papers.year import problems_found, work_done
+from bot.documents.papers.year import problems_found, since_january, work_done
 from bot.domain.ledger import Application
 from bot.domain.measures.outcome import rounded
 from bot.domain.scoring import Score
@@ -15,6 +15,7 @@ from bot.store.work import Work
 
 
 def make(work: Work, house: House, wanted: Wanted) -> bytes:
+    wanted = since_january(wanted)
     roster = work.people.roster()
     now = as_read_by(
         wanted.by, year_of(work, house, wanted.by, wanted.branch, wanted.year, wanted.as_of), wanted.today

@@ -2,6 +2,8 @@
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from datetime import date
 
 from bot import wording
 from bot.affairs.exports import Wanted
@@ -15,6 +17,11 @@ from bot.store.work import Work
 
 SHOWN = 10
 """So many problems are told one by one."""
+
+
+def since_january(wanted: Wanted) -> Wanted:
+    """A paper that is headed with a year tells of all of it so far, whichever quarter was chosen."""
+    return replace(wanted, first=date(wanted.year, 1, 1))
 
 
 def work_done(work: Work, house: House, wanted: Wanted) -> list[str]:
