@@ -37,5 +37,7 @@ def _save_part(work: Work, before: Roster, listed: Roster) -> Saved:
     people = {person.account.lower(): person for person in (*before.people, *listed.people)}
     saved = work.people.save(Roster(tuple(branches.values()), tuple(people.values())))
     named = {person.account.lower() for person in listed.people}
-    missing = tuple(account for account in people if account not in named)
-    return replace(saved, unchanged=saved.unchanged - len(missing), missing=missing)
+    unnamed = [account for account in people if account not in named]
+    own = {branch.name for branch in listed.branches}
+    missing = tuple(account for account in unnamed if people[account].branch in own)
+    return replace(saved, unchanged=saved.unchanged - len(unnamed), missing=missing)

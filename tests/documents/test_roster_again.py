@@ -42,6 +42,17 @@ def test_one_branchs_roster_comes_back_and_leaves_the_others_as_they_are(house: 
     assert _roster(house).people == (*others, replace(moved, name="王方"))
 
 
+def test_one_branchs_roster_misses_its_own_people_alone(house: House) -> None:
+    known = _roster(house)
+    house.store.run_now(lambda work: work.people.save(Roster(known.branches, (*known.people, MOVED))))
+    file = exported(house, "roster", "--branch", SIXTH)
+    since = Roster(known.branches, (*_roster(house).people, Person("赵磊", "zhaolei", SIXTH)))
+    house.store.run_now(lambda work: work.people.save(since))
+    _, said = house.run("import", "roster", file)
+    assert "赵磊（zhaolei）" in said
+    assert "zhanghua" not in said
+
+
 def test_what_was_changed_on_the_printed_sheet_is_pointed_out(house: House) -> None:
     file = exported(house, "roster")
     assert "不一致" not in house.run("import", "roster", file)[1]
