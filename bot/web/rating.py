@@ -37,6 +37,7 @@ def show(visit: Visit) -> Page:
         {
             "now": now,
             "path": f"/board/rating/{year}",
+            "back": "" if "year" in visit.fields else visit.here,
             "notice_days": house.standard.publishing.notice_working_days,
             "headline": rating_steps.headline(now),
             "lines": [*rating_steps.lines(now), *rating_steps.afterwards(house, now)],
@@ -119,8 +120,9 @@ def _minutes(visit: Visit) -> str:
     return f"机关党委{wording.full_day(held_on)}会议纪要{number}"
 
 
-def _to_year(year: int) -> GoTo:
-    return GoTo(f"/board/rating?year={year}")
+def _to_year(visit: Visit, year: int) -> GoTo:
+    """Who came by the menu has no year in his address: he stays in place only if he is led `back` to the same."""
+    return GoTo(visit.fields.get("back") or f"/board/rating?year={year}")
 
 
 def notice(visit: Visit) -> GoTo:
@@ -135,20 +137,20 @@ def notice(visit: Visit) -> GoTo:
         chosen=visit.fields.getall("chosen", []),
         accept_incomplete=visit.fields.get("incomplete") == "yes",
     )
-    return _to_year(year)
+    return _to_year(visit, year)
 
 
 def settle(visit: Visit) -> GoTo:
     year, _ = _year(visit)
     answer, upheld = written(visit.fields.get("note", "")), visit.fields.get("answer") == "yes"
     ratings.settle(visit.work, visit.person, year, visit.fields.get("branch", ""), answer, upheld=upheld)
-    return _to_year(year)
+    return _to_year(visit, year)
 
 
 def publish(visit: Visit) -> GoTo:
     year, house = _year(visit)
     ratings.publish(visit.work, house, visit.person, year, _minutes(visit), visit.at)
-    return _to_year(year)
+    return _to_year(visit, year)
 
 
 def waive(visit: Visit) -> GoTo:
@@ -159,14 +161,14 @@ def waive(visit: Visit) -> GoTo:
     reason = written(visit.fields.get("reason", ""))
     minutes = f"{_minutes(visit)}{f'：{reason}' if reason else ''}"
     waivers.grant(visit.work, house, visit.person, Waiver(branch, year, indicator, minutes))
-    return _to_year(year)
+    return _to_year(visit, year)
 
 
 def withdraw_waiver(visit: Visit) -> GoTo:
     year, _ = _year(visit)
     fields = visit.fields
     waivers.withdraw(visit.work, visit.person, year, fields.get("branch", ""), fields.get("indicator", ""))
-    return _to_year(year)
+    return _to_year(visit, year)
 
 
 YEAR = "/board/rating/{year:[0-9]{4}}"

@@ -33,6 +33,7 @@ def show(visit: Visit) -> Page:
         "results.html",
         {
             "year": year,
+            "back": "" if "year" in visit.fields else visit.here,
             "result": result,
             "up": up,
             "own": result.of(own) if result is not None else None,
@@ -69,7 +70,7 @@ def object_(visit: Visit) -> GoTo:
     if not text:
         raise NothingWritten
     ratings.raise_objection(visit.work, visit.person, int(visit.place["year"]), own, text, visit.at)
-    return GoTo(f"/rating?year={visit.place['year']}")
+    return GoTo(visit.fields.get("back") or f"/rating?year={visit.place['year']}")
 
 
 PAGES = (Look("/rating", show), Press("/rating/{year:[0-9]{4}}/objection", object_))
