@@ -43,3 +43,13 @@ def with_their_branch(text: str, whole: Said) -> str:
     """十四支部几分，他们有没有超期的: the branch that was named in a matter before."""
     named = re.findall(BRANCH, whole.text.partition(text)[0]) if "他们" in text else []
     return text.replace("他们", named[-1], 1) if named else text
+
+
+def without_overruled(readings: Sequence[Reading]) -> list[Reading]:
+    """8号通过，慢着，退回去: what is sent back in the same message has not passed."""
+    returned = [one.slots.get("item") for one in readings if one.intent is Intent.RETURN_ITEM]
+    return [
+        one
+        for one in readings
+        if one.intent is not Intent.VERIFY_ITEM or one.slots.get("item", 0) not in returned
+    ]

@@ -14,6 +14,7 @@ from bot.language.marks import DAY
 from bot.language.mood import came_to_nothing, held_back, is_not_there, supposes, told_to_somebody
 from bot.language.not_done import is_denied, is_of_outsiders
 from bot.language.offering import offer, shall_i
+from bot.language.phrase import phrase
 from bot.language.said import Said
 from bot.language.slots import OF_ITEMS, fill
 
@@ -22,6 +23,8 @@ Weights = Mapping[Intent, float]
 ENOUGH = -1.0
 """So much must speak for the matter of a message."""
 PLAINLY = 0.0
+_WHO_CAME = phrase("(?<![我安])全[到勤]|[应实]到|到齐")
+"""A study with its attendance is a meeting [talk 12]."""
 _YES_OR_NO = frozenset({Intent.CONFIRM, Intent.CANCEL})
 """What says yes or no says it plainly."""
 
@@ -32,6 +35,8 @@ def judged(said: Said, weights: Weights) -> list[Reading]:
         weights = _without(Intent.CHECK_IN, weights)
     if weights[Intent.PLAN_MEETING] >= ENOUGH and _is_over(said):
         weights = _without(Intent.PLAN_MEETING, weights)
+    if weights[Intent.LOG_MEETING] >= ENOUGH and said.event() is not None and said.has(_WHO_CAME):
+        weights = _as_one(Intent.LOG_MEETING, Intent.LOG_STUDY, weights)
     likeliest = max(weights, key=weights.__getitem__)
     if weights[likeliest] < (PLAINLY if likeliest in _YES_OR_NO else ENOUGH):
         likeliest = Intent.OTHER
@@ -46,6 +51,10 @@ def judged(said: Said, weights: Weights) -> list[Reading]:
 
 def _without(ruled_out: Intent, weights: Weights) -> Weights:
     return {intent: weight for intent, weight in weights.items() if intent is not ruled_out}
+
+
+def _as_one(meant: Intent, alike: Intent, weights: Weights) -> Weights:
+    return {**_without(alike, weights), meant: max(weights[meant], weights[alike])}
 
 
 def _is_over(said: Said) -> bool:

@@ -272,11 +272,14 @@ _ONLY_NAMES = phrase(
     f"(?:[，。 ]|不对|错了|哦)*(?:还有|漏了个?|再?加上?个?|是|应该是)(?:{NAME}[、和]?)+[，。 啊哈]*"
 )
 _PARTS = ("leave", "absent", "chair", "recorder", "lecturer")
-_ALONE = phrase(f"^.{{0,4}}{NUMBER}(?:个|名|位|人)*.{{0,2}}$|{NUMBER}(?:个|名|位)?(?:人|同志|党员)")
+_ALONE = phrase(
+    f"^[^{NAME[1:-1]}]{{0,4}}{NUMBER}(?:个|名|位|人)*.{{0,2}}$|{NUMBER}(?:个|名|位)?(?:人|同志|党员)"
+)
 
 
 def _number_alone(said: Said, wanted: Sequence[str], told: Values) -> Values:
     """4个人: what was asked for, else how many came. 再加一句 counts nobody."""
+    said = said if "group" in wanted[:1] else said.part(re.sub(f"{NUMBER}党?小?组", "", said.text))
     asked = not {"due", "present", "group", "observers"}.isdisjoint(wanted)
     numbers = [int(number) for number in said.values(NUMBER)] if asked or said.has(_ALONE) else []
     numbers = [number for number in numbers if number not in told.values()]

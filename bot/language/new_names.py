@@ -16,9 +16,9 @@ def people(slot: str) -> Callable[[Said, Slots], Values]:
 
     def take(said: Said, slots: Slots) -> Values:
         named = [one.name for one in said.named() if one != said.speaker]
-        if len(named) == 2 and named[0] in slots.get(slot, ()) and _IN_HIS_PLACE.search(said.text):
-            return {slot: [named[1] if name == named[0] else name for name in slots[slot]]}
         known = slots[slot] if isinstance(slots.get(slot), list) else []
+        if len(named) == 2 and named[0] in known and _IN_HIS_PLACE.search(said.text):
+            return {slot: [named[1] if name == named[0] else name for name in slots[slot]]}
         denied = _NOT_HIM.finditer(by_his_name(said.text))
         out = {one.name for found in denied for one in said.part(found[0]).named()}
         out |= {name for name in known if f"不是{name}" in said.source}

@@ -61,6 +61,7 @@ _DECISIONS = frozenset(
     {Intent.APPROVE, Intent.REFUSE, Intent.OBJECT_ITEM, Intent.EXTEND_ITEM, Intent.RETURN_ITEM}
 )
 _OF_THE_BRANCH = phrase("假|补学|整改|支部|问题|党|[，。 ].*[号条项]|[号条项].{0,6}[延退异]")
+_TELLS_OF_HIS_OWN = phrase(f"被?(?:{PARTIES})(?:说|讲|来电)")
 _AND_I = phrase("[，。 ].*(?:[党记登]|我.*[学补到])")
 
 
@@ -68,6 +69,8 @@ def is_of_outsiders(said: Said, intent: Intent) -> bool:
     """A child's lesson is nobody's study, a word with the plaintiff no talk with a member."""
     if intent in _ONES_OWN:
         return bool(_SOMEBODY_ELSE_DOES.search(said.words)) and not _AND_I.search(said.words)
+    if intent is Intent.LEAVE:
+        return bool(_TELLS_OF_HIS_OWN.match(said.words)) and said.event() is None and "我" not in said.words
     if intent in _DECISIONS:
         return bool(_OF_THE_COURT.search(said.words)) and not _OF_THE_BRANCH.search(said.words)
     alone = intent in (Intent.LOG_TALK, Intent.NOTIFY) and not re.search(NAME, said.text)

@@ -12,7 +12,7 @@ from bot.language.answering import meant, together, with_the_rest
 from bot.language.branches import BranchNames
 from bot.language.card_changes import complete, with_changes
 from bot.language.card_matters import changes_it, still_wanted
-from bot.language.carried_over import going_on, with_their_branch
+from bot.language.carried_over import going_on, with_their_branch, without_overruled
 from bot.language.choosing import offered
 from bot.language.corrections import as_corrected
 from bot.language.dates import mark_dates
@@ -165,7 +165,7 @@ class Reader:
             weights = weigh(text if text == whole.text else text.rstrip("，。； \n"))
             readings = judged(_in_its_mood(whole, with_their_branch(text, whole), whole.questions), weights)
             found += going_on(readings, found, whole.questions)
-        return _found(with_notice(found, whole.words) or [self._small_talk(whole)], whole)
+        return _found(with_notice(without_overruled(found), whole.words) or [self._small_talk(whole)], whole)
 
     def _is_for_a_colleague(self, text: str) -> bool:
         """@高翔 到了自己签"""

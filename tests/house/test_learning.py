@@ -80,6 +80,7 @@ async def test_what_was_taught_is_understood_by_every_process_at_once(
 async def test_it_holds_for_other_people_and_days(store: Store) -> None:
     phone = Phone(store)
     await phone.says("周五那个我就不凑热闹了", "m8")
+    await phone.says("都不是", "m8")
     (miss,) = store.read_now(lambda work: work.sayings.all())
     teach(store, {miss.id: "leave"})
 
@@ -95,6 +96,7 @@ async def test_what_nobody_explained_is_forgotten(store: Store) -> None:
     phone = Phone(store)
     await phone.says("芝麻开门了")
     await phone.says("帮我瞧瞧排名")
+    await phone.says("都不是")
     ranking, here = store.read_now(lambda work: work.sayings.all())
     teach(store, {here.id: "check_in"})
 

@@ -34,6 +34,7 @@ def test_nothing_is_written(text: str) -> None:
         ("张明", "周三支部大会我请假", "date", [("leave", "2026-11-25")]),
         ("张明", "我参加了3天前的周五学习", "date", [("log_study", "2026-11-20")]),
         ("许立新", "4号同意延期，6号不同意", "item", [("approve", 4), ("refuse", 6)]),
+        ("许立新", "8号通过，慢着，不能通过，退回去，照片是去年的", "item", [("return_item", 8)]),
         ("许立新", "5、7两条验收通过", "item", [("verify_item", 5), ("verify_item", 7)]),
         ("许立新", "1、15号验收通过\n2、16号验收通过", "item", [("verify_item", 15), ("verify_item", 16)]),
         ("许立新", "那十六支部现在几分", "branch", [("query_standing", "第十六党支部")]),

@@ -228,4 +228,4 @@ async def test_who_asks_twice_is_answered_twice(clock: StandingClock) -> None:
     async with meet(clock) as met:
         for key in ("first", "first", "second"):
             await met.messenger.send(TO, Reply("签到码在这里。"), key=key)
-        assert met.shown() == ["签到码在这里。"] * 2
+        assert met.shown() == ["签到码在这里。", "签到码在这里。 "]
