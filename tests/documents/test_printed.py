@@ -1,5 +1,6 @@
 """Word documents as they come out of the printer, where LibreOffice is there to print them."""
 
+import os
 import shutil
 import subprocess
 from pathlib import Path
@@ -7,10 +8,13 @@ from pathlib import Path
 import pytest
 
 from bot.documents.papers.filling import filled
+from tests.conftest import LACKING
 from tests.documents.test_papers import HOUSE
 
 OFFICE, READER = shutil.which("soffice") or "", shutil.which("pdftotext") or ""
-pytestmark = pytest.mark.skipif(not (OFFICE and READER), reason="needs LibreOffice and pdftotext")
+pytestmark = pytest.mark.skipif(
+    "CI" not in os.environ and not (OFFICE and READER), reason=f"{LACKING}libreoffice-writer poppler-utils"
+)
 
 
 def _printed(folder: Path, documents: list[bytes]) -> list[list[int]]:
