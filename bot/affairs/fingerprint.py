@@ -2,26 +2,37 @@
 
 import hashlib
 import json
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from datetime import date
 
 from bot.affairs.house import House
 from bot.affairs.standings import years
+from bot.domain.people import Branch
 from bot.domain.scoring import Standing, standing
+from bot.domain.standard import Standard
 from bot.store.work import Work
 
 
-def fingerprint(work: Work, house: House, year: int, as_of: date) -> str:
-    """SHA-256 over every point of every branch, as the records give them for a day.
+def fingerprint(standard: Standard, outcomes: Iterable[str]) -> str:
+    """SHA-256 over every point of every branch, in roster order."""
+    whole = hashlib.sha256(standard.name.encode())
+    for outcome in outcomes:
+        whole.update(outcome.encode())
+    return whole.hexdigest()
+
+
+def outcomes(
+    work: Work, house: House, year: int, as_of: date, branches: Sequence[Branch] | None = None
+) -> Iterator[tuple[int, str]]:
+    """By branch id every point, as the records give them for a day; of all branches in scope, or of some.
 
     Life goes on while a notice is up: meetings of the new year, dues, problems put right. What happens after the day, or
     is planned for later, changes nothing; a record of before that is corrected, and counts, does.
     """
-    whole = hashlib.sha256(house.standard.name.encode())
-    for facts in years(work, house, year, as_of):
+    for facts in years(work, house, year, as_of, branches):
         happened = [activity for activity in facts.activities if activity.held_on <= as_of]
-        whole.update(_canonical(standing(replace(facts, activities=happened))).encode())
-    return whole.hexdigest()
+        yield facts.branch.id, _canonical(standing(replace(facts, activities=happened)))
 
 
 def _canonical(now: Standing) -> str:

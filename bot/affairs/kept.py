@@ -4,18 +4,20 @@ A standing follows from the standard, the calendar, the roster, the facts and th
 (`bot/store/standings.py`), so that an old one is never taken for a new one.
 """
 
-from collections.abc import Collection, Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 
 from bot.affairs import overview, shorthand
+from bot.affairs.fingerprint import fingerprint, outcomes
 from bot.affairs.glance import Glance, figures, glance
 from bot.affairs.house import House
 from bot.affairs.standards import in_year
 from bot.affairs.standings import years
 from bot.domain import permissions
 from bot.domain.people import Branch, Person
-from bot.domain.rating import in_scope
+from bot.domain.publication import ResultStage
+from bot.domain.rating import Entrant, entrant, in_scope
 from bot.domain.refusal import NotAllowed
 from bot.domain.scoring import Standing, standing
 from bot.store.standings import Basis, Computed, Figure, Sum
@@ -23,23 +25,27 @@ from bot.store.work import Work
 
 AT_ONCE = 20
 """So many branches are computed while somebody waits for the sums of all; of the others counts what is kept."""
+WORTH_WAITING = 50
+"""So many are computed for a rating, which is of little use with some left out."""
 TOGETHER = 100
 """So many standings are taken out at a time: a whole province's would fill the memory."""
 NAMED = 12
 """So many of the branches that lack something are named in a sum."""
 
 
-def standings(work: Work, house: House, year: int, as_of: date) -> Iterator[Standing]:
-    """Of all branches in scope, in roster order."""
-    branches = _in_scope(work, year, as_of)
+def standings(
+    work: Work, house: House, year: int, as_of: date, some: Sequence[Branch] | None = None
+) -> Iterator[Standing]:
+    """Of all branches in scope, in roster order; or of some of them."""
+    branches = _in_scope(work, year, as_of) if some is None else some
     fresh = work.standings.fresh(Basis(year, as_of, house.rules))
     computed = map(
         standing, years(work, house, year, as_of, [one for one in branches if one.id not in fresh])
     )
     for start in range(0, len(branches), TOGETHER):
-        some = branches[start : start + TOGETHER]
-        told = dict(work.standings.told(year, [branch for branch in some if branch.id in fresh]))
-        for branch in some:
+        lot = branches[start : start + TOGETHER]
+        told = dict(work.standings.told(year, [branch for branch in lot if branch.id in fresh]))
+        for branch in lot:
             if branch.id in told:
                 yield shorthand.read_standing(told[branch.id], branch, house.standard)
             else:
@@ -120,6 +126,42 @@ def _in_scope(work: Work, year: int, as_of: date) -> list[Branch]:
     return [branch for branch in work.people.roster().branches if in_scope(branch, year, as_of)]
 
 
+# ---------------------------------------------------------------------- for the rating
+
+
+def entrants(work: Work, house: House, year: int, today: date) -> tuple[list[Entrant], int]:
+    """Of all branches, in roster order; and of how many of them something new is not in it yet."""
+    branches, fresh = _in_scope(work, year, today), work.standings.fresh(Basis(year, today, house.rules))
+    known = work.standings.entrants(year)
+    old = [one for one in branches if one.id not in fresh]
+    behind = len(old) if _left_to_renewing(work, year, today, old) else 0
+    for facts in () if behind else years(work, house, year, today, old):
+        known[facts.branch.id] = shorthand.written_entrant(entrant(house.standard, standing(facts)))
+    there = [one for one in branches if one.id in known]
+    return shorthand.read_entrants((known[one.id] for one in there), there), behind
+
+
+class AsNoticed:
+    """What the records give by now for the day of a notice."""
+
+    def __init__(self, work: Work, house: House, year: int, noticed_on: date, today: date) -> None:
+        self._branches, self._standard = _in_scope(work, year, noticed_on), house.standard
+        self._known = work.standings.outcomes(year, noticed_on)
+        fresh = work.standings.fresh(Basis(year, today, house.rules))
+        old = [one for one in self._branches if one.id not in fresh or one.id not in self._known]
+        self._computed = outcomes(work, house, year, noticed_on, old)
+        self.at_hand = not _left_to_renewing(work, year, today, old)
+        """Whether a page can wait for it."""
+
+    def fingerprint(self) -> str:
+        self._known.update(self._computed)
+        return fingerprint(self._standard, (self._known[one.id] for one in self._branches))
+
+
+def _left_to_renewing(work: Work, year: int, today: date, old: Sequence[Branch]) -> bool:
+    return len(old) > WORTH_WAITING and year in _looked_after(work, today)
+
+
 # ---------------------------------------------------------------------- renewing
 
 
@@ -133,15 +175,24 @@ class Lot:
 
 
 def renewed(work: Work, house: House, today: date, most: int) -> Lot:
-    """Compute what has become old, at most so many branches; nothing is written, so nobody has to wait for it.
-
-    This year, whose pages are read every day, comes before last year, as long as that is being rated.
-    """
+    """Compute what has become old, at most so many branches; nothing is written, so nobody has to wait for it."""
     lot = renewed_of(work, house, today.year, today, most)
-    last = work.ratings.being_rated(today)
-    if lot.computed or last == today.year:
+    last = today.year - 1
+    if lot.computed or last not in _looked_after(work, today):
         return lot
     return renewed_of(work, in_year(work, house, last), last, today, most)
+
+
+def _looked_after(work: Work, today: date) -> set[int]:
+    """This year, whose pages are read every day; and last year, as long as it is being rated."""
+    last = today.year - 1
+    return {today.year, last if _noticed_on(work, last) else work.ratings.being_rated(today)}
+
+
+def _noticed_on(work: Work, year: int) -> date | None:
+    """The day that a notice goes by, until it is published."""
+    result = work.ratings.current(year)
+    return result.as_of if result is not None and result.stage is ResultStage.NOTICED else None
 
 
 def renewed_of(work: Work, house: House, year: int, today: date, most: int) -> Lot:
@@ -150,9 +201,19 @@ def renewed_of(work: Work, house: House, year: int, today: date, most: int) -> L
     fresh = work.standings.fresh(basis)
     old = [branch for branch in _in_scope(work, year, today) if branch.id not in fresh][:most]
     times = work.standings.times(old)  # first: what comes while the facts are read is not known to be in them
-    now = map(glance, overview.of_all(work, house, year, today, old))
+    noticed_on = _noticed_on(work, year) or (today if year < today.year else None)  # or may be put up today
+    then = dict(outcomes(work, house, year, noticed_on, old)) if noticed_on else {}
     computed = (
-        Computed(one.branch, times[one.branch.id], figures(one), shorthand.written(one)) for one in now
+        Computed(
+            one.branch,
+            times[one.branch.id],
+            figures(one),
+            shorthand.written(one),
+            shorthand.written_entrant(entrant(house.standard, one.standing)),
+            noticed_on if one.branch.id in then else None,
+            then.get(one.branch.id),
+        )
+        for one in map(glance, overview.of_all(work, house, year, today, old))
     )
     return Lot(basis, work.people.version, tuple(computed))
 

@@ -5,13 +5,13 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 from enum import StrEnum
 
-from bot.affairs import ratings
+from bot.affairs import kept
 from bot.affairs.house import House
 from bot.domain import permissions
 from bot.domain.application import closing_day, opening_day
 from bot.domain.people import Person
 from bot.domain.publication import ResultStage
-from bot.domain.rating import Decision, Rating
+from bot.domain.rating import Decision, Order, in_order
 from bot.store.ratings import LATEST_MONTH, Objection, YearResult
 from bot.store.work import Work
 
@@ -44,7 +44,8 @@ class RatingYear:
 
     year: int
     today: date
-    proposal: Rating | None
+    proposal: Order | None
+    behind: int  # of so many branches something new is not in the proposal yet
     result: YearResult | None
     objections: tuple[Objection, ...]
     changed: bool  # the records, since the notice
@@ -91,25 +92,28 @@ def look(work: Work, house: House, by: Person, year: int, today: date) -> Rating
     objections = tuple(work.ratings.objections(result)) if result is not None else ()
     changed = changed_since_notice(work, house, result, today)
     again = changed or any(one.upheld for one in objections)
-    proposal = ratings.propose(work, house, year, today) if result is None or again else None
+    proposal, behind = None, 0
+    if result is None or again:
+        entrants, behind = kept.entrants(work, house, year, today)
+        proposal = in_order(entrants, house.standard)
     disputed = any(one.upheld is None for one in objections)
     steps = tuple(_milestones(house, year, today, proposal, result, disputed=disputed))
-    return RatingYear(year, today, proposal, result, objections, changed, steps)
+    return RatingYear(year, today, proposal, behind, result, objections, changed, steps)
 
 
 def changed_since_notice(work: Work, house: House, result: YearResult | None, today: date) -> bool:
-    """Asked when it matters, for all records are gone through: once the notice has been up and before it is published."""
+    """As far as is known without waiting. It matters once the notice has been up, and before it is published."""
     if result is None or result.stage is not ResultStage.NOTICED or today <= result.notice_until:
         return False
-    checked = ratings.verify(work, house, result.year)
-    return checked is not None and not checked.ok
+    now = kept.AsNoticed(work, house, result.year, result.as_of, today)
+    return now.at_hand and now.fingerprint() != result.facts_hash
 
 
 def _milestones(
     house: House,
     year: int,
     today: date,
-    proposal: Rating | None,
+    proposal: Order | None,
     result: YearResult | None,
     *,
     disputed: bool,

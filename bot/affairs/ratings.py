@@ -9,9 +9,9 @@ from datetime import date, datetime
 
 from bot import wording
 from bot.affairs.branches import branch_called
-from bot.affairs.fingerprint import fingerprint
+from bot.affairs.fingerprint import fingerprint, outcomes
 from bot.affairs.house import House
-from bot.affairs.kept import standings
+from bot.affairs.kept import AsNoticed, standings
 from bot.affairs.notices import opening, tell_secretaries
 from bot.chat import Reply
 from bot.domain import permissions, publication
@@ -55,7 +55,7 @@ def notice(
         decide(rating, branches, named, accept_incomplete=accept_incomplete),
         as_of=today,
         standard=house.standard.name,
-        facts_hash=fingerprint(work, house, year, today),
+        facts_hash=AsNoticed(work, house, year, today, today).fingerprint(),
         minutes=reference,
         until=notice_until(house.standard, today, house.calendar),
     )
@@ -101,7 +101,7 @@ def publish(work: Work, house: House, by: Person, year: int, minutes: str, at: d
     """
     permissions.require_publishing(by)
     reference, noticed = _reference(minutes), _noticed(work, year)
-    if fingerprint(work, house, year, noticed.as_of) != noticed.facts_hash:
+    if AsNoticed(work, house, year, noticed.as_of, at.date()).fingerprint() != noticed.facts_hash:
         raise NotPublishable("facts_changed")
     published = work.ratings.publish(year, reference)
     _tell(work, house, f"published:{published.id}", lambda b: _on_publication(published, b, house), at)
@@ -126,7 +126,8 @@ def verify(work: Work, house: House, year: int) -> Verification | None:
     result = work.ratings.current(year)
     if result is None:
         return None
-    same = fingerprint(work, house, year, result.as_of) == result.facts_hash
+    anew = (outcome for _, outcome in outcomes(work, house, year, result.as_of))
+    same = fingerprint(house.standard, anew) == result.facts_hash
     return Verification(result, same, result.standard == house.standard.name)
 
 

@@ -2,6 +2,7 @@
 
 import json
 import zlib
+from collections.abc import Iterable, Sequence
 from datetime import date
 from decimal import Decimal
 from fractions import Fraction
@@ -13,6 +14,7 @@ from bot.domain.duties import Duty
 from bot.domain.measures.outcome import Advice, Loss, Period
 from bot.domain.people import Branch
 from bot.domain.progress import Tally
+from bot.domain.rating import Entrant
 from bot.domain.scoring import FailedVeto, Score, Standing
 from bot.domain.standard import Indicator, Standard
 
@@ -45,6 +47,19 @@ def read(told: bytes, branch: Branch, standard: Standard) -> Glance:
 def read_standing(told: bytes, branch: Branch, standard: Standard) -> Standing:
     """Of the same text only where the branch stands."""
     return _read_standing(json.loads(zlib.decompress(told))[0], branch, standard)
+
+
+def written_entrant(one: Entrant) -> str:
+    return json.dumps(one[1:], separators=(",", ":"))
+
+
+def read_entrants(texts: Iterable[str], branches: Sequence[Branch]) -> list[Entrant]:
+    """Many in one go."""
+    rows = zip(branches, json.loads(f"[{','.join(texts)}]"), strict=True)
+    return [
+        Entrant(branch.name, tuple(rank), star, applied, not_applied, complete, tuple(open_))
+        for branch, (rank, star, applied, not_applied, complete, open_) in rows
+    ]
 
 
 # ---------------------------------------------------------------------- the standing

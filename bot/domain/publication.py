@@ -12,7 +12,7 @@ from enum import StrEnum
 
 from bot.domain.calendar import WorkCalendar
 from bot.domain.people import Branch
-from bot.domain.rating import Rating, plaque, sanctions, transition
+from bot.domain.rating import Rated, Rating, plaque, sanctions, transition
 from bot.domain.refused_work import NotPublishable
 from bot.domain.standard import Standard
 from bot.domain.standard.stars import Sanction
@@ -67,23 +67,16 @@ def decide(
     if tied and len(set(chosen)) < places:
         raise NotPublishable("quota_tie", tied)
     return tuple(
-        _result(
-            rating,
-            rated.branch,
-            branches[rated.branch],
-            chosen=rated.branch in chosen,
-            tied=rated.branch in tied,
-        )
+        _result(rating.standard, rated, branches[rated.branch], chosen=rated.branch in chosen)
         for rated in rating.branches
     )
 
 
-def _result(rating: Rating, name: str, branch: Branch, *, chosen: bool, tied: bool) -> Result:
-    rated = next(one for one in rating.branches if one.branch == name)
-    standard, now = rating.standard, rated.standing
+def _result(standard: Standard, rated: Rated, branch: Branch, *, chosen: bool) -> Result:
+    now, tied = rated.standing, rated.quota == "tie"
     star = standard.quota.star if chosen else rated.star
     return Result(
-        name,
+        rated.branch,
         now.applied,
         now.earned,
         now.daily,

@@ -3,18 +3,32 @@
 The program proposes; what a tie leaves open, and the whole result, the organ committee decides.
 """
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
 from itertools import groupby
+from operator import attrgetter
+from typing import NamedTuple
 
 from bot.domain.people import Branch
 from bot.domain.scoring import Standing, final, star
 from bot.domain.standard import Standard
 
-Rank = tuple[Decimal | int, ...]
-"""What branches are put in order by, best first: everything turned so that less is better."""
+Rank = tuple[int, ...]
+"""What branches are put in order by, best first: everything turned so that less is better. Points in millionths."""
+
+
+class Entrant(NamedTuple):
+    """All of a branch that has a bearing on the others. `star` is the one it would get if there were places for all."""
+
+    branch: str
+    rank: Rank
+    star: int
+    applied: int | None
+    not_applied: bool
+    complete: bool
+    to_be_scored: tuple[str, ...]  # ids of indicators
 
 
 @dataclass(frozen=True, slots=True)
@@ -45,15 +59,35 @@ class Decision:
 
 
 @dataclass(frozen=True, slots=True)
+class Order:
+    """Who stands where, best first. `quota` says in, over or tie of each who wants one of the limited places."""
+
+    places: int
+    needs_decision: tuple[Decision, ...]
+    entrants: tuple[Entrant, ...]
+    quota: Mapping[str, str]
+
+    def star(self, one: Entrant, standard: Standard) -> int:
+        return one.star if self.quota.get(one.branch, "in") == "in" else standard.quota.overflow_to
+
+
+@dataclass(frozen=True, slots=True)
 class Rating:
     """All branches in scope, best first."""
 
     year: int
     as_of: date
     standard: Standard
-    places: int
-    needs_decision: tuple[Decision, ...]
+    order: Order
     branches: tuple[Rated, ...]
+
+    @property
+    def places(self) -> int:
+        return self.order.places
+
+    @property
+    def needs_decision(self) -> tuple[Decision, ...]:
+        return self.order.needs_decision
 
 
 def in_scope(branch: Branch, year: int, as_of: date) -> bool:
@@ -66,28 +100,30 @@ def rate(
 ) -> Rating:
     """Rate the branches in scope; `standings` in roster order, which decides the order of equals."""
     roster = {branch.name: branch for branch in branches}
-    scoped = [now for now in standings if in_scope(roster[now.branch], year, as_of)]
-    finals = {now.branch: final(standard, now.earned, now.quarters) for now in scoped}
-    ranks = {now.branch: _rank(standard, now, finals[now.branch]) for now in scoped}
-    ranked = sorted(scoped, key=lambda now: ranks[now.branch])
-    stars = {now.branch: _star(standard, now, finals[now.branch]) for now in scoped}
-    candidates = [now.branch for now in ranked if stars[now.branch] == standard.quota.star]
-    places = _places(standard, scoped)
-    quota = _quota(candidates, places, lambda name: ranks[name], standard)
-    for name, result in quota.items():
-        if result != "in":
-            stars[name] = standard.quota.overflow_to
-    return Rating(
-        year,
-        as_of,
-        standard,
-        places,
-        tuple(_decisions(ranked, candidates, quota, places, standard)),
-        tuple(
-            _rated(standard, now, roster[now.branch], finals[now.branch], stars[now.branch], quota)
-            for now in ranked
-        ),
+    scoped = {now.branch: now for now in standings if in_scope(roster[now.branch], year, as_of)}
+    order = in_order([entrant(standard, now) for now in scoped.values()], standard)
+    results = (rated(standard, order, scoped[one.branch], roster[one.branch]) for one in order.entrants)
+    return Rating(year, as_of, standard, order, tuple(results))
+
+
+def entrant(standard: Standard, now: Standing) -> Entrant:
+    final_score = final(standard, now.earned, now.quarters)
+    return Entrant(
+        now.branch,
+        _rank(standard, now, final_score),
+        _star(standard, now, final_score),
+        now.applied,
+        now.not_applied,
+        now.final_now is not None,
+        _to_be_scored(now),
     )
+
+
+def _to_be_scored(now: Standing) -> tuple[str, ...]:
+    """While the year goes on only inspectors owe anything; then whatever is open."""
+    over = now.as_of.year > now.year
+    open_ = (score for score in now.scores if score.pending and (over or score.state == "awaiting_score"))
+    return tuple(score.indicator.id for score in open_)
 
 
 def _star(standard: Standard, now: Standing, final_score: Decimal) -> int:
@@ -99,9 +135,18 @@ def _star(standard: Standard, now: Standing, final_score: Decimal) -> int:
 # ---------------------------------------------------------------------- order and quota
 
 
+def in_order(entrants: Sequence[Entrant], standard: Standard) -> Order:
+    """`entrants` in roster order, which decides the order of equals."""
+    ranked = sorted(entrants, key=attrgetter("rank"))
+    places = _places(standard, entrants)
+    quota = _quota([one for one in ranked if one.star == standard.quota.star], places, standard)
+    return Order(places, tuple(_decisions(ranked, quota, places)), tuple(ranked), quota)
+
+
 def _rank(standard: Standard, now: Standing, final_score: Decimal) -> Rank:
     """The final score, then the standard's tie-breaks [stars 5]."""
-    return (-final_score, *(_tie_break(standard, now, name) for name in standard.quota.tie_break))
+    values = (-final_score, *(_tie_break(standard, now, name) for name in standard.quota.tie_break))
+    return tuple(int(value * 1_000_000) for value in values)
 
 
 def _tie_break(standard: Standard, now: Standing, name: str) -> Decimal | int:
@@ -114,7 +159,7 @@ def _tie_break(standard: Standard, now: Standing, name: str) -> Decimal | int:
     return -sum((score.earned for score in wanted), Decimal(0))
 
 
-def _places(standard: Standard, scoped: Sequence[Standing]) -> int:
+def _places(standard: Standard, scoped: Sequence[Entrant]) -> int:
     """不超过30%: rounded down, at least the places a conference has fixed."""
     quota = standard.quota
     base = {
@@ -125,37 +170,24 @@ def _places(standard: Standard, scoped: Sequence[Standing]) -> int:
     return max(int(base * quota.max_percent // 100), quota.min_places)
 
 
-def _quota(
-    candidates: Sequence[str], places: int, rank: Callable[[str], Rank], standard: Standard
-) -> dict[str, str]:
+def _quota(candidates: Sequence[Entrant], places: int, standard: Standard) -> dict[str, str]:
     """in, tie or over for each candidate, who come best first. Equals are never parted by chance."""
-    if len(candidates) <= places:
-        return dict.fromkeys(candidates, "in")
     result: dict[str, str] = {}
     tied = "tie" if standard.quota.committee_decides else "over"
-    for _, equals in groupby(candidates, key=rank):
-        names = list(equals)
-        left = places - sum(value == "in" for value in result.values())
-        fits = len(names) <= left and "tie" not in result.values() and "over" not in result.values()
-        straddles = 0 < left < len(names) and not set(result.values()) - {"in"}
-        result |= dict.fromkeys(names, "in" if fits else tied if straddles else "over")
+    for _, equals in groupby(candidates, key=attrgetter("rank")):
+        names, left = [one.branch for one in equals], places - len(result)
+        result |= dict.fromkeys(names, "in" if len(names) <= left else tied if left > 0 else "over")
     return result
 
 
-def _decisions(
-    ranked: Sequence[Standing],
-    candidates: Sequence[str],
-    quota: dict[str, str],
-    places: int,
-    standard: Standard,
-) -> Iterable[Decision]:
-    tied = tuple(name for name in candidates if quota[name] == "tie")
+def _decisions(ranked: Sequence[Entrant], quota: Mapping[str, str], places: int) -> Iterable[Decision]:
+    tied = tuple(name for name, result in quota.items() if result == "tie")
     if tied:
         taken = sum(result == "in" for result in quota.values())
         yield Decision("quota_tie", tied, places - taken)
-    if candidates and places == 0:
-        yield Decision("no_places", tuple(candidates), 0)
-    incomplete = tuple(now.branch for now in ranked if now.final_now is None)
+    if quota and places == 0:
+        yield Decision("no_places", tuple(quota), 0)
+    incomplete = tuple(one.branch for one in ranked if not one.complete)
     if incomplete:
         yield Decision("incomplete", incomplete)
 
@@ -163,15 +195,15 @@ def _decisions(
 # ---------------------------------------------------------------------- what follows
 
 
-def _rated(
-    standard: Standard, now: Standing, branch: Branch, final_score: Decimal, new: int, quota: dict[str, str]
-) -> Rated:
+def rated(standard: Standard, order: Order, now: Standing, branch: Branch) -> Rated:
+    """One branch's result, once it is known where all stand."""
+    final_score, new = final(standard, now.earned, now.quarters), order.star(entrant(standard, now), standard)
     return Rated(
         now,
         final_score,
         standard.band(final_score).star,
         new,
-        quota.get(now.branch, "n/a"),
+        order.quota.get(now.branch, "n/a"),
         transition(branch, new),
         plaque(branch, new, standard.plaque_min_star),
         sanctions(standard, branch, new, not_applied=now.not_applied),

@@ -67,6 +67,10 @@ class Cases:
         found = self._read(_standing(), (_items.c.closed_on.is_(None)) | (_items.c.relapsed_on.is_not(None)))
         return [case for case in found if case.open]
 
+    def closed_since(self, first: date) -> list[Case]:
+        """What was closed on that day or later; it may have been opened again."""
+        return self._read(_standing(), _items.c.closed_on >= first)
+
     def found(self, first: date, last: date) -> list[Case]:
         """What was found within these days, closed or not."""
         return self._read(_standing(), _items.c.found_on.between(first, last))

@@ -1,6 +1,6 @@
 """Standings that were computed, kept beside the facts they follow from."""
 
-from sqlalchemy import BigInteger, Column, Date, ForeignKey, Index, Integer, LargeBinary, String, Table
+from sqlalchemy import BigInteger, Column, Date, ForeignKey, Index, Integer, LargeBinary, String, Table, Text
 
 from bot.store.columns import metadata
 
@@ -25,6 +25,16 @@ standings = Table(
     Column("roster", Integer, nullable=False),  # its version
     Column("times", BigInteger, nullable=False),  # the touches that were known then
     Column("told", LargeBinary, nullable=False),
+)
+
+entrants = Table(
+    "entrants",  # of the same standings what a rating of all needs of each: apart, so that it is read quickly
+    metadata,
+    Column("year", Integer, primary_key=True, autoincrement=False),
+    Column("branch_id", ForeignKey("branches.id"), primary_key=True),
+    Column("entrant", Text, nullable=False),
+    Column("noticed_on", Date),  # while a notice is up: the day it goes by,
+    Column("outcome", Text),  # and what the records give for that day
 )
 
 figures = Table(

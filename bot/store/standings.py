@@ -15,7 +15,7 @@ from bot.domain.people import Branch
 from bot.store.dialects import put
 from bot.store.prepared import Prepared
 from bot.store.registers import REGISTERS, fact_name
-from bot.store.standing_tables import figures, standings, touches
+from bot.store.standing_tables import entrants, figures, standings, touches
 from bot.store.tables import activities, attendance, branches, talks, trainings
 from bot.store.types import BigId
 
@@ -41,7 +41,7 @@ _MEMBER_OF = {
     kind: Prepared(select(table.c.member_id).where(table.c.id == _ROW)) for kind, table in _OF_PERSON.items()
 }
 
-_t, _s, _f = touches.c, standings.c, figures.c
+_t, _s, _f, _e = touches.c, standings.c, figures.c, entrants.c
 _touch = Prepared(update(touches).where(_t.branch_id == bindparam("branch")).values(times=_t.times + 1))
 _first_touch = Prepared(insert(touches).values(branch_id=bindparam("branch"), times=1))
 _fresh = Prepared(
@@ -51,6 +51,11 @@ _fresh = Prepared(
     .where(_s.roster == bindparam("roster"), _s.times == func.coalesce(_t.times, 0))
 )
 _keep = put(standings, ("branch_id", "year"), ("as_of", "rules", "roster", "times", "told"))
+_enter = put(entrants, ("year", "branch_id"), ("entrant", "noticed_on", "outcome"))
+_entrants = Prepared(select(_e.branch_id, _e.entrant).where(_e.year == bindparam("year")))
+_outcomes = Prepared(
+    select(_e.branch_id, _e.outcome).where(_e.year == bindparam("year"), _e.noticed_on == bindparam("on"))
+)
 _MANY = 1_000
 """So many branches in one statement."""
 
@@ -76,12 +81,15 @@ class Figure:
 
 @dataclass(frozen=True, slots=True)
 class Computed:
-    """One branch's standing, to be kept."""
+    """One branch's standing, to be kept. While a notice is up, `outcome` is what the records give for its day."""
 
     branch: Branch
     times: int
     figures: tuple[Figure, ...]
     told: bytes
+    entrant: str
+    noticed_on: date | None
+    outcome: str | None
 
 
 @dataclass(frozen=True, slots=True)
@@ -108,7 +116,7 @@ class Standings:
 
     def drop(self, branches: Collection[int]) -> None:
         """These branches are about to be gone."""
-        for table in (figures, standings, touches):
+        for table in (entrants, figures, standings, touches):
             self._work.connection.execute(delete(table).where(table.c.branch_id.in_(branches)))
 
     def touch(self, noted: Iterable[str]) -> None:
@@ -159,6 +167,14 @@ class Standings:
             wanted = select(_s.branch_id, _s.told).where(_s.year == year, _s.branch_id.in_(some))
             yield from ((row[0], row[1]) for row in self._work.connection.execute(wanted))
 
+    def entrants(self, year: int) -> dict[int, str]:
+        """By id, of old standings too."""
+        return dict(_entrants(self._work.connection, year=year))
+
+    def outcomes(self, year: int, noticed_on: date) -> dict[int, str]:
+        """Likewise; of those that were computed while this notice was up."""
+        return dict(_outcomes(self._work.connection, year=year, on=noticed_on))
+
     def sums(self, year: int, without: Collection[int], first: int) -> dict[str, Sum]:
         """The figures of all other branches added up, by name; with so many of those that miss something."""
         lacking = func.sum(case((_f.missing > 0, 1), else_=0))
@@ -204,6 +220,14 @@ class Standings:
                 times=one.times,
                 told=one.told,
             )
+            _enter(
+                connection,
+                year=year,
+                branch_id=one.branch.id,
+                entrant=one.entrant,
+                noticed_on=one.noticed_on,
+                outcome=one.outcome,
+            )
         ids = [one.branch.id for one in computed]
         connection.execute(delete(figures).where(_f.branch_id.in_(ids), _f.year == year))
         connection.execute(
@@ -220,5 +244,5 @@ class Standings:
 
     def forget(self, before: int) -> None:
         """Of years that nobody rates any more."""
-        for table in (standings, figures):
+        for table in (standings, entrants, figures):
             self._work.connection.execute(delete(table).where(table.c.year < before))

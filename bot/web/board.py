@@ -14,7 +14,7 @@ from bot.domain.standard import Standard
 from bot.store.standings import Sum
 from bot.web import duties, inspection, problem_list, rating_steps, stars, tasks
 from bot.web.near import When
-from bot.web.sheet import SHOWN, Sheet
+from bot.web.sheet import Sheet, searched
 from bot.web.tasks import Task
 from bot.web.visit import Look, Page, Visit
 
@@ -22,8 +22,7 @@ from bot.web.visit import Look, Page, Visit
 def show(visit: Visit) -> Page:
     """Tasks and sums are of all branches; the tables have those of one page, or those that were searched for."""
     year = ThisYear(visit.work, visit.house, visit.person, visit.today)
-    wanted = visit.fields.get("q", "").strip()
-    fitting = _fitting(visit.work.people.roster().branches, wanted)
+    fitting = searched(visit)
     sheet = Sheet.of(visit, len(fitting))
     listed = year.of(sheet.part(fitting))
     whole = year.whole()
@@ -39,10 +38,7 @@ def show(visit: Visit) -> Page:
             ],
             **rating_steps.last_year(visit, sheet.part(fitting)),
             "years": stars.of_the_years(visit, whole),
-            "page": sheet.page,
-            "pages": sheet.pages,
-            "wanted": wanted,
-            "many": len(visit.work.people.roster().branches) > SHOWN,
+            "sheet": sheet,
             "behind": whole.behind,
             "rows": [duties.row(now) for now in listed],
             "totals": duties.totals(whole, visit.house.standard),
@@ -83,13 +79,6 @@ def _unreached(visit: Visit, listed: Sequence[Branch]) -> dict[str, list[str]]:
         if person.branch in names:
             names[person.branch].append(person.name)
     return {branch: people for branch, people in names.items() if people}
-
-
-def _fitting(branches: Sequence[Branch], wanted: str) -> Sequence[Branch]:
-    """Those in whose names or department the words stand; all where none were written."""
-    if not wanted:
-        return branches
-    return [one for one in branches if wanted in f"{one.name} {one.short_name} {one.department}"]
 
 
 def _problems(visit: Visit) -> dict[str, object]:

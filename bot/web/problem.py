@@ -16,6 +16,7 @@ from bot.store.evidence import Piece
 from bot.web.decisions import case_of
 from bot.web.near import When
 from bot.web.problem_list import address, state, story
+from bot.web.sheet import Sheet
 from bot.web.visit import GoTo, Look, Page, Press, Visit
 
 FILES = 30 * 1024 * 1024
@@ -53,11 +54,19 @@ def one(visit: Visit) -> Page:
 
 def waiting(visit: Visit) -> Page:
     """The same as in the chat: nobody is shown what another has to decide."""
-    known = visit.work.cases.all() if visit.person.roles else []
-    closed = [case for case in known if _may_reopen(visit, case)]
-    again = [(case, address(case.item.number)) for case in closed]
+    since = visit.today - timedelta(days=visit.house.standard.rectifying.reopen_window_days)
+    lately = visit.work.cases.closed_since(since) if visit.person.roles else []
+    closed, open_ = [case for case in lately if _may_reopen(visit, case)], to_decide(visit)
+    sheet = Sheet.of(visit, max(len(closed), len(open_)))
     return Page(
-        "waiting.html", {"waiting": [_shown(visit, case) for case in to_decide(visit)], "again": again}
+        "waiting.html",
+        {
+            "sheet": sheet,
+            "to_decide": len(open_),
+            "waiting": [_shown(visit, case) for case in sheet.part(open_)],
+            "closed": len(closed),
+            "again": [(case, address(case.item.number)) for case in sheet.part(closed)],
+        },
     )
 
 

@@ -1,6 +1,6 @@
 """/board/rating: a year's rating from the applications to the published result, with what comes next and who does it."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date
 
@@ -9,7 +9,7 @@ from bot.affairs import rating_year, ratings, standards, waivers
 from bot.affairs.branches import branch_called
 from bot.affairs.house import House
 from bot.affairs.on_site import written
-from bot.affairs.rating_year import RatingYear, Step
+from bot.affairs.rating_year import Step
 from bot.domain import permissions
 from bot.domain.ledger import Waiver
 from bot.domain.rating import Rated
@@ -32,24 +32,26 @@ def show(visit: Visit) -> Page:
     now = rating_year.look(visit.work, house, visit.person, year, visit.today)
     may_propose = permissions.allows(permissions.require_proposing, visit.person)
     may_publish = permissions.allows(permissions.require_publishing, visit.person)
+    table = rating_table.table(visit, house, now)
     return Page(
         "rating.html",
         {
             "now": now,
             "path": f"/board/rating/{year}",
-            "back": "" if "year" in visit.fields else visit.here,
+            "back": table.sheet.address(visit),
             "notice_days": house.standard.publishing.notice_working_days,
             "headline": rating_steps.headline(now),
-            "lines": [*rating_steps.lines(now), *rating_steps.afterwards(house, now)],
-            "groups": rating_table.groups(visit, house, now),
+            "lines": [*rating_steps.lines(now, house.standard), *rating_steps.afterwards(house, now)],
+            "sheet": table.sheet,
+            "groups": table.groups,
             "tie": now.decision("quota_tie"),
             "no_places": now.decision("no_places"),
             "incomplete": now.decision("incomplete"),
-            "may_decide": may_propose and now.proposal is not None and now.year_over,
+            "may_decide": may_propose and now.proposal is not None and now.year_over and not now.behind,
             "may_settle": may_propose and not now.published,
             "may_publish": may_publish and now.next is not None and now.next.step is Step.PUBLISHING,
-            "waived": _waived(visit, house, year),
-            "waivable": _waivable(visit, now),
+            "waived": _waived(visit, house, year, table),
+            "waivable": _waivable(visit, table.proposed),
             "may_waive": may_propose and now.proposal is not None,
             "others": [one for one in (year - 1, year + 1) if _is_known(visit, one)],
         },
@@ -72,9 +74,11 @@ def _is_known(visit: Visit, year: int) -> bool:
 # ---------------------------------------------------------------------- waivers
 
 
-def _waived(visit: Visit, house: House, year: int) -> list[tuple[Waiver, str]]:
+def _waived(visit: Visit, house: House, year: int, table: rating_table.Table) -> list[tuple[Waiver, str]]:
+    """Of the branches that are shown."""
+    shown = {row.branch.name for group in table.groups for row in group.rows}
     found = waivers.of_year(visit.work, year)
-    return [(one, _name(house, one.indicator)) for one in found]
+    return [(one, _name(house, one.indicator)) for one in found if one.branch in shown]
 
 
 def _name(house: House, id_: str) -> str:
@@ -82,12 +86,9 @@ def _name(house: House, id_: str) -> str:
     return wording.short(indicator.name) if indicator is not None else id_
 
 
-def _waivable(visit: Visit, now: RatingYear) -> list[tuple[str, list[Waivable]]]:
+def _waivable(visit: Visit, shown: Sequence[Rated]) -> list[tuple[str, list[Waivable]]]:
     """By branch, as the roster has them."""
-    barring = {
-        rated.branch: list(_barring(rated))
-        for rated in (now.proposal.branches if now.proposal is not None else ())
-    }
+    barring = {rated.branch: list(_barring(rated)) for rated in shown}
     names = [branch.name for branch in visit.work.people.roster().branches]
     return [(name, barring[name]) for name in names if barring.get(name)]
 

@@ -4,6 +4,7 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
+from itertools import chain
 
 from bot import wording
 from bot.affairs import rating_year, ratings, standards
@@ -12,16 +13,15 @@ from bot.affairs.rating_year import Milestone, RatingYear, Step
 from bot.domain.ledger import Application
 from bot.domain.people import Branch
 from bot.domain.publication import ResultStage
-from bot.domain.rating import Rating
+from bot.domain.rating import Order
+from bot.domain.standard import Standard
 from bot.store.ratings import YearResult
-from bot.web import rating_table
 from bot.web.near import When, until
+from bot.web.sheet import SHOWN
 from bot.web.tasks import Task
 from bot.web.visit import Visit
 
 SOON = timedelta(days=7)
-CHECKED_HERE = 30
-"""The records of so many branches are held against the notice while the board is awaited."""
 NAMES = {
     Step.APPLYING: ("支部申报星级", "各支部书记"),
     Step.SCORING: ("检查评分，补齐记录", "检查员、各支部书记和机关党委办公室"),
@@ -48,6 +48,8 @@ def headline(now: RatingYear) -> tuple[str, ...]:
         return "异议成立，", "请重新公示"
     if now.changed:
         return "记录有改动，", "请重新公示"
+    if now.behind:
+        return "正在计算，", "请稍后刷新"
     if now.next is None:
         return "评定结果", "已经公布"
     if now.next.step is Step.NOTICE and now.result is not None and now.today > now.result.notice_until:
@@ -70,11 +72,11 @@ def _begun(one: Milestone, today: date) -> bool:
     return one.opens is not None and one.opens <= today
 
 
-def lines(now: RatingYear) -> Iterator[Line]:
+def lines(now: RatingYear, standard: Standard) -> Iterator[Line]:
     for one in now.milestones:
         what, who = NAMES[one.step]
         state = "done" if one.done else "now" if one == now.next else "later"
-        yield Line(_when(one, now.today, state), what, f"{who}。{_how_far(one, now)}", state)
+        yield Line(_when(one, now.today, state), what, f"{who}。{_how_far(one, now, standard)}", state)
 
 
 def _when(one: Milestone, today: date, state: str) -> When:
@@ -87,13 +89,13 @@ def _when(one: Milestone, today: date, state: str) -> When:
     return When("今天起" if state == "now" else "还没到")
 
 
-def _how_far(one: Milestone, now: RatingYear) -> str:
+def _how_far(one: Milestone, now: RatingYear, standard: Standard) -> str:
     """What is known of the step besides its days."""
     if one.step is Step.APPLYING and now.proposal is not None:
-        applied = sum(rated.standing.applied is not None for rated in now.proposal.branches)
-        return f"{len(now.proposal.branches)}个支部，{applied}个已申报。"
+        applied = sum(one.applied is not None for one in now.proposal.entrants)
+        return f"{len(now.proposal.entrants)}个支部，{applied}个已申报。"
     if one.step is Step.SCORING and now.proposal is not None:
-        return _to_be_scored(now.proposal)
+        return _to_be_scored(now.proposal, standard)
     if one.step is Step.DECIDING and now.result is not None and one.done:
         return f"{now.result.minutes}。"
     if one.step is Step.NOTICE and now.result is not None and now.proposal is None:
@@ -105,13 +107,11 @@ def _how_far(one: Milestone, now: RatingYear) -> str:
     return ""
 
 
-def _to_be_scored(rating: Rating) -> str:
+def _to_be_scored(order: Order, standard: Standard) -> str:
     """待评：述职评议、组织生活会（24个支部）；党课（3个支部）。"""
-    open_ = Counter(
-        wording.short(score.indicator.name)
-        for rated in rating.branches
-        for score in rating_table.to_be_scored(rated.standing)
-    )
+    names = {one.id: wording.short(one.name) for one in standard.indicators}
+    counted = Counter(chain.from_iterable(one.to_be_scored for one in order.entrants))
+    open_ = {names[id_]: count for id_, count in counted.items() if id_ in names}
     found = [
         f"{wording.listed(name for name, its in open_.items() if its == count)}（{count}个支部）"
         for count in sorted(set(open_.values()), reverse=True)
@@ -126,7 +126,11 @@ def _follow_ups(house: House, result: YearResult) -> list[tuple[date, str, str]]
         for follow in ratings.follow_ups(house, one, result.published_on):
             what = f"{follow.sanction.label}{'，再回访' if follow.what == 'follow_up' else ''}"
             together.setdefault((follow.by, what), []).append(one.branch)
-    return [(by, what, f"{wording.listed(names)}。") for (by, what), names in sorted(together.items())]
+    return [(by, what, f"{_some(names)}。") for (by, what), names in sorted(together.items())]
+
+
+def _some(names: Sequence[str]) -> str:
+    return wording.listed(names[:SHOWN]) + (f"等{len(names)}个支部" if len(names) > SHOWN else "")
 
 
 def afterwards(house: House, now: RatingYear) -> Iterator[Line]:
@@ -179,8 +183,6 @@ def _about_notice(visit: Visit, result: YearResult) -> list[tuple[date, str, str
     if today <= result.notice_until:
         return []
     over = f"{result.year}年度评定结果公示期满"
-    if len(result.results) > CHECKED_HERE:
-        return [(today, over, "请到评定页核对：记录没有改动的，由机关党委书记公布。")]
     house = standards.in_year(visit.work, visit.house, result.year)
     if rating_year.changed_since_notice(visit.work, house, result, today):
         return [(today, again, "公示以后记录有改动，请提交机关党委会议重新研究。")]

@@ -1,18 +1,23 @@
 """All branches of a year in one table, in groups by star: what each applied for, its scores, what bars it, what is proposed."""
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections import Counter
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from decimal import Decimal
+from itertools import groupby
+from operator import itemgetter
 
 from bot import wording
-from bot.affairs import ratings
+from bot.affairs import kept, ratings
 from bot.affairs.house import House
 from bot.affairs.rating_year import RatingYear
 from bot.domain.ledger import Application
 from bot.domain.people import Branch
 from bot.domain.publication import Result
-from bot.domain.rating import Rated, Rating
-from bot.domain.scoring import FailedVeto, Score, Standing
+from bot.domain.rating import Entrant, Order, Rated, Rating, entrant, rated
+from bot.domain.scoring import FailedVeto, Standing
+from bot.domain.standard import Standard
+from bot.web.sheet import Sheet, searched
 from bot.web.visit import Visit
 
 REASONS = 2
@@ -39,32 +44,62 @@ class Row:
 
 @dataclass(frozen=True, slots=True)
 class Group:
+    """`size` counts those on other sheets, too."""
+
     name: str
+    size: int
     rows: tuple[Row, ...]
 
 
-def groups(visit: Visit, house: House, now: RatingYear) -> list[Group]:
+@dataclass(frozen=True, slots=True)
+class Table:
+    """One sheet of it. `proposed` are the results on it, as long as nothing is decided."""
+
+    sheet: Sheet
+    groups: Sequence[Group]
+    proposed: Sequence[Rated] = ()
+
+
+Places = Mapping[str, str]
+"""The branches as they stand in the table, each with the name of its group."""
+
+
+def table(visit: Visit, house: House, now: RatingYear) -> Table:
     """What is decided, as it was decided; else the proposal."""
-    roster = visit.work.ratings.with_last_year(visit.work.people.roster().branches, now.year)
-    branches = {branch.name: branch for branch in roster}
-    applied = {one.branch: one for one in visit.work.ledger.find(Application, year=now.year)}
-    if now.proposal is not None:
-        return proposed(now.proposal, branches, applied)
-    decided = now.result.results if now.result is not None else ()
-    named = [
-        (wording.star(one.star), _decided(house, one, branches[one.branch], applied.get(one.branch)))
-        for one in sorted(decided, key=lambda one: -one.star)
-        if one.branch in branches
+    work, order, result = visit.work, now.proposal, now.result
+    places = _as_proposed(order, house.standard) if order else as_decided(result.results if result else ())
+    sheet, shown = on_sheet(visit, places)
+    branches = work.ratings.with_last_year(shown, now.year)
+    applied = {one.name: _application(visit, one, now.year) for one in branches}
+    if order is None:
+        results = ((one, result.of(one.name) if result else None) for one in branches)
+        rows = [_decided(house, its, one, applied[one.name]) for one, its in results if its is not None]
+        return Table(sheet, _together(places, rows))
+    standings = kept.standings(work, house, now.year, now.today, branches)
+    each = [
+        (one, rated(house.standard, order, its, one)) for one, its in zip(branches, standings, strict=True)
     ]
-    return _together(named)
+    rows = [_row(its, one, applied[one.name]) for one, its in each]
+    return Table(sheet, _together(places, rows), [its for _, its in each])
 
 
-def _together(named: Iterable[tuple[str, Row]]) -> list[Group]:
-    """In the order in which the groups first come."""
-    found: dict[str, list[Row]] = {}
-    for name, row in named:
-        found.setdefault(name, []).append(row)
-    return [Group(name, tuple(rows)) for name, rows in found.items()]
+def on_sheet(visit: Visit, places: Places) -> tuple[Sheet, tuple[Branch, ...]]:
+    """The sheet that was asked for, and its branches."""
+    found = {branch.name: branch for branch in searched(visit)}
+    listed = [found[name] for name in places if name in found]
+    sheet = Sheet.of(visit, len(listed))
+    return sheet, tuple(sheet.part(listed))
+
+
+def _application(visit: Visit, branch: Branch, year: int) -> Application | None:
+    applied = visit.work.ledger.of_branch(Application, branch.name)
+    return next((one for one in reversed(applied) if one.year == year), None)
+
+
+def _together(places: Places, rows: Iterable[Row]) -> list[Group]:
+    sizes = Counter(places.values())
+    groups = groupby(rows, lambda row: places[row.branch.name])
+    return [Group(name, sizes[name], tuple(its)) for name, its in groups]
 
 
 # ---------------------------------------------------------------------- as proposed
@@ -73,29 +108,37 @@ def _together(named: Iterable[tuple[str, Row]]) -> list[Group]:
 def proposed(
     rating: Rating, branches: Mapping[str, Branch], applied: Mapping[str, Application]
 ) -> list[Group]:
-    """The best first; a tie stands where it would be decided."""
-    ranked = sorted(rating.branches, key=lambda rated: -_group(rated)[0])
-    return _together(
-        (_group(rated)[1], _row(rating, rated, branches[rated.branch], applied.get(rated.branch)))
-        for rated in ranked
+    """The whole of it."""
+    places, results = (
+        _as_proposed(rating.order, rating.standard),
+        {one.branch: one for one in rating.branches},
     )
+    return _together(places, (_row(results[name], branches[name], applied.get(name)) for name in places))
 
 
-def _group(rated: Rated) -> tuple[int, str]:
+def _as_proposed(order: Order, standard: Standard) -> Places:
+    """The best first; a tie stands where it would be decided."""
+    placed = [(*_group(one, order, standard), one.branch) for one in order.entrants]
+    return {branch: name for _, name, branch in sorted(placed, key=itemgetter(0), reverse=True)}
+
+
+def _group(one: Entrant, order: Order, standard: Standard) -> tuple[int, str]:
     """Where it stands among the others, and its name."""
-    if rated.standing.not_applied:
+    if one.not_applied:
         return -2, "没有申报"
-    if rated.standing.final_now is None:
+    if not one.complete:
         return -1, "待评"
-    if rated.quota == "tie":
-        return 2 * rated.star + 1, "同分，请会议决定"
-    return 2 * rated.star, f"建议{wording.star(rated.star)}"
+    star = order.star(one, standard)
+    if order.quota.get(one.branch) == "tie":
+        return 2 * star + 1, "同分，请会议决定"
+    return 2 * star, f"建议{wording.star(star)}"
 
 
-def _row(rating: Rating, rated: Rated, branch: Branch, applied: Application | None) -> Row:
+def _row(rated: Rated, branch: Branch, applied: Application | None) -> Row:
     now, tied = rated.standing, rated.quota == "tie"
     settled = now.not_applied or now.final_now is not None
-    change = "".join(rating.standard.labels[code] for code in (rated.transition, rated.plaque) if code)
+    waiting = len(entrant(now.standard, now).to_be_scored)
+    change = "".join(now.standard.labels[code] for code in (rated.transition, rated.plaque) if code)
     return Row(
         branch,
         "未申报" if now.applied is None else wording.star(now.applied),
@@ -107,8 +150,8 @@ def _row(rating: Rating, rated: Rated, branch: Branch, applied: Application | No
         "待定" if tied else wording.star(rated.star) if settled else "待评",
         change if settled and not tied else "",
         "；".join(_reasons(rated)),
-        "" if settled else _so_far(rating, rated),
-        f"待评{len(to_be_scored(now))}项" if to_be_scored(now) else "",
+        "" if settled else _so_far(rated),
+        f"待评{waiting}项" if waiting else "",
     )
 
 
@@ -120,9 +163,9 @@ def _barred(now: Standing, failed: FailedVeto) -> str:
     return f"{names[0] if len(names) == 1 else f'{len(names)}项'}未满分"
 
 
-def _so_far(rating: Rating, rated: Rated) -> str:
+def _so_far(rated: Rated) -> str:
     """While the year goes on what can be reached; then what it would be if the committee did not wait."""
-    if rating.as_of.year > rating.year:
+    if rated.standing.as_of.year > rated.standing.year:
         return f"按已得分{wording.star(rated.star)}"
     return f"最高{wording.star(rated.standing.star_attainable)}"
 
@@ -140,12 +183,6 @@ def _reasons(rated: Rated) -> Iterator[str]:
     yield from _lost(now)
 
 
-def to_be_scored(now: Standing) -> list[Score]:
-    """While the year goes on only inspectors owe anything; then whatever is open."""
-    over = now.as_of.year > now.year
-    return [score for score in now.scores if score.pending and (over or score.state == "awaiting_score")]
-
-
 def _lost(now: Standing) -> Iterator[str]:
     lost = sorted((one for one in now.scores if one.lost > 0), key=lambda one: -one.lost)
     if lost:
@@ -153,6 +190,11 @@ def _lost(now: Standing) -> Iterator[str]:
 
 
 # ---------------------------------------------------------------------- as decided
+
+
+def as_decided(results: Iterable[Result]) -> Places:
+    """By stars, so that who lost a tie does not head the table."""
+    return {one.branch: wording.star(one.star) for one in sorted(results, key=lambda one: -one.star)}
 
 
 def _decided(house: House, one: Result, branch: Branch, applied: Application | None) -> Row:

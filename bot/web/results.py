@@ -1,24 +1,28 @@
 """/rating: what every member may read of a year's stars, while the notice is up and once they are published."""
 
+from collections import Counter
 from dataclasses import dataclass
+from itertools import groupby
 
-from bot import wording
 from bot.affairs import rating_year, ratings, standards
 from bot.affairs.house import House
 from bot.affairs.on_site import written
 from bot.domain import permissions
 from bot.domain.people import Branch
-from bot.domain.publication import Result, ResultStage
+from bot.domain.publication import ResultStage
 from bot.domain.refused_work import NothingWritten
 from bot.store.ratings import YearResult
+from bot.web.rating_table import as_decided, on_sheet
+from bot.web.sheet import Sheet
 from bot.web.visit import GoTo, Look, NotHere, Page, Press, Visit
 
 
 @dataclass(frozen=True, slots=True)
 class Star:
-    """All branches of one star, each with how that compares to last year. No scores: those are the committee's."""
+    """Branches of one star, each with how that compares to last year. No scores: those are the committee's."""
 
     name: str
+    size: int  # with those on other sheets
     branches: tuple[tuple[Branch, str], ...]
 
 
@@ -29,15 +33,17 @@ def show(visit: Visit) -> Page:
     up = result is not None and result.stage is ResultStage.NOTICED and visit.today <= result.notice_until
     speaks = permissions.allows(permissions.require_objecting, visit.person, own, visit.today)
     objections = visit.work.ratings.objections(result) if result is not None and speaks else []
+    sheet, stars = _stars(visit, house, result)
     return Page(
         "results.html",
         {
             "year": year,
-            "back": "" if "year" in visit.fields else visit.here,
+            "back": sheet.address(visit),
             "result": result,
             "up": up,
             "own": result.of(own) if result is not None else None,
-            "stars": _stars(visit, house, result) if result is not None else [],
+            "stars": stars,
+            "sheet": sheet,
             "channel": house.standard.publishing.objection_channel,
             "may_object": up and speaks and result is not None and result.of(own) is not None,
             "objections": [one for one in objections if one.branch == own],
@@ -54,14 +60,17 @@ def _year(visit: Visit) -> int:
     return int(asked)
 
 
-def _stars(visit: Visit, house: House, result: YearResult) -> list[Star]:
+def _stars(visit: Visit, house: House, result: YearResult | None) -> tuple[Sheet, list[Star]]:
     """The highest first, within a star as the roster has them: nobody is ranked."""
-    named: dict[int, list[tuple[Branch, str]]] = {}
-    for branch in visit.work.people.roster().branches:
-        one: Result | None = result.of(branch.name)
-        if one is not None:
-            named.setdefault(one.star, []).append((branch, ratings.labels(house, one)))
-    return [Star(wording.star(star), tuple(named[star])) for star in sorted(named, reverse=True)]
+    rated = (result.of(branch.name) for branch in visit.work.people.roster().branches) if result else ()
+    results = {one.branch: one for one in rated if one is not None}
+    places = as_decided(results.values())
+    sheet, shown = on_sheet(visit, places)
+    sizes = Counter(places.values())
+    return sheet, [
+        Star(name, sizes[name], tuple((one, ratings.labels(house, results[one.name])) for one in its))
+        for name, its in groupby(shown, lambda branch: places[branch.name])
+    ]
 
 
 def object_(visit: Visit) -> GoTo:

@@ -26,6 +26,7 @@ from bot.domain.ledger import (
     Waiver,
 )
 from bot.domain.people import Branch, Person, Role, Roster
+from bot.domain.rating import entrant
 from bot.domain.rectification import Item, Severity
 from bot.domain.refusal import NotAllowed
 from bot.domain.term import Term
@@ -168,6 +169,10 @@ def same(work: Work) -> int:
     assert year.of(branches) == now
     assert year.whole().sums == added_up(now)
     assert list(kept.standings(work, HOUSE, 2026, today)) == [one.standing for one in now]
+    assert kept.entrants(work, HOUSE, 2026, today) == (
+        [entrant(HOUSE.standard, one.standing) for one in now],
+        0,
+    )
     return len(work.standings.fresh(Basis(2026, today, HOUSE.rules)))
 
 

@@ -6,7 +6,7 @@ from decimal import Decimal
 
 import pytest
 
-from bot.affairs.fingerprint import fingerprint
+from bot.affairs.fingerprint import fingerprint, outcomes
 from bot.affairs.house import House
 from bot.domain.activity import Event, State
 from bot.domain.ledger import Dues
@@ -96,7 +96,8 @@ def test_next_year_starts_from_what_was_published(store: Store, clock: StandingC
 
 def test_what_counts_changes_the_fingerprint_and_what_comes_later_does_not(store: Store) -> None:
     def hashed(work: Work) -> str:
-        return fingerprint(work, House(STANDARD, load_calendar()), 2026, date(2026, 11, 27))
+        of_all = outcomes(work, House(STANDARD, load_calendar()), 2026, date(2026, 11, 27))
+        return fingerprint(STANDARD, (outcome for _, outcome in of_all))
 
     before = store.read_now(hashed)
     assert store.read_now(hashed) == before

@@ -25,13 +25,15 @@ def make(work: Work, house: House, wanted: Wanted) -> bytes:
     order = [
         one.branch for one in (decided.results if decided else rating.branches) if one.branch in proposed
     ]
+    branches = work.ratings.with_last_year(work.people.roster().branches, year)
+    last_year = {one.name: one.previous_star for one in branches}
     rows = []
     for place, name in enumerate(order, 1):
         if wanted.branch in ("", name):
             result = decided.of(name) if decided else None
             rows.append([place, *_of_branch(work, wanted, name), *_points(proposed[name], result, place)])
             rows[-1] += [
-                *_judged(work, house, wanted, proposed[name], result),
+                *_judged(house, proposed[name], last_year[name], result),
                 _remark(proposed[name].standing),
             ]
     when = f"{year}年" if decided else f"截至{wording.full_day(wanted.scored_on)}"
@@ -83,12 +85,10 @@ def _veto(failed: FailedVeto) -> str:
     return wording.short(failed.veto.name)
 
 
-def _judged(work: Work, house: House, wanted: Wanted, rated: Rated, result: Result | None) -> list[Cell]:
+def _judged(house: House, rated: Rated, before: int | None, result: Result | None) -> list[Cell]:
     """What bars a star, last year's, and the one that was decided; before that the proposal, once every score is in."""
     now = rated.standing
     barred: list[Cell] = ["否" if _basics_lost(now) else "是", "；".join(map(_veto, now.vetoes))]
-    branches = work.ratings.with_last_year(work.people.roster().branches, wanted.year)
-    before = next(one.previous_star for one in branches if one.name == rated.branch)
     last_year = "" if before is None else wording.star(before)
     if result is not None:
         return [*barred, last_year, wording.star(result.star), labels(house, result)]
