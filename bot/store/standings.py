@@ -5,7 +5,7 @@ computed from. What is recorded of a branch has a part in the standings of those
 """
 
 from collections.abc import Collection, Iterable, Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import asdict, dataclass
 from datetime import date
 from typing import TYPE_CHECKING, Any
 
@@ -107,6 +107,7 @@ class Standings:
     def __init__(self, work: "Work") -> None:
         self._work = work
         self._changing: set[int] = set()
+        self._known_fresh: dict[Basis, set[int]] = {}  # a page asks more than once
 
     # ------------------------------------------------------------------ what was touched
 
@@ -151,14 +152,10 @@ class Standings:
         """The branches of which nothing has changed since, by id."""
         if self._work.audit.objects:  # what this transaction has written is not counted yet
             return set()
-        rows = _fresh(
-            self._work.connection,
-            year=basis.year,
-            as_of=basis.as_of,
-            rules=basis.rules,
-            roster=self._work.people.version,
-        )
-        return {row[0] for row in rows}
+        if basis not in self._known_fresh:
+            rows = _fresh(self._work.connection, **asdict(basis), roster=self._work.people.version)
+            self._known_fresh[basis] = {row[0] for row in rows}
+        return self._known_fresh[basis]
 
     def told(self, year: int, asked: Sequence[Branch]) -> Iterator[tuple[int, bytes]]:
         """All there is to tell of these branches, by id."""
@@ -209,6 +206,7 @@ class Standings:
     def keep(self, basis: Basis, roster: int, computed: Sequence[Computed]) -> None:
         """In place of what was kept before. `roster` is the version it was computed with."""
         connection, year = self._work.connection, basis.year
+        self._known_fresh.clear()
         for one in computed:
             _keep(
                 connection,
