@@ -100,13 +100,19 @@ def day_of_notice(house: House, meeting: Activity) -> date:
 def _when_and_where(meeting: Activity) -> str:
     place = f"，地点：{meeting.place}" if meeting.place else ""
     topic = f"，主题：{meeting.topic}" if meeting.topic else ""
-    return f"{wording.day_of_week(meeting.held_on)}{meeting.starts_at or ''}{place}{topic}"
+    lecturers = f"，主讲：{wording.listed(meeting.lecturers)}" if meeting.lecturers else ""
+    return f"{wording.day_of_week(meeting.held_on)}{meeting.starts_at or ''}{place}{topic}{lecturers}"
 
 
 def invitation(meeting: Activity, to_read: str = "") -> str:
     """`to_read`: what is said of its material."""
     name = wording.event_name(meeting.event, meeting.group)
     return f"【会议通知】{meeting.branch}{name}：{_when_and_where(meeting)}{to_read}。因故不能参加的，请提前请假。"
+
+
+def with_note(notice: str, note: str) -> str:
+    """带笔记本: what whoever announces it wants said."""
+    return f"{notice}\n附言：{note}。" if note else notice
 
 
 def moved(meeting: Activity, was: date) -> str:

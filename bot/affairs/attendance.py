@@ -1,7 +1,7 @@
 """签到, and who is there [talk 21]."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 
 from bot import wording
@@ -92,8 +92,7 @@ def to_sign_in(work: Work, by: Person, session: Activity, named: Sequence[Person
         return mark is not None and mark.presence in THERE
 
     def may(person: Person) -> bool:
-        for_him = replace(session, group=session.group or person.group)
-        return person == by or (person.branch == by.branch and permissions.may_log(by, for_him, today))
+        return person == by or permissions.may_see_to(by, person, session, today)
 
     known = tuple(person for person in named if is_there(person))
     mine = tuple(person for person in named if may(person) and person not in known)

@@ -9,7 +9,7 @@ from bot.affairs.house import House
 from bot.domain import duties, permissions
 from bot.domain.activity import EVENT_NAMES, Event
 from bot.domain.duties import Duty
-from bot.domain.people import Branch, Person
+from bot.domain.people import Branch, Person, Role
 from bot.domain.refusal import NotAllowed
 from bot.store.work import Work
 
@@ -73,18 +73,32 @@ def listed(owed: Sequence[Duty]) -> str:
     return wording.listed(f"{name}{many}次" for name, many in kinds.most_common())
 
 
+def looked_after(work: Work, by: Person, today: date) -> list[Branch]:
+    """All for who oversees them; for an inspector those that he is to inspect, between inspections all but his own.
+
+    Raises:
+        NotAllowed: everybody else.
+    """
+    branches = work.people.roster().branches
+    if permissions.may_rank(by):
+        return list(branches)
+    if Role.INSPECTOR not in by.roles:
+        raise NotAllowed("机关党委")
+    running = work.inspections.of_inspector(by.account, today)
+    his = {duty.branch for one in running for duty in one.of_inspector(by.account)}
+    return [one for one in branches if (one.name in his if his else one.name != by.branch)]
+
+
 def branches_behind(
     work: Work, house: House, by: Person, first: date, last: date, today: date, event: Event | None = None
 ) -> dict[str, list[Duty]]:
-    """The same of every branch that owes something.
+    """The same of every branch that this person looks after and that owes something.
 
     Raises:
-        NotAllowed: for those alone who oversee all branches.
+        NotAllowed
     """
-    if not by.roles & permissions.OVERSEEING:
-        raise NotAllowed("机关党委")
     owed = {
         branch.name: unlogged(work, house, by, branch, first, last, today, event)
-        for branch in work.people.roster().branches
+        for branch in looked_after(work, by, today)
     }
     return {name: missed for name, missed in owed.items() if missed}

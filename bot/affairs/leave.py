@@ -15,7 +15,7 @@ from bot.chat import Button, Card, Reply
 from bot.domain import permissions
 from bot.domain.activity import Activity, Attendance, Event, Leave, Presence, State
 from bot.domain.calendar import days
-from bot.domain.people import Person
+from bot.domain.people import Office, Person
 from bot.domain.refusal import LeaveKnown, NotFound, NothingThatDay
 from bot.store.work import Work
 
@@ -131,8 +131,9 @@ def on_leave(
 
 
 def _may_know(work: Work, by: Person, one: OnLeave, today: date) -> bool:
-    """A leave that was granted is part of somebody's record; a request is between him and those who decide."""
-    if one.leave.state == "approved" or by.account == one.person.account:
+    """A leave that was granted is part of somebody's record; a request is between him, his group's leader and those who decide."""
+    leads_him = Office.GROUP_LEADER in by.offices_on(today)
+    if one.leave.state == "approved" or by.account == one.person.account or leads_him:
         return permissions.may_read_records(by, one.person, today)
     return permissions.may_approve_leave(work.people.roster(), by, one.person, today)
 
@@ -253,11 +254,11 @@ def _request(work: Work, by: Person, leave: Leave, today: date) -> Request:
 
 
 def _grant(work: Work, house: House, leave: Leave, person: Person) -> None:
-    """Approve, and write the leave beside every session that is known to fall into it."""
+    """Approve, and write the leave beside every session that is known to fall into it and is not made up for already."""
     work.studies.decide_leave(leave.id, "approved")
     for session in _sessions(work, house, leave, person):
         known = session if session.id else session_of(work, person.branch, session.event, session.held_on)
-        work.records.mark(known, person, Presence.ON_LEAVE, reason=leave.reason)
+        work.records.mark(known, person, Presence.ON_LEAVE, reason=leave.reason, unless={Presence.MADE_UP})
 
 
 def _sessions(work: Work, house: House, leave: Leave, person: Person) -> list[Activity]:

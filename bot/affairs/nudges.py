@@ -44,13 +44,18 @@ def not_checked_in(work: Work, house: House, by: Person, today: date) -> list[Nu
     session = session or latest_session(work, house, by.branch, today, on=today, event=Event.FRIDAY_STUDY)
     if session is None:
         raise NothingToCheckIn(today)
-    permissions.require_logging(by, session, today)
+    if Office.GROUP_LEADER not in by.offices_on(today):
+        permissions.require_logging(by, session, today)
     if session.state is not State.PLANNED:
         return []  # it was logged who came
     marks = work.records.attendance(session.id) if session.id else []
     silent = turnout(work.people.roster(), session, marks).silent
     text = f"【签到提醒】今天的{wording.event_name(session.event, session.group)}您还没有签到。到了请回复“签到”，来不了请回复“请假”。"
-    return [Nudge(person, text) for person in silent if person != by]
+    return [
+        Nudge(person, text)
+        for person in silent
+        if person != by and permissions.may_see_to(by, person, session, today)
+    ]
 
 
 def owing_study(work: Work, house: House, by: Person, today: date) -> list[Nudge]:
@@ -104,6 +109,7 @@ def behind(
     Raises:
         NotAllowed: for those alone who oversee all branches.
     """
+    permissions.require_overseeing(by)
     quarter = next(one for one in periods(today.year, "quarter") if today <= one.last)
     owed = duties.branches_behind(work, house, by, quarter.first, quarter.last, today, event)
     roster = work.people.roster()

@@ -31,6 +31,13 @@ def plan(work: Work, by: Person, meeting: Activity, at: datetime) -> Activity:
     return work.records.add(wanted)
 
 
+def usual_place(work: Work, meeting: Activity) -> str:
+    """老地方: where the last one of its kind was held; empty where that is not known."""
+    on = meeting.held_on
+    before = work.records.find(meeting.branch, on - 2 * COMING, on, event=meeting.event)
+    return next((one.place for one in reversed(before) if one.place and one.group == meeting.group), "")
+
+
 def planned(work: Work, by: Person, meeting: Activity, at: datetime) -> Activity:
     """The plan of that kind, day and group; a Friday's study exists without being written down.
 

@@ -44,6 +44,13 @@ def may_log(person: Person, activity: Activity, today: date) -> bool:
     return bool(offices & RECORDING) or (Office.GROUP_LEADER in offices and own_group)
 
 
+def may_see_to(person: Person, member: Person, session: Activity, today: date) -> bool:
+    """Sign a member in, or remind him to: who records the session, and at any session the leader of his group."""
+    if Office.GROUP_LEADER in person.offices_on(today) and not person.offices_on(today) & RECORDING:
+        return person.branch_on(today) == member.branch and person.group in (None, member.group)
+    return member.branch == session.branch and may_log(person, session, today)
+
+
 def require_logging(person: Person, activity: Activity, today: date) -> None:
     """Raises NotAllowed unless the person may record this meeting."""
     if not may_log(person, activity, today):
