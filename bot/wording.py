@@ -5,11 +5,12 @@ date, a number, a list. An illness is never repeated.
 """
 
 import re
+from collections import Counter
 from collections.abc import Iterable, Sequence
 from datetime import date, datetime
 from decimal import Decimal
 
-from bot.domain.activity import EVENT_NAMES, Activity, Event, Leave, Presence, Reason
+from bot.domain.activity import EVENT_NAMES, THERE, Activity, Attendance, Event, Leave, Presence, Reason
 from bot.domain.measures.outcome import Advice, periods
 from bot.domain.people import Person
 
@@ -199,7 +200,16 @@ def line_of(meeting: Activity) -> str:
     what = session(meeting.event, meeting.held_on, meeting.group, meeting.starts_at)
     place = f"，{meeting.place}" if meeting.place else ""
     topic = f"，主题：{meeting.topic}" if meeting.topic else ""
-    return f"{what}{place}{topic}"
+    lecturers = f"，主讲：{listed(meeting.lecturers)}" if meeting.lecturers else ""
+    return f"{what}{place}{topic}{lecturers}"
+
+
+def presences(marks: Iterable[Attendance]) -> str:
+    """到会12次，请假1次; nothing of none."""
+    counted = Counter(mark.presence for mark in marks)
+    there = [f"到会{sum(counted[presence] for presence in THERE)}次"] if counted else []
+    away = {"请假": Presence.ON_LEAVE, "缺席": Presence.ABSENT, "补学": Presence.MADE_UP}
+    return "，".join([*there, *(f"{name}{counted[one]}次" for name, one in away.items() if counted[one])])
 
 
 def stretch(first: date, last: date) -> str:

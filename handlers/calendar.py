@@ -29,8 +29,9 @@ def calendar(message: Message, work: Work) -> Reply:
     ahead = SOON if event in (None, Event.FRIDAY_STUDY) else plans.COMING
     first, last = period_of(message) or _unsaid(message, ahead)
     agenda = plans.agenda(work, message.house, message.sender.branch, first, last)
-    held = [meeting for meeting in agenda if event in (None, meeting.event)]
-    if period_of(message) is None and (_HOUR.search(message.text) or _ROOM.search(message.text)):
+    group = message.slots.get("group")
+    held = [one for one in agenda if event in (None, one.event) and (not group or one.group in (None, group))]
+    if period_of(message) is None and {"时间", "地点"} & set(message.slots.get("details", ())):
         held = held[:1]  # 几点？哪个会议室？ is of the next one
     lines = [f"{wording.line_of(meeting)}{_to_read(message, work, meeting)}" for meeting in held]
     if event is not None and held and held[-1].held_on < message.today < last:
@@ -43,7 +44,9 @@ def calendar(message: Message, work: Work) -> Reply:
         return Reply("\n".join([f"{span}，本支部的安排：", *lines, *_not_known(message, work, held)]))
     if first == last and not working_days.is_workday(first):
         return Reply(f"{span}放假，本支部没有安排。{_next_study(message, work, first)}")
-    return Reply(f"{span}，本支部没有已登记的{EVENT_NAMES[event] if event else '安排'}。")
+    if event is not None and period_of(message) is None and first == message.today:
+        return Reply(f"下一次{wording.event_name(event, group)}还没有安排{_ask_him(message)}。")
+    return Reply(f"{span}，本支部没有已登记的{wording.event_name(event, group) if event else '安排'}。")
 
 
 def _unsaid(message: Message, ahead: timedelta) -> tuple[date, date]:
@@ -77,23 +80,20 @@ def _free(message: Message, first: date, last: date) -> list[str]:
 
 def _not_known(message: Message, work: Work, held: Sequence[Activity]) -> list[str]:
     """几点、在哪儿、学什么: what nobody has said yet is not kept silent about."""
-    asked = [
-        what
-        for what, words, known in (
-            ("时间", _HOUR, all(one.starts_at for one in held)),
-            ("地点", _ROOM, all(one.place for one in held)),
-            ("内容", _MATTER, all(one.topic or work.materials.of([one]) for one in held)),
-        )
-        if words.search(message.text) and not known
-    ]
-    if not asked:
-        return []
+    known = {
+        "时间": all(one.starts_at for one in held),
+        "地点": all(one.place for one in held),
+        "内容": all(one.topic or work.materials.of([one]) for one in held),
+        "主讲人": all(one.lecturers for one in held),
+        "时长": all(one.minutes for one in held),
+    }
+    asked = [what for what in message.slots.get("details", ()) if not known[what]]
+    return [f"{'、'.join(asked)}还没有登记{_ask_him(message)}。"] if asked else []
+
+
+def _ask_him(message: Message) -> str:
     secretary = "" if message.address.chat else whom.secretary(message)  # a group is told no names
-    ask = f"，可以问{secretary}" if secretary else ""
-    return [f"{'、'.join(asked)}还没有登记{ask}。"]
+    return f"，可以问{secretary}" if secretary else ""
 
 
 _PAST = re.compile("上次|上回|(?:学|讲)(?:的|了)")
-_HOUR = re.compile("几点|几时|什么时候开始|啥时候开始|时间")
-_ROOM = re.compile("在哪|何处|哪里|哪儿|地点|会议室|地方|几楼")
-_MATTER = re.compile("学(?:的)?(?:习)?(?:的)?(?:什么|啥|么|哪)|内容|讲(?:的)?(?:什么|啥|么)|主题")

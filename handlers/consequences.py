@@ -14,6 +14,7 @@ from bot.domain.rectification import SEVERITY_NAMES
 from bot.domain.scoring import Standing
 from bot.domain.standard import Standard
 from bot.language.intents import Intent
+from bot.language.questions import about_papers
 from bot.store.work import Work
 
 routes = Router()
@@ -28,6 +29,8 @@ def must_make_up(message: Message, work: Work) -> Reply:
     )
     if event is not None and event is not Event.FRIDAY_STUDY:
         rule = f"{wording.event_name(event)}要不要补由支部定，补了也可以告诉我登记。{rule}"
+    if about_papers(message.text):
+        rule = f"要不要写心得、交笔记，标准里没有规定，由支部定。{rule}"
     owed = [
         f"您要补的：{wording.what_and_when(one)}，{wording.day(study.make_up_by(house, one.held_on))}前。"
         for one in study.owed(work, house, message.sender, message.today)

@@ -35,7 +35,9 @@ def _days(message: Message, work: Work) -> list[date]:
 def ask_for_leave(message: Message, work: Work) -> Reply | Proposal:
     before, wanted = _replaced(message, work), _leave(message)
     if before is not None and REPLACES in message.slots and not message.confirmed:
-        facts = (("原来", wording.leave(before)), ("改到", f"{wording.day(wanted.end)}止"))
+        ends = wanted.start == before.start
+        now = f"{wording.day(wanted.end)}止" if ends else wording.days(wanted.start, wanted.end)
+        facts = (("原来", wording.leave(before)), ("改到", now))
         return Proposal("更改请假", facts, message.slots, "改后要重新批准。", correctable=False)
     if before is not None:
         request = leave.change(work, message.house, message.sender, before, wanted, message.at)

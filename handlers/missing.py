@@ -1,7 +1,7 @@
 """谁没签到, 支委会开了没有, 哪些支部没开: who is not there yet and what is not logged yet."""
 
 from collections import Counter
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Sequence
 from datetime import date, timedelta
 
 from bot import wording
@@ -10,11 +10,12 @@ from bot.affairs.attendance import Missing
 from bot.affairs.leave import OnLeave
 from bot.affairs.leave_requests import Request
 from bot.chat import Reply
+from bot.conversation.behind import of_all
 from bot.conversation.router import Audience, Message, Router
-from bot.conversation.slots import event_of, period_of
+from bot.conversation.slots import event_of, period_of, time_due
 from bot.domain import permissions
-from bot.domain.activity import EVENT_NAMES, Activity, Attendance, Event, Leave, Presence, State
-from bot.domain.duties import Duty, running
+from bot.domain.activity import EVENT_NAMES, THERE, Activity, Attendance, Event, Leave, Presence, State
+from bot.domain.duties import Duty
 from bot.domain.people import Branch, Person
 from bot.domain.refusal import NotFound
 from bot.language import questions
@@ -25,7 +26,6 @@ routes = Router()
 
 NAMES = 30
 LATEST, NEXT = 5, 3
-MANY = 5
 MOST_DUTIES = 8
 """More than these are counted, and only the latest named."""
 LATELY = timedelta(days=31)
@@ -52,7 +52,7 @@ def missing(message: Message, work: Work) -> Reply:
     if unnamed and not of_meetings and not message.text.isdecimal():
         return Reply("没听明白您要查什么。我能查谁没到、哪些会没开，以及谈话、补学、党费、整改还差谁。")
     if name == "all":
-        return _of_all_branches(message, work)
+        return of_all(message, work)
     branch = message.roster.branch(name)
     if branch is None:
         raise NotFound(name)
@@ -91,6 +91,11 @@ def on_leave(message: Message, work: Work) -> Reply:
     return _who_is_on_leave(branch, wording.stretch(first, last), *found)
 
 
+routes.on(Intent.QUERY_MISSING, title="哪些支部落后", reads=True, audience=Audience.ORGAN, about="behind")(
+    of_all
+)
+
+
 def _of_the_next(message: Message, work: Work) -> tuple[date, date] | None:
     """The time said; 下午学习谁请假了 is of the next study, today's where there is one."""
     event = event_of(message)
@@ -117,10 +122,9 @@ def _session(message: Message, work: Work, branch: Branch) -> Activity | None:
     """
     first, last = period_of(message) or (None, None)
     if first != last or (
-        first is None
-        and event_of(message) is Event.GROUP_MEETING
+        event_of(message) is Event.GROUP_MEETING
         and branch.groups > 1
-        and "开" in message.text
+        and ("group" in message.slots or (first is None and "开" in message.text))
     ):
         return None  # that one group has met says nothing of the other
     return attendance.latest_session(
@@ -151,8 +155,15 @@ def _of_person(message: Message, work: Work, first: date, last: date) -> Reply:
     known = records.presences(
         work, message.house, message.sender, person, first, last, message.today, event_of(message)
     )
+    many = len(known.marks) > LATEST  # then they are counted, and only what was missed is named
+    shown = [pair for pair in known.marks if not many or pair[1].presence not in THERE][-2 * LATEST :]
     lines = [
-        *(f"{wording.what_and_when(a)}：{wording.PRESENCE_NAMES[mark.presence]}" for a, mark in known.marks),
+        *(
+            [f"{wording.stretch(first, last)}{wording.presences(mark for _, mark in known.marks)}"]
+            if many
+            else []
+        ),
+        *(f"{wording.what_and_when(a)}：{wording.PRESENCE_NAMES[mark.presence]}" for a, mark in shown),
         *(
             f"{wording.days(one.start, one.end)}请假：{wording.LEAVE_STATES[one.state]}"
             for one in known.leaves
@@ -186,16 +197,14 @@ def _is_marked(asked: Leave, marks: Sequence[tuple[Activity, Attendance]]) -> bo
     )
 
 
-def _time(message: Message) -> tuple[date, date]:
-    """The time said, else the one in which such a meeting is due."""
-    return period_of(message) or running(message.house.standard, event_of(message), message.today)
-
-
 def _duties(message: Message, work: Work, branch: Branch) -> list[str]:
     """What the branch owes in the time and has not logged; of one kind where asked, with what is planned."""
-    event, (first, last), today = event_of(message), _time(message), message.today
+    event, (first, last), today = event_of(message), time_due(message), message.today
     owed = duties.unlogged(work, message.house, message.sender, branch, first, last, today, event)
     held = work.records.find(branch.name, first, last, event=event)
+    if (group := message.slots.get("group")) is not None:
+        owed = [one for one in owed if one.group in (None, group)]
+        held = [one for one in held if one.group in (None, group)]
     planned = [a for a in held if a.state is State.PLANNED and a.held_on >= today]
     logged = [a for a in held if a.state is not State.PLANNED and a.held_on <= today]
     if event is None:
@@ -207,39 +216,6 @@ def _duties(message: Message, work: Work, branch: Branch) -> list[str]:
         elif not logged:
             lines.append(f"{wording.stretch(first, last)}没有{EVENT_NAMES[event]}的登记。")
     return [*lines, *(f"已安排：{wording.what_and_when(meeting)}。" for meeting in planned[:NEXT])]
-
-
-@routes.on(Intent.QUERY_MISSING, title="哪些支部落后", reads=True, audience=Audience.ORGAN, about="behind")
-def _of_all_branches(message: Message, work: Work) -> Reply:
-    """这季度哪些支部没开支委会: for those who oversee all branches."""
-    event, (first, last) = event_of(message), _time(message)
-    owed = duties.branches_behind(work, message.house, message.sender, first, last, message.today, event)
-    what = _asked_about(event, first, last)
-    if not owed:
-        return Reply(f"{what}，各支部都已登记。")
-    head = f"{what}尚未登记的支部{len(owed)}个："
-    one_each = all(len(of_branch) == 1 for of_branch in owed.values())
-    if event not in (None, Event.GROUP_MEETING) and one_each:
-        return Reply(f"{head}{_these(owed, message)}。")
-    common = _common(owed)
-    rest = {name: [one for one in missed if duties.label(one) not in common] for name, missed in owed.items()}
-    lines = [f"其中大多数支部都差{wording.listed(common)}，另外："] if common else []
-    lines += [_of_branch(name, missed, event) for name, missed in rest.items() if missed]
-    return Reply("\n".join([head, *lines]))
-
-
-def _these(owed: Collection[str], message: Message) -> str:
-    """Of nearly all, those that are not among them are quicker to read."""
-    others = [one.name for one in message.roster.branches if one.name not in owed]
-    if len(owed) <= 2 * MANY or len(others) > MANY:
-        return wording.listed(owed)
-    return f"除{wording.listed(others)}以外的全部支部" if others else "全部支部"
-
-
-def _common(owed: Mapping[str, Sequence[Duty]]) -> list[str]:
-    """What nearly all of many branches lack, to be said once."""
-    counts = Counter(duties.label(one) for missed in owed.values() for one in missed)
-    return [name for name, many in counts.items() if len(owed) > MANY and many > 0.8 * len(owed)]
 
 
 # ---------------------------------------------------------------------- the sentences
@@ -360,21 +336,4 @@ def _all_duties(branch: Branch, when: str, owed: Sequence[Duty]) -> str:
         f"{branch.name}{when}有{len(owed)}项没有登记：{counts}。\n"
         f"最近的：{wording.listed(map(duties.label, last))}。\n"
         f"想看哪一种，可以问“今年{EVENT_NAMES[last[-1].event]}还差哪些”；开过的请补登记。"
-    )
-
-
-def _of_branch(name: str, owed: Sequence[Duty], event: Event | None) -> str:
-    """第三党支部：10月、11月"""
-    if event is None:
-        return f"{name}：{duties.listed(owed)}"
-    return f"{name}：{wording.listed(d.period.name if event and d.group is None else duties.label(d) for d in owed)}"
-
-
-def _asked_about(event: Event | None, first: date, last: date) -> str:
-    if event is None:
-        return f"{wording.stretch(first, last)}应开的会和学习"
-    return (
-        wording.session(event, first)
-        if first == last
-        else f"{wording.stretch(first, last)}{EVENT_NAMES[event]}"
     )

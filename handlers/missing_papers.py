@@ -19,6 +19,7 @@ from bot.domain.people import Role
 from bot.domain.refusal import NotAllowed
 from bot.language.branches import ALL
 from bot.language.intents import Intent
+from bot.language.questions import about_overdue
 from bot.store.work import Work
 
 routes = Router()
@@ -50,9 +51,12 @@ def unsigned(message: Message, work: Work) -> Reply:
     in_group=which_problem.IN_PRIVATE,
 )
 def not_handed_in(message: Message, work: Work) -> Reply:
-    cases = _cases(message, work, lambda case: case.being_worked_on)
+    cases, late = _cases(message, work, lambda case: case.being_worked_on), about_overdue(message.text)
+    cases = [case for case in cases if not late or problems.due(message.house, case) < message.today]
     if not cases:
-        return Reply(f"{_whose(message, problems.LOOKS_EVERYWHERE)}没有待提交的整改。")
+        return Reply(
+            f"{_whose(message, problems.LOOKS_EVERYWHERE)}没有{'逾期' if late else '待提交'}的整改。"
+        )
     return Reply("\n".join(["整改还没有提交：", *_by_branch(message, cases)]))
 
 

@@ -110,18 +110,22 @@ def _of_a_meeting(message: Message, work: Work) -> Reply | Proposal:
     at, by, event = message.at, message.sender, event_of(message)
     if "names" in message.slots:
         return _to_hold(message, work, event)
+    if "him" in message.slots:
+        return Reply("请问提醒谁、提醒什么？例如“提醒于到补学”。")
     meeting = announcements.meant(work, message.house, by, at, event, day_of(message))
     if meeting is None:
         return Reply(_nothing_planned())
     name = wording.what_and_when(meeting)
     if message.confirmed:
-        many = announcements.announce(work, message.house, by, meeting, announcements.invitation(meeting), at)
+        text = announcements.with_note(announcements.invitation(meeting), message.slots.get("note", ""))
+        many = announcements.announce(work, message.house, by, meeting, text, at)
         return Reply(_announced(message, name, many), done="已通知")
     many = len(announcements.to_be_told(work, by, meeting, message.today))
     slots = {**message.slots, "event": meeting.event.value, "date": meeting.held_on.isoformat()}
     before = announcements.told(work, meeting)
     note = f"已经通知过{before}人，确认后再发一次。" if before else ""
-    return Proposal(f"通知{name}", (("通知", f"{many}人"),), slots, note, correctable=False)
+    facts = (("通知", f"{many}人"), *([("附言", slots["note"])] if "note" in slots else []))
+    return Proposal(f"通知{name}", facts, slots, note, correctable=False)
 
 
 def _to_hold(message: Message, work: Work, event: Event | None) -> Reply | Proposal:

@@ -27,6 +27,8 @@ routes = Router()
 )
 def plan(message: Message, work: Work) -> Reply | Proposal:
     meeting = _meeting(message)
+    if message.slots.get("as_always") and not meeting.place:
+        meeting = replace(meeting, place=plans.usual_place(work, meeting))
     if message.confirmed:
         planned = plans.plan(work, message.sender, meeting, message.at)
         told = _tell(
@@ -129,6 +131,7 @@ def _meeting(message: Message) -> Activity:
         starts_at=slots.get("time"),
         place=slots.get("place", ""),
         topic=slots.get("topic", ""),
+        lecturers=(slots["lecturer"],) if "lecturer" in slots else (),
     )
 
 
@@ -136,6 +139,7 @@ def _tell(message: Message, work: Work, meeting: Activity, text: str) -> str:
     """Where that was asked for, those expected are told; the sentence that says how many."""
     if not message.slots.get("notify"):
         return ""
+    text = announcements.with_note(text, message.slots.get("note", ""))
     many = announcements.announce(work, message.house, message.sender, meeting, text, message.at)
     at_once = message.house.window.allows(message.at, message.house.calendar)
     return f"{'正在通知' if at_once else '上班时间再通知'}{many}人。" if many else "没有需要通知的人。"
@@ -145,7 +149,8 @@ def _to_tell(message: Message, work: Work, meeting: Activity) -> tuple[tuple[str
     """On the card: how many will be told."""
     if not message.slots.get("notify"):
         return ()
-    return (("通知", f"{len(announcements.to_be_told(work, message.sender, meeting, message.today))}人"),)
+    many = len(announcements.to_be_told(work, message.sender, meeting, message.today))
+    return (("通知", f"{many}人"), *([("附言", message.slots["note"])] if "note" in message.slots else []))
 
 
 def _plan_anew(message: Message, work: Work, meeting: Activity, to: Activity) -> Proposal:
@@ -178,5 +183,10 @@ def _when(meeting: Activity) -> str:
 
 
 def _facts(meeting: Activity) -> tuple[tuple[str, str], ...]:
-    facts = (("时间", _when(meeting)), ("地点", meeting.place), ("主题", meeting.topic))
+    facts = (
+        ("时间", _when(meeting)),
+        ("地点", meeting.place),
+        ("主题", meeting.topic),
+        ("主讲", wording.listed(meeting.lecturers)),
+    )
     return tuple((name, value) for name, value in facts if value)

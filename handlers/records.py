@@ -1,7 +1,6 @@
 """我的记录, 撤销: what is kept about the one who asks, and taking back what he said."""
 
 import re
-from collections import Counter
 from datetime import date, timedelta
 
 from bot import wording
@@ -13,7 +12,17 @@ from bot.chat import Reply
 from bot.conversation.own_record import described
 from bot.conversation.router import SAID, Message, Proposal, Router
 from bot.conversation.slots import day_of, event_of, period_of
-from bot.domain.activity import AWAY, COUNTED, THERE, Activity, Attendance, Event, Leave, Presence, StudyEntry
+from bot.domain.activity import (
+    AWAY,
+    COUNTED,
+    EVENT_NAMES,
+    THERE,
+    Activity,
+    Attendance,
+    Event,
+    Leave,
+    StudyEntry,
+)
 from bot.domain.calendar import days
 from bot.domain.case import Case
 from bot.domain.ledger import Pledge
@@ -27,16 +36,15 @@ routes = Router()
 
 LATEST = 5
 _ONLY_HOURS = re.compile("学[习时]?[^，。]{0,4}(?:还)?(?:差|够|达标|欠)|(?:差|够|欠)[^，。]{0,4}学[习时]")
-_SIGNED_IN = re.compile("^(?:那|我|刚才?|算|给我|到底)*签[上到](?:成功)?了?[吗没啵不么]")
-"""Of today."""
 NEARBY, A_MONTH, AHEAD = timedelta(days=3), timedelta(days=31), timedelta(days=180)
 
 
 @routes.on(Intent.QUERY_OWN, title="我的记录", examples=("我的记录", "我这个月学了几个学时"), reads=True)
 def own_records(message: Message, work: Work) -> Reply:
-    since = message.today if _SIGNED_IN.search(message.text) else date(message.today.year, 1, 1)
-    first, last = period_of(message) or (since, message.today)
+    first, last = period_of(message) or (date(message.today.year, 1, 1), message.today)
+    events = [Event(code) for code in message.slots.get("events", ())] if first < last else []
     mine = attended(work, message.house, message.sender, first, last)
+    mine = [pair for pair in mine if not events or pair[0].event in events]
     what = message.slots.get("what", "all")
     if what == "all" and _ONLY_HOURS.search(message.text):
         what = "hours"
@@ -51,7 +59,7 @@ def own_records(message: Message, work: Work) -> Reply:
     span = _span(message, first, last)
     lines = [f"{wording.comrade(message.sender)}，{span}："]
     if what in ("all", "attendance"):
-        lines.append(_tally(mine))
+        lines += _tallies(mine, events)
     if what in ("all", "hours"):
         lines.append(_hours(message, work, first, last) + _not_counted_yet(mine, message))
     if what == "attendance":  # of a month each one, of a year those that were missed
@@ -250,21 +258,14 @@ def _not_there(message: Message, work: Work, day: date) -> str:
     return f"{nothing}{wording.session(Event.FRIDAY_STUDY, studied[-1])}也没有。当时到了的，请说“{on}学习已参加”。"
 
 
-def _tally(mine: list[tuple[Activity, Attendance]]) -> str:
-    if not mine:
-        return "还没有您到会、请假或补学的登记。"
-    counted = Counter(mark.presence for _, mark in mine)
-    words = [f"到会{sum(counted[presence] for presence in THERE)}次"]
-    words += [
-        f"{label}{counted[presence]}次"
-        for label, presence in (
-            ("请假", Presence.ON_LEAVE),
-            ("缺席", Presence.ABSENT),
-            ("补学", Presence.MADE_UP),
-        )
-        if counted[presence]
+def _tallies(mine: list[tuple[Activity, Attendance]], events: list[Event]) -> list[str]:
+    """Of each kind that was asked about; else of all together."""
+    if not events:
+        return [f"{wording.presences(mark for _, mark in mine) or '还没有您到会、请假或补学的登记'}。"]
+    return [
+        f"{EVENT_NAMES[event]}：{wording.presences(mark for one, mark in mine if one.event is event) or '没有您的登记'}。"
+        for event in events
     ]
-    return "，".join(words) + "。"
 
 
 def _line(activity: Activity, mark: Attendance) -> str:

@@ -17,7 +17,7 @@ from bot.conversation.useful import useful_now
 from bot.domain.activity import COUNTED, THERE, Activity, due_people
 from bot.language.following import OF_WHAT
 from bot.language.intents import NONE_OF_THESE, Intent
-from bot.language.mood import Mood, denies, forwarded, mood, supposes
+from bot.language.mood import asks, denies, forwarded, makes_sure, supposes
 from bot.language.study import praises
 from bot.language.talk import is_polite
 from bot.store.work import Work
@@ -43,7 +43,12 @@ def small_talk(message: Message, work: Work) -> Reply | Proposal:
         return answer(message, work)
     if is_polite(message.text):
         return NOTHING
-    if denies(message.text) and not supposes(message.text) and not forwarded(message.text):
+    if (
+        denies(message.text)
+        and not makes_sure(message.text)
+        and not supposes(message.text)
+        and not forwarded(message.text)
+    ):
         return Reply(_noted(last_own(message, work)))
     quoted = quoting.if_asked(message, work)
     if quoted is not None:
@@ -55,7 +60,7 @@ def small_talk(message: Message, work: Work) -> Reply | Proposal:
     if why_not:
         return Reply(why_not)
     not_understood(work, message.house, message.sender, message.text, message.at)
-    if mood(message.text)[0] is Mood.QUESTION and len(message.text) > REFUSAL and not message.address.chat:
+    if asks(message.text) and len(message.text) > REFUSAL and not message.address.chat:
         return Reply(f"这个我不知道，可以问{whom.to_ask(message)}。")
     examples = "".join(f"“{hint.says}”" for hint in useful_now(message, work))
     return Reply(f"没有听懂，您说的没有登记。可以这样说：{examples}；或回复“帮助”。")
@@ -180,6 +185,13 @@ def _no_leave_needed(message: Message, work: Work) -> Reply | Proposal:
     )
 
 
+def _leave_stays(message: Message, work: Work) -> Reply:
+    """下午的学习我还是能去的, where the leave is of the morning's lecture."""
+    on = date.fromisoformat(message.slots["date"])
+    one = leave.standing(work, message.sender, on, on)[0]
+    return Reply(f"好的。您提的只是{wording.leave(one)}，别的照常参加就行。", aside="好的。")
+
+
 def _ask_what(message: Message, work: Work) -> Reply:
     """不对, said of the meeting that was just logged."""
     record = last_meeting(message, work)
@@ -223,6 +235,8 @@ _ANSWERS: dict[str, Callable[[Message, Work], Reply | Proposal]] = {
     "mistake": _take_back,
     "wrong": _ask_what,
     "can come": _no_leave_needed,
+    "not on leave": _leave_stays,
+    "remark": _nothing_more("知道了，这句话没有登记。要办事直接说就行。"),
     "left open": _leave_open,
     "restore": _nothing_more("撤销了的不能直接恢复，请把那件事再说一遍，我重新登记。"),
     "more rest": _nothing_more("刚才问的，登记的就是这些。"),

@@ -15,6 +15,7 @@ from bot.ground.almanac import load_calendar
 from bot.language import gists, matters, reasons, tallying, weighing, which
 from bot.language.intents import WRITES, Intent, Reading, Slots
 from bot.language.said import Said
+from bot.language.slots import is_study_attended
 from bot.language.tallying import AWAY, NOTHING, ROLES, Tally
 from bot.language.topics import take_topic
 from bot.language.understand import Reader
@@ -100,6 +101,9 @@ def _lessons_put_together(at_home: Reader) -> Iterator[tuple[str, Lesson]]:
 
 
 def _of_intent(corpus: str, said: Said, intent: Intent) -> Lesson:
+    """我参加了周五学习 is taught like 我参加了党课: split between two intents, little spoke for either."""
+    if intent is Intent.LOG_STUDY and is_study_attended(said) and said.minutes() is None:
+        intent = Intent.CHECK_IN
     return Lesson(corpus, tuple(which.words_of(said)), tuple(which.facts_of(said)), intent.value)
 
 

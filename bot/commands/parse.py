@@ -113,7 +113,7 @@ def _one_of_many(reader: Reader, people: Roster, line: str) -> Json:
         if given.get("waiting"):
             return _settled(reader, _speaker(people, who), _moment(at), text, given["waiting"])
         return read_one(reader, people, who, at, text)
-    except (ValueError, KeyError, TypeError) as error:
+    except Exception as error:  # noqa: BLE001 - whatever fails, the next line is read
         return {"error": f"{type(error).__name__}: {error}"}
 
 

@@ -161,6 +161,8 @@ def _decided(
     readings = [_reading(one, said, said_to_it, certain=bool(named)) for one in meant]
     if len(readings) == 1:
         return Understanding((readings[0],))
+    if of_all(said) and said_to_it is Verdict.YES and len(meant) <= MOST:  # one card shows them all
+        return Understanding(tuple(_reading(one, said, said_to_it, certain=False) for one in meant))
     return Understanding(
         (readings[0],), Asked("请问是哪一条？", _choices(meant[:MOST], readings[:MOST], message.today))
     )

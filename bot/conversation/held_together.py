@@ -5,6 +5,7 @@ from datetime import date
 from bot.conversation.own_record import last_meeting
 from bot.conversation.router import Message
 from bot.language.intents import Intent, Reading, Understanding
+from bot.language.referring import is_at_that_time
 from bot.store.work import Work
 
 _WHO_CAME = {"leave", "absent", "names"}
@@ -21,7 +22,10 @@ def of_them_all(message: Message, understanding: Understanding, work: Work) -> U
     last = last_meeting(message, work)
     day = date.fromisoformat(slots["date"]) if "date" in slots else last and last.held_on
     held = [one for one in work.records.on_day(message.sender.branch, day) if one.due] if day else []
-    if len(held) < 2 or len({(one.group, one.due, one.present) for one in held}) > 1:
+    of_then = [one for one in held if is_at_that_time(message.text, one.starts_at)]
+    if len(held) > 1 and 0 < len(of_then) < len(held):  # 上周五下午, where there was a lecture in the morning
+        held = of_then
+    elif len(held) < 2 or len({(one.group, one.due, one.present) for one in held}) > 1:
         return understanding
     return Understanding(
         tuple(Reading(Intent.AMEND, {**slots, "event": one.event.value, "record": one.id}) for one in held)

@@ -10,7 +10,6 @@ from bot.chat import Address
 from bot.conversation.router import Message
 from bot.domain.people import Person
 from bot.language.following import More, asked_again, leans, names_only, thing, wanted_more
-from bot.language.gists import GIST
 from bot.language.intents import Intent, Reading, Understanding
 from bot.language.normalise import clean
 from bot.language.pointing import only_points
@@ -97,7 +96,7 @@ def _asked_again(message: Message, said: Said, last: str, before: Reading, reade
     question = asked_again(said, reader.marked(last, message.sender, message.at))
     if question is None:
         return None
-    meant = (reader.closely if GIST in before.slots else reader.read)(question, message.sender, message.at)
+    meant = reader.closely(question, message.sender, message.at)
     now = meant.readings[0]
     if meant.asked is not None or now.intent not in QUESTIONS:
         return None

@@ -3,6 +3,7 @@
 import re
 
 from bot.affairs.plans import agenda
+from bot.affairs.today import on_now
 from bot.conversation.router import Message
 from bot.language.days import Tense
 from bot.language.deciding import without_verdict
@@ -17,6 +18,7 @@ _HOW_FAR = re.compile(
     "(?:交|报|改|换|补|弄|记|登|录|签|过|销|办|整改|处理|落实|启动|开始)(?:上来|上去|上|完|好|掉|号|齐)?了?(?:没有?|冇|冒|吗|么|不)[啊呀呢]?[。？]*$"
     "|(?:怎么样|咋样|咋回事|到哪一?步|什么情况|啥情况)了?[啊呀呢]?[。？]*$"
 )
+_WHAT_IT_IS = re.compile("是(?:啥|什么|干[啥嘛什])|(?:啥|什么)(?:意思|叫|是)")
 _OF_A_PROBLEM = frozenset(
     {Intent.ADD_FINDING, Intent.SUBMIT_ITEM, Intent.VERIFY_ITEM, Intent.EXTEND_ITEM, Intent.REOPEN_ITEM}
 )
@@ -33,6 +35,8 @@ def without_detour(
         return Understanding((Reading(Intent.OTHER, {"kind": "restore"}),))
     if _is_only_late(understanding, said):
         return Understanding((Reading(Intent.OTHER, {"kind": "late"}),))
+    if _has_come_after_all(message, understanding, said, work):
+        return Understanding((Reading(Intent.CHECK_IN),))
     busy = _busy_that_day(message, understanding, said, work)
     if busy is not None:
         return busy
@@ -47,6 +51,8 @@ def without_detour(
         return Understanding((Reading(Intent.QUERY_ITEMS, where),))
     if reading.intent is Intent.OPEN_INSPECTION and _HOW_FAR.search(said.words):
         return Understanding((Reading(Intent.QUERY_MISSING, {"branch": "all", "duty": "inspection"}),))
+    if _WHAT_IT_IS.search(said.words):
+        return Understanding((Reading(Intent.QUERY_RULE, {"topic": message.text}),))
     return Understanding((reading,)) if reading.intent in CARDS else understanding
 
 
@@ -62,6 +68,22 @@ _BUSY = re.compile("开庭|[有个]庭|提审|出差|值班")
 _CANNOT = re.compile("赶不[回到过及]|[来去]不了|回不[来去]|参加不了|去医院|看病")
 _MOVES = re.compile("挪|推迟|推后|改[到成期]|延到|提前")
 _OF_RECORDS = re.compile("我的|查|看|多少|哪")
+
+
+_IS_THERE_NOW = re.compile("我(?:人|现在|这会儿)*(?:已经|现在)(?:到|在|坐)[^，。]{0,8}(?:了|会场|会议室)")
+
+
+def _has_come_after_all(message: Message, understanding: Understanding, said: Said, work: Work) -> bool:
+    """我已经到会议室了，假不请了: a check-in takes the day's leave back."""
+    intents = {one.intent for one in understanding.readings} - {Intent.CHECK_IN}
+    revokes = intents == {Intent.REVOKE} and "假" in said.words
+    if (
+        not revokes
+        or not _IS_THERE_NOW.search(said.words)
+        or said.glance(Tense.FUTURE) not in (None, said.today)
+    ):
+        return False
+    return bool(on_now(work, message.house, message.sender, message.at))
 
 
 def _is_only_late(understanding: Understanding, said: Said) -> bool:
@@ -104,7 +126,9 @@ def _leave_that_is_granted(
     message: Message, understanding: Understanding, reader: Reader
 ) -> Understanding | None:
     """董思源下午来不了，准了: asked for and granted in one breath, where no request of his waits."""
-    if not any(one.intent is Intent.APPROVE for one in understanding.readings):
+    offers = understanding.asked.choices if understanding.asked is not None else ()
+    offered = (one for choice in offers for one in choice.readings)
+    if not any(one.intent is Intent.APPROVE for one in (*understanding.readings, *offered)):
         return None
     rest = without_verdict(message.text)
     found = reader.read(rest, message.sender, message.at) if rest else None

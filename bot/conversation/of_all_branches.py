@@ -18,6 +18,9 @@ _OF_PROBLEMS = re.compile("逾期|超期|整改|延期|销号|宽限")
 _NOT_SO = re.compile("整改|签收|签到|补学|问题清单")
 
 
+_HOW_IT_IS = re.compile(
+    f"(?:看看?一?下?|那)?{BRANCH}(?:现在|今年|最近|目前|的)*(?:是?(?:什么|啥)情况|情况(?:怎么样|咋样|如何)?)[啊呢？。]*"
+)
 _NUMBERS = re.compile("(?<![第一二三四五六七八九十])[一二三四五六七八九十]{1,3}(?=[ 、，和跟]|(?:的)?书记|$)")
 
 
@@ -37,6 +40,12 @@ def of_all_branches(message: Message, understanding: Understanding, said: Said) 
     branches = _named(message, said)
     if _LEFT_TO_VISIT.search(words):
         return Understanding((Reading(Intent.QUERY_MISSING, {"duty": "inspection"}),))
+    first = understanding.readings[0]
+    if (first.intent is Intent.ADD_FINDING and "severity" in first.slots) or "points" in first.slots:
+        return None
+    if len(branches) == 1 and _HOW_IT_IS.fullmatch(said.text):
+        of_it = {"branch": branches[0]}
+        return Understanding((Reading(Intent.QUERY_STANDING, of_it), Reading(Intent.QUERY_ITEMS, of_it)))
     if len(branches) > 1 and _COMPARES.search(words) and not _REMINDS.search(words):
         return Understanding(tuple(Reading(Intent.QUERY_STANDING, {"branch": one}) for one in branches))
     if len(branches) == 1 and understanding.readings[0].intent is Intent.QUERY_RANKING and "怎么" in words:

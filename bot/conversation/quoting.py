@@ -27,7 +27,8 @@ def if_asked(message: Message, work: Work) -> Reply | None:
 
 def before_guessing(message: Message, understanding: Understanding, work: Work) -> Understanding:
     """A unit's own rules use words that the reader never met: what they answer is not asked back."""
-    guessed = understanding.asked is not None and understanding.readings == (Reading(Intent.OTHER),)
+    intents = [one.intent for one in understanding.readings]
+    guessed = understanding.asked is not None and intents in ([Intent.OTHER], [Intent.QUERY_RULE])
     if guessed and if_asked(message, work) is not None:
         return Understanding((Reading(Intent.QUERY_RULE, {"topic": message.text}),))
     return understanding

@@ -1,5 +1,6 @@
 """还有党费，两个人没交: the next problem is of the branch that the last one was found at, or that was asked about."""
 
+import re
 from dataclasses import replace
 from datetime import timedelta
 
@@ -8,7 +9,9 @@ from bot.conversation.router import Message
 from bot.conversation.spoken_of import shown_last
 from bot.conversation.which_problem import people_named
 from bot.domain.case import Action
+from bot.domain.rectification import Item
 from bot.language.branches import ALL
+from bot.language.findings import SAME_TERM
 from bot.language.intents import WRITES, Intent, Reading, Understanding
 from bot.store.work import Work
 
@@ -17,12 +20,18 @@ WITHIN = timedelta(hours=2)
 
 
 def at_the_same_branch(message: Message, understanding: Understanding, work: Work) -> Understanding | None:
-    """The finding with the branch that it leaves out; the card shows it before anything is written."""
+    """The finding with the branch, and 同样期限, that it leaves out; the card shows it before anything is written."""
     (first, *others) = understanding.readings or (Reading(Intent.OTHER),)
-    if first.intent is not Intent.ADD_FINDING or "branch" in first.slots or others:
+    if first.intent is not Intent.ADD_FINDING or others:
         return None
-    branch = _of_person(message) or _asked_about(message, work) or _found_last(message, work)
-    return Understanding((Reading(first.intent, {**first.slots, "branch": branch}),)) if branch else None
+    last = _found_last(message, work)
+    branch = first.slots.get("branch") or _of_person(message) or _asked_about(message, work)
+    slots = {**first.slots, "branch": branch or (last.branch if last else "")}
+    if last is not None and re.search(SAME_TERM, message.text):
+        slots["due_on"] = last.due_on.isoformat()
+    return (
+        Understanding((Reading(first.intent, slots),)) if slots["branch"] and slots != first.slots else None
+    )
 
 
 def of_their_branch(message: Message, understanding: Understanding, work: Work) -> Understanding:
@@ -47,10 +56,10 @@ def _of_person(message: Message) -> str:
     return next((one.branch for one in people_named(message) if f"给{one.name}" in message.text), "")
 
 
-def _found_last(message: Message, work: Work) -> str:
+def _found_last(message: Message, work: Work) -> Item | None:
     touched = work.cases.touched(message.sender.account, message.at - WITHIN)
     issued = (case for case in touched if case.steps[0].action is Action.ISSUE)
-    return next((case.item.branch for case in issued if case.inspector == message.sender.account), "")
+    return next((case.item for case in issued if case.inspector == message.sender.account), None)
 
 
 def _asked_about(message: Message, work: Work) -> str:

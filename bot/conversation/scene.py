@@ -12,10 +12,11 @@ from bot.affairs.today import expected, is_for, on_now, to_report
 from bot.conversation.about_problems import of_problems
 from bot.conversation.as_file import as_file
 from bot.conversation.completing import STUDIES, of_the_last_deed
+from bot.conversation.going_on import of_the_last_question
 from bot.conversation.held_together import of_them_all
 from bot.conversation.just_planned import of_a_plan
 from bot.conversation.just_said import JUST, of_the_last, one_more
-from bot.conversation.leave_again import with_another_end
+from bot.conversation.leave_again import with_other_days
 from bot.conversation.no_detour import without_detour
 from bot.conversation.of_all_branches import of_all_branches
 from bot.conversation.outcomes import of_a_record
@@ -33,7 +34,7 @@ from bot.language.gists import has_gist
 from bot.language.intents import Asked, Choice, Intent, Reading, Slots, Understanding
 from bot.language.kinds import is_talk
 from bot.language.questions import about_everybodys_attendance
-from bot.language.referring import can_come_after_all, may_point_back
+from bot.language.referring import can_come_after_all, may_point_back, of_this_day
 from bot.language.reports import read_report, turnout_alone, what_lacks
 from bot.language.resolving import is_headed
 from bot.language.said import Said
@@ -47,6 +48,7 @@ _DOUBTFUL = frozenset(
     {Intent.OTHER, Intent.APPROVE, Intent.REFUSE, Intent.REVOKE, Intent.QUERY_RULE, Intent.QUERY_MISSING}
 )
 """What a question about a leave is easily taken for."""
+_CHECK_IN = Understanding((Reading(Intent.CHECK_IN),))
 _OF_RECORDS = frozenset({Intent.OTHER, Intent.AMEND, Intent.LOG_MEETING, Intent.MOVE_MEETING})
 """What may be said of the record that was made last."""
 SOON, MOST_SESSIONS = timedelta(days=10), 3
@@ -55,9 +57,11 @@ SOON, MOST_SESSIONS = timedelta(days=10), 3
 
 def in_scene(message: Message, understanding: Understanding, work: Work, reader: Reader) -> Understanding:
     """What was said, completed by what is known of this day and this person; as it was where that tells nothing."""
-    understanding = of_their_branch(message, understanding, work)
+    understanding = of_the_last_question(message, of_their_branch(message, understanding, work), work)
     if has_gist(understanding):
-        return understanding
+        by_proxy = understanding.readings[0].slots.get("what") == "by_proxy"
+        may = by_proxy and message.sender.offices_on(message.today)
+        return (may and _who_are_there(message, _CHECK_IN, work, reader)) or understanding
     completed = of_them_all(message, _completed(message, understanding, work, reader), work)
     return before_guessing(message, completed, work)
 
@@ -77,7 +81,7 @@ def _completed(message: Message, understanding: Understanding, work: Work, reade
         return understanding
     said = reader.whole(message.text, message.sender, message.at)
     if understanding.readings:
-        meant = of_all_branches(message, understanding, said) or with_another_end(message, said, work)
+        meant = of_all_branches(message, understanding, said) or with_other_days(message, said, work)
         if meant is not None:
             return meant
         understanding = as_file(message, without_detour(message, understanding, said, reader, work), work)
@@ -111,7 +115,7 @@ def _completed(message: Message, understanding: Understanding, work: Work, reade
     known = known or of_the_last_deed(message, understanding, said, work, reader)
     if known is not None:
         return known
-    understanding = _which_leave(message, understanding, work)
+    understanding = _which_leave(message, understanding, said, work)
     intent = understanding.readings[0].intent
     if intent in _DOUBTFUL and (tells_of_somebody(said) or gives_topic(said.words)):
         told = of_the_last(message, Understanding((Reading(Intent.OTHER),)), said, work)
@@ -134,6 +138,8 @@ def _guessed(message: Message, understanding: Understanding, reader: Reader) -> 
     nothing = understanding == Understanding((Reading(Intent.OTHER),)) and message.tap is None
     if not nothing or message.address.chat or is_talk(message.text):
         return understanding
+    if reader.is_remark(message.text, message.sender, message.at):
+        return Understanding((Reading(Intent.OTHER, {"kind": "remark"}),))
     choices = reader.guesses(message.text, message.sender, message.at)
     return replace(understanding, asked=Asked("没有听懂。您是想……？", choices)) if choices else understanding
 
@@ -150,7 +156,11 @@ def _needless_leave(
     meant = [one for one in standing if named is None or one.start <= named <= one.end] or standing
     if not meant:
         return None
-    return Understanding((Reading(Intent.OTHER, {"kind": "can come", "date": meant[0].start.isoformat()}),))
+    of_it = [one for one in meant if one.event is None or said.event_code() in (None, one.event)]
+    kind = "can come" if of_it else "not on leave"
+    return Understanding(
+        (Reading(Intent.OTHER, {"kind": kind, "date": (of_it or meant)[0].start.isoformat()}),)
+    )
 
 
 _NOT_COMING = frozenset({Intent.OTHER, Intent.LEAVE})
@@ -233,12 +243,13 @@ def _is_whole(understanding: Understanding, text: str) -> bool:
     return plain and not may_add and not may_point_back(text) and not gives_topic(text)
 
 
-def _which_leave(message: Message, understanding: Understanding, work: Work) -> Understanding:
+def _which_leave(message: Message, understanding: Understanding, said: Said, work: Work) -> Understanding:
     """我想请个假, 明天开庭: what this person is expected at next, or on that day, is offered to tap."""
     reading, asked = understanding.readings[0], understanding.asked
     if reading.intent is not Intent.LEAVE or asked is None or {"event", "from"} & set(reading.slots):
         return understanding
     on = date.fromisoformat(str(reading.slots["date"])) if "date" in reading.slots else None
+    on = on or (message.today if of_this_day(said) else None)
     days = (on, on) if on is not None else (message.today, message.today + SOON)
     coming = [
         one

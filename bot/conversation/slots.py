@@ -5,6 +5,7 @@ from typing import Any
 
 from bot.conversation.router import Message
 from bot.domain.activity import Event, Reason
+from bot.domain.duties import running
 from bot.domain.minutes import Away
 from bot.domain.people import Branch, Person
 
@@ -28,6 +29,11 @@ def period_of(message: Message) -> tuple[date, date] | None:
     """The first and the last day of the time that was said."""
     period = message.slots.get("period")
     return (date.fromisoformat(period["from"]), date.fromisoformat(period["to"])) if period else None
+
+
+def time_due(message: Message) -> tuple[date, date]:
+    """The time said, else the one in which such a meeting is due."""
+    return period_of(message) or running(message.house.standard, event_of(message), message.today)
 
 
 def away_of(message: Message, branch: str, on: date) -> Away:

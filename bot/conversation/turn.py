@@ -119,16 +119,16 @@ class Dialogue:
             if pending.shown and instead[0].intent in CARDS:  # the new card says that it takes its place
                 return self._own_matter(*instead, work)
             work.pending.drop(pending.address)
-            dropped = Reply(_dropped(pending)) if pending.shown else NOTHING
+            dropped = Reply(waiting.dropped(pending)) if pending.shown else NOTHING
             return joined([dropped, self._own_matter(*instead, work)])
         settled = self._settled(message, understanding, pending, work) if pending is not None else None
-        if pending is None or settled is None or settled.how is Settles.NEW:
+        if pending is None or settled is None or _is_left_behind(settled, pending):
             return self._own_matter(message, understanding, work)
         if settled.how is Settles.ASIDE:
-            return NOTHING if is_polite(message.text) else Reply(_keeps_waiting(pending))
+            return NOTHING if is_polite(message.text) else Reply(waiting.keeps_waiting(pending))
         if _is_as_before(settled, pending):
             # that something is wrong was said, not what: it stands as it did
-            return Reply(_not_understood(pending))
+            return Reply(waiting.not_understood(pending))
         work.pending.drop(pending.address)
         unmet = none_of_these(message.text, waiting.waits(pending)) if settled.how is Settles.CANCEL else None
         if unmet is not None:
@@ -137,7 +137,7 @@ class Dialogue:
         if settled.how is Settles.CANCEL and may_be_of_a_leave(message, pending, work):
             return self._own_matter(message, Understanding((Reading(Intent.OTHER),)), work)
         if settled.how is Settles.CANCEL:
-            return Reply(_dropped(pending), done="已取消" if pending.shown else "")
+            return Reply(waiting.dropped(pending), done="已取消" if pending.shown else "")
         if settled.asked is not None:
             return waiting.ask(message, work, settled.asked, settled.readings)
         if settled.how is Settles.CONFIRM and pending.shown:
@@ -333,6 +333,12 @@ def _unread(incoming: Incoming) -> Reading:
     return Reading(Intent.OTHER if incoming.attachment is None else Intent.ATTACH)
 
 
+def _is_left_behind(settled: Settled, pending: Pending) -> bool:
+    """Who does not go into a guess of ours is not reminded of it."""
+    guessed = any(kept[0] == NONE_OF_THESE.label for kept in pending.choices)
+    return settled.how is Settles.NEW or (settled.how is Settles.ASIDE and guessed)
+
+
 def _is_as_before(settled: Settled, pending: Pending) -> bool:
     """To choose the first of an offer is an answer, though it is what was read anyhow."""
     waits = waiting.waits(pending)
@@ -355,37 +361,12 @@ def _stands_alone(understanding: Understanding) -> bool:
     )
 
 
-def _not_understood(pending: Pending) -> str:
-    if not pending.shown:
-        return waiting.question(pending)
-    return f"没有听懂要改什么。“{pending.shown}”还在等您确认：没有错请回复“确认”，有误请直接说正确的内容，不要了请回复“取消”。"
-
-
 def _write_first() -> str:
     return "请先回复一句话，比如“收到”，以后的通知才能发给您。"
 
 
 def _write_alone() -> str:
     return "您还没有单独给我发过消息：请先发一句，才收得到。"
-
-
-def _keeps_waiting(pending: Pending) -> str:
-    """It is beside the matter: what waits is named, so that nobody takes it for done."""
-    if not pending.shown:
-        return f"刚才的事还没有登记，等您回答：{waiting.question(pending)}"
-    undone = "还没有办" if _takes_back(pending) else "还没有登记"
-    return f"“{pending.shown}”{undone}，等您确认：没有错请回复“确认”，不要了请回复“取消”。"
-
-
-def _dropped(pending: Pending) -> str:
-    if _takes_back(pending):
-        return "好的，没有撤销，原来的登记还在。"
-    return f"已取消，“{pending.shown}”没有登记。" if pending.shown else "好的，没有登记。"
-
-
-def _takes_back(pending: Pending) -> bool:
-    """Of a record that stands it must not be said that it was not made."""
-    return any(kept["intent"] == Intent.REVOKE for kept in pending.readings)
 
 
 def _notice() -> str:

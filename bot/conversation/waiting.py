@@ -174,6 +174,31 @@ def question(pending: Pending) -> str:
     return "\n".join([pending.question, *([_offered(labels)] if len(labels) > 1 else [])])
 
 
+def not_understood(pending: Pending) -> str:
+    if not pending.shown:
+        return question(pending)
+    return f"没有看出要改哪里。“{pending.shown}”还在等您确认：没有错请回复“确认”，有误请直接说正确的内容，不要了请回复“取消”。"
+
+
+def keeps_waiting(pending: Pending) -> str:
+    """It is beside the matter: what waits is named, so that nobody takes it for done."""
+    if not pending.shown:
+        return f"刚才的事还没有登记，等您回答：{question(pending)}"
+    undone = "还没有办" if _takes_back(pending) else "还没有登记"
+    return f"“{pending.shown}”{undone}，等您确认：没有错请回复“确认”，不要了请回复“取消”。"
+
+
+def dropped(pending: Pending) -> str:
+    if _takes_back(pending):
+        return "好的，没有撤销，原来的登记还在。"
+    return f"已取消，“{pending.shown}”没有登记。" if pending.shown else "好的，没有登记。"
+
+
+def _takes_back(pending: Pending) -> bool:
+    """Of a record that stands it must not be said that it was not made."""
+    return any(kept["intent"] == Intent.REVOKE for kept in pending.readings)
+
+
 def _in_full(question: str, labels: Sequence[str]) -> list[str]:
     """A button shows only the beginning of a long label."""
     cut = any(len(label) > SHOWN_ON_A_BUTTON for label in labels)

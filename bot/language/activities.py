@@ -175,7 +175,7 @@ def _aim(said: Said, kind: str, words: re.Pattern[str]) -> str | None:
     found = [*(one["t"] for one in named if one), *beside]
     within = [pattern.search(said.text) for pattern in (_WHERE, _BEFORE_THE_KIND)]
     for candidate in [*found, *(one["t"] for one in within if one)]:
-        text = _LED_IN.sub("", said.plain(_ORNAMENT.sub("", candidate)))
+        text = _LED_IN.sub("", said.plain(_ORNAMENT.sub("", candidate))).removesuffix("算").rstrip()
         if len(text) > 1 and not _SAYS_NOTHING.fullmatch(text):
             return text
     return _beside_the_kind(said, words)
@@ -258,7 +258,7 @@ _ALL_PAID = phrase(
     "|上交)|收缴完毕|交纳完毕|齐了|无欠缴|没有欠"
 )
 _UNPAID = phrase(
-    r"(?:没(?:有)?|未|不)(?:交|缴|收|上交|按时|齐|够)|没(?:来得及|顾上)[交收]|欠|(?<!不)差|还有(?!.?[桩件]|.?个?事)|还剩|除了?|除去|就剩|只剩|只差|拖|漏(?![登记录报])|缺|待交|未收"
+    r"(?:没(?:有)?|未|不)(?:交|缴|收|上交|按时|齐|够)|没(?:来得及|顾上)[交收]|欠|(?<!不)差|还有(?!.?[桩件]|.?个?事|就是)|还剩|除了?|除去|就剩|只剩|只差|拖|漏(?![登记录报])|缺|待交|未收"
 )
 
 

@@ -3,7 +3,7 @@
 import re
 
 from bot.language.intents import Intent, Reading, Understanding, Waiting
-from bot.language.marks import DAY, EVENT, TIME
+from bot.language.marks import BRANCH, DAY, EVENT, PART, TIME
 from bot.language.mood import Mood
 from bot.language.phrase import phrase
 from bot.language.said import Said
@@ -20,7 +20,9 @@ def may_drop_one(said: Said) -> bool:
     return _DROPPED.search(said.text) is not None
 
 
-_ONLY = phrase(f"(?:就|只|光|先)(?:要|用|记|登|报|留|办|算|开)(?:一下|今天的?|那个)*(?P<a>{EVENT})")
+_ONLY = phrase(
+    f"(?:就|只|光|先)(?:要|用|记|登|报|留|办|算|开|改)(?:一下|{DAY}|{PART}|的|那个)*(?P<a>{EVENT})"
+)
 
 
 def still_wanted(said: Said, waiting: Waiting) -> tuple[Reading, ...]:
@@ -50,11 +52,26 @@ _TOPIC = phrase(
 _OTHER_KIND = phrase(f"(?:不是|不对)[，的]*{EVENT}[，。 ]*(?:而?是|应该是){EVENT}")
 
 
+_ITS_FAULT = phrase("(?:问题|内容|描述)(?:应该?)?[是为]：?.{4}")
+_APART = phrase("[分拆]开|[分拆][成作为].{1,2}[个条]|(?<!不)是[两俩三四].?[个条件](?:问题|事)|各[记算登]一")
+
+
+def each_fault(said: Said, waiting: Waiting) -> tuple[Reading, ...]:
+    """这是两个问题，分开记: each clause of the finding on the card becomes one; nothing where that is not asked for."""
+    (card, *others), words = waiting.readings, said.words
+    if others or card.intent is not Intent.ADD_FINDING or not _APART.search(words) or "不" in words:
+        return ()
+    faults = re.split("[，；]", card.slots.get("text", ""))
+    return tuple(Reading(card.intent, {**card.slots, "text": one}) for one in faults) if faults[1:] else ()
+
+
 def changes_it(said: Said, waiting: Waiting) -> bool:
     """Of a meeting on a card: another day or hour, its topic, what is said of the one that is named, another kind."""
     events = {one.slots.get("event") for one in waiting.readings}
     if not waiting.question and "topic" in waiting.readings[0].slots and PUT_RIGHT.search(said.text):
         return said.mood is not Mood.QUESTION
+    if not waiting.question and waiting.readings[0].intent is Intent.ADD_FINDING:
+        return _ITS_FAULT.match(said.text) is not None and said.first(BRANCH) is None and not said.asks
     of_meetings = all(one.intent in _CARDS for one in waiting.readings)
     if waiting.question or not of_meetings or said.mood is Mood.QUESTION:
         return False

@@ -84,7 +84,9 @@ def _pointed_at(words: str, labels: Sequence[str]) -> int | None:
         of_its_own = [at for at, label in enumerate(labels) if re.match(rf"第?{number[1]}(?![\d月])", label)]
         return of_its_own[0] if len(of_its_own) == 1 else place - 1 if 0 < place <= len(labels) else None
     offered = [label for label in labels if label != NONE_OF_THESE.label]
-    return next((at % len(offered) for where, at in _PLACES if len(offered) > 1 and where.match(words)), None)
+    if len(offered) < 2:  # beside 都不是, one is the first
+        return 0 if offered and len(labels) > 1 and _PLACES[0][0].match(words) else None
+    return next((at % len(offered) for where, at in _PLACES if where.match(words)), None)
 
 
 _CLAUSES = phrase("[,。;!~ ]+")

@@ -16,8 +16,12 @@ _REPAIR = phrase(
     f"(?:应[该当]是|还是|是|得有|加上我)?(?P<lead>{_WORD}{{0,2}})(?P<new>{_MARK})(?P<tail>[个人分的吧]{{0,3}}(?={_PAUSE}|$))?"
 )
 _NOT_THIS = phrase(
-    f"(?:{_PAUSE}|{_OH}|不对){{1,6}}(?P<no>不是)?(?P<old>{_MARK})(?(no){_PAUSE}?而?是|不[行中]{_PAUSE}?(?:改|那就)?)(?P<new>{_MARK})"
+    f"(?:{_PAUSE}|{_OH}|不对){{1,6}}(?P<no>不是)?(?P<old>{_MARK})(?(no){_PAUSE}?而?是|(?:也|还是)?不[行中]{_PAUSE}?(?:改|那就)?)(?P<new>{_MARK})"
 )
+_BUSY_THEN = phrase(
+    f"{_PAUSE}(?:等下|等等|不行|不对|哦){_PAUSE}?(?P<old>{_MARK})我?[有要]{_WORD}{{1,4}}{_PAUSE}(?:改到?|那就)?(?P<new>{_MARK})"
+)
+"""改周三，不行周三我有庭，改周四"""
 NEAR, WITHIN_REACH = 4, 12
 """So many characters back what is taken back stands, and so many where nothing but the new value follows."""
 MOST = 3
@@ -37,7 +41,7 @@ def as_corrected(text: str, marks: Marks) -> str:
 
 def _named_again(text: str, marks: Marks) -> str:
     """张明缺席，哦不是张明是于明: the slip is repeated."""
-    found = _NOT_THIS.search(text)
+    found = _NOT_THIS.search(text) or _BUSY_THEN.search(text)
     if found is None or kind_of(found["old"]) != kind_of(found["new"]) or _OF_A_RECORD.search(text):
         return ""
     before, wrong = text[: found.start()], marks.plain(found["old"])

@@ -41,7 +41,7 @@ _BY_THEN = phrase(
 )
 POINTS_OFF = phrase(rf"扣(?:掉|除|了)?{NUMBER}分?")
 _LED_IN = phrase(
-    f"^(?:{DAY}(?!的?{EVENT})|{PART}|刚才?|刚刚|录入?(?=一|个|条)|今天|我们?|检查组?|抽查|现场|检查|这次|去|在|到|查[看出]?|看完|台账"
+    f"^(?:{DAY}(?!的?{EVENT})|{PART}|刚才?|刚刚|录入?(?=一|个|条)|[要想](?:记|登记)|查完了?|今天|我们?|检查组?|抽查|现场|检查|这次|去|在|到|查[看出]?|看完|台账(?![漏缺少没未不错])"
     "|发现|查到|查出|查的|看到|看|记(?=[一上个条下])|登记(?=[一个条问：])|录入|新增|加|添加|存在|列|一个|一条|个|条"
     rf"|一下|下|了|着|的|啊|哈|诶|哎|嗯|开(?={NUMBER}条)|{NUMBER}条(?=[：啊，])|那个|问题|是|有(?!的)|如下|：|；|，|。|、| |\n|{BRANCH}|给|那边|这边|他们|该支部|指标|对应|整改"
     rf"|查了|{NUMBER}[个条]问题|按|关于|被查|记上|{NUMBER}[、.，)）]|报告|另外|还有|第?{NUMBER}[条个项](?!人)|[A-E]\d\d(?:项|指标)?|{PERIOD}检查"
@@ -51,7 +51,7 @@ _FAULT = phrase(
     "没|未|缺|不(?!错|用|是)|漏|少|错|乱|空白|是空的?|超期|逾期|代签|雷同|抄|混|无|滞后|迟|造假|走过场|脱节|松散|旧|坏|破"
     "|过期|敷衍|简单|应付|问题"
 )
-_EVENTS_OF_THEIR_OWN = phrase(r"(?:[；。\n]|，(?=(?:另外|还有)?[\ue200-\ue3ff]))")
+_EVENTS_OF_THEIR_OWN = phrase(r"(?:[；。\n]|[， ](?=(?:另外|还有)?[\ue200-\ue3ff]))")
 _AND_ANOTHER = phrase("，(?:还有|另外)(?:一个|一条)?(?:就?是)?(?:那个|他们)")
 """还有那个学习笔记…: a fault of its own."""
 
@@ -66,7 +66,7 @@ def findings(said: Said) -> list[Reading]:
         return [
             _finding(said.part(one if re.search(BRANCH, one) else f"{branch}{one}"), said) for one in apart
         ]
-    counted = _as_many_as_announced(said)
+    counted = _as_many_as_announced(said) or _all_alike(said)
     if counted:
         return counted
     parts = [part for part in _EVENTS_OF_THEIR_OWN.split(said.text) if part.strip(" ，。；")]
@@ -98,6 +98,20 @@ def _as_many_as_announced(said: Said) -> list[Reading]:
         return []
     head = said.part(said.text[: announced.start()])
     return [_finding(said.part(f"{head.text}，{one}"), head) for one in clauses]
+
+
+_ALL_ALIKE = phrase("[，；。](?:都|均|各)(?:[是算定按为]|记一条)")
+
+
+def _all_alike(said: Said) -> list[Reading]:
+    """会议记录没签字，台账漏登两人，都是一般: who says 都 speaks of several, a clause each."""
+    alike = _ALL_ALIKE.search(said.text)
+    clauses = re.split("[，；。]", said.text[: alike.start()]) if alike else []
+    faults = [one for one in clauses if _FAULT.search(_fact(said, one))]
+    branches = set(re.findall(BRANCH, said.text))
+    if len(faults) < 2 or len(branches) != 1 or any(_fact(said, one) for one in clauses if one not in faults):
+        return []
+    return [_finding(said.part(f"{next(iter(branches))}{one}"), said) for one in faults]
 
 
 _LISTED = phrase(
@@ -309,7 +323,9 @@ _GIVEN_TO = phrase(
     f"(?:给|替|帮)({NAME}|[\u4e00-\u9fff]{{2,3}}?)(?:同志|他们|那边)?(?:也|再|先)?(?:记|登|列|加|添)(?:上|了|下)?(?:{NUMBER}|[一个条笔下])*"
 )
 _ALSO = phrase("^就是|也(?=没|未|不|缺|少|漏|有)")
+SAME_TERM = "(?:同样|一样|相同|同一个?)的?(?:期限|时间)|(?:期限|时限|时间)(?:跟上一?条|和上一?条|也)?(?:一样|同上|相同|照旧)"
 _BESIDE_IT = phrase(
+    f"{SAME_TERM}|"
     "(?:别的|其他|整体|总体|看完了?|都|也|还|挺|很|蛮)*(?:好的?|可以|不错|行)(?:没(?:啥|什么)(?:大)?问题)?|没(?:啥|什么)(?:大)?问题|"
     "(?:我|咱们?|们|刚|又|都|今天|已经)*(?:到|去|翻|看|查|走|转|问)(?:了|过|完)(?:一?[圈遍下])?[^没缺未不少漏错空]{0,6}"
     "|(?:换|挂|贴|装|修|撕|拆|配|补|重做)(?:上|掉|好|新|齐|到位)(?:的)?|不对|错了|这么多|这么少|好家伙|[^，。]{0,4}回答你的?|没别人了?|就(?:他|她)[俩们]|再?也?(?:记|算|加)(?:成|作|上|一)?[^，。没缺]{0,5}(?:问题|一条|一个)|(?:这个)?也记上"

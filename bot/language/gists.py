@@ -4,6 +4,7 @@ Weighed like the intent, by the examples in learning/corpora/house/gists/. No gi
 """
 
 from collections.abc import Mapping
+from dataclasses import replace
 
 from bot.language.branches import ALL, OWN
 from bot.language.days import Tense
@@ -78,7 +79,11 @@ def refined(said: Said, read: Understanding) -> Understanding:
     intent, slots = GISTS[gist]
     if gist == "inspected" and len(several := _named(said)["branches"] or ()) > 1:
         return Understanding(tuple(reading(intent, branch=one, **slots, **{GIST: gist}) for one in several))
-    return Understanding((reading(intent, **_named(said), **slots, **{GIST: gist}),))
+    found = reading(intent, **_named(said), **slots, **{GIST: gist})
+    graded = gist == "inspected" and all(
+        "points" in one.slots for one in read.readings
+    )  # 查完了，台账给1.8分
+    return replace(read, readings=(*read.readings, found)) if graded else Understanding((found,))
 
 
 def _needed(said: Said, read: Understanding) -> float:

@@ -121,7 +121,7 @@ def read_grade(said: Said) -> list[Reading]:
 
 
 def grades(said: Said) -> list[Reading]:
-    clauses = [one for one in _EACH_GRADE.split(said.text) if _is_graded(said.part(one))]
+    clauses = [one for one in _EACH_GRADE.split(_THE_SAME.sub("", said.text)) if _is_graded(said.part(one))]
     if len(clauses) > 1:
         return [grade for one in clauses if (grade := _grade(said.part(one), said, "")) is not None]
     grade = _grade(said, said, _note(said))
@@ -132,6 +132,10 @@ _INDICATOR = phrase(r"[A-E]\d\d", re.IGNORECASE)
 
 
 _EACH_GRADE = phrase(rf"[，；。、\n]|(?<!{BRANCH}) (?=[A-E]\d\d)|(?<={NUMBER}分)(?!半)", re.IGNORECASE)
+
+
+_THE_SAME = phrase(f"(?<={BRANCH})(?:也是|同样)?(?:这{NUMBER}?[项条])?，(?=[给打评]{NUMBER})")
+"""五支部D03打2分，六支部也是这一项，打1分: the points belong to the branch before the pause."""
 
 
 def _is_graded(clause: Said) -> bool:

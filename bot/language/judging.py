@@ -10,7 +10,7 @@ from collections.abc import Mapping
 from bot.language.days import Tense
 from bot.language.intents import WRITES, Intent, Reading
 from bot.language.items import as_items
-from bot.language.marks import DAY
+from bot.language.marks import DAY, EVENT, PART
 from bot.language.mood import came_to_nothing, held_back, is_not_there, supposes, told_to_somebody
 from bot.language.not_done import is_denied, is_of_outsiders
 from bot.language.offering import offer, shall_i
@@ -27,10 +27,21 @@ _WHO_CAME = phrase("(?<![我安])全[到勤]|[应实]到|到齐")
 """A study with its attendance is a meeting [talk 12]."""
 _YES_OR_NO = frozenset({Intent.CONFIRM, Intent.CANCEL})
 """What says yes or no says it plainly."""
+_LIST = "(?:检查|问题|整改)+(?:清单|通知)"
+_NOTHING_BUT = {
+    Intent.REVOKE: phrase("(?:我[要想]?|麻烦|请|帮我)*(?:取消|撤销|撤回)(?:我的)?请假[了吧。]*"),
+    Intent.ACKNOWLEDGE_ITEM: phrase(f"(?:已?收到{_LIST}|{_LIST}(?:已经?)?收到)[了。]*"),
+    Intent.CHECK_IN: phrase(f"(?:{DAY}|{PART}|的)*(?:会|{EVENT})我已?[到来]了。?"),
+}
+"""A deed in its own words and nothing else: however few examples are so short, it is meant."""
+CLEARLY = 1.0
 
 
 def judged(said: Said, weights: Weights) -> list[Reading]:
     """What a sentence says, nothing where it is about no matter; what is not clearly meant is asked about."""
+    named = {intent: CLEARLY for intent, words in _NOTHING_BUT.items() if words.fullmatch(said.text)}
+    if named and not said.puts_a_question:
+        weights = {**weights, **named}
     if is_not_there(said.words):
         weights = _without(Intent.CHECK_IN, weights)
     if weights[Intent.PLAN_MEETING] >= ENOUGH and _is_over(said):

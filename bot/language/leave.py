@@ -16,7 +16,7 @@ from bot.language.phrase import phrase
 from bot.language.reasons import reason
 from bot.language.said import FRIDAY, Said, reading
 from bot.language.times import Length
-from bot.language.whose_leave import ask_if_addressed, who_is_away, without_messengers
+from bot.language.whose_leave import ask_if_a_strangers, ask_if_addressed, who_is_away, without_messengers
 
 FARTHEST = 180
 """So many days ahead at most leave is asked for."""
@@ -223,7 +223,7 @@ def _who(said: Said) -> tuple[str | None, bool]:
     """The person on whose behalf leave is asked, never the sender; and whether that had to be asked."""
     mark = who_is_away(said)
     if mark is None:
-        return None, False
+        return None, ask_if_a_strangers(said)
     if ask_if_addressed(said, mark):
         return None, True
     person = said.who(mark)

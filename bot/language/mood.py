@@ -39,7 +39,7 @@ _MAY_I = phrase(
 _SUPPOSITION = phrase(
     "如果|谁说|还[上开学搞](?:什么|啥)|该多好|就好了|巴不得|恨不得|过阵子|过段时间|过几天再|有空再|将来|以后(?:闲|有空|.{0,6}(?:再|也))|(?<![主重需])要是|假如"
     "|假使|假设|万一|倘若|若是|的话(?!题|是|都|筒)|(?<![莫别])等我|等到?.{0,8}(?:再|之后)|到时候再|回头再|改天再|下次再|看情况|说不定"
-    "|不一定|也许|兴许|没准儿|还没定准|我再请假|可能(?!性)|要不要|本来想|打算不|除非|只要|以后再|过后再"
+    "|不一定|也许|兴许|没准儿|还没定准|我再请假|可能(?!性)|要不要|本来想|打算(?:不|[明后今下周][^，。]{0,3}补)|除非|只要|以后再|过后再"
 )
 _DENIAL = phrase(
     "(?:还|都|也|就|又|并|确实|是)?(?:没有?|未(?!来)|冇)(?:能|来得及|去成|及时)?(?:参加|去|学|签|开|上(?!传|报)|搞|补"
@@ -72,6 +72,18 @@ def mood(text: str) -> tuple[Mood, str]:
         if len(rest) > 1 and not _QUESTION.search(rest):
             return Mood.REQUEST, unwrapped.rstrip("？，。 ")
     return Mood.QUESTION, text
+
+
+_MAKES_SURE = phrase("(?:对吧|是吧|没错吧|对不对|是不是)[？。！啊呀]*$")
+
+
+def makes_sure(text: str) -> bool:
+    """所以不用写心得对吧"""
+    return _MAKES_SURE.search(text) is not None
+
+
+def asks(text: str) -> bool:
+    return mood(text)[0] is Mood.QUESTION or makes_sure(text)
 
 
 _HEARSAY = phrase(

@@ -16,6 +16,9 @@ _SUBJECTS: Mapping[str, str] = {
     Intent.WHOAMI: "(?<!人是)谁|我(?:是[哪啥什干]|[叫算]|属于|$|？)|认[识得出]|身份|信息|资料|名[字下册]|账号|用户|绑定|权限|角色|职务|系统"
     "|[哪几那边].{0,3}(?:组|支部|个)|还是|小组|转正|预备|正式|党[员龄]|组织关系|who|[吗不吧么][？?]?$",
 }
+_OF_ONESELF = phrase(
+    "[我俺咱]|本人|自己|个人|身份|信息|资料|账号|用户|绑定|权限|角色|认[识得出]|who|^.{0,6}$"
+)
 _NAMED = {subject: phrase(words) for subject, words in _SUBJECTS.items()}
 
 
@@ -24,5 +27,7 @@ def names_its_subject(text: str, read: Understanding) -> bool:
     if len(read.readings) != 1:
         return True
     (one,) = read.readings
+    if one.intent is Intent.WHOAMI and GIST not in one.slots and not _OF_ONESELF.search(text):
+        return False
     words = _NAMED.get(one.slots.get(GIST, one.intent))
     return words is None or words.search(text) is not None

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 
 from bot.domain.people import Office, Person, Roster
 from bot.language.away import LEAVE, STATUS
-from bot.language.marks import NAME, MarkKind, Marks
+from bot.language.marks import DAY, EVENT, NAME, MarkKind, Marks
 from bot.language.phrase import phrase
 from bot.language.sounds import loosely, sound
 from bot.language.surnames import COMPOUND_SURNAMES, NO_NAME, NO_NICKNAME, SURNAMES
@@ -29,7 +29,7 @@ _CJK = "\u4e00-\u9fff"
 _LIST = "和跟与及同给帮替让请由"
 _BOUNDARY = phrase(rf"(?:^|[^{_CJK}]|[{_LIST}是缺差除]|除[了去]|刨[掉去])$")
 _POSITION = phrase(
-    rf"(?:同志)?(?:[也都又还要说因]|因为|今天|昨天)?[ ]?(?:{STATUS}|[、（]|[，。 ）]?$|{NAME})"
+    rf"(?:同志)?(?:[也都又还要说因]|因为|今天|昨天)?[ ]?(?:{STATUS}|请个假|[、（]|[，。 ）]?$|{NAME})"
 )
 """What stands behind a name: a status, a list, or the end."""
 _ON_THE_WAY = phrase(rf"(?:要|在|去|因|得)[^，。；、\n]{{0,6}}?{STATUS}")
@@ -79,12 +79,12 @@ _LABEL = (
 _BEFORE = rf"^|[^{_CJK}]|除了?|还有|只有|就是|其中|另外|因为|只差|就差|今儿|[{_LIST}缺差是就有找]"
 _INEXACT = phrase(
     f"(?P<pre>{_BEFORE})(?P<name>[{_CJK}]{{2,4}}?)(?=(?:同志)?(?:[也都又还要在去说因]|因为"
-    rf"|(?:去|在|要|到)[\u4e00-\u9fff]{{0,3}}|封闭)?[ （]?{STATUS}|请[^，。]{{1,8}}假|、{NAME}|(?:各|分别)?谈[心话了])"
+    rf"|(?:去|在|要|到)[\u4e00-\u9fff]{{0,3}}|封闭)?[ （]?{STATUS}|请[^，。]{{1,8}}假|(?<=^...){DAY}的?{EVENT}请假|、{NAME}|(?:各|分别)?谈[心话了])"
     rf"|(?P<pre2>{_LABEL}|{NAME}[、和跟])(?P<name2>[{_CJK}]{{2,4}}?)(?=[、，。；（） \n]|$|[{_LIST}]{NAME})"
 )
 _INEXACT_HINT = phrase(rf"{LEAVE}|{STATUS}|请.{{1,8}}假|谈[心话了]")
 _FUNCTION_WORDS = phrase(
-    "[我你他她它们的了在是不没有这那也都就要人个咱俺谁哪几多少吗吧呢啊]|大家|谈[心话]|分别|单独|学习|会议|党课|上午|下午|.[上下里周员给]|.天$"
+    "[我你他她它们的了在是不没有这那也都就要人个咱俺谁哪几多少吗吧呢啊]|大家|谈[心话]|分别|单独|学习|会议|党课|上午|下午|.[上下里周员给为着]|.天$|支部|党校|宣布"
 )
 
 
@@ -180,6 +180,21 @@ class Directory:
         return self._branches[name]
 
 
+_ALSO_CALLED = frozenset({"小马", "小白", "小常", "小金", "小路", "小康", "老高", "老边"})
+"""Words, and what somebody of that surname is called."""
+_IS_AWAY = phrase(rf"[^，。；]{{0,6}}?(?:{STATUS}|请个假)")
+
+
+def _is_called(found: re.Match[str]) -> bool:
+    """小马周五请假, and not 门口那条小路."""
+    stands_alone = _BOUNDARY.search(found.string[max(0, found.start() - 2) : found.start()]) is not None
+    return (
+        found[0][:2] in _ALSO_CALLED
+        and stands_alone
+        and _IS_AWAY.match(found.string, found.end()) is not None
+    )
+
+
 class _Branch:
     """What the people of one branch are called among themselves."""
 
@@ -231,9 +246,9 @@ class _Branch:
     def spoken(self, found: re.Match[str], speaker: Person, marks: Marks) -> str:
         words = found[0]
         if found["nick"]:
-            if words[:2] in NO_NICKNAME:
-                return words
             people = self._by_surname.get(found["by"], [])
+            if words[:2] in NO_NICKNAME and not (people and _is_called(found)):
+                return words
             if not people and not _POSITION.match(found.string, found.end()):
                 return words
             return marks.put(MarkKind.NAME, NameSaid(found["nick"], tuple(people)), words)

@@ -8,12 +8,15 @@ from bot.language.intents import Intent, Reading
 from bot.language.marks import BRANCH, NAME
 from bot.language.phrase import phrase
 from bot.language.said import Said, reading
+from bot.language.telling import to_be_said
 
 _WHAT = (
     ("item", phrase("整改|问题|销号|签收|[逾超]期")),
     (
         "make_up",
-        phrase("(?:没|未|欠|该|还没|要)[^，。]{0,4}补(?:学|课)?|补学|补课|补一?补|(?<!签)补(?:了|掉|上|齐)"),
+        phrase(
+            "(?:没|未|欠|该|还没|要)[^，。]{0,4}补(?:学|课)?|补学|补课|补一?补|(?<!签)补(?:了|掉|上|齐|$)"
+        ),
     ),
     ("check_in", phrase("(?:没|未)(?:来|到)(?:的|$)|(?:没|未)[^，。]{0,3}(?:签到|签|打卡|报到)|签[个下]?到")),
     ("dues", phrase("党费")),
@@ -35,6 +38,7 @@ def notice(said: Said) -> list[Reading]:
             what=what,
             event=said.event_code() if of_session else None,
             date=day if of_session else None,
+            note=to_be_said(said.words) if what == "event" else None,
             names=list(dict.fromkeys(people)) or None,
             branch=ALL if said.first(BRANCH) == ALL else said.branch_name(default=False),
         )

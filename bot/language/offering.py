@@ -26,8 +26,8 @@ from bot.language.intents import (
 from bot.language.items import as_items
 from bot.language.kinds import kind
 from bot.language.labels import label, named
-from bot.language.marks import DAY, EVENT, ITEM, PART, TIME
-from bot.language.mood import Mood, denies, mood
+from bot.language.marks import DAY, EVENT, ITEM, LENGTH, PART, TIME
+from bot.language.mood import Mood, denies, makes_sure, mood
 from bot.language.phrase import phrase
 from bot.language.reports import what_lacks
 from bot.language.said import Said
@@ -42,6 +42,10 @@ AT_ONCE, WITH_A_CARD, ONLY_READS, SMALL_TALK = 0.3, -0.4, -0.75, -0.35
 
 And so clearly another matter than small talk, to be offered where the message may be for somebody else.
 """
+ALIKE, SPOKEN_FOR = 0.08, 0.15
+"""So much more must speak for any matter than for the next; and so much at all for what is written at once."""
+UNNAMED = 1.0
+"""So much clearer must be what is written at once and has none of its own words in the message."""
 ASKING, HARDLY_FOR_US = 0.3, 2.0
 """So much clearer must be what is written where the words ask, and where they seem to be meant for somebody else."""
 LACKING = 0.8
@@ -56,6 +60,9 @@ NEAR, FAINT = 0.3, -0.85
 TALK, HARDLY = 0.0, -0.9
 """So clearly may it be small talk, and so little may speak for a matter, to be guessed at where nothing was understood."""
 
+PLAIN_TALK, REMARK = 0.3, 6
+"""So clearly small talk, of so many characters, has been understood."""
+
 CARDS = frozenset(
     {
         Intent.LOG_MEETING, Intent.PLAN_MEETING, Intent.MOVE_MEETING, Intent.CANCEL_MEETING, Intent.LOG_ACTIVITY, Intent.LOG_DUES,
@@ -66,15 +73,27 @@ CARDS = frozenset(
 """What is shown before it is written, or takes the place of what was said before."""
 _TAKING_PART = frozenset({Intent.CHECK_IN, Intent.LOG_STUDY})
 """Of a session both tell the same."""
+_STUDIED_SO_LONG = phrase(f"自学了?{LENGTH}")
+_ALL_HERE = phrase("(?:我们|大家)?都[到来]了")
+"""Of somebody who keeps no list it tells that he has come too."""
 _NEVER = frozenset({Intent.OTHER, Intent.CONFIRM, Intent.CANCEL, Intent.REFUSE_SECRET})
 _OF_THE_BOT = frozenset({Intent.PRIVACY, Intent.WHOAMI, Intent.HELP})
 """Talk about the bot itself (说话像我妈) resembles these; who means them is answered all the same."""
 
+_OWN_WORDS = {
+    Intent.LEAVE: (
+        phrase("[假不没冇唔未别莫无难缺休歇]|请"),
+        phrase("[假请学课会]|党日|活动|支部|书记|组长|评议|讲堂"),
+    ),
+    Intent.MAKE_UP: (phrase("[补还顶]|[没冇缺落欠漏误假]|错过|回放|那[天周次]|上[周次]|[周期拜]五"),),
+}
+"""That somebody stays away, and from what; that something was missed."""
 _TO_BE_HELD = phrase(f"{TIME}|{PART}|召?开|[定搞办上学]|安排|预告|通知|集合|集中")
 _ONLY_NAMED = phrase(".{1,4}的事[儿情]?")
 _OF_A_MEETING = (Intent.LOG_MEETING, Intent.QUERY_TODO, Intent.PLAN_MEETING)
 """What is most often wanted of one that is only named."""
-_YES_OR_NO = phrase("[吗么？]$|[吧没不]有?[啊呀]?$|是不是|是否|要不要")
+_WHETHER = phrase("是不是|是否|要不要")
+_YES_OR_NO = phrase(f"[吗么？]$|[吧没不]有?[啊呀]?$|{_WHETHER.pattern}")
 _OF_THE_MATTER = phrase(f"{EVENT}|{ITEM}|{DAY}|假|[登记签报批算]")
 """Any other question beside the matter is a sigh: 哪个庭不忙."""
 _MAY_I = phrase("能不能|能否|可否|可不可以|行不行|[行好]吗|行不$|可以[吗不]|能[^，。]{1,12}[不吗]")
@@ -91,11 +110,14 @@ def offer(said: Said, found: Sequence[Reading], spoken_for: Weights) -> None:
     if more or intent not in spoken_for or intent in _NEVER - {Intent.OTHER}:
         return
     if intent is Intent.OTHER:
-        if not said.questions and _is_whole(said) and not _for_others(said):
+        if not said.questions and _only_names_a_meeting(said):
+            _ask(said, (), Intent.LOG_MEETING, spoken_for)
+        elif not said.questions and _is_whole(said) and not _for_others(said):
             _ask(said, (), _beside_small_talk(spoken_for), spoken_for)
         return
     clearly = clearness(intent, spoken_for) - HARDLY_FOR_US * any(_is_a_pastime(said, one) for one in found)
-    if _is_whole(said) and clearly < AT_ONCE + LACKING + HARDLY_FOR_US and clearly < _needed(said, intent):
+    unclear = clearly < AT_ONCE + LACKING + HARDLY_FOR_US and clearly < _needed(said, intent)
+    if _is_whole(said) and (unclear or _is_undecided(said, found, spoken_for)):
         _ask(said, found, intent, spoken_for)
     if intent in WRITES and not said.questions and _asks_leave_to(said):
         said.ask(shall_i(found[0]))
@@ -108,6 +130,19 @@ def clearness(intent: Intent, spoken_for: Weights) -> float:
     return 2 * max(spoken_for[one] for one in same if one in spoken_for) - next_best
 
 
+def _is_undecided(said: Said, found: Sequence[Reading], spoken_for: Weights) -> bool:
+    """As much speaks for something else, or too little for a record: this one is only the least unlikely."""
+    intent = found[0].intent
+    same = _TAKING_PART if intent in _TAKING_PART else {intent}
+    best, *others = sorted(spoken_for, key=lambda one: (one not in same, -spoken_for[one]))
+    plain = same is _TAKING_PART and (said.event() is not None or said.has(_STUDIED_SO_LONG))
+    if intent in WRITES - CARDS and spoken_for[best] < SPOKEN_FOR and not plain:
+        return True
+    rival = next(one for one in others if one not in same)
+    alike = spoken_for[best] - spoken_for[rival] < ALIKE
+    return alike and fill(replace(said, questions=[]), rival) != list(found)
+
+
 def shall_i(reading: Reading) -> str:
     """需要同意李强请假吗: of what was put as a question."""
     slots = {slot: value for slot, value in reading.slots.items() if slot != "event"}
@@ -118,6 +153,8 @@ def _needed(said: Said, intent: Intent) -> float:
     if intent not in WRITES:
         return ONLY_READS
     needed = WITH_A_CARD if intent in CARDS else AT_ONCE
+    if intent in _OWN_WORDS and not all(words.search(said.words) for words in _OWN_WORDS[intent]):
+        needed += UNNAMED
     if intent is Intent.PLAN_MEETING and not _TO_BE_HELD.search(said.text):
         needed += HARDLY_FOR_US / 2  # 明天学习的事 names a meeting, and plans none
     if any(question.lacks for question in said.questions) and not _OF_A_CASE.isdisjoint(facts_of(said)):
@@ -142,13 +179,22 @@ def _asks_leave_to(said: Said) -> bool:
     """明天能不能请个假: not 人还在庭上呢，请个假, which only sounds like a question somewhere."""
     if said.mood is not Mood.QUESTION:
         return said.mood is Mood.REQUEST
+    if gives_an_order(said):
+        return False
     first, *others = re.split("[，。；！\n ]+", said.text.strip("，。！ \n"))
-    ends = [
-        end
-        for end in (first, *others[-1:])
-        if not others or _YES_OR_NO.search(end) or _OF_THE_MATTER.search(end)
-    ]
+    ends = [first] if not others or _OF_THE_MATTER.search(first) or _WHETHER.search(first) else []  # not 在吗
+    ends += [last for last in others[-1:] if _YES_OR_NO.search(last) or _OF_THE_MATTER.search(last)]
     return bool(_MAY_I.search(said.words)) or any(mood(end)[0] is not Mood.STATEMENT for end in ends)
+
+
+_ORDER = phrase(
+    "(?:[给帮][我俺](?:[登记签]|登记|补)(?:个到|[上下到]|一下)|(?:^|[，。 ])(?:请个?假|登记|签到|退回去?|销号))[吧啊哈呀了。！~ ]*$"
+)
+
+
+def gives_an_order(said: Said) -> bool:
+    """怎么还催我，你给我签个到: whatever was asked before, it ends with what is to be done."""
+    return _ORDER.search(said.words) is not None and not _MAY_I.search(said.words)
 
 
 def _is_whole(said: Said) -> bool:
@@ -183,6 +229,16 @@ def guesses(said: Said, spoken_for: Weights) -> tuple[Choice, ...]:
     return (*offered, NONE_OF_THESE) if offered else ()
 
 
+_WANTS_SOMETHING = phrase("[帮给替]我|麻烦|请你|[登记交报签改](?:一下|上)")
+
+
+def is_remark(said: Said, spoken_for: Weights) -> bool:
+    plain = (
+        not said.puts_a_question and not makes_sure(said.words) and not _WANTS_SOMETHING.search(said.words)
+    )
+    return plain and len(said.words) >= REMARK and spoken_for[Intent.OTHER] > PLAIN_TALK
+
+
 def _ask(said: Said, found: Sequence[Reading], likeliest: Intent | None, spoken_for: Weights) -> None:
     if likeliest is None:
         return
@@ -207,13 +263,19 @@ def _readings(
         if spoken_for[one] >= least and one not in {r.intent for r in found}
     ]
     near = sorted(near, key=lambda one: -spoken_for[one])[:MOST]
-    if said.event() is not None and _ONLY_NAMED.fullmatch(said.text):
+    if _only_names_a_meeting(said):
         near = [one for one in _OF_A_MEETING if one not in {r.intent for r in found}]
+    elif _ALL_HERE.fullmatch(said.text) and not said.speaker.offices:
+        near = [Intent.CHECK_IN]
     for intent in near:
         alone = replace(said, questions=[])
         readings = fill(as_items(alone) if intent in OF_ITEMS else alone, intent)
         if readings and not any(_is_lost(question, readings, said) for question in alone.questions):
             yield readings
+
+
+def _only_names_a_meeting(said: Said) -> bool:
+    return said.event() is not None and _ONLY_NAMED.fullmatch(said.text) is not None
 
 
 def _is_lost(question: Asked, readings: Sequence[Reading], said: Said) -> bool:
@@ -241,13 +303,22 @@ def picked(
     if not offers or how not in CHANGES:
         return None
     place = chosen(text, waiting)
-    if place is not None:
+    if place is not None and not _is_of_another(alone, waiting.choices[place]):
         return taken(waiting.choices[place], branch)
     if how is Settles.CONFIRM and len(offers) == 1:
         return taken(offers[0], branch)
     if alone.asked is None and alone.readings and alone.readings[0].intent not in _NEVER:
         return Settled(Settles.NEW, alone.readings)
     return Settled(Settles.ANSWER, waiting.readings, Asked(waiting.question))
+
+
+def _is_of_another(alone: Understanding, choice: Choice) -> bool:
+    """三支部什么情况 shares words with 查第六党支部得分, and does not choose it."""
+    whose = [
+        {one.slots.get(slot) for one in readings for slot in ("branch", "name")} - {None}
+        for readings in (alone.readings, choice.readings)
+    ]
+    return alone.asked is None and all(whose) and whose[0] != whose[1]
 
 
 def taken(choice: Choice, branch: Branch | None) -> Settled | None:

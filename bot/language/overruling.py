@@ -1,11 +1,16 @@
 """What a message is to what waits: as it is weighed, unless laying it over the card or reading it alone shows otherwise."""
 
+import re
 from dataclasses import replace
 
 from bot.language.card_changes import only_new_values, with_changes, yes_but
 from bot.language.card_matters import is_another_meeting
-from bot.language.intents import WRITES, Settles, Understanding, Waiting
-from bot.language.marks import ANY_MARK
+from bot.language.intents import WRITES, Intent, Settles, Understanding, Waiting
+from bot.language.marks import ANY_MARK, EVENT
+from bot.language.mood import denies
+from bot.language.not_done import is_denied
+from bot.language.offering import SAY_YES, gives_an_order
+from bot.language.phrase import phrase
 from bot.language.plain_answers import plainly, wants_time
 from bot.language.said import Said
 from bot.language.settling import settles
@@ -16,8 +21,12 @@ def what_it_is(text: str, said: Said, whole: Said, alone: Understanding, waiting
     """`whole` is `said` in its mood; `alone` what it would be if nothing waited."""
     if is_another_meeting(said, alone, waiting):
         return Settles.NEW
+    if _is_turned_down(whole, waiting):
+        return Settles.CANCEL
     how = plainly(settles(text, said, alone, waiting), said, waiting)
     match how:
+        case Settles.NEW | Settles.ASIDE if _insists(whole, alone, waiting):
+            return Settles.CONFIRM
         case Settles.NEW | Settles.ASIDE if wants_time(said):
             return Settles.ASIDE
         case Settles.NEW if waiting.fills and not _stands_alone(said, alone):
@@ -31,6 +40,28 @@ def what_it_is(text: str, said: Said, whole: Said, alone: Understanding, waiting
         case Settles.ASIDE if _only_reads(alone) and "addressed" not in facts_of(said):
             return Settles.NEW
     return how
+
+
+def _is_turned_down(said: Said, waiting: Waiting) -> bool:
+    """不不，别撤回: a no to taking back, whatever follows."""
+    return waiting.readings[0].intent is Intent.REVOKE and is_denied(said, Intent.REVOKE)
+
+
+_SAID_BEFORE = phrase("刚才?(?:不是|都|就)?[说讲]")
+
+
+def _insists(said: Said, alone: Understanding, waiting: Waiting) -> bool:
+    """刚才说的那个自学你给我登记上吧: asked whether he means it, he says it again."""
+    offers = [choice.readings for choice in waiting.choices if choice.readings]
+    if not (waiting.question.endswith(SAY_YES) or len(offers) == 1) or not _SAID_BEFORE.search(said.words):
+        return False
+    meant = (offers[0] if offers else waiting.readings)[0].intent
+    again = [one.intent for one in alone.readings] == [meant] or gives_an_order(said)
+    return again and not ANY_MARK.search(said.text.replace(_studied(said), "")) and not denies(said.words)
+
+
+def _studied(said: Said) -> str:
+    return "".join(re.findall(EVENT, said.text))
 
 
 def _only_reads(alone: Understanding) -> bool:

@@ -24,7 +24,7 @@ _ANSWERED_BY = {
 """The marks that answer a question for these slots."""
 _BESIDE_IT = phrase("[，。 ！、的是就吧啊那呀哦]|支部|我说|同志|应该|[这那]个")
 _NO_YES = phrase(
-    "(?:没|没有|别|莫|不要|不用)(?:让|叫|要|说过?|给我|帮我|你)*(?:登|记(?!错))|(?<!没问题)[吗么][？?]?$|[？?]$|(?<![不别])(?<!不用)[改换][成为到]|确认不了|(?<![没不木冇])有问题$|^好.{0,3}还是(?:取消|算了)|(?:一下|了|完|会儿?|后)再(?:确认|登|说)|(?:不能|没法|[先暂][不别])确认"
+    "(?:没|没有|别|莫|不要|不用)(?:让|叫|要|说过?|给我|帮我|你)*(?:登|记(?!错))|(?<!没问题)[吗么][？?]?$|[？?]$|(?<![不别])(?<!不用)[改换][成为到]|确认不了|(?<![不别])(?<!不用)[分拆]开|(?<![没不木冇])有问题$|^好.{0,3}还是(?:取消|算了)|(?:一下|了|完|会儿?|后)再(?:确认|登|说)|(?:不能|没法|[先暂][不别])确认"
 )
 """刚才那个没登记吧, 我没让你登记."""
 _YES = phrase(
@@ -139,7 +139,8 @@ def several(text: str, waiting: Waiting) -> list[int]:
     """1 2 3, 都是: the choices that are meant where each is a problem or a group of its own; none where one is meant."""
     if len(text) > SHORT or len(waiting.choices) < 2:
         return []
-    if any("item" not in choice.slots and set(choice.slots) != {"group"} for choice in waiting.choices):
+    told = [choice.readings[0].slots if choice.readings else choice.slots for choice in waiting.choices]
+    if any("item" not in slots and set(slots) != {"group"} for slots in told):
         return []
     if _ALL.fullmatch(text):
         return list(range(len(waiting.choices)))

@@ -35,7 +35,7 @@ _PASSES = phrase(
     f"|合格[，]|认可(?=$|[，。了])|(?:通过|验收)(?:了|的是)?(?:{ITEM})|(?:销掉|销号){ITEM}|过关|通过了?验收"
 )
 _DONE = phrase(
-    "整改(?:工作|任务|情况|材料)?(?:已经?|都|全部?|均|也)*(?:[好完]了?|完成|到位|结束|完毕|落实|做完|搞定"
+    "整改(?:工作|任务|情况|材料)?(?:已经?|都|全部?|均|也)*(?:完成|完毕|[好完]了?|到位|结束|落实|做完|搞定"
     "|了(?=$|[，。；]))|(?:已经?|都|全部?|也|均|刚|今天|昨天)?(?:改|弄|补|做|办|搞|处理|解决|落实|修|装|贴|挂|钉|买"
     "|配|完善|纠正|整|换|签|开|上|填|建|交|归档|重做|整理|补签|补录|补齐|理)(?:[好完齐上正掉]|到位|妥当?|完毕|清楚"
     "|完成|过来)了?(?!整改)"
@@ -64,7 +64,7 @@ _FILLER = phrase(
     "^(?:请|麻烦|烦请|望|恳请|希望|谢谢|感谢|辛苦|多谢|拜托|您好|你好|领导|书记|同志|报告|老师|各位|检查组|大家|批准"
     "|同意|予以|审批|审核|审阅|知悉|查收|验收|复核|申请|复查|销号|一下|可以|来|看看?|了|啦|哈|吧|啊|呢|哦|的|我们?"
     "|咱们?|支部|这边|行吗?|好吗?|能否|能不能|可否|帮忙|给|过|准|核实|再|今天|现在|已|都|也|通过|整改|完成|到位"
-    "|没问题|可|就|把|对|按时|提交|退回|去|先|异议|有|延期|申请延期|宽限|，|。|、| |？)*$"
+    "|没问题|可|就|把|对|[报交]上去|按时|提交|退回|去|先|异议|有|延期|申请延期|宽限|，|。|、| |？)*$"
 )
 _WHAT = (
     ("extension", phrase("延|宽限|缓|展期|按期(?:完成|整改)|期限")),
@@ -106,7 +106,7 @@ def decision(said: Said, intent: Intent) -> list[Reading]:
             intent,
             item=item,
             name=people[0].name if people else "all" if what == "leave" and for_all else None,
-            date=said.up_to(_OF_LEAVE).day(Tense.FUTURE) if what == "leave" else None,
+            date=said.up_to(_OF_LEAVE).day(Tense.FUTURE) if what == "leave" and "月" in of_it else None,
             what=what,
         )
         for item in numbers or [None]
@@ -166,7 +166,7 @@ def _readings(
     if not wanted and intent is not Intent.ACKNOWLEDGE_ITEM:  # 签收: all that is new
         said.ask(_which_item(intent), lacks="item")
     slots = more(said)
-    note = _note(said, found)
+    note = _note(said, found, told=intent is Intent.SUBMIT_ITEM)
     return [reading(intent, item=item, **slots, note=note) for item in wanted or [None]]
 
 
@@ -205,12 +205,13 @@ _ACTIONS: tuple[tuple[Intent, re.Pattern[str], Callable[[Said], Values]], ...] =
 )
 
 
-def _note(said: Said, action: re.Match[str] | None) -> str | None:
-    """What is said beside the action: the other clauses, without politeness."""
+def _note(said: Said, action: re.Match[str] | None, *, told: bool) -> str | None:
+    """What is said beside the action: the other clauses, without politeness. `told`: its words tell what was done."""
     if action is None:
         return _kept(said, re.split(r"[，。；\n]", said.text))
     start = max(said.text.rfind(mark, 0, action.start()) for mark in "，。；\n") + 1
-    goes_on = re.match("[了的][^，。；\n ]{2}", said.text[action.end() :]) and not re.search(ITEM, said.text)
+    clause = re.split(r"[，。；\n]", said.text[start:])[0]
+    goes_on = len(clause) > action.end() - start + 1 and not re.search(ITEM, clause) and told
     rest = [said.text[start if goes_on else action.end() :], said.text[:start]]  # 换了新的 is not cut in two
     after = re.split(r"[，。；\n]", rest[0])
     before = re.split(r"[，。；\n]", rest[1])

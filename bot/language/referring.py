@@ -55,6 +55,17 @@ def names_no_time(said: Said) -> bool:
     return re.search(f"{DAY}|{PERIOD}", said.text) is None
 
 
+def of_this_day(said: Said) -> bool:
+    """下午来不了"""
+    return names_no_time(said) and said.first(PART) is not None
+
+
+def is_at_that_time(text: str, starts_at: str | None) -> bool:
+    """Whether a meeting began in the half of the day that is named, and no other is."""
+    morning, afternoon = re.search("上午|早上", text) is not None, "下午" in text
+    return starts_at is not None and morning != afternoon and (starts_at < "12:00") == morning
+
+
 def points_back(said: Said) -> bool:
     """Whether 那天 or 那次 stands for a day that the message does not name."""
     return names_no_time(said) and _THAT_DAY.search(said.words) is not None
@@ -105,6 +116,15 @@ def another(said: Said, kind: Event) -> str:
 _ANOTHER_END = phrase(
     f"假(?:期|条)?[^，。]{{0,3}}(?:缩短|延长|[续延]|请(?=到{DAY}就))[到至]({DAY})|续假[到至]({DAY})"
 )
+
+
+_OTHER_DAYS = phrase("假(?:期|条)?(?:给我|帮我|也|就|得|要)*[挪改换推调][到成至为](.+)")
+
+
+def new_days(said: Said) -> Said | None:
+    """假给我挪到下礼拜一到礼拜四: what is said of the days that one's own leave is to be of instead."""
+    found = _OTHER_DAYS.search(said.text) if said.first(NAME) is None and not said.asks else None
+    return said.part(found[1]) if found else None
 
 
 def new_last_day(said: Said) -> date | None:

@@ -35,6 +35,8 @@ SURE, CERTAIN = 0.25, 0.15
 
 Who is asked once more loses a word, who is misunderstood a true record.
 """
+WORDY = 0.6
+"""So much more for a yes that is a sentence, and has no word for yes in it."""
 _LEVELS = (-1.0, -0.5, 0.0, 0.5)
 
 _LETTERS = dict(zip(MarkKind, "NBEDPTHLXI", strict=True))
@@ -54,7 +56,8 @@ def decided(table: Table, found: Noticed, waiting: Waiting) -> Settles:
     harmless = next(kind for kind in others if kind not in CHANGES)
     if first in CHANGES and spoken_for[first] - spoken_for[harmless] < SURE:
         return Settles.NEW if harmless is Settles.NEW else Settles.ASIDE
-    if first in (Settles.CONFIRM, Settles.CANCEL) and spoken_for[first] - spoken_for[others[0]] < CERTAIN:
+    needed = WORDY if first is Settles.CONFIRM and "no word for yes" in found[1] else CERTAIN
+    if first in (Settles.CONFIRM, Settles.CANCEL) and spoken_for[first] - spoken_for[others[0]] < needed:
         return Settles.ASIDE
     if first is Settles.AMEND and "askgives what is asked" in found[1]:
         return Settles.ANSWER
@@ -85,7 +88,13 @@ def noticed(typed: str, said: Said, understanding: Understanding, waiting: Waiti
     )
     facts = [f"is {one}" for one in (whole, *clauses[:1], *clauses[-1:]) if len(one) <= SHORT]
     facts += [*_beside_it(text, said, understanding, waiting), *_leanings(said, waiting), *_strangeness(text)]
+    facts += ["no word for yes"] if len(whole) > SHORT and not _A_YES.search(whole) else []
     return list(dict.fromkeys(words)), list(dict.fromkeys(facts))
+
+
+_A_YES = phrase(
+    "[对好行嗯恩中妥准成可批过要定]|^是|确[认定]|[没冇木莫无][得有啥]*[错毛问意误异]|正确|同意|属实|就[这那酱它]|提交|照|ok|yes|[吧噻嘛]$"
+)
 
 
 _UNDOING = frozenset(

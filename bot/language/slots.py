@@ -100,8 +100,11 @@ def _took_part(said: Said) -> Reading:
 
 def _was_there(said: Said) -> Reading:
     """To have taken part in a study session is one's study, unless a check-in is asked for [talk 12]."""
-    studied = said.event_code() == Event.FRIDAY_STUDY and "参加" in said.words and not said.has(_ARRIVES)
-    return study.study(said) if studied else study.check_in(said)
+    return _took_part(said) if is_study_attended(said) else study.check_in(said)
+
+
+def is_study_attended(said: Said) -> bool:
+    return said.event_code() == Event.FRIDAY_STUDY and "参加" in said.words and not said.has(_ARRIVES)
 
 
 _ARRIVES = phrase("[签到来]|打卡|在")

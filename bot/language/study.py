@@ -48,14 +48,17 @@ def make_up(said: Said) -> Reading:
 _OF_WHAT_WAS_MISSED = phrase(f"(?:{PART})?(?:的|那|这|{EVENT}|缺|没|未|落|欠|请|漏|错过|因)")
 
 
+_WHEN_DONE = phrase(f"(?:趁着?|利用){DAY}|{DAY}(?:{PART})?(?:在家|抽空|我|就|已经?)*(?=把{DAY})")
+
+
 def _without_day_of_doing(said: Said) -> str:
-    """昨晚补的: today or yesterday is when it was made up for, unless what was missed is said to be of that day."""
+    """昨晚补的, 趁周日把…: when it was made up for, unless what was missed is said to be of that day."""
 
     def kept(found: re.Match[str]) -> str:
         recent = said.marks.value(found[0]).shift in (0, -1)
         return "" if recent and not _OF_WHAT_WAS_MISSED.match(said.text, found.end()) else found[0]
 
-    return re.sub(DAY, kept, said.text)
+    return re.sub(DAY, kept, _WHEN_DONE.sub("", said.text))
 
 
 _SESSIONS = phrase(
@@ -94,7 +97,12 @@ def study(said: Said) -> Reading:
 
 def _may_be_studied(topic: str) -> bool:
     """算补25号的 and 上礼拜五的补好 tell what is to be recorded, not what it was about."""
-    if topic.startswith("我") or not _WORDS.search(topic) or _NOT_A_TOPIC_OF_STUDY.fullmatch(topic):
+    if (
+        topic.startswith("我")
+        or _OF_THAT_DAY.fullmatch(topic)
+        or not _WORDS.search(topic)
+        or _NOT_A_TOPIC_OF_STUDY.fullmatch(topic)
+    ):
         return False
     return "《" in topic or _OF_THE_RECORD.search(topic) is None
 
@@ -103,6 +111,7 @@ _WORDS = phrase("[\u4e00-\u9fff]{2}|[A-Za-z]{2}")
 _OF_THE_RECORD = phrase(
     r"补(?!充|偿)|登记|登一|记一|记上|钟头|请假|忘了|没来|没去|^算|算(?:是)?\d|改成|帮我|麻烦|上个?(?:礼拜|星期|周)|顶(?:上|替)|才(?:看|学)"
 )
+_OF_THAT_DAY = phrase("[0-9月日号上周五那天次]+的?(?:学习)?(?:内容|材料|课)")
 _NOT_A_TOPIC_OF_STUDY = phrase(
     "(?:了|的|完|成|完成|参加|已|已经|过|一下|日|活动|录像|视频|回放|课|内容|学习|缺的|上|好|补完了?|补上了?|齐|全部"
     "|都|记上|登记|记录|麻烦|啦|啊|呀)*"

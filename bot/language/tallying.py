@@ -236,11 +236,14 @@ def _why_away(whole: Tally, places: Sequence[int]) -> str:
     """除了老舒都来了，老舒去送材料: of whoever is named twice, the reason given beside either name."""
     if all(_is_merely_missing(whole.text, place) for place in places):
         return UNEXCUSED
+    places = sorted(places, key=lambda place: _EXCEPTED.search(whole.text, 0, place) is not None)
     each = [shipped("away").weighed(*of_absence(whole, place)) for place in places]
     reasons = [max(one, key=lambda why: one[why]) for one in each]
     return next((why for why in reasons if why not in (UNEXCUSED, UNEXPLAINED)), reasons[0])
 
 
+_EXCEPTED = phrase("除[了去开]?[^，。； ]{0,6}$")
+"""What is said of him afterwards comes first."""
 _EXCEPT = phrase("(?:今天|刚才|还|也|是)*(?:除[了去开]?|就|只|单|差|少|缺)+(?:有|是|[的了])*")
 
 

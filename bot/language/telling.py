@@ -26,16 +26,31 @@ def asks_for_notice(text: str) -> bool:
     return _ALONE.fullmatch(text) is not None and _TELLS.search(text) is not None
 
 
+_ASKED_OF_THEM = phrase(
+    "(?:^|(?<=[，,。； ])|(?<=大家)|(?<=他们)|(?<=各位))(?:[让叫请](?:大家|他们|各位))?"
+    "((?:都|要|请|记得|别忘了|务必|统一)*(?:[自佩]?[带戴](?![队领头])|穿|着[装正制]|准时|提前.{1,5}[到入]|别迟到|不要迟到|[不别].{0,2}请假|准备)[^，,。；？！ ]{0,20})"
+)
+
+
+def to_be_said(words: str) -> str:
+    """带笔记本，别迟到: what is asked of those who are told."""
+    return "，".join(one.rstrip("啊哈呀哦") for one in _ASKED_OF_THEM.findall(words))
+
+
+def _is_bare(notice: Reading) -> bool:
+    return notice.slots.get("what") == "event" and set(notice.slots) <= {"what", "note"}
+
+
 def with_notice(readings: Sequence[Reading], words: str) -> list[Reading]:
     """The same readings; what concerns a coming meeting says whether people are to be told."""
     if any(
         one.intent in _ANNOUNCED for one in readings
     ):  # the notice is of that meeting, and no matter beside it
-        bare = {"what": "event"}
-        readings = [one for one in readings if one != Reading(Intent.NOTIFY, bare)]
+        readings = [one for one in readings if one.intent is not Intent.NOTIFY or not _is_bare(one)]
     if not _TELLS.search(words) or _NOT.search(words):
         return list(readings)
+    more = {"note": note} if (note := to_be_said(words)) else {}
     return [
-        Reading(one.intent, {**one.slots, "notify": True}) if one.intent in _ANNOUNCED else one
+        Reading(one.intent, {**one.slots, "notify": True, **more}) if one.intent in _ANNOUNCED else one
         for one in readings
     ]

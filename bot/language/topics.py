@@ -57,7 +57,8 @@ _NOT_A_TOPIC = phrase(
     f"|党课|个|人|好|记录|{NUMBER}(?:个|次|人|遍|堂|节|条|遍|课))*$"
 )
 _EDGES = phrase(
-    rf"^(?:了|的|是|一下|{LENGTH}的?|一堂|{NUMBER}[堂节]|关于(?=“))+|(?:{LENGTH}|了|的|等|，|{NUMBER}票|[你您都]?[给帮]我?[登记][上起下])+$"
+    rf"^(?:了|的|是|一下|{LENGTH}的?|一堂|{NUMBER}[堂节]|关于(?=“))+|(?:{LENGTH}|了|的|等|，|{NUMBER}票|[你您都]?[给帮]我?[登记][上起下]"
+    f"|(?:[这那]个?)?(?:能|可以)?算(?:不算)?(?:是|作|个)?(?:学时|数|补学|{EVENT})[吗不么]?)+$"
 )
 
 _MARKED = "".join(kind[1:-1] for kind in (NAME, EVENT, DAY, PART, TIME, LENGTH))

@@ -11,7 +11,7 @@ from bot.domain.standard import Standard
 from bot.language.answering import meant, together, with_the_rest
 from bot.language.branches import BranchNames
 from bot.language.card_changes import complete, with_changes
-from bot.language.card_matters import changes_it, still_wanted
+from bot.language.card_matters import changes_it, each_fault, still_wanted
 from bot.language.carried_over import going_on, with_their_branch, without_overruled
 from bot.language.choosing import offered
 from bot.language.corrections import as_corrected
@@ -44,9 +44,10 @@ from bot.language.mood import (
 )
 from bot.language.named_at_all import names_its_subject
 from bot.language.names import Directory
+from bot.language.narrowing import may_be_narrowed, narrowed
 from bot.language.normalise import as_meant, as_restarted, clean, without_pictures
 from bot.language.numbers import mark_numbers
-from bot.language.offering import guesses, picked, taken
+from bot.language.offering import guesses, is_remark, picked, taken
 from bot.language.overruling import what_it_is
 from bot.language.phrase import phrase
 from bot.language.plain_answers import is_for_an_outsider, nods, several
@@ -61,6 +62,7 @@ from bot.language.taught import Taught
 from bot.language.telling import asks_for_notice, with_notice
 from bot.language.topics import take_topic
 from bot.language.which import likely
+from bot.language.whose_leave import is_himself
 
 REFRAIN, REFRAINS = 20, 2_000
 """So many characters may be said by many alike, and so many readings of them are remembered."""
@@ -115,7 +117,8 @@ class Reader:
         read = self.read(text, speaker, at)
         closer = refined(self.whole(text, speaker, at), read) if may_have_one(text, read) else read
         fitting = (one for one in (closer, read) if names_its_subject(text, one))
-        return next(fitting, Understanding((Reading(Intent.OTHER),)))
+        found = next(fitting, Understanding((Reading(Intent.OTHER),)))
+        return narrowed(self.whole(text, speaker, at), found) if may_be_narrowed(found) else found
 
     def _anywhere(self, text: str, speaker: Person, at: datetime) -> Position:
         """Everything that words take their meaning from where they are about no branch."""
@@ -205,6 +208,11 @@ class Reader:
         said = self.whole(text, speaker, at)
         return guesses(said, likely(said))
 
+    def is_remark(self, text: str, speaker: Person, at: datetime) -> bool:
+        """Whether a message plainly tells something that is nothing to the bot, and asks nothing."""
+        said = self.whole(text, speaker, at)
+        return is_remark(said, likely(said))
+
     def settle(self, text: str, speaker: Person, at: datetime, waiting: Waiting) -> Settled:
         """What a message is to what waits, and what stands after it: decided here and nowhere else."""
         settled = self._settle(text, speaker, at, waiting)
@@ -218,9 +226,8 @@ class Reader:
             return self._chosen(waiting.choices[place], speaker, at, waiting)
         places = several(clean(text), waiting)
         if places:
-            first = waiting.readings[0]
-            each = [{**first.slots, **waiting.choices[place].slots} for place in places]
-            return Settled(Settles.ANSWER, tuple(Reading(first.intent, slots) for slots in each))
+            each = (self._chosen(waiting.choices[place], speaker, at, waiting) for place in places)
+            return Settled(Settles.ANSWER, tuple(one.readings[0] for one in each))
         if nods(text, waiting):
             return Settled(Settles.CONFIRM, waiting.readings)
         whole = self.whole(text, speaker, at)
@@ -231,7 +238,7 @@ class Reader:
             return with_changes(Settles.AMEND, self.marked(who_came, speaker, at), waiting)
         if asks_for_notice(text) and with_notice(waiting.readings, text) != list(waiting.readings):
             return Settled(Settles.AMEND, waiting.readings)
-        kept = still_wanted(whole, waiting)
+        kept = still_wanted(whole, waiting) or each_fault(whole, waiting)
         if kept:
             return complete(Settles.AMEND, kept, whole.branch)
         if changes_it(whole, waiting):
@@ -261,6 +268,14 @@ class Reader:
         if waiting.name_into and (choices or len(named) == 1):
             who = "和".join(one.label for one in choices) or named[0].name
             return self._meant(waiting.name_into.replace(BLANK, who), speaker, at)
+        if (
+            waiting.name_into and waiting.readings[0].intent is Intent.LEAVE
+        ):  # never his own for want of a name
+            if is_himself(said):
+                return self._meant(waiting.name_into.replace(BLANK, "我"), speaker, at)
+            return Settled(
+                Settles.ANSWER, waiting.readings, Asked(waiting.question, name_into=waiting.name_into)
+            )
         if choices:
             each = together([self._chosen(one, speaker, at, waiting).readings[0] for one in choices])
             return complete(Settles.ANSWER, (*each, *waiting.readings[1:]), said.branch)

@@ -3,10 +3,12 @@
 import re
 
 from bot.language import away
-from bot.language.intents import Choice
-from bot.language.marks import NAME, NUMBER
+from bot.language.intents import BLANK, Choice
+from bot.language.marks import DAY, EVENT, NAME, NUMBER, PART
 from bot.language.phrase import phrase
+from bot.language.reasons import reason
 from bot.language.said import Said
+from bot.language.surnames import NO_NAME, SURNAMES
 
 _ONCE = f"(?:了|过|好|(?:{NUMBER}|一)?[下声句])*"
 _KINDLY = (
@@ -63,6 +65,44 @@ def who_is_away(said: Said) -> str | None:
     if before:
         return before[-1]["who"]
     return None if any(found["me"] for found in subjects) else next((one["who"] for one in subjects), None)
+
+
+_SURNAME = f"[{''.join(sorted(SURNAMES))}]"
+_WHEN = f"(?:[也要想的]|{DAY}|{PART}|{EVENT})"
+_STRANGER = (
+    f"[他她]们?|(?:我们?[庭组室科队]?的?)?(?:同事|.{{0,3}}同志|新来的|别人|人家|师傅|徒弟|[老小]{_SURNAME})"
+)
+_FOR_A_STRANGER = (
+    phrase(f"[替帮代]({_STRANGER}){_WHEN}*请个?假"),
+    phrase(f"(?:^|[，。 ])([他她]们?){_WHEN}*请个?假"),
+)
+_BY_NAME = phrase(f"([老小]{_SURNAME}|{_SURNAME}[\\u4e00-\\u9fff]{{2}}){_WHEN}+请假[。了]?")
+_NO_STRANGER = phrase("[我俺了的在是有到要去]|[天日周号点事病班差会庭习]$")
+
+
+def ask_if_a_strangers(said: Said) -> bool:
+    """替我同事请个假, 他周五请假: it is not the speaker's own, and nobody of the roster is named."""
+    found = next(filter(None, (way.search(said.text) for way in _FOR_A_STRANGER)), None) or _by_name(said)
+    if found is None or re.search(_MYSELF, said.text):
+        return False
+    with_a_blank = said.marks.plain(f"{said.text[: found.start(1)]}{BLANK}{said.text[found.end(1) :]}")
+    said.ask("请问是谁请假？请说名册上的姓名；是您自己，就说“我”。", name_into=with_a_blank)
+    return True
+
+
+def _by_name(said: Said) -> re.Match[str] | None:
+    """吴小莉周五请假, and not 高血压周五请假."""
+    found = _BY_NAME.fullmatch(said.text)
+    is_a_word = found is None or found[1][:2] in NO_NAME or _NO_STRANGER.search(found[1]) or reason(said)
+    return None if is_a_word else found
+
+
+_HIMSELF = phrase("(?:就?是)?(?:我|俺|本人)(?:自己|本人)?(?:请假?)?[的啊呀。]*")
+
+
+def is_himself(said: Said) -> bool:
+    """The answer to 是谁请假."""
+    return _HIMSELF.fullmatch(said.words) is not None
 
 
 def ask_if_addressed(said: Said, mark: str) -> bool:

@@ -1,0 +1,69 @@
+"""哪些支部没开支委会: which of the branches that somebody looks after have not logged what they owe."""
+
+from collections import Counter
+from collections.abc import Collection, Mapping, Sequence
+from datetime import date
+
+from bot import wording
+from bot.affairs import duties
+from bot.chat import Reply
+from bot.conversation.router import Message
+from bot.conversation.slots import event_of, time_due
+from bot.domain import permissions
+from bot.domain.activity import EVENT_NAMES, Event
+from bot.domain.duties import Duty
+from bot.domain.people import Branch
+from bot.store.work import Work
+
+MANY = 5
+
+
+def of_all(message: Message, work: Work) -> Reply:
+    """这季度哪些支部没开支委会: of all for who oversees them, for an inspector of his."""
+    event, (first, last) = event_of(message), time_due(message)
+    owed = duties.branches_behind(work, message.house, message.sender, first, last, message.today, event)
+    looked_after = duties.looked_after(work, message.sender, message.today)
+    his = "" if permissions.may_rank(message.sender) else f"您检查的{len(looked_after)}个支部里，"
+    what = f"{his}{_asked_about(event, first, last)}"
+    if not owed:
+        return Reply(f"{what}，各支部都已登记。")
+    head = f"{what}尚未登记的支部{len(owed)}个："
+    one_each = all(len(of_branch) == 1 for of_branch in owed.values())
+    if event not in (None, Event.GROUP_MEETING) and one_each:
+        return Reply(f"{head}{_these(owed, looked_after)}。")
+    common = _common(owed)
+    rest = {name: [one for one in missed if duties.label(one) not in common] for name, missed in owed.items()}
+    lines = [f"其中大多数支部都差{wording.listed(common)}，另外："] if common else []
+    lines += [_of_branch(name, missed, event) for name, missed in rest.items() if missed]
+    return Reply("\n".join([head, *lines]))
+
+
+def _these(owed: Collection[str], branches: Sequence[Branch]) -> str:
+    """Of nearly all, those that are not among them are quicker to read."""
+    others = [one.name for one in branches if one.name not in owed]
+    if len(owed) <= 2 * MANY or len(others) > MANY:
+        return wording.listed(owed)
+    return f"除{wording.listed(others)}以外的全部支部" if others else "全部支部"
+
+
+def _common(owed: Mapping[str, Sequence[Duty]]) -> list[str]:
+    """What nearly all of many branches lack, to be said once."""
+    counts = Counter(duties.label(one) for missed in owed.values() for one in missed)
+    return [name for name, many in counts.items() if len(owed) > MANY and many > 0.8 * len(owed)]
+
+
+def _of_branch(name: str, owed: Sequence[Duty], event: Event | None) -> str:
+    """第三党支部：10月、11月"""
+    if event is None:
+        return f"{name}：{duties.listed(owed)}"
+    return f"{name}：{wording.listed(d.period.name if event and d.group is None else duties.label(d) for d in owed)}"
+
+
+def _asked_about(event: Event | None, first: date, last: date) -> str:
+    if event is None:
+        return f"{wording.stretch(first, last)}应开的会和学习"
+    return (
+        wording.session(event, first)
+        if first == last
+        else f"{wording.stretch(first, last)}{EVENT_NAMES[event]}"
+    )

@@ -1,0 +1,52 @@
+"""几点？在哪？, 催一下: what leaves out its subject is of what was asked a moment ago."""
+
+from bot.conversation.last_question import asked_last
+from bot.conversation.router import Message
+from bot.language.branches import ALL
+from bot.language.intents import Intent, Reading, Slots, Understanding
+from bot.store.work import Work
+
+_OWED = {"signature": "item", "rectification": "item", "make_up": "make_up"}
+"""By what was asked about, what people are reminded of."""
+
+
+def of_the_last_question(message: Message, understanding: Understanding, work: Work) -> Understanding:
+    """With the day, the meeting, the person or the branch of that question; as it was where it names its own."""
+    if len(understanding.readings) != 1 or understanding.asked is not None:
+        return understanding
+    (now,) = understanding.readings
+    last = asked_last(message, work) if _leaves_out_its_subject(now) else None
+    if last is None:
+        return understanding
+    kept = _to_remind(message, last, now) if now.intent is Intent.NOTIFY else _of_that_meeting(last)
+    return Understanding((Reading(now.intent, {**now.slots, **kept}),))
+
+
+def _leaves_out_its_subject(now: Reading) -> bool:
+    if now.intent is Intent.NOTIFY:
+        return not {"names", "branch", "event", "date", "everybody"} & set(now.slots)
+    return (
+        now.intent is Intent.QUERY_CALENDAR
+        and set(now.slots) <= {"details", "event"}
+        and "details" in now.slots
+    )
+
+
+def _of_that_meeting(last: Reading) -> Slots:
+    names = ("period", "event", "group") if last.intent is Intent.QUERY_CALENDAR else ()
+    return {name: last.slots[name] for name in names if name in last.slots}
+
+
+def _to_remind(message: Message, last: Reading, now: Reading) -> Slots:
+    """Only what is narrower than everybody: a card shows whom it comes to."""
+    what = "item" if last.intent is Intent.QUERY_ITEMS else _OWED.get(last.slots.get("duty", ""))
+    if last.intent not in (Intent.QUERY_MISSING, Intent.QUERY_ITEMS):
+        return {}
+    if what is not None and now.slots.get("what") not in ("event", what):
+        return {}
+    branch = last.slots.get("branch", ALL)
+    return {
+        **({"what": what} if what else {}),
+        **({"names": [last.slots["name"]]} if "name" in last.slots else {}),
+        **({"branch": branch} if branch not in (ALL, message.sender.branch) else {}),
+    }
