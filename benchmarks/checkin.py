@@ -31,7 +31,8 @@ from bot.store import Store
 BRANCHES, EACH = 100, 30
 SETTLED_S = 20
 """By then reminders have been planned and standings computed."""
-EVENTS = ("党课", "主题党日", "支部党员大会", "组织生活会", "民主评议", "周五学习", "党建大讲堂", "党小组会")
+EVENTS = ("党课", "主题党日", "支部党员大会", "组织生活会", "民主评议", "党建大讲堂", "党小组会")
+"""Not 周五学习: on six days of seven that is answered with a question, and is no check-in."""
 
 
 @dataclass

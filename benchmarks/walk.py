@@ -30,6 +30,7 @@ from bot.domain.people import Branch, Office, Person, Roster
 from bot.standards import shipped_standard
 from bot.store import Store
 from bot.store.schema import upgrade
+from bot.tasks import ProcessRole
 
 HOUSE = Path(__file__).resolve().parents[1]
 ROOMS = tuple(f"{HOUSE / room}/" for room in ("bot", "handlers", "reminders"))
@@ -87,7 +88,9 @@ async def walk(folder: Path, *, files: bool) -> None:
     way = Walk()
     store = Store.open(settings.database.url, lambda: now)
     store.run_now(lambda work: work.people.save(roster()))
-    built = build(settings, shipped_standard(), store, lambda: now)
+    built = build(
+        settings, shipped_standard(), store, lambda: now, part=ProcessRole.WEB
+    )  # no courier beside it
     runner = web.AppRunner(built.web_app, access_log=None)
     await runner.setup()
     await web.TCPSite(runner, "127.0.0.1", PORT).start()

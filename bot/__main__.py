@@ -84,6 +84,7 @@ def main() -> None:
     only = [asked] if asked in COMMANDS else []
     gc.disable()  # what is loaded stays: to look for garbage in it would take a tenth of the start
     command = build(only if only or asked == "--version" else list(COMMANDS))
+    gc.collect()  # once: each class with slots leaves its first form behind
     gc.freeze()
     gc.set_threshold(20_000)  # a message leaves next to no cycles behind
     gc.enable()

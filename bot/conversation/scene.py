@@ -57,6 +57,8 @@ SOON, MOST_SESSIONS = timedelta(days=10), 3
 
 def in_scene(message: Message, understanding: Understanding, work: Work, reader: Reader) -> Understanding:
     """What was said, completed by what is known of this day and this person; as it was where that tells nothing."""
+    if _speaks_for_itself(message, understanding):
+        return understanding
     understanding = of_the_last_question(message, of_their_branch(message, understanding, work), work)
     if has_gist(understanding):
         by_proxy = understanding.readings[0].slots.get("what") == "by_proxy"
@@ -77,8 +79,6 @@ def _completed(message: Message, understanding: Understanding, work: Work, reade
     )
     if decided is not None:
         return Understanding((decided,))
-    if _speaks_for_itself(message, understanding):
-        return understanding
     said = reader.whole(message.text, message.sender, message.at)
     if understanding.readings:
         meant = of_all_branches(message, understanding, said) or with_other_days(message, said, work)
@@ -171,6 +171,8 @@ def _speaks_for_itself(message: Message, understanding: Understanding) -> bool:
     if understanding.asked is not None or len(message.text) == 1 or len(understanding.readings) != 1:
         return False
     if understanding.readings[0].intent is not Intent.CHECK_IN or may_point_back(message.text):
+        return False
+    if forgotten(message.text) is not None:
         return False
     return not may_sign_in_others(message.text) or not _names_others(message)
 

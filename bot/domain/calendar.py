@@ -14,12 +14,13 @@ _STATUTORY_LUNAR: Mapping[int, tuple[tuple[int, int], ...]] = {
 
 @dataclass(frozen=True)
 class WorkCalendar:
-    """Which days are worked. `known` maps every day of the shipped years to "is a working day".
+    """Which days are worked. Of the shipped `years`, `decreed` has the holidays and the weekends that are worked.
 
     Days of other years are Monday to Friday less the statutory days, and count as provisional.
     """
 
-    known: Mapping[date, bool] = field(default_factory=dict)
+    years: range = range(0)
+    decreed: Mapping[date, bool] = field(default_factory=dict)
     holidays: frozenset[date] = frozenset()
     workdays: frozenset[date] = frozenset()
 
@@ -28,15 +29,14 @@ class WorkCalendar:
             return True
         if day in self.holidays:
             return False
-        shipped = self.known.get(day)
-        if shipped is not None:
-            return shipped
+        if day.year in self.years:
+            return self.decreed.get(day, day.weekday() < 5)
         statutory = _STATUTORY_FIXED + _STATUTORY_LUNAR.get(day.year, ())
         return day.weekday() < 5 and (day.month, day.day) not in statutory
 
     def is_provisional(self, day: date) -> bool:
         """No official calendar of that year is loaded: the answer is a computation (暂按推算)."""
-        return day not in self.known and day not in self.workdays and day not in self.holidays
+        return day.year not in self.years and day not in self.workdays and day not in self.holidays
 
     def next_workday(self, day: date) -> date:
         """The day itself if worked, else the next one that is (民法典 203 by analogy)."""

@@ -3,7 +3,11 @@
 Characters and their syllables are pypinyin's; what is ours is which syllables a southern ear takes for one another.
 """
 
+import re
+import unicodedata
 from functools import cache
+from importlib.metadata import distribution
+from pathlib import Path
 
 _SURNAME_SOUNDS = {
     "单": "shan", "解": "xie", "曾": "zeng", "区": "ou", "仇": "qiu", "任": "ren", "盖": "ge", "查": "zha",
@@ -32,11 +36,31 @@ def loosely(syllables: tuple[str, ...]) -> tuple[str, ...]:
     return tuple(_level(syllable) for syllable in syllables)
 
 
-@cache
 def _syllable(char: str) -> str:
-    from pypinyin import Style, pinyin  # here: a table of 11 MB that only names with a slip in them need
+    code = ord(char) if char else 0
+    return (_syllables()[code - FIRST] if FIRST <= code <= LAST else "") or char
 
-    return str(pinyin(char, style=Style.NORMAL, errors=lambda other: other)[0][0]) if char else ""
+
+FIRST, LAST = 0x3400, 0x9FFF
+"""The characters that a keyboard or dictation gives."""
+_ENTRY = re.compile(r'"(\d+)": ?"([^",]+)')
+
+
+@cache
+def _syllables() -> list[str]:
+    """The first reading of each, from pypinyin's file: imported, the package would keep 11 MB."""
+    table = Path(str(distribution("pypinyin").locate_file("pypinyin/pinyin_dict.json"))).read_text("utf-8")
+    syllables = [""] * (LAST + 1 - FIRST)
+    for entry in _ENTRY.finditer(table):
+        if FIRST <= (code := int(entry[1])) <= LAST:
+            syllables[code - FIRST] = _toneless(entry[2])
+    return syllables
+
+
+@cache
+def _toneless(syllable: str) -> str:
+    letters = unicodedata.normalize("NFD", syllable).replace("u\u0308", "v")
+    return "".join(letter for letter in letters if letter.isascii())
 
 
 @cache
