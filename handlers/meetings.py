@@ -33,7 +33,7 @@ routes = Router()
 def log_meeting(message: Message, work: Work) -> Reply | Proposal | Question:
     message = replace(message, slots={**message.slots, **outcomes.told(message)})
     meeting = _meeting(message)
-    silent = _not_mentioned(message, meeting)
+    silent = _not_mentioned(message, meeting, listed=0)
     slots, excused = with_known_leave(message, work, meeting.branch, meeting.event, meeting.held_on, silent)
     message = replace(message, slots=slots)
     away = away_of(message, meeting.branch, meeting.held_on)
@@ -163,8 +163,12 @@ _ALL_OTHERS = re.compile("其[他余它]|剩|除|别的|齐|全|大家|都在$")
 LISTED = 2
 
 
-def _not_mentioned(message: Message, meeting: Activity) -> list[str]:
-    """李娜 李强到了，赵磊开庭: of everybody else nothing was said, though they count as present."""
+def _not_mentioned(message: Message, meeting: Activity, listed: int = LISTED) -> list[str]:
+    """李娜 李强到了，赵磊开庭: of everybody else nothing was said, though they count as present.
+
+    Args:
+        listed: so many at least are named as having come.
+    """
     slots, said = message.slots, message.said
     if {"present", "due"} & set(slots) or _ALL_OTHERS.search(said):
         return []
@@ -172,7 +176,7 @@ def _not_mentioned(message: Message, meeting: Activity) -> list[str]:
     away = away_of(message, meeting.branch, meeting.held_on).accounts
     named = {one.account for one in due if any(name in said for name in (one.name, *one.aliases))}
     known = named | away | {message.sender.account}
-    return [one.name for one in due if one.account not in known] if len(named - away) >= LISTED else []
+    return [one.name for one in due if one.account not in known] if len(named - away) >= listed else []
 
 
 def _does_not_fit(message: Message, problem: NumbersDoNotFit) -> str:

@@ -76,6 +76,8 @@ def _meant(message: Message, work: Work) -> tuple[str, list[Nudge]]:
     if not names and message.sender.group and _OUR_GROUP.search(message.said):
         members = message.roster.members(message.sender.branch, message.today)
         names = [one.name for one in members if one.group == message.sender.group]
+    if what == "leaders" and permissions.may_rank(message.sender) and not message.sender.offices:
+        what = "branches"
     if what in _NAMES:
         return what, _of(names, _found(message, work, what))
     if "branch" in message.slots and message.sender.roles:  # of another branch no meeting is announced

@@ -55,6 +55,7 @@ def _issued(case: Case) -> bool:
     Intent.PLAN_ITEM,
     title="登记整改措施",
     examples=("1号整改措施：补齐记录，责任人李娜",),
+    finds=True,
     audience=Audience.BRANCH,
     in_group=which_problem.IN_PRIVATE,
 )

@@ -93,6 +93,8 @@ def _before_our_time(message: Message, name: str, year: int) -> str:
 def _told(message: Message, now: Standing) -> list[str]:
     if not questions.asks_why(message.text):
         return _summary(now, in_detail=True)
+    if "星" in message.text and not now.vetoes and not now.lost:  # 没扣分为啥才三星
+        return _summary(now, in_detail=True)
     return _why_in_short(now) if questions.wants_it_short(message.text) else _why(now)
 
 

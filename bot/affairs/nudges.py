@@ -2,7 +2,7 @@
 
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass
-from datetime import date, datetime, time
+from datetime import date, datetime, time, timedelta
 
 from bot import wording
 from bot.affairs import duties, problems, study
@@ -113,9 +113,10 @@ def behind(
     quarter = next(one for one in periods(today.year, "quarter") if today <= one.last)
     owed = duties.branches_behind(work, house, by, quarter.first, quarter.last, today, event)
     roster = work.people.roster()
+    reached = today + timedelta(days=event is Event.FRIDAY_STUDY)  # today's study only where that is named
     found = []
     for branch, missed in owed.items():
-        so_far = [one for one in missed if one.event is not Event.FRIDAY_STUDY or one.due_on < today]
+        so_far = [one for one in missed if one.event is not Event.FRIDAY_STUDY or one.due_on < reached]
         secretary = roster.secretary(branch, today)
         if so_far and secretary is not None and (not branches or branch in branches):
             found.append(Nudge(secretary, _to_catch_up(branch, duties.listed(so_far), quarter.last)))

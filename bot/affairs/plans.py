@@ -66,10 +66,11 @@ def move(work: Work, by: Person, meeting: Activity, to: Activity, at: datetime) 
 
 
 def relocated(meeting: Activity, to: Activity) -> Activity:
-    """The meeting on another day; its time, place and topic stay unless others are said."""
+    """The meeting on another day; its time, place, topic and lecturer stay unless others are said."""
     starts_at, place = to.starts_at or meeting.starts_at, to.place or meeting.place
+    topic, lecturers = to.topic or meeting.topic, to.lecturers or meeting.lecturers
     return replace(
-        meeting, held_on=to.held_on, starts_at=starts_at, place=place, topic=to.topic or meeting.topic
+        meeting, held_on=to.held_on, starts_at=starts_at, place=place, topic=topic, lecturers=lecturers
     )
 
 

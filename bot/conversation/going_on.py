@@ -45,6 +45,9 @@ def _to_remind(message: Message, last: Reading, now: Reading) -> Slots:
     if what is not None and now.slots.get("what") not in ("event", what):
         return {}
     branch = last.slots.get("branch", ALL)
+    if what is None and last.slots.get("branch") == ALL and not {"duty", "what"} & set(last.slots):
+        event = {"event": last.slots["event"]} if "event" in last.slots else {}
+        return {"what": "branches", **event}  # 催下这23个
     return {
         **({"what": what} if what else {}),
         **({"names": [last.slots["name"]]} if "name" in last.slots else {}),

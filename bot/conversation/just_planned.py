@@ -24,7 +24,7 @@ from bot.store.work import Work
 
 _OF_SOMETHING_ELSE = re.compile("(?:补学|自学|志愿服务)的?(?:内容|主题)")
 _MAY_BE = frozenset({Intent.OTHER, Intent.AMEND, Intent.MOVE_MEETING})
-_OF_A_PLAN, _WHICH = {"time", "place", "topic"}, {"event", "date", "group"}
+_OF_A_PLAN, _WHICH = {"time", "place", "topic", "lecturer"}, {"event", "date", "group"}
 
 
 def of_a_plan(message: Message, understanding: Understanding, said: Said, work: Work) -> Understanding | None:

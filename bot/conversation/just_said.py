@@ -3,6 +3,7 @@
 A correction is shown before it is written, so what is taken for one and is none costs a tap.
 """
 
+import re
 from datetime import timedelta
 
 from bot.conversation.outcomes import of_a_record
@@ -45,7 +46,7 @@ def of_the_last(message: Message, understanding: Understanding, said: Said, work
 
 def one_more(message: Message, said: Said, work: Work, reader: Reader) -> Understanding | None:
     """10月15号也是，都到了: another meeting of the kind that was logged last; on a Friday the study."""
-    if "也" not in said.words or not message.sender.offices_on(message.today):
+    if not re.search("也|还有", said.words) or not message.sender.offices_on(message.today):
         return None
     last, day = last_meeting(message, work, JUST), said.glance(Tense.PAST)
     on_friday = day is not None and message.house.calendar.is_study_friday(day)

@@ -1,10 +1,11 @@
 """Who is said not to have come, and had asked for leave, was on leave: 除了张明都来了."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from datetime import date
 
+from bot import wording
 from bot.conversation.router import Message
-from bot.domain.activity import Event, Leave
+from bot.domain.activity import THERE, Event, Leave
 from bot.domain.people import Person
 from bot.language.intents import Slots
 from bot.store.work import Work
@@ -16,7 +17,7 @@ EXCUSED = "excused"
 def with_known_leave(
     message: Message, work: Work, branch: str, event: Event, on: date, silent: Sequence[str] = ()
 ) -> tuple[Slots, list[str]]:
-    """The slots with everybody in his place, and a remark on each who was moved.
+    """The slots with everybody in his place, and a remark on those who were moved.
 
     Args:
         silent: of whom nothing was said; they are on leave only if it was granted.
@@ -26,7 +27,8 @@ def with_known_leave(
     if message.confirmed or not isinstance(absent, list) or isinstance(slots.get("leave"), int):
         return slots, []
     asked: dict[str, Leave] = {}
-    for name in (*absent, *silent):
+    came = _signed_in(message, work, branch, event, on) if silent else ()
+    for name in (*absent, *(one for one in silent if one not in came)):
         person = message.roster.member_named(branch, name, on) if name not in shown else None
         leave = _leave_of(work, person, event, on) if person is not None else None
         if leave is not None and (name in absent or leave.state == "approved"):
@@ -36,9 +38,16 @@ def with_known_leave(
     on_leave = [*slots.get("leave", []), *map(_entry, asked, asked.values())]
     rest = [name for name in absent if name not in asked]
     moved = {**slots, "leave": on_leave, "absent": rest, EXCUSED: [*shown, *asked]}
-    return {name: value for name, value in moved.items() if value != []}, list(
-        map(_remark, asked, asked.values())
-    )
+    return {name: value for name, value in moved.items() if value != []}, _remarks(asked)
+
+
+def _signed_in(message: Message, work: Work, branch: str, event: Event, on: date) -> set[str]:
+    """One may come in the midst of a long leave."""
+    sessions = (one for one in work.records.on_day(branch, on) if one.event is event)
+    there = {
+        mark.account for one in sessions for mark in work.records.attendance(one.id) if mark.presence in THERE
+    }
+    return {one.name for one in message.roster.members(branch, on) if one.account in there}
 
 
 def _leave_of(work: Work, person: Person, event: Event, on: date) -> Leave | None:
@@ -54,5 +63,10 @@ def _entry(name: str, asked: Leave) -> Slots:
     return {"name": name, "reason": asked.reason.value} if asked.reason else {"name": name}
 
 
-def _remark(name: str, asked: Leave) -> str:
-    return f"{name}请过假（{_COUNTS[asked.state]}），按请假记。"
+def _remarks(asked: Mapping[str, Leave]) -> list[str]:
+    by_state = {
+        told: [name for name, one in asked.items() if one.state == state] for state, told in _COUNTS.items()
+    }
+    return [
+        f"{wording.listed(names)}请过假（{told}），按请假记。" for told, names in by_state.items() if names
+    ]

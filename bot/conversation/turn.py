@@ -304,12 +304,15 @@ def _must_write_first(message: Message, work: Work) -> bool:
     return known_only and not work.chats.is_open(message.address.private)
 
 
+_GO_BY_WORDS = frozenset({Intent.REVOKE, Intent.OPEN_INSPECTION})
+
+
 def _with_words(choice: Choice, words: str) -> Choice:
-    """What was said goes along: it tells what is to be taken back, and what was not understood."""
+    """What was said goes along: it tells what is to be taken back, an inspection's days, and what was not understood."""
     if choice == NONE_OF_THESE:
         return replace(choice, sentence=words)
     readings = tuple(
-        Reading(one.intent, {**one.slots, SAID: words}) if one.intent is Intent.REVOKE else one
+        Reading(one.intent, {**one.slots, SAID: words}) if one.intent in _GO_BY_WORDS else one
         for one in choice.readings
     )
     return replace(choice, readings=readings)

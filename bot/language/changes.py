@@ -156,9 +156,13 @@ def by_his_name(text: str) -> str:
     return _SAID_OF_HIM.sub(r"\2\1", text) if len(re.findall(NAME, text)) == 1 else text
 
 
+_TO_BE_WRITTEN = phrase("^把?(地点|时间|日期|主题|议题)写成(?=[^，。； 了]+。?$)")
+"""地点写成陈立办公室 asks for it; 写成三楼了 tells of a slip."""
+
+
 def without_old_values(text: str) -> str:
     """不是熊欣，是刘芳 → 是刘芳: what was wrong is no value."""
-    return _OLD_VALUE.sub("，", text)
+    return _OLD_VALUE.sub("，", _TO_BE_WRITTEN.sub(r"\1改成", text))
 
 
 def amend(said: Said) -> Reading | None:
@@ -280,7 +284,7 @@ def _new_role(said: Said) -> dict[str, object]:
 
 
 _CAME = phrase(
-    rf"{NAME}(?:同志)?(?:(?:不是|没有?)(?:请假|缺席)，?[他她人]?|其实|实际上?|后[来头面]|最后|中途|开会前|刚|人|{DAY}|带病|[拄撑]着.{{1,2}}|也|都|是|已经?|改[成为]|[记算]成?)*"
+    rf"(?:{NAME}[、和跟]){{0,12}}{NAME}(?:同志)?(?:(?:不是|没有?)(?:请假|缺席)，?[他她人]?|其实|实际上?|后[来头面]|最后|中途|开会前|刚|人|{DAY}|带病|[拄撑]着.{{1,2}}|也|都|是|已经?|改[成为]|[记算]成?)*"
     "(?:(?:视频|线上|在线|远程)(?:方式)?(?:参加|参会|到会)|(?:从[^，。没]{1,4})?赶(?:回来|过来|来|到|上)|进?来[了的]|到了|到会了?|到场了?|在[场的呢]|参加了|没有?缺)"
 )
 

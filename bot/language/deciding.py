@@ -63,7 +63,9 @@ def verdicts(said: Said, asked_for_leave: Collection[str]) -> list[Reading]:
     return found
 
 
-_OF_A_REQUEST = phrase(f"^(?:{NAME}(?:的|请假|补学)|{ITEM}).*(?:[批准]|同意|通过|认可|驳回)")
+_OF_A_REQUEST = phrase(
+    f"^(?:{NAME}(?:[、和跟]{NAME})*(?:的|请假|补学|那个|也)|{ITEM}).*(?:[批准]|同意|通过|认可|驳回)"
+)
 
 
 def each_verdict(said: Said) -> list[tuple[Said, Intent]]:

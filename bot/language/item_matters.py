@@ -59,14 +59,33 @@ _GIVEN_TO = "(?:[^，。]{0,12}[那这][条个项](?:问题|事)?)?(?:责任人(
 
 def _plan(said: Said, _found: re.Match[str]) -> Values:
     """第2条整改措施：补齐记录，责任人李娜，10月20日前完成."""
+    said, worded = _apart_from_measures(said)
     person = re.search(f"{_GIVEN_TO}({NAME})", said.text) or re.search(f"({NAME})", said.text)
     named = said.part(person[1]).named() if person is not None else []
     days = re.findall(DAY, said.text)
     return {
         "name": named[0].name if named else None,
         "due_on": said.resolve(said.marks.value(days[-1]), Tense.FUTURE) if days else None,
-        "note": _measures(said),
+        "note": worded or _measures(said),
     }
+
+
+_MEASURES = phrase("措施(?:应该?是|改[成为]|是|为|：)：?(.+)", re.DOTALL)
+_WHO_AND_WHEN = phrase(
+    f"(?:{_GIVEN_TO})?{NAME}(?:同志)?(?:具体|来)?(?:负责|牵头|整改|落实|[来去]?[改办弄做跑]|盯着)*|.{{0,6}}{DAY}.{{0,6}}"
+)
+_TELL_HIM = phrase("(?:你|麻烦|请|帮我)*(?:[跟和给][他她]们?[说讲]|(?:通知|告诉)(?:一下)?[他她]).{0,3}")
+
+
+def _apart_from_measures(said: Said) -> tuple[Said, str]:
+    """措施是…: those words stand as they were said; the rest tells who and when."""
+    found = _MEASURES.search(said.text)
+    clauses = [one for one in re.split("[，。；\n]", found[1]) if one] if found else []
+    worded = [one for one in clauses if not _WHO_AND_WHEN.fullmatch(one) and not _TELL_HIM.fullmatch(one)]
+    if found is None or not worded:
+        return said, ""
+    rest = [said.text[: found.start()], *(one for one in clauses if one not in worded)]
+    return said.part("，".join(rest)), said.plain("，".join(worded))
 
 
 def _measures(said: Said) -> str | None:
@@ -77,7 +96,7 @@ def _measures(said: Said) -> str | None:
         said.plain(re.sub("^(?:整改)?措施(?:是|为|：)?|^(?:已)?签收(?:了)?|^整改$", "", clause)).strip("：: ")
         for clause in re.split(r"[，。；\n]", text)
     ]
-    return "，".join(clause for clause in clauses if len(clause) > 1) or None
+    return "，".join(one for one in clauses if len(one) > 1 and not _TELL_HIM.fullmatch(one)) or None
 
 
 def _note(said: Said, found: re.Match[str]) -> Values:

@@ -17,6 +17,7 @@ from bot.language.offering import offer, shall_i
 from bot.language.phrase import phrase
 from bot.language.said import Said
 from bot.language.slots import OF_ITEMS, fill
+from bot.language.telling import wants_all_told
 
 Weights = Mapping[Intent, float]
 
@@ -44,6 +45,12 @@ def judged(said: Said, weights: Weights) -> list[Reading]:
         weights = {**weights, **named}
     if is_not_there(said.words):
         weights = _without(Intent.CHECK_IN, weights)
+    if said.time() is not None and wants_all_told(
+        said.words
+    ):  # 学习三点在三楼，通知大家: nobody has come yet
+        weights = _as_one(Intent.PLAN_MEETING, Intent.LOG_STUDY, _without(Intent.CHECK_IN, weights))
+        if weights[Intent.PLAN_MEETING] >= weights[Intent.NOTIFY]:  # its card has the notice
+            weights = _without(Intent.NOTIFY, weights)
     if weights[Intent.PLAN_MEETING] >= ENOUGH and _is_over(said):
         weights = _without(Intent.PLAN_MEETING, weights)
     if weights[Intent.LOG_MEETING] >= ENOUGH and said.event() is not None and said.has(_WHO_CAME):
@@ -65,7 +72,7 @@ def _without(ruled_out: Intent, weights: Weights) -> Weights:
 
 
 def _as_one(meant: Intent, alike: Intent, weights: Weights) -> Weights:
-    return {**_without(alike, weights), meant: max(weights[meant], weights[alike])}
+    return {**_without(alike, weights), meant: max(weights[meant], weights.get(alike, ENOUGH))}
 
 
 def _is_over(said: Said) -> bool:

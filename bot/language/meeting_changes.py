@@ -6,6 +6,7 @@ from typing import Any
 
 from bot.domain.activity import Event
 from bot.language import away
+from bot.language.asides import without_asides
 from bot.language.attendance import attendance
 from bot.language.changes import by_his_name, came
 from bot.language.days import Tense
@@ -20,7 +21,7 @@ from bot.language.said import Said
 from bot.language.shares import with_shares
 from bot.language.topics import take_topic
 
-_IN_ADDITION = phrase("也|还有|另外|加上|再加|再减|又|少了?一个")
+_IN_ADDITION = phrase("也|都请|还有|另外|加上|再加|再减|又|少了?一个")
 _SWAPPED = phrase("主持.{0,6}记录.{0,4}反|记录.{0,6}主持.{0,4}反")
 
 
@@ -36,7 +37,7 @@ def changed_meeting(said: Said, before: Slots, wanted: Sequence[str]) -> Values:
     """The meeting's slots with what was said laid over them."""
     if _SWAPPED.search(said.text) and {"chair", "recorder"} <= set(before):
         return {**before, "chair": before["recorder"], "recorder": before["chair"]}
-    new = what_is_new(_written_out(said, wanted), before)
+    new = what_is_new(_written_out(without_asides(said), wanted), before)
     topic, rest = take_topic(new)
     told = attendance(rest.part(_WRITE_DOWN.sub("", _SET_TO.sub(r"\1", rest.text)))).slots
     told = _by_name(rest, before, told, wanted) | told

@@ -28,7 +28,10 @@ DETAILS = {
 
 _OF_ITS_MEETING = phrase("组[^，。？]{0,10}[开会]")
 _HOW_OFTEN = phrase("[开上搞办]了?过?(?:几|多少)")
-_WHETHER_DOWN = phrase("签[上到]?(?:成功)?了?[吗没啵不么]|签没签|算(?:不算)?(?:我)?[到签]")
+_WHETHER_DOWN = phrase("签[上过]?到?(?:成功)?了?[吗没啵不么]|签没签|算(?:不算)?(?:我)?[到签]|刚才的签到")
+_NOW = phrase("现在|刚才?|已经开始")
+_OF_A_PROBLEM = phrase("^[^假]*(?:延期|异议|申诉|整改)[^假]*$")
+_WHETHER_I_AM_DOWN = phrase(f"我(?:到底|是否|算)?(?:{_WHETHER_DOWN.pattern})")
 _STILL_OWES = phrase("欠|没补")
 _OF_OTHERS = phrase("[那这][两俩几三]个|[他她]们?|的人")
 _THOSE_HE_INSPECTS = phrase("我(?:负责|[要去来]*检?查|分[到的管])|分给我|归我")
@@ -51,7 +54,9 @@ def _own(said: Said, asked: Reading) -> Reading:
     if GIST in asked.slots:
         return asked
     slots, somebody = dict(asked.slots), said.first(NAME)
-    if _WHETHER_DOWN.search(said.words) and said.event() is None:
+    if _OF_A_PROBLEM.search(said.words):  # 我那个延期批下来没
+        return reading(Intent.QUERY_ITEMS, branch=said.speaker.branch)
+    if _WHETHER_DOWN.search(said.words) and (said.event() is None or _NOW.search(said.words)):
         slots = {"period": {"from": str(said.today), "to": str(said.today)}, **slots, "what": "attendance"}
     if "我" not in said.words and slots["what"] != "leave":
         when = {"period": slots.get("period"), "event": said.event_code()}
@@ -69,6 +74,8 @@ def _own(said: Said, asked: Reading) -> Reading:
 
 def _of_the_branch(said: Said, asked: Reading) -> Reading:
     """二组的会开了没 is of that group's meeting, whoever else is named; 开了几次 is of what was held."""
+    if _WHETHER_I_AM_DOWN.search(said.words) and GIST not in asked.slots:
+        return _own(said, reading(Intent.QUERY_OWN, what="attendance", period=asked.slots.get("period")))
     slots = {**asked.slots, **_of_group(said)}
     if Role.INSPECTOR in said.speaker.roles and _THOSE_HE_INSPECTS.search(said.words) and "duty" not in slots:
         slots |= {"branch": ALL, "what": "behind"} if slots.get("what") != "inspectors" else {}
@@ -102,6 +109,8 @@ def _of_group(said: Said) -> Slots:
 def _planned(said: Said, plan: Reading) -> Reading:
     """我来讲, 老地方"""
     lecturer = parts_played(replace(said, questions=[])).roles.get("lecturer")
+    who = _HE_LECTURES.search(said.text)
+    lecturer = lecturer or (said.marks.value(who[1]).person if who else None)
     lecturer = lecturer or (said.speaker if _I_LECTURE.search(said.words) else None)
     slots = {
         name: value for name, value in plan.slots.items() if name != "place" or not _AS_ALWAYS.search(value)
@@ -111,6 +120,7 @@ def _planned(said: Said, plan: Reading) -> Reading:
 
 
 _I_LECTURE = phrase("(?<![跟和听给])我(?:自己|亲自|来)*主?讲(?![啊一两几])")
+_HE_LECTURES = phrase(f"(?<![跟和听给])({NAME})(?:同志)?来?讲(?=$|[，。 ])")
 _AS_ALWAYS = phrase("老地方|原来的?地方|地[点方](?:不变|照旧)")
 
 

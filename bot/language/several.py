@@ -52,6 +52,10 @@ def sessions(said: Said) -> list[Gathering]:
         return [one for session in apart for one in (_each_group(session) or [session])]
     if len(events) == 1 and len(set(_ON_A_DAY.findall(said.text))) > 1 and (days := _split(said, _day_in)):
         return [replace(session, event=own[0]) for session in days]
+    both = _BOTH_DAYS.search(said.text) if len(events) == 1 else None
+    rest = said.part(said.text[both.end() :]) if both else None
+    if rest is not None and len(days := _split(rest, _day_first)) > 1:
+        return [replace(session, event=own[0]) for session in days]
     if len(groups) > 1 and len(events) == 1 and events[0] in _IN_GROUPS and _MERGED.search(said.text):
         return [Gathering(own[0], group, said) for group in groups]
     if len(groups) > 1 and (not events or events[0] in _IN_GROUPS):
@@ -110,6 +114,14 @@ def _event_in(said: Said, clause: str) -> object:
 _ON_A_DAY = phrase(
     rf"({DAY})(?:{PART})?(?:的?{EVENT}(?=.*{NUMBER})|(?:那次|的|：)?(?=应到|全到|{NUMBER}[个人]))"
 )
+
+
+_BOTH_DAYS = phrase(f"{DAY}[和跟、]{DAY}[^，。]{{0,4}}{EVENT}[^，。]*")
+"""18号和25号两次学习都搞了: what is said behind it, day by day, is of each."""
+
+
+def _day_first(clause: str) -> object:
+    return clause[0] if re.match(DAY, clause) else None
 
 
 def _day_in(clause: str) -> object:

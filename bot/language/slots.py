@@ -22,6 +22,7 @@ from bot.language import (
     todo,
 )
 from bot.language.apart import each, each_clause, each_dated_length
+from bot.language.asides import without_asides
 from bot.language.days import Tense
 from bot.language.deciding import each_verdict
 from bot.language.home_study import at_home_instead
@@ -262,5 +263,6 @@ def fill(said: Said, intent: Intent) -> list[Reading]:
     if intent not in FILLS:
         return []
     said = said.with_departments() if intent in _OF_BRANCHES else said
+    said = without_asides(said) if intent in (Intent.LOG_MEETING, Intent.AMEND) else said
     said = with_pauses(said) if intent in _DICTATED else said
     return list(FILLS[intent](said if intent in NAMES_ITEMS else as_days(said)))

@@ -26,6 +26,10 @@ def asks_for_notice(text: str) -> bool:
     return _ALONE.fullmatch(text) is not None and _TELLS.search(text) is not None
 
 
+def wants_all_told(words: str) -> bool:
+    return _TELLS.search(words) is not None and not _NOT.search(words)
+
+
 _ASKED_OF_THEM = phrase(
     "(?:^|(?<=[，,。； ])|(?<=大家)|(?<=他们)|(?<=各位))(?:[让叫请](?:大家|他们|各位))?"
     "((?:都|要|请|记得|别忘了|务必|统一)*(?:[自佩]?[带戴](?![队领头])|穿|着[装正制]|准时|提前.{1,5}[到入]|别迟到|不要迟到|[不别].{0,2}请假|准备)[^，,。；？！ ]{0,20})"
@@ -47,7 +51,7 @@ def with_notice(readings: Sequence[Reading], words: str) -> list[Reading]:
         one.intent in _ANNOUNCED for one in readings
     ):  # the notice is of that meeting, and no matter beside it
         readings = [one for one in readings if one.intent is not Intent.NOTIFY or not _is_bare(one)]
-    if not _TELLS.search(words) or _NOT.search(words):
+    if not wants_all_told(words):
         return list(readings)
     more = {"note": note} if (note := to_be_said(words)) else {}
     return [

@@ -1,0 +1,18 @@
+"""What is said beside a report of who came, and would be taken for somebody's absence."""
+
+from bot.language.marks import DAY, NAME
+from bot.language.phrase import phrase
+from bot.language.said import Said
+
+_HOW = "口头|电话|当面"
+_ASIDES = phrase(
+    "(?<=[到来在][了的])[， ]?(?:但是?|就是|只是)?还?(?:没有?|忘了?|忘记)(?:签到|签上|签|打卡)了?"
+    f"|(?:向|(?:事先|提前|已经)[跟和]){NAME}(?=(?:{_HOW})?请[过了个]?假)|[跟和]{NAME}(?=(?:{_HOW})请[过了个]?假)"
+    f"|(?<=我){DAY}(?=才?刚?[批准])"
+)
+
+
+def without_asides(said: Said) -> Said:
+    """李婧到了没签到, 事先跟书记请过假, 我昨天才批的: she came, he was there, and the meeting keeps its day."""
+    text = _ASIDES.sub("", said.text)
+    return said if text == said.text else said.part(text)
