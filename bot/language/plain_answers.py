@@ -5,7 +5,7 @@ from unicodedata import normalize
 
 from bot.language.choosing import chosen, wanted
 from bot.language.intents import Intent, Settles, Waiting
-from bot.language.marks import ANY_MARK, BRANCH, DAY, ITEM, NAME
+from bot.language.marks import ANY_MARK, BRANCH, DAY, ITEM, NAME, NUMBER
 from bot.language.phrase import phrase
 from bot.language.said import Said
 from bot.language.settling import CHANGES
@@ -64,6 +64,10 @@ def plainly(how: Settles, said: Said, waiting: Waiting) -> Settles:
         return Settles.CONFIRM
     if _is_just_the_answer(said, waiting):
         return Settles.ANSWER
+    if how is Settles.ASIDE and _tells_what_is_wanted(said, waiting):
+        return Settles.ANSWER if waiting.question else Settles.AMEND
+    if how is Settles.CANCEL and len(waiting.readings) > 1 and _KEEPS_ONE.search(said.words):
+        return Settles.ASIDE
     if not waiting.question and waiting.readings[0].intent in _WITH_A_TERM and _TERM.search(said.text):
         return Settles.AMEND
     if how is Settles.CANCEL and _spares_some(said, waiting):
@@ -118,6 +122,21 @@ def _spares_some(said: Said, waiting: Waiting) -> bool:
     """周建平不用催: a no to him, not to reminding the others."""
     card, named = waiting.readings[0], {one.person.name for one in said.values(NAME) if one.person}
     return card.intent is Intent.NOTIFY and bool(named) and named < set(card.slots.get("names", ()))
+
+
+_KEEPS_ONE = phrase("[只就光](?:留|保留|[登记])")
+"""Which one was not made out; but not all of them are to go."""
+_BOTH_COUNTS = phrase(f"(?:应到|该[来到]){NUMBER}.{{0,3}}(?:实到|[来到]了){NUMBER}")
+_OF_ANOTHER = phrase("庭审|开庭|陪审|证人|当事人|人家|隔壁|他们|别的|去年|上[次回]")
+
+
+def _tells_what_is_wanted(said: Said, waiting: Waiting) -> bool:
+    """该来四个来了三个…: of the meeting that waits, whatever else is said without a pause."""
+    counted = _BOTH_COUNTS.search(said.text)
+    if counted is None or waiting.readings[0].intent is not Intent.LOG_MEETING or said.puts_a_question:
+        return False
+    before = said.part(said.text[: counted.start()])
+    return not _OF_ANOTHER.search(before.words) and not ANY_MARK.search(re.sub(NUMBER, "", before.text))
 
 
 def _is_just_the_answer(said: Said, waiting: Waiting) -> bool:
