@@ -33,6 +33,10 @@ routes = Router()
 def log_meeting(message: Message, work: Work) -> Reply | Proposal | Question:
     message = replace(message, slots={**message.slots, **outcomes.told(message)})
     meeting = _meeting(message)
+    if _LEAVE_STANDS.search(message.said) and message.slots.get("present") == "all":
+        message = replace(
+            message, slots={name: one for name, one in message.slots.items() if name != "present"}
+        )
     silent = _not_mentioned(message, meeting, listed=0)
     slots, excused = with_known_leave(message, work, meeting.branch, meeting.event, meeting.held_on, silent)
     message = replace(message, slots=slots)
@@ -160,6 +164,7 @@ def _remarks(message: Message, draft: MeetingDraft) -> Iterable[str]:
 
 
 _ALL_OTHERS = re.compile("其[他余它]|剩|除|别的|齐|全|大家|都在$")
+_LEAVE_STANDS = re.compile("除[了去]?请了?假的|请了?假的(?:除外|不算)|按签到")
 LISTED = 2
 
 
@@ -170,7 +175,8 @@ def _not_mentioned(message: Message, meeting: Activity, listed: int = LISTED) ->
         listed: so many at least are named as having come.
     """
     slots, said = message.slots, message.said
-    if {"present", "due"} & set(slots) or _ALL_OTHERS.search(said):
+    of_all = _ALL_OTHERS.search(said) and (listed or not _LEAVE_STANDS.search(said))
+    if {"present", "due"} & set(slots) or of_all:
         return []
     due = due_people(message.roster, meeting.event, meeting.branch, meeting.held_on, meeting.group)
     away = away_of(message, meeting.branch, meeting.held_on).accounts

@@ -88,6 +88,10 @@ def on_leave(message: Message, work: Work) -> Reply:
     if logged:
         return _joined([_turnout(one) for one in logged])
     found = leave.on_leave(work, message.sender, branch, first, last, message.today, event_of(message))
+    group = message.slots.get("group")
+    if group is not None and group == message.sender.group and message.sender.offices_on(message.today):
+        named = [one for one in found[0] if one.person.group == group]
+        return _who_is_on_leave(wording.group_name(group), wording.stretch(first, last), named, 0)
     return _who_is_on_leave(branch, wording.stretch(first, last), *found)
 
 

@@ -83,6 +83,10 @@ def who_inspects(message: Message, work: Work) -> Reply:
             f"今年还没有启动检查，分工在启动时排定。{f'检查员有{inspectors}' if inspectors else '名册里还没有检查员'}。"
         )
     inspection, named, by = known[-1], message.slots.get("branches"), message.sender
+    if "to_change" in message.slots:
+        return Reply(
+            f"检查的时间没有改，仍到{wording.day(inspection.last)}。要改请到：{message.house.address}/board/inspection"
+        )
     lines = [
         f"{duty.branch}：{wording.listed(problems.name_of(message.roster, one) for one in duty.inspectors)}"
         for duty in inspection.duties

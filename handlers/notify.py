@@ -85,13 +85,14 @@ def _meant(message: Message, work: Work) -> tuple[str, list[Nudge]]:
         return ("item", late) if late else ("branches", _found(message, work, "branches"))
     if permissions.may_rank(message.sender) and not message.sender.offices and "event" in message.slots:
         return "branches", _found(message, work, "branches")
-    if {"event", "date"} & set(message.slots):
+    if "event" in message.slots or ("date" in message.slots and not names):
         return what, []
     shown = shown_last(message, work)
     spoken_of = next((code for code, words in _SHOWN if words.search(shown)), None)
-    if spoken_of is not None:
-        return spoken_of, _of(names, _found(message, work, spoken_of))
-    owed = ((code, _of(names, _owed(message, work, code))) for code in _OF_PEOPLE) if names else ()
+    if spoken_of is not None and not names:
+        return spoken_of, _found(message, work, spoken_of)
+    codes = sorted(_OF_PEOPLE, key=lambda code: code != spoken_of) if names else []
+    owed = ((code, _of(names, _owed(message, work, code))) for code in codes)
     return next(((code, found) for code, found in owed if found), (what, []))
 
 
@@ -178,7 +179,9 @@ def _found(message: Message, work: Work, what: str) -> list[Nudge]:
     branch = str(message.slots.get("branch", ALL if by.roles & problems.LOOKS_EVERYWHERE else by.branch))
     if branch == ALL:
         return nudges.with_problems_anywhere(work, house, by, today, overdue=about_overdue(message.said))
-    return nudges.with_problems(work, house, by, branch, today)
+    named = message.slots.get("names", ())
+    entrusted = _of(named, nudges.entrusted(work, house, by, branch)) if named else []
+    return entrusted or nudges.with_problems(work, house, by, branch, today)
 
 
 def _only_these() -> str:
@@ -193,7 +196,7 @@ def _nothing_planned() -> str:
 
 
 def _owes_no_meeting(names: Sequence[str]) -> str:
-    return f"{wording.listed(names)}同志没有该开未开的小组会，别的事请直接和本人说。"
+    return f"{wording.listed(names)}同志没有我能催的事（签到、补学、整改、小组会），别的请直接和本人说。"
 
 
 def _announced(message: Message, name: str, many: int) -> str:

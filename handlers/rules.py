@@ -39,12 +39,17 @@ def rule(message: Message, work: Work) -> Reply:
     quoted = None if in_force or _of_points(words) else quoting.quoted(message, work, topic)
     if quoted is not None:
         return quoted
+    if not in_force and _OF_A_LONG_LEAVE.search(message.text):
+        return Reply(
+            f"时间长的假，说一次起止日期就行，如“1月5日到2月26日请假”。别的手续请问{whom.to_ask(message)}。"
+        )
     told = in_force or _indicator(message, words)
     if not told:
         return Reply(_not_known(message), aside="这个我不知道，可以问谁已私信您。")
     return Reply(f"{told}\n以上按{standard.year}年度标准，以机关党委解释为准。")
 
 
+_OF_A_LONG_LEAVE = re.compile("(?:产假|长假|长期|[几两三半]个多?月|半年).*(?:请假|手续|怎么办)")
 _HOW_OFTEN = re.compile("多久|多长|多少|频|几(?!号)|[至最]少|最低|每[年月季]|一次|要求|标准|条件|环节|八有")
 """What the words of an indicator tell; whether somebody may do a thing in another way they do not."""
 

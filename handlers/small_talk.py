@@ -106,7 +106,8 @@ def _expect(message: Message, work: Work) -> Reply:
     if _is_there(message, work):
         return Reply("知道了。您今天已经签到，不用再说。")
     here = "还没有给您签到，到了说“签到”就行。" if _is_on(message, work) else ""
-    secretary = message.roster.secretary(message.sender.branch, message.today)
+    secretary = message.roster.person(message.slots.get("to", ""))
+    secretary = secretary or message.roster.secretary(message.sender.branch, message.today)
     if secretary is None or secretary == message.sender:
         return Reply(f"知道了，路上注意安全。{here}")
     if _PASS_IT_ON.search(message.text):

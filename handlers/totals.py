@@ -32,15 +32,19 @@ def totals(message: Message, work: Work) -> Reply:
     permissions.require_overseeing(message.sender)
     year, event = message.today.year, event_of(message)
     first, last = period_of(message) or (date(year, 1, 1), date(year, 12, 31))
-    held = work.records.of_branches([one.name for one in message.roster.branches], first, last, COUNTED)
+    named = message.roster.branch(message.slots.get("branch", ""))
+    branches = [one.name for one in ([named] if named else message.roster.branches)]
+    held = work.records.of_branches(branches, first, last, COUNTED)
     served = [
         one
         for one in work.ledger.find(Service)
-        if one.kind is ServiceKind.VOLUNTEERING and first <= one.on <= last
+        if one.kind is ServiceKind.VOLUNTEERING
+        and first <= one.on <= last
+        and (not named or one.branch == named.name)
     ]
     kinds = Counter(one.event for one in held)
     lines = (
-        f"{wording.stretch(first, last)}各支部合计，按已登记的算：",
+        f"{wording.stretch(first, last)}{named.name if named else '各支部合计'}，按已登记的算：",
         wording.listed(
             f"{name}{kinds[kind]}次" for kind, name in EVENT_NAMES.items() if kinds[kind] or kind is event
         ),
@@ -60,7 +64,8 @@ def _turnout(held: Sequence[Activity], of_what: str) -> str:
         return ""
     lowest = sorted(due, key=lambda name: came[name] / due[name])[:LOWEST]
     each = wording.listed(f"{name}{came[name] / due[name]:.1%}" for name in lowest)
-    return f"{of_what}实到占应到{came.total() / due.total():.1%}，最低的是{each}"
+    share = f"{of_what}实到占应到{came.total() / due.total():.1%}"
+    return f"{share}，最低的是{each}" if len(due) > 1 else share
 
 
 def _service(served: Sequence[Service]) -> str:

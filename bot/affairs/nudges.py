@@ -181,6 +181,25 @@ def with_problems(
     ]
 
 
+def entrusted(work: Work, house: House, by: Person, branch: str) -> list[Nudge]:
+    """Who was named to put a problem right, and has not yet.
+
+    Raises:
+        NotAllowed
+    """
+    lines: dict[Person, list[str]] = {}
+    for case in problems.of_branch(work, by, branch):
+        for person in (
+            problems.on_roster(work.people.roster(), case.responsible) if case.being_worked_on else ()
+        ):
+            lines.setdefault(person, []).append(_to_put_right(house, case))
+    return [
+        Nudge(person, f"【整改提醒】您负责的整改还没有提交：{'；'.join(its)}。")
+        for person, its in lines.items()
+        if person != by
+    ]
+
+
 def with_problems_anywhere(
     work: Work, house: House, by: Person, today: date, *, overdue: bool = False
 ) -> list[Nudge]:

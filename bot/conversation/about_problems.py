@@ -1,12 +1,15 @@
 """A message as what it says of problems found by an inspection, where only what is known of them tells that."""
 
-from bot.affairs import decisions
+import re
+
+from bot.affairs import decisions, problems
 from bot.conversation.deciding import DECIDES, before_him, may_decide, of_a_decision, shown_numbers
 from bot.conversation.last_question import same_document
 from bot.conversation.our_problems import handed_in, of_our_problem
 from bot.conversation.router import Message
 from bot.conversation.same_branch import at_the_same_branch
 from bot.language.intents import Intent, Reading, Understanding
+from bot.language.marks import BRANCH
 from bot.language.procedure import (
     asked_about,
     asks_how_it_stands,
@@ -23,7 +26,8 @@ def of_problems(
     message: Message, understanding: Understanding, said: Said, work: Work
 ) -> Understanding | None:
     """The first that fits; None where it is about none."""
-    asked = asked_about(said) or _how_it_stands(message, said, work)
+    asked = asked_about(said) or _how_it_stands(message, said, work) or _in_detail(message, said, work)
+    asked = asked or _upheld(understanding)
     if asked is not None:
         return Understanding((asked,))
     decides = may_decide(said) or any(one.intent in DECIDES for one in understanding.readings)
@@ -32,6 +36,34 @@ def of_problems(
         or at_the_same_branch(message, understanding, work)
         or same_document(message, understanding, work)
         or of_our_problem(message, understanding, said, work)
+    )
+
+
+def _upheld(understanding: Understanding) -> Reading | None:
+    """异议成立，该问题予以撤销 is one decision."""
+    if [one.intent for one in understanding.readings] != [Intent.APPROVE, Intent.CANCEL_ITEM]:
+        return None
+    upheld, cancelled = (one.slots for one in understanding.readings)
+    item = {"item": cancelled["item"]} if "item" in cancelled else {}
+    return Reading(Intent.APPROVE, {**item, **upheld}) if upheld.get("what") == "objection" else None
+
+
+_DETAIL = re.compile("(?P<objected>异议)|(?P<handed_in>[报交]的整改)|延过期")
+
+
+def _in_detail(message: Message, said: Said, work: Work) -> Reading | None:
+    """三支部提的异议是什么情况: of the one problem of that branch that fits, all that was written."""
+    detail, roles = _DETAIL.search(said.words), message.sender.roles
+    if detail is None or not roles & problems.LOOKS_EVERYWHERE or message.intent is not Intent.QUERY_ITEMS:
+        return None
+    cases = [
+        case
+        for case in problems.visible(work, message.sender)
+        if case.open and case.item.branch in said.values(BRANCH)
+        if (case.objection if detail["objected"] else case.submission if detail["handed_in"] else True)
+    ]
+    return (
+        Reading(Intent.QUERY_ITEMS, {"item": {"number": cases[0].item.number}}) if len(cases) == 1 else None
     )
 
 

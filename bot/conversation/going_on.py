@@ -1,6 +1,6 @@
 """几点？在哪？, 催一下: what leaves out its subject is of what was asked a moment ago."""
 
-from bot.conversation.last_question import asked_last
+from bot.conversation.last_question import asked_last, asks_only_details
 from bot.conversation.router import Message
 from bot.language.branches import ALL
 from bot.language.intents import Intent, Reading, Slots, Understanding
@@ -15,21 +15,18 @@ def of_the_last_question(message: Message, understanding: Understanding, work: W
     if len(understanding.readings) != 1 or understanding.asked is not None:
         return understanding
     (now,) = understanding.readings
-    last = asked_last(message, work) if _leaves_out_its_subject(now) else None
+    last = asked_last(message, work) if _leaves_out_its_subject(message, now) else None
     if last is None:
         return understanding
     kept = _to_remind(message, last, now) if now.intent is Intent.NOTIFY else _of_that_meeting(last)
     return Understanding((Reading(now.intent, {**now.slots, **kept}),))
 
 
-def _leaves_out_its_subject(now: Reading) -> bool:
+def _leaves_out_its_subject(message: Message, now: Reading) -> bool:
     if now.intent is Intent.NOTIFY:
-        return not {"names", "branch", "event", "date", "everybody"} & set(now.slots)
-    return (
-        now.intent is Intent.QUERY_CALENDAR
-        and set(now.slots) <= {"details", "event"}
-        and "details" in now.slots
-    )
+        named = {"names", "branch", "event", "date", "everybody"} & set(now.slots)
+        return not named and "的支部" not in message.text
+    return asks_only_details(now)
 
 
 def _of_that_meeting(last: Reading) -> Slots:

@@ -9,7 +9,7 @@ from datetime import datetime, timedelta
 from bot.chat import Address
 from bot.conversation.router import Message
 from bot.domain.people import Person
-from bot.language.following import More, asked_again, leans, names_only, thing, wanted_more
+from bot.language.following import More, asked_again, leans, meant_instead, names_only, thing, wanted_more
 from bot.language.intents import Intent, Reading, Understanding
 from bot.language.normalise import clean
 from bot.language.pointing import only_points
@@ -36,7 +36,7 @@ def remember(address: Address, text: str, understanding: Understanding, at: date
     if understanding.asked is not None or not understanding.readings or len(text) > LONGEST:
         return
     reading = understanding.readings[-1]
-    if reading.intent in QUESTIONS:
+    if reading.intent in QUESTIONS and not asks_only_details(reading):
         work.pending.put(
             Pending(
                 address=_place(address),
@@ -50,10 +50,17 @@ def remember(address: Address, text: str, understanding: Understanding, at: date
         )
 
 
+def asks_only_details(asked: Reading) -> bool:
+    """几点？在哪？ is of the question before it, and does not take its place."""
+    return (
+        asked.intent is Intent.QUERY_CALENDAR and "details" in asked.slots and set(asked.slots) <= {"details"}
+    )
+
+
 def may_go_on(text: str, speaker: Person, at: datetime, reader: Reader) -> bool:
     """Whether a message has no sense without the question before it, or may have another one with it."""
     text = clean(text)
-    if only_points(text) or wanted_more(text) is not None:
+    if only_points(text) or wanted_more(text) is not None or meant_instead(text):
         return True
     return leans(text) and names_only(_marked(text, speaker, at, reader))
 
@@ -76,6 +83,11 @@ def continued(message: Message, waits: Pending | None, work: Work, reader: Reade
     before = asked_last(message, work)
     if only_points(text) and (before is None or before.intent is Intent.QUERY_ITEMS):
         return replace(message, text=text, intent=Intent.QUERY_ITEMS, slots={})
+    if instead := meant_instead(text):
+        if last is None or before is None or work.own.last(message.sender.account, last.asked_at) is not None:
+            return None  # it may be of what he recorded since
+        said = _marked(instead, message.sender, message.at, reader)
+        return _asked_again(message, said, last.question, before, reader)
     more = wanted_more(text)
     if more is not None:
         return None if last is None or before is None else _more(message, last.question, before, more)

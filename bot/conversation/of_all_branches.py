@@ -4,20 +4,24 @@ import re
 
 from bot.conversation.router import Message
 from bot.domain import permissions
-from bot.domain.people import Role
+from bot.domain.people import Office, Role
 from bot.language.branches import ALL, OWN
-from bot.language.intents import Intent, Reading, Understanding
+from bot.language.days import Tense
+from bot.language.intents import WRITES, Intent, Reading, Understanding
 from bot.language.marks import BRANCH, DAY
-from bot.language.said import Said
+from bot.language.said import Said, reading
 
 _COMPARES = re.compile("比|哪个(?:好|高|低|强|差)|哪边|差在哪|谁(?:高|低|好)|都?多少分|得?分")
 _LEFT_TO_VISIT = re.compile("(?:还剩|剩下?|还有)[^，。]{0,8}(?:没|未)(?:有)?(?:跑|查|去|检查|看|走)")
 _REMINDS = re.compile("提醒|催|通知")
 _OWED = re.compile("没开|没上|未开|缺|欠|没(?:交|开|补|登)?齐|补上|抓紧")
 _OF_PROBLEMS = re.compile("逾期|超期|整改|延期|销号|宽限")
+_OF_PEOPLE = frozenset({"hours", "make_up", "talk", "volunteering", "pledge", "training"})
+_LEADING = frozenset({Office.SECRETARY, Office.DEPUTY_SECRETARY})
+_TURNOUT = re.compile("出勤|考勤|到会率|到会情况")
 _OURS = re.compile("我们|咱|本支部|组里")
-_ANOTHER_END = re.compile(f"(?:检查|督[查察]).{{0,20}}(?:延长?|改|推迟?)[到至]{DAY}")
-"""That is done on a page, to which the list of who inspects leads."""
+_ANOTHER_END = re.compile(f"(?:检查|督[查察]).{{0,20}}(?:顺?延长?|改|推迟?)[到至]{DAY}")
+"""That is done on a page."""
 _NOT_SO = re.compile("整改|签收|签到|补学|问题清单")
 
 
@@ -42,12 +46,21 @@ def of_all_branches(message: Message, understanding: Understanding, said: Said) 
         return None
     branches = _named(message, said)
     if oversees and _ANOTHER_END.search(said.text) and not _OF_PROBLEMS.search(words):
-        return Understanding((Reading(Intent.QUERY_MISSING, {"what": "inspectors"}),))
+        return Understanding((Reading(Intent.QUERY_MISSING, {"what": "inspectors", "to_change": True}),))
     if _LEFT_TO_VISIT.search(words):
         return Understanding((Reading(Intent.QUERY_MISSING, {"duty": "inspection"}),))
     first = understanding.readings[0]
     if (first.intent is Intent.ADD_FINDING and "severity" in first.slots) or "points" in first.slots:
         return None
+    if (
+        oversees
+        and len(branches) == 1
+        and _TURNOUT.search(words)
+        and first.intent not in WRITES - {Intent.NOTIFY}
+    ):
+        return Understanding(
+            (reading(Intent.QUERY_MISSING, what="totals", branch=branches[0], period=said.span(Tense.PAST)),)
+        )
     if len(branches) == 1 and _HOW_IT_IS.fullmatch(said.text):
         of_it = {"branch": branches[0]}
         return Understanding((Reading(Intent.QUERY_STANDING, of_it), Reading(Intent.QUERY_ITEMS, of_it)))
@@ -61,16 +74,20 @@ def of_all_branches(message: Message, understanding: Understanding, said: Said) 
         return Understanding((Reading(Intent.NOTIFY, {"what": "branches", **to}),))
     if len(branches) == 1 and said.puts_a_question and _OF_PROBLEMS.search(words):
         return Understanding((Reading(Intent.QUERY_ITEMS, {"branch": branches[0]}),))
-    return _widened(message, understanding, said) if oversees else None
+    return widened(message, understanding, said)
 
 
-def _widened(message: Message, understanding: Understanding, said: Said) -> Understanding | None:
+def widened(message: Message, understanding: Understanding, said: Said) -> Understanding | None:
     """学时不够的有哪些人, asked in the committee's office, is not of the branch in which one happens to be a member."""
+    if not message.sender.roles & permissions.OVERSEEING:
+        return None
     first, *others = understanding.readings
     of_many = (first.intent is Intent.QUERY_ITEMS and "item" not in first.slots) or (
-        first.intent is Intent.QUERY_MISSING and "duty" in first.slots and "name" not in first.slots
+        first.intent is Intent.QUERY_MISSING
+        and first.slots.get("duty") in _OF_PEOPLE
+        and "name" not in first.slots
     )
     names_whose = said.first(BRANCH) is not None or _OURS.search(said.words)
-    if others or not of_many or names_whose or message.sender.offices_on(message.today):
+    if others or not of_many or names_whose or message.sender.offices_on(message.today) & _LEADING:
         return None
     return Understanding((Reading(first.intent, {**first.slots, "branch": ALL}),))

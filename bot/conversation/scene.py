@@ -18,13 +18,13 @@ from bot.conversation.just_planned import of_a_plan
 from bot.conversation.just_said import JUST, of_the_last, one_more
 from bot.conversation.leave_again import with_other_days
 from bot.conversation.no_detour import without_detour
-from bot.conversation.of_all_branches import of_all_branches
+from bot.conversation.of_all_branches import of_all_branches, widened
 from bot.conversation.outcomes import of_a_record
 from bot.conversation.own_record import last_own
 from bot.conversation.quoting import before_guessing
 from bot.conversation.router import Message
 from bot.conversation.same_branch import of_their_branch
-from bot.conversation.spoken_of import of_what_was_shown
+from bot.conversation.spoken_of import of_what_was_shown, shown_last
 from bot.conversation.verdicts import on_requests
 from bot.domain.activity import Activity, State
 from bot.language.card_matters import gives_topic
@@ -61,11 +61,25 @@ def in_scene(message: Message, understanding: Understanding, work: Work, reader:
         return understanding
     understanding = of_the_last_question(message, of_their_branch(message, understanding, work), work)
     if has_gist(understanding):
-        by_proxy = understanding.readings[0].slots.get("what") == "by_proxy"
-        may = by_proxy and message.sender.offices_on(message.today)
-        return (may and _who_are_there(message, _CHECK_IN, work, reader)) or understanding
+        return _of_a_gist(message, understanding, work, reader) or understanding
     completed = of_them_all(message, _completed(message, understanding, work, reader), work)
     return before_guessing(message, completed, work)
+
+
+def _of_a_gist(
+    message: Message, understanding: Understanding, work: Work, reader: Reader
+) -> Understanding | None:
+    """What the scene makes of a gist: an officer signs others in, lateness is passed on, the office asks of all."""
+    what = understanding.readings[0].slots.get("what")
+    if what == "by_proxy" and message.sender.offices_on(message.today):
+        return _who_are_there(message, _CHECK_IN, work, reader)
+    if what == "relay" and "路上注意安全" in shown_last(message, work):
+        said = reader.whole(message.text, message.sender, message.at)
+        whom = [one.account for one in said.named() if one.branch == message.sender.branch and one.offices]
+        return Understanding((Reading(Intent.OTHER, {"kind": "late", "to": whom[0]}),)) if whom else None
+    if "duty" in understanding.readings[0].slots and message.sender.roles:
+        return widened(message, understanding, reader.whole(message.text, message.sender, message.at))
+    return None
 
 
 def _completed(message: Message, understanding: Understanding, work: Work, reader: Reader) -> Understanding:

@@ -58,6 +58,19 @@ def leans(text: str) -> bool:
     return len(text) <= SHORT and _LEANS.match(text) is not None
 
 
+_I_MEANT = "我?(?:是?[说问]的?是?|要的?是?)"
+_INSTEAD = (
+    phrase(f"不是[^，。 ]{{1,8}}[，。 ]+(?:{_I_MEANT}|是)([^，。 ]{{2,8}}?)的?{_END}"),
+    phrase(f"{_I_MEANT}([^，。 ]{{2,8}}?)的?[，。 ]+不是[^，。 ]{{1,8}}{_END}"),
+)
+
+
+def meant_instead(text: str) -> str:
+    """不是六支部，我要全院的 → 全院呢; empty for anything else."""
+    found = next(filter(None, (way.fullmatch(text) for way in _INSTEAD)), None)
+    return f"{found[1]}呢" if found else ""
+
+
 def wanted_more(text: str) -> More | None:
     if len(text) > SHORT:
         return None

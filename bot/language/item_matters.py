@@ -54,7 +54,7 @@ def objection_settled(said: Said, intent: Intent) -> list[Reading]:
     return [reading(intent, item=item, what="objection", note=note) for item in numbers or [None]]
 
 
-_GIVEN_TO = "(?:[^，。]{0,12}[那这][条个项](?:问题|事)?)?(?:责任人(?:是|为|：)?|由|让|交?给|归|安排)"
+_GIVEN_TO = "(?:[^，。]{0,12}[那这][条个项](?:问题|事)?)?(?:责任人(?:是|为|：)?|由|让|喊|叫|交给?|给|归|安排)"
 
 
 def _plan(said: Said, _found: re.Match[str]) -> Values:

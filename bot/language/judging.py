@@ -10,7 +10,7 @@ from collections.abc import Mapping
 from bot.language.days import Tense
 from bot.language.intents import WRITES, Intent, Reading
 from bot.language.items import as_items
-from bot.language.marks import DAY, EVENT, PART
+from bot.language.marks import DAY, EVENT, NAME, PART
 from bot.language.mood import came_to_nothing, held_back, is_not_there, supposes, told_to_somebody
 from bot.language.not_done import is_denied, is_of_outsiders
 from bot.language.offering import offer, shall_i
@@ -24,7 +24,7 @@ Weights = Mapping[Intent, float]
 ENOUGH = -1.0
 """So much must speak for the matter of a message."""
 PLAINLY = 0.0
-_WHO_CAME = phrase("(?<![我安])全[到勤]|[应实]到|到齐")
+_WHO_CAME = phrase(f"(?<![我安])全[到勤]|[应实]到|到齐|(?<![跟和向找]){NAME}(?:出差|开庭|公务)?(?:请假|缺席)")
 """A study with its attendance is a meeting [talk 12]."""
 _YES_OR_NO = frozenset({Intent.CONFIRM, Intent.CANCEL})
 """What says yes or no says it plainly."""
@@ -32,6 +32,7 @@ _LIST = "(?:检查|问题|整改)+(?:清单|通知)"
 _NOTHING_BUT = {
     Intent.REVOKE: phrase("(?:我[要想]?|麻烦|请|帮我)*(?:取消|撤销|撤回)(?:我的)?请假[了吧。]*"),
     Intent.ACKNOWLEDGE_ITEM: phrase(f"(?:已?收到{_LIST}|{_LIST}(?:已经?)?收到)[了。]*"),
+    Intent.LOG_MEETING: phrase("人都?[到来]?齐[了啦][哈啊。]*"),
     Intent.CHECK_IN: phrase(f"(?:{DAY}|{PART}|的)*(?:会|{EVENT})我已?[到来]了。?"),
 }
 """A deed in its own words and nothing else: however few examples are so short, it is meant."""

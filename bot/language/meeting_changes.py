@@ -280,6 +280,7 @@ _ALONE = phrase(
 
 def _number_alone(said: Said, wanted: Sequence[str], told: Values) -> Values:
     """4个人: what was asked for, else how many came. 再加一句 counts nobody."""
+    said = said.part(re.sub(f"([改查看数对]){NUMBER}\\1", r"\1", said.text))  # 把人数改一改
     said = said if "group" in wanted[:1] else said.part(re.sub(f"{NUMBER}党?小?组", "", said.text))
     asked = not {"due", "present", "group", "observers"}.isdisjoint(wanted)
     numbers = [int(number) for number in said.values(NUMBER)] if asked or said.has(_ALONE) else []

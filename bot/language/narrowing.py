@@ -28,7 +28,9 @@ DETAILS = {
 
 _OF_ITS_MEETING = phrase("组[^，。？]{0,10}[开会]")
 _HOW_OFTEN = phrase("[开上搞办]了?过?(?:几|多少)")
-_WHETHER_DOWN = phrase("签[上过]?到?(?:成功)?了?[吗没啵不么]|签没签|算(?:不算)?(?:我)?[到签]|刚才的签到")
+_WHETHER_DOWN = phrase(
+    "签[上过]?到?(?:成功)?了?[吗没啵不么]|签[上到]了吧|签没签|算(?:不算)?(?:我)?[到签]|刚才的签到"
+)
 _NOW = phrase("现在|刚才?|已经开始")
 _OF_A_PROBLEM = phrase("^[^假]*(?:延期|异议|申诉|整改)[^假]*$")
 _WHETHER_I_AM_DOWN = phrase(f"我(?:到底|是否|算)?(?:{_WHETHER_DOWN.pattern})")

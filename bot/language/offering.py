@@ -223,7 +223,7 @@ def guesses(said: Said, spoken_for: Weights) -> tuple[Choice, ...]:
     for intent in likely:
         alone = replace(said, questions=[])
         readings = fill(as_items(alone) if intent in OF_ITEMS else alone, intent)
-        if readings and spoken_for[intent] >= least:
+        if readings and spoken_for[intent] >= least and _may_be_offered(said, intent):
             choices.setdefault(label(readings, said.today), readings)
     offered = tuple(Choice(words, readings=tuple(readings)) for words, readings in choices.items())
     return (*offered, NONE_OF_THESE) if offered else ()
@@ -267,11 +267,25 @@ def _readings(
         near = [one for one in _OF_A_MEETING if one not in {r.intent for r in found}]
     elif _ALL_HERE.fullmatch(said.text) and not said.speaker.offices:
         near = [Intent.CHECK_IN]
-    for intent in near:
+    for intent in (one for one in near if _may_be_offered(said, one)):
         alone = replace(said, questions=[])
         readings = fill(as_items(alone) if intent in OF_ITEMS else alone, intent)
         if readings and not any(_is_lost(question, readings, said) for question in alone.questions):
             yield readings
+
+
+_A_WORD_OF_IT = {
+    Intent.CHECK_IN: phrase("[到来签在卡去参坐进达场听]|[A-Za-z]"),
+    Intent.APPROVE: phrase("[同批准可行好过允]|没问题|没意见|[A-Za-z]"),
+    Intent.REVOKE: phrase("[撤删消销错不没别掉回算废退]"),
+    Intent.UNMUTE: phrase("提醒|通知|消息|恢复|[催发开]"),
+    Intent.DRAW_SPOT_CHECK: phrase("[抽摇挑选查]|随机"),
+}
+"""Beside the likeliest no deed is offered that nothing in the message names."""
+
+
+def _may_be_offered(said: Said, intent: Intent) -> bool:
+    return intent not in _A_WORD_OF_IT or _A_WORD_OF_IT[intent].search(said.words) is not None
 
 
 def _only_names_a_meeting(said: Said) -> bool:

@@ -41,7 +41,7 @@ _DONE = phrase(
     "|完成|过来)了?(?!整改)"
     "|已(?:经)?(?:全部|全都|都|均|基本)?(?:更换|换|购置|添置|购买|安装|张贴|悬挂|修复|修好|整理|归档|整改|补|改|落实"
     "|解决|处理|完善|纠正|更新|公示|上墙)|完成(?:了|整改)?|搞定"
-    "|(?:请|申请|麻烦|等|可以|可|求|提请|报请|来).{0,6}(?:验收|销号|复查|核查|查验)|报验"
+    "|(?:请|申请|麻烦|等|可以|可|求|提请|报请|来).{0,6}(?:验收|销号|复查|核查|查验)|报验收?"
     "|(?:材料|照片|记录|佐证|情况|说明).{0,6}(?:交|传|发|报|送|提交|上传)|提交|[补改弄交][了啦](?= |$|[，。；])|上传了"
 )
 _NOT_DONE = phrase(
@@ -222,7 +222,10 @@ def _kept(said: Said, clauses: Sequence[str]) -> str | None:
     kept = [
         said.plain(clause)
         for clause in clauses
-        if not re.search(ITEM, clause) and not _FILLER.match(said.plain(clause)) and not _is_term(clause)
+        if len(said.plain(clause)) > 1
+        and not re.search(ITEM, clause)
+        and not _FILLER.match(said.plain(clause))
+        and not _is_term(clause)
     ]
     return "，".join(kept) or None
 

@@ -6,8 +6,7 @@ Characters and their syllables are pypinyin's; what is ours is which syllables a
 import re
 import unicodedata
 from functools import cache
-from importlib.metadata import distribution
-from pathlib import Path
+from importlib.metadata import files
 
 _SURNAME_SOUNDS = {
     "单": "shan", "解": "xie", "曾": "zeng", "区": "ou", "仇": "qiu", "任": "ren", "盖": "ge", "查": "zha",
@@ -49,7 +48,7 @@ _ENTRY = re.compile(r'"(\d+)": ?"([^",]+)')
 @cache
 def _syllables() -> list[str]:
     """The first reading of each, from pypinyin's file: imported, the package would keep 11 MB."""
-    table = Path(str(distribution("pypinyin").locate_file("pypinyin/pinyin_dict.json"))).read_text("utf-8")
+    table = next(one for one in files("pypinyin") or () if one.name == "pinyin_dict.json").read_text("utf-8")
     syllables = [""] * (LAST + 1 - FIRST)
     for entry in _ENTRY.finditer(table):
         if FIRST <= (code := int(entry[1])) <= LAST:

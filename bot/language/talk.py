@@ -66,7 +66,7 @@ _PARTS_OR_LAUGHS = phrase(
 
 def is_polite(text: str) -> bool:
     """Words that ask for no answer."""
-    said = text.strip(" 。.，,~～！!👍🙏🌹").lower()
+    said = text.strip(" 。.，,~～！!👍🙏🌹👌✌️😊❤").lower()
     return said in POLITE or not said or any(words.search(said) for words in (_WISHES, _PARTS_OR_LAUGHS))
 
 

@@ -137,10 +137,16 @@ def take_topic(said: Said, *, studied: bool = False) -> tuple[Topic | None, Said
         return Topic(_readable(said, doing["t"]), False), said.part(said.text.replace(doing[0], "，"))
     if doing is not None:
         return Topic(_readable(said, doing["t"]), False), said
-    title = _TITLE.search(said.text)
+    title = _TITLE.search(said.text) or (_A_SUBJECT.search(said.text) if said.event() else None)
     if title is not None:
         return Topic(_readable(said, title["t"]), False), said.part(said.text.replace(title[0], "，"))
     return None, said
+
+
+_A_SUBJECT = phrase(
+    f"(?<=[，： ])(?P<t>(?:[\u4e00-\u9fff]|{NUMBER}){{2,16}}(?:精神|条例|准则|重要讲话|重要论述|法治思想))(?=$|[，。 ])"
+)
+"""…，四中全会精神: a clause that can be nothing but a topic."""
 
 
 def counts_people(text: str) -> bool:

@@ -148,7 +148,7 @@ def _row(rated: Rated, branch: Branch, applied: Application | None) -> Row:
         rated.final if settled else None,
         wording.listed(_barred(now, failed) for failed in now.vetoes),
         "待定" if tied else wording.star(rated.star) if settled else "待评",
-        change if settled and not tied else "",
+        change if settled and not tied and (rated.star or rated.transition != "first_rating") else "",
         "；".join(_reasons(rated)),
         "" if settled else _so_far(rated),
         f"待评{waiting}项" if waiting else "",
