@@ -99,6 +99,12 @@ def _name_people(message: Message, work: Work) -> Reply:
     return Reply(f"{people}我是自动回复的助手。", aside="可以找谁已私信您。")
 
 
+def _only_a_remark(message: Message, work: Work) -> Reply:
+    """Kept like what was not understood: it may be the unit's own way of saying something."""
+    not_understood(work, message.house, message.sender, message.text, message.at)
+    return Reply("知道了，这句话没有登记。要办事直接说就行。")
+
+
 def _expect(message: Message, work: Work) -> Reply:
     """Being late is not recorded; the secretary is told where that is asked for, and who relies on it must know."""
     if message.address.chat:
@@ -237,7 +243,7 @@ _ANSWERS: dict[str, Callable[[Message, Work], Reply | Proposal]] = {
     "wrong": _ask_what,
     "can come": _no_leave_needed,
     "not on leave": _leave_stays,
-    "remark": _nothing_more("知道了，这句话没有登记。要办事直接说就行。"),
+    "remark": _only_a_remark,
     "left open": _leave_open,
     "restore": _nothing_more("撤销了的不能直接恢复，请把那件事再说一遍，我重新登记。"),
     "more rest": _nothing_more("刚才问的，登记的就是这些。"),

@@ -74,6 +74,7 @@ CARDS = frozenset(
 _TAKING_PART = frozenset({Intent.CHECK_IN, Intent.LOG_STUDY})
 """Of a session both tell the same."""
 _STUDIED_SO_LONG = phrase(f"自学了?{LENGTH}")
+_OBJECTS = phrase(f"{ITEM}.{{0,4}}(?<!没)有异议")
 _ALL_HERE = phrase("(?:我们|大家)?都[到来]了")
 """Of somebody who keeps no list it tells that he has come too."""
 _NEVER = frozenset({Intent.OTHER, Intent.CONFIRM, Intent.CANCEL, Intent.REFUSE_SECRET})
@@ -136,6 +137,7 @@ def _is_undecided(said: Said, found: Sequence[Reading], spoken_for: Weights) -> 
     same = _TAKING_PART if intent in _TAKING_PART else {intent}
     best, *others = sorted(spoken_for, key=lambda one: (one not in same, -spoken_for[one]))
     plain = same is _TAKING_PART and (said.event() is not None or said.has(_STUDIED_SO_LONG))
+    plain = plain or (intent is Intent.OBJECT_ITEM and said.has(_OBJECTS))
     if intent in WRITES - CARDS and spoken_for[best] < SPOKEN_FOR and not plain:
         return True
     rival = next(one for one in others if one not in same)
@@ -236,7 +238,7 @@ def is_remark(said: Said, spoken_for: Weights) -> bool:
     plain = (
         not said.puts_a_question and not makes_sure(said.words) and not _WANTS_SOMETHING.search(said.words)
     )
-    return plain and len(said.words) >= REMARK and spoken_for[Intent.OTHER] > PLAIN_TALK
+    return plain and len(said.words.strip("。！~ ")) >= REMARK and spoken_for[Intent.OTHER] > PLAIN_TALK
 
 
 def _ask(said: Said, found: Sequence[Reading], likeliest: Intent | None, spoken_for: Weights) -> None:

@@ -13,7 +13,7 @@ from math import sqrt
 
 from bot.domain.people import Person, Roster
 from bot.language.impersonal import A_NAME, A_NUMBER, SOME_BRANCH, SOME_NUMBER, SOMEBODY, masked
-from bot.language.intents import WRITES, Intent, Reading, Understanding
+from bot.language.intents import NONE_OF_THESE, WRITES, Intent, Reading, Understanding
 from bot.language.mood import Mood, denies, supposes
 from bot.language.offering import CARDS, shall_i
 from bot.language.said import Said
@@ -61,7 +61,8 @@ class Taught:
         said = self._mark(text, speaker, at)
         same = self._lessons.by_words.get(_plainly(said))
         lesson = same or (self._nearest(said) if _means_nothing(known) else None)
-        if lesson is None or {one.intent for one in known.readings} == {lesson.intent}:
+        guessed = known.asked is not None and NONE_OF_THESE in known.asked.choices
+        if lesson is None or ({one.intent for one in known.readings} == {lesson.intent} and not guessed):
             return known
         readings = tuple(fill(said, lesson.intent)) or (Reading(lesson.intent),)
         unsure = not same or said.puts_a_question

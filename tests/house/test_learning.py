@@ -87,6 +87,12 @@ async def test_it_holds_for_other_people_and_days(store: Store) -> None:
     assert "请假" in await phone.says("12月4号那个我就不凑热闹了", "m9")
 
 
+async def test_what_was_taken_for_a_remark_can_be_taught(store: Store) -> None:
+    phone = Phone(store)
+    assert (await phone.says("今天的预备党员大会真热闹")).startswith("知道了，这句话没有登记")
+    assert len(store.read_now(lambda work: work.sayings.all())) == 1
+
+
 async def test_a_unit_may_do_without(store: Store) -> None:
     await Phone(store, replace(HOUSE, keeps_misses=False)).says("芝麻开门了")
     assert store.read_now(lambda work: work.sayings.all()) == []
