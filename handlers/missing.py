@@ -16,7 +16,7 @@ from bot.conversation.slots import event_of, period_of, time_due
 from bot.domain import permissions
 from bot.domain.activity import EVENT_NAMES, THERE, Activity, Attendance, Event, Leave, Presence, State
 from bot.domain.duties import Duty
-from bot.domain.people import Branch, Person
+from bot.domain.people import Branch, Office, Person
 from bot.domain.refusal import NotFound
 from bot.language import questions
 from bot.language.intents import Intent
@@ -89,7 +89,8 @@ def on_leave(message: Message, work: Work) -> Reply:
         return _joined([_turnout(one) for one in logged])
     found = leave.on_leave(work, message.sender, branch, first, last, message.today, event_of(message))
     group = message.slots.get("group")
-    if group is not None and group == message.sender.group and message.sender.offices_on(message.today):
+    leads = Office.GROUP_LEADER in message.sender.offices_on(message.today)
+    if leads and group is not None and group == message.sender.group:  # he knows of every request in it
         named = [one for one in found[0] if one.person.group == group]
         return _who_is_on_leave(wording.group_name(group), wording.stretch(first, last), named, 0)
     return _who_is_on_leave(branch, wording.stretch(first, last), *found)

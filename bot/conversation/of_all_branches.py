@@ -45,7 +45,7 @@ def of_all_branches(message: Message, understanding: Understanding, said: Said) 
     if not oversees and Role.INSPECTOR not in roles:
         return None
     branches = _named(message, said)
-    if oversees and _ANOTHER_END.search(said.text) and not _OF_PROBLEMS.search(words):
+    if oversees and _ANOTHER_END.search(said.text) and not (said.event() or _OF_PROBLEMS.search(words)):
         return Understanding((Reading(Intent.QUERY_MISSING, {"what": "inspectors", "to_change": True}),))
     if _LEFT_TO_VISIT.search(words):
         return Understanding((Reading(Intent.QUERY_MISSING, {"duty": "inspection"}),))

@@ -24,8 +24,10 @@ Weights = Mapping[Intent, float]
 ENOUGH = -1.0
 """So much must speak for the matter of a message."""
 PLAINLY = 0.0
-_WHO_CAME = phrase(f"(?<![我安])全[到勤]|[应实]到|到齐|(?<![跟和向找]){NAME}(?:出差|开庭|公务)?(?:请假|缺席)")
+_WHO_CAME = phrase("(?<![我安])全[到勤]|[应实]到|到齐")
 """A study with its attendance is a meeting [talk 12]."""
+_WHO_DID_NOT = phrase(f"(?<![跟和向找]){NAME}(?:出差|开庭|公务)?(?:请假|缺席)")
+"""So it is where an officer tells who was away; a member only mentions it."""
 _YES_OR_NO = frozenset({Intent.CONFIRM, Intent.CANCEL})
 """What says yes or no says it plainly."""
 _LIST = "(?:检查|问题|整改)+(?:清单|通知)"
@@ -46,15 +48,14 @@ def judged(said: Said, weights: Weights) -> list[Reading]:
         weights = {**weights, **named}
     if is_not_there(said.words):
         weights = _without(Intent.CHECK_IN, weights)
-    if said.time() is not None and wants_all_told(
-        said.words
-    ):  # 学习三点在三楼，通知大家: nobody has come yet
+    if said.time() is not None and wants_all_told(said.words):
+        # 学习三点在三楼，通知大家: nobody has come yet
         weights = _as_one(Intent.PLAN_MEETING, Intent.LOG_STUDY, _without(Intent.CHECK_IN, weights))
         if weights[Intent.PLAN_MEETING] >= weights[Intent.NOTIFY]:  # its card has the notice
             weights = _without(Intent.NOTIFY, weights)
     if weights[Intent.PLAN_MEETING] >= ENOUGH and _is_over(said):
         weights = _without(Intent.PLAN_MEETING, weights)
-    if weights[Intent.LOG_MEETING] >= ENOUGH and said.event() is not None and said.has(_WHO_CAME):
+    if weights[Intent.LOG_MEETING] >= ENOUGH and said.event() is not None and _tells_who_came(said):
         weights = _as_one(Intent.LOG_MEETING, Intent.LOG_STUDY, weights)
     likeliest = max(weights, key=weights.__getitem__)
     if weights[likeliest] < (PLAINLY if likeliest in _YES_OR_NO else ENOUGH):
@@ -66,6 +67,10 @@ def judged(said: Said, weights: Weights) -> list[Reading]:
     if found and found[0].intent in WRITES and not said.questions and _is_not_told(said):
         said.ask(shall_i(found[0]))
     return found
+
+
+def _tells_who_came(said: Said) -> bool:
+    return said.has(_WHO_CAME) or (bool(said.speaker.offices) and said.has(_WHO_DID_NOT))
 
 
 def _without(ruled_out: Intent, weights: Weights) -> Weights:
