@@ -221,7 +221,7 @@ def standing(work: Work, person: Person, first: date, last: date) -> list[Leave]
 
 def came_after_all(work: Work, by: Person, session: Activity) -> bool:
     """Who is there needs no leave any more: that of this day is taken back. Whether there was one."""
-    if not work.studies.has_leave_of(by.account, session.held_on):
+    if not work.studies.has_asked_for(by, session.held_on):
         return False
     others = any(one.id != session.id for one in work.records.on_day(session.branch, session.held_on))
     needless = [

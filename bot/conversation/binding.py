@@ -11,6 +11,10 @@ _BIND = re.compile(r"绑定(?:党?支部)?[ ：:]*(?P<branch>\S*支部|\S+)?[ �
 _UNBIND = re.compile(r"(?:解除|取消)绑定[ 。]*")
 
 
+def asked(text: str) -> bool:
+    return any(one.fullmatch(text.strip()) for one in (_BIND, _UNBIND))
+
+
 def answered(message: Message, work: Work) -> Reply | None:
     """None where something else was said."""
     text = message.text.strip()

@@ -2,12 +2,14 @@
 
 import re
 from dataclasses import dataclass
+from typing import NamedTuple
 
 from bot.affairs.house import House
 from bot.chat import ENTERED, Incoming
-from bot.conversation import last_question, pages, waiting
+from bot.conversation import binding, last_question, pages, waiting
 from bot.conversation.deciding import may_decide
 from bot.conversation.router import Router
+from bot.conversation.short_way import speaks_for_itself
 from bot.domain.people import Person, Roster
 from bot.language.card_matters import gives_topic, may_drop_one
 from bot.language.following import names_only
@@ -27,16 +29,16 @@ class Sense:
     """What words mean, whoever of many alike says them.
 
     `goes_on`: perhaps with what was asked before. `only_reads`: nothing that was said writes, and it may be answered
-    from a reader connection.
+    from a reader connection. `plain`: a check-in in a private chat, which takes the short way unless something waits.
     """
 
     understanding: Understanding
     goes_on: bool = False
     only_reads: bool = False
+    plain: bool = False
 
 
-@dataclass(frozen=True, slots=True)
-class Heard:
+class Heard(NamedTuple):
     """A message read against one roster; `speaker` is None for somebody who is not on it."""
 
     incoming: Incoming
@@ -79,6 +81,8 @@ class Listener:
         sense = self._refrains.get(said_by_many)
         if sense is None:
             sense = self._sense(incoming, speaker, text, reader)
+            if _is_plain(sense, text, roster, speaker):
+                sense = Sense(sense.understanding, plain=True)
             if reader.remembers(said_by_many):
                 self._refrains[said_by_many] = sense
         return Heard(incoming, roster, speaker, text, sense)
@@ -100,6 +104,11 @@ class Listener:
             return False
         routes = [self._router.get(reading) for reading in understanding.readings]
         return bool(routes) and all(route is not None and route.reads for route in routes)
+
+
+def _is_plain(sense: Sense, text: str, roster: Roster, speaker: Person) -> bool:
+    for_itself = speaks_for_itself(text, sense.understanding, roster, speaker.branch)
+    return for_itself and not (sense.goes_on or binding.asked(text) or pages.asked(text))
 
 
 def _may_be_more(said: Said, understanding: Understanding) -> bool:

@@ -1,9 +1,7 @@
 """What is on today, as evidence: a report that names no meeting is of the one that was planned or has just been held."""
 
-import re
 from dataclasses import replace
 from datetime import date, timedelta
-from operator import add
 
 from bot import wording
 from bot.affairs import leave
@@ -24,6 +22,7 @@ from bot.conversation.own_record import last_own
 from bot.conversation.quoting import before_guessing
 from bot.conversation.router import Message
 from bot.conversation.same_branch import of_their_branch
+from bot.conversation.short_way import speaks_for_itself
 from bot.conversation.spoken_of import of_what_was_shown, shown_last
 from bot.conversation.verdicts import on_requests
 from bot.domain.activity import Activity, State
@@ -57,7 +56,7 @@ SOON, MOST_SESSIONS = timedelta(days=10), 3
 
 def in_scene(message: Message, understanding: Understanding, work: Work, reader: Reader) -> Understanding:
     """What was said, completed by what is known of this day and this person; as it was where that tells nothing."""
-    if _speaks_for_itself(message, understanding):
+    if speaks_for_itself(message.text, understanding, message.roster, message.sender.branch):
         return understanding
     understanding = of_the_last_question(message, of_their_branch(message, understanding, work), work)
     if has_gist(understanding):
@@ -178,29 +177,6 @@ def _needless_leave(
 
 
 _NOT_COMING = frozenset({Intent.OTHER, Intent.LEAVE})
-
-
-def _speaks_for_itself(message: Message, understanding: Understanding) -> bool:
-    """签到, 周五学习已参加: said most often, and about nothing else. 签 alone may be of a problem."""
-    if understanding.asked is not None or len(message.text) == 1 or len(understanding.readings) != 1:
-        return False
-    if understanding.readings[0].intent is not Intent.CHECK_IN or may_point_back(message.text):
-        return False
-    if forgotten(message.text) is not None:
-        return False
-    return not may_sign_in_others(message.text) or not _names_others(message)
-
-
-_OTHERS = re.compile("[给帮替他她都们俩仨]|大家|[老小](?!组)[\u4e00-\u9fff]")
-
-
-def _names_others(message: Message) -> bool:
-    """Roughly, and quickly: most people sign in themselves alone."""
-    text = message.text
-    if _OTHERS.search(text) is not None:
-        return True
-    names = message.roster.short_names(message.sender.branch)
-    return not names.isdisjoint(map(add, text, text[1:]))
 
 
 def _asks(understanding: Understanding) -> bool:

@@ -69,6 +69,9 @@ class Dialogue:
         work.acting(actor=speaker.account, source=incoming.address.platform, message_id=incoming.id)
         message = self._message(heard, speaker)
         try:
+            if heard.sense.plain and waiting.current(message, work) is None:
+                with work.savepoint():
+                    return self._together(message, heard.sense.understanding.readings, work)
             bound = binding.answered(message, work)
             if bound is not None:
                 return bound
@@ -213,8 +216,9 @@ class Dialogue:
         """Each reading's handler in turn: what they propose is confirmed together, what they answer is said together."""
         replies: list[Reply] = []
         proposed: list[tuple[Reading, Proposal]] = []
+        intents = [reading.intent for reading in readings]
         for reading in readings:
-            one, alone = message, sum(other.intent is reading.intent for other in readings) == 1
+            one, alone = message, intents.count(reading.intent) == 1
             if (
                 confirmed
                 or not alone
@@ -237,8 +241,8 @@ class Dialogue:
         return joined(replies)
 
     def _handled(self, message: Message, work: Work) -> Reply | Proposal | Question:
-        route = self._route(message.reading)
-        missing = needed.lacking(message.reading)
+        reading = message.reading
+        route, missing = self._route(reading), needed.lacking(reading)
         days = route.knows(message, work) if missing and route.knows and "date" not in message.slots else ()
         if len(days) == 1:  # of the one meeting of that kind that is planned
             message = replace(message, slots={**message.slots, "date": days[0].isoformat()})

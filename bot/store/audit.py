@@ -114,10 +114,9 @@ class Audit:
         for note in self._notes:
             count += 1
             hash_ = _chained(count, moment, note, previous)
-            transaction.chained.append(
-                {"id": count, "at": self._work.at, **note, "previous": previous, "hash": hash_}
-            )
+            note.update(id=count, at=self._work.at, previous=previous, hash=hash_)
             previous = hash_
+        transaction.chained += self._notes
         transaction.chain_end = count, previous
         self._notes.clear()
 

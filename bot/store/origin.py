@@ -1,14 +1,12 @@
 """Who acts, and through which door."""
 
-from dataclasses import dataclass
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NamedTuple
 
 if TYPE_CHECKING:
     from bot.store.work import Work
 
 
-@dataclass(frozen=True, slots=True)
-class Origin:
+class Origin(NamedTuple):
     """Written beside every fact and every audit row. `source` is the name of a platform, import, cli or web."""
 
     actor: str = ""

@@ -206,6 +206,7 @@ class People:
         self._now, self._changed = None, True
         self._work.transaction.roster_version = None
         self._work.transaction.days.clear()
+        self._work.transaction.asked_off.clear()
         connection = self._work.connection
         changed = connection.execute(
             update(roster_version).values(version=roster_version.c.version + 1)

@@ -5,9 +5,10 @@ from dataclasses import replace
 from datetime import date, datetime
 from typing import TYPE_CHECKING, Any
 
-from sqlalchemy import ColumnElement, RowMapping, Select, Table, bindparam, insert, or_, select, update
+from sqlalchemy import ColumnElement, RowMapping, Select, Table, bindparam, insert, select, update
 
 from bot.domain.activity import Event, Leave, Reason, State, StudyEntry, Talk, Training
+from bot.domain.people import Person
 from bot.store.entry import OwnRecord
 from bot.store.origin import recorded_values
 from bot.store.prepared import Prepared
@@ -19,12 +20,10 @@ if TYPE_CHECKING:
 STANDS, REVOKED = State.CONFIRMED.value, State.REVOKED.value
 _c = leaves.c
 _of_a_day = Prepared(
-    select(_c.id).where(
-        _c.member_id == bindparam("member"),
-        _c.start_on == bindparam("day"),
-        _c.end_on == bindparam("day"),
-        or_(_c.state == "pending", _c.state == "approved"),
-    )
+    select(_c.member_id)
+    .join(memberships, memberships.c.member_id == _c.member_id)
+    .where(memberships.c.branch_id == bindparam("branch"))
+    .where(_c.start_on == bindparam("day"), _c.end_on == bindparam("day"))
 )
 _OWN = {"study": study_entries, "leave": leaves, "talk": talks}
 """What members record themselves, by the kind of an entry."""
@@ -57,6 +56,7 @@ class Studies:
     # ------------------------------------------------------------------ leave
 
     def ask_leave(self, leave: Leave) -> Leave:
+        self._work.transaction.asked_off.clear()
         id_ = self._add(
             leaves,
             "leave",
@@ -74,10 +74,13 @@ class Studies:
         asked = self._of_member(leaves, account).where(leaves.c.start_on <= last, leaves.c.end_on >= first)
         return [self._leave(row) for row in self._rows(asked.order_by(leaves.c.id))]
 
-    def has_leave_of(self, account: str, day: date) -> bool:
-        """Whether a leave of that one day stands. Asked at every check-in, and so without ceremony."""
-        member = self._work.people.member_id(account)
-        return bool(_of_a_day(self._work.connection, member=member, day=day))
+    def has_asked_for(self, person: Person, day: date) -> bool:
+        """Whether leave of that one day was ever asked for, whatever became of it. Asked at every check-in."""
+        work, known = self._work, self._work.transaction.asked_off
+        if (person.branch, day) not in known:
+            rows = _of_a_day(work.connection, branch=work.people.branch_id(person.branch), day=day)
+            known[person.branch, day] = {row[0] for row in rows}
+        return person.id in known[person.branch, day]
 
     def leaves_of_branch(self, branch: str, first: date, last: date) -> list[Leave]:
         """Requests of all members of a branch that touch the time, newest last."""

@@ -26,16 +26,7 @@ class Moment(TypeDecorator[datetime]):
     cache_ok = True
 
     def bind_processor(self, dialect: Dialect) -> Callable[[datetime | None], Any]:
-        as_text = dialect.name == "sqlite"
-
-        def process(value: datetime | None) -> Any:
-            if value is None:
-                return None
-            if value.tzinfo is None:
-                raise ValueError("a moment needs its time zone")
-            return _as_text(value) if as_text else value.astimezone(UTC)
-
-        return process
+        return _as_text if dialect.name == "sqlite" else _as_utc
 
     def result_processor(self, dialect: Dialect, coltype: object) -> Callable[[Any], Any]:
         as_text = dialect.name == "sqlite"
@@ -53,12 +44,21 @@ def _from_text(text: str) -> datetime:
     return datetime.fromisoformat(text).replace(tzinfo=UTC).astimezone(ZONE)
 
 
+def _as_utc(moment: datetime | None) -> datetime | None:
+    if moment is None:
+        return None
+    if moment.tzinfo is None:
+        raise ValueError("a moment needs its time zone")
+    return moment.astimezone(UTC)
+
+
 @lru_cache(maxsize=1024)
-def _as_text(moment: datetime) -> str:
+def _as_text(moment: datetime | None) -> str | None:
     """2026-11-27 04:00:00.000000. One message writes its moment into half a dozen rows, some of them with its whole batch."""
-    return moment.astimezone(UTC).isoformat(" ", "microseconds")[:26]
+    utc = _as_utc(moment)
+    return utc.isoformat(" ", "microseconds")[:26] if utc else None
 
 
 def in_utc(moment: datetime) -> str:
     """2026-11-27T04:00:00.000000+00:00"""
-    return f"{_as_text(moment).replace(' ', 'T')}+00:00"
+    return f"{_as_text(moment)}+00:00".replace(" ", "T")

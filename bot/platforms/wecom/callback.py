@@ -8,7 +8,6 @@ import asyncio
 import logging
 from collections import Counter
 from collections.abc import Callable
-from xml.etree.ElementTree import Element
 
 from aiohttp import web
 
@@ -16,7 +15,7 @@ from bot.chat import NOT_KEPT, Incoming, Reply, TemporaryTrouble
 from bot.ground.clock import Clock
 from bot.platforms import Conversation
 from bot.platforms.wecom.envelope import BadCallback, Seal, encrypted_part
-from bot.platforms.wecom.letters import read_letter, read_xml
+from bot.platforms.wecom.letters import Letter, opened
 from bot.platforms.wecom.passive import fits, passive_xml
 from bot.platforms.wecom.refusals import Refusals
 from bot.platforms.wecom.settings import WeComSettings
@@ -73,8 +72,10 @@ class WeComDoor:
     async def receive(self, request: web.Request) -> web.Response:
         """A message or event [wecom 2]."""
         try:
-            xml = await self._opened(request)
-            incoming = self._for_us(xml, request.query["timestamp"])
+            signature, timestamp, nonce = _signed(request)
+            encrypted = encrypted_part(await _read(request))
+            self._seal.check(signature, timestamp, nonce, encrypted)
+            incoming = self._for_us(opened(self._seal.open(encrypted)), timestamp)
         except BadCallback as bad:
             return self._refused(bad)
         if incoming is None:
@@ -102,28 +103,16 @@ class WeComDoor:
         self._refusals.say(bad.code)
         return web.Response(status=bad.status)
 
-    async def _opened(self, request: web.Request) -> Element:
-        signature, timestamp, nonce = _signed(request)
-        if (request.content_length or 0) > MAX_BODY:
-            raise BadCallback("too_large", 413)
-        body = await _read(request)
-        encrypted = encrypted_part(body)
-        self._seal.check(signature, timestamp, nonce, encrypted)
-        return read_xml(self._seal.open(encrypted))
-
-    def _for_us(self, xml: Element, timestamp: str) -> Incoming | None:
+    def _for_us(self, letter: Letter, timestamp: str) -> Incoming | None:
         """The letter, unless it is stale or for another application: then 200, and nothing is done [program 8]."""
-        incoming = read_letter(xml)
+        incoming, corp, agent = letter
         now = self._clock().timestamp()
         skew = self._settings.max_skew_s
         self._standing.deaf = bool(skew) and (not timestamp.isdigit() or abs(int(timestamp) - now) > skew)
         if self._standing.deaf:
             self._refusals.say("stale")
             return None
-        agent = xml.findtext("AgentID")
-        if xml.findtext("ToUserName") != self._settings.corp_id or (
-            agent and agent != str(self._settings.agent_id)
-        ):
+        if corp != self._settings.corp_id or (agent and agent != str(self._settings.agent_id)):
             self._refusals.say("other_agent")
             return None
         return incoming if incoming.address.user != "sys" else None
@@ -143,8 +132,11 @@ def _signed(request: web.Request) -> tuple[str, str, str]:
 
 
 async def _read(request: web.Request) -> bytes:
-    """The body, whose declared length is known to be small; in chunks of undeclared length it is cut off at the limit."""
-    if request.content_length is not None:
+    """The body, if it is small; in chunks of undeclared length it is cut off at the limit."""
+    declared = request.content_length
+    if declared is not None:
+        if declared > MAX_BODY:
+            raise BadCallback("too_large", 413)
         return await request.read()
     try:
         await request.content.readexactly(MAX_BODY + 1)

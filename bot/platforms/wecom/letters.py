@@ -5,6 +5,7 @@ element of a name counts, except where a list is meant, and a repeated sender is
 """
 
 import re
+from typing import NamedTuple
 from xml.etree.ElementTree import Element, ParseError, fromstring
 
 from bot.chat import Address, Attachment, Incoming, Tap
@@ -19,6 +20,49 @@ _ONCE = frozenset(
 )
 _BEGINNING = re.compile(r"\s*(?:<\?xml [^<>]*\?>\s*)?<xml>")
 """Nothing stands before the root: so no document type is declared, and no entity."""
+_USUAL = re.compile(
+    r"""<xml>[ \n]*
+    <ToUserName><!\[CDATA\[(?P<corp>[\w.@-]+)]]></ToUserName>[ \n]*
+    <FromUserName><!\[CDATA\[(?P<sender>[\w.@-]+)]]></FromUserName>[ \n]*
+    <CreateTime>(?P<stamp>[0-9]+)</CreateTime>[ \n]*
+    <MsgType><!\[CDATA\[text]]></MsgType>[ \n]*
+    <Content><!\[CDATA\[(?P<text>[^]\x00-\x1f\ufffe\uffff]*)]]></Content>[ \n]*
+    <MsgId>(?P<number>[0-9]+)</MsgId>[ \n]*
+    <AgentID>(?P<agent>[0-9]+)</AgentID>[ \n]*
+    </xml>""",
+    re.VERBOSE,
+)
+"""One line of text, laid out as the platform does, without anything that XML would read otherwise than it stands."""
+
+
+class Letter(NamedTuple):
+    """What came, and for which company and application."""
+
+    incoming: Incoming
+    corp: str
+    agent: str
+
+
+def opened(data: bytes) -> Letter:
+    """Nearly every letter is the usual one, and to set up a parser for it costs a tenth of a check-in.
+
+    Raises:
+        BadCallback: as `read_xml` and `read_letter`.
+    """
+    usual = _USUAL.fullmatch(_decoded(data))
+    if usual is None:
+        xml = read_xml(data)
+        return Letter(read_letter(xml), _text(xml, "ToUserName"), _text(xml, "AgentID"))
+    corp, sender, stamp, text, number, agent = usual.groups()
+    key, address = f"msg:{sender}:{number}", Address(PLATFORM, sender.lower())
+    return Letter(Incoming(key, address, from_stamp(int(stamp)), text), corp, agent)
+
+
+def _decoded(data: bytes) -> str:
+    try:
+        return data.decode()
+    except UnicodeDecodeError:
+        raise BadCallback("bad_message", 200) from None
 
 
 def read_xml(data: bytes) -> Element:
@@ -27,12 +71,12 @@ def read_xml(data: bytes) -> Element:
     Raises:
         BadCallback: not well-formed UTF-8 XML, something before the root, or a repeated head element.
     """
+    text = _decoded(data)
+    if not _BEGINNING.match(text):
+        raise BadCallback("bad_message", 200)
     try:
-        text = data.decode()
-        if not _BEGINNING.match(text):
-            raise BadCallback("bad_message", 200)
         root = fromstring(text)  # noqa: S314 - signed, and without a document type
-    except (ParseError, UnicodeDecodeError, ValueError):
+    except (ParseError, ValueError):
         raise BadCallback("bad_message", 200) from None
     tags = [element.tag for element in root]
     if len(tags) != len(set(tags)) and any(tags.count(head) > 1 for head in _ONCE):
