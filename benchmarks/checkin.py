@@ -19,7 +19,7 @@ import tempfile
 import time
 import urllib.request
 from collections.abc import Callable, Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 
 from benchmarks.envelopes import AES_KEY, AGENT, CORP, TOKEN, Sealer
@@ -29,6 +29,7 @@ from bot.ground.clock import wall_clock
 from bot.store import Store
 
 BRANCHES, EACH = 100, 30
+STARTS = 5
 SETTLED_S = 20
 """By then reminders have been planned and standings computed."""
 EVENTS = ("党课", "主题党日", "支部党员大会", "组织生活会", "民主评议", "党建大讲堂", "党小组会")
@@ -61,7 +62,7 @@ def main() -> None:
         servers.append(start_bot(folder))
         time.sleep(SETTLED_S)
         for server in servers:
-            idle = f"{server.idle_mib:.0f} MiB, {resident_mib(server.process.pid):.0f} after its first rounds"
+            idle = f"{server.idle_mib:.1f} MiB, {resident_mib(server.process.pid):.0f} after its first rounds"
             print(f"{server.name:6} start {server.started:.2f} s CPU, idle {idle}")
         asyncio.run(measure(servers, arguments))
     finally:
@@ -113,6 +114,17 @@ def account(branch: int, number: int) -> str:
 
 
 def start(name: str, command: list[str], port: int) -> Server:
+    """The last of several starts goes on running; one alone says more about the machine's moment than about the program."""
+    servers = [start_once(name, command, port)]
+    while len(servers) < STARTS:
+        servers[-1].process.terminate()
+        servers[-1].process.wait(20)
+        servers.append(start_once(name, command, port))
+    started, idle = zip(*((one.started, one.idle_mib) for one in servers), strict=True)
+    return replace(servers[-1], started=statistics.median(started), idle_mib=statistics.median(idle))
+
+
+def start_once(name: str, command: list[str], port: int) -> Server:
     # an installed program has its bytecode; some shells forbid Python to keep any
     process = subprocess.Popen(
         command, env={name: value for name, value in os.environ.items() if name != "PYTHONDONTWRITEBYTECODE"}

@@ -82,12 +82,11 @@ def main() -> None:
             print("正式安装不带演示。想看演示，请另装一份：sh install.sh --demo ~/演示", file=sys.stderr)
             sys.exit(2)
     only = [asked] if asked in COMMANDS else []
-    gc.disable()  # what is loaded stays: to look for garbage in it would take a tenth of the start
+    # what is loaded stays, and its garbage is young: to go through all of it would take a tenth of the start
+    gc.set_threshold(3_000, 1_000)
     command = build(only if only or asked == "--version" else list(COMMANDS))
-    gc.collect()  # once: each class with slots leaves its first form behind
     gc.freeze()
-    gc.set_threshold(20_000)  # a message leaves next to no cycles behind
-    gc.enable()
+    gc.set_threshold(20_000, 10)  # a message leaves next to no cycles behind
     sys.exit(run(command))
 
 

@@ -1,6 +1,5 @@
 """这周有什么活动, 几点在哪儿: what the branch has in a time, and what of it nobody has said yet."""
 
-import re
 from collections.abc import Sequence
 from datetime import date, timedelta
 
@@ -14,6 +13,7 @@ from bot.conversation.slots import event_of, period_of
 from bot.domain.activity import EVENT_NAMES, Activity, Event
 from bot.domain.calendar import days
 from bot.language.intents import Intent
+from bot.language.phrase import phrase
 from bot.store.work import Work
 
 routes = Router()
@@ -96,4 +96,4 @@ def _ask_him(message: Message) -> str:
     return f"，可以问{secretary}" if secretary else ""
 
 
-_PAST = re.compile("上次|上回|(?:学|讲)(?:的|了)")
+_PAST = phrase("上次|上回|(?:学|讲)(?:的|了)")

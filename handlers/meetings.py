@@ -1,6 +1,5 @@
 """A whole meeting in one sentence, shown once, confirmed [meetings 3, 4]."""
 
-import re
 from collections.abc import Iterable
 from dataclasses import replace
 from datetime import date
@@ -19,6 +18,7 @@ from bot.domain.people import Person
 from bot.domain.refusal import NotYetHeld, NumbersDoNotFit
 from bot.language.intents import Intent
 from bot.language.meeting_changes import ON_ROSTER
+from bot.language.phrase import phrase
 from bot.store.work import Work
 
 routes = Router()
@@ -163,8 +163,8 @@ def _remarks(message: Message, draft: MeetingDraft) -> Iterable[str]:
         yield "不清楚是哪个会的决议，没有登记，请登记后补充，例如“支委会决议：……”。"
 
 
-_ALL_OTHERS = re.compile("其[他余它]|剩|除|别的|齐|全|大家|都在$")
-_LEAVE_STANDS = re.compile("除[了去]?请了?假的|请了?假的(?:除外|不算)|按签到")
+_ALL_OTHERS = phrase("其[他余它]|剩|除|别的|齐|全|大家|都在$")
+_LEAVE_STANDS = phrase("除[了去]?请了?假的|请了?假的(?:除外|不算)|按签到")
 LISTED = 2
 
 

@@ -1,6 +1,5 @@
 """催一下没签到的: who will be told is shown first, then each gets one line."""
 
-import re
 from collections.abc import Sequence
 
 from bot import wording
@@ -16,6 +15,7 @@ from bot.domain.activity import Event
 from bot.domain.refusal import Refusal
 from bot.language.branches import ALL
 from bot.language.intents import Intent
+from bot.language.phrase import phrase
 from bot.language.questions import about_overdue
 from bot.store.work import Work
 
@@ -23,9 +23,9 @@ routes = Router()
 
 MOST_NAMES = 8
 _SHOWN = (
-    ("item", re.compile(r"整改|问题清单|\d+号“")),
-    ("make_up", re.compile("补学")),
-    ("check_in", re.compile("签到")),
+    ("item", phrase(r"整改|问题清单|\d+号“")),
+    ("make_up", phrase("补学")),
+    ("check_in", phrase("签到")),
 )
 """What an answer or a push spoke of."""
 _NAMES = {
@@ -37,7 +37,7 @@ _NAMES = {
     "make_up": "没补学的",
     "item": "整改没交的",
 }
-_OUR_GROUP = re.compile("(?:我们?|咱们?|本)党?小?组(?![织长会])|(?<![一二三四五各])组里")
+_OUR_GROUP = phrase("(?:我们?|咱们?|本)党?小?组(?![织长会])|(?<![一二三四五各])组里")
 _OF_PEOPLE = ("check_in", "make_up", "item")
 
 

@@ -1,6 +1,5 @@
 """我的记录, 撤销: what is kept about the one who asks, and taking back what he said."""
 
-import re
 from datetime import date, timedelta
 
 from bot import wording
@@ -28,6 +27,7 @@ from bot.domain.case import Case
 from bot.domain.ledger import Pledge
 from bot.domain.measures.outcome import rounded
 from bot.language.intents import Intent
+from bot.language.phrase import phrase
 from bot.language.referring import called_by, of_leave, of_problem
 from bot.store.entry import OwnRecord
 from bot.store.work import Work
@@ -35,7 +35,7 @@ from bot.store.work import Work
 routes = Router()
 
 LATEST = 5
-_ONLY_HOURS = re.compile("学[习时]?[^，。]{0,4}(?:还)?(?:差|够|达标|欠)|(?:差|够|欠)[^，。]{0,4}学[习时]")
+_ONLY_HOURS = phrase("学[习时]?[^，。]{0,4}(?:还)?(?:差|够|达标|欠)|(?:差|够|欠)[^，。]{0,4}学[习时]")
 NEARBY, A_MONTH, AHEAD = timedelta(days=3), timedelta(days=31), timedelta(days=180)
 
 
@@ -116,7 +116,7 @@ def revoke(message: Message, work: Work) -> Reply | Proposal:
     return Reply(f"已撤销：{described(taken_back)}。")
 
 
-_ONES_LEAVE = re.compile(
+_ONES_LEAVE = phrase(
     "(?:撤[回销掉]?|取消)[^，。]{0,12}假(?:$|[，。吧])|假(?:条|给我|帮我|就)*(?:撤|取消|不用?请)|销假"
 )
 

@@ -11,6 +11,7 @@ from bot.domain.quorum import Majority, Quorum
 from bot.domain.standard import Indicator, Standard
 from bot.language import questions
 from bot.language.intents import Intent
+from bot.language.phrase import phrase
 from bot.language.subjects import Subjects
 from bot.store.work import Work
 
@@ -49,8 +50,8 @@ def rule(message: Message, work: Work) -> Reply:
     return Reply(f"{told}\n以上按{standard.year}年度标准，以机关党委解释为准。")
 
 
-_OF_A_LONG_LEAVE = re.compile("(?:产假|长假|长期|[几两三半]个多?月|半年).*(?:请假|手续|怎么办)")
-_HOW_OFTEN = re.compile("多久|多长|多少|频|几(?!号)|[至最]少|最低|每[年月季]|一次|要求|标准|条件|环节|八有")
+_OF_A_LONG_LEAVE = phrase("(?:产假|长假|长期|[几两三半]个多?月|半年).*(?:请假|手续|怎么办)")
+_HOW_OFTEN = phrase("多久|多长|多少|频|几(?!号)|[至最]少|最低|每[年月季]|一次|要求|标准|条件|环节|八有")
 """What the words of an indicator tell; whether somebody may do a thing in another way they do not."""
 
 

@@ -1,6 +1,5 @@
 """What records nothing: a greeting, thanks, a sigh, a call for a human. Everybody gets an answer that fits [talk 17]."""
 
-import re
 from collections.abc import Callable
 from datetime import date, datetime
 
@@ -18,6 +17,7 @@ from bot.domain.activity import COUNTED, THERE, Activity, due_people
 from bot.language.following import OF_WHAT
 from bot.language.intents import NONE_OF_THESE, Intent
 from bot.language.mood import asks, denies, forwarded, makes_sure, supposes
+from bot.language.phrase import phrase
 from bot.language.study import praises
 from bot.language.talk import is_polite
 from bot.store.work import Work
@@ -25,7 +25,7 @@ from bot.store.work import Work
 routes = Router()
 
 ACKNOWLEDGED = "已知晓"
-_PASS_IT_ON = re.compile("(?:跟|和|给|向|帮我?)[^，。]{1,8}(?:说|讲|带个?话)|转告|告诉|(?:说|讲)一[声下]")
+_PASS_IT_ON = phrase("(?:跟|和|给|向|帮我?)[^，。]{1,8}(?:说|讲|带个?话)|转告|告诉|(?:说|讲)一[声下]")
 REFUSAL = 6
 """莫记, 别登了: so short it can only be about what was just done."""
 

@@ -60,7 +60,7 @@ def check_in(
 
 def _session(work: Work, house: House, by: Person, at: datetime, event: Event | None, on: date) -> Activity:
     if event is not None:
-        expected = next((one for one in held_for(work, by, on) if one.event is event), None)
+        expected = next(iter(held_for(work, by, on, event)), None)
         if event is Event.FRIDAY_STUDY and not is_study_day(work, house.calendar, by.branch, on):
             raise NothingToCheckIn(on)
         return expected or session_of(work, by.branch, event, on)

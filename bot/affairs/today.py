@@ -36,9 +36,9 @@ def on_now(work: Work, house: House, person: Person, at: datetime) -> list[Activ
     return [one for one in held if not one.starts_at or (one.state is State.PLANNED and _has_begun(one, at))]
 
 
-def held_for(work: Work, person: Person, on: date) -> list[Activity]:
+def held_for(work: Work, person: Person, on: date, event: Event | None = None) -> list[Activity]:
     """What is written down of that day and meant for this person: another group's meeting is not."""
-    return [one for one in work.records.on_day(person.branch, on) if is_for(work, one, person)]
+    return [one for one in work.records.on_day(person.branch, on, event) if is_for(work, one, person)]
 
 
 def to_report(work: Work, house: House, by: Person, at: datetime, due: int | None = None) -> list[Activity]:

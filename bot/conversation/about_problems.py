@@ -1,7 +1,5 @@
 """A message as what it says of problems found by an inspection, where only what is known of them tells that."""
 
-import re
-
 from bot.affairs import decisions, problems
 from bot.conversation.deciding import DECIDES, before_him, may_decide, of_a_decision, shown_numbers
 from bot.conversation.last_question import same_document
@@ -10,6 +8,7 @@ from bot.conversation.router import Message
 from bot.conversation.same_branch import at_the_same_branch
 from bot.language.intents import Intent, Reading, Understanding
 from bot.language.marks import BRANCH
+from bot.language.phrase import phrase
 from bot.language.procedure import (
     asked_about,
     asks_how_it_stands,
@@ -48,7 +47,7 @@ def _upheld(understanding: Understanding) -> Reading | None:
     return Reading(Intent.APPROVE, {**item, **upheld}) if upheld.get("what") == "objection" else None
 
 
-_DETAIL = re.compile("(?P<objected>异议)|(?P<handed_in>[报交]的整改)|延过期")
+_DETAIL = phrase("(?P<objected>异议)|(?P<handed_in>[报交]的整改)|延过期")
 
 
 def _in_detail(message: Message, said: Said, work: Work) -> Reading | None:

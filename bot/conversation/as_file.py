@@ -1,10 +1,9 @@
 """这个能弄成excel不: what was shown last, as a file."""
 
-import re
-
 from bot.conversation.last_question import asked_last
 from bot.conversation.router import Message
 from bot.language.intents import Intent, Reading, Understanding
+from bot.language.phrase import phrase
 from bot.store.work import Work
 
 _OF = {
@@ -15,12 +14,12 @@ _OF = {
     Intent.QUERY_ITEMS: "rectification",
 }
 _NAMED = (
-    ("stars", re.compile("[一二三四五几]星|评星|星级")),
-    ("duties", re.compile("没开|缺|没交齐|完成情况")),
+    ("stars", phrase("[一二三四五几]星|评星|星级")),
+    ("duties", phrase("没开|缺|没交齐|完成情况")),
 )
 
 
-_A_NAME = re.compile("的[^，。 个张成]{2,4}[表单册]")
+_A_NAME = phrase("的[^，。 个张成]{2,4}[表单册]")
 """检查的分工表: one that does not exist, and not what was shown."""
 
 

@@ -1,14 +1,13 @@
 """绑定支部 第三党支部, said in a group: a fixed command, not a way of speaking."""
 
-import re
-
 from bot.affairs import bound_chats
 from bot.chat import Reply
 from bot.conversation.router import Message
+from bot.language.phrase import phrase
 from bot.store.work import Work
 
-_BIND = re.compile(r"绑定(?:党?支部)?[ ：:]*(?P<branch>\S*支部|\S+)?[ 。]*")
-_UNBIND = re.compile(r"(?:解除|取消)绑定[ 。]*")
+_BIND = phrase(r"绑定(?:党?支部)?[ ：:]*(?P<branch>\S*支部|\S+)?[ 。]*")
+_UNBIND = phrase(r"(?:解除|取消)绑定[ 。]*")
 
 
 def asked(text: str) -> bool:

@@ -15,13 +15,14 @@ from bot.language.branches import ALL
 from bot.language.following import names_only
 from bot.language.inspection import time_of_it
 from bot.language.intents import Intent, Reading, Settled, Settles, Understanding, Waiting
+from bot.language.phrase import phrase
 from bot.language.said import Said
 from bot.language.understand import Reader
 from bot.language.verdicts import verdict
 from bot.store.work import Work
 
 _Q = "[“”‘’'「」『』]*"
-_STRIKE = re.compile(
+_STRIKE = phrase(
     f"(?:不对|嗯|好|那)?[，。 ]*(?:把|将)?(?:(?:问题|主题|内容|描述|备注)(?:[里中后][面头]?的?))?{_Q}(?P<words>.{{1,40}}?){_Q}(?:这?[几两三四五六]?个?字|这句话?)?"
     "(?:去掉|删掉|删了|拿掉|划掉|不要写?)(?:吧|了|就行)?[。！ ]*"
 )
@@ -71,9 +72,7 @@ def afresh(message: Message, reader: Reader) -> tuple[Message, Understanding] | 
     return replace(message, text=rest, intent=first.intent, slots=first.slots), found
 
 
-_ONLY_A_NUMBER = re.compile(
-    "(?:就|是|对|嗯|说的是|[，。 ])*(?:第)?(\\d{1,4})[号条](?:吧|的|那[条个])?[。！ ]*"
-)
+_ONLY_A_NUMBER = phrase("(?:就|是|对|嗯|说的是|[，。 ])*(?:第)?(\\d{1,4})[号条](?:吧|的|那[条个])?[。！ ]*")
 
 
 def _which_one(text: str, waits: Waiting) -> Settled | None:
@@ -87,7 +86,7 @@ def _which_one(text: str, waits: Waiting) -> Settled | None:
     return Settled(Settles.AMEND, (Reading(reading.intent, {**reading.slots, "item": int(found[1])}),))
 
 
-_THAT_ONE = re.compile(
+_THAT_ONE = phrase(
     "(?:就|是|对|嗯|说的|[，。 ])*[^，。]{1,10}[那这][条个件](?:事|问题)?(?:啊|呀|吧|[。！ ])*"
 )
 

@@ -11,6 +11,7 @@ from bot.conversation.router import Message
 from bot.domain.activity import Event, Presence
 from bot.language.intents import Intent, Reading, Understanding, Waiting
 from bot.language.marks import LENGTH
+from bot.language.phrase import phrase
 from bot.language.referring import names_no_time
 from bot.language.said import Said
 from bot.language.said import reading as said_of
@@ -24,10 +25,10 @@ INSTEAD = "instead"
 """The slot that says so: the newest own record makes room for this one."""
 
 STUDIES = frozenset({Intent.LOG_STUDY, Intent.MAKE_UP})
-_PUTS_RIGHT = re.compile("不对|不是|错|改[成为到]|应该?是|其实|[，。 ]是|^是")
-_OF_A_QUESTION = re.compile("(?:问|查|要看?)的(?:不)?是|我是(?:想|在)?[问查]")
+_PUTS_RIGHT = phrase("不对|不是|错|改[成为到]|应该?是|其实|[，。 ]是|^是")
+_OF_A_QUESTION = phrase("(?:问|查|要看?)的(?:不)?是|我是(?:想|在)?[问查]")
 """我问的是党小组会: an answer is put right, and no record."""
-_OF_ANOTHER_KIND = re.compile("不是(?:补学|请假|学习)|志愿服务|共建|微党课|谈心|党费")
+_OF_ANOTHER_KIND = phrase("不是(?:补学|请假|学习)|志愿服务|共建|微党课|谈心|党费")
 _MISSING: Mapping[Intent, tuple[tuple[str, str], ...]] = {
     Intent.LEAVE: (("reason", "请假是什么原因？"),),
     Intent.LOG_STUDY: (("minutes", "学了多长时间？"), ("topic", "学的是什么内容？")),
@@ -94,9 +95,9 @@ def _as_if_asked(before: Reading, said: Said) -> Waiting:
 
 
 _TELLS = {
-    "reason": re.compile("."),
-    "minutes": re.compile(LENGTH),
-    "topic": re.compile(
+    "reason": phrase("."),
+    "minutes": phrase(LENGTH),
+    "topic": phrase(
         "^(?:我们?)?(?:学|看|读|听|讲)(?:的|了)|内容|主题|题目|《|(?:法典?|党史|精神|讲话|条例|准则|章程|规定|报告|思想|理论)[。！]?$"
     ),
 }

@@ -4,7 +4,6 @@ Nobody has to quote a number where only one problem waits for him, or where he h
 named in so many words is shown before it is written.
 """
 
-import re
 from collections.abc import Sequence
 from datetime import date, datetime, timedelta
 
@@ -18,6 +17,7 @@ from bot.language.intents import Asked, Choice, Intent, Reading, Understanding
 from bot.language.items import numbered
 from bot.language.labels import label
 from bot.language.marks import BRANCH
+from bot.language.phrase import phrase
 from bot.language.procedure import asks_about_one, asks_how_it_stands
 from bot.language.said import Said
 from bot.language.verdicts import Verdict, gives_time, of_all, plainly, reason, until, verdict
@@ -36,15 +36,15 @@ _SAYS = {
 }  # fmt: skip
 """不延: where no known word tells it, the matter does."""
 _NAMED_MATTER = (
-    (Matter.OBJECTION, re.compile("异议|成立")),
-    (Matter.EXTENSION, re.compile("延期|宽限|延到|缓到|期限(?!不变|照旧|还是|仍)")),
-    (Matter.VERIFICATION, re.compile("验收|销号|退回|打回|重[交报]|再(?:交|报)")),
+    (Matter.OBJECTION, phrase("异议|成立")),
+    (Matter.EXTENSION, phrase("延期|宽限|延到|缓到|期限(?!不变|照旧|还是|仍)")),
+    (Matter.VERIFICATION, phrase("验收|销号|退回|打回|重[交报]|再(?:交|报)")),
 )
 MOST = 6
 JUST = timedelta(minutes=30)
 """So long what was decided is put right by saying so."""
-_OF_LEAVE = re.compile("(?<!放)假(?![期日如设])")
-_SHOWN = re.compile(r"(\d+)号[“（]")
+_OF_LEAVE = phrase("(?<!放)假(?![期日如设])")
+_SHOWN = phrase(r"(\d+)号[“（]")
 _YES = {
     Matter.EXTENSION: (Intent.APPROVE, "extension"),
     Matter.OBJECTION: (Intent.APPROVE, "objection"),
@@ -232,7 +232,7 @@ def _put_right(message: Message, first: Reading, said: Said, work: Work) -> Read
 
 
 _PUTS_RIGHT = frozenset({Intent.AMEND, Intent.EXTEND_ITEM, Intent.APPROVE, Intent.OTHER})
-_OF_A_TERM = re.compile("期限|延期|放宽|宽限|延到|延至")
+_OF_A_TERM = phrase("期限|延期|放宽|宽限|延到|延至")
 
 
 # ---------------------------------------------------------------------- which of them

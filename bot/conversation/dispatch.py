@@ -201,7 +201,7 @@ class Dispatcher:
         if heard.sense.only_reads:
             self._dialogue.remember(heard, work)
         reply = self._dialogue.turn(heard, work)
-        self._greet(incoming, work)
+        self._greet(incoming, heard.speaker, work)
         if not work.inbox.first_time(incoming.id, reply, str(incoming.address)):
             raise _HeardBefore
         if incoming.once and reply:  # should this process die before it has said so
@@ -216,7 +216,7 @@ class Dispatcher:
             """Whether it waits for an answer: heard for the first time, or left behind by a process that died."""
             if work.inbox.accept(incoming.id, incoming):
                 self._dialogue.remember(heard, work)
-                self._greet(incoming, work)
+                self._greet(incoming, self._speaker(incoming), work)
                 return True
             return work.inbox.answer(incoming.id) is None
 
@@ -251,9 +251,9 @@ class Dispatcher:
             heard if heard is not None and heard.roster is roster else self._dialogue.hear(incoming, roster)
         )
 
-    def _greet(self, incoming: Incoming, work: Work) -> None:
+    def _greet(self, incoming: Incoming, speaker: Person | None, work: Work) -> None:
         """At the first contact the notice about data follows the answer as a message of its own."""
-        address, speaker = incoming.address, self._speaker(incoming)
+        address = incoming.address
         if _opens(incoming) and address not in self._open:
             work.chats.open(address)
         if speaker is None or self._knows(speaker, address):

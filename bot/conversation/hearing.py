@@ -1,6 +1,5 @@
 """Listening: who speaks and what it means, against one roster. Pure, and done before a transaction is begun."""
 
-import re
 from dataclasses import dataclass
 from typing import NamedTuple
 
@@ -15,11 +14,12 @@ from bot.language.card_matters import gives_topic, may_drop_one
 from bot.language.following import names_only
 from bot.language.gists import has_gist
 from bot.language.intents import Intent, Understanding
+from bot.language.phrase import phrase
 from bot.language.said import Said
 from bot.language.settling import tells_of_oneself, tells_of_somebody, tells_who_was_there
 from bot.language.understand import Reader, alike
 
-_LABEL = re.compile(r"\d{1,4}号 ")
+_LABEL = phrase(r"\d{1,4}号 ")
 """As a problem stands on a button: 2号 主题党日没签到表."""
 _SOUND_LIKE_A_TOPIC = frozenset({Intent.QUERY_RULE, Intent.QUERY_CALENDAR})
 

@@ -1,6 +1,5 @@
 """A meeting that is planned, with what is said of it now: 哎不对，改成四点; 15号小组会的主题是学党章."""
 
-import re
 from collections.abc import Sequence
 from datetime import date
 
@@ -16,13 +15,14 @@ from bot.language.changes import amend, in_that_week, without_old_values
 from bot.language.days import Tense
 from bot.language.intents import Intent, Reading, Slots, Understanding
 from bot.language.marks import DAY, EVENT
+from bot.language.phrase import phrase
 from bot.language.said import Said
 from bot.language.said import reading as said_of
 from bot.language.telling import asks_for_notice
 from bot.language.topics import place, take_topic
 from bot.store.work import Work
 
-_OF_SOMETHING_ELSE = re.compile("(?:补学|自学|志愿服务)的?(?:内容|主题)")
+_OF_SOMETHING_ELSE = phrase("(?:补学|自学|志愿服务)的?(?:内容|主题)")
 _MAY_BE = frozenset({Intent.OTHER, Intent.AMEND, Intent.MOVE_MEETING})
 _OF_A_PLAN, _WHICH = {"time", "place", "topic", "lecturer"}, {"event", "date", "group"}
 

@@ -1,7 +1,5 @@
 """What need not be asked: a card shows what would be written anyhow, and who asks how things stand wants nothing written."""
 
-import re
-
 from bot.affairs.plans import agenda
 from bot.affairs.today import on_now
 from bot.conversation.router import Message
@@ -10,15 +8,16 @@ from bot.language.deciding import without_verdict
 from bot.language.intents import WRITES, Asked, Intent, Reading, Understanding
 from bot.language.marks import NAME
 from bot.language.offering import CARDS, shall_i
+from bot.language.phrase import phrase
 from bot.language.said import Said
 from bot.language.understand import Reader
 from bot.store.work import Work
 
-_HOW_FAR = re.compile(
+_HOW_FAR = phrase(
     "(?:交|报|改|换|补|弄|记|登|录|签|过|销|办|整改|处理|落实|启动|开始)(?:上来|上去|上|完|好|掉|号|齐)?了?(?:没有?|冇|冒|吗|么|不)[啊呀呢]?[。？]*$"
     "|(?:怎么样|咋样|咋回事|到哪一?步|什么情况|啥情况)了?[啊呀呢]?[。？]*$"
 )
-_WHAT_IT_IS = re.compile("是(?:啥|什么|干[啥嘛什])|(?:啥|什么)(?:意思|叫|是)")
+_WHAT_IT_IS = phrase("是(?:啥|什么|干[啥嘛什])|(?:啥|什么)(?:意思|叫|是)")
 _OF_A_PROBLEM = frozenset(
     {Intent.ADD_FINDING, Intent.SUBMIT_ITEM, Intent.VERIFY_ITEM, Intent.EXTEND_ITEM, Intent.REOPEN_ITEM}
 )
@@ -56,21 +55,21 @@ def without_detour(
     return Understanding((reading,)) if reading.intent in CARDS else understanding
 
 
-_RESTORE = re.compile(
+_RESTORE = phrase(
     "[撤删]销?错了|恢复[^，。]{0,6}(?:那条|记录|登记)|(?:怎么|咋|为啥)又?把我[^，。]{0,8}[删撤]了"
 )
-_LATE = re.compile(
+_LATE = phrase(
     "迟到|(?:晚|迟)(?:一?[点会]儿?|[^，。]{1,4}分钟|个把小时)?(?:再)?(?:到(?!不)|来(?!不)|过[来去])"
 )
-_NOT_AT_ALL = re.compile("假|扣分|不(?:能|想|再)?[来去参]|没法|无法|不了|不到|不及|不回")
-_OF_HIMSELF = re.compile("带个?话|说一声|转告|讲一声|^[^他她你谁]*我[^他她你谁们]*(?:晚|迟)")
-_BUSY = re.compile("开庭|[有个]庭|提审|出差|值班")
-_CANNOT = re.compile("赶不[回到过及]|[来去]不了|回不[来去]|参加不了|去医院|看病")
-_MOVES = re.compile("挪|推迟|推后|改[到成期]|延到|提前")
-_OF_RECORDS = re.compile("我的|查|看|多少|哪")
+_NOT_AT_ALL = phrase("假|扣分|不(?:能|想|再)?[来去参]|没法|无法|不了|不到|不及|不回")
+_OF_HIMSELF = phrase("带个?话|说一声|转告|讲一声|^[^他她你谁]*我[^他她你谁们]*(?:晚|迟)")
+_BUSY = phrase("开庭|[有个]庭|提审|出差|值班")
+_CANNOT = phrase("赶不[回到过及]|[来去]不了|回不[来去]|参加不了|去医院|看病")
+_MOVES = phrase("挪|推迟|推后|改[到成期]|延到|提前")
+_OF_RECORDS = phrase("我的|查|看|多少|哪")
 
 
-_IS_THERE_NOW = re.compile("我(?:人|现在|这会儿)*(?:已经|现在)(?:到|在|坐)[^，。]{0,8}(?:了|会场|会议室)")
+_IS_THERE_NOW = phrase("我(?:人|现在|这会儿)*(?:已经|现在)(?:到|在|坐)[^，。]{0,8}(?:了|会场|会议室)")
 
 
 def _has_come_after_all(message: Message, understanding: Understanding, said: Said, work: Work) -> bool:

@@ -1,7 +1,5 @@
 """What those who look after all branches ask and want of them: 八支部跟三支部比, 我还剩哪几个没跑, 给没开齐的提醒一下."""
 
-import re
-
 from bot.conversation.router import Message
 from bot.domain import permissions
 from bot.domain.people import Office, Role
@@ -9,26 +7,27 @@ from bot.language.branches import ALL, OWN
 from bot.language.days import Tense
 from bot.language.intents import WRITES, Intent, Reading, Understanding
 from bot.language.marks import BRANCH, DAY
+from bot.language.phrase import phrase
 from bot.language.said import Said, reading
 
-_COMPARES = re.compile("比|哪个(?:好|高|低|强|差)|哪边|差在哪|谁(?:高|低|好)|都?多少分|得?分")
-_LEFT_TO_VISIT = re.compile("(?:还剩|剩下?|还有)[^，。]{0,8}(?:没|未)(?:有)?(?:跑|查|去|检查|看|走)")
-_REMINDS = re.compile("提醒|催|通知")
-_OWED = re.compile("没开|没上|未开|缺|欠|没(?:交|开|补|登)?齐|补上|抓紧")
-_OF_PROBLEMS = re.compile("逾期|超期|整改|延期|销号|宽限")
+_COMPARES = phrase("比|哪个(?:好|高|低|强|差)|哪边|差在哪|谁(?:高|低|好)|都?多少分|得?分")
+_LEFT_TO_VISIT = phrase("(?:还剩|剩下?|还有)[^，。]{0,8}(?:没|未)(?:有)?(?:跑|查|去|检查|看|走)")
+_REMINDS = phrase("提醒|催|通知")
+_OWED = phrase("没开|没上|未开|缺|欠|没(?:交|开|补|登)?齐|补上|抓紧")
+_OF_PROBLEMS = phrase("逾期|超期|整改|延期|销号|宽限")
 _OF_PEOPLE = frozenset({"hours", "make_up", "talk", "volunteering", "pledge", "training"})
 _LEADING = frozenset({Office.SECRETARY, Office.DEPUTY_SECRETARY})
-_TURNOUT = re.compile("出勤|考勤|到会率|到会情况")
-_OURS = re.compile("我们|咱|本支部|组里")
-_ANOTHER_END = re.compile(f"(?:检查|督[查察]).{{0,20}}(?:顺?延长?|改|推迟?)[到至]{DAY}")
+_TURNOUT = phrase("出勤|考勤|到会率|到会情况")
+_OURS = phrase("我们|咱|本支部|组里")
+_ANOTHER_END = phrase(f"(?:检查|督[查察]).{{0,20}}(?:顺?延长?|改|推迟?)[到至]{DAY}")
 """That is done on a page."""
-_NOT_SO = re.compile("整改|签收|签到|补学|问题清单")
+_NOT_SO = phrase("整改|签收|签到|补学|问题清单")
 
 
-_HOW_IT_IS = re.compile(
+_HOW_IT_IS = phrase(
     f"(?:看看?一?下?|那)?{BRANCH}(?:现在|今年|最近|目前|的)*(?:是?(?:什么|啥)情况|情况(?:怎么样|咋样|如何)?)[啊呢？。]*"
 )
-_NUMBERS = re.compile("(?<![第一二三四五六七八九十])[一二三四五六七八九十]{1,3}(?=[ 、，和跟]|(?:的)?书记|$)")
+_NUMBERS = phrase("(?<![第一二三四五六七八九十])[一二三四五六七八九十]{1,3}(?=[ 、，和跟]|(?:的)?书记|$)")
 
 
 def _named(message: Message, said: Said) -> list[str]:

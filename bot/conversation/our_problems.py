@@ -1,6 +1,5 @@
 """What a branch says of its own problems in the words of something else: 党费交齐了, where 11月党费没交 is to be put right."""
 
-import re
 from collections.abc import Sequence
 
 from bot.affairs import problems
@@ -12,6 +11,7 @@ from bot.language.intents import NONE_OF_THESE, Asked, Choice, Intent, Reading, 
 from bot.language.items import as_items, numbered
 from bot.language.labels import label
 from bot.language.marks import PERIOD
+from bot.language.phrase import phrase
 from bot.language.said import Said
 from bot.store.work import Work
 
@@ -21,10 +21,10 @@ _ALSO_REPORTS = frozenset({Intent.LOG_DUES, Intent.OTHER})
 _UNCLEAR = frozenset({Intent.OTHER, Intent.AMEND})
 _MAY_SPEAK_OF_ONE = _DEEDS | _UNCLEAR | {Intent.LOG_DUES}
 _SAYS = (
-    (Intent.EXTEND_ITEM, re.compile("能?(?:晚|缓|宽|拖)(?:点|些|几天|两天|一?下|一缓)|来不及|宽限")),
+    (Intent.EXTEND_ITEM, phrase("能?(?:晚|缓|宽|拖)(?:点|些|几天|两天|一?下|一缓)|来不及|宽限")),
     (
         Intent.OBJECT_ITEM,
-        re.compile(
+        phrase(
             "(?:那|这)(?:个|条|件|项)?(?:问题)?(?:不对|不是|查错|搞错|弄错|冤枉)|不属实|与事实不符|查错了|搞错了"
         ),
     ),

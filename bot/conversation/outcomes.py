@@ -1,6 +1,5 @@
 """Topics, points and resolutions that are told with a meeting, or of one that has been recorded: 还决定下周慰问老党员."""
 
-import re
 from collections.abc import Sequence
 from datetime import timedelta
 
@@ -9,6 +8,7 @@ from bot.conversation.own_record import last_meeting
 from bot.conversation.router import Message
 from bot.domain.activity import Activity, Event
 from bot.language.intents import Intent, Reading, Slots, Understanding
+from bot.language.phrase import phrase
 from bot.language.resolving import Outcome, outcome, without_outcome
 from bot.language.said import Said
 from bot.store.work import Work
@@ -16,8 +16,8 @@ from bot.store.work import Work
 OF_CRITICISM = frozenset({Event.ORG_LIFE_MEETING, Event.MEMBER_APPRAISAL})
 """What is said there is of persons, and no point of it is kept [privacy 3]."""
 JUST, LATELY = timedelta(minutes=30), timedelta(days=31)
-_OF_A_MEETING = re.compile("决议|会上|会议|议定")
-_INSTEAD = re.compile("改[成为]|更正|应该?是|不是")
+_OF_A_MEETING = phrase("决议|会上|会议|议定")
+_INSTEAD = phrase("改[成为]|更正|应该?是|不是")
 
 
 def outcome_of(message: Message) -> Outcome:

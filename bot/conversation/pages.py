@@ -1,13 +1,12 @@
 """登录网页: a fixed command that is answered with a link for its speaker alone."""
 
-import re
-
 from bot.affairs import tickets
 from bot.chat import Reply
 from bot.conversation.router import Message
+from bot.language.phrase import phrase
 from bot.store.work import Work
 
-_ASKED = re.compile(r"(?:我要)?(?:登录(?:网页|电脑版)?|网页登录|打开网页)[ 。]*")
+_ASKED = phrase(r"(?:我要)?(?:登录(?:网页|电脑版)?|网页登录|打开网页)[ 。]*")
 
 
 def asked(text: str) -> bool:

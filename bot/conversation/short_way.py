@@ -1,15 +1,15 @@
 """签到, 周五学习已参加: said most often, and about nothing else. Nothing that went before changes what it means."""
 
-import re
 from operator import add
 
 from bot.domain.people import Roster
 from bot.language.doubts import forgotten
 from bot.language.intents import Intent, Understanding
+from bot.language.phrase import phrase
 from bot.language.referring import may_point_back
 from bot.language.signing import may_sign_in_others
 
-_OTHERS = re.compile("[给帮替他她都们俩仨]|大家|[老小](?!组)[\u4e00-\u9fff]")
+_OTHERS = phrase("[给帮替他她都们俩仨]|大家|[老小](?!组)[\u4e00-\u9fff]")
 
 
 def speaks_for_itself(text: str, understanding: Understanding, roster: Roster, branch: str) -> bool:

@@ -18,6 +18,7 @@ from bot.domain.rectification import Item
 from bot.domain.refused_work import NoSuchItem
 from bot.language import pointing
 from bot.language.intents import Choice, Intent
+from bot.language.phrase import phrase
 from bot.store.work import Work
 
 IN_PRIVATE = "整改事项的内容已私信您。"
@@ -207,8 +208,8 @@ def _pairs(text: str) -> set[str]:
     return {pair for pair in pairs if _WORD.fullmatch(pair) and not _SAID_OF_ALL.fullmatch(pair)}
 
 
-_WORD = re.compile("[\u4e00-\u9fff]{2}")
-_SAID_OF_ALL = re.compile(
+_WORD = phrase("[\u4e00-\u9fff]{2}")
+_SAID_OF_ALL = phrase(
     "整改|问题|没有|支部|检查|完成|一个|一条|两个|我们|他们|申请|延期|材料|月份|已经|同志|不是"
 )
 

@@ -5,6 +5,7 @@ import struct
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from fnmatch import fnmatchcase
+from mmap import ACCESS_READ, mmap
 from pathlib import Path
 
 SUFFIXES = (".ttf", ".otf", ".ttc", ".otc")
@@ -89,12 +90,12 @@ def read_font(path: Path) -> ChineseFont:
         BadFont: unreadable, no TrueType or OpenType font, or without simplified Chinese.
     """
     try:
-        data = path.read_bytes()
+        # mapped, for a few small tables are wanted of twenty megabytes
+        with path.open("rb") as file, mmap(file.fileno(), 0, access=ACCESS_READ) as data:
+            families = [_family(tables) for tables in _faces(data) if _speaks_chinese(tables)]
     except OSError:
         raise BadFont(path, "没有这个文件，或没有读取它的权限") from None
-    try:
-        families = [_family(tables) for tables in _faces(data) if _speaks_chinese(tables)]
-    except (struct.error, UnicodeDecodeError):
+    except (struct.error, ValueError):
         raise BadFont(path, "不是字体文件，或已损坏，请换用 .ttf、.otf 或 .ttc 文件") from None
     # a collection for all of East Asia draws the same characters differently in each of its faces
     mainland = [family for family in families if family.endswith((" SC", " CN", " GB"))]
@@ -131,7 +132,7 @@ def _well_known(folders: Iterable[Path]) -> list[Path]:
 # ---------------------------------------------------------------------- inside a font file
 
 
-def _faces(data: bytes, wanted: Collection[bytes] = _READ) -> Iterator[Mapping[bytes, bytes]]:
+def _faces(data: bytes | mmap, wanted: Collection[bytes] = _READ) -> Iterator[Mapping[bytes, bytes]]:
     """The tables of every face, by tag. A collection has several faces, any other file one."""
     starts: tuple[int, ...] = (0,)
     if data[:4] == b"ttcf":

@@ -86,7 +86,7 @@ class WeComDoor:
             return self._not_kept(incoming, trouble)
         if self._brought:
             self._brought.pop(incoming.id, None)
-        if reply and reply.done and reply.text and incoming.tap is not None:
+        if incoming.tap is not None and reply and reply.done and reply.text:
             self._settle_card(incoming.tap.response_code, incoming.address.user, reply.done)
         return self._sealed(incoming, reply) if reply else web.Response()
 

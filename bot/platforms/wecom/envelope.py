@@ -11,6 +11,7 @@ import hmac
 import re
 import secrets
 import struct
+from collections.abc import Iterator
 from dataclasses import dataclass
 
 from bot.platforms.wecom.cipher import BLOCK, RunningCipher
@@ -36,6 +37,7 @@ class Seal:
         self._receive_id = receive_id.encode()
         # the key's last character may have spare bits set; ciphertexts are read strictly
         self._cipher = RunningCipher(base64.b64decode(encoding_aes_key + "="))
+        self._prefixes = _prefixes()
 
     def sign(self, timestamp: str, nonce: str, encrypted: str) -> str:
         return hashlib.sha1("".join(sorted((self._token, timestamp, nonce, encrypted))).encode()).hexdigest()  # noqa: S324 - the protocol's
@@ -76,7 +78,7 @@ class Seal:
         """The base64 ciphertext of a message; `random16` fixes the random prefix (test vectors)."""
         text = message.encode()
         length = struct.pack(">I", len(text))
-        plain = b"".join(((random16 or secrets.token_hex(8)).encode(), length, text, self._receive_id))
+        plain = b"".join(((random16 or next(self._prefixes)).encode(), length, text, self._receive_id))
         padding = _PADDING - len(plain) % _PADDING
         sealed = self._cipher.encrypt(plain + bytes([padding]) * padding)
         return base64.b64encode(sealed).decode()
@@ -89,6 +91,13 @@ class Seal:
             f"<xml>\n<Encrypt><![CDATA[{encrypted}]]></Encrypt>\n<MsgSignature><![CDATA[{signature}]]></MsgSignature>\n"
             f"<TimeStamp>{timestamp}</TimeStamp>\n<Nonce><![CDATA[{nonce}]]></Nonce>\n</xml>"
         )
+
+
+def _prefixes() -> Iterator[str]:
+    """Sixteen random characters for each answer, drawn many at a time: each draw lets another thread in."""
+    while True:
+        drawn = secrets.token_hex(2048)
+        yield from (drawn[at : at + 16] for at in range(0, len(drawn), 16))
 
 
 def encrypted_part(body: bytes) -> str:
