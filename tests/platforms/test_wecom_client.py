@@ -163,7 +163,17 @@ async def test_overlong_card_parts_are_cut_not_refused(clock: StandingClock) -> 
     )
     async with meet(clock) as met:
         await met.messenger.send(TO, Reply("文字", card=long))
-        assert [bubble.kind for bubble in met.api.phones.of("zhangming")] == ["card"]
+        assert [bubble.kind for bubble in met.api.phones.of("zhangming")] == ["text", "card"]
+
+
+async def test_what_has_no_room_on_a_card_stands_in_its_words(clock: StandingClock) -> None:
+    facts = (*(("应到", f"{many}人") for many in range(6)), ("记录", "李娜"))
+    note = "没有提到张明、刘洋、孙涛、高翔、王芳、赵磊、陈立、周建平，按到会计算，没来的请直接说。距活动已超过7天。"
+    async with meet(clock) as met:
+        await met.messenger.send(TO, Reply("文字", card=replace(CARDS["buttons"], facts=facts, note=note)))
+        (bubble,) = met.api.phones.of("zhangming")
+        assert bubble.card is not None
+        assert bubble.card["sub_title_text"] == f"记录：李娜\n{note}"
 
 
 async def test_a_card_is_updated_once_with_its_code_and_a_message_recalled(clock: StandingClock) -> None:

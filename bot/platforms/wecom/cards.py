@@ -9,13 +9,15 @@ from bot.platforms.neutral import neutral
 _NOT_IN_TASK_ID = re.compile(r"[^0-9A-Za-z_\-@]")
 MAX_KEY = 1024
 MAX_FACTS, MAX_BUTTONS, MAX_SELECTS, MAX_OPTIONS, MAX_VOTES = 6, 6, 3, 10, 20
+VALUE, NOTE, SUBTITLE = 30, 44, 112
+"""Characters."""
 
 
 def template_card(card: Card) -> Json:
     """The JSON of `template_card`: buttons, a vote, several selections, or a plain notice."""
     document: Json = {
         "task_id": task_id(card.task_id),
-        "main_title": {"title": _cut(card.title, 36), **_given("desc", _cut(card.note, 44))},
+        "main_title": {"title": _cut(card.title, 36), **_given("desc", _note(card))},
     }
     if card.buttons:
         return {
@@ -48,6 +50,12 @@ def task_id(text: str) -> str:
     return _NOT_IN_TASK_ID.sub("_", text)[:128]
 
 
+def _note(card: Card) -> str:
+    """A long one stands in the subtitle, on the cards that have one."""
+    moved = len(card.note) > NOTE and bool(card.buttons or not card.submit)
+    return "" if moved else _cut(card.note, NOTE)
+
+
 def _buttons(card: Card) -> Json:
     return {
         "button_list": [
@@ -59,13 +67,31 @@ def _buttons(card: Card) -> Json:
 
 def _facts(card: Card) -> Json:
     facts = [
-        {"keyname": _cut(name, 5), "value": _cut(value, 30)} for name, value in card.facts[:MAX_FACTS] if name
+        {"keyname": _cut(name, 5), "value": _cut(value, VALUE)}
+        for name, value in card.facts[:MAX_FACTS]
+        if name
     ]
     return {"horizontal_content_list": facts} if facts else {}
 
 
 def _subtitle(card: Card) -> Json:
-    return _given("sub_title_text", _cut(card.subtitle, 112))
+    return _given("sub_title_text", _cut(_in_words(card), SUBTITLE))
+
+
+def _in_words(card: Card) -> str:
+    """Its subtitle, and whatever has no room in its own place: nobody says yes to what he was not shown."""
+    left = [
+        f"{name}：{value}"
+        for place, (name, value) in enumerate(card.facts)
+        if place >= MAX_FACTS or len(value) > VALUE
+    ]
+    note = card.note if len(card.note) > NOTE else ""
+    return "\n".join(filter(None, [card.subtitle, *left, note]))
+
+
+def shows_all(card: Card) -> bool:
+    """If not, its text goes before it."""
+    return len(_in_words(card)) <= SUBTITLE or not card.buttons
 
 
 def _vote(question: Selection) -> Json:

@@ -11,7 +11,7 @@ import json
 from bot.chat import TEXT_BYTES, Address, Limits, Pace, Receipt, Reply, Undeliverable, split_bytes
 from bot.ground.exchange import Json
 from bot.platforms.neutral import neutral
-from bot.platforms.wecom.cards import template_card
+from bot.platforms.wecom.cards import shows_all, template_card
 from bot.platforms.wecom.client import WeComClient
 from bot.platforms.wecom.codes import CARD_REFUSED, CARD_THERE, cure
 from bot.platforms.wecom.letters import PLATFORM
@@ -41,6 +41,7 @@ class WeComMessenger:
         messages: list[Json] = []
         twin = [self._text(to, part, key) for part in split_bytes(neutral(reply.text), TEXT_BYTES) if part]
         if reply.card is not None and not self._plain:
+            messages += [] if shows_all(reply.card) else twin
             messages.append(self._message(to, "template_card", template_card(reply.card)))
         else:
             messages = twin

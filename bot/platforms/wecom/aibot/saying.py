@@ -6,7 +6,7 @@ import re
 from bot.chat import Address, Reply, split_bytes
 from bot.ground.exchange import Json
 from bot.platforms.neutral import neutral
-from bot.platforms.wecom.cards import task_id, template_card
+from bot.platforms.wecom.cards import shows_all, task_id, template_card
 
 TEXT_BYTES = 20_480
 _ADDRESS = re.compile(r"(https?://[^\s，。；）]+)")
@@ -38,7 +38,7 @@ def rendered(reply: Reply) -> Json:
     document: Json = {"messages": twin, "twin": []}
     if reply.card is not None:
         card = {"msgtype": "template_card", "template_card": template_card(reply.card)}
-        document = {"messages": [card], "twin": twin}
+        document = {"messages": [card] if shows_all(reply.card) else [*twin, card], "twin": twin}
     carried = reply.picture or reply.document
     if carried is not None:
         kind = "image" if reply.picture is not None else "file"
