@@ -1,13 +1,13 @@
 """Who was away from which meeting, of several branches at once."""
 
 from collections.abc import Collection, Iterator, Sequence
-from datetime import date
+from datetime import date, datetime
 from typing import TYPE_CHECKING, TypeVar
 
-from sqlalchemy import select
+from sqlalchemy import select, update
 
 from bot.domain.activity import Attendance, Presence, State
-from bot.store.revising import UNDONE
+from bot.store.revising import UNDONE, keep
 from bot.store.tables import activities, attendance, revisions
 
 if TYPE_CHECKING:
@@ -61,6 +61,36 @@ def _once_absent(work: "Work", made_up: Sequence[int]) -> set[int]:
             if before["presence"] != Presence.MADE_UP.value
         }
     return {id_ for id_, presence in last.items() if presence == Presence.ABSENT.value}
+
+
+def away_again(work: "Work", mark: Attendance) -> bool:
+    """The leave or absence that a mark took the place of stands again, as whoever wrote it then. False: there was none."""
+    statement = (
+        select(revisions.c.before)
+        .where(revisions.c.kind == "attendance", revisions.c.fact_id == mark.id)
+        .where(revisions.c.reason.is_distinct_from(UNDONE))
+        .order_by(revisions.c.revision.desc())
+    )
+    earlier = work.connection.execute(statement).scalars().all()
+    before = next((row for row in earlier if row["presence"] != mark.presence.value), None)
+    if before is None or before["presence"] not in AWAY or before["state"] == State.REVOKED.value:
+        return False
+    values = {
+        name: before[name] for name in ("presence", "reason", "state", "source", "message_id", "recorded_by")
+    }
+    values["recorded_at"] = datetime.fromisoformat(before["recorded_at"])
+    values["made_up_on"] = before["made_up_on"] and date.fromisoformat(before["made_up_on"])
+    revision = keep(work, attendance, "attendance", mark.id, "撤销")
+    work.connection.execute(
+        update(attendance).where(attendance.c.id == mark.id).values(**values, at=None, revision=revision + 1)
+    )
+    work.audit.note(
+        "attendance_restored",
+        f"attendance:{mark.id}",
+        None,
+        (mark.activity_id, mark.account, before["presence"]),
+    )
+    return True
 
 
 def portions(values: Sequence[T]) -> Iterator[Sequence[T]]:

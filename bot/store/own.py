@@ -6,8 +6,9 @@ from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
-from bot.domain.activity import Presence, State
+from bot.domain.activity import Activity, Attendance, Presence, State, StudyEntry
 from bot.store.entry import OwnRecord
+from bot.store.marks import away_again
 from bot.store.tables import activities, attendance
 
 if TYPE_CHECKING:
@@ -50,13 +51,28 @@ class Own:
             for mark in entry.others:
                 self._work.records.unmark(mark)
         elif entry.mark is not None:
-            self._work.records.unmark(entry.mark)
+            self._unmark(entry.activity, entry.mark)
+        elif entry.study is not None:
+            self._not_made_up(entry.study)
         elif entry.activity is not None:
             self._work.records.revoke(entry.activity)
         for record in entry.books:
             self._work.ledger.take_back(record)
         if entry.study or entry.leave or entry.talk:
             self._work.studies.revoke(entry)
+
+    def _unmark(self, session: Activity | None, mark: Attendance) -> None:
+        """To say something and take it back wipes out no absence. Who came to what is not logged yet gave up his leave."""
+        logged = session is not None and session.state is not State.PLANNED
+        if not ((logged or mark.presence is Presence.MADE_UP) and away_again(self._work, mark)):
+            self._work.records.unmark(mark)
+
+    def _not_made_up(self, study: StudyEntry) -> None:
+        """Of a make-up that somebody else wrote down."""
+        missed = study.make_up_for
+        for session, mark in self._work.records.attended(study.account, missed, missed) if missed else ():
+            if mark.presence is Presence.MADE_UP and mark.made_up_on == study.on:
+                self._unmark(session, mark)
 
     def _meeting(self, account: str, since: datetime) -> list[OwnRecord]:
         statement = (

@@ -181,7 +181,12 @@ class Studies:
 
     def _may_take_back(self, table: Table, account: str) -> ColumnElement[bool]:
         own = table.c.recorded_by == account
-        return own | (table.c.member_id == self._work.people.member_id(account)) if table is leaves else own
+        if table is talks:
+            return own
+        his = table.c.member_id == self._work.people.member_id(account)
+        if table is study_entries:  # a make-up that was told of him
+            return own | (his & table.c.make_up_for.is_not(None) & table.c.message_id.is_not(None))
+        return own | his
 
     def _own_entry(self, kind: str, row: RowMapping) -> OwnRecord:
         return OwnRecord(
