@@ -226,3 +226,18 @@ def cost_of_leave(days_to_make_up: int) -> str:
         f"请假本身不扣分，但计入应到、不计入实到，到会率和参学率会降低；{days_to_make_up}天内补学的按到会计算。"
         "无故缺席每人次另行扣分。"
     )
+
+
+def record(meeting: Activity) -> str:
+    """All that is kept of it, but the names of who was away."""
+    facts = (
+        ("地点", meeting.place),
+        ("主题", meeting.topic or "没有登记"),
+        ("主持", meeting.chair),
+        ("主讲", listed(meeting.lecturers)),
+        ("记录", meeting.recorder),
+        ("决议", "；".join(meeting.resolutions)),
+    )
+    counts = f"应到{meeting.due}人，实到{meeting.present}人" if meeting.due is not None else ""
+    told = "，".join(filter(None, [counts, *(f"{name}：{value}" for name, value in facts if value)]))
+    return f"{what_and_when(meeting)}已登记：{told}。"

@@ -19,6 +19,7 @@ from bot.domain.activity import Activity, State
 from bot.domain.minutes import Correction
 from bot.domain.refusal import NotFound
 from bot.language.intents import Intent, Slots
+from bot.language.meeting_changes import with_topic
 from bot.store.work import Work
 
 routes = Router()
@@ -41,6 +42,9 @@ def amend(message: Message, work: Work) -> Reply | Proposal:
     record = _meant(message, work)
     slots, excused = with_known_leave(message, work, record.branch, record.event, record.held_on)
     message = replace(message, slots=slots)
+    if "topic" in slots and not message.confirmed and not slots["topic"].startswith(record.topic):
+        topic = with_topic(message.said, {"topic": record.topic}, slots["topic"])
+        message = replace(message, slots={**slots, "topic": topic})
     what, wanted = wording.what_and_when(record), _corrected(record, message.slots)
     away = away_of(message, record.branch, record.held_on)
     if not message.confirmed:

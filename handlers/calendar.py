@@ -31,7 +31,7 @@ def calendar(message: Message, work: Work) -> Reply:
     agenda = plans.agenda(work, message.house, message.sender.branch, first, last)
     group = message.slots.get("group")
     held = [one for one in agenda if event in (None, one.event) and (not group or one.group in (None, group))]
-    if period_of(message) is None and {"时间", "地点"} & set(message.slots.get("details", ())):
+    if period_of(message) is None and {"时间", "地点", "要带的东西"} & set(message.slots.get("details", ())):
         held = held[:1]  # 几点？哪个会议室？ is of the next one
     lines = [f"{wording.line_of(meeting)}{_to_read(message, work, meeting)}" for meeting in held]
     if event is not None and held and held[-1].held_on < message.today < last:
@@ -85,6 +85,7 @@ def _not_known(message: Message, work: Work, held: Sequence[Activity]) -> list[s
         "地点": all(one.place for one in held),
         "内容": all(one.topic or work.materials.of([one]) for one in held),
         "主讲人": all(one.lecturers for one in held),
+        "要带的东西": False,
         "时长": all(one.minutes for one in held),
     }
     asked = [what for what in message.slots.get("details", ()) if not known[what]]

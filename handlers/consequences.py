@@ -41,7 +41,22 @@ def must_make_up(message: Message, work: Work) -> Reply:
 @routes.on(Intent.QUERY_RULE, title="请假扣不扣分", reads=True, about="cost_of_absence")
 def cost_of_absence(message: Message, work: Work) -> Reply:
     del work
+    if any(word in message.text for word in ("迟到", "晚到", "来晚")):
+        return Reply("迟到按到会计算，不扣分；到了说“签到”就行。")
     return Reply(wording.cost_of_leave(message.house.standard.study.makeup_within_days))
+
+
+@routes.on(Intent.QUERY_RULE, title="忘了登记还能不能补", reads=True, about="logging_late")
+def logging_late(message: Message, work: Work) -> Reply:
+    del work
+    if not message.sender.offices_on(message.today):
+        return Reply(
+            "可以补。自己参加了的，连日期一起说就行，如“我参加了上周五的学习”；整场会由书记、支委或组长登记。"
+        )
+    return Reply(
+        "可以补登记：把哪天、什么会、谁没到一起说就行，如“上月26号党小组会，全到”。"
+        f"过了{message.house.standard.meetings.late_after_days}天的会标为补登。"
+    )
 
 
 @routes.on(Intent.QUERY_RULE, title="检查问题扣不扣分", reads=True, about="cost_of_problem")
@@ -65,7 +80,11 @@ def veto(message: Message, work: Work) -> Reply:
     facts = standings.year_of(work, message.house, by, branch, today.year, today)
     now = standings.as_read_by(by, facts, today)
     head = f"{branch}{'已经' if now.vetoes else '目前没有'}触及一票否决。"
-    rule += "能否豁免由机关党委会议决定。" if now.vetoes else ""
+    rule += (
+        "开过而没有登记的会，补登记以后就算开了；确实没开的，能否豁免由机关党委会议决定。"
+        if now.vetoes
+        else ""
+    )
     in_detail = permissions.may_read_detail(by, branch, today) and not message.address.chat
     return Reply("\n".join([head, *(_at_stake(now) if in_detail else ()), rule]))
 

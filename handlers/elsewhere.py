@@ -26,11 +26,16 @@ def own_dues(message: Message, work: Work) -> Reply:
 
 @routes.on(Intent.HELP, title="党费怎么交", reads=True, about="paying", in_group=IN_PRIVATE)
 def paying(message: Message, work: Work) -> Reply:
-    return _with_the_rule(message, work, f"党费不在我这里交。交多少、怎么交，请问{_keeper(message)}。")
+    sentence = f"党费不在我这里交。交多少、怎么交，请问{_keeper(message)}。"
+    answer = _with_the_rule(message, work, sentence)
+    tells_how_much = any(word in answer.text for word in ("基数", "比例", "%", "百分之", "元"))
+    return answer if tells_how_much or "多少" not in message.text else Reply(sentence)
 
 
 @routes.on(Intent.HELP, title="组织关系和名册", reads=True, about="transfer", in_group=IN_PRIVATE)
 def transfer(message: Message, work: Work) -> Reply:
+    if "手机" in message.text or "电话" in message.text:
+        return Reply("电话号码我这里不存，换了不用告诉我。")
     if permissions.may_take_over(message.sender):
         return Reply(f"名册不在聊天里改。请改好党员名册，到这里导入：{message.house.address}/board/import")
     return _with_the_rule(message, work, f"转组织关系、改名册我办不了，请找{whom.office(message)}。")
@@ -40,6 +45,12 @@ def transfer(message: Message, work: Work) -> Reply:
 def hand_in(message: Message, work: Work) -> Reply:
     del work
     return Reply(f"心得、笔记、思想汇报我这里不收。交给谁，请问{_keeper(message)}。")
+
+
+@routes.on(Intent.HELP, title="要不要传照片", reads=True, about="photos")
+def photos(message: Message, work: Work) -> Reply:
+    del message, work
+    return Reply("登记会议和学习不用传照片。整改的照片、文件可以直接发在这里，验收的同志看得到。")
 
 
 @routes.on(Intent.HELP, title="写稿", reads=True, about="drafting")

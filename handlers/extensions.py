@@ -37,10 +37,10 @@ def extend(message: Message, work: Work) -> Reply | Proposal | Question:
     until = _until(message, case)
     if until is None:
         return Question(_how_long(case))
+    reason = str(message.slots.get("note", ""))
     if not meant.certain:
         facts = (*which_problem.described(message, case), ("延期至", wording.day_of_week(until)))
-        return which_problem.propose(message, case, "申请延期", facts)
-    reason = str(message.slots.get("note", ""))
+        return which_problem.propose(message, case, "申请延期", facts, f"理由：{reason}。" if reason else "")
     extensions.ask(work, message.house, message.sender, case, until, reason, message.at)
     return Reply(_asked_for(message, case, until), done="已申请")
 

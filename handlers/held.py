@@ -38,6 +38,8 @@ def held(message: Message, work: Work) -> Reply:
     when = wording.stretch(first, last) if period else "最近"
     if not found:
         return Reply(f"{branch}{when}没有{EVENT_NAMES[event] if event else '会议和学习'}的登记。")
+    if len(found) == 1 and (event or first == last) and permissions.may_log(message.sender, found[0], today):
+        return Reply(wording.record(found[0]))
     if period is None:
         return Reply("\n".join([f"{branch}最近登记的：", *map(_line, reversed(found[-LATEST:]))]))
     counted = wording.listed(

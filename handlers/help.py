@@ -4,10 +4,11 @@ from collections.abc import Iterable, Sequence
 
 from bot import wording
 from bot.chat import Reply
-from bot.conversation import quoting
+from bot.conversation import quoting, whom
 from bot.conversation.router import Audience, Message, Route, Router
 from bot.conversation.useful import ORGAN_ROLES, useful_now
-from bot.domain.people import OFFICE_NAMES, ROLE_NAMES, STATUS_NAMES, Office, Person, Role
+from bot.domain import permissions
+from bot.domain.people import OFFICE_NAMES, ROLE_NAMES, STATUS_NAMES, Office, Person, Role, Status
 from bot.language.intents import Intent
 from bot.store.work import Work
 
@@ -41,15 +42,49 @@ def show_help(message: Message, work: Work) -> Reply:
 @routes.on(Intent.WHOAMI, title="我是谁", examples=("我是谁",), reads=True)
 def who_am_i(message: Message, work: Work) -> Reply:
     del work
+    if "name" in message.slots:
+        return _somebody(message)
     person = message.sender
     posts = [*_offices(person, message), *(ROLE_NAMES[role] for role in Role if role in person.roles)]
     group = f"{wording.group_name(person.group)}，" if person.group else ""
     held = f"，{wording.listed(posts)}" if posts else ""
+    leaders = [
+        one.name
+        for one in message.roster.members(person.branch, message.today)
+        if one != person
+        and one.group == person.group
+        and Office.GROUP_LEADER in one.offices_on(message.today)
+    ]
+    held += f"；组长是{wording.listed(leaders)}" if leaders and "组长" in message.text else ""
     return Reply(
         f"您是{person.name}同志，{person.branch}，{group}{STATUS_NAMES[person.status]}党员{held}。\n"
         "信息有误请联系支部书记或机关党委办公室更正。",
         aside="您的信息已私信您。",
     )
+
+
+def _somebody(message: Message) -> Reply:
+    """Branch and offices are no secret among one's own and from the committee; the rest is for who keeps his records."""
+    by, today = message.sender, message.today
+    known = [
+        one for one in message.roster.named(message.slots["name"]) if by.roles or one.branch == by.branch
+    ]
+    lines = []
+    for person in known:
+        facts = [
+            person.branch,
+            *([wording.group_name(person.group)] if person.group else []),
+            *_offices(person, message),
+        ]
+        if permissions.may_read_records(by, person, today):
+            facts.append(f"{STATUS_NAMES[person.status]}党员")
+            facts += (
+                [f"{wording.full_day(person.joined_party_on)}入党"]
+                if person.joined_party_on and person.status is not Status.FULL
+                else []
+            )
+        lines.append(f"{wording.comrade(person)}：{'，'.join(facts)}。")
+    return Reply("\n".join(lines) or f"别的支部的同志请问{whom.office(message)}。", aside="已私信您。")
 
 
 @routes.on(Intent.PRIVACY, title="数据说明", examples=("你们存了我什么",), reads=True)

@@ -11,6 +11,7 @@ from bot.conversation import which_problem
 from bot.conversation.router import Message, Question, Router
 from bot.domain import permissions
 from bot.domain.case import Action, Case, Stage
+from bot.domain.inspection import Inspection
 from bot.language import pointing, questions
 from bot.language.branches import ALL
 from bot.language.intents import Intent
@@ -19,7 +20,7 @@ from bot.store.work import Work
 routes = Router()
 
 LONGEST = 15
-SHOWN_STEPS = 8
+SHOWN_STEPS, IN_DETAIL = 8, 2
 
 
 @routes.on(
@@ -78,6 +79,8 @@ def _of_branch(message: Message, work: Work, branch: str, state: str) -> Reply:
         return Reply(f"{branch}没有检查问题。")
     chosen = _in_state(message, cases, state)
     which_problem.show(message, work, chosen)
+    if 0 < len(chosen) <= IN_DETAIL and questions.wants_its_history(message.text):
+        return Reply("\n".join(_history(message, work, case) for case in chosen))
     lines = [_summary(message, branch, cases), *_lines(message, chosen)]
     if not chosen and state != "all":
         lines.append(f"没有{_STATES[state]}的问题。")
@@ -91,6 +94,12 @@ def _of_branch(message: Message, work: Work, branch: str, state: str) -> Reply:
 def _everywhere(message: Message, work: Work, state: str) -> Reply:
     """Branch by branch in roster order; each with its problems, as far as they can be read on a phone."""
     cases = problems.of_all(work, message.sender)
+    latest = (
+        work.inspections.of_year(message.today.year)[-1:]
+        if questions.of_this_inspection(message.text)
+        else []
+    )
+    cases = [case for case in cases if not latest or _is_of(case, latest[0])]
     chosen = _in_state(message, cases, state)
     if not chosen:
         return Reply(f"各支部没有{_STATES[state]}的检查问题。" if cases else "各支部没有检查问题。")
@@ -108,6 +117,10 @@ def _everywhere(message: Message, work: Work, state: str) -> Reply:
     if len(chosen) > len(shown):
         lines.append(f"另有{len(chosen) - len(shown)}项，可以按支部查询，例如“{branch}整改情况”。")
     return Reply("\n".join(lines))
+
+
+def _is_of(case: Case, inspection: Inspection) -> bool:
+    return case.item.found_on >= inspection.first and case.item.manner is inspection.kind
 
 
 def _in_state(message: Message, cases: Sequence[Case], state: str) -> list[Case]:
@@ -206,6 +219,10 @@ def _history(message: Message, work: Work, case: Case) -> str:
         )
     if officer and case.responsible and case.open:
         lines.append(f"责任人：{problems.name_of(message.roster, case.responsible)}。")
+    if "延" in message.text and not case.extensions and case.request is None:
+        lines.append("没有批准过延期。")
+    if officer and case.stage is Stage.SUBMITTED:
+        lines += _verified_by(message, case)
     pieces = work.evidence.of_item(item.id)
     if pieces:
         saving = sum(piece.state == "wanted" for piece in pieces)
@@ -214,6 +231,12 @@ def _history(message: Message, work: Work, case: Case) -> str:
         told = "，".join(part for part in more if part)
         lines.append(f"佐证材料{len(pieces)}件{f'（{told}）' if told else ''}。")
     return "\n".join(lines)
+
+
+def _verified_by(message: Message, case: Case) -> list[str]:
+    names = wording.listed(one.name for one in problems.verifiers(message.roster, case, message.today))
+    unsaid = [] if case.submission is not None and case.submission.note else ["提交时没有写整改情况。"]
+    return [*unsaid, *([f"验收人：{names}。"] if names else [])]
 
 
 def _no_proof(case: Case, waiting: int) -> str:

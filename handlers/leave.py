@@ -8,12 +8,14 @@ from bot.affairs.leave_requests import Request
 from bot.affairs.plans import planned_days
 from bot.chat import Reply
 from bot.conversation.completing import made_before
+from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.leave_again import REPLACES
 from bot.conversation.router import Audience, Message, Proposal, Question, Router
 from bot.conversation.slots import day_of, event_of
 from bot.domain.activity import Event, Leave, Reason
 from bot.domain.people import Person
 from bot.domain.refusal import NoLeaveWaits, NotFound, NotOpenHere
+from bot.language.deciding import gives_a_reason
 from bot.language.intents import Choice, Intent
 from bot.store.work import Work
 
@@ -39,6 +41,9 @@ def ask_for_leave(message: Message, work: Work) -> Reply | Proposal:
         now = f"{wording.day(wanted.end)}止" if ends else wording.days(wanted.start, wanted.end)
         facts = (("原来", wording.leave(before)), ("改到", now))
         return Proposal("更改请假", facts, message.slots, "改后要重新批准。", correctable=False)
+    if SHOWN_FIRST in message.slots and not message.confirmed:
+        title = f"{_who(message).name}请假"
+        return Proposal(title, (("时间", wording.leave_and_why(wanted)),), message.slots, correctable=False)
     if before is not None:
         request = leave.change(work, message.house, message.sender, before, wanted, message.at)
     else:
@@ -63,7 +68,8 @@ def refuse(message: Message, work: Work) -> Reply | Question:
     if isinstance(meant, Question):
         return meant
     done = [leave.refuse(work, message.sender, one, message.at) for one in meant]
-    return Reply(_done(done, "未予批准"), done="未批准", aside=_decided())
+    why = "理由没有转告，要说的请直接告诉本人。" if gives_a_reason(message.text) else ""
+    return Reply(_done(done, "未予批准") + why, done="未批准", aside=_decided())
 
 
 @routes.on(Intent.NOTIFY, title="催批请假", about="leave")
@@ -130,6 +136,9 @@ def _meant(message: Message, work: Work) -> list[Leave] | Question:
         and _is_of_day(request.leave, day_of(message))
         and leave.concerns(request.leave, event_of(message), None)
     ]
+    fitting = [
+        one for one in fitting if one.leave.start == day_of(message)
+    ] or fitting  # as the buttons name them
     if not fitting:
         raise NoLeaveWaits
     # two sessions of one day are one absence

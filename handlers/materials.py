@@ -43,7 +43,12 @@ def _wanted(message: Message, work: Work) -> Lesson | None:
     fitting = [
         one for one in known if on in (None, one.session.held_on) and event in (None, one.session.event)
     ]
-    nothing_that_day = following if on is not None and on >= message.today else None
+    past = (
+        work.records.on_day(message.sender.branch, on, event) if on is not None and on < message.today else []
+    )
+    nothing_that_day = (
+        following if on is not None and on >= message.today else next((Lesson(one, []) for one in past), None)
+    )
     return next((one for one in fitting if one.materials), next(iter(fitting), nothing_that_day))
 
 

@@ -218,6 +218,8 @@ def _duties(message: Message, work: Work, branch: Branch) -> list[str]:
         lines = [_logged(meeting) for meeting in logged[-LATEST:]]
         if owed:
             lines.append(_to_be_held(owed, today))
+        elif len(logged) > 1:
+            lines.append(f"{wording.stretch(first, last)}已登记{len(logged)}次，到现在该开的都开了。")
         elif not logged:
             lines.append(f"{wording.stretch(first, last)}没有{EVENT_NAMES[event]}的登记。")
     return [*lines, *(f"已安排：{wording.what_and_when(meeting)}。" for meeting in planned[:NEXT])]
@@ -266,8 +268,8 @@ def _who_is_on_leave(branch: str, when: str, named: Sequence[OnLeave], others: i
         f"{one.person.name}：{wording.leave(one.leave)}，{wording.LEAVE_STATES[one.leave.state]}"
         for one in named[:NAMES]
     ]
-    rest = f"，其中{others}人不在名单里" if others else ""
-    return Reply("\n".join([f"{counts}{rest}：", *lines]), aside=f"{counts}。名单已私信您。")
+    rest = [f"另有{others}人，名字只有批假的同志能看。"] if others else []
+    return Reply("\n".join([f"{counts}：", *lines, *rest]), aside=f"{counts}。名单已私信您。")
 
 
 def _turnout(missing: Missing) -> Reply:

@@ -8,6 +8,7 @@ from bot.affairs import problems
 from bot.affairs.registers import dues_complete, dues_keeper
 from bot.chat import Reply
 from bot.conversation import which_problem
+from bot.conversation.behind import these
 from bot.conversation.router import Audience, Message, Router
 from bot.conversation.slots import period_of
 from bot.domain import permissions
@@ -131,7 +132,11 @@ def dues_missing(message: Message, work: Work) -> Reply:
     when = wording.listed(f"{month.month}月" for month in months)
     if len(branches) > 1:
         head = f"{when}党费还没有登记收齐的支部{len(behind)}个"
-        return Reply(f"{head}：{wording.listed(behind)}。" if behind else f"{when}党费，各支部都已登记收齐。")
+        return Reply(
+            f"{head}：{these(behind, message.roster.branches)}。"
+            if behind
+            else f"{when}党费，各支部都已登记收齐。"
+        )
     (branch,) = branches
     if not behind:
         return Reply(f"{branch}{when}党费已登记收齐。")
@@ -182,7 +187,7 @@ _EVERYBODY = "各支部"
 
 
 def _by_branch(message: Message, cases: Sequence[Case]) -> list[str]:
-    """第三党支部：3号（12月20日到期）、5号（已逾期2天）"""
+    """第三党支部：3号“记录没签字”（12月20日到期）"""
     order = [branch.name for branch in message.roster.branches]
     return [
         f"{name}：{wording.listed(_until(message, case) for case in own)}"
@@ -195,7 +200,7 @@ def _until(message: Message, case: Case) -> str:
     due = problems.due(message.house, case)
     late = (message.today - due).days
     when = f"已逾期{late}天" if late > 0 else f"{wording.day(due)}到期"
-    return f"{wording.item_number(case.item.number)}（{when}）"
+    return f"{problems.label(case.item)}（{when}）"
 
 
 def _progress(message: Message, inspection: Inspection) -> str:
@@ -215,9 +220,10 @@ def _progress(message: Message, inspection: Inspection) -> str:
     waiting = [duty.branch for duty in duties if duty.progress is Progress.ASSIGNED]
     if not waiting:
         return f"{inspection.title}：{len(duties)}个支部都已开始检查。"
-    return (
-        f"{inspection.title}：{len(duties)}个支部中还有{len(waiting)}个没有检查：{wording.listed(waiting)}。"
+    named = these(
+        waiting, [one for duty in duties if (one := message.roster.branch(duty.branch)) is not None]
     )
+    return f"{inspection.title}：{len(duties)}个支部中还有{len(waiting)}个没有检查：{named}。"
 
 
 def _whom_to_ask(message: Message, branch: str) -> str:

@@ -1,6 +1,7 @@
 """催一下没签到的: who will be told is shown first, then each gets one line."""
 
 from collections.abc import Sequence
+from zlib import crc32
 
 from bot import wording
 from bot.affairs import announcements, nudges, problems
@@ -8,13 +9,14 @@ from bot.affairs.nudges import Nudge
 from bot.chat import Reply
 from bot.conversation import which_problem
 from bot.conversation.router import Audience, Message, Proposal, Router
-from bot.conversation.slots import day_of, event_of
+from bot.conversation.slots import day_of, event_of, period_of
 from bot.conversation.spoken_of import shown_last
 from bot.domain import permissions
 from bot.domain.activity import Event
 from bot.domain.refusal import Refusal
 from bot.language.branches import ALL
 from bot.language.intents import Intent
+from bot.language.nudging import WORDS
 from bot.language.phrase import phrase
 from bot.language.questions import about_overdue
 from bot.store.work import Work
@@ -36,13 +38,21 @@ _NAMES = {
     "check_in": "没签到的",
     "make_up": "没补学的",
     "item": "整改没交的",
+    "dues": "没登记党费的支部",
 }
 _OUR_GROUP = phrase("(?:我们?|咱们?|本)党?小?组(?![织长会])|(?<![一二三四五各])组里")
+_TO_MEET = phrase("开会")
 _OF_PEOPLE = ("check_in", "make_up", "item")
 
 
 @routes.on(Intent.NOTIFY, title="催办", examples=("催一下没签到的",), audience=Audience.BRANCH)
 def notify(message: Message, work: Work) -> Reply | Proposal:
+    if WORDS in message.slots:
+        return _in_own_words(message, work)
+    if message.slots.get("what") == "dues" and not permissions.may_rank(message.sender):
+        return Reply("谁没交党费我这里不记，没法提醒，请直接和本人说。")
+    if _is_of_nothing_owed(message):
+        return Reply("要给各支部书记发通知，请这样说：“通知各支部：……”，冒号后面的话原样发出。")
     what, found = _meant(message, work)
     if what == "event":
         return _of_a_meeting(message, work)
@@ -69,6 +79,29 @@ def notify(message: Message, work: Work) -> Reply | Proposal:
     return Proposal(f"提醒{_NAMES[what]}", facts, slots, correctable=False)
 
 
+def _is_of_nothing_owed(message: Message) -> bool:
+    """通知各支部书记到三楼来"""
+    to_all = message.slots.get("branch") == ALL and permissions.may_rank(message.sender)
+    unnamed = message.slots.get("what") == "event" and "event" not in message.slots
+    return to_all and unnamed and "通知" in message.said and "催" not in message.said
+
+
+def _in_own_words(message: Message, work: Work) -> Reply | Proposal:
+    """发个通知给各支部书记：…: shown word for word, and the same words once a day."""
+    words = message.slots[WORDS]
+    matter = f"notice:{crc32(words.encode())}"
+    found = nudges.to_secretaries(work, message.sender, words, message.today)
+    found = nudges.not_yet_sent(work, message.house, found, matter, message.at)
+    if not found:
+        return Reply("这条通知今天已经发过，没有重复发。")
+    if message.confirmed:
+        many = nudges.send(work, message.house, found, matter, message.at)
+        return Reply(_announced(message, "各支部书记", many), done="已通知")
+    return Proposal(
+        "通知各支部书记", (("通知", f"{len(found)}人"),), message.slots, f"内容：{words}", correctable=False
+    )
+
+
 def _meant(message: Message, work: Work) -> tuple[str, list[Nudge]]:
     """What is owed, and by whom: as it is said, else what was shown last, else whatever the named person owes."""
     what = str(message.slots.get("what", ""))
@@ -85,7 +118,8 @@ def _meant(message: Message, work: Work) -> tuple[str, list[Nudge]]:
         return ("item", late) if late else ("branches", _found(message, work, "branches"))
     if permissions.may_rank(message.sender) and not message.sender.offices and "event" in message.slots:
         return "branches", _found(message, work, "branches")
-    if "event" in message.slots or ("date" in message.slots and not names):
+    of_a_meeting = "names" not in message.slots and _TO_MEET.search(message.said)
+    if "event" in message.slots or ("date" in message.slots and not names) or of_a_meeting:
         return what, []
     shown = shown_last(message, work)
     spoken_of = next((code for code, words in _SHOWN if words.search(shown)), None)
@@ -143,7 +177,8 @@ def _to_hold(message: Message, work: Work, event: Event | None) -> Reply | Propo
     found = nudges.not_yet_sent(work, message.house, found, "meeting", message.at)
     if not found:
         return Reply(_told(message, 0))
-    names = wording.listed(one.person.name for one in found)
+    names, until = wording.listed(one.person.name for one in found), day_of(message, "until")
+    found = [nudges.sooner(one, by, until) if until else one for one in found]
     if message.confirmed:
         return Reply(
             _told(message, nudges.send(work, message.house, found, "meeting", message.at)), done="已提醒"
@@ -151,7 +186,10 @@ def _to_hold(message: Message, work: Work, event: Event | None) -> Reply | Propo
     return Proposal(
         f"提醒{names}",
         tuple(
-            (one.person.name if found[1:] else "内容", one.text.partition("】")[2].rstrip("。"))
+            (
+                one.person.name if found[1:] else "内容",
+                one.text.partition("】")[2].replace("\n", "").rstrip("。"),
+            )
             for one in found
         ),
         message.slots,
@@ -161,9 +199,14 @@ def _to_hold(message: Message, work: Work, event: Event | None) -> Reply | Propo
 
 def _found(message: Message, work: Work, what: str) -> list[Nudge]:
     house, by, today = message.house, message.sender, message.today
+    branches = {*message.slots.get("branches", ()), message.slots.get("branch", ALL)} - {ALL}
     if what == "branches":
-        named = {*message.slots.get("branches", ()), message.slots.get("branch", ALL)} - {ALL}
-        return nudges.behind(work, house, by, named, today, event_of(message))
+        return nudges.behind(
+            work, house, by, branches, today, event_of(message), period_of(message, "within")
+        )
+    if what == "dues":
+        month = min((period_of(message, "within") or (today,))[-1], today).replace(day=1)
+        return nudges.without_dues(work, by, branches, month, today)
     if what == "inspectors":
         return nudges.still_to_visit(work, by, today)
     if what == "verifiers":

@@ -7,7 +7,7 @@ from bot import wording
 from bot.affairs import leave, records, study
 from bot.chat import Reply
 from bot.conversation import waiting
-from bot.conversation.own_record import last_own
+from bot.conversation.own_record import last_meeting, last_own
 from bot.conversation.router import Message, Router
 from bot.conversation.slots import period_of
 from bot.domain import permissions
@@ -104,6 +104,8 @@ def recorded(message: Message, work: Work) -> Reply:
         lines.append(
             f"您最近登记上的是{own.name}（{wording.day(own.at.date())}{wording.clock_time(own.at)}）。"
         )
+    if own is not None and (meeting := last_meeting(message, work)) is not None:
+        lines.append(wording.record(meeting))
     return Reply("\n".join(lines) or "最近一天没有您的新登记。更早的可以说“我的记录”。", aside=_in_private())
 
 

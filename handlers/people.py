@@ -32,6 +32,21 @@ def members(message: Message, work: Work) -> Reply:
     return Reply("\n".join([f"{whose}{_counted(people)}。", *_by_group(known), *rest]))
 
 
+@routes.on(Intent.WHOAMI, title="预备党员有谁", reads=True, about="probationary", in_group=IN_PRIVATE)
+def probationary(message: Message, work: Work) -> Reply:
+    del work
+    if permissions.may_rank(message.sender) and not message.sender.offices:
+        many = sum(
+            one.status is not Status.FULL and one.branch_on(message.today) is not None
+            for one in message.roster.people
+        )
+        return Reply(f"各支部共有预备党员{many}人。名单在花名册的“党员身份”一栏，请说“导出花名册”。")
+    people = [one for one in _members(message) if one.status is not Status.FULL]
+    names = wording.listed(one.name for one in _known(message, people))
+    rest = f"完整的名单可以问{whom.to_ask(message)}。" if len(_known(message, people)) < len(people) else ""
+    return Reply(f"{branch_of(message).name}有预备党员{len(people)}人{f'：{names}' if names else ''}。{rest}")
+
+
 @routes.on(Intent.WHOAMI, title="支委和组长是谁", reads=True, about="officers", in_group=IN_PRIVATE)
 def officers(message: Message, work: Work) -> Reply:
     del work

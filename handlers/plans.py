@@ -77,7 +77,10 @@ def move(message: Message, work: Work) -> Reply | Proposal:
     except NotFound:
         return _plan_anew(message, work, meeting, to)
     elsewhere = (_when(moved), moved.place) != (_when(planned), planned.place)
-    if elsewhere and planned.id and announcements.told(work, planned):  # or they come in vain
+    known = announcements.told(work, planned) or announcements.is_announced(
+        message.house, planned.held_on, message.at
+    )
+    if elsewhere and planned.id and known:  # or they come in vain
         message = replace(message, slots={**message.slots, "notify": True})
     if _when(moved) == _when(planned):
         return Proposal(

@@ -3,16 +3,19 @@
 from datetime import date
 
 from bot import wording
-from bot.affairs import attendance, study
+from bot.affairs import attendance, leave, study
 from bot.chat import Reply
 from bot.conversation.completing import made_before
-from bot.conversation.router import Message, Question, Router
+from bot.conversation.router import Message, Proposal, Question, Router
 from bot.conversation.slots import day_of, event_of
 from bot.domain.activity import Activity, Event, Presence
+from bot.domain.refusal import NotAllowed, NotFound
 from bot.language.intents import Intent
 from bot.store.work import Work
 
 routes = Router()
+
+IN_PRIVATE = "已私信您。"
 
 
 @routes.on(Intent.LOG_STUDY, title="登记学习", examples=("周五学习日已参加", "上周五下午学了两小时民法典"))
@@ -31,7 +34,9 @@ def log_study(message: Message, work: Work) -> Reply:
 
 
 @routes.on(Intent.MAKE_UP, title="登记补学", examples=("上周五的学习我补完了",))
-def make_up(message: Message, work: Work) -> Reply | Question:
+def make_up(message: Message, work: Work) -> Reply | Proposal | Question:
+    if "name" in message.slots:
+        return _of_somebody_else(message, work)
     _make_room(message, work)
     minutes, topic = message.slots.get("minutes"), message.slots.get("topic", "")
     made_up = study.make_up(
@@ -50,6 +55,37 @@ def make_up(message: Message, work: Work) -> Reply | Question:
         return Reply(_was_there(made_up.session, made_up.there))
     late = "" if made_up.in_time else _too_late(message.house.standard.study.makeup_within_days)
     return Reply(_made_up(message, made_up.session, _about(minutes, topic)) + late)
+
+
+def _of_somebody_else(message: Message, work: Work) -> Reply | Proposal:
+    """高翔上周五的学习已经补了: shown first, for it is about another."""
+    member = message.roster.member_named(message.sender.branch, message.slots["name"], message.today)
+    if member is None:
+        raise NotFound(leave.member_of_branch(message.slots["name"]))
+    who, on, event = wording.comrade(member), day_of(message), event_of(message)
+    try:
+        with work.savepoint(keep=message.confirmed):
+            made_up = study.make_up_for(
+                work, message.house, message.sender, member, message.at, on=on, event=event
+            )
+    except NotAllowed as refused:
+        return Reply(f"没有登记。{who}的补学请本人说一声，或者由{refused.who}登记。")
+    if made_up is None:
+        return Reply(f"{who}近期没有请假或缺席的登记。补的是哪一天的，请连日期一起说。", aside=IN_PRIVATE)
+    session = wording.what_and_when(made_up.session)
+    if made_up.there is not None:
+        return Reply(
+            f"{who}{session}的登记是{wording.PRESENCE_NAMES[made_up.there]}，不用再登记。", aside=IN_PRIVATE
+        )
+    late = "" if made_up.in_time else _too_late(message.house.standard.study.makeup_within_days)
+    if message.confirmed:
+        return Reply(f"已登记{who}补学：{session}，已告诉本人。{late}", done="已登记", aside=IN_PRIVATE)
+    slots = {
+        "name": member.name,
+        "date": made_up.session.held_on.isoformat(),
+        "event": made_up.session.event.value,
+    }
+    return Proposal(f"{member.name}补学", (("补的是", session),), slots, late, correctable=False)
 
 
 def _last_missed(message: Message, work: Work) -> date | None:

@@ -1,14 +1,17 @@
 """这周还有啥事没弄, 有什么要我批的吗: one list of what this person has to do, the most urgent first."""
 
 from collections.abc import Iterator, Sequence
-from datetime import date
+from datetime import date, timedelta
 from itertools import groupby
 
 from bot import wording
-from bot.affairs import problems, study, todo, verification
+from bot.affairs import lacking, plans, problems, study, todo, verification
+from bot.affairs.today import is_for
 from bot.affairs.todo import Todo
 from bot.chat import Reply
 from bot.conversation.router import Message, Router
+from bot.conversation.slots import period_of
+from bot.domain import permissions
 from bot.domain.activity import Event
 from bot.domain.case import Case, Stage
 from bot.domain.duties import Duty
@@ -18,6 +21,7 @@ from bot.store.work import Work
 routes = Router()
 
 LONGEST = 10
+YEARS_END = timedelta(days=31)
 
 Task = tuple[date, str]
 """By when, and what."""
@@ -27,15 +31,32 @@ Task = tuple[date, str]
 def what_to_do(message: Message, work: Work) -> Reply:
     found = todo.of(work, message.house, message.sender, message.today)
     decisions = list(_to_decide(message, found))
-    tasks = sorted([*decisions, *_to_see_to(message, found)], key=lambda task: task[0])
+    tasks = sorted(
+        [*decisions, *_to_see_to(message, found), *_of_the_branch(message, work, found)],
+        key=lambda task: task[0],
+    )
     if not tasks:
-        return Reply("眼下没有要您办的事。", aside="已私信您。")
+        return Reply(f"眼下没有要您办的事。{_to_attend(message, work)}", aside="已私信您。")
     lines = [text for _, text in tasks[:LONGEST]]
     if len(tasks) > LONGEST:
         lines.append(f"另有{len(tasks) - LONGEST}件，办完这些可以再问。")
     return Reply(
         "\n".join([_head(message, len(tasks), len(decisions)), *lines]), aside="您要办的事已私信您。"
     )
+
+
+def _to_attend(message: Message, work: Work) -> str:
+    """Who asks what there is to do this week wants to know where to be, too."""
+    first, last = period_of(message) or (message.today, date.min)
+    coming = (
+        plans.agenda(work, message.house, message.sender.branch, max(first, message.today), last)
+        if last >= message.today
+        else []
+    )
+    mine = [
+        wording.what_and_when(one) for one in coming if one.due is None and is_for(work, one, message.sender)
+    ]
+    return f"要参加的：{wording.listed(mine[:LONGEST])}。" if mine else ""
 
 
 def _to_decide(message: Message, found: Todo) -> Iterator[Task]:
@@ -80,6 +101,26 @@ def _to_see_to(message: Message, found: Todo) -> Iterator[Task]:
     for session in found.make_ups:
         by = study.make_up_by(message.house, session.held_on)
         yield by, f"补学：{wording.what_and_when(session)}，{wording.day(by)}前"
+
+
+def _of_the_branch(message: Message, work: Work, found: Todo) -> Iterator[Task]:
+    """Who answers for the branch is not done while its talks lack, as the year ends; nor are its problems news to its committee."""
+    by, today, house = message.sender, message.today, message.house
+    if not by.offices_on(today) & permissions.RECORDING:
+        return
+    for case in problems.of_branch(work, by, by.branch):
+        if case.being_worked_on and case not in found.to_rectify:
+            due = problems.due(house, case)
+            yield due, f"支部的整改还没有提交：{problems.label(case.item)}，{_time_left(today, due)}"
+    end = date(today.year, 12, 31)
+    if end - today <= YEARS_END and permissions.may_read_talks(by, by.branch, today):
+        for one in lacking.of_branch(work, house, by, "talk", by.branch, today.year, today):
+            if one.count:
+                names = wording.listed(person.name for person in one.named[:LONGEST])
+                yield (
+                    end,
+                    f"谈心谈话：还差{one.count}人（{names}{'等' * (one.count > LONGEST)}），{wording.day(end)}前",
+                )
 
 
 def _meetings(owed: Sequence[Duty], today: date) -> Iterator[Task]:

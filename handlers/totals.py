@@ -17,7 +17,7 @@ from bot.store.work import Work
 
 routes = Router()
 
-LOWEST = 3
+LOWEST, MOST = 3, 40
 
 
 @routes.on(
@@ -48,13 +48,17 @@ def totals(message: Message, work: Work) -> Reply:
         wording.listed(
             f"{name}{kinds[kind]}次" for kind, name in EVENT_NAMES.items() if kinds[kind] or kind is event
         ),
-        _turnout([one for one in held if event in (None, one.event)], EVENT_NAMES[event] if event else ""),
+        _turnout(
+            [one for one in held if event in (None, one.event)],
+            EVENT_NAMES[event] if event else "",
+            each="each" in message.slots,
+        ),
         _service(served),
     )
     return Reply("\n".join(filter(None, lines)))
 
 
-def _turnout(held: Sequence[Activity], of_what: str) -> str:
+def _turnout(held: Sequence[Activity], of_what: str, *, each: bool) -> str:
     due, came = Counter[str](), Counter[str]()
     for one in held:
         if one.due and one.present is not None:
@@ -62,10 +66,13 @@ def _turnout(held: Sequence[Activity], of_what: str) -> str:
             came[one.branch] += one.present
     if not due:
         return ""
-    lowest = sorted(due, key=lambda name: came[name] / due[name])[:LOWEST]
-    each = wording.listed(f"{name}{came[name] / due[name]:.1%}" for name in lowest)
+    rates = [
+        f"{name}{came[name] / due[name]:.1%}" for name in sorted(due, key=lambda name: came[name] / due[name])
+    ]
     share = f"{of_what}实到占应到{came.total() / due.total():.1%}"
-    return f"{share}，最低的是{each}" if len(due) > 1 else share
+    if each and 1 < len(rates) <= MOST:
+        return "\n".join([f"{share}，从高到低：", *reversed(rates)])
+    return f"{share}，最低的是{wording.listed(rates[:LOWEST])}" if len(due) > 1 else share
 
 
 def _service(served: Sequence[Service]) -> str:

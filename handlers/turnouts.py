@@ -28,15 +28,19 @@ def of_everybody(message: Message, work: Work) -> Reply:
     today, branch = message.today, str(message.slots.get("branch", message.sender.branch))
     first, last = period_of(message) or (date(today.year, 1, 1), today)
     found = turnouts.of_branch(work, message.house, message.sender, branch, first, last, today)
-    span = f"{branch}{wording.days(first, min(last, today))}"
+    group = message.slots.get("group")
+    found = [one for one in found if group in (None, one.person.group)]
+    span = f"{branch}{wording.group_name(group) if group else ''}{wording.days(first, min(last, today))}"
     if not any(one.due for one in found):
         return Reply(f"{span}还没有登记过会议和学习。")
     missed = [one for one in found if one.came < one.due]
     lines = [f"{one.person.name}：{_counted(one)}" for one in missed[:NAMES]]
+    due, came = sum(one.due for one in found), sum(one.came for one in found)
+    share = f"（合计{came / due:.1%}，含补学）" if "率" in message.text else ""
     rest = len(found) - len(missed)
     everybody = f"{'其余' if missed else ''}{rest}人每次都到了。" if rest else ""
     return Reply(
-        "\n".join(filter(None, [f"{span}的到会情况：", *lines, everybody])), aside="到会情况已私信您。"
+        "\n".join(filter(None, [f"{span}的到会情况{share}：", *lines, everybody])), aside="到会情况已私信您。"
     )
 
 

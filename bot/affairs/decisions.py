@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import date
 from enum import StrEnum
 
-from bot.affairs import extensions, objections, problems
+from bot.affairs import extensions, problems
 from bot.domain import permissions
 from bot.domain.case import Case, Stage
 from bot.domain.people import Person, Roster
@@ -40,7 +40,7 @@ def _matters(roster: Roster, case: Case, person: Person, today: date) -> Iterato
     asked = roster.person(case.request.by) if case.request is not None else None
     if asked is not None and person in extensions.deciders(roster, asked):
         yield Matter.EXTENSION
-    if case.objection is not None and person in objections.deciders(roster):
+    if case.objection is not None and permissions.allows(permissions.require_proposing, person):
         yield Matter.OBJECTION
     if case.stage is Stage.SUBMITTED and person in problems.verifiers(roster, case, today):
         yield Matter.VERIFICATION

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import date, datetime, time, timedelta
 
 from bot import wording
-from bot.affairs import duties, problems, study
+from bot.affairs import duties, problems, registers, study
 from bot.affairs.attendance import latest_session
 from bot.affairs.house import House
 from bot.affairs.notices import opening
@@ -102,16 +102,23 @@ def owing_meetings(
 
 
 def behind(
-    work: Work, house: House, by: Person, branches: Collection[str], today: date, event: Event | None = None
+    work: Work,
+    house: House,
+    by: Person,
+    branches: Collection[str],
+    today: date,
+    event: Event | None = None,
+    within: tuple[date, date] | None = None,
 ) -> list[Nudge]:
-    """The secretaries of branches that have meetings of this quarter to hold or to log; of all branches where none is named.
+    """The secretaries of branches that have meetings to hold or to log, of this quarter unless a time is given; of all where none is named.
 
     Raises:
         NotAllowed: for those alone who oversee all branches.
     """
     permissions.require_overseeing(by)
     quarter = next(one for one in periods(today.year, "quarter") if today <= one.last)
-    owed = duties.branches_behind(work, house, by, quarter.first, quarter.last, today, event)
+    first, last = within or (quarter.first, quarter.last)
+    owed = duties.branches_behind(work, house, by, first, last, today, event)
     roster = work.people.roster()
     reached = today + timedelta(days=event is Event.FRIDAY_STUDY)  # today's study only where that is named
     found = []
@@ -121,6 +128,37 @@ def behind(
         if so_far and secretary is not None and (not branches or branch in branches):
             found.append(Nudge(secretary, _to_catch_up(branch, duties.listed(so_far), quarter.last)))
     return found
+
+
+def without_dues(work: Work, by: Person, branches: Collection[str], month: date, today: date) -> list[Nudge]:
+    """Who collects them in the branches where a month's are not logged as complete; in all where none is named.
+
+    Raises:
+        NotAllowed: for those alone who oversee all branches.
+    """
+    permissions.require_overseeing(by)
+    roster = work.people.roster()
+    text = f"【机关党委提醒】{month.month}月党费还没有登记收齐。收齐后请说“{month.month}月党费收齐了”。"
+    names = [one.name for one in roster.branches if not branches or one.name in branches]
+    keepers = (
+        registers.dues_keeper(roster, name, today)
+        for name in names
+        if not registers.dues_complete(work, name, month)
+    )
+    return [Nudge(one, text) for one in keepers if one is not None and one != by]
+
+
+def to_secretaries(work: Work, by: Person, words: str, today: date) -> list[Nudge]:
+    """A notice of the organ committee in its own words, to every branch.
+
+    Raises:
+        NotAllowed
+    """
+    permissions.require_overseeing(by)
+    roster = work.people.roster()
+    secretaries = (roster.secretary(one.name, today) for one in roster.branches)
+    text = f"【机关党委通知】{words}\n（{wording.comrade(by)}发）"
+    return [Nudge(one, text) for one in secretaries if one is not None and one != by]
 
 
 def still_to_visit(work: Work, by: Person, today: date) -> list[Nudge]:

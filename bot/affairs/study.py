@@ -7,10 +7,12 @@ from bot import wording
 from bot.affairs.house import House
 from bot.affairs.meetings import existing, session_of
 from bot.affairs.took_part import attended
+from bot.chat import Reply
+from bot.domain import permissions
 from bot.domain.activity import AWAY, THERE, Activity, Event, Presence, State, StudyEntry
 from bot.domain.calendar import WorkCalendar
 from bot.domain.people import Person
-from bot.domain.refusal import NotFound, TooEarly
+from bot.domain.refusal import NotAllowed, NotFound, TooEarly
 from bot.store.work import Work
 
 RECENT = timedelta(days=31)
@@ -124,6 +126,32 @@ def make_up(
     work.records.mark(session, by, Presence.MADE_UP, reason=reason, made_up_on=today)
     work.studies.log(StudyEntry(by.account, today, minutes, topic, make_up_for=session.held_on))
     return MadeUp(session, in_time=today <= make_up_by(house, session.held_on))
+
+
+def make_up_for(
+    work: Work,
+    house: House,
+    by: Person,
+    member: Person,
+    at: datetime,
+    *,
+    on: date | None,
+    event: Event | None,
+) -> MadeUp | None:
+    """The same, told by whoever keeps that member's records; the member hears of it, and can take it back.
+
+    Raises:
+        NotAllowed, NotFound, TooEarly
+    """
+    today = at.date()
+    if not permissions.may_see_to(by, member, Activity(by.branch, event or Event.FRIDAY_STUDY, today), today):
+        raise NotAllowed("支部书记、支委或本组党小组长")
+    made_up = make_up(work, house, member, at, on=on, event=event)
+    if made_up is not None and made_up.there is None:
+        told = f"{wording.comrade(by)}为您登记了补学：{wording.what_and_when(made_up.session)}。不对的话，回复“撤销”。"
+        key = f"make_up:{made_up.session.id}:{member.account}:{at:%Y-%m-%dT%H:%M:%S}"
+        work.promises.add(key, work.people.reach(member), Reply(told))
+    return made_up
 
 
 def owed(work: Work, house: House, person: Person, today: date) -> list[Activity]:

@@ -6,6 +6,7 @@ from bot.conversation.last_question import same_document
 from bot.conversation.our_problems import handed_in, of_our_problem
 from bot.conversation.router import Message
 from bot.conversation.same_branch import at_the_same_branch
+from bot.language.branches import ALL, OWN
 from bot.language.intents import Intent, Reading, Understanding
 from bot.language.marks import BRANCH
 from bot.language.phrase import phrase
@@ -25,10 +26,19 @@ def of_problems(
     message: Message, understanding: Understanding, said: Said, work: Work
 ) -> Understanding | None:
     """The first that fits; None where it is about none."""
+    named = [one for one in said.values(BRANCH) if one not in (ALL, OWN)]
+    if (
+        named and "验收" in said.words and "谁" in said.words and message.sender.roles
+    ):  # of theirs, not as a rule
+        return Understanding(
+            tuple(Reading(Intent.QUERY_ITEMS, {"branch": one, "state": "submitted"}) for one in named)
+        )
     asked = asked_about(said) or _how_it_stands(message, said, work) or _in_detail(message, said, work)
     asked = asked or _upheld(understanding)
     if asked is not None:
         return Understanding((asked,))
+    if [one.intent for one in understanding.readings] == [Intent.ACKNOWLEDGE_ITEM, Intent.PLAN_ITEM]:
+        return None  # 签收，2号交周建平 leaves nothing open
     decides = may_decide(said) or any(one.intent in DECIDES for one in understanding.readings)
     return (
         (of_a_decision(message, understanding, said, work) if decides else None)

@@ -23,6 +23,10 @@ _A_NAME = phrase("的[^，。 个张成]{2,4}[表单册]")
 """检查的分工表: one that does not exist, and not what was shown."""
 
 
+def _is_of_meetings(asked: Reading) -> bool:
+    return "duty" not in asked.slots and asked.slots.get("what") in (None, "behind", "totals", "owed", "held")
+
+
 def as_file(message: Message, understanding: Understanding, work: Work) -> Understanding:
     """The same, with the document that the words or the last question speak of, where none was named."""
     reading, asked = understanding.readings[0], understanding.asked
@@ -33,6 +37,8 @@ def as_file(message: Message, understanding: Understanding, work: Work) -> Under
     document = named or (
         _OF.get(last.intent) if last is not None and not _A_NAME.search(message.text) else None
     )
+    if document == "duties" and not named and last is not None and not _is_of_meetings(last):
+        return understanding  # the table of meetings would be another answer
     if document is None:
         return understanding
     return Understanding((Reading(Intent.EXPORT, {**reading.slots, "document": document}),))

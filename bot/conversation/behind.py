@@ -10,12 +10,12 @@ from bot.chat import Reply
 from bot.conversation.router import Message
 from bot.conversation.slots import event_of, time_due
 from bot.domain import permissions
-from bot.domain.activity import EVENT_NAMES, Event
+from bot.domain.activity import EVENT_NAMES, THERE, Event, State
 from bot.domain.duties import Duty
 from bot.domain.people import Branch
 from bot.store.work import Work
 
-MANY = 5
+MANY, MOST_NAMED = 5, 30
 
 
 def of_all(message: Message, work: Work) -> Reply:
@@ -30,7 +30,8 @@ def of_all(message: Message, work: Work) -> Reply:
     head = f"{what}尚未登记的支部{len(owed)}个："
     one_each = all(len(of_branch) == 1 for of_branch in owed.values())
     if event not in (None, Event.GROUP_MEETING) and one_each:
-        return Reply(f"{head}{_these(owed, looked_after)}。")
+        signed = _signed_in(work, owed, event, first) if first == last and "签" in message.text else ""
+        return Reply(f"{head}{these(owed, looked_after)}。{signed}")
     common = _common(owed)
     rest = {name: [one for one in missed if duties.label(one) not in common] for name, missed in owed.items()}
     lines = [f"其中大多数支部都差{wording.listed(common)}，另外："] if common else []
@@ -38,7 +39,20 @@ def of_all(message: Message, work: Work) -> Reply:
     return Reply("\n".join([head, *lines]))
 
 
-def _these(owed: Collection[str], branches: Sequence[Branch]) -> str:
+def _signed_in(work: Work, branches: Collection[str], event: Event, on: date) -> str:
+    """What members have said of themselves, where their branch has not logged it yet."""
+    sessions = (
+        one for one in work.records.of_branches(branches, on, on, [State.PLANNED]) if one.event is event
+    )
+    came = Counter[str]()
+    for session in sessions:
+        came[session.branch] += sum(mark.presence in THERE for mark in work.records.attendance(session.id))
+    each = wording.listed(f"{name}{many}人" for name, many in came.most_common(MOST_NAMED) if many)
+    more = "等" if len(+came) > MOST_NAMED else ""
+    return f"\n其中本人已签到的共{came.total()}人：{each}{more}。" if each else "\n这些支部也还没有人签到。"
+
+
+def these(owed: Collection[str], branches: Sequence[Branch]) -> str:
     """Of nearly all, those that are not among them are quicker to read."""
     others = [one.name for one in branches if one.name not in owed]
     if len(owed) <= 2 * MANY or len(others) > MANY:

@@ -14,7 +14,8 @@ from bot.language.afresh import after_a_no
 from bot.language.branches import ALL
 from bot.language.following import names_only
 from bot.language.inspection import time_of_it
-from bot.language.intents import Intent, Reading, Settled, Settles, Understanding, Waiting
+from bot.language.intents import Asked, Intent, Reading, Settled, Settles, Understanding, Waiting
+from bot.language.marks import NAME
 from bot.language.phrase import phrase
 from bot.language.said import Said
 from bot.language.understand import Reader
@@ -40,14 +41,45 @@ def as_known(
         onto_card(message, understanding, said, waits.readings)
         or _without(message.text, waits)
         or _at_another_time(message, waits)
+        or _spared(message, said, waits)
     )
     if told:
         return Settled(Settles.AMEND, told)
+    if _of_people_unnamed(understanding, said, waits):
+        return Settled(Settles.AMEND, waits.readings, Asked(waits.question))
     if _decides_on_leave(message, work):
         return Settled(Settles.NEW)
     if message.intent in (Intent.CONFIRM, Intent.CANCEL) or verdict(said) is None:
         return None
     return Settled(Settles.NEW) if _is_of_another(message, said, waits, asked_at, work) else None
+
+
+_SPARES = phrase("不用|不必|不要|别[催发提]|去掉|除了|除外|已经?[登开交补签]")
+
+
+def _spared(message: Message, said: Said, waits: Waiting) -> tuple[Reading, ...]:
+    """三支部已经登记了，不用催张华: the reminder without him."""
+    (card, *others) = waits.readings
+    if others or card.intent is not Intent.NOTIFY or not _SPARES.search(said.words) or said.puts_a_question:
+        return ()
+    names, branch = card.slots.get("names", []), said.branch_name(default=False)
+    named = {one.person.name for one in said.values(NAME) if one.person is not None}
+    named |= {name for name in names if name in said.words}
+    spared = named or {one.name for one in message.roster.ever_in(branch or "").people}
+    rest = [name for name in names if name not in spared]
+    return (Reading(card.intent, {**card.slots, "names": rest}),) if rest and spared else ()
+
+
+_THOSE = phrase("[那这][两俩三仨四几]个?|[他她]们")
+
+
+def _of_people_unnamed(understanding: Understanding, said: Said, waits: Waiting) -> bool:
+    """那三个也请假, said to a meeting's card: it is not the speaker who asks for leave, and the card stays."""
+    asks = understanding.asked is not None and [one.intent for one in understanding.readings] == [
+        Intent.LEAVE
+    ]
+    of_those = _THOSE.search(said.words) is not None and said.first(NAME) is None
+    return asks and of_those and waits.readings[0].intent is Intent.LOG_MEETING
 
 
 def _decides_on_leave(message: Message, work: Work) -> bool:

@@ -6,7 +6,7 @@ from bot.language.branches import ALL
 from bot.language.intents import Intent, Reading, Slots, Understanding
 from bot.store.work import Work
 
-_OWED = {"signature": "item", "rectification": "item", "make_up": "make_up"}
+_OWED = {"signature": "item", "rectification": "item", "make_up": "make_up", "dues": "dues"}
 """By what was asked about, what people are reminded of."""
 
 
@@ -19,6 +19,9 @@ def of_the_last_question(message: Message, understanding: Understanding, work: W
     if last is None:
         return understanding
     kept = _to_remind(message, last, now) if now.intent is Intent.NOTIFY else _of_that_meeting(last)
+    if now.intent is Intent.QUERY_MATERIAL:  # it goes by a day
+        days = kept.get("period", {})
+        kept = {"date": days["from"]} if days and days["from"] == days["to"] else {}
     return Understanding((Reading(now.intent, {**now.slots, **kept}),))
 
 
@@ -30,7 +33,15 @@ def _leaves_out_its_subject(message: Message, now: Reading) -> bool:
 
 
 def _of_that_meeting(last: Reading) -> Slots:
-    names = ("period", "event", "group") if last.intent is Intent.QUERY_CALENDAR else ()
+    return _of(last, "period", "event", "group") if last.intent is Intent.QUERY_CALENDAR else {}
+
+
+def _within(last: Reading) -> Slots:
+    """The time of which something is owed."""
+    return {"within": last.slots["period"]} if "period" in last.slots else {}
+
+
+def _of(last: Reading, *names: str) -> Slots:
     return {name: last.slots[name] for name in names if name in last.slots}
 
 
@@ -43,10 +54,10 @@ def _to_remind(message: Message, last: Reading, now: Reading) -> Slots:
         return {}
     branch = last.slots.get("branch", ALL)
     if what is None and last.slots.get("branch") == ALL and not {"duty", "what"} & set(last.slots):
-        event = {"event": last.slots["event"]} if "event" in last.slots else {}
-        return {"what": "branches", **event}  # 催下这23个
+        return {"what": "branches", **_of(last, "event"), **_within(last)}  # 催下这23个
     return {
         **({"what": what} if what else {}),
+        **(_within(last) if what == "dues" else {}),
         **({"names": [last.slots["name"]]} if "name" in last.slots else {}),
         **({"branch": branch} if branch not in (ALL, message.sender.branch) else {}),
     }

@@ -9,6 +9,7 @@ from datetime import datetime, timedelta
 from bot.chat import Address
 from bot.conversation.router import Message
 from bot.domain.people import Person
+from bot.language.branches import ALL
 from bot.language.following import More, asked_again, leans, meant_instead, names_only, thing, wanted_more
 from bot.language.intents import Intent, Reading, Understanding
 from bot.language.normalise import clean
@@ -51,8 +52,8 @@ def remember(address: Address, text: str, understanding: Understanding, at: date
 
 
 def asks_only_details(asked: Reading) -> bool:
-    """几点？在哪？ is of the question before it, and does not take its place."""
-    return (
+    """几点？在哪？, 有材料吗 is of the question before it, and does not take its place."""
+    return asked == Reading(Intent.QUERY_MATERIAL) or (
         asked.intent is Intent.QUERY_CALENDAR and "details" in asked.slots and set(asked.slots) <= {"details"}
     )
 
@@ -87,7 +88,14 @@ def continued(message: Message, waits: Pending | None, work: Work, reader: Reade
         if last is None or before is None or work.own.last(message.sender.account, last.asked_at) is not None:
             return None  # it may be of what he recorded since
         said = _marked(instead, message.sender, message.at, reader)
-        return _asked_again(message, said, last.question, before, reader)
+        as_it_was = replace(message, text=last.question, intent=before.intent, slots=before.slots)
+        of_all = (
+            (thing(said) == ALL or "全院" in instead)
+            and message.sender.roles
+            and before.intent is Intent.QUERY_MISSING
+        )
+        to_all = replace(as_it_was, slots={**before.slots, "branch": ALL}) if of_all else None
+        return _asked_again(message, said, last.question, before, reader) or to_all
     more = wanted_more(text)
     if more is not None:
         return None if last is None or before is None else _more(message, last.question, before, more)

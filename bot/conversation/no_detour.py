@@ -7,7 +7,7 @@ from bot.language.days import Tense
 from bot.language.deciding import without_verdict
 from bot.language.intents import WRITES, Asked, Intent, Reading, Understanding
 from bot.language.marks import NAME
-from bot.language.offering import CARDS, shall_i
+from bot.language.offering import is_shown_anyway, shall_i
 from bot.language.phrase import phrase
 from bot.language.said import Said
 from bot.language.understand import Reader
@@ -52,7 +52,7 @@ def without_detour(
         return Understanding((Reading(Intent.QUERY_MISSING, {"branch": "all", "duty": "inspection"}),))
     if _WHAT_IT_IS.search(said.words):
         return Understanding((Reading(Intent.QUERY_RULE, {"topic": message.text}),))
-    return Understanding((reading,)) if reading.intent in CARDS else understanding
+    return Understanding((reading,)) if is_shown_anyway(understanding) else understanding
 
 
 _RESTORE = phrase(

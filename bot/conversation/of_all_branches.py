@@ -6,12 +6,14 @@ from bot.domain.people import Office, Role
 from bot.language.branches import ALL, OWN
 from bot.language.days import Tense
 from bot.language.intents import WRITES, Intent, Reading, Understanding
-from bot.language.marks import BRANCH, DAY
+from bot.language.marks import BRANCH, DAY, PERIOD
 from bot.language.phrase import phrase
 from bot.language.said import Said, reading
 
 _COMPARES = phrase("比|哪个(?:好|高|低|强|差)|哪边|差在哪|谁(?:高|低|好)|都?多少分|得?分")
-_LEFT_TO_VISIT = phrase("(?:还剩|剩下?|还有)[^，。]{0,8}(?:没|未)(?:有)?(?:跑|查|去|检查|看|走)")
+_LEFT_TO_VISIT = phrase(
+    "(?:还剩|剩下?|还有)[^，。]{0,8}(?:没|未)(?:有)?(?:跑|查|去|检查|看|走)|查完了?(?:几|多少)[个家]|检查[^，。]{0,4}(?:哪一?步|进[度展])"
+)
 _REMINDS = phrase("提醒|催|通知")
 _OWED = phrase("没开|没上|未开|缺|欠|没(?:交|开|补|登)?齐|补上|抓紧")
 _OF_PROBLEMS = phrase("逾期|超期|整改|延期|销号|宽限")
@@ -21,7 +23,8 @@ _TURNOUT = phrase("出勤|考勤|到会率|到会情况")
 _OURS = phrase("我们|咱|本支部|组里")
 _ANOTHER_END = phrase(f"(?:检查|督[查察]).{{0,20}}(?:顺?延长?|改|推迟?)[到至]{DAY}")
 """That is done on a page."""
-_NOT_SO = phrase("整改|签收|签到|补学|问题清单")
+_REQUESTS = phrase("(?:有没有|有人|有谁|哪些|谁)[^，。？]{0,6}(?:申请延期|延期申请|异议)")
+_NOT_SO = phrase("整改|签收|签到|补学|问题清单|[逾超]期")
 
 
 _HOW_IT_IS = phrase(
@@ -37,6 +40,38 @@ def _named(message: Message, said: Said) -> list[str]:
     return list(dict.fromkeys([*found, *(name for name in numbers if message.roster.branch(name))]))
 
 
+_OF_EACH = phrase("排(?:个|一?下)?[名序]|[从由]高到低|每个|各个|都列")
+_SECRETARIES_LECTURE = phrase(
+    "(?:哪|谁|几)[^，。]*书记[^，。]{0,4}[没未][^，。]{0,2}[讲上]过?党课|书记讲党课[^，。]{0,6}(?:哪|谁|情况)"
+)
+_HOW_IT_WENT = phrase(
+    "(?:党建|党务|组织生活|各支部)(?:工作)?的?(?:总体|整体|总的|开展)?(?:情况|概况)|概括一?下|情况(?:小结|概要)"
+)
+_OF_A_FILE = phrase("导|表|文件|通报|报告|[Ee]xcel|[Ww]ord")
+
+
+def for_a_report(message: Message, understanding: Understanding, said: Said) -> Understanding | None:
+    """What is asked of all branches together, in words that resemble other questions."""
+    words = said.words
+    plain = understanding.asked is None and not _HOW_IT_WENT.fullmatch(words)
+    if not message.sender.roles & permissions.OVERSEEING or said.first(BRANCH) not in (None, ALL):
+        return None
+    if _OURS.search(words) or (
+        plain and any(one.intent in WRITES | {Intent.EXPORT} for one in understanding.readings)
+    ):
+        return None
+    period = said.span(Tense.PAST) if said.first(PERIOD) else None
+    if _SECRETARIES_LECTURE.search(words):
+        return Understanding((reading(Intent.QUERY_MISSING, what="lecturing", period=period),))
+    if _TURNOUT.search(words) and _OF_EACH.search(words) and "支部" in words:
+        return Understanding(
+            (reading(Intent.QUERY_MISSING, what="totals", each=True, period=period, event=said.event_code()),)
+        )
+    if _HOW_IT_WENT.search(words) and said.event() is None and not _OF_A_FILE.search(words):
+        return Understanding((reading(Intent.QUERY_MISSING, what="summary", period=period),))
+    return None
+
+
 def of_all_branches(message: Message, understanding: Understanding, said: Said) -> Understanding | None:
     """None where it is about something else, or not for this person."""
     roles, words = message.sender.roles, said.words
@@ -49,6 +84,8 @@ def of_all_branches(message: Message, understanding: Understanding, said: Said) 
     if _LEFT_TO_VISIT.search(words):
         return Understanding((Reading(Intent.QUERY_MISSING, {"duty": "inspection"}),))
     first = understanding.readings[0]
+    if not branches and said.puts_a_question and _REQUESTS.search(words) and first.intent not in WRITES:
+        return Understanding((Reading(Intent.QUERY_TODO),))
     if (first.intent is Intent.ADD_FINDING and "severity" in first.slots) or "points" in first.slots:
         return None
     if (

@@ -61,6 +61,8 @@ def described(entry: OwnRecord) -> str:
         if entry.mark is None:
             return f"{what}的记录"
         return f"{what}的{'补学' if entry.mark.presence is Presence.MADE_UP else '签到'}"
+    if entry.study is not None and entry.study.make_up_for is not None:
+        return f"{wording.day(entry.study.make_up_for)}的补学登记"
     if entry.study is not None:
         return f"{wording.day(entry.study.on)}的学习登记"
     if entry.leave is not None:

@@ -10,13 +10,15 @@ from bot.affairs.today import expected, is_for, on_now, to_report
 from bot.conversation.about_problems import of_problems
 from bot.conversation.as_file import as_file
 from bot.conversation.completing import STUDIES, of_the_last_deed
+from bot.conversation.for_others import about_others, for_others
 from bot.conversation.going_on import of_the_last_question
 from bot.conversation.held_together import of_them_all
 from bot.conversation.just_planned import of_a_plan
 from bot.conversation.just_said import JUST, of_the_last, one_more
 from bot.conversation.leave_again import with_other_days
+from bot.conversation.logged_before import of_a_logged_one
 from bot.conversation.no_detour import without_detour
-from bot.conversation.of_all_branches import of_all_branches, widened
+from bot.conversation.of_all_branches import for_a_report, of_all_branches, widened
 from bot.conversation.outcomes import of_a_record
 from bot.conversation.own_record import last_own
 from bot.conversation.quoting import before_guessing
@@ -32,6 +34,8 @@ from bot.language.doubts import about_leave, forgotten, misses_oneself
 from bot.language.gists import has_gist
 from bot.language.intents import Asked, Choice, Intent, Reading, Slots, Understanding
 from bot.language.kinds import is_talk
+from bot.language.nudging import WORDS, to_secretaries
+from bot.language.phrase import phrase
 from bot.language.questions import about_everybodys_attendance
 from bot.language.referring import can_come_after_all, may_point_back, of_this_day
 from bot.language.reports import read_report, turnout_alone, what_lacks
@@ -58,6 +62,20 @@ def in_scene(message: Message, understanding: Understanding, work: Work, reader:
     """What was said, completed by what is known of this day and this person; as it was where that tells nothing."""
     if speaks_for_itself(message.text, understanding, message.roster, message.sender.branch):
         return understanding
+    if message.sender.roles and (words := to_secretaries(message.text)):
+        return Understanding((Reading(Intent.NOTIFY, {WORDS: words}),))
+    if message.sender.roles and (
+        asked := for_a_report(message, understanding, reader.whole(message.text, message.sender, message.at))
+    ):
+        return asked
+    told = (
+        about_others(message, understanding)
+        or for_others(message, understanding, work, reader)
+        or of_a_logged_one(message, understanding, work, reader)
+    )
+    told = told or _lateness_passed_on(message, work, reader)
+    if told is not None:
+        return told
     understanding = of_the_last_question(message, of_their_branch(message, understanding, work), work)
     if has_gist(understanding):
         return _of_a_gist(message, understanding, work, reader) or understanding
@@ -65,17 +83,25 @@ def in_scene(message: Message, understanding: Understanding, work: Work, reader:
     return before_guessing(message, completed, work)
 
 
+_PASS_IT_ON = phrase("[^，。]{0,12}(?:[说讲]一?[声下]|转告|告诉|带个话)[^，。]{0,6}[。！]?")
+
+
+def _lateness_passed_on(message: Message, work: Work, reader: Reader) -> Understanding | None:
+    """跟组长说一声吧, after he has said that he will be late."""
+    if not _PASS_IT_ON.fullmatch(message.text) or "路上注意安全" not in shown_last(message, work):
+        return None
+    said = reader.whole(message.text, message.sender, message.at)
+    whom = [one.account for one in said.named() if one.branch == message.sender.branch and one.offices]
+    return Understanding((Reading(Intent.OTHER, {"kind": "late", "to": whom[0]}),)) if whom else None
+
+
 def _of_a_gist(
     message: Message, understanding: Understanding, work: Work, reader: Reader
 ) -> Understanding | None:
-    """What the scene makes of a gist: an officer signs others in, lateness is passed on, the office asks of all."""
+    """What the scene makes of a gist: an officer signs others in, the office asks of all."""
     what = understanding.readings[0].slots.get("what")
     if what == "by_proxy" and message.sender.offices_on(message.today):
         return _who_are_there(message, _CHECK_IN, work, reader)
-    if what == "relay" and "路上注意安全" in shown_last(message, work):
-        said = reader.whole(message.text, message.sender, message.at)
-        whom = [one.account for one in said.named() if one.branch == message.sender.branch and one.offices]
-        return Understanding((Reading(Intent.OTHER, {"kind": "late", "to": whom[0]}),)) if whom else None
     if "duty" in understanding.readings[0].slots and message.sender.roles:
         return widened(message, understanding, reader.whole(message.text, message.sender, message.at))
     return None

@@ -25,9 +25,9 @@ def day_of(message: Message, slot: str = "date") -> date | None:
     return date.fromisoformat(message.slots[slot]) if slot in message.slots else None
 
 
-def period_of(message: Message) -> tuple[date, date] | None:
+def period_of(message: Message, slot: str = "period") -> tuple[date, date] | None:
     """The first and the last day of the time that was said."""
-    period = message.slots.get("period")
+    period = message.slots.get(slot)
     return (date.fromisoformat(period["from"]), date.fromisoformat(period["to"])) if period else None
 
 

@@ -10,7 +10,7 @@ from dataclasses import replace
 from bot import refusals, wording
 from bot.affairs.house import House
 from bot.chat import ENTERED, NOTHING, Address, Incoming, Reply
-from bot.conversation import binding, last_question, needed, pages, waiting, whom
+from bot.conversation import binding, last_question, pages, waiting, whom
 from bot.conversation.card_or_not import afresh, as_known
 from bot.conversation.hearing import Heard, Listener, MustWrite
 from bot.conversation.joining import joined
@@ -18,6 +18,7 @@ from bot.conversation.router import SAID, Message, Proposal, Question, Route, Ro
 from bot.conversation.scene import in_scene, may_be_of_a_leave, takes_back
 from bot.domain.people import Person, Roster
 from bot.domain.refusal import ConfirmationExpired, NothingPending, NotOnRoster, NotOpenHere, Refusal
+from bot.language import needed
 from bot.language.choosing import offered
 from bot.language.gists import has_gist
 from bot.language.intents import (
@@ -30,7 +31,7 @@ from bot.language.intents import (
     Settles,
     Understanding,
 )
-from bot.language.offering import CARDS, none_of_these
+from bot.language.offering import CARDS, is_shown_anyway, none_of_these
 from bot.language.talk import is_polite
 from bot.store.pendings import Pending
 from bot.store.work import Work
@@ -141,7 +142,7 @@ class Dialogue:
             return self._own_matter(message, Understanding((Reading(Intent.OTHER),)), work)
         if settled.how is Settles.CANCEL:
             return Reply(waiting.dropped(pending), done="已取消" if pending.shown else "")
-        if settled.asked is not None:
+        if settled.asked is not None and settled.asked.lacks != needed.ANYTHING:
             return waiting.ask(message, work, settled.asked, settled.readings)
         if settled.how is Settles.CONFIRM and pending.shown:
             return self._together(message, settled.readings, work, confirmed=True)
@@ -205,7 +206,7 @@ class Dialogue:
             meant = self._listener.reader(message.roster).read(
                 choices[0].sentence, message.sender, message.at
             )
-            if meant.asked is None:
+            if meant.asked is None or is_shown_anyway(meant):
                 return self._together(message, meant.readings, work)
         kept = tuple(_with_words(one, message.text) for one in asked.choices)
         return waiting.ask(message, work, replace(asked, choices=choices or kept), readings)

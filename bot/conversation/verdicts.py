@@ -4,10 +4,12 @@ from bot.affairs import leave_requests
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import shown_last
 from bot.language.deciding import may_decide, verdicts
-from bot.language.intents import Intent, Understanding
+from bot.language.intents import Asked, Intent, Reading, Understanding
+from bot.language.offering import shall_i
 from bot.language.understand import Reader
 from bot.store.work import Work
 
+_YES_ALONE = ("同意", "批准", "准了", "批了")
 _MAY_BE = frozenset({Intent.APPROVE, Intent.REFUSE, Intent.OTHER, Intent.QUERY_MISSING, Intent.LEAVE})
 
 
@@ -15,6 +17,11 @@ def on_requests(
     message: Message, understanding: Understanding, work: Work, reader: Reader
 ) -> Understanding | None:
     """Each yes and no with the request that it is of; None where nobody who waits for one is meant."""
+    if message.text.strip("。！ ") in _YES_ALONE and understanding.readings[0].intent is not Intent.APPROVE:
+        undecided = leave_requests.undecided(work, message.sender, message.today)
+        offered = [Reading(Intent.APPROVE, {"what": "leave", "name": one.person.name}) for one in undecided]
+        if len(offered) == 1:
+            return Understanding((offered[0],), Asked(shall_i(offered[0])))
     if not may_decide(message.text) or not {one.intent for one in understanding.readings} <= _MAY_BE:
         return None
     if any(

@@ -41,7 +41,7 @@ def propose(message: Message, work: Work, proposed: Sequence[tuple[Reading, Prop
     remarks = [remark for remark in dict.fromkeys(proposal.note for _, proposal in proposed) if remark]
     lines = [f"{proposal.title}：{proposal.line()}。" for _, proposal in proposed]
     facts = proposed[0][1].facts if len(proposed) == 1 else tuple((p.title, p.line()) for _, p in proposed)
-    how = _how(correctable=any(proposal.correctable for _, proposal in proposed))
+    how = _how([proposal for _, proposal in proposed])
     return Reply(
         text="\n".join(["【请确认】" + "\n".join(lines), *remarks, *replaced, how]),
         card=Card(
@@ -211,9 +211,11 @@ def _offered(labels: Sequence[str]) -> str:
     return "　".join(labels if numbered else [f"{place} {label}" for place, label in enumerate(labels, 1)])
 
 
-def _how(*, correctable: bool) -> str:
-    how = "有误请直接说正确的内容，如“不对，是4个人”。" if correctable else "有误请重新说一遍。"
-    return f"确认请回复“确认”，{how}"
+def _how(proposed: Sequence[Proposal]) -> str:
+    if not any(one.correctable for one in proposed):
+        return "确认请回复“确认”，有误请重新说一遍。"
+    counts_heads = any(name in ("应到", "实到") for one in proposed for name, _ in one.facts)
+    return f"确认请回复“确认”，有误请直接说正确的内容{'，如“不对，是4个人”' if counts_heads else ''}。"
 
 
 def _replaced(shown: str) -> str:

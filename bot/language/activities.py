@@ -224,11 +224,14 @@ def read_talk(said: Said) -> list[Reading]:
 
 
 _NOT_YET = phrase(f"{NAME}(?:同志)?(?:(?:还|都|倒)*[没未]|放到|改天|下次)")
+_CAME_TO_NOTHING = phrase(f"{NAME}(?=没[谈聊]成)")
 _ONLY_WITH = phrase(f"只[跟和找与](?={NAME})")
 
 
 def talk(said: Said) -> list[Reading]:
     people = _names(said.part(_NOT_YET.sub("", _ONLY_WITH.split(said.text)[-1])))
+    not_held = {one.name for found in _CAME_TO_NOTHING.findall(said.text) for one in said.named(found)}
+    people = [name for name in people or () if name not in not_held] or None
     day = _done_on(said)
     if not people:
         said.ask(_with_whom())

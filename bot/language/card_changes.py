@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from bot.domain.people import Branch
+from bot.language import needed
 from bot.language.card_matters import moves
 from bot.language.choosing import wanted
 from bot.language.filling import filled, in_words
@@ -118,8 +119,12 @@ def _repeats(said: Said, waiting: Waiting) -> bool:
 
 
 def complete(how: Settles, readings: tuple[Reading, ...], branch: Branch | None) -> Settled:
-    """A meeting may still need something else."""
+    """A meeting may still need something else; and of two things that were asked for, one may have been answered."""
     lacking = next((what_lacks(one, branch) for one in readings if one.intent is Intent.LOG_MEETING), None)
+    if lacking is None and how is Settles.ANSWER:
+        lacking = next(
+            (Asked(asks, lacks=needed.ANYTHING) for one in readings if (asks := needed.lacking(one))), None
+        )
     return Settled(how, readings, lacking)
 
 

@@ -2,18 +2,18 @@
 
 import re
 
-from bot.language.marks import ANY_MARK, Marks, kind_of
+from bot.language.marks import ANY_MARK, DAY, PERIOD, MarkKind, Marks, kind_of
 from bot.language.phrase import phrase
 
 _MARK, _WORD = ANY_MARK.pattern, "[^，。；\n\ue000-\uf8ff]"
 _PAUSE, _OH = "[，。…、： -]", "[哦噢啊呃额诶欸哎唉哟呀嗯]"
 _NO = (
     f"不对|不是(?={_PAUSE}|是)|不(?={_PAUSE})|(?<={_OH})不是?|[说打写看搞弄讲记]?[错岔]了|不止有?|不是不是|不不|[说打写]错|[说报][多少]了|口误|呸|等等|等下|算了|我说的是"
-    f"|(?<={_OH})(?:是|加上?我)|没[有得]?(?:那么|恁)[久长多]"
+    f"|(?<={_OH})(?:是|加上?我|现在该)|(?<=呃)|没[有得]?(?:那么|恁)[久长多]"
 )
 _REPAIR = phrase(
     f"(?:(?:{_PAUSE}|{_OH}|那个){{1,6}}|(?=不对|算了|说错了))(?:(?:{_NO})(?:{_PAUSE}|{_OH}){{0,4}}){{1,3}}"
-    f"(?:应[该当]是|还是|是|得有|加上我)?(?P<lead>{_WORD}{{0,2}})(?P<new>{_MARK})(?P<tail>[个人分的吧]{{0,3}}(?={_PAUSE}|$))?"
+    f"(?:应[该当]是|还是|(?:[看查算]了?一?下.?)?是|得有|加上我)?(?P<lead>{_WORD}{{0,2}})(?P<new>{_MARK})(?P<tail>(?:[个人分的吧了]{{0,3}}|[开上搞]的|那[次天回])(?={_PAUSE}|$))?"
 )
 _NOT_THIS = phrase(
     f"(?:{_PAUSE}|{_OH}|不对){{1,6}}(?P<no>不是)?(?P<old>{_MARK})(?(no){_PAUSE}?而?是|(?:也|还是)?不[行中]{_PAUSE}?(?:改|那就)?)(?P<new>{_MARK})"
@@ -22,6 +22,8 @@ _BUSY_THEN = phrase(
     f"{_PAUSE}(?:等下|等等|不行|不对|哦){_PAUSE}?(?P<old>{_MARK})我?[有要]{_WORD}{{1,4}}{_PAUSE}(?:改到?|那就)?(?P<new>{_MARK})"
 )
 """改周三，不行周三我有庭，改周四"""
+_ONCE_MORE = phrase(f"^{_PAUSE}(?:{DAY}|{PERIOD})的?$")
+_DAYS = (MarkKind.DAY, MarkKind.PERIOD)
 NEAR, WITHIN_REACH = 4, 12
 """So many characters back what is taken back stands, and so many where nothing but the new value follows."""
 MOST = 3
@@ -60,7 +62,12 @@ def _said_again(text: str) -> str:
             continue
         between = before[old.end() :]
         if found["tail"] is not None and len(between) <= WITHIN_REACH and not _OF_A_RECORD.search(text):
-            return f"{before[: old.start()]}{found['new']}{between}{text[found.end() :]}"
+            rest = (
+                _ONCE_MORE.sub("", text[found.end() :])
+                if kind_of(found["new"]) in _DAYS
+                else text[found.end() :]
+            )
+            return f"{before[: old.start()]}{found['new']}{between}{rest}"
         if re.fullmatch(f"{_WORD}{{0,{NEAR}}}", between):
             return before[: old.start()] + text[found.start("new") :]
     return ""

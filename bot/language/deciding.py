@@ -15,7 +15,7 @@ from bot.language.said import Said, reading
 _MAY_DECIDE = phrase("批|准|同意|可以|不行|不能请|驳回|没问题")
 _NO = phrase("不(?:同意|批|准(?!时|备|确)|予|能[请批]|可以请|行)|别批|驳回|不能(?:请|准)")
 _YES = phrase(
-    "(?<!没)(?<!未)(?<!待)同意|(?<![没未待谁大上这那一])批(?![评发次复改注量]|没|过没)|准(?:了|假|他|她)|^(?:就|都|的|那|也)*可以(?:的|吧)?$|可以请"
+    "(?<!没)(?<!未)(?<!待)同意|(?<![没未待谁大上这那一])批(?![评发次复改注量]|没|过没)|准(?:了|假|他|她)|^(?:就|都|的|那|也)*可以(?:的|吧)?$|可以请|(?:的|那个)可以[的吧]?$"
 )
 _CLAUSE = phrase(r"[^，。；！\n ]+")
 
@@ -23,6 +23,12 @@ _CLAUSE = phrase(r"[^，。；！\n ]+")
 def may_decide(text: str) -> bool:
     """A first look, before its words are marked."""
     return _MAY_DECIDE.search(text) is not None
+
+
+def gives_a_reason(text: str) -> bool:
+    """不批，开庭可以调: something is said beside the no."""
+    clauses = re.split("[，,。；; ]", text)
+    return any(len(one) > 3 and not may_decide(one) and "假" not in one for one in clauses)
 
 
 _GRANTED = phrase(

@@ -99,7 +99,7 @@ def filled(said: Said, reading: Reading, wanted: Iterable[str] = ()) -> Reading:
     new = what_is_new(_with_items(said, reading), reading.slots)
     told: Values = {}
     for take in _TAKES.get(reading.intent, ()):
-        told |= take(new, {**reading.slots, **told})
+        told |= take(new if take is _topic else _beside_its_topic(new), {**reading.slots, **told})
     if not asked_for:
         told |= _restated(new, reading)
     if reading.intent is Intent.LEAVE and "name" in (*asked_for, *reading.slots):
@@ -202,6 +202,8 @@ def _new_day(said: Said, slots: Slots) -> Values:
     length = said.length()
     if "date" not in slots:
         return _day("date")(said, slots)
+    if "to" in slots and length is None and said.first(DAY) is None and said.first(PERIOD) is None:
+        return {}  # 是周五学习 names the meeting, and not the day it is moved to
     if length is None or not length.days:
         return _day("to")(said, slots)
     planned = date.fromisoformat(slots["date"]).toordinal()
@@ -246,10 +248,18 @@ def _place(said: Said, slots: Slots) -> Values:
     return {} if where is None else {"place": where}
 
 
+_CALLED_ITS_TOPIC = phrase("(?:主题|题目|内容|议题)(?:改?[是为成]|：)[^，。； ]+")
+
+
+def _beside_its_topic(said: Said) -> Said:
+    """主题是年底谈心交流 names no day."""
+    return said.part(_CALLED_ITS_TOPIC.sub("", said.text))
+
+
 def _topic(said: Said, slots: Slots) -> Values:
     topic, _rest = take_topic(said)
     who = {person.name for person in said.named()}  # 主讲是许立新 says nothing of what it is about
-    return {} if topic is None or topic.text in who else {"topic": with_topic(said, slots, topic.text)}
+    return {} if topic is None or topic.text in who else {"topic": with_topic(said.words, slots, topic.text)}
 
 
 def _reason(said: Said, slots: Slots) -> Values:

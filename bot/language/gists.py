@@ -28,9 +28,9 @@ GISTS: Mapping[str, tuple[Intent, Slots]] = {
     **{gist: (Intent.QUERY_MISSING, {"what": gist}) for gist in ("held", "owed", "inspectors", "totals", "behind")},
     **{gist: (Intent.QUERY_OWN, {"what": gist}) for gist in ("own_dues", "own_service", "recorded", "why_refused")},
     **{gist: (Intent.QUERY_RULE, {"what": gist}) for gist in (
-        "must_make_up", "cost_of_absence", "cost_of_problem", "veto", "applying", "standard",
+        "must_make_up", "cost_of_absence", "cost_of_problem", "veto", "applying", "standard", "logging_late",
     )},
-    **{gist: (Intent.HELP, {"what": gist}) for gist in ("paying", "by_proxy", "drafting", "transfer", "hand_in", "relay")},
+    **{gist: (Intent.HELP, {"what": gist}) for gist in ("paying", "by_proxy", "drafting", "transfer", "hand_in", "relay", "photos")},
     **{f"urge_{whom}": (Intent.NOTIFY, {"what": whom}) for whom in ("leaders", "branches", "inspectors", "verifiers")},
     "inspected": (Intent.OPEN_INSPECTION, {"what": "inspected"}),
     "own_year": (Intent.QUERY_OWN, {"what": "all"}),
@@ -40,6 +40,8 @@ GISTS: Mapping[str, tuple[Intent, Slots]] = {
 }  # fmt: skip
 """Who answers each."""
 _OF_ALL_BRANCHES = {"held": "totals", "own_service": "totals", "own_year": "totals", "owed": "behind"}
+_OF_ONES_BRANCH = {"totals": "held", "behind": "owed"}
+_OF_EVERY_ONE = phrase("全院|全机关|[我们]院|[各哪]..?支部|各支部|所有|每个")
 _OF_THE_ORGAN = frozenset({"inspected", "urge_branches", "urge_inspectors"})
 _FOR_HIM = phrase("[帮给替代][他她]也?签")
 _LOOK_UP = frozenset({Intent.QUERY_OWN, Intent.QUERY_MISSING})
@@ -72,10 +74,12 @@ def refined(said: Said, read: Understanding) -> Understanding:
         return read
     if GISTS[gist][0] in _LOOK_UP and _TO_BE_WRITTEN.search(said.words):
         return read
-    if _of_all(said):
+    if GISTS[gist][0] is Intent.QUERY_OWN and _named(said)["names"] and "我" not in said.words:
+        return read  # it is asked of somebody else
+    if _of_all(said) and (said.speaker.roles or _OF_EVERY_ONE.search(said.words)):
         gist = _OF_ALL_BRANCHES.get(gist, gist)
-    elif gist == "totals" and not said.speaker.roles:
-        gist = "held"
+    elif not said.speaker.roles:
+        gist = _OF_ONES_BRANCH.get(gist, gist)
     intent, slots = GISTS[gist]
     if gist == "inspected" and len(several := _named(said)["branches"] or ()) > 1:
         return Understanding(tuple(reading(intent, branch=one, **slots, **{GIST: gist}) for one in several))

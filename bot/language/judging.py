@@ -10,10 +10,11 @@ from collections.abc import Mapping
 from bot.language.days import Tense
 from bot.language.intents import WRITES, Intent, Reading
 from bot.language.items import as_items
-from bot.language.marks import DAY, EVENT, NAME, PART
+from bot.language.marks import DAY, LENGTH, NAME
 from bot.language.mood import came_to_nothing, held_back, is_not_there, supposes, told_to_somebody
 from bot.language.not_done import is_denied, is_of_outsiders
 from bot.language.offering import offer, shall_i
+from bot.language.own_words import OWN_WORDS
 from bot.language.phrase import phrase
 from bot.language.said import Said
 from bot.language.slots import OF_ITEMS, fill
@@ -28,22 +29,20 @@ _WHO_CAME = phrase("(?<![我安])全[到勤]|[应实]到|到齐")
 """A study with its attendance is a meeting [talk 12]."""
 _WHO_DID_NOT = phrase(f"(?<![跟和向找]){NAME}(?:出差|开庭|公务)?(?:请假|缺席)")
 """So it is where an officer tells who was away; a member only mentions it."""
+_I_STUDIED = phrase(f"我学了{LENGTH}")
 _YES_OR_NO = frozenset({Intent.CONFIRM, Intent.CANCEL})
 """What says yes or no says it plainly."""
-_LIST = "(?:检查|问题|整改)+(?:清单|通知)"
-_NOTHING_BUT = {
-    Intent.REVOKE: phrase("(?:我[要想]?|麻烦|请|帮我)*(?:取消|撤销|撤回)(?:我的)?请假[了吧。]*"),
-    Intent.ACKNOWLEDGE_ITEM: phrase(f"(?:已?收到{_LIST}|{_LIST}(?:已经?)?收到)[了。]*"),
-    Intent.LOG_MEETING: phrase("人都?[到来]?齐[了啦][哈啊。]*"),
-    Intent.CHECK_IN: phrase(f"(?:{DAY}|{PART}|的)*(?:会|{EVENT})我已?[到来]了。?"),
-}
-"""A deed in its own words and nothing else: however few examples are so short, it is meant."""
 CLEARLY = 1.0
+"""So much speaks for a deed that is said in its own words and nothing else."""
 
 
 def judged(said: Said, weights: Weights) -> list[Reading]:
     """What a sentence says, nothing where it is about no matter; what is not clearly meant is asked about."""
-    named = {intent: CLEARLY for intent, words in _NOTHING_BUT.items() if words.fullmatch(said.text)}
+    named = {
+        Intent(one): CLEARLY
+        for one, words in OWN_WORDS.items()
+        if words.nothing_but and words.nothing_but.fullmatch(said.text)
+    }
     if named and not said.puts_a_question:
         weights = {**weights, **named}
     if is_not_there(said.words):
@@ -57,6 +56,8 @@ def judged(said: Said, weights: Weights) -> list[Reading]:
         weights = _without(Intent.PLAN_MEETING, weights)
     if weights[Intent.LOG_MEETING] >= ENOUGH and said.event() is not None and _tells_who_came(said):
         weights = _as_one(Intent.LOG_MEETING, Intent.LOG_STUDY, weights)
+    if not said.speaker.offices and said.has(_I_STUDIED) and not said.has(_WHO_CAME):
+        weights = _as_one(Intent.LOG_STUDY, Intent.LOG_MEETING, weights)
     likeliest = max(weights, key=weights.__getitem__)
     if weights[likeliest] < (PLAINLY if likeliest in _YES_OR_NO else ENOUGH):
         likeliest = Intent.OTHER

@@ -21,7 +21,7 @@ _WHOLLY: Mapping[str, str] = {
     ),
     "thanks": (
         "谢谢|谢了|谢啦|多谢|感谢|非常|太|十分|谢|辛苦了?|麻烦了?|费心了?|有劳了?|受累了?|thanks|thankyou|thx|你们?|您"
-        "|好的|好|妥了|行|嗯|收到|知道了|明白了?|啊|啦|哈|助手|同志|领导|书记|了"
+        "|好的|好|要得|妥了|行|嗯|收到|知道了|明白了?|啊|啦|哈|助手|同志|领导|书记|了"
     ),
 }
 """Nothing but these words, in any order, and at least one of `_ONE_OF`."""

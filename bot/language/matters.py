@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass
 
 from bot.language.intents import WRITES, Intent
-from bot.language.marks import ANY_MARK, DAY, ITEM, LENGTH, NAME, PERIOD, kind_of
+from bot.language.marks import ANY_MARK, DAY, EVENT, ITEM, LENGTH, NAME, PERIOD, kind_of
 from bot.language.mood import mood
 from bot.language.phrase import phrase
 from bot.language.weighing import shipped
@@ -46,6 +46,8 @@ _ONLY_EXPLAINS = phrase(
 """What was not asked for, and how a paper was put right: cut off, either would be written without a card."""
 _LEADS_TO_IT = phrase(f"，(?:{ITEM}|{DAY})(?:还得|还要|还没|来不及)[^，。；]{{0,4}}，$")
 """…，10号还得等等，申请延期: the reason stays with what it is the reason for."""
+_CHAIRED = phrase(f"{EVENT}[^。；]*(?:主持|在[^，。；]+[室厅楼庭])的?，$")
+_DONE_THERE = phrase(f"(?:{EVENT}|学|传达|研究|讨论)[了的]")
 _NO_MATTER = frozenset({Intent.OTHER, Intent.CONFIRM, Intent.CANCEL, Intent.REFUSE_SECRET})
 
 
@@ -97,12 +99,17 @@ def seams(text: str, weigh: Weigh) -> Iterator[Seam]:
     for place in places:
         if _YES_OR_NO.search(text) and not _ASKS_FOR_SOMETHING.search(text, place):
             return
-        if _LEADS_TO_IT.search(text, 0, place):
+        if _LEADS_TO_IT.search(text, 0, place) or _is_within_a_report(text, place):
             continue
         behind = _side(text[place:], weigh)
         before = _side(text[:place], weigh) if behind is not None else None
         if before is not None and behind is not None and before.intent is not behind.intent:
             yield Seam(before, behind)
+
+
+def _is_within_a_report(text: str, place: int) -> bool:
+    """小组会，我主持，学习了党章，都到了: what was done at it, and who came, are of the meeting."""
+    return _CHAIRED.search(text, 0, place) is not None and _DONE_THERE.match(text, place) is not None
 
 
 def _side(text: str, weigh: Weigh) -> Side | None:

@@ -45,7 +45,7 @@ def changed_meeting(said: Said, before: Slots, wanted: Sequence[str]) -> Values:
     if (event := new_event(rest, before) or (None if "event" in before else new.event_code())) is not None:
         slots["event"] = event
     if topic is not None:
-        slots["topic"] = with_topic(said, before, topic.text)
+        slots["topic"] = with_topic(said.words, before, topic.text)
     slots |= new_words(said, "topic") if topic is None else {}
     missing = _missing(said, before, told)
     counts = _counts(said, rest, before, told, wanted, named=bool(missing))
@@ -112,13 +112,15 @@ def _agreeing(slots: Values, counts: Values, told: Values) -> Values:
     return {name: value for name, value in slots.items() if value != [] and name not in gone}
 
 
-_ONE_MORE = phrase("题[^，。]{0,3}(?:再|还有|加)|(?:再|还)加[^，。]{0,4}题|还(?:议|讲|学|研究|讨论)了")
+_ONE_MORE = phrase(
+    "题[^，。]{0,3}(?:再|还有|加)|(?:再|还)加[^，。]{0,4}题|还(?:议|讲|学|研究|讨论)了|[少漏][记写登]?了?一[条个项]"
+)
 
 
-def with_topic(said: Said, before: Slots, topic: str) -> str:
+def with_topic(words: str, before: Slots, topic: str) -> str:
     """主题加上三季度总结: behind the one that is known."""
     known = str(before.get("topic", ""))
-    return f"{known}、{topic}" if known and known != topic and _ONE_MORE.search(said.words) else topic
+    return f"{known}、{topic}" if known and known != topic and _ONE_MORE.search(words) else topic
 
 
 _HE_WENT = phrase(f"(?:{NAME}|[他她])[^，。；]{{0,3}}[去在]")

@@ -8,11 +8,13 @@ from dataclasses import replace
 
 from bot.domain.activity import Event
 from bot.domain.people import Role
+from bot.domain.permissions import LEADING
 from bot.language.branches import ALL
 from bot.language.days import Tense
 from bot.language.gists import GIST
 from bot.language.intents import Intent, Reading, Slots, Understanding
-from bot.language.marks import EVENT, NAME
+from bot.language.marks import DAY, EVENT, NAME, PART, TIME
+from bot.language.nudging import NOT_LOGGED
 from bot.language.parts_played import parts_played
 from bot.language.phrase import phrase
 from bot.language.said import Said, reading
@@ -22,6 +24,7 @@ DETAILS = {
     "地点": phrase("在哪|何处|哪里|哪儿|哪个屋|地点|会议室|地方|几楼"),
     "内容": phrase("学(?:的)?(?:习)?(?:的)?(?:什么|啥|么|哪)|内容|讲(?:的)?(?:什么|啥|么)|主题(?!党日)"),
     "主讲人": phrase("[谁哪][位个]?来?[讲上领]|主讲|讲课的"),
+    "要带的东西": phrase("带(?:点|些|个)?(?:什么|啥|东西)"),
     "时长": phrase("多久|多长|几点(?:能|才|可以)?(?:结束|散|完)|几个?(?:小时|钟头)"),
 }
 """What may be asked of a coming meeting, by its name."""
@@ -43,12 +46,29 @@ _WHETHER_STUDY = phrase("学不学|还学[习吗不]")
 def narrowed(said: Said, read: Understanding) -> Understanding:
     """The same question with all that it names."""
     (one,) = read.readings
+    if _may_be_of_others(read) and (kept := _of_what_he_keeps(said, one)) is not None:
+        return Understanding((kept,))
+    if one.intent not in _NARROWED or _is_offered(read):
+        return read
     return replace(read, readings=(_NARROWED[one.intent](said, one),))
 
 
 def may_be_narrowed(read: Understanding) -> bool:
-    offered = read.asked is not None and not read.asked.lacks
-    return len(read.readings) == 1 and read.readings[0].intent in _NARROWED and not offered
+    if len(read.readings) != 1:
+        return False
+    return _may_be_of_others(read) or (read.readings[0].intent in _NARROWED and not _is_offered(read))
+
+
+def _is_offered(read: Understanding) -> bool:
+    return read.asked is not None and not read.asked.lacks
+
+
+def _may_be_of_others(read: Understanding) -> bool:
+    (one,) = read.readings
+    if GIST in one.slots:
+        return bool(one.slots[GIST] in ("held", "own_year"))
+    undecided = _is_offered(read) and one.intent is Intent.QUERY_MISSING
+    return undecided or one.intent in (Intent.QUERY_OWN, Intent.EXPORT)
 
 
 def _own(said: Said, asked: Reading) -> Reading:
@@ -74,11 +94,46 @@ def _own(said: Said, asked: Reading) -> Reading:
     return Reading(asked.intent, slots)
 
 
+_OURS = phrase("(?:我们|咱们?|本)(?:[那这]个)?(?:党?小?组(?!织)|党?支部)")
+_TURNOUT = phrase("出勤|考勤|到会(?:率|情况)|参学率")
+_ITS_RECORD = phrase(f"(?:{EVENT}|[那这][次回场个])的?(?:会议)?记录")
+_WHETHER_LOGGED = phrase(f"{EVENT}(?:已经?|都)?(?:登记|登|报)(?:[好完上过]了?|了)[吗没么]")
+
+
+def _of_what_he_keeps(said: Said, asked: Reading) -> Reading | None:
+    """我们组的出勤率, 周五那次的记录, 学习登记好了吗: who keeps the records of others does not ask for his own."""
+    if not said.speaker.offices or _HIS_OWN.search(said.words):
+        return None
+    if asked.intent is Intent.EXPORT and (
+        said.speaker.offices & LEADING or not _TO_LOOK_AT.search(said.words)
+    ):
+        return None  # he gets the file, or wants nothing else
+    period = asked.slots.get("period") or replace(said, questions=[]).span(Tense.PAST)
+    of_ours = {"branch": said.speaker.branch, "period": period, **_of_group(said)}
+    if _OURS.search(said.words) and _TURNOUT.search(said.words):
+        return reading(Intent.QUERY_MISSING, duty="attendance", **of_ours)
+    of_ours |= {"event": said.event_code()} if said.event() else {}
+    if said.has(_ITS_RECORD) or (_OURS.search(said.words) and _SO_MANY_MEETINGS.search(said.words)):
+        return reading(Intent.QUERY_MISSING, what="held", **of_ours)
+    return reading(Intent.QUERY_MISSING, **of_ours) if said.has(_WHETHER_LOGGED) else None
+
+
+_SO_MANY_MEETINGS = phrase("开了(?:几|多少|好多)[次回]")
+_TO_LOOK_AT = phrase("^(?!.*(?:导|打印|文件|表)).*看")
+_HIS_OWN = phrase("(?<![要用给帮让])我(?![们组])|[给帮]我[登记签]|本人|自己")
+_WHO_CANNOT = phrase("[来去到]不[了成]|参加不了|不能[来去参]")
+_WHETHER_MADE_UP = phrase("(?:没[来去到参]|缺|请假)[^。？]*补[了没上过完]|补[完上]了?[没吗]")
+
+
 def _of_the_branch(said: Said, asked: Reading) -> Reading:
     """二组的会开了没 is of that group's meeting, whoever else is named; 开了几次 is of what was held."""
     if _WHETHER_I_AM_DOWN.search(said.words) and GIST not in asked.slots:
         return _own(said, reading(Intent.QUERY_OWN, what="attendance", period=asked.slots.get("period")))
     slots = {**asked.slots, **_of_group(said)}
+    if not {"duty", "what"} & set(slots) and _WHETHER_MADE_UP.search(said.words):
+        slots["duty"] = "make_up"
+    if not {"duty", "what"} & set(slots) and _WHO_CANNOT.search(said.words):
+        slots["duty"] = "leave"
     if Role.INSPECTOR in said.speaker.roles and _THOSE_HE_INSPECTS.search(said.words) and "duty" not in slots:
         slots |= {"branch": ALL, "what": "behind"} if slots.get("what") != "inspectors" else {}
     if slots.get("event") == Event.GROUP_MEETING and "group" in slots and "name" in slots:
@@ -129,9 +184,20 @@ _AS_ALWAYS = phrase("老地方|原来的?地方|地[点方](?:不变|照旧)")
 def _to_be_told(said: Said, notice: Reading) -> Reading:
     """通知大家 is not of whom one has just asked about; 提醒他 is of nobody else."""
     everybody, one = _EVERYBODY.search(said.words), _HIM.search(said.words)
-    return reading(notice.intent, **notice.slots, everybody=bool(everybody) or None, him=bool(one) or None)
+    slots, limit = dict(notice.slots), _BY_THEN.search(said.text)
+    if limit is not None:  # 今天下班前登记好: no day of a meeting
+        until = said.part(limit[1]).glance(Tense.FUTURE)
+        rest = replace(said, questions=[]).part(said.text.replace(limit[0], "，"))
+        slots = {"until": until, **slots} | ({} if rest.first(DAY) else {"date": None})
+    if said.speaker.roles and _THEIR_SECRETARIES.search(said.words):
+        slots["names"] = None  # not the speaker's own
+    if NOT_LOGGED.search(said.words):
+        slots["within"] = replace(said, questions=[]).part(_BY_THEN.sub("，", said.text)).span(Tense.PAST)
+    return reading(notice.intent, **slots, everybody=bool(everybody) or None, him=bool(one) or None)
 
 
+_THEIR_SECRETARIES = phrase("[没未][^，。]*的(?:支部)?的?书记")
+_BY_THEN = phrase(f"({DAY})(?:{PART}|{TIME}|下班)*[之以]?前")
 _EVERYBODY, _HIM = phrase("大家|全体|各位|所有|各支部|没.{1,4}的"), phrase("(?<!其)[他她](?![们俩])")
 
 

@@ -38,14 +38,22 @@ _NOT = phrase(
 )
 
 
+_MEANS_TO = {
+    Intent.MAKE_UP: phrase("(?:想|准备|打算|计划)[^，。登记起]{0,10}补(?:上|一下|一补|起来)?(?=$|[，。？ ])"),
+    Intent.CHECK_IN: phrase("^[^签]*(?:能|可以)(?:参加|来|去)了[^签到]*$"),
+}
+
+
 def is_denied(said: Said, intent: Intent) -> bool:
-    """Each time that the deed is named, a no stands before it."""
+    """Each time that the deed is named, a no stands before it; or it is only meant to be done."""
+    if intent in _MEANS_TO and _MEANS_TO[intent].search(said.words):
+        return True
     named = list(_DEEDS[intent].finditer(said.words)) if intent in _DEEDS else []
     return bool(named) and all(_NOT.search(said.words, 0, one.start()) for one in named)
 
 
 KIN = (
-    "孩子|小孩|娃|崽|伢|儿子|女儿|闺女|丫头|孙[子女娃儿]|外孙|[大二宝]宝|老[婆公伴妹弟姐哥爸妈]|儿?媳妇|爱人|婆婆|侄[子女]|外甥|邻居"
+    "孩子|小孩|娃|崽|伢|仔(?!细)|儿子|女儿|闺女|丫头|孙[子女娃儿]|外孙|[大二宝]宝|老[婆公伴妹弟姐哥爸妈]|儿?媳妇|爱人|婆婆|侄[子女]|外甥|邻居"
     "|我[爸妈妹弟姐哥]"
 )
 PARTIES = (

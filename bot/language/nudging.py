@@ -24,12 +24,28 @@ _WHAT = (
 )
 
 
+NOT_LOGGED = phrase("(?:没有?|未)登")
+WORDS = "words"
+"""The slot of a notice that goes out as it was written."""
+_TO_SECRETARIES = phrase(
+    "(?=[^：:]*通知)[^：:，,]{0,10}(?:各|所有|全体|每)[个位]?党?(?:支部)?(?:书记|支部)[^：:，,]{0,8}[：:]\\s*(?P<words>.{4,300})",
+    re.DOTALL,
+)
+
+
+def to_secretaries(text: str) -> str:
+    """发个通知给各支部书记：… → what stands behind the colon; empty for anything else."""
+    found = _TO_SECRETARIES.fullmatch(text.strip())
+    return found["words"] if found else ""
+
+
 def notice(said: Said) -> list[Reading]:
     """Who is to be told, and of what: of a meeting where nothing else is named."""
     what = _what(said)
     people = [person.name for person in _without_their_offices(said).named()]
     of_session = what in ("event", "make_up", "check_in")
-    day = said.session_day(said.event(), Tense.PAST if what == "make_up" else Tense.FUTURE)
+    over = what == "make_up" or NOT_LOGGED.search(said.words)
+    day = said.session_day(said.event(), Tense.PAST if over else Tense.FUTURE)
     if what == "check_in" or (what == "make_up" and day is not None and day > said.today):
         day = None  # 月底前补掉 is a term
     return [

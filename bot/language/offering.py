@@ -28,6 +28,7 @@ from bot.language.kinds import kind
 from bot.language.labels import label, named
 from bot.language.marks import DAY, EVENT, ITEM, LENGTH, PART, TIME
 from bot.language.mood import Mood, denies, makes_sure, mood
+from bot.language.own_words import own_words
 from bot.language.phrase import phrase
 from bot.language.reports import what_lacks
 from bot.language.said import Said
@@ -81,14 +82,6 @@ _NEVER = frozenset({Intent.OTHER, Intent.CONFIRM, Intent.CANCEL, Intent.REFUSE_S
 _OF_THE_BOT = frozenset({Intent.PRIVACY, Intent.WHOAMI, Intent.HELP})
 """Talk about the bot itself (说话像我妈) resembles these; who means them is answered all the same."""
 
-_OWN_WORDS = {
-    Intent.LEAVE: (
-        phrase("[假不没冇唔未别莫无难缺休歇]|请"),
-        phrase("[假请学课会]|党日|活动|支部|书记|组长|评议|讲堂"),
-    ),
-    Intent.MAKE_UP: (phrase("[补还顶]|[没冇缺落欠漏误假]|错过|回放|那[天周次]|上[周次]|[周期拜]五"),),
-}
-"""That somebody stays away, and from what; that something was missed."""
 _TO_BE_HELD = phrase(f"{TIME}|{PART}|召?开|[定搞办上学]|安排|预告|通知|集合|集中")
 _ONLY_NAMED = phrase(".{1,4}的事[儿情]?")
 _OF_A_MEETING = (Intent.LOG_MEETING, Intent.QUERY_TODO, Intent.PLAN_MEETING)
@@ -113,6 +106,8 @@ def offer(said: Said, found: Sequence[Reading], spoken_for: Weights) -> None:
     if intent is Intent.OTHER:
         if not said.questions and _only_names_a_meeting(said):
             _ask(said, (), Intent.LOG_MEETING, spoken_for)
+        elif not said.questions and _ALL_HERE.fullmatch(said.text) and not said.speaker.offices:
+            _ask(said, (), Intent.CHECK_IN, spoken_for)
         elif not said.questions and _is_whole(said) and not _for_others(said):
             _ask(said, (), _beside_small_talk(spoken_for), spoken_for)
         return
@@ -151,11 +146,19 @@ def shall_i(reading: Reading) -> str:
     return f"需要{named(Reading(reading.intent, slots))}吗？{SAY_YES}"
 
 
+def is_shown_anyway(read: Understanding) -> bool:
+    """All that is asked is whether it is meant, and a card will ask that."""
+    (first, *others) = read.readings
+    return (
+        not others and first.intent in CARDS and read.asked is not None and read.asked.text == shall_i(first)
+    )
+
+
 def _needed(said: Said, intent: Intent) -> float:
     if intent not in WRITES:
         return ONLY_READS
     needed = WITH_A_CARD if intent in CARDS else AT_ONCE
-    if intent in _OWN_WORDS and not all(words.search(said.words) for words in _OWN_WORDS[intent]):
+    if not all(words.search(said.words) for words in own_words(intent).to_write):
         needed += UNNAMED
     if intent is Intent.PLAN_MEETING and not _TO_BE_HELD.search(said.text):
         needed += HARDLY_FOR_US / 2  # 明天学习的事 names a meeting, and plans none
@@ -276,18 +279,9 @@ def _readings(
             yield readings
 
 
-_A_WORD_OF_IT = {
-    Intent.CHECK_IN: phrase("[到来签在卡去参坐进达场听]|[A-Za-z]"),
-    Intent.APPROVE: phrase("[同批准可行好过允]|没问题|没意见|[A-Za-z]"),
-    Intent.REVOKE: phrase("[撤删消销错不没别掉回算废退]"),
-    Intent.UNMUTE: phrase("提醒|通知|消息|恢复|[催发开]"),
-    Intent.DRAW_SPOT_CHECK: phrase("[抽摇挑选查]|随机"),
-}
-"""Beside the likeliest no deed is offered that nothing in the message names."""
-
-
 def _may_be_offered(said: Said, intent: Intent) -> bool:
-    return intent not in _A_WORD_OF_IT or _A_WORD_OF_IT[intent].search(said.words) is not None
+    """Beside the likeliest no deed is offered that nothing in the message names."""
+    return own_words(intent).to_offer.search(said.words) is not None
 
 
 def _only_names_a_meeting(said: Said) -> bool:

@@ -54,6 +54,10 @@ _WILL_FIND_OUT = phrase(
 SHORT = 24
 
 
+_WHAT_HE_DID = phrase(f"{NAME}(?:刚才?|正在?|又)?把(?![^，。]*(?:假|学习|整改|谈))[^，。]{{3,}}。?")
+"""任欣刚把钥匙拿走了 tells of her, and chooses nobody."""
+
+
 def plainly(how: Settles, said: Said, waiting: Waiting) -> Settles:
     """What was weighed, unless the words are plain: 三支部, where it was asked which branch."""
     if (
@@ -64,6 +68,8 @@ def plainly(how: Settles, said: Said, waiting: Waiting) -> Settles:
         return Settles.CONFIRM
     if _is_just_the_answer(said, waiting):
         return Settles.ANSWER
+    if how is Settles.ANSWER and waiting.choices and _WHAT_HE_DID.fullmatch(said.text):
+        return Settles.ASIDE
     if how is Settles.ASIDE and _tells_what_is_wanted(said, waiting):
         return Settles.ANSWER if waiting.question else Settles.AMEND
     if how is Settles.CANCEL and len(waiting.readings) > 1 and _KEEPS_ONE.search(said.words):

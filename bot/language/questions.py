@@ -80,6 +80,19 @@ def about_everybodys_attendance(text: str) -> bool:
     return "我" not in text.replace("我们", "").replace("给我", "") and _OF_EVERYBODY.search(text) is not None
 
 
+_ITS_HISTORY = phrase("谁[提查发验来负]|[由归]谁|怎么[写说改]的|[写说]的(?:什么|啥)|理由|延过?期|异议|具体")
+_THIS_INSPECTION = phrase("(?:这|本)一?[次轮回](?:的|季度)?检查")
+
+
+def wants_its_history(text: str) -> bool:
+    """谁提的, 延过期没有: no line of a list tells that."""
+    return _ITS_HISTORY.search(text) is not None
+
+
+def of_this_inspection(text: str) -> bool:
+    return _THIS_INSPECTION.search(text) is not None
+
+
 _UNDECIDED = phrase("(?:没有?|未|待|等(?:着|我|您|待)*)(?:我|您)?(?:批|审批|处理|同意|点头)(?!准的假)|批没批")
 
 

@@ -10,6 +10,7 @@ from bot.language.items import as_items, items
 from bot.language.marks import DAY, ITEM, LENGTH, NAME, PERIOD
 from bot.language.phrase import phrase
 from bot.language.said import Said, reading
+from bot.language.whose_leave import ask_whose_request
 
 _OBJECTS = phrase(
     "异议|不认(?!识|真|为|得)|不服|申诉|复核|不认[可同]|[与跟和同](?:事实|实际|当时)(?:的)?(?:情况)?(?:不符|不一致"
@@ -99,6 +100,8 @@ def decision(said: Said, intent: Intent) -> list[Reading]:
     people = said.named("".join(_WHOSE.findall(said.text))) if re.search(NAME, said.text) else []
     for_all = said.has(_ALL) and not said.has(_OF_SOMEBODY)
     what = what or ("extension" if numbers else "leave" if people or for_all else None)
+    if what == "leave" and not people and not for_all and not said.speaker.roles:
+        ask_whose_request(said)
     if what is None:
         said.ask("请问批的是哪一件？")
     return [
@@ -226,12 +229,21 @@ def _kept(said: Said, clauses: Sequence[str]) -> str | None:
         and not re.search(ITEM, clause)
         and not _FILLER.match(said.plain(clause))
         and not _is_term(clause)
+        and not _GRUMBLE.search(clause)
     ]
     return "，".join(kept) or None
 
 
+_GRUMBLE = phrase("(?:咋|怎么|为啥|凭啥|凭什么)(?:又|就|还)?给?.{0,3}(?:退|打回)")
+"""It is said to the bot, and is no reason for whoever decides."""
+
+
 def _is_term(clause: str) -> bool:
-    return re.fullmatch(rf"[^，。；]{{0,4}}(?:{DAY}|{LENGTH})[^，。；]{{0,3}}", clause) is not None
+    """Not 管钥匙的下周三才回来."""
+    return (
+        re.fullmatch(rf"[^，。；]{{0,4}}(?:{DAY}|{LENGTH})(?![^，。；]*回)[^，。；]{{0,3}}", clause)
+        is not None
+    )
 
 
 _ASKS = {

@@ -75,6 +75,8 @@ def is_bare(said: Said, understanding: Understanding) -> bool:
     """Whether the day, or even the meeting, is all that is missing: 参加了, 我去不了."""
     if len(said.words) > SHORT or said.puts_a_question or not names_no_time(said):
         return False
+    if said.first(PART) is not None and said.event() is not None:
+        return False  # 下午学习来不了 is of today
     asked = understanding.asked
     if asked is not None and asked.lacks == "date":
         return understanding.readings[0].intent in _OF_ONESELF

@@ -119,7 +119,8 @@ class Said:
             words = f"“{words}"
         if "“" in words.rpartition("”")[2]:
             words += "”"
-        return words.strip("《》") if "》" not in words[:-1].strip("《") else words
+        one_title = "》" not in words[:-1] and "《" not in words[1:]
+        return words.strip("《》") if one_title else words
 
     def values(self, marks_of: str) -> Iterator[Any]:
         """The values of all marks of one class, in order: `said.values(NUMBER)`."""

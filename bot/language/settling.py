@@ -59,6 +59,8 @@ def decided(table: Table, found: Noticed, waiting: Waiting) -> Settles:
     needed = WORDY if first is Settles.CONFIRM and "no word for yes" in found[1] else CERTAIN
     if first in (Settles.CONFIRM, Settles.CANCEL) and spoken_for[first] - spoken_for[others[0]] < needed:
         return Settles.ASIDE
+    if first is Settles.CONFIRM and "ends with a no" in found[1]:
+        return Settles.ASIDE
     if first is Settles.AMEND and "askgives what is asked" in found[1]:
         return Settles.ANSWER
     return _as_asked(waiting) if first is Settles.ANSWER else first
@@ -89,9 +91,14 @@ def noticed(typed: str, said: Said, understanding: Understanding, waiting: Waiti
     facts = [f"is {one}" for one in (whole, *clauses[:1], *clauses[-1:]) if len(one) <= SHORT]
     facts += [*_beside_it(text, said, understanding, waiting), *_leanings(said, waiting), *_strangeness(text)]
     facts += ["no word for yes"] if len(whole) > SHORT and not _A_YES.search(whole) else []
+    undoes = waiting.readings[0].intent in _UNDOING
+    facts += ["ends with a no"] if not undoes and _PUTS_OFF.search(whole) else []
     return list(dict.fromkeys(words)), list(dict.fromkeys(facts))
 
 
+_PUTS_OFF = phrase(
+    "(?:今天|现在|先|暂时?)不[开登报发弄办记搞]了?[吧啊]?$|(?:再[说讲议]|改天|以后再.)吧?(?:$|,今天|,先)"
+)
 _A_YES = phrase(
     "[对好行嗯恩中妥准成可批过要定]|^是|确[认定]|[没冇木莫无][得有啥]*[错毛问意误异]|正确|同意|属实|就[这那酱它]|提交|照|ok|yes|[吧噻嘛]$"
 )

@@ -1,5 +1,6 @@
 """What a sentence says of a matter that is known: its slots. Nothing is refused here; what is missing is asked for."""
 
+import re
 from collections.abc import Callable, Mapping, Sequence
 
 from bot.domain.activity import Event
@@ -167,6 +168,26 @@ def _of_item(intent: Intent) -> Fill:
     return lambda said: item_action(said, intent)
 
 
+_HANDED_ON = phrase(
+    f"[^，。；]*(?:(?:交给?|由|让|归|安排){NAME}(?:同志)?(?:负责|牵头|[来去]?[改办弄])?|{NAME}(?:同志)?(?:负责|牵头))(?=$|[，。； ])"
+)
+
+
+def _signed_for(said: Said) -> list[Reading]:
+    """签收，2号交周建平: and who is to do it."""
+    handed = _HANDED_ON.search(said.text)
+    if handed is None or "签收" in handed[0]:
+        return item_action(said, Intent.ACKNOWLEDGE_ITEM)
+    rest = said.part(said.text.replace(handed[0], ""))
+    which = "" if re.search(ITEM, handed[0]) else "".join(re.findall(ITEM, rest.text))
+    planned = (
+        item_matter(said.part(f"{which}{handed[0]}"), Intent.PLAN_ITEM)
+        if which or re.search(ITEM, handed[0])
+        else []
+    )
+    return [*item_action(rest, Intent.ACKNOWLEDGE_ITEM), *planned]
+
+
 def _on_item(intent: Intent) -> Fill:
     return _by_clause(lambda said: item_matter(said, intent), ITEM, NAME)
 
@@ -203,8 +224,9 @@ FILLS: Mapping[Intent, Fill] = {
     Intent.LOG_TERM: registers.term_matter,
     Intent.ATTACH: belonging,
     **{intent: _of_item(intent) for intent in (
-        Intent.SUBMIT_ITEM, Intent.EXTEND_ITEM, Intent.OBJECT_ITEM, Intent.VERIFY_ITEM, Intent.RETURN_ITEM, Intent.ACKNOWLEDGE_ITEM,
+        Intent.SUBMIT_ITEM, Intent.EXTEND_ITEM, Intent.OBJECT_ITEM, Intent.VERIFY_ITEM, Intent.RETURN_ITEM,
     )},
+    Intent.ACKNOWLEDGE_ITEM: _signed_for,
     **{intent: _on_item(intent) for intent in (Intent.PLAN_ITEM, Intent.REOPEN_ITEM, Intent.REGRADE_ITEM, Intent.CANCEL_ITEM)},
     Intent.APPROVE: _decided(Intent.APPROVE),
     Intent.REFUSE: _decided(Intent.REFUSE),

@@ -79,7 +79,19 @@ def what_if(said: Said) -> list[Reading]:
 
 
 def gap(said: Said) -> list[Reading]:
-    return [reading(Intent.QUERY_GAP, branch=said.branch_name(), star=_star(said))]
+    """能评五星吧，为啥有人说才四星: it is the higher one that is wanted."""
+    wanted = said.part(_AT_MOST.sub("", said.text))
+    return [
+        reading(
+            Intent.QUERY_GAP,
+            branch=said.branch_name(),
+            star=_star(wanted) or (None if _WHY.search(said.words) else _star(said)),
+        )
+    ]
+
+
+_WHY = phrase("咋|为啥|为什么|怎么")
+_AT_MOST = phrase(f"(?:最[高多]|才|只)[才只能有评是]*{NUMBER}")
 
 
 # ---------------------------------------------------------------------- the ranking and the term

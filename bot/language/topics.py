@@ -17,8 +17,8 @@ _BODY = (
 )
 
 _LABELLED = phrase(
-    f"(?:会议)?(?:议题(?:{NUMBER})?|主题|题目|(?:学习|会议|活动|主要)?内容|课题|讲题|议程|标题)(?!填|写|漏|登|报|有"
-    f"|没|错)(?:的话|就|应该?|也)*(?:是|为|叫做?|改一?下，是|改[成为]?|换[成为]|[加补写定](?:上|成|为|个|一?下)*)?[：: ]*(?:是|为)?{_BODY.format('t')}{_END}"
+    f"(?:会议)?(?:议题(?:{NUMBER})?|主题|题目|(?:学习|会议|活动|主要)?内容|课题|讲题|议程|标题)(?!填|写[错漏反的得不了少多]|漏|[少多][记写登了]|登|报|有"
+    f"|没|错)(?:的话|就|应该?|也|还有)*(?:是|为|叫做?|改一?下，是|改[成为]?|换[成为]|[加补写定](?:上|成|为|个|一?下)*)?[：: ]*(?:是|为)?{_BODY.format('t')}{_END}"
 )
 _ITS_NAME = "(?:主题|议题|题目|内容)"
 PUT_RIGHT = phrase(
@@ -37,7 +37,7 @@ _STUDIED = phrase(
     f"|{EVENT}(?={LENGTH}))(?:{LENGTH}的?)?{_BODY.format('t')}{_END}"
 )
 _STUDIED_THERE = phrase(
-    f"(?<=[， ])(?P<verb>{EVENT}|学)(?P<t>[^，。；\n ]{{0,20}}(?:精神|讲话|条例|准则|党章|党史|规定|思想|报告|法典?))(?=[，。； ]|$)"
+    f"(?<=[， ])(?P<verb>{EVENT}|学)(?P<t>[^，。；\n ]{{0,20}}(?:精神|讲话|条例|准则|党章|党史|规定|思想|报告|法典?|司法解释))(?=[，。； ]|$)"
 )
 """…陈立主持，学习党章，9人全到: what was done at a meeting that has been named before."""
 _AT_THE_END = phrase(
@@ -108,6 +108,7 @@ def take_topic(said: Said, *, studied: bool = False) -> tuple[Topic | None, Said
             if "“" in said.text[: found.start()].rpartition("”")[2]:
                 continue  # the 定 of “三个规定” decides nothing
             words = _EDGES.sub("", found["t"].strip(" ："))
+            words = f"重温{words}" if found.groupdict().get("verb") == "重温" else words
             text = _readable(said, words)
             if text and (not _NOT_A_TOPIC.match(words) or _is_of_another(said, found, pattern)):
                 party_work = _PARTY_WORK.search(said.plain(found[0])) is not None
@@ -124,7 +125,9 @@ def take_topic(said: Said, *, studied: bool = False) -> tuple[Topic | None, Said
         and said.plain(there["verb"]) in "学习"
         and re.search(f"{EVENT}|小组", said.text[: there.start()])
     ):
-        return Topic(_readable(said, there[0]), False), said.part(said.text.replace(there[0], ""))
+        return Topic(_readable(said, there[0].replace("学一下", "学习")), False), said.part(
+            said.text.replace(there[0], "")
+        )
     last = _AT_THE_END.search(said.text) if counts_people(said.text) else None
     if (
         last is not None
@@ -182,8 +185,12 @@ def _without_more(text: str) -> str:
     return _DECIDED.sub("，", text) if re.search("讨论|研究|审议", text) else text
 
 
+_ONLY_ITS_KIND = phrase(f"^(?:{NUMBER}|一)?[部本篇个集]?(?:片子|电影|纪录片|视频|文章|书)?(?=《[^》]*》$)")
+"""看了部片子《榜样9》"""
+
+
 def _readable(said: Said, words: str) -> str:
-    text = without_numbers(said.plain(words))
+    text = without_numbers(said.plain(_ONLY_ITS_KIND.sub("", words)))
     return text if len(text) > 1 else ""
 
 

@@ -53,6 +53,7 @@ from bot.language.phrase import phrase
 from bot.language.plain_answers import is_for_an_outsider, nods, several
 from bot.language.resolving import without_outcome
 from bot.language.said import Said, reading
+from bot.language.second_thoughts import on_second_thoughts
 from bot.language.secrecy import must_not_enter
 from bot.language.settling import tells_who_came
 from bot.language.subjects import Subjects
@@ -156,6 +157,9 @@ class Reader:
             return Understanding((done,))
         if forwarded(plain) or self._is_for_a_colleague(text):
             return Understanding((Reading(Intent.OTHER),))
+        anew = on_second_thoughts(plain, lambda part: self._read(part, speaker, at, marks))
+        if anew is not None:
+            return anew
         whole = self._marked(plain, speaker, at, marks)
         studied = of_material(_in_its_mood(whole, whole.text, [])) if names_material(plain) else None
         if studied is not None:

@@ -5,6 +5,7 @@ import re
 from bot.language import away
 from bot.language.intents import BLANK, Choice
 from bot.language.marks import DAY, EVENT, NAME, NUMBER, PART
+from bot.language.not_done import KIN, PARTIES
 from bot.language.phrase import phrase
 from bot.language.reasons import reason
 from bot.language.said import Said
@@ -72,9 +73,15 @@ _WHEN = f"(?:[也要想的]|{DAY}|{PART}|{EVENT})"
 _STRANGER = (
     f"[他她]们?|(?:我们?[庭组室科队]?的?)?(?:同事|.{{0,3}}同志|新来的|别人|人家|师傅|徒弟|[老小]{_SURNAME})"
 )
+_UNKNOWN = f"(?!{KIN}|{PARTIES}|[那这全大自单]){_SURNAME}[\\u4e00-\\u9fff]{{1,2}}?"
+"""Sounds like a name, and is nobody's in this branch."""
 _FOR_A_STRANGER = (
     phrase(f"[替帮代]({_STRANGER}){_WHEN}*请个?假"),
     phrase(f"(?:^|[，。 ])([他她]们?){_WHEN}*请个?假"),
+    phrase(f"[给替帮代]({_UNKNOWN}){_WHEN}*请个?假"),
+    phrase(
+        f"(?:^|[，。 ])({_UNKNOWN})(?:同志)?(?:说[他她]|(?:来电话?|打来?电话)了?[，。 ](?=.*(?:[他她]|代为|托我)))"
+    ),
 )
 _BY_NAME = phrase(f"([老小]{_SURNAME}|{_SURNAME}[\\u4e00-\\u9fff]{{2}}){_WHEN}+请假[。了]?")
 _NO_STRANGER = phrase("[我俺了的在是有到要去]|[天日周号点事病班差会庭习]$")
@@ -88,6 +95,17 @@ def ask_if_a_strangers(said: Said) -> bool:
     with_a_blank = said.marks.plain(f"{said.text[: found.start(1)]}{BLANK}{said.text[found.end(1) :]}")
     said.ask("请问是谁请假？请说名册上的姓名；是您自己，就说“我”。", name_into=with_a_blank)
     return True
+
+
+_HIS_LEAVE = phrase(f"(?:^|[，。 准批意回])({_UNKNOWN})(?:同志)?(?:的请?|请)?假")
+
+
+def ask_whose_request(said: Said) -> None:
+    """准李强假, where the branch has no 李强: not whichever request happens to wait."""
+    found = _HIS_LEAVE.search(said.text)
+    if found is not None and found[1][:2] not in NO_NAME and not _NO_STRANGER.search(found[1]):
+        blank = said.marks.plain(said.text.replace(found[1], BLANK))
+        said.ask(f"名册里没有找到“{found[1]}”，请说全名。", name_into=blank)
 
 
 def _by_name(said: Said) -> re.Match[str] | None:

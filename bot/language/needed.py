@@ -4,6 +4,8 @@ from collections.abc import Mapping
 
 from bot.language.intents import Intent, Reading
 
+ANYTHING = "needed"
+"""What such a question lacks; the dialogue may know it, and then does not ask."""
 _DAY, _MEETING = "请问是哪一天？", "请问是哪个会或哪项学习？"
 _OF_A_MEETING = {"event": _MEETING, "date": _DAY}
 

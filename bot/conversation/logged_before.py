@@ -1,0 +1,76 @@
+"""What is said of a meeting that has been logged: more about it, or that another one was held with it."""
+
+from datetime import date
+
+from bot.affairs.meetings import existing
+from bot.conversation.just_said import JUST
+from bot.conversation.own_record import last_meeting
+from bot.conversation.router import Message
+from bot.domain.activity import Activity, Event, Presence
+from bot.language.days import Tense
+from bot.language.intents import Intent, Reading, Slots, Understanding
+from bot.language.marks import EVENT, NAME, NUMBER
+from bot.language.mood import Mood, mood
+from bot.language.phrase import phrase
+from bot.language.said import Said, reading
+from bot.language.understand import Reader
+from bot.store.work import Work
+
+_BESIDE_ATTENDANCE = frozenset({"chair", "recorder", "lecturer", "topic", "place", "minutes"})
+_OF_ATTENDANCE = frozenset({"due", "present", "leave", "absent"})
+_WITH_IT = phrase(
+    "人(?:[员数]|[也都还]|是)*(?:一样|相同)|同一[批拨]人|一(?:块儿?|起)[开搞办上]的|合并[开搞办上]的|连着[开搞办上]的"
+)
+
+
+def of_a_logged_one(
+    message: Message, understanding: Understanding, work: Work, reader: Reader
+) -> Understanding | None:
+    """Either is shown before it is written; None for anything else."""
+    if not message.sender.offices or not understanding.readings:
+        return None
+    if _WITH_IT.search(message.text) and (last := last_meeting(message, work, JUST)) is not None:
+        return _held_with(last, reader.whole(message.text, message.sender, message.at), work)
+    return _more_of_it(message, understanding, work)
+
+
+def _more_of_it(message: Message, understanding: Understanding, work: Work) -> Understanding | None:
+    """今天学习是我主持的，给加上: who came is known, and is not asked again."""
+    told, *others = understanding.readings
+    slots = told.slots
+    if others or told.intent is not Intent.LOG_MEETING or not {"event", "date"} <= set(slots):
+        return None
+    if _OF_ATTENDANCE & set(slots) or not _BESIDE_ATTENDANCE & set(slots):
+        return None
+    on = date.fromisoformat(slots["date"])
+    record = existing(
+        work, slots.get("branch", message.sender.branch), Event(slots["event"]), on, slots.get("group")
+    )
+    if record is None or record.due is None:
+        return None
+    if mood(message.text)[0] is Mood.QUESTION:  # 是李娜主持的吗
+        day = {"from": slots["date"], "to": slots["date"]}
+        return Understanding((reading(Intent.QUERY_MISSING, what="held", event=slots["event"], period=day),))
+    return Understanding((Reading(Intent.AMEND, {**slots, "record": record.id}),))
+
+
+def _held_with(last: Activity, said: Said, work: Work) -> Understanding | None:
+    """学习是跟党课一块儿搞的，人也一样: on that day, with the same people."""
+    events = {one.event for one in said.values(EVENT)} - {None, last.event}
+    if len(events) != 1 or said.puts_a_question or said.first(NAME) or said.first(NUMBER):
+        return None
+    if said.glance(Tense.PAST) not in (None, last.held_on):
+        return None
+    slots = {"event": events.pop().value, "date": last.held_on, "group": last.group, **_who_came(last, work)}
+    return Understanding((reading(Intent.LOG_MEETING, **slots),))
+
+
+def _who_came(record: Activity, work: Work) -> Slots:
+    marks = work.records.attendance(record.id)
+    on_leave = [
+        reading(Intent.LEAVE, name=one.name, reason=one.reason and one.reason.value).slots
+        for one in marks
+        if one.presence is Presence.ON_LEAVE
+    ]
+    absent = [one.name for one in marks if one.presence is Presence.ABSENT]
+    return {"due": record.due, "present": record.present, "leave": on_leave or None, "absent": absent or None}

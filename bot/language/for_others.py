@@ -1,0 +1,73 @@
+"""What is told of other members: that one has made up for a session, who is there and who is not."""
+
+import re
+from dataclasses import dataclass
+
+from bot.domain.people import Person
+from bot.language import away
+from bot.language.days import Tense
+from bot.language.intents import Intent, Reading
+from bot.language.marks import DAY, EVENT, NAME, PART, PERIOD
+from bot.language.mood import Mood, forwarded, held_back, mood, supposes
+from bot.language.phrase import phrase
+from bot.language.said import Said, reading
+from bot.language.signing import signed_in
+
+_WHO = f"(?P<who>{NAME}(?:[、和跟]?{NAME})*)(?:同志)?"
+_OF_IT = f"(?:{DAY}|{PART}|{PERIOD}|{EVENT}|[跟和对]我[说讲]|告诉我|说|[他她]们?|在家|自己|已经?|刚才?|[也都把的缺课那次俩])*"
+_HAS_MADE_UP = phrase(
+    f"(?:^|(?<=[，。； 是])|登记|记一?下){_WHO}{_OF_IT}(?:补[学课]?[完好上过齐]?[了啦](?=$|[，。； 啊哈])|(?<=[已经])补[学课])"
+)
+_FOR_HIM = phrase(f"[给帮替]{_WHO}{_OF_IT}(?:登记|记)(?:一?[下个]|上)?{_OF_IT}补[学课]")
+_CLAUSE = phrase("[^，。；！？\n]+？?")
+
+
+def made_up_by_others(said: Said) -> list[Reading]:
+    """高翔说他上周五的学习已经补了: one reading for each who is named."""
+    if supposes(said.words) or forwarded(said.words) or held_back(said.words):
+        return []
+    told = (one for one in _CLAUSE.findall(said.text) if mood(one)[0] is not Mood.QUESTION)
+    found = next(filter(None, (_HAS_MADE_UP.search(one) or _FOR_HIM.search(one) for one in told)), None)
+    if found is None:
+        return []
+    missed = said.part(re.sub(DAY, lambda day: _unless_just_now(said, day[0]), found[0]))
+    on = missed.session_day(missed.event(), Tense.PAST)
+    people = [one.person for one in said.part(found["who"]).values(NAME)]
+    others = [one for one in people if one is not None and one != said.speaker]
+    return [reading(Intent.MAKE_UP, name=one.name, date=on, event=missed.event_code()) for one in others]
+
+
+def _unless_just_now(said: Said, day: str) -> str:
+    """今天上午已经补了 tells when he did it."""
+    return "" if said.marks.value(day).shift in (0, -1) else day
+
+
+@dataclass(frozen=True, slots=True)
+class Roll:
+    """Those who are there by their names, and those on leave with their reasons."""
+
+    there: list[str]
+    on_leave: list[tuple[Person, str | None]]
+
+
+_OF_ONE = phrase(f"(?:{NAME}[、和跟]?)+[^{NAME[1:-1]}]*")
+_IS_ON_LEAVE = phrase(f"(?:{NAME}|{away.LEAVE}|{away.REASON}|同志|[、和跟也都去在要了呢的，。 ])+")
+_WITH_ME = phrase("在我[这那旁身][儿里边]?")
+
+
+def roll_call(said: Said) -> Roll | None:
+    """高翔补签，郑一帆出差了: some of each, and nothing else."""
+    parts = [said.part(one) for one in _OF_ONE.findall(said.text)]
+    if said.mood is not Mood.STATEMENT or "".join(one.text for one in parts) != said.text:
+        return None
+    roll = Roll([], [])
+    for part in parts:
+        there, why = signed_in(part.part(_WITH_ME.sub("在场", part.text))), away.reason(part.words)
+        people = [one.person for one in part.values(NAME) if one.person is not None]
+        if there:
+            roll.there.extend(there)
+        elif people and (why or "假" in part.words) and _IS_ON_LEAVE.fullmatch(part.text):
+            roll.on_leave.extend((one, why.value if why else None) for one in people)
+        else:
+            return None
+    return roll if roll.there and roll.on_leave else None

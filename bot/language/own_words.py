@@ -1,0 +1,83 @@
+"""The words that are a matter's own. The weights go by resemblance; these say where that is not enough, and where it is not needed."""
+
+import re
+from collections.abc import Mapping
+from dataclasses import dataclass
+
+from bot.language.intents import Intent
+from bot.language.marks import DAY, EVENT, PART
+from bot.language.phrase import phrase
+
+
+@dataclass(frozen=True, slots=True)
+class OwnWords:
+    """Without words `at_all` a message is not taken for the matter; without those `to_offer` no button offers it; without
+    all of `to_write` it must be clearer to be written. One that is `nothing_but` them is meant, however few examples are so short.
+    """
+
+    at_all: re.Pattern[str] = phrase("")  # noqa: RUF009 - a pattern never changes
+    to_offer: re.Pattern[str] = phrase("")  # noqa: RUF009
+    to_write: tuple[re.Pattern[str], ...] = ()
+    nothing_but: re.Pattern[str] | None = None
+
+
+_LIST = "(?:检查|问题|整改)+(?:清单|通知)"
+
+OWN_WORDS: Mapping[str, OwnWords] = {
+    Intent.CHECK_IN: OwnWords(
+        to_offer=phrase("[到来签在卡去参坐进达场听]|[A-Za-z]"),
+        nothing_but=phrase(f"(?:{DAY}|{PART}|的)*(?:会|{EVENT})我已?[到来]了。?"),
+    ),
+    Intent.LEAVE: OwnWords(  # that somebody stays away, and from what
+        to_write=(
+            phrase("[假不没冇唔未别莫无难缺休歇]|请"),
+            phrase("[假请学课会]|党日|活动|支部|书记|组长|评议|讲堂"),
+        )
+    ),
+    Intent.MAKE_UP: OwnWords(
+        to_write=(phrase("[补还顶]|[没冇缺落欠漏误假]|错过|回放|那[天周次]|上[周次]|[周期拜]五"),)
+    ),
+    Intent.LOG_MEETING: OwnWords(nothing_but=phrase("人都?[到来]?齐[了啦][哈啊。]*")),
+    Intent.REVOKE: OwnWords(
+        to_offer=phrase("[撤删消销错不没别掉回算废退]"),
+        nothing_but=phrase("(?:我[要想]?|麻烦|请|帮我)*(?:取消|撤销|撤回)(?:我的)?请假[了吧。]*"),
+    ),
+    Intent.APPROVE: OwnWords(to_offer=phrase("[同批准可行好过允]|没问题|没意见|[A-Za-z]")),
+    Intent.UNMUTE: OwnWords(to_offer=phrase("提醒|通知|消息|恢复|[催发开]")),
+    Intent.DRAW_SPOT_CHECK: OwnWords(to_offer=phrase("[抽摇挑选查]|随机")),
+    Intent.ACKNOWLEDGE_ITEM: OwnWords(nothing_but=phrase(f"(?:已?收到{_LIST}|{_LIST}(?:已经?)?收到)[了。]*")),
+    "must_make_up": OwnWords(phrase("补|落下|错过|没去|自学|在家")),
+    "cost_of_absence": OwnWords(phrase("[假缺少旷忘会迟晚]|[没不冇][去来到参学]|[来去到]不|出[勤差]")),
+    "cost_of_problem": OwnWords(
+        phrase("^(?!.*(?:多少|几)[个条项]?问题(?!.*[扣分]))(?:.*(?:问题|整改|[查号条销挑]|指出|[超逾]期))")
+    ),
+    "hand_in": OwnWords(phrase("心得|笔记|[汇会]报|体会|材料|总结|[写感]|本子")),
+    "standard": OwnWords(
+        phrase("星|标准|细则|办法|检查|查[什啥哪些]|考[核评]|满分|名额|规则|方面|百分|打分")
+    ),
+    "urge_inspectors": OwnWords(phrase("[催提醒通知告诉说叫让喊紧快促戳滴]|要求|cue")),
+    "urge_branches": OwnWords(phrase("^(?!.*[逾超]期)")),
+    "relay": OwnWords(phrase("^(?!.*[批准]了)")),
+    "inspected": OwnWords(phrase("^(?!.*(?:几个|几家|多少|哪[些几个]))")),
+    "inspectors": OwnWords(phrase("^(?!.*(?:异议|查出))")),
+    "to_verify": OwnWords(phrase("^(?!.*(?:异议|延期))")),
+    "own_year": OwnWords(phrase("^(?!.*(?:转告|捎|告诉.{2,4}书记))")),
+    Intent.CANCEL_ITEM: OwnWords(phrase("[废撤删销消掉错除免]|不[算要成是对作]|没有?这|重复")),
+    Intent.OPEN_INSPECTION: OwnWords(phrase("^(?!.*我问的是)")),
+    Intent.QUERY_REMINDERS: OwnWords(phrase("^(?!.*别[给再].{0,2}[发提])")),
+    "logging_late": OwnWords(phrase("补|来得及|[晚迟]|还[能可]")),
+    "photos": OwnWords(phrase("^(?!.*[看瞧]).*(?:照|图|拍|相片)")),
+    "paying": OwnWords(phrase("费|[交缴钱转]")),
+    Intent.WHOAMI: OwnWords(
+        phrase(
+            "(?<!人是)谁|我(?:是[哪啥什干]|[叫算]|属于|$|？)|认[识得出]|身份|信息|资料|名[字下册]|账号|用户|绑定|权限|角色|职务|系统"
+            "|[哪几那边].{0,3}(?:组|支部|个)|还是|小组|转正|预备|正式|党[员龄]|组织关系|who|[吗不吧么][？?]?$"
+        )
+    ),
+}
+"""By intent, or by gist."""
+_ANY = OwnWords()
+
+
+def own_words(matter: str) -> OwnWords:
+    return OWN_WORDS.get(matter, _ANY)
