@@ -153,6 +153,13 @@ def _(reason: why.NumbersDoNotFit) -> str:
 
 
 @sentence.register
+def _(reason: why.LoggedAbsent) -> str:
+    return (
+        f"{reason.session}登记的是您缺席，没有改动。您参加了的，请登记的同志更正；没参加的，补学以后告诉我。"
+    )
+
+
+@sentence.register
 def _(reason: why.TooEarly) -> str:
     return f"{reason.session}还没有开始，没有登记。开过以后再说一声就行。"
 

@@ -8,7 +8,7 @@ from bot import wording
 from bot.affairs import leave
 from bot.affairs.house import House
 from bot.affairs.meetings import session_of
-from bot.affairs.study import is_study_day
+from bot.affairs.study import is_study_day, was_there
 from bot.affairs.today import held_for, to_attend
 from bot.domain import permissions
 from bot.domain.activity import AWAY, THERE, Activity, Event, Presence, State
@@ -46,13 +46,14 @@ def check_in(
 
     Raises:
         AlreadyCheckedIn
+        LoggedAbsent
         TooEarly: not on another day before it
         NothingToCheckIn: nothing is held that anybody has heard of.
     """
     session = now[0] if now else _session(work, house, by, at, event, on or at.date())
     if session.held_on > at.date():
         raise TooEarly(wording.what_and_when(session))
-    earlier = work.records.mark(session, by, Presence.PRESENT, at=at, unless=THERE)
+    earlier = was_there(work, session, by, at)
     if earlier is not None:
         raise AlreadyCheckedIn(wording.event_name(session.event), earlier.at)
     return Arrival(session, leave.came_after_all(work, by, session))

@@ -9,14 +9,15 @@ from bot.affairs.meetings import existing, session_of
 from bot.affairs.took_part import attended
 from bot.chat import Reply
 from bot.domain import permissions
-from bot.domain.activity import AWAY, THERE, Activity, Event, Presence, State, StudyEntry
+from bot.domain.activity import AWAY, THERE, Activity, Attendance, Event, Presence, State, StudyEntry
 from bot.domain.calendar import WorkCalendar
 from bot.domain.people import Person
-from bot.domain.refusal import NotAllowed, NotFound, TooEarly
+from bot.domain.refusal import LoggedAbsent, NotAllowed, NotFound, TooEarly
 from bot.store.work import Work
 
 RECENT = timedelta(days=31)
 """How long ago an absence may be for which no day is said."""
+_SETTLED = THERE | {Presence.ABSENT}
 
 
 def is_study_day(work: Work, calendar: WorkCalendar, branch: str, on: date) -> bool:
@@ -37,6 +38,18 @@ def require_begun(session: Activity, at: datetime, *, usually: str | None = None
     begins = (session.starts_at or usually) if session.held_on == at.date() else None
     if session.held_on > at.date() or (begins is not None and f"{at:%H:%M}" < begins):
         raise TooEarly(wording.what_and_when(session))
+
+
+def was_there(work: Work, session: Activity, by: Person, at: datetime) -> Attendance | None:
+    """A member's own word that he came. Returns the mark that said so before.
+
+    Raises:
+        LoggedAbsent
+    """
+    earlier = work.records.mark(session, by, Presence.PRESENT, at=at, unless=_SETTLED)
+    if earlier is not None and earlier.presence is Presence.ABSENT:
+        raise LoggedAbsent(wording.what_and_when(session))
+    return earlier
 
 
 # ---------------------------------------------------------------------- study
@@ -65,6 +78,7 @@ def log(
 
     Raises:
         TooEarly: that day, or its session, is still to come.
+        LoggedAbsent
     """
     entry = StudyEntry(by.account, on, minutes, topic)
     require_begun(Activity(by.branch, Event.FRIDAY_STUDY, on), at)
@@ -73,7 +87,7 @@ def log(
         return Studied(None)
     session = session_of(work, by.branch, Event.FRIDAY_STUDY, on)
     require_begun(session, at)
-    known = work.records.mark(session, by, Presence.PRESENT, at=at, unless=THERE) is not None
+    known = was_there(work, session, by, at) is not None
     if minutes or topic:
         work.studies.log(entry)
     return Studied(session, known=known and not (minutes or topic))

@@ -34,7 +34,7 @@ def of_problems(
             tuple(Reading(Intent.QUERY_ITEMS, {"branch": one, "state": "submitted"}) for one in named)
         )
     asked = asked_about(said) or _how_it_stands(message, said, work) or _in_detail(message, said, work)
-    asked = asked or _upheld(understanding)
+    asked = asked or _upheld(understanding, said)
     if asked is not None:
         return Understanding((asked,))
     if [one.intent for one in understanding.readings] == [Intent.ACKNOWLEDGE_ITEM, Intent.PLAN_ITEM]:
@@ -48,13 +48,18 @@ def of_problems(
     )
 
 
-def _upheld(understanding: Understanding) -> Reading | None:
+_UPHELD = phrase("异议成立[，。]")
+
+
+def _upheld(understanding: Understanding, said: Said) -> Reading | None:
     """异议成立，该问题予以撤销 is one decision."""
-    if [one.intent for one in understanding.readings] != [Intent.APPROVE, Intent.CANCEL_ITEM]:
+    intents = [one.intent for one in understanding.readings]
+    if intents not in ([Intent.APPROVE, Intent.CANCEL_ITEM], [Intent.CANCEL_ITEM]):
         return None
-    upheld, cancelled = (one.slots for one in understanding.readings)
-    item = {"item": cancelled["item"]} if "item" in cancelled else {}
-    return Reading(Intent.APPROVE, {**item, **upheld}) if upheld.get("what") == "objection" else None
+    *before, cancelled = (one.slots for one in understanding.readings)
+    upheld = before[0] if before else {"what": "objection"} if _UPHELD.search(said.words) else {}
+    which = {name: cancelled[name] for name in ("item", "branch") if name in cancelled}
+    return Reading(Intent.APPROVE, {**which, **upheld}) if upheld.get("what") == "objection" else None
 
 
 _DETAIL = phrase("(?P<objected>异议)|(?P<handed_in>[报交]的整改)|延过期")

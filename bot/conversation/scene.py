@@ -62,6 +62,8 @@ def in_scene(message: Message, understanding: Understanding, work: Work, reader:
     """What was said, completed by what is known of this day and this person; as it was where that tells nothing."""
     if speaks_for_itself(message.text, understanding, message.roster, message.sender.branch):
         return understanding
+    if understanding.readings == (Reading(Intent.REFUSE_SECRET),):
+        return understanding
     if message.sender.roles and (words := to_secretaries(message.text)):
         return Understanding((Reading(Intent.NOTIFY, {WORDS: words}),))
     if message.sender.roles and (

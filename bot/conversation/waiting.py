@@ -177,7 +177,7 @@ def question(pending: Pending) -> str:
 def not_understood(pending: Pending) -> str:
     if not pending.shown:
         return question(pending)
-    return f"没有看出要改哪里。“{pending.shown}”还在等您确认：没有错请回复“确认”，有误请直接说正确的内容，不要了请回复“取消”。"
+    return f"没有看出要改哪里。“{pending.shown}”还在等您确认：没有错请回复“确认”，有误请把整句话重新说一遍，不要了请回复“取消”。"
 
 
 def keeps_waiting(pending: Pending) -> str:

@@ -170,6 +170,13 @@ class NotYetHeld(Refusal):
 
 
 @dataclass(eq=False)
+class LoggedAbsent(Refusal):
+    """Who logged the session has named him as absent: his own word does not change that [talk 25]."""
+
+    session: str
+
+
+@dataclass(eq=False)
 class TooEarly(Refusal):
     """Nobody has been at, or made up for, a session that has not begun."""
 

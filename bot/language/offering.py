@@ -322,8 +322,15 @@ def picked(
     return Settled(Settles.ANSWER, waiting.readings, Asked(waiting.question))
 
 
+def only_asks(alone: Understanding) -> bool:
+    """A question of its own is answered, and what waits goes on waiting."""
+    return alone.asked is None and all(one.intent.value.startswith("query_") for one in alone.readings)
+
+
 def _is_of_another(alone: Understanding, choice: Choice) -> bool:
-    """三支部什么情况 shares words with 查第六党支部得分, and does not choose it."""
+    """三支部什么情况 shares words with 查第六党支部得分, 请假记录 with 撤回请假或登记; neither chooses it."""
+    if only_asks(alone) and any(one.intent in WRITES for one in choice.readings):
+        return True
     whose = [
         {one.slots.get(slot) for one in readings for slot in ("branch", "name")} - {None}
         for readings in (alone.readings, choice.readings)

@@ -9,7 +9,7 @@ from bot.language.intents import WRITES, Intent, Settles, Understanding, Waiting
 from bot.language.marks import ANY_MARK, EVENT
 from bot.language.mood import denies
 from bot.language.not_done import is_denied
-from bot.language.offering import SAY_YES, gives_an_order
+from bot.language.offering import SAY_YES, gives_an_order, only_asks
 from bot.language.phrase import phrase
 from bot.language.plain_answers import plainly, wants_time
 from bot.language.said import Said
@@ -37,7 +37,7 @@ def what_it_is(text: str, said: Said, whole: Said, alone: Understanding, waiting
             return Settles.AMEND
         case Settles.ANSWER if _says_it_again(said, alone, waiting):
             return Settles.NEW
-        case Settles.ASIDE if _only_reads(alone) and "addressed" not in facts_of(said):
+        case Settles.ASIDE if only_asks(alone) and "addressed" not in facts_of(said):
             return Settles.NEW
     return how
 
@@ -62,11 +62,6 @@ def _insists(said: Said, alone: Understanding, waiting: Waiting) -> bool:
 
 def _studied(said: Said) -> str:
     return "".join(re.findall(EVENT, said.text))
-
-
-def _only_reads(alone: Understanding) -> bool:
-    """A question of its own is answered, and what waits goes on waiting."""
-    return alone.asked is None and all(one.intent.value.startswith("query_") for one in alone.readings)
 
 
 def _stands_alone(said: Said, alone: Understanding) -> bool:

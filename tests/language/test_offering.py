@@ -55,6 +55,15 @@ def test_a_bare_yes_to_several_offers_chooses_none() -> None:
     assert settled.asked is not None or settled.how is Settles.ASIDE
 
 
+@pytest.mark.parametrize("question", ["请假记录", "我的请假记录", "周五学习谁请假"])
+def test_a_question_that_shares_words_with_an_offered_deed_does_not_choose_it(question: str) -> None:
+    undo = Reading(Intent.REVOKE, {"event": "friday_study"})
+    offer = Waiting(
+        (undo,), "您是想……？", (Choice("撤回请假或登记：周五学习", readings=(undo,)), NONE_OF_THESE)
+    )
+    assert reader().settle(question, SECRETARY, AT, offer).how is Settles.NEW
+
+
 def test_parse_prints_what_is_offered_and_takes_it_back() -> None:
     def parsed(line: dict[str, object]) -> dict[str, object]:
         arguments = ["parse", "--roster", str(CORPORA / "roster-a.xlsx"), "--json", "--batch", "-"]
