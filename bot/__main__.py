@@ -86,7 +86,8 @@ def main() -> None:
     gc.set_threshold(3_000, 1_000)
     command = build(only if only or asked == "--version" else list(COMMANDS))
     gc.freeze()
-    gc.set_threshold(20_000, 10)  # a message leaves next to no cycles behind
+    # a message leaves next to no cycles behind, and 300 in hand at once are over 20,000 objects, none of them garbage
+    gc.set_threshold(60_000, 10)
     sys.exit(run(command))
 
 
