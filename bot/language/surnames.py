@@ -193,6 +193,10 @@ NO_NAME = frozenset(
         "学习",
         "请假",
         "计票",
+        "查参",
+        "查补",
+        "查出",
+        "查请",
     ]
 )
 """Words that begin like a name and are none."""

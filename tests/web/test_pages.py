@@ -246,7 +246,8 @@ async def test_a_wish_to_correct_ones_record_reaches_the_secretary_once(office: 
         assert (await office.press("/me/correction", **wish | wrong)).status == 409
     for _ in range(2):
         assert (await office.press("/me/correction", **wish)).status == 303
-    (told,) = office.store.read_now(lambda work: work.promises.of())
+    promised = office.store.read_now(lambda work: work.promises.of())  # reminders are planned meanwhile
+    (told,) = (one for one in promised if "更正申请" in one.reply.text)
     assert told.to == Address("wecom", "m0")
     assert "党员9同志说本人的记录有误：2026年10月13日党课，参加了，没有记上" in told.reply.text
 
