@@ -19,6 +19,8 @@ _FRIDAY = 4
 _MANY, _FEW = 8, 3
 _DIGITS = "零一二三四五六七八九十"
 
+IN_PRIVATE, OWN_IN_PRIVATE = "已私信您。", "您的个人记录已私信您。"
+"""What a group reads of an answer that goes to the asker alone."""
 LEAVE_STATES = {"pending": "待批准", "approved": "已批准", "refused": "未获批准"}
 REASON_NAMES: dict[Reason, str] = {
     Reason.OFFICIAL_DUTY: "公务",
@@ -241,3 +243,9 @@ def record(meeting: Activity) -> str:
     counts = f"应到{meeting.due}人，实到{meeting.present}人" if meeting.due is not None else ""
     told = "，".join(filter(None, [counts, *(f"{name}：{value}" for name, value in facts if value)]))
     return f"{what_and_when(meeting)}已登记：{told}。"
+
+
+def punctuated(text: str) -> str:
+    """Half-width punctuation of the standard's file as people read it."""
+    text = re.sub(r"(?<=[\u4e00-\u9fff]) (?=\d)|(?<=[\u4e00-\u9fff\d]) (?=[\u4e00-\u9fff])", "", text)
+    return text.replace("; ", "；").replace(";", "；").replace(", ", "，").replace(",", "，")

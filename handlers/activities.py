@@ -12,7 +12,7 @@ from bot.domain import permissions
 from bot.domain.activity import Training
 from bot.domain.ledger import PLEDGE_STEP_NAMES, SERVICE_NAMES, Service, ServiceKind
 from bot.domain.people import Person, names
-from bot.language import particulars
+from bot.language.cues import Cue
 from bot.language.intents import Intent
 from bot.store.work import Work
 
@@ -42,7 +42,7 @@ def log_activity(message: Message, work: Work) -> Reply | Proposal | Question:
 
 
 def _service(message: Message, work: Work, on: date, kind: ServiceKind) -> Reply | Proposal:
-    if kind is ServiceKind.PAIRED_BUILDING and particulars.signs_agreement(message.said):
+    if kind is ServiceKind.PAIRED_BUILDING and message.says(Cue.AGREEMENT):
         permissions.require_bookkeeping(message.sender, message.sender.branch, message.today)
         return Reply(_keep_the_agreement())
     told = Service(
@@ -52,7 +52,7 @@ def _service(message: Message, work: Work, on: date, kind: ServiceKind) -> Reply
         tuple(names(_participants(message, on))),
         _hours(message),
         _topic(message),
-        particulars.serves_public(message.said),
+        message.says(Cue.FOR_THE_PUBLIC),
     )
     with work.savepoint(keep=message.confirmed):
         entry = activities.log_service(work, message.sender, told, message.at)
@@ -63,16 +63,16 @@ def _service(message: Message, work: Work, on: date, kind: ServiceKind) -> Reply
 
 
 def _participants(message: Message, on: date) -> Sequence[Person]:
-    if particulars.means_everybody(message.said):
+    if message.says(Cue.EVERYBODY):
         return message.roster.due(message.sender.branch, on)
     named = _named(message, on)
-    numbered = "count" in message.slots and not particulars.includes_speaker(message.said)
+    numbered = "count" in message.slots and not message.says(Cue.SPEAKER)
     return [] if numbered and not named else _with_speaker(message, named)
 
 
 def _with_speaker(message: Message, named: list[Person]) -> list[Person]:
     """Whoever says 我, or names nobody, took part himself."""
-    if named and not particulars.includes_speaker(message.said):
+    if named and not message.says(Cue.SPEAKER):
         return named
     return [message.sender, *(person for person in named if person.account != message.sender.account)]
 
@@ -98,7 +98,7 @@ def _topic(message: Message) -> str:
 
 
 def _pledge(message: Message, work: Work, on: date) -> Reply | Proposal:
-    step = particulars.pledge_step(message.said)
+    step = message.particulars.pledge_step
     with work.savepoint(keep=message.confirmed):
         people = activities.log_pledges(work, message.sender, _pledging(message, on), step, on, message.at)
     name = PLEDGE_STEP_NAMES[step]
@@ -110,7 +110,7 @@ def _pledge(message: Message, work: Work, on: date) -> Reply | Proposal:
 
 
 def _pledging(message: Message, on: date) -> Sequence[Person]:
-    if particulars.means_everybody(message.said) or particulars.means_whole_branch(message.said):
+    if message.says(Cue.EVERYBODY) or message.says(Cue.WHOLE_BRANCH):
         members = message.roster.members(message.sender.branch, on)
         return [person for person in members if not person.is_exempt(on)]
     return _named(message, on) or [message.sender]
@@ -122,7 +122,7 @@ def _training(message: Message, work: Work, on: date) -> Reply | Proposal | Ques
         permissions.require_bookkeeping(message.sender, message.sender.branch, message.today)
         return Question("请问这次培训是几个学时？例如“8个小时”。")
     people = _with_speaker(message, _named(message, on))
-    told = Training(message.sender.account, on, _topic(message), hours, particulars.is_online(message.said))
+    told = Training(message.sender.account, on, _topic(message), hours, message.says(Cue.ONLINE))
     with work.savepoint(keep=message.confirmed):
         activities.log_training(work, message.sender, people, told, message.at)
     if message.confirmed:

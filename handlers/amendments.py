@@ -18,8 +18,8 @@ from bot.domain import permissions
 from bot.domain.activity import Activity, State
 from bot.domain.minutes import Correction
 from bot.domain.refusal import NotFound
+from bot.language.cues import Cue
 from bot.language.intents import Intent, Slots
-from bot.language.meeting_changes import with_topic
 from bot.store.work import Work
 
 routes = Router()
@@ -32,7 +32,7 @@ RECENT = timedelta(days=60)
 def amend(message: Message, work: Work) -> Reply | Proposal:
     other = _something_else(message, work)
     if (
-        "志愿服务" in message.text
+        message.says(Cue.VOLUNTEERING)
         and "志愿服务" not in other
         and not {"event", "record", "topic"} & set(message.slots)
     ):
@@ -43,7 +43,7 @@ def amend(message: Message, work: Work) -> Reply | Proposal:
     slots, excused = with_known_leave(message, work, record.branch, record.event, record.held_on)
     message = replace(message, slots=slots)
     if "topic" in slots and not message.confirmed and not slots["topic"].startswith(record.topic):
-        topic = with_topic(message.said, {"topic": record.topic}, slots["topic"])
+        topic = message.particulars.topic(record.topic, slots["topic"])
         message = replace(message, slots={**slots, "topic": topic})
     what, wanted = wording.what_and_when(record), _corrected(record, message.slots)
     away = away_of(message, record.branch, record.held_on)

@@ -12,8 +12,8 @@ from bot.conversation.router import Message, Router
 from bot.conversation.slots import event_of, period_of
 from bot.domain.activity import EVENT_NAMES, Activity, Event
 from bot.domain.calendar import days
+from bot.language.cues import Cue
 from bot.language.intents import Intent
-from bot.language.phrase import phrase
 from bot.store.work import Work
 
 routes = Router()
@@ -51,7 +51,7 @@ def calendar(message: Message, work: Work) -> Reply:
 
 def _unsaid(message: Message, ahead: timedelta) -> tuple[date, date]:
     """What is to come; 上次学的什么 is of the week that was."""
-    if _PAST.search(message.text):
+    if message.says(Cue.LAST_TIME):
         return message.today - WEEK, message.today
     return message.today, message.today + ahead
 
@@ -95,6 +95,3 @@ def _not_known(message: Message, work: Work, held: Sequence[Activity]) -> list[s
 def _ask_him(message: Message) -> str:
     secretary = "" if message.address.chat else whom.secretary(message)  # a group is told no names
     return f"，可以问{secretary}" if secretary else ""
-
-
-_PAST = phrase("上次|上回|(?:学|讲)(?:的|了)")

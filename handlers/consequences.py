@@ -13,8 +13,8 @@ from bot.domain.ledger import Application
 from bot.domain.rectification import SEVERITY_NAMES
 from bot.domain.scoring import Standing
 from bot.domain.standard import Standard
+from bot.language.cues import Cue
 from bot.language.intents import Intent
-from bot.language.questions import about_papers
 from bot.store.work import Work
 
 routes = Router()
@@ -29,7 +29,7 @@ def must_make_up(message: Message, work: Work) -> Reply:
     )
     if event is not None and event is not Event.FRIDAY_STUDY:
         rule = f"{wording.event_name(event)}要不要补由支部定，补了也可以告诉我登记。{rule}"
-    if about_papers(message.text):
+    if message.says(Cue.PAPERS):
         rule = f"要不要写心得、交笔记，标准里没有规定，由支部定。{rule}"
     owed = [
         f"您要补的：{wording.what_and_when(one)}，{wording.day(study.make_up_by(house, one.held_on))}前。"
@@ -41,7 +41,7 @@ def must_make_up(message: Message, work: Work) -> Reply:
 @routes.on(Intent.QUERY_RULE, title="请假扣不扣分", reads=True, about="cost_of_absence")
 def cost_of_absence(message: Message, work: Work) -> Reply:
     del work
-    if any(word in message.text for word in ("迟到", "晚到", "来晚")):
+    if message.says(Cue.LATENESS):
         return Reply("迟到按到会计算，不扣分；到了说“签到”就行。")
     return Reply(wording.cost_of_leave(message.house.standard.study.makeup_within_days))
 

@@ -7,15 +7,16 @@ from bot.conversation import quoting, whom
 from bot.conversation.router import Message, Router
 from bot.conversation.slots import period_of
 from bot.domain import permissions
+from bot.language.cues import Cue
 from bot.language.intents import Intent
 from bot.store.work import Work
 
 routes = Router()
 
-IN_PRIVATE = "已私信您。"
 
-
-@routes.on(Intent.QUERY_OWN, title="我的党费交了没有", reads=True, about="own_dues", in_group=IN_PRIVATE)
+@routes.on(
+    Intent.QUERY_OWN, title="我的党费交了没有", reads=True, about="own_dues", in_group=wording.IN_PRIVATE
+)
 def own_dues(message: Message, work: Work) -> Reply:
     """Only whether the branch's are complete is kept [privacy 3]."""
     month = min((period_of(message) or (message.today,))[-1], message.today).replace(day=1)
@@ -24,24 +25,24 @@ def own_dues(message: Message, work: Work) -> Reply:
     return Reply(f"支部{month.month}月党费还没有登记收齐。每个人交没交我这里不记，请问{_keeper(message)}。")
 
 
-@routes.on(Intent.HELP, title="党费怎么交", reads=True, about="paying", in_group=IN_PRIVATE)
+@routes.on(Intent.HELP, title="党费怎么交", reads=True, about="paying", in_group=wording.IN_PRIVATE)
 def paying(message: Message, work: Work) -> Reply:
     sentence = f"党费不在我这里交。交多少、怎么交，请问{_keeper(message)}。"
     answer = _with_the_rule(message, work, sentence)
     tells_how_much = any(word in answer.text for word in ("基数", "比例", "%", "百分之", "元"))
-    return answer if tells_how_much or "多少" not in message.text else Reply(sentence)
+    return answer if tells_how_much or not message.says(Cue.HOW_MUCH) else Reply(sentence)
 
 
-@routes.on(Intent.HELP, title="组织关系和名册", reads=True, about="transfer", in_group=IN_PRIVATE)
+@routes.on(Intent.HELP, title="组织关系和名册", reads=True, about="transfer", in_group=wording.IN_PRIVATE)
 def transfer(message: Message, work: Work) -> Reply:
-    if "手机" in message.text or "电话" in message.text:
+    if message.says(Cue.TELEPHONE):
         return Reply("电话号码我这里不存，换了不用告诉我。")
     if permissions.may_take_over(message.sender):
         return Reply(f"名册不在聊天里改。请改好党员名册，到这里导入：{message.house.address}/board/import")
     return _with_the_rule(message, work, f"转组织关系、改名册我办不了，请找{whom.office(message)}。")
 
 
-@routes.on(Intent.HELP, title="心得交给谁", reads=True, about="hand_in", in_group=IN_PRIVATE)
+@routes.on(Intent.HELP, title="心得交给谁", reads=True, about="hand_in", in_group=wording.IN_PRIVATE)
 def hand_in(message: Message, work: Work) -> Reply:
     del work
     return Reply(f"心得、笔记、思想汇报我这里不收。交给谁，请问{_keeper(message)}。")
@@ -83,9 +84,5 @@ def _keeper(message: Message) -> str:
 
 def _with_the_rule(message: Message, work: Work, sentence: str) -> Reply:
     """Who asks for a person is told one."""
-    quoted = (
-        None
-        if any(word in message.text for word in ("谁", "哪个", "哪位"))
-        else quoting.quoted(message, work, message.text)
-    )
+    quoted = None if message.says(Cue.WHO) else quoting.quoted(message, work)
     return quoted or Reply(sentence)

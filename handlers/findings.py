@@ -13,7 +13,7 @@ from bot.domain.case import Action, Case, due_on
 from bot.domain.people import Person
 from bot.domain.rectification import MANNER_NAMES, SEVERITY_NAMES, Item, Manner, Severity, deadline
 from bot.domain.refusal import NotFound
-from bot.language.findings import wrong_first
+from bot.language.cues import Cue
 from bot.language.intents import Intent
 from bot.store.work import Work
 
@@ -22,7 +22,6 @@ routes = Router()
 JUST = timedelta(minutes=10)
 SAID_ON = "said_on"
 """The day from which 一周 counts, however late the yes comes."""
-AT_ONCE = ("立行立改", "立即整改", "马上整改", "当场整改")
 
 
 @routes.on(
@@ -97,7 +96,7 @@ def cancel(message: Message, work: Work) -> Reply | Proposal | Question:
 
 def _manner(message: Message, work: Work, branch: str) -> Manner | None:
     """How it was found: as it is said, else by the inspection under way."""
-    named = (manner for manner, words in MANNER_NAMES.items() if words in message.said)
+    named = (manner for manner, words in MANNER_NAMES.items() if message.particulars.names(words))
     spoken = next((manner for manner in named if manner is not Manner.QUARTERLY_INSPECTION), None)
     within = work.inspections.covering(branch, message.sender.account, message.today)
     return spoken or (within.manner if within is not None else None)
@@ -115,7 +114,7 @@ def _item(message: Message, branch: str) -> tuple[Item, list[str]]:
         until = date.fromisoformat(str(slots["due_on"]))
     elif "days" in slots:
         until = found_on + timedelta(days=int(slots["days"]))
-    elif any(words in message.said for words in AT_ONCE):
+    elif message.says(Cue.AT_ONCE):
         until = calendar.add_workdays(found_on, rules.immediate_working_days)
     else:
         until = due_on(severity, found_on, rules)
@@ -151,7 +150,7 @@ def _facts(message: Message, item: Item) -> tuple[tuple[str, str], ...]:
 def _said_wrong(message: Message, work: Work) -> list[str]:
     """不对，问题是…, where the wrong one has been issued: it stands until it is withdrawn."""
     last = problems.last_step(work, message.sender, message.at - JUST) if SAID not in message.slots else None
-    if last is None or last.steps[-1].action is not Action.ISSUE or not wrong_first(message.said):
+    if last is None or last.steps[-1].action is not Action.ISSUE or not message.particulars.puts_right:
         return []
     number = wording.item_number(last.item.number)
     return [f"{number}已经下达，不要了请再说“{number}作废”。"]

@@ -17,7 +17,7 @@ from bot.domain.rectification import Item
 from bot.domain.refusal import NotAllowed, OneBranchOnly
 from bot.domain.scoring import Standing, standing
 from bot.domain.standard import Indicator
-from bot.language import questions
+from bot.language.cues import Cue
 from bot.language.intents import Intent
 from bot.store.work import Work
 
@@ -175,7 +175,7 @@ def _if_items(message: Message, facts: BranchYear) -> list[str]:
     items = _chosen(message, open_items(facts))
     if not items:
         return [f"{facts.branch.name}没有未销号的整改问题，得分不变。"]
-    on = questions.by_when(message.text, message.today)
+    on = message.particulars.by_when(message.today)
     done, left = if_closed(facts, {item.number for item in items}, on)
     names = wording.listed(f"“{item.problem}”" for item in items)
     return [
@@ -205,7 +205,7 @@ def _from_to(before: str, after: str) -> str:
 def _if_meetings(message: Message, facts: BranchYear, events: list[Event]) -> list[str]:
     lines = []
     for event in events:
-        if questions.supposes_not_held(message.text):
+        if message.says(Cue.IF_NOT_HELD):
             lines.append(_if_not_held(facts, event))
             continue
         groups = range(1, facts.branch.groups + 1) if event is Event.GROUP_MEETING else (None,)

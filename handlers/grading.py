@@ -25,7 +25,7 @@ def grade(message: Message, work: Work) -> Reply | Proposal:
     indicator = message.house.standard.indicator(str(message.slots.get("indicator", "")))
     if branch is None or indicator is None:
         raise NotFound("这个支部或指标")
-    named = [part for part in indicator.graded if part.name in message.said or part.id in message.said]
+    named = [part for part in indicator.graded if message.particulars.names(part.name, part.id)]
     scores = _scores(indicator.graded, named, Decimal(str(message.slots["points"])))
     if indicator.graded and not scores:  # whoever may not grade is not asked for more
         permissions.require_grading(message.sender, branch.name, message.today)

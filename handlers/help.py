@@ -9,6 +9,7 @@ from bot.conversation.router import Audience, Message, Route, Router
 from bot.conversation.useful import ORGAN_ROLES, useful_now
 from bot.domain import permissions
 from bot.domain.people import OFFICE_NAMES, ROLE_NAMES, STATUS_NAMES, Office, Person, Role, Status
+from bot.language.cues import Cue
 from bot.language.intents import Intent
 from bot.store.work import Work
 
@@ -22,7 +23,9 @@ NAMED = 9
 def show_help(message: Message, work: Work) -> Reply:
     known = _routes_for(message)
     topic = message.slots.get("topic", "")
-    about = [route for route in known if len(route.title) > len(topic) and route.title in message.text]
+    about = [
+        route for route in known if len(route.title) > len(topic) and message.particulars.names(route.title)
+    ]
     about = about or [route for route in known if topic and _is_about(route, topic)]
     if about:
         return Reply("\n".join(f"{route.title}：{_quoted(route.examples)}" for route in about))
@@ -55,7 +58,7 @@ def who_am_i(message: Message, work: Work) -> Reply:
         and one.group == person.group
         and Office.GROUP_LEADER in one.offices_on(message.today)
     ]
-    held += f"；组长是{wording.listed(leaders)}" if leaders and "组长" in message.text else ""
+    held += f"；组长是{wording.listed(leaders)}" if leaders and message.says(Cue.GROUP_LEADER) else ""
     return Reply(
         f"您是{person.name}同志，{person.branch}，{group}{STATUS_NAMES[person.status]}党员{held}。\n"
         "信息有误请联系支部书记或机关党委办公室更正。",
@@ -84,14 +87,14 @@ def _somebody(message: Message) -> Reply:
                 else []
             )
         lines.append(f"{wording.comrade(person)}：{'，'.join(facts)}。")
-    return Reply("\n".join(lines) or f"别的支部的同志请问{whom.office(message)}。", aside="已私信您。")
+    return Reply("\n".join(lines) or f"别的支部的同志请问{whom.office(message)}。", aside=wording.IN_PRIVATE)
 
 
 @routes.on(Intent.PRIVACY, title="数据说明", examples=("你们存了我什么",), reads=True)
 def privacy(message: Message, work: Work) -> Reply:
     del work
     misses = "没有听懂的话去掉姓名后留下，用来教助手。" if message.house.keeps_misses else ""
-    if "不想用" in message.text or "不用" in message.text:
+    if message.says(Cue.DOES_WITHOUT):
         return Reply(
             f"可以的，{wording.comrade(message.sender)}。您不必使用，签到、请假和学习由书记代为登记，对您没有任何影响。"
             "已登记的可以回复“我的记录”查看，有误请告诉书记更正。"

@@ -13,7 +13,6 @@ from bot.domain import permissions
 from bot.domain.inspection import Inspection
 from bot.domain.people import Roster
 from bot.domain.rectification import Manner
-from bot.language.inspection import time_of_it
 from bot.language.intents import Intent
 from bot.store.inspections import Draw
 from bot.store.work import Work
@@ -69,7 +68,7 @@ def _wanted(message: Message) -> Wanted | None:
         last = date.fromisoformat(period["to"]) if period else None
         topic = str(slots.get("topic") or "")
         return Wanted(topic=topic, branches=branches, first=first, last=last) if topic else None
-    days = {**time_of_it(message.said, today, message.house.calendar), **slots}
+    days = {**message.particulars.days_of_inspection(today, message.house.calendar), **slots}
     begins, ends = (
         date.fromisoformat(str(days[name])) if name in days else None for name in ("first", "last")
     )

@@ -12,8 +12,8 @@ from bot.conversation.router import Message, Question, Router
 from bot.domain import permissions
 from bot.domain.case import Action, Case, Stage
 from bot.domain.inspection import Inspection
-from bot.language import pointing, questions
 from bot.language.branches import ALL
+from bot.language.cues import Cue
 from bot.language.intents import Intent
 from bot.store.work import Work
 
@@ -30,25 +30,14 @@ SHOWN_STEPS, IN_DETAIL = 8, 2
     in_group=which_problem.IN_PRIVATE,
 )
 def query_items(message: Message, work: Work) -> Reply | Question:
-    coded = (
-        [
-            case.item.number
-            for case in problems.visible(work, message.sender)
-            if not case.item.number.isdecimal()
-        ]
-        if "-" in message.text
-        else []
-    )
-    if number := next(
-        (one for one in coded if one and one in message.text), ""
-    ):  # as the office's old lists have it
+    if number := _coded(message, work):
         message = replace(message, slots={"item": {"number": number}})
-    if "item" in message.slots or pointing.only_points(message.text):
+    if "item" in message.slots or message.particulars.only_points:
         meant = which_problem.meant(message, work, lambda _case: True, "这个问题")
         if isinstance(meant, Question):
             return meant
         which_problem.speak_of(message, work, meant.case)
-        if questions.wants_proof(message.text):
+        if message.says(Cue.PROOF):
             return _proof(message, work, meant.case)
         return Reply(_history(message, work, meant.case))
     branch = str(message.slots.get("branch", message.sender.branch))
@@ -59,9 +48,15 @@ def query_items(message: Message, work: Work) -> Reply | Question:
     return _everywhere(message, work, state) if branch == ALL else _of_branch(message, work, branch, state)
 
 
+def _coded(message: Message, work: Work) -> str:
+    """The number that is named as the office's old lists have it."""
+    seen = problems.visible(work, message.sender) if message.says(Cue.CODED_NUMBER) else []
+    numbers = (case.item.number for case in seen if not case.item.number.isdecimal())
+    return next((one for one in numbers if message.particulars.names(one)), "")
+
+
 def _says_own(message: Message) -> bool:
-    names = (message.branch.name, message.branch.short_name or message.branch.name, "我们", "咱", "本支部")
-    return any(name in message.text for name in names)
+    return message.says(Cue.OURS) or message.particulars.names(message.branch.name, message.branch.short_name)
 
 
 def _proof(message: Message, work: Work, case: Case) -> Reply:
@@ -79,7 +74,7 @@ def _of_branch(message: Message, work: Work, branch: str, state: str) -> Reply:
         return Reply(f"{branch}没有检查问题。")
     chosen = _in_state(message, cases, state)
     which_problem.show(message, work, chosen)
-    if 0 < len(chosen) <= IN_DETAIL and questions.wants_its_history(message.text):
+    if 0 < len(chosen) <= IN_DETAIL and message.says(Cue.HISTORY):
         return Reply("\n".join(_history(message, work, case) for case in chosen))
     lines = [_summary(message, branch, cases), *_lines(message, chosen)]
     if not chosen and state != "all":
@@ -94,11 +89,7 @@ def _of_branch(message: Message, work: Work, branch: str, state: str) -> Reply:
 def _everywhere(message: Message, work: Work, state: str) -> Reply:
     """Branch by branch in roster order; each with its problems, as far as they can be read on a phone."""
     cases = problems.of_all(work, message.sender)
-    latest = (
-        work.inspections.of_year(message.today.year)[-1:]
-        if questions.of_this_inspection(message.text)
-        else []
-    )
+    latest = work.inspections.of_year(message.today.year)[-1:] if message.says(Cue.THIS_INSPECTION) else []
     cases = [case for case in cases if not latest or _is_of(case, latest[0])]
     chosen = _in_state(message, cases, state)
     if not chosen:
@@ -219,7 +210,7 @@ def _history(message: Message, work: Work, case: Case) -> str:
         )
     if officer and case.responsible and case.open:
         lines.append(f"责任人：{problems.name_of(message.roster, case.responsible)}。")
-    if "延" in message.text and not case.extensions and case.request is None:
+    if message.says(Cue.EXTENSION) and not case.extensions and case.request is None:
         lines.append("没有批准过延期。")
     if officer and case.stage is Stage.SUBMITTED:
         lines += _verified_by(message, case)

@@ -15,7 +15,6 @@ from bot.conversation.slots import day_of, event_of
 from bot.domain.activity import Event, Leave, Reason
 from bot.domain.people import Person
 from bot.domain.refusal import NoLeaveWaits, NotFound, NotOpenHere
-from bot.language.deciding import gives_a_reason
 from bot.language.intents import Choice, Intent
 from bot.store.work import Work
 
@@ -68,7 +67,7 @@ def refuse(message: Message, work: Work) -> Reply | Question:
     if isinstance(meant, Question):
         return meant
     done = [leave.refuse(work, message.sender, one, message.at) for one in meant]
-    why = "理由没有转告，要说的请直接告诉本人。" if gives_a_reason(message.text) else ""
+    why = "理由没有转告，要说的请直接告诉本人。" if message.particulars.gives_a_reason else ""
     return Reply(_done(done, "未予批准") + why, done="未批准", aside=_decided())
 
 

@@ -16,9 +16,9 @@ from bot.domain.activity import Activity, Event, Reason, State, due_people
 from bot.domain.minutes import Minutes
 from bot.domain.people import Person
 from bot.domain.refusal import NotYetHeld, NumbersDoNotFit
+from bot.language.cues import Cue
 from bot.language.intents import Intent
 from bot.language.meeting_changes import ON_ROSTER
-from bot.language.phrase import phrase
 from bot.store.work import Work
 
 routes = Router()
@@ -33,7 +33,7 @@ routes = Router()
 def log_meeting(message: Message, work: Work) -> Reply | Proposal | Question:
     message = replace(message, slots={**message.slots, **outcomes.told(message)})
     meeting = _meeting(message)
-    if _LEAVE_STANDS.search(message.said) and message.slots.get("present") == "all":
+    if message.says(Cue.BUT_FOR_LEAVE) and message.slots.get("present") == "all":
         message = replace(
             message, slots={name: one for name, one in message.slots.items() if name != "present"}
         )
@@ -163,8 +163,6 @@ def _remarks(message: Message, draft: MeetingDraft) -> Iterable[str]:
         yield "不清楚是哪个会的决议，没有登记，请登记后补充，例如“支委会决议：……”。"
 
 
-_ALL_OTHERS = phrase("其[他余它]|剩|除|别的|齐|全|大家|都在$")
-_LEAVE_STANDS = phrase("除[了去]?请了?假的|请了?假的(?:除外|不算)|按签到")
 LISTED = 2
 
 
@@ -174,13 +172,13 @@ def _not_mentioned(message: Message, meeting: Activity, listed: int = LISTED) ->
     Args:
         listed: so many at least are named as having come.
     """
-    slots, said = message.slots, message.said
-    of_all = _ALL_OTHERS.search(said) and (listed or not _LEAVE_STANDS.search(said))
+    slots = message.slots
+    of_all = message.says(Cue.ALL_OTHERS) and (listed or not message.says(Cue.BUT_FOR_LEAVE))
     if {"present", "due"} & set(slots) or of_all:
         return []
     due = due_people(message.roster, meeting.event, meeting.branch, meeting.held_on, meeting.group)
     away = away_of(message, meeting.branch, meeting.held_on).accounts
-    named = {one.account for one in due if any(name in said for name in (one.name, *one.aliases))}
+    named = {one.account for one in due if message.particulars.names(one.name, *one.aliases)}
     known = named | away | {message.sender.account}
     return [one.name for one in due if one.account not in known] if len(named - away) >= listed else []
 

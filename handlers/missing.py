@@ -18,7 +18,7 @@ from bot.domain.activity import EVENT_NAMES, THERE, Activity, Attendance, Event,
 from bot.domain.duties import Duty
 from bot.domain.people import Branch, Office, Person
 from bot.domain.refusal import NotFound
-from bot.language import questions
+from bot.language.cues import Cue
 from bot.language.intents import Intent
 from bot.store.work import Work
 
@@ -46,10 +46,10 @@ def missing(message: Message, work: Work) -> Reply:
         return _of_person(message, work, *(period_of(message) or (on, on)))
     name = str(message.slots.get("branch", message.sender.branch))
     unnamed = event_of(message) is None and message.tap is None
-    of_meetings = questions.about_meetings(message.text)
-    if unnamed and questions.about_papers(message.text) and (name != "all" or not of_meetings):
+    of_meetings = message.says(Cue.MEETINGS)
+    if unnamed and message.says(Cue.PAPERS) and (name != "all" or not of_meetings):
         return Reply(_not_kept(message))
-    if unnamed and not of_meetings and not message.text.isdecimal():
+    if unnamed and not of_meetings and not message.particulars.is_a_number:
         return Reply("没听明白您要查什么。我能查谁没到、哪些会没开，以及谈话、补学、党费、整改还差谁。")
     if name == "all":
         return of_all(message, work)
@@ -82,7 +82,7 @@ def on_leave(message: Message, work: Work) -> Reply:
     branch = str(message.slots.get("branch", message.sender.branch))
     if message.roster.branch(branch) is None:
         raise NotFound(branch)
-    if questions.about_undecided(message.text):
+    if message.says(Cue.UNDECIDED):
         return _undecided(leave_requests.waiting(work, message.sender, message.today))
     logged = _logged_on(message, work, branch, first) if first == last else []
     if logged:
@@ -129,7 +129,7 @@ def _session(message: Message, work: Work, branch: Branch) -> Activity | None:
     if first != last or (
         event_of(message) is Event.GROUP_MEETING
         and branch.groups > 1
-        and ("group" in message.slots or (first is None and "开" in message.text))
+        and ("group" in message.slots or (first is None and message.says(Cue.HOLDING)))
     ):
         return None  # that one group has met says nothing of the other
     return attendance.latest_session(

@@ -19,8 +19,8 @@ from bot.domain.ledger import Application
 from bot.domain.people import Role
 from bot.domain.refusal import NotAllowed
 from bot.language.branches import ALL
+from bot.language.cues import Cue
 from bot.language.intents import Intent
-from bot.language.questions import about_overdue
 from bot.store.work import Work
 
 routes = Router()
@@ -52,7 +52,7 @@ def unsigned(message: Message, work: Work) -> Reply:
     in_group=which_problem.IN_PRIVATE,
 )
 def not_handed_in(message: Message, work: Work) -> Reply:
-    cases, late = _cases(message, work, lambda case: case.being_worked_on), about_overdue(message.text)
+    cases, late = _cases(message, work, lambda case: case.being_worked_on), message.says(Cue.OVERDUE)
     cases = [case for case in cases if not late or problems.due(message.house, case) < message.today]
     if not cases:
         return Reply(

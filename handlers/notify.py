@@ -15,20 +15,14 @@ from bot.domain import permissions
 from bot.domain.activity import Event
 from bot.domain.refusal import Refusal
 from bot.language.branches import ALL
+from bot.language.cues import Cue
 from bot.language.intents import Intent
-from bot.language.nudging import WORDS
-from bot.language.phrase import phrase
-from bot.language.questions import about_overdue
+from bot.language.nudging import WORDS, owed_in
 from bot.store.work import Work
 
 routes = Router()
 
 MOST_NAMES = 8
-_SHOWN = (
-    ("item", phrase(r"整改|问题清单|\d+号“")),
-    ("make_up", phrase("补学")),
-    ("check_in", phrase("签到")),
-)
 """What an answer or a push spoke of."""
 _NAMES = {
     "branches": "没开齐会的支部书记",
@@ -40,8 +34,6 @@ _NAMES = {
     "item": "整改没交的",
     "dues": "没登记党费的支部",
 }
-_OUR_GROUP = phrase("(?:我们?|咱们?|本)党?小?组(?![织长会])|(?<![一二三四五各])组里")
-_TO_MEET = phrase("开会")
 _OF_PEOPLE = ("check_in", "make_up", "item")
 
 
@@ -83,7 +75,7 @@ def _is_of_nothing_owed(message: Message) -> bool:
     """通知各支部书记到三楼来"""
     to_all = message.slots.get("branch") == ALL and permissions.may_rank(message.sender)
     unnamed = message.slots.get("what") == "event" and "event" not in message.slots
-    return to_all and unnamed and "通知" in message.said and "催" not in message.said
+    return to_all and unnamed and message.says(Cue.ANNOUNCES)
 
 
 def _in_own_words(message: Message, work: Work) -> Reply | Proposal:
@@ -106,7 +98,7 @@ def _meant(message: Message, work: Work) -> tuple[str, list[Nudge]]:
     """What is owed, and by whom: as it is said, else what was shown last, else whatever the named person owes."""
     what = str(message.slots.get("what", ""))
     names = message.slots.get("names") or [person.name for person in which_problem.people_named(message)]
-    if not names and message.sender.group and _OUR_GROUP.search(message.said):
+    if not names and message.sender.group and message.says(Cue.OUR_GROUP):
         members = message.roster.members(message.sender.branch, message.today)
         names = [one.name for one in members if one.group == message.sender.group]
     if what == "leaders" and permissions.may_rank(message.sender) and not message.sender.offices:
@@ -118,11 +110,11 @@ def _meant(message: Message, work: Work) -> tuple[str, list[Nudge]]:
         return ("item", late) if late else ("branches", _found(message, work, "branches"))
     if permissions.may_rank(message.sender) and not message.sender.offices and "event" in message.slots:
         return "branches", _found(message, work, "branches")
-    of_a_meeting = "names" not in message.slots and _TO_MEET.search(message.said)
+    of_a_meeting = "names" not in message.slots and message.says(Cue.TO_MEET)
     if "event" in message.slots or ("date" in message.slots and not names) or of_a_meeting:
         return what, []
     shown = shown_last(message, work)
-    spoken_of = next((code for code, words in _SHOWN if words.search(shown)), None)
+    spoken_of = owed_in(shown)
     if spoken_of is not None and not names:
         return spoken_of, _found(message, work, spoken_of)
     codes = sorted(_OF_PEOPLE, key=lambda code: code != spoken_of) if names else []
@@ -221,7 +213,7 @@ def _found(message: Message, work: Work, what: str) -> list[Nudge]:
         return nudges.owing_study(work, house, by, today)
     branch = str(message.slots.get("branch", ALL if by.roles & problems.LOOKS_EVERYWHERE else by.branch))
     if branch == ALL:
-        return nudges.with_problems_anywhere(work, house, by, today, overdue=about_overdue(message.said))
+        return nudges.with_problems_anywhere(work, house, by, today, overdue=message.says(Cue.OVERDUE))
     named = message.slots.get("names", ())
     entrusted = _of(named, nudges.entrusted(work, house, by, branch)) if named else []
     return entrusted or nudges.with_problems(work, house, by, branch, today)

@@ -8,7 +8,6 @@ from bot.conversation.router import Audience, Message, Proposal, Question, Route
 from bot.domain import permissions
 from bot.domain.case import Case
 from bot.language.intents import Intent
-from bot.language.verdicts import why_not
 from bot.store.work import Work
 
 routes = Router()
@@ -26,7 +25,7 @@ def object_to(message: Message, work: Work) -> Reply | Proposal | Question:
     meant = which_problem.meant(message, work, which_problem.ours(message), "可以提出异议的问题")
     if isinstance(meant, Question):
         return meant
-    case, reason = meant.case, str(message.slots.get("note", "")) or why_not(message.said)
+    case, reason = meant.case, str(message.slots.get("note", "")) or message.particulars.objection
     permissions.require_answering(message.sender, case.item.branch, message.today)
     if not reason:
         return Question(_why_not(case), fills="note")

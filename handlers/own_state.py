@@ -13,7 +13,7 @@ from bot.conversation.slots import period_of
 from bot.domain import permissions
 from bot.domain.activity import Leave, Presence
 from bot.domain.measures.volunteer import Volunteering
-from bot.language.doubts import knows_of_no_leave
+from bot.language.cues import Cue
 from bot.language.intents import Intent
 from bot.store.work import Work
 
@@ -28,14 +28,14 @@ def own_leave(message: Message, work: Work) -> Reply:
     """The requests of the time named; else what is still to come, or the last one that was."""
     asked = period_of(message)
     first, last = asked or (message.today - LATELY, message.today + AHEAD)
-    denied = knows_of_no_leave(message.text)
+    denied = message.particulars.knows_of_no_leave
     mine = _asked_for(message, work, first, last)
     if (
         not mine and asked is not None and first == last <= message.today
     ):  # 我昨天请的假: that was the day of asking
         asked, first, last = None, message.today - LATELY, message.today + AHEAD
         mine = _asked_for(message, work, first, last)
-    if not mine and asked is not None and first == last > message.today and "周" in message.text:
+    if not mine and asked is not None and first == last > message.today and message.says(Cue.WEEKDAY):
         mine = _asked_for(message, work, first - A_WEEK, last - A_WEEK)  # 周五那个假批了没, asked on a Monday
     if not mine:
         return Reply(_nothing_asked() if denied else _none(message, asked), aside=_in_private())
@@ -158,4 +158,4 @@ def _how_to_withdraw() -> str:
 
 
 def _in_private() -> str:
-    return "您的个人记录已私信您。"
+    return wording.OWN_IN_PRIVATE

@@ -26,16 +26,14 @@ from bot.domain.calendar import days
 from bot.domain.case import Case
 from bot.domain.ledger import Pledge
 from bot.domain.measures.outcome import rounded
+from bot.language.cues import Cue
 from bot.language.intents import Intent
-from bot.language.phrase import phrase
-from bot.language.referring import called_by, of_leave, of_problem
 from bot.store.entry import OwnRecord
 from bot.store.work import Work
 
 routes = Router()
 
 LATEST = 5
-_ONLY_HOURS = phrase("学[习时]?[^，。]{0,4}(?:还)?(?:差|够|达标|欠)|(?:差|够|欠)[^，。]{0,4}学[习时]")
 NEARBY, A_MONTH, AHEAD = timedelta(days=3), timedelta(days=31), timedelta(days=180)
 
 
@@ -46,16 +44,16 @@ def own_records(message: Message, work: Work) -> Reply:
     mine = attended(work, message.house, message.sender, first, last)
     mine = [pair for pair in mine if not events or pair[0].event in events]
     what = message.slots.get("what", "all")
-    if what == "all" and _ONLY_HOURS.search(message.text):
+    if what == "all" and message.says(Cue.ENOUGH_HOURS):
         what = "hours"
     asked = leave.of_person(work, message.sender, first, last) if first == last and not mine else []
     if asked:
-        return Reply("\n".join(_request(one) for one in asked), aside="您的个人记录已私信您。")
+        return Reply("\n".join(_request(one) for one in asked), aside=wording.OWN_IN_PRIVATE)
     if first == last and not mine and what != "hours":
-        return Reply(_not_there(message, work, first), aside="您的个人记录已私信您。")
+        return Reply(_not_there(message, work, first), aside=wording.OWN_IN_PRIVATE)
     if first == last and what == "attendance":
         told = "；".join(_line(activity, mark) for activity, mark in mine)
-        return Reply(f"{wording.comrade(message.sender)}，{told}。", aside="您的个人记录已私信您。")
+        return Reply(f"{wording.comrade(message.sender)}，{told}。", aside=wording.OWN_IN_PRIVATE)
     span = _span(message, first, last)
     lines = [f"{wording.comrade(message.sender)}，{span}："]
     if what in ("all", "attendance"):
@@ -69,7 +67,7 @@ def own_records(message: Message, work: Work) -> Reply:
         lines.append(_beside(message, work, first, last))
         lines += [_line(activity, mark) for activity, mark in mine[-LATEST:]]
         lines += _requests(message, work)
-    return Reply("\n".join(line for line in lines if line), aside="您的个人记录已私信您。")
+    return Reply("\n".join(line for line in lines if line), aside=wording.OWN_IN_PRIVATE)
 
 
 @routes.on(Intent.REVOKE, title="撤销", examples=("刚才那条撤销",))
@@ -80,13 +78,13 @@ def revoke(message: Message, work: Work) -> Reply | Proposal:
     names_one = bool(message.slots.keys() - {SAID}) or _names(message, entry)
     # 撤了，我去了: the leave, never the check-in; but of a meeting that he logged, the leave is another's
     may_be = entry is None or entry.mark is not None or (entry.activity is None and entry.leave is None)
-    can_come = may_be and of_leave(message.said) and _standing_leave(message, work, None) is not None
-    if can_come or (_ONES_LEAVE.search(message.said) and entry is not None and entry.leave is None):
+    can_come = may_be and message.particulars.is_of_leave and _standing_leave(message, work, None) is not None
+    if can_come or (message.says(Cue.LEAVE_TAKEN_BACK) and entry is not None and entry.leave is None):
         return _leave_alone(message, work)
     another = _named_another(message, entry, case)
     if another:
         return Reply(another)
-    of_a_problem = of_problem(message.said)
+    of_a_problem = message.particulars.is_of_a_problem
     if of_a_problem and case is None:
         return Reply("没有找到您刚办的检查问题，什么也没有撤销。登错了的问题可以说“2号登错了，作废”。")
     if case is not None and (
@@ -102,7 +100,7 @@ def revoke(message: Message, work: Work) -> Reply | Proposal:
     other = _leave_meant(message, work, on) if entry is None or entry.leave is not None else None
     if other is not None:
         return other
-    called = "" if names_one or message.confirmed else called_by(message.said)
+    called = "" if names_one or message.confirmed else message.particulars.called_by
     if entry is not None and called not in described(entry):
         remark = f"这是您最近登记的一条，不是“{called}”那条的话请取消。"
         return Proposal(
@@ -114,11 +112,6 @@ def revoke(message: Message, work: Work) -> Reply | Proposal:
         )
     taken_back = records.take_back(work, message.sender, message.at, event=event, on=on)
     return Reply(f"已撤销：{described(taken_back)}。")
-
-
-_ONES_LEAVE = phrase(
-    "(?:撤[回销掉]?|取消)[^，。]{0,12}假(?:$|[，。吧])|假(?:条|给我|帮我|就)*(?:撤|取消|不用?请)|销假"
-)
 
 
 def _leave_alone(message: Message, work: Work) -> Reply:
@@ -154,23 +147,19 @@ def _leave_meant(message: Message, work: Work, on: date | None) -> Proposal | No
 
 def _names(message: Message, entry: OwnRecord | None) -> bool:
     """撤销党费登记 means that record, also where a problem was dealt with after it."""
-    return entry is not None and any(kind in message.text and kind in described(entry) for kind in _KINDS)
+    return entry is not None and any(kind in described(entry) for kind in message.particulars.records)
 
 
 def _named_another(message: Message, entry: OwnRecord | None, case: Case | None) -> str:
     """撤销1月党费, where something else was recorded last: that is not taken back instead."""
-    if not message.text.strip() or message.confirmed:
+    if message.confirmed:
         return ""
-    named = next((words for words in _KINDS if words in message.text), "")
+    named = next(iter(message.particulars.records), "")
     last = [(entry.recorded_at, described(entry))] if entry is not None else []
     last += [(case.steps[-1].at, problems.last_done(case))] if case is not None else []
     if not named or not last or any(named in what for _, what in last):
         return ""
     return f"没有找到刚登记的{named}。您最近办的是{max(last)[1]}，要撤销它，请说“撤销”。"
-
-
-_KINDS = ("党费", "志愿服务", "谈心谈话", "创绩", "评分", "申报")
-"""Records that a message names by words of their own."""
 
 
 # ---------------------------------------------------------------------- the sentences

@@ -9,7 +9,6 @@ from bot.conversation.router import Audience, Message, Proposal, Router
 from bot.domain import permissions
 from bot.domain.refusal import NotFound
 from bot.domain.standard import Part
-from bot.language import particulars
 from bot.language.intents import Intent
 from bot.store.work import Work
 
@@ -26,9 +25,10 @@ def log_room(message: Message, work: Work) -> Reply | Proposal:
     branch = message.roster.branch(str(message.slots["branch"]))
     if branch is None:
         raise NotFound("这个支部")
-    items, words = message.house.standard.room, particulars.what_is_missing(message.said)
-    missing = [item for item in items if _called(item) in words]
-    if words and not missing:  # whoever may not log it is not asked for more
+    items = message.house.standard.room
+    named = message.particulars.missing([_called(item) for item in items])
+    missing = [item for item in items if _called(item) in (named or ())]
+    if named is not None and not missing:  # whoever may not log it is not asked for more
         permissions.require_grading(message.sender, branch.name, message.today)
         return Reply(_which(items, branch.short_name or branch.name))
     with work.savepoint(keep=message.confirmed):

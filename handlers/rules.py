@@ -1,18 +1,14 @@
 """What the rules say: from the standard in force, else quoted from the handbook and the unit's own rules, never from memory."""
 
-import re
-
 from bot import wording
 from bot.chat import Reply
 from bot.conversation import quoting, whom
 from bot.conversation.router import Message, Router
-from bot.domain.activity import EVENT_NAMES, Event, due_people
+from bot.domain.activity import Event, due_people
 from bot.domain.quorum import Majority, Quorum
 from bot.domain.standard import Indicator, Standard
-from bot.language import questions
 from bot.language.intents import Intent
-from bot.language.phrase import phrase
-from bot.language.subjects import Subjects
+from bot.language.rule_questions import OfStudy
 from bot.store.work import Work
 
 routes = Router()
@@ -33,31 +29,20 @@ _DECISIONS = {
     reads=True,
 )
 def rule(message: Message, work: Work) -> Reply:
-    topic = str(message.slots.get("topic", message.text))
-    words = f"{topic}{message.text}"
     standard = message.house.standard
-    in_force = _quorum(message, words) or _study(standard, words)
-    quoted = None if in_force or _of_points(words) else quoting.quoted(message, work, topic)
+    asked = message.particulars.of_the_rules(str(message.slots.get("topic", "")), standard)
+    in_force = _quorum(message, asked.decision) or _study(standard, asked.study)
+    quoted = None if in_force or asked.of_points else quoting.quoted(message, work, asked.topic)
     if quoted is not None:
         return quoted
-    if not in_force and _OF_A_LONG_LEAVE.search(message.text):
+    if not in_force and asked.of_long_leave:
         return Reply(
             f"时间长的假，说一次起止日期就行，如“1月5日到2月26日请假”。别的手续请问{whom.to_ask(message)}。"
         )
-    told = in_force or _indicator(message, words)
+    told = in_force or _indicator(standard, asked.indicator)
     if not told:
         return Reply(_not_known(message), aside="这个我不知道，可以问谁已私信您。")
     return Reply(f"{told}\n以上按{standard.year}年度标准，以机关党委解释为准。")
-
-
-_OF_A_LONG_LEAVE = phrase("(?:产假|长假|长期|[几两三半]个多?月|半年).*(?:请假|手续|怎么办)")
-_HOW_OFTEN = phrase("多久|多长|多少|频|几(?!号)|[至最]少|最低|每[年月季]|一次|要求|标准|条件|环节|八有")
-"""What the words of an indicator tell; whether somebody may do a thing in another way they do not."""
-
-
-def _of_points(words: str) -> bool:
-    """What costs points stands in the standard, not in the handbook."""
-    return re.search("扣|[几计得加多]分|分值|一票否决|星", words) is not None
 
 
 def _not_known(message: Message) -> str:
@@ -67,9 +52,8 @@ def _not_known(message: Message) -> str:
 # ---------------------------------------------------------------------- how many must be there
 
 
-def _quorum(message: Message, words: str) -> str:
+def _quorum(message: Message, code: str) -> str:
     """Whether a meeting may decide, with the numbers said; without them, how many the branch needs today."""
-    code = questions.decision(words)
     quorum = message.house.standard.meetings.quorums.get(code)
     if quorum is None:
         return ""
@@ -124,18 +108,16 @@ def _passing(standard: Standard, code: str, due: int, present: int | None) -> st
 # ---------------------------------------------------------------------- study
 
 
-def _study(standard: Standard, words: str) -> str:
-    if not questions.about_study(words):
-        return ""
+def _study(standard: Standard, asked: OfStudy | None) -> str:
     study = standard.study
-    if questions.how_hours_are_counted(words):
+    if asked is OfStudy.HOURS:
         return (
             f"学时按支部登记的时长算：{study.minutes_per_hour}分钟1学时，不满{wording.number(study.credit_step)}学时的不计；"
             f"没登记时长的，一次算{wording.number(study.session_hours)}学时。按期补学的一样计。"
         )
-    if questions.about_make_up(words):
+    if asked is OfStudy.MAKE_UP:
         return f"请假或缺席的，应在活动之后{study.makeup_within_days}天内补学；按期补学的计入参学率，超过的只保留记录。"
-    if questions.about_cost_of_leave(words):
+    if asked is OfStudy.COST_OF_LEAVE:
         return wording.cost_of_leave(study.makeup_within_days)
     return ""
 
@@ -143,24 +125,14 @@ def _study(standard: Standard, words: str) -> str:
 # ---------------------------------------------------------------------- the indicator's own words
 
 
-def _indicator(message: Message, words: str) -> str:
+def _indicator(standard: Standard, id_: str | None) -> str:
     """What the standard requires of the subject, and how points are taken off."""
-    standard = message.house.standard
-    event = next((event for event, name in EVENT_NAMES.items() if name in words), None)
-    id_ = Subjects(standard).indicator(words, event)
     indicator = standard.indicator(id_) if id_ is not None else None
-    told = indicator is not None and indicator.requirement and (_HOW_OFTEN.search(words) or _of_points(words))
-    return _in_words(indicator) if indicator is not None and told else ""
+    return _in_words(indicator) if indicator is not None and indicator.requirement else ""
 
 
 def _in_words(indicator: Indicator) -> str:
     return (
-        f"{indicator.name}（{indicator.id}，{wording.points(indicator.points)}）：{_chinese(indicator.requirement)}。"
-        f"计分：{_chinese(indicator.deduction)}。"
+        f"{indicator.name}（{indicator.id}，{wording.points(indicator.points)}）：{wording.punctuated(indicator.requirement)}。"
+        f"计分：{wording.punctuated(indicator.deduction)}。"
     )
-
-
-def _chinese(text: str) -> str:
-    """Half-width punctuation of the standard's file as people read it."""
-    text = re.sub(r"(?<=[\u4e00-\u9fff]) (?=\d)|(?<=[\u4e00-\u9fff\d]) (?=[\u4e00-\u9fff])", "", text)
-    return text.replace("; ", "；").replace(";", "；").replace(", ", "，").replace(",", "，")

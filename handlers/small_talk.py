@@ -5,72 +5,62 @@ from datetime import date, datetime
 
 from bot import wording
 from bot.affairs import leave, problems
-from bot.affairs.misses import not_understood
 from bot.affairs.study import is_study_day
 from bot.chat import NOTHING, Button, Card, Reply
 from bot.conversation import quoting, whom
 from bot.conversation.just_said import JUST
+from bot.conversation.missed import keep_as_missed
 from bot.conversation.own_record import Own, last_meeting, last_own
-from bot.conversation.router import Message, Proposal, Router
+from bot.conversation.router import SAID, Message, Proposal, Router
 from bot.conversation.useful import useful_now
 from bot.domain.activity import COUNTED, THERE, Activity, due_people
+from bot.language.cues import Cue
 from bot.language.following import OF_WHAT
-from bot.language.intents import NONE_OF_THESE, Intent
-from bot.language.mood import asks, denies, forwarded, makes_sure, supposes
-from bot.language.phrase import phrase
-from bot.language.study import praises
-from bot.language.talk import is_polite
+from bot.language.intents import Intent
+from bot.language.particulars import Tone
 from bot.store.work import Work
 
 routes = Router()
 
-ACKNOWLEDGED = "已知晓"
-_PASS_IT_ON = phrase("(?:跟|和|给|向|帮我?)[^，。]{1,8}(?:说|讲|带个?话)|转告|告诉|(?:说|讲)一[声下]")
-REFUSAL = 6
-"""莫记, 别登了: so short it can only be about what was just done."""
-
 
 @routes.on(Intent.OTHER, title="其他")
 def small_talk(message: Message, work: Work) -> Reply | Proposal:
-    said = message.text.strip(" 。.，,~～").lower()
-    if said == ACKNOWLEDGED:
-        work.audit.note("notice_acknowledged", f"member:{message.sender.account}")
-        return Reply("好的，已记录。")
-    if said == NONE_OF_THESE.label:
-        return _help_to_say_it(message, work)
-    answer = _ANSWERS.get(message.slots.get("kind", ""))
-    if answer is not None:
-        return answer(message, work)
-    if is_polite(message.text):
+    if message.slots.get("kind") != "none of these":  # then the words are those that were not understood
+        if message.says(Cue.NOTICE_READ):
+            work.audit.note("notice_acknowledged", f"member:{message.sender.account}")
+            return Reply("好的，已记录。")
+        if message.says(Cue.NONE_OF_THESE):
+            return _help_to_say_it(message, work)
+    return _ANSWERS.get(message.slots.get("kind", ""), _by_its_tone)(message, work)
+
+
+def _by_its_tone(message: Message, work: Work) -> Reply | Proposal:
+    tone = message.particulars.tone
+    if tone is Tone.POLITE:
         return NOTHING
-    if (
-        denies(message.text)
-        and not makes_sure(message.text)
-        and not supposes(message.text)
-        and not forwarded(message.text)
-    ):
+    if tone is Tone.DENIES:
         return Reply(_noted(last_own(message, work)))
     quoted = quoting.if_asked(message, work)
     if quoted is not None:
         return quoted
-    why_not = next((sentence for known, sentence in _NOT_LOGGED if known(message.text)), "")
-    own = last_own(message, work, JUST) if why_not else None
-    if own is not None:  # 没有登记 would be understood of that
-        return _take_back(message, work) if len(message.text) <= REFUSAL else Reply(_noted(own))
-    if why_not:
-        return Reply(why_not)
-    not_understood(work, message.house, message.sender, message.text, message.at)
-    if asks(message.text) and len(message.text) > REFUSAL and not message.address.chat:
+    if tone in _NOT_LOGGED:
+        own = last_own(message, work, JUST)
+        if own is None:
+            return Reply(_NOT_LOGGED[tone])
+        # 没有登记 would be understood of that
+        return _take_back(message, work) if message.particulars.is_brief else Reply(_noted(own))
+    keep_as_missed(message, work)
+    if tone is Tone.ASKS and not message.address.chat:
         return Reply(f"这个我不知道，可以问{whom.to_ask(message)}。")
     examples = "".join(f"“{hint.says}”" for hint in useful_now(message, work))
     return Reply(f"没有听懂，您说的没有登记。可以这样说：{examples}；或回复“帮助”。")
 
 
-_NOT_LOGGED = (
-    (forwarded, "收到。转发和引用的内容不登记；要登记或安排，请用自己的话直接说。"),
-    (supposes, "好的，没有登记。要登记时直接说就行。"),
-    (praises, "谢谢您的感想，没有登记。要登记参加，可以说“今天学习已参加”。"),
-)
+_NOT_LOGGED = {
+    Tone.FORWARDED: "收到。转发和引用的内容不登记；要登记或安排，请用自己的话直接说。",
+    Tone.SUPPOSES: "好的，没有登记。要登记时直接说就行。",
+    Tone.PRAISES: "谢谢您的感想，没有登记。要登记参加，可以说“今天学习已参加”。",
+}
 """Why some words are understood and yet change nothing."""
 
 
@@ -94,14 +84,14 @@ def _wish_back(message: Message, work: Work) -> Reply:
 def _name_people(message: Message, work: Work) -> Reply:
     del work
     people = f"可以直接找{whom.to_ask(message)}，通讯录里都有。"
-    if "真人" in message.text or "机器" in message.text:
+    if message.says(Cue.IS_IT_HUMAN):
         return Reply(f"不是真人，我是自动回复的助手。{people}", aside="可以找谁已私信您。")
     return Reply(f"{people}我是自动回复的助手。", aside="可以找谁已私信您。")
 
 
 def _only_a_remark(message: Message, work: Work) -> Reply:
     """Kept like what was not understood: it may be the unit's own way of saying something."""
-    not_understood(work, message.house, message.sender, message.text, message.at)
+    keep_as_missed(message, work)
     return Reply("知道了，这句话没有登记。要办事直接说就行。")
 
 
@@ -116,7 +106,7 @@ def _expect(message: Message, work: Work) -> Reply:
     secretary = secretary or message.roster.secretary(message.sender.branch, message.today)
     if secretary is None or secretary == message.sender:
         return Reply(f"知道了，路上注意安全。{here}")
-    if _PASS_IT_ON.search(message.text):
+    if message.says(Cue.TELL_HIM):
         told = Reply(f"{wording.comrade(message.sender)}让我转告：会晚到一会儿。")
         work.promises.add(f"late:{message.id}", work.people.reach(secretary), told, urgent=True)
         return Reply(f"已转告{wording.comrade(secretary)}，路上注意安全。{here}")
@@ -157,8 +147,8 @@ def _simplify(message: Message, work: Work) -> Reply:
 
 def _help_to_say_it(message: Message, work: Work) -> Reply:
     """Nothing that was offered was meant: what can be tried, and who is there."""
-    if message.said != message.text:
-        not_understood(work, message.house, message.sender, message.said, message.at)
+    if message.slots.get(SAID):
+        keep_as_missed(message, work)
     hint = useful_now(message, work)[0]
     return Reply(
         f"好的，没有登记。换个说法再试试，如“{hint.says}”；也可以直接问{whom.to_ask(message)}。",

@@ -19,7 +19,7 @@ from bot.domain.refusal import NotAllowed
 from bot.domain.scoring import Score, Standing
 from bot.domain.standard import Indicator
 from bot.ground.fonts import ChineseFont
-from bot.language import questions
+from bot.language.cues import Cue
 from bot.language.intents import Intent
 from bot.store.work import Work
 
@@ -50,7 +50,7 @@ def our_standing(message: Message, work: Work) -> Reply:
     published = work.ratings.published(year)
     result = published.of(branch) if published is not None else None
     # what was published is for everybody to read; what it was made of is not
-    if result is not None and not asks_detail and not questions.asks_why(message.text):
+    if result is not None and not asks_detail and not message.says(Cue.WHY):
         return Reply(_published(result, year, house))
     if (
         year < today.year
@@ -65,16 +65,12 @@ def our_standing(message: Message, work: Work) -> Reply:
     if asks_detail and not may_detail:
         raise NotAllowed("支部书记、支委或党小组长")
     if not in_detail:
-        hidden = (
-            ["扣在哪里，只有书记、支委和组长能查。"]
-            if questions.asks_why(message.text) and not may_detail
-            else []
-        )
+        hidden = ["扣在哪里，只有书记、支委和组长能查。"] if message.says(Cue.WHY) and not may_detail else []
         return Reply(_lines([*hidden, *_summary(now, in_detail=False)]))
     if asks_detail:
         score = now.score(indicator) if indicator is not None else None
         return Reply(_lines(_aspect(now, str(aspect)) if score is None else _one(now, score)))
-    if questions.wants_picture(message.text):
+    if message.says(Cue.PICTURE):
         return _picture(now, house.font)
     if not message.alone:
         return Reply(_beside_others(now))
@@ -91,11 +87,11 @@ def _before_our_time(message: Message, name: str, year: int) -> str:
 
 
 def _told(message: Message, now: Standing) -> list[str]:
-    if not questions.asks_why(message.text):
+    if not message.says(Cue.WHY):
         return _summary(now, in_detail=True)
-    if "星" in message.text and not now.vetoes and not now.lost:  # 没扣分为啥才三星
+    if message.says(Cue.STARS) and not now.vetoes and not now.lost:  # 没扣分为啥才三星
         return _summary(now, in_detail=True)
-    return _why_in_short(now) if questions.wants_it_short(message.text) else _why(now)
+    return _why_in_short(now) if message.says(Cue.IN_SHORT) else _why(now)
 
 
 def _of_all(message: Message, work: Work) -> Reply:

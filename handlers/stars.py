@@ -8,7 +8,6 @@ from bot.domain.application import closing_day
 from bot.domain.ledger import Application
 from bot.domain.refused_work import ApplicationOutOfTime
 from bot.domain.scoring import standing
-from bot.language import particulars
 from bot.language.intents import Intent
 from bot.store.work import Work
 from bot.store.year import branch_year
@@ -49,9 +48,9 @@ def _application(message: Message, branch: str) -> Application:
         branch,
         message.today.year,
         int(message.slots["star"]),
-        particulars.self_score(message.said),
+        message.particulars.self_score,
         message.today,
-        str(message.slots.get("late_reason", "")) or particulars.because(message.said),
+        str(message.slots.get("late_reason", "")) or message.particulars.because,
     )
 
 

@@ -15,8 +15,6 @@ from bot.store.work import Work
 
 routes = Router()
 
-IN_PRIVATE = "已私信您。"
-
 
 @routes.on(Intent.LOG_STUDY, title="登记学习", examples=("周五学习日已参加", "上周五下午学了两小时民法典"))
 def log_study(message: Message, work: Work) -> Reply:
@@ -71,15 +69,20 @@ def _of_somebody_else(message: Message, work: Work) -> Reply | Proposal:
     except NotAllowed as refused:
         return Reply(f"没有登记。{who}的补学请本人说一声，或者由{refused.who}登记。")
     if made_up is None:
-        return Reply(f"{who}近期没有请假或缺席的登记。补的是哪一天的，请连日期一起说。", aside=IN_PRIVATE)
+        return Reply(
+            f"{who}近期没有请假或缺席的登记。补的是哪一天的，请连日期一起说。", aside=wording.IN_PRIVATE
+        )
     session = wording.what_and_when(made_up.session)
     if made_up.there is not None:
         return Reply(
-            f"{who}{session}的登记是{wording.PRESENCE_NAMES[made_up.there]}，不用再登记。", aside=IN_PRIVATE
+            f"{who}{session}的登记是{wording.PRESENCE_NAMES[made_up.there]}，不用再登记。",
+            aside=wording.IN_PRIVATE,
         )
     late = "" if made_up.in_time else _too_late(message.house.standard.study.makeup_within_days)
     if message.confirmed:
-        return Reply(f"已登记{who}补学：{session}，已告诉本人。{late}", done="已登记", aside=IN_PRIVATE)
+        return Reply(
+            f"已登记{who}补学：{session}，已告诉本人。{late}", done="已登记", aside=wording.IN_PRIVATE
+        )
     slots = {
         "name": member.name,
         "date": made_up.session.held_on.isoformat(),

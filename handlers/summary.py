@@ -17,8 +17,6 @@ from bot.store.work import Work
 
 routes = Router()
 
-IN_PRIVATE = "已私信您。"
-
 
 @routes.on(
     Intent.QUERY_MISSING,
@@ -26,7 +24,7 @@ IN_PRIVATE = "已私信您。"
     reads=True,
     audience=Audience.ORGAN,
     about="summary",
-    in_group=IN_PRIVATE,
+    in_group=wording.IN_PRIVATE,
 )
 def summary(message: Message, work: Work) -> Reply:
     """Of the month, unless another time is named: what was held, what is not logged yet, and the problems as they stand today."""

@@ -11,7 +11,6 @@ from bot.domain import permissions
 from bot.domain.people import Branch
 from bot.domain.refusal import NotAllowed, NotFound
 from bot.domain.term import Term, ends_on
-from bot.language import particulars
 from bot.language.intents import Intent
 from bot.store.work import Work
 
@@ -54,10 +53,10 @@ def log_term(message: Message, work: Work) -> Reply | Proposal | Question:
 def _happened(message: Message, work: Work, branch: str, on: date) -> str:
     """Write down what happened to the term, and say it."""
     house, by, at = message.house, message.sender, message.at
-    posts = particulars.posts(message.said)
+    posts = message.particulars.posts
     match message.slots["what"]:
         case "elected":
-            years = particulars.term_years(message.said)
+            years = message.particulars.term_years
             return _elected(terms.elect(work, house, by, branch, on, years, at))
         case "extended":
             terms.extend(work, house, by, branch, on, at)

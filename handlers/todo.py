@@ -36,7 +36,7 @@ def what_to_do(message: Message, work: Work) -> Reply:
         key=lambda task: task[0],
     )
     if not tasks:
-        return Reply(f"眼下没有要您办的事。{_to_attend(message, work)}", aside="已私信您。")
+        return Reply(f"眼下没有要您办的事。{_to_attend(message, work)}", aside=wording.IN_PRIVATE)
     lines = [text for _, text in tasks[:LONGEST]]
     if len(tasks) > LONGEST:
         lines.append(f"另有{len(tasks) - LONGEST}件，办完这些可以再问。")

@@ -8,6 +8,7 @@ from bot.affairs.turnouts import OfPerson
 from bot.chat import Reply
 from bot.conversation.router import Audience, Message, Router
 from bot.conversation.slots import period_of
+from bot.language.cues import Cue
 from bot.language.intents import Intent
 from bot.store.work import Work
 
@@ -36,7 +37,7 @@ def of_everybody(message: Message, work: Work) -> Reply:
     missed = [one for one in found if one.came < one.due]
     lines = [f"{one.person.name}：{_counted(one)}" for one in missed[:NAMES]]
     due, came = sum(one.due for one in found), sum(one.came for one in found)
-    share = f"（合计{came / due:.1%}，含补学）" if "率" in message.text else ""
+    share = f"（合计{came / due:.1%}，含补学）" if message.says(Cue.RATE) else ""
     rest = len(found) - len(missed)
     everybody = f"{'其余' if missed else ''}{rest}人每次都到了。" if rest else ""
     return Reply(

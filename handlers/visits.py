@@ -1,5 +1,6 @@
 """六支部看完了，没问题: an inspector has looked a branch through."""
 
+from bot import wording
 from bot.affairs import inspections
 from bot.chat import Reply
 from bot.conversation.router import Audience, Message, Proposal, Question, Router
@@ -15,7 +16,7 @@ routes = Router()
     title="查完一个支部",
     audience=Audience.INSPECTION,
     about="inspected",
-    in_group="已私信您。",
+    in_group=wording.IN_PRIVATE,
 )
 def looked_through(message: Message, work: Work) -> Reply | Proposal | Question:
     branch = message.roster.branch(str(message.slots.get("branch", "")))

@@ -7,6 +7,7 @@ from bot.conversation.our_problems import handed_in, of_our_problem
 from bot.conversation.router import Message
 from bot.conversation.same_branch import at_the_same_branch
 from bot.language.branches import ALL, OWN
+from bot.language.cues import Cue
 from bot.language.intents import Intent, Reading, Understanding
 from bot.language.marks import BRANCH
 from bot.language.phrase import phrase
@@ -17,7 +18,6 @@ from bot.language.procedure import (
     asks_what_this_is,
     asks_whether_it_passed,
 )
-from bot.language.questions import wants_proof
 from bot.language.said import Said
 from bot.store.work import Work
 
@@ -89,7 +89,7 @@ def _how_it_stands(message: Message, said: Said, work: Work) -> Reading | None:
     numbers: list[str] = []
     if asks_what_this_is(said.words):
         numbers = shown_numbers(message, work)
-    elif wants_proof(said.words) and asks_to_see(said.words):
+    elif Cue.PROOF.is_in(said.words) and asks_to_see(said.words):
         numbers = [
             one.case.item.number
             for one in before_him(message, work, decisions.of(work, message.sender, message.today))

@@ -13,6 +13,7 @@ from bot.domain import permissions
 from bot.domain.activity import EVENT_NAMES, THERE, Event, State
 from bot.domain.duties import Duty
 from bot.domain.people import Branch
+from bot.language.cues import Cue
 from bot.store.work import Work
 
 MANY, MOST_NAMED = 5, 30
@@ -30,7 +31,7 @@ def of_all(message: Message, work: Work) -> Reply:
     head = f"{what}尚未登记的支部{len(owed)}个："
     one_each = all(len(of_branch) == 1 for of_branch in owed.values())
     if event not in (None, Event.GROUP_MEETING) and one_each:
-        signed = _signed_in(work, owed, event, first) if first == last and "签" in message.text else ""
+        signed = _signed_in(work, owed, event, first) if first == last and message.says(Cue.SIGNING) else ""
         return Reply(f"{head}{these(owed, looked_after)}。{signed}")
     common = _common(owed)
     rest = {name: [one for one in missed if duties.label(one) not in common] for name, missed in owed.items()}

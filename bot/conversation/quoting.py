@@ -12,9 +12,9 @@ from bot.store.work import Work
 BEGINNING = 24
 
 
-def quoted(message: Message, work: Work, question: str) -> Reply | None:
-    """The answer of the handbook and the unit's rules; None where they have none."""
-    found = handbook.answers(work, question)
+def quoted(message: Message, work: Work, question: str = "") -> Reply | None:
+    """The answer of the handbook and the unit's rules, to the message or to a part of it; None where they have none."""
+    found = handbook.answers(work, question or message.text)
     if len(found) > 1 and len({one.place for one in found}) == len(found):
         return _which(message, found)
     return Reply(_passage(message, found[0])) if found else None
@@ -22,7 +22,7 @@ def quoted(message: Message, work: Work, question: str) -> Reply | None:
 
 def if_asked(message: Message, work: Work) -> Reply | None:
     """The same for words that were taken for nothing in particular: only where they ask."""
-    return quoted(message, work, message.text) if mood(message.text)[0] is not Mood.STATEMENT else None
+    return quoted(message, work) if mood(message.text)[0] is not Mood.STATEMENT else None
 
 
 def before_guessing(message: Message, understanding: Understanding, work: Work) -> Understanding:

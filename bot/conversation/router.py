@@ -9,7 +9,9 @@ from typing import TypeVar
 from bot.affairs.house import House
 from bot.chat import Address, Attachment, Reply, Tap
 from bot.domain.people import Branch, Person, Roster
+from bot.language.cues import Cue
 from bot.language.intents import Choice, Intent, Reading, Slots
+from bot.language.particulars import Particulars
 from bot.store.work import Work
 
 _TEXTS = frozenset({"主题", "要点", "决议"})
@@ -64,6 +66,14 @@ class Message:
     def said(self) -> str:
         """The words that are meant: of what was confirmed those it was first said with, not the yes."""
         return str(self.slots.get(SAID, self.text))
+
+    @property
+    def particulars(self) -> Particulars:
+        """What the words tell beside the slots. A handler asks this, or `says`, and never the text [decision 31]."""
+        return Particulars(self.said)
+
+    def says(self, cue: Cue) -> bool:
+        return cue.is_in(self.said)
 
 
 @dataclass(frozen=True, slots=True)

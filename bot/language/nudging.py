@@ -72,3 +72,15 @@ def _without_their_offices(said: Said) -> Said:
 
 def _what(said: Said) -> str:
     return next((code for code, words in _WHAT if words.search(said.words)), "event")
+
+
+_SHOWN = (
+    ("item", phrase(r"整改|问题清单|\d+号“")),
+    ("make_up", phrase("补学")),
+    ("check_in", phrase("签到")),
+)
+
+
+def owed_in(shown: str) -> str | None:
+    """What the list that somebody has before him is of: 催一下 asks for that."""
+    return next((code for code, words in _SHOWN if words.search(shown)), None)

@@ -1,99 +1,186 @@
-"""Facts told in words beside what a reading carries: who took part, what a pledge's day is of, which posts, what is missing."""
+"""What words tell beside their reading, for those who answer: they see no text [decision 31].
 
+Each is worked out when it is wanted: most messages want none.
+"""
+
+import re
+from collections.abc import Sequence
+from datetime import date, timedelta
 from decimal import Decimal
+from enum import Enum, auto
 
+from bot.domain.calendar import WorkCalendar
 from bot.domain.ledger import PledgeStep
+from bot.domain.standard import Standard
+from bot.language import deciding, doubts, findings, mood, pointing, referring, verdicts
+from bot.language.inspection import time_of_it
+from bot.language.intents import Slots
+from bot.language.meeting_changes import with_topic
 from bot.language.numbers import small
 from bot.language.phrase import phrase
-
-# ---------------------------------------------------------------------- who, and for whom
-
-_SPEAKER = phrase("我(?!们)|本人")
-_EVERYBODY = phrase("全体|全员|所有党员|都参加|都去了|全部参加|都(?:承诺|践诺|评诺|完成)")
-_WHOLE_BRANCH = phrase("(?:我们|本|全)支部")
-_FOR_PUBLIC = phrase("法律咨询|法律服务|普法|咨询|服务群众|便民|义诊|调解|宣讲|答疑|帮扶")
-_AGREEMENT = phrase("签.{0,12}协议|协议.{0,6}签|签约")
-_ONLINE = phrase("网络|线上|在线|网上|视频")
-
-
-def includes_speaker(text: str) -> bool:
-    return _SPEAKER.search(text) is not None
-
-
-def means_everybody(text: str) -> bool:
-    return _EVERYBODY.search(text) is not None
-
-
-def means_whole_branch(text: str) -> bool:
-    return _WHOLE_BRANCH.search(text) is not None
-
-
-def serves_public(text: str) -> bool:
-    return _FOR_PUBLIC.search(text) is not None
-
-
-def signs_agreement(text: str) -> bool:
-    return _AGREEMENT.search(text) is not None
-
-
-def is_online(text: str) -> bool:
-    return _ONLINE.search(text) is not None
-
-
-# ---------------------------------------------------------------------- pledges
+from bot.language.rule_questions import RuleQuestion, rule_question
+from bot.language.study import praises
+from bot.language.talk import is_polite
 
 _REVIEWED = phrase("评诺|评议承诺|诺言.{0,4}评")
 _PROGRESS = phrase("践诺|进展|兑现|落实承诺|完成承诺")
-
-
-def pledge_step(text: str) -> PledgeStep:
-    """What a day of 先锋创绩 is of; without any word for it, of the pledge itself."""
-    if _REVIEWED.search(text):
-        return PledgeStep.REVIEWED
-    return PledgeStep.PROGRESS if _PROGRESS.search(text) else PledgeStep.PLEDGED
-
-
-# ---------------------------------------------------------------------- terms of office
-
 _POST = phrase("副书记|组织委员|宣传委员|纪检委员|(?<!副)书记(?!员)|(?<![织传检])委员(?!会)")
 _YEARS = phrase("任期([一二两三四五六七八九十0-9]{1,2})年")
-
-
-def posts(text: str) -> tuple[str, ...]:
-    """副书记、组织委员, in the order in which they are named."""
-    return tuple(dict.fromkeys(_POST.findall(text)))
-
-
-def term_years(text: str) -> int | None:
-    """任期三年"""
-    years = _YEARS.search(text)
-    return small(years[1]) if years is not None else None
-
-
-# ---------------------------------------------------------------------- 八有
-
 _MISSING = phrase("[缺少差]|没有|不全|无")
-
-
-def what_is_missing(text: str) -> str:
-    """The words from 缺 on; empty where nothing is said to be missing."""
-    missing = _MISSING.search(text)
-    return text[missing.start() :] if missing is not None else ""
-
-
-# ---------------------------------------------------------------------- applications for a star
-
 _SELF_SCORE = phrase(r"自评(?:分|得分|总分)?(?:是|为|：|:)?\s*(\d{1,3}(?:\.\d{1,2})?)")
 _BECAUSE = phrase(r"(?:因为?|由于|原因(?:是|：|:)?)(.{2,60}?)(?:，|。|$)")
+_RECORDS = ("党费", "志愿服务", "谈心谈话", "创绩", "评分", "申报")
+"""Those that a message names by words of their own."""
+BRIEF = 6
+"""莫记, 别登了: so short it can only be about what was just done."""
 
 
-def self_score(text: str) -> Decimal | None:
-    """自评95.5分"""
-    score = _SELF_SCORE.search(text)
-    return Decimal(score[1]) if score is not None else None
+class Tone(Enum):
+    """Of words that want nothing done."""
+
+    POLITE = auto()
+    DENIES = auto()
+    FORWARDED = auto()
+    SUPPOSES = auto()
+    PRAISES = auto()
+    ASKS = auto()
+    UNKNOWN = auto()
 
 
-def because(text: str) -> str:
-    """因书记住院迟交 → 书记住院迟交"""
-    reason = _BECAUSE.search(text)
-    return reason[1] if reason is not None else ""
+class Particulars:
+    """Of one message."""
+
+    __slots__ = ("_words",)
+
+    def __init__(self, words: str) -> None:
+        self._words = words
+
+    def names(self, *names: str) -> bool:
+        """Whether something is called by one of the names that the store or the standard has for it."""
+        return any(name and name in self._words for name in names)
+
+    # ------------------------------------------------------------------ small talk
+
+    @property
+    def tone(self) -> Tone:
+        words = self._words
+        if is_polite(words):
+            return Tone.POLITE
+        if mood.forwarded(words):
+            return Tone.FORWARDED
+        if mood.supposes(words):
+            return Tone.SUPPOSES
+        if mood.denies(words) and not mood.makes_sure(words):
+            return Tone.DENIES
+        if praises(words):
+            return Tone.PRAISES
+        return Tone.ASKS if mood.asks(words) and not self.is_brief else Tone.UNKNOWN
+
+    @property
+    def is_brief(self) -> bool:
+        return len(self._words) <= BRIEF
+
+    @property
+    def is_a_number(self) -> bool:
+        """As an answer is chosen from a list."""
+        return self._words.isdecimal()
+
+    # ------------------------------------------------------------------ questions
+
+    def of_the_rules(self, topic: str, standard: Standard) -> RuleQuestion:
+        return rule_question(self._words, topic or self._words, standard)
+
+    def by_when(self, today: date) -> date:
+        """The day by which something is supposed to be done; without a word for it the end of the month."""
+        if "今天" in self._words:
+            return today
+        if re.search("年底|年末|年内", self._words):
+            return date(today.year, 12, 31)
+        return date(today.year + today.month // 12, today.month % 12 + 1, 1) - timedelta(days=1)
+
+    # ------------------------------------------------------------------ what is logged
+
+    @property
+    def pledge_step(self) -> PledgeStep:
+        """What a day of 先锋创绩 is of; without any word for it, of the pledge itself."""
+        if _REVIEWED.search(self._words):
+            return PledgeStep.REVIEWED
+        return PledgeStep.PROGRESS if _PROGRESS.search(self._words) else PledgeStep.PLEDGED
+
+    @property
+    def posts(self) -> tuple[str, ...]:
+        """副书记、组织委员, in the order in which they are named."""
+        return tuple(dict.fromkeys(_POST.findall(self._words)))
+
+    @property
+    def term_years(self) -> int | None:
+        """任期三年"""
+        years = _YEARS.search(self._words)
+        return small(years[1]) if years is not None else None
+
+    def missing(self, names: Sequence[str]) -> list[str] | None:
+        """Those that are named from 缺 on; None where nothing is said to be missing."""
+        found = _MISSING.search(self._words)
+        return None if found is None else [name for name in names if name in self._words[found.start() :]]
+
+    @property
+    def self_score(self) -> Decimal | None:
+        """自评95.5分"""
+        score = _SELF_SCORE.search(self._words)
+        return Decimal(score[1]) if score is not None else None
+
+    @property
+    def because(self) -> str:
+        """因书记住院迟交 → 书记住院迟交"""
+        reason = _BECAUSE.search(self._words)
+        return reason[1] if reason is not None else ""
+
+    def topic(self, known: str, new: str) -> str:
+        """The new one, or both where it is said to be one more."""
+        return with_topic(self._words, {"topic": known}, new)
+
+    # ------------------------------------------------------------------ what is taken back
+
+    @property
+    def records(self) -> list[str]:
+        """撤销1月党费"""
+        return [kind for kind in _RECORDS if kind in self._words]
+
+    @property
+    def called_by(self) -> str:
+        return referring.called_by(self._words)
+
+    @property
+    def is_of_leave(self) -> bool:
+        return referring.of_leave(self._words)
+
+    @property
+    def is_of_a_problem(self) -> bool:
+        return referring.of_problem(self._words)
+
+    # ------------------------------------------------------------------ leave
+
+    @property
+    def gives_a_reason(self) -> bool:
+        return deciding.gives_a_reason(self._words)
+
+    @property
+    def knows_of_no_leave(self) -> bool:
+        return doubts.knows_of_no_leave(self._words)
+
+    # ------------------------------------------------------------------ inspections and their problems
+
+    def days_of_inspection(self, today: date, calendar: WorkCalendar) -> Slots:
+        return time_of_it(self._words, today, calendar)
+
+    @property
+    def puts_right(self) -> bool:
+        return findings.wrong_first(self._words)
+
+    @property
+    def objection(self) -> str:
+        return verdicts.why_not(self._words)
+
+    @property
+    def only_points(self) -> bool:
+        return pointing.only_points(self._words)
