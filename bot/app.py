@@ -18,7 +18,7 @@ from bot.delivery.collector import Collector
 from bot.delivery.courier import Courier
 from bot.delivery.embedded import Embedded
 from bot.delivery.engine import engine_for
-from bot.delivery.held import Held
+from bot.delivery.held import Leaseholder
 from bot.delivery.rounds import Rounds
 from bot.delivery.watch import EVERY_S, Watch
 from bot.domain.standard import Standard
@@ -167,7 +167,7 @@ def build(
     engine = engine_for(settings.database.url, courier)
     alone = part is ProcessRole.ALL and engine is None
     connections = [
-        Held(name, platform.hold, store, owner)
+        Leaseholder(name, platform.hold, store, owner)
         for name, platform in platforms.items()
         if platform.hold is not None
     ]

@@ -272,14 +272,14 @@ class Member:
 
 
 @dataclass(frozen=True, slots=True)
-class Found:
+class FoundPeople:
     """Whom a platform shows us, and which accounts it has no more. Who is neither is out of our sight."""
 
     members: tuple[Member, ...]
     gone: frozenset[str] = frozenset()
 
 
-LookUp = Callable[[Collection[str]], Awaitable[Found]]
+LookUp = Callable[[Collection[str]], Awaitable[FoundPeople]]
 """Asks a platform for its people, and after these accounts. Raises TemporaryTrouble or Undeliverable."""
 
 

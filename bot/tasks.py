@@ -15,7 +15,7 @@ from bot.affairs import kept
 from bot.affairs.house import House
 from bot.conversation.dispatch import Dispatcher
 from bot.delivery.engine import Engine
-from bot.delivery.held import Held
+from bot.delivery.held import Leaseholder
 from bot.delivery.rounds import Rounds, report
 from bot.ground.clock import ZONE, Clock
 from bot.store import Store
@@ -83,7 +83,7 @@ class Tasks:
     courier: Rounds
     collector: Rounds
     renewer: Rounds
-    connections: Sequence[Held]
+    connections: Sequence[Leaseholder]
     engine: Engine | None
     remind: Callable[[], Awaitable[int]]
     tidy: Callable[[], Awaitable[None]]

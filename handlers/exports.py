@@ -5,7 +5,7 @@ from datetime import date
 
 from bot import wording
 from bot.affairs import checkin_codes
-from bot.affairs.exports import Wanted, next_session
+from bot.affairs.exports import WantedDocument, next_session
 from bot.chat import Document, Picture, Reply
 from bot.conversation.router import Audience, Message, Router
 from bot.conversation.slots import day_of, event_of, period_of
@@ -67,11 +67,11 @@ def _code(message: Message, work: Work) -> Reply:
     return Reply(text, picture=Picture("签到码.png", picture), aside="签到码已私信您。")
 
 
-def _wanted(message: Message, work: Work, name: str) -> Wanted:
+def _wanted(message: Message, work: Work, name: str) -> WantedDocument:
     """Of the time that was said; else a sign-in sheet of the next session, a folder of papers of this quarter, a rating of the year being rated, all else of this year."""
     house, by, today = message.house, message.sender, message.today
     branch = str(message.slots.get("branch", ""))
-    wanted = Wanted.of(house, by, today, branch=branch, event=event_of(message))
+    wanted = WantedDocument.of(house, by, today, branch=branch, event=event_of(message))
     period = period_of(message)
     if period is not None:
         return replace(wanted, first=period[0], last=period[1])
@@ -79,11 +79,11 @@ def _wanted(message: Message, work: Work, name: str) -> Wanted:
         day = next_session(work, house, branch or by.branch, today)
         return replace(wanted, branch=branch or by.branch, first=day, last=day)
     if name in OF_A_QUARTER:
-        return Wanted.of(house, by, today, branch=wanted.branch, quarter=(today.month + 2) // 3)
+        return WantedDocument.of(house, by, today, branch=wanted.branch, quarter=(today.month + 2) // 3)
     if name in OF_A_RATING:
-        return Wanted.of(house, by, today, branch=wanted.branch, year=work.ratings.being_rated(today))
+        return WantedDocument.of(house, by, today, branch=wanted.branch, year=work.ratings.being_rated(today))
     if name in OF_PROBLEMS:
-        return Wanted.of(house, by, today, branch=wanted.branch, year=_found_last(work, today))
+        return WantedDocument.of(house, by, today, branch=wanted.branch, year=_found_last(work, today))
     return wanted
 
 

@@ -14,7 +14,7 @@ from bot.conversation.slots import period_of
 from bot.domain import permissions
 from bot.domain.application import closing_day, opening_day
 from bot.domain.case import Case, Stage
-from bot.domain.inspection import Inspection, Progress
+from bot.domain.inspection import Inspection, VisitProgress
 from bot.domain.ledger import Application
 from bot.domain.people import Role
 from bot.domain.refusal import NotAllowed
@@ -215,9 +215,9 @@ def _progress(message: Message, inspection: Inspection) -> str:
     if not duties:
         raise NotAllowed("机关党委")
     if len(duties) == 1:
-        begun = "已开始检查" if duties[0].progress is not Progress.ASSIGNED else "还没有检查"
+        begun = "已开始检查" if duties[0].progress is not VisitProgress.ASSIGNED else "还没有检查"
         return f"{inspection.title}：{duties[0].branch}{begun}。"
-    waiting = [duty.branch for duty in duties if duty.progress is Progress.ASSIGNED]
+    waiting = [duty.branch for duty in duties if duty.progress is VisitProgress.ASSIGNED]
     if not waiting:
         return f"{inspection.title}：{len(duties)}个支部都已开始检查。"
     named = these(

@@ -13,7 +13,7 @@ from bot.domain.people import Person, names
 from bot.domain.refusal import NotAllowed
 from bot.ground.clock import ZONE
 from bot.language.intents import Intent
-from bot.store.reminded import Tally, total
+from bot.store.reminded import ReminderCounts, total
 from bot.store.work import Work
 
 routes = Router()
@@ -75,7 +75,7 @@ def _silent(people: list[Person], address: str) -> str:
     return f"{said}{rest}。" if rest else said
 
 
-def _counted(first: date, last: date, tally: Tally) -> str:
+def _counted(first: date, last: date, tally: ReminderCounts) -> str:
     rest = (
         (tally.waiting, "正在发送"),
         (tally.expired, "过期未发"),

@@ -10,7 +10,7 @@ from bot.chat import NOTHING, Button, Card, Reply
 from bot.conversation import quoting, whom
 from bot.conversation.just_said import JUST
 from bot.conversation.missed import keep_as_missed
-from bot.conversation.own_record import Own, last_meeting, last_own
+from bot.conversation.own_record import Revocable, last_meeting, last_own
 from bot.conversation.router import SAID, Message, Proposal, Router
 from bot.conversation.useful import useful_now
 from bot.domain.activity import COUNTED, THERE, Activity, due_people
@@ -278,7 +278,7 @@ def _is_on(message: Message, work: Work) -> bool:
 # ---------------------------------------------------------------------- the sentences
 
 
-def _noted(own: Own | None) -> str:
+def _noted(own: Revocable | None) -> str:
     """Who recorded something before may take 没有登记 for that."""
     return "知道了，没有登记。" if own is None else "知道了，这句话没有登记。"
 

@@ -4,7 +4,7 @@ from bot import wording
 from bot.affairs import inspections
 from bot.chat import Reply
 from bot.conversation.router import Audience, Message, Proposal, Question, Router
-from bot.domain.inspection import Progress
+from bot.domain.inspection import VisitProgress
 from bot.language.intents import Intent
 from bot.store.work import Work
 
@@ -34,7 +34,7 @@ def looked_through(message: Message, work: Work) -> Reply | Proposal | Question:
             message.sender,
             within.inspection_id,
             branch.name,
-            Progress.SCORED,
+            VisitProgress.SCORED,
             message.at,
         )
     if message.confirmed:
@@ -48,4 +48,4 @@ def looked_through(message: Message, work: Work) -> Reply | Proposal | Question:
 def _is_done(message: Message, work: Work, inspection_id: int, branch: str) -> bool:
     inspection = work.inspections.get(inspection_id)
     duties = inspection.of_inspector(message.sender.account) if inspection is not None else ()
-    return any(one.branch == branch and one.progress is Progress.SCORED for one in duties)
+    return any(one.branch == branch and one.progress is VisitProgress.SCORED for one in duties)

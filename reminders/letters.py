@@ -32,7 +32,7 @@ class Owed:
 
 
 @dataclass(frozen=True, slots=True)
-class Letter:
+class ReminderLetter:
     """One message to one person, with everything it says."""
 
     key: str
@@ -78,13 +78,13 @@ def addressed(owed: Iterable[Owed], roster: Roster, absences: Mapping[date, Abse
     return list({one.key: one for one in said}.values())
 
 
-def letters(owed: Sequence[Owed], now: datetime | None = None) -> list[Letter]:
+def letters(owed: Sequence[Owed], now: datetime | None = None) -> list[ReminderLetter]:
     """One message for each person and day; what stands apart goes by itself.
 
     Args:
         now: when this is said; what fell due on an earlier day, or long before, is late and goes into today's digest.
     """
-    alone: list[Letter] = []
+    alone: list[ReminderLetter] = []
     together: dict[tuple[str, datetime], list[Owed]] = defaultdict(list)
     for one in sorted(owed, key=lambda one: (one.notice.at, one.key)):
         late = now is not None and now - one.notice.at > LATE
@@ -97,17 +97,17 @@ def letters(owed: Sequence[Owed], now: datetime | None = None) -> list[Letter]:
     return sorted(found, key=lambda letter: (letter.at, letter.key))
 
 
-def spread(letter: Letter) -> timedelta:
+def spread(letter: ReminderLetter) -> timedelta:
     """How much later than its moment a person's message goes out: always the same for the same person."""
     digest = hashlib.sha256(letter.account.encode()).digest()
     return timedelta(seconds=int.from_bytes(digest[:2], "big") % (SPREAD_MINUTES * 60))
 
 
-def _letter(ones: Sequence[Owed], moment: datetime, now: datetime | None) -> Letter:
+def _letter(ones: Sequence[Owed], moment: datetime, now: datetime | None) -> ReminderLetter:
     lives = [one.notice.at + UNSENT for one in ones] + [o.notice.until for o in ones if o.notice.until]
     first = ones[0]
     if len(ones) == 1:
-        return Letter(
+        return ReminderLetter(
             first.key,
             first.kind,
             first.notice.account,
@@ -119,7 +119,7 @@ def _letter(ones: Sequence[Owed], moment: datetime, now: datetime | None) -> Let
         )
     kinds = {one.kind for one in ones}
     account = first.notice.account
-    return Letter(
+    return ReminderLetter(
         key=f"digest:{account}:{moment:%Y-%m-%dT%H:%M}",
         kind=first.kind if len(kinds) == 1 else "digest",
         account=account,

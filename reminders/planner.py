@@ -18,7 +18,7 @@ from bot.ground.clock import ZONE
 from bot.ground.exchange import Json
 from bot.store.work import Work
 from reminders.kind import Notice, Reminder, at
-from reminders.letters import LIFE, Absences, Letter, Owed, addressed, letters, spread
+from reminders.letters import LIFE, Absences, Owed, ReminderLetter, addressed, letters, spread
 
 LOOKS_BACK = timedelta(days=31)
 """So far back what nobody was there to say is written down as dropped."""
@@ -152,7 +152,7 @@ def _moved(notice: Notice, window: Window) -> Notice:
     return notice if moment == notice.at else replace(notice, at=moment)
 
 
-def _promise(letter: Letter, work: Work, now: datetime, house: House) -> int:
+def _promise(letter: ReminderLetter, work: Work, now: datetime, house: House) -> int:
     """Note what it says, and promise it where anything of it is new."""
     to, key = _addressed(letter, work, house)
     noted = [
@@ -177,7 +177,7 @@ def _promise(letter: Letter, work: Work, now: datetime, house: House) -> int:
     )
 
 
-def _addressed(letter: Letter, work: Work, house: House) -> tuple[Address | None, str]:
+def _addressed(letter: ReminderLetter, work: Work, house: House) -> tuple[Address | None, str]:
     """Where it is said and under which key: what the whole branch hears once for all, where it has a conversation of its own.
 
     Nowhere, where its reader has left the roster.

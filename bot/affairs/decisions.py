@@ -20,18 +20,18 @@ class Matter(StrEnum):
 
 
 @dataclass(frozen=True, slots=True)
-class Decision:
+class ToDecide:
     """A problem, and what is to be decided about it."""
 
     matter: Matter
     case: Case
 
 
-def of(work: Work, person: Person, today: date) -> list[Decision]:
+def of(work: Work, person: Person, today: date) -> list[ToDecide]:
     """All that waits for this person, by problem."""
     roster = work.people.roster()
     cases = work.cases.open() if person.roles else work.cases.of_branch(person.branch)
-    return [Decision(matter, case) for case in cases for matter in _matters(roster, case, person, today)]
+    return [ToDecide(matter, case) for case in cases for matter in _matters(roster, case, person, today)]
 
 
 def _matters(roster: Roster, case: Case, person: Person, today: date) -> Iterator[Matter]:

@@ -77,7 +77,7 @@ def record_visit(work: Work, by: Person, number: str) -> None:
     work.inspections.visited(drawn)
 
 
-def publish(work: Work, by: Person, number: str) -> draw.Record:
+def publish(work: Work, by: Person, number: str) -> draw.DrawRecord:
     """What everybody needs to draw again.
 
     Raises:
@@ -88,7 +88,7 @@ def publish(work: Work, by: Person, number: str) -> draw.Record:
     return work.inspections.publish(_draw(work, number))
 
 
-def kept_otherwise(work: Work, published: draw.Record) -> list[str]:
+def kept_otherwise(work: Work, published: draw.DrawRecord) -> list[str]:
     """In what a published record differs from the draw that was sealed here."""
     kept = work.inspections.draw(published.statement.check_id)
     if kept is None:

@@ -19,7 +19,7 @@ AHEAD = timedelta(days=6)
 BEFORE = timedelta(days=13)
 
 
-class Audience(StrEnum):
+class Readership(StrEnum):
     """For whom a document is made."""
 
     BRANCH = "branch"  # its secretary and deputy, and those who oversee all branches
@@ -27,7 +27,7 @@ class Audience(StrEnum):
 
 
 @dataclass(frozen=True, slots=True)
-class Wanted:
+class WantedDocument:
     """Of which branch (without one: of all those of the `organ`), of which days, and for whom. `event` names one kind of meeting."""
 
     by: Person
@@ -50,7 +50,7 @@ class Wanted:
         quarter: int | None = None,
         on: date | None = None,
         event: Event | None = None,
-    ) -> "Wanted":
+    ) -> "WantedDocument":
         """Of a day, else of a quarter, else of a whole year: this one, where none is said."""
         if on is not None:
             return cls(by, house.organ, on, on, today, branch, event)
@@ -89,13 +89,13 @@ class Wanted:
         return self.first <= day <= self.last
 
 
-def branches_for(work: Work, by: Person, asked: str, audience: Audience, today: date) -> Sequence[str]:
+def branches_for(work: Work, by: Person, asked: str, audience: Readership, today: date) -> Sequence[str]:
     """The branches whose document this is: the one asked for, one's own, or all of them for those who oversee them.
 
     Raises:
         NotAllowed, NoSuchBranch
     """
-    if audience is Audience.ORGAN:
+    if audience is Readership.ORGAN:
         permissions.require_overseeing(by)
     if not asked and permissions.may_rank(by):
         return all_branches(work.people.roster(), today)

@@ -9,7 +9,7 @@ from bot.domain.activity import Event
 from bot.domain.facts import Session
 from bot.domain.measures.talk_coverage import TalkCoverage
 from bot.domain.people import Branch
-from bot.domain.progress import Tally
+from bot.domain.progress import ShortProgress
 from bot.domain.scoring import Score, Standing
 from bot.store.standings import Figure
 
@@ -38,7 +38,7 @@ class Glance:
 
     branch: Branch
     standing: Standing
-    life: Mapping[Event, Tally]
+    life: Mapping[Event, ShortProgress]
     latest: Mapping[Event, Held]
     talks: Talked | None
 

@@ -38,7 +38,7 @@ class Book:
 
 
 @dataclass(frozen=True, slots=True)
-class Found:
+class FoundPassage:
     """A passage with the document it stands in, and at which place there."""
 
     writing: Writing
@@ -107,7 +107,7 @@ def one(work: Work, id_: int) -> Writing:
 # ---------------------------------------------------------------------- looking up
 
 
-def answers(work: Work, question: str) -> list[Found]:
+def answers(work: Work, question: str) -> list[FoundPassage]:
     """The passage that answers; several where they do so nearly alike; none where nothing does."""
     cited = CITED.fullmatch(question.strip())
     if cited is not None:
@@ -116,12 +116,12 @@ def answers(work: Work, question: str) -> list[Found]:
     return [one for score, one in found if score >= found[0][0] - ALIKE][:OFFERED]
 
 
-def search(work: Work, words: str, most: int) -> list[Found]:
+def search(work: Work, words: str, most: int) -> list[FoundPassage]:
     """Everything that has to do with it, the best first: whoever reads himself sees what fits."""
     return [one for _, holds, one in _ranked(work, words) if holds >= ENOUGH / 2][:most]
 
 
-def _ranked(work: Work, question: str) -> list[tuple[float, float, Found]]:
+def _ranked(work: Work, question: str) -> list[tuple[float, float, FoundPassage]]:
     """Passages with how well they answer, and how much of what is sought they hold."""
     what = sought(question)
     holding = work.writings.holding(what.pairs)
@@ -131,7 +131,7 @@ def _ranked(work: Work, question: str) -> list[tuple[float, float, Found]]:
     words, found = weighed(what, rarity), []
     for (id_, at), passage in read.items():
         holds = held(words, passage)
-        found.append((holds + fits(what, passage), holds, Found(books[id_], at, passage)))
+        found.append((holds + fits(what, passage), holds, FoundPassage(books[id_], at, passage)))
     return sorted(found, key=lambda one: -one[0])
 
 
@@ -145,10 +145,10 @@ def _likeliest(holding: Mapping[str, Sequence[Place]], rarity: Rarity) -> list[P
     return nlargest(LOOKED_AT, worth, key=worth.__getitem__)
 
 
-def _at_place(work: Work, name: str, place: str) -> list[Found]:
+def _at_place(work: Work, name: str, place: str) -> list[FoundPassage]:
     """What stands there; of a long article its beginning."""
     return [
-        Found(writing, at, passage)
+        FoundPassage(writing, at, passage)
         for writing in work.writings.all(name=name)
         if writing.current
         for at, passage in enumerate(work.writings.passages(writing.id))

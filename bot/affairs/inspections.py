@@ -17,7 +17,7 @@ from bot.domain.inspection import (
     Assignment,
     Inspection,
     Phase,
-    Progress,
+    VisitProgress,
     assign,
     inspectors_of,
 )
@@ -156,7 +156,7 @@ class Moved:
 
 
 def move(
-    work: Work, house: House, by: Person, number: int, branch: str, wanted: Progress, at: datetime
+    work: Work, house: House, by: Person, number: int, branch: str, wanted: VisitProgress, at: datetime
 ) -> Moved:
     """Scores are handed in by whoever inspected, signed by the full-time deputy, issued by the office.
 
@@ -164,16 +164,16 @@ def move(
         NoSuchInspection, NoSuchBranch, NotInspected, NotAllowed, NotTheNextStep
     """
     inspection, duty = _duty(work, number, branch, at)
-    if wanted is Progress.SIGNED:
+    if wanted is VisitProgress.SIGNED:
         permissions.require_deputy(by)
-    elif wanted is Progress.ISSUED:
+    elif wanted is VisitProgress.ISSUED:
         permissions.require_opening(by)
     elif by.account not in duty.inspectors or Role.INSPECTOR not in by.roles:
         raise NotAllowed("承担任务的检查员")
     work.inspections.move(inspection, duty.branch, wanted)
-    if wanted is Progress.ISSUED:
+    if wanted is VisitProgress.ISSUED:
         _tell_result(work, house, inspection, [duty.branch], at)
-    if wanted is not Progress.SIGNED:
+    if wanted is not VisitProgress.SIGNED:
         return Moved(duty.branch, None)
     days = house.standard.inspecting.issue_within_workdays
     return Moved(duty.branch, house.calendar.add_workdays(at.date(), days))
@@ -181,7 +181,7 @@ def move(
 
 def ready(inspection: Inspection, by: Person) -> list[Assignment]:
     """The branches whose lists this person can issue now: the signed ones, and the full-time deputy also what he signs with it."""
-    stages = {Progress.SIGNED} | ({Progress.SCORED} if Role.FULL_TIME_DEPUTY in by.roles else set())
+    stages = {VisitProgress.SIGNED} | ({VisitProgress.SCORED} if Role.FULL_TIME_DEPUTY in by.roles else set())
     return [duty for duty in inspection.duties if duty.progress in stages]
 
 
@@ -196,13 +196,13 @@ def issue_lists(work: Work, house: House, by: Person, number: int, at: datetime)
     inspection = going_on(work, number, at)
     duties = ready(inspection, by)
     if not duties:
-        raise NotTheNextStep(PROGRESS_NAMES[Progress.IN_PROGRESS], PROGRESS_NAMES[Progress.SIGNED])
+        raise NotTheNextStep(PROGRESS_NAMES[VisitProgress.IN_PROGRESS], PROGRESS_NAMES[VisitProgress.SIGNED])
     for duty in duties:
-        if duty.progress is Progress.SCORED:
-            work.inspections.move(inspection, duty.branch, Progress.SIGNED)
+        if duty.progress is VisitProgress.SCORED:
+            work.inspections.move(inspection, duty.branch, VisitProgress.SIGNED)
     signed = going_on(work, number, at)
     for duty in duties:
-        work.inspections.move(signed, duty.branch, Progress.ISSUED)
+        work.inspections.move(signed, duty.branch, VisitProgress.ISSUED)
     branches = [duty.branch for duty in duties]
     _tell_result(work, house, inspection, branches, at)
     return branches

@@ -13,7 +13,7 @@ from bot.domain.people import Person, Roster, Saying
 from bot.language.intents import Intent, Understanding
 from bot.language.taught import Taught, as_if_here
 from bot.language.understand import Reader
-from bot.store.sayings import Kept
+from bot.store.sayings import KeptSaying
 from bot.store.work import Work
 
 
@@ -41,12 +41,12 @@ class Worse:
 class Trial:
     """What was taught, each with whether it is read so; and what became of the shipped examples."""
 
-    lessons: tuple[tuple[Kept, bool], ...]
+    lessons: tuple[tuple[KeptSaying, bool], ...]
     examples: int
     worse: tuple[Worse, ...]
 
 
-def tried(house: House, roster: Roster, kept: Sequence[Kept], shipped: Iterable[Example]) -> Trial:
+def tried(house: House, roster: Roster, kept: Sequence[KeptSaying], shipped: Iterable[Example]) -> Trial:
     """Read everything again with all that was taught. Takes seconds, so it is done outside any transaction."""
     taught = [one for one in kept if one.meant]
     sayings = tuple(Saying(one.text, one.meant) for one in reversed(taught))

@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from bot.domain.activity import Talk, Training
 from bot.domain.ledger import LedgerRecord, Meeting, Pledge
 from bot.domain.rectification import Item
-from bot.store.books import Kept
+from bot.store.books import SaveCounts
 from bot.store.history import save_meetings, save_talks, save_trainings
 from bot.store.work import Work
 
@@ -15,7 +15,7 @@ from bot.store.work import Work
 class TakenOver:
     """How much was added, changed and found as it was, by sheet; and the problems that were left alone, by number."""
 
-    kept: dict[str, Kept] = field(default_factory=dict)
+    kept: dict[str, SaveCounts] = field(default_factory=dict)
     left_alone: tuple[str, ...] = ()
 
 
@@ -35,7 +35,7 @@ def take_over(work: Work, sheets: Mapping[str, Sequence[LedgerRecord]]) -> Taken
     return TakenOver(kept, tuple(left_alone))
 
 
-def save(work: Work, records: Sequence[LedgerRecord]) -> Kept:
+def save(work: Work, records: Sequence[LedgerRecord]) -> SaveCounts:
     """Each kind of record has its own way into the books."""
     meetings = [one for one in records if isinstance(one, Meeting)]
     talks = [one for one in records if isinstance(one, Talk)]

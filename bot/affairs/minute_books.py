@@ -4,7 +4,7 @@ from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from datetime import date
 
-from bot.affairs.exports import Wanted
+from bot.affairs.exports import WantedDocument
 from bot.affairs.house import House
 from bot.domain.activity import COUNTED, Activity, Attendance, Event, Presence
 from bot.domain.facts import Expected, Session, existed, sessions_of
@@ -44,7 +44,7 @@ class Minute:
         return list(dict.fromkeys(mark.name for mark in self.marks if mark.account in accounts))
 
 
-def minutes(work: Work, house: House, wanted: Wanted, *events: Event) -> list[Minute]:
+def minutes(work: Work, house: House, wanted: WantedDocument, *events: Event) -> list[Minute]:
     """Everything confirmed of a branch in the time, once each, by day and beginning; of these kinds where some are named."""
     branch, roster = wanted.branch, work.people.roster()
     found = [

@@ -8,7 +8,7 @@ from bot.domain.people import Person
 from bot.language.impersonal import impersonal
 from bot.language.taught import ALIKE, likeness
 from bot.language.understand import Reader
-from bot.store.sayings import Kept
+from bot.store.sayings import KeptSaying
 from bot.store.work import Work
 
 
@@ -22,9 +22,9 @@ def not_understood(work: Work, house: House, speaker: Person, text: str, at: dat
         work.sayings.keep(kept, _what_he_is(speaker, at))
 
 
-def alike(misses: Sequence[Kept]) -> list[list[Kept]]:
+def alike(misses: Sequence[KeptSaying]) -> list[list[KeptSaying]]:
     """Those that say much the same together, in the order of the first of each."""
-    groups: list[list[Kept]] = []
+    groups: list[list[KeptSaying]] = []
     for one in misses:
         group = next((group for group in groups if likeness(group[0].text, one.text) >= ALIKE), None)
         if group is None:

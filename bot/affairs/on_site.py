@@ -15,7 +15,7 @@ from bot.store.work import Work
 
 
 @dataclass(frozen=True, slots=True)
-class Term:
+class TimeToRectify:
     """How grave a problem is, and what follows: the day as it is set, and the working day on which it ends."""
 
     code: str
@@ -26,7 +26,7 @@ class Term:
 
 
 @dataclass(frozen=True, slots=True)
-class Found:
+class Observation:
     """What the inspector wrote: the words, how grave, and what else he knew."""
 
     words: str
@@ -35,18 +35,18 @@ class Found:
     photo: bytes = b""
 
 
-def terms(house: House, today: date) -> list[Term]:
+def terms(house: House, today: date) -> list[TimeToRectify]:
     """What an inspector chooses from, the shortest first."""
     rules = house.standard.rectifying
     at_once = house.calendar.add_workdays(today, rules.immediate_working_days)
     graded = [(code.value, name, code, due_on(code, today, rules)) for code, name in SEVERITY_NAMES.items()]
     return [
-        Term(code, name, severity, until, _last(house, severity, today, until))
+        TimeToRectify(code, name, severity, until, _last(house, severity, today, until))
         for code, name, severity, until in [("immediate", "立行立改", Severity.MINOR, at_once), *graded]
     ]
 
 
-def note(work: Work, house: House, by: Person, branch: str, found: Found, at: datetime) -> Case:
+def note(work: Work, house: House, by: Person, branch: str, found: Observation, at: datetime) -> Case:
     """Hand it to the branch. Sent twice, as phones do where the signal is weak, it is one problem.
 
     Raises:
@@ -86,7 +86,9 @@ def noted(work: Work, by: Person, branch: str, today: date) -> list[Case]:
     ]
 
 
-def _item(work: Work, house: House, by: Person, branch: str, found: Found, words: str, today: date) -> Item:
+def _item(
+    work: Work, house: House, by: Person, branch: str, found: Observation, words: str, today: date
+) -> Item:
     choice = terms(house, today)
     term = next((one for one in choice if one.code == found.grade), None) or next(
         one for one in choice if one.code == Severity.MINOR.value

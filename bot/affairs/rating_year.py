@@ -18,7 +18,7 @@ from bot.store.work import Work
 A_DAY = timedelta(days=1)
 
 
-class Step(StrEnum):
+class RatingStep(StrEnum):
     """In their order."""
 
     APPLYING = "applying"
@@ -32,7 +32,7 @@ class Step(StrEnum):
 class Milestone:
     """One step with its days, where it has any."""
 
-    step: Step
+    step: RatingStep
     done: bool
     opens: date | None = None
     closes: date | None = None
@@ -123,15 +123,15 @@ def _milestones(
     latest = date(year + 1, LATEST_MONTH + 1, 1) - A_DAY
     decided = result is not None and proposal is None
     incomplete = proposal is not None and any(one.kind == "incomplete" for one in proposal.needs_decision)
-    yield Milestone(Step.APPLYING, decided or today > closes, opens, closes)
+    yield Milestone(RatingStep.APPLYING, decided or today > closes, opens, closes)
     scored = date(year, 12, 31) if today.year == year else latest
-    yield Milestone(Step.SCORING, decided or not incomplete, None, scored)
-    yield Milestone(Step.DECIDING, decided, date(year + 1, 1, 1), latest)
+    yield Milestone(RatingStep.SCORING, decided or not incomplete, None, scored)
+    yield Milestone(RatingStep.DECIDING, decided, date(year + 1, 1, 1), latest)
     if result is None or not decided:
-        yield Milestone(Step.NOTICE, done=False)
-        yield Milestone(Step.PUBLISHING, done=False)
+        yield Milestone(RatingStep.NOTICE, done=False)
+        yield Milestone(RatingStep.PUBLISHING, done=False)
         return
     until = result.notice_until
-    yield Milestone(Step.NOTICE, today > until and not disputed, result.noticed_on, until)
+    yield Milestone(RatingStep.NOTICE, today > until and not disputed, result.noticed_on, until)
     published = result.published_on
-    yield Milestone(Step.PUBLISHING, published is not None, published or until + A_DAY, published)
+    yield Milestone(RatingStep.PUBLISHING, published is not None, published or until + A_DAY, published)

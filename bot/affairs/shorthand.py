@@ -13,7 +13,7 @@ from bot.domain.activity import Event
 from bot.domain.duties import Duty
 from bot.domain.measures.outcome import Advice, Loss, Period
 from bot.domain.people import Branch
-from bot.domain.progress import Tally
+from bot.domain.progress import ShortProgress
 from bot.domain.rating import Entrant
 from bot.domain.scoring import FailedVeto, Score, Standing
 from bot.domain.standard import Indicator, Standard
@@ -137,16 +137,16 @@ def _read_score(row: Row, indicator: Indicator) -> Score:
 # ---------------------------------------------------------------------- meetings and talks
 
 
-def _tally(one: Tally) -> Row:
+def _tally(one: ShortProgress) -> Row:
     missing, open_ = ([_duty(duty) for duty in duties] for duties in (one.missing, one.open))
     return [one.event, one.owed, one.required, missing, open_, _day(one.today)]
 
 
-def _read_tally(row: Row) -> Tally:
+def _read_tally(row: Row) -> ShortProgress:
     event, owed, required, missing, open_, today = row
     kind = Event(event)
     lacking, running = (tuple(_read_duty(kind, one) for one in duties) for duties in (missing, open_))
-    return Tally(kind, owed, required, lacking, running, date.fromisoformat(today))
+    return ShortProgress(kind, owed, required, lacking, running, date.fromisoformat(today))
 
 
 def _duty(duty: Duty) -> Row:

@@ -33,14 +33,14 @@ TOLD = 5
 
 
 @dataclass(frozen=True, slots=True)
-class Draft:
+class DraftStandard:
     """A standard with the TOML it was read from, which is what is kept."""
 
     standard: Standard
     text: str
 
 
-def register(work: Work, by: Person, draft: Draft, variant: str = "") -> None:
+def register(work: Work, by: Person, draft: DraftStandard, variant: str = "") -> None:
     """Keep a draft of a standard.
 
     Raises:
@@ -64,7 +64,7 @@ def take_step(work: Work, by: Person, name: str, step: str, reference: str, at: 
     return state
 
 
-def amend(work: Work, house: House, by: Person, draft: Draft, reference: str, at: datetime) -> None:
+def amend(work: Work, house: House, by: Person, draft: DraftStandard, reference: str, at: datetime) -> None:
     """Put an amendment of the standard in force in its place at once, as the organ committee's minutes say.
 
     Raises:

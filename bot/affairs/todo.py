@@ -13,7 +13,7 @@ from bot.domain.activity import Activity
 from bot.domain.application import closing_day, opening_day
 from bot.domain.case import Case
 from bot.domain.duties import Duty
-from bot.domain.inspection import Inspection, Progress
+from bot.domain.inspection import Inspection, VisitProgress
 from bot.domain.measures.outcome import periods
 from bot.domain.people import Office, Person
 from bot.domain.permissions import RECORDING
@@ -68,7 +68,7 @@ def of(work: Work, house: House, person: Person, today: date) -> Todo:
 def to_visit(inspection: Inspection, person: Person) -> list[str]:
     """The branches of an inspection to which this inspector has not been yet."""
     duties = inspection.of_inspector(person.account)
-    return [duty.branch for duty in duties if duty.progress is Progress.ASSIGNED]
+    return [duty.branch for duty in duties if duty.progress is VisitProgress.ASSIGNED]
 
 
 def dues_end(month: date) -> date:

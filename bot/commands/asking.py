@@ -9,7 +9,7 @@ from typing import Any
 from bot.commands.common import fail
 from bot.config import Settings, value_of
 from bot.ground.exchange import Json
-from bot.platforms.setup import Guide, Question, Wrong
+from bot.platforms.setup import Guide, SetupQuestion, Wrong
 
 Refused = Callable[[Json, str], Wrong | None]
 """Whether the platform of that name refuses its section of the document."""
@@ -59,7 +59,7 @@ def _public_url(needed: bool) -> str:
         print("平台要从这个地址把消息送进来。还没有时，请网管分配一个域名并转到本机。")
 
 
-def _answer(section: str, question: Question) -> Any:
+def _answer(section: str, question: SetupQuestion) -> Any:
     def check(text: str) -> None:
         if not re.fullmatch(question.pattern, text):
             raise ValueError(question.wrong.rstrip("。"))

@@ -26,12 +26,12 @@ from bot.config import ConfigFaults, Settings, load
 from bot.config.platforms import ACCOUNT_COLUMNS, TITLES
 from bot.domain.people import Roster
 from bot.ground.clock import wall_clock
-from bot.ground.diagnosis import Diagnosis, State
+from bot.ground.diagnosis import Condition, Diagnosis
 from bot.ground.logs import set_up_logging
 from bot.platforms.setup import Surroundings, check_of, enabled_sections, mend
 
 NAMED = 5
-MARKS = {State.OK: "通过", State.WARN: "警告", State.FAIL: "失败"}
+MARKS = {Condition.OK: "通过", Condition.WARN: "警告", Condition.FAIL: "失败"}
 
 
 def doctor(
@@ -73,26 +73,26 @@ async def examine(config: Path, *, offline: bool = False, as_json: bool = False)
         print_json([_plain(one) for one in found])
     else:
         print(_sum(found))
-    return code or (FINDINGS if any(one.state is not State.OK for one in found) else DONE)
+    return code or (FINDINGS if any(one.state is not Condition.OK for one in found) else DONE)
 
 
 async def _faulty(faults: ConfigFaults) -> AsyncIterator[Diagnosis]:
     for fault in faults.faults:
         place = f"{fault.file}{f' 的 {fault.key}' if fault.key else ''}"
         read = f"，读到 {fault.read}" if fault.read else ""
-        yield Diagnosis("配置文件", State.FAIL, f"{place} 写得不对{read}", fault.cure)
+        yield Diagnosis("配置文件", Condition.FAIL, f"{place} 写得不对{read}", fault.cure)
 
 
 async def _steps(settings: Settings, config: Path, *, offline: bool) -> AsyncIterator[Diagnosis]:
     """The house first: a platform is of no use to one that cannot work."""
-    yield Diagnosis("配置文件", State.OK, str(config))
+    yield Diagnosis("配置文件", Condition.OK, str(config))
     found, roster = await asyncio.to_thread(check_house, settings, wall_clock)
     for one in found:
         yield one
     yield await running(settings)
     sections = enabled_sections(settings)
     if not sections:
-        yield Diagnosis("平台", State.WARN, "还没有接通企业微信等平台", "请执行 fivestar init")
+        yield Diagnosis("平台", Condition.WARN, "还没有接通企业微信等平台", "请执行 fivestar init")
     for name, section in sections.items():
         people = {account: person.name for account, person in roster.accounts(name).items()}
         if len(people) < len(roster.people):
@@ -110,7 +110,7 @@ def _left_out(roster: Roster, platform: str) -> Diagnosis:
     title, column = TITLES[platform], ACCOUNT_COLUMNS[platform]
     return Diagnosis(
         f"谁能用{title}",
-        State.WARN if platform == roster.home else State.OK,
+        Condition.WARN if platform == roster.home else Condition.OK,
         f"{len(known)}人能用；{who}没有自己的{column}，在{title}里认不出",
         f"他们也要用{title}的话，请在名册的“{column}”一列填好后重新导入",
     )

@@ -20,7 +20,7 @@ from bot.commands.common import (
     print_json,
 )
 from bot.config import load
-from bot.domain.draw import BadRecord, Record, faults, read_record
+from bot.domain.draw import BadRecord, DrawRecord, faults, read_record
 from bot.domain.refused_work import NotTheNextStep
 from bot.ground.clock import wall_clock
 from bot.ground.exchange import Json
@@ -69,7 +69,7 @@ def publish(
 ) -> None:
     """检查以后公布：候选支部、随机数、抽取结果，任何人可以核对"""
 
-    def write(work: Work) -> Record:
+    def write(work: Work) -> DrawRecord:
         try:
             return draws.publish(work, person_of(work, account), number)
         except NotTheNextStep:
@@ -115,12 +115,12 @@ def verify(
     raise typer.Exit(FINDINGS if wrong else DONE)
 
 
-def render(record: Record) -> str:
+def render(record: DrawRecord) -> str:
     """The published file: JSON for people's eyes as well."""
     return json.dumps(record.document(), ensure_ascii=False, indent=1) + "\n"
 
 
-def _read(file: Path) -> Record:
+def _read(file: Path) -> DrawRecord:
     try:
         return read_record(file.read_text(encoding="utf-8-sig"))
     except OSError as error:
@@ -131,7 +131,7 @@ def _read(file: Path) -> Record:
         fail(f"{file} {bad.why}。")
 
 
-def _beside_what_was_sealed(record: Record, config: Path) -> list[str] | None:
+def _beside_what_was_sealed(record: DrawRecord, config: Path) -> list[str] | None:
     """How the record differs from the draw in the data base; None where there is none to ask."""
     if not config.exists():
         return None
@@ -148,7 +148,7 @@ def _beside_what_was_sealed(record: Record, config: Path) -> list[str] | None:
 # ---------------------------------------------------------------------- the sentences
 
 
-def _fits(record: Record, *, compared: bool) -> str:
+def _fits(record: DrawRecord, *, compared: bool) -> str:
     statement = record.statement
     beside = "与数据库保存的承诺码一致" if compared else "没有可用的数据库，请将承诺码与抽取时抄下的核对"
     return (

@@ -6,7 +6,7 @@ from typing import Annotated
 
 import typer
 
-from bot.affairs.exports import Wanted
+from bot.affairs.exports import WantedDocument
 from bot.chat import Document
 from bot.commands.acting import act, person_of
 from bot.commands.common import (
@@ -67,7 +67,9 @@ def export(
 
     def work_out(work: Work) -> list[Document]:
         by = person_of(work, account) if account else OFFICE
-        wanted = Wanted.of(house, by, today, branch=branch, year=year, quarter=quarter, on=day, event=kind)
+        wanted = WantedDocument.of(
+            house, by, today, branch=branch, year=year, quarter=quarter, on=day, event=kind
+        )
         return make(work, house, name, wanted)
 
     _tell(_written(act(config, work_out), out), as_json=as_json)

@@ -21,7 +21,7 @@ from bot.commands.common import (
     read_settings,
 )
 from bot.commands.house import house_of
-from bot.domain.inspection import PHASE_NAMES, PROGRESS_NAMES, Inspection, Progress
+from bot.domain.inspection import PHASE_NAMES, PROGRESS_NAMES, Inspection, VisitProgress
 from bot.domain.people import Roster
 from bot.ground.clock import wall_clock
 from bot.ground.exchange import Json
@@ -115,7 +115,7 @@ def score(
     number: IdArgument, branch: BranchOption, account: AsOption, config: ConfigOption = DEFAULT_CONFIG
 ) -> None:
     """一个支部的评分已完成，由承担任务的检查员提交"""
-    _move(number, branch, account, config, Progress.SCORED)
+    _move(number, branch, account, config, VisitProgress.SCORED)
 
 
 @app.command("sign")
@@ -123,7 +123,7 @@ def sign(
     number: IdArgument, branch: BranchOption, account: AsOption, config: ConfigOption = DEFAULT_CONFIG
 ) -> None:
     """专职副书记签发一个支部的检查结果"""
-    _move(number, branch, account, config, Progress.SIGNED)
+    _move(number, branch, account, config, VisitProgress.SIGNED)
 
 
 @app.command("issue")
@@ -131,7 +131,7 @@ def issue(
     number: IdArgument, branch: BranchOption, account: AsOption, config: ConfigOption = DEFAULT_CONFIG
 ) -> None:
     """问题清单已下达给支部"""
-    _move(number, branch, account, config, Progress.ISSUED)
+    _move(number, branch, account, config, VisitProgress.ISSUED)
 
 
 @app.command("advance")
@@ -143,7 +143,7 @@ def advance(number: IdArgument, account: AsOption, config: ConfigOption = DEFAUL
     print(f"{campaign.title}进入“{_phase(campaign)}”。")
 
 
-def _move(number: int, branch: str, account: str, config: Path, wanted: Progress) -> None:
+def _move(number: int, branch: str, account: str, config: Path, wanted: VisitProgress) -> None:
     house = house_of(read_settings(config))
 
     def write(work: Work) -> inspections.Moved:

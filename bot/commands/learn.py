@@ -25,7 +25,7 @@ from bot.documents.misses import read_answers, write_misses
 from bot.language.intents import Intent
 from bot.language.slots import FILLS
 from bot.store import Store, Work
-from bot.store.sayings import Kept
+from bot.store.sayings import KeptSaying
 from handlers import all_routes
 from learning.shipped import examples
 
@@ -95,7 +95,7 @@ def _show(store: Store, files: Sequence[str], *, as_json: bool) -> None:
         print("\n".join(_lines(groups)) if groups else "没有听不懂的话。")
 
 
-def _write(file: Path, listed: Sequence[Kept]) -> None:
+def _write(file: Path, listed: Sequence[KeptSaying]) -> None:
     if file.suffix != ".xlsx":
         fail(f"文件名应以 .xlsx 结尾，读到“{file}”。")
     if file.exists():
@@ -176,14 +176,14 @@ def _try_out(store: Store, config: Path, *, force: bool, as_json: bool) -> None:
 # ---------------------------------------------------------------------- the sentences
 
 
-def _document(one: Kept, first: Kept) -> dict[str, object]:
+def _document(one: KeptSaying, first: KeptSaying) -> dict[str, object]:
     return {
         "number": one.id, "text": one.text, "speaker": SPEAKERS[one.speaker], "times": one.times,
         "last_on": one.last_on.isoformat(), "like": first.id if first is not one else None,
     }  # fmt: skip
 
 
-def _lines(groups: Sequence[Sequence[Kept]]) -> list[str]:
+def _lines(groups: Sequence[Sequence[KeptSaying]]) -> list[str]:
     shown = []
     for group in groups:
         for one in group:

@@ -14,7 +14,7 @@ from bot.domain.ledger import Application
 from bot.domain.rating import Rating
 from bot.ground.clock import wall_clock
 from bot.store import Work
-from bot.web.rating_table import Group, Row, proposed
+from bot.web.rating_table import RatingGroup, RatingRow, proposed
 
 
 def rate(
@@ -29,7 +29,7 @@ def rate(
     house = house_of(read_settings(config), year)
     as_of = (at or wall_clock()).date()
 
-    def job(work: Work) -> tuple[Rating, list[Group]]:
+    def job(work: Work) -> tuple[Rating, list[RatingGroup]]:
         rating = propose(work, house, year or as_of.year, as_of)
         branches = work.ratings.with_last_year(work.people.roster().branches, rating.year)
         applied = {one.branch: one for one in work.ledger.find(Application, year=rating.year)}
@@ -42,7 +42,7 @@ def rate(
         print("\n".join(_lines(rating, groups)))
 
 
-def _lines(rating: Rating, groups: list[Group]) -> list[str]:
+def _lines(rating: Rating, groups: list[RatingGroup]) -> list[str]:
     quota = rating.standard.quota
     star_of = {band.star: band.label for band in rating.standard.bands}
     lines = [
@@ -59,7 +59,7 @@ def _lines(rating: Rating, groups: list[Group]) -> list[str]:
     return [*lines, "以上为建议，由机关党委研究决定，公布前为过程数据。"]
 
 
-def _line(row: Row) -> str:
+def _line(row: RatingRow) -> str:
     """第三党支部：申报四星，年度考评61.25，日常检查98.00，待评5项，否决：党小组会未满分，组织生活会扣1.00"""
     final = "待评" if row.final is None else points(row.final)
     scores = f"年度考评{points(row.annual)}，日常检查{points(row.daily) or '未到期'}，综合{final}"

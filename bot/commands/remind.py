@@ -18,7 +18,7 @@ from bot.commands.common import (
 )
 from bot.commands.house import house_of
 from bot.ground.clock import ZONE
-from bot.store.reminded import Tally, total
+from bot.store.reminded import ReminderCounts, total
 from reminders import ALL
 from reminders.planner import preview
 
@@ -62,7 +62,7 @@ def _report(config: Path, start: datetime, end: datetime, *, as_json: bool) -> N
         print(f"{name}：应提醒{tallied.owed}，已达{tallied.reached}{_rest(tallied)}")
 
 
-def _rest(tally: Tally) -> str:
+def _rest(tally: ReminderCounts) -> str:
     rest = (
         (tally.waiting, "待发"),
         (tally.expired, "过期未发"),

@@ -3,7 +3,7 @@
 import aiohttp
 
 from bot.config import Settings
-from bot.ground.diagnosis import Diagnosis, State
+from bot.ground.diagnosis import Condition, Diagnosis
 from bot.ground.outgoing import session
 
 STEP = "助手"
@@ -24,10 +24,10 @@ async def running(settings: Settings) -> Diagnosis:
         async with session(timeout=PATIENCE) as client, client.get(f"http://{here}:{port}/readyz") as answer:
             wrong = (await answer.json()).get("wrong")
     except (aiohttp.ClientConnectionError, TimeoutError):
-        return Diagnosis(STEP, State.WARN, "没有在本机运行", "请启动：fivestar serve")
+        return Diagnosis(STEP, Condition.WARN, "没有在本机运行", "请启动：fivestar serve")
     except (aiohttp.ClientError, ValueError, AttributeError):
         cure = "请在 [server] port 换一个端口，或停掉占用它的程序"
-        return Diagnosis(STEP, State.FAIL, f"{port} 端口上是别的程序", cure)
+        return Diagnosis(STEP, Condition.FAIL, f"{port} 端口上是别的程序", cure)
     if wrong in _WRONG:
-        return Diagnosis(STEP, State.FAIL, *_WRONG[wrong])
-    return Diagnosis(STEP, State.OK, "正在运行")
+        return Diagnosis(STEP, Condition.FAIL, *_WRONG[wrong])
+    return Diagnosis(STEP, Condition.OK, "正在运行")

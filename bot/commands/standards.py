@@ -7,7 +7,7 @@ import typer
 
 from bot import wording
 from bot.affairs import standards
-from bot.affairs.standards import Draft
+from bot.affairs.standards import DraftStandard
 from bot.commands.acting import act, person_of
 from bot.commands.common import (
     DEFAULT_CONFIG,
@@ -104,9 +104,9 @@ def listing(config: ConfigOption = DEFAULT_CONFIG, as_json: JsonOption = False) 
         print(f"还没有登记标准，现在用的是 {standard_of(read_settings(config)).name}。")
 
 
-def _read(file: Path) -> Draft:
+def _read(file: Path) -> DraftStandard:
     try:
-        return Draft(read_standard(file), file.read_text(encoding="utf-8"))
+        return DraftStandard(read_standard(file), file.read_text(encoding="utf-8"))
     except (OSError, UnicodeDecodeError):
         fail(f"读不了 {file}，请检查路径、权限和编码（UTF-8）。")
     except StandardFaults as faults:

@@ -8,7 +8,7 @@ from typing import Annotated
 import typer
 
 from bot import wording
-from bot.affairs.comparing import Difference, Kind, compare, of_all
+from bot.affairs.comparing import Difference, KindToCompare, compare, of_all
 from bot.chat import PlatformTrouble
 from bot.commands.common import (
     DEFAULT_CONFIG,
@@ -96,7 +96,7 @@ def _lines(found: list[Difference], out: Path | None) -> list[str]:
     changes = [line for one in found if (line := _line(one))]
     new = [f"{one.member.name}（{one.member.account}）" for one in found if one.member and not one.person]
     lines = changes or ["名册里的人在平台上都对得上。"]
-    if any(one.kind is Kind.LEFT for one in found):
+    if any(one.kind is KindToCompare.LEFT for one in found):
         lines.append("列为离开而人还在单位的，是名册里的账号写错了：请照平台通讯录改正后重新导入。")
     if new:
         more = f"等{len(new)}人" if len(new) > NAMED else ""
@@ -113,9 +113,9 @@ def _line(one: Difference) -> str:
     if person is None or becomes is None:
         return ""
     who = f"{person.name}（{person.account}，{person.branch}）"
-    if one.kind is Kind.RENAMED:
+    if one.kind is KindToCompare.RENAMED:
         return f"改名：{who} → {becomes.name}"
-    if one.kind is Kind.MOVED:
+    if one.kind is KindToCompare.MOVED:
         departments = wording.listed(one.member.departments if one.member else ())
         return f"调动：{who} → {becomes.branch}，现在{departments}。党内职务和党小组请重新填写"
     return f"离开：{who}，平台上已没有这个账号"

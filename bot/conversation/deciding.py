@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from datetime import date, datetime, timedelta
 
 from bot.affairs import decisions, extensions, leave_requests, problems
-from bot.affairs.decisions import Decision, Matter
+from bot.affairs.decisions import Matter, ToDecide
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import before_his_eyes
 from bot.conversation.which_problem import likest, people_named, pointed_at, short
@@ -118,7 +118,7 @@ def _is_complete(reading: Reading, understanding: Understanding) -> bool:
 
 
 def _signed(
-    message: Message, first: Reading, said: Said, work: Work, waiting: Sequence[Decision]
+    message: Message, first: Reading, said: Said, work: Work, waiting: Sequence[ToDecide]
 ) -> Understanding | None:
     """三个都收到了 is said of all; 收到 of what was shown last, if that was to be signed."""
     unsigned = [one for one in waiting if one.matter is Matter.SIGNATURE]
@@ -139,7 +139,7 @@ def _decided(
     first: Reading,
     said: Said,
     work: Work,
-    waiting: Sequence[Decision],
+    waiting: Sequence[ToDecide],
     said_to_it: Verdict,
 ) -> Understanding | None:
     named = named_by(message, said, waiting)
@@ -168,13 +168,13 @@ def _decided(
     )
 
 
-def _is_of_leave(message: Message, first: Reading, work: Work, named: Sequence[Decision]) -> bool:
+def _is_of_leave(message: Message, first: Reading, work: Work, named: Sequence[ToDecide]) -> bool:
     """同意, where somebody also waits for leave: it is not taken for a problem unless one was named."""
     decides = first.intent in (Intent.APPROVE, Intent.REFUSE)
     return decides and not named and bool(leave_requests.waiting(work, message.sender, message.today))
 
 
-def _reading(one: Decision, said: Said, said_to_it: Verdict, *, certain: bool) -> Reading:
+def _reading(one: ToDecide, said: Said, said_to_it: Verdict, *, certain: bool) -> Reading:
     day = until(said) if one.matter is Matter.EXTENSION and gives_time(said) else None
     if day is not None:
         said_to_it = Verdict.YES  # 最多给到1月4号
@@ -190,11 +190,11 @@ def _reading(one: Decision, said: Said, said_to_it: Verdict, *, certain: bool) -
     return Reading(intent, {name: value for name, value in slots.items() if value})
 
 
-def _exactly(one: Decision, *, guessed: bool = False) -> dict[str, object]:
+def _exactly(one: ToDecide, *, guessed: bool = False) -> dict[str, object]:
     return {"number": one.case.item.number, **({"guessed": True} if guessed else {})}
 
 
-def _choices(meant: Sequence[Decision], readings: Sequence[Reading], today: date) -> tuple[Choice, ...]:
+def _choices(meant: Sequence[ToDecide], readings: Sequence[Reading], today: date) -> tuple[Choice, ...]:
     """By their numbers, or by what is done where that differs; who taps one has named it."""
     exact = [
         Reading(one.intent, {**one.slots, "item": _exactly(of)})
@@ -210,7 +210,7 @@ def _choices(meant: Sequence[Decision], readings: Sequence[Reading], today: date
     )
 
 
-def _as_number(one: Decision) -> int | None:
+def _as_number(one: ToDecide) -> int | None:
     return int(one.case.item.number) if one.case.item.number.isdecimal() else None
 
 
@@ -238,7 +238,7 @@ _OF_A_TERM = phrase("期限|延期|放宽|宽限|延到|延至")
 # ---------------------------------------------------------------------- which of them
 
 
-def named_by(message: Message, said: Said, waiting: Sequence[Decision]) -> list[Decision]:
+def named_by(message: Message, said: Said, waiting: Sequence[ToDecide]) -> list[ToDecide]:
     """Those whose number, person, branch or matter is named."""
     by_number = _by_number(said, waiting)
     if by_number:
@@ -252,14 +252,14 @@ def named_by(message: Message, said: Said, waiting: Sequence[Decision]) -> list[
     return [one for one in of_branches or waiting if one.case in alike] or of_branches
 
 
-def _by_number(said: Said, waiting: Sequence[Decision]) -> list[Decision]:
+def _by_number(said: Said, waiting: Sequence[ToDecide]) -> list[ToDecide]:
     numbers = {str(number) for number in numbered(plainly(said))}
     return [one for one in waiting if one.case.item.number in numbers]
 
 
 def before_him(
-    message: Message, work: Work, waiting: Sequence[Decision], since: datetime | None = None
-) -> list[Decision]:
+    message: Message, work: Work, waiting: Sequence[ToDecide], since: datetime | None = None
+) -> list[ToDecide]:
     """Those that the newest answer or push speaks of.
 
     Args:

@@ -9,7 +9,7 @@ from bot.conversation.router import Message
 from bot.domain.activity import Activity, Event
 from bot.language.intents import Intent, Reading, Slots, Understanding
 from bot.language.phrase import phrase
-from bot.language.resolving import Outcome, outcome, without_outcome
+from bot.language.resolving import Proceedings, outcome, without_outcome
 from bot.language.said import Said
 from bot.store.work import Work
 
@@ -20,7 +20,7 @@ _OF_A_MEETING = phrase("决议|会上|会议|议定")
 _INSTEAD = phrase("改[成为]|更正|应该?是|不是")
 
 
-def outcome_of(message: Message) -> Outcome:
+def outcome_of(message: Message) -> Proceedings:
     """What the words tell beside the numbers."""
     return outcome(message.said, [person.name for person in message.roster.people])
 

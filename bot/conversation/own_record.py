@@ -18,7 +18,7 @@ _BOOKS: dict[type[object], str] = {
 
 
 @dataclass(frozen=True, slots=True)
-class Own:
+class Revocable:
     """What 撤销 would take back now; `event` and `on` where it was a session."""
 
     name: str
@@ -27,19 +27,19 @@ class Own:
     on: str = ""
 
 
-def last_own(message: Message, work: Work, within: timedelta = REVOCABLE) -> Own | None:
+def last_own(message: Message, work: Work, within: timedelta = REVOCABLE) -> Revocable | None:
     """A record or a step in a problem, whichever is newer, as long as it can be taken back."""
     since = message.at - within
     entry = work.own.last(message.sender.account, since)
     case = problems.last_step(work, message.sender, since)
     if case is not None and (entry is None or entry.recorded_at < case.steps[-1].at):
-        return Own(problems.last_done(case), case.steps[-1].at)
+        return Revocable(problems.last_done(case), case.steps[-1].at)
     if entry is None:
         return None
     activity = entry.activity
     if activity is None:
-        return Own(described(entry), entry.recorded_at)
-    return Own(described(entry), entry.recorded_at, activity.event.value, activity.held_on.isoformat())
+        return Revocable(described(entry), entry.recorded_at)
+    return Revocable(described(entry), entry.recorded_at, activity.event.value, activity.held_on.isoformat())
 
 
 def last_meeting(message: Message, work: Work, within: timedelta = REVOCABLE) -> Activity | None:

@@ -1,7 +1,7 @@
 """What the handbook says, in its own words: one passage with its place, or a few to choose from. Nothing is composed."""
 
 from bot.affairs import handbook
-from bot.affairs.handbook import Found
+from bot.affairs.handbook import FoundPassage
 from bot.chat import Button, Card, Reply
 from bot.conversation.router import Message
 from bot.conversation.waiting import SAY
@@ -34,7 +34,7 @@ def before_guessing(message: Message, understanding: Understanding, work: Work) 
     return understanding
 
 
-def _which(message: Message, found: list[Found]) -> Reply:
+def _which(message: Message, found: list[FoundPassage]) -> Reply:
     """A button says the place, and so does whoever types."""
     lines = [f"· {one.place}：{_beginning(one.passage.text)}" for one in found]
     return Reply(
@@ -50,13 +50,13 @@ def _which(message: Message, found: list[Found]) -> Reply:
     )
 
 
-def _label(one: Found, found: list[Found]) -> str:
+def _label(one: FoundPassage, found: list[FoundPassage]) -> str:
     """第十五条; where two documents have one, or it has no name, with the document's."""
     alone = one.passage.place and [other.passage.place for other in found].count(one.passage.place) == 1
     return one.passage.place if alone else f"{one.writing.name}{one.passage.place}"
 
 
-def _passage(message: Message, one: Found) -> str:
+def _passage(message: Message, one: FoundPassage) -> str:
     page = f"，第{one.passage.page}页" if one.passage.page else ""
     return f"{one.place}{page}，原文：\n{one.passage.text}\n前后文：{message.house.address}/handbook/{one.writing.id}#p{one.position}"
 

@@ -15,7 +15,7 @@ LEASE_S, LOOK_EVERY_S = 20.0, 5.0
 """Whoever dies is replaced after both together, at the latest."""
 
 
-class Held:
+class Leaseholder:
     """Keeps `hold` running as long as this process has the lease; `hold` comes back only when nothing is left to hold."""
 
     def __init__(

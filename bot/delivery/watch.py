@@ -11,7 +11,7 @@ from collections.abc import Awaitable, Callable, Mapping, Sequence
 
 from bot.chat import Address, PlatformTrouble, Postman, Reply
 from bot.domain.people import Person, Role, Roster
-from bot.ground.diagnosis import Diagnosis, State
+from bot.ground.diagnosis import Condition, Diagnosis
 from bot.store import Store, Work
 from bot.store.trouble import FULL, Words, trouble_of
 
@@ -44,7 +44,7 @@ class Watch:
     @property
     def deaf(self) -> str:
         """What keeps this process from dealing with anything; empty where nothing does."""
-        return next((w for w in ESSENTIAL if w in self.found and self.found[w].state is State.FAIL), "")
+        return next((w for w in ESSENTIAL if w in self.found and self.found[w].state is Condition.FAIL), "")
 
     def news(self, address: Address) -> str:
         """What an administrator could not be told otherwise; empty for anybody else."""
@@ -58,8 +58,10 @@ class Watch:
         before, self.found = self.found, await self._look()
         for what, one in self.found.items():
             if what not in before or (before[what].state, before[what].code) != (one.state, one.code):
-                log.log(logging.ERROR if one.state is State.FAIL else logging.WARNING, "%s", _in_the_log(one))
-            elif one.state is State.FAIL and what not in self._told:
+                log.log(
+                    logging.ERROR if one.state is Condition.FAIL else logging.WARNING, "%s", _in_the_log(one)
+                )
+            elif one.state is Condition.FAIL and what not in self._told:
                 self._told.add(what)
                 await self._tell(what, one)
         for what in before.keys() - self.found.keys():
@@ -74,9 +76,9 @@ class Watch:
             self._admins = await self._store.run(self._addresses)
         except Exception as error:  # noqa: BLE001 - whatever it is, the data base does not serve
             found["database"] = _base(trouble_of(error) or ("数据库出错", "请执行 fivestar doctor"))
-        short = [one for one in await asyncio.to_thread(self._folders) if one.state is not State.OK]
+        short = [one for one in await asyncio.to_thread(self._folders) if one.state is not Condition.OK]
         if short:
-            found["disk"] = max(short, key=lambda one: one.state is State.FAIL)
+            found["disk"] = max(short, key=lambda one: one.state is Condition.FAIL)
             if found.get("database") == FULL_BASE:  # one sentence is enough for both
                 del found["database"]
         for look in self._looks:
@@ -117,7 +119,7 @@ class Watch:
 
 
 def _base(words: Words) -> Diagnosis:
-    return Diagnosis("数据库", State.FAIL, *words)
+    return Diagnosis("数据库", Condition.FAIL, *words)
 
 
 FULL_BASE = _base(FULL)

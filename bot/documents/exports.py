@@ -4,7 +4,7 @@ import re
 from collections.abc import Sequence
 from dataclasses import replace
 
-from bot.affairs.exports import Wanted, branches_for
+from bot.affairs.exports import WantedDocument, branches_for
 from bot.affairs.house import House
 from bot.chat import Document
 from bot.documents.forms import FORMS, Form
@@ -15,7 +15,7 @@ from bot.store.work import Work
 WHOLE = "各支部"
 
 
-def export(work: Work, house: House, name: str, wanted: Wanted) -> list[Document]:
+def export(work: Work, house: House, name: str, wanted: WantedDocument) -> list[Document]:
     """The document of that name in FORMS: one file, or one for each branch.
 
     Raises:
@@ -28,7 +28,7 @@ def export(work: Work, house: House, name: str, wanted: Wanted) -> list[Document
     return _each(work, house, form, [replace(wanted, branch=branch) for branch in branches])
 
 
-def _each(work: Work, house: House, form: Form, wanted: Sequence[Wanted]) -> list[Document]:
+def _each(work: Work, house: House, form: Form, wanted: Sequence[WantedDocument]) -> list[Document]:
     """Of several branches those that met; that one alone did not is an answer."""
     made: list[Document] = []
     for one in wanted:
@@ -57,7 +57,7 @@ def named(said: str) -> str | None:
     return titles.get(wanted) or (titles[fitting[0]] if len(fitting) == 1 else None)
 
 
-def _made(work: Work, house: House, form: Form, wanted: Wanted) -> Document:
+def _made(work: Work, house: House, form: Form, wanted: WantedDocument) -> Document:
     """支部_类型_年份.xlsx; of a part of a year that stands in the place of 年份."""
     data = form.make(work, house, wanted)
     time = wanted.time.removesuffix("年")

@@ -27,7 +27,7 @@ from bot.documents.workbook import Table, read_tables
 from bot.domain import permissions
 from bot.domain.people import Person
 from bot.domain.rectification import Item
-from bot.store.books import Kept
+from bot.store.books import SaveCounts
 from bot.store.work import Work
 
 LISTED = 20
@@ -40,7 +40,7 @@ class TakenIn:
 
     faults: Sequence[Fault] = ()
     warnings: Sequence[Fault] = ()
-    kept: Mapping[str, Kept] | None = None
+    kept: Mapping[str, SaveCounts] | None = None
     notes: Sequence[str] = ()
 
 
@@ -95,10 +95,10 @@ def _take_roster(work: Work, _house: House, by: Person, tables: Mapping[str, Tab
     changes = update_roster(work, book.roster)
     saved = changes.saved
     kept = {
-        BRANCHES.name: Kept(
+        BRANCHES.name: SaveCounts(
             len(saved.branches_added), len(saved.branches_changed), changes.branches_unchanged
         ),
-        PEOPLE.name: Kept(len(saved.added), len(saved.changed), saved.unchanged),
+        PEOPLE.name: SaveCounts(len(saved.added), len(saved.changed), saved.unchanged),
     }
     branches = [f"更新支部：{_some(saved.branches_changed)}"] if saved.branches_changed else []
     return TakenIn((), book.warnings, kept, [*branches, *who_changes(changes), *not_listed(changes)])
@@ -172,7 +172,7 @@ def _take_findings(work: Work, house: House, by: Person, tables: Mapping[str, Ta
     if book.faults:
         return TakenIn(book.faults, book.warnings)
     issued = issue_listed(work, house, by, book.findings)
-    kept = {FINDINGS.name: Kept(len(issued), 0, len(book.findings) - len(issued))}
+    kept = {FINDINGS.name: SaveCounts(len(issued), 0, len(book.findings) - len(issued))}
     return TakenIn((), book.warnings, kept, list(effects(work, house, book.findings, issued)))
 
 

@@ -14,7 +14,7 @@ from unicodedata import east_asian_width
 
 import xlsxwriter
 
-from bot.affairs.exports import Wanted
+from bot.affairs.exports import WantedDocument
 from bot.documents.headings import Layout
 
 Cell = str | int | Decimal | Fraction | date | None
@@ -63,7 +63,7 @@ class Listing:
     name: str
     columns: Sequence[Column]
     rows: Sequence[Sequence[Cell]]
-    wanted: Wanted
+    wanted: WantedDocument
     title: str = ""
     when: str = ""
     size: int = 11  # of its letters, in points
@@ -71,7 +71,7 @@ class Listing:
     foot: Sequence[str] = ("填表人", "审核人")
 
 
-def carried(layout: Layout, rows: Iterable[Mapping[str, Cell]], wanted: Wanted) -> Listing:
+def carried(layout: Layout, rows: Iterable[Mapping[str, Cell]], wanted: WantedDocument) -> Listing:
     """A sheet as an import reads it, so that what was taken away can be brought again."""
     cells = [[row.get(header) for header in layout.columns] for row in rows]
     columns = [Column(header, _room(header, cells, at)) for at, header in enumerate(layout.columns)]

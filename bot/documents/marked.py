@@ -26,7 +26,7 @@ _FORMATS: Mapping[type, str] = {
 
 
 @dataclass(frozen=True, slots=True)
-class Piece:
+class Excerpt:
     """Two rows of a sheet, by their numbers, and the letters of their columns; the last row has the fault."""
 
     letters: Sequence[str]
@@ -36,7 +36,7 @@ class Piece:
     """Of the faulty cell."""
 
 
-def around(tables: Mapping[str, Table], fault: Fault) -> Piece | None:
+def around(tables: Mapping[str, Table], fault: Fault) -> Excerpt | None:
     """The cell with those to its left and above; none where the fault is of no cell."""
     row, column = position(fault.cell)
     table = tables.get(fault.sheet, ())
@@ -45,7 +45,7 @@ def around(tables: Mapping[str, Table], fault: Fault) -> Piece | None:
     first = max(column - 2, 1)
     columns = range(first, first + 3)
     rows = [(number, [_text(table, number, at) for at in columns]) for number in (row - 1, row) if number > 0]
-    return Piece(
+    return Excerpt(
         [column_letters(at) for at in columns], rows, column_letters(column), _text(table, row, column)
     )
 

@@ -12,7 +12,7 @@ from bot.documents.faults import Fault
 from bot.documents.headings import Layout
 from bot.documents.ledger.desk import REFUSED
 from bot.documents.workbook import read_sheet, read_tables
-from bot.store.sayings import Kept
+from bot.store.sayings import KeptSaying
 
 MEANING = "意思"
 LAYOUT = Layout(
@@ -34,7 +34,7 @@ class Answer:
 
 
 def write_misses(
-    path: Path, misses: Sequence[Kept], speakers: Mapping[str, str], meanings: Sequence[str]
+    path: Path, misses: Sequence[KeptSaying], speakers: Mapping[str, str], meanings: Sequence[str]
 ) -> None:
     with xlsxwriter.Workbook(path, {"strings_to_formulas": False, "strings_to_urls": False}) as book:
         head = book.add_format({"bold": True, "bg_color": "#F2DCDB", "bottom": 1})

@@ -6,7 +6,7 @@ from fractions import Fraction
 
 from bot import wording
 from bot.affairs import records
-from bot.affairs.exports import Wanted
+from bot.affairs.exports import WantedDocument
 from bot.affairs.house import House
 from bot.chat import Document
 from bot.documents.listing import Cell, Column, Listing, workbook
@@ -23,7 +23,7 @@ LEAVE_STATES = {"pending": "待批", "approved": "已同意", "refused": "没有
 
 def make(work: Work, house: House, by: Person, year: int, today: date) -> Document:
     """Of the one who asks: nobody can ask for somebody else's."""
-    wanted = Wanted.of(house, by, today, branch=by.branch, year=year)
+    wanted = WantedDocument.of(house, by, today, branch=by.branch, year=year)
     listings = [
         Listing(name, columns, rows, wanted, title=f"{by.name}{year}年{name}", foot=())
         for name, columns, rows in (
@@ -55,7 +55,7 @@ SESSIONS = (
 )  # fmt: skip
 
 
-def _sessions(work: Work, house: House, wanted: Wanted) -> Iterator[list[Cell]]:
+def _sessions(work: Work, house: House, wanted: WantedDocument) -> Iterator[list[Cell]]:
     """Each at which one was expected; the hours are those of the session, of several at once only the longest counts."""
     by, study = wanted.by, house.standard.study
     marks = {
@@ -86,7 +86,7 @@ def _presence(one: Session, by: Person, mark: Attendance | None) -> str:
 LEAVES = (Column("从", 8), Column("到", 8), Column("事由", 8), Column("批准情况", 8))
 
 
-def _leaves(work: Work, wanted: Wanted) -> Iterator[list[Cell]]:
+def _leaves(work: Work, wanted: WantedDocument) -> Iterator[list[Cell]]:
     for one in work.studies.leaves(wanted.by.account, wanted.first, wanted.last):
         if one.state in LEAVE_STATES:
             reason = wording.REASON_NAMES[one.reason] if one.reason is not None else ""
@@ -96,7 +96,7 @@ def _leaves(work: Work, wanted: Wanted) -> Iterator[list[Cell]]:
 HOURS = (Column("月份", 8), Column("当月学时", 8), Column("累计", 8), Column("全年要求", 8))
 
 
-def _hours(work: Work, house: House, wanted: Wanted) -> Iterator[list[Cell]]:
+def _hours(work: Work, house: House, wanted: WantedDocument) -> Iterator[list[Cell]]:
     """As they are counted for the year."""
     before = Fraction(0)
     for month in periods(wanted.year, "month"):
@@ -112,7 +112,7 @@ def _hours(work: Work, house: House, wanted: Wanted) -> Iterator[list[Cell]]:
 TRAININGS = (Column("日期", 8), Column("班次", 20, left=True), Column("学时", 6), Column("方式", 6))
 
 
-def _trainings(work: Work, wanted: Wanted) -> Iterator[list[Cell]]:
+def _trainings(work: Work, wanted: WantedDocument) -> Iterator[list[Cell]]:
     for one in work.studies.trainings(wanted.by.account, wanted.first, wanted.as_of):
         yield [one.on, one.title, one.hours, "网络" if one.online else "集中"]
 
@@ -120,6 +120,6 @@ def _trainings(work: Work, wanted: Wanted) -> Iterator[list[Cell]]:
 SERVICES = (Column("日期", 8), Column("活动", 20, left=True), Column("小时", 6))
 
 
-def _services(work: Work, wanted: Wanted) -> Iterator[list[Cell]]:
+def _services(work: Work, wanted: WantedDocument) -> Iterator[list[Cell]]:
     for one in records.services(work, wanted.by, wanted.first, wanted.as_of):
         yield [one.on, one.topic, one.hours]

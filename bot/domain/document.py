@@ -11,7 +11,7 @@ _LEAP = 2024
 """A year that has every day, to try a month-day on."""
 
 
-class Table:
+class TomlTable:
     """One table of the document. A getter gives a usable value even when what stands there is wrong.
 
     `place` is how a person finds the table ("[study]", "[[indicators]] B03 measure"); `faults` is shared by all
@@ -130,20 +130,20 @@ class Table:
 
     # ------------------------------------------------------------------ tables within
 
-    def table(self, name: str, place: str = "") -> "Table":
+    def table(self, name: str, place: str = "") -> "TomlTable":
         place = place or f"{self.place} {name}"
         value = self.values.get(name)
         if isinstance(value, Mapping):
-            return Table(value, place, self.faults)
+            return TomlTable(value, place, self.faults)
         self.faults.append(f"{place}：缺少这一节" if value is None else f"{place}：应为一节")
-        return Table({}, place, [])  # its own emptiness is no further fault
+        return TomlTable({}, place, [])  # its own emptiness is no further fault
 
-    def tables(self, name: str, place: str = "") -> "list[Table]":
+    def tables(self, name: str, place: str = "") -> "list[TomlTable]":
         """The tables of a list; each is called by its id, or by its number."""
         place, found = place or f"{self.place} {name}", []
         for number, value in enumerate(self._list(name), 1):
             if isinstance(value, Mapping):
-                found.append(Table(value, f"{place} {value.get('id', f'第{number}项')}", self.faults))
+                found.append(TomlTable(value, f"{place} {value.get('id', f'第{number}项')}", self.faults))
             else:
                 self.faults.append(f"{place} 第{number}项：应为一节")
         return found

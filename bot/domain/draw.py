@@ -58,7 +58,7 @@ class Statement:
 
 
 @dataclass(frozen=True, slots=True)
-class Record:
+class DrawRecord:
     """What is published after the visit: everything that is needed to draw again."""
 
     statement: Statement
@@ -111,11 +111,11 @@ def drawn(statement: Statement, nonce: str) -> tuple[str, ...]:
     return tuple(candidate.branch for candidate in ordered[: statement.count])
 
 
-def record(statement: Statement, nonce: str) -> Record:
-    return Record(statement, nonce, drawn(statement, nonce), statement.seal)
+def record(statement: Statement, nonce: str) -> DrawRecord:
+    return DrawRecord(statement, nonce, drawn(statement, nonce), statement.seal)
 
 
-def faults(found: Record) -> list[str]:
+def faults(found: DrawRecord) -> list[str]:
     """What does not fit in a published record; nothing when the draw was made as it says."""
     statement = found.statement
     names = [candidate.branch for candidate in statement.candidates]
@@ -148,7 +148,7 @@ class BadRecord(Exception):
     why: str
 
 
-def read_record(text: str) -> Record:
+def read_record(text: str) -> DrawRecord:
     """The record in a published file.
 
     Raises:
@@ -173,7 +173,7 @@ def read_record(text: str) -> Record:
     statement = Statement(
         **{name: document[name] for name in _PLAIN}, candidates=candidates, nonce_hash=document["nonce_hash"]
     )
-    return Record(statement, document["nonce"], tuple(document["drawn"]), document["seal"])
+    return DrawRecord(statement, document["nonce"], tuple(document["drawn"]), document["seal"])
 
 
 def _once(pairs: Sequence[tuple[str, Any]]) -> dict[str, Any]:

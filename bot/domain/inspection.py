@@ -15,7 +15,7 @@ _Step = tuple[str, str, str]  # branch, who gives it, who takes it
 _May = Callable[[str, str], bool]
 
 
-class Progress(StrEnum):
+class VisitProgress(StrEnum):
     """How far the inspection of one branch has come."""
 
     ASSIGNED = "assigned"
@@ -25,12 +25,12 @@ class Progress(StrEnum):
     ISSUED = "issued"
 
 
-PROGRESS_NAMES: dict[Progress, str] = {
-    Progress.ASSIGNED: "已安排",
-    Progress.IN_PROGRESS: "检查中",
-    Progress.SCORED: "已评分",
-    Progress.SIGNED: "已签发",
-    Progress.ISSUED: "已下达问题清单",
+PROGRESS_NAMES: dict[VisitProgress, str] = {
+    VisitProgress.ASSIGNED: "已安排",
+    VisitProgress.IN_PROGRESS: "检查中",
+    VisitProgress.SCORED: "已评分",
+    VisitProgress.SIGNED: "已签发",
+    VisitProgress.ISSUED: "已下达问题清单",
 }
 
 
@@ -59,7 +59,7 @@ class Assignment:
 
     branch: str
     inspectors: tuple[str, ...]
-    progress: Progress = Progress.ASSIGNED
+    progress: VisitProgress = VisitProgress.ASSIGNED
     id: int = 0
 
 
@@ -84,15 +84,15 @@ class Inspection:
         return tuple(duty for duty in self.duties if account.lower() in duty.inspectors)
 
 
-def next_progress(duty: Assignment, wanted: Progress) -> Progress:
+def next_progress(duty: Assignment, wanted: VisitProgress) -> VisitProgress:
     """The step after the present one.
 
     Raises:
         NotTheNextStep: `wanted` is another one. Whoever scores has begun: that step is passed over.
     """
-    order = list(Progress)
+    order = list(VisitProgress)
     steps = order.index(wanted) - order.index(duty.progress)
-    if steps == 1 or (duty.progress is Progress.ASSIGNED and wanted is Progress.SCORED):
+    if steps == 1 or (duty.progress is VisitProgress.ASSIGNED and wanted is VisitProgress.SCORED):
         return wanted
     raise NotTheNextStep(PROGRESS_NAMES[duty.progress], PROGRESS_NAMES[wanted])
 

@@ -26,12 +26,12 @@ class Progress:
         return begun - len(self.open)
 
     @property
-    def tally(self) -> "Tally":
-        return Tally(self.event, len(self.owed), self.required, self.missing, self.open, self.today)
+    def tally(self) -> "ShortProgress":
+        return ShortProgress(self.event, len(self.owed), self.required, self.missing, self.open, self.today)
 
 
 @dataclass(frozen=True, slots=True)
-class Tally:
+class ShortProgress:
     """The same in short: how many were `required` by now of the `owed` ones, and only those that were not held."""
 
     event: Event

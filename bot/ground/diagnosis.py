@@ -4,7 +4,7 @@ from dataclasses import dataclass
 from enum import StrEnum
 
 
-class State(StrEnum):
+class Condition(StrEnum):
     """How a step stands. Doubtful is what works today and will be missed another day."""
 
     OK = "ok"
@@ -17,7 +17,7 @@ class Diagnosis:
     """One step. `reason` and `cure` are for the administrator, in Chinese and without any secret; `code` is the platform's."""
 
     step: str
-    state: State = State.OK
+    state: Condition = Condition.OK
     reason: str = ""
     cure: str = ""
     code: str = ""

@@ -5,7 +5,7 @@ import shutil
 from pathlib import Path
 from tempfile import TemporaryFile
 
-from bot.ground.diagnosis import Diagnosis, State
+from bot.ground.diagnosis import Condition, Diagnosis
 
 SCARCE = 500 * 1024 * 1024
 """Bytes; a year of a large organ takes less, logs and backups beside it do not."""
@@ -19,11 +19,11 @@ def folder_step(step: str, folder: Path) -> Diagnosis:
             file.write(b"\0" * 4096)
         free = shutil.disk_usage(folder).free
     except OSError as error:
-        return Diagnosis(step, State.FAIL, *_trouble(error, folder))
+        return Diagnosis(step, Condition.FAIL, *_trouble(error, folder))
     if free < SCARCE:
         reason = f"{folder} 所在的磁盘只剩{free // 1024**2} MB"
-        return Diagnosis(step, State.WARN, reason, "请清理磁盘，满了以后什么都登记不了")
-    return Diagnosis(step, State.OK, f"{folder} 可写，剩余{free / 1024**3:.0f} GB")
+        return Diagnosis(step, Condition.WARN, reason, "请清理磁盘，满了以后什么都登记不了")
+    return Diagnosis(step, Condition.OK, f"{folder} 可写，剩余{free / 1024**3:.0f} GB")
 
 
 def _trouble(error: OSError, folder: Path) -> tuple[str, str]:

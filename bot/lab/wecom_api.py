@@ -32,7 +32,7 @@ Answer = Json
 
 
 @dataclass
-class Media:
+class Uploaded:
     name: str
     data: bytes
     until: datetime
@@ -49,7 +49,7 @@ class FakeApi:
     phones: Phones
     clock: Clock
     faults: Faults
-    media: dict[str, Media] = field(default_factory=dict)
+    media: dict[str, Uploaded] = field(default_factory=dict)
     codes: dict[str, tuple[Bubble, datetime]] = field(default_factory=dict)
     menu: Json = field(default_factory=dict)
     units: dict[int, str] = field(default_factory=lambda: {1: "机关党委"})
@@ -222,7 +222,7 @@ class FakeApi:
     def keep(self, name: str, data: bytes) -> str:
         """Store a file for three days. Returns its media id."""
         media_id = secrets.token_urlsafe(24)
-        self.media[media_id] = Media(name, data, self.clock() + MEDIA_LIFE)
+        self.media[media_id] = Uploaded(name, data, self.clock() + MEDIA_LIFE)
         return media_id
 
     async def media_get(self, request: web.Request) -> web.StreamResponse:

@@ -25,7 +25,7 @@ class _Told:
 
 
 @dataclass(frozen=True, slots=True)
-class Outcome:
+class Proceedings:
     """`has_speeches`: words of single people were told, too, and left out."""
 
     topics: tuple[str, ...] = ()
@@ -98,7 +98,7 @@ _LEFT_EMPTY = phrase("[，, ]*[。；;！!\n][，,。；;！! \n]*|[，,][，, ]
 _AROUND = phrase(r"^[^\w《“（(]+|[^\w》”）)]+$")
 
 
-def outcome(text: str, names: Collection[str] = ()) -> Outcome:
+def outcome(text: str, names: Collection[str] = ()) -> Proceedings:
     """What was dealt with, stressed and decided, in the order in which it was said.
 
     Args:
@@ -107,7 +107,7 @@ def outcome(text: str, names: Collection[str] = ()) -> Outcome:
     told = list(_of_nobody(_told(text, names), names))
     points = [words for words in _of(told, POINT) if not any(name in words for name in names)]
     speeches = any(one.kind == SPEECH for one in told)
-    return Outcome(_kept(_of(told, TOPIC)), _kept(points), _kept(_of(told, RESOLUTION)), speeches)
+    return Proceedings(_kept(_of(told, TOPIC)), _kept(points), _kept(_of(told, RESOLUTION)), speeches)
 
 
 def without_outcome(text: str, names: Collection[str] = ()) -> str:

@@ -18,7 +18,7 @@ from bot.platforms import MAKERS
 
 
 @dataclass(frozen=True, slots=True)
-class Question:
+class SetupQuestion:
     """Asks for one key of the platform's section. Whether it is a secret, the section knows."""
 
     key: str
@@ -54,7 +54,7 @@ class Guide:
     """One platform for the wizard. Every function gets the platform's section of the configuration."""
 
     title: str
-    questions: Sequence[Question]
+    questions: Sequence[SetupQuestion]
     pages: Callable[[Any, str], Awaitable[Sequence[ConsolePage]]]
     """What to enter where, in order; `(section, public_url)`."""
     make_up: Callable[[], Mapping[str, str]] = dict

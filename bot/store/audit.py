@@ -43,7 +43,7 @@ _add = Prepared(
 
 
 @dataclass(frozen=True, slots=True)
-class Verdict:
+class ChainCheck:
     """What a check of the chain found; `first_broken` is a record's number."""
 
     ok: bool
@@ -120,7 +120,7 @@ class Audit:
         transaction.chain_end = count, previous
         self._notes.clear()
 
-    def verify(self) -> Verdict:
+    def verify(self) -> ChainCheck:
         """Walk the chain; name the first record that does not fit."""
         transaction = self._work.transaction
         write_chain(transaction)
@@ -129,17 +129,17 @@ class Audit:
         for row in rows:
             number += 1
             if row["id"] != number:
-                return Verdict(False, number - 1, number, "这条记录不见了")
+                return ChainCheck(False, number - 1, number, "这条记录不见了")
             if row["previous"] != previous:
-                return Verdict(False, number, number, "与上一条记录接不上")
+                return ChainCheck(False, number, number, "与上一条记录接不上")
             if row["hash"] != _chained(
                 number, in_utc(row["at"]), {name: row[name] for name in _FIELDS}, previous
             ):
-                return Verdict(False, number, number, "内容与登记时不一致")
+                return ChainCheck(False, number, number, "内容与登记时不一致")
             previous = row["hash"]
         if _told(_tail(transaction.connection)) != (number, previous):
-            return Verdict(False, number, number + 1, "末尾的记录不见了")
-        return Verdict(True, number)
+            return ChainCheck(False, number, number + 1, "末尾的记录不见了")
+        return ChainCheck(True, number)
 
 
 def write_chain(transaction: Transaction) -> None:

@@ -44,15 +44,17 @@ _OF_OWNERS = {register.name: _of_owners(register) for register in REGISTERS}
 
 
 @dataclass(frozen=True, slots=True)
-class Kept:
+class SaveCounts:
     """How many records a save added, changed, and found as they were."""
 
     added: int = 0
     changed: int = 0
     unchanged: int = 0
 
-    def __add__(self, other: "Kept") -> "Kept":
-        return Kept(self.added + other.added, self.changed + other.changed, self.unchanged + other.unchanged)
+    def __add__(self, other: "SaveCounts") -> "SaveCounts":
+        return SaveCounts(
+            self.added + other.added, self.changed + other.changed, self.unchanged + other.unchanged
+        )
 
 
 class Ledger:
@@ -105,14 +107,14 @@ class Ledger:
 
     # ------------------------------------------------------------------ writing
 
-    def save(self, records: Iterable[Entry]) -> Kept:
+    def save(self, records: Iterable[Entry]) -> SaveCounts:
         """Bring the books up to date by key; of two records with one key the later counts."""
         by_kind = defaultdict[type[Entry], dict[Key, Entry]](dict)
         for record in records:
             by_kind[type(record)][key_of(record)] = record
-        return sum((self._save(BY_RECORD[kind], wanted) for kind, wanted in by_kind.items()), Kept())
+        return sum((self._save(BY_RECORD[kind], wanted) for kind, wanted in by_kind.items()), SaveCounts())
 
-    def unite(self, pledges: Collection[Pledge]) -> Kept:
+    def unite(self, pledges: Collection[Pledge]) -> SaveCounts:
         """Add days to people's pledges: all that is known of one person is one record [workbooks 4]."""
         known = self.of_people(Pledge, {pledge.account for pledge in pledges})
         united: dict[str, Pledge] = {}
@@ -126,7 +128,7 @@ class Ledger:
             )
         return self.save(united.values())
 
-    def _save(self, register: Register, wanted: Mapping[Key, Entry]) -> Kept:
+    def _save(self, register: Register, wanted: Mapping[Key, Entry]) -> SaveCounts:
         known, people = self._known(register, wanted.values()), self._work.people
         added, changed = [], 0
         for key, record in wanted.items():
@@ -138,7 +140,7 @@ class Ledger:
                 self._change(register, id_, before, record)
                 changed += 1
         self._add(register, added)
-        return Kept(len(added), changed, len(wanted) - len(added) - changed)
+        return SaveCounts(len(added), changed, len(wanted) - len(added) - changed)
 
     def _known(self, register: Register, records: Iterable[Entry]) -> dict[Key, tuple[int, Entry | None]]:
         """What is in the table under the keys of these records: id and record, which is None when revoked."""

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 from bot.domain.activity import COUNTED, Activity, Attendance, Event, Presence, State, Talk, Training
 from bot.domain.ledger import Meeting
 from bot.domain.people import Person
-from bot.store.books import Kept
+from bot.store.books import SaveCounts
 from bot.store.marks import away_marks
 from bot.store.records import STANDING
 
@@ -20,13 +20,13 @@ Key = tuple[str, Event, date, str | None, int | None]
 Marks = frozenset[tuple[str, Presence, date | None]]
 
 
-def save_meetings(work: "Work", meetings: Iterable[Meeting]) -> Kept:
+def save_meetings(work: "Work", meetings: Iterable[Meeting]) -> SaveCounts:
     """Meetings by 支部, 类型, 日期, 开始, 党小组; their marks are of those who were away, with 补学 after 缺席 or 请假."""
     wanted = {_key(meeting.activity): meeting for meeting in meetings}
     if not wanted:
-        return Kept()
+        return SaveCounts()
     known = _known_meetings(work, [meeting.activity for meeting in wanted.values()])
-    return sum((_save_meeting(work, known.get(key), one) for key, one in wanted.items()), Kept())
+    return sum((_save_meeting(work, known.get(key), one) for key, one in wanted.items()), SaveCounts())
 
 
 def _known_meetings(work: "Work", wanted: Collection[Activity]) -> dict[Key, Meeting]:
@@ -37,19 +37,19 @@ def _known_meetings(work: "Work", wanted: Collection[Activity]) -> dict[Key, Mee
     return {_key(one): Meeting(one, tuple(marks.get(one.id, ()))) for one in reversed(held)}
 
 
-def _save_meeting(work: "Work", before: Meeting | None, meeting: Meeting) -> Kept:
+def _save_meeting(work: "Work", before: Meeting | None, meeting: Meeting) -> SaveCounts:
     if before is None:
         _mark(work, work.records.add(meeting.activity), meeting.marks, ())
-        return Kept(added=1)
+        return SaveCounts(added=1)
     activity = _over(before.activity, meeting.activity)
     same_marks = _as_set(meeting.marks) == _as_set(before.marks)
     if activity == before.activity and same_marks:
-        return Kept(unchanged=1)
+        return SaveCounts(unchanged=1)
     if activity != before.activity:
         activity = work.records.change(activity, reason="台账导入")
     if not same_marks:
         _mark(work, activity, meeting.marks, before.marks)
-    return Kept(changed=1)
+    return SaveCounts(changed=1)
 
 
 def _over(before: Activity, activity: Activity) -> Activity:
@@ -117,11 +117,11 @@ def _key(activity: Activity) -> Key:
 # ---------------------------------------------------------------------- talks and trainings
 
 
-def save_talks(work: "Work", talks: Iterable[Talk]) -> Kept:
+def save_talks(work: "Work", talks: Iterable[Talk]) -> SaveCounts:
     """By everything they are: a talk that is known is the same talk."""
     wanted = list(dict.fromkeys(talks))
     if not wanted:
-        return Kept()
+        return SaveCounts()
     days = [talk.on for talk in wanted]
     known = {
         replace(talk, id=0)
@@ -131,28 +131,28 @@ def save_talks(work: "Work", talks: Iterable[Talk]) -> Kept:
     missing = [talk for talk in wanted if talk not in known]
     for talk in missing:
         work.studies.add_talk(talk)
-    return Kept(added=len(missing), unchanged=len(wanted) - len(missing))
+    return SaveCounts(added=len(missing), unchanged=len(wanted) - len(missing))
 
 
-def save_trainings(work: "Work", trainings: Iterable[Training]) -> Kept:
+def save_trainings(work: "Work", trainings: Iterable[Training]) -> SaveCounts:
     """By person, day and class."""
     wanted = {_key_of_training(training): training for training in trainings}
     if not wanted:
-        return Kept()
+        return SaveCounts()
     days = [training.on for training in wanted.values()]
     known = {_key_of_training(one): one for one in work.studies.trainings(None, min(days), max(days))}
-    return sum((_save_training(work, known.get(key), one) for key, one in wanted.items()), Kept())
+    return sum((_save_training(work, known.get(key), one) for key, one in wanted.items()), SaveCounts())
 
 
 def _key_of_training(training: Training) -> tuple[str, date, str]:
     return training.account, training.on, training.title
 
 
-def _save_training(work: "Work", before: Training | None, training: Training) -> Kept:
+def _save_training(work: "Work", before: Training | None, training: Training) -> SaveCounts:
     if before is None:
         work.studies.add_training(training)
-        return Kept(added=1)
+        return SaveCounts(added=1)
     if (before.hours, before.online) == (training.hours, training.online):
-        return Kept(unchanged=1)
+        return SaveCounts(unchanged=1)
     work.studies.change_training(before, training)
-    return Kept(changed=1)
+    return SaveCounts(changed=1)

@@ -12,7 +12,7 @@ from sqlalchemy import (
     UniqueConstraint,
 )
 
-from bot.domain.inspection import Phase, Progress
+from bot.domain.inspection import Phase, VisitProgress
 from bot.domain.rectification import Manner
 from bot.store.columns import metadata, one_of
 from bot.store.types import BigId, Moment
@@ -44,7 +44,7 @@ inspection_duties = Table(
     Column("progress", String(15), nullable=False),
     Column("moved_on", Date, nullable=False),
     UniqueConstraint("inspection_id", "branch_id"),
-    one_of("progress", Progress),
+    one_of("progress", VisitProgress),
     Index(None, "branch_id"),
 )
 

@@ -10,8 +10,8 @@ from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import ColumnElement, insert, select, update
 
-from bot.domain.draw import Candidate, Record, Statement, record
-from bot.domain.inspection import Assignment, Inspection, Phase, Progress, next_phase, next_progress
+from bot.domain.draw import Candidate, DrawRecord, Statement, record
+from bot.domain.inspection import Assignment, Inspection, Phase, VisitProgress, next_phase, next_progress
 from bot.domain.rectification import Manner
 from bot.domain.refused_work import AlreadyOpened, DrawStillSealed, NotTheNextStep
 from bot.store.inspection_tables import draws, inspection_duties, inspection_inspectors, inspections
@@ -38,7 +38,7 @@ class Draw:
         return self.statement.check_id
 
     @property
-    def record(self) -> Record:
+    def record(self) -> DrawRecord:
         return record(self.statement, self.nonce)
 
 
@@ -98,7 +98,7 @@ class Inspections:
 
     # ------------------------------------------------------------------ going on
 
-    def move(self, inspection: Inspection, branch: str, wanted: Progress) -> None:
+    def move(self, inspection: Inspection, branch: str, wanted: VisitProgress) -> None:
         """The next step in one branch.
 
         Raises:
@@ -111,8 +111,8 @@ class Inspections:
         """The first thing an inspector writes down at a branch begins its inspection; later ones change nothing."""
         found = self.get(covering.inspection_id)
         for duty in found.duties if found is not None else ():
-            if duty.id == covering.duty_id and duty.progress is Progress.ASSIGNED:
-                self._move(duty, Progress.IN_PROGRESS)
+            if duty.id == covering.duty_id and duty.progress is VisitProgress.ASSIGNED:
+                self._move(duty, VisitProgress.IN_PROGRESS)
 
     def advance(self, campaign: Inspection) -> Phase:
         """The next phase of a campaign.
@@ -212,7 +212,7 @@ class Inspections:
         )
         self._work.audit.note("spot_check_visited", f"draw:{draw.check_id}", None, draw.seal)
 
-    def publish(self, draw: Draw) -> Record:
+    def publish(self, draw: Draw) -> DrawRecord:
         """The record for everybody; publishing again gives the same.
 
         Raises:
@@ -268,7 +268,7 @@ class Inspections:
         ]
         self._work.connection.execute(insert(inspection_inspectors), rows)
 
-    def _move(self, duty: Assignment, progress: Progress) -> None:
+    def _move(self, duty: Assignment, progress: VisitProgress) -> None:
         self._work.connection.execute(
             update(inspection_duties)
             .where(inspection_duties.c.id == duty.id)
@@ -298,7 +298,7 @@ class Inspections:
                 Assignment(
                     people.branch_name(row["branch_id"]),
                     tuple(chosen.get(row["id"], ())),
-                    Progress(row["progress"]),
+                    VisitProgress(row["progress"]),
                     row["id"],
                 )
             )

@@ -25,7 +25,7 @@ _mute = put(mutes, "account", ("until", "asked_at"))
 
 
 @dataclass(frozen=True, slots=True)
-class Tally:
+class ReminderCounts:
     """Of the reminders of one kind that fell due in a time: how many were owed, reached their person, wait, or did not."""
 
     kind: str
@@ -37,9 +37,9 @@ class Tally:
     dropped: int = 0  # nobody was there to send them within a day
 
 
-def total(tallies: Sequence[Tally]) -> Tally:
+def total(tallies: Sequence[ReminderCounts]) -> ReminderCounts:
     """Of all kinds together."""
-    return Tally(
+    return ReminderCounts(
         "",
         sum(tally.owed for tally in tallies),
         sum(tally.reached for tally in tallies),
@@ -51,7 +51,7 @@ def total(tallies: Sequence[Tally]) -> Tally:
 
 
 @dataclass(frozen=True, slots=True)
-class Sent:
+class SentReminder:
     """One reminder that became a message."""
 
     key: str
@@ -131,7 +131,7 @@ class Reminded:
 
     # ------------------------------------------------------------------ telling
 
-    def report(self, first: datetime, last: datetime) -> list[Tally]:
+    def report(self, first: datetime, last: datetime) -> list[ReminderCounts]:
         """What became of the reminders that fell due in a time, by kind."""
         statement = (
             select(reminded.c.kind, reminded.c.outcome, promises.c.state, func.count())
@@ -143,9 +143,9 @@ class Reminded:
         for kind, outcome, state, count in self._work.connection.execute(statement):
             counts[kind]["owed"] += count
             counts[kind]["dropped" if outcome == "dropped" else _BECAME.get(state, "waiting")] += count
-        return [Tally(kind, **became) for kind, became in sorted(counts.items())]
+        return [ReminderCounts(kind, **became) for kind, became in sorted(counts.items())]
 
-    def said(self, first: datetime, last: datetime) -> list[Sent]:
+    def said(self, first: datetime, last: datetime) -> list[SentReminder]:
         """The reminders of a time that became messages, with what was sent."""
         statement = (
             select(
@@ -157,7 +157,7 @@ class Reminded:
             .order_by(reminded.c.due_at, reminded.c.key)
         )  # fmt: skip
         return [
-            Sent(
+            SentReminder(
                 key,
                 kind,
                 account,

@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 
 
 @dataclass(frozen=True, slots=True)
-class Kept:
+class KeptSaying:
     """`speaker`: member, branch or organ. `meant`: the code of an intent, empty until somebody tells."""
 
     id: int
@@ -29,7 +29,7 @@ class Kept:
     in_use: bool
 
 
-_NAMES = tuple(one.name for one in fields(Kept))
+_NAMES = tuple(one.name for one in fields(KeptSaying))
 _keep = insert_once(sayings, ("text", "speaker", "times", "last_on", "in_use"))
 _again = Prepared(
     update(sayings)
@@ -49,13 +49,13 @@ class Sayings:
         if not new:
             _again(connection, t=text, on=today)
 
-    def all(self) -> list[Kept]:
+    def all(self) -> list[KeptSaying]:
         """The newest first."""
         statement = select(*(sayings.c[name] for name in _NAMES)).order_by(
             sayings.c.last_on.desc(), sayings.c.id.desc()
         )
         rows = self._work.connection.execute(statement).mappings()
-        return [Kept(**{**row, "meant": row["meant"] or ""}) for row in rows]
+        return [KeptSaying(**{**row, "meant": row["meant"] or ""}) for row in rows]
 
     def in_use(self) -> tuple[Saying, ...]:
         """What the unit's people are read by."""

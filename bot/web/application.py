@@ -18,7 +18,7 @@ FULL = Decimal(100)
 
 
 @dataclass(frozen=True, slots=True)
-class Choice:
+class StarChoice:
     star: int
     name: str
     asks: str
@@ -41,7 +41,7 @@ def show(visit: Visit) -> Page:
             "late": late,
             "closes": closing_day(visit.house.standard, visit.today.year),
             "choices": [
-                Choice(
+                StarChoice(
                     band.star,
                     wording.star(band.star),
                     f"{wording.number(band.min)}分以上",

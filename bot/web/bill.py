@@ -10,33 +10,33 @@ from bot.domain.scoring import Score, Standing
 
 
 @dataclass(frozen=True, slots=True)
-class Line:
+class BillLine:
     name: str
     why: tuple[str, ...]
     points: Decimal
 
 
 @dataclass(frozen=True, slots=True)
-class Sum:
+class BillSum:
     name: str
     points: Decimal
-    lines: tuple[Line, ...]
+    lines: tuple[BillLine, ...]
 
 
-def sums(now: Standing) -> list[Sum]:
+def sums(now: Standing) -> list[BillSum]:
     return [
-        Sum("已扣", now.lost, _lines(now.scores, lambda score: score.lost, reasons)),
-        Sum("未定", now.pending, _lines(now.scores, lambda score: score.pending, _open)),
-        Sum("已得", now.earned, _lines(now.scores, lambda score: score.earned, _earned)),
+        BillSum("已扣", now.lost, _lines(now.scores, lambda score: score.lost, reasons)),
+        BillSum("未定", now.pending, _lines(now.scores, lambda score: score.pending, _open)),
+        BillSum("已得", now.earned, _lines(now.scores, lambda score: score.earned, _earned)),
     ]
 
 
 def _lines(
     scores: Iterable[Score], points: Callable[[Score], Decimal], why: Callable[[Score], Iterable[str]]
-) -> tuple[Line, ...]:
+) -> tuple[BillLine, ...]:
     """The indicators that have a part in a sum."""
     return tuple(
-        Line(wording.short(score.indicator.name), tuple(why(score)), points(score))
+        BillLine(wording.short(score.indicator.name), tuple(why(score)), points(score))
         for score in scores
         if points(score)
     )

@@ -14,7 +14,7 @@ from bot.domain.standard import Standard
 from bot.store.standings import Sum
 from bot.web import duties, inspection, problem_list, rating_steps, stars, tasks
 from bot.web.near import When
-from bot.web.sheet import Sheet, searched
+from bot.web.sheet import ListSheet, searched
 from bot.web.tasks import Task
 from bot.web.visit import Look, Page, Visit
 
@@ -23,7 +23,7 @@ def show(visit: Visit) -> Page:
     """Tasks and sums are of all branches; the tables have those of one page, or those that were searched for."""
     year = ThisYear(visit.work, visit.house, visit.person, visit.today)
     fitting = searched(visit)
-    sheet = Sheet.of(visit, len(fitting))
+    sheet = ListSheet.of(visit, len(fitting))
     listed = year.of(sheet.part(fitting))
     whole = year.whole()
     rated = [stars.row(now) for now in listed]

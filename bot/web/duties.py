@@ -10,7 +10,7 @@ from bot.affairs.kept import Whole
 from bot.domain.activity import EVENT_NAMES, Event
 from bot.domain.duties import Duty, kinds, rhythm
 from bot.domain.people import Branch
-from bot.domain.progress import Tally
+from bot.domain.progress import ShortProgress
 from bot.domain.scoring import Score, Standing
 from bot.domain.standard import Standard
 from bot.store.standings import Sum
@@ -26,7 +26,7 @@ _EVERY: Mapping[str, str] = {
 
 
 @dataclass(frozen=True, slots=True)
-class Cell:
+class DutyCell:
     """`state` repeats the word in colour: done, late, soon, later, none."""
 
     duty: str
@@ -36,9 +36,9 @@ class Cell:
 
 
 @dataclass(frozen=True, slots=True)
-class Row:
+class DutyRow:
     branch: Branch
-    cells: tuple[Cell, ...]
+    cells: tuple[DutyCell, ...]
 
     @property
     def fine(self) -> bool:
@@ -65,9 +65,9 @@ def short(event: Event) -> str:
     return EVENT_NAMES[event].removeprefix("支部")
 
 
-def row(now: Glance) -> Row:
+def row(now: Glance) -> DutyRow:
     cells = [_cell(now, tally) for tally in now.life.values()]
-    return Row(now.branch, (*cells, *_talks(now)))
+    return DutyRow(now.branch, (*cells, *_talks(now)))
 
 
 def totals(whole: Whole, standard: Standard) -> list[Total]:
@@ -91,12 +91,12 @@ _ENDING = "党支部"
 # ---------------------------------------------------------------------- one cell
 
 
-def _cell(now: Glance, tally: Tally) -> Cell:
+def _cell(now: Glance, tally: ShortProgress) -> DutyCell:
     words, state = _in_a_word(now, tally)
-    return Cell(short(tally.event), words, state, _behind(now, tally))
+    return DutyCell(short(tally.event), words, state, _behind(now, tally))
 
 
-def _in_a_word(now: Glance, tally: Tally) -> tuple[str, str]:
+def _in_a_word(now: Glance, tally: ShortProgress) -> tuple[str, str]:
     score = now.score(tally.event)
     if not tally.owed:
         return "不设", "none"
@@ -112,21 +112,21 @@ def _in_a_word(now: Glance, tally: Tally) -> tuple[str, str]:
     return "已开", "done"
 
 
-def _talks(now: Glance) -> list[Cell]:
+def _talks(now: Glance) -> list[DutyCell]:
     """How many talks are still to be held; with whom, the secretary knows."""
     if now.talks is None:
         return []
     asked, left = now.talks.asked, now.talks.left
     if not left:
-        return [Cell(TALKS, "已谈", "done", f"应谈{asked}人，都谈过了。")]
+        return [DutyCell(TALKS, "已谈", "done", f"应谈{asked}人，都谈过了。")]
     told = f"应谈{asked}人，还有{left}人今年没有谈过，名单在支部书记那里。{_at_stake(now.standing, now.talks_score)}"
-    return [Cell(TALKS, f"差{left}人", "later", told)]
+    return [DutyCell(TALKS, f"差{left}人", "later", told)]
 
 
 # ---------------------------------------------------------------------- the sentences
 
 
-def _behind(now: Glance, tally: Tally) -> str:
+def _behind(now: Glance, tally: ShortProgress) -> str:
     if not tally.owed:
         return "本支部不设，不扣分。"
     parts = [_every(now, tally.event), _lacking(tally), _to_come(tally)]
@@ -149,11 +149,11 @@ def _every(now: Glance, event: Event) -> str:
     return f"{each}{_EVERY[rhythm(now.standing.standard)[event]]}。"
 
 
-def _lacking(tally: Tally) -> str:
+def _lacking(tally: ShortProgress) -> str:
     return f"{wording.listed(map(period, tally.missing))}没有开。" if tally.missing else ""
 
 
-def _to_come(tally: Tally) -> str:
+def _to_come(tally: ShortProgress) -> str:
     if not tally.open:
         return ""
     names = wording.listed(map(period, tally.open))

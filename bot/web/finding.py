@@ -2,15 +2,15 @@
 
 from bot import wording
 from bot.affairs import findings, inspections, on_site, problems
-from bot.affairs.on_site import Found
+from bot.affairs.on_site import Observation
 from bot.domain import permissions
-from bot.domain.inspection import PROGRESS_NAMES, Progress
+from bot.domain.inspection import PROGRESS_NAMES, VisitProgress
 from bot.domain.people import Role
 from bot.web.branch import branch_of
 from bot.web.decisions import back, case_of
 from bot.web.problem import to_decide
 from bot.web.problem_list import address
-from bot.web.tasks import Button
+from bot.web.tasks import FormButton
 from bot.web.visit import GoTo, Look, NotHere, Page, Press, Visit
 
 A_PHOTO = 20 * 1024 * 1024
@@ -31,7 +31,7 @@ def show(visit: Visit) -> Page:
             "aspects": _indicators(visit),
             "keeper": keepers[0] if keepers else None,
             "noted": [
-                (case, address(case.item.number), Button("撤回", address(case.item.number, "withdrawal")))
+                (case, address(case.item.number), FormButton("撤回", address(case.item.number, "withdrawal")))
                 for case in on_site.noted(visit.work, by, branch.name, visit.today)
             ],
             "done": _through(visit, branch.name),
@@ -47,21 +47,21 @@ def _indicators(visit: Visit) -> list[tuple[str, list[tuple[str, str]]]]:
     ]  # fmt: skip
 
 
-def _through(visit: Visit, branch: str) -> Button | None:
+def _through(visit: Visit, branch: str) -> FormButton | None:
     """What hands the branch's inspection in, where this inspector has one to hand in."""
     for one in visit.work.inspections.of_inspector(visit.person.account, visit.today):
         duty = one.duty(branch)
         if duty in one.of_inspector(visit.person.account) and duty.progress in _GOING_ON:
-            return Button("这个支部查完了", f"/inspecting/{one.id}", {"branch": branch})
+            return FormButton("这个支部查完了", f"/inspecting/{one.id}", {"branch": branch})
     return None
 
 
-_GOING_ON = frozenset({Progress.ASSIGNED, Progress.IN_PROGRESS})
+_GOING_ON = frozenset({VisitProgress.ASSIGNED, VisitProgress.IN_PROGRESS})
 
 
 def record(visit: Visit) -> GoTo:
     branch, fields, photo = branch_of(visit), visit.fields, visit.files.get("photo")
-    found = Found(
+    found = Observation(
         fields.get("words", ""),
         fields.get("grade", ""),
         fields.get("indicator", ""),
@@ -95,7 +95,7 @@ def inspecting(visit: Visit) -> Page:
 def hand_in(visit: Visit) -> GoTo:
     """This branch is looked through."""
     number, branch = int(visit.place["inspection"]), visit.fields.get("branch", "")
-    inspections.move(visit.work, visit.house, visit.person, number, branch, Progress.SCORED, visit.at)
+    inspections.move(visit.work, visit.house, visit.person, number, branch, VisitProgress.SCORED, visit.at)
     return GoTo("/inspecting")
 
 

@@ -10,12 +10,12 @@ from bot.web.visit import Upload
 
 
 @dataclass(frozen=True, slots=True)
-class Sent:
+class SentForm:
     fields: MultiMapping[str]
     files: Mapping[str, Upload] = field(default_factory=dict)
 
 
-async def sent_with(request: web.Request, most: int) -> Sent:
+async def sent_with(request: web.Request, most: int) -> SentForm:
     """Several files of one field are `photo`, `photo 2`, …
 
     Raises HTTPRequestEntityTooLarge beyond so many bytes.
@@ -30,4 +30,4 @@ async def sent_with(request: web.Request, most: int) -> Sent:
                 files[called] = Upload(value.filename, file.read())
         elif isinstance(value, str):
             fields.add(name, value)
-    return Sent(fields, files)
+    return SentForm(fields, files)

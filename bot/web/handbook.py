@@ -4,7 +4,7 @@ from dataclasses import dataclass
 from itertools import groupby
 
 from bot.affairs import entering, handbook
-from bot.affairs.handbook import Book, Found
+from bot.affairs.handbook import Book, FoundPassage
 from bot.domain import permissions
 from bot.domain.people import Person
 from bot.domain.refused_work import NothingToAttach
@@ -19,7 +19,7 @@ LECTURES = 12
 
 
 @dataclass(frozen=True, slots=True)
-class Part:
+class Chapter:
     """What stands under one heading, each passage with its number on the page."""
 
     heading: str
@@ -43,14 +43,16 @@ def look_up(visit: Visit) -> Page:
     )
 
 
-def _where(one: Found) -> str:
+def _where(one: FoundPassage) -> str:
     return f"/handbook/{one.writing.id}#p{one.position}"
 
 
 def read(visit: Visit) -> Page:
     writing = _writing(visit)
     numbered = enumerate(visit.work.writings.passages(writing.id))
-    parts = [Part(heading, list(found)) for heading, found in groupby(numbered, lambda one: one[1].heading)]
+    parts = [
+        Chapter(heading, list(found)) for heading, found in groupby(numbered, lambda one: one[1].heading)
+    ]
     return Page("writing.html", {"writing": writing, "parts": parts})
 
 

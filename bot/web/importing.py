@@ -12,14 +12,14 @@ from bot.documents import limits
 from bot.documents.extent import BadWorkbook
 from bot.documents.faults import Fault, rows, together, told
 from bot.documents.imports import IMPORTS, TakenIn, put_right, tables_in, take_in
-from bot.documents.marked import Piece, around, marked, text_at
+from bot.documents.marked import Excerpt, around, marked, text_at
 from bot.documents.read_as import read_as
 from bot.documents.workbook import Table
 from bot.domain.people import Roster
 from bot.domain.refusal import NotAllowed
-from bot.store.books import Kept
+from bot.store.books import SaveCounts
 from bot.web.near import When
-from bot.web.tasks import Button, Task
+from bot.web.tasks import FormButton, Task
 from bot.web.visit import Download, GoTo, Look, NotHere, Page, Press, Upload, Visit
 
 MOST = limits.MAX_BYTES * 4 // 3 + 1024 * 1024
@@ -36,14 +36,14 @@ Cures = Mapping[str, str]
 
 
 @dataclass(frozen=True, slots=True)
-class Shown:
+class ShownFault:
     """A fault with the cells around it; `field` is what another text for it is sent as, empty where that is no cure.
 
     `alike` are the rows with the same fault, where there are several; one text is the cure of them all.
     """
 
     fault: Fault
-    piece: Piece | None
+    piece: Excerpt | None
     field: str
     alike: str
 
@@ -73,7 +73,7 @@ def _undoable(visit: Visit) -> list[Task]:
             When(f"{'今天' if one.at.date() == visit.today else '昨天'}{wording.clock_time(one.at)}"),
             IMPORTS[one.kind].title,
             f"{one.file}，{_who(roster, one.by)}写入",
-            (Button("撤销这次导入", f"/board/import/{one.id}/undo"),),
+            (FormButton("撤销这次导入", f"/board/import/{one.id}/undo"),),
         )
         for one in undoing.undoable(visit.work, visit.person)
     ]
@@ -114,7 +114,7 @@ def write(visit: Visit) -> Page | GoTo:
     if taken.faults:
         return _page(visit, sent, cures, tables, taken)
     new = [one for one in undoing.undoable(visit.work, visit.person) if one not in before]
-    total = sum((taken.kept or {}).values(), Kept())
+    total = sum((taken.kept or {}).values(), SaveCounts())
     return GoTo(f"/board/import?written={total.added + total.changed}&number={new[0].id if new else ''}")
 
 
@@ -142,7 +142,7 @@ def _page(visit: Visit, sent: Upload, cures: Cures, tables: Mapping[str, Table],
             "cured": {field: said for field, said in cures.items() if field not in asked},
             "warnings": list(told(taken.warnings)),
             "kept": kept,
-            "total": sum(kept.values(), Kept()),
+            "total": sum(kept.values(), SaveCounts()),
             "notes": taken.notes,
             "read_as": read_as(tables, IMPORTS[visit.fields["kind"]].layouts),
         },
@@ -188,11 +188,11 @@ def _by_cell(cures: Cures) -> dict[tuple[str, str], str]:
     return found
 
 
-def _shown(tables: Mapping[str, Table], alike: Sequence[Fault]) -> Shown:
+def _shown(tables: Mapping[str, Table], alike: Sequence[Fault]) -> ShownFault:
     first = alike[0]
     piece = around(tables, first)
     cells = " ".join(fault.cell for fault in alike)
-    return Shown(
+    return ShownFault(
         first,
         piece,
         f"{CURE}{first.sheet}!{cells}" if piece is not None and first.header else "",

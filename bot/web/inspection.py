@@ -8,7 +8,7 @@ from bot.affairs.inspections import Wanted
 from bot.affairs.notices import opening
 from bot.domain import permissions
 from bot.domain.case import Case
-from bot.domain.inspection import PROGRESS_NAMES, Assignment, Inspection, Progress, inspectors_of
+from bot.domain.inspection import PROGRESS_NAMES, Assignment, Inspection, VisitProgress, inspectors_of
 from bot.domain.people import Branch
 from bot.domain.refusal import NotAllowed, Refusal
 from bot.domain.refused_work import AlreadyOpened
@@ -17,15 +17,15 @@ from bot.web import problem
 from bot.web.decisions import day_of
 from bot.web.near import When, until
 from bot.web.problem_list import address
-from bot.web.sheet import Sheet
-from bot.web.tasks import Button, Task
+from bot.web.sheet import ListSheet
+from bot.web.tasks import FormButton, Task
 from bot.web.visit import GoTo, Look, NotHere, Page, Press, Visit
 
-_LOOKED_THROUGH = frozenset({Progress.SCORED, Progress.SIGNED, Progress.ISSUED})
+_LOOKED_THROUGH = frozenset({VisitProgress.SCORED, VisitProgress.SIGNED, VisitProgress.ISSUED})
 
 
 @dataclass(frozen=True, slots=True)
-class Row:
+class VisitRow:
     branch: Branch | None
     inspectors: str
     progress: str
@@ -40,16 +40,16 @@ class Opened:
     title: str
     window: str
     branches: int
-    rows: tuple[Row, ...]
+    rows: tuple[VisitRow, ...]
     through: int
     found: int
-    issue: Button | None
+    issue: FormButton | None
     open: tuple[Assignment, ...]
 
 
 def show(visit: Visit) -> Page:
     permissions.require_overseeing(visit.person)
-    sheet = Sheet.of(visit, len(visit.work.people.roster().branches))
+    sheet = ListSheet.of(visit, len(visit.work.people.roster().branches))
     opened = [_opened(visit, one, sheet) for one in reversed(_current(visit))]
     planned, obstacle = _planned(visit, sheet)
     return Page(
@@ -92,7 +92,7 @@ def _current(visit: Visit) -> list[Inspection]:
     return [*(one for one in last if inspections.ready(one, visit.person)), *this]
 
 
-def _planned(visit: Visit, sheet: Sheet) -> tuple[dict[str, object] | None, str]:
+def _planned(visit: Visit, sheet: ListSheet) -> tuple[dict[str, object] | None, str]:
     """The quarter's inspection as it would be opened, or why it cannot be."""
     quarter = inspections.coming_quarter(visit.house.standard, visit.today)
     try:
@@ -111,7 +111,7 @@ def _planned(visit: Visit, sheet: Sheet) -> tuple[dict[str, object] | None, str]
     }, ""
 
 
-def _opened(visit: Visit, one: Inspection, sheet: Sheet) -> Opened:
+def _opened(visit: Visit, one: Inspection, sheet: ListSheet) -> Opened:
     found = inspections.found_in(one, visit.work.cases.found(one.first, one.last))
     may_open = permissions.allows(permissions.require_opening, visit.person)
     ready = inspections.ready(one, visit.person) if may_open else []
@@ -124,14 +124,14 @@ def _opened(visit: Visit, one: Inspection, sheet: Sheet) -> Opened:
         tuple(_row(visit, duty, found[duty.branch]) for duty in sheet.part(one.duties)),
         sum(duty.progress in _LOOKED_THROUGH for duty in one.duties),
         sum(map(len, found.values())),
-        Button(f"签发{len(ready)}个支部的问题清单", f"/board/inspection/{one.id}") if ready else None,
+        FormButton(f"签发{len(ready)}个支部的问题清单", f"/board/inspection/{one.id}") if ready else None,
         tuple(duty for duty in sheet.part(one.duties) if changes and duty.progress not in _LOOKED_THROUGH),
     )
 
 
-def _row(visit: Visit, duty: Assignment, found: list[Case] | tuple[()]) -> Row:
+def _row(visit: Visit, duty: Assignment, found: list[Case] | tuple[()]) -> VisitRow:
     roster = visit.work.people.roster()
-    return Row(
+    return VisitRow(
         roster.branch(duty.branch),
         inspections.names(duty, roster),
         PROGRESS_NAMES[duty.progress],

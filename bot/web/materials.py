@@ -18,7 +18,7 @@ OFFERED = 8
 
 
 @dataclass(frozen=True, slots=True)
-class Choice:
+class SessionChoice:
     """A session that material can be given to; `code` is its kind, day and group."""
 
     code: str
@@ -34,7 +34,9 @@ def show(visit: Visit) -> Page:
         {
             "branch": branch,
             "lessons": [one for one in lessons if one.materials],
-            "sessions": [Choice(_code(one), wording.what_and_when(one)) for one in _open_to(visit, branch)],
+            "sessions": [
+                SessionChoice(_code(one), wording.what_and_when(one)) for one in _open_to(visit, branch)
+            ],
         },
     )
 
@@ -60,7 +62,9 @@ def show_all(visit: Visit) -> Page:
     """The same for every branch."""
     permissions.require_taking_over(visit.person)
     coming = materials.for_every_branch(visit.work, visit.house, visit.today)
-    choices = [Choice(one.session.held_on.isoformat(), wording.what_and_when(one.session)) for one in coming]
+    choices = [
+        SessionChoice(one.session.held_on.isoformat(), wording.what_and_when(one.session)) for one in coming
+    ]
     given = [one for one in coming if one.materials]
     return Page("materials.html", {"branch": "各支部", "lessons": given, "sessions": choices})
 

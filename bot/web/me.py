@@ -20,7 +20,7 @@ from bot.domain.refused_work import FilledWrong
 from bot.web import tasks
 from bot.web.decisions import back, day_of
 from bot.web.near import When
-from bot.web.tasks import Button, Task
+from bot.web.tasks import FormButton, Task
 from bot.web.visit import Download, GoTo, Look, Page, Press, Visit
 
 LATELY, AHEAD = timedelta(days=31), timedelta(days=180)
@@ -29,7 +29,7 @@ REASONS = {Reason.OFFICIAL_DUTY: "公务", Reason.ILLNESS: "病假", Reason.FAMI
 
 
 @dataclass(frozen=True, slots=True)
-class Record:
+class RecordLine:
     """One line of what is kept: what was asked for, what one has, and how that stands."""
 
     name: str
@@ -89,7 +89,11 @@ def _now(visit: Visit) -> Iterator[Task]:
             when = When(f"今天{session.starts_at or ''}")
             place = f"{session.place}。" if session.place else ""
             yield Task(
-                visit.today, when, _name(session), f"{place}{session.topic}", (Button("签到", "/me/here"),)
+                visit.today,
+                when,
+                _name(session),
+                f"{place}{session.topic}",
+                (FormButton("签到", "/me/here"),),
             )
 
 
@@ -113,7 +117,7 @@ def _leaves(visit: Visit) -> Iterator[OwnLeave]:
         )
 
 
-def _records(visit: Visit, first: date) -> Iterator[Record]:
+def _records(visit: Visit, first: date) -> Iterator[RecordLine]:
     """What the standard asks of everybody, and how far one is with it."""
     work, house, person, now = visit.work, visit.house, visit.person, visit.today
     facts = standings.year_of(work, house, person, person.branch, now.year, now)
@@ -125,27 +129,29 @@ def _records(visit: Visit, first: date) -> Iterator[Record]:
     }
     owed = len(study.owed(work, house, person, now))
     due, came = records.studied(work, house, person, first, now)
-    yield Record("周五学习", f"{due}次", f"{came}次", f"还有{owed}次要补" if owed else "没有要补的", not owed)
+    yield RecordLine(
+        "周五学习", f"{due}次", f"{came}次", f"还有{owed}次要补" if owed else "没有要补的", not owed
+    )
     had, needed = records.study_hours(work, house, person, first, now, now)
     if needed is not None:
         rest = f"还差{wording.number(rounded(needed - had))}" if had < needed else "已达标"
-        yield Record(
+        yield RecordLine(
             "学时", wording.number(rounded(needed)), wording.number(rounded(had)), rest, had >= needed
         )
     service = house.standard.measure_of(Volunteering)
     if service is not None:
         served, fine = len(records.services(work, person, first, now)), "志愿服务" not in lacks
-        yield Record(
+        yield RecordLine(
             "志愿服务", f"{service.member_per_year}次", f"{served}次", "已达标" if fine else "还没达标", fine
         )
     if house.standard.measure_of(TalkCoverage) is not None:
         spoken = "谈心谈话" not in lacks
-        yield Record("谈心谈话", "", "", "已谈" if spoken else "还没有谈", spoken)
+        yield RecordLine("谈心谈话", "", "", "已谈" if spoken else "还没有谈", spoken)
     if house.standard.measure_of(Pledges) is not None:
         left = [name for name in PLEDGE_STEP_NAMES.values() if name in lacks]
         steps = len(PLEDGE_STEP_NAMES)
         now_ = f"还有{wording.listed(left)}" if left else "都做了"
-        yield Record("先锋创绩", f"{steps}步", f"{steps - len(left)}步", now_, not left)
+        yield RecordLine("先锋创绩", f"{steps}步", f"{steps - len(left)}步", now_, not left)
 
 
 def _whom(visit: Visit) -> Iterator[tuple[Person, str]]:

@@ -4,7 +4,7 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 
 from bot.affairs.branches import all_branches, branch_called
-from bot.affairs.exports import Audience, Wanted, next_session
+from bot.affairs.exports import Readership, WantedDocument, next_session
 from bot.documents.exports import WHOLE, as_one, export
 from bot.documents.forms import FORMS, Form
 from bot.domain import permissions
@@ -19,7 +19,7 @@ AFTER = timedelta(days=20)
 
 
 @dataclass(frozen=True, slots=True)
-class Period:
+class PeriodChoice:
     """A year or a quarter one may choose; `code` is 2026 or 2026-4."""
 
     code: str
@@ -38,7 +38,7 @@ def of_branch(visit: Visit) -> Page:
 
 
 def _page(visit: Visit, branch: str) -> Page:
-    forms = {name: form for name, form in FORMS.items() if not branch or form.audience is Audience.BRANCH}
+    forms = {name: form for name, form in FORMS.items() if not branch or form.audience is Readership.BRANCH}
     own = branch or visit.person.branch
     return Page(
         "papers.html",
@@ -63,14 +63,14 @@ def _closing(today: date) -> str:
     return f"{day.year}-{(day.month + 2) // 3}"
 
 
-def _periods(today: date) -> list[Period]:
+def _periods(today: date) -> list[PeriodChoice]:
     """This year and the last one, the newest first; nothing that has not begun."""
     found = []
     for year in (today.year, today.year - 1):
-        found.append(Period(str(year), f"{year}年全年"))
+        found.append(PeriodChoice(str(year), f"{year}年全年"))
         last = (today.month + 2) // 3 if year == today.year else 4
         found += [
-            Period(f"{year}-{quarter}", f"{year}年{'一二三四'[quarter - 1]}季度")
+            PeriodChoice(f"{year}-{quarter}", f"{year}年{'一二三四'[quarter - 1]}季度")
             for quarter in range(last, 0, -1)
         ]
     return found
@@ -97,7 +97,7 @@ def _file(visit: Visit, branch: str) -> Download:
     return Download(made.name, made.data)
 
 
-def _wanted(visit: Visit, name: str, branch: str) -> Wanted:
+def _wanted(visit: Visit, name: str, branch: str) -> WantedDocument:
     """Of the period chosen; a sign-in sheet of its day.
 
     Raises:
@@ -106,12 +106,12 @@ def _wanted(visit: Visit, name: str, branch: str) -> Wanted:
     try:
         if name == "sign_in":
             on = date.fromisoformat(visit.fields.get("on", ""))
-            return Wanted.of(visit.house, visit.person, visit.today, branch=branch, on=on)
+            return WantedDocument.of(visit.house, visit.person, visit.today, branch=branch, on=on)
         chosen = next(one for one in _periods(visit.today) if one.code == visit.fields.get("period"))
     except (ValueError, StopIteration):
         raise NotFound("这个时间") from None
     year, _, quarter = chosen.code.partition("-")
-    return Wanted.of(
+    return WantedDocument.of(
         visit.house,
         visit.person,
         visit.today,

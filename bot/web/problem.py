@@ -16,14 +16,14 @@ from bot.store.evidence import Piece
 from bot.web.decisions import case_of
 from bot.web.near import When
 from bot.web.problem_list import address, state, story
-from bot.web.sheet import Sheet
+from bot.web.sheet import ListSheet
 from bot.web.visit import GoTo, Look, Page, Press, Visit
 
 FILES = 30 * 1024 * 1024
 
 
 @dataclass(frozen=True, slots=True)
-class Shown:
+class ShownProblem:
     """`question` is what waits for the reader's decision: verification, extension, objection; `may_hand_in` his own work."""
 
     case: Case
@@ -57,7 +57,7 @@ def waiting(visit: Visit) -> Page:
     since = visit.today - timedelta(days=visit.house.standard.rectifying.reopen_window_days)
     lately = visit.work.cases.closed_since(since) if visit.person.roles else []
     closed, open_ = [case for case in lately if _may_reopen(visit, case)], to_decide(visit)
-    sheet = Sheet.of(visit, max(len(closed), len(open_)))
+    sheet = ListSheet.of(visit, max(len(closed), len(open_)))
     return Page(
         "waiting.html",
         {
@@ -76,13 +76,13 @@ def to_decide(visit: Visit) -> list[Case]:
     return list(cases.values())
 
 
-def _shown(visit: Visit, case: Case) -> Shown:
+def _shown(visit: Visit, case: Case) -> ShownProblem:
     by, item, today = visit.person, case.item, visit.today
     in_detail = permissions.may_read_detail(by, item.branch, today) or by.account == case.responsible
     if in_detail and case.steps:
         visit.sees_people_of(item.branch)
     store, sees_pieces = visit.work.evidence, allows(evidence.require_seeing, by, case, today)
-    return Shown(
+    return ShownProblem(
         case,
         SEVERITY_NAMES[item.severity],
         state(visit, case),

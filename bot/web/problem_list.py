@@ -25,7 +25,7 @@ def address(number: str, *more: str) -> str:
 
 
 @dataclass(frozen=True, slots=True)
-class Row:
+class ProblemRow:
     number: str
     branch: str
     problem: str
@@ -50,51 +50,53 @@ SHOWN = 50
 
 
 @dataclass(frozen=True, slots=True)
-class Group:
+class ProblemGroup:
     """`rows` are the most urgent of `size` problems; `found_on` is of them all."""
 
     name: str
     size: int
-    rows: tuple[Row, ...]
+    rows: tuple[ProblemRow, ...]
     found_on: tuple[date, ...]
 
 
-def groups(visit: Visit, cases: Iterable[Case], *, named: bool) -> list[Group]:
+def groups(visit: Visit, cases: Iterable[Case], *, named: bool) -> list[ProblemGroup]:
     """By state, the most urgent first in each group. `named`: with those who did something."""
     found: dict[str, list[Case]] = {name: [] for name in (OVERDUE, TO_VERIFY, UNDER_WAY, TO_SIGN, CLOSED)}
     for case in cases:
         if case.stage is not Stage.CANCELLED:
             found[_group(visit, case)].append(case)
     return [
-        Group(name, len(its), _rows(visit, its, named=named), tuple(case.item.found_on for case in its))
+        ProblemGroup(
+            name, len(its), _rows(visit, its, named=named), tuple(case.item.found_on for case in its)
+        )
         for name, its in found.items()
         if its
     ]
 
 
-def _rows(visit: Visit, cases: Sequence[Case], *, named: bool) -> tuple[Row, ...]:
+def _rows(visit: Visit, cases: Sequence[Case], *, named: bool) -> tuple[ProblemRow, ...]:
     urgent = sorted(cases, key=lambda case: problems.due(visit.house, case))[:SHOWN]
     return tuple(_row(visit, case, named=named) for case in urgent)
 
 
-def count(listed: Sequence[Group], *names: str) -> int:
+def count(listed: Sequence[ProblemGroup], *names: str) -> int:
     """How many there are in these groups, or in all."""
     return sum(group.size for group in listed if not names or group.name in names)
 
 
-def by_age(listed: Sequence[Group], today: date) -> Counts:
-    def counted(group: Group) -> list[int]:
+def by_age(listed: Sequence[ProblemGroup], today: date) -> Counts:
+    def counted(group: ProblemGroup) -> list[int]:
         ages = Counter(bisect_left(AGES, (today - day).days) for day in group.found_on)
         return [ages[place] for place in range(len(AGE_NAMES))]
 
     return Counts("发现多久了", "现在", AGE_NAMES, {one.name: counted(one) for one in listed}, OVERDUE)
 
 
-def with_pieces(visit: Visit, listed: Sequence[Group], cases: Iterable[Case]) -> list[Group]:
+def with_pieces(visit: Visit, listed: Sequence[ProblemGroup], cases: Iterable[Case]) -> list[ProblemGroup]:
     """Also with the evidence that was kept."""
     ids = {case.item.number: case.item.id for case in cases}
 
-    def kept(row: Row) -> Row:
+    def kept(row: ProblemRow) -> ProblemRow:
         pieces = visit.work.evidence.of_item(ids[row.number])
         return replace(row, pieces=tuple(piece for piece in pieces if piece.state == "kept"))
 
@@ -111,10 +113,10 @@ def _group(visit: Visit, case: Case) -> str:
     return TO_SIGN if case.stage is Stage.ISSUED else UNDER_WAY
 
 
-def _row(visit: Visit, case: Case, *, named: bool) -> Row:
+def _row(visit: Visit, case: Case, *, named: bool) -> ProblemRow:
     item, roster = case.item, visit.work.people.roster()
     person = roster.person(case.responsible) if named else None
-    return Row(
+    return ProblemRow(
         item.number,
         item.branch,
         item.problem,

@@ -9,7 +9,7 @@ from bot.affairs import rating_year, ratings, standards, waivers
 from bot.affairs.branches import branch_called
 from bot.affairs.house import House
 from bot.affairs.on_site import written
-from bot.affairs.rating_year import Step
+from bot.affairs.rating_year import RatingStep
 from bot.domain import permissions
 from bot.domain.ledger import Waiver
 from bot.domain.rating import Rated
@@ -49,7 +49,7 @@ def show(visit: Visit) -> Page:
             "incomplete": now.decision("incomplete"),
             "may_decide": may_propose and now.proposal is not None and now.year_over and not now.behind,
             "may_settle": may_propose and not now.published,
-            "may_publish": may_publish and now.next is not None and now.next.step is Step.PUBLISHING,
+            "may_publish": may_publish and now.next is not None and now.next.step is RatingStep.PUBLISHING,
             "waived": _waived(visit, house, year, table),
             "waivable": _waivable(visit, table.proposed),
             "may_waive": may_propose and now.proposal is not None,
@@ -74,7 +74,9 @@ def _is_known(visit: Visit, year: int) -> bool:
 # ---------------------------------------------------------------------- waivers
 
 
-def _waived(visit: Visit, house: House, year: int, table: rating_table.Table) -> list[tuple[Waiver, str]]:
+def _waived(
+    visit: Visit, house: House, year: int, table: rating_table.RatingSheet
+) -> list[tuple[Waiver, str]]:
     """Of the branches that are shown."""
     shown = {row.branch.name for group in table.groups for row in group.rows}
     found = waivers.of_year(visit.work, year)

@@ -9,7 +9,7 @@ from itertools import chain
 from bot import wording
 from bot.affairs import rating_year, ratings, standards
 from bot.affairs.house import House
-from bot.affairs.rating_year import Milestone, RatingYear, Step
+from bot.affairs.rating_year import Milestone, RatingStep, RatingYear
 from bot.domain.ledger import Application
 from bot.domain.people import Branch
 from bot.domain.publication import ResultStage
@@ -23,17 +23,17 @@ from bot.web.visit import Visit
 
 SOON = timedelta(days=7)
 NAMES = {
-    Step.APPLYING: ("支部申报星级", "各支部书记"),
-    Step.SCORING: ("检查评分，补齐记录", "检查员、各支部书记和机关党委办公室"),
-    Step.DECIDING: ("会议研究，开始公示", "机关党委会议研究，办公室公示"),
-    Step.NOTICE: ("公示，答复异议", "机关党委办公室"),
-    Step.PUBLISHING: ("公布结果", "机关党委书记"),
+    RatingStep.APPLYING: ("支部申报星级", "各支部书记"),
+    RatingStep.SCORING: ("检查评分，补齐记录", "检查员、各支部书记和机关党委办公室"),
+    RatingStep.DECIDING: ("会议研究，开始公示", "机关党委会议研究，办公室公示"),
+    RatingStep.NOTICE: ("公示，答复异议", "机关党委办公室"),
+    RatingStep.PUBLISHING: ("公布结果", "机关党委书记"),
 }
 """What is done, and who does it."""
 
 
 @dataclass(frozen=True, slots=True)
-class Line:
+class StepLine:
     """A step as it is read: when, what, who."""
 
     when: When
@@ -52,14 +52,16 @@ def headline(now: RatingYear) -> tuple[str, ...]:
         return "正在计算，", "请稍后刷新"
     if now.next is None:
         return "评定结果", "已经公布"
-    if now.next.step is Step.NOTICE and now.result is not None and now.today > now.result.notice_until:
+    if now.next.step is RatingStep.NOTICE and now.result is not None and now.today > now.result.notice_until:
         return "公示期满，", "请答复异议"
     return {
-        Step.APPLYING: ("支部正在", "申报星级") if _begun(now.next, now.today) else ("还没有", "开始申报"),
-        Step.SCORING: (f"{len(_incomplete(now))}个支部", "还没有评完"),
-        Step.DECIDING: ("请会议研究，", "公示结果"),
-        Step.NOTICE: ("评定结果", "正在公示"),
-        Step.PUBLISHING: ("公示期满，", "请公布结果"),
+        RatingStep.APPLYING: ("支部正在", "申报星级")
+        if _begun(now.next, now.today)
+        else ("还没有", "开始申报"),
+        RatingStep.SCORING: (f"{len(_incomplete(now))}个支部", "还没有评完"),
+        RatingStep.DECIDING: ("请会议研究，", "公示结果"),
+        RatingStep.NOTICE: ("评定结果", "正在公示"),
+        RatingStep.PUBLISHING: ("公示期满，", "请公布结果"),
     }[now.next.step]
 
 
@@ -72,11 +74,11 @@ def _begun(one: Milestone, today: date) -> bool:
     return one.opens is not None and one.opens <= today
 
 
-def lines(now: RatingYear, standard: Standard) -> Iterator[Line]:
+def lines(now: RatingYear, standard: Standard) -> Iterator[StepLine]:
     for one in now.milestones:
         what, who = NAMES[one.step]
         state = "done" if one.done else "now" if one == now.next else "later"
-        yield Line(_when(one, now.today, state), what, f"{who}。{_how_far(one, now, standard)}", state)
+        yield StepLine(_when(one, now.today, state), what, f"{who}。{_how_far(one, now, standard)}", state)
 
 
 def _when(one: Milestone, today: date, state: str) -> When:
@@ -91,18 +93,18 @@ def _when(one: Milestone, today: date, state: str) -> When:
 
 def _how_far(one: Milestone, now: RatingYear, standard: Standard) -> str:
     """What is known of the step besides its days."""
-    if one.step is Step.APPLYING and now.proposal is not None:
+    if one.step is RatingStep.APPLYING and now.proposal is not None:
         applied = sum(one.applied is not None for one in now.proposal.entrants)
         return f"{len(now.proposal.entrants)}个支部，{applied}个已申报。"
-    if one.step is Step.SCORING and now.proposal is not None:
+    if one.step is RatingStep.SCORING and now.proposal is not None:
         return _to_be_scored(now.proposal, standard)
-    if one.step is Step.DECIDING and now.result is not None and one.done:
+    if one.step is RatingStep.DECIDING and now.result is not None and one.done:
         return f"{now.result.minutes}。"
-    if one.step is Step.NOTICE and now.result is not None and now.proposal is None:
+    if one.step is RatingStep.NOTICE and now.result is not None and now.proposal is None:
         first, last = wording.day(now.result.noticed_on), wording.day(now.result.notice_until)
         objected = f"，收到异议{len(now.objections)}件" if now.objections else ""
         return f"公示期{first}至{last}{objected}。"
-    if one.step is Step.PUBLISHING and now.published and now.result is not None:
+    if one.step is RatingStep.PUBLISHING and now.published and now.result is not None:
         return f"{now.result.publication_minutes}。"
     return ""
 
@@ -133,12 +135,12 @@ def _some(names: Sequence[str]) -> str:
     return wording.listed(names[:SHOWN]) + (f"等{len(names)}个支部" if len(names) > SHOWN else "")
 
 
-def afterwards(house: House, now: RatingYear) -> Iterator[Line]:
+def afterwards(house: House, now: RatingYear) -> Iterator[StepLine]:
     """What is still to be done once the result is published."""
     for by, what, branches in _follow_ups(house, now.result) if now.result is not None else ():
         over = by < now.today
         when = When(wording.day(by)) if over else until(by, now.today)
-        yield Line(when, what, branches, "later" if over else "now")
+        yield StepLine(when, what, branches, "later" if over else "now")
 
 
 def last_year(visit: Visit, listed: Sequence[Branch]) -> dict[str, object]:

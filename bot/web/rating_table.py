@@ -17,7 +17,7 @@ from bot.domain.publication import Result
 from bot.domain.rating import Entrant, Order, Rated, Rating, entrant, rated
 from bot.domain.scoring import FailedVeto, Standing
 from bot.domain.standard import Standard
-from bot.web.sheet import Sheet, searched
+from bot.web.sheet import ListSheet, searched
 from bot.web.visit import Visit
 
 REASONS = 2
@@ -25,7 +25,7 @@ REASONS = 2
 
 
 @dataclass(frozen=True, slots=True)
-class Row:
+class RatingRow:
     """`final` is None while something is still to be scored; `so_far` then says how it looks."""
 
     branch: Branch
@@ -43,20 +43,20 @@ class Row:
 
 
 @dataclass(frozen=True, slots=True)
-class Group:
+class RatingGroup:
     """`size` counts those on other sheets, too."""
 
     name: str
     size: int
-    rows: tuple[Row, ...]
+    rows: tuple[RatingRow, ...]
 
 
 @dataclass(frozen=True, slots=True)
-class Table:
+class RatingSheet:
     """One sheet of it. `proposed` are the results on it, as long as nothing is decided."""
 
-    sheet: Sheet
-    groups: Sequence[Group]
+    sheet: ListSheet
+    groups: Sequence[RatingGroup]
     proposed: Sequence[Rated] = ()
 
 
@@ -64,7 +64,7 @@ Places = Mapping[str, str]
 """The branches as they stand in the table, each with the name of its group."""
 
 
-def table(visit: Visit, house: House, now: RatingYear) -> Table:
+def table(visit: Visit, house: House, now: RatingYear) -> RatingSheet:
     """What is decided, as it was decided; else the proposal."""
     work, order, result = visit.work, now.proposal, now.result
     places = _as_proposed(order, house.standard) if order else as_decided(result.results if result else ())
@@ -74,20 +74,20 @@ def table(visit: Visit, house: House, now: RatingYear) -> Table:
     if order is None:
         results = ((one, result.of(one.name) if result else None) for one in branches)
         rows = [_decided(house, its, one, applied[one.name]) for one, its in results if its is not None]
-        return Table(sheet, _together(places, rows))
+        return RatingSheet(sheet, _together(places, rows))
     standings = kept.standings(work, house, now.year, now.today, branches)
     each = [
         (one, rated(house.standard, order, its, one)) for one, its in zip(branches, standings, strict=True)
     ]
     rows = [_row(its, one, applied[one.name]) for one, its in each]
-    return Table(sheet, _together(places, rows), [its for _, its in each])
+    return RatingSheet(sheet, _together(places, rows), [its for _, its in each])
 
 
-def on_sheet(visit: Visit, places: Places) -> tuple[Sheet, tuple[Branch, ...]]:
+def on_sheet(visit: Visit, places: Places) -> tuple[ListSheet, tuple[Branch, ...]]:
     """The sheet that was asked for, and its branches."""
     found = {branch.name: branch for branch in searched(visit)}
     listed = [found[name] for name in places if name in found]
-    sheet = Sheet.of(visit, len(listed))
+    sheet = ListSheet.of(visit, len(listed))
     return sheet, tuple(sheet.part(listed))
 
 
@@ -96,10 +96,10 @@ def _application(visit: Visit, branch: Branch, year: int) -> Application | None:
     return next((one for one in reversed(applied) if one.year == year), None)
 
 
-def _together(places: Places, rows: Iterable[Row]) -> list[Group]:
+def _together(places: Places, rows: Iterable[RatingRow]) -> list[RatingGroup]:
     sizes = Counter(places.values())
     groups = groupby(rows, lambda row: places[row.branch.name])
-    return [Group(name, sizes[name], tuple(its)) for name, its in groups]
+    return [RatingGroup(name, sizes[name], tuple(its)) for name, its in groups]
 
 
 # ---------------------------------------------------------------------- as proposed
@@ -107,7 +107,7 @@ def _together(places: Places, rows: Iterable[Row]) -> list[Group]:
 
 def proposed(
     rating: Rating, branches: Mapping[str, Branch], applied: Mapping[str, Application]
-) -> list[Group]:
+) -> list[RatingGroup]:
     """The whole of it."""
     places, results = (
         _as_proposed(rating.order, rating.standard),
@@ -134,12 +134,12 @@ def _group(one: Entrant, order: Order, standard: Standard) -> tuple[int, str]:
     return 2 * star, f"建议{wording.star(star)}"
 
 
-def _row(rated: Rated, branch: Branch, applied: Application | None) -> Row:
+def _row(rated: Rated, branch: Branch, applied: Application | None) -> RatingRow:
     now, tied = rated.standing, rated.quota == "tie"
     settled = now.not_applied or now.final_now is not None
     waiting = len(entrant(now.standard, now).to_be_scored)
     change = "".join(now.standard.labels[code] for code in (rated.transition, rated.plaque) if code)
-    return Row(
+    return RatingRow(
         branch,
         "未申报" if now.applied is None else wording.star(now.applied),
         applied.self_score if applied is not None else None,
@@ -197,10 +197,10 @@ def as_decided(results: Iterable[Result]) -> Places:
     return {one.branch: wording.star(one.star) for one in sorted(results, key=lambda one: -one.star)}
 
 
-def _decided(house: House, one: Result, branch: Branch, applied: Application | None) -> Row:
+def _decided(house: House, one: Result, branch: Branch, applied: Application | None) -> RatingRow:
     sanctions = [sanction.label for sanction in house.standard.sanctions if sanction.id in one.sanctions]
     notes = (["机关党委会议决定"] if one.decided else []) + sanctions
-    return Row(
+    return RatingRow(
         branch,
         "未申报" if one.applied is None else wording.star(one.applied),
         applied.self_score if applied is not None else None,

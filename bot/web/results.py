@@ -13,7 +13,7 @@ from bot.domain.publication import ResultStage
 from bot.domain.refused_work import NothingWritten
 from bot.store.ratings import YearResult
 from bot.web.rating_table import as_decided, on_sheet
-from bot.web.sheet import Sheet
+from bot.web.sheet import ListSheet
 from bot.web.visit import GoTo, Look, NotHere, Page, Press, Visit
 
 
@@ -60,7 +60,7 @@ def _year(visit: Visit) -> int:
     return int(asked)
 
 
-def _stars(visit: Visit, house: House, result: YearResult | None) -> tuple[Sheet, list[Star]]:
+def _stars(visit: Visit, house: House, result: YearResult | None) -> tuple[ListSheet, list[Star]]:
     """The highest first, within a star as the roster has them: nobody is ranked."""
     rated = (result.of(branch.name) for branch in visit.work.people.roster().branches) if result else ()
     results = {one.branch: one for one in rated if one is not None}

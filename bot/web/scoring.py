@@ -35,7 +35,7 @@ class Scored:
 
 
 @dataclass(frozen=True, slots=True)
-class Group:
+class BallotGroup:
     """Whose ballots they are, with the votes that are written down for each grade."""
 
     code: str
@@ -110,7 +110,7 @@ def _secretary(visit: Visit, branch: Branch, year: int) -> Person | None:
     return visit.work.people.roster().secretary(branch.name, min(visit.today, date(year, 12, 31)))
 
 
-def _groups(visit: Visit, house: House, secretary: Person, year: int) -> list[Group]:
+def _groups(visit: Visit, house: House, secretary: Person, year: int) -> list[BallotGroup]:
     review = house.standard.measure_of(DutyReview)
     if review is None:
         return []
@@ -120,7 +120,7 @@ def _groups(visit: Visit, house: House, secretary: Person, year: int) -> list[Gr
         if (one.year, one.level) == (year, review.level)
     }
     return [
-        Group(
+        BallotGroup(
             group,
             REVIEW_GROUPS[group],
             tuple((grade, name, getattr(known.get(group), grade, 0)) for grade, name in GRADES.items()),

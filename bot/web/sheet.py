@@ -14,7 +14,7 @@ SHOWN = 50
 
 
 @dataclass(frozen=True, slots=True)
-class Sheet:
+class ListSheet:
     """Which one is shown, of how many, and what was searched for. `many`: there are more than one sheet holds."""
 
     page: int
@@ -23,7 +23,7 @@ class Sheet:
     many: bool
 
     @classmethod
-    def of(cls, visit: Visit, rows: int) -> "Sheet":
+    def of(cls, visit: Visit, rows: int) -> "ListSheet":
         """As the address asks (`?page=2`); the nearest there is."""
         pages, asked, wanted = max(-(-rows // SHOWN), 1), visit.fields.get("page", ""), _wanted(visit)
         page = int(asked) if asked.isascii() and asked.isdigit() and len(asked) < 7 else 1

@@ -15,7 +15,7 @@ from bot.domain.refusal import NotAllowed, Refusal
 from bot.store import Store, Work
 from bot.web import menu
 from bot.web.assets import Assets
-from bot.web.forms import Sent, sent_with
+from bot.web.forms import SentForm, sent_with
 from bot.web.rendering import Renderer
 from bot.web.safety import HEADERS, form_token, own_path, same
 from bot.web.visit import Download, GoTo, Look, NotHere, Page, Press, Shown, Visit
@@ -117,7 +117,7 @@ class Site:
 
     def _looking(self, page: Look) -> Handler:
         async def look(request: web.Request) -> web.Response:
-            return await self._answer(request, page.show, Sent(request.query))
+            return await self._answer(request, page.show, SentForm(request.query))
 
         return look
 
@@ -143,7 +143,7 @@ class Site:
         self,
         request: web.Request,
         act: Callable[[Visit], Shown],
-        sent: Sent,
+        sent: SentForm,
         *,
         writes: bool = False,
         presses: bool = False,

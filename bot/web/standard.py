@@ -39,7 +39,7 @@ STEP_WORDS = {
 
 
 @dataclass(frozen=True, slots=True)
-class Line:
+class IndicatorLine:
     """An indicator with what it asks, how it is scored from what, and how the reader's branch stands."""
 
     indicator: Indicator
@@ -110,14 +110,14 @@ def _comments_until(kept: KeptStandard | None) -> date | None:
     return kept.changed_on + timedelta(days=COMMENT_DAYS) if kept is not None and commenting else None
 
 
-def _lines(standard: Standard, aspect: Aspect, scores: dict[str, Score]) -> Iterator[Line]:
+def _lines(standard: Standard, aspect: Aspect, scores: dict[str, Score]) -> Iterator[IndicatorLine]:
     for one in standard.indicators:
         if one.aspect == aspect.id:
             evidence = f"：{wording.listed(one.evidence)}" if one.evidence else ""
             measured = (
                 f"{MODES[one.measure.mode]}{evidence}" if one.measure.mode else wording.listed(one.evidence)
             )
-            yield Line(one, measured, _stands(scores.get(one.id)))
+            yield IndicatorLine(one, measured, _stands(scores.get(one.id)))
 
 
 def _stands(score: Score | None) -> str:
@@ -209,7 +209,7 @@ def add_draft(visit: Visit) -> Shown:
     file = visit.files.get("file")
     try:
         text = file.data.decode("utf-8-sig") if file is not None else ""
-        draft = standards.Draft(parse_standard(text), text)
+        draft = standards.DraftStandard(parse_standard(text), text)
     except StandardFaults as faults:
         return _faulty(list(faults.faults))
     except ValueError:  # no TOML, or no text

@@ -17,7 +17,7 @@ YEARS = 3
 
 
 @dataclass(frozen=True, slots=True)
-class Row:
+class StarRow:
     """`reasons` are the indicators that lost points with their sums; `story` what was found."""
 
     branch: Branch
@@ -29,14 +29,14 @@ class Row:
     short_of: bool  # cannot have what it applied for
 
 
-def row(now: Glance) -> Row:
+def row(now: Glance) -> StarRow:
     standing = now.standing
     lost = sorted((score for score in standing.scores if score.lost > 0), key=lambda score: -score.lost)
     summary = [f"{wording.short(score.indicator.name)}{score.lost}" for score in lost]
     story = [
         f"{wording.short(score.indicator.name)}：{reason}" for score in lost for reason in reasons(score)
     ]
-    return Row(
+    return StarRow(
         now.branch,
         "未申报" if standing.applied is None else wording.star(standing.applied),
         "不评星" if standing.not_applied else wording.star(standing.star_attainable),

@@ -16,7 +16,7 @@ from bot.web.visit import Visit
 
 
 @dataclass(frozen=True, slots=True)
-class Button:
+class FormButton:
     """Sends a form."""
 
     words: str
@@ -30,7 +30,7 @@ class Task:
     when: When
     what: str
     why: str = ""
-    buttons: tuple[Button, ...] = ()
+    buttons: tuple[FormButton, ...] = ()
     link: tuple[str, str] | None = None
     """What it is done on, where a press is not enough: the page, and what the link says."""
 
@@ -50,13 +50,13 @@ def _by(task: Task) -> date:
     return task.by
 
 
-def _task(visit: Visit, by: date, what: str, why: str = "", *buttons: Button) -> Task:
+def _task(visit: Visit, by: date, what: str, why: str = "", *buttons: FormButton) -> Task:
     return Task(by, until(by, visit.today), what, why, buttons)
 
 
-def _decision(path: str, yes: str = "同意", no: str = "不同意") -> tuple[Button, Button]:
+def _decision(path: str, yes: str = "同意", no: str = "不同意") -> tuple[FormButton, FormButton]:
     """Both answers weigh the same."""
-    return Button(yes, path, {"answer": "yes"}), Button(no, path, {"answer": "no"})
+    return FormButton(yes, path, {"answer": "yes"}), FormButton(no, path, {"answer": "no"})
 
 
 def _to_decide(visit: Visit, found: Todo) -> Iterator[Task]:
@@ -92,7 +92,7 @@ def _to_decide(visit: Visit, found: Todo) -> Iterator[Task]:
 def _to_see_to(visit: Visit, found: Todo) -> Iterator[Task]:
     for case in found.to_rectify:
         due = problems.due(visit.house, case)
-        sign = (Button("签收", address(case.item.number, "sign")),) if case.stage is Stage.ISSUED else ()
+        sign = (FormButton("签收", address(case.item.number, "sign")),) if case.stage is Stage.ISSUED else ()
         number = wording.item_number(case.item.number)
         why = f"{number}问题。也可以在聊天里说“{number}整改完成了”，照片直接发来。"
         link = (address(case.item.number), "改好了，提交")
@@ -115,7 +115,7 @@ def _to_see_to(visit: Visit, found: Todo) -> Iterator[Task]:
         yield replace(task, link=(f"/branch/{_own_branch(visit)}/application", "申报"))
     for session in found.make_ups:
         by = study.make_up_by(visit.house, session.held_on)
-        done = Button("学完了", "/me/made-up", {"on": session.held_on.isoformat()})
+        done = FormButton("学完了", "/me/made-up", {"on": session.held_on.isoformat()})
         what = f"补上{wording.day(session.held_on)}的学习"
         yield _task(visit, by, what, "自己看材料就行，学完点一下。", done)
 

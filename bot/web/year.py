@@ -15,7 +15,7 @@ NOT_YET = "·"
 
 
 @dataclass(frozen=True, slots=True)
-class Cell:
+class YearCell:
     """`months` wide. `state` repeats the words in colour."""
 
     words: str
@@ -28,23 +28,23 @@ class Cell:
 
 
 @dataclass(frozen=True, slots=True)
-class Line:
+class YearLine:
     name: str
-    cells: tuple[Cell, ...]
+    cells: tuple[YearCell, ...]
 
 
-def lines(now: Overview) -> list[Line]:
+def lines(now: Overview) -> list[YearLine]:
     """Every duty the branch has; what is held by groups has a line for each. Months first, then quarters."""
     found = [line for progress in now.life.values() for line in _lines(progress)]
     return sorted(found, key=lambda line: max(cell.months for cell in line.cells))
 
 
-def _lines(progress: Progress) -> Iterable[Line]:
+def _lines(progress: Progress) -> Iterable[YearLine]:
     if progress.event is Event.FRIDAY_STUDY:
         return [_study(progress)] if progress.owed else []
     by_group = sorted(progress.owed, key=lambda duty: duty.group or 0)
     return [
-        Line(_name(progress.event, group), _filled([_cell(progress, duty) for duty in duties]))
+        YearLine(_name(progress.event, group), _filled([_cell(progress, duty) for duty in duties]))
         for group, duties in groupby(by_group, key=lambda duty: duty.group)
     ]
 
@@ -54,21 +54,21 @@ def _name(event: Event, group: int | None) -> str:
     return f"{'零一二三四五六七八九十'[group] if group <= 10 else group}组小组会" if group is not None else short(event)  # fmt: skip
 
 
-def _cell(progress: Progress, duty: Duty) -> Cell:
+def _cell(progress: Progress, duty: Duty) -> YearCell:
     first, last = duty.period.first.month, duty.period.last.month
     months = last - first + 1
     if duty in progress.missing:
-        return Cell("缺", "late", months, first)
+        return YearCell("缺", "late", months, first)
     if duty in progress.open:
         when = ends(duty.due_on, progress.today)
         words = when.words if months > 1 else "待开" if when.state else NOT_YET
-        return Cell(words, when.state or "later", months, first)
+        return YearCell(words, when.state or "later", months, first)
     if not duty.has_begun(progress.today):
-        return Cell(NOT_YET, "later", months, first)
-    return Cell("已开", "done", months, first)
+        return YearCell(NOT_YET, "later", months, first)
+    return YearCell("已开", "done", months, first)
 
 
-def _study(progress: Progress) -> Line:
+def _study(progress: Progress) -> YearLine:
     """How many weeks of each month studied; what lacks is said instead."""
     cells = []
     for month in range(1, 13):
@@ -77,13 +77,13 @@ def _study(progress: Progress) -> Line:
         missing = sum(duty in progress.missing for duty in begun)
         held = sum(duty not in progress.missing and duty not in progress.open for duty in begun)
         if missing:
-            cells.append(Cell("缺" if missing == 1 else f"缺{missing}", "late", 1, month))
+            cells.append(YearCell("缺" if missing == 1 else f"缺{missing}", "late", 1, month))
         else:
-            cells.append(Cell(str(held) if begun else NOT_YET, "" if begun else "later", 1, month))
-    return Line(short(progress.event), tuple(cells))
+            cells.append(YearCell(str(held) if begun else NOT_YET, "" if begun else "later", 1, month))
+    return YearLine(short(progress.event), tuple(cells))
 
 
-def _filled(cells: Sequence[Cell]) -> tuple[Cell, ...]:
+def _filled(cells: Sequence[YearCell]) -> tuple[YearCell, ...]:
     """Months before the branch was founded are empty."""
     missing = cells[0].first - 1
-    return (*(Cell("", "later", 1, month) for month in range(1, missing + 1)), *cells)
+    return (*(YearCell("", "later", 1, month) for month in range(1, missing + 1)), *cells)

@@ -2,12 +2,12 @@
 
 from dataclasses import replace
 
-from bot.affairs.comparing import Difference, Kind, of_all
+from bot.affairs.comparing import Difference, KindToCompare, of_all
 from bot.domain.people import Person
 
 MEMBER = Person("张明", "zhangming", "第三党支部")
-LEFT = Difference(Kind.LEFT, MEMBER, MEMBER)
-RENAMED = Difference(Kind.RENAMED, MEMBER, replace(MEMBER, name="张铭"))
+LEFT = Difference(KindToCompare.LEFT, MEMBER, MEMBER)
+RENAMED = Difference(KindToCompare.RENAMED, MEMBER, replace(MEMBER, name="张铭"))
 
 
 def test_who_is_on_one_platform_only_has_not_left() -> None:

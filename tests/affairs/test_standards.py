@@ -6,7 +6,7 @@ from datetime import date
 import pytest
 
 from bot.affairs.house import House
-from bot.affairs.standards import Draft, amend
+from bot.affairs.standards import DraftStandard, amend
 from bot.domain.activity import Event
 from bot.domain.people import Role
 from bot.domain.refused_work import WorsensThePast
@@ -21,9 +21,9 @@ TEXT = DEFAULT.read_text(encoding="utf-8")
 DEPUTY = make.person("许立新", "deputy", roles=[Role.FULL_TIME_DEPUTY])
 
 
-def amended(old: str, to: str) -> Draft:
+def amended(old: str, to: str) -> DraftStandard:
     text = TEXT.replace('version = "1.0.0"', 'version = "1.1.0"').replace(old, to)
-    return Draft(parse_standard(text), text)
+    return DraftStandard(parse_standard(text), text)
 
 
 @pytest.fixture

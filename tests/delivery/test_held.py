@@ -4,7 +4,7 @@ import asyncio
 import os
 from datetime import timedelta
 
-from bot.delivery.held import LEASE_S, LOOK_EVERY_S, Held
+from bot.delivery.held import LEASE_S, LOOK_EVERY_S, Leaseholder
 from bot.store import Store
 from tests.conftest import StandingClock
 
@@ -18,7 +18,7 @@ class Line:
         self.breaks = False
         self._changes: asyncio.Queue[None] = asyncio.Queue()
 
-    def of(self, store: Store, owner: str) -> Held:
+    def of(self, store: Store, owner: str) -> Leaseholder:
         async def hold() -> None:
             self.now.append(owner)
             self.ever.append(owner)
@@ -32,7 +32,7 @@ class Line:
                 self.now.remove(owner)
                 self._changes.put_nowait(None)
 
-        return Held("dingtalk", hold, store, owner, look_every_s=0.01)
+        return Leaseholder("dingtalk", hold, store, owner, look_every_s=0.01)
 
     async def held_by(self, *owners: str, times: int = 1) -> None:
         async with asyncio.timeout(20):

@@ -11,7 +11,7 @@ from aiohttp.test_utils import TestServer
 from bot.chat import Address, Incoming, PlatformTrouble, Reply
 from bot.delivery.watch import Watch
 from bot.domain.people import Role, Roster
-from bot.ground.diagnosis import Diagnosis, State
+from bot.ground.diagnosis import Condition, Diagnosis
 from bot.lab.faults import Faults
 from bot.lab.phones import Phones
 from bot.lab.wecom_api import FakeApi
@@ -26,7 +26,7 @@ from tests.house.test_dispatch import dispatcher, everything_fits
 
 ADMIN = Address("wecom", "m5")
 IN_ORDER = Diagnosis("磁盘")
-FULL = Diagnosis("磁盘", State.FAIL, "磁盘满了", "请清理磁盘")
+FULL = Diagnosis("磁盘", Condition.FAIL, "磁盘满了", "请清理磁盘")
 
 
 class Interrupted(Store):

@@ -21,7 +21,7 @@ from bot.platforms.dingtalk.cards import markdown
 from bot.platforms.dingtalk.client import DingTalkClient
 from bot.platforms.dingtalk.letters import FILES, read_post
 from bot.platforms.dingtalk.messenger import DingTalkMessenger
-from bot.platforms.dingtalk.sessions import Sessions
+from bot.platforms.dingtalk.sessions import Webhooks
 from bot.platforms.neutral import neutral
 from bot.platforms.wecom.aibot.letters import read_message
 from bot.platforms.wecom.aibot.saying import rendered
@@ -75,7 +75,7 @@ class OfDingTalk:
     def __init__(self) -> None:
         self._fake = FakeDingTalk(World(wall_clock, {}, ""))
         self._section = self._fake.section("http://127.0.0.1").model_copy(update={"card_template": ""})
-        sessions = Sessions("http://127.0.0.1", wall_clock)
+        sessions = Webhooks("http://127.0.0.1", wall_clock)
         self._messenger = DingTalkMessenger(DingTalkClient(self._section), self._section, sessions)
 
     def brings(self, incoming: Incoming) -> Incoming:

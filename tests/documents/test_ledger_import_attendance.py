@@ -8,7 +8,7 @@ from bot.documents.cells import Cell
 from bot.documents.ledger import parse_ledger
 from bot.domain.activity import Presence
 from bot.domain.ledger import Meeting
-from bot.store.books import Kept
+from bot.store.books import SaveCounts
 from bot.store.engine import make_engine
 from bot.store.history import save_meetings
 from bot.store.tables import attendance, revisions
@@ -51,7 +51,7 @@ WAYS: list[dict[str, str]] = [
 ]
 
 
-def take_over(house: House, cells: dict[str, str]) -> Kept:
+def take_over(house: House, cells: dict[str, str]) -> SaveCounts:
     row: dict[str, Cell] = {"支部": THIRD, "类型": "党课", "日期": "2026-11-20", **cells}
     ((meeting,),) = parse_ledger({"组织生活": [[*row], [*row.values()]]}, ROSTER, STANDARD).records.values()
     assert isinstance(meeting, Meeting)
@@ -63,7 +63,7 @@ def test_every_way_to_be_away_can_become_every_other(house: House) -> None:
         for second in WAYS:
             take_over(house, first)
             take_over(house, second)
-            assert take_over(house, second) == Kept(unchanged=1)
+            assert take_over(house, second) == SaveCounts(unchanged=1)
 
 
 def test_only_the_marks_that_differ_are_touched(house: House) -> None:

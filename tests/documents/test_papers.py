@@ -13,7 +13,7 @@ from docx import Document
 from typer.testing import CliRunner
 
 from bot.__main__ import build
-from bot.affairs.exports import Wanted
+from bot.affairs.exports import WantedDocument
 from bot.affairs.house import House
 from bot.documents.forms import FORMS
 from bot.documents.papers.drafts import DRAFTS, write
@@ -42,12 +42,12 @@ def text(document: bytes) -> str:
     return "\n".join([*(paragraph.text for paragraph in opened.paragraphs), *dict.fromkeys(cells)])
 
 
-def wanted(work: Work, first: date = date(2026, 10, 1), last: date = date(2026, 12, 31)) -> Wanted:
+def wanted(work: Work, first: date = date(2026, 10, 1), last: date = date(2026, 12, 31)) -> WantedDocument:
     roster = work.people.roster()
     secretary = roster.secretary(make.BRANCH, make.FRIDAY)
     assert secretary is not None
     by = replace(secretary, roles=frozenset({Role.FULL_TIME_DEPUTY}))
-    return Wanted(by, HOUSE.organ, first, last, make.FRIDAY, make.BRANCH)
+    return WantedDocument(by, HOUSE.organ, first, last, make.FRIDAY, make.BRANCH)
 
 
 def made(store: Store, name: str, **asked: date) -> bytes:

@@ -21,7 +21,7 @@ from bot.ground.clock import ZONE, wall_clock
 from bot.language.intents import Intent
 from bot.standards import shipped_standard
 from bot.store import Store
-from bot.store.sayings import Kept
+from bot.store.sayings import KeptSaying
 from bot.store.schema import upgrade
 from handlers import all_routes
 from learning import house as sentences
@@ -202,7 +202,7 @@ def test_what_cannot_be_read_is_named_with_its_cure(desk: Desk, words: list[str]
 
 def test_a_workbook_goes_out_with_a_list_to_choose_from_and_comes_back(tmp_path: Path) -> None:
     out, back = tmp_path / "没听懂.xlsx", tmp_path / "填好.xlsx"
-    kept = Kept(12, "=芝麻开门了", "member", 3, FRIDAY.date(), "", in_use=False)
+    kept = KeptSaying(12, "=芝麻开门了", "member", 3, FRIDAY.date(), "", in_use=False)
     write_misses(out, [kept], {"member": "党员"}, ["签到", "请假"])
     assert read_answers(out, ["签到", "请假"]) == ([], [])  # nothing chosen yet
 

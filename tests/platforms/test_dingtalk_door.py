@@ -20,7 +20,7 @@ from bot.platforms.dingtalk.door import DingTalkDoor
 from bot.platforms.dingtalk.events import BadEvent, EventSeal
 from bot.platforms.dingtalk.frames import acknowledged, asks_to_leave, read_frame
 from bot.platforms.dingtalk.hearing import Hearing
-from bot.platforms.dingtalk.sessions import Sessions, is_safe
+from bot.platforms.dingtalk.sessions import Webhooks, is_safe
 from bot.platforms.dingtalk.signature import sign
 from tests.platforms.test_wecom_door import Listener
 
@@ -43,7 +43,7 @@ def hearing(listener: Listener, now_ms: int) -> Hearing:
     def clock() -> Any:
         return from_stamp(now_ms / 1000)
 
-    return Hearing(SECTION, listener, Sessions(SECTION.oapi_base, clock), clock)
+    return Hearing(SECTION, listener, Webhooks(SECTION.oapi_base, clock), clock)
 
 
 @asynccontextmanager

@@ -15,8 +15,8 @@ from bot.lab.dingtalk.platform import FakeDingTalk
 from bot.platforms.dingtalk.client import DingTalkClient
 from bot.platforms.dingtalk.frames import acknowledged
 from bot.platforms.dingtalk.hearing import Hearing
-from bot.platforms.dingtalk.sessions import Sessions
-from bot.platforms.dingtalk.stream import Habits, Stream
+from bot.platforms.dingtalk.sessions import Webhooks
+from bot.platforms.dingtalk.stream import Stream, StreamTimes
 from bot.store import Store
 from bot.store.facts import facts
 from handlers import all_routes
@@ -50,7 +50,7 @@ async def unlucky(store: Store, clock: StandingClock, mishap: Mishap) -> AsyncIt
     async with met() as one:
         section, gateway, client = one.section, one.fake.gateway, one.ours.source
         gateway.patience_s, gateway.again_s, gateway.deliveries = 0.5, 0.05, 200
-        hearing = Hearing(section, dispatcher, Sessions(section.oapi_base, clock), clock)
+        hearing = Hearing(section, dispatcher, Webhooks(section.oapi_base, clock), clock)
 
         async def acknowledge(frame: Json) -> Json | None:
             acknowledgement = await acknowledged(frame, hearing, section)
@@ -59,7 +59,7 @@ async def unlucky(store: Store, clock: StandingClock, mishap: Mishap) -> AsyncIt
             return acknowledgement
 
         assert isinstance(client, DingTalkClient)
-        async with heard(one, Stream(client, section, acknowledge, Habits(**QUICK, heartbeat=0.3)).hold):
+        async with heard(one, Stream(client, section, acknowledge, StreamTimes(**QUICK, heartbeat=0.3)).hold):
             yield one.fake
     await dispatcher.finish()
     assert dispatcher.heard > len(MEMBERS)  # some came again

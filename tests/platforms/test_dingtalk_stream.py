@@ -11,8 +11,8 @@ from bot.ground.clock import wall_clock
 from bot.platforms.dingtalk.client import DingTalkClient
 from bot.platforms.dingtalk.frames import acknowledged
 from bot.platforms.dingtalk.hearing import Hearing
-from bot.platforms.dingtalk.sessions import Sessions
-from bot.platforms.dingtalk.stream import Habits, Stream
+from bot.platforms.dingtalk.sessions import Webhooks
+from bot.platforms.dingtalk.stream import Stream, StreamTimes
 from tests.platforms.dingtalk import Met, heard, met, until
 
 QUICK: dict[str, float] = {"farewell": 0.05, "steady": 0.0, "first_wait": 0.01, "longest_wait": 0.05}
@@ -23,12 +23,12 @@ async def connected(**habits: float) -> AsyncIterator[Met]:
     """A bot in a hurry, which listens."""
     async with met() as one:
         client, section = DingTalkClient(one.section), one.section
-        hearing = Hearing(section, one.listener, Sessions(section.oapi_base, wall_clock), wall_clock)
+        hearing = Hearing(section, one.listener, Webhooks(section.oapi_base, wall_clock), wall_clock)
         stream = Stream(
             client,
             section,
             lambda frame: acknowledged(frame, hearing, section),
-            Habits(**{**QUICK, **habits}),
+            StreamTimes(**{**QUICK, **habits}),
         )
         one.fake.gateway.patience_s, one.fake.gateway.again_s = 0.3, 0.05
         one.fake.gateway.deliveries = 100

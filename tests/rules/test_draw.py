@@ -12,7 +12,7 @@ from hypothesis import strategies as st
 from bot.commands.draw import render
 from bot.domain.draw import (
     BadRecord,
-    Record,
+    DrawRecord,
     Statement,
     commit,
     drawn,
@@ -31,7 +31,9 @@ nonces = st.binary(min_size=32, max_size=32).map(bytes.hex)
 organs = st.dictionaries(st.text("一二三四五六七八九十", min_size=1, max_size=3), st.integers(0, 3), min_size=1, max_size=30)  # fmt: skip
 
 
-def a_draw(branches: dict[str, int] | None = None, nonce: str = NONCE, asked: int | None = None) -> Record:
+def a_draw(
+    branches: dict[str, int] | None = None, nonce: str = NONCE, asked: int | None = None
+) -> DrawRecord:
     found = branches if branches is not None else dict.fromkeys(("第三党支部", "第五党支部", "第六党支部"), 0)
     return record(
         commit("2026-001", "2026-11-23T16:40:00+08:00", "许立新", found, RULES, nonce, asked), nonce

@@ -11,7 +11,7 @@ from bot.domain.inspection import (
     Assignment,
     Inspection,
     Phase,
-    Progress,
+    VisitProgress,
     assign,
     next_phase,
     next_progress,
@@ -117,9 +117,9 @@ def test_whoever_has_left_inspects_nothing() -> None:
 
 def test_progress_goes_step_by_step() -> None:
     duty = Assignment("支部0", ("i0", "i1"))
-    assert next_progress(duty, Progress.IN_PROGRESS) is Progress.IN_PROGRESS
-    assert next_progress(duty, Progress.SCORED) is Progress.SCORED  # whoever scores has begun
-    for wanted in (Progress.ASSIGNED, Progress.SIGNED, Progress.ISSUED):
+    assert next_progress(duty, VisitProgress.IN_PROGRESS) is VisitProgress.IN_PROGRESS
+    assert next_progress(duty, VisitProgress.SCORED) is VisitProgress.SCORED  # whoever scores has begun
+    for wanted in (VisitProgress.ASSIGNED, VisitProgress.SIGNED, VisitProgress.ISSUED):
         with pytest.raises(NotTheNextStep):
             next_progress(duty, wanted)
 

@@ -15,7 +15,7 @@ import typer
 from typer.testing import CliRunner
 
 from bot.commands import standard as command
-from bot.domain.document import Table
+from bot.domain.document import TomlTable
 from bot.domain.measures import KINDS
 from bot.domain.standard import StandardFaults
 from bot.domain.standard.changes import Change, changes
@@ -312,7 +312,7 @@ def test_every_code_that_a_measure_takes_is_said_in_chinese(kind: str) -> None:
         read, words = field.metadata["read"], field.metadata["words"]
         if isinstance(read, partial):
             for code in read.keywords.get("options", ()):
-                value = [code] if read.func is Table.texts else code
+                value = [code] if read.func is TomlTable.texts else code
                 assert written(code) not in words.say(value), (field.name, code)
 
 

@@ -10,7 +10,7 @@ from bot.domain.ledger import Application, Dues, Entry, Grade, Pledge, Service, 
 from bot.domain.rectification import Item, Severity
 from bot.domain.term import Term
 from bot.store import Store, Work
-from bot.store.books import Kept
+from bot.store.books import SaveCounts
 from bot.store.tables import revisions
 from tests import make
 from tests.conftest import StandingClock
@@ -33,7 +33,7 @@ TERM = Term(
 PLEDGE = Pledge("m1", pledged=frozenset({date(2026, 2, 10)}))
 
 
-def kept(store: Store, *records: object) -> Kept:
+def kept(store: Store, *records: object) -> SaveCounts:
     return store.run_now(lambda work: work.ledger.save(records))  # type: ignore[arg-type]
 
 
@@ -50,28 +50,28 @@ def test_every_kind_comes_back_as_it_was_kept(store: Store) -> None:
     graded = Grade(make.BRANCH, 2026, "C04", "quiz", Decimal("0.5"), "少一次", "检查组")
     applied = Application(make.BRANCH, 2026, 4, Decimal("95.5"), date(2026, 10, 20), "")
     for record in (DUES, SERVICE, ITEM, TERM, PLEDGE, graded, applied):
-        assert kept(store, record) == Kept(added=1)
+        assert kept(store, record) == SaveCounts(added=1)
         assert standing(store, type(record)) == [record]
-        assert kept(store, record) == Kept(unchanged=1)
+        assert kept(store, record) == SaveCounts(unchanged=1)
     assert earlier_versions(store) == 0
 
 
 def test_a_later_record_of_the_same_key_replaces_the_earlier_which_is_kept(store: Store) -> None:
     kept(store, DUES)
-    assert kept(store, replace(DUES, complete=True)) == Kept(changed=1)
+    assert kept(store, replace(DUES, complete=True)) == SaveCounts(changed=1)
     assert standing(store, Dues) == [replace(DUES, complete=True)]
     assert earlier_versions(store) == 1
 
 
 def test_of_two_records_with_one_key_in_one_go_the_later_counts(store: Store) -> None:
-    assert kept(store, DUES, replace(DUES, complete=True)) == Kept(added=1)
+    assert kept(store, DUES, replace(DUES, complete=True)) == SaveCounts(added=1)
     assert standing(store, Dues) == [replace(DUES, complete=True)]
 
 
 def test_all_that_is_known_of_a_persons_pledges_is_one_record(store: Store) -> None:
     more = Pledge("m1", progress=frozenset({date(2026, 6, 12)}))
     store.run_now(lambda work: work.ledger.unite([PLEDGE]))
-    assert store.run_now(lambda work: work.ledger.unite([more, PLEDGE])) == Kept(changed=1)
+    assert store.run_now(lambda work: work.ledger.unite([more, PLEDGE])) == SaveCounts(changed=1)
     assert standing(store, Pledge) == [replace(PLEDGE, progress=more.progress)]
 
 
@@ -93,7 +93,7 @@ def test_what_one_said_last_is_taken_back_to_what_it_was(store: Store, clock: St
     assert standing(store, Dues) == [DUES]
     store.run_now(lambda work: work.ledger.revoke(work.ledger.find(Dues)[0]))
     assert standing(store, Dues) == []
-    assert kept(store, DUES) == Kept(changed=1)  # a revoked record may be written down again
+    assert kept(store, DUES) == SaveCounts(changed=1)  # a revoked record may be written down again
     assert standing(store, Dues) == [DUES]
     assert store.read_now(lambda work: work.audit.verify()).ok
 

@@ -12,7 +12,7 @@ from bot.affairs.draws import draw_branches
 from bot.affairs.house import House
 from bot.affairs.inspections import Wanted
 from bot.domain.draw import faults
-from bot.domain.inspection import Inspection, Phase, Progress
+from bot.domain.inspection import Inspection, Phase, VisitProgress
 from bot.domain.people import Branch, Office, Role, Roster
 from bot.domain.rectification import Manner
 from bot.domain.refused_work import AlreadyOpened, DrawStillSealed, NotTheNextStep
@@ -111,13 +111,13 @@ def test_a_branch_goes_through_its_steps(organ: Store) -> None:
     opened = organ.run_now(open_quarter)
     duty = opened.duties[0]
 
-    def now() -> Progress:
+    def now() -> VisitProgress:
         found = organ.read_now(lambda work: work.inspections.get(opened.id))
         current = found.duty(duty.branch) if found is not None else None
         assert current is not None
         return current.progress
 
-    def move(wanted: Progress) -> None:
+    def move(wanted: VisitProgress) -> None:
         organ.run_now(
             lambda work: work.inspections.move(work.inspections.of_year(2026)[0], duty.branch, wanted)
         )
@@ -131,16 +131,16 @@ def test_a_branch_goes_through_its_steps(organ: Store) -> None:
         organ.run_now(write)
 
     begin()
-    assert now() is Progress.IN_PROGRESS
+    assert now() is VisitProgress.IN_PROGRESS
     with pytest.raises(NotTheNextStep):
-        move(Progress.SIGNED)
-    for wanted in (Progress.SCORED, Progress.SIGNED, Progress.ISSUED):
+        move(VisitProgress.SIGNED)
+    for wanted in (VisitProgress.SCORED, VisitProgress.SIGNED, VisitProgress.ISSUED):
         move(wanted)
         assert now() is wanted
     begin()
-    assert now() is Progress.ISSUED
+    assert now() is VisitProgress.ISSUED
     with pytest.raises(LookupError):
-        organ.run_now(lambda work: work.inspections.move(opened, "第九党支部", Progress.SCORED))
+        organ.run_now(lambda work: work.inspections.move(opened, "第九党支部", VisitProgress.SCORED))
 
 
 def test_other_inspectors(organ: Store) -> None:

@@ -1,7 +1,7 @@
 """党务干部（培训）登记: who runs the branches, since when, and what each was trained in."""
 
 from bot import wording
-from bot.affairs.exports import Wanted
+from bot.affairs.exports import WantedDocument
 from bot.affairs.house import House
 from bot.documents.forms.scope import members
 from bot.documents.listing import Cell, Column, Listing, workbook
@@ -16,7 +16,7 @@ COLUMNS = (
 CADRES = COMMITTEE_OFFICES | {Office.PART_TIME_CADRE}
 
 
-def make(work: Work, _house: House, wanted: Wanted) -> bytes:
+def make(work: Work, _house: House, wanted: WantedDocument) -> bytes:
     rows = []
     for person in members(work, wanted):
         if person.offices_on(wanted.as_of) & CADRES:
@@ -25,7 +25,7 @@ def make(work: Work, _house: House, wanted: Wanted) -> bytes:
     return workbook(Listing("党务干部（培训）登记", COLUMNS, rows, wanted))
 
 
-def _row(wanted: Wanted, person: Person, training: Training | None) -> list[Cell]:
+def _row(wanted: WantedDocument, person: Person, training: Training | None) -> list[Cell]:
     """Whoever was in several classes has a line for each; whoever was in none has one to fill in."""
     offices = person.offices_on(wanted.as_of) & CADRES
     posts = wording.listed(name for one, name in OFFICE_NAMES.items() if one in offices)

@@ -2,7 +2,7 @@
 
 from datetime import date
 
-from bot.affairs.exports import Wanted
+from bot.affairs.exports import WantedDocument
 from bot.affairs.house import House
 from bot.documents.listing import Cell, Column, Listing, workbook
 from bot.domain.ledger import Dues
@@ -13,7 +13,7 @@ from bot.store.work import Work
 COLUMNS = (Column("姓名", 14), *(Column(f"{month}月", 9) for month in range(1, 13)))
 
 
-def make(work: Work, _house: House, wanted: Wanted) -> bytes:
+def make(work: Work, _house: House, wanted: WantedDocument) -> bytes:
     """A month that is not complete stays empty for all: the organisation member ticks it by hand."""
     complete = {dues.month for dues in work.ledger.of_branch(Dues, wanted.branch) if dues.complete}
     people = work.people.roster().members(wanted.branch, wanted.as_of)
@@ -25,7 +25,7 @@ def make(work: Work, _house: House, wanted: Wanted) -> bytes:
     )
 
 
-def _months(wanted: Wanted, person: Person, complete: set[date]) -> list[Cell]:
+def _months(wanted: WantedDocument, person: Person, complete: set[date]) -> list[Cell]:
     return [
         "√" if month.first in complete and person.branch_on(month.last) == wanted.branch else ""
         for month in periods(wanted.year, "month")

@@ -4,7 +4,7 @@ from collections.abc import Collection, Iterable
 
 from bot import wording
 from bot.affairs.duties import kept
-from bot.affairs.exports import Wanted
+from bot.affairs.exports import WantedDocument
 from bot.affairs.house import House
 from bot.documents.forms.scope import branches
 from bot.documents.listing import Cell, Column, Listing, workbook
@@ -24,7 +24,7 @@ COLUMNS = (
 HELD, MISSING, AHEAD, NOT_OWED = "√", "缺", "待开", "—"
 
 
-def make(work: Work, house: House, wanted: Wanted) -> bytes:
+def make(work: Work, house: House, wanted: WantedDocument) -> bytes:
     rows = []
     for branch in branches(work, wanted):
         owed = kept(work, house, wanted.by, branch, wanted.first, wanted.last, wanted.as_of)
@@ -34,7 +34,7 @@ def make(work: Work, house: House, wanted: Wanted) -> bytes:
     return workbook(Listing("三会一课完成情况表", COLUMNS, rows, wanted, title=title, when=when, size=10))
 
 
-def _row(wanted: Wanted, branch: str, owed: Collection[tuple[Duty, bool]]) -> list[Cell]:
+def _row(wanted: WantedDocument, branch: str, owed: Collection[tuple[Duty, bool]]) -> list[Cell]:
     settled = [(duty, done) for duty, done in owed if done or duty.is_over(wanted.today)]
 
     def each(event: Event, kind: str) -> list[Cell]:
@@ -53,7 +53,7 @@ def _row(wanted: Wanted, branch: str, owed: Collection[tuple[Duty, bool]]) -> li
     ]  # fmt: skip
 
 
-def _state(wanted: Wanted, duty: Duty, *, done: bool) -> str:
+def _state(wanted: WantedDocument, duty: Duty, *, done: bool) -> str:
     if done:
         return HELD
     return MISSING if duty.is_over(wanted.today) else AHEAD
@@ -65,7 +65,7 @@ def _count(done: Iterable[bool]) -> str:
     return f"{sum(found)}/{len(found)}" if found else NOT_OWED
 
 
-def _lacking(wanted: Wanted, owed: Iterable[tuple[Duty, bool]]) -> str:
+def _lacking(wanted: WantedDocument, owed: Iterable[tuple[Duty, bool]]) -> str:
     """What should have been held and was not: 支委会10月；第二党小组会3月、5月."""
     missed: dict[str, list[str]] = {}
     for duty, done in owed:

@@ -1,6 +1,6 @@
 """问题清单: what inspections found; `import findings` reads the same sheet."""
 
-from bot.affairs.exports import Wanted
+from bot.affairs.exports import WantedDocument
 from bot.affairs.house import House
 from bot.documents.findings import LAYOUT
 from bot.documents.listing import Cell, Column, Listing, workbook
@@ -15,14 +15,14 @@ COLUMNS = (
 )  # fmt: skip
 
 
-def make(work: Work, house: House, wanted: Wanted) -> bytes:
+def make(work: Work, house: House, wanted: WantedDocument) -> bytes:
     roster = work.people.roster()
     found = [case for case in cases(work, wanted) if case.item.found_on in wanted]
     rows = [_row(house, roster, case) for case in found]
     return workbook(Listing(LAYOUT.name, COLUMNS, rows, wanted, foot=("检查人", "支部书记")))
 
 
-def cases(work: Work, wanted: Wanted) -> list[Case]:
+def cases(work: Work, wanted: WantedDocument) -> list[Case]:
     """Of the branch asked for, else of all."""
     return work.cases.of_branch(wanted.branch) if wanted.branch else work.cases.all()
 

@@ -4,7 +4,7 @@ from datetime import date
 from itertools import chain
 
 from bot import wording
-from bot.affairs.exports import Wanted
+from bot.affairs.exports import WantedDocument
 from bot.affairs.house import House
 from bot.affairs.minute_books import Minute, minutes
 from bot.documents.listing import Cell, Column, Listing, workbook
@@ -22,7 +22,7 @@ COLUMNS = (
 )  # fmt: skip
 
 
-def make(work: Work, house: House, wanted: Wanted) -> bytes:
+def make(work: Work, house: House, wanted: WantedDocument) -> bytes:
     held = minutes(work, house, wanted, Event.FRIDAY_STUDY)
     weeks = {_week(one.session.on) for one in held}
     branch = work.people.roster().branch(wanted.branch)

@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from fractions import Fraction
 
 from bot import wording
-from bot.affairs.exports import Wanted
+from bot.affairs.exports import WantedDocument
 from bot.affairs.house import House
 from bot.affairs.minute_books import Minute, minutes
 from bot.documents.ledger.meetings import LAYOUT
@@ -22,7 +22,7 @@ COLUMNS = (
 )  # fmt: skip
 
 
-def make(work: Work, house: House, wanted: Wanted) -> bytes:
+def make(work: Work, house: House, wanted: WantedDocument) -> bytes:
     held = minutes(work, house, wanted)
     together = defaultdict[Sitting, list[Session]](list)
     for one in held:

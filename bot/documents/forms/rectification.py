@@ -4,7 +4,7 @@ from collections.abc import Collection
 
 from bot import wording
 from bot.affairs import problems
-from bot.affairs.exports import Wanted
+from bot.affairs.exports import WantedDocument
 from bot.affairs.house import House
 from bot.documents.forms.findings import cases
 from bot.documents.ledger.branch import ITEMS
@@ -21,7 +21,7 @@ COLUMNS = (
 )  # fmt: skip
 
 
-def make(work: Work, house: House, wanted: Wanted) -> bytes:
+def make(work: Work, house: House, wanted: WantedDocument) -> bytes:
     """What was found in the time, and what was still open when it began."""
     roster = work.people.roster()
     found = [case for case in cases(work, wanted) if _concerns(case, wanted)]
@@ -30,13 +30,13 @@ def make(work: Work, house: House, wanted: Wanted) -> bytes:
     return workbook(Listing("整改台账", COLUMNS, rows, wanted, foot=("支部书记", "填表人"), size=10), again)
 
 
-def _concerns(case: Case, wanted: Wanted) -> bool:
+def _concerns(case: Case, wanted: WantedDocument) -> bool:
     item = case.item
     open_before = item.closed_on is None or item.closed_on >= wanted.first
     return item.found_on in wanted or (item.found_on < wanted.first and open_before)
 
 
-def _row(work: Work, house: House, wanted: Wanted, roster: Roster, case: Case) -> list[Cell]:
+def _row(work: Work, house: House, wanted: WantedDocument, roster: Roster, case: Case) -> list[Cell]:
     item, judged = case.item, _last(case, {Action.CLOSE, Action.RETURN})
     answers = roster.person(case.responsible) or roster.secretary(item.branch, wanted.today)
     pieces = [piece.name or "照片" for piece in work.evidence.of_item(item.id) if piece.state != "lost"]

@@ -1,7 +1,7 @@
 """党员活动室“八有”检查表: the standard's list, ticked as far as it was looked at."""
 
 from bot import wording
-from bot.affairs.exports import Wanted
+from bot.affairs.exports import WantedDocument
 from bot.affairs.house import House
 from bot.documents.listing import Column, Listing, workbook
 from bot.domain.ledger import RoomItem
@@ -12,7 +12,7 @@ COLUMNS = (
 )  # fmt: skip
 
 
-def make(work: Work, house: House, wanted: Wanted) -> bytes:
+def make(work: Work, house: House, wanted: WantedDocument) -> bytes:
     """What nobody has looked at stays empty, to be filled in on the spot."""
     kept = work.ledger.of_branch(RoomItem, wanted.branch)
     seen = {one.item: one.met for one in kept if one.year == wanted.year}

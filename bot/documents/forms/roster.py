@@ -3,7 +3,7 @@
 from dataclasses import replace
 
 from bot import wording
-from bot.affairs.exports import Wanted
+from bot.affairs.exports import WantedDocument
 from bot.affairs.house import House
 from bot.config.platforms import ACCOUNT_COLUMNS
 from bot.documents.forms.scope import members
@@ -22,7 +22,7 @@ OF_A_BRANCH = replace(PEOPLE, columns=[column for column in PEOPLE.columns if co
 """Roles are the organ's to give: a branch's file says nothing of them, and they stay [workbooks 10]."""
 
 
-def make(work: Work, _house: House, wanted: Wanted) -> bytes:
+def make(work: Work, _house: House, wanted: WantedDocument) -> bytes:
     rows = [_row(number, wanted, person) for number, person in enumerate(members(work, wanted), 1)]
     whole = work.people.roster()
     branches = [one for one in whole.branches if wanted.branch in ("", one.name)]
@@ -34,7 +34,7 @@ def make(work: Work, _house: House, wanted: Wanted) -> bytes:
     )
 
 
-def _row(number: int, wanted: Wanted, person: Person) -> list[Cell]:
+def _row(number: int, wanted: WantedDocument, person: Person) -> list[Cell]:
     return [number, *printed(person, wanted.as_of).values(), ""]
 
 

@@ -1,12 +1,12 @@
 """Which branches and people a document shows that may be of one branch or of all."""
 
-from bot.affairs.exports import Wanted
+from bot.affairs.exports import WantedDocument
 from bot.domain.facts import existed
 from bot.domain.people import Branch, Person
 from bot.store.work import Work
 
 
-def branches(work: Work, wanted: Wanted) -> list[Branch]:
+def branches(work: Work, wanted: WantedDocument) -> list[Branch]:
     """The one asked for, else all that existed on the day."""
     return [
         branch
@@ -15,7 +15,7 @@ def branches(work: Work, wanted: Wanted) -> list[Branch]:
     ]
 
 
-def members(work: Work, wanted: Wanted) -> list[Person]:
+def members(work: Work, wanted: WantedDocument) -> list[Person]:
     """Their members on the day, branch by branch."""
     roster = work.people.roster()
     return [

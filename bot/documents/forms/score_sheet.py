@@ -3,7 +3,7 @@
 from decimal import Decimal
 
 from bot import wording
-from bot.affairs.exports import Wanted
+from bot.affairs.exports import WantedDocument
 from bot.affairs.house import House
 from bot.affairs.standings import as_read_by, year_of
 from bot.documents.listing import Cell, Column, Listing, workbook
@@ -19,7 +19,7 @@ COLUMNS = (
 SETTLED = frozenset({"done", "waived", "not_applicable"})
 
 
-def make(work: Work, house: House, wanted: Wanted) -> bytes:
+def make(work: Work, house: House, wanted: WantedDocument) -> bytes:
     facts = year_of(work, house, wanted.by, wanted.branch, wanted.year, wanted.scored_on)
     now = as_read_by(wanted.by, facts, wanted.today)
     rows = [_row(facts, score) for score in now.scores]

@@ -1,7 +1,7 @@
 """志愿服务、结对共建登记: what a branch did for others; behind it the same as `import ledger` reads it."""
 
 from bot import wording
-from bot.affairs.exports import Wanted
+from bot.affairs.exports import WantedDocument
 from bot.affairs.house import House
 from bot.documents.ledger.people import SERVICES
 from bot.documents.listing import Cell, Column, Listing, carried, workbook
@@ -14,7 +14,7 @@ COLUMNS = (
 )  # fmt: skip
 
 
-def make(work: Work, _house: House, wanted: Wanted) -> bytes:
+def make(work: Work, _house: House, wanted: WantedDocument) -> bytes:
     done = sorted(
         (one for one in work.ledger.of_branch(Service, wanted.branch) if one.on in wanted),
         key=lambda one: (one.on, one.id),

@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Sequence
 
 from bot import wording
-from bot.affairs.exports import Wanted
+from bot.affairs.exports import WantedDocument
 from bot.affairs.house import House
 from bot.documents.listing import Cell, Column, Listing, workbook
 from bot.domain.activity import THERE, Activity, Attendance, Event, Presence, due_people
@@ -18,7 +18,7 @@ GUESTS = 3
 """Empty lines below the names, for those who sit in (列席)."""
 
 
-def make(work: Work, house: House, wanted: Wanted) -> bytes:
+def make(work: Work, house: House, wanted: WantedDocument) -> bytes:
     """One sheet for each session.
 
     Raises:
@@ -31,7 +31,7 @@ def make(work: Work, house: House, wanted: Wanted) -> bytes:
     return workbook(*(_sheet(work, wanted, session, names) for session in sessions))
 
 
-def _coming(house: House, wanted: Wanted) -> Activity:
+def _coming(house: House, wanted: WantedDocument) -> Activity:
     """A session that nobody has planned yet: the one named, or the study of a working Friday."""
     day = wanted.first
     friday = Event.FRIDAY_STUDY if house.calendar.is_study_friday(day) else None
@@ -41,7 +41,7 @@ def _coming(house: House, wanted: Wanted) -> Activity:
     return Activity(wanted.branch, event, day)
 
 
-def _sheet(work: Work, wanted: Wanted, session: Activity, names: dict[str, int]) -> Listing:
+def _sheet(work: Work, wanted: WantedDocument, session: Activity, names: dict[str, int]) -> Listing:
     people = due_people(work.people.roster(), session.event, session.branch, session.held_on, session.group)
     marks = {mark.account: mark for mark in work.records.attendance(session.id)} if session.id else {}
     rows = [_row(number, person, marks.get(person.account)) for number, person in enumerate(people, 1)]

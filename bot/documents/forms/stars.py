@@ -3,7 +3,7 @@
 from decimal import Decimal
 
 from bot import wording
-from bot.affairs.exports import Wanted
+from bot.affairs.exports import WantedDocument
 from bot.affairs.house import House
 from bot.affairs.ratings import labels, propose
 from bot.documents.listing import Cell, Column, Listing, workbook
@@ -17,7 +17,7 @@ from bot.store.work import Work
 REASONS = 2
 
 
-def make(work: Work, house: House, wanted: Wanted) -> bytes:
+def make(work: Work, house: House, wanted: WantedDocument) -> bytes:
     """In the order of the proposal; once something was decided, in its order and with its figures."""
     year = wanted.year
     rating, decided = propose(work, house, year, wanted.scored_on), work.ratings.current(year)
@@ -51,7 +51,7 @@ def _columns(standard: Standard) -> tuple[Column, ...]:
     )  # fmt: skip
 
 
-def _of_branch(work: Work, wanted: Wanted, name: str) -> list[Cell]:
+def _of_branch(work: Work, wanted: WantedDocument, name: str) -> list[Cell]:
     """Its size, and what it applied for."""
     members = sum(1 for _ in work.people.roster().members(name, wanted.as_of))
     applied = [one for one in work.ledger.of_branch(Application, name) if one.year == wanted.year]

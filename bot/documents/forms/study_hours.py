@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from fractions import Fraction
 
 from bot import wording
-from bot.affairs.exports import Wanted
+from bot.affairs.exports import WantedDocument
 from bot.affairs.house import House
 from bot.affairs.standings import year_of
 from bot.documents.listing import Cell, Column, Listing, workbook
@@ -20,7 +20,7 @@ COLUMNS = (
 )  # fmt: skip
 
 
-def make(work: Work, house: House, wanted: Wanted) -> bytes:
+def make(work: Work, house: House, wanted: WantedDocument) -> bytes:
     """The whole year, whatever part of it is asked for: the hours required are a year's."""
     facts = year_of(work, house, wanted.by, wanted.branch, wanted.year, wanted.scored_on)
     given = house.standard.measure_of(StudyHours)

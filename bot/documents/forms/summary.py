@@ -7,7 +7,7 @@ from fractions import Fraction
 from bot import wording
 from bot.affairs import problems
 from bot.affairs.duties import kept
-from bot.affairs.exports import Wanted
+from bot.affairs.exports import WantedDocument
 from bot.affairs.house import House
 from bot.affairs.terms import terms_of
 from bot.documents.forms.findings import cases as all_cases
@@ -27,7 +27,7 @@ FEW = 6
 """So many branches are named; of more the first few and their number."""
 
 
-def make(work: Work, house: House, wanted: Wanted) -> bytes:
+def make(work: Work, house: House, wanted: WantedDocument) -> bytes:
     owed = {
         branch.name: kept(work, house, wanted.by, branch, wanted.first, wanted.last, wanted.as_of)
         for branch in branches(work, wanted)
@@ -49,7 +49,7 @@ def make(work: Work, house: House, wanted: Wanted) -> bytes:
     return workbook(listing)
 
 
-def _duty(wanted: Wanted, event: Event, owed: dict[str, list[tuple[Duty, bool]]]) -> list[Cell]:
+def _duty(wanted: WantedDocument, event: Event, owed: dict[str, list[tuple[Duty, bool]]]) -> list[Cell]:
     """Of periods that are over: what may still be held is no arrear."""
     due = held = 0
     behind = defaultdict[str, int](int)
@@ -63,7 +63,7 @@ def _duty(wanted: Wanted, event: Event, owed: dict[str, list[tuple[Duty, bool]]]
     return [EVENT_NAMES[event], due, held, _share(held, due), _named(list(late)), said]
 
 
-def _rectified(house: House, wanted: Wanted, cases: Sequence[Case]) -> list[Cell]:
+def _rectified(house: House, wanted: WantedDocument, cases: Sequence[Case]) -> list[Cell]:
     closed = sum(case.stage is Stage.CLOSED for case in cases)
     rules = house.standard.rectifying
     late = [case for case in cases if case.overdue(rules, house.calendar, wanted.today)]
@@ -72,7 +72,9 @@ def _rectified(house: House, wanted: Wanted, cases: Sequence[Case]) -> list[Cell
     return ["问题整改", len(cases), closed, _share(closed, len(cases)), _named(behind), said]
 
 
-def _to_decide(work: Work, house: House, wanted: Wanted, cases: Sequence[Case]) -> Iterator[list[Cell]]:
+def _to_decide(
+    work: Work, house: House, wanted: WantedDocument, cases: Sequence[Case]
+) -> Iterator[list[Cell]]:
     """What waits for the committee or its deputy."""
     waiting = [
         f"{case.item.branch}{problems.label(case.item)}{'申请延期' if case.request else '提出异议'}"

@@ -1,7 +1,7 @@
 """谈心谈话登记: who with whom and when, never what about; names for the branch's own secretary and deputy alone [privacy 1]."""
 
 from bot import wording
-from bot.affairs.exports import Wanted
+from bot.affairs.exports import WantedDocument
 from bot.affairs.house import House
 from bot.documents.ledger.people import TALKS
 from bot.documents.listing import Cell, Column, Listing, carried, workbook
@@ -16,7 +16,7 @@ COLUMNS = (
 WITHHELD = "姓名由支部掌握"
 
 
-def make(work: Work, _house: House, wanted: Wanted) -> bytes:
+def make(work: Work, _house: House, wanted: WantedDocument) -> bytes:
     held = work.studies.talks(wanted.branch, wanted.first, wanted.as_of)
     roster = work.people.roster()
     if not permissions.may_read_talks(wanted.by, wanted.branch, wanted.today):

@@ -3,7 +3,7 @@
 from datetime import timedelta
 
 from bot import wording
-from bot.affairs.exports import Wanted
+from bot.affairs.exports import WantedDocument
 from bot.affairs.house import House
 from bot.affairs.terms import terms_of
 from bot.documents.forms.scope import branches
@@ -18,12 +18,12 @@ COLUMNS = (
 )  # fmt: skip
 
 
-def make(work: Work, house: House, wanted: Wanted) -> bytes:
+def make(work: Work, house: House, wanted: WantedDocument) -> bytes:
     rows = [_row(work, house, wanted, branch) for branch in branches(work, wanted)]
     return workbook(Listing("换届台账", COLUMNS, rows, wanted))
 
 
-def _row(work: Work, house: House, wanted: Wanted, branch: Branch) -> list[Cell]:
+def _row(work: Work, house: House, wanted: WantedDocument, branch: Branch) -> list[Cell]:
     """The term that runs on the day; what follows it is written in by hand, or stands there once it has begun."""
     members = list(work.people.roster().members(branch.name, wanted.as_of))
     committee = [person for person in members if person.on_committee(wanted.as_of)]
@@ -38,6 +38,6 @@ def _row(work: Work, house: House, wanted: Wanted, branch: Branch) -> list[Cell]
     return [branch.name, term.starts_on, f"{term.years}年", ends, remind, "", extended, None, posts]
 
 
-def _post(person: Person, wanted: Wanted) -> str:
+def _post(person: Person, wanted: WantedDocument) -> str:
     offices = person.offices_on(wanted.as_of) & COMMITTEE_OFFICES
     return f"{person.name}（{wording.listed(name for one, name in OFFICE_NAMES.items() if one in offices)}）"

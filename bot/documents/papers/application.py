@@ -1,7 +1,7 @@
 """星级申报表: what is known of a branch's year, with room for what only people can write."""
 
 from bot import wording
-from bot.affairs.exports import Wanted
+from bot.affairs.exports import WantedDocument
 from bot.affairs.house import House
 from bot.affairs.standings import as_read_by, year_of
 from bot.documents.papers.filling import filled
@@ -14,7 +14,7 @@ from bot.domain.standard import Standard
 from bot.store.work import Work
 
 
-def make(work: Work, house: House, wanted: Wanted) -> bytes:
+def make(work: Work, house: House, wanted: WantedDocument) -> bytes:
     wanted = since_january(wanted)
     roster = work.people.roster()
     now = as_read_by(

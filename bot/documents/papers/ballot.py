@@ -1,13 +1,13 @@
 """述职测评表: the secretaries who report, and room for a tick. Who filled it in stands nowhere."""
 
-from bot.affairs.exports import Wanted
+from bot.affairs.exports import WantedDocument
 from bot.affairs.house import House
 from bot.documents.forms.scope import branches
 from bot.documents.papers.filling import filled
 from bot.store.work import Work
 
 
-def make(work: Work, house: House, wanted: Wanted) -> bytes:
+def make(work: Work, house: House, wanted: WantedDocument) -> bytes:
     roster = work.people.roster()
     reporting = [(one.name, roster.secretary(one.name, wanted.as_of)) for one in branches(work, wanted)]
     lines = [

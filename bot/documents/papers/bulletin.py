@@ -5,23 +5,23 @@ from collections.abc import Collection, Iterator, Sequence
 from bot import wording
 from bot.affairs import problems
 from bot.affairs.duties import kept
-from bot.affairs.exports import Wanted
+from bot.affairs.exports import WantedDocument
 from bot.affairs.house import House
 from bot.documents.forms.scope import branches
 from bot.documents.papers.filling import filled
 from bot.documents.papers.year import cases_found
 from bot.domain.activity import EVENT_NAMES
 from bot.domain.case import Case, Stage
-from bot.domain.inspection import Progress
+from bot.domain.inspection import VisitProgress
 from bot.domain.people import Roster
 from bot.domain.rectification import SEVERITY_NAMES
 from bot.store.work import Work
 
 BY_HAND = "（由机关党委办公室补充）"
-SEEN = frozenset({Progress.SCORED, Progress.SIGNED, Progress.ISSUED})
+SEEN = frozenset({VisitProgress.SCORED, VisitProgress.SIGNED, VisitProgress.ISSUED})
 
 
-def make(work: Work, house: House, wanted: Wanted) -> bytes:
+def make(work: Work, house: House, wanted: WantedDocument) -> bytes:
     found, inspected = cases_found(work, wanted), _inspected(work, wanted)
     # lists that were only imported are all that is known of their inspection
     cases = [case for case in found if not inspected or case.item.branch in inspected]
@@ -46,7 +46,7 @@ def make(work: Work, house: House, wanted: Wanted) -> bytes:
     )
 
 
-def _inspected(work: Work, wanted: Wanted) -> list[str]:
+def _inspected(work: Work, wanted: WantedDocument) -> list[str]:
     """The branches whose inspection in that time is through."""
     found = [
         duty.branch
@@ -58,7 +58,9 @@ def _inspected(work: Work, wanted: Wanted) -> list[str]:
     return list(dict.fromkeys(found))
 
 
-def _as_a_whole(house: House, wanted: Wanted, inspected: Collection[str], cases: Sequence[Case]) -> str:
+def _as_a_whole(
+    house: House, wanted: WantedDocument, inspected: Collection[str], cases: Sequence[Case]
+) -> str:
     seen = f"机关党委检查了{len(inspected)}个党支部" if inspected else "机关党委开展了党建工作检查"
     if not cases:
         return f"{wanted.time}，{seen}，没有发现问题。"
@@ -85,7 +87,7 @@ def _left_out(count: int) -> list[str]:
 
 
 def _praised(
-    work: Work, house: House, wanted: Wanted, inspected: Sequence[str], cases: Sequence[Case]
+    work: Work, house: House, wanted: WantedDocument, inspected: Sequence[str], cases: Sequence[Case]
 ) -> Iterator[str]:
     """Who kept every duty that has fallen due, and where nothing was found."""
     faultless: dict[str, list[str]] = {}

@@ -1,14 +1,14 @@
 """述职报告: begun with the numbers of the year; what they mean is the secretary's to write."""
 
 from bot import wording
-from bot.affairs.exports import Wanted
+from bot.affairs.exports import WantedDocument
 from bot.affairs.house import House
 from bot.documents.papers.filling import filled
 from bot.documents.papers.year import problems_found, since_january, work_done
 from bot.store.work import Work
 
 
-def make(work: Work, house: House, wanted: Wanted) -> bytes:
+def make(work: Work, house: House, wanted: WantedDocument) -> bytes:
     wanted = since_january(wanted)
     secretary = work.people.roster().secretary(wanted.branch, wanted.as_of)
     problems = problems_found(work, wanted)

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator
 
 from bot import wording
 from bot.affairs.branches import all_branches
-from bot.affairs.exports import Wanted
+from bot.affairs.exports import WantedDocument
 from bot.affairs.house import House
 from bot.affairs.inspections import coming_quarter, names
 from bot.documents.papers.filling import filled
@@ -16,7 +16,7 @@ from bot.domain.standard.values import QUARTERS
 from bot.store.work import Work
 
 
-def make(work: Work, house: House, wanted: Wanted) -> bytes:
+def make(work: Work, house: House, wanted: WantedDocument) -> bytes:
     """Of the quarter asked for, else of the one that comes next; as it was opened, else as the standard plans it."""
     roster, standard = work.people.roster(), house.standard
     quarter = _quarter(standard, wanted)
@@ -49,7 +49,7 @@ def make(work: Work, house: House, wanted: Wanted) -> bytes:
     )
 
 
-def _quarter(standard: Standard, wanted: Wanted) -> int:
+def _quarter(standard: Standard, wanted: WantedDocument) -> int:
     """A whole year names none."""
     if (wanted.last - wanted.first).days > 100:
         return coming_quarter(standard, wanted.today)

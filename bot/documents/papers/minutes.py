@@ -4,7 +4,7 @@ from collections.abc import Iterable, Sequence
 from datetime import datetime, timedelta
 
 from bot import wording
-from bot.affairs.exports import Wanted
+from bot.affairs.exports import WantedDocument
 from bot.affairs.house import House
 from bot.affairs.minute_books import Minute, minutes
 from bot.documents.papers.filling import filled
@@ -19,7 +19,7 @@ KEPT_IN_MINUTES = tuple(event for event in Event if event is not Event.FRIDAY_ST
 Page = dict[str, str]
 
 
-def make(work: Work, house: House, wanted: Wanted) -> bytes:
+def make(work: Work, house: House, wanted: WantedDocument) -> bytes:
     """Of a single day also what is only planned: a form that is finished at the meeting.
 
     Raises:

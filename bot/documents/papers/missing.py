@@ -5,7 +5,7 @@ from collections.abc import Callable, Iterator, Mapping
 from bot import wording
 from bot.affairs import lacking
 from bot.affairs.duties import kept
-from bot.affairs.exports import Wanted
+from bot.affairs.exports import WantedDocument
 from bot.affairs.house import House
 from bot.affairs.minute_books import minutes
 from bot.documents.papers.minutes import KEPT_IN_MINUTES
@@ -15,15 +15,15 @@ from bot.domain.ledger import Dues
 from bot.domain.measures.outcome import periods
 from bot.store.work import Work
 
-Finds = Callable[[Work, House, Wanted], Iterator[str]]
+Finds = Callable[[Work, House, WantedDocument], Iterator[str]]
 
 
-def missing(work: Work, house: House, wanted: Wanted, document: str) -> list[str]:
+def missing(work: Work, house: House, wanted: WantedDocument, document: str) -> list[str]:
     """Of one document; nothing where all is there, or where nobody can know."""
     return list(_OF[document](work, house, wanted)) if document in _OF else []
 
 
-def _meetings(work: Work, house: House, wanted: Wanted) -> Iterator[str]:
+def _meetings(work: Work, house: House, wanted: WantedDocument) -> Iterator[str]:
     """缺支委会10月, of periods that are over."""
     branch = work.people.roster().branch(wanted.branch)
     if branch is None:
@@ -44,7 +44,7 @@ _HEAD: Mapping[str, Callable[[Activity], object]] = {
 }
 
 
-def _heads(work: Work, house: House, wanted: Wanted) -> Iterator[str]:
+def _heads(work: Work, house: House, wanted: WantedDocument) -> Iterator[str]:
     """2次会议没有记录人: an incomplete record costs points."""
     held = [minute.activity for minute in minutes(work, house, wanted, *KEPT_IN_MINUTES)]
     for name, told in _HEAD.items():
@@ -54,7 +54,7 @@ def _heads(work: Work, house: House, wanted: Wanted) -> Iterator[str]:
 
 
 def _people(duty: str) -> Finds:
-    def find(work: Work, house: House, wanted: Wanted) -> Iterator[str]:
+    def find(work: Work, house: House, wanted: WantedDocument) -> Iterator[str]:
         for one in lacking.of_branch(work, house, wanted.by, duty, wanted.branch, wanted.year, wanted.as_of):
             if one.count:
                 yield f"{one.count}人{one.lack}"
@@ -62,7 +62,7 @@ def _people(duty: str) -> Finds:
     return find
 
 
-def _dues(work: Work, _house: House, wanted: Wanted) -> Iterator[str]:
+def _dues(work: Work, _house: House, wanted: WantedDocument) -> Iterator[str]:
     paid = {one.month for one in work.ledger.of_branch(Dues, wanted.branch) if one.complete}
     over = (
         period
@@ -74,7 +74,7 @@ def _dues(work: Work, _house: House, wanted: Wanted) -> Iterator[str]:
         yield f"{wording.listed(unpaid)}没有登记收齐"
 
 
-def _problems(work: Work, _house: House, wanted: Wanted) -> Iterator[str]:
+def _problems(work: Work, _house: House, wanted: WantedDocument) -> Iterator[str]:
     left = sum(case.open for case in cases_found(work, wanted))
     if left:
         yield f"{left}项没有销号"

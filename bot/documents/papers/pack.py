@@ -4,7 +4,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from bot import wording
-from bot.affairs.exports import Wanted
+from bot.affairs.exports import WantedDocument
 from bot.affairs.house import House
 from bot.chat import Document
 from bot.documents.exports import export
@@ -40,7 +40,7 @@ BY_HAND = "请自备"
 
 
 @dataclass(frozen=True, slots=True)
-class Line:
+class PackEntry:
     """One thing to show, where it lies, and how it is about it."""
 
     title: str
@@ -48,10 +48,10 @@ class Line:
     state: str
 
 
-def make(work: Work, house: House, wanted: Wanted) -> bytes:
+def make(work: Work, house: House, wanted: WantedDocument) -> bytes:
     folders = OF_A_BRANCH if wanted.branch else OF_THE_ORGAN
     files: list[tuple[str, bytes]] = []
-    lines: list[Line] = []
+    lines: list[PackEntry] = []
     for folder, names in folders.items():
         for name in names:
             line, documents = prepared(work, house, wanted, folder, name)
@@ -62,19 +62,19 @@ def make(work: Work, house: House, wanted: Wanted) -> bytes:
 
 
 def prepared(
-    work: Work, house: House, wanted: Wanted, folder: str, name: str
-) -> tuple[Line, Sequence[Document]]:
+    work: Work, house: House, wanted: WantedDocument, folder: str, name: str
+) -> tuple[PackEntry, Sequence[Document]]:
     """The document, or why there is none: one that cannot be made does not keep the others from the inspector."""
     title = FORMS[name].title
     try:
         documents = export(work, house, name, wanted)
     except Refusal as refused:
-        return Line(title, folder, f"未附：{sentence(refused)}"), ()
+        return PackEntry(title, folder, f"未附：{sentence(refused)}"), ()
     lacks = missing(work, house, wanted, name) if wanted.branch else []
-    return Line(title, folder, f"已附；{'；'.join(lacks)}" if lacks else "已附"), documents
+    return PackEntry(title, folder, f"已附；{'；'.join(lacks)}" if lacks else "已附"), documents
 
 
-def _on_paper(standard: Standard) -> Iterator[Line]:
+def _on_paper(standard: Standard) -> Iterator[PackEntry]:
     """What the standard asks to see and no register holds."""
     for aspect in standard.aspects:
         asked = [
@@ -84,24 +84,24 @@ def _on_paper(standard: Standard) -> Iterator[Line]:
             for text in one.evidence
         ]
         if asked:
-            yield Line(
+            yield PackEntry(
                 wording.listed(dict.fromkeys(map(wording.short, asked))),
                 BY_HAND,
                 f"{aspect.name}方面，原件或照片",
             )
-    yield Line("会议记录签字件、签到表原件", BY_HAND, "会议记录打印后请主持人、记录人签字")
+    yield PackEntry("会议记录签字件、签到表原件", BY_HAND, "会议记录打印后请主持人、记录人签字")
 
 
-def _branches(work: Work, house: House, wanted: Wanted) -> Iterator[Line]:
+def _branches(work: Work, house: House, wanted: WantedDocument) -> Iterator[PackEntry]:
     """Who still lacks what: each branch has its own folder made."""
     for branch in work.people.roster().branches:
         own = replace(wanted, branch=branch.name)
         lacks = [text for name in ("ledger", "rectification") for text in missing(work, house, own, name)]
         if lacks:
-            yield Line(branch.name, "支部另备", "；".join(lacks))
+            yield PackEntry(branch.name, "支部另备", "；".join(lacks))
 
 
-def contents(house: House, wanted: Wanted, lines: Sequence[Line]) -> bytes:
+def contents(house: House, wanted: WantedDocument, lines: Sequence[PackEntry]) -> bytes:
     rows = [
         {"序号": place, "名称": line.title, "位置": line.folder, "情况": line.state}
         for place, line in enumerate(lines, 1)

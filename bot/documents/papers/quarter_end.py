@@ -4,9 +4,9 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from bot.affairs.branches import all_branches
-from bot.affairs.exports import Wanted
+from bot.affairs.exports import WantedDocument
 from bot.affairs.house import House
-from bot.documents.papers.pack import CONTENTS, Line, contents, prepared
+from bot.documents.papers.pack import CONTENTS, PackEntry, contents, prepared
 from bot.ground.archive import archived
 from bot.store.work import Work
 
@@ -15,13 +15,13 @@ TO_A_BRANCH = ("duties", "findings", "rectification", "score_sheet")
 """Of FORMS: how it stands, what it has to put right, and what that costs."""
 
 
-def make(work: Work, house: House, wanted: Wanted) -> bytes:
+def make(work: Work, house: House, wanted: WantedDocument) -> bytes:
     """A folder for each, so that it can be handed on as it is."""
     branches = [wanted.branch] if wanted.branch else all_branches(work.people.roster(), wanted.today)
     folders: list[tuple[str, str, Sequence[str]]] = [("00_机关党委", "", FROM_THE_ORGAN)]
     folders += [(f"{place:02}_{branch}", branch, TO_A_BRANCH) for place, branch in enumerate(branches, 1)]
     files: list[tuple[str, bytes]] = []
-    lines: list[Line] = []
+    lines: list[PackEntry] = []
     for folder, branch, names in folders:
         for name in names:
             line, documents = prepared(work, house, replace(wanted, branch=branch), folder, name)

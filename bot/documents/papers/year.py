@@ -6,7 +6,7 @@ from dataclasses import replace
 from datetime import date
 
 from bot import wording
-from bot.affairs.exports import Wanted
+from bot.affairs.exports import WantedDocument
 from bot.affairs.house import House
 from bot.affairs.minute_books import Minute, minutes
 from bot.domain.activity import EVENT_NAMES, Event
@@ -19,12 +19,12 @@ SHOWN = 10
 """So many problems are told one by one."""
 
 
-def since_january(wanted: Wanted) -> Wanted:
+def since_january(wanted: WantedDocument) -> WantedDocument:
     """A paper that is headed with a year tells of all of it so far, whichever quarter was chosen."""
     return replace(wanted, first=date(wanted.year, 1, 1))
 
 
-def work_done(work: Work, house: House, wanted: Wanted) -> list[str]:
+def work_done(work: Work, house: House, wanted: WantedDocument) -> list[str]:
     """Numbers alone, and only of what is recorded."""
     held = minutes(work, house, wanted)
     services = Counter(
@@ -46,7 +46,7 @@ def work_done(work: Work, house: House, wanted: Wanted) -> list[str]:
     ]
 
 
-def _meetings(work: Work, wanted: Wanted, held: Sequence[Minute]) -> str:
+def _meetings(work: Work, wanted: WantedDocument, held: Sequence[Minute]) -> str:
     times = Counter(minute.activity.event for minute in held)
     if not times:
         return ""
@@ -60,13 +60,13 @@ def _meetings(work: Work, wanted: Wanted, held: Sequence[Minute]) -> str:
     return f"截至{wording.day(wanted.as_of)}，开展{counted}{lectured}{turnout}"
 
 
-def cases_found(work: Work, wanted: Wanted) -> list[Case]:
+def cases_found(work: Work, wanted: WantedDocument) -> list[Case]:
     """Of the branch, else of all; what was taken back as issued in error is none."""
     cases = work.cases.of_branch(wanted.branch) if wanted.branch else work.cases.all()
     return [case for case in cases if case.item.found_on in wanted and case.stage is not Stage.CANCELLED]
 
 
-def problems_found(work: Work, wanted: Wanted) -> list[str]:
+def problems_found(work: Work, wanted: WantedDocument) -> list[str]:
     cases = cases_found(work, wanted)
     return [
         *_told(cases[:SHOWN]),

@@ -6,7 +6,7 @@ from decimal import Decimal
 from fractions import Fraction
 
 from bot.domain.activity import EVENT_NAMES
-from bot.domain.document import Table
+from bot.domain.document import TomlTable
 from bot.domain.facts import BranchYear, Session
 from bot.domain.measures.kind import Kind, OfRecords
 from bot.domain.measures.outcome import NOT_APPLICABLE, Loss, Outcome, month_day, percent, periods
@@ -22,7 +22,7 @@ _BANDS = Rows(
 )
 
 
-def _read_bands(table: Table, name: str) -> tuple[tuple[Decimal, Decimal], ...]:
+def _read_bands(table: TomlTable, name: str) -> tuple[tuple[Decimal, Decimal], ...]:
     bands = tuple((band.number("min", most=1), band.number("points")) for band in table.tables(name))
     if list(bands) != sorted(bands, reverse=True) or len({least for least, _ in bands}) < len(bands):
         table.wrong(name, "各档应由高到低排列，不得重复")

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from decimal import Decimal
 from fractions import Fraction
 
-from bot.domain.document import Table
+from bot.domain.document import TomlTable
 from bot.domain.facts import BranchYear
 from bot.domain.measures.grading import graded
 from bot.domain.measures.kind import Kind
@@ -21,7 +21,7 @@ _ITEMS = Rows(
 )
 
 
-def _read_items(table: Table, name: str) -> tuple[Part, ...]:
+def _read_items(table: TomlTable, name: str) -> tuple[Part, ...]:
     return tuple(
         Part(item.text("id"), item.text("name"), item.number("points")) for item in table.tables(name)
     )
@@ -33,7 +33,9 @@ class Checklist(Measure):
 
     items: tuple[Part, ...] | None = parameter(_read_items, _ITEMS, default=None)
     items_from: str | None = named("清单来源", values.choice({"eight_items": "“八有”清单"}), default=None)
-    points_each: Decimal | None = parameter(Table.number, Words("每项分值", values.POINTS.say), default=None)
+    points_each: Decimal | None = parameter(
+        TomlTable.number, Words("每项分值", values.POINTS.say), default=None
+    )
 
     @property
     def graded(self) -> tuple[Part, ...]:

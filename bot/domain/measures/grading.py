@@ -4,7 +4,7 @@ from dataclasses import dataclass
 from decimal import Decimal
 from fractions import Fraction
 
-from bot.domain.document import Table
+from bot.domain.document import TomlTable
 from bot.domain.facts import BranchYear
 from bot.domain.ledger import Grade
 from bot.domain.measures.kind import Kind
@@ -23,7 +23,7 @@ _PARTS = Rows(
 )
 
 
-def _read_parts(table: Table, name: str) -> tuple[Part, ...]:
+def _read_parts(table: TomlTable, name: str) -> tuple[Part, ...]:
     step = table.positive("step")
     return tuple(
         Part(

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from typing import Generic, TypeVar
 
 from bot.domain.activity import Event
-from bot.domain.document import Table
+from bot.domain.document import TomlTable
 from bot.domain.facts import BranchYear
 from bot.domain.measures.outcome import Outcome
 from bot.domain.standard import Indicator, Measure, values
@@ -15,7 +15,7 @@ from bot.domain.standard.values import Value
 M = TypeVar("M", bound=Measure)
 
 
-def _read_events(table: Table, name: str) -> tuple[Event, ...]:
+def _read_events(table: TomlTable, name: str) -> tuple[Event, ...]:
     events = values.EVENTS.read(table, name)
     if not events and isinstance(table.values.get(name), list):
         table.wrong(name, "至少要有一种活动")

@@ -6,7 +6,7 @@ from decimal import Decimal
 from fractions import Fraction
 
 from bot.domain.activity import EVENT_NAMES
-from bot.domain.document import Table
+from bot.domain.document import TomlTable
 from bot.domain.facts import BranchYear, Session
 from bot.domain.measures.kind import Kind, OfRecords
 from bot.domain.measures.outcome import NOT_APPLICABLE, Advice, Loss, Outcome, month_day
@@ -22,7 +22,7 @@ STEP_NAMES = {
 """环节, as the ledger writes them."""
 
 
-def _read_window(table: Table, name: str) -> tuple[Day, Day]:
+def _read_window(table: TomlTable, name: str) -> tuple[Day, Day]:
     days = table.table(name)
     return days.month_day("from"), days.month_day("to_next_year")
 
@@ -46,7 +46,7 @@ class YearlyMeeting(OfRecords):
         "评定时召开时段未满的",
         values.choice({"full_if_scheduled": "已有安排的先按满分计", "hold_result": "暂不评定"}),
     )
-    steps: tuple[str, ...] = named("应有的环节", Value(Table.texts, values.each(values.code(STEP_NAMES))))
+    steps: tuple[str, ...] = named("应有的环节", Value(TomlTable.texts, values.each(values.code(STEP_NAMES))))
     deduct_per_missing_step: Decimal = named("每缺1个环节", values.OFF)
 
 

@@ -10,7 +10,7 @@ from decimal import Decimal
 from fractions import Fraction
 from typing import TypeVar
 
-from bot.domain.document import Table
+from bot.domain.document import TomlTable
 from bot.domain.standard import conduct, stars, values
 from bot.domain.standard.parameters import named, noted, parameter, prose
 
@@ -70,13 +70,13 @@ class Aspect:
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Indicator:
     id: str = named("编号", values.TEXT)
-    aspect: str = named("所属方面", values.Value(Table.text, values.amount("方面")))
+    aspect: str = named("所属方面", values.Value(TomlTable.text, values.amount("方面")))
     name: str = named("名称", values.TEXT)
     points: Decimal = named("分值", values.positive(values.POINTS))
     frequency: object = noted("考核频次", values.choice(values.PERIODS))
     veto: object = noted("", values.either("标为否决指标", "不标为否决指标"))
-    requirement: str = parameter(Table.text, prose("要求"), default="")
-    deduction: str = parameter(Table.text, prose("评分办法"), default="")
+    requirement: str = parameter(TomlTable.text, prose("要求"), default="")
+    deduction: str = parameter(TomlTable.text, prose("评分办法"), default="")
     formula: object = noted(prose("计算式"))
     evidence: tuple[str, ...] = named("佐证材料", values.SOME_TEXTS, default=())
     source: object = noted(prose("依据"))

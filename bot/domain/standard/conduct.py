@@ -12,7 +12,7 @@ from functools import partial
 from typing import TypeVar
 
 from bot.domain.activity import Event
-from bot.domain.document import Table
+from bot.domain.document import TomlTable
 from bot.domain.people import Role
 from bot.domain.quorum import Majority, Quorum
 from bot.domain.rectification import SEVERITY_NAMES, Severity
@@ -49,12 +49,12 @@ def _majority(label: str) -> Majority | None:
 _VOTERS = {"due_voters": "应到会有表决权的党员", "present_voters": "实到会有表决权的党员"}
 
 
-def _read_quorum(table: Table, name: str, share: str) -> Quorum:
+def _read_quorum(table: TomlTable, name: str, share: str) -> Quorum:
     given = table.table(name)
     return Quorum(given.share(share), given.flag("strict"))
 
 
-def _read_majority(table: Table, name: str) -> Majority:
+def _read_majority(table: TomlTable, name: str) -> Majority:
     return Majority(table.table(name).one_of("yes_over", tuple(_VOTERS)), _read_quorum(table, name, "share"))
 
 
@@ -62,7 +62,7 @@ def _together(kinds: object) -> str:
     return "和".join(sorted(values.EVENTS.say(kinds)))
 
 
-def _read_merged(table: Table, name: str) -> frozenset[frozenset[Event]]:
+def _read_merged(table: TomlTable, name: str) -> frozenset[frozenset[Event]]:
     return frozenset(frozenset(map(Event, pair)) for pair in table.pairs(name, list(Event)))
 
 
@@ -134,7 +134,7 @@ class Study:
 def by_severity(sort: Value[T], label: str, *, key: str = "") -> Mapping[Severity, T]:
     """A value for each severity; the label names it in braces."""
 
-    def read_each(table: Table, name: str) -> Mapping[Severity, T]:
+    def read_each(table: TomlTable, name: str) -> Mapping[Severity, T]:
         return {severity: sort.read(table.table(name), severity.value) for severity in Severity}
 
     words = {code.value: Words(label.format(name), sort.say) for code, name in SEVERITY_NAMES.items()}
@@ -193,7 +193,7 @@ class Rectifying:
         return self.due_on_non_workday == "next_workday"
 
 
-def _read_windows(table: Table, name: str) -> Mapping[int, tuple[Day, Day]]:
+def _read_windows(table: TomlTable, name: str) -> Mapping[int, tuple[Day, Day]]:
     windows = {
         row.whole("q", least=1, most=4): (row.month_day("from"), row.month_day("to"))
         for row in table.tables(name)
@@ -246,7 +246,7 @@ class Drawing:
     reveal_to: object = noted("抽查名单的知悉人", values.choices(values.PEOPLE))
 
 
-def read_drawing(section: Table) -> Drawing:
+def read_drawing(section: TomlTable) -> Drawing:
     """The program knows one way to draw, and no other may be promised."""
     section.one_of("draw", ("sha256_rank",))
     section.one_of("publish_nonce", ("after_visit",))

@@ -4,7 +4,7 @@ from collections.abc import Mapping, Sequence
 from decimal import Decimal
 from itertools import pairwise
 
-from bot.domain.document import Table
+from bot.domain.document import TomlTable
 from bot.domain.measures import KINDS
 from bot.domain.standard import (
     Aspect,
@@ -28,12 +28,12 @@ def load_standard(document: Mapping[str, object]) -> Standard:
         StandardFaults: with everything that is wrong.
     """
     faults: list[str] = []
-    whole = Table(document, "", faults)
+    whole = TomlTable(document, "", faults)
 
-    def section(name: str) -> Table:
+    def section(name: str) -> TomlTable:
         return whole.table(name, f"[{name}]")
 
-    def rows(name: str) -> list[Table]:
+    def rows(name: str) -> list[TomlTable]:
         return whole.tables(name, f"[[{name}]]")
 
     meta, levels = section("meta"), section("stars")
@@ -87,7 +87,7 @@ def load_standard(document: Mapping[str, object]) -> Standard:
     return standard
 
 
-def _indicator(row: Table, aspects: Sequence[str]) -> Indicator:
+def _indicator(row: TomlTable, aspects: Sequence[str]) -> Indicator:
     measure = row.table("measure")
     aspect = row.text("aspect")
     if aspect and aspect not in aspects:
@@ -95,7 +95,7 @@ def _indicator(row: Table, aspects: Sequence[str]) -> Indicator:
     return read(Indicator, row, kind=measure.text("kind"), measure=_measure(measure))
 
 
-def _measure(table: Table) -> Measure:
+def _measure(table: TomlTable) -> Measure:
     """The parameters of its kind; whatever is missing, wrong or unknown becomes a fault."""
     name = table.values.get("kind")
     if not isinstance(name, str) or name not in KINDS:
@@ -106,7 +106,7 @@ def _measure(table: Table) -> Measure:
     return read(parameters, table)
 
 
-def _veto(row: Table, indicators: Sequence[str], highest: int) -> Veto:
+def _veto(row: TomlTable, indicators: Sequence[str], highest: int) -> Veto:
     return read(
         Veto,
         row,
@@ -119,7 +119,7 @@ def _veto(row: Table, indicators: Sequence[str], highest: int) -> Veto:
 # ---------------------------------------------------------------------- what it says about itself
 
 
-def _check_sums(meta: Table, standard: Standard, faults: list[str]) -> None:
+def _check_sums(meta: TomlTable, standard: Standard, faults: list[str]) -> None:
     """Every id once; as many aspects, indicators and points as [meta] says; aspects the sum of their indicators."""
     aspects, indicators = standard.aspects, standard.indicators
     for where, ids in (
@@ -143,7 +143,7 @@ def _check_sums(meta: Table, standard: Standard, faults: list[str]) -> None:
             )
 
 
-def _check_measure(indicator: Indicator, table: Table, standard: Standard) -> None:
+def _check_measure(indicator: Indicator, table: TomlTable, standard: Standard) -> None:
     """Parts add up to the indicator; its parameters fit each other and the sections they name."""
     most = indicator.measure.most(standard)
     if most is not None and most != indicator.points:
@@ -152,7 +152,7 @@ def _check_measure(indicator: Indicator, table: Table, standard: Standard) -> No
         table.wrong(name, why)
 
 
-def _check_bands(levels: Table, bands: Sequence[Band]) -> None:
+def _check_bands(levels: TomlTable, bands: Sequence[Band]) -> None:
     """From the best star down to one that everybody reaches."""
     if not bands:
         levels.wrong("bands", "至少要有一档")

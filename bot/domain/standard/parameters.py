@@ -11,7 +11,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import MISSING, dataclass, field, fields, replace
 from typing import TYPE_CHECKING, Any, TypeVar
 
-from bot.domain.document import Table
+from bot.domain.document import TomlTable
 from bot.domain.standard.values import Said, Value, plain, written
 
 if TYPE_CHECKING:
@@ -74,7 +74,9 @@ def filled(places: Places, **names: str) -> Places:
 # ---------------------------------------------------------------------- fields
 
 
-def parameter(read: Callable[[Table, str], T], words: Node, *, key: str = "", default: Any = MISSING) -> T:
+def parameter(
+    read: Callable[[TomlTable, str], T], words: Node, *, key: str = "", default: Any = MISSING
+) -> T:
     """A field of a record. With a default it need not stand in the file."""
     declared: T = field(default=default, metadata={"read": read, "words": words, "key": key})
     return declared
@@ -91,7 +93,7 @@ def noted(words: str | Words, sort: Value[Any] | None = None) -> object:
     return parameter(lambda table, name: table.values[name], words, default=None)
 
 
-def read(record: type[R], table: Table, **known: object) -> R:
+def read(record: type[R], table: TomlTable, **known: object) -> R:
     """The record of a table; `known` are fields that could not be read without looking elsewhere."""
     given = dict(known)
     for one in fields(record):

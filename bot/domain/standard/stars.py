@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from decimal import Decimal
 from fractions import Fraction
 
-from bot.domain.document import Table
+from bot.domain.document import TomlTable
 from bot.domain.people import Role
 from bot.domain.rectification import Severity
 from bot.domain.standard import values
@@ -44,7 +44,7 @@ class Scoring:
     )
 
 
-def read_scoring(section: Table) -> Scoring:
+def read_scoring(section: TomlTable) -> Scoring:
     scoring = read(Scoring, section)
     whole_weight = scoring.weight_annual + scoring.weight_daily
     if whole_weight != 100:
@@ -98,7 +98,7 @@ class Quota:
     rounding: str = named("{star}名额取整办法", values.choice({"floor": "舍去小数"}))
     min_places: int = named("{star}名额最少", values.count("个"))
     overflow_to: int = named("超出{star}名额的支部评定的星级", values.STARS)
-    tie_break: tuple[str, ...] = named("{star}名额同分时依次比较的内容", Value(Table.texts, _ties))
+    tie_break: tuple[str, ...] = named("{star}名额同分时依次比较的内容", Value(TomlTable.texts, _ties))
     unresolved_tie: str = named(
         "{star}名额仍然同分时", values.choice({"committee_decides": "机关党委决定", "all_below": "均不列入"})
     )
@@ -110,7 +110,9 @@ class Quota:
         return self.unresolved_tie == "committee_decides"
 
 
-def read_quota(section: Table, *, highest: int, aspects: Sequence[str], indicators: Collection[str]) -> Quota:
+def read_quota(
+    section: TomlTable, *, highest: int, aspects: Sequence[str], indicators: Collection[str]
+) -> Quota:
     """A possible quota, and tie-breaks that name what there is."""
     known = [*(f"aspect:{id_}" for id_ in aspects), *(f"indicator:{id_}" for id_ in indicators)]
     quota = read(
@@ -139,7 +141,7 @@ class Applying:
     not_applied_status: object = noted("对未申报支部的认定", values.choice(STANDINGS))
 
 
-def read_applying(section: Table) -> Applying:
+def read_applying(section: TomlTable) -> Applying:
     before = len(section.faults)
     applying = read(Applying, section)
     if applying.closes < applying.opens and len(section.faults) == before:
@@ -181,7 +183,7 @@ class Sanction:
     source: object = noted(prose("依据"))
 
 
-def read_sanction(row: Table, *, highest: int) -> Sanction:
+def read_sanction(row: TomlTable, *, highest: int) -> Sanction:
     trigger = row.one_of("trigger", tuple(TRIGGERS))
     if trigger == "consecutive_years_below" and row.whole("years", least=1) != 2:
         row.wrong("years", "只能为2：系统只知道上一年的星级")
@@ -194,7 +196,7 @@ TRANSITIONS = {
 }  # fmt: skip
 
 
-def read_labels(section: Table) -> dict[str, str]:
+def read_labels(section: TomlTable) -> dict[str, str]:
     """What transitions and plaques are called: promote 升星, plaque_award 授牌, …"""
     labels = section.table("labels")
     return {name: labels.text(name) for name in TRANSITIONS}

@@ -12,7 +12,7 @@ from functools import partial
 from typing import Generic, TypeVar
 
 from bot.domain.activity import EVENT_NAMES, Event
-from bot.domain.document import Table
+from bot.domain.document import TomlTable
 from bot.domain.people import OFFICE_NAMES, ROLE_NAMES
 
 T = TypeVar("T")
@@ -27,7 +27,7 @@ Said = str | tuple[str, ...]
 
 @dataclass(frozen=True, slots=True)
 class Value(Generic[T]):
-    read: Callable[[Table, str], T]
+    read: Callable[[TomlTable, str], T]
     say: Callable[[object], Said]
 
     def within(self, **limits: int) -> "Value[T]":
@@ -96,44 +96,47 @@ def each(say: Callable[[object], str]) -> Callable[[object], Said]:
 
 # ---------------------------------------------------------------------- values
 
-TEXT = Value(Table.text, written)
-POINTS, OFF = Value(Table.number, amount("分")), Value(Table.number, amount("分", "扣"))
-PERCENT, HOURS = Value(Table.number, amount("%")), Value(Table.number, amount("学时"))
-SHARE = Value(Table.share, share)
-STARS, SOME_STARS = Value(Table.whole, stars), Value(Table.wholes, each(stars))
-DATE, DATE_NEXT_YEAR = Value(Table.month_day, day), Value(Table.month_day, lambda value: f"次年{day(value)}")
+TEXT = Value(TomlTable.text, written)
+POINTS, OFF = Value(TomlTable.number, amount("分")), Value(TomlTable.number, amount("分", "扣"))
+PERCENT, HOURS = Value(TomlTable.number, amount("%")), Value(TomlTable.number, amount("学时"))
+SHARE = Value(TomlTable.share, share)
+STARS, SOME_STARS = Value(TomlTable.whole, stars), Value(TomlTable.wholes, each(stars))
+DATE, DATE_NEXT_YEAR = (
+    Value(TomlTable.month_day, day),
+    Value(TomlTable.month_day, lambda value: f"次年{day(value)}"),
+)
 
 
 def count(unit: str) -> Value[int]:
-    return Value(Table.whole, amount(unit))
+    return Value(TomlTable.whole, amount(unit))
 
 
 DAYS, WORKING_DAYS, TIMES, YEARS = count("天"), count("个工作日"), count("次"), count("年")
-SOME_DAYS = Value(Table.wholes, each(amount("天")))
-SOME_TEXTS, IDS = Value(Table.texts, each(written)), Value(Table.texts, each(plain))
+SOME_DAYS = Value(TomlTable.wholes, each(amount("天")))
+SOME_TEXTS, IDS = Value(TomlTable.texts, each(written)), Value(TomlTable.texts, each(plain))
 
 
 def positive(sort: Value[T]) -> Value[Decimal]:
     """A number that something is divided by."""
-    return Value(Table.positive, sort.say)
+    return Value(TomlTable.positive, sort.say)
 
 
 def either(yes: str, no: str) -> Value[bool]:
     return Value(
-        Table.flag, lambda value: (yes if value else no) if isinstance(value, bool) else written(value)
+        TomlTable.flag, lambda value: (yes if value else no) if isinstance(value, bool) else written(value)
     )
 
 
 def choice(names: Mapping[str, str], *only: str) -> Value[str]:
     """One of these codes, or `only` of those that can be computed with."""
-    return Value(partial(Table.one_of, options=only or tuple(names)), code(names))
+    return Value(partial(TomlTable.one_of, options=only or tuple(names)), code(names))
 
 
 def choices(names: Mapping[Code, str], *only: str) -> Value[tuple[str, ...]]:
-    return Value(partial(Table.texts, options=only or tuple(names)), each(code(names)))
+    return Value(partial(TomlTable.texts, options=only or tuple(names)), each(code(names)))
 
 
-def _read_events(table: Table, name: str) -> tuple[Event, ...]:
+def _read_events(table: TomlTable, name: str) -> tuple[Event, ...]:
     return tuple(Event(code) for code in table.texts(name, list(Event)))
 
 

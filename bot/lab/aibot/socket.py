@@ -26,7 +26,7 @@ Command = Callable[[web.WebSocketResponse, str, Json], Awaitable[Json]]
 
 
 @dataclass
-class Request:
+class Brought:
     """What was brought to the bot: it may be answered, each kind in its own way and time."""
 
     kind: str
@@ -52,7 +52,7 @@ class FakeSocket:
     subscribed: int = 0
     _line: web.WebSocketResponse | None = None
     _wire: asyncio.BaseTransport | None = None
-    _requests: dict[str, Request] = field(default_factory=dict)
+    _requests: dict[str, Brought] = field(default_factory=dict)
     traffic: list[dict[str, str]] = field(default_factory=list)
     files: FakeFiles = field(init=False)
     chats: FakeChats = field(init=False)
@@ -183,7 +183,7 @@ class FakeSocket:
         self.chats.show(chat, chat, body)
         return {}
 
-    def _asked(self, request: str, kind: str, within: timedelta) -> Request:
+    def _asked(self, request: str, kind: str, within: timedelta) -> Brought:
         asked = self._requests.get(request)
         if asked is None or asked.kind != kind:
             raise ApiError(40058, "invalid req_id")
@@ -197,7 +197,7 @@ class FakeSocket:
         """Bring a message to the bot; False when it is not connected, and then it is lost."""
         self.wrote.add(chat or account)
         where = {"chatid": chat, "chattype": "group"} if chat else {"chattype": "single"}
-        return await self._bring("aibot_msg_callback", account, where | body, Request("message", chat or account, account, self.clock()))  # fmt: skip
+        return await self._bring("aibot_msg_callback", account, where | body, Brought("message", chat or account, account, self.clock()))  # fmt: skip
 
     async def enter(self, account: str) -> bool:
         return await self._event(account, "enter_chat", {})
@@ -212,10 +212,10 @@ class FakeSocket:
         chat = bubble.room if bubble is not None else ""
         where = {"chatid": chat, "chattype": "group"} if chat else {"chattype": "single"}
         body = {"create_time": int(self.clock().timestamp()), "msgtype": "event", "event": event, **where}
-        asked = Request(kind, chat or account, account, self.clock(), bubble)
+        asked = Brought(kind, chat or account, account, self.clock(), bubble)
         return await self._bring("aibot_event_callback", account, body, asked)
 
-    async def _bring(self, command: str, account: str, body: Json, asked: Request) -> bool:
+    async def _bring(self, command: str, account: str, body: Json, asked: Brought) -> bool:
         request, frame = self._brought(command, {"from": {"userid": account}, **body})
         self.traffic.append({"direction": "in", "xml": json.dumps(frame, ensure_ascii=False)[:2000]})
         if self._line is None or self._line.closed:

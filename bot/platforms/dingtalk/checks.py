@@ -5,7 +5,7 @@ from collections.abc import AsyncIterator, Mapping
 
 from bot.chat import PlatformTrouble, Undeliverable
 from bot.config import DingTalk
-from bot.ground.diagnosis import Diagnosis, State
+from bot.ground.diagnosis import Condition, Diagnosis
 from bot.platforms.dingtalk.client import DingTalkClient
 from bot.platforms.dingtalk.refusals import CONNECTION, LINE, ROBOT, SECRET, refused_step
 from bot.platforms.setup import Surroundings
@@ -85,10 +85,10 @@ async def _accounts(client: DingTalkClient, people: Mapping[str, str]) -> Diagno
     try:
         answers = await asyncio.gather(*(ask(account, name) for account, name in people.items()))
     except PlatformTrouble as trouble:
-        return Diagnosis(step, State.WARN, "没有核对完", "请过几分钟再试", str(trouble.code))
+        return Diagnosis(step, Condition.WARN, "没有核对完", "请过几分钟再试", str(trouble.code))
     wrong = [answer for answer in answers if answer]
     if not wrong:
-        return Diagnosis(step, State.OK, f"{len(people)}人都对得上")
+        return Diagnosis(step, Condition.OK, f"{len(people)}人都对得上")
     more = f"等{len(wrong)}人" if len(wrong) > NAMED else ""
     cure = "请在名册的“钉钉账号”一列填写通讯录里的 UserID 后重新导入，或调整应用的可使用范围"
-    return Diagnosis(step, State.WARN, "；".join(wrong[:NAMED]) + more, cure)
+    return Diagnosis(step, Condition.WARN, "；".join(wrong[:NAMED]) + more, cure)

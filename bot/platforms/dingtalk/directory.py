@@ -2,7 +2,7 @@
 
 from collections.abc import AsyncIterator, Collection
 
-from bot.chat import Found, LookUp, Member, PlatformTrouble, Undeliverable
+from bot.chat import FoundPeople, LookUp, Member, PlatformTrouble, Undeliverable
 from bot.config import DingTalk
 from bot.ground.exchange import Json
 from bot.platforms.dingtalk.client import DingTalkClient
@@ -17,12 +17,12 @@ FORBIDDEN = frozenset({"60011", "50002", "50004"})
 
 
 def directory(section: DingTalk) -> LookUp:
-    async def look_up(accounts: Collection[str]) -> Found:
+    async def look_up(accounts: Collection[str]) -> FoundPeople:
         client = DingTalkClient(section)
         try:
             members = await _members(client)
             gone = [one for one in accounts if one not in members and await _is_gone(client, one)]
-            return Found(tuple(members.values()), frozenset(gone))
+            return FoundPeople(tuple(members.values()), frozenset(gone))
         finally:
             await client.close()
 

@@ -5,19 +5,19 @@ from collections.abc import Sequence
 from bot.chat import PlatformTrouble
 from bot.config import DingTalk
 from bot.platforms.dingtalk.client import DingTalkClient
-from bot.platforms.setup import ConsolePage, Guide, Question, Wrong
+from bot.platforms.setup import ConsolePage, Guide, SetupQuestion, Wrong
 
 APP = "钉钉开发者后台 → 应用开发 → 本应用"
 CREDENTIALS = f"{APP} → 凭证与基础信息"
 QUESTIONS = (
-    Question(
+    SetupQuestion(
         "client_id",
         "Client ID",
         f"{CREDENTIALS}（没有就先创建“企业内部应用”）",
         r"[0-9A-Za-z_-]{10,64}",
         "Client ID 是20位左右的字母和数字，一般以 ding 开头，也叫 AppKey。",
     ),
-    Question(
+    SetupQuestion(
         "client_secret",
         "Client Secret",
         "同一页",

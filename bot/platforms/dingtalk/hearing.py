@@ -11,7 +11,7 @@ from bot.ground.exchange import Json
 from bot.platforms import Conversation
 from bot.platforms.dingtalk import cards
 from bot.platforms.dingtalk.letters import read_post, read_tap
-from bot.platforms.dingtalk.sessions import Sessions
+from bot.platforms.dingtalk.sessions import Webhooks
 
 PATIENCE_S = 1.2
 """Three seconds are allowed in all, and a write may take somewhat longer than its answer is waited for [dingtalk 2]."""
@@ -19,7 +19,7 @@ PATIENCE_S = 1.2
 
 class Hearing:
     def __init__(
-        self, section: DingTalk, conversation: Conversation, sessions: Sessions, clock: Clock
+        self, section: DingTalk, conversation: Conversation, sessions: Webhooks, clock: Clock
     ) -> None:
         self._section, self._conversation = section, conversation
         self._sessions, self._clock = sessions, clock

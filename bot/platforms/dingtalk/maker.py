@@ -15,13 +15,13 @@ from bot.platforms.dingtalk.hearing import Hearing
 from bot.platforms.dingtalk.login import DingTalkLogin
 from bot.platforms.dingtalk.messenger import DingTalkMessenger
 from bot.platforms.dingtalk.refusals import refused_step
-from bot.platforms.dingtalk.sessions import Sessions
+from bot.platforms.dingtalk.sessions import Webhooks
 from bot.platforms.dingtalk.stream import Stream
 
 
 def make(section: DingTalk, conversation: Conversation, clock: Clock) -> Platform:
     client = DingTalkClient(section)
-    sessions = Sessions(section.oapi_base, clock)
+    sessions = Webhooks(section.oapi_base, clock)
     hearing = Hearing(section, conversation, sessions, clock)
 
     async def acknowledge(frame: Json) -> Json | None:

@@ -29,7 +29,7 @@ from bot.ground.exchange import Json
 from bot.platforms.dingtalk import PLATFORM, cards
 from bot.platforms.dingtalk.client import DingTalkClient
 from bot.platforms.dingtalk.codes import CARD_REFUSED, MONTH_USED_UP, Unsure, cure
-from bot.platforms.dingtalk.sessions import Sessions
+from bot.platforms.dingtalk.sessions import Webhooks
 
 log = logging.getLogger(__name__)
 
@@ -47,7 +47,7 @@ USED_UP_S = 600.0
 class DingTalkMessenger:
     """The DingTalk side of delivery: `render` once, `deliver` the rendered steps as often as needed."""
 
-    def __init__(self, client: DingTalkClient, section: DingTalk, sessions: Sessions) -> None:
+    def __init__(self, client: DingTalkClient, section: DingTalk, sessions: Webhooks) -> None:
         self.limits = Limits(
             PER_CONVERSATION,
             per_month=section.monthly_calls,

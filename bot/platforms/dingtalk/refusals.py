@@ -6,7 +6,7 @@ from urllib.parse import urlsplit
 
 from bot.chat import PlatformTrouble
 from bot.config import DingTalk
-from bot.ground.diagnosis import Diagnosis, State
+from bot.ground.diagnosis import Condition, Diagnosis
 from bot.platforms.dingtalk.guide import APP, CREDENTIALS, FEATURES
 from bot.platforms.unreachable import unreachable
 
@@ -50,7 +50,7 @@ def refused_step(trouble: PlatformTrouble, section: DingTalk) -> Diagnosis:
     code = str(trouble.code)
     if code not in _MEANINGS and _OF_THE_NETWORK.fullmatch(code):
         host = urlsplit(section.api_base).netloc
-        return Diagnosis(CONNECTION, State.FAIL, *unreachable(code, host), code)
+        return Diagnosis(CONNECTION, Condition.FAIL, *unreachable(code, host), code)
     step, reason, cure = _MEANINGS.get(code, _OTHER)
     hint = f" {trouble.hint}" if trouble.hint else "机器人发送消息的权限"
-    return Diagnosis(step, State.FAIL, reason, cure.format(hint=hint), code)
+    return Diagnosis(step, Condition.FAIL, reason, cure.format(hint=hint), code)

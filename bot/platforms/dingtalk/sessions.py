@@ -29,7 +29,7 @@ def _port(parts: Any) -> int:
     return parts.port or (443 if parts.scheme == "https" else 80)
 
 
-class Sessions:
+class Webhooks:
     """The last address of each conversation."""
 
     def __init__(self, oapi_base: str, clock: Clock) -> None:

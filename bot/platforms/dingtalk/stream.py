@@ -28,7 +28,7 @@ Acknowledge = Callable[[Json], Awaitable[Json | None]]
 
 
 @dataclass(frozen=True, slots=True)
-class Habits:
+class StreamTimes:
     """In seconds. Silence is suspicious after five minutes, and twice as long after every time that a new connection is as silent."""
 
     heartbeat: float = 20.0
@@ -49,10 +49,10 @@ class Stream:
         client: DingTalkClient,
         section: DingTalk,
         acknowledge: Acknowledge,
-        habits: Habits | None = None,
+        habits: StreamTimes | None = None,
     ) -> None:
         self._client, self._section, self._acknowledge = client, section, acknowledge
-        self._habits = habits or Habits()
+        self._habits = habits or StreamTimes()
         self._silence = self._habits.silence
         self.refusal: PlatformTrouble | None = None  # why there is no connection
         self._listening: set[asyncio.Task[None]] = set()

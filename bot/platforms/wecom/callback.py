@@ -19,7 +19,7 @@ from bot.platforms.wecom.letters import Letter, opened
 from bot.platforms.wecom.passive import fits, passive_xml
 from bot.platforms.wecom.refusals import Refusals
 from bot.platforms.wecom.settings import WeComSettings
-from bot.platforms.wecom.standing import Standing
+from bot.platforms.wecom.standing import LastCalls
 
 log = logging.getLogger(__name__)
 
@@ -38,14 +38,14 @@ class WeComDoor:
         conversation: Conversation,
         clock: Clock,
         settle_card: Callable[[str, str, str], None] = lambda code, account, label: None,
-        standing: Standing | None = None,
+        standing: LastCalls | None = None,
     ) -> None:
         """`settle_card(response_code, account, label)` greys the buttons of a tapped card, some time later."""
         self._settle_card = settle_card
         self._settings = settings
         self._conversation = conversation
         self._clock = clock
-        self._standing = standing or Standing()
+        self._standing = standing or LastCalls()
         self._refusals = Refusals()
         self._brought: Counter[str] = Counter()  # how often what could not be kept has come
         self._seal = Seal(settings.token, settings.encoding_aes_key, settings.corp_id)

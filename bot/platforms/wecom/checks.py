@@ -6,7 +6,7 @@ from urllib.parse import urlsplit
 
 from bot.chat import PlatformTrouble, Undeliverable
 from bot.config import WeCom
-from bot.ground.diagnosis import Diagnosis, State
+from bot.ground.diagnosis import Condition, Diagnosis
 from bot.ground.exchange import Json
 from bot.platforms.setup import Surroundings
 from bot.platforms.skew import clock_step
@@ -46,7 +46,7 @@ async def _application_steps(section: WeCom, around: Surroundings) -> AsyncItera
         if client.standing.ahead_s is not None:
             yield clock_step(client.standing.ahead_s, section.max_skew_s)
         if application:
-            yield Diagnosis(APPLICATION, State.OK, f"应用“{application.get('name', '')}”")
+            yield Diagnosis(APPLICATION, Condition.OK, f"应用“{application.get('name', '')}”")
             yield _range(application)
             if around.people:
                 yield await _accounts(client, around.people)
@@ -69,13 +69,13 @@ async def _application(client: WeComClient, section: WeCom) -> tuple[Json, Diagn
 def _another(known: Json) -> Diagnosis:
     reason = f"这个 Secret 属于应用“{known['name']}”，它的 AgentId 是 {known['agentid']}"
     cure = f"请把 [wecom] agent_id 改为 {known['agentid']}；若不是这个应用，请换 Secret"
-    return Diagnosis(APPLICATION, State.FAIL, reason, cure, "301002")
+    return Diagnosis(APPLICATION, Condition.FAIL, reason, cure, "301002")
 
 
 def _range(application: Json) -> Diagnosis:
     """Who is outside the range can neither write to the application nor hear from it."""
     if application.get("close"):
-        return Diagnosis("可见范围", State.FAIL, *meaning("50003"), "50003")
+        return Diagnosis("可见范围", Condition.FAIL, *meaning("50003"), "50003")
     sizes = {
         "人": len(application.get("allow_userinfos", {}).get("user", ())),
         "个部门": len(application.get("allow_partys", {}).get("partyid", ())),
@@ -83,8 +83,10 @@ def _range(application: Json) -> Diagnosis:
     }
     if not any(sizes.values()):
         cure = f"请在管理后台 → {APP} → 可见范围 中加入全体党员所在的部门"
-        return Diagnosis("可见范围", State.FAIL, "可见范围是空的，没有人能用这个应用", cure)
-    return Diagnosis("可见范围", State.OK, "、".join(f"{size}{unit}" for unit, size in sizes.items() if size))
+        return Diagnosis("可见范围", Condition.FAIL, "可见范围是空的，没有人能用这个应用", cure)
+    return Diagnosis(
+        "可见范围", Condition.OK, "、".join(f"{size}{unit}" for unit, size in sizes.items() if size)
+    )
 
 
 async def _accounts(client: WeComClient, people: Mapping[str, str]) -> Diagnosis:
@@ -102,20 +104,20 @@ async def _accounts(client: WeComClient, people: Mapping[str, str]) -> Diagnosis
     try:
         answers = await asyncio.gather(*(ask(account, name) for account, name in people.items()))
     except PlatformTrouble as trouble:
-        return Diagnosis(step, State.WARN, "没有核对完", "请过几分钟再试", str(trouble.code))
+        return Diagnosis(step, Condition.WARN, "没有核对完", "请过几分钟再试", str(trouble.code))
     wrong = [answer for answer in answers if answer]
     if not wrong:
-        return Diagnosis(step, State.OK, f"{len(people)}人都对得上")
+        return Diagnosis(step, Condition.OK, f"{len(people)}人都对得上")
     more = f"等{len(wrong)}人" if len(wrong) > NAMED else ""
     cure = "请改正名册里的账号后重新导入，或在管理后台调整应用的可见范围"
-    return Diagnosis(step, State.WARN, "；".join(wrong[:NAMED]) + more, cure)
+    return Diagnosis(step, Condition.WARN, "；".join(wrong[:NAMED]) + more, cure)
 
 
 def _login(domain: str, public_url: str) -> Diagnosis:
     """The pages are opened by who the platform says it is, and it says so only to a domain that it trusts."""
     host = urlsplit(public_url).hostname or ""
     if host and host == domain.partition(":")[0]:
-        return Diagnosis("网页登录", State.OK, f"可信域名 {domain}")
+        return Diagnosis("网页登录", Condition.OK, f"可信域名 {domain}")
     cure = f"请在管理后台 → {APP} → 网页授权及JS-SDK 中把可信域名设为 {host or '对外地址的域名'}"
     reason = f"可信域名是 {domain}，与对外地址不一致" if domain else "没有设置可信域名，网页登录不了"
-    return Diagnosis("网页登录", State.WARN, reason, cure)
+    return Diagnosis("网页登录", Condition.WARN, reason, cure)

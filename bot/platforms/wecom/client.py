@@ -19,7 +19,7 @@ from bot.ground.outgoing import at_most, session
 from bot.platforms.token import Token
 from bot.platforms.wecom.codes import OK, STALE_TOKEN, trouble
 from bot.platforms.wecom.settings import WeComSettings
-from bot.platforms.wecom.standing import Standing
+from bot.platforms.wecom.standing import LastCalls
 
 TIMEOUT = aiohttp.ClientTimeout(total=10, connect=5)
 MEDIA_TIMEOUT = aiohttp.ClientTimeout(total=60, connect=5)
@@ -38,7 +38,7 @@ class WeComClient:
         self._settings = settings
         self._session: aiohttp.ClientSession | None = None
         self._token = Token(self._fetch_token, lambda: asyncio.get_running_loop().time())
-        self.standing = Standing()
+        self.standing = LastCalls()
 
     async def __aenter__(self) -> Self:
         return self

@@ -3,7 +3,7 @@
 import asyncio
 from collections.abc import Collection
 
-from bot.chat import Found, LookUp, Member, Undeliverable
+from bot.chat import FoundPeople, LookUp, Member, Undeliverable
 from bot.config import WeCom
 from bot.platforms.wecom.client import WeComClient
 from bot.platforms.wecom.maker import settings_of
@@ -14,11 +14,11 @@ UNKNOWN = 60111
 
 
 def directory(section: WeCom) -> LookUp | None:
-    async def look_up(accounts: Collection[str]) -> Found:
+    async def look_up(accounts: Collection[str]) -> FoundPeople:
         async with WeComClient(settings_of(section)) as client:
             members = await _members(client)
             unseen = [account for account in accounts if account not in members]
-            return Found(tuple(members.values()), frozenset(await _gone(client, unseen)))
+            return FoundPeople(tuple(members.values()), frozenset(await _gone(client, unseen)))
 
     return look_up if section.has_app else None
 

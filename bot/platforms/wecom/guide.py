@@ -5,28 +5,28 @@ from collections.abc import Mapping, Sequence
 from bot.chat import PlatformTrouble
 from bot.config import WeCom
 from bot.ground.chance import fresh_nonce
-from bot.platforms.setup import ConsolePage, Guide, Question, Wrong
+from bot.platforms.setup import ConsolePage, Guide, SetupQuestion, Wrong
 from bot.platforms.wecom.aibot.guide import GUIDE as AIBOT
 from bot.platforms.wecom.client import WeComClient
 from bot.platforms.wecom.codes import APP, meaning
 from bot.platforms.wecom.maker import settings_of
 
 QUESTIONS = (
-    Question(
+    SetupQuestion(
         "corp_id",
         "企业ID",
         "管理后台 → 我的企业 → 企业信息，在页面最下方",
         r"[0-9A-Za-z_-]{10,64}",
         "企业ID是18位左右的字母和数字，一般以 ww 开头，不是企业名称。",
     ),
-    Question(
+    SetupQuestion(
         "agent_id",
         "AgentId",
         "管理后台 → 应用管理 → 自建 → 本应用。还没有时先“创建应用”，可见范围选全体党员所在的部门",
         r"[1-9][0-9]{0,14}",
         "AgentId 是一个数字，如 1000002。",
     ),
-    Question(
+    SetupQuestion(
         "secret",
         "Secret",
         "同一页，点“查看”，会发到您的企业微信里",

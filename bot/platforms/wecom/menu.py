@@ -1,7 +1,7 @@
 """The application's menu, three by five [wecom 23]. An entry's key is a button's: it says a sentence, and the bot does what that does."""
 
 from bot.chat import Undeliverable
-from bot.ground.diagnosis import Diagnosis, State
+from bot.ground.diagnosis import Condition, Diagnosis
 from bot.ground.exchange import Json
 from bot.platforms.wecom.client import WeComClient
 
@@ -42,4 +42,4 @@ async def is_there(client: WeComClient) -> bool:
 async def diagnosed(client: WeComClient) -> Diagnosis:
     if await is_there(client):
         return Diagnosis(STEP)
-    return Diagnosis(STEP, State.WARN, "还没有菜单，党员只能打字", "请执行 fivestar doctor --fix")
+    return Diagnosis(STEP, Condition.WARN, "还没有菜单，党员只能打字", "请执行 fivestar doctor --fix")

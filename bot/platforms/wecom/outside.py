@@ -7,7 +7,7 @@ from urllib.parse import urlencode, urlsplit
 import aiohttp
 
 from bot.ground.clock import Clock
-from bot.ground.diagnosis import Diagnosis, State
+from bot.ground.diagnosis import Condition, Diagnosis
 from bot.ground.outgoing import session
 from bot.platforms.unreachable import unreachable
 from bot.platforms.wecom.envelope import Seal
@@ -34,7 +34,7 @@ async def called(settings: WeComSettings, public_url: str, clock: Clock) -> Diag
     """Whether the address answers with the bare echo, and in time."""
     if not public_url:
         cure = "请在 [server] public_url 填写企业微信能访问的地址，如 https://bot.example.gov.cn"
-        return Diagnosis(STEP, State.FAIL, "没有填写对外地址，企业微信的消息送不进来", cure)
+        return Diagnosis(STEP, Condition.FAIL, "没有填写对外地址，企业微信的消息送不进来", cure)
     address, echo = f"{public_url}{settings.callback_path}", secrets.token_hex(8)
     began = asyncio.get_running_loop().time()
     try:
@@ -49,9 +49,9 @@ async def called(settings: WeComSettings, public_url: str, clock: Clock) -> Diag
         return _other_answer(status, settings.callback_path)
     if asyncio.get_running_loop().time() - began > PLATFORM_WAITS_S:
         return Diagnosis(
-            STEP, State.WARN, "应答超过1秒，在后台保存时可能失败", "请检查反向代理和服务器的负荷"
+            STEP, Condition.WARN, "应答超过1秒，在后台保存时可能失败", "请检查反向代理和服务器的负荷"
         )
-    return Diagnosis(STEP, State.OK, f"{address} 应答正确")
+    return Diagnosis(STEP, Condition.OK, f"{address} 应答正确")
 
 
 def _query(settings: WeComSettings, echo: str, clock: Clock) -> str:
@@ -65,7 +65,7 @@ def _nobody(code: str, public_url: str, path: str) -> Diagnosis:
     reason, cure = unreachable(code, urlsplit(public_url).netloc)
     if code in ("ClientConnectorError", "ServerDisconnectedError", "ClientOSError"):
         cure = f"请启动 fivestar serve，并在反向代理里把 {path} 转给它；防火墙要放行"
-    return Diagnosis(STEP, State.FAIL, reason, cure, code)
+    return Diagnosis(STEP, Condition.FAIL, reason, cure, code)
 
 
 def _other_answer(status: int, path: str) -> Diagnosis:
@@ -74,4 +74,4 @@ def _other_answer(status: int, path: str) -> Diagnosis:
         "请在反向代理里把 {path} 原样转给助手，不要求登录",
     )
     reason, cure = _ANSWERS.get(status, other)
-    return Diagnosis(STEP, State.FAIL, reason, cure.format(path=path), f"http {status}")
+    return Diagnosis(STEP, Condition.FAIL, reason, cure.format(path=path), f"http {status}")

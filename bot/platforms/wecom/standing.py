@@ -7,7 +7,7 @@ from types import TracebackType
 from urllib.parse import urlsplit
 
 from bot.chat import PlatformTrouble, TemporaryTrouble
-from bot.ground.diagnosis import Diagnosis, State
+from bot.ground.diagnosis import Condition, Diagnosis
 from bot.platforms.skew import STEP as CLOCK
 from bot.platforms.skew import clock_step
 from bot.platforms.unreachable import unreachable
@@ -24,12 +24,12 @@ def refused_step(trouble: PlatformTrouble, api_base: str) -> Diagnosis:
     """Where and why the platform refused a call."""
     code = str(trouble.code)
     if not code.lstrip("-").isdigit():
-        return Diagnosis(CONNECTION, State.FAIL, *unreachable(code, urlsplit(api_base).netloc), code)
+        return Diagnosis(CONNECTION, Condition.FAIL, *unreachable(code, urlsplit(api_base).netloc), code)
     step = _REFUSED_AT.get(code, APPLICATION)
-    return Diagnosis(step, State.FAIL, *meaning(code, seen=trouble.hint), code)
+    return Diagnosis(step, Condition.FAIL, *meaning(code, seen=trouble.hint), code)
 
 
-class Standing:
+class LastCalls:
     """Kept by who calls, as a context of each call; read by who watches."""
 
     refusal: PlatformTrouble | None = None
@@ -61,6 +61,6 @@ class Standing:
                 await ask()
         found = {"wecom": refused_step(self.refusal, api_base)} if self.refusal else {}
         clock = clock_step(self.ahead_s or 0.0, skew_s)
-        if clock.state is State.FAIL and not self.deaf:  # so far nobody was refused for it
-            clock = Diagnosis(CLOCK, State.WARN, clock.reason, clock.cure)
-        return found if clock.state is State.OK else found | {"clock": clock}
+        if clock.state is Condition.FAIL and not self.deaf:  # so far nobody was refused for it
+            clock = Diagnosis(CLOCK, Condition.WARN, clock.reason, clock.cure)
+        return found if clock.state is Condition.OK else found | {"clock": clock}

@@ -8,16 +8,16 @@ import aiohttp
 
 from bot.chat import TemporaryTrouble
 from bot.ground.exchange import Json
-from bot.platforms.wecom.aibot.line import Line
+from bot.platforms.wecom.aibot.line import BotLine
 from bot.platforms.wecom.aibot.settings import TEMPO, AibotSettings, Tempo
 
-Hear = Callable[[Line, Json], None]
+Hear = Callable[[BotLine, Json], None]
 
 
 @asynccontextmanager
 async def connected(
     settings: AibotSettings, outside: aiohttp.ClientSession, hear: Hear, tempo: Tempo = TEMPO
-) -> AsyncIterator[tuple[Line, "asyncio.Task[None]"]]:
+) -> AsyncIterator[tuple[BotLine, "asyncio.Task[None]"]]:
     """A line, and its running, which ends with the connection; closed when it is left.
 
     Raises:
@@ -30,7 +30,7 @@ async def connected(
             )
     except (TimeoutError, OSError, aiohttp.ClientError) as error:
         raise TemporaryTrouble(type(error).__name__) from None
-    line = Line(socket, lambda frame: hear(line, frame), tempo)
+    line = BotLine(socket, lambda frame: hear(line, frame), tempo)
     running = asyncio.create_task(line.run())
     try:
         yield line, running
@@ -40,6 +40,6 @@ async def connected(
         await socket.close()
 
 
-async def subscribe(line: Line, settings: AibotSettings) -> None:
+async def subscribe(line: BotLine, settings: AibotSettings) -> None:
     """From now on messages come here, and nowhere else. Raises TemporaryTrouble or Undeliverable."""
     await line.ask("aibot_subscribe", {"bot_id": settings.bot_id, "secret": settings.secret})

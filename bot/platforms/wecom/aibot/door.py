@@ -14,7 +14,7 @@ from bot.ground.clock import Clock
 from bot.ground.exchange import Json
 from bot.platforms import Owing
 from bot.platforms.wecom.aibot.letters import read_event, read_message
-from bot.platforms.wecom.aibot.line import Line
+from bot.platforms.wecom.aibot.line import BotLine
 from bot.platforms.wecom.aibot.mouth import Mouth, Speech
 
 log = logging.getLogger(__name__)
@@ -34,9 +34,9 @@ class AibotDoor:
         self._conversation, self._speech, self._clock = conversation, speech, clock
         self._under_way: set[asyncio.Task[None]] = set()
 
-    def take(self, line: Line, frame: Json) -> None:
+    def take(self, line: BotLine, frame: Json) -> None:
         """Somebody wrote, tapped, or opened the chat. The line is not kept waiting."""
-        ways: dict[str, Callable[[Line, Json], Coroutine[Any, Any, None]]] = {
+        ways: dict[str, Callable[[BotLine, Json], Coroutine[Any, Any, None]]] = {
             "aibot_msg_callback": self._message,
             "aibot_event_callback": self._event,
         }
@@ -54,7 +54,7 @@ class AibotDoor:
         except Exception:
             log.exception("a message to the AI bot failed")
 
-    async def _message(self, line: Line, frame: Json) -> None:
+    async def _message(self, line: BotLine, frame: Json) -> None:
         for incoming in await self._speech.media.named(read_message(frame["body"], self._clock())):
             mouth = Mouth(self._speech, line, incoming.address, about=frame["headers"]["req_id"])
             sign = asyncio.create_task(mouth.sign_of_life(SIGN_S))
@@ -68,7 +68,7 @@ class AibotDoor:
             await asyncio.gather(sign, return_exceptions=True)
             await self._say(mouth, incoming, reply)
 
-    async def _event(self, line: Line, frame: Json) -> None:
+    async def _event(self, line: BotLine, frame: Json) -> None:
         incoming = read_event(frame["body"])
         request = frame["headers"]["req_id"]
         reply = await self._answer(incoming, WITHIN_S)

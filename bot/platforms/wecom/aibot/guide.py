@@ -5,19 +5,19 @@ from collections.abc import Sequence
 from bot.chat import TemporaryTrouble, Undeliverable
 from bot.config import WeCom
 from bot.ground.outgoing import session
-from bot.platforms.setup import ConsolePage, Guide, Question, Wrong
+from bot.platforms.setup import ConsolePage, Guide, SetupQuestion, Wrong
 from bot.platforms.wecom.aibot.connecting import connected, subscribe
 from bot.platforms.wecom.aibot.settings import aibot_settings_of
 
 QUESTIONS = (
-    Question(
+    SetupQuestion(
         "bot_id",
         "Bot ID",
         "企业微信 → 工作台 → 智能机器人 → 创建 → 手动创建 → 页面最下方“API模式创建” → 连接方式选“使用长连接”",
         r"[0-9A-Za-z_-]{8,128}",
         "Bot ID 是一串字母和数字，一般以 aib 开头，请整段复制。",
     ),
-    Question(
+    SetupQuestion(
         "bot_secret",
         "Secret",
         "同一页，点“获取”。只显示一次，复制后请点“保存”",

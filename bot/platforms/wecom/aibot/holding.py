@@ -16,7 +16,7 @@ from bot.ground.outgoing import session
 from bot.platforms.wecom.aibot import findings
 from bot.platforms.wecom.aibot.codes import TOO_OFTEN
 from bot.platforms.wecom.aibot.connecting import Hear, connected, subscribe
-from bot.platforms.wecom.aibot.line import Line
+from bot.platforms.wecom.aibot.line import BotLine
 from bot.platforms.wecom.aibot.settings import TEMPO, AibotSettings, Tempo
 
 log = logging.getLogger(__name__)
@@ -32,7 +32,7 @@ class Holder:
     """`line` is the connection while it stands, `wrong` why it does not. `hear` gets each frame with the line it came over."""
 
     def __init__(self, settings: AibotSettings, hear: Hear, tempo: Tempo = TEMPO) -> None:
-        self.line: Line | None = None
+        self.line: BotLine | None = None
         self.wrong: Diagnosis | None = None
         self._settings, self._hear, self._tempo = settings, hear, tempo
         self._failures = self._refusals = self._replacements = 0
@@ -66,7 +66,7 @@ class Holder:
             self._failures = 0  # one that is closed at once, again and again, is a failure
         return self._after_trouble(TemporaryTrouble("closed"))
 
-    def _take(self, line: Line, frame: Json) -> None:
+    def _take(self, line: BotLine, frame: Json) -> None:
         event = (frame.get("body") or {}).get("event") or {}
         if event.get("eventtype") == "disconnected_event":
             self._replaced = True

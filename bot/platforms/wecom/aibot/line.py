@@ -20,7 +20,7 @@ log = logging.getLogger(__name__)
 PINGS_MISSED = 2
 
 
-class Line:
+class BotLine:
     """`hear` gets every frame that is no receipt. `run` returns when the connection has ended, or answers no more."""
 
     def __init__(

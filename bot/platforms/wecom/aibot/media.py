@@ -15,7 +15,7 @@ import aiohttp
 
 from bot.chat import Attachment, Incoming, Source, TemporaryTrouble, Undeliverable
 from bot.ground.outgoing import at_most, session
-from bot.platforms.wecom.aibot.line import Line
+from bot.platforms.wecom.aibot.line import BotLine
 from bot.platforms.wecom.cipher import Cipher
 from bot.platforms.wecom.client import MAX_MEDIA, MEDIA_TIMEOUT
 
@@ -80,7 +80,7 @@ class Media:
             self._session = session(self._proxy, MEDIA_TIMEOUT)
         return self._session.get(url, allow_redirects=False)
 
-    async def upload(self, line: Line, kind: str, name: str, data: bytes) -> str:
+    async def upload(self, line: BotLine, kind: str, name: str, data: bytes) -> str:
         """The media id, good for three days. Raises TemporaryTrouble or Undeliverable."""
         pieces = list(_pieces(data))
         if not data or len(pieces) > CHUNKS:

@@ -6,7 +6,7 @@ from collections.abc import Callable
 
 from bot.chat import Address, Limits, Pace, Receipt, Reply, TemporaryTrouble
 from bot.platforms.wecom.aibot.codes import cure
-from bot.platforms.wecom.aibot.line import Line
+from bot.platforms.wecom.aibot.line import BotLine
 from bot.platforms.wecom.aibot.mouth import Mouth, Speech
 from bot.platforms.wecom.aibot.saying import rendered
 
@@ -19,7 +19,7 @@ class AibotMessenger:
 
     limits = Limits(PER_CHAT, known_only=True)
 
-    def __init__(self, speech: Speech, line: Callable[[], Line | None]) -> None:
+    def __init__(self, speech: Speech, line: Callable[[], BotLine | None]) -> None:
         self._speech, self._line = speech, line
 
     def render(self, to: Address, reply: Reply, key: str) -> str:

@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 
 from bot.chat import Address, PlatformTrouble, Reply, Undeliverable
 from bot.ground.exchange import Json
-from bot.platforms.wecom.aibot.line import Line
+from bot.platforms.wecom.aibot.line import BotLine
 from bot.platforms.wecom.aibot.media import Media
 from bot.platforms.wecom.aibot.saying import markdowns, rendered, settled, stream, to
 from bot.platforms.wecom.codes import CARD_REFUSED, CARD_THERE
@@ -32,7 +32,7 @@ class Speech:
 class Mouth:
     """`about` is the message that is answered; without one we speak by ourselves."""
 
-    def __init__(self, speech: Speech, line: Line, address: Address, about: str = "") -> None:
+    def __init__(self, speech: Speech, line: BotLine, address: Address, about: str = "") -> None:
         self._speech, self._line, self._address, self._about = speech, line, address, about
         self.begun = False
 
