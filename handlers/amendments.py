@@ -3,7 +3,6 @@
 from collections.abc import Iterable, Mapping
 from dataclasses import replace
 from datetime import date, timedelta
-from typing import Any
 
 from bot import wording
 from bot.affairs import meetings
@@ -147,7 +146,7 @@ def _say_it_anew(recorded: str) -> str:
     return f"您刚才办的是{recorded}，不能只改一处。请先回复“撤销”，再重新说一遍。"
 
 
-def _becomes(old: Any, new: Any) -> str:
+def _becomes(old: object, new: object) -> str:
     if old in (None, "", ()):
         return f"补上“{new}”" if isinstance(new, str) else f"补上{_shown(new)}"
     return f"{_shown(old)}改为{_shown(new)}"
@@ -163,7 +162,7 @@ def _quoted(texts: Iterable[str]) -> str:
     return wording.listed(f"“{text}”" for text in texts)
 
 
-def _shown(value: Any) -> str:
+def _shown(value: object) -> str:
     if value in (None, "", ()):
         return "空"
     if isinstance(value, tuple):

@@ -141,7 +141,7 @@ def _refused(document: Json, name: str) -> Wrong | None:
     return asyncio.run(_asked(known[name], getattr(settings, known[name].section)))
 
 
-async def _asked(guide: Guide, section: Any) -> Wrong | None:
+async def _asked(guide: Guide, section: object) -> Wrong | None:
     return await guide.refused(section)
 
 

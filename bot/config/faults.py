@@ -5,7 +5,6 @@ import tomllib
 from collections.abc import Mapping
 from dataclasses import dataclass
 from difflib import get_close_matches
-from typing import Any
 
 from pydantic import BaseModel, SecretStr
 from pydantic_core import ErrorDetails
@@ -54,7 +53,7 @@ def toml_fault(file: str, error: tomllib.TOMLDecodeError) -> ConfigFault:
     return ConfigFault(file, "", "", f"{place}不是正确的 TOML，请检查引号、等号和方括号")
 
 
-def _shown(key: str, value: Any) -> str:
+def _shown(key: str, value: object) -> str:
     """What was read, unless it is a secret, may contain one (a data base address), or is a whole section."""
     section, _, name = key.partition(".")
     kind = Settings.sections().get(section)

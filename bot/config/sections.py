@@ -54,7 +54,7 @@ def _data_base(value: str) -> str:
     return value
 
 
-def _trimmed(value: Any) -> Any:
+def _trimmed(value: object) -> Any:
     """Copied from a web page, secrets bring blanks and line ends along."""
     return value.strip() if isinstance(value, str) else value
 

@@ -2,7 +2,6 @@
 
 import json
 from datetime import date
-from typing import Any
 
 from bot.ground.exchange import Json
 
@@ -17,7 +16,7 @@ def _section(name: str, values: Json) -> str:
     return f"\n[{name}]\n" + "".join(f"{key} = {_value(value)}\n" for key, value in values.items())
 
 
-def _value(value: Any) -> str:
+def _value(value: object) -> str:
     """JSON writes text, numbers and truth as TOML does; days stand bare."""
     if isinstance(value, date):
         return value.isoformat()

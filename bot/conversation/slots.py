@@ -1,7 +1,6 @@
 """From slots to facts: what several handlers read alike."""
 
 from datetime import date
-from typing import Any
 
 from bot.conversation.router import Message
 from bot.domain.activity import Event, Reason
@@ -42,7 +41,7 @@ def away_of(message: Message, branch: str, on: date) -> Away:
     leave, absent = slots.get("leave"), slots.get("absent")
     entries = leave if isinstance(leave, list) else []
 
-    def people(names: Any) -> tuple[Person, ...]:
+    def people(names: object) -> tuple[Person, ...]:
         wanted = names if isinstance(names, list) else []
         named = (message.roster.member_named(branch, name, on) for name in wanted)
         return tuple(person for person in named if person is not None)

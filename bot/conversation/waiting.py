@@ -8,12 +8,11 @@ import re
 from collections import Counter
 from collections.abc import Mapping, Sequence
 from datetime import datetime, time, timedelta
-from typing import Any
 from zlib import crc32
 
 from bot.chat import Button, Card, Reply
 from bot.conversation.router import SAID, Message, Proposal
-from bot.language.intents import Asked, Choice, Intent, Reading, Slots, Waiting
+from bot.language.intents import Asked, Choice, Intent, Reading, Slots, Values, Waiting
 from bot.language.offering import SAY_YES
 from bot.store.pendings import Pending
 from bot.store.work import Work
@@ -112,16 +111,16 @@ def waits(pending: Pending) -> Waiting:
     )
 
 
-def _choice(label: str, slots: Slots, sentence: str, readings: Sequence[Mapping[str, Any]] = ()) -> Choice:
+def _choice(label: str, slots: Slots, sentence: str, readings: Sequence[Mapping[str, object]] = ()) -> Choice:
     """As it was kept; before anything was offered, without readings."""
     return Choice(label, slots, sentence, tuple(map(_reading, readings)))
 
 
-def _reading(kept: Mapping[str, Any]) -> Reading:
+def _reading(kept: Slots) -> Reading:
     return Reading(Intent(kept["intent"]), kept["slots"])
 
 
-def _as_kept(readings: Sequence[Reading]) -> list[dict[str, Any]]:
+def _as_kept(readings: Sequence[Reading]) -> list[Values]:
     return [{"intent": reading.intent.value, "slots": dict(reading.slots)} for reading in readings]
 
 

@@ -18,7 +18,7 @@ class TomlTable:
     tables of one document.
     """
 
-    def __init__(self, values: Mapping[str, Any], place: str, faults: list[str]) -> None:
+    def __init__(self, values: Mapping[str, object], place: str, faults: list[str]) -> None:
         self.values, self.place, self.faults = values, place, faults
 
     def __contains__(self, name: str) -> bool:
@@ -160,7 +160,7 @@ class TomlTable:
         self._instead(name, value, "应为列表", [])
         return []
 
-    def _instead(self, name: str, value: Any, wanted: str, instead: Any) -> Any:
+    def _instead(self, name: str, value: object, wanted: str, instead: object) -> Any:
         self.wrong(name, f"缺少，{wanted}" if value is None else f"{wanted}，写的是“{value}”")
         return instead
 

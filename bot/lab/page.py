@@ -6,7 +6,6 @@ from collections.abc import Awaitable, Callable, Mapping, Sequence
 from dataclasses import asdict, dataclass
 from datetime import datetime, timedelta
 from pathlib import Path
-from typing import Any
 
 from aiohttp import web
 from jinja2 import Environment, FileSystemLoader
@@ -237,5 +236,5 @@ def _target(words: str, now: datetime) -> datetime | None:
         raise web.HTTPBadRequest from None
 
 
-def _json(document: Any) -> web.Response:
+def _json(document: object) -> web.Response:
     return web.json_response(document, dumps=lambda d: json.dumps(d, ensure_ascii=False))

@@ -2,7 +2,6 @@
 
 from collections.abc import Mapping, Sequence
 from datetime import datetime
-from typing import Any
 
 from bot import wording
 from bot.affairs.house import House
@@ -84,7 +83,7 @@ class Readings:
         return f"{title}：{slots}" if slots else title
 
 
-def in_words(value: Any) -> str:
+def in_words(value: object) -> str:
     """A slot's value as people say it: 李强（公务）, 周五学习."""
     if isinstance(value, bool):
         return "是" if value else "否"

@@ -8,7 +8,6 @@ from collections.abc import Awaitable, Callable, Mapping
 from dataclasses import dataclass, field
 from datetime import UTC, datetime, timedelta
 from email.utils import format_datetime
-from typing import Any
 
 from aiohttp import BodyPartReader, web
 from yarl import URL
@@ -310,7 +309,7 @@ class FakeApi:
 
     # ------------------------------------------------------------------ showing
 
-    def _recipients(self, message: Mapping[str, Any]) -> tuple[list[str], list[str]]:
+    def _recipients(self, message: Mapping[str, object]) -> tuple[list[str], list[str]]:
         wanted = [part.lower() for part in str(message.get("touser") or "").split("|") if part]
         if not wanted and not message.get("toparty") and not message.get("totag"):
             raise ApiError(82001, "no recipient")
@@ -323,7 +322,7 @@ class FakeApi:
             raise ApiError(81013, "all recipients invalid")
         return known, [account for account in wanted if account not in self.people]
 
-    def _show(self, account: str, kind: str, body: Mapping[str, Any], message_id: str) -> str:
+    def _show(self, account: str, kind: str, body: Json, message_id: str) -> str:
         """On one phone, unless the member's limit drops it silently. Returns an interactive card's code."""
         if not self._within_limits(account):
             self.faults.counts["dropped silently"] += 1
@@ -345,7 +344,7 @@ class FakeApi:
             self.phones.show(account, "text", title, message_id=message_id)
         return ""
 
-    def _show_card(self, account: str, card: Mapping[str, Any], message_id: str) -> str:
+    def _show_card(self, account: str, card: Json, message_id: str) -> str:
         check_card(card)
         interactive = card["card_type"] in INTERACTIVE
         task_id = str(card.get("task_id", ""))

@@ -1,7 +1,8 @@
 """What the platform refuses, and what it cuts off [wecom 8, 9, 15]."""
 
-from collections.abc import Mapping, Sequence
-from typing import Any
+from collections.abc import Sequence
+
+from bot.ground.exchange import Json
 
 TEXT_LIMIT = 2048
 INTERACTIVE = frozenset({"button_interaction", "vote_interaction", "multiple_interaction"})
@@ -15,7 +16,7 @@ class ApiError(Exception):
         self.code, self.words = code, words
 
 
-def check_card(card: Mapping[str, Any]) -> None:
+def check_card(card: Json) -> None:
     """The faults the platform refuses a card for (42027–42051)."""
     kind = card.get("card_type")
     if kind not in INTERACTIVE | {"text_notice", "news_notice"}:
@@ -23,7 +24,7 @@ def check_card(card: Mapping[str, Any]) -> None:
     _refuse(kind in INTERACTIVE and not card.get("task_id"), 42014, "task_id required")
     if not card.get("main_title", {}).get("title") and not card.get("sub_title_text"):
         raise ApiError(42033, "title required")
-    facts: Sequence[Mapping[str, Any]] = card.get("horizontal_content_list", ())
+    facts: Sequence[Json] = card.get("horizontal_content_list", ())
     _refuse(len(facts) > 6, 42035, "too many horizontal_content")
     _refuse(any(not fact.get("keyname") for fact in facts), 42027, "keyname required")
     _refuse(

@@ -3,10 +3,9 @@
 import re
 from datetime import date
 from itertools import pairwise
-from typing import Any
 
 from bot.language.days import DaySpan, Tense
-from bot.language.intents import Intent, Reading
+from bot.language.intents import Intent, Reading, Values
 from bot.language.marks import DAY, LENGTH, NAME, NUMBER, PART, PERIOD, TIME
 from bot.language.mood import denies
 from bot.language.phrase import phrase
@@ -293,7 +292,7 @@ def have_paid(said: Said) -> set[str]:
 
 def dues(said: Said) -> list[Reading]:
     """Which month, and who has not paid."""
-    slots: dict[str, Any] = {"period": said.span(Tense.PAST) or _this_month(said)}
+    slots: Values = {"period": said.span(Tense.PAST) or _this_month(said)}
     excepted = _UNPAID.search(said.text) or _NAMED_WITHOUT.search(said.text)
     asked = len(said.questions)
     names = (

@@ -122,7 +122,7 @@ def _year(found: re.Match[str], group: str) -> dict[str, int | None]:
     return {"year": small(said) if said else None, "year_shift": _YEARS[word] if word else None}
 
 
-def _made(kind: MarkKind, value: Any) -> tuple[MarkKind, Any]:
+def _made(kind: MarkKind, value: object) -> tuple[MarkKind, Any]:
     return kind, value
 
 

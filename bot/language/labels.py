@@ -112,7 +112,7 @@ def _day(iso: str, today: date) -> str:
     return near.get(day, f"{day.month}月{day.day}日")
 
 
-def _present(value: Any, _: date) -> str:
+def _present(value: object, _: date) -> str:
     return "全到" if value == "all" else f"实到{value}"
 
 

@@ -66,7 +66,7 @@ class Marks:
         self._values: dict[str, Any] = {}
         self._surfaces: dict[str, str] = {}
 
-    def put(self, kind: MarkKind, value: Any, words: str) -> str:
+    def put(self, kind: MarkKind, value: object, words: str) -> str:
         """The mark that replaces `words`; the words themselves when there are too many marks."""
         count = self._count[kind]
         if count == _ROOM:

@@ -210,7 +210,7 @@ def united(known: list[Any], more: list[Any]) -> list[Any]:
     return list(by_name.values())
 
 
-def _name(one: Any) -> str:
+def _name(one: object) -> str:
     return str(one["name"] if isinstance(one, dict) else one)
 
 

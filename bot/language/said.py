@@ -313,7 +313,7 @@ class Said:
         return said.person
 
 
-def reading(intent: Intent, **slots: Any) -> Reading:
+def reading(intent: Intent, **slots: object) -> Reading:
     """A reading with the slots that are known; dates become ISO text."""
     return Reading(
         intent,

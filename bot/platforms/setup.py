@@ -45,7 +45,7 @@ class ConsolePage:
     note: str = ""
 
 
-async def nothing_refused(_section: Any) -> Wrong | None:
+async def nothing_refused(_section: object) -> Wrong | None:
     return None
 
 
@@ -71,7 +71,7 @@ class Guide:
         """Without what recommends it in the list: 企业微信智能机器人."""
         return self.title.partition("（")[0]
 
-    def begun(self, values: Mapping[str, Any]) -> bool:
+    def begun(self, values: Mapping[str, object]) -> bool:
         """Whether a section answers any of its questions."""
         return any(values.keys() & {question.key, f"{question.key}_file"} for question in self.questions)
 
@@ -125,13 +125,13 @@ async def mend(settings: Settings) -> AsyncIterator[str]:
                 yield f"没有办成（错误码 {trouble.code}），原因见下"
 
 
-def directory_of(name: str, section: Any) -> LookUp | None:
+def directory_of(name: str, section: object) -> LookUp | None:
     """Who is on a platform, where its folder brings `directory.py` and this section lets us see it."""
     found = _part(name, "directory")
     return found.directory(section) if found else None
 
 
-def why_no_directory(name: str, section: Any, trouble: PlatformTrouble) -> str:
+def why_no_directory(name: str, section: object, trouble: PlatformTrouble) -> str:
     """Reason and cure, where the platform's `directory.py` has them `explained`; else empty."""
     explained = getattr(_part(name, "directory"), "explained", None)
     return str(explained(trouble, section)) if explained else ""

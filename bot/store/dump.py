@@ -164,7 +164,7 @@ def _fill(connection: Connection, table: Table, archive: zipfile.ZipFile) -> Non
         connection.execute(insert(table), rows)
 
 
-def _plain(value: Any) -> Any:
+def _plain(value: object) -> Any:
     if isinstance(value, (datetime, date)):
         return value.isoformat()
     if isinstance(value, Decimal):

@@ -154,7 +154,7 @@ class Evidence:
         rows = self._work.connection.execute(select(*_COLUMNS).where(*conditions).order_by(_c.id))
         return [_piece(row) for row in rows]
 
-    def _set(self, id_: int, **values: Any) -> None:
+    def _set(self, id_: int, **values: object) -> None:
         self._work.connection.execute(update(evidence).where(_c.id == id_).values(**values))
 
 

@@ -40,7 +40,7 @@ class Prepared:
         self._spell = (lambda _dialect: statement) if isinstance(statement, ClauseElement) else statement
         self._compiled: dict[str, _Compiled] = {}
 
-    def __call__(self, connection: Connection, **values: Any) -> list[Row]:
+    def __call__(self, connection: Connection, **values: object) -> list[Row]:
         """All rows, or none for a statement that returns none."""
         compiled = self._for(connection)
         cursor = _cursor(connection)
@@ -50,14 +50,14 @@ class Prepared:
         rows: list[Row] = cursor.fetchall()
         return _converted(rows, compiled.columns) if rows and compiled.columns else rows
 
-    def changed(self, connection: Connection, **values: Any) -> int:
+    def changed(self, connection: Connection, **values: object) -> int:
         """How many rows the statement touched."""
         compiled = self._for(connection)
         cursor = _cursor(connection)
         cursor.execute(compiled.sql, _bound(compiled, values))
         return int(cursor.rowcount)
 
-    def added(self, connection: Connection, **values: Any) -> int | None:
+    def added(self, connection: Connection, **values: object) -> int | None:
         """The number of the row that an INSERT made; None where it made none."""
         compiled = self._for(connection)
         cursor = _cursor(connection)
@@ -67,7 +67,7 @@ class Prepared:
             return int(row[0]) if row else None
         return int(cursor.lastrowid) if cursor.rowcount else None
 
-    def many(self, connection: Connection, rows: Sequence[Mapping[str, Any]]) -> None:
+    def many(self, connection: Connection, rows: Sequence[Mapping[str, object]]) -> None:
         """The same for each of these sets of values, in one go."""
         compiled = self._for(connection)
         _cursor(connection).executemany(compiled.sql, [_bound(compiled, row) for row in rows])
@@ -85,7 +85,7 @@ def _cursor(connection: Connection) -> Any:
     return connection.connection.dbapi_connection.cursor()  # type: ignore[union-attr]
 
 
-def _bound(compiled: _Compiled, values: Mapping[str, Any]) -> Any:
+def _bound(compiled: _Compiled, values: Mapping[str, object]) -> Any:
     """The values as the driver takes them."""
     if compiled.constants:
         values = {**compiled.constants, **values}

@@ -16,7 +16,7 @@ from sqlalchemy.sql.dml import ReturningUpdate
 from bot.chat import NOTHING, Address, Receipt, Reply
 from bot.store.coding import payload_of, reply_from_json, reply_to_json
 from bot.store.dialects import insert_once
-from bot.store.prepared import Prepared
+from bot.store.prepared import Prepared, Row
 from bot.store.tables import promises
 
 if TYPE_CHECKING:
@@ -353,7 +353,7 @@ class Promises:
         rows = self._work.connection.execute(select(_c.state, func.count()).group_by(_c.state))
         return {str(row[0]): int(row[1]) for row in rows}
 
-    def _set(self, promise: Promise, **values: Any) -> bool:
+    def _set(self, promise: Promise, **values: object) -> bool:
         """Change a claimed row, unless its lease went to somebody else."""
         statement = update(promises).where(
             _c.id == promise.id, _c.attempts == promise.attempts, _c.state == "sending"
@@ -361,7 +361,7 @@ class Promises:
         return self._work.connection.execute(statement.values(values)).rowcount == 1
 
 
-def _promise(row: tuple[Any, ...]) -> Promise:
+def _promise(row: Row) -> Promise:
     (
         id_,
         key,

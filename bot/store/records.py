@@ -4,7 +4,7 @@ import json
 from collections.abc import Collection, Iterator
 from dataclasses import fields, replace
 from datetime import date, datetime
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from sqlalchemy import Table, Text, bindparam, cast, insert, select, update
 
@@ -13,7 +13,7 @@ from bot.domain.people import Person
 from bot.store.dialects import insert_once
 from bot.store.marks import AWAY
 from bot.store.origin import recorded_values
-from bot.store.prepared import Prepared
+from bot.store.prepared import Prepared, Row
 from bot.store.revising import keep
 from bot.store.tables import activities, attendance
 from bot.store.types import Columns
@@ -304,7 +304,7 @@ class Records:
 
     # ------------------------------------------------------------------ rows and values
 
-    def _activity(self, row: tuple[Any, ...]) -> Activity:
+    def _activity(self, row: Row) -> Activity:
         (
             branch, event, on, group, starts, minutes, place, topic, chair, recorder, lecturers, party_work, due, present,
             observers, yes, no, abstain, steps, excellent, more, points, resolutions, state, source, by, at, revision, id_,
@@ -324,7 +324,7 @@ class Records:
         values["lecturers"], values["steps"] = list(activity.lecturers), list(activity.steps)
         return {name: None if value in ("", ()) else value for name, value in values.items()}
 
-    def _mark(self, row: tuple[Any, ...]) -> Attendance:
+    def _mark(self, row: Row) -> Attendance:
         id_, activity_id, member_id, presence, reason, at, made_up_on = row
         account, name = self._work.people.member(member_id)
         why = Reason(reason) if reason else None

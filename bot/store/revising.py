@@ -49,7 +49,7 @@ def keep(work: "Work", table: Table, kind: str, id_: int, reason: str = "") -> i
     return int(row["revision"])
 
 
-def plain(value: Any) -> Any:
+def plain(value: object) -> Any:
     """As JSON can hold it."""
     if isinstance(value, date):
         return value.isoformat()

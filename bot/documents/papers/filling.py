@@ -41,7 +41,7 @@ def filled(house: House, name: str, values: Mapping[str, object]) -> bytes:
     return written.getvalue()
 
 
-def _clean(value: Any) -> Any:
+def _clean(value: object) -> Any:
     """What people wrote, without signs that no document can hold."""
     if isinstance(value, str):
         return _NOT_IN_XML.sub("", value)

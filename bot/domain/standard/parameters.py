@@ -82,7 +82,7 @@ def parameter(
     return declared
 
 
-def named(label: str, sort: Value[T], *, key: str = "", default: Any = MISSING) -> T:
+def named(label: str, sort: Value[T], *, key: str = "", default: object = MISSING) -> T:
     words = Words(label, sort.say, None if default is MISSING else default)
     return parameter(sort.read, words, key=key, default=default)
 

@@ -3,7 +3,6 @@
 import json
 import re
 from collections.abc import Mapping
-from typing import Any
 
 from bot.ground.exchange import Json
 from bot.lab.dingtalk.errors import Refused
@@ -72,7 +71,7 @@ def drawn(title: str, text: str, buttons: list[tuple[str, str]]) -> Json:
     return {"main_title": {"title": title}, "sub_title_text": text, "button_list": listed}
 
 
-def own_card(card: Mapping[str, Any]) -> Json:
+def own_card(card: Json) -> Json:
     """A card from the unit's template, whose variables are title, text, button1, key1, …, done."""
     values = card.get("cardData", {}).get("cardParamMap", {})
     if any(not isinstance(value, str) or len(value.encode()) > 1024 for value in values.values()):

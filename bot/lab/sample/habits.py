@@ -90,7 +90,7 @@ def read_history() -> History:
     )
 
 
-def _meeting(event: Event, entry: Mapping[str, Any]) -> HeldMeeting:
+def _meeting(event: Event, entry: Mapping[str, object]) -> HeldMeeting:
     return HeldMeeting(event, **_frozen(entry))
 
 
@@ -112,5 +112,5 @@ def _differing(usual: Habits, entry: dict[str, Any]) -> Habits:
     return replace(usual, missed=missed, **_frozen(entry))
 
 
-def _frozen(entry: Mapping[str, Any]) -> dict[str, Any]:
+def _frozen(entry: Mapping[str, object]) -> dict[str, Any]:
     return {key: tuple(value) if isinstance(value, list) else value for key, value in entry.items()}

@@ -3,7 +3,6 @@
 from datetime import timedelta
 from io import BytesIO
 from ipaddress import ip_address
-from typing import Any
 from urllib.parse import urlsplit
 
 import aiohttp
@@ -69,7 +68,7 @@ class DingTalkClient(Wire):
     async def upload(self, kind: str, name: str, data: bytes) -> str:
         """A picture or file to be sent, by its media id."""
 
-        def form() -> dict[str, Any]:
+        def form() -> Json:
             made = aiohttp.FormData(quote_fields=False)
             made.add_field("media", BytesIO(data), filename=name, content_type="application/octet-stream")
             return {"data": made}

@@ -39,7 +39,7 @@ class DingTalkDoor:
     async def robot(self, request: web.Request) -> web.Response:
         """Somebody's message; the answer is its answer where it can be, which costs nothing."""
 
-        async def answer(post: Any) -> Json:
+        async def answer(post: object) -> Json:
             reply = await self._hearing.post(post, self._goes_back)
             return cards.answer(reply) if reply and reply.text else {"msgtype": "empty"}
 
@@ -48,7 +48,7 @@ class DingTalkDoor:
     async def card(self, request: web.Request) -> web.Response:
         """A tap on a card of the unit's template. It has no id: the same words at the same instant are the same tap."""
 
-        async def answer(post: Any) -> Json:
+        async def answer(post: object) -> Json:
             told = request.headers[TAPPED_AT].encode() + await request.read()
             return await self._hearing.tap(post, sha256(told).hexdigest()[:32])
 

@@ -6,7 +6,6 @@ import hmac
 import json
 import struct
 from collections.abc import Collection, Mapping
-from typing import Any
 
 from cryptography.hazmat.primitives.ciphers import Cipher, algorithms, modes
 
@@ -27,7 +26,7 @@ class EventSeal:
         self._token, self._owners = token, owners
         self._cipher = Cipher(algorithms.AES(key), modes.CBC(key[:BLOCK]))
 
-    def open(self, query: Mapping[str, str], body: Any) -> Json:
+    def open(self, query: Mapping[str, str], body: object) -> Json:
         """The event of a posted body.
 
         Raises:

@@ -44,7 +44,7 @@ async def acknowledged(frame: Json, hearing: Hearing, section: DingTalk) -> Json
         return None
 
 
-async def _called_back(headers: Json, data: Any, hearing: Hearing) -> Json:
+async def _called_back(headers: Json, data: object, hearing: Hearing) -> Json:
     if headers.get("topic") == ROBOT:
         await hearing.all_of(data)
         return _ack(headers, {"response": None})
@@ -53,7 +53,7 @@ async def _called_back(headers: Json, data: Any, hearing: Hearing) -> Json:
     return _ack(headers, {"response": None}, 404, "topic not found")
 
 
-def _ack(headers: Json, data: Any, code: int = 200, words: str = "OK") -> Json:
+def _ack(headers: Json, data: object, code: int = 200, words: str = "OK") -> Json:
     return {
         "code": code,
         "headers": {"contentType": "application/json", "messageId": headers.get("messageId", "")},
@@ -62,7 +62,7 @@ def _ack(headers: Json, data: Any, code: int = 200, words: str = "OK") -> Json:
     }
 
 
-def _parsed(text: Any) -> Any:
+def _parsed(text: object) -> Any:
     try:
         return json.loads(text) if isinstance(text, str) else None
     except ValueError:

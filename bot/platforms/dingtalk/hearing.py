@@ -24,7 +24,7 @@ class Hearing:
         self._section, self._conversation = section, conversation
         self._sessions, self._clock = sessions, clock
 
-    async def post(self, post: Any, fits: Callable[[Reply], bool]) -> Reply | None:
+    async def post(self, post: object, fits: Callable[[Reply], bool]) -> Reply | None:
         """The answer that is to be given directly, to a post that was one message. Raises TemporaryTrouble: nothing is durable."""
         heard = self._read(post)
         if len(heard) == 1:
@@ -37,11 +37,11 @@ class Hearing:
         """Over a connection nothing can be answered: whatever there is to say is sent, and owed from the first moment."""
         return await self._conversation.answer(replace(incoming, once=True), PATIENCE_S, lambda _reply: False)
 
-    async def all_of(self, post: Any) -> None:
+    async def all_of(self, post: object) -> None:
         for one in self._read(post):
             await self.heard(one)
 
-    async def tap(self, post: Any, message_id: str) -> Json:
+    async def tap(self, post: object, message_id: str) -> Json:
         """What the tapped card shows from now on; empty where it stays as it is."""
         incoming = read_tap(post, message_id, self._section, self._clock())
         reply = await self.heard(incoming) if incoming is not None else None

@@ -10,6 +10,7 @@ from typing import Any
 from bot.chat import Address, Attachment, Incoming, Tap
 from bot.config import DingTalk
 from bot.ground.clock import from_stamp
+from bot.ground.exchange import Json
 from bot.platforms.dingtalk import PLATFORM
 
 log = logging.getLogger(__name__)
@@ -26,7 +27,7 @@ _EDGES = re.compile(r"^[\s\u200b-\u200f\u2060\ufeff]+|[\s\u200b-\u200f\u2060\ufe
 _CALLED = re.compile(r"^@\S+\s*")
 
 
-def read_post(post: Any, section: DingTalk, now: datetime) -> Sequence[Incoming]:
+def read_post(post: object, section: DingTalk, now: datetime) -> Sequence[Incoming]:
     """A text with pictures is several messages. None where it is not for us, or from somebody without an account here."""
     if not isinstance(post, dict) or not post.get("msgId"):
         log.warning("a post that is no message")
@@ -59,7 +60,7 @@ def read_tap(post: Any, message_id: str, section: DingTalk, now: datetime) -> In
     return Incoming(f"{PLATFORM}:tap:{message_id}", address, now, tap=Tap(str(pressed), card))
 
 
-def _is_ours(post: Mapping[str, Any], section: DingTalk) -> bool:
+def _is_ours(post: Mapping[str, object], section: DingTalk) -> bool:
     """Another organisation's, or another robot's, is none of our business [program 8]."""
     corporations = {post.get("chatbotCorpId"), post.get("senderCorpId")} - {None, ""}
     ours = corporations <= {section.corp_id} if section.corp_id else len(corporations) <= 1
@@ -72,7 +73,7 @@ def _moment(stamp: object, now: datetime) -> datetime:
     return at if abs(at - now) <= LATEST else now
 
 
-def _said(post: Mapping[str, Any], *, called: bool) -> Iterator[dict[str, Any]]:
+def _said(post: Mapping[str, object], *, called: bool) -> Iterator[Json]:
     """What each message of the post consists of."""
     kind, content = post.get("msgtype"), post.get("content")
     parts = content if isinstance(content, dict) else {}
@@ -90,7 +91,7 @@ def _said(post: Mapping[str, Any], *, called: bool) -> Iterator[dict[str, Any]]:
         yield {"attachment": Attachment("voice" if kind == "audio" else "other", "")}
 
 
-def _mixed(parts: Sequence[Mapping[str, Any]], *, called: bool) -> Iterator[dict[str, Any]]:
+def _mixed(parts: Sequence[Mapping[str, object]], *, called: bool) -> Iterator[Json]:
     """First what was written, then each picture. In a group the robot's name stands before it."""
     words = _words("".join(str(part.get("text", "")) for part in parts))
     words = _CALLED.sub("", words) if called else words
@@ -101,7 +102,7 @@ def _mixed(parts: Sequence[Mapping[str, Any]], *, called: bool) -> Iterator[dict
             yield {"attachment": Attachment("image", str(part["downloadCode"]))}
 
 
-def _quoted(post: Mapping[str, Any]) -> str:
+def _quoted(post: Mapping[str, object]) -> str:
     """The words of ours that were answered to. Nothing promises that they come along."""
     text = post.get("text")
     answered = text.get("repliedMsg") if isinstance(text, dict) else None
@@ -110,7 +111,7 @@ def _quoted(post: Mapping[str, Any]) -> str:
     return _words(answered["content"].get("text")) if isinstance(answered.get("content"), dict) else ""
 
 
-def _words(text: Any) -> str:
+def _words(text: object) -> str:
     """Without the blanks around it, of which there are many kinds."""
     written = text.get("content") if isinstance(text, dict) else text
     return _EDGES.sub("", written) if isinstance(written, str) else ""

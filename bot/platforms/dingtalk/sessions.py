@@ -36,7 +36,7 @@ class Webhooks:
         self._base, self._clock = oapi_base, clock
         self._known: dict[Address, tuple[str, datetime]] = {}
 
-    def remember(self, conversation: Address, post: Mapping[str, Any]) -> None:
+    def remember(self, conversation: Address, post: Mapping[str, object]) -> None:
         address, until = str(post.get("sessionWebhook") or ""), str(post.get("sessionWebhookExpiredTime"))
         if not until.isdigit() or len(until) > 14 or not is_safe(address, self._base):
             return

@@ -8,6 +8,7 @@ import asyncio
 import json
 import logging
 from collections.abc import Callable, Mapping
+from contextlib import AbstractAsyncContextManager
 from typing import Any
 
 import aiohttp
@@ -61,7 +62,7 @@ class Wire:
         await self._turn(path)
         return await self._with_token(lambda token: self.plain("POST", path, body, token))
 
-    async def oapi(self, path: str, body: Json | Callable[[], dict[str, Any]], **query: str) -> Json:
+    async def oapi(self, path: str, body: Json | Callable[[], Json], **query: str) -> Json:
         """A POST to the older API; `body` may make a form."""
         await self._turn(path)
 
@@ -122,10 +123,10 @@ class Wire:
             await asyncio.sleep(at - now)
 
 
-PLAIN: Mapping[str, Any] = {"timeout": TIMEOUT, "allow_redirects": False}
+PLAIN: Json = {"timeout": TIMEOUT, "allow_redirects": False}
 
 
-def json_body(body: Json, headers: Mapping[str, str] | None = None) -> dict[str, Any]:
+def json_body(body: Json, headers: Mapping[str, str] | None = None) -> Json:
     """UTF-8 as it is: escapes are refused by some calls, and double the length."""
     kind = {"Content-Type": "application/json; charset=utf-8"}
     return {"data": json.dumps(body, ensure_ascii=False).encode(), "headers": {**kind, **(headers or {})}}
@@ -134,7 +135,7 @@ def json_body(body: Json, headers: Mapping[str, str] | None = None) -> dict[str,
 class asked:  # noqa: N801 - used like a function
     """One request; what the network does becomes trouble without its address, for that may carry a secret."""
 
-    def __init__(self, request: Any) -> None:
+    def __init__(self, request: AbstractAsyncContextManager[aiohttp.ClientResponse]) -> None:
         self._request = request
 
     async def __aenter__(self) -> aiohttp.ClientResponse:

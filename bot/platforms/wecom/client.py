@@ -6,6 +6,7 @@ Every call raises `TemporaryTrouble` or `Undeliverable` and nothing else for wha
 import asyncio
 import json
 from collections.abc import Callable, Mapping
+from contextlib import AbstractAsyncContextManager
 from datetime import timedelta
 from types import TracebackType
 from typing import Any, Self
@@ -55,7 +56,7 @@ class WeComClient:
 
     # ------------------------------------------------------------------ calls
 
-    async def send(self, message: Mapping[str, Any]) -> Json:
+    async def send(self, message: Json) -> Json:
         """message/send [wecom 9]: the answer with msgid, response_code, invaliduser."""
         return await self._call(
             "POST", "message/send", json_body={**message, "agentid": self._settings.agent_id}
@@ -78,7 +79,7 @@ class WeComClient:
         """message/recall [wecom 12], within 24 hours."""
         await self._call("POST", "message/recall", json_body={"msgid": message_id})
 
-    async def create_menu(self, menu: Mapping[str, Any]) -> None:
+    async def create_menu(self, menu: Json) -> None:
         await self._call(
             "POST", "menu/create", json_body=menu, params={"agentid": str(self._settings.agent_id)}
         )
@@ -144,9 +145,9 @@ class WeComClient:
         method: str,
         path: str,
         *,
-        json_body: Mapping[str, Any] | None = None,
+        json_body: Json | None = None,
         params: Mapping[str, str] | None = None,
-        form: Any = None,
+        form: object = None,
     ) -> Json:
         with self.standing:
             token = await self._token.get()
@@ -163,7 +164,7 @@ class WeComClient:
         method: str,
         path: str,
         token: str,
-        json_body: Mapping[str, Any] | None,
+        json_body: Json | None,
         params: Mapping[str, str] | None,
         form: Any,
     ) -> Json:
@@ -211,7 +212,11 @@ class WeComClient:
 class _Call:
     """One request; what the network does becomes trouble without its address, for that carries the token."""
 
-    def __init__(self, request: Any, answered: Callable[[aiohttp.ClientResponse], None]) -> None:
+    def __init__(
+        self,
+        request: AbstractAsyncContextManager[aiohttp.ClientResponse],
+        answered: Callable[[aiohttp.ClientResponse], None],
+    ) -> None:
         self._request, self._answered = request, answered
 
     async def __aenter__(self) -> aiohttp.ClientResponse:

@@ -1,7 +1,6 @@
 """WeCom's error codes and what to do about each [wecom 15]. Only codes are matched, never the words."""
 
 from collections.abc import Mapping
-from typing import Any
 
 from bot.chat import TemporaryTrouble, Undeliverable
 
@@ -31,7 +30,7 @@ CARD_REFUSED = frozenset({43012, *range(42027, 42052)})
 """A card this application or client cannot show: its text goes out instead."""
 
 
-def trouble(code: int, answer: Mapping[str, Any]) -> TemporaryTrouble | Undeliverable:
+def trouble(code: int, answer: Mapping[str, object]) -> TemporaryTrouble | Undeliverable:
     """The exception for an error code. 60020 keeps the address that WeCom saw: the operator needs it."""
     hint = _seen_address(str(answer.get("errmsg", ""))) if code == 60020 else ""
     if code in PAUSE_S:
