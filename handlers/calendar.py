@@ -6,6 +6,8 @@ from datetime import date, timedelta
 from bot import wording
 from bot.affairs import plans
 from bot.affairs.materials import address, quoted
+from bot.affairs.study import is_study_day
+from bot.affairs.today import is_for
 from bot.chat import Reply
 from bot.conversation import whom
 from bot.conversation.router import Message, Router
@@ -36,12 +38,16 @@ def calendar(message: Message, work: Work) -> Reply:
     lines = [f"{wording.line_of(meeting)}{_to_read(message, work, meeting)}" for meeting in held]
     if event is not None and held and held[-1].held_on < message.today < last:
         lines.append(f"以上已经过去，下一次{EVENT_NAMES[event]}还没有安排。")
-    lines += _free(message, first, last) if event in (None, Event.FRIDAY_STUDY) else []
+    off = _called_off(message, work, held, first, last) if event in (None, Event.FRIDAY_STUDY) else []
+    lines += [*off, *_free(message, first, last)] if event in (None, Event.FRIDAY_STUDY) else []
+    lines += _whether_he_must(message, work, held)
     if any(working_days.is_provisional(meeting.held_on) for meeting in held):
         lines.append(f"{last.year}年放假安排尚未公布，以上暂按法定节假日推算。")
     span = wording.days(first, last)
     if held:
         return Reply("\n".join([f"{span}，本支部的安排：", *lines, *_not_known(message, work, held)]))
+    if off:
+        return Reply(f"{'；'.join(off)}。{_next_study(message, work, first)}")
     if first == last and not working_days.is_workday(first):
         return Reply(f"{span}放假，本支部没有安排。{_next_study(message, work, first)}")
     if event is not None and period_of(message) is None and first == message.today:
@@ -78,14 +84,41 @@ def _free(message: Message, first: date, last: date) -> list[str]:
     return [f"{wording.day_of_week(on)}放假，不学习" for on in free]
 
 
+def _called_off(message: Message, work: Work, held: Sequence[Activity], first: date, last: date) -> list[str]:
+    """Not of a week whose study is listed on another day."""
+    weeks = {one.held_on.isocalendar()[:2] for one in held if one.event is Event.FRIDAY_STUDY}
+    branch, calendar = message.sender.branch, message.house.calendar
+    fridays = (on for on in days(first, min(last, first + SOON)) if calendar.is_study_friday(on))
+    return [
+        f"{wording.day_of_week(on)}的学习已取消或改期"
+        for on in fridays
+        if on.isocalendar()[:2] not in weeks and not is_study_day(work, calendar, branch, on)
+    ]
+
+
+def _whether_he_must(message: Message, work: Work, held: Sequence[Activity]) -> list[str]:
+    """是不是也有我, 都得去吗"""
+    if not held or not message.says(Cue.MUST_I):
+        return []
+    others = [
+        wording.event_name(one.event, one.group) for one in held if not is_for(work, one, message.sender)
+    ]
+    if others:
+        return [f"{wording.listed(dict.fromkeys(others))}您不用参加。"]
+    exempt = message.sender.is_exempt(held[0].held_on)
+    return ["您不计入应到，参加不参加都可以。" if exempt else "您在应到之列，去不了请个假就行。"]
+
+
 def _not_known(message: Message, work: Work, held: Sequence[Activity]) -> list[str]:
     """几点、在哪儿、学什么: what nobody has said yet is not kept silent about."""
     known = {
-        "时间": all(one.starts_at for one in held),
-        "地点": all(one.place for one in held),
-        "内容": all(one.topic or work.materials.of([one]) for one in held),
+        "时间": any(one.starts_at for one in held),
+        "地点": any(one.place for one in held),
+        "内容": any(one.topic or work.materials.of([one]) for one in held),
         "主讲人": all(one.lecturers for one in held),
         "要带的东西": False,
+        "着装": False,
+        "怎么去": False,
         "时长": all(one.minutes for one in held),
     }
     asked = [what for what in message.slots.get("details", ()) if not known[what]]

@@ -1,9 +1,10 @@
 """用不用补, 扣不扣分, 一票否决清了没, 什么时候申报: what follows from the standard in force."""
 
 from bot import wording
-from bot.affairs import standings, study
+from bot.affairs import kept, standings, study
+from bot.affairs.ranking import LISTED
 from bot.chat import Reply
-from bot.conversation import whom
+from bot.conversation import owed_study, whom
 from bot.conversation.router import Message, Router
 from bot.conversation.slots import branch_of, event_of
 from bot.domain import permissions
@@ -29,10 +30,12 @@ def must_make_up(message: Message, work: Work) -> Reply:
     )
     if event is not None and event is not Event.FRIDAY_STUDY:
         rule = f"{wording.event_name(event)}要不要补由支部定，补了也可以告诉我登记。{rule}"
-    if message.says(Cue.PAPERS):
+    if message.says(Cue.NOTES):
         rule = f"要不要写心得、交笔记，标准里没有规定，由支部定。{rule}"
+    if message.says(Cue.AT_HOME):
+        rule = f"自己找时间学，在哪里学都可以登记补学。{rule}"
     owed = [
-        f"您要补的：{wording.what_and_when(one)}，{wording.day(study.make_up_by(house, one.held_on))}前。"
+        f"您要补的：{owed_study.line(message, work, one)}"
         for one in study.owed(work, house, message.sender, message.today)
     ]
     return Reply("\n".join([rule, *owed]), aside=rule if owed else "")
@@ -75,11 +78,14 @@ def cost_of_problem(message: Message, work: Work) -> Reply:
 
 @routes.on(Intent.QUERY_RULE, title="一票否决", reads=True, about="veto")
 def veto(message: Message, work: Work) -> Reply:
+    if permissions.may_rank(message.sender) and message.says(Cue.WHICH_BRANCHES):
+        return _vetoed(message, work)
     by, today, branch = message.sender, message.today, branch_of(message).name
     rule = _vetoes(message.house.standard) or "今年的标准没有一票否决。"
     facts = standings.year_of(work, message.house, by, branch, today.year, today)
     now = standings.as_read_by(by, facts, today)
     head = f"{branch}{'已经' if now.vetoes else '目前没有'}触及一票否决。"
+    head += "" if now.not_applied else f"照现在，最高能评{wording.star(now.star_attainable)}。"
     rule += (
         "开过而没有登记的会，补登记以后就算开了；确实没开的，能否豁免由机关党委会议决定。"
         if now.vetoes
@@ -87,6 +93,17 @@ def veto(message: Message, work: Work) -> Reply:
     )
     in_detail = permissions.may_read_detail(by, branch, today) and not message.address.chat
     return Reply("\n".join([head, *(_at_stake(now) if in_detail else ()), rule]))
+
+
+def _vetoed(message: Message, work: Work) -> Reply:
+    """Of all branches, each with its first cause."""
+    found = [
+        now for now in kept.standings(work, message.house, message.today.year, message.today) if now.vetoes
+    ]
+    lines = [f"{now.branch}：{wording.listed(_causes(now))}" for now in found[:LISTED]]
+    more = [f"只列前{LISTED}个。"] if len(found) > LISTED else []
+    head = f"目前触及一票否决的支部{len(found)}个：" if found else "目前没有支部触及一票否决。"
+    return Reply("\n".join([head, *lines, *more, wording.DISCLAIMER]), aside=wording.IN_PRIVATE)
 
 
 @routes.on(Intent.QUERY_RULE, title="怎么申报星级", reads=True, about="applying")
@@ -134,10 +151,14 @@ def _vetoes(standard: Standard) -> str:
     )
 
 
-def _at_stake(now: Standing) -> list[str]:
+def _causes(now: Standing) -> list[str]:
     failed = [score for one in now.vetoes for id_ in one.failed if (score := now.score(id_)) is not None]
+    return [score.losses[0].text for score in failed if score.losses]
+
+
+def _at_stake(now: Standing) -> list[str]:
     return [
-        *(f"原因：{score.losses[0].text}" for score in failed if score.losses),
+        *(f"原因：{cause}" for cause in _causes(now)),
         *(
             f"还要做：{wording.by(step.by, now.as_of)}{wording.to_do(step)}"
             for step, indicator in now.steps()

@@ -38,10 +38,11 @@ def extend(message: Message, work: Work) -> Reply | Proposal | Question:
     if until is None:
         return Question(_how_long(case))
     reason = str(message.slots.get("note", ""))
+    with work.savepoint(keep=meant.certain):  # what will be refused gets no card
+        extensions.ask(work, message.house, message.sender, case, until, reason, message.at)
     if not meant.certain:
         facts = (*which_problem.described(message, case), ("延期至", wording.day_of_week(until)))
         return which_problem.propose(message, case, "申请延期", facts, f"理由：{reason}。" if reason else "")
-    extensions.ask(work, message.house, message.sender, case, until, reason, message.at)
     return Reply(_asked_for(message, case, until), done="已申请")
 
 
@@ -49,7 +50,7 @@ def extend(message: Message, work: Work) -> Reply | Proposal | Question:
     Intent.APPROVE,
     title="批准整改延期",
     examples=("同意2号延期",),
-    audience=Audience.ORGAN,
+    audience=Audience.DEPUTY,
     about="extension",
     in_group=which_problem.IN_PRIVATE,
 )

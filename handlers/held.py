@@ -36,6 +36,9 @@ def held(message: Message, work: Work) -> Reply:
         if one.state is not State.PLANNED and _of_the_group(message, one.event, one.group)
     ]
     when = wording.stretch(first, last) if period else "最近"
+    announced = work.records.on_day(branch, first, event) if first == last and not found else []
+    if announced:
+        return Reply("\n".join(["还没有登记，预告的是：", *map(wording.line_of, announced)]))
     if not found:
         return Reply(f"{branch}{when}没有{EVENT_NAMES[event] if event else '会议和学习'}的登记。")
     if len(found) == 1 and (event or first == last) and permissions.may_log(message.sender, found[0], today):

@@ -120,6 +120,8 @@ def _routes_for(message: Message) -> list[Route]:
         mine.add(Audience.BRANCH)
     if message.sender.roles & ORGAN_ROLES:
         mine.add(Audience.ORGAN)
+    if Role.FULL_TIME_DEPUTY in message.sender.roles:
+        mine.add(Audience.DEPUTY)
     if message.sender.roles & INSPECTING:
         mine.add(Audience.INSPECTION)
     named = [r for r in message.routes if r.audience in mine and r.examples and r.intent is not Intent.HELP]

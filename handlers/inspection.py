@@ -47,7 +47,7 @@ def open_inspection(message: Message, work: Work) -> Reply | Proposal | Question
     )
 
 
-@routes.on(Intent.DRAW_SPOT_CHECK, title="随机抽查", examples=("抽三个支部下周查",), audience=Audience.ORGAN)
+@routes.on(Intent.DRAW_SPOT_CHECK, title="随机抽查", examples=("抽三个支部下周查",), audience=Audience.DEPUTY)
 def draw_spot_check(message: Message, work: Work) -> Reply | Question:
     count = message.slots.get("count")
     asked = int(count) if count is not None else None

@@ -1,7 +1,7 @@
 """谁没签到, 支委会开了没有, 哪些支部没开: who is not there yet and what is not logged yet."""
 
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from datetime import date, timedelta
 
 from bot import wording
@@ -9,6 +9,7 @@ from bot.affairs import attendance, duties, leave, leave_requests, plans, record
 from bot.affairs.attendance import Missing
 from bot.affairs.leave import OnLeave
 from bot.affairs.leave_requests import Request
+from bot.affairs.today import on_now
 from bot.chat import Reply
 from bot.conversation.behind import of_all
 from bot.conversation.router import Audience, Message, Router
@@ -58,7 +59,12 @@ def missing(message: Message, work: Work) -> Reply:
         raise NotFound(name)
     session = _session(message, work, branch)
     if session is not None:
-        return _turnout(attendance.who_is_missing(work, message.sender, session, message.today))
+        reply = _turnout(attendance.who_is_missing(work, message.sender, session, message.today))
+        return (
+            _joined([_not_logged(message, session), reply])
+            if session.due is None and message.says(Cue.LOGGED)
+            else reply
+        )
     told = "\n".join(_duties(message, work, branch))
     return Reply(told if branch == message.branch or told.startswith(branch.name) else f"{branch.name}{told}")
 
@@ -76,6 +82,11 @@ def on_leave(message: Message, work: Work) -> Reply:
     Of meetings that are logged, what was logged.
     """
     first, last = _of_the_next(message, work) or (message.today, message.today + AHEAD)
+    waiting = (
+        leave_requests.waiting(work, message.sender, message.today) if message.says(Cue.WHY_AWAY) else []
+    )
+    if asked_of_him := [one for one in waiting if message.slots.get("name") in (None, one.person.name)]:
+        return _undecided(asked_of_him, wording.leave_and_why)
     if "name" in message.slots:
         asked = _request(message, work) if period_of(message) is None else None
         return asked or _of_person(message, work, first, last)
@@ -132,6 +143,14 @@ def _session(message: Message, work: Work, branch: Branch) -> Activity | None:
         and ("group" in message.slots or (first is None and message.says(Cue.HOLDING)))
     ):
         return None  # that one group has met says nothing of the other
+    if branch == message.branch and first is None and event_of(message) is None:
+        begun = [
+            one
+            for one in on_now(work, message.house, message.sender, message.at)
+            if (one.starts_at or "") <= f"{message.at:%H:%M}"
+        ]
+        if begun:
+            return begun[-1]
     return attendance.latest_session(
         work, message.house, branch.name, message.today, on=first, event=event_of(message)
     )
@@ -237,6 +256,12 @@ def _not_kept(message: Message) -> str:
     return f"谁交了、谁没交，我这里没有登记，{asked}。"
 
 
+def _not_logged(message: Message, session: Activity) -> Reply:
+    name = wording.event_name(session.event, session.group)
+    may = permissions.may_log(message.sender, session, message.today)
+    return Reply("还没有登记。" + (f"开完了说一句就行，如“{name}全到”。" if may else ""))
+
+
 def _not_for_you(message: Message, person: Person) -> str:
     """Whoever asks in passing about a colleague is told kindly whom to ask."""
     secretary = message.roster.secretary(person.branch, message.today)
@@ -310,11 +335,11 @@ def _joined(replies: Sequence[Reply]) -> Reply:
     return Reply("\n".join(reply.text for reply in replies), aside=aside)
 
 
-def _undecided(waiting: Sequence[Request]) -> Reply:
+def _undecided(waiting: Sequence[Request], told: Callable[[Leave], str] = wording.leave) -> Reply:
     """有谁请假还没批的: what waits for the one who asks."""
     if not waiting:
         return Reply("没有等您批准的请假。")
-    lines = [f"{one.person.name}：{wording.leave(one.leave)}" for one in waiting[:NAMES]]
+    lines = [f"{one.person.name}：{told(one.leave)}" for one in waiting[:NAMES]]
     how = f"同意请回复“批准{waiting[0].person.name}请假”。"
     counts = f"还没批的请假{len(waiting)}条"
     return Reply("\n".join([f"{counts}：", *lines, how]), aside=f"{counts}，名单已私信您。")

@@ -77,6 +77,8 @@ def not_inspected(message: Message, work: Work) -> Reply:
 @routes.on(Intent.QUERY_MISSING, title="谁去检查", reads=True, about="inspectors", in_group="分工已私信您。")
 def who_inspects(message: Message, work: Work) -> Reply:
     """Of the latest inspection; spot checks are told to nobody."""
+    if message.says(Cue.SPOT_CHECK):
+        return Reply("抽查抽到哪些支部，检查前保密，只私信抽签的专职副书记和去查的检查员；检查后公布。")
     known = work.inspections.of_year(message.today.year)
     if not known:
         inspectors = wording.listed(one.name for one in message.roster.holders(Role.INSPECTOR))

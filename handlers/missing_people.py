@@ -1,9 +1,10 @@
 """还差谁没谈话, 谁没补学, 承诺书谁没交: which members still owe something that is no meeting."""
 
 from bot import wording
-from bot.affairs import lacking
+from bot.affairs import lacking, study
 from bot.affairs.lacking import Lacking
 from bot.chat import Reply
+from bot.conversation import owed_study
 from bot.conversation.router import Audience, Message, Router
 from bot.conversation.slots import period_of
 from bot.domain import permissions
@@ -42,7 +43,7 @@ def who_lacks(message: Message, work: Work) -> Reply:
     if not found:
         return Reply(_not_asked_for(branch))
     if "name" in message.slots:
-        return _of_person(message, found)
+        return _of_person(message, work, found)
     counts = "\n".join(_counted(message, branch, one) for one in found)
     if not any(one.named for one in found):
         hidden = any(one.others for one in found) and message.slots["duty"] == "talk"
@@ -55,7 +56,7 @@ def _found(message: Message, work: Work, branch: str) -> list[Lacking]:
     return lacking.of_branch(work, message.house, message.sender, duty, branch, _year(message), today)
 
 
-def _of_person(message: Message, found: list[Lacking]) -> Reply:
+def _of_person(message: Message, work: Work, found: list[Lacking]) -> Reply:
     """张明谈过话没有: for those who may know it by name.
 
     Raises:
@@ -66,7 +67,11 @@ def _of_person(message: Message, found: list[Lacking]) -> Reply:
     if not lacks and any(one.others for one in found):
         raise NotAllowed("支部书记")
     told = wording.listed(lacks) if lacks else "没有落下"
-    return Reply(f"{name}同志{_when(message)}{told}。", aside="个人记录已私信您。")
+    person = message.roster.member_named(message.sender.branch, name, message.today)
+    owes = person is not None and lacks and message.slots["duty"] == "make_up"
+    owed = study.owed(work, message.house, person, message.today) if person is not None and owes else []
+    which = "".join(f"\n{owed_study.line(message, work, one)}" for one in owed)
+    return Reply(f"{name}同志{_when(message)}{told}。{which}", aside="个人记录已私信您。")
 
 
 def _by_branch(message: Message, work: Work) -> Reply:

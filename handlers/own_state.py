@@ -6,7 +6,7 @@ from decimal import Decimal
 from bot import wording
 from bot.affairs import leave, records, study
 from bot.chat import Reply
-from bot.conversation import waiting
+from bot.conversation import owed_study, waiting
 from bot.conversation.own_record import last_meeting, last_own
 from bot.conversation.router import Message, Router
 from bot.conversation.slots import period_of
@@ -57,11 +57,9 @@ def _asked_for(message: Message, work: Work, first: date, last: date) -> list[Le
 def own_make_up(message: Message, work: Work) -> Reply:
     owed = study.owed(work, message.house, message.sender, message.today)
     if not owed:
-        return Reply(f"{_made_up_lately(message, work)}没有您要补的学习了。", aside=_in_private())
-    lines = [
-        f"{wording.what_and_when(session)}，{wording.day(study.make_up_by(message.house, session.held_on))}前补学"
-        for session in owed
-    ]
+        what = "补学学的是落下那一次的内容。" if message.says(Cue.CONTENT) else ""
+        return Reply(f"{what}{_made_up_lately(message, work)}没有您要补的学习了。", aside=_in_private())
+    lines = [owed_study.line(message, work, session) for session in owed]
     example = f"学完后请说“{wording.day(owed[0].held_on)}的学习我补完了”。"
     return Reply("\n".join([f"您还有{len(owed)}次学习要补：", *lines, example]), aside=_in_private())
 

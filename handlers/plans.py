@@ -91,6 +91,7 @@ def move(message: Message, work: Work) -> Reply | Proposal:
         f"{_name(moved)}改期",
         (("原定", was), ("改到", _when(moved)), *where, *_to_tell(message, work, moved)),
         message.slots,
+        _week_without(planned, moved),
     )
 
 
@@ -171,6 +172,15 @@ def _plan_anew(message: Message, work: Work, meeting: Activity, to: Activity) ->
 
 
 # ---------------------------------------------------------------------- the sentences
+
+
+def _week_without(planned: Activity, moved: Activity) -> str:
+    another = planned.held_on.isocalendar()[:2] != moved.held_on.isocalendar()[:2]
+    return (
+        "学习按周计，改到另一周，原来那周就算没有学。"
+        if another and planned.event is Event.FRIDAY_STUDY
+        else ""
+    )
 
 
 def _name(meeting: Activity) -> str:

@@ -1,9 +1,10 @@
 """各支部得分: all branches side by side [privacy 1]."""
 
-from bot.affairs.ranking import answer, side_by_side
+from bot.affairs.ranking import Running, answer, last_ones, side_by_side
 from bot.chat import Reply
 from bot.conversation.router import Audience, Message, Router
 from bot.domain import permissions
+from bot.language.cues import Cue
 from bot.language.intents import Intent
 from bot.store.work import Work
 
@@ -22,6 +23,8 @@ def ranking(message: Message, work: Work) -> Reply:
         return Reply(_not_yet_known())
     year = int(message.slots.get("year", message.today.year))
     compared = side_by_side(work, message.house, message.sender, year, message.today)
+    if isinstance(compared, Running) and message.says(Cue.LAST_ONES):
+        return last_ones(compared)
     return answer(compared, message.slots.get("star"))
 
 

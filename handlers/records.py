@@ -40,6 +40,8 @@ NEARBY, A_MONTH, AHEAD = timedelta(days=3), timedelta(days=31), timedelta(days=1
 @routes.on(Intent.QUERY_OWN, title="我的记录", examples=("我的记录", "我这个月学了几个学时"), reads=True)
 def own_records(message: Message, work: Work) -> Reply:
     first, last = period_of(message) or (date(message.today.year, 1, 1), message.today)
+    if message.says(Cue.TALKS):
+        return Reply(_talks(message, work, first, last), aside=wording.OWN_IN_PRIVATE)
     events = [Event(code) for code in message.slots.get("events", ())] if first < last else []
     mine = attended(work, message.house, message.sender, first, last)
     mine = [pair for pair in mine if not events or pair[0].event in events]
@@ -75,6 +77,9 @@ def revoke(message: Message, work: Work) -> Reply | Proposal:
     since = message.at - REVOCABLE
     entry = work.own.last(message.sender.account, since)
     case = problems.last_step(work, message.sender, since)
+    several = _all_leaves(message, work, entry)
+    if several is not None:
+        return several
     names_one = bool(message.slots.keys() - {SAID}) or _names(message, entry)
     # 撤了，我去了: the leave, never the check-in; but of a meeting that he logged, the leave is another's
     may_be = entry is None or entry.mark is not None or (entry.activity is None and entry.leave is None)
@@ -112,6 +117,22 @@ def revoke(message: Message, work: Work) -> Reply | Proposal:
         )
     taken_back = records.take_back(work, message.sender, message.at, event=event, on=on)
     return Reply(f"已撤销：{described(taken_back)}。")
+
+
+def _all_leaves(message: Message, work: Work, entry: OwnRecord | None) -> Reply | Proposal | None:
+    """这两张都撤回: shown first; None where no more than one stands, or something else is meant."""
+    of_leave = message.particulars.is_of_leave or (entry is not None and entry.leave is not None)
+    if not of_leave or not message.says(Cue.ALL_OF_THEM) or message.slots.keys() - {SAID}:
+        return None
+    standing = leave.standing(work, message.sender, message.today, message.today + AHEAD)
+    if len(standing) < 2:
+        return None
+    if not message.confirmed:
+        facts = tuple((wording.leave(one), wording.LEAVE_STATES[one.state]) for one in standing)
+        return Proposal(f"撤回{len(standing)}条请假", facts, {}, correctable=False)
+    for one in standing:
+        leave.withdraw(work, message.sender, one)
+    return Reply(f"已撤回：{wording.listed(map(wording.leave, standing))}。", done="已撤回")
 
 
 def _leave_alone(message: Message, work: Work) -> Reply:
@@ -191,6 +212,18 @@ def _beside(message: Message, work: Work, first: date, last: date) -> str:
     known = [f"自学{len(alone)}次" + (f"共{wording.duration(minutes)}" if minutes else "")] * bool(alone)
     known += [f"志愿服务{served}次"] * bool(served) + [f"先锋创绩已{wording.listed(pledges)}"] * bool(pledges)
     return f"{'，'.join(known)}。" if known else ""
+
+
+def _talks(message: Message, work: Work, first: date, last: date) -> str:
+    """His own, whoever led them."""
+    me = message.sender.name
+    lines = [
+        f"{wording.day(talk.on)}与{wording.listed(name for name in (*talk.speakers, *talk.partners) if name != me)}"
+        for talk in work.studies.talks(message.sender.branch, first, last)
+        if me in (*talk.speakers, *talk.partners)
+    ]
+    head = f"{wording.comrade(message.sender)}，{_span(message, first, last)}：谈心谈话{len(lines)}次。"
+    return "\n".join([head, *lines[-2 * LATEST :]])
 
 
 def _is_own(work: Work, entry: StudyEntry) -> bool:

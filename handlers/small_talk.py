@@ -12,8 +12,9 @@ from bot.conversation.just_said import JUST
 from bot.conversation.missed import keep_as_missed
 from bot.conversation.own_record import Revocable, last_meeting, last_own
 from bot.conversation.router import SAID, Message, Proposal, Router
+from bot.conversation.slots import day_of, event_of
 from bot.conversation.useful import useful_now
-from bot.domain.activity import COUNTED, THERE, Activity, due_people
+from bot.domain.activity import COUNTED, THERE, Activity, Event, due_people
 from bot.language.cues import Cue
 from bot.language.following import OF_WHAT
 from bot.language.intents import Intent
@@ -38,6 +39,8 @@ def _by_its_tone(message: Message, work: Work) -> Reply | Proposal:
     tone = message.particulars.tone
     if tone is Tone.POLITE:
         return NOTHING
+    if tone is Tone.THANKS:
+        return _welcome(message, work)
     if tone is Tone.DENIES:
         return Reply(_noted(last_own(message, work)))
     quoted = quoting.if_asked(message, work)
@@ -99,18 +102,21 @@ def _expect(message: Message, work: Work) -> Reply:
     """Being late is not recorded; the secretary is told where that is asked for, and who relies on it must know."""
     if message.address.chat:
         return Reply("知道了，路上注意安全。")
-    if _is_there(message, work):
+    on, event = day_of(message) or message.today, event_of(message)
+    if on <= message.today and _is_there(message, work):
         return Reply("知道了。您今天已经签到，不用再说。")
-    here = "还没有给您签到，到了说“签到”就行。" if _is_on(message, work) else ""
+    at_which = (wording.session(event, on) if event else wording.day(on)) if on > message.today else ""
+    here = "还没有给您签到，到了说“签到”就行。" if not at_which and _is_on(message, work) else ""
+    noted = f"{at_which}晚到按到会计算。" if at_which else f"路上注意安全。{here}"
     secretary = message.roster.person(message.slots.get("to", ""))
     secretary = secretary or message.roster.secretary(message.sender.branch, message.today)
     if secretary is None or secretary == message.sender:
-        return Reply(f"知道了，路上注意安全。{here}")
+        return Reply(f"知道了，{noted}")
     if message.says(Cue.TELL_HIM):
-        told = Reply(f"{wording.comrade(message.sender)}让我转告：会晚到一会儿。")
+        told = Reply(f"{wording.comrade(message.sender)}让我转告：{at_which}会晚到一会儿。")
         work.promises.add(f"late:{message.id}", work.people.reach(secretary), told, urgent=True)
-        return Reply(f"已转告{wording.comrade(secretary)}，路上注意安全。{here}")
-    return Reply(f"知道了，路上注意安全。{here}要让{secretary.name}知道，说“跟书记说一声”就行。")
+        return Reply(f"已转告{wording.comrade(secretary)}，{noted}")
+    return Reply(f"知道了，{noted}要让{secretary.name}知道，说“跟书记说一声”就行。")
 
 
 def _let_go(message: Message, work: Work) -> Reply:
@@ -214,6 +220,17 @@ def _leave_open(message: Message, work: Work) -> Reply:
     return Reply(f"好的，{problems.label(case.item)}先不决定，还等您的话。{tell}", aside="好的，先不决定。")
 
 
+def _not_held(message: Message, work: Work) -> Reply:
+    """What follows from it, and who can do something about it."""
+    on, event = date.fromisoformat(message.slots["date"]), Event(message.slots["event"])
+    what = wording.session(event, on)
+    if any(one.due is not None for one in work.records.on_day(message.sender.branch, on, event)):
+        return Reply(f"{what}有登记，没有改动。登错了的，请登记的同志撤销，或找{whom.office(message)}。")
+    return Reply(
+        f"知道了。{what}没有开，就不用登记；少了次数的按标准计分。有正当理由的，请向{whom.office(message)}说明。"
+    )
+
+
 def _nothing_more(says: str) -> Callable[[Message, Work], Reply]:
     """还有呢, 为什么 after an answer that was whole: no other matter is told instead."""
     return lambda _message, _work: Reply(says)
@@ -235,6 +252,7 @@ _ANSWERS: dict[str, Callable[[Message, Work], Reply | Proposal]] = {
     "not on leave": _leave_stays,
     "remark": _only_a_remark,
     "left open": _leave_open,
+    "not held": _not_held,
     "restore": _nothing_more("撤销了的不能直接恢复，请把那件事再说一遍，我重新登记。"),
     "more rest": _nothing_more("刚才问的，登记的就是这些。"),
     "more detail": _nothing_more("刚才问的，登记的就是这些，没有更详细的了。"),

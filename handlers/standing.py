@@ -312,14 +312,15 @@ def _indicator(score: Score) -> str:
 
 def _reasons(score: Score, most: int, *, whole: bool = False) -> list[str]:
     """The first reasons; `whole` with everything that was found for each."""
-    lines = [f"  {_reason(loss, whole=whole)}" for loss in score.losses[:most]]
+    alone = score.lost if len(score.losses) == 1 else None  # half a hundredth is rounded once
+    lines = [f"  {_reason(loss, alone, whole=whole)}" for loss in score.losses[:most]]
     rest = len(score.losses) - most
     return [*lines, f"  另有{rest}处。"] if rest > 0 else lines
 
 
-def _reason(loss: Loss, *, whole: bool) -> str:
+def _reason(loss: Loss, points: Decimal | None, *, whole: bool) -> str:
     found, more = loss.facts, ""
     if len(found) > FOUND and not whole:
         found, more = found[:FOUND], f"等{len(found)}处"
     facts = f"：{wording.listed(found)}{more}" if found else ""
-    return f"{loss.text}，扣{wording.points(rounded(loss.points))}{facts}"
+    return f"{loss.text}，扣{wording.points(points or rounded(loss.points))}{facts}"

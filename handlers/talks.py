@@ -6,6 +6,8 @@ from datetime import date
 from bot import wording
 from bot.affairs import activities
 from bot.chat import Reply
+from bot.conversation.completing import made_before
+from bot.conversation.own_record import described
 from bot.conversation.router import Message, Router
 from bot.language.intents import Intent
 from bot.store.work import Work
@@ -18,8 +20,12 @@ def log_talk(message: Message, work: Work) -> Reply:
     if "by" in message.slots:  # everybody logs his own [privacy 1]
         return Reply(_by_himself(message.slots["by"]), aside="谈心谈话请本人登记。")
     on, partners = date.fromisoformat(message.slots["date"]), message.slots["names"]
+    before = made_before(message, work)
+    if before is not None:
+        work.own.take_back(before)
     activities.log_talks(work, message.sender, partners, on, message.at)
-    return Reply(_logged(on, partners), aside="谈心谈话已登记，详情已私信您。")
+    instead = f"{described(before)}已撤销。" if before is not None else ""
+    return Reply(instead + _logged(on, partners), aside="谈心谈话已登记，详情已私信您。")
 
 
 def _by_himself(name: str) -> str:

@@ -7,11 +7,13 @@ from decimal import Decimal
 
 from bot import wording
 from bot.chat import Reply
+from bot.conversation.behind import of_all
 from bot.conversation.router import Audience, Message, Router
 from bot.conversation.slots import event_of, period_of
 from bot.domain import permissions
-from bot.domain.activity import COUNTED, EVENT_NAMES, Activity
+from bot.domain.activity import COUNTED, EVENT_NAMES, Activity, Event
 from bot.domain.ledger import Service, ServiceKind
+from bot.language.cues import Cue
 from bot.language.intents import Intent
 from bot.store.work import Work
 
@@ -32,6 +34,8 @@ def totals(message: Message, work: Work) -> Reply:
     permissions.require_overseeing(message.sender)
     year, event = message.today.year, event_of(message)
     first, last = period_of(message) or (date(year, 1, 1), date(year, 12, 31))
+    if event is not None and message.says(Cue.HOW_MANY_HAVE):
+        return of_all(message, work)  # 党课上了几家了
     named = message.roster.branch(message.slots.get("branch", ""))
     branches = [one.name for one in ([named] if named else message.roster.branches)]
     held = work.records.of_branches(branches, first, last, COUNTED)
@@ -46,14 +50,17 @@ def totals(message: Message, work: Work) -> Reply:
     lines = (
         f"{wording.stretch(first, last)}{named.name if named else '各支部合计'}，按已登记的算：",
         wording.listed(
-            f"{name}{kinds[kind]}次" for kind, name in EVENT_NAMES.items() if kinds[kind] or kind is event
+            f"{name}{kinds[kind]}次"
+            for kind, name in EVENT_NAMES.items()
+            if kind is event or (kinds[kind] and not (event and message.says(Cue.RATE)))
         ),
         _turnout(
             [one for one in held if event in (None, one.event)],
             EVENT_NAMES[event] if event else "",
             each="each" in message.slots,
         ),
-        _service(served),
+        _not_logged(held, branches, event) if event is not None and not named else "",
+        _service(served) if event is None or message.says(Cue.VOLUNTEERING) else "",
     )
     return Reply("\n".join(filter(None, lines)))
 
@@ -70,9 +77,15 @@ def _turnout(held: Sequence[Activity], of_what: str, *, each: bool) -> str:
         f"{name}{came[name] / due[name]:.1%}" for name in sorted(due, key=lambda name: came[name] / due[name])
     ]
     share = f"{of_what}实到占应到{came.total() / due.total():.1%}"
-    if each and 1 < len(rates) <= MOST:
+    if each and len(rates) <= MOST:
         return "\n".join([f"{share}，从高到低：", *reversed(rates)])
     return f"{share}，最低的是{wording.listed(rates[:LOWEST])}" if len(due) > 1 else share
+
+
+def _not_logged(held: Sequence[Activity], branches: Sequence[str], event: Event) -> str:
+    """A rate says nothing of those who have not logged."""
+    many = len(set(branches) - {one.branch for one in held if one.event is event})
+    return f"另有{many}个支部这段时间没有登记{EVENT_NAMES[event]}" if many else ""
 
 
 def _service(served: Sequence[Service]) -> str:

@@ -7,6 +7,7 @@ from bot import wording
 from bot.affairs.announcements import ANNOUNCED, begins
 from bot.affairs.house import House
 from bot.affairs.materials import mention
+from bot.affairs.meetings import is_called_off
 from bot.domain.activity import Activity, Event, State
 from bot.domain.people import Office
 from bot.store.work import Work
@@ -67,14 +68,15 @@ def _next_session(work: Work, branch: str, day: date, house: House) -> Activity 
     planned = work.records.find(branch, monday, friday + timedelta(days=2), event=Event.FRIDAY_STUDY)
     if planned:
         return planned[0] if planned[0].state is State.PLANNED and planned[0].held_on > day else None
-    return Activity(branch, Event.FRIDAY_STUDY, friday) if house.calendar.is_workday(friday) else None
+    usual = house.calendar.is_workday(friday) and not is_called_off(work, branch, friday)
+    return Activity(branch, Event.FRIDAY_STUDY, friday) if usual else None
 
 
 def _moved(work: Work, branch: str, friday: date) -> bool:
     week = work.records.find(
         branch, friday - timedelta(days=4), friday + timedelta(days=2), event=Event.FRIDAY_STUDY
     )
-    return any(a.held_on != friday for a in week)
+    return any(a.held_on != friday for a in week) or is_called_off(work, branch, friday)
 
 
 def _notice(session: Activity, today: date, to_read: str) -> str:

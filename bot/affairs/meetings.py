@@ -21,6 +21,12 @@ def existing(work: Work, branch: str, event: Event, on: date, group: int | None 
     return None
 
 
+def is_called_off(work: Work, branch: str, friday: date) -> bool:
+    """Whether the usual study of that day was cancelled or moved away: it is kept as revoked, with no hour and no count."""
+    gone = work.records.find(branch, friday, friday, event=Event.FRIDAY_STUDY, states=[State.REVOKED])
+    return any(one.due is None and not one.starts_at and one.group is None for one in gone)
+
+
 def session_of(work: Work, branch: str, event: Event, on: date) -> Activity:
     """The session of that day, made as a planned one where there is none.
 

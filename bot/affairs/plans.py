@@ -5,7 +5,7 @@ from datetime import date, datetime, timedelta
 
 from bot import wording
 from bot.affairs.house import House
-from bot.affairs.meetings import existing
+from bot.affairs.meetings import existing, is_called_off
 from bot.domain import permissions
 from bot.domain.activity import Activity, Event, State
 from bot.domain.calendar import days
@@ -61,7 +61,10 @@ def move(work: Work, by: Person, meeting: Activity, to: Activity, at: datetime) 
     Raises:
         NotAllowed, NotFound
     """
-    moved = relocated(planned(work, by, meeting, at), to)
+    before = planned(work, by, meeting, at)
+    moved = relocated(before, to)
+    if before.event is Event.FRIDAY_STUDY and moved.held_on != before.held_on:
+        work.records.add(_called_off(before))
     return work.records.change(moved, reason="改期") if moved.id else work.records.add(moved)
 
 
@@ -83,7 +86,14 @@ def cancel(work: Work, by: Person, meeting: Activity, at: datetime) -> Activity:
     known = planned(work, by, meeting, at)
     if known.id:
         work.records.change(replace(known, state=State.REVOKED), reason="取消")
+    if known.event is Event.FRIDAY_STUDY:
+        work.records.add(_called_off(known))
     return known
+
+
+def _called_off(study: Activity) -> Activity:
+    """A Friday's study exists without being written down, so that it does not has to be."""
+    return Activity(study.branch, study.event, study.held_on, study.group, state=State.REVOKED)
 
 
 def planned_days(work: Work, branch: str, event: Event, today: date, group: int | None = None) -> list[date]:
@@ -93,7 +103,7 @@ def planned_days(work: Work, branch: str, event: Event, today: date, group: int 
 
 
 def agenda(work: Work, house: House, branch: str, first: date, last: date) -> list[Activity]:
-    """What a branch has in a time, with the usual study of each Friday, unless that week's was moved."""
+    """What a branch has in a time, with the usual study of each Friday, unless that week's was moved or called off."""
     held = work.records.find(branch, first, last)
     sooner = work.records.find(
         branch, first - timedelta(days=first.weekday()), first, event=Event.FRIDAY_STUDY
@@ -103,5 +113,6 @@ def agenda(work: Work, house: House, branch: str, first: date, last: date) -> li
         Activity(branch, Event.FRIDAY_STUDY, on)
         for on in days(first, min(last, first + COMING))
         if house.calendar.is_study_friday(on) and on.isocalendar()[:2] not in weeks
+        if not is_called_off(work, branch, on)
     ]
     return sorted([*held, *usual], key=lambda one: (one.held_on, one.event, one.group or 0, one.id))

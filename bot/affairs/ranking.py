@@ -15,6 +15,7 @@ from bot.domain.refusal import NotAllowed
 from bot.domain.scoring import Standing
 from bot.store.work import Work
 
+FEW = 3
 LISTED = 40
 """So many branches in one answer."""
 
@@ -78,6 +79,20 @@ def answer(compared: Awarded | Running, star: int | None) -> Reply:
         return Reply(f"{_head(compared, star)}：没有。")
     lines = [_head(compared, star), *_lines(listed, compared.year), wording.DISCLAIMER]
     return Reply("\n".join(lines), aside="各支部得分已私信您。")
+
+
+def last_ones(compared: Running) -> Reply:
+    """垫底的是哪几个: the last first, each with what costs it most."""
+    lines = [f"{compared.year}年度排在最后的支部（截至{wording.day(compared.as_of)}，按综合最高可达）"]
+    for now in reversed(compared.standings[-FEW:]):
+        dearest = sorted((one for one in now.scores if one.lost), key=lambda one: -one.lost)[:FEW]
+        lines.append(_line(now))
+        lines += [
+            f"  {one.losses[0].text}{'等' * (len(one.losses) > 1)}，扣{wording.points(one.lost)}"
+            for one in dearest
+            if one.losses
+        ]
+    return Reply("\n".join([*lines, wording.DISCLAIMER]), aside="各支部得分已私信您。")
 
 
 def _awarded(compared: Awarded, wanted: int | None) -> str:

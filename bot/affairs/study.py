@@ -5,7 +5,7 @@ from datetime import date, datetime, timedelta
 
 from bot import wording
 from bot.affairs.house import House
-from bot.affairs.meetings import existing, session_of
+from bot.affairs.meetings import existing, is_called_off, session_of
 from bot.affairs.took_part import attended
 from bot.chat import Reply
 from bot.domain import permissions
@@ -21,8 +21,10 @@ _SETTLED = THERE | {Presence.ABSENT}
 
 
 def is_study_day(work: Work, calendar: WorkCalendar, branch: str, on: date) -> bool:
-    """Whether study is held that day: a working Friday, or a day on which a session is written down."""
-    return calendar.is_study_friday(on) or existing(work, branch, Event.FRIDAY_STUDY, on) is not None
+    """Whether study is held that day: a session is written down, or it is a working Friday that was not called off."""
+    if existing(work, branch, Event.FRIDAY_STUDY, on) is not None:
+        return True
+    return calendar.is_study_friday(on) and not is_called_off(work, branch, on)
 
 
 AFTERNOON = "14:00"

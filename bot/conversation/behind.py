@@ -64,7 +64,7 @@ def these(owed: Collection[str], branches: Sequence[Branch]) -> str:
 def _common(owed: Mapping[str, Sequence[Duty]]) -> list[str]:
     """What nearly all of many branches lack, to be said once."""
     counts = Counter(duties.label(one) for missed in owed.values() for one in missed)
-    return [name for name, many in counts.items() if len(owed) > MANY and many > 0.8 * len(owed)]
+    return [name for name, many in counts.items() if len(owed) > 3 * MANY and many > 0.8 * len(owed)]
 
 
 def _of_branch(name: str, owed: Sequence[Duty], event: Event | None) -> str:

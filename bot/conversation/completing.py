@@ -4,13 +4,15 @@ The record before is taken back and the whole one takes its place, so that nobod
 """
 
 import re
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from datetime import date, timedelta
 
 from bot.conversation.router import Message
-from bot.domain.activity import Event, Presence
+from bot.domain.activity import Event, Presence, Talk
+from bot.language.changes import without_old_values
+from bot.language.days import Tense
 from bot.language.intents import Intent, Reading, Understanding, Waiting
-from bot.language.marks import LENGTH
+from bot.language.marks import LENGTH, NAME
 from bot.language.phrase import phrase
 from bot.language.referring import names_no_time
 from bot.language.said import Said
@@ -46,11 +48,13 @@ def of_the_last_deed(
     unclear = understanding.asked is not None or reading.intent in (Intent.OTHER, Intent.AMEND)
     if not (unclear or more) or said.puts_a_question or len(said.words) > SHORT:
         return None
-    if _OF_A_QUESTION.search(said.words) or _OF_ANOTHER_KIND.search(said.words):
+    if _OF_A_QUESTION.search(said.words):
         return None
     own = work.own.last(message.sender.account, message.at - _how_long(said))
+    if own is not None and own.talk is not None:
+        return _talked_on(work.studies.told_with(own.talk), said)
     before = _as_said(own, message) if own is not None else None
-    if before is None:
+    if before is None or _OF_ANOTHER_KIND.search(said.words):
         return None
     if more and not unclear:
         return _more_of_it(before, reading)
@@ -62,6 +66,15 @@ def of_the_last_deed(
     if changed and not _PUTS_RIGHT.search(said.words):
         return None
     return Understanding((Reading(now.intent, {**now.slots, INSTEAD: True}),))
+
+
+def _talked_on(talks: Sequence[Talk], said: Said) -> Understanding | None:
+    """记错了，是今天谈的，不是昨天: the same talks on another day."""
+    day = said.part(without_old_values(said.text)).glance(Tense.PAST)
+    if not _PUTS_RIGHT.search(said.words) or said.event() or said.first(NAME) or day in (None, talks[0].on):
+        return None
+    names = [name for talk in talks for name in talk.partners]
+    return Understanding((said_of(Intent.LOG_TALK, date=day, names=names, **{INSTEAD: True}),))
 
 
 def _more_of_it(before: Reading, reading: Reading) -> Understanding | None:

@@ -33,7 +33,9 @@ def _leaves_out_its_subject(message: Message, now: Reading) -> bool:
 
 
 def _of_that_meeting(last: Reading) -> Slots:
-    return _of(last, "period", "event", "group") if last.intent is Intent.QUERY_CALENDAR else {}
+    days = last.slots.get("period", {})
+    of_one = last.intent is Intent.QUERY_CALENDAR or (days and days["from"] == days["to"])
+    return _of(last, "period", "event", "group") if of_one else {}
 
 
 def _within(last: Reading) -> Slots:

@@ -5,8 +5,10 @@ from bot.affairs.today import on_now
 from bot.conversation.router import Message
 from bot.language.days import Tense
 from bot.language.deciding import without_verdict
+from bot.language.doubts import not_held, why_away
 from bot.language.intents import WRITES, Asked, Intent, Reading, Understanding
 from bot.language.marks import NAME
+from bot.language.narrowing import narrowed
 from bot.language.offering import is_shown_anyway, shall_i
 from bot.language.phrase import phrase
 from bot.language.said import Said
@@ -30,10 +32,13 @@ def without_detour(
     approved = _leave_that_is_granted(message, understanding, reader)
     if approved is not None:
         return approved
+    asked_about = why_away(said) or not_held(said)
+    if asked_about is not None:
+        return Understanding((asked_about,))
     if _RESTORE.search(said.words):
         return Understanding((Reading(Intent.OTHER, {"kind": "restore"}),))
     if _is_only_late(understanding, said):
-        return Understanding((Reading(Intent.OTHER, {"kind": "late"}),))
+        return narrowed(said, Understanding((Reading(Intent.OTHER, {"kind": "late"}),)))
     if _has_come_after_all(message, understanding, said, work):
         return Understanding((Reading(Intent.CHECK_IN),))
     busy = _busy_that_day(message, understanding, said, work)

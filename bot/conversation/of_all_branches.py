@@ -20,7 +20,7 @@ _OWED = phrase("没开|没上|未开|缺|欠|没(?:交|开|补|登)?齐|补上|�
 _OF_PROBLEMS = phrase("逾期|超期|整改|延期|销号|宽限")
 _OF_PEOPLE = frozenset({"hours", "make_up", "talk", "volunteering", "pledge", "training"})
 _LEADING = frozenset({Office.SECRETARY, Office.DEPUTY_SECRETARY})
-_TURNOUT = phrase("出勤|考勤|到会率|到会情况")
+_TURNOUT = phrase("出勤|考勤|到会率|到会情况|参学率")
 _OURS = phrase("我们|咱|本支部|组里")
 _ANOTHER_END = phrase(f"(?:检查|督[查察]).{{0,20}}(?:顺?延长?|改|推迟?)[到至]{DAY}")
 """That is done on a page."""
@@ -41,7 +41,7 @@ def _named(message: Message, said: Said) -> list[str]:
     return list(dict.fromkeys([*found, *(name for name in numbers if message.roster.branch(name))]))
 
 
-_OF_EACH = phrase("排(?:个|一?下)?[名序]|[从由]高到低|每个|各个|都列")
+_OF_EACH = phrase("排(?:个|一?下)?[名序]|[从由]高到低|每个|各个|都列|分支部|低于|不到\\d|哪些")
 _SECRETARIES_LECTURE = phrase(
     "(?:哪|谁|几)[^，。]*书记[^，。]{0,4}[没未][^，。]{0,2}[讲上]过?党课|书记讲党课[^，。]{0,6}(?:哪|谁|情况)"
 )
@@ -61,7 +61,7 @@ def for_a_report(message: Message, understanding: Understanding, said: Said) -> 
         plain and any(one.intent in WRITES | {Intent.EXPORT} for one in understanding.readings)
     ):
         return None
-    period = said.span(Tense.PAST) if said.first(PERIOD) else None
+    period = said.span(Tense.PAST) if said.first(PERIOD) or said.first(DAY) else None
     if _SECRETARIES_LECTURE.search(words):
         return Understanding((reading(Intent.QUERY_MISSING, what="lecturing", period=period),))
     if _TURNOUT.search(words) and _OF_EACH.search(words) and "支部" in words:
@@ -110,7 +110,8 @@ def of_all_branches(message: Message, understanding: Understanding, said: Said) 
         to = {"branches": branches} if branches else {}
         return Understanding((Reading(Intent.NOTIFY, {"what": "branches", **to}),))
     if len(branches) == 1 and said.puts_a_question and _OF_PROBLEMS.search(words):
-        return Understanding((Reading(Intent.QUERY_ITEMS, {"branch": branches[0]}),))
+        who = (one for one in understanding.readings[1:] if one.intent is Intent.OTHER)  # …，书记是谁
+        return Understanding((Reading(Intent.QUERY_ITEMS, {"branch": branches[0]}), *who))
     return widened(message, understanding, said)
 
 

@@ -26,6 +26,7 @@ class Audience(StrEnum):
     EVERYONE = "everyone"
     BRANCH = "branch"  # secretaries, committee members, group leaders
     ORGAN = "organ"  # the organ committee and its office
+    DEPUTY = "deputy"  # its full-time deputy alone
     INSPECTION = "inspection"  # inspectors, the full-time deputy, the office
 
 

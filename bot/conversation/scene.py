@@ -34,6 +34,7 @@ from bot.language.doubts import about_leave, forgotten, misses_oneself
 from bot.language.gists import has_gist
 from bot.language.intents import Asked, Choice, Intent, Reading, Slots, Understanding
 from bot.language.kinds import is_talk
+from bot.language.narrowing import narrowed
 from bot.language.nudging import WORDS, to_secretaries
 from bot.language.phrase import phrase
 from bot.language.questions import about_everybodys_attendance
@@ -90,11 +91,15 @@ _PASS_IT_ON = phrase("[^，。]{0,12}(?:[说讲]一?[声下]|转告|告诉|带�
 
 def _lateness_passed_on(message: Message, work: Work, reader: Reader) -> Understanding | None:
     """跟组长说一声吧, after he has said that he will be late."""
-    if not _PASS_IT_ON.fullmatch(message.text) or "路上注意安全" not in shown_last(message, work):
+    shown = shown_last(message, work) if _PASS_IT_ON.fullmatch(message.text) else ""
+    if "路上注意安全" not in shown and "晚到按到会计算" not in shown:
         return None
     said = reader.whole(message.text, message.sender, message.at)
     whom = [one.account for one in said.named() if one.branch == message.sender.branch and one.offices]
-    return Understanding((Reading(Intent.OTHER, {"kind": "late", "to": whom[0]}),)) if whom else None
+    if not whom:
+        return None
+    late = Understanding((Reading(Intent.OTHER, {"kind": "late", "to": whom[0]}),))
+    return narrowed(reader.whole(shown, message.sender, message.at), late)
 
 
 def _of_a_gist(
@@ -289,8 +294,10 @@ def _own_leave_hurried(message: Message, understanding: Understanding, work: Wor
     if intents[0] is not Intent.NOTIFY or message.sender.offices_on(message.today) or message.sender.roles:
         return None
     asked = leave.of_person(work, message.sender, message.today, message.today + SOON)
-    waits = any(one.state == "pending" for one in asked)
-    return Understanding((Reading(Intent.NOTIFY, {"what": "leave"}),)) if waits else None
+    if any(one.state == "pending" for one in asked):
+        return Understanding((Reading(Intent.NOTIFY, {"what": "leave"}),))
+    decided = any(one.state in wording.LEAVE_STATES for one in asked)
+    return Understanding((Reading(Intent.QUERY_OWN, {"what": "leave"}),)) if decided else None
 
 
 def may_be_of_a_leave(message: Message, pending: Pending, work: Work) -> bool:

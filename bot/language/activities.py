@@ -137,12 +137,13 @@ def _which_day() -> str:
     return "请问是哪一天？"
 
 
+_OF_THE_NAMED = phrase(f"我[^，。]*带着?{NAME}(?:[、和]?{NAME})*{NUMBER}|我[跟和]{NAME}{NUMBER}")
+"""我带着田斌、韩玲两位同志: they are not all who went."""
+
+
 def _count(said: Said) -> int | None:
-    found = (
-        _COUNT.search(said.text)
-        or _COUNT_BARE.search(said.text)
-        or re.search(f"人数[： ]?({NUMBER})", said.text)
-    )
+    text = _OF_THE_NAMED.sub("", said.text)
+    found = _COUNT.search(text) or _COUNT_BARE.search(text) or re.search(f"人数[： ]?({NUMBER})", said.text)
     return int(said.marks.value(found[1])) if found is not None else None
 
 
@@ -282,7 +283,7 @@ _HAS_PAID = phrase(
 )
 
 
-_SENDS_WORD = phrase(f"{NAME}[让托叫]我")
+_SENDS_WORD = phrase(f"{NAME}[让托叫]我|[跟和找]{NAME}(?=[^，。没未欠差]*(?:对|核|确认|问)[过了])")
 
 
 def have_paid(said: Said) -> set[str]:
@@ -334,8 +335,11 @@ _NUMBER_UNPAID = phrase(
 )
 
 
+_NOT_ONE = phrase(f"{NUMBER}个?人?[都也](?:没有?|不)[欠落少差缺漏]")
+
+
 def _unpaid_count(said: Said) -> int | None:
-    found = _NUMBER_UNPAID.search(said.text)
+    found = _NUMBER_UNPAID.search(_NOT_ONE.sub("", said.text))
     return int(said.marks.value(found[1] or found[2])) if found is not None else None
 
 

@@ -2,8 +2,9 @@
 
 import re
 
+from bot.language.gathering import gathering
 from bot.language.intents import Intent, Reading, Understanding, Waiting
-from bot.language.marks import BRANCH, DAY, EVENT, PART, TIME
+from bot.language.marks import BRANCH, DAY, EVENT, NAME, PART, TIME
 from bot.language.mood import Mood
 from bot.language.phrase import phrase
 from bot.language.said import Said
@@ -65,6 +66,30 @@ def each_fault(said: Said, waiting: Waiting) -> tuple[Reading, ...]:
     return tuple(Reading(card.intent, {**card.slots, "text": one}) for one in faults) if faults[1:] else ()
 
 
+_EXCUSED = phrase("(?<![别不莫])(?:算|记|写|改)(?:成|为|作)?[他她]?(?:是)?请假|[他她]?是?请[了过]假的?$")
+
+
+def excused(said: Said, waiting: Waiting) -> tuple[Reading, ...]:
+    """别算缺席，算请假, of the one who is absent on the card; nothing where that is not said."""
+    (card, *others), absent = waiting.readings, waiting.readings[0].slots.get("absent")
+    of_one = isinstance(absent, list) and len(absent) == 1 and isinstance(card.slots.get("leave", []), list)
+    if (
+        others
+        or waiting.question
+        or not of_one
+        or said.puts_a_question
+        or said.first(NAME)
+        or not _EXCUSED.search(said.words)
+    ):
+        return ()
+    slots = {name: value for name, value in card.slots.items() if name != "absent"}
+    return (
+        Reading(
+            card.intent, {**slots, "leave": [*slots.get("leave", []), {"name": card.slots["absent"][0]}]}
+        ),
+    )
+
+
 def changes_it(said: Said, waiting: Waiting) -> bool:
     """Of a meeting on a card: another day or hour, its topic, what is said of the one that is named, another kind."""
     events = {one.slots.get("event") for one in waiting.readings}
@@ -75,6 +100,11 @@ def changes_it(said: Said, waiting: Waiting) -> bool:
     of_meetings = all(one.intent in _CARDS for one in waiting.readings)
     if waiting.question or not of_meetings or said.mood is Mood.QUESTION:
         return False
+    if (
+        waiting.readings[0].intent is Intent.PLAN_MEETING
+        and gathering(said, waiting.readings[0].slots.get("time", ""))[0]
+    ):
+        return said.event_code() in (None, *events)
     if _OTHER_KIND.search(said.text) or gives_topic(said.text):
         return True
     plans = any(one.intent is not Intent.LOG_MEETING for one in waiting.readings)

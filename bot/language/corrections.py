@@ -2,18 +2,18 @@
 
 import re
 
-from bot.language.marks import ANY_MARK, DAY, PERIOD, MarkKind, Marks, kind_of
+from bot.language.marks import ANY_MARK, DAY, EVENT, PERIOD, MarkKind, Marks, kind_of
 from bot.language.phrase import phrase
 
 _MARK, _WORD = ANY_MARK.pattern, "[^，。；\n\ue000-\uf8ff]"
-_PAUSE, _OH = "[，。…、： -]", "[哦噢啊呃额诶欸哎唉哟呀嗯]"
+_PAUSE, _OH = "[，。…、： -]", "[哦噢啊呃额诶欸哎唉哟呀嗯嗐嗨]"
 _NO = (
-    f"不对|不是(?={_PAUSE}|是)|不(?={_PAUSE})|(?<={_OH})不是?|[说打写看搞弄讲记]?[错岔]了|不止有?|不是不是|不不|[说打写]错|[说报][多少]了|口误|呸|等等|等下|算了|我说的是"
+    f"不对|不是(?={_PAUSE}|是)|不(?={_PAUSE})|(?<={_OH})不是?|抱歉|对不[起住]|sorry|[瞧看]我.?(?:脑子|记性)|我?[说打写看搞弄讲记]?[错岔][了咧哒]|[看拿]错.{{1,2}}了|不止有?|不是不是|不不|[说打写]错|[说报][多少]了|口误|呸|等等|等下|算了|我说的是"
     f"|(?<={_OH})(?:是|加上?我|现在该)|(?<=呃)|没[有得]?(?:那么|恁)[久长多]"
 )
 _REPAIR = phrase(
-    f"(?:(?:{_PAUSE}|{_OH}|那个){{1,6}}|(?=不对|算了|说错了))(?:(?:{_NO})(?:{_PAUSE}|{_OH}){{0,4}}){{1,3}}"
-    f"(?:应[该当]是|还是|(?:[看查算]了?一?下.?)?是|得有|加上我)?(?P<lead>{_WORD}{{0,2}})(?P<new>{_MARK})(?P<tail>(?:[个人分的吧了]{{0,3}}|[开上搞]的|那[次天回])(?={_PAUSE}|$))?"
+    f"(?:(?:{_PAUSE}|{_OH}|那个){{1,6}}|(?=不对|算了|说错了|不是是))(?:(?:{_NO})(?:{_PAUSE}|{_OH}){{0,4}}){{1,3}}"
+    f"(?:(?:{_WORD}{{0,8}}后)?应[该当]?[是为]|还是|(?:[看查算]了?一?下.?)?是|得有|[加算]上我|连我)?(?P<lead>{_WORD}{{0,2}})(?P<new>{_MARK})(?P<tail>(?:[个人分的吧了]{{0,3}}|[开上搞]的|的{EVENT}|那[次天回])(?={_PAUSE}|$))?"
 )
 _NOT_THIS = phrase(
     f"(?:{_PAUSE}|{_OH}|不对){{1,6}}(?P<no>不是)?(?P<old>{_MARK})(?(no){_PAUSE}?而?是|(?:也|还是)?不[行中]{_PAUSE}?(?:改|那就)?)(?P<new>{_MARK})"
@@ -34,11 +34,22 @@ _OF_A_RECORD = phrase("刚才|那条|登的|[登记写报]成|更正|改一下")
 def as_corrected(text: str, marks: Marks) -> str:
     """The marked text as it would have been said without the slip."""
     for _ in range(MOST):
-        mended = _named_again(text, marks) or _said_again(text)
+        mended = _not_asked(text) or _named_again(text, marks) or _said_again(text)
         if not mended:
             break
         text = mended
     return text
+
+
+_NOT_ASKED = phrase(
+    f"^(?:我[问说要]的)?不是(?:[问说要]的?)?(?:{_MARK})+{_PAUSE}+(?:我?[问说要]的|而)?是(?=.*{_MARK})"
+)
+
+
+def _not_asked(text: str) -> str:
+    """不是问十支部，我问的是十一支部: of an answer, which is not corrected but wanted anew."""
+    found = _NOT_ASKED.match(text)
+    return text[found.end() :] if found is not None and "问" in found[0] else ""
 
 
 def _named_again(text: str, marks: Marks) -> str:

@@ -45,7 +45,7 @@ _DATES = phrase(
   | (?P<compact>(?<!\d)20\d\d(?:0[1-9]|1[0-2])(?:0[1-9]|[12]\d|3[01])(?!\d))
   | (?P<date>(?:{_YEAR.format("dy")})?(?P<dm>{_N})月份?(?:的)?(?P<dd>{_N})(?:[日号]|(?![\d个人名次条月]|会一课|支部|组|(?<=一)[共直起般定])))
   | (?P<slash>(?:(?<![\d.:/-])|(?<=[./]\d\d-)|(?<=[./]\d-))(?P<sm>\d{{1,2}})(?:[./-](?P<sd>\d{{1,2}})[日号]|/(?P<sd2>\d{{1,2}})(?!\d)
-        |[.-](?P<sd3>\d{{2}})(?![\d点时:分个%人]|学时)|[.](?P<sd4>[1-9])(?=[-~到至]\d\d?\.\d|(?<=[-~到至]\d\.\d)|(?<=[-~到至]\d\d\.\d)|\ ?的?(?:{EVENT}|[上下]午|那[次天]|[欠缺落]的|开[的了]|晚上|我?请|前))))
+        |[.-](?P<sd3>\d{{2}})(?![\d点时:分个%人]|学时)|[.](?P<sd4>[1-9])(?=[-~到至]\d\d?\.\d|(?<=[-~到至]\d\.\d)|(?<=[-~到至]\d\d\.\d)|(?<=\.\d\d[和跟、]\d\.\d)|(?<=\.\d\d[和跟、]\d\d\.\d)|\ ?的?(?:{EVENT}|[上下]午|那[次天]|[欠缺落]的|开[的了]|晚上|我?请|前))))
   | (?P<moon>(?P<mr>上上|上|本|这|当|下)个?月的?(?P<md>{_N})[日号])
   | (?P<edge>(?:(?P<em>{_N})月份?|(?P<er>(?<![不对])上|本|这|当|下)个?月(?:的)?|(?P<bare_month>月)|(?P<ey>去年|今年|本年|明年)?年)
         (?P<end>底|末)(?!考))
@@ -132,7 +132,15 @@ def _day(**said: int | None) -> tuple[MarkKind, Day | None]:
     return MarkKind.DAY, Day(**said) if plausible else None
 
 
+_A_SEASON = phrase(
+    "(?<![到至在于])年[底末](?![前之以了再才就能会要吧啊呢还都也的那为止开召搞上办交完改补弄我咱得可应必截恢])[\u4e00-\u9fff]{2}"
+)
+"""年底执行攻坚: what it is called, and no day."""
+
+
 def _edge(found: re.Match[str]) -> tuple[MarkKind, Day | None]:
+    if _A_SEASON.match(found.string, found.start()):
+        return MarkKind.DAY, None
     if found["em"]:
         return _day(month=small(found["em"]), day=LAST)
     if found["er"] or found["bare_month"]:

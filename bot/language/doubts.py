@@ -4,7 +4,7 @@ import re
 
 from bot.language.days import Tense
 from bot.language.intents import Intent, Reading
-from bot.language.marks import NAME
+from bot.language.marks import EVENT, NAME
 from bot.language.phrase import phrase
 from bot.language.said import Said, reading
 
@@ -43,6 +43,19 @@ def knows_of_no_leave(text: str) -> bool:
     return _NEVER_ASKED.search(text) is not None
 
 
+_WHY_AWAY = phrase(
+    "(?:因为|为)(?:啥|什么|何)事?儿?要?请的?假|假[^。？]{0,4}(?:(?:啥|什么)(?:理由|原因|事由)|(?:理由|原因)是?(?:啥|什么))"
+)
+
+
+def why_away(said: Said) -> Reading | None:
+    """孙涛因为啥请假: nobody asks for leave so."""
+    if not _WHY_AWAY.search(said.words) or "我" in said.words:
+        return None
+    name = next((one.person.name for one in said.values(NAME) if one.person is not None), None)
+    return reading(Intent.QUERY_MISSING, duty="leave", name=name)
+
+
 def about_leave(said: Said) -> Reading | None:
     """How one's own leave stands, where one knows of none; or somebody else's, and who decides on it."""
     if "假" not in said.words or "撤" in said.words or "取消" in said.words:
@@ -53,6 +66,20 @@ def about_leave(said: Said) -> Reading | None:
     if not people and knows_of_no_leave(said.words):
         return reading(Intent.QUERY_OWN, what="leave")
     return None
+
+
+_NOT_HELD = phrase(f"{EVENT}[^，。我]{{0,10}}没有?(?:开|搞|办|组织)成?(?=$|[，。 ])")
+_HELD_ALL_THE_SAME = phrase("改|挪|补|推|换|[登报记]|撤|谁|哪")
+
+
+def not_held(said: Said) -> Reading | None:
+    """10月16号那次学习没搞，怎么处理: of a day that is over nothing is moved or called off."""
+    day = said.glance(Tense.PAST)
+    if day is None or day >= said.today or not said.speaker.offices or len(list(said.values(EVENT))) > 2:
+        return None
+    if not said.has(_NOT_HELD) or _HELD_ALL_THE_SAME.search(said.words):
+        return None
+    return reading(Intent.OTHER, kind="not held", date=day, event=said.event_code()) if said.event() else None
 
 
 def forgotten(text: str) -> str | None:

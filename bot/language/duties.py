@@ -16,8 +16,11 @@ DUTIES: tuple[tuple[str, re.Pattern[str]], ...] = (
     ("pledge", phrase("承诺|践诺|评诺|先锋创绩")),
     ("rectification", phrase("整改[^，。？]*(?:交|逾期|上来|报)|(?:交|报|逾期)[^，。？]*整改")),
     ("training", phrase("培训")),
-    ("make_up", phrase("补学|补课|补的?课|没补(?!登|录|记|签)|欠着?课")),
-    ("leave", phrase("请(?:了|过|的)?假|休假|病假|事假|的假(?![期日的])|假条")),
+    (
+        "make_up",
+        phrase("补学|补课|补的?课|没补(?!登|录|记|签)|欠着?课|(?:课|学习)[^，。]{0,5}补(?:了[没吗]|没补)"),
+    ),
+    ("leave", phrase("请(?:了|过|的)?假|休假|病假|事假|的假(?![期日的])|假条|的批了?[没吗]")),
     ("inspection", phrase("检查(?!组|出|发现)|没被?查(?:[到过]|$)")),
 )
 """By what people call it. The first that fits is meant: 整改单没签收 is about the signature."""

@@ -10,6 +10,7 @@ from bot.language.branches import ALL
 from bot.language.changes import amend, in_that_week
 from bot.language.days import Tense
 from bot.language.findings import fault_instead, severity_of
+from bot.language.gathering import gathering, with_gathering
 from bot.language.inspection import of_all_branches
 from bot.language.intents import Intent, Reading, Slots, Values
 from bot.language.items import as_days, as_items, numbered
@@ -98,8 +99,12 @@ def filled(said: Said, reading: Reading, wanted: Iterable[str] = ()) -> Reading:
     said = said.with_departments() if _branch in _TAKES.get(reading.intent, ()) else said
     new = what_is_new(_with_items(said, reading), reading.slots)
     told: Values = {}
+    plans = reading.intent is Intent.PLAN_MEETING
+    gather, new = gathering(new, reading.slots.get("time", "")) if plans else ("", new)
     for take in _TAKES.get(reading.intent, ()):
         told |= take(new if take is _topic else _beside_its_topic(new), {**reading.slots, **told})
+    if gather:
+        told["place"] = with_gathering(told.get("place") or reading.slots.get("place", ""), gather)
     if not asked_for:
         told |= _restated(new, reading)
     if reading.intent is Intent.LEAVE and "name" in (*asked_for, *reading.slots):

@@ -10,7 +10,7 @@ from collections.abc import Mapping
 from bot.language.days import Tense
 from bot.language.intents import WRITES, Intent, Reading
 from bot.language.items import as_items
-from bot.language.marks import DAY, LENGTH, NAME
+from bot.language.marks import DAY, EVENT, LENGTH, NAME, PART, TIME
 from bot.language.mood import came_to_nothing, held_back, is_not_there, supposes, told_to_somebody
 from bot.language.not_done import is_denied, is_of_outsiders
 from bot.language.offering import offer, shall_i
@@ -29,6 +29,8 @@ _WHO_CAME = phrase("(?<![我安])全[到勤]|[应实]到|到齐")
 """A study with its attendance is a meeting [talk 12]."""
 _WHO_DID_NOT = phrase(f"(?<![跟和向找]){NAME}(?:出差|开庭|公务)?(?:请假|缺席)")
 """So it is where an officer tells who was away; a member only mentions it."""
+_FOR_THEM = phrase(f"[代替帮给]{NAME}[^，。：]{{0,10}}请个?假")
+"""Of a day to come it is leave, however many are named."""
 _I_STUDIED = phrase(f"我学了{LENGTH}")
 _YES_OR_NO = frozenset({Intent.CONFIRM, Intent.CANCEL})
 """What says yes or no says it plainly."""
@@ -54,8 +56,12 @@ def judged(said: Said, weights: Weights) -> list[Reading]:
             weights = _without(Intent.NOTIFY, weights)
     if weights[Intent.PLAN_MEETING] >= ENOUGH and _is_over(said):
         weights = _without(Intent.PLAN_MEETING, weights)
-    if weights[Intent.LOG_MEETING] >= ENOUGH and said.event() is not None and _tells_who_came(said):
+    if _only_sets_a_day(said):
+        weights = _as_one(Intent.PLAN_MEETING, Intent.LOG_MEETING, weights)
+    elif weights[Intent.LOG_MEETING] >= ENOUGH and said.event() is not None and _tells_who_came(said):
         weights = _as_one(Intent.LOG_MEETING, Intent.LOG_STUDY, weights)
+    if said.has(_FOR_THEM) and (said.glance(Tense.FUTURE) or said.today) > said.today:
+        weights = _as_one(Intent.LEAVE, Intent.LOG_MEETING, weights)
     if not said.speaker.offices and said.has(_I_STUDIED) and not said.has(_WHO_CAME):
         weights = _as_one(Intent.LOG_STUDY, Intent.LOG_MEETING, weights)
     likeliest = max(weights, key=weights.__getitem__)
@@ -79,7 +85,18 @@ def _without(ruled_out: Intent, weights: Weights) -> Weights:
 
 
 def _as_one(meant: Intent, alike: Intent, weights: Weights) -> Weights:
-    return {**_without(alike, weights), meant: max(weights[meant], weights.get(alike, ENOUGH))}
+    return {**_without(alike, weights), meant: max(weights.get(one, ENOUGH) for one in (meant, alike))}
+
+
+_MEETING_AND_DAY = phrase(f"{EVENT}[， ]?{DAY}(?:{PART}|{TIME})*。?")
+
+
+def _only_sets_a_day(said: Said) -> bool:
+    """支委会后天: of a day to come nothing is reported."""
+    if not _MEETING_AND_DAY.fullmatch(said.text):
+        return False
+    day = said.glance(Tense.PAST)
+    return day is not None and day > said.today
 
 
 def _is_over(said: Said) -> bool:

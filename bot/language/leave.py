@@ -232,6 +232,11 @@ def _who(said: Said) -> tuple[str | None, bool]:
     return (None if person.account == said.speaker.account else person.name), False
 
 
+def _names_the_hour(said: Said) -> bool:
+    """下午, 下午4点: of today, unless a week or a month is spoken of."""
+    return said.first(PART) is not None or (said.time() is not None and said.first(PERIOD) is None)
+
+
 def when(said: Said, study: bool) -> dict[str, date | None]:
     tense = Tense.PAST if said.has(_PAST_MISS) else Tense.FUTURE
     found = next(
@@ -268,7 +273,7 @@ def when(said: Said, study: bool) -> dict[str, date | None]:
         first = said.day(tense) or said.today
         return {"from": first, "to": length.last_day(first, said.calendar)}
     day = _where_it_is_asked(said).session_day(said.event(), tense)
-    if day is None and said.first(DAY) is None and said.event() is not None and said.first(PART) is not None:
+    if day is None and said.first(DAY) is None and said.event() is not None and _names_the_hour(said):
         day = said.today  # 我下午要开庭，学习请个假
     if day is not None and (day - said.today).days > FARTHEST:
         day = said.session_day(

@@ -1,6 +1,7 @@
 """Questions about records, plans, items and rules [talk 15]."""
 
 import re
+from datetime import timedelta
 
 from bot.domain.activity import Event
 from bot.domain.people import Role
@@ -80,6 +81,18 @@ def _so_far(said: Said) -> dict[str, str]:
     return {"from": f"{said.today.year}-01-01", "to": said.today.isoformat()}
 
 
+LATELY = timedelta(days=21)
+
+
+def _was_lately(said: Said) -> bool:
+    """12月11日那次, asked on the 14th, is not of next year, nor 11号那次 of next month."""
+    was, comes = said.glance(Tense.PAST), said.glance(Tense.FUTURE)
+    if was is None or comes is None:
+        return False
+    far = LATELY if "那次" in said.words else 4 * LATELY
+    return said.today - LATELY <= was < said.today and comes > said.today + far
+
+
 _WHICH_OF_TWO = phrase(f"{DAY}还是|还是{DAY}")
 
 
@@ -88,7 +101,7 @@ def calendar(said: Said) -> list[Reading]:
     held = said.asks and said.has(_WHEN_HELD)
     event = said.event()
     period = (said.span(Tense.PAST) or _so_far(said)) if held else said.span(Tense.FUTURE)
-    if said.asks and _WHAT_STUDIED.search(said.words):
+    if (said.asks and _WHAT_STUDIED.search(said.words)) or _was_lately(said):
         period = said.span(Tense.PAST)
     if said.has(_WHICH_OF_TWO) or _HOLIDAY_WEEK.search(said.words):
         period = None  # which of two days is what is asked

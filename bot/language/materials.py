@@ -2,12 +2,12 @@
 
 import re
 
-from bot.language.days import Tense
+from bot.language.days import Day, Tense
 from bot.language.intents import Intent, Reading
 from bot.language.marks import DAY, EVENT, ITEM, PART, PERIOD, TIME
 from bot.language.normalise import clean
 from bot.language.phrase import phrase
-from bot.language.said import Said, reading
+from bot.language.said import FRIDAY, Said, reading
 
 _LINK = phrase(r"https?://[^\s，。；、）】》”“\"'<>]+", re.IGNORECASE)
 _WHEN = f"{DAY}|{PERIOD}|{PART}|{TIME}|{EVENT}"
@@ -85,6 +85,10 @@ def is_of_the_quarter(said: Said) -> bool:
 
 def wanted(said: Said) -> Reading:
     """发一下周五学习的材料; 微党课有哪些."""
+    week = said.first(PERIOD)
+    if week is not None and week.unit == "week" and said.first(DAY) is None and said.event() is None:
+        friday = Day(week=week.shift or 0, weekday=FRIDAY).on(said.today, Tense.PAST, said.calendar)
+        return reading(Intent.QUERY_MATERIAL, date=friday)  # 上个星期的学习材料
     return reading(Intent.QUERY_MATERIAL, **_which(said))
 
 

@@ -38,6 +38,10 @@ _BARE_QUESTION = phrase(
     "|对吗|对不对|好吗|成不成|中不中|怎么办|是不是|是吗|合规吗|算不算))[？。啊呢 ]*$"
 )
 """It asks for nothing of its own, and puts all in question [talk 1]: 应到5实到5，对吗."""
+_IF_DONE = phrase(
+    f"{ITEM}[^，。了]*[改弄做办][完好掉]，?(?:我们|能|可以|会|[到有得是])*(?:几|多少)分[？。啊呢]*$"
+)
+"""3号4号都改完，几分: without 了 nothing has been done."""
 _YES_OR_NO = phrase("(?:吗|了没有?|过没)[啊呀呢]?[？。 ]*$")
 _ASKS_FOR_SOMETHING = phrase("谁|哪|几|多少|什么|啥|怎|还|我的|我们|假批|够|影响|扣|对了|另外|顺便")
 _ONLY_EXPLAINS = phrase(
@@ -92,6 +96,8 @@ def _between_two_alike(text: str, weigh: Weigh) -> list[str]:
 def seams(text: str, weigh: Weigh) -> Iterator[Seam]:
     """Where both sides may be about a matter, each another. A form (时间：… 地点：…) has none."""
     if len(text) > LONGEST or len(_LABELLED.findall(text)) > 1 or _BARE_QUESTION.search(text):
+        return
+    if _IF_DONE.search(text):
         return
     places = [found.end() for found in _SEAM.finditer(text)]
     if len(places) > MOST_SEAMS:

@@ -2,7 +2,7 @@
 
 import re
 from collections import defaultdict
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 
 from bot.domain.people import Office, Person, Roster
@@ -112,8 +112,12 @@ class Directory:
                     return True
         return False
 
-    def mark_exact(self, text: str, speaker: Person, marks: Marks) -> str:
-        """Full names: of the sender's branch first, then longer ones of other branches."""
+    def mark_exact(self, text: str, speaker: Person, marks: Marks, named: str = "") -> str:
+        """Full names: of the sender's branch first, then longer ones of other branches.
+
+        Args:
+            named: a branch that is spoken of; its people are known as well as the sender's.
+        """
         pieces: list[str] = []
         done = at = 0
         size = len(text)
@@ -123,15 +127,18 @@ class Directory:
                 for length in sorted(lengths, reverse=True):
                     words = text[at : at + length]
                     people = self._exact.get(words)
-                    if people and self._is_meant(text, at, words, people, speaker):
-                        pieces += (text[done:at], marks.put(MarkKind.NAME, self._said(words, speaker), words))
+                    if people and self._is_meant(text, at, words, people, (named, speaker.branch)):
+                        said = self._said(words, (named, speaker.branch))
+                        pieces += (text[done:at], marks.put(MarkKind.NAME, said, words))
                         done = at + length
                         at = done - 1
                         break
             at += 1
         return "".join(pieces) + text[done:] if pieces else text
 
-    def _is_meant(self, text: str, at: int, words: str, people: Iterable[Person], speaker: Person) -> bool:
+    def _is_meant(
+        self, text: str, at: int, words: str, people: Iterable[Person], branches: Sequence[str]
+    ) -> bool:
         before = text[at - 1] if at else ""
         if (
             before
@@ -141,7 +148,7 @@ class Directory:
             return False
         if before and before in "老小" and words[-1] in "明今昨后" and text.startswith("天", at + len(words)):
             return False  # 老张明天来不了
-        own = any(person.branch == speaker.branch for person in people)
+        own = any(person.branch in branches for person in people)
         return own or (
             len(words) > 2 and (words[0] not in _NOT_A_NAME or _BOUNDARY.search(text[:at]) is not None)
         )
@@ -165,14 +172,16 @@ class Directory:
         def replace(found: re.Match[str]) -> str:
             pre, words = (found["pre"], found["name"]) if found["name"] else (found["pre2"], found["name2"])
             said = branch.guess(words)
+            if said is not None and not said.people and len(self._exact.get(words, ())) > 1:
+                said = NameSaid(words, tuple(self._exact[words]))  # they are on the roster, elsewhere
             return found[0] if said is None else pre + marks.put(MarkKind.NAME, said, words)
 
         return _INEXACT.sub(replace, _INEXACT.sub(replace, text))
 
-    def _said(self, words: str, speaker: Person) -> NameSaid:
+    def _said(self, words: str, branches: Sequence[str]) -> NameSaid:
         people = self._exact[words]
-        own = tuple(person for person in people if person.branch == speaker.branch)
-        return NameSaid(words, own or tuple(people))
+        of_each = (tuple(person for person in people if person.branch == one) for one in branches)
+        return NameSaid(words, next(filter(None, of_each), tuple(people)))
 
     def _branch(self, name: str) -> "_Branch":
         if name not in self._branches:

@@ -11,6 +11,7 @@ from bot.domain.people import Role
 from bot.domain.permissions import LEADING
 from bot.language.branches import ALL
 from bot.language.days import Tense
+from bot.language.gathering import gathering, with_gathering
 from bot.language.gists import GIST
 from bot.language.intents import Intent, Reading, Slots, Understanding
 from bot.language.marks import DAY, EVENT, NAME, PART, TIME
@@ -18,6 +19,7 @@ from bot.language.nudging import NOT_LOGGED
 from bot.language.parts_played import parts_played
 from bot.language.phrase import phrase
 from bot.language.said import Said, reading
+from bot.language.topics import place
 
 DETAILS = {
     "时间": phrase("几点|几时|什么时候开始|啥时候开始|时间"),
@@ -25,6 +27,8 @@ DETAILS = {
     "内容": phrase("学(?:的)?(?:习)?(?:的)?(?:什么|啥|么|哪)|内容|讲(?:的)?(?:什么|啥|么)|主题(?!党日)"),
     "主讲人": phrase("[谁哪][位个]?来?[讲上领]|主讲|讲课的"),
     "要带的东西": phrase("带(?:点|些|个)?(?:什么|啥|东西)"),
+    "着装": phrase("穿(?:什么|啥|制服|警服|正装|便装)|着装"),
+    "怎么去": phrase("(?:咋|怎么)(?:过)?去|有没?有?车"),
     "时长": phrase("多久|多长|几点(?:能|才|可以)?(?:结束|散|完)|几个?(?:小时|钟头)"),
 }
 """What may be asked of a coming meeting, by its name."""
@@ -172,6 +176,10 @@ def _planned(said: Said, plan: Reading) -> Reading:
     slots = {
         name: value for name, value in plan.slots.items() if name != "place" or not _AS_ALWAYS.search(value)
     }
+    gather, rest = gathering(said)
+    if gather:
+        begins = rest.time()
+        slots |= {"time": begins and begins.at, "place": with_gathering(place(rest) or "", gather)}
     as_always = "place" not in slots and _AS_ALWAYS.search(said.words) is not None
     return reading(plan.intent, **slots, lecturer=lecturer and lecturer.name, as_always=as_always or None)
 
@@ -207,6 +215,19 @@ def _decided(said: Said, decision: Reading) -> Reading:
     return reading(decision.intent, **{"date": day, **decision.slots})
 
 
+def _of_rules(said: Said, asked: Reading) -> Reading:
+    """补学都学啥: what he owes, and no rule."""
+    if GIST not in asked.slots and "补" in said.words and DETAILS["内容"].search(said.words):
+        return reading(Intent.QUERY_OWN, what="make_up")
+    return asked
+
+
+def _beside(said: Said, talk: Reading) -> Reading:
+    """周三党课我晚到一会儿: at which."""
+    day = said.glance(Tense.FUTURE) if talk.slots.get("kind") == "late" else None
+    return talk if day is None else reading(talk.intent, **talk.slots, date=day, event=said.event_code())
+
+
 _LEAVE = phrase("假")
 _NARROWED: Mapping[Intent, Callable[[Said, Reading], Reading]] = {
     Intent.QUERY_OWN: _own,
@@ -214,6 +235,8 @@ _NARROWED: Mapping[Intent, Callable[[Said, Reading], Reading]] = {
     Intent.QUERY_CALENDAR: _coming,
     Intent.PLAN_MEETING: _planned,
     Intent.NOTIFY: _to_be_told,
+    Intent.QUERY_RULE: _of_rules,
+    Intent.OTHER: _beside,
     Intent.APPROVE: _decided,
     Intent.REFUSE: _decided,
 }

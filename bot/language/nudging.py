@@ -2,6 +2,7 @@
 
 import re
 
+from bot.language.apart import each, each_clause
 from bot.language.branches import ALL
 from bot.language.days import Tense
 from bot.language.intents import Intent, Reading
@@ -37,6 +38,26 @@ def to_secretaries(text: str) -> str:
     """发个通知给各支部书记：… → what stands behind the colon; empty for anything else."""
     found = _TO_SECRETARIES.fullmatch(text.strip())
     return found["words"] if found else ""
+
+
+def notices(said: Said) -> list[Reading]:
+    """One for each branch, named side by side or in clauses of their own: 提醒八支部交整改，再提醒十八支部也交."""
+    found = [
+        one
+        for part in each_clause(said, BRANCH)
+        for each_one in each(part, BRANCH)
+        for one in notice(each_one)
+    ]
+    first = found[0].slots
+    return [
+        Reading(one.intent, {**one.slots, "what": first["what"]}) if _names_nothing(one) else one
+        for at, one in enumerate(found)
+        if one not in found[:at]
+    ]
+
+
+def _names_nothing(one: Reading) -> bool:
+    return bool(one.slots["what"] == "event") and not {"event", "date", "note"} & set(one.slots)
 
 
 def notice(said: Said) -> list[Reading]:

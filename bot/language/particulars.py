@@ -29,6 +29,7 @@ _YEARS = phrase("任期([一二两三四五六七八九十0-9]{1,2})年")
 _MISSING = phrase("[缺少差]|没有|不全|无")
 _SELF_SCORE = phrase(r"自评(?:分|得分|总分)?(?:是|为|：|:)?\s*(\d{1,3}(?:\.\d{1,2})?)")
 _BECAUSE = phrase(r"(?:因为?|由于|原因(?:是|：|:)?)(.{2,60}?)(?:，|。|$)")
+_THANKS = phrase("^[^学课会]{0,20}(?:谢谢|多谢|感谢|辛苦|麻烦[你您]了|添麻烦了)[^学课会]{0,4}$")
 _RECORDS = ("党费", "志愿服务", "谈心谈话", "创绩", "评分", "申报")
 """Those that a message names by words of their own."""
 BRIEF = 6
@@ -39,6 +40,7 @@ class Tone(Enum):
     """Of words that want nothing done."""
 
     POLITE = auto()
+    THANKS = auto()
     DENIES = auto()
     FORWARDED = auto()
     SUPPOSES = auto()
@@ -70,6 +72,8 @@ class Particulars:
             return Tone.FORWARDED
         if mood.supposes(words):
             return Tone.SUPPOSES
+        if _THANKS.search(words) and not mood.asks(words):
+            return Tone.THANKS
         if mood.denies(words) and not mood.makes_sure(words):
             return Tone.DENIES
         if praises(words):

@@ -6,7 +6,7 @@ from datetime import date
 from bot.domain.activity import EVENT_NAMES, Event
 from bot.language.days import Tense
 from bot.language.intents import Intent, Understanding
-from bot.language.marks import DAY, EVENT, NAME, PART, PERIOD
+from bot.language.marks import DAY, EVENT, NAME, PART, PERIOD, TIME
 from bot.language.phrase import phrase
 from bot.language.said import Said
 
@@ -57,7 +57,7 @@ def names_no_time(said: Said) -> bool:
 
 def of_this_day(said: Said) -> bool:
     """下午来不了"""
-    return names_no_time(said) and said.first(PART) is not None
+    return names_no_time(said) and re.search(f"{PART}|{TIME}", said.text) is not None
 
 
 def is_at_that_time(text: str, starts_at: str | None) -> bool:
@@ -75,7 +75,7 @@ def is_bare(said: Said, understanding: Understanding) -> bool:
     """Whether the day, or even the meeting, is all that is missing: 参加了, 我去不了."""
     if len(said.words) > SHORT or said.puts_a_question or not names_no_time(said):
         return False
-    if said.first(PART) is not None and said.event() is not None:
+    if re.search(f"{PART}|{TIME}", said.text) and said.event() is not None:
         return False  # 下午学习来不了 is of today
     asked = understanding.asked
     if asked is not None and asked.lacks == "date":

@@ -163,6 +163,16 @@ class Said:
 
     def resolve(self, said: Day, tense: Tense) -> date | None:
         day = said.on(self.today, tense, self.calendar)
+        if day is not None and said.checked not in (None, day.isoweekday()):  # of another year, perhaps
+            others = (said.on(self.today, other, self.calendar) for other in Tense)
+            day = next(
+                (
+                    one
+                    for one in others
+                    if one and one.isoweekday() == said.checked and one.year == self.today.year
+                ),
+                day,
+            )
         if day is None:
             self.ask(_no_such_day(said))
         elif said.checked is not None and day.isoweekday() != said.checked:
@@ -238,7 +248,7 @@ class Said:
             lengths.insert(0, self.marks.value(in_all[1]))
         timed = [length for length in lengths if length.minutes is not None]
         if timed:
-            return min(timed, key=lambda length: length.days is not None).minutes
+            return min(timed, key=lambda length: (length.days is not None, length.roughly)).minutes
         time = self.time()
         return time.minutes if time is not None else None
 

@@ -56,7 +56,7 @@ def sessions(said: Said) -> list[Gathering]:
     rest = said.part(said.text[both.end() :]) if both else None
     if rest is not None and len(days := _split(rest, _day_first)) > 1:
         return [replace(session, event=own[0]) for session in days]
-    if len(groups) > 1 and len(events) == 1 and events[0] in _IN_GROUPS and _MERGED.search(said.text):
+    if len(groups) > 1 and len(events) == 1 and events[0] in _IN_GROUPS and _met_together(said):
         return [Gathering(own[0], group, said) for group in groups]
     if len(groups) > 1 and (not events or events[0] in _IN_GROUPS):
         event = own[0] if own else EventSaid(Event.GROUP_MEETING) if "开" in said.text else None
@@ -66,6 +66,12 @@ def sessions(said: Said) -> list[Gathering]:
             if not session.said.has(_NOT_HELD)
         ]
     return [Gathering(own[0] if own else None, said.group(), said)]
+
+
+def _met_together(said: Said) -> bool:
+    """一并报了，一组应到9…二组应到8: counted apart, the groups were."""
+    behind = _GROUP.split(said.text)[2::2]
+    return said.has(_MERGED) and sum(map(counts_heads, behind)) < 2
 
 
 def _without_count_of_groups(said: Said) -> Said:

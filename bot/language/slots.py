@@ -35,6 +35,7 @@ from bot.language.pauses import with_pauses
 from bot.language.phrase import phrase
 from bot.language.rectification import decision, item_action
 from bot.language.said import Said, reading
+from bot.language.superseded import as_it_came
 from bot.language.topics import take_topic
 
 Fill = Callable[[Said], Sequence[Reading]]
@@ -78,7 +79,9 @@ def _plans(said: Said) -> list[Reading]:
     ]
 
 
-_STAYS = phrase(f"[^，。； ]*{EVENT}(?:还是|还|就|先)?(?:照[旧常开]|不[变动]|正常|如期|按原|保留)[^，。； ]*")
+_STAYS = phrase(
+    f"[^，。； ]*{EVENT}(?:还是|还|就|先)?(?:{DAY})?(?:照[旧常开]|不[变动]|正常|如期|按原|保留)[^，。； ]*"
+)
 
 
 def _each_changed(said: Said) -> list[Said]:
@@ -248,7 +251,7 @@ FILLS: Mapping[Intent, Fill] = {
     Intent.QUERY_REMINDERS: desk.reminded,
     Intent.QUERY_TODO: todo.to_do,
     Intent.QUERY_MATERIAL: _material,
-    Intent.NOTIFY: _apart(BRANCH, nudging.notice),
+    Intent.NOTIFY: nudging.notices,
     Intent.EXPORT: _documents,
     Intent.MUTE: desk.silence,
     Intent.HELP: desk.guidance,
@@ -277,6 +280,10 @@ _OF_BRANCHES = frozenset(
 
 _DICTATED = frozenset({Intent.LOG_MEETING, Intent.LOG_STUDY, Intent.LOG_TALK, Intent.APPROVE, Intent.REFUSE})
 
+_TOLD_AT_LENGTH = frozenset(
+    {Intent.LOG_MEETING, Intent.PLAN_MEETING, Intent.LOG_STUDY, Intent.LOG_TALK, Intent.LOG_ACTIVITY}
+)
+
 NAMES_ITEMS = OF_ITEMS | {Intent.APPROVE, Intent.REFUSE, Intent.ATTACH, Intent.NOTIFY}
 
 
@@ -286,5 +293,6 @@ def fill(said: Said, intent: Intent) -> list[Reading]:
         return []
     said = said.with_departments() if intent in _OF_BRANCHES else said
     said = without_asides(said) if intent in (Intent.LOG_MEETING, Intent.AMEND) else said
+    said = as_it_came(said) if intent in _TOLD_AT_LENGTH else said
     said = with_pauses(said) if intent in _DICTATED else said
     return list(FILLS[intent](said if intent in NAMES_ITEMS else as_days(said)))

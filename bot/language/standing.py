@@ -40,9 +40,16 @@ def read_application(said: Said) -> list[Reading]:
     return [] if _star(said) is None else application(said)
 
 
+_RULED_OUT = phrase(
+    f"{NUMBER}颗?星级?(?:先|就|还|暂时?|也)*(?:不|算了|够不[上着]|没)|(?:不|别)(?:申?报|冲|想){NUMBER}"
+)
+
+
 def application(said: Said) -> list[Reading]:
     """Which star; 申报五 names it without the word."""
-    star = _star(said) or next((int(n) for n in said.values(NUMBER) if 1 <= n <= 5), None)
+    star = _star(said.part(_RULED_OUT.sub("", said.text))) or next(
+        (int(n) for n in said.values(NUMBER) if 1 <= n <= 5), None
+    )
     if star is None:
         said.ask("请问申报几星？")
     return [reading(Intent.APPLY_STAR, star=star, branch=said.branch_name())]

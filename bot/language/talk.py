@@ -1,6 +1,7 @@
 """Yes, no, and words that mean nothing by themselves [talk 17]."""
 
 from bot.language.intents import Intent, Reading
+from bot.language.mood import asks
 from bot.language.phrase import phrase
 
 _END = r"[啊呀呢吧哈哦的嘛喔了啦咯嘞～~。！，、 …👍]*"
@@ -67,7 +68,7 @@ _PARTS_OR_LAUGHS = phrase(
 def is_polite(text: str) -> bool:
     """Words that ask for no answer."""
     said = text.strip(" 。.，,~～！!👍🙏🌹👌✌️😊❤").lower()
-    if said.endswith(("吗", "咩", "不", "没", "？")):
+    if said.endswith(("吗", "咩", "不", "没", "？")) or asks(said):
         return False
     return said in POLITE or not said or any(words.search(said) for words in (_WISHES, _PARTS_OR_LAUGHS))
 

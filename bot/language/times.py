@@ -1,7 +1,7 @@
 """Times of day and lengths of time: 下午三点半, 15:00-16:30, 两个半小时, 一上午, 三个工作日 [talk 5]."""
 
 import re
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date, timedelta
 
 from bot.domain.calendar import WorkCalendar
@@ -28,6 +28,7 @@ class Length:
     minutes: int | None = None
     days: int | None = None
     workdays: int | None = None
+    roughly: bool = field(default=False, compare=False)  # 一上午
 
     @property
     def is_several_days(self) -> bool:
@@ -46,7 +47,7 @@ LENGTH = rf"""
     (?P<half_of>半)个?(?P<half_unit>小时|钟头|钟(?![点声表])|学时|课时|天|日|个?月|年)
   | (?:(?<![后前第])|(?<=[推延往提][后前])) (?P<whole>一整?个?(?:上午|下午|晚上|天(?![前后半]|到晚|.遍)))
   | (?<!第) (?P<n>{_N}) 个? (?P<and_half>半)? (?P<unit>小时|钟头|(?<=[个半])钟(?![点声表])|学时|课时|h(?![a-z])|hours?)
-        (?: (?P<extra>[零又]?\d{{1,2}}|[零又]?[{CHINESE}]{{1,3}})分钟? | (?P<half_more>半) )?
+        (?: (?P<extra>[零又]?\d{{1,2}}|[零又]?[{CHINESE}]{{1,3}})分钟? | (?P<half_more>半) | [零又]?(?P<quarters_more>[一三])刻钟? )?
   | (?<!几)学时[：是 ]?(?P<credits>\d(?:\.5)?)(?![\d个])
   | (?P<minutes>{_N}|[{CHINESE}]{{1,4}})(?:分钟|min(?![a-z]))
   | (?P<quarters>[一二两三123])刻钟
@@ -70,11 +71,12 @@ def length(found: re.Match[str]) -> Length | None:
             "个月": Length(days=15),
         }.get(unit, Length(30))
     if whole := group["whole"]:
-        return Length(_DAY, days=1) if whole.endswith("天") else Length(_HALF_DAY)
+        return Length(_DAY, days=1) if whole.endswith("天") else Length(_HALF_DAY, roughly=True)
     if group["unit"]:
         minutes = round((parse(group["n"]) or 0) * 60) + (
             30 if group["and_half"] or group["half_more"] else 0
         )
+        minutes += 15 * small(group["quarters_more"]) if group["quarters_more"] else 0
         return Length(minutes + (small(group["extra"].lstrip("零又")) if group["extra"] else 0))
     if group["credits"]:
         return Length(round(float(group["credits"]) * 60))
@@ -109,8 +111,8 @@ def _clock(n: int) -> str:
     """One time of day, its groups numbered so that a range can hold two."""
     return (
         rf"(?:(?P<part{n}>{_PART})的?\ ?)?(?:(?P<h{n}>\d{{1,2}}):(?P<m{n}>\d{{2}})(?!\d)"
-        rf"|(?P<H{n}>{_HOUR})(?:点(?!{_NOT_A_POINT}|(?<=[给打改].点)[一二三四五六七八九](?!十)|(?<=[^午].点)五分|.星)|(?<![^十午]一)时(?![候间常]))(?:钟|整)?"
-        rf"(?P<M{n}>半|[一三]刻|[零过]?(?:\d{{1,2}}|[{CHINESE}]{{1,3}})分?(?![个人名楼层组支党\d]))?)"
+        rf"|(?P<H{n}>{_HOUR})(?:点(?!{_NOT_A_POINT}|(?<=[差有快慢]一点)|(?<=[给打改].点)[一二三四五六七八九](?!十)|(?<=[^午].点)五分|.星)|(?<![^十午]一)时(?![候间常]))(?:钟|整)?"
+        rf"(?P<M{n}>半|[一三]刻|[零过]?(?:\d{{1,2}}|[{CHINESE}]{{1,3}})分?(?![个人名楼层组支党\d]|(?<=点一)[直起块定律]))?)"
     )
 
 

@@ -1,5 +1,6 @@
 """From a message to what it says: marked, cut into its matters, each judged; and what it is to what waits for an answer."""
 
+import re
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime
@@ -11,7 +12,7 @@ from bot.domain.standard import Standard
 from bot.language.answering import meant, together, with_the_rest
 from bot.language.branches import BranchNames
 from bot.language.card_changes import complete, with_changes
-from bot.language.card_matters import changes_it, each_fault, still_wanted
+from bot.language.card_matters import changes_it, each_fault, excused, still_wanted
 from bot.language.carried_over import going_on, with_their_branch, without_overruled
 from bot.language.choosing import offered
 from bot.language.corrections import as_corrected
@@ -33,7 +34,7 @@ from bot.language.intents import (
 from bot.language.items import mark_items
 from bot.language.judging import judged
 from bot.language.kinds import kind
-from bot.language.marks import MarkKind, Marks
+from bot.language.marks import BRANCH, MarkKind, Marks
 from bot.language.materials import cited, link_in, names_material, of_material
 from bot.language.matters import Weigh, matters
 from bot.language.mood import (
@@ -62,6 +63,7 @@ from bot.language.talk import settled
 from bot.language.taught import Taught
 from bot.language.telling import asks_for_notice, with_notice
 from bot.language.topics import take_topic
+from bot.language.two_questions import may_hold_two, with_the_other
 from bot.language.which import likely
 from bot.language.whose_leave import is_himself
 
@@ -115,6 +117,14 @@ class Reader:
 
     def closely(self, text: str, speaker: Person, at: datetime) -> Understanding:
         """The same, or more exactly what is wanted where the intents have no name for it: what a conversation goes by."""
+        found = self._closely(text, speaker, at)
+        if not may_hold_two(text):
+            return found
+        return with_the_other(
+            self.whole(text, speaker, at), found, lambda part: self._closely(part, speaker, at)
+        )
+
+    def _closely(self, text: str, speaker: Person, at: datetime) -> Understanding:
         read = self.read(text, speaker, at)
         closer = refined(self.whole(text, speaker, at), read) if may_have_one(text, read) else read
         fitting = (one for one in (closer, read) if names_its_subject(text, one))
@@ -222,7 +232,9 @@ class Reader:
         settled = self._settle(text, speaker, at, waiting)
         if settled.how not in (Settles.CONFIRM, Settles.AMEND):
             return settled
-        return replace(settled, readings=tuple(with_notice(settled.readings, text)))  # 好的，通知大家一下
+        readings = tuple(with_notice(settled.readings, text))  # 好的，通知大家一下
+        is_the_change = not waiting.question and settled.readings == waiting.readings != readings
+        return Settled(settled.how, readings, None if is_the_change else settled.asked)
 
     def _settle(self, text: str, speaker: Person, at: datetime, waiting: Waiting) -> Settled:
         place = offered(text, waiting)
@@ -242,12 +254,16 @@ class Reader:
             return with_changes(Settles.AMEND, self.marked(who_came, speaker, at), waiting)
         if asks_for_notice(text) and with_notice(waiting.readings, text) != list(waiting.readings):
             return Settled(Settles.AMEND, waiting.readings)
-        kept = still_wanted(whole, waiting) or each_fault(whole, waiting)
+        kept = still_wanted(whole, waiting) or each_fault(whole, waiting) or excused(whole, waiting)
         if kept:
             return complete(Settles.AMEND, kept, whole.branch)
         if changes_it(whole, waiting):
             changed = with_changes(Settles.AMEND, whole, waiting)
-            return Settled(Settles.ASIDE) if changed.readings == waiting.readings else changed
+            return (
+                Settled(Settles.ASIDE)
+                if tuple(with_notice(changed.readings, text)) == waiting.readings
+                else changed
+            )
         alone = self.read(text, speaker, at)
         said = self.marked(text, speaker, at)
         how = what_it_is(text, said, whole, alone, waiting)
@@ -311,9 +327,15 @@ class Reader:
         """A message with everything that is known in it marked."""
         return self._marked(clean(text), speaker, at, Marks())
 
+    def _spoken_of(self, text: str) -> str:
+        """The one branch that somebody of the organ names; empty where there is none, or several."""
+        marks = Marks()
+        named = {marks.value(one) for one in re.findall(BRANCH, self._branches.mark(text, marks))}
+        return str(named.pop()) if len(named) == 1 else ""
+
     def _marked(self, plain: str, speaker: Person, at: datetime, marks: Marks) -> Said:
         source = text = as_meant(as_restarted(plain), self._people.covers)
-        text = self._people.mark_exact(text, speaker, marks)
+        text = self._people.mark_exact(text, speaker, marks, self._spoken_of(text) if speaker.roles else "")
         text = self._branches.mark(text, marks)
         text = mark_events(text, marks)
         text = self._people.mark_spoken(text, speaker, marks)

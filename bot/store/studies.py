@@ -199,13 +199,21 @@ class Studies:
         )
 
     def revoke(self, entry: OwnRecord) -> None:
-        for kind, fact in (("study", entry.study), ("leave", entry.leave), ("talk", entry.talk)):
+        together = [("talk", one) for one in self.told_with(entry.talk)] if entry.talk is not None else []
+        for kind, fact in (("study", entry.study), ("leave", entry.leave), *together):
             if fact is not None:
                 table = _OWN[kind]
                 self._work.connection.execute(
                     update(table).where(table.c.id == fact.id).values(state=REVOKED)
                 )
                 self._work.audit.note(f"{kind}_revoked", f"{kind}:{fact.id}")
+
+    def told_with(self, talk: Talk) -> list[Talk]:
+        """和张明、李娜各谈了一次: the talks of its day that were told in the same breath, itself among them."""
+        it = talks.alias()
+        alike = (talks.c[name] == it.c[name] for name in ("recorded_by", "recorded_at", "on_day"))
+        found = select(talks).where(it.c.id == talk.id, talks.c.state != REVOKED, *alike).order_by(talks.c.id)
+        return [self._talk(row) for row in self._rows(found)]
 
     # ------------------------------------------------------------------ rows and values
 
