@@ -223,7 +223,7 @@ def read_talk(said: Said) -> list[Reading]:
     return talk(said)
 
 
-_NOT_YET = phrase(f"{NAME}(?:同志)?(?:(?:还|都|倒)*[没未]|放到|改天|下次)")
+_NOT_YET = phrase(f"{NAME}(?:同志|那[里边儿])?(?:(?:还|都|倒)*[没未]|放到|改天|下次)")
 _CAME_TO_NOTHING = phrase(f"{NAME}(?=没[谈聊]成)")
 _ONLY_WITH = phrase(f"只[跟和找与](?={NAME})")
 

@@ -41,8 +41,9 @@ def _of_the_same_item(
 
 def with_their_branch(text: str, whole: Said) -> str:
     """十四支部几分，他们有没有超期的: the branch that was named in a matter before."""
-    named = re.findall(BRANCH, whole.text.partition(text)[0]) if "他们" in text else []
-    return text.replace("他们", named[-1], 1) if named else text
+    they = next((words for words in ("他们", "他家") if words in text), "")
+    named = re.findall(BRANCH, whole.text.partition(text)[0]) if they else []
+    return text.replace(they, named[-1], 1) if named else text
 
 
 def without_overruled(readings: Sequence[Reading]) -> list[Reading]:

@@ -26,7 +26,9 @@ def missing(said: Said) -> list[Reading]:
     event, duty = said.event_code(), duty_named(said.words)
     if event is not None and duty not in OF_SESSIONS:
         duty = None
-    who = None if _OF_ALL.search(said.words) else next(iter(said.named()), None)
+    who = (
+        None if _OF_ALL.search(said.words) or asks_of_branches(said.words) else next(iter(said.named()), None)
+    )
     return [
         reading(
             Intent.QUERY_MISSING,

@@ -27,8 +27,8 @@ Weigh = Callable[[str], Mapping[Intent, float]]
 
 _SEAM = phrase(
     "[，。；？！\n~+ ]+(?=[^，。；？！\n~ ].)"
-    "|(?<=[^，。；？！\n~ ]{3})(?:(?=然后|另外|顺便|[捎顺]带|再就是|还有就是|还有个事|再问|你算算|对了|散了?会)"
-    f"|(?<=[了到意批过])(?<![挪改推延前请调移]到)(?={DAY}|{PERIOD}|{ITEM}|{NAME}的))"
+    "|(?<=[^，。；？！\n~ ]{3})(?:(?=然后|另外|顺便|[捎顺]带|再就是|再一个|还有就是|还有个事|再问|你算算|对了|散了?会)"
+    f"|(?<={LENGTH})(?=还有{DAY}|{PERIOD})|(?<=[了到意批过])(?<![挪改推延前请调移]到)(?={DAY}|{PERIOD}|{ITEM}|{NAME}的))"
 )
 """A pause, or where somebody who dictates goes on without one."""
 _SENTENCE = phrase("[。；？！\n]+(?=..)")

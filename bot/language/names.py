@@ -88,6 +88,9 @@ _FUNCTION_WORDS = phrase(
 )
 
 
+_BEGINS_A_LEAVE = phrase("(?:[今明后]天|[下本这]?周[一二三四五])[^，。]{0,8}请个?假")
+
+
 class Directory:
     """The people of one roster by all they are called."""
 
@@ -149,6 +152,8 @@ class Directory:
         if before and before in "老小" and words[-1] in "明今昨后" and text.startswith("天", at + len(words)):
             return False  # 老张明天来不了
         own = any(person.branch in branches for person in people)
+        if not own and at == 0 and _BEGINS_A_LEAVE.match(text, len(words)):
+            return True  # whoever it is, it is not the speaker
         return own or (
             len(words) > 2 and (words[0] not in _NOT_A_NAME or _BOUNDARY.search(text[:at]) is not None)
         )

@@ -37,6 +37,7 @@ from bot.language.rectification import decision, item_action
 from bot.language.said import Said, reading
 from bot.language.superseded import as_it_came
 from bot.language.topics import take_topic
+from bot.language.whose_leave import without_messengers
 
 Fill = Callable[[Said], Sequence[Reading]]
 
@@ -127,7 +128,7 @@ def _ones_own(said: Said) -> Sequence[Reading]:
 
 
 def _leaves(said: Said) -> list[Reading]:
-    return leave.read_leaves(said) or [leave.leave(said)]
+    return leave.read_leaves(said) or [leave.leave(without_messengers(said))]
 
 
 def _changed(said: Said) -> list[Reading]:
@@ -242,7 +243,7 @@ FILLS: Mapping[Intent, Fill] = {
     Intent.QUERY_GAP: standing.gap,
     Intent.QUERY_WHAT_IF: standing.what_if,
     Intent.QUERY_RANKING: standing.ranking,
-    Intent.QUERY_TERM: _apart(BRANCH, standing.term),
+    Intent.QUERY_TERM: _by_clause(_apart(BRANCH, standing.term), BRANCH),
     Intent.QUERY_OWN: _ones_own,
     Intent.QUERY_MISSING: lookups.missing,
     Intent.QUERY_CALENDAR: lookups.calendar,
@@ -281,7 +282,14 @@ _OF_BRANCHES = frozenset(
 _DICTATED = frozenset({Intent.LOG_MEETING, Intent.LOG_STUDY, Intent.LOG_TALK, Intent.APPROVE, Intent.REFUSE})
 
 _TOLD_AT_LENGTH = frozenset(
-    {Intent.LOG_MEETING, Intent.PLAN_MEETING, Intent.LOG_STUDY, Intent.LOG_TALK, Intent.LOG_ACTIVITY}
+    {
+        Intent.LOG_MEETING,
+        Intent.PLAN_MEETING,
+        Intent.LOG_STUDY,
+        Intent.LOG_TALK,
+        Intent.LOG_ACTIVITY,
+        Intent.PLAN_ITEM,
+    }
 )
 
 NAMES_ITEMS = OF_ITEMS | {Intent.APPROVE, Intent.REFUSE, Intent.ATTACH, Intent.NOTIFY}

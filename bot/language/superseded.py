@@ -8,11 +8,11 @@ from bot.language.said import Said
 
 _CLAUSE = "[^，。；\n]"
 _MEANT_TO = phrase(
-    f"(?:本来|原本|原先|起先|一开始)(?:还|是|我们?)*(?:说|想|打算|计划|准备|以为|要){_CLAUSE}*|原(?:以为|计划|打算){_CLAUSE}*"
+    f"(?:本来|原本|原先|原来(?=说)|起先|起初|一开始)(?:还|是|我们?)*(?:说|想|打算|计划|准备|以为|要|有|约){_CLAUSE}*|原(?:以为|计划|打算){_CLAUSE}*"
 )
 _IN_FACT = phrase("实际|结果|后来|最后|其实|没想到|哪知|谁知")
-_CAME_TO_NOTHING = phrase(f"(?:[，。]{_CLAUSE}{{1,8}})?[，。]{_CLAUSE}{{0,4}}没[谈聊去来赶约][成上到]")
-_DECIDED = phrase(f"(?:最后|最终|所以|那就|干脆)+(?:还是|就|我们)*(?:定|决定|敲定|商定)(?=.*{DAY})")
+_CAME_TO_NOTHING = phrase(f"(?:[，。]{_CLAUSE}{{1,8}})?[，。]{_CLAUSE}{{0,10}}没有?[谈聊去来赶约][成上到]")
+_DECIDED = phrase(f"(?:最后|最终|所以|那就|干脆)+(?:还是|就|我们)*(?:定|决定|敲定|商定)(?=[^。]*{DAY})")
 
 
 def as_it_came(said: Said) -> Said:
