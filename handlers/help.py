@@ -28,7 +28,9 @@ def show_help(message: Message, work: Work) -> Reply:
     ]
     about = about or [route for route in known if topic and _is_about(route, topic)]
     if about:
-        return Reply("\n".join(f"{route.title}：{_quoted(route.examples)}" for route in about))
+        return Reply(
+            "\n".join(f"{route.title}：直接跟我说就行，如{_quoted(route.examples)}" for route in about)
+        )
     quoted = quoting.if_asked(message, work) if not topic else None
     return quoted or Reply(
         "\n".join(
@@ -61,6 +63,7 @@ def who_am_i(message: Message, work: Work) -> Reply:
     held += f"；组长是{wording.listed(leaders)}" if leaders and message.says(Cue.GROUP_LEADER) else ""
     return Reply(
         f"您是{person.name}同志，{person.branch}，{group}{STATUS_NAMES[person.status]}党员{held}。\n"
+        f"{_joined(message) if message.says(Cue.JOINING) else ''}"
         "信息有误请联系支部书记或机关党委办公室更正。",
         aside="您的信息已私信您。",
     )
@@ -111,6 +114,15 @@ def privacy(message: Message, work: Work) -> Reply:
 def refuse_secret(message: Message, work: Work) -> Reply:
     del message, work
     return Reply("您发送的内容可能含有不宜在此传输的信息，没有保存。请通过单位内网办理。")
+
+
+def _joined(message: Message) -> str:
+    """What the roster knows; when somebody becomes a full member his branch decides."""
+    on = message.sender.joined_party_on
+    known = f"名册上的入党日期是{on.year}年{wording.day(on)}。" if on else "名册上没有您的入党日期。"
+    if message.sender.status is Status.FULL:
+        return f"{known}\n"
+    return f"{known}预备期一年；转正的时间和材料请问{whom.to_ask(message)}。\n"
 
 
 def _routes_for(message: Message) -> list[Route]:

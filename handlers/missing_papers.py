@@ -90,10 +90,12 @@ def who_inspects(message: Message, work: Work) -> Reply:
         return Reply(
             f"检查的时间没有改，仍到{wording.day(inspection.last)}。要改请到：{message.house.address}/board/inspection"
         )
+    his_own = message.says(Cue.SPEAKER) and not named and bool(inspection.of_inspector(by.account))
     lines = [
         f"{duty.branch}：{wording.listed(problems.name_of(message.roster, one) for one in duty.inspectors)}"
         for duty in inspection.duties
         if not named or duty.branch in named
+        if by.account in duty.inspectors or not his_own
         if permissions.may_rank(by) or duty.branch == by.branch or by.account in duty.inspectors
     ]
     if not lines:

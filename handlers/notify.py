@@ -46,6 +46,7 @@ def notify(message: Message, work: Work) -> Reply | Proposal:
     if _is_of_nothing_owed(message):
         return Reply("要给各支部书记发通知，请这样说：“通知各支部：……”，冒号后面的话原样发出。")
     what, found = _meant(message, work)
+    found = [one for one in found if one.person.name not in message.slots.get("but", ())]
     if what == "event":
         return _of_a_meeting(message, work)
     if what not in _NAMES:
@@ -66,6 +67,7 @@ def notify(message: Message, work: Work) -> Reply | Proposal:
         ("通知", f"{len(found)}人"),
         ("名单", f"{names}{more}"),
         *([("期限", f"{wording.day(until)}前")] if until else []),
+        *(_words(found) if what == "leaders" else ()),
     )
     slots = {**message.slots, "what": what, "names": [one.person.name for one in found]}
     return Proposal(f"提醒{_NAMES[what]}", facts, slots, correctable=False)
@@ -175,17 +177,14 @@ def _to_hold(message: Message, work: Work, event: Event | None) -> Reply | Propo
         return Reply(
             _told(message, nudges.send(work, message.house, found, "meeting", message.at)), done="已提醒"
         )
-    return Proposal(
-        f"提醒{names}",
-        tuple(
-            (
-                one.person.name if found[1:] else "内容",
-                one.text.partition("】")[2].replace("\n", "").rstrip("。"),
-            )
-            for one in found
-        ),
-        message.slots,
-        correctable=False,
+    return Proposal(f"提醒{names}", _words(found), message.slots, correctable=False)
+
+
+def _words(found: Sequence[Nudge]) -> tuple[tuple[str, str], ...]:
+    """What goes out in somebody's name he sees first."""
+    return tuple(
+        (one.person.name if found[1:] else "内容", one.text.partition("】")[2].replace("\n", "").rstrip("。"))
+        for one in found
     )
 
 

@@ -28,7 +28,9 @@ routes = Router()
 def plan(message: Message, work: Work) -> Reply | Proposal:
     meeting = _meeting(message)
     if message.slots.get("as_always") and not meeting.place:
-        meeting = replace(meeting, place=plans.usual_place(work, meeting))
+        meeting = replace(meeting, place=plans.as_usual(work, meeting)[1])
+    if message.slots.get("same_hour") and not meeting.starts_at:
+        meeting = replace(meeting, starts_at=plans.as_usual(work, meeting)[0])
     if message.confirmed:
         planned = plans.plan(work, message.sender, meeting, message.at)
         told = _tell(

@@ -253,6 +253,7 @@ _ANSWERS: dict[str, Callable[[Message, Work], Reply | Proposal]] = {
     "remark": _only_a_remark,
     "left open": _leave_open,
     "not held": _not_held,
+    "will come": _nothing_more("好的。您没有请假，到了说“签到”就行。"),
     "restore": _nothing_more("撤销了的不能直接恢复，请把那件事再说一遍，我重新登记。"),
     "more rest": _nothing_more("刚才问的，登记的就是这些。"),
     "more detail": _nothing_more("刚才问的，登记的就是这些，没有更详细的了。"),

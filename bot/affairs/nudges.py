@@ -15,7 +15,7 @@ from bot.chat import Reply
 from bot.domain import permissions
 from bot.domain.activity import Activity, Event, State
 from bot.domain.case import Case, Stage
-from bot.domain.duties import running
+from bot.domain.duties import Duty, running
 from bot.domain.measures.outcome import periods
 from bot.domain.people import Office, Person, Role
 from bot.domain.refusal import NothingToCheckIn
@@ -77,7 +77,7 @@ def owing_study(work: Work, house: House, by: Person, today: date) -> list[Nudge
 def owing_meetings(
     work: Work, house: House, by: Person, people: Iterable[Person], event: Event | None, today: date
 ) -> list[Nudge]:
-    """Which of these leads a group that has not met yet, or not logged it, in the running time.
+    """Which of these leads a group that has not met yet, or not logged it, in the running time or the month before.
 
     Raises:
         NotAllowed: this group's meetings are not for whoever asks.
@@ -90,14 +90,10 @@ def owing_meetings(
             continue
         permissions.require_logging(by, Activity(by.branch, Event.GROUP_MEETING, today, person.group), today)
         first, last = running(house.standard, Event.GROUP_MEETING, today)
-        owed = duties.unlogged(work, house, by, branch, first, last, today, Event.GROUP_MEETING)
-        names = [
-            f"{one.period.name}{wording.event_name(one.event, one.group)}"
-            for one in owed
-            if one.group == person.group
-        ]
-        if names:
-            found.append(Nudge(person, _to_meet(by, names, last)))
+        since = max(date(today.year, 1, 1), (first - timedelta(days=1)).replace(day=1))
+        owed = duties.unlogged(work, house, by, branch, since, last, today, Event.GROUP_MEETING)
+        if his := [one for one in owed if one.group == person.group]:
+            found.append(Nudge(person, _to_meet(by, his, today)))
     return found
 
 
@@ -284,8 +280,13 @@ def _to_put_right(house: House, case: Case) -> str:
     return f"{problems.label(case.item)}{sign}，{wording.day(problems.due(house, case))}前"
 
 
-def _to_meet(by: Person, names: list[str], last: date) -> str:
-    return f"【会议提醒】{wording.comrade(by)}提醒您：{wording.listed(names)}还没有登记，请在{wording.day(last)}前召开并登记。"
+def _to_meet(by: Person, owed: Iterable[Duty], today: date) -> str:
+    each = (
+        f"{duties.label(one)}还没有登记，"
+        + ("开过的请补登记。" if one.is_over(today) else f"请在{wording.day(one.period.last)}前召开并登记。")
+        for one in owed
+    )
+    return f"【会议提醒】{wording.comrade(by)}提醒您：{''.join(each)}"
 
 
 def _to_catch_up(branch: str, owed: str, last: date) -> str:

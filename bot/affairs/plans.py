@@ -31,11 +31,13 @@ def plan(work: Work, by: Person, meeting: Activity, at: datetime) -> Activity:
     return work.records.add(wanted)
 
 
-def usual_place(work: Work, meeting: Activity) -> str:
-    """老地方: where the last one of its kind was held; empty where that is not known."""
+def as_usual(work: Work, meeting: Activity) -> tuple[str | None, str]:
+    """老时间, 老地方: at what hour and where the last ones of its kind were held, as far as that is known."""
     on = meeting.held_on
-    before = work.records.find(meeting.branch, on - 2 * COMING, on, event=meeting.event)
-    return next((one.place for one in reversed(before) if one.place and one.group == meeting.group), "")
+    found = work.records.find(meeting.branch, on - 2 * COMING, on, event=meeting.event)
+    before = [one for one in reversed(found) if one.group == meeting.group]
+    hour = next((one.starts_at for one in before if one.starts_at), None)
+    return hour, next((one.place for one in before if one.place), "")
 
 
 def planned(work: Work, by: Person, meeting: Activity, at: datetime) -> Activity:

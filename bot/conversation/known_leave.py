@@ -20,7 +20,7 @@ def with_known_leave(
     """The slots with everybody in his place, and a remark on those who were moved.
 
     Args:
-        silent: of whom nothing was said; they are on leave only if it was granted.
+        silent: of whom nothing was said; they are on leave if they asked for it and did not sign in.
     """
     slots = message.slots
     absent, shown = slots.get("absent", []), slots.get(EXCUSED, [])
@@ -31,7 +31,7 @@ def with_known_leave(
     for name in (*absent, *(one for one in silent if one not in came)):
         person = message.roster.member_named(branch, name, on) if name not in shown else None
         leave = _leave_of(work, person, event, on) if person is not None else None
-        if leave is not None and (name in absent or leave.state == "approved"):
+        if leave is not None:
             asked[name] = leave
     if not asked:
         return slots, []

@@ -38,7 +38,7 @@ from bot.language.narrowing import narrowed
 from bot.language.nudging import WORDS, to_secretaries
 from bot.language.phrase import phrase
 from bot.language.questions import about_everybodys_attendance
-from bot.language.referring import can_come_after_all, may_point_back, of_this_day
+from bot.language.referring import can_come_after_all, may_point_back, of_this_day, takes_part
 from bot.language.reports import read_report, turnout_alone, what_lacks
 from bot.language.resolving import is_headed
 from bot.language.said import Said
@@ -86,7 +86,9 @@ def in_scene(message: Message, understanding: Understanding, work: Work, reader:
     return before_guessing(message, completed, work)
 
 
-_PASS_IT_ON = phrase("[^，。]{0,12}(?:[说讲]一?[声下]|转告|告诉|带个话)[^，。]{0,6}[。！]?")
+_PASS_IT_ON = phrase(
+    "(?:[^，。]{2,12}，)?[^，。]{0,12}(?:[说讲]一?[声下]|转告|告诉|带个话)[^，。]{0,6}[。！]?"
+)
 
 
 def _lateness_passed_on(message: Message, work: Work, reader: Reader) -> Understanding | None:
@@ -98,7 +100,7 @@ def _lateness_passed_on(message: Message, work: Work, reader: Reader) -> Underst
     whom = [one.account for one in said.named() if one.branch == message.sender.branch and one.offices]
     if not whom:
         return None
-    late = Understanding((Reading(Intent.OTHER, {"kind": "late", "to": whom[0]}),))
+    late = Understanding((Reading(Intent.OTHER, {"kind": "late", "to": whom[-1]}),))
     return narrowed(reader.whole(shown, message.sender, message.at), late)
 
 
@@ -201,7 +203,8 @@ def _needless_leave(
     named = said.glance(Tense.FUTURE)
     meant = [one for one in standing if named is None or one.start <= named <= one.end] or standing
     if not meant:
-        return None
+        nothing_else = understanding.readings == (Reading(Intent.OTHER),) and takes_part(said)
+        return Understanding((Reading(Intent.OTHER, {"kind": "will come"}),)) if nothing_else else None
     of_it = [one for one in meant if one.event is None or said.event_code() in (None, one.event)]
     kind = "can come" if of_it else "not on leave"
     return Understanding(
@@ -273,6 +276,8 @@ def _which_leave(message: Message, understanding: Understanding, said: Said, wor
     reading, asked = understanding.readings[0], understanding.asked
     if reading.intent is not Intent.LEAVE or asked is None or {"event", "from"} & set(reading.slots):
         return understanding
+    if any(choice.readings for choice in asked.choices):
+        return understanding  # whether leave is meant at all is asked: a session alone on a button would not say so
     on = date.fromisoformat(str(reading.slots["date"])) if "date" in reading.slots else None
     on = on or (message.today if of_this_day(said) else None)
     days = (on, on) if on is not None else (message.today, message.today + SOON)

@@ -7,7 +7,7 @@ from bot.domain.people import Branch
 from bot.language import needed
 from bot.language.card_matters import moves
 from bot.language.choosing import wanted
-from bot.language.filling import filled, in_words
+from bot.language.filling import filled
 from bot.language.intents import (
     Asked,
     Intent,
@@ -20,6 +20,7 @@ from bot.language.leave import each_event
 from bot.language.marks import ANY_MARK, BRANCH, DAY, LENGTH, NUMBER, PART, TIME
 from bot.language.phrase import phrase
 from bot.language.reports import what_lacks
+from bot.language.restating import in_words
 from bot.language.said import Said
 from bot.language.topics import take_topic
 

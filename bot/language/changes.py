@@ -89,6 +89,9 @@ def _new_room(said: Said) -> str | None:
     return said.plain(found[1]) if found is not None else None
 
 
+_FELL_THROUGH = phrase("没[开搞办上学]成")
+
+
 def _planned_day(said: Said, target: str, to: date | None) -> date | None:
     """The day as planned; 学习日 is the Friday of the week it is moved to."""
     before: Day | None = next(
@@ -96,7 +99,7 @@ def _planned_day(said: Said, target: str, to: date | None) -> date | None:
     )
     event = said.event()
     if before is not None:
-        return said.resolve(before, Tense.FUTURE)
+        return said.resolve(before, Tense.PAST if _FELL_THROUGH.search(said.words) else Tense.FUTURE)
     if event is not None and event.event is Event.FRIDAY_STUDY:
         if event.on_friday and to is not None:
             return Day(week=0, weekday=FRIDAY).on(to, Tense.FUTURE, said.calendar)

@@ -21,6 +21,7 @@ from bot.language.new_values import new_event, new_place, new_time, what_is_new
 from bot.language.phrase import phrase
 from bot.language.reasons import reason
 from bot.language.restating import (
+    in_words,
     new_end,
     new_minutes,
     new_number,
@@ -60,20 +61,6 @@ _BESIDE_AN_ANSWER = (
     "period",
 )
 
-_LEADS_IN = phrase(
-    "^(?:嗯|就|是|的|那|叫|学的是|讲的是|看了?|内容|题目|主题|理由|原因|因为|在|放在?|去|：|，| )+(?=.{2})"
-)
-
-
-def in_words(said: Said) -> str:
-    """The whole answer, without the words that only lead it in."""
-    words = said.plain(said.text)
-    return _SAID_BEFORE.sub("", words) if _SAID_BEFORE.match(words) else _LEADS_IN.sub("", words)
-
-
-_SAID_BEFORE = phrase("^我?(?:刚才?|已经|不是|前面)(?:都|就)?(?:说|讲)(?:过|了)+(?:吗|嘛)?[，。 ]*(?=.{2})")
-
-
 _ANOTHER_RECORD = phrase(f"{DAY}(?:开的)?那[次回场条]")
 """是7号那次: which record is put right."""
 
@@ -106,7 +93,9 @@ def filled(said: Said, reading: Reading, wanted: Iterable[str] = ()) -> Reading:
     if gather:
         told["place"] = with_gathering(told.get("place") or reading.slots.get("place", ""), gather)
     if not asked_for:
+        whole_title = told.get("topic", "")
         told |= _restated(new, reading)
+        told |= {"topic": whole_title} if whole_title.startswith(f"{told.get('topic')}，") else {}
     if reading.intent is Intent.LEAVE and "name" in (*asked_for, *reading.slots):
         told |= new_names.person(without_messengers(new), reading.slots)
     if "item" in asked_for:

@@ -3,11 +3,13 @@
 from bot.language.marks import TIME
 from bot.language.phrase import phrase
 from bot.language.said import Said
+from bot.language.topics import place
 
 _GATHER = phrase(
     f"（?(?P<at>{TIME})(?:是|准时|大家|统一)*[在到]?(?P<where>[^，。；\n （）{TIME[1:-1]}]{{0,10}}?)(?:集合|出发|上车)）?"
     f"|集合(?:时间|地点)[^，。：{TIME[1:-1]}]*[，： ]?(?P<at2>{TIME})[在到]?(?P<where2>[^，。；\n ]{{0,10}})"
 )
+_WHERE = phrase(f"[， ]在?([^，。；\\n {TIME[1:-1]}]{{2,8}}集合)(?=$|[，。 ])")
 _IN_A_PLACE = phrase("（[^（）]*集合）$")
 
 
@@ -15,7 +17,7 @@ def gathering(said: Said, begins: str = "") -> tuple[str, Said]:
     """08:40院门口集合, and the sentence without it; nothing where no other hour is said or known as the beginning."""
     found = _GATHER.search(said.text)
     if found is None:
-        return "", said
+        return _without_an_hour(said)
     rest, at = said.part(said.text.replace(found[0], "，")), said.marks.value(found["at"] or found["at2"]).at
     start = rest.time()
     if not (start.at if start is not None else begins) > at:
@@ -23,7 +25,14 @@ def gathering(said: Said, begins: str = "") -> tuple[str, Said]:
     return f"{at}{said.plain(found['where'] or found['where2'] or '')}集合", rest
 
 
-def with_gathering(place: str, words: str) -> str:
+def _without_an_hour(said: Said) -> tuple[str, Said]:
+    """去烈士陵园，院门口集合: where another place is named."""
+    found = _WHERE.search(said.text)
+    rest = said.part(said.text.replace(found[0], "")) if found is not None else said
+    return (said.plain(found[1]), rest) if found is not None and place(rest) else ("", said)
+
+
+def with_gathering(where: str, words: str) -> str:
     """烈士陵园（08:40院门口集合）"""
-    place = _IN_A_PLACE.sub("", place)
-    return f"{place}（{words}）" if place else words
+    where = _IN_A_PLACE.sub("", where)
+    return f"{where}（{words}）" if where else words

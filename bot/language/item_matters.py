@@ -95,7 +95,13 @@ def _measures(said: Said) -> str | None:
     text = re.sub(f"{NAME}(?:同志)?(?:具体|来)?(?:负责|牵头)", "，", text)
     text = re.sub(f"{ITEM}(?:的)?", "，", re.sub(f"{DAY}(?:之|以)?前?(?:完成|改好|整改到位)?", "，", text))
     clauses = [
-        said.plain(re.sub("^(?:整改)?措施(?:是|为|：)?|^(?:已)?签收(?:了)?|^整改$", "", clause)).strip("：: ")
+        said.plain(
+            re.sub(
+                "^(?:整改)?措施(?:是|为|：)?|^(?:已)?签收(?:了)?|^(?:整改|收到了?|知道了|好的|明白了?|[这那][个条项事]儿?就?)$",
+                "",
+                clause,
+            )
+        ).strip("：: ")
         for clause in re.split(r"[，。；\n]", text)
     ]
     return "，".join(one for one in clauses if len(one) > 1 and not _TELL_HIM.fullmatch(one)) or None

@@ -4,7 +4,7 @@ import re
 from typing import Any
 
 from bot.language.days import Day
-from bot.language.marks import DAY, EVENT, ITEM, NUMBER, PART, PERIOD, MarkKind, Marks
+from bot.language.marks import BRANCH, DAY, EVENT, ITEM, NUMBER, PART, PERIOD, MarkKind, Marks
 from bot.language.numbers import CHINESE, small
 from bot.language.phrase import phrase
 from bot.language.said import Said
@@ -135,7 +135,7 @@ def in_words(said: Said) -> str | None:
         if led_in is not None and len(said.plain(words[led_in.end() :])) >= 2:
             words = words[led_in.end() :]
         text = said.plain(words)
-        if len(text) >= 2 and not _EMPTY.match(text):
+        if len(text) >= 2 and not _EMPTY.match(text) and not re.fullmatch(f"{BRANCH}的?", words):
             return text
     return None
 

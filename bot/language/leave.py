@@ -98,7 +98,9 @@ def each_person(said: Said) -> list[Said]:
 
 
 _ASKS_TOO = phrase(rf"[，。；！ \n]+{NAME}(?:同志)?(?:也|，也)(?:要|得|想)?(?:请|来不|去不|不来)")
-_SO_MANY_ASK = phrase(f"{NUMBER}[个位]?人?请假|都给?请个?假|请假(?:名单|人员)")
+_SO_MANY_ASK = phrase(
+    f"{NUMBER}[个位]?人?请假|都给?请个?假|[给替帮][他她][们俩]+(?:{NUMBER}个?)?请个?假|请假(?:名单|人员)"
+)
 _TOGETHER = phrase(f"我们?{NUMBER}|俩|两人|两个人|一块|一起|一同|都")
 
 

@@ -15,7 +15,7 @@ from bot.language.gathering import gathering, with_gathering
 from bot.language.gists import GIST
 from bot.language.intents import Intent, Reading, Slots, Understanding
 from bot.language.marks import DAY, EVENT, NAME, PART, TIME
-from bot.language.nudging import NOT_LOGGED
+from bot.language.nudging import NOT_LOGGED, spared
 from bot.language.parts_played import parts_played
 from bot.language.phrase import phrase
 from bot.language.said import Said, reading
@@ -181,12 +181,20 @@ def _planned(said: Said, plan: Reading) -> Reading:
         begins = rest.time()
         slots |= {"time": begins and begins.at, "place": with_gathering(place(rest) or "", gather)}
     as_always = "place" not in slots and _AS_ALWAYS.search(said.words) is not None
-    return reading(plan.intent, **slots, lecturer=lecturer and lecturer.name, as_always=as_always or None)
+    same_hour = "time" not in slots and _SAME_HOUR.search(said.words) is not None
+    return reading(
+        plan.intent,
+        **slots,
+        lecturer=lecturer and lecturer.name,
+        as_always=as_always or None,
+        same_hour=same_hour or None,
+    )
 
 
 _I_LECTURE = phrase("(?<![跟和听给])我(?:自己|亲自|来)*主?讲(?![啊一两几])")
 _HE_LECTURES = phrase(f"(?<![跟和听给])({NAME})(?:同志)?来?讲(?=$|[，。 ])")
-_AS_ALWAYS = phrase("老地方|原来的?地方|地[点方](?:不变|照旧)")
+_AS_ALWAYS = phrase("老地方|原来的?地方|地[点方](?:都|也)?(?:不变|照旧|[同跟和]上[周次回])")
+_SAME_HOUR = phrase("老时间|时间[、和]?(?:地[点方])?(?:都|也)?(?:不变|照旧|[同跟和]上[周次回])")
 
 
 def _to_be_told(said: Said, notice: Reading) -> Reading:
@@ -201,7 +209,13 @@ def _to_be_told(said: Said, notice: Reading) -> Reading:
         slots["names"] = None  # not the speaker's own
     if NOT_LOGGED.search(said.words):
         slots["within"] = replace(said, questions=[]).part(_BY_THEN.sub("，", said.text)).span(Tense.PAST)
-    return reading(notice.intent, **slots, everybody=bool(everybody) or None, him=bool(one) or None)
+    return reading(
+        notice.intent,
+        **slots,
+        but=spared(said) or None,
+        everybody=bool(everybody) or None,
+        him=bool(one) or None,
+    )
 
 
 _THEIR_SECRETARIES = phrase("[没未][^，。]*的(?:支部)?的?书记")

@@ -63,7 +63,7 @@ def _names_nothing(one: Reading) -> bool:
 def notice(said: Said) -> list[Reading]:
     """Who is to be told, and of what: of a meeting where nothing else is named."""
     what = _what(said)
-    people = [person.name for person in _without_their_offices(said).named()]
+    people = [person.name for person in _without_their_offices(said.part(_SPARED.sub("", said.text))).named()]
     of_session = what in ("event", "make_up", "check_in")
     over = what == "make_up" or NOT_LOGGED.search(said.words)
     day = said.session_day(said.event(), Tense.PAST if over else Tense.FUTURE)
@@ -80,6 +80,16 @@ def notice(said: Said) -> list[Reading]:
             branch=ALL if said.first(BRANCH) == ALL else said.branch_name(default=False),
         )
     ]
+
+
+_SPARED = phrase(
+    f"{NAME}(?:[、和]?{NAME})*(?:就|先)*(?:不用|不必|别|除外)|(?:除了|不用催|别催|不要催){NAME}(?:[、和]?{NAME})*"
+)
+
+
+def spared(said: Said) -> list[str]:
+    """催一下，张华不用催"""
+    return [one.name for found in _SPARED.findall(said.text) for one in said.named(found)]
 
 
 def _without_their_offices(said: Said) -> Said:

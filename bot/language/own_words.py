@@ -5,7 +5,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 
 from bot.language.intents import Intent
-from bot.language.marks import DAY, EVENT, PART
+from bot.language.marks import DAY, EVENT, PART, PERIOD
 from bot.language.phrase import phrase
 
 
@@ -40,6 +40,11 @@ OWN_WORDS: Mapping[str, OwnWords] = {
         to_write=(phrase("[补还顶]|[没冇缺落欠漏误假]|错过|回放|那[天周次]|上[周次]|[周期拜]五"),)
     ),
     Intent.LOG_MEETING: OwnWords(nothing_but=phrase("人都?[到来]?齐[了啦][哈啊。]*")),
+    Intent.PLAN_MEETING: OwnWords(
+        nothing_but=phrase(
+            f"{DAY}的?{EVENT}(?:照[旧常])?[， ]?(?:老时间[、， ]?老地方|时间[、和]?地点都?(?:不变|照旧|[同跟和](?:{PERIOD}|上[次回])(?:一样)?))。?"
+        )
+    ),
     Intent.REVOKE: OwnWords(
         to_offer=phrase("[撤删消销错不没别掉回算废退]"),
         nothing_but=phrase("(?:我[要想]?|麻烦|请|帮我)*(?:取消|撤销|撤回)(?:我的)?请假[了吧。]*"),

@@ -70,15 +70,15 @@ class Particulars:
             return Tone.POLITE
         if mood.forwarded(words):
             return Tone.FORWARDED
+        if mood.asks(words) and not self.is_brief:
+            return Tone.ASKS
         if mood.supposes(words):
             return Tone.SUPPOSES
         if _THANKS.search(words) and not mood.asks(words):
             return Tone.THANKS
         if mood.denies(words) and not mood.makes_sure(words):
             return Tone.DENIES
-        if praises(words):
-            return Tone.PRAISES
-        return Tone.ASKS if mood.asks(words) and not self.is_brief else Tone.UNKNOWN
+        return Tone.PRAISES if praises(words) else Tone.UNKNOWN
 
     @property
     def is_brief(self) -> bool:

@@ -32,6 +32,15 @@ def can_come_after_all(said: Said) -> bool:
     return len(said.words) <= LONG and not said.puts_a_question and _CAN_COME.search(said.words) is not None
 
 
+def takes_part(said: Said) -> bool:
+    """Of the speaker and a meeting, not of a parcel that can come after all."""
+    return (
+        "我" in said.words
+        and re.search("参加|学习|请假", said.words) is not None
+        and said.first(NAME) is None
+    )
+
+
 def of_problem(text: str) -> bool:
     """刚才下的1号问题撤回: never a leave or a meeting instead."""
     return re.search("(?<![有没点])问题|整改|验收|销号", text) is not None

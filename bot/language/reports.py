@@ -174,12 +174,19 @@ def what_lacks(meeting: Reading, branch: Branch | None) -> Asked | None:
     return None
 
 
+_WHAT_IS_STUDIED = phrase(
+    "[， ](学习?(?!习)[^，。； ]{2,20}(?:精神|讲话|条例|准则|章|史|规定|思想|报告|法典?))(?=[，。； ]|$)"
+)
+"""三点在会议室，学习四中全会精神: the one word names the meeting and begins its topic."""
+
+
 def plan(said: Said) -> Reading:
     """Which meeting, when, where and about what; the day and the meeting are asked for."""
     topic, rest = take_topic(said)
     if rest.event() is None:
         rest = said
     event = rest.event()
+    studied = _WHAT_IS_STUDIED.search(said.words) if topic is None else None
     dated = rest if rest.first(DAY) is not None else said  # 安排在29号上午 is no topic
     day = dated.session_day(event, Tense.FUTURE)
     time = rest.time() or said.time()
@@ -195,7 +202,7 @@ def plan(said: Said) -> Reading:
         date=day,
         time=time.at if time else None,
         place=place(rest),
-        topic=topic.text if topic else None,
+        topic=topic.text if topic else studied and studied[1],
         group=rest.group(),
         branch=rest.branch_name(default=False),
     )

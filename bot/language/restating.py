@@ -126,3 +126,17 @@ def new_words(said: Said, slot: str) -> Values:
     """理由换一下，写成…: free words that are put right by their name."""
     found = _REWORDED[slot].search(said.source)
     return {slot: without_numbers(said.plain(found[1]))} if found else {}
+
+
+_LEADS_IN = phrase(
+    "^(?:嗯|就|是|的|那|叫|学的是|讲的是|看了?|内容|题目|主题|理由|原因|因为|在|放在?|去|：|，| )+(?=.{2})"
+)
+
+
+def in_words(said: Said) -> str:
+    """The whole answer, without the words that only lead it in."""
+    words = said.plain(said.text)
+    return _SAID_BEFORE.sub("", words) if _SAID_BEFORE.match(words) else _LEADS_IN.sub("", words)
+
+
+_SAID_BEFORE = phrase("^我?(?:刚才?|已经|不是|前面)(?:都|就)?(?:说|讲)(?:过|了)+(?:吗|嘛)?[，。 ]*(?=.{2})")

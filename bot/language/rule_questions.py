@@ -58,6 +58,7 @@ _OF_STUDY = (
 _QUORUM = phrase(
     "到会|人数|几个人|多少人|几人|半数|法定|有效|行不行|够不够|够吗|才能开|能开|合规|表决|选举|算数|到了|通过"
 )
+_WHO_MAY_VOTE = phrase("预备党员[^，。]*(?:表决权|选举权|能不?能?(?:投票|举手|表决))")
 _DECISIONS = (
     ("election", phrase("选举|换届|改选|补选|差额|投票选")),
     ("admission_vote", phrase("接收|发展党员|(?:表决|讨论|通过)[^，。？]*预备党员|转正|入党|吸收")),
@@ -67,7 +68,7 @@ _DECISIONS = (
 
 
 def _decision(words: str) -> str:
-    if not _QUORUM.search(words):
+    if not _QUORUM.search(words) or _WHO_MAY_VOTE.search(words):
         return ""
     return next((code for code, named in _DECISIONS if named.search(words)), "")
 

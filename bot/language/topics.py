@@ -20,6 +20,11 @@ _LABELLED = phrase(
     f"(?:会议)?(?:议题(?:{NUMBER})?|主题|题目|(?:学习|会议|活动|主要)?内容|课题|讲题|议程|标题)(?!填|写[错漏反的得不了少多]|漏|[少多][记写登了]|登|报|有"
     f"|没|错)(?:的话|就|应该?|也|还有)*(?:是|为|叫做?|[宜应]?写[作为]|改一?下，是|改[成为]?|换[成为]|[加补写定](?:上|成|为|个|一?下)*)?[：: ]*(?:是|为)?{_BODY.format('t')}{_END}"
 )
+_TO_THE_END = phrase(
+    "题目(?:是|为|叫|：|(?![改写不没错漏加换就定还再]))(?!.*(?:通知|大家|[请到讲在开记]|地点|时间|缺席))"
+    "(?P<t>[\u4e00-\u9fff]{4,16}[， ][\u4e00-\u9fff]{6,20})。?$"
+)
+"""题目：严守纪律规矩，做忠诚干净担当的法院人 is one, with its pause."""
 _ITS_NAME = "(?:主题|议题|题目|内容)"
 PUT_RIGHT = phrase(
     f"{_ITS_NAME}(?:(?![是为：])[^，。；]{{0,4}}[不少多错漏误][^，。；]{{0,12}})?[，。； ]{{1,3}}"
@@ -102,6 +107,9 @@ def take_topic(said: Said, *, studied: bool = False) -> tuple[Topic | None, Said
     named = PUT_RIGHT.search(said.text) or _IS_THE_TOPIC.search(said.text)
     if named is not None:
         return Topic(_readable(said, named["t"]), False), said.part(said.text.replace(named[0], "，"))
+    long_title = _TO_THE_END.search(said.text)
+    if long_title is not None:
+        return Topic(_readable(said, long_title["t"]), False), said.part(said.text[: long_title.start()])
     patterns = (_LABELLED, _STUDIED, _DECIDED) if studied else (_LABELLED, _DECIDED, _STUDIED)
     for pattern in patterns:
         for found in pattern.finditer(said.text):

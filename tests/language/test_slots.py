@@ -33,6 +33,8 @@ SAID: dict[Intent, dict[str, list[dict[str, Any]]]] = {
     },
     Intent.LOG_STUDY: {
         "昨天晚上看了两集党史纪录片，一共一个半钟头": [{"date": "2026-12-16", "minutes": 90}],
+        "今天从两点一直学到四点": [{"date": "2026-12-17", "minutes": 120}],
+        "今天本来想学两小时，结果只学了一个钟头零一刻": [{"date": "2026-12-17", "minutes": 75}],
         "今天利用午休学了半个钟": [{"date": "2026-12-17", "minutes": 30}],
     },
     Intent.AMEND: {
