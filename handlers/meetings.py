@@ -9,13 +9,14 @@ from bot.affairs import meetings
 from bot.affairs.meetings import MeetingDraft
 from bot.chat import Reply
 from bot.conversation import outcomes
-from bot.conversation.known_leave import with_known_leave
+from bot.conversation.known_leave import signed_in, with_known_leave
 from bot.conversation.router import Audience, Message, Proposal, Question, Router
 from bot.conversation.slots import away_of
 from bot.domain.activity import Activity, Event, Reason, State, due_people
 from bot.domain.minutes import Minutes
 from bot.domain.people import Person
 from bot.domain.refusal import NotYetHeld, NumbersDoNotFit
+from bot.language.card_matters import SIGNED_IN
 from bot.language.cues import Cue
 from bot.language.intents import Intent
 from bot.language.meeting_changes import ON_ROSTER
@@ -32,6 +33,8 @@ routes = Router()
 )
 def log_meeting(message: Message, work: Work) -> Reply | Proposal | Question:
     message = replace(message, slots={**message.slots, **outcomes.told(message)})
+    if SIGNED_IN in message.slots:
+        return _as_signed_in(message, work)
     meeting = _meeting(message)
     if message.says(Cue.BUT_FOR_LEAVE) and message.slots.get("present") == "all":
         message = replace(
@@ -161,6 +164,21 @@ def _remarks(message: Message, draft: MeetingDraft) -> Iterable[str]:
         yield "个人发言不保存，请在打印的会议记录上补写。"
     if told.resolutions and not message.alone:
         yield "不清楚是哪个会的决议，没有登记，请登记后补充，例如“支委会决议：……”。"
+
+
+def _as_signed_in(message: Message, work: Work) -> Reply | Proposal | Question:
+    """Who has not signed in is shown as absent, or as on leave where he asked for it."""
+    meeting, slots = (
+        _meeting(message),
+        {name: one for name, one in message.slots.items() if name != SIGNED_IN},
+    )
+    came = signed_in(message, work, meeting.branch, meeting.event, meeting.held_on)
+    if not came:
+        return Reply("这次没有人签到，没有登记。请连谁没到一起说，如“今天学习张明请假，其他都到了”。")
+    due = due_people(message.roster, meeting.event, meeting.branch, meeting.held_on, meeting.group)
+    if absent := [one.name for one in due if one.name not in came]:
+        slots = {name: one for name, one in slots.items() if name != "present"} | {"absent": absent}
+    return log_meeting(replace(message, slots=slots), work)
 
 
 LISTED = 2

@@ -6,13 +6,15 @@ from datetime import date
 from bot import wording
 from bot.affairs import announcements, plans
 from bot.affairs.materials import mention
+from bot.affairs.meetings import existing
 from bot.chat import Reply
 from bot.conversation.router import Audience, Message, Proposal, Router
 from bot.conversation.slots import day_of, event_of
 from bot.domain import permissions
-from bot.domain.activity import Activity, Event
+from bot.domain.activity import Activity, Event, State
 from bot.domain.people import Office
 from bot.domain.refusal import NotFound
+from bot.language.gathering import with_gathering
 from bot.language.intents import Intent
 from bot.store.work import Work
 
@@ -31,6 +33,7 @@ def plan(message: Message, work: Work) -> Reply | Proposal:
         meeting = replace(meeting, place=plans.as_usual(work, meeting)[1])
     if message.slots.get("same_hour") and not meeting.starts_at:
         meeting = replace(meeting, starts_at=plans.as_usual(work, meeting)[0])
+    meeting = _beside_what_is_known(message, work, meeting)
     if message.confirmed:
         planned = plans.plan(work, message.sender, meeting, message.at)
         told = _tell(
@@ -41,6 +44,18 @@ def plan(message: Message, work: Work) -> Reply | Proposal:
     return Proposal(
         f"预告{_name(meeting)}", (*_facts(meeting), *_to_tell(message, work, meeting)), message.slots
     )
+
+
+def _beside_what_is_known(message: Message, work: Work, meeting: Activity) -> Activity:
+    """What was announced before and is not said anew stays; to gather earlier elsewhere moves nothing."""
+    known = existing(work, meeting.branch, meeting.event, meeting.held_on, meeting.group)
+    if known is None or known.state is not State.PLANNED:
+        return meeting
+    gathers = message.slots.get("gathers", "")
+    if gathers and known.place and meeting.place in gathers:
+        hour = max(known.starts_at or "", meeting.starts_at or "") or None
+        meeting = replace(meeting, starts_at=hour, place=with_gathering(known.place, gathers))
+    return replace(plans.relocated(known, meeting), group=meeting.group)
 
 
 def _days(message: Message, work: Work) -> list[date]:

@@ -76,7 +76,7 @@ def _turnout(held: Sequence[Activity], of_what: str, *, each: bool) -> str:
     rates = [
         f"{name}{came[name] / due[name]:.1%}" for name in sorted(due, key=lambda name: came[name] / due[name])
     ]
-    share = f"{of_what}实到占应到{came.total() / due.total():.1%}"
+    share = f"{of_what}实到占应到{came.total() / due.total():.1%}{'（不含补学）' if of_what == EVENT_NAMES[Event.FRIDAY_STUDY] else ''}"
     if each and len(rates) <= MOST:
         return "\n".join([f"{share}，从高到低：", *reversed(rates)])
     return f"{share}，最低的是{wording.listed(rates[:LOWEST])}" if len(due) > 1 else share

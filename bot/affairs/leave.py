@@ -10,7 +10,7 @@ from bot.affairs import leave_requests
 from bot.affairs.house import House
 from bot.affairs.leave_requests import Request
 from bot.affairs.meetings import session_of
-from bot.affairs.study import make_up_by
+from bot.affairs.study import is_study_day, make_up_by
 from bot.chat import Button, Card, Reply
 from bot.domain import permissions
 from bot.domain.activity import Activity, Attendance, Event, Leave, Presence, State
@@ -49,7 +49,7 @@ def ask(work: Work, house: House, by: Person, leave: Leave, at: datetime) -> Req
     of_study = leave.event in (None, Event.FRIDAY_STUDY)
     if of_study and leave.start == leave.end and not _sessions(work, house, leave, person):
         named = leave.event is Event.FRIDAY_STUDY
-        raise NothingThatDay(leave.start, _next_study(house, at.date()) if named else None)
+        raise NothingThatDay(leave.start, _next_study(work, house, person, at.date()) if named else None)
     asked = work.studies.ask_leave(replace(leave, state="pending", asked_by=by.account))
     approver = permissions.leave_approver(roster, person, at.date())
     granted = permissions.may_approve_leave(
@@ -78,10 +78,10 @@ def _where_it_is_held(work: Work, person: Person, leave: Leave) -> Leave:
     return replace(leave, start=own[0].held_on, end=own[0].held_on) if moved else leave
 
 
-def _next_study(house: House, today: date) -> date | None:
+def _next_study(work: Work, house: House, person: Person, today: date) -> date | None:
     """What 周二的学习 may have been meant for."""
     ahead = (today + timedelta(days=number) for number in range(AHEAD.days))
-    return next((on for on in ahead if house.calendar.is_study_friday(on)), None)
+    return next((on for on in ahead if is_study_day(work, house.calendar, person.branch, on)), None)
 
 
 def change(work: Work, house: House, by: Person, before: Leave, now: Leave, at: datetime) -> Request:
@@ -269,7 +269,7 @@ def _sessions(work: Work, house: House, leave: Leave, person: Person) -> list[Ac
         found += [one for one in known if _is_expected(one, person)]
         for_study = leave.event in (None, Event.FRIDAY_STUDY)
         written_down = any(one.event is Event.FRIDAY_STUDY for one in known)
-        if for_study and not written_down and house.calendar.is_study_friday(on):
+        if for_study and not written_down and is_study_day(work, house.calendar, person.branch, on):
             found.append(Activity(person.branch, Event.FRIDAY_STUDY, on))
     return found
 

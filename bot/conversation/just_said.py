@@ -11,6 +11,7 @@ from bot.conversation.own_record import last_meeting, last_own
 from bot.conversation.router import Message
 from bot.domain.activity import Event
 from bot.language.adding import added, held_on, only_wrong
+from bot.language.asides import without_asides
 from bot.language.days import Tense
 from bot.language.intents import Intent, Reading, Understanding
 from bot.language.referring import another
@@ -38,7 +39,7 @@ def of_the_last(message: Message, understanding: Understanding, said: Said, work
     decided = of_a_record(message, said, work)
     if decided is not None:
         return Understanding((decided,))
-    record, new = last_meeting(message, work, JUST), added(said)
+    record, new = last_meeting(message, work, JUST), added(without_asides(said))
     if record is None or new is None or ("lecturer" in new.slots and record.event not in _LECTURED):
         return understanding
     return Understanding((Reading(Intent.AMEND, {**new.slots, "record": record.id}),))

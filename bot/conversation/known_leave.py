@@ -27,7 +27,7 @@ def with_known_leave(
     if message.confirmed or not isinstance(absent, list) or isinstance(slots.get("leave"), int):
         return slots, []
     asked: dict[str, Leave] = {}
-    came = _signed_in(message, work, branch, event, on) if silent else ()
+    came = signed_in(message, work, branch, event, on) if silent else ()
     for name in (*absent, *(one for one in silent if one not in came)):
         person = message.roster.member_named(branch, name, on) if name not in shown else None
         leave = _leave_of(work, person, event, on) if person is not None else None
@@ -41,7 +41,7 @@ def with_known_leave(
     return {name: value for name, value in moved.items() if value != []}, _remarks(asked)
 
 
-def _signed_in(message: Message, work: Work, branch: str, event: Event, on: date) -> set[str]:
+def signed_in(message: Message, work: Work, branch: str, event: Event, on: date) -> set[str]:
     """One may come in the midst of a long leave."""
     sessions = (one for one in work.records.on_day(branch, on) if one.event is event)
     there = {

@@ -20,7 +20,7 @@ _OWED = phrase("没开|没上|未开|缺|欠|没(?:交|开|补|登)?齐|补上|�
 _OF_PROBLEMS = phrase("逾期|超期|整改|延期|销号|宽限")
 _OF_PEOPLE = frozenset({"hours", "make_up", "talk", "volunteering", "pledge", "training"})
 _LEADING = frozenset({Office.SECRETARY, Office.DEPUTY_SECRETARY})
-_TURNOUT = phrase("出勤|考勤|到会率|到会情况|参学率")
+_TURNOUT = phrase("出勤|考勤|到会率|到会情况")
 _OURS = phrase("我们|咱|本支部|组里")
 _ANOTHER_END = phrase(f"(?:检查|督[查察]).{{0,20}}(?:顺?延长?|改|推迟?)[到至]{DAY}")
 """That is done on a page."""
@@ -64,6 +64,18 @@ def for_a_report(message: Message, understanding: Understanding, said: Said) -> 
     period = said.span(Tense.PAST) if said.first(PERIOD) or said.first(DAY) else None
     if _SECRETARIES_LECTURE.search(words):
         return Understanding((reading(Intent.QUERY_MISSING, what="lecturing", period=period),))
+    if "参学率" in words:
+        return Understanding(
+            (
+                reading(
+                    Intent.QUERY_MISSING,
+                    what="totals",
+                    each="支部" in words or None,
+                    period=period,
+                    event="friday_study",
+                ),
+            )
+        )
     if _TURNOUT.search(words) and _OF_EACH.search(words) and "支部" in words:
         return Understanding(
             (reading(Intent.QUERY_MISSING, what="totals", each=True, period=period, event=said.event_code()),)

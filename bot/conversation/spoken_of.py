@@ -28,7 +28,7 @@ def of_what_was_shown(
     session = session_named(reader.marked(shown, message.sender, message.at)) if shown else ""
     if not session:
         return _which_day(understanding) if points_back(said) else None
-    found = reader.read(with_session(said, session), message.sender, message.at)
+    found = reader.closely(with_session(said, session), message.sender, message.at)
     offers = found.asked is not None and any(choice.readings for choice in found.asked.choices)
     clear = found.asked is None and found.readings[0].intent is not Intent.OTHER
     return found if clear or offers else None

@@ -4,7 +4,7 @@ import re
 
 from bot.language.gathering import gathering
 from bot.language.intents import Intent, Reading, Understanding, Waiting
-from bot.language.marks import BRANCH, DAY, EVENT, NAME, PART, TIME
+from bot.language.marks import BRANCH, DAY, EVENT, NAME, NUMBER, PART, TIME
 from bot.language.mood import Mood
 from bot.language.phrase import phrase
 from bot.language.said import Said
@@ -87,6 +87,28 @@ def excused(said: Said, waiting: Waiting) -> tuple[Reading, ...]:
         Reading(
             card.intent, {**slots, "leave": [*slots.get("leave", []), {"name": card.slots["absent"][0]}]}
         ),
+    )
+
+
+SIGNED_IN = "signed_in"
+_AS_SIGNED_IN = phrase("[按照以]照?(?:大家|他们)?签到的?(?:来|算|记|登|为准|情况|名单|人)")
+
+
+def as_signed_in(said: Said, waiting: Waiting) -> tuple[Reading, ...]:
+    """就按签到的来, where it was asked who came; nothing where anybody is named or counted."""
+    (report, *others) = waiting.readings
+    asked = waiting.question and not {"present", "leave", "absent"} & set(report.slots)
+    if (
+        others
+        or report.intent is not Intent.LOG_MEETING
+        or not asked
+        or re.search(f"{NAME}|{NUMBER}", said.text)
+    ):
+        return ()
+    return (
+        (Reading(report.intent, {**report.slots, "present": "all", SIGNED_IN: True}),)
+        if said.has(_AS_SIGNED_IN)
+        else ()
     )
 
 

@@ -134,6 +134,7 @@ def _day(**said: int | None) -> tuple[MarkKind, Day | None]:
 
 _A_SEASON = phrase(
     "(?<![到至在于])年[底末](?![前之以了再才就能会要吧啊呢还都也的那为止开召搞上办交完改补弄我咱得可应必截恢])[\u4e00-\u9fff]{2}|年[底末]的[两三几]"
+    f"|年[底末]{EVENT}(?=什么时候|啥时候|哪天|几号)"
 )
 """年底执行攻坚: what it is called, and no day."""
 

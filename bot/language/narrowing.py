@@ -11,7 +11,7 @@ from bot.domain.people import Role
 from bot.domain.permissions import LEADING
 from bot.language.branches import ALL
 from bot.language.days import Tense
-from bot.language.gathering import gathering, with_gathering
+from bot.language.gathering import gathering, only_gathers, with_gathering
 from bot.language.gists import GIST
 from bot.language.intents import Intent, Reading, Slots, Understanding
 from bot.language.marks import DAY, EVENT, NAME, PART, TIME
@@ -180,6 +180,7 @@ def _planned(said: Said, plan: Reading) -> Reading:
     if gather:
         begins = rest.time()
         slots |= {"time": begins and begins.at, "place": with_gathering(place(rest) or "", gather)}
+    slots["gathers"] = only_gathers(said)
     as_always = "place" not in slots and _AS_ALWAYS.search(said.words) is not None
     same_hour = "time" not in slots and _SAME_HOUR.search(said.words) is not None
     return reading(
@@ -220,7 +221,7 @@ def _to_be_told(said: Said, notice: Reading) -> Reading:
 
 _THEIR_SECRETARIES = phrase("[没未][^，。]*的(?:支部)?的?书记")
 _BY_THEN = phrase(f"({DAY})(?:{PART}|{TIME}|下班)*[之以]?前")
-_EVERYBODY, _HIM = phrase("大家|全体|各位|所有|各支部|没.{1,4}的"), phrase("(?<!其)[他她](?![们俩])")
+_EVERYBODY, _HIM = phrase("大家|全体|各位|所有|各支部|[都全]催|没.{1,4}的"), phrase("(?<!其)[他她](?![们俩])")
 
 
 def _decided(said: Said, decision: Reading) -> Reading:

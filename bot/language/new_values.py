@@ -66,11 +66,17 @@ _ELSEWHERE = phrase(
 )
 
 
+_CALLED = phrase("^(?![^，。]*(?:室|厅|楼)[^，。]*(?:不|占|没))地点(?:就是|：)")
+
+
 def new_place(said: Said, card: Slots) -> str | None:
     """三楼被占了，换到调解室: where it is moved to, else the first place that the card does not name."""
     moved = _ELSEWHERE.search(said.text)
     if moved is not None and not re.search(f"{DAY}|{TIME}", moved["to"]):
         return said.plain(moved["to"])
+    called = place(said) if _CALLED.search(said.text) else None
+    if called is not None and called != card.get("place"):
+        return called  # 地点就是烈士陵园, where the card has more than that
     named = (place(said), *(place(said.part(clause)) for clause in _CLAUSE.findall(said.text)))
     return next((one for one in named if one is not None and one not in str(card.get("place", ""))), None)
 

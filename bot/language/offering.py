@@ -259,7 +259,8 @@ def _readings(
     said: Said, found: Sequence[Reading], likeliest: Intent, spoken_for: Weights
 ) -> Iterator[Sequence[Reading]]:
     """What is found, and whatever else is nearly as likely, each with all that the sentence says of it."""
-    if found:
+    only_named = _only_names_a_meeting(said)  # then the order is always the same, whatever it resembles
+    if found and not (only_named and found[0].intent in _OF_A_MEETING):
         yield found
     least = max(spoken_for[likeliest] - NEAR, FAINT)
     near = [
@@ -268,8 +269,8 @@ def _readings(
         if spoken_for[one] >= least and one not in {r.intent for r in found}
     ]
     near = sorted(near, key=lambda one: -spoken_for[one])[:MOST]
-    if _only_names_a_meeting(said):
-        near = [one for one in _OF_A_MEETING if one not in {r.intent for r in found}]
+    if only_named:
+        near = list(_OF_A_MEETING)
     elif _ALL_HERE.fullmatch(said.text) and not said.speaker.offices:
         near = [Intent.CHECK_IN]
     for intent in (one for one in near if _may_be_offered(said, one)):

@@ -68,9 +68,9 @@ _EDGES = phrase(
 
 _MARKED = "".join(kind[1:-1] for kind in (NAME, EVENT, DAY, PART, TIME, LENGTH))
 PLACE = phrase(
-    rf"(?:会议)?(?<!同一)(?<!原)(?:地点|地方(?=[换改是]))(?:也|还|都|就|先|应该)*(?:改|换|变更|定|[补加写]上?)?(?:是|在|为|到|成|用|放)*[：: ]*(?P<a>[^，。；\n ：]{{1,24}})"
+    rf"(?:会议)?(?<!同一)(?<!原)(?:地点|地方(?=[换改是]))(?:(?:不对|错了)，应?)?(?:也|还|都|就|先|应该)*(?:改|换|变更|定|[补加写]上?)?(?:是|在|为|到|成|用|放)*[：: ]*(?P<a>[^，。；\n ：]{{1,24}})"
     rf"|(?:^|[^\u4e00-\u9fff{NAME[1:-1]}现存]|我们|大家|都|统一|一起|支部|到|定|还是|全体)在(?!家|外地|岗|线|职|座|场"
-    rf"|校|会上|这|那里)(?P<b>[^，。；\n ：{_MARKED}]{{2,20}}?)(?=召开|举行|开|集合|搞|上课|上|举办|进行|学|看|听|做"
+    rf"|校|会上|这|那里)(?P<b>[^，。；\n ：{_MARKED}]{{2,20}}?)(?=再?(?:召?开|搞)|举行|集合|献花|重温|宣誓|参观|祭扫|搞|上课|上|举办|进行|学|看|听|做"
     rf"|参加|讲|组织|，|。|；|\n| |{EVENT}|$)"
     "|(?:去|赴|到)(?:了|的是|的"
     rf"|往)?(?P<c>[\u4e00-\u9fffA-Za-z0-9{NUMBER[1:-1]}]{{2,20}}?(?:[馆园区村基地院校所站厂堂居街道陵碑址家]|广场"
@@ -208,7 +208,7 @@ def place(said: Said) -> str | None:
         words = said.plain(next(value for value in found.groupdict().values() if value))
         words = re.sub("^(?:在|去|到|了|的是|的|把|于|我们|支部|改|换|定)+", "", words)
         if len(words) > 1 and not _NO_PLACE.search(words):
-            return words
+            return re.sub("^我的?(?=办公室)", said.speaker.name, words)
     went, meet = _AFTER_WENT.search(said.text), _MEET_AT.search(said.text)
     where = said.plain(went["c"]) if went is not None and not re.search(_DOING, went["c"]) else ""
     where = where or (said.plain(meet["p"]) if meet is not None else "")

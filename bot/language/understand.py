@@ -12,7 +12,7 @@ from bot.domain.standard import Standard
 from bot.language.answering import meant, together, with_the_rest
 from bot.language.branches import BranchNames
 from bot.language.card_changes import complete, with_changes
-from bot.language.card_matters import changes_it, each_fault, excused, still_wanted
+from bot.language.card_matters import as_signed_in, changes_it, each_fault, excused, still_wanted
 from bot.language.carried_over import going_on, with_their_branch, without_overruled
 from bot.language.choosing import offered
 from bot.language.corrections import as_corrected
@@ -254,6 +254,8 @@ class Reader:
             return with_changes(Settles.AMEND, self.marked(who_came, speaker, at), waiting)
         if asks_for_notice(text) and with_notice(waiting.readings, text) != list(waiting.readings):
             return Settled(Settles.AMEND, waiting.readings)
+        if signed_in := as_signed_in(whole, waiting):
+            return complete(Settles.ANSWER, signed_in, whole.branch)
         kept = still_wanted(whole, waiting) or each_fault(whole, waiting) or excused(whole, waiting)
         if kept:
             return complete(Settles.AMEND, kept, whole.branch)

@@ -5,12 +5,13 @@ from datetime import date, datetime, time, timedelta
 
 import pytest
 
+from bot.affairs import plans
 from bot.affairs.house import House
 from bot.domain.activity import Event, State
 from bot.ground.almanac import load_calendar
 from bot.ground.clock import ZONE
 from bot.standards import shipped_standard
-from bot.store import Store
+from bot.store import Store, Work
 from bot.store.promises import Promise
 from reminders import ALL
 from reminders.planner import run
@@ -93,6 +94,20 @@ def test_a_moved_session_is_announced_for_its_own_day(store: Store, clock: Stand
             "【学习通知】第三党支部本周四（9月24日）15:00集中学习。因故不能参加的，请提前请假并按要求补学。",
         )
     }
+
+
+def test_a_study_that_was_called_off_is_neither_announced_nor_asked_for(
+    store: Store, clock: StandingClock
+) -> None:
+    def call_off(work: Work) -> None:
+        secretary = work.people.roster().secretary("第三党支部", make.FRIDAY)
+        assert secretary is not None
+        plans.cancel(work, secretary, make.activity(Event.FRIDAY_STUDY, make.FRIDAY), clock())
+
+    store.run_now(call_off)
+    diary = list(live_through(store, clock, date(2026, 11, 26), date(2026, 12, 3)))
+    of_study = {moment for moment, _, text in diary if "学习通知" in text or "今日周五学习日" in text}
+    assert of_study == {"12-03 16:00"}
 
 
 def test_what_is_logged_is_not_asked_for(store: Store, clock: StandingClock) -> None:
