@@ -94,5 +94,10 @@ def application(path: str) -> web.Application:
 
 if __name__ == "__main__":
     web.run_app(
-        application(sys.argv[2]), host="127.0.0.1", port=int(sys.argv[1]), access_log=None, print=None
+        application(sys.argv[2]),
+        host="127.0.0.1",
+        port=int(sys.argv[1]),
+        access_log=None,
+        backlog=1024,
+        print=None,
     )

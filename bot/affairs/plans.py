@@ -94,7 +94,7 @@ def cancel(work: Work, by: Person, meeting: Activity, at: datetime) -> Activity:
 
 
 def _called_off(study: Activity) -> Activity:
-    """A Friday's study exists without being written down, so that it does not has to be."""
+    """A Friday's study is held without being written down; that it is not held has to be."""
     return Activity(study.branch, study.event, study.held_on, study.group, state=State.REVOKED)
 
 

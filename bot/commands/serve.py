@@ -18,6 +18,9 @@ from bot.tasks import ProcessRole
 
 log = logging.getLogger(__name__)
 
+BACKLOG = 1024
+"""A whole court signs in at once; a connection that finds the queue full is tried again only a second later."""
+
 
 def serve(
     config: ConfigOption = DEFAULT_CONFIG,
@@ -45,7 +48,7 @@ async def run_until_told(app: web.Application, host: str, port: int | None, gree
     await runner.setup()
     try:
         if port is not None:
-            await web.TCPSite(runner, host, port).start()
+            await web.TCPSite(runner, host, port, backlog=BACKLOG).start()
     except OSError as error:
         await runner.cleanup()
         reason = "端口已被别的程序占用" if error.errno == errno.EADDRINUSE else error.strerror
