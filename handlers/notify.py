@@ -67,10 +67,10 @@ def notify(message: Message, work: Work) -> Reply | Proposal:
         ("通知", f"{len(found)}人"),
         ("名单", f"{names}{more}"),
         *([("期限", f"{wording.day(until)}前")] if until else []),
-        *(_words(found) if what == "leaders" else ()),
     )
     slots = {**message.slots, "what": what, "names": [one.person.name for one in found]}
-    return Proposal(f"提醒{_NAMES[what]}", facts, slots, correctable=False)
+    words = "\n".join(f"{name}：{text}。" for name, text in _words(found)) if what == "leaders" else ""
+    return Proposal(f"提醒{_NAMES[what]}", facts, slots, words, correctable=False)
 
 
 def _is_of_nothing_owed(message: Message) -> bool:

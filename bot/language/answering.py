@@ -21,6 +21,11 @@ _ALL = phrase(
 _THE_FIRST_TWO = phrase("^前[面头边]?[两俩](?![^，。]*[不没])")
 _SIDE_BY_SIDE = phrase(r"\d[号条日]?[、和跟]第?\d")
 _TURNED_DOWN = phrase("[^，。 ]*(?:不是|还[没不]| 不)[^，。 是]*")
+_NOT_THAT = {
+    Intent.CHECK_IN: phrase("(?<=[，。 ])[^，。 ]*(?:没赶上|没去|没参加)"),
+    Intent.CANCEL_MEETING: phrase("(?<=[，。 ])[^，。 ]*照[开旧常]"),
+}
+"""Said behind the answer, of the other one. Of a make-up, 没去 tells the very one that is meant."""
 _NAMES = phrase(f"^{NAME}(?:[、和跟]{NAME})+")
 _MY_GROUP = phrase("[我俺咱](?:们|自己|所?在|的|[这那]个?)*党?小?组")
 
@@ -38,11 +43,23 @@ def meant(text: str, said: Said, waiting: Waiting, marked: Callable[[str], Said]
             return named
         if _ALL.search(said.words):
             return list(range(len(labels)))
-    fitting = _by_value(what_is_new(said.part(_TURNED_DOWN.sub("", said.text)), {}), labels) if alike else []
+    not_that = _NOT_THAT.get(waiting.readings[0].intent)
+    beside = said.part("".join(not_that.findall(said.text)) if not_that else "")
+    rest = said.part(_TURNED_DOWN.sub("", said.text.replace(beside.text, "")))
+    fitting = _by_value(what_is_new(rest, {}), labels) if alike else []
     if len(fitting) == 1 or (fitting and _SIDE_BY_SIDE.search(said.words)):
         return fitting
+    others = [at for at, one in enumerate(labels) if _is_ruled_out(beside, one)] if alike else []
+    if len(labels) == 2 and len(others) == 1:
+        return [1 - others[0]]
     place = chosen(text, waiting)
     return [] if place is None else [place]
+
+
+def _is_ruled_out(beside: Said, label: Said) -> bool:
+    """上课那个，大会我没赶上: the one that is named is not the one that is meant."""
+    same_kind = label.event_code() is not None and label.event_code() == beside.event_code()
+    return same_kind or bool(_values(beside) & _values(label)) or label.words[-2:] in beside.words
 
 
 def _by_value(said: Said, labels: Sequence[Said]) -> list[int]:

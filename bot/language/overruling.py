@@ -6,7 +6,7 @@ from dataclasses import replace
 from bot.language.card_changes import only_new_values, with_changes, yes_but
 from bot.language.card_matters import is_another_meeting
 from bot.language.intents import WRITES, Intent, Settles, Understanding, Waiting
-from bot.language.marks import ANY_MARK, EVENT
+from bot.language.marks import ANY_MARK, DAY, EVENT, PART, TIME
 from bot.language.mood import denies
 from bot.language.not_done import is_denied
 from bot.language.offering import SAY_YES, gives_an_order, only_asks
@@ -35,11 +35,26 @@ def what_it_is(text: str, said: Said, whole: Said, alone: Understanding, waiting
             return Settles.AMEND
         case Settles.CONFIRM if yes_but(said, waiting):
             return Settles.AMEND
+        case Settles.ANSWER if _only_drops_a_day(said, waiting):
+            return Settles.ASIDE
         case Settles.ANSWER if _says_it_again(said, alone, waiting):
             return Settles.NEW
         case Settles.ASIDE if only_asks(alone) and "addressed" not in facts_of(said):
             return Settles.NEW
     return how
+
+
+_SETS_IT = phrase(f"[定开搞办学就吧改放排好行议]|上课|{EVENT}|{TIME}|{PART}|[室厅楼]|可以|合适")
+_ELSE = phrase("[\u4e00-\u9fff]")
+MANY_WORDS = 7
+
+
+def _only_drops_a_day(said: Said, waiting: Waiting) -> bool:
+    """15号是我闺女生日，我想想: asked when a meeting is to be, he speaks of something else that has a day."""
+    (plan, *_), text = waiting.readings, said.text
+    if plan.intent is not Intent.PLAN_MEETING or "date" in plan.slots or said.first(DAY) is None:
+        return False
+    return len(_ELSE.findall(text)) >= MANY_WORDS and not _SETS_IT.search(text)
 
 
 def _is_turned_down(said: Said, waiting: Waiting) -> bool:
