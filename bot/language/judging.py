@@ -56,6 +56,10 @@ def judged(said: Said, weights: Weights) -> list[Reading]:
             weights = _without(Intent.NOTIFY, weights)
     if weights[Intent.PLAN_MEETING] >= ENOUGH and _is_over(said):
         weights = _without(Intent.PLAN_MEETING, weights)
+    if _DAY_AND_MEETING.fullmatch(said.text) and said.glance(Tense.FUTURE) == said.today:
+        weights = _as_one(
+            Intent.LOG_MEETING, Intent.PLAN_MEETING, weights
+        )  # without an hour nothing is announced
     if _only_sets_a_day(said):
         weights = _as_one(Intent.PLAN_MEETING, Intent.LOG_MEETING, weights)
     elif weights[Intent.LOG_MEETING] >= ENOUGH and said.event() is not None and _tells_who_came(said):
@@ -88,6 +92,7 @@ def _as_one(meant: Intent, alike: Intent, weights: Weights) -> Weights:
     return {**_without(alike, weights), meant: max(weights.get(one, ENOUGH) for one in (meant, alike))}
 
 
+_DAY_AND_MEETING = phrase(f"{DAY}的?{EVENT}。?")
 _MEETING_AND_DAY = phrase(f"{EVENT}[， ]?{DAY}(?:{PART}|{TIME})*。?")
 
 
