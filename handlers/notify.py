@@ -23,7 +23,6 @@ from bot.store.work import Work
 routes = Router()
 
 MOST_NAMES = 8
-"""What an answer or a push spoke of."""
 _NAMES = {
     "branches": "没开齐会的支部书记",
     "leaders": "该开小组会的组长",

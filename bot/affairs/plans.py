@@ -5,7 +5,7 @@ from datetime import date, datetime, timedelta
 
 from bot import wording
 from bot.affairs.house import House
-from bot.affairs.meetings import existing, is_called_off
+from bot.affairs.meetings import existing, is_called_off, session_of
 from bot.domain import permissions
 from bot.domain.activity import Activity, Event, State
 from bot.domain.calendar import days
@@ -91,6 +91,19 @@ def cancel(work: Work, by: Person, meeting: Activity, at: datetime) -> Activity:
     if known.event is Event.FRIDAY_STUDY:
         work.records.add(_called_off(known))
     return known
+
+
+def move_back(work: Work, moved: Activity) -> None:
+    """A study whose move is taken back is held on its own day again."""
+    if moved.event is not Event.FRIDAY_STUDY or moved.state is not State.PLANNED:
+        return
+    around = moved.held_on - COMING, moved.held_on + COMING
+    for one in work.records.find(moved.branch, *around, event=moved.event, states=[State.REVOKED]):
+        if one.id != moved.id and (one.recorded_at, one.recorded_by) == (
+            moved.recorded_at,
+            moved.recorded_by,
+        ):
+            session_of(work, one.branch, one.event, one.held_on)
 
 
 def _called_off(study: Activity) -> Activity:

@@ -4,7 +4,7 @@ from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 from fractions import Fraction
 
-from bot.affairs import leave
+from bot.affairs import leave, plans
 from bot.affairs.house import House
 from bot.affairs.took_part import Known, attended
 from bot.domain import permissions
@@ -107,6 +107,8 @@ def take_back(
         leave.withdraw(work, by, entry.leave)
     else:
         work.own.take_back(entry)
+    if entry.kind == "activity" and entry.activity is not None:
+        plans.move_back(work, entry.activity)
     return entry
 
 

@@ -48,6 +48,8 @@ _SECRETARIES_LECTURE = phrase(
 _HOW_IT_WENT = phrase(
     "(?:党建|党务|组织生活|各支部)(?:工作)?的?(?:总体|整体|总的|开展)?(?:情况|概况)|概括一?下|情况(?:小结|概要)"
 )
+_RATE_OF_STUDY = phrase("^(?!.*(?:[怎咋]么?[算计]|如何|要求|达标|扣)).*参学率")
+"""How high it is; how it is worked out is a rule."""
 _OF_A_FILE = phrase("导|表|文件|通报|报告|[Ee]xcel|[Ww]ord")
 
 
@@ -64,7 +66,7 @@ def for_a_report(message: Message, understanding: Understanding, said: Said) -> 
     period = said.span(Tense.PAST) if said.first(PERIOD) or said.first(DAY) else None
     if _SECRETARIES_LECTURE.search(words):
         return Understanding((reading(Intent.QUERY_MISSING, what="lecturing", period=period),))
-    if "参学率" in words:
+    if _RATE_OF_STUDY.search(words):
         return Understanding(
             (
                 reading(
