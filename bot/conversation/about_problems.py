@@ -10,7 +10,6 @@ from bot.language.branches import ALL, OWN
 from bot.language.cues import Cue
 from bot.language.intents import Intent, Reading, Understanding
 from bot.language.marks import BRANCH
-from bot.language.phrase import phrase
 from bot.language.procedure import (
     asked_about,
     asks_how_it_stands,
@@ -27,9 +26,7 @@ def of_problems(
 ) -> Understanding | None:
     """The first that fits; None where it is about none."""
     named = [one for one in said.values(BRANCH) if one not in (ALL, OWN)]
-    if (
-        named and "验收" in said.words and "谁" in said.words and message.sender.roles
-    ):  # of theirs, not as a rule
+    if named and said.says(Cue.WHO_VERIFIES) and message.sender.roles:  # of theirs, not as a rule
         return Understanding(
             tuple(Reading(Intent.QUERY_ITEMS, {"branch": one, "state": "submitted"}) for one in named)
         )
@@ -48,33 +45,29 @@ def of_problems(
     )
 
 
-_UPHELD = phrase("异议成立[，。]")
-
-
 def _upheld(understanding: Understanding, said: Said) -> Reading | None:
     """异议成立，该问题予以撤销 is one decision."""
     intents = [one.intent for one in understanding.readings]
     if intents not in ([Intent.APPROVE, Intent.CANCEL_ITEM], [Intent.CANCEL_ITEM]):
         return None
     *before, cancelled = (one.slots for one in understanding.readings)
-    upheld = before[0] if before else {"what": "objection"} if _UPHELD.search(said.words) else {}
+    upheld = before[0] if before else {"what": "objection"} if said.says(Cue.UPHELD) else {}
     which = {name: cancelled[name] for name in ("item", "branch") if name in cancelled}
     return Reading(Intent.APPROVE, {**which, **upheld}) if upheld.get("what") == "objection" else None
 
 
-_DETAIL = phrase("(?P<objected>异议)|(?P<handed_in>[报交]的整改)|延过期")
-
-
 def _in_detail(message: Message, said: Said, work: Work) -> Reading | None:
     """三支部提的异议是什么情况: of the one problem of that branch that fits, all that was written."""
-    detail, roles = _DETAIL.search(said.words), message.sender.roles
-    if detail is None or not roles & problems.LOOKS_EVERYWHERE or message.intent is not Intent.QUERY_ITEMS:
+    objected, submitted = said.says(Cue.OBJECTION), said.says(Cue.HANDED_IN)
+    if not (objected or submitted or said.says(Cue.WAS_EXTENDED)):
+        return None
+    if not message.sender.roles & problems.LOOKS_EVERYWHERE or message.intent is not Intent.QUERY_ITEMS:
         return None
     cases = [
         case
         for case in problems.visible(work, message.sender)
         if case.open and case.item.branch in said.values(BRANCH)
-        if (case.objection if detail["objected"] else case.submission if detail["handed_in"] else True)
+        if (case.objection if objected else case.submission if submitted else True)
     ]
     return (
         Reading(Intent.QUERY_ITEMS, {"item": {"number": cases[0].item.number}}) if len(cases) == 1 else None
@@ -89,7 +82,7 @@ def _how_it_stands(message: Message, said: Said, work: Work) -> Reading | None:
     numbers: list[str] = []
     if asks_what_this_is(said.words):
         numbers = shown_numbers(message, work)
-    elif Cue.PROOF.is_in(said.words) and asks_to_see(said.words):
+    elif said.says(Cue.PROOF) and asks_to_see(said.words):
         numbers = [
             one.case.item.number
             for one in before_him(message, work, decisions.of(work, message.sender, message.today))

@@ -2,8 +2,8 @@
 
 from bot.conversation.last_question import asked_last
 from bot.conversation.router import Message
+from bot.language.cues import Cue
 from bot.language.intents import Intent, Reading, Understanding
-from bot.language.phrase import phrase
 from bot.store.work import Work
 
 _OF = {
@@ -13,14 +13,7 @@ _OF = {
     Intent.QUERY_GAP: "stars",
     Intent.QUERY_ITEMS: "rectification",
 }
-_NAMED = (
-    ("stars", phrase("[一二三四五几]星|评星|星级")),
-    ("duties", phrase("没开|缺|没交齐|完成情况")),
-)
-
-
-_A_NAME = phrase("的[^，。 个张成]{2,4}[表单册]")
-"""检查的分工表: one that does not exist, and not what was shown."""
+_NAMED = {"stars": Cue.STAR_RATING, "duties": Cue.WHAT_IS_OWED}
 
 
 def _is_of_meetings(asked: Reading) -> bool:
@@ -32,10 +25,10 @@ def as_file(message: Message, understanding: Understanding, work: Work) -> Under
     reading, asked = understanding.readings[0], understanding.asked
     if reading.intent is not Intent.EXPORT or asked is None or "document" in reading.slots:
         return understanding
-    named = next((code for code, words in _NAMED if words.search(message.text)), None)
+    named = next((code for code, cue in _NAMED.items() if message.says(cue)), None)
     last = asked_last(message, work)
     document = named or (
-        _OF.get(last.intent) if last is not None and not _A_NAME.search(message.text) else None
+        _OF.get(last.intent) if last is not None and not message.says(Cue.A_FORM_BY_NAME) else None
     )
     if document == "duties" and not named and last is not None and not _is_of_meetings(last):
         return understanding  # the table of meetings would be another answer

@@ -3,31 +3,23 @@
 from bot.affairs import bound_chats
 from bot.chat import Reply
 from bot.conversation.router import Message
-from bot.language.phrase import phrase
+from bot.language.commands import binding
 from bot.store.work import Work
-
-_BIND = phrase(r"绑定(?:党?支部)?[ ：:]*(?P<branch>\S*支部|\S+)?[ 。]*")
-_UNBIND = phrase(r"(?:解除|取消)绑定[ 。]*")
-
-
-def asked(text: str) -> bool:
-    return any(one.fullmatch(text.strip()) for one in (_BIND, _UNBIND))
 
 
 def answered(message: Message, work: Work) -> Reply | None:
     """None where something else was said."""
-    text = message.text.strip()
-    bind, unbind = _BIND.fullmatch(text), _UNBIND.fullmatch(text)
-    if bind is None and unbind is None:
+    command = binding(message.text)
+    if command is None:
         return None
     if not message.address.chat:
         return Reply("请在支部的群里 @我 说这句话。")
-    if bind is None:
+    if not command.binds:
         was_bound = bound_chats.unbind(work, message.sender, message.address)
         return Reply("已解除绑定，以后的通知逐个私信。" if was_bound else "本群没有绑定过支部。")
     if message.address.platform in message.house.private_only:
         return Reply("没有绑定：本单位的通知由应用逐个私信，发不进这个群。在群里 @我 照常能办事。")
-    named = bind["branch"] or message.branch.name
+    named = command.branch or message.branch.name
     branch = message.roster.branch(named)
     if branch is None:
         return Reply(f"名册里没有“{named}”，请说支部的全称，如“绑定支部 {message.branch.name}”。")

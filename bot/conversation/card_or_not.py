@@ -1,6 +1,5 @@
 """What a message is to a card, where that is told by what else is known: words to strike out, another thing that was shown since."""
 
-import re
 from dataclasses import replace
 from datetime import datetime
 
@@ -12,22 +11,17 @@ from bot.conversation.spoken_of import shown_last
 from bot.conversation.which_problem import likest
 from bot.language.afresh import after_a_no
 from bot.language.branches import ALL
+from bot.language.cues import Cue
 from bot.language.following import names_only
 from bot.language.inspection import time_of_it
 from bot.language.intents import Asked, Intent, Reading, Settled, Settles, Understanding, Waiting
 from bot.language.marks import NAME
-from bot.language.phrase import phrase
+from bot.language.replies import is_a_card
 from bot.language.said import Said
+from bot.language.striking import only_a_number, struck_out
 from bot.language.understand import Reader
 from bot.language.verdicts import verdict
 from bot.store.work import Work
-
-_Q = "[“”‘’'「」『』]*"
-_STRIKE = phrase(
-    f"(?:不对|嗯|好|那)?[，。 ]*(?:把|将)?(?:(?:问题|主题|内容|描述|备注)(?:[里中后][面头]?的?))?{_Q}(?P<words>.{{1,40}}?){_Q}(?:这?[几两三四五六]?个?字|这句话?)?"
-    "(?:去掉|删掉|删了|拿掉|划掉|不要写?)(?:吧|了|就行)?[。！ ]*"
-)
-_IN_WORDS = ("text", "topic", "note", "place")
 
 
 def as_known(
@@ -39,7 +33,7 @@ def as_known(
         return named
     told = (
         onto_card(message, understanding, said, waits.readings)
-        or _without(message.text, waits)
+        or struck_out(message.text, waits)
         or _at_another_time(message, waits)
         or _spared(message, said, waits)
     )
@@ -54,23 +48,17 @@ def as_known(
     return Settled(Settles.NEW) if _is_of_another(message, said, waits, asked_at, work) else None
 
 
-_SPARES = phrase("不用|不必|不要|别[催发提]|去掉|除了|除外|已经?[登开交补签]")
-
-
 def _spared(message: Message, said: Said, waits: Waiting) -> tuple[Reading, ...]:
     """三支部已经登记了，不用催张华: the reminder without him."""
     (card, *others) = waits.readings
-    if others or card.intent is not Intent.NOTIFY or not _SPARES.search(said.words) or said.puts_a_question:
+    if others or card.intent is not Intent.NOTIFY or not said.says(Cue.SPARES) or said.puts_a_question:
         return ()
     names, branch = card.slots.get("names", []), said.branch_name(default=False)
-    named = {one.person.name for one in said.values(NAME) if one.person is not None}
-    named |= {name for name in names if name in said.words}
+    named = {one.name for one in said.known()}
+    named |= {name for name in names if message.particulars.names(name)}
     spared = named or {one.name for one in message.roster.ever_in(branch or "").people}
     rest = [name for name in names if name not in spared]
     return (Reading(card.intent, {**card.slots, "names": rest}),) if rest and spared else ()
-
-
-_THOSE = phrase("[那这][两俩三仨四几]个?|[他她]们")
 
 
 def _of_people_unnamed(understanding: Understanding, said: Said, waits: Waiting) -> bool:
@@ -78,7 +66,7 @@ def _of_people_unnamed(understanding: Understanding, said: Said, waits: Waiting)
     asks = understanding.asked is not None and [one.intent for one in understanding.readings] == [
         Intent.LEAVE
     ]
-    of_those = _THOSE.search(said.words) is not None and said.first(NAME) is None
+    of_those = said.says(Cue.THOSE_PEOPLE) and said.first(NAME) is None
     return asks and of_those and waits.readings[0].intent is Intent.LOG_MEETING
 
 
@@ -88,7 +76,7 @@ def _decides_on_leave(message: Message, work: Work) -> bool:
         return False
     shown = shown_last(message, work)
     waiting = leave_requests.waiting(work, message.sender, message.today)
-    return "确认" not in shown and any(one.person.name in shown for one in waiting)
+    return not is_a_card(shown) and any(one.person.name in shown for one in waiting)
 
 
 def afresh(message: Message, reader: Reader) -> tuple[Message, Understanding] | None:
@@ -96,7 +84,7 @@ def afresh(message: Message, reader: Reader) -> tuple[Message, Understanding] | 
     rest = after_a_no(message.text)
     found = reader.read(rest, message.sender, message.at) if rest else None
     first = found.readings[0] if found is not None and found.readings else None
-    of_the_card = (Intent.REVOKE, Intent.OTHER, *(() if "撤" in message.text else (Intent.AMEND,)))
+    of_the_card = (Intent.REVOKE, Intent.OTHER, *(() if message.says(Cue.TAKES_BACK) else (Intent.AMEND,)))
     if found is None or first is None or first.intent in of_the_card:
         return None
     if found.asked is not None and found.asked.lacks != "item":
@@ -104,28 +92,20 @@ def afresh(message: Message, reader: Reader) -> tuple[Message, Understanding] | 
     return replace(message, text=rest, intent=first.intent, slots=first.slots), found
 
 
-_ONLY_A_NUMBER = phrase("(?:就|是|对|嗯|说的是|[，。 ])*(?:第)?(\\d{1,4})[号条](?:吧|的|那[条个])?[。！ ]*")
-
-
 def _which_one(text: str, waits: Waiting) -> Settled | None:
     """3号, said to a card about a problem: yes, that one; or the same of another."""
-    found = _ONLY_A_NUMBER.fullmatch(text)
-    if found is None or len(waits.readings) != 1 or "item" not in waits.readings[0].slots:
+    number = only_a_number(text)
+    if number is None or len(waits.readings) != 1 or "item" not in waits.readings[0].slots:
         return None
     (reading,) = waits.readings
-    if _number(reading) == found[1]:
+    if _number(reading) == number:
         return Settled(Settles.CONFIRM, waits.readings)
-    return Settled(Settles.AMEND, (Reading(reading.intent, {**reading.slots, "item": int(found[1])}),))
-
-
-_THAT_ONE = phrase(
-    "(?:就|是|对|嗯|说的|[，。 ])*[^，。]{1,10}[那这][条个件](?:事|问题)?(?:啊|呀|吧|[。！ ])*"
-)
+    return Settled(Settles.AMEND, (Reading(reading.intent, {**reading.slots, "item": int(number)}),))
 
 
 def _that_one(message: Message, waits: Waiting, work: Work) -> Settled | None:
     """就党费那条: yes, if that is the one on the card."""
-    if _THAT_ONE.fullmatch(message.text) is None or len(waits.readings) != 1:
+    if not message.says(Cue.THAT_ONE) or len(waits.readings) != 1:
         return None
     case = work.cases.get(_number(waits.readings[0]))
     meant = case is not None and likest(message.text, [case])
@@ -147,20 +127,6 @@ def _at_another_time(message: Message, waits: Waiting) -> tuple[Reading, ...]:
         return ()
     days = time_of_it(message.text, message.today, message.house.calendar)
     return (Reading(reading.intent, {**reading.slots, **days}),) if days else ()
-
-
-def _without(text: str, waits: Waiting) -> tuple[Reading, ...]:
-    """把“回答你的”去掉: the card without these words; nothing where they do not stand on it."""
-    found = _STRIKE.fullmatch(text)
-    if found is None or len(waits.readings) != 1:
-        return ()
-    (reading,), words = waits.readings, found["words"].strip()
-    changed = {
-        name: re.sub("^[，。、 ]+|[，。、 ]+$", "", value.replace(words, ""))
-        for name in _IN_WORDS
-        if isinstance(value := reading.slots.get(name), str) and words in value
-    }
-    return (Reading(reading.intent, {**reading.slots, **changed}),) if any(changed.values()) else ()
 
 
 def _is_of_another(message: Message, said: Said, waits: Waiting, asked_at: datetime, work: Work) -> bool:

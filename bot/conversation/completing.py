@@ -3,17 +3,16 @@
 The record before is taken back and the whole one takes its place, so that nobody has to revoke and say it all again.
 """
 
-import re
 from collections.abc import Mapping, Sequence
 from datetime import date, timedelta
 
 from bot.conversation.router import Message
 from bot.domain.activity import Event, Presence, Talk
 from bot.language.changes import without_old_values
+from bot.language.cues import Cue
 from bot.language.days import Tense
 from bot.language.intents import Intent, Reading, Understanding, Waiting
-from bot.language.marks import LENGTH, NAME
-from bot.language.phrase import phrase
+from bot.language.marks import NAME
 from bot.language.referring import names_no_time
 from bot.language.said import Said
 from bot.language.said import reading as said_of
@@ -27,10 +26,6 @@ INSTEAD = "instead"
 """The slot that says so: the newest own record makes room for this one."""
 
 STUDIES = frozenset({Intent.LOG_STUDY, Intent.MAKE_UP})
-_PUTS_RIGHT = phrase("不对|不是|错|改[成为到]|应该?是|其实|[，。 ]是|^是")
-_OF_A_QUESTION = phrase("(?:问|查|要看?)的(?:不)?是|我是(?:想|在)?[问查]")
-"""我问的是党小组会: an answer is put right, and no record."""
-_OF_ANOTHER_KIND = phrase("不是(?:补学|请假|学习)|志愿服务|共建|微党课|谈心|党费")
 _MISSING: Mapping[Intent, tuple[tuple[str, str], ...]] = {
     Intent.LEAVE: (("reason", "请假是什么原因？"),),
     Intent.LOG_STUDY: (("minutes", "学了多长时间？"), ("topic", "学的是什么内容？")),
@@ -48,13 +43,13 @@ def of_the_last_deed(
     unclear = understanding.asked is not None or reading.intent in (Intent.OTHER, Intent.AMEND)
     if not (unclear or more) or said.puts_a_question or len(said.words) > SHORT:
         return None
-    if _OF_A_QUESTION.search(said.words):
+    if said.says(Cue.WHAT_HE_ASKED):
         return None
     own = work.own.last(message.sender.account, message.at - _how_long(said))
     if own is not None and own.talk is not None:
         return _talked_on(work.studies.told_with(own.talk), said)
     before = _as_said(own, message) if own is not None else None
-    if before is None or _OF_ANOTHER_KIND.search(said.words):
+    if before is None or said.says(Cue.ANOTHER_KIND_OF_RECORD):
         return None
     if more and not unclear:
         return _more_of_it(before, reading)
@@ -63,7 +58,7 @@ def of_the_last_deed(
     if now.intent is not before.intent or now == before or settled.asked is not None:
         return None
     changed = {slot for slot, value in before.slots.items() if now.slots.get(slot) != value}
-    if changed and not _PUTS_RIGHT.search(said.words):
+    if changed and not said.says(Cue.PUTS_RIGHT):
         return None
     return Understanding((Reading(now.intent, {**now.slots, INSTEAD: True}),))
 
@@ -71,7 +66,7 @@ def of_the_last_deed(
 def _talked_on(talks: Sequence[Talk], said: Said) -> Understanding | None:
     """记错了，是今天谈的，不是昨天: the same talks on another day."""
     day = said.part(without_old_values(said.text)).glance(Tense.PAST)
-    if not _PUTS_RIGHT.search(said.words) or said.event() or said.first(NAME) or day in (None, talks[0].on):
+    if not said.says(Cue.PUTS_RIGHT) or said.event() or said.first(NAME) or day in (None, talks[0].on):
         return None
     names = [name for talk in talks for name in talk.partners]
     return Understanding((said_of(Intent.LOG_TALK, date=day, names=names, **{INSTEAD: True}),))
@@ -94,27 +89,24 @@ def made_before(message: Message, work: Work) -> OwnRecord | None:
 
 def _how_long(said: Said) -> timedelta:
     """昨天那个写错了，应该是2小时: so long a length is put right by saying so."""
-    puts_right = _PUTS_RIGHT.search(said.words) and re.search(LENGTH, said.text)
+    puts_right = said.says(Cue.PUTS_RIGHT) and said.length() is not None
     return LATELY if puts_right else JUST
 
 
 def _as_if_asked(before: Reading, said: Said) -> Waiting:
     """As a card, where something is put right; else as the question for what was left out."""
     lacking = [(slot, question) for slot, question in _MISSING[before.intent] if slot not in before.slots]
-    if _PUTS_RIGHT.search(said.words) or not lacking:
+    if said.says(Cue.PUTS_RIGHT) or not lacking:
         return Waiting((before,))
-    fits = [question for slot, question in lacking if _TELLS[slot].search(said.text)]
+    fits = [question for slot, question in lacking if _tells(slot, said)]
     return Waiting((before,), question=fits[0]) if fits else Waiting((before,))
 
 
-_TELLS = {
-    "reason": phrase("."),
-    "minutes": phrase(LENGTH),
-    "topic": phrase(
-        "^(?:我们?)?(?:学|看|读|听|讲)(?:的|了)|内容|主题|题目|《|(?:法典?|党史|精神|讲话|条例|准则|章程|规定|报告|思想|理论)[。！]?$"
-    ),
-}
-"""What answers the question: anything may be a reason, and is one only if it is known; few words are what was studied."""
+def _tells(slot: str, said: Said) -> bool:
+    """Anything may be a reason, and is one only if it is known; few words are what was studied."""
+    if slot == "minutes":
+        return said.length() is not None
+    return slot == "reason" or Cue.WHAT_WAS_STUDIED.is_in(said.text)
 
 
 def _as_said(own: OwnRecord, message: Message) -> Reading | None:

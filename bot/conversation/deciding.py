@@ -13,12 +13,13 @@ from bot.conversation.router import Message
 from bot.conversation.spoken_of import before_his_eyes
 from bot.conversation.which_problem import likest, people_named, pointed_at, short
 from bot.domain.people import Role
+from bot.language.cues import Cue
 from bot.language.intents import Asked, Choice, Intent, Reading, Understanding
 from bot.language.items import numbered
 from bot.language.labels import label
 from bot.language.marks import BRANCH
-from bot.language.phrase import phrase
 from bot.language.procedure import asks_about_one, asks_how_it_stands
+from bot.language.replies import problems_in
 from bot.language.said import Said
 from bot.language.verdicts import Verdict, gives_time, of_all, plainly, reason, until, verdict
 from bot.store.work import Work
@@ -35,16 +36,14 @@ _SAYS = {
     Intent.ACKNOWLEDGE_ITEM: Verdict.RECEIVED,
 }  # fmt: skip
 """不延: where no known word tells it, the matter does."""
-_NAMED_MATTER = (
-    (Matter.OBJECTION, phrase("异议|成立")),
-    (Matter.EXTENSION, phrase("延期|宽限|延到|缓到|期限(?!不变|照旧|还是|仍)")),
-    (Matter.VERIFICATION, phrase("验收|销号|退回|打回|重[交报]|再(?:交|报)")),
-)
+_NAMED_MATTER = {
+    Matter.OBJECTION: Cue.OF_AN_OBJECTION,
+    Matter.EXTENSION: Cue.OF_MORE_TIME,
+    Matter.VERIFICATION: Cue.OF_VERIFYING,
+}
 MOST = 6
 JUST = timedelta(minutes=30)
 """So long what was decided is put right by saying so."""
-_OF_LEAVE = phrase("(?<!放)假(?![期日如设])")
-_SHOWN = phrase(r"(\d+)号[“（]")
 _YES = {
     Matter.EXTENSION: (Intent.APPROVE, "extension"),
     Matter.OBJECTION: (Intent.APPROVE, "objection"),
@@ -94,7 +93,7 @@ def of_a_decision(
 
 
 def _may_be_one(message: Message, first: Reading, understanding: Understanding) -> bool:
-    elsewhere = "event" in first.slots or _OF_LEAVE.search(message.text)
+    elsewhere = "event" in first.slots or message.says(Cue.LEAVE)
     return first.intent in _MAY_DECIDE and not elsewhere and not _is_complete(first, understanding)
 
 
@@ -147,7 +146,7 @@ def _decided(
     before = [one for one in waiting if one.case in pointed] or before_him(message, work, waiting)
     if not (named or before or first.intent in DECIDES):
         return None
-    matter = next((matter for matter, words in _NAMED_MATTER if words.search(said.words)), None)
+    matter = next((matter for matter, cue in _NAMED_MATTER.items() if said.says(cue)), None)
     matter = Matter.EXTENSION if gives_time(said) else matter
     meant = [one for one in named or before or waiting if one.matter is matter] or named or before or waiting
     if len(meant) > 1:
@@ -223,7 +222,7 @@ def _put_right(message: Message, first: Reading, said: Said, work: Work) -> Read
     granted = last is not None and extensions.may_put_right(last, message.sender)
     if not numbers and last is not None and granted and first.intent in _PUTS_RIGHT:
         numbers = [last.item.number]
-    elif not _OF_A_TERM.search(said.words):
+    elif not said.says(Cue.TERM):
         return None
     if day is None or len(numbers) != 1:
         return None
@@ -232,7 +231,6 @@ def _put_right(message: Message, first: Reading, said: Said, work: Work) -> Read
 
 
 _PUTS_RIGHT = frozenset({Intent.AMEND, Intent.EXTEND_ITEM, Intent.APPROVE, Intent.OTHER})
-_OF_A_TERM = phrase("期限|延期|放宽|宽限|延到|延至")
 
 
 # ---------------------------------------------------------------------- which of them
@@ -270,10 +268,10 @@ def before_him(
         text = pushed[0].text if pushed is not None else ""
     else:
         text = before_his_eyes(message, work)
-    numbers = set(_SHOWN.findall(text))
+    numbers = problems_in(text)
     return [one for one in waiting if one.case.item.number in numbers]
 
 
 def shown_numbers(message: Message, work: Work) -> list[str]:
     """The problems that what was just pushed, or answered, speaks of."""
-    return list(dict.fromkeys(_SHOWN.findall(before_his_eyes(message, work))))
+    return problems_in(before_his_eyes(message, work))

@@ -3,6 +3,7 @@
 from bot.conversation.last_question import asked_last, asks_only_details
 from bot.conversation.router import Message
 from bot.language.branches import ALL
+from bot.language.cues import Cue
 from bot.language.intents import Intent, Reading, Slots, Understanding
 from bot.store.work import Work
 
@@ -28,7 +29,7 @@ def of_the_last_question(message: Message, understanding: Understanding, work: W
 def _leaves_out_its_subject(message: Message, now: Reading) -> bool:
     if now.intent is Intent.NOTIFY:
         named = {"names", "branch", "event", "date", "everybody"} & set(now.slots)
-        return not named and "的支部" not in message.text
+        return not named and not message.says(Cue.BRANCHES_THAT)
     return asks_only_details(now)
 
 

@@ -5,22 +5,21 @@ from typing import NamedTuple
 
 from bot.affairs.house import House
 from bot.chat import ENTERED, Incoming
-from bot.conversation import binding, last_question, pages, waiting
+from bot.conversation import last_question, waiting
 from bot.conversation.deciding import may_decide
 from bot.conversation.router import Router
-from bot.conversation.short_way import speaks_for_itself
 from bot.domain.people import Person, Roster
 from bot.language.card_matters import gives_topic, may_drop_one
+from bot.language.commands import binding
+from bot.language.cues import Cue
 from bot.language.following import names_only
 from bot.language.gists import has_gist
 from bot.language.intents import Intent, Understanding
-from bot.language.phrase import phrase
 from bot.language.said import Said
 from bot.language.settling import tells_of_oneself, tells_of_somebody, tells_who_was_there
+from bot.language.short_way import speaks_for_itself
 from bot.language.understand import Reader, alike
 
-_LABEL = phrase(r"\d{1,4}号 ")
-"""As a problem stands on a button: 2号 主题党日没签到表."""
 _SOUND_LIKE_A_TOPIC = frozenset({Intent.QUERY_RULE, Intent.QUERY_CALENDAR})
 
 
@@ -100,7 +99,7 @@ class Listener:
         """In a group even a question may write: what others must not read is promised to the asker."""
         if incoming.address.chat or incoming.tap is not None or understanding.asked is not None:
             return False
-        if pages.asked(incoming.text):
+        if Cue.LOG_IN.is_in(incoming.text):
             return False
         routes = [self._router.get(reading) for reading in understanding.readings]
         return bool(routes) and all(route is not None and route.reads for route in routes)
@@ -108,7 +107,7 @@ class Listener:
 
 def _is_plain(sense: Sense, text: str, roster: Roster, speaker: Person) -> bool:
     for_itself = speaks_for_itself(text, sense.understanding, roster, speaker.branch)
-    return for_itself and not (sense.goes_on or binding.asked(text) or pages.asked(text))
+    return for_itself and not (sense.goes_on or binding(text) or Cue.LOG_IN.is_in(text))
 
 
 def _may_be_more(said: Said, understanding: Understanding) -> bool:
@@ -119,10 +118,10 @@ def _may_be_more(said: Said, understanding: Understanding) -> bool:
         return True
     asks_who = any(one.intent is Intent.QUERY_MISSING for one in understanding.readings)
     tells = (
-        (tells_of_somebody, tells_who_was_there, tells_of_oneself) if asks_who or "假" in said.words else ()
+        (tells_of_somebody, tells_who_was_there, tells_of_oneself) if asks_who or said.says(Cue.LEAVE) else ()
     )
     known = (may_decide, names_only, may_drop_one, *tells)
-    labelled = _LABEL.match(said.source) is not None
+    labelled = Cue.LABEL_OF_A_PROBLEM.is_in(said.source)
     return labelled or gives_topic(said.words) or any(one(said) for one in known)
 
 

@@ -12,17 +12,16 @@ from bot.domain.activity import Activity, State
 from bot.language.apart import each
 from bot.language.card_matters import gives_topic, moves
 from bot.language.changes import amend, in_that_week, without_old_values
+from bot.language.cues import Cue
 from bot.language.days import Tense
 from bot.language.intents import Intent, Reading, Slots, Understanding
 from bot.language.marks import DAY, EVENT
-from bot.language.phrase import phrase
 from bot.language.said import Said
 from bot.language.said import reading as said_of
 from bot.language.telling import asks_for_notice
 from bot.language.topics import place, take_topic
 from bot.store.work import Work
 
-_OF_SOMETHING_ELSE = phrase("(?:补学|自学|志愿服务)的?(?:内容|主题)")
 _MAY_BE = frozenset({Intent.OTHER, Intent.AMEND, Intent.MOVE_MEETING})
 _OF_A_PLAN, _WHICH = {"time", "place", "topic", "lecturer"}, {"event", "date", "group"}
 
@@ -32,7 +31,7 @@ def of_a_plan(message: Message, understanding: Understanding, said: Said, work: 
     reading = understanding.readings[0]
     if said.puts_a_question or not (reading.intent in _MAY_BE or gives_topic(said.words)):
         return None
-    if _OF_SOMETHING_ELSE.search(said.words):
+    if said.says(Cue.TOPIC_OF_NO_MEETING):
         return None
     if reading.intent is Intent.OTHER and asks_for_notice(said.words) and _last_plan(message, work):
         return Understanding((Reading(Intent.NOTIFY, {"what": "event"}),))
@@ -81,7 +80,9 @@ def _meant(message: Message, said: Said, work: Work) -> Activity | None:
     last = _last_plan(message, work)
     if last is not None and event in (None, last.event) and day in (None, last.held_on):
         return last
-    if day is None and (event is None or "上次" in said.words or last_meeting(message, work) is not None):
+    if day is None and (
+        event is None or said.says(Cue.THE_ONE_BEFORE) or last_meeting(message, work) is not None
+    ):
         return None
     coming = [
         one

@@ -3,7 +3,6 @@
 A correction is shown before it is written, so what is taken for one and is none costs a tap.
 """
 
-import re
 from datetime import timedelta
 
 from bot.conversation.outcomes import of_a_record
@@ -12,6 +11,7 @@ from bot.conversation.router import Message
 from bot.domain.activity import Event
 from bot.language.adding import added, held_on, only_wrong
 from bot.language.asides import without_asides
+from bot.language.cues import Cue
 from bot.language.days import Tense
 from bot.language.intents import Intent, Reading, Understanding
 from bot.language.referring import another
@@ -47,11 +47,11 @@ def of_the_last(message: Message, understanding: Understanding, said: Said, work
 
 def one_more(message: Message, said: Said, work: Work, reader: Reader) -> Understanding | None:
     """10月15号也是，都到了: another meeting of the kind that was logged last; on a Friday the study."""
-    if not re.search("也|还有", said.words) or not message.sender.offices_on(message.today):
+    if not said.says(Cue.ALSO) or not message.sender.offices_on(message.today):
         return None
     last, day = last_meeting(message, work, JUST), said.glance(Tense.PAST)
     on_friday = day is not None and message.house.calendar.is_study_friday(day)
-    studied = on_friday and (last is None or "也学" in said.words)
+    studied = on_friday and (last is None or said.says(Cue.ALSO_STUDIED))
     kind = Event.FRIDAY_STUDY if studied else last.event if last is not None else None
     sentence = another(said, kind) if kind is not None else ""
     found = reader.read(sentence, message.sender, message.at) if sentence else None

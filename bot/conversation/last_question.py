@@ -10,6 +10,7 @@ from bot.chat import Address
 from bot.conversation.router import Message
 from bot.domain.people import Person
 from bot.language.branches import ALL
+from bot.language.cues import Cue
 from bot.language.following import More, asked_again, leans, meant_instead, names_only, thing, wanted_more
 from bot.language.intents import Intent, Reading, Understanding
 from bot.language.normalise import clean
@@ -90,7 +91,7 @@ def continued(message: Message, waits: Pending | None, work: Work, reader: Reade
         said = _marked(instead, message.sender, message.at, reader)
         as_it_was = replace(message, text=last.question, intent=before.intent, slots=before.slots)
         of_all = (
-            (thing(said) == ALL or "全院" in instead)
+            (thing(said) == ALL or Cue.WHOLE_COURT.is_in(instead))
             and message.sender.roles
             and before.intent is Intent.QUERY_MISSING
         )

@@ -7,34 +7,31 @@ from bot.conversation.just_said import JUST
 from bot.conversation.own_record import last_meeting
 from bot.conversation.router import Message
 from bot.domain.activity import Activity, Event, Presence
+from bot.language.cues import Cue
 from bot.language.days import Tense
 from bot.language.intents import Intent, Reading, Slots, Understanding
 from bot.language.marks import EVENT, NAME, NUMBER
-from bot.language.mood import Mood, mood
-from bot.language.phrase import phrase
 from bot.language.said import Said, reading
-from bot.language.understand import Reader
 from bot.store.work import Work
 
 _BESIDE_ATTENDANCE = frozenset({"chair", "recorder", "lecturer", "topic", "place", "minutes"})
 _OF_ATTENDANCE = frozenset({"due", "present", "leave", "absent"})
-_WITH_IT = phrase(
-    "人(?:[员数]|[也都还]|是)*(?:一样|相同)|同一[批拨]人|一(?:块儿?|起)[开搞办上]的|合并[开搞办上]的|连着[开搞办上]的"
-)
 
 
 def of_a_logged_one(
-    message: Message, understanding: Understanding, work: Work, reader: Reader
+    message: Message, understanding: Understanding, said: Said, work: Work
 ) -> Understanding | None:
     """Either is shown before it is written; None for anything else."""
     if not message.sender.offices or not understanding.readings:
         return None
-    if _WITH_IT.search(message.text) and (last := last_meeting(message, work, JUST)) is not None:
-        return _held_with(last, reader.whole(message.text, message.sender, message.at), work)
-    return _more_of_it(message, understanding, work)
+    if said.says(Cue.HELD_WITH_IT) and (last := last_meeting(message, work, JUST)) is not None:
+        return _held_with(last, said, work)
+    return _more_of_it(message, understanding, said, work)
 
 
-def _more_of_it(message: Message, understanding: Understanding, work: Work) -> Understanding | None:
+def _more_of_it(
+    message: Message, understanding: Understanding, said: Said, work: Work
+) -> Understanding | None:
     """今天学习是我主持的，给加上: who came is known, and is not asked again."""
     told, *others = understanding.readings
     slots = told.slots
@@ -48,7 +45,7 @@ def _more_of_it(message: Message, understanding: Understanding, work: Work) -> U
     )
     if record is None or record.due is None:
         return None
-    if mood(message.text)[0] is Mood.QUESTION:  # 是李娜主持的吗
+    if said.asks:  # 是李娜主持的吗
         day = {"from": slots["date"], "to": slots["date"]}
         return Understanding((reading(Intent.QUERY_MISSING, what="held", event=slots["event"], period=day),))
     return Understanding((Reading(Intent.AMEND, {**slots, "record": record.id}),))

@@ -7,11 +7,11 @@ from bot.conversation.router import Message
 from bot.conversation.which_problem import likest, ours
 from bot.domain import permissions
 from bot.domain.case import Case, Stage
+from bot.language.cues import Cue
 from bot.language.intents import NONE_OF_THESE, Asked, Choice, Intent, Reading, Understanding
 from bot.language.items import as_items, numbered
 from bot.language.labels import label
 from bot.language.marks import PERIOD
-from bot.language.phrase import phrase
 from bot.language.said import Said
 from bot.store.work import Work
 
@@ -20,15 +20,7 @@ _ALSO_REPORTS = frozenset({Intent.LOG_DUES, Intent.OTHER})
 """What the reason for a deed is easily taken for."""
 _UNCLEAR = frozenset({Intent.OTHER, Intent.AMEND})
 _MAY_SPEAK_OF_ONE = _DEEDS | _UNCLEAR | {Intent.LOG_DUES}
-_SAYS = (
-    (Intent.EXTEND_ITEM, phrase("能?(?:晚|缓|宽|拖)(?:点|些|几天|两天|一?下|一缓)|来不及|宽限")),
-    (
-        Intent.OBJECT_ITEM,
-        phrase(
-            "(?:那|这)(?:个|条|件|项)?(?:问题)?(?:不对|不是|查错|搞错|弄错|冤枉)|不属实|与事实不符|查错了|搞错了"
-        ),
-    ),
-)
+_SAYS = {Intent.EXTEND_ITEM: Cue.PLEADS_FOR_TIME, Intent.OBJECT_ITEM: Cue.DISPUTES}
 
 
 def of_our_problem(
@@ -55,7 +47,7 @@ def of_our_problem(
 
 def _by_its_words(message: Message, case: Case) -> Understanding | None:
     """代签那个不对，是本人签的: an objection, or a plea for time, to what is named by its matter."""
-    deed = next((deed for deed, words in _SAYS if words.search(message.text)), None)
+    deed = next((deed for deed, cue in _SAYS.items() if message.says(cue)), None)
     if deed is None:
         return None
     slots = {"item": {"number": case.item.number, "guessed": True}}

@@ -7,8 +7,8 @@ from bot.affairs.records import REVOCABLE
 from bot.conversation.own_record import last_meeting
 from bot.conversation.router import Message
 from bot.domain.activity import Activity, Event
+from bot.language.cues import Cue
 from bot.language.intents import Intent, Reading, Slots, Understanding
-from bot.language.phrase import phrase
 from bot.language.resolving import Proceedings, outcome, without_outcome
 from bot.language.said import Said
 from bot.store.work import Work
@@ -16,8 +16,6 @@ from bot.store.work import Work
 OF_CRITICISM = frozenset({Event.ORG_LIFE_MEETING, Event.MEMBER_APPRAISAL})
 """What is said there is of persons, and no point of it is kept [privacy 3]."""
 JUST, LATELY = timedelta(minutes=30), timedelta(days=31)
-_OF_A_MEETING = phrase("决议|会上|会议|议定")
-_INSTEAD = phrase("改[成为]|更正|应该?是|不是")
 
 
 def outcome_of(message: Message) -> Proceedings:
@@ -81,7 +79,7 @@ def _added(
     new_resolutions: Sequence[str],
 ) -> Slots:
     """What is new behind what was known; alone, where it was said to be right instead."""
-    instead = _INSTEAD.search(message.text) is not None
+    instead = message.says(Cue.INSTEAD)
     return {
         name: [*(() if instead else (one for one in before if one not in new)), *new]
         for name, before, new in (
@@ -96,7 +94,7 @@ def _record(message: Message, said: Said, work: Work) -> Activity | None:
     """The last of the kind that was named; without a name the one that was logged last, if it was just now or a meeting is spoken of."""
     named = said.event()
     if named is None or named.event is None:
-        of_a_meeting = _OF_A_MEETING.search(message.text) is not None
+        of_a_meeting = message.says(Cue.DECIDED_THERE)
         return last_meeting(message, work, REVOCABLE if of_a_meeting else JUST)
     since, today = message.today - LATELY, message.today
     held = work.records.find(message.sender.branch, since, today, event=named.event)

@@ -1,6 +1,5 @@
 """还有党费，两个人没交: the next problem is of the branch that the last one was found at, or that was asked about."""
 
-import re
 from dataclasses import replace
 from datetime import timedelta
 
@@ -11,7 +10,7 @@ from bot.conversation.which_problem import people_named
 from bot.domain.case import Action
 from bot.domain.rectification import Item
 from bot.language.branches import ALL
-from bot.language.findings import SAME_TERM
+from bot.language.cues import Cue
 from bot.language.intents import WRITES, Intent, Reading, Understanding
 from bot.store.work import Work
 
@@ -27,7 +26,7 @@ def at_the_same_branch(message: Message, understanding: Understanding, work: Wor
     last = _found_last(message, work)
     branch = first.slots.get("branch") or _of_person(message) or _asked_about(message, work)
     slots = {**first.slots, "branch": branch or (last.branch if last else "")}
-    if last is not None and re.search(SAME_TERM, message.text):
+    if last is not None and message.particulars.same_term:
         slots["due_on"] = last.due_on.isoformat()
     return (
         Understanding((Reading(first.intent, slots),)) if slots["branch"] and slots != first.slots else None
@@ -36,7 +35,7 @@ def at_the_same_branch(message: Message, understanding: Understanding, work: Wor
 
 def of_their_branch(message: Message, understanding: Understanding, work: Work) -> Understanding:
     """他们有没有人缺课, 扣分明细: for who looks after other branches, the one that the last answer was about."""
-    if not message.sender.roles or not ("他们" in message.text or message.text == "扣分明细"):
+    if not message.sender.roles or not message.says(Cue.OF_THEM):
         return understanding
     shown, own = shown_last(message, work), message.sender.branch
     named = [one.name for one in message.roster.branches if one.name in shown]
@@ -53,7 +52,7 @@ def of_their_branch(message: Message, understanding: Understanding, work: Work) 
 
 def _of_person(message: Message) -> str:
     """给张华记一条: his branch's."""
-    return next((one.branch for one in people_named(message) if f"给{one.name}" in message.text), "")
+    return next((one.branch for one in people_named(message) if message.particulars.is_for(one.name)), "")
 
 
 def _found_last(message: Message, work: Work) -> Item | None:

@@ -9,40 +9,39 @@ from bot.affairs.plans import agenda
 from bot.affairs.today import expected, is_for, on_now, to_report
 from bot.conversation.about_problems import of_problems
 from bot.conversation.as_file import as_file
+from bot.conversation.coming_or_not import coming_or_not
 from bot.conversation.completing import STUDIES, of_the_last_deed
-from bot.conversation.for_others import about_others, for_others
+from bot.conversation.for_others import for_others
 from bot.conversation.going_on import of_the_last_question
 from bot.conversation.held_together import of_them_all
 from bot.conversation.just_planned import of_a_plan
 from bot.conversation.just_said import JUST, of_the_last, one_more
 from bot.conversation.leave_again import with_other_days
 from bot.conversation.logged_before import of_a_logged_one
-from bot.conversation.no_detour import without_detour
-from bot.conversation.of_all_branches import for_a_report, of_all_branches, widened
 from bot.conversation.outcomes import of_a_record
 from bot.conversation.own_record import last_own
 from bot.conversation.quoting import before_guessing
 from bot.conversation.router import Message
 from bot.conversation.same_branch import of_their_branch
-from bot.conversation.short_way import speaks_for_itself
 from bot.conversation.spoken_of import of_what_was_shown, shown_last
 from bot.conversation.verdicts import on_requests
 from bot.domain.activity import Activity, State
+from bot.language import replies
 from bot.language.card_matters import gives_topic
+from bot.language.cues import Cue
 from bot.language.days import Tense
-from bot.language.doubts import about_leave, forgotten, misses_oneself
+from bot.language.doubts import about_leave, misses_oneself
 from bot.language.gists import has_gist
 from bot.language.intents import Asked, Choice, Intent, Reading, Slots, Understanding
 from bot.language.kinds import is_talk
 from bot.language.narrowing import narrowed
-from bot.language.nudging import WORDS, to_secretaries
-from bot.language.phrase import phrase
-from bot.language.questions import about_everybodys_attendance
+from bot.language.offering import is_shown_anyway
 from bot.language.referring import can_come_after_all, may_point_back, of_this_day, takes_part
 from bot.language.reports import read_report, turnout_alone, what_lacks
 from bot.language.resolving import is_headed
 from bot.language.said import Said
 from bot.language.settling import tells_of_somebody, tells_who_was_there
+from bot.language.short_way import speaks_for_itself
 from bot.language.signing import may_sign_in_others, signed_in
 from bot.language.understand import Reader
 from bot.store.pendings import Pending
@@ -65,85 +64,64 @@ def in_scene(message: Message, understanding: Understanding, work: Work, reader:
         return understanding
     if understanding.readings == (Reading(Intent.REFUSE_SECRET),):
         return understanding
-    if message.sender.roles and (words := to_secretaries(message.text)):
-        return Understanding((Reading(Intent.NOTIFY, {WORDS: words}),))
-    if message.sender.roles and (
-        asked := for_a_report(message, understanding, reader.whole(message.text, message.sender, message.at))
-    ):
-        return asked
+    said = reader.whole(message.text, message.sender, message.at)
     told = (
-        about_others(message, understanding)
-        or for_others(message, understanding, work, reader)
-        or of_a_logged_one(message, understanding, work, reader)
+        for_others(message, understanding, said, work)
+        or of_a_logged_one(message, understanding, said, work)
+        or _lateness_passed_on(message, said, work, reader)
     )
-    told = told or _lateness_passed_on(message, work, reader)
     if told is not None:
         return told
     understanding = of_the_last_question(message, of_their_branch(message, understanding, work), work)
     if has_gist(understanding):
-        return _of_a_gist(message, understanding, work, reader) or understanding
-    completed = of_them_all(message, _completed(message, understanding, work, reader), work)
+        return _by_proxy(message, understanding, said, work) or understanding
+    completed = of_them_all(message, _completed(message, understanding, said, work, reader), work)
     return before_guessing(message, completed, work)
 
 
-_PASS_IT_ON = phrase(
-    "(?:[^，。]{2,12}，)?[^，。]{0,12}(?:[说讲]一?[声下]|转告|告诉|带个话)[^，。]{0,6}[。！]?"
-)
-
-
-def _lateness_passed_on(message: Message, work: Work, reader: Reader) -> Understanding | None:
+def _lateness_passed_on(message: Message, said: Said, work: Work, reader: Reader) -> Understanding | None:
     """跟组长说一声吧, after he has said that he will be late."""
-    shown = shown_last(message, work) if _PASS_IT_ON.fullmatch(message.text) else ""
-    if "路上注意安全" not in shown and "晚到按到会计算" not in shown:
-        return None
-    said = reader.whole(message.text, message.sender, message.at)
-    whom = [one.account for one in said.named() if one.branch == message.sender.branch and one.offices]
-    if not whom:
+    shown = shown_last(message, work) if message.says(Cue.ONLY_TELL_HIM) else ""
+    whom = [one.account for one in said.known() if one.branch == message.sender.branch and one.offices]
+    if not whom or not replies.is_of_lateness(shown):
         return None
     late = Understanding((Reading(Intent.OTHER, {"kind": "late", "to": whom[-1]}),))
     return narrowed(reader.whole(shown, message.sender, message.at), late)
 
 
-def _of_a_gist(
-    message: Message, understanding: Understanding, work: Work, reader: Reader
-) -> Understanding | None:
-    """What the scene makes of a gist: an officer signs others in, the office asks of all."""
-    what = understanding.readings[0].slots.get("what")
-    if what == "by_proxy" and message.sender.offices_on(message.today):
-        return _who_are_there(message, _CHECK_IN, work, reader)
-    if "duty" in understanding.readings[0].slots and message.sender.roles:
-        return widened(message, understanding, reader.whole(message.text, message.sender, message.at))
-    return None
-
-
-def _completed(message: Message, understanding: Understanding, work: Work, reader: Reader) -> Understanding:
-    question = forgotten(message.text)
-    if question is not None:
-        return Understanding((_of_oneself(reader.read(question, message.sender, message.at).readings[0]),))
-    decided = (
-        of_a_record(message, reader.whole(message.text, message.sender, message.at), work)
-        if is_headed(message.text)
+def _by_proxy(message: Message, understanding: Understanding, said: Said, work: Work) -> Understanding | None:
+    """An officer may sign others in."""
+    asks = understanding.readings[0].slots.get("what") == "by_proxy"
+    return (
+        _who_are_there(message, _CHECK_IN, said, work)
+        if asks and message.sender.offices_on(message.today)
         else None
     )
+
+
+def _completed(
+    message: Message, understanding: Understanding, said: Said, work: Work, reader: Reader
+) -> Understanding:
+    decided = of_a_record(message, said, work) if is_headed(message.text) else None
     if decided is not None:
         return Understanding((decided,))
-    said = reader.whole(message.text, message.sender, message.at)
     if understanding.readings:
-        meant = of_all_branches(message, understanding, said) or with_other_days(message, said, work)
+        meant = with_other_days(message, said, work)
         if meant is not None:
             return meant
-        understanding = as_file(message, without_detour(message, understanding, said, reader, work), work)
+        understanding = coming_or_not(message, understanding, said, work) or understanding
+        if is_shown_anyway(understanding):
+            understanding = Understanding(understanding.readings)
+        understanding = as_file(message, understanding, work)
     found = of_problems(message, understanding, said, work)
     if found is not None:
         return found
-    if about_everybodys_attendance(message.text) and _asks(understanding):
-        return Understanding((_of_everybody(understanding.readings[0]),))
     verdicts = on_requests(message, understanding, work, reader)
     if verdicts is not None:
         return verdicts
     if len(understanding.readings) != 1:
         return understanding
-    others = _who_are_there(message, understanding, work, reader)
+    others = _who_are_there(message, understanding, said, work)
     if others is not None:
         return others
     if takes_back(message, work):
@@ -215,17 +193,6 @@ def _needless_leave(
 _NOT_COMING = frozenset({Intent.OTHER, Intent.LEAVE})
 
 
-def _asks(understanding: Understanding) -> bool:
-    intents = {one.intent for one in understanding.readings}
-    return intents <= {Intent.QUERY_MISSING, Intent.QUERY_OWN, Intent.QUERY_RULE, Intent.EXPORT, Intent.OTHER}
-
-
-def _of_everybody(asked: Reading) -> Reading:
-    """每个人的出勤情况"""
-    kept = {name: asked.slots[name] for name in ("branch", "period") if name in asked.slots}
-    return Reading(Intent.QUERY_MISSING, {**kept, "duty": "attendance"})
-
-
 def _reported(understanding: Understanding, said: Said) -> Understanding | None:
     """今天上午的支委会就咱几个，人都到了哈: sounds like a question, and tells who came."""
     asks = understanding.readings[0].intent is Intent.QUERY_MISSING
@@ -241,7 +208,7 @@ _OF_BEING_THERE = frozenset(
 
 
 def _who_are_there(
-    message: Message, understanding: Understanding, work: Work, reader: Reader
+    message: Message, understanding: Understanding, said: Said, work: Work
 ) -> Understanding | None:
     """李娜 李强都到了，给他们签上: signed in; where the meeting has been logged, put right there."""
     reading = understanding.readings[0]
@@ -249,7 +216,6 @@ def _who_are_there(
         return None
     if {"leave", "absent"} & set(reading.slots) or isinstance(reading.slots.get("present"), int):
         return None
-    said = reader.whole(message.text, message.sender, message.at)
     names, event = signed_in(said), said.event_code()
     if not names or said.glance(Tense.PAST) not in (None, message.today):
         return None
@@ -308,7 +274,7 @@ def _own_leave_hurried(message: Message, understanding: Understanding, work: Wor
 def may_be_of_a_leave(message: Message, pending: Pending, work: Work) -> bool:
     """不请了, while a question about something else waits: the leave that stands is meant."""
     about_leave = any(kept["intent"] == Intent.LEAVE for kept in pending.readings)
-    if about_leave or "请" not in message.text:
+    if about_leave or not message.says(Cue.ASKS_FOR):
         return False
     until = message.today + SOON
     return bool(leave.standing(work, message.sender, message.today, until))
@@ -317,14 +283,6 @@ def may_be_of_a_leave(message: Message, pending: Pending, work: Work) -> bool:
 def takes_back(message: Message, work: Work) -> bool:
     """算了，不登了, where nothing waits any more: it is of what was recorded just now."""
     return message.intent is Intent.CANCEL and last_own(message, work, JUST) is not None
-
-
-def _of_oneself(asked: Reading) -> Reading:
-    """Whoever forgot asks for his own records, in whatever words."""
-    if asked.intent is Intent.QUERY_OWN:
-        return asked
-    period = {"period": asked.slots["period"]} if "period" in asked.slots else {}
-    return Reading(Intent.QUERY_OWN, {"what": "all", **period})
 
 
 def _of_today(message: Message, understanding: Understanding, work: Work) -> Understanding:

@@ -3,13 +3,14 @@
 from bot.affairs import leave_requests
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import shown_last
+from bot.language.cues import Cue
 from bot.language.deciding import may_decide, verdicts
 from bot.language.intents import Asked, Intent, Reading, Understanding
 from bot.language.offering import shall_i
+from bot.language.replies import is_of_leave
 from bot.language.understand import Reader
 from bot.store.work import Work
 
-_YES_ALONE = ("同意", "批准", "准了", "批了")
 _MAY_BE = frozenset({Intent.APPROVE, Intent.REFUSE, Intent.OTHER, Intent.QUERY_MISSING, Intent.LEAVE})
 
 
@@ -17,7 +18,7 @@ def on_requests(
     message: Message, understanding: Understanding, work: Work, reader: Reader
 ) -> Understanding | None:
     """Each yes and no with the request that it is of; None where nobody who waits for one is meant."""
-    if message.text.strip("。！ ") in _YES_ALONE and understanding.readings[0].intent is not Intent.APPROVE:
+    if message.says(Cue.GRANTED_ALONE) and understanding.readings[0].intent is not Intent.APPROVE:
         undecided = leave_requests.undecided(work, message.sender, message.today)
         offered = [Reading(Intent.APPROVE, {"what": "leave", "name": one.person.name}) for one in undecided]
         if len(offered) == 1:
@@ -39,7 +40,7 @@ def on_requests(
         decides
         and understanding.asked is not None
         and len(found) == 1
-        and "请假" in shown_last(message, work)
+        and is_of_leave(shown_last(message, work))
     ):
         return Understanding(tuple(found))  # 那同意, of the request before his eyes
     meant = [one for one in found if "name" in one.slots or (decides and {"date", "event"} & set(one.slots))]

@@ -4,7 +4,6 @@ What a handler proposes is shown once, kept in the store, and recorded only when
 button or by a sentence. A restart changes nothing. A card lapses after a day, a question when its day is over.
 """
 
-import re
 from collections import Counter
 from collections.abc import Mapping, Sequence
 from datetime import datetime, time, timedelta
@@ -14,6 +13,7 @@ from bot.chat import Button, Card, Reply
 from bot.conversation.router import SAID, Message, Proposal
 from bot.language.intents import Asked, Choice, Intent, Reading, Slots, Values, Waiting
 from bot.language.offering import SAY_YES
+from bot.language.replies import has_a_number
 from bot.store.pendings import Pending
 from bot.store.work import Work
 
@@ -206,7 +206,7 @@ def _in_full(question: str, labels: Sequence[str]) -> list[str]:
 
 def _offered(labels: Sequence[str]) -> str:
     """1 李娜　2 李强; what has numbers of its own is not numbered once more."""
-    numbered = all(re.match(r"\d+号", label) for label in labels)
+    numbered = all(map(has_a_number, labels))
     return "　".join(labels if numbered else [f"{place} {label}" for place, label in enumerate(labels, 1)])
 
 

@@ -4,10 +4,10 @@
 asked about, what was only guessed is confirmed before anything is written [inspection 11].
 """
 
-import re
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from datetime import timedelta
+from itertools import compress
 
 from bot import wording
 from bot.affairs import problems
@@ -18,7 +18,7 @@ from bot.domain.rectification import Item
 from bot.domain.refused_work import NoSuchItem
 from bot.language import pointing
 from bot.language.intents import Choice, Intent
-from bot.language.phrase import phrase
+from bot.language.likeness import likest_of, share_in
 from bot.store.work import Work
 
 IN_PRIVATE = "整改事项的内容已私信您。"
@@ -136,7 +136,9 @@ def people_named(message: Message) -> list[Person]:
     """Whoever is called by his full name, of whatever branch: who looks after all speaks of all."""
     if not message.sender.roles & problems.LOOKS_EVERYWHERE:
         return []
-    return [one for one in message.roster.people if one.name in message.text and one != message.sender]
+    return [
+        one for one in message.roster.people if message.particulars.names(one.name) and one != message.sender
+    ]
 
 
 def pointed_at(message: Message, work: Work, cases: Sequence[Case]) -> list[Case]:
@@ -173,12 +175,12 @@ def _by_number(message: Message, work: Work, number: str, fits: Fits) -> Meant |
 def _says_number(text: str, number: str) -> bool:
     """3号, 编号3: what the lists call it. 第3条 may be its place as well."""
     spoken = wording.ordinal(int(number)).removeprefix("第") if len(number) <= PLACES else number
-    return re.search(rf"(?<!\d)(?:{number}|{spoken})\s*号|编号\D?{number}(?!\d)", text) is not None
+    return pointing.by_number(text, number, spoken)
 
 
 def _by_words(message: Message, work: Work, words: str, fits: Fits) -> Meant | Question:
     seen = problems.visible(work, message.sender)
-    alike = {case.item.number: _alike(words, case.item.problem) for case in seen}
+    alike = {case.item.number: share_in(words, case.item.problem) for case in seen}
     best = max(alike.values(), default=0.0)
     best_of_all = [case for case in seen if alike[case.item.number] == best >= ENOUGH]
     # where the words fit nothing, what the step fits is offered: nobody has to quote a list
@@ -193,33 +195,7 @@ def _by_words(message: Message, work: Work, words: str, fits: Fits) -> Meant | Q
 
 def likest(text: str, cases: Sequence[Case]) -> list[Case]:
     """Those whose matter is named in a text (党费高翔交了), by words that the others have not; none where none is."""
-    said = _pairs(text)
-    common = [_pairs(case.item.problem) & said for case in cases]
-    own = [
-        sum(all(pair not in other for other in common if other is not pairs) for pair in pairs)
-        for pairs in common
-    ]
-    most = max(own, default=0)
-    return [case for case, many in zip(cases, own, strict=True) if many == most > 0]
-
-
-def _pairs(text: str) -> set[str]:
-    pairs = {text[at : at + 2] for at in range(len(text) - 1)}
-    return {pair for pair in pairs if _WORD.fullmatch(pair) and not _SAID_OF_ALL.fullmatch(pair)}
-
-
-_WORD = phrase("[\u4e00-\u9fff]{2}")
-_SAID_OF_ALL = phrase(
-    "整改|问题|没有|支部|检查|完成|一个|一条|两个|我们|他们|申请|延期|材料|月份|已经|同志|不是"
-)
-
-
-def _alike(words: str, problem: str) -> float:
-    """The share of the words' pairs of characters that stand in the problem; 1 where they stand there whole."""
-    if words in problem:
-        return 1.0
-    pairs = [words[at : at + 2] for at in range(len(words) - 1)]
-    return sum(pair in problem for pair in pairs) / len(pairs) * 0.99 if pairs else 0.0
+    return list(compress(cases, likest_of(text, [case.item.problem for case in cases])))
 
 
 def _numbered(work: Work, number: str) -> Case:

@@ -82,6 +82,10 @@ class BranchNames:
             )
         return text
 
+    def called(self, stem: str) -> str | None:
+        """十一, without 支部."""
+        return self._by_stem.get(stem)
+
     def mark_departments(self, text: str, marks: Marks) -> str:
         """审监庭去年几分: where it is known that a branch is spoken of, its department names it."""
         for found in self._any_department.finditer(marks.plain(text)):

@@ -1,6 +1,6 @@
 """Shades of what is meant, too slight to be slots: why, in short, as a picture, of the whole branch [decision 31].
 
-The intent is settled by then. A cue only tells which of its answers fits, or what a card shows beside the slots.
+A handler asks them which of its answers fits; the scene asks them whether a message is of something that only the store knows.
 """
 
 from enum import Enum, unique
@@ -94,6 +94,63 @@ class Cue(Enum):
     DOES_WITHOUT = "不想?用"
     TELEPHONE = "手机|电话"
     HOW_MUCH = "多少"
+    LOG_IN = r"^\s*(?:我要)?(?:登录(?:网页|电脑版)?|网页登录|打开网页)[。\s]*$"
+
+    # ---------------------------------------------------------------------- of whether one comes, for the scene
+    LEAVE = "(?<!放)假(?![期日如设])"
+    ASKS_FOR = "请"
+    STUDY = "补学|补课|学习"
+    IS_THERE_NOW = "我(?:人|现在|这会儿)*(?:已经|现在)(?:到|在|坐)[^，。]{0,8}(?:了|会场|会议室)"
+    ON_DUTY = "开庭|[有个]庭|提审|出差|值班"
+    CANNOT_COME = "赶不[回到过及]|[来去]不了|回不[来去]|参加不了|去医院|看病"
+    MOVES = "挪|推迟|推后|改[到成期]|延到|提前"
+    LOOKS_UP = "我的|查|看|多少|哪"
+    ONLY_TELL_HIM = (
+        "^(?:[^，。]{2,12}，)?[^，。]{0,12}(?:[说讲]一?[声下]|转告|告诉|带个话)[^，。]{0,6}[。！]?$"
+    )
+    GRANTED_ALONE = "^[。！ ]*(?:同意|批准|准了|批了)[。！ ]*$"
+
+    # ---------------------------------------------------------------------- of what was recorded or shown before
+    PUTS_RIGHT = "不对|不是|错|改[成为到]|应该?是|其实|[，。 ]是|^是"
+    INSTEAD = "改[成为]|更正|应该?是|不是"
+    TAKES_BACK = "撤"
+    WHAT_HE_ASKED = "(?:问|查|要看?)的(?:不)?是|我是(?:想|在)?[问查]"
+    """我问的是党小组会: an answer is put right, and no record."""
+    ANOTHER_KIND_OF_RECORD = "不是(?:补学|请假|学习)|志愿服务|共建|微党课|谈心|党费"
+    WHAT_WAS_STUDIED = "^(?:我们?)?(?:学|看|读|听|讲)(?:的|了)|内容|主题|题目|《|(?:法典?|党史|精神|讲话|条例|准则|章程|规定|报告|思想|理论)[。！]?$"
+    TOPIC_OF_NO_MEETING = "(?:补学|自学|志愿服务)的?(?:内容|主题)"
+    THE_ONE_BEFORE = "上次"
+    ALSO = "也|还有"
+    ALSO_STUDIED = "也学"
+    HELD_WITH_IT = (
+        "人(?:[员数]|[也都还]|是)*(?:一样|相同)|同一[批拨]人|(?:一块儿?|一起|合并|连着)[开搞办上]的"
+    )
+    DECIDED_THERE = "决议|会上|会议|议定"
+    SPARES = "不用|不必|不要|别[催发提]|去掉|除了|除外|已经?[登开交补签]"
+    THOSE_PEOPLE = "[那这][两俩三仨四几]个?|[他她]们"
+    OF_THEM = "他们|^扣分明细$"
+    BRANCHES_THAT = "的支部"
+    WHOLE_COURT = "全院"
+    STAR_RATING = "[一二三四五几]星|评星|星级"
+    WHAT_IS_OWED = "没开|缺|没交齐|完成情况"
+    A_FORM_BY_NAME = "的[^，。 个张成]{2,4}[表单册]"
+    """检查的分工表: one that does not exist, and not what was shown."""
+
+    # ---------------------------------------------------------------------- of a problem that lies before somebody
+    LABEL_OF_A_PROBLEM = r"^\d{1,4}号 "
+    """As it stands on a button: 2号 主题党日没签到表."""
+    THAT_ONE = "^(?:就|是|对|嗯|说的|[，。 ])*[^，。]{1,10}[那这][条个件](?:事|问题)?(?:啊|呀|吧|[。！ ])*$"
+    WHO_VERIFIES = "(?s)验收.*谁|谁.*验收"
+    OBJECTION = "异议"
+    UPHELD = "异议成立[，。]"
+    HANDED_IN = "[报交]的整改"
+    WAS_EXTENDED = "延过期"
+    TERM = "期限|延期|放宽|宽限|延到|延至"
+    OF_AN_OBJECTION = "异议|成立"
+    OF_MORE_TIME = "延期|宽限|延到|缓到|期限(?!不变|照旧|还是|仍)"
+    OF_VERIFYING = "验收|销号|退回|打回|重[交报]|再(?:交|报)"
+    PLEADS_FOR_TIME = "能?(?:晚|缓|宽|拖)(?:点|些|几天|两天|一?下|一缓)|来不及|宽限"
+    DISPUTES = "[那这][个条件项]?(?:问题)?(?:不对|不是|查错|搞错|弄错|冤枉)|不属实|与事实不符|查错了|搞错了"
 
     def is_in(self, text: str) -> bool:
         return _PATTERNS[self].search(text) is not None

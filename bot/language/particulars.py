@@ -182,6 +182,15 @@ class Particulars:
         return findings.wrong_first(self._words)
 
     @property
+    def same_term(self) -> bool:
+        """同样期限"""
+        return re.search(findings.SAME_TERM, self._words) is not None
+
+    def is_for(self, name: str) -> bool:
+        """给张华记一条"""
+        return f"给{name}" in self._words
+
+    @property
     def objection(self) -> str:
         return verdicts.why_not(self._words)
 

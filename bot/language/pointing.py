@@ -1,5 +1,7 @@
 """Which of the things just shown is pointed at: 第一条, 最后一条, 倒数第二条, 这条, 上面那个."""
 
+import re
+
 from bot.language.numbers import CHINESE, small
 from bot.language.phrase import phrase
 
@@ -23,6 +25,11 @@ def place(text: str) -> int | None:
         return -small(found["nth"]) if found["nth"] else -1
     found = _PLACED.search(text)
     return small(found["nth"]) - 1 if found is not None and small(found["nth"]) else None
+
+
+def by_number(text: str, digits: str, spoken: str) -> bool:
+    """3号, 三号, 编号3"""
+    return re.search(rf"(?<!\d)(?:{digits}|{spoken})\s*号|编号\D?{digits}(?!\d)", text) is not None
 
 
 def points(text: str) -> bool:

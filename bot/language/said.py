@@ -10,6 +10,7 @@ from bot.domain.activity import Event
 from bot.domain.calendar import WorkCalendar
 from bot.domain.people import Branch, Person
 from bot.language.branches import ALL, OWN, BranchNames
+from bot.language.cues import Cue
 from bot.language.days import Day, DaySpan, Tense, nearest_weekday
 from bot.language.events import EventSaid
 from bot.language.intents import BLANK, Asked, Choice, Intent, Reading
@@ -99,6 +100,9 @@ class Said:
                 names_a_time = re.search(f"{DAY}|{PERIOD}", clause[0]) is not None
                 return self.part(clause[0] if names_a_time else self.text[: clause.end()])
         return self
+
+    def says(self, cue: Cue) -> bool:
+        return cue.is_in(self.words)
 
     def has(self, pattern: re.Pattern[str]) -> bool:
         return pattern.search(self.text) is not None
@@ -311,6 +315,10 @@ class Said:
             for found in re.finditer(NAME, text or self.text)
             if (person := self.who(found[0])) is not None
         ]
+
+    def known(self) -> list[Person]:
+        """Those of them of whom nothing need be asked."""
+        return [one.person for one in self.values(NAME) if one.person is not None]
 
     def who(self, mark: str) -> Person | None:
         said: NameSaid = self.marks.value(mark)

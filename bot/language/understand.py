@@ -15,6 +15,7 @@ from bot.language.card_changes import complete, with_changes
 from bot.language.card_matters import as_signed_in, changes_it, each_fault, excused, still_wanted
 from bot.language.carried_over import going_on, with_their_branch, without_overruled
 from bot.language.choosing import offered
+from bot.language.closer import closer
 from bot.language.corrections import as_corrected
 from bot.language.dates import mark_dates
 from bot.language.events import mark_events
@@ -72,6 +73,8 @@ REFRAIN, REFRAINS = 20, 2_000
 
 _CALLS_UPON = phrase(r"@(\w{2,4})\s[^我@]*(?:你|自己|记得)")
 
+_AS_READ = frozenset({Intent.REFUSE_SECRET, Intent.CONFIRM, Intent.CANCEL})
+
 Position = tuple[object, ...]
 
 
@@ -126,10 +129,15 @@ class Reader:
 
     def _closely(self, text: str, speaker: Person, at: datetime) -> Understanding:
         read = self.read(text, speaker, at)
-        closer = refined(self.whole(text, speaker, at), read) if may_have_one(text, read) else read
-        fitting = (one for one in (closer, read) if names_its_subject(text, one))
+        exact = refined(self.whole(text, speaker, at), read) if may_have_one(text, read) else read
+        fitting = (one for one in (exact, read) if names_its_subject(text, one))
         found = next(fitting, Understanding((Reading(Intent.OTHER),)))
-        return narrowed(self.whole(text, speaker, at), found) if may_be_narrowed(found) else found
+        if found.readings[0].intent in _AS_READ:
+            return found
+        found = narrowed(self.whole(text, speaker, at), found) if may_be_narrowed(found) else found
+        return closer(
+            text, self.whole(text, speaker, at), found, lambda part: self.read(part, speaker, at), self._names
+        )
 
     def _anywhere(self, text: str, speaker: Person, at: datetime) -> Position:
         """Everything that words take their meaning from where they are about no branch."""

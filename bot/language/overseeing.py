@@ -1,6 +1,5 @@
 """What those who look after all branches ask and want of them: 八支部跟三支部比, 我还剩哪几个没跑, 给没开齐的提醒一下."""
 
-from bot.conversation.router import Message
 from bot.domain import permissions
 from bot.domain.people import Office, Role
 from bot.language.branches import ALL, OWN
@@ -34,11 +33,11 @@ _HOW_IT_IS = phrase(
 _NUMBERS = phrase("(?<![第一二三四五六七八九十])[一二三四五六七八九十]{1,3}(?=[ 、，和跟]|(?:的)?书记|$)")
 
 
-def _named(message: Message, said: Said) -> list[str]:
+def _named(said: Said) -> list[str]:
     """三支部 十一 十九的书记: what follows a branch by its number alone is one, too."""
     found = [one for one in said.values(BRANCH) if isinstance(one, str) and one not in (ALL, OWN)]
-    numbers = (f"第{one}党支部" for one in _NUMBERS.findall(said.words)) if found else ()
-    return list(dict.fromkeys([*found, *(name for name in numbers if message.roster.branch(name))]))
+    numbers = map(said.branches.called, _NUMBERS.findall(said.words)) if found else ()
+    return list(dict.fromkeys([*found, *filter(None, numbers)]))
 
 
 _OF_EACH = phrase("排(?:个|一?下)?[名序]|[从由]高到低|每个|各个|都列|分支部|低于|不到\\d|哪些")
@@ -53,11 +52,11 @@ _RATE_OF_STUDY = phrase("^(?!.*(?:[怎咋]么?[算计]|如何|要求|达标|扣)
 _OF_A_FILE = phrase("导|表|文件|通报|报告|[Ee]xcel|[Ww]ord")
 
 
-def for_a_report(message: Message, understanding: Understanding, said: Said) -> Understanding | None:
+def for_a_report(said: Said, understanding: Understanding) -> Understanding | None:
     """What is asked of all branches together, in words that resemble other questions."""
     words = said.words
     plain = understanding.asked is None and not _HOW_IT_WENT.fullmatch(words)
-    if not message.sender.roles & permissions.OVERSEEING or said.first(BRANCH) not in (None, ALL):
+    if not said.speaker.roles & permissions.OVERSEEING or said.first(BRANCH) not in (None, ALL):
         return None
     if _OURS.search(words) or (
         plain and any(one.intent in WRITES | {Intent.EXPORT} for one in understanding.readings)
@@ -87,13 +86,13 @@ def for_a_report(message: Message, understanding: Understanding, said: Said) -> 
     return None
 
 
-def of_all_branches(message: Message, understanding: Understanding, said: Said) -> Understanding | None:
+def of_those_he_oversees(said: Said, understanding: Understanding) -> Understanding | None:
     """None where it is about something else, or not for this person."""
-    roles, words = message.sender.roles, said.words
+    roles, words = said.speaker.roles, said.words
     oversees = bool(roles & permissions.OVERSEEING)
     if not oversees and Role.INSPECTOR not in roles:
         return None
-    branches = _named(message, said)
+    branches = _named(said)
     if oversees and _ANOTHER_END.search(said.text) and not (said.event() or _OF_PROBLEMS.search(words)):
         return Understanding((Reading(Intent.QUERY_MISSING, {"what": "inspectors", "to_change": True}),))
     if _LEFT_TO_VISIT.search(words):
@@ -126,12 +125,12 @@ def of_all_branches(message: Message, understanding: Understanding, said: Said) 
     if len(branches) == 1 and said.puts_a_question and _OF_PROBLEMS.search(words):
         who = (one for one in understanding.readings[1:] if one.intent is Intent.OTHER)  # …，书记是谁
         return Understanding((Reading(Intent.QUERY_ITEMS, {"branch": branches[0]}), *who))
-    return widened(message, understanding, said)
+    return widened(said, understanding)
 
 
-def widened(message: Message, understanding: Understanding, said: Said) -> Understanding | None:
+def widened(said: Said, understanding: Understanding) -> Understanding | None:
     """学时不够的有哪些人, asked in the committee's office, is not of the branch in which one happens to be a member."""
-    if not message.sender.roles & permissions.OVERSEEING:
+    if not said.speaker.roles & permissions.OVERSEEING:
         return None
     first, *others = understanding.readings
     of_many = (first.intent is Intent.QUERY_ITEMS and "item" not in first.slots) or (
@@ -140,6 +139,6 @@ def widened(message: Message, understanding: Understanding, said: Said) -> Under
         and "name" not in first.slots
     )
     names_whose = said.first(BRANCH) is not None or _OURS.search(said.words)
-    if others or not of_many or names_whose or message.sender.offices_on(message.today) & _LEADING:
+    if others or not of_many or names_whose or said.speaker.offices_on(said.today) & _LEADING:
         return None
     return Understanding((Reading(first.intent, {**first.slots, "branch": ALL}),))

@@ -1,0 +1,80 @@
+"""What need not be asked: a card shows what would be written anyhow, and who asks how things stand wants nothing written."""
+
+from collections.abc import Callable
+
+from bot.language.deciding import without_verdict
+from bot.language.doubts import not_held, why_away
+from bot.language.intents import WRITES, Intent, Reading, Understanding
+from bot.language.narrowing import narrowed
+from bot.language.offering import shall_i
+from bot.language.phrase import phrase
+from bot.language.said import Said
+
+Read = Callable[[str], Understanding]
+
+_HOW_FAR = phrase(
+    "(?:交|报|改|换|补|弄|记|登|录|签|过|销|办|整改|处理|落实|启动|开始)(?:上来|上去|上|完|好|掉|号|齐)?了?(?:没有?|冇|冒|吗|么|不)[啊呀呢]?[。？]*$"
+    "|(?:怎么样|咋样|咋回事|到哪一?步|什么情况|啥情况)了?[啊呀呢]?[。？]*$"
+)
+_WHAT_IT_IS = phrase("是(?:啥|什么|干[啥嘛什])|(?:啥|什么)(?:意思|叫|是)")
+_OF_A_PROBLEM = frozenset(
+    {Intent.ADD_FINDING, Intent.SUBMIT_ITEM, Intent.VERIFY_ITEM, Intent.EXTEND_ITEM, Intent.REOPEN_ITEM}
+)
+_RESTORE = phrase(
+    "[撤删]销?错了|恢复[^，。]{0,6}(?:那条|记录|登记)|(?:怎么|咋|为啥)又?把我[^，。]{0,8}[删撤]了"
+)
+_LATE = phrase(
+    "迟到|(?:晚|迟)(?:一?[点会]儿?|[^，。]{1,4}分钟|个把小时)?(?:再)?(?:到(?!不)|来(?!不)|过[来去])"
+)
+_NOT_AT_ALL = phrase("假|扣分|不(?:能|想|再)?[来去参]|没法|无法|不了|不到|不及|不回")
+_OF_HIMSELF = phrase("带个?话|说一声|转告|讲一声|^[^他她你谁]*我[^他她你谁们]*(?:晚|迟)")
+
+
+def without_detour(said: Said, understanding: Understanding, read: Read) -> Understanding | None:
+    """What is meant by it; None where that is what was read."""
+    asked_about = why_away(said) or not_held(said)
+    if asked_about is not None:
+        return Understanding((asked_about,))
+    if _RESTORE.search(said.words):
+        return Understanding((Reading(Intent.OTHER, {"kind": "restore"}),))
+    if _is_only_late(understanding, said):
+        return narrowed(said, Understanding((Reading(Intent.OTHER, {"kind": "late"}),)))
+    return _leave_that_is_granted(said, understanding, read) or _only_asks(said, understanding)
+
+
+def _only_asks(said: Said, understanding: Understanding) -> Understanding | None:
+    """整改交了没, 立行立改是啥: it is not asked back whether that is to be done."""
+    asked, (reading, *others) = understanding.asked, understanding.readings
+    if asked is None or others or reading.intent not in WRITES or asked.text != shall_i(reading):
+        return None
+    if reading.intent in _OF_A_PROBLEM and _HOW_FAR.search(said.words):
+        where = {"branch": reading.slots["branch"]} if "branch" in reading.slots else {}
+        return Understanding((Reading(Intent.QUERY_ITEMS, where),))
+    if reading.intent is Intent.OPEN_INSPECTION and _HOW_FAR.search(said.words):
+        return Understanding((Reading(Intent.QUERY_MISSING, {"branch": "all", "duty": "inspection"}),))
+    if _WHAT_IT_IS.search(said.words):
+        return Understanding((Reading(Intent.QUERY_RULE, {"topic": said.source}),))
+    return None
+
+
+def _is_only_late(understanding: Understanding, said: Said) -> bool:
+    """我可能要晚到一会儿，您看可以吗: no leave is asked for."""
+    if len(understanding.readings) != 1 or not _LATE.search(said.words) or _NOT_AT_ALL.search(said.words):
+        return False
+    (reading,) = understanding.readings
+    asks_leave = reading.intent is Intent.LEAVE
+    return asks_leave or (reading == Reading(Intent.OTHER) and _OF_HIMSELF.search(said.words) is not None)
+
+
+def _leave_that_is_granted(said: Said, understanding: Understanding, read: Read) -> Understanding | None:
+    """董思源下午来不了，准了: asked for and granted in one breath, where no request of his waits."""
+    offers = understanding.asked.choices if understanding.asked is not None else ()
+    offered = (one for choice in offers for one in choice.readings)
+    if not any(one.intent is Intent.APPROVE for one in (*understanding.readings, *offered)):
+        return None
+    rest = without_verdict(said.source)
+    found = read(rest) if rest else None
+    granted = found is not None and found.readings and all("name" in r.slots for r in found.readings)
+    if found is None or not granted or {one.intent for one in found.readings} != {Intent.LEAVE}:
+        return None
+    return found

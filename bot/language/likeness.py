@@ -1,0 +1,35 @@
+"""Which of several texts some words speak of: a problem is named by its matter, 党费那条."""
+
+from collections.abc import Sequence
+
+from bot.language.phrase import phrase
+
+_WORD = phrase("[\u4e00-\u9fff]{2}")
+_SAID_OF_ALL = phrase(
+    "整改|问题|没有|支部|检查|完成|一个|一条|两个|我们|他们|申请|延期|材料|月份|已经|同志|不是"
+)
+
+
+def likest_of(words: str, texts: Sequence[str]) -> list[bool]:
+    """For each, whether it has the most of the words that the others have not."""
+    said = _pairs(words)
+    common = [_pairs(text) & said for text in texts]
+    own = [
+        sum(all(pair not in other for other in common if other is not pairs) for pair in pairs)
+        for pairs in common
+    ]
+    most = max(own, default=0)
+    return [many == most > 0 for many in own]
+
+
+def _pairs(text: str) -> set[str]:
+    pairs = {text[at : at + 2] for at in range(len(text) - 1)}
+    return {pair for pair in pairs if _WORD.fullmatch(pair) and not _SAID_OF_ALL.fullmatch(pair)}
+
+
+def share_in(words: str, problem: str) -> float:
+    """The share of the words' pairs of characters that stand in the problem; 1 where they stand there whole."""
+    if words in problem:
+        return 1.0
+    pairs = [words[at : at + 2] for at in range(len(words) - 1)]
+    return sum(pair in problem for pair in pairs) / len(pairs) * 0.99 if pairs else 0.0

@@ -1,0 +1,27 @@
+"""What the bot's own words speak of: whoever answers them refers to that."""
+
+from bot.language.phrase import phrase
+
+_PROBLEM = phrase(r"(\d+)号[“（]")
+_NUMBERED = phrase(r"\d+号")
+
+
+def problems_in(shown: str) -> list[str]:
+    """Their numbers, once each."""
+    return list(dict.fromkeys(_PROBLEM.findall(shown)))
+
+
+def has_a_number(label: str) -> bool:
+    return _NUMBERED.match(label) is not None
+
+
+def is_of_lateness(shown: str) -> bool:
+    return "路上注意安全" in shown or "晚到按到会计算" in shown
+
+
+def is_of_leave(shown: str) -> bool:
+    return "请假" in shown
+
+
+def is_a_card(shown: str) -> bool:
+    return "确认" in shown
