@@ -72,7 +72,7 @@ def _participants(message: Message, on: date) -> Sequence[Person]:
 
 def _with_speaker(message: Message, named: list[Person]) -> list[Person]:
     """Whoever says 我, or names nobody, took part himself."""
-    if named and not message.says(Cue.SPEAKER):
+    if named and not message.says(Cue.SPEAKER) and not message.says(Cue.TOGETHER):
         return named
     return [message.sender, *(person for person in named if person.account != message.sender.account)]
 

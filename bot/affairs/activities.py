@@ -34,7 +34,9 @@ def log_service(work: Work, by: Person, told: Service, at: datetime) -> LoggedSe
     himself = not permissions.may_keep_books(by, told.branch, at.date())
     if himself:
         told = _of_himself(by, told)
-    before = _same_thing(work.ledger.of_branch(Service, told.branch), told, any_topic=himself)
+    before = _same_thing(work.ledger.of_branch(Service, told.branch), told, roughly=himself)
+    if himself and before is not None and before.participants != told.participants:
+        told = replace(told, hours=before.hours or told.hours)  # the hours of others are not his to change
     service = told if before is None else _together(before, told)
     if before is not None and before.topic != service.topic:
         work.ledger.revoke(before)  # the topic is part of what a record is found by
@@ -44,16 +46,17 @@ def log_service(work: Work, by: Person, told: Service, at: datetime) -> LoggedSe
 
 
 def _of_himself(by: Person, told: Service) -> Service:
-    if told.branch != by.branch:
+    if told.branch != by.branch or (told.participants and by.name not in told.participants):
         raise NotAllowed("支部书记、支委或党务干部")
     return replace(told, participants=(by.name,))
 
 
-def _same_thing(known: Iterable[Service], told: Service, *, any_topic: bool) -> Service | None:
-    """What was recorded of the same kind and day; under another topic only where `any_topic` will do."""
+def _same_thing(known: Iterable[Service], told: Service, *, roughly: bool) -> Service | None:
+    """What was recorded of the same kind and day; `roughly`: also under a topic that only has a word in common."""
     same = [one for one in known if (one.on, one.kind) == (told.on, told.kind)]
     exact = [one for one in same if one.topic == told.topic or not one.topic or not told.topic]
-    return next(iter(exact or (same if any_topic else [])), None)
+    pairs = [told.topic[at : at + 2] for at in range(len(told.topic) - 1)] if roughly else []
+    return next(iter(exact or [one for one in same if any(pair in one.topic for pair in pairs)]), None)
 
 
 def _together(known: Service, told: Service) -> Service:
@@ -81,6 +84,8 @@ def log_pledges(
     _require_past(on, at)
     if permissions.may_keep_books(by, by.branch, at.date()):
         _require_books_of(by, people, at)
+    elif by not in people:
+        raise NotAllowed("支部书记、支委或党务干部")
     else:
         people = [by]
     work.ledger.unite([_pledge(person.account, step, frozenset({on})) for person in people])

@@ -17,11 +17,11 @@ from bot.language.cues import Cue
 from bot.language.intents import Asked, Choice, Intent, Reading, Understanding
 from bot.language.items import numbered
 from bot.language.labels import label
-from bot.language.marks import BRANCH
 from bot.language.procedure import asks_about_one, asks_how_it_stands
 from bot.language.replies import problems_in
 from bot.language.said import Said
 from bot.language.verdicts import Verdict, gives_time, of_all, plainly, reason, until, verdict
+from bot.language.whose_problem import branches_named
 from bot.store.work import Work
 
 DECIDES = frozenset({Intent.APPROVE, Intent.REFUSE, Intent.VERIFY_ITEM, Intent.RETURN_ITEM})
@@ -77,6 +77,9 @@ def of_a_decision(
     if again is not None:
         return Understanding((again,))
     waiting = decisions.of(work, message.sender, message.today)
+    branches = branches_named(said) if not _by_number(said, waiting) else []
+    if branches and not (waiting := [one for one in waiting if one.case.item.branch in branches]):
+        return None  # whatever waits, it is another branch's
     matters = {one.matter for one in waiting}
     said_to_it = verdict(said) or _SAYS.get(first.intent)
     if gives_time(said) and Matter.EXTENSION in matters and said_to_it is not Verdict.NO:
@@ -157,7 +160,9 @@ def _decided(
         return Understanding(
             (Reading(Intent.OTHER, {"kind": "left open", "item": meant[0].case.item.number}),)
         )
-    readings = [_reading(one, said, said_to_it, certain=bool(named)) for one in meant]
+    # two characters that a problem has in common with the message do not make it certain
+    certain = bool(named) and bool(_by_number(said, named) or _branches(message, said) or named == before)
+    readings = [_reading(one, said, said_to_it, certain=certain) for one in meant]
     if len(readings) == 1:
         return Understanding((readings[0],))
     if of_all(said) and said_to_it is Verdict.YES and len(meant) <= MOST:  # one card shows them all
@@ -241,13 +246,16 @@ def named_by(message: Message, said: Said, waiting: Sequence[ToDecide]) -> list[
     by_number = _by_number(said, waiting)
     if by_number:
         return by_number
-    people = [*said.named(), *people_named(message)]
-    branches = {person.branch_on(message.today) for person in people if person != message.sender}
-    if said.first(BRANCH) is not None:
-        branches.add(said.branch_name(default=False) or "")
+    branches = _branches(message, said)
     of_branches = [one for one in waiting if one.case.item.branch in branches]
     alike = likest(said.words, [one.case for one in of_branches or waiting])
     return [one for one in of_branches or waiting if one.case in alike] or of_branches
+
+
+def _branches(message: Message, said: Said) -> set[str | None]:
+    """By their names, or by somebody of theirs."""
+    people = [*said.known(), *people_named(message)]
+    return {*(one.branch_on(message.today) for one in people if one != message.sender), *branches_named(said)}
 
 
 def _by_number(said: Said, waiting: Sequence[ToDecide]) -> list[ToDecide]:

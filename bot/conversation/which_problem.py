@@ -19,6 +19,7 @@ from bot.domain.refused_work import NoSuchItem
 from bot.language import pointing
 from bot.language.intents import Choice, Intent
 from bot.language.likeness import likest_of, share_in
+from bot.language.whose_problem import OF_BRANCHES
 from bot.store.work import Work
 
 IN_PRIVATE = "整改事项的内容已私信您。"
@@ -52,18 +53,23 @@ def meant(message: Message, work: Work, fits: Fits, none: str) -> Meant | Questi
     Raises:
         NoSuchItem: nothing fits.
     """
-    named = message.slots.get("item")
-    if (
-        isinstance(named, dict) and "number" in named
-    ):  # chosen from those that were offered, or found by what waits
+    named, branches = message.slots.get("item"), message.slots.get(OF_BRANCHES, ())
+    if isinstance(named, dict) and "number" in named:  # chosen from an offer, or found by what waits
         return Meant(_numbered(work, str(named["number"])), certain="guessed" not in named)
-    if isinstance(named, dict):
-        return _by_words(message, work, str(named["text"]), fits)
-    if named is not None:
-        return _by_number(message, work, str(named), fits)
-    candidates = [case for case in problems.visible(work, message.sender) if fits(case)]
+    if named is not None and not isinstance(named, dict):
+        one = _by_number(message, work, str(named), fits)
+        elsewhere = isinstance(one, Meant) and branches and one.case.item.branch not in branches
+        return Meant(one.case, certain=message.confirmed) if isinstance(one, Meant) and elsewhere else one
+    seen = [
+        case
+        for case in problems.visible(work, message.sender)
+        if not branches or case.item.branch in branches
+    ]
+    candidates = [case for case in seen if fits(case)]
+    if named is not None and (candidates or not branches):
+        return _by_words(message, work, str(named["text"]), seen, fits)
     if not candidates:
-        raise NoSuchItem(none)
+        raise NoSuchItem(f"{wording.listed(branches)}{none}")
     candidates = pointed_at(message, work, candidates) or likest(message.said, candidates) or candidates
     return Meant(candidates[0], certain=False) if len(candidates) == 1 else _which(message, work, candidates)
 
@@ -178,8 +184,7 @@ def _says_number(text: str, number: str) -> bool:
     return pointing.by_number(text, number, spoken)
 
 
-def _by_words(message: Message, work: Work, words: str, fits: Fits) -> Meant | Question:
-    seen = problems.visible(work, message.sender)
+def _by_words(message: Message, work: Work, words: str, seen: Sequence[Case], fits: Fits) -> Meant | Question:
     alike = {case.item.number: share_in(words, case.item.problem) for case in seen}
     best = max(alike.values(), default=0.0)
     best_of_all = [case for case in seen if alike[case.item.number] == best >= ENOUGH]

@@ -75,6 +75,7 @@ _SAYS_NOTHING = phrase(
     "|去|来|到|在|的|吧|啊|人|学|也|哈|呗|呀|下|录|个|一笔|顺便|[您你]好?|辛苦|老师|微党课|这个|能|可以|算|不|吗)*"
 )
 _LED_IN = phrase("^(?:(?:结对|共建)+的|去|到|赴|在|参加|参与|搞|做|开展|完成|组织|的|是|上|还)+")
+_WHETHER_IT_COUNTS = phrase(" *(?:[弄搞干]?[这那]个?)?(?:能不?能?)?算(?:不算?)?$")
 
 
 def activity(said: Said) -> list[Reading]:
@@ -103,13 +104,17 @@ def _activity(said: Said) -> list[Reading]:
         reading(
             Intent.LOG_ACTIVITY,
             activity=kind or "volunteering",
-            date=_done_on(said),
+            date=_done_on(said.part(_PROMISED_BY.sub("", said.text)) if kind == "pioneer_pledge" else said),
             minutes=said.minutes(),
             count=_count(said),
             names=_names(said),
             topic=_aim(said, kind, words),
         )
     ]
+
+
+_PROMISED_BY = phrase(f"{DAY}[之以]?前|截[至止]{DAY}")
+"""承诺年底前归档: no day on which anything was done."""
 
 
 def kind_named(said: Said) -> str:
@@ -175,7 +180,7 @@ def _aim(said: Said, kind: str, words: re.Pattern[str]) -> str | None:
     found = [*(one["t"] for one in named if one), *beside]
     within = [pattern.search(said.text) for pattern in (_WHERE, _BEFORE_THE_KIND)]
     for candidate in [*found, *(one["t"] for one in within if one)]:
-        text = _LED_IN.sub("", said.plain(_ORNAMENT.sub("", candidate))).removesuffix("算").rstrip()
+        text = _LED_IN.sub("", _WHETHER_IT_COUNTS.sub("", said.plain(_ORNAMENT.sub("", candidate))))
         if len(text) > 1 and not _SAYS_NOTHING.fullmatch(text):
             return text
     return _beside_the_kind(said, words)

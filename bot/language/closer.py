@@ -13,6 +13,7 @@ from bot.language.intents import Intent, Reading, Understanding
 from bot.language.nudging import WORDS, to_secretaries
 from bot.language.overseeing import for_a_report, of_those_he_oversees, widened
 from bot.language.said import Said
+from bot.language.whose_problem import with_their_branches
 
 
 def closer(
@@ -35,7 +36,7 @@ def closer(
         or of_those_he_oversees(said, understanding)
         or without_detour(said, understanding, read)
         or how_often_each_came(said, understanding)
-        or understanding
+        or with_their_branches(said, understanding)
     )
 
 

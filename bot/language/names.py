@@ -5,9 +5,11 @@ from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 
-from bot.domain.people import Office, Person, Roster
+from bot.domain.people import Office, Person, Role, Roster
 from bot.language.away import LEAVE, STATUS
+from bot.language.branches import BranchNames
 from bot.language.marks import DAY, EVENT, NAME, MarkKind, Marks
+from bot.language.numbers import CHINESE
 from bot.language.phrase import phrase
 from bot.language.sounds import loosely, sound
 from bot.language.surnames import COMPOUND_SURNAMES, NO_NAME, NO_NICKNAME, SURNAMES
@@ -69,6 +71,7 @@ _SPOKEN = phrase(
     f"|(?P<styled>{_SURNAME})(?P<style>{_COURTESY})"
 )
 _SPOKEN_HINT = phrase("[老小阿]|书记|支书|委员|组长|[长任官姐哥叔姨工爷妈傅]|老师")
+_OF_A_BRANCH = phrase(f"([{CHINESE}\\d]+)党?$")
 _ALSO_WITH = ("和", "向")
 _TITLE_BESIDE = phrase(rf"({NAME})(?:同志|{_TITLE}|(?:{_COURTESY}))(?![{_CJK}]?组)|(?:{_TITLE})({NAME})")
 
@@ -94,7 +97,8 @@ _BEGINS_A_LEAVE = phrase("(?:[今明后]天|[下本这]?周[一二三四五])[^�
 class Directory:
     """The people of one roster by all they are called."""
 
-    def __init__(self, roster: Roster) -> None:
+    def __init__(self, roster: Roster, branches: BranchNames) -> None:
+        self._called = branches.called
         self._exact: dict[str, list[Person]] = defaultdict(list)
         self._members: dict[str, list[Person]] = defaultdict(list)
         self._lengths: dict[str, set[int]] = defaultdict(set)
@@ -103,6 +107,7 @@ class Directory:
             self._members[person.branch].append(person)
             self._lengths[person.name[:1]].add(len(person.name))
         self._branches: dict[str, _Branch] = {}
+        self._above = (*roster.holders(Role.ORGAN_SECRETARY), *roster.holders(Role.FULL_TIME_DEPUTY))
 
     def is_name(self, words: str) -> bool:
         return words in self._exact
@@ -165,8 +170,21 @@ class Directory:
         if marks.has(MarkKind.NAME):
             text = _TITLE_BESIDE.sub(lambda found: found[1] or found[2], text)
         if _SPOKEN_HINT.search(text):
-            text = _SPOKEN.sub(lambda found: branch.spoken(found, speaker, marks), text)
+            text = _SPOKEN.sub(lambda found: self._spoken(found, speaker, marks), text)
         return text
+
+    def _spoken(self, found: re.Match[str], speaker: Person, marks: Marks) -> str:
+        """十九支部书记 is theirs; 邵书记, where the branch has none of that name, the organ committee's."""
+        if not found["title"]:
+            return self._branch(speaker.branch).spoken(found, speaker, marks)
+        whose = _OF_A_BRANCH.search(found.string, 0, found.start())
+        named = self._called(whose[1]) if whose is not None and found["title"] == "支部书记" else None
+        branch = self._branch(named or speaker.branch)
+        surname = found["titled"] if found["title"].endswith("书记") else None
+        above = tuple(one for one in self._above if surname and one.name.startswith(surname))
+        if above and not branch.holders(found["title"], surname, speaker):
+            return marks.put(MarkKind.NAME, NameSaid(found[0], above), found[0])
+        return branch.spoken(found, speaker, marks)
 
     def mark_inexact(self, text: str, speaker: Person, marks: Marks) -> str:
         """Names with a slip, and names nobody has, where a name must stand."""
@@ -267,18 +285,18 @@ class _Branch:
                 return words
             return marks.put(MarkKind.NAME, NameSaid(found["nick"], tuple(people)), words)
         if found["title"]:
-            if found["titled"] in _ALSO_WITH and not self._holders(found["title"], found["titled"], speaker):
+            if found["titled"] in _ALSO_WITH and not self.holders(found["title"], found["titled"], speaker):
                 office = found["title"]  # 和书记讲一下: to the secretary, not to one whose name is 和
-                holders = self._holders(office, None, speaker)
+                holders = self.holders(office, None, speaker)
                 return found["titled"] + marks.put(MarkKind.NAME, NameSaid(office, holders), office)
             return marks.put(
-                MarkKind.NAME, NameSaid(words, self._holders(found["title"], found["titled"], speaker)), words
+                MarkKind.NAME, NameSaid(words, self.holders(found["title"], found["titled"], speaker)), words
             )
         guest = found.string.endswith(("党校", "党校的", "大学", "大学的"), 0, found.start())
         people = [] if guest else self._by_surname.get(found["styled"], [])
         return marks.put(MarkKind.NAME, NameSaid(words, tuple(people)), words) if people else words
 
-    def _holders(self, title: str, surname: str | None, speaker: Person) -> tuple[Person, ...]:
+    def holders(self, title: str, surname: str | None, speaker: Person) -> tuple[Person, ...]:
         offices = _TITLES[title]
         if surname and offices == (Office.SECRETARY,):
             offices = (Office.SECRETARY, Office.DEPUTY_SECRETARY)  # a deputy is called 书记 to his face

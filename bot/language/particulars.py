@@ -23,7 +23,9 @@ from bot.language.study import praises
 from bot.language.talk import is_polite
 
 _REVIEWED = phrase("评诺|评议承诺|诺言.{0,4}评")
-_PROGRESS = phrase("践诺|进展|兑现|落实承诺|完成承诺")
+_PROGRESS = phrase(
+    "践诺|进[展度]|兑现|落实承诺|完成承诺|(?:已经?|都)[^，。]{0,4}完成|完成[了啦]|[标填]成完成"
+)
 _POST = phrase("副书记|组织委员|宣传委员|纪检委员|(?<!副)书记(?!员)|(?<![织传检])委员(?!会)")
 _YEARS = phrase("任期([一二两三四五六七八九十0-9]{1,2})年")
 _MISSING = phrase("[缺少差]|没有|不全|无")

@@ -214,6 +214,9 @@ def _note(said: Said, action: re.Match[str] | None, *, told: bool) -> str | None
         return _kept(said, re.split(r"[，。；\n]", said.text))
     start = max(said.text.rfind(mark, 0, action.start()) for mark in "，。；\n") + 1
     clause = re.split(r"[，。；\n]", said.text[start:])[0]
+    if told and (blank := said.text.rfind(" ", start, action.start())) >= 0:
+        start = blank + 1
+        clause = re.split(r"[，。；\n]", said.text[start:])[0]
     goes_on = len(clause) > action.end() - start + 1 and not re.search(ITEM, clause) and told
     rest = [said.text[start if goes_on else action.end() :], said.text[:start]]  # 换了新的 is not cut in two
     after = re.split(r"[，。；\n]", rest[0])

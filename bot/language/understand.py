@@ -89,8 +89,8 @@ class Reader:
     def __init__(self, roster: Roster, calendar: WorkCalendar, standard: Standard) -> None:
         self._roster = roster
         self._calendar = calendar
-        self._people = Directory(roster)
         self._branches = BranchNames(roster)
+        self._people = Directory(roster, self._branches)
         self._subjects = Subjects(standard)
         self._names = tuple(person.name for person in roster.people)
         self._refrains: dict[Position, Understanding] = {}
