@@ -11,6 +11,7 @@ from datetime import date, datetime
 from decimal import Decimal
 
 from bot.domain.activity import EVENT_NAMES, THERE, Activity, Attendance, Event, Leave, Presence, Reason
+from bot.domain.ledger import Service
 from bot.domain.measures.outcome import Advice, periods
 from bot.domain.people import Person
 
@@ -212,6 +213,12 @@ def presences(marks: Iterable[Attendance]) -> str:
     there = [f"到会{sum(counted[presence] for presence in THERE)}次"] if counted else []
     away = {"请假": Presence.ON_LEAVE, "缺席": Presence.ABSENT, "补学": Presence.MADE_UP}
     return "，".join([*there, *(f"{name}{counted[one]}次" for name, one in away.items() if counted[one])])
+
+
+def services(served: Sequence[Service]) -> str:
+    people = sum(len(one.participants) for one in served)
+    hours = sum(((one.hours or 0) * len(one.participants) for one in served), Decimal(0))
+    return f"志愿服务{len(served)}次，{people}人次，各人时长合计{number(hours)}小时"
 
 
 def stretch(first: date, last: date) -> str:

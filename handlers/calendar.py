@@ -30,6 +30,10 @@ def calendar(message: Message, work: Work) -> Reply:
     event, working_days = event_of(message), message.house.calendar
     ahead = SOON if event in (None, Event.FRIDAY_STUDY) else plans.COMING
     first, last = period_of(message) or _unsaid(message, ahead)
+    if first < message.today <= last and (
+        message.says(Cue.STILL_TO_COME) or (event is None and last - first > plans.COMING)
+    ):
+        first = message.today
     agenda = plans.agenda(work, message.house, message.sender.branch, first, last)
     group = message.slots.get("group")
     held = [one for one in agenda if event in (None, one.event) and (not group or one.group in (None, group))]

@@ -4,8 +4,10 @@ from bot import wording
 from bot.affairs import registers
 from bot.chat import Reply
 from bot.conversation import quoting, whom
+from bot.conversation.missed import keep_as_missed
 from bot.conversation.router import Message, Router
 from bot.conversation.slots import period_of
+from bot.documents.forms import FORMS
 from bot.domain import permissions
 from bot.language.cues import Cue
 from bot.language.intents import Intent
@@ -75,6 +77,54 @@ def by_proxy(message: Message, work: Work) -> Reply:
 def relay(message: Message, work: Work) -> Reply:
     del message, work
     return Reply("这句话没有转告，请直接和本人说。我只转请假、晚到、开会通知和催办。")
+
+
+@routes.on(Intent.HELP, title="党费交了", reads=True, about="paid", in_group="每个人的党费不用在这里登记。")
+def paid(message: Message, work: Work) -> Reply:
+    del work
+    if permissions.may_keep_books(message.sender, message.sender.branch, message.today):
+        return Reply(
+            f"知道了。个人的党费不逐笔登记；全支部收齐以后，说一声“{message.today.month}月党费收齐了”就行。"
+        )
+    return Reply(f"知道了。个人的党费不用在这里登记，{_keeper(message)}收齐以后统一登记。")
+
+
+@routes.on(Intent.HELP, title="要不要报名", reads=True, about="will_come")
+def will_come(message: Message, work: Work) -> Reply:
+    del message, work
+    return Reply(
+        "好的。在我这里不用报名：会议和学习到了说“签到”，志愿服务做完说一声就行。要是支部在统计人数，请直接告诉组织的同志。"
+    )
+
+
+@routes.on(Intent.QUERY_OWN, title="个人积分", reads=True, about="own_points")
+def own_points(message: Message, work: Work) -> Reply:
+    del message, work
+    return Reply("这里只给支部计分，个人没有积分，也不排名。您自己的到会和学时，可以问“我的记录”。")
+
+
+@routes.on(Intent.HELP, title="能导出什么", reads=True, about="forms")
+def forms(message: Message, work: Work) -> Reply:
+    del work
+    titles = wording.listed(form.title for form in FORMS.values())
+    may = permissions.may_export(message.sender, message.sender.branch, message.today)
+    return Reply(
+        f"可以导出的有：{titles}。"
+        + ("说名字就行，如“导出签到表”。" if may else "要由书记、副书记或机关党委来导。")
+    )
+
+
+@routes.on(Intent.HELP, title="这里没有的事", about="beyond")
+def beyond(message: Message, work: Work) -> Reply:
+    """Where the handbook speaks of it, that is the answer."""
+    quoted = quoting.if_asked(message, work)
+    if quoted is not None:
+        return quoted
+    keep_as_missed(message, work)
+    return Reply(
+        f"这件事我这里查不到，也办不了，可以问{whom.to_ask(message)}。",
+        aside="这件事我查不到，可以问谁已私信您。",
+    )
 
 
 def _keeper(message: Message) -> str:

@@ -10,6 +10,8 @@ from bot.conversation.router import Message, Router
 from bot.conversation.slots import branch_of, event_of, period_of
 from bot.domain import permissions
 from bot.domain.activity import EVENT_NAMES, Activity, Event, State
+from bot.domain.ledger import SERVICE_NAMES, Service, ServiceKind
+from bot.language.cues import Cue
 from bot.language.intents import Intent
 from bot.store.work import Work
 
@@ -29,6 +31,8 @@ def held(message: Message, work: Work) -> Reply:
         period_of(message),
     )
     permissions.require_reading_total(message.sender, branch, today)
+    if event is None and message.says(Cue.OF_SERVICES):
+        return Reply(_services(work, branch, *(period or (date(today.year, 1, 1), date(today.year, 12, 31)))))
     first, last = period or (today - LATELY, today)
     found = [
         one
@@ -73,6 +77,21 @@ def owed(message: Message, work: Work) -> Reply:
     ]
     lines += [f"已过期，开过的请补登记：{duties.listed(over)}"] if over else []
     return Reply("\n".join([f"{whose}还没有登记的：", *lines]))
+
+
+def _services(work: Work, branch: str, first: date, last: date) -> str:
+    served = sorted(
+        (one for one in work.ledger.of_branch(Service, branch) if first <= one.on <= last),
+        key=lambda one: one.on,
+    )
+    volunteered = [one for one in served if one.kind is ServiceKind.VOLUNTEERING]
+    lines = (
+        f"{wording.day(one.on)}{SERVICE_NAMES[one.kind]}，{len(one.participants)}人，{one.topic or '没有登记主题'}"
+        for one in served[-LINES:]
+    )
+    return "\n".join(
+        [f"{branch}{wording.stretch(first, last)}已登记{wording.services(volunteered)}。", *lines]
+    )
 
 
 def _of_the_group(message: Message, event: Event, group: int | None) -> bool:

@@ -63,7 +63,7 @@ def who_am_i(message: Message, work: Work) -> Reply:
     held += f"；组长是{wording.listed(leaders)}" if leaders and message.says(Cue.GROUP_LEADER) else ""
     return Reply(
         f"您是{person.name}同志，{person.branch}，{group}{STATUS_NAMES[person.status]}党员{held}。\n"
-        f"{_joined(message) if message.says(Cue.JOINING) else ''}"
+        f"{_joined(message) if message.says(Cue.JOINING) or 'what' in message.slots else ''}"
         "信息有误请联系支部书记或机关党委办公室更正。",
         aside="您的信息已私信您。",
     )
@@ -86,7 +86,7 @@ def _somebody(message: Message) -> Reply:
             facts.append(f"{STATUS_NAMES[person.status]}党员")
             facts += (
                 [f"{wording.full_day(person.joined_party_on)}入党"]
-                if person.joined_party_on and person.status is not Status.FULL
+                if person.joined_party_on and (person.status is not Status.FULL or message.says(Cue.JOINING))
                 else []
             )
         lines.append(f"{wording.comrade(person)}：{'，'.join(facts)}。")
@@ -104,7 +104,7 @@ def privacy(message: Message, work: Work) -> Reply:
         )
     return Reply(
         f"{wording.comrade(message.sender)}，这里只保存您的姓名、账号、所在支部和小组、党内职务，以及签到、请假（只记类别）、补学、学习和谈话登记。"
-        f"不保存身份证号、电话、住址、病情、谈话内容和位置；您作为整改佐证发来的材料，随整改记录保存。{misses}\n"
+        f"不保存身份证号、电话、住址、病情、谈话内容和位置；您作为整改佐证发来的材料，随整改记录保存；您自己定的提醒，发给您以后按期清除。{misses}\n"
         "本人、本支部书记和机关党委按职责可以查看；系统管理员看不到出勤内容。\n"
         "回复“我的记录”可以查看，有误请告诉书记更正。不想使用也可以，由书记代为登记，对您没有影响。"
     )
@@ -121,7 +121,7 @@ def _joined(message: Message) -> str:
     on = message.sender.joined_party_on
     known = f"名册上的入党日期是{on.year}年{wording.day(on)}。" if on else "名册上没有您的入党日期。"
     if message.sender.status is Status.FULL:
-        return f"{known}\n"
+        return f"{known}{'党龄从转正之日算起。' if message.says(Cue.YEARS_IN_THE_PARTY) else ''}\n"
     return f"{known}预备期一年；转正的时间和材料请问{whom.to_ask(message)}。\n"
 
 

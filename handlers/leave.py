@@ -124,8 +124,11 @@ def _meant(message: Message, work: Work) -> list[Leave] | Question:
     kind = message.slots.get("what", "leave")
     if kind != "leave":
         raise NotOpenHere({"extension": Intent.EXTEND_ITEM}.get(kind, f"approve_{kind}"))
-    name = message.slots.get("name")
     waiting = leave_requests.waiting(work, message.sender, message.today)
+    # of two namesakes in other branches the reader knows neither
+    name = message.slots.get("name") or next(
+        (one.person.name for one in waiting if message.particulars.names(one.person.name)), None
+    )
     if name in (None, "all"):
         waiting = leave_requests.undecided(work, message.sender, message.today) or waiting
     fitting = [

@@ -1,6 +1,7 @@
 """学习材料: where it is, and whoever sends some says what it is for."""
 
 from collections.abc import Sequence
+from datetime import timedelta
 
 from bot import wording
 from bot.affairs import materials
@@ -13,6 +14,7 @@ from bot.conversation.slots import day_of, event_of
 from bot.domain.activity import Activity, Event
 from bot.domain.permissions import may_keep_books, may_take_over
 from bot.domain.refusal import NotFound
+from bot.language.cues import Cue
 from bot.language.intents import Intent
 from bot.store.materials import EveryBranch, Material
 from bot.store.work import Work
@@ -20,6 +22,7 @@ from bot.store.work import Work
 routes = Router()
 
 LECTURES = 8
+LATELY = timedelta(days=100)
 
 
 @routes.on(Intent.QUERY_MATERIAL, title="学习材料", examples=("发一下学习材料", "微党课有哪些"), reads=True)
@@ -36,6 +39,11 @@ def _wanted(message: Message, work: Work) -> Lesson | None:
     """Of the session that was named, else of the next one."""
     on, event = day_of(message), event_of(message)
     following = materials.next_lesson(work, message.house, message.sender, message.today)
+    if on is None and message.says(Cue.THE_ONE_BEFORE):
+        held = work.records.find(
+            message.sender.branch, message.today - LATELY, message.today - timedelta(days=1), event=event
+        )
+        on = held[-1].held_on if held else None
     if on is None and event is None:
         return following
     coming = materials.lessons(work, message.house, message.sender.branch, message.today)

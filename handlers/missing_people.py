@@ -106,7 +106,8 @@ def _when(message: Message) -> str:
 
 def _counted(message: Message, branch: str, one: Lacking) -> str:
     if not one.count:
-        return f"{branch}{_when(message)}{one.what}没有人落下。"
+        overdue = "过了补学期限的不再算在内。" if message.slots["duty"] == "make_up" else ""
+        return f"{branch}{_when(message)}{one.what}没有人落下。{overdue}"
     oneself = "，其中有您" if one.oneself and not one.named else ""
     return f"{branch}{_when(message)}{one.lack}的有{one.count}人{oneself}。"
 

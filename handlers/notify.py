@@ -13,11 +13,13 @@ from bot.conversation.slots import day_of, event_of, period_of
 from bot.conversation.spoken_of import shown_last
 from bot.domain import permissions
 from bot.domain.activity import Event
+from bot.domain.people import COMMITTEE_OFFICES, Office, Person
 from bot.domain.refusal import Refusal
 from bot.language.branches import ALL
 from bot.language.cues import Cue
 from bot.language.intents import Intent
 from bot.language.nudging import WORDS, owed_in
+from bot.language.own_notice import TO
 from bot.store.work import Work
 
 routes = Router()
@@ -81,18 +83,35 @@ def _is_of_nothing_owed(message: Message) -> bool:
 
 def _in_own_words(message: Message, work: Work) -> Reply | Proposal:
     """发个通知给各支部书记：…: shown word for word, and the same words once a day."""
-    words = message.slots[WORDS]
+    words, by, today = message.slots[WORDS], message.sender, message.today
     matter = f"notice:{crc32(words.encode())}"
-    found = nudges.to_secretaries(work, message.sender, words, message.today)
-    found = nudges.not_yet_sent(work, message.house, found, matter, message.at)
+    if TO in message.slots:
+        meant = nudges.to_members(by, _addressed(message), words, today)
+        whom = "本支部同志" if len(meant) > MOST_NAMES else wording.listed(one.person.name for one in meant)
+    else:
+        meant, whom = nudges.to_secretaries(work, by, words, today), "各支部书记"
+    found = nudges.not_yet_sent(work, message.house, meant, matter, message.at)
     if not found:
-        return Reply("这条通知今天已经发过，没有重复发。")
+        return Reply(
+            "这条通知今天已经发过，没有重复发。" if meant else "这几位不归您通知，没有发。请直接和本人说。"
+        )
     if message.confirmed:
         many = nudges.send(work, message.house, found, matter, message.at)
-        return Reply(_announced(message, "各支部书记", many), done="已通知")
+        return Reply(_announced(message, whom, many), done="已通知")
     return Proposal(
-        "通知各支部书记", (("通知", f"{len(found)}人"),), message.slots, f"内容：{words}", correctable=False
+        f"通知{whom}", (("通知", f"{len(found)}人"),), message.slots, f"内容：{words}", correctable=False
     )
+
+
+def _addressed(message: Message) -> list[Person]:
+    slots, today = message.slots, message.today
+    offices = {"committee": COMMITTEE_OFFICES, "leaders": {Office.GROUP_LEADER}}.get(slots[TO])
+    return [
+        one
+        for one in message.roster.members(message.sender.branch, today)
+        if offices is None or one.offices_on(today) & offices
+        if slots.get("group") in (None, one.group) and one.name in slots.get("names", [one.name])
+    ]
 
 
 def _meant(message: Message, work: Work) -> tuple[str, list[Nudge]]:

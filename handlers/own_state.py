@@ -12,6 +12,7 @@ from bot.conversation.router import Message, Router
 from bot.conversation.slots import period_of
 from bot.domain import permissions
 from bot.domain.activity import Leave, Presence
+from bot.domain.ledger import Pledge
 from bot.domain.measures.volunteer import Volunteering
 from bot.language.cues import Cue
 from bot.language.intents import Intent
@@ -76,6 +77,28 @@ def own_service(message: Message, work: Work) -> Reply:
     head += f"全年要求{asked.member_per_year}次。" if asked is not None else ""
     lines = (f"{wording.day(one.on)} {one.topic}".rstrip() for one in served[-LATEST:])
     return Reply("\n".join([head, *lines]), aside=_in_private())
+
+
+@routes.on(Intent.QUERY_OWN, title="我的先锋创绩", reads=True, about="own_pledge")
+def own_pledge(message: Message, work: Work) -> Reply:
+    """Days are kept, not words [meetings 11]."""
+    mine = work.ledger.of_people(Pledge, [message.sender.account])
+    steps = {
+        "承诺": [day for one in mine for day in one.pledged],
+        "践诺": [day for one in mine for day in one.progress],
+        "评诺": [day for one in mine for day in one.reviewed],
+    }
+    latest = {
+        name: max((day for day in days if day.year == message.today.year), default=None)
+        for name, days in steps.items()
+    }
+    told = "，".join(
+        f"{wording.day(day)}{name}" if day else f"{name}还没有登记" for name, day in latest.items()
+    )
+    return Reply(
+        f"您今年的先锋创绩：{told}。\n承诺的内容我这里不记，要看、要改请找支部。登记说一声就行，如“承诺书交了”“我的承诺完成了”。",
+        aside=_in_private(),
+    )
 
 
 @routes.on(Intent.QUERY_OWN, title="请假为什么没批", reads=True, about="why_refused")

@@ -23,7 +23,9 @@ def ranking(message: Message, work: Work) -> Reply:
         return Reply(_not_yet_known())
     year = int(message.slots.get("year", message.today.year))
     compared = side_by_side(work, message.house, message.sender, year, message.today)
-    if isinstance(compared, Running) and message.says(Cue.LAST_ONES):
+    if isinstance(compared, Running) and (
+        message.says(Cue.LAST_ONES) or message.slots.get("what") == "worst"
+    ):
         return last_ones(compared)
     return answer(compared, message.slots.get("star"))
 

@@ -84,7 +84,7 @@ def revoke(message: Message, work: Work) -> Reply | Proposal:
     # 撤了，我去了: the leave, never the check-in; but of a meeting that he logged, the leave is another's
     may_be = entry is None or entry.mark is not None or (entry.activity is None and entry.leave is None)
     can_come = may_be and message.particulars.is_of_leave and _standing_leave(message, work, None) is not None
-    if can_come or (message.says(Cue.LEAVE_TAKEN_BACK) and entry is not None and entry.leave is None):
+    if can_come or (message.says(Cue.LEAVE_TAKEN_BACK) and (entry is None or entry.leave is None)):
         return _leave_alone(message, work)
     another = _named_another(message, entry, case)
     if another:

@@ -46,6 +46,7 @@ def our_standing(message: Message, work: Work) -> Reply:
     house, today = message.house, message.today
     year = int(message.slots.get("year", today.year))
     indicator, aspect = message.slots.get("indicator"), message.slots.get("aspect")
+    weakest = message.slots.get("what") == "weak_spots"
     asks_detail = indicator is not None or aspect is not None
     published = work.ratings.published(year)
     result = published.of(branch) if published is not None else None
@@ -65,8 +66,14 @@ def our_standing(message: Message, work: Work) -> Reply:
     if asks_detail and not may_detail:
         raise NotAllowed("支部书记、支委或党小组长")
     if not in_detail:
-        hidden = ["扣在哪里，只有书记、支委和组长能查。"] if message.says(Cue.WHY) and not may_detail else []
+        hidden = (
+            ["扣在哪里，只有书记、支委和组长能查。"]
+            if (weakest or message.says(Cue.WHY)) and not may_detail
+            else []
+        )
         return Reply(_lines([*hidden, *_summary(now, in_detail=False)]))
+    if weakest:
+        return Reply(_lines([_by_aspect(now), *_why(now)[1:]]))
     if asks_detail:
         score = now.score(indicator) if indicator is not None else None
         return Reply(_lines(_aspect(now, str(aspect)) if score is None else _one(now, score)))
@@ -171,6 +178,16 @@ def _why(now: Standing) -> list[str]:
         rest = wording.listed(f"{s.indicator.id}扣{wording.number(s.lost)}分" for s in lost[told:])
         lines.append(f"其余：{rest}。问“为什么扣{lost[told].indicator.name}”可看原因。")
     return [*lines, wording.DISCLAIMER]
+
+
+def _by_aspect(now: Standing) -> str:
+    lost = {
+        one.name: sum((score.lost for score in now.scores if score.indicator.aspect == one.id), Decimal(0))
+        for one in now.standard.aspects
+    }
+    dearest = sorted((name for name in lost if lost[name]), key=lambda name: -lost[name])
+    told = wording.listed(f"{name}{wording.points(lost[name])}" for name in dearest)
+    return f"{_whose(now)}扣得最多的方面：{told}。" if told else f"{_whose(now)}各方面都没有扣分。"
 
 
 def _why_in_short(now: Standing) -> list[str]:

@@ -3,7 +3,6 @@
 from collections import Counter
 from collections.abc import Sequence
 from datetime import date
-from decimal import Decimal
 
 from bot import wording
 from bot.chat import Reply
@@ -60,7 +59,7 @@ def totals(message: Message, work: Work) -> Reply:
             each="each" in message.slots,
         ),
         _not_logged(held, branches, event) if event is not None and not named else "",
-        _service(served) if event is None or message.says(Cue.VOLUNTEERING) else "",
+        wording.services(served) if event is None or message.says(Cue.VOLUNTEERING) else "",
     )
     return Reply("\n".join(filter(None, lines)))
 
@@ -86,9 +85,3 @@ def _not_logged(held: Sequence[Activity], branches: Sequence[str], event: Event)
     """A rate says nothing of those who have not logged."""
     many = len(set(branches) - {one.branch for one in held if one.event is event})
     return f"另有{many}个支部这段时间没有登记{EVENT_NAMES[event]}" if many else ""
-
-
-def _service(served: Sequence[Service]) -> str:
-    people = sum(len(one.participants) for one in served)
-    hours = sum(((one.hours or 0) * len(one.participants) for one in served), Decimal(0))
-    return f"志愿服务{len(served)}次，{people}人次，各人时长合计{wording.number(hours)}小时"

@@ -3,18 +3,21 @@
 from datetime import date
 
 from bot import wording
-from bot.affairs import turnouts
+from bot.affairs import records, turnouts
 from bot.affairs.turnouts import OfPerson
 from bot.chat import Reply
+from bot.conversation import whom
 from bot.conversation.router import Audience, Message, Router
-from bot.conversation.slots import period_of
+from bot.conversation.slots import event_of, period_of
+from bot.domain.activity import THERE
+from bot.domain.measures.outcome import rounded
 from bot.language.cues import Cue
 from bot.language.intents import Intent
 from bot.store.work import Work
 
 routes = Router()
 
-NAMES = 30
+NAMES, LATEST = 30, 5
 
 
 @routes.on(
@@ -43,6 +46,37 @@ def of_everybody(message: Message, work: Work) -> Reply:
     return Reply(
         "\n".join(filter(None, [f"{span}的到会情况{share}：", *lines, everybody])), aside="到会情况已私信您。"
     )
+
+
+@routes.on(
+    Intent.QUERY_MISSING,
+    title="某位同志的到会情况",
+    reads=True,
+    audience=Audience.BRANCH,
+    about="colleague_year",
+)
+def of_a_colleague(message: Message, work: Work) -> Reply:
+    """Counted, and what was missed last; a reason is never told."""
+    today, by = message.today, message.sender
+    first, last = period_of(message) or (date(today.year, 1, 1), today)
+    lines = []
+    for name in message.slots["names"]:
+        person = message.roster.member_named(by.branch, name, today)
+        if person is None:
+            return Reply(f"别的支部同志的记录，请在网页上看，或问{whom.office(message)}。")
+        marks = records.presences(
+            work, message.house, by, person, first, last, today, event_of(message)
+        ).marks
+        missed = [pair for pair in marks if pair[1].presence not in THERE][-LATEST:]
+        counted = wording.presences(mark for _, mark in marks) or "没有登记"
+        hours = records.study_hours(work, message.house, person, first, last, today)[0]
+        lines.append(
+            f"{wording.comrade(person)}{wording.stretch(first, last)}：{counted}；集中学习{wording.number(rounded(hours))}学时。"
+        )
+        lines += [
+            f"{wording.what_and_when(one)}：{wording.PRESENCE_NAMES[mark.presence]}" for one, mark in missed
+        ]
+    return Reply("\n".join(lines), aside="个人记录已私信您。")
 
 
 def _counted(one: OfPerson) -> str:

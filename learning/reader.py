@@ -12,7 +12,7 @@ from dataclasses import replace
 from pathlib import Path
 
 from bot.ground.almanac import load_calendar
-from bot.language import gists, matters, reasons, tallying, weighing, which
+from bot.language import gists, matters, reasons, tallying, two_answers, weighing, which
 from bot.language.intents import WRITES, Intent, Reading, Slots
 from bot.language.said import Said
 from bot.language.slots import is_study_attended
@@ -22,6 +22,7 @@ from bot.language.understand import Reader
 from bot.standards import shipped_standard
 from learning import absences, gatherings, house, seams, ways
 from learning import gists as of_gists
+from learning import two_answers as of_answers
 from learning.examples import CORPORA, WAITING, Line, lines, names, reader
 from learning.tables import Lesson, learnt
 
@@ -34,9 +35,10 @@ FACTS = {
     "reasons": 0.4,
     "gists": 0.15,
     "seams": 0.3,
+    "answers": 0.3,
 }
 """The tables, and what a fact counts in each."""
-FAINT = {"intents": 0.06, "gists": 0.08}
+FAINT = {"intents": 0.07, "gists": 0.09}
 """Smaller weights of the large tables are left out."""
 
 FOLDER = Path(weighing.__file__).with_name("weights")
@@ -220,6 +222,8 @@ def fingerprint() -> str:
         Path(gists.__file__),
         Path(matters.__file__),
         Path(seams.__file__),
+        Path(two_answers.__file__),
+        Path(of_answers.__file__),
         Path(of_gists.__file__),
         Path(tallying.__file__),
         Path(weighing.__file__),
@@ -241,10 +245,17 @@ def tables(without: str = "") -> Iterator[tuple[str, bytes]]:
         (table, lesson) for table, lesson in taught if table != "intents" or heard[lesson.answer] >= FEW
     ]
     for name, fact in FACTS.items():
-        own = _of_seams(without) if name == matters.TABLE else (one for table, one in taught if table == name)
+        own = _by_the_others(name, without) or (one for table, one in taught if table == name)
         packed = learnt(list(own), fact, fingerprint(), FAINT.get(name, weighing.STEP / 2))
         weighing.IN_USE[name] = weighing.Table(packed)
         yield name, packed
+
+
+def _by_the_others(name: str, without: str) -> Iterator[Lesson] | None:
+    """The lessons of a table that weighs what the tables before it say."""
+    if name == two_answers.TABLE:
+        return of_answers.lessons(Reader(house.roster(), load_calendar(), shipped_standard()))
+    return _of_seams(without) if name == matters.TABLE else None
 
 
 def _of_seams(without: str) -> Iterator[Lesson]:

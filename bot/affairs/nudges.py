@@ -18,7 +18,7 @@ from bot.domain.case import Case, Stage
 from bot.domain.duties import Duty, running
 from bot.domain.measures.outcome import periods
 from bot.domain.people import Office, Person, Role
-from bot.domain.refusal import NothingToCheckIn
+from bot.domain.refusal import NotAllowed, NothingToCheckIn
 from bot.domain.turnout import turnout
 from bot.store.work import Work
 
@@ -155,6 +155,20 @@ def to_secretaries(work: Work, by: Person, words: str, today: date) -> list[Nudg
     secretaries = (roster.secretary(one.name, today) for one in roster.branches)
     text = f"【机关党委通知】{words}\n（{wording.comrade(by)}发）"
     return [Nudge(one, text) for one in secretaries if one is not None and one != by]
+
+
+def to_members(by: Person, people: Iterable[Person], words: str, today: date) -> list[Nudge]:
+    """An officer's own words; a group's leader reaches his group.
+
+    Raises:
+        NotAllowed
+    """
+    offices = by.offices_on(today)
+    if not offices:
+        raise NotAllowed("支部书记、支委或党小组长")
+    text = f"【支部通知】{words}\n（{wording.comrade(by)}发）"
+    reached = (one for one in people if offices & permissions.RECORDING or one.group == by.group)
+    return [Nudge(one, text) for one in reached if one != by and one.branch == by.branch]
 
 
 def still_to_visit(work: Work, by: Person, today: date) -> list[Nudge]:

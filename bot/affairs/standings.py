@@ -15,8 +15,10 @@ from bot.store.work import Work
 from bot.store.year import branch_year, branch_years
 
 
-def year_of(work: Work, house: House, by: Person, branch: str, year: int, today: date) -> BranchYear:
-    """The facts of a branch's year, from which its points follow.
+def year_of(
+    work: Work, house: House, by: Person, branch: str, year: int, today: date, *, as_of: date | None = None
+) -> BranchYear:
+    """The facts of a branch's year, from which its points follow; `as_of` an earlier day.
 
     Raises:
         NotAllowed: its total is not for this person to read.
@@ -25,7 +27,7 @@ def year_of(work: Work, house: House, by: Person, branch: str, year: int, today:
     if not permissions.may_read_total(by, branch, today):
         raise NotAllowed("机关党委")
     standard = (house if year == today.year else in_year(work, house, year)).standard
-    facts = branch_year(work, branch, year, today, standard, house.calendar)
+    facts = branch_year(work, branch, year, as_of or today, standard, house.calendar)
     facts.require_founded()
     return facts
 

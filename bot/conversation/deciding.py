@@ -29,6 +29,7 @@ _OF_VERIFYING = frozenset({Intent.VERIFY_ITEM, Intent.RETURN_ITEM})
 _MAY_DECIDE = DECIDES | {
     Intent.OTHER, Intent.ACKNOWLEDGE_ITEM, Intent.EXTEND_ITEM, Intent.SUBMIT_ITEM, Intent.AMEND, Intent.CHECK_IN, Intent.QUERY_RULE,
     Intent.MOVE_MEETING, Intent.LOG_MEETING, Intent.PLAN_MEETING, Intent.PLAN_ITEM, Intent.QUERY_ITEMS, Intent.CONFIRM, Intent.REGRADE_ITEM,
+    Intent.MUTE,
 }  # fmt: skip
 """What a decision is easily taken for."""
 _SAYS = {

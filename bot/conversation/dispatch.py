@@ -15,7 +15,8 @@ from typing import Any
 from bot.chat import ENTERED, NOTHING, Address, Incoming, Reply, TemporaryTrouble
 from bot.conversation.hearing import Heard, MustWrite
 from bot.conversation.in_hand import Alarm, InHand
-from bot.conversation.turn import Dialogue, privacy_notice
+from bot.conversation.in_private import privacy_notice
+from bot.conversation.turn import Dialogue
 from bot.domain.people import Person, Roster
 from bot.language.sounds import sound
 from bot.store import Store

@@ -20,6 +20,7 @@ _MAY_BE = frozenset(
         Intent.HELP,
         Intent.QUERY_RULE,
         Intent.QUERY_MISSING,
+        Intent.QUERY_TODO,
     }
 )
 

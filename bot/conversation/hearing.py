@@ -14,7 +14,7 @@ from bot.language.commands import binding
 from bot.language.cues import Cue
 from bot.language.following import names_only
 from bot.language.gists import has_gist
-from bot.language.intents import Intent, Understanding
+from bot.language.intents import Intent, Sure, Understanding
 from bot.language.said import Said
 from bot.language.settling import tells_of_oneself, tells_of_somebody, tells_who_was_there
 from bot.language.short_way import speaks_for_itself
@@ -99,7 +99,8 @@ class Listener:
         """In a group even a question may write: what others must not read is promised to the asker."""
         if incoming.address.chat or incoming.tap is not None or understanding.asked is not None:
             return False
-        if Cue.LOG_IN.is_in(incoming.text):
+        parts = (understanding, *(one.understanding for one in understanding.parts))
+        if Cue.LOG_IN.is_in(incoming.text) or any(one.sure is Sure.HARDLY for one in parts):
             return False
         routes = [self._router.get(reading) for reading in understanding.readings]
         return bool(routes) and all(route is not None and route.reads for route in routes)

@@ -121,7 +121,11 @@ def _asked_again(message: Message, said: Said, last: str, before: Reading, reade
     now = meant.readings[0]
     if meant.asked is not None or now.intent not in QUESTIONS:
         return None
-    if named not in now.slots.values() if named is not None else now == before:
+    if (
+        named not in (*now.slots.values(), *now.slots.get("names", ()))
+        if named is not None
+        else now == before
+    ):
         return None  # what was named makes no difference to it: the same answer would be a wrong one
     return replace(message, text=question, intent=now.intent, slots=now.slots)
 

@@ -1,7 +1,11 @@
 """假请到三月底就行, 假挪到下周: a leave that stands gets other days, and is neither taken back nor doubled."""
 
+from datetime import timedelta
+
 from bot.affairs import leave
+from bot.conversation.just_said import JUST
 from bot.conversation.router import Message
+from bot.language.cues import Cue
 from bot.language.intents import Intent, Understanding
 from bot.language.leave import when
 from bot.language.referring import new_days, new_last_day
@@ -10,6 +14,43 @@ from bot.store import Work
 
 REPLACES = "replaces"
 """The slot with the number of the leave that makes room for this one."""
+
+
+def put_right(message: Message, understanding: Understanding, said: Said, work: Work) -> Understanding | None:
+    """说错了，请两天就行, of the leave that was asked for just now: it is shown, and no second one is filed."""
+    told, *others = understanding.readings
+    if (
+        others
+        or (told.intent not in (Intent.LEAVE, Intent.AMEND, Intent.OTHER) and understanding.asked is None)
+        or "name" in told.slots
+        or not message.says(Cue.SAID_WRONGLY)
+    ):
+        return None
+    own = work.own.last(message.sender.account, message.at - JUST)
+    one = own.leave if own is not None else None
+    if one is None or one.account != message.sender.account:
+        return None
+    length = said.length()
+    days = {
+        name: told.slots[name]
+        for name in ("date", "from", "to")
+        if name in told.slots and told.intent is Intent.LEAVE
+    }
+    if length is not None and length.days and said.says(Cue.ONLY_SO_LONG):
+        days = {"from": one.start, "to": one.start + timedelta(days=length.days - 1)}
+    if not days:
+        return None
+    return Understanding(
+        (
+            reading(
+                Intent.LEAVE,
+                **days,
+                reason=told.slots.get("reason", one.reason),
+                event=one.event,
+                **{REPLACES: one.id},
+            ),
+        )
+    )
 
 
 def with_other_days(message: Message, said: Said, work: Work) -> Understanding | None:

@@ -16,7 +16,7 @@ from bot.conversation.going_on import of_the_last_question
 from bot.conversation.held_together import of_them_all
 from bot.conversation.just_planned import of_a_plan
 from bot.conversation.just_said import JUST, of_the_last, one_more
-from bot.conversation.leave_again import with_other_days
+from bot.conversation.leave_again import put_right, with_other_days
 from bot.conversation.logged_before import of_a_logged_one
 from bot.conversation.outcomes import of_a_record
 from bot.conversation.own_record import last_own
@@ -51,6 +51,7 @@ _DOUBTFUL = frozenset(
     {Intent.OTHER, Intent.APPROVE, Intent.REFUSE, Intent.REVOKE, Intent.QUERY_RULE, Intent.QUERY_MISSING}
 )
 """What a question about a leave is easily taken for."""
+_UNDOING = ((Reading(Intent.REVOKE),), (Reading(Intent.OTHER, {"kind": "mistake"}),))
 _CHECK_IN = Understanding((Reading(Intent.CHECK_IN),))
 _OF_RECORDS = frozenset({Intent.OTHER, Intent.AMEND, Intent.LOG_MEETING, Intent.MOVE_MEETING})
 """What may be said of the record that was made last."""
@@ -64,6 +65,8 @@ def in_scene(message: Message, understanding: Understanding, work: Work, reader:
         return understanding
     if understanding.readings == (Reading(Intent.REFUSE_SECRET),):
         return understanding
+    if understanding.readings in _UNDOING and replies.is_own_reminder(shown_last(message, work)):
+        return Understanding((Reading(Intent.NOTIFY, {"what": "forget_reminder"}),))
     said = reader.whole(message.text, message.sender, message.at)
     told = (
         for_others(message, understanding, said, work)
@@ -106,7 +109,7 @@ def _completed(
     if decided is not None:
         return Understanding((decided,))
     if understanding.readings:
-        meant = with_other_days(message, said, work)
+        meant = with_other_days(message, said, work) or put_right(message, understanding, said, work)
         if meant is not None:
             return meant
         understanding = coming_or_not(message, understanding, said, work) or understanding

@@ -5,14 +5,16 @@ There is no dialogue state machine: between two messages at most one thing is ke
 """
 
 from collections.abc import Sequence
+from contextlib import nullcontext
 from dataclasses import replace
 
 from bot import refusals, wording
 from bot.affairs.house import House
-from bot.chat import ENTERED, NOTHING, Address, Incoming, Reply
-from bot.conversation import binding, last_question, pages, waiting, whom
+from bot.chat import ENTERED, NOTHING, Incoming, Reply
+from bot.conversation import binding, in_doubt, last_question, pages, waiting, whom
 from bot.conversation.card_or_not import afresh, as_known
 from bot.conversation.hearing import Heard, Listener, MustWrite
+from bot.conversation.in_private import discreetly, inviting
 from bot.conversation.joining import joined
 from bot.conversation.router import SAID, Message, Proposal, Question, Route, Router
 from bot.conversation.scene import in_scene, may_be_of_a_leave, takes_back
@@ -26,6 +28,7 @@ from bot.language.intents import (
     Asked,
     Choice,
     Intent,
+    PartSaid,
     Reading,
     Settled,
     Settles,
@@ -35,8 +38,6 @@ from bot.language.offering import CARDS, is_shown_anyway, none_of_these
 from bot.language.talk import is_polite
 from bot.store.pendings import Pending
 from bot.store.work import Work
-
-NOTICE_VERSION = "1"
 
 
 class Dialogue:
@@ -78,10 +79,10 @@ class Dialogue:
                 return bound
             link = pages.answered(message, work)
             if link is not None:
-                return _discreetly(message, link, work)
+                return discreetly(message, link, work)
             if heard.sense.only_reads:  # a matter of its own, answered where nothing can be written
                 reply = self._own_matter(message, heard.sense.understanding, work, may_write=may_write)
-                return _inviting(reply, message, work) if incoming.event == ENTERED else reply
+                return inviting(reply, message, work) if incoming.event == ENTERED else reply
             pending = self._pending(message, work)
             reader = self._listener.reader(message.roster)
             understanding = heard.sense.understanding
@@ -91,7 +92,7 @@ class Dialogue:
                 message, understanding, pending = goes_on, Understanding((goes_on.reading,)), None
             last_question.remember(message.address, message.text, understanding, message.at, work)
             with work.savepoint():
-                return _discreetly(message, self._answer(message, understanding, pending, work), work)
+                return discreetly(message, self._answer(message, understanding, pending, work), work)
         except Refusal as refused:
             return whom.refusal(message, refused)
 
@@ -188,12 +189,19 @@ class Dialogue:
         self, message: Message, understanding: Understanding, work: Work, *, may_write: bool = True
     ) -> Reply:
         """What is said for its own sake: asked about where something is missing, else given to its handlers."""
+        if understanding.parts:
+            return joined(
+                [self._part(message, one, work, may_write=may_write) for one in understanding.parts]
+            )
         understanding = in_scene(message, understanding, work, self._listener.reader(message.roster))
+        understanding = in_doubt.offered(
+            message, understanding, self._router.get((*understanding.readings, message.reading)[0])
+        )
         readings, asked = understanding.readings or (message.reading,), understanding.asked
         if not may_write and (asked is not None or not all(self._route(one).reads for one in readings)):
             raise MustWrite
         if asked is None:
-            return self._together(message, readings, work)
+            return in_doubt.hedged(self._together(message, readings, work), understanding)
         route = self._route(message.reading)  # what is not open here need not be asked about
         several_planned = route.knows and asked.lacks == "date" and len(readings) > 1
         if several_planned or (route.finds and asked.lacks == "item"):
@@ -210,6 +218,16 @@ class Dialogue:
                 return self._together(message, meant.readings, work)
         kept = tuple(_with_words(one, message.text) for one in asked.choices)
         return waiting.ask(message, work, replace(asked, choices=choices or kept), readings)
+
+    def _part(self, whole: Message, part: PartSaid, work: Work, *, may_write: bool) -> Reply:
+        """As if it had been said alone; what is refused does not keep the other from being answered."""
+        first = part.understanding.readings[0]
+        message = replace(whole, text=part.text, intent=first.intent, slots=first.slots)
+        try:
+            with work.savepoint() if may_write else nullcontext():
+                return self._own_matter(message, part.understanding, work, may_write=may_write)
+        except Refusal as refused:
+            return whom.refusal(message, refused)
 
     def _together(
         self, message: Message, readings: Sequence[Reading], work: Work, *, confirmed: bool = False
@@ -296,19 +314,6 @@ class Dialogue:
         )
 
 
-def _inviting(reply: Reply, message: Message, work: Work) -> Reply:
-    """Where we may not begin, whoever has not written yet is asked to."""
-    return (
-        replace(reply, text=f"{reply.text}\n{_write_first()}") if _must_write_first(message, work) else reply
-    )
-
-
-def _must_write_first(message: Message, work: Work) -> bool:
-    """Whether nothing may be said to this person alone yet."""
-    known_only = message.address.platform in message.house.known_only
-    return known_only and not work.chats.is_open(message.address.private)
-
-
 _GO_BY_WORDS = frozenset({Intent.REVOKE, Intent.OPEN_INSPECTION})
 
 
@@ -321,19 +326,6 @@ def _with_words(choice: Choice, words: str) -> Choice:
         for one in choice.readings
     )
     return replace(choice, readings=readings)
-
-
-def _discreetly(message: Message, reply: Reply, work: Work) -> Reply:
-    """In a group conversation names and personal records go to the asker alone, and the group sees that they do."""
-    if not message.address.chat or not reply.aside:
-        return reply
-    work.promises.add(f"private:{message.id}", message.address.private, replace(reply, aside=""), urgent=True)
-    return Reply(f"{reply.aside}{_write_alone()}" if _must_write_first(message, work) else reply.aside)
-
-
-def privacy_notice(address: Address) -> tuple[str, Reply]:
-    """The notice about data of 个人信息保护法 art. 17 and 35, and the key under which it is said once."""
-    return f"notice:{NOTICE_VERSION}:{address.platform}:{address.user}", Reply(_notice())
 
 
 def _unread(incoming: Incoming) -> Reading:
@@ -366,19 +358,4 @@ def _stands_alone(understanding: Understanding) -> bool:
         understanding.asked is None
         and understanding.readings != ()
         and understanding.readings[0].intent not in (Intent.OTHER, Intent.AMEND)
-    )
-
-
-def _write_first() -> str:
-    return "请先回复一句话，比如“收到”，以后的通知才能发给您。"
-
-
-def _write_alone() -> str:
-    return "您还没有单独给我发过消息：请先发一句，才收得到。"
-
-
-def _notice() -> str:
-    return (
-        "本助手由机关党委使用，登记组织生活和学习情况，只保存姓名、支部、出勤等必要信息。"
-        "您可随时查看、更正：回复“我的记录”“你们存了我什么”。请勿发送涉密和内部文件。回复“已知晓”即可，不回复不影响使用。"
     )

@@ -10,7 +10,7 @@ from bot.language.phrase import phrase
 from bot.language.said import Said
 from bot.language.topics import PUT_RIGHT
 
-_NOT = "(?:不要|不用|去掉|删掉?|取消|划掉|先不|先别|别|不)(?:记|登|报|弄|算|管|要)?"
+_NOT = "(?:不要|不用|去掉|删掉?|取消|划掉|先不|先别|别|不(?![在是去到]))(?:记|登|报|弄|算|管|要)?"
 _DROPPED = phrase(
     f"{_NOT}(?:那个|这个|的)*(?P<a>{EVENT})|(?P<b>{EVENT})(?:那个|这条|那条|的)*(?:{_NOT}|(?:还|并)?没有?(?:开|搞|办))"
 )

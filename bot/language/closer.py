@@ -12,6 +12,7 @@ from bot.language.gists import has_gist
 from bot.language.intents import Intent, Reading, Understanding
 from bot.language.nudging import WORDS, to_secretaries
 from bot.language.overseeing import for_a_report, of_those_he_oversees, widened
+from bot.language.own_notice import to_members
 from bot.language.said import Said
 from bot.language.whose_problem import with_their_branches
 
@@ -22,7 +23,11 @@ def closer(
     """As it was understood, where nothing is closer."""
     if said.speaker.roles and (words := to_secretaries(text)):
         return Understanding((Reading(Intent.NOTIFY, {WORDS: words}),))
-    meant = for_a_report(said, understanding) or who_they_are(said, understanding, names)
+    meant = (
+        to_members(said, understanding)
+        or for_a_report(said, understanding)
+        or who_they_are(said, understanding, names)
+    )
     if meant is not None:
         return meant
     if has_gist(understanding):

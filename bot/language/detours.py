@@ -2,9 +2,11 @@
 
 from collections.abc import Callable
 
+from bot.domain.permissions import RECORDING
 from bot.language.deciding import without_verdict
 from bot.language.doubts import not_held, why_away
-from bot.language.intents import WRITES, Intent, Reading, Understanding
+from bot.language.intents import WRITES, Asked, Intent, Reading, Understanding
+from bot.language.marks import NAME
 from bot.language.narrowing import narrowed
 from bot.language.offering import shall_i
 from bot.language.phrase import phrase
@@ -39,7 +41,58 @@ def without_detour(said: Said, understanding: Understanding, read: Read) -> Unde
         return Understanding((Reading(Intent.OTHER, {"kind": "restore"}),))
     if _is_only_late(understanding, said):
         return narrowed(said, Understanding((Reading(Intent.OTHER, {"kind": "late"}),)))
+    if [one.intent for one in understanding.readings] == [
+        Intent.LEAVE,
+        Intent.REVOKE,
+    ] and not _INSTEAD.search(said.words):
+        taken_back = understanding.readings[1]  # …能赶回来，之前的假不用了: no leave is asked for
+        return Understanding((taken_back,), Asked(shall_i(taken_back)))
+    if _asks_of_dues(said, understanding):
+        return Understanding(
+            (
+                Reading(
+                    Intent.QUERY_MISSING,
+                    {
+                        "branch": said.branch_name(),
+                        "duty": "dues",
+                        "period": understanding.readings[0].slots["period"],
+                    },
+                ),
+            )
+        )
+    if gist := _nothing_to_log(said, understanding):
+        return Understanding((Reading(Intent.HELP, {"what": gist}),))
     return _leave_that_is_granted(said, understanding, read) or _only_asks(said, understanding)
+
+
+def _asks_of_dues(said: Said, understanding: Understanding) -> bool:
+    """党费收得咋样了: nothing in it says that they are complete."""
+    told = understanding.readings[0]
+    return (
+        told.intent is Intent.LOG_DUES
+        and "period" in told.slots
+        and _HOW_DUES_STAND.search(said.words) is not None
+    )
+
+
+_HOW_DUES_STAND = phrase("^(?!.*[齐完毕]).*(?:咋样|怎么?样|进度|明细|发我|给我看)")
+_INSTEAD = phrase("[改换另]")
+
+
+def _nothing_to_log(said: Said, understanding: Understanding) -> str:
+    """明天我到 is no check-in yet; that two have paid does not make the month's dues complete."""
+    reading = understanding.readings[0]
+    if any(one.intent is not reading.intent for one in understanding.readings):
+        return ""
+    if reading.intent is Intent.LOG_DUES and reading.slots.get("present") == "all":
+        of_some = said.first(NAME) is not None or not said.speaker.offices & RECORDING
+        return "paid" if of_some and not _OF_ALL_DUES.search(said.words) else ""
+    taking_part = reading.intent in (Intent.CHECK_IN, Intent.LOG_STUDY) and not _DONE.search(said.words)
+    return "will_come" if taking_part and reading.slots.get("date", "") > said.today.isoformat() else ""
+
+
+_OF_ALL_DUES = phrase("[齐全也毕]|最后|其[他余]|大家|收[了好完]|[没无]有?人?欠")
+_DONE = phrase("[了过已签]|打卡|议程|内容")
 
 
 def _only_asks(said: Said, understanding: Understanding) -> Understanding | None:

@@ -338,6 +338,8 @@ def _like_its_day(said: Said, slots: Slots) -> Values:
 
 
 def _day_of_notice(said: Said, slots: Slots) -> Values:
+    if slots.get("what") == "remind_me":
+        return {**_day("date")(said, slots), **_time(said, slots)}
     return _like_its_day(said, slots) if "date" in slots else {}
 
 

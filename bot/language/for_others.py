@@ -14,11 +14,13 @@ from bot.language.said import Said, reading
 from bot.language.signing import signed_in
 
 _WHO = f"(?P<who>{NAME}(?:[、和跟]?{NAME})*)(?:同志)?"
-_OF_IT = f"(?:{DAY}|{PART}|{PERIOD}|{EVENT}|[跟和对]我[说讲]|告诉我|说|[他她]们?|在家|自己|已经?|刚才?|[也都把的缺课那次俩])*"
+_OF_IT = f"(?:{DAY}|{PART}|{PERIOD}|{EVENT}|[跟和对]我[说讲]|告诉我|说|[他她]们?|在家|自己|自学|落下|已经?|刚才?|[也都把的缺课那次俩])*"
 _HAS_MADE_UP = phrase(
     f"(?:^|(?<=[，。； 是])|登记|记一?下){_WHO}{_OF_IT}(?:补[学课]?[完好上过齐]?[了啦](?=$|[，。； 啊哈])|(?<=[已经])补[学课])"
 )
 _FOR_HIM = phrase(f"[给帮替]{_WHO}{_OF_IT}(?:登记|记)(?:一?[下个]|上)?{_OF_IT}补[学课]")
+_NAMED_BEFORE = phrase(f"^({NAME})([^{NAME[1:-1]}]*[给帮替])[他她]")
+_HE_TOO = phrase(f"{NAME}(?=也补[学完上]?了)")
 _CLAUSE = phrase("[^，。；！？\n]+？?")
 
 
@@ -26,14 +28,18 @@ def made_up_by_others(said: Said) -> list[Reading]:
     """高翔说他上周五的学习已经补了: one reading for each who is named."""
     if supposes(said.words) or forwarded(said.words) or held_back(said.words):
         return []
-    told = (one for one in _CLAUSE.findall(said.text) if mood(one)[0] is not Mood.QUESTION)
+    told = (
+        one
+        for one in _CLAUSE.findall(_NAMED_BEFORE.sub(r"\1\2\1", said.text))
+        if mood(one)[0] is not Mood.QUESTION
+    )
     found = next(filter(None, (_HAS_MADE_UP.search(one) or _FOR_HIM.search(one) for one in told)), None)
     if found is None:
         return []
     missed = said.part(re.sub(DAY, lambda day: _unless_just_now(said, day[0]), found[0]))
     on = missed.session_day(missed.event(), Tense.PAST)
-    people = [one.person for one in said.part(found["who"]).values(NAME)]
-    others = [one for one in people if one is not None and one != said.speaker]
+    people = said.part(found["who"] + "".join(_HE_TOO.findall(said.text))).known()
+    others = [one for one in people if one != said.speaker]
     return [reading(Intent.MAKE_UP, name=one.name, date=on, event=missed.event_code()) for one in others]
 
 

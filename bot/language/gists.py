@@ -6,13 +6,15 @@ Weighed like the intent, by the examples in learning/corpora/house/gists/. No gi
 from collections.abc import Mapping
 from dataclasses import replace
 
-from bot.language.branches import ALL, OWN
-from bot.language.days import Tense
+from bot.language.gist_slots import is_of_all, is_office, named_beside
 from bot.language.intents import NONE_OF_THESE, WRITES, Intent, Reading, Slots, Understanding
-from bot.language.marks import BRANCH, DAY, NAME
+from bot.language.marks import NAME
 from bot.language.mood import forwarded
 from bot.language.offering import CARDS
+from bot.language.own import HIMSELF
+from bot.language.own_words import own_words
 from bot.language.phrase import phrase
+from bot.language.procedure import asked_about
 from bot.language.said import Said, reading
 from bot.language.weighing import pieces, shipped, shown
 from bot.language.which import likely
@@ -22,15 +24,27 @@ LONGEST, LONGEST_PIECE = 90, 2
 CLEARLY, AT_A_LOSS = -0.4, -0.6
 """So much must speak for a gist, and so much where a question was not understood otherwise."""
 AGAINST = 0.45
+UNNAMED = 0.3
+"""So much must speak for what is to be done, where none of its own words is said."""
 
 GISTS: Mapping[str, tuple[Intent, Slots]] = {
-    **{gist: (Intent.WHOAMI, {"what": gist}) for gist in ("members", "officers", "expected")},
-    **{gist: (Intent.QUERY_MISSING, {"what": gist}) for gist in ("held", "owed", "inspectors", "totals", "behind")},
-    **{gist: (Intent.QUERY_OWN, {"what": gist}) for gist in ("own_dues", "own_service", "recorded", "why_refused")},
+    **{gist: (Intent.WHOAMI, {"what": gist}) for gist in ("members", "officers", "expected", "own_joining")},
+    **{gist: (Intent.QUERY_MISSING, {"what": gist}) for gist in ("held", "owed", "inspectors", "totals", "behind", "colleague_year", "logged_late")},
+    **{gist: (Intent.QUERY_OWN, {"what": gist}) for gist in ("own_dues", "own_service", "recorded", "why_refused", "own_pledge", "own_points")},
     **{gist: (Intent.QUERY_RULE, {"what": gist}) for gist in (
-        "must_make_up", "cost_of_absence", "cost_of_problem", "veto", "applying", "standard", "logging_late",
+        "must_make_up", "cost_of_absence", "cost_of_problem", "veto", "applying", "standard", "logging_late", "lateness", "asking_leave",
+        "three_meetings", "merging", "probationary_rights", "counting", "what_counts", "rectifying", "results", "indicators",
     )},
-    **{gist: (Intent.HELP, {"what": gist}) for gist in ("paying", "by_proxy", "drafting", "transfer", "hand_in", "relay", "photos")},
+    **{gist: (Intent.HELP, {"what": gist}) for gist in (
+        "paying", "by_proxy", "drafting", "transfer", "hand_in", "relay", "photos", "paid", "will_come", "forms", "beyond",
+    )},
+    **{gist: (Intent.QUERY_RANKING, {"what": gist}) for gist in ("star_counts", "applications", "worst", "weak_everywhere")},
+    **{gist: (Intent.QUERY_STANDING, {"what": gist}) for gist in ("weak_spots", "score_change", "overview")},
+    **{gist: (Intent.NOTIFY, {"what": gist}) for gist in ("remind_me", "forget_reminder", "notice_all")},
+    "problem_figures": (Intent.QUERY_ITEMS, {"what": "problem_figures"}),
+    "all_calendars": (Intent.QUERY_CALENDAR, {"what": "all_calendars"}),
+    "often_away": (Intent.QUERY_MISSING, {"duty": "attendance"}),
+    "turnout_each": (Intent.QUERY_MISSING, {"what": "totals", "each": True}),
     **{f"urge_{whom}": (Intent.NOTIFY, {"what": whom}) for whom in ("leaders", "branches", "inspectors", "verifiers")},
     "inspected": (Intent.OPEN_INSPECTION, {"what": "inspected"}),
     "own_year": (Intent.QUERY_OWN, {"what": "all"}),
@@ -39,14 +53,29 @@ GISTS: Mapping[str, tuple[Intent, Slots]] = {
     "open_check_in": (Intent.EXPORT, {"document": "code"}),
 }  # fmt: skip
 """Who answers each."""
-_OF_ALL_BRANCHES = {"held": "totals", "own_service": "totals", "own_year": "totals", "owed": "behind"}
-_OF_ONES_BRANCH = {"totals": "held", "behind": "owed"}
+_OF_ALL_BRANCHES = {
+    "held": "totals",
+    "own_service": "totals",
+    "own_year": "totals",
+    "owed": "behind",
+    "often_away": "turnout_each",
+    "weak_spots": "weak_everywhere",
+}
+_OF_ONES_BRANCH = {
+    "totals": "held",
+    "behind": "owed",
+    "turnout_each": "often_away",
+    "weak_everywhere": "weak_spots",
+}
 _OF_EVERY_ONE = phrase("全院|全机关|[我们]院|[各哪]..?支部|各支部|所有|每个")
-_OF_THE_ORGAN = frozenset({"inspected", "urge_branches", "urge_inspectors"})
+_OF_THE_ORGAN = frozenset(
+    {"inspected", "urge_branches", "urge_inspectors", "notice_all", "logged_late", "applications"}
+)
 _FOR_HIM = phrase("[帮给替代][他她]也?签")
+_WHAT_IT_COUNTS_AS = phrase("[算是].{1,6}还是|[要用需]不[要用需]|还?[要用][补请].{0,2}[吗不么]")
 _LOOK_UP = frozenset({Intent.QUERY_OWN, Intent.QUERY_MISSING})
 _TO_BE_WRITTEN = phrase("(?:帮我|给我|请|麻烦)(?:登记|记)(?:一?下|一笔)")
-_LIMIT = phrase(f"({DAY})[之以]?前")
+_OF_A_REMINDER = phrase("提醒|[叫喊]我")
 
 _PLAIN = frozenset({Intent.CONFIRM, Intent.CANCEL, Intent.REFUSE_SECRET})
 
@@ -58,36 +87,70 @@ def may_have_one(text: str, read: Understanding) -> bool:
         return False
     return not intents & WRITES or (
         len(intents) == 1
-        and (read.asked is not None or intents <= CARDS or _FOR_HIM.search(text) is not None)
+        and (
+            read.asked is not None
+            or intents <= CARDS
+            or any(words.search(text) for words in (_FOR_HIM, _OF_A_REMINDER, _WHAT_IT_COUNTS_AS))
+        )
     )
 
 
 def refined(said: Said, read: Understanding) -> Understanding:
     """The gist with what is named beside it; as it was read where there is none."""
-    weights = shipped(TABLE).weighed(*noticed(said))
-    gist = max(GISTS, key=lambda one: weights[one])
-    if weights[gist] < _needed(said, read) or forwarded(said.words):
+    gist, weight = likeliest(said)
+    if weight < _needed(said, read) or forwarded(said.words) or not _may_be_meant(gist, said):
         return read
-    if (gist in _OF_THE_ORGAN and not said.speaker.roles) or (
-        gist == "urge_leaders" and not said.speaker.offices
-    ):
+    if weight < UNNAMED and GISTS[gist][0] in WRITES and not own_words(gist).unless_clear.search(said.words):
         return read
-    if GISTS[gist][0] in _LOOK_UP and _TO_BE_WRITTEN.search(said.words):
+    if gist == "beyond" and read.asked is None and "document" in read.readings[0].slots:
         return read
-    if GISTS[gist][0] is Intent.QUERY_OWN and _named(said)["names"] and "我" not in said.words:
-        return read  # it is asked of somebody else
-    if _of_all(said) and (said.speaker.roles or _OF_EVERY_ONE.search(said.words)):
+    if is_of_all(said) and (said.speaker.roles or _OF_EVERY_ONE.search(said.words)):
         gist = _OF_ALL_BRANCHES.get(gist, gist)
     elif not said.speaker.roles:
         gist = _OF_ONES_BRANCH.get(gist, gist)
+    named = named_beside(gist, said)
+    gist = "colleague_year" if gist == "short_of_hours" and named["names"] else gist
     intent, slots = GISTS[gist]
-    if gist == "inspected" and len(several := _named(said)["branches"] or ()) > 1:
+    if gist == "inspected" and len(several := named["branches"] or ()) > 1:
         return Understanding(tuple(reading(intent, branch=one, **slots, **{GIST: gist}) for one in several))
-    found = reading(intent, **_named(said), **slots, **{GIST: gist})
+    if gist == "overview":
+        of_it = {"branch": named["branch"], GIST: gist}
+        return Understanding(
+            (
+                reading(intent, **of_it),
+                reading(Intent.QUERY_MISSING, what="owed", **of_it),
+                reading(Intent.QUERY_ITEMS, **of_it),
+            )
+        )
+    found = reading(intent, **named, **slots, **{GIST: gist})
     graded = gist == "inspected" and all(
         "points" in one.slots for one in read.readings
     )  # 查完了，台账给1.8分
     return replace(read, readings=(*read.readings, found)) if graded else Understanding((found,))
+
+
+def likeliest(said: Said) -> tuple[str, float]:
+    """And how much speaks for it."""
+    weights = shipped(TABLE).weighed(*noticed(said))
+    gist = max(GISTS, key=lambda one: weights.get(one, AT_A_LOSS - 1))
+    return gist, weights[gist]
+
+
+def _may_be_meant(gist: str, said: Said) -> bool:
+    """By this speaker, and of whom he names."""
+    speaker, intent = said.speaker, GISTS[gist][0]
+    others = [
+        one for one in said.values(NAME) if one.person not in (None, speaker) and not is_office(one.words)
+    ]
+    if (gist in _OF_THE_ORGAN and not speaker.roles) or (gist == "urge_leaders" and not speaker.offices):
+        return False
+    if gist == "rectifying" and (asked_about(said) is not None or said.branch_name(default=False)):
+        return False
+    if intent in _LOOK_UP and _TO_BE_WRITTEN.search(said.words):
+        return False
+    if intent is Intent.QUERY_OWN or gist == "own_joining":
+        return not (others or "谁" in said.words) or HIMSELF.search(said.words) is not None
+    return not others if gist == "asking_leave" else bool(others) or gist != "colleague_year"
 
 
 def _needed(said: Said, read: Understanding) -> float:
@@ -105,31 +168,5 @@ def has_gist(understanding: Understanding) -> bool:
 def noticed(said: Said) -> tuple[list[str], list[str]]:
     """The words as they were said, too: that a name is an office tells much here."""
     marked = pieces(f"^{shown(said).replace(' ', '')[:LONGEST]}$", LONGEST_PIECE)
-    offices = [one.words[-2:] for one in said.values(NAME) if _is_office(one.words)]
+    offices = [one.words[-2:] for one in said.values(NAME) if is_office(one.words)]
     return list(dict.fromkeys([*marked, *offices])), [said.mood.value]
-
-
-def _of_all(said: Said) -> bool:
-    return said.first(BRANCH) == ALL or any(
-        words in said.words for words in ("全院", "全机关", "咱们院", "我院")
-    )
-
-
-def _is_office(words: str) -> bool:
-    return words.endswith(("书记", "委员", "组长"))
-
-
-def _named(said: Said) -> Slots:
-    people = [
-        one.person.name for one in said.values(NAME) if one.person is not None and not _is_office(one.words)
-    ]
-    limit = _LIMIT.search(said.text)
-    return {
-        "until": said.part(limit[1]).glance(Tense.FUTURE) if limit else None,
-        "branch": ALL if _of_all(said) else said.branch_name(default=False),
-        "branches": [one for one in said.values(BRANCH) if one not in (ALL, OWN)] or None,
-        "event": said.event_code(),
-        "group": said.group(),
-        "period": said.span(Tense.PAST),
-        "names": people or None,
-    }

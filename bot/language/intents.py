@@ -131,16 +131,37 @@ class Asked:
     name_into: str = ""
 
 
+class Sure(StrEnum):
+    """That an answer is the one asked for."""
+
+    QUITE = "quite"
+    PROBABLY = "probably"  # it is given, with a word of doubt
+    HARDLY = "hardly"  # it is offered
+
+
 @dataclass(frozen=True, slots=True)
 class Understanding:
-    """All that a message says, and the one thing that must be asked back, or None."""
+    """All that a message says, and the one thing that must be asked back, or None.
+
+    `parts`: the same matter by matter, where each gets an answer of its own.
+    """
 
     readings: tuple[Reading, ...]
     asked: Asked | None = None
+    parts: tuple["PartSaid", ...] = ()
+    sure: Sure = Sure.QUITE
 
     @property
     def question(self) -> str | None:
         return self.asked.text if self.asked is not None else None
+
+
+@dataclass(frozen=True, slots=True)
+class PartSaid:
+    """One matter of a message, with its words."""
+
+    text: str
+    understanding: Understanding
 
 
 @dataclass(frozen=True, slots=True)

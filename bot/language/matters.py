@@ -25,7 +25,7 @@ LEVELS = (-0.5, -0.25, 0.0, 0.25, 0.5, 0.75, 1.0)
 
 Weigh = Callable[[str], Mapping[Intent, float]]
 
-_SEAM = phrase(
+SEAM = phrase(
     "[，。；？！\n~+ ]+(?=[^，。；？！\n~ ].)"
     "|(?<=[^，。；？！\n~ ]{3})(?:(?=然后|另外|顺便|[捎顺]带|再就是|再一个|还有就是|还有个事|再问|你算算|对了|散了?会)"
     f"|(?<={LENGTH})(?=还有{DAY}|{PERIOD})|(?<=[了到意批过])(?<![挪改推延前请调移]到)(?={DAY}|{PERIOD}|{ITEM}|{NAME}的))"
@@ -99,7 +99,7 @@ def seams(text: str, weigh: Weigh) -> Iterator[Seam]:
         return
     if _IF_DONE.search(text):
         return
-    places = [found.end() for found in _SEAM.finditer(text)]
+    places = [found.end() for found in SEAM.finditer(text)]
     if len(places) > MOST_SEAMS:
         places = [found.end() for found in _SENTENCE.finditer(text)][:MOST_SEAMS]
     for place in places:

@@ -5,6 +5,7 @@ An answer that leaves out what was named is the answer to another question [talk
 
 from collections.abc import Callable, Mapping
 from dataclasses import replace
+from datetime import timedelta
 
 from bot.domain.activity import Event
 from bot.domain.people import Role
@@ -12,10 +13,13 @@ from bot.domain.permissions import LEADING
 from bot.language.branches import ALL
 from bot.language.days import Tense
 from bot.language.gathering import gathering, only_gathers, with_gathering
+from bot.language.gist_slots import since
 from bot.language.gists import GIST
 from bot.language.intents import Intent, Reading, Slots, Understanding
+from bot.language.left_over import left_over
 from bot.language.marks import DAY, EVENT, NAME, PART, TIME
 from bot.language.nudging import NOT_LOGGED, spared
+from bot.language.own import HIMSELF
 from bot.language.parts_played import parts_played
 from bot.language.phrase import phrase
 from bot.language.said import Said, reading
@@ -41,9 +45,11 @@ _WHETHER_DOWN = phrase(
 _NOW = phrase("现在|刚才?|已经开始")
 _OF_A_PROBLEM = phrase("^[^假]*(?:延期|异议|申诉|整改)[^假]*$")
 _WHETHER_I_AM_DOWN = phrase(f"我(?:到底|是否|算)?(?:{_WHETHER_DOWN.pattern})")
+_OF_SERVICE = phrase("^(?!.*(?:学|[考出]勤|党费)).*志愿")
 _STILL_OWES = phrase("欠|没补")
 _OF_OTHERS = phrase("[那这][两俩几三]个|[他她]们?|的人")
 _THOSE_HE_INSPECTS = phrase("我(?:负责|[要去来]*检?查|分[到的管])|分给我|归我")
+_FAR_AHEAD = timedelta(days=180)
 _WHETHER_STUDY = phrase("学不学|还学[习吗不]")
 
 
@@ -84,12 +90,14 @@ def _own(said: Said, asked: Reading) -> Reading:
         return reading(Intent.QUERY_ITEMS, branch=said.speaker.branch)
     if _WHETHER_DOWN.search(said.words) and (said.event() is None or _NOW.search(said.words)):
         slots = {"period": {"from": str(said.today), "to": str(said.today)}, **slots, "what": "attendance"}
-    if "我" not in said.words and slots["what"] != "leave":
+    if not HIMSELF.search(said.words) and slots["what"] != "leave":
         when = {"period": slots.get("period"), "event": said.event_code()}
         if somebody is not None and somebody.person not in (None, said.speaker):
             return reading(Intent.QUERY_MISSING, name=somebody.person.name, **when)
         if slots["what"] == "make_up" and _OF_OTHERS.search(said.words):
             return reading(Intent.QUERY_MISSING, branch=said.speaker.branch, duty="make_up")
+    if slots["what"] in ("all", "hours") and _OF_SERVICE.search(said.words):
+        slots["what"] = "own_service"
     if slots["what"] == "all" and _STILL_OWES.search(said.words):
         slots["what"] = "make_up"
     events = [one.event.value for one in said.values(EVENT) if one.event is not None]
@@ -136,12 +144,16 @@ def _of_the_branch(said: Said, asked: Reading) -> Reading:
     slots = {**asked.slots, **_of_group(said)}
     if not {"duty", "what"} & set(slots) and _WHETHER_MADE_UP.search(said.words):
         slots["duty"] = "make_up"
-    if not {"duty", "what"} & set(slots) and _WHO_CANNOT.search(said.words):
+    if slots.get("duty") == "make_up" and {"name", "period"} <= set(slots):  # of that day, overdue or not
+        del slots["duty"]
+    elif not {"duty", "what"} & set(slots) and _WHO_CANNOT.search(said.words):
         slots["duty"] = "leave"
     if Role.INSPECTOR in said.speaker.roles and _THOSE_HE_INSPECTS.search(said.words) and "duty" not in slots:
         slots |= {"branch": ALL, "what": "behind"} if slots.get("what") != "inspectors" else {}
     if slots.get("event") == Event.GROUP_MEETING and "group" in slots and "name" in slots:
         slots = {name: value for name, value in slots.items() if name != "name"}
+    if said.has(_ITS_RECORD) and not {"name", "duty", "what"} & set(slots) and _TO_LOOK_AT.search(said.words):
+        slots["what"] = "held"
     if _HOW_OFTEN.search(said.words) and not {"name", "duty", "what"} & set(slots):
         slots["what"] = "totals" if slots.get("branch") == ALL else "held"
         slots.setdefault("period", {"from": f"{said.today.year}-01-01", "to": f"{said.today.year}-12-31"})
@@ -150,6 +162,10 @@ def _of_the_branch(said: Said, asked: Reading) -> Reading:
 
 def _coming(said: Said, asked: Reading) -> Reading:
     slots = {**asked.slots, **_of_group(said)}
+    if GIST in slots:
+        return asked
+    if "period" in slots and slots["period"]["from"] > str(said.today + _FAR_AHEAD):  # 11月的是几号来着
+        slots["period"] = replace(said, questions=[]).span(Tense.PAST)
     if _WHETHER_STUDY.search(said.words):  # 上午上了党课，下午还学不学
         slots["event"] = Event.FRIDAY_STUDY.value
     details = [name for name, words in DETAILS.items() if words.search(said.words)]
@@ -157,9 +173,12 @@ def _coming(said: Said, asked: Reading) -> Reading:
 
 
 _OUR_GROUP = phrase("(?:我们?|咱们?)[那这]个?党?小?组")
+_A_GROUP = phrase("([一二三四五六1-6]|我们)党?小?组(?!织)")
 
 
 def _of_group(said: Said) -> Slots:
+    if len(set(_A_GROUP.findall(said.words))) > 1:
+        return {}
     group = said.group() or (said.speaker.group if _OUR_GROUP.search(said.words) else None)
     if group is None:
         return {}
@@ -181,6 +200,7 @@ def _planned(said: Said, plan: Reading) -> Reading:
         begins = rest.time()
         slots |= {"time": begins and begins.at, "place": with_gathering(place(rest) or "", gather)}
     slots["gathers"] = only_gathers(said)
+    slots.setdefault("topic", left_over(said, plan.slots))
     as_always = "place" not in slots and _AS_ALWAYS.search(said.words) is not None
     same_hour = "time" not in slots and _SAME_HOUR.search(said.words) is not None
     return reading(
@@ -200,6 +220,8 @@ _SAME_HOUR = phrase("老时间|时间[、和]?(?:地[点方])?(?:都|也)?(?:不
 
 def _to_be_told(said: Said, notice: Reading) -> Reading:
     """通知大家 is not of whom one has just asked about; 提醒他 is of nobody else."""
+    if notice.slots.get(GIST) in ("remind_me", "forget_reminder", "notice_all"):
+        return notice
     everybody, one = _EVERYBODY.search(said.words), _HIM.search(said.words)
     slots, limit = dict(notice.slots), _BY_THEN.search(said.text)
     if limit is not None:  # 今天下班前登记好: no day of a meeting
@@ -243,14 +265,27 @@ def _beside(said: Said, talk: Reading) -> Reading:
     return talk if day is None else reading(talk.intent, **talk.slots, date=day, event=said.event_code())
 
 
+def _held(said: Said, report: Reading) -> Reading:
+    return reading(report.intent, **{"topic": left_over(said, report.slots), **report.slots})
+
+
+def _of_points(said: Said, asked: Reading) -> Reading:
+    """上周还是99.8: since when."""
+    if asked.slots.get("detail") != "change" or "indicator" in asked.slots:
+        return asked
+    return reading(asked.intent, **asked.slots, what="score_change", **since(said))
+
+
 _LEAVE = phrase("假")
 _NARROWED: Mapping[Intent, Callable[[Said, Reading], Reading]] = {
     Intent.QUERY_OWN: _own,
     Intent.QUERY_MISSING: _of_the_branch,
     Intent.QUERY_CALENDAR: _coming,
     Intent.PLAN_MEETING: _planned,
+    Intent.LOG_MEETING: _held,
     Intent.NOTIFY: _to_be_told,
     Intent.QUERY_RULE: _of_rules,
+    Intent.QUERY_STANDING: _of_points,
     Intent.OTHER: _beside,
     Intent.APPROVE: _decided,
     Intent.REFUSE: _decided,

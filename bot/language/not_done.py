@@ -65,6 +65,7 @@ _SOMEBODY_ELSE_DOES = phrase(
 )
 _WITH_SOMEBODY_ELSE = phrase(f"(?:[跟和找与催]|提醒|通知)(?:一?下|那个?|[我俺]家?)?(?:{KIN}|{PARTIES})")
 _OF_THE_COURT = phrase("审限|举证|执行异议|管辖|承办人|合同|用印|标的|取保|诉讼费|本院认为|工单|等保")
+_A_CASE = phrase(r"[民刑行执赔][初终再申特保复异恢]\d+号")
 _DECISIONS = frozenset(
     {Intent.APPROVE, Intent.REFUSE, Intent.OBJECT_ITEM, Intent.EXTEND_ITEM, Intent.RETURN_ITEM}
 )
@@ -80,6 +81,7 @@ def is_of_outsiders(said: Said, intent: Intent) -> bool:
     if intent is Intent.LEAVE:
         return bool(_TELLS_OF_HIS_OWN.match(said.words)) and said.event() is None and "我" not in said.words
     if intent in _DECISIONS:
-        return bool(_OF_THE_COURT.search(said.words)) and not _OF_THE_BRANCH.search(said.words)
+        words = _A_CASE.sub("", said.words)
+        return bool(_OF_THE_COURT.search(words)) and not _OF_THE_BRANCH.search(words)
     alone = intent in (Intent.LOG_TALK, Intent.NOTIFY) and not re.search(NAME, said.text)
     return alone and _WITH_SOMEBODY_ELSE.search(said.words) is not None

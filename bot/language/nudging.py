@@ -40,6 +40,17 @@ def to_secretaries(text: str) -> str:
     return found["words"] if found else ""
 
 
+_TELL_THEM = phrase(
+    "^[^，。：]{0,8}(?:通知|告诉|提醒|转告|[给跟向])[^，。：]{0,4}(?:各|所有|全体|每)[个位]?党?(?:支部)?(?:书记|支部)们?"
+    "(?:[发补说][^，。：]{0,4}(?:通知|消息|一[声下]))?[，：。 ]*|^(?:帮我|请|麻烦)*发个通知[，：。 ]+"
+)
+
+
+def as_a_notice(text: str) -> str:
+    """通知各支部，18号前报自评: without the words that are said to the bot."""
+    return _TELL_THEM.sub("", text) or text
+
+
 def notices(said: Said) -> list[Reading]:
     """One for each branch, named side by side or in clauses of their own: 提醒八支部交整改，再提醒十八支部也交."""
     found = [

@@ -8,6 +8,7 @@ counts, and what is written without one must be meant. The numbers are measured 
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
+from datetime import date
 
 from bot.domain.people import Branch
 from bot.language.choosing import chosen
@@ -72,6 +73,7 @@ CARDS = frozenset(
     }
 )  # fmt: skip
 """What is shown before it is written, or takes the place of what was said before."""
+_OF_A_DAY = frozenset({Intent.LEAVE, Intent.CHECK_IN, Intent.MAKE_UP, Intent.LOG_STUDY, Intent.LOG_TALK})
 _TAKING_PART = frozenset({Intent.CHECK_IN, Intent.LOG_STUDY})
 """Of a session both tell the same."""
 _STUDIED_SO_LONG = phrase(f"自学了?{LENGTH}")
@@ -143,7 +145,13 @@ def _is_undecided(said: Said, found: Sequence[Reading], spoken_for: Weights) -> 
 def shall_i(reading: Reading) -> str:
     """需要同意李强请假吗: of what was put as a question."""
     slots = {slot: value for slot, value in reading.slots.items() if slot != "event"}
-    return f"需要{named(Reading(reading.intent, slots))}吗？{SAY_YES}"
+    days = [
+        date.fromisoformat(slots[name])
+        for name in ("date", "from", "to")
+        if name in slots and reading.intent in _OF_A_DAY
+    ]
+    when = f"（{'至'.join(f'{day.month}月{day.day}日' for day in days)}）" if days else ""
+    return f"需要{named(Reading(reading.intent, slots))}{when}吗？{SAY_YES}"
 
 
 def is_shown_anyway(read: Understanding) -> bool:

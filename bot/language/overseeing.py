@@ -9,22 +9,24 @@ from bot.language.marks import BRANCH, DAY, PERIOD
 from bot.language.phrase import phrase
 from bot.language.said import Said, reading
 
-_COMPARES = phrase("比|哪个(?:好|高|低|强|差)|哪边|差在哪|谁(?:高|低|好)|都?多少分|得?分")
+_COMPARES = phrase("比|哪个(?:好|高|低|强|差)|哪边[好高低强差]|差在哪|谁(?:高|低|好)|都?多少分|得?分")
 _LEFT_TO_VISIT = phrase(
     "(?:还剩|剩下?|还有)[^，。]{0,8}(?:没|未)(?:有)?(?:跑|查|去|检查|看|走|打分|评分)|查完了?(?:几|多少)[个家]"
     "|检查(?:(?!问题|整改)[^，。]){0,4}(?:哪一?步|进[度展])"
 )
+_FROM_ONE_TO_ANOTHER = phrase("[一二三四五六七八九十0-9](?:支部)?[到至]第?[一二三四五六七八九十0-9]+党?支部")
+_OF_SOME = frozenset({Intent.QUERY_MISSING, Intent.QUERY_ITEMS, Intent.QUERY_STANDING})
 _REMINDS = phrase("提醒|催|通知")
 _OWED = phrase("没开|没上|未开|缺|欠|没(?:交|开|补|登)?齐|补上|抓紧")
 _OF_PROBLEMS = phrase("逾期|超期|整改|延期|销号|宽限")
-_OF_PEOPLE = frozenset({"hours", "make_up", "talk", "volunteering", "pledge", "training"})
+_OF_PEOPLE = frozenset({"hours", "make_up", "talk", "volunteering", "pledge", "training", "dues"})
 _LEADING = frozenset({Office.SECRETARY, Office.DEPUTY_SECRETARY})
 _TURNOUT = phrase("出勤|考勤|到会率|到会情况")
 _OURS = phrase("我们|咱|本支部|组里")
 _ANOTHER_END = phrase(f"(?:检查|督[查察]).{{0,20}}(?:顺?延长?|改|推迟?)[到至]{DAY}")
 """That is done on a page."""
 _REQUESTS = phrase("(?:有没有|有人|有谁|哪些|谁)[^，。？]{0,6}(?:申请延期|延期申请|异议)")
-_NOT_SO = phrase("整改|签收|签到|补学|问题清单|[逾超]期")
+_NOT_SO = phrase("整改|签收|签到|补学|问题清单|[逾超]期|党费")
 
 
 _HOW_IT_IS = phrase(
@@ -95,6 +97,9 @@ def of_those_he_oversees(said: Said, understanding: Understanding) -> Understand
     branches = _named(said)
     if oversees and _ANOTHER_END.search(said.text) and not (said.event() or _OF_PROBLEMS.search(words)):
         return Understanding((Reading(Intent.QUERY_MISSING, {"what": "inspectors", "to_change": True}),))
+    if _FROM_ONE_TO_ANOTHER.search(words) and understanding.readings[0].intent in _OF_SOME:
+        every = (Reading(one.intent, {**one.slots, "branch": ALL}) for one in understanding.readings)
+        return Understanding(tuple(every), understanding.asked)  # all, and never the last alone
     if _LEFT_TO_VISIT.search(words):
         return Understanding((Reading(Intent.QUERY_MISSING, {"duty": "inspection"}),))
     first = understanding.readings[0]

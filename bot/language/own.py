@@ -8,6 +8,8 @@ from bot.language.marks import DAY, PERIOD
 from bot.language.phrase import phrase
 from bot.language.said import Said, reading
 
+HIMSELF = phrase("(?<![帮给替])我(?!们)|[帮给替]我[登记签]")
+"""帮我看看 is not of the speaker."""
 _DECIDED = "(?:批|准|同意|通过|处理)(?:下来|了|好|过|完)*"
 _LEAVE = phrase(
     f"假[^，。？]{{0,12}}?{_DECIDED}(?:没|吗|不|冇|是吧|吧|[？?])|(?:^|[，。？ ])(?:书记|组长)?批(?:下来)?了?(?:没有?|吗|冇)"

@@ -11,11 +11,12 @@ from bot.language.phrase import phrase
 
 @dataclass(frozen=True, slots=True)
 class OwnWords:
-    """Without words `at_all` a message is not taken for the matter; without those `to_offer` no button offers it; without
+    """Without words `at_all` a message is not taken for the matter, without those `unless_clear` only where much speaks for it; without those `to_offer` no button offers it; without
     all of `to_write` it must be clearer to be written. One that is `nothing_but` them is meant, however few examples are so short.
     """
 
     at_all: re.Pattern[str] = phrase("")  # noqa: RUF009 - a pattern never changes
+    unless_clear: re.Pattern[str] = phrase("")  # noqa: RUF009
     to_offer: re.Pattern[str] = phrase("")  # noqa: RUF009
     to_write: tuple[re.Pattern[str], ...] = ()
     nothing_but: re.Pattern[str] | None = None
@@ -60,7 +61,7 @@ OWN_WORDS: Mapping[str, OwnWords] = {
     ),
     "hand_in": OwnWords(phrase("心得|笔记|[汇会]报|体会|材料|总结|[写感]|本子")),
     "standard": OwnWords(
-        phrase("星|标准|细则|办法|检查|查[什啥哪些]|考[核评]|满分|名额|规则|方面|百分|打分")
+        unless_clear=phrase("星|标准|细则|办法|检查|查[什啥哪些]|考[核评]|满分|名额|规则|方面|百分|打分")
     ),
     "urge_inspectors": OwnWords(phrase("[催提醒通知告诉说叫让喊紧快促戳滴]|要求|cue")),
     "urge_branches": OwnWords(phrase("^(?!.*[逾超]期)")),
@@ -68,12 +69,47 @@ OWN_WORDS: Mapping[str, OwnWords] = {
     "inspected": OwnWords(phrase("^(?!.*(?:几个|几家|多少|哪[些几个]))")),
     "inspectors": OwnWords(phrase("^(?!.*(?:异议|查出))")),
     "to_verify": OwnWords(phrase("^(?!.*(?:异议|延期))")),
-    "own_year": OwnWords(phrase("^(?!.*(?:转告|捎|告诉.{2,4}书记))")),
     Intent.CANCEL_ITEM: OwnWords(phrase("[废撤删销消掉错除免]|不[算要成是对作]|没有?这|重复")),
     Intent.OPEN_INSPECTION: OwnWords(phrase("^(?!.*我问的是)")),
     Intent.QUERY_REMINDERS: OwnWords(phrase("^(?!.*别[给再].{0,2}[发提])")),
-    "logging_late": OwnWords(phrase("补|来得及|[晚迟]|还[能可]")),
+    "logging_late": OwnWords(unless_clear=phrase("补|来得及|[晚迟]|还[能可]")),
     "photos": OwnWords(phrase("^(?!.*[看瞧]).*(?:照|图|拍|相片)")),
+    "remind_me": OwnWords(
+        unless_clear=phrase("(?:提醒|提示|[叫喊催]|通知|告诉).{0,2}[我俺]|[定设].{0,12}(?:提醒|闹钟)")
+    ),
+    "forget_reminder": OwnWords(unless_clear=phrase("提醒|闹钟|[叫喊]我")),
+    "paid": OwnWords(unless_clear=phrase("费|废|钱|[块元]")),
+    "own_pledge": OwnWords(phrase("^(?!.*(?:大家|汇总|帮我[想写]|点评)).*(?:诺|创绩|先锋)")),
+    "own_points": OwnWords(unless_clear=phrase("分|排|名次|第几|榜")),
+    "lateness": OwnWords(unless_clear=phrase("[迟晚早]|提前|[半中][场途路截]|先走|一半")),
+    "asking_leave": OwnWords(unless_clear=phrase("假")),
+    "probationary_rights": OwnWords(unless_clear=phrase("预备|转正")),
+    "logged_late": OwnWords(unless_clear=phrase("补[登录报]|事后|[才晚迟]|及时|超")),
+    "applications": OwnWords(unless_clear=phrase("[报申]")),
+    "star_counts": OwnWords(unless_clear=phrase("星")),
+    "short_of_hours": OwnWords(unless_clear=phrase("学时|小时|课时|钟头|时长|时间|学[够满得]|32|56")),
+    "own_service": OwnWords(phrase("^(?!.*(?:下一?[次回]|我们组|大家|改一下|填[少多错]))")),
+    "own_year": OwnWords(phrase("^(?!.*(?:转告|捎|告诉.{2,4}书记))")),
+    "expected": OwnWords(phrase("^(?!.*实到(?:多少|几))")),
+    "will_come": OwnWords(phrase("^(?!.*(?:发个?|取消|招募|加一?[项个]|什么时候|啥时候|有什么|带))")),
+    "problem_figures": OwnWords(unless_clear=phrase("问题|整改|销号|毛病|查出")),
+    "colleague_year": OwnWords(phrase("^(?!.*(?:入党|党龄|转正))")),
+    "officers": OwnWords(unless_clear=phrase("委|长|书记|干部|班子|管|负责")),
+    Intent.QUERY_ITEMS: OwnWords(
+        unless_clear=phrase(
+            "[题改条号销验查退延限账帐单]|[逾超到]期|毛病|异议|申诉|意见|反馈|[弄办做搞][完好]|通过|过了|材料|[第几那这].?[项个]|责任|负责"
+        )
+    ),
+    Intent.QUERY_STANDING: OwnWords(
+        unless_clear=phrase(
+            "[分星扣图绩排名评项指数]|怎么?样|咋样|如何|情况|状况|水平|多少|好不好|行不行|[A-Ea-e]"
+        )
+    ),
+    Intent.QUERY_WHAT_IF: OwnWords(unless_clear=phrase("[分星扣涨加]|影响|后果|怎么?样|咋样|多少|够")),
+    Intent.QUERY_GAP: OwnWords(unless_clear=phrase("[分星差缺补冲保评]|否决|希望|努力|有戏|提[高升]")),
+    "often_away": OwnWords(
+        unless_clear=phrase("[出考全缺]勤|缺|请假|[没不][来到去]|到会|参[加会学]|来得|率")
+    ),
     "paying": OwnWords(phrase("费|[交缴钱转]")),
     Intent.WHOAMI: OwnWords(
         phrase(

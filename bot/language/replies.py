@@ -23,5 +23,9 @@ def is_of_leave(shown: str) -> bool:
     return "请假" in shown
 
 
+def is_own_reminder(shown: str) -> bool:
+    return shown.startswith("提醒已定好")
+
+
 def is_a_card(shown: str) -> bool:
     return "确认" in shown

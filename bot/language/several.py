@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 
 from bot.domain.activity import Event
 from bot.language.events import EventSaid
-from bot.language.headcount import counts_heads
+from bot.language.headcount import EVERYONE, counts_heads
 from bot.language.marks import DAY, EVENT, NUMBER, PART, TIME
 from bot.language.phrase import phrase
 from bot.language.said import MOST_GROUPS, Said
@@ -36,7 +36,7 @@ class Gathering:
 
 def sessions(said: Said) -> list[Gathering]:
     """One session for each event, or for each group of one event; the words after a mention belong to it."""
-    said = _without_mere_study(_without_count_of_groups(said))
+    said = _without_heading(_without_mere_study(_without_count_of_groups(said)))
     mentions = [said.marks.value(found[0]) for found in re.finditer(EVENT, said.text)]
     own = [mention for mention in mentions if mention.event is not None]
     events = list(dict.fromkeys(mention.event for mention in own))
@@ -68,6 +68,17 @@ def sessions(said: Said) -> list[Gathering]:
     return [Gathering(own[0] if own else None, said.group(), said)]
 
 
+_HEADING = phrase(
+    f"([^，。；]*?){EVENT}[和跟与、]{EVENT}[^，。；]*[，。；：](?={EVENT}[^，。；]+[，。；]{EVENT})"
+)
+
+
+def _without_heading(said: Said) -> Said:
+    """党日和党课都搞完了，党日全到，党课时会军请假: each is told of by itself."""
+    heading = _HEADING.match(said.text)
+    return said.part(heading[1] + said.text[heading.end() :]) if heading else said
+
+
 def _met_together(said: Said) -> bool:
     """一并报了，一组应到9…二组应到8: counted apart, the groups were."""
     behind = _GROUP.split(said.text)[2::2]
@@ -97,7 +108,8 @@ def _without_mere_study(said: Said) -> Said:
     text = said.text
     for found in mentions:
         behind = re.split(EVENT, said.text[found.end() :])[0]
-        if found not in named and not counts_heads(behind.split("。")[0]):
+        told, full_stop, _ = behind.partition("。")
+        if found not in named and not (counts_heads(told) or (full_stop and EVERYONE.match(told))):
             text = text.replace(found[0], said.marks.plain(found[0]))
     return said if text == said.text else said.part(text)
 

@@ -3,6 +3,7 @@
 import re
 
 from bot.language.branches import ALL
+from bot.language.cues import Cue
 from bot.language.intents import Intent, Reading
 from bot.language.items import numbered
 from bot.language.marks import BRANCH, EVENT, NUMBER, PERIOD
@@ -66,8 +67,12 @@ def standing(said: Said) -> list[Reading]:
             year=said.year(),
             aspect=(aspect := said.aspect()),
             indicator=said.indicator() if aspect is None else None,
+            detail=next((detail for detail, cue in _DETAILS.items() if said.says(cue)), None),
         )
     ]
+
+
+_DETAILS = {"picture": Cue.PICTURE, "change": Cue.CHANGE, "lost": Cue.WHY}
 
 
 # ---------------------------------------------------------------------- the gap, and what if

@@ -91,6 +91,7 @@ NO_NICKNAME = frozenset(
 
 NO_NAME = frozenset(
     [
+        "查签",
         "封闭",
         "应该",
         "时间",

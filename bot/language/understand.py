@@ -59,12 +59,13 @@ from bot.language.second_thoughts import on_second_thoughts
 from bot.language.secrecy import must_not_enter
 from bot.language.settling import tells_who_came
 from bot.language.subjects import Subjects
+from bot.language.sureness import with_sureness
 from bot.language.tables import as_sentences
 from bot.language.talk import settled
 from bot.language.taught import Taught
 from bot.language.telling import asks_for_notice, with_notice
 from bot.language.topics import take_topic
-from bot.language.two_questions import may_hold_two, with_the_other
+from bot.language.two_answers import in_two, may_need_two
 from bot.language.which import likely
 from bot.language.whose_leave import is_himself
 
@@ -120,24 +121,27 @@ class Reader:
 
     def closely(self, text: str, speaker: Person, at: datetime) -> Understanding:
         """The same, or more exactly what is wanted where the intents have no name for it: what a conversation goes by."""
-        found = self._closely(text, speaker, at)
-        if not may_hold_two(text):
+        plainly = self.read(text, speaker, at)
+        found = self._closely(text, speaker, at, plainly)
+        if not may_need_two(text) or found.readings[0].intent in _AS_READ or forwarded(text):
             return found
-        return with_the_other(
-            self.whole(text, speaker, at), found, lambda part: self._closely(part, speaker, at)
+        return in_two(
+            self.marked(text, speaker, at),
+            found,
+            plainly,
+            lambda part: self._closely(part, speaker, at, self.read(part, speaker, at)),
         )
 
-    def _closely(self, text: str, speaker: Person, at: datetime) -> Understanding:
-        read = self.read(text, speaker, at)
+    def _closely(self, text: str, speaker: Person, at: datetime, read: Understanding) -> Understanding:
         exact = refined(self.whole(text, speaker, at), read) if may_have_one(text, read) else read
         fitting = (one for one in (exact, read) if names_its_subject(text, one))
         found = next(fitting, Understanding((Reading(Intent.OTHER),)))
         if found.readings[0].intent in _AS_READ:
             return found
-        found = narrowed(self.whole(text, speaker, at), found) if may_be_narrowed(found) else found
-        return closer(
-            text, self.whole(text, speaker, at), found, lambda part: self.read(part, speaker, at), self._names
-        )
+        said = self.whole(text, speaker, at)
+        found = with_sureness(said, found)
+        found = narrowed(said, found) if may_be_narrowed(found) else found
+        return closer(text, said, found, lambda part: self.read(part, speaker, at), self._names)
 
     def _anywhere(self, text: str, speaker: Person, at: datetime) -> Position:
         """Everything that words take their meaning from where they are about no branch."""

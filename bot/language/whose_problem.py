@@ -4,21 +4,26 @@ from dataclasses import replace
 
 from bot.language.branches import ALL, OWN
 from bot.language.intents import Intent, Reading, Understanding
-from bot.language.marks import BRANCH
+from bot.language.marks import BRANCH, NUMBER
+from bot.language.numbers import CHINESE
+from bot.language.phrase import phrase
 from bot.language.said import Said
 
 OF_BRANCHES = "of_branches"
 """The slot that names them."""
+_UNKNOWN = phrase(f"第?(?:{NUMBER}|[{CHINESE}]+)党?支部(?!书记)")
 _DEEDS = frozenset(
     {
         Intent.VERIFY_ITEM, Intent.RETURN_ITEM, Intent.REOPEN_ITEM, Intent.CANCEL_ITEM, Intent.REGRADE_ITEM,
-        Intent.APPROVE, Intent.REFUSE, Intent.EXTEND_ITEM,
+        Intent.APPROVE, Intent.REFUSE, Intent.EXTEND_ITEM, Intent.QUERY_ITEMS,
     }
 )  # fmt: skip
 
 
 def branches_named(said: Said) -> list[str]:
-    return list(dict.fromkeys(one for one in said.values(BRANCH) if one not in (ALL, OWN)))
+    """Also one that the roster does not know: no problem is of that."""
+    known = (one for one in said.values(BRANCH) if one not in (ALL, OWN))
+    return list(dict.fromkeys([*known, *map(said.marks.plain, _UNKNOWN.findall(said.text))]))
 
 
 def with_their_branches(said: Said, read: Understanding) -> Understanding:
@@ -36,4 +41,4 @@ def with_their_branches(said: Said, read: Understanding) -> Understanding:
     asked = read.asked and replace(
         read.asked, choices=tuple(replace(one, readings=of_them(one.readings)) for one in read.asked.choices)
     )
-    return Understanding(of_them(read.readings), asked)
+    return replace(read, readings=of_them(read.readings), asked=asked)

@@ -40,9 +40,14 @@ def test_one_service_told_by_two_people_is_one_entry(store: Store) -> None:
 
 
 def test_a_member_speaks_for_himself_alone(store: Store) -> None:
-    entry = log(store, MEMBER, replace(CLEANING, participants=(SECRETARY.name,)))
+    entry = log(store, MEMBER, replace(CLEANING, participants=(MEMBER.name, SECRETARY.name)))
 
     assert (entry.himself, entry.service.participants) == (True, (MEMBER.name,))
+
+
+def test_what_he_tells_of_another_is_not_written_of_him(store: Store) -> None:
+    with pytest.raises(NotAllowed):
+        log(store, MEMBER, replace(CLEANING, participants=(SECRETARY.name,)))
 
 
 def test_nothing_is_left_of_a_deed_that_was_only_tried(store: Store) -> None:

@@ -39,7 +39,7 @@ def only_text_fits(reply: Reply) -> bool:
 def replaced(intent: Intent, handler: Route) -> Router:
     router = Router()
     for route in all_routes():
-        router.add(handler if route.intent is intent else route)
+        router.add(handler if (route.intent, route.about) == (intent, "") else route)
     return router
 
 

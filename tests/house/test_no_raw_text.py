@@ -1,6 +1,7 @@
 """Those who answer go by what the language made of a message, never by its text [decision 31]."""
 
 import ast
+import re
 from pathlib import Path
 
 import pytest
@@ -35,6 +36,15 @@ def test_a_search_is_found() -> None:
 @pytest.mark.parametrize("path", HANDLERS, ids=lambda path: path.stem)
 def test_no_handler_looks_into_the_text(path: Path) -> None:
     assert searches(path.read_text(encoding="utf-8")) == []
+
+
+@pytest.mark.parametrize(
+    "path", sorted((ROOT / "bot" / "conversation").glob("*.py")), ids=lambda path: path.stem
+)
+def test_the_scene_looks_for_no_words_of_its_own(path: Path) -> None:
+    nodes = ast.walk(ast.parse(path.read_text(encoding="utf-8")))
+    compared = (ast.unparse(node) for node in nodes if isinstance(node, ast.Compare))
+    assert [one for one in compared if re.search(r"\.(?:text|said|words)\b", one) and not one.isascii()] == []
 
 
 def test_every_cue_is_asked_for() -> None:

@@ -1,0 +1,28 @@
+"""An answer that may not be the one asked for says so, or is only offered [talk 27]."""
+
+from dataclasses import replace
+
+from bot.chat import Reply
+from bot.conversation.router import Message, Route
+from bot.language.intents import NONE_OF_THESE, Asked, Choice, Sure, Understanding
+from bot.language.labels import label
+
+NOT_SURE = "不知道是不是您要问的："
+
+
+def offered(message: Message, understanding: Understanding, route: Route | None) -> Understanding:
+    """In a group nobody is asked what he meant."""
+    if understanding.sure is not Sure.HARDLY or understanding.asked or route is None or message.address.chat:
+        return understanding
+    words = route.title if route.about else label(understanding.readings, message.today)
+    return replace(
+        understanding,
+        asked=Asked(
+            "没有把握。您是想问……？", (Choice(words, readings=understanding.readings), NONE_OF_THESE)
+        ),
+    )
+
+
+def hedged(reply: Reply, understanding: Understanding) -> Reply:
+    doubtful = understanding.sure is not Sure.QUITE and reply.text and reply.card is None
+    return replace(reply, text=f"{NOT_SURE}\n{reply.text}") if doubtful else reply

@@ -1,0 +1,160 @@
+"""迟到算啥, 三会一课是啥, 能不能合并开: what is asked again and again, answered from the standard in force."""
+
+from bot import wording
+from bot.chat import Reply
+from bot.conversation import quoting, whom
+from bot.conversation.router import Message, Router
+from bot.conversation.slots import event_of
+from bot.domain import permissions
+from bot.domain.activity import EVENT_NAMES, Event
+from bot.domain.case import OBJECTION_WORKING_DAYS
+from bot.domain.measures.attendance_rate import AttendanceRate
+from bot.domain.measures.friday_study import FridayStudy
+from bot.domain.measures.meeting_count import MeetingCount
+from bot.domain.rectification import SEVERITY_NAMES
+from bot.domain.standard import Indicator
+from bot.language.intents import Intent
+from bot.store.work import Work
+
+routes = Router()
+
+THREE_AND_ONE = (Event.BRANCH_ASSEMBLY, Event.COMMITTEE_MEETING, Event.GROUP_MEETING, Event.PARTY_LECTURE)
+
+
+@routes.on(Intent.QUERY_RULE, title="迟到早退怎么算", reads=True, about="lateness")
+def lateness(message: Message, work: Work) -> Reply:
+    sentence = "迟到、早退都按到会登记，不扣分，不用请假，也不用补学；到了说“签到”就行。整场来不了的才请假。"
+    return _with_the_units_rule(message, work, sentence, "迟到", "早退")
+
+
+@routes.on(
+    Intent.QUERY_RULE, title="请假的规矩", reads=True, in_group=wording.IN_PRIVATE, about="asking_leave"
+)
+def asking_leave(message: Message, work: Work) -> Reply:
+    approver = permissions.leave_approver(message.roster, message.sender, message.today)
+    decides = f"您的假由{wording.comrade(approver)}批。" if approver else ""
+    others = "替别人请，说上名字就行。" if message.sender.offices else ""
+    sentence = (
+        f"请假跟我说一声就行，如“明天的学习请假，要开庭”；事后也能补，时间长的说起止日期。{decides}{others}\n"
+        "标准没有规定提前多久、一年几次。事由分公务、病假、家事、其他，计分上没有区别。"
+    )
+    return _with_the_units_rule(message, work, sentence, "请假")
+
+
+@routes.on(Intent.QUERY_RULE, title="三会一课是什么", reads=True, about="three_meetings")
+def three_meetings(message: Message, work: Work) -> Reply:
+    del work
+    counting = [
+        one
+        for one in message.house.standard.indicators
+        if isinstance(one.measure, MeetingCount) and not one.measure.topic_tag
+        if set(one.measure.events) <= set(THREE_AND_ONE)
+    ]
+    head = f"三会一课是{wording.listed(EVENT_NAMES[one] for one in THREE_AND_ONE)}。"
+    return Reply("\n".join([head, *map(_required, counting)]))
+
+
+@routes.on(Intent.QUERY_RULE, title="能不能合并开", reads=True, about="merging")
+def merging(message: Message, work: Work) -> Reply:
+    del work
+    allowed = message.house.standard.meetings.merged
+    named = frozenset(Event(code) for code in message.slots.get("events", ()))
+    pairs = sorted("和".join(name for one, name in EVENT_NAMES.items() if one in pair) for pair in allowed)
+    rule = f"合并开、各算一次的有：{'；'.join(pairs)}。" if pairs else "今年的标准不认可合并召开。"
+    verdict = (
+        "" if len(named) != 2 else "可以，两项都算。" if named in allowed else "这两项合在一起开，只算一项。"
+    )
+    if named in allowed:
+        return Reply(
+            f"{verdict}登记时一起说就行，如“今天{'和'.join(EVENT_NAMES[one] for one in Event if one in named)}合并开，全到”。"
+        )
+    return Reply(f"{verdict}{rule}\n别的可以同一天先后开，登记时各说各的开始时间。")
+
+
+@routes.on(Intent.QUERY_RULE, title="预备党员的权利", reads=True, about="probationary_rights")
+def probationary_rights(message: Message, work: Work) -> Reply:
+    sentence = "预备党员和正式党员一样参加组织生活和学习、交党费，计入应到；但没有表决权、选举权和被选举权。"
+    return _with_the_units_rule(message, work, sentence, "预备党员参加")
+
+
+@routes.on(Intent.QUERY_RULE, title="到会率怎么算", reads=True, about="counting")
+def counting(message: Message, work: Work) -> Reply:
+    del work
+    standard = message.house.standard
+    rates = [one for one in standard.indicators if isinstance(one.measure, AttendanceRate | FridayStudy)]
+    head = (
+        "到会率、参学率都是实到人次除以应到人次。请假的算应到、不算实到；流动在外和经批准免于参加的不算应到。"
+        f"{standard.study.makeup_within_days}天内补学的，计入参学率。"
+    )
+    return Reply(
+        "\n".join([head, *(f"{_required(one)}{wording.punctuated(one.deduction)}。" for one in rates)])
+    )
+
+
+@routes.on(Intent.QUERY_RULE, title="这样算不算", reads=True, about="what_counts")
+def what_counts(message: Message, work: Work) -> Reply:
+    """The standard knows numbers, not forms: nothing is said to count that it does not name."""
+    standard, event = message.house.standard, event_of(message)
+    indicator = standard.indicator(message.slots.get("indicator", ""))
+    required = f"标准里写的是{_required(indicator)}" if indicator and indicator.requirement else ""
+    sentence = f"这样算不算，标准里没有细说，请问{whom.to_ask(message)}。{required}"
+    quoted = quoting.quoted(message, work) if event is None or indicator is None else None
+    return quoted if quoted is not None and quoted.card is None else Reply(sentence, aside=wording.IN_PRIVATE)
+
+
+@routes.on(Intent.QUERY_RULE, title="整改的步骤", reads=True, about="rectifying")
+def rectifying(message: Message, work: Work) -> Reply:
+    del work
+    rules = message.house.standard.rectifying
+    terms = wording.listed(f"{SEVERITY_NAMES[one]}{days}天" for one, days in rules.default_days.items())
+    return Reply(
+        f"问题下达后，支部书记在{rules.acknowledge_working_days}个工作日内签收；改好了说“2号整改完成了”，照片直接发在这里。\n"
+        "其他支部的检查员或专职副书记验收：通过就自动销号，不通过的退回再改。\n"
+        f"没有另定期限的，{terms}。来不及可以申请延期，最多{rules.extension_max_times}次、{rules.extension_max_days}天，由专职副书记批；逾期要扣分。\n"
+        f"有不同意见，下达后{OBJECTION_WORKING_DAYS}个工作日内说“2号有异议”和理由。"
+    )
+
+
+@routes.on(Intent.QUERY_RULE, title="星级什么时候定", reads=True, about="results")
+def results(message: Message, work: Work) -> Reply:
+    standard, year = message.house.standard, work.ratings.being_rated(message.today)
+    state = (
+        "已经公布，可以问“评定结果”"
+        if work.ratings.published(year)
+        else f"还没有公布，日期请问{whom.office(message)}"
+    )
+    follows = "；".join(dict.fromkeys(wording.punctuated(one.label) for one in standard.sanctions))
+    return Reply(
+        f"{year}年度的星级{state}。\n"
+        f"星级按综合得分、申报和名额提出，由机关党委会议决定，公示{standard.publishing.notice_working_days}个工作日后公布；公示期间可以提异议。"
+        + (f"\n没有申报或星级低的：{follows}。" if follows else "")
+    )
+
+
+@routes.on(Intent.QUERY_RULE, title="有哪些指标", reads=True, about="indicators")
+def indicators(message: Message, work: Work) -> Reply:
+    del work
+    standard, named = message.house.standard, message.slots.get("aspect")
+    lines = [
+        f"{aspect.name}（{wording.points(aspect.points)}）："
+        + "；".join(
+            f"{wording.short(one.name)}{wording.points(one.points)}"
+            for one in standard.indicators
+            if one.aspect == aspect.id
+        )
+        for aspect in standard.aspects
+        if named in (None, aspect.id)
+    ]
+    head = f"{standard.year}年度标准共{len(standard.indicators)}项："
+    return Reply("\n".join([head, *lines, f"每一项的要求：{message.house.address}/standard"]))
+
+
+def _required(indicator: Indicator) -> str:
+    return f"{wording.short(indicator.name)}：{wording.punctuated(indicator.requirement)}。"
+
+
+def _with_the_units_rule(message: Message, work: Work, sentence: str, *words: str) -> Reply:
+    """A passage of the handbook comes first, where it has the very words."""
+    quoted = quoting.quoted(message, work)
+    fits = quoted is not None and quoted.card is None and any(word in quoted.text for word in words)
+    return quoted if quoted is not None and fits else Reply(sentence)

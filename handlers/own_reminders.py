@@ -1,0 +1,79 @@
+"""明天两点提醒我去学习: a reminder of one's own, shown first [reminders 8]."""
+
+from datetime import datetime, time
+
+from bot import wording
+from bot.affairs import own_reminders
+from bot.chat import Reply
+from bot.conversation.router import Message, Proposal, Question, Router
+from bot.conversation.slots import day_of
+from bot.language.cues import Cue
+from bot.language.intents import Intent
+from bot.store.promises import Promise
+from bot.store.work import Work
+
+routes = Router()
+
+UNSAID = "09:00"
+
+
+@routes.on(
+    Intent.NOTIFY,
+    title="提醒我",
+    examples=("明天下午两点提醒我去学习",),
+    about="remind_me",
+    in_group=wording.IN_PRIVATE,
+)
+def remind_me(message: Message, work: Work) -> Reply | Proposal | Question:
+    day, words = day_of(message), str(message.slots.get("note", ""))
+    if day is None and "time" not in message.slots:
+        return Question("请问哪一天、几点提醒您？会议和学习的前一个工作日下午，我本来就会通知。")
+    moment = datetime.combine(
+        day or message.today, time.fromisoformat(message.slots.get("time", UNSAID)), message.at.tzinfo
+    )
+    if not message.at < moment <= message.at + own_reminders.FARTHEST:
+        return Reply(
+            f"{_when(moment)}{'已经过了' if moment <= message.at else '太远了'}，没有定提醒。请连日期和钟点再说一遍。"
+        )
+    if len(own_reminders.standing(work, message.sender)) >= own_reminders.MOST:
+        return Reply(f"您已经定了{own_reminders.MOST}个提醒，这个没有定。不要的可以说“取消我定的提醒”。")
+    if message.confirmed:
+        own_reminders.set_for(work, message.sender, moment, words)
+        return Reply(f"提醒已定好：{_when(moment)}。不要了请说“取消这个提醒”。", done="已定好")
+    facts = (("时间", _when(moment)), *([("内容", words)] if words else []))
+    once = "只提醒这一次，不能定成重复的。" if message.says(Cue.AGAIN_AND_AGAIN) else ""
+    return Proposal("提醒您", facts, {**message.slots, "date": moment.date().isoformat()}, once)
+
+
+@routes.on(Intent.NOTIFY, title="取消我定的提醒", about="forget_reminder", in_group=wording.IN_PRIVATE)
+def forget_reminder(message: Message, work: Work) -> Reply | Proposal:
+    """Of the day that is named; 这个 is the one that was set last."""
+    every, day = own_reminders.standing(work, message.sender), day_of(message)
+    meant = [one for one in every if _moment(message, one).date() == day] or every
+    if not meant:
+        return Reply("您没有自己定的提醒。日常的提醒不想收，可以说“今天别再提醒我”。")
+    if not message.says(Cue.DROPS):
+        return Reply("\n".join(["您定的提醒：", *("：".join(_fact(message, one)) for one in meant)]))
+    if day is None and not message.says(Cue.ALL_OF_THEM):
+        meant = [max(meant, key=lambda one: one.id)]
+    if not message.confirmed:
+        return Proposal(
+            "取消提醒", tuple(_fact(message, one) for one in meant), message.slots, correctable=False
+        )
+    for one in meant:
+        own_reminders.drop(work, one)
+    return Reply(f"已取消{len(meant)}个提醒。", done="已取消")
+
+
+def _moment(message: Message, reminder: Promise) -> datetime:
+    return reminder.not_before.astimezone(message.at.tzinfo)
+
+
+def _fact(message: Message, reminder: Promise) -> tuple[str, str]:
+    return _when(_moment(message, reminder)), reminder.reply.text.removeprefix(own_reminders.HEAD).rstrip(
+        "。"
+    )
+
+
+def _when(moment: datetime) -> str:
+    return f"{wording.day_of_week(moment.date())}{wording.clock_time(moment)}"
