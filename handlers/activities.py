@@ -19,6 +19,8 @@ from bot.store.work import Work
 routes = Router()
 
 _HOUR = 60
+HIMSELF, PUBLIC = "himself", "for_public"
+"""Slots that keep what the first words told, when the card is corrected with others."""
 
 
 @routes.on(
@@ -52,14 +54,16 @@ def _service(message: Message, work: Work, on: date, kind: ServiceKind) -> Reply
         tuple(names(_participants(message, on))),
         _hours(message),
         _topic(message),
-        message.says(Cue.FOR_THE_PUBLIC),
+        message.says(Cue.FOR_THE_PUBLIC) or PUBLIC in message.slots,
     )
     with work.savepoint(keep=message.confirmed):
         entry = activities.log_service(work, message.sender, told, message.at)
     name = SERVICE_NAMES[kind]
     if message.confirmed:
         return Reply(_logged(entry.service), done="已登记", aside=f"{name}已登记，详情已私信您。")
-    return Proposal(name, _facts(entry.service), message.slots, _note(message, entry), correctable=False)
+    known = {HIMSELF: message.sender.name in told.participants, PUBLIC: told.for_public}
+    slots = {**message.slots, **{slot: True for slot, holds in known.items() if holds}}
+    return Proposal(name, _facts(entry.service), slots, _note(message, entry), correctable=False)
 
 
 def _participants(message: Message, on: date) -> Sequence[Person]:
@@ -72,7 +76,7 @@ def _participants(message: Message, on: date) -> Sequence[Person]:
 
 def _with_speaker(message: Message, named: list[Person]) -> list[Person]:
     """Whoever says 我, or names nobody, took part himself."""
-    if named and not message.says(Cue.SPEAKER) and not message.says(Cue.TOGETHER):
+    if named and not (message.says(Cue.SPEAKER) or message.says(Cue.TOGETHER) or HIMSELF in message.slots):
         return named
     return [message.sender, *(person for person in named if person.account != message.sender.account)]
 

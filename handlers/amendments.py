@@ -87,6 +87,8 @@ def _meant(message: Message, work: Work) -> Activity:
     records = work.records.find(branch, first, last, event=event_of(message))
     logged = [record for record in records if record.state is not State.PLANNED]
     logged = [one for one in logged if permissions.may_log(message.sender, one, message.today)] or logged
+    if on is None and "to" in message.slots:  # 11月的支委会应该是11月9日: of that month, where it has one
+        logged = [one for one in logged if f"{one.held_on:%Y-%m}" == message.slots["to"][:7]] or logged
     if not logged:
         raise NotFound(meetings.no_record())
     return max(logged, key=lambda record: (record.held_on, record.id))

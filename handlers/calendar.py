@@ -119,6 +119,7 @@ def _not_known(message: Message, work: Work, held: Sequence[Activity]) -> list[s
         "时间": any(one.starts_at for one in held),
         "地点": any(one.place for one in held),
         "内容": any(one.topic or work.materials.of([one]) for one in held),
+        "材料": bool(work.materials.of(held)),
         "主讲人": all(one.lecturers for one in held),
         "要带的东西": False,
         "着装": False,

@@ -11,7 +11,7 @@ from bot.chat import Reply
 from bot.conversation.router import Audience, Message, Proposal, Question, Router
 from bot.domain import permissions
 from bot.domain.inspection import Inspection
-from bot.domain.people import Roster
+from bot.domain.people import Role, Roster
 from bot.domain.rectification import Manner
 from bot.language.intents import Intent
 from bot.store.inspections import Draw
@@ -42,7 +42,7 @@ def open_inspection(message: Message, work: Work) -> Reply | Proposal | Question
         f"启动{planned.title}",
         _facts(planned),
         message.slots,
-        _remark(planned, message.roster),
+        _remark(planned, message.roster) + _of_those_named(message),
         correctable=False,
     )
 
@@ -61,7 +61,8 @@ def draw_spot_check(message: Message, work: Work) -> Reply | Question:
 def _wanted(message: Message) -> Wanted | None:
     """What is asked for: which quarter or matter, when, which branches; None for a campaign without a name."""
     slots, today = message.slots, message.today
-    branches = () if slots.get("branch", "all") == "all" else (str(slots["branch"]),)
+    one = () if slots.get("branch", "all") == "all" else (str(slots["branch"]),)
+    branches = tuple(slots.get("branches", one))
     period = slots.get("period")
     first = date.fromisoformat(period["from"]) if period else None
     if slots["kind"] == Manner.CAMPAIGN.value:
@@ -102,6 +103,13 @@ def _remark(planned: Inspection, roster: Roster) -> str:
     people = ((roster.person(account), count) for account, count in many.items())
     each = wording.listed(f"{person.name}{count}个" for person, count in people if person is not None)
     return f"每个支部两名检查员：{each}。确认后把分工发给检查员和支部书记。"
+
+
+def _of_those_named(message: Message) -> str:
+    """由赵明远、方一鸣负责: nobody is chosen here."""
+    named = message.particulars.names(*(one.name for one in message.roster.holders(Role.INSPECTOR)))
+    page = f"{message.house.address}/board/inspection"
+    return f"检查员按名册排，不能在这里指定；启动后可以换人：{page}" if named else ""
 
 
 def _opened(opened: Inspection, roster: Roster) -> str:

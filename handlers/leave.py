@@ -15,6 +15,7 @@ from bot.conversation.slots import day_of, event_of
 from bot.domain.activity import Event, Leave, Reason
 from bot.domain.people import Person
 from bot.domain.refusal import NoLeaveWaits, NotFound, NotOpenHere
+from bot.language.cues import Cue
 from bot.language.intents import Choice, Intent
 from bot.store.work import Work
 
@@ -144,7 +145,12 @@ def _meant(message: Message, work: Work) -> list[Leave] | Question:
     if not fitting:
         raise NoLeaveWaits
     # two sessions of one day are one absence
-    if name != "all" and len({(one.person.account, one.leave.start, one.leave.end) for one in fitting}) > 1:
+    all_of_his = name is not None and message.says(Cue.ALL_OF_THEM)
+    if (
+        name != "all"
+        and not all_of_his
+        and len({(one.person.account, one.leave.start, one.leave.end) for one in fitting}) > 1
+    ):
         return _which(fitting, "批准" if message.intent is Intent.APPROVE else "不同意")
     return [request.leave for request in fitting]
 

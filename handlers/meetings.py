@@ -167,7 +167,7 @@ def _remarks(message: Message, draft: MeetingDraft) -> Iterable[str]:
 
 
 def _as_signed_in(message: Message, work: Work) -> Reply | Proposal | Question:
-    """Who has not signed in is shown as absent, or as on leave where he asked for it."""
+    """Who has neither signed in nor is named as having been there is shown as absent, or as on leave where he asked for it."""
     meeting, slots = (
         _meeting(message),
         {name: one for name, one in message.slots.items() if name != SIGNED_IN},
@@ -176,7 +176,10 @@ def _as_signed_in(message: Message, work: Work) -> Reply | Proposal | Question:
     if not came:
         return Reply("这次没有人签到，没有登记。请连谁没到一起说，如“今天学习张明请假，其他都到了”。")
     due = due_people(message.roster, meeting.event, meeting.branch, meeting.held_on, meeting.group)
-    if absent := [one.name for one in due if one.name not in came]:
+    there = {*came, *(slots.get(part) for part in ("chair", "recorder", "lecturer"))}
+    if absent := [
+        one.name for one in due if one.name not in there and not message.particulars.names(one.name)
+    ]:
         slots = {name: one for name, one in slots.items() if name != "present"} | {"absent": absent}
     return log_meeting(replace(message, slots=slots), work)
 

@@ -31,21 +31,53 @@ def own_leave(message: Message, work: Work) -> Reply:
     first, last = asked or (message.today - LATELY, message.today + AHEAD)
     denied = message.particulars.knows_of_no_leave
     mine = _asked_for(message, work, first, last)
-    if (
-        not mine and asked is not None and first == last <= message.today
-    ):  # 我昨天请的假: that was the day of asking
+    if not mine and asked is not None and first == last <= message.today:
+        if message.says(Cue.OR_ABSENT):
+            return Reply(_as_logged(message, work, first), aside=_in_private())
+        # 我昨天请的假: that was the day of asking
         asked, first, last = None, message.today - LATELY, message.today + AHEAD
         mine = _asked_for(message, work, first, last)
     if not mine and asked is not None and first == last > message.today and message.says(Cue.WEEKDAY):
         mine = _asked_for(message, work, first - A_WEEK, last - A_WEEK)  # 周五那个假批了没, asked on a Monday
+    logged = _only_logged(message, work, mine, first, last) if asked is not None else []
+    if logged and not mine:
+        return Reply(
+            (_count([], len(logged), first, last) if first != last else "") + "\n".join(logged[-LATEST:]),
+            aside=_in_private(),
+        )
     if not mine:
         return Reply(_nothing_asked() if denied else _none(message, asked), aside=_in_private())
     if asked is None:
-        mine = [one for one in mine if one.end >= message.today] or mine[-1:]
-    count = _count(mine, first, last) if asked and first != last else ""
+        mine = [one for one in mine if one.end >= message.today or one.state == "pending"] or mine[-1:]
+    count = _count(mine, len(logged), first, last) if asked and first != last else ""
     lines = (f"{wording.leave(one)}：{_state(message, one)}。" for one in mine[-LATEST:])
     to_come = denied and mine[-1].end >= message.today
-    return Reply(count + "\n".join([*lines, *([_how_to_withdraw()] if to_come else [])]), aside=_in_private())
+    return Reply(
+        count + "\n".join([*logged[-LATEST:], *lines, *([_how_to_withdraw()] if to_come else [])]),
+        aside=_in_private(),
+    )
+
+
+def _as_logged(message: Message, work: Work, day: date) -> str:
+    """那次我记的是请假还是缺席"""
+    return (
+        "\n".join(
+            f"{wording.what_and_when(session)}：您登记的是{wording.PRESENCE_NAMES[mark.presence]}。"
+            for session, mark in work.records.attended(message.sender.account, day, day)
+        )
+        or f"{wording.day(day)}没有您请假或缺席的登记。"
+    )
+
+
+def _only_logged(message: Message, work: Work, asked: list[Leave], first: date, last: date) -> list[str]:
+    """On leave by the record of a meeting, without having asked here."""
+    return [
+        f"{wording.what_and_when(session)}：支部登记为请假。"
+        for session, mark in work.records.attended(message.sender.account, first, last)
+        if mark.presence is Presence.ON_LEAVE
+        or (mark.presence is Presence.MADE_UP and mark.reason is not None)
+        if not any(one.start <= session.held_on <= one.end for one in asked)
+    ]
 
 
 def _asked_for(message: Message, work: Work, first: date, last: date) -> list[Leave]:
@@ -140,9 +172,9 @@ def _made_up_lately(message: Message, work: Work) -> str:
 # ---------------------------------------------------------------------- the sentences
 
 
-def _count(mine: list[Leave], first: date, last: date) -> str:
-    granted = sum(one.state == "approved" for one in mine)
-    return f"{wording.days(first, last)}您请假{granted}次：\n"
+def _count(mine: list[Leave], logged: int, first: date, last: date) -> str:
+    granted, waiting = (sum(one.state == state for one in mine) for state in ("approved", "pending"))
+    return f"{wording.days(first, last)}您请假{granted + logged}次{f'，另有{waiting}次还没批' if waiting else ''}：\n"
 
 
 def _state(message: Message, one: Leave) -> str:

@@ -59,6 +59,8 @@ def our_standing(message: Message, work: Work) -> Reply:
         and not work.records.find(branch, date(year, 1, 1), date(year, 12, 31))
     ):
         return Reply(_before_our_time(message, branch, year))
+    if result is None and message.says(Cue.STAR_RATING) and (star := _star_by_roster(message, branch, year)):
+        return Reply(f"{branch}：{star}")
     now = as_read_by(message.sender, year_of(work, house, message.sender, branch, year, today), today)
     # a group conversation reads totals only, whoever asks [privacy 2]
     may_detail = permissions.may_read_detail(message.sender, branch, today)
@@ -81,16 +83,26 @@ def our_standing(message: Message, work: Work) -> Reply:
         return _picture(now, house.font)
     if not message.alone:
         return Reply(_beside_others(now))
-    return Reply(_lines(_told(message, now)))
+    differs = permissions.may_rank(message.sender) and now.final_attainable != now.attainable
+    ranked = (
+        [f"排名用的是连日常检查算的综合分，最高可达{wording.points(now.final_attainable)}。"]
+        if differs
+        else []
+    )
+    first, *rest = _told(message, now)
+    return Reply(_lines([first, *([] if message.says(Cue.WHY) else ranked), *rest]))
 
 
 def _before_our_time(message: Message, name: str, year: int) -> str:
     """A year without records is not a year without meetings."""
+    return f"这里没有{name}{year}年的登记，算不出得分。{_star_by_roster(message, name, year)}"
+
+
+def _star_by_roster(message: Message, name: str, year: int) -> str:
     permissions.require_reading_total(message.sender, name, message.today)
     branch = message.roster.branch(name)
     star = branch.previous_star if branch is not None and year == message.today.year - 1 else None
-    by_roster = f"名册上记的上年星级是{star}星。" if star else ""
-    return f"这里没有{name}{year}年的登记，算不出得分。{by_roster}"
+    return f"名册上记的上年星级是{star}星。" if star else ""
 
 
 def _told(message: Message, now: Standing) -> list[str]:

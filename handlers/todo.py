@@ -15,6 +15,7 @@ from bot.domain import permissions
 from bot.domain.activity import Event
 from bot.domain.case import Case, Stage
 from bot.domain.duties import Duty
+from bot.domain.inspection import VisitProgress
 from bot.language.intents import Intent
 from bot.store.work import Work
 
@@ -35,14 +36,36 @@ def what_to_do(message: Message, work: Work) -> Reply:
         [*decisions, *_to_see_to(message, found), *_of_the_branch(message, work, found)],
         key=lambda task: task[0],
     )
+    watched = _to_watch(message, work)
     if not tasks:
-        return Reply(f"眼下没有要您办的事。{_to_attend(message, work)}", aside=wording.IN_PRIVATE)
+        return Reply(
+            "\n".join([f"眼下没有要您办的事。{_to_attend(message, work)}", *watched]),
+            aside=wording.IN_PRIVATE,
+        )
     lines = [text for _, text in tasks[:LONGEST]]
     if len(tasks) > LONGEST:
         lines.append(f"另有{len(tasks) - LONGEST}件，办完这些可以再问。")
     return Reply(
-        "\n".join([_head(message, len(tasks), len(decisions)), *lines]), aside="您要办的事已私信您。"
+        "\n".join([_head(message, len(tasks), len(decisions)), *lines, *watched]),
+        aside="您要办的事已私信您。",
     )
+
+
+def _to_watch(message: Message, work: Work) -> list[str]:
+    """The committee is not done while inspections and problems are open, whoever's turn it is."""
+    if not permissions.may_rank(message.sender):
+        return []
+    house, today = message.house, message.today
+    running = [one for one in work.inspections.of_year(today.year) if one.first <= today][-1:]
+    unvisited = sum(duty.progress is VisitProgress.ASSIGNED for one in running for duty in one.duties)
+    cases = [one for one in problems.of_all(work, message.sender) if one.open]
+    counts = {
+        "个支部还没有检查": unvisited,
+        "项问题未销号": len(cases),
+        "项已逾期": sum(one.being_worked_on and problems.due(house, one) < today for one in cases),
+    }
+    told = "，".join(f"{many}{what}" for what, many in counts.items() if many)
+    return [f"各支部：{told}。"] if told else []
 
 
 def _to_attend(message: Message, work: Work) -> str:

@@ -6,6 +6,7 @@ from bot.chat import Reply
 from bot.conversation import which_problem
 from bot.conversation.router import Audience, Message, Proposal, Question, Router
 from bot.domain.case import Case, Stage, due_on
+from bot.language.cues import Cue
 from bot.language.intents import Intent
 from bot.store.work import Work
 
@@ -55,7 +56,14 @@ def send_back(message: Message, work: Work) -> Reply | Proposal | Question:
     if not meant.certain:
         return which_problem.propose(message, case, "退回整改", (*_facts(case), ("要补", reason)))
     verification.send_back(work, message.house, message.sender, case, reason, message.at)
-    return Reply(f"{problems.label(case.item)}已退回，已通知{case.item.branch}：{reason}。", done="已退回")
+    term = (
+        f"期限不变，仍是{wording.day(problems.due(message.house, case))}。"
+        if message.says(Cue.BY_A_DAY)
+        else ""
+    )
+    return Reply(
+        f"{problems.label(case.item)}已退回，已通知{case.item.branch}：{reason}。{term}", done="已退回"
+    )
 
 
 @routes.on(

@@ -230,9 +230,17 @@ def _put_right(message: Message, first: Reading, said: Said, work: Work) -> Read
         numbers = [last.item.number]
     elif not said.says(Cue.TERM):
         return None
+    theirs = [
+        one.item.number
+        for name in branches_named(said)
+        for one in work.cases.of_branch(name)
+        if one.being_worked_on
+    ]
+    guessed = {"guessed": True} if not numbers else {}
+    numbers = numbers or theirs
     if day is None or len(numbers) != 1:
         return None
-    slots = {"what": "extension", "item": {"number": numbers[0]}, "until": day.isoformat()}
+    slots = {"what": "extension", "item": {"number": numbers[0], **guessed}, "until": day.isoformat()}
     return Reading(Intent.APPROVE, slots) if work.cases.get(numbers[0]) is not None else None
 
 

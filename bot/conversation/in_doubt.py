@@ -4,7 +4,7 @@ from dataclasses import replace
 
 from bot.chat import Reply
 from bot.conversation.router import Message, Route
-from bot.language.intents import NONE_OF_THESE, Asked, Choice, Sure, Understanding
+from bot.language.intents import NONE_OF_THESE, Asked, Choice, Intent, Sure, Understanding
 from bot.language.labels import label
 
 NOT_SURE = "不知道是不是您要问的："
@@ -13,6 +13,8 @@ NOT_SURE = "不知道是不是您要问的："
 def offered(message: Message, understanding: Understanding, route: Route | None) -> Understanding:
     """In a group nobody is asked what he meant."""
     if understanding.sure is not Sure.HARDLY or understanding.asked or route is None or message.address.chat:
+        return understanding
+    if route.intent is Intent.HELP and route.about:  # what the bot does not do is no button
         return understanding
     words = route.title if route.about else label(understanding.readings, message.today)
     return replace(

@@ -250,10 +250,11 @@ def _which_leave(message: Message, understanding: Understanding, said: Said, wor
     on = date.fromisoformat(str(reading.slots["date"])) if "date" in reading.slots else None
     on = on or (message.today if of_this_day(said) else None)
     days = (on, on) if on is not None else (message.today, message.today + SOON)
+    whose = message.roster.member_named(message.sender.branch, reading.slots.get("name", ""), message.today)
     coming = [
         one
         for one in agenda(work, message.house, message.sender.branch, *days)
-        if (one.state is State.PLANNED or not one.id) and is_for(work, one, message.sender)
+        if (one.state is State.PLANNED or not one.id) and is_for(work, one, whose or message.sender)
     ]
     offered = tuple(Choice(wording.what_and_when(one), _named(one)) for one in coming[:MOST_SESSIONS])
     return replace(understanding, asked=replace(asked, choices=offered or asked.choices))

@@ -204,7 +204,7 @@ class Dialogue:
             return in_doubt.hedged(self._together(message, readings, work), understanding)
         route = self._route(message.reading)  # what is not open here need not be asked about
         several_planned = route.knows and asked.lacks == "date" and len(readings) > 1
-        if several_planned or (route.finds and asked.lacks == "item"):
+        if several_planned or (asked.lacks == "item" and any(self._route(one).finds for one in readings)):
             return self._together(message, readings, work)
         days = route.knows(message, work) if route.knows and asked.lacks == "date" else ()
         choices = tuple(

@@ -3,6 +3,7 @@
 from bot import refusals
 from bot.chat import Reply
 from bot.conversation.router import Message
+from bot.domain import permissions
 from bot.domain.people import ROLE_NAMES, Office, Role
 from bot.domain.refusal import NotAllowed, Refusal
 
@@ -25,7 +26,8 @@ def secretary(message: Message) -> str:
 
 def to_ask(message: Message) -> str:
     """支部书记张华，或机关党委办公室吴敏: by the roster; the office is there also where nobody is named for it."""
-    known, above = secretary(message), office(message)
+    of_the_organ = message.sender.roles & permissions.OVERSEEING and "branch" not in message.slots
+    known, above = "" if of_the_organ else secretary(message), office(message)
     return f"{message.slots.get('branch', '支部')}书记{known}，或{above}" if known else above
 
 

@@ -68,14 +68,15 @@ _WHERE = phrase(
 )
 _BEFORE_THE_KIND = phrase(r"(?P<t>[\u4e00-\u9fff]{2,16}?)(?:的|做|搞|参加|当|开展|进行)?(?:志愿|义务)")
 _ORNAMENT = phrase(
-    f"(?:{DAY}|{PART}|{TIME}|{LENGTH}|{NUMBER}[个名位]?(?:老?同志|党员|人)?|了|我们?|咱们?|俺|今天|支部|{NAME}|[、和跟])+"
+    f"(?:{DAY}|{PART}|{TIME}|{LENGTH}|{NUMBER}[个名位]?(?:老?同志|党员|人)?|带着|了|我们?|咱们?|俺|今天|支部|{NAME}|[、和跟])+"
 )
 _SAYS_NOTHING = phrase(
     "(?:登记?|记|上|一下|报|帮忙?|麻烦|谢谢|请|给|完成|结束|了|啦|已经?|都|一共|共|总共|参加|参与|搞|做|开展|进行|活动"
     "|去|来|到|在|的|吧|啊|人|学|也|哈|呗|呀|下|录|个|一笔|顺便|[您你]好?|辛苦|老师|微党课|这个|能|可以|算|不|吗)*"
 )
 _LED_IN = phrase("^(?:(?:结对|共建)+的|去|到|赴|在|参加|参与|搞|做|开展|完成|组织|的|是|上|还)+")
-_WHETHER_IT_COUNTS = phrase(" *(?:[弄搞干]?[这那]个?)?(?:能不?能?)?算(?:不算?)?$")
+_BEHIND_IT = phrase(" *(?:[弄搞干]?[这那]个?)?(?:能不?能?)?算(?:不算?)?$|(?<=..)[啦呀哈](?: .*)?$")
+"""Whether it counts, and the chatter behind it."""
 
 
 def activity(said: Said) -> list[Reading]:
@@ -180,7 +181,7 @@ def _aim(said: Said, kind: str, words: re.Pattern[str]) -> str | None:
     found = [*(one["t"] for one in named if one), *beside]
     within = [pattern.search(said.text) for pattern in (_WHERE, _BEFORE_THE_KIND)]
     for candidate in [*found, *(one["t"] for one in within if one)]:
-        text = _LED_IN.sub("", _WHETHER_IT_COUNTS.sub("", said.plain(_ORNAMENT.sub("", candidate))))
+        text = _LED_IN.sub("", _BEHIND_IT.sub("", said.plain(_ORNAMENT.sub("", candidate))))
         if len(text) > 1 and not _SAYS_NOTHING.fullmatch(text):
             return text
     return _beside_the_kind(said, words)
@@ -254,7 +255,7 @@ _TALKED_TO = phrase(
     f"(?:^|[，。 是]|{DAY}|{PART})({NAME})(?:{DAY}|{PART}|分别|又|也|刚|已经?)*(?:[跟找与]|和(?!{NAME}[都也各]))(?:{NAME}|[他她]们?)[^，。]*[谈聊]"
 )
 """张书记分别和祁佳、郑一帆谈了心: the speaker was not there."""
-_FOR_ME = phrase("(?:[帮给替]|不是)我|我们")
+_FOR_ME = phrase(f"(?:[帮给替]|不是)我|我们|我来?(?:[代替帮给](?:[他她]|{NAME})?)(?:[录记登报])")
 
 
 # ---------------------------------------------------------------------- dues

@@ -24,6 +24,7 @@ _TOPIC = phrase("^[，。 ]*(?:主题|内容|题目|议题|讲的|学的|学习�
 _PLACE = phrase("在[^，。]{2,14}(?:开|上|学|办|搞)的[。！]?$|^地点|会议室")
 _TOOK = phrase(f"(?:开|上|学|讲|搞)了{LENGTH}")
 _AWAY = phrase("补个?假|没来|没到|没参加|请假|缺席|迟到|来晚|晚到|出差|开庭")
+_DID_NOT_COME = phrase(f"{NAME}(?:其实|也)+没[来到]")
 _WRONG = phrase(
     "(?:[，。 啊呀哎呃哦]|刚才|刚刚|好像|那个|那条|这条|上一?条|我)*(?:不对|不是这样|有误|(?:记|写|说|报|搞|弄)?错)(?:了|的|啊|呀|吧|[，。！ ]|不对)*"
 )
@@ -79,6 +80,5 @@ def _parts_played(said: Said) -> dict[str, str]:
 
 def _is_apart(said: Said) -> bool:
     words = said.words
-    return (
-        supposes(words) or forwarded(words) or of_other_business(words) or bool(told_to_somebody(said.text))
-    )
+    elsewhere = of_other_business(words) and not said.has(_DID_NOT_COME)  # 也没来，去接待当事人了
+    return supposes(words) or forwarded(words) or elsewhere or bool(told_to_somebody(said.text))

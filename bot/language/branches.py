@@ -26,6 +26,10 @@ _IN_A_ROW = phrase(
     f"(?<![周期拜{CHINESE}])[{CHINESE}]{{1,3}}(?=(?:[、和跟]第?[{CHINESE}]{{1,3}}){{1,6}}党?支部)"
 )
 """第十三、第十九党支部: the word is said once for all."""
+_FROM_TO = phrase(
+    rf"(?<![周期拜{CHINESE}\d])第?([{CHINESE}]{{1,3}}|\d{{1,2}})(?:党?支部)?[到至]第?([{CHINESE}]{{1,3}}|\d{{1,2}})党?支部"
+)
+"""一到十二支部"""
 _IN_A_DATE = phrase(r"(?<=\d[./月])\d\d")
 """7.17支部活动: the day, and no seventeenth branch."""
 _LONGEST = 12
@@ -75,6 +79,7 @@ class BranchNames:
                 ),
                 text,
             )
+            text = _FROM_TO.sub(self._one_by_one, text)
             text = self._named(_IN_A_ROW.sub(r"\g<0>支部", text), marks)
         if not marks.has(MarkKind.BRANCH):
             text = self._department.sub(
@@ -91,6 +96,13 @@ class BranchNames:
         for found in self._any_department.finditer(marks.plain(text)):
             text = marks.put_over(text, found, MarkKind.BRANCH, self._departments[found[0]])
         return text
+
+    def _one_by_one(self, found: re.Match[str]) -> str:
+        """Not 从三支部到五支部去, where somebody goes."""
+        numbers = [str(one) for one in range(small(found[1]), small(found[2]) + 1)]
+        is_a_row = len(numbers) > 1 and all(one in self._by_stem for one in numbers)
+        moves = found.string.endswith("从", 0, found.start()) and found[0].count("支部") > 1
+        return "、".join(f"{one}支部" for one in numbers) if is_a_row and not moves else found[0]
 
     def _named(self, text: str, marks: Marks) -> str:
         pieces: list[str] = []

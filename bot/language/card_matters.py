@@ -50,6 +50,7 @@ _OF_IT = phrase(f"(?P<a>{EVENT})(?:的)?(?:主题|议题|内容|题目|时间|�
 _TOPIC = phrase(
     "^(?:[，。 ]|那个?|等[等下]|对了|[哦哎]呀?|还有|会议|学习|把|再|刚才?|说|开会?|的)*(?:主题|议题|内容|题目)(?:是|为|：|改|加|补|写|就|，| )[^？]*$"
 )
+_GIVES_PLACE = phrase("(?:[哈哎啊哦，。 ]|不是|不对)*地点(?:是|在|改|：|[漏忘没])")
 _OTHER_KIND = phrase(f"(?:不是|不对)[，的]*{EVENT}[，。 ]*(?:而?是|应该是){EVENT}")
 
 
@@ -112,6 +113,21 @@ def as_signed_in(said: Said, waiting: Waiting) -> tuple[Reading, ...]:
     )
 
 
+def by_its_sign_ins(said: Said, read: Understanding) -> Understanding | None:
+    """学习结束了，祁佳后来到了，其他按签到登记: said at once, and not asked for."""
+    report, *others = read.readings
+    if (
+        others
+        or report.intent is not Intent.LOG_MEETING
+        or "event" not in report.slots
+        or not said.has(_AS_SIGNED_IN)
+    ):
+        return None
+    if {"present", "leave", "absent"} & set(report.slots):
+        return None
+    return Understanding((Reading(report.intent, {**report.slots, "present": "all", SIGNED_IN: True}),))
+
+
 def changes_it(said: Said, waiting: Waiting) -> bool:
     """Of a meeting on a card: another day or hour, its topic, what is said of the one that is named, another kind."""
     events = {one.slots.get("event") for one in waiting.readings}
@@ -127,7 +143,7 @@ def changes_it(said: Said, waiting: Waiting) -> bool:
         and gathering(said, waiting.readings[0].slots.get("time", ""))[0]
     ):
         return said.event_code() in (None, *events)
-    if _OTHER_KIND.search(said.text) or gives_topic(said.text):
+    if _OTHER_KIND.search(said.text) or gives_topic(said.text) or _GIVES_PLACE.match(said.text):
         return True
     plans = any(one.intent is not Intent.LOG_MEETING for one in waiting.readings)
     moved = plans and said.event_code() in (None, *events) and moves(said)

@@ -17,7 +17,7 @@ def going_on(readings: Sequence[Reading], before: Sequence[Reading], questions: 
 
 
 def _like(before: Reading, one: Reading) -> Reading:
-    """上周的学习补了，这周五还得请假; 党费差邹健，催他一下."""
+    """上周的学习补了，这周五还得请假; 党费差邹健，催他一下; 谁没补学，挨个提醒一下."""
     studied = before.slots.get("event") == Event.FRIDAY_STUDY
     on_friday = "date" in one.slots and date.fromisoformat(one.slots["date"]).isoweekday() == FRIDAY
     if one.intent is Intent.LEAVE and studied and on_friday:
@@ -25,6 +25,9 @@ def _like(before: Reading, one: Reading) -> Reading:
     owing = before.slots.get("unpaid")
     if one.intent is Intent.NOTIFY and isinstance(owing, list) and set(one.slots) == {"what"}:
         return Reading(one.intent, {"what": "dues", "names": owing})
+    listed = "item" if before.intent is Intent.QUERY_ITEMS else before.slots.get("duty")
+    if one.intent is Intent.NOTIFY and one.slots == {"what": "event"} and listed in ("item", "make_up"):
+        return Reading(one.intent, {"what": listed})
     return one
 
 

@@ -5,16 +5,22 @@ All of it goes by the words and by who says them. What needs the store is the sc
 
 from collections.abc import Sequence
 
+from bot.language.card_matters import by_its_sign_ins
 from bot.language.colleagues import how_often_each_came, who_they_are
 from bot.language.detours import Read, without_detour
 from bot.language.doubts import forgotten
 from bot.language.gists import has_gist
+from bot.language.inspection import BRANCHES
 from bot.language.intents import Intent, Reading, Understanding
 from bot.language.nudging import WORDS, to_secretaries
 from bot.language.overseeing import for_a_report, of_those_he_oversees, widened
 from bot.language.own_notice import to_members
+from bot.language.phrase import phrase
 from bot.language.said import Said
-from bot.language.whose_problem import with_their_branches
+from bot.language.whose_problem import branches_named, with_their_branches
+
+_OF_AN_INSPECTION = frozenset({Intent.OPEN_INSPECTION, Intent.QUERY_STANDING})
+_BUT = phrase("除|不查|不用|重点|先查|几分")
 
 
 def closer(
@@ -38,10 +44,27 @@ def closer(
         )
     return (
         _forgotten(text, read)
+        or _one_inspection(said, understanding)
+        or by_its_sign_ins(said, understanding)
         or of_those_he_oversees(said, understanding)
         or without_detour(said, understanding, read)
         or how_often_each_came(said, understanding)
         or with_their_branches(said, understanding)
+    )
+
+
+def _one_inspection(said: Said, understanding: Understanding) -> Understanding | None:
+    """启动四季度检查，查三支部和五支部: one of both."""
+    intents = {one.intent for one in understanding.readings}
+    branches = list(dict.fromkeys(branches_named(said)))
+    opened = [one for one in understanding.readings if one.intent is Intent.OPEN_INSPECTION]
+    if not opened or len(branches) < 2 or said.asks or intents - _OF_AN_INSPECTION or _BUT.search(said.words):
+        return None
+    slots = [{name: value for name, value in one.slots.items() if name != "branch"} for one in opened]
+    if any(one != slots[0] for one in slots):
+        return None
+    return Understanding(
+        (Reading(Intent.OPEN_INSPECTION, {**slots[0], BRANCHES: branches}),), understanding.asked
     )
 
 

@@ -7,7 +7,7 @@ from bot.language.phrase import phrase
 from bot.language.said import Said, reading
 
 _WHO_HE_IS = phrase(
-    "(?:是|在|属于?)哪一?个?党?(?:支部|小?组)|是不?是?(?:预备|正式)党员|(?:什么|啥)时候转正|转正了?[没吗]"
+    "(?:是|在|属于?)哪一?个?党?(?:支部|小?组)|是不?是?(?:预备|正式)党员|(?:什么|啥)时候能?转正|转正了?[没吗]"
     "|预备期[^，。]{0,6}[满到]|入党(?:时间|日期)|(?:哪[天年]|什么时候|啥时候)入的?党"
 )
 _PROBATIONARY = phrase(
@@ -30,7 +30,7 @@ def who_they_are(said: Said, read: Understanding, names: Sequence[str]) -> Under
     if _PROBATIONARY.search(said.words):
         return Understanding((Reading(Intent.WHOAMI, {"what": "probationary"}),))
     asks = _WHO_HE_IS.search(said.words)
-    before = said.words[: asks.start()].rpartition("我")[2][-8:] if asks else ""
+    before = said.words[: asks.start()].replace("问我", "").rpartition("我")[2][-8:] if asks else ""
     others = sorted({name for name in names if name in before} - {said.speaker.name}) if before else []
     return Understanding(tuple(Reading(Intent.WHOAMI, {"name": name}) for name in others)) if others else None
 

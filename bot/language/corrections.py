@@ -9,17 +9,17 @@ _MARK, _WORD = ANY_MARK.pattern, "[^，。；\n\ue000-\uf8ff]"
 _PAUSE, _OH = "[，。…、： -]", "[哦噢啊呃额诶欸哎唉哟呀嗯嗐嗨]"
 _NO = (
     f"不对|不是(?={_PAUSE}|是)|不(?={_PAUSE})|(?<={_OH})不是?|抱歉|对不[起住]|sorry|[瞧看]我.?(?:脑子|记性)|我?[说打写看搞弄讲记]?[错岔][了咧哒]|[看拿]错.{{1,2}}了|不止有?|不是不是|不不|[说打写]错|[说报][多少]了|口误|呸|等等|等下|算了|我说的是"
-    f"|(?<={_OH})(?:是|加上?我|现在该)|(?<=呃)|没[有得]?(?:那么|恁)[久长多]"
+    f"|(?<={_OH})(?:是|加上?我|现在该)|(?<=呃)|(?<=[\ue000-\uf8ff分][， ]嗯)(?={_PAUSE}?{_MARK}分?吧)|没[有得]?(?:那么|恁)[久长多]"
 )
 _REPAIR = phrase(
     f"(?:(?:{_PAUSE}|{_OH}|那个){{1,6}}|(?=不对|算了|说错了|不是是))(?:(?:{_NO})(?:{_PAUSE}|{_OH}){{0,4}}){{1,3}}"
-    f"(?:(?:{_WORD}{{0,8}}后)?应[该当]?[是为]|还是|(?:[看查算]了?一?下.?)?是|得有|[加算]上我|连我)?(?P<lead>{_WORD}{{0,2}})(?P<new>{_MARK})(?P<tail>(?:[个人分的吧了]{{0,3}}|[开上搞]的|的{EVENT}|那[次天回])(?={_PAUSE}|$))?"
+    f"(?:(?:{_WORD}{{0,8}}后)?应[该当]?[是为]|还是|(?:[看查算]了?一?下.?)?是|我?问的是?|得有|[加算]上我|连我)?(?P<lead>{_WORD}{{0,2}})(?P<new>{_MARK})(?P<tail>(?:[个人分的吧了]{{0,3}}|[开上搞]的|的{EVENT}|那[次天回])(?={_PAUSE}|$))?"
 )
 _NOT_THIS = phrase(
-    f"(?:{_PAUSE}|{_OH}|不对){{1,6}}(?P<no>不是)?(?P<old>{_MARK})(?(no){_PAUSE}?而?是|(?:也|还是)?不[行中]{_PAUSE}?(?:改|那就)?)(?P<new>{_MARK})"
+    f"(?:{_PAUSE}|{_OH}|不对){{1,6}}(?P<no>不是)?(?P<old>{_MARK})(?(no){_PAUSE}?而?是|(?:也|还是|恐?怕)?不[行中够]{_PAUSE}?(?:改|那就)?)(?P<new>{_MARK})"
 )
 _BUSY_THEN = phrase(
-    f"{_PAUSE}(?:等下|等等|不行|不对|哦){_PAUSE}?(?P<old>{_MARK})我?[有要]{_WORD}{{1,4}}{_PAUSE}(?:改到?|那就)?(?P<new>{_MARK})"
+    f"{_PAUSE}(?:等下|等等|不行|不对|{_OH}+){_PAUSE}?(?P<old>{_MARK})我?[有要]{_WORD}{{1,4}}{_PAUSE}(?:改到?|那就)?(?P<new>{_MARK})"
 )
 """改周三，不行周三我有庭，改周四"""
 _ONCE_MORE = phrase(f"^{_PAUSE}(?:{DAY}|{PERIOD})的?$")
@@ -34,7 +34,7 @@ _OF_A_RECORD = phrase("刚才|那条|登的|[登记写报]成|更正|改一下")
 def as_corrected(text: str, marks: Marks) -> str:
     """The marked text as it would have been said without the slip."""
     for _ in range(MOST):
-        mended = _not_asked(text) or _named_again(text, marks) or _said_again(text)
+        mended = _not_asked(text) or _named_again(text, marks) or _both_again(text) or _said_again(text)
         if not mended:
             break
         text = mended
@@ -61,6 +61,14 @@ def _named_again(text: str, marks: Marks) -> str:
     old = next((mark for mark in ANY_MARK.findall(before) if marks.plain(mark).endswith(wrong)), None)
     rest = text[found.end() :]
     return before.replace(old, found["new"]) + ("" if before.endswith(rest) else rest) if old else ""
+
+
+_BOTH = phrase(f"{DAY}的?{EVENT}(?:{_PAUSE}|{_OH})+(?:{_NO})(?:{_PAUSE}|{_OH})*是?(?={DAY}的?{EVENT})")
+
+
+def _both_again(text: str) -> str:
+    """28号的支委会，说错了，是28号的党员大会"""
+    return _BOTH.sub("", text) if _BOTH.search(text) and not _OF_A_RECORD.search(text) else ""
 
 
 def _said_again(text: str) -> str:

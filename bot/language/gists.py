@@ -102,7 +102,7 @@ def refined(said: Said, read: Understanding) -> Understanding:
         return read
     if weight < UNNAMED and GISTS[gist][0] in WRITES and not own_words(gist).unless_clear.search(said.words):
         return read
-    if gist == "beyond" and read.asked is None and "document" in read.readings[0].slots:
+    if gist == "beyond" and read.asked is None and _is_filled(read.readings[0]):
         return read
     if is_of_all(said) and (said.speaker.roles or _OF_EVERY_ONE.search(said.words)):
         gist = _OF_ALL_BRANCHES.get(gist, gist)
@@ -127,6 +127,11 @@ def refined(said: Said, read: Understanding) -> Understanding:
         "points" in one.slots for one in read.readings
     )  # 查完了，台账给1.8分
     return replace(read, readings=(*read.readings, found)) if graded else Understanding((found,))
+
+
+def _is_filled(one: Reading) -> bool:
+    """Who names a paper, or a meeting and its day, wants nothing that is beyond the bot."""
+    return "document" in one.slots or (one.intent in CARDS and {"event", "date"} <= set(one.slots))
 
 
 def likeliest(said: Said) -> tuple[str, float]:

@@ -36,6 +36,8 @@ def draw(said: Said) -> list[Reading]:
     return [reading(Intent.DRAW_SPOT_CHECK, count=int(said.marks.value(found[1])) if found else None)]
 
 
+BRANCHES = "branches"
+"""The slot of one inspection of several."""
 _EVERY_ONE = phrase("全覆盖|一个不[落漏]|^全[部院]$|(?:十.?|\\d\\d)个党?支部")
 
 

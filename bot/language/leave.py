@@ -22,7 +22,7 @@ FARTHEST = 180
 """So many days ahead at most leave is asked for."""
 
 _ASKS_LEAVE = phrase(
-    f"{away.LEAVE}|请假|也请(?=$|[，。 ])|把假请|假(?:给)?请(?:了|上|好)|(?:请|补|告)[^，。请]{{0,10}}的假|准(?:我|个)?假"
+    f"{away.LEAVE}|请假|也(?:一[起并块])?请了?吧?(?=$|[，。 ])|把假请|假(?:给)?请(?:了|上|好)|(?:请|补|告)[^，。请]{{0,10}}的假|准(?:我|个)?假"
     f"|(?:请|补|告)(?:一|半|{LENGTH}的?)?个?(?:{LENGTH})?(?:的)?[病事公长]?假|请(?:{LENGTH}|{DAY}|{PERIOD})的?假"
 )
 _CANNOT = phrase(

@@ -46,8 +46,13 @@ _YES_OR_NO = phrase("(?:吗|了没有?|过没)[啊呀呢]?[？。 ]*$")
 _ASKS_FOR_SOMETHING = phrase("谁|哪|几|多少|什么|啥|怎|还|我的|我们|假批|够|影响|扣|对了|另外|顺便")
 _ONLY_EXPLAINS = phrase(
     "(?:我?(?:并未|[并又]?没)[^，。]{0,6}(?:请过?假|签过?到)|[都已经]+补签了?|(?:[报汇][告报])?完毕|已提交)[，。； ]*"
+    "|.{0,4}(?:咋|怎么)又?给?退回来?了.*"
 )
-"""What was not asked for, and how a paper was put right: cut off, either would be written without a card."""
+"""What was not asked for, how a paper was put right, a grumble: none is a matter of its own."""
+_WHILE_AWAY = phrase(
+    "^[^请]*，(?:那|这)?(?:几天|期间|段时间|周|天)[^，。]*有[^，。]*(?:会|学习|活动|安排)[^请]*$"
+)
+"""下周我休年假，那几天有会吗: whether there is anything to ask leave for."""
 _LEADS_TO_IT = phrase(f"，(?:{ITEM}|{DAY})(?:还得|还要|还没|来不及)[^，。；]{{0,4}}，$")
 """…，10号还得等等，申请延期: the reason stays with what it is the reason for."""
 _CHAIRED = phrase(f"{EVENT}[^。；]*(?:主持|在[^，。；]+[室厅楼庭])的?，$")
@@ -97,7 +102,7 @@ def seams(text: str, weigh: Weigh) -> Iterator[Seam]:
     """Where both sides may be about a matter, each another. A form (时间：… 地点：…) has none."""
     if len(text) > LONGEST or len(_LABELLED.findall(text)) > 1 or _BARE_QUESTION.search(text):
         return
-    if _IF_DONE.search(text):
+    if _IF_DONE.search(text) or _WHILE_AWAY.search(text):
         return
     places = [found.end() for found in SEAM.finditer(text)]
     if len(places) > MOST_SEAMS:

@@ -33,11 +33,13 @@ DETAILS = {
     "要带的东西": phrase("带(?:点|些|个)?(?:什么|啥|东西)"),
     "着装": phrase("穿(?:什么|啥|制服|警服|正装|便装)|着装"),
     "怎么去": phrase("(?:咋|怎么)(?:过)?去|有没?有?车"),
+    "材料": phrase("材料|资料|课件"),
     "时长": phrase("多久|多长|几点(?:能|才|可以)?(?:结束|散|完)|几个?(?:小时|钟头)"),
 }
 """What may be asked of a coming meeting, by its name."""
 
 _OF_ITS_MEETING = phrase("组[^，。？]{0,10}[开会]")
+_WHAT_WAS_STUDIED = phrase("学[的了]是?(?:啥|什么)")
 _HOW_OFTEN = phrase("[开上搞办]了?过?(?:几|多少)")
 _WHETHER_DOWN = phrase(
     "签[上过]?到?(?:成功)?了?[吗没啵不么]|签[上到]了吧|签没签|算(?:不算)?(?:我)?[到签]|刚才的签到"
@@ -85,7 +87,7 @@ def _own(said: Said, asked: Reading) -> Reading:
     """我今年党课上了几次; 那老时的签上了吗 is of him, 请假的那两个补了没 of them."""
     if GIST in asked.slots:
         return asked
-    slots, somebody = dict(asked.slots), said.first(NAME)
+    slots, somebody = {**asked.slots, **_not_next_year(said, asked.slots)}, said.first(NAME)
     if _OF_A_PROBLEM.search(said.words):  # 我那个延期批下来没
         return reading(Intent.QUERY_ITEMS, branch=said.speaker.branch)
     if _WHETHER_DOWN.search(said.words) and (said.event() is None or _NOW.search(said.words)):
@@ -154,6 +156,8 @@ def _of_the_branch(said: Said, asked: Reading) -> Reading:
         slots = {name: value for name, value in slots.items() if name != "name"}
     if said.has(_ITS_RECORD) and not {"name", "duty", "what"} & set(slots) and _TO_LOOK_AT.search(said.words):
         slots["what"] = "held"
+    if slots.get("what") == "held" and "event" not in slots and _WHAT_WAS_STUDIED.search(said.words):
+        slots["event"] = Event.FRIDAY_STUDY.value
     if _HOW_OFTEN.search(said.words) and not {"name", "duty", "what"} & set(slots):
         slots["what"] = "totals" if slots.get("branch") == ALL else "held"
         slots.setdefault("period", {"from": f"{said.today.year}-01-01", "to": f"{said.today.year}-12-31"})
@@ -164,8 +168,7 @@ def _coming(said: Said, asked: Reading) -> Reading:
     slots = {**asked.slots, **_of_group(said)}
     if GIST in slots:
         return asked
-    if "period" in slots and slots["period"]["from"] > str(said.today + _FAR_AHEAD):  # 11月的是几号来着
-        slots["period"] = replace(said, questions=[]).span(Tense.PAST)
+    slots |= _not_next_year(said, slots)
     if _WHETHER_STUDY.search(said.words):  # 上午上了党课，下午还学不学
         slots["event"] = Event.FRIDAY_STUDY.value
     details = [name for name, words in DETAILS.items() if words.search(said.words)]
@@ -174,6 +177,12 @@ def _coming(said: Said, asked: Reading) -> Reading:
 
 _OUR_GROUP = phrase("(?:我们?|咱们?)[那这]个?党?小?组")
 _A_GROUP = phrase("([一二三四五六1-6]|我们)党?小?组(?!织)")
+
+
+def _not_next_year(said: Said, slots: Slots) -> Slots:
+    """11月的是几号来着, asked in December."""
+    far_ahead = "period" in slots and slots["period"]["from"] > str(said.today + _FAR_AHEAD)
+    return {"period": replace(said, questions=[]).span(Tense.PAST)} if far_ahead else {}
 
 
 def _of_group(said: Said) -> Slots:

@@ -83,7 +83,7 @@ OWN_WORDS: Mapping[str, OwnWords] = {
     "own_points": OwnWords(unless_clear=phrase("分|排|名次|第几|榜")),
     "lateness": OwnWords(unless_clear=phrase("[迟晚早]|提前|[半中][场途路截]|先走|一半")),
     "asking_leave": OwnWords(unless_clear=phrase("假")),
-    "probationary_rights": OwnWords(unless_clear=phrase("预备|转正")),
+    "probationary_rights": OwnWords(phrase("^(?!.*(?:程序|流程|手续|材料))"), phrase("预备|转正")),
     "logged_late": OwnWords(unless_clear=phrase("补[登录报]|事后|[才晚迟]|及时|超")),
     "applications": OwnWords(unless_clear=phrase("[报申]")),
     "star_counts": OwnWords(unless_clear=phrase("星")),
@@ -110,6 +110,7 @@ OWN_WORDS: Mapping[str, OwnWords] = {
     "often_away": OwnWords(
         unless_clear=phrase("[出考全缺]勤|缺|请假|[没不][来到去]|到会|参[加会学]|来得|率")
     ),
+    "all_calendars": OwnWords(unless_clear=phrase("安排|计划|活动|[开有]会|定在|哪天|几点|时候")),
     "paying": OwnWords(phrase("费|[交缴钱转]")),
     Intent.WHOAMI: OwnWords(
         phrase(

@@ -40,6 +40,7 @@ _SAYS_NO = phrase(
     "[不没别莫未勿停免撤删消废错罢否甭误]|算了|先放|再说|重[来新]|等等|等会|等下|放弃|退|拉倒|扔|算求|唔|维持|原来|搁|歇|放一|先放|暂|照旧|留着?|[录登报]过|手滑|玩笑|照开|discard|cancel|0|2|no|👎|❌|✖|×"
 )
 """带笔记本 drops no card."""
+_ENDS_WITH_A_NO = phrase("(?:取消){2,3}吧?[。！ ]*$")
 _IN_CHINESE = phrase("[\u4e00-\u9fff]")
 _NAMES_ONE = phrase("不是[，。 ]*(?:我)?(?:是|说|讲|要)")
 """不是，我是说学习去不了: a no to how it was taken, and the answer."""
@@ -66,6 +67,8 @@ def plainly(how: Settles, said: Said, waiting: Waiting) -> Settles:
         and sum(bool(choice.readings) for choice in waiting.choices) == 1
     ):
         return Settles.CONFIRM
+    if _ENDS_WITH_A_NO.search(said.words):
+        return Settles.CANCEL
     if _is_just_the_answer(said, waiting):
         return Settles.ANSWER
     if how is Settles.ANSWER and waiting.choices and _WHAT_HE_DID.fullmatch(said.text):

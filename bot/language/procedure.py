@@ -69,18 +69,28 @@ _POINTS = (
 )
 
 
+_DECIDES = phrase("同意销号|予以销号|验收通过[，。]")
+"""…，但逾期照常扣分 is a condition, and no question."""
+
+
 def asked_about(said: Said) -> Reading | None:
     """The point that is asked about, and of which problem, where one is named."""
     if len(said.words) > LONGEST:
         return None
     point = next((point for point, words in _POINTS if words.search(said.words)), None)
-    if point is None or said.first(BRANCH) == ALL:
+    if point is None or said.first(BRANCH) == ALL or _DECIDES.search(said.words) or _is_of_logging(said):
         return None
     numbers = numbered(as_items(said))
     slots = {"what": "procedure", "topic": point.value, **({"item": numbers[0]} if numbers else {})}
     return Reading(Intent.QUERY_RULE, slots)
 
 
+def _is_of_logging(said: Said) -> bool:
+    """会后几天要录入，超时扣分吗: late, but no problem is."""
+    return _LOGGING.search(said.words) is not None and not _A_PROBLEM.search(said.words)
+
+
+_LOGGING, _A_PROBLEM = phrase("录入|登记|补学|党费"), phrase(r"整改|问题|名册|\d号")
 _HOW_IT_STANDS = phrase(
     "(?:签收?|过|交|改|批|验收?|通过|提交|销号?|弄)(?:好|上|完)?(?:了)?没(?:有)?[啊呀呢]*[？?]?$|(?:签收|过|通过|验收|销号)了吗"
 )

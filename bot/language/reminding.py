@@ -1,6 +1,7 @@
 """下周二早上八点提醒我交笔记: when somebody wants to be reminded, and of what."""
 
 import re
+from dataclasses import replace
 from datetime import date, timedelta
 
 from bot.language.days import Tense
@@ -26,6 +27,7 @@ _ASKING = phrase(
 )
 _BESIDE = phrase("^[，。 ]+|(?:[，。？！ 吧呗啊哈呀]|行[不吗]行?|好[不吗]好?|可以[不吗]|谢谢)+$")
 _EVERY_WEEK = phrase("每(?:个?(?:周|星期|礼拜))([一二三四五六日天])")
+_EVERY_MONTH = phrase("每个?月")
 _IN = phrase(f"({LENGTH})[之以]?后")
 _BEFORE = phrase(f"提前({LENGTH})")
 
@@ -57,6 +59,8 @@ def _day(said: Said) -> date | None:
         weekday = min("一二三四五六日天".index(weekly[1]), 6)
         return said.today + timedelta(days=(weekday - said.today.weekday()) % 7)
     day = said.glance(Tense.FUTURE)
+    if day == said.today and _EVERY_MONTH.search(said.words):
+        return replace(said, at=said.at + timedelta(days=1)).glance(Tense.FUTURE)
     span = said.part(said.text).span(Tense.FUTURE) if day is None and said.first(PERIOD) else None
     return day or (max(date.fromisoformat(span["from"]), said.today) if span else None)
 

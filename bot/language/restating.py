@@ -125,7 +125,7 @@ _REWORDED = {
 def new_words(said: Said, slot: str) -> Values:
     """理由换一下，写成…: free words that are put right by their name."""
     found = _REWORDED[slot].search(said.source)
-    return {slot: without_numbers(said.plain(found[1]))} if found else {}
+    return {slot: without_numbers(said.plain(found[1])).rstrip("吧啊哈呀啦")} if found else {}
 
 
 _LEADS_IN = phrase(

@@ -5,7 +5,7 @@ import re
 from bot.language.days import Tense
 from bot.language.home_study import is_no_attendance
 from bot.language.intents import Intent, Reading
-from bot.language.marks import DAY, EVENT, PART
+from bot.language.marks import DAY, EVENT, NUMBER, PART, PERIOD
 from bot.language.phrase import phrase
 from bot.language.said import Said, reading
 from bot.language.topics import take_topic
@@ -34,6 +34,8 @@ def make_up(said: Said) -> Reading:
         ),
         None,
     )
+    if day is None and _is_of_an_earlier_month(said):
+        said.ask("请问补的是哪一天的？请说日期，如“11月20日的学习补了”。")
     said.check_not_future(day)
     said.check_session(event, day)
     return reading(
@@ -43,6 +45,16 @@ def make_up(said: Said) -> Reading:
         topic=topic.text if topic else None,
         minutes=rest.minutes(),
     )
+
+
+_SOME_OF_A_TIME = phrase(f"{PERIOD}[^，。]{{0,8}}[那这的](?:{NUMBER}|几)?[次回]")
+"""上个月请假的那两次: which they were is not guessed."""
+
+
+def _is_of_an_earlier_month(said: Said) -> bool:
+    found = _SOME_OF_A_TIME.search(said.text)
+    span = said.part(found[0]).span(Tense.PAST) if found is not None else None
+    return span is not None and span["to"] < said.today.replace(day=1).isoformat() and "月" in said.words
 
 
 _OF_WHAT_WAS_MISSED = phrase(f"(?:{PART})?(?:的|那|这|{EVENT}|缺|没|未|落|欠|请|漏|错过|因)")
@@ -114,5 +126,5 @@ _OF_THE_RECORD = phrase(
 _OF_THAT_DAY = phrase("[0-9月日号上周五那天次]+的?(?:学习)?(?:内容|材料|课)")
 _NOT_A_TOPIC_OF_STUDY = phrase(
     "(?:了|的|完|成|完成|参加|已|已经|过|一下|日|活动|录像|视频|回放|课|内容|学习|缺的|上|好|补完了?|补上了?|齐|全部"
-    "|做|弄|打卡|都|搞定|完事|记上|登记|记录|麻烦|啦|啊|呀)*"
+    "|材料|做|弄|打卡|都|搞定|完事|记上|登记|记录|麻烦|啦|啊|呀)*"
 )

@@ -92,6 +92,7 @@ NO_NICKNAME = frozenset(
 NO_NAME = frozenset(
     [
         "查签",
+        "申请",
         "封闭",
         "应该",
         "时间",

@@ -8,7 +8,7 @@ from bot.language.phrase import phrase
 _EVERYBODY = "(?:大家|大伙儿?|全体|各位|所有人|党员|同志们?|组员|支委|委员|他们|每个人|人)"
 _TELLS = phrase(
     f"通知(?:一?下|到|给|好)*(?:支部|全体|各位|组里|小组|我们组)*的?{_EVERYBODY}|(?:都|也|再|帮(?:我|忙)|麻烦|顺便|记得|请)通知(?:一?[下声]|到|$|[，。])"
-    f"|(?:跟|给|和|向){_EVERYBODY}(?:都)?(?:说|讲|发|提个?醒)|(?:告诉|告知|提醒)(?:一?下)?{_EVERYBODY}|群发|发个?(?:会议|开会)?通知|通知一[下声]|^通知(?:[，。]?$|(?=[今明后]天|下?周))"
+    f"|(?:跟|给|和|向){_EVERYBODY}(?:都)?(?:说|讲|发|提个?醒)|(?:告诉|告知|提醒)(?:一?下)?{_EVERYBODY}|喊(?:一?下)?(?:组里|大家)|群发|发个?(?:会议|开会)?通知|通知一[下声]|^通知(?:[，。]?$|(?=[今明后]天|下?周))"
 )
 _NOT = phrase(
     "(?:不用|不必|别|先不|不要|无需|没|还没|我来|我会|我去|我自己|已经?|都已?)(?:再|去)?(?:通知|告诉|跟大家|群发)(?!到)|通知(?:过|完)?了"
@@ -31,7 +31,7 @@ def wants_all_told(words: str) -> bool:
 
 
 _ASKED_OF_THEM = phrase(
-    "(?:^|(?<=[，,。； ])|(?<=大家)|(?<=他们)|(?<=各位)|(?<=开会))(?:[让叫请](?:大家|他们|各位)?)?"
+    "(?:^|(?<=[，,。； ])|(?<=大家)|(?<=他们)|(?<=各位)|(?<=开会)|(?<=写上))(?:[让叫请](?:大家|他们|各位)?)?"
     "((?:都|要|请|记得|别忘了|务必|统一)*(?:[自佩]?[带戴](?![队领头])|穿|着[装正制]|准时|提前.{1,5}[到入]|别迟到|不要迟到|[不别].{0,2}请假|准备)[^，,。；？！ ]{0,20})"
 )
 
@@ -51,7 +51,7 @@ def with_notice(readings: Sequence[Reading], words: str) -> list[Reading]:
         one.intent in _ANNOUNCED for one in readings
     ):  # the notice is of that meeting, and no matter beside it
         readings = [one for one in readings if one.intent is not Intent.NOTIFY or not _is_bare(one)]
-    if not wants_all_told(words):
+    if not wants_all_told(words) and not (to_be_said(words) and "通知里" in words):
         return list(readings)
     more = {"note": note} if (note := to_be_said(words)) else {}
     return [

@@ -55,14 +55,14 @@ _PARTY_WORK = phrase(
     "|党(?:建|的建设)[^，。；]{0,10}(?:研究|部署|安排|谋划)"
 )
 _NOT_A_TOPIC = phrase(
-    "^(?:开始|结束|时间|日期|地点|地方|主持|记录|应到|实到|人数|签到|会议室|主讲|到会|请假|缺席|那条|那次|情况).*"
+    "^(?:开始|结束|时间|日期|地点|地方|主持|记录|应到|实到|人数|签到|会议室|主讲|到会|请假|缺席|那条|那次|情况|照(?:原|旧|常|预告)|不变|同上).*"
     f"|^(?:[连接跟]着|紧接着|顺便|顺带|又|再|就|以?后)+[开上搞办做]?[了的]?{EVENT}$|^应该?[到来]{NUMBER}"
     f"|^(?:{DAY}|{PART}|{TIME})+(?:再|要|就)?(?:召?开|上|搞|办|举行|进行|去).*"  # another meeting is planned
     f"|^(?:{LENGTH}|{NUMBER}|{TIME}|{DAY}|{PART}|{EVENT}|了|的|完|毕|过|堂|节|场|次|刚|通知|一下|一次|一堂|一节|一课|会"
     f"|党课|个|人|好|记录|{NUMBER}(?:个|次|人|遍|堂|节|条|遍|课))*$"
 )
 _EDGES = phrase(
-    rf"^(?:了|的|是|一下|{LENGTH}的?|一堂|{NUMBER}[堂节]|关于(?=“))+|(?:{LENGTH}|了|的|等|，|{NUMBER}票|[你您都]?[给帮]我?[登记][上起下]"
+    rf"^(?:了|的|是|一下|{LENGTH}的?|一堂|{NUMBER}[堂节]|关于(?=“))+|(?:{LENGTH}|了|的|等|吧|啦|，|{NUMBER}票|[你您都]?[给帮]我?[登记][上起下]"
     f"|(?:[这那]个?)?(?:能|可以)?算(?:不算)?(?:是|作|个)?(?:学时|数|补学|{EVENT})[吗不么]?)+$"
 )
 
@@ -77,7 +77,7 @@ PLACE = phrase(
     "|中心|社区|小道|旧居|现场|山))(?:参观|学习|瞻仰|祭扫|开展|搞|扫墓|捡|打扫|清理|种|植树|慰问|走访|重走|宣誓"
     rf"|宣讲|缅怀|献花|观看|听|看|开|上|做|了|实地|{EVENT}|(?=[，。；\n ]|$))"
     rf"|(?P<d>(?:(?:(?![到在去于请赴是])[\u4e00-\u9fff]){{0,6}}|第?{NUMBER}(?:号|楼|层)?)(?:楼)?(?:第?{NUMBER}|大|小"
-    "|党员|党建|多功能|中|东|西)?(?:会议室|大厅|门厅|食堂|活动室|活动中心|党员之家|报告厅|礼堂|多功能厅|阅览室|法庭"
+    "|党员|党建|多功能|中|东|西)?(?:会议室|办公室(?=$|[，。 开])|调解室|大厅|门厅|食堂|活动室|活动中心|党员之家|报告厅|礼堂|多功能厅|阅览室|法庭"
     f"|教室))|(?P<e>{NUMBER}楼(?!以|的人))"
 )
 _AFTER_WENT = phrase(
@@ -212,10 +212,14 @@ def place(said: Said) -> str | None:
     went, meet = _AFTER_WENT.search(said.text), _MEET_AT.search(said.text)
     where = said.plain(went["c"]) if went is not None and not re.search(_DOING, went["c"]) else ""
     where = where or (said.plain(meet["p"]) if meet is not None else "")
+    room = _ROOM.search(said.words) if not where else None
+    where = room[0] if room is not None else where
     return where if where and not _NO_PLACE.search(where) else None
 
 
+_ROOM = phrase(r"(?<=，)[1-9][01]\d(?=[，。]|$)")
+"""…，306，…: a room, by its number alone."""
 _NO_PLACE = phrase(
-    f"(?:{away.REASON})(?!.*[室心楼馆厅处所园])|不了|不成|不开|不[变动改]|照[旧常]|一样|同上|[漏错忘]说?了|没[写填]|不对|有误"
+    f"(?:{away.REASON})(?!.*[室心楼馆厅处所园])|不了|不成|不开|不[变动改]|照[旧常]|一样|同上|[漏错忘]说?[了啦]|没[写填]|不对|有误|通知|提醒"
 )
 """What somebody is away for: 在窗口值班, 去送达文书, 去不了."""

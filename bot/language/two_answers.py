@@ -9,6 +9,8 @@ from collections.abc import Callable, Iterator
 from dataclasses import dataclass, replace
 
 from bot.language import gists
+from bot.language.carried_over import going_on
+from bot.language.inspection import BRANCHES
 from bot.language.intents import NONE_OF_THESE, WRITES, Asked, Intent, PartSaid, Sure, Understanding
 from bot.language.marks import ANY_MARK, BRANCH, NAME, kind_of
 from bot.language.matters import SEAM
@@ -63,12 +65,13 @@ def in_two(
     """
     weighed = [(shipped(TABLE).weighed(*noticed(*halves))[CUT], halves) for halves in cuts(said)]
     weight, halves = max(weighed, key=lambda one: one[0], default=(CLEARLY, None))
-    if halves is None or weight <= CLEARLY or WORDS in whole.readings[0].slots:
+    if halves is None or weight <= CLEARLY or {WORDS, BRANCHES} & set(whole.readings[0].slots):
         return whole
     first, second = (half.said for half in halves)
     texts = (first.words, said.marks.plain(_with_its_subject(second.text, first.text)))
-    parts = tuple(PartSaid(text, _not_unasked(read(text), plainly)) for text in texts)
-    meant = [part.understanding for part in parts]
+    meant = [_not_unasked(read(text), plainly) for text in texts]
+    meant[1] = replace(meant[1], readings=tuple(going_on(meant[1].readings, meant[0].readings, [])))
+    parts = tuple(map(PartSaid, texts, meant))
     needed = SURELY if any(map(_is_unclear, meant)) or _is_rhetorical(halves[0], whole) else CLEARLY
     if (
         weight <= needed
@@ -196,8 +199,9 @@ def _is_unclear(read: Understanding) -> bool:
 
 def _is_rhetorical(before: Half, whole: Understanding) -> bool:
     """讲稿呢？没讲稿不算，退回: the question is the reason for what follows."""
-    decides = all(one.intent in _DECIDING for one in whole.readings)
-    return before.said.puts_a_question and (decides or "不是" in before.said.words)
+    decides = whole.readings[-1].intent in _DECIDING
+    asks = before.said.puts_a_question
+    return (asks and "不是" in before.said.words) or (decides and (asks or before.gist == "paid"))
 
 
 _DECIDING = frozenset(
