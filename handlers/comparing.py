@@ -52,7 +52,11 @@ def applications(message: Message, work: Work) -> Reply:
     for star in sorted({stars.get(one.name, 0) for one in message.roster.branches}, reverse=True):
         names = [one.name for one in message.roster.branches if stars.get(one.name, 0) == star]
         lines.append(f"{wording.star(star) if star else '没有申报'}{len(names)}个：{_some(names)}")
-    return Reply("\n".join([f"{year}年度各支部申报：", *lines]))
+    quota = message.house.standard.quota
+    places = (
+        f"{wording.star(quota.star)}名额最多{int(len(message.roster.branches) * quota.max_percent / 100)}个。"
+    )
+    return Reply("\n".join([f"{year}年度各支部申报：", *lines, places]))
 
 
 def weak_everywhere(message: Message, work: Work) -> Reply:
@@ -197,13 +201,19 @@ def _where(message: Message, cases: Sequence[Case]) -> list[str]:
         wording.short(one.name) for case in cases if (one := standard.indicator(case.item.indicator))
     )
     branches = Counter(case.item.branch for case in cases)
+    still = [case for case in cases if case.open]
+    late = [
+        case for case in still if case.overdue(standard.rectifying, message.house.calendar, message.today)
+    ]
     counted = {
         "程度": Counter(SEVERITY_NAMES[case.item.severity] for case in cases),
         "最多的指标": kinds,
         "最多的支部": branches if len(branches) > 1 else Counter[str](),
+        "未销号的": Counter(case.item.branch for case in still if len(branches) > 1),
+        "逾期的": Counter(case.item.branch for case in late if len(branches) > 1),
     }
     return [
-        f"{name}：{wording.listed(f'{one}{many}项' for one, many in counts.most_common(FEW))}。"
+        f"{name}：{wording.listed(f'{one}{many}项' for one, many in counts.most_common(FEW))}{'等' * (len(counts) > FEW)}。"
         for name, counts in counted.items()
         if counts
     ]

@@ -52,14 +52,14 @@ def cost_of_absence(message: Message, work: Work) -> Reply:
 @routes.on(Intent.QUERY_RULE, title="忘了登记还能不能补", reads=True, about="logging_late")
 def logging_late(message: Message, work: Work) -> Reply:
     del work
+    late = f"过了{message.house.standard.meetings.late_after_days}天才登记的会照样算分，只是标为补登，检查员看得到。"
+    if message.sender.roles and not message.sender.offices_on(message.today):
+        return Reply(f"确实开过的会，支部可以补登记。{late}")
     if not message.sender.offices_on(message.today):
         return Reply(
             "可以补。自己参加了的，连日期一起说就行，如“我参加了上周五的学习”；整场会由书记、支委或组长登记。"
         )
-    return Reply(
-        "可以补登记：把哪天、什么会、谁没到一起说就行，如“上月26号党小组会，全到”。"
-        f"过了{message.house.standard.meetings.late_after_days}天的会标为补登。"
-    )
+    return Reply(f"可以补登记：把哪天、什么会、谁没到一起说就行，如“上月26号党小组会，全到”。{late}")
 
 
 @routes.on(Intent.QUERY_RULE, title="检查问题扣不扣分", reads=True, about="cost_of_problem")
@@ -153,7 +153,11 @@ def _vetoes(standard: Standard) -> str:
 
 def _causes(now: Standing) -> list[str]:
     failed = [score for one in now.vetoes for id_ in one.failed if (score := now.score(id_)) is not None]
-    return [score.losses[0].text for score in failed if score.losses]
+    return [
+        score.losses[0].text + f"（另有{len(score.losses) - 1}处）" * (len(score.losses) > 1)
+        for score in failed
+        if score.losses
+    ]
 
 
 def _at_stake(now: Standing) -> list[str]:

@@ -1,6 +1,7 @@
 """帮助, 我是谁, what is kept. The help is written from the routes and from what is going on."""
 
 from collections.abc import Iterable, Sequence
+from datetime import date
 
 from bot import wording
 from bot.chat import Reply
@@ -89,6 +90,7 @@ def _somebody(message: Message) -> Reply:
                 if person.joined_party_on and (person.status is not Status.FULL or message.says(Cue.JOINING))
                 else []
             )
+            facts += _on_probation_until(person, today) if message.says(Cue.JOINING) else []
         lines.append(f"{wording.comrade(person)}：{'，'.join(facts)}。")
     return Reply("\n".join(lines) or f"别的支部的同志请问{whom.office(message)}。", aside=wording.IN_PRIVATE)
 
@@ -114,6 +116,14 @@ def privacy(message: Message, work: Work) -> Reply:
 def refuse_secret(message: Message, work: Work) -> Reply:
     del message, work
     return Reply("您发送的内容可能含有不宜在此传输的信息，没有保存。请通过单位内网办理。")
+
+
+def _on_probation_until(person: Person, today: date) -> list[str]:
+    """Whether it was extended the roster does not know."""
+    on = person.joined_party_on
+    if on is None or person.status is Status.FULL or (on.year + 1, on.month) < (today.year, today.month):
+        return []
+    return [f"预备期一年，到{on.year + 1}年{on.month}月"]
 
 
 def _joined(message: Message) -> str:

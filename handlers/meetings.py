@@ -11,7 +11,7 @@ from bot.chat import Reply
 from bot.conversation import outcomes
 from bot.conversation.known_leave import signed_in, with_known_leave
 from bot.conversation.router import Audience, Message, Proposal, Question, Router
-from bot.conversation.slots import away_of
+from bot.conversation.slots import away_of, not_expected
 from bot.domain.activity import Activity, Event, Reason, State, due_people
 from bot.domain.minutes import Minutes
 from bot.domain.people import Person
@@ -147,6 +147,8 @@ def _remarks(message: Message, draft: MeetingDraft) -> Iterable[str]:
     minutes, late_after = draft.minutes, message.house.standard.meetings.late_after_days
     if minutes.count.due != minutes.expected:
         yield f"名册应到{minutes.expected}人，请核对。"
+    if spared := not_expected(message, minutes.activity.branch, minutes.activity.held_on):
+        yield f"{wording.listed(one.name for one in spared)}不算应到（免于参加或流动在外），不记请假、缺席。"
     if minutes.count.unexplained:
         yield f"还有{minutes.count.unexplained}人未说明请假或缺席，可补充“×××请假”。"
     if draft.earlier is not None and draft.earlier.state is not State.PLANNED:

@@ -131,6 +131,7 @@ def _meant(message: Message, work: Work) -> tuple[str, list[Nudge]]:
     if permissions.may_rank(message.sender) and not message.sender.offices and "event" in message.slots:
         return "branches", _found(message, work, "branches")
     of_a_meeting = "names" not in message.slots and message.says(Cue.TO_MEET)
+    of_a_meeting = of_a_meeting or (bool(names) and message.says(Cue.TO_LOG))
     if "event" in message.slots or ("date" in message.slots and not names) or of_a_meeting:
         return what, []
     shown = shown_last(message, work)

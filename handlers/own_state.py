@@ -174,7 +174,8 @@ def _made_up_lately(message: Message, work: Work) -> str:
 
 def _count(mine: list[Leave], logged: int, first: date, last: date) -> str:
     granted, waiting = (sum(one.state == state for one in mine) for state in ("approved", "pending"))
-    return f"{wording.days(first, last)}您请假{granted + logged}次{f'，另有{waiting}次还没批' if waiting else ''}：\n"
+    cut = "。最近的几次" if max(len(mine), logged) > LATEST else ""
+    return f"{wording.days(first, last)}您请假{granted + logged}次{f'，另有{waiting}次还没批' if waiting else ''}{cut}：\n"
 
 
 def _state(message: Message, one: Leave) -> str:

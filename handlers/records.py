@@ -8,6 +8,7 @@ from bot.affairs.records import REVOCABLE
 from bot.affairs.study import is_study_day
 from bot.affairs.took_part import attended
 from bot.chat import Reply
+from bot.conversation import less_leave
 from bot.conversation.own_record import described
 from bot.conversation.router import SAID, Message, Proposal, Router
 from bot.conversation.slots import day_of, event_of, period_of
@@ -77,7 +78,7 @@ def revoke(message: Message, work: Work) -> Reply | Proposal:
     since = message.at - REVOCABLE
     entry = work.own.last(message.sender.account, since)
     case = problems.last_step(work, message.sender, since)
-    several = _all_leaves(message, work, entry)
+    several = _all_leaves(message, work, entry) or _part_of_a_leave(message, work)
     if several is not None:
         return several
     names_one = bool(message.slots.keys() - {SAID}) or _names(message, entry)
@@ -135,6 +136,23 @@ def _all_leaves(message: Message, work: Work, entry: OwnRecord | None) -> Reply 
     return Reply(f"已撤回：{wording.listed(map(wording.leave, standing))}。", done="已撤回")
 
 
+def _part_of_a_leave(message: Message, work: Work) -> Reply | Proposal | None:
+    on, last = day_of(message), day_of(message, "until")
+    of_leave = (
+        last is not None if message.confirmed else message.particulars.is_of_leave or message.says(Cue.LEAVE)
+    )
+    one = _standing_leave(message, work, on) if of_leave else None
+    if one is None or on is None:
+        return None
+    if last is None or not message.confirmed:
+        return less_leave.shown(message, one, on)
+    if not one.start <= on <= one.end:
+        return Reply("这条请假已经变了，什么也没有撤销。可以问“我请假批了没”。")
+    leave.shorten(work, message.house, message.sender, one, (on, last), message.at)
+    rest = f"{less_leave.left(one, on, last)}仍然请假，{wording.LEAVE_STATES[one.state]}"
+    return Reply(f"已撤回{wording.days(on, last)}的请假；{rest}。", done="已撤回")
+
+
 def _leave_alone(message: Message, work: Work) -> Reply:
     """Who names a leave loses nothing else."""
     asked = _standing_leave(message, work, day_of(message))
@@ -160,10 +178,7 @@ def _leave_meant(message: Message, work: Work, on: date | None) -> Proposal | No
     if len(standing) != 1 or standing[0].start <= on <= standing[0].end:
         return None
     (one,) = standing
-    slots = {"date": one.start.isoformat()}
-    return Proposal(
-        f"撤回{wording.leave(one)}", (("状态", wording.LEAVE_STATES[one.state]),), slots, correctable=False
-    )
+    return less_leave.whole(one, one.start)
 
 
 def _names(message: Message, entry: OwnRecord | None) -> bool:

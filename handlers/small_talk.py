@@ -7,7 +7,7 @@ from bot import wording
 from bot.affairs import leave, problems
 from bot.affairs.study import is_study_day
 from bot.chat import NOTHING, Button, Card, Reply
-from bot.conversation import quoting, whom
+from bot.conversation import less_leave, quoting, whom
 from bot.conversation.just_said import JUST
 from bot.conversation.missed import keep_as_missed
 from bot.conversation.own_record import Revocable, last_meeting, last_own
@@ -182,10 +182,7 @@ def _no_leave_needed(message: Message, work: Work) -> Reply | Proposal:
     """我还是来学习: the leave that stands is offered to be taken back."""
     on = date.fromisoformat(message.slots["date"])
     one = leave.standing(work, message.sender, on, on)[0]
-    facts = (("状态", wording.LEAVE_STATES.get(one.state, "已登记")),)
-    return Proposal(
-        f"撤回{wording.leave(one)}", facts, {"date": on.isoformat()}, intent=Intent.REVOKE, correctable=False
-    )
+    return less_leave.shown(message, one, on) or less_leave.whole(one, on)
 
 
 def _leave_stays(message: Message, work: Work) -> Reply:

@@ -5,7 +5,7 @@ from datetime import date, timedelta
 from itertools import groupby
 
 from bot import wording
-from bot.affairs import lacking, plans, problems, study, todo, verification
+from bot.affairs import lacking, plans, problems, records, study, todo, verification
 from bot.affairs.today import is_for
 from bot.affairs.todo import Todo
 from bot.chat import Reply
@@ -16,6 +16,7 @@ from bot.domain.activity import Event
 from bot.domain.case import Case, Stage
 from bot.domain.duties import Duty
 from bot.domain.inspection import VisitProgress
+from bot.domain.measures.volunteer import Volunteering
 from bot.language.intents import Intent
 from bot.store.work import Work
 
@@ -33,7 +34,12 @@ def what_to_do(message: Message, work: Work) -> Reply:
     found = todo.of(work, message.house, message.sender, message.today)
     decisions = list(_to_decide(message, found))
     tasks = sorted(
-        [*decisions, *_to_see_to(message, found), *_of_the_branch(message, work, found)],
+        [
+            *decisions,
+            *_to_see_to(message, found),
+            *_of_the_branch(message, work, found),
+            *_of_his_year(message, work),
+        ],
         key=lambda task: task[0],
     )
     watched = _to_watch(message, work)
@@ -144,6 +150,16 @@ def _of_the_branch(message: Message, work: Work, found: Todo) -> Iterator[Task]:
                     end,
                     f"谈心谈话：还差{one.count}人（{names}{'等' * (one.count > LONGEST)}），{wording.day(end)}前",
                 )
+
+
+def _of_his_year(message: Message, work: Work) -> Iterator[Task]:
+    """我今年还有什么没完成"""
+    year = date(message.today.year, 1, 1), date(message.today.year, 12, 31)
+    asked = message.house.standard.measure_of(Volunteering)
+    if asked is None or period_of(message) != year:
+        return
+    if (lacks := asked.member_per_year - len(records.services(work, message.sender, *year))) > 0:
+        yield year[1], f"志愿服务：您还差{lacks}次，{wording.day(year[1])}前"
 
 
 def _meetings(owed: Sequence[Duty], today: date) -> Iterator[Task]:

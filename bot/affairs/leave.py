@@ -214,6 +214,27 @@ def withdraw(work: Work, by: Person, leave: Leave) -> None:
         work.promises.add(f"leave:{leave.id}:withdrawn", work.people.reach(other), told)
 
 
+def what_is_left(leave: Leave, first: date, last: date) -> list[Leave]:
+    """Before and behind the days that are no longer needed."""
+    day = timedelta(days=1)
+    parts = (replace(leave, end=first - day), replace(leave, start=last + day))
+    return [one for one in parts if one.start <= one.end]
+
+
+def shorten(
+    work: Work, house: House, by: Person, leave: Leave, days: tuple[date, date], at: datetime
+) -> None:
+    """One's own, without some of its days. What was granted stays granted."""
+    withdraw(work, by, leave)
+    approver = permissions.leave_approver(work.people.roster(), by, at.date())
+    for part in what_is_left(leave, *days):
+        left = work.studies.ask_leave(replace(part, id=0, state="pending"))
+        if leave.state == "approved" or approver is None:
+            _grant(work, house, left, by)
+        else:
+            leave_requests.tell(work, Request(left, by, approver), approver, at)
+
+
 def standing(work: Work, person: Person, first: date, last: date) -> list[Leave]:
     """What somebody asked for himself or had asked for him, and can still take back, oldest first."""
     return [one for one in of_person(work, person, first, last) if one.id and one.state != "refused"]

@@ -57,7 +57,9 @@ def hurry(work: Work, by: Person, at: datetime) -> tuple[Person, bool] | None:
     Returns who decides, and whether he has been told again now.
     """
     asked = [
-        one for one in work.studies.leaves(by.account, at.date(), at.date() + AHEAD) if one.state == "pending"
+        one
+        for one in work.studies.leaves(by.account, at.date() - LATELY, at.date() + AHEAD)
+        if one.state == "pending"
     ]
     approver = permissions.leave_approver(work.people.roster(), by, at.date())
     if not asked or approver is None:

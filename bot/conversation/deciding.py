@@ -104,9 +104,11 @@ def _may_be_one(message: Message, first: Reading, understanding: Understanding) 
 def _told_that_nothing_waits(
     message: Message, first: Reading, understanding: Understanding, work: Work
 ) -> Understanding | None:
-    """同意, where there is nothing to agree to: he is not asked which."""
+    """同意, where there is nothing to agree to: he is not asked which. Where only leave waits, it is of that."""
     asks_which = first.intent in (Intent.APPROVE, Intent.REFUSE) and understanding.asked is not None
     waits = asks_which and leave_requests.waiting(work, message.sender, message.today)
+    if waits and not first.slots and message.says(Cue.NOTHING_BUT_A_VERDICT):
+        return Understanding((Reading(first.intent, {"what": "leave"}),))
     return Understanding((Reading(Intent.QUERY_TODO),)) if asks_which and not waits else None
 
 

@@ -188,9 +188,9 @@ def _needless_leave(
         return Understanding((Reading(Intent.OTHER, {"kind": "will come"}),)) if nothing_else else None
     of_it = [one for one in meant if one.event is None or said.event_code() in (None, one.event)]
     kind = "can come" if of_it else "not on leave"
-    return Understanding(
-        (Reading(Intent.OTHER, {"kind": kind, "date": (of_it or meant)[0].start.isoformat()}),)
-    )
+    one = (of_it or meant)[0]
+    on = named if named is not None and one.start <= named <= one.end else one.start
+    return Understanding((Reading(Intent.OTHER, {"kind": kind, "date": on.isoformat()}),))
 
 
 _NOT_COMING = frozenset({Intent.OTHER, Intent.LEAVE})

@@ -35,6 +35,18 @@ def time_due(message: Message) -> tuple[date, date]:
     return period_of(message) or running(message.house.standard, event_of(message), message.today)
 
 
+def not_expected(message: Message, branch: str, on: date) -> list[Person]:
+    """Said to have been away, though exempt or living elsewhere: the roster's number does not count them."""
+    slots = message.slots
+    if "due" in slots:
+        return []
+    leave, absent = (one if isinstance(one := slots.get(name), list) else [] for name in ("leave", "absent"))
+    named = (
+        message.roster.member_named(branch, name, on) for name in (*absent, *(one["name"] for one in leave))
+    )
+    return [one for one in named if one is not None and one not in message.roster.due(branch, on)]
+
+
 def away_of(message: Message, branch: str, on: date) -> Away:
     """Who is said to have been away from a branch's meeting; a bare number names nobody."""
     slots = message.slots
@@ -44,7 +56,9 @@ def away_of(message: Message, branch: str, on: date) -> Away:
     def people(names: object) -> tuple[Person, ...]:
         wanted = names if isinstance(names, list) else []
         named = (message.roster.member_named(branch, name, on) for name in wanted)
-        return tuple(person for person in named if person is not None)
+        return tuple(person for person in named if person is not None and person not in spared)
+
+    spared = not_expected(message, branch, on)
 
     return Away(
         leave=tuple(

@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import replace
 
+from bot.domain.activity import Event
 from bot.domain.people import Branch
 from bot.language import needed
 from bot.language.card_matters import moves
@@ -93,7 +94,15 @@ def _of_each(said: Said, readings: Sequence[Reading]) -> tuple[Reading, ...]:
 
 
 def _moved_along(one: Reading, before: Reading, now: Reading) -> Reading:
-    """党员大会、民主评议 planned for one day are moved together."""
+    """党员大会、民主评议 planned for one day are moved together; at those held as one the same people were."""
+    if one.intent is before.intent is Intent.LOG_MEETING and _who(one) == _who(before):
+        rest = {name: value for name, value in one.slots.items() if name not in _WHO}
+        as_one = one.slots.get("date") == before.slots.get("date") and one.slots.get(
+            "event"
+        ) != before.slots.get("event")
+        return (
+            Reading(one.intent, {**rest, **_who(now)}) if as_one and _of_all(one) and _of_all(before) else one
+        )
     together = one.intent is before.intent is Intent.PLAN_MEETING and one.slots.get(
         "date"
     ) == before.slots.get("date")
@@ -102,6 +111,17 @@ def _moved_along(one: Reading, before: Reading, now: Reading) -> Reading:
         if together and "date" in now.slots
         else one
     )
+
+
+_WHO = ("due", "present", "leave", "absent", "late")
+
+
+def _who(one: Reading) -> dict[str, object]:
+    return {name: one.slots[name] for name in _WHO if name in one.slots}
+
+
+def _of_all(one: Reading) -> bool:
+    return one.slots.get("event") not in (Event.COMMITTEE_MEETING, Event.GROUP_MEETING)
 
 
 def _meant(said: Said, readings: Sequence[Reading]) -> int:

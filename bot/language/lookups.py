@@ -98,6 +98,9 @@ def _was_lately(said: Said) -> bool:
 _WHICH_OF_TWO = phrase(f"{DAY}还是|还是{DAY}")
 
 
+_UNTIL_THEN = phrase(f"{DAY}[之以]?前")
+
+
 def calendar(said: Said) -> list[Reading]:
     """Which event, in which time; when it was held, where that is asked."""
     held = said.asks and said.has(_WHEN_HELD)
@@ -105,6 +108,8 @@ def calendar(said: Said) -> list[Reading]:
     period = (said.span(Tense.PAST) or _so_far(said)) if held else said.span(Tense.FUTURE)
     if (said.asks and _WHAT_STUDIED.search(said.words)) or _was_lately(said):
         period = said.span(Tense.PAST)
+    if period is not None and not held and _UNTIL_THEN.search(said.text):
+        period = {**period, "from": min(period["from"], said.today.isoformat())}
     if said.has(_WHICH_OF_TWO) or _HOLIDAY_WEEK.search(said.words):
         period = None  # which of two days is what is asked
     if period is None and event is not None and event.on_friday and said.first(DAY) is None:
@@ -156,7 +161,7 @@ _STATES = (
     (
         "all",
         phrase(
-            "不管|无论|(?:含|包括|连)已|[都全](?:要|列|算)|(?P<done>办结|完成|销号|销|关|改)了?[没未不](?P=done)"
+            "不管|无论|(?:含|包括|连)已|[都全](?:要|算)|^(?!.*[未没]销).*[都全]列|(?P<done>办结|完成|销号|销|关|改)了?[没未不](?P=done)"
         ),
     ),
     (

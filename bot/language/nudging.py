@@ -114,7 +114,13 @@ def _without_their_offices(said: Said) -> Said:
 
 
 def _what(said: Said) -> str:
+    if _TO_LOG.search(said.words):
+        return "event"
     return next((code for code, words in _WHAT if words.search(said.words)), "event")
+
+
+_TO_LOG = phrase("^(?!.*(?:整改|问题|补学|党费|假)).*组会.*补[上登]")
+"""小组会开了就赶紧补上: the meeting is owed, and no study."""
 
 
 _SHOWN = (

@@ -12,6 +12,8 @@ def revoke(said: Said) -> Reading:
     event = said.event()
     tense = Tense.FUTURE if "假" in said.words else Tense.PAST
     day = None if event is not None and event.on_friday and said.first(DAY) is None else said.day(tense)
+    of_leave = _LEAVE_OF.search(said.text)
+    day = said.part(of_leave[0]).day(tense) if of_leave is not None else day
     return reading(
         Intent.REVOKE,
         event=said.event_code(),
@@ -26,4 +28,6 @@ def moment_of_logging(said: Said) -> bool:
     return found is not None and said.marks.value(found[1]).shift == 0
 
 
+_LEAVE_OF = phrase(rf"(?<![到至和、-]){DAY}(?:[那这]?一?天)?(?:起|开始|以后)?的假")
+"""明晚就回来，星期五那天的假不要了"""
 _LOGGED = phrase(rf"({DAY})(?:{PART})?(?:我)?(?:刚|才|误|错)?(?:登|报|录|填|写|补登|签|记)(?:的|错)")

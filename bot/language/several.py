@@ -14,7 +14,7 @@ from bot.language.said import MOST_GROUPS, Said
 _CLAUSE = phrase(r"[^，。；\n ]*[，。；\n ]*")
 _MERGED = phrase(
     "合并|一起(?:开|办|搞|上)|连着(?:开|办)|一块儿?(?:开|办|搞|上)|套着|同时(?:开|召开|进行)|一并|接着(?:开|上)的|结合|合在一起|套开|合开|顺[便带][讲上]了|人都?一样|同一[批拨]人"
-    rf"|{EVENT}(?:和|跟|与|、|加|及|还有|\+|暨|连着?){EVENT}"
+    rf"|{EVENT}(?:和|跟|与|、|加|及|还有|\+|暨|连着?){EVENT}|^(?:{DAY}|{PART})*{EVENT} {EVENT}都?[搞开办]完?了"
 )
 _GROUP = phrase(rf"第?({NUMBER})(?:党?小?组(?!织)|(?={EVENT}))")
 _NOT_HELD = phrase("组的?[还尚]?[没未]召?开")

@@ -1,0 +1,40 @@
+"""星期五那天的假不要了, of a leave from Wednesday to Friday: the other days stay."""
+
+from datetime import date
+
+from bot import wording
+from bot.affairs import leave
+from bot.conversation.router import Message, Proposal
+from bot.domain.activity import Leave
+from bot.language.cues import Cue
+from bot.language.intents import Intent
+
+
+def shown(message: Message, one: Leave, on: date) -> Proposal | None:
+    """None where the whole is meant, which may be named by its first day."""
+    if message.says(Cue.SOME_DAYS) and one.start < one.end:  # which of them is not guessed
+        return whole(one, on)
+    if not one.start <= on <= one.end or (on == one.start and not message.says(Cue.THAT_DAY_ALONE)):
+        return None
+    last = one.end if message.says(Cue.FROM_THEN_ON) else on
+    if not (rest := left(one, on, last)):
+        return None
+    return Proposal(
+        f"撤回{wording.days(on, last)}的请假",
+        (("仍然请假", rest),),
+        {"date": on.isoformat(), "until": last.isoformat()},
+        "整段都不请了，请取消后说“撤回请假”。",
+        intent=Intent.REVOKE,
+        correctable=False,
+    )
+
+
+def whole(one: Leave, on: date) -> Proposal:
+    facts = (("状态", wording.LEAVE_STATES.get(one.state, "已登记")),)
+    return Proposal(
+        f"撤回{wording.leave(one)}", facts, {"date": on.isoformat()}, intent=Intent.REVOKE, correctable=False
+    )
+
+
+def left(one: Leave, first: date, last: date) -> str:
+    return wording.listed(wording.days(part.start, part.end) for part in leave.what_is_left(one, first, last))
