@@ -68,7 +68,8 @@ def _service(message: Message, work: Work, on: date, kind: ServiceKind) -> Reply
 
 def _participants(message: Message, on: date) -> Sequence[Person]:
     if message.says(Cue.EVERYBODY):
-        return message.roster.due(message.sender.branch, on)
+        due = message.roster.due(message.sender.branch, on)
+        return [one for one in due if not message.particulars.stayed_away(one.name)]
     named = _named(message, on)
     numbered = "count" in message.slots and not message.says(Cue.SPEAKER)
     return [] if numbered and not named else _with_speaker(message, named)

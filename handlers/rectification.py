@@ -1,6 +1,7 @@
 """整改: what a branch does about its problems: 签收, 措施, 提交 [inspection 4]."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 from datetime import date
 
 from bot import wording
@@ -12,6 +13,7 @@ from bot.domain import permissions
 from bot.domain.case import Action, Case, Stage
 from bot.domain.people import Person
 from bot.domain.refusal import NotFound
+from bot.language.cues import Cue
 from bot.language.intents import Intent
 from bot.store.work import Work
 
@@ -99,7 +101,13 @@ def submit(message: Message, work: Work) -> Reply | Proposal | Question:
     case, sender = meant.case, message.sender
     if not meant.certain:
         permissions.require_evidence(sender, case.item.branch, case.responsible, message.today)
-        return which_problem.propose(message, case, "提交整改", which_problem.described(message, case))
+        shown = which_problem.propose(message, case, "提交整改", which_problem.described(message, case))
+        others = "这里只提交这一条；别的请接着说，带上编号。"
+        return (
+            replace(shown, note=others)
+            if message.says(Cue.ALL_OF_THEM) and "item" not in message.slots
+            else shown
+        )
     note = str(message.slots.get("note", ""))
     after = rectification.hand_in(work, message.house, sender, case, note, message.at)
     if after.steps[-1].action is Action.REPORT:

@@ -27,13 +27,13 @@ def is_called_off(work: Work, branch: str, friday: date) -> bool:
     return any(one.due is None and not one.starts_at and one.group is None for one in gone)
 
 
-def session_of(work: Work, branch: str, event: Event, on: date) -> Activity:
+def session_of(work: Work, branch: str, event: Event, on: date, group: int | None = None) -> Activity:
     """The session of that day, made as a planned one where there is none.
 
     A member's own word is kept with it; it earns points only once somebody entitled logs the meeting.
     """
-    known = existing(work, branch, event, on)
-    return known or work.records.add(Activity(branch=branch, event=event, held_on=on, state=State.PLANNED))
+    planned = Activity(branch=branch, event=event, held_on=on, group=group, state=State.PLANNED)
+    return existing(work, branch, event, on, group) or work.records.add(planned)
 
 
 # ---------------------------------------------------------------------- logging

@@ -205,9 +205,16 @@ def _session_on(work: Work, house: House, by: Person, on: date, event: Event | N
     mine = [(s, mark) for s, mark in work.records.attended(by.account, on, on) if event in (None, s.event)]
     if mine:
         return next((session for session, mark in mine if mark.presence in AWAY), mine[-1][0])
-    held = [session for session in work.records.on_day(by.branch, on) if event in (None, session.event)]
+    held = [
+        session
+        for session in work.records.on_day(by.branch, on)
+        if event in (None, session.event) and session.group in (None, by.group)
+    ]
     if held:
         return held[-1]
     if event in (None, Event.FRIDAY_STUDY) and is_study_day(work, house.calendar, by.branch, on):
-        return session_of(work, by.branch, Event.FRIDAY_STUDY, on)
+        in_groups = bool(
+            work.records.on_day(by.branch, on, Event.FRIDAY_STUDY)
+        )  # only others have logged theirs
+        return session_of(work, by.branch, Event.FRIDAY_STUDY, on, by.group if in_groups else None)
     raise NotFound(wording.session(event or Event.FRIDAY_STUDY, on))

@@ -68,7 +68,7 @@ _WHERE = phrase(
 )
 _BEFORE_THE_KIND = phrase(r"(?P<t>[\u4e00-\u9fff]{2,16}?)(?:的|做|搞|参加|当|开展|进行)?(?:志愿|义务)")
 _ORNAMENT = phrase(
-    f"(?:{DAY}|{PART}|{TIME}|{LENGTH}|{NUMBER}[个名位]?(?:老?同志|党员|人)?|带着|了|我们?|咱们?|俺|今天|支部|{NAME}|[、和跟])+"
+    f"(?:{DAY}|{PART}|{TIME}|{LENGTH}|{NUMBER}[个名位]?(?:老?同志|党员|人)?|带着|了|我们?|咱们?|俺|今天|支部|{NAME}|[、跟]|和(?![平谐睦]))+"
 )
 _SAYS_NOTHING = phrase(
     "(?:登记?|记|上|一下|报|帮忙?|麻烦|谢谢|请|给|完成|结束|了|啦|已经?|都|一共|共|总共|参加|参与|搞|做|开展|进行|活动"
@@ -238,7 +238,7 @@ def talk(said: Said) -> list[Reading]:
     people = _names(said.part(_NOT_YET.sub("", _ONLY_WITH.split(said.text)[-1])))
     not_held = {one.name for found in _CAME_TO_NOTHING.findall(said.text) for one in said.named(found)}
     people = [name for name in people or () if name not in not_held] or None
-    day = _done_on(said)
+    day = said.today if said.words.startswith(("刚才", "刚刚")) else _done_on(said)
     if not people:
         said.ask(_with_whom())
     other = None if "我" in _FOR_ME.sub("", said.text) else _TALKED_TO.search(said.text)

@@ -58,9 +58,16 @@ _ITS_FAULT = phrase("(?:问题|内容|描述)(?:应该?)?[是为]：?.{4}")
 _APART = phrase("[分拆]开|[分拆][成作为].{1,2}[个条]|(?<!不)是[两俩三四].?[个条件](?:问题|事)|各[记算登]一")
 
 
+_NOT_THIS_WORD = phrase("不是([^，。 ]{2,8})[， ]?(?:应该|而)?是([^，。 ]{2,8})。?")
+"""不是三份，是四份"""
+
+
 def each_fault(said: Said, waiting: Waiting) -> tuple[Reading, ...]:
     """这是两个问题，分开记: each clause of the finding on the card becomes one; nothing where that is not asked for."""
     (card, *others), words = waiting.readings, said.words
+    instead = _NOT_THIS_WORD.fullmatch(words) if card.intent is Intent.ADD_FINDING and not others else None
+    if instead is not None and card.slots.get("text", "").count(instead[1]) == 1:
+        return (Reading(card.intent, {**card.slots, "text": card.slots["text"].replace(*instead.groups())}),)
     if others or card.intent is not Intent.ADD_FINDING or not _APART.search(words) or "不" in words:
         return ()
     faults = re.split("[，；]", card.slots.get("text", ""))

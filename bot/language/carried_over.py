@@ -25,6 +25,9 @@ def _like(before: Reading, one: Reading) -> Reading:
     owing = before.slots.get("unpaid")
     if one.intent is Intent.NOTIFY and isinstance(owing, list) and set(one.slots) == {"what"}:
         return Reading(one.intent, {"what": "dues", "names": owing})
+    of_a_group = before.intent is Intent.QUERY_MISSING and before.slots.get("event") == Event.GROUP_MEETING
+    if one.intent is Intent.NOTIFY and of_a_group and set(one.slots) == {"what", "names"}:
+        return Reading(one.intent, {**one.slots, "event": Event.GROUP_MEETING.value})
     listed = "item" if before.intent is Intent.QUERY_ITEMS else before.slots.get("duty")
     if one.intent is Intent.NOTIFY and one.slots == {"what": "event"} and listed in ("item", "make_up"):
         return Reading(one.intent, {"what": listed})

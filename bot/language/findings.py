@@ -134,7 +134,7 @@ def lists_findings(said: Said) -> bool:
     )
 
 
-_BEHIND_THE_LIST = phrase("。|\n(?=[都均全以统])")
+_BEHIND_THE_LIST = phrase("。|\n(?=[都均全以统])|，(?=[都均][是算定按为])")
 
 
 def _findings_of_list(said: Said) -> list[Reading]:
@@ -202,7 +202,7 @@ def fault_instead(said: Said) -> str:
     return fault if _FAULT.search(fault) else ""
 
 
-DICTATED = phrase("(?:问题|内容|描述)(?:改[成为]|写成)：(.+)")
+DICTATED = phrase("(?:问题|内容|描述)(?:改[成为]|就?写成?)：(.+)")
 _PUT_RIGHT = phrase(
     "(?:不对|错了)[，。 ]*(?:问题|内容)?(?:应该)?(?:是|写成)?|(?:问题|内容)(?:应该)?(?:是|改[成为]|写成)|(?:改|写)成|应该是"
 )

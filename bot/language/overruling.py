@@ -19,7 +19,7 @@ from bot.language.which import facts_of
 
 def what_it_is(text: str, said: Said, whole: Said, alone: Understanding, waiting: Waiting) -> Settles:
     """`whole` is `said` in its mood; `alone` what it would be if nothing waited."""
-    if is_another_meeting(said, alone, waiting):
+    if is_another_meeting(said, alone, waiting) or _is_another_fault(said, alone, waiting):
         return Settles.NEW
     if _is_turned_down(whole, waiting):
         return Settles.CANCEL
@@ -42,6 +42,19 @@ def what_it_is(text: str, said: Said, whole: Said, alone: Understanding, waiting
         case Settles.ASIDE if only_asks(alone) and "addressed" not in facts_of(said):
             return Settles.NEW
     return how
+
+
+_PUTS_RIGHT = phrase("不对|不是|错了|应该|改[成为]|写成")
+
+
+def _is_another_fault(said: Said, alone: Understanding, waiting: Waiting) -> bool:
+    """Another branch and another fault: nothing of the card is left to be corrected."""
+    (new, *_), shown = alone.readings, waiting.readings
+    if waiting.question or any(one.intent is not Intent.ADD_FINDING for one in (new, *shown)):
+        return False
+    text, branch = new.slots.get("text", ""), new.slots.get("branch")
+    known = any(one.slots.get("branch") in (None, branch) or one.slots.get("text") == text for one in shown)
+    return bool(branch) and len(text) >= MANY_WORDS and not known and not _PUTS_RIGHT.search(said.words)
 
 
 _SETS_IT = phrase(f"[定开搞办学就吧改放排好行议]|上课|{EVENT}|{TIME}|{PART}|[室厅楼]|可以|合适")

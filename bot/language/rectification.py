@@ -78,9 +78,10 @@ _WHAT = (
 _ALL = phrase("全部|所有|都|一起|一并|全[批准同]")
 
 
-_WHOSE = phrase(f"{NAME}(?=的?(?:请?假|补学))")
+_WHOSE = phrase(f"{NAME}(?=的?(?:请?假|补学)|的[准批]了，)")
 _OF_MORE_TIME = phrase("^[^假]*延[^假]*$")
 _OF_LEAVE = phrase("假")
+_ON_CONDITION = phrase("(?<=[准意批了])，(?:[让叫][他她]|记得|回[来头]).*")
 _OF_SOMEBODY = phrase(
     f"{NAME}|(?<=[\u4e00-\u9fff]{{2}})(?<!大家)(?<!他们)(?<!她们)(?<!这些)(?<!那些)(?<!所有)(?<!全部)(?<!一起)(?<!人)(?<!同志)(?<!位)的请?假"
 )
@@ -89,7 +90,9 @@ _OF_SOMEBODY = phrase(
 
 def decision(said: Said, intent: Intent) -> list[Reading]:
     """Whose request, and for what: a name alone is for leave, a number alone for more time."""
-    of_it = said.up_to(_OF_LEAVE).words  # 假同意了，回来补学: what follows is a condition
+    of_it = _ON_CONDITION.sub(
+        "", said.up_to(_OF_LEAVE).words
+    )  # 假同意了，回来补学: what follows is a condition
     what = next((code for code, words in _WHAT if words.search(of_it)), None)
     wanted = (
         items(as_items(said) if what or _OF_MORE_TIME.search(said.source) else said)

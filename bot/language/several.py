@@ -36,7 +36,7 @@ class Gathering:
 
 def sessions(said: Said) -> list[Gathering]:
     """One session for each event, or for each group of one event; the words after a mention belong to it."""
-    said = _without_heading(_without_mere_study(_without_count_of_groups(said)))
+    said = _without_heading(_without_mere_study(_without_count_of_groups(_without_next_body(said))))
     mentions = [said.marks.value(found[0]) for found in re.finditer(EVENT, said.text)]
     own = [mention for mention in mentions if mention.event is not None]
     events = list(dict.fromkeys(mention.event for mention in own))
@@ -77,6 +77,15 @@ def _without_heading(said: Said) -> Said:
     """党日和党课都搞完了，党日全到，党课时会军请假: each is told of by itself."""
     heading = _HEADING.match(said.text)
     return said.part(heading[1] + said.text[heading.end() :]) if heading else said
+
+
+_PUT_BEFORE = phrase(f"(?:提交|提请|报请?|交由?){EVENT}(?=讨论|审议|表决|研究|通过)")
+
+
+def _without_next_body(said: Said) -> Said:
+    """同意转正，提交党员大会讨论: that one has not met."""
+    text = _PUT_BEFORE.sub(lambda found: said.marks.plain(found[0]), said.text)
+    return said if text == said.text else said.part(text)
 
 
 def _met_together(said: Said) -> bool:
