@@ -189,7 +189,7 @@ def refuse(work: Work, by: Person, leave: Leave, at: datetime) -> Request:
     return request
 
 
-def withdraw(work: Work, by: Person, leave: Leave) -> None:
+def withdraw(work: Work, by: Person, leave: Leave, *, shortened: bool = False) -> None:
     """Take back a request: whoever made it, or whose leave it is. The other of the two is told.
 
     Raises:
@@ -208,7 +208,7 @@ def withdraw(work: Work, by: Person, leave: Leave) -> None:
     if person is not None:
         leave_requests.no_longer(work, person, work.at)
         if leave.state == "pending":
-            leave_requests.call_off(work, leave, person, by)
+            leave_requests.call_off(work, leave, person, by, shortened=shortened)
     if person is not None and other is not None and other != by:
         told = Reply(_taken_back(person, leave, by))
         work.promises.add(f"leave:{leave.id}:withdrawn", work.people.reach(other), told)
@@ -225,7 +225,7 @@ def shorten(
     work: Work, house: House, by: Person, leave: Leave, days: tuple[date, date], at: datetime
 ) -> None:
     """One's own, without some of its days. What was granted stays granted."""
-    withdraw(work, by, leave)
+    withdraw(work, by, leave, shortened=True)
     approver = permissions.leave_approver(work.people.roster(), by, at.date())
     for part in what_is_left(leave, *days):
         left = work.studies.ask_leave(replace(part, id=0, state="pending"))

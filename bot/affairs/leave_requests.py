@@ -68,14 +68,15 @@ def hurry(work: Work, by: Person, at: datetime) -> tuple[Person, bool] | None:
     return approver, any(told)
 
 
-def call_off(work: Work, leave: Leave, person: Person, by: Person) -> None:
+def call_off(work: Work, leave: Leave, person: Person, by: Person, *, shortened: bool = False) -> None:
     """Who was asked hears that there is nothing to decide any more; who was not asked yet hears nothing."""
     approver = permissions.leave_approver(work.people.roster(), person, work.today)
     if approver is None or approver == by:
         return
     key = f"leave:{leave.id}:ask"
     if work.promises.has(key) and not work.promises.unsay(key):
-        told = Reply(f"{wording.comrade(person)}的{wording.leave(leave)}已撤回，不用批了。")
+        now = "改短了，请按新的申请批" if shortened else "已撤回，不用批了"
+        told = Reply(f"{wording.comrade(person)}的{wording.leave(leave)}{now}。")
         work.promises.add(f"leave:{leave.id}:off", work.people.reach(approver), told)
 
 
