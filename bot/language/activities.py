@@ -238,7 +238,7 @@ def talk(said: Said) -> list[Reading]:
     people = _names(said.part(_NOT_YET.sub("", _ONLY_WITH.split(said.text)[-1])))
     not_held = {one.name for found in _CAME_TO_NOTHING.findall(said.text) for one in said.named(found)}
     people = [name for name in people or () if name not in not_held] or None
-    day = said.today if said.words.startswith(("刚才", "刚刚")) else _done_on(said)
+    day = said.today if _is_of_just_now(said) else _done_on(said)
     if not people:
         said.ask(_with_whom())
     other = None if "我" in _FOR_ME.sub("", said.text) else _TALKED_TO.search(said.text)
@@ -249,6 +249,11 @@ def talk(said: Said) -> list[Reading]:
             )
         ]
     return [reading(Intent.LOG_TALK, date=day, names=people)]
+
+
+def _is_of_just_now(said: Said) -> bool:
+    """刚才谈了，问了下周五为啥没来: a day to come is not that of the talk. One that has been may be."""
+    return said.words.startswith(("刚才", "刚刚")) and (said.glance(Tense.PAST) or said.today) > said.today
 
 
 _TALKED_TO = phrase(
