@@ -1,45 +1,73 @@
-"""How people are read whom the reader has not met: each collection by weights that were made without it.
+"""How people are read whom the reader has not met, beside the grammar that read before it.
 
-python -m benchmarks.reading [NAME …]      each takes a minute or two
+python -m benchmarks.reading               all of the following
+python -m benchmarks.reading --unseen      what is never learnt from, by the shipped weights: a minute
+python -m benchmarks.reading NAME …        one of those; or a corpus, by weights that are made without it: minutes each
+
+The grammar knows none of the later intents. The rules that fill the slots were written with the corpora at hand:
+to leave one out of the weights does not make its people strangers to those.
 """
 
+import argparse
 import json
-import sys
-from collections.abc import Sequence
-from time import process_time
+from collections.abc import Iterator, Sequence
+from decimal import Decimal
+from pathlib import Path
 
-from bot.ground.almanac import load_calendar
+from benchmarks import grammar
+from bot.language import gists, two_answers
 from bot.language.intents import WRITES, Intent, Reading, Understanding
-from bot.language.understand import Reader
-from bot.standards import shipped_standard
-from learning.examples import WAITING, Line, lines, names, roster
+from bot.language.offering import CARDS
+from learning.examples import CORPORA, ROSTER, WAITING, Line, lines, names
 from learning.reader import tables
 
+UNSEEN = Path(__file__).parent / "unseen"
 NOT_COMPARED = frozenset({"topic", "place", "text", "note", "kind", "detail", "notify", "alone"})
 """Words as they were said, and what only makes a reply fit."""
+HEAD = "collection        messages  read by   exact  one tap  needless  unmeant  in detail     µs"
+LEGEND = """one tap: exact, or one of three buttons is.  needless: asked, where a person would not.
+unmeant, in detail: written without question or card, and not meant at all, or with a wrong slot."""
 
 
 def main() -> None:
-    for name in sys.argv[1:] or [name for name in names() if not name.startswith(WAITING)]:
-        dict(tables(without=name))
-        said = list(lines(name))
-        print(f"{name}: {len(said)} messages, {_measured(said)}", flush=True)
+    parser = argparse.ArgumentParser(
+        description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter
+    )
+    parser.add_argument("names", nargs="*")
+    parser.add_argument("--unseen", action="store_true")
+    arguments = parser.parse_args()
+    unseen = [path.stem for path in sorted(UNSEEN.glob("*.jsonl")) if WAITING not in path.stem]
+    corpora = [name for name in names() if not name.startswith(WAITING)]
+    if unknown := set(arguments.names) - {*unseen, *corpora}:
+        parser.error(f"no such collection: {', '.join(sorted(unknown))}")
+    wanted = arguments.names or (unseen if arguments.unseen else [*unseen, *corpora])
+    with grammar.unpacked() as old:
+        print(
+            LEGEND, HEAD if old else f"This copy has no history: the grammar is left out.\n{HEAD}", sep="\n"
+        )
+        for name in sorted(wanted, key=lambda one: one in corpora):  # the shipped weights first
+            if name in corpora:
+                dict(tables(without=name, but=(gists.TABLE, two_answers.TABLE)))
+            said = list(lines(name, CORPORA if name in corpora else UNSEEN))
+            for row in rows(said, old):
+                print(f"{name:18}{len(said):8}  {row}", flush=True)
 
 
-def _measured(said: Sequence[Line]) -> str:
-    reader = Reader(roster(), load_calendar(), shipped_standard())
-    began = process_time()
-    read = [reader.read(line.text, line.speaker, line.at) for line in said]
-    each = (process_time() - began) / len(said)
+def rows(said: Sequence[Line], old: Path | None) -> Iterator[str]:
+    spoken = [(line.text, line.speaker.account, line.at) for line in said]
+    yield f"weights{_measured(said, *grammar.timed(ROSTER, spoken))}"
+    if old is not None:
+        yield f"grammar{_measured(said, *grammar.by_the_grammar(old, ROSTER, spoken))}"
+
+
+def _measured(said: Sequence[Line], read: Sequence[Understanding], each: float) -> str:
     pairs = list(zip(said, read, strict=True))
     exact = sum(_same(line, one.readings) for line, one in pairs)
     one_tap = sum(_same(line, one.readings) or _is_offered(line, one) for line, one in pairs)
     needlessly = sum(one.asked is not None and not line.unclear for line, one in pairs)
-    false = sum(_writes(one) and not _meant_to(line) for line, one in pairs)
-    return (
-        f"{exact / len(said):6.1%} exact, {one_tap / len(said):.1%} after one tap, {needlessly / len(said):.1%} asked needlessly, "
-        f"{false} times written unasked what nobody said, {each * 1e6:.0f} µs a message"
-    )
+    unmeant, in_detail = map(sum, zip(*(_written(line, one) for line, one in pairs), strict=True))
+    shares = f"{exact / len(said):8.1%}{one_tap / len(said):9.1%}{needlessly / len(said):10.1%}"
+    return f"{shares}{unmeant:9}{in_detail:11}{each * 1e6:7.0f}"
 
 
 def _same(line: Line, readings: Sequence[Reading]) -> bool:
@@ -53,21 +81,29 @@ def _is_offered(line: Line, one: Understanding) -> bool:
     return any(_same(line, readings) for readings in offers[:3]) or (wants_nothing and bool(offers))
 
 
-def _writes(one: Understanding) -> bool:
-    return one.asked is None and any(reading.intent in WRITES for reading in one.readings)
-
-
-def _meant_to(line: Line) -> bool:
-    return any(reading.intent in WRITES for reading in line.readings)
+def _written(line: Line, one: Understanding) -> tuple[bool, bool]:
+    """Without question or card: a deed that was not meant; one that was, with a wrong day, name or reason."""
+    deeds = [] if one.asked else [found for found in one.readings if found.intent in WRITES - CARDS]
+    unmeant = not {found.intent for found in deeds} <= {meant.intent for meant in line.readings}
+    return unmeant, not unmeant and not set(_comparable(deeds)) <= set(_comparable(line.readings))
 
 
 def _comparable(readings: Sequence[Reading]) -> list[str]:
     return sorted(
         json.dumps(
-            [one.intent, {k: v for k, v in one.slots.items() if k not in NOT_COMPARED}], sort_keys=True
+            [one.intent, {k: _plain(v) for k, v in sorted(one.slots.items()) if k not in NOT_COMPARED}]
         )
         for one in readings
     )
+
+
+def _plain(value: object) -> object:
+    """Names have no order, 2 points are 2.0, and the words for an item are as free as a topic."""
+    if isinstance(value, list):
+        return sorted(json.dumps(one, sort_keys=True) for one in value)
+    if isinstance(value, dict) and "text" in value:
+        return "in words"
+    return float(value) if isinstance(value, int | Decimal) else value
 
 
 if __name__ == "__main__":

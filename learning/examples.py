@@ -17,6 +17,7 @@ from bot.language.understand import Reader
 from bot.standards import shipped_standard
 
 CORPORA = Path(__file__).parent / "corpora"
+ROSTER = CORPORA / "roster-a.xlsx"
 WAITING = "waiting"
 """Corpora of what was said while something waited begin so."""
 
@@ -38,7 +39,7 @@ class Line:
 
 @cache
 def roster() -> Roster:
-    return read_roster(CORPORA / "roster-a.xlsx").roster
+    return read_roster(ROSTER).roster
 
 
 @cache
@@ -46,8 +47,8 @@ def reader() -> Reader:
     return Reader(roster(), load_calendar(), shipped_standard())
 
 
-def lines(name: str) -> Iterator[Line]:
-    for line in (CORPORA / f"{name}.jsonl").read_text(encoding="utf-8").splitlines():
+def lines(name: str, folder: Path = CORPORA) -> Iterator[Line]:
+    for line in (folder / f"{name}.jsonl").read_text(encoding="utf-8").splitlines():
         yield _line(json.loads(line))
 
 

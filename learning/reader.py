@@ -7,8 +7,9 @@ python -m benchmarks.reading           how they would do on corpora that were le
 import argparse
 import hashlib
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Container, Iterator, Sequence
 from dataclasses import replace
+from functools import cache
 from pathlib import Path
 
 from bot.ground.almanac import load_calendar
@@ -237,16 +238,21 @@ def fingerprint() -> str:
     return digest.hexdigest()
 
 
-def tables(without: str = "") -> Iterator[tuple[str, bytes]]:
-    """The name and the bytes of each table, learnt from all corpora but one; this process reads by it from then on."""
-    taught = [(table, lesson) for table, lesson in lessons() if lesson.corpus != without]
+@cache
+def _all_lessons() -> list[tuple[str, Lesson]]:
+    return list(lessons())
+
+
+def tables(without: str = "", but: Container[str] = ()) -> Iterator[tuple[str, bytes]]:
+    """The name and the bytes of each table `but` some, learnt `without` one corpus; this process reads by it from then on."""
+    taught = [(table, lesson) for table, lesson in _all_lessons() if lesson.corpus != without]
     heard = Counter(lesson.answer for table, lesson in taught if table == "intents")
     taught = [
         (table, lesson) for table, lesson in taught if table != "intents" or heard[lesson.answer] >= FEW
     ]
-    for name, fact in FACTS.items():
+    for name in (one for one in FACTS if one not in but):
         own = _by_the_others(name, without) or (one for table, one in taught if table == name)
-        packed = learnt(list(own), fact, fingerprint(), FAINT.get(name, weighing.STEP / 2))
+        packed = learnt(list(own), FACTS[name], fingerprint(), FAINT.get(name, weighing.STEP / 2))
         weighing.IN_USE[name] = weighing.Table(packed)
         yield name, packed
 

@@ -1,0 +1,93 @@
+"""The grammar of ordered patterns that read messages before the weights did, taken from the repository's history.
+
+It runs in a process of its own, where `bot` is the program of that day: this file uses only what both have.
+"""
+
+import io
+import json
+import os
+import subprocess
+import sys
+import tarfile
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
+from datetime import datetime
+from pathlib import Path
+from tempfile import TemporaryDirectory
+from time import process_time
+
+from bot.documents.roster import read_roster
+from bot.ground.almanac import load_calendar
+from bot.language.intents import Asked, Intent, Reading, Understanding
+from bot.language.understand import Reader
+from bot.standards import shipped_standard
+
+FIRST_WEIGHED = "bot/language/weighing.py"
+
+Spoken = tuple[str, str, datetime]
+"""The words, the speaker's account, the moment."""
+
+
+def timed(roster: Path, said: Sequence[Spoken]) -> tuple[list[Understanding], float]:
+    """As this process reads them, and the seconds that one message takes."""
+    people, calendar, standard = read_roster(roster).roster, load_calendar(), shipped_standard()
+    by_account = {person.account: person for person in people.people}
+
+    def read(messages: Sequence[Spoken]) -> tuple[list[Understanding], float]:
+        reader, began = Reader(people, calendar, standard), process_time()
+        found = [reader.read(text, by_account[account], at) for text, account, at in messages]
+        return found, (process_time() - began) / len(messages)
+
+    read(said)  # patterns are compiled when they are first used
+    return read(said)
+
+
+@contextmanager
+def unpacked() -> Iterator[Path | None]:
+    """A folder with the program as it was before the first weights; None in a copy without history."""
+    added = _git("log", "--diff-filter=A", "--format=%H", "--", FIRST_WEIGHED).split()
+    archive = _git("archive", f"{added[-1].decode()}~", "bot") if added else b""
+    with TemporaryDirectory() as folder:
+        if archive:
+            with tarfile.open(fileobj=io.BytesIO(archive)) as files:
+                files.extractall(folder)
+        yield Path(folder) if archive else None
+
+
+def by_the_grammar(program: Path, roster: Path, said: Sequence[Spoken]) -> tuple[list[Understanding], float]:
+    """Like `timed`. Its questions offer no readings."""
+    answered = subprocess.run(
+        [sys.executable, "-P", __file__, str(roster)],
+        input=json.dumps([(text, account, at.isoformat()) for text, account, at in said]).encode(),
+        env={**os.environ, "PYTHONPATH": str(program)},
+        stdout=subprocess.PIPE,
+        check=True,
+    )
+    found, each = json.loads(answered.stdout)
+    return [
+        Understanding(
+            tuple(Reading(Intent(intent), slots) for intent, slots in readings),
+            Asked(question) if question else None,
+        )
+        for readings, question in found
+    ], each
+
+
+def _git(*words: str) -> bytes:
+    try:
+        return subprocess.run(
+            ["git", *words], cwd=Path(__file__).parents[1], capture_output=True, check=True
+        ).stdout
+    except (OSError, subprocess.CalledProcessError):
+        return b""
+
+
+def main() -> None:
+    said = [(text, account, datetime.fromisoformat(at)) for text, account, at in json.load(sys.stdin)]
+    found, each = timed(Path(sys.argv[1]), said)
+    told = [([(one.intent, dict(one.slots)) for one in read.readings], read.question) for read in found]
+    json.dump([told, each], sys.stdout)
+
+
+if __name__ == "__main__":
+    main()
