@@ -122,7 +122,8 @@ class Selection:
 class Card:
     """A card with facts, and buttons or questions. Every card has a plain text twin: `Reply.text`.
 
-    `task_id` is unique for ever within one app. `facts` are (name, value) pairs, six at most.
+    `task_id` is unique for ever within one app. `facts` are (name, value) pairs, six at most. `before` is what
+    the reply says of other matters: where the card stands for the text, this is sent ahead of it.
     """
 
     task_id: str
@@ -134,6 +135,7 @@ class Card:
     submit: Button | None = None
     url: str = ""
     note: str = ""
+    before: str = ""
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,20 +1,25 @@
 """Several answers to one message, as one reply."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 
 from bot.chat import Document, Reply
 from bot.ground.archive import archived
 
 
 def joined(replies: Sequence[Reply]) -> Reply:
-    """Several answers as one message; the last card or picture stands for all, a hint is said once."""
+    """Several answers as one message; it has the last card or picture, a hint is said once."""
     if len(replies) == 1 and not replies[0].hint:
         return replies[0]
     hints = "".join(dict.fromkeys(reply.hint for reply in replies if reply.hint))
     asides = "\n".join(dict.fromkeys(reply.aside or reply.text for reply in replies))
+    last = next((r for r in reversed(replies) if r.card), None)
+    beside = [r.card.before if r is last and r.card else r.text for r in replies]
     return Reply(
         text="\n".join(reply.text for reply in replies if reply.text) + hints,
-        card=next((r.card for r in reversed(replies) if r.card), None),
+        card=replace(last.card, before="\n".join(filter(None, beside)) + hints)
+        if last and last.card
+        else None,
         picture=next((r.picture for r in reversed(replies) if r.picture), None),
         document=_one_file([reply.document for reply in replies if reply.document]),
         done=next((r.done for r in replies if r.done), ""),

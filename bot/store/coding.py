@@ -64,6 +64,7 @@ def _card(card: Json) -> Card:
         submit=Button(**card["submit"]) if card["submit"] else None,
         url=card["url"],
         note=card["note"],
+        before=card.get("before", ""),
     )
 
 

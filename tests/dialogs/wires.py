@@ -201,6 +201,8 @@ class Wire:
         """Its words, or on WeCom the card that stands for them; and the bytes of its picture or file."""
         if reply.card is not None and self._door != "dingtalk":
             assert task_id(reply.card.task_id) in [bubble.task_id for bubble in shown], reply.text
+            others, asks, _ = reply.text.partition("【请确认】")  # what is answered beside it is on no card
+            assert not asks or _plain(neutral(others)) in _plain("".join(one.text for one in shown))
         else:
             words = "".join(one.card.get("sub_title_text", "") if one.card else one.text for one in shown)
             assert _plain(neutral(reply.text)) in _plain(words)

@@ -89,9 +89,9 @@ def _in_words(card: Card) -> str:
     return "\n".join(filter(None, [card.subtitle, *left, note]))
 
 
-def shows_all(card: Card) -> bool:
-    """If not, its text goes before it."""
-    return len(_in_words(card)) <= SUBTITLE or not card.buttons
+def words_before(card: Card, text: str) -> str:
+    """What the card does not show of its reply; the whole text where its own words have no room on it."""
+    return card.before if len(_in_words(card)) <= SUBTITLE or not card.buttons else text
 
 
 def _vote(question: Selection) -> Json:

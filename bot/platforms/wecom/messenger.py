@@ -11,7 +11,7 @@ import json
 from bot.chat import TEXT_BYTES, Address, Limits, Pace, Receipt, Reply, Undeliverable, split_bytes
 from bot.ground.exchange import Json
 from bot.platforms.neutral import neutral
-from bot.platforms.wecom.cards import shows_all, template_card
+from bot.platforms.wecom.cards import template_card, words_before
 from bot.platforms.wecom.client import WeComClient
 from bot.platforms.wecom.codes import CARD_REFUSED, CARD_THERE, cure
 from bot.platforms.wecom.letters import PLATFORM
@@ -39,9 +39,9 @@ class WeComMessenger:
     def render(self, to: Address, reply: Reply, key: str) -> str:
         """The requests as one JSON document: messages in order, and the bytes of a picture or file."""
         messages: list[Json] = []
-        twin = [self._text(to, part, key) for part in split_bytes(neutral(reply.text), TEXT_BYTES) if part]
+        twin = self._texts(to, reply.text, key)
         if reply.card is not None and not self._plain:
-            messages += [] if shows_all(reply.card) else twin
+            messages += self._texts(to, words_before(reply.card, reply.text), key)
             messages.append(self._message(to, "template_card", template_card(reply.card)))
         else:
             messages = twin
@@ -108,6 +108,9 @@ class WeComMessenger:
             # one recipient, and it is not in the application's range
             raise Undeliverable(81013)
         return answer
+
+    def _texts(self, to: Address, text: str, key: str) -> list[Json]:
+        return [self._text(to, part, key) for part in split_bytes(neutral(text), TEXT_BYTES) if part]
 
     def _text(self, to: Address, words: str, key: str) -> Json:
         """What is meant to be said again differs by blanks at its end; an attempt that is repeated does not."""

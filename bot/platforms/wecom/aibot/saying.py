@@ -6,7 +6,7 @@ import re
 from bot.chat import Address, Reply, split_bytes
 from bot.ground.exchange import Json
 from bot.platforms.neutral import neutral
-from bot.platforms.wecom.cards import shows_all, task_id, template_card
+from bot.platforms.wecom.cards import task_id, template_card, words_before
 
 TEXT_BYTES = 20_480
 _ADDRESS = re.compile(r"(https?://[^\s，。；）]+)")
@@ -30,15 +30,17 @@ def markdowns(text: str) -> list[str]:
     return [piece for piece in split_bytes(markdown(text), TEXT_BYTES) if piece]
 
 
+def _messages(text: str) -> list[Json]:
+    return [{"msgtype": "markdown", "markdown": {"content": piece}} for piece in markdowns(text)]
+
+
 def rendered(reply: Reply) -> Json:
     """The messages of a reply: its card, or else its text; the text for where the card is refused; a picture or file."""
-    twin: list[Json] = [
-        {"msgtype": "markdown", "markdown": {"content": text}} for text in markdowns(reply.text)
-    ]
+    twin = _messages(reply.text)
     document: Json = {"messages": twin, "twin": []}
     if reply.card is not None:
         card = {"msgtype": "template_card", "template_card": template_card(reply.card)}
-        document = {"messages": [card] if shows_all(reply.card) else [*twin, card], "twin": twin}
+        document = {"messages": [*_messages(words_before(reply.card, reply.text)), card], "twin": twin}
     carried = reply.picture or reply.document
     if carried is not None:
         kind = "image" if reply.picture is not None else "file"
