@@ -7,6 +7,7 @@ from decimal import Decimal
 from bot import wording
 from bot.affairs import activities
 from bot.chat import Reply
+from bot.conversation.completing import IN_ITS_PLACE, made_before
 from bot.conversation.router import Audience, Message, Proposal, Question, Router
 from bot.domain import permissions
 from bot.domain.activity import Training
@@ -56,14 +57,18 @@ def _service(message: Message, work: Work, on: date, kind: ServiceKind) -> Reply
         _topic(message),
         message.says(Cue.FOR_THE_PUBLIC) or PUBLIC in message.slots,
     )
+    before = made_before(message, work)
     with work.savepoint(keep=message.confirmed):
+        if before is not None:
+            work.own.take_back(before)
         entry = activities.log_service(work, message.sender, told, message.at)
     name = SERVICE_NAMES[kind]
     if message.confirmed:
         return Reply(_logged(entry.service), done="已登记", aside=f"{name}已登记，详情已私信您。")
     known = {HIMSELF: message.sender.name in told.participants, PUBLIC: told.for_public}
     slots = {**message.slots, **{slot: True for slot, holds in known.items() if holds}}
-    return Proposal(name, _facts(entry.service), slots, _note(message, entry), correctable=False)
+    note = IN_ITS_PLACE * (before is not None) + _note(message, entry)
+    return Proposal(name, _facts(entry.service), slots, note, correctable=False)
 
 
 def _participants(message: Message, on: date) -> Sequence[Person]:

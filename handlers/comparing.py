@@ -17,6 +17,7 @@ from bot.domain.case import Case, Stage
 from bot.domain.ledger import Application
 from bot.domain.rectification import SEVERITY_NAMES
 from bot.domain.scoring import Standing
+from bot.language.cues import Cue
 from bot.language.intents import Intent
 from bot.store.work import Work
 
@@ -39,8 +40,7 @@ def star_counts(message: Message, work: Work) -> Reply:
     counts += [f"未申报{unapplied}个"] if (unapplied := len(now) - many.total()) else []
     return Reply(
         f"{len(now)}个支部照现在最高能评：{wording.listed(counts)}。\n"
-        f"{wording.star(quota.star)}名额最多{int(len(now) * quota.max_percent / 100)}个。"
-        f"要名单可以问“哪些支部能评{wording.star(quota.star)}”。{wording.DISCLAIMER}"
+        f"{_places(message)}要名单可以问“哪些支部能评{wording.star(quota.star)}”。{wording.DISCLAIMER}"
     )
 
 
@@ -52,11 +52,7 @@ def applications(message: Message, work: Work) -> Reply:
     for star in sorted({stars.get(one.name, 0) for one in message.roster.branches}, reverse=True):
         names = [one.name for one in message.roster.branches if stars.get(one.name, 0) == star]
         lines.append(f"{wording.star(star) if star else '没有申报'}{len(names)}个：{_some(names)}")
-    quota = message.house.standard.quota
-    places = (
-        f"{wording.star(quota.star)}名额最多{int(len(message.roster.branches) * quota.max_percent / 100)}个。"
-    )
-    return Reply("\n".join([f"{year}年度各支部申报：", *lines, places]))
+    return Reply("\n".join([f"{year}年度各支部申报：", *lines, _places(message)]))
 
 
 def weak_everywhere(message: Message, work: Work) -> Reply:
@@ -94,17 +90,18 @@ def problem_figures(message: Message, work: Work) -> Reply:
     """By the day on which they were found."""
     year = work.ratings.being_rated(message.today)
     first, last = period_of(message) or (date(year, 1, 1), message.today)
-    named = message.slots.get("branches")
+    named, his = message.slots.get("branches"), message.says(Cue.FOUND_BY_HIM)
     cases = [
         case
         for case in problems.visible(work, message.sender)
         if first <= case.item.found_on <= last and case.stage is not Stage.CANCELLED
         if not named or case.item.branch in named
+        if not his or case.inspector == message.sender.account
     ]
     whose = wording.listed(
         named or ([] if message.sender.roles & problems.LOOKS_EVERYWHERE else [message.sender.branch])
     )
-    head = f"{whose}{wording.stretch(first, last) if period_of(message) else f'{year}年以来'}查出的问题"
+    head = f"{whose}{wording.stretch(first, last) if period_of(message) else f'{year}年以来'}{'您' * his}查出的问题"
     return Reply(
         "\n".join([f"{head}{_how_far(message, cases)}", *_where(message, cases)])
         if cases
@@ -178,6 +175,13 @@ def _days_until_logged(meeting: Activity) -> int:
 
 
 # ---------------------------------------------------------------------- the sentences
+
+
+def _places(message: Message) -> str:
+    quota = message.house.standard.quota
+    return (
+        f"{wording.star(quota.star)}名额最多{int(len(message.roster.branches) * quota.max_percent / 100)}个。"
+    )
 
 
 def _some(names: Sequence[str]) -> str:

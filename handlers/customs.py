@@ -149,6 +149,13 @@ def indicators(message: Message, work: Work) -> Reply:
     return Reply("\n".join([head, *lines, f"每一项的要求：{message.house.address}/standard"]))
 
 
+@routes.on(Intent.QUERY_RULE, title="这一项怎么得分", reads=True, about="indicator")
+def how_it_is_earned(message: Message, work: Work) -> Reply:
+    del work
+    one = next(one for one in message.house.standard.indicators if one.id == message.slots["indicator"])
+    return Reply(f"{_required(one)}共{wording.points(one.points)}，{wording.punctuated(one.deduction)}。")
+
+
 def _required(indicator: Indicator) -> str:
     return f"{wording.short(indicator.name)}：{wording.punctuated(indicator.requirement)}。"
 

@@ -59,6 +59,12 @@ def grant(message: Message, work: Work) -> Reply | Proposal | Question:
     if isinstance(meant, Question):
         return meant
     until = day_of(message, "until")
+    if (
+        meant.case.request is None
+        and meant.case.being_worked_on
+        and not extensions.may_put_right(meant.case, message.sender)
+    ):
+        return Reply(_nobody_has_asked(message, meant.case))
     if which_problem.is_guessed(message):
         request = meant.case.request
         wanted = until or (request.until if request is not None else None)
@@ -119,6 +125,12 @@ def _asked_for(message: Message, case: Case, until: date) -> str:
     deciders = extensions.deciders(message.roster, message.sender)
     who = wording.comrade(deciders[0]) if deciders else "专职副书记"
     return f"{problems.label(case.item)}延期至{wording.day_of_week(until)}的申请已转{who}批准，结果会通知您。批准前期限不变。"
+
+
+def _nobody_has_asked(message: Message, case: Case) -> str:
+    due = problems.due(message.house, case)
+    how = "已经逾期的不能再延。" if due < message.today else "要延期，请该支部书记在到期前申请，您再批。"
+    return f"{case.item.branch}{problems.label(case.item)}没有延期申请，期限仍是{wording.day_of_week(due)}。{how}"
 
 
 def _decided(message: Message, case: Case) -> str:

@@ -1,15 +1,16 @@
 """开过哪些会, 上回学的什么, 还欠哪几个会: a branch's year, looking back and ahead."""
 
 from collections import Counter
+from collections.abc import Sequence
 from datetime import date, timedelta
 
 from bot import wording
-from bot.affairs import duties
+from bot.affairs import attendance, duties
 from bot.chat import Reply
 from bot.conversation.router import Message, Router
 from bot.conversation.slots import branch_of, event_of, period_of
 from bot.domain import permissions
-from bot.domain.activity import EVENT_NAMES, Activity, Event, State
+from bot.domain.activity import COUNTED, EVENT_NAMES, Activity, Event, State, by_its_secretary
 from bot.domain.ledger import SERVICE_NAMES, Service, ServiceKind
 from bot.language.cues import Cue
 from bot.language.intents import Intent
@@ -34,6 +35,11 @@ def held(message: Message, work: Work) -> Reply:
     if event is None and message.says(Cue.OF_SERVICES):
         return Reply(_services(work, branch, *(period or (date(today.year, 1, 1), date(today.year, 12, 31)))))
     first, last = period or (today - LATELY, today)
+    kinds = [Event(code) for code in message.slots.get("events", ())]
+    if len(kinds) > 1:
+        return Reply(
+            _how_often(work, branch, kinds, *(period or (date(today.year, 1, 1), date(today.year, 12, 31))))
+        )
     found = [
         one
         for one in work.records.find(branch, first, min(last, today), event=event)
@@ -46,7 +52,8 @@ def held(message: Message, work: Work) -> Reply:
     if not found:
         return Reply(f"{branch}{when}没有{EVENT_NAMES[event] if event else '会议和学习'}的登记。")
     if len(found) == 1 and (event or first == last) and permissions.may_log(message.sender, found[0], today):
-        return Reply(wording.record(found[0]))
+        away = _who_was_away(message, work, found[0])
+        return Reply(wording.record(found[0]) + away, aside=wording.IN_PRIVATE if away else "")
     if period is None:
         return Reply("\n".join([f"{branch}最近登记的：", *map(_line, reversed(found[-LATEST:]))]))
     counted = wording.listed(
@@ -77,6 +84,41 @@ def owed(message: Message, work: Work) -> Reply:
     ]
     lines += [f"已过期，开过的请补登记：{duties.listed(over)}"] if over else []
     return Reply("\n".join([f"{whose}还没有登记的：", *lines]))
+
+
+@routes.on(Intent.QUERY_MISSING, title="党课是谁讲的", reads=True, about="lectured")
+def lectured(message: Message, work: Work) -> Reply:
+    """The standard asks that the secretary of the time has given one."""
+    branch, year = branch_of(message).name, (period_of(message) or (message.today,))[0].year
+    permissions.require_reading_total(message.sender, branch, message.today)
+    given = work.records.find(
+        branch, date(year, 1, 1), date(year, 12, 31), event=Event.PARTY_LECTURE, states=COUNTED
+    )
+    if not given:
+        return Reply(f"{branch}{year}年还没有党课的登记。")
+    lines = [
+        f"{wording.day(one.held_on)}：{wording.listed(one.lecturers) or '没有登记主讲人'}" for one in given
+    ]
+    done = any(by_its_secretary(one, message.roster) for one in given)
+    verdict = "时任书记讲过，这一条已经完成。" if done else "还没有书记讲课的登记。"
+    return Reply("\n".join([f"{branch}{year}年党课{len(given)}次，主讲人：", *lines[-LINES:], verdict]))
+
+
+def _how_often(work: Work, branch: str, kinds: Sequence[Event], first: date, last: date) -> str:
+    counted = Counter(one.event for one in work.records.find(branch, first, last, states=COUNTED))
+    each = wording.listed(f"{EVENT_NAMES[kind]}{counted[kind]}次" for kind in kinds)
+    return f"{branch}{wording.stretch(first, last)}已登记{each}。"
+
+
+def _who_was_away(message: Message, work: Work, meeting: Activity) -> str:
+    """Those whose records he may read."""
+    missing = attendance.who_is_missing(work, message.sender, meeting, message.today)
+    named = {
+        "请假": [one.name for one in missing.named if one in missing.turnout.on_leave],
+        "缺席": [one.name for one in missing.named if one not in missing.turnout.on_leave],
+    }
+    logged = meeting.due is not None and meeting.present is not None
+    return "".join(f"{how}：{wording.listed(names)}。" for how, names in named.items() if names and logged)
 
 
 def _services(work: Work, branch: str, first: date, last: date) -> str:

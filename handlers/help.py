@@ -33,6 +33,11 @@ def show_help(message: Message, work: Work) -> Reply:
             "\n".join(f"{route.title}：直接跟我说就行，如{_quoted(route.examples)}" for route in about)
         )
     quoted = quoting.if_asked(message, work) if not topic else None
+    if quoted is None and message.tap is None and not message.says(Cue.OF_THE_BOT):
+        return Reply(
+            f"这个我不知道，可以问{whom.to_ask(message)}。想知道我能办什么，请说“帮助”。",
+            aside="这个我不知道，可以问谁已私信您。",
+        )
     return quoted or Reply(
         "\n".join(
             [

@@ -30,7 +30,7 @@ SHOWN_STEPS, IN_DETAIL = 8, 2
     in_group=which_problem.IN_PRIVATE,
 )
 def query_items(message: Message, work: Work) -> Reply | Question:
-    if number := _coded(message, work):
+    if number := which_problem.coded(message, work):
         message = replace(message, slots={"item": {"number": number}})
     if "item" in message.slots or message.particulars.only_points:
         meant = which_problem.meant(message, work, lambda _case: True, "这个问题")
@@ -46,13 +46,6 @@ def query_items(message: Message, work: Work) -> Reply | Question:
     if branch == message.sender.branch and looks_everywhere and not _says_own(message):
         branch = ALL  # who looks after all branches, and names none, asks about all
     return _everywhere(message, work, state) if branch == ALL else _of_branch(message, work, branch, state)
-
-
-def _coded(message: Message, work: Work) -> str:
-    """The number that is named as the office's old lists have it."""
-    seen = problems.visible(work, message.sender) if message.says(Cue.CODED_NUMBER) else []
-    numbers = (case.item.number for case in seen if not case.item.number.isdecimal())
-    return next((one for one in numbers if message.particulars.names(one)), "")
 
 
 def _says_own(message: Message) -> bool:

@@ -72,6 +72,30 @@ def refuse(message: Message, work: Work) -> Reply | Question:
     return Reply(_done(done, "未予批准") + why, done="未批准", aside=_decided())
 
 
+@routes.on(Intent.REVOKE, title="撤回代请的假", about="his_leave", in_group=wording.IN_PRIVATE)
+def withdraw_for_him(message: Message, work: Work) -> Reply | Proposal:
+    """Who asked for somebody else may take it back; of other leave he learns nothing here."""
+    person, on = _who(message), day_of(message)
+    standing = leave.standing(work, person, message.today, message.today + leave.AHEAD)
+    his = [
+        one
+        for one in standing
+        if one.asked_by == message.sender.account and message.slots.get(REPLACES, one.id) == one.id
+    ]
+    one = next((one for one in his if leave.concerns(one, event_of(message), on)), next(iter(his), None))
+    if one is None:
+        return Reply(
+            f"没有找到您替{wording.comrade(person)}请的假，什么也没有撤销。他自己请的，请他本人说“撤回请假”。"
+        )
+    if not message.confirmed:
+        facts = (("时间", wording.leave(one)), ("状态", wording.LEAVE_STATES[one.state]))
+        return Proposal(
+            f"撤回{person.name}的请假", facts, {**message.slots, REPLACES: one.id}, correctable=False
+        )
+    leave.withdraw(work, message.sender, one)
+    return Reply(f"已撤回：{wording.comrade(person)}{wording.leave(one)}，已告诉本人。", done="已撤回")
+
+
 @routes.on(Intent.NOTIFY, title="催批请假", about="leave")
 def hurry(message: Message, work: Work) -> Reply:
     """老陈怎么还不批，你催一下: once a day the request is put before him again."""

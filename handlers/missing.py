@@ -324,7 +324,8 @@ def _away(missing: Missing, counts: str) -> Reply:
         if people
     ]
     if not told:
-        return Reply(counts)
+        unnamed = (missing.session.due or 0) > (missing.session.present or 0) and not missing.others
+        return Reply(counts + "没到的没有登记姓名。" * unnamed)
     others = f"，其他小组{missing.others}人" if missing.others else ""
     return Reply(f"{counts}\n{'；'.join(told)}{others}。", aside=f"{counts}名单已私信您。")
 

@@ -19,7 +19,7 @@ from bot.language.branches import ALL
 from bot.language.cues import Cue
 from bot.language.intents import Intent
 from bot.language.nudging import WORDS, owed_in
-from bot.language.own_notice import TO
+from bot.language.own_notice import INSPECTORS, TO
 from bot.store.work import Work
 
 routes = Router()
@@ -85,7 +85,9 @@ def _in_own_words(message: Message, work: Work) -> Reply | Proposal:
     """发个通知给各支部书记：…: shown word for word, and the same words once a day."""
     words, by, today = message.slots[WORDS], message.sender, message.today
     matter = f"notice:{crc32(words.encode())}"
-    if TO in message.slots:
+    if message.slots.get(TO) == INSPECTORS:
+        meant, whom = nudges.to_inspectors(work, by, words), "各位检查员"
+    elif TO in message.slots:
         meant = nudges.to_members(by, _addressed(message), words, today)
         whom = "本支部同志" if len(meant) > MOST_NAMES else wording.listed(one.person.name for one in meant)
     else:

@@ -22,6 +22,7 @@ routes = Router()
 
 LATEST, A_WEEK = 5, timedelta(days=7)
 LATELY, AHEAD = timedelta(days=31), timedelta(days=180)
+_NOT_MADE_UP = (Presence.ON_LEAVE, Presence.ABSENT)
 
 
 @routes.on(Intent.QUERY_OWN, title="请假批了没有", examples=("我请假批了没",), reads=True, about="leave")
@@ -89,6 +90,10 @@ def _asked_for(message: Message, work: Work, first: date, last: date) -> list[Le
 @routes.on(Intent.QUERY_OWN, title="还欠不欠补学", examples=("我还欠不欠补学",), reads=True, about="make_up")
 def own_make_up(message: Message, work: Work) -> Reply:
     owed = study.owed(work, message.house, message.sender, message.today)
+    asked = period_of(message)
+    over = _too_long_ago(message, work, asked[0]) if asked and asked[0] == asked[1] else ""
+    if over:
+        return Reply(over, aside=_in_private())
     if not owed:
         what = "补学学的是落下那一次的内容。" if message.says(Cue.CONTENT) else ""
         return Reply(f"{what}{_made_up_lately(message, work)}没有您要补的学习了。", aside=_in_private())
@@ -160,6 +165,22 @@ def recorded(message: Message, work: Work) -> Reply:
     if own is not None and (meeting := last_meeting(message, work)) is not None:
         lines.append(wording.record(meeting))
     return Reply("\n".join(lines) or "最近一天没有您的新登记。更早的可以说“我的记录”。", aside=_in_private())
+
+
+def _too_long_ago(message: Message, work: Work, day: date) -> str:
+    """11月20日那次我补完了，还算不"""
+    by = study.make_up_by(message.house, day)
+    missed = [
+        one
+        for one, mark in work.records.attended(message.sender.account, day, day)
+        if mark.presence in _NOT_MADE_UP
+    ]
+    if not missed or by >= message.today:
+        return ""
+    return (
+        f"{wording.what_and_when(missed[0])}的补学期限是{wording.day(by)}，已经过了，现在补不计入参学率。"
+        f"要记下来，请说“{wording.day(day)}的学习补完了”。"
+    )
 
 
 def _made_up_lately(message: Message, work: Work) -> str:

@@ -9,7 +9,7 @@ from bot.conversation.behind import these
 from bot.conversation.router import Audience, Message, Router
 from bot.conversation.slots import period_of
 from bot.domain import permissions
-from bot.domain.activity import COUNTED, EVENT_NAMES, Activity, Event
+from bot.domain.activity import COUNTED, EVENT_NAMES, Activity, Event, by_its_secretary
 from bot.domain.case import Stage
 from bot.domain.measures.outcome import periods
 from bot.language.intents import Intent
@@ -50,13 +50,7 @@ def not_lectured(message: Message, work: Work) -> Reply:
     held = work.records.of_branches(
         [one.name for one in roster.branches], date(year, 1, 1), date(year, 12, 31), COUNTED
     )
-    done = {
-        one.branch
-        for one in held
-        if one.event is Event.PARTY_LECTURE
-        and (secretary := roster.secretary(one.branch, one.held_on)) is not None
-        and secretary.name in one.lecturers
-    }
+    done = {one.branch for one in held if one.event is Event.PARTY_LECTURE and by_its_secretary(one, roster)}
     left = [one.name for one in roster.branches if one.name not in done]
     if not left:
         return Reply(f"{year}年各支部书记都已讲过党课。")

@@ -6,9 +6,10 @@ from datetime import date
 from bot import wording
 from bot.affairs import activities
 from bot.chat import Reply
-from bot.conversation.completing import made_before
+from bot.conversation.completing import IN_ITS_PLACE, made_before
+from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.own_record import described
-from bot.conversation.router import Message, Router
+from bot.conversation.router import Message, Proposal, Router
 from bot.language.intents import Intent
 from bot.store.work import Work
 
@@ -16,11 +17,14 @@ routes = Router()
 
 
 @routes.on(Intent.LOG_TALK, title="登记谈心谈话", examples=("我和张明、李娜各谈了一次话",))
-def log_talk(message: Message, work: Work) -> Reply:
+def log_talk(message: Message, work: Work) -> Reply | Proposal:
     if "by" in message.slots:  # everybody logs his own [privacy 1]
         return Reply(_by_himself(message.slots["by"]), aside="谈心谈话请本人登记。")
     on, partners = date.fromisoformat(message.slots["date"]), message.slots["names"]
     before = made_before(message, work)
+    if SHOWN_FIRST in message.slots and not message.confirmed:
+        facts = (("时间", wording.day_of_week(on)), ("谈话对象", wording.listed(partners)))
+        return Proposal("谈心谈话", facts, message.slots, IN_ITS_PLACE * (before is not None))
     if before is not None:
         work.own.take_back(before)
     activities.log_talks(work, message.sender, partners, on, message.at)

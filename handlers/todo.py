@@ -5,10 +5,11 @@ from datetime import date, timedelta
 from itertools import groupby
 
 from bot import wording
-from bot.affairs import lacking, plans, problems, records, study, todo, verification
+from bot.affairs import inspections, lacking, plans, problems, records, study, todo, verification
 from bot.affairs.today import is_for
 from bot.affairs.todo import Todo
 from bot.chat import Reply
+from bot.conversation.behind import these
 from bot.conversation.router import Message, Router
 from bot.conversation.slots import period_of
 from bot.domain import permissions
@@ -16,6 +17,7 @@ from bot.domain.activity import Event
 from bot.domain.case import Case, Stage
 from bot.domain.duties import Duty
 from bot.domain.inspection import VisitProgress
+from bot.domain.measures.outcome import rounded
 from bot.domain.measures.volunteer import Volunteering
 from bot.language.intents import Intent
 from bot.store.work import Work
@@ -32,7 +34,7 @@ Task = tuple[date, str]
 @routes.on(Intent.QUERY_TODO, title="还有什么要办", examples=("我还有什么事没办",), reads=True)
 def what_to_do(message: Message, work: Work) -> Reply:
     found = todo.of(work, message.house, message.sender, message.today)
-    decisions = list(_to_decide(message, found))
+    decisions = [*_to_decide(message, found), *_to_sign(message, work)]
     tasks = sorted(
         [
             *decisions,
@@ -113,6 +115,14 @@ def _to_decide(message: Message, found: Todo) -> Iterator[Task]:
         )
 
 
+def _to_sign(message: Message, work: Work) -> Iterator[Task]:
+    for one in todo.to_be_signed(work, message.sender, message.today):
+        branches = these(
+            [duty.branch for duty in inspections.ready(one, message.sender)], message.roster.branches
+        )
+        yield message.today, f"签发：{one.title}，{branches}已查完。回复“签发检查结果”"
+
+
 def _to_see_to(message: Message, found: Todo) -> Iterator[Task]:
     for case in found.to_rectify:
         due = problems.due(message.house, case)
@@ -156,9 +166,20 @@ def _of_his_year(message: Message, work: Work) -> Iterator[Task]:
     """我今年还有什么没完成"""
     year = date(message.today.year, 1, 1), date(message.today.year, 12, 31)
     asked = message.house.standard.measure_of(Volunteering)
-    if asked is None or period_of(message) != year:
+    if period_of(message) != year:
         return
-    if (lacks := asked.member_per_year - len(records.services(work, message.sender, *year))) > 0:
+    had, needed = records.study_hours(
+        work, message.house, message.sender, year[0], message.today, message.today
+    )
+    if needed is not None and had < needed:
+        yield (
+            year[1],
+            f"集中学习：您还差{wording.number(rounded(needed - had))}学时，{wording.day(year[1])}前",
+        )
+    if (
+        asked is not None
+        and (lacks := asked.member_per_year - len(records.services(work, message.sender, *year))) > 0
+    ):
         yield year[1], f"志愿服务：您还差{lacks}次，{wording.day(year[1])}前"
 
 

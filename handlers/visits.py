@@ -1,9 +1,10 @@
-"""六支部看完了，没问题: an inspector has looked a branch through."""
+"""六支部看完了，没问题: an inspector has looked a branch through. 签发: the deputy lets the results out."""
 
 from bot import wording
-from bot.affairs import inspections
+from bot.affairs import inspections, todo
 from bot.chat import Reply
 from bot.conversation.router import Audience, Message, Proposal, Question, Router
+from bot.domain import permissions
 from bot.domain.inspection import VisitProgress
 from bot.language.intents import Intent
 from bot.store.work import Work
@@ -42,6 +43,30 @@ def looked_through(message: Message, work: Work) -> Reply | Proposal | Question:
     facts = (("已查完", branch.name),)
     return Proposal(
         within.title, facts, message.slots, "还有问题或评分要记的，请先记再确认。", correctable=False
+    )
+
+
+@routes.on(
+    Intent.OPEN_INSPECTION,
+    title="签发检查结果",
+    audience=Audience.DEPUTY,
+    about="sign_off",
+    in_group=wording.IN_PRIVATE,
+)
+def sign_off(message: Message, work: Work) -> Reply | Proposal:
+    """All branches that have been looked through, as on the page; the yes is to those that were shown."""
+    permissions.require_opening(message.sender)
+    inspection = next(iter(todo.to_be_signed(work, message.sender, message.today)), None)
+    if inspection is None:
+        return Reply("眼下没有等您签发的检查结果。检查员说“查完了”以后，就可以签发。")
+    branches = [duty.branch for duty in inspections.ready(inspection, message.sender)]
+    if message.confirmed and message.slots.get("ready") == branches:
+        inspections.issue_lists(work, message.house, message.sender, inspection.id, message.at)
+        return Reply(f"已签发{inspection.title}结果：{wording.listed(branches)}。已通知支部。", done="已签发")
+    note = f"查完的支部一起签发，随即通知支部。要先看问题和评分：{message.house.address}/board/inspection"
+    slots = {"what": "sign_off", "ready": branches}
+    return Proposal(
+        f"签发{inspection.title}结果", (("支部", wording.listed(branches)),), slots, note, correctable=False
     )
 
 

@@ -171,6 +171,17 @@ def to_members(by: Person, people: Iterable[Person], words: str, today: date) ->
     return [Nudge(one, text) for one in reached if one != by and one.branch == by.branch]
 
 
+def to_inspectors(work: Work, by: Person, words: str) -> list[Nudge]:
+    """The own words of who leads the inspections.
+
+    Raises:
+        NotAllowed
+    """
+    permissions.require_opening(by)
+    text = f"【检查通知】{words}\n（{wording.comrade(by)}发）"
+    return [Nudge(one, text) for one in work.people.roster().holders(Role.INSPECTOR) if one != by]
+
+
 def still_to_visit(work: Work, by: Person, today: date) -> list[Nudge]:
     """The inspectors who have not been to all their branches yet.
 

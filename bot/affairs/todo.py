@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 from datetime import date, timedelta
 
-from bot.affairs import decisions, duties, leave_requests, problems, registers, study
+from bot.affairs import decisions, duties, inspections, leave_requests, problems, registers, study
 from bot.affairs.applications import has_applied
 from bot.affairs.decisions import Matter
 from bot.affairs.house import House
@@ -69,6 +69,14 @@ def to_visit(inspection: Inspection, person: Person) -> list[str]:
     """The branches of an inspection to which this inspector has not been yet."""
     duties = inspection.of_inspector(person.account)
     return [duty.branch for duty in duties if duty.progress is VisitProgress.ASSIGNED]
+
+
+def to_be_signed(work: Work, by: Person, today: date) -> list[Inspection]:
+    """Of this year and the last, those with a branch that is ready for who may issue lists."""
+    if not permissions.allows(permissions.require_opening, by):
+        return []
+    known = (one for year in (today.year - 1, today.year) for one in work.inspections.of_year(year))
+    return [one for one in known if inspections.ready(one, by)]
 
 
 def dues_end(month: date) -> date:

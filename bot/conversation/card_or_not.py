@@ -1,14 +1,17 @@
 """What a message is to a card, where that is told by what else is known: words to strike out, another thing that was shown since."""
 
+from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime
 
 from bot.affairs import decisions, leave_requests
+from bot.conversation import set_aside, waiting
 from bot.conversation.deciding import before_him, named_by
 from bot.conversation.outcomes import onto_card
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import shown_last
 from bot.conversation.which_problem import likest
+from bot.language import recalling
 from bot.language.afresh import after_a_no
 from bot.language.branches import ALL
 from bot.language.cues import Cue
@@ -16,6 +19,7 @@ from bot.language.following import names_only
 from bot.language.inspection import time_of_it
 from bot.language.intents import Asked, Intent, Reading, Settled, Settles, Understanding, Waiting
 from bot.language.marks import NAME
+from bot.language.normalise import clean
 from bot.language.replies import is_a_card
 from bot.language.said import Said
 from bot.language.striking import only_a_number, struck_out
@@ -145,3 +149,24 @@ def _is_of_another(message: Message, said: Said, waits: Waiting, asked_at: datet
 def _number(reading: Reading) -> str:
     item = reading.slots.get("item")
     return str(item["number"]) if isinstance(item, dict) and "number" in item else str(item)
+
+
+def called_back(
+    message: Message, understanding: Understanding, work: Work, reader: Reader
+) -> tuple[Message, Sequence[Reading]] | None:
+    """The card that was set aside, as it was first said: it is asked for, or its own 确认 is tapped."""
+    tapped = message.tap is not None and message.intent is Intent.CONFIRM
+    card = set_aside.card(message, work) if tapped or recalling.may_call_back(clean(message.text)) else None
+    if card is None:
+        return None
+    readings, waits = waiting.waits(card).readings, waiting.current(message, work)
+    if message.tap is not None:
+        meant = message.tap.key.endswith(f":{card.token}")
+    else:
+        said = reader.whole(message.text, message.sender, message.at)
+        meant = recalling.calls_back(said, understanding, readings, card.shown)
+        if (
+            meant and waits is not None and not card.question
+        ):  # one that he did not miss: the words are of this one
+            return None
+    return (replace(message, intent=readings[0].intent, slots=readings[0].slots), readings) if meant else None

@@ -38,6 +38,7 @@ def _busy_that_day(
     asks = reading.intent in (Intent.QUERY_OWN, Intent.OTHER) and not said.says(Cue.LOOKS_UP)
     if (
         said.says(Cue.MOVES)
+        or said.says(Cue.NOT_YET_LEAVE)
         or others
         or not (plans or asks)
         or said.puts_a_question

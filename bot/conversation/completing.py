@@ -8,14 +8,17 @@ from datetime import date, timedelta
 
 from bot.conversation.router import Message
 from bot.domain.activity import Event, Presence, Talk
+from bot.domain.refusal import RecordedSince
+from bot.language.card_changes import with_changes
 from bot.language.changes import without_old_values
 from bot.language.cues import Cue
 from bot.language.days import Tense
-from bot.language.intents import Intent, Reading, Understanding, Waiting
+from bot.language.intents import Intent, Reading, Settles, Understanding, Waiting
 from bot.language.marks import NAME
 from bot.language.referring import names_no_time
 from bot.language.said import Said
 from bot.language.said import reading as said_of
+from bot.language.slots import OF_ITEMS
 from bot.language.understand import Reader
 from bot.store.entry import OwnRecord
 from bot.store.work import Work
@@ -23,7 +26,8 @@ from bot.store.work import Work
 JUST, LATELY = timedelta(minutes=10), timedelta(days=3)
 SHORT = 50
 INSTEAD = "instead"
-"""The slot that says so: the newest own record makes room for this one."""
+"""The slot that says so: the newest own record makes room for this one. On a card it names that record."""
+IN_ITS_PLACE = "确认后代替刚才的登记。"
 
 STUDIES = frozenset({Intent.LOG_STUDY, Intent.MAKE_UP})
 _MISSING: Mapping[Intent, tuple[tuple[str, str], ...]] = {
@@ -43,7 +47,7 @@ def of_the_last_deed(
     unclear = understanding.asked is not None or reading.intent in (Intent.OTHER, Intent.AMEND)
     if not (unclear or more) or said.puts_a_question or len(said.words) > SHORT:
         return None
-    if said.says(Cue.WHAT_HE_ASKED):
+    if said.says(Cue.WHAT_HE_ASKED) or reading.intent in OF_ITEMS:
         return None
     own = work.own.last(message.sender.account, message.at - _how_long(said))
     if own is not None and own.talk is not None:
@@ -54,6 +58,8 @@ def of_the_last_deed(
     if more and not unclear:
         return _more_of_it(before, reading)
     settled = reader.settle(message.text, message.sender, message.at, _as_if_asked(before, said))
+    if settled.how is Settles.ASIDE and before.intent is Intent.LEAVE and said.says(Cue.ANOTHER_REASON):
+        settled = with_changes(Settles.AMEND, said, Waiting((before,)))
     (now, *_) = settled.readings or (before,)
     if now.intent is not before.intent or now == before or settled.asked is not None:
         return None
@@ -81,10 +87,18 @@ def _more_of_it(before: Reading, reading: Reading) -> Understanding | None:
 
 
 def made_before(message: Message, work: Work) -> OwnRecord | None:
-    """The record that this one takes the place of, if it was said of one."""
-    if INSTEAD not in message.slots:
+    """The record that this one takes the place of, if it was said of one.
+
+    Raises:
+        RecordedSince: he has recorded something else, or taken it back, since its card was shown.
+    """
+    meant = message.slots.get(INSTEAD)
+    if meant is None:
         return None
-    return work.own.last(message.sender.account, message.at - LATELY)
+    last = work.own.last(message.sender.account, message.at - LATELY)
+    if meant is not True and (last is None or [last.kind, last.id] != meant):
+        raise RecordedSince
+    return last
 
 
 def _how_long(said: Said) -> timedelta:

@@ -10,7 +10,7 @@ from bot.language.said import Said, reading
 from bot.store.work import Work
 
 SHOWN_FIRST = "shown_first"
-"""The slot of a leave that is not written without a yes."""
+"""The slot of a leave, or a talk, that is not written without a yes."""
 _MAY_BE = frozenset(
     {
         Intent.MAKE_UP,

@@ -15,6 +15,9 @@ from bot.language.cues import Cue
 from bot.language.following import names_only
 from bot.language.gists import has_gist
 from bot.language.intents import Intent, Sure, Understanding
+from bot.language.normalise import clean
+from bot.language.recalling import may_call_back
+from bot.language.repeating import likewise
 from bot.language.said import Said
 from bot.language.settling import tells_of_oneself, tells_of_somebody, tells_who_was_there
 from bot.language.short_way import speaks_for_itself
@@ -102,6 +105,8 @@ class Listener:
         parts = (understanding, *(one.understanding for one in understanding.parts))
         if Cue.LOG_IN.is_in(incoming.text) or any(one.sure is Sure.HARDLY for one in parts):
             return False
+        if may_call_back(clean(incoming.text)):
+            return False
         routes = [self._router.get(reading) for reading in understanding.readings]
         return bool(routes) and all(route is not None and route.reads for route in routes)
 
@@ -121,7 +126,7 @@ def _may_be_more(said: Said, understanding: Understanding) -> bool:
     tells = (
         (tells_of_somebody, tells_who_was_there, tells_of_oneself) if asks_who or said.says(Cue.LEAVE) else ()
     )
-    known = (may_decide, names_only, may_drop_one, *tells)
+    known = (may_decide, names_only, may_drop_one, likewise, *tells)
     labelled = Cue.LABEL_OF_A_PROBLEM.is_in(said.source)
     return labelled or gives_topic(said.words) or any(one(said) for one in known)
 

@@ -10,11 +10,11 @@ from bot.conversation.router import Message
 from bot.domain import permissions
 from bot.domain.activity import Activity, State
 from bot.language.apart import each
-from bot.language.card_matters import gives_topic, moves
+from bot.language.card_matters import gives_topic, moves, who_is_to_lecture
 from bot.language.changes import amend, in_that_week, without_old_values
 from bot.language.cues import Cue
 from bot.language.days import Tense
-from bot.language.intents import Intent, Reading, Slots, Understanding
+from bot.language.intents import Intent, Reading, Slots, Sure, Understanding
 from bot.language.marks import DAY, EVENT
 from bot.language.said import Said
 from bot.language.said import reading as said_of
@@ -29,7 +29,14 @@ _OF_A_PLAN, _WHICH = {"time", "place", "topic", "lecturer"}, {"event", "date", "
 def of_a_plan(message: Message, understanding: Understanding, said: Said, work: Work) -> Understanding | None:
     """Another day, hour, place or topic for it, or its notice; None where no planned meeting is meant."""
     reading = understanding.readings[0]
-    if said.puts_a_question or not (reading.intent in _MAY_BE or gives_topic(said.words)):
+    if said.puts_a_question:
+        return None
+    unclear = understanding.asked is not None or understanding.sure is Sure.HARDLY
+    if (unclear or reading.intent in _MAY_BE) and (lecturer := who_is_to_lecture(said)):
+        planned = _meant(message, said, work)
+        if planned is not None:
+            return _changed([planned], {"lecturer": lecturer})
+    if not (reading.intent in _MAY_BE or gives_topic(said.words)):
         return None
     if said.says(Cue.TOPIC_OF_NO_MEETING):
         return None

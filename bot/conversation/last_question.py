@@ -12,6 +12,7 @@ from bot.domain.people import Person
 from bot.language.branches import ALL
 from bot.language.cues import Cue
 from bot.language.following import More, asked_again, leans, meant_instead, names_only, thing, wanted_more
+from bot.language.gists import GIST
 from bot.language.intents import Intent, Reading, Understanding
 from bot.language.normalise import clean
 from bot.language.pointing import only_points
@@ -88,6 +89,8 @@ def continued(message: Message, waits: Pending | None, work: Work, reader: Reade
     if instead := meant_instead(text):
         if last is None or before is None or work.own.last(message.sender.account, last.asked_at) is not None:
             return None  # it may be of what he recorded since
+        if before.intent in _OF_POINTS and Cue.HIMSELF_ALONE.is_in(instead):
+            return replace(message, intent=Intent.QUERY_OWN, slots={"what": "own_points"})
         said = _marked(instead, message.sender, message.at, reader)
         as_it_was = replace(message, text=last.question, intent=before.intent, slots=before.slots)
         of_all = (
@@ -149,6 +152,23 @@ def asked_last(message: Message, work: Work) -> Reading | None:
     """What was asked a moment ago."""
     last = _last(message, work)
     return None if last is None else Reading(Intent(last.readings[0]["intent"]), last.readings[0]["slots"])
+
+
+def asked_since(message: Message, moment: datetime, work: Work) -> bool:
+    last = _last(message, work)
+    return last is not None and last.asked_at > moment
+
+
+def of_one_of_them(message: Message, name: str, work: Work) -> Understanding | None:
+    """Who lacks something was asked, and one was named: the same of him alone."""
+    last = asked_last(message, work)
+    if last is None or last.intent is not Intent.QUERY_MISSING or "duty" not in last.slots:
+        return None
+    if last.slots["duty"] == "hours":
+        return Understanding(
+            (Reading(last.intent, {"what": "colleague_year", "names": [name], GIST: "colleague_year"}),)
+        )
+    return Understanding((Reading(last.intent, {**last.slots, "name": name}),))
 
 
 def _last(message: Message, work: Work) -> Pending | None:

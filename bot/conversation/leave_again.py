@@ -36,7 +36,7 @@ def put_right(message: Message, understanding: Understanding, said: Said, work: 
         for name in ("date", "from", "to")
         if name in told.slots and told.intent is Intent.LEAVE
     }
-    if length is not None and length.days and said.says(Cue.ONLY_SO_LONG):
+    if "to" not in days and length is not None and length.days and said.says(Cue.ONLY_SO_LONG):
         days = {"from": one.start, "to": one.start + timedelta(days=length.days - 1)}
     if not days:
         return None
@@ -46,7 +46,7 @@ def put_right(message: Message, understanding: Understanding, said: Said, work: 
                 Intent.LEAVE,
                 **days,
                 reason=told.slots.get("reason", one.reason),
-                event=one.event,
+                event=one.event if "to" not in days or one.start < one.end else told.slots.get("event"),
                 **{REPLACES: one.id},
             ),
         )

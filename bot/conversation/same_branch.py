@@ -9,13 +9,16 @@ from bot.conversation.spoken_of import shown_last
 from bot.conversation.which_problem import people_named
 from bot.domain.case import Action
 from bot.domain.rectification import Item
-from bot.language.branches import ALL
+from bot.language.branches import ALL, OWN
 from bot.language.cues import Cue
 from bot.language.intents import WRITES, Intent, Reading, Understanding
+from bot.language.marks import BRANCH
+from bot.language.said import Said, reading
 from bot.store.work import Work
 
 WITHIN = timedelta(hours=2)
 """So long an inspector is likely to be at the same place."""
+_MAY_BE_MOVED = frozenset({Intent.OTHER, Intent.AMEND, Intent.CANCEL_ITEM, Intent.REVOKE})
 
 
 def at_the_same_branch(message: Message, understanding: Understanding, work: Work) -> Understanding | None:
@@ -30,6 +33,32 @@ def at_the_same_branch(message: Message, understanding: Understanding, work: Wor
         slots["due_on"] = last.due_on.isoformat()
     return (
         Understanding((Reading(first.intent, slots),)) if slots["branch"] and slots != first.slots else None
+    )
+
+
+def at_the_wrong_branch(
+    message: Message, understanding: Understanding, said: Said, work: Work
+) -> Understanding | None:
+    """刚才那条是十八支部的: the problem that he issued last is withdrawn, and issued where it belongs, on one card."""
+    if said.asks or not said.says(Cue.OF_ANOTHER_BRANCH) or not said.says(Cue.THAT_FINDING):
+        return None
+    if understanding.asked is None and any(one.intent not in _MAY_BE_MOVED for one in understanding.readings):
+        return None
+    last = _found_last(message, work)
+    others = {one for one in said.values(BRANCH) if last is not None and one not in (ALL, OWN, last.branch)}
+    if last is None or len(others) != 1:
+        return None
+    again = {
+        "text": last.problem,
+        "severity": last.severity.value,
+        "due_on": last.due_on,
+        "indicator": last.indicator,
+    }
+    return Understanding(
+        (
+            reading(Intent.CANCEL_ITEM, item={"number": last.number}, note="记错了支部"),
+            reading(Intent.ADD_FINDING, branch=others.pop(), **again),
+        )
     )
 
 

@@ -20,7 +20,9 @@ from bot.conversation.leave_again import put_right, with_other_days
 from bot.conversation.logged_before import of_a_logged_one
 from bot.conversation.outcomes import of_a_record
 from bot.conversation.own_record import last_own
+from bot.conversation.put_otherwise import put_otherwise
 from bot.conversation.quoting import before_guessing
+from bot.conversation.repeating import for_the_next, of_whom_it_spoke
 from bot.conversation.router import Message
 from bot.conversation.same_branch import of_their_branch
 from bot.conversation.spoken_of import of_what_was_shown, shown_last
@@ -69,7 +71,10 @@ def in_scene(message: Message, understanding: Understanding, work: Work, reader:
         return Understanding((Reading(Intent.NOTIFY, {"what": "forget_reminder"}),))
     said = reader.whole(message.text, message.sender, message.at)
     told = (
-        for_others(message, understanding, said, work)
+        (for_the_next(message, understanding, said, work) if understanding.readings else None)
+        or of_whom_it_spoke(message, understanding, said, work, reader)
+        or for_others(message, understanding, said, work)
+        or put_otherwise(message, understanding, said, work)
         or of_a_logged_one(message, understanding, said, work)
         or _lateness_passed_on(message, said, work, reader)
     )
@@ -266,7 +271,12 @@ def _own_leave_hurried(message: Message, understanding: Understanding, work: Wor
     intents = [one.intent for choice in offered for one in choice.readings] or [
         understanding.readings[0].intent
     ]
-    if intents[0] is not Intent.NOTIFY or message.sender.offices_on(message.today) or message.sender.roles:
+    if intents[0] is not Intent.NOTIFY:
+        return None
+    has_others = message.sender.offices_on(message.today) or message.sender.roles
+    if has_others and not (
+        "him" in understanding.readings[0].slots and replies.awaits_approval(shown_last(message, work))
+    ):
         return None
     asked = leave.of_person(work, message.sender, message.today, message.today + SOON)
     if any(one.state == "pending" for one in asked):

@@ -11,9 +11,9 @@ from dataclasses import replace
 from bot import refusals, wording
 from bot.affairs.house import House
 from bot.chat import ENTERED, NOTHING, Incoming, Reply
-from bot.conversation import binding, in_doubt, last_question, pages, waiting, whom
-from bot.conversation.card_or_not import afresh, as_known
-from bot.conversation.hearing import Heard, Listener, MustWrite
+from bot.conversation import binding, in_doubt, last_question, pages, repeating, set_aside, waiting, whom
+from bot.conversation.card_or_not import afresh, as_known, called_back
+from bot.conversation.hearing import Heard, Listener, MustWrite, Sense
 from bot.conversation.in_private import discreetly, inviting
 from bot.conversation.joining import joined
 from bot.conversation.router import SAID, Message, Proposal, Question, Route, Router
@@ -83,37 +83,50 @@ class Dialogue:
             if heard.sense.only_reads:  # a matter of its own, answered where nothing can be written
                 reply = self._own_matter(message, heard.sense.understanding, work, may_write=may_write)
                 return inviting(reply, message, work) if incoming.event == ENTERED else reply
-            pending = self._pending(message, work)
-            reader = self._listener.reader(message.roster)
-            understanding = heard.sense.understanding
-            new = heard.sense.goes_on and not _is_offered(message, pending)
-            goes_on = last_question.continued(message, pending, work, reader) if new else None
-            if goes_on is not None:
-                message, understanding, pending = goes_on, Understanding((goes_on.reading,)), None
-            last_question.remember(message.address, message.text, understanding, message.at, work)
-            with work.savepoint():
-                return discreetly(message, self._answer(message, understanding, pending, work), work)
+            return discreetly(message, self._in_context(message, heard.sense, work), work)
         except Refusal as refused:
             return whom.refusal(message, refused)
 
     # ------------------------------------------------------------------ what was waiting
 
+    def _in_context(self, message: Message, sense: Sense, work: Work) -> Reply:
+        """Beside what waits, what was set aside, and what was asked last.
+
+        Raises:
+            NothingPending: a yes or a no, and nothing waits for it.
+        """
+        pending, reader = self._pending(message, work), self._listener.reader(message.roster)
+        understanding = sense.understanding
+        back = called_back(message, understanding, work, reader)
+        if back is not None:
+            with work.savepoint():
+                return self._together(*back, work)
+        if pending is None and message.intent in _YES_OR_NO and not takes_back(message, work):
+            raise NothingPending
+        new = sense.goes_on and not _is_offered(message, pending)
+        goes_on = last_question.continued(message, pending, work, reader) if new else None
+        if goes_on is not None:
+            message, understanding, pending = goes_on, Understanding((goes_on.reading,)), None
+        last_question.remember(message.address, message.text, understanding, message.at, work)
+        with work.savepoint():
+            reply = self._answer(message, understanding, pending, work)
+            settled = pending is not None and waiting.current(message, work) is None
+            left = set_aside.reminder(message, work) if settled and not message.address.chat else ""
+            return joined([reply, Reply(left)]) if left else reply
+
     def _pending(self, message: Message, work: Work) -> Pending | None:
         """What waits for this person. What lapsed is gone; who says yes or no to it all the same is told.
 
         Raises:
-            NothingPending: a yes or a no, and nothing waits for it.
             ConfirmationExpired: a yes or a no to what waited too long.
         """
         pending = waiting.current(message, work)
-        answers = message.intent in (Intent.CONFIRM, Intent.CANCEL)
         if pending is not None and pending.expires_at <= message.at:
             work.pending.drop(pending.address)
-            if answers and pending.shown:
-                raise ConfirmationExpired(pending.shown)
+            kept = set_aside.keep(message, work, pending)
+            if message.intent in _YES_OR_NO and pending.shown:
+                raise ConfirmationExpired(pending.shown, *[set_aside.HOW] * kept)
             pending = None
-        if pending is None and answers and not takes_back(message, work):
-            raise NothingPending
         return pending
 
     def _answer(
@@ -142,6 +155,7 @@ class Dialogue:
         if settled.how is Settles.CANCEL and may_be_of_a_leave(message, pending, work):
             return self._own_matter(message, Understanding((Reading(Intent.OTHER),)), work)
         if settled.how is Settles.CANCEL:
+            set_aside.keep_cancelled(message, work, pending)
             return Reply(waiting.dropped(pending), done="已取消" if pending.shown else "")
         if settled.asked is not None and settled.asked.lacks != needed.ANYTHING:
             return waiting.ask(message, work, settled.asked, settled.readings)
@@ -269,6 +283,8 @@ class Dialogue:
         if missing is not None:
             return Question(missing)
         answer = route.handler(message, work)
+        if isinstance(answer, Reply):
+            repeating.remember(message, work)
         if route.in_group and isinstance(answer, Reply) and answer and not answer.aside:
             return replace(answer, aside=route.in_group)
         return answer
@@ -314,6 +330,7 @@ class Dialogue:
         )
 
 
+_YES_OR_NO = frozenset({Intent.CONFIRM, Intent.CANCEL})
 _GO_BY_WORDS = frozenset({Intent.REVOKE, Intent.OPEN_INSPECTION})
 
 

@@ -10,6 +10,7 @@ from datetime import datetime, time, timedelta
 from zlib import crc32
 
 from bot.chat import Button, Card, Reply
+from bot.conversation import set_aside
 from bot.conversation.router import SAID, Message, Proposal
 from bot.language.intents import Asked, Choice, Intent, Reading, Slots, Values, Waiting
 from bot.language.offering import SAY_YES
@@ -152,6 +153,7 @@ def _keep(
         expires_at=until,
     )
     replaced = work.pending.put(pending)
+    set_aside.make_room(message, work, pending, replaced)
     lost = replaced is not None and replaced.shown and replaced.expires_at > message.at
     return pending.token, [_replaced(replaced.shown)] if replaced is not None and lost else []
 

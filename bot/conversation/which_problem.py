@@ -17,6 +17,7 @@ from bot.domain.people import Person
 from bot.domain.rectification import Item
 from bot.domain.refused_work import NoSuchItem
 from bot.language import pointing
+from bot.language.cues import Cue
 from bot.language.intents import Choice, Intent
 from bot.language.likeness import likest_of, share_in
 from bot.language.whose_problem import OF_BRANCHES
@@ -56,6 +57,8 @@ def meant(message: Message, work: Work, fits: Fits, none: str) -> Meant | Questi
     named, branches = message.slots.get("item"), message.slots.get(OF_BRANCHES, ())
     if isinstance(named, dict) and "number" in named:  # chosen from an offer, or found by what waits
         return Meant(_numbered(work, str(named["number"])), certain="guessed" not in named)
+    if not message.confirmed and (number := coded(message, work)):
+        return Meant(_numbered(work, number), certain=True)
     if named is not None and not isinstance(named, dict):
         one = _by_number(message, work, str(named), fits)
         elsewhere = isinstance(one, Meant) and branches and one.case.item.branch not in branches
@@ -72,6 +75,13 @@ def meant(message: Message, work: Work, fits: Fits, none: str) -> Meant | Questi
         raise NoSuchItem(f"{wording.listed(branches)}{none}")
     candidates = pointed_at(message, work, candidates) or likest(message.said, candidates) or candidates
     return Meant(candidates[0], certain=False) if len(candidates) == 1 else _which(message, work, candidates)
+
+
+def coded(message: Message, work: Work) -> str:
+    """The number that is named as the office's old lists have it."""
+    seen = problems.visible(work, message.sender) if message.says(Cue.CODED_NUMBER) else []
+    numbers = (case.item.number for case in seen if not case.item.number.isdecimal())
+    return next((one for one in numbers if message.particulars.names(one)), "")
 
 
 def is_guessed(message: Message) -> bool:

@@ -181,3 +181,9 @@ class Training:
     hours: Decimal
     online: bool = False
     id: int = 0
+
+
+def by_its_secretary(lecture: Activity, roster: Roster) -> bool:
+    """Whether who was secretary on that day gave it."""
+    secretary = roster.secretary(lecture.branch, lecture.held_on)
+    return secretary is not None and secretary.name in lecture.lecturers

@@ -85,9 +85,14 @@ class NothingPending(Refusal):
     pass
 
 
+class RecordedSince(Refusal):
+    """What was to be put right is no longer the last that this person recorded."""
+
+
 @dataclass(eq=False)
 class ConfirmationExpired(Refusal):
     what: str
+    cure: str = "请重新说一遍。"
 
 
 @dataclass(eq=False)

@@ -194,7 +194,7 @@ def _beside_the_kind(said: Said, words: re.Pattern[str]) -> str | None:
         (
             one
             for one in pieces
-            if len(one) > 3 and not words.search(one) and not _SAYS_NOTHING.fullmatch(one)
+            if len(one) > 2 and not words.search(one) and not _SAYS_NOTHING.fullmatch(one)
         ),
         None,
     )

@@ -44,13 +44,15 @@ def _named(said: Said, pattern: re.Pattern[str]) -> set[object]:
 
 _CARDS = frozenset({Intent.PLAN_MEETING, Intent.MOVE_MEETING, Intent.LOG_MEETING, Intent.AMEND})
 _MOVED = phrase(
-    f"(?:改|挪|换|推|调)(?:到|成|为|在|个|了)*(?:{DAY}|{TIME}|[^，。；]{{1,8}}(?:室|厅|楼|礼堂|中心|食堂|门口)(?=[，。吧了开上 ]|$))"
+    f"(?:改|挪|换|推|调)(?:到|成|为|在|个|了)*(?:{DAY}|{TIME}|[^，。；]{{1,8}}(?:室|厅|楼|法庭|礼堂|中心|食堂|门口)(?=[，。吧了开上 ]|$))"
 )
 _OF_IT = phrase(f"(?P<a>{EVENT})(?:的)?(?:主题|议题|内容|题目|时间|地点|地方)")
 _TOPIC = phrase(
     "^(?:[，。 ]|那个?|等[等下]|对了|[哦哎]呀?|还有|会议|学习|把|再|刚才?|说|开会?|的)*(?:主题|议题|内容|题目)(?:是|为|：|改|加|补|写|就|，| )[^？]*$"
 )
-_GIVES_PLACE = phrase("(?:[哈哎啊哦，。 ]|不是|不对)*地点(?:是|在|改|：|[漏忘没])")
+_GIVES_PLACE = phrase(
+    "(?:[哈哎啊哦，。 ]|不是|不对)*地点(?:不对|错了|，)*(?:应该|就)?(?:是|在|改|换|：|[漏忘没])"
+)
 _OTHER_KIND = phrase(f"(?:不是|不对)[，的]*{EVENT}[，。 ]*(?:而?是|应该是){EVENT}")
 
 
@@ -180,3 +182,16 @@ def gives_topic(text: str) -> bool:
 def moves(said: Said) -> bool:
     """改周四吧: to another day or hour."""
     return _MOVED.search(said.text) is not None
+
+
+_IS_TO_LECTURE = phrase(
+    f"(?:[让由换改请]|换成|改成|改由)({NAME}|我)(?:同志)?(?:来|去|替我)*主?讲(?![的了过])|(?:主讲人?|讲课的?人?)[换改][成为]?({NAME}|我)"
+)
+
+
+def who_is_to_lecture(said: Said) -> str:
+    """党课让程曦讲: his name; empty where nobody is said to."""
+    found = _IS_TO_LECTURE.search(said.text)
+    who = (found[1] or found[2]) if found else ""
+    person = said.speaker if who == "我" else said.marks.value(who).person if who else None
+    return person.name if person is not None else ""

@@ -11,12 +11,13 @@ from bot.language.detours import Read, without_detour
 from bot.language.doubts import forgotten
 from bot.language.gists import has_gist
 from bot.language.inspection import BRANCHES
-from bot.language.intents import Intent, Reading, Understanding
+from bot.language.intents import WRITES, Intent, Reading, Sure, Understanding
 from bot.language.nudging import WORDS, to_secretaries
 from bot.language.overseeing import for_a_report, of_those_he_oversees, widened
-from bot.language.own_notice import to_members
+from bot.language.own_notice import of_a_service, to_inspectors, to_members
 from bot.language.phrase import phrase
 from bot.language.said import Said
+from bot.language.telling import wants_it_sent
 from bot.language.whose_problem import branches_named, with_their_branches
 
 _OF_AN_INSPECTION = frozenset({Intent.OPEN_INSPECTION, Intent.QUERY_STANDING})
@@ -29,9 +30,14 @@ def closer(
     """As it was understood, where nothing is closer."""
     if said.speaker.roles and (words := to_secretaries(text)):
         return Understanding((Reading(Intent.NOTIFY, {WORDS: words}),))
+    if said.speaker.offices and wants_it_sent(said.words):
+        return Understanding((Reading(Intent.NOTIFY, {"what": "event"}),))
     meant = (
-        to_members(said, understanding)
+        to_inspectors(said)
+        or of_a_service(said, understanding)
+        or to_members(said, understanding)
         or for_a_report(said, understanding)
+        or _how_it_is_earned(said, understanding)
         or who_they_are(said, understanding, names)
     )
     if meant is not None:
@@ -51,6 +57,26 @@ def closer(
         or how_often_each_came(said, understanding)
         or with_their_branches(said, understanding)
     )
+
+
+_HOW_EARNED = phrase(
+    "(?:怎么样?|怎样|咋样?|如何)[^，。？]{0,4}(?:[得评计算加拿挣]到?满?分|拿[得到满回]|得到)|[得评计给]分(?:办法|标准|规则)"
+)
+_MAY_BE_THAT = frozenset({Intent.HELP, Intent.OTHER, Intent.QUERY_RULE, Intent.QUERY_STANDING})
+
+
+def _how_it_is_earned(said: Said, understanding: Understanding) -> Understanding | None:
+    """先锋创绩那几分怎么才拿得到: what the standard asks, and for an officer what his branch lacks of it."""
+    first, *others = understanding.readings
+    in_doubt = understanding.sure is not Sure.QUITE or understanding.asked is not None
+    if others or not _HOW_EARNED.search(said.words) or not (in_doubt or first.intent in _MAY_BE_THAT):
+        return None
+    indicator = said.indicator()
+    if indicator is None or first.intent in WRITES:
+        return None
+    rule = Reading(Intent.QUERY_RULE, {"what": "indicator", "indicator": indicator})
+    own = Reading(Intent.QUERY_STANDING, {"branch": said.branch_name(), "indicator": indicator})
+    return Understanding((rule, own) if said.speaker.offices and not said.speaker.roles else (rule,))
 
 
 def _one_inspection(said: Said, understanding: Understanding) -> Understanding | None:

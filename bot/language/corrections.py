@@ -71,13 +71,17 @@ def _both_again(text: str) -> str:
     return _BOTH.sub("", text) if _BOTH.search(text) and not _OF_A_RECORD.search(text) else ""
 
 
+_NOT_OF_IT = phrase("没有?[这那]")
+"""是八支部的，我说错了，三支部没这个问题: the one that is named last was the slip."""
+
+
 def _said_again(text: str) -> str:
     """The nearest of its kind gives way, if the same words lead to both."""
     for found in _REPAIR.finditer(text):
         before = text[: found.start()]
         alike = [one for one in ANY_MARK.finditer(before) if kind_of(one[0]) == kind_of(found["new"])]
         old = next((one for one in reversed(alike) if before.endswith(found["lead"], 0, one.start())), None)
-        if old is None:
+        if old is None or _NOT_OF_IT.match(text, found.end("new")):
             continue
         between = before[old.end() :]
         if found["tail"] is not None and len(between) <= WITHIN_REACH and not _OF_A_RECORD.search(text):

@@ -7,6 +7,7 @@ from datetime import date, timedelta
 from bot.domain.activity import Event
 from bot.language import activities, away, desk, new_names
 from bot.language.branches import ALL
+from bot.language.card_matters import who_is_to_lecture
 from bot.language.changes import amend, in_that_week
 from bot.language.days import Tense
 from bot.language.findings import fault_instead, severity_of
@@ -256,6 +257,10 @@ def _topic(said: Said, slots: Slots) -> Values:
     return {} if topic is None or topic.text in who else {"topic": with_topic(said.words, slots, topic.text)}
 
 
+def _lecturer(said: Said, _: Slots) -> Values:
+    return {"lecturer": name} if (name := who_is_to_lecture(said)) else {}
+
+
 def _reason(said: Said, slots: Slots) -> Values:
     """莫写公务，私事: another one than on the card, where several are named."""
     named = [away.reason(words) for words in (said.words, *re.split("[，。； ]", said.words))]
@@ -359,8 +364,8 @@ def _until(said: Said, slots: Slots) -> Values:
 
 _PAST = _day("date", Tense.PAST)
 _TAKES: Mapping[Intent, tuple[Take, ...]] = {
-    Intent.PLAN_MEETING: (_kind, _planned_for, _time, _place, _topic, _group),
-    Intent.MOVE_MEETING: (_kind, _new_day, _time, _place, _topic),
+    Intent.PLAN_MEETING: (_kind, _planned_for, _time, _place, _topic, _group, _lecturer),
+    Intent.MOVE_MEETING: (_kind, _new_day, _time, _place, _topic, _lecturer),
     Intent.CANCEL_MEETING: (_kind, _day("date"), _group),
     Intent.LEAVE: (_days_off, _event, _reason),
     Intent.LOG_STUDY: (_PAST, new_minutes, _topic),

@@ -7,7 +7,7 @@ from bot.language.branches import ALL
 from bot.language.days import Tense
 from bot.language.eves import eve
 from bot.language.intents import Intent, Reading, Values
-from bot.language.marks import BRANCH, DAY, EVENT, LENGTH, NAME, NUMBER, PART, PERIOD
+from bot.language.marks import BRANCH, DAY, EVENT, ITEM, LENGTH, NAME, NUMBER, PART, PERIOD
 from bot.language.numbers import CHINESE, small
 from bot.language.phrase import phrase
 from bot.language.said import Said, reading
@@ -111,7 +111,14 @@ def _all_alike(said: Said) -> list[Reading]:
     branches = set(re.findall(BRANCH, said.text))
     if len(faults) < 2 or len(branches) != 1 or any(_fact(said, one) for one in clauses if one not in faults):
         return []
-    return [_finding(said.part(f"{next(iter(branches))}{one}"), said) for one in faults]
+    rated = [_rated_behind(one, clauses) for one in faults]
+    return [_finding(said.part(f"{next(iter(branches))}{one}"), said) for one in rated]
+
+
+def _rated_behind(fault: str, clauses: list[str]) -> str:
+    """With the severity that follows it as a clause of its own."""
+    behind = "".join(clauses[clauses.index(fault) + 1 :][:1])
+    return f"{fault}，{behind}" if _RATED.match(behind) else fault
 
 
 _LISTED = phrase(
@@ -134,6 +141,7 @@ def lists_findings(said: Said) -> bool:
     )
 
 
+_OF_ONE = phrase(f"[，。](?P<place>第{NUMBER}[条个项]|{ITEM})(?:问题)?[算是定按]为?(?P<how>较重|严重|一般)")
 _BEHIND_THE_LIST = phrase("。|\n(?=[都均全以统])|，(?=[都均][是算定按为])")
 
 
@@ -141,6 +149,13 @@ def _findings_of_list(said: Said) -> list[Reading]:
     """The branch stands above its points; a term said before or behind them holds for all that have none of their own."""
     head, *points = _LISTED.split(said.text)
     points[-1], *behind = _BEHIND_THE_LIST.split(points[-1], maxsplit=1)
+    of_one = _OF_ONE.search(f"{points[-1]}。{''.join(behind)}")  # 第二个算较重，给他们两周
+    place = (small(said.marks.plain(of_one["place"]).strip("第条个项")) or 0) if of_one else 0
+    if of_one and 0 < place <= len(points):
+        last, _, rest = of_one.string.partition(of_one[0])
+        points[-1], *more = last.split("。", 1)
+        behind = [*more, rest]
+        points[place - 1] += f"，{of_one['how']}"
     above = said.part("，".join([head, *behind]))
     branch = "".join(re.findall(BRANCH, head)[-1:])
     found = []

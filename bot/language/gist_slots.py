@@ -1,5 +1,6 @@
 """What is named beside a gist; a few of them take more than all do."""
 
+import re
 from collections.abc import Callable, Mapping
 from datetime import date, timedelta
 
@@ -65,9 +66,26 @@ def _events(said: Said) -> Slots:
     return {"events": list(dict.fromkeys(one.event.value for one in said.values(EVENT) if one.event)) or None}
 
 
+_BARE_NUMBERS = phrase(
+    "(?:^|[，。 ])((?:[一二三四五六七八九十]{1,3}[、，和跟 ]?){1,6}?)(?:这?[两三四]?[个家])?(?:也|都|[查看])"
+)
+
+
+def _by_their_numbers(said: Said) -> Slots:
+    """十六和二十一都查完了"""
+    found = _BARE_NUMBERS.search(said.words) if said.first(BRANCH) is None else None
+    stems = re.split("[、，和跟 ]", found[1]) if found else []
+    named = [one for one in map(said.branches.called, stems) if one]
+    return {"branches": named} if len(named) > 1 else {}
+
+
 _MORE: Mapping[str, Callable[[Said], Slots]] = {
     "merging": _events,
-    "what_counts": lambda said: {"indicator": said.indicator()},
+    "held": _events,
+    "inspected": _by_their_numbers,
+    **dict.fromkeys(
+        ("what_counts", "what_to_keep", "wrong_points"), lambda said: {"indicator": said.indicator()}
+    ),
     "indicators": lambda said: {"aspect": said.aspect()},
     "score_change": since,
     "all_calendars": lambda said: {"period": said.span(Tense.FUTURE)},

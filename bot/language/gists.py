@@ -6,6 +6,7 @@ Weighed like the intent, by the examples in learning/corpora/house/gists/. No gi
 from collections.abc import Mapping
 from dataclasses import replace
 
+from bot.domain.permissions import RECORDING
 from bot.language.gist_slots import is_of_all, is_office, named_beside
 from bot.language.intents import NONE_OF_THESE, WRITES, Intent, Reading, Slots, Understanding
 from bot.language.marks import NAME
@@ -29,24 +30,29 @@ UNNAMED = 0.3
 
 GISTS: Mapping[str, tuple[Intent, Slots]] = {
     **{gist: (Intent.WHOAMI, {"what": gist}) for gist in ("members", "officers", "expected", "own_joining")},
-    **{gist: (Intent.QUERY_MISSING, {"what": gist}) for gist in ("held", "owed", "inspectors", "totals", "behind", "colleague_year", "logged_late")},
+    **{gist: (Intent.QUERY_MISSING, {"what": gist}) for gist in ("held", "owed", "inspectors", "totals", "behind", "colleague_year", "logged_late", "lectured")},
     **{gist: (Intent.QUERY_OWN, {"what": gist}) for gist in ("own_dues", "own_service", "recorded", "why_refused", "own_pledge", "own_points")},
     **{gist: (Intent.QUERY_RULE, {"what": gist}) for gist in (
         "must_make_up", "cost_of_absence", "cost_of_problem", "veto", "applying", "standard", "logging_late", "lateness", "asking_leave",
         "three_meetings", "merging", "probationary_rights", "counting", "what_counts", "rectifying", "results", "indicators",
+        "more_hours", "what_to_keep", "duty_report",
     )},
     **{gist: (Intent.HELP, {"what": gist}) for gist in (
         "paying", "by_proxy", "drafting", "transfer", "hand_in", "relay", "photos", "paid", "will_come", "forms", "beyond",
+        "wrong_points",
     )},
     **{gist: (Intent.QUERY_RANKING, {"what": gist}) for gist in ("star_counts", "applications", "worst", "weak_everywhere")},
     **{gist: (Intent.QUERY_STANDING, {"what": gist}) for gist in ("weak_spots", "score_change", "overview")},
-    **{gist: (Intent.NOTIFY, {"what": gist}) for gist in ("remind_me", "forget_reminder", "notice_all")},
+    **{gist: (Intent.NOTIFY, {"what": gist}) for gist in ("remind_me", "forget_reminder", "notice_all", "wrong_record")},
     "problem_figures": (Intent.QUERY_ITEMS, {"what": "problem_figures"}),
     "all_calendars": (Intent.QUERY_CALENDAR, {"what": "all_calendars"}),
+    "lecturing": (Intent.QUERY_MISSING, {"what": "lecturing"}),
     "often_away": (Intent.QUERY_MISSING, {"duty": "attendance"}),
     "turnout_each": (Intent.QUERY_MISSING, {"what": "totals", "each": True}),
     **{f"urge_{whom}": (Intent.NOTIFY, {"what": whom}) for whom in ("leaders", "branches", "inspectors", "verifiers")},
-    "inspected": (Intent.OPEN_INSPECTION, {"what": "inspected"}),
+    **{gist: (Intent.OPEN_INSPECTION, {"what": gist}) for gist in ("inspected", "sign_off")},
+    "inspection_days": (Intent.QUERY_MISSING, {"what": "inspectors", "to_change": True}),
+    "inspection_state": (Intent.QUERY_MISSING, {"duty": "inspection"}),
     "own_year": (Intent.QUERY_OWN, {"what": "all"}),
     "short_of_hours": (Intent.QUERY_MISSING, {"duty": "hours"}),
     "to_verify": (Intent.QUERY_ITEMS, {"state": "submitted"}),
@@ -54,6 +60,7 @@ GISTS: Mapping[str, tuple[Intent, Slots]] = {
 }  # fmt: skip
 """Who answers each."""
 _OF_ALL_BRANCHES = {
+    "lectured": "lecturing",
     "held": "totals",
     "own_service": "totals",
     "own_year": "totals",
@@ -69,7 +76,16 @@ _OF_ONES_BRANCH = {
 }
 _OF_EVERY_ONE = phrase("全院|全机关|[我们]院|[各哪]..?支部|各支部|所有|每个")
 _OF_THE_ORGAN = frozenset(
-    {"inspected", "urge_branches", "urge_inspectors", "notice_all", "logged_late", "applications"}
+    {
+        "inspected",
+        "urge_branches",
+        "urge_inspectors",
+        "notice_all",
+        "logged_late",
+        "applications",
+        "sign_off",
+        "inspection_days",
+    }
 )
 _FOR_HIM = phrase("[帮给替代][他她]也?签")
 _WHAT_IT_COUNTS_AS = phrase("[算是].{1,6}还是|[要用需]不[要用需]|还?[要用][补请].{0,2}[吗不么]")
@@ -137,7 +153,7 @@ def _is_filled(one: Reading) -> bool:
 def likeliest(said: Said) -> tuple[str, float]:
     """And how much speaks for it."""
     weights = shipped(TABLE).weighed(*noticed(said))
-    gist = max(GISTS, key=lambda one: weights.get(one, AT_A_LOSS - 1))
+    gist = max((one for one in GISTS if one in weights), key=weights.__getitem__)
     return gist, weights[gist]
 
 
@@ -149,6 +165,10 @@ def _may_be_meant(gist: str, said: Said) -> bool:
     ]
     if (gist in _OF_THE_ORGAN and not speaker.roles) or (gist == "urge_leaders" and not speaker.offices):
         return False
+    if gist == "all_calendars" and said.names_own_branch():
+        return False
+    if gist == "wrong_record":  # who keeps the records corrects them
+        return not (others and "我" not in said.words) and not speaker.offices & RECORDING
     if gist == "rectifying" and (asked_about(said) is not None or said.branch_name(default=False)):
         return False
     if intent in _LOOK_UP and _TO_BE_WRITTEN.search(said.words):

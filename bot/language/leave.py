@@ -35,8 +35,14 @@ _PAST_MISS = phrase(
     "没(?:去|来|到|参加)(?:成)?.{0,12}补(?:请)?(?:个|一个)?假|没来得及请假|补上?个?假条|补请|补(?:个|一个|请|办)?(?:了)?(?:病|事|公)?假"
 )
 _RANGE = phrase(rf"({DAY})(?:{PART})?(?:开始|起|往后)?(?:，)?(?:到|至|-|~|—)(?:{PART})?({DAY})")
-_LONG_RANGE = phrase(rf"({DAY})[^。；{DAY[1:-1]}]{{0,14}}(?:住|待|休|出差|一直|养|忙|请假?)到({DAY})")
+_LONG_RANGE = phrase(
+    rf"({DAY})[^。；{DAY[1:-1]}]{{0,16}}(?:住|待|休|出差|一直|养|忙|请假?|[，计概能][要得])到({DAY})"
+)
 _THERE_AND_BACK = phrase(f"({DAY})(?:{PART})?(?:走|去|出发|动身)[， ]?({DAY})(?:{PART})?才?能?回")
+_IN_AND_OUT = phrase(
+    f"({DAY})(?:{PART})?[^。；{DAY[1:-1]}]{{0,4}}(?:[住入]院|手术|出差|外出|培训)[^。；{DAY[1:-1]}]{{0,14}}({DAY})(?:{PART})?才?能?(?:出院|回[来院]|结束)"
+)
+_ALL_THERE_IS = phrase("学习[和跟与、及](?:会议|开会|活动)|(?:会议|开会|活动)[和跟与、及]学习")
 _AS_ON_A_FORM = phrase(f"(?:起|开始)[^\n]{{0,3}}：({DAY})\n(?:止|结束|截止)[^\n]{{0,3}}：({DAY})")
 _UNTIL = phrase(rf"(?<![排改挪定推调约])(?:到|至)({DAY})")
 _FROM = phrase(rf"({DAY})(?:{PART})?(?:开始|起(?!床))")
@@ -99,7 +105,7 @@ def each_person(said: Said) -> list[Said]:
 
 _ASKS_TOO = phrase(rf"[，。；！ \n]+{NAME}(?:同志)?(?:也|，也)(?:要|得|想)?(?:请|来不|去不|不来)")
 _SO_MANY_ASK = phrase(
-    f"{NUMBER}[个位]?人?请假|都给?请个?假|[给替帮][他她][们俩]+(?:{NUMBER}个?)?请个?假|请假(?:名单|人员)"
+    f"{NUMBER}[个位]?人?请假|(?:{NUMBER}[个位]?人|俩)(?:都|的|{DAY}|{PART}|{EVENT})+请个?假|都给?请个?假|[给替帮][他她][们俩]+(?:{NUMBER}个?)?请个?假|请假(?:名单|人员)"
 )
 _TOGETHER = phrase(f"我们?{NUMBER}|俩|两人|两个人|一块|一起|一同|都")
 
@@ -109,7 +115,9 @@ def each_request(said: Said) -> list[Said]:
     found = _ASKS_TOO.search(said.text)
     if found is None:
         if said.has(_SO_MANY_ASK):
-            return each_clause(said, f"^(?:{NUMBER}[.、）])?(?:{NAME}|我(?![们俩])).*{away.REASON}")
+            parts = each_clause(said, f"^(?:{NUMBER}[.、）])?(?:{NAME}|我(?![们俩])).*{away.REASON}")
+            day = "".join(re.findall(DAY, said.text)[:1])  # said of the first, it holds for all
+            return [one if one.first(DAY) else one.part(day + one.text) for one in parts]
         return each_clause(said, f"{DAY}.*(?:请.?假|也请)") if "也请" in said.text else [said]
     first, second = said.text[: found.start()], said.text[found.start() :]
     of_both = [clause for clause in re.split("[，。； \n]", second) if _TOGETHER.search(clause)]
@@ -199,7 +207,7 @@ def leave(said: Said) -> Reading:
     who, unknown = _who(said)
     asked = reading(
         Intent.LEAVE,
-        event=said.event_code(),
+        event=None if "from" in slots and _ALL_THERE_IS.search(said.words) else said.event_code(),
         **slots,
         name=who,
         reason=reason(said),
@@ -243,7 +251,11 @@ def when(said: Said, study: bool) -> dict[str, date | None]:
     tense = Tense.PAST if said.has(_PAST_MISS) else Tense.FUTURE
     found = next(
         filter(
-            None, (way.search(said.text) for way in (_RANGE, _LONG_RANGE, _THERE_AND_BACK, _AS_ON_A_FORM))
+            None,
+            (
+                way.search(said.text)
+                for way in (_RANGE, _LONG_RANGE, _THERE_AND_BACK, _IN_AND_OUT, _AS_ON_A_FORM)
+            ),
         ),
         None,
     )

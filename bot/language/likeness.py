@@ -33,3 +33,10 @@ def share_in(words: str, problem: str) -> float:
         return 1.0
     pairs = [words[at : at + 2] for at in range(len(words) - 1)]
     return sum(pair in problem for pair in pairs) / len(pairs) * 0.99 if pairs else 0.0
+
+
+def are_alike(one: str, other: str) -> bool:
+    """The same thing in other words: half of the shorter stands in the longer."""
+    shorter, longer = sorted((one, other), key=len)
+    pairs = [shorter[at : at + 2] for at in range(len(shorter) - 1)]
+    return 2 * sum(pair in longer for pair in pairs) >= len(pairs)

@@ -71,7 +71,8 @@ _SPOKEN = phrase(
     f"|(?P<styled>{_SURNAME})(?P<style>{_COURTESY})"
 )
 _SPOKEN_HINT = phrase("[老小阿]|书记|支书|委员|组长|[长任官姐哥叔姨工爷妈傅]|老师")
-_OF_A_BRANCH = phrase(f"([{CHINESE}\\d]+)党?$")
+_OF_A_BRANCH = phrase(f"([{CHINESE}\\d]+)党?(支部的)?$")
+_OF_SEVERAL = phrase("(?:[这那哪]些|[这那哪]几个|各个?|每个|所有)(?:支部的)?$")
 _ALSO_WITH = ("和", "向")
 _TITLE_BESIDE = phrase(rf"({NAME})(?:同志|{_TITLE}|(?:{_COURTESY}))(?![{_CJK}]?组)|(?:{_TITLE})({NAME})")
 
@@ -178,7 +179,13 @@ class Directory:
         if not found["title"]:
             return self._branch(speaker.branch).spoken(found, speaker, marks)
         whose = _OF_A_BRANCH.search(found.string, 0, found.start())
-        named = self._called(whose[1]) if whose is not None and found["title"] == "支部书记" else None
+        named = (
+            self._called(whose[1])
+            if whose is not None and (whose[2] or found["title"] == "支部书记")
+            else None
+        )
+        if _OF_SEVERAL.search(found.string, 0, found.start()) and found["title"].endswith("书记"):
+            return found[0]
         branch = self._branch(named or speaker.branch)
         surname = found["titled"] if found["title"].endswith("书记") else None
         above = tuple(one for one in self._above if surname and one.name.startswith(surname))

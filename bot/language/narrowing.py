@@ -9,7 +9,7 @@ from datetime import timedelta
 
 from bot.domain.activity import Event
 from bot.domain.people import Role
-from bot.domain.permissions import LEADING
+from bot.domain.permissions import LEADING, RECORDING
 from bot.language.branches import ALL
 from bot.language.days import Tense
 from bot.language.gathering import gathering, only_gathers, with_gathering
@@ -23,6 +23,7 @@ from bot.language.own import HIMSELF
 from bot.language.parts_played import parts_played
 from bot.language.phrase import phrase
 from bot.language.said import Said, reading
+from bot.language.telling import to_be_said
 from bot.language.topics import place
 
 DETAILS = {
@@ -44,6 +45,9 @@ _HOW_OFTEN = phrase("[开上搞办]了?过?(?:几|多少)")
 _WHETHER_DOWN = phrase(
     "签[上过]?到?(?:成功)?了?[吗没啵不么]|签[上到]了吧|签没签|算(?:不算)?(?:我)?[到签]|刚才的签到"
 )
+_WAS_THERE = phrase(
+    "我(?:明明|是|人|确实|可是?)*(?:去了|到了|来了|在场|在的|参加了|去的)[^？]*(?:成了?|[记写算是]的?)(?:缺[席勤]|旷|请假|没[到来去])"
+)
 _NOW = phrase("现在|刚才?|已经开始")
 _OF_A_PROBLEM = phrase("^[^假]*(?:延期|异议|申诉|整改)[^假]*$")
 _WHETHER_I_AM_DOWN = phrase(f"我(?:到底|是否|算)?(?:{_WHETHER_DOWN.pattern})")
@@ -57,6 +61,8 @@ _WHETHER_STUDY = phrase("学不学|还学[习吗不]")
 
 def narrowed(said: Said, read: Understanding) -> Understanding:
     """The same question with all that it names."""
+    if len(read.readings) > 1:
+        return replace(read, readings=tuple(_one_of_several(said, one) for one in read.readings))
     (one,) = read.readings
     if _may_be_of_others(read) and (kept := _of_what_he_keeps(said, one)) is not None:
         return Understanding((kept,))
@@ -67,8 +73,22 @@ def narrowed(said: Said, read: Understanding) -> Understanding:
 
 def may_be_narrowed(read: Understanding) -> bool:
     if len(read.readings) != 1:
-        return False
+        return read.asked is None and {one.intent for one in read.readings} in (
+            {Intent.PLAN_MEETING},
+            {Intent.NOTIFY},
+        )
     return _may_be_of_others(read) or (read.readings[0].intent in _NARROWED and not _is_offered(read))
+
+
+def _one_of_several(said: Said, one: Reading) -> Reading:
+    """Who lectures is said of the lecture, a term of all who are reminded."""
+    more = _NARROWED[one.intent](said, one).slots
+    kept = (
+        ("until",)
+        if one.intent is Intent.NOTIFY
+        else ("lecturer",) * (one.slots.get("event") == Event.PARTY_LECTURE)
+    )
+    return Reading(one.intent, {**one.slots, **{name: more[name] for name in kept if name in more}})
 
 
 def _is_offered(read: Understanding) -> bool:
@@ -90,6 +110,14 @@ def _own(said: Said, asked: Reading) -> Reading:
     slots, somebody = {**asked.slots, **_not_next_year(said, asked.slots)}, said.first(NAME)
     if _OF_A_PROBLEM.search(said.words):  # 我那个延期批下来没
         return reading(Intent.QUERY_ITEMS, branch=said.speaker.branch)
+    if _WAS_THERE.search(said.words) and not said.speaker.offices & RECORDING and "period" in slots:
+        return reading(
+            Intent.NOTIFY,
+            what="wrong_record",
+            period=slots["period"],
+            event=said.event_code(),
+            gist="wrong_record",
+        )
     if _WHETHER_DOWN.search(said.words) and (said.event() is None or _NOW.search(said.words)):
         slots = {"period": {"from": str(said.today), "to": str(said.today)}, **slots, "what": "attendance"}
     if not HIMSELF.search(said.words) and slots["what"] != "leave":
@@ -110,7 +138,7 @@ def _own(said: Said, asked: Reading) -> Reading:
 
 _OURS = phrase("(?:我们|咱们?|本)(?:[那这]个)?(?:党?小?组(?!织)|党?支部)")
 _TURNOUT = phrase("出勤|考勤|到会(?:率|情况)|参学率")
-_ITS_RECORD = phrase(f"(?:{EVENT}|[那这][次回场个])的?(?:会议)?记录")
+_ITS_RECORD = phrase(f"(?:{EVENT}|[那这][次回场个])的?(?:(?:会议)?记录|登记的?内容)")
 _WHETHER_LOGGED = phrase(f"{EVENT}(?:已经?|都)?(?:登记|登|报)(?:[好完上过]了?|了)[吗没么]")
 
 
@@ -118,9 +146,7 @@ def _of_what_he_keeps(said: Said, asked: Reading) -> Reading | None:
     """我们组的出勤率, 周五那次的记录, 学习登记好了吗: who keeps the records of others does not ask for his own."""
     if not said.speaker.offices or _HIS_OWN.search(said.words):
         return None
-    if asked.intent is Intent.EXPORT and (
-        said.speaker.offices & LEADING or not _TO_LOOK_AT.search(said.words)
-    ):
+    if asked.intent is Intent.EXPORT and (said.speaker.offices & LEADING or _AS_A_FILE.search(said.words)):
         return None  # he gets the file, or wants nothing else
     period = asked.slots.get("period") or replace(said, questions=[]).span(Tense.PAST)
     of_ours = {"branch": said.speaker.branch, "period": period, **_of_group(said)}
@@ -134,7 +160,8 @@ def _of_what_he_keeps(said: Said, asked: Reading) -> Reading | None:
 
 _SO_MANY_MEETINGS = phrase("开了(?:几|多少|好多)[次回]")
 _TO_LOOK_AT = phrase("^(?!.*(?:导|打印|文件|表)).*看")
-_HIS_OWN = phrase("(?<![要用给帮让])我(?![们组])|[给帮]我[登记签]|本人|自己")
+_AS_A_FILE = phrase("导|打印|文件|表|[Ww]ord")
+_HIS_OWN = phrase("(?<![要用给帮让])我(?![们组]|要[抄写])|[给帮]我[登记签]|本人|自己")
 _WHO_CANNOT = phrase("[来去到]不[了成]|参加不了|不能[来去参]")
 _WHETHER_MADE_UP = phrase("(?:没[来去到参]|缺|请假)[^。？]*补[了没上过完]|补[完上]了?[没吗]")
 
@@ -144,7 +171,8 @@ def _of_the_branch(said: Said, asked: Reading) -> Reading:
     if _WHETHER_I_AM_DOWN.search(said.words) and GIST not in asked.slots:
         return _own(said, reading(Intent.QUERY_OWN, what="attendance", period=asked.slots.get("period")))
     slots = {**asked.slots, **_of_group(said)}
-    if not {"duty", "what"} & set(slots) and _WHETHER_MADE_UP.search(said.words):
+    owes = "name" in slots and "欠" in said.words
+    if not {"duty", "what"} & set(slots) and (owes or _WHETHER_MADE_UP.search(said.words)):
         slots["duty"] = "make_up"
     if slots.get("duty") == "make_up" and {"name", "period"} <= set(slots):  # of that day, overdue or not
         del slots["duty"]
@@ -160,6 +188,7 @@ def _of_the_branch(said: Said, asked: Reading) -> Reading:
         slots["event"] = Event.FRIDAY_STUDY.value
     if _HOW_OFTEN.search(said.words) and not {"name", "duty", "what"} & set(slots):
         slots["what"] = "totals" if slots.get("branch") == ALL else "held"
+        slots["events"] = list(dict.fromkeys(one.event.value for one in said.values(EVENT) if one.event))
         slots.setdefault("period", {"from": f"{said.today.year}-01-01", "to": f"{said.today.year}-12-31"})
     return Reading(asked.intent, slots)
 
@@ -209,6 +238,8 @@ def _planned(said: Said, plan: Reading) -> Reading:
         begins = rest.time()
         slots |= {"time": begins and begins.at, "place": with_gathering(place(rest) or "", gather)}
     slots["gathers"] = only_gathers(said)
+    if _ASKED_OF_ALL.search(said.words) and (note := to_be_said(said.words)):
+        slots |= {"notify": True, "note": note}
     slots.setdefault("topic", left_over(said, plan.slots))
     as_always = "place" not in slots and _AS_ALWAYS.search(said.words) is not None
     same_hour = "time" not in slots and _SAME_HOUR.search(said.words) is not None
@@ -221,6 +252,7 @@ def _planned(said: Said, plan: Reading) -> Reading:
     )
 
 
+_ASKED_OF_ALL = phrase("[请让叫](?:大家|各位|同志们)")
 _I_LECTURE = phrase("(?<![跟和听给])我(?:自己|亲自|来)*主?讲(?![啊一两几])")
 _HE_LECTURES = phrase(f"(?<![跟和听给])({NAME})(?:同志)?来?讲(?=$|[，。 ])")
 _AS_ALWAYS = phrase("老地方|原来的?地方|地[点方](?:都|也)?(?:不变|照旧|[同跟和]上[周次回])")
@@ -270,8 +302,35 @@ def _of_rules(said: Said, asked: Reading) -> Reading:
 
 def _beside(said: Said, talk: Reading) -> Reading:
     """周三党课我晚到一会儿: at which."""
-    day = said.glance(Tense.FUTURE) if talk.slots.get("kind") == "late" else None
-    return talk if day is None else reading(talk.intent, **talk.slots, date=day, event=said.event_code())
+    if talk.slots.get("kind") != "late":
+        return talk
+    day, officers = (
+        said.glance(Tense.FUTURE),
+        [one.account for one in said.known() if one.offices and one != said.speaker],
+    )
+    when = {"date": day, "event": said.event_code()} if day is not None else {}
+    return reading(talk.intent, **{"to": next(iter(officers), None), **talk.slots, **when})
+
+
+def _whose_leave(said: Said, undone: Reading) -> Reading:
+    """孔知行的假不用请了 is never of the speaker's own."""
+    whose = _HIS_LEAVE.search(said.text)
+    person = said.marks.value(whose[1]).person if whose is not None and "我" not in whose[0] else None
+    if person is None or person == said.speaker:
+        return undone
+    return reading(undone.intent, **{**undone.slots, "what": "his_leave", "name": person.name})
+
+
+_HIS_LEAVE = phrase(
+    f"(?:^|[，。 那把给帮替回销消掉])({NAME})(?!(?:同志)?(?:[批准给帮替代说让]|同意))[^。；]{{0,14}}假"
+)
+_CLOSED_ONES_TOO = phrase("销了?号的也|包括已?销|以前|之前查|老问题|历[次史]|查出过|出过")
+
+
+def _of_problems(said: Said, asked: Reading) -> Reading:
+    """销了号的也算"""
+    ever = _CLOSED_ONES_TOO.search(said.words) and not {"state", "item"} & set(asked.slots)
+    return reading(asked.intent, **asked.slots, state="all") if ever else asked
 
 
 def _held(said: Said, report: Reading) -> Reading:
@@ -296,6 +355,8 @@ _NARROWED: Mapping[Intent, Callable[[Said, Reading], Reading]] = {
     Intent.QUERY_RULE: _of_rules,
     Intent.QUERY_STANDING: _of_points,
     Intent.OTHER: _beside,
+    Intent.REVOKE: _whose_leave,
+    Intent.QUERY_ITEMS: _of_problems,
     Intent.APPROVE: _decided,
     Intent.REFUSE: _decided,
 }

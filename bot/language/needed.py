@@ -17,7 +17,7 @@ NEEDED: Mapping[Intent, Mapping[str, str]] = {
     Intent.MOVE_MEETING: {
         "event": _MEETING,
         "date": "请问是原定哪一天的？",
-        "to time place topic": "请问改到哪一天？",
+        "to time place topic lecturer": "请问改到哪一天？",
     },
     Intent.CANCEL_MEETING: {"event": _MEETING, "date": "请问是原定哪一天的？"},
     Intent.LOG_ACTIVITY: {"date": _DAY},

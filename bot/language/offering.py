@@ -37,7 +37,7 @@ from bot.language.settling import CHANGES
 from bot.language.slots import OF_ITEMS, fill
 from bot.language.which import facts_of
 
-MOST = 3
+MOST, A_SENTENCE = 3, 12
 SAY_YES = "需要请回复“确认”。"
 AT_ONCE, WITH_A_CARD, ONLY_READS, SMALL_TALK = 0.3, -0.4, -0.75, -0.35
 """So clearly must a matter be meant: what is written at once, what is shown first, what writes nothing.
@@ -319,6 +319,11 @@ def picked(
         and "都不是" not in text
     ):
         return taken(undoes, branch)  # 我没让你登记，撤销 is no 都不是
+    whole = (
+        alone.asked is None and alone.readings and alone.readings[0].intent not in _NEVER | {Intent.REVOKE}
+    )
+    if offers and how is Settles.CANCEL and whole and len(text) > A_SENTENCE:
+        return Settled(Settles.NEW, alone.readings)  # its 不是 is said of something else
     if not offers or how not in CHANGES:
         return None
     place = chosen(text, waiting)

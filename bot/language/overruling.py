@@ -5,8 +5,9 @@ from dataclasses import replace
 
 from bot.language.card_changes import only_new_values, with_changes, yes_but
 from bot.language.card_matters import is_another_meeting
+from bot.language.choosing import wanted
 from bot.language.intents import WRITES, Intent, Settles, Understanding, Waiting
-from bot.language.marks import ANY_MARK, DAY, EVENT, PART, TIME
+from bot.language.marks import ANY_MARK, BRANCH, DAY, EVENT, PART, TIME
 from bot.language.mood import denies
 from bot.language.not_done import is_denied
 from bot.language.offering import SAY_YES, gives_an_order, only_asks
@@ -21,6 +22,8 @@ def what_it_is(text: str, said: Said, whole: Said, alone: Understanding, waiting
     """`whole` is `said` in its mood; `alone` what it would be if nothing waited."""
     if is_another_meeting(said, alone, waiting) or _is_another_fault(said, alone, waiting):
         return Settles.NEW
+    if "branch" in wanted(waiting.question) and _ONLY_BRANCHES.fullmatch(said.text):
+        return Settles.ANSWER
     if _is_turned_down(whole, waiting):
         return Settles.CANCEL
     how = plainly(settles(text, said, alone, waiting), said, waiting)
@@ -44,6 +47,7 @@ def what_it_is(text: str, said: Said, whole: Said, alone: Understanding, waiting
     return how
 
 
+_ONLY_BRANCHES = phrase(f"(?:就?是)?(?:{BRANCH}[、，和跟 ]?)+[啊。]*")
 _PUTS_RIGHT = phrase("不对|不是|错了|应该|改[成为]|写成")
 
 

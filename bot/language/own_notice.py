@@ -1,5 +1,7 @@
 """提醒大家下周一前交一篇心得: an officer's own words to his branch, its committee, a group or somebody [reminders 9]."""
 
+from bot.language.activities import kind_named
+from bot.language.days import Tense
 from bot.language.gists import GIST
 from bot.language.intents import NONE_OF_THESE, Intent, Understanding
 from bot.language.marks import DAY, EVENT, NAME, NUMBER, PART, TIME
@@ -9,7 +11,8 @@ from bot.language.said import Said, reading
 from bot.language.telling import to_be_said
 
 TO = "to"
-"""The slot that says to whom: all, committee, leaders, or those of `group` or `names`."""
+"""The slot that says to whom: all, committee, leaders, inspectors, or those of `group` or `names`."""
+INSPECTORS = "inspectors"
 ENOUGH = 4
 _WHOM = (
     "(?P<committee>(?:各位|全体|几个|几位)?(?:支委|委员)们?)|(?P<leaders>(?:各位?|.[个位])党?小?组长)"
@@ -52,6 +55,36 @@ def to_members(said: Said, read: Understanding) -> Understanding | None:
             ),
         )
     )
+
+
+_TO_INSPECTORS = phrase(
+    "(?:请|麻烦|帮我|你)*(?:通知|告诉|转告)(?:一下)?(?:各位?|全体|所有)?检查员们?(?:一下)?[，： ]+(.{8,})"
+)
+_SERVICES = ("volunteering", "paired_building")
+_TELL_THEM_ALL = phrase(
+    "[，。 ]*[^，。 ]{0,6}(?:通知|告诉|[跟给和喊叫])一?下?(?:大家|大伙儿?|全体|各位)[^，。 ]{0,5}[，。！ ]*$"
+)
+
+
+def to_inspectors(said: Said) -> Understanding | None:
+    """通知各位检查员，周三前至少查完一半: no reminder of ours says that."""
+    told = _TO_INSPECTORS.fullmatch(said.words) if said.speaker.roles and not said.asks else None
+    return Understanding((reading(Intent.NOTIFY, **{WORDS: told[1], TO: INSPECTORS}),)) if told else None
+
+
+def of_a_service(said: Said, read: Understanding) -> Understanding | None:
+    """明天九点去社区共建，通知下大家: a service is not planned here, so the words themselves go out."""
+    words = _TELL_THEM_ALL.sub("", said.words)
+    if words == said.words or not said.speaker.offices or said.event() or kind_named(said) not in _SERVICES:
+        return None
+    day = said.glance(Tense.FUTURE)
+    if (
+        day is None
+        or day < said.today
+        or (day == said.today and read.readings[0].intent is Intent.LOG_ACTIVITY)
+    ):
+        return None
+    return Understanding((reading(Intent.NOTIFY, **{WORDS: words, TO: "all"}),))
 
 
 def _is_nothing_else(read: Understanding) -> bool:

@@ -111,6 +111,13 @@ OWN_WORDS: Mapping[str, OwnWords] = {
         unless_clear=phrase("[出考全缺]勤|缺|请假|[没不][来到去]|到会|参[加会学]|来得|率")
     ),
     "all_calendars": OwnWords(unless_clear=phrase("安排|计划|活动|[开有]会|定在|哪天|几点|时候")),
+    "wrong_record": OwnWords(unless_clear=phrase("[错漏改]|更正|申诉|缺|请假|没有?[我记登]|明明|不对")),
+    "wrong_points": OwnWords(phrase("分|扣|评")),
+    "sign_off": OwnWords(unless_clear=phrase("签")),
+    "lectured": OwnWords(phrase("[讲授]|上[过的了].{0,2}课")),
+    "more_hours": OwnWords(phrase("学时|课时|小时|钟头|时长|时间")),
+    "duty_report": OwnWords(phrase("述职")),
+    "inspection_days": OwnWords(phrase("查")),
     "paying": OwnWords(phrase("费|[交缴钱转]")),
     Intent.WHOAMI: OwnWords(
         phrase(

@@ -21,7 +21,7 @@ _HOLIDAY = phrase("[休歇请]年休?假|婚假|(?<!陪)产假")
 """With whomever it is spent."""
 _CLAUSES = phrase("[，。；：！\n ]+")
 _NO_REASON = phrase(
-    "请.{0,2}假|告假|(?:来|去|到|参加|赶|学|出席|开|听)不(?:了|成|到|上)|学习|支部|开会|[A-Z，。；：！/ ]+"
+    "请.{0,2}假|告假|不是[只光就]?请?|[那这]?一?天|都要|[是从到]|(?:来|去|到|参加|赶|学|出席|开|听)不(?:了|成|到|上)|学习|支部|开会|[A-Z，。；：！/ ]+"
 )
 """What everybody says who asks for leave, and the marks of days, names and meetings."""
 

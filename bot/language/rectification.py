@@ -65,7 +65,7 @@ _FILLER = phrase(
     "^(?:请|麻烦|烦请|望|恳请|希望|谢谢|感谢|辛苦|多谢|拜托|您好|你好|领导|书记|同志|报告|老师|各位|检查组|大家|批准"
     "|同意|予以|审批|审核|审阅|知悉|查收|验收|复核|申请|复查|销号|一下|可以|来|看看?|了|啦|哈|吧|啊|呢|哦|的|我们?"
     "|咱们?|支部|这边|行吗?|好吗?|能否|能不能|可否|帮忙|给|过|准|核实|再|今天|现在|已|都|也|通过|整改|完成|到位"
-    "|没问题|可|就|把|对|[报交]上去|按时|提交|退回|去|先|异议|有|延期|申请延期|宽限|，|。|、| |？)*$"
+    "|没问题|可|就|把|对|[报交]上去|按时|提交|退回|去|先|不过|异议|有|延期|申请延期|宽限|，|。|、| |？)*$"
 )
 _WHAT = (
     ("extension", phrase("延|宽限|缓|展期|按期(?:完成|整改)|期限")),
@@ -81,7 +81,7 @@ _ALL = phrase("全部|所有|都|一起|一并|全[批准同]")
 _WHOSE = phrase(f"{NAME}(?=的?(?:请?假|补学)|的[准批]了，)")
 _OF_MORE_TIME = phrase("^[^假]*延[^假]*$")
 _OF_LEAVE = phrase("假")
-_ON_CONDITION = phrase("(?<=[准意批了])，(?:[让叫][他她]|记得|回[来头]).*")
+_ON_CONDITION = phrase("(?<=[准意批了])，(?:[让叫][他她]|记得|回[来头]|顺便|提醒[他她]).*")
 _OF_SOMEBODY = phrase(
     f"{NAME}|(?<=[\u4e00-\u9fff]{{2}})(?<!大家)(?<!他们)(?<!她们)(?<!这些)(?<!那些)(?<!所有)(?<!全部)(?<!一起)(?<!人)(?<!同志)(?<!位)的请?假"
 )
@@ -173,7 +173,16 @@ def _readings(
         said.ask(_which_item(intent), lacks="item")
     slots = more(said)
     note = _note(said, found, told=intent is Intent.SUBMIT_ITEM)
+    lacks = _WHAT_LACKS.search(said.text) if intent is Intent.RETURN_ITEM else None
+    if lacks is not None and said.plain(lacks[1]) not in (note or ""):
+        note = "，".join(filter(None, [said.plain(lacks[1]), note]))
     return [reading(intent, item=item, **slots, note=note) for item in wanted or [None]]
+
+
+_WHAT_LACKS = phrase(
+    f"{ITEM}的?((?![^，。；]*(?:退|打回|通过))[^，。；\n]{{0,10}}[差缺少没漏][^，。；\n]{{2,20}})"
+)
+"""2号台账上还差两个人签名，先不过: the reason stands in the clause of the number."""
 
 
 def _nothing(_said: Said) -> Values:

@@ -29,3 +29,10 @@ def is_own_reminder(shown: str) -> bool:
 
 def is_a_card(shown: str) -> bool:
     return "确认" in shown
+
+
+_AWAITS_APPROVAL = phrase("请假[^。]*(?:等|已转)[^，。]{2,6}同志批准")
+
+
+def awaits_approval(shown: str) -> bool:
+    return _AWAITS_APPROVAL.search(shown) is not None

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from bot.language.intents import Intent, Reading
 from bot.language.phrase import phrase
 
-_EVERYBODY = "(?:大家|大伙儿?|全体|各位|所有人|党员|同志们?|组员|支委|委员|他们|每个人|人)"
+_EVERYBODY = "(?:大家|大伙儿?|全体|各位|所有人|党员|同志们?|组员|支委|委员|他们|每个人|我?们?组[里的]*人|人)"
 _TELLS = phrase(
     f"通知(?:一?下|到|给|好)*(?:支部|全体|各位|组里|小组|我们组)*的?{_EVERYBODY}|(?:都|也|再|帮(?:我|忙)|麻烦|顺便|记得|请)通知(?:一?[下声]|到|$|[，。])"
     f"|(?:跟|给|和|向){_EVERYBODY}(?:都)?(?:说|讲|发|提个?醒)|(?:告诉|告知|提醒)(?:一?下)?{_EVERYBODY}|喊(?:一?下)?(?:组里|大家)|群发|发个?(?:会议|开会)?通知|通知一[下声]|^通知(?:[，。]?$|(?=[今明后]天|下?周))"
@@ -21,13 +21,21 @@ _ALONE = phrase(
 )
 
 
+_AT_ONCE = phrase("(?:那|就|你|请|好的?|，| )*(?:现在|马上|立刻|这就)就?(?:发|通知)(?:出去|一?下|吧|[。！])*")
+
+
+def wants_it_sent(words: str) -> bool:
+    """现在就发"""
+    return _AT_ONCE.fullmatch(words) is not None
+
+
 def asks_for_notice(text: str) -> bool:
     """通知大家一下, and nothing else."""
-    return _ALONE.fullmatch(text) is not None and _TELLS.search(text) is not None
+    return wants_it_sent(text) or bool(_ALONE.fullmatch(text) and _TELLS.search(text))
 
 
 def wants_all_told(words: str) -> bool:
-    return _TELLS.search(words) is not None and not _NOT.search(words)
+    return bool(_TELLS.search(words) or wants_it_sent(words)) and not _NOT.search(words)
 
 
 _ASKED_OF_THEM = phrase(

@@ -31,6 +31,10 @@ LEVELS = (-0.6, -0.3, 0.0, 0.3, 0.6, 1.0)
 _OF_SEVERAL = frozenset({Intent.QUERY_OWN, Intent.QUERY_MISSING})
 _PAUSE = "，。； \n~"
 _OF_ONESELF = phrase("我(?!们).*(?:假|学时|[考出]勤|补学)")
+_AS_IS_KNOWN = phrase("(?<!是)不是[^，。？]+[吗嘛么]？?$")
+"""党课不是一季度一回吗 leads to the question, and is none."""
+_IN_SURPRISE = phrase("(?:都|还|全|一个都?)没.[啊呀]?？")
+"""都没上？ is said to the last answer, and wants none."""
 _GOES_ON = phrase(
     "^(?:另外|另|顺[便带]|捎带|还有(?=[，： 个就我])(?:就是|个事)?|对了|再就是|再一个|然后)[，： ]*"
 )
@@ -80,6 +84,10 @@ def in_two(
         or _loses_a_deed(whole, meant)
     ):
         return whole
+    if _AS_IS_KNOWN.search(first.words) and not _is_unclear(whole):
+        return whole
+    if _IN_SURPRISE.fullmatch(first.words):
+        return meant[1] if not _is_unclear(meant[1]) and not _deeds(meant[1]) else whole
     if _deeds(whole) and meant[1].readings[0].slots.get("what") == "relay":
         return whole  # …请转告书记 names a messenger
     if not any(map(_only_asks, meant)) and (whole.asked is None or all(map(_will_wait, meant))):

@@ -11,16 +11,16 @@ from bot.domain.people import Person, Roster
 from bot.domain.standard import Standard
 from bot.language.answering import meant, together, with_the_rest
 from bot.language.branches import BranchNames
+from bot.language.by_place import with_one_changed
 from bot.language.card_changes import complete, with_changes
 from bot.language.card_matters import as_signed_in, changes_it, each_fault, excused, still_wanted
 from bot.language.carried_over import going_on, with_their_branch, without_overruled
 from bot.language.choosing import offered
-from bot.language.closer import closer
+from bot.language.closely import Closely
 from bot.language.corrections import as_corrected
 from bot.language.dates import mark_dates
 from bot.language.events import mark_events
 from bot.language.findings import findings, lists_findings
-from bot.language.gists import may_have_one, refined
 from bot.language.intents import (
     BLANK,
     Asked,
@@ -44,9 +44,7 @@ from bot.language.mood import (
     mood,
     speaks_of_somebody,
 )
-from bot.language.named_at_all import names_its_subject
 from bot.language.names import Directory
-from bot.language.narrowing import may_be_narrowed, narrowed
 from bot.language.normalise import as_meant, as_restarted, clean, without_pictures
 from bot.language.numbers import mark_numbers
 from bot.language.offering import guesses, is_remark, picked, taken
@@ -59,13 +57,11 @@ from bot.language.second_thoughts import on_second_thoughts
 from bot.language.secrecy import must_not_enter
 from bot.language.settling import tells_who_came
 from bot.language.subjects import Subjects
-from bot.language.sureness import with_sureness
 from bot.language.tables import as_sentences
 from bot.language.talk import settled
 from bot.language.taught import Taught
 from bot.language.telling import asks_for_notice, with_notice
 from bot.language.topics import take_topic
-from bot.language.two_answers import in_two, may_need_two
 from bot.language.which import likely
 from bot.language.whose_leave import is_himself
 
@@ -74,7 +70,6 @@ REFRAIN, REFRAINS = 20, 2_000
 
 _CALLS_UPON = phrase(r"@(\w{2,4})\s[^我@]*(?:你|自己|记得)")
 
-_AS_READ = frozenset({Intent.REFUSE_SECRET, Intent.CONFIRM, Intent.CANCEL})
 
 Position = tuple[object, ...]
 
@@ -121,27 +116,12 @@ class Reader:
 
     def closely(self, text: str, speaker: Person, at: datetime) -> Understanding:
         """The same, or more exactly what is wanted where the intents have no name for it: what a conversation goes by."""
-        plainly = self.read(text, speaker, at)
-        found = self._closely(text, speaker, at, plainly)
-        if not may_need_two(text) or found.readings[0].intent in _AS_READ or forwarded(text):
-            return found
-        return in_two(
-            self.marked(text, speaker, at),
-            found,
-            plainly,
-            lambda part: self._closely(part, speaker, at, self.read(part, speaker, at)),
-        )
-
-    def _closely(self, text: str, speaker: Person, at: datetime, read: Understanding) -> Understanding:
-        exact = refined(self.whole(text, speaker, at), read) if may_have_one(text, read) else read
-        fitting = (one for one in (exact, read) if names_its_subject(text, one))
-        found = next(fitting, Understanding((Reading(Intent.OTHER),)))
-        if found.readings[0].intent in _AS_READ:
-            return found
-        said = self.whole(text, speaker, at)
-        found = with_sureness(said, found)
-        found = narrowed(said, found) if may_be_narrowed(found) else found
-        return closer(text, said, found, lambda part: self.read(part, speaker, at), self._names)
+        return Closely(
+            lambda part: self.marked(part, speaker, at),
+            lambda part: self.whole(part, speaker, at),
+            lambda part: self.read(part, speaker, at),
+            self._names,
+        ).read(text)
 
     def _anywhere(self, text: str, speaker: Person, at: datetime) -> Position:
         """Everything that words take their meaning from where they are about no branch."""
@@ -269,6 +249,7 @@ class Reader:
         if signed_in := as_signed_in(whole, waiting):
             return complete(Settles.ANSWER, signed_in, whole.branch)
         kept = still_wanted(whole, waiting) or each_fault(whole, waiting) or excused(whole, waiting)
+        kept = kept or with_one_changed(whole.words, lambda part: self.marked(part, speaker, at), waiting)
         if kept:
             return complete(Settles.AMEND, kept, whole.branch)
         if changes_it(whole, waiting):
@@ -344,7 +325,8 @@ class Reader:
     def _spoken_of(self, text: str) -> str:
         """The one branch that somebody of the organ names; empty where there is none, or several."""
         marks = Marks()
-        named = {marks.value(one) for one in re.findall(BRANCH, self._branches.mark(text, marks))}
+        marked = self._branches.mark(text.replace("书记", "，"), marks)
+        named = {marks.value(one) for one in re.findall(BRANCH, marked)}
         return str(named.pop()) if len(named) == 1 else ""
 
     def _marked(self, plain: str, speaker: Person, at: datetime, marks: Marks) -> Said:

@@ -1,0 +1,67 @@
+"""不是卢若水，是秦立新; 记岔了，是周六: a talk or a service that was just recorded is put right.
+
+It is changed as its card would have been, and shown; with the yes it takes the place of the record.
+"""
+
+from bot.conversation.completing import INSTEAD
+from bot.conversation.for_others import SHOWN_FIRST
+from bot.conversation.just_said import JUST
+from bot.conversation.router import Message
+from bot.domain.ledger import Service
+from bot.language.card_changes import with_changes
+from bot.language.cues import Cue
+from bot.language.intents import Intent, Reading, Settles, Sure, Understanding, Waiting
+from bot.language.marks import NAME
+from bot.language.said import Said, reading
+from bot.store.entry import OwnRecord
+from bot.store.work import Work
+
+_HOUR = 60
+_MAY_BE = frozenset({Intent.OTHER, Intent.AMEND})
+_IF_UNCLEAR = frozenset({Intent.LOG_TALK, Intent.LOG_ACTIVITY, Intent.MOVE_MEETING})
+
+
+def put_otherwise(
+    message: Message, understanding: Understanding, said: Said, work: Work
+) -> Understanding | None:
+    """None where the message is of something else, or changes nothing."""
+    if not said.says(Cue.PUTS_RIGHT) or _is_of_something_else(understanding, said):
+        return None
+    own = work.own.last(message.sender.account, message.at - JUST)
+    before = _as_told(own, message, said, work) if own is not None else None
+    if own is None or before is None:
+        return None
+    now = with_changes(Settles.AMEND, said, Waiting((before,)))
+    if now.asked is not None or now.readings == (before,) or "count" in now.readings[0].slots:
+        return None
+    return Understanding(
+        (Reading(before.intent, {**now.readings[0].slots, INSTEAD: [own.kind, own.id], SHOWN_FIRST: True}),)
+    )
+
+
+def _is_of_something_else(understanding: Understanding, said: Said) -> bool:
+    unclear = understanding.asked is not None or understanding.sure is Sure.HARDLY
+    may_be = _MAY_BE | (_IF_UNCLEAR if unclear else set())
+    length = said.length()
+    of_days = length is not None and length.is_several_days
+    named = said.event() is not None or said.says(Cue.WHAT_HE_ASKED) or said.says(Cue.LEAVE)
+    return said.asks or named or of_days or any(one.intent not in may_be for one in understanding.readings)
+
+
+def _as_told(own: OwnRecord, message: Message, said: Said, work: Work) -> Reading | None:
+    if own.talk is not None and said.first(NAME) is not None:
+        names = [name for talk in work.studies.told_with(own.talk) for name in talk.partners]
+        return reading(Intent.LOG_TALK, date=own.talk.on, names=names)
+    service = own.books[0] if len(own.books) == 1 else None
+    if not isinstance(service, Service) or not service.participants:
+        return None
+    return reading(
+        Intent.LOG_ACTIVITY,
+        activity=service.kind.value,
+        date=service.on,
+        minutes=int(service.hours * _HOUR) if service.hours else None,
+        topic=service.topic,
+        names=[name for name in service.participants if name != message.sender.name] or None,
+        himself=message.sender.name in service.participants or None,
+        for_public=service.for_public or None,
+    )

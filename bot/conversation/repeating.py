@@ -1,0 +1,110 @@
+"""二十一支部也是, 她也请假, 她还差多少: what was done for one, or said of one, goes on with the next sentence [talk 29].
+
+Nothing that is only inferred so is written without a yes.
+"""
+
+from datetime import timedelta
+
+from bot.conversation import last_question
+from bot.conversation.completing import INSTEAD
+from bot.conversation.for_others import SHOWN_FIRST
+from bot.conversation.leave_again import REPLACES
+from bot.conversation.router import SAID, Message
+from bot.conversation.spoken_of import shown_last
+from bot.language.branches import ALL, OWN
+from bot.language.cues import Cue
+from bot.language.intents import WRITES, Asked, Intent, Reading, Sure, Understanding
+from bot.language.marks import BRANCH
+from bot.language.offering import shall_i
+from bot.language.repeating import by_name, likewise, points_at_somebody
+from bot.language.said import Said
+from bot.language.understand import Reader
+from bot.store.pendings import Pending
+from bot.store.work import Work
+
+FRESH = timedelta(minutes=10)
+_WHOM = {
+    Intent.LEAVE: "name", Intent.MAKE_UP: "name", Intent.APPROVE: "name", Intent.LOG_TALK: "names",
+    Intent.OPEN_INSPECTION: "branch", Intent.ADD_FINDING: "branch", Intent.GRADE: "branch",
+}  # fmt: skip
+"""The deeds that are done for one after the other, and the slot that says for whom."""
+_OF_THE_FIRST = frozenset({SAID, "branches", INSTEAD, REPLACES, SHOWN_FIRST})
+
+
+def remember(message: Message, work: Work) -> None:
+    """A deed for somebody that has been answered."""
+    if _WHOM.get(message.intent) in message.slots:
+        deed = {"intent": message.intent.value, "slots": dict(message.slots)}
+        work.pending.put(Pending(_place(message), "", "", [deed], "", message.at, message.at + FRESH))
+
+
+def for_the_next(
+    message: Message, understanding: Understanding, said: Said, work: Work
+) -> Understanding | None:
+    """None where the message stands for itself."""
+    told = understanding.readings[0]
+    lacks_its_day = (
+        told.intent is Intent.LEAVE and "name" in told.slots and not {"date", "from"} & set(told.slots)
+    )
+    also = lacks_its_day and said.says(Cue.ALSO)
+    last = _last(message, work) if also or likewise(said) else None
+    if last is None:
+        return None
+    if also:
+        when = {name: last.slots[name] for name in ("date", "from", "to", "event") if name in last.slots}
+        as_before = Reading(told.intent, {**when, **told.slots, SHOWN_FIRST: True})
+        return Understanding((as_before,)) if last.intent is Intent.LEAVE else None
+    readings = _of_each(last, said)
+    if not readings:
+        return None
+    return Understanding(readings, Asked(shall_i(readings[0])) if last.intent is Intent.APPROVE else None)
+
+
+def _of_each(last: Reading, said: Said) -> tuple[Reading, ...]:
+    slot, names = _WHOM[last.intent], [one.name for one in said.known()]
+    branches = [one for one in said.values(BRANCH) if one not in (ALL, OWN)]
+    each: list[object] = (
+        [*branches] if slot == "branch" else [*names] if slot == "name" else [names] * bool(names)
+    )
+    slots = {name: value for name, value in last.slots.items() if name not in _OF_THE_FIRST}
+    if last.intent is Intent.LEAVE:  # why one is away says nothing of the other
+        slots = {name: value for name, value in slots.items() if name != "reason"}
+    if last.intent is Intent.APPROVE and len(each) > 1:  # one question would name the first alone
+        return ()
+    return tuple(Reading(last.intent, {**slots, slot: one, SHOWN_FIRST: True}) for one in each)
+
+
+def of_whom_it_spoke(
+    message: Message, understanding: Understanding, said: Said, work: Work, reader: Reader
+) -> Understanding | None:
+    """A question about 他, where the last answer named one colleague."""
+    unclear = understanding.sure is not Sure.QUITE or understanding.readings == (Reading(Intent.OTHER),)
+    if not unclear or not said.asks or not points_at_somebody(said):
+        return None
+    shown = shown_last(message, work)
+    named = {one.name for one in message.roster.people if one.name in shown} - {message.sender.name}
+    if len(named) != 1:
+        return None
+    (name,) = named
+    found = reader.closely(by_name(said, name), message.sender, message.at)
+    first = found.readings[0]
+    of_him = name in (first.slots.get("name"), *first.slots.get("names", ()))
+    if of_him and found.asked is None and found.sure is Sure.QUITE and first.intent not in WRITES:
+        return found
+    return last_question.of_one_of_them(message, name, work)
+
+
+def _last(message: Message, work: Work) -> Reading | None:
+    """Unless he has asked something since: then the words go on with that."""
+    kept = work.pending.get(_place(message))
+    if (
+        kept is None
+        or kept.expires_at <= message.at
+        or last_question.asked_since(message, kept.asked_at, work)
+    ):
+        return None
+    return Reading(Intent(kept.readings[0]["intent"]), kept.readings[0]["slots"])
+
+
+def _place(message: Message) -> str:
+    return f"{message.address.private}+"

@@ -1,0 +1,38 @@
+"""第一条是一般, 第二个不要了: one of several problems on a card, by its place there."""
+
+from collections.abc import Callable
+
+from bot.language.filling import filled
+from bot.language.intents import Intent, Reading, Waiting
+from bot.language.numbers import small
+from bot.language.phrase import phrase
+from bot.language.said import Said
+
+_PLACE = phrase("(?:第([一二三四五六1-6])|(最?后|前|头)(?:面那?)?一?)[条个项](?:问题)?(?!月|星期|礼拜|小组)")
+_DROPPED = phrase("[，。 ]*(?:就|先)?(?:不要|去掉|删掉|删了|不记|别记|不算|划掉|算了)[了吧。]*|^$")
+_DROP_FIRST = phrase("(?:去掉|删掉|划掉|不要)$")
+
+
+def place_in(words: str, many: int) -> tuple[int, str, str] | None:
+    """Which of so many is named, the words before that and those behind it."""
+    found = _PLACE.search(words)
+    if found is None or _PLACE.search(words, found.end()):
+        return None
+    at = (small(found[1]) or 0) - 1 if found[1] else many - 1 if "后" in found[2] else 0
+    return (at, words[: found.start()], words[found.end() :]) if 0 <= at < many else None
+
+
+def with_one_changed(words: str, marked: Callable[[str], Said], waiting: Waiting) -> tuple[Reading, ...]:
+    """The card as it then stands; nothing where no place is named, or nothing is said of it."""
+    cards = waiting.readings
+    several = (
+        len(cards) > 1 and not waiting.question and all(one.intent is Intent.ADD_FINDING for one in cards)
+    )
+    found = place_in(words, len(cards)) if several else None
+    if found is None:
+        return ()
+    at, before, behind = found
+    if _DROPPED.fullmatch(behind) and (behind or _DROP_FIRST.search(before)):
+        return (*cards[:at], *cards[at + 1 :])
+    now = filled(marked(behind), cards[at])
+    return (*cards[:at], now, *cards[at + 1 :]) if now != cards[at] else ()

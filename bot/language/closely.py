@@ -1,0 +1,50 @@
+"""The steps from what `fivestar parse` tells to what a conversation goes by: gist, sureness, what is named, two answers."""
+
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+
+from bot.language.closer import closer
+from bot.language.detours import Read
+from bot.language.gists import may_have_one, refined
+from bot.language.intents import Intent, Reading, Understanding
+from bot.language.kernel import by_its_kernel
+from bot.language.mood import forwarded
+from bot.language.named_at_all import names_its_subject
+from bot.language.narrowing import may_be_narrowed, narrowed
+from bot.language.said import Said
+from bot.language.sureness import with_sureness
+from bot.language.two_answers import in_two, may_need_two
+
+_AS_READ = frozenset({Intent.REFUSE_SECRET, Intent.CONFIRM, Intent.CANCEL})
+
+
+@dataclass(frozen=True, slots=True)
+class Closely:
+    """For one speaker at one moment: words `marked`, the same in their mood (`whole`), and read `plainly`."""
+
+    marked: Callable[[str], Said]
+    whole: Callable[[str], Said]
+    plainly: Read
+    names: Sequence[str]
+
+    def read(self, text: str) -> Understanding:
+        plainly = self.plainly(text)
+        found = self._one(text, plainly)
+        if not may_need_two(text) or found.readings[0].intent in _AS_READ or forwarded(text):
+            return found
+        found = in_two(self.marked(text), found, plainly, self._part)
+        return by_its_kernel(self.whole(text), found, lambda part: (self._part(part), self.whole(part)))
+
+    def _part(self, text: str) -> Understanding:
+        return self._one(text, self.plainly(text))
+
+    def _one(self, text: str, read: Understanding) -> Understanding:
+        exact = refined(self.whole(text), read) if may_have_one(text, read) else read
+        fitting = (one for one in (exact, read) if names_its_subject(text, one))
+        found = next(fitting, Understanding((Reading(Intent.OTHER),)))
+        if found.readings[0].intent in _AS_READ:
+            return found
+        said = self.whole(text)
+        found = with_sureness(said, found)
+        found = narrowed(said, found) if may_be_narrowed(found) else found
+        return closer(text, said, found, self.plainly, self.names)
