@@ -37,7 +37,7 @@ def must_make_up(message: Message, work: Work) -> Reply:
     owed = [
         f"您要补的：{owed_study.line(message, work, one)}"
         for one in study.owed(work, house, message.sender, message.today)
-    ]
+    ] + owed_study.to_come(message, work)
     return Reply("\n".join([rule, *owed]), aside=rule if owed else "")
 
 

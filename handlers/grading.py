@@ -23,6 +23,7 @@ routes = Router()
 def grade(message: Message, work: Work) -> Reply | Proposal:
     branch = message.roster.branch(str(message.slots["branch"]))
     indicator = message.house.standard.indicator(str(message.slots.get("indicator", "")))
+    indicator = indicator or _by_its_part(message)
     if branch is None or indicator is None:
         raise NotFound("这个支部或指标")
     named = [part for part in indicator.graded if message.particulars.names(part.name, part.id)]
@@ -45,6 +46,30 @@ def grade(message: Message, work: Work) -> Reply | Proposal:
         *given.items(),
     )
     return Proposal("检查评分", facts, message.slots, _can_be_corrected(), correctable=False)
+
+
+@routes.on(Intent.HELP, title="怎么评分", reads=True, about="grading", audience=Audience.INSPECTION)
+def how_to_grade(message: Message, work: Work) -> Reply:
+    del work
+    graded = [one for one in message.house.standard.indicators if one.graded]
+    if not graded:
+        return Reply("今年的标准全部按登记计分，没有要检查组评的。")
+    lines = [
+        f"{one.id} {wording.listed(f'{part.name}{wording.points(part.most)}' for part in one.graded)}"
+        for one in graded
+    ]
+    example = f"三支部{graded[0].id}{graded[0].graded[0].name}给1分"
+    return Reply("\n".join([f"评分直接说就行，如“{example}”。要检查组评的（和满分）：", *lines]))
+
+
+def _by_its_part(message: Message) -> Indicator | None:
+    """同部署同检查给1分: where one indicator alone has a part of that name."""
+    named = [
+        one
+        for one in message.house.standard.indicators
+        if message.particulars.names(*(part.name for part in one.graded))
+    ]
+    return named[0] if len(named) == 1 else None
 
 
 def _scores(parts: tuple[Part, ...], named: list[Part], score: Decimal) -> Mapping[Part, Decimal]:

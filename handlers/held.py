@@ -12,6 +12,7 @@ from bot.conversation.slots import branch_of, event_of, period_of
 from bot.domain import permissions
 from bot.domain.activity import COUNTED, EVENT_NAMES, Activity, Event, State, by_its_secretary
 from bot.domain.ledger import SERVICE_NAMES, Service, ServiceKind
+from bot.domain.people import Branch
 from bot.language.cues import Cue
 from bot.language.intents import Intent
 from bot.store.work import Work
@@ -69,6 +70,9 @@ def owed(message: Message, work: Work) -> Reply:
     """Of the whole year, unless a time is named that is over: who asks what is left wants no surprise."""
     branch, today = branch_of(message), message.today
     first, last = period_of(message) or (today, today)
+    if today < first < last:
+        permissions.require_reading_total(message.sender, branch.name, today)
+        return Reply(_ahead(message, work, branch, first, last))
     if last >= today or first == last:
         first, last = date(today.year, 1, 1), date(today.year, 12, 31)
     missed = duties.unlogged(work, message.house, message.sender, branch, first, last, today)
@@ -82,7 +86,7 @@ def owed(message: Message, work: Work) -> Reply:
         f"{wording.day(day)}前：{duties.listed([one for one in coming if one.period.last == day])}"
         for day in sorted({one.period.last for one in coming})
     ]
-    lines += [f"已过期，开过的请补登记：{duties.listed(over)}"] if over else []
+    lines += [f"已过期，开过的请补登记：{duties.listed(over, when=True)}"] if over else []
     return Reply("\n".join([f"{whose}还没有登记的：", *lines]))
 
 
@@ -102,6 +106,15 @@ def lectured(message: Message, work: Work) -> Reply:
     done = any(by_its_secretary(one, message.roster) for one in given)
     verdict = "时任书记讲过，这一条已经完成。" if done else "还没有书记讲课的登记。"
     return Reply("\n".join([f"{branch}{year}年党课{len(given)}次，主讲人：", *lines[-LINES:], verdict]))
+
+
+def _ahead(message: Message, work: Work, branch: Branch, first: date, last: date) -> str:
+    due = duties.to_come(work, message.house, branch, first, last)
+    lines = [
+        f"{wording.day(day)}前：{wording.listed(duties.label(one) for one in due if one.period.last == day)}"
+        for day in sorted({one.period.last for one in due})
+    ]
+    return "\n".join([f"{branch.name}{wording.stretch(first, last)}除每周五学习以外，要开的：", *lines])
 
 
 def _how_often(work: Work, branch: str, kinds: Sequence[Event], first: date, last: date) -> str:

@@ -176,7 +176,8 @@ def _cases(message: Message, work: Work, wanted: Callable[[Case], bool]) -> list
 
 def _months(message: Message) -> list[date]:
     """The months that were asked about and have begun, by their first days."""
-    first, last = period_of(message) or (message.today, message.today)
+    since = date(message.today.year, 1, 1) if message.says(Cue.WHICH_MONTH) else message.today
+    first, last = period_of(message) or (since, message.today)
     months = [date(first.year, month, 1) for month in range(first.month, 13)]
     return [month for month in months if month <= min(last, message.today)] or months[:1]
 

@@ -172,11 +172,13 @@ def _of_a_meeting(message: Message, work: Work) -> Reply | Proposal:
         text = announcements.with_note(announcements.invitation(meeting), message.slots.get("note", ""))
         many = announcements.announce(work, message.house, by, meeting, text, at)
         return Reply(_announced(message, name, many), done="已通知")
-    many = len(announcements.to_be_told(work, by, meeting, message.today))
     slots = {**message.slots, "event": meeting.event.value, "date": meeting.held_on.isoformat()}
     before = announcements.told(work, meeting)
     note = f"已经通知过{before}人，确认后再发一次。" if before else ""
-    facts = (("通知", f"{many}人"), *([("附言", slots["note"])] if "note" in slots else []))
+    facts = (
+        ("通知", announcements.how_many(work, by, meeting, message.today)),
+        *([("附言", slots["note"])] if "note" in slots else []),
+    )
     return Proposal(f"通知{name}", facts, slots, note, correctable=False)
 
 

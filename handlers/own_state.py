@@ -94,6 +94,8 @@ def own_make_up(message: Message, work: Work) -> Reply:
     over = _too_long_ago(message, work, asked[0]) if asked and asked[0] == asked[1] else ""
     if over:
         return Reply(over, aside=_in_private())
+    if not owed and (coming := owed_study.to_come(message, work)):
+        return Reply("\n".join([*coming, "学完说一声“补学完了”就行。"]), aside=_in_private())
     if not owed:
         what = "补学学的是落下那一次的内容。" if message.says(Cue.CONTENT) else ""
         return Reply(f"{what}{_made_up_lately(message, work)}没有您要补的学习了。", aside=_in_private())

@@ -170,8 +170,8 @@ def _to_tell(message: Message, work: Work, meeting: Activity) -> tuple[tuple[str
     """On the card: how many will be told."""
     if not message.slots.get("notify"):
         return ()
-    many = len(announcements.to_be_told(work, message.sender, meeting, message.today))
-    return (("通知", f"{many}人"), *([("附言", message.slots["note"])] if "note" in message.slots else []))
+    many = announcements.how_many(work, message.sender, meeting, message.today)
+    return (("通知", many), *([("附言", message.slots["note"])] if "note" in message.slots else []))
 
 
 def _plan_anew(message: Message, work: Work, meeting: Activity, to: Activity) -> Proposal:

@@ -21,6 +21,7 @@ from bot.domain.activity import (
     Attendance,
     Event,
     Leave,
+    Presence,
     StudyEntry,
 )
 from bot.domain.calendar import days
@@ -65,6 +66,8 @@ def own_records(message: Message, work: Work) -> Reply:
         lines.append(_hours(message, work, first, last) + _not_counted_yet(mine, message))
     if what == "attendance":  # of a month each one, of a year those that were missed
         told_of = [pair for pair in mine if last - first <= A_MONTH or pair[1].presence not in THERE]
+        if message.says(Cue.ABSENCES):
+            told_of = [pair for pair in mine if pair[1].presence is Presence.ABSENT]
         lines += [_line(activity, mark) for activity, mark in told_of[-2 * LATEST :]]
     if what == "all":
         lines.append(_beside(message, work, first, last))

@@ -7,6 +7,7 @@ from bot.affairs import announcements
 from bot.affairs.unreached import unreached, where_all_are
 from bot.chat import Reply
 from bot.conversation.router import Audience, Message, Router
+from bot.conversation.slots import event_of
 from bot.domain import permissions
 from bot.domain.activity import Activity
 from bot.domain.people import Person, names
@@ -28,7 +29,7 @@ routes = Router()
 )
 def query_reminders(message: Message, work: Work) -> Reply:
     if not permissions.may_count_reminders(message.sender):
-        meeting = announcements.meant(work, message.house, message.sender, message.at)
+        meeting = announcements.meant(work, message.house, message.sender, message.at, event_of(message))
         if meeting is not None:
             return Reply(_of_meeting(message, work, meeting))
         raise NotAllowed("机关党委或系统管理员")

@@ -251,6 +251,7 @@ _ANSWERS: dict[str, Callable[[Message, Work], Reply | Proposal]] = {
     "left open": _leave_open,
     "not held": _not_held,
     "will come": _nothing_more("好的。您没有请假，到了说“签到”就行。"),
+    "whose make-up": _nothing_more("没有登记。是哪位同志补的，请说全名，如“张明上周五的学习补完了”。"),
     "restore": _nothing_more("撤销了的不能直接恢复，请把那件事再说一遍，我重新登记。"),
     "more rest": _nothing_more("刚才问的，登记的就是这些。"),
     "more detail": _nothing_more("刚才问的，登记的就是这些，没有更详细的了。"),

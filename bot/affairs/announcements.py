@@ -50,6 +50,16 @@ def to_be_told(work: Work, by: Person, meeting: Activity, today: date) -> list[P
     return [one for one in expected(work, meeting) if one != by and one.account not in muted]
 
 
+def how_many(work: Work, by: Person, meeting: Activity, today: date) -> str:
+    """For a card: with why it is fewer than the branch has."""
+    many, roster = len(to_be_told(work, by, meeting, today)), work.people.roster()
+    members = [one for one in roster.members(meeting.branch, today) if meeting.group in (None, one.group)]
+    exempt = sum(one.is_exempt(meeting.held_on) for one in members if one != by) * (
+        meeting.event is not Event.COMMITTEE_MEETING
+    )
+    return f"{many}人（不含您和免于参加的{exempt}人）" if exempt else f"{many}人"
+
+
 def announce(work: Work, house: House, by: Person, meeting: Activity, text: str, at: datetime) -> int:
     """Tell everybody at the next hour at which anything is said unasked. Returns how many are told."""
     people = to_be_told(work, by, meeting, at.date())

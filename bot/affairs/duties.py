@@ -65,12 +65,25 @@ def label(duty: Duty) -> str:
     return f"{duty.period.name}{wording.event_name(duty.event, duty.group)}"
 
 
-def listed(owed: Sequence[Duty]) -> str:
-    """Each by name; of many only how often each kind."""
+def listed(owed: Sequence[Duty], *, when: bool = False) -> str:
+    """Each by name; of many only how often each kind, or also `when`."""
     if len(owed) <= MOST_NAMED:
         return wording.listed(map(label, owed))
-    kinds = Counter(EVENT_NAMES[one.event] for one in owed)
-    return wording.listed(f"{name}{many}次" for name, many in kinds.most_common())
+    kinds = Counter(one.event for one in owed)
+    return wording.listed(
+        f"{EVENT_NAMES[kind]}{many}次{_when(owed, kind) * when}" for kind, many in kinds.most_common()
+    )
+
+
+def _when(owed: Sequence[Duty], kind: Event) -> str:
+    periods = list(dict.fromkeys(one.period.name for one in owed if one.event is kind))
+    return f"（{wording.listed(periods)}）" if len(periods) <= MOST_NAMED else ""
+
+
+def to_come(work: Work, house: House, branch: Branch, first: date, last: date) -> list[Duty]:
+    """Of a time that has not begun: the meetings whose periods touch it."""
+    due = duties.duties(house.standard, house.calendar, branch, work.people.roster(), first, last)
+    return [one for one in due if one.event is not Event.FRIDAY_STUDY]
 
 
 def looked_after(work: Work, by: Person, today: date) -> list[Branch]:

@@ -306,7 +306,9 @@ def _is_expected(session: Activity, person: Person) -> bool:
 def granted(house: House, person: Person, leave: Leave) -> str:
     missed = [on for on in days(leave.start, leave.end) if house.calendar.is_study_friday(on)]
     owes = leave.event is Event.FRIDAY_STUDY or (leave.event is None and missed)
-    make_up = f"，请于{wording.day(make_up_by(house, leave.end))}前补学" if owes else ""
+    make_up = f"，请于{wording.day(make_up_by(house, next(iter(missed), leave.end)))}前补学" if owes else ""
+    if owes and len(missed) > 1:
+        make_up = f"，落下的学习请各在{house.standard.study.makeup_within_days}天内补上"
     return f"{wording.comrade(person)}，{wording.leave_and_why(leave)}已批准{make_up}。"
 
 

@@ -86,7 +86,7 @@ def _decides_on_leave(message: Message, work: Work) -> bool:
 def afresh(message: Message, reader: Reader) -> tuple[Message, Understanding] | None:
     """取消。2号改好了: what is said behind the no, where it is a matter of its own."""
     rest = after_a_no(message.text)
-    found = reader.read(rest, message.sender, message.at) if rest else None
+    found = reader.closely(rest, message.sender, message.at) if rest else None
     first = found.readings[0] if found is not None and found.readings else None
     of_the_card = (Intent.REVOKE, Intent.OTHER, *(() if message.says(Cue.TAKES_BACK) else (Intent.AMEND,)))
     if found is None or first is None or first.intent in of_the_card:

@@ -39,6 +39,7 @@ def _busy_that_day(
     if (
         said.says(Cue.MOVES)
         or said.says(Cue.NOT_YET_LEAVE)
+        or reading.slots.get("kind") == "late"
         or others
         or not (plans or asks)
         or said.puts_a_question

@@ -16,6 +16,15 @@ def of_the_last_question(message: Message, understanding: Understanding, work: W
     if len(understanding.readings) != 1 or understanding.asked is not None:
         return understanding
     (now,) = understanding.readings
+    if (
+        now.intent is Intent.QUERY_MISSING
+        and "period" not in now.slots
+        and message.says(Cue.THAT_ONE_OF_THEM)
+    ):
+        before = asked_last(message, work)  # 没开的那1个是哪个支部: in the same time
+        return Understanding(
+            (Reading(now.intent, {**now.slots, **(_of(before, "period") if before else {})}),)
+        )
     last = asked_last(message, work) if _leaves_out_its_subject(message, now) else None
     if last is None:
         return understanding

@@ -3,9 +3,12 @@
 from dataclasses import replace
 
 from bot.chat import Reply
+from bot.conversation import waiting
+from bot.conversation.just_said import JUST
 from bot.conversation.router import Message, Route
-from bot.language.intents import NONE_OF_THESE, Asked, Choice, Intent, Sure, Understanding
+from bot.language.intents import NONE_OF_THESE, WRITES, Asked, Choice, Intent, Sure, Understanding
 from bot.language.labels import label
+from bot.store.work import Work
 
 NOT_SURE = "不知道是不是您要问的："
 
@@ -23,6 +26,19 @@ def offered(message: Message, understanding: Understanding, route: Route | None)
             "没有把握。您是想问……？", (Choice(words, readings=understanding.readings), NONE_OF_THESE)
         ),
     )
+
+
+def beside_a_card(message: Message, understanding: Understanding, work: Work) -> Reply | None:
+    """A guess at a question is not worth the card that it would push aside."""
+    choices = understanding.asked.choices if understanding.asked is not None else ()
+    if NONE_OF_THESE not in choices or any(
+        one.intent in WRITES for choice in choices for one in choice.readings
+    ):
+        return None
+    card = waiting.current(message, work)
+    if card is None or not card.shown or card.expires_at <= message.at or message.at - card.asked_at > JUST:
+        return None
+    return Reply(f"这句没有听懂。{waiting.keeps_waiting(card)}")
 
 
 def hedged(reply: Reply, understanding: Understanding) -> Reply:

@@ -1,12 +1,17 @@
 """What somebody has to make up for: which study, by when, what it was about, and what there is to read."""
 
+from datetime import timedelta
+
 from bot import wording
-from bot.affairs import study
+from bot.affairs import leave, study
 from bot.affairs.materials import address, quoted
 from bot.conversation.router import Message
-from bot.domain.activity import Activity
+from bot.domain.activity import Activity, Event
+from bot.domain.calendar import days
 from bot.language.cues import Cue
 from bot.store.work import Work
+
+AHEAD = timedelta(days=14)
 
 
 def line(message: Message, work: Work, session: Activity) -> str:
@@ -18,3 +23,20 @@ def line(message: Message, work: Work, session: Activity) -> str:
     unknown = [name for name, known in (("内容", topic), ("材料", found)) if not known]
     lacks = f"（{'和'.join(unknown)}没有登记）" if unknown and message.says(Cue.CONTENT) else ""
     return f"{wording.what_and_when(session)}，{by}前补学{topic}{lacks}{to_read}"
+
+
+def to_come(message: Message, work: Work) -> list[str]:
+    """The study that he has asked leave of, and will owe."""
+    house, today = message.house, message.today
+    on_leave = (
+        on
+        for one in leave.standing(work, message.sender, today, today + AHEAD)
+        if one.event in (None, Event.FRIDAY_STUDY)
+        for on in days(max(one.start, today), min(one.end, today + AHEAD))
+    )
+    owed = {one.held_on for one in study.owed(work, house, message.sender, today)}
+    return [
+        f"{wording.day(on)}的学习您请了假，之后在{wording.day(study.make_up_by(house, on))}前补学。"
+        for on in dict.fromkeys(on_leave)
+        if on not in owed and study.is_study_day(work, house.calendar, message.sender.branch, on)
+    ]

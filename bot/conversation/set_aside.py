@@ -31,7 +31,7 @@ def keep(message: Message, work: Work, card: Pending, *, pushed: bool = False) -
     if not card.shown or not all(map(_is_shown_again, card.readings)):
         return False
     reminder = f"前面的“{card.shown}”还没有登记。{HOW}" if pushed else ""
-    work.pending.put(replace(card, address=_place(message), question=reminder))
+    work.pending.put(replace(card, address=_place(message), question=reminder, asked_at=message.at))
     return True
 
 
@@ -78,7 +78,11 @@ def _is_one_matter(one: Mapping[str, Any], other: Mapping[str, Any]) -> bool:
     these, those = one["slots"], other["slots"]
     differs = any(these[name] != those[name] for name in _WHICH if name in these and name in those)
     alike = "text" not in these or are_alike(these["text"], those.get("text", ""))
-    return one["intent"] == other["intent"] and not differs and alike
+    one_meeting = (
+        all(name in these and name in those for name in ("event", "date"))
+        and these["date"][5:] == those["date"][5:]
+    )
+    return (one["intent"] == other["intent"] or one_meeting) and not differs and alike
 
 
 def _place(message: Message) -> str:

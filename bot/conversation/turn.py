@@ -20,7 +20,7 @@ from bot.conversation.router import SAID, Message, Proposal, Question, Route, Ro
 from bot.conversation.scene import in_scene, may_be_of_a_leave, takes_back
 from bot.domain.people import Person, Roster
 from bot.domain.refusal import ConfirmationExpired, NothingPending, NotOnRoster, NotOpenHere, Refusal
-from bot.language import needed
+from bot.language import mood, needed
 from bot.language.choosing import offered
 from bot.language.gists import has_gist
 from bot.language.intents import (
@@ -191,7 +191,11 @@ class Dialogue:
         settled = self._listener.reader(message.roster).settle(
             message.text, message.sender, message.at, waits
         )
-        if has_gist(understanding) and settled.how is not Settles.AMEND:
+        if (
+            has_gist(understanding)
+            and settled.how is not Settles.AMEND
+            and offered(message.text, waits) is None
+        ):
             return None
         changes = settled.how in (Settles.AMEND, Settles.ANSWER)
         of_another_day = pending.asked_at.date() != message.today
@@ -211,6 +215,8 @@ class Dialogue:
         understanding = in_doubt.offered(
             message, understanding, self._router.get((*understanding.readings, message.reading)[0])
         )
+        if may_write and (instead := in_doubt.beside_a_card(message, understanding, work)):
+            return instead
         readings, asked = understanding.readings or (message.reading,), understanding.asked
         if not may_write and (asked is not None or not all(self._route(one).reads for one in readings)):
             raise MustWrite
@@ -236,6 +242,8 @@ class Dialogue:
     def _part(self, whole: Message, part: PartSaid, work: Work, *, may_write: bool) -> Reply:
         """As if it had been said alone; what is refused does not keep the other from being answered."""
         first = part.understanding.readings[0]
+        if part.understanding == Understanding((Reading(Intent.OTHER),)) and not mood.asks(part.text):
+            return Reply(f"“{part.text}”这半句没有另外登记。")
         message = replace(whole, text=part.text, intent=first.intent, slots=first.slots)
         try:
             with work.savepoint() if may_write else nullcontext():

@@ -66,16 +66,19 @@ _WHERE = phrase(
     r"(?:在|去|到|赴|给|为|帮)(?P<t>[^，。；\n]{2,20}?)(?:做|搞|当|参加|开展|进行|搬|打|清|扫|送|讲|慰问|一起|义务"
     "|志愿|服务|上|帮忙|劳动|办)"
 )
+_HELPED = phrase(f"(?P<t>[帮给为](?![我忙他她你])[\u4e00-\u9fff]{{3,14}}?)(?=做了|了|{LENGTH}|[，。 ]|$)")
 _BEFORE_THE_KIND = phrase(r"(?P<t>[\u4e00-\u9fff]{2,16}?)(?:的|做|搞|参加|当|开展|进行)?(?:志愿|义务)")
 _ORNAMENT = phrase(
-    f"(?:{DAY}|{PART}|{TIME}|{LENGTH}|{NUMBER}[个名位]?(?:老?同志|党员|人)?|带着|了|我们?|咱们?|俺|今天|支部|{NAME}|[、跟]|和(?![平谐睦]))+"
+    f"(?:{DAY}|{PART}|{TIME}|{LENGTH}|{NUMBER}[个名位]?(?:老?同志|党员|人)?|带[着起上]|了|我们?|咱们?|俺|今天|支部|{NAME}|[、跟]|和(?![平谐睦]))+"
 )
 _SAYS_NOTHING = phrase(
     "(?:登记?|记|上|一下|报|帮忙?|麻烦|谢谢|请|给|完成|结束|了|啦|已经?|都|一共|共|总共|参加|参与|搞|做|开展|进行|活动"
-    "|去|来|到|在|的|吧|啊|人|学|也|哈|呗|呀|下|录|个|一笔|顺便|[您你]好?|辛苦|老师|微党课|这个|能|可以|算|不|吗)*"
+    "|去|来|到|在|的|吧|啊|人|学|也|哈|呗|呀|下|录|个|一笔|顺便|[您你]好?|辛苦|老师|微党课|就是|一直|忘记|讲|现在|还|伐|这个|能|可以|算|不|吗)*"
 )
 _LED_IN = phrase("^(?:(?:结对|共建)+的|去|到|赴|在|参加|参与|搞|做|开展|完成|组织|的|是|上|还)+")
-_BEHIND_IT = phrase(" *(?:[弄搞干]?[这那]个?)?(?:能不?能?)?算(?:不算?)?$|(?<=..)[啦呀哈](?: .*)?$")
+_BEHIND_IT = phrase(
+    " +(?:帮我|给我)?[登记][记下上一个]+.*$| *(?:[弄搞干]?[这那]个?)?(?:能不?能?)?算(?:不算?)?$|(?<=..)[啦呀哈](?: .*)?$"
+)
 """Whether it counts, and the chatter behind it."""
 
 
@@ -179,7 +182,7 @@ def _aim(said: Said, kind: str, words: re.Pattern[str]) -> str | None:
             return called  # as it is called, word for word: 八项规定 keeps its number
     beside.sort(key=lambda clause: _WHERE.search(clause) is None)  # what was done, before any preamble
     found = [*(one["t"] for one in named if one), *beside]
-    within = [pattern.search(said.text) for pattern in (_WHERE, _BEFORE_THE_KIND)]
+    within = [pattern.search(said.text) for pattern in (_HELPED, _WHERE, _BEFORE_THE_KIND)]
     for candidate in [*found, *(one["t"] for one in within if one)]:
         text = _LED_IN.sub("", _BEHIND_IT.sub("", said.plain(_ORNAMENT.sub("", candidate))))
         if len(text) > 1 and not _SAYS_NOTHING.fullmatch(text):

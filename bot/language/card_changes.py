@@ -1,5 +1,6 @@
 """What waits, as it stands after a change or an answer."""
 
+import re
 from collections.abc import Sequence
 from dataclasses import replace
 
@@ -15,10 +16,13 @@ from bot.language.intents import (
     Reading,
     Settled,
     Settles,
+    Values,
     Waiting,
 )
+from bot.language.labelled import by_name
 from bot.language.leave import each_event
 from bot.language.marks import ANY_MARK, BRANCH, DAY, LENGTH, NUMBER, PART, TIME
+from bot.language.meeting_changes import with_topic
 from bot.language.phrase import phrase
 from bot.language.reports import what_lacks
 from bot.language.restating import in_words
@@ -43,10 +47,12 @@ def with_changes(how: Settles, said: Said, waiting: Waiting) -> Settled:
         readings[at] = Reading(readings[at].intent, {**readings[at].slots, waiting.fills: in_words(said)})
         return Settled(how, tuple(readings))
     before = readings[at]
-    if how is Settles.ANSWER and before.slots.get("what") == "inspected" and said.first(BRANCH):
-        named = dict.fromkeys(said.values(BRANCH))
+    named = dict.fromkeys(said.values(BRANCH)) or dict.fromkeys(by_number(said))
+    if how is Settles.ANSWER and before.slots.get("what") == "inspected" and named:
         return Settled(how, tuple(Reading(before.intent, {**before.slots, "branch": one}) for one in named))
     readings[at] = filled(said, before, wanted(waiting.question) if how is Settles.ANSWER else ())
+    if called := _by_its_name(said, before):
+        readings[at] = Reading(before.intent, {**readings[at].slots, **called})
     if said.event() is None:
         readings = [_moved_along(one, before, readings[at]) for one in readings]
     if readings == list(waiting.readings) and not _repeats(said, waiting):
@@ -54,6 +60,17 @@ def with_changes(how: Settles, said: Said, waiting: Waiting) -> Settled:
     if said.questions:
         return Settled(how, tuple(readings), said.questions[0])
     return complete(how, tuple(readings), said.branch)
+
+
+def by_number(said: Said) -> list[str]:
+    """一 十一 二十一: branches, where nothing else is said."""
+    named = [said.branches.called(one) for one in re.split("[、，和跟 ]+", said.words.strip("。"))]
+    return [one for one in named if one] if all(named) else []
+
+
+def _by_its_name(said: Said, card: Reading) -> Values:
+    told = by_name(said, card)
+    return told | {"topic": with_topic(said.words, card.slots, told["topic"])} if "topic" in told else told
 
 
 def only_new_values(said: Said, waiting: Waiting) -> bool:

@@ -4,6 +4,7 @@ import re
 
 from bot.language.gathering import gathering
 from bot.language.intents import Intent, Reading, Understanding, Waiting
+from bot.language.labelled import by_name
 from bot.language.marks import BRANCH, DAY, EVENT, NAME, NUMBER, PART, TIME
 from bot.language.mood import Mood
 from bot.language.phrase import phrase
@@ -56,6 +57,8 @@ _GIVES_PLACE = phrase(
 _OTHER_KIND = phrase(f"(?:不是|不对)[，的]*{EVENT}[，。 ]*(?:而?是|应该是){EVENT}")
 
 
+SHORT = 16
+_BY_THEN = phrase(f"(?:期限|时限|不是|[让叫喊要求]).*{DAY}[之以]?前")
 _ITS_FAULT = phrase("(?:问题|内容|描述)(?:应该?)?[是为]：?.{4}")
 _APART = phrase("[分拆]开|[分拆][成作为].{1,2}[个条]|(?<!不)是[两俩三四].?[个条件](?:问题|事)|各[记算登]一")
 
@@ -72,7 +75,7 @@ def each_fault(said: Said, waiting: Waiting) -> tuple[Reading, ...]:
         return (Reading(card.intent, {**card.slots, "text": card.slots["text"].replace(*instead.groups())}),)
     if others or card.intent is not Intent.ADD_FINDING or not _APART.search(words) or "不" in words:
         return ()
-    faults = re.split("[，；]", card.slots.get("text", ""))
+    faults = re.split("[，； ]", card.slots.get("text", ""))
     return tuple(Reading(card.intent, {**card.slots, "text": one}) for one in faults) if faults[1:] else ()
 
 
@@ -140,6 +143,10 @@ def by_its_sign_ins(said: Said, read: Understanding) -> Understanding | None:
 def changes_it(said: Said, waiting: Waiting) -> bool:
     """Of a meeting on a card: another day or hour, its topic, what is said of the one that is named, another kind."""
     events = {one.slots.get("event") for one in waiting.readings}
+    if not waiting.question and said.event_code() in (None, *events) and by_name(said, waiting.readings[0]):
+        return True
+    if not waiting.question and waiting.readings[0].intent is Intent.NOTIFY and _BY_THEN.search(said.text):
+        return said.event_code() in (None, *events) and said.first(BRANCH) is None and len(said.text) < SHORT
     if not waiting.question and "topic" in waiting.readings[0].slots and PUT_RIGHT.search(said.text):
         return said.mood is not Mood.QUESTION
     if not waiting.question and waiting.readings[0].intent is Intent.ADD_FINDING:

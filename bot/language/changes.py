@@ -205,7 +205,7 @@ def amend(said: Said) -> Reading | None:
         "topic": said.plain(title["t"] or title["plain"])
         if title is not None
         else topic.text
-        if topic and re.search("题|内容|讲的", new.text)
+        if topic and re.search("题|内容|[讲学]的", new.text)
         else None,
         "minutes": _new_minutes(new),
         "reason": reason(new) if _REASON_CHANGED.search(said.words) and "leave" not in slots else None,

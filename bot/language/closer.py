@@ -9,13 +9,15 @@ from bot.language.card_matters import by_its_sign_ins
 from bot.language.colleagues import how_often_each_came, who_they_are
 from bot.language.detours import Read, without_detour
 from bot.language.doubts import forgotten
+from bot.language.for_others import whose_make_up
 from bot.language.gists import has_gist
 from bot.language.inspection import BRANCHES
-from bot.language.intents import WRITES, Intent, Reading, Sure, Understanding
+from bot.language.intents import Intent, Reading, Understanding
 from bot.language.nudging import WORDS, to_secretaries
 from bot.language.overseeing import for_a_report, of_those_he_oversees, widened
 from bot.language.own_notice import of_a_service, to_inspectors, to_members
 from bot.language.phrase import phrase
+from bot.language.rather import rather
 from bot.language.said import Said
 from bot.language.telling import wants_it_sent
 from bot.language.whose_problem import branches_named, with_their_branches
@@ -37,7 +39,7 @@ def closer(
         or of_a_service(said, understanding)
         or to_members(said, understanding)
         or for_a_report(said, understanding)
-        or _how_it_is_earned(said, understanding)
+        or rather(said, understanding)
         or who_they_are(said, understanding, names)
     )
     if meant is not None:
@@ -49,7 +51,8 @@ def closer(
             else understanding
         )
     return (
-        _forgotten(text, read)
+        whose_make_up(said, understanding)
+        or _forgotten(text, read)
         or _one_inspection(said, understanding)
         or by_its_sign_ins(said, understanding)
         or of_those_he_oversees(said, understanding)
@@ -57,26 +60,6 @@ def closer(
         or how_often_each_came(said, understanding)
         or with_their_branches(said, understanding)
     )
-
-
-_HOW_EARNED = phrase(
-    "(?:怎么样?|怎样|咋样?|如何)[^，。？]{0,4}(?:[得评计算加拿挣]到?满?分|拿[得到满回]|得到)|[得评计给]分(?:办法|标准|规则)"
-)
-_MAY_BE_THAT = frozenset({Intent.HELP, Intent.OTHER, Intent.QUERY_RULE, Intent.QUERY_STANDING})
-
-
-def _how_it_is_earned(said: Said, understanding: Understanding) -> Understanding | None:
-    """先锋创绩那几分怎么才拿得到: what the standard asks, and for an officer what his branch lacks of it."""
-    first, *others = understanding.readings
-    in_doubt = understanding.sure is not Sure.QUITE or understanding.asked is not None
-    if others or not _HOW_EARNED.search(said.words) or not (in_doubt or first.intent in _MAY_BE_THAT):
-        return None
-    indicator = said.indicator()
-    if indicator is None or first.intent in WRITES:
-        return None
-    rule = Reading(Intent.QUERY_RULE, {"what": "indicator", "indicator": indicator})
-    own = Reading(Intent.QUERY_STANDING, {"branch": said.branch_name(), "indicator": indicator})
-    return Understanding((rule, own) if said.speaker.offices and not said.speaker.roles else (rule,))
 
 
 def _one_inspection(said: Said, understanding: Understanding) -> Understanding | None:

@@ -71,6 +71,8 @@ def _both_again(text: str) -> str:
     return _BOTH.sub("", text) if _BOTH.search(text) and not _OF_A_RECORD.search(text) else ""
 
 
+_IS_AND_IS_NOT = phrase(f"(?<!不)是{_MARK}[呀啊哈啦]{_PAUSE}?不是{_MARK}")
+"""是13号呀不是20号"""
 _NOT_OF_IT = phrase("没有?[这那]")
 """是八支部的，我说错了，三支部没这个问题: the one that is named last was the slip."""
 
@@ -81,7 +83,9 @@ def _said_again(text: str) -> str:
         before = text[: found.start()]
         alike = [one for one in ANY_MARK.finditer(before) if kind_of(one[0]) == kind_of(found["new"])]
         old = next((one for one in reversed(alike) if before.endswith(found["lead"], 0, one.start())), None)
-        if old is None or _NOT_OF_IT.match(text, found.end("new")):
+        if old is None or _IS_AND_IS_NOT.search(text, max(0, old.start() - 1), found.end("new")):
+            continue
+        if _NOT_OF_IT.match(text, found.end("new")):
             continue
         between = before[old.end() :]
         if found["tail"] is not None and len(between) <= WITHIN_REACH and not _OF_A_RECORD.search(text):

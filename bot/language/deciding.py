@@ -12,7 +12,7 @@ from bot.language.mood import Mood, mood
 from bot.language.phrase import phrase
 from bot.language.said import Said, reading
 
-_MAY_DECIDE = phrase("批|准|同意|可以|不行|不能请|驳回|没问题")
+_MAY_DECIDE = phrase("批|准|同意|可以|不得?行|不能请|驳回|没问题")
 _NO = phrase("不(?:同意|批|准(?!时|备|确)|予|能[请批]|可以请|行)|别批|驳回|不能(?:请|准)")
 _YES = phrase(
     "(?<!没)(?<!未)(?<!待)同意|(?<![没未待谁大上这那一])批(?![评发次复改注量]|没|过没)|准(?:了|假|他|她)|^(?:就|都|的|那|也)*可以(?:的|吧)?$|可以请|(?:的|那个)可以[的吧]?$"

@@ -116,7 +116,10 @@ def _is_only_late(understanding: Understanding, said: Said) -> bool:
         return False
     (reading,) = understanding.readings
     asks_leave = reading.intent is Intent.LEAVE
-    return asks_leave or (reading == Reading(Intent.OTHER) and _OF_HIMSELF.search(said.words) is not None)
+    unclear = reading == Reading(Intent.OTHER) or (
+        understanding.asked is not None and reading.intent not in WRITES
+    )
+    return asks_leave or (unclear and _OF_HIMSELF.search(said.words) is not None)
 
 
 def _leave_that_is_granted(said: Said, understanding: Understanding, read: Read) -> Understanding | None:

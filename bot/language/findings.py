@@ -58,6 +58,7 @@ _AND_ANOTHER = phrase("，(?:还有|另外)(?:一个|一条)?(?:就?是)?(?:那�
 
 def findings(said: Said) -> list[Reading]:
     """What is wrong, where, how badly, and by when it has to be put right."""
+    said = _with_points(said)
     if len(_LISTED.split(said.text)) > 2 and re.search(BRANCH, said.text):
         return _findings_of_list(said)
     apart = _AND_ANOTHER.split(said.text)
@@ -84,6 +85,21 @@ def findings(said: Said) -> list[Reading]:
         if part in faults and branch:
             readings.append(_finding(said.part(part if named or not branch else f"{branch}{part}"), said))
     return readings
+
+
+def _with_points(said: Said) -> Said:
+    """两个问题 1党费缺 2记录雷同: numbers that only count the points, typed without a sign."""
+    bare = [one for one in re.finditer(NUMBER, said.text) if said.marks.plain(one[0]) in ("1", "2", "3", "4")]
+    counts = [one for one in bare if not _COUNTS_THINGS.match(said.text, one.end())]
+    if "问题" not in said.words or [said.marks.value(one[0]) for one in counts][:2] != [1, 2]:
+        return said
+    text = said.text
+    for one in counts:
+        text = text.replace(one[0], f"，{one[0]}、")
+    return said.part(text)
+
+
+_COUNTS_THINGS = phrase("[）)、．.，：个条次人名份张本项处分]")
 
 
 def _as_many_as_announced(said: Said) -> list[Reading]:
@@ -141,7 +157,7 @@ def lists_findings(said: Said) -> bool:
     )
 
 
-_OF_ONE = phrase(f"[，。](?P<place>第{NUMBER}[条个项]|{ITEM})(?:问题)?[算是定按]为?(?P<how>较重|严重|一般)")
+_OF_ONE = phrase(f"[，。 ](?P<place>第{NUMBER}[条个项]|{ITEM})(?:问题)?[算是定按]为?(?P<how>较重|严重|一般)")
 _BEHIND_THE_LIST = phrase("。|\n(?=[都均全以统])|，(?=[都均][是算定按为])")
 
 
@@ -307,6 +323,7 @@ _DAY_OF_MONTH = phrase(rf"([{CHINESE}\d]{{1,3}})日")
 
 def _fact(said: Said, text: str) -> str:
     """The fault itself: without branch, indicator, severity, points and term."""
+    text = _WRITE_IT.sub("，", text)
     text = _GIVEN_TO.sub("，", _TIME_FOR.sub(lambda found: found[1], text))
     text = POINTS_OFF.sub("，", _COSTS.sub("，", text))
     text = _SEVERITY_CLAUSE.sub("，", text)
@@ -329,6 +346,9 @@ def _fact(said: Said, text: str) -> str:
     return "，".join(clauses)
 
 
+_WRITE_IT = phrase(
+    f"(?:^| )(?:再|还有)?(?:[记登加](?:{NUMBER}|一)?[个条下]问题|(?<=再)(?:{NUMBER}|一)[条个])(?= |$)"
+)
 _COSTS = phrase(f"扣(?:了|个|掉)?(?:{NUMBER}|[零点一二三四五六七八九半\\d.])+分?(?:吧|了)?(?=[，。；]|$)")
 _LEFT_OVER = phrase("[ ，](?:[这那][个条]?|就|算|这个算)$")
 """Of 这个算较重吧, once the severity has been read."""

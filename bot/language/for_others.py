@@ -6,7 +6,8 @@ from dataclasses import dataclass
 from bot.domain.people import Person
 from bot.language import away
 from bot.language.days import Tense
-from bot.language.intents import Intent, Reading
+from bot.language.gist_slots import is_office
+from bot.language.intents import Intent, Reading, Understanding
 from bot.language.marks import DAY, EVENT, NAME, PART, PERIOD
 from bot.language.mood import Mood, forwarded, held_back, mood, supposes
 from bot.language.phrase import phrase
@@ -18,6 +19,7 @@ _OF_IT = f"(?:{DAY}|{PART}|{PERIOD}|{EVENT}|[跟和对]我[说讲]|告诉我|说
 _HAS_MADE_UP = phrase(
     f"(?:^|(?<=[，。； 是])|登记|记一?下){_WHO}{_OF_IT}(?:补[学课]?[完好上过齐]?[了啦](?=$|[，。； 啊哈])|(?<=[已经])补[学课])"
 )
+_NOT_I_BUT = phrase(f"不是我[， ]*是{_WHO}的?补[学课]")
 _FOR_HIM = phrase(f"[给帮替]{_WHO}{_OF_IT}(?:登记|记)(?:一?[下个]|上)?{_OF_IT}补[学课]")
 _NAMED_BEFORE = phrase(f"^({NAME})([^{NAME[1:-1]}]*[给帮替])[他她]")
 _HE_TOO = phrase(f"{NAME}(?=也补[学完上]?了)")
@@ -33,7 +35,12 @@ def made_up_by_others(said: Said) -> list[Reading]:
         for one in _CLAUSE.findall(_NAMED_BEFORE.sub(r"\1\2\1", said.text))
         if mood(one)[0] is not Mood.QUESTION
     )
-    found = next(filter(None, (_HAS_MADE_UP.search(one) or _FOR_HIM.search(one) for one in told)), None)
+    found = next(
+        filter(
+            None, (_HAS_MADE_UP.search(one) or _FOR_HIM.search(one) or _NOT_I_BUT.search(one) for one in told)
+        ),
+        None,
+    )
     if found is None:
         return []
     missed = said.part(re.sub(DAY, lambda day: _unless_just_now(said, day[0]), found[0]))
@@ -77,3 +84,30 @@ def roll_call(said: Said) -> Roll | None:
         else:
             return None
     return roll if roll.there and roll.on_leave else None
+
+
+_ANY_CLAUSE = phrase("[^，。；！？\n]+")
+_OF_HIMSELF = phrase("(?<![帮给跟让替向和对诉])(?:我|本人)(?![们组])(?!(?:也|就)?[帮给替代][他她])")
+_OF_SOMEBODY_ELSE = phrase("(?<![其跟和给向找])[他她](?:已经?|都|也)*补|[帮替给][他她][登记]")
+_BESIDE_HIM = phrase(f"[跟和同与向找请]{NAME}|{NAME}(?:同志)?(?:你好|您好|好|，|：|[发给借转讲让催叫])")
+
+
+def whose_make_up(said: Said, read: Understanding) -> Understanding | None:
+    """闫明已完成18日学习的补学: read as a make-up, and a colleague is who it is told of. It is never the speaker's."""
+    own = [one for one in read.readings if one.intent is Intent.MAKE_UP and "name" not in one.slots]
+    clause = next((one for one in _ANY_CLAUSE.findall(said.text) if "补" in one), "") if len(own) == 1 else ""
+    people = [one for one in said.part(clause).known() if one != said.speaker]
+    greeted = any(is_office(one.words) for one in said.part(clause).values(NAME))
+    if not people and len(read.readings) == 1 and _OF_SOMEBODY_ELSE.search(clause):
+        return Understanding((Reading(Intent.OTHER, {"kind": "whose make-up"}),))
+    if len(people) != 1 or greeted or _OF_HIMSELF.search(clause) or _BESIDE_HIM.search(clause):
+        return None
+    days = [said.part(_unless_just_now(said, one)).glance(Tense.PAST) for one in re.findall(DAY, clause)]
+    his = reading(
+        Intent.MAKE_UP,
+        name=people[0].name,
+        date=min(filter(None, days), default=None),
+        event=own[0].slots.get("event"),
+    )
+    readings = tuple(his if one is own[0] else one for one in read.readings)
+    return Understanding(readings, read.asked if len(readings) > 1 else None)

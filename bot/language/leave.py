@@ -191,9 +191,23 @@ def read_leaves(said: Said) -> list[Reading]:
     """One reading for each day, and for each event, that is not in one stretch."""
     said = without_messengers(_without_what_is_attended(said))
     people = [one for request in each_request(said) for one in each_person(request)]
-    parts = [one for who in people for part in each_event(who) for one in each_day(part)]
+    parts = [one for who in people for part in _each_of_his(who) for one in each_day(part)]
     found = [one for part in parts if (one := read_leave(part)) is not None]
     return [one for at, one in enumerate(found) if one not in found[:at]]
+
+
+def _each_of_his(said: Said) -> list[Said]:
+    """熊彩霞21日至25日培训，党课和学习都请假: who is away, and for which stretch, holds for each event."""
+    parts, stretch = each_event(said), _RANGE.search(said.text)
+    who = who_is_away(said) if len(re.findall(NAME, said.text)) == 1 and "我" not in said.text else None
+    return [
+        one.part(
+            (who if who and who not in one.text else "")
+            + (stretch[0] if stretch and not one.first(DAY) else "")
+            + one.text
+        )
+        for one in parts
+    ]
 
 
 def read_leave(said: Said) -> Reading | None:

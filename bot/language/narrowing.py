@@ -17,7 +17,7 @@ from bot.language.gist_slots import since
 from bot.language.gists import GIST
 from bot.language.intents import Intent, Reading, Slots, Understanding
 from bot.language.left_over import left_over
-from bot.language.marks import DAY, EVENT, NAME, PART, TIME
+from bot.language.marks import DAY, EVENT, NAME, PART, PERIOD, TIME
 from bot.language.nudging import NOT_LOGGED, spared
 from bot.language.own import HIMSELF
 from bot.language.parts_played import parts_played
@@ -99,7 +99,7 @@ def _may_be_of_others(read: Understanding) -> bool:
     (one,) = read.readings
     if GIST in one.slots:
         return bool(one.slots[GIST] in ("held", "own_year"))
-    undecided = _is_offered(read) and one.intent is Intent.QUERY_MISSING
+    undecided = _is_offered(read) and one.intent in (Intent.QUERY_MISSING, Intent.LOG_MEETING)
     return undecided or one.intent in (Intent.QUERY_OWN, Intent.EXPORT)
 
 
@@ -126,7 +126,9 @@ def _own(said: Said, asked: Reading) -> Reading:
             return reading(Intent.QUERY_MISSING, name=somebody.person.name, **when)
         if slots["what"] == "make_up" and _OF_OTHERS.search(said.words):
             return reading(Intent.QUERY_MISSING, branch=said.speaker.branch, duty="make_up")
-    if slots["what"] in ("all", "hours") and _OF_SERVICE.search(said.words):
+    if slots["what"] == "hours" and _TURNOUT.search(said.words):
+        slots["what"] = "all"
+    if slots["what"] in ("all", "hours", "attendance") and _OF_SERVICE.search(said.words):
         slots["what"] = "own_service"
     if slots["what"] == "all" and _STILL_OWES.search(said.words):
         slots["what"] = "make_up"
@@ -139,12 +141,15 @@ def _own(said: Said, asked: Reading) -> Reading:
 _OURS = phrase("(?:我们|咱们?|本)(?:[那这]个)?(?:党?小?组(?!织)|党?支部)")
 _TURNOUT = phrase("出勤|考勤|到会(?:率|情况)|参学率")
 _ITS_RECORD = phrase(f"(?:{EVENT}|[那这][次回场个])的?(?:(?:会议)?记录|登记的?内容)")
+_ONLY_ITS_RECORD = phrase(f"{DAY}的?{_ITS_RECORD.pattern}。?")
 _WHETHER_LOGGED = phrase(f"{EVENT}(?:已经?|都)?(?:登记|登|报)(?:[好完上过]了?|了)[吗没么]")
 
 
 def _of_what_he_keeps(said: Said, asked: Reading) -> Reading | None:
     """我们组的出勤率, 周五那次的记录, 学习登记好了吗: who keeps the records of others does not ask for his own."""
     if not said.speaker.offices or _HIS_OWN.search(said.words):
+        return None
+    if asked.intent is Intent.LOG_MEETING and not _ONLY_ITS_RECORD.fullmatch(said.text):
         return None
     if asked.intent is Intent.EXPORT and (said.speaker.offices & LEADING or _AS_A_FILE.search(said.words)):
         return None  # he gets the file, or wants nothing else
@@ -162,6 +167,7 @@ _SO_MANY_MEETINGS = phrase("开了(?:几|多少|好多)[次回]")
 _TO_LOOK_AT = phrase("^(?!.*(?:导|打印|文件|表)).*看")
 _AS_A_FILE = phrase("导|打印|文件|表|[Ww]ord")
 _HIS_OWN = phrase("(?<![要用给帮让])我(?![们组]|要[抄写])|[给帮]我[登记签]|本人|自己")
+_WHO_WAS_AWAY = phrase("那[次回天场]是?(?:谁|哪.{1,2}[个位])没")
 _WHO_CANNOT = phrase("[来去到]不[了成]|参加不了|不能[来去参]")
 _WHETHER_MADE_UP = phrase("(?:没[来去到参]|缺|请假)[^。？]*补[了没上过完]|补[完上]了?[没吗]")
 
@@ -174,7 +180,8 @@ def _of_the_branch(said: Said, asked: Reading) -> Reading:
     owes = "name" in slots and "欠" in said.words
     if not {"duty", "what"} & set(slots) and (owes or _WHETHER_MADE_UP.search(said.words)):
         slots["duty"] = "make_up"
-    if slots.get("duty") == "make_up" and {"name", "period"} <= set(slots):  # of that day, overdue or not
+    of_that_day = "name" in slots or _WHO_WAS_AWAY.search(said.words)
+    if slots.get("duty") == "make_up" and "period" in slots and of_that_day:  # overdue or not
         del slots["duty"]
     elif not {"duty", "what"} & set(slots) and _WHO_CANNOT.search(said.words):
         slots["duty"] = "leave"
@@ -269,6 +276,8 @@ def _to_be_told(said: Said, notice: Reading) -> Reading:
         until = said.part(limit[1]).glance(Tense.FUTURE)
         rest = replace(said, questions=[]).part(said.text.replace(limit[0], "，"))
         slots = {"until": until, **slots} | ({} if rest.first(DAY) else {"date": None})
+    elif (within := _WITHIN.search(said.text)) and (span := said.part(within[1]).span(Tense.FUTURE)):
+        slots["until"] = span["to"]
     if said.speaker.roles and _THEIR_SECRETARIES.search(said.words):
         slots["names"] = None  # not the speaker's own
     if NOT_LOGGED.search(said.words):
@@ -283,6 +292,7 @@ def _to_be_told(said: Said, notice: Reading) -> Reading:
 
 
 _THEIR_SECRETARIES = phrase("[没未][^，。]*的(?:支部)?的?书记")
+_WITHIN = phrase(f"({PERIOD})(?:之|以)?内")
 _BY_THEN = phrase(f"({DAY})(?:{PART}|{TIME}|下班)*[之以]?前")
 _EVERYBODY, _HIM = phrase("大家|全体|各位|所有|各支部|[都全]催|没.{1,4}的"), phrase("(?<!其)[他她](?![们俩])")
 
@@ -355,6 +365,9 @@ _NARROWED: Mapping[Intent, Callable[[Said, Reading], Reading]] = {
     Intent.QUERY_RULE: _of_rules,
     Intent.QUERY_STANDING: _of_points,
     Intent.OTHER: _beside,
+    Intent.QUERY_REMINDERS: lambda said, asked: reading(
+        asked.intent, **{"event": said.event_code(), **asked.slots}
+    ),
     Intent.REVOKE: _whose_leave,
     Intent.QUERY_ITEMS: _of_problems,
     Intent.APPROVE: _decided,

@@ -329,6 +329,8 @@ def picked(
     place = chosen(text, waiting)
     if place is not None and not _is_of_another(alone, waiting.choices[place]):
         return taken(waiting.choices[place], branch)
+    if place is not None and any("name" in one.slots for one in alone.readings):
+        return Settled(Settles.NEW, alone.readings, alone.asked)
     if how is Settles.CONFIRM and len(offers) == 1:
         return taken(offers[0], branch)
     if alone.asked is None and alone.readings and alone.readings[0].intent not in _NEVER:
@@ -349,6 +351,8 @@ def _is_of_another(alone: Understanding, choice: Choice) -> bool:
         {one.slots.get(slot) for one in readings for slot in ("branch", "name")} - {None}
         for readings in (alone.readings, choice.readings)
     ]
+    if choice.readings and choice.readings[0].intent in _OF_A_DAY and not whose[1]:
+        return any("name" in one.slots for one in alone.readings)  # 不是我，是梁婷婷补学
     return alone.asked is None and all(whose) and whose[0] != whose[1]
 
 

@@ -3,7 +3,7 @@
 import re
 from dataclasses import replace
 
-from bot.language.card_changes import only_new_values, with_changes, yes_but
+from bot.language.card_changes import by_number, only_new_values, with_changes, yes_but
 from bot.language.card_matters import is_another_meeting
 from bot.language.choosing import wanted
 from bot.language.intents import WRITES, Intent, Settles, Understanding, Waiting
@@ -22,7 +22,7 @@ def what_it_is(text: str, said: Said, whole: Said, alone: Understanding, waiting
     """`whole` is `said` in its mood; `alone` what it would be if nothing waited."""
     if is_another_meeting(said, alone, waiting) or _is_another_fault(said, alone, waiting):
         return Settles.NEW
-    if "branch" in wanted(waiting.question) and _ONLY_BRANCHES.fullmatch(said.text):
+    if "branch" in wanted(waiting.question) and (_ONLY_BRANCHES.fullmatch(said.text) or by_number(said)[1:]):
         return Settles.ANSWER
     if _is_turned_down(whole, waiting):
         return Settles.CANCEL

@@ -126,6 +126,7 @@ def another(said: Said, kind: Event) -> str:
 
 _ANOTHER_END = phrase(
     f"假(?:期|条)?[^，。]{{0,3}}(?:缩短|延长|[续延]|请(?=到{DAY}就))[到至]({DAY})|续假[到至]({DAY})"
+    f"|(?:要|得|还)(?:拖|延|待|住)[到至]({DAY})(?:{PART})?才?能?(?:回|出院)"
 )
 
 

@@ -52,7 +52,7 @@ _COUNTED = phrase(
 )
 _OF_STUDY = (
     (OfStudy.HOURS, (phrase("学时"), _COUNTED)),
-    (OfStudy.MAKE_UP, (phrase("补学|补课|补上"),)),
+    (OfStudy.MAKE_UP, (phrase("补学|补课|补上|要不要补|用不用补"),)),
     (OfStudy.COST_OF_LEAVE, (phrase("请假.*(?:扣|影响)|(?:扣|影响).*请假"),)),
 )
 _QUORUM = phrase(

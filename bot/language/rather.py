@@ -1,0 +1,150 @@
+"""Words that leave no doubt what is wanted, whatever the whole sentence resembles: 催…签收, 八点提醒我, 几种会各多久开一次."""
+
+from dataclasses import replace
+
+from bot.language.cues import Cue
+from bot.language.days import Tense
+from bot.language.gists import GIST
+from bot.language.intents import WRITES, Intent, Reading, Sure, Understanding
+from bot.language.marks import BRANCH, DAY, EVENT, NAME, PART, PERIOD, TIME
+from bot.language.nudging import notices
+from bot.language.phrase import phrase
+from bot.language.reminding import REMIND_ME, own_reminder
+from bot.language.reports import read_report
+from bot.language.said import Said, reading
+
+FAR_AHEAD = 240
+"""Days: what would be planned so far ahead has been."""
+
+
+def rather(said: Said, understanding: Understanding) -> Understanding | None:
+    """None where it is as it was read. Nothing here is written without a card."""
+    if len(understanding.readings) != 1:
+        return None
+    ways = (
+        _urged,
+        _to_be_reminded,
+        _held_long_ago,
+        _how_it_is_earned,
+        _how_often,
+        _how_to_grade,
+        _what_he_owes,
+    )
+    return next(filter(None, (way(said, understanding) for way in ways)), None)
+
+
+_URGES = phrase(f"^(?:请|麻烦|帮我|你|再)*(?:催|提醒|督促).{{0,3}}(?:{BRANCH}|{NAME})")
+
+
+def _urged(said: Said, understanding: Understanding) -> Understanding | None:
+    """催十支部签收 signs nothing."""
+    done = understanding.readings[0].intent in (
+        Intent.ACKNOWLEDGE_ITEM,
+        Intent.SUBMIT_ITEM,
+        Intent.CHECK_IN,
+        Intent.MAKE_UP,
+    )
+    return Understanding(tuple(notices(said))) if done and said.has(_URGES) else None
+
+
+_AT_A_TIME = phrase(
+    f"(?:^|[，。 ]|对了|你|麻烦|请|记得){DAY}?{PART}?{TIME}(?:的时候|左右)?(?:你|再)?{REMIND_ME}(?!了|过|的)"
+)
+
+
+def _to_be_reminded(said: Said, understanding: Understanding) -> Understanding | None:
+    if understanding.readings != (Reading(Intent.OTHER),) or said.asks or not said.has(_AT_A_TIME):
+        return None
+    return Understanding(
+        (reading(Intent.NOTIFY, what="remind_me", **own_reminder(said), **{GIST: "remind_me"}),)
+    )
+
+
+_WAS_HELD = phrase("[开搞上办学][了过完]|补[上登录]|都[在到来]了?(?![，。 ]?[啊哈吧])")
+
+
+def _held_long_ago(said: Said, understanding: Understanding) -> Understanding | None:
+    """10月12号开了，给补上, said in December, is no plan for next year."""
+    if understanding.readings[0].intent is not Intent.PLAN_MEETING or not _WAS_HELD.search(said.words):
+        return None
+    day = said.glance(Tense.FUTURE)
+    alone = replace(said, questions=[])
+    found = read_report(alone, surely=True) if day is not None and (day - said.today).days > FAR_AHEAD else []
+    return Understanding(tuple(found), next(iter(alone.questions), None)) if found else None
+
+
+_HOW_EARNED = phrase(
+    "(?:怎么样?|怎样|咋样?|如何)[^，。？]{0,4}(?:[得评计算加拿挣]到?满?分|拿[得到满回]|得到)|[得评计给]分(?:办法|标准|规则)"
+)
+_MAY_BE_THAT = frozenset({Intent.HELP, Intent.OTHER, Intent.QUERY_RULE, Intent.QUERY_STANDING})
+
+
+def _how_it_is_earned(said: Said, understanding: Understanding) -> Understanding | None:
+    """先锋创绩那几分怎么才拿得到: what the standard asks, and for an officer what his branch lacks of it."""
+    (first,) = understanding.readings
+    in_doubt = understanding.sure is not Sure.QUITE or understanding.asked is not None
+    if not _HOW_EARNED.search(said.words) or not (in_doubt or first.intent in _MAY_BE_THAT):
+        return None
+    indicator = said.indicator()
+    if indicator is None or first.intent in WRITES:
+        return None
+    rule = Reading(Intent.QUERY_RULE, {"what": "indicator", "indicator": indicator})
+    own = Reading(Intent.QUERY_STANDING, {"branch": said.branch_name(), "indicator": indicator})
+    return Understanding((rule, own) if said.speaker.offices and not said.speaker.roles else (rule,))
+
+
+_HOW_OFTEN = phrase("多久|多长时间|频次|几次")
+
+
+def _how_often(said: Said, understanding: Understanding) -> Understanding | None:
+    """支委会、党课分别多久开一次: each of them."""
+    if understanding.readings[0].intent is not Intent.QUERY_RULE or not _HOW_OFTEN.search(said.words):
+        return None
+    each = dict.fromkeys(said.subjects.indicator("", one.event) for one in said.values(EVENT) if one.event)
+    rules = tuple(Reading(Intent.QUERY_RULE, {"what": "indicator", "indicator": one}) for one in each if one)
+    return Understanding(rules) if len(rules) > 1 else None
+
+
+_TO_GRADE = phrase(
+    "(?:怎么|咋|如何|在哪)[^，。]{0,6}[评打]分|哪[几些]项[^，。]{0,3}[评打]|[评打]分[^，。]{0,3}(?:怎么|咋|在哪)"
+)
+
+
+def _how_to_grade(said: Said, understanding: Understanding) -> Understanding | None:
+    asks = said.speaker.roles and understanding.readings[0].intent not in WRITES
+    if not asks or not _TO_GRADE.search(said.words) or "星" in said.words:
+        return None
+    return Understanding((Reading(Intent.HELP, {"what": "grading"}),))
+
+
+def _what_he_owes(said: Said, understanding: Understanding) -> Understanding | None:
+    """杨培根要补哪天的 is of him, and no rule; 还欠啥 of a member is of himself, and not of his branch."""
+    (first,) = understanding.readings
+    gist, names = first.slots.get(GIST), first.slots.get("names", ())
+    if gist == "must_make_up" and len(names) == 1 and said.speaker.offices and "哪" in said.words:
+        return Understanding((reading(Intent.QUERY_MISSING, duty="make_up", name=names[0]),))
+    if Cue.ABSENCES.is_in(said.words) and not (
+        said.speaker.offices or said.speaker.roles or said.first(NAME) or first.intent in WRITES
+    ):
+        return Understanding(
+            (reading(Intent.QUERY_OWN, what="attendance", period=first.slots.get("period")),)
+        )
+    ahead = (
+        said.span(Tense.FUTURE)
+        if said.first(PERIOD) and said.speaker.offices and _MUST_HOLD.search(said.words)
+        else None
+    )
+    if ahead is not None and ahead["from"] > str(said.today) and first.intent not in WRITES:
+        return Understanding((reading(Intent.QUERY_MISSING, what="owed", period=ahead),))
+    if gist == "more_hours" and _WHO.search(said.words):
+        return Understanding((reading(Intent.QUERY_MISSING, duty="hours"),))
+    of_a_member = not (said.speaker.offices or said.speaker.roles or said.first(BRANCH) or said.event())
+    return (
+        Understanding((Reading(Intent.QUERY_TODO),))
+        if gist == "owed" and of_a_member and "会" not in said.words
+        else None
+    )
+
+
+_MUST_HOLD = phrase("(?:必须|[应该要需得])(?:完成|召?开|组织|搞)的?(?:哪些|什么|啥|几个)(?:会|组织生活|活动)")
+_WHO = phrase("(?<![找问])(?:谁|哪个|哪位|哪些人)")
