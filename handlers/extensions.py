@@ -59,11 +59,7 @@ def grant(message: Message, work: Work) -> Reply | Proposal | Question:
     if isinstance(meant, Question):
         return meant
     until = day_of(message, "until")
-    if (
-        meant.case.request is None
-        and meant.case.being_worked_on
-        and not extensions.may_put_right(meant.case, message.sender)
-    ):
+    if meant.case.request is None and meant.case.being_worked_on and not _just_granted(message, meant.case):
         return Reply(_nobody_has_asked(message, meant.case))
     if which_problem.is_guessed(message):
         request = meant.case.request
@@ -103,6 +99,11 @@ def _asked(message: Message, work: Work) -> which_problem.Meant | Question:
     return which_problem.meant(message, work, lambda case: case.request is not None, "等待批准的延期申请")
 
 
+def _just_granted(message: Message, case: Case) -> bool:
+    """A day that was granted today can be put right; another one later on would be a second extension."""
+    return extensions.may_put_right(case, message.sender) and case.steps[-1].at.date() == message.today
+
+
 def _until(message: Message, case: Case) -> date | None:
     """The new day: as said, or so many days after the present one."""
     if "until" in message.slots:
@@ -130,6 +131,8 @@ def _asked_for(message: Message, case: Case, until: date) -> str:
 def _nobody_has_asked(message: Message, case: Case) -> str:
     due = problems.due(message.house, case)
     how = "已经逾期的不能再延。" if due < message.today else "要延期，请该支部书记在到期前申请，您再批。"
+    if case.extensions >= message.house.standard.rectifying.extension_max_times:
+        how = f"已经延期{case.extensions}次，按标准不能再延。"
     return f"{case.item.branch}{problems.label(case.item)}没有延期申请，期限仍是{wording.day_of_week(due)}。{how}"
 
 

@@ -138,7 +138,11 @@ def _meant(message: Message, work: Work) -> tuple[str, list[Nudge]]:
         return what, []
     shown = shown_last(message, work)
     spoken_of = owed_in(shown)
-    if spoken_of is not None and not names:
+    if (
+        spoken_of is not None
+        and not names
+        and not ("everybody" in message.slots and message.says(Cue.ANNOUNCES))
+    ):
         return spoken_of, _found(message, work, spoken_of)
     codes = sorted(_OF_PEOPLE, key=lambda code: code != spoken_of) if names else []
     owed = ((code, _of(names, _owed(message, work, code))) for code in codes)

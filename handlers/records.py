@@ -89,7 +89,9 @@ def revoke(message: Message, work: Work) -> Reply | Proposal:
     # 撤了，我去了: the leave, never the check-in; but of a meeting that he logged, the leave is another's
     may_be = entry is None or entry.mark is not None or (entry.activity is None and entry.leave is None)
     can_come = may_be and message.particulars.is_of_leave and _standing_leave(message, work, None) is not None
-    if can_come or (message.says(Cue.LEAVE_TAKEN_BACK) and (entry is None or entry.leave is None)):
+    of_leave = message.says(Cue.LEAVE_TAKEN_BACK) and (entry is None or entry.leave is None)
+    spares_a_mark = entry is not None and entry.mark is not None and message.says(Cue.NOT_OF_A_CHECK_IN)
+    if can_come or of_leave or spares_a_mark:
         return _leave_alone(message, work)
     another = _named_another(message, entry, case)
     if another:
@@ -161,7 +163,13 @@ def _leave_alone(message: Message, work: Work) -> Reply:
     """Who names a leave loses nothing else."""
     asked = _standing_leave(message, work, day_of(message))
     if asked is None:
-        return Reply("没有找到您可以撤回的请假，什么也没有撤销。")
+        there = [
+            one
+            for one, mark in work.records.attended(message.sender.account, message.today, message.today)
+            if mark.presence in THERE
+        ]
+        counted = f"{wording.what_and_when(there[-1])}您已签到，按到会算。" if there else ""
+        return Reply(f"没有找到您可以撤回的请假，什么也没有撤销。{counted}")
     leave.withdraw(work, message.sender, asked)
     return Reply(f"已撤回：{wording.leave(asked)}。")
 

@@ -1,6 +1,7 @@
 """我们几分: in at most eight lines, the veto first, what to do next and by when [scoring 28]."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 from datetime import date, timedelta
 from decimal import Decimal
 
@@ -40,6 +41,12 @@ ROOM = 1700
 
 @routes.on(Intent.QUERY_STANDING, title="我们几分", examples=("我们几分", "制度执行扣了多少"), reads=True)
 def our_standing(message: Message, work: Work) -> Reply:
+    told = _standing(message, work)
+    kept_back = message.says(Cue.RANK) and not permissions.may_rank(message.sender)
+    return replace(told, text=f"{told.text}\n各支部的名次只有机关党委能查。") if kept_back else told
+
+
+def _standing(message: Message, work: Work) -> Reply:
     branch = str(message.slots.get("branch", message.sender.branch))
     if branch == "all":
         return _of_all(message, work)

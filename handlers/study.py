@@ -10,6 +10,8 @@ from bot.conversation.router import Message, Proposal, Question, Router
 from bot.conversation.slots import day_of, event_of
 from bot.domain.activity import Activity, Event, Presence
 from bot.domain.refusal import NotAllowed, NotFound
+from bot.language.cues import Cue
+from bot.language.home_study import what_was_studied
 from bot.language.intents import Intent
 from bot.store.work import Work
 
@@ -17,10 +19,12 @@ routes = Router()
 
 
 @routes.on(Intent.LOG_STUDY, title="登记学习", examples=("周五学习日已参加", "上周五下午学了两小时民法典"))
-def log_study(message: Message, work: Work) -> Reply:
-    _make_room(message, work)
+def log_study(message: Message, work: Work) -> Reply | Question:
     on = date.fromisoformat(message.slots["date"])
-    minutes, topic = message.slots.get("minutes"), message.slots.get("topic", "")
+    if _was_on_leave(message, work, on):
+        return _own_make_up(message, work)
+    _make_room(message, work)
+    minutes, topic = message.slots.get("minutes"), what_was_studied(message.slots.get("topic", ""))
     alone = bool(message.slots.get("alone"))
     studied = study.log(
         work, message.house, message.sender, on, message.at, minutes=minutes, topic=topic, alone=alone
@@ -33,10 +37,12 @@ def log_study(message: Message, work: Work) -> Reply:
 
 @routes.on(Intent.MAKE_UP, title="登记补学", examples=("上周五的学习我补完了",))
 def make_up(message: Message, work: Work) -> Reply | Proposal | Question:
-    if "name" in message.slots:
-        return _of_somebody_else(message, work)
+    return _of_somebody_else(message, work) if "name" in message.slots else _own_make_up(message, work)
+
+
+def _own_make_up(message: Message, work: Work) -> Reply | Question:
     _make_room(message, work)
-    minutes, topic = message.slots.get("minutes"), message.slots.get("topic", "")
+    minutes, topic = message.slots.get("minutes"), what_was_studied(message.slots.get("topic", ""))
     made_up = study.make_up(
         work,
         message.house,
@@ -89,6 +95,14 @@ def _of_somebody_else(message: Message, work: Work) -> Reply | Proposal:
         "event": made_up.session.event.value,
     }
     return Proposal(f"{member.name}补学", (("补的是", session),), slots, late, correctable=False)
+
+
+def _was_on_leave(message: Message, work: Work, on: date) -> bool:
+    """上周五的党章我也学完了, of a study that he had leave from: he has made up for it, unless he says that he came."""
+    if on >= message.today or message.says(Cue.TOOK_PART):
+        return False
+    marks = work.records.attended(message.sender.account, on, on)
+    return any(one.event is Event.FRIDAY_STUDY and mark.presence is Presence.ON_LEAVE for one, mark in marks)
 
 
 def _last_missed(message: Message, work: Work) -> date | None:

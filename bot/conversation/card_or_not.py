@@ -52,6 +52,12 @@ def as_known(
     return Settled(Settles.NEW) if _is_of_another(message, said, waits, asked_at, work) else None
 
 
+def is_of_the_roll(message: Message, waits: Waiting) -> bool:
+    """把他缺席改成请假 corrects a record, and is no answer to which day somebody wants off."""
+    asks_for_a_day = bool(waits.question) and waits.readings[0].intent is Intent.LEAVE
+    return asks_for_a_day and message.says(Cue.OF_THE_ROLL) and bool(message.sender.offices)
+
+
 def _spared(message: Message, said: Said, waits: Waiting) -> tuple[Reading, ...]:
     """三支部已经登记了，不用催张华: the reminder without him."""
     (card, *others) = waits.readings

@@ -11,6 +11,7 @@ from bot.language.cues import Cue
 from bot.language.days import Tense
 from bot.language.intents import Intent, Reading, Slots, Understanding
 from bot.language.marks import EVENT, NAME, NUMBER
+from bot.language.reasons import reason
 from bot.language.said import Said, reading
 from bot.store.work import Work
 
@@ -26,7 +27,31 @@ def of_a_logged_one(
         return None
     if said.says(Cue.HELD_WITH_IT) and (last := last_meeting(message, work, JUST)) is not None:
         return _held_with(last, said, work)
-    return _more_of_it(message, understanding, said, work)
+    return _excused(message, understanding, said, work) or _more_of_it(message, understanding, said, work)
+
+
+def _excused(message: Message, understanding: Understanding, said: Said, work: Work) -> Understanding | None:
+    """他是被叫去执行了，算请假吧: of who is absent at the meeting that was just logged. Nobody asks for leave."""
+    told, *others = understanding.readings
+    if others or said.asks or told.intent not in (Intent.LEAVE, Intent.AMEND) or "leave" in told.slots:
+        return None
+    if not said.says(Cue.OF_THE_ROLL) and not (told.intent is Intent.LEAVE and "name" in told.slots):
+        return None
+    last = last_meeting(message, work, JUST)
+    if (
+        last is None
+        or said.glance(Tense.PAST) not in (None, last.held_on)
+        or said.event_code() not in (None, last.event)
+    ):
+        return None
+    marks = (one for one in work.records.attendance(last.id) if one.presence is Presence.ABSENT)
+    absent = [person.name for one in marks if (person := message.roster.person(one.account))]
+    named = [name for name in absent if message.particulars.names(name, name[1:] * (len(name) > 2))]
+    meant = named or (absent if said.first(NAME) is None and not said.says(Cue.HIS_OWN_LEAVE) else [])
+    if len(meant) != 1 or not said.says(Cue.LEAVE):
+        return None
+    on_leave = [reading(Intent.LEAVE, name=meant[0], reason=reason(said)).slots]
+    return Understanding((Reading(Intent.AMEND, {"record": last.id, "leave": on_leave}),))
 
 
 def _more_of_it(

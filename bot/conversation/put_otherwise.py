@@ -44,7 +44,12 @@ def _is_of_something_else(understanding: Understanding, said: Said) -> bool:
     may_be = _MAY_BE | (_IF_UNCLEAR if unclear else set())
     length = said.length()
     of_days = length is not None and length.is_several_days
-    named = said.event() is not None or said.says(Cue.WHAT_HE_ASKED) or said.says(Cue.LEAVE)
+    named = (
+        said.event() is not None
+        or said.says(Cue.WHAT_HE_ASKED)
+        or said.says(Cue.LEAVE)
+        or said.says(Cue.OF_THE_ROLL)
+    )
     return said.asks or named or of_days or any(one.intent not in may_be for one in understanding.readings)
 
 

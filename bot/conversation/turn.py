@@ -12,7 +12,7 @@ from bot import refusals, wording
 from bot.affairs.house import House
 from bot.chat import ENTERED, NOTHING, Incoming, Reply
 from bot.conversation import binding, in_doubt, last_question, pages, repeating, set_aside, waiting, whom
-from bot.conversation.card_or_not import afresh, as_known, called_back
+from bot.conversation.card_or_not import afresh, as_known, called_back, is_of_the_roll
 from bot.conversation.hearing import Heard, Listener, MustWrite, Sense
 from bot.conversation.in_private import discreetly, inviting
 from bot.conversation.joining import joined
@@ -180,7 +180,7 @@ class Dialogue:
                 return Settled(Settles(kind), waits.readings)
             if offered(message.text, waits) is None:
                 return None  # a button of another message
-        if not message.text:
+        if not message.text or is_of_the_roll(message, waits):
             return None
         said = self._listener.reader(message.roster).marked(message.text, message.sender, message.at)
         known = (

@@ -28,6 +28,7 @@ from bot.language.reports import what_lacks
 from bot.language.restating import in_words
 from bot.language.said import Said
 from bot.language.topics import take_topic
+from bot.language.whose_leave import who_is_away, without_messengers
 
 _VALUE = f"{DAY}|{PART}|{TIME}|{LENGTH}|{NUMBER}[分星]|[A-E]\\d\\d|一般|较重|严重"
 _ONLY_VALUES = phrase(f"(?:{_VALUE}|[，。 给打定就那是吧哈算按]|直接|开始|指标|还是|太[长短紧])++")
@@ -51,6 +52,8 @@ def with_changes(how: Settles, said: Said, waiting: Waiting) -> Settled:
     if how is Settles.ANSWER and before.slots.get("what") == "inspected" and named:
         return Settled(how, tuple(Reading(before.intent, {**before.slots, "branch": one}) for one in named))
     readings[at] = filled(said, before, wanted(waiting.question) if how is Settles.ANSWER else ())
+    if how is Settles.ANSWER and before.intent is Intent.LEAVE and (other := _somebody_else(said)):
+        readings[at] = Reading(before.intent, {**readings[at].slots, "name": other})
     if called := _by_its_name(said, before):
         readings[at] = Reading(before.intent, {**readings[at].slots, **called})
     if said.event() is None:
@@ -60,6 +63,13 @@ def with_changes(how: Settles, said: Said, waiting: Waiting) -> Settled:
     if said.questions:
         return Settled(how, tuple(readings), said.questions[0])
     return complete(how, tuple(readings), said.branch)
+
+
+def _somebody_else(said: Said) -> str:
+    """今天的党课，邓永刚请假, where the day was asked for: it is his, and not the speaker's."""
+    mark = who_is_away(without_messengers(said))
+    person = said.marks.value(mark).person if mark is not None else None
+    return person.name if person is not None and person != said.speaker and "假" in said.words else ""
 
 
 def by_number(said: Said) -> list[str]:

@@ -51,6 +51,7 @@ _OF_IT = phrase(f"(?P<a>{EVENT})(?:的)?(?:主题|议题|内容|题目|时间|�
 _TOPIC = phrase(
     "^(?:[，。 ]|那个?|等[等下]|对了|[哦哎]呀?|还有|会议|学习|把|再|刚才?|说|开会?|的)*(?:主题|议题|内容|题目)(?:是|为|：|改|加|补|写|就|，| )[^？]*$"
 )
+_TOPIC_OF = phrase("(?:党课|支委会|主题党日|党员大会|党?小组会)的?(?:主题|议题|题目)[ ：][^？]{2,}$")
 _GIVES_PLACE = phrase(
     "(?:[哈哎啊哦，。 ]|不是|不对)*地点(?:不对|错了|，)*(?:应该|就)?(?:是|在|改|换|：|[漏忘没])"
 )
@@ -183,7 +184,7 @@ _CORRECTS = phrase("不是|不对|错|改|换")
 
 def gives_topic(text: str) -> bool:
     """主题：四中全会精神: of whatever meeting waits, or was recorded last."""
-    return _TOPIC.match(text) is not None
+    return _TOPIC.match(text) is not None or _TOPIC_OF.match(text) is not None
 
 
 def moves(said: Said) -> bool:

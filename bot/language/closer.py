@@ -18,8 +18,8 @@ from bot.language.overseeing import for_a_report, of_those_he_oversees, widened
 from bot.language.own_notice import of_a_service, to_inspectors, to_members
 from bot.language.phrase import phrase
 from bot.language.rather import rather
-from bot.language.said import Said
-from bot.language.telling import wants_it_sent
+from bot.language.said import Said, reading
+from bot.language.telling import to_be_said, wants_it_sent
 from bot.language.whose_problem import branches_named, with_their_branches
 
 _OF_AN_INSPECTION = frozenset({Intent.OPEN_INSPECTION, Intent.QUERY_STANDING})
@@ -33,7 +33,9 @@ def closer(
     if said.speaker.roles and (words := to_secretaries(text)):
         return Understanding((Reading(Intent.NOTIFY, {WORDS: words}),))
     if said.speaker.offices and wants_it_sent(said.words):
-        return Understanding((Reading(Intent.NOTIFY, {"what": "event"}),))
+        return Understanding(
+            (reading(Intent.NOTIFY, what="event", everybody=True, note=to_be_said(said.words)),)
+        )
     meant = (
         to_inspectors(said)
         or of_a_service(said, understanding)

@@ -323,7 +323,7 @@ _DAY_OF_MONTH = phrase(rf"([{CHINESE}\d]{{1,3}})日")
 
 def _fact(said: Said, text: str) -> str:
     """The fault itself: without branch, indicator, severity, points and term."""
-    text = _WRITE_IT.sub("，", text)
+    text = _WRITE_IT.sub("，", _ON_THE_WAY_TO.sub("", text))
     text = _GIVEN_TO.sub("，", _TIME_FOR.sub(lambda found: found[1], text))
     text = POINTS_OFF.sub("，", _COSTS.sub("，", text))
     text = _SEVERITY_CLAUSE.sub("，", text)
@@ -346,8 +346,10 @@ def _fact(said: Said, text: str) -> str:
     return "，".join(clauses)
 
 
+_ON_THE_WAY_TO = phrase(f"^[^，。；没未缺不漏少]{{1,14}}(?={BRANCH} )")
+"""今天中午顺路去看了下七支部: how it was found is not what was found."""
 _WRITE_IT = phrase(
-    f"(?:^| )(?:再|还有)?(?:[记登加](?:{NUMBER}|一)?[个条下]问题|(?<=再)(?:{NUMBER}|一)[条个])(?= |$)"
+    f"(?:^| )(?:再|还有)?(?:[记登加](?:{NUMBER}|一)?[个条下](?:问题)?|(?<=再)(?:{NUMBER}|一)[条个])(?= |$)"
 )
 _COSTS = phrase(f"扣(?:了|个|掉)?(?:{NUMBER}|[零点一二三四五六七八九半\\d.])+分?(?:吧|了)?(?=[，。；]|$)")
 _LEFT_OVER = phrase("[ ，](?:[这那][个条]?|就|算|这个算)$")

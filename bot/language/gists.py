@@ -6,10 +6,10 @@ Weighed like the intent, by the examples in learning/corpora/house/gists/. No gi
 from collections.abc import Mapping
 from dataclasses import replace
 
-from bot.domain.permissions import RECORDING
+from bot.domain.permissions import OVERSEEING, RECORDING
 from bot.language.gist_slots import is_of_all, is_office, named_beside
 from bot.language.intents import NONE_OF_THESE, WRITES, Intent, Reading, Slots, Understanding
-from bot.language.marks import NAME
+from bot.language.marks import BRANCH, NAME
 from bot.language.mood import forwarded
 from bot.language.offering import CARDS
 from bot.language.own import HIMSELF
@@ -87,6 +87,7 @@ _OF_THE_ORGAN = frozenset(
         "inspection_days",
     }
 )
+_FIGURES = phrase("多少|几次|率|次数|统计")
 _FOR_HIM = phrase("[帮给替代][他她]也?签")
 _WHAT_IT_COUNTS_AS = phrase("[算是].{1,6}还是|[要用需]不[要用需]|还?[要用][补请].{0,2}[吗不么]")
 _LOOK_UP = frozenset({Intent.QUERY_OWN, Intent.QUERY_MISSING})
@@ -120,7 +121,9 @@ def refined(said: Said, read: Understanding) -> Understanding:
         return read
     if gist == "beyond" and read.asked is None and _is_filled(read.readings[0]):
         return read
-    if is_of_all(said) and (said.speaker.roles or _OF_EVERY_ONE.search(said.words)):
+    if (is_of_all(said) and (said.speaker.roles or _OF_EVERY_ONE.search(said.words))) or _counts_for_all(
+        gist, said
+    ):
         gist = _OF_ALL_BRANCHES.get(gist, gist)
     elif not said.speaker.roles:
         gist = _OF_ONES_BRANCH.get(gist, gist)
@@ -143,6 +146,18 @@ def refined(said: Said, read: Understanding) -> Understanding:
         "points" in one.slots for one in read.readings
     )  # 查完了，台账给1.8分
     return replace(read, readings=(*read.readings, found)) if graded else Understanding((found,))
+
+
+def _counts_for_all(gist: str, said: Said) -> bool:
+    """全年开了多少次, asked in the committee's office, is not of the branch in which one happens to be a member."""
+    of_the_organ = said.speaker.roles & OVERSEEING and not said.speaker.offices
+    whose = said.first(BRANCH) is not None or said.first(NAME) is not None or "我们" in said.words
+    return (
+        bool(of_the_organ)
+        and gist in ("held", "often_away")
+        and not whose
+        and _FIGURES.search(said.words) is not None
+    )
 
 
 def _is_filled(one: Reading) -> bool:

@@ -23,3 +23,13 @@ def at_home_instead(said: Said) -> bool:
 def is_no_attendance(said: Said, day: date | None) -> bool:
     """在家自学了两小时, on a day of study: his own study, and not the session of that day."""
     return day is not None and said.calendar.is_study_friday(day) and said.has(_BY_HIMSELF)
+
+
+_TO_THE_BOT = phrase("[ ，](?:帮|给|请|麻烦|谢|[A-Za-z]).*")
+_NO_CONTENT = phrase("[给帮跟替][我俺]|[你您]|(?:学|看|补|读)[完好]|[销登记][上了下]?$")
+
+
+def what_was_studied(topic: str) -> str:
+    """It is written without a card: nothing is better than 闺女给我念."""
+    words = topic if "《" in topic else _TO_THE_BOT.sub("", topic)
+    return "" if "《" not in words and _NO_CONTENT.search(words) else words

@@ -46,9 +46,9 @@ _YES_OR_NO = phrase("(?:吗|了没有?|过没)[啊呀呢]?[？。 ]*$")
 _ASKS_FOR_SOMETHING = phrase("谁|哪|几|多少|什么|啥|怎|还|我的|我们|假批|够|影响|扣|对了|另外|顺便")
 _ONLY_EXPLAINS = phrase(
     "(?:我?(?:并未|[并又]?没)[^，。]{0,6}(?:请过?假|签过?到)|[都已经]+补签了?|(?:[报汇][告报])?完毕|已提交)[，。； ]*"
-    "|.{0,4}(?:咋|怎么)又?给?退回来?了.*"
+    f"|.{{0,4}}(?:咋|怎么)又?给?退回来?了.*|(?:{DAY}|{EVENT}|的)+(?:照常|照旧|不变)[开上]?[，。； ]*"
 )
-"""What was not asked for, how a paper was put right, a grumble: none is a matter of its own."""
+"""What was not asked for, how a paper was put right, a grumble, what stays as it is: no matter of its own."""
 _WHILE_AWAY = phrase(
     "^[^请]*，(?:那|这)?(?:几天|期间|段时间|周|天)[^，。]*有[^，。]*(?:会|学习|活动|安排)[^请]*$"
 )

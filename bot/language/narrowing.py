@@ -23,6 +23,7 @@ from bot.language.own import HIMSELF
 from bot.language.parts_played import parts_played
 from bot.language.phrase import phrase
 from bot.language.said import Said, reading
+from bot.language.side_by_side import for_each
 from bot.language.telling import to_be_said
 from bot.language.topics import place
 
@@ -62,7 +63,7 @@ _WHETHER_STUDY = phrase("学不学|还学[习吗不]")
 def narrowed(said: Said, read: Understanding) -> Understanding:
     """The same question with all that it names."""
     if len(read.readings) > 1:
-        return replace(read, readings=tuple(_one_of_several(said, one) for one in read.readings))
+        return replace(read, readings=for_each(said, read.readings, _NARROWED[read.readings[0].intent]))
     (one,) = read.readings
     if _may_be_of_others(read) and (kept := _of_what_he_keeps(said, one)) is not None:
         return Understanding((kept,))
@@ -78,17 +79,6 @@ def may_be_narrowed(read: Understanding) -> bool:
             {Intent.NOTIFY},
         )
     return _may_be_of_others(read) or (read.readings[0].intent in _NARROWED and not _is_offered(read))
-
-
-def _one_of_several(said: Said, one: Reading) -> Reading:
-    """Who lectures is said of the lecture, a term of all who are reminded."""
-    more = _NARROWED[one.intent](said, one).slots
-    kept = (
-        ("until",)
-        if one.intent is Intent.NOTIFY
-        else ("lecturer",) * (one.slots.get("event") == Event.PARTY_LECTURE)
-    )
-    return Reading(one.intent, {**one.slots, **{name: more[name] for name in kept if name in more}})
 
 
 def _is_offered(read: Understanding) -> bool:
@@ -168,6 +158,7 @@ _TO_LOOK_AT = phrase("^(?!.*(?:导|打印|文件|表)).*看")
 _AS_A_FILE = phrase("导|打印|文件|表|[Ww]ord")
 _HIS_OWN = phrase("(?<![要用给帮让])我(?![们组]|要[抄写])|[给帮]我[登记签]|本人|自己")
 _WHO_WAS_AWAY = phrase("那[次回天场]是?(?:谁|哪.{1,2}[个位])没")
+_OWES = phrase("欠|补[了没过完上]|差的是?哪")
 _WHO_CANNOT = phrase("[来去到]不[了成]|参加不了|不能[来去参]")
 _WHETHER_MADE_UP = phrase("(?:没[来去到参]|缺|请假)[^。？]*补[了没上过完]|补[完上]了?[没吗]")
 
@@ -177,7 +168,7 @@ def _of_the_branch(said: Said, asked: Reading) -> Reading:
     if _WHETHER_I_AM_DOWN.search(said.words) and GIST not in asked.slots:
         return _own(said, reading(Intent.QUERY_OWN, what="attendance", period=asked.slots.get("period")))
     slots = {**asked.slots, **_of_group(said)}
-    owes = "name" in slots and "欠" in said.words
+    owes = "name" in slots and "period" not in slots and _OWES.search(said.words)
     if not {"duty", "what"} & set(slots) and (owes or _WHETHER_MADE_UP.search(said.words)):
         slots["duty"] = "make_up"
     of_that_day = "name" in slots or _WHO_WAS_AWAY.search(said.words)

@@ -66,6 +66,12 @@ OWN_WORDS: Mapping[str, OwnWords] = {
     "urge_inspectors": OwnWords(phrase("[催提醒通知告诉说叫让喊紧快促戳滴]|要求|cue")),
     "urge_branches": OwnWords(phrase("^(?!.*[逾超]期)")),
     "beyond": OwnWords(phrase("^(?!.*(?:党课|[委员组]会|大会|学习|党日)的?通知[^，。]{0,4}发)")),
+    "notice_all": OwnWords(
+        phrase(
+            "^(?!.*(?:请提供|我本人|不是发通知))(?:.*(?:通知|告[诉知]|[发说]|提醒|转告|要求|[让叫请]各|传达))"
+        )
+    ),
+    "open_check_in": OwnWords(phrase("[签码到扫]|打卡|考勤|点名")),
     "relay": OwnWords(phrase("^(?!.*[批准]了)")),
     "inspected": OwnWords(phrase("^(?!.*(?:几个|几家|多少|哪[些几个]))")),
     "inspectors": OwnWords(phrase("^(?!.*(?:异议|查出))")),

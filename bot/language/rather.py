@@ -29,6 +29,8 @@ def rather(said: Said, understanding: Understanding) -> Understanding | None:
         _how_often,
         _how_to_grade,
         _what_he_owes,
+        _what_is_ahead,
+        _what_follows,
     )
     return next(filter(None, (way(said, understanding) for way in ways)), None)
 
@@ -122,29 +124,54 @@ def _what_he_owes(said: Said, understanding: Understanding) -> Understanding | N
     (first,) = understanding.readings
     gist, names = first.slots.get(GIST), first.slots.get("names", ())
     if gist == "must_make_up" and len(names) == 1 and said.speaker.offices and "哪" in said.words:
-        return Understanding((reading(Intent.QUERY_MISSING, duty="make_up", name=names[0]),))
-    if Cue.ABSENCES.is_in(said.words) and not (
-        said.speaker.offices or said.speaker.roles or said.first(NAME) or first.intent in WRITES
-    ):
-        return Understanding(
-            (reading(Intent.QUERY_OWN, what="attendance", period=first.slots.get("period")),)
-        )
-    ahead = (
-        said.span(Tense.FUTURE)
-        if said.first(PERIOD) and said.speaker.offices and _MUST_HOLD.search(said.words)
-        else None
-    )
-    if ahead is not None and ahead["from"] > str(said.today) and first.intent not in WRITES:
-        return Understanding((reading(Intent.QUERY_MISSING, what="owed", period=ahead),))
+        return _only(Intent.QUERY_MISSING, duty="make_up", name=names[0])
     if gist == "more_hours" and _WHO.search(said.words):
-        return Understanding((reading(Intent.QUERY_MISSING, duty="hours"),))
-    of_a_member = not (said.speaker.offices or said.speaker.roles or said.first(BRANCH) or said.event())
+        return _only(Intent.QUERY_MISSING, duty="hours")
+    if (
+        said.speaker.offices
+        or said.speaker.roles
+        or said.first(BRANCH)
+        or said.first(NAME)
+        or first.intent in WRITES
+    ):
+        return None
+    if said.says(Cue.ABSENCES):
+        return _only(Intent.QUERY_OWN, what="attendance", period=first.slots.get("period"))
     return (
-        Understanding((Reading(Intent.QUERY_TODO),))
-        if gist == "owed" and of_a_member and "会" not in said.words
-        else None
+        _only(Intent.QUERY_TODO) if gist == "owed" and not said.event() and "会" not in said.words else None
     )
 
 
-_MUST_HOLD = phrase("(?:必须|[应该要需得])(?:完成|召?开|组织|搞)的?(?:哪些|什么|啥|几个)(?:会|组织生活|活动)")
 _WHO = phrase("(?<![找问])(?:谁|哪个|哪位|哪些人)")
+_MUST_HOLD = phrase("(?:必须|[应该要需得])(?:完成|召?开|组织|搞)的?(?:哪些|什么|啥|几个)(?:会|组织生活|活动)")
+
+
+def _what_is_ahead(said: Said, understanding: Understanding) -> Understanding | None:
+    """一月必须完成哪些组织生活"""
+    if not (said.first(PERIOD) and said.speaker.offices and _MUST_HOLD.search(said.words)):
+        return None
+    ahead = said.span(Tense.FUTURE)
+    to_come = (
+        ahead is not None
+        and ahead["from"] > str(said.today)
+        and understanding.readings[0].intent not in WRITES
+    )
+    return _only(Intent.QUERY_MISSING, what="owed", period=ahead) if to_come else None
+
+
+_COSTS = phrase("扣分不|扣不扣|会不会扣|扣分[吗么]")
+_WHO_DECIDES = phrase("(?:那|这|要?得?是?由?)*(?:谁|哪个)来?批[啊呀呢的？。]*")
+
+
+def _what_follows(said: Said, understanding: Understanding) -> Understanding | None:
+    """迟到了要紧不, 请假扣分不扣, 谁批"""
+    (first,) = understanding.readings
+    if first.intent is Intent.QUERY_RULE and set(first.slots) == {"topic"} and said.says(Cue.LATENESS):
+        return _only(Intent.QUERY_RULE, what="lateness")
+    if first.intent is Intent.LEAVE and understanding.asked is not None and _COSTS.search(said.words):
+        return _only(Intent.QUERY_RULE, what="cost_of_absence")
+    return _only(Intent.QUERY_OWN, what="leave") if _WHO_DECIDES.fullmatch(said.words) else None
+
+
+def _only(intent: Intent, **slots: object) -> Understanding:
+    return Understanding((reading(intent, **slots),))

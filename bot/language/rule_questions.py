@@ -45,7 +45,9 @@ def rule_question(text: str, topic: str, standard: Standard) -> RuleQuestion:
 
 _OF_POINTS = phrase("扣|[几计得加多]分|分值|一票否决|星")
 _OF_A_LONG_LEAVE = phrase("(?:产假|长假|长期|[几两三半]个多?月|半年).*(?:请假|手续|怎么办)")
-_HOW_OFTEN = phrase("多久|多长|多少|频|几(?!号)|[至最]少|最低|每[年月季]|一次|要求|标准|条件|环节|八有")
+_HOW_OFTEN = phrase(
+    "多久|多长|多少|频|几(?!号)|[至最]少|最低|每[年月季]|一次|最[晚迟]|要求|标准|条件|环节|八有"
+)
 """What the words of an indicator tell; whether somebody may do a thing in another way they do not."""
 _COUNTED = phrase(
     "(?:怎么|咋个?|如何|怎样)(?:个)?(?:算|计|折)|(?:算|计|折|是|有)(?:成)?(?:几|多少)个?(?:学时|小时|$|[？?呀啊呢])|一次(?:几|多少)"

@@ -36,6 +36,7 @@ _ON_THE_WAY = phrase(f"[^{LENGTH[1:-1]}]*{LENGTH}的?(?:[火汽班]?车|高铁|�
 _IN_ALL = phrase(f"(?:[一总]共|合计|加起来|准确说|[，。 ]算)(?:是|学了|有)?({LENGTH})")
 _DAY_OF_EVENT = phrase(f"({DAY})(?:{PART}|{TIME}|的|[那这]个?[天次场堂]?)*{EVENT}")
 _NOT_THAT_DAY = phrase(f"不是{DAY}[哈啊哦呀，]*而?是({DAY})")
+_SO_IT_IS = phrase(f"(?:所以|因此|那就)(?:我们?)?(?:想|打算|准备|就)*[放定排][在到]({DAY})")
 _FROM_ONE_TO_ANOTHER = phrase(f"({PERIOD}|{DAY})(?:到|至|[-~—、，和])({PERIOD}|{DAY})")
 _STILL = phrase("(?:还|都还|也还)?(?:欠|差|剩|缺)(?!席)|了|结案|冲|忙|事|赶|案子")
 _LIMIT = phrase("之?前|以前")
@@ -154,6 +155,7 @@ class Said:
 
     def _day_said(self) -> Day | None:
         instead = _NOT_THAT_DAY.search(self.text)
+        instead = instead or _SO_IT_IS.search(self.text)
         of_event = instead or _DAY_OF_EVENT.search(self.text)
         found = [mark for mark in re.finditer(DAY, self.text) if not self._is_until_then(mark)]
         days = [mark for mark in found if not _LIMIT.match(self.text, mark.end())] or found

@@ -33,6 +33,10 @@ _PAUSE = "，。； \n~"
 _OF_ONESELF = phrase("我(?!们).*(?:假|学时|[考出]勤|补学)")
 _AS_IS_KNOWN = phrase("(?<!是)不是[^，。？]+[吗嘛么]？?$")
 """党课不是一季度一回吗 leads to the question, and is none."""
+_HOW_MANY = phrase("(?:多少|几)[次场回]")
+"""……，讲党课多少次 goes on counting, and asks for no rule."""
+_LONG_AGO = phrase("[去前]年|上一?年")
+"""去年只评了三星 applies for nothing."""
 _IN_SURPRISE = phrase("(?:都|还|全|一个都?)没.[啊呀]?？")
 """都没上？ is said to the last answer, and wants none."""
 _GOES_ON = phrase(
@@ -84,7 +88,10 @@ def in_two(
         or _loses_a_deed(whole, meant)
     ):
         return whole
-    if _AS_IS_KNOWN.search(first.words) and not _is_unclear(whole):
+    if meant[0].readings[0].intent is Intent.APPLY_STAR and _LONG_AGO.search(first.words):
+        return meant[1]
+    counts_on = halves[0].gist == "totals" and _HOW_MANY.search(second.words)
+    if (counts_on or _AS_IS_KNOWN.search(first.words)) and not _is_unclear(whole):
         return whole
     if _IN_SURPRISE.fullmatch(first.words):
         return meant[1] if not _is_unclear(meant[1]) and not _deeds(meant[1]) else whole
