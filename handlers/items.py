@@ -15,6 +15,7 @@ from bot.domain.inspection import Inspection
 from bot.language.branches import ALL
 from bot.language.cues import Cue
 from bot.language.intents import Intent
+from bot.language.whose_problem import OF_BRANCHES
 from bot.store.work import Work
 
 routes = Router()
@@ -42,6 +43,8 @@ def query_items(message: Message, work: Work) -> Reply | Question:
         return Reply(_history(message, work, meant.case))
     branch = str(message.slots.get("branch", message.sender.branch))
     state = str(message.slots.get("state", "open"))
+    if len(several := message.slots.get(OF_BRANCHES, ())) > 1:
+        return _everywhere(message, work, state, several)
     looks_everywhere = bool(message.sender.roles & problems.LOOKS_EVERYWHERE)
     if branch == message.sender.branch and looks_everywhere and not _says_own(message):
         branch = ALL  # who looks after all branches, and names none, asks about all
@@ -79,19 +82,21 @@ def _of_branch(message: Message, work: Work, branch: str, state: str) -> Reply:
     return Reply("\n".join(lines))
 
 
-def _everywhere(message: Message, work: Work, state: str) -> Reply:
+def _everywhere(message: Message, work: Work, state: str, named: Sequence[str] = ()) -> Reply:
     """Branch by branch in roster order; each with its problems, as far as they can be read on a phone."""
-    cases = problems.of_all(work, message.sender)
+    whose = wording.listed(named) or "各支部"
+    cases = [case for branch in named for case in problems.of_branch(work, message.sender, branch)]
+    cases = cases if named else problems.of_all(work, message.sender)
     latest = work.inspections.of_year(message.today.year)[-1:] if message.says(Cue.THIS_INSPECTION) else []
     cases = [case for case in cases if not latest or _is_of(case, latest[0])]
     chosen = _in_state(message, cases, state)
     if not chosen:
-        return Reply(f"各支部没有{_STATES[state]}的检查问题。" if cases else "各支部没有检查问题。")
+        return Reply(f"{whose}没有{_STATES[state]}的检查问题。" if cases else f"{whose}没有检查问题。")
     order = {branch.name: place for place, branch in enumerate(message.roster.branches)}
     chosen.sort(key=lambda case: (order.get(case.item.branch, len(order)), problems.due(message.house, case)))
     shown = chosen[:LONGEST]
     which_problem.show(message, work, shown)
-    lines = [_summary(message, "各支部", cases)]
+    lines = [_summary(message, whose, cases)]
     branch = ""
     for place, case in enumerate(shown, 1):
         if case.item.branch != branch:

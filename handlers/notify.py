@@ -13,12 +13,12 @@ from bot.conversation.slots import day_of, event_of, period_of
 from bot.conversation.spoken_of import shown_last
 from bot.domain import permissions
 from bot.domain.activity import Event
-from bot.domain.people import COMMITTEE_OFFICES, Office, Person
+from bot.domain.people import COMMITTEE_OFFICES, OFFICE_NAMES, Office, Person
 from bot.domain.refusal import Refusal
 from bot.language.branches import ALL
 from bot.language.cues import Cue
 from bot.language.intents import Intent
-from bot.language.nudging import WORDS, owed_in
+from bot.language.nudging import POST, WORDS, owed_in
 from bot.language.own_notice import INSPECTORS, TO
 from bot.store.work import Work
 
@@ -84,14 +84,17 @@ def _is_of_nothing_owed(message: Message) -> bool:
 def _in_own_words(message: Message, work: Work) -> Reply | Proposal:
     """发个通知给各支部书记：…: shown word for word, and the same words once a day."""
     words, by, today = message.slots[WORDS], message.sender, message.today
-    matter = f"notice:{crc32(words.encode())}"
+    matter, remark = f"notice:{crc32(words.encode())}", ""
     if message.slots.get(TO) == INSPECTORS:
         meant, whom = nudges.to_inspectors(work, by, words), "各位检查员"
     elif TO in message.slots:
         meant = nudges.to_members(by, _addressed(message), words, today)
         whom = "本支部同志" if len(meant) > MOST_NAMES else wording.listed(one.person.name for one in meant)
     else:
-        meant, whom = nudges.to_secretaries(work, by, words, today), "各支部书记"
+        office = Office(message.slots[POST]) if POST in message.slots else None
+        meant = nudges.to_secretaries(work, by, words, today, office)
+        whom = f"各支部{OFFICE_NAMES[office or Office.SECRETARY]}"
+        remark = f"\n没有{OFFICE_NAMES[office]}的支部发给书记。" if office else ""
     found = nudges.not_yet_sent(work, message.house, meant, matter, message.at)
     if not found:
         return Reply(
@@ -101,7 +104,11 @@ def _in_own_words(message: Message, work: Work) -> Reply | Proposal:
         many = nudges.send(work, message.house, found, matter, message.at)
         return Reply(_announced(message, whom, many), done="已通知")
     return Proposal(
-        f"通知{whom}", (("通知", f"{len(found)}人"),), message.slots, f"内容：{words}", correctable=False
+        f"通知{whom}",
+        (("通知", f"{len(found)}人"),),
+        message.slots,
+        f"内容：{words}{remark}",
+        correctable=False,
     )
 
 

@@ -134,8 +134,9 @@ def own_pledge(message: Message, work: Work) -> Reply:
     told = "，".join(
         f"{wording.day(day)}{name}" if day else f"{name}还没有登记" for name, day in latest.items()
     )
+    meaning = _what_pledging_is() if message.says(Cue.WHAT_IT_MEANS) else ""
     return Reply(
-        f"您今年的先锋创绩：{told}。\n承诺的内容我这里不记，要看、要改请找支部。登记说一声就行，如“承诺书交了”“我的承诺完成了”。",
+        f"{meaning}您今年的先锋创绩：{told}。\n承诺的内容我这里不记，要看、要改请找支部。登记说一声就行，如“承诺书交了”“我的承诺完成了”。",
         aside=_in_private(),
     )
 
@@ -236,3 +237,10 @@ def _how_to_withdraw() -> str:
 
 def _in_private() -> str:
     return wording.OWN_IN_PRIVATE
+
+
+def _what_pledging_is() -> str:
+    return (
+        "承诺是年初自己定下要做的事，践诺是说做到了哪一步，评诺是支部评一评兑现得怎样。"
+        "评诺由书记或支委登记，如“今天全体党员评诺”。\n"
+    )

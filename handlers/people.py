@@ -50,6 +50,8 @@ def probationary(message: Message, work: Work) -> Reply:
 @routes.on(Intent.WHOAMI, title="支委和组长是谁", reads=True, about="officers", in_group=IN_PRIVATE)
 def officers(message: Message, work: Work) -> Reply:
     del work
+    if message.slots.get("branch") == ALL or len(message.slots.get("branches", ())) > 1:
+        return _officers_of_each(message)
     people = sorted(_members(message), key=lambda one: one.group or 0)
     lines = [
         f"{_post(one, office)}：{one.name}"
@@ -75,6 +77,21 @@ def expected(message: Message, work: Work) -> Reply:
         f"{branch}有党员{len(people)}人，应到{len(due)}人。流动在外和经批准免于参加的不算应到{who}。\n"
         f"请假的仍算应到；支委会只算支委，小组会只算本组。名册有误请找{whom.office(message)}。"
     )
+
+
+def _officers_of_each(message: Message) -> Reply:
+    """各支部的组织委员: the post that is named, else the secretaries."""
+    permissions.require_overseeing(message.sender)
+    today, named = message.today, message.particulars.posts
+    office = next((one for one in Office if OFFICE_NAMES[one] in named), Office.SECRETARY)
+    branches = message.slots.get("branches") or [one.name for one in message.roster.branches]
+    lines = [f"{OFFICE_NAMES[office]}："]
+    for branch in branches[:MOST_BRANCHES]:
+        holders = (
+            one.name for one in message.roster.members(branch, today) if office in one.offices_on(today)
+        )
+        lines.append(f"{branch}：{wording.listed(holders) or '名册里没有'}")
+    return Reply("\n".join([*lines, *["其余的请说“导出花名册”。"] * (len(branches) > MOST_BRANCHES)]))
 
 
 def _of_all_branches(message: Message) -> Reply:

@@ -152,6 +152,10 @@ def _of_the_branch(message: Message, work: Work, found: Todo) -> Iterator[Task]:
             due = problems.due(house, case)
             yield due, f"支部的整改还没有提交：{problems.label(case.item)}，{_time_left(today, due)}"
     end = date(today.year, 12, 31)
+    if end - today <= YEARS_END:
+        pledges = lacking.of_branch(work, house, by, "pledge", by.branch, today.year, today)
+        if steps := [f"{one.what}还差{one.count}人" for one in pledges if one.count]:
+            yield end, f"先锋创绩：{'，'.join(steps)}，{wording.day(end)}前"
     if end - today <= YEARS_END and permissions.may_read_talks(by, by.branch, today):
         for one in lacking.of_branch(work, house, by, "talk", by.branch, today.year, today):
             if one.count:

@@ -58,6 +58,7 @@ def totals(message: Message, work: Work) -> Reply:
             EVENT_NAMES[event] if event else "",
             each="each" in message.slots,
         ),
+        _of_each(held, branches, event) if event and not named and message.says(Cue.OF_EACH) else "",
         _not_logged(held, branches, event) if event is not None and not named else "",
         wording.services(served) if event is None or message.says(Cue.VOLUNTEERING) else "",
     )
@@ -79,6 +80,11 @@ def _turnout(held: Sequence[Activity], of_what: str, *, each: bool) -> str:
     if each and len(rates) <= MOST:
         return "\n".join([f"{share}，从高到低：", *reversed(rates)])
     return f"{share}，最低的是{wording.listed(rates[:LOWEST])}" if len(due) > 1 else share
+
+
+def _of_each(held: Sequence[Activity], branches: Sequence[str], event: Event) -> str:
+    counts = Counter(one.branch for one in held if one.event is event)
+    return "\n".join(f"{name}{counts[name]}次" for name in branches) if len(branches) <= MOST else ""
 
 
 def _not_logged(held: Sequence[Activity], branches: Sequence[str], event: Event) -> str:

@@ -144,17 +144,22 @@ def without_dues(work: Work, by: Person, branches: Collection[str], month: date,
     return [Nudge(one, text) for one in keepers if one is not None and one != by]
 
 
-def to_secretaries(work: Work, by: Person, words: str, today: date) -> list[Nudge]:
-    """A notice of the organ committee in its own words, to every branch.
+def to_secretaries(
+    work: Work, by: Person, words: str, today: date, office: Office | None = None
+) -> list[Nudge]:
+    """A notice of the organ committee in its own words, to every branch: to who holds the `office`, else to its secretary.
 
     Raises:
         NotAllowed
     """
     permissions.require_overseeing(by)
     roster = work.people.roster()
-    secretaries = (roster.secretary(one.name, today) for one in roster.branches)
+    people: list[Person | None] = []
+    for branch in roster.branches:
+        holders = [one for one in roster.members(branch.name, today) if office in one.offices_on(today)]
+        people += holders or [roster.secretary(branch.name, today)]
     text = f"【机关党委通知】{words}\n（{wording.comrade(by)}发）"
-    return [Nudge(one, text) for one in secretaries if one is not None and one != by]
+    return [Nudge(one, text) for one in people if one is not None and one != by]
 
 
 def to_members(by: Person, people: Iterable[Person], words: str, today: date) -> list[Nudge]:

@@ -29,7 +29,8 @@ def of_the_last(message: Message, understanding: Understanding, said: Said, work
     """The message as a correction of a record, where it makes no sense by itself and does so with it."""
     reading = understanding.readings[0]
     if reading.intent in (Intent.MOVE_MEETING, Intent.LOG_MEETING):
-        return _day_put_right(message, reading, said, work) or understanding
+        meant = _day_put_right(message, reading, said, work) or _one_more_away(message, reading, said, work)
+        return meant or understanding
     says_nothing_new = reading.intent is Intent.AMEND and understanding.asked is not None
     mistaken = reading == Reading(Intent.OTHER, {"kind": "mistake"}) and added(said) is not None
     if reading != Reading(Intent.OTHER) and not says_nothing_new and not mistaken:
@@ -71,3 +72,15 @@ def _day_put_right(message: Message, reading: Reading, said: Said, work: Work) -
         held = work.records.find(branch, since, message.today, event=Event(event))
         known = any(one.due is not None for one in held)
     return Understanding((Reading(Intent.AMEND, {"event": event, "to": day}),)) if known else None
+
+
+def _one_more_away(message: Message, reading: Reading, said: Said, work: Work) -> Understanding | None:
+    """漏了一个，钱思源也没来: beside those who are down as away, and not in their place."""
+    away = {name: who for name in ("leave", "absent") if isinstance(who := reading.slots.get(name), list)}
+    if not away or not said.says(Cue.ONE_MORE_AWAY) or {"due", "present"} & set(reading.slots):
+        return None
+    last = last_meeting(message, work, JUST)
+    if last is None or said.event_code() not in (None, last.event):
+        return None
+    of_it = said.glance(Tense.PAST) in (None, last.held_on)
+    return Understanding((Reading(Intent.AMEND, {**away, "record": last.id}),)) if of_it else None

@@ -36,6 +36,8 @@ def put_right(message: Message, understanding: Understanding, said: Said, work: 
         for name in ("date", "from", "to")
         if name in told.slots and told.intent is Intent.LEAVE
     }
+    if not days and said.says(Cue.LEAVE) and (stretch := when(said, study=False)).get("to"):
+        days = {name: day for name, day in stretch.items() if day is not None}
     if "to" not in days and length is not None and length.days and said.says(Cue.ONLY_SO_LONG):
         days = {"from": one.start, "to": one.start + timedelta(days=length.days - 1)}
     if not days:

@@ -32,9 +32,9 @@ def propose(message: Message, work: Work, proposed: Sequence[tuple[Reading, Prop
     titles = Counter(proposal.title for _, proposal in proposed)
     title = "、".join(one if many == 1 else f"{one}{many}项" for one, many in titles.items())
     readings = [
-        Reading(proposal.intent or reading.intent, {**proposal.slots, SAID: message.said})
-        for reading, proposal in proposed
-    ]
+        Reading(proposal.intent or one.intent, {**proposal.slots, SAID: one.slots.get(SAID, message.said)})
+        for one, proposal in proposed
+    ]  # the yes is given the words that the card was made from, not those that corrected it
     takes_back = all(reading.intent is Intent.REVOKE for reading in readings)
     life = JUST if takes_back else LIFE
     token, replaced = _keep(message, work, readings, message.at + life, shown=title)

@@ -52,6 +52,7 @@ _TOPIC = phrase(
     "^(?:[，。 ]|那个?|等[等下]|对了|[哦哎]呀?|还有|会议|学习|把|再|刚才?|说|开会?|的)*(?:主题|议题|内容|题目)(?:是|为|：|改|加|补|写|就|，| )[^？]*$"
 )
 _TOPIC_OF = phrase("(?:党课|支委会|主题党日|党员大会|党?小组会)的?(?:主题|议题|题目)[ ：][^？]{2,}$")
+_NOT_THAT_TOPIC = phrase("[^？]{0,8}(?:主题|议题|内容|题目)不是[^，。 ]{2,16}[， ]+而?是[^？吗]{2,}$")
 _GIVES_PLACE = phrase(
     "(?:[哈哎啊哦，。 ]|不是|不对)*地点(?:不对|错了|，)*(?:应该|就)?(?:是|在|改|换|：|[漏忘没])"
 )
@@ -184,7 +185,7 @@ _CORRECTS = phrase("不是|不对|错|改|换")
 
 def gives_topic(text: str) -> bool:
     """主题：四中全会精神: of whatever meeting waits, or was recorded last."""
-    return _TOPIC.match(text) is not None or _TOPIC_OF.match(text) is not None
+    return any(words.match(text) for words in (_TOPIC, _TOPIC_OF, _NOT_THAT_TOPIC))
 
 
 def moves(said: Said) -> bool:
@@ -193,13 +194,14 @@ def moves(said: Said) -> bool:
 
 
 _IS_TO_LECTURE = phrase(
-    f"(?:[让由换改请]|换成|改成|改由)({NAME}|我)(?:同志)?(?:来|去|替我)*主?讲(?![的了过])|(?:主讲人?|讲课的?人?)[换改][成为]?({NAME}|我)"
+    f"(?:[让由换改请]|换成|改成|改由)({NAME}|我)(?:同志)?(?:来|去|替我)*主?讲(?![的了过])|(?:主讲人?|讲课的?人?)[换改是][成为]?({NAME}|我)"
+    "|(?<=[， ])(我)(?:自己|来)+主?讲(?![的了过])"
 )
 
 
 def who_is_to_lecture(said: Said) -> str:
     """党课让程曦讲: his name; empty where nobody is said to."""
     found = _IS_TO_LECTURE.search(said.text)
-    who = (found[1] or found[2]) if found else ""
+    who = (found[1] or found[2] or found[3]) if found else ""
     person = said.speaker if who == "我" else said.marks.value(who).person if who else None
     return person.name if person is not None else ""

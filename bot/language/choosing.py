@@ -94,7 +94,7 @@ _TURNED_DOWN = phrase("[不没莫别]|还差")
 
 _BY_NUMBER = phrase("(?:第|选|就是?)?([0-9]|[一二三四五六])(?:个|号|条|项|位|种|档|[\ufe0f\u20e3]+)?")
 _AMID_WORDS = phrase("(?:^|[选要就按,，]|(?<!不)是)第([1-6一二三四五六])[个项](?:吧|就|登|[,，。 ]|$)")
-_NOT_THAT = phrase("^不是([^,。 ]{1,10}?)(?=[,。 是]|$)")
+_NOT_THAT = phrase("^不是([^,。!; ]{1,10}?)(?=[,。!; 是]|$)")
 _CALLED = phrase("(?:姓|^[老小]|^..的(?=.(?:那个|[,呀啊]|$)))(.)|^(.)(?:哥|姐|老师|法官|,|$)")
 """姓史的, 楠木的楠"""
 _TAKE = "(?:[^不没,]*[选就是按挑要报给算过]个?)?"
@@ -106,6 +106,7 @@ _PLACES = (
 )
 """Choices are offered in rising order."""
 
+_DAY_OF_MONTH, _DAY_OF_A_LABEL = phrase("([0-9]{1,2})[日号]"), phrase("月([0-9]{1,2})日")
 _ANOTHER_DAY = phrase("(?:上上?|下下?|这|本)个?(?:周|星期|礼拜)[一二三四五六日天]?|[今明昨前后]天")
 
 
@@ -115,6 +116,11 @@ def _by_its_own_words(words: str, labels: Sequence[str]) -> int | None:
     上周五 is a day, and none of 周五学习.
     """
     words = _ANOTHER_DAY.sub("", words)
+    days = set(_DAY_OF_MONTH.findall(words))
+    labels = [
+        "" if days and (its := _DAY_OF_A_LABEL.findall(label)) and days.isdisjoint(its) else label
+        for label in labels
+    ]  # 12月29日 is not 12月25日, whatever they share
     shared = [
         max(
             (

@@ -102,10 +102,13 @@ def _with_points(said: Said) -> Said:
 _COUNTS_THINGS = phrase("[）)、．.，：个条次人名份张本项处分]")
 
 
+_FOR_THEM_ALL = phrase(f" (?:都|[让叫要]他们){DAY}")
+
+
 def _as_many_as_announced(said: Said) -> list[Reading]:
     """四支部两个问题 记录太简单，签到表有代签: a clause each."""
     announced = re.search(f"({NUMBER})[个条]问题[ ：，]", said.text)
-    clauses = re.split("[，；。]", said.text[announced.end() :].rstrip("。")) if announced else []
+    clauses = re.split("[，；。]| (?=还有)", said.text[announced.end() :].rstrip("。")) if announced else []
     if (
         announced is None
         or len(clauses) != said.marks.value(announced[1])
@@ -113,7 +116,8 @@ def _as_many_as_announced(said: Said) -> list[Reading]:
     ):
         return []
     head = said.part(said.text[: announced.start()])
-    return [_finding(said.part(f"{head.text}，{one}"), head) for one in clauses]
+    whole = said if _FOR_THEM_ALL.search(clauses[-1]) else head
+    return [_finding(said.part(f"{head.text}，{one}"), whole) for one in clauses]
 
 
 _ALL_ALIKE = phrase("[，；。](?:都|均|各)(?:[是算定按为]|记一条)")
@@ -352,7 +356,7 @@ _WRITE_IT = phrase(
     f"(?:^| )(?:再|还有)?(?:[记登加](?:{NUMBER}|一)?[个条下](?:问题)?|(?<=再)(?:{NUMBER}|一)[条个])(?= |$)"
 )
 _COSTS = phrase(f"扣(?:了|个|掉)?(?:{NUMBER}|[零点一二三四五六七八九半\\d.])+分?(?:吧|了)?(?=[，。；]|$)")
-_LEFT_OVER = phrase("[ ，](?:[这那][个条]?|就|算|这个算)$")
+_LEFT_OVER = phrase("(?:^|[ ，])(?:[这那][个条]?|就|算|这个算|[让叫要]他们) ?$")
 """Of 这个算较重吧, once the severity has been read."""
 _TIME_FOR = phrase(f"(?:给|让|限|叫)(?:{NAME}|他们?|她们?|人家|他们支部)(?:同志)?(?:个|也)?({LENGTH})")
 """给老孟一周: the week is the term, and he is no part of the fault."""

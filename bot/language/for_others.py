@@ -88,6 +88,7 @@ def roll_call(said: Said) -> Roll | None:
 
 _ANY_CLAUSE = phrase("[^，。；！？\n]+")
 _MADE_UP = phrase("补|自学|[学看]完")
+_NOT_HIM = phrase("不是(?:说|给)?我(?:的|自己)?")
 _OF_HIMSELF = phrase("(?<![帮给跟让替向和对诉])(?:我|本人)(?![们组])(?!(?:也|就)?[帮给替代][他她])")
 _OF_SOMEBODY_ELSE = phrase("(?<![其跟和给向找])[他她](?:已经?|都|也)*补|[帮替给][他她][登记]")
 _BESIDE_HIM = phrase(f"[跟和同与向找请]{NAME}|{NAME}(?:同志)?(?:你好|您好|好|，|：|[发给借转讲让催叫])")
@@ -97,14 +98,16 @@ def whose_make_up(said: Said, read: Understanding) -> Understanding | None:
     """闫明已完成18日学习的补学: read as a make-up, and a colleague is who it is told of. It is never the speaker's."""
     own = [one for one in read.readings if one.intent is Intent.MAKE_UP and "name" not in one.slots]
     clause = (
-        next((one for one in _ANY_CLAUSE.findall(said.text) if _MADE_UP.search(one)), "")
+        next((one for one in _ANY_CLAUSE.findall(_NOT_HIM.sub("", said.text)) if _MADE_UP.search(one)), "")
         if len(own) == 1
         else ""
     )
     people = [one for one in said.part(clause).known() if one != said.speaker]
     greeted = any(is_office(one.words) for one in said.part(clause).values(NAME))
     if not people and len(read.readings) == 1 and _OF_SOMEBODY_ELSE.search(clause):
-        return Understanding((Reading(Intent.OTHER, {"kind": "whose make-up"}),))
+        people = [one for one in said.known() if one != said.speaker]  # he was named before
+        if len(people) != 1:
+            return Understanding((Reading(Intent.OTHER, {"kind": "whose make-up"}),))
     if len(people) != 1 or greeted or _OF_HIMSELF.search(clause) or _BESIDE_HIM.search(clause):
         return None
     days = [said.part(_unless_just_now(said, one)).glance(Tense.PAST) for one in re.findall(DAY, clause)]

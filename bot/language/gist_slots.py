@@ -8,7 +8,7 @@ from bot.language.branches import ALL, OWN
 from bot.language.days import Tense
 from bot.language.intents import Slots
 from bot.language.marks import BRANCH, DAY, EVENT, NAME, PERIOD
-from bot.language.nudging import WORDS, as_a_notice
+from bot.language.nudging import POST, WORDS, addressed_post, as_a_notice
 from bot.language.phrase import phrase
 from bot.language.reminding import own_reminder
 from bot.language.said import Said
@@ -94,5 +94,5 @@ _MORE: Mapping[str, Callable[[Said], Slots]] = {
 _INSTEAD: Mapping[str, Callable[[Said], Slots]] = {
     "remind_me": own_reminder,
     "forget_reminder": lambda said: {"date": said.glance(Tense.FUTURE)},
-    "notice_all": lambda said: {WORDS: as_a_notice(said.source)},
+    "notice_all": lambda said: {WORDS: as_a_notice(said.source), POST: addressed_post(said.source)},
 }

@@ -41,6 +41,10 @@ BRANCHES = "branches"
 _EVERY_ONE = phrase("全覆盖|一个不[落漏]|^全[部院]$|(?:十.?|\\d\\d)个党?支部")
 
 
+_THE_YEARS_END = phrase("^(?!.*[季月](?![0-9一二三十底])).*年[度终]")
+"""2026年度年终检查 names no quarter, least of all the first."""
+
+
 def of_all_branches(said: Said) -> bool:
     named = said.first(BRANCH)
     return named == ALL or (named is None and _EVERY_ONE.search(said.words) is not None)
@@ -50,7 +54,8 @@ def inspection(said: Said) -> list[Reading]:
     """A campaign where one is named, else that of a quarter."""
     branch = ALL if of_all_branches(said) else said.branch_name(default=False)
     if not said.has(_CAMPAIGN):
-        period = said.span(Tense.PAST) if said.first(PERIOD) else None
+        of_a_year = said.first(PERIOD) and _THE_YEARS_END.search(said.words)
+        period = said.span(Tense.PAST) if said.first(PERIOD) and not of_a_year else None
         return [reading(Intent.OPEN_INSPECTION, kind="quarterly_inspection", period=period, branch=branch)]
     return [
         reading(

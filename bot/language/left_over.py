@@ -8,7 +8,7 @@ from bot.language.said import Said
 
 FEWEST, SHORTEST, LONGEST = 3, 5, 20
 _SOMETHING_ELSE = phrase(
-    f"{away.LEAVE}|{away.REASON}|[我你他她到来缺请谢吗吧啊呢了，。？！]|通知|大家|登记|补登|记[一下上录]|主[持讲]|参加|集合|[室楼厅]$|麻烦|照[旧常]|老[地时]|不变|合并|[带穿戴]"
+    f"{away.LEAVE}|{away.REASON}|[我你他她到来缺请谢吗吧啊呢了，。？！]|通知|大家|登记|补登|记[一下上录]|主[持讲]|参加|集合|[室楼厅]$|麻烦|照[旧常]|老[地时]|不变|合并|都在|剩下|其[他余]|[带穿戴]"
 )
 
 

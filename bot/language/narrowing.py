@@ -159,6 +159,7 @@ _AS_A_FILE = phrase("导|打印|文件|表|[Ww]ord")
 _HIS_OWN = phrase("(?<![要用给帮让])我(?![们组]|要[抄写])|[给帮]我[登记签]|本人|自己")
 _WHO_WAS_AWAY = phrase("那[次回天场]是?(?:谁|哪.{1,2}[个位])没")
 _OWES = phrase("欠|补[了没过完上]|差的是?哪")
+_WHETHER_HELD = phrase("[开上搞][过了]")
 _WHO_CANNOT = phrase("[来去到]不[了成]|参加不了|不能[来去参]")
 _WHETHER_MADE_UP = phrase("(?:没[来去到参]|缺|请假)[^。？]*补[了没上过完]|补[完上]了?[没吗]")
 
@@ -184,7 +185,9 @@ def _of_the_branch(said: Said, asked: Reading) -> Reading:
         slots["what"] = "held"
     if slots.get("what") == "held" and "event" not in slots and _WHAT_WAS_STUDIED.search(said.words):
         slots["event"] = Event.FRIDAY_STUDY.value
-    if _HOW_OFTEN.search(said.words) and not {"name", "duty", "what"} & set(slots):
+    several = len({one.event for one in said.values(EVENT)} - {None}) > 1 and slots.get("branch") != ALL
+    whether = several and "period" in slots and _WHETHER_HELD.search(said.words)
+    if (whether or _HOW_OFTEN.search(said.words)) and not {"name", "duty", "what"} & set(slots):
         slots["what"] = "totals" if slots.get("branch") == ALL else "held"
         slots["events"] = list(dict.fromkeys(one.event.value for one in said.values(EVENT) if one.event))
         slots.setdefault("period", {"from": f"{said.today.year}-01-01", "to": f"{said.today.year}-12-31"})

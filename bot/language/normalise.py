@@ -183,6 +183,7 @@ _CONFUSIONS: tuple[tuple[str, str], ...] = (
     ("以(?=参加|签到|补学|整改完)(?<![可予得难加所足]以)(?=.{2,4}$)", "已"),
     ("(?<=宽限)上(?=[一两半三])", ""),
     ("嫑", "不要"),
+    ("(?<=(?<![0-9.月:-])(?:1[3-9]|2[0-9]|30))[-~](?=[1-3]?[0-9][号日])", "到"),
     *((f"(?<![A-Za-z])(?i:{english})(?![A-Za-z])", chinese) for english, chinese in _IN_ENGLISH.items()),
     ("(?<=[0-9一二三四五六七八九十])[和跟、](?=[0-9一二三四五六七八九十]{1,3}支部)(?<![月号日].)", "支部和"),
     ("(?<!得)不得行", "不行"),
@@ -248,6 +249,7 @@ _EACH = tuple((phrase(heard), meant) for heard, meant in _CONFUSIONS)
 
 _NOT_THAT_DAY = phrase(
     r"^(?:[啥咋]|什么|哪是|哪来的)(?:\d{1,2}月)?\d{1,2}[号日]?[啊呀]?[，。？ ]*(?:是|应该是|明明是)(?=.*[号天日周])"
+    r"|^不是\d{1,2}[号日][！。]+(?=\d{1,2}[月号日])"
 )
 """啥17号，是今天的: the day that was taken wrongly is none of what is said."""
 _LEFT_OUT = phrase(

@@ -2,6 +2,7 @@
 
 import re
 
+from bot.domain.people import OFFICE_NAMES, Office
 from bot.language.apart import each, each_clause
 from bot.language.branches import ALL
 from bot.language.days import Tense
@@ -40,8 +41,19 @@ def to_secretaries(text: str) -> str:
     return found["words"] if found else ""
 
 
+POST = "post"
+"""The slot that names who of each branch is told, where it is not its secretary."""
+_TO_A_POST = phrase("^[^：:，,]{0,16}支部的?(组织委员|宣传委员|纪检委员|党务干部)")
+
+
+def addressed_post(text: str) -> Office | None:
+    """通知各支部组织委员：…"""
+    found = _TO_A_POST.search(text)
+    return next((office for office, name in OFFICE_NAMES.items() if found and name == found[1]), None)
+
+
 _TELL_THEM = phrase(
-    "^[^，。：]{0,8}(?:通知|告诉|提醒|转告|[给跟向])[^，。：]{0,4}(?:各|所有|全体|每)[个位]?党?(?:支部)?(?:书记|支部)们?"
+    "^[^，。：]{0,8}(?:通知|告诉|提醒|转告|[给跟向])[^，。：]{0,4}(?:各|所有|全体|每)[个位]?党?(?:支部)?(?:书记|支部)(?:的?(?:组织|宣传|纪检)委员|的?党务干部)?们?"
     "(?:[发补说][^，。：]{0,4}(?:通知|消息|一[声下]))?[，：。 ]*|^(?:帮我|请|麻烦)*发个通知[，：。 ]+"
     "|[，。 ]+(?:请|麻烦|帮我)*(?:通知|发给|告诉)一?下?各[个位]?党?支部(?:书记)?们?[。 ]*$"
 )
@@ -125,7 +137,7 @@ _TO_LOG = phrase("^(?!.*(?:整改|问题|补学|党费|假)).*组会.*补[上登
 
 _SHOWN = (
     ("item", phrase(r"整改|问题清单|\d+号“")),
-    ("make_up", phrase("补学")),
+    ("make_up", phrase("补学|学习要补")),
     ("check_in", phrase("签到")),
 )
 

@@ -2,6 +2,7 @@
 
 from dataclasses import replace
 
+from bot.language.branches import ALL
 from bot.language.cues import Cue
 from bot.language.days import Tense
 from bot.language.gists import GIST
@@ -19,6 +20,8 @@ FAR_AHEAD = 240
 
 def rather(said: Said, understanding: Understanding) -> Understanding | None:
     """None where it is as it was read. Nothing here is written without a card."""
+    if _HIS_LEAVE_HURRIED.search(said.words) and not any(map(_is_a_deed, understanding.readings)):
+        return _only(Intent.NOTIFY, what="leave")
     if len(understanding.readings) != 1:
         return None
     ways = (
@@ -31,8 +34,17 @@ def rather(said: Said, understanding: Understanding) -> Understanding | None:
         _what_he_owes,
         _what_is_ahead,
         _what_follows,
+        _for_a_neighbour,
+        _to_be_named,
     )
     return next(filter(None, (way(said, understanding) for way in ways)), None)
+
+
+_HIS_LEAVE_HURRIED = phrase("^[^催]*我[^，。？ 们]{0,6}假[^催]*[没未不]批[^催不别]*催[催一下他她呗吧啊。 ]*$")
+
+
+def _is_a_deed(one: Reading) -> bool:
+    return one.intent in WRITES and one.intent is not Intent.NOTIFY
 
 
 _URGES = phrase(f"^(?:请|麻烦|帮我|你|再)*(?:催|提醒|督促).{{0,3}}(?:{BRANCH}|{NAME})")
@@ -171,6 +183,29 @@ def _what_follows(said: Said, understanding: Understanding) -> Understanding | N
     if first.intent is Intent.LEAVE and understanding.asked is not None and _COSTS.search(said.words):
         return _only(Intent.QUERY_RULE, what="cost_of_absence")
     return _only(Intent.QUERY_OWN, what="leave") if _WHO_DECIDES.fullmatch(said.words) else None
+
+
+_FOR_HIM_TOO = phrase(f"(?:给|替|帮)(?:[他她]|{NAME})也?(?:签|记上|打[个卡])")
+
+
+def _for_a_neighbour(said: Said, understanding: Understanding) -> Understanding | None:
+    """郝岚也来了，给她也记上, of a member: it is not he who is to be signed in."""
+    (first,) = understanding.readings
+    unclear = first.intent is Intent.OTHER or (first.intent is Intent.CHECK_IN and understanding.asked)
+    meant = unclear and not said.speaker.offices and said.first(NAME) and said.has(_FOR_HIM_TOO)
+    return _only(Intent.HELP, what="by_proxy") if meant else None
+
+
+_NAMED_IN_PUBLIC = phrase(
+    "(?:列入|需要|[该要被])通报的?[^，。]{0,4}(?:支部|哪|谁)|哪.{0,4}支部[^，。]{0,3}通报"
+)
+
+
+def _to_be_named(said: Said, understanding: Understanding) -> Understanding | None:
+    """列入通报的有哪几个支部: those whose problems are overdue."""
+    asks = said.speaker.roles and understanding.readings[0].intent not in WRITES | {Intent.EXPORT}
+    meant = asks and _NAMED_IN_PUBLIC.search(said.words)
+    return _only(Intent.QUERY_ITEMS, branch=ALL, state="overdue") if meant else None
 
 
 def _only(intent: Intent, **slots: object) -> Understanding:

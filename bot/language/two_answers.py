@@ -11,7 +11,7 @@ from dataclasses import dataclass, replace
 from bot.language import gists
 from bot.language.carried_over import going_on
 from bot.language.inspection import BRANCHES
-from bot.language.intents import NONE_OF_THESE, WRITES, Asked, Intent, PartSaid, Sure, Understanding
+from bot.language.intents import NONE_OF_THESE, WRITES, Asked, Intent, PartSaid, Reading, Sure, Understanding
 from bot.language.marks import ANY_MARK, BRANCH, NAME, kind_of
 from bot.language.matters import SEAM
 from bot.language.mood import Mood, mood
@@ -75,6 +75,8 @@ def in_two(
     weight, halves = max(weighed, key=lambda one: one[0], default=(CLEARLY, None))
     if halves is None or weight <= CLEARLY or {WORDS, BRANCHES} & set(whole.readings[0].slots):
         return whole
+    if whole.readings == (Reading(Intent.NOTIFY, {"what": "leave"}),):
+        return whole  # 我的假还没批？催一下
     first, second = (half.said for half in halves)
     texts = (first.words, said.marks.plain(_with_its_subject(second.text, first.text)))
     meant = [_not_unasked(read(text), plainly) for text in texts]
