@@ -46,6 +46,10 @@ def notify(message: Message, work: Work) -> Reply | Proposal:
         return Reply("谁没交党费我这里不记，没法提醒，请直接和本人说。")
     if _is_of_nothing_owed(message):
         return Reply("要给各支部书记发通知，请这样说：“通知各支部：……”，冒号后面的话原样发出。")
+    if _is_a_word_to_somebody(message):
+        return Reply(
+            "给别的支部的个别同志带话，我不转，请直接和本人说。可以说“通知各支部：……”，或者“催三支部整改”。"
+        )
     what, found = _meant(message, work)
     found = [one for one in found if one.person.name not in message.slots.get("but", ())]
     if what == "event":
@@ -79,6 +83,13 @@ def _is_of_nothing_owed(message: Message) -> bool:
     to_all = message.slots.get("branch") == ALL and permissions.may_rank(message.sender)
     unnamed = message.slots.get("what") == "event" and "event" not in message.slots
     return to_all and unnamed and message.says(Cue.ANNOUNCES)
+
+
+def _is_a_word_to_somebody(message: Message) -> bool:
+    """通知潘斌周三到我办公室: it is none of what he may owe."""
+    others = [one for one in which_problem.people_named(message) if one.branch != message.sender.branch]
+    unnamed = message.slots.get("what") == "event" and "event" not in message.slots
+    return bool(others) and unnamed and message.says(Cue.ANNOUNCES)
 
 
 def _in_own_words(message: Message, work: Work) -> Reply | Proposal:

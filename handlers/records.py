@@ -28,6 +28,7 @@ from bot.domain.calendar import days
 from bot.domain.case import Case
 from bot.domain.ledger import Pledge
 from bot.domain.measures.outcome import rounded
+from bot.domain.refusal import RecordedSince
 from bot.language.cues import Cue
 from bot.language.intents import Intent
 from bot.store.entry import OwnRecord
@@ -83,6 +84,7 @@ def revoke(message: Message, work: Work) -> Reply | Proposal:
     entry = work.own.last(message.sender.account, since)
     case = problems.last_step(work, message.sender, since)
     several = _all_leaves(message, work, entry) or _part_of_a_leave(message, work)
+    several = several or _by_its_kind(message, work, entry)
     if several is not None:
         return several
     names_one = bool(message.slots.keys() - {SAID}) or _names(message, entry)
@@ -157,6 +159,24 @@ def _part_of_a_leave(message: Message, work: Work) -> Reply | Proposal | None:
     leave.shorten(work, message.house, message.sender, one, (on, last), message.at)
     rest = f"{less_leave.left(one, on, last)}仍然请假，{wording.LEAVE_STATES[one.state]}"
     return Reply(f"已撤回{wording.days(on, last)}的请假；{rest}。", done="已撤回")
+
+
+def _by_its_kind(message: Message, work: Work, last: OwnRecord | None) -> Reply | Proposal | None:
+    """那条自学删了, 撤销和丁亚男的谈话: not the last that he recorded, and shown first."""
+    by, named = message.sender, message.particulars.records
+    alone = records.studied_alone(work, by, message.at) if "自学" in named else None
+    others = records.talks_and_books(work, by, message.at) if named else []
+    entry = alone or next((one for one in others if any(kind in described(one) for kind in named)), None)
+    meant = [entry.kind, entry.id] if entry is not None else None
+    if message.confirmed and message.slots.get("record", meant) != meant:
+        raise RecordedSince
+    if entry is None or (entry == last and alone is None and "record" not in message.slots):
+        return None
+    if not message.confirmed:
+        facts = (("登记于", wording.day(entry.recorded_at.date())),)
+        return Proposal(f"撤销{described(entry)}", facts, {"record": meant}, correctable=False)
+    work.own.take_back(entry)
+    return Reply(f"已撤销：{described(entry)}。")
 
 
 def _leave_alone(message: Message, work: Work) -> Reply:

@@ -1,9 +1,10 @@
 """周五学习 and 补学: what a member says to have studied."""
 
+from dataclasses import replace
 from datetime import date
 
 from bot import wording
-from bot.affairs import attendance, leave, study
+from bot.affairs import attendance, leave, records, study
 from bot.chat import Reply
 from bot.conversation.completing import made_before
 from bot.conversation.router import Message, Proposal, Question, Router
@@ -23,6 +24,8 @@ def log_study(message: Message, work: Work) -> Reply | Question:
     on = date.fromisoformat(message.slots["date"])
     if _was_on_leave(message, work, on):
         return _own_make_up(message, work)
+    if (missed := _only_one_owed(message, work, on)) is not None:
+        return _own_make_up(replace(message, slots={**message.slots, "date": missed.isoformat()}), work)
     _make_room(message, work)
     minutes, topic = message.slots.get("minutes"), what_was_studied(message.slots.get("topic", ""))
     alone = bool(message.slots.get("alone"))
@@ -42,6 +45,13 @@ def make_up(message: Message, work: Work) -> Reply | Proposal | Question:
 
 def _own_make_up(message: Message, work: Work) -> Reply | Question:
     _make_room(message, work)
+    alone = (
+        records.studied_alone(work, message.sender, message.at) if message.says(Cue.NO_SELF_STUDY) else None
+    )
+    if alone is not None and alone.study is not None and day_of(message) is not None:
+        work.own.take_back(alone)
+        told = {"minutes": alone.study.minutes, "topic": alone.study.topic}
+        message = replace(message, slots={**told, **message.slots})
     minutes, topic = message.slots.get("minutes"), what_was_studied(message.slots.get("topic", ""))
     made_up = study.make_up(
         work,
@@ -103,6 +113,19 @@ def _was_on_leave(message: Message, work: Work, on: date) -> bool:
         return False
     marks = work.records.attended(message.sender.account, on, on)
     return any(one.event is Event.FRIDAY_STUDY and mark.presence is Presence.ON_LEAVE for one, mark in marks)
+
+
+def _only_one_owed(message: Message, work: Work, on: date) -> date | None:
+    """学完了, on a day without study, of somebody who owes one: that is what he has finished."""
+    house, by = message.house, message.sender
+    if (
+        on != message.today
+        or not message.says(Cue.FINISHED)
+        or study.is_study_day(work, house.calendar, by.branch, on)
+    ):
+        return None
+    owed = study.owed(work, house, by, on)
+    return owed[0].held_on if len(owed) == 1 else None
 
 
 def _last_missed(message: Message, work: Work) -> date | None:

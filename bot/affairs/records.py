@@ -8,7 +8,7 @@ from bot.affairs import leave, plans
 from bot.affairs.house import House
 from bot.affairs.took_part import Known, attended
 from bot.domain import permissions
-from bot.domain.activity import Event, Leave
+from bot.domain.activity import THERE, Event, Leave
 from bot.domain.ledger import Service, ServiceKind
 from bot.domain.measures.study_hours import hours_of, required_hours
 from bot.domain.people import Person
@@ -110,6 +110,23 @@ def take_back(
     if entry.kind == "activity" and entry.activity is not None:
         plans.move_back(work, entry.activity)
     return entry
+
+
+def studied_alone(work: Work, by: Person, at: datetime) -> OwnRecord | None:
+    """His newest study by himself, as long as it can be taken back."""
+    entry = work.studies.own_study(by.account, at - REVOCABLE)
+    if entry is None or entry.study is None:
+        return None
+    sessions = work.records.attended(by.account, entry.study.on, entry.study.on)
+    there = any(one.event is Event.FRIDAY_STUDY and mark.presence in THERE for one, mark in sessions)
+    return None if there else entry
+
+
+def talks_and_books(work: Work, by: Person, at: datetime) -> list[OwnRecord]:
+    """The newest of each that can be taken back, whatever he has recorded after it."""
+    since = at - REVOCABLE
+    talks = [one for one in work.studies.own(by.account, since) if one.talk is not None]
+    return [*talks, *work.ledger.own(by.account, since)]
 
 
 def _leave_to_come(

@@ -22,7 +22,7 @@ from bot.language.marks import NAME
 from bot.language.normalise import clean
 from bot.language.replies import is_a_card
 from bot.language.said import Said
-from bot.language.striking import only_a_number, struck_out
+from bot.language.striking import only_a_number, quoted_anew, struck_out
 from bot.language.understand import Reader
 from bot.language.verdicts import verdict
 from bot.store.work import Work
@@ -38,6 +38,7 @@ def as_known(
     told = (
         onto_card(message, understanding, said, waits.readings)
         or struck_out(message.text, waits)
+        or quoted_anew(message.text, waits)
         or _at_another_time(message, waits)
         or _spared(message, said, waits)
     )

@@ -45,6 +45,7 @@ def of_the_last_deed(
     reading = understanding.readings[0]
     more = reading.intent in STUDIES and names_no_time(said)
     unclear = understanding.asked is not None or reading.intent in (Intent.OTHER, Intent.AMEND)
+    unclear = unclear or (reading.intent is Intent.HELP and said.says(Cue.SAID_WRONGLY))
     if not (unclear or more) or said.puts_a_question or len(said.words) > SHORT:
         return None
     if said.says(Cue.WHAT_HE_ASKED) or reading.intent in OF_ITEMS:

@@ -38,8 +38,13 @@ def of_the_last_question(message: Message, understanding: Understanding, work: W
 def _leaves_out_its_subject(message: Message, now: Reading) -> bool:
     if now.intent is Intent.NOTIFY:
         named = {"names", "branch", "event", "date", "everybody"} & set(now.slots)
-        return not named and not message.says(Cue.BRANCHES_THAT)
+        return not named and not message.says(Cue.BRANCHES_THAT) and not _of_other_problems(message)
     return asks_only_details(now)
+
+
+def _of_other_problems(message: Message) -> bool:
+    """逾期那两个催一下 names its own."""
+    return message.says(Cue.OVERDUE) and bool(message.sender.roles)
 
 
 def _of_that_meeting(last: Reading) -> Slots:

@@ -3,11 +3,11 @@
 from dataclasses import replace
 from datetime import timedelta
 
-from bot.conversation.last_question import asked_last
+from bot.conversation.last_question import asked_last, asked_since
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import shown_last
 from bot.conversation.which_problem import people_named
-from bot.domain.case import Action
+from bot.domain.case import Action, Case
 from bot.domain.rectification import Item
 from bot.language.branches import ALL, OWN
 from bot.language.cues import Cue
@@ -85,12 +85,21 @@ def _of_person(message: Message) -> str:
 
 
 def _found_last(message: Message, work: Work) -> Item | None:
+    case = _issued_last(message, work)
+    return case.item if case is not None else None
+
+
+def _issued_last(message: Message, work: Work) -> Case | None:
     touched = work.cases.touched(message.sender.account, message.at - WITHIN)
     issued = (case for case in touched if case.steps[0].action is Action.ISSUE)
-    return next((case.item for case in issued if case.inspector == message.sender.account), None)
+    return next((case for case in issued if case.inspector == message.sender.account), None)
 
 
 def _asked_about(message: Message, work: Work) -> str:
+    """Unless he has issued a problem since."""
+    issued = _issued_last(message, work)
+    if issued is not None and not asked_since(message, issued.steps[0].at, work):
+        return ""
     last = asked_last(message, work)
     branch = str(last.slots.get("branch", "")) if last is not None else ""
     return branch if branch not in (ALL, message.sender.branch) else ""

@@ -59,6 +59,7 @@ _OF_RECORDS = frozenset({Intent.OTHER, Intent.AMEND, Intent.LOG_MEETING, Intent.
 """What may be said of the record that was made last."""
 SOON, MOST_SESSIONS = timedelta(days=10), 3
 """So far ahead, and so many sessions, leave without a day is likely to be of."""
+OFFERED = timedelta(hours=2)
 
 
 def in_scene(message: Message, understanding: Understanding, work: Work, reader: Reader) -> Understanding:
@@ -89,9 +90,14 @@ def in_scene(message: Message, understanding: Understanding, work: Work, reader:
 
 def _lateness_passed_on(message: Message, said: Said, work: Work, reader: Reader) -> Understanding | None:
     """跟组长说一声吧, after he has said that he will be late."""
-    shown = shown_last(message, work) if message.says(Cue.ONLY_TELL_HIM) else ""
     whom = [one.account for one in said.known() if one.branch == message.sender.branch and one.offices]
-    if not whom or not replies.is_of_lateness(shown):
+    if not whom or not message.says(Cue.ONLY_TELL_HIM):
+        return None
+    lately = [shown_last(message, work)]
+    if message.says(Cue.TELL_HIM_THAT):  # the words that were offered hold good after others
+        lately += [one.text for one, _ in work.inbox.answers(str(message.address), message.at - OFFERED, 8)]
+    shown = next(filter(replies.is_of_lateness, lately), "")
+    if not shown:
         return None
     late = Understanding((Reading(Intent.OTHER, {"kind": "late", "to": whom[-1]}),))
     return narrowed(reader.whole(shown, message.sender, message.at), late)

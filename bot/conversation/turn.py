@@ -339,11 +339,13 @@ class Dialogue:
 
 
 _YES_OR_NO = frozenset({Intent.CONFIRM, Intent.CANCEL})
-_GO_BY_WORDS = frozenset({Intent.REVOKE, Intent.OPEN_INSPECTION})
+_GO_BY_WORDS = frozenset(
+    {Intent.REVOKE, Intent.OPEN_INSPECTION, Intent.LOG_ACTIVITY, Intent.LOG_MEETING, Intent.NOTIFY}
+)
 
 
 def _with_words(choice: Choice, words: str) -> Choice:
-    """What was said goes along: it tells what is to be taken back, an inspection's days, and what was not understood."""
+    """What was said goes along: it tells whoever answers what the button does not, and what was not understood."""
     if choice == NONE_OF_THESE:
         return replace(choice, sentence=words)
     readings = tuple(

@@ -66,6 +66,10 @@ _WHERE = phrase(
     r"(?:在|去|到|赴|给|为|帮)(?P<t>[^，。；\n]{2,20}?)(?:做|搞|当|参加|开展|进行|搬|打|清|扫|送|讲|慰问|一起|义务"
     "|志愿|服务|上|帮忙|劳动|办)"
 )
+_DONE_THERE = phrase(
+    "[在去到](?P<t>[^，。；\n]{2,12}?(?:参加|开展|进行|搞|做)了?(?!了|志愿|义务|义工|服务|活动|个|一)[\u4e00-\u9fff]{2,10}?)(?=志愿|活动|[，。 ]|$)"
+)
+"""在小区参加了扫雪: the place alone says little."""
 _HELPED = phrase(
     f"(?P<t>(?:[帮给为]|教(?![育室]))(?![我忙他她你])[\u4e00-\u9fff]{{3,14}}?)(?=做了|了|{LENGTH}|[，。 ]|$)"
 )
@@ -184,7 +188,7 @@ def _aim(said: Said, kind: str, words: re.Pattern[str]) -> str | None:
             return called  # as it is called, word for word: 八项规定 keeps its number
     beside.sort(key=lambda clause: _WHERE.search(clause) is None)  # what was done, before any preamble
     found = [*(one["t"] for one in named if one), *beside]
-    within = [pattern.search(said.text) for pattern in (_HELPED, _WHERE, _BEFORE_THE_KIND)]
+    within = [pattern.search(said.text) for pattern in (_HELPED, _DONE_THERE, _WHERE, _BEFORE_THE_KIND)]
     for candidate in [*found, *(one["t"] for one in within if one)]:
         text = _LED_IN.sub("", _BEHIND_IT.sub("", said.plain(_ORNAMENT.sub("", candidate))))
         if len(text) > 1 and not _SAYS_NOTHING.fullmatch(text):

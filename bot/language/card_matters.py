@@ -145,8 +145,14 @@ def by_its_sign_ins(said: Said, read: Understanding) -> Understanding | None:
 def changes_it(said: Said, waiting: Waiting) -> bool:
     """Of a meeting on a card: another day or hour, its topic, what is said of the one that is named, another kind."""
     events = {one.slots.get("event") for one in waiting.readings}
-    if not waiting.question and said.event_code() in (None, *events) and by_name(said, waiting.readings[0]):
+    called = {} if waiting.question else by_name(said, waiting.readings[0])
+    beside = [
+        one for one in re.findall(EVENT, said.text) if said.marks.plain(one) not in called.get("topic", "")
+    ]
+    if called and said.part("".join(beside)).event_code() in (None, *events):
         return True
+    if not waiting.question and waiting.readings[0].slots.get("what") == "remind_me" and moves(said):
+        return said.event() is None and not said.asks
     if not waiting.question and waiting.readings[0].intent is Intent.NOTIFY and _BY_THEN.search(said.text):
         return said.event_code() in (None, *events) and said.first(BRANCH) is None and len(said.text) < SHORT
     if not waiting.question and "topic" in waiting.readings[0].slots and PUT_RIGHT.search(said.text):

@@ -69,7 +69,9 @@ def inspection(said: Said) -> list[Reading]:
 
 
 _FROM_TO = phrase(f"({DAY})(?:开始|起)?[，。 ]*(?:到|至|[-—~]+)[，。 ]*({DAY})")
-_BY_THEN = phrase(f"({DAY})(?:之前|以前|前|为止|止|(?:要|得)?(?:跑|查|检查|弄|搞|结束)完?)")
+_BY_THEN = phrase(
+    f"({DAY})(?:之前|以前|前|为止|止|(?:要|得)?(?:跑|查|检查|弄|搞|结束)完?|(?<=[查延改，,]到.))"
+)
 _FROM_THEN = phrase(f"({DAY})(?:就|正式)?(?:开始|起|启动)")
 
 

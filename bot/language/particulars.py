@@ -32,7 +32,11 @@ _MISSING = phrase("[缺少差]|没有|不全|无")
 _SELF_SCORE = phrase(r"自评(?:分|得分|总分)?(?:是|为|：|:)?\s*(\d{1,3}(?:\.\d{1,2})?)")
 _BECAUSE = phrase(r"(?:因为?|由于|原因(?:是|：|:)?)(.{2,60}?)(?:，|。|$)")
 _THANKS = phrase("^[^学课会]{0,20}(?:谢谢|多谢|感谢|辛苦|麻烦[你您]了|添麻烦了)[^学课会]{0,4}$")
-_RECORDS = ("党费", "志愿服务", "谈心谈话", "创绩", "评分", "申报")
+_RECORDS = {
+    **{kind: phrase(kind) for kind in ("党费", "志愿服务", "创绩", "评分", "申报")},
+    "谈心谈话": phrase("谈[心话]"),
+    "自学": phrase("(?<!不是)自学"),
+}
 """Those that a message names by words of their own."""
 BRIEF = 6
 """莫记, 别登了: so short it can only be about what was just done."""
@@ -158,7 +162,7 @@ class Particulars:
     @property
     def records(self) -> list[str]:
         """撤销1月党费"""
-        return [kind for kind in _RECORDS if kind in self._words]
+        return [kind for kind, words in _RECORDS.items() if words.search(self._words)]
 
     @property
     def called_by(self) -> str:

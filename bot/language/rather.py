@@ -13,6 +13,7 @@ from bot.language.phrase import phrase
 from bot.language.reminding import REMIND_ME, own_reminder
 from bot.language.reports import read_report
 from bot.language.said import Said, reading
+from bot.language.whose_problem import branches_named
 
 FAR_AHEAD = 240
 """Days: what would be planned so far ahead has been."""
@@ -22,6 +23,11 @@ def rather(said: Said, understanding: Understanding) -> Understanding | None:
     """None where it is as it was read. Nothing here is written without a card."""
     if _HIS_LEAVE_HURRIED.search(said.words) and not any(map(_is_a_deed, understanding.readings)):
         return _only(Intent.NOTIFY, what="leave")
+    if said.speaker.roles and said.has(_THEIR_SECRETARIES) and (named := branches_named(said)):
+        until = next((one.slots["until"] for one in understanding.readings if "until" in one.slots), None)
+        return Understanding(
+            tuple(reading(Intent.NOTIFY, what="item", branch=one, until=until) for one in named)
+        )
     if len(understanding.readings) != 1:
         return None
     ways = (
@@ -36,11 +42,16 @@ def rather(said: Said, understanding: Understanding) -> Understanding | None:
         _what_follows,
         _for_a_neighbour,
         _to_be_named,
+        _talk_taken_back,
+        _whether_he_is_down,
     )
     return next(filter(None, (way(said, understanding) for way in ways)), None)
 
 
 _HIS_LEAVE_HURRIED = phrase("^[^催]*我[^，。？ 们]{0,6}假[^催]*[没未不]批[^催不别]*催[催一下他她呗吧啊。 ]*$")
+
+
+_THEIR_SECRETARIES = phrase("整改[^。？]*[，。 ]催(?:催|一下)?[他她]们")
 
 
 def _is_a_deed(one: Reading) -> bool:
@@ -147,13 +158,14 @@ def _what_he_owes(said: Said, understanding: Understanding) -> Understanding | N
         or first.intent in WRITES
     ):
         return None
-    if said.says(Cue.ABSENCES):
+    if said.says(Cue.ABSENCES) or (gist == "often_away" and not _OF_OTHERS.search(said.words)):
         return _only(Intent.QUERY_OWN, what="attendance", period=first.slots.get("period"))
     return (
         _only(Intent.QUERY_TODO) if gist == "owed" and not said.event() and "会" not in said.words else None
     )
 
 
+_OF_OTHERS = phrase("谁|哪[个位些]|们|支部|组|大家|别人")
 _WHO = phrase("(?<![找问])(?:谁|哪个|哪位|哪些人)")
 _MUST_HOLD = phrase("(?:必须|[应该要需得])(?:完成|召?开|组织|搞)的?(?:哪些|什么|啥|几个)(?:会|组织生活|活动)")
 
@@ -172,6 +184,7 @@ def _what_is_ahead(said: Said, understanding: Understanding) -> Understanding | 
 
 
 _COSTS = phrase("扣分不|扣不扣|会不会扣|扣分[吗么]")
+_WHAT_PLEDGING_IS = phrase("[评践]诺是个?(?:什么|啥)|(?:什么|啥)[是叫][评践]诺")
 _WHO_DECIDES = phrase("(?:那|这|要?得?是?由?)*(?:谁|哪个)来?批[啊呀呢的？。]*")
 
 
@@ -182,6 +195,8 @@ def _what_follows(said: Said, understanding: Understanding) -> Understanding | N
         return _only(Intent.QUERY_RULE, what="lateness")
     if first.intent is Intent.LEAVE and understanding.asked is not None and _COSTS.search(said.words):
         return _only(Intent.QUERY_RULE, what="cost_of_absence")
+    if first.intent not in WRITES and _WHAT_PLEDGING_IS.search(said.words):
+        return _only(Intent.QUERY_OWN, what="own_pledge")
     return _only(Intent.QUERY_OWN, what="leave") if _WHO_DECIDES.fullmatch(said.words) else None
 
 
@@ -206,6 +221,31 @@ def _to_be_named(said: Said, understanding: Understanding) -> Understanding | No
     asks = said.speaker.roles and understanding.readings[0].intent not in WRITES | {Intent.EXPORT}
     meant = asks and _NAMED_IN_PUBLIC.search(said.words)
     return _only(Intent.QUERY_ITEMS, branch=ALL, state="overdue") if meant else None
+
+
+_NO_SUCH_TALK = phrase("(?:撤销|撤回|撤掉|删掉|删除)[^，。]*谈[心话]|谈[心话][^，。]{0,6}(?:删|撤)[了掉销]")
+
+
+def _talk_taken_back(said: Said, understanding: Understanding) -> Understanding | None:
+    """撤销27号和丁亚男的谈心谈话 logs none."""
+    meant = understanding.readings[0].intent is Intent.LOG_TALK and _NO_SUCH_TALK.search(said.words)
+    return _only(Intent.REVOKE) if meant and not said.asks else None
+
+
+_COUNTED_AS_THERE = phrase("算我(?:没?到|参加|缺席)|我是?算(?:到会?|参加|缺席)")
+
+
+def _whether_he_is_down(said: Said, understanding: Understanding) -> Understanding | None:
+    """周一小组会算我到了吧, 昨天的大会我是算到会还是请假: his own record of that day."""
+    day = said.glance(Tense.PAST) if said.asks and _COUNTED_AS_THERE.search(said.words) else None
+    if day is None or day >= said.today or said.says(Cue.LATENESS) or said.first(NAME):
+        return None
+    sure = understanding.asked is None and understanding.readings[0].intent in WRITES
+    return (
+        None
+        if sure
+        else _only(Intent.QUERY_OWN, what="attendance", period={"from": str(day), "to": str(day)})
+    )
 
 
 def _only(intent: Intent, **slots: object) -> Understanding:

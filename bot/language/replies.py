@@ -27,6 +27,10 @@ def is_own_reminder(shown: str) -> bool:
     return shown.startswith("提醒已定好")
 
 
+def does_not_know(shown: str) -> bool:
+    return shown.startswith("这个我不知道")
+
+
 def is_a_card(shown: str) -> bool:
     return "确认" in shown
 

@@ -11,7 +11,7 @@ from dataclasses import dataclass, replace
 from bot.language import gists
 from bot.language.carried_over import going_on
 from bot.language.inspection import BRANCHES
-from bot.language.intents import NONE_OF_THESE, WRITES, Asked, Intent, PartSaid, Reading, Sure, Understanding
+from bot.language.intents import NONE_OF_THESE, WRITES, Asked, Intent, PartSaid, Sure, Understanding
 from bot.language.marks import ANY_MARK, BRANCH, NAME, kind_of
 from bot.language.matters import SEAM
 from bot.language.mood import Mood, mood
@@ -33,6 +33,8 @@ _PAUSE = "，。； \n~"
 _OF_ONESELF = phrase("我(?!们).*(?:假|学时|[考出]勤|补学)")
 _AS_IS_KNOWN = phrase("(?<!是)不是[^，。？]+[吗嘛么]？?$")
 """党课不是一季度一回吗 leads to the question, and is none."""
+_URGED = ("leave", "item")
+_ONLY_URGES = phrase(".{0,3}催")
 _HOW_MANY = phrase("(?:多少|几)[次场回]")
 """……，讲党课多少次 goes on counting, and asks for no rule."""
 _LONG_AGO = phrase("[去前]年|上一?年")
@@ -75,7 +77,8 @@ def in_two(
     weight, halves = max(weighed, key=lambda one: one[0], default=(CLEARLY, None))
     if halves is None or weight <= CLEARLY or {WORDS, BRANCHES} & set(whole.readings[0].slots):
         return whole
-    if whole.readings == (Reading(Intent.NOTIFY, {"what": "leave"}),):
+    urges = all(one.intent is Intent.NOTIFY and one.slots.get("what") in _URGED for one in whole.readings)
+    if urges and _ONLY_URGES.match(halves[1].said.words):
         return whole  # 我的假还没批？催一下
     first, second = (half.said for half in halves)
     texts = (first.words, said.marks.plain(_with_its_subject(second.text, first.text)))

@@ -48,6 +48,7 @@ from bot.language.names import Directory
 from bot.language.normalise import as_meant, as_restarted, clean, without_pictures
 from bot.language.numbers import mark_numbers
 from bot.language.offering import guesses, is_remark, picked, taken
+from bot.language.one_matter import one_matter
 from bot.language.overruling import what_it_is
 from bot.language.phrase import phrase
 from bot.language.plain_answers import is_for_an_outsider, nods, several
@@ -56,6 +57,7 @@ from bot.language.said import Said, reading
 from bot.language.second_thoughts import on_second_thoughts
 from bot.language.secrecy import must_not_enter
 from bot.language.settling import tells_who_came
+from bot.language.slots import fill
 from bot.language.subjects import Subjects
 from bot.language.tables import as_sentences
 from bot.language.talk import settled
@@ -174,6 +176,9 @@ class Reader:
             weights = weigh(text if text == whole.text else text.rstrip("，。； \n"))
             readings = judged(_in_its_mood(whole, with_their_branch(text, whole), whole.questions), weights)
             found += going_on(readings, found, whole.questions)
+        if (meant := one_matter(whole, found)) is not None:
+            whole.questions.clear()
+            found = list(fill(_in_its_mood(whole, whole.text, whole.questions), meant))
         return _found(with_notice(without_overruled(found), whole.words) or [self._small_talk(whole)], whole)
 
     def _is_for_a_colleague(self, text: str) -> bool:

@@ -32,7 +32,7 @@ _last_answer = Prepared(
         inbox.c.answer.is_not(None),
     )
     .order_by(inbox.c.received_at.desc())
-    .limit(1)
+    .limit(bindparam("most"))
 )
 _unsettled = Prepared(
     select(inbox.c.key, inbox.c.incoming, inbox.c.received_at)
@@ -86,8 +86,12 @@ class Inbox:
 
     def last_answer(self, to: str, since: datetime) -> tuple[Reply, datetime] | None:
         """What was answered last in this chat since then, and when."""
-        rows = _last_answer(self._work.connection, to=to, since=since)
-        return (reply_from_json(rows[0][0]), rows[0][1]) if rows else None
+        return next(iter(self.answers(to, since, 1)), None)
+
+    def answers(self, to: str, since: datetime, most: int) -> list[tuple[Reply, datetime]]:
+        """The same of several, newest first."""
+        rows = _last_answer(self._work.connection, to=to, since=since, most=most)
+        return [(reply_from_json(answer), at) for answer, at in rows]
 
     def unsettled(self, before: datetime) -> list[Accepted]:
         """What was accepted before that moment and has no answer yet."""

@@ -179,6 +179,18 @@ class Studies:
             )
         ]
 
+    def own_study(self, account: str, since: datetime) -> OwnRecord | None:
+        """The newest study he recorded since then that makes up for nothing."""
+        entries = study_entries.c
+        rows = self._rows(
+            select(study_entries)
+            .where(entries.recorded_by == account, entries.make_up_for.is_(None))
+            .where(entries.recorded_at >= since, entries.state != REVOKED)
+            .order_by(entries.recorded_at.desc(), entries.id.desc())
+            .limit(1)
+        )
+        return next((self._own_entry("study", row) for row in rows), None)
+
     def _may_take_back(self, table: Table, account: str) -> ColumnElement[bool]:
         own = table.c.recorded_by == account
         if table is talks:

@@ -1,0 +1,25 @@
+"""A message that was cut in two, where what the parts say shows that it is about one thing."""
+
+from collections.abc import Sequence
+
+from bot.language.intents import Intent, Reading
+from bot.language.marks import DAY
+from bot.language.phrase import phrase
+from bot.language.said import Said
+
+_TALKED = phrase("谈|聊|唠|交[流心]|沟通|[说讲]了|摆了|扯|谝|了解|征求|找")
+_APART_FROM_IT = phrase(f"另外|此外|还?自学|又[学看读]|也[学看读]|{DAY}.*[，。； ].*{DAY}")
+
+
+def one_matter(said: Said, found: Sequence[Reading]) -> Intent | None:
+    """That thing's intent; None where they are two."""
+    if len(found) != 2:
+        return None
+    first, second = found
+    intents = (first.intent, second.intent)
+    if Intent.LOG_TALK in intents and Intent.LOG_ACTIVITY in intents and not _TALKED.search(said.words):
+        return Intent.LOG_ACTIVITY  # 我跟丁亚男 郑昊去做志愿者了
+    if intents == (Intent.MAKE_UP, Intent.LOG_STUDY) and not said.has(_APART_FROM_IT):
+        return Intent.MAKE_UP  # 补完了，把总纲看了一遍，一个半钟头
+    same = all(first.slots.get(name) == second.slots.get(name) for name in ("event", "date"))
+    return Intent.LOG_MEETING if same and intents == (Intent.PLAN_MEETING, Intent.LOG_MEETING) else None
