@@ -5,13 +5,13 @@ from datetime import date
 from decimal import Decimal
 
 from bot import wording
-from bot.affairs import activities
+from bot.affairs import activities, lacking
 from bot.chat import Reply
 from bot.conversation.completing import IN_ITS_PLACE, made_before
 from bot.conversation.router import Audience, Message, Proposal, Question, Router
 from bot.domain import permissions
 from bot.domain.activity import Training
-from bot.domain.ledger import PLEDGE_STEP_NAMES, SERVICE_NAMES, Service, ServiceKind
+from bot.domain.ledger import PLEDGE_STEP_NAMES, SERVICE_NAMES, PledgeStep, Service, ServiceKind
 from bot.domain.people import Person, names
 from bot.language.cues import Cue
 from bot.language.intents import Intent
@@ -110,7 +110,9 @@ def _topic(message: Message) -> str:
 def _pledge(message: Message, work: Work, on: date) -> Reply | Proposal:
     step = message.particulars.pledge_step
     with work.savepoint(keep=message.confirmed):
-        people = activities.log_pledges(work, message.sender, _pledging(message, on), step, on, message.at)
+        people = activities.log_pledges(
+            work, message.sender, _pledging(message, work, on, step), step, on, message.at
+        )
     name = PLEDGE_STEP_NAMES[step]
     if message.confirmed:
         whose = people[0].name if len(people) == 1 else f"{len(people)}名党员"
@@ -119,10 +121,16 @@ def _pledge(message: Message, work: Work, on: date) -> Reply | Proposal:
     return Proposal("先锋创绩", facts, message.slots, "只登记日期，不记承诺内容。", correctable=False)
 
 
-def _pledging(message: Message, on: date) -> Sequence[Person]:
+def _pledging(message: Message, work: Work, on: date, step: PledgeStep) -> Sequence[Person]:
+    """其余的也都评了 is of those who still lack it."""
+    by, rest = message.sender, message.says(Cue.THE_REST) and "names" not in message.slots
+    if rest and permissions.may_keep_books(by, by.branch, message.today):
+        steps = lacking.of_branch(work, message.house, by, "pledge", by.branch, on.year, message.today)
+        if people := next((one.named for one in steps if one.what == PLEDGE_STEP_NAMES[step]), ()):
+            return people
     if message.says(Cue.EVERYBODY) or message.says(Cue.WHOLE_BRANCH):
-        members = message.roster.members(message.sender.branch, on)
-        return [person for person in members if not person.is_exempt(on)]
+        members = (one for one in message.roster.members(by.branch, on) if not one.is_exempt(on))
+        return [one for one in members if not message.particulars.stayed_away(one.name)]
     return _named(message, on) or [message.sender]
 
 

@@ -39,6 +39,11 @@ def ask_for_leave(message: Message, work: Work) -> Reply | Proposal:
     if before is not None and REPLACES in message.slots and not message.confirmed:
         ends = wanted.start == before.start
         now = f"{wording.day(wanted.end)}止" if ends else wording.days(wanted.start, wanted.end)
+        if (wanted.start, wanted.end) == (before.start, before.end) and wanted.reason != before.reason:
+            told = (("原来", wording.leave_and_why(before)), ("改为", wording.leave_and_why(wanted)))
+            remark = "病假照实登记，这里不显示。" if wanted.reason is Reason.ILLNESS else ""
+            title = f"更改{_who(message).name}的请假事由"
+            return Proposal(title, told, message.slots, remark, correctable=False)
         facts = (("原来", wording.leave(before)), ("改到", now))
         return Proposal("更改请假", facts, message.slots, "改后要重新批准。", correctable=False)
     if SHOWN_FIRST in message.slots and not message.confirmed:
@@ -114,8 +119,9 @@ def hurry(message: Message, work: Work) -> Reply:
 
 def _replaced(message: Message, work: Work) -> Leave | None:
     if REPLACES in message.slots:
-        standing = leave.standing(work, message.sender, message.today, message.today + leave.AHEAD)
-        return next((one for one in standing if one.id == message.slots[REPLACES]), None)
+        standing = leave.standing(work, _who(message), message.today, message.today + leave.AHEAD)
+        his = [one for one in standing if message.sender.account in (one.account, one.asked_by)]
+        return next((one for one in his if one.id == message.slots[REPLACES]), None)
     before = made_before(message, work)
     return before.leave if before is not None else None
 

@@ -52,7 +52,7 @@ def forget_reminder(message: Message, work: Work) -> Reply | Proposal:
     meant = [one for one in every if _moment(message, one).date() == day] or every
     if not meant:
         return Reply("您没有自己定的提醒。日常的提醒不想收，可以说“今天别再提醒我”。")
-    if not message.says(Cue.DROPS):
+    if not message.says(Cue.DROPS) or message.says(Cue.ASKS_WHICH):
         return Reply("\n".join(["您定的提醒：", *("：".join(_fact(message, one)) for one in meant)]))
     if day is None and not message.says(Cue.ALL_OF_THEM):
         meant = [max(meant, key=lambda one: one.id)]

@@ -85,7 +85,7 @@ def _next_study(work: Work, house: House, person: Person, today: date) -> date |
 
 
 def change(work: Work, house: House, by: Person, before: Leave, now: Leave, at: datetime) -> Request:
-    """One's own request as it is now said to be. A reason alone is added to it; other days are asked for anew.
+    """A request that one has made, as it is now said to be. A reason alone is added to it; other days are asked for anew.
 
     Raises:
         LeaveKnown, NothingThatDay: as for `ask`.
@@ -94,9 +94,10 @@ def change(work: Work, house: House, by: Person, before: Leave, now: Leave, at: 
         withdraw(work, by, before)
         return ask(work, house, by, now, at)
     work.studies.explain_leave(before.id, now.reason)
-    waits = before.state == "pending"
-    approver = permissions.leave_approver(work.people.roster(), by, at.date()) if waits else None
-    request = Request(replace(before, reason=now.reason), by, approver)
+    roster, waits = work.people.roster(), before.state == "pending"
+    person = roster.person(before.account) or by
+    approver = permissions.leave_approver(roster, person, at.date()) if waits else None
+    request = Request(replace(before, reason=now.reason), person, approver)
     if approver is not None:
         leave_requests.tell_again(work, request, approver, at)
     return request

@@ -4,10 +4,14 @@ from datetime import timedelta
 
 from bot.affairs import leave
 from bot.conversation.just_said import JUST
+from bot.conversation.own_record import last_meeting
 from bot.conversation.router import Message
+from bot.language.changes import without_old_values
 from bot.language.cues import Cue
+from bot.language.days import Tense
 from bot.language.intents import Intent, Understanding
 from bot.language.leave import when
+from bot.language.reasons import reason
 from bot.language.referring import new_days, new_last_day
 from bot.language.said import Said, reading
 from bot.store import Work
@@ -53,6 +57,27 @@ def put_right(message: Message, understanding: Understanding, said: Said, work: 
             ),
         )
     )
+
+
+def with_another_reason(message: Message, said: Said, work: Work) -> Understanding | None:
+    """冯帆是病假，不是公务: of the one leave to come that the speaker has asked for, and of no meeting's record."""
+    if not said.says(Cue.REASON_PUT_RIGHT) or said.asks or last_meeting(message, work, JUST) is not None:
+        return None
+    why, named = reason(said.part(without_old_values(said.text))), said.known()
+    whose, day = named[0] if named else message.sender, said.glance(Tense.FUTURE)
+    asked = [
+        one
+        for one in leave.standing(work, whose, message.today, message.today + leave.AHEAD)
+        if message.sender.account in (one.account, one.asked_by)
+        if day is None or one.start <= day <= one.end
+    ]
+    if why is None or len(asked) != 1 or len(named) > 1:
+        return None
+    (one,) = asked
+    days = {"date": one.start} if one.start == one.end else {"from": one.start, "to": one.end}
+    name = whose.name if whose != message.sender else None
+    slots = {**days, "event": one.event, "reason": why, "name": name, REPLACES: one.id}
+    return Understanding((reading(Intent.LEAVE, **slots),))
 
 
 def with_other_days(message: Message, said: Said, work: Work) -> Understanding | None:

@@ -16,7 +16,7 @@ from bot.conversation.going_on import of_the_last_question
 from bot.conversation.held_together import of_them_all
 from bot.conversation.just_planned import of_a_plan
 from bot.conversation.just_said import JUST, of_the_last, one_more
-from bot.conversation.leave_again import put_right, with_other_days
+from bot.conversation.leave_again import put_right, with_another_reason, with_other_days
 from bot.conversation.logged_before import of_a_logged_one
 from bot.conversation.outcomes import of_a_record
 from bot.conversation.own_record import last_own
@@ -75,6 +75,7 @@ def in_scene(message: Message, understanding: Understanding, work: Work, reader:
         (for_the_next(message, understanding, said, work) if understanding.readings else None)
         or of_whom_it_spoke(message, understanding, said, work, reader)
         or for_others(message, understanding, said, work)
+        or with_another_reason(message, said, work)
         or put_otherwise(message, understanding, said, work)
         or of_a_logged_one(message, understanding, said, work)
         or _lateness_passed_on(message, said, work, reader)

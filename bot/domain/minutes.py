@@ -92,7 +92,8 @@ def correction(record: Activity, wanted: Activity, away: Away, marks: Sequence[A
         NumbersDoNotFit
     """
     came = {person.account for person in away.came}
-    returned = tuple(mark for mark in marks if mark.presence in AWAY and mark.account in came)
+    put_right = {*AWAY, *(() if came & {person.account for person in away.late} else (Presence.LATE,))}
+    returned = tuple(mark for mark in marks if mark.presence in put_right and mark.account in came)
     was = {mark.account: mark.presence for mark in marks}
     marked = [(p.name, was.get(p.account, Presence.PRESENT), presence) for p, presence, _ in away.marks]
     people = (
@@ -101,7 +102,7 @@ def correction(record: Activity, wanted: Activity, away: Away, marks: Sequence[A
     )
     after = _checked(wanted if wanted.present is not None else replace(wanted, present=record.present))
     if wanted.present is None:
-        after = _recounted(after, away, marks, len(returned))
+        after = _recounted(after, away, marks, sum(mark.presence in AWAY for mark in returned))
     return Correction(record, after, people, returned)
 
 

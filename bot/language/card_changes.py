@@ -41,6 +41,8 @@ def with_changes(how: Settles, said: Said, waiting: Waiting) -> Settled:
     """What waits with the values that were said; where none was understood, that is asked."""
     readings = list(waiting.readings)
     at = _meant(said, readings)
+    if how is Settles.ANSWER and "date" in wanted(waiting.question) and "date" in readings[at].slots:
+        at = next((place for place, one in enumerate(readings) if _lacks_its_day(one)), at)
     apart = _of_each(said, readings)
     if apart and how is Settles.AMEND:
         return complete(how, apart, said.branch)
@@ -63,6 +65,10 @@ def with_changes(how: Settles, said: Said, waiting: Waiting) -> Settled:
     if said.questions:
         return Settled(how, tuple(readings), said.questions[0])
     return complete(how, tuple(readings), said.branch)
+
+
+def _lacks_its_day(one: Reading) -> bool:
+    return one.intent is Intent.PLAN_MEETING and "date" not in one.slots
 
 
 def _somebody_else(said: Said) -> str:

@@ -176,8 +176,12 @@ def amend(said: Said) -> Reading | None:
         **_new_role(new),
         **(attendance(new).slots or attendance(new.part(by_his_name(new.text))).slots),
     }
+    if "迟到记录" in said.words:
+        slots.pop("recorder", None)
     to = _new_date(new)
-    there = came(new)
+    mistaken = _NOT_HE.search(said.text) if {"late", "leave", "absent"} & set(slots) else None
+    there = came(new) or (came(said) if "迟到" in said.words else [])
+    there += [one.name for one in said.named(mistaken[1]) if one.name not in there] if mistaken else []
     if "leave" not in slots and new.has(_WAS_ON_LEAVE) and len(named := new.named()) == 1:
         slots = {"leave": [reading(Intent.LEAVE, name=named[0].name, reason=reason(new)).slots]}
     counted = _COUNT_CHANGED.finditer(new.text if slots else said.text)
@@ -288,8 +292,12 @@ def _new_role(said: Said) -> dict[str, object]:
 
 _CAME = phrase(
     rf"(?:{NAME}[、和跟]){{0,12}}{NAME}(?:同志)?(?:(?:不是|没有?)(?:请假|缺席)，?[他她人]?|其实|实际上?|后[来头面]|最后|中途|开会前|刚|人|{DAY}|带病|[拄撑]着.{{1,2}}|也|都|是|已经?|改[成为]|[记算]成?)*"
-    "(?:(?:视频|线上|在线|远程)(?:方式)?(?:参加|参会|到会)|(?:从[^，。没]{1,4})?赶(?:回来|过来|来|到|上)|进?来[了的]|到了|到会了?|到场了?|在[场的呢]|参加了|没有?缺)"
+    "(?:(?:视频|线上|在线|远程)(?:方式)?(?:参加|参会|到会)|(?:从[^，。没]{1,4})?赶(?:回来|过来|来|到|上)|进?来[了的]|到了|到会了?|到场了?|在[场的呢]|参加了|没有?缺|没有?迟到|[按准]时到|[由从]迟到改)"
 )
+
+
+_NOT_HE = phrase(f"(?:迟到|请假|缺席|没[来到])的人?是{NAME}[， ]?不是({NAME})(?=$|[，。 ])")
+"""迟到的是李婷，不是崔晖: he was there as the others were."""
 
 
 def came(said: Said) -> list[str]:

@@ -88,7 +88,7 @@ def roll_call(said: Said) -> Roll | None:
 
 _ANY_CLAUSE = phrase("[^，。；！？\n]+")
 _MADE_UP = phrase("补|自学|[学看]完")
-_NOT_HIM = phrase("不是(?:说|给)?我(?:的|自己)?")
+_NOT_HIM = phrase("不是(?:说|给)?我(?:的|自己)?|我(?:是说|说的是)")
 _OF_HIMSELF = phrase("(?<![帮给跟让替向和对诉])(?:我|本人)(?![们组])(?!(?:也|就)?[帮给替代][他她])")
 _OF_SOMEBODY_ELSE = phrase("(?<![其跟和给向找])[他她](?:已经?|都|也)*补|[帮替给][他她][登记]")
 _BESIDE_HIM = phrase(f"[跟和同与向找请]{NAME}|{NAME}(?:同志)?(?:你好|您好|好|，|：|[发给借转讲让催叫])")

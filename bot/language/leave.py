@@ -42,7 +42,9 @@ _THERE_AND_BACK = phrase(f"({DAY})(?:{PART})?(?:走|去|出发|动身)[， ]?({D
 _IN_AND_OUT = phrase(
     f"({DAY})(?:{PART})?[^。；{DAY[1:-1]}]{{0,4}}(?:[住入]院|手术|出差|外出|培训)[^。；{DAY[1:-1]}]{{0,14}}({DAY})(?:{PART})?才?能?(?:出院|回[来院]|结束)"
 )
-_ALL_THERE_IS = phrase("学习[和跟与、及](?:会议|开会|活动)|(?:会议|开会|活动)[和跟与、及]学习")
+_ALL_THERE_IS = phrase(
+    "学习[和跟与、及]?(?:会议|开会)|学习[和跟与、及]活动|(?:会议|开会|活动)[和跟与、及]学习"
+)
 _AS_ON_A_FORM = phrase(f"(?:起|开始)[^\n]{{0,3}}：({DAY})\n(?:止|结束|截止)[^\n]{{0,3}}：({DAY})")
 _UNTIL = phrase(rf"(?<![排改挪定推调约])(?:到|至)({DAY})")
 _FROM = phrase(rf"({DAY})(?:{PART})?(?:开始|起(?!床))")
@@ -100,7 +102,26 @@ def each_person(said: Said) -> list[Said]:
     if found is None:
         return [said]
     people = re.findall(f"我|本人|{NAME}", found[0])
-    return [said.part(said.text.replace(found[0], one)) for one in people]
+    before, behind = said.text[: found.start()], said.text[found.end() :]
+    return [said.part(f"{before}{one}{_of_him(said, one, people, behind)}") for one in people]
+
+
+_CLAUSE_OF_ONE = phrase(f"[，；。 ](我(?![们俩])|[他她](?![们俩])|{NAME})[^，；。 ]*")
+
+
+def _of_him(said: Said, who: str, people: list[str], behind: str) -> str:
+    """…，我去提讯，她孩子开家长会: without the reason that is given for another of them."""
+    colleagues = [one for one in people if one not in ("我", "本人")]
+
+    def person(mark: str) -> object:
+        if mark in "他她":
+            return person(colleagues[0]) if len(colleagues) == 1 else None
+        return said.speaker if mark in ("我", "本人") else said.marks.value(mark).person
+
+    others = [one for one in map(person, people) if one not in (person(who), None)]
+    return _CLAUSE_OF_ONE.sub(
+        lambda clause: "" if person(clause[1]) in others and "假" not in clause[0] else clause[0], behind
+    )
 
 
 _ASKS_TOO = phrase(rf"[，。；！ \n]+{NAME}(?:同志)?(?:也|，也)(?:要|得|想)?(?:请|来不|去不|不来)")

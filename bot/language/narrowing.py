@@ -63,7 +63,11 @@ _WHETHER_STUDY = phrase("学不学|还学[习吗不]")
 def narrowed(said: Said, read: Understanding) -> Understanding:
     """The same question with all that it names."""
     if len(read.readings) > 1:
-        return replace(read, readings=for_each(said, read.readings, _NARROWED[read.readings[0].intent]))
+        each = for_each(said, read.readings, _NARROWED[read.readings[0].intent])
+        got_its_day = any("date" not in one.slots for one in read.readings) and all(
+            one.intent is Intent.PLAN_MEETING and {"date", "event"} <= set(one.slots) for one in each
+        )
+        return replace(read, readings=each, asked=None if got_its_day else read.asked)
     (one,) = read.readings
     if _may_be_of_others(read) and (kept := _of_what_he_keeps(said, one)) is not None:
         return Understanding((kept,))
@@ -74,7 +78,7 @@ def narrowed(said: Said, read: Understanding) -> Understanding:
 
 def may_be_narrowed(read: Understanding) -> bool:
     if len(read.readings) != 1:
-        return read.asked is None and {one.intent for one in read.readings} in (
+        return (read.asked is None or not read.asked.choices) and {one.intent for one in read.readings} in (
             {Intent.PLAN_MEETING},
             {Intent.NOTIFY},
         )

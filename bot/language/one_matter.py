@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 
+from bot.language.activities import kind_named
 from bot.language.intents import Intent, Reading
 from bot.language.marks import DAY
 from bot.language.phrase import phrase
@@ -21,5 +22,7 @@ def one_matter(said: Said, found: Sequence[Reading]) -> Intent | None:
         return Intent.LOG_ACTIVITY  # 我跟丁亚男 郑昊去做志愿者了
     if intents == (Intent.MAKE_UP, Intent.LOG_STUDY) and not said.has(_APART_FROM_IT):
         return Intent.MAKE_UP  # 补完了，把总纲看了一遍，一个半钟头
+    if intents == (Intent.LOG_ACTIVITY, Intent.LOG_MEETING) and not kind_named(said):
+        return Intent.LOG_MEETING  # 课讲完了，一个钟头，石明没来
     same = all(first.slots.get(name) == second.slots.get(name) for name in ("event", "date"))
     return Intent.LOG_MEETING if same and intents == (Intent.PLAN_MEETING, Intent.LOG_MEETING) else None

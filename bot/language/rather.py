@@ -237,7 +237,8 @@ _COUNTED_AS_THERE = phrase("算我(?:没?到|参加|缺席)|我是?算(?:到会?
 
 def _whether_he_is_down(said: Said, understanding: Understanding) -> Understanding | None:
     """周一小组会算我到了吧, 昨天的大会我是算到会还是请假: his own record of that day."""
-    day = said.glance(Tense.PAST) if said.asks and _COUNTED_AS_THERE.search(said.words) else None
+    asks = said.asks or said.words.rstrip("。").endswith("了吧")
+    day = said.glance(Tense.PAST) if asks and _COUNTED_AS_THERE.search(said.words) else None
     if day is None or day >= said.today or said.says(Cue.LATENESS) or said.first(NAME):
         return None
     sure = understanding.asked is None and understanding.readings[0].intent in WRITES

@@ -26,7 +26,10 @@ def for_each(
 
 def _time_and_place(plans: Sequence[Reading]) -> dict[str, str]:
     """Of meetings that are held as one."""
-    one_day = len({one.slots.get("date") for one in plans}) == 1
+    one_day = len({one.slots.get("date") for one in plans} - {None}) == 1
     return {
-        name: one.slots[name] for one in plans for name in ("time", "place") if one_day and name in one.slots
+        name: one.slots[name]
+        for one in plans
+        for name in ("date", "time", "place")
+        if one_day and name in one.slots
     }

@@ -21,6 +21,7 @@ _QUOTED = phrase(
     f"(?P<what>{'|'.join(_CALLED)})(?:(?:不全|不对|有误|错了)[，,])?"
     "(?:(?P<more>后[面头]再?[加补]上?)|只?(?:保留|留|要|写)|应该?[为是]|改[为成])[：:]?[“「](?P<words>[^”」]{1,60})[”」](?:就行|即可)?[。！ ]*"
 )
+_BEHIND_A_COLON = phrase("[^：:]{0,12}(?P<what>内容)(?P<more>)[改换][成为][：:] *(?P<words>.{4,300})")
 _IN_WORDS = ("text", "topic", "note", "place")
 _ONLY_A_NUMBER = phrase("(?:就|是|对|嗯|说的是|[，。 ])*(?:第)?(\\d{1,4})[号条](?:吧|的|那[条个])?[。！ ]*")
 
@@ -40,7 +41,7 @@ def struck_out(text: str, waits: Waiting) -> tuple[Reading, ...]:
 
 def quoted_anew(text: str, waits: Waiting) -> tuple[Reading, ...]:
     """内容只保留“准备课件”, 主题后面加上“第六章”: what stands in quotation marks is taken as it is."""
-    found = _QUOTED.fullmatch(text.strip())
+    found = _QUOTED.fullmatch(text.strip()) or _BEHIND_A_COLON.fullmatch(text.strip())
     if found is None or waits.question or (len(waits.readings) > 1 and found["what"] != "地点"):
         return ()  # of several matters only the place is that of all
     changed = []

@@ -226,7 +226,7 @@ def place(said: Said) -> str | None:
     return where if where and not _NO_PLACE.search(where) else None
 
 
-_ROOM = phrase(r"(?<=[， ])[1-9][01]\d(?=[，。 ]|$)")
+_ROOM = phrase(r"(?<=[， 在])[1-9][01]\d(?=[，。 ]|$)")
 """…，306，…: a room, by its number alone."""
 _NO_PLACE = phrase(
     f"(?:{away.REASON})(?!.*[室心楼馆厅处所园])|不了|不成|不开|不[变动改]|照[旧常]|一样|同上|[漏错忘][说掉]?[了啦]|没[写填]|不对|有误|通知|提醒|[跟和给]我|说[过了]|几个字"
