@@ -8,7 +8,7 @@ from bot.affairs.records import REVOCABLE
 from bot.affairs.study import is_study_day
 from bot.affairs.took_part import attended
 from bot.chat import Reply
-from bot.conversation import less_leave
+from bot.conversation import less_leave, whom
 from bot.conversation.own_record import described
 from bot.conversation.router import SAID, Message, Proposal, Router
 from bot.conversation.slots import day_of, event_of, period_of
@@ -170,10 +170,25 @@ def _by_its_kind(message: Message, work: Work, last: OwnRecord | None) -> Reply 
     meant = [entry.kind, entry.id] if entry is not None else None
     if message.confirmed and message.slots.get("record", meant) != meant:
         raise RecordedSince
-    if entry is None or (entry == last and alone is None and "record" not in message.slots):
+    if entry is None:
+        return None
+    talks = work.studies.told_with(entry.talk) if entry.talk is not None else []
+    partners = [name for talk in talks for name in talk.partners]
+    others_named = (
+        one.name for one in message.roster.members(by.branch, message.today) if one.name not in partners
+    )
+    if partners and message.particulars.names(*others_named):
+        return Reply(
+            f"能撤销的是最近登记的那次谈话（与{wording.listed(partners)}），什么也没有撤销。更早的请找{whom.office(message)}。"
+        )
+    of_one_of_them = len(partners) > 1 and message.particulars.names(*partners)  # they go together
+    if entry == last and alone is None and not of_one_of_them and "record" not in message.slots:
         return None
     if not message.confirmed:
-        facts = (("登记于", wording.day(entry.recorded_at.date())),)
+        facts = (
+            *([("对象", wording.listed(partners))] if partners else []),
+            ("登记于", wording.day(entry.recorded_at.date())),
+        )
         return Proposal(f"撤销{described(entry)}", facts, {"record": meant}, correctable=False)
     work.own.take_back(entry)
     return Reply(f"已撤销：{described(entry)}。")

@@ -20,7 +20,7 @@ def one_matter(said: Said, found: Sequence[Reading]) -> Intent | None:
     intents = (first.intent, second.intent)
     if Intent.LOG_TALK in intents and Intent.LOG_ACTIVITY in intents and not _TALKED.search(said.words):
         return Intent.LOG_ACTIVITY  # 我跟丁亚男 郑昊去做志愿者了
-    if intents == (Intent.MAKE_UP, Intent.LOG_STUDY) and not said.has(_APART_FROM_IT):
+    if intents == (Intent.MAKE_UP, Intent.LOG_STUDY) and not said.questions and not said.has(_APART_FROM_IT):
         return Intent.MAKE_UP  # 补完了，把总纲看了一遍，一个半钟头
     if intents == (Intent.LOG_ACTIVITY, Intent.LOG_MEETING) and not kind_named(said):
         return Intent.LOG_MEETING  # 课讲完了，一个钟头，石明没来
