@@ -14,14 +14,15 @@ from bot.domain.activity import Training
 from bot.domain.ledger import PLEDGE_STEP_NAMES, SERVICE_NAMES, PledgeStep, Service, ServiceKind
 from bot.domain.people import Person, names
 from bot.language.cues import Cue
-from bot.language.intents import Intent
+from bot.language.intents import Intent, Slots
+from bot.language.new_names import PEOPLE
 from bot.store.work import Work
 
 routes = Router()
 
-_HOUR = 60
-HIMSELF, PUBLIC = "himself", "for_public"
-"""Slots that keep what the first words told, when the card is corrected with others."""
+_HOUR, FEW = 60, 4
+PUBLIC = "for_public"
+"""The slot that keeps what the first words told, when the card is corrected with others."""
 
 
 @routes.on(
@@ -65,34 +66,32 @@ def _service(message: Message, work: Work, on: date, kind: ServiceKind) -> Reply
     name = SERVICE_NAMES[kind]
     if message.confirmed:
         return Reply(_logged(entry.service), done="已登记", aside=f"{name}已登记，详情已私信您。")
-    known = {HIMSELF: message.sender.name in told.participants, PUBLIC: told.for_public}
-    slots = {**message.slots, **{slot: True for slot, holds in known.items() if holds}}
+    slots = {**_with(message, told.participants), **({PUBLIC: True} if told.for_public else {})}
     note = IN_ITS_PLACE * (before is not None) + _note(message, entry)
-    return Proposal(name, _facts(entry.service), slots, note, correctable=False)
+    return Proposal(name, _facts(entry.service), slots, note)
 
 
 def _participants(message: Message, on: date) -> Sequence[Person]:
-    if message.says(Cue.EVERYBODY):
-        due = message.roster.due(message.sender.branch, on)
-        return [one for one in due if not message.particulars.stayed_away(one.name)]
-    named = _named(message, on)
-    numbered = "count" in message.slots and not message.says(Cue.SPEAKER)
-    return [] if numbered and not named else _with_speaker(message, named)
-
-
-def _with_speaker(message: Message, named: list[Person]) -> list[Person]:
     """Whoever says 我, or names nobody, took part himself."""
-    if named and not (message.says(Cue.SPEAKER) or message.says(Cue.TOGETHER) or HIMSELF in message.slots):
-        return named
-    return [message.sender, *(person for person in named if person.account != message.sender.account)]
+    if PEOPLE in message.slots:
+        return _members(message, message.slots[PEOPLE], on)
+    told, speaker = message.company, message.sender.name
+    if told.everybody:
+        return [one for one in message.roster.due(message.sender.branch, on) if one.name not in told.left_out]
+    named = [name for name in message.slots.get("names", ()) if name not in told.left_out]
+    alone = not named and "count" not in message.slots
+    himself = speaker not in told.left_out and (alone or speaker in told.named or message.says(Cue.TOGETHER))
+    return _members(message, [*[speaker] * himself, *named], on)
 
 
-def _named(message: Message, on: date) -> list[Person]:
-    fitting = (
-        message.roster.member_named(message.sender.branch, name, on)
-        for name in message.slots.get("names", ())
-    )
+def _members(message: Message, called: Sequence[str], on: date) -> list[Person]:
+    fitting = (message.roster.member_named(message.sender.branch, name, on) for name in called)
     return [person for person in fitting if person is not None]
+
+
+def _with(message: Message, people: Sequence[str]) -> Slots:
+    """A card keeps who is on it: what corrects it is said of them."""
+    return {**message.slots, PEOPLE: list(people)}
 
 
 def _hours(message: Message) -> Decimal | None:
@@ -117,21 +116,31 @@ def _pledge(message: Message, work: Work, on: date) -> Reply | Proposal:
     if message.confirmed:
         whose = people[0].name if len(people) == 1 else f"{len(people)}名党员"
         return Reply(f"已登记：{whose}{wording.day(on)}{name}。", done="已登记", aside="先锋创绩已登记。")
-    facts = (("时间", wording.day_of_week(on)), (name, wording.people(names(people))))
-    return Proposal("先锋创绩", facts, message.slots, "只登记日期，不记承诺内容。", correctable=False)
+    others = [one.name for one in message.roster.due(message.sender.branch, on) if one not in people]
+    without = others if len(others) <= FEW < len(people) else []
+    facts = (
+        ("时间", wording.day_of_week(on)),
+        (name, wording.people(names(people))),
+        *([("不含", wording.listed(without))] if without else []),
+    )
+    return Proposal("先锋创绩", facts, _with(message, names(people)), "只登记日期，不记承诺内容。")
 
 
 def _pledging(message: Message, work: Work, on: date, step: PledgeStep) -> Sequence[Person]:
     """其余的也都评了 is of those who still lack it."""
-    by, rest = message.sender, message.says(Cue.THE_REST) and "names" not in message.slots
-    if rest and permissions.may_keep_books(by, by.branch, message.today):
+    if PEOPLE in message.slots:
+        return _members(message, message.slots[PEOPLE], on)
+    by, told = message.sender, message.company
+    if told.the_rest and permissions.may_keep_books(by, by.branch, message.today):
         steps = lacking.of_branch(work, message.house, by, "pledge", by.branch, on.year, message.today)
         if people := next((one.named for one in steps if one.what == PLEDGE_STEP_NAMES[step]), ()):
             return people
-    if message.says(Cue.EVERYBODY) or message.says(Cue.WHOLE_BRANCH):
+    named = [name for name in told.named if name != by.name]
+    if told.everybody or (not named and (message.says(Cue.WHOLE_BRANCH) or told.left_out)):
         members = (one for one in message.roster.members(by.branch, on) if not one.is_exempt(on))
-        return [one for one in members if not message.particulars.stayed_away(one.name)]
-    return _named(message, on) or [message.sender]
+        return [one for one in members if one.name not in told.left_out]
+    reviews = step is PledgeStep.REVIEWED and named  # 我给张明评诺了
+    return _members(message, named if reviews else told.named, on) or [by]
 
 
 def _training(message: Message, work: Work, on: date) -> Reply | Proposal | Question:
@@ -139,13 +148,13 @@ def _training(message: Message, work: Work, on: date) -> Reply | Proposal | Ques
     if hours is None:  # whoever may not log it is not asked for more
         permissions.require_bookkeeping(message.sender, message.sender.branch, message.today)
         return Question("请问这次培训是几个学时？例如“8个小时”。")
-    people = _with_speaker(message, _named(message, on))
+    people = _participants(message, on) or [message.sender]
     told = Training(message.sender.account, on, _topic(message), hours, message.says(Cue.ONLINE))
     with work.savepoint(keep=message.confirmed):
         activities.log_training(work, message.sender, people, told, message.at)
     if message.confirmed:
         return Reply(_trained(people, told), done="已登记", aside="培训已登记，详情已私信您。")
-    return Proposal("培训", _training_facts(people, told), message.slots, correctable=False)
+    return Proposal("培训", _training_facts(people, told), _with(message, names(people)))
 
 
 # ---------------------------------------------------------------------- the sentences

@@ -41,7 +41,7 @@ def add_finding(message: Message, work: Work) -> Reply | Proposal:
         permissions.require_finding(message.sender, branch.name, message.today)
         remarks += _said_wrong(message, work)
         slots = {**message.slots, SAID_ON: item.found_on.isoformat()}
-        return Proposal("检查问题", _facts(message, item), slots, "".join(remarks), correctable=False)
+        return Proposal("检查问题", _facts(message, item), slots, "".join(remarks))
     case = findings.issue(work, message.house, message.sender, item, message.at)
     keepers = problems.keepers(message.roster, branch.name, message.today)
     return Reply(_issued(message, case), done="已下达", hint=_told(keepers))
@@ -157,7 +157,7 @@ def _said_wrong(message: Message, work: Work) -> list[str]:
 
 
 def _severity_assumed() -> str:
-    return "没有说明程度，按一般登记；如为较重、严重请重新说一遍。"
+    return "没有说明程度的，按一般登记。"
 
 
 def _term_assumed(severity: Severity, days: int) -> str:

@@ -7,31 +7,31 @@ from fractions import Fraction
 from bot import wording
 from bot.affairs import registers
 from bot.chat import Reply
-from bot.conversation.router import Audience, Message, Proposal, Router
+from bot.conversation.router import Audience, Message, Proposal, Question, Router
 from bot.domain import permissions
 from bot.domain.measures.grading import highest, points_of
 from bot.domain.measures.outcome import rounded
 from bot.domain.refusal import NotFound
 from bot.domain.standard import Indicator, Part
-from bot.language.intents import Intent
+from bot.language.intents import Choice, Intent
 from bot.store.work import Work
 
 routes = Router()
 
 
 @routes.on(Intent.GRADE, title="检查评分", examples=("三支部C04微党课给1分",), audience=Audience.INSPECTION)
-def grade(message: Message, work: Work) -> Reply | Proposal:
+def grade(message: Message, work: Work) -> Reply | Proposal | Question:
     branch = message.roster.branch(str(message.slots["branch"]))
     indicator = message.house.standard.indicator(str(message.slots.get("indicator", "")))
     indicator = indicator or _by_its_part(message)
     if branch is None or indicator is None:
         raise NotFound("这个支部或指标")
     named = [part for part in indicator.graded if message.particulars.names(part.name, part.id)]
+    named = [part for part in indicator.graded if part.id == message.slots.get("part")] or named
     scores = _scores(indicator.graded, named, Decimal(str(message.slots["points"])))
     if indicator.graded and not scores:  # whoever may not grade is not asked for more
         permissions.require_grading(message.sender, branch.name, message.today)
-        ask = _one_by_one if named else _which
-        return Reply(ask(indicator, branch.short_name or branch.name))
+        return Reply(_one_by_one(indicator, branch.short_name or branch.name)) if named else _which(indicator)
     note = str(message.slots.get("note", ""))
     with work.savepoint(keep=message.confirmed):
         year = registers.grade(work, message.sender, branch.name, indicator, scores, note, message.at)
@@ -95,10 +95,10 @@ def _can_be_corrected() -> str:
     return "评分后按年度标准计入考评，可重新评分更正。"
 
 
-def _which(indicator: Indicator, branch: str) -> str:
+def _which(indicator: Indicator) -> Question:
     parts = "、".join(f"{part.name}（满分{wording.points(part.most)}）" for part in indicator.graded)
-    first = indicator.graded[0].name
-    return f"{indicator.id}{indicator.name}分项评分：{parts}。请说明是哪一项，例如“{branch}{indicator.id}{first}给1分”。"
+    choices = tuple(Choice(part.name, {"part": part.id}) for part in indicator.graded)
+    return Question(f"{indicator.id}{indicator.name}分项评分：{parts}。请问评的是哪一项？", choices)
 
 
 def _one_by_one(indicator: Indicator, branch: str) -> str:

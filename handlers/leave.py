@@ -1,5 +1,6 @@
 """请假: asked for by the member, decided by the group leader, the secretary or the deputy [members 6]."""
 
+from dataclasses import replace
 from datetime import date
 
 from bot import wording
@@ -7,7 +8,7 @@ from bot.affairs import leave, leave_requests
 from bot.affairs.leave_requests import Request
 from bot.affairs.plans import planned_days
 from bot.chat import Reply
-from bot.conversation.completing import made_before
+from bot.conversation.completing import INSTEAD, made_before
 from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.leave_again import REPLACES
 from bot.conversation.router import Audience, Message, Proposal, Question, Router
@@ -35,7 +36,10 @@ def _days(message: Message, work: Work) -> list[date]:
 
 @routes.on(Intent.LEAVE, title="请假", examples=("明天的学习我请个假，要开庭",), knows=_days)
 def ask_for_leave(message: Message, work: Work) -> Reply | Proposal:
-    before, wanted = _replaced(message, work), _leave(message)
+    wanted = _leave(message)
+    if not message.confirmed and (longer := _overlapped(message, work, wanted)) is not None:
+        message = replace(message, slots={**message.slots, REPLACES: longer.id})
+    before = _replaced(message, work)
     if before is not None and REPLACES in message.slots and not message.confirmed:
         ends = wanted.start == before.start
         now = f"{wording.day(wanted.end)}止" if ends else wording.days(wanted.start, wanted.end)
@@ -124,6 +128,21 @@ def _replaced(message: Message, work: Work) -> Leave | None:
         return next((one for one in his if one.id == message.slots[REPLACES]), None)
     before = made_before(message, work)
     return before.leave if before is not None else None
+
+
+def _overlapped(message: Message, work: Work, wanted: Leave) -> Leave | None:
+    """年假28号到31号, where 28 to 30 stands: one absence, told anew. No day of it is lost."""
+    if {REPLACES, INSTEAD} & set(message.slots) or wanted.start == wanted.end:
+        return None
+    within = [
+        one
+        for one in leave.standing(work, _who(message), wanted.start, wanted.end)
+        if message.sender.account in (one.account, one.asked_by) and one.start < one.end
+        if wanted.start <= one.start
+        and one.end <= wanted.end
+        and (one.start, one.end) != (wanted.start, wanted.end)
+    ]
+    return within[0] if len(within) == 1 else None
 
 
 def _leave(message: Message) -> Leave:

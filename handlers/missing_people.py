@@ -1,7 +1,7 @@
 """还差谁没谈话, 谁没补学, 承诺书谁没交: which members still owe something that is no meeting."""
 
 from bot import wording
-from bot.affairs import lacking, study
+from bot.affairs import lacking
 from bot.affairs.lacking import Lacking
 from bot.chat import Reply
 from bot.conversation import owed_study
@@ -16,6 +16,7 @@ from bot.store.work import Work
 routes = Router()
 
 NAMES = 30
+_COUNTED = ("hours", "volunteering")
 
 
 @routes.on(
@@ -42,8 +43,10 @@ def who_lacks(message: Message, work: Work) -> Reply:
     found = _found(message, work, branch)
     if not found:
         return Reply(_not_asked_for(branch))
-    if "name" in message.slots:
-        return _of_person(message, work, found)
+    if names := message.slots.get("names") or ([message.slots["name"]] if "name" in message.slots else []):
+        return Reply(
+            "\n".join(_of_person(message, work, found, name) for name in names), aside="个人记录已私信您。"
+        )
     counts = "\n".join(_counted(message, branch, one) for one in found)
     if not any(one.named for one in found):
         hidden = any(one.others for one in found) and message.slots["duty"] == "talk"
@@ -56,22 +59,23 @@ def _found(message: Message, work: Work, branch: str) -> list[Lacking]:
     return lacking.of_branch(work, message.house, message.sender, duty, branch, _year(message), today)
 
 
-def _of_person(message: Message, work: Work, found: list[Lacking]) -> Reply:
+def _of_person(message: Message, work: Work, found: list[Lacking], name: str) -> str:
     """张明谈过话没有: for those who may know it by name.
 
     Raises:
         NotAllowed
     """
-    name = str(message.slots["name"])
-    lacks = [one.lack for one in found if name in {person.name for person in one.named}]
+    lacks = [one for one in found if name in {person.name for person in one.named}]
     if not lacks and any(one.others for one in found):
         raise NotAllowed("支部书记")
-    told = wording.listed(lacks) if lacks else "没有落下"
     person = message.roster.member_named(message.sender.branch, name, message.today)
-    owes = person is not None and lacks and message.slots["duty"] == "make_up"
-    owed = study.owed(work, message.house, person, message.today) if person is not None and owes else []
-    which = "".join(f"\n{owed_study.line(message, work, one)}" for one in owed)
-    return Reply(f"{name}同志{_when(message)}{told}。{which}", aside="个人记录已私信您。")
+    if message.slots["duty"] == "make_up" and person is not None:
+        told = "还有学习要补" if lacks else "没有要补的学习"
+        return "\n".join([f"{name}同志目前{told}。", *owed_study.of_a_colleague(message, work, person)])
+    done = [one.what for one in found if one not in lacks]
+    enough = "已经够了" if message.slots["duty"] in _COUNTED else "已有登记"
+    told = "，".join(filter(None, [f"{wording.listed(done)}{enough}" * bool(done), lacking.in_a_word(lacks)]))
+    return f"{name}同志{_when(message)}{told}。"
 
 
 def _by_branch(message: Message, work: Work) -> Reply:

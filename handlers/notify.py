@@ -20,6 +20,7 @@ from bot.language.cues import Cue
 from bot.language.intents import Intent
 from bot.language.nudging import POST, WORDS, owed_in
 from bot.language.own_notice import INSPECTORS, TO
+from bot.language.relaying import PASSED_ON
 from bot.store.work import Work
 
 routes = Router()
@@ -47,9 +48,7 @@ def notify(message: Message, work: Work) -> Reply | Proposal:
     if _is_of_nothing_owed(message):
         return Reply("要给各支部书记发通知，请这样说：“通知各支部：……”，冒号后面的话原样发出。")
     if _is_a_word_to_somebody(message):
-        return Reply(
-            "给别的支部的个别同志带话，我不转，请直接和本人说。可以说“通知各支部：……”，或者“催三支部整改”。"
-        )
+        return Reply("没有发。要给这位同志带话，请这样说：“转告某某：……”，冒号后面的话原样发出。")
     what, found = _meant(message, work)
     found = [one for one in found if one.person.name not in message.slots.get("but", ())]
     if what == "event":
@@ -98,6 +97,11 @@ def _in_own_words(message: Message, work: Work) -> Reply | Proposal:
     matter, remark = f"notice:{crc32(words.encode())}", ""
     if message.slots.get(TO) == INSPECTORS:
         meant, whom = nudges.to_inspectors(work, by, words), "各位检查员"
+    elif message.slots.get(TO) == PASSED_ON:
+        named = [one for name in message.slots["names"] for one in message.roster.named(name)]
+        own = [one for one in named if one.branch == by.branch]
+        meant = nudges.passed_on(by, own or (named if len(named) == 1 else []), words)
+        whom = wording.listed(one.person.name for one in meant)
     elif TO in message.slots:
         meant = nudges.to_members(by, _addressed(message), words, today)
         whom = "本支部同志" if len(meant) > MOST_NAMES else wording.listed(one.person.name for one in meant)
@@ -113,14 +117,12 @@ def _in_own_words(message: Message, work: Work) -> Reply | Proposal:
         )
     if message.confirmed:
         many = nudges.send(work, message.house, found, matter, message.at)
+        if message.slots.get(TO) == PASSED_ON:
+            return Reply(f"{'正在' if _at_once(message) else '上班时间再'}转告{whom}同志。", done="已转告")
         return Reply(_announced(message, whom, many), done="已通知")
-    return Proposal(
-        f"通知{whom}",
-        (("通知", f"{len(found)}人"),),
-        message.slots,
-        f"内容：{words}{remark}",
-        correctable=False,
-    )
+    if message.slots.get(TO) == PASSED_ON:
+        return Proposal(f"转告{whom}", (("内容", words),), message.slots)
+    return Proposal(f"通知{whom}", (("通知", f"{len(found)}人"),), message.slots, f"内容：{words}{remark}")
 
 
 def _addressed(message: Message) -> list[Person]:
@@ -279,12 +281,14 @@ def _owes_no_meeting(names: Sequence[str]) -> str:
 
 
 def _announced(message: Message, name: str, many: int) -> str:
-    at_once = message.house.window.allows(message.at, message.house.calendar)
-    return f"{'正在通知' if at_once else '上班时间再通知'}{many}人：{name}。"
+    return f"{'正在通知' if _at_once(message) else '上班时间再通知'}{many}人：{name}。"
 
 
 def _told(message: Message, many: int) -> str:
     if not many:
         return "今天已经提醒过，没有重复发。"
-    at_once = message.house.window.allows(message.at, message.house.calendar)
-    return f"{'正在提醒' if at_once else '上班时间再提醒'}{many}人。"
+    return f"{'正在提醒' if _at_once(message) else '上班时间再提醒'}{many}人。"
+
+
+def _at_once(message: Message) -> bool:
+    return message.house.window.allows(message.at, message.house.calendar)

@@ -1,11 +1,13 @@
 """各支部得分: all branches side by side [privacy 1]."""
 
+from dataclasses import replace
+
 from bot.affairs.ranking import Running, answer, last_ones, side_by_side
 from bot.chat import Reply
 from bot.conversation.router import Audience, Message, Router
 from bot.domain import permissions
 from bot.language.cues import Cue
-from bot.language.intents import Intent
+from bot.language.intents import Intent, Reading
 from bot.store.work import Work
 
 routes = Router()
@@ -20,14 +22,25 @@ routes = Router()
 )
 def ranking(message: Message, work: Work) -> Reply:
     if not permissions.may_rank(message.sender):
-        return Reply(_not_yet_known())
+        return (
+            _own_instead(message, work)
+            if message.says(Cue.STARS) and message.says(Cue.OURS)
+            else Reply(_not_yet_known())
+        )
     year = int(message.slots.get("year", message.today.year))
     compared = side_by_side(work, message.house, message.sender, year, message.today)
-    if isinstance(compared, Running) and (
-        message.says(Cue.LAST_ONES) or message.slots.get("what") == "worst"
-    ):
+    last = message.says(Cue.LAST_ONES) or message.slots.get("what") == "worst"
+    if isinstance(compared, Running) and last and not message.says(Cue.FIRST_ONES):
         return last_ones(compared)
     return answer(compared, message.slots.get("star"))
+
+
+def _own_instead(message: Message, work: Work) -> Reply:
+    """我们排第几，能评几星: of the two, one can be told."""
+    own = Reading(Intent.QUERY_STANDING, {"branch": message.sender.branch})
+    route = message.routes.get(own)
+    told = route.handler(replace(message, intent=own.intent, slots=own.slots), work) if route else None
+    return told if isinstance(told, Reply) else Reply(_not_yet_known())
 
 
 def _not_yet_known() -> str:

@@ -122,7 +122,7 @@ def _expect(message: Message, work: Work) -> Reply:
 def _let_go(message: Message, work: Work) -> Reply:
     """To leave early changes no record, and nobody is told of it."""
     secretary = whom.secretary(message)
-    tell = f"走之前请跟{secretary}说一声。" if secretary else ""
+    tell = f"走之前请跟{secretary}说一声，也可以让我转告。" if secretary else ""
     stays = "您的签到还在，不受影响。" if _is_there(message, work) else ""
     return Reply(f"知道了。{stays}{tell}" if stays or tell else "知道了。")
 

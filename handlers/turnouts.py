@@ -1,9 +1,10 @@
 """每个人的到会情况: how often each came, for those who keep the branch's records."""
 
 from datetime import date
+from fractions import Fraction
 
 from bot import wording
-from bot.affairs import records, turnouts
+from bot.affairs import lacking, records, standings, turnouts
 from bot.affairs.turnouts import OfPerson
 from bot.chat import Reply
 from bot.conversation import whom
@@ -11,6 +12,7 @@ from bot.conversation.router import Audience, Message, Router
 from bot.conversation.slots import event_of, period_of
 from bot.domain.activity import THERE
 from bot.domain.measures.outcome import rounded
+from bot.domain.people import Person
 from bot.language.cues import Cue
 from bot.language.intents import Intent
 from bot.store.work import Work
@@ -69,14 +71,31 @@ def of_a_colleague(message: Message, work: Work) -> Reply:
         ).marks
         missed = [pair for pair in marks if pair[1].presence not in THERE][-LATEST:]
         counted = wording.presences(mark for _, mark in marks) or "没有登记"
-        hours = records.study_hours(work, message.house, person, first, last, today)[0]
+        hours, needed = records.study_hours(work, message.house, person, first, last, today)
+        short = needed - hours if needed is not None and first == date(today.year, 1, 1) else 0
+        rest = f"，还差{wording.number(rounded(Fraction(short)))}学时" if short > 0 else ""
         lines.append(
-            f"{wording.comrade(person)}{wording.stretch(first, last)}：{counted}；集中学习{wording.number(rounded(hours))}学时。"
+            f"{wording.comrade(person)}{wording.stretch(first, last)}：{counted}；集中学习{wording.number(rounded(hours))}学时{rest}。"
         )
         lines += [
             f"{wording.what_and_when(one)}：{wording.PRESENCE_NAMES[mark.presence]}" for one, mark in missed
         ]
+        if first == date(today.year, 1, 1) and event_of(message) is None and not message.says(Cue.HOW_OFTEN):
+            lines += _still_to_do(message, work, person)
     return Reply("\n".join(lines), aside="个人记录已私信您。")
+
+
+def _still_to_do(message: Message, work: Work, person: Person) -> list[str]:
+    """Of what the standard asks of everybody, as far as the reader may know it."""
+    house, by, today = message.house, message.sender, message.today
+    facts = standings.year_of(work, house, by, person.branch, today.year, today)
+    found = (
+        one
+        for duty in ("make_up", "talk", "pledge", "volunteering")
+        for one in lacking.within(work, house, by, duty, facts, today)
+    )
+    lacks = [one for one in found if person in one.named]
+    return [f"另外：{lacking.in_a_word(lacks)}。"] if lacks else []
 
 
 def _counted(one: OfPerson) -> str:

@@ -1,6 +1,6 @@
 """Who of a branch has not done what the standard asks of everybody: talks, service, pledges, training."""
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 
@@ -32,6 +32,13 @@ class Lacking:
     @property
     def count(self) -> int:
         return len(self.named) + self.others
+
+
+def in_a_word(lacks: Sequence[Lacking]) -> str:
+    """还没有承诺、践诺登记，参加志愿服务不满2次"""
+    unlogged = [one.what for one in lacks if one.lack == f"还没有{one.what}登记"]
+    others = [one.lack for one in lacks if one.what not in unlogged]
+    return "，".join([*([f"还没有{'、'.join(unlogged)}登记"] if unlogged else []), *others])
 
 
 def of_branch(

@@ -176,6 +176,12 @@ def to_members(by: Person, people: Iterable[Person], words: str, today: date) ->
     return [Nudge(one, text) for one in reached if one != by and one.branch == by.branch]
 
 
+def passed_on(by: Person, people: Iterable[Person], words: str) -> list[Nudge]:
+    """Anybody's words to somebody of his branch; those of the organ committee to anybody."""
+    text = f"{wording.comrade(by)}让我转告：{words}"
+    return [Nudge(one, text) for one in people if one != by and (one.branch == by.branch or by.roles)]
+
+
 def to_inspectors(work: Work, by: Person, words: str) -> list[Nudge]:
     """The own words of who leads the inspections.
 

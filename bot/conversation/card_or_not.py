@@ -14,15 +14,19 @@ from bot.conversation.which_problem import likest
 from bot.language import recalling
 from bot.language.afresh import after_a_no
 from bot.language.branches import ALL
+from bot.language.card_changes import with_changes
+from bot.language.card_words import exchanged, quoted_anew, struck_out
+from bot.language.company import company
 from bot.language.cues import Cue
 from bot.language.following import names_only
 from bot.language.inspection import time_of_it
-from bot.language.intents import Asked, Intent, Reading, Settled, Settles, Understanding, Waiting
+from bot.language.intents import Asked, Intent, Reading, Settled, Settles, Sure, Understanding, Waiting
 from bot.language.marks import NAME
+from bot.language.new_names import PEOPLE
 from bot.language.normalise import clean
+from bot.language.pointing import only_a_number
 from bot.language.replies import is_a_card
 from bot.language.said import Said
-from bot.language.striking import only_a_number, quoted_anew, struck_out
 from bot.language.understand import Reader
 from bot.language.verdicts import verdict
 from bot.store.work import Work
@@ -39,6 +43,7 @@ def as_known(
         onto_card(message, understanding, said, waits.readings)
         or struck_out(message.text, waits)
         or quoted_anew(message.text, waits)
+        or _with_other_words(message, said, waits)
         or _at_another_time(message, waits)
         or _spared(message, said, waits)
     )
@@ -51,6 +56,43 @@ def as_known(
     if message.intent in (Intent.CONFIRM, Intent.CANCEL) or verdict(said) is None:
         return None
     return Settled(Settles.NEW) if _is_of_another(message, said, waits, asked_at, work) else None
+
+
+def after_all(understanding: Understanding, said: Said, waits: Waiting) -> Settled | None:
+    """王芳不要算; 学的八项规定，你没写上: words that lead nowhere by themselves, and put the card's people or words right.
+
+    All that comes of it is the card once more.
+    """
+    if not _leads_nowhere(understanding, said):
+        return None
+    mended = (
+        *(_WORDS if said.says(Cue.OF_THE_CARDS_WORDS) else ()),
+        *(_PEOPLE if company(said).left_out else ()),
+    )
+    told = with_changes(Settles.AMEND, replace(said, questions=[]), waits).readings if mended else ()
+    now = tuple(
+        Reading(one.intent, {**one.slots, **{slot: new.slots[slot] for slot in mended if slot in new.slots}})
+        for one, new in zip(waits.readings, told, strict=False)
+    )
+    return Settled(Settles.AMEND, now) if len(now) == len(waits.readings) and now != waits.readings else None
+
+
+_WORDS, _PEOPLE = ("topic", "place"), ("names", PEOPLE)
+
+
+def _leads_nowhere(understanding: Understanding, said: Said) -> bool:
+    """Or to a study of his own, of which neither day nor length is told."""
+    first = understanding.readings[0] if understanding.readings else Reading(Intent.OTHER)
+    studied = first.intent is Intent.LOG_STUDY and not said.names_a_day() and said.length() is None
+    looked_up = first.intent is Intent.QUERY_RULE and set(first.slots) <= {"topic"}
+    in_doubt = understanding.sure is not Sure.QUITE or understanding.asked is not None
+    return studied or looked_up or in_doubt or first.intent in (Intent.OTHER, Intent.HELP, Intent.AMEND)
+
+
+def _with_other_words(message: Message, said: Said, waits: Waiting) -> tuple[Reading, ...]:
+    card, *others = waits.readings
+    told = exchanged(said, card, lambda words: message.reader.marked(words, message.sender, message.at))
+    return (Reading(card.intent, {**card.slots, **told}),) if told and not others else ()
 
 
 def is_of_the_roll(message: Message, waits: Waiting) -> bool:

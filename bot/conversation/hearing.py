@@ -1,6 +1,6 @@
 """Listening: who speaks and what it means, against one roster. Pure, and done before a transaction is begun."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import NamedTuple
 
 from bot.affairs.house import House
@@ -9,12 +9,15 @@ from bot.conversation import last_question, waiting
 from bot.conversation.deciding import may_decide
 from bot.conversation.router import Router
 from bot.domain.people import Person, Roster
+from bot.language import pronouns
 from bot.language.card_matters import gives_topic, may_drop_one
 from bot.language.commands import binding
+from bot.language.company import company
 from bot.language.cues import Cue
 from bot.language.following import names_only
 from bot.language.gists import has_gist
 from bot.language.intents import Intent, Sure, Understanding
+from bot.language.marks import NAME
 from bot.language.normalise import clean
 from bot.language.recalling import may_call_back
 from bot.language.repeating import likewise
@@ -105,7 +108,7 @@ class Listener:
         parts = (understanding, *(one.understanding for one in understanding.parts))
         if Cue.LOG_IN.is_in(incoming.text) or any(one.sure is Sure.HARDLY for one in parts):
             return False
-        if may_call_back(clean(incoming.text)):
+        if may_call_back(text := clean(incoming.text)) or pronouns.may_have_one(text):
             return False
         routes = [self._router.get(reading) for reading in understanding.readings]
         return bool(routes) and all(route is not None and route.reads for route in routes)
@@ -118,6 +121,10 @@ def _is_plain(sense: Sense, text: str, roster: Roster, speaker: Person) -> bool:
 
 def _may_be_more(said: Said, understanding: Understanding) -> bool:
     """Sounds like a question, and may be an answer (三支部), a decision (同意吧), or tell something (王芳也没来)."""
+    if said.says(Cue.OF_THE_CARDS_WORDS) or (
+        said.first(NAME) and company(replace(said, questions=[])).left_out
+    ):
+        return True
     if has_gist(understanding):
         return not said.puts_a_question
     if not said.puts_a_question and understanding.readings[0].intent in _SOUND_LIKE_A_TOPIC:

@@ -8,7 +8,7 @@ from bot.conversation.just_said import JUST
 from bot.conversation.router import Message, Route
 from bot.language.intents import NONE_OF_THESE, WRITES, Asked, Choice, Intent, Sure, Understanding
 from bot.language.labels import label
-from bot.language.replies import does_not_know
+from bot.language.replies import does_not_know, takes_note
 from bot.store.work import Work
 
 NOT_SURE = "不知道是不是您要问的："
@@ -44,5 +44,5 @@ def beside_a_card(message: Message, understanding: Understanding, work: Work) ->
 
 def hedged(reply: Reply, understanding: Understanding) -> Reply:
     doubtful = understanding.sure is not Sure.QUITE and reply.text and reply.card is None
-    doubtful = doubtful and not does_not_know(reply.text)
+    doubtful = doubtful and not does_not_know(reply.text) and not takes_note(reply.text)
     return replace(reply, text=f"{NOT_SURE}\n{reply.text}") if doubtful else reply

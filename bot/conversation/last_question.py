@@ -12,7 +12,6 @@ from bot.domain.people import Person
 from bot.language.branches import ALL
 from bot.language.cues import Cue
 from bot.language.following import More, asked_again, leans, meant_instead, names_only, thing, wanted_more
-from bot.language.gists import GIST
 from bot.language.intents import Intent, Reading, Understanding
 from bot.language.normalise import clean
 from bot.language.pointing import only_points
@@ -157,18 +156,6 @@ def asked_last(message: Message, work: Work) -> Reading | None:
 def asked_since(message: Message, moment: datetime, work: Work) -> bool:
     last = _last(message, work)
     return last is not None and last.asked_at > moment
-
-
-def of_one_of_them(message: Message, name: str, work: Work) -> Understanding | None:
-    """Who lacks something was asked, and one was named: the same of him alone."""
-    last = asked_last(message, work)
-    if last is None or last.intent is not Intent.QUERY_MISSING or "duty" not in last.slots:
-        return None
-    if last.slots["duty"] == "hours":
-        return Understanding(
-            (Reading(last.intent, {"what": "colleague_year", "names": [name], GIST: "colleague_year"}),)
-        )
-    return Understanding((Reading(last.intent, {**last.slots, "name": name}),))
 
 
 def _last(message: Message, work: Work) -> Pending | None:

@@ -13,6 +13,7 @@ from bot.language.intents import Intent, Understanding
 from bot.language.leave import when
 from bot.language.reasons import reason
 from bot.language.referring import new_days, new_last_day
+from bot.language.restating import new_end
 from bot.language.said import Said, reading
 from bot.store import Work
 
@@ -42,6 +43,8 @@ def put_right(message: Message, understanding: Understanding, said: Said, work: 
     }
     if not days and said.says(Cue.LEAVE) and (stretch := when(said, study=False)).get("to"):
         days = {name: day for name, day in stretch.items() if day is not None}
+    if "to" not in days and one.start < one.end:
+        days = new_end(said, {"from": str(one.start), "to": str(one.end)}) or days
     if "to" not in days and length is not None and length.days and said.says(Cue.ONLY_SO_LONG):
         days = {"from": one.start, "to": one.start + timedelta(days=length.days - 1)}
     if not days:

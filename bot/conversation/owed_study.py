@@ -3,15 +3,16 @@
 from datetime import timedelta
 
 from bot import wording
-from bot.affairs import leave, study
+from bot.affairs import leave, records, study
 from bot.affairs.materials import address, quoted
 from bot.conversation.router import Message
-from bot.domain.activity import Activity, Event
+from bot.domain.activity import AWAY, Activity, Event
 from bot.domain.calendar import days
+from bot.domain.people import Person
 from bot.language.cues import Cue
 from bot.store.work import Work
 
-AHEAD = timedelta(days=14)
+AHEAD, LATELY = timedelta(days=14), timedelta(days=45)
 
 
 def line(message: Message, work: Work, session: Activity) -> str:
@@ -23,6 +24,24 @@ def line(message: Message, work: Work, session: Activity) -> str:
     unknown = [name for name, known in (("内容", topic), ("材料", found)) if not known]
     lacks = f"（{'和'.join(unknown)}没有登记）" if unknown and message.says(Cue.CONTENT) else ""
     return f"{wording.what_and_when(session)}，{by}前补学{topic}{lacks}{to_read}"
+
+
+def of_a_colleague(message: Message, work: Work, person: Person) -> list[str]:
+    """What he owes, and what has lately become too late for it.
+
+    Raises:
+        NotAllowed
+    """
+    house, today = message.house, message.today
+    owed = study.owed(work, house, person, today)
+    marks = records.presences(
+        work, house, message.sender, person, today - LATELY, today, today, Event.FRIDAY_STUDY
+    ).marks
+    lapsed = [one for one, mark in marks if mark.presence in AWAY and one not in owed]
+    return [
+        *(line(message, work, one) for one in owed),
+        *(f"{wording.what_and_when(one)}没有补，补学期限已过" for one in lapsed),
+    ]
 
 
 def to_come(message: Message, work: Work) -> list[str]:

@@ -3,15 +3,19 @@
 It is changed as its card would have been, and shown; with the yes it takes the place of the record.
 """
 
+from dataclasses import replace
+
 from bot.conversation.completing import INSTEAD
 from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.just_said import JUST
 from bot.conversation.router import Message
 from bot.domain.ledger import Service
 from bot.language.card_changes import with_changes
+from bot.language.company import company
 from bot.language.cues import Cue
 from bot.language.intents import Intent, Reading, Settles, Sure, Understanding, Waiting
 from bot.language.marks import NAME
+from bot.language.new_names import PEOPLE
 from bot.language.said import Said, reading
 from bot.store.entry import OwnRecord
 from bot.store.work import Work
@@ -25,11 +29,15 @@ def put_otherwise(
     message: Message, understanding: Understanding, said: Said, work: Work
 ) -> Understanding | None:
     """None where the message is of something else, or changes nothing."""
-    if not said.says(Cue.PUTS_RIGHT) or _is_of_something_else(understanding, said):
+    if not said.says(Cue.PUTS_RIGHT):
         return None
     own = work.own.last(message.sender.account, message.at - JUST)
-    before = _as_told(own, message, said, work) if own is not None else None
-    if own is None or before is None:
+    before = _as_told(own, said, work) if own is not None else None
+    if (
+        own is None
+        or before is None
+        or (_is_of_something_else(understanding, said) and not _takes_one_off(said, before))
+    ):
         return None
     now = with_changes(Settles.AMEND, said, Waiting((before,)))
     if now.asked is not None or now.readings == (before,) or "count" in now.readings[0].slots:
@@ -37,6 +45,13 @@ def put_otherwise(
     return Understanding(
         (Reading(before.intent, {**now.readings[0].slots, INSTEAD: [own.kind, own.id], SHOWN_FIRST: True}),)
     )
+
+
+def _takes_one_off(said: Said, before: Reading) -> bool:
+    """没跟张华谈, where he was on it: whatever else the words resemble."""
+    on_it = before.slots.get("names") or before.slots.get(PEOPLE, ())
+    plain = not said.asks and said.event() is None and not said.says(Cue.LEAVE)
+    return plain and not set(on_it).isdisjoint(company(replace(said, questions=[])).left_out)
 
 
 def _is_of_something_else(understanding: Understanding, said: Said) -> bool:
@@ -53,7 +68,7 @@ def _is_of_something_else(understanding: Understanding, said: Said) -> bool:
     return said.asks or named or of_days or any(one.intent not in may_be for one in understanding.readings)
 
 
-def _as_told(own: OwnRecord, message: Message, said: Said, work: Work) -> Reading | None:
+def _as_told(own: OwnRecord, said: Said, work: Work) -> Reading | None:
     if own.talk is not None and said.first(NAME) is not None:
         names = [name for talk in work.studies.told_with(own.talk) for name in talk.partners]
         return reading(Intent.LOG_TALK, date=own.talk.on, names=names)
@@ -66,7 +81,6 @@ def _as_told(own: OwnRecord, message: Message, said: Said, work: Work) -> Readin
         date=service.on,
         minutes=int(service.hours * _HOUR) if service.hours else None,
         topic=service.topic,
-        names=[name for name in service.participants if name != message.sender.name] or None,
-        himself=message.sender.name in service.participants or None,
+        people=list(service.participants),
         for_public=service.for_public or None,
     )

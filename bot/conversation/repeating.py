@@ -1,4 +1,4 @@
-"""二十一支部也是, 她也请假, 她还差多少: what was done for one, or said of one, goes on with the next sentence [talk 29].
+"""二十一支部也是, 汤婷也请假: what was done for one goes on with the next sentence [talk 29].
 
 Nothing that is only inferred so is written without a yes.
 """
@@ -10,15 +10,13 @@ from bot.conversation.completing import INSTEAD
 from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.leave_again import REPLACES
 from bot.conversation.router import SAID, Message
-from bot.conversation.spoken_of import shown_last
 from bot.language.branches import ALL, OWN
 from bot.language.cues import Cue
-from bot.language.intents import WRITES, Asked, Intent, Reading, Sure, Understanding
+from bot.language.intents import Asked, Intent, Reading, Understanding
 from bot.language.marks import BRANCH
 from bot.language.offering import shall_i
-from bot.language.repeating import by_name, likewise, points_at_somebody
+from bot.language.repeating import likewise
 from bot.language.said import Said
-from bot.language.understand import Reader
 from bot.store.pendings import Pending
 from bot.store.work import Work
 
@@ -72,26 +70,6 @@ def _of_each(last: Reading, said: Said) -> tuple[Reading, ...]:
     if last.intent is Intent.APPROVE and len(each) > 1:  # one question would name the first alone
         return ()
     return tuple(Reading(last.intent, {**slots, slot: one, SHOWN_FIRST: True}) for one in each)
-
-
-def of_whom_it_spoke(
-    message: Message, understanding: Understanding, said: Said, work: Work, reader: Reader
-) -> Understanding | None:
-    """A question about 他, where the last answer named one colleague."""
-    unclear = understanding.sure is not Sure.QUITE or understanding.readings == (Reading(Intent.OTHER),)
-    if not unclear or not said.asks or not points_at_somebody(said):
-        return None
-    shown = shown_last(message, work)
-    named = {one.name for one in message.roster.people if one.name in shown} - {message.sender.name}
-    if len(named) != 1:
-        return None
-    (name,) = named
-    found = reader.closely(by_name(said, name), message.sender, message.at)
-    first = found.readings[0]
-    of_him = name in (first.slots.get("name"), *first.slots.get("names", ()))
-    if of_him and found.asked is None and found.sure is Sure.QUITE and first.intent not in WRITES:
-        return found
-    return last_question.of_one_of_them(message, name, work)
 
 
 def _last(message: Message, work: Work) -> Reading | None:

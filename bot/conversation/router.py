@@ -9,12 +9,14 @@ from typing import TypeVar
 from bot.affairs.house import House
 from bot.chat import Address, Attachment, Reply, Tap
 from bot.domain.people import Branch, Person, Roster
+from bot.language.company import Company, company
 from bot.language.cues import Cue
 from bot.language.intents import Choice, Intent, Reading, Slots
 from bot.language.particulars import Particulars
+from bot.language.understand import Reader
 from bot.store.work import Work
 
-_TEXTS = frozenset({"主题", "要点", "决议"})
+_TEXTS = frozenset({"主题", "要点", "决议", "内容"})
 """Facts in people's own words, which may begin with a day."""
 SAID = "said"
 """The slot that keeps the words of what waits for a confirmation."""
@@ -46,6 +48,7 @@ class Message:
     roster: Roster
     house: House
     routes: "Router"
+    reader: Reader
     intent: Intent
     slots: Slots = field(default_factory=dict)
     question: str = ""
@@ -72,6 +75,11 @@ class Message:
     def particulars(self) -> Particulars:
         """What the words tell beside the slots. A handler asks this, or `says`, and never the text [decision 31]."""
         return Particulars(self.said)
+
+    @property
+    def company(self) -> Company:
+        """Who is said to belong to it, and who not."""
+        return company(self.reader.marked(self.said, self.sender, self.at))
 
     def says(self, cue: Cue) -> bool:
         return cue.is_in(self.said)

@@ -22,7 +22,7 @@ from bot.conversation.outcomes import of_a_record
 from bot.conversation.own_record import last_own
 from bot.conversation.put_otherwise import put_otherwise
 from bot.conversation.quoting import before_guessing
-from bot.conversation.repeating import for_the_next, of_whom_it_spoke
+from bot.conversation.repeating import for_the_next
 from bot.conversation.router import Message
 from bot.conversation.same_branch import of_their_branch
 from bot.conversation.spoken_of import of_what_was_shown, shown_last
@@ -37,6 +37,7 @@ from bot.language.gists import has_gist
 from bot.language.intents import Asked, Choice, Intent, Reading, Slots, Understanding
 from bot.language.kinds import is_talk
 from bot.language.narrowing import narrowed
+from bot.language.nudging import WORDS
 from bot.language.offering import is_shown_anyway
 from bot.language.referring import can_come_after_all, may_point_back, of_this_day, takes_part
 from bot.language.reports import read_report, turnout_alone, what_lacks
@@ -73,7 +74,6 @@ def in_scene(message: Message, understanding: Understanding, work: Work, reader:
     said = reader.whole(message.text, message.sender, message.at)
     told = (
         (for_the_next(message, understanding, said, work) if understanding.readings else None)
-        or of_whom_it_spoke(message, understanding, said, work, reader)
         or for_others(message, understanding, said, work)
         or with_another_reason(message, said, work)
         or put_otherwise(message, understanding, said, work)
@@ -278,7 +278,7 @@ def _own_leave_hurried(message: Message, understanding: Understanding, work: Wor
     intents = [one.intent for choice in offered for one in choice.readings] or [
         understanding.readings[0].intent
     ]
-    if intents[0] is not Intent.NOTIFY:
+    if intents[0] is not Intent.NOTIFY or WORDS in understanding.readings[0].slots:
         return None
     has_others = message.sender.offices_on(message.today) or message.sender.roles
     if has_others and not (

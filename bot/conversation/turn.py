@@ -11,8 +11,18 @@ from dataclasses import replace
 from bot import refusals, wording
 from bot.affairs.house import House
 from bot.chat import ENTERED, NOTHING, Incoming, Reply
-from bot.conversation import binding, in_doubt, last_question, pages, repeating, set_aside, waiting, whom
-from bot.conversation.card_or_not import afresh, as_known, called_back, is_of_the_roll
+from bot.conversation import (
+    binding,
+    in_doubt,
+    last_question,
+    meant,
+    pages,
+    repeating,
+    set_aside,
+    waiting,
+    whom,
+)
+from bot.conversation.card_or_not import afresh, after_all, as_known, called_back, is_of_the_roll
 from bot.conversation.hearing import Heard, Listener, MustWrite, Sense
 from bot.conversation.in_private import discreetly, inviting
 from bot.conversation.joining import joined
@@ -34,7 +44,7 @@ from bot.language.intents import (
     Settles,
     Understanding,
 )
-from bot.language.offering import CARDS, is_shown_anyway, none_of_these
+from bot.language.offering import CARDS, is_shown_anyway, none_of_these, only_asks
 from bot.language.talk import is_polite
 from bot.store.pendings import Pending
 from bot.store.work import Work
@@ -95,7 +105,7 @@ class Dialogue:
         Raises:
             NothingPending: a yes or a no, and nothing waits for it.
         """
-        pending, reader = self._pending(message, work), self._listener.reader(message.roster)
+        pending, reader = self._pending(message, work), message.reader
         understanding = sense.understanding
         back = called_back(message, understanding, work, reader)
         if back is not None:
@@ -107,6 +117,9 @@ class Dialogue:
         goes_on = last_question.continued(message, pending, work, reader) if new else None
         if goes_on is not None:
             message, understanding, pending = goes_on, Understanding((goes_on.reading,)), None
+        named = meant.by_name(message, understanding, work) if goes_on is None else None
+        if named is not None and (pending is None or not pending.shown or only_asks(named[1])):
+            message, understanding = named
         last_question.remember(message.address, message.text, understanding, message.at, work)
         with work.savepoint():
             reply = self._answer(message, understanding, pending, work)
@@ -132,7 +145,7 @@ class Dialogue:
     def _answer(
         self, message: Message, understanding: Understanding, pending: Pending | None, work: Work
     ) -> Reply:
-        instead = afresh(message, self._listener.reader(message.roster)) if pending is not None else None
+        instead = afresh(message, message.reader) if pending is not None else None
         if pending is not None and instead is not None:
             if pending.shown and instead[0].intent in CARDS:  # the new card says that it takes its place
                 return self._own_matter(*instead, work)
@@ -182,15 +195,19 @@ class Dialogue:
                 return None  # a button of another message
         if not message.text or is_of_the_roll(message, waits):
             return None
-        said = self._listener.reader(message.roster).marked(message.text, message.sender, message.at)
+        said = message.reader.marked(message.text, message.sender, message.at)
         known = (
             as_known(message, understanding, said, waits, pending.asked_at, work) if pending.shown else None
         )
         if known is not None:
             return known
-        settled = self._listener.reader(message.roster).settle(
-            message.text, message.sender, message.at, waits
-        )
+        settled = message.reader.settle(message.text, message.sender, message.at, waits)
+        if (
+            pending.shown
+            and settled.how in (Settles.NEW, Settles.ASIDE)
+            and message.at - pending.asked_at <= waiting.JUST
+        ):
+            settled = after_all(understanding, said, waits) or settled
         if (
             has_gist(understanding)
             and settled.how is not Settles.AMEND
@@ -211,7 +228,7 @@ class Dialogue:
             return joined(
                 [self._part(message, one, work, may_write=may_write) for one in understanding.parts]
             )
-        understanding = in_scene(message, understanding, work, self._listener.reader(message.roster))
+        understanding = in_scene(message, understanding, work, message.reader)
         understanding = in_doubt.offered(
             message, understanding, self._router.get((*understanding.readings, message.reading)[0])
         )
@@ -231,11 +248,9 @@ class Dialogue:
             Choice(wording.day_of_week(day), sentence=f"{wording.day(day)}的{message.text}") for day in days
         )
         if len(choices) == 1:  # said of the one meeting that is planned
-            meant = self._listener.reader(message.roster).read(
-                choices[0].sentence, message.sender, message.at
-            )
-            if meant.asked is None or is_shown_anyway(meant):
-                return self._together(message, meant.readings, work)
+            whole = message.reader.read(choices[0].sentence, message.sender, message.at)
+            if whole.asked is None or is_shown_anyway(whole):
+                return self._together(message, whole.readings, work)
         kept = tuple(_with_words(one, message.text) for one in asked.choices)
         return waiting.ask(message, work, replace(asked, choices=choices or kept), readings)
 
@@ -329,6 +344,7 @@ class Dialogue:
             roster=heard.roster,
             house=self._house,
             routes=self._router,
+            reader=self._listener.reader(heard.roster),
             intent=first.intent,
             slots=first.slots,
             question=heard.sense.understanding.question or "",

@@ -79,7 +79,7 @@ _ORNAMENT = phrase(
 )
 _SAYS_NOTHING = phrase(
     "(?:登记?|记|上|一下|报|帮忙?|麻烦|谢谢|请|给|完成|结束|了|啦|已经?|都|一共|共|总共|参加|参与|搞|做|开展|进行|活动"
-    "|去|来|到|在|的|吧|啊|人|学|也|哈|呗|呀|下|录|个|一笔|顺便|[您你]好?|辛苦|老师|微党课|就是|一直|忘记|讲|现在|还|伐|这个|能|可以|算|不|吗|[叫让]你)*"
+    "|有个?事[儿情]?|去|来|到|在|的|吧|啊|人|学|也|哈|呗|呀|下|录|个|一笔|顺便|[您你]好?|辛苦|老师|微党课|就是|一直|忘记|讲|现在|还|伐|这个|能|可以|算|不|吗|[叫让]你)*"
 )
 _LED_IN = phrase("^(?:(?:结对|共建)+的|去|到|赴|在|参加|参与|搞|做|开展|完成|组织|的|是|上|还)+")
 _BEHIND_IT = phrase(
@@ -130,6 +130,13 @@ _PROMISED_BY = phrase(f"{DAY}[之以]?前|截[至止]{DAY}")
 def kind_named(said: Said) -> str:
     """Empty where none is."""
     return _kind(said)[0] or ("training" if said.words == "培训" else "")
+
+
+def names_a_service(said: Said) -> bool:
+    """By its kind, or by what is done: 去社区普法."""
+    return (
+        kind_named(said) in ("volunteering", "paired_building") or _A_SERVICE.search(said.words) is not None
+    )
 
 
 def _kind(said: Said) -> tuple[str, re.Pattern[str]]:
@@ -186,6 +193,9 @@ def _aim(said: Said, kind: str, words: re.Pattern[str]) -> str | None:
     for one in named[: len(_NAMED)]:
         if one is not None and len(called := said.plain(one["t"])) > 1:
             return called  # as it is called, word for word: 八项规定 keeps its number
+    done = _what_was_done(said, words) if kind in ("", "volunteering") else None
+    if done is not None:
+        return done
     beside.sort(key=lambda clause: _WHERE.search(clause) is None)  # what was done, before any preamble
     found = [*(one["t"] for one in named if one), *beside]
     within = [pattern.search(said.text) for pattern in (_HELPED, _DONE_THERE, _WHERE, _BEFORE_THE_KIND)]
@@ -194,6 +204,24 @@ def _aim(said: Said, kind: str, words: re.Pattern[str]) -> str | None:
         if len(text) > 1 and not _SAYS_NOTHING.fullmatch(text):
             return text
     return _beside_the_kind(said, words)
+
+
+_A_SERVICE = phrase(
+    "普法|宣[讲传]|咨询|慰问|走访|帮扶|[植种]树|[打清]扫|扫[雪街地]|清理|捡垃圾|看望|献血|[执值]勤|防诈|反诈|讲[了过]?[^，。]{0,4}[法课骗]|发(?:放)?[^，。]{0,4}(?:传单|资料|手册)"
+)
+_WHO_WENT = phrase(
+    f"^.*?(?:去|{DAY}早?|[个名位]人上?)(?=.*(?:{_A_SERVICE.pattern}))(?!.*去.*(?:{_A_SERVICE.pattern}))"
+)
+_HOW_MANY_WENT = phrase("(?<=..)(?:去了|来了|一共|[了的]$|[干搞做弄]了).*")
+
+
+def _what_was_done(said: Said, kind: re.Pattern[str]) -> str | None:
+    """周六去望月湖社区普法了 3小时: of all that is said around it, the piece that names a service."""
+    for piece in re.split("[，。；：？\n ]", said.text):
+        if _A_SERVICE.search(piece) and not kind.search(said.plain(piece) if kind is not _DID else ""):
+            words = said.plain(_ORNAMENT.sub("", _WHO_WENT.sub("", _HOW_MANY_WENT.sub("", piece))))
+            return _LED_IN.sub("", _BEHIND_IT.sub("", words)) or None
+    return None
 
 
 def _beside_the_kind(said: Said, words: re.Pattern[str]) -> str | None:

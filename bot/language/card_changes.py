@@ -8,6 +8,7 @@ from bot.domain.activity import Event
 from bot.domain.people import Branch
 from bot.language import needed
 from bot.language.card_matters import moves
+from bot.language.card_words import by_name, in_words
 from bot.language.choosing import wanted
 from bot.language.filling import filled
 from bot.language.intents import (
@@ -19,13 +20,11 @@ from bot.language.intents import (
     Values,
     Waiting,
 )
-from bot.language.labelled import by_name
 from bot.language.leave import each_event
 from bot.language.marks import ANY_MARK, BRANCH, DAY, LENGTH, NUMBER, PART, TIME
 from bot.language.meeting_changes import with_topic
 from bot.language.phrase import phrase
 from bot.language.reports import what_lacks
-from bot.language.restating import in_words
 from bot.language.said import Said
 from bot.language.topics import take_topic
 from bot.language.whose_leave import who_is_away, without_messengers

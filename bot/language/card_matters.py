@@ -1,10 +1,12 @@
 """What plainly is about the matters that wait: 不要民主评议, 改周四吧, 党员大会的主题是民主评议."""
 
 import re
+from dataclasses import replace
 
+from bot.language.card_words import by_name
+from bot.language.findings import findings
 from bot.language.gathering import gathering
 from bot.language.intents import Intent, Reading, Understanding, Waiting
-from bot.language.labelled import by_name
 from bot.language.marks import BRANCH, DAY, EVENT, NAME, NUMBER, PART, TIME
 from bot.language.mood import Mood
 from bot.language.phrase import phrase
@@ -81,6 +83,31 @@ def each_fault(said: Said, waiting: Waiting) -> tuple[Reading, ...]:
     return tuple(Reading(card.intent, {**card.slots, "text": one}) for one in faults) if faults[1:] else ()
 
 
+_ONE_MORE_FAULT = phrase(
+    f"(?:[，。 ]|哦|对了|等下)*(?:还?[漏落少]了|再加上?|还有|另外还?有)(?:{NUMBER}|一)[条个](?:问题)?[，： ]+(?P<fault>.{{4,}})"
+)
+
+
+def one_more_fault(said: Said, waiting: Waiting) -> tuple[Reading, ...]:
+    """漏了一条，10月支委会没开: beside those on the card, at their branch and with their term."""
+    more, last = _ONE_MORE_FAULT.fullmatch(said.text), waiting.readings[-1]
+    if more is None or waiting.question or last.intent is not Intent.ADD_FINDING or said.first(BRANCH):
+        return ()
+    first, *others = re.split("[，。；]", more["fault"])
+    told = findings(
+        replace(said, questions=[]).part(
+            "，".join([first, *(one for one in others if not _OF_ANOTHER.search(one))])
+        )
+    )
+    if any(not one.slots.get("text") for one in told):
+        return ()
+    alike = {name: last.slots[name] for name in ("branch", "days", "due_on") if name in last.slots}
+    of_its_own = any({"days", "due_on"} & set(one.slots) for one in told)
+    shared = {"branch": last.slots.get("branch")} if of_its_own else alike
+    return (*waiting.readings, *(Reading(one.intent, {**one.slots, **shared}) for one in told))
+
+
+_OF_ANOTHER = phrase("那[个条]")
 _EXCUSED = phrase("(?<![别不莫])(?:算|记|写|改)(?:成|为|作)?[他她]?(?:是)?请假|[他她]?是?请[了过]假的?$")
 
 

@@ -52,8 +52,16 @@ def with_their_branch(text: str, whole: Said) -> str:
     return text.replace(they, named[-1], 1) if named else text
 
 
-def without_overruled(readings: Sequence[Reading]) -> list[Reading]:
-    """8号通过，慢着，退回去: what is sent back in the same message has not passed."""
+_TOLD_OF = frozenset({Intent.LOG_ACTIVITY, Intent.LOG_STUDY, Intent.REVOKE})
+
+
+def without_overruled(readings: Sequence[Reading], words: str) -> list[Reading]:
+    """8号通过，慢着，退回去: what is sent back in the same message has not passed.
+
+    轮训今天一天，参加了: to have been there is of what was told, and no check-in beside it.
+    """
+    if "签到" not in words and not _TOLD_OF.isdisjoint(one.intent for one in readings):
+        readings = [one for one in readings if one != Reading(Intent.CHECK_IN)]
     returned = [one.slots.get("item") for one in readings if one.intent is Intent.RETURN_ITEM]
     return [
         one

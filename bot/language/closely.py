@@ -32,8 +32,7 @@ class Closely:
         found = self._one(text, plainly)
         if not may_need_two(text) or found.readings[0].intent in _AS_READ or forwarded(text):
             return found
-        cut = in_two(self.marked(text), found, plainly, self._part)
-        found = found if _begins_with_its_messenger(cut, found) else cut
+        found = in_two(self.marked(text), found, plainly, self._part)
         return by_its_kernel(self.whole(text), found, lambda part: (self._part(part), self.whole(part)))
 
     def _part(self, text: str) -> Understanding:
@@ -49,9 +48,3 @@ class Closely:
         found = with_sureness(said, found)
         found = narrowed(said, found) if may_be_narrowed(found) else found
         return closer(text, said, found, self.plainly, self.names)
-
-
-def _begins_with_its_messenger(cut: Understanding, whole: Understanding) -> bool:
-    """帮我和书记讲一下，周五来不了: the leave is what he is told."""
-    asks_leave = [one.intent for one in whole.readings] == [Intent.LEAVE]
-    return asks_leave and bool(cut.parts) and cut.readings[0].slots.get("what") == "relay"

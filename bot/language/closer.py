@@ -6,7 +6,7 @@ All of it goes by the words and by who says them. What needs the store is the sc
 from collections.abc import Sequence
 
 from bot.language.card_matters import by_its_sign_ins
-from bot.language.colleagues import how_often_each_came, who_they_are
+from bot.language.colleagues import how_often_each_came, what_they_owe, who_they_are
 from bot.language.detours import Read, without_detour
 from bot.language.doubts import forgotten
 from bot.language.for_others import whose_make_up
@@ -18,6 +18,7 @@ from bot.language.overseeing import for_a_report, of_those_he_oversees, widened
 from bot.language.own_notice import of_a_service, to_inspectors, to_members
 from bot.language.phrase import phrase
 from bot.language.rather import rather
+from bot.language.relaying import passed_on
 from bot.language.said import Said, reading
 from bot.language.telling import to_be_said, wants_it_sent
 from bot.language.whose_problem import branches_named, with_their_branches
@@ -40,18 +41,20 @@ def closer(
         to_inspectors(said)
         or of_a_service(said, understanding)
         or to_members(said, understanding)
+        or passed_on(said, understanding)
         or for_a_report(said, understanding)
+        or what_they_owe(said, understanding)
         or rather(said, understanding)
         or who_they_are(said, understanding, names)
     )
     if meant is not None:
         return meant
     if has_gist(understanding):
+        if understanding.readings[0].slots.get("what") == "will_come":
+            return without_detour(said, understanding, read) or understanding
         return (
-            widened(said, understanding) or understanding
-            if "duty" in understanding.readings[0].slots
-            else understanding
-        )
+            widened(said, understanding) if "duty" in understanding.readings[0].slots else None
+        ) or understanding
     return (
         whose_make_up(said, understanding)
         or _forgotten(text, read)

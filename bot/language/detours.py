@@ -6,6 +6,7 @@ from bot.domain.permissions import RECORDING
 from bot.language.deciding import without_verdict
 from bot.language.doubts import not_held, why_away
 from bot.language.intents import WRITES, Asked, Intent, Reading, Understanding
+from bot.language.kinds import leaves_early
 from bot.language.marks import NAME
 from bot.language.narrowing import narrowed
 from bot.language.offering import shall_i
@@ -39,6 +40,8 @@ def without_detour(said: Said, understanding: Understanding, read: Read) -> Unde
         return Understanding((asked_about,))
     if _RESTORE.search(said.words):
         return Understanding((Reading(Intent.OTHER, {"kind": "restore"}),))
+    if _only_leaves_early(understanding, said):
+        return Understanding((Reading(Intent.OTHER, {"kind": "early"}),))
     if _is_only_late(understanding, said):
         return narrowed(said, Understanding((Reading(Intent.OTHER, {"kind": "late"}),)))
     if [one.intent for one in understanding.readings] == [
@@ -120,6 +123,15 @@ def _is_only_late(understanding: Understanding, said: Said) -> bool:
         understanding.asked is not None and reading.intent not in WRITES
     )
     return asks_leave or (unclear and _OF_HIMSELF.search(said.words) is not None)
+
+
+def _only_leaves_early(understanding: Understanding, said: Said) -> bool:
+    """能参加，不过得提前走一会儿，可以吗: neither leave is asked for, nor a seat."""
+    first = understanding.readings[0]
+    resembles = first.slots.get("what") == "will_come" or (
+        first.intent is Intent.LEAVE and understanding.asked is not None
+    )
+    return resembles and "假" not in said.words and leaves_early(said.words)
 
 
 def _leave_that_is_granted(said: Said, understanding: Understanding, read: Read) -> Understanding | None:

@@ -8,7 +8,9 @@ from bot.domain.activity import Event
 from bot.language import activities, away, desk, new_names
 from bot.language.branches import ALL
 from bot.language.card_matters import who_is_to_lecture
+from bot.language.card_words import in_words, new_words
 from bot.language.changes import amend, in_that_week
+from bot.language.company import REMINDED
 from bot.language.days import Tense
 from bot.language.findings import fault_instead, severity_of
 from bot.language.gathering import gathering, with_gathering
@@ -21,16 +23,7 @@ from bot.language.meeting_changes import changed_meeting, united, with_topic
 from bot.language.new_values import new_event, new_place, new_time, what_is_new
 from bot.language.phrase import phrase
 from bot.language.reasons import reason
-from bot.language.restating import (
-    in_words,
-    new_end,
-    new_minutes,
-    new_number,
-    new_points,
-    new_words,
-    shifted,
-    speaks_of_hours,
-)
+from bot.language.restating import new_end, new_minutes, new_number, new_points, shifted, speaks_of_hours
 from bot.language.said import Said
 from bot.language.slots import NAMES_ITEMS
 from bot.language.topics import take_topic
@@ -374,7 +367,7 @@ _TAKES: Mapping[Intent, tuple[Take, ...]] = {
     Intent.LOG_STUDY: (_PAST, new_minutes, _topic),
     Intent.MAKE_UP: (_PAST, _event, new_minutes, _topic),
     Intent.LOG_TALK: (_PAST, new_names.people("names")),
-    Intent.LOG_ACTIVITY: (_PAST, new_minutes, new_names.people("names"), _heads, _topic, _activity),
+    Intent.LOG_ACTIVITY: (_PAST, new_minutes, new_names.who_took_part, _heads, _topic, _activity),
     Intent.LOG_DUES: (_month, new_names.unpaid),
     Intent.CHECK_IN: (_PAST, _event),
     Intent.REVOKE: (_like_its_day, _event),
@@ -389,7 +382,7 @@ _TAKES: Mapping[Intent, tuple[Take, ...]] = {
     Intent.OPEN_INSPECTION: (_scope, _month),
     Intent.EXPORT: (_document, _month),
     Intent.MUTE: (_silence,),
-    Intent.NOTIFY: (new_names.whom, _branch, _day_of_notice),
+    Intent.NOTIFY: (new_names.people("names", REMINDED), _branch, _day_of_notice),
     Intent.LOG_TERM: (_day("date"),),
     Intent.LOG_BALLOTS: (new_names.person,),
     Intent.DRAW_SPOT_CHECK: (_last_number("count", 1),),

@@ -42,7 +42,7 @@ _BY_THEN = phrase(
 POINTS_OFF = phrase(rf"扣(?:掉|除|了)?{NUMBER}分?")
 _LED_IN = phrase(
     f"^(?:{DAY}(?!的?{EVENT})|{PART}|刚才?|刚刚|录入?(?=一|个|条)|[要想](?:记|登记)|查完了?|今天|我们?|检查组?|抽查|现场|检查|这次|去|在|到|查[看出]?|看完|台账(?![漏缺少没未不错])"
-    "|发现|查到|查出|查的|看到|看|记(?=[一上个条下])|登记(?=[一个条问：])|录入|新增|加|添加|存在|列|一个|一条|个|条"
+    "|发现|查到|查出|查的|看到|看|记(?=[一上个条下])|登记(?=[一个条问：])|录入|新增|再?加(?=[一个条上：]|[\ue000-\uf8ff])|[漏落]了(?=[\ue000-\uf8ff]条|一条)|加|添加|存在|列|一个|一条|个|条"
     rf"|一下|下|了|着|的|啊|哈|诶|哎|嗯|开(?={NUMBER}条)|{NUMBER}条(?=[：啊，])|那个|问题|是|有(?!的)|如下|：|；|，|。|、| |\n|{BRANCH}|给|那边|这边|他们|该支部|指标|对应|整改"
     rf"|查了|{NUMBER}[个条]问题|按|关于|被查|记上|{NUMBER}[、.，)）]|报告|另外|还有|第?{NUMBER}[条个项](?!人)|[A-E]\d\d(?:项|指标)?|{PERIOD}检查"
     "|[:：])+"
@@ -109,15 +109,13 @@ def _as_many_as_announced(said: Said) -> list[Reading]:
     """四支部两个问题 记录太简单，签到表有代签: a clause each."""
     announced = re.search(f"({NUMBER})[个条]问题[ ：，]", said.text)
     clauses = re.split("[，；。]| (?=还有)", said.text[announced.end() :].rstrip("。")) if announced else []
-    if (
-        announced is None
-        or len(clauses) != said.marks.value(announced[1])
-        or not all(_fact(said, one) for one in clauses)
-    ):
+    faults = [one for one in clauses if _fact(said, one)]
+    if announced is None or len(faults) != said.marks.value(announced[1]):
         return []
     head = said.part(said.text[: announced.start()])
-    whole = said if _FOR_THEM_ALL.search(clauses[-1]) else head
-    return [_finding(said.part(f"{head.text}，{one}"), whole) for one in clauses]
+    behind = "，".join(clauses[clauses.index(faults[-1]) + 1 :])
+    whole = said if _FOR_THEM_ALL.search(clauses[-1]) else said.part(f"{head.text}，{behind}")
+    return [_finding(said.part(f"{head.text}，{_rated_behind(one, clauses)}"), whole) for one in faults]
 
 
 _ALL_ALIKE = phrase("[，；。](?:都|均|各)(?:[是算定按为]|记一条)")
@@ -370,13 +368,13 @@ _BESIDE_IT = phrase(
     "(?:别的|其他|整体|总体|看完了?|都|也|还|挺|很|蛮)*(?:好的?|可以|不错|行)(?:没(?:啥|什么)(?:大)?问题)?|没(?:啥|什么)(?:大)?问题|"
     "(?:我|咱们?|们|刚|又|都|今天|已经)*(?:到|去|翻|看|查|走|转|问)(?:了|过|完)(?:一?[圈遍下])?[^没缺未不少漏错空]{0,6}"
     "|(?:换|挂|贴|装|修|撕|拆|配|补|重做)(?:上|掉|好|新|齐|到位)(?:的)?|不对|错了|这么多|这么少|好家伙|[^，。]{0,4}回答你的?|没别人了?|就(?:他|她)[俩们]|再?也?(?:记|算|加)(?:成|作|上|一)?[^，。没缺]{0,5}(?:问题|一条|一个)|(?:这个)?也记上"
-    "|(?:让|叫|请|要求?)(?:他们?|她们?|支部|书记)*(?:尽快|马上|抓紧|赶紧)?(?:(?:补上?|补齐|整改|改|弄|处理)(?:好|了|掉|一下)?)?|(?:给我|帮我)?记一?[笔条下]"
+    "|都?(?:让|叫|请|要求?)(?:他们?|她们?|支部|书记)*(?:尽快|马上|抓紧|赶紧)?(?:(?:补上?|补齐|整改|改|弄|处理)(?:好|了|掉|一下)?)?|(?:给我|帮我)?记一?[笔条下]"
 )
 """翻了本子, 这么多: how it was found, and what is said to whoever writes it down."""
 
 
 _NO_FACT = phrase(
-    "^(?:[这那][个条]|算|请|要求|限期?|整改|记[上下一]+|登记|列入|清单|问题|麻烦|谢谢|的|吧|了|内|前|之|给|到|立即|马上|尽快"
+    "^(?:[这那][个条]|的是|算|请|要求|限期?|整改|记[上下一]+|登记|列入|清单|问题|麻烦|谢谢|的|吧|了|内|前|之|给|到|立即|马上|尽快"
     "|立行立改|书记|对应|指标|程度|定|按期|到位|落实|完成|同意|销号)*$"
 )
 

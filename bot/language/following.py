@@ -25,7 +25,7 @@ _INDICATOR = r"[A-Ea-e]\d{2}"
 _KINDS = (_DAY, BRANCH, NAME, _GROUP, _STAR, EVENT, _INDICATOR)
 """Of each kind a question names one thing, and another can take its place."""
 _THING = phrase("|".join(_KINDS))
-_SIDE_BY_SIDE = phrase(f"({EVENT})(?:[、和跟]?{EVENT})+|{_THING.pattern}")
+_SIDE_BY_SIDE = phrase(f"({EVENT})(?:[、和跟]?{EVENT})+|({NAME})(?:[、和跟]?{NAME})+|{_THING.pattern}")
 _THINGS = phrase(
     f"{_LINKS}(?:我们|咱们?|[他她]们?)?(?:(?:{_THING.pattern})(?:同志)?(?:的|那个|那次|那天|[，。 、和跟])*)+(?:[呢咧喃嘞]|咋样|怎么样|如何)?{_END}"
     f"|{_LINKS}(?:[他她]们?的|往?[前后上]{NUMBER}个(?:月|季度)的?|往?[前后上]{LENGTH}的?)[呢咧喃嘞]{_END}"
@@ -34,7 +34,7 @@ _OURS, _MINE = "(?:我们|咱们?|俺们)(?!组)", "(?:我|本人|俺)(?!们|支
 _WHICH = "(?:还有)?(?:哪些个?|哪几[个家]|哪个|几个|多少个?)"
 _PLACES = {
     BRANCH: (f"{_WHICH}{BRANCH}", BRANCH, _OURS),
-    NAME: (NAME, _MINE),
+    NAME: (f"{NAME}(?:[、和跟]{NAME})*", _MINE),
     EVENT: (f"{EVENT}(?:[、和跟]?{EVENT})*",),
 }
 """Where in the question it belongs: 我们几分, 三支部呢 → 三支部几分."""
@@ -100,7 +100,7 @@ def asked_again(said: Said, before: Said) -> str | None:
         return None
     question, ending = before.text, ""
     for found in _SIDE_BY_SIDE.finditer(said.text):
-        question, whether = _with(question, said.marks.plain(found[0]), found[1] or found[0])
+        question, whether = _with(question, said.marks.plain(found[0]), found[1] or found[2] or found[0])
         ending = ending or whether
     return before.marks.plain(question) + ending
 

@@ -57,7 +57,7 @@ _SOMEWHERE: Mapping[str, re.Pattern[str]] = {
         "|形式主义|折腾人?|瞎搞|难用|不好用|真没用|[真太好么]笨|[真太好么]傻|[真太好么]蠢|搞什么|无语|受不了|气死|浪费时间|吐槽|我要投诉|坑人|服了|没意思|真是的$|谁懂啊?|驴唇不对马嘴|答非所问|一天到晚|又来催|老[来是]?催|天天(?:催|发|要|签|开会|打卡)"
     ),
     "early": phrase(
-        "(?:我|俺|得|要|先)[^，。]{0,6}(?:先走|提前(?:走|撤|离)|早退|早走|先撤|先溜)|^(?:先走|先撤|早走)(?:了|一步|会儿)"
+        "(?:我|俺|得|要|先)[^，。]{0,6}(?:先走|提前[^，。]{0,4}(?:走|撤|离)|早退|早一?[点些会]?儿?走|先撤|先溜)|^(?:先走|先撤|早走)(?:了|一步|会儿)"
     ),
     "wish": phrase(
         "(?:新年|元旦|春节|中秋|国庆|节日|五一|端午)(?:快乐|愉快|好(?!不|玩|吗|像))|过年好|万事如意|阖家(?:欢乐|幸福)"
@@ -79,6 +79,11 @@ def kind(words: str) -> str | None:
         if made_of.fullmatch(said) and _ONE_OF[name].search(said):
             return name
     return next((name for name, pattern in _SOMEWHERE.items() if pattern.search(said)), None)
+
+
+def leaves_early(words: str) -> bool:
+    """In a message of any length."""
+    return _SOMEWHERE["early"].search(words) is not None
 
 
 def is_talk(text: str) -> bool:

@@ -8,6 +8,7 @@ from bot.domain.activity import Event
 from bot.language import away
 from bot.language.asides import without_asides
 from bot.language.attendance import attendance
+from bot.language.card_words import new_words
 from bot.language.changes import by_his_name, came
 from bot.language.days import Tense
 from bot.language.headcount import REST
@@ -16,7 +17,6 @@ from bot.language.intents import Slots, Values
 from bot.language.marks import DAY, LENGTH, NAME, NUMBER, TIME
 from bot.language.new_values import new_event, new_place, what_is_new
 from bot.language.phrase import phrase
-from bot.language.restating import new_words
 from bot.language.said import Said
 from bot.language.shares import with_shares
 from bot.language.topics import take_topic

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from bot.domain.people import Office, Person, Role, Roster
 from bot.language.away import LEAVE, STATUS
 from bot.language.branches import BranchNames
-from bot.language.marks import DAY, EVENT, NAME, MarkKind, Marks
+from bot.language.marks import BRANCH, DAY, EVENT, NAME, MarkKind, Marks
 from bot.language.numbers import CHINESE
 from bot.language.phrase import phrase
 from bot.language.sounds import loosely, sound
@@ -72,6 +72,7 @@ _SPOKEN = phrase(
 )
 _SPOKEN_HINT = phrase("[老小阿]|书记|支书|委员|组长|[长任官姐哥叔姨工爷妈傅]|老师")
 _OF_A_BRANCH = phrase(f"([{CHINESE}\\d]+)党?(支部的)?$")
+_OF_A_MARKED_BRANCH = phrase(f"({BRANCH})的$")
 _OF_SEVERAL = phrase("(?:[这那哪]些|[这那哪]几个|各个?|每个|所有)(?:支部的)?$")
 _ALSO_WITH = ("和", "向")
 _TITLE_BESIDE = phrase(rf"({NAME})(?:同志|{_TITLE}|(?:{_COURTESY}))(?![{_CJK}]?组)|(?:{_TITLE})({NAME})")
@@ -93,6 +94,9 @@ _FUNCTION_WORDS = phrase(
 
 
 _BEGINS_A_LEAVE = phrase("(?:[今明后]天|[下本这]?周[一二三四五])[^，。]{0,8}请个?假")
+_WHOM_TO_TELL = ("通知", "告诉", "转告", "催", "催一下", "催下", "提醒", "提醒一下")
+_IS_SOMEBODY = phrase("同志|书记(?!员)|谈[心话了过]|[， ]?[一二三四五六七八九十0-9]{1,3}支部的")
+"""Behind two characters that are the name of somebody of another branch, and may be any word."""
 
 
 class Directory:
@@ -160,6 +164,10 @@ class Directory:
         own = any(person.branch in branches for person in people)
         if not own and at == 0 and _BEGINS_A_LEAVE.match(text, len(words)):
             return True  # whoever it is, it is not the speaker
+        if not own and _BOUNDARY.search(text[:at]) and _IS_SOMEBODY.match(text, at + len(words)):
+            return True
+        if not own and text.endswith(_WHOM_TO_TELL, 0, at):
+            return True
         return own or (
             len(words) > 2 and (words[0] not in _NOT_A_NAME or _BOUNDARY.search(text[:at]) is not None)
         )
@@ -183,6 +191,10 @@ class Directory:
             self._called(whose[1])
             if whose is not None and (whose[2] or found["title"] == "支部书记")
             else None
+        )
+        marked = _OF_A_MARKED_BRANCH.search(found.string, 0, found.start())
+        named = named or (
+            marks.value(marked[1]) if marked and marks.value(marked[1]) in self._members else None
         )
         if _OF_SEVERAL.search(found.string, 0, found.start()) and found["title"].endswith("书记"):
             return found[0]

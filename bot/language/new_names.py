@@ -1,57 +1,50 @@
 """Who is on a card after it is corrected: 还有马国庆, 潘斌不用催, 李娜交了, 换王芳."""
 
 import re
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
+from dataclasses import replace
 
 from bot.language.activities import have_paid
-from bot.language.changes import by_his_name
+from bot.language.company import OWING, TOOK_PART, Company, Denial, company
 from bot.language.intents import Slots, Values
 from bot.language.marks import NAME
-from bot.language.phrase import phrase
 from bot.language.said import Said
 
+PEOPLE = "people"
+"""The slot of a card that has everybody on it by name, the speaker too."""
 
-def people(slot: str) -> Callable[[Said, Slots], Values]:
-    """还有马国庆: together with those named before, else instead of them."""
+
+def people(slot: str, denial: Denial = TOOK_PART) -> Callable[[Said, Slots], Values]:
+    """Of a list that never has the speaker on it."""
 
     def take(said: Said, slots: Slots) -> Values:
-        named = [one.name for one in said.named() if one != said.speaker]
         known = slots[slot] if isinstance(slots.get(slot), list) else []
-        if len(named) == 2 and named[0] in known and _IN_HIS_PLACE.search(said.text):
-            return {slot: [named[1] if name == named[0] else name for name in slots[slot]]}
-        denied = _NOT_HIM.finditer(by_his_name(said.text))
-        out = {one.name for found in denied for one in said.part(found[0]).named()}
-        out |= {name for name in known if f"不是{name}" in said.source}
-        if out & set(known):
-            rest = [name for name in dict.fromkeys([*known, *named]) if name not in out]
-            return {slot: rest} if rest else {}
-        before = known if _IN_ADDITION.search(said.words) else []
-        return {slot: list(dict.fromkeys([*before, *named]))} if named else {}
+        told = _company(said, known, denial)
+        others = replace(told, named=tuple(name for name in told.named if name != said.speaker.name))
+        now = others.laid_over(known) if others.named or others.left_out else []
+        return {slot: now} if now else {}
 
     return take
 
 
-_IN_HIS_PLACE = phrase(f"{NAME}[改换][成为]?{NAME}")
-_IN_ADDITION = phrase("还有|加上?|也|另外|再|漏|落了|少[写记了]|添|补上")
-_NOT_HIM = phrase(
-    f"{NAME}[^，。{NAME[1:-1]}]{{0,5}}(?:没(?:去|来|参加|谈)|[去拿划删]掉|不算)|(?:[去拿划删]掉|没有){NAME}"
-)
-
-
-def whom(said: Said, slots: Slots) -> Values:
-    """潘斌不用催, 还有周建平: of those who are to be reminded."""
-    spared = {one.name for found in _SPARED.finditer(said.text) for one in said.part(found[0]).named()}
-    if only := re.search(f"[只单光就](?:催|发给?|提醒|通知)(?:{NAME}[、和跟]?)+", said.text):
-        return {"names": [one.name for one in said.named(only[0])]}
-    if not spared:
+def who_took_part(said: Said, slots: Slots) -> Values:
+    """Who corrects the others of a service has still been there himself."""
+    if PEOPLE not in slots:
         return people("names")(said, slots)
-    rest = [name for name in slots.get("names", ()) if name not in spared]
-    return {"names": rest} if rest else {}
+    known, speaker = slots[PEOPLE], said.speaker.name
+    told = _company(said, known, TOOK_PART)
+    if told.named == (speaker,) and not told.alone:
+        told = replace(told, beside=True)
+    stays = speaker in known and not told.alone and slots["activity"] != "pioneer_pledge"
+    now = replace(told, named=(speaker,) * (stays and bool(told.named)) + told.named).laid_over(known)
+    counted = {"count": len(now)} if slots.get("count") == len(known) else {}
+    return {PEOPLE: now, **counted} if now else {}
 
 
-_SPARED = phrase(
-    f"{NAME}[^。；]{{0,8}}?(?:不[用要必]|[别莫甭]|不[催发]|去掉|算了)|(?:去掉|除了|不[用要]?[催发]给?|别[催发]给?){NAME}"
-)
+def _company(said: Said, known: Sequence[str], denial: Denial) -> Company:
+    """不是孙涛 is an old value, and gone from the words that bring the new ones."""
+    told = company(said, denial)
+    return replace(told, left_out=(*told.left_out, *(name for name in known if f"不是{name}" in said.source)))
 
 
 def person(said: Said, slots: Slots) -> Values:
@@ -65,7 +58,7 @@ def unpaid(said: Said, slots: Slots) -> Values:
     ) and not re.search(f"[差剩除]了?{NAME}|{NAME}还?没", said.text):
         return {"present": "all"}
     paid, known = have_paid(said), slots.get("unpaid")
-    owing = people("unpaid")(said, slots)
+    owing = people("unpaid", OWING)(said, slots)
     if not paid:
         return owing
     everybody = [*(known if isinstance(known, list) else ()), *owing.get("unpaid", ())]

@@ -48,8 +48,9 @@ _SLASH = phrase(r"(?<=[\u4e00-\u9fff])/|/(?=[\u4e00-\u9fff])")
 """5.18/支委会/应到5: a list; between figures it is a date."""
 _ARROW = phrase(r"(?<=\w) ?(?:→|➡\ufe0f?|[-=]>) ?(?=[\d周下明后]|一般|较重|严重)")
 """7.15→7.22"""
-_POINT = phrase(r"^(\d)(?:、(?=\d)|\ufe0f?\u20e3|\.(?=\d+[号月日]))", re.MULTILINE)
+_POINT = phrase(r"(?:^|(?<=[：:； ]))(\d)(?:、(?=\d)|\ufe0f?\u20e3|\.(?=\d+[号月日]))", re.MULTILINE)
 """1、27号合格: the point of a list is no part of the number behind it."""
+_ANY_POINT = phrase(r"(?:^|(?<=[：:； ]))(\d)(?:[、）)]|\ufe0f?\u20e3|\.(?=\D|\d+[号月日]))", re.MULTILINE)
 _CIRCLED = phrase("[①-⑳]")
 _AROUND_NUMBER = phrase(r"(?<=[到应实缺]) (?=\d)|(?<=\d) (?=[人个名位号月日点分票条])")
 
@@ -64,7 +65,7 @@ def clean(text: str) -> str:
     text = text[: 2 * LONGEST]
     if _PLAIN.fullmatch(text):
         return text[:LONGEST]
-    if _POINT.findall(text)[:2] == ["1", "2"]:
+    if _POINT.search(text) and _ANY_POINT.findall(text)[:2] == ["1", "2"]:
         text = _POINT.sub(r"\1）", text)
     text = _ARROW.sub("改为", text.replace("➕", "+"))
     text = _CIRCLED.sub(

@@ -28,13 +28,14 @@ _VERBS: Mapping[Intent, str] = {
     Intent.OPEN_INSPECTION: "启动|发起|开展|开始",
     Intent.DRAW_SPOT_CHECK: "抽(?!查[先还暂就])",
     Intent.APPLY_STAR: "申报|报",
+    Intent.REGRADE_ITEM: "调|改|[升降]",
     Intent.NOTIFY: "催|提醒|通知|[喊叫发]",
 }
 """By which a deed is told or asked for."""
 _DEEDS = {intent: phrase(verbs) for intent, verbs in _VERBS.items()}
 _NOT = phrase(
     "(?:(?<![能要用可得行])不|(?<![分个特告级])别|(?<!有)没|[莫甭勿未冇无]|差点|谈不上|并非)"
-    "(?:[有用要必需须准许忙就再点能得]|(?<=能)算|[急忙]着|说|着急|打算|顾得?上|来得及|给我|帮我|申请|提|[跟和找][^，。 跟和找]{1,3})*$"
+    "(?:[有用要必需须准许忙就再点能得]|(?<=能)算|[急忙]着|说|作|予|敢|妄?称|着急|打算|顾得?上|来得及|给我|帮我|申请|提|[跟和找][^，。 跟和找]{1,3})*$"
 )
 
 

@@ -27,7 +27,7 @@ from bot.language.intents import (
 from bot.language.items import as_items
 from bot.language.kinds import kind
 from bot.language.labels import label, named
-from bot.language.marks import DAY, EVENT, ITEM, LENGTH, PART, TIME
+from bot.language.marks import DAY, EVENT, ITEM, LENGTH, NAME, PART, TIME
 from bot.language.mood import Mood, denies, makes_sure, mood
 from bot.language.own_words import own_words
 from bot.language.phrase import phrase
@@ -48,6 +48,11 @@ ALIKE, SPOKEN_FOR = 0.08, 0.15
 """So much more must speak for any matter than for the next; and so much at all for what is written at once."""
 UNNAMED = 1.0
 """So much clearer must be what is written at once and has none of its own words in the message."""
+OF_ANYTHING = 0.75
+"""And so much where it names nothing of the branch's life: 我到楼下了, 科目二学了两小时."""
+_OF_OURS = phrase(
+    f"{EVENT}|{ITEM}|{NAME}|签|[报報]到|补|整改|问题|不[了在]|请到|歇|学完|日报|请个?假[^嘛]*$|谈[心话]|标准|撤|[批准]|同意|验收|销号"
+)
 ASKING, HARDLY_FOR_US = 0.3, 2.0
 """So much clearer must be what is written where the words ask, and where they seem to be meant for somebody else."""
 LACKING = 0.8
@@ -76,6 +81,7 @@ CARDS = frozenset(
 _OF_A_DAY = frozenset({Intent.LEAVE, Intent.CHECK_IN, Intent.MAKE_UP, Intent.LOG_STUDY, Intent.LOG_TALK})
 _TAKING_PART = frozenset({Intent.CHECK_IN, Intent.LOG_STUDY})
 """Of a session both tell the same."""
+_SILENCE = frozenset({Intent.MUTE, Intent.UNMUTE})
 _STUDIED_SO_LONG = phrase(f"自学了?{LENGTH}")
 _OBJECTS = phrase(f"{ITEM}.{{0,4}}(?<!没)有异议")
 _ALL_HERE = phrase("(?:我们|大家)?都[到来]了")
@@ -168,6 +174,12 @@ def _needed(said: Said, intent: Intent) -> float:
     needed = WITH_A_CARD if intent in CARDS else AT_ONCE
     if not all(words.search(said.words) for words in own_words(intent).to_write):
         needed += UNNAMED
+    if (
+        intent not in CARDS | _SILENCE
+        and not _OF_OURS.search(said.text)
+        and not _STUDIED_HERE.search(said.words)
+    ):
+        needed += OF_ANYTHING
     if intent is Intent.PLAN_MEETING and not _TO_BE_HELD.search(said.text):
         needed += HARDLY_FOR_US / 2  # 明天学习的事 names a meeting, and plans none
     if any(question.lacks for question in said.questions) and not _OF_A_CASE.isdisjoint(facts_of(said)):

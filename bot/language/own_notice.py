@@ -1,6 +1,6 @@
 """提醒大家下周一前交一篇心得: an officer's own words to his branch, its committee, a group or somebody [reminders 9]."""
 
-from bot.language.activities import kind_named
+from bot.language.activities import names_a_service
 from bot.language.days import Tense
 from bot.language.gists import GIST
 from bot.language.intents import NONE_OF_THESE, Intent, Understanding
@@ -60,9 +60,8 @@ def to_members(said: Said, read: Understanding) -> Understanding | None:
 _TO_INSPECTORS = phrase(
     "(?:请|麻烦|帮我|你)*(?:通知|告诉|转告)(?:一下)?(?:各位?|全体|所有)?检查员们?(?:一下)?[，： ]+(.{8,})"
 )
-_SERVICES = ("volunteering", "paired_building")
 _TELL_THEM_ALL = phrase(
-    "[，。 ]*[^，。 ]{0,6}(?:(?:发个)?通知[让叫请]?|告诉|[跟给和喊叫])一?下?(?:大家|大伙儿?|全体|各位)[^，。 ]{0,5}[，。！ ]*$"
+    "[，。 ]*[^，。 ]{0,6}(?:(?:发个)?通知[让叫请]?|告诉|[跟给和喊叫])一?下?(?:大家|大伙儿?|全体|各位)[^，。 ]{0,5}(?=[，。！ ]*$|，自愿)"
 )
 
 
@@ -75,7 +74,7 @@ def to_inspectors(said: Said) -> Understanding | None:
 def of_a_service(said: Said, read: Understanding) -> Understanding | None:
     """明天九点去社区共建，通知下大家: a service is not planned here, so the words themselves go out."""
     words = _TELL_THEM_ALL.sub("", said.words)
-    if words == said.words or not said.speaker.offices or said.event() or kind_named(said) not in _SERVICES:
+    if words == said.words or not said.speaker.offices or said.event() or not names_a_service(said):
         return None
     day = said.glance(Tense.FUTURE)
     if (
@@ -84,7 +83,7 @@ def of_a_service(said: Said, read: Understanding) -> Understanding | None:
         or (day == said.today and read.readings[0].intent is Intent.LOG_ACTIVITY)
     ):
         return None
-    return Understanding((reading(Intent.NOTIFY, **{WORDS: words, TO: "all"}),))
+    return Understanding((reading(Intent.NOTIFY, **{WORDS: words.removeprefix("那就"), TO: "all"}),))
 
 
 def _is_nothing_else(read: Understanding) -> bool:

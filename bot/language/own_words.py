@@ -51,6 +51,9 @@ OWN_WORDS: Mapping[str, OwnWords] = {
         nothing_but=phrase("(?:我[要想]?|麻烦|请|帮我)*(?:取消|撤销|撤回)(?:我的)?请假[了吧。]*"),
     ),
     Intent.APPROVE: OwnWords(to_offer=phrase("[同批准可行好过允]|没问题|没意见|[A-Za-z]")),
+    Intent.MUTE: OwnWords(
+        nothing_but=phrase("(?:帮我|给我|请)*(?:开启?|打开|设置?)(?:消息)?[免勿]打?扰(?:模式)?。?")
+    ),
     Intent.UNMUTE: OwnWords(to_offer=phrase("提醒|通知|消息|恢复|[催发开]")),
     Intent.DRAW_SPOT_CHECK: OwnWords(to_offer=phrase("[抽摇挑选查]|随机")),
     Intent.ACKNOWLEDGE_ITEM: OwnWords(nothing_but=phrase(f"(?:已?收到{_LIST}|{_LIST}(?:已经?)?收到)[了。]*")),

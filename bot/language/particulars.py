@@ -55,9 +55,6 @@ class Tone(Enum):
     UNKNOWN = auto()
 
 
-_STAYED_AWAY = phrase("[^，。； ]{0,8}(?:[请病事]假|没[去来到参]|缺席|除外)")
-
-
 class Particulars:
     """Of one message."""
 
@@ -69,11 +66,6 @@ class Particulars:
     def names(self, *names: str) -> bool:
         """Whether something is called by one of the names that the store or the standard has for it."""
         return any(name and name in self._words for name in names)
-
-    def stayed_away(self, name: str) -> bool:
-        """王芳开庭请假，其他人都去了"""
-        before, _, behind = self._words.partition(name)
-        return name in self._words and bool(_STAYED_AWAY.match(behind) or before.endswith(("除", "除了")))
 
     # ------------------------------------------------------------------ small talk
 

@@ -40,3 +40,12 @@ def points(text: str) -> bool:
 def only_points(text: str) -> bool:
     """Nothing else is said: it is to be shown."""
     return len(text) <= SHORT and _ONLY.fullmatch(text) is not None
+
+
+_ONLY_A_NUMBER = phrase("(?:就|是|对|嗯|说的是|[，。 ])*(?:第)?(\\d{1,4})[号条](?:吧|的|那[条个])?[。！ ]*")
+
+
+def only_a_number(text: str) -> str | None:
+    """Of a problem."""
+    number = _ONLY_A_NUMBER.fullmatch(text)
+    return number[1] if number else None

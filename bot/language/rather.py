@@ -143,11 +143,9 @@ def _how_to_grade(said: Said, understanding: Understanding) -> Understanding | N
 
 
 def _what_he_owes(said: Said, understanding: Understanding) -> Understanding | None:
-    """杨培根要补哪天的 is of him, and no rule; 还欠啥 of a member is of himself, and not of his branch."""
+    """还欠啥 of a member is of himself, and not of his branch."""
     (first,) = understanding.readings
-    gist, names = first.slots.get(GIST), first.slots.get("names", ())
-    if gist == "must_make_up" and len(names) == 1 and said.speaker.offices and "哪" in said.words:
-        return _only(Intent.QUERY_MISSING, duty="make_up", name=names[0])
+    gist = first.slots.get(GIST)
     if gist == "more_hours" and _WHO.search(said.words):
         return _only(Intent.QUERY_MISSING, duty="hours")
     if (

@@ -1,4 +1,4 @@
-"""二十一支部也是, 汤婷也一样: nothing but whom the same holds for. And 他, for whom a name is put."""
+"""二十一支部也是, 汤婷也一样: nothing but whom the same holds for."""
 
 from bot.language.marks import BRANCH, NAME
 from bot.language.phrase import phrase
@@ -8,17 +8,7 @@ _WHO = f"(?:(?:{NAME}|{BRANCH})(?:同志)?[、，和跟与 ]?)+"
 _LIKEWISE = phrase(
     f"(?:[，。 ]|哦|对了|还有|那|再加上?)*{_WHO}(?:的|那边)?(?:也[是]?|都是?)?(?:一样|同样|同上|这样|如此|(?<=也)是)的?[啊哈呀。！ ]*"
 )
-_HE = phrase("(?<!其)[他她](?![们俩人])")
 
 
 def likewise(said: Said) -> bool:
     return _LIKEWISE.fullmatch(said.text) is not None
-
-
-def points_at_somebody(said: Said) -> bool:
-    """她还差多少"""
-    return said.first(NAME) is None and said.first(BRANCH) is None and said.has(_HE)
-
-
-def by_name(said: Said, name: str) -> str:
-    return _HE.sub(name, said.words, count=1)

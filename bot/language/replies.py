@@ -31,6 +31,16 @@ def does_not_know(shown: str) -> bool:
     return shown.startswith("这个我不知道")
 
 
+def takes_note(shown: str) -> bool:
+    """Of what was told, and not asked."""
+    return shown.startswith(("知道了", "好的"))
+
+
+def is_no_answer(shown: str) -> bool:
+    """Whom it names is somebody to ask, and not who is spoken of."""
+    return shown.startswith(("这个我不知道", "这件事", "没有听懂", "没听明白", "没有把握", "您是想"))
+
+
 def is_a_card(shown: str) -> bool:
     return "确认" in shown
 

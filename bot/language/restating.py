@@ -1,4 +1,4 @@
-"""Values that are told by those on the card: 再加半小时, 顺延一周, 结束改到14号, 理由改成…."""
+"""Values that are told by those on the card: 再加半小时, 顺延一周, 结束改到14号."""
 
 import re
 from datetime import date, timedelta
@@ -9,7 +9,6 @@ from bot.language.marks import DAY, LENGTH, NUMBER
 from bot.language.numbers import CHINESE, mark_numbers, parse
 from bot.language.phrase import phrase
 from bot.language.said import Said
-from bot.language.secrecy import without_numbers
 
 _MORE_OR_LESS = (
     "(?:(?P<less>[减扣刨压降][掉去]?|去掉|(?<![至最多])少)|加上?|添|(?<![最顶至不])多)[给来抽算记]?个?"
@@ -108,35 +107,3 @@ def shifted(said: Said, day: str) -> str | None:
 SHIFTED = phrase(
     f"(?:(?P<sooner>提[前早]|前[提移挪]?|早)|推[迟后]?|往后|后[挪移错]|延[后期]?|晚)个?(?P<by>{LENGTH})"
 )
-
-_CALLED = {
-    "note": "理由|原因|备注|说明|措施|意见",
-    "topic": "题目|主题|内容|名称|名字|专项|[学补]的",
-    "text": "描述|表述",
-}
-_REWORDED = {
-    slot: phrase(
-        f"(?:{words})(?:[^。；]{{0,10}}?(?:[改换写][成为]|应该?[是为]|请写|写上|：|[， ][是叫])|是)[：，]?(“[^”]+”|[^，。；]{{2,}})"
-    )
-    for slot, words in _CALLED.items()
-}
-
-
-def new_words(said: Said, slot: str) -> Values:
-    """理由换一下，写成…: free words that are put right by their name."""
-    found = _REWORDED[slot].search(said.source)
-    return {slot: without_numbers(said.plain(found[1])).rstrip("吧啊哈呀啦")} if found else {}
-
-
-_LEADS_IN = phrase(
-    "^(?:嗯|就|是|的|那|叫|学的是|讲的是|看了?|内容|题目|主题|理由|原因|因为|在|放在?|去|：|，| )+(?=.{2})"
-)
-
-
-def in_words(said: Said) -> str:
-    """The whole answer, without the words that only lead it in."""
-    words = said.plain(said.text)
-    return _SAID_BEFORE.sub("", words) if _SAID_BEFORE.match(words) else _LEADS_IN.sub("", words)
-
-
-_SAID_BEFORE = phrase("^我?(?:刚才?|已经|不是|前面)(?:都|就)?(?:说|讲)(?:过|了)+(?:吗|嘛)?[，。 ]*(?=.{2})")

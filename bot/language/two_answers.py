@@ -100,8 +100,8 @@ def in_two(
         return whole
     if _IN_SURPRISE.fullmatch(first.words):
         return meant[1] if not _is_unclear(meant[1]) and not _deeds(meant[1]) else whole
-    if _deeds(whole) and meant[1].readings[0].slots.get("what") == "relay":
-        return whole  # …请转告书记 names a messenger
+    if _names_its_messenger(whole, meant) or _goes_on_telling(whole, meant[1], second):
+        return whole
     if not any(map(_only_asks, meant)) and (whole.asked is None or all(map(_will_wait, meant))):
         return whole
     asked = next((one.asked for one in meant if one.asked is not None), None)
@@ -227,6 +227,23 @@ def _is_rhetorical(before: Half, whole: Understanding) -> bool:
 _DECIDING = frozenset(
     {Intent.APPROVE, Intent.REFUSE, Intent.RETURN_ITEM, Intent.EXTEND_ITEM, Intent.OBJECT_ITEM}
 )
+
+
+def _names_its_messenger(whole: Understanding, parts: list[Understanding]) -> bool:
+    """帮我和书记讲一下，周五来不了; …，请转告书记: the deed is what he is told."""
+    leads, follows = (part.readings[0].slots.get("what") == "relay" for part in parts)
+    asks_leave = [one.intent for one in whole.readings] == [Intent.LEAVE]
+    return (leads and asks_leave) or (follows and bool(_deeds(whole)))
+
+
+def _goes_on_telling(whole: Understanding, behind: Understanding, said: Said) -> bool:
+    """支委会都到了，研究了明年的计划: what asks nothing, and is nothing that the bot does, is of the meeting."""
+    reports = whole.readings[0].intent in (Intent.LOG_MEETING, Intent.PLAN_MEETING)
+    return (
+        reports
+        and not said.puts_a_question
+        and behind.readings[0].slots.get("what") in ("beyond", "drafting")
+    )
 
 
 def _deeds(read: Understanding) -> set[Intent]:

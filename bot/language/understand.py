@@ -13,7 +13,14 @@ from bot.language.answering import meant, together, with_the_rest
 from bot.language.branches import BranchNames
 from bot.language.by_place import with_one_changed
 from bot.language.card_changes import complete, with_changes
-from bot.language.card_matters import as_signed_in, changes_it, each_fault, excused, still_wanted
+from bot.language.card_matters import (
+    as_signed_in,
+    changes_it,
+    each_fault,
+    excused,
+    one_more_fault,
+    still_wanted,
+)
 from bot.language.carried_over import going_on, with_their_branch, without_overruled
 from bot.language.choosing import offered
 from bot.language.closely import Closely
@@ -179,7 +186,10 @@ class Reader:
         if (meant := one_matter(whole, found)) is not None:
             whole.questions.clear()
             found = list(fill(_in_its_mood(whole, whole.text, whole.questions), meant))
-        return _found(with_notice(without_overruled(found), whole.words) or [self._small_talk(whole)], whole)
+        return _found(
+            with_notice(without_overruled(found, whole.words), whole.words) or [self._small_talk(whole)],
+            whole,
+        )
 
     def _is_for_a_colleague(self, text: str) -> bool:
         """@高翔 到了自己签"""
@@ -254,6 +264,7 @@ class Reader:
         if signed_in := as_signed_in(whole, waiting):
             return complete(Settles.ANSWER, signed_in, whole.branch)
         kept = still_wanted(whole, waiting) or each_fault(whole, waiting) or excused(whole, waiting)
+        kept = kept or one_more_fault(whole, waiting)
         kept = kept or with_one_changed(whole.words, lambda part: self.marked(part, speaker, at), waiting)
         if kept:
             return complete(Settles.AMEND, kept, whole.branch)

@@ -23,6 +23,7 @@ from bot.domain.publication import Result
 from bot.domain.refusal import NotAllowed, NotFoundedYet
 from bot.ground.clock import ZONE
 from bot.language.intents import Intent
+from bot.language.understand import Reader
 from bot.refusals import sentence
 from bot.store import Store, Work
 from handlers.standing import our_standing
@@ -44,6 +45,7 @@ def ask(store: Store, person: Person, *, chat: str = "", **slots: Any) -> str:
             roster=roster,
             house=House(STANDARD, CALENDAR, "示例机关党委"),
             routes=Router(),
+            reader=Reader(roster, CALENDAR, STANDARD),
             intent=Intent.QUERY_STANDING,
             slots=slots,
         )

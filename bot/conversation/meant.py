@@ -1,0 +1,92 @@
+"""他俩补了没, 这两位催一下: a pronoun stands for whom the last answers were about. The message is read again with their names.
+
+Nothing that is only inferred so is written without a yes.
+"""
+
+from collections.abc import Iterator
+from dataclasses import replace
+
+from bot.conversation import last_question
+from bot.conversation.for_others import SHOWN_FIRST
+from bot.conversation.router import Message
+from bot.conversation.spoken_of import FRESH, shown_last
+from bot.language import pronouns
+from bot.language.intents import WRITES, Intent, Reading, Sure, Understanding
+from bot.language.normalise import clean
+from bot.language.pronouns import Pronoun
+from bot.language.replies import awaits_approval, is_no_answer
+from bot.store.work import Work
+
+ANSWERS = 3
+"""So many answers back a pronoun reaches."""
+_SHOWN_FIRST = frozenset({Intent.NOTIFY, Intent.MAKE_UP, Intent.LEAVE, Intent.LOG_TALK, Intent.LOG_ACTIVITY})
+_WHO = ("name", "names", "branch", "branches")
+
+
+def by_name(message: Message, alone: Understanding, work: Work) -> tuple[Message, Understanding] | None:
+    """The message as if it had named them; None where nobody fits, or their names would make no difference to it."""
+    if message.tap is not None or not pronouns.may_have_one(clean(message.text)):
+        return None
+    said = message.reader.marked(message.text, message.sender, message.at)
+    word = pronouns.pronoun(said)
+    names = (
+        next((names for names in _spoken_of(message, word, work) if word.fits(names)), None) if word else None
+    )
+    if word is None or names is None or _is_his_own(message, alone, work):
+        return None
+    text = pronouns.spelled_out(said, word, names)
+    found = message.reader.closely(text, message.sender, message.at)
+    carried = str([one.slots.get(slot) for one in found.readings for slot in _WHO])
+    if found.asked is not None or found.sure is Sure.HARDLY or any(name not in carried for name in names):
+        return None
+    if any(one.intent in WRITES - _SHOWN_FIRST for one in found.readings) or found.parts:
+        return None
+    readings = tuple(
+        Reading(one.intent, {**one.slots, SHOWN_FIRST: True}) if one.intent in WRITES else one
+        for one in found.readings
+    )
+    first = readings[0]
+    return replace(message, text=text, intent=first.intent, slots=first.slots), replace(
+        found, readings=readings
+    )
+
+
+def _is_his_own(message: Message, alone: Understanding, work: Work) -> bool:
+    """催催他, of a member or of his own leave, is of whoever has to decide on it."""
+    has_others = message.sender.offices_on(message.today) or message.sender.roles
+    of_leave = any(one.slots.get("what") == "leave" for one in alone.readings)
+    return not has_others or of_leave or awaits_approval(shown_last(message, work))
+
+
+def _spoken_of(message: Message, word: Pronoun, work: Work) -> Iterator[list[str]]:
+    """Those of the newest answer that names anybody; of several, the one whom he asked about."""
+    answers = work.inbox.answers(str(message.address), message.at - FRESH, ANSWERS)
+    asked = last_question.asked_last(message, work)
+    shown = (
+        [message.quoted] if message.quoted else [one.text for one, _ in answers if not is_no_answer(one.text)]
+    )
+    for text in shown:
+        branches = _in(text, [one.name for one in message.roster.branches])
+        if word.may_be_branches and message.sender.roles and len(branches) > 1:
+            yield branches
+        people = (
+            one
+            for one in message.roster.people
+            if message.sender.roles or one.branch == message.sender.branch
+        )
+        named = _in(text, [one.name for one in people if one != message.sender])
+        if word.may_be_people and named:
+            yield named
+            yield [asked.slots["name"]] if asked is not None and "name" in asked.slots else []
+            return
+
+
+def _in(text: str, names: list[str]) -> list[str]:
+    """In the order in which they stand there; 张明 is not named by 张明远."""
+    found = [name for name in dict.fromkeys(names) if name in text]
+    whole = (
+        name
+        for name in found
+        if text.count(name) > sum(text.count(one) for one in found if name in one != name)
+    )
+    return sorted(whole, key=text.index)

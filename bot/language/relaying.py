@@ -1,0 +1,60 @@
+"""帮我转告方书记：任芳开庭晚到半小时: a word for one person, which goes out as it was said, after a card.
+
+A leave and a lateness of one's own have their own way; there the one who is to be told is only a messenger [talk 36].
+"""
+
+from bot.language.gists import GIST
+from bot.language.intents import NONE_OF_THESE, WRITES, Intent, Slots, Sure, Understanding
+from bot.language.marks import NAME, NUMBER
+from bot.language.nudging import WORDS
+from bot.language.own_notice import TO
+from bot.language.phrase import phrase
+from bot.language.said import Said, reading
+
+PASSED_ON = "passed_on"
+"""For the slot `to`."""
+ENOUGH = 4
+_ONCE = f"(?:(?:{NUMBER}|一)?[下声])"
+_PASS_IT_ON = phrase(
+    f"(?:[让叫托]我|请你?|麻烦[你您]?|劳驾|[帮替]我|帮忙|[你您]|能不能|就)*"
+    f"(?:(?:转告|告诉|通知){_ONCE}?(?P<a>{NAME})(?:同志)?{_ONCE}?"
+    f"|[跟给和向对同](?P<b>{NAME})(?:同志)?(?:(?:[说讲]|转告|报告|汇报){_ONCE}|[带捎](?:个|{NUMBER}?句)话|留个?言|[说讲](?=[，：])))"
+    "(?:吧|哈|啊|呗|行[吗不]|好[吗不]|可以[吗不])?"
+)
+_BESIDE = phrase(
+    "^(?:[，。： ]|就说|说是?|我是说|我不是[^，。]{1,8}，)+|(?:[，。：？ ]|谢谢[你您]?|麻烦[你您]?了)+$"
+)
+_RESEMBLING = ("relay", "beyond", "paid", "hand_in", "will_come", "lateness", "by_proxy", "notice_all")
+
+
+def passed_on(said: Said, read: Understanding) -> Understanding | None:
+    """None where it is a deed that reaches him anyhow, or there is nothing to tell."""
+    asked = _PASS_IT_ON.search(said.text)
+    person = said.marks.value(asked["a"] or asked["b"]).person if asked else None
+    if asked is None or person in (None, said.speaker) or _HAS_TOLD.search(said.text[: asked.end() + 1]):
+        return None
+    if not all(_is_nothing_else(one.intent, one.slots, read, said) for one in read.readings):
+        return None
+    words = "，".join(
+        filter(None, (_BESIDE.sub("", said.marks.plain(one)) for one in said.text.split(asked[0], 1)))
+    )
+    if len(words) < ENOUGH:
+        return None
+    return Understanding((reading(Intent.NOTIFY, **{WORDS: words, TO: PASSED_ON}, names=[person.name]),))
+
+
+_OF_A_LEAVE = phrase("[假批]")
+_ANOTHER_IS_LATE = phrase(f"(?:^|[，。： ]){NAME}(?![，： ])[^我。]{{0,10}}[晚迟]")
+_HAS_TOLD = phrase(
+    f"(?:[下声]|{NAME})[了过]$|(?:已经?|刚才?|[不没别]用?|要不要|我(?<![帮替让叫托]我)|自己)[跟给和向对同告通转]"
+)
+
+
+def _is_nothing_else(intent: Intent, slots: Slots, read: Understanding, said: Said) -> bool:
+    in_doubt = read.sure is not Sure.QUITE or (read.asked is not None and NONE_OF_THESE in read.asked.choices)
+    if intent is Intent.NOTIFY:
+        hurries = slots.get("what") == "leave" and _OF_A_LEAVE.search(said.words) is None
+        return hurries or (slots.get("what") == "event" and "event" not in slots)
+    if intent is Intent.OTHER:
+        return slots.get("kind") != "late" or said.has(_ANOTHER_IS_LATE)
+    return in_doubt or (intent not in WRITES and slots.get(GIST, "") in _RESEMBLING)

@@ -1,0 +1,212 @@
+"""撤销: taking back what one has recorded oneself; never another record than the one that is named."""
+
+from datetime import date, timedelta
+
+from bot import wording
+from bot.affairs import leave, problems, records
+from bot.affairs.records import REVOCABLE
+from bot.chat import Reply
+from bot.conversation import less_leave, whom
+from bot.conversation.own_record import described
+from bot.conversation.router import SAID, Message, Proposal, Question, Router
+from bot.conversation.slots import day_of, event_of
+from bot.domain.activity import (
+    THERE,
+    Leave,
+)
+from bot.domain.case import Case
+from bot.domain.refusal import RecordedSince
+from bot.language.cues import Cue
+from bot.language.intents import Choice, Intent
+from bot.store.entry import OwnRecord
+from bot.store.work import Work
+
+routes = Router()
+
+AHEAD = timedelta(days=180)
+
+
+@routes.on(Intent.REVOKE, title="撤销", examples=("刚才那条撤销",))
+def revoke(message: Message, work: Work) -> Reply | Proposal | Question:
+    since = message.at - REVOCABLE
+    entry = work.own.last(message.sender.account, since)
+    case = problems.last_step(work, message.sender, since)
+    several = _all_leaves(message, work, entry) or _one_of_several(message, work, entry)
+    several = several or _part_of_a_leave(message, work)
+    several = several or _by_its_kind(message, work, entry)
+    if several is not None:
+        return several
+    names_one = bool(message.slots.keys() - {SAID}) or _names(message, entry)
+    # 撤了，我去了: the leave, never the check-in; but of a meeting that he logged, the leave is another's
+    may_be = entry is None or entry.mark is not None or (entry.activity is None and entry.leave is None)
+    can_come = may_be and message.particulars.is_of_leave and _standing_leave(message, work, None) is not None
+    of_leave = message.says(Cue.LEAVE_TAKEN_BACK) and (entry is None or entry.leave is None)
+    spares_a_mark = entry is not None and entry.mark is not None and message.says(Cue.NOT_OF_A_CHECK_IN)
+    if can_come or of_leave or spares_a_mark:
+        return _leave_alone(message, work)
+    another = _named_another(message, entry, case)
+    if another:
+        return Reply(another)
+    of_a_problem = message.particulars.is_of_a_problem
+    if of_a_problem and case is None:
+        return Reply("没有找到您刚办的检查问题，什么也没有撤销。登错了的问题可以说“2号登错了，作废”。")
+    if case is not None and (
+        of_a_problem or (not names_one and (entry is None or entry.recorded_at < case.steps[-1].at))
+    ):
+        if not (message.confirmed or entry is None or entry.recorded_at < case.steps[-1].at) or names_one:
+            return Proposal(
+                f"撤销{problems.last_done(case)}", (("支部", case.item.branch),), {}, correctable=False
+            )
+        problems.take_back(work, message.house, message.sender, case, message.at)
+        return Reply(f"已撤销：{problems.last_done(case)}。")
+    event, on = event_of(message), day_of(message)
+    other = _leave_meant(message, work, on) if entry is None or entry.leave is not None else None
+    if other is not None:
+        return other
+    called = "" if names_one or message.confirmed else message.particulars.called_by
+    if entry is not None and called not in described(entry):
+        remark = f"这是您最近登记的一条，不是“{called}”那条的话请取消。"
+        return Proposal(
+            f"撤销{described(entry)}",
+            (("登记于", wording.day(entry.recorded_at.date())),),
+            {},
+            remark,
+            correctable=False,
+        )
+    taken_back = records.take_back(work, message.sender, message.at, event=event, on=on)
+    return Reply(f"已撤销：{described(taken_back)}。")
+
+
+def _all_leaves(message: Message, work: Work, entry: OwnRecord | None) -> Reply | Proposal | None:
+    """这两张都撤回: shown first; None where no more than one stands, or something else is meant."""
+    of_leave = message.particulars.is_of_leave or (entry is not None and entry.leave is not None)
+    if not of_leave or not message.says(Cue.ALL_OF_THEM) or message.slots.keys() - {SAID}:
+        return None
+    standing = leave.standing(work, message.sender, message.today, message.today + AHEAD)
+    if len(standing) < 2:
+        return None
+    if not message.confirmed:
+        facts = tuple((wording.leave(one), wording.LEAVE_STATES[one.state]) for one in standing)
+        return Proposal(f"撤回{len(standing)}条请假", facts, {}, correctable=False)
+    for one in standing:
+        leave.withdraw(work, message.sender, one)
+    return Reply(f"已撤回：{wording.listed(map(wording.leave, standing))}。", done="已撤回")
+
+
+def _one_of_several(message: Message, work: Work, entry: OwnRecord | None) -> Reply | Question | None:
+    """Where several leaves stand on the day that is named, it is asked which."""
+    standing = leave.standing(work, message.sender, message.today, message.today + AHEAD)
+    chosen = next((one for one in standing if one.id == message.slots.get("leave")), None)
+    if chosen is not None:
+        leave.withdraw(work, message.sender, chosen)
+        return Reply(f"已撤回：{wording.leave(chosen)}。")
+    if "leave" in message.slots:
+        return Reply("这条请假已经变了，什么也没有撤销。可以问“我请假批了没”。")
+    on, of_leave = day_of(message), message.says(Cue.LEAVE) or (entry is not None and entry.leave is not None)
+    fitting = [one for one in standing if on is not None and leave.concerns(one, event_of(message), on)]
+    if not of_leave or len(fitting) < 2:
+        return None
+    return Question(
+        "请问撤回哪一条？", tuple(Choice(wording.leave(one), {"leave": one.id}) for one in fitting)
+    )
+
+
+def _part_of_a_leave(message: Message, work: Work) -> Reply | Proposal | None:
+    on, last = day_of(message), day_of(message, "until")
+    of_leave = (
+        last is not None if message.confirmed else message.particulars.is_of_leave or message.says(Cue.LEAVE)
+    )
+    one = _standing_leave(message, work, on) if of_leave else None
+    if one is None or on is None:
+        return None
+    if last is None or not message.confirmed:
+        return less_leave.shown(message, one, on)
+    if not one.start <= on <= one.end:
+        return Reply("这条请假已经变了，什么也没有撤销。可以问“我请假批了没”。")
+    leave.shorten(work, message.house, message.sender, one, (on, last), message.at)
+    rest = f"{less_leave.left(one, on, last)}仍然请假，{wording.LEAVE_STATES[one.state]}"
+    return Reply(f"已撤回{wording.days(on, last)}的请假；{rest}。", done="已撤回")
+
+
+def _by_its_kind(message: Message, work: Work, last: OwnRecord | None) -> Reply | Proposal | None:
+    """那条自学删了, 撤销和丁亚男的谈话: not the last that he recorded, and shown first."""
+    by, named = message.sender, message.particulars.records
+    alone = records.studied_alone(work, by, message.at) if "自学" in named else None
+    others = records.talks_and_books(work, by, message.at) if named else []
+    entry = alone or next((one for one in others if any(kind in described(one) for kind in named)), None)
+    meant = [entry.kind, entry.id] if entry is not None else None
+    if message.confirmed and message.slots.get("record", meant) != meant:
+        raise RecordedSince
+    if entry is None:
+        return None
+    talks = work.studies.told_with(entry.talk) if entry.talk is not None else []
+    partners = [name for talk in talks for name in talk.partners]
+    others_named = (
+        one.name for one in message.roster.members(by.branch, message.today) if one.name not in partners
+    )
+    if partners and message.particulars.names(*others_named):
+        return Reply(
+            f"能撤销的是最近登记的那次谈话（与{wording.listed(partners)}），什么也没有撤销。更早的请找{whom.office(message)}。"
+        )
+    of_one_of_them = len(partners) > 1 and message.particulars.names(*partners)  # they go together
+    if entry == last and alone is None and not of_one_of_them and "record" not in message.slots:
+        return None
+    if not message.confirmed:
+        facts = (
+            *([("对象", wording.listed(partners))] if partners else []),
+            ("登记于", wording.day(entry.recorded_at.date())),
+        )
+        return Proposal(f"撤销{described(entry)}", facts, {"record": meant}, correctable=False)
+    work.own.take_back(entry)
+    return Reply(f"已撤销：{described(entry)}。")
+
+
+def _leave_alone(message: Message, work: Work) -> Reply:
+    """Who names a leave loses nothing else."""
+    asked = _standing_leave(message, work, day_of(message))
+    if asked is None:
+        there = [
+            one
+            for one, mark in work.records.attended(message.sender.account, message.today, message.today)
+            if mark.presence in THERE
+        ]
+        counted = f"{wording.what_and_when(there[-1])}您已签到，按到会算。" if there else ""
+        return Reply(f"没有找到您可以撤回的请假，什么也没有撤销。{counted}")
+    leave.withdraw(work, message.sender, asked)
+    return Reply(f"已撤回：{wording.leave(asked)}。")
+
+
+def _standing_leave(message: Message, work: Work, on: date | None) -> Leave | None:
+    """One's own that is not over; of several the one of the day that was named, else the next."""
+    standing = leave.standing(work, message.sender, message.today, message.today + AHEAD)
+    standing = [one for one in standing if leave.concerns(one, event_of(message), None)]
+    named = [one for one in standing if on is not None and one.start <= on <= one.end]
+    return next(iter(named or standing), None)
+
+
+def _leave_meant(message: Message, work: Work, on: date | None) -> Proposal | None:
+    """庭改到周一了，假不用请了: the day that was named is not that of the leave, and there is one alone."""
+    if on is None:
+        return None
+    standing = leave.standing(work, message.sender, message.today, message.today + AHEAD)
+    if len(standing) != 1 or standing[0].start <= on <= standing[0].end:
+        return None
+    (one,) = standing
+    return less_leave.whole(one, one.start)
+
+
+def _names(message: Message, entry: OwnRecord | None) -> bool:
+    """撤销党费登记 means that record, also where a problem was dealt with after it."""
+    return entry is not None and any(kind in described(entry) for kind in message.particulars.records)
+
+
+def _named_another(message: Message, entry: OwnRecord | None, case: Case | None) -> str:
+    """撤销1月党费, where something else was recorded last: that is not taken back instead."""
+    if message.confirmed:
+        return ""
+    named = next(iter(message.particulars.records), "")
+    last = [(entry.recorded_at, described(entry))] if entry is not None else []
+    last += [(case.steps[-1].at, problems.last_done(case))] if case is not None else []
+    if not named or not last or any(named in what for _, what in last):
+        return ""
+    return f"没有找到刚登记的{named}。您最近办的是{max(last)[1]}，要撤销它，请说“撤销”。"
