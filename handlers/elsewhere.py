@@ -76,9 +76,7 @@ def by_proxy(message: Message, work: Work) -> Reply:
 @routes.on(Intent.HELP, title="捎话", reads=True, about="relay")
 def relay(message: Message, work: Work) -> Reply:
     del message, work
-    return Reply(
-        "这句话还没有转告。请连名字一起说，如“转告书记：我明天要早走半小时”，确认后原样发给本支部的那位同志。"
-    )
+    return Reply("这句话还没有转告。请连名字一起说，如“转告书记：我明天要早走半小时”，确认后原样发出。")
 
 
 @routes.on(Intent.HELP, title="党费交了", reads=True, about="paid", in_group="每个人的党费不用在这里登记。")

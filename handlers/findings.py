@@ -7,14 +7,14 @@ from bot import wording
 from bot.affairs import findings, problems
 from bot.chat import Reply
 from bot.conversation import which_problem
-from bot.conversation.router import SAID, Audience, Message, Proposal, Question, Router
+from bot.conversation.router import Audience, Message, Proposal, Question, Router
 from bot.domain import permissions
 from bot.domain.case import Action, Case, due_on
 from bot.domain.people import Person
 from bot.domain.rectification import MANNER_NAMES, SEVERITY_NAMES, Item, Manner, Severity, deadline
 from bot.domain.refusal import NotFound
 from bot.language.cues import Cue
-from bot.language.intents import Intent
+from bot.language.intents import SAID, Intent
 from bot.store.work import Work
 
 routes = Router()

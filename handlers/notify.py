@@ -12,7 +12,8 @@ from bot.conversation.router import Audience, Message, Proposal, Router
 from bot.conversation.slots import day_of, event_of, period_of
 from bot.conversation.spoken_of import shown_last
 from bot.domain import permissions
-from bot.domain.activity import Event
+from bot.domain.activity import EVENT_NAMES, Event
+from bot.domain.ledger import PledgeStep
 from bot.domain.people import COMMITTEE_OFFICES, OFFICE_NAMES, Office, Person
 from bot.domain.refusal import Refusal
 from bot.language.branches import ALL
@@ -35,6 +36,7 @@ _NAMES = {
     "make_up": "没补学的",
     "item": "整改没交的",
     "dues": "没登记党费的支部",
+    "pledge": "先锋创绩没登记的",
 }
 _OF_PEOPLE = ("check_in", "make_up", "item")
 
@@ -74,7 +76,16 @@ def notify(message: Message, work: Work) -> Reply | Proposal:
     )
     slots = {**message.slots, "what": what, "names": [one.person.name for one in found]}
     words = "\n".join(f"{name}：{text}。" for name, text in _words(found)) if what == "leaders" else ""
-    return Proposal(f"提醒{_NAMES[what]}", facts, slots, words, correctable=False)
+    return Proposal(f"提醒{_whom(message, what)}", facts, slots, words, correctable=False)
+
+
+def _whom(message: Message, what: str) -> str:
+    """Of the branches: which meeting they owe, and who of them is told."""
+    if what != "branches":
+        return _NAMES[what]
+    event, post = event_of(message), _post(message)
+    owed = f"没登记{EVENT_NAMES[event]}" if event else "没开齐会"
+    return f"{owed}的支部{OFFICE_NAMES[post or Office.SECRETARY]}"
 
 
 def _is_of_nothing_owed(message: Message) -> bool:
@@ -106,7 +117,7 @@ def _in_own_words(message: Message, work: Work) -> Reply | Proposal:
         meant = nudges.to_members(by, _addressed(message), words, today)
         whom = "本支部同志" if len(meant) > MOST_NAMES else wording.listed(one.person.name for one in meant)
     else:
-        office = Office(message.slots[POST]) if POST in message.slots else None
+        office = _post(message)
         meant = nudges.to_secretaries(work, by, words, today, office)
         whom = f"各支部{OFFICE_NAMES[office or Office.SECRETARY]}"
         remark = f"\n没有{OFFICE_NAMES[office]}的支部发给书记。" if office else ""
@@ -123,6 +134,10 @@ def _in_own_words(message: Message, work: Work) -> Reply | Proposal:
     if message.slots.get(TO) == PASSED_ON:
         return Proposal(f"转告{whom}", (("内容", words),), message.slots)
     return Proposal(f"通知{whom}", (("通知", f"{len(found)}人"),), message.slots, f"内容：{words}{remark}")
+
+
+def _post(message: Message) -> Office | None:
+    return Office(message.slots[POST]) if POST in message.slots else None
 
 
 def _addressed(message: Message) -> list[Person]:
@@ -188,6 +203,13 @@ def _of_a_meeting(message: Message, work: Work) -> Reply | Proposal:
         return _to_hold(message, work, event)
     if "him" in message.slots:
         return Reply("请问提醒谁、提醒什么？例如“提醒于到补学”。")
+    if (
+        event is None
+        and day_of(message) is None
+        and message.says(Cue.URGES)
+        and not message.says(Cue.TO_MEET)
+    ):
+        return Reply(_only_these())  # who urges wants something done, and no invitation sent
     meeting = announcements.meant(work, message.house, by, at, event, day_of(message))
     if meeting is None:
         return Reply(_nothing_planned())
@@ -239,9 +261,11 @@ def _found(message: Message, work: Work, what: str) -> list[Nudge]:
     house, by, today = message.house, message.sender, message.today
     branches = {*message.slots.get("branches", ()), message.slots.get("branch", ALL)} - {ALL}
     if what == "branches":
-        return nudges.behind(
-            work, house, by, branches, today, event_of(message), period_of(message, "within")
-        )
+        within = period_of(message, "within")
+        return nudges.behind(work, house, by, branches, today, event_of(message), within, _post(message))
+    if what == "pledge":
+        step = PledgeStep.PROGRESS if message.particulars.names("践诺") else PledgeStep.PLEDGED
+        return nudges.without_pledge(work, house, by, step, today)
     if what == "dues":
         month = min((period_of(message, "within") or (today,))[-1], today).replace(day=1)
         return nudges.without_dues(work, by, branches, month, today)
@@ -267,7 +291,7 @@ def _found(message: Message, work: Work, what: str) -> list[Nudge]:
 
 def _only_these() -> str:
     return (
-        "我能提醒没签到、没补学和整改没交的人，例如“催一下没签到的”。"
+        "我能提醒没签到、没补学、没登记承诺践诺和整改没交的人，例如“催一下没签到的”。"
         "开会的通知请和会议一起说，例如“下周三下午三点开党课，通知大家”。"
     )
 

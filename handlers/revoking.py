@@ -8,7 +8,7 @@ from bot.affairs.records import REVOCABLE
 from bot.chat import Reply
 from bot.conversation import less_leave, whom
 from bot.conversation.own_record import described
-from bot.conversation.router import SAID, Message, Proposal, Question, Router
+from bot.conversation.router import Message, Proposal, Question, Router
 from bot.conversation.slots import day_of, event_of
 from bot.domain.activity import (
     THERE,
@@ -17,7 +17,7 @@ from bot.domain.activity import (
 from bot.domain.case import Case
 from bot.domain.refusal import RecordedSince
 from bot.language.cues import Cue
-from bot.language.intents import Choice, Intent
+from bot.language.intents import SAID, Choice, Intent
 from bot.store.entry import OwnRecord
 from bot.store.work import Work
 

@@ -11,13 +11,13 @@ from bot.conversation import less_leave, quoting, whom
 from bot.conversation.just_said import JUST
 from bot.conversation.missed import keep_as_missed
 from bot.conversation.own_record import Revocable, last_meeting, last_own
-from bot.conversation.router import SAID, Message, Proposal, Router
+from bot.conversation.router import Message, Proposal, Router
 from bot.conversation.slots import day_of, event_of
 from bot.conversation.useful import useful_now
 from bot.domain.activity import COUNTED, THERE, Activity, Event, due_people
 from bot.language.cues import Cue
 from bot.language.following import OF_WHAT
-from bot.language.intents import Intent
+from bot.language.intents import SAID, Intent
 from bot.language.particulars import Tone
 from bot.store.work import Work
 
@@ -252,6 +252,9 @@ _ANSWERS: dict[str, Callable[[Message, Work], Reply | Proposal]] = {
     "not held": _not_held,
     "will come": _nothing_more("好的。您没有请假，到了说“签到”就行。"),
     "whose make-up": _nothing_more("没有登记。是哪位同志补的，请说全名，如“张明上周五的学习补完了”。"),
+    "service ahead": _nothing_more(
+        "还没有做的，现在不登记，也不用预告。做完说一声就行，如“今天去社区做志愿服务，两个小时”。"
+    ),
     "restore": _nothing_more("撤销了的不能直接恢复，请把那件事再说一遍，我重新登记。"),
     "more rest": _nothing_more("刚才问的，登记的就是这些。"),
     "more detail": _nothing_more("刚才问的，登记的就是这些，没有更详细的了。"),

@@ -117,7 +117,9 @@ def _told(message: Message, now: Standing) -> list[str]:
         return _summary(now, in_detail=True)
     if message.says(Cue.STARS) and not now.vetoes and not now.lost:  # 没扣分为啥才三星
         return _summary(now, in_detail=True)
-    return _why_in_short(now) if message.says(Cue.IN_SHORT) else _why(now)
+    head, *why = _why_in_short(now) if message.says(Cue.IN_SHORT) else _why(now)
+    stars = _veto(now, in_detail=True) if now.vetoes else _stars(now)
+    return [head, *[stars] * message.says(Cue.STARS), *why]
 
 
 def _of_all(message: Message, work: Work) -> Reply:
@@ -284,8 +286,9 @@ def _daily(now: Standing) -> str:
 def _stars(now: Standing) -> str:
     if now.not_applied:
         return "申报已截止，本支部没有申报，按规定列为后进党支部。"
-    applied = "（按申报）" if now.star_attainable != now.star_without_veto else ""
-    return f"照现在，最高能评{wording.star(now.star_attainable)}{applied}。"
+    best, enough_for = wording.star(now.star_attainable), wording.star(now.star_without_veto)
+    applied = f"：分数够{enough_for}，但申报的是{best}，评定不高于申报" if best != enough_for else ""
+    return f"照现在，最高能评{best}{applied}。"
 
 
 def _worst(now: Standing) -> list[str]:

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import date, datetime, time, timedelta
 
 from bot import wording
-from bot.affairs import duties, problems, registers, study
+from bot.affairs import duties, lacking, problems, registers, study
 from bot.affairs.attendance import latest_session
 from bot.affairs.house import House
 from bot.affairs.notices import opening
@@ -16,8 +16,9 @@ from bot.domain import permissions
 from bot.domain.activity import Activity, Event, State
 from bot.domain.case import Case, Stage
 from bot.domain.duties import Duty, running
+from bot.domain.ledger import PLEDGE_STEP_NAMES, PledgeStep
 from bot.domain.measures.outcome import periods
-from bot.domain.people import Office, Person, Role
+from bot.domain.people import Office, Person, Role, Roster
 from bot.domain.refusal import NotAllowed, NothingToCheckIn
 from bot.domain.turnout import turnout
 from bot.store.work import Work
@@ -105,8 +106,9 @@ def behind(
     today: date,
     event: Event | None = None,
     within: tuple[date, date] | None = None,
+    office: Office | None = None,
 ) -> list[Nudge]:
-    """The secretaries of branches that have meetings to hold or to log, of this quarter unless a time is given; of all where none is named.
+    """Who holds the `office`, else the secretaries, of branches that have meetings to hold or to log, of this quarter unless a time is given; of all where none is named.
 
     Raises:
         NotAllowed: for those alone who oversee all branches.
@@ -120,10 +122,29 @@ def behind(
     found = []
     for branch, missed in owed.items():
         so_far = [one for one in missed if one.event is not Event.FRIDAY_STUDY or one.due_on < reached]
-        secretary = roster.secretary(branch, today)
-        if so_far and secretary is not None and (not branches or branch in branches):
-            found.append(Nudge(secretary, _to_catch_up(branch, duties.listed(so_far), quarter.last)))
+        if so_far and (not branches or branch in branches):
+            text = _to_catch_up(branch, duties.listed(so_far), quarter.last)
+            found += [Nudge(one, text) for one in _reached_in(roster, branch, office, today)]
     return found
+
+
+def _reached_in(roster: Roster, branch: str, office: Office | None, today: date) -> list[Person]:
+    holders = [one for one in roster.members(branch, today) if office in one.offices_on(today)]
+    return holders or list(filter(None, [roster.secretary(branch, today)]))
+
+
+def without_pledge(work: Work, house: House, by: Person, step: PledgeStep, today: date) -> list[Nudge]:
+    """Who of his branch has not told of this step of 先锋创绩 yet.
+
+    Raises:
+        NotAllowed
+    """
+    permissions.require_bookkeeping(by, by.branch, today)
+    name = PLEDGE_STEP_NAMES[step]
+    steps = lacking.of_branch(work, house, by, "pledge", by.branch, today.year, today)
+    says = "承诺书交了" if step is PledgeStep.PLEDGED else "我的承诺完成了"
+    text = f"【先锋创绩提醒】您今年的{name}还没有登记。做了请回复“{says}”。"
+    return [Nudge(person, text) for one in steps if one.what == name for person in one.named if person != by]
 
 
 def without_dues(work: Work, by: Person, branches: Collection[str], month: date, today: date) -> list[Nudge]:
@@ -154,12 +175,9 @@ def to_secretaries(
     """
     permissions.require_overseeing(by)
     roster = work.people.roster()
-    people: list[Person | None] = []
-    for branch in roster.branches:
-        holders = [one for one in roster.members(branch.name, today) if office in one.offices_on(today)]
-        people += holders or [roster.secretary(branch.name, today)]
+    people = [one for branch in roster.branches for one in _reached_in(roster, branch.name, office, today)]
     text = f"【机关党委通知】{words}\n（{wording.comrade(by)}发）"
-    return [Nudge(one, text) for one in people if one is not None and one != by]
+    return [Nudge(one, text) for one in people if one != by]
 
 
 def to_members(by: Person, people: Iterable[Person], words: str, today: date) -> list[Nudge]:
@@ -177,9 +195,11 @@ def to_members(by: Person, people: Iterable[Person], words: str, today: date) ->
 
 
 def passed_on(by: Person, people: Iterable[Person], words: str) -> list[Nudge]:
-    """Anybody's words to somebody of his branch; those of the organ committee to anybody."""
+    """Anybody's words to somebody of his branch; between the organ committee and anybody."""
     text = f"{wording.comrade(by)}让我转告：{words}"
-    return [Nudge(one, text) for one in people if one != by and (one.branch == by.branch or by.roles)]
+    return [
+        Nudge(one, text) for one in people if one != by and (one.branch == by.branch or by.roles or one.roles)
+    ]
 
 
 def to_inspectors(work: Work, by: Person, words: str) -> list[Nudge]:

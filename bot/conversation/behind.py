@@ -8,9 +8,9 @@ from bot import wording
 from bot.affairs import duties
 from bot.chat import Reply
 from bot.conversation.router import Message
-from bot.conversation.slots import event_of, time_due
+from bot.conversation.slots import event_of, period_of, time_due
 from bot.domain import permissions
-from bot.domain.activity import EVENT_NAMES, THERE, Event, State
+from bot.domain.activity import COUNTED, EVENT_NAMES, THERE, Event, State
 from bot.domain.duties import Duty
 from bot.domain.people import Branch
 from bot.language.cues import Cue
@@ -27,7 +27,7 @@ def of_all(message: Message, work: Work) -> Reply:
     his = "" if permissions.may_rank(message.sender) else f"您检查的{len(looked_after)}个支部里，"
     what = f"{his}{_asked_about(event, first, last)}"
     if not owed:
-        return Reply(f"{what}，各支部都已登记。")
+        return Reply(_nobody_behind(message, work, what, looked_after))
     head = f"{what}尚未登记的支部{len(owed)}个："
     one_each = all(len(of_branch) == 1 for of_branch in owed.values())
     if event not in (None, Event.GROUP_MEETING) and one_each:
@@ -38,6 +38,23 @@ def of_all(message: Message, work: Work) -> Reply:
     lines = [f"其中大多数支部都差{wording.listed(common)}，另外："] if common else []
     lines += [_of_branch(name, missed, event) for name, missed in rest.items() if missed]
     return Reply("\n".join([head, *lines]))
+
+
+def _nobody_behind(message: Message, work: Work, what: str, branches: Sequence[Branch]) -> str:
+    """What is not due yet may not have been held either."""
+    event, (first, last) = event_of(message), time_due(message)
+    if event is not Event.ORG_LIFE_MEETING and event is not Event.MEMBER_APPRAISAL:
+        return f"{what}，各支部都已登记。"
+    first = first if period_of(message) else date(message.today.year, 1, 1)
+    held = work.records.of_branches([one.name for one in branches], first, last, COUNTED)
+    done = {one.branch for one in held if one.event is event}
+    without = [one.name for one in branches if one.name not in done]
+    since = f"{wording.stretch(first, last)}{EVENT_NAMES[event]}"
+    return (
+        f"{since}还没有登记的：{these(without, branches)}，都还没到期限。"
+        if without
+        else f"{since}，各支部都已登记。"
+    )
 
 
 def _signed_in(work: Work, branches: Collection[str], event: Event, on: date) -> str:

@@ -16,14 +16,17 @@ from bot.language.afresh import after_a_no
 from bot.language.branches import ALL
 from bot.language.card_changes import with_changes
 from bot.language.card_words import exchanged, quoted_anew, struck_out
+from bot.language.changes import came, came_alone
 from bot.language.company import company
 from bot.language.cues import Cue
 from bot.language.following import names_only
 from bot.language.inspection import time_of_it
 from bot.language.intents import Asked, Intent, Reading, Settled, Settles, Sure, Understanding, Waiting
 from bot.language.marks import NAME
+from bot.language.meeting_changes import names_away
 from bot.language.new_names import PEOPLE
 from bot.language.normalise import clean
+from bot.language.nudging import post_named
 from bot.language.pointing import only_a_number
 from bot.language.replies import is_a_card
 from bot.language.said import Said
@@ -46,6 +49,7 @@ def as_known(
         or _with_other_words(message, said, waits)
         or _at_another_time(message, waits)
         or _spared(message, said, waits)
+        or _was_there(said, waits)
     )
     if told:
         return Settled(Settles.AMEND, told)
@@ -104,7 +108,13 @@ def is_of_the_roll(message: Message, waits: Waiting) -> bool:
 def _spared(message: Message, said: Said, waits: Waiting) -> tuple[Reading, ...]:
     """三支部已经登记了，不用催张华: the reminder without him."""
     (card, *others) = waits.readings
-    if others or card.intent is not Intent.NOTIFY or not said.says(Cue.SPARES) or said.puts_a_question:
+    if (
+        others
+        or card.intent is not Intent.NOTIFY
+        or not said.says(Cue.SPARES)
+        or said.puts_a_question
+        or post_named(said)
+    ):
         return ()
     names, branch = card.slots.get("names", []), said.branch_name(default=False)
     named = {one.name for one in said.known()}
@@ -112,6 +122,23 @@ def _spared(message: Message, said: Said, waits: Waiting) -> tuple[Reading, ...]
     spared = named or {one.name for one in message.roster.ever_in(branch or "").people}
     rest = [name for name in names if name not in spared]
     return (Reading(card.intent, {**card.slots, "names": rest}),) if rest and spared else ()
+
+
+def _was_there(said: Said, waits: Waiting) -> tuple[Reading, ...]:
+    """杜浩来了的，哪个说他请假了; 迟到就甭记了: of who is away or late on a meeting's card, whatever else is said."""
+    (card, *others) = waits.readings
+    if others or card.intent is not Intent.LOG_MEETING or waits.question:
+        return ()
+    if "late" in card.slots and said.says(Cue.NO_LATENESS):
+        return (Reading(card.intent, {name: value for name, value in card.slots.items() if name != "late"}),)
+    there = [name for name in came(replace(said, questions=[])) if name in names_away(card.slots)]
+    if not there or (not said.asks and not said.says(Cue.LEAVE)):
+        return ()
+    return (
+        with_changes(Settles.AMEND, said.part(came_alone(said)), waits).readings
+        if len(said.known()) == len(there)
+        else ()
+    )
 
 
 def _of_people_unnamed(understanding: Understanding, said: Said, waits: Waiting) -> bool:

@@ -38,7 +38,7 @@ def of_the_last_question(message: Message, understanding: Understanding, work: W
 def _leaves_out_its_subject(message: Message, now: Reading) -> bool:
     if now.intent is Intent.NOTIFY:
         named = {"names", "branch", "event", "date", "everybody"} & set(now.slots)
-        if message.says(Cue.URGES_THEM_ALL):  # a day is then the term
+        if message.says(Cue.URGES_THEM_ALL) or message.says(Cue.THOSE_SO_MANY):  # a day is then the term
             named -= {"everybody", "date"}
         return not named and not message.says(Cue.BRANCHES_THAT) and not _of_other_problems(message)
     return asks_only_details(now)

@@ -11,6 +11,7 @@ from bot.conversation.router import Router
 from bot.domain.people import Person, Roster
 from bot.language import pronouns
 from bot.language.card_matters import gives_topic, may_drop_one
+from bot.language.changes import came
 from bot.language.commands import binding
 from bot.language.company import company
 from bot.language.cues import Cue
@@ -121,8 +122,10 @@ def _is_plain(sense: Sense, text: str, roster: Roster, speaker: Person) -> bool:
 
 def _may_be_more(said: Said, understanding: Understanding) -> bool:
     """Sounds like a question, and may be an answer (三支部), a decision (同意吧), or tell something (王芳也没来)."""
-    if said.says(Cue.OF_THE_CARDS_WORDS) or (
-        said.first(NAME) and company(replace(said, questions=[])).left_out
+    if (
+        said.says(Cue.OF_THE_CARDS_WORDS)
+        or said.says(Cue.NO_LATENESS)
+        or (said.first(NAME) and _tells_who(replace(said, questions=[])))
     ):
         return True
     if has_gist(understanding):
@@ -136,6 +139,10 @@ def _may_be_more(said: Said, understanding: Understanding) -> bool:
     known = (may_decide, names_only, may_drop_one, likewise, *tells)
     labelled = Cue.LABEL_OF_A_PROBLEM.is_in(said.source)
     return labelled or gives_topic(said.words) or any(one(said) for one in known)
+
+
+def _tells_who(said: Said) -> bool:
+    return bool(company(said).left_out or came(said))
 
 
 def words_of(incoming: Incoming) -> str:

@@ -2,15 +2,17 @@
 
 from datetime import timedelta
 
+from bot import wording
 from bot.affairs import leave
 from bot.conversation.just_said import JUST
-from bot.conversation.own_record import last_meeting
+from bot.conversation.own_record import last_meeting, last_own
 from bot.conversation.router import Message
 from bot.language.changes import without_old_values
 from bot.language.cues import Cue
 from bot.language.days import Tense
-from bot.language.intents import Intent, Understanding
+from bot.language.intents import Asked, Intent, Reading, Understanding
 from bot.language.leave import when
+from bot.language.offering import SAY_YES
 from bot.language.reasons import reason
 from bot.language.referring import new_days, new_last_day
 from bot.language.restating import new_end
@@ -81,6 +83,23 @@ def with_another_reason(message: Message, said: Said, work: Work) -> Understandi
     name = whose.name if whose != message.sender else None
     slots = {**days, "event": one.event, "reason": why, "name": name, REPLACES: one.id}
     return Understanding((reading(Intent.LEAVE, **slots),))
+
+
+def of_the_leave_ahead(
+    message: Message, understanding: Understanding, said: Said, work: Work
+) -> Understanding | None:
+    """周五的也撤了吧: the Friday to come, where he has leave of that day and has recorded nothing of the last one."""
+    told, *others = understanding.readings
+    if told.intent is not Intent.REVOKE or others or understanding.asked is None or "name" in told.slots:
+        return None
+    ahead, past, last = said.glance(Tense.FUTURE), told.slots.get("date"), last_own(message, work)
+    if ahead is None or past is None or past >= str(message.today) or (last is not None and last.on == past):
+        return None
+    of_that_day = [one for one in leave.standing(work, message.sender, ahead, ahead) if one.start == one.end]
+    if len(of_that_day) != 1:
+        return None
+    meant = Reading(told.intent, {**told.slots, "date": str(ahead)})
+    return Understanding((meant,), Asked(f"需要撤回{wording.leave(of_that_day[0])}吗？{SAY_YES}"))
 
 
 def with_other_days(message: Message, said: Said, work: Work) -> Understanding | None:

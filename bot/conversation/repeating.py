@@ -9,10 +9,10 @@ from bot.conversation import last_question
 from bot.conversation.completing import INSTEAD
 from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.leave_again import REPLACES
-from bot.conversation.router import SAID, Message
+from bot.conversation.router import Message
 from bot.language.branches import ALL, OWN
 from bot.language.cues import Cue
-from bot.language.intents import Asked, Intent, Reading, Understanding
+from bot.language.intents import SAID, Asked, Intent, Reading, Understanding
 from bot.language.marks import BRANCH
 from bot.language.offering import shall_i
 from bot.language.repeating import likewise

@@ -11,15 +11,13 @@ from bot.chat import Address, Attachment, Reply, Tap
 from bot.domain.people import Branch, Person, Roster
 from bot.language.company import Company, company
 from bot.language.cues import Cue
-from bot.language.intents import Choice, Intent, Reading, Slots
+from bot.language.intents import SAID, Choice, Intent, Reading, Slots
 from bot.language.particulars import Particulars
 from bot.language.understand import Reader
 from bot.store.work import Work
 
 _TEXTS = frozenset({"主题", "要点", "决议", "内容"})
 """Facts in people's own words, which may begin with a day."""
-SAID = "said"
-"""The slot that keeps the words of what waits for a confirmation."""
 
 
 class Audience(StrEnum):

@@ -16,7 +16,7 @@ from bot.conversation.going_on import of_the_last_question
 from bot.conversation.held_together import of_them_all
 from bot.conversation.just_planned import of_a_plan
 from bot.conversation.just_said import JUST, of_the_last, one_more
-from bot.conversation.leave_again import put_right, with_another_reason, with_other_days
+from bot.conversation.leave_again import of_the_leave_ahead, put_right, with_another_reason, with_other_days
 from bot.conversation.logged_before import of_a_logged_one
 from bot.conversation.outcomes import of_a_record
 from bot.conversation.own_record import last_own
@@ -122,6 +122,7 @@ def _completed(
         return Understanding((decided,))
     if understanding.readings:
         meant = with_other_days(message, said, work) or put_right(message, understanding, said, work)
+        meant = meant or of_the_leave_ahead(message, understanding, said, work)
         if meant is not None:
             return meant
         understanding = coming_or_not(message, understanding, said, work) or understanding

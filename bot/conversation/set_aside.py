@@ -8,7 +8,10 @@ from dataclasses import replace
 from datetime import timedelta
 from typing import Any
 
+from bot.chat import Reply
+from bot.conversation.joining import joined
 from bot.conversation.router import Message
+from bot.language import mood
 from bot.language.intents import Intent
 from bot.language.likeness import are_alike
 from bot.language.offering import CARDS
@@ -63,6 +66,12 @@ def reminder(message: Message, work: Work) -> str:
         return ""
     work.pending.put(replace(aside, question=""))
     return aside.question
+
+
+def once_more(message: Message, card: Reply) -> Reply:
+    """发出去没有, of a card that got no yes: he is told so first."""
+    asks = mood.asks(message.text) and card.card is not None
+    return joined([Reply("还没有，那一条没有点确认。"), card]) if asks else card
 
 
 def _is_shown_again(kept: Mapping[str, Any]) -> bool:

@@ -4,47 +4,41 @@ There is no dialogue state machine: between two messages at most one thing is ke
 (bot/conversation/waiting.py). What a message is to it is decided once, by the language (Reader.settle).
 """
 
-from collections.abc import Sequence
-from contextlib import nullcontext
-from dataclasses import replace
-
-from bot import refusals, wording
+from bot import refusals
 from bot.affairs.house import House
 from bot.chat import ENTERED, NOTHING, Incoming, Reply
 from bot.conversation import (
     binding,
-    in_doubt,
     last_question,
     meant,
     pages,
-    repeating,
     set_aside,
     waiting,
     whom,
 )
 from bot.conversation.card_or_not import afresh, after_all, as_known, called_back, is_of_the_roll
-from bot.conversation.hearing import Heard, Listener, MustWrite, Sense
+from bot.conversation.handling import own_matter, together
+from bot.conversation.hearing import Heard, Listener, Sense
 from bot.conversation.in_private import discreetly, inviting
 from bot.conversation.joining import joined
-from bot.conversation.router import SAID, Message, Proposal, Question, Route, Router
-from bot.conversation.scene import in_scene, may_be_of_a_leave, takes_back
+from bot.conversation.router import Message, Router
+from bot.conversation.scene import may_be_of_a_leave, takes_back
 from bot.domain.people import Person, Roster
-from bot.domain.refusal import ConfirmationExpired, NothingPending, NotOnRoster, NotOpenHere, Refusal
-from bot.language import mood, needed
+from bot.domain.refusal import ConfirmationExpired, NothingPending, NotOnRoster, Refusal
+from bot.language import needed
 from bot.language.choosing import offered
 from bot.language.gists import has_gist
 from bot.language.intents import (
     NONE_OF_THESE,
-    Asked,
-    Choice,
+    SAID,
     Intent,
-    PartSaid,
     Reading,
     Settled,
     Settles,
     Understanding,
 )
-from bot.language.offering import CARDS, is_shown_anyway, none_of_these, only_asks
+from bot.language.nudging import WORDS
+from bot.language.offering import CARDS, none_of_these, only_asks
 from bot.language.talk import is_polite
 from bot.store.pendings import Pending
 from bot.store.work import Work
@@ -83,7 +77,7 @@ class Dialogue:
         try:
             if heard.sense.plain and waiting.current(message, work) is None:
                 with work.savepoint():
-                    return self._together(message, heard.sense.understanding.readings, work)
+                    return together(message, heard.sense.understanding.readings, work)
             bound = binding.answered(message, work)
             if bound is not None:
                 return bound
@@ -91,7 +85,7 @@ class Dialogue:
             if link is not None:
                 return discreetly(message, link, work)
             if heard.sense.only_reads:  # a matter of its own, answered where nothing can be written
-                reply = self._own_matter(message, heard.sense.understanding, work, may_write=may_write)
+                reply = own_matter(message, heard.sense.understanding, work, may_write=may_write)
                 return inviting(reply, message, work) if incoming.event == ENTERED else reply
             return discreetly(message, self._in_context(message, heard.sense, work), work)
         except Refusal as refused:
@@ -110,7 +104,7 @@ class Dialogue:
         back = called_back(message, understanding, work, reader)
         if back is not None:
             with work.savepoint():
-                return self._together(*back, work)
+                return set_aside.once_more(message, together(*back, work))
         if pending is None and message.intent in _YES_OR_NO and not takes_back(message, work):
             raise NothingPending
         new = sense.goes_on and not _is_offered(message, pending)
@@ -148,13 +142,13 @@ class Dialogue:
         instead = afresh(message, message.reader) if pending is not None else None
         if pending is not None and instead is not None:
             if pending.shown and instead[0].intent in CARDS:  # the new card says that it takes its place
-                return self._own_matter(*instead, work)
+                return own_matter(*instead, work)
             work.pending.drop(pending.address)
             dropped = Reply(waiting.dropped(pending)) if pending.shown else NOTHING
-            return joined([dropped, self._own_matter(*instead, work)])
+            return joined([dropped, own_matter(*instead, work)])
         settled = self._settled(message, understanding, pending, work) if pending is not None else None
         if pending is None or settled is None or _is_left_behind(settled, pending):
-            return self._own_matter(message, understanding, work)
+            return own_matter(message, understanding, work)
         if settled.how is Settles.ASIDE:
             return NOTHING if is_polite(message.text) else Reply(waiting.keeps_waiting(pending))
         if _is_as_before(settled, pending):
@@ -164,19 +158,19 @@ class Dialogue:
         unmet = none_of_these(message.text, waiting.waits(pending)) if settled.how is Settles.CANCEL else None
         if unmet is not None:
             slots = {"kind": "none of these", SAID: unmet.sentence}
-            return self._together(message, [Reading(Intent.OTHER, slots)], work)
+            return together(message, [Reading(Intent.OTHER, slots)], work)
         if settled.how is Settles.CANCEL and may_be_of_a_leave(message, pending, work):
-            return self._own_matter(message, Understanding((Reading(Intent.OTHER),)), work)
+            return own_matter(message, Understanding((Reading(Intent.OTHER),)), work)
         if settled.how is Settles.CANCEL:
             set_aside.keep_cancelled(message, work, pending)
             return Reply(waiting.dropped(pending), done="已取消" if pending.shown else "")
         if settled.asked is not None and settled.asked.lacks != needed.ANYTHING:
             return waiting.ask(message, work, settled.asked, settled.readings)
         if settled.how is Settles.CONFIRM and pending.shown:
-            return self._together(message, settled.readings, work, confirmed=True)
+            return together(message, settled.readings, work, confirmed=True)
         try:
             with work.savepoint():
-                return self._together(message, settled.readings, work)
+                return together(message, settled.readings, work)
         except Refusal as refused:  # it has been answered: to go on asking would swallow what is said next
             return whom.refusal(message, refused)
 
@@ -208,6 +202,8 @@ class Dialogue:
             and message.at - pending.asked_at <= waiting.JUST
         ):
             settled = after_all(understanding, said, waits) or settled
+        if settled.how is Settles.ASIDE and any(WORDS in one.slots for one in understanding.readings):
+            return None
         if (
             has_gist(understanding)
             and settled.how is not Settles.AMEND
@@ -217,114 +213,6 @@ class Dialogue:
         changes = settled.how in (Settles.AMEND, Settles.ANSWER)
         of_another_day = pending.asked_at.date() != message.today
         return None if changes and of_another_day and _stands_alone(understanding) else settled
-
-    # ------------------------------------------------------------------ the handlers
-
-    def _own_matter(
-        self, message: Message, understanding: Understanding, work: Work, *, may_write: bool = True
-    ) -> Reply:
-        """What is said for its own sake: asked about where something is missing, else given to its handlers."""
-        if understanding.parts:
-            return joined(
-                [self._part(message, one, work, may_write=may_write) for one in understanding.parts]
-            )
-        understanding = in_scene(message, understanding, work, message.reader)
-        understanding = in_doubt.offered(
-            message, understanding, self._router.get((*understanding.readings, message.reading)[0])
-        )
-        if may_write and (instead := in_doubt.beside_a_card(message, understanding, work)):
-            return instead
-        readings, asked = understanding.readings or (message.reading,), understanding.asked
-        if not may_write and (asked is not None or not all(self._route(one).reads for one in readings)):
-            raise MustWrite
-        if asked is None:
-            return in_doubt.hedged(self._together(message, readings, work), understanding)
-        route = self._route(message.reading)  # what is not open here need not be asked about
-        several_planned = route.knows and asked.lacks == "date" and len(readings) > 1
-        if several_planned or (asked.lacks == "item" and any(self._route(one).finds for one in readings)):
-            return self._together(message, readings, work)
-        days = route.knows(message, work) if route.knows and asked.lacks == "date" else ()
-        choices = tuple(
-            Choice(wording.day_of_week(day), sentence=f"{wording.day(day)}的{message.text}") for day in days
-        )
-        if len(choices) == 1:  # said of the one meeting that is planned
-            whole = message.reader.read(choices[0].sentence, message.sender, message.at)
-            if whole.asked is None or is_shown_anyway(whole):
-                return self._together(message, whole.readings, work)
-        kept = tuple(_with_words(one, message.text) for one in asked.choices)
-        return waiting.ask(message, work, replace(asked, choices=choices or kept), readings)
-
-    def _part(self, whole: Message, part: PartSaid, work: Work, *, may_write: bool) -> Reply:
-        """As if it had been said alone; what is refused does not keep the other from being answered."""
-        first = part.understanding.readings[0]
-        if part.understanding == Understanding((Reading(Intent.OTHER),)) and not mood.asks(part.text):
-            return Reply(f"“{part.text}”这半句没有另外登记。")
-        message = replace(whole, text=part.text, intent=first.intent, slots=first.slots)
-        try:
-            with work.savepoint() if may_write else nullcontext():
-                return self._own_matter(message, part.understanding, work, may_write=may_write)
-        except Refusal as refused:
-            return whom.refusal(message, refused)
-
-    def _together(
-        self, message: Message, readings: Sequence[Reading], work: Work, *, confirmed: bool = False
-    ) -> Reply:
-        """Each reading's handler in turn: what they propose is confirmed together, what they answer is said together."""
-        replies: list[Reply] = []
-        proposed: list[tuple[Reading, Proposal]] = []
-        intents = [reading.intent for reading in readings]
-        for reading in readings:
-            one, alone = message, intents.count(reading.intent) == 1
-            if (
-                confirmed
-                or not alone
-                or reading.slots is not message.slots
-                or reading.intent is not message.intent
-            ):
-                one = replace(
-                    message, intent=reading.intent, slots=reading.slots, confirmed=confirmed, alone=alone
-                )
-            answer = self._handled(one, work) if len(readings) == 1 else self._among_others(one, work)
-            if isinstance(answer, Question):
-                asked = Asked(answer.text, answer.choices, fills=answer.fills)
-                return waiting.ask(one, work, asked, [reading], private=bool(self._route(reading).in_group))
-            if isinstance(answer, Proposal):
-                proposed.append((reading, answer))
-            else:
-                replies.append(answer)
-        if proposed:
-            replies.append(waiting.propose(message, work, proposed))
-        return joined(replies)
-
-    def _handled(self, message: Message, work: Work) -> Reply | Proposal | Question:
-        reading = message.reading
-        route, missing = self._route(reading), needed.lacking(reading)
-        days = route.knows(message, work) if missing and route.knows and "date" not in message.slots else ()
-        if len(days) == 1:  # of the one meeting of that kind that is planned
-            message = replace(message, slots={**message.slots, "date": days[0].isoformat()})
-            missing = needed.lacking(message.reading)
-        if missing is not None:
-            return Question(missing)
-        answer = route.handler(message, work)
-        if isinstance(answer, Reply):
-            repeating.remember(message, work)
-        if route.in_group and isinstance(answer, Reply) and answer and not answer.aside:
-            return replace(answer, aside=route.in_group)
-        return answer
-
-    def _among_others(self, message: Message, work: Work) -> Reply | Proposal | Question:
-        """One of several matters: what is refused does not keep the others from being dealt with."""
-        try:
-            with work.savepoint():
-                return self._handled(message, work)
-        except Refusal as refused:
-            return whom.refusal(message, refused)
-
-    def _route(self, reading: Reading) -> Route:
-        route = self._router.get(reading)
-        if route is None:
-            raise NotOpenHere(reading.intent)
-        return route
 
     def _message(self, heard: Heard, speaker: Person) -> Message:
         incoming = heard.incoming
@@ -355,20 +243,6 @@ class Dialogue:
 
 
 _YES_OR_NO = frozenset({Intent.CONFIRM, Intent.CANCEL})
-_GO_BY_WORDS = frozenset(
-    {Intent.REVOKE, Intent.OPEN_INSPECTION, Intent.LOG_ACTIVITY, Intent.LOG_MEETING, Intent.NOTIFY}
-)
-
-
-def _with_words(choice: Choice, words: str) -> Choice:
-    """What was said goes along: it tells whoever answers what the button does not, and what was not understood."""
-    if choice == NONE_OF_THESE:
-        return replace(choice, sentence=words)
-    readings = tuple(
-        Reading(one.intent, {**one.slots, SAID: words}) if one.intent in _GO_BY_WORDS else one
-        for one in choice.readings
-    )
-    return replace(choice, readings=readings)
 
 
 def _unread(incoming: Incoming) -> Reading:

@@ -7,11 +7,11 @@ from bot import wording
 from bot.affairs.house import House
 from bot.chat import Address
 from bot.conversation import waiting
-from bot.conversation.router import SAID, Router
+from bot.conversation.router import Router
 from bot.domain.activity import Event, Reason
 from bot.domain.people import Roster
 from bot.language.gists import GIST
-from bot.language.intents import Asked, Reading, Settles
+from bot.language.intents import SAID, Asked, Reading, Settles
 from bot.language.understand import Reader
 from bot.store import Store
 from bot.store.pendings import Pending

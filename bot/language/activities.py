@@ -1,13 +1,12 @@
-"""What members do beside meetings: volunteering, joint building, pledges, training, micro lectures, talks, dues [talk 10]."""
+"""What members do beside meetings: volunteering, joint building, pledges, training, micro lectures, talks [talk 10]."""
 
 import re
 from datetime import date
 from itertools import pairwise
 
-from bot.language.days import DaySpan, Tense
-from bot.language.intents import Intent, Reading, Values
+from bot.language.days import Tense
+from bot.language.intents import Intent, Reading
 from bot.language.marks import DAY, LENGTH, NAME, NUMBER, PART, PERIOD, TIME
-from bot.language.mood import denies
 from bot.language.phrase import phrase
 from bot.language.said import Said, reading
 
@@ -242,29 +241,6 @@ _ITS_NUMBERS = phrase(f"(?:一共|共|去了|来了|出动|时长)?{NUMBER}[个�
 
 # ---------------------------------------------------------------------- talks
 
-_TALKED = phrase(
-    "谈心(?!谈话制度)|谈(?:了|过|完)?(?:[一两二三几]|\\ue000)?(?:次|回|遍|场)?(?:心|话)"
-    "|(?:各|都|分别|逐个|逐一|一对一|单独)谈|谈了谈|聊(?:了|过)?(?:聊|一聊|聊天|思想|一次)|交心"
-    "|谈(?:了|过|完)(?!判|成|恋)|促膝"
-)
-_TALK = phrase(rf"谈心|谈(?:了|过|完|{NUMBER}|次|回|话)+|各谈|分别谈|交心|谈了?一次话|谈话")
-
-
-def read_talk(said: Said) -> list[Reading]:
-    """谈心谈话: with whom, when; whoever is not named is asked for."""
-    if not said.has(_TALK) and not (_TALKED.search(said.words) and re.search(NAME, said.text)):
-        return []
-    if denies(said.words) or said.outside():
-        return []
-    people = [person.name for person in said.named() if person.account != said.speaker.account]
-    if (
-        not people
-        and not re.search(f"{NAME}|{NUMBER}", said.text)
-        and not re.search("完成|做了|开展|谈了", said.words)
-    ):
-        return []
-    return talk(said)
-
 
 _NOT_YET = phrase(f"{NAME}(?:同志|那[里边儿])?(?:(?:还|都|倒)*[没未]|放到|改天|下次)")
 _CAME_TO_NOTHING = phrase(f"{NAME}(?=没[谈聊]成)")
@@ -298,102 +274,6 @@ _TALKED_TO = phrase(
 )
 """张书记分别和祁佳、郑一帆谈了心: the speaker was not there."""
 _FOR_ME = phrase(f"(?:[帮给替]|不是)我|我们|我来?(?:[代替帮给](?:[他她]|{NAME})?)(?:[录记登报])")
-
-
-# ---------------------------------------------------------------------- dues
-
-_DUES = phrase("党费")
-_ALL_PAID = phrase(
-    "(?:收|交|缴|收缴|交纳|缴纳|上交)(?:齐|完|全|清|毕|妥|够|了)"
-    f"|(?:全部?|都|均|已经?|全体|悉数|一个不[少落]|全员|{NUMBER}个?人?){{1,4}}[^，。；不没未]{{0,6}}(?:收|交|缴"
-    "|上交)|收缴完毕|交纳完毕|齐了|无欠缴|没有欠"
-)
-_UNPAID = phrase(
-    r"(?:没(?:有)?|未|不)(?:交|缴|收|上交|按时|齐|够)|没(?:来得及|顾上)[交收]|欠|(?<!不)差|还有(?!.?[桩件]|.?个?事|就是)|还剩|除了?|除去|就剩|只剩|只差|拖|漏(?![登记录报])|缺|待交|未收"
-)
-
-
-def read_dues(said: Said) -> list[Reading]:
-    """党费 of a month: complete, or all but the named."""
-    if not _DUES.search(said.words):
-        return []
-    if not (_ALL_PAID.search(said.text) or _UNPAID.search(said.text)) or _somebody_owes(said):
-        return []
-    return dues(said)
-
-
-_NAMED_WITHOUT = phrase(f"{NAME}[^，。；]{{0,6}}[没未]|[没未][^，。；]{{0,6}}{NAME}")
-"""Whoever is named with any 没 has not paid: 党费收了，崔浩还没给."""
-
-
-_HAS_PAID = phrase(
-    f"(?<![差剩欠除])(?<!除了){NAME}(?:[、和跟]?{NAME})*[^，。；没未不其别都外{NAME[1:-1]}]{{0,12}}(?:转|交|缴|补|带|给|送|付)[过来上交给我齐清]*[了啦]"
-)
-
-
-_SENDS_WORD = phrase(f"{NAME}[让托叫]我|[跟和找]{NAME}(?=[^，。没未欠差]*(?:对|核|确认|问)[过了])")
-
-
-def have_paid(said: Said) -> set[str]:
-    """侯凯刚转给我了"""
-    return {person.name for found in _HAS_PAID.finditer(said.text) for person in said.part(found[0]).named()}
-
-
-def dues(said: Said) -> list[Reading]:
-    """Which month, and who has not paid."""
-    slots: Values = {"period": said.span(Tense.PAST) or _this_month(said)}
-    excepted = _UNPAID.search(said.text) or _NAMED_WITHOUT.search(said.text)
-    asked = len(said.questions)
-    names = (
-        [person.name for person in said.part(_SENDS_WORD.sub("", _HAS_PAID.sub("", said.text))).named()]
-        if excepted
-        else []
-    )
-    if names:
-        slots["unpaid"] = list(dict.fromkeys(names))
-    elif excepted and (number := _unpaid_count(said)) is not None:
-        slots["unpaid"] = number
-    elif len(said.questions) > asked:
-        pass  # somebody was named who is not known: the question is asked, nothing is concluded
-    elif _somebody_owes(said):
-        said.ask("请问还有谁没交党费？")
-    else:
-        slots["present"] = "all"
-    return [reading(Intent.LOG_DUES, **slots)]
-
-
-def _somebody_owes(said: Said) -> bool:
-    """党费还没收齐: but neither who nor how many."""
-    excepted = _UNPAID.search(said.text)
-    return (
-        excepted is not None
-        and not re.search(NAME, said.text)
-        and _unpaid_count(said) is None
-        and not _ALL_PAID.search(said.text[: excepted.start()])
-        and not _NOBODY.search(said.words)
-    )
-
-
-_NOBODY = phrase(
-    "无(?:人)?欠|没有?(?:人)?(?:欠|漏|拖欠|不交|没交|未交)|一个(?:都)?(?:没|不)[落少差缺]|一分不[少差]"
-)
-_NUMBER_UNPAID = phrase(
-    f"(?:还有|还剩|还差|差|欠|剩|只差|就差|只剩|缺|除了?)(?:着)?({NUMBER})(?:个|名|位)?(?:人|同志|党员|老同志)?"
-    f"|({NUMBER})(?:个|名|位)?(?:人|同志|党员|老同志)?(?:还|都)?(?:没|未|欠)"
-)
-
-
-_NOT_ONE = phrase(f"{NUMBER}个?人?[都也](?:没有?|不)[欠落少差缺漏]")
-
-
-def _unpaid_count(said: Said) -> int | None:
-    found = _NUMBER_UNPAID.search(_NOT_ONE.sub("", said.text))
-    return int(said.marks.value(found[1] or found[2])) if found is not None else None
-
-
-def _this_month(said: Said) -> dict[str, str]:
-    first, last = DaySpan("month", shift=0).span(said.today, Tense.PAST)
-    return {"from": first.isoformat(), "to": last.isoformat()}
 
 
 def _with_whom() -> str:

@@ -31,7 +31,10 @@ def each_dated_length(said: Said) -> list[Said]:
 
 def each_clause(said: Said, *marks: str) -> list[Said]:
     """周一跟韩冬谈的，昨天跟宋华谈的: one part for each clause that names one of each of these; the rest holds for all."""
-    clauses = re.split(f"([，。；\n]+|(?<={LENGTH}) (?={DAY}))", _AFTER_A_DAY.sub(r"\1", said.text))
+    clauses = re.split(
+        f"([，。；\n]+|(?<={LENGTH}) (?={DAY}))",
+        _AFTER_A_DAY.sub(r"\1", said.text),
+    )
     own = [at for at, clause in enumerate(clauses) if all(re.search(mark, clause) for mark in marks)]
     if len(own) < 2:
         return [said]

@@ -37,6 +37,7 @@ _PLACE = phrase("地点[漏忘没写错][^，。]{0,4}[，。 ]+(?:地点)?(?:�
 _FAULT = phrase(
     "(?:(?:问题|描述|内容)就?写成?[： ]|不要[， ]就写成?[： ]?)([^，。； ]{4,60})(?:$|[，。 ]+(?:前面|别的|其他|后面))"
 )
+_NOT_OF_IT = phrase("^[是咧呢]|(?<=...)(?:我(?:自己|来)?主?讲的?|[你您]?[没漏]写[上进]?去?)$")
 _NO_TOPIC = phrase("^(?:待定|不|没|错|写|改|加|再|还|和|与|跟|同|照|前|后)|一[致样]|不变|不对|[吗么？]$")
 _ONE_MORE = phrase("(?:[，。 ]|再|后面|最后|末尾|给我|帮我)*[加补添](?:上|写)?一?句话?[：， ]*(.{2,60})")
 
@@ -45,7 +46,7 @@ def by_name(said: Said, card: Reading) -> Values:
     """Nothing where none is called so, or the card has no room for it."""
     told: Values = {}
     found = _TOPIC.search(said.text) if card.intent in _OF_MEETINGS | {Intent.LOG_ACTIVITY} else None
-    words = without_numbers(said.plain(found["title"] or found["words"])).removeprefix("是") if found else ""
+    words = without_numbers(said.plain(found["title"] or _NOT_OF_IT.sub("", found["words"]))) if found else ""
     if len(words) > 1 and not _NO_TOPIC.search(words) and not said.asks:
         told["topic"] = words
     has_one = "topic" in card.slots or (card.intent in _OF_MEETINGS and "写上" not in said.words)
@@ -60,20 +61,20 @@ def by_name(said: Said, card: Reading) -> Values:
         told["place"] = said.plain(places[-1])
     if card.intent is Intent.ADD_FINDING and (fault := _FAULT.search(said.text)):
         told["text"] = said.plain(fault[1])
-    return (told or _what_is_left(said, card)) | _one_more_sentence(said, card)
+    return (told or what_is_left(said, card)) | _one_more_sentence(said, card)
 
 
 _LABELS = {
     "topic": phrase("主题(?!党日)|议题|题目|内容|^(?:我们|今天|会上)?(?:学|讲|研究|讨论|传达)的是?"),
     "place": phrase("地点|地方"),
 }
-_LACKS = "(?:也|还|都|你|您|咋|怎么|给我|帮我|把|得|要|再|上面|卡片上?)*(?:[写加补记登填]上去?|[漏落掉丢]了|[漏落]掉了?|没有?(?:[写加记登填]上?|了)?|不对|错了|写错了|忘了写?|呢)[啊呀吧哈了呢]*"
+_LACKS = "(?:也|还|都|你|您|咋|怎么|给我?|帮我|把|得|要|再|上面|卡片上?)*(?:[写加补记登填]上去?|[漏落掉丢]了|[漏落]掉了?|没有?(?:[写加记登填]上?|了)?|不对|错了|写错了|[多少]了.{1,4}字|忘了写?|呢)[啊呀吧哈了呢]*"
 _SPEAKS_OF_THE_CARD = phrase(
-    f"(?:会议|学习|活动|那个|还有|把)*(?P<label>主题|议题|题目|内容|地点|地方)?{_LACKS}|[哎哦啊呀嗯]+|对了|不是|等下"
+    f"(?:会议|学习|活动|那个|还有|把|[上下]午|刚才|.{{1,3}}[会课日]的)*(?P<label>主题|议题|题目|内容|地点|地方)?{_LACKS}|[哎哦啊呀嗯]+|对了|不是|等下"
 )
 
 
-def _what_is_left(said: Said, card: Reading) -> Values:
+def what_is_left(said: Said, card: Reading) -> Values:
     """议题也写上，研究明年工作; 学的八项规定 你没写上: beside the complaint one thing is said, and that is it."""
     clauses = [one for one in re.split("[，。；！？ ：]+", said.text) if one]
     left = [one for one in clauses if not _SPEAKS_OF_THE_CARD.fullmatch(said.marks.plain(one))]
@@ -128,7 +129,7 @@ def new_words(said: Said, slot: str) -> Values:
 
 
 _LEADS_IN = phrase(
-    "^(?:嗯|就|是|应该|应为|的|那|叫|学的是|讲的是|看了?|内容|题目|主题|理由|原因|因为|在|放在?|去|：|，| )+(?=.{2})"
+    "^(?:嗯|就写|写成|就|是|应该|应为|的|那|叫|学的是|讲的是|看了?|内容|题目|主题|理由|原因|因为|在|放在?|去|：|，| )+(?=.{2})"
 )
 
 
@@ -193,6 +194,7 @@ def _without(reading: Reading, words: str) -> Reading:
 
 _FOR_ANOTHER = (
     phrase("不是(?P<old>[^，。 ]{2,12})[， ]?(?:应该|而)?是(?P<new>[^，。 ]{2,12}?)[。啊哈]*"),
+    phrase("[^，。]{2,24}(?:去掉|删掉|不要)吧?[，。 ]+就?(?:写|改)[成为]?(?P<old>)(?P<new>[^，。]{4,60})。?"),
     phrase(
         f"(?:不对[， ])?把?{_Q}(?P<old>[^，。 ]{{2,16}}?){_Q}[改换][成为]{_Q}(?P<new>[^，。 ]{{2,30}}?){_Q}[。吧]*"
     ),
@@ -205,6 +207,8 @@ def exchanged(said: Said, card: Reading, marked: Callable[[str], Said]) -> Value
     slot = WORDS if WORDS in card.slots else "text" if card.intent is Intent.ADD_FINDING else ""
     words = str(card.slots.get(slot, ""))
     instead = next(filter(None, (way.fullmatch(said.words) for way in _FOR_ANOTHER)), None)
+    if instead is not None and slot and not instead["old"]:  # …去掉，写成…
+        return {slot: instead["new"]}
     if instead is not None and words.count(instead["old"]) == 1:
         return {slot: words.replace(instead["old"], instead["new"])}
     to = _CHANGED_TO.search(said.text) if slot == WORDS else None

@@ -72,7 +72,7 @@ _TO_TIME = phrase(
 )
 
 
-_MOVES_TO = phrase("[挪改移换](?=[到至在去])")
+_MOVES_TO = phrase(f"[挪改移换](?=[到至在去]|{NUMBER}楼)")
 """The room that is named before it is the one that cannot be had."""
 
 
@@ -304,6 +304,11 @@ def came(said: Said) -> list[str]:
     """不对，孙涛来了: who was there after all."""
     people = [person for found in _CAME.finditer(said.text) for person in said.part(found[0]).named()]
     return list(dict.fromkeys(person.name for person in people))
+
+
+def came_alone(said: Said) -> str:
+    """The words that say so, without what is said around them."""
+    return "，".join(_CAME.findall(said.text))
 
 
 def _new_date(said: Said) -> date | None:

@@ -47,4 +47,4 @@ class Closely:
         said = self.whole(text)
         found = with_sureness(said, found)
         found = narrowed(said, found) if may_be_narrowed(found) else found
-        return closer(text, said, found, self.plainly, self.names)
+        return closer(text, said, found, self.plainly, self.marked, self.names)

@@ -3,7 +3,7 @@
 All of it goes by the words and by who says them. What needs the store is the scene's (bot/conversation/scene.py).
 """
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 
 from bot.language.card_matters import by_its_sign_ins
 from bot.language.colleagues import how_often_each_came, what_they_owe, who_they_are
@@ -17,8 +17,9 @@ from bot.language.nudging import POST, WORDS, addressed_post, to_secretaries
 from bot.language.overseeing import for_a_report, of_those_he_oversees, widened
 from bot.language.own_notice import of_a_service, to_inspectors, to_members
 from bot.language.phrase import phrase
+from bot.language.pledging import with_its_pledges
 from bot.language.rather import rather
-from bot.language.relaying import passed_on
+from bot.language.relaying import may_be_passed_on, passed_on
 from bot.language.said import Said, reading
 from bot.language.telling import to_be_said, wants_it_sent
 from bot.language.whose_problem import branches_named, with_their_branches
@@ -28,7 +29,12 @@ _BUT = phrase("除|不查|不用|重点|先查|几分")
 
 
 def closer(
-    text: str, said: Said, understanding: Understanding, read: Read, names: Sequence[str]
+    text: str,
+    said: Said,
+    understanding: Understanding,
+    read: Read,
+    marked: Callable[[str], Said],
+    names: Sequence[str],
 ) -> Understanding:
     """As it was understood, where nothing is closer."""
     if said.speaker.roles and (words := to_secretaries(text)):
@@ -41,7 +47,7 @@ def closer(
         to_inspectors(said)
         or of_a_service(said, understanding)
         or to_members(said, understanding)
-        or passed_on(said, understanding)
+        or (passed_on(marked(text), understanding) if may_be_passed_on(text) else None)
         or for_a_report(said, understanding)
         or what_they_owe(said, understanding)
         or rather(said, understanding)
@@ -59,6 +65,7 @@ def closer(
         whose_make_up(said, understanding)
         or _forgotten(text, read)
         or _one_inspection(said, understanding)
+        or with_its_pledges(said, understanding)
         or by_its_sign_ins(said, understanding)
         or of_those_he_oversees(said, understanding)
         or without_detour(said, understanding, read)

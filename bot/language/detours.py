@@ -3,6 +3,8 @@
 from collections.abc import Callable
 
 from bot.domain.permissions import RECORDING
+from bot.language.activities import names_a_service
+from bot.language.days import Tense
 from bot.language.deciding import without_verdict
 from bot.language.doubts import not_held, why_away
 from bot.language.intents import WRITES, Asked, Intent, Reading, Understanding
@@ -13,6 +15,8 @@ from bot.language.offering import shall_i
 from bot.language.phrase import phrase
 from bot.language.said import Said
 
+SOON = 35
+"""Days."""
 Read = Callable[[str], Understanding]
 
 _HOW_FAR = phrase(
@@ -40,6 +44,8 @@ def without_detour(said: Said, understanding: Understanding, read: Read) -> Unde
         return Understanding((asked_about,))
     if _RESTORE.search(said.words):
         return Understanding((Reading(Intent.OTHER, {"kind": "restore"}),))
+    if _is_a_service_ahead(understanding, said):
+        return Understanding((Reading(Intent.OTHER, {"kind": "service ahead"}),))
     if _only_leaves_early(understanding, said):
         return Understanding((Reading(Intent.OTHER, {"kind": "early"}),))
     if _is_only_late(understanding, said):
@@ -123,6 +129,23 @@ def _is_only_late(understanding: Understanding, said: Said) -> bool:
         understanding.asked is not None and reading.intent not in WRITES
     )
     return asks_leave or (unclear and _OF_HIMSELF.search(said.words) is not None)
+
+
+_WAS_DONE = phrase("(?<!报)[了过完]|的[，。 ]|的$|已|[登记][一下上]|补[登记报]")
+_NOT_YET = phrase("还没去|预告|报了名?|准备|打算|计划")
+
+
+def _is_a_service_ahead(understanding: Understanding, said: Said) -> bool:
+    """周四上午九点半去社区共建, said on Monday, is not of last Thursday."""
+    first, *others = understanding.readings
+    if others or first.intent not in (Intent.LOG_ACTIVITY, Intent.OTHER) or not names_a_service(said):
+        return False
+    day = said.glance(Tense.FUTURE)
+    if day is None or not 0 < (day - said.today).days < SOON:
+        return False
+    either_way = said.glance(Tense.PAST) != day
+    told_ahead = _NOT_YET.search(said.words) or (said.time() is not None and not _WAS_DONE.search(said.words))
+    return not either_way or bool(told_ahead)
 
 
 def _only_leaves_early(understanding: Understanding, said: Said) -> bool:

@@ -10,7 +10,6 @@ from bot.language.branches import ALL
 from bot.language.card_matters import who_is_to_lecture
 from bot.language.card_words import in_words, new_words
 from bot.language.changes import amend, in_that_week
-from bot.language.company import REMINDED
 from bot.language.days import Tense
 from bot.language.findings import fault_instead, severity_of
 from bot.language.gathering import gathering, with_gathering
@@ -382,7 +381,7 @@ _TAKES: Mapping[Intent, tuple[Take, ...]] = {
     Intent.OPEN_INSPECTION: (_scope, _month),
     Intent.EXPORT: (_document, _month),
     Intent.MUTE: (_silence,),
-    Intent.NOTIFY: (new_names.people("names", REMINDED), _branch, _day_of_notice),
+    Intent.NOTIFY: (new_names.whom, _branch, _day_of_notice),
     Intent.LOG_TERM: (_day("date"),),
     Intent.LOG_BALLOTS: (new_names.person,),
     Intent.DRAW_SPOT_CHECK: (_last_number("count", 1),),

@@ -15,11 +15,11 @@ from bot.language.said import Said, reading
 from bot.language.signing import signed_in
 
 _WHO = f"(?P<who>{NAME}(?:[、和跟]?{NAME})*)(?:同志)?"
-_OF_IT = f"(?:{DAY}|{PART}|{PERIOD}|{EVENT}|[跟和对]我[说讲]|告诉我|说|[他她]们?|在家|自己|自学|落下|已经?|刚才?|[也都把的缺课那次俩])*"
+_OF_IT = f"(?:{DAY}|{PART}|{PERIOD}|{EVENT}|[跟和对]我[说讲]|告诉我|说|[他她]们?|在家|自己|自学|落下|已经?于?|刚才?|[也都把的缺课那次俩])*"
 _HAS_MADE_UP = phrase(
     f"(?:^|(?<=[，。； 是])|登记|记一?下){_WHO}{_OF_IT}(?:补[学课]?[完好上过齐]?[了啦](?=$|[，。； 啊哈])|(?<=[已经])补[学课])"
 )
-_NOT_I_BUT = phrase(f"不是我[， ]*是{_WHO}的?补[学课]")
+_NOT_I_BUT = phrase(f"(?P<first>补[学课]的)?不是我[， ]*是{_WHO}(?(first)|的?补[学课])")
 _FOR_HIM = phrase(f"[给帮替]{_WHO}{_OF_IT}(?:登记|记)(?:一?[下个]|上)?{_OF_IT}补[学课]")
 _NAMED_BEFORE = phrase(f"^({NAME})([^{NAME[1:-1]}]*[给帮替])[他她]")
 _HE_TOO = phrase(f"{NAME}(?=也补[学完上]?了)")
@@ -41,9 +41,12 @@ def made_up_by_others(said: Said) -> list[Reading]:
         ),
         None,
     )
+    put_right = _NOT_I_BUT.search(said.text) if found is None else None
+    found = found or put_right
     if found is None:
         return []
-    missed = said.part(re.sub(DAY, lambda day: _unless_just_now(said, day[0]), found[0]))
+    of_it = said.text if put_right else found[0]
+    missed = said.part(re.sub(DAY, lambda day: _unless_just_now(said, day[0]), of_it))
     on = missed.session_day(missed.event(), Tense.PAST)
     people = said.part(found["who"] + "".join(_HE_TOO.findall(said.text))).known()
     others = [one for one in people if one != said.speaker]
@@ -108,14 +111,11 @@ def whose_make_up(said: Said, read: Understanding) -> Understanding | None:
         people = [one for one in said.known() if one != said.speaker]  # he was named before
         if len(people) != 1:
             return Understanding((Reading(Intent.OTHER, {"kind": "whose make-up"}),))
-    if len(people) != 1 or greeted or _OF_HIMSELF.search(clause) or _BESIDE_HIM.search(clause):
+    in_a_row = len(people) == 1 or re.search(f"{NAME}(?:[、和跟]?{NAME}){{{len(people) - 1}}}", clause)
+    if not people or not in_a_row or greeted or _OF_HIMSELF.search(clause) or _BESIDE_HIM.search(clause):
         return None
     days = [said.part(_unless_just_now(said, one)).glance(Tense.PAST) for one in re.findall(DAY, clause)]
-    his = reading(
-        Intent.MAKE_UP,
-        name=people[0].name,
-        date=min(filter(None, days), default=None),
-        event=own[0].slots.get("event"),
-    )
-    readings = tuple(his if one is own[0] else one for one in read.readings)
-    return Understanding(readings, read.asked if len(readings) > 1 else None)
+    missed = {"date": min(filter(None, days), default=None), "event": own[0].slots.get("event")}
+    theirs = [reading(Intent.MAKE_UP, name=one.name, **missed) for one in people]
+    readings = tuple(new for one in read.readings for new in (theirs if one is own[0] else [one]))
+    return Understanding(readings, read.asked if len(read.readings) > 1 else None)

@@ -91,7 +91,7 @@ _FIGURES = phrase("多少|几次|率|次数|统计")
 _FOR_HIM = phrase("[帮给替代][他她]也?签")
 _WHAT_IT_COUNTS_AS = phrase("[算是].{1,6}还是|[要用需]不[要用需]|还?[要用][补请].{0,2}[吗不么]")
 _LOOK_UP = frozenset({Intent.QUERY_OWN, Intent.QUERY_MISSING})
-_TO_BE_WRITTEN = phrase("(?:帮我|给我|请|麻烦)(?:登记|记)(?:一?下|一笔)")
+_TO_BE_WRITTEN = phrase("(?:帮我|给我|请|麻烦)(?:登记|记)(?:一?下|一笔)|给我?记上(?![没了])")
 _OF_A_REMINDER = phrase("提醒|[叫喊]我")
 
 _PLAIN = frozenset({Intent.CONFIRM, Intent.CANCEL, Intent.REFUSE_SECRET})
@@ -186,7 +186,7 @@ def _may_be_meant(gist: str, said: Said) -> bool:
         return not (others and "我" not in said.words) and not speaker.offices & RECORDING
     if gist == "rectifying" and (asked_about(said) is not None or said.branch_name(default=False)):
         return False
-    if intent in _LOOK_UP and _TO_BE_WRITTEN.search(said.words):
+    if (intent in _LOOK_UP or gist == "what_counts") and _TO_BE_WRITTEN.search(said.words):
         return False
     if intent is Intent.QUERY_OWN or gist == "own_joining":
         return not (others or "谁" in said.words) or HIMSELF.search(said.words) is not None

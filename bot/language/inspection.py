@@ -7,7 +7,7 @@ from bot.domain.calendar import WorkCalendar
 from bot.language.branches import ALL
 from bot.language.dates import mark_dates
 from bot.language.days import Tense
-from bot.language.findings import POINTS_OFF, has_term, which_branch
+from bot.language.findings import which_branch
 from bot.language.intents import Intent, Reading
 from bot.language.marks import BRANCH, DAY, NUMBER, PERIOD, Marks
 from bot.language.phrase import phrase
@@ -116,17 +116,6 @@ _GRADED = phrase(
 )
 _BARE_POINTS = phrase(rf"(?P<n>{NUMBER})(?P<m>)(?=$|[，。； 吧份])")
 _HALF = phrase(rf"({NUMBER})分半")
-
-
-def read_grade(said: Said) -> list[Reading]:
-    """九支部C04给1.5分: an inspector's points, in one reading for each indicator."""
-    if said.by_id() is None and (
-        "分" not in said.words or said.indicator() is None or said.branch_name(default=False) is None
-    ):
-        return []
-    if said.has(POINTS_OFF) and has_term(said, said.text):
-        return []  # 没记录，扣1分，10天整改: a finding says what it costs
-    return grades(said)
 
 
 def grades(said: Said) -> list[Reading]:

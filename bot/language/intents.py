@@ -5,6 +5,9 @@ from dataclasses import dataclass, field
 from enum import StrEnum
 from typing import Any
 
+SAID = "said"
+"""The slot that keeps the words of what waits for an answer."""
+
 
 class Intent(StrEnum):
     CHECK_IN = "check_in"

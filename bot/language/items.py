@@ -37,6 +37,8 @@ _ITEM = phrase(
     re.VERBOSE,
 )
 _EACH = phrase(_N)
+_CODED = phrase(r"(?:编号)?(20\d\d-(?:[\u4e00-\u9fff]{1,2}|[Qq][1-4])-\d{1,3})号?")
+"""2026-抽-03, as the office's old lists have it."""
 
 
 def mark_items(text: str, marks: Marks) -> str:
@@ -51,6 +53,11 @@ def mark_items(text: str, marks: Marks) -> str:
         lead = found["lead"] or ""
         return lead + marks.put(MarkKind.ITEM, numbers, found[0][len(lead) :]) if numbers else found[0]
 
+    text = (
+        _CODED.sub(lambda found: marks.put(MarkKind.ITEM, (found[1],), found[0]), text)
+        if "-" in text
+        else text
+    )
     return _ITEM.sub(replace, text)
 
 
@@ -125,7 +132,7 @@ _IN_WORDS = phrase(
 )
 _EMPTY = phrase(
     r"^(?:[的了吧呢啊]|检查|整改|问题|清单|所有|全部|几[条项个]|[一两二三四五六七八九十\d]+[条项个]?|这个?|那个?|该|其他"
-    "|剩下|就?是|最后|[上此本][次回]|上述|[验查]|指出|新?下[来发]?|新来?|书记|上面|你们?|以上|提出?|说|刚才?|[交报](?:上?来)?|前面)*$"
+    "|剩下|我们?|咱们?|分?给我|就?是|最后|[上此本][次回]|上述|[验查]|指出|新?下[来发]?|新来?|书记|上面|你们?|以上|提出?|说|刚才?|[交报](?:上?来)?|前面)*$"
 )
 
 

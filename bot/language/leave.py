@@ -126,8 +126,9 @@ def _of_him(said: Said, who: str, people: list[str], behind: str) -> str:
 
 _ASKS_TOO = phrase(rf"[，。；！ \n]+{NAME}(?:同志)?(?:也|，也)(?:要|得|想)?(?:请|来不|去不|不来)")
 _SO_MANY_ASK = phrase(
-    f"{NUMBER}[个位]?人?请假|(?:{NUMBER}[个位]?人|俩)(?:都|的|{DAY}|{PART}|{EVENT})+请个?假|都给?请个?假|[给替帮][他她][们俩]+(?:{NUMBER}个?)?请个?假|请假(?:名单|人员)"
+    f"{NUMBER}[个位]?人?请假|(?:{NUMBER}[个位]?人|俩)(?:都|的|{DAY}|{PART}|{EVENT})+请个?假|都给?请个?假|[给替帮][他她](?:们|们?{NUMBER}个?)请个?假|请假(?:名单|人员)"
 )
+_BEFORE_THE_NEXT = phrase(f"(?<!{NAME}) (?={NAME}|[帮给替][他她])")
 _TOGETHER = phrase(f"我们?{NUMBER}|俩|两人|两个人|一块|一起|一同|都")
 
 
@@ -136,6 +137,7 @@ def each_request(said: Said) -> list[Said]:
     found = _ASKS_TOO.search(said.text)
     if found is None:
         if said.has(_SO_MANY_ASK):
+            said = said.part(_BEFORE_THE_NEXT.sub("，", said.text))
             parts = each_clause(said, f"^(?:{NUMBER}[.、）])?(?:{NAME}|我(?![们俩])).*{away.REASON}")
             day = "".join(re.findall(DAY, said.text)[:1])  # said of the first, it holds for all
             return [one if one.first(DAY) else one.part(day + one.text) for one in parts]
@@ -221,9 +223,12 @@ def _each_of_his(said: Said) -> list[Said]:
     """熊彩霞21日至25日培训，党课和学习都请假: who is away, and for which stretch, holds for each event."""
     parts, stretch = each_event(said), _RANGE.search(said.text)
     who = who_is_away(said) if len(re.findall(NAME, said.text)) == 1 and "我" not in said.text else None
+    first_named = re.search(f"{DAY}|{EVENT}", said.text)
+    asked_first = first_named is not None and said.part(said.text[: first_named.start()]).has(_ASKS_LEAVE)
     return [
         one.part(
-            (who if who and who not in one.text else "")
+            ("请假，" if asked_first and not asks_leave(one) else "")
+            + (who if who and who not in one.text else "")
             + (stretch[0] if stretch and not one.first(DAY) else "")
             + one.text
         )

@@ -55,8 +55,10 @@ def _whose(said: Said, duty: str | None) -> str | None:
 
 
 def _of_the_organ(said: Said) -> bool:
+    keeps_a_branch = said.speaker.offices and said.speaker.roles <= {Role.INSPECTOR, Role.SYSADMIN}
     return (
         bool(said.speaker.roles - {Role.SYSADMIN})
+        and not (keeps_a_branch and "谁" in said.words)
         and re.search("我们|咱|组里|哪些人|签到", said.words) is None
     )
 

@@ -95,7 +95,7 @@ def _away(slots: Slots) -> int:
     return sum(one if isinstance(one, int) else len(one) for one in (slots.get(name, 0) for name in _AWAY))
 
 
-def _names_away(slots: Slots) -> list[str]:
+def names_away(slots: Slots) -> list[str]:
     return [_name(one) for name in _AWAY if isinstance(slots.get(name), list) for one in slots[name]]
 
 
@@ -183,7 +183,7 @@ _NOT_HIM = phrase(f"不是{NAME}(?![主记讲])")
 def _all_known(more: list[Any], before: Slots) -> bool:
     """Only why they were away is new."""
     return all(
-        isinstance(one, dict) and "reason" in one and one["name"] in _names_away(before) for one in more
+        isinstance(one, dict) and "reason" in one and one["name"] in names_away(before) for one in more
     )
 
 
@@ -238,8 +238,8 @@ def _by_name(said: Said, before: Slots, told: Values, wanted: Sequence[str]) -> 
     if part not in _AWAY:
         new = [name for name in named if name != before.get(part)] or [said.speaker.name] * said.has(_MYSELF)
         return {part: new[0]} if new else {}
-    if not named and len(_names_away(before)) == 1 and ("reason" in wanted or said.has(_WHY)):
-        named = _names_away(before)
+    if not named and len(names_away(before)) == 1 and ("reason" in wanted or said.has(_WHY)):
+        named = names_away(before)
     why = away.reason(said.words)
     if part == "absent" and why is None:
         return {part: named} if named else {}

@@ -94,8 +94,10 @@ _FUNCTION_WORDS = phrase(
 
 
 _BEGINS_A_LEAVE = phrase("(?:[今明后]天|[下本这]?周[一二三四五])[^，。]{0,8}请个?假")
-_WHOM_TO_TELL = ("通知", "告诉", "转告", "催", "催一下", "催下", "提醒", "提醒一下")
-_IS_SOMEBODY = phrase("同志|书记(?!员)|谈[心话了过]|[， ]?[一二三四五六七八九十0-9]{1,3}支部的")
+_WHOM_TO_TELL = ("通知", "告诉", "转告", "催", "催一下", "催下", "提醒", "提醒一下", "让")
+_IS_SOMEBODY = phrase(
+    "同志|[说讲]一?[下声]|书记(?!员)|谈[心话了过]|[， ]?[一二三四五六七八九十0-9]{1,3}支部的"
+)
 """Behind two characters that are the name of somebody of another branch, and may be any word."""
 
 

@@ -11,6 +11,7 @@ from bot.domain.activity import Event
 from bot.domain.people import Role
 from bot.domain.permissions import LEADING, RECORDING
 from bot.language.branches import ALL
+from bot.language.card_words import what_is_left
 from bot.language.days import Tense
 from bot.language.gathering import gathering, only_gathers, with_gathering
 from bot.language.gist_slots import since
@@ -18,7 +19,7 @@ from bot.language.gists import GIST
 from bot.language.intents import Intent, Reading, Slots, Understanding
 from bot.language.left_over import left_over
 from bot.language.marks import DAY, EVENT, NAME, PART, PERIOD, TIME
-from bot.language.nudging import NOT_LOGGED, spared
+from bot.language.nudging import NOT_LOGGED, more_exactly, spared
 from bot.language.own import HIMSELF
 from bot.language.parts_played import parts_played
 from bot.language.phrase import phrase
@@ -71,6 +72,8 @@ def narrowed(said: Said, read: Understanding) -> Understanding:
     (one,) = read.readings
     if _may_be_of_others(read) and (kept := _of_what_he_keeps(said, one)) is not None:
         return Understanding((kept,))
+    if one.intent is Intent.REVOKE and (his := _whose_leave(said, one)) != one:
+        return Understanding((his,))  # its card asks whether it is meant
     if one.intent not in _NARROWED or _is_offered(read):
         return read
     return replace(read, readings=(_NARROWED[one.intent](said, one),))
@@ -82,7 +85,10 @@ def may_be_narrowed(read: Understanding) -> bool:
             {Intent.PLAN_MEETING},
             {Intent.NOTIFY},
         )
-    return _may_be_of_others(read) or (read.readings[0].intent in _NARROWED and not _is_offered(read))
+    intent = read.readings[0].intent
+    return (
+        _may_be_of_others(read) or intent is Intent.REVOKE or (intent in _NARROWED and not _is_offered(read))
+    )
 
 
 def _is_offered(read: Understanding) -> bool:
@@ -120,6 +126,11 @@ def _own(said: Said, asked: Reading) -> Reading:
             return reading(Intent.QUERY_MISSING, name=somebody.person.name, **when)
         if slots["what"] == "make_up" and _OF_OTHERS.search(said.words):
             return reading(Intent.QUERY_MISSING, branch=said.speaker.branch, duty="make_up")
+    day_is_over = "period" in slots and slots["period"]["to"] < str(said.today)
+    if (slots["what"] == "leave" and day_is_over and _IS_DOWN.search(said.words)) or (
+        slots["what"] == "make_up" and "period" in slots and _TURNOUT.search(said.words)
+    ):
+        slots["what"] = "attendance"
     if slots["what"] == "hours" and _TURNOUT.search(said.words):
         slots["what"] = "all"
     if slots["what"] in ("all", "hours", "attendance") and _OF_SERVICE.search(said.words):
@@ -132,6 +143,7 @@ def _own(said: Said, asked: Reading) -> Reading:
     return Reading(asked.intent, slots)
 
 
+_IS_DOWN = phrase("[记签登]上了|算到会")
 _OURS = phrase("(?:我们|咱们?|本)(?:[那这]个)?(?:党?小?组(?!织)|党?支部)")
 _TURNOUT = phrase("出勤|考勤|到会(?:率|情况)|参学率")
 _ITS_RECORD = phrase(f"(?:{EVENT}|[那这][次回场个])的?(?:(?:会议)?记录|登记的?内容)")
@@ -165,7 +177,7 @@ _WHO_WAS_AWAY = phrase("那[次回天场]是?(?:谁|哪.{1,2}[个位])没")
 _OWES = phrase("欠|补[了没过完上]|差的是?哪")
 _WHETHER_HELD = phrase("[开上搞][过了]")
 _WHO_CANNOT = phrase("[来去到]不[了成]|参加不了|不能[来去参]")
-_WHETHER_MADE_UP = phrase("(?:没[来去到参]|缺|请假)[^。？]*补[了没上过完]|补[完上]了?[没吗]")
+_WHETHER_MADE_UP = phrase("(?:没[来去到参]|缺|请假)[^。？]*补[了没上过完]|补[完上]了?[没吗]|谁还?没有?补")
 
 
 def _of_the_branch(said: Said, asked: Reading) -> Reading:
@@ -282,7 +294,7 @@ def _to_be_told(said: Said, notice: Reading) -> Reading:
         slots["within"] = replace(said, questions=[]).part(_BY_THEN.sub("，", said.text)).span(Tense.PAST)
     return reading(
         notice.intent,
-        **slots,
+        **{**slots, **more_exactly(said, slots)},
         but=spared(said) or None,
         everybody=bool(everybody) or None,
         him=bool(one) or None,
@@ -291,7 +303,7 @@ def _to_be_told(said: Said, notice: Reading) -> Reading:
 
 _THEIR_SECRETARIES = phrase("[没未][^，。]*的(?:支部)?的?书记")
 _WITHIN = phrase(f"({PERIOD})(?:之|以)?内")
-_BY_THEN = phrase(f"({DAY})(?:{PART}|{TIME}|下班)*[之以]?前")
+_BY_THEN = phrase(f"({DAY})(?:(?:{PART}|{TIME}|下班)*[之以]?前|[之以]内)")
 _EVERYBODY, _HIM = phrase("大家|全体|各位|所有|各支部|[都全]催|没.{1,4}的"), phrase("(?<!其)[他她](?![们俩])")
 
 
@@ -367,6 +379,7 @@ _NARROWED: Mapping[Intent, Callable[[Said, Reading], Reading]] = {
         asked.intent, **{"event": said.event_code(), **asked.slots}
     ),
     Intent.REVOKE: _whose_leave,
+    Intent.AMEND: lambda said, told: Reading(told.intent, {**told.slots, **what_is_left(said, told)}),
     Intent.QUERY_ITEMS: _of_problems,
     Intent.APPROVE: _decided,
     Intent.REFUSE: _decided,

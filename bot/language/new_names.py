@@ -4,10 +4,11 @@ import re
 from collections.abc import Callable, Sequence
 from dataclasses import replace
 
-from bot.language.activities import have_paid
-from bot.language.company import OWING, TOOK_PART, Company, Denial, company
+from bot.language.company import OWING, REMINDED, TOOK_PART, Company, Denial, company
+from bot.language.dues import have_paid
 from bot.language.intents import Slots, Values
 from bot.language.marks import NAME
+from bot.language.nudging import POST, WORDS, post_named
 from bot.language.said import Said
 
 PEOPLE = "people"
@@ -39,6 +40,16 @@ def who_took_part(said: Said, slots: Slots) -> Values:
     now = replace(told, named=(speaker,) * (stays and bool(told.named)) + told.named).laid_over(known)
     counted = {"count": len(now)} if slots.get("count") == len(known) else {}
     return {PEOPLE: now, **counted} if now else {}
+
+
+def whom(said: Said, slots: Slots) -> Values:
+    """潘斌不用催; 别发书记，发给组织委员"""
+    post = (
+        post_named(said)
+        if slots.get("what") == "branches" or (WORDS in slots and "to" not in slots)
+        else None
+    )
+    return {POST: post.value, "names": []} if post else people("names", REMINDED)(said, slots)
 
 
 def _company(said: Said, known: Sequence[str], denial: Denial) -> Company:

@@ -6,7 +6,7 @@ from bot.domain.people import OFFICE_NAMES, Office
 from bot.language.apart import each, each_clause
 from bot.language.branches import ALL
 from bot.language.days import Tense
-from bot.language.intents import Intent, Reading
+from bot.language.intents import Intent, Reading, Slots
 from bot.language.marks import BRANCH, NAME
 from bot.language.phrase import phrase
 from bot.language.said import Said, reading
@@ -109,6 +109,24 @@ def notice(said: Said) -> list[Reading]:
 _SPARED = phrase(
     f"{NAME}(?:[、和]?{NAME})*(?:就|先)*(?:不用|不必|别|除外)|(?:除了|不用催|别催|不要催){NAME}(?:[、和]?{NAME})*"
 )
+
+
+_OF_A_PLEDGE = phrase("[承践]诺")
+_TO_WHO_HOLDS = phrase("(?<![别不]发)(?<![别不]催)(组织委员|宣传委员|纪检委员|党务干部)")
+
+
+def post_named(said: Said) -> Office | None:
+    """给这些支部的组织委员都催催"""
+    found = _TO_WHO_HOLDS.search(said.words) if said.speaker.roles else None
+    return next((office for office, name in OFFICE_NAMES.items() if found and name == found[1]), None)
+
+
+def more_exactly(said: Said, slots: Slots) -> Slots:
+    """What is owed, and who is to hear of it, where the readings that are printed have no word for it."""
+    if slots.get("what") == "event" and "event" not in slots and _OF_A_PLEDGE.search(said.words):
+        return {"what": "pledge"}
+    post = post_named(said) if slots.get("what") == "branches" else None
+    return {POST: post, "names": None} if post else {}
 
 
 def spared(said: Said) -> list[str]:

@@ -79,7 +79,7 @@ def for_a_report(said: Said, understanding: Understanding) -> Understanding | No
                 ),
             )
         )
-    if _TURNOUT.search(words) and _OF_EACH.search(words) and "支部" in words:
+    if _TURNOUT.search(words) and _OF_EACH.search(words) and ("支部" in words or "全院" in words):
         return Understanding(
             (reading(Intent.QUERY_MISSING, what="totals", each=True, period=period, event=said.event_code()),)
         )

@@ -42,6 +42,8 @@ def to_members(said: Said, read: Understanding) -> Understanding | None:
         "", told["words"].replace(to_be_said(words), "") if to == "all" else told["words"]
     )
     named = said.part(told["names"] or "").known()
+    if any(one.branch != said.speaker.branch for one in named):
+        return None
     if len(rest) < ENOUGH or (to == "names" and (not named or said.event_code() == "group_meeting")):
         return None
     group = (said.part(told["group"]).group() or said.speaker.group) if to == "group" else None

@@ -131,7 +131,7 @@ OWN_WORDS: Mapping[str, OwnWords] = {
     "more_hours": OwnWords(phrase("学时|课时|小时|钟头|时长|时间")),
     "duty_report": OwnWords(phrase("述职")),
     "inspection_days": OwnWords(phrase("查")),
-    "paying": OwnWords(phrase("费|[交缴钱转]")),
+    "paying": OwnWords(phrase("费|[交缴钱转]|到手|工资")),
     Intent.WHOAMI: OwnWords(
         phrase(
             "(?<!人是)谁|我(?:是[哪啥什干]|[叫算]|属于|$|？)|认[识得出]|身份|信息|资料|名[字下册]|账号|用户|绑定|权限|角色|职务|系统"

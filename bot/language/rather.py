@@ -36,6 +36,7 @@ def rather(said: Said, understanding: Understanding) -> Understanding | None:
         _held_long_ago,
         _how_it_is_earned,
         _how_often,
+        _why_so_few_stars,
         _how_to_grade,
         _what_he_owes,
         _what_is_ahead,
@@ -128,6 +129,17 @@ def _how_often(said: Said, understanding: Understanding) -> Understanding | None
     each = dict.fromkeys(said.subjects.indicator("", one.event) for one in said.values(EVENT) if one.event)
     rules = tuple(Reading(Intent.QUERY_RULE, {"what": "indicator", "indicator": one}) for one in each if one)
     return Understanding(rules) if len(rules) > 1 else None
+
+
+_SO_FEW = phrase("(?:怎么|咋|为[啥什么何][么事]?)[^，。]{0,4}(?:才|只[报是有评能]+了?)[一二三四]颗?星")
+
+
+def _why_so_few_stars(said: Said, understanding: Understanding) -> Understanding | None:
+    """分最高怎么才三星: a veto or the application, and both stand in the summary."""
+    in_doubt = understanding.sure is not Sure.QUITE or understanding.asked is not None
+    resembles = in_doubt or understanding.readings[0].intent is Intent.QUERY_GAP
+    meant = resembles and _SO_FEW.search(said.words) and said.branch_name() != ALL
+    return _only(Intent.QUERY_STANDING, branch=said.branch_name()) if meant else None
 
 
 _TO_GRADE = phrase(

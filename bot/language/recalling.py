@@ -3,7 +3,7 @@
 import re
 from collections.abc import Sequence
 
-from bot.language.intents import WRITES, Reading, Understanding
+from bot.language.intents import WRITES, Intent, Reading, Understanding
 from bot.language.marks import DAY, EVENT, TIME
 from bot.language.phrase import phrase
 from bot.language.said import Said
@@ -23,6 +23,7 @@ _FORGOTTEN = phrase(
 _STILL_WANTED = phrase(
     "(?<![不没别])(?:还是?|也|照样)(?:要|得|给我|帮我)*(?:要|登记?|发|记|设|报|确认)(?![错不])"
 )
+_WHETHER_DONE = phrase("(?:发出去|发了|发没发|[记登]上|登记[上好]?了|登了)了?[没吗么]")
 _POINTS_BACK = phrase(f"{_THAT}|那[条个张]")
 _NOT_WANTED = phrase("不[用要登发记]|别[登发记]|算了|[撤删]")
 
@@ -30,7 +31,12 @@ _NOT_WANTED = phrase("不[用要登发记]|别[登发记]|算了|[撤删]")
 def may_call_back(words: str) -> bool:
     """A first look, before it is known whether there is such a card."""
     return len(words) <= LONGEST and any(
-        (_PLAINLY.fullmatch(words), _FORGOTTEN.search(words), _STILL_WANTED.search(words))
+        (
+            _PLAINLY.fullmatch(words),
+            _FORGOTTEN.search(words),
+            _STILL_WANTED.search(words),
+            _WHETHER_DONE.search(words),
+        )
     )
 
 
@@ -53,5 +59,8 @@ def calls_back(said: Said, alone: Understanding, card: Sequence[Reading], title:
     if anew or _NOT_WANTED.search(said.words) or any(one not in on_it for one in named):
         return False
     by_name = bool(named) or any(title[at : at + 2] in said.words for at in range(len(title) - 1))
+    if _WHETHER_DONE.search(said.words) and card[0].intent is Intent.NOTIFY:
+        by_name = by_name or "催" in said.words
     wanted = _STILL_WANTED.search(said.words) and (by_name or _POINTS_BACK.search(said.words))
-    return bool(_FORGOTTEN.search(said.words) or (wanted and not said.asks))
+    takes_it_for_done = by_name and _WHETHER_DONE.search(said.words)
+    return bool(_FORGOTTEN.search(said.words) or (wanted and not said.asks) or takes_it_for_done)

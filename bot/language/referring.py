@@ -130,7 +130,9 @@ _ANOTHER_END = phrase(
 )
 
 
-_OTHER_DAYS = phrase("假(?:期|条)?(?:给我|帮我|也|就|得|要)*[挪改换推调][到成至为](.+)")
+_OTHER_DAYS = phrase(
+    "假(?:期|条)?(?:给我|帮我|也|就|得|要|[往推提][^，。 ]{1,7}[， ])*[挪改换推调][到成至为](.+)"
+)
 
 
 def new_days(said: Said) -> Said | None:

@@ -16,7 +16,6 @@ def room(said: Said) -> list[Reading]:
 
 # ---------------------------------------------------------------------- ballots of a duty report
 
-_REVIEW = phrase("述职|测评")
 _GROUPS = (
     ("organ_committee", phrase("机关党委")),
     ("branch_secretaries", phrase("支部书记们?|书记互评|各书记")),
@@ -31,11 +30,6 @@ _GRADES = (
     ("poor", phrase(r"差[：:]?(?:的)?(\d+)")),
 )
 _LEVEL = phrase("L[123]", re.IGNORECASE)
-
-
-def read_ballots(said: Said) -> list[Reading]:
-    """张华述职测评，机关党委好4票、较好6票: tallies of one group, never who voted how."""
-    return ballots(said) if not said.asks and _REVIEW.search(said.words) and _votes(said.words) else []
 
 
 def _votes(words: str) -> dict[str, int]:

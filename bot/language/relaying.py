@@ -3,6 +3,9 @@
 A leave and a lateness of one's own have their own way; there the one who is to be told is only a messenger [talk 36].
 """
 
+import re
+
+from bot.domain.people import Person
 from bot.language.gists import GIST
 from bot.language.intents import NONE_OF_THESE, WRITES, Intent, Slots, Sure, Understanding
 from bot.language.marks import NAME, NUMBER
@@ -18,22 +21,39 @@ _ONCE = f"(?:(?:{NUMBER}|一)?[下声])"
 _PASS_IT_ON = phrase(
     f"(?:[让叫托]我|请你?|麻烦[你您]?|劳驾|[帮替]我|帮忙|[你您]|能不能|就)*"
     f"(?:(?:转告|告诉|通知){_ONCE}?(?P<a>{NAME})(?:同志)?{_ONCE}?"
-    f"|[跟给和向对同](?P<b>{NAME})(?:同志)?(?:(?:[说讲]|转告|报告|汇报){_ONCE}|[带捎](?:个|{NUMBER}?句)话|留个?言|[说讲](?=[，：])))"
+    f"|问(?:{_ONCE}|问)(?P<c>{NAME})|[跟给和向对同](?P<b>{NAME}|[他她])(?:同志)?(?:(?:[说讲]|转告|报告|汇报){_ONCE}|[带捎](?:个|{NUMBER}?句)话|留个?言|[说讲](?=[，：])))"
     "(?:吧|哈|啊|呗|行[吗不]|好[吗不]|可以[吗不])?"
 )
 _BESIDE = phrase(
-    "^(?:[，。： ]|就说|说是?|我是说|我不是[^，。]{1,8}，)+|(?:[，。：？ ]|谢谢[你您]?|麻烦[你您]?了)+$"
+    "^(?:[，。： 呗]|就说|说是?|我是说|我不是[^，。]{1,8}，)+|(?:[，。：？ ]|谢谢[你您]?|麻烦[你您]?了)+$"
 )
 _RESEMBLING = ("relay", "beyond", "paid", "hand_in", "will_come", "lateness", "by_proxy", "notice_all")
 
 
+_TELLS = phrase("[告说讲话问知报言]")
+
+
+def may_be_passed_on(text: str) -> bool:
+    """A first look, before its words are marked."""
+    return _TELLS.search(text) is not None
+
+
 def passed_on(said: Said, read: Understanding) -> Understanding | None:
-    """None where it is a deed that reaches him anyhow, or there is nothing to tell."""
+    """None where it is a deed that reaches him anyhow, or there is nothing to tell. `said` has every word, also of courtesy."""
     asked = _PASS_IT_ON.search(said.text)
-    person = said.marks.value(asked["a"] or asked["b"]).person if asked else None
-    if asked is None or person in (None, said.speaker) or _HAS_TOLD.search(said.text[: asked.end() + 1]):
+    person = _addressee(said, asked) if asked else None
+    if (
+        asked is None
+        or person is None
+        or person == said.speaker
+        or _HAS_TOLD.search(said.text[: asked.end() + 1])
+    ):
         return None
-    if not all(_is_nothing_else(one.intent, one.slots, read, said) for one in read.readings):
+    dictated = said.text.startswith("：", asked.end()) or (asked["c"] and _FOR_ME.match(asked[0]))
+    if asked["c"] and not dictated:
+        return None
+    plain = dictated and WRITES.isdisjoint(one.intent for one in read.readings)
+    if not plain and not all(_is_nothing_else(one.intent, one.slots, read, said) for one in read.readings):
         return None
     words = "，".join(
         filter(None, (_BESIDE.sub("", said.marks.plain(one)) for one in said.text.split(asked[0], 1)))
@@ -43,6 +63,14 @@ def passed_on(said: Said, read: Understanding) -> Understanding | None:
     return Understanding((reading(Intent.NOTIFY, **{WORDS: words, TO: PASSED_ON}, names=[person.name]),))
 
 
+def _addressee(said: Said, asked: re.Match[str]) -> Person | None:
+    """跟他说一声: the one who has been named."""
+    who = asked["a"] or asked["b"] or asked["c"]
+    named = said.part(said.text[: asked.start()] if who in "他她" else who).known()
+    return named[0] if len(named) == 1 else None
+
+
+_FOR_ME = phrase("[你您]?[帮替]我")
 _OF_A_LEAVE = phrase("[假批]")
 _ANOTHER_IS_LATE = phrase(f"(?:^|[，。： ]){NAME}(?![，： ])[^我。]{{0,10}}[晚迟]")
 _HAS_TOLD = phrase(

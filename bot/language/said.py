@@ -35,7 +35,7 @@ _ON_THE_WAY = phrase(f"[^{LENGTH[1:-1]}]*{LENGTH}的?(?:[火汽班]?车|高铁|�
 """三个小时的车，学了五十分钟: the first length is that of something else."""
 _IN_ALL = phrase(f"(?:[一总]共|合计|加起来|准确说|[，。 ]算)(?:是|学了|有)?({LENGTH})")
 _DAY_OF_EVENT = phrase(f"({DAY})(?:{PART}|{TIME}|的|[那这]个?[天次场堂]?)*{EVENT}")
-_NOT_THAT_DAY = phrase(f"不是{DAY}[哈啊哦呀，]*而?是({DAY})")
+_NOT_THAT_DAY = phrase(f"不是{DAY}[哈啊哦呀， ]*而?是(?:{DAY}(?={DAY}))?({DAY})")
 _SO_IT_IS = phrase(f"(?:所以|因此|那就)(?:我们?)?(?:想|打算|准备|就)*[放定排][在到]({DAY})")
 _FROM_ONE_TO_ANOTHER = phrase(f"({PERIOD}|{DAY})(?:到|至|[-~—、，和])({PERIOD}|{DAY})")
 _STILL = phrase("(?:还|都还|也还)?(?:欠|差|剩|缺)(?!席)|了|结案|冲|忙|事|赶|案子")

@@ -13,7 +13,7 @@ from bot.language.secrecy import without_numbers
 
 _OF_PEOPLE = (
     f"(?:大家|其[他余]的?|别的|剩下的?|全部的?)?(?:人|大家|其[他余]的?|别的|剩下的)都[到来在去]|除了{NAME}|我带的?队|[让叫请]大家"
-    f"|就?{NAME}(?:[和跟、]?{NAME})*[^，。； 《]{{0,10}}(?:没[来到去]|请假|缺席)|后[面头]的?那些?不要"
+    f"|就?{NAME}(?:[和跟、]?{NAME})*[^，。； 《]{{0,10}}(?:没[来到去]|[请病事]假|缺席|迟到)|后[面头]的?那些?不要"
 )
 """Who dictates goes on to who came without a pause."""
 _END = rf"(?=[，。；\n]|地点(?:就?是|在|：)|你?[给跟](?:我们?|咱们?)?(?:组|支部|大家)[^，。]{{0,4}}说|应到|实到|应参会|{_OF_PEOPLE}| (?:应到|实到|请假|主持|记录|列席|缺席|地点|时间|跟大|通知|麻烦|[开用学讲]了|[你您在]|{NAME}|{LENGTH}|{TIME}|{DAY})|$)"
@@ -50,7 +50,7 @@ _STUDIED = phrase(
     f"|{EVENT}(?={LENGTH}))(?:{LENGTH}的?)?{_BODY.format('t')}{_END}"
 )
 _STUDIED_THERE = phrase(
-    f"(?<=[，： ])(?P<verb>{EVENT}|学)(?P<t>[^，。；\n ]{{0,20}}(?:精神|讲话|条例|准则|党章|党史|规定|思想|报告|法典?|司法解释))(?=[，。； ]|$)"
+    f"(?<=[，： 室厅])(?P<verb>{EVENT}|学)(?P<t>[^，。；\n ]{{0,20}}(?:精神|讲话|条例|准则|党章|党史|规定|思想|报告|法典?|司法解释))(?=[，。； 你请]|通知|$)"
 )
 """…陈立主持，学习党章，9人全到: what was done at a meeting that has been named before."""
 _AT_THE_END = phrase(
@@ -64,14 +64,15 @@ _PARTY_WORK = phrase(
 )
 _NOT_A_TOPIC = phrase(
     "^(?:学?完毕|我真|开始|结束|时间|日期|地点|地方|主持|记录|应到|实到|人数|签到|会议室|主讲|到会|请假|缺席|那条|那次|情况|照(?:原|旧|常|预告)|[与和跟同](?:预告|通知|原来|上次)|给我|帮我|不变|同上|(?:剩下|其[他余]|别)的?人?都|(?:人|大家)都|还?没(?:想好|定)|待定|再[说定]).*"
+    f"|^{NAME}[^，。]{{0,6}}(?:假|迟到|出差|没[来到去])"
     f"|^(?:[连接跟]着|紧接着|顺便|顺带|又|再|就|以?后)+[开上搞办做]?[了的]?{EVENT}$|^应该?[到来]{NUMBER}"
     f"|^(?:{DAY}|{PART}|{TIME})+(?:再|要|就)?(?:召?开|上|搞|办|举行|进行|去).*"  # another meeting is planned
     f"|^(?:{LENGTH}|{NUMBER}|{TIME}|{DAY}|{PART}|{EVENT}|了|的|完|毕|过|堂|节|场|次|刚|通知|一下|一次|一堂|一节|一课|会"
     f"|党课|个|人|好|记录|{NUMBER}(?:个|次|人|遍|堂|节|条|遍|课))*$"
 )
 _EDGES = phrase(
-    rf"^(?:了|的|是|一下|{LENGTH}的?|一堂|{NUMBER}[堂节]|关于(?=“))+|(?:{LENGTH}|了|的|等|吧|啦|，|{NUMBER}票|[你您都]?[给帮]我?[登记][上起下]"
-    f"|(?:[这那]个?)?(?:能|可以)?算(?:不算)?(?:是|作|个)?(?:学时|数|补学|{EVENT})[吗不么]?)+$"
+    rf"^(?:了|的|是|[咧呢嘛](?=..)|一下|{LENGTH}的?|一堂|{NUMBER}[堂节]|关于(?=“))+|(?:{LENGTH}|了|的|等|吧|啦|，|{NUMBER}票|[你您都]?[给帮]我?[登记][上起下]"
+    f"|(?<=...)我(?:自己|来)?主?讲的?|[你您]?[没漏]写[上进]?去?|(?:[这那]个?)?(?:能|可以)?算(?:不算)?(?:是|作|个)?(?:学时|数|补学|{EVENT})[吗不么]?)+$"
 )
 
 _MARKED = "".join(kind[1:-1] for kind in (NAME, EVENT, DAY, PART, TIME, LENGTH))
@@ -111,6 +112,9 @@ class Topic:
     party_work: bool
 
 
+_HE_DID = phrase(f"{NAME}|我|本人")
+
+
 def take_topic(said: Said, *, studied: bool = False) -> tuple[Topic | None, Said]:
     """The topic, and the sentence without it: words of a topic are no slots of their own."""
     named = PUT_RIGHT.search(said.text) or _IS_THE_TOPIC.search(said.text) or _IN_TWO_HALVES.search(said.text)
@@ -130,7 +134,7 @@ def take_topic(said: Said, *, studied: bool = False) -> tuple[Topic | None, Said
             if text and (not _NOT_A_TOPIC.match(words) or _is_of_another(said, found, pattern)):
                 party_work = _PARTY_WORK.search(said.plain(found[0])) is not None
                 kept = "".join(re.findall(f"{LENGTH}|{TIME}", found[0]))
-                if found[0][:1] in "讲上":
+                if found[0][:1] in "讲上" and _HE_DID.search(said.text, 0, found.start()):
                     kept = f"讲的{kept}"  # who lectured is read from these words
                 rest = f"{said.text[: found.start()]}，{kept}{said.text[found.end() :]}"
                 return Topic(text, party_work), said.part(
@@ -142,8 +146,9 @@ def take_topic(said: Said, *, studied: bool = False) -> tuple[Topic | None, Said
         and said.plain(there["verb"]) in "学习"
         and re.search(f"{EVENT}|小组", said.text[: there.start()])
     ):
-        return Topic(_readable(said, there[0].replace("学一下", "学习")), False), said.part(
-            said.text.replace(there[0], "")
+        words = there["t"] if said.plain(there["verb"]) == "学" and there["t"][0] != "一" else there[0]
+        return Topic(_readable(said, words.replace("学一下", "学习")), False), said.part(
+            said.text.replace(there[0], "，")
         )
     last = _AT_THE_END.search(said.text) if counts_people(said.text) else None
     if (
@@ -229,6 +234,6 @@ def place(said: Said) -> str | None:
 _ROOM = phrase(r"(?:(?<=[， 在])[1-9][01]\d|(?<=[， ])(?![在到去])[\u4e00-\u9fff]{2,7}[室厅])(?=[，。 ]|$)")
 """…，306，…: a room, by its number or its name alone."""
 _NO_PLACE = phrase(
-    f"(?:{away.REASON})(?!.*[室心楼馆厅处所园])|不了|不成|不开|不[变动改]|照[旧常]|一样|同上|[漏错忘][说掉]?[了啦]|没[写填]|不对|有误|通知|提醒|[跟和给]我|说[过了]|几个字"
+    f"(?:{away.REASON})(?!.*[室心楼馆厅处所园])|不了|不成|不开|不[变动改]|^[同跟和]|照[旧常]|一样|同上|[漏错忘][说掉]?[了啦]|没[写填]|不对|有误|通知|提醒|[跟和给]我|说[过了]|几个字"
 )
 """What somebody is away for: 在窗口值班, 去送达文书, 去不了."""

@@ -25,7 +25,10 @@ _HELPS = rf"(?:让|请|由|叫|托)?{NAME}(?:同志)?(?:能|可以|能否|可否
 _SENDS = rf"{NAME}(?:同志)?(?:让|派|叫|安排|要求|喊)(?=(?:我|俺)(?!帮|替|代|给|说|捎|跟|和|转|带))"
 _STANDS_IN = rf"(?:让|请|由|叫|托|麻烦)?{NAME}(?:同志)?(?:来|先|帮忙?|代我?|替我?)*(?:主持|带着?大家|带学|领学|组织一?下|牵头|顶一?下|盯着?)"
 _GREETED = rf"^[，。 ]*{NAME}(?:同志)?[， ]?(?:你好|您好|好|早上好|上午好|下午好)(?=[，。！ ])"
-_BESIDE_IT = phrase("|".join((_SPOKEN_TO, _TOLD, _DECIDES, _HELPS, _SENDS, _STANDS_IN, _GREETED)))
+_TAKES_OVER = f"[让由请]{NAME}(?:同志)?(?:代管|代批|代为|代理|盯着|负责)"
+_BESIDE_IT = phrase(
+    "|".join((_SPOKEN_TO, _TOLD, _DECIDES, _HELPS, _SENDS, _STANDS_IN, _TAKES_OVER, _GREETED))
+)
 
 _FIRST = phrase(rf"^[，。 ]*(?P<who>{NAME})(?:同志)?(?P<pause>[，：！ ]*)")
 _TITLE = phrase("(?:书记|支书|委员|组长)$")

@@ -1,0 +1,160 @@
+"""A matter of its own, once it is known to be one: completed by the scene, asked about, or given to its handlers."""
+
+from collections.abc import Sequence
+from contextlib import nullcontext
+from dataclasses import replace
+
+from bot import wording
+from bot.chat import Reply
+from bot.conversation import (
+    in_doubt,
+    repeating,
+    waiting,
+    whom,
+)
+from bot.conversation.hearing import MustWrite
+from bot.conversation.joining import joined
+from bot.conversation.router import Message, Proposal, Question, Route
+from bot.conversation.scene import in_scene
+from bot.domain.refusal import NotOpenHere, Refusal
+from bot.language import mood, needed
+from bot.language.intents import (
+    NONE_OF_THESE,
+    SAID,
+    Asked,
+    Choice,
+    Intent,
+    PartSaid,
+    Reading,
+    Understanding,
+)
+from bot.language.offering import is_shown_anyway
+from bot.store.work import Work
+
+
+def own_matter(
+    message: Message, understanding: Understanding, work: Work, *, may_write: bool = True
+) -> Reply:
+    """What is said for its own sake: asked about where something is missing, else given to its handlers."""
+    if understanding.parts:
+        return joined([_part(message, one, work, may_write=may_write) for one in understanding.parts])
+    understanding = in_scene(message, understanding, work, message.reader)
+    understanding = in_doubt.offered(
+        message, understanding, message.routes.get((*understanding.readings, message.reading)[0])
+    )
+    if may_write and (instead := in_doubt.beside_a_card(message, understanding, work)):
+        return instead
+    readings, asked = understanding.readings or (message.reading,), understanding.asked
+    if not may_write and (asked is not None or not all(_route(message, one).reads for one in readings)):
+        raise MustWrite
+    if asked is None:
+        return in_doubt.hedged(together(message, readings, work), understanding)
+    route = _route(message, message.reading)  # what is not open here need not be asked about
+    several_planned = route.knows and asked.lacks == "date" and len(readings) > 1
+    if several_planned or (asked.lacks == "item" and any(_route(message, one).finds for one in readings)):
+        return together(message, readings, work)
+    days = route.knows(message, work) if route.knows and asked.lacks == "date" else ()
+    choices = tuple(
+        Choice(wording.day_of_week(day), sentence=f"{wording.day(day)}的{message.text}") for day in days
+    )
+    if len(choices) == 1:  # said of the one meeting that is planned
+        whole = message.reader.read(choices[0].sentence, message.sender, message.at)
+        if whole.asked is None or is_shown_anyway(whole):
+            return together(message, whole.readings, work)
+    kept = tuple(_with_words(one, message.text) for one in asked.choices)
+    readings = tuple(
+        _told_in(message.text, one) if one.intent is Intent.LOG_ACTIVITY else one for one in readings
+    )
+    return waiting.ask(message, work, replace(asked, choices=choices or kept), readings)
+
+
+def _part(whole: Message, part: PartSaid, work: Work, *, may_write: bool) -> Reply:
+    """As if it had been said alone; what is refused does not keep the other from being answered."""
+    first = part.understanding.readings[0]
+    if part.understanding == Understanding((Reading(Intent.OTHER),)) and not mood.asks(part.text):
+        return Reply(f"“{part.text}”这半句没有另外登记。")
+    message = replace(whole, text=part.text, intent=first.intent, slots=first.slots)
+    try:
+        with work.savepoint() if may_write else nullcontext():
+            return own_matter(message, part.understanding, work, may_write=may_write)
+    except Refusal as refused:
+        return whom.refusal(message, refused)
+
+
+def together(message: Message, readings: Sequence[Reading], work: Work, *, confirmed: bool = False) -> Reply:
+    """Each reading's handler in turn: what they propose is confirmed together, what they answer is said together."""
+    replies: list[Reply] = []
+    proposed: list[tuple[Reading, Proposal]] = []
+    intents = [reading.intent for reading in readings]
+    for reading in readings:
+        one, alone = message, intents.count(reading.intent) == 1
+        if (
+            confirmed
+            or not alone
+            or reading.slots is not message.slots
+            or reading.intent is not message.intent
+        ):
+            one = replace(
+                message, intent=reading.intent, slots=reading.slots, confirmed=confirmed, alone=alone
+            )
+        answer = _handled(one, work) if len(readings) == 1 else _among_others(one, work)
+        if isinstance(answer, Question):
+            asked = Asked(answer.text, answer.choices, fills=answer.fills)
+            return waiting.ask(one, work, asked, [reading], private=bool(_route(message, reading).in_group))
+        if isinstance(answer, Proposal):
+            proposed.append((reading, answer))
+        else:
+            replies.append(answer)
+    if proposed:
+        replies.append(waiting.propose(message, work, proposed))
+    return joined(replies)
+
+
+def _handled(message: Message, work: Work) -> Reply | Proposal | Question:
+    reading = message.reading
+    route, missing = _route(message, reading), needed.lacking(reading)
+    days = route.knows(message, work) if missing and route.knows and "date" not in message.slots else ()
+    if len(days) == 1:  # of the one meeting of that kind that is planned
+        message = replace(message, slots={**message.slots, "date": days[0].isoformat()})
+        missing = needed.lacking(message.reading)
+    if missing is not None:
+        return Question(missing)
+    answer = route.handler(message, work)
+    if isinstance(answer, Reply):
+        repeating.remember(message, work)
+    if route.in_group and isinstance(answer, Reply) and answer and not answer.aside:
+        return replace(answer, aside=route.in_group)
+    return answer
+
+
+def _among_others(message: Message, work: Work) -> Reply | Proposal | Question:
+    """One of several matters: what is refused does not keep the others from being dealt with."""
+    try:
+        with work.savepoint():
+            return _handled(message, work)
+    except Refusal as refused:
+        return whom.refusal(message, refused)
+
+
+def _route(message: Message, reading: Reading) -> Route:
+    route = message.routes.get(reading)
+    if route is None:
+        raise NotOpenHere(reading.intent)
+    return route
+
+
+_GO_BY_WORDS = frozenset(
+    {Intent.REVOKE, Intent.OPEN_INSPECTION, Intent.LOG_ACTIVITY, Intent.LOG_MEETING, Intent.NOTIFY}
+)
+
+
+def _with_words(choice: Choice, words: str) -> Choice:
+    """What was said goes along: it tells whoever answers what the button does not, and what was not understood."""
+    if choice == NONE_OF_THESE:
+        return replace(choice, sentence=words)
+    readings = tuple(_told_in(words, one) if one.intent in _GO_BY_WORDS else one for one in choice.readings)
+    return replace(choice, readings=readings)
+
+
+def _told_in(words: str, reading: Reading) -> Reading:
+    return Reading(reading.intent, {SAID: words, **reading.slots})
