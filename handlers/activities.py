@@ -67,7 +67,7 @@ def _service(message: Message, work: Work, on: date, kind: ServiceKind) -> Reply
     if message.confirmed:
         return Reply(_logged(entry.service), done="已登记", aside=f"{name}已登记，详情已私信您。")
     slots = {**_with(message, told.participants), **({PUBLIC: True} if told.for_public else {})}
-    note = IN_ITS_PLACE * (before is not None) + _note(message, entry)
+    note = IN_ITS_PLACE * (before is not None) + _note(message, entry, told)
     return Proposal(name, _facts(entry.service), slots, note)
 
 
@@ -86,7 +86,11 @@ def _participants(message: Message, on: date) -> Sequence[Person]:
 
 def _members(message: Message, called: Sequence[str], on: date) -> list[Person]:
     fitting = (message.roster.member_named(message.sender.branch, name, on) for name in called)
-    return [person for person in fitting if person is not None]
+    return [
+        person
+        for person in fitting
+        if person is not None and person.branch_on(on) == message.sender.branch_on(on)
+    ]
 
 
 def _with(message: Message, people: Sequence[str]) -> Slots:
@@ -135,7 +139,7 @@ def _pledging(message: Message, work: Work, on: date, step: PledgeStep) -> Seque
         steps = lacking.of_branch(work, message.house, by, "pledge", by.branch, on.year, message.today)
         if people := next((one.named for one in steps if one.what == PLEDGE_STEP_NAMES[step]), ()):
             return people
-    named = [name for name in told.named if name != by.name]
+    named = [one.name for one in _members(message, told.named, on) if one != by]
     if told.everybody or (not named and (message.says(Cue.WHOLE_BRANCH) or told.left_out)):
         members = (one for one in message.roster.members(by.branch, on) if not one.is_exempt(on))
         return [one for one in members if one.name not in told.left_out]
@@ -177,10 +181,14 @@ def _logged(service: Service) -> str:
     return f"已登记：{service.branch}{wording.day(service.on)}{SERVICE_NAMES[service.kind]}{who}{hours}。"
 
 
-def _note(message: Message, entry: activities.LoggedService) -> str:
+def _note(message: Message, entry: activities.LoggedService, told: Service) -> str:
     joined = "当天已有这项活动的登记，合并为一次。" if entry.joined else ""
     if entry.himself:
-        return joined + ("只登记您本人，其他同志请本人或支委登记。" if message.slots.get("names") else "")
+        return joined + (
+            "只登记您本人，其他同志请本人或支委登记。"
+            if told.participants[1:] or "names" in message.slots
+            else ""
+        )
     count = message.slots.get("count")
     nameless = isinstance(count, int) and count > len(entry.service.participants)
     return joined + ("没有写名字的不计入个人次数，可以补充“参加的有张明、李娜”。" if nameless else "")

@@ -1,23 +1,25 @@
 """签到: a member says he is there [talk 21]."""
 
 from collections.abc import Iterable, Iterator, Sequence
-from datetime import date
+from datetime import date, timedelta
 
 from bot import wording
 from bot.affairs import attendance
 from bot.affairs.attendance import SignedIn
 from bot.affairs.study import is_study_day
-from bot.affairs.today import on_now, to_attend
+from bot.affairs.today import is_for, on_now, to_attend
 from bot.chat import Reply
 from bot.conversation.router import Message, Proposal, Question, Router
 from bot.conversation.slots import day_of, event_of
-from bot.domain.activity import Activity, Event
+from bot.domain.activity import EVENT_NAMES, Activity, Event
 from bot.domain.people import Person
 from bot.domain.refusal import NothingToCheckIn
 from bot.language.intents import Choice, Intent
 from bot.store.work import Work
 
 routes = Router()
+
+SOON = timedelta(days=14)
 
 
 @routes.on(Intent.CHECK_IN, title="签到", examples=("签到", "我参加了今天的党课"))
@@ -33,10 +35,25 @@ def check_in(message: Message, work: Work) -> Reply | Proposal | Question:
         on = attendance.last_study(work, message.house, message.sender, message.today)
         if on is not None and on != message.today:
             return _of_that_day(on)
+    if (later := _planned_for_later(message, work)) is not None:
+        return Reply(
+            f"今天没有{EVENT_NAMES[later.event]}，没有签到。已安排的是{wording.what_and_when(later)}，到时说“签到”就行。"
+        )
     arrival = attendance.check_in(
         work, message.house, message.sender, message.at, event=event_of(message), on=day_of(message), now=now
     )
     return Reply(_checked_in(message, arrival.session) + ("当天的请假已撤回。" if arrival.leave_gone else ""))
+
+
+def _planned_for_later(message: Message, work: Work) -> Activity | None:
+    """党课我去, two days before it: no second one is made up for today."""
+    event, today, by = event_of(message), message.today, message.sender
+    if event in (None, Event.FRIDAY_STUDY) or day_of(message) is not None:
+        return None
+    coming = [
+        one for one in work.records.find(by.branch, today, today + SOON, event=event) if is_for(work, one, by)
+    ]
+    return coming[0] if coming and coming[0].held_on > today else None
 
 
 def _several(message: Message, work: Work) -> Reply | Proposal | Question:

@@ -2,6 +2,7 @@
 
 from collections import Counter
 from collections.abc import Sequence
+from dataclasses import replace
 from datetime import date, timedelta
 
 from bot import wording
@@ -26,6 +27,29 @@ LATELY, LATEST = timedelta(days=366), 3
 
 @routes.on(Intent.QUERY_MISSING, title="开过哪些会", reads=True, about="held")
 def held(message: Message, work: Work) -> Reply:
+    """With the share of those who came, where that is asked for too."""
+    told = _held(message, work)
+    if not message.says(Cue.RATE):
+        return told
+    first, last = period_of(message) or (date(message.today.year, 1, 1), message.today)
+    logged = work.records.find(branch_of(message).name, first, last, states=COUNTED)
+    studies = [one for one in logged if one.event is Event.FRIDAY_STUDY]
+    rates = (
+        f"{name}{rate}"
+        for name, of in (("会议和学习合计", logged), ("周五学习", studies))
+        if (rate := _rate(of))
+    )
+    return replace(
+        told, text=f"{told.text}\n到会率（实到除以应到，不含补学）：{'，'.join(rates) or '没有登记人数'}。"
+    )
+
+
+def _rate(meetings: Sequence[Activity]) -> str:
+    due = sum(one.due or 0 for one in meetings)
+    return f"{sum(one.present or 0 for one in meetings) / due:.1%}" if due else ""
+
+
+def _held(message: Message, work: Work) -> Reply:
     branch, today, event, period = (
         branch_of(message).name,
         message.today,

@@ -7,7 +7,7 @@ from bot import wording
 from bot.affairs import problems
 from bot.affairs.registers import dues_complete, dues_keeper
 from bot.chat import Reply
-from bot.conversation import which_problem
+from bot.conversation import which_problem, whom
 from bot.conversation.behind import these
 from bot.conversation.router import Audience, Message, Router
 from bot.conversation.slots import period_of
@@ -86,6 +86,10 @@ def who_inspects(message: Message, work: Work) -> Reply:
             f"今年还没有启动检查，分工在启动时排定。{f'检查员有{inspectors}' if inspectors else '名册里还没有检查员'}。"
         )
     inspection, named, by = known[-1], message.slots.get("branches"), message.sender
+    if "to_swap" in message.slots:
+        page = f"换人请到：{message.house.address}/board/inspection"
+        may = permissions.allows(permissions.require_opening, by)
+        return Reply(f"分工没有改。{page if may else f'换检查员请找{whom.office(message)}。'}")
     if "to_change" in message.slots:
         return Reply(
             f"检查的时间没有改，仍到{wording.day(inspection.last)}。要改请到：{message.house.address}/board/inspection"
@@ -228,7 +232,21 @@ def _progress(message: Message, inspection: Inspection) -> str:
     named = these(
         waiting, [one for duty in duties if (one := message.roster.branch(duty.branch)) is not None]
     )
-    return f"{inspection.title}：{len(duties)}个支部中还有{len(waiting)}个没有检查：{named}。"
+    each = _of_each_inspector(message, inspection) if sender.roles & permissions.OVERSEEING else ""
+    return f"{inspection.title}：{len(duties)}个支部中还有{len(waiting)}个没有检查：{named}。{each}"
+
+
+def _of_each_inspector(message: Message, inspection: Inspection) -> str:
+    """Where they are asked about."""
+    if not message.says(Cue.INSPECTORS):
+        return ""
+    accounts = dict.fromkeys(one for duty in inspection.duties for one in duty.inspectors)
+    lines = (
+        f"\n{problems.name_of(message.roster, one)}：分到{len(his)}个，还有{sum(duty.progress is VisitProgress.ASSIGNED for duty in his)}个没查"
+        for one in accounts
+        if (his := inspection.of_inspector(one))
+    )
+    return "".join(lines)
 
 
 def _whom_to_ask(message: Message, branch: str) -> str:

@@ -1,13 +1,17 @@
 """还差谁没谈话, 谁没补学, 承诺书谁没交: which members still owe something that is no meeting."""
 
+from datetime import date
+
 from bot import wording
-from bot.affairs import lacking
+from bot.affairs import lacking, records, study
 from bot.affairs.lacking import Lacking
 from bot.chat import Reply
 from bot.conversation import owed_study
 from bot.conversation.router import Audience, Message, Router
 from bot.conversation.slots import period_of
 from bot.domain import permissions
+from bot.domain.measures.outcome import rounded
+from bot.domain.people import Person
 from bot.domain.refusal import NotAllowed, NotFound
 from bot.language.branches import ALL
 from bot.language.intents import Intent
@@ -51,7 +55,9 @@ def who_lacks(message: Message, work: Work) -> Reply:
     if not any(one.named for one in found):
         hidden = any(one.others for one in found) and message.slots["duty"] == "talk"
         return Reply(counts + ("名单只有书记、副书记能看。" if hidden else ""))
-    return Reply("\n".join(_named(message, branch, one) for one in found), aside=f"{counts}\n名单已私信您。")
+    return Reply(
+        "\n".join(_named(message, work, branch, one) for one in found), aside=f"{counts}\n名单已私信您。"
+    )
 
 
 def _found(message: Message, work: Work, branch: str) -> list[Lacking]:
@@ -116,14 +122,25 @@ def _counted(message: Message, branch: str, one: Lacking) -> str:
     return f"{branch}{_when(message)}{one.lack}的有{one.count}人{oneself}。"
 
 
-def _named(message: Message, branch: str, one: Lacking) -> str:
+def _named(message: Message, work: Work, branch: str, one: Lacking) -> str:
     counted = _counted(message, branch, one)
     if not one.named:
         return counted
     more = "等" if len(one.named) > NAMES else ""
     others = f"，另有{one.others}人不在您的小组" if one.others else ""
-    names = wording.listed(person.name for person in one.named[:NAMES])
+    names = wording.listed(person.name + _what_of_it(message, work, person) for person in one.named[:NAMES])
     return f"{counted.removesuffix('。')}：{names}{more}{others}。"
+
+
+def _what_of_it(message: Message, work: Work, person: Person) -> str:
+    """Which study, how many hours: what would be asked next."""
+    house, today = message.house, message.today
+    if message.slots["duty"] == "make_up":
+        return f"（{wording.listed(wording.day(one.held_on) for one in study.owed(work, house, person, today))}）"
+    if message.slots["duty"] != "hours" or _year(message) != today.year:
+        return ""
+    had, needed = records.study_hours(work, house, person, date(today.year, 1, 1), today, today)
+    return f"（差{wording.number(rounded(needed - had))}学时）" if needed is not None and needed > had else ""
 
 
 def _not_asked_for(branch: str) -> str:

@@ -1,14 +1,17 @@
 """明天两点提醒我去学习: a reminder of one's own, shown first [reminders 8]."""
 
-from datetime import datetime, time
+from dataclasses import replace
+from datetime import datetime, time, timedelta
 
 from bot import wording
-from bot.affairs import own_reminders
+from bot.affairs import own_reminders, plans
+from bot.affairs.today import is_for
 from bot.chat import Reply
 from bot.conversation.router import Message, Proposal, Question, Router
-from bot.conversation.slots import day_of
+from bot.conversation.slots import day_of, event_of
+from bot.domain.activity import Activity
 from bot.language.cues import Cue
-from bot.language.intents import Intent
+from bot.language.intents import Intent, Slots
 from bot.store.promises import Promise
 from bot.store.work import Work
 
@@ -25,6 +28,9 @@ UNSAID = "09:00"
     in_group=wording.IN_PRIVATE,
 )
 def remind_me(message: Message, work: Work) -> Reply | Proposal | Question:
+    moved = _to_be_moved(message, work)
+    if not message.confirmed:
+        message = replace(message, slots={**_as_known(message, work, moved), **message.slots})
     day, words = day_of(message), str(message.slots.get("note", ""))
     if day is None and "time" not in message.slots:
         return Question("请问哪一天、几点提醒您？会议和学习的前一个工作日下午，我本来就会通知。")
@@ -38,11 +44,14 @@ def remind_me(message: Message, work: Work) -> Reply | Proposal | Question:
     if len(own_reminders.standing(work, message.sender)) >= own_reminders.MOST:
         return Reply(f"您已经定了{own_reminders.MOST}个提醒，这个没有定。不要的可以说“取消我定的提醒”。")
     if message.confirmed:
+        if moved is not None:
+            own_reminders.drop(work, moved)
         own_reminders.set_for(work, message.sender, moment, words)
         return Reply(f"提醒已定好：{_when(moment)}。不要了请说“取消这个提醒”。", done="已定好")
     facts = (("时间", _when(moment)), *([("内容", words)] if words else []))
     once = "只提醒这一次，不能定成重复的。" if message.says(Cue.AGAIN_AND_AGAIN) else ""
-    return Proposal("提醒您", facts, {**message.slots, "date": moment.date().isoformat()}, once)
+    instead = f"确认后代替原来{_when(_moment(message, moved))}的提醒。" if moved is not None else ""
+    return Proposal("提醒您", facts, {**message.slots, "date": moment.date().isoformat()}, instead + once)
 
 
 @routes.on(Intent.NOTIFY, title="取消我定的提醒", about="forget_reminder", in_group=wording.IN_PRIVATE)
@@ -63,6 +72,37 @@ def forget_reminder(message: Message, work: Work) -> Reply | Proposal:
     for one in meant:
         own_reminders.drop(work, one)
     return Reply(f"已取消{len(meant)}个提醒。", done="已取消")
+
+
+def _to_be_moved(message: Message, work: Work) -> Promise | None:
+    """The one that was set last."""
+    standing = own_reminders.standing(work, message.sender) if "moves" in message.slots else []
+    return max(standing, key=lambda one: one.id, default=None)
+
+
+def _as_known(message: Message, work: Work, moved: Promise | None) -> Slots:
+    """What is not said: it stays as in the one that is moved, or follows from the meeting that it is to come before."""
+    if moved is not None:
+        moment, words = _moment(message, moved), _fact(message, moved)[1]
+    elif "sooner" in message.slots and (meeting := _next_meeting(message, work)) is not None:
+        begins = datetime.combine(
+            meeting.held_on, time.fromisoformat(str(meeting.starts_at)), message.at.tzinfo
+        )
+        moment, words = begins - timedelta(minutes=message.slots["sooner"]), wording.what_and_when(meeting)
+    else:
+        return {}
+    return {"date": moment.date().isoformat(), "time": f"{moment:%H:%M}", "note": words}
+
+
+def _next_meeting(message: Message, work: Work) -> Activity | None:
+    """Of his, on the day and of the kind that are named, and with a known hour."""
+    by, on = message.sender, day_of(message, "on")
+    coming = plans.agenda(
+        work, message.house, by.branch, on or message.today, on or message.today + plans.COMING
+    )
+    his = (one for one in coming if event_of(message) in (None, one.event) and is_for(work, one, by))
+    first = next(his, None)
+    return first if first is not None and first.starts_at else None
 
 
 def _moment(message: Message, reminder: Promise) -> datetime:

@@ -80,6 +80,8 @@ def _hours(message: Message, work: Work, first: date, last: date) -> str:
     """Credited hours within the time; of the year's requirement when the year is asked for."""
     had, needed = records.study_hours(work, message.house, message.sender, first, last, message.today)
     credited = f"集中学习{wording.number(rounded(had))}学时"
+    if message.sender.is_exempt(message.today):
+        return f"{credited}。您经批准免于参加，不考核学时，也不影响支部得分。"
     if first != date(message.today.year, 1, 1) or needed is None:
         return f"{credited}。"
     rest = f"还差{wording.number(rounded(needed - had))}学时" if needed > had else "已达标"

@@ -94,7 +94,7 @@ def _all_leaves(message: Message, work: Work, entry: OwnRecord | None) -> Reply 
 
 
 def _one_of_several(message: Message, work: Work, entry: OwnRecord | None) -> Reply | Question | None:
-    """Where several leaves stand on the day that is named, it is asked which."""
+    """Where several leaves stand on the days that are named, it is asked which."""
     standing = leave.standing(work, message.sender, message.today, message.today + AHEAD)
     chosen = next((one for one in standing if one.id == message.slots.get("leave")), None)
     if chosen is not None:
@@ -102,8 +102,18 @@ def _one_of_several(message: Message, work: Work, entry: OwnRecord | None) -> Re
         return Reply(f"已撤回：{wording.leave(chosen)}。")
     if "leave" in message.slots:
         return Reply("这条请假已经变了，什么也没有撤销。可以问“我请假批了没”。")
-    on, of_leave = day_of(message), message.says(Cue.LEAVE) or (entry is not None and entry.leave is not None)
+    on = day_of(message)
+    of_leave = message.particulars.is_of_leave or message.says(Cue.LEAVE)
+    of_leave = of_leave or (entry is not None and entry.leave is not None)
     fitting = [one for one in standing if on is not None and leave.concerns(one, event_of(message), on)]
+    if (
+        of_leave
+        and len(standing) > 1
+        and message.says(Cue.TWO_DAYS)
+        and not message.confirmed
+        and len(fitting) < 2
+    ):
+        fitting = standing  # 15号不用请了，8号的照旧: which of the two goes is not guessed
     if not of_leave or len(fitting) < 2:
         return None
     return Question(
@@ -170,6 +180,8 @@ def _leave_alone(message: Message, work: Work) -> Reply:
             for one, mark in work.records.attended(message.sender.account, message.today, message.today)
             if mark.presence in THERE
         ]
+        if message.says(Cue.BACK_FROM_LEAVE) and not there:
+            return Reply("好的。假到期就自动结束，不用销假。落下的学习可以问“我要补哪些”。")
         counted = f"{wording.what_and_when(there[-1])}您已签到，按到会算。" if there else ""
         return Reply(f"没有找到您可以撤回的请假，什么也没有撤销。{counted}")
     leave.withdraw(work, message.sender, asked)

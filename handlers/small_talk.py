@@ -124,7 +124,8 @@ def _let_go(message: Message, work: Work) -> Reply:
     secretary = whom.secretary(message)
     tell = f"走之前请跟{secretary}说一声，也可以让我转告。" if secretary else ""
     stays = "您的签到还在，不受影响。" if _is_there(message, work) else ""
-    return Reply(f"知道了。{stays}{tell}" if stays or tell else "知道了。")
+    no_leave = "早走按到会登记，不用请假。" if message.says(Cue.LEAVE) else ""
+    return Reply(f"知道了。{no_leave}{stays}{tell}")
 
 
 def _bear(message: Message, work: Work) -> Reply:
@@ -254,6 +255,12 @@ _ANSWERS: dict[str, Callable[[Message, Work], Reply | Proposal]] = {
     "whose make-up": _nothing_more("没有登记。是哪位同志补的，请说全名，如“张明上周五的学习补完了”。"),
     "service ahead": _nothing_more(
         "还没有做的，现在不登记，也不用预告。做完说一声就行，如“今天去社区做志愿服务，两个小时”。"
+    ),
+    "who logs a talk": _nothing_more(
+        "一般由找人谈的一方登记，一次谈话登记一次就行，如“我和张明谈了话”。只记对象和时间，不记内容。"
+    ),
+    "who stands in": _nothing_more(
+        "批假不用转交：本支部同志的假，书记和副书记本来都能批，说“批准某某请假”就行。您自己不在的日子，请另外请假。"
     ),
     "restore": _nothing_more("撤销了的不能直接恢复，请把那件事再说一遍，我重新登记。"),
     "more rest": _nothing_more("刚才问的，登记的就是这些。"),

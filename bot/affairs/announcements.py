@@ -87,6 +87,9 @@ def meant(
     fitting = [
         one for one in coming if event in (None, one.event) and (one.id == 0 or _is_coming(one, today))
     ]
+    now = (today, f"{at:%H:%M}")
+    fitting = [one for one in fitting if named or (one.held_on, one.starts_at or "24") > now]
+    fitting.sort(key=lambda one: not named and one.event is Event.FRIDAY_STUDY)  # that is announced anyhow
     return next((one for one in fitting if (named or one.id) and permissions.may_log(by, one, today)), None)
 
 

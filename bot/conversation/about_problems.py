@@ -5,7 +5,7 @@ from bot.conversation.deciding import DECIDES, before_him, may_decide, of_a_deci
 from bot.conversation.last_question import same_document
 from bot.conversation.our_problems import handed_in, of_our_problem
 from bot.conversation.router import Message
-from bot.conversation.same_branch import at_the_same_branch, at_the_wrong_branch
+from bot.conversation.same_branch import at_the_same_branch, at_the_wrong_branch, in_other_words
 from bot.language.branches import ALL, OWN
 from bot.language.cues import Cue
 from bot.language.intents import Intent, Reading, Understanding
@@ -39,6 +39,7 @@ def of_problems(
     decides = may_decide(said) or any(one.intent in DECIDES for one in understanding.readings)
     return (
         at_the_wrong_branch(message, understanding, said, work)
+        or in_other_words(message, said, work)
         or (of_a_decision(message, understanding, said, work) if decides else None)
         or at_the_same_branch(message, understanding, work)
         or same_document(message, understanding, work)

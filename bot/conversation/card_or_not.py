@@ -12,7 +12,8 @@ from bot.conversation.router import Message
 from bot.conversation.spoken_of import shown_last
 from bot.conversation.which_problem import likest
 from bot.language import recalling
-from bot.language.afresh import after_a_no
+from bot.language.adding import held_on
+from bot.language.afresh import after_a_no, instead_of_that
 from bot.language.branches import ALL
 from bot.language.card_changes import with_changes
 from bot.language.card_words import exchanged, quoted_anew, struck_out
@@ -21,12 +22,24 @@ from bot.language.company import company
 from bot.language.cues import Cue
 from bot.language.following import names_only
 from bot.language.inspection import time_of_it
-from bot.language.intents import Asked, Intent, Reading, Settled, Settles, Sure, Understanding, Waiting
+from bot.language.intents import (
+    NONE_OF_THESE,
+    Asked,
+    Intent,
+    Reading,
+    Settled,
+    Settles,
+    Sure,
+    Understanding,
+    Waiting,
+)
 from bot.language.marks import NAME
 from bot.language.meeting_changes import names_away
+from bot.language.mood import Mood
 from bot.language.new_names import PEOPLE
 from bot.language.normalise import clean
-from bot.language.nudging import post_named
+from bot.language.nudging import WORDS, post_named
+from bot.language.offering import CARDS, is_shown_anyway
 from bot.language.pointing import only_a_number
 from bot.language.replies import is_a_card
 from bot.language.said import Said
@@ -70,6 +83,7 @@ def after_all(understanding: Understanding, said: Said, waits: Waiting) -> Settl
     if not _leads_nowhere(understanding, said):
         return None
     mended = (
+        *(("date",) if held_on(replace(said, mood=Mood.STATEMENT)) else ()),
         *(_WORDS if said.says(Cue.OF_THE_CARDS_WORDS) else ()),
         *(_PEOPLE if company(said).left_out else ()),
     )
@@ -170,6 +184,28 @@ def afresh(message: Message, reader: Reader) -> tuple[Message, Understanding] | 
     if found.asked is not None and found.asked.lacks != "item":
         return None
     return replace(message, text=rest, intent=first.intent, slots=first.slots), found
+
+
+def in_its_place(
+    message: Message, alone: Understanding, waits: Waiting
+) -> tuple[Message, Understanding] | None:
+    """Words that change nothing on the card, and are plainly another matter: the card was not what he meant."""
+    rest = instead_of_that(clean(message.text))
+    found = message.reader.closely(rest, message.sender, message.at) if rest else alone
+    if rest and found.asked is not None and NONE_OF_THESE in found.asked.choices:
+        found = replace(found, asked=None)  # he has said that this is what he means, and it is shown
+    first = found.readings[0] if found.readings else None
+    if (
+        first is None
+        or found.sure is not Sure.QUITE
+        or (found.asked is not None and not is_shown_anyway(found))
+    ):
+        return None
+    on_card = {(one.intent, one.slots.get("what"), WORDS in one.slots) for one in waits.readings}
+    another = (first.intent, first.slots.get("what"), WORDS in first.slots) not in on_card
+    if first.intent not in CARDS - {Intent.AMEND} or not (another or (rest and "event" in first.slots)):
+        return None
+    return replace(message, text=rest or message.text, intent=first.intent, slots=first.slots), found
 
 
 def _which_one(text: str, waits: Waiting) -> Settled | None:

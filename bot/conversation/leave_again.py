@@ -45,7 +45,7 @@ def put_right(message: Message, understanding: Understanding, said: Said, work: 
     }
     if not days and said.says(Cue.LEAVE) and (stretch := when(said, study=False)).get("to"):
         days = {name: day for name, day in stretch.items() if day is not None}
-    if "to" not in days and one.start < one.end:
+    if "to" not in days or days.get("from") == str(message.today):
         days = new_end(said, {"from": str(one.start), "to": str(one.end)}) or days
     if "to" not in days and length is not None and length.days and said.says(Cue.ONLY_SO_LONG):
         days = {"from": one.start, "to": one.start + timedelta(days=length.days - 1)}

@@ -10,6 +10,7 @@ from bot.conversation.which_problem import people_named
 from bot.domain.case import Action, Case
 from bot.domain.rectification import Item
 from bot.language.branches import ALL, OWN
+from bot.language.card_words import reworded
 from bot.language.cues import Cue
 from bot.language.intents import WRITES, Intent, Reading, Understanding
 from bot.language.marks import BRANCH
@@ -48,16 +49,22 @@ def at_the_wrong_branch(
     others = {one for one in said.values(BRANCH) if last is not None and one not in (ALL, OWN, last.branch)}
     if last is None or len(others) != 1:
         return None
-    again = {
-        "text": last.problem,
-        "severity": last.severity.value,
-        "due_on": last.due_on,
-        "indicator": last.indicator,
-    }
+    return _anew(last, "记错了支部", others.pop(), last.problem)
+
+
+def in_other_words(message: Message, said: Said, work: Work) -> Understanding | None:
+    """刚才那条描述改成…: what has been issued is never rewritten; it is withdrawn and issued anew, on one card."""
+    words = reworded(said) if message.sender.roles and said.says(Cue.THAT_FINDING) else ""
+    last = _found_last(message, work) if words else None
+    return _anew(last, "描述有误", last.branch, words) if last is not None else None
+
+
+def _anew(last: Item, why: str, branch: str, words: str) -> Understanding:
+    as_before = {"severity": last.severity.value, "due_on": last.due_on, "indicator": last.indicator}
     return Understanding(
         (
-            reading(Intent.CANCEL_ITEM, item={"number": last.number}, note="记错了支部"),
-            reading(Intent.ADD_FINDING, branch=others.pop(), **again),
+            reading(Intent.CANCEL_ITEM, item={"number": last.number}, note=why),
+            reading(Intent.ADD_FINDING, branch=branch, text=words, **as_before),
         )
     )
 

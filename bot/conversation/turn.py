@@ -16,7 +16,14 @@ from bot.conversation import (
     waiting,
     whom,
 )
-from bot.conversation.card_or_not import afresh, after_all, as_known, called_back, is_of_the_roll
+from bot.conversation.card_or_not import (
+    afresh,
+    after_all,
+    as_known,
+    called_back,
+    in_its_place,
+    is_of_the_roll,
+)
 from bot.conversation.handling import own_matter, together
 from bot.conversation.hearing import Heard, Listener, Sense
 from bot.conversation.in_private import discreetly, inviting
@@ -26,6 +33,7 @@ from bot.conversation.scene import may_be_of_a_leave, takes_back
 from bot.domain.people import Person, Roster
 from bot.domain.refusal import ConfirmationExpired, NothingPending, NotOnRoster, Refusal
 from bot.language import needed
+from bot.language.afresh import instead_of_that
 from bot.language.choosing import offered
 from bot.language.gists import has_gist
 from bot.language.intents import (
@@ -37,6 +45,7 @@ from bot.language.intents import (
     Settles,
     Understanding,
 )
+from bot.language.normalise import clean
 from bot.language.nudging import WORDS
 from bot.language.offering import CARDS, none_of_these, only_asks
 from bot.language.talk import is_polite
@@ -149,6 +158,18 @@ class Dialogue:
         settled = self._settled(message, understanding, pending, work) if pending is not None else None
         if pending is None or settled is None or _is_left_behind(settled, pending):
             return own_matter(message, understanding, work)
+        unchanged = (
+            settled.how is Settles.ASIDE
+            or _is_as_before(settled, pending)
+            or _says_not_that(message, settled)
+        )
+        instead = (
+            in_its_place(message, understanding, waiting.waits(pending))
+            if unchanged and pending.shown
+            else None
+        )
+        if instead is not None and (settled.how is not Settles.ASIDE or instead[0].text != message.text):
+            return own_matter(*instead, work)
         if settled.how is Settles.ASIDE:
             return NOTHING if is_polite(message.text) else Reply(waiting.keeps_waiting(pending))
         if _is_as_before(settled, pending):
@@ -262,6 +283,12 @@ def _is_as_before(settled: Settled, pending: Pending) -> bool:
     if settled.asked is None or settled.readings != waits.readings:
         return False
     return settled.asked.text == waits.question or not any(choice.readings for choice in waits.choices)
+
+
+def _says_not_that(message: Message, settled: Settled) -> bool:
+    """Of a reminder it may be what is urged for that is wrong, whoever else is named."""
+    of_a_notice = settled.how is Settles.AMEND and settled.readings[0].intent is Intent.NOTIFY
+    return of_a_notice and bool(instead_of_that(clean(message.text)))
 
 
 def _is_offered(message: Message, pending: Pending | None) -> bool:

@@ -211,15 +211,15 @@ _A_SERVICE = phrase(
 _WHO_WENT = phrase(
     f"^.*?(?:去|{DAY}早?|[个名位]人上?)(?=.*(?:{_A_SERVICE.pattern}))(?!.*去.*(?:{_A_SERVICE.pattern}))"
 )
-_HOW_MANY_WENT = phrase("(?<=..)(?:去了|来了|一共|[了的]$|[干搞做弄]了).*")
+_HOW_MANY_WENT = phrase(f"(?<=..)(?:去了|来了|一共|[了的]$|[干搞做弄]了(?={LENGTH}?$)).*")
 
 
 def _what_was_done(said: Said, kind: re.Pattern[str]) -> str | None:
     """周六去望月湖社区普法了 3小时: of all that is said around it, the piece that names a service."""
     for piece in re.split("[，。；：？\n ]", said.text):
-        if _A_SERVICE.search(piece) and not kind.search(said.plain(piece) if kind is not _DID else ""):
+        if _A_SERVICE.search(piece) and (kind is _DID or not kind.search(said.plain(piece))):
             words = said.plain(_ORNAMENT.sub("", _WHO_WENT.sub("", _HOW_MANY_WENT.sub("", piece))))
-            return _LED_IN.sub("", _BEHIND_IT.sub("", words)) or None
+            return _LED_IN.sub("", _BEHIND_IT.sub("", re.sub("(?<=区)[做搞]个?", "", words))) or None
     return None
 
 

@@ -14,3 +14,15 @@ def after_a_no(text: str) -> str:
     """What is said behind a plain no; empty where there is none, or nothing behind it."""
     found = _NO_FIRST.fullmatch(text.strip())
     return found["rest"] if found is not None else ""
+
+
+_NOT_THAT = phrase(
+    "(?:[哎啊哦唉，。 ]|不对)*(?:我说的)?不是[^，。 是]{1,10}?(?:[，。 ]+(?:而?是|我[要说]的?是?)?|而?是)(?P<rest>.{4,})",
+    re.DOTALL,
+)
+
+
+def instead_of_that(text: str) -> str:
+    """不是催办。通知雷震：…; 不是开会的事儿是催整改: what is wanted in the place of what was shown."""
+    found = _NOT_THAT.fullmatch(text.strip())
+    return found["rest"] if found is not None else ""

@@ -22,6 +22,11 @@ _EVERY = phrase(
 )
 """哪些支部 keeps its question word, or the sentence would no longer be seen to ask."""
 _OWN = phrase("(?:我们|咱们|咱|俺们?|我|本|自己)(?:的|这个|这)?党?支部")
+_A_NUMBER = phrase(f"[0-9]{{1,2}}|[{CHINESE}]{{1,3}}")
+_BARE = phrase(
+    f"^(?:(?:{_A_NUMBER.pattern})[、和跟 ])+(?:{_A_NUMBER.pattern})(?= ?(?:这[两俩三四几][个家]?)?(?:[帮给]我|你|[都也]|上?周.|[今昨]天)*(?:催|查完|查过))"
+    f"|^(?:{_A_NUMBER.pattern})(?=(?:咋|怎么|为[啥什]么?)扣|现在?几分)"
+)
 _IN_A_ROW = phrase(
     f"(?<![周期拜{CHINESE}])[{CHINESE}]{{1,3}}(?=(?:[、和跟]第?[{CHINESE}]{{1,3}}){{1,6}}党?支部)"
 )
@@ -86,6 +91,19 @@ class BranchNames:
                 lambda found: marks.put(MarkKind.BRANCH, self._departments[found[0]], found[0]), text
             )
         return text
+
+    def mark_bare(self, text: str, marks: Marks) -> str:
+        """13和19帮我催下, 11咋扣这么多: of who looks after all branches, their numbers alone."""
+
+        def each(found: re.Match[str]) -> str:
+            stems = _A_NUMBER.findall(found[0])
+            if not all(self.called(one) for one in stems):
+                return found[0]
+            return _A_NUMBER.sub(
+                lambda one: marks.put(MarkKind.BRANCH, self.called(one[0]), one[0]), found[0]
+            )
+
+        return text if marks.has(MarkKind.BRANCH) else _BARE.sub(each, text)
 
     def called(self, stem: str) -> str | None:
         """十一, without 支部."""

@@ -14,7 +14,7 @@ from bot.language.gists import has_gist
 from bot.language.inspection import BRANCHES
 from bot.language.intents import Intent, Reading, Understanding
 from bot.language.nudging import POST, WORDS, addressed_post, to_secretaries
-from bot.language.overseeing import for_a_report, of_those_he_oversees, widened
+from bot.language.overseeing import for_a_report, of_the_inspectors, of_those_he_oversees, widened
 from bot.language.own_notice import of_a_service, to_inspectors, to_members
 from bot.language.phrase import phrase
 from bot.language.pledging import with_its_pledges
@@ -56,6 +56,8 @@ def closer(
     if meant is not None:
         return meant
     if has_gist(understanding):
+        if of_the_inspectors(said):
+            return of_those_he_oversees(said, understanding) or understanding
         if understanding.readings[0].slots.get("what") == "will_come":
             return without_detour(said, understanding, read) or understanding
         return (

@@ -97,9 +97,11 @@ def _nothing_to_log(said: Said, understanding: Understanding) -> str:
         of_some = said.first(NAME) is not None or not said.speaker.offices & RECORDING
         return "paid" if of_some and not _OF_ALL_DUES.search(said.words) else ""
     taking_part = reading.intent in (Intent.CHECK_IN, Intent.LOG_STUDY) and not _DONE.search(said.words)
-    return "will_come" if taking_part and reading.slots.get("date", "") > said.today.isoformat() else ""
+    ahead = reading.slots.get("date", "") > said.today.isoformat() or _WILL_GO.search(said.words)
+    return "will_come" if taking_part and ahead else ""
 
 
+_WILL_GO = phrase("我(?:会|能|可以|要|肯定|一定)?(?:去|来|参加)[。！啊哈呀 ]*$")
 _OF_ALL_DUES = phrase("[齐全也毕]|最后|其[他余]|大家|收[了好完]|[没无]有?人?欠")
 _DONE = phrase("[了过已签]|打卡|议程|内容")
 
@@ -148,13 +150,16 @@ def _is_a_service_ahead(understanding: Understanding, said: Said) -> bool:
     return not either_way or bool(told_ahead)
 
 
+_ASKS_FOR_LEAVE = phrase("(?<![要用]请)假|假(?![吗不么])")
+
+
 def _only_leaves_early(understanding: Understanding, said: Said) -> bool:
     """能参加，不过得提前走一会儿，可以吗: neither leave is asked for, nor a seat."""
     first = understanding.readings[0]
     resembles = first.slots.get("what") == "will_come" or (
         first.intent is Intent.LEAVE and understanding.asked is not None
     )
-    return resembles and "假" not in said.words and leaves_early(said.words)
+    return resembles and _ASKS_FOR_LEAVE.search(said.words) is None and leaves_early(said.words)
 
 
 def _leave_that_is_granted(said: Said, understanding: Understanding, read: Read) -> Understanding | None:

@@ -54,8 +54,9 @@ def made_up_by_others(said: Said) -> list[Reading]:
 
 
 def _unless_just_now(said: Said, day: str) -> str:
-    """今天上午已经补了 tells when he did it."""
-    return "" if said.marks.value(day).shift in (0, -1) else day
+    """今天上午已经补了 tells when he did it, 明天到期 until when he had time."""
+    shift = said.marks.value(day).shift
+    return "" if shift is not None and shift >= -1 else day
 
 
 @dataclass(frozen=True, slots=True)

@@ -102,6 +102,8 @@ def _branch(name: str | None) -> str:
 def _told(slot: str, slots: Slots, today: date) -> str:
     if slot not in slots:
         return ""
+    if slot == "from" and "to" in slots:
+        return f"{_day(slots['from'], today)}至{_day(slots['to'], today)}"
     return _WORDS[slot](slots[slot], today) if slot in _WORDS else str(slots[slot])
 
 

@@ -47,6 +47,8 @@ def changed_meeting(said: Said, before: Slots, wanted: Sequence[str]) -> Values:
     if topic is not None:
         slots["topic"] = with_topic(said.words, before, topic.text)
     slots |= new_words(said, "topic") if topic is None else {}
+    if _AS_ANNOUNCED.search(said.words):  # a report without a topic keeps that of the plan
+        slots.pop("topic", None)
     missing = _missing(said, before, told)
     counts = _counts(said, rest, before, told, wanted, named=bool(missing))
     slots |= missing | counts
@@ -55,6 +57,7 @@ def changed_meeting(said: Said, before: Slots, wanted: Sequence[str]) -> Values:
     return _agreeing(slots, counts, told)
 
 
+_AS_ANNOUNCED = phrase("[用按照]我?(?:原[先来定]|之前|前几天|预告|通知)[^，。]{0,6}(?:题目|主题)")
 _BOTH_COUNTS = phrase(f"应到[、和跟]?实到(?:人数)?[都均全](?:[是为写填]|改[成为]?)?({NUMBER})")
 
 
@@ -128,9 +131,14 @@ _CAME_THEN = phrase(f"{NAME}[^，。；]{{0,4}}{TIME}[^，。；]{{0,3}}(?:到|�
 """刘洋是四点到的: his hour, not the meeting's."""
 
 
+_UNTIL_THEN = phrase(f"(?<![改挪换推提调])[到至]{DAY}|(?:啥子?|什么|哪来的){DAY}")
+"""党校学习到31号: how long somebody is away."""
+
+
 def _when_and_where(said: Said, before: Slots) -> Values:
     found: Values = {}
-    if said.first(DAY) is not None and (day := said.day(Tense.PAST)) is not None:
+    of_it = said.part(_UNTIL_THEN.sub("", said.text))
+    if of_it.first(DAY) is not None and (day := of_it.day(Tense.PAST)) is not None:
         found["date"] = day.isoformat()
     if (time := said.time()) is not None and not said.has(_CAME_THEN):
         found["time"] = time.at

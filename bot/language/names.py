@@ -101,6 +101,14 @@ _IS_SOMEBODY = phrase(
 """Behind two characters that are the name of somebody of another branch, and may be any word."""
 
 
+def _stands_out(text: str, at: int, name: str) -> bool:
+    """Who looks after all branches speaks of anybody: at the head of a clause, or behind his office."""
+    return name[0] not in _NOT_A_NAME and _AT_THE_HEAD.search(text, 0, at) is not None
+
+
+_AT_THE_HEAD = phrase("(?:^|[，。； ：]|书记|委员|[给和跟告])$")
+
+
 class Directory:
     """The people of one roster by all they are called."""
 
@@ -142,7 +150,10 @@ class Directory:
                 for length in sorted(lengths, reverse=True):
                     words = text[at : at + length]
                     people = self._exact.get(words)
-                    if people and self._is_meant(text, at, words, people, (named, speaker.branch)):
+                    if people and (
+                        self._is_meant(text, at, words, people, (named, speaker.branch))
+                        or (speaker.roles and _stands_out(text, at, words))
+                    ):
                         said = self._said(words, (named, speaker.branch))
                         pieces += (text[done:at], marks.put(MarkKind.NAME, said, words))
                         done = at + length

@@ -24,5 +24,7 @@ def one_matter(said: Said, found: Sequence[Reading]) -> Intent | None:
         return Intent.MAKE_UP  # 补完了，把总纲看了一遍，一个半钟头
     if intents == (Intent.LOG_ACTIVITY, Intent.LOG_MEETING) and not kind_named(said):
         return Intent.LOG_MEETING  # 课讲完了，一个钟头，石明没来
+    if intents == (Intent.LOG_STUDY, Intent.LOG_MEETING) and "event" not in second.slots and said.event():
+        return Intent.LOG_MEETING  # 学习刚结束，学了一个半小时。老熊请假，其他人都到了
     same = all(first.slots.get(name) == second.slots.get(name) for name in ("event", "date"))
     return Intent.LOG_MEETING if same and intents == (Intent.PLAN_MEETING, Intent.LOG_MEETING) else None

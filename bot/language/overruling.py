@@ -74,9 +74,14 @@ def _only_drops_a_day(said: Said, waiting: Waiting) -> bool:
     return len(_ELSE.findall(text)) >= MANY_WORDS and not _SETS_IT.search(text)
 
 
+_NO_LEAVE_AT_ALL = phrase("我?(?:又|并)?(?:没有?|不是)(?:要|想|说要?)?请假[啦啊呀，。！ ]")
+
+
 def _is_turned_down(said: Said, waiting: Waiting) -> bool:
     """不不，别撤回: a no to taking back, whatever follows."""
-    return waiting.readings[0].intent is Intent.REVOKE and is_denied(said, Intent.REVOKE)
+    meant = waiting.readings[0].intent
+    never_asked = meant is Intent.LEAVE and waiting.question and _NO_LEAVE_AT_ALL.match(said.words)
+    return bool(never_asked) or (meant is Intent.REVOKE and is_denied(said, Intent.REVOKE))
 
 
 _SAID_BEFORE = phrase("刚才?(?:不是|都|就)?[说讲]")

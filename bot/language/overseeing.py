@@ -5,14 +5,14 @@ from bot.domain.people import Office, Role
 from bot.language.branches import ALL, OWN
 from bot.language.days import Tense
 from bot.language.intents import WRITES, Intent, Reading, Understanding
-from bot.language.marks import BRANCH, DAY, PERIOD
+from bot.language.marks import BRANCH, DAY, NAME, PERIOD
 from bot.language.phrase import phrase
 from bot.language.said import Said, reading
 
 _COMPARES = phrase("比|哪个(?:好|高|低|强|差)|哪边[好高低强差]|差在哪|谁(?:高|低|好)|都?多少分|得?分")
 _LEFT_TO_VISIT = phrase(
     "(?:还剩|剩下?|还有)[^，。]{0,8}(?:没|未)(?:有)?(?:跑|查|去|检查|看|走|打分|评分)|查完了?(?:几|多少)[个家]"
-    "|检查(?:(?!问题|整改)[^，。]){0,4}(?:哪一?步|进[度展])"
+    "|检查员[^，。]{0,4}(?:没查完|已?查[了完]?几|进度)|检查(?:(?!问题|整改)[^，。]){0,4}(?:哪一?步|进[度展])"
 )
 _FROM_ONE_TO_ANOTHER = phrase("[一二三四五六七八九十0-9](?:支部)?[到至]第?[一二三四五六七八九十0-9]+党?支部")
 _OF_SOME = frozenset({Intent.QUERY_MISSING, Intent.QUERY_ITEMS, Intent.QUERY_STANDING})
@@ -25,6 +25,9 @@ _TURNOUT = phrase("出勤|考勤|到会率|到会情况")
 _OURS = phrase("我们|咱|本支部|组里")
 _ANOTHER_END = phrase(f"(?:检查|督[查察]).{{0,20}}(?:顺?延长?|改|推迟?)[到至]{DAY}")
 """That is done on a page."""
+_ANOTHER_INSPECTOR = phrase(
+    f"(?:检查员|检查任务|{BRANCH}的任务)[^。]{{0,14}}(?:换[为成个人]|改由)|{BRANCH}[^。]*去不了[^。]*换{NAME}"
+)
 _REQUESTS = phrase("(?:有没有|有人|有谁|哪些|谁)[^，。？]{0,6}(?:申请延期|延期申请|异议)")
 _NOT_SO = phrase("整改|签收|签到|补学|问题清单|[逾超]期|党费")
 
@@ -47,7 +50,7 @@ _SECRETARIES_LECTURE = phrase(
     "(?:哪|谁|几)[^，。]*书记[^，。]{0,4}[没未][^，。]{0,2}[讲上]过?党课|书记讲党课[^，。]{0,6}(?:哪|谁|情况)"
 )
 _HOW_IT_WENT = phrase(
-    "(?:党建|党务|组织生活|各支部)(?:工作)?的?(?:总体|整体|总的|开展)?(?:情况|概况)|概括一?下|情况(?:小结|概要)"
+    "(?:党建|党务|组织生活|各支部)(?:工作)?的?(?:总体|整体|总的|开展)?(?:情况|概况)|概括一?下|情况(?:小结|概要)|全年情况总结"
 )
 _RATE_OF_STUDY = phrase("^(?!.*(?:[怎咋]么?[算计]|如何|要求|达标|扣)).*参学率")
 """How high it is; how it is worked out is a rule."""
@@ -100,6 +103,8 @@ def of_those_he_oversees(said: Said, understanding: Understanding) -> Understand
     if _FROM_ONE_TO_ANOTHER.search(words) and understanding.readings[0].intent in _OF_SOME:
         every = (Reading(one.intent, {**one.slots, "branch": ALL}) for one in understanding.readings)
         return Understanding(tuple(every), understanding.asked)  # all, and never the last alone
+    if said.has(_ANOTHER_INSPECTOR):
+        return Understanding((Reading(Intent.QUERY_MISSING, {"what": "inspectors", "to_swap": True}),))
     if _LEFT_TO_VISIT.search(words):
         return Understanding((Reading(Intent.QUERY_MISSING, {"duty": "inspection"}),))
     first = understanding.readings[0]
@@ -147,3 +152,10 @@ def widened(said: Said, understanding: Understanding) -> Understanding | None:
     if others or not of_many or names_whose or said.speaker.offices_on(said.today) & _LEADING:
         return None
     return Understanding((Reading(first.intent, {**first.slots, "branch": ALL}),))
+
+
+def of_the_inspectors(said: Said) -> bool:
+    """How far each is, or that another is to go: no list of who was given which branch."""
+    return said.has(_ANOTHER_INSPECTOR) or (
+        "检查员" in said.words and _LEFT_TO_VISIT.search(said.words) is not None
+    )

@@ -48,7 +48,9 @@ OWN_WORDS: Mapping[str, OwnWords] = {
     ),
     Intent.REVOKE: OwnWords(
         to_offer=phrase("[撤删消销错不没别掉回算废退]"),
-        nothing_but=phrase("(?:我[要想]?|麻烦|请|帮我)*(?:取消|撤销|撤回)(?:我的)?请假[了吧。]*"),
+        nothing_but=phrase(
+            "(?:我[要想]?|麻烦|请|帮我)*(?:取消|撤销|撤回)(?:我的)?请假[了吧。]*|(?:我?(?:已经?)?回来了[，。 ]?)?销假[了。]*"
+        ),
     ),
     Intent.APPROVE: OwnWords(to_offer=phrase("[同批准可行好过允]|没问题|没意见|[A-Za-z]")),
     Intent.MUTE: OwnWords(

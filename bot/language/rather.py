@@ -2,6 +2,7 @@
 
 from dataclasses import replace
 
+from bot.domain.activity import Event
 from bot.language.branches import ALL
 from bot.language.cues import Cue
 from bot.language.days import Tense
@@ -10,7 +11,7 @@ from bot.language.intents import WRITES, Intent, Reading, Sure, Understanding
 from bot.language.marks import BRANCH, DAY, EVENT, NAME, PART, PERIOD, TIME
 from bot.language.nudging import notices
 from bot.language.phrase import phrase
-from bot.language.reminding import REMIND_ME, own_reminder
+from bot.language.reminding import REMIND_ME, moved_reminder, own_reminder
 from bot.language.reports import read_report
 from bot.language.said import Said, reading
 from bot.language.whose_problem import branches_named
@@ -33,8 +34,12 @@ def rather(said: Said, understanding: Understanding) -> Understanding | None:
     ways = (
         _urged,
         _to_be_reminded,
+        _reminder_moved,
         _held_long_ago,
         _how_it_is_earned,
+        _the_years_figures,
+        _who_logs_a_talk,
+        _who_stands_in,
         _how_often,
         _why_so_few_stars,
         _how_to_grade,
@@ -86,6 +91,12 @@ def _to_be_reminded(said: Said, understanding: Understanding) -> Understanding |
     )
 
 
+def _reminder_moved(said: Said, understanding: Understanding) -> Understanding | None:
+    of_his_own = understanding.readings[0].slots.get(GIST) in ("remind_me", "forget_reminder")
+    when = moved_reminder(said) if of_his_own else {}
+    return _only(Intent.NOTIFY, what="remind_me", moves=True, **when, **{GIST: "remind_me"}) if when else None
+
+
 _WAS_HELD = phrase("[开搞上办学][了过完]|补[上登录]|都[在到来]了?(?![，。 ]?[啊哈吧])")
 
 
@@ -117,6 +128,41 @@ def _how_it_is_earned(said: Said, understanding: Understanding) -> Understanding
     rule = Reading(Intent.QUERY_RULE, {"what": "indicator", "indicator": indicator})
     own = Reading(Intent.QUERY_STANDING, {"branch": said.branch_name(), "indicator": indicator})
     return Understanding((rule, own) if said.speaker.offices and not said.speaker.roles else (rule,))
+
+
+_FIGURES = phrase("(?:今年|全年)[^。？]*(?:开了(?:几|多少)[次回]|各类会)[^。？]*(?:率|汇总|[拉拢统][一拢计])")
+
+
+def _the_years_figures(said: Said, understanding: Understanding) -> Understanding | None:
+    """下个月要述职，把今年开了多少次会、到会率汇总一下: whatever it is wanted for, and whoever wants it."""
+    if not said.speaker.offices or said.speaker.roles or said.group() or not _FIGURES.search(said.words):
+        return None
+    if any(one.intent is Intent.EXPORT for one in understanding.readings) and "导" in said.words:
+        return None
+    year = {"from": f"{said.today.year}-01-01", "to": f"{said.today.year}-12-31"}
+    return _only(Intent.QUERY_MISSING, what="held", period=year, events=[one.value for one in _OF_A_YEAR])
+
+
+_OF_A_YEAR = (
+    Event.BRANCH_ASSEMBLY, Event.COMMITTEE_MEETING, Event.GROUP_MEETING, Event.PARTY_LECTURE, Event.THEME_DAY, Event.FRIDAY_STUDY,
+)  # fmt: skip
+_WHO_LOGS_IT = phrase(
+    "(?:谈[心话]|聊)[^。]*(?:谁来?登|[要用]我[^，。]{0,3}登[^，。]{0,2}[吗不么]|登记?还是我)"
+)
+
+
+def _who_logs_a_talk(said: Said, understanding: Understanding) -> Understanding | None:
+    del understanding
+    return _only(Intent.OTHER, kind="who logs a talk") if _WHO_LOGS_IT.search(said.words) else None
+
+
+_STANDS_IN = phrase("代批|审批权|(?:批假|请假)[^，。]{0,8}(?:交给|转给|替我)|替我批")
+
+
+def _who_stands_in(said: Said, understanding: Understanding) -> Understanding | None:
+    plain = understanding.asked is None and understanding.readings[0].intent is Intent.LEAVE
+    meant = said.speaker.offices and not plain and _STANDS_IN.search(said.words)
+    return _only(Intent.OTHER, kind="who stands in") if meant else None
 
 
 _HOW_OFTEN = phrase("多久|多长时间|频次|几次")
@@ -249,7 +295,13 @@ def _whether_he_is_down(said: Said, understanding: Understanding) -> Understandi
     """周一小组会算我到了吧, 昨天的大会我是算到会还是请假: his own record of that day."""
     asks = said.asks or said.words.rstrip("。").endswith("了吧")
     day = said.glance(Tense.PAST) if asks and _COUNTED_AS_THERE.search(said.words) else None
-    if day is None or day >= said.today or said.says(Cue.LATENESS) or said.first(NAME):
+    if (
+        day is None
+        or day > said.today
+        or (day == said.today and said.event() is None)
+        or said.says(Cue.LATENESS)
+        or said.first(NAME)
+    ):
         return None
     sure = understanding.asked is None and understanding.readings[0].intent in WRITES
     return (

@@ -3,8 +3,9 @@
 import re
 from collections.abc import Sequence
 
+from bot.language.branches import ALL, OWN
 from bot.language.intents import WRITES, Intent, Reading, Understanding
-from bot.language.marks import DAY, EVENT, TIME
+from bot.language.marks import BRANCH, DAY, EVENT, TIME
 from bot.language.phrase import phrase
 from bot.language.said import Said
 
@@ -23,7 +24,10 @@ _FORGOTTEN = phrase(
 _STILL_WANTED = phrase(
     "(?<![不没别])(?:还是?|也|照样)(?:要|得|给我|帮我)*(?:要|登记?|发|记|设|报|确认)(?![错不])"
 )
-_WHETHER_DONE = phrase("(?:发出去|发了|发没发|[记登]上|登记[上好]?了|登了)了?[没吗么]")
+_WHETHER_DONE = phrase(
+    "(?:发出去|发了|发没发|[记登]上|登记[上好]?了|登了)了?[没吗么]|(?:没有?|未)(?:[记登]上|发出)"
+)
+_THAT_ONE = phrase("那[个条][^，。]{0,4}还要")
 _POINTS_BACK = phrase(f"{_THAT}|那[条个张]")
 _NOT_WANTED = phrase("不[用要登发记]|别[登发记]|算了|[撤删]")
 
@@ -51,12 +55,17 @@ def calls_back(said: Said, alone: Understanding, card: Sequence[Reading], title:
     on_it = title + str([one.slots for one in card])
     named = [
         *(one.name for one in said.known() if one != said.speaker),
+        *(one for one in said.values(BRANCH) if one not in (ALL, OWN, said.speaker.branch)),
         *(one.event.value for one in said.values(EVENT) if one.event is not None),
     ]
     anew = (
         alone.asked is None and alone.readings[0].intent in WRITES and re.search(f"{DAY}|{TIME}", said.text)
     )
-    if anew or _NOT_WANTED.search(said.words) or any(one not in on_it for one in named):
+    if (
+        (anew and not _THAT_ONE.search(said.words))
+        or _NOT_WANTED.search(said.words)
+        or any(one not in on_it for one in named)
+    ):
         return False
     by_name = bool(named) or any(title[at : at + 2] in said.words for at in range(len(title) - 1))
     if _WHETHER_DONE.search(said.words) and card[0].intent is Intent.NOTIFY:

@@ -249,7 +249,9 @@ def _kept(said: Said, clauses: Sequence[str]) -> str | None:
     return "，".join(kept) or None
 
 
-_GRUMBLE = phrase("(?:咋|怎么|为啥|凭啥|凭什么)(?:又|就|还)?给?.{0,3}(?:退|打回)")
+_GRUMBLE = phrase(
+    "(?:咋|怎么|为啥|凭啥|凭什么)(?:又|就|还)?给?.{0,3}(?:退|打回)|^(?:啥|什么)意思$|^我?是?说$|^我?[要想]提交$"
+)
 """It is said to the bot, and is no reason for whoever decides."""
 
 

@@ -6,7 +6,7 @@ from datetime import date, timedelta
 
 from bot.language.days import Tense
 from bot.language.intents import Slots
-from bot.language.marks import DAY, LENGTH, NUMBER, PART, PERIOD, TIME
+from bot.language.marks import DAY, EVENT, LENGTH, NUMBER, PART, PERIOD, TIME
 from bot.language.phrase import phrase
 from bot.language.said import Said
 
@@ -26,12 +26,12 @@ _ASKING = phrase(
     f"(?:麻烦|请于?|劳驾|帮忙|你|您|记得|能不能|可以|能|再|也|{_WHEN})*{REMIND_ME}(?:(?:{NUMBER}|一)?[下声遍](?!班))?{_WHEN}*"
 )
 _BESIDE = phrase(
-    "^(?:[，。 ]|对了|那就|好了|我说的是提醒|不是[^，。]{1,6}[，。 ]+是?)+|(?:[，。？！ 吧呗啊哈呀]|行[不吗]行?|好[不吗]好?|可以[不吗]|谢谢)+$"
+    "^(?:[，。 ]|对了|那就|好了|我说的是提醒|不是[^，。]{1,6}[，。 ]+是?)+|(?:[，。？！ 吧呗啊哈呀]|行[不吗]行?|好[不吗]好?|可以[不吗]|谢谢|我?(?:怕|别)(?:我|到时候)?忙?忘[了记]+|我记性不好)+$"
 )
 _EVERY_WEEK = phrase("每(?:个?(?:周|星期|礼拜))([一二三四五六日天])")
 _EVERY_MONTH = phrase("每个?月")
 _IN = phrase(f"({LENGTH})[之以]?后")
-_BEFORE = phrase(f"提前({LENGTH})")
+_BEFORE = phrase(f"(?:提前|(?:开会|{EVENT})[之以]?前)({LENGTH})")
 
 
 def own_reminder(said: Said) -> Slots:
@@ -48,10 +48,11 @@ def own_reminder(said: Said) -> Slots:
         day = said.today + timedelta(days=length.days)
     if day is None and hour is not None:
         day = said.today + timedelta(days=hour <= f"{said.at:%H:%M}")
-    if sooner is not None:  # before what, and how long: better asked than guessed
-        day = hour = None
+    if sooner is not None:  # when that is, only the plan tells
+        minutes = said.marks.value(sooner[1]).minutes
+        return {"sooner": minutes, "on": said.glance(Tense.FUTURE), "event": said.event_code()}
     rest = said.text.replace(asking[0], "", 1) if asking is not None else said.text
-    note = _BESIDE.sub("", said.marks.plain(_BEFORE.sub("", rest)))[:LONGEST]
+    note = _BESIDE.sub("", said.marks.plain(rest))[:LONGEST]
     return {"date": day, "time": hour, "note": note if len(note) > 1 else None}
 
 
@@ -70,3 +71,13 @@ def _day(said: Said) -> date | None:
 def _hour(said: Said) -> str | None:
     time = said.time()
     return time.at if time else next((at for part, at in _HOURS.items() if re.search(part, said.words)), None)
+
+
+_MOVED = phrase(f"改[到成在为]?((?:{DAY}|{PART}|{TIME})+)")
+
+
+def moved_reminder(said: Said) -> Slots:
+    """改下午两点提醒: the new day or hour of one that stands; nothing where none is moved."""
+    to = _MOVED.search(said.text) if "提醒" in said.words and said.event() is None else None
+    when = said.part(to[1]) if to is not None else None
+    return {"date": _day(when), "time": _hour(when)} if when is not None else {}

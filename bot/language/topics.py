@@ -22,7 +22,7 @@ _BODY = (
 )
 
 _LABELLED = phrase(
-    f"(?:会议)?(?:议题(?:{NUMBER})?|主题|题目|(?:学习|会议|活动|主要)?内容|课题|讲题|议程|标题)(?!填|写[错漏反的得不了少多]|漏|[少多][记写登了]|登|报|有"
+    f"(?:会议)?(?:议题(?:{NUMBER})?|主题|题目|(?:学习|会议|活动|主要)?内容|课题(?!目)|讲题(?!目)|议程|标题)(?!填|写[错漏反的得不了少多]|漏|[少多][记写登了]|登|报|有"
     f"|没|错|不[对太合]|[后前里][面头])(?:的话|就|应[该当]?|也|还有)*(?:是|为|叫做?|[宜应]?写[作为]|改一?下，是|改[成为]?|换[成为]|[加补写定](?:上|成|为|个|一?下)*)?[：: ]*(?:是|为)?{_BODY.format('t')}{_END}"
 )
 _TO_THE_END = phrase(
@@ -42,7 +42,7 @@ PUT_RIGHT = phrase(
 _DECIDED = phrase(
     "(?P<verb>研究部署|研究讨论|学习讨论|传达学习|学习传达|集体学习|研究|讨论|传达|部署|安排(?!.个?会|在|好)|听取|通过|审议|选举"
     "|表决(?!结果|情况|[：赞同]|.[票个人])|通报|观看|参观(?!了?$)|围绕|重温|交流|商量|商议|商讨|议一?议|议(?=了|的是)|(?<=[， ])议(?![题程定])|研讨|(?<!规)定了?(?!在|于|到|为|[\ue600-\ue7ff])"
-    f"|讲(?!课|得|[吧完]|[改换]|[错岔]|党课|话|评|座|人|师|武|习所))(?:了|的是|的|一下)?{_BODY.format('t')}{_END}"
+    f"|讲(?!课|题目|得|[吧完]|[改换]|[错岔]|党课|话|评|座|人|师|武|习所))(?:了|的是|的|一下)?{_BODY.format('t')}{_END}"
 )
 _STUDIED = phrase(
     f"(?:(?<=[室厅]){EVENT}{NUMBER}?下|(?<=[室厅]){EVENT}一下|(?:自学|补学|自己学|学|看|读|念|啃|听|讲|上)(?:习)?(?:完)?(?:的是|的|了|过)|(?:自学|补学|共同学)|学习的是"
@@ -50,7 +50,7 @@ _STUDIED = phrase(
     f"|{EVENT}(?={LENGTH}))(?:{LENGTH}的?)?{_BODY.format('t')}{_END}"
 )
 _STUDIED_THERE = phrase(
-    f"(?<=[，： 室厅])(?P<verb>{EVENT}|学)(?P<t>[^，。；\n ]{{0,20}}(?:精神|讲话|条例|准则|党章|党史|规定|思想|报告|法典?|司法解释))(?=[，。； 你请]|通知|$)"
+    f"(?<=[，： 室厅])(?P<verb>{EVENT}|学)(?P<t>[^，。；\n ]{{0,20}}(?:精神|讲话|论述|条例|准则|党章|党史|规定|思想|报告|法典?|司法解释))(?=[，。； 你请]|通知|$)"
 )
 """…陈立主持，学习党章，9人全到: what was done at a meeting that has been named before."""
 _AT_THE_END = phrase(
@@ -64,6 +64,7 @@ _PARTY_WORK = phrase(
 )
 _NOT_A_TOPIC = phrase(
     "^(?:学?完毕|我真|开始|结束|时间|日期|地点|地方|主持|记录|应到|实到|人数|签到|会议室|主讲|到会|请假|缺席|那条|那次|情况|照(?:原|旧|常|预告)|[与和跟同](?:预告|通知|原来|上次)|给我|帮我|不变|同上|(?:剩下|其[他余]|别)的?人?都|(?:人|大家)都|还?没(?:想好|定)|待定|再[说定]).*"
+    f"|^{NUMBER}个?人|^(?:那个|原[先来]|之前|前几天).*(?:题目|主题)$|^那个$"
     f"|^{NAME}[^，。]{{0,6}}(?:假|迟到|出差|没[来到去])"
     f"|^(?:[连接跟]着|紧接着|顺便|顺带|又|再|就|以?后)+[开上搞办做]?[了的]?{EVENT}$|^应该?[到来]{NUMBER}"
     f"|^(?:{DAY}|{PART}|{TIME})+(?:再|要|就)?(?:召?开|上|搞|办|举行|进行|去).*"  # another meeting is planned
@@ -144,7 +145,7 @@ def take_topic(said: Said, *, studied: bool = False) -> tuple[Topic | None, Said
     if (
         there
         and said.plain(there["verb"]) in "学习"
-        and re.search(f"{EVENT}|小组", said.text[: there.start()])
+        and (re.search(f"{EVENT}|小组", said.text[: there.start()]) or there["t"].endswith("论述"))
     ):
         words = there["t"] if said.plain(there["verb"]) == "学" and there["t"][0] != "一" else there[0]
         return Topic(_readable(said, words.replace("学一下", "学习")), False), said.part(
@@ -220,7 +221,7 @@ def place(said: Said) -> str | None:
     """Where: after 地点, 在…, 去…, or a room's name."""
     for found in PLACE.finditer(said.text):
         words = said.plain(next(value for value in found.groupdict().values() if value))
-        words = re.sub("^(?:在|去|到|了|的是|的|把|于|我们|支部|改|换|定)+", "", words)
+        words = re.sub("^(?:在|去|到|了|的是|的|把|于|咱们?|我们|支部|改|换|定)+", "", words)
         if len(words) > 1 and not _NO_PLACE.search(words):
             return re.sub("^我的?(?=办公室)", said.speaker.name, words)
     went, meet = _AFTER_WENT.search(said.text), _MEET_AT.search(said.text)

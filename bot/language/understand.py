@@ -349,6 +349,7 @@ class Reader:
         source = text = as_meant(as_restarted(plain), self._people.covers)
         text = self._people.mark_exact(text, speaker, marks, self._spoken_of(text) if speaker.roles else "")
         text = self._branches.mark(text, marks)
+        text = self._branches.mark_bare(text, marks) if speaker.roles else text
         text = mark_events(text, marks)
         text = self._people.mark_spoken(text, speaker, marks)
         text = mark_items(text, marks)
