@@ -252,7 +252,13 @@ def tables(without: str = "", but: Container[str] = ()) -> Iterator[tuple[str, b
     ]
     for name in (one for one in FACTS if one not in but):
         own = _by_the_others(name, without) or (one for table, one in taught if table == name)
-        packed = learnt(list(own), FACTS[name], fingerprint(), FAINT.get(name, weighing.STEP / 2))
+        packed = learnt(
+            list(own),
+            FACTS[name],
+            fingerprint(),
+            FAINT.get(name, weighing.STEP / 2),
+            telling=name == which.TABLE,
+        )
         weighing.IN_USE[name] = weighing.Table(packed)
         yield name, packed
 

@@ -3,14 +3,17 @@
 In plain Python, because a court's own machine learns, too, and has nothing else installed.
 """
 
+from collections import Counter
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from functools import cache, cached_property
+from math import log
 from operator import itemgetter
 from zlib import crc32
 
 COST = 1.5
-ROUNDS = 15
+ROUNDS, SETTLED = 20, 8
+"""From that round on the weights only sway; their mean is what is learnt, so that one more example changes little."""
 ENOUGH = 0.1
 """The largest error of a round at which it is over."""
 FAR = 0.4
@@ -48,9 +51,16 @@ def _shuffled(number: int, many: int) -> list[int]:
     return [crc32(b"%d %d" % (number, at)) for at in range(many)]
 
 
-def separated(examples: Sequence[Example], ours: Sequence[bool], size: int, fact: float) -> list[float]:
-    """The weight of each feature, and last the bias: above zero for `ours`, below for the others."""
-    weights = [0.0] * (size + 1)
+def separated(
+    examples: Sequence[Example], ours: Sequence[bool], ease: list[float], fact: float
+) -> list[float]:
+    """The weight of each feature, and last the bias: above zero for `ours`, below for the others.
+
+    Args:
+        ease: for each feature, how readily it is given weight as a word; 1 is as any other.
+    """
+    size = len(ease)
+    weights, late = [0.0] * (size + 1), list[list[float]]()
     pull = [0.0] * len(examples)
     order = list(range(len(examples)))
     for number in range(ROUNDS):
@@ -66,14 +76,36 @@ def separated(examples: Sequence[Example], ours: Sequence[bool], size: int, fact
                     far.add(at)
                 continue
             worst = max(worst, abs(error))
-            length = 1 + len(one.words) * one.share**2 + len(one.facts) * fact**2 + slack
+            length = 1 + sum(one.of_words(ease)) * one.share**2 + len(one.facts) * fact**2 + slack
             before, pull[at] = pull[at], max(pull[at] - error / length, 0.0)
             step = (pull[at] - before) * side
-            for features, by in ((one.words, step * one.share), (one.facts, step * fact)):
-                for feature in features:
-                    weights[feature] += by
+            by = step * one.share
+            for word in one.words:
+                weights[word] += by * ease[word]
+            for one_fact in one.facts:
+                weights[one_fact] += step * fact
             weights[size] += step
         if worst < ENOUGH:
-            break
+            return weights
+        late += [weights.copy()] if number >= SETTLED else []
         order = [at for at in order if at not in far]
-    return weights
+    return [sum(each) / len(late) for each in zip(*late, strict=True)]
+
+
+PLAIN, TELLING = 0.55, 0.4
+FEW_OURS, OURS, FEW_OTHERS, OTHERS = 1, 200, 20, 4000
+"""A word is taken to have been seen so often beforehand, in so many examples: one that is rare tells little."""
+
+
+def by_how_they_tell(examples: Sequence[Example], ours: Sequence[bool], seen: Sequence[int]) -> list[float]:
+    """The ease of each word: greater for one that is much more frequent on one side, as naive Bayes would have it."""
+    among = Counter(
+        word for one, is_ours in zip(examples, ours, strict=True) if is_ours for word in one.words
+    )
+    many = sum(ours)
+    odds = (len(examples) - many + OTHERS) / (many + OURS)
+    return [
+        (PLAIN + TELLING * abs(log(odds * (among[word] + FEW_OURS) / (often - among[word] + FEW_OTHERS))))
+        ** 2
+        for word, often in enumerate(seen)
+    ]

@@ -11,7 +11,7 @@ from functools import partial
 from math import sqrt
 
 from bot.language.weighing import STEP, key_of
-from learning.separating import Example, separated
+from learning.separating import Example, by_how_they_tell, separated
 
 SELDOM = 1
 """A feature seen no more often than this teaches nothing."""
@@ -28,15 +28,23 @@ class Lesson:
     """How much it matters that this one comes out right."""
 
 
-def learnt(lessons: Sequence[Lesson], fact: float, made_from: str, faint: float = STEP / 2) -> bytes:
-    """The table, as bot/language/weighing.py reads it, without the weights that are no more than `faint`."""
+def learnt(
+    lessons: Sequence[Lesson], fact: float, made_from: str, faint: float = STEP / 2, *, telling: bool = False
+) -> bytes:
+    """The table, as bot/language/weighing.py reads it, without the weights that are no more than `faint`.
+
+    Args:
+        telling: words that tell one answer from the others get weight more readily [decision 35].
+    """
     seen = Counter(feature for one in lessons for feature in _features(one))
     features = {feature: at for at, feature in enumerate(sorted(f for f, n in seen.items() if n > SELDOM))}
     examples = [_numbered(one, features) for one in lessons]
     answers = sorted({one.answer for one in lessons})
     right = [one.answer for one in lessons]
     with ProcessPoolExecutor(initializer=_hand_over, initargs=(examples,)) as both:
-        columns = list(both.map(partial(_column, right, len(features), fact), answers))
+        columns = list(
+            both.map(partial(_column, right, [seen[one] for one in features], fact, telling), answers)
+        )
     rows = {
         key_of(feature): row
         for feature, at in features.items()
@@ -67,8 +75,12 @@ def _hand_over(examples: Sequence[Example]) -> None:
     _examples[:] = examples
 
 
-def _column(right: Sequence[str], size: int, fact: float, answer: str) -> Sequence[float]:
-    return array("d", separated(_examples, [one == answer for one in right], size, fact))
+def _column(
+    right: Sequence[str], seen: Sequence[int], fact: float, telling: bool, answer: str
+) -> Sequence[float]:
+    ours = [one == answer for one in right]
+    ease = by_how_they_tell(_examples, ours, seen) if telling else [1.0] * len(seen)
+    return array("d", separated(_examples, ours, ease, fact))
 
 
 def _features(one: Lesson) -> list[str]:

@@ -208,6 +208,16 @@ def in_its_place(
     return replace(message, text=rest or message.text, intent=first.intent, slots=first.slots), found
 
 
+def is_a_matter(alone: Understanding, said: Said) -> bool:
+    """转告书记：…; 登记评诺，李娜、李强: who asks in so many words for something to be done is not chatting."""
+    to_log = (
+        said.words.startswith("登记")
+        and alone.asked is None
+        and all(one.intent in CARDS for one in alone.readings)
+    )
+    return bool(alone.readings) and (to_log or any(WORDS in one.slots for one in alone.readings))
+
+
 def _which_one(text: str, waits: Waiting) -> Settled | None:
     """3号, said to a card about a problem: yes, that one; or the same of another."""
     number = only_a_number(text)

@@ -22,6 +22,7 @@ from bot.conversation.card_or_not import (
     as_known,
     called_back,
     in_its_place,
+    is_a_matter,
     is_of_the_roll,
 )
 from bot.conversation.handling import own_matter, together
@@ -46,7 +47,6 @@ from bot.language.intents import (
     Understanding,
 )
 from bot.language.normalise import clean
-from bot.language.nudging import WORDS
 from bot.language.offering import CARDS, none_of_these, only_asks
 from bot.language.talk import is_polite
 from bot.store.pendings import Pending
@@ -223,7 +223,7 @@ class Dialogue:
             and message.at - pending.asked_at <= waiting.JUST
         ):
             settled = after_all(understanding, said, waits) or settled
-        if settled.how is Settles.ASIDE and any(WORDS in one.slots for one in understanding.readings):
+        if settled.how is Settles.ASIDE and is_a_matter(understanding, said):
             return None
         if (
             has_gist(understanding)

@@ -338,7 +338,7 @@ def _day_of_notice(said: Said, slots: Slots) -> Values:
     if slots.get("what") == "remind_me":
         return {**_day("date")(said, slots), **_time(said, slots)}
     limit = _BEFORE.search(said.text)
-    if limit is not None and slots.get("what") != "event":
+    if limit is not None and (slots.get("what") != "event" or "names" in slots):
         return _day("until")(said.part(limit[1]), {})
     return _like_its_day(said, slots) if "date" in slots else {}
 

@@ -16,7 +16,7 @@ from bot.language.days import Tense
 from bot.language.gathering import gathering, only_gathers, with_gathering
 from bot.language.gist_slots import since
 from bot.language.gists import GIST
-from bot.language.intents import Intent, Reading, Slots, Understanding
+from bot.language.intents import Intent, Reading, Slots, Sure, Understanding
 from bot.language.left_over import left_over
 from bot.language.marks import DAY, EVENT, NAME, PART, PERIOD, TIME
 from bot.language.nudging import NOT_LOGGED, more_exactly, spared
@@ -99,7 +99,10 @@ def _may_be_of_others(read: Understanding) -> bool:
     (one,) = read.readings
     if GIST in one.slots:
         return bool(one.slots[GIST] in ("held", "own_year"))
-    undecided = _is_offered(read) and one.intent in (Intent.QUERY_MISSING, Intent.LOG_MEETING)
+    undecided = (_is_offered(read) or read.sure is Sure.HARDLY) and one.intent in (
+        Intent.QUERY_MISSING,
+        Intent.LOG_MEETING,
+    )
     return undecided or one.intent in (Intent.QUERY_OWN, Intent.EXPORT)
 
 
@@ -315,7 +318,7 @@ def _decided(said: Said, decision: Reading) -> Reading:
 
 def _of_rules(said: Said, asked: Reading) -> Reading:
     """补学都学啥: what he owes, and no rule."""
-    if GIST not in asked.slots and "补" in said.words and DETAILS["内容"].search(said.words):
+    if not {GIST, "date"} & set(asked.slots) and "补" in said.words and DETAILS["内容"].search(said.words):
         return reading(Intent.QUERY_OWN, what="make_up")
     return asked
 
@@ -373,6 +376,7 @@ _NARROWED: Mapping[Intent, Callable[[Said, Reading], Reading]] = {
     Intent.LOG_MEETING: _held,
     Intent.NOTIFY: _to_be_told,
     Intent.QUERY_RULE: _of_rules,
+    Intent.QUERY_MATERIAL: _of_rules,
     Intent.QUERY_STANDING: _of_points,
     Intent.OTHER: _beside,
     Intent.QUERY_REMINDERS: lambda said, asked: reading(

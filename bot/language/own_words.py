@@ -28,7 +28,7 @@ OWN_WORDS: Mapping[str, OwnWords] = {
     Intent.CHECK_IN: OwnWords(
         to_offer=phrase("[到来签在卡去参坐进达场听]|[A-Za-z]"),
         nothing_but=phrase(
-            f"(?:{DAY}|{PART}|的)*(?:会|{EVENT})我已?[到来]了。?|(?:刚|我)*(?:到了?|进门|进来)[， ]+签到(?:[， ]+(?:不好意思|抱歉|谢谢))?。?"
+            f"(?:{DAY}|{PART}|的)*(?:会|{EVENT})我已?[到来]了。?|扫码签到了?。?|(?:刚|我)*(?:到了?|进门|进来)[， ]+签到(?:[， ]+(?:不好意思|抱歉|谢谢))?。?"
         ),
     ),
     Intent.LEAVE: OwnWords(  # that somebody stays away, and from what

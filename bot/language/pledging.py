@@ -12,7 +12,7 @@ _REVIEWED = phrase(
 def with_its_pledges(said: Said, read: Understanding) -> Understanding | None:
     """None where they were only talked about."""
     report, *others = read.readings
-    if others or report.intent is not Intent.LOG_MEETING or not _REVIEWED.search(said.words):
+    if others or said.asks or not _REVIEWED.search(said.words):
         return None
     pledges = reading(
         Intent.LOG_ACTIVITY,
@@ -21,4 +21,7 @@ def with_its_pledges(said: Said, read: Understanding) -> Understanding | None:
         **{SAID: said.source},
     )
     of_them_alone = said.words.startswith("评诺")  # the meeting only says where
-    return Understanding((pledges,)) if of_them_alone else Understanding((report, pledges), read.asked)
+    if report.intent is Intent.LOG_MEETING and not of_them_alone:
+        return Understanding((report, pledges), read.asked)
+    in_doubt = report.intent is Intent.LOG_ACTIVITY and read.asked is not None and not read.asked.lacks
+    return Understanding((pledges,)) if in_doubt or report.intent is Intent.LOG_MEETING else None

@@ -31,7 +31,9 @@ _HOW_LATE = phrase(
 )
 """The length of a lateness, or of what was before or amid, is no length of the session."""
 _CLAUSE = phrase("[^，。；？！\n]+")
-_ON_THE_WAY = phrase(f"[^{LENGTH[1:-1]}]*{LENGTH}的?(?:[火汽班]?车|高铁|飞机|路程|庭(?!审))")
+_ON_THE_WAY = phrase(
+    f"[^{LENGTH[1:-1]}]*{LENGTH}的?(?:[火汽班]?车|高铁|飞机|路程|庭(?!审))|[^{LENGTH[1:-1]}]*(?:车|高铁|飞机)坐了{LENGTH}"
+)
 """三个小时的车，学了五十分钟: the first length is that of something else."""
 _IN_ALL = phrase(f"(?:[一总]共|合计|加起来|准确说|[，。 ]算)(?:是|学了|有)?({LENGTH})")
 _DAY_OF_EVENT = phrase(f"({DAY})(?:{PART}|{TIME}|的|[那这]个?[天次场堂]?)*{EVENT}")
