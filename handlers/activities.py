@@ -16,6 +16,7 @@ from bot.domain.people import Person, names
 from bot.language.cues import Cue
 from bot.language.intents import Intent, Slots
 from bot.language.new_names import PEOPLE
+from bot.language.pledging import STEP
 from bot.store.work import Work
 
 routes = Router()
@@ -111,7 +112,7 @@ def _topic(message: Message) -> str:
 
 
 def _pledge(message: Message, work: Work, on: date) -> Reply | Proposal:
-    step = message.particulars.pledge_step
+    step = PledgeStep(message.slots.get(STEP, message.particulars.pledge_step))
     with work.savepoint(keep=message.confirmed):
         people = activities.log_pledges(
             work, message.sender, _pledging(message, work, on, step), step, on, message.at

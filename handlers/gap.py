@@ -90,7 +90,7 @@ def _verdict(now: Standing, wanted: int, *, detail: bool) -> list[str]:
         )
     elif now.earned >= needed:
         lines.append(
-            f"年度考评已得{wording.points(now.earned)}，分数已够（综合{wording.points(least)}以上）。"
+            f"年度考评已得{wording.points(now.earned)}，分数已够：和日常检查合起来，综合分能到{wording.points(least)}以上。"
         )
     else:
         lines.append(

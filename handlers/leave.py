@@ -73,6 +73,8 @@ def approve(message: Message, work: Work) -> Reply | Question:
 
 @routes.on(Intent.REFUSE, title="不同意请假", examples=("不同意张明请假",), audience=Audience.BRANCH)
 def refuse(message: Message, work: Work) -> Reply | Question:
+    if message.says(Cue.PUTS_OFF):
+        return Reply("好的，先放着，没有驳回。想好了再说“批准”或“不同意”。")
     meant = _meant(message, work)
     if isinstance(meant, Question):
         return meant

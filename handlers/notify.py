@@ -13,13 +13,12 @@ from bot.conversation.slots import day_of, event_of, period_of
 from bot.conversation.spoken_of import shown_last
 from bot.domain import permissions
 from bot.domain.activity import EVENT_NAMES, Event
-from bot.domain.ledger import PledgeStep
 from bot.domain.people import COMMITTEE_OFFICES, OFFICE_NAMES, Office, Person
 from bot.domain.refusal import Refusal
 from bot.language.branches import ALL
 from bot.language.cues import Cue
 from bot.language.intents import Intent
-from bot.language.nudging import POST, WORDS, owed_in
+from bot.language.nudging import BOTH, POST, WORDS, owed_in
 from bot.language.own_notice import INSPECTORS, TO
 from bot.language.relaying import PASSED_ON
 from bot.store.work import Work
@@ -46,13 +45,15 @@ def notify(message: Message, work: Work) -> Reply | Proposal:
     if WORDS in message.slots:
         return _in_own_words(message, work)
     if message.slots.get("what") == "dues" and not permissions.may_rank(message.sender):
-        return Reply("谁没交党费我这里不记，没法提醒，请直接和本人说。")
+        return Reply("谁没交党费我这里不记。要带话可以说“转告某某：……”，确认后原样发出。")
     if _is_of_nothing_owed(message):
         return Reply("要给各支部书记发通知，请这样说：“通知各支部：……”，冒号后面的话原样发出。")
     if _is_a_word_to_somebody(message):
         return Reply("没有发。要给这位同志带话，请这样说：“转告某某：……”，冒号后面的话原样发出。")
     what, found = _meant(message, work)
-    found = [one for one in found if one.person.name not in message.slots.get("but", ())]
+    found = [
+        one for one in found if {one.person.name, one.person.branch}.isdisjoint(message.slots.get("but", ()))
+    ]
     if what == "event":
         return _of_a_meeting(message, work)
     if what not in _NAMES:
@@ -83,9 +84,9 @@ def _whom(message: Message, what: str) -> str:
     """Of the branches: which meeting they owe, and who of them is told."""
     if what != "branches":
         return _NAMES[what]
-    event, post = event_of(message), _post(message)
+    event = event_of(message)
     owed = f"没登记{EVENT_NAMES[event]}" if event else "没开齐会"
-    return f"{owed}的支部{OFFICE_NAMES[post or Office.SECRETARY]}"
+    return f"{owed}的支部{_called(_posts(message))}"
 
 
 def _is_of_nothing_owed(message: Message) -> bool:
@@ -117,10 +118,9 @@ def _in_own_words(message: Message, work: Work) -> Reply | Proposal:
         meant = nudges.to_members(by, _addressed(message), words, today)
         whom = "本支部同志" if len(meant) > MOST_NAMES else wording.listed(one.person.name for one in meant)
     else:
-        office = _post(message)
-        meant = nudges.to_secretaries(work, by, words, today, office)
-        whom = f"各支部{OFFICE_NAMES[office or Office.SECRETARY]}"
-        remark = f"\n没有{OFFICE_NAMES[office]}的支部发给书记。" if office else ""
+        posts = _posts(message)
+        meant, whom = nudges.to_secretaries(work, by, words, today, posts), f"各支部{_called(posts)}"
+        remark = "" if Office.SECRETARY in posts else f"\n没有{_called(posts)}的支部发给书记。"
     found = nudges.not_yet_sent(work, message.house, meant, matter, message.at)
     if not found:
         return Reply(
@@ -136,8 +136,14 @@ def _in_own_words(message: Message, work: Work) -> Reply | Proposal:
     return Proposal(f"通知{whom}", (("通知", f"{len(found)}人"),), message.slots, f"内容：{words}{remark}")
 
 
-def _post(message: Message) -> Office | None:
-    return Office(message.slots[POST]) if POST in message.slots else None
+def _posts(message: Message) -> list[Office]:
+    """Who of each branch is told."""
+    post = [Office(message.slots[POST])] if POST in message.slots else []
+    return [Office.SECRETARY, *post] if not post or message.slots.get(BOTH) else post
+
+
+def _called(posts: Sequence[Office]) -> str:
+    return "和".join(OFFICE_NAMES[one] for one in posts)
 
 
 def _addressed(message: Message) -> list[Person]:
@@ -262,10 +268,9 @@ def _found(message: Message, work: Work, what: str) -> list[Nudge]:
     branches = {*message.slots.get("branches", ()), message.slots.get("branch", ALL)} - {ALL}
     if what == "branches":
         within = period_of(message, "within")
-        return nudges.behind(work, house, by, branches, today, event_of(message), within, _post(message))
+        return nudges.behind(work, house, by, branches, today, event_of(message), within, _posts(message))
     if what == "pledge":
-        step = PledgeStep.PROGRESS if message.particulars.names("践诺") else PledgeStep.PLEDGED
-        return nudges.without_pledge(work, house, by, step, today)
+        return nudges.without_pledge(work, house, by, message.particulars.pledges_owed, today)
     if what == "dues":
         month = min((period_of(message, "within") or (today,))[-1], today).replace(day=1)
         return nudges.without_dues(work, by, branches, month, today)

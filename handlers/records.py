@@ -7,6 +7,7 @@ from bot.affairs import leave, records
 from bot.affairs.study import is_study_day
 from bot.affairs.took_part import attended
 from bot.chat import Reply
+from bot.conversation import whom
 from bot.conversation.router import Message, Router
 from bot.conversation.slots import period_of
 from bot.domain.activity import (
@@ -82,6 +83,8 @@ def _hours(message: Message, work: Work, first: date, last: date) -> str:
     credited = f"集中学习{wording.number(rounded(had))}学时"
     if message.sender.is_exempt(message.today):
         return f"{credited}。您经批准免于参加，不考核学时，也不影响支部得分。"
+    if message.sender.is_mobile(message.today):
+        credited = f"名册上您是流动在外，不算在应到里，不对的话请找{whom.office(message)}。{credited}"
     if first != date(message.today.year, 1, 1) or needed is None:
         return f"{credited}。"
     rest = f"还差{wording.number(rounded(needed - had))}学时" if needed > had else "已达标"

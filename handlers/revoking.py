@@ -32,7 +32,7 @@ def revoke(message: Message, work: Work) -> Reply | Proposal | Question:
     entry = work.own.last(message.sender.account, since)
     case = problems.last_step(work, message.sender, since)
     several = _all_leaves(message, work, entry) or _one_of_several(message, work, entry)
-    several = several or _part_of_a_leave(message, work)
+    several = several or _part_of_a_leave(message, work, entry)
     several = several or _by_its_kind(message, work, entry)
     if several is not None:
         return several
@@ -93,6 +93,15 @@ def _all_leaves(message: Message, work: Work, entry: OwnRecord | None) -> Reply 
     return Reply(f"已撤回：{wording.listed(map(wording.leave, standing))}。", done="已撤回")
 
 
+def _is_of_leave(message: Message, last: OwnRecord | None) -> bool:
+    """By its words, or because that is what he recorded last."""
+    return (
+        message.particulars.is_of_leave
+        or message.says(Cue.LEAVE)
+        or (last is not None and last.leave is not None)
+    )
+
+
 def _one_of_several(message: Message, work: Work, entry: OwnRecord | None) -> Reply | Question | None:
     """Where several leaves stand on the days that are named, it is asked which."""
     standing = leave.standing(work, message.sender, message.today, message.today + AHEAD)
@@ -102,9 +111,7 @@ def _one_of_several(message: Message, work: Work, entry: OwnRecord | None) -> Re
         return Reply(f"已撤回：{wording.leave(chosen)}。")
     if "leave" in message.slots:
         return Reply("这条请假已经变了，什么也没有撤销。可以问“我请假批了没”。")
-    on = day_of(message)
-    of_leave = message.particulars.is_of_leave or message.says(Cue.LEAVE)
-    of_leave = of_leave or (entry is not None and entry.leave is not None)
+    on, of_leave = day_of(message), _is_of_leave(message, entry)
     fitting = [one for one in standing if on is not None and leave.concerns(one, event_of(message), on)]
     if (
         of_leave
@@ -121,11 +128,9 @@ def _one_of_several(message: Message, work: Work, entry: OwnRecord | None) -> Re
     )
 
 
-def _part_of_a_leave(message: Message, work: Work) -> Reply | Proposal | None:
+def _part_of_a_leave(message: Message, work: Work, entry: OwnRecord | None) -> Reply | Proposal | None:
     on, last = day_of(message), day_of(message, "until")
-    of_leave = (
-        last is not None if message.confirmed else message.particulars.is_of_leave or message.says(Cue.LEAVE)
-    )
+    of_leave = last is not None if message.confirmed else _is_of_leave(message, entry)
     one = _standing_leave(message, work, on) if of_leave else None
     if one is None or on is None:
         return None

@@ -106,9 +106,9 @@ def behind(
     today: date,
     event: Event | None = None,
     within: tuple[date, date] | None = None,
-    office: Office | None = None,
+    offices: Collection[Office] = (),
 ) -> list[Nudge]:
-    """Who holds the `office`, else the secretaries, of branches that have meetings to hold or to log, of this quarter unless a time is given; of all where none is named.
+    """Who holds the `offices`, else the secretaries, of branches that have meetings to hold or to log, of this quarter unless a time is given; of all where none is named.
 
     Raises:
         NotAllowed: for those alone who oversee all branches.
@@ -124,27 +124,35 @@ def behind(
         so_far = [one for one in missed if one.event is not Event.FRIDAY_STUDY or one.due_on < reached]
         if so_far and (not branches or branch in branches):
             text = _to_catch_up(branch, duties.listed(so_far), quarter.last)
-            found += [Nudge(one, text) for one in _reached_in(roster, branch, office, today)]
+            found += [Nudge(one, text) for one in _reached_in(roster, branch, offices, today)]
     return found
 
 
-def _reached_in(roster: Roster, branch: str, office: Office | None, today: date) -> list[Person]:
-    holders = [one for one in roster.members(branch, today) if office in one.offices_on(today)]
+def _reached_in(roster: Roster, branch: str, offices: Collection[Office], today: date) -> list[Person]:
+    holders = [one for one in roster.members(branch, today) if not one.offices_on(today).isdisjoint(offices)]
     return holders or list(filter(None, [roster.secretary(branch, today)]))
 
 
-def without_pledge(work: Work, house: House, by: Person, step: PledgeStep, today: date) -> list[Nudge]:
-    """Who of his branch has not told of this step of 先锋创绩 yet.
+def without_pledge(
+    work: Work, house: House, by: Person, steps: Iterable[PledgeStep], today: date
+) -> list[Nudge]:
+    """Who of his branch has not told of these steps of 先锋创绩 yet; each hears of the first that he lacks.
 
     Raises:
         NotAllowed
     """
     permissions.require_bookkeeping(by, by.branch, today)
-    name = PLEDGE_STEP_NAMES[step]
-    steps = lacking.of_branch(work, house, by, "pledge", by.branch, today.year, today)
-    says = "承诺书交了" if step is PledgeStep.PLEDGED else "我的承诺完成了"
-    text = f"【先锋创绩提醒】您今年的{name}还没有登记。做了请回复“{says}”。"
-    return [Nudge(person, text) for one in steps if one.what == name for person in one.named if person != by]
+    lacks = {
+        one.what: one.named
+        for one in lacking.of_branch(work, house, by, "pledge", by.branch, today.year, today)
+    }
+    found: dict[str, Nudge] = {}
+    for step in steps:
+        name, says = PLEDGE_STEP_NAMES[step], "承诺书交了" if step is PledgeStep.PLEDGED else "我的承诺完成了"
+        text = f"【先锋创绩提醒】您今年的{name}还没有登记。做了请回复“{says}”。"
+        for person in lacks.get(name, ()):
+            found.setdefault(person.account, Nudge(person, text))
+    return [one for one in found.values() if one.person != by]
 
 
 def without_dues(work: Work, by: Person, branches: Collection[str], month: date, today: date) -> list[Nudge]:
@@ -166,16 +174,16 @@ def without_dues(work: Work, by: Person, branches: Collection[str], month: date,
 
 
 def to_secretaries(
-    work: Work, by: Person, words: str, today: date, office: Office | None = None
+    work: Work, by: Person, words: str, today: date, offices: Collection[Office] = ()
 ) -> list[Nudge]:
-    """A notice of the organ committee in its own words, to every branch: to who holds the `office`, else to its secretary.
+    """A notice of the organ committee in its own words, to every branch: to who holds the `offices`, else to its secretary.
 
     Raises:
         NotAllowed
     """
     permissions.require_overseeing(by)
     roster = work.people.roster()
-    people = [one for branch in roster.branches for one in _reached_in(roster, branch.name, office, today)]
+    people = [one for branch in roster.branches for one in _reached_in(roster, branch.name, offices, today)]
     text = f"【机关党委通知】{words}\n（{wording.comrade(by)}发）"
     return [Nudge(one, text) for one in people if one != by]
 

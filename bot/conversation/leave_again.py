@@ -11,7 +11,7 @@ from bot.language.changes import without_old_values
 from bot.language.cues import Cue
 from bot.language.days import Tense
 from bot.language.intents import Asked, Intent, Reading, Understanding
-from bot.language.leave import when
+from bot.language.leave import goes_and_returns, when
 from bot.language.offering import SAY_YES
 from bot.language.reasons import reason
 from bot.language.referring import new_days, new_last_day
@@ -43,7 +43,11 @@ def put_right(message: Message, understanding: Understanding, said: Said, work: 
         for name in ("date", "from", "to")
         if name in told.slots and told.intent is Intent.LEAVE
     }
-    if not days and said.says(Cue.LEAVE) and (stretch := when(said, study=False)).get("to"):
+    if (
+        not days
+        and (said.says(Cue.LEAVE) or goes_and_returns(said))
+        and (stretch := when(said, study=False)).get("to")
+    ):
         days = {name: day for name, day in stretch.items() if day is not None}
     if "to" not in days or days.get("from") == str(message.today):
         days = new_end(said, {"from": str(one.start), "to": str(one.end)}) or days

@@ -9,7 +9,7 @@ from typing import TypeVar
 from bot.affairs.house import House
 from bot.chat import Address, Attachment, Reply, Tap
 from bot.domain.people import Branch, Person, Roster
-from bot.language.company import Company, company
+from bot.language.company import Company, company_of_a_deed
 from bot.language.cues import Cue
 from bot.language.intents import SAID, Choice, Intent, Reading, Slots
 from bot.language.particulars import Particulars
@@ -77,7 +77,7 @@ class Message:
     @property
     def company(self) -> Company:
         """Who is said to belong to it, and who not."""
-        return company(self.reader.marked(self.said, self.sender, self.at))
+        return company_of_a_deed(self.reader.marked(self.said, self.sender, self.at))
 
     def says(self, cue: Cue) -> bool:
         return cue.is_in(self.said)

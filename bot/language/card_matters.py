@@ -10,6 +10,7 @@ from bot.language.intents import Intent, Reading, Understanding, Waiting
 from bot.language.marks import BRANCH, DAY, EVENT, NAME, NUMBER, PART, TIME
 from bot.language.mood import Mood
 from bot.language.phrase import phrase
+from bot.language.pledging import new_step
 from bot.language.said import Said
 from bot.language.topics import PUT_RIGHT
 
@@ -177,6 +178,8 @@ def changes_it(said: Said, waiting: Waiting) -> bool:
         one for one in re.findall(EVENT, said.text) if said.marks.plain(one) not in called.get("topic", "")
     ]
     if called and said.part("".join(beside)).event_code() in (None, *events):
+        return True
+    if not waiting.question and new_step(said, waiting.readings[0].slots):
         return True
     if not waiting.question and waiting.readings[0].slots.get("what") == "remind_me" and moves(said):
         return said.event() is None and not said.asks

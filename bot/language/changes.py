@@ -4,6 +4,7 @@ import re
 from datetime import date, timedelta
 
 from bot.domain.activity import Event
+from bot.language.asides import without_asides
 from bot.language.attendance import attendance
 from bot.language.days import Day, Tense, nearest_weekday
 from bot.language.intents import Intent, Reading
@@ -21,7 +22,7 @@ _TO = phrase(
     f"|个时间)?(?:(?:到|至|为|成|在)了?[^，。；{DAY[1:-1]}]{{0,6}}?|了)?({DAY})"
 )
 _OLD_VALUE = phrase(
-    "(?:[别莫]|不要)(?:给人家?)?[记写算]成?(?:缺席|请假|公务)|(?:不该(?:算|是|记)|不应(?:算|记)|不能?算|不是|并非|而不是|[写说变]成了?|登成了?|记成了?|报成了?|错写成|误写?成"
+    "的?(?:缺席|请假)(?=改[成为]到会)|(?:[别莫]|不要)(?:给人家?)?[记写算]成?(?:缺席|请假|公务)|(?:不该(?:算|是|记)|不应(?:算|记)|不能?算|不是|并非|而不是|[写说变]成了?|登成了?|记成了?|报成了?|错写成|误写?成"
     f"|误登?为)[^，。；不]{{1,14}}?(?=$|[，。；]|[， ]?(?:而?是|应该?(?:是|为)|改))"
     f"|原来(?!定)(?:是|写的|登的)?[^，。；]{{1,10}}|(?:由|从)[^，。；]{{1,12}}?(?=改|更正|变更|调|换)"
     f"|(?:{LENGTH}|{NUMBER}|{DAY}|{TIME}) ?(?:→|->|=>)"
@@ -170,7 +171,7 @@ def without_old_values(text: str) -> str:
 
 def amend(said: Said) -> Reading | None:
     """The new values, and the record they are of; None where no value is said."""
-    said = said.part(_IN_TRUTH.sub("应为", said.text))
+    said = without_asides(said.part(_IN_TRUTH.sub("应为", said.text)))
     new = said.part(without_old_values(said.text))
     slots: dict[str, object] = {
         **_new_role(new),
@@ -180,7 +181,7 @@ def amend(said: Said) -> Reading | None:
         slots.pop("recorder", None)
     to = _new_date(new)
     mistaken = _NOT_HE.search(said.text) if {"late", "leave", "absent"} & set(slots) else None
-    there = came(new) or (came(said) if "迟到" in said.words else [])
+    there = came(new) or (came(said) if _TO_HAVE_COME.search(said.words) else [])
     there += [one.name for one in said.named(mistaken[1]) if one.name not in there] if mistaken else []
     if "leave" not in slots and new.has(_WAS_ON_LEAVE) and len(named := new.named()) == 1:
         slots = {"leave": [reading(Intent.LEAVE, name=named[0].name, reason=reason(new)).slots]}
@@ -228,6 +229,7 @@ def amend(said: Said) -> Reading | None:
     )
 
 
+_TO_HAVE_COME = phrase("迟到|改[成为]到会|人家来了")
 _REASON_CHANGED = phrase(
     "请?假[^，。；]{0,6}(?:原因|理由|事由)|(?:原因|理由|事由)[^。；]{0,12}(?:改|错|不是)"
 )
@@ -291,8 +293,8 @@ def _new_role(said: Said) -> dict[str, object]:
 
 
 _CAME = phrase(
-    rf"(?:{NAME}[、和跟]){{0,12}}{NAME}(?:同志)?(?:(?:不是|没有?)(?:请假|缺席)，?[他她人]?|其实|实际上?|后[来头面]|最后|中途|开会前|刚|人|{DAY}|带病|[拄撑]着.{{1,2}}|也|都|是|已经?|改[成为]|[记算]成?)*"
-    "(?:(?:视频|线上|在线|远程)(?:方式)?(?:参加|参会|到会)|(?:从[^，。没]{1,4})?赶(?:回来|过来|来|到|上)|进?来[了的]|到了|到会了?|到场了?|在[场的呢]|参加了|没有?缺|没有?迟到|[按准]时到|[由从]迟到改)"
+    rf"(?:{NAME}[、和跟]){{0,12}}{NAME}(?:同志)?(?:(?:不是|没有?)(?:请假|缺席)，?[他她人]?|其实|实际上?|后[来头面]|最后|中途|开会前|刚|人|{DAY}|带病|[拄撑]着.{{1,2}}|也|都|是|已经?|(?:的?(?:缺席|请假))?改[成为]|[记算]成?|[记算写]成缺席了?，?(?:人家|[他她])?)*"
+    "(?:(?:视频|线上|在线|远程)(?:方式)?(?:参加|参会|到会)|(?:从[^，。没]{1,4})?赶(?:回来|过来|来|到|上)|进?来[了的]|到了|到会了?|也在(?=[，。 ]|$)|到场了?|在[场的呢]|参加了|没有?缺|没有?迟到|[按准]时到|[由从]迟到改)"
 )
 
 

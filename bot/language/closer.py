@@ -13,7 +13,7 @@ from bot.language.for_others import whose_make_up
 from bot.language.gists import has_gist
 from bot.language.inspection import BRANCHES
 from bot.language.intents import Intent, Reading, Understanding
-from bot.language.nudging import POST, WORDS, addressed_post, to_secretaries
+from bot.language.nudging import BOTH, POST, WORDS, addressed_post, to_both, to_secretaries
 from bot.language.overseeing import for_a_report, of_the_inspectors, of_those_he_oversees, widened
 from bot.language.own_notice import of_a_service, to_inspectors, to_members
 from bot.language.phrase import phrase
@@ -38,7 +38,13 @@ def closer(
 ) -> Understanding:
     """As it was understood, where nothing is closer."""
     if said.speaker.roles and (words := to_secretaries(text)):
-        return Understanding((reading(Intent.NOTIFY, **{WORDS: words, POST: addressed_post(text)}),))
+        return Understanding(
+            (
+                reading(
+                    Intent.NOTIFY, **{WORDS: words, POST: addressed_post(text), BOTH: to_both(text) or None}
+                ),
+            )
+        )
     if said.speaker.offices and wants_it_sent(said.words):
         return Understanding(
             (reading(Intent.NOTIFY, what="event", everybody=True, note=to_be_said(said.words)),)

@@ -8,12 +8,12 @@ import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
-from bot.language.marks import NAME, NUMBER
+from bot.language.marks import EVENT, NAME, NUMBER
 from bot.language.phrase import phrase
 from bot.language.said import Said
 
 _NO_NAME = f"[^{NAME[1:-1]}]"
-_HIMSELF = "(?:(?<![帮替])(?<!告诉)(?<!提醒)[我俺](?![们组庭院说讲看想觉记登报写打弄搞填忘漏是问]|的意思|这[边里])(?:自己|本人|自个儿?)?|本人)"
+_HIMSELF = "(?:(?<![帮替给让叫找])(?<!告诉)(?<!提醒)[我俺](?![们组庭院说讲看想觉记登报写打弄搞填忘漏是问]|的意思|这[边里])(?:自己|本人|自个儿?)?|本人)"
 _ONE = f"(?:{NAME}(?:同志)?|{_HIMSELF})"
 _ROW = phrase(f"{_ONE}(?:(?:[、和跟与及 ]|还有)?{_ONE})*")
 _CLAUSE = phrase(f"(?:[^，。；！？\n ]|(?<={NAME}) (?={NAME}))+")
@@ -82,6 +82,16 @@ class Company:
         keeps = not self.alone and (self.beside or self.left_out or not self.named)
         everybody = dict.fromkeys([*(known if keeps else ()), *self.named])
         return [name for name in everybody if name not in self.left_out]
+
+
+def company_of_a_deed(said: Said) -> Company:
+    """Of a service or a pledge: who came to a meeting that is told beside it is another matter."""
+    sentences = re.split("[。；\n]", said.text)
+    own = [one for one in sentences if not re.search(EVENT, one) or _A_DEED.search(one)]
+    return company(said.part("。".join(own)))
+
+
+_A_DEED = phrase("诺|志愿|共建|培训|普法")
 
 
 def company(said: Said, denial: Denial = TOOK_PART) -> Company:

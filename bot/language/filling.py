@@ -21,6 +21,7 @@ from bot.language.marks import BRANCH, DAY, EVENT, NUMBER, PERIOD
 from bot.language.meeting_changes import changed_meeting, united, with_topic
 from bot.language.new_values import new_event, new_place, new_time, what_is_new
 from bot.language.phrase import phrase
+from bot.language.pledging import new_step
 from bot.language.reasons import reason
 from bot.language.restating import new_end, new_minutes, new_number, new_points, shifted, speaks_of_hours
 from bot.language.said import Said
@@ -366,7 +367,7 @@ _TAKES: Mapping[Intent, tuple[Take, ...]] = {
     Intent.LOG_STUDY: (_PAST, new_minutes, _topic),
     Intent.MAKE_UP: (_PAST, _event, new_minutes, _topic),
     Intent.LOG_TALK: (_PAST, new_names.people("names")),
-    Intent.LOG_ACTIVITY: (_PAST, new_minutes, new_names.who_took_part, _heads, _topic, _activity),
+    Intent.LOG_ACTIVITY: (_PAST, new_minutes, new_names.who_took_part, _heads, _topic, _activity, new_step),
     Intent.LOG_DUES: (_month, new_names.unpaid),
     Intent.CHECK_IN: (_PAST, _event),
     Intent.REVOKE: (_like_its_day, _event),

@@ -38,7 +38,7 @@ _RANGE = phrase(rf"({DAY})(?:{PART})?(?:开始|起|往后)?(?:，)?(?:到|至|-|
 _LONG_RANGE = phrase(
     rf"({DAY})[^。；{DAY[1:-1]}]{{0,16}}(?:住|待|休|出差|一直|养|忙|请假?|[，计概能][要得])到({DAY})"
 )
-_THERE_AND_BACK = phrase(f"({DAY})(?:{PART})?(?:走|去|出发|动身)[， ]?({DAY})(?:{PART})?才?能?回")
+_THERE_AND_BACK = phrase(f"({DAY})(?:{PART})?(?:走|去|出发|动身)[， ]?({DAY})(?:{PART})?[才就]?能?回")
 _IN_AND_OUT = phrase(
     f"({DAY})(?:{PART})?[^。；{DAY[1:-1]}]{{0,4}}(?:[住入]院|手术|出差|外出|培训)[^。；{DAY[1:-1]}]{{0,14}}({DAY})(?:{PART})?才?能?(?:出院|回[来院]|结束)"
 )
@@ -280,6 +280,11 @@ def _who(said: Said) -> tuple[str | None, bool]:
     if person is None:
         return None, True
     return (None if person.account == said.speaker.account else person.name), False
+
+
+def goes_and_returns(said: Said) -> bool:
+    """6号走，12号回来"""
+    return said.has(_THERE_AND_BACK)
 
 
 def _names_the_hour(said: Said) -> bool:

@@ -10,7 +10,7 @@ from datetime import timedelta
 from bot.domain.activity import Event
 from bot.domain.people import Role
 from bot.domain.permissions import LEADING, RECORDING
-from bot.language.branches import ALL
+from bot.language.branches import ALL, OWN
 from bot.language.card_words import what_is_left
 from bot.language.days import Tense
 from bot.language.gathering import gathering, only_gathers, with_gathering
@@ -18,7 +18,7 @@ from bot.language.gist_slots import since
 from bot.language.gists import GIST
 from bot.language.intents import Intent, Reading, Slots, Sure, Understanding
 from bot.language.left_over import left_over
-from bot.language.marks import DAY, EVENT, NAME, PART, PERIOD, TIME
+from bot.language.marks import BRANCH, DAY, EVENT, NAME, PART, PERIOD, TIME
 from bot.language.nudging import NOT_LOGGED, more_exactly, spared
 from bot.language.own import HIMSELF
 from bot.language.parts_played import parts_played
@@ -57,7 +57,8 @@ _OF_SERVICE = phrase("^(?!.*(?:学|[考出]勤|党费)).*志愿")
 _STILL_OWES = phrase("欠|没补")
 _OF_OTHERS = phrase("[那这][两俩几三]个|[他她]们?|的人")
 _THOSE_HE_INSPECTS = phrase("我(?:负责|[要去来]*检?查|分[到的管])|分给我|归我")
-_FAR_AHEAD = timedelta(days=180)
+_FAR_AHEAD, _THESE_MONTHS = timedelta(days=180), timedelta(days=92)
+_AT_THE_YEARS_END = phrase("年底[那的]个?(?:民主评议|组织生活)")
 _WHETHER_STUDY = phrase("学不学|还学[习吗不]")
 
 
@@ -156,7 +157,8 @@ _WHETHER_LOGGED = phrase(f"{EVENT}(?:已经?|都)?(?:登记|登|报)(?:[好完�
 
 def _of_what_he_keeps(said: Said, asked: Reading) -> Reading | None:
     """我们组的出勤率, 周五那次的记录, 学习登记好了吗: who keeps the records of others does not ask for his own."""
-    if not said.speaker.offices or _HIS_OWN.search(said.words):
+    another = any(one not in (ALL, OWN, said.speaker.branch) for one in said.values(BRANCH))
+    if not said.speaker.offices or _HIS_OWN.search(said.words) or another:
         return None
     if asked.intent is Intent.LOG_MEETING and not _ONLY_ITS_RECORD.fullmatch(said.text):
         return None
@@ -231,7 +233,12 @@ _A_GROUP = phrase("([一二三四五六1-6]|我们)党?小?组(?!织)")
 def _not_next_year(said: Said, slots: Slots) -> Slots:
     """11月的是几号来着, asked in December."""
     far_ahead = "period" in slots and slots["period"]["from"] > str(said.today + _FAR_AHEAD)
-    return {"period": replace(said, questions=[]).span(Tense.PAST)} if far_ahead else {}
+    missed = (
+        "period" in slots and "补学" in said.words and said.first(DAY) is not None
+    )  # 18日学的什么，我准备补学
+    if "period" in slots and _AT_THE_YEARS_END.search(said.words):
+        return {"period": {"from": str(said.today), "to": str(said.today + _THESE_MONTHS)}}
+    return {"period": replace(said, questions=[]).span(Tense.PAST)} if far_ahead or missed else {}
 
 
 def _of_group(said: Said) -> Slots:

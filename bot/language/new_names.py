@@ -8,7 +8,7 @@ from bot.language.company import OWING, REMINDED, TOOK_PART, Company, Denial, co
 from bot.language.dues import have_paid
 from bot.language.intents import Slots, Values
 from bot.language.marks import NAME
-from bot.language.nudging import POST, WORDS, post_named
+from bot.language.nudging import BOTH, POST, WORDS, post_named, to_both
 from bot.language.said import Said
 
 PEOPLE = "people"
@@ -49,7 +49,11 @@ def whom(said: Said, slots: Slots) -> Values:
         if slots.get("what") == "branches" or (WORDS in slots and "to" not in slots)
         else None
     )
-    return {POST: post.value, "names": []} if post else people("names", REMINDED)(said, slots)
+    return (
+        {POST: post.value, BOTH: to_both(said.words), "names": []}
+        if post
+        else people("names", REMINDED)(said, slots)
+    )
 
 
 def _company(said: Said, known: Sequence[str], denial: Denial) -> Company:

@@ -6,7 +6,7 @@ from bot.domain.people import OFFICE_NAMES, Office
 from bot.language.apart import each, each_clause
 from bot.language.branches import ALL
 from bot.language.days import Tense
-from bot.language.intents import Intent, Reading, Slots
+from bot.language.intents import Intent, Reading, Slots, Values
 from bot.language.marks import BRANCH, NAME
 from bot.language.phrase import phrase
 from bot.language.said import Said, reading
@@ -30,7 +30,7 @@ NOT_LOGGED = phrase("(?:没有?|未)登")
 WORDS = "words"
 """The slot of a notice that goes out as it was written."""
 _TO_SECRETARIES = phrase(
-    "(?=[^：:]*通知)[^：:，,]{0,10}(?:各|所有|全体|每)[个位]?党?(?:支部)?(?:书记|支部)[^：:，,]{0,8}[：:]\\s*(?P<words>.{4,300})",
+    "(?=[^：:]*通知)[^：:，,]{0,10}(?:各|所有|全体|每)[个位]?党?(?:支部)?(?:书记|支部)[^：:，,]{0,10}[：:]\\s*(?P<words>.{4,300})",
     re.DOTALL,
 )
 
@@ -43,7 +43,9 @@ def to_secretaries(text: str) -> str:
 
 POST = "post"
 """The slot that names who of each branch is told, where it is not its secretary."""
-_TO_A_POST = phrase("^[^：:，,]{0,16}支部的?(组织委员|宣传委员|纪检委员|党务干部)")
+BOTH = "both"
+"""The slot that says that its secretary is told too."""
+_TO_A_POST = phrase("^[^：:，,]{0,16}支部的?(?:书记[和、跟及])?(组织委员|宣传委员|纪检委员|党务干部)")
 
 
 def addressed_post(text: str) -> Office | None:
@@ -115,6 +117,14 @@ _OF_A_PLEDGE = phrase("[承践]诺")
 _TO_WHO_HOLDS = phrase("(?<![别不]发)(?<![别不]催)(组织委员|宣传委员|纪检委员|党务干部)")
 
 
+_BOTH = phrase("书记[和、跟及].{2,4}(?:委员|干部)|(?:委员|干部)[和、跟及]书记|(?:委员|干部)也")
+
+
+def to_both(words: str) -> bool:
+    """书记和组织委员都要发, 组织委员也一起发"""
+    return _BOTH.search(words.partition("：")[0]) is not None
+
+
 def post_named(said: Said) -> Office | None:
     """给这些支部的组织委员都催催"""
     found = _TO_WHO_HOLDS.search(said.words) if said.speaker.roles else None
@@ -125,13 +135,24 @@ def more_exactly(said: Said, slots: Slots) -> Slots:
     """What is owed, and who is to hear of it, where the readings that are printed have no word for it."""
     if slots.get("what") == "event" and "event" not in slots and _OF_A_PLEDGE.search(said.words):
         return {"what": "pledge"}
-    post = post_named(said) if slots.get("what") == "branches" else None
-    return {POST: post, "names": None} if post else {}
+    to_all = slots.get("what") == "branches" or slots.get("branch") == ALL
+    post = post_named(said) if to_all else None
+    told: Values = {POST: post, BOTH: to_both(said.words) or None, "names": None} if post else {}
+    if any(one in (slots.get("branch"), *slots.get("branches", ())) for one in spared(said)):
+        told |= {"branch": ALL, "branches": None}
+    return told
 
 
 def spared(said: Said) -> list[str]:
-    """催一下，张华不用催"""
-    return [one.name for found in _SPARED.findall(said.text) for one in said.named(found)]
+    """催一下，张华不用催; 除了十四支部"""
+    people = [one.name for found in _SPARED.findall(said.text) for one in said.named(found)]
+    return [
+        *people,
+        *(one for found in _BRANCHES_SPARED.findall(said.text) for one in said.part(found).values(BRANCH)),
+    ]
+
+
+_BRANCHES_SPARED = phrase(_SPARED.pattern.replace(NAME, BRANCH))
 
 
 def _without_their_offices(said: Said) -> Said:

@@ -6,6 +6,7 @@ from bot.language.branches import ALL, OWN
 from bot.language.days import Tense
 from bot.language.intents import WRITES, Intent, Reading, Understanding
 from bot.language.marks import BRANCH, DAY, NAME, PERIOD
+from bot.language.nudging import spared
 from bot.language.phrase import phrase
 from bot.language.said import Said, reading
 
@@ -130,8 +131,9 @@ def of_those_he_oversees(said: Said, understanding: Understanding) -> Understand
         return Understanding((Reading(Intent.QUERY_STANDING, {"branch": branches[0]}),))
     reminds = _REMINDS.search(words) and _OWED.search(words) and not _NOT_SO.search(words)
     if oversees and reminds and "event" not in understanding.readings[0].slots:
-        to = {"branches": branches} if branches else {}
-        return Understanding((Reading(Intent.NOTIFY, {"what": "branches", **to}),))
+        but = spared(said)
+        to = {"branches": [one for one in branches if one not in but] or None, "but": but or None}
+        return Understanding((reading(Intent.NOTIFY, what="branches", **to),))
     if len(branches) == 1 and said.puts_a_question and _OF_PROBLEMS.search(words):
         who = (one for one in understanding.readings[1:] if one.intent is Intent.OTHER)  # …，书记是谁
         return Understanding((Reading(Intent.QUERY_ITEMS, {"branch": branches[0]}), *who))

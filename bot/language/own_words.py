@@ -53,6 +53,7 @@ OWN_WORDS: Mapping[str, OwnWords] = {
         ),
     ),
     Intent.APPROVE: OwnWords(to_offer=phrase("[同批准可行好过允]|没问题|没意见|[A-Za-z]")),
+    Intent.LOG_ACTIVITY: OwnWords(nothing_but=phrase("(?:我的?)?(?:承诺书已?交|承诺已?完成)了?。?")),
     Intent.MUTE: OwnWords(
         nothing_but=phrase("(?:帮我|给我|请)*(?:开启?|打开|设置?)(?:消息)?[免勿]打?扰(?:模式)?。?")
     ),
@@ -94,7 +95,9 @@ OWN_WORDS: Mapping[str, OwnWords] = {
     ),
     "forget_reminder": OwnWords(unless_clear=phrase("提醒|闹钟|[叫喊]我")),
     "paid": OwnWords(unless_clear=phrase("费|废|钱|[块元]")),
-    "own_pledge": OwnWords(phrase("^(?!.*(?:大家|汇总|帮我[想写]|点评)).*(?:诺|创绩|先锋)")),
+    "own_pledge": OwnWords(
+        phrase("^(?!.*(?:大家|汇总|帮我[想写]|点评|(?:完成|交)了。?$|哪个来评|谁来评)).*(?:诺|创绩|先锋)")
+    ),
     "own_points": OwnWords(unless_clear=phrase("分|排|名次|第几|榜")),
     "lateness": OwnWords(unless_clear=phrase("[迟晚早]|提前|[半中][场途路截]|先走|一半")),
     "asking_leave": OwnWords(unless_clear=phrase("假")),

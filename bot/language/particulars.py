@@ -10,7 +10,7 @@ from decimal import Decimal
 from enum import Enum, auto
 
 from bot.domain.calendar import WorkCalendar
-from bot.domain.ledger import PledgeStep
+from bot.domain.ledger import PLEDGE_STEP_NAMES, PledgeStep
 from bot.domain.standard import Standard
 from bot.language import deciding, doubts, findings, mood, pointing, referring, verdicts
 from bot.language.inspection import time_of_it
@@ -18,14 +18,11 @@ from bot.language.intents import Slots
 from bot.language.meeting_changes import with_topic
 from bot.language.numbers import small
 from bot.language.phrase import phrase
+from bot.language.pledging import step_named
 from bot.language.rule_questions import RuleQuestion, rule_question
 from bot.language.study import praises
 from bot.language.talk import is_polite
 
-_REVIEWED = phrase("评诺|评议承诺|诺言.{0,4}评")
-_PROGRESS = phrase(
-    "践诺|进[展度]|兑现|落实承诺|完成承诺|(?:已经?|都)[^，。]{0,4}完成|完成[了啦]|[标填]成完成"
-)
 _POST = phrase("副书记|组织委员|宣传委员|纪检委员|(?<!副)书记(?!员)|(?<![织传检])委员(?!会)")
 _YEARS = phrase("任期([一二两三四五六七八九十0-9]{1,2})年")
 _MISSING = phrase("[缺少差]|没有|不全|无")
@@ -113,9 +110,13 @@ class Particulars:
     @property
     def pledge_step(self) -> PledgeStep:
         """What a day of 先锋创绩 is of; without any word for it, of the pledge itself."""
-        if _REVIEWED.search(self._words):
-            return PledgeStep.REVIEWED
-        return PledgeStep.PROGRESS if _PROGRESS.search(self._words) else PledgeStep.PLEDGED
+        return step_named(self._words) or PledgeStep.PLEDGED
+
+    @property
+    def pledges_owed(self) -> list[PledgeStep]:
+        """What people are urged to tell; both where neither is named."""
+        own = (PledgeStep.PLEDGED, PledgeStep.PROGRESS)
+        return [step for step in own if PLEDGE_STEP_NAMES[step] in self._words] or list(own)
 
     @property
     def posts(self) -> tuple[str, ...]:

@@ -130,7 +130,9 @@ def _how_it_is_earned(said: Said, understanding: Understanding) -> Understanding
     return Understanding((rule, own) if said.speaker.offices and not said.speaker.roles else (rule,))
 
 
-_FIGURES = phrase("(?:今年|全年)[^。？]*(?:开了(?:几|多少)[次回]|各类会)[^。？]*(?:率|汇总|[拉拢统][一拢计])")
+_FIGURES = phrase(
+    "(?:今年|全年)[^。？]*(?:开了(?:几|多少)[次回会]|各类会)[^。？]*(?:率|汇总|[拉拢统捋][一拢计])"
+)
 
 
 def _the_years_figures(said: Said, understanding: Understanding) -> Understanding | None:

@@ -1,6 +1,6 @@
-"""帮我转告方书记：任芳开庭晚到半小时: a word for one person, which goes out as it was said, after a card.
+"""帮我转告方书记：任芳开庭晚到半小时: a word for somebody, which goes out as it was said, after a card.
 
-A leave and a lateness of one's own have their own way; there the one who is to be told is only a messenger [talk 36].
+A leave and a lateness of one's own have their own way; there the one who is to be told is only a messenger [talk 30].
 """
 
 import re
@@ -21,7 +21,7 @@ _ONCE = f"(?:(?:{NUMBER}|一)?[下声])"
 _PASS_IT_ON = phrase(
     f"(?:[让叫托]我|请你?|麻烦[你您]?|劳驾|[帮替]我|帮忙|[你您]|能不能|就)*"
     f"(?:(?:转告|告诉|通知|告){_ONCE}?(?P<a>{NAME})(?:同志)?{_ONCE}?"
-    f"|问(?:{_ONCE}|问)(?P<c>{NAME})|[跟给和向对同](?P<b>{NAME}|[他她])(?:同志)?(?:(?:[说讲]|转告|报告|汇报){_ONCE}|[带捎](?:个|{NUMBER}?句)话|留个?言|[回发]个?话|[说讲](?=[，：])))"
+    f"|问(?:{_ONCE}|问)(?P<c>{NAME})|[跟给和向对同](?P<b>{NAME}(?:[、和跟]?{NAME})*|[他她])(?:同志)?(?:(?:[说讲]|转告|报告|汇报){_ONCE}|[带捎](?:个|{NUMBER}?句)话|留个?言|[回发]个?(?:话|消息|信息)|[说讲](?=[，：])))"
     "(?:吧|哈|啊|呗|行[吗不]|好[吗不]|可以[吗不])?"
 )
 _BESIDE = phrase(
@@ -30,7 +30,7 @@ _BESIDE = phrase(
 _RESEMBLING = ("relay", "beyond", "paid", "hand_in", "will_come", "lateness", "by_proxy", "notice_all")
 
 
-_TELLS = phrase("[告说讲话问知报言]")
+_TELLS = phrase("[告说讲话问知报言息]")
 
 
 def may_be_passed_on(text: str) -> bool:
@@ -41,18 +41,18 @@ def may_be_passed_on(text: str) -> bool:
 def passed_on(said: Said, read: Understanding) -> Understanding | None:
     """None where it is a deed that reaches him anyhow, or there is nothing to tell. `said` has every word, also of courtesy."""
     asked = _PASS_IT_ON.search(said.text)
-    person = _addressee(said, asked) if asked else None
+    people = _addressees(said, asked) if asked else []
     if (
         asked is None
-        or person is None
-        or person == said.speaker
+        or not people
+        or said.speaker in people
         or _HAS_TOLD.search(said.text[: asked.end() + 1])
     ):
         return None
     dictated = said.text.startswith("：", asked.end()) or (asked["c"] and _FOR_ME.match(asked[0]))
     if asked["c"] and not dictated:
         return None
-    plain = dictated and WRITES.isdisjoint(one.intent for one in read.readings)
+    plain = dictated and (WRITES - {Intent.NOTIFY}).isdisjoint(one.intent for one in read.readings)
     if not plain and not all(_is_nothing_else(one.intent, one.slots, read, said) for one in read.readings):
         return None
     words = "，".join(
@@ -60,14 +60,16 @@ def passed_on(said: Said, read: Understanding) -> Understanding | None:
     )
     if len(words) < ENOUGH:
         return None
-    return Understanding((reading(Intent.NOTIFY, **{WORDS: words, TO: PASSED_ON}, names=[person.name]),))
+    return Understanding(
+        (reading(Intent.NOTIFY, **{WORDS: words, TO: PASSED_ON}, names=[one.name for one in people]),)
+    )
 
 
-def _addressee(said: Said, asked: re.Match[str]) -> Person | None:
+def _addressees(said: Said, asked: re.Match[str]) -> list[Person]:
     """跟他说一声: the one who has been named."""
     who = asked["a"] or asked["b"] or asked["c"]
     named = said.part(said.text[: asked.start()] if who in "他她" else who).known()
-    return named[0] if len(named) == 1 else None
+    return named if len(named) == len(re.findall(f"{NAME}|[他她]", who)) else []
 
 
 _FOR_ME = phrase("[你您]?[帮替]我")
@@ -82,7 +84,11 @@ def _is_nothing_else(intent: Intent, slots: Slots, read: Understanding, said: Sa
     in_doubt = read.sure is not Sure.QUITE or (read.asked is not None and NONE_OF_THESE in read.asked.choices)
     if intent is Intent.NOTIFY:
         hurries = slots.get("what") == "leave" and _OF_A_LEAVE.search(said.words) is None
-        return hurries or (slots.get("what") == "event" and "event" not in slots)
+        return (
+            hurries or slots.get("what") == "dues" or (slots.get("what") == "event" and "event" not in slots)
+        )
+    if intent is Intent.AMEND:
+        return read.asked is not None  # 你给彭慧敏说一声，让她改过来
     if intent is Intent.OTHER:
         return slots.get("kind") != "late" or said.has(_ANOTHER_IS_LATE)
     return in_doubt or (intent not in WRITES and slots.get(GIST, "") in _RESEMBLING)

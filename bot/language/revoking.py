@@ -10,7 +10,7 @@ from bot.language.said import Said, reading
 def revoke(said: Said) -> Reading:
     """Which record; without a day the last one."""
     event = said.event()
-    tense = Tense.FUTURE if "假" in said.words or "请了" in said.words else Tense.PAST
+    tense = Tense.FUTURE if _OF_WHAT_IS_TO_COME.search(said.words) else Tense.PAST
     day = None if event is not None and event.on_friday and said.first(DAY) is None else said.day(tense)
     of_leave = _LEAVE_OF.search(said.text)
     day = said.part(of_leave[0]).day(tense) if of_leave is not None else day
@@ -32,4 +32,5 @@ _LEAVE_OF = phrase(
     rf"(?<![到至和、-]){DAY}(?:(?:[那这]?一?天)?(?:起|开始|以后)?的假|(?:的|那[次天个])?不用?请了)"
 )
 """明晚就回来，星期五那天的假不要了"""
+_OF_WHAT_IS_TO_COME = phrase("假|请了|保留")
 _LOGGED = phrase(rf"({DAY})(?:{PART})?(?:我)?(?:刚|才|误|错)?(?:登|报|录|填|写|补登|签|记)(?:的|错)")

@@ -235,7 +235,7 @@ FILLS: Mapping[Intent, Fill] = {
     **{intent: _on_item(intent) for intent in (Intent.PLAN_ITEM, Intent.REOPEN_ITEM, Intent.REGRADE_ITEM, Intent.CANCEL_ITEM)},
     Intent.APPROVE: _decided(Intent.APPROVE),
     Intent.REFUSE: _decided(Intent.REFUSE),
-    Intent.ADD_FINDING: _apart(BRANCH, findings.findings),
+    Intent.ADD_FINDING: lambda said: _apart(BRANCH, findings.findings)(findings.without_those_in_order(said)),
     Intent.OPEN_INSPECTION: _apart(BRANCH, inspection.inspection),
     Intent.DRAW_SPOT_CHECK: inspection.draw,
     Intent.GRADE: _grades,

@@ -89,6 +89,8 @@ NO_NICKNAME = frozenset(
 )
 """Words with 老, 小, 大 that name nobody (the first two characters; 小程序 and 小金库 are no people)."""
 
+_PLACES = "沈阳 武汉 兰州 郑州 苏州 常州 温州 金华 宁波 唐山 包头 江西 江苏 云南 甘肃 徐州 柳州 桂林 成都"
+"""Where people go on duty: 出差沈阳."""
 NO_NAME = frozenset(
     [
         "查签",
@@ -200,5 +202,5 @@ NO_NAME = frozenset(
         "查出",
         "查请",
     ]
-)
+) | frozenset(_PLACES.split())
 """Words that begin like a name and are none."""

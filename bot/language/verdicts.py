@@ -108,9 +108,11 @@ def reason(said: Said) -> str:
     clauses = [said.plain(one) for one in re.split("[，。；！？\n]", said.text)]
     kept = [one for one in clauses if one and not one.endswith("呢") and not _SAYS_ONLY_THAT.fullmatch(one)]
     beside = (_VERDICT.sub("", one) if len(one) <= OF_ITS_OWN else one for one in kept)
-    return "，".join(one for one in beside if len(one) > 1 and not one.endswith("的"))
+    return "，".join(one for one in beside if len(one) > 1 and (len(one) > WHOSE or not one.endswith("的")))
 
 
+WHOSE = 5
+"""十三支部的: so short a clause only says whose it is."""
 OF_ITS_OWN = 8
 """老孟的不成立: so short a clause says little but the verdict."""
 _VERDICT = phrase(f"(?:{_PLAINLY_NO.pattern})(?:去|给他们?|吧|了)*")

@@ -101,7 +101,7 @@ async def test_a_unit_may_do_without(store: Store) -> None:
 async def test_what_nobody_explained_is_forgotten(store: Store) -> None:
     phone = Phone(store)
     await phone.says("芝麻开门了")
-    await phone.says("帮我瞧瞧排名")
+    await phone.says("帮我瞧瞧榜单")
     await phone.says("都不是")
     ranking, here = store.read_now(lambda work: work.sayings.all())
     teach(store, {here.id: "check_in"})
@@ -109,7 +109,7 @@ async def test_what_nobody_explained_is_forgotten(store: Store) -> None:
     assert store.run_now(lambda work: work.sayings.forget(FRIDAY.date())) == 0
     assert store.run_now(lambda work: work.sayings.forget(date(2026, 12, 28))) == 1
     assert [one.text for one in store.read_now(lambda work: work.sayings.all())] == [here.text]
-    assert ranking.text == "帮我瞧瞧排名"
+    assert ranking.text == "帮我瞧瞧榜单"
 
 
 async def test_nothing_is_used_that_makes_shipped_examples_worse(store: Store) -> None:
