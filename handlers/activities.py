@@ -144,8 +144,8 @@ def _pledging(message: Message, work: Work, on: date, step: PledgeStep) -> Seque
     if told.everybody or (not named and (message.says(Cue.WHOLE_BRANCH) or told.left_out)):
         members = (one for one in message.roster.members(by.branch, on) if not one.is_exempt(on))
         return [one for one in members if one.name not in told.left_out]
-    reviews = step is PledgeStep.REVIEWED and named  # 我给张明评诺了
-    return _members(message, named if reviews else told.named, on) or [by]
+    himself = not named or (by.name in told.named and message.says(Cue.HIMSELF_TOO))  # not 我收了张明的承诺书
+    return _members(message, [*[by.name] * himself, *named], on)
 
 
 def _training(message: Message, work: Work, on: date) -> Reply | Proposal | Question:

@@ -156,20 +156,13 @@ class Dialogue:
             dropped = Reply(waiting.dropped(pending)) if pending.shown else NOTHING
             return joined([dropped, own_matter(*instead, work)])
         settled = self._settled(message, understanding, pending, work) if pending is not None else None
+        if (
+            pending is not None
+            and (meant := _not_the_card(message, understanding, pending, settled)) is not None
+        ):
+            return own_matter(*meant, work)
         if pending is None or settled is None or _is_left_behind(settled, pending):
             return own_matter(message, understanding, work)
-        unchanged = (
-            settled.how is Settles.ASIDE
-            or _is_as_before(settled, pending)
-            or _says_not_that(message, settled)
-        )
-        instead = (
-            in_its_place(message, understanding, waiting.waits(pending))
-            if unchanged and pending.shown
-            else None
-        )
-        if instead is not None and (settled.how is not Settles.ASIDE or instead[0].text != message.text):
-            return own_matter(*instead, work)
         if settled.how is Settles.ASIDE:
             return NOTHING if is_polite(message.text) else Reply(waiting.keeps_waiting(pending))
         if _is_as_before(settled, pending):
@@ -285,10 +278,17 @@ def _is_as_before(settled: Settled, pending: Pending) -> bool:
     return settled.asked.text == waits.question or not any(choice.readings for choice in waits.choices)
 
 
-def _says_not_that(message: Message, settled: Settled) -> bool:
-    """Of a reminder it may be what is urged for that is wrong, whoever else is named."""
-    of_a_notice = settled.how is Settles.AMEND and settled.readings[0].intent is Intent.NOTIFY
-    return of_a_notice and bool(instead_of_that(clean(message.text)))
+def _not_the_card(
+    message: Message, alone: Understanding, pending: Pending, settled: Settled | None
+) -> tuple[Message, Understanding] | None:
+    """What is meant in its place, where the words change nothing on it; of a reminder, whoever else they name."""
+    if not pending.shown:
+        return None
+    waits, says_not_that = waiting.waits(pending), bool(instead_of_that(clean(message.text)))
+    aside = settled is not None and settled.how is Settles.ASIDE
+    turned_down = says_not_that and (aside or waits.readings[0].intent is Intent.NOTIFY)
+    unchanged = settled is not None and _is_as_before(settled, pending)
+    return in_its_place(message, alone, waits) if turned_down or unchanged else None
 
 
 def _is_offered(message: Message, pending: Pending | None) -> bool:

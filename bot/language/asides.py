@@ -1,6 +1,6 @@
 """What is said beside a report of who came, and would be taken for somebody's absence."""
 
-from bot.language.marks import DAY, NAME, PART
+from bot.language.marks import DAY, NAME, NUMBER, PART
 from bot.language.phrase import phrase
 from bot.language.said import Said
 
@@ -10,6 +10,7 @@ _ASIDES = phrase(
     "(?<=[到来在][了的])[， ]?(?:但是?|就是|只是)?还?(?:没有?|忘了?|忘记)(?:签到|签上|签|打卡)了?"
     f"|(?:向|(?:事先|提前|已经)[跟和]){NAME}(?=(?:{_HOW})?请[过了个]?假)|[跟和]{NAME}(?=(?:{_HOW})请[过了个]?假)"
     f"|(?<!{NAME})跟{NAME}(?=请[过了]假)|{_TOLD_HIM}"
+    f"|{NUMBER}[多来余]?[位名个]?(?=群众|居民|村民|老人|学生)"
     "|也?[没冇]有?[跟和同给]我(?:讲|说)(?:一声)?"
     f"|(?<=我){DAY}(?=才?刚?[批准])"
     f"|(?:^|(?<=[，。 ])){NAME}(?:跟我)?说(?={DAY}[^，。他她]*(?:都|全)[到来在])"

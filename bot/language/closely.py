@@ -11,6 +11,7 @@ from bot.language.kernel import by_its_kernel
 from bot.language.mood import forwarded
 from bot.language.named_at_all import names_its_subject
 from bot.language.narrowing import may_be_narrowed, narrowed
+from bot.language.rather import WHO_LOGS
 from bot.language.said import Said
 from bot.language.sureness import with_sureness
 from bot.language.two_answers import in_two, may_need_two
@@ -32,6 +33,8 @@ class Closely:
         found = self._one(text, plainly)
         if not may_need_two(text) or found.readings[0].intent in _AS_READ or forwarded(text):
             return found
+        if found.readings[0].slots.get("kind") == WHO_LOGS:
+            return found  # he has asked whether, and nothing of it is logged
         found = in_two(self.marked(text), found, plainly, self._part)
         return by_its_kernel(self.whole(text), found, lambda part: (self._part(part), self.whole(part)))
 

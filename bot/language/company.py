@@ -13,10 +13,10 @@ from bot.language.phrase import phrase
 from bot.language.said import Said
 
 _NO_NAME = f"[^{NAME[1:-1]}]"
-_HIMSELF = "(?:(?<![帮替给让叫找])(?<!告诉)(?<!提醒)[我俺](?![们组庭院说讲看想觉记登报写打弄搞填忘漏是问]|的意思|这[边里])(?:自己|本人|自个儿?)?|本人)"
+_HIMSELF = "(?:(?<![帮替给让叫找])(?<!告诉)(?<!提醒)[我俺](?![们组庭院说讲看想觉记登报写打弄搞填忘漏是问替帮代给]|来[登记报]|的意思|这[边里])(?:自己|本人|自个儿?)?|本人)"
 _ONE = f"(?:{NAME}(?:同志)?|{_HIMSELF})"
 _ROW = phrase(f"{_ONE}(?:(?:[、和跟与及 ]|还有)?{_ONE})*")
-_CLAUSE = phrase(f"(?:[^，。；！？\n ]|(?<={NAME}) (?={NAME}))+")
+_CLAUSE = phrase(f"(?:[^，。；！？\n ]|(?<={NAME}|我) (?={NAME}))+")
 _HE = phrase(f"(?<!其)[他她]们?{NUMBER}?(?!人)")
 _THEY = phrase(f"[他她](?:们|{NUMBER})")
 _STRUCK = "[去拿划删刨撤减][掉了除](?<!去了)|多[写记算登]了"
@@ -51,7 +51,7 @@ _ALONE_BEFORE = phrase(
     "(?:(?<![不能别])[只光单仅](?:有|是|要|留|跟|和|找|给|登记?|记|写|催|发给?|提醒|通知)*|(?<![再])就(?:催|登记?|记|写|发给?)?)$"
 )
 _STRESSED = phrase("(?:的|对象)是$")
-_ALONE_BEHIND = phrase(f"的?(?:{NUMBER}|[一俩仨])个?人?(?:$|[就啊哈])")
+_ALONE_BEHIND = phrase("的?一个?人?(?:$|[就啊哈])")
 _IN_HIS_PLACE = phrase("的?[改换][成为]?$")
 _BESIDE = phrase("还有|加上?|也|另外|再|漏|落了|忘了|少[写记了算]|添|补上|算上|连")
 _EVERYBODY = phrase(
@@ -137,7 +137,7 @@ def _rows(said: Said, denial: Denial) -> Iterator[_Row]:
             out = (
                 denial.before.search(before) or gives_way or (not spoken_for and denial.behind.match(behind))
             )
-            alone = _ALONE_BEFORE.search(before) or _ALONE_BEHIND.match(behind)
+            alone = _ALONE_BEFORE.search(before) or _ALONE_BEHIND.match(said.marks.plain(behind))
             yield _Row(_names(said, row[0]), bool(out), bool(alone), bool(_STRESSED.search(before)))
             last = "".join(re.findall(NAME, row[0])) or last
 

@@ -9,6 +9,7 @@ from bot.language.dues import have_paid
 from bot.language.intents import Slots, Values
 from bot.language.marks import NAME
 from bot.language.nudging import BOTH, POST, WORDS, post_named, to_both
+from bot.language.phrase import phrase
 from bot.language.said import Said
 
 PEOPLE = "people"
@@ -42,8 +43,13 @@ def who_took_part(said: Said, slots: Slots) -> Values:
     return {PEOPLE: now, **counted} if now else {}
 
 
+_TO_SOMEBODY_ELSE = phrase("[发告知给跟]|不用|去掉|加上|还有|也|^(?:不对[， ]?)?不?是")
+
+
 def whom(said: Said, slots: Slots) -> Values:
     """潘斌不用催; 别发书记，发给组织委员"""
+    if WORDS in slots and not _TO_SOMEBODY_ELSE.search(said.source):
+        return {}  # a name in another sentence sends nothing to him
     post = (
         post_named(said)
         if slots.get("what") == "branches" or (WORDS in slots and "to" not in slots)

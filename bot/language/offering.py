@@ -12,6 +12,7 @@ from datetime import date
 
 from bot.domain.people import Branch
 from bot.language.choosing import chosen
+from bot.language.choosing import offered as tapped
 from bot.language.intents import (
     NONE_OF_THESE,
     WRITES,
@@ -51,7 +52,7 @@ UNNAMED = 1.0
 OF_ANYTHING = 0.75
 """And so much where it names nothing of the branch's life: 我到楼下了, 科目二学了两小时."""
 _OF_OURS = phrase(
-    f"{EVENT}|{ITEM}|{NAME}|签|[报報]到|补|整改|问题|不[了在]|请到|歇|学完|日报|请个?假[^嘛]*$|谈[心话]|标准|撤|[批准]|同意|验收|销号"
+    f"{EVENT}|{ITEM}|{NAME}|签|[报報]到|补|整改|问题|不[了在来去]|出差|请到|歇|学完|日报|请个?假[^嘛]*$|谈[心话]|标准|撤|[批准]|同意|验收|销号"
 )
 ASKING, HARDLY_FOR_US = 0.3, 2.0
 """So much clearer must be what is written where the words ask, and where they seem to be meant for somebody else."""
@@ -339,9 +340,10 @@ def picked(
     if not offers or how not in CHANGES:
         return None
     place = chosen(text, waiting)
-    if place is not None and not _is_of_another(alone, waiting.choices[place]):
+    word_for_word = tapped(text, waiting) is not None
+    if place is not None and (word_for_word or not _is_of_another(alone, waiting.choices[place])):
         return taken(waiting.choices[place], branch)
-    if place is not None and any("name" in one.slots for one in alone.readings):
+    if place is not None and any("name" in one.slots or one.intent in WRITES for one in alone.readings):
         return Settled(Settles.NEW, alone.readings, alone.asked)
     if how is Settles.CONFIRM and len(offers) == 1:
         return taken(offers[0], branch)
@@ -359,6 +361,9 @@ def _is_of_another(alone: Understanding, choice: Choice) -> bool:
     """三支部什么情况 shares words with 查第六党支部得分, 请假记录 with 撤回请假或登记; neither chooses it."""
     if only_asks(alone) and any(one.intent in WRITES for one in choice.readings):
         return True
+    deeds = {one.intent for one in choice.readings}
+    if alone.asked is None and deeds and all(one.intent in WRITES - deeds for one in alone.readings):
+        return True  # 登记补学 is not 登记学习
     whose = [
         {one.slots.get(slot) for one in readings for slot in ("branch", "name")} - {None}
         for readings in (alone.readings, choice.readings)

@@ -9,6 +9,7 @@ from bot.language.choosing import wanted
 from bot.language.intents import WRITES, Intent, Settles, Understanding, Waiting
 from bot.language.marks import ANY_MARK, BRANCH, DAY, EVENT, PART, TIME
 from bot.language.mood import denies
+from bot.language.no_yes import is_no_yes
 from bot.language.not_done import is_denied
 from bot.language.offering import SAY_YES, gives_an_order, only_asks
 from bot.language.phrase import phrase
@@ -36,7 +37,9 @@ def what_it_is(text: str, said: Said, whole: Said, alone: Understanding, waiting
             return Settles.ANSWER
         case Settles.ASIDE | Settles.CONFIRM if only_new_values(whole, waiting):
             return Settles.AMEND
-        case Settles.CONFIRM if yes_but(said, waiting):
+        case Settles.CONFIRM if is_no_yes(said.words):
+            return Settles.ASIDE
+        case Settles.CONFIRM if yes_but(said, waiting) or _to_be_logged_otherwise(said, waiting):
             return Settles.AMEND
         case Settles.ANSWER if _only_drops_a_day(said, waiting):
             return Settles.ASIDE
@@ -45,6 +48,13 @@ def what_it_is(text: str, said: Said, whole: Said, alone: Understanding, waiting
         case Settles.ASIDE if only_asks(alone) and "addressed" not in facts_of(said):
             return Settles.NEW
     return how
+
+
+def _to_be_logged_otherwise(said: Said, waiting: Waiting) -> bool:
+    """登记刘玲践诺，11月20号完成的: who says the matter anew, with another day, has not agreed to the card."""
+    if waiting.question or not said.words.startswith("登记") or not said.names_a_day():
+        return False
+    return with_changes(Settles.AMEND, replace(said, questions=[]), waiting).readings != waiting.readings
 
 
 _ONLY_BRANCHES = phrase(f"(?:就?是)?(?:{BRANCH}[、，和跟 ]?)+[啊。]*")

@@ -3,6 +3,7 @@
 from dataclasses import replace
 
 from bot.domain.activity import Event
+from bot.language.activities import activity, names_a_service
 from bot.language.branches import ALL
 from bot.language.cues import Cue
 from bot.language.days import Tense
@@ -16,6 +17,7 @@ from bot.language.reports import read_report
 from bot.language.said import Said, reading
 from bot.language.whose_problem import branches_named
 
+WHO_LOGS = "who logs a talk"
 FAR_AHEAD = 240
 """Days: what would be planned so far ahead has been."""
 
@@ -40,6 +42,7 @@ def rather(said: Said, understanding: Understanding) -> Understanding | None:
         _the_years_figures,
         _who_logs_a_talk,
         _who_stands_in,
+        _done_and_asked_about,
         _how_often,
         _why_so_few_stars,
         _how_to_grade,
@@ -149,13 +152,22 @@ _OF_A_YEAR = (
     Event.BRANCH_ASSEMBLY, Event.COMMITTEE_MEETING, Event.GROUP_MEETING, Event.PARTY_LECTURE, Event.THEME_DAY, Event.FRIDAY_STUDY,
 )  # fmt: skip
 _WHO_LOGS_IT = phrase(
-    "(?:谈[心话]|聊)[^。]*(?:谁来?登|[要用]我[^，。]{0,3}登[^，。]{0,2}[吗不么]|登记?还是我)"
+    "(?:谈[心话]|聊)[^。]*(?:谁来?登|[要用]我[^，。]{0,3}登[^，。]{0,2}[吗不么]|[要用]不[要用]我[^，。]{0,2}登|登记?还是我)"
 )
 
 
 def _who_logs_a_talk(said: Said, understanding: Understanding) -> Understanding | None:
     del understanding
-    return _only(Intent.OTHER, kind="who logs a talk") if _WHO_LOGS_IT.search(said.words) else None
+    return _only(Intent.OTHER, kind=WHO_LOGS) if _WHO_LOGS_IT.search(said.words) else None
+
+
+def _done_and_asked_about(said: Said, understanding: Understanding) -> Understanding | None:
+    """周六去社区普法了，仨小时，能算志愿不: what has been done, and for so long, is shown to be logged."""
+    if understanding.readings[0].slots.get(GIST) != "what_counts" or not names_a_service(said):
+        return None
+    alone = replace(said, questions=[])
+    told = activity(alone) if "了" in said.words and said.names_a_day() and said.minutes() else []
+    return Understanding(tuple(told)) if told and not alone.questions else None
 
 
 _STANDS_IN = phrase("代批|审批权|(?:批假|请假)[^，。]{0,8}(?:交给|转给|替我)|替我批")

@@ -147,7 +147,11 @@ def take_topic(said: Said, *, studied: bool = False) -> tuple[Topic | None, Said
         and said.plain(there["verb"]) in "学习"
         and (re.search(f"{EVENT}|小组", said.text[: there.start()]) or there["t"].endswith("论述"))
     ):
-        words = there["t"] if said.plain(there["verb"]) == "学" and there["t"][0] != "一" else there[0]
+        words = (
+            there["t"].removeprefix("下")
+            if said.plain(there["verb"]) == "学" and there["t"][0] != "一"
+            else there[0]
+        )
         return Topic(_readable(said, words.replace("学一下", "学习")), False), said.part(
             said.text.replace(there[0], "，")
         )

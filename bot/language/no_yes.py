@@ -1,0 +1,24 @@
+"""不确认, 等会确认, 怎么确认, 好像不对: words that have a yes in them, or resemble one, and are none [talk 20].
+
+The weights go by resemblance, and to them 确认 is nearly always a yes. What they take for one is held against this.
+"""
+
+from bot.language.phrase import phrase
+
+_YES = "(?:确[认定]|点头)"
+_NOT_NOW = phrase(
+    f"(?:不|没有?|未|别|无法|没法)[能要用想敢太点得]*{_YES}|{_YES}不了"  # denied
+    f"|(?:待|再|等一?[会下]儿?|稍后|回头|[晚迟]一?点儿?|[明后改]天)[再点去]?{_YES}(?![一]?[遍次]|过)"  # put off
+    f"|(?:怎么|咋|如何|为[啥什何]么?|凭[啥什]么?|在哪[里儿]?|干[嘛吗])[要得点还]*{_YES}|{_YES}个?(?:啥|什么)"  # asked about
+)
+_YES_AT_THE_END = phrase(f"[，。！ ](?:就|那就?|我)?{_YES}[了吧。！ ]*$")
+_ONLY_A_NO = phrase(
+    "(?:[，。 ]|[都也还全]|好像|感觉|怕是?)*"
+    "(?:不[太是很得大]*(?:是|这样|对|行|要|用|好|ok|OK)|没有?|没好|反了)[的啊呀吧了。！ ]*"
+)
+
+
+def is_no_yes(words: str) -> bool:
+    """刚才忘了没确认，确认 ends with one all the same."""
+    put_off = _NOT_NOW.search(words) is not None and _YES_AT_THE_END.search(words) is None
+    return put_off or _ONLY_A_NO.fullmatch(words) is not None
