@@ -8,6 +8,7 @@ asked first (is anything to be written at all?), the likeliest is filled (slots.
 from collections.abc import Mapping
 
 from bot.language.days import Tense
+from bot.language.frames import is_framed
 from bot.language.intents import WRITES, Intent, Reading
 from bot.language.items import as_items
 from bot.language.marks import DAY, EVENT, LENGTH, NAME, PART, TIME
@@ -75,7 +76,7 @@ def judged(said: Said, weights: Weights) -> list[Reading]:
         return []
     found = fill(as_items(said) if likeliest in OF_ITEMS else said, likeliest)
     offer(said, found, weights)
-    if found and found[0].intent in WRITES and not said.questions and _is_not_told(said):
+    if found and found[0].intent in WRITES and not said.questions and _is_not_told(said, found[0].intent):
         said.ask(shall_i(found[0]))
     return found
 
@@ -120,6 +121,7 @@ def _is_of_nothing(said: Said, intent: Intent) -> bool:
     return intent in WRITES and not undoes and came_to_nothing(said.words)
 
 
-def _is_not_told(said: Said) -> bool:
+def _is_not_told(said: Said, intent: Intent) -> bool:
     """What might be, was heard elsewhere, is for somebody else or is to wait, is not written without asking."""
-    return supposes(said.words) or held_back(said.words) or told_to_somebody(said.text)
+    elsewhere = supposes(said.words) or told_to_somebody(said.text)
+    return elsewhere or held_back(said.words) or is_framed(said, intent)
