@@ -28,10 +28,15 @@ _VERBS: Mapping[Intent, str] = {
     Intent.RETURN_ITEM: "退回|不通过",
 }
 _DEEDS = {intent: phrase(verbs) for intent, verbs in _VERBS.items()}
-_LATER = "晚一?点儿?|稍后|等一?[会下]儿?|[一待]会儿?|回头|改天|想想|准备|打算|记得|别忘了"
+_LATER = "晚一?点儿?|稍后|等一?[会下]儿?|[一待]会儿?|回头|改天得?|想想|准备|打算|争取[^，。]{0,3}|本想[^，。]{0,2}|好像在?|记得|别忘了"
 _NEVER = "懒得|拒绝|差点|来不及|没法|无法|尚未|没有?|别|不(?:用|必|想|能|会|敢|方便|着急)?"
-_WITH_WHOM = "(?:[给跟对把][^，。 ]{1,8}?)?"
-_BEFORE = phrase(f"(?:(?:{_LATER})再?|(?<![要用能可分个特])(?:{_NEVER})|(?<=[周天月])再){_WITH_WHOM}$")
+_WITH_WHOM = "(?:(?:[给跟对把]|找(?![到不]))[^，。 ]{1,8}?)?"
+_BEFORE = phrase(
+    f"(?:(?:{_LATER})再?|(?<![要用能可分个特])(?:{_NEVER})|(?<=[周天月完齐好后了楚班阵号及室])[我就]?再(?:考虑|谈)?|(?<=[到齐好]了)我就|[没不]让你(?:[帮给]我)?){_WITH_WHOM}$"
+)
+_LONG_PAST = phrase(
+    "(?:[一两二三四五六七八九十几多0-9]年前|去年|前年|当年|早(?:知道|晓得)|本来(?:约|想|要|打算))[^，。；]{0,12}$"
+)
 _PUT_OFF = phrase("(?:先|暂时?)$")
 _FORGOTTEN = phrase(f"(?<!别)忘了{_WITH_WHOM}$")
 _BEHIND = phrase("[^，。 ]{0,8}?(?:(?<![来去到受])(?<!参加)不了|太麻烦了?)[。！啊呀]*$")
@@ -49,4 +54,5 @@ def _is_in_a_frame(words: str, start: int, end: int, intent: Intent) -> bool:
     before = words[:start]
     forgotten = intent not in _CAN_BE_LATE and _FORGOTTEN.search(before)
     put_off = intent in _SAYS_NO_ITSELF and words[start] == "不" and _PUT_OFF.search(before)
-    return bool(_BEFORE.search(before) or _BEHIND.match(words, end) or forgotten or put_off)
+    framed = _BEFORE.search(before) or _LONG_PAST.search(before)
+    return bool(framed or _BEHIND.match(words, end) or forgotten or put_off)

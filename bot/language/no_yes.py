@@ -18,7 +18,21 @@ _ONLY_A_NO = phrase(
 )
 
 
+_WORD = "(?:好|对|行|是|中|成|可以?|要得|得|[oO][kK])"
+_WAVERS = phrase(
+    f"(?P<a>{_WORD})(?:[不唔]|[是倒]+|啥|什么)(?P=a)[^，。]{{0,4}}$|{_WORD}个鬼|才怪"  # 行不行啊, 行啥行
+    f"|^(?P<b>{_WORD}|同意)[是归](?P=b)，(?:就是|就怕|但|可|不过|[^，。]{{0,4}}还得)(?![^。]*(?:{_YES}|[登记发报]吧))"  # with a reservation
+    "|(?:[查问看对想]一?[查问看对想下]|商量)[^，。]{0,3}再[定说]$|我再[查问想看][查问想看]$"
+    "|(?:但是?|可是|不过|只是|，就是|其实|要不然?|那个|这个嘛?|还有就是)[，。… ]*$"  # broken off
+    f"|(?:如果|要是|的话|^等[^，。]{{2,6}})[^，。]{{0,8}}(?:就|再)(?:{_YES}|{_WORD})$"  # on a condition
+)
+
+
+_THIS_ONE = phrase("(?:[就按照要]|就是)[这那]个[。 ]*$")
+
+
 def is_no_yes(words: str) -> bool:
     """刚才忘了没确认，确认 ends with one all the same."""
     put_off = _NOT_NOW.search(words) is not None and _YES_AT_THE_END.search(words) is None
-    return put_off or _ONLY_A_NO.fullmatch(words) is not None
+    wavers = _WAVERS.search(words) is not None and _THIS_ONE.search(words) is None
+    return put_off or wavers or _ONLY_A_NO.fullmatch(words) is not None

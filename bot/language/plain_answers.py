@@ -59,6 +59,10 @@ _WHAT_HE_DID = phrase(f"{NAME}(?:刚才?|正在?|又)?把(?![^，。]*(?:假|学
 """任欣刚把钥匙拿走了 tells of her, and chooses nobody."""
 
 
+_PLAINLY_YES = phrase("(?:(?:行|成|中|好着|可以|是|审核通过|就它了)[啊呀吧呢嘞的]?[，。！ ]*){1,3}")
+_IT_IS_I = phrase("就?是?我(?:自己|本人)?[啊呀。]*")
+
+
 def plainly(how: Settles, said: Said, waiting: Waiting) -> Settles:
     """What was weighed, unless the words are plain: 三支部, where it was asked which branch."""
     if (
@@ -67,6 +71,10 @@ def plainly(how: Settles, said: Said, waiting: Waiting) -> Settles:
         and sum(bool(choice.readings) for choice in waiting.choices) == 1
     ):
         return Settles.CONFIRM
+    if how is Settles.ASIDE and not waiting.question and _PLAINLY_YES.fullmatch(said.words):
+        return Settles.CONFIRM
+    if how is Settles.ASIDE and waiting.name_into and _IT_IS_I.fullmatch(said.words):
+        return Settles.ANSWER
     if _ENDS_WITH_A_NO.search(said.words):
         return Settles.CANCEL
     if _is_just_the_answer(said, waiting):
