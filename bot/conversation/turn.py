@@ -156,11 +156,9 @@ class Dialogue:
             dropped = Reply(waiting.dropped(pending)) if pending.shown else NOTHING
             return joined([dropped, own_matter(*instead, work)])
         settled = self._settled(message, understanding, pending, work) if pending is not None else None
-        if (
-            pending is not None
-            and (meant := _not_the_card(message, understanding, pending, settled)) is not None
-        ):
-            return own_matter(*meant, work)
+        instead = _not_the_card(message, understanding, pending, settled) if pending is not None else None
+        if instead is not None:
+            return own_matter(*instead, work)
         if pending is None or settled is None or _is_left_behind(settled, pending):
             return own_matter(message, understanding, work)
         if settled.how is Settles.ASIDE:
