@@ -26,17 +26,22 @@ FIRST_WEIGHED = "bot/language/weighing.py"
 
 Spoken = tuple[str, str, datetime]
 """The words, the speaker's account, the moment."""
+Timed = tuple[list[Understanding], list[float]]
+"""The readings, and the seconds that each took."""
 
 
-def timed(roster: Path, said: Sequence[Spoken]) -> tuple[list[Understanding], float]:
-    """As this process reads them, and the seconds that one message takes."""
+def timed(roster: Path, said: Sequence[Spoken]) -> Timed:
+    """As this process reads them."""
     people, calendar, standard = read_roster(roster).roster, load_calendar(), shipped_standard()
     by_account = {person.account: person for person in people.people}
 
-    def read(messages: Sequence[Spoken]) -> tuple[list[Understanding], float]:
-        reader, began = Reader(people, calendar, standard), process_time()
-        found = [reader.read(text, by_account[account], at) for text, account, at in messages]
-        return found, (process_time() - began) / len(messages)
+    def read(messages: Sequence[Spoken]) -> Timed:
+        reader, found, seconds = Reader(people, calendar, standard), [], []
+        for text, account, at in messages:
+            began = process_time()
+            found.append(reader.read(text, by_account[account], at))
+            seconds.append(process_time() - began)
+        return found, seconds
 
     read(said)  # patterns are compiled when they are first used
     return read(said)
@@ -54,7 +59,7 @@ def unpacked() -> Iterator[Path | None]:
         yield Path(folder) if archive else None
 
 
-def by_the_grammar(program: Path, roster: Path, said: Sequence[Spoken]) -> tuple[list[Understanding], float]:
+def by_the_grammar(program: Path, roster: Path, said: Sequence[Spoken]) -> Timed:
     """Like `timed`. Its questions offer no readings."""
     answered = subprocess.run(
         [sys.executable, "-P", __file__, str(roster)],

@@ -9,22 +9,19 @@ to leave one out of the weights does not make its people strangers to those.
 """
 
 import argparse
-import json
 from collections.abc import Iterator, Sequence
-from decimal import Decimal
 from pathlib import Path
+from statistics import median, quantiles
 
 from benchmarks import grammar
-from bot.language import gists, two_answers
+from bot.language import dictation, gists, two_answers
 from bot.language.intents import WRITES, Intent, Reading, Understanding
 from bot.language.offering import CARDS
-from learning.examples import CORPORA, ROSTER, WAITING, Line, lines, names
+from learning.examples import CORPORA, ROSTER, WAITING, Line, comparable, lines, names
 from learning.reader import tables
 
 UNSEEN = Path(__file__).parent / "unseen"
-NOT_COMPARED = frozenset({"topic", "place", "text", "note", "kind", "detail", "notify", "alone"})
-"""Words as they were said, and what only makes a reply fit."""
-HEAD = "collection        messages  read by   exact  one tap  needless  unmeant  in detail     µs"
+HEAD = "collection        messages  read by   exact  one tap  needless  unmeant  in detail  µs median    p99"
 LEGEND = """one tap: exact, or one of three buttons is.  needless: asked, where a person would not.
 unmeant, in detail: written without question or card, and not meant at all, or with a wrong slot."""
 
@@ -47,7 +44,7 @@ def main() -> None:
         )
         for name in sorted(wanted, key=lambda one: one in corpora):  # the shipped weights first
             if name in corpora:
-                dict(tables(without=name, but=(gists.TABLE, two_answers.TABLE)))
+                dict(tables(without=name, but=(dictation.TABLE, gists.TABLE, two_answers.TABLE)))
             said = list(lines(name, CORPORA if name in corpora else UNSEEN))
             for row in rows(said, old):
                 print(f"{name:18}{len(said):8}  {row}", flush=True)
@@ -60,18 +57,18 @@ def rows(said: Sequence[Line], old: Path | None) -> Iterator[str]:
         yield f"grammar{_measured(said, *grammar.by_the_grammar(old, ROSTER, spoken))}"
 
 
-def _measured(said: Sequence[Line], read: Sequence[Understanding], each: float) -> str:
+def _measured(said: Sequence[Line], read: Sequence[Understanding], seconds: Sequence[float]) -> str:
     pairs = list(zip(said, read, strict=True))
     exact = sum(_same(line, one.readings) for line, one in pairs)
     one_tap = sum(_same(line, one.readings) or _is_offered(line, one) for line, one in pairs)
     needlessly = sum(one.asked is not None and not line.unclear for line, one in pairs)
     unmeant, in_detail = map(sum, zip(*(_written(line, one) for line, one in pairs), strict=True))
     shares = f"{exact / len(said):8.1%}{one_tap / len(said):9.1%}{needlessly / len(said):10.1%}"
-    return f"{shares}{unmeant:9}{in_detail:11}{each * 1e6:7.0f}"
+    return f"{shares}{unmeant:9}{in_detail:11}{median(seconds) * 1e6:11.0f}{quantiles(seconds, n=100)[-1] * 1e6:7.0f}"
 
 
 def _same(line: Line, readings: Sequence[Reading]) -> bool:
-    return _comparable(line.readings) == _comparable(readings)
+    return comparable(line.readings) == comparable(readings)
 
 
 def _is_offered(line: Line, one: Understanding) -> bool:
@@ -85,25 +82,7 @@ def _written(line: Line, one: Understanding) -> tuple[bool, bool]:
     """Without question or card: a deed that was not meant; one that was, with a wrong day, name or reason."""
     deeds = [] if one.asked else [found for found in one.readings if found.intent in WRITES - CARDS]
     unmeant = not {found.intent for found in deeds} <= {meant.intent for meant in line.readings}
-    return unmeant, not unmeant and not set(_comparable(deeds)) <= set(_comparable(line.readings))
-
-
-def _comparable(readings: Sequence[Reading]) -> list[str]:
-    return sorted(
-        json.dumps(
-            [one.intent, {k: _plain(v) for k, v in sorted(one.slots.items()) if k not in NOT_COMPARED}]
-        )
-        for one in readings
-    )
-
-
-def _plain(value: object) -> object:
-    """Names have no order, 2 points are 2.0, and the words for an item are as free as a topic."""
-    if isinstance(value, list):
-        return sorted(json.dumps(one, sort_keys=True) for one in value)
-    if isinstance(value, dict) and "text" in value:
-        return "in words"
-    return float(value) if isinstance(value, int | Decimal) else value
+    return unmeant, not unmeant and not set(comparable(deeds)) <= set(comparable(line.readings))
 
 
 if __name__ == "__main__":

@@ -1,9 +1,10 @@
 """The corpora: what people said, with the reading a person would give it, and what waited for them at that moment."""
 
 import json
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
+from decimal import Decimal
 from functools import cache
 from pathlib import Path
 from typing import Any
@@ -78,3 +79,25 @@ def _line(row: Mapping[str, Any]) -> Line:
 
 def _reading(given: Mapping[str, Any]) -> Reading:
     return Reading(Intent(given["intent"]), given["slots"])
+
+
+NOT_COMPARED = frozenset({"topic", "place", "text", "note", "kind", "detail", "notify", "alone"})
+"""Words as they were said, and what only makes a reply fit."""
+
+
+def comparable(readings: Sequence[Reading]) -> list[str]:
+    return sorted(
+        json.dumps(
+            [one.intent, {k: _plain(v) for k, v in sorted(one.slots.items()) if k not in NOT_COMPARED}]
+        )
+        for one in readings
+    )
+
+
+def _plain(value: object) -> object:
+    """Names have no order, 2 points are 2.0, and the words for an item are as free as a topic."""
+    if isinstance(value, list):
+        return sorted(json.dumps(one, sort_keys=True) for one in value)
+    if isinstance(value, dict) and "text" in value:
+        return "in words"
+    return float(value) if isinstance(value, int | Decimal) else value

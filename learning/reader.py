@@ -7,45 +7,64 @@ python -m benchmarks.reading           how they would do on corpora that were le
 import argparse
 import hashlib
 from collections import Counter
-from collections.abc import Container, Iterator, Sequence
+from collections.abc import Container, Iterable, Iterator, Sequence
 from dataclasses import replace
+from datetime import datetime
 from functools import cache
 from pathlib import Path
 
+from bot.domain.people import Person
 from bot.ground.almanac import load_calendar
-from bot.language import gists, matters, reasons, tallying, two_answers, weighing, which
+from bot.language import (
+    deeds,
+    dictation,
+    gists,
+    matters,
+    reasons,
+    rivals,
+    sifting,
+    tallying,
+    two_answers,
+    weighing,
+    which,
+)
 from bot.language.intents import WRITES, Intent, Reading, Slots
+from bot.language.items import as_items
 from bot.language.said import Said
-from bot.language.slots import is_study_attended
+from bot.language.slots import FILLS, OF_ITEMS, is_study_attended, prepared
 from bot.language.tallying import AWAY, NOTHING, ROLES, Tally
 from bot.language.topics import take_topic
 from bot.language.understand import Reader
 from bot.standards import shipped_standard
-from learning import absences, gatherings, house, seams, ways
+from learning import absences, gatherings, house, pauses, seams, slips, ways
 from learning import gists as of_gists
+from learning import rivals as of_rivals
 from learning import two_answers as of_answers
 from learning.examples import CORPORA, WAITING, Line, lines, names, reader
 from learning.tables import Lesson, learnt
 
 FACTS = {
+    "pauses": 0.0,
     "intents": 0.15,
     "numbers": 0.4,
     "names": 0.4,
     "away": 0.4,
     "everyone": 0.6,
-    "reasons": 0.4,
+    "reasons": 0.1,
     "gists": 0.15,
-    "seams": 0.3,
+    "seams": 0.2,
+    "rivals": 0.2,
     "answers": 0.3,
 }
-"""The tables, and what a fact counts in each."""
-FAINT = {"intents": 0.07, "gists": 0.09}
+"""The tables in the order in which they are made, and what a fact counts in each."""
+FAINT = {"intents": 0.085, "gists": 0.09, "rivals": 0.04, "pauses": 0.25}
 """Smaller weights of the large tables are left out."""
+ONLY = {"pauses": dictation.PAUSE, "seams": matters.CUT, "rivals": sifting.STRAY}
 
 FOLDER = Path(weighing.__file__).with_name("weights")
 PROMISED, SURELY = ("dialogs", "buttons", "everyday"), 4
 """What the bot itself tells people to say, and what all say every day, counts so much more."""
-UNSIFTED = ("-8", "-9")
+UNSIFTED = ("-8", "-9", "-11", "-12", "-13")
 """Nobody has looked for gists in the questions of these corpora, so they do not teach that there are none."""
 FEW = 15
 """An intent with fewer examples is left to the grammar."""
@@ -54,29 +73,28 @@ FEW = 15
 def lessons() -> Iterator[tuple[str, Lesson]]:
     """What every message teaches, and the table that it is for."""
     yield from _house_lessons()
-    for name in names():
-        if not name.startswith(WAITING):
-            for line in lines(name):
-                yield from _taught_by(name, line)
+    for corpus, line in _lines():
+        yield from _taught_by(corpus, line)
 
 
 def _house_lessons() -> Iterator[tuple[str, Lesson]]:
     """The house's own sentences, read against its own people."""
-    at_home = Reader(house.roster(), load_calendar(), shipped_standard())
+    at_home = _at_home()
     for name in house.collections():
         for one in house.utterances(name):
             readings = tuple(Reading(Intent(given["intent"]), given["slots"]) for given in one.readings)
             yield from _taught(
-                "house", at_home.whole(one.text, house.roster().named(one.who)[0], one.at), readings
+                "house", _heard(at_home, one.text, house.roster().named(one.who)[0], one.at), readings
             )
     promised = {text for name in PROMISED for *_, text in house.sayings(name)}
     for code, who, at, text in house.short_sayings():
-        said = at_home.whole(text, house.roster().named(who)[0], at)
+        speaker = house.roster().named(who)[0]
+        said = _heard(at_home, text, speaker, at)
         yield (
             "intents",
             replace(_of_intent("house", said, Intent(code)), counts=SURELY if text in promised else 1),
         )
-        yield from _without_gist("house", said, text)
+        yield from _without_gist("house", at_home.whole(text, speaker, at), text)
     yield from (("gists", lesson) for lesson in of_gists.lessons(at_home))
     yield from _lessons_put_together(at_home)
     for intent, speaker, text in ways.said():
@@ -111,10 +129,9 @@ def _of_intent(corpus: str, said: Said, intent: Intent) -> Lesson:
 
 
 def _taught_by(corpus: str, line: Line) -> Iterator[tuple[str, Lesson]]:
-    said = reader().whole(line.text, line.speaker, line.at)
-    yield from _taught(corpus, said, line.readings)
+    yield from _taught(corpus, _heard(reader(), line.text, line.speaker, line.at), line.readings)
     if not corpus.endswith(UNSIFTED) or {one.intent for one in line.readings} <= WRITES - {Intent.NOTIFY}:
-        yield from _without_gist(corpus, said, line.text)
+        yield from _without_gist(corpus, reader().whole(line.text, line.speaker, line.at), line.text)
 
 
 def _without_gist(corpus: str, said: Said, text: str) -> Iterator[tuple[str, Lesson]]:
@@ -223,6 +240,13 @@ def fingerprint() -> str:
         Path(gists.__file__),
         Path(matters.__file__),
         Path(seams.__file__),
+        Path(dictation.__file__),
+        Path(pauses.__file__),
+        Path(deeds.__file__),
+        Path(slips.__file__),
+        Path(rivals.__file__),
+        Path(sifting.__file__),
+        Path(of_rivals.__file__),
         Path(two_answers.__file__),
         Path(of_answers.__file__),
         Path(of_gists.__file__),
@@ -240,50 +264,92 @@ def fingerprint() -> str:
 
 @cache
 def _all_lessons() -> list[tuple[str, Lesson]]:
-    return list(lessons())
+    taught = list(lessons())
+    heard = Counter(lesson.answer for table, lesson in taught if table == which.TABLE)
+    return [
+        (table, lesson) for table, lesson in taught if table != which.TABLE or heard[lesson.answer] >= FEW
+    ]
 
 
 def tables(without: str = "", but: Container[str] = ()) -> Iterator[tuple[str, bytes]]:
     """The name and the bytes of each table `but` some, learnt `without` one corpus; this process reads by it from then on."""
-    taught = [(table, lesson) for table, lesson in _all_lessons() if lesson.corpus != without]
-    heard = Counter(lesson.answer for table, lesson in taught if table == "intents")
-    taught = [
-        (table, lesson) for table, lesson in taught if table != "intents" or heard[lesson.answer] >= FEW
-    ]
     for name in (one for one in FACTS if one not in but):
-        own = _by_the_others(name, without) or (one for table, one in taught if table == name)
         packed = learnt(
-            list(own),
+            [lesson for lesson in _lessons_of(name) if lesson.corpus != without],
             FACTS[name],
             fingerprint(),
             FAINT.get(name, weighing.STEP / 2),
             telling=name == which.TABLE,
+            only=ONLY.get(name, ""),
         )
         weighing.IN_USE[name] = weighing.Table(packed)
         yield name, packed
 
 
-def _by_the_others(name: str, without: str) -> Iterator[Lesson] | None:
-    """The lessons of a table that weighs what the tables before it say."""
-    if name == two_answers.TABLE:
-        return of_answers.lessons(Reader(house.roster(), load_calendar(), shipped_standard()))
-    return _of_seams(without) if name == matters.TABLE else None
+def _lessons_of(name: str) -> Iterable[Lesson]:
+    """Most tables weigh what those before them say, so none is made before its turn."""
+    match name:
+        case dictation.TABLE:
+            marked = {said.text: corpus for corpus, said, _ in _messages()}
+            return (one for text, corpus in marked.items() for one in pauses.lessons(corpus, text))
+        case matters.TABLE:
+            return (
+                one
+                for corpus, said, meant in _messages()
+                for one in seams.lessons(corpus, dictation.with_its_pauses(said), meant)
+            )
+        case sifting.TABLE:
+            return _of_rivals()
+        case two_answers.TABLE:
+            return of_answers.lessons(_at_home())
+        case _:
+            return (lesson for table, lesson in _all_lessons() if table == name)
 
 
-def _of_seams(without: str) -> Iterator[Lesson]:
-    at_home, people = Reader(house.roster(), load_calendar(), shipped_standard()), house.roster()
+def _of_rivals() -> Iterator[Lesson]:
+    """Only what has its slots written down can teach it; the house's own sentences must come out right."""
+    for corpus, said, meant in _messages(with_slots=True):
+        for one in of_rivals.lessons(corpus, dictation.with_its_pauses(said).in_its_mood(), meant):
+            yield replace(one, counts=SURELY) if corpus == "house" else one
+    at_home = _at_home()
+    for text, plain in slips.said():
+        said = _heard(at_home, text, ways.SECRETARY, ways.WEDNESDAY)
+        yield from of_rivals.lessons(
+            "house", said, _plainly(_heard(at_home, plain, ways.SECRETARY, ways.WEDNESDAY))
+        )
+
+
+def _plainly(said: Said) -> Sequence[Reading]:
+    """By the rules alone: the table that is being made is not asked."""
+    weights = which.likely(said)
+    intent = max(weights, key=weights.__getitem__)
+    return FILLS[intent](prepared(as_items(said) if intent in OF_ITEMS else said, intent))
+
+
+def _messages(*, with_slots: bool = False) -> Iterator[tuple[str, Said, Sequence[Reading]]]:
+    """All that people have said, marked, with its corpus and what it is about."""
+    at_home, people = _at_home(), house.roster()
     for collection in house.collections():
         for one in house.utterances(collection):
             said = at_home.marked(one.text, people.named(one.who)[0], one.at)
-            yield from seams.lessons("house", said, {Intent(given["intent"]) for given in one.readings})
-    for code, who, at, text in house.short_sayings():
-        yield from seams.lessons("house", at_home.marked(text, people.named(who)[0], at), {Intent(code)})
-    for text, intents in seams.put_together((Intent(code), text) for code, *_, text in house.short_sayings()):
-        yield from seams.lessons("house", at_home.marked(text, ways.SECRETARY, ways.WEDNESDAY), intents)
-    for name in names():
-        for line in lines(name) if name != without and not name.startswith(WAITING) else ():
-            said = reader().marked(line.text, line.speaker, line.at)
-            yield from seams.lessons(name, said, {reading.intent for reading in line.readings})
+            yield "house", said, [Reading(Intent(given["intent"]), given["slots"]) for given in one.readings]
+    for code, who, at, text in () if with_slots else house.short_sayings():
+        yield "house", at_home.marked(text, people.named(who)[0], at), [Reading(Intent(code))]
+    for corpus, line in _lines():
+        yield corpus, reader().marked(line.text, line.speaker, line.at), line.readings
+
+
+def _lines() -> Iterator[tuple[str, Line]]:
+    return ((name, line) for name in names() if not name.startswith(WAITING) for line in lines(name))
+
+
+def _at_home() -> Reader:
+    return Reader(house.roster(), load_calendar(), shipped_standard())
+
+
+def _heard(by: Reader, text: str, speaker: Person, at: datetime) -> Said:
+    """As it is weighed: with its pauses, in its mood."""
+    return dictation.with_its_pauses(by.marked(text, speaker, at)).in_its_mood()
 
 
 def main() -> None:

@@ -3,21 +3,27 @@
 The sides of a seam are weighed by the table of intents, so that one is made first.
 """
 
-from collections.abc import Collection, Iterable, Iterator
-from itertools import islice, pairwise
-from zlib import crc32
+from collections.abc import Iterator, Sequence
 
 from bot.language import matters
-from bot.language.intents import Intent
+from bot.language.intents import Reading
 from bot.language.said import Said
+from bot.language.slots import fill
 from bot.language.understand import weigher
+from learning.examples import comparable
 from learning.tables import Lesson
 
+A_CUT = 2
+"""Few messages have one, and each counts so much more."""
 
-def lessons(corpus: str, said: Said, intents: Collection[Intent]) -> Iterator[Lesson]:
-    """Of the seams between two matters that were both meant the clearest is the cut; the others teach nothing."""
+
+def lessons(corpus: str, said: Said, meant: Sequence[Reading]) -> Iterator[Lesson]:
+    """Of the seams between two matters that were both meant the cut is the one that leaves each its slots, and is clearest."""
+    intents = {one.intent for one in meant}
     seams = list(matters.seams(said.text, weigher(said)))
-    right = [seam for seam in seams if seam.before.intent in intents and seam.behind.intent in intents]
+    fitting = [seam for seam in seams if {seam.before.intent, seam.behind.intent} <= intents]
+    exact = [seam for seam in fitting if len(fitting) > 1 and _leaves_each_its_slots(seam, said, meant)]
+    right = exact or fitting
     if right:
         yield _lesson(
             corpus, max(right, key=lambda seam: seam.before.weight + seam.behind.weight), matters.CUT
@@ -26,23 +32,12 @@ def lessons(corpus: str, said: Said, intents: Collection[Intent]) -> Iterator[Le
         yield from (_lesson(corpus, seam, matters.WHOLE) for seam in seams if seam not in right)
 
 
-_SEPARATE = frozenset(
-    {Intent.LOG_MEETING, Intent.PLAN_MEETING, Intent.LOG_TALK, Intent.LOG_DUES, Intent.LOG_ACTIVITY, Intent.APPLY_STAR, Intent.SUBMIT_ITEM, Intent.QUERY_STANDING, Intent.QUERY_TODO}
-)  # fmt: skip
-SHORT, PAIRS = 30, 500
-
-
-def put_together(said: Iterable[tuple[Intent, str]]) -> Iterator[tuple[str, set[Intent]]]:
-    """Two short messages as one: few of the corpora tell two matters with only a comma between them."""
-    fitting = sorted(
-        (one for one in said if one[0] in _SEPARATE and len(one[1]) <= SHORT),
-        key=lambda one: crc32(one[1].encode()),
-    )
-    for (first, before), (second, behind) in islice(pairwise(fitting), PAIRS):
-        if first is not second:
-            yield f"{before.rstrip('。')}，{behind}", {first, second}
+def _leaves_each_its_slots(seam: matters.Seam, said: Said, meant: Sequence[Reading]) -> bool:
+    sides = (seam.before, seam.behind)
+    found = [one for side in sides for one in fill(said.aside().in_its_mood(side.text), side.intent)]
+    return comparable(found) == comparable(meant)
 
 
 def _lesson(corpus: str, seam: matters.Seam, answer: str) -> Lesson:
     words, facts = matters.noticed(seam)
-    return Lesson(corpus, tuple(words), tuple(facts), answer)
+    return Lesson(corpus, tuple(words), tuple(facts), answer, A_CUT if answer == matters.CUT else 1)

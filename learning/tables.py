@@ -8,6 +8,7 @@ from collections.abc import Sequence
 from concurrent.futures import ProcessPoolExecutor
 from dataclasses import dataclass
 from functools import partial
+from itertools import pairwise
 from math import sqrt
 
 from bot.language.weighing import STEP, key_of
@@ -29,17 +30,24 @@ class Lesson:
 
 
 def learnt(
-    lessons: Sequence[Lesson], fact: float, made_from: str, faint: float = STEP / 2, *, telling: bool = False
+    lessons: Sequence[Lesson],
+    fact: float,
+    made_from: str,
+    faint: float = STEP / 2,
+    *,
+    telling: bool = False,
+    only: str = "",
 ) -> bytes:
     """The table, as bot/language/weighing.py reads it, without the weights that are no more than `faint`.
 
     Args:
         telling: words that tell one answer from the others get weight more readily [decision 35].
+        only: of two answers the one that gets weights; the other is its opposite.
     """
     seen = Counter(feature for one in lessons for feature in _features(one))
     features = {feature: at for at, feature in enumerate(sorted(f for f, n in seen.items() if n > SELDOM))}
     examples = [_numbered(one, features) for one in lessons]
-    answers = sorted({one.answer for one in lessons})
+    answers = [only] if only else sorted({one.answer for one in lessons})
     right = [one.answer for one in lessons]
     with ProcessPoolExecutor(initializer=_hand_over, initargs=(examples,)) as both:
         columns = list(
@@ -55,11 +63,15 @@ def learnt(
 
 
 def _packed(head: dict[str, object], rows: dict[int, dict[int, int]]) -> bytes:
-    """A line of JSON; the features in order; how many weights each has; for which answers; the weights."""
+    """A line of JSON; the features in order; how many weights each has; for which answers; the weights.
+
+    Of each feature only the gap to the one before is told, and of all gaps byte by byte: so they pack well.
+    """
     keys = sorted(rows)
+    gaps = array("I", (key - before for before, key in pairwise([0, *keys]))).tobytes()
     parts = (
         json.dumps({**head, "features": len(keys)}).encode() + b"\n",
-        array("I", keys).tobytes(),
+        *(gaps[place::4] for place in range(4)),
         bytes(len(rows[key]) for key in keys),
         bytes(answer for key in keys for answer in rows[key]),
         array("b", (steps for key in keys for steps in rows[key].values())).tobytes(),

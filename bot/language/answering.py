@@ -93,7 +93,7 @@ def with_the_rest(said: Said, waiting: Waiting, settled: Settled) -> Settled:
     if not re.search("[，。 ].", said.text) or len(settled.readings) != 1:
         return settled
     before, (now,) = waiting.readings[0].slots, settled.readings
-    told = filled(replace(said, questions=[]), now).slots
+    told = filled(said.aside(), now).slots
     more = {
         slot: told[slot] for slot in _IN_PASSING if slot in told and now.slots.get(slot) == before.get(slot)
     }

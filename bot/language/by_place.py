@@ -1,7 +1,9 @@
-"""第一条是一般, 第二个不要了: one of several problems on a card, by its place there."""
+"""第一条是一般, 第二个不要了: problems on a card, by their places there."""
 
 from collections.abc import Callable
+from itertools import pairwise
 
+from bot.language.card_words import struck_out
 from bot.language.filling import filled
 from bot.language.intents import Intent, Reading, Waiting
 from bot.language.numbers import small
@@ -11,6 +13,7 @@ from bot.language.said import Said
 _PLACE = phrase("(?:第([一二三四五六1-6])|(最?后|前|头)(?:面那?)?一?)[条个项](?:问题)?(?!月|星期|礼拜|小组)")
 _DROPPED = phrase("[，。 ]*(?:就|先)?(?:不要|去掉|删掉|删了|不记|别记|不算|划掉|算了)[了吧。]*|^$")
 _DROP_FIRST = phrase("(?:去掉|删掉|划掉|不要)$")
+_WORDED_ANEW = phrase("(?:改[成为]|写成?)：?“([^”]{2,})”。?")
 
 
 def place_in(words: str, many: int) -> tuple[int, str, str] | None:
@@ -28,11 +31,20 @@ def with_one_changed(words: str, marked: Callable[[str], Said], waiting: Waiting
     several = (
         len(cards) > 1 and not waiting.question and all(one.intent is Intent.ADD_FINDING for one in cards)
     )
-    found = place_in(words, len(cards)) if several else None
-    if found is None:
-        return ()
-    at, before, behind = found
-    if _DROPPED.fullmatch(behind) and (behind or _DROP_FIRST.search(before)):
-        return (*cards[:at], *cards[at + 1 :])
-    now = filled(marked(behind), cards[at])
-    return (*cards[:at], now, *cards[at + 1 :]) if now != cards[at] else ()
+    starts = [found.start() for found in _PLACE.finditer(words)] if several else []
+    now: list[Reading | None] = [*cards]
+    for first, last in pairwise([0, *starts[1:], len(words)]) if starts else ():
+        found = place_in(words[first:last].rstrip("，；"), len(cards))
+        if found is None:
+            return ()
+        at, before, behind = found
+        dropped = _DROPPED.fullmatch(behind) and (behind or _DROP_FIRST.search(before))
+        now[at] = None if dropped else _changed(cards[at], behind, marked)
+    return tuple(filter(None, now)) if now != [*cards] else ()
+
+
+def _changed(card: Reading, words: str, marked: Callable[[str], Said]) -> Reading:
+    """改成“四季度党课未开展”, 把“一个礼拜”去掉, 算严重"""
+    if anew := _WORDED_ANEW.fullmatch(words):
+        return Reading(card.intent, {**card.slots, "text": anew[1]})
+    return next(iter(struck_out(words, Waiting((card,)))), None) or filled(marked(words), card)

@@ -2,7 +2,6 @@
 
 import re
 from collections.abc import Sequence
-from dataclasses import replace
 
 from bot.domain.activity import Event
 from bot.domain.people import Branch
@@ -97,7 +96,7 @@ def only_new_values(said: Said, waiting: Waiting) -> bool:
         or not _ONLY_VALUES.fullmatch(said.text)
     ):
         return False
-    return with_changes(Settles.AMEND, replace(said, questions=[]), waiting).readings != waiting.readings
+    return with_changes(Settles.AMEND, said.aside(), waiting).readings != waiting.readings
 
 
 _BUT = phrase("[，。 ](?:不过|但是?|只是|就是再?[添加改]|[啊哎诶]?等[等下])")
@@ -106,7 +105,7 @@ _BUT = phrase("[，。 ](?:不过|但是?|只是|就是再?[添加改]|[啊哎�
 def yes_but(said: Said, waiting: Waiting) -> bool:
     """都对，不过是周四: what is shown is not yet what is meant."""
     but = _BUT.search(said.text) if not waiting.question else None
-    rest = replace(said.part(said.text[but.start() :]), questions=[]) if but else None
+    rest = said.part(said.text[but.start() :]).aside() if but else None
     return rest is not None and with_changes(Settles.AMEND, rest, waiting).readings != waiting.readings
 
 

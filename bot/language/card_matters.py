@@ -1,7 +1,6 @@
 """What plainly is about the matters that wait: 不要民主评议, 改周四吧, 党员大会的主题是民主评议."""
 
 import re
-from dataclasses import replace
 
 from bot.language.card_words import by_name
 from bot.language.findings import findings
@@ -96,9 +95,7 @@ def one_more_fault(said: Said, waiting: Waiting) -> tuple[Reading, ...]:
         return ()
     first, *others = re.split("[，。；]", more["fault"])
     told = findings(
-        replace(said, questions=[]).part(
-            "，".join([first, *(one for one in others if not _OF_ANOTHER.search(one))])
-        )
+        said.aside().part("，".join([first, *(one for one in others if not _OF_ANOTHER.search(one))]))
     )
     if any(not one.slots.get("text") for one in told):
         return ()

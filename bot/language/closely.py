@@ -5,6 +5,7 @@ from dataclasses import dataclass
 
 from bot.language.closer import closer
 from bot.language.detours import Read
+from bot.language.dictation import with_its_pauses
 from bot.language.gists import may_have_one, refined
 from bot.language.intents import Intent, Reading, Understanding
 from bot.language.kernel import by_its_kernel
@@ -35,7 +36,7 @@ class Closely:
             return found
         if found.readings[0].slots.get("kind") == WHO_LOGS:
             return found  # he has asked whether, and nothing of it is logged
-        found = in_two(self.marked(text), found, plainly, self._part)
+        found = in_two(with_its_pauses(self.marked(text)), found, plainly, self._part)
         return by_its_kernel(self.whole(text), found, lambda part: (self._part(part), self.whole(part)))
 
     def _part(self, text: str) -> Understanding:

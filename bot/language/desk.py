@@ -5,7 +5,7 @@ from datetime import timedelta
 
 from bot.language.days import DaySpan, Tense
 from bot.language.intents import Intent, Reading
-from bot.language.marks import DAY, PART, PERIOD
+from bot.language.marks import DAY, LENGTH, NUMBER, PART, PERIOD
 from bot.language.phrase import phrase
 from bot.language.said import Said, reading
 
@@ -40,20 +40,35 @@ def reminded(said: Said) -> list[Reading]:
 
 
 def silence(said: Said) -> list[Reading]:
-    return [reading(Intent.MUTE, until=_until(said))]
+    return [reading(Intent.MUTE, until=_until(_where_it_is_asked(said)))]
+
+
+_BEFORE_THE_LAST = phrase(f"{DAY}[和跟、]?(?={DAY})")
+_HOW_OFTEN = phrase(f"{LENGTH}(?=[能就要]?(?:[响催发弹]|{NUMBER}|好?几))")
+"""一天五六条"""
+_OF_REMINDERS = phrase("提醒|打扰|静音|消息|通知|[催吵烦发弹推关停]|[恢复开]吧|清[静净]")
+
+
+def _where_it_is_asked(said: Said) -> Said:
+    """别再提醒了，一天三条，我妈十七号住的院: why he wants quiet has its own days."""
+    clauses = re.split("[，。；！ ]", said.text)
+    own = [one for one in clauses if _OF_REMINDERS.search(one)]
+    if any(re.search(f"{DAY}|{PERIOD}|{LENGTH}", one) for one in own):
+        return said.part("，".join(own))
+    return said
 
 
 def _until(said: Said) -> object:
     found = _UNTIL_END.search(said.text)
     if found is not None:
         return said.resolve(said.marks.value(found[1]), Tense.FUTURE)
-    day = said.day(Tense.FUTURE)
+    day = said.part(_BEFORE_THE_LAST.sub("", said.text)).day(Tense.FUTURE)
     if day is not None:
         return day
     period: DaySpan | None = said.first(PERIOD)
     if period is not None and not _FOREVER.search(said.words):
         return period.span(said.today, Tense.FUTURE)[1]
-    length = said.length()
+    length = said.part(_HOW_OFTEN.sub("", said.text)).length()
     if length is not None and length.days:
         return said.today + timedelta(days=length.days - 1)
     return None

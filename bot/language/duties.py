@@ -4,6 +4,7 @@ import re
 from datetime import date
 
 from bot.language.days import Tense
+from bot.language.marks import DAY
 from bot.language.phrase import phrase
 from bot.language.said import Said
 
@@ -46,10 +47,13 @@ def asks_of_branches(words: str) -> bool:
     return _BRANCHES.search(words) is not None
 
 
+_BY_THEN = phrase(f"(?<!{DAY}){DAY}[之以]?前")
+
+
 def time_of(said: Said, duty: str | None) -> dict[str, str] | None:
     """The time that is asked about."""
-    if duty is None:
-        return said.span(Tense.PAST)
+    if duty is None:  # 31号前还有没登的吗 asks about all until then
+        return said.part(_BY_THEN.sub("", said.text)).span(Tense.PAST)
     said = said.up_to(dict(DUTIES)[duty])
     return _about_now(said) if duty == "leave" else _until_now(said)
 

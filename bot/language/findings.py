@@ -366,7 +366,9 @@ _WRITE_IT = phrase(
 _COSTS = phrase(f"扣(?:了|个|掉)?(?:{NUMBER}|[零点一二三四五六七八九半\\d.])+分?(?:吧|了)?(?=[，。；]|$)")
 _LEFT_OVER = phrase("(?:^|[ ，])(?:[这那][个条]?|就|算|这个算|[让叫要]他们) ?$")
 """Of 这个算较重吧, once the severity has been read."""
-_TIME_FOR = phrase(f"(?:(?:给|让|限|叫)(?:{NAME}|他们?|她们?|人家|他们支部)(?:同志)?|给)(?:个|也)?({LENGTH})")
+_TIME_FOR = phrase(
+    f"(?:(?:给|让|限|叫)(?:{NAME}|他们?|她们?|人家|他们支部)(?:同志)?|给)(?:个|也)?({LENGTH})(?:的?时间)?"
+)
 """给老孟一周: the week is the term, and he is no part of the fault."""
 _GIVEN_TO = phrase(
     f"(?:给|替|帮)({NAME}|[\u4e00-\u9fff]{{2,3}}?)(?:同志|他们|那边)?(?:也|再|先)?(?:记|登|列|加|添)(?:上|了|下)?(?:{NUMBER}|[一个条笔下])*"

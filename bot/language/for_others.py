@@ -15,11 +15,11 @@ from bot.language.said import Said, reading
 from bot.language.signing import signed_in
 
 _WHO = f"(?P<who>{NAME}(?:[、和跟]?{NAME})*)(?:同志)?"
-_OF_IT = f"(?:{DAY}|{PART}|{PERIOD}|{EVENT}|[跟和对]我[说讲]|告诉我|说|[他她]们?|在家|自己|自学|落下|已经?于?|刚才?|[也都把的缺课那次俩])*"
+_OF_IT = f"(?:{DAY}|{PART}|{PERIOD}|{EVENT}|[跟和对]我[说讲]|告诉我|说|[他她]们?|在家|在我这[儿里]?|自己|自学|落下|已经?于?|刚才?|[也都把的缺课那次俩])*"
 _HAS_MADE_UP = phrase(
     f"(?:^|(?<=[，。； 是])|登记|记一?下){_WHO}{_OF_IT}(?:补[学课]?[完好上过齐]?[了啦](?=$|[，。； 啊哈])|(?<=[已经])补[学课])"
 )
-_NOT_I_BUT = phrase(f"(?P<first>补[学课]的)?不是我[， ]*是{_WHO}(?(first)|的?补[学课])")
+_NOT_I_BUT = phrase(f"(?P<first>补[学课]的)?不是我[， ]*是{_WHO}(?(first)|(?:的?|，[他她][^，。]*)补[学课])")
 _FOR_HIM = phrase(f"[给帮替]{_WHO}{_OF_IT}(?:登记|记)(?:一?[下个]|上)?{_OF_IT}补[学课]")
 _NAMED_BEFORE = phrase(f"^({NAME})([^{NAME[1:-1]}]*[给帮替])[他她]")
 _HE_TOO = phrase(f"{NAME}(?=也补[学完上]?了)")
@@ -120,3 +120,29 @@ def whose_make_up(said: Said, read: Understanding) -> Understanding | None:
     theirs = [reading(Intent.MAKE_UP, name=one.name, **missed) for one in people]
     readings = tuple(new for one in read.readings for new in (theirs if one is own[0] else [one]))
     return Understanding(readings, read.asked if len(read.readings) > 1 else None)
+
+
+_CONCERNS_ONE = phrase("[让叫喊和跟]")
+_IS_TO_DO = phrase(
+    f"(?<![{NAME[1:-1]}医生导])(?:让|叫|喊)({NAME})(?:同志)?(?![^，。]*(?:[了过]|帮我[请说]))[^，。]"
+)
+_WITH_HIM = phrase(
+    f"(?:我[和跟、]((?:{NAME}[、和跟]?)+)|((?:{NAME}[、和跟]?)+)[和跟]我)[^，。]*(?:都|一起|一块)"
+)
+
+
+def may_concern_one(text: str) -> bool:
+    """A first look, before its words are marked."""
+    return _CONCERNS_ONE.search(text) is not None
+
+
+def asked_of(said: Said) -> Person | None:
+    """考勤让陈娟记"""
+    found = _IS_TO_DO.search(said.text)
+    return next(iter(said.part(found[1]).known()), None) if found else None
+
+
+def with_him(said: Said) -> list[Person]:
+    """我和张明都学完了"""
+    found = _WITH_HIM.search(said.text)
+    return said.part(found[1] or found[2]).known() if found and "自己报" not in said.text else []

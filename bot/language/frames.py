@@ -39,7 +39,7 @@ _LONG_PAST = phrase(
 )
 _PUT_OFF = phrase("(?:先|暂时?)$")
 _FORGOTTEN = phrase(f"(?<!别)忘了{_WITH_WHOM}$")
-_BEHIND = phrase("[^，。 ]{0,8}?(?:(?<![来去到受])(?<!参加)不了|太麻烦了?)[。！啊呀]*$")
+_BEHIND = phrase("[^，。 ]{0,8}?(?:(?<![来去到受])(?<!参加)不了|，?太麻烦了?)[。！啊呀]*$")
 _CAN_BE_LATE = frozenset({Intent.CHECK_IN, Intent.LOG_STUDY, Intent.MAKE_UP, Intent.LEAVE})
 """Who has forgotten these tells them now."""
 _SAYS_NO_ITSELF = frozenset({Intent.REFUSE, Intent.RETURN_ITEM})

@@ -13,7 +13,7 @@ from bot.language.phrase import phrase
 from bot.language.reminding import own_reminder
 from bot.language.said import Said
 
-_LIMIT = phrase(f"({DAY})[之以]?前")
+_LIMIT = phrase(f"{DAY}(?=[之以]?前)|(?<=最[迟晚]){DAY}")
 
 
 def named_beside(gist: str, said: Said) -> Slots:
@@ -38,7 +38,7 @@ def _named(said: Said) -> Slots:
     ]
     limit = _LIMIT.search(said.text)
     return {
-        "until": said.part(limit[1]).glance(Tense.FUTURE) if limit else None,
+        "until": said.part(limit[0]).glance(Tense.FUTURE) if limit else None,
         "branch": ALL if is_of_all(said) else said.branch_name(default=False),
         "branches": [one for one in said.values(BRANCH) if one not in (ALL, OWN)] or None,
         "event": said.event_code(),
@@ -82,6 +82,7 @@ def _by_their_numbers(said: Said) -> Slots:
 _MORE: Mapping[str, Callable[[Said], Slots]] = {
     "merging": _events,
     "held": _events,
+    "totals": _events,
     "inspected": _by_their_numbers,
     **dict.fromkeys(
         ("what_counts", "what_to_keep", "wrong_points"), lambda said: {"indicator": said.indicator()}

@@ -74,12 +74,22 @@ _ANOTHER = phrase(f"(?:^|(?<=[，。； ])){DAY}(?=还[得要没差]|也|来不�
 """3号改好了，5号还得一礼拜: spoken of in the same way as the item beside it."""
 
 
+_INSTEAD = phrase(
+    f"({ITEM}[^{DAY[1:-1]}]*(?:不对|错了|[笔手口]误|更正|抱歉|等[等下]|[哦啊]不|呸|应为|(?<![期限课会的])是)[，。： ]?是?)({DAY})(?=$|[，。； 的问整])"
+)
+"""3号改好了，不对，是5号: no day was named that this could take the place of."""
+
+
+def _as_item(said: Said, mark: str) -> str:
+    known = _NUMBER.fullmatch(said.marks.plain(mark))
+    return said.marks.put(MarkKind.ITEM, (small(known[1]),), mark) if known is not None else mark
+
+
 def as_items(said: Said) -> Said:
     """2号由李娜负责: of somebody who speaks of an item, no day. 20号前 still is one, and so is any day beside a named item."""
 
     def number(found: re.Match[str]) -> str:
-        known = _NUMBER.fullmatch(said.marks.plain(found[0]))
-        return said.marks.put(MarkKind.ITEM, (small(known[1]),), found[0]) if known is not None else found[0]
+        return _as_item(said, found[0])
 
     def counted(found: re.Match[str]) -> str:
         first, last = (int(said.marks.value(one)) for one in (found[0][0], re.findall(NUMBER, found[0])[-1]))
@@ -91,7 +101,9 @@ def as_items(said: Said) -> Said:
         return said.marks.put(MarkKind.ITEM, tuple(numbers), found[0]) if 1 < len(numbers) < 20 else found[0]
 
     if re.search(ITEM, said.text):
-        return said.part(_ANOTHER.sub(number, said.text))
+        return said.part(
+            _INSTEAD.sub(lambda found: found[1] + _as_item(said, found[2]), _ANOTHER.sub(number, said.text))
+        )
     said = said.part(_TO_A_DAY.sub(from_to, said.text))
     text = _COUNTED.sub(counted, _FROM_TO.sub(counted, _NO_DAY.sub(number, said.text)))
     text = _LISTED.sub(counted, text)

@@ -5,7 +5,7 @@ asked first (is anything to be written at all?), the likeliest is filled (slots.
 (offering.py).
 """
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 
 from bot.language.days import Tense
 from bot.language.frames import is_framed
@@ -14,11 +14,12 @@ from bot.language.items import as_items
 from bot.language.marks import DAY, EVENT, LENGTH, NAME, PART, TIME
 from bot.language.mood import came_to_nothing, held_back, is_not_there, supposes, told_to_somebody
 from bot.language.not_done import is_denied, is_of_outsiders
-from bot.language.offering import offer, shall_i
+from bot.language.offering import CARDS, offer, offer_both, shall_i
 from bot.language.own_words import OWN_WORDS
 from bot.language.phrase import phrase
 from bot.language.said import Said
-from bot.language.slots import OF_ITEMS, fill
+from bot.language.slots import OF_ITEMS, fillings
+from bot.language.stories import of_the_deed
 from bot.language.telling import wants_all_told
 
 Weights = Mapping[Intent, float]
@@ -74,9 +75,12 @@ def judged(said: Said, weights: Weights) -> list[Reading]:
         likeliest = Intent.OTHER
     if _is_of_nothing(said, likeliest):
         return []
-    found = fill(as_items(said) if likeliest in OF_ITEMS else said, likeliest)
+    ways = fillings(as_items(said) if likeliest in OF_ITEMS else said, likeliest)
+    found = next(ways)
     offer(said, found, weights)
-    if found and found[0].intent in WRITES and not said.questions and _is_not_told(said, found[0].intent):
+    if likeliest in WRITES - CARDS and not said.questions:
+        offer_both(said, found, next(ways, found))
+    if found and found[0].intent in WRITES and not said.questions and _is_not_told(said, found):
         said.ask(shall_i(found[0]))
     return found
 
@@ -105,9 +109,12 @@ def _only_sets_a_day(said: Said) -> bool:
     return day is not None and day > said.today
 
 
+_HAS_BEEN = phrase(f"{DAY}已经?召?[开上]")
+
+
 def _is_over(said: Said) -> bool:
     """The only day that is named is past, however it is read: nothing is planned for yesterday."""
-    day = said.glance(Tense.FUTURE)
+    day = said.glance(Tense.PAST if said.has(_HAS_BEEN) else Tense.FUTURE)
     return day is not None and day < said.today and len(list(said.values(DAY))) == 1
 
 
@@ -121,7 +128,9 @@ def _is_of_nothing(said: Said, intent: Intent) -> bool:
     return intent in WRITES and not undoes and came_to_nothing(said.words)
 
 
-def _is_not_told(said: Said, intent: Intent) -> bool:
+def _is_not_told(said: Said, found: Sequence[Reading]) -> bool:
     """What might be, was heard elsewhere, is for somebody else or is to wait, is not written without asking."""
-    elsewhere = supposes(said.words) or told_to_somebody(said.text)
-    return elsewhere or held_back(said.words) or is_framed(said, intent)
+    if told_to_somebody(said.text) or is_framed(said, found[0].intent):
+        return True
+    in_doubt = supposes(said.words) or held_back(said.words)
+    return in_doubt and (supposes(words := of_the_deed(said, found).words) or held_back(words))

@@ -15,7 +15,7 @@ _HEADS: Mapping[Intent, str] = {
     Intent.CANCEL_MEETING: "取消{event}", Intent.LOG_TALK: "登记谈心谈话", Intent.LOG_ACTIVITY: "登记{activity}",
     Intent.LOG_DUES: "登记党费收缴", Intent.LOG_ROOM: "登记八有检查", Intent.LOG_BALLOTS: "登记述职测评", Intent.LOG_TERM: "登记换届和空缺",
     Intent.AMEND: "更正原来的登记", Intent.REVOKE: "撤回请假或登记",
-    Intent.APPROVE: "同意{name}{what}", Intent.REFUSE: "不同意{name}{what}",
+    Intent.APPROVE: "同意{name}{item}{what}", Intent.REFUSE: "不同意{name}{item}{what}",
     Intent.ACKNOWLEDGE_ITEM: "签收{item}问题", Intent.PLAN_ITEM: "登记{item}整改措施", Intent.SUBMIT_ITEM: "提交{item}整改",
     Intent.EXTEND_ITEM: "申请{item}整改延期", Intent.OBJECT_ITEM: "申请复核{item}问题", Intent.VERIFY_ITEM: "通过{item}整改验收",
     Intent.RETURN_ITEM: "退回{item}整改", Intent.REOPEN_ITEM: "登记{item}问题反弹", Intent.REGRADE_ITEM: "更正{item}问题级别",

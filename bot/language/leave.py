@@ -74,7 +74,7 @@ def asks_leave(said: Said) -> bool:
     return said.has(_ASKS_LEAVE) or said.has(_CANNOT)
 
 
-_SEPARATE_DAYS = phrase(rf"{DAY}(?:(?:{PART})?(?:和|跟|与|、|及|还有|，){DAY})+")
+_SEPARATE_DAYS = phrase(rf"{DAY}(?:(?:{PART})?(?:和|跟|与|、|及|还有|，| (?={DAY}的?{EVENT}?都)){DAY})+")
 
 
 def each_day(said: Said) -> list[Said]:
@@ -342,6 +342,8 @@ def when(said: Said, study: bool) -> dict[str, date | None]:
         return {"date": day}
     period = said.span(Tense.FUTURE)
     named = said.first(PERIOD)
+    if period is not None and tense is Tense.FUTURE and period["to"] < str(said.today - timedelta(days=31)):
+        return {}  # 去年我没去成 tells why
     if named is not None and named.unit == "month" and not said.has(_ALL_OF_IT):
         return {}  # 下个月做手术: some of its days, and which is asked
     if period is not None and not (study and named is not None and named.unit == "week"):

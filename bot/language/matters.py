@@ -7,11 +7,12 @@ The weights come from the corpora (learning/seams.py).
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass
 
+from bot.language.deeds import DEEDS
 from bot.language.intents import WRITES, Intent
 from bot.language.marks import ANY_MARK, DAY, EVENT, ITEM, LENGTH, NAME, PERIOD, kind_of
 from bot.language.mood import mood
 from bot.language.phrase import phrase
-from bot.language.weighing import shipped
+from bot.language.weighing import lettered, pieces, shipped
 
 TABLE, CUT, WHOLE = "seams", "cut", "whole"
 MOST_SEAMS, LONGEST = 8, 120
@@ -81,11 +82,11 @@ class Seam:
 
 def matters(text: str, weigh: Weigh) -> list[str]:
     """The texts of the matters that a marked message is about; one when it is about one thing."""
-    cuts = [seam for seam in seams(text, weigh) if shipped(TABLE).best(*noticed(seam)) == CUT]
+    weighed = ((shipped(TABLE).weighed(*noticed(seam))[CUT], seam) for seam in seams(text, weigh))
+    cuts = [(weight, seam) for weight, seam in weighed if weight > 0]
     if not cuts:
         return _between_two_alike(text, weigh)
-    announced = [seam for seam in cuts if seam.behind.text.startswith(("另：", "另，", "另外"))]
-    best = max(announced or cuts, key=lambda seam: shipped(TABLE).weighed(*noticed(seam))[CUT])
+    _, best = max(cuts, key=lambda cut: (cut[1].behind.text.startswith(("另：", "另，", "另外")), cut[0]))
     return [*matters(best.before.text, weigh), *matters(best.behind.text, weigh)]
 
 
@@ -136,11 +137,14 @@ def _side(text: str, weigh: Weigh) -> Side | None:
 
 def noticed(seam: Seam) -> tuple[list[str], list[str]]:
     """The words at the seam, and the facts of both sides."""
-    before, behind = (
-        ANY_MARK.sub(lambda mark: str(kind_of(mark[0]).value), side.text.replace("\n", "/"))
-        for side in (seam.before, seam.behind)
-    )
-    words = [*(f"{before[-size:]}|" for size in (1, 2, 3)), *(f"|{behind[:size]}" for size in (1, 2, 3))]
+    before, behind = lettered(seam.before.text), lettered(seam.behind.text)
+    words = [
+        *(f"{before[-size:]}|" for size in (1, 2, 3)),
+        *(f"|{behind[:size]}" for size in (1, 2, 3)),
+        *(f"{behind[-size:]}$" for size in (1, 2)),
+        *(f"<{one}" for one in pieces(before[-10:], 2)),
+        *(f">{one}" for one in pieces(behind[:14], 2)),
+    ]
     facts = [
         f"{seam.before.intent} {seam.behind.intent}",
         *(f"both above {level}" for level in LEVELS if seam.fainter > level),
@@ -148,11 +152,14 @@ def noticed(seam: Seam) -> tuple[list[str], list[str]]:
         *_of_side("behind", seam.behind),
         *(f"each its {kind}" for kind in sorted(_kinds(seam.before) & _kinds(seam.behind))),
     ]
-    return list(dict.fromkeys([*words, *(f">{one}" for one in behind if one in "也又再还另顺就都")])), facts
+    return list(dict.fromkeys(words)), facts
 
 
 def _of_side(name: str, side: Side) -> Iterator[str]:
     yield f"{name} {side.intent}"
+    yield f"{name} length {min(len(side.text), 14) // 2}"
+    yield f"{name} own words {side.intent not in DEEDS or bool(DEEDS[side.intent].words.search(side.text))}"
+    yield from (f"{side.intent} above {level}" for level in (0.0, 0.5) if side.weight > level)
     yield f"{name} {'writes' if side.intent in WRITES else 'reads'} {mood(side.text.rstrip('，。 '))[0].value}"
     yield from (f"{name} above {level}" for level in LEVELS if side.weight > level)
     yield from (f"{name} {side.intent} {kind}" for kind in sorted(_kinds(side)))

@@ -39,7 +39,7 @@ _ON_THE_WAY = phrase(rf"(?:要|在|去|因|得)[^，。；、\n]{{0,6}}?{STATUS}
 
 _BEFORE_A_GIVEN = phrase(f"{_BOUNDARY.pattern}|(?:找|剩|还有|[催喊叫个了])$")
 _DOES = phrase(
-    "[明今昨后][天儿]|[和跟，姐哥弄]|同志|[今明昨]日|还有|分别|一[个人]|各?谈|[打来]电话|请?的假|做?的?记录|还?没交|负责"
+    "[明今昨后][天儿]|[和跟，姐哥弄]|同志|[今明昨]日|还有|分别|一[个人]|各?谈|[打来]电话|请?的假|做?的?记录|还?没交|负责|[那这][个条份]|的?[准批]了"
 )
 """What only a person does, or is listed with."""
 _NOT_A_NAME = {
@@ -89,7 +89,7 @@ _INEXACT = phrase(
 )
 _INEXACT_HINT = phrase(rf"{LEAVE}|{STATUS}|请.{{1,8}}假|谈[心话了]")
 _FUNCTION_WORDS = phrase(
-    "[我你他她它们的了在是不没有这那也都就要人个咱俺谁哪几多少吗吧呢啊]|大家|谈[心话]|分别|单独|学习|会议|党课|上午|下午|.[上下里周员给为着]|.天$|支部|党校|宣布|无故|^谈.|改[成为]|^[全均齐]到"
+    "[我你他她它们的了在是不没有这那也都就要人个咱俺谁哪几多少吗吧呢啊]|大家|谈[心话]|分别|单独|学习|会议|党课|上午|下午|.[上下里周员给为着]|.天$|支部|党校|宣布|无故|^谈.|改[成为]|^[全均齐]到|^席|^莫[记算写]|^代其|^高架|组长$"
 )
 
 
@@ -179,7 +179,8 @@ class Directory:
             return True  # whoever it is, it is not the speaker
         if not own and _BOUNDARY.search(text[:at]) and _IS_SOMEBODY.match(text, at + len(words)):
             return True
-        if not own and text.endswith(_WHOM_TO_TELL, 0, at):
+        last_of_them = before == "、" and text.startswith("：", at + len(words))
+        if not own and (text.endswith(_WHOM_TO_TELL, 0, at) or last_of_them):
             return True
         return own or (
             len(words) > 2 and (words[0] not in _NOT_A_NAME or _BOUNDARY.search(text[:at]) is not None)

@@ -164,7 +164,7 @@ def _of_what_he_keeps(said: Said, asked: Reading) -> Reading | None:
         return None
     if asked.intent is Intent.EXPORT and (said.speaker.offices & LEADING or _AS_A_FILE.search(said.words)):
         return None  # he gets the file, or wants nothing else
-    period = asked.slots.get("period") or replace(said, questions=[]).span(Tense.PAST)
+    period = asked.slots.get("period") or said.aside().span(Tense.PAST)
     of_ours = {"branch": said.speaker.branch, "period": period, **_of_group(said)}
     if _OURS.search(said.words) and _TURNOUT.search(said.words):
         return reading(Intent.QUERY_MISSING, duty="attendance", **of_ours)
@@ -238,7 +238,7 @@ def _not_next_year(said: Said, slots: Slots) -> Slots:
     )  # 18日学的什么，我准备补学
     if "period" in slots and _AT_THE_YEARS_END.search(said.words):
         return {"period": {"from": str(said.today), "to": str(said.today + _THESE_MONTHS)}}
-    return {"period": replace(said, questions=[]).span(Tense.PAST)} if far_ahead or missed else {}
+    return {"period": said.aside().span(Tense.PAST)} if far_ahead or missed else {}
 
 
 def _of_group(said: Said) -> Slots:
@@ -253,7 +253,7 @@ def _of_group(said: Said) -> Slots:
 
 def _planned(said: Said, plan: Reading) -> Reading:
     """我来讲, 老地方"""
-    lecturer = parts_played(replace(said, questions=[])).roles.get("lecturer")
+    lecturer = parts_played(said.aside()).roles.get("lecturer")
     who = _HE_LECTURES.search(said.text)
     lecturer = lecturer or (said.marks.value(who[1]).person if who else None)
     lecturer = lecturer or (said.speaker if _I_LECTURE.search(said.words) else None)
@@ -294,14 +294,14 @@ def _to_be_told(said: Said, notice: Reading) -> Reading:
     slots, limit = dict(notice.slots), _BY_THEN.search(said.text)
     if limit is not None:  # 今天下班前登记好: no day of a meeting
         until = said.part(limit[1]).glance(Tense.FUTURE)
-        rest = replace(said, questions=[]).part(said.text.replace(limit[0], "，"))
+        rest = said.aside().part(said.text.replace(limit[0], "，"))
         slots = {"until": until, **slots} | ({} if rest.first(DAY) else {"date": None})
     elif (within := _WITHIN.search(said.text)) and (span := said.part(within[1]).span(Tense.FUTURE)):
         slots["until"] = span["to"]
     if said.speaker.roles and _THEIR_SECRETARIES.search(said.words):
         slots["names"] = None  # not the speaker's own
     if NOT_LOGGED.search(said.words):
-        slots["within"] = replace(said, questions=[]).part(_BY_THEN.sub("，", said.text)).span(Tense.PAST)
+        slots["within"] = said.aside().part(_BY_THEN.sub("，", said.text)).span(Tense.PAST)
     return reading(
         notice.intent,
         **{**slots, **more_exactly(said, slots)},

@@ -22,12 +22,15 @@ def what_is_new(said: Said, card: Slots) -> Said:
     for kind, is_known in _KNOWN:
         marks = re.findall(kind, _A_STRETCH.sub("", text))
         old = [mark for mark in marks if is_known(said.part(mark), card)] if len(marks) > 1 else []
+        meant = [mark for mark in marks if _IS_TO_BE.search(text.partition(mark)[0])]
+        old = [mark for mark in marks if mark not in meant] if set(old) & set(meant) else old
         old = old or [mark for mark in marks if _is_turned_down(text, mark)]
         for mark in old if len(old) < len(marks) else ():
             text = text.replace(mark, "")
     return said.part(text)
 
 
+_IS_TO_BE = phrase("改[成为到]$")
 _WILL_NOT_DO = phrase("不(?![变过好])|没(?!错|问题)|[冇莫太]|有(?:个?庭|事|会)|开庭|冲突|照[开旧常]")
 _WAS_MEANT = phrase("(?:本来|原[定本来先])[^，。]{0,2}$")
 
@@ -54,7 +57,7 @@ def _is_the_term(one: Said, card: Slots) -> bool:
 
 _KNOWN: tuple[tuple[str, Callable[[Said, Slots], bool]], ...] = (
     (f"{DAY}|{LENGTH}", _is_the_term),
-    (TIME, lambda one, card: any(time.at == card.get("time") for time in one.values(TIME))),
+    (TIME, lambda one, card: _in_its_half(one, card) == card.get("time")),
     (PERIOD, lambda one, card: one.span(Tense.PAST) == card.get("period")),
     (f"{EVENT}(?!.*(?:题|内容|议|研究|讨论))", lambda one, card: one.event_code() == card.get("event")),
     (ITEM, lambda one, card: one.first(ITEM) == (card.get("item"),)),
@@ -81,11 +84,28 @@ def new_place(said: Said, card: Slots) -> str | None:
     return next((one for one in named if one is not None and one not in str(card.get("place", ""))), None)
 
 
+_PART_OF_THE_DAY = phrase("[上中]午|早|凌晨|清晨|:")
+EVENING = "18:00"
+
+
+def _in_its_half(said: Said, card: Slots) -> str | None:
+    """九点半, said to a card of the evening, is in the evening too."""
+    time = said.time()
+    if (
+        time is None
+        or time.at >= "12:00"
+        or card.get("time", "") < EVENING
+        or _PART_OF_THE_DAY.search(said.words)
+    ):
+        return time.at if time else None
+    return f"{int(time.at[:2]) + 12}{time.at[2:]}"
+
+
 def new_time(said: Said, card: Slots) -> str | None:
     """The hour that is said, or that of the card 推后半小时."""
     time, shifted = said.time(), SHIFTED.search(said.text)
     if time is not None and (shifted is None or not re.search(TIME, said.text[: shifted.start()])):
-        return time.at
+        return _in_its_half(said, card)
     if shifted is None or "time" not in card:
         return None
     by = said.marks.value(shifted["by"])

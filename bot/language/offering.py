@@ -5,9 +5,7 @@ counts, and what is written without one must be meant. The numbers are measured 
 (benchmarks/reading.py).
 """
 
-import re
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import replace
 from datetime import date
 
 from bot.domain.people import Branch
@@ -28,8 +26,9 @@ from bot.language.intents import (
 from bot.language.items import as_items
 from bot.language.kinds import kind
 from bot.language.labels import label, named
-from bot.language.marks import DAY, EVENT, ITEM, LENGTH, NAME, PART, TIME
-from bot.language.mood import Mood, denies, makes_sure, mood
+from bot.language.marks import EVENT, ITEM, LENGTH, NAME, PART, TIME
+from bot.language.may_i import asks_leave_to, asks_whether
+from bot.language.mood import denies, makes_sure
 from bot.language.own_words import own_words
 from bot.language.phrase import phrase
 from bot.language.reports import what_lacks
@@ -39,7 +38,7 @@ from bot.language.slots import OF_ITEMS, fill
 from bot.language.which import facts_of
 
 MOST, A_SENTENCE = 3, 12
-SAY_YES = "需要请回复“确认”。"
+WHICH, SAY_YES = "您是想……？", "需要请回复“确认”。"
 AT_ONCE, WITH_A_CARD, ONLY_READS, SMALL_TALK = 0.3, -0.4, -0.75, -0.35
 """So clearly must a matter be meant: what is written at once, what is shown first, what writes nothing.
 
@@ -95,12 +94,6 @@ _TO_BE_HELD = phrase(f"{TIME}|{PART}|召?开|[定搞办上学]|安排|预告|通
 _ONLY_NAMED = phrase(".{1,4}的事[儿情]?")
 _OF_A_MEETING = (Intent.LOG_MEETING, Intent.QUERY_TODO, Intent.PLAN_MEETING)
 """What is most often wanted of one that is only named."""
-_WHETHER = phrase("是不是|是否|要不要")
-_YES_OR_NO = phrase(f"[吗么？]$|[吧没不]有?[啊呀]?$|{_WHETHER.pattern}")
-_OF_THE_MATTER = phrase(f"{EVENT}|{ITEM}|{DAY}|假|[登记签报批算]")
-"""Any other question beside the matter is a sigh: 哪个庭不忙."""
-_MAY_I = phrase("能不能|能否|可否|可不可以|行不行|[行好]吗|行不$|可以[吗不]|能[^，。]{1,12}[不吗]")
-
 Weights = Mapping[Intent, float]
 
 
@@ -108,7 +101,7 @@ def offer(said: Said, found: Sequence[Reading], spoken_for: Weights) -> None:
     """Ask what is meant, where `found` is not clearly it."""
     intents = {one.intent for one in found} or {Intent.OTHER}
     (intent, *more) = intents
-    if more and intents <= WRITES and not said.questions and _asks_leave_to(said):
+    if more and intents <= WRITES and not said.questions and asks_leave_to(said):
         said.ask(shall_i(found[0]))
     if more or intent not in spoken_for or intent in _NEVER - {Intent.OTHER}:
         return
@@ -124,8 +117,15 @@ def offer(said: Said, found: Sequence[Reading], spoken_for: Weights) -> None:
     unclear = clearly < AT_ONCE + LACKING + HARDLY_FOR_US and clearly < _needed(said, intent)
     if _is_whole(said) and (unclear or _is_undecided(said, found, spoken_for)):
         _ask(said, found, intent, spoken_for)
-    if intent in WRITES and not said.questions and _asks_leave_to(said):
+    if intent in WRITES and not said.questions and asks_whether(said, found):
         said.ask(shall_i(found[0]))
+
+
+def offer_both(said: Said, found: Sequence[Reading], otherwise: Sequence[Reading]) -> None:
+    """Yesterday or today, one hour or three: what is written at once is not guessed."""
+    both = {label(one, said.today): tuple(one) for one in (found, otherwise) if one}
+    if len(both) > 1 and _is_whole(said):
+        said.ask(WHICH, (*(Choice(words, readings=one) for words, one in both.items()), NONE_OF_THESE))
 
 
 def clearness(intent: Intent, spoken_for: Weights) -> float:
@@ -146,7 +146,7 @@ def _is_undecided(said: Said, found: Sequence[Reading], spoken_for: Weights) -> 
         return True
     rival = next(one for one in others if one not in same)
     alike = spoken_for[best] - spoken_for[rival] < ALIKE
-    return alike and fill(replace(said, questions=[]), rival) != list(found)
+    return alike and fill(said.aside(), rival) != list(found)
 
 
 def shall_i(reading: Reading) -> str:
@@ -201,28 +201,6 @@ _STUDIED_HERE = phrase(
 )
 
 
-def _asks_leave_to(said: Said) -> bool:
-    """明天能不能请个假: not 人还在庭上呢，请个假, which only sounds like a question somewhere."""
-    if said.mood is not Mood.QUESTION:
-        return said.mood is Mood.REQUEST
-    if gives_an_order(said):
-        return False
-    first, *others = re.split("[，。；！\n ]+", said.text.strip("，。！ \n"))
-    ends = [first] if not others or _OF_THE_MATTER.search(first) or _WHETHER.search(first) else []  # not 在吗
-    ends += [last for last in others[-1:] if _YES_OR_NO.search(last) or _OF_THE_MATTER.search(last)]
-    return bool(_MAY_I.search(said.words)) or any(mood(end)[0] is not Mood.STATEMENT for end in ends)
-
-
-_ORDER = phrase(
-    "(?:[给帮][我俺](?:[登记签]|登记|补)(?:个到|[上下到]|一下)|(?:^|[，。 ])(?:请个?假|登记|签到|退回去?|销号))[吧啊哈呀了。！~ ]*$"
-)
-
-
-def gives_an_order(said: Said) -> bool:
-    """怎么还催我，你给我签个到: whatever was asked before, it ends with what is to be done."""
-    return _ORDER.search(said.words) is not None and not _MAY_I.search(said.words)
-
-
 def _is_whole(said: Said) -> bool:
     """Of a part of a message no button could say all that was meant."""
     return len(said.words) >= len(said.source)
@@ -247,7 +225,7 @@ def guesses(said: Said, spoken_for: Weights) -> tuple[Choice, ...]:
     least = max(spoken_for[likely[0]] - NEAR, HARDLY)
     choices: dict[str, Sequence[Reading]] = {}
     for intent in likely:
-        alone = replace(said, questions=[])
+        alone = said.aside()
         readings = fill(as_items(alone) if intent in OF_ITEMS else alone, intent)
         if readings and spoken_for[intent] >= least and _may_be_offered(said, intent):
             choices.setdefault(label(readings, said.today), readings)
@@ -273,7 +251,7 @@ def _ask(said: Said, found: Sequence[Reading], likeliest: Intent | None, spoken_
     }
     if choices and not any(_is_lost(question, found, said) for question in said.questions):
         offered = [Choice(words, readings=tuple(readings)) for words, readings in choices.items()]
-        said.questions[:] = [Asked("您是想……？", (*offered[:MOST], NONE_OF_THESE))]
+        said.questions[:] = [Asked(WHICH, (*offered[:MOST], NONE_OF_THESE))]
 
 
 def _readings(
@@ -295,7 +273,7 @@ def _readings(
     elif _ALL_HERE.fullmatch(said.text) and not said.speaker.offices:
         near = [Intent.CHECK_IN]
     for intent in (one for one in near if _may_be_offered(said, one)):
-        alone = replace(said, questions=[])
+        alone = said.aside()
         readings = fill(as_items(alone) if intent in OF_ITEMS else alone, intent)
         if readings and not any(_is_lost(question, readings, said) for question in alone.questions):
             yield readings

@@ -1,17 +1,17 @@
 """What a message is to what waits: as it is weighed, unless laying it over the card or reading it alone shows otherwise."""
 
 import re
-from dataclasses import replace
 
 from bot.language.card_changes import by_number, only_new_values, with_changes, yes_but
 from bot.language.card_matters import is_another_meeting
 from bot.language.choosing import wanted
 from bot.language.intents import WRITES, Intent, Settles, Understanding, Waiting
 from bot.language.marks import ANY_MARK, BRANCH, DAY, EVENT, PART, TIME
+from bot.language.may_i import gives_an_order
 from bot.language.mood import denies
 from bot.language.no_yes import is_no_yes
 from bot.language.not_done import is_denied
-from bot.language.offering import SAY_YES, gives_an_order, only_asks
+from bot.language.offering import SAY_YES, only_asks
 from bot.language.phrase import phrase
 from bot.language.plain_answers import plainly, wants_time
 from bot.language.said import Said
@@ -54,7 +54,7 @@ def _to_be_logged_otherwise(said: Said, waiting: Waiting) -> bool:
     """登记刘玲践诺，11月20号完成的: who says the matter anew, with another day, has not agreed to the card."""
     if waiting.question or not said.words.startswith("登记") or not said.names_a_day():
         return False
-    return with_changes(Settles.AMEND, replace(said, questions=[]), waiting).readings != waiting.readings
+    return with_changes(Settles.AMEND, said.aside(), waiting).readings != waiting.readings
 
 
 _ONLY_BRANCHES = phrase(f"(?:就?是)?(?:{BRANCH}[、，和跟 ]?)+[啊。]*")
@@ -123,7 +123,7 @@ def _says_it_again(said: Said, alone: Understanding, waiting: Waiting) -> bool:
         one.intent for one in waiting.readings
     ]:
         return False
-    answered = with_changes(Settles.ANSWER, replace(said, questions=[]), waiting).readings
+    answered = with_changes(Settles.ANSWER, said.aside(), waiting).readings
     if any("date" in one.slots for one in waiting.readings) and not said.names_a_day():
         return False  # on its own it would be of today
     whole = all(

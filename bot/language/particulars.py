@@ -25,6 +25,7 @@ from bot.language.talk import is_polite
 
 _POST = phrase("副书记|组织委员|宣传委员|纪检委员|(?<!副)书记(?!员)|(?<![织传检])委员(?!会)")
 _YEARS = phrase("任期([一二两三四五六七八九十0-9]{1,2})年")
+_SO_MANY_LAST = phrase("(?:后|倒数|垫底的?|最[差低]的?)([两三四五六七八九十]|[0-9]{1,2})[名个位家]")
 _MISSING = phrase("[缺少差]|没有|不全|无")
 _SELF_SCORE = phrase(r"自评(?:分|得分|总分)?(?:是|为|：|:)?\s*(\d{1,3}(?:\.\d{1,2})?)")
 _BECAUSE = phrase(r"(?:因为?|由于|原因(?:是|：|:)?)(.{2,60}?)(?:，|。|$)")
@@ -63,6 +64,12 @@ class Particulars:
     def names(self, *names: str) -> bool:
         """Whether something is called by one of the names that the store or the standard has for it."""
         return any(name and name in self._words for name in names)
+
+    @property
+    def so_many_last(self) -> int | None:
+        """后五名"""
+        found = _SO_MANY_LAST.search(self._words)
+        return small(found[1]) if found else None
 
     # ------------------------------------------------------------------ small talk
 

@@ -5,7 +5,7 @@ from unicodedata import normalize
 
 from bot.language.choosing import chosen, wanted
 from bot.language.intents import Intent, Settles, Waiting
-from bot.language.marks import ANY_MARK, BRANCH, DAY, ITEM, NAME, NUMBER
+from bot.language.marks import ANY_MARK, BRANCH, DAY, ITEM, LENGTH, NAME, NUMBER
 from bot.language.phrase import phrase
 from bot.language.said import Said
 from bot.language.settling import CHANGES
@@ -16,13 +16,14 @@ _ANSWERED_BY = {
     "date": DAY,
     "to": DAY,
     "until": DAY,
+    "minutes": LENGTH,
     "name": NAME,
     "chair": NAME,
     "recorder": NAME,
     "lecturer": NAME,
 }
 """The marks that answer a question for these slots."""
-_BESIDE_IT = phrase("[，。 ！、的是就吧啊那呀哦]|支部|我说|同志|应该|[这那]个")
+_BESIDE_IT = phrase("[，。 ！、的是就吧啊那呀哦]|支部|我说|同志|应该|[这那]个|整整|大概|差不多|左右")
 _NO_YES = phrase(
     "(?:没|没有|别|莫|不要|不用)(?:让|叫|要|说过?|给我|帮我|你)*(?:登|记(?!错))|(?<!没问题)[吗么][？?]?$|[？?]$|(?<![不别])(?<!不用)[改换][成为到]|确认不了|(?<![不别])(?<!不用)[分拆]开|(?<![没不木冇])有问题$|^好.{0,3}还是(?:取消|算了)|(?:一下|了|完|会儿?|后)再(?:确认|登|说)|(?:不能|没法|[先暂][不别])确认"
 )
@@ -46,8 +47,8 @@ _NAMES_ONE = phrase("不是[，。 ]*(?:我)?(?:是|说|讲|要)")
 """不是，我是说学习去不了: a no to how it was taken, and the answer."""
 _BOTH = phrase("(?:算了|罢了)[，。 ]*(?:就|那就)?(?:这样|这么着)(?:吧|了)")
 """算了，就这样吧 may be either: it is asked once more."""
-_WITH_A_TERM = frozenset({Intent.ADD_FINDING, Intent.EXTEND_ITEM, Intent.PLAN_ITEM})
-_TERM = phrase(f"^[^，。]{{0,6}}{DAY}(?:之前|以前|前)|期限[^，。]{{0,4}}{DAY}")
+_WITH_A_TERM = frozenset({Intent.ADD_FINDING, Intent.EXTEND_ITEM, Intent.PLAN_ITEM, Intent.NOTIFY})
+_TERM = phrase(f"(?:^|^不是{DAY}，)[^，。]{{0,6}}{DAY}(?:之前|以前|前)|期限[^，。]{{0,4}}{DAY}")
 """24号之前吧, while a problem with its term is on the card."""
 _WILL_FIND_OUT = phrase(
     "(?:^|[，。 ])(?:你?[稍先]?等我(?![批审验])|[容让]?我[先再得]?去?(?:问问|请示|查查|核实|核对|翻翻|翻一?下|商量|想想|数数|瞅一?[眼瞅下])|我先问)"
@@ -59,7 +60,7 @@ _WHAT_HE_DID = phrase(f"{NAME}(?:刚才?|正在?|又)?把(?![^，。]*(?:假|学
 """任欣刚把钥匙拿走了 tells of her, and chooses nobody."""
 
 
-_PLAINLY_YES = phrase("(?:(?:行|成|中|好着|可以|是|审核通过|就它了)[啊呀吧呢嘞的]?[，。！ ]*){1,3}")
+_PLAINLY_YES = phrase("(?:(?:行|成|中|好着|可以|是(?!吧)|审核通过|就它了)[啊呀吧呢嘞的]?[，。！ ]*){1,3}")
 _IT_IS_I = phrase("就?是?我(?:自己|本人)?[啊呀。]*")
 
 

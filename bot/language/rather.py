@@ -1,7 +1,5 @@
 """Words that leave no doubt what is wanted, whatever the whole sentence resembles: 催…签收, 八点提醒我, 几种会各多久开一次."""
 
-from dataclasses import replace
-
 from bot.domain.activity import Event
 from bot.language.activities import activity, names_a_service
 from bot.language.branches import ALL
@@ -108,7 +106,7 @@ def _held_long_ago(said: Said, understanding: Understanding) -> Understanding | 
     if understanding.readings[0].intent is not Intent.PLAN_MEETING or not _WAS_HELD.search(said.words):
         return None
     day = said.glance(Tense.FUTURE)
-    alone = replace(said, questions=[])
+    alone = said.aside()
     found = read_report(alone, surely=True) if day is not None and (day - said.today).days > FAR_AHEAD else []
     return Understanding(tuple(found), next(iter(alone.questions), None)) if found else None
 
@@ -165,7 +163,7 @@ def _done_and_asked_about(said: Said, understanding: Understanding) -> Understan
     """周六去社区普法了，仨小时，能算志愿不: what has been done, and for so long, is shown to be logged."""
     if understanding.readings[0].slots.get(GIST) != "what_counts" or not names_a_service(said):
         return None
-    alone = replace(said, questions=[])
+    alone = said.aside()
     told = activity(alone) if "了" in said.words and said.names_a_day() and said.minutes() else []
     return Understanding(tuple(told)) if told and not alone.questions else None
 

@@ -15,6 +15,8 @@ TABLE = "reasons"
 NOTHING = "-"
 MEANT, CLEARLY = 0.0, 0.3
 """So much must speak for a reason that no word names, and so much more than for none."""
+NAMED = 0.2
+"""So much more speaks for one that a word names."""
 LONGEST_PIECE = 2
 
 _HOLIDAY = phrase("[休歇请]年休?假|婚假|(?<!陪)产假")
@@ -27,15 +29,14 @@ _NO_REASON = phrase(
 
 
 def reason(said: Said) -> str | None:
-    """The code of the reason; None where none is said. Another's illness is of the family, whatever else is named."""
+    """The code of the reason; None where none is said. Another's illness is of the family; a child in a case is not."""
     named = [why.value for why in _named(said)]
     if _HOLIDAY.search(said.words):
         return Reason.OTHER.value
-    if Reason.FAMILY.value in named:
-        return Reason.FAMILY.value
     whole = shipped(TABLE).weighed(*of_reason(said))
     if named:
-        return max(named, key=lambda one: whole[one])
+        first = Reason.FAMILY.value if Reason.FAMILY.value in named else max(named, key=whole.__getitem__)
+        return max((why.value for why in Reason), key=lambda one: whole[one] + NAMED * (one == first))
     why, likely = max(
         ((one, part) for part in (whole, *_by_clause(said)) for one in part if one != NOTHING),
         key=lambda found: found[1][found[0]],

@@ -100,7 +100,8 @@ def decision(said: Said, intent: Intent) -> list[Reading]:
         else []
     )
     numbers: list[int | None] = [item for item in wanted if isinstance(item, int)]
-    people = said.named("".join(_WHOSE.findall(said.text))) if re.search(NAME, said.text) else []
+    whose = "".join(_WHOSE.findall(said.text))
+    people = said.named(whose) if whose or (re.search(NAME, said.text) and not numbers) else []
     for_all = said.has(_ALL) and not said.has(_OF_SOMEBODY)
     what = what or ("extension" if numbers else "leave" if people or for_all else None)
     if what == "leave" and not people and not for_all and not said.speaker.roles:
@@ -191,7 +192,8 @@ def _nothing(_said: Said) -> Values:
 
 def new_term(said: Said) -> Values:
     """How long, or until when; working days are counted from today."""
-    found = next(reversed(list(_UNTIL.finditer(said.text))), None)
+    found = max(_UNTIL.finditer(said.text), key=lambda one: (one[1] is not None, one.start()), default=None)
+    found = None if found and not found[1] and said.has(_MORE_TIME) else found
     if found is not None:
         mark: Day = said.marks.value(found[1] or found[2] or found[3])
         return {"until": said.resolve(mark, Tense.FUTURE)}

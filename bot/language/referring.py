@@ -6,7 +6,7 @@ from datetime import date
 from bot.domain.activity import EVENT_NAMES, Event
 from bot.language.days import Tense
 from bot.language.intents import Intent, Understanding
-from bot.language.marks import DAY, EVENT, NAME, PART, PERIOD, TIME
+from bot.language.marks import DAY, EVENT, LENGTH, NAME, PART, PERIOD, TIME
 from bot.language.phrase import phrase
 from bot.language.said import Said
 
@@ -139,6 +139,16 @@ def new_days(said: Said) -> Said | None:
     """假给我挪到下礼拜一到礼拜四: what is said of the days that one's own leave is to be of instead."""
     found = _OTHER_DAYS.search(said.text) if said.first(NAME) is None and not said.asks else None
     return said.part(found[1]) if found else None
+
+
+_DAYS_MORE = phrase(f"假[^，。]{{0,3}}(?:再?[加添续]|多请|延长?)({LENGTH})|(?:续假|[再多]请)({LENGTH})")
+
+
+def days_more(said: Said) -> int:
+    """那个假再加一天, 续假两天: by so many one's own leave gets longer."""
+    found = _DAYS_MORE.search(said.text) if said.first(NAME) is None and not said.asks else None
+    of_another_day = found is not None and re.search(DAY, said.text[: found.start()].rpartition("，")[2][-3:])
+    return (said.marks.value(found[1] or found[2]).days or 0) if found and not of_another_day else 0
 
 
 def new_last_day(said: Said) -> date | None:

@@ -68,7 +68,7 @@ def speaks_of_hours(said: Said) -> bool:
     return bool(re.search("小时|钟头", said.source)) and not re.search("人|位|名|同志|[去来]了", said.source)
 
 
-_BEGINS = phrase(f"({DAY})就?(?:开始|算?起|得?走|出发)|(?:开始|起始)[^，。]{{0,5}}?({DAY})")
+_BEGINS = phrase(f"({DAY})[就才]?(?:开始|算?起|得?走|出发)|(?:开始|起始)[^，。]{{0,5}}?({DAY})")
 _ENDS = phrase(
     f"({DAY})(?:才能?|就)?(?:回|为?止|结束)|(?:(?:结束|截止)[^，。]{{0,5}}?|[请延休住待，]到)({DAY})"
 )

@@ -34,3 +34,11 @@ _LEAVE_OF = phrase(
 """明晚就回来，星期五那天的假不要了"""
 _OF_WHAT_IS_TO_COME = phrase("假|请了|保留")
 _LOGGED = phrase(rf"({DAY})(?:{PART})?(?:我)?(?:刚|才|误|错)?(?:登|报|录|填|写|补登|签|记)(?:的|错)")
+
+
+_STAYS = phrase(f"保留(?:{DAY}[、和]?)+|{DAY}(?:的|那[个次天])?(?:照旧|保留|留着|不[变动])")
+
+
+def without_what_stays(said: Said) -> Said:
+    """撤回28日，保留29日; 8号的照旧: its days are plain words."""
+    return said.part(_STAYS.sub(lambda found: said.marks.plain(found[0]), said.text))

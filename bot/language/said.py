@@ -15,7 +15,7 @@ from bot.language.days import Day, DaySpan, Tense, nearest_weekday
 from bot.language.events import EventSaid
 from bot.language.intents import BLANK, Asked, Choice, Intent, Reading
 from bot.language.marks import BRANCH, DAY, EVENT, LENGTH, NAME, NUMBER, PART, PERIOD, TIME, Marks
-from bot.language.mood import Mood
+from bot.language.mood import Mood, mood
 from bot.language.names import NameSaid
 from bot.language.phrase import phrase
 from bot.language.subjects import Subjects
@@ -86,6 +86,16 @@ class Said:
     def part(self, text: str) -> "Said":
         """The same sentence, or a part of it, with other words; questions go to the same list."""
         return replace(self, text=text, words=self.marks.plain(text))
+
+    def in_its_mood(self, text: str | None = None) -> "Said":
+        """The sentence, or one matter of it, as it is said: asked, asked for, or told."""
+        text = self.text if text is None else text
+        feeling, unwrapped = mood(text)
+        return replace(self, text=unwrapped, words=self.marks.plain(text), mood=feeling)
+
+    def aside(self) -> "Said":
+        """The same sentence, to be read on trial: what that would ask is not asked."""
+        return replace(self, questions=[])
 
     def with_departments(self) -> "Said":
         """With departments for their branches, unless a branch is named as one."""

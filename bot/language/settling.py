@@ -7,7 +7,6 @@ from examples (learning/settling.py).
 import re
 import unicodedata
 from collections.abc import Iterator
-from dataclasses import replace
 
 from bot.language import which
 from bot.language.away import LEAVE, REASON
@@ -159,7 +158,7 @@ _CLAUSE = phrase("[^，。；！？~ ]+")
 def _tried_on(said: Said, waiting: Waiting, size: int) -> Iterator[str]:
     """What would become of what waits if the message were about it."""
     how = Settles.ANSWER if waiting.question else Settles.AMEND
-    after = with_changes(how, replace(said, questions=[]), waiting).readings
+    after = with_changes(how, said.aside(), waiting).readings
     changed = {
         slot: "changes" if slot in before.slots else "adds"
         for before, now in zip(waiting.readings, after, strict=False)

@@ -1,7 +1,7 @@
 """What a sentence says of a matter that is known: its slots. Nothing is refused here; what is missing is asked for."""
 
 import re
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 
 from bot.domain.activity import Event
 from bot.language import (
@@ -19,6 +19,7 @@ from bot.language import (
     registers,
     reports,
     revoking,
+    sifting,
     standing,
     study,
     todo,
@@ -298,10 +299,33 @@ NAMES_ITEMS = OF_ITEMS | {Intent.APPROVE, Intent.REFUSE, Intent.ATTACH, Intent.N
 
 def fill(said: Said, intent: Intent) -> list[Reading]:
     """The readings of a sentence that is about this; none for what is about nothing."""
+    return next(fillings(said, intent))
+
+
+def fillings(said: Said, intent: Intent) -> Iterator[list[Reading]]:
+    """The same, and then, where it is in doubt which of its days, lengths or people belong to it, the other way to read it."""
     if intent not in FILLS:
-        return []
+        yield []
+        return
+    said, asked_before = prepared(said, intent), len(said.questions)
+    found = list(FILLS[intent](said))
+    likeliest, other = sifting.sifted(said, intent, found)
+    if likeliest is not said:
+        del said.questions[asked_before:]
+        found = list(FILLS[intent](likeliest))
+    yield found
+    if other is not None:
+        aside = other.aside()
+        otherwise = list(FILLS[intent](aside))
+        if not aside.questions:
+            yield otherwise
+
+
+def prepared(said: Said, intent: Intent) -> Said:
+    """With what its marks mean in this matter."""
     said = said.with_departments() if intent in _OF_BRANCHES else said
     said = without_asides(said) if intent in (Intent.LOG_MEETING, Intent.AMEND) else said
     said = as_it_came(said) if intent in _TOLD_AT_LENGTH else said
+    said = revoking.without_what_stays(said) if intent is Intent.REVOKE else said
     said = with_pauses(said) if intent in _DICTATED else said
-    return list(FILLS[intent](said if intent in NAMES_ITEMS else as_days(said)))
+    return said if intent in NAMES_ITEMS else as_days(said)

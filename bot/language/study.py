@@ -60,6 +60,7 @@ def _is_of_an_earlier_month(said: Said) -> bool:
 _OF_WHAT_WAS_MISSED = phrase(f"(?:{PART})?(?:的|那|这|{EVENT}|缺|没|未|落|欠|请|漏|错过|因)")
 
 
+_WEEKEND = (6, 7)
 _WHEN_DONE = phrase(f"(?:趁着?|利用){DAY}|{DAY}(?:{PART})?(?:在家|抽空|我|就|已经?)*(?=把{DAY})")
 
 
@@ -67,7 +68,8 @@ def _without_day_of_doing(said: Said) -> str:
     """昨晚补的, 趁周日把…: when it was made up for, unless what was missed is said to be of that day."""
 
     def kept(found: re.Match[str]) -> str:
-        recent = said.marks.value(found[0]).shift in (0, -1)
+        day = said.marks.value(found[0])
+        recent = day.shift in (0, -1) or day.weekday in _WEEKEND
         return "" if recent and not _OF_WHAT_WAS_MISSED.match(said.text, found.end()) else found[0]
 
     return re.sub(DAY, kept, _WHEN_DONE.sub("", said.text))

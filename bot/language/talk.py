@@ -68,9 +68,8 @@ _PARTS_OR_LAUGHS = phrase(
 def is_polite(text: str) -> bool:
     """Words that ask for no answer."""
     said = text.strip(" 。.，,~～！!👍🙏🌹👌✌️😊❤").lower()
-    if said.endswith(("吗", "咩", "不", "没", "？")) or asks(said):
-        return False
-    return said in POLITE or not said or any(words.search(said) for words in (_WISHES, _PARTS_OR_LAUGHS))
+    polite = said in POLITE or not said or _WISHES.search(said) or _PARTS_OR_LAUGHS.match(said)
+    return bool(polite) and not said.endswith(("吗", "咩", "不", "没", "？")) and not asks(said)
 
 
 def settled(text: str) -> Reading | None:

@@ -26,6 +26,7 @@ from bot.language.choosing import offered
 from bot.language.closely import Closely
 from bot.language.corrections import as_corrected
 from bot.language.dates import mark_dates
+from bot.language.dictation import as_dictated, with_its_pauses
 from bot.language.events import mark_events
 from bot.language.findings import findings, lists_findings
 from bot.language.intents import (
@@ -48,7 +49,6 @@ from bot.language.matters import Weigh, matters
 from bot.language.mood import (
     Mood,
     forwarded,
-    mood,
     speaks_of_somebody,
 )
 from bot.language.names import Directory
@@ -171,8 +171,8 @@ class Reader:
         anew = on_second_thoughts(plain, lambda part: self._read(part, speaker, at, marks))
         if anew is not None:
             return anew
-        whole = self._marked(plain, speaker, at, marks)
-        studied = of_material(_in_its_mood(whole, whole.text, [])) if names_material(plain) else None
+        whole = with_its_pauses(self._marked(plain, speaker, at, marks))
+        studied = of_material(whole.aside().in_its_mood()) if names_material(plain) else None
         if studied is not None:
             return _found([studied], whole)
         if lists_findings(whole):
@@ -181,11 +181,11 @@ class Reader:
         found: list[Reading] = []
         for text in matters(whole.text, weigh):
             weights = weigh(text if text == whole.text else text.rstrip("，。； \n"))
-            readings = judged(_in_its_mood(whole, with_their_branch(text, whole), whole.questions), weights)
+            readings = judged(whole.in_its_mood(with_their_branch(text, whole)), weights)
             found += going_on(readings, found, whole.questions)
         if (meant := one_matter(whole, found)) is not None:
             whole.questions.clear()
-            found = list(fill(_in_its_mood(whole, whole.text, whole.questions), meant))
+            found = list(fill(whole.in_its_mood(), meant))
         return _found(
             with_notice(without_overruled(found, whole.words), whole.words) or [self._small_talk(whole)],
             whole,
@@ -331,8 +331,7 @@ class Reader:
 
     def whole(self, text: str, speaker: Person, at: datetime) -> Said:
         """The same, in the mood in which it is said."""
-        said = self.marked(text, speaker, at)
-        return _in_its_mood(said, said.text, [])
+        return self.marked(text, speaker, at).in_its_mood()
 
     def marked(self, text: str, speaker: Person, at: datetime) -> Said:
         """A message with everything that is known in it marked."""
@@ -374,16 +373,12 @@ class Reader:
 
 def weigher(whole: Said) -> Weigh:
     """What speaks for each intent in any part of a message; each part is weighed once."""
-    return cache(lambda text: likely(_in_its_mood(whole, text, [])))
+    return cache(lambda text: likely(whole.in_its_mood(text)))
 
 
 def _found(readings: Sequence[Reading], whole: Said) -> Understanding:
     asked = whole.questions[0] if whole.questions else None
-    return Understanding(tuple(readings) or (Reading(Intent.OTHER),), asked)
-
-
-def _in_its_mood(whole: Said, text: str, questions: list[Asked]) -> Said:
-    """A matter of the message as it is said: asked, asked for, or told."""
-    words = whole.marks.plain(text)
-    feeling, unwrapped = mood(text)
-    return replace(whole, text=unwrapped, words=words, mood=feeling, questions=questions)
+    once = tuple(
+        as_dictated(one, whole.source) for at, one in enumerate(readings) if one not in readings[:at]
+    )
+    return Understanding(once or (Reading(Intent.OTHER),), asked)

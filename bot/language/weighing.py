@@ -1,7 +1,6 @@
 """Weights made from examples (learning/): what is noticed about a message speaks for or against each of several answers."""
 
 import json
-import re
 import zlib
 from array import array
 from bisect import bisect_left
@@ -41,11 +40,14 @@ class Table:
         self.fact: float = known["fact"]  # what a fact counts; all words together count one
         self.answers: tuple[str, ...] = tuple(known["answers"])
         self.bias: tuple[float, ...] = tuple(known["bias"])
-        many, view = known["features"], memoryview(body)
-        self._keys = view[: 4 * many].cast("I")
-        self._starts = array("I", accumulate(view[4 * many : 5 * many], initial=0))
-        self._for = view[5 * many : 5 * many + self._starts[-1]]
-        self._steps = view[5 * many + self._starts[-1] :].cast("b")
+        many = known["features"]
+        gaps = bytearray(4 * many)
+        for place in range(4):
+            gaps[place::4] = body[place * many : (place + 1) * many]
+        self._keys = array("I", accumulate(memoryview(gaps).cast("I")))
+        self._starts = array("I", accumulate(body[4 * many : 5 * many], initial=0))
+        self._for = body[5 * many : 5 * many + self._starts[-1]]
+        self._steps = array("b", body[5 * many + self._starts[-1] :])
         self._nothing = sum(ZERO << 32 * at for at in range(len(self.answers)))
         self._row = lru_cache(REMEMBERED)(self._looked_up)
 
@@ -80,10 +82,10 @@ class Table:
         at = bisect_left(self._keys, key)
         if at == len(self._keys) or self._keys[at] != key:
             return 0
-        own = slice(self._starts[at], self._starts[at + 1])
-        return sum(
-            [steps << 32 * answer for answer, steps in zip(self._for[own], self._steps[own], strict=True)]
-        )
+        row, steps, answers = 0, self._steps, self._for
+        for own in range(self._starts[at], self._starts[at + 1]):
+            row += steps[own] << 32 * answers[own]
+        return row
 
 
 def key_of(feature: str) -> int:
@@ -101,17 +103,19 @@ def shipped(name: str) -> Table:
 
 
 def shown(said: Said) -> str:
-    """The sentence, character for character, with a letter for every mark; O is a meeting that is not the bot's.
+    """The sentence, character for character, with a letter for every mark; O is a meeting that is not the bot's."""
+    text = lettered(said.text)
+    if "E" not in text:
+        return text
+    return "".join(
+        "O" if letter == "E" and said.marks.value(mark).event is None else letter
+        for letter, mark in zip(text, said.text, strict=True)
+    )
 
-    A new line is a stroke.
-    """
 
-    def letter(mark: re.Match[str]) -> str:
-        kind, value = kind_of(mark[0]), said.marks.value(mark[0])
-        return "O" if kind is MarkKind.EVENT and value.event is None else _LETTERS[kind]
-
-    text = said.text.translate(_PLAIN)
-    return ANY_MARK.sub(letter, text)
+def lettered(text: str) -> str:
+    """The same of a marked text alone. A new line is a stroke."""
+    return ANY_MARK.sub(lambda mark: _LETTERS[kind_of(mark[0])], text.translate(_PLAIN))
 
 
 def pieces(text: str, longest: int) -> list[str]:
