@@ -15,7 +15,7 @@ from bot.conversation.router import Audience, Message, Proposal, Router
 from bot.conversation.slots import away_of, day_of, event_of
 from bot.domain import permissions
 from bot.domain.activity import Activity, State
-from bot.domain.minutes import Correction
+from bot.domain.minutes import Away, Correction
 from bot.domain.refusal import NotFound
 from bot.language.cues import Cue
 from bot.language.intents import Intent, Slots
@@ -52,9 +52,8 @@ def amend(message: Message, work: Work) -> Reply | Proposal:
         except NotFound:
             return Reply(f"{what}的记录已经是这样，不用改。")
         # the record is pinned: what the person confirms is this one, whatever is logged meanwhile
-        return Proposal(
-            f"更正{what}", _facts(change), {**message.slots, "record": record.id}, "".join(excused)
-        )
+        note = "".join([*excused, *_reasons(away)])
+        return Proposal(f"更正{what}", _facts(change), {**message.slots, "record": record.id}, note)
     change = meetings.amend(work, message.house, message.sender, wanted, away, message.at)
     amended = f"已更正：{wording.what_and_when(change.after)}"
     differences = "，".join(f"{label}{value}" for label, value in _facts(change))
@@ -124,6 +123,12 @@ _LABELS = {
     "chair": "主持", "recorder": "记录", "starts_at": "时间", "yes": "赞成", "no": "反对", "abstain": "弃权",
     "lecturers": "主讲", "held_on": "日期",
 }  # fmt: skip
+
+
+def _reasons(away: Away) -> Iterable[str]:
+    """As far as they may be shown."""
+    named = ((person, wording.REASON_NAMES[why]) for person, why in away.leave if why)
+    return (f"{person.name}的事由记为{words}。" for person, words in named if words)
 
 
 def _facts(change: Correction) -> tuple[tuple[str, str], ...]:

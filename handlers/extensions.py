@@ -15,6 +15,8 @@ from bot.store.work import Work
 
 routes = Router()
 
+_NOT_HIS_TO_ASK = "延期由该支部的书记申请，再由专职副书记批准。期限没有改。"
+
 
 @routes.on(
     Intent.EXTEND_ITEM,
@@ -28,11 +30,13 @@ def extend(message: Message, work: Work) -> Reply | Proposal | Question:
     if message.sender.roles and not permissions.may_answer(
         message.sender, message.sender.branch, message.today
     ):
-        return Reply("这件事由该支部的书记申请，再由专职副书记批准。期限没有改。")
+        return Reply(_NOT_HIS_TO_ASK)
     meant = which_problem.meant(message, work, which_problem.ours(message), "正在整改的问题")
     if isinstance(meant, Question):
         return meant
     case = meant.case
+    if message.sender.roles and not permissions.may_answer(message.sender, case.item.branch, message.today):
+        return Reply(_NOT_HIS_TO_ASK)
     permissions.require_answering(message.sender, case.item.branch, message.today)
     until = _until(message, case)
     if until is None:

@@ -43,7 +43,10 @@ def ask_for_leave(message: Message, work: Work) -> Reply | Proposal:
     if before is not None and REPLACES in message.slots and not message.confirmed:
         ends = wanted.start == before.start
         now = f"{wording.day(wanted.end)}止" if ends else wording.days(wanted.start, wanted.end)
-        if (wanted.start, wanted.end) == (before.start, before.end) and wanted.reason != before.reason:
+        same_days = (wanted.start, wanted.end) == (before.start, before.end)
+        if same_days and (wanted.reason, wanted.event) == (before.reason, before.event):
+            return Reply(f"登记的就是{wording.leave_and_why(before)}，不用改。事由只记类别，不记原话。")
+        if same_days and wanted.reason != before.reason:
             told = (("原来", wording.leave_and_why(before)), ("改为", wording.leave_and_why(wanted)))
             remark = "病假照实登记，这里不显示。" if wanted.reason is Reason.ILLNESS else ""
             title = f"更改{_who(message).name}的请假事由"

@@ -59,6 +59,8 @@ def log_meeting(message: Message, work: Work) -> Reply | Proposal | Question:
     title = wording.held(meeting.event, meeting.held_on, meeting.group)
     expected = draft.minutes.expected
     slots = message.slots if expected == draft.minutes.count.due else {**message.slots, ON_ROSTER: expected}
+    if draft.minutes.activity.topic:  # as it was announced, for what is added to it
+        slots = {**slots, "topic": draft.minutes.activity.topic}
     return Proposal(title, _facts(draft.minutes), slots, "".join([*excused, *_remarks(message, draft)]))
 
 
@@ -156,9 +158,8 @@ def _remarks(message: Message, draft: MeetingDraft) -> Iterable[str]:
     silent = _not_mentioned(message, minutes.activity)
     if silent:
         yield f"没有提到{wording.listed(silent)}，按到会计算，没来的请直接说。"
-    elif draft.excused:
-        names = wording.listed(person.name for person in draft.excused)
-        yield f"{names}已批准请假，如没有到会请补充“{draft.excused[0].name}请假”。"
+    elif excused := [one.name for one in draft.excused if one.account in _due(message, minutes.activity)]:
+        yield f"{wording.listed(excused)}已批准请假，如没有到会请补充“{excused[0]}请假”。"
     if (message.today - minutes.activity.held_on).days > late_after:
         yield f"距活动已超过{late_after}天，将标为补登。"
     told = outcomes.outcome_of(message)
@@ -166,6 +167,11 @@ def _remarks(message: Message, draft: MeetingDraft) -> Iterable[str]:
         yield "个人发言不保存，请在打印的会议记录上补写。"
     if told.resolutions and not message.alone:
         yield "不清楚是哪个会的决议，没有登记，请登记后补充，例如“支委会决议：……”。"
+
+
+def _due(message: Message, meeting: Activity) -> set[str]:
+    due = due_people(message.roster, meeting.event, meeting.branch, meeting.held_on, meeting.group)
+    return {one.account for one in due}
 
 
 def _as_signed_in(message: Message, work: Work) -> Reply | Proposal | Question:

@@ -10,7 +10,7 @@ from bot.chat import Reply
 from bot.conversation import which_problem
 from bot.conversation.router import Audience, Message, Proposal, Router
 from bot.conversation.slots import day_of, event_of, period_of
-from bot.conversation.spoken_of import shown_last
+from bot.conversation.spoken_of import naming, shown_last
 from bot.domain import permissions
 from bot.domain.activity import EVENT_NAMES, Event
 from bot.domain.people import COMMITTEE_OFFICES, OFFICE_NAMES, Office, Person
@@ -111,8 +111,7 @@ def _in_own_words(message: Message, work: Work) -> Reply | Proposal:
         meant, whom = nudges.to_inspectors(work, by, words), "各位检查员"
     elif message.slots.get(TO) == PASSED_ON:
         named = [one for name in message.slots["names"] for one in message.roster.named(name)]
-        own = [one for one in named if one.branch == by.branch]
-        meant = nudges.passed_on(by, own or (named if len(named) == 1 else []), words)
+        meant = nudges.passed_on(by, [one for one in named if _is_the_one(one, named, by)], words)
         whom = wording.listed(one.person.name for one in meant)
     elif TO in message.slots:
         meant = nudges.to_members(by, _addressed(message), words, today)
@@ -134,6 +133,11 @@ def _in_own_words(message: Message, work: Work) -> Reply | Proposal:
     if message.slots.get(TO) == PASSED_ON:
         return Proposal(f"转告{whom}", (("内容", words),), message.slots)
     return Proposal(f"通知{whom}", (("通知", f"{len(found)}人"),), message.slots, f"内容：{words}{remark}")
+
+
+def _is_the_one(one: Person, named: Sequence[Person], by: Person) -> bool:
+    """Of several of one name only he of the speaker's branch."""
+    return one.branch == by.branch or sum(other.name == one.name for other in named) == 1
 
 
 def _posts(message: Message) -> list[Office]:
@@ -185,6 +189,7 @@ def _meant(message: Message, work: Work) -> tuple[str, list[Nudge]]:
         and not ("everybody" in message.slots and message.says(Cue.ANNOUNCES))
     ):
         return spoken_of, _found(message, work, spoken_of)
+    spoken_of = spoken_of or next(filter(None, map(owed_in, naming(message, work, names))), None)
     codes = sorted(_OF_PEOPLE, key=lambda code: code != spoken_of) if names else []
     owed = ((code, _of(names, _owed(message, work, code))) for code in codes)
     return next(((code, found) for code, found in owed if found), (what, []))

@@ -31,7 +31,7 @@ def ranking(message: Message, work: Work) -> Reply:
     compared = side_by_side(work, message.house, message.sender, year, message.today)
     last = message.says(Cue.LAST_ONES) or message.slots.get("what") == "worst"
     if isinstance(compared, Running) and last and not message.says(Cue.FIRST_ONES):
-        return last_ones(compared)
+        return last_ones(compared, message.particulars.so_many_last)
     return answer(compared, message.slots.get("star"))
 
 

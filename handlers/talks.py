@@ -10,6 +10,8 @@ from bot.conversation.completing import IN_ITS_PLACE, made_before
 from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.own_record import described
 from bot.conversation.router import Message, Proposal, Router
+from bot.conversation.slots import day_of
+from bot.conversation.talk_again import WAS_ON
 from bot.language.intents import Intent
 from bot.store.work import Work
 
@@ -21,15 +23,22 @@ def log_talk(message: Message, work: Work) -> Reply | Proposal:
     if "by" in message.slots:  # everybody logs his own [privacy 1]
         return Reply(_by_himself(message.slots["by"]), aside="谈心谈话请本人登记。")
     on, partners = date.fromisoformat(message.slots["date"]), message.slots["names"]
-    before = made_before(message, work)
+    before, was_on = made_before(message, work), day_of(message, WAS_ON)
     if SHOWN_FIRST in message.slots and not message.confirmed:
         facts = (("时间", wording.day_of_week(on)), ("谈话对象", wording.listed(partners)))
-        return Proposal("谈心谈话", facts, message.slots, IN_ITS_PLACE * (before is not None))
+        note = f"确认后代替{wording.day(was_on)}的登记。" if was_on else IN_ITS_PLACE * (before is not None)
+        return Proposal("谈心谈话", facts, message.slots, note)
     if before is not None:
         work.own.take_back(before)
-    activities.log_talks(work, message.sender, partners, on, message.at)
-    instead = f"{described(before)}已撤销。" if before is not None else ""
-    return Reply(instead + _logged(on, partners), aside="谈心谈话已登记，详情已私信您。")
+    new = activities.log_talks(work, message.sender, partners, on, message.at, was_on)
+    gone = described(before) if before is not None else f"{wording.day(was_on)}的登记" if was_on else ""
+    known = [name for name in partners if name not in new]
+    lines = (
+        f"{gone}已撤销。" if gone else "",
+        _logged(on, new) if new else "",
+        f"{wording.day(on)}与{wording.listed(known)}的谈心谈话已经登记过，没有重复记。" if known else "",
+    )
+    return Reply("".join(lines), aside="谈心谈话已登记，详情已私信您。")
 
 
 def _by_himself(name: str) -> str:

@@ -175,7 +175,7 @@ def _of_his_year(message: Message, work: Work) -> Iterator[Task]:
     had, needed = records.study_hours(
         work, message.house, message.sender, year[0], message.today, message.today
     )
-    if needed is not None and had < needed:
+    if needed is not None and had < needed and not message.sender.is_exempt(message.today):
         yield (
             year[1],
             f"集中学习：您还差{wording.number(rounded(needed - had))}学时，{wording.day(year[1])}前",

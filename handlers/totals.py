@@ -32,6 +32,8 @@ LOWEST, MOST = 3, 40
 def totals(message: Message, work: Work) -> Reply:
     permissions.require_overseeing(message.sender)
     year, event = message.today.year, event_of(message)
+    asked_for = message.slots.get("events", ())
+    event = event if len(asked_for) < 2 else None  # of several all are told
     first, last = period_of(message) or (date(year, 1, 1), date(year, 12, 31))
     if event is not None and message.says(Cue.HOW_MANY_HAVE):
         return of_all(message, work)  # 党课上了几家了
@@ -51,7 +53,7 @@ def totals(message: Message, work: Work) -> Reply:
         wording.listed(
             f"{name}{kinds[kind]}次"
             for kind, name in EVENT_NAMES.items()
-            if kind is event or (kinds[kind] and not (event and message.says(Cue.RATE)))
+            if kind is event or kind in asked_for or (kinds[kind] and not (event and message.says(Cue.RATE)))
         ),
         _turnout(
             [one for one in held if event in (None, one.event)],

@@ -113,15 +113,30 @@ def log_training(work: Work, by: Person, people: Sequence[Person], told: Trainin
     save_trainings(work, [replace(told, account=person.account) for person in people])
 
 
-def log_talks(work: Work, by: Person, partners: Iterable[str], on: date, at: datetime) -> None:
-    """谈心谈话 with each of them: with whom and when, never what about [privacy 3].
+def log_talks(
+    work: Work, by: Person, partners: Sequence[str], on: date, at: datetime, instead_of: date | None = None
+) -> list[str]:
+    """谈心谈话 with each of them: with whom and when, never what about [privacy 3]. Returns those who were not on record for that day.
+
+    Args:
+        instead_of: the day that his talks with them were logged for by mistake.
 
     Raises:
         DayAhead
     """
     _require_past(on, at)
-    for partner in partners:
+    for talk in _talks(work, by, instead_of) if instead_of else ():
+        if set(talk.partners) <= set(partners):
+            work.studies.revoke_talk(talk)
+    known = {name for talk in _talks(work, by, on) for name in talk.partners}
+    new = [name for name in partners if name not in known]
+    for partner in new:
         work.studies.add_talk(Talk(by.branch, on, (by.name,), (partner,)))
+    return new
+
+
+def _talks(work: Work, by: Person, on: date) -> list[Talk]:
+    return [talk for talk in work.studies.talks(by.branch, on, on) if by.name in talk.speakers]
 
 
 # ---------------------------------------------------------------------- what holds for all of them

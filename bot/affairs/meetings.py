@@ -59,6 +59,7 @@ def draft(work: Work, by: Person, meeting: Activity, away: Away, at: datetime) -
     if meeting.held_on > at.date():
         raise NotYetHeld(wording.held(meeting.event, meeting.held_on, meeting.group), meeting.held_on)
     earlier = existing(work, meeting.branch, meeting.event, meeting.held_on, meeting.group)
+    minutes = replace(minutes, activity=_with_what_is_known(minutes.activity, earlier))
     return MeetingDraft(minutes, earlier, _excused(work, minutes, earlier))
 
 
@@ -81,18 +82,24 @@ def log(work: Work, by: Person, meeting: Activity, away: Away, at: datetime) -> 
 def _write(work: Work, meeting: Activity, earlier: Activity | None) -> Activity:
     if earlier is None:
         return work.records.add(meeting)
-    complete = replace(
+    return work.records.change(replace(meeting, id=earlier.id), reason="登记")
+
+
+def _with_what_is_known(meeting: Activity, earlier: Activity | None) -> Activity:
+    """What was announced or logged of it stays, unless it is said anew."""
+    if earlier is None:
+        return meeting
+    return replace(
         meeting,
-        id=earlier.id,
         starts_at=meeting.starts_at or earlier.starts_at,
         place=meeting.place or earlier.place,
         topic=meeting.topic or earlier.topic,
+        lecturers=meeting.lecturers or earlier.lecturers,
         minutes=meeting.minutes or earlier.minutes,
         more_topics=meeting.more_topics or earlier.more_topics,
         points=meeting.points or earlier.points,
         resolutions=meeting.resolutions or earlier.resolutions,
     )
-    return work.records.change(complete, reason="登记")
 
 
 def _mark(work: Work, meeting: Activity, away: Away) -> None:

@@ -81,10 +81,10 @@ def answer(compared: Awarded | Running, star: int | None) -> Reply:
     return Reply("\n".join(lines), aside="各支部得分已私信您。")
 
 
-def last_ones(compared: Running) -> Reply:
+def last_ones(compared: Running, many: int | None = None) -> Reply:
     """垫底的是哪几个: the last first, each with what costs it most."""
     lines = [f"{compared.year}年度排在最后的支部（截至{wording.day(compared.as_of)}，按综合最高可达）"]
-    for now in reversed(compared.standings[-FEW:]):
+    for now in reversed(compared.standings[-(many or FEW) :]):
         dearest = sorted((one for one in now.scores if one.lost), key=lambda one: -one.lost)[:FEW]
         lines.append(_line(now))
         lines += [

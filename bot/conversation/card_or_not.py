@@ -68,6 +68,8 @@ def as_known(
         return Settled(Settles.AMEND, told)
     if _of_people_unnamed(understanding, said, waits):
         return Settled(Settles.AMEND, waits.readings, Asked(waits.question))
+    if _of_one_on_the_card(understanding, said, waits):
+        return with_changes(Settles.AMEND, said, waits)
     if _decides_on_leave(message, work):
         return Settled(Settles.NEW)
     if message.intent in (Intent.CONFIRM, Intent.CANCEL) or verdict(said) is None:
@@ -87,7 +89,7 @@ def after_all(understanding: Understanding, said: Said, waits: Waiting) -> Settl
         *(_WORDS if said.says(Cue.OF_THE_CARDS_WORDS) else ()),
         *(_PEOPLE if company(said).left_out else ()),
     )
-    told = with_changes(Settles.AMEND, replace(said, questions=[]), waits).readings if mended else ()
+    told = with_changes(Settles.AMEND, said.aside(), waits).readings if mended else ()
     now = tuple(
         Reading(one.intent, {**one.slots, **{slot: new.slots[slot] for slot in mended if slot in new.slots}})
         for one, new in zip(waits.readings, told, strict=False)
@@ -145,7 +147,7 @@ def _was_there(said: Said, waits: Waiting) -> tuple[Reading, ...]:
         return ()
     if "late" in card.slots and said.says(Cue.NO_LATENESS):
         return (Reading(card.intent, {name: value for name, value in card.slots.items() if name != "late"}),)
-    there = [name for name in came(replace(said, questions=[])) if name in names_away(card.slots)]
+    there = [name for name in came(said.aside()) if name in names_away(card.slots)]
     if not there or (not said.asks and not said.says(Cue.LEAVE)):
         return ()
     return (
@@ -162,6 +164,15 @@ def _of_people_unnamed(understanding: Understanding, said: Said, waits: Waiting)
     ]
     of_those = said.says(Cue.THOSE_PEOPLE) and said.first(NAME) is None
     return asks and of_those and waits.readings[0].intent is Intent.LOG_MEETING
+
+
+def _of_one_on_the_card(understanding: Understanding, said: Said, waits: Waiting) -> bool:
+    """高翔不是开庭，他党校学习到31号，算请假: why he was away from the meeting that waits, and no leave to come."""
+    card, told = waits.readings[0], understanding.readings[:1]
+    away = names_away(card.slots) if card.intent is Intent.LOG_MEETING else []
+    return said.says(Cue.PUTS_RIGHT) and any(
+        one.intent is Intent.LEAVE and one.slots.get("name") in away for one in told
+    )
 
 
 def _decides_on_leave(message: Message, work: Work) -> bool:
@@ -203,6 +214,8 @@ def in_its_place(
         return None
     on_card = {(one.intent, one.slots.get("what"), WORDS in one.slots) for one in waits.readings}
     another = (first.intent, first.slots.get("what"), WORDS in first.slots) not in on_card
+    if "him" in first.slots:
+        return None  # 喊他18号之前开 is of whom the card names
     if first.intent not in CARDS - {Intent.AMEND} or not (another or (rest and "event" in first.slots)):
         return None
     return replace(message, text=rest or message.text, intent=first.intent, slots=first.slots), found

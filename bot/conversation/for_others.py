@@ -18,6 +18,7 @@ _MAY_BE = frozenset(
         Intent.AMEND,
         Intent.OTHER,
         Intent.HELP,
+        Intent.NOTIFY,
         Intent.QUERY_RULE,
         Intent.QUERY_MISSING,
         Intent.QUERY_TODO,

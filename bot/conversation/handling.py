@@ -5,7 +5,7 @@ from contextlib import nullcontext
 from dataclasses import replace
 
 from bot import wording
-from bot.chat import Reply
+from bot.chat import NOTHING, Reply
 from bot.conversation import (
     in_doubt,
     repeating,
@@ -16,8 +16,10 @@ from bot.conversation.hearing import MustWrite
 from bot.conversation.joining import joined
 from bot.conversation.router import Message, Proposal, Question, Route
 from bot.conversation.scene import in_scene
+from bot.conversation.undone import left_undone
 from bot.domain.refusal import NotOpenHere, Refusal
 from bot.language import mood, needed
+from bot.language.cues import Cue
 from bot.language.intents import (
     NONE_OF_THESE,
     SAID,
@@ -48,7 +50,9 @@ def own_matter(
     if not may_write and (asked is not None or not all(_route(message, one).reads for one in readings)):
         raise MustWrite
     if asked is None:
-        return in_doubt.hedged(together(message, readings, work), understanding)
+        reply = in_doubt.hedged(together(message, readings, work), understanding)
+        undone = left_undone(message, readings) if reply.card is None else ""
+        return joined([reply, Reply(undone)]) if undone else reply
     route = _route(message, message.reading)  # what is not open here need not be asked about
     several_planned = route.knows and asked.lacks == "date" and len(readings) > 1
     if several_planned or (asked.lacks == "item" and any(_route(message, one).finds for one in readings)):
@@ -72,7 +76,7 @@ def _part(whole: Message, part: PartSaid, work: Work, *, may_write: bool) -> Rep
     """As if it had been said alone; what is refused does not keep the other from being answered."""
     first = part.understanding.readings[0]
     if part.understanding == Understanding((Reading(Intent.OTHER),)) and not mood.asks(part.text):
-        return Reply(f"“{part.text}”这半句没有另外登记。")
+        return NOTHING if Cue.LEADS_IN.is_in(part.text) else Reply(f"“{part.text}”这半句没有另外登记。")
     message = replace(whole, text=part.text, intent=first.intent, slots=first.slots)
     try:
         with work.savepoint() if may_write else nullcontext():

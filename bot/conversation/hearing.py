@@ -1,6 +1,6 @@
 """Listening: who speaks and what it means, against one roster. Pure, and done before a transaction is begun."""
 
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from typing import NamedTuple
 
 from bot.affairs.house import House
@@ -125,7 +125,7 @@ def _may_be_more(said: Said, understanding: Understanding) -> bool:
     if (
         said.says(Cue.OF_THE_CARDS_WORDS)
         or said.says(Cue.NO_LATENESS)
-        or (said.first(NAME) and _tells_who(replace(said, questions=[])))
+        or (said.first(NAME) and _tells_who(said.aside()))
     ):
         return True
     if has_gist(understanding):

@@ -13,10 +13,11 @@ def joined(replies: Sequence[Reply]) -> Reply:
         return replies[0]
     hints = "".join(dict.fromkeys(reply.hint for reply in replies if reply.hint))
     asides = "\n".join(dict.fromkeys(reply.aside or reply.text for reply in replies))
+    told = [one.text for at, one in enumerate(replies) if one.text and (one.done or one not in replies[:at])]
     last = next((r for r in reversed(replies) if r.card), None)
     beside = [r.card.before if r is last and r.card else r.text for r in replies]
     return Reply(
-        text="\n".join(reply.text for reply in replies if reply.text) + hints,
+        text="\n".join(told) + hints,
         card=replace(last.card, before="\n".join(filter(None, beside)) + hints)
         if last and last.card
         else None,

@@ -12,9 +12,10 @@ from bot.language.cues import Cue
 from bot.language.days import Tense
 from bot.language.intents import Asked, Intent, Reading, Understanding
 from bot.language.leave import goes_and_returns, when
+from bot.language.marks import DAY
 from bot.language.offering import SAY_YES
 from bot.language.reasons import reason
-from bot.language.referring import new_days, new_last_day
+from bot.language.referring import days_more, new_days, new_last_day
 from bot.language.restating import new_end
 from bot.language.said import Said, reading
 from bot.store import Work
@@ -51,7 +52,8 @@ def put_right(message: Message, understanding: Understanding, said: Said, work: 
         days = {name: day for name, day in stretch.items() if day is not None}
     if "to" not in days or days.get("from") == str(message.today):
         days = new_end(said, {"from": str(one.start), "to": str(one.end)}) or days
-    if "to" not in days and length is not None and length.days and said.says(Cue.ONLY_SO_LONG):
+    stretch_said = "to" in days and len(list(said.values(DAY))) > 1
+    if not stretch_said and length is not None and length.days and said.says(Cue.ONLY_SO_LONG):
         days = {"from": one.start, "to": one.start + timedelta(days=length.days - 1)}
     if not days:
         return None
@@ -108,6 +110,8 @@ def of_the_leave_ahead(
 
 def with_other_days(message: Message, said: Said, work: Work) -> Understanding | None:
     """Of the one leave that he has asked for; None where there is none, or there are several."""
+    if more := days_more(said):
+        return _longer(message, more, work)
     last, instead = new_last_day(said), new_days(said)
     days = when(instead, study=False) if instead is not None else {}
     if last is None and not any(days.values()):
@@ -119,4 +123,15 @@ def with_other_days(message: Message, said: Said, work: Work) -> Understanding |
     (one,) = fitting
     days = days if last is None else {"from": one.start, "to": last}
     slots = {**days, "reason": one.reason, "event": one.event, REPLACES: one.id}
+    return Understanding((reading(Intent.LEAVE, **slots),))
+
+
+def _longer(message: Message, days: int, work: Work) -> Understanding | None:
+    """Of several, the one that is a stretch of days."""
+    standing = leave.standing(work, message.sender, message.today, message.today + leave.AHEAD)
+    meant = [one for one in standing if one.start < one.end] or standing
+    if len(meant) != 1:
+        return None
+    (one,) = meant
+    slots = {"from": one.start, "to": one.end + timedelta(days=days), "reason": one.reason, REPLACES: one.id}
     return Understanding((reading(Intent.LEAVE, **slots),))

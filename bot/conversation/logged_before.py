@@ -33,7 +33,9 @@ def of_a_logged_one(
 def _excused(message: Message, understanding: Understanding, said: Said, work: Work) -> Understanding | None:
     """他是被叫去执行了，算请假吧: of who is absent at the meeting that was just logged. Nobody asks for leave."""
     told, *others = understanding.readings
-    if others or said.asks or told.intent not in (Intent.LEAVE, Intent.AMEND) or "leave" in told.slots:
+    excuses = said.says(Cue.NO_ABSENCE) and reason(said) is not None
+    may_be = excuses or told.intent in (Intent.LEAVE, Intent.AMEND)
+    if others or said.asks or not may_be or "leave" in told.slots:
         return None
     if not said.says(Cue.OF_THE_ROLL) and not (told.intent is Intent.LEAVE and "name" in told.slots):
         return None
@@ -48,7 +50,7 @@ def _excused(message: Message, understanding: Understanding, said: Said, work: W
     absent = [person.name for one in marks if (person := message.roster.person(one.account))]
     named = [name for name in absent if message.particulars.names(name, name[1:] * (len(name) > 2))]
     meant = named or (absent if said.first(NAME) is None and not said.says(Cue.HIS_OWN_LEAVE) else [])
-    if len(meant) != 1 or not said.says(Cue.LEAVE):
+    if len(meant) != 1 or not (excuses or said.says(Cue.LEAVE)):
         return None
     on_leave = [reading(Intent.LEAVE, name=meant[0], reason=reason(said)).slots]
     return Understanding((Reading(Intent.AMEND, {"record": last.id, "leave": on_leave}),))

@@ -11,6 +11,7 @@ from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import FRESH, shown_last
 from bot.language import pronouns
+from bot.language.cues import Cue
 from bot.language.intents import WRITES, Intent, Reading, Sure, Understanding
 from bot.language.normalise import clean
 from bot.language.pronouns import Pronoun
@@ -25,7 +26,11 @@ _WHO = ("name", "names", "branch", "branches")
 
 def by_name(message: Message, alone: Understanding, work: Work) -> tuple[Message, Understanding] | None:
     """The message as if it had named them; None where nobody fits, or their names would make no difference to it."""
-    if message.tap is not None or not pronouns.may_have_one(clean(message.text)):
+    if (
+        message.tap is not None
+        or not pronouns.may_have_one(clean(message.text))
+        or message.says(Cue.SAYS_WHO)
+    ):
         return None
     said = message.reader.marked(message.text, message.sender, message.at)
     word = pronouns.pronoun(said)

@@ -53,7 +53,7 @@ def onto_card(
         return ()
     points = () if slots["event"] in OF_CRITICISM else found.points
     more = _added(message, slots.get("points", ()), points, slots.get("resolutions", ()), found.resolutions)
-    if len(found.topics) > 1 and not more:
+    if len(found.topics) > 1 and not more and not message.says(Cue.INSTEAD):
         known = [one for one in (slots.get("topic"), *slots.get("more_topics", ())) if one]
         topic, *others = dict.fromkeys([*known, *found.topics])
         more = {"topic": topic, "more_topics": others}

@@ -3,13 +3,12 @@
 It is changed as its card would have been, and shown; with the yes it takes the place of the record.
 """
 
-from dataclasses import replace
-
 from bot.conversation.completing import INSTEAD
 from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.just_said import JUST
 from bot.conversation.router import Message
 from bot.domain.ledger import Service
+from bot.language.activities import names_a_service
 from bot.language.card_changes import with_changes
 from bot.language.company import company
 from bot.language.cues import Cue
@@ -29,13 +28,14 @@ def put_otherwise(
     message: Message, understanding: Understanding, said: Said, work: Work
 ) -> Understanding | None:
     """None where the message is of something else, or changes nothing."""
-    if not said.says(Cue.PUTS_RIGHT):
+    if not said.says(Cue.PUTS_RIGHT) and not said.says(Cue.ONE_MORE_OF_THEM):
         return None
     own = work.own.last(message.sender.account, message.at - JUST)
     before = _as_told(own, said, work) if own is not None else None
     if (
         own is None
         or before is None
+        or (before.intent is Intent.LOG_TALK and names_a_service(said))
         or (_is_of_something_else(understanding, said) and not _takes_one_off(said, before))
     ):
         return None
@@ -51,7 +51,7 @@ def _takes_one_off(said: Said, before: Reading) -> bool:
     """没跟张华谈, where he was on it: whatever else the words resemble."""
     on_it = before.slots.get("names") or before.slots.get(PEOPLE, ())
     plain = not said.asks and said.event() is None and not said.says(Cue.LEAVE)
-    return plain and not set(on_it).isdisjoint(company(replace(said, questions=[])).left_out)
+    return plain and not set(on_it).isdisjoint(company(said.aside()).left_out)
 
 
 def _is_of_something_else(understanding: Understanding, said: Said) -> bool:

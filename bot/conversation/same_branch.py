@@ -71,7 +71,7 @@ def _anew(last: Item, why: str, branch: str, words: str) -> Understanding:
 
 def of_their_branch(message: Message, understanding: Understanding, work: Work) -> Understanding:
     """他们有没有人缺课, 扣分明细: for who looks after other branches, the one that the last answer was about."""
-    if not message.sender.roles or not message.says(Cue.OF_THEM):
+    if not message.sender.roles or not message.says(Cue.OF_THEM) or message.says(Cue.SAYS_WHO):
         return understanding
     shown, own = shown_last(message, work), message.sender.branch
     named = [one.name for one in message.roster.branches if one.name in shown]

@@ -26,6 +26,7 @@ from bot.conversation.repeating import for_the_next
 from bot.conversation.router import Message
 from bot.conversation.same_branch import of_their_branch
 from bot.conversation.spoken_of import of_what_was_shown, shown_last
+from bot.conversation.talk_again import with_another_day
 from bot.conversation.verdicts import on_requests
 from bot.domain.activity import Activity, State
 from bot.language import replies
@@ -76,6 +77,7 @@ def in_scene(message: Message, understanding: Understanding, work: Work, reader:
         (for_the_next(message, understanding, said, work) if understanding.readings else None)
         or for_others(message, understanding, said, work)
         or with_another_reason(message, said, work)
+        or with_another_day(message, said, work)
         or put_otherwise(message, understanding, said, work)
         or of_a_logged_one(message, understanding, said, work)
         or _lateness_passed_on(message, said, work, reader)
@@ -92,7 +94,8 @@ def in_scene(message: Message, understanding: Understanding, work: Work, reader:
 def _lateness_passed_on(message: Message, said: Said, work: Work, reader: Reader) -> Understanding | None:
     """跟组长说一声吧, after he has said that he will be late."""
     whom = [one.account for one in said.known() if one.branch == message.sender.branch and one.offices]
-    if not whom or not message.says(Cue.ONLY_TELL_HIM):
+    to_him = message.says(Cue.TELL_HIM_THAT) and not said.known()
+    if not to_him and not (whom and message.says(Cue.ONLY_TELL_HIM)):
         return None
     lately = [shown_last(message, work)]
     if message.says(Cue.TELL_HIM_THAT):  # the words that were offered hold good after others
@@ -100,7 +103,7 @@ def _lateness_passed_on(message: Message, said: Said, work: Work, reader: Reader
     shown = next(filter(replies.is_of_lateness, lately), "")
     if not shown:
         return None
-    late = Understanding((Reading(Intent.OTHER, {"kind": "late", "to": whom[-1]}),))
+    late = Understanding((Reading(Intent.OTHER, {"kind": "late", "to": next(reversed(whom), "")}),))
     return narrowed(reader.whole(shown, message.sender, message.at), late)
 
 

@@ -3,6 +3,7 @@
 Whoever reads 明天下午支委会 and says 我去不了 means that one.
 """
 
+from collections.abc import Sequence
 from datetime import datetime, time, timedelta
 
 from bot.conversation.router import Message
@@ -12,6 +13,7 @@ from bot.language.said import Said
 from bot.language.understand import Reader
 from bot.store.work import Work
 
+LAST_FEW = 4
 FRESH = timedelta(minutes=30)
 """So long an answer is still before one's eyes; a reminder is all day, if nothing came after it."""
 LONGEST = 400
@@ -65,3 +67,9 @@ def shown_last(message: Message, work: Work) -> str:
     pushed = work.promises.last_to(message.address.private, midnight)
     newest = max((one for one in (answer, pushed) if one is not None), key=lambda one: one[1], default=None)
     return newest[0].text if newest is not None and len(newest[0].text) <= LONGEST else ""
+
+
+def naming(message: Message, work: Work, names: Sequence[str]) -> list[str]:
+    """The last few answers that name one of these people, the newest first."""
+    lately = work.inbox.answers(str(message.address), message.at - FRESH, LAST_FEW) if names else []
+    return [one.text for one, _ in lately if any(name in one.text for name in names)]

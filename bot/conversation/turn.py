@@ -40,6 +40,7 @@ from bot.language.gists import has_gist
 from bot.language.intents import (
     NONE_OF_THESE,
     SAID,
+    WRITES,
     Intent,
     Reading,
     Settled,
@@ -159,13 +160,12 @@ class Dialogue:
         instead = _not_the_card(message, understanding, pending, settled) if pending is not None else None
         if instead is not None:
             return own_matter(*instead, work)
-        if pending is None or settled is None or _is_left_behind(settled, pending):
+        if pending is None or settled is None or _is_left_behind(settled, pending, understanding):
             return own_matter(message, understanding, work)
         if settled.how is Settles.ASIDE:
             return NOTHING if is_polite(message.text) else Reply(waiting.keeps_waiting(pending))
         if _is_as_before(settled, pending):
-            # that something is wrong was said, not what: it stands as it did
-            return Reply(waiting.not_understood(pending))
+            return _as_it_stands(message, pending, work)
         work.pending.drop(pending.address)
         unmet = none_of_these(message.text, waiting.waits(pending)) if settled.how is Settles.CANCEL else None
         if unmet is not None:
@@ -262,10 +262,25 @@ def _unread(incoming: Incoming) -> Reading:
     return Reading(Intent.OTHER if incoming.attachment is None else Intent.ATTACH)
 
 
-def _is_left_behind(settled: Settled, pending: Pending) -> bool:
-    """Who does not go into a guess of ours is not reminded of it."""
+def _is_left_behind(settled: Settled, pending: Pending, alone: Understanding) -> bool:
+    """Who does not go into a guess of ours is not reminded of it; and 撤销 is no answer to one that writes nothing."""
     guessed = any(kept[0] == NONE_OF_THESE.label for kept in pending.choices)
-    return settled.how is Settles.NEW or (settled.how is Settles.ASIDE and guessed)
+    offered = {one.intent for choice in waiting.waits(pending).choices for one in choice.readings}
+    takes_back = alone == Understanding((Reading(Intent.REVOKE),)) and WRITES.isdisjoint(offered)
+    return settled.how is Settles.NEW or (guessed and (settled.how is Settles.ASIDE or takes_back))
+
+
+def _as_it_stands(message: Message, pending: Pending, work: Work) -> Reply:
+    """That something is wrong was said, not what, or what is there already: a card is shown once more."""
+    if not pending.shown:
+        return Reply(waiting.question(pending))
+    readings = waiting.waits(pending).readings
+    with work.savepoint(keep=False):  # some are written at once now that the card has said which is meant
+        is_shown = together(message, readings, work).card is not None
+    if not is_shown:
+        return Reply(waiting.not_understood(pending))
+    work.pending.drop(pending.address)
+    return joined([Reply(waiting.UNCHANGED), together(message, readings, work)])
 
 
 def _is_as_before(settled: Settled, pending: Pending) -> bool:

@@ -18,7 +18,8 @@ def on_requests(
     message: Message, understanding: Understanding, work: Work, reader: Reader
 ) -> Understanding | None:
     """Each yes and no with the request that it is of; None where nobody who waits for one is meant."""
-    if message.says(Cue.GRANTED_ALONE) and understanding.readings[0].intent is not Intent.APPROVE:
+    bare = understanding.readings == (Reading(Intent.APPROVE),) and not is_of_leave(shown_last(message, work))
+    if bare or (message.says(Cue.GRANTED_ALONE) and understanding.readings[0].intent is not Intent.APPROVE):
         undecided = leave_requests.undecided(work, message.sender, message.today)
         offered = [Reading(Intent.APPROVE, {"what": "leave", "name": one.person.name}) for one in undecided]
         if len(offered) == 1:

@@ -166,6 +166,7 @@ def _names_others(message: Message, asked: Asked) -> bool:
 
 # ---------------------------------------------------------------------- the sentences
 
+UNCHANGED = "没有看出要改哪里，现在是下面这样。还不对的话，请把整句话重新说一遍。"
 _ASK_IN_PRIVATE = "有一处要与您核对，已私信您，请在与我的单聊里回答。"
 
 
@@ -176,8 +177,6 @@ def question(pending: Pending) -> str:
 
 
 def not_understood(pending: Pending) -> str:
-    if not pending.shown:
-        return question(pending)
     return f"没有看出要改哪里。“{pending.shown}”还在等您确认：没有错请回复“确认”，有误请把整句话重新说一遍，不要了请回复“取消”。"
 
 
@@ -185,14 +184,22 @@ def keeps_waiting(pending: Pending) -> str:
     """It is beside the matter: what waits is named, so that nobody takes it for done."""
     if not pending.shown:
         return f"刚才的事还没有登记，等您回答：{question(pending)}"
-    undone = "还没有办" if _takes_back(pending) else "还没有登记"
+    undone = "还没有办" if _takes_back(pending) else f"还{_not_done(pending)}"
     return f"“{pending.shown}”{undone}，等您确认：没有错请回复“确认”，不要了请回复“取消”。"
 
 
 def dropped(pending: Pending) -> str:
     if _takes_back(pending):
         return "好的，没有撤销，原来的登记还在。"
-    return f"已取消，“{pending.shown}”没有登记。" if pending.shown else "好的，没有登记。"
+    return f"已取消，“{pending.shown}”{_not_done(pending)}。" if pending.shown else "好的，没有登记。"
+
+
+def _not_done(pending: Pending) -> str:
+    goes_out = all(
+        kept["intent"] == Intent.NOTIFY and kept["slots"].get("what") != "remind_me"
+        for kept in pending.readings
+    )
+    return "没有发出" if goes_out else "没有登记"
 
 
 def _takes_back(pending: Pending) -> bool:

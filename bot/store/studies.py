@@ -214,11 +214,16 @@ class Studies:
         together = [("talk", one) for one in self.told_with(entry.talk)] if entry.talk is not None else []
         for kind, fact in (("study", entry.study), ("leave", entry.leave), *together):
             if fact is not None:
-                table = _OWN[kind]
-                self._work.connection.execute(
-                    update(table).where(table.c.id == fact.id).values(state=REVOKED)
-                )
-                self._work.audit.note(f"{kind}_revoked", f"{kind}:{fact.id}")
+                self._revoke(kind, fact.id)
+
+    def revoke_talk(self, talk: Talk) -> None:
+        """This one alone, whatever was told with it."""
+        self._revoke("talk", talk.id)
+
+    def _revoke(self, kind: str, id_: int) -> None:
+        table = _OWN[kind]
+        self._work.connection.execute(update(table).where(table.c.id == id_).values(state=REVOKED))
+        self._work.audit.note(f"{kind}_revoked", f"{kind}:{id_}")
 
     def told_with(self, talk: Talk) -> list[Talk]:
         """和张明、李娜各谈了一次: the talks of its day that were told in the same breath, itself among them."""

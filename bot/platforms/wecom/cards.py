@@ -66,10 +66,11 @@ def _buttons(card: Card) -> Json:
 
 
 def _facts(card: Card) -> Json:
+    """One that stands whole in the subtitle is not shown cut beside it."""
     facts = [
         {"keyname": _cut(name, 5), "value": _cut(value, VALUE)}
         for name, value in card.facts[:MAX_FACTS]
-        if name
+        if name and (len(value) <= VALUE or len(_in_words(card)) > SUBTITLE)
     ]
     return {"horizontal_content_list": facts} if facts else {}
 

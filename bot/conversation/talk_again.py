@@ -1,0 +1,38 @@
+"""跟任丽华那次谈话不是17号，是16号: a talk that is on record gets another day, and no second one beside it."""
+
+from datetime import timedelta
+
+from bot.conversation.for_others import SHOWN_FIRST
+from bot.conversation.router import Message
+from bot.language.cues import Cue
+from bot.language.days import Tense
+from bot.language.intents import Intent, Understanding
+from bot.language.marks import DAY
+from bot.language.said import Said, reading
+from bot.store.work import Work
+
+WAS_ON = "was_on"
+"""The slot with the day that the talk is on record for."""
+LATELY = timedelta(days=31)
+
+
+def with_another_day(message: Message, said: Said, work: Work) -> Understanding | None:
+    """None unless he names the day on record, or that very talk with somebody, and one other day."""
+    if not said.says(Cue.TALK) or not said.says(Cue.PUTS_RIGHT) or said.asks:
+        return None
+    named = {one.name for one in said.known()} - {message.sender.name}
+    if not named and not said.says(Cue.THAT_TALK):
+        return None  # it is of what he recorded just now
+    days = {one.on(said.today, Tense.PAST, said.calendar) for one in said.values(DAY)}
+    talks = [
+        one
+        for one in work.studies.talks(message.sender.branch, message.today - LATELY, message.today)
+        if message.sender.name in one.speakers and (not named or named.intersection(one.partners))
+    ]
+    on_record = {one.on for one in talks}
+    old = on_record & days or (on_record if named and said.says(Cue.THAT_TALK) else set())
+    if len(old) != 1 or len(new := days - old - {None}) != 1:
+        return None
+    names = [name for one in talks if one.on in old for name in one.partners]
+    slots = {"date": new.pop(), "names": names, WAS_ON: old.pop(), SHOWN_FIRST: True}
+    return Understanding((reading(Intent.LOG_TALK, **slots),))

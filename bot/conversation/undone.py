@@ -1,0 +1,24 @@
+"""明天请假，让杜浩替我主持; 我和张明都补完了: what concerns somebody else, and has not been done, is said [talk 33]."""
+
+from collections.abc import Sequence
+
+from bot.conversation.router import Message
+from bot.language import for_others
+from bot.language.intents import Intent, Reading
+
+_OF_HIMSELF = frozenset({Intent.LEAVE, Intent.CHECK_IN, Intent.LOG_STUDY, Intent.MAKE_UP})
+
+
+def left_undone(message: Message, readings: Sequence[Reading]) -> str:
+    """Of deeds of his own; empty where nobody else is concerned."""
+    if message.address.chat or any(
+        one.intent not in _OF_HIMSELF or {"name", "names"} & set(one.slots) for one in readings
+    ):
+        return ""
+    if not for_others.may_concern_one(message.text):
+        return ""
+    said = message.reader.marked(message.text, message.sender, message.at)
+    if asked := for_others.asked_of(said):
+        return f"没有告诉{asked.name}同志。要我带话，请说“转告{asked.name}：……”。"
+    beside = for_others.with_him(said) if readings[0].intent is not Intent.LEAVE else []
+    return f"只登记了您本人，{'、'.join(one.name for one in beside)}的请本人跟我说一声。" if beside else ""
