@@ -15,7 +15,7 @@ from bot.store.work import Work
 
 routes = Router()
 
-_NOT_HIS_TO_ASK = "延期由该支部的书记申请，再由专职副书记批准。期限没有改。"
+_NOT_HIS_TO_ASK = "这件事由该支部的书记申请，再由专职副书记批准。期限没有改。"
 
 
 @routes.on(
