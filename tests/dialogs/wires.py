@@ -10,6 +10,7 @@ from contextlib import AsyncExitStack, asynccontextmanager
 from dataclasses import replace
 from datetime import datetime, timedelta
 from importlib import import_module
+from itertools import count
 from typing import Protocol
 from unicodedata import normalize
 from urllib.parse import unquote
@@ -106,6 +107,7 @@ class Wire:
         robot = self._robot
         if isinstance(robot, FakeDingTalk):
             robot.gateway.patience_s = PATIENCE
+            robot.api.seconds = count().__next__  # nothing is paced here, so no second may fill up
             await until(lambda: bool(robot.gateway.connections))
         else:
             await until(lambda: robot.socket.connected and self.ours.here())
