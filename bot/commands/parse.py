@@ -1,5 +1,6 @@
 """`fivestar parse`: what the bot reads in a sentence [program 5]."""
 
+import gc
 import json
 import sys
 from collections.abc import Sequence
@@ -27,7 +28,9 @@ from bot.ground.exchange import Json
 from bot.language.following import OF_WHAT, leans, names_only
 from bot.language.intents import Asked, Choice, Intent, Reading, Waiting
 from bot.language.normalise import clean
+from bot.language.phrase import compile_all
 from bot.language.understand import Reader
+from bot.language.weighing import load_all
 from bot.standards import shipped_standard
 
 OUR_OWN = frozenset({"alone"})
@@ -51,6 +54,9 @@ def parse(
     people = _roster(roster, config)
     reader = _reader(people, roster, config)
     if batch:
+        compile_all()
+        load_all()
+        gc.freeze()
         for line in sys.stdin:
             if line.strip():
                 print(json.dumps(_one_of_many(reader, people, line), ensure_ascii=False), flush=True)

@@ -33,9 +33,13 @@ _BASE = 0xE000
 _ROOM = 0x200  # marks of one kind in one message; more are left as plain words
 
 
+def codes_of(kind: MarkKind) -> range:
+    return range(_BASE + kind * _ROOM, _BASE + (kind + 1) * _ROOM)
+
+
 def _class(kind: MarkKind) -> str:
-    first = _BASE + kind * _ROOM
-    return f"[{chr(first)}-{chr(first + _ROOM - 1)}]"
+    first, *_, last = codes_of(kind)
+    return f"[{chr(first)}-{chr(last)}]"
 
 
 def kind_of(mark: str) -> MarkKind:
@@ -93,4 +97,6 @@ class Marks:
 
     def plain(self, text: str) -> str:
         """The text with the words that were said in place of their marks."""
-        return ANY_MARK.sub(lambda found: self._surfaces.get(found[0], ""), text)
+        for mark in ANY_MARK.findall(text):
+            text = text.replace(mark, self._surfaces.get(mark, ""))
+        return text

@@ -139,12 +139,13 @@ def _is_undecided(said: Said, found: Sequence[Reading], spoken_for: Weights) -> 
     """As much speaks for something else, or too little for a record: this one is only the least unlikely."""
     intent = found[0].intent
     same = _TAKING_PART if intent in _TAKING_PART else {intent}
-    best, *others = sorted(spoken_for, key=lambda one: (one not in same, -spoken_for[one]))
+    ranked = sorted(spoken_for, key=spoken_for.__getitem__, reverse=True)
+    best = next(one for one in ranked if one in same)
     plain = same is _TAKING_PART and (said.event() is not None or said.has(_STUDIED_SO_LONG))
     plain = plain or (intent is Intent.OBJECT_ITEM and said.has(_OBJECTS))
     if intent in WRITES - CARDS and spoken_for[best] < SPOKEN_FOR and not plain:
         return True
-    rival = next(one for one in others if one not in same)
+    rival = next(one for one in ranked if one not in same)
     alike = spoken_for[best] - spoken_for[rival] < ALIKE
     return alike and fill(said.aside(), rival) != list(found)
 

@@ -22,6 +22,7 @@ class _Pattern:
 
     def __init__(self, source: str, flags: int) -> None:
         self._source, self._flags = source, flags
+        _ALL.append(self)
 
     def __getattr__(self, name: str) -> Any:
         """Whatever is not there yet, or never is."""
@@ -31,6 +32,15 @@ class _Pattern:
         for slot in self.__slots__[2:]:
             setattr(self, slot, getattr(compiled, slot))
         return getattr(compiled, name)
+
+
+_ALL: list[_Pattern] = []
+
+
+def compile_all() -> None:
+    """Now, so that no message waits for it."""
+    for one in _ALL:
+        one.search("")
 
 
 def phrase(source: str, flags: int = 0) -> re.Pattern[str]:

@@ -147,15 +147,17 @@ def _kept(found: Iterable[str]) -> tuple[str, ...]:
     return tuple(dict.fromkeys(fit))[:MOST]
 
 
+_WHO_SPEAKS = phrase("[^：:]+(?=[：:])")
+
+
 def _told(text: str, names: Collection[str]) -> list[_Told]:
     """Under a heading everything up to the next one; elsewhere sentence by sentence."""
-    speakers = tuple(f"{name}{colon}" for name in names for colon in "：:")
     heading, found = "", []
     for whole in filter(None, map(str.strip, text.splitlines())):
         label = _LABEL.match(whole)
         if label is not None:
             heading = label.lastgroup or ""
-        elif whole.startswith(speakers):
+        elif (who := _WHO_SPEAKS.match(whole)) and who[0] in names:
             found.append(_Told(SPEECH, (), (whole,)))
             continue
         elif _ELSE.match(whole) or _HEADING.match(whole):

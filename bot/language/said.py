@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Iterable, Iterator
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from datetime import date, datetime
 from typing import Any
 
@@ -41,6 +41,7 @@ _NOT_THAT_DAY = phrase(f"不是{DAY}[哈啊哦呀， ]*而?是(?:{DAY}(?={DAY}))
 _SO_IT_IS = phrase(f"(?:所以|因此|那就)(?:我们?)?(?:想|打算|准备|就)*[放定排][在到]({DAY})")
 _FROM_ONE_TO_ANOTHER = phrase(f"({PERIOD}|{DAY})(?:到|至|[-~—、，和])({PERIOD}|{DAY})")
 _STILL = phrase("(?:还|都还|也还)?(?:欠|差|剩|缺)(?!席)|了|结案|冲|忙|事|赶|案子")
+_A_DAY = phrase(DAY)
 _LIMIT = phrase("之?前|以前")
 _OUR_GROUP = phrase("(?:我们|咱们?|我|俺们?|本)(?:党)?(?:小)?组(?!织)")
 _GROUP_OF = phrase(
@@ -85,23 +86,29 @@ class Said:
 
     def part(self, text: str) -> "Said":
         """The same sentence, or a part of it, with other words; questions go to the same list."""
-        return replace(self, text=text, words=self.marks.plain(text))
+        return self._but(text=text, words=self.marks.plain(text))
+
+    def _but(self, **changed: object) -> "Said":
+        """As `replace`, in a fifth of the time: a message is taken apart dozens of times."""
+        other = object.__new__(Said)
+        other.__dict__ = self.__dict__ | changed
+        return other
 
     def in_its_mood(self, text: str | None = None) -> "Said":
         """The sentence, or one matter of it, as it is said: asked, asked for, or told."""
         text = self.text if text is None else text
         feeling, unwrapped = mood(text)
-        return replace(self, text=unwrapped, words=self.marks.plain(text), mood=feeling)
+        return self._but(text=unwrapped, words=self.marks.plain(text), mood=feeling)
 
     def aside(self) -> "Said":
         """The same sentence, to be read on trial: what that would ask is not asked."""
-        return replace(self, questions=[])
+        return self._but(questions=[])
 
     def with_departments(self) -> "Said":
         """With departments for their branches, unless a branch is named as one."""
         if "支部" in self.marks.plain("".join(re.findall(BRANCH, self.text))):
             return self
-        return replace(self, text=self.branches.mark_departments(self.text, self.marks))
+        return self._but(text=self.branches.mark_departments(self.text, self.marks))
 
     def up_to(self, pattern: re.Pattern[str]) -> "Said":
         """The clause that has such words, or all before it where it names no time itself.
@@ -142,7 +149,7 @@ class Said:
 
     def values(self, marks_of: str) -> Iterator[Any]:
         """The values of all marks of one class, in order: `said.values(NUMBER)`."""
-        return (self.marks.value(found[0]) for found in re.finditer(marks_of, self.text))
+        return map(self.marks.value, re.findall(marks_of, self.text))
 
     def first(self, marks_of: str) -> Any | None:
         return next(self.values(marks_of), None)
@@ -166,10 +173,12 @@ class Said:
         return self._day_said() is not None
 
     def _day_said(self) -> Day | None:
+        if not _A_DAY.search(self.text):
+            return None
         instead = _NOT_THAT_DAY.search(self.text)
         instead = instead or _SO_IT_IS.search(self.text)
         of_event = instead or _DAY_OF_EVENT.search(self.text)
-        found = [mark for mark in re.finditer(DAY, self.text) if not self._is_until_then(mark)]
+        found = [mark for mark in _A_DAY.finditer(self.text) if not self._is_until_then(mark)]
         days = [mark for mark in found if not _LIMIT.match(self.text, mark.end())] or found
         mark = of_event[1] if of_event is not None else days[0][0] if days else None
         said: Day | None = self.marks.value(mark) if mark is not None else None

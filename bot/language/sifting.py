@@ -42,6 +42,8 @@ def sifted(said: Said, intent: Intent, found: Sequence[Reading]) -> tuple[Said, 
         return said, None
     everyone = [one for among in kinds for one in among]
     taken = {one for one in everyone if is_in(found, one, said)}
+    if not taken:
+        return said, None
     weights = {
         one: shipped(TABLE).weighed(*noticed(said, intent, one, among, found))[STRAY]
         for among in kinds

@@ -4,30 +4,48 @@ import json
 import zlib
 from array import array
 from bisect import bisect_left
-from collections.abc import Iterable, Sequence
-from functools import lru_cache
+from collections.abc import Callable, Iterable, Sequence
 from importlib.resources import files
 from itertools import accumulate
 from math import sqrt
+from operator import add
 from string import ascii_lowercase, ascii_uppercase
 
-from bot.language.marks import ANY_MARK, MarkKind, kind_of
+from bot.language.marks import MarkKind, codes_of
 from bot.language.phrase import phrase
 from bot.language.said import Said
 
 STEP = 0.05
 """A weight is a whole number of these."""
-ZERO = 1 << 24
+ZERO = 1 << 31
 """What stands for nothing in a sum, so that no answer borrows from its neighbour."""
 REMEMBERED = 12_000
 """So many features of a table are at hand; the others are looked up."""
 _LETTERS = dict(zip(MarkKind, "NBEDPQTLMI", strict=True))
 
 
-_PLAIN = str.maketrans(f"{ascii_uppercase}\n", f"{ascii_lowercase}/")
+_LETTERED = {
+    **str.maketrans(f"{ascii_uppercase}\n", f"{ascii_lowercase}/"),
+    **{code: ord(letter) for kind, letter in _LETTERS.items() for code in codes_of(kind)},
+}
+_SHELF = 20
+"""Checksums that differ in so many last bits only stand on one shelf."""
 
 Noticed = tuple[list[str], list[str]]
 """Words and facts, as a table weighs them."""
+
+
+class _AtHand(dict[str, int]):
+    """What was looked up once, until there is too much of it."""
+
+    def __init__(self, look_up: Callable[[str], int]) -> None:
+        self._look_up = look_up
+
+    def __missing__(self, feature: str) -> int:
+        if len(self) >= REMEMBERED:
+            self.clear()
+        row = self[feature] = self._look_up(feature)
+        return row
 
 
 class Table:
@@ -49,7 +67,11 @@ class Table:
         self._for = body[5 * many : 5 * many + self._starts[-1]]
         self._steps = array("b", body[5 * many + self._starts[-1] :])
         self._nothing = sum(ZERO << 32 * at for at in range(len(self.answers)))
-        self._row = lru_cache(REMEMBERED)(self._looked_up)
+        self._shelves = array(
+            "I", (bisect_left(self._keys, at) for at in range(0, 1 + (1 << 32), 1 << _SHELF))
+        )
+        self._word = _AtHand(self._looked_up).__getitem__
+        self._fact = _AtHand(lambda fact: self._looked_up(f" {fact}")).__getitem__
 
     def weighed(self, words: Sequence[str], facts: Iterable[str]) -> dict[str, float]:
         """How much speaks for each answer; above zero more does than against it."""
@@ -57,11 +79,10 @@ class Table:
 
     def weights(self, words: Sequence[str], facts: Iterable[str]) -> list[float]:
         """The same, in the order of the answers."""
-        of_words = self._sum(words)
-        of_facts = self._sum([f" {fact}" for fact in facts])
+        of_words, of_facts = self._sum(map(self._word, words)), self._sum(map(self._fact, facts))
         share, each = STEP / sqrt(len(words) or 1), STEP * self.fact
         return [
-            bias + share * (word - ZERO) + each * (fact - ZERO)
+            bias + share * word + each * fact
             for bias, word, fact in zip(self.bias, of_words, of_facts, strict=True)
         ]
 
@@ -70,17 +91,18 @@ class Table:
         return max(likely, key=lambda answer: likely[answer])
 
     def knows(self, word: str) -> bool:
-        return self._row(word) != 0
+        return self._word(word) != 0
 
-    def _sum(self, features: Sequence[str]) -> list[int]:
-        lanes = sum(map(self._row, features), self._nothing).to_bytes(4 * len(self.answers), "little")
-        return memoryview(lanes).cast("I").tolist()
+    def _sum(self, rows: Iterable[int]) -> list[int]:
+        lanes = sum(rows, self._nothing) ^ self._nothing
+        return memoryview(lanes.to_bytes(4 * len(self.answers), "little")).cast("i").tolist()
 
     def _looked_up(self, feature: str) -> int:
         """The weights of all answers in one long number, so that one addition adds them all."""
         key = key_of(feature)
-        at = bisect_left(self._keys, key)
-        if at == len(self._keys) or self._keys[at] != key:
+        end = self._shelves[(key >> _SHELF) + 1]
+        at = bisect_left(self._keys, key, self._shelves[key >> _SHELF], end)
+        if at == end or self._keys[at] != key:
             return 0
         row, steps, answers = 0, self._steps, self._for
         for own in range(self._starts[at], self._starts[at + 1]):
@@ -102,6 +124,13 @@ def shipped(name: str) -> Table:
     return IN_USE[name]
 
 
+def load_all() -> None:
+    """Now, so that no message waits for it."""
+    for file in files("bot.language.weights").iterdir():
+        if file.name.endswith(".bin"):
+            shipped(file.name.removesuffix(".bin"))
+
+
 def shown(said: Said) -> str:
     """The sentence, character for character, with a letter for every mark; O is a meeting that is not the bot's."""
     text = lettered(said.text)
@@ -115,12 +144,15 @@ def shown(said: Said) -> str:
 
 def lettered(text: str) -> str:
     """The same of a marked text alone. A new line is a stroke."""
-    return ANY_MARK.sub(lambda mark: _LETTERS[kind_of(mark[0])], text.translate(_PLAIN))
+    return text.translate(_LETTERED)
 
 
 def pieces(text: str, longest: int) -> list[str]:
     """Every few characters that stand side by side, once each."""
-    found = [text[at : at + size] for size in range(1, longest + 1) for at in range(len(text) - size + 1)]
+    found, last = [*text], [*text]
+    for size in range(1, longest):
+        last = [*map(add, last, text[size:])]
+        found += last
     return list(dict.fromkeys(found))
 
 
