@@ -14,9 +14,10 @@ from pathlib import Path
 from statistics import median, quantiles
 
 from benchmarks import grammar
-from bot.language import dictation, gists, two_answers
+from bot.language.choice.offering import CARDS
+from bot.language.exactly import gists, two_answers
 from bot.language.intents import WRITES, Intent, Reading, Understanding
-from bot.language.offering import CARDS
+from bot.language.weighed import dictation
 from learning.examples import CORPORA, ROSTER, WAITING, Line, comparable, lines, names
 from learning.reader import tables
 

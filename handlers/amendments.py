@@ -17,8 +17,8 @@ from bot.domain import permissions
 from bot.domain.activity import Activity, State
 from bot.domain.minutes import Away, Correction
 from bot.domain.refusal import NotFound
-from bot.language.cues import Cue
 from bot.language.intents import Intent, Slots
+from bot.language.marking.cues import Cue
 from bot.store.work import Work
 
 routes = Router()

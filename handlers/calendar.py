@@ -14,8 +14,8 @@ from bot.conversation.router import Message, Router
 from bot.conversation.slots import event_of, period_of
 from bot.domain.activity import EVENT_NAMES, Activity, Event
 from bot.domain.calendar import days
-from bot.language.cues import Cue
 from bot.language.intents import Intent
+from bot.language.marking.cues import Cue
 from bot.store.work import Work
 
 routes = Router()

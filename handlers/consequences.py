@@ -14,8 +14,8 @@ from bot.domain.ledger import Application
 from bot.domain.rectification import SEVERITY_NAMES
 from bot.domain.scoring import Standing
 from bot.domain.standard import Standard
-from bot.language.cues import Cue
 from bot.language.intents import Intent
+from bot.language.marking.cues import Cue
 from bot.store.work import Work
 
 routes = Router()

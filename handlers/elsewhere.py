@@ -9,8 +9,8 @@ from bot.conversation.router import Message, Router
 from bot.conversation.slots import period_of
 from bot.documents.forms import FORMS
 from bot.domain import permissions
-from bot.language.cues import Cue
 from bot.language.intents import Intent
+from bot.language.marking.cues import Cue
 from bot.store.work import Work
 
 routes = Router()

@@ -10,7 +10,7 @@ from bot.conversation.router import Audience, Message, Question, Router
 from bot.domain.case import Case
 from bot.domain.permissions import may_give_material
 from bot.language.intents import Intent
-from bot.language.secrecy import must_not_enter
+from bot.language.text.secrecy import must_not_enter
 from bot.store.work import Work
 
 routes = Router()

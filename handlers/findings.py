@@ -13,8 +13,8 @@ from bot.domain.case import Action, Case, due_on
 from bot.domain.people import Person
 from bot.domain.rectification import MANNER_NAMES, SEVERITY_NAMES, Item, Manner, Severity, deadline
 from bot.domain.refusal import NotFound
-from bot.language.cues import Cue
 from bot.language.intents import SAID, Intent
+from bot.language.marking.cues import Cue
 from bot.store.work import Work
 
 routes = Router()

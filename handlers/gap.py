@@ -17,8 +17,8 @@ from bot.domain.rectification import Item
 from bot.domain.refusal import NotAllowed, OneBranchOnly
 from bot.domain.scoring import Standing, standing
 from bot.domain.standard import Indicator
-from bot.language.cues import Cue
 from bot.language.intents import Intent
+from bot.language.marking.cues import Cue
 from bot.store.work import Work
 
 routes = Router()

@@ -14,8 +14,8 @@ from bot.domain import permissions
 from bot.domain.activity import COUNTED, EVENT_NAMES, Activity, Event, State, by_its_secretary
 from bot.domain.ledger import SERVICE_NAMES, Service, ServiceKind
 from bot.domain.people import Branch
-from bot.language.cues import Cue
 from bot.language.intents import Intent
+from bot.language.marking.cues import Cue
 from bot.store.work import Work
 
 routes = Router()

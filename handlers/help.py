@@ -10,8 +10,8 @@ from bot.conversation.router import Audience, Message, Route, Router
 from bot.conversation.useful import ORGAN_ROLES, useful_now
 from bot.domain import permissions
 from bot.domain.people import OFFICE_NAMES, ROLE_NAMES, STATUS_NAMES, Office, Person, Role, Status
-from bot.language.cues import Cue
 from bot.language.intents import Intent
+from bot.language.marking.cues import Cue
 from bot.store.work import Work
 
 routes = Router()

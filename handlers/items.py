@@ -12,10 +12,10 @@ from bot.conversation.router import Message, Question, Router
 from bot.domain import permissions
 from bot.domain.case import Action, Case, Stage
 from bot.domain.inspection import Inspection
-from bot.language.branches import ALL
-from bot.language.cues import Cue
+from bot.language.exactly.whose_problem import OF_BRANCHES
 from bot.language.intents import Intent
-from bot.language.whose_problem import OF_BRANCHES
+from bot.language.marking.branches import ALL
+from bot.language.marking.cues import Cue
 from bot.store.work import Work
 
 routes = Router()

@@ -16,8 +16,8 @@ from bot.conversation.slots import day_of, event_of
 from bot.domain.activity import Event, Leave, Reason
 from bot.domain.people import Person
 from bot.domain.refusal import NoLeaveWaits, NotFound, NotOpenHere
-from bot.language.cues import Cue
 from bot.language.intents import Choice, Intent
+from bot.language.marking.cues import Cue
 from bot.store.work import Work
 
 routes = Router()

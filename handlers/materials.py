@@ -14,8 +14,8 @@ from bot.conversation.slots import day_of, event_of
 from bot.domain.activity import Activity, Event
 from bot.domain.permissions import may_keep_books, may_take_over
 from bot.domain.refusal import NotFound
-from bot.language.cues import Cue
 from bot.language.intents import Intent
+from bot.language.marking.cues import Cue
 from bot.store.materials import EveryBranch, Material
 from bot.store.work import Work
 

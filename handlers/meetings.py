@@ -16,10 +16,10 @@ from bot.domain.activity import Activity, Event, Reason, State, due_people
 from bot.domain.minutes import Minutes
 from bot.domain.people import Person
 from bot.domain.refusal import NotYetHeld, NumbersDoNotFit
-from bot.language.card_matters import SIGNED_IN
-from bot.language.cues import Cue
+from bot.language.cards.card_matters import SIGNED_IN
+from bot.language.cards.meeting_changes import ON_ROSTER
 from bot.language.intents import Intent
-from bot.language.meeting_changes import ON_ROSTER
+from bot.language.marking.cues import Cue
 from bot.store.work import Work
 
 routes = Router()

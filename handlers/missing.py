@@ -19,8 +19,8 @@ from bot.domain.activity import EVENT_NAMES, THERE, Activity, Attendance, Event,
 from bot.domain.duties import Duty
 from bot.domain.people import Branch, Office, Person
 from bot.domain.refusal import NotFound
-from bot.language.cues import Cue
 from bot.language.intents import Intent
+from bot.language.marking.cues import Cue
 from bot.store.work import Work
 
 routes = Router()

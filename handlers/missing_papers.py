@@ -18,9 +18,9 @@ from bot.domain.inspection import Inspection, VisitProgress
 from bot.domain.ledger import Application
 from bot.domain.people import Role
 from bot.domain.refusal import NotAllowed
-from bot.language.branches import ALL
-from bot.language.cues import Cue
 from bot.language.intents import Intent
+from bot.language.marking.branches import ALL
+from bot.language.marking.cues import Cue
 from bot.store.work import Work
 
 routes = Router()

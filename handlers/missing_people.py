@@ -13,8 +13,8 @@ from bot.domain import permissions
 from bot.domain.measures.outcome import rounded
 from bot.domain.people import Person
 from bot.domain.refusal import NotAllowed, NotFound
-from bot.language.branches import ALL
 from bot.language.intents import Intent
+from bot.language.marking.branches import ALL
 from bot.store.work import Work
 
 routes = Router()

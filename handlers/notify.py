@@ -15,12 +15,12 @@ from bot.domain import permissions
 from bot.domain.activity import EVENT_NAMES, Event
 from bot.domain.people import COMMITTEE_OFFICES, OFFICE_NAMES, Office, Person
 from bot.domain.refusal import Refusal
-from bot.language.branches import ALL
-from bot.language.cues import Cue
+from bot.language.exactly.own_notice import INSPECTORS, TO
+from bot.language.exactly.relaying import PASSED_ON
 from bot.language.intents import Intent
-from bot.language.nudging import BOTH, POST, WORDS, owed_in
-from bot.language.own_notice import INSPECTORS, TO
-from bot.language.relaying import PASSED_ON
+from bot.language.marking.branches import ALL
+from bot.language.marking.cues import Cue
+from bot.language.slots.nudging import BOTH, POST, WORDS, owed_in
 from bot.store.work import Work
 
 routes = Router()

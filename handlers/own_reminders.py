@@ -10,8 +10,8 @@ from bot.chat import Reply
 from bot.conversation.router import Message, Proposal, Question, Router
 from bot.conversation.slots import day_of, event_of
 from bot.domain.activity import Activity
-from bot.language.cues import Cue
 from bot.language.intents import Intent, Slots
+from bot.language.marking.cues import Cue
 from bot.store.promises import Promise
 from bot.store.work import Work
 

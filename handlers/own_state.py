@@ -14,8 +14,8 @@ from bot.domain import permissions
 from bot.domain.activity import Leave, Presence
 from bot.domain.ledger import Pledge
 from bot.domain.measures.volunteer import Volunteering
-from bot.language.cues import Cue
 from bot.language.intents import Intent
+from bot.language.marking.cues import Cue
 from bot.store.work import Work
 
 routes = Router()

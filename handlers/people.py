@@ -9,8 +9,8 @@ from bot.conversation.router import Message, Router
 from bot.conversation.slots import branch_of
 from bot.domain import permissions
 from bot.domain.people import OFFICE_NAMES, Office, Person, Status
-from bot.language.branches import ALL
 from bot.language.intents import Intent
+from bot.language.marking.branches import ALL
 from bot.store.work import Work
 
 routes = Router()

@@ -14,8 +14,8 @@ from bot.domain import permissions
 from bot.domain.activity import Activity, Event, State
 from bot.domain.people import Office
 from bot.domain.refusal import NotFound
-from bot.language.gathering import with_gathering
 from bot.language.intents import Intent
+from bot.language.slots.gathering import with_gathering
 from bot.store.work import Work
 
 routes = Router()

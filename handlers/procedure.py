@@ -10,8 +10,8 @@ from bot.conversation.router import Message, Router
 from bot.domain.case import OBJECTION_WORKING_DAYS, Case, Stage
 from bot.domain.measures.rectification import Rectification
 from bot.domain.people import Role
+from bot.language.exactly.procedure import Point
 from bot.language.intents import Intent
-from bot.language.procedure import Point
 from bot.store.work import Work
 
 routes = Router()

@@ -6,8 +6,8 @@ from bot.affairs.ranking import Running, answer, last_ones, side_by_side
 from bot.chat import Reply
 from bot.conversation.router import Audience, Message, Router
 from bot.domain import permissions
-from bot.language.cues import Cue
 from bot.language.intents import Intent, Reading
+from bot.language.marking.cues import Cue
 from bot.store.work import Work
 
 routes = Router()

@@ -25,8 +25,8 @@ from bot.domain.activity import (
 from bot.domain.calendar import days
 from bot.domain.ledger import Pledge
 from bot.domain.measures.outcome import rounded
-from bot.language.cues import Cue
 from bot.language.intents import Intent
+from bot.language.marking.cues import Cue
 from bot.store.work import Work
 
 routes = Router()

@@ -13,8 +13,8 @@ from bot.domain import permissions
 from bot.domain.case import Action, Case, Stage
 from bot.domain.people import Person
 from bot.domain.refusal import NotFound
-from bot.language.cues import Cue
 from bot.language.intents import Intent
+from bot.language.marking.cues import Cue
 from bot.store.work import Work
 
 routes = Router()

@@ -16,8 +16,8 @@ from bot.domain.activity import (
 )
 from bot.domain.case import Case
 from bot.domain.refusal import RecordedSince
-from bot.language.cues import Cue
 from bot.language.intents import SAID, Choice, Intent
+from bot.language.marking.cues import Cue
 from bot.store.entry import OwnRecord
 from bot.store.work import Work
 

@@ -7,8 +7,8 @@ from bot.conversation.router import Message, Router
 from bot.domain.activity import Event, due_people
 from bot.domain.quorum import Majority, Quorum
 from bot.domain.standard import Indicator, Standard
+from bot.language.handbook.rule_questions import OfStudy
 from bot.language.intents import Intent
-from bot.language.rule_questions import OfStudy
 from bot.store.work import Work
 
 routes = Router()

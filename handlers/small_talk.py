@@ -15,10 +15,10 @@ from bot.conversation.router import Message, Proposal, Router
 from bot.conversation.slots import day_of, event_of
 from bot.conversation.useful import useful_now
 from bot.domain.activity import COUNTED, THERE, Activity, Event, due_people
-from bot.language.cues import Cue
-from bot.language.following import OF_WHAT
+from bot.language.context.following import OF_WHAT
+from bot.language.context.particulars import Tone
 from bot.language.intents import SAID, Intent
-from bot.language.particulars import Tone
+from bot.language.marking.cues import Cue
 from bot.store.work import Work
 
 routes = Router()

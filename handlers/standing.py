@@ -20,8 +20,8 @@ from bot.domain.refusal import NotAllowed
 from bot.domain.scoring import Score, Standing
 from bot.domain.standard import Indicator
 from bot.ground.fonts import ChineseFont
-from bot.language.cues import Cue
 from bot.language.intents import Intent
+from bot.language.marking.cues import Cue
 from bot.store.work import Work
 
 routes = Router()

@@ -11,9 +11,9 @@ from bot.conversation.router import Message, Proposal, Question, Router
 from bot.conversation.slots import day_of, event_of
 from bot.domain.activity import Activity, Event, Presence
 from bot.domain.refusal import NotAllowed, NotFound
-from bot.language.cues import Cue
-from bot.language.home_study import what_was_studied
 from bot.language.intents import Intent
+from bot.language.marking.cues import Cue
+from bot.language.slots.home_study import what_was_studied
 from bot.store.work import Work
 
 routes = Router()

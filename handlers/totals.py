@@ -12,8 +12,8 @@ from bot.conversation.slots import event_of, period_of
 from bot.domain import permissions
 from bot.domain.activity import COUNTED, EVENT_NAMES, Activity, Event
 from bot.domain.ledger import Service, ServiceKind
-from bot.language.cues import Cue
 from bot.language.intents import Intent
+from bot.language.marking.cues import Cue
 from bot.store.work import Work
 
 routes = Router()

@@ -13,8 +13,8 @@ from bot.conversation.slots import event_of, period_of
 from bot.domain.activity import THERE
 from bot.domain.measures.outcome import rounded
 from bot.domain.people import Person
-from bot.language.cues import Cue
 from bot.language.intents import Intent
+from bot.language.marking.cues import Cue
 from bot.store.work import Work
 
 routes = Router()

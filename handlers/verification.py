@@ -6,8 +6,8 @@ from bot.chat import Reply
 from bot.conversation import which_problem
 from bot.conversation.router import Audience, Message, Proposal, Question, Router
 from bot.domain.case import Case, Stage, due_on
-from bot.language.cues import Cue
 from bot.language.intents import Intent
+from bot.language.marking.cues import Cue
 from bot.store.work import Work
 
 routes = Router()

@@ -6,7 +6,7 @@ Examples of leave are few, and most name one of the same ten reasons. These are 
 from collections.abc import Iterator
 
 from bot.domain.activity import Reason
-from bot.language.reasons import NOTHING
+from bot.language.weighed.reasons import NOTHING
 
 WHY = {
     Reason.OFFICIAL_DUTY.value: """

@@ -1,10 +1,10 @@
-"""What teaches the gists (bot/language/gists.py): their own examples, and all other messages as having none."""
+"""What teaches the gists (bot/language/exactly/gists.py): their own examples, and all other messages as having none."""
 
 from collections.abc import Iterator, Mapping
 from functools import cache
 
-from bot.language import gists
-from bot.language.said import Said
+from bot.language.exactly import gists
+from bot.language.marking.said import Said
 from bot.language.understand import Reader
 from learning import cards, house, ways
 from learning.tables import Lesson

@@ -1,12 +1,12 @@
-"""What teaches where a pause was made (bot/language/dictation.py): all messages that were typed with theirs."""
+"""What teaches where a pause was made (bot/language/weighed/dictation.py): all messages that were typed with theirs."""
 
 from collections.abc import Iterator
 from itertools import accumulate
 from zlib import crc32
 
-from bot.language import dictation
 from bot.language.phrase import phrase
-from bot.language.weighing import lettered
+from bot.language.weighed import dictation
+from bot.language.weighed.weighing import lettered
 from learning.tables import Lesson
 
 LONGEST_CLAUSE, LONGEST_ALONE = 18, 11

@@ -15,26 +15,16 @@ from pathlib import Path
 
 from bot.domain.people import Person
 from bot.ground.almanac import load_calendar
-from bot.language import (
-    deeds,
-    dictation,
-    gists,
-    matters,
-    reasons,
-    rivals,
-    sifting,
-    tallying,
-    two_answers,
-    weighing,
-    which,
-)
+from bot.language.exactly import gists, two_answers
 from bot.language.intents import WRITES, Intent, Reading, Slots
-from bot.language.items import as_items
-from bot.language.said import Said
-from bot.language.slots import FILLS, OF_ITEMS, is_study_attended, prepared
-from bot.language.tallying import AWAY, NOTHING, ROLES, Tally
-from bot.language.topics import take_topic
+from bot.language.marking.items import as_items
+from bot.language.marking.said import Said
+from bot.language.slots import tallying
+from bot.language.slots.fills import FILLS, OF_ITEMS, is_study_attended, prepared
+from bot.language.slots.tallying import AWAY, NOTHING, ROLES, Tally
+from bot.language.slots.topics import take_topic
 from bot.language.understand import Reader
+from bot.language.weighed import deeds, dictation, matters, reasons, rivals, sifting, weighing, which
 from bot.standards import shipped_standard
 from learning import absences, gatherings, house, pauses, seams, slips, ways
 from learning import gists as of_gists

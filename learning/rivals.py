@@ -1,15 +1,15 @@
-"""What teaches which days, lengths and people belong to a matter (bot/language/sifting.py): those that its right reading holds."""
+"""What teaches which days, lengths and people belong to a matter (bot/language/weighed/sifting.py): those that its right reading holds."""
 
 from collections.abc import Iterator, Sequence
 
-from bot.language import rivals, sifting
-from bot.language.deeds import DEEDS
 from bot.language.intents import Intent, Reading
-from bot.language.items import as_items
-from bot.language.matters import matters
-from bot.language.said import Said
-from bot.language.slots import FILLS, OF_ITEMS, prepared
+from bot.language.marking.items import as_items
+from bot.language.marking.said import Said
+from bot.language.slots.fills import FILLS, OF_ITEMS, prepared
 from bot.language.understand import weigher
+from bot.language.weighed import rivals, sifting
+from bot.language.weighed.deeds import DEEDS
+from bot.language.weighed.matters import matters
 from learning.examples import comparable
 from learning.tables import Lesson
 

@@ -1,15 +1,15 @@
-"""What teaches where a message is cut (bot/language/matters.py): all that has one matter, and all that has several.
+"""What teaches where a message is cut (bot/language/weighed/matters.py): all that has one matter, and all that has several.
 
 The sides of a seam are weighed by the table of intents, so that one is made first.
 """
 
 from collections.abc import Iterator, Sequence
 
-from bot.language import matters
 from bot.language.intents import Reading
-from bot.language.said import Said
-from bot.language.slots import fill
+from bot.language.marking.said import Said
+from bot.language.slots.fills import fill
 from bot.language.understand import weigher
+from bot.language.weighed import matters
 from learning.examples import comparable
 from learning.tables import Lesson
 

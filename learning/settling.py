@@ -1,4 +1,4 @@
-"""Weights for what a message is to what waits (bot/language/settling.py).
+"""Weights for what a message is to what waits (bot/language/cards/settling.py).
 
     python -m learning.settling            writes the weights
     python -m learning.settling --judge    what they would be worth for people nobody has met: each part of the
@@ -17,10 +17,11 @@ from pathlib import Path
 
 from bot.domain.people import Person
 from bot.ground.almanac import load_calendar
-from bot.language import settling, which
+from bot.language.cards import settling
 from bot.language.intents import Intent, Settles, Waiting
 from bot.language.understand import Reader
-from bot.language.weighing import Noticed, Table, shipped
+from bot.language.weighed import which
+from bot.language.weighed.weighing import Noticed, Table, shipped
 from bot.standards import shipped_standard
 from learning import cards, house
 from learning.examples import CORPORA, WAITING, Line, lines, names, reader

@@ -11,7 +11,7 @@ from functools import partial
 from itertools import pairwise
 from math import sqrt
 
-from bot.language.weighing import STEP, key_of
+from bot.language.weighed.weighing import STEP, key_of
 from learning.separating import Example, by_how_they_tell, separated
 
 SELDOM = 1
@@ -38,7 +38,7 @@ def learnt(
     telling: bool = False,
     only: str = "",
 ) -> bytes:
-    """The table, as bot/language/weighing.py reads it, without the weights that are no more than `faint`.
+    """The table, as bot/language/weighed/weighing.py reads it, without the weights that are no more than `faint`.
 
     Args:
         telling: words that tell one answer from the others get weight more readily [decision 35].

@@ -1,12 +1,12 @@
-"""What teaches where a message needs two answers (bot/language/two_answers.py).
+"""What teaches where a message needs two answers (bot/language/exactly/two_answers.py).
 
 Its sides are weighed by the tables of intents and gists, so those are made first; no side of a message here is an example of theirs.
 """
 
 from collections.abc import Iterator
 
-from bot.language import two_answers
-from bot.language.said import Said
+from bot.language.exactly import two_answers
+from bot.language.marking.said import Said
 from bot.language.understand import Reader
 from learning import house, ways
 from learning.tables import Lesson

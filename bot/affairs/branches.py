@@ -5,8 +5,8 @@ from datetime import date
 from bot.domain.facts import existed
 from bot.domain.people import Roster
 from bot.domain.refused_work import NoSuchBranch
-from bot.language.branches import BranchNames
-from bot.language.marks import Marks
+from bot.language.marking.branches import BranchNames
+from bot.language.marking.marks import Marks
 
 
 def all_branches(roster: Roster, today: date) -> list[str]:

@@ -13,7 +13,7 @@ from bot.domain.refused_work import SecretMatter, TooLarge, Unreadable
 from bot.ground import writings
 from bot.ground.photos import without_traces
 from bot.ground.writings import OLE, PDF, ZIP
-from bot.language.secrecy import is_marked, must_not_enter
+from bot.language.text.secrecy import is_marked, must_not_enter
 from bot.store.evidence import PAGES, Piece
 from bot.store.work import Work
 

@@ -13,7 +13,7 @@ from bot.domain.people import Person
 from bot.domain.refusal import NotAllowed, NotFound
 from bot.domain.refused_work import SecretMatter
 from bot.ground.photos import is_picture, without_traces
-from bot.language.secrecy import must_not_enter
+from bot.language.text.secrecy import must_not_enter
 from bot.store.evidence import PAGES, SCENE, Piece
 from bot.store.work import Work
 

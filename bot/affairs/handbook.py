@@ -14,8 +14,8 @@ from bot.domain.refusal import NotFound
 from bot.domain.refused_work import Unreadable
 from bot.domain.writings import Passage
 from bot.ground import writings
-from bot.language.passages import cut
-from bot.language.seeking import ALIKE, ENOUGH, OFFERED, Rarity, fits, held, pairs, sought, weighed
+from bot.language.handbook.passages import cut
+from bot.language.handbook.seeking import ALIKE, ENOUGH, OFFERED, Rarity, fits, held, pairs, sought, weighed
 from bot.store.work import Work
 from bot.store.writings import Place, Writing
 

@@ -1,6 +1,6 @@
 """The unit teaches its bot: what was not understood gets its meaning, is tried, and counts from the next message on.
 
-The shipped weights stay as they are; what is taught lies beside them (bot/language/taught.py). So nothing has to be made
+The shipped weights stay as they are; what is taught lies beside them (bot/language/choice/taught.py). So nothing has to be made
 again after an upgrade, and nothing of an older version can spoil a newer one.
 """
 
@@ -10,8 +10,8 @@ from datetime import datetime
 
 from bot.affairs.house import House
 from bot.domain.people import Person, Roster, Saying
+from bot.language.choice.taught import Taught, as_if_here
 from bot.language.intents import Intent, Understanding
-from bot.language.taught import Taught, as_if_here
 from bot.language.understand import Reader
 from bot.store.sayings import KeptSaying
 from bot.store.work import Work

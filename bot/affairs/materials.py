@@ -17,7 +17,7 @@ from bot.domain.calendar import days
 from bot.domain.people import Person
 from bot.domain.refusal import NotFound
 from bot.domain.refused_work import NothingToAttach, SecretMatter
-from bot.language.secrecy import must_not_enter
+from bot.language.text.secrecy import must_not_enter
 from bot.store.evidence import Piece
 from bot.store.materials import EveryBranch, Material
 from bot.store.work import Work

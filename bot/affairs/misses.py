@@ -5,8 +5,8 @@ from datetime import datetime
 
 from bot.affairs.house import House
 from bot.domain.people import Person
-from bot.language.impersonal import impersonal
-from bot.language.taught import ALIKE, likeness
+from bot.language.choice.taught import ALIKE, likeness
+from bot.language.marking.impersonal import impersonal
 from bot.language.understand import Reader
 from bot.store.sayings import KeptSaying
 from bot.store.work import Work

@@ -10,7 +10,7 @@ from bot.domain.case import Case, Stage, due_on
 from bot.domain.people import Person
 from bot.domain.rectification import SEVERITY_NAMES, Item, Severity, deadline
 from bot.domain.refused_work import NothingWritten, SecretMatter
-from bot.language.secrecy import must_not_enter
+from bot.language.text.secrecy import must_not_enter
 from bot.store.work import Work
 
 

@@ -23,7 +23,7 @@ from bot.commands.common import (
 from bot.commands.house import house_of
 from bot.documents.misses import read_answers, write_misses
 from bot.language.intents import Intent
-from bot.language.slots import FILLS
+from bot.language.slots.fills import FILLS
 from bot.store import Store, Work
 from bot.store.sayings import KeptSaying
 from handlers import all_routes

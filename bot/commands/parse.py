@@ -25,12 +25,12 @@ from bot.domain.people import Person, Roster
 from bot.ground.almanac import load_calendar
 from bot.ground.clock import ZONE
 from bot.ground.exchange import Json
-from bot.language.following import OF_WHAT, leans, names_only
+from bot.language.context.following import OF_WHAT, leans, names_only
 from bot.language.intents import Asked, Choice, Intent, Reading, Waiting
-from bot.language.normalise import clean
 from bot.language.phrase import compile_all
+from bot.language.text.normalise import clean
 from bot.language.understand import Reader
-from bot.language.weighing import load_all
+from bot.language.weighed.weighing import load_all
 from bot.standards import shipped_standard
 
 OUR_OWN = frozenset({"alone"})

@@ -6,18 +6,18 @@ from bot.conversation.last_question import same_document
 from bot.conversation.our_problems import handed_in, of_our_problem
 from bot.conversation.router import Message
 from bot.conversation.same_branch import at_the_same_branch, at_the_wrong_branch, in_other_words
-from bot.language.branches import ALL, OWN
-from bot.language.cues import Cue
-from bot.language.intents import Intent, Reading, Understanding
-from bot.language.marks import BRANCH
-from bot.language.procedure import (
+from bot.language.exactly.procedure import (
     asked_about,
     asks_how_it_stands,
     asks_to_see,
     asks_what_this_is,
     asks_whether_it_passed,
 )
-from bot.language.said import Said
+from bot.language.intents import Intent, Reading, Understanding
+from bot.language.marking.branches import ALL, OWN
+from bot.language.marking.cues import Cue
+from bot.language.marking.marks import BRANCH
+from bot.language.marking.said import Said
 from bot.store.work import Work
 
 

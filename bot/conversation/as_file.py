@@ -2,8 +2,8 @@
 
 from bot.conversation.last_question import asked_last
 from bot.conversation.router import Message
-from bot.language.cues import Cue
 from bot.language.intents import Intent, Reading, Understanding
+from bot.language.marking.cues import Cue
 from bot.store.work import Work
 
 _OF = {

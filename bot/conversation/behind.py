@@ -13,7 +13,7 @@ from bot.domain import permissions
 from bot.domain.activity import COUNTED, EVENT_NAMES, THERE, Event, State
 from bot.domain.duties import Duty
 from bot.domain.people import Branch
-from bot.language.cues import Cue
+from bot.language.marking.cues import Cue
 from bot.store.work import Work
 
 MANY, MOST_NAMED = 5, 30

@@ -3,7 +3,7 @@
 from bot.affairs import bound_chats
 from bot.chat import Reply
 from bot.conversation.router import Message
-from bot.language.commands import binding
+from bot.language.text.commands import binding
 from bot.store.work import Work
 
 

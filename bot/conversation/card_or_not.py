@@ -11,17 +11,19 @@ from bot.conversation.outcomes import onto_card
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import shown_last
 from bot.conversation.which_problem import likest
-from bot.language import recalling
-from bot.language.adding import held_on
-from bot.language.afresh import after_a_no, instead_of_that
-from bot.language.branches import ALL
-from bot.language.card_changes import with_changes
-from bot.language.card_words import exchanged, quoted_anew, struck_out
-from bot.language.changes import came, came_alone
-from bot.language.company import company
-from bot.language.cues import Cue
-from bot.language.following import names_only
-from bot.language.inspection import time_of_it
+from bot.language.cards.afresh import after_a_no, instead_of_that
+from bot.language.cards.card_changes import with_changes
+from bot.language.cards.card_words import exchanged, quoted_anew, struck_out
+from bot.language.cards.company import company
+from bot.language.cards.meeting_changes import names_away
+from bot.language.cards.new_names import PEOPLE
+from bot.language.choice.offering import CARDS, is_shown_anyway
+from bot.language.context import recalling
+from bot.language.context.adding import held_on
+from bot.language.context.following import names_only
+from bot.language.context.pointing import only_a_number
+from bot.language.context.replies import is_a_card
+from bot.language.context.verdicts import verdict
 from bot.language.intents import (
     NONE_OF_THESE,
     Asked,
@@ -33,18 +35,16 @@ from bot.language.intents import (
     Understanding,
     Waiting,
 )
-from bot.language.marks import NAME
-from bot.language.meeting_changes import names_away
-from bot.language.mood import Mood
-from bot.language.new_names import PEOPLE
-from bot.language.normalise import clean
-from bot.language.nudging import WORDS, post_named
-from bot.language.offering import CARDS, is_shown_anyway
-from bot.language.pointing import only_a_number
-from bot.language.replies import is_a_card
-from bot.language.said import Said
+from bot.language.marking.branches import ALL
+from bot.language.marking.cues import Cue
+from bot.language.marking.marks import NAME
+from bot.language.marking.mood import Mood
+from bot.language.marking.said import Said
+from bot.language.slots.changes import came, came_alone
+from bot.language.slots.inspection import time_of_it
+from bot.language.slots.nudging import WORDS, post_named
+from bot.language.text.normalise import clean
 from bot.language.understand import Reader
-from bot.language.verdicts import verdict
 from bot.store.work import Work
 
 

@@ -3,11 +3,11 @@
 from bot.affairs.plans import agenda
 from bot.affairs.today import on_now
 from bot.conversation.router import Message
-from bot.language.cues import Cue
-from bot.language.days import Tense
 from bot.language.intents import Asked, Intent, Reading, Understanding
-from bot.language.marks import NAME
-from bot.language.said import Said
+from bot.language.marking.cues import Cue
+from bot.language.marking.days import Tense
+from bot.language.marking.marks import NAME
+from bot.language.marking.said import Said
 from bot.store.work import Work
 
 

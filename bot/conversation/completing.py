@@ -9,16 +9,16 @@ from datetime import date, timedelta
 from bot.conversation.router import Message
 from bot.domain.activity import Event, Presence, Talk
 from bot.domain.refusal import RecordedSince
-from bot.language.card_changes import with_changes
-from bot.language.changes import without_old_values
-from bot.language.cues import Cue
-from bot.language.days import Tense
+from bot.language.cards.card_changes import with_changes
+from bot.language.context.referring import names_no_time
 from bot.language.intents import Intent, Reading, Settles, Understanding, Waiting
-from bot.language.marks import NAME
-from bot.language.referring import names_no_time
-from bot.language.said import Said
-from bot.language.said import reading as said_of
-from bot.language.slots import OF_ITEMS
+from bot.language.marking.cues import Cue
+from bot.language.marking.days import Tense
+from bot.language.marking.marks import NAME
+from bot.language.marking.said import Said
+from bot.language.marking.said import reading as said_of
+from bot.language.slots.changes import without_old_values
+from bot.language.slots.fills import OF_ITEMS
 from bot.language.understand import Reader
 from bot.store.entry import OwnRecord
 from bot.store.work import Work

@@ -13,15 +13,15 @@ from bot.conversation.router import Message
 from bot.conversation.spoken_of import before_his_eyes
 from bot.conversation.which_problem import likest, people_named, pointed_at, short
 from bot.domain.people import Role
-from bot.language.cues import Cue
+from bot.language.choice.labels import label
+from bot.language.context.replies import problems_in
+from bot.language.context.verdicts import Verdict, gives_time, of_all, plainly, reason, until, verdict
+from bot.language.exactly.procedure import asks_about_one, asks_how_it_stands
+from bot.language.exactly.whose_problem import branches_named
 from bot.language.intents import Asked, Choice, Intent, Reading, Understanding
-from bot.language.items import numbered
-from bot.language.labels import label
-from bot.language.procedure import asks_about_one, asks_how_it_stands
-from bot.language.replies import problems_in
-from bot.language.said import Said
-from bot.language.verdicts import Verdict, gives_time, of_all, plainly, reason, until, verdict
-from bot.language.whose_problem import branches_named
+from bot.language.marking.cues import Cue
+from bot.language.marking.items import numbered
+from bot.language.marking.said import Said
 from bot.store.work import Work
 
 DECIDES = frozenset({Intent.APPROVE, Intent.REFUSE, Intent.VERIFY_ITEM, Intent.RETURN_ITEM})

@@ -18,7 +18,7 @@ from bot.conversation.in_hand import Alarm, InHand
 from bot.conversation.in_private import privacy_notice
 from bot.conversation.turn import Dialogue
 from bot.domain.people import Person, Roster
-from bot.language.sounds import sound
+from bot.language.text.sounds import sound
 from bot.store import Store
 from bot.store.work import Work
 

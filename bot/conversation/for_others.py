@@ -3,10 +3,10 @@
 from bot.affairs import study
 from bot.affairs.today import on_now
 from bot.conversation.router import Message
-from bot.language.cues import Cue
-from bot.language.for_others import made_up_by_others, roll_call
+from bot.language.exactly.for_others import made_up_by_others, roll_call
 from bot.language.intents import Intent, Reading, Understanding
-from bot.language.said import Said, reading
+from bot.language.marking.cues import Cue
+from bot.language.marking.said import Said, reading
 from bot.store.work import Work
 
 SHOWN_FIRST = "shown_first"

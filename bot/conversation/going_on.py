@@ -2,9 +2,9 @@
 
 from bot.conversation.last_question import asked_last, asks_only_details
 from bot.conversation.router import Message
-from bot.language.branches import ALL
-from bot.language.cues import Cue
 from bot.language.intents import Intent, Reading, Slots, Understanding
+from bot.language.marking.branches import ALL
+from bot.language.marking.cues import Cue
 from bot.store.work import Work
 
 _OWED = {"signature": "item", "rectification": "item", "make_up": "make_up", "dues": "dues"}

@@ -18,8 +18,8 @@ from bot.conversation.router import Message, Proposal, Question, Route
 from bot.conversation.scene import in_scene
 from bot.conversation.undone import left_undone
 from bot.domain.refusal import NotOpenHere, Refusal
-from bot.language import mood, needed
-from bot.language.cues import Cue
+from bot.language.cards import needed
+from bot.language.choice.offering import is_shown_anyway
 from bot.language.intents import (
     NONE_OF_THESE,
     SAID,
@@ -30,7 +30,8 @@ from bot.language.intents import (
     Reading,
     Understanding,
 )
-from bot.language.offering import is_shown_anyway
+from bot.language.marking import mood
+from bot.language.marking.cues import Cue
 from bot.store.work import Work
 
 

@@ -9,22 +9,22 @@ from bot.conversation import last_question, waiting
 from bot.conversation.deciding import may_decide
 from bot.conversation.router import Router
 from bot.domain.people import Person, Roster
-from bot.language import pronouns
-from bot.language.card_matters import gives_topic, may_drop_one
-from bot.language.changes import came
-from bot.language.commands import binding
-from bot.language.company import company
-from bot.language.cues import Cue
-from bot.language.following import names_only
-from bot.language.gists import has_gist
+from bot.language.cards.card_matters import gives_topic, may_drop_one
+from bot.language.cards.company import company
+from bot.language.cards.settling import tells_of_oneself, tells_of_somebody, tells_who_was_there
+from bot.language.context import pronouns
+from bot.language.context.following import names_only
+from bot.language.context.recalling import may_call_back
+from bot.language.context.repeating import likewise
+from bot.language.context.short_way import speaks_for_itself
+from bot.language.exactly.gists import has_gist
 from bot.language.intents import Intent, Sure, Understanding
-from bot.language.marks import NAME
-from bot.language.normalise import clean
-from bot.language.recalling import may_call_back
-from bot.language.repeating import likewise
-from bot.language.said import Said
-from bot.language.settling import tells_of_oneself, tells_of_somebody, tells_who_was_there
-from bot.language.short_way import speaks_for_itself
+from bot.language.marking.cues import Cue
+from bot.language.marking.marks import NAME
+from bot.language.marking.said import Said
+from bot.language.slots.changes import came
+from bot.language.text.commands import binding
+from bot.language.text.normalise import clean
 from bot.language.understand import Reader, alike
 
 _SOUND_LIKE_A_TOPIC = frozenset({Intent.QUERY_RULE, Intent.QUERY_CALENDAR})

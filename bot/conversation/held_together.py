@@ -4,8 +4,8 @@ from datetime import date
 
 from bot.conversation.own_record import last_meeting
 from bot.conversation.router import Message
+from bot.language.context.referring import is_at_that_time
 from bot.language.intents import Intent, Reading, Understanding
-from bot.language.referring import is_at_that_time
 from bot.store.work import Work
 
 _WHO_CAME = {"leave", "absent", "names"}

@@ -6,9 +6,9 @@ from bot.chat import Reply
 from bot.conversation import waiting
 from bot.conversation.just_said import JUST
 from bot.conversation.router import Message, Route
+from bot.language.choice.labels import label
+from bot.language.context.replies import does_not_know, takes_note
 from bot.language.intents import NONE_OF_THESE, WRITES, Asked, Choice, Intent, Sure, Understanding
-from bot.language.labels import label
-from bot.language.replies import does_not_know, takes_note
 from bot.store.work import Work
 
 NOT_SURE = "不知道是不是您要问的："

@@ -9,17 +9,17 @@ from bot.conversation.own_record import last_meeting
 from bot.conversation.router import Message
 from bot.domain import permissions
 from bot.domain.activity import Activity, State
-from bot.language.apart import each
-from bot.language.card_matters import gives_topic, moves, who_is_to_lecture
-from bot.language.changes import amend, in_that_week, without_old_values
-from bot.language.cues import Cue
-from bot.language.days import Tense
+from bot.language.cards.card_matters import gives_topic, moves, who_is_to_lecture
 from bot.language.intents import Intent, Reading, Slots, Sure, Understanding
-from bot.language.marks import DAY, EVENT
-from bot.language.said import Said
-from bot.language.said import reading as said_of
-from bot.language.telling import asks_for_notice
-from bot.language.topics import place, take_topic
+from bot.language.marking.cues import Cue
+from bot.language.marking.days import Tense
+from bot.language.marking.marks import DAY, EVENT
+from bot.language.marking.said import Said
+from bot.language.marking.said import reading as said_of
+from bot.language.slots.apart import each
+from bot.language.slots.changes import amend, in_that_week, without_old_values
+from bot.language.slots.telling import asks_for_notice
+from bot.language.slots.topics import place, take_topic
 from bot.store.work import Work
 
 _MAY_BE = frozenset({Intent.OTHER, Intent.AMEND, Intent.MOVE_MEETING})

@@ -9,13 +9,13 @@ from bot.conversation.outcomes import of_a_record
 from bot.conversation.own_record import last_meeting, last_own
 from bot.conversation.router import Message
 from bot.domain.activity import Event
-from bot.language.adding import added, held_on, only_wrong
-from bot.language.asides import without_asides
-from bot.language.cues import Cue
-from bot.language.days import Tense
+from bot.language.context.adding import added, held_on, only_wrong
+from bot.language.context.referring import another
 from bot.language.intents import Intent, Reading, Understanding
-from bot.language.referring import another
-from bot.language.said import Said
+from bot.language.marking.cues import Cue
+from bot.language.marking.days import Tense
+from bot.language.marking.said import Said
+from bot.language.slots.asides import without_asides
 from bot.language.understand import Reader
 from bot.store.work import Work
 

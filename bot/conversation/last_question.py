@@ -9,13 +9,21 @@ from datetime import datetime, timedelta
 from bot.chat import Address
 from bot.conversation.router import Message
 from bot.domain.people import Person
-from bot.language.branches import ALL
-from bot.language.cues import Cue
-from bot.language.following import More, asked_again, leans, meant_instead, names_only, thing, wanted_more
+from bot.language.context.following import (
+    More,
+    asked_again,
+    leans,
+    meant_instead,
+    names_only,
+    thing,
+    wanted_more,
+)
+from bot.language.context.pointing import only_points
 from bot.language.intents import Intent, Reading, Understanding
-from bot.language.normalise import clean
-from bot.language.pointing import only_points
-from bot.language.said import Said
+from bot.language.marking.branches import ALL
+from bot.language.marking.cues import Cue
+from bot.language.marking.said import Said
+from bot.language.text.normalise import clean
 from bot.language.understand import Reader
 from bot.store.pendings import Pending
 from bot.store.work import Work

@@ -7,17 +7,17 @@ from bot.affairs import leave
 from bot.conversation.just_said import JUST
 from bot.conversation.own_record import last_meeting, last_own
 from bot.conversation.router import Message
-from bot.language.changes import without_old_values
-from bot.language.cues import Cue
-from bot.language.days import Tense
+from bot.language.choice.offering import SAY_YES
+from bot.language.context.referring import days_more, new_days, new_last_day
 from bot.language.intents import Asked, Intent, Reading, Understanding
-from bot.language.leave import goes_and_returns, when
-from bot.language.marks import DAY
-from bot.language.offering import SAY_YES
-from bot.language.reasons import reason
-from bot.language.referring import days_more, new_days, new_last_day
-from bot.language.restating import new_end
-from bot.language.said import Said, reading
+from bot.language.marking.cues import Cue
+from bot.language.marking.days import Tense
+from bot.language.marking.marks import DAY
+from bot.language.marking.said import Said, reading
+from bot.language.slots.changes import without_old_values
+from bot.language.slots.leave import goes_and_returns, when
+from bot.language.slots.restating import new_end
+from bot.language.weighed.reasons import reason
 from bot.store import Work
 
 REPLACES = "replaces"

@@ -6,8 +6,8 @@ from bot import wording
 from bot.affairs import leave
 from bot.conversation.router import Message, Proposal
 from bot.domain.activity import Leave
-from bot.language.cues import Cue
 from bot.language.intents import Intent
+from bot.language.marking.cues import Cue
 
 
 def shown(message: Message, one: Leave, on: date) -> Proposal | None:

@@ -7,12 +7,12 @@ from bot.conversation.just_said import JUST
 from bot.conversation.own_record import last_meeting
 from bot.conversation.router import Message
 from bot.domain.activity import Activity, Event, Presence
-from bot.language.cues import Cue
-from bot.language.days import Tense
 from bot.language.intents import Intent, Reading, Slots, Understanding
-from bot.language.marks import EVENT, NAME, NUMBER
-from bot.language.reasons import reason
-from bot.language.said import Said, reading
+from bot.language.marking.cues import Cue
+from bot.language.marking.days import Tense
+from bot.language.marking.marks import EVENT, NAME, NUMBER
+from bot.language.marking.said import Said, reading
+from bot.language.weighed.reasons import reason
 from bot.store.work import Work
 
 _BESIDE_ATTENDANCE = frozenset({"chair", "recorder", "lecturer", "topic", "place", "minutes"})

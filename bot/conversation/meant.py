@@ -10,12 +10,12 @@ from bot.conversation import last_question
 from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import FRESH, shown_last
-from bot.language import pronouns
-from bot.language.cues import Cue
+from bot.language.context import pronouns
+from bot.language.context.pronouns import Pronoun
+from bot.language.context.replies import awaits_approval, is_no_answer
 from bot.language.intents import WRITES, Intent, Reading, Sure, Understanding
-from bot.language.normalise import clean
-from bot.language.pronouns import Pronoun
-from bot.language.replies import awaits_approval, is_no_answer
+from bot.language.marking.cues import Cue
+from bot.language.text.normalise import clean
 from bot.store.work import Work
 
 ANSWERS = 3

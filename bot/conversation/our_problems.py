@@ -7,12 +7,12 @@ from bot.conversation.router import Message
 from bot.conversation.which_problem import likest, ours
 from bot.domain import permissions
 from bot.domain.case import Case, Stage
-from bot.language.cues import Cue
+from bot.language.choice.labels import label
 from bot.language.intents import NONE_OF_THESE, Asked, Choice, Intent, Reading, Understanding
-from bot.language.items import as_items, numbered
-from bot.language.labels import label
-from bot.language.marks import PERIOD
-from bot.language.said import Said
+from bot.language.marking.cues import Cue
+from bot.language.marking.items import as_items, numbered
+from bot.language.marking.marks import PERIOD
+from bot.language.marking.said import Said
 from bot.store.work import Work
 
 _DEEDS = frozenset({Intent.EXTEND_ITEM, Intent.OBJECT_ITEM, Intent.SUBMIT_ITEM})

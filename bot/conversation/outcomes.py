@@ -7,10 +7,10 @@ from bot.affairs.records import REVOCABLE
 from bot.conversation.own_record import last_meeting
 from bot.conversation.router import Message
 from bot.domain.activity import Activity, Event
-from bot.language.cues import Cue
 from bot.language.intents import Intent, Reading, Slots, Understanding
-from bot.language.resolving import Proceedings, outcome, without_outcome
-from bot.language.said import Said
+from bot.language.marking.cues import Cue
+from bot.language.marking.said import Said
+from bot.language.slots.resolving import Proceedings, outcome, without_outcome
 from bot.store.work import Work
 
 OF_CRITICISM = frozenset({Event.ORG_LIFE_MEETING, Event.MEMBER_APPRAISAL})

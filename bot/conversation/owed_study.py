@@ -9,7 +9,7 @@ from bot.conversation.router import Message
 from bot.domain.activity import AWAY, Activity, Event
 from bot.domain.calendar import days
 from bot.domain.people import Person
-from bot.language.cues import Cue
+from bot.language.marking.cues import Cue
 from bot.store.work import Work
 
 AHEAD, LATELY = timedelta(days=14), timedelta(days=45)

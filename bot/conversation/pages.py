@@ -3,7 +3,7 @@
 from bot.affairs import tickets
 from bot.chat import Reply
 from bot.conversation.router import Message
-from bot.language.cues import Cue
+from bot.language.marking.cues import Cue
 from bot.store.work import Work
 
 

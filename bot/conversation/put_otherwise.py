@@ -8,14 +8,14 @@ from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.just_said import JUST
 from bot.conversation.router import Message
 from bot.domain.ledger import Service
-from bot.language.activities import names_a_service
-from bot.language.card_changes import with_changes
-from bot.language.company import company
-from bot.language.cues import Cue
+from bot.language.cards.card_changes import with_changes
+from bot.language.cards.company import company
+from bot.language.cards.new_names import PEOPLE
 from bot.language.intents import Intent, Reading, Settles, Sure, Understanding, Waiting
-from bot.language.marks import NAME
-from bot.language.new_names import PEOPLE
-from bot.language.said import Said, reading
+from bot.language.marking.cues import Cue
+from bot.language.marking.marks import NAME
+from bot.language.marking.said import Said, reading
+from bot.language.slots.activities import names_a_service
 from bot.store.entry import OwnRecord
 from bot.store.work import Work
 

@@ -6,7 +6,7 @@ from bot.chat import Button, Card, Reply
 from bot.conversation.router import Message
 from bot.conversation.waiting import SAY
 from bot.language.intents import Intent, Reading, Understanding
-from bot.language.mood import Mood, mood
+from bot.language.marking.mood import Mood, mood
 from bot.store.work import Work
 
 BEGINNING = 24

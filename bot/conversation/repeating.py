@@ -10,13 +10,13 @@ from bot.conversation.completing import INSTEAD
 from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.leave_again import REPLACES
 from bot.conversation.router import Message
-from bot.language.branches import ALL, OWN
-from bot.language.cues import Cue
+from bot.language.choice.offering import shall_i
+from bot.language.context.repeating import likewise
 from bot.language.intents import SAID, Asked, Intent, Reading, Understanding
-from bot.language.marks import BRANCH
-from bot.language.offering import shall_i
-from bot.language.repeating import likewise
-from bot.language.said import Said
+from bot.language.marking.branches import ALL, OWN
+from bot.language.marking.cues import Cue
+from bot.language.marking.marks import BRANCH
+from bot.language.marking.said import Said
 from bot.store.pendings import Pending
 from bot.store.work import Work
 

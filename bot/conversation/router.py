@@ -9,10 +9,10 @@ from typing import TypeVar
 from bot.affairs.house import House
 from bot.chat import Address, Attachment, Reply, Tap
 from bot.domain.people import Branch, Person, Roster
-from bot.language.company import Company, company_of_a_deed
-from bot.language.cues import Cue
+from bot.language.cards.company import Company, company_of_a_deed
+from bot.language.context.particulars import Particulars
 from bot.language.intents import SAID, Choice, Intent, Reading, Slots
-from bot.language.particulars import Particulars
+from bot.language.marking.cues import Cue
 from bot.language.understand import Reader
 from bot.store.work import Work
 

@@ -9,12 +9,12 @@ from bot.conversation.spoken_of import shown_last
 from bot.conversation.which_problem import people_named
 from bot.domain.case import Action, Case
 from bot.domain.rectification import Item
-from bot.language.branches import ALL, OWN
-from bot.language.card_words import reworded
-from bot.language.cues import Cue
+from bot.language.cards.card_words import reworded
 from bot.language.intents import WRITES, Intent, Reading, Understanding
-from bot.language.marks import BRANCH
-from bot.language.said import Said, reading
+from bot.language.marking.branches import ALL, OWN
+from bot.language.marking.cues import Cue
+from bot.language.marking.marks import BRANCH
+from bot.language.marking.said import Said, reading
 from bot.store.work import Work
 
 WITHIN = timedelta(hours=2)

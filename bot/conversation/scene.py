@@ -29,24 +29,24 @@ from bot.conversation.spoken_of import of_what_was_shown, shown_last
 from bot.conversation.talk_again import with_another_day
 from bot.conversation.verdicts import on_requests
 from bot.domain.activity import Activity, State
-from bot.language import replies
-from bot.language.card_matters import gives_topic
-from bot.language.cues import Cue
-from bot.language.days import Tense
-from bot.language.doubts import about_leave, misses_oneself
-from bot.language.gists import has_gist
+from bot.language.cards.card_matters import gives_topic
+from bot.language.cards.settling import tells_of_somebody, tells_who_was_there
+from bot.language.choice.kinds import is_talk
+from bot.language.choice.offering import is_shown_anyway
+from bot.language.context import replies
+from bot.language.context.referring import can_come_after_all, may_point_back, of_this_day, takes_part
+from bot.language.context.short_way import speaks_for_itself
+from bot.language.exactly.doubts import about_leave, misses_oneself
+from bot.language.exactly.gists import has_gist
+from bot.language.exactly.narrowing import narrowed
+from bot.language.exactly.signing import may_sign_in_others, signed_in
 from bot.language.intents import Asked, Choice, Intent, Reading, Slots, Understanding
-from bot.language.kinds import is_talk
-from bot.language.narrowing import narrowed
-from bot.language.nudging import WORDS
-from bot.language.offering import is_shown_anyway
-from bot.language.referring import can_come_after_all, may_point_back, of_this_day, takes_part
-from bot.language.reports import read_report, turnout_alone, what_lacks
-from bot.language.resolving import is_headed
-from bot.language.said import Said
-from bot.language.settling import tells_of_somebody, tells_who_was_there
-from bot.language.short_way import speaks_for_itself
-from bot.language.signing import may_sign_in_others, signed_in
+from bot.language.marking.cues import Cue
+from bot.language.marking.days import Tense
+from bot.language.marking.said import Said
+from bot.language.slots.nudging import WORDS
+from bot.language.slots.reports import read_report, turnout_alone, what_lacks
+from bot.language.slots.resolving import is_headed
 from bot.language.understand import Reader
 from bot.store.pendings import Pending
 from bot.store.work import Work

@@ -11,11 +11,11 @@ from typing import Any
 from bot.chat import Reply
 from bot.conversation.joining import joined
 from bot.conversation.router import Message
-from bot.language import mood
+from bot.language.choice.offering import CARDS
+from bot.language.context.recalling import GO_ON
 from bot.language.intents import Intent
-from bot.language.likeness import are_alike
-from bot.language.offering import CARDS
-from bot.language.recalling import GO_ON
+from bot.language.marking import mood
+from bot.language.text.likeness import are_alike
 from bot.store.pendings import Pending
 from bot.store.work import Work
 

@@ -7,9 +7,9 @@ from collections.abc import Sequence
 from datetime import datetime, time, timedelta
 
 from bot.conversation.router import Message
+from bot.language.context.referring import is_bare, points_back, session_named, with_session
 from bot.language.intents import Asked, Intent, Reading, Understanding
-from bot.language.referring import is_bare, points_back, session_named, with_session
-from bot.language.said import Said
+from bot.language.marking.said import Said
 from bot.language.understand import Reader
 from bot.store.work import Work
 

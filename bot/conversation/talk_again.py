@@ -4,11 +4,11 @@ from datetime import timedelta
 
 from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.router import Message
-from bot.language.cues import Cue
-from bot.language.days import Tense
 from bot.language.intents import Intent, Understanding
-from bot.language.marks import DAY
-from bot.language.said import Said, reading
+from bot.language.marking.cues import Cue
+from bot.language.marking.days import Tense
+from bot.language.marking.marks import DAY
+from bot.language.marking.said import Said, reading
 from bot.store.work import Work
 
 WAS_ON = "was_on"

@@ -33,10 +33,11 @@ from bot.conversation.router import Message, Router
 from bot.conversation.scene import may_be_of_a_leave, takes_back
 from bot.domain.people import Person, Roster
 from bot.domain.refusal import ConfirmationExpired, NothingPending, NotOnRoster, Refusal
-from bot.language import needed
-from bot.language.afresh import instead_of_that
-from bot.language.choosing import offered
-from bot.language.gists import has_gist
+from bot.language.cards import needed
+from bot.language.cards.afresh import instead_of_that
+from bot.language.cards.choosing import offered
+from bot.language.choice.offering import CARDS, none_of_these, only_asks
+from bot.language.exactly.gists import has_gist
 from bot.language.intents import (
     NONE_OF_THESE,
     SAID,
@@ -47,9 +48,8 @@ from bot.language.intents import (
     Settles,
     Understanding,
 )
-from bot.language.normalise import clean
-from bot.language.offering import CARDS, none_of_these, only_asks
-from bot.language.talk import is_polite
+from bot.language.text.normalise import clean
+from bot.language.weighed.talk import is_polite
 from bot.store.pendings import Pending
 from bot.store.work import Work
 

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from bot.conversation.router import Message
-from bot.language import for_others
+from bot.language.exactly import for_others
 from bot.language.intents import Intent, Reading
 
 _OF_HIMSELF = frozenset({Intent.LEAVE, Intent.CHECK_IN, Intent.LOG_STUDY, Intent.MAKE_UP})

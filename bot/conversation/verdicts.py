@@ -3,11 +3,11 @@
 from bot.affairs import leave_requests
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import shown_last
-from bot.language.cues import Cue
-from bot.language.deciding import may_decide, verdicts
+from bot.language.choice.offering import shall_i
+from bot.language.context.replies import is_of_leave
 from bot.language.intents import Asked, Intent, Reading, Understanding
-from bot.language.offering import shall_i
-from bot.language.replies import is_of_leave
+from bot.language.marking.cues import Cue
+from bot.language.slots.deciding import may_decide, verdicts
 from bot.language.understand import Reader
 from bot.store.work import Work
 

@@ -12,9 +12,9 @@ from zlib import crc32
 from bot.chat import Button, Card, Reply
 from bot.conversation import set_aside
 from bot.conversation.router import Message, Proposal
+from bot.language.choice.offering import SAY_YES
+from bot.language.context.replies import has_a_number
 from bot.language.intents import SAID, Asked, Choice, Intent, Reading, Slots, Values, Waiting
-from bot.language.offering import SAY_YES
-from bot.language.replies import has_a_number
 from bot.store.pendings import Pending
 from bot.store.work import Work
 

@@ -16,11 +16,11 @@ from bot.domain.case import Case
 from bot.domain.people import Person
 from bot.domain.rectification import Item
 from bot.domain.refused_work import NoSuchItem
-from bot.language import pointing
-from bot.language.cues import Cue
+from bot.language.context import pointing
+from bot.language.exactly.whose_problem import OF_BRANCHES
 from bot.language.intents import Choice, Intent
-from bot.language.likeness import likest_of, share_in
-from bot.language.whose_problem import OF_BRANCHES
+from bot.language.marking.cues import Cue
+from bot.language.text.likeness import likest_of, share_in
 from bot.store.work import Work
 
 IN_PRIVATE = "整改事项的内容已私信您。"

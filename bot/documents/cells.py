@@ -9,7 +9,7 @@ from decimal import Decimal, InvalidOperation
 from typing import TypeVar
 
 from bot.documents.synonyms import same_value
-from bot.language.numbers import chinese
+from bot.language.marking.numbers import chinese
 
 
 @dataclass(frozen=True, slots=True)

@@ -10,7 +10,7 @@ from bot.conversation import waiting
 from bot.conversation.router import Router
 from bot.domain.activity import Event, Reason
 from bot.domain.people import Roster
-from bot.language.gists import GIST
+from bot.language.exactly.gists import GIST
 from bot.language.intents import SAID, Asked, Reading, Settles
 from bot.language.understand import Reader
 from bot.store import Store

@@ -9,11 +9,10 @@ from functools import cache
 from bot.domain.calendar import WorkCalendar
 from bot.domain.people import Person, Roster
 from bot.domain.standard import Standard
-from bot.language.answering import meant, together, with_the_rest
-from bot.language.branches import BranchNames
-from bot.language.by_place import with_one_changed
-from bot.language.card_changes import complete, with_changes
-from bot.language.card_matters import (
+from bot.language.cards.answering import meant, together, with_the_rest
+from bot.language.cards.by_place import with_one_changed
+from bot.language.cards.card_changes import complete, with_changes
+from bot.language.cards.card_matters import (
     as_signed_in,
     changes_it,
     each_fault,
@@ -21,14 +20,17 @@ from bot.language.card_matters import (
     one_more_fault,
     still_wanted,
 )
-from bot.language.carried_over import going_on, with_their_branch, without_overruled
-from bot.language.choosing import offered
-from bot.language.closely import Closely
-from bot.language.corrections import as_corrected
-from bot.language.dates import mark_dates
-from bot.language.dictation import as_dictated, with_its_pauses
-from bot.language.events import mark_events
-from bot.language.findings import findings, lists_findings
+from bot.language.cards.choosing import offered
+from bot.language.cards.plain_answers import is_for_an_outsider, nods, several
+from bot.language.cards.settling import tells_who_came
+from bot.language.choice.carried_over import going_on, with_their_branch, without_overruled
+from bot.language.choice.judging import judged
+from bot.language.choice.kinds import kind
+from bot.language.choice.offering import guesses, is_remark, picked, taken
+from bot.language.choice.one_matter import one_matter
+from bot.language.choice.overruling import what_it_is
+from bot.language.choice.taught import Taught
+from bot.language.exactly.closely import Closely
 from bot.language.intents import (
     BLANK,
     Asked,
@@ -40,39 +42,37 @@ from bot.language.intents import (
     Understanding,
     Waiting,
 )
-from bot.language.items import mark_items
-from bot.language.judging import judged
-from bot.language.kinds import kind
-from bot.language.marks import BRANCH, MarkKind, Marks
-from bot.language.materials import cited, link_in, names_material, of_material
-from bot.language.matters import Weigh, matters
-from bot.language.mood import (
+from bot.language.marking.branches import BranchNames
+from bot.language.marking.corrections import as_corrected
+from bot.language.marking.dates import mark_dates
+from bot.language.marking.events import mark_events
+from bot.language.marking.items import mark_items
+from bot.language.marking.marks import BRANCH, MarkKind, Marks
+from bot.language.marking.mood import (
     Mood,
     forwarded,
     speaks_of_somebody,
 )
-from bot.language.names import Directory
-from bot.language.normalise import as_meant, as_restarted, clean, without_pictures
-from bot.language.numbers import mark_numbers
-from bot.language.offering import guesses, is_remark, picked, taken
-from bot.language.one_matter import one_matter
-from bot.language.overruling import what_it_is
+from bot.language.marking.names import Directory
+from bot.language.marking.numbers import mark_numbers
+from bot.language.marking.said import Said, reading
+from bot.language.marking.subjects import Subjects
 from bot.language.phrase import phrase
-from bot.language.plain_answers import is_for_an_outsider, nods, several
-from bot.language.resolving import without_outcome
-from bot.language.said import Said, reading
-from bot.language.second_thoughts import on_second_thoughts
-from bot.language.secrecy import must_not_enter
-from bot.language.settling import tells_who_came
-from bot.language.slots import fill
-from bot.language.subjects import Subjects
-from bot.language.tables import as_sentences
-from bot.language.talk import settled
-from bot.language.taught import Taught
-from bot.language.telling import asks_for_notice, with_notice
-from bot.language.topics import take_topic
-from bot.language.which import likely
-from bot.language.whose_leave import is_himself
+from bot.language.slots.fills import fill
+from bot.language.slots.findings import findings, lists_findings
+from bot.language.slots.materials import cited, link_in, names_material, of_material
+from bot.language.slots.resolving import without_outcome
+from bot.language.slots.telling import asks_for_notice, with_notice
+from bot.language.slots.topics import take_topic
+from bot.language.slots.whose_leave import is_himself
+from bot.language.text.normalise import as_meant, as_restarted, clean, without_pictures
+from bot.language.text.second_thoughts import on_second_thoughts
+from bot.language.text.secrecy import must_not_enter
+from bot.language.text.tables import as_sentences
+from bot.language.weighed.dictation import as_dictated, with_its_pauses
+from bot.language.weighed.matters import Weigh, matters
+from bot.language.weighed.talk import settled
+from bot.language.weighed.which import likely
 
 REFRAIN, REFRAINS = 20, 2_000
 """So many characters may be said by many alike, and so many readings of them are remembered."""

@@ -10,8 +10,8 @@ from docx.oxml.ns import nsdecls
 from bot.domain.refused_work import Unreadable
 from bot.domain.writings import Line, Passage
 from bot.ground.writings import lines
-from bot.language.passages import MOST, cut
-from bot.language.secrecy import is_marked
+from bot.language.handbook.passages import MOST, cut
+from bot.language.text.secrecy import is_marked
 
 ARTICLES = """<w:abstractNum {} w:abstractNumId="77"><w:lvl w:ilvl="0"><w:start w:val="9"/>
 <w:numFmt w:val="chineseCountingThousand"/><w:lvlText w:val="第%1条"/></w:lvl></w:abstractNum>"""

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from bot.language.cues import Cue
+from bot.language.marking.cues import Cue
 
 ROOT = Path(__file__).parents[2]
 HANDLERS = sorted((ROOT / "handlers").glob("*.py"))

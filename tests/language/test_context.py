@@ -5,12 +5,12 @@ from datetime import datetime
 import pytest
 
 from bot.ground.clock import ZONE
-from bot.language.adding import added, only_wrong
-from bot.language.doubts import forgotten
-from bot.language.following import More, asked_again, leans, wanted_more
-from bot.language.pointing import only_points, place
-from bot.language.reports import turnout_alone
-from bot.language.said import Said
+from bot.language.context.adding import added, only_wrong
+from bot.language.context.following import More, asked_again, leans, wanted_more
+from bot.language.context.pointing import only_points, place
+from bot.language.exactly.doubts import forgotten
+from bot.language.marking.said import Said
+from bot.language.slots.reports import turnout_alone
 from tests.language.corpus import reader, roster
 
 THURSDAY = datetime(2026, 12, 17, 16, tzinfo=ZONE)

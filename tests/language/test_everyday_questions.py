@@ -5,8 +5,8 @@ from datetime import datetime
 import pytest
 
 from bot.ground.clock import ZONE
-from bot.language.duties import DUTIES
 from bot.language.intents import WRITES, Intent, Reading
+from bot.language.slots.duties import DUTIES
 from handlers import all_routes
 from tests.language.corpus import reader, roster
 

@@ -5,8 +5,8 @@ from datetime import datetime
 import pytest
 
 from bot.ground.clock import ZONE
+from bot.language.choice.offering import CARDS
 from bot.language.intents import WRITES
-from bot.language.offering import CARDS
 from learning.examples import reader, roster
 
 THURSDAY = datetime(2026, 12, 17, 9, tzinfo=ZONE)

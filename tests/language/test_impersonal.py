@@ -6,7 +6,7 @@ import pytest
 
 from bot.ground.almanac import load_calendar
 from bot.ground.clock import ZONE
-from bot.language.impersonal import impersonal
+from bot.language.marking.impersonal import impersonal
 from bot.language.understand import Reader
 from bot.standards import shipped_standard
 from learning.house import roster

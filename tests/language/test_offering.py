@@ -8,10 +8,10 @@ from typer.testing import CliRunner
 
 from bot.__main__ import build
 from bot.ground.clock import ZONE
-from bot.language.choosing import wanted
+from bot.language.cards.choosing import wanted
+from bot.language.choice.labels import LONGEST, label
+from bot.language.choice.offering import shall_i
 from bot.language.intents import NONE_OF_THESE, WRITES, Choice, Intent, Reading, Settles, Waiting
-from bot.language.labels import LONGEST, label
-from bot.language.offering import shall_i
 from learning.examples import CORPORA, lines, reader, roster
 
 AT = datetime(2026, 11, 25, 16, tzinfo=ZONE)

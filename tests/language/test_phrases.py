@@ -20,7 +20,7 @@ def _within(value: object) -> Iterator[object]:
 
 def test_every_phrase_can_be_looked_for() -> None:
     found = 0
-    for module in pkgutil.iter_modules(bot.language.__path__, "bot.language."):
+    for module in pkgutil.walk_packages(bot.language.__path__, "bot.language."):
         for name, value in vars(import_module(module.name)).items():
             for one in _within(value):
                 if type(one) is type(phrase("")):

@@ -2,7 +2,7 @@
 
 import pytest
 
-from bot.language.resolving import outcome, without_outcome
+from bot.language.slots.resolving import outcome, without_outcome
 
 PEOPLE = ("张华", "李娜", "李强", "王芳")
 

@@ -9,9 +9,9 @@ from typer.testing import CliRunner
 
 from bot.__main__ import build
 from bot.ground.clock import ZONE
-from bot.language import settling
+from bot.language.cards import settling
 from bot.language.intents import Choice, Intent, Reading, Settles, Waiting
-from bot.language.weighing import shipped
+from bot.language.weighed.weighing import shipped
 from learning.examples import CORPORA, Line, lines, reader
 from learning.settling import fingerprint
 

@@ -7,8 +7,8 @@ import pytest
 
 from bot.ground.clock import ZONE
 from bot.language.intents import Intent
-from bot.language.items import as_items
-from bot.language.slots import FILLS, OF_ITEMS, fill
+from bot.language.marking.items import as_items
+from bot.language.slots.fills import FILLS, OF_ITEMS, fill
 from learning.house import roster
 from tests.language.corpus import FREE, reader
 

@@ -2,7 +2,7 @@
 
 from pypinyin import Style, pinyin
 
-from bot.language.sounds import FIRST, LAST, sound
+from bot.language.text.sounds import FIRST, LAST, sound
 
 
 def test_every_character_sounds_as_pypinyin_says() -> None:

@@ -2,7 +2,7 @@
 
 import pytest
 
-from bot.language.tables import as_sentences
+from bot.language.text.tables import as_sentences
 
 
 @pytest.mark.parametrize("gap", ["\t", "  ", " | ", "｜", " "])

@@ -3,7 +3,7 @@
 import importlib.util
 from pathlib import Path
 
-from bot.language.weighing import Table, shipped
+from bot.language.weighed.weighing import Table, shipped
 from learning.reader import FACTS, FOLDER, fingerprint
 from learning.tables import Lesson, learnt
 

@@ -7,7 +7,7 @@ import pytest
 
 from bot.ground.clock import ZONE
 from bot.language.intents import Intent
-from bot.language.slots import fill
+from bot.language.slots.fills import fill
 from learning.examples import reader, roster
 
 FRIDAY = datetime(2026, 11, 27, 17, tzinfo=ZONE)

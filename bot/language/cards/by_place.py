@@ -1,0 +1,50 @@
+"""第一条是一般, 第二个不要了: problems on a card, by their places there."""
+
+from collections.abc import Callable
+from itertools import pairwise
+
+from bot.language.cards.card_words import struck_out
+from bot.language.cards.filling import filled
+from bot.language.intents import Intent, Reading, Waiting
+from bot.language.marking.numbers import small
+from bot.language.marking.said import Said
+from bot.language.phrase import phrase
+
+_PLACE = phrase("(?:第([一二三四五六1-6])|(最?后|前|头)(?:面那?)?一?)[条个项](?:问题)?(?!月|星期|礼拜|小组)")
+_DROPPED = phrase("[，。 ]*(?:就|先)?(?:不要|去掉|删掉|删了|不记|别记|不算|划掉|算了)[了吧。]*|^$")
+_DROP_FIRST = phrase("(?:去掉|删掉|划掉|不要)$")
+_WORDED_ANEW = phrase("(?:改[成为]|写成?)：?“([^”]{2,})”。?")
+
+
+def place_in(words: str, many: int) -> tuple[int, str, str] | None:
+    """Which of so many is named, the words before that and those behind it."""
+    found = _PLACE.search(words)
+    if found is None or _PLACE.search(words, found.end()):
+        return None
+    at = (small(found[1]) or 0) - 1 if found[1] else many - 1 if "后" in found[2] else 0
+    return (at, words[: found.start()], words[found.end() :]) if 0 <= at < many else None
+
+
+def with_one_changed(words: str, marked: Callable[[str], Said], waiting: Waiting) -> tuple[Reading, ...]:
+    """The card as it then stands; nothing where no place is named, or nothing is said of it."""
+    cards = waiting.readings
+    several = (
+        len(cards) > 1 and not waiting.question and all(one.intent is Intent.ADD_FINDING for one in cards)
+    )
+    starts = [found.start() for found in _PLACE.finditer(words)] if several else []
+    now: list[Reading | None] = [*cards]
+    for first, last in pairwise([0, *starts[1:], len(words)]) if starts else ():
+        found = place_in(words[first:last].rstrip("，；"), len(cards))
+        if found is None:
+            return ()
+        at, before, behind = found
+        dropped = _DROPPED.fullmatch(behind) and (behind or _DROP_FIRST.search(before))
+        now[at] = None if dropped else _changed(cards[at], behind, marked)
+    return tuple(filter(None, now)) if now != [*cards] else ()
+
+
+def _changed(card: Reading, words: str, marked: Callable[[str], Said]) -> Reading:
+    """改成“四季度党课未开展”, 把“一个礼拜”去掉, 算严重"""
+    if anew := _WORDED_ANEW.fullmatch(words):
+        return Reading(card.intent, {**card.slots, "text": anew[1]})
+    return next(iter(struck_out(words, Waiting((card,)))), None) or filled(marked(words), card)

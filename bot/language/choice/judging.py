@@ -1,0 +1,136 @@
+"""Which matter a sentence is about, and what it says of it.
+
+Nothing decides by its place in a list: the words speak for each matter (which.py), what holds for all matters is
+asked first (is anything to be written at all?), the likeliest is filled (slots/), and offered where it is not clear
+(offering.py).
+"""
+
+from collections.abc import Mapping, Sequence
+
+from bot.language.choice.frames import is_framed
+from bot.language.choice.offering import CARDS, offer, offer_both, shall_i
+from bot.language.choice.own_words import OWN_WORDS
+from bot.language.intents import WRITES, Intent, Reading
+from bot.language.marking.days import Tense
+from bot.language.marking.items import as_items
+from bot.language.marking.marks import DAY, EVENT, LENGTH, NAME, PART, TIME
+from bot.language.marking.mood import came_to_nothing, held_back, is_not_there, supposes, told_to_somebody
+from bot.language.marking.said import Said
+from bot.language.phrase import phrase
+from bot.language.slots.fills import OF_ITEMS, fillings
+from bot.language.slots.telling import wants_all_told
+from bot.language.weighed.not_done import is_denied, is_of_outsiders
+from bot.language.weighed.stories import of_the_deed
+
+Weights = Mapping[Intent, float]
+
+ENOUGH = -1.0
+"""So much must speak for the matter of a message."""
+PLAINLY = 0.0
+_WHO_CAME = phrase("(?<![我安])全[到勤]|[应实]到|到齐")
+"""A study with its attendance is a meeting [talk 12]."""
+_WHO_DID_NOT = phrase(f"(?<![跟和向找]){NAME}(?:出差|开庭|公务)?(?:请假|缺席)")
+"""So it is where an officer tells who was away; a member only mentions it."""
+_FOR_THEM = phrase(f"[代替帮给]{NAME}[^，。：]{{0,10}}请个?假")
+"""Of a day to come it is leave, however many are named."""
+_I_STUDIED = phrase(f"我学了{LENGTH}")
+_YES_OR_NO = frozenset({Intent.CONFIRM, Intent.CANCEL})
+"""What says yes or no says it plainly."""
+CLEARLY = 1.0
+"""So much speaks for a deed that is said in its own words and nothing else."""
+
+
+def judged(said: Said, weights: Weights) -> list[Reading]:
+    """What a sentence says, nothing where it is about no matter; what is not clearly meant is asked about."""
+    named = {
+        Intent(one): CLEARLY
+        for one, words in OWN_WORDS.items()
+        if words.nothing_but and words.nothing_but.fullmatch(said.text)
+    }
+    if named and not said.puts_a_question:
+        weights = {**weights, **named}
+    if is_not_there(said.words):
+        weights = _without(Intent.CHECK_IN, weights)
+    if said.time() is not None and wants_all_told(said.words):
+        # 学习三点在三楼，通知大家: nobody has come yet
+        weights = _as_one(Intent.PLAN_MEETING, Intent.LOG_STUDY, _without(Intent.CHECK_IN, weights))
+        if weights[Intent.PLAN_MEETING] >= weights[Intent.NOTIFY]:  # its card has the notice
+            weights = _without(Intent.NOTIFY, weights)
+    if weights[Intent.PLAN_MEETING] >= ENOUGH and _is_over(said):
+        weights = _without(Intent.PLAN_MEETING, weights)
+    if _DAY_AND_MEETING.fullmatch(said.text) and said.glance(Tense.FUTURE) == said.today:
+        weights = _as_one(
+            Intent.LOG_MEETING, Intent.PLAN_MEETING, weights
+        )  # without an hour nothing is announced
+    if _only_sets_a_day(said):
+        weights = _as_one(Intent.PLAN_MEETING, Intent.LOG_MEETING, weights)
+    elif weights[Intent.LOG_MEETING] >= ENOUGH and said.event() is not None and _tells_who_came(said):
+        weights = _as_one(Intent.LOG_MEETING, Intent.LOG_STUDY, weights)
+    if said.has(_FOR_THEM) and (said.glance(Tense.FUTURE) or said.today) > said.today:
+        weights = _as_one(Intent.LEAVE, Intent.LOG_MEETING, weights)
+    if not said.speaker.offices and said.has(_I_STUDIED) and not said.has(_WHO_CAME):
+        weights = _as_one(Intent.LOG_STUDY, Intent.LOG_MEETING, weights)
+    likeliest = max(weights, key=weights.__getitem__)
+    if weights[likeliest] < (PLAINLY if likeliest in _YES_OR_NO else ENOUGH):
+        likeliest = Intent.OTHER
+    if _is_of_nothing(said, likeliest):
+        return []
+    ways = fillings(as_items(said) if likeliest in OF_ITEMS else said, likeliest)
+    found = next(ways)
+    offer(said, found, weights)
+    if likeliest in WRITES - CARDS and not said.questions:
+        offer_both(said, found, next(ways, found))
+    if found and found[0].intent in WRITES and not said.questions and _is_not_told(said, found):
+        said.ask(shall_i(found[0]))
+    return found
+
+
+def _tells_who_came(said: Said) -> bool:
+    return said.has(_WHO_CAME) or (bool(said.speaker.offices) and said.has(_WHO_DID_NOT))
+
+
+def _without(ruled_out: Intent, weights: Weights) -> Weights:
+    return {intent: weight for intent, weight in weights.items() if intent is not ruled_out}
+
+
+def _as_one(meant: Intent, alike: Intent, weights: Weights) -> Weights:
+    return {**_without(alike, weights), meant: max(weights.get(one, ENOUGH) for one in (meant, alike))}
+
+
+_DAY_AND_MEETING = phrase(f"{DAY}的?{EVENT}。?")
+_MEETING_AND_DAY = phrase(f"{EVENT}[， ]?{DAY}(?:{PART}|{TIME})*。?")
+
+
+def _only_sets_a_day(said: Said) -> bool:
+    """支委会后天: of a day to come nothing is reported."""
+    if not _MEETING_AND_DAY.fullmatch(said.text):
+        return False
+    day = said.glance(Tense.PAST)
+    return day is not None and day > said.today
+
+
+_HAS_BEEN = phrase(f"{DAY}已经?召?[开上]")
+
+
+def _is_over(said: Said) -> bool:
+    """The only day that is named is past, however it is read: nothing is planned for yesterday."""
+    day = said.glance(Tense.PAST if said.has(_HAS_BEEN) else Tense.FUTURE)
+    return day is not None and day < said.today and len(list(said.values(DAY))) == 1
+
+
+def _is_of_nothing(said: Said, intent: Intent) -> bool:
+    """It did not happen, or was none of the bot's events [talk 10]."""
+    if intent in (Intent.CHECK_IN, Intent.LOG_STUDY) and said.outside() and "学" not in said.text:
+        return True
+    if is_denied(said, intent) or is_of_outsiders(said, intent):
+        return True
+    undoes = intent in (Intent.REVOKE, Intent.AMEND, Intent.MAKE_UP)
+    return intent in WRITES and not undoes and came_to_nothing(said.words)
+
+
+def _is_not_told(said: Said, found: Sequence[Reading]) -> bool:
+    """What might be, was heard elsewhere, is for somebody else or is to wait, is not written without asking."""
+    if told_to_somebody(said.text) or is_framed(said, found[0].intent):
+        return True
+    in_doubt = supposes(said.words) or held_back(said.words)
+    return in_doubt and (supposes(words := of_the_deed(said, found).words) or held_back(words))

@@ -1,0 +1,30 @@
+"""A message that was cut in two, where what the parts say shows that it is about one thing."""
+
+from collections.abc import Sequence
+
+from bot.language.intents import Intent, Reading
+from bot.language.marking.marks import DAY
+from bot.language.marking.said import Said
+from bot.language.phrase import phrase
+from bot.language.slots.activities import kind_named
+
+_TALKED = phrase("谈|聊|唠|交[流心]|沟通|[说讲]了|摆了|扯|谝|了解|征求|找")
+_APART_FROM_IT = phrase(f"另外|此外|还?自学|又[学看读]|也[学看读]|{DAY}.*[，。； ].*{DAY}")
+
+
+def one_matter(said: Said, found: Sequence[Reading]) -> Intent | None:
+    """That thing's intent; None where they are two."""
+    if len(found) != 2:
+        return None
+    first, second = found
+    intents = (first.intent, second.intent)
+    if Intent.LOG_TALK in intents and Intent.LOG_ACTIVITY in intents and not _TALKED.search(said.words):
+        return Intent.LOG_ACTIVITY  # 我跟丁亚男 郑昊去做志愿者了
+    if intents == (Intent.MAKE_UP, Intent.LOG_STUDY) and not said.questions and not said.has(_APART_FROM_IT):
+        return Intent.MAKE_UP  # 补完了，把总纲看了一遍，一个半钟头
+    if intents == (Intent.LOG_ACTIVITY, Intent.LOG_MEETING) and not kind_named(said):
+        return Intent.LOG_MEETING  # 课讲完了，一个钟头，石明没来
+    if intents == (Intent.LOG_STUDY, Intent.LOG_MEETING) and "event" not in second.slots and said.event():
+        return Intent.LOG_MEETING  # 学习刚结束，学了一个半小时。老熊请假，其他人都到了
+    same = all(first.slots.get(name) == second.slots.get(name) for name in ("event", "date"))
+    return Intent.LOG_MEETING if same and intents == (Intent.PLAN_MEETING, Intent.LOG_MEETING) else None

@@ -1,0 +1,133 @@
+"""What a message is to what waits: as it is weighed, unless laying it over the card or reading it alone shows otherwise."""
+
+import re
+
+from bot.language.cards.card_changes import by_number, only_new_values, with_changes, yes_but
+from bot.language.cards.card_matters import is_another_meeting
+from bot.language.cards.choosing import wanted
+from bot.language.cards.no_yes import is_no_yes
+from bot.language.cards.plain_answers import plainly, wants_time
+from bot.language.cards.settling import settles
+from bot.language.choice.may_i import gives_an_order
+from bot.language.choice.offering import SAY_YES, only_asks
+from bot.language.intents import WRITES, Intent, Settles, Understanding, Waiting
+from bot.language.marking.marks import ANY_MARK, BRANCH, DAY, EVENT, PART, TIME
+from bot.language.marking.mood import denies
+from bot.language.marking.said import Said
+from bot.language.phrase import phrase
+from bot.language.weighed.not_done import is_denied
+from bot.language.weighed.which import facts_of
+
+
+def what_it_is(text: str, said: Said, whole: Said, alone: Understanding, waiting: Waiting) -> Settles:
+    """`whole` is `said` in its mood; `alone` what it would be if nothing waited."""
+    if is_another_meeting(said, alone, waiting) or _is_another_fault(said, alone, waiting):
+        return Settles.NEW
+    if "branch" in wanted(waiting.question) and (_ONLY_BRANCHES.fullmatch(said.text) or by_number(said)[1:]):
+        return Settles.ANSWER
+    if _is_turned_down(whole, waiting):
+        return Settles.CANCEL
+    how = plainly(settles(text, said, alone, waiting), said, waiting)
+    match how:
+        case Settles.NEW | Settles.ASIDE if _insists(whole, alone, waiting):
+            return Settles.CONFIRM
+        case Settles.NEW | Settles.ASIDE if wants_time(said):
+            return Settles.ASIDE
+        case Settles.NEW if waiting.fills and not _stands_alone(said, alone):
+            return Settles.ANSWER
+        case Settles.ASIDE | Settles.CONFIRM if only_new_values(whole, waiting):
+            return Settles.AMEND
+        case Settles.CONFIRM if is_no_yes(said.words):
+            return Settles.ASIDE
+        case Settles.CONFIRM if yes_but(said, waiting) or _to_be_logged_otherwise(said, waiting):
+            return Settles.AMEND
+        case Settles.ANSWER if _only_drops_a_day(said, waiting):
+            return Settles.ASIDE
+        case Settles.ANSWER if _says_it_again(said, alone, waiting):
+            return Settles.NEW
+        case Settles.ASIDE if only_asks(alone) and "addressed" not in facts_of(said):
+            return Settles.NEW
+    return how
+
+
+def _to_be_logged_otherwise(said: Said, waiting: Waiting) -> bool:
+    """登记刘玲践诺，11月20号完成的: who says the matter anew, with another day, has not agreed to the card."""
+    if waiting.question or not said.words.startswith("登记") or not said.names_a_day():
+        return False
+    return with_changes(Settles.AMEND, said.aside(), waiting).readings != waiting.readings
+
+
+_ONLY_BRANCHES = phrase(f"(?:就?是)?(?:{BRANCH}[、，和跟 ]?)+[啊。]*")
+_PUTS_RIGHT = phrase("不对|不是|错了|应该|改[成为]|写成")
+
+
+def _is_another_fault(said: Said, alone: Understanding, waiting: Waiting) -> bool:
+    """Another branch and another fault: nothing of the card is left to be corrected."""
+    (new, *_), shown = alone.readings, waiting.readings
+    if waiting.question or any(one.intent is not Intent.ADD_FINDING for one in (new, *shown)):
+        return False
+    text, branch = new.slots.get("text", ""), new.slots.get("branch")
+    known = any(one.slots.get("branch") in (None, branch) or one.slots.get("text") == text for one in shown)
+    return bool(branch) and len(text) >= MANY_WORDS and not known and not _PUTS_RIGHT.search(said.words)
+
+
+_SETS_IT = phrase(f"[定开搞办学就吧改放排好行议]|上课|{EVENT}|{TIME}|{PART}|[室厅楼]|可以|合适")
+_ELSE = phrase("[\u4e00-\u9fff]")
+MANY_WORDS = 7
+
+
+def _only_drops_a_day(said: Said, waiting: Waiting) -> bool:
+    """15号是我闺女生日，我想想: asked when a meeting is to be, he speaks of something else that has a day."""
+    (plan, *_), text = waiting.readings, said.text
+    if plan.intent is not Intent.PLAN_MEETING or "date" in plan.slots or said.first(DAY) is None:
+        return False
+    return len(_ELSE.findall(text)) >= MANY_WORDS and not _SETS_IT.search(text)
+
+
+_NO_LEAVE_AT_ALL = phrase("我?(?:又|并)?(?:没有?|不是)(?:要|想|说要?)?请假[啦啊呀，。！ ]")
+
+
+def _is_turned_down(said: Said, waiting: Waiting) -> bool:
+    """不不，别撤回: a no to taking back, whatever follows."""
+    meant = waiting.readings[0].intent
+    never_asked = meant is Intent.LEAVE and waiting.question and _NO_LEAVE_AT_ALL.match(said.words)
+    return bool(never_asked) or (meant is Intent.REVOKE and is_denied(said, Intent.REVOKE))
+
+
+_SAID_BEFORE = phrase("刚才?(?:不是|都|就)?[说讲]")
+
+
+def _insists(said: Said, alone: Understanding, waiting: Waiting) -> bool:
+    """刚才说的那个自学你给我登记上吧: asked whether he means it, he says it again."""
+    offers = [choice.readings for choice in waiting.choices if choice.readings]
+    if not (waiting.question.endswith(SAY_YES) or len(offers) == 1) or not _SAID_BEFORE.search(said.words):
+        return False
+    meant = (offers[0] if offers else waiting.readings)[0].intent
+    again = [one.intent for one in alone.readings] == [meant] or gives_an_order(said)
+    return again and not ANY_MARK.search(said.text.replace(_studied(said), "")) and not denies(said.words)
+
+
+def _studied(said: Said) -> str:
+    return "".join(re.findall(EVENT, said.text))
+
+
+def _stands_alone(said: Said, alone: Understanding) -> bool:
+    """Not 要补签到表, where a reason was asked for."""
+    named = ANY_MARK.search(said.text) is not None or len(said.words) < 4
+    return alone.asked is None and (named or all(one.intent not in WRITES for one in alone.readings))
+
+
+def _says_it_again(said: Said, alone: Understanding, waiting: Waiting) -> bool:
+    """今天的学习我看完了，两小时, where it was asked which study was made up for: the whole matter, and more than an answer."""
+    if alone.asked is not None or [one.intent for one in alone.readings] != [
+        one.intent for one in waiting.readings
+    ]:
+        return False
+    answered = with_changes(Settles.ANSWER, said.aside(), waiting).readings
+    if any("date" in one.slots for one in waiting.readings) and not said.names_a_day():
+        return False  # on its own it would be of today
+    whole = all(
+        set(before.slots) <= set(now.slots)
+        for before, now in zip(waiting.readings, alone.readings, strict=True)
+    )
+    return whole and answered != alone.readings

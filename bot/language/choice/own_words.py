@@ -1,0 +1,152 @@
+"""The words that are a matter's own. The weights go by resemblance; these say where that is not enough, and where it is not needed."""
+
+import re
+from collections.abc import Mapping
+from dataclasses import dataclass
+
+from bot.language.intents import Intent
+from bot.language.marking.marks import DAY, EVENT, PART, PERIOD
+from bot.language.phrase import phrase
+
+
+@dataclass(frozen=True, slots=True)
+class OwnWords:
+    """Without words `at_all` a message is not taken for the matter, without those `unless_clear` only where much speaks for it; without those `to_offer` no button offers it; without
+    all of `to_write` it must be clearer to be written. One that is `nothing_but` them is meant, however few examples are so short.
+    """
+
+    at_all: re.Pattern[str] = phrase("")  # noqa: RUF009 - a pattern never changes
+    unless_clear: re.Pattern[str] = phrase("")  # noqa: RUF009
+    to_offer: re.Pattern[str] = phrase("")  # noqa: RUF009
+    to_write: tuple[re.Pattern[str], ...] = ()
+    nothing_but: re.Pattern[str] | None = None
+
+
+_LIST = "(?:检查|问题|整改)+(?:清单|通知)"
+
+OWN_WORDS: Mapping[str, OwnWords] = {
+    Intent.CHECK_IN: OwnWords(
+        to_offer=phrase("[到来签在卡去参坐进达场听]|[A-Za-z]"),
+        nothing_but=phrase(
+            f"(?:{DAY}|{PART}|的)*(?:会|{EVENT})我已?[到来]了。?|扫码签到了?。?|(?:刚|我)*(?:到了?|进门|进来)[， ]+签到(?:[， ]+(?:不好意思|抱歉|谢谢))?。?"
+        ),
+    ),
+    Intent.LEAVE: OwnWords(  # that somebody stays away, and from what
+        to_write=(
+            phrase("[假不没冇唔未别莫无难缺休歇]|请"),
+            phrase("[假请学课会]|党日|活动|支部|书记|组长|评议|讲堂"),
+        )
+    ),
+    Intent.MAKE_UP: OwnWords(
+        to_write=(phrase("[补还顶]|[没冇缺落欠漏误假]|错过|回放|那[天周次]|上[周次]|[周期拜]五"),)
+    ),
+    Intent.LOG_MEETING: OwnWords(nothing_but=phrase("人都?[到来]?齐[了啦][哈啊。]*")),
+    Intent.PLAN_MEETING: OwnWords(
+        nothing_but=phrase(
+            f"{DAY}的?{EVENT}(?:照[旧常])?[， ]?(?:老时间[、， ]?老地方|时间[、和]?地点都?(?:不变|照旧|[同跟和](?:{PERIOD}|上[次回])(?:一样)?))。?"
+        )
+    ),
+    Intent.REVOKE: OwnWords(
+        to_offer=phrase("[撤删消销错不没别掉回算废退]"),
+        nothing_but=phrase(
+            "(?:我[要想]?|麻烦|请|帮我)*(?:取消|撤销|撤回)(?:我的)?请假[了吧。]*|(?:我?(?:已经?)?回来了[，。 ]?)?销假[了。]*"
+        ),
+    ),
+    Intent.APPROVE: OwnWords(to_offer=phrase("[同批准可行好过允]|没问题|没意见|[A-Za-z]")),
+    Intent.LOG_ACTIVITY: OwnWords(nothing_but=phrase("(?:我的?)?(?:承诺书已?交|承诺已?完成)了?。?")),
+    Intent.MUTE: OwnWords(
+        nothing_but=phrase("(?:帮我|给我|请)*(?:开启?|打开|设置?)(?:消息)?[免勿]打?扰(?:模式)?。?")
+    ),
+    Intent.UNMUTE: OwnWords(to_offer=phrase("提醒|通知|消息|恢复|[催发开]")),
+    Intent.DRAW_SPOT_CHECK: OwnWords(to_offer=phrase("[抽摇挑选查]|随机")),
+    Intent.ACKNOWLEDGE_ITEM: OwnWords(nothing_but=phrase(f"(?:已?收到{_LIST}|{_LIST}(?:已经?)?收到)[了。]*")),
+    "must_make_up": OwnWords(phrase("补|落下|错过|没去|自学|在家")),
+    "cost_of_absence": OwnWords(phrase("[假缺少旷忘会迟晚]|[没不冇][去来到参学]|[来去到]不|出[勤差]")),
+    "cost_of_problem": OwnWords(
+        phrase("^(?!.*(?:多少|几)[个条项]?问题(?!.*[扣分]))(?:.*(?:问题|整改|[查号条销挑]|指出|[超逾]期))")
+    ),
+    "hand_in": OwnWords(phrase("心得|笔记|[汇会]报|体会|材料|总结|[写感]|本子")),
+    "standard": OwnWords(
+        unless_clear=phrase("星|标准|细则|办法|检查|查[什啥哪些]|考[核评]|满分|名额|规则|方面|百分|打分")
+    ),
+    "urge_inspectors": OwnWords(phrase("[催提醒通知告诉说叫让喊紧快促戳滴]|要求|cue")),
+    "urge_branches": OwnWords(phrase("^(?!.*[逾超]期)")),
+    "beyond": OwnWords(phrase("^(?!.*(?:党课|[委员组]会|大会|学习|党日)的?通知[^，。]{0,4}发)")),
+    "notice_all": OwnWords(
+        phrase(
+            "^(?!.*(?:请提供|我本人|不是发通知))(?:.*(?:通知|告[诉知]|[发说]|提醒|转告|要求|[让叫请]各|传达))"
+        )
+    ),
+    "open_check_in": OwnWords(phrase("[签码到扫]|打卡|考勤|点名")),
+    "relay": OwnWords(phrase("^(?!.*[批准]了)")),
+    "inspected": OwnWords(phrase("^(?!.*(?:几个|几家|多少|哪[些几个]))")),
+    "inspectors": OwnWords(phrase("^(?!.*(?:异议|查出))")),
+    "to_verify": OwnWords(phrase("^(?!.*(?:异议|延期))")),
+    Intent.CANCEL_ITEM: OwnWords(
+        phrase("^(?!.*(?:描述|表述|几个字))(?:.*(?:[废撤删销消掉错除免]|不[算要成是对作]|没有?这|重复))"),
+        to_offer=phrase("^(?!.*(?:描述|表述|几个字))"),
+    ),
+    Intent.OPEN_INSPECTION: OwnWords(phrase("^(?!.*我问的是)")),
+    Intent.QUERY_REMINDERS: OwnWords(phrase("^(?!.*别[给再].{0,2}[发提])")),
+    "logging_late": OwnWords(unless_clear=phrase("补|来得及|[晚迟]|还[能可]")),
+    "photos": OwnWords(phrase("^(?!.*[看瞧]).*(?:照|图|拍|相片)")),
+    "remind_me": OwnWords(
+        unless_clear=phrase("(?:提醒|提示|[叫喊催]|通知|告诉).{0,2}[我俺]|[定设].{0,12}(?:提醒|闹钟)")
+    ),
+    "forget_reminder": OwnWords(unless_clear=phrase("提醒|闹钟|[叫喊]我")),
+    "paid": OwnWords(unless_clear=phrase("费|废|钱|[块元]")),
+    "own_pledge": OwnWords(
+        phrase("^(?!.*(?:大家|汇总|帮我[想写]|点评|(?:完成|交)了。?$|哪个来评|谁来评)).*(?:诺|创绩|先锋)")
+    ),
+    "own_points": OwnWords(unless_clear=phrase("分|排|名次|第几|榜")),
+    "lateness": OwnWords(unless_clear=phrase("[迟晚早]|提前|[半中][场途路截]|先走|一半")),
+    "asking_leave": OwnWords(unless_clear=phrase("假")),
+    "probationary_rights": OwnWords(phrase("^(?!.*(?:程序|流程|手续|材料))"), phrase("预备|转正")),
+    "logged_late": OwnWords(unless_clear=phrase("补[登录报]|事后|[才晚迟]|及时|超")),
+    "applications": OwnWords(unless_clear=phrase("[报申]")),
+    "star_counts": OwnWords(unless_clear=phrase("星")),
+    "short_of_hours": OwnWords(unless_clear=phrase("学时|小时|课时|钟头|时长|时间|学[够满得]|32|56")),
+    "own_service": OwnWords(phrase("^(?!.*(?:下一?[次回]|我们组|大家|改一下|填[少多错]))")),
+    "own_year": OwnWords(phrase("^(?!.*(?:转告|捎|告诉.{2,4}书记))")),
+    "expected": OwnWords(phrase("^(?!.*实到(?:多少|几))")),
+    "will_come": OwnWords(phrase("^(?!.*(?:发个?|取消|招募|加一?[项个]|什么时候|啥时候|有什么|带))")),
+    "problem_figures": OwnWords(unless_clear=phrase("问题|整改|销号|毛病|查出")),
+    "colleague_year": OwnWords(phrase("^(?!.*(?:入党|党龄|转正))")),
+    "officers": OwnWords(unless_clear=phrase("委|长|书记|干部|班子|管|负责")),
+    Intent.QUERY_ITEMS: OwnWords(
+        unless_clear=phrase(
+            "[题改条号销验查退延限账帐单]|[逾超到]期|毛病|异议|申诉|意见|反馈|[弄办做搞][完好]|通过|过了|材料|[第几那这].?[项个]|责任|负责"
+        )
+    ),
+    Intent.QUERY_STANDING: OwnWords(
+        unless_clear=phrase(
+            "[分星扣图绩排名评项指数]|怎么?样|咋样|如何|情况|状况|水平|多少|好不好|行不行|[A-Ea-e]"
+        )
+    ),
+    Intent.QUERY_WHAT_IF: OwnWords(unless_clear=phrase("[分星扣涨加]|影响|后果|怎么?样|咋样|多少|够")),
+    Intent.QUERY_GAP: OwnWords(unless_clear=phrase("[分星差缺补冲保评]|否决|希望|努力|有戏|提[高升]")),
+    "often_away": OwnWords(
+        unless_clear=phrase("[出考全缺]勤|缺|请假|[没不][来到去]|到会|参[加会学]|来得|率")
+    ),
+    "all_calendars": OwnWords(unless_clear=phrase("安排|计划|活动|[开有]会|定在|哪天|几点|时候")),
+    "wrong_record": OwnWords(unless_clear=phrase("[错漏改]|更正|申诉|缺|请假|没有?[我记登]|明明|不对")),
+    "wrong_points": OwnWords(phrase("分|扣|评")),
+    "sign_off": OwnWords(unless_clear=phrase("签")),
+    "lectured": OwnWords(phrase("[讲授]|上[过的了].{0,2}课")),
+    "more_hours": OwnWords(phrase("学时|课时|小时|钟头|时长|时间")),
+    "duty_report": OwnWords(phrase("述职")),
+    "inspection_days": OwnWords(phrase("查")),
+    "paying": OwnWords(phrase("费|[交缴钱转]|到手|工资")),
+    Intent.WHOAMI: OwnWords(
+        phrase(
+            "(?<!人是)谁|我(?:是[哪啥什干]|[叫算]|属于|$|？)|认[识得出]|身份|信息|资料|名[字下册]|账号|用户|绑定|权限|角色|职务|系统"
+            "|[哪几那边].{0,3}(?:组|支部|个)|还是|小组|转正|预备|正式|党[员龄]|组织关系|who|[吗不吧么][？?]?$"
+        )
+    ),
+}
+"""By intent, or by gist."""
+_ANY = OwnWords()
+
+
+def own_words(matter: str) -> OwnWords:
+    return OWN_WORDS.get(matter, _ANY)

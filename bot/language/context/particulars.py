@@ -1,0 +1,216 @@
+"""What words tell beside their reading, for those who answer: they see no text [decision 31].
+
+Each is worked out when it is wanted: most messages want none.
+"""
+
+import re
+from collections.abc import Sequence
+from datetime import date, timedelta
+from decimal import Decimal
+from enum import Enum, auto
+
+from bot.domain.calendar import WorkCalendar
+from bot.domain.ledger import PLEDGE_STEP_NAMES, PledgeStep
+from bot.domain.standard import Standard
+from bot.language.cards.meeting_changes import with_topic
+from bot.language.context import pointing, referring, verdicts
+from bot.language.exactly import doubts
+from bot.language.handbook.rule_questions import RuleQuestion, rule_question
+from bot.language.intents import Slots
+from bot.language.marking import mood
+from bot.language.marking.numbers import small
+from bot.language.phrase import phrase
+from bot.language.slots import deciding, findings
+from bot.language.slots.inspection import time_of_it
+from bot.language.slots.pledging import step_named
+from bot.language.slots.study import praises
+from bot.language.weighed.talk import is_polite
+
+_POST = phrase("副书记|组织委员|宣传委员|纪检委员|(?<!副)书记(?!员)|(?<![织传检])委员(?!会)")
+_YEARS = phrase("任期([一二两三四五六七八九十0-9]{1,2})年")
+_SO_MANY_LAST = phrase("(?:后|倒数|垫底的?|最[差低]的?)([两三四五六七八九十]|[0-9]{1,2})[名个位家]")
+_MISSING = phrase("[缺少差]|没有|不全|无")
+_SELF_SCORE = phrase(r"自评(?:分|得分|总分)?(?:是|为|：|:)?\s*(\d{1,3}(?:\.\d{1,2})?)")
+_BECAUSE = phrase(r"(?:因为?|由于|原因(?:是|：|:)?)(.{2,60}?)(?:，|。|$)")
+_THANKS = phrase("^[^学课会]{0,20}(?:谢谢|多谢|感谢|辛苦|麻烦[你您]了|添麻烦了)[^学课会]{0,4}$")
+_RECORDS = {
+    **{kind: phrase(kind) for kind in ("党费", "志愿服务", "创绩", "评分", "申报")},
+    "谈心谈话": phrase("谈[心话]"),
+    "自学": phrase("(?<!不是)自学"),
+}
+"""Those that a message names by words of their own."""
+BRIEF = 6
+"""莫记, 别登了: so short it can only be about what was just done."""
+
+
+class Tone(Enum):
+    """Of words that want nothing done."""
+
+    POLITE = auto()
+    THANKS = auto()
+    DENIES = auto()
+    FORWARDED = auto()
+    SUPPOSES = auto()
+    PRAISES = auto()
+    ASKS = auto()
+    UNKNOWN = auto()
+
+
+class Particulars:
+    """Of one message."""
+
+    __slots__ = ("_words",)
+
+    def __init__(self, words: str) -> None:
+        self._words = words
+
+    def names(self, *names: str) -> bool:
+        """Whether something is called by one of the names that the store or the standard has for it."""
+        return any(name and name in self._words for name in names)
+
+    @property
+    def so_many_last(self) -> int | None:
+        """后五名"""
+        found = _SO_MANY_LAST.search(self._words)
+        return small(found[1]) if found else None
+
+    # ------------------------------------------------------------------ small talk
+
+    @property
+    def tone(self) -> Tone:
+        words = self._words
+        if is_polite(words):
+            return Tone.POLITE
+        if mood.forwarded(words):
+            return Tone.FORWARDED
+        if mood.asks(words) and not self.is_brief:
+            return Tone.ASKS
+        if mood.supposes(words):
+            return Tone.SUPPOSES
+        if _THANKS.search(words) and not mood.asks(words):
+            return Tone.THANKS
+        if mood.denies(words) and not mood.makes_sure(words):
+            return Tone.DENIES
+        return Tone.PRAISES if praises(words) else Tone.UNKNOWN
+
+    @property
+    def is_brief(self) -> bool:
+        return len(self._words) <= BRIEF
+
+    @property
+    def is_a_number(self) -> bool:
+        """As an answer is chosen from a list."""
+        return self._words.isdecimal()
+
+    # ------------------------------------------------------------------ questions
+
+    def of_the_rules(self, topic: str, standard: Standard) -> RuleQuestion:
+        return rule_question(self._words, topic or self._words, standard)
+
+    def by_when(self, today: date) -> date:
+        """The day by which something is supposed to be done; without a word for it the end of the month."""
+        if "今天" in self._words:
+            return today
+        if re.search("年底|年末|年内", self._words):
+            return date(today.year, 12, 31)
+        return date(today.year + today.month // 12, today.month % 12 + 1, 1) - timedelta(days=1)
+
+    # ------------------------------------------------------------------ what is logged
+
+    @property
+    def pledge_step(self) -> PledgeStep:
+        """What a day of 先锋创绩 is of; without any word for it, of the pledge itself."""
+        return step_named(self._words) or PledgeStep.PLEDGED
+
+    @property
+    def pledges_owed(self) -> list[PledgeStep]:
+        """What people are urged to tell; both where neither is named."""
+        own = (PledgeStep.PLEDGED, PledgeStep.PROGRESS)
+        return [step for step in own if PLEDGE_STEP_NAMES[step] in self._words] or list(own)
+
+    @property
+    def posts(self) -> tuple[str, ...]:
+        """副书记、组织委员, in the order in which they are named."""
+        return tuple(dict.fromkeys(_POST.findall(self._words)))
+
+    @property
+    def term_years(self) -> int | None:
+        """任期三年"""
+        years = _YEARS.search(self._words)
+        return small(years[1]) if years is not None else None
+
+    def missing(self, names: Sequence[str]) -> list[str] | None:
+        """Those that are named from 缺 on; None where nothing is said to be missing."""
+        found = _MISSING.search(self._words)
+        return None if found is None else [name for name in names if name in self._words[found.start() :]]
+
+    @property
+    def self_score(self) -> Decimal | None:
+        """自评95.5分"""
+        score = _SELF_SCORE.search(self._words)
+        return Decimal(score[1]) if score is not None else None
+
+    @property
+    def because(self) -> str:
+        """因书记住院迟交 → 书记住院迟交"""
+        reason = _BECAUSE.search(self._words)
+        return reason[1] if reason is not None else ""
+
+    def topic(self, known: str, new: str) -> str:
+        """The new one, or both where it is said to be one more."""
+        return with_topic(self._words, {"topic": known}, new)
+
+    # ------------------------------------------------------------------ what is taken back
+
+    @property
+    def records(self) -> list[str]:
+        """撤销1月党费"""
+        return [kind for kind, words in _RECORDS.items() if words.search(self._words)]
+
+    @property
+    def called_by(self) -> str:
+        return referring.called_by(self._words)
+
+    @property
+    def is_of_leave(self) -> bool:
+        return referring.of_leave(self._words)
+
+    @property
+    def is_of_a_problem(self) -> bool:
+        return referring.of_problem(self._words)
+
+    # ------------------------------------------------------------------ leave
+
+    @property
+    def gives_a_reason(self) -> bool:
+        return deciding.gives_a_reason(self._words)
+
+    @property
+    def knows_of_no_leave(self) -> bool:
+        return doubts.knows_of_no_leave(self._words)
+
+    # ------------------------------------------------------------------ inspections and their problems
+
+    def days_of_inspection(self, today: date, calendar: WorkCalendar) -> Slots:
+        return time_of_it(self._words, today, calendar)
+
+    @property
+    def puts_right(self) -> bool:
+        return findings.wrong_first(self._words)
+
+    @property
+    def same_term(self) -> bool:
+        """同样期限"""
+        return re.search(findings.SAME_TERM, self._words) is not None
+
+    def is_for(self, name: str) -> bool:
+        """给张华记一条"""
+        return f"给{name}" in self._words
+
+    @property
+    def objection(self) -> str:
+        return verdicts.why_not(self._words)
+
+    @property
+    def only_points(self) -> bool:
+        return pointing.only_points(self._words)

@@ -1,0 +1,51 @@
+"""Which of the things just shown is pointed at: 第一条, 最后一条, 倒数第二条, 这条, 上面那个."""
+
+import re
+
+from bot.language.marking.numbers import CHINESE, small
+from bot.language.phrase import phrase
+
+_N = rf"(?P<nth>\d{{1,2}}|[{CHINESE}]{{1,3}})"
+_ONE = "(?:条|项|个(?!月|人|组|支部|星期|礼拜|小时|同志))(?:问题|整改)?"
+_FROM_THE_END = phrase(rf"倒数第{_N}{_ONE}|(?:最后|最末|最下面|末尾)(?:的)?(?:那|这)?一?{_ONE}")
+_PLACED = phrase(rf"第{_N}(?:条|项|个)(?:问题|整改)?")
+_THAT = phrase(f"(?:[这那]一?|(?:上面|刚才|前面)(?:的)?[这那]?一?){_ONE}")
+_ONLY = phrase(
+    r"(?:那么?|再|看看?|查一?下?|说说|[，。 ])*"
+    f"(?:{'|'.join(one.pattern.replace('?P<nth>', '?:') for one in (_FROM_THE_END, _PLACED, _THAT))})"
+    r"(?:的|呢|详情|内容|怎么样|咋样|什么情况|是什么|是啥|看看|说说|[？?。！，~ ])*"
+)
+SHORT = 16
+
+
+def place(text: str) -> int | None:
+    """Where in the list, counted as Python does: 第一条 is 0, 最后一条 -1."""
+    found = _FROM_THE_END.search(text)
+    if found is not None:
+        return -small(found["nth"]) if found["nth"] else -1
+    found = _PLACED.search(text)
+    return small(found["nth"]) - 1 if found is not None and small(found["nth"]) else None
+
+
+def by_number(text: str, digits: str, spoken: str) -> bool:
+    """3号, 三号, 编号3"""
+    return re.search(rf"(?<!\d)(?:{digits}|{spoken})\s*号|编号\D?{digits}(?!\d)", text) is not None
+
+
+def points(text: str) -> bool:
+    """这条, 那个问题, 上面那个: what was spoken of."""
+    return _THAT.search(text) is not None
+
+
+def only_points(text: str) -> bool:
+    """Nothing else is said: it is to be shown."""
+    return len(text) <= SHORT and _ONLY.fullmatch(text) is not None
+
+
+_ONLY_A_NUMBER = phrase("(?:就|是|对|嗯|说的是|[，。 ])*(?:第)?(\\d{1,4})[号条](?:吧|的|那[条个])?[。！ ]*")
+
+
+def only_a_number(text: str) -> str | None:
+    """Of a problem."""
+    number = _ONLY_A_NUMBER.fullmatch(text)
+    return number[1] if number else None

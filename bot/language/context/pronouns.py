@@ -1,0 +1,55 @@
+"""他, 她俩, 这两位同志, 那三个支部: words that stand for people or branches, and the sentence with names in their place."""
+
+import re
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from bot.language.marking.marks import NAME
+from bot.language.marking.numbers import small
+from bot.language.marking.said import Said
+from bot.language.phrase import phrase
+
+_MANY = "[两俩二三仨四五六2-6几]"
+_PRONOUN = phrase(
+    f"(?:[他她]们?|[这那])(?P<many>{_MANY})(?:(?P<branches>个?党?支部|家)|(?P<people>位(?:同志)?|个?(?:人|同志))|(?<=[俩仨])个?(?![月会条小钟问])"
+    "|个(?=$|[，。？ 催都也还补的是欠交有谁呢啥什怎咋你帮给]))"
+    "|(?<![其吉])(?P<they>[他她]们)|(?<![其吉])(?P<he>[他她])(?![人妈])"
+)
+LONGEST = 60
+
+
+@dataclass(frozen=True, slots=True)
+class Pronoun:
+    """`many` is 0 where it does not say how many."""
+
+    words: str
+    many: int
+    may_be_people: bool
+    may_be_branches: bool
+
+    def fits(self, names: Sequence[str]) -> bool:
+        return len(names) == self.many if self.many else len(names) > 1
+
+
+def may_have_one(text: str) -> bool:
+    """A first look, before its words are marked."""
+    return len(text) <= LONGEST and _PRONOUN.search(text) is not None
+
+
+def pronoun(said: Said) -> Pronoun | None:
+    """None where the message itself names somebody whom it may stand for."""
+    found = _PRONOUN.search(said.words)
+    if found is None or re.search(NAME, said.text) or said.branch_name(default=False):
+        return None
+    many = (
+        1
+        if found["he"]
+        else {"俩": 2, "两": 2, "仨": 3}.get(found["many"])
+        or (small(found["many"]) if found["many"] not in (None, "几") else 0)
+        or 0
+    )
+    return Pronoun(found[0], many, not found["branches"], not found["people"] and not found["he"])
+
+
+def spelled_out(said: Said, word: Pronoun, names: Sequence[str]) -> str:
+    return said.words.replace(word.words, "、".join(names), 1)

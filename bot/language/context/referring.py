@@ -1,0 +1,167 @@
+"""那天, 参加了, 我去不了: words whose day and meeting were named before, by the bot or by who speaks."""
+
+import re
+from datetime import date
+
+from bot.domain.activity import EVENT_NAMES, Event
+from bot.language.intents import Intent, Understanding
+from bot.language.marking.days import Tense
+from bot.language.marking.marks import DAY, EVENT, LENGTH, NAME, PART, PERIOD, TIME
+from bot.language.marking.said import Said
+from bot.language.phrase import phrase
+
+SHORT = 24
+"""Longer messages tell what they are about."""
+_THAT_DAY = phrase("[那这](?:一)?(?:天|日(?!子)|次|回|场|堂)(?:的|个)?|那个(?=会|课|学习|活动)")
+_BARE = phrase(
+    "(?:[，。 ]|我|俺|本人|人|有|是|也|都|已经?|肯定|当时|其实|可能|估计|怕|要|得|想)*"
+    "(?:参加|去|到|来|学|看|听|在|赶)(?:过|不)?(?:了|的|成|到|场|上|啦|咯|啊)+(?:[，。啊呀哦的 ]|[请补]个?假)*"
+)
+_OF_ONESELF = frozenset(
+    {Intent.LEAVE, Intent.LOG_STUDY, Intent.CHECK_IN, Intent.MAKE_UP, Intent.REVOKE, Intent.QUERY_OWN}
+)
+
+
+def may_point_back(text: str) -> bool:
+    """A first look, before its words are marked."""
+    return _THAT_DAY.search(text) is not None
+
+
+def can_come_after_all(said: Said) -> bool:
+    """航班取消了，我还是来学习: who had asked for leave needs it no more."""
+    return len(said.words) <= LONG and not said.puts_a_question and _CAN_COME.search(said.words) is not None
+
+
+def takes_part(said: Said) -> bool:
+    """Of the speaker and a meeting, not of a parcel that can come after all."""
+    return (
+        "我" in said.words
+        and re.search("参加|学习|请假", said.words) is not None
+        and said.first(NAME) is None
+    )
+
+
+def of_problem(text: str) -> bool:
+    """刚才下的1号问题撤回: never a leave or a meeting instead."""
+    return re.search("(?<![有没点])问题|整改|验收|销号", text) is not None
+
+
+def of_leave(text: str) -> bool:
+    """请假撤回, 不请了, 撤了 我去了: what is taken back is a leave."""
+    if "签" in text:  # 签到点错了，撤了吧
+        return False
+    return "假" in text or _CAN_COME.search(text) is not None or _IS_THERE.search(text) is not None
+
+
+_IS_THERE = phrase("我(?:还是|又|已经|都)?(?:去|来|到)了")
+LONG = 40
+_CAN_COME = phrase(
+    "(?:又|还是|照常|正常|照样|准时|可以|能|还)(?:能|可以|会|要|得)?(?:来|去|到|参加|学习|赶[上回])(?!不|年|岁)|不(?:用|需要|必)?(?:再)?请假?了|赶得[上及到]|(?:庭|差|会)取消了[， ]*我(?:过|赶)?来|假(?:就)?(?:不用|不要|不请|免|作废)"
+)
+
+
+def names_no_time(said: Said) -> bool:
+    return re.search(f"{DAY}|{PERIOD}", said.text) is None
+
+
+def of_this_day(said: Said) -> bool:
+    """下午来不了"""
+    return names_no_time(said) and re.search(f"{PART}|{TIME}", said.text) is not None
+
+
+def is_at_that_time(text: str, starts_at: str | None) -> bool:
+    """Whether a meeting began in the half of the day that is named, and no other is."""
+    morning, afternoon = re.search("上午|早上", text) is not None, "下午" in text
+    return starts_at is not None and morning != afternoon and (starts_at < "12:00") == morning
+
+
+def points_back(said: Said) -> bool:
+    """Whether 那天 or 那次 stands for a day that the message does not name."""
+    return names_no_time(said) and _THAT_DAY.search(said.words) is not None
+
+
+def is_bare(said: Said, understanding: Understanding) -> bool:
+    """Whether the day, or even the meeting, is all that is missing: 参加了, 我去不了."""
+    if len(said.words) > SHORT or said.puts_a_question or not names_no_time(said):
+        return False
+    if re.search(f"{PART}|{TIME}", said.text) and said.event() is not None:
+        return False  # 下午学习来不了 is of today
+    asked = understanding.asked
+    if asked is not None and asked.lacks == "date":
+        return understanding.readings[0].intent in _OF_ONESELF
+    return said.event() is None and _BARE.fullmatch(said.words) is not None
+
+
+def session_named(shown: Said) -> str:
+    """12月11日周五学习, where a text speaks of one day alone; empty where it speaks of several, or of none."""
+    days = {shown.marks.plain(mark) for mark in re.findall(DAY, shown.text)}
+    if len(days) != 1:
+        return ""
+    events = {said.event for said in shown.values(EVENT)}
+    (event,) = events if len(events) == 1 else (None,)
+    return days.pop() + (EVENT_NAMES[event] if event is not None else "")
+
+
+def with_session(said: Said, session: str) -> str:
+    """The message with what it refers to in its place: 那天我去了 → 12月11日周五学习我去了."""
+    if points_back(said):
+        return _THAT_DAY.sub(lambda _: session, said.words, count=1)
+    return f"{session}{said.words}"
+
+
+_ALSO = phrase(
+    f"^(?P<before>(?:[，。 ]|还有|哦|对了|那)*(?:{DAY})(?:{PART})?)(?:(?:的|那?一?[次天场回])*也|那一?[次场回][呢喃]?(?=[， ]))(?:都|是|一样|同样)*(?:(?:召?开|上|学|搞|办)(?:过|了|的)*)?"
+)
+
+
+def another(said: Said, kind: Event) -> str:
+    """10月15号也是，都到了: the same kind of meeting on another day, named; empty where nothing of that sort is said."""
+    found = _ALSO.match(said.text) if said.event() is None else None
+    if found is None:
+        return ""
+    return (
+        f"{said.marks.plain(found['before'])}{EVENT_NAMES[kind]}{said.marks.plain(said.text[found.end() :])}"
+    )
+
+
+_ANOTHER_END = phrase(
+    f"假(?:期|条)?[^，。]{{0,3}}(?:缩短|延长|[续延]|请(?=到{DAY}就))[到至]({DAY})|续假[到至]({DAY})"
+    f"|(?:要|得|还)(?:拖|延|待|住)[到至]({DAY})(?:{PART})?才?能?(?:回|出院)"
+)
+
+
+_OTHER_DAYS = phrase(
+    "假(?:期|条)?(?:给我|帮我|也|就|得|要|[往推提][^，。 ]{1,7}[， ])*[挪改换推调][到成至为](.+)"
+)
+
+
+def new_days(said: Said) -> Said | None:
+    """假给我挪到下礼拜一到礼拜四: what is said of the days that one's own leave is to be of instead."""
+    found = _OTHER_DAYS.search(said.text) if said.first(NAME) is None and not said.asks else None
+    return said.part(found[1]) if found else None
+
+
+_DAYS_MORE = phrase(f"假[^，。]{{0,3}}(?:再?[加添续]|多请|延长?)({LENGTH})|(?:续假|[再多]请)({LENGTH})")
+
+
+def days_more(said: Said) -> int:
+    """那个假再加一天, 续假两天: by so many one's own leave gets longer."""
+    found = _DAYS_MORE.search(said.text) if said.first(NAME) is None and not said.asks else None
+    of_another_day = found is not None and re.search(DAY, said.text[: found.start()].rpartition("，")[2][-3:])
+    return (said.marks.value(found[1] or found[2]).days or 0) if found and not of_another_day else 0
+
+
+def new_last_day(said: Said) -> date | None:
+    """Of one's own leave."""
+    found = _ANOTHER_END.search(said.text) if said.first(NAME) is None and not said.asks else None
+    return said.part(found[0]).glance(Tense.FUTURE) if found else None
+
+
+_DESCRIBED = phrase("(?:^|[，。 把])([^，。 把]{2,10}?)的?那[条笔]")
+_THE_LAST = phrase("刚|方才|[上前][面头边一]|最后|我|[登记报发说错]|[撤删]")
+
+
+def called_by(text: str) -> str:
+    """扫雪那条删了: by what a record is called; empty where it is only the last one."""
+    found = _DESCRIBED.search(text)
+    return found[1] if found and not _THE_LAST.search(found[1]) else ""

@@ -1,0 +1,14 @@
+"""二十一支部也是, 汤婷也一样: nothing but whom the same holds for."""
+
+from bot.language.marking.marks import BRANCH, NAME
+from bot.language.marking.said import Said
+from bot.language.phrase import phrase
+
+_WHO = f"(?:(?:{NAME}|{BRANCH})(?:同志)?[、，和跟与 ]?)+"
+_LIKEWISE = phrase(
+    f"(?:[，。 ]|哦|对了|还有|那|再加上?)*{_WHO}(?:的|那边)?(?:也[是]?|都是?)?(?:一样|同样|同上|这样|如此|(?<=也)是)的?[啊哈呀。！ ]*"
+)
+
+
+def likewise(said: Said) -> bool:
+    return _LIKEWISE.fullmatch(said.text) is not None

@@ -1,0 +1,30 @@
+"""签到, 周五学习已参加: said most often, and about nothing else. Nothing that went before changes what it means."""
+
+from operator import add
+
+from bot.domain.people import Roster
+from bot.language.context.referring import may_point_back
+from bot.language.exactly.doubts import forgotten
+from bot.language.exactly.signing import may_sign_in_others
+from bot.language.intents import Intent, Understanding
+from bot.language.phrase import phrase
+
+_OTHERS = phrase("[给帮替他她都们俩仨]|大家|[老小](?!组)[\u4e00-\u9fff]")
+
+
+def speaks_for_itself(text: str, understanding: Understanding, roster: Roster, branch: str) -> bool:
+    """Of somebody of that branch. 签 alone may be of a problem."""
+    if understanding.asked is not None or len(text) == 1 or len(understanding.readings) != 1:
+        return False
+    if understanding.readings[0].intent is not Intent.CHECK_IN or may_point_back(text):
+        return False
+    if forgotten(text) is not None:
+        return False
+    return not may_sign_in_others(text) or not _names_others(text, roster, branch)
+
+
+def _names_others(text: str, roster: Roster, branch: str) -> bool:
+    """Roughly, and quickly: most people sign in themselves alone."""
+    if _OTHERS.search(text) is not None:
+        return True
+    return not roster.short_names(branch).isdisjoint(map(add, text, text[1:]))

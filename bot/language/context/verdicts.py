@@ -1,0 +1,130 @@
+"""What is said to something that lies before somebody for his word: 收到, 行，这回齐了, 退回去补, 给他到4号吧."""
+
+import re
+from datetime import date
+from enum import Enum, auto
+
+from bot.language.marking.items import as_items
+from bot.language.marking.marks import DAY, ITEM
+from bot.language.marking.mood import Mood, mood
+from bot.language.marking.said import Said
+from bot.language.phrase import phrase
+from bot.language.slots.changes import without_old_values
+from bot.language.slots.rectification import new_term
+
+SHORT = 60
+"""Longer messages tell what they are about."""
+
+
+class Verdict(Enum):
+    RECEIVED = auto()
+    YES = auto()
+    NO = auto()
+    LATER = auto()  # not yet: 拿来我看看再说
+
+
+_LITTLE = r"[，。！~ 　]|好的?|嗯+|行|我们?|咱们?|都|全部?|已经?|这|那|几|两|仨|俩|[一二三四五六七八九十\d]+|[个条项份号、]|问题|清单|也|就|先|一起|给|吧|了|啊|哈|呢|的|是|领导|书记"
+_RECEIVED = phrase(
+    f"(?:{_LITTLE})*(?:收到|签收?|看到|看过|知道|已?阅|知悉|收下|认领)(?:{_LITTLE}|收到|签收?|谢谢)*"
+)
+_SIGNS = phrase("(?<![重补代没缺未要来再])签收?(?:了|吧|一下|掉)?(?=$|[，。！ ])")
+_PLAINLY_NO = phrase(
+    "退回|打回|驳回|退给|不(?:同意|批准?|准|成立|合格|予?通过|采纳|给过)|没(?:过关|通过)|过不了|重新?(?:补|交|报|改|弄|写|做)"
+)
+_NO = phrase(
+    "不(?:行(?!不)|算(?!了)|够)|[没不]齐|补[上齐好]?(?:了|完)?(?:再|以后|之后)|再(?:补|交|报|改)|还(?:差|缺|少)(?!不多)|(?:让|叫|要)[^，。]{1,4}(?:补|改|重)"
+)
+_LATER = phrase("再(?:说|定|议|看)|先(?:放|等|缓)|等(?:我|他|等|会)|回头|考虑|研究一?下")
+_PLAINLY_YES = phrase(
+    "同意|(?<![没未])通过|批准|(?<!不)成立|合格|属实|准了|批了|(?<![没未])销(?:号|掉|了)|没(?:什么|啥)?(?:问题|毛病)|改得(?:不错|挺好|可以|很好)|采纳|认可"
+)
+_YES = phrase(
+    "(?:^|[，。！ ])(?:(?:那|这|就|也|都|这回|这次|这下|总算|终于|看|看了|我看|确实|嗯|算|他)*"
+    "(?:行|好|可以|齐了|齐全了?|对了?|过了?|成|中|OK|ok|有道理|给他过|还差不多|还行)(?:的|了|吧|啊|哈|嘛)*)(?=$|[，。！ ])"
+)
+
+
+def verdict(said: Said) -> Verdict | None:
+    """A plain word counts more than a soft one; None where neither is said, or something is asked."""
+    if len(said.words) > SHORT:
+        return None
+    words = "，".join(one for one in _CLAUSES.findall(said.words) if mood(one)[0] is Mood.STATEMENT)
+    if _RECEIVED.fullmatch(words) or (_SIGNS.search(words) and not said.puts_a_question):
+        return Verdict.RECEIVED
+    for pattern, found in (
+        (_PLAINLY_NO, Verdict.NO),
+        (_PLAINLY_YES, Verdict.YES),
+        (_LATER, Verdict.LATER),
+        (_NO, Verdict.NO),
+        (_YES, Verdict.YES),
+    ):
+        if pattern.search(words):
+            return found
+    return None
+
+
+_CLAUSES = phrase("[^，。；！？\n]+？?")
+
+
+_A_FREE_DAY = phrase(f"(?:{DAY}|{ITEM})(?=是?(?:放假|休息|过节|元旦|国庆|五一|春节))")
+
+
+def plainly(said: Said) -> Said:
+    """With problems told from days, and without what was wrong or is only a holiday: 1号放假，给到4号; 是4号，不是8号."""
+    return as_items(said.part(_A_FREE_DAY.sub("", without_old_values(said.text))))
+
+
+def until(said: Said) -> date | None:
+    """The day that is named for a problem's term."""
+    day = new_term(plainly(said)).get("until")
+    return day if isinstance(day, date) else None
+
+
+_GIVES = phrase(
+    f"(?:给|延|缓|宽限?|批|准|同意|最多|最晚|放宽|期限)[^，。；]{{0,6}}{DAY}|(?:我说的是|应该是|改[成为到])[^，。；]{{0,3}}{DAY}"
+)
+
+
+def gives_time(said: Said) -> bool:
+    """给他到4号吧, 最多到1月4号: a day by which something is to be done, and no day of a meeting."""
+    return len(said.words) <= SHORT and _GIVES.search(said.text) is not None
+
+
+_OF_ALL = phrase("都|全|一起|[两俩仨三四五六七八九十几\\d][个条项份]")
+
+
+def of_all(said: Said) -> bool:
+    """三条都签, 三个都收到了."""
+    return _OF_ALL.search(said.words) is not None
+
+
+_SAYS_ONLY_THAT = phrase(
+    f"(?:{_LITTLE}|看|退回去?|打回|补|不行|不成立|同意|通过|不|再|他|她|让|把|重交|重报|材料|照片|还|太|延期?)*"
+)
+
+
+def reason(said: Said) -> str:
+    """What is said beside the verdict: 有一篇没写日期，让他补上再交."""
+    clauses = [said.plain(one) for one in re.split("[，。；！？\n]", said.text)]
+    kept = [one for one in clauses if one and not one.endswith("呢") and not _SAYS_ONLY_THAT.fullmatch(one)]
+    beside = (_VERDICT.sub("", one) if len(one) <= OF_ITS_OWN else one for one in kept)
+    return "，".join(one for one in beside if len(one) > 1 and (len(one) > WHOSE or not one.endswith("的")))
+
+
+WHOSE = 5
+"""十三支部的: so short a clause only says whose it is."""
+OF_ITS_OWN = 8
+"""老孟的不成立: so short a clause says little but the verdict."""
+_VERDICT = phrase(f"(?:{_PLAINLY_NO.pattern})(?:去|给他们?|吧|了)*")
+
+
+_ITEM_FIRST = phrase(r"^[，。 ]*(?:对|关于|就)?第?\d{1,4}[号条项](?:问题|整改)?(?:那条|的)?[，。 ]*")
+_ONLY_OBJECTS = phrase(
+    "(?:我们?|咱们?|支部|这边|还是|就是|也|都|对|有|提出?|要|想|不|认可?|同意|服|对|异议|意见|属实|问题|那条|这条|的|了|吧|啊|[，。 ])*"
+)
+
+
+def why_not(words: str) -> str:
+    """4号问题丁一的笔记不是缺，是放家里了: the reason said in one breath with the number; empty where there is none."""
+    rest = _ITEM_FIRST.sub("", words).strip("，。 ")
+    return "" if rest == words.strip("，。 ") or _ONLY_OBJECTS.fullmatch(rest) else rest

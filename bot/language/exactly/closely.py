@@ -1,0 +1,54 @@
+"""The steps from what `fivestar parse` tells to what a conversation goes by: gist, sureness, what is named, two answers."""
+
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+
+from bot.language.exactly.closer import closer
+from bot.language.exactly.detours import Read
+from bot.language.exactly.gists import may_have_one, refined
+from bot.language.exactly.kernel import by_its_kernel
+from bot.language.exactly.named_at_all import names_its_subject
+from bot.language.exactly.narrowing import may_be_narrowed, narrowed
+from bot.language.exactly.rather import WHO_LOGS
+from bot.language.exactly.sureness import with_sureness
+from bot.language.exactly.two_answers import in_two, may_need_two
+from bot.language.intents import Intent, Reading, Understanding
+from bot.language.marking.mood import forwarded
+from bot.language.marking.said import Said
+from bot.language.weighed.dictation import with_its_pauses
+
+_AS_READ = frozenset({Intent.REFUSE_SECRET, Intent.CONFIRM, Intent.CANCEL})
+
+
+@dataclass(frozen=True, slots=True)
+class Closely:
+    """For one speaker at one moment: words `marked`, the same in their mood (`whole`), and read `plainly`."""
+
+    marked: Callable[[str], Said]
+    whole: Callable[[str], Said]
+    plainly: Read
+    names: Sequence[str]
+
+    def read(self, text: str) -> Understanding:
+        plainly = self.plainly(text)
+        found = self._one(text, plainly)
+        if not may_need_two(text) or found.readings[0].intent in _AS_READ or forwarded(text):
+            return found
+        if found.readings[0].slots.get("kind") == WHO_LOGS:
+            return found  # he has asked whether, and nothing of it is logged
+        found = in_two(with_its_pauses(self.marked(text)), found, plainly, self._part)
+        return by_its_kernel(self.whole(text), found, lambda part: (self._part(part), self.whole(part)))
+
+    def _part(self, text: str) -> Understanding:
+        return self._one(text, self.plainly(text))
+
+    def _one(self, text: str, read: Understanding) -> Understanding:
+        exact = refined(self.whole(text), read) if may_have_one(text, read) else read
+        fitting = (one for one in (exact, read) if names_its_subject(text, one))
+        found = next(fitting, Understanding((Reading(Intent.OTHER),)))
+        if found.readings[0].intent in _AS_READ:
+            return found
+        said = self.whole(text)
+        found = with_sureness(said, found)
+        found = narrowed(said, found) if may_be_narrowed(found) else found
+        return closer(text, said, found, self.plainly, self.marked, self.names)

@@ -1,0 +1,212 @@
+"""What exactly is wanted, where an intent is too coarse to answer by: 我党费交了没 is not 我的记录 [decision 27].
+
+Weighed like the intent, by the examples in learning/corpora/house/gists/. No gist writes anything without a card.
+"""
+
+from collections.abc import Mapping
+from dataclasses import replace
+
+from bot.domain.permissions import OVERSEEING, RECORDING
+from bot.language.choice.offering import CARDS
+from bot.language.choice.own_words import own_words
+from bot.language.exactly.gist_slots import is_of_all, is_office, named_beside
+from bot.language.exactly.procedure import asked_about
+from bot.language.intents import NONE_OF_THESE, WRITES, Intent, Reading, Slots, Understanding
+from bot.language.marking.marks import BRANCH, NAME
+from bot.language.marking.mood import forwarded
+from bot.language.marking.said import Said, reading
+from bot.language.phrase import phrase
+from bot.language.slots.own import HIMSELF
+from bot.language.weighed.weighing import pieces, shipped, shown
+from bot.language.weighed.which import likely
+
+TABLE, NOTHING, GIST = "gists", "-", "gist"
+LONGEST, LONGEST_PIECE = 90, 2
+CLEARLY, AT_A_LOSS = -0.4, -0.6
+"""So much must speak for a gist, and so much where a question was not understood otherwise."""
+AGAINST = 0.45
+UNNAMED = 0.3
+"""So much must speak for what is to be done, where none of its own words is said."""
+
+GISTS: Mapping[str, tuple[Intent, Slots]] = {
+    **{gist: (Intent.WHOAMI, {"what": gist}) for gist in ("members", "officers", "expected", "own_joining")},
+    **{gist: (Intent.QUERY_MISSING, {"what": gist}) for gist in ("held", "owed", "inspectors", "totals", "behind", "colleague_year", "logged_late", "lectured")},
+    **{gist: (Intent.QUERY_OWN, {"what": gist}) for gist in ("own_dues", "own_service", "recorded", "why_refused", "own_pledge", "own_points")},
+    **{gist: (Intent.QUERY_RULE, {"what": gist}) for gist in (
+        "must_make_up", "cost_of_absence", "cost_of_problem", "veto", "applying", "standard", "logging_late", "lateness", "asking_leave",
+        "three_meetings", "merging", "probationary_rights", "counting", "what_counts", "rectifying", "results", "indicators",
+        "more_hours", "what_to_keep", "duty_report",
+    )},
+    **{gist: (Intent.HELP, {"what": gist}) for gist in (
+        "paying", "by_proxy", "drafting", "transfer", "hand_in", "relay", "photos", "paid", "will_come", "forms", "beyond",
+        "wrong_points",
+    )},
+    **{gist: (Intent.QUERY_RANKING, {"what": gist}) for gist in ("star_counts", "applications", "worst", "weak_everywhere")},
+    **{gist: (Intent.QUERY_STANDING, {"what": gist}) for gist in ("weak_spots", "score_change", "overview")},
+    **{gist: (Intent.NOTIFY, {"what": gist}) for gist in ("remind_me", "forget_reminder", "notice_all", "wrong_record")},
+    "problem_figures": (Intent.QUERY_ITEMS, {"what": "problem_figures"}),
+    "all_calendars": (Intent.QUERY_CALENDAR, {"what": "all_calendars"}),
+    "lecturing": (Intent.QUERY_MISSING, {"what": "lecturing"}),
+    "often_away": (Intent.QUERY_MISSING, {"duty": "attendance"}),
+    "turnout_each": (Intent.QUERY_MISSING, {"what": "totals", "each": True}),
+    **{f"urge_{whom}": (Intent.NOTIFY, {"what": whom}) for whom in ("leaders", "branches", "inspectors", "verifiers")},
+    **{gist: (Intent.OPEN_INSPECTION, {"what": gist}) for gist in ("inspected", "sign_off")},
+    "inspection_days": (Intent.QUERY_MISSING, {"what": "inspectors", "to_change": True}),
+    "inspection_state": (Intent.QUERY_MISSING, {"duty": "inspection"}),
+    "own_year": (Intent.QUERY_OWN, {"what": "all"}),
+    "short_of_hours": (Intent.QUERY_MISSING, {"duty": "hours"}),
+    "to_verify": (Intent.QUERY_ITEMS, {"state": "submitted"}),
+    "open_check_in": (Intent.EXPORT, {"document": "code"}),
+}  # fmt: skip
+"""Who answers each."""
+_OF_ALL_BRANCHES = {
+    "lectured": "lecturing",
+    "held": "totals",
+    "own_service": "totals",
+    "own_year": "totals",
+    "owed": "behind",
+    "often_away": "turnout_each",
+    "weak_spots": "weak_everywhere",
+}
+_OF_ONES_BRANCH = {
+    "totals": "held",
+    "behind": "owed",
+    "turnout_each": "often_away",
+    "weak_everywhere": "weak_spots",
+}
+_OF_EVERY_ONE = phrase("全院|全机关|[我们]院|[各哪]..?支部|各支部|所有|每个")
+_OF_THE_ORGAN = frozenset(
+    {
+        "inspected",
+        "urge_branches",
+        "urge_inspectors",
+        "notice_all",
+        "logged_late",
+        "applications",
+        "sign_off",
+        "inspection_days",
+    }
+)
+_FIGURES = phrase("多少|几次|率|次数|统计")
+_FOR_HIM = phrase("[帮给替代][他她]也?签")
+_WHAT_IT_COUNTS_AS = phrase("[算是].{1,6}还是|[要用需]不[要用需]|还?[要用][补请].{0,2}[吗不么]")
+_LOOK_UP = frozenset({Intent.QUERY_OWN, Intent.QUERY_MISSING})
+_TO_BE_WRITTEN = phrase("(?:帮我|给我|请|麻烦)(?:登记|记)(?:一?下|一笔)|给我?记上(?![没了])")
+_OF_A_REMINDER = phrase("提醒|[叫喊]我")
+
+_PLAIN = frozenset({Intent.CONFIRM, Intent.CANCEL, Intent.REFUSE_SECRET})
+
+
+def may_have_one(text: str, read: Understanding) -> bool:
+    """What was plainly told, or told beside something else, stays as it was read."""
+    intents = {one.intent for one in read.readings}
+    if len(text) > LONGEST or intents & _PLAIN:
+        return False
+    return not intents & WRITES or (
+        len(intents) == 1
+        and (
+            read.asked is not None
+            or intents <= CARDS
+            or any(words.search(text) for words in (_FOR_HIM, _OF_A_REMINDER, _WHAT_IT_COUNTS_AS))
+        )
+    )
+
+
+def refined(said: Said, read: Understanding) -> Understanding:
+    """The gist with what is named beside it; as it was read where there is none."""
+    gist, weight = likeliest(said)
+    if weight < _needed(said, read) or forwarded(said.words) or not _may_be_meant(gist, said):
+        return read
+    if weight < UNNAMED and GISTS[gist][0] in WRITES and not own_words(gist).unless_clear.search(said.words):
+        return read
+    if gist == "beyond" and read.asked is None and _is_filled(read.readings[0]):
+        return read
+    if (is_of_all(said) and (said.speaker.roles or _OF_EVERY_ONE.search(said.words))) or _counts_for_all(
+        gist, said
+    ):
+        gist = _OF_ALL_BRANCHES.get(gist, gist)
+    elif not said.speaker.roles:
+        gist = _OF_ONES_BRANCH.get(gist, gist)
+    named = named_beside(gist, said)
+    gist = "colleague_year" if gist == "short_of_hours" and named["names"] else gist
+    intent, slots = GISTS[gist]
+    if gist == "inspected" and len(several := named["branches"] or ()) > 1:
+        return Understanding(tuple(reading(intent, branch=one, **slots, **{GIST: gist}) for one in several))
+    if gist == "overview":
+        of_it = {"branch": named["branch"], GIST: gist}
+        return Understanding(
+            (
+                reading(intent, **of_it),
+                reading(Intent.QUERY_MISSING, what="owed", **of_it),
+                reading(Intent.QUERY_ITEMS, **of_it),
+            )
+        )
+    found = reading(intent, **named, **slots, **{GIST: gist})
+    graded = gist == "inspected" and all(
+        "points" in one.slots for one in read.readings
+    )  # 查完了，台账给1.8分
+    return replace(read, readings=(*read.readings, found)) if graded else Understanding((found,))
+
+
+def _counts_for_all(gist: str, said: Said) -> bool:
+    """全年开了多少次, asked in the committee's office, is not of the branch in which one happens to be a member."""
+    of_the_organ = said.speaker.roles & OVERSEEING and not said.speaker.offices
+    whose = said.first(BRANCH) is not None or said.first(NAME) is not None or "我们" in said.words
+    return (
+        bool(of_the_organ)
+        and gist in ("held", "often_away")
+        and not whose
+        and _FIGURES.search(said.words) is not None
+    )
+
+
+def _is_filled(one: Reading) -> bool:
+    """Who names a paper, or a meeting and its day, wants nothing that is beyond the bot."""
+    return "document" in one.slots or (one.intent in CARDS and {"event", "date"} <= set(one.slots))
+
+
+def likeliest(said: Said) -> tuple[str, float]:
+    """And how much speaks for it."""
+    weights = shipped(TABLE).weighed(*noticed(said))
+    gist = max((one for one in GISTS if one in weights), key=weights.__getitem__)
+    return gist, weights[gist]
+
+
+def _may_be_meant(gist: str, said: Said) -> bool:
+    """By this speaker, and of whom he names."""
+    speaker, intent = said.speaker, GISTS[gist][0]
+    others = [
+        one for one in said.values(NAME) if one.person not in (None, speaker) and not is_office(one.words)
+    ]
+    if (gist in _OF_THE_ORGAN and not speaker.roles) or (gist == "urge_leaders" and not speaker.offices):
+        return False
+    if gist == "all_calendars" and said.names_own_branch():
+        return False
+    if gist == "wrong_record":  # who keeps the records corrects them
+        return not (others and "我" not in said.words) and not speaker.offices & RECORDING
+    if gist == "rectifying" and (asked_about(said) is not None or said.branch_name(default=False)):
+        return False
+    if (intent in _LOOK_UP or gist == "what_counts") and _TO_BE_WRITTEN.search(said.words):
+        return False
+    if intent is Intent.QUERY_OWN or gist == "own_joining":
+        return not (others or "谁" in said.words) or HIMSELF.search(said.words) is not None
+    return not others if gist == "asking_leave" else bool(others) or gist != "colleague_year"
+
+
+def _needed(said: Said, read: Understanding) -> float:
+    """The more clearly the intent was read, the more it takes to put a gist in its place."""
+    offered = read.asked is not None and NONE_OF_THESE in read.asked.choices
+    if (offered or read.readings == (Reading(Intent.OTHER),)) and said.puts_a_question:
+        return AT_A_LOSS
+    return CLEARLY + AGAINST * min(1.0, max(0.0, *likely(said).values()))
+
+
+def has_gist(understanding: Understanding) -> bool:
+    return bool(understanding.readings) and GIST in understanding.readings[0].slots
+
+
+def noticed(said: Said) -> tuple[list[str], list[str]]:
+    """The words as they were said, too: that a name is an office tells much here."""
+    marked = pieces(f"^{shown(said).replace(' ', '')[:LONGEST]}$", LONGEST_PIECE)
+    offices = [one.words[-2:] for one in said.values(NAME) if is_office(one.words)]
+    return list(dict.fromkeys([*marked, *offices])), [said.mood.value]

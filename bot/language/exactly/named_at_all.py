@@ -1,0 +1,20 @@
+"""A question that only sounds like a known one is not answered as that: its subject has to be named [decision 29]."""
+
+from bot.language.choice.own_words import own_words
+from bot.language.exactly.gists import GIST
+from bot.language.intents import Intent, Understanding
+from bot.language.phrase import phrase
+
+_OF_ONESELF = phrase(
+    "[我俺咱]|本人|自己|个人|身份|信息|资料|账号|用户|绑定|权限|角色|认[识得出]|who|^.{0,6}$"
+)
+
+
+def names_its_subject(text: str, read: Understanding) -> bool:
+    """最晚什么时候要查完 is not about making up for a study, 我的检查任务 not about who one is."""
+    if len(read.readings) != 1:
+        return True
+    (one,) = read.readings
+    if one.intent is Intent.WHOAMI and GIST not in one.slots and not _OF_ONESELF.search(text):
+        return False
+    return own_words(one.slots.get(GIST, one.intent)).at_all.search(text) is not None

@@ -1,0 +1,397 @@
+"""What a question names beside the slots that `fivestar parse` tells: which group, which meetings, which detail.
+
+An answer that leaves out what was named is the answer to another question [talk 15].
+"""
+
+from collections.abc import Callable, Mapping
+from dataclasses import replace
+from datetime import timedelta
+
+from bot.domain.activity import Event
+from bot.domain.people import Role
+from bot.domain.permissions import LEADING, RECORDING
+from bot.language.cards.card_words import what_is_left
+from bot.language.exactly.gist_slots import since
+from bot.language.exactly.gists import GIST
+from bot.language.exactly.left_over import left_over
+from bot.language.exactly.side_by_side import for_each
+from bot.language.intents import Intent, Reading, Slots, Sure, Understanding
+from bot.language.marking.branches import ALL, OWN
+from bot.language.marking.days import Tense
+from bot.language.marking.marks import BRANCH, DAY, EVENT, NAME, PART, PERIOD, TIME
+from bot.language.marking.said import Said, reading
+from bot.language.phrase import phrase
+from bot.language.slots.gathering import gathering, only_gathers, with_gathering
+from bot.language.slots.nudging import NOT_LOGGED, more_exactly, spared
+from bot.language.slots.own import HIMSELF
+from bot.language.slots.parts_played import parts_played
+from bot.language.slots.telling import to_be_said
+from bot.language.slots.topics import place
+
+DETAILS = {
+    "时间": phrase("几点|几时|什么时候开始|啥时候开始|时间"),
+    "地点": phrase("在哪|何处|哪里|哪儿|哪个屋|地点|会议室|地方|几楼"),
+    "内容": phrase("学(?:的)?(?:习)?(?:的)?(?:什么|啥|么|哪)|内容|讲(?:的)?(?:什么|啥|么)|主题(?!党日)"),
+    "主讲人": phrase("[谁哪][位个]?来?[讲上领]|主讲|讲课的"),
+    "要带的东西": phrase("带(?:点|些|个)?(?:什么|啥|东西)"),
+    "着装": phrase("穿(?:什么|啥|制服|警服|正装|便装)|着装"),
+    "怎么去": phrase("(?:咋|怎么)(?:过)?去|有没?有?车"),
+    "材料": phrase("材料|资料|课件"),
+    "时长": phrase("多久|多长|几点(?:能|才|可以)?(?:结束|散|完)|几个?(?:小时|钟头)"),
+}
+"""What may be asked of a coming meeting, by its name."""
+
+_OF_ITS_MEETING = phrase("组[^，。？]{0,10}[开会]")
+_WHAT_WAS_STUDIED = phrase("学[的了]是?(?:啥|什么)")
+_HOW_OFTEN = phrase("[开上搞办]了?过?(?:几|多少)")
+_WHETHER_DOWN = phrase(
+    "签[上过]?到?(?:成功)?了?[吗没啵不么]|签[上到]了吧|签没签|算(?:不算)?(?:我)?[到签]|刚才的签到"
+)
+_WAS_THERE = phrase(
+    "我(?:明明|是|人|确实|可是?)*(?:去了|到了|来了|在场|在的|参加了|去的)[^？]*(?:成了?|[记写算是]的?)(?:缺[席勤]|旷|请假|没[到来去])"
+)
+_NOW = phrase("现在|刚才?|已经开始")
+_OF_A_PROBLEM = phrase("^[^假]*(?:延期|异议|申诉|整改)[^假]*$")
+_WHETHER_I_AM_DOWN = phrase(f"我(?:到底|是否|算)?(?:{_WHETHER_DOWN.pattern})")
+_OF_SERVICE = phrase("^(?!.*(?:学|[考出]勤|党费)).*志愿")
+_STILL_OWES = phrase("欠|没补")
+_OF_OTHERS = phrase("[那这][两俩几三]个|[他她]们?|的人")
+_THOSE_HE_INSPECTS = phrase("我(?:负责|[要去来]*检?查|分[到的管])|分给我|归我")
+_FAR_AHEAD, _THESE_MONTHS = timedelta(days=180), timedelta(days=92)
+_AT_THE_YEARS_END = phrase("年底[那的]个?(?:民主评议|组织生活)")
+_WHETHER_STUDY = phrase("学不学|还学[习吗不]")
+
+
+def narrowed(said: Said, read: Understanding) -> Understanding:
+    """The same question with all that it names."""
+    if len(read.readings) > 1:
+        each = for_each(said, read.readings, _NARROWED[read.readings[0].intent])
+        got_its_day = any("date" not in one.slots for one in read.readings) and all(
+            one.intent is Intent.PLAN_MEETING and {"date", "event"} <= set(one.slots) for one in each
+        )
+        return replace(read, readings=each, asked=None if got_its_day else read.asked)
+    (one,) = read.readings
+    if _may_be_of_others(read) and (kept := _of_what_he_keeps(said, one)) is not None:
+        return Understanding((kept,))
+    if one.intent is Intent.REVOKE and (his := _whose_leave(said, one)) != one:
+        return Understanding((his,))  # its card asks whether it is meant
+    if one.intent not in _NARROWED or _is_offered(read):
+        return read
+    return replace(read, readings=(_NARROWED[one.intent](said, one),))
+
+
+def may_be_narrowed(read: Understanding) -> bool:
+    if len(read.readings) != 1:
+        return (read.asked is None or not read.asked.choices) and {one.intent for one in read.readings} in (
+            {Intent.PLAN_MEETING},
+            {Intent.NOTIFY},
+        )
+    intent = read.readings[0].intent
+    return (
+        _may_be_of_others(read) or intent is Intent.REVOKE or (intent in _NARROWED and not _is_offered(read))
+    )
+
+
+def _is_offered(read: Understanding) -> bool:
+    return read.asked is not None and not read.asked.lacks
+
+
+def _may_be_of_others(read: Understanding) -> bool:
+    (one,) = read.readings
+    if GIST in one.slots:
+        return bool(one.slots[GIST] in ("held", "own_year"))
+    undecided = (_is_offered(read) or read.sure is Sure.HARDLY) and one.intent in (
+        Intent.QUERY_MISSING,
+        Intent.LOG_MEETING,
+    )
+    return undecided or one.intent in (Intent.QUERY_OWN, Intent.EXPORT)
+
+
+def _own(said: Said, asked: Reading) -> Reading:
+    """我今年党课上了几次; 那老时的签上了吗 is of him, 请假的那两个补了没 of them."""
+    if GIST in asked.slots:
+        return asked
+    slots, somebody = {**asked.slots, **_not_next_year(said, asked.slots)}, said.first(NAME)
+    if _OF_A_PROBLEM.search(said.words):  # 我那个延期批下来没
+        return reading(Intent.QUERY_ITEMS, branch=said.speaker.branch)
+    if _WAS_THERE.search(said.words) and not said.speaker.offices & RECORDING and "period" in slots:
+        return reading(
+            Intent.NOTIFY,
+            what="wrong_record",
+            period=slots["period"],
+            event=said.event_code(),
+            gist="wrong_record",
+        )
+    if _WHETHER_DOWN.search(said.words) and (said.event() is None or _NOW.search(said.words)):
+        slots = {"period": {"from": str(said.today), "to": str(said.today)}, **slots, "what": "attendance"}
+    if not HIMSELF.search(said.words) and slots["what"] != "leave":
+        when = {"period": slots.get("period"), "event": said.event_code()}
+        if somebody is not None and somebody.person not in (None, said.speaker):
+            return reading(Intent.QUERY_MISSING, name=somebody.person.name, **when)
+        if slots["what"] == "make_up" and _OF_OTHERS.search(said.words):
+            return reading(Intent.QUERY_MISSING, branch=said.speaker.branch, duty="make_up")
+    day_is_over = "period" in slots and slots["period"]["to"] < str(said.today)
+    if (slots["what"] == "leave" and day_is_over and _IS_DOWN.search(said.words)) or (
+        slots["what"] == "make_up" and "period" in slots and _TURNOUT.search(said.words)
+    ):
+        slots["what"] = "attendance"
+    if slots["what"] == "hours" and _TURNOUT.search(said.words):
+        slots["what"] = "all"
+    if slots["what"] in ("all", "hours", "attendance") and _OF_SERVICE.search(said.words):
+        slots["what"] = "own_service"
+    if slots["what"] == "all" and _STILL_OWES.search(said.words):
+        slots["what"] = "make_up"
+    events = [one.event.value for one in said.values(EVENT) if one.event is not None]
+    if events and slots["what"] in ("all", "attendance"):
+        slots |= {"what": "attendance", "events": list(dict.fromkeys(events))}
+    return Reading(asked.intent, slots)
+
+
+_IS_DOWN = phrase("[记签登]上了|算到会")
+_OURS = phrase("(?:我们|咱们?|本)(?:[那这]个)?(?:党?小?组(?!织)|党?支部)")
+_TURNOUT = phrase("出勤|考勤|到会(?:率|情况)|参学率")
+_ITS_RECORD = phrase(f"(?:{EVENT}|[那这][次回场个])的?(?:(?:会议)?记录|登记的?内容)")
+_ONLY_ITS_RECORD = phrase(f"{DAY}的?{_ITS_RECORD.pattern}。?")
+_WHETHER_LOGGED = phrase(f"{EVENT}(?:已经?|都)?(?:登记|登|报)(?:[好完上过]了?|了)[吗没么]")
+
+
+def _of_what_he_keeps(said: Said, asked: Reading) -> Reading | None:
+    """我们组的出勤率, 周五那次的记录, 学习登记好了吗: who keeps the records of others does not ask for his own."""
+    another = any(one not in (ALL, OWN, said.speaker.branch) for one in said.values(BRANCH))
+    if not said.speaker.offices or _HIS_OWN.search(said.words) or another:
+        return None
+    if asked.intent is Intent.LOG_MEETING and not _ONLY_ITS_RECORD.fullmatch(said.text):
+        return None
+    if asked.intent is Intent.EXPORT and (said.speaker.offices & LEADING or _AS_A_FILE.search(said.words)):
+        return None  # he gets the file, or wants nothing else
+    period = asked.slots.get("period") or said.aside().span(Tense.PAST)
+    of_ours = {"branch": said.speaker.branch, "period": period, **_of_group(said)}
+    if _OURS.search(said.words) and _TURNOUT.search(said.words):
+        return reading(Intent.QUERY_MISSING, duty="attendance", **of_ours)
+    of_ours |= {"event": said.event_code()} if said.event() else {}
+    if said.has(_ITS_RECORD) or (_OURS.search(said.words) and _SO_MANY_MEETINGS.search(said.words)):
+        return reading(Intent.QUERY_MISSING, what="held", **of_ours)
+    return reading(Intent.QUERY_MISSING, **of_ours) if said.has(_WHETHER_LOGGED) else None
+
+
+_SO_MANY_MEETINGS = phrase("开了(?:几|多少|好多)[次回]")
+_TO_LOOK_AT = phrase("^(?!.*(?:导|打印|文件|表)).*看")
+_AS_A_FILE = phrase("导|打印|文件|表|[Ww]ord")
+_HIS_OWN = phrase("(?<![要用给帮让])我(?![们组]|要[抄写])|[给帮]我[登记签]|本人|自己")
+_WHO_WAS_AWAY = phrase("那[次回天场]是?(?:谁|哪.{1,2}[个位])没")
+_OWES = phrase("欠|补[了没过完上]|差的是?哪")
+_WHETHER_HELD = phrase("[开上搞][过了]")
+_WHO_CANNOT = phrase("[来去到]不[了成]|参加不了|不能[来去参]")
+_WHETHER_MADE_UP = phrase("(?:没[来去到参]|缺|请假)[^。？]*补[了没上过完]|补[完上]了?[没吗]|谁还?没有?补")
+
+
+def _of_the_branch(said: Said, asked: Reading) -> Reading:
+    """二组的会开了没 is of that group's meeting, whoever else is named; 开了几次 is of what was held."""
+    if _WHETHER_I_AM_DOWN.search(said.words) and GIST not in asked.slots:
+        return _own(said, reading(Intent.QUERY_OWN, what="attendance", period=asked.slots.get("period")))
+    slots = {**asked.slots, **_of_group(said)}
+    owes = "name" in slots and "period" not in slots and _OWES.search(said.words)
+    if not {"duty", "what"} & set(slots) and (owes or _WHETHER_MADE_UP.search(said.words)):
+        slots["duty"] = "make_up"
+    of_that_day = "name" in slots or _WHO_WAS_AWAY.search(said.words)
+    if slots.get("duty") == "make_up" and "period" in slots and of_that_day:  # overdue or not
+        del slots["duty"]
+    elif not {"duty", "what"} & set(slots) and _WHO_CANNOT.search(said.words):
+        slots["duty"] = "leave"
+    if Role.INSPECTOR in said.speaker.roles and _THOSE_HE_INSPECTS.search(said.words) and "duty" not in slots:
+        slots |= {"branch": ALL, "what": "behind"} if slots.get("what") != "inspectors" else {}
+    if slots.get("event") == Event.GROUP_MEETING and "group" in slots and "name" in slots:
+        slots = {name: value for name, value in slots.items() if name != "name"}
+    if said.has(_ITS_RECORD) and not {"name", "duty", "what"} & set(slots) and _TO_LOOK_AT.search(said.words):
+        slots["what"] = "held"
+    if slots.get("what") == "held" and "event" not in slots and _WHAT_WAS_STUDIED.search(said.words):
+        slots["event"] = Event.FRIDAY_STUDY.value
+    several = len({one.event for one in said.values(EVENT)} - {None}) > 1 and slots.get("branch") != ALL
+    whether = several and "period" in slots and _WHETHER_HELD.search(said.words)
+    if (whether or _HOW_OFTEN.search(said.words)) and not {"name", "duty", "what"} & set(slots):
+        slots["what"] = "totals" if slots.get("branch") == ALL else "held"
+        slots["events"] = list(dict.fromkeys(one.event.value for one in said.values(EVENT) if one.event))
+        slots.setdefault("period", {"from": f"{said.today.year}-01-01", "to": f"{said.today.year}-12-31"})
+    return Reading(asked.intent, slots)
+
+
+def _coming(said: Said, asked: Reading) -> Reading:
+    slots = {**asked.slots, **_of_group(said)}
+    if GIST in slots:
+        return asked
+    slots |= _not_next_year(said, slots)
+    if _WHETHER_STUDY.search(said.words):  # 上午上了党课，下午还学不学
+        slots["event"] = Event.FRIDAY_STUDY.value
+    details = [name for name, words in DETAILS.items() if words.search(said.words)]
+    return reading(asked.intent, **slots, details=details or None)
+
+
+_OUR_GROUP = phrase("(?:我们?|咱们?)[那这]个?党?小?组")
+_A_GROUP = phrase("([一二三四五六1-6]|我们)党?小?组(?!织)")
+
+
+def _not_next_year(said: Said, slots: Slots) -> Slots:
+    """11月的是几号来着, asked in December."""
+    far_ahead = "period" in slots and slots["period"]["from"] > str(said.today + _FAR_AHEAD)
+    missed = (
+        "period" in slots and "补学" in said.words and said.first(DAY) is not None
+    )  # 18日学的什么，我准备补学
+    if "period" in slots and _AT_THE_YEARS_END.search(said.words):
+        return {"period": {"from": str(said.today), "to": str(said.today + _THESE_MONTHS)}}
+    return {"period": said.aside().span(Tense.PAST)} if far_ahead or missed else {}
+
+
+def _of_group(said: Said) -> Slots:
+    if len(set(_A_GROUP.findall(said.words))) > 1:
+        return {}
+    group = said.group() or (said.speaker.group if _OUR_GROUP.search(said.words) else None)
+    if group is None:
+        return {}
+    meets = said.event() is None and _OF_ITS_MEETING.search(said.words)
+    return {"group": group, **({"event": Event.GROUP_MEETING.value} if meets else {})}
+
+
+def _planned(said: Said, plan: Reading) -> Reading:
+    """我来讲, 老地方"""
+    lecturer = parts_played(said.aside()).roles.get("lecturer")
+    who = _HE_LECTURES.search(said.text)
+    lecturer = lecturer or (said.marks.value(who[1]).person if who else None)
+    lecturer = lecturer or (said.speaker if _I_LECTURE.search(said.words) else None)
+    slots = {
+        name: value for name, value in plan.slots.items() if name != "place" or not _AS_ALWAYS.search(value)
+    }
+    gather, rest = gathering(said)
+    if gather:
+        begins = rest.time()
+        slots |= {"time": begins and begins.at, "place": with_gathering(place(rest) or "", gather)}
+    slots["gathers"] = only_gathers(said)
+    if _ASKED_OF_ALL.search(said.words) and (note := to_be_said(said.words)):
+        slots |= {"notify": True, "note": note}
+    slots.setdefault("topic", left_over(said, plan.slots))
+    as_always = "place" not in slots and _AS_ALWAYS.search(said.words) is not None
+    same_hour = "time" not in slots and _SAME_HOUR.search(said.words) is not None
+    return reading(
+        plan.intent,
+        **slots,
+        lecturer=lecturer and lecturer.name,
+        as_always=as_always or None,
+        same_hour=same_hour or None,
+    )
+
+
+_ASKED_OF_ALL = phrase("[请让叫](?:大家|各位|同志们)")
+_I_LECTURE = phrase("(?<![跟和听给])我(?:自己|亲自|来)*主?讲(?![啊一两几])")
+_HE_LECTURES = phrase(f"(?<![跟和听给])({NAME})(?:同志)?来?讲(?=$|[，。 ])")
+_AS_ALWAYS = phrase("老地方|原来的?地方|地[点方](?:都|也)?(?:不变|照旧|[同跟和]上[周次回])")
+_SAME_HOUR = phrase("老时间|时间[、和]?(?:地[点方])?(?:都|也)?(?:不变|照旧|[同跟和]上[周次回])")
+
+
+def _to_be_told(said: Said, notice: Reading) -> Reading:
+    """通知大家 is not of whom one has just asked about; 提醒他 is of nobody else."""
+    if notice.slots.get(GIST) in ("remind_me", "forget_reminder", "notice_all"):
+        return notice
+    everybody, one = _EVERYBODY.search(said.words), _HIM.search(said.words)
+    slots, limit = dict(notice.slots), _BY_THEN.search(said.text)
+    if limit is not None:  # 今天下班前登记好: no day of a meeting
+        until = said.part(limit[1]).glance(Tense.FUTURE)
+        rest = said.aside().part(said.text.replace(limit[0], "，"))
+        slots = {"until": until, **slots} | ({} if rest.first(DAY) else {"date": None})
+    elif (within := _WITHIN.search(said.text)) and (span := said.part(within[1]).span(Tense.FUTURE)):
+        slots["until"] = span["to"]
+    if said.speaker.roles and _THEIR_SECRETARIES.search(said.words):
+        slots["names"] = None  # not the speaker's own
+    if NOT_LOGGED.search(said.words):
+        slots["within"] = said.aside().part(_BY_THEN.sub("，", said.text)).span(Tense.PAST)
+    return reading(
+        notice.intent,
+        **{**slots, **more_exactly(said, slots)},
+        but=spared(said) or None,
+        everybody=bool(everybody) or None,
+        him=bool(one) or None,
+    )
+
+
+_THEIR_SECRETARIES = phrase("[没未][^，。]*的(?:支部)?的?书记")
+_WITHIN = phrase(f"({PERIOD})(?:之|以)?内")
+_BY_THEN = phrase(f"({DAY})(?:(?:{PART}|{TIME}|下班)*[之以]?前|[之以]内)")
+_EVERYBODY, _HIM = phrase("大家|全体|各位|所有|各支部|[都全]催|没.{1,4}的"), phrase("(?<!其)[他她](?![们俩])")
+
+
+def _decided(said: Said, decision: Reading) -> Reading:
+    """明天的假准了: not his other one."""
+    day = said.up_to(_LEAVE).glance(Tense.FUTURE) if decision.slots.get("what") == "leave" else None
+    return reading(decision.intent, **{"date": day, **decision.slots})
+
+
+def _of_rules(said: Said, asked: Reading) -> Reading:
+    """补学都学啥: what he owes, and no rule."""
+    if not {GIST, "date"} & set(asked.slots) and "补" in said.words and DETAILS["内容"].search(said.words):
+        return reading(Intent.QUERY_OWN, what="make_up")
+    return asked
+
+
+def _beside(said: Said, talk: Reading) -> Reading:
+    """周三党课我晚到一会儿: at which."""
+    if talk.slots.get("kind") != "late":
+        return talk
+    day, officers = (
+        said.glance(Tense.FUTURE),
+        [one.account for one in said.known() if one.offices and one != said.speaker],
+    )
+    when = {"date": day, "event": said.event_code()} if day is not None else {}
+    return reading(talk.intent, **{"to": next(iter(officers), None), **talk.slots, **when})
+
+
+def _whose_leave(said: Said, undone: Reading) -> Reading:
+    """孔知行的假不用请了 is never of the speaker's own."""
+    whose = _HIS_LEAVE.search(said.text)
+    person = said.marks.value(whose[1]).person if whose is not None and "我" not in whose[0] else None
+    if person is None or person == said.speaker:
+        return undone
+    return reading(undone.intent, **{**undone.slots, "what": "his_leave", "name": person.name})
+
+
+_HIS_LEAVE = phrase(
+    f"(?:^|[，。 那把给帮替回销消掉])({NAME})(?!(?:同志)?(?:[批准给帮替代说让]|同意))[^。；]{{0,14}}假"
+)
+_CLOSED_ONES_TOO = phrase("销了?号的也|包括已?销|以前|之前查|老问题|历[次史]|查出过|出过")
+
+
+def _of_problems(said: Said, asked: Reading) -> Reading:
+    """销了号的也算"""
+    ever = _CLOSED_ONES_TOO.search(said.words) and not {"state", "item"} & set(asked.slots)
+    return reading(asked.intent, **asked.slots, state="all") if ever else asked
+
+
+def _held(said: Said, report: Reading) -> Reading:
+    return reading(report.intent, **{"topic": left_over(said, report.slots), **report.slots})
+
+
+def _of_points(said: Said, asked: Reading) -> Reading:
+    """上周还是99.8: since when."""
+    if asked.slots.get("detail") != "change" or "indicator" in asked.slots:
+        return asked
+    return reading(asked.intent, **asked.slots, what="score_change", **since(said))
+
+
+_LEAVE = phrase("假")
+_NARROWED: Mapping[Intent, Callable[[Said, Reading], Reading]] = {
+    Intent.QUERY_OWN: _own,
+    Intent.QUERY_MISSING: _of_the_branch,
+    Intent.QUERY_CALENDAR: _coming,
+    Intent.PLAN_MEETING: _planned,
+    Intent.LOG_MEETING: _held,
+    Intent.NOTIFY: _to_be_told,
+    Intent.QUERY_RULE: _of_rules,
+    Intent.QUERY_MATERIAL: _of_rules,
+    Intent.QUERY_STANDING: _of_points,
+    Intent.OTHER: _beside,
+    Intent.QUERY_REMINDERS: lambda said, asked: reading(
+        asked.intent, **{"event": said.event_code(), **asked.slots}
+    ),
+    Intent.REVOKE: _whose_leave,
+    Intent.AMEND: lambda said, told: Reading(told.intent, {**told.slots, **what_is_left(said, told)}),
+    Intent.QUERY_ITEMS: _of_problems,
+    Intent.APPROVE: _decided,
+    Intent.REFUSE: _decided,
+}

@@ -1,0 +1,83 @@
+"""下周二早上八点提醒我交笔记: when somebody wants to be reminded, and of what."""
+
+import re
+from dataclasses import replace
+from datetime import date, timedelta
+
+from bot.language.intents import Slots
+from bot.language.marking.days import Tense
+from bot.language.marking.marks import DAY, EVENT, LENGTH, NUMBER, PART, PERIOD, TIME
+from bot.language.marking.said import Said
+from bot.language.phrase import phrase
+
+LONGEST = 60
+REMIND_ME = f"(?:提醒|提示|[叫喊催]|通知)(?:(?:{NUMBER}|一)?[下声])?[我俺](?!们)"
+_HOURS = {
+    "[早晨]|上班": "08:30",
+    "上午": "09:00",
+    "中午": "12:00",
+    "下班": "17:00",
+    "下午|午后": "14:30",
+    "晚|夜": "19:00",
+}
+"""For a part of the day."""
+_WHEN = f"(?:以后|每天?|个月|周(?:{NUMBER}|[一二三四五六日])|{DAY}|{PERIOD}|{PART}|{TIME}|{LENGTH}[之以]?[后前]|{NUMBER}?[上下]班[之以]?[前后时]?|的时候|左右|那天|到时候?|[的在 ])"
+_ASKING = phrase(
+    f"(?:麻烦|请于?|劳驾|帮忙|你|您|记得|能不能|可以|能|再|也|{_WHEN})*{REMIND_ME}(?:(?:{NUMBER}|一)?[下声遍](?!班))?{_WHEN}*"
+)
+_BESIDE = phrase(
+    "^(?:[，。 ]|对了|那就|好了|我说的是提醒|不是[^，。]{1,6}[，。 ]+是?)+|(?:[，。？！ 吧呗啊哈呀]|行[不吗]行?|好[不吗]好?|可以[不吗]|谢谢|我?(?:怕|别)(?:我|到时候)?忙?忘[了记]+|我记性不好)+$"
+)
+_EVERY_WEEK = phrase("每(?:个?(?:周|星期|礼拜))([一二三四五六日天])")
+_EVERY_MONTH = phrase("每个?月")
+_IN = phrase(f"({LENGTH})[之以]?后")
+_BEFORE = phrase(f"(?:提前|(?:开会|{EVENT})[之以]?前)({LENGTH})")
+
+
+def own_reminder(said: Said) -> Slots:
+    """The time beside 提醒我, else any that is named."""
+    asking = _ASKING.search(said.text)
+    when = said.part(asking[0]) if asking is not None else said
+    day, hour = _day(when) or _day(said), _hour(when) or _hour(said)
+    later, sooner = _IN.search(when.text), _BEFORE.search(said.text)
+    length = said.marks.value(later[1]) if later is not None else None
+    if length is not None and not length.days and length.minutes:
+        moment = said.at + timedelta(minutes=length.minutes)
+        day, hour = moment.date(), f"{moment:%H:%M}"
+    elif length is not None and length.days:
+        day = said.today + timedelta(days=length.days)
+    if day is None and hour is not None:
+        day = said.today + timedelta(days=hour <= f"{said.at:%H:%M}")
+    if sooner is not None:  # when that is, only the plan tells
+        minutes = said.marks.value(sooner[1]).minutes
+        return {"sooner": minutes, "on": said.glance(Tense.FUTURE), "event": said.event_code()}
+    rest = said.text.replace(asking[0], "", 1) if asking is not None else said.text
+    note = _BESIDE.sub("", said.marks.plain(rest))[:LONGEST]
+    return {"date": day, "time": hour, "note": note if len(note) > 1 else None}
+
+
+def _day(said: Said) -> date | None:
+    weekly = _EVERY_WEEK.search(said.words)
+    if weekly is not None:
+        weekday = min("一二三四五六日天".index(weekly[1]), 6)
+        return said.today + timedelta(days=(weekday - said.today.weekday()) % 7)
+    day = said.glance(Tense.FUTURE)
+    if day == said.today and _EVERY_MONTH.search(said.words):
+        return replace(said, at=said.at + timedelta(days=1)).glance(Tense.FUTURE)
+    span = said.part(said.text).span(Tense.FUTURE) if day is None and said.first(PERIOD) else None
+    return day or (max(date.fromisoformat(span["from"]), said.today) if span else None)
+
+
+def _hour(said: Said) -> str | None:
+    time = said.time()
+    return time.at if time else next((at for part, at in _HOURS.items() if re.search(part, said.words)), None)
+
+
+_MOVED = phrase(f"改[到成在为]?((?:{DAY}|{PART}|{TIME})+)")
+
+
+def moved_reminder(said: Said) -> Slots:
+    """改下午两点提醒: the new day or hour of one that stands; nothing where none is moved."""
+    to = _MOVED.search(said.text) if "提醒" in said.words and said.event() is None else None
+    when = said.part(to[1]) if to is not None else None
+    return {"date": _day(when), "time": _hour(when)} if when is not None else {}

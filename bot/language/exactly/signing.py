@@ -1,0 +1,38 @@
+"""李娜 李强都坐这儿呢，给他们签上: who is there, named by somebody else."""
+
+import re
+
+from bot.language.marking.away import ABSENT, LEAVE
+from bot.language.marking.marks import DAY, EVENT, NAME, NUMBER, PART
+from bot.language.marking.mood import Mood
+from bot.language.marking.said import Said
+from bot.language.phrase import phrase
+
+LONGEST = 80
+_THERE = "坐(?:在?这[儿里]?|一起|着|下)|在(?:这[儿里]?|现?场|会场|呢)|到(?:了|场|位|齐)|来了?|进来|签(?:上|到|一下|了|一?个到?)|补签|打卡|报到"
+_MAY_BE = phrase(f"(?=.*[到来在坐签卡]).{{4,{LONGEST}}}", re.DOTALL)
+_SIGNS_IN = phrase(
+    f"(?:{NAME}|{DAY}|{PART}|{EVENT}|{_THERE}|(?:我们)?{NUMBER}(?:个|位|名)?(?:人|同志)?|[，。、！~ ]|同志|[和跟与]|还有|今天|刚刚?|现在|已经?|[都也全就]"
+    "|手机(?:没带|没电|忘带?|坏|不在身边)|[没忘]带手机|不会[弄用]|不是我|一块儿?|[补是]|[给帮替把]|[他她]们?|[俩仨]|我们?|咱们?|[这那]?几[个位]人?|一起|麻烦|请|你|先|算|登记|记|一下|[了呢啊呀啦吧哈的上])+"
+)
+_FOR_THEM = phrase("(?<![别不用要能没])[给帮替][他她]们?俩?也?(?:都|补)?签(?:上|一下|个?到|了)?[吧啊哈。]*$")
+_MYSELF = phrase("(?<![帮给跟替让])[我咱]")
+
+
+def may_sign_in_others(text: str) -> bool:
+    """A first look, before its words are marked."""
+    return _MAY_BE.fullmatch(text) is not None
+
+
+def signed_in(said: Said) -> list[str]:
+    """The names of those who are there, the speaker's among them where he counts himself in; nobody where more is told."""
+    if said.mood is not Mood.STATEMENT or said.first(NAME) is None or not re.search(_THERE, said.text):
+        return []
+    if not (_SIGNS_IN.fullmatch(said.text) or said.has(_FOR_THEM)) or re.search(
+        f"{ABSENT}|{LEAVE}", said.words
+    ):
+        return []
+    people = [person.name for person in said.named()]
+    people += [said.speaker.name] * bool(_MYSELF.search(said.words))
+    found = list(dict.fromkeys(people))
+    return [] if found == [said.speaker.name] else found

@@ -1,0 +1,1 @@
+"""Which passage of a document answers a question about the rules."""

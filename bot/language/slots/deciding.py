@@ -1,0 +1,83 @@
+"""Yes and no to requests for leave, as people say it: 明天的可以批，30号的不同意."""
+
+import re
+from collections.abc import Collection
+from datetime import date
+
+from bot.domain.activity import Event
+from bot.language.intents import Intent, Reading
+from bot.language.marking.days import Tense
+from bot.language.marking.marks import DAY, ITEM, NAME, NUMBER
+from bot.language.marking.mood import Mood, mood
+from bot.language.marking.said import Said, reading
+from bot.language.phrase import phrase
+
+_MAY_DECIDE = phrase("批|准|同意|可以|不得?行|不能请|驳回|没问题")
+_NO = phrase("不(?:同意|批|准(?!时|备|确)|予|能[请批]|可以请|行)|别批|驳回|不能(?:请|准)")
+_YES = phrase(
+    "(?<!没)(?<!未)(?<!待)同意|(?<![没未待谁大上这那一])批(?![评发次复改注量]|没|过没)|准(?:了|假|他|她)|^(?:就|都|的|那|也)*可以(?:的|吧)?$|可以请|(?:的|那个)可以[的吧]?$"
+)
+_CLAUSE = phrase(r"[^，。；！\n ]+")
+
+
+def may_decide(text: str) -> bool:
+    """A first look, before its words are marked."""
+    return _MAY_DECIDE.search(text) is not None
+
+
+def gives_a_reason(text: str) -> bool:
+    """不批，开庭可以调: something is said beside the no."""
+    clauses = re.split("[，,。；; ]", text)
+    return any(len(one) > 3 and not may_decide(one) and "假" not in one for one in clauses)
+
+
+_GRANTED = phrase(
+    "[，。 ]*(?:我(?:这[儿边里]?|已经)?)?(?:也|都)?(?:准了|同意了?|批了|准假了?)(?:就行|就可以)?[了啊哈吧。！]*$"
+)
+
+
+def without_verdict(text: str) -> str:
+    """董思源下午来不了，准了: what was granted; empty where nothing is granted at the end."""
+    rest = _GRANTED.sub("", text)
+    return rest if rest != text else ""
+
+
+def verdicts(said: Said, asked_for_leave: Collection[str]) -> list[Reading]:
+    """One reading for each yes or no, with whom and what it is of: those named who did ask for leave.
+
+    A name that was said before holds for what follows.
+    """
+    found: list[Reading] = []
+    names: list[str] = []
+    day: date | None = None
+    event: Event | None = None
+    for clause in _CLAUSE.findall(said.text):
+        part = said.part(clause)
+        here = [one.person.name for one in part.values(NAME) if one.person is not None]
+        names = [name for name in here if name in asked_for_leave] or names
+        day = part.day(Tense.FUTURE) if re.search(DAY, clause) else day
+        event = Event(code) if (code := part.event_code()) else event
+        says_no = _NO.search(part.words) is not None
+        if mood(clause)[0] is not Mood.STATEMENT or not (says_no or _YES.search(part.words)):
+            continue
+        if re.search(f"{NUMBER}(?:号|条)|全部|都", part.words):
+            return []  # several at once, or problems of an inspection
+        intent = Intent.REFUSE if says_no else Intent.APPROVE
+        of_what = reading(intent, date=day, event=event.value if event else None, what="leave")
+        found += [Reading(intent, {"name": name, **of_what.slots}) for name in names] or [of_what]
+        day, event = None, None
+    return found
+
+
+_OF_A_REQUEST = phrase(
+    f"^(?:{NAME}(?:[、和跟]{NAME})*(?:的|请假|补学|那个|也)|{ITEM}).*(?:[批准]|同意|通过|认可|驳回)"
+)
+
+
+def each_verdict(said: Said) -> list[tuple[Said, Intent]]:
+    """Nothing where fewer than two clauses name a request and decide on it."""
+    clauses = [one for one in _CLAUSE.findall(said.text) if _OF_A_REQUEST.match(one) and "没" not in one]
+    found = [
+        (said.part(one), Intent.REFUSE if re.search("不|驳回", one) else Intent.APPROVE) for one in clauses
+    ]
+    return found if len(found) > 1 else []

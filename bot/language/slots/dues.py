@@ -1,0 +1,92 @@
+"""党费 of a month: complete, or all but some [talk 10]."""
+
+import re
+
+from bot.language.intents import Intent, Reading, Values
+from bot.language.marking.days import DaySpan, Tense
+from bot.language.marking.marks import NAME, NUMBER
+from bot.language.marking.said import Said, reading
+from bot.language.phrase import phrase
+
+_ALL_PAID = phrase(
+    "(?:收|交|缴|收缴|交纳|缴纳|上交)(?:齐|完|全|清|毕|妥|够|了)"
+    f"|(?:全部?|都|均|已经?|全体|悉数|一个不[少落]|全员|{NUMBER}个?人?){{1,4}}[^，。；不没未]{{0,6}}(?:收|交|缴"
+    "|上交)|收缴完毕|交纳完毕|齐了|无欠缴|没有欠"
+)
+_UNPAID = phrase(
+    r"(?:没(?:有)?|未|不)(?:交|缴|收|上交|按时|齐|够)|没(?:来得及|顾上)[交收]|欠|(?<!不)差|还有(?!.?[桩件]|.?个?事|就是)|还剩|除了?|除去|就剩|只剩|只差|拖|漏(?![登记录报])|缺|待交|未收"
+)
+
+
+_NAMED_WITHOUT = phrase(f"{NAME}[^，。；]{{0,6}}[没未]|[没未][^，。；]{{0,6}}{NAME}")
+"""Whoever is named with any 没 has not paid: 党费收了，崔浩还没给."""
+
+
+_HAS_PAID = phrase(
+    f"(?<![差剩欠除])(?<!除了){NAME}(?:[、和跟]?{NAME})*[^，。；没未不其别都外{NAME[1:-1]}]{{0,12}}(?:转|交|缴|补|带|给|送|付)[过来上交给我齐清]*[了啦]"
+)
+
+
+_SENDS_WORD = phrase(f"{NAME}[让托叫]我|[跟和找]{NAME}(?=[^，。没未欠差]*(?:对|核|确认|问)[过了])")
+
+
+def have_paid(said: Said) -> set[str]:
+    """侯凯刚转给我了"""
+    return {person.name for found in _HAS_PAID.finditer(said.text) for person in said.part(found[0]).named()}
+
+
+def dues(said: Said) -> list[Reading]:
+    """Which month, and who has not paid."""
+    slots: Values = {"period": said.span(Tense.PAST) or _this_month(said)}
+    excepted = _UNPAID.search(said.text) or _NAMED_WITHOUT.search(said.text)
+    asked = len(said.questions)
+    names = (
+        [person.name for person in said.part(_SENDS_WORD.sub("", _HAS_PAID.sub("", said.text))).named()]
+        if excepted
+        else []
+    )
+    if names:
+        slots["unpaid"] = list(dict.fromkeys(names))
+    elif excepted and (number := _unpaid_count(said)) is not None:
+        slots["unpaid"] = number
+    elif len(said.questions) > asked:
+        pass  # somebody was named who is not known: the question is asked, nothing is concluded
+    elif _somebody_owes(said):
+        said.ask("请问还有谁没交党费？")
+    else:
+        slots["present"] = "all"
+    return [reading(Intent.LOG_DUES, **slots)]
+
+
+def _somebody_owes(said: Said) -> bool:
+    """党费还没收齐: but neither who nor how many."""
+    excepted = _UNPAID.search(said.text)
+    return (
+        excepted is not None
+        and not re.search(NAME, said.text)
+        and _unpaid_count(said) is None
+        and not _ALL_PAID.search(said.text[: excepted.start()])
+        and not _NOBODY.search(said.words)
+    )
+
+
+_NOBODY = phrase(
+    "无(?:人)?欠|没有?(?:人)?(?:欠|漏|拖欠|不交|没交|未交)|一个(?:都)?(?:没|不)[落少差缺]|一分不[少差]"
+)
+_NUMBER_UNPAID = phrase(
+    f"(?:还有|还剩|还差|差|欠|剩|只差|就差|只剩|缺|除了?)(?:着)?({NUMBER})(?:个|名|位)?(?:人|同志|党员|老同志)?"
+    f"|({NUMBER})(?:个|名|位)?(?:人|同志|党员|老同志)?(?:还|都)?(?:没|未|欠)"
+)
+
+
+_NOT_ONE = phrase(f"{NUMBER}个?人?[都也](?:没有?|不)[欠落少差缺漏]")
+
+
+def _unpaid_count(said: Said) -> int | None:
+    found = _NUMBER_UNPAID.search(_NOT_ONE.sub("", said.text))
+    return int(said.marks.value(found[1] or found[2])) if found is not None else None
+
+
+def _this_month(said: Said) -> dict[str, str]:
+    first, last = DaySpan("month", shift=0).span(said.today, Tense.PAST)
+    return {"from": first.isoformat(), "to": last.isoformat()}

@@ -1,0 +1,72 @@
+"""Which duty a question is about where it is about no session: 谈话, 党费, 签收, 请假 [talk 15]."""
+
+import re
+from datetime import date
+
+from bot.language.marking.days import Tense
+from bot.language.marking.marks import DAY
+from bot.language.marking.said import Said
+from bot.language.phrase import phrase
+
+DUTIES: tuple[tuple[str, re.Pattern[str]], ...] = (
+    ("signature", phrase("签收")),
+    ("application", phrase("申报|(?:没|未)报(?:星|[一二三四五]星)|报星|报了?[一二三四五]星")),
+    ("talk", phrase("谈话|谈心|谈过|没谈|谈到")),
+    ("dues", phrase("党费")),
+    ("volunteering", phrase("志愿")),
+    ("pledge", phrase("承诺|践诺|评诺|先锋创绩")),
+    ("rectification", phrase("整改[^，。？]*(?:交|逾期|上来|报)|(?:交|报|逾期)[^，。？]*整改")),
+    ("training", phrase("培训")),
+    (
+        "make_up",
+        phrase("补学|补课|补的?课|没补(?!登|录|记|签)|欠着?课|(?:课|学习)[^，。]{0,5}补(?:了[没吗]|没补)"),
+    ),
+    ("leave", phrase("请(?:了|过|的)?假|休假|病假|事假|的假(?![期日的])|假条|的批了?[没吗]")),
+    ("inspection", phrase("检查(?!组|出|发现)|没被?查(?:[到过]|$)")),
+)
+"""By what people call it. The first that fits is meant: 整改单没签收 is about the signature."""
+
+OF_BRANCHES = frozenset({"signature", "application", "rectification", "inspection"})
+"""What a branch owes as a whole: who names none asks about all."""
+
+OF_SESSIONS = frozenset({"leave", "make_up"})
+"""What is owed or told of a session: the event is named beside it."""
+
+_BRANCHES = phrase(
+    "(?:哪|几)(?:些|几|个|家)?(?:个|家)?支部|哪几家|各(?:个)?支部|(?:没|未|剩|差|逾期)[^，。？]{0,10}(?<![我本咱们])支部(?!的|谁|还|都|里)"
+)
+
+
+def duty_named(words: str) -> str | None:
+    """The duty that the words name, by its code; None where they name none."""
+    return next((code for code, pattern in DUTIES if pattern.search(words)), None)
+
+
+def asks_of_branches(words: str) -> bool:
+    """哪些支部, 没签收的支部"""
+    return _BRANCHES.search(words) is not None
+
+
+_BY_THEN = phrase(f"(?<!{DAY}){DAY}[之以]?前")
+
+
+def time_of(said: Said, duty: str | None) -> dict[str, str] | None:
+    """The time that is asked about."""
+    if duty is None:  # 31号前还有没登的吗 asks about all until then
+        return said.part(_BY_THEN.sub("", said.text)).span(Tense.PAST)
+    said = said.up_to(dict(DUTIES)[duty])
+    return _about_now(said) if duty == "leave" else _until_now(said)
+
+
+def _about_now(said: Said) -> dict[str, str] | None:
+    """周五请假的有谁: the Friday that comes, where it is near; else the last one."""
+    coming = said.span(Tense.FUTURE)
+    near = coming is not None and 0 <= (date.fromisoformat(coming["from"]) - said.today).days < 7
+    return coming if near else said.span(Tense.PAST)
+
+
+def _until_now(said: Said) -> dict[str, str] | None:
+    """明天截止 is a deadline, not the time that is asked about."""
+    period = said.span(Tense.PAST)
+    over = period is not None and date.fromisoformat(period["from"]) > said.today
+    return None if over else period

@@ -1,0 +1,395 @@
+"""What is wrong with a branch, as it is found: the fault, how bad it is, and by when it has to be put right."""
+
+import re
+from datetime import date
+
+from bot.language.intents import Intent, Reading, Values
+from bot.language.marking.branches import ALL
+from bot.language.marking.days import Tense
+from bot.language.marking.marks import BRANCH, DAY, EVENT, ITEM, LENGTH, NAME, NUMBER, PART, PERIOD
+from bot.language.marking.numbers import CHINESE, small
+from bot.language.marking.said import Said, reading
+from bot.language.phrase import phrase
+from bot.language.slots.eves import eve
+
+_SEVERITIES = (
+    ("grave", phrase("严重(?!不足)|重大问题|性质恶劣")),
+    ("serious", phrase("较重|较为?严重|比较(?:严)?重|偏重|较大")),
+    ("minor", phrase("一般(?!来说|都|是|情况下)|轻微|不严重|较轻|小问题")),
+)
+_SEVERITY_CLAUSE = phrase(
+    "(?:程度|定|算|属|列|按|记|为|个|是|属于|性质|问题){0,4}(?:较为严重|较严重|比较严重|比较重|较重|偏重|一般|严重"
+    "|轻微|较轻)(?:的)?(?:问题|程度|级|级别|处理|情形|违规)?(?:问题)?"
+)
+_TERM_WORDS = "说明|说清|整改|改[好完正掉]?|补[齐好上]?|完成|内|前|期|限|销号|解决|落实|交|到位|弄好"
+_TERM = phrase(
+    "(?:[要限请责给]令?|务必|最迟|必须)?(?:求|期|他们|你们|它|在|于|时间|他"
+    f"|其){{0,4}}(?P<length>{LENGTH})(?:的)?(?:之|以)?(?:内|期限|时间)?(?:要|必须|务必|把它|给|得)?(?:整改|改|补"
+    "|完成|解决|落实|销号|交)?(?:[好完齐上正]|到位|完毕|结束|掉)?"
+    "|(?:[要限请责]令?|务必|最迟|必须|给他们|整改|期限)?(?:求|期|在|于|时限|到|至|是|为"
+    f"|：){{0,4}}(?P<day>{DAY})(?:之|以)?前?(?:要|必须|务必|得|把|给)?(?:整改|改|补|完成|解决|落实|销号"
+    "|交|说明|说清)?(?:[好完齐上正]|到位|完毕|结束|掉)?"
+)
+_RATED = phrase(
+    "(?:^|[，。；、 （])(?:程度|定为|属|算|性质|按)?(?:较为?严重|比较重|较重|一般|严重|轻微)(?:问题|程度)?(?=$"
+    "|[，。；、 ）])"
+)
+"""A severity as a clause of its own."""
+_LIMITED = phrase("(?:[限期改]|整改|务必|最迟|必须)(?:在|于|到|至|是|为|：)?$")
+_BY_THEN = phrase(
+    "(?:之|以)?[内前](?:要|整改|改|补|完|解决|落实|销号|交|务必|必须|到位|弄|$|[，。；])|整改|改|补|完成"
+)
+POINTS_OFF = phrase(rf"扣(?:掉|除|了)?{NUMBER}分?")
+_LED_IN = phrase(
+    f"^(?:{DAY}(?!的?{EVENT})|{PART}|刚才?|刚刚|录入?(?=一|个|条)|[要想](?:记|登记)|查完了?|今天|我们?|检查组?|抽查|现场|检查|这次|去|在|到|查[看出]?|看完|台账(?![漏缺少没未不错])"
+    "|发现|查到|查出|查的|看到|看|记(?=[一上个条下])|登记(?=[一个条问：])|录入|新增|再?加(?=[一个条上：]|[\ue000-\uf8ff])|[漏落]了(?=[\ue000-\uf8ff]条|一条)|加|添加|存在|列|一个|一条|个|条"
+    rf"|一下|下|了|着|的|啊|哈|诶|哎|嗯|开(?={NUMBER}条)|{NUMBER}条(?=[：啊，])|那个|问题|是|有(?!的)|如下|：|；|，|。|、| |\n|{BRANCH}|给|那边|这边|他们|该支部|指标|对应|整改"
+    rf"|查了|{NUMBER}[个条]问题|按|关于|被查|记上|{NUMBER}[、.，)）]|报告|另外|还有|第?{NUMBER}[条个项](?!人)|[A-E]\d\d(?:项|指标)?|{PERIOD}检查"
+    "|[:：])+"
+)
+_FAULT = phrase(
+    "没|未|缺|不(?!错|用|是)|漏|少|错|乱|空白|是空的?|超期|逾期|代签|雷同|抄|混|无|滞后|迟|造假|走过场|脱节|松散|旧|坏|破"
+    "|过期|敷衍|简单|应付|问题"
+)
+_EVENTS_OF_THEIR_OWN = phrase(r"(?:[；。\n]|[， ](?=(?:另外|还有)?[\ue200-\ue3ff]))")
+_AND_ANOTHER = phrase("，(?:还有|另外)(?:一个|一条)?(?:就?是)?(?:那个|他们|(?=[^，。]{5}))")
+"""还有那个学习笔记…: a fault of its own."""
+
+
+_FOUND_IN_ORDER = phrase(
+    f"^(?:{BRANCH}[、和跟]?){{2,}}[^，。]{{0,6}}[看查]了，(?=.*{BRANCH})|{BRANCH}是?没有?(?:啥|什么)?问题[，。](?=.*{BRANCH})"
+)
+"""七支部和九支部都看了，七支部没问题: no fault is of these."""
+
+
+def without_those_in_order(said: Said) -> Said:
+    return said.part(_FOUND_IN_ORDER.sub("", said.text))
+
+
+def findings(said: Said) -> list[Reading]:
+    """What is wrong, where, how badly, and by when it has to be put right."""
+    said = _with_points(said)
+    if len(_LISTED.split(said.text)) > 2 and re.search(BRANCH, said.text):
+        return _findings_of_list(said)
+    apart = _AND_ANOTHER.split(said.text)
+    if len(apart) > 1 and all(_FAULT.search(_fact(said, one)) for one in apart):
+        branch = "".join(re.findall(BRANCH, apart[0])[:1])
+        return [
+            _finding(said.part(one if re.search(BRANCH, one) else f"{branch}{one}"), said) for one in apart
+        ]
+    counted = _as_many_as_announced(said) or _all_alike(said)
+    if counted:
+        return counted
+    parts = [part for part in _EVENTS_OF_THEIR_OWN.split(said.text) if part.strip(" ，。；")]
+    faults = [part for part in parts if _fact(said, part)]
+    if len(faults) < 2 or (
+        len({mark for part in faults for mark in re.findall(BRANCH, part)}) < 2
+        and not all(has_term(said, part) or _RATED.search(part) for part in faults)
+    ):
+        return [_finding(said, said)]
+    readings = []
+    branch = ""
+    for part in parts:
+        named = re.findall(BRANCH, part)
+        branch = named[0] if named else branch
+        if part in faults and branch:
+            readings.append(_finding(said.part(part if named or not branch else f"{branch}{part}"), said))
+    return readings
+
+
+def _with_points(said: Said) -> Said:
+    """两个问题 1党费缺 2记录雷同: numbers that only count the points, typed without a sign."""
+    bare = [one for one in re.finditer(NUMBER, said.text) if said.marks.plain(one[0]) in ("1", "2", "3", "4")]
+    counts = [one for one in bare if not _COUNTS_THINGS.match(said.text, one.end())]
+    if "问题" not in said.words or [said.marks.value(one[0]) for one in counts][:2] != [1, 2]:
+        return said
+    text = said.text
+    for one in counts:
+        text = text.replace(one[0], f"，{one[0]}、")
+    return said.part(text)
+
+
+_COUNTS_THINGS = phrase("[）)、．.，：个条次人名份张本项处分]")
+
+
+_FOR_THEM_ALL = phrase(f" (?:都|[让叫要]他们){DAY}")
+
+
+def _as_many_as_announced(said: Said) -> list[Reading]:
+    """四支部两个问题 记录太简单，签到表有代签: a clause each."""
+    announced = re.search(f"({NUMBER})[个条]问题[ ：，]", said.text)
+    clauses = re.split("[，；。]| (?=还有)", said.text[announced.end() :].rstrip("。")) if announced else []
+    faults = [one for one in clauses if _fact(said, one)]
+    if announced is None or len(faults) != said.marks.value(announced[1]):
+        return []
+    head = said.part(said.text[: announced.start()])
+    behind = "，".join(clauses[clauses.index(faults[-1]) + 1 :])
+    whole = said if _FOR_THEM_ALL.search(clauses[-1]) else said.part(f"{head.text}，{behind}")
+    return [_finding(said.part(f"{head.text}，{_rated_behind(one, clauses)}"), whole) for one in faults]
+
+
+_ALL_ALIKE = phrase("[，；。](?:都|均|各)(?:[是算定按为]|记一条)")
+
+
+def _all_alike(said: Said) -> list[Reading]:
+    """会议记录没签字，台账漏登两人，都是一般: who says 都 speaks of several, a clause each."""
+    alike = _ALL_ALIKE.search(said.text)
+    clauses = re.split("[，；。]", said.text[: alike.start()]) if alike else []
+    faults = [one for one in clauses if _FAULT.search(_fact(said, one))]
+    branches = set(re.findall(BRANCH, said.text))
+    if len(faults) < 2 or len(branches) != 1 or any(_fact(said, one) for one in clauses if one not in faults):
+        return []
+    rated = [_rated_behind(one, clauses) for one in faults]
+    return [_finding(said.part(f"{next(iter(branches))}{one}"), said) for one in rated]
+
+
+def _rated_behind(fault: str, clauses: list[str]) -> str:
+    """With the severity that follows it as a clause of its own."""
+    behind = "".join(clauses[clauses.index(fault) + 1 :][:1])
+    return f"{fault}，{behind}" if _RATED.match(behind) else fault
+
+
+_LISTED = phrase(
+    rf"(?:^|(?<=[\n；。：:， ]))[ 　]*(?:[（(]?{NUMBER}[）)、．.，：]|(?:{NUMBER}|[{CHINESE}])是)[ 　]*"
+)
+"""1. … 2. …: where the points of a list begin."""
+_HEADING = phrase(rf"\n[^，。；\n]{{0,12}}({BRANCH})[^，。；\n]{{0,12}}\n*$")
+"""The last line before a point that names the branch of the points below."""
+
+
+def lists_findings(said: Said) -> bool:
+    """A numbered list of faults by somebody with a role in the organ: one document, never cut into its sentences."""
+    points = _LISTED.split(said.text)[1:]
+    faults = [point for point in points if _FAULT.search(said.plain(point))]
+    return (
+        len(points) > 1
+        and len(faults) == len(points)
+        and bool(said.speaker.roles)
+        and re.search(BRANCH, said.text) is not None
+    )
+
+
+_OF_ONE = phrase(f"[，。 ](?P<place>第{NUMBER}[条个项]|{ITEM})(?:问题)?[算是定按]为?(?P<how>较重|严重|一般)")
+_BEHIND_THE_LIST = phrase("。|\n(?=[都均全以统])|，(?=[都均][是算定按为])")
+
+
+def _findings_of_list(said: Said) -> list[Reading]:
+    """The branch stands above its points; a term said before or behind them holds for all that have none of their own."""
+    head, *points = _LISTED.split(said.text)
+    points[-1], *behind = _BEHIND_THE_LIST.split(points[-1], maxsplit=1)
+    of_one = _OF_ONE.search(f"{points[-1]}。{''.join(behind)}")  # 第二个算较重，给他们两周
+    place = (small(said.marks.plain(of_one["place"]).strip("第条个项")) or 0) if of_one else 0
+    if of_one and 0 < place <= len(points):
+        last, _, rest = of_one.string.partition(of_one[0])
+        points[-1], *more = last.split("。", 1)
+        behind = [*more, rest]
+        points[place - 1] += f"，{of_one['how']}"
+    above = said.part("，".join([head, *behind]))
+    branch = "".join(re.findall(BRANCH, head)[-1:])
+    found = []
+    for point in points:
+        heading = _HEADING.search(point)
+        text = point[: heading.start()] if heading is not None else point
+        if _fact(said, text):
+            one = _finding(said.part(text if re.search(BRANCH, text) else f"{branch}{text}"), above)
+            found.append(one if {"days", "due_on"} & set(one.slots) else _with_term(one, above))
+        branch = heading[1] if heading is not None else branch
+    return found
+
+
+def _with_term(one: Reading, above: Said) -> Reading:
+    return reading(one.intent, **one.slots, **_any_term(above))
+
+
+def has_term(said: Said, text: str) -> bool:
+    return _term(said.part(text)) != {}
+
+
+def _finding(said: Said, whole: Said) -> Reading:
+    branch = said.branch_name(default=False) or (said.speaker.branch if said.names_own_branch() else None)
+    branch = branch or _branch_of_person(said)
+    if branch is None or branch == ALL:
+        branch = None
+        whole.ask(which_branch())
+    term = _days_given(said) or _term(said) or (_term(whole) if whole is not said else {}) or _any_term(said)
+    severity = severity_of(said.plain(said.text)) or (severity_of(whole.words) if whole is not said else None)
+    return reading(
+        Intent.ADD_FINDING,
+        branch=branch,
+        indicator=said.by_id(),
+        text=_fact(said, said.text),
+        severity=severity,
+        **term,
+    )
+
+
+def _branch_of_person(said: Said) -> str | None:
+    """给张华记一条: his branch's."""
+    given = _GIVEN_TO.search(said.text)
+    named = said.part(given[1]).named() if given is not None else []
+    return named[0].branch if len(named) == 1 else None
+
+
+def wrong_first(words: str) -> bool:
+    """不对，问题是…"""
+    return re.match("[，。 ]*(?:不对|错了|不是)[，。 ]", words) is not None
+
+
+def fault_instead(said: Said) -> str:
+    """不对，问题是党费没交: what takes the place of the fault on a card; empty where none is told."""
+    if dictated := DICTATED.search(said.text):
+        return _fact(said, dictated[1])
+    if not _PUT_RIGHT.search(said.words):
+        return ""
+    fault = _PUT_RIGHT.sub("", _fact(said, _PUT_RIGHT.sub("，", said.text)))
+    return fault if _FAULT.search(fault) else ""
+
+
+DICTATED = phrase("(?:问题|内容|描述)(?:改[成为]|就?写成?)：(.+)")
+_PUT_RIGHT = phrase(
+    "(?:不对|错了)[，。 ]*(?:问题|内容)?(?:应该)?(?:是|写成)?|(?:问题|内容)(?:应该)?(?:是|改[成为]|写成)|(?:改|写)成|应该是"
+)
+
+
+def severity_of(words: str) -> str | None:
+    """较重 is looked for before 严重: 较严重 is serious, not grave."""
+    for code in ("serious", "minor", "grave"):
+        if dict(_SEVERITIES)[code].search(words):
+            return code
+    return None
+
+
+def _term(said: Said) -> Values:
+    """`days` from now, or `due_on`; a day counts only with a word of what is to be done by then."""
+    for found in _TERM.finditer(said.text):
+        around = (
+            _LIMITED.search(said.text[: found.start()]),
+            found[0],
+            said.text[found.end() : found.end() + 3],
+        )
+        alone = found["length"] and re.fullmatch(
+            "[，。； ]?[，。； ]?",
+            said.text[max(0, found.start() - 1) : found.start()] + said.text[found.end() : found.end() + 1],
+        )
+        before, inside, behind = around
+        if not (alone or before or re.search(_TERM_WORDS, inside) or _BY_THEN.match(behind)):
+            continue
+        if found["length"]:
+            length = said.marks.value(found["length"])
+            if length.workdays:
+                return {"due_on": said.calendar.add_workdays(said.today, length.workdays)}
+            if length.days:
+                return {"days": length.days}
+        elif found["day"]:
+            day: date | None = said.resolve(said.marks.value(found["day"]), Tense.FUTURE)
+            return {"due_on": day} if day is not None and day >= said.today else {}
+    return {}
+
+
+_DAYS_GIVEN = phrase(f"限(?:期|时)?({DAY})(?!之?前)")
+_SOON = 120
+
+
+def _days_given(said: Said) -> Values:
+    """限十日 gives ten days, no day of the month; 国庆前 is a day."""
+    limited = _DAYS_GIVEN.search(said.text)
+    number = _DAY_OF_MONTH.fullmatch(said.marks.plain(limited[1])) if limited is not None else None
+    if number is not None:
+        return {"days": small(number[1])}
+    before = eve(said)
+    return {"due_on": before} if before is not None else {}
+
+
+_OF_THE_FAULT = phrase("(?:缺|断|少|差|晚|欠|漏|空|超|拖|同)了?$")
+"""缺一周, 断了三个月: how long something was missing is no time to put it right."""
+
+
+def _is_of_the_fault(length: re.Match[str]) -> bool:
+    """Also 半年没更新."""
+    before, behind = length.string[: length.start()], length.string[length.end() :]
+    return bool(_OF_THE_FAULT.search(before) or re.match("[多都也]{0,2}[没未]", behind))
+
+
+def _any_term(said: Said) -> Values:
+    """给个二十天, 12月18日。: the time there is for it, where no other is named."""
+    days = next(
+        (
+            length.days
+            for found in re.finditer(LENGTH, said.text)
+            if (length := said.marks.value(found[0])).days and not _is_of_the_fault(found)
+        ),
+        None,
+    )
+    if days:
+        return {"days": days}
+    last = [
+        said.marks.value(mark).on(said.today, Tense.FUTURE, said.calendar)
+        for mark in re.findall(DAY, said.text)
+    ][-1:]
+    soon = [day for day in last if day is not None and 0 < (day - said.today).days < _SOON]
+    return {"due_on": soon[0]} if soon else {}
+
+
+_DAY_OF_MONTH = phrase(rf"([{CHINESE}\d]{{1,3}})日")
+
+
+def _fact(said: Said, text: str) -> str:
+    """The fault itself: without branch, indicator, severity, points and term."""
+    text = _WRITE_IT.sub("，", _ON_THE_WAY_TO.sub("", text))
+    text = _GIVEN_TO.sub("，", _TIME_FOR.sub(lambda found: found[1], text))
+    text = POINTS_OFF.sub("，", _COSTS.sub("，", text))
+    text = _SEVERITY_CLAUSE.sub("，", text)
+    text = _TERM.sub(
+        lambda found: (
+            "，"
+            if re.search(_TERM_WORDS, found[0])
+            or (re.fullmatch(LENGTH, found[0]) and not _is_of_the_fault(found))
+            else found[0]
+        ),
+        text,
+    )
+    text = re.sub(r"[A-E]\d\d", "，", text, count=1)
+    clauses = []
+    for clause in re.split(r"[，。；\n]", text):
+        led_in = _LED_IN.match(clause)
+        rest = said.plain(clause[led_in.end() :] if led_in else clause)
+        if len(rest) > 1 and not _NO_FACT.match(rest) and not _BESIDE_IT.fullmatch(rest):
+            clauses.append(_LEFT_OVER.sub("", _ALSO.sub("", rest)))
+    return "，".join(clauses)
+
+
+_ON_THE_WAY_TO = phrase(f"^[^，。；没未缺不漏少]{{1,14}}(?={BRANCH} )")
+"""今天中午顺路去看了下七支部: how it was found is not what was found."""
+_WRITE_IT = phrase(
+    f"(?:^| )(?:再|还有)?(?:[记登加](?:{NUMBER}|一)?[个条下](?:问题)?|(?<=再)(?:{NUMBER}|一)[条个])(?= |$)"
+)
+_COSTS = phrase(f"扣(?:了|个|掉)?(?:{NUMBER}|[零点一二三四五六七八九半\\d.])+分?(?:吧|了)?(?=[，。；]|$)")
+_LEFT_OVER = phrase("(?:^|[ ，])(?:[这那][个条]?|就|算|这个算|[让叫要]他们) ?$")
+"""Of 这个算较重吧, once the severity has been read."""
+_TIME_FOR = phrase(
+    f"(?:(?:给|让|限|叫)(?:{NAME}|他们?|她们?|人家|他们支部)(?:同志)?|给)(?:个|也)?({LENGTH})(?:的?时间)?"
+)
+"""给老孟一周: the week is the term, and he is no part of the fault."""
+_GIVEN_TO = phrase(
+    f"(?:给|替|帮)({NAME}|[\u4e00-\u9fff]{{2,3}}?)(?:同志|他们|那边)?(?:也|再|先)?(?:记|登|列|加|添)(?:上|了|下)?(?:{NUMBER}|[一个条笔下])*"
+)
+_ALSO = phrase("^就是|也(?=没|未|不|缺|少|漏|有)")
+SAME_TERM = "(?:同样|一样|相同|同一个?)的?(?:期限|时间)|(?:期限|时限|时间)(?:跟上一?条|和上一?条|也)?(?:一样|同上|相同|照旧)"
+_BESIDE_IT = phrase(
+    f"{SAME_TERM}|给?到?(?:元旦|春节|国庆|节)[前后][0-9]{{1,2}}[号日]前?|"
+    "(?:别的|其他|整体|总体|看完了?|都|也|还|挺|很|蛮)*(?:好的?|可以|不错|行)(?:没(?:啥|什么)(?:大)?问题)?|(?:.{2,6}支部)?是?没(?:啥|什么|有)?(?:大)?问题|"
+    "(?:我|咱们?|们|刚|又|都|今天|已经)*(?:到|去|翻|看|查|走|转|问)(?:了|过|完)(?:一?[圈遍下])?[^没缺未不少漏错空]{0,6}"
+    "|(?:换|挂|贴|装|修|撕|拆|配|补|重做)(?:上|掉|好|新|齐|到位)(?:的)?|不对|错了|这么多|这么少|好家伙|[^，。]{0,4}回答你的?|没别人了?|就(?:他|她)[俩们]|再?也?(?:记|算|加)(?:成|作|上|一)?[^，。没缺]{0,5}(?:问题|一条|一个)|(?:这个)?也记上"
+    "|都?(?:让|叫|请|要求?)(?:他们?|她们?|支部|书记)*(?:尽快|马上|抓紧|赶紧)?(?:(?:补上?|补齐|整改|改|弄|处理)(?:好|了|掉|一下)?)?|(?:给我|帮我)?记一?[笔条下]"
+)
+"""翻了本子, 这么多: how it was found, and what is said to whoever writes it down."""
+
+
+_NO_FACT = phrase(
+    "^(?:[这那][个条]|的是|算|请|要求|限期?|整改|记[上下一]+|登记|列入|清单|问题|麻烦|谢谢|的|吧|了|内|前|之|给|到|立即|马上|尽快"
+    "|立行立改|书记|对应|指标|程度|定|按期|到位|落实|完成|同意|销号)*$"
+)
+
+
+def which_branch() -> str:
+    return "请问是哪个支部？"

@@ -1,0 +1,35 @@
+"""Study by oneself about a session that was missed: it makes up for it and is no attendance [talk 12]."""
+
+from datetime import date
+
+from bot.language.marking.days import Tense
+from bot.language.marking.marks import EVENT, LENGTH, NUMBER
+from bot.language.marking.said import Said
+from bot.language.phrase import phrase
+
+_BY_HIMSELF = phrase(
+    "(?:在|是|搁|回)(?:我|自己)?(?:家|屋)|家里|宿舍|宾馆|酒店|病房|医院里?|(?:车|火车|高铁|飞机|路|床)上"
+    "|自学|自己[^，。；]{0,6}(?:学|看|读|听|刷)|(?:线上|网上|在线|手机上|学习强国上?)[^，。；参]{0,4}(?:学|看|听|刷)"
+    "|录像|回放|视频[^，。；]{0,3}(?:看|听|学)(?:完|了|过)"
+)
+_SESSION = phrase(f"{EVENT}(?!了|过|{LENGTH}|{NUMBER})")
+
+
+def at_home_instead(said: Said) -> bool:
+    """周五学习我在家学的: the session is named, and he was not there."""
+    return said.has(_SESSION) and is_no_attendance(said, said.session_day(said.event(), Tense.PAST))
+
+
+def is_no_attendance(said: Said, day: date | None) -> bool:
+    """在家自学了两小时, on a day of study: his own study, and not the session of that day."""
+    return day is not None and said.calendar.is_study_friday(day) and said.has(_BY_HIMSELF)
+
+
+_TO_THE_BOT = phrase("[ ，](?:帮|给|请|麻烦|谢|[A-Za-z]).*")
+_NO_CONTENT = phrase("[给帮跟替][我俺]|[你您]|(?:学|看|补|读)[完好]|[销登记][上了下]?$|时长|时间|改[成为]")
+
+
+def what_was_studied(topic: str) -> str:
+    """It is written without a card: nothing is better than 闺女给我念."""
+    words = topic if "《" in topic else _TO_THE_BOT.sub("", topic)
+    return "" if "《" not in words and _NO_CONTENT.search(words) else words

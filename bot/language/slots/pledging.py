@@ -1,0 +1,53 @@
+"""先锋创绩: which step is told of; and 顺手把评诺也都评了, which is logged beside its meeting, on the same card."""
+
+from bot.domain.ledger import PledgeStep
+from bot.language.intents import SAID, Intent, Slots, Understanding, Values
+from bot.language.marking.said import Said, reading
+from bot.language.phrase import phrase
+
+_REVIEWED = phrase(
+    "评诺[^，。]{0,14}(?:评[了完过]|[做搞]了|完成)|(?<![究论量署排])(?:[做搞]了|进行了|完成了)评诺|都评诺了"
+)
+
+
+def with_its_pledges(said: Said, read: Understanding) -> Understanding | None:
+    """None where they were only talked about."""
+    report, *others = read.readings
+    if others or said.asks or not _REVIEWED.search(said.words):
+        return None
+    pledges = reading(
+        Intent.LOG_ACTIVITY,
+        activity="pioneer_pledge",
+        date=report.slots.get("date", said.today),
+        **{SAID: said.source},
+    )
+    of_them_alone = said.words.startswith("评诺")  # the meeting only says where
+    if report.intent is Intent.LOG_MEETING and not of_them_alone:
+        return Understanding((report, pledges), read.asked)
+    in_doubt = report.intent is Intent.LOG_ACTIVITY and read.asked is not None and not read.asked.lacks
+    return Understanding((pledges,)) if in_doubt or report.intent is Intent.LOG_MEETING else None
+
+
+_OF_THE_REVIEW = phrase("评诺|评议承诺|诺言.{0,4}评")
+_PROGRESS = phrase(
+    "践诺|进[展度]|兑现|落实承诺|完成承诺|(?:已经?|都)[^，。]{0,4}完成|完成[了啦]|做到了|[标填]成完成"
+)
+STEP = "step"
+"""The slot of a card whose step was put right."""
+
+
+def step_named(words: str) -> PledgeStep | None:
+    if _OF_THE_REVIEW.search(words):
+        return PledgeStep.REVIEWED
+    return PledgeStep.PROGRESS if _PROGRESS.search(words) else None
+
+
+def new_step(said: Said, card: Slots) -> Values:
+    """不是新承诺，是年初那个已经完成了"""
+    step = (
+        step_named(_NOT_THAT_STEP.sub("", said.source)) if card.get("activity") == "pioneer_pledge" else None
+    )
+    return {STEP: step.value} if step is not None and _NOT_THAT_STEP.search(said.source) else {}
+
+
+_NOT_THAT_STEP = phrase("不是新?的?[承践评]诺")

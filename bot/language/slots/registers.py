@@ -1,0 +1,98 @@
+"""What is written into a register beside meetings: 八有 of an activity room, ballots of a duty report, elections and vacancies."""
+
+import re
+
+from bot.language.intents import Intent, Reading
+from bot.language.marking.days import Tense
+from bot.language.marking.said import Said, reading
+from bot.language.phrase import phrase
+
+# ---------------------------------------------------------------------- 八有
+
+
+def room(said: Said) -> list[Reading]:
+    return [reading(Intent.LOG_ROOM, branch=said.branch_name())]
+
+
+# ---------------------------------------------------------------------- ballots of a duty report
+
+_GROUPS = (
+    ("organ_committee", phrase("机关党委")),
+    ("branch_secretaries", phrase("支部书记们?|书记互评|各书记")),
+    ("branch_members", phrase("支部党员|本支部党员|党员群众|党员测评")),
+    ("party_leading_group", phrase("党组")),
+    ("member_delegates", phrase("党员代表")),
+)
+_GRADES = (
+    ("fair", phrase(r"较好[：:]?(?:的)?(\d+)")),
+    ("good", phrase(r"(?<!较)好[：:]?(?:的)?(\d+)")),
+    ("average", phrase(r"一般[：:]?(?:的)?(\d+)")),
+    ("poor", phrase(r"差[：:]?(?:的)?(\d+)")),
+)
+_LEVEL = phrase("L[123]", re.IGNORECASE)
+
+
+def _votes(words: str) -> dict[str, int]:
+    return {grade: int(found[1]) for grade, pattern in _GRADES if (found := pattern.search(words))}
+
+
+def ballots(said: Said) -> list[Reading]:
+    """Whose report, which group judged it, and how many votes each grade had."""
+    reporter = _reporter(said)
+    if reporter is None:
+        said.ask(_whose())
+    group = next((code for code, words in _GROUPS if words.search(said.words)), None)
+    level = _LEVEL.search(said.words)
+    return [
+        reading(
+            Intent.LOG_BALLOTS,
+            name=reporter,
+            group=group,
+            level=level[0].upper() if level else None,
+            **_votes(said.words),
+        )
+    ]
+
+
+_REPORTS = phrase(
+    "(?:^|[，。：；])(?P<n>(?!述职|测评)(?![^，。]{0,4}(?:支部|党委|党组|党员|年度|今年|我))[\u4e00-\u9fff·]{2,4}?)(?:同志|书记|副书记)?的?(?:述职|测评)"
+)
+_OWN_REPORT = phrase("我(?:的)?述职")
+
+
+def _reporter(said: Said) -> str | None:
+    """Whose report it was, of whatever branch: the one named before the word, not the group that judged."""
+    found = _REPORTS.search(said.words)
+    if found is not None:
+        return found["n"]
+    return said.speaker.name if _OWN_REPORT.search(said.words) else None
+
+
+def _whose() -> str:
+    return "请问是哪位同志的述职测评？"
+
+
+# ---------------------------------------------------------------------- elections and vacancies
+
+_POST = "(?:副?书记|组织委员|宣传委员|纪检委员|委员)"
+_TERM_MATTERS = (
+    ("extended", phrase("(?:批准|同意|批复|准予)[^，。]{0,10}延期换届|延期换届[^，。]{0,8}(?:批准|批复|同意)|(?:换届|任期|届期)[^，。]{0,8}延期?[到至]")),
+    ("filled", phrase(f"补选[^，。]{{0,16}}(?:为|当选|任|完成|产生|了){_POST}?|{_POST}[^，。]{{0,6}}补选(?:好|完|到位|了)")),
+    ("vacant", phrase(f"{_POST}[^，。]{{0,8}}空缺|空缺[^，。]{{0,6}}{_POST}")),
+    ("elected", phrase("换届(?:选举)?[^，。]{0,8}(?:完成|结束|选出|产生|当选|搞完|开完|到位)|(?:完成|结束|搞完)了?换届|选举产生[^，。]{0,6}(?:新一届|支委|支部委员)")),
+)  # fmt: skip
+"""What happened to a term of office, and the words it is told in."""
+
+
+def term_matter(said: Said) -> list[Reading]:
+    """What happened to the term, and when; that it was extended is of no use without the new end."""
+    told = (code for code, words in _TERM_MATTERS if words.search(said.words))
+    what = next(told, None) or next((code for code, word in _TERM_WORDS if word in said.words), None)
+    if what is None:
+        said.ask("请问是换届完成、批准延期，还是有职务空缺或补选？")
+    day = said.day(Tense.FUTURE if what == "extended" else Tense.PAST)
+    return [reading(Intent.LOG_TERM, what=what, date=day or (None if what == "extended" else said.today))]
+
+
+_TERM_WORDS = (("extended", "延"), ("filled", "补选"), ("vacant", "缺"), ("elected", "选"))
+"""What is left of them where they are told in other words."""

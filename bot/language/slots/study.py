@@ -1,0 +1,132 @@
+"""One's own attendance: check-in, study, make-up [talk 12]."""
+
+import re
+
+from bot.language.intents import Intent, Reading
+from bot.language.marking.days import Tense
+from bot.language.marking.marks import DAY, EVENT, NUMBER, PART, PERIOD
+from bot.language.marking.said import Said, reading
+from bot.language.phrase import phrase
+from bot.language.slots.home_study import is_no_attendance
+from bot.language.slots.topics import take_topic
+
+_FEELING = phrase(
+    "收获|感触|感想|真是|真好|太好|满满|哈哈|精彩|受益|有意思|辛苦|讲得|真不错|不错|很好|有点长|好累|无聊|感谢|谢谢|期待"
+)
+
+
+def praises(text: str) -> bool:
+    """How it was, not that one was there: 今天的学习收获满满."""
+    return _FEELING.search(text) is not None
+
+
+def make_up(said: Said) -> Reading:
+    """The day that was missed, and what was learnt instead."""
+    event = said.event()
+    topic, rest = take_topic(said, studied=True)
+    if topic is not None and not _may_be_studied(topic.text):
+        topic = None
+    day = next(
+        (
+            day
+            for one in (rest, said)
+            if (day := one.part(_without_day_of_doing(one)).session_day(event, Tense.PAST)) is not None
+        ),
+        None,
+    )
+    if day is None and _is_of_an_earlier_month(said):
+        said.ask("请问补的是哪一天的？请说日期，如“11月20日的学习补了”。")
+    said.check_not_future(day)
+    said.check_session(event, day)
+    return reading(
+        Intent.MAKE_UP,
+        event=said.event_code() or None,
+        date=day,
+        topic=topic.text if topic else None,
+        minutes=rest.minutes(),
+    )
+
+
+_SOME_OF_A_TIME = phrase(f"{PERIOD}[^，。]{{0,8}}[那这的](?:{NUMBER}|几)?[次回]")
+"""上个月请假的那两次: which they were is not guessed."""
+
+
+def _is_of_an_earlier_month(said: Said) -> bool:
+    found = _SOME_OF_A_TIME.search(said.text)
+    span = said.part(found[0]).span(Tense.PAST) if found is not None else None
+    return span is not None and span["to"] < said.today.replace(day=1).isoformat() and "月" in said.words
+
+
+_OF_WHAT_WAS_MISSED = phrase(f"(?:{PART})?(?:的|那|这|{EVENT}|缺|没|未|落|欠|请|漏|错过|因)")
+
+
+_WEEKEND = (6, 7)
+_WHEN_DONE = phrase(f"(?:趁着?|利用){DAY}|{DAY}(?:{PART})?(?:在家|抽空|我|就|已经?)*(?=把{DAY})")
+
+
+def _without_day_of_doing(said: Said) -> str:
+    """昨晚补的, 趁周日把…: when it was made up for, unless what was missed is said to be of that day."""
+
+    def kept(found: re.Match[str]) -> str:
+        day = said.marks.value(found[0])
+        recent = day.shift in (0, -1) or day.weekday in _WEEKEND
+        return "" if recent and not _OF_WHAT_WAS_MISSED.match(said.text, found.end()) else found[0]
+
+    return re.sub(DAY, kept, _WHEN_DONE.sub("", said.text))
+
+
+_SESSIONS = phrase(
+    rf"{DAY}(?:{PART})?的?{EVENT}(?:[ ，、]?(?:和|及|跟|与|还有|，|、| ){DAY}(?:{PART})?的?{EVENT})+"
+)
+
+
+def each_session(said: Said) -> list[Said]:
+    """我参加了6月3日的主题党日和6月5日的学习: one part for each, with the same words around it."""
+    found = _SESSIONS.search(said.text)
+    if found is None:
+        return [said]
+    return [
+        said.part(f"{said.text[: found.start()]}{one}{said.text[found.end() :]}")
+        for one in re.findall(rf"{DAY}(?:{PART})?的?{EVENT}", found[0])
+    ]
+
+
+def check_in(said: Said) -> Reading:
+    day = said.day(Tense.PAST)
+    said.check_not_future(day)
+    return reading(Intent.CHECK_IN, event=said.event_code(), date=day)
+
+
+def study(said: Said) -> Reading:
+    """When, how long, and what."""
+    topic, rest = take_topic(said, studied=True)
+    event = said.event()
+    day = rest.session_day(event, Tense.PAST) or (said.today if rest.first(DAY) is None else None)
+    said.check_not_future(day)
+    said.check_session(event, day)
+    text = topic.text if topic and _may_be_studied(topic.text) else None
+    alone = True if event is None and is_no_attendance(said, day) else None
+    return reading(Intent.LOG_STUDY, date=day, minutes=rest.minutes(), topic=text, alone=alone)
+
+
+def _may_be_studied(topic: str) -> bool:
+    """算补25号的 and 上礼拜五的补好 tell what is to be recorded, not what it was about."""
+    if (
+        topic.startswith("我")
+        or _OF_THAT_DAY.fullmatch(topic)
+        or not _WORDS.search(topic)
+        or _NOT_A_TOPIC_OF_STUDY.fullmatch(topic)
+    ):
+        return False
+    return "《" in topic or _OF_THE_RECORD.search(topic) is None
+
+
+_WORDS = phrase("[\u4e00-\u9fff]{2}|[A-Za-z]{2}")
+_OF_THE_RECORD = phrase(
+    r"补(?!充|偿)|登记|登一|记一|记上|钟头|请假|忘了|没来|没去|^算|算(?:是)?\d|改成|帮我|麻烦|上个?(?:礼拜|星期|周)|顶(?:上|替)|才(?:看|学)"
+)
+_OF_THAT_DAY = phrase("[0-9月日号上周五那天次]+的?(?:学习)?(?:内容|材料|课)")
+_NOT_A_TOPIC_OF_STUDY = phrase(
+    "(?:了|的|完|成|完成|参加|已|已经|过|一下|日|活动|录像|视频|回放|课|内容|学习|缺的|上|好|补完了?|补上了?|齐|全部"
+    "|材料|做|弄|打卡|都|搞定|完事|记上|登记|记录|麻烦|啦|啊|呀)*"
+)

@@ -1,0 +1,147 @@
+"""Whose leave it is. Who is to be told of it, decides on it or is greeted first is not away [talk 7]."""
+
+import re
+
+from bot.language.intents import BLANK, Choice
+from bot.language.marking import away
+from bot.language.marking.marks import DAY, EVENT, NAME, NUMBER, PART
+from bot.language.marking.said import Said
+from bot.language.phrase import phrase
+from bot.language.text.surnames import NO_NAME, SURNAMES
+from bot.language.weighed.not_done import KIN, PARTIES
+from bot.language.weighed.reasons import reason
+
+_ONCE = f"(?:了|过|好|(?:{NUMBER}|一)?[下声句])*"
+_KINDLY = (
+    "(?:麻烦|请|劳驾|劳烦|烦请|拜托|辛苦|你|您|帮我?|替我?|代我?|我|俺|再|也|顺便|已经?|刚才?|会|先|回头)*"
+)
+_SPOKEN_TO = rf"{_KINDLY}(?:跟|和|向|给|同|与|对){NAME}(?:同志)?(?:说|讲|报告|汇报|打(?:个|了|过)?招呼|转达|带[个句]?话|反映|提|知会|请示|解释|(?=请个?假)(?<=[帮替]我..)){_ONCE}"
+_TOLD = rf"{_KINDLY}(?:告诉|告知|转告|通知|知会|转达|报告|汇报){_ONCE}给?{NAME}(?:同志)?{_ONCE}"
+_DECIDES = (
+    rf"(?:请|让|等|经|麻烦|望|报|待)?{NAME}(?:同志|那边)?(?:已经?|也|都)*(?:知道|知悉|晓得|批准?|同意|准假?(?!时|备)|点头|答应|审批)"
+    "(?:了|一?下|就行|就好|即可|过|的|吧)*"
+)
+_HELPS = rf"(?:让|请|由|叫|托)?{NAME}(?:同志)?(?:能|可以|能否|可否)?(?:帮|替|代|给)(?=我|俺)(?!.[说讲打发来])"
+_SENDS = rf"{NAME}(?:同志)?(?:让|派|叫|安排|要求|喊)(?=(?:我|俺)(?!帮|替|代|给|说|捎|跟|和|转|带))"
+_STANDS_IN = rf"(?:让|请|由|叫|托|麻烦)?{NAME}(?:同志)?(?:来|先|帮忙?|代我?|替我?)*(?:主持|带着?大家|带学|领学|组织一?下|牵头|顶一?下|盯着?)"
+_GREETED = rf"^[，。 ]*{NAME}(?:同志)?[， ]?(?:你好|您好|好|早上好|上午好|下午好)(?=[，。！ ])"
+_TAKES_OVER = f"[让由请]{NAME}(?:同志)?(?:代管|代批|代为|代理|盯着|负责)"
+_BESIDE_IT = phrase(
+    "|".join((_SPOKEN_TO, _TOLD, _DECIDES, _HELPS, _SENDS, _STANDS_IN, _TAKES_OVER, _GREETED))
+)
+
+_FIRST = phrase(rf"^[，。 ]*(?P<who>{NAME})(?:同志)?(?P<pause>[，：！ ]*)")
+_TITLE = phrase("(?:书记|支书|委员|组长)$")
+_OTHERS = "们组庭科室院支这同"
+_MYSELF = rf"(?<![帮给跟让替向和诉知陪找叫对托喊])(?:我|俺|本人)(?![{_OTHERS}]|(?:来|也|就|先)?(?:帮|替|代|给|刚知))"
+_MET = "和跟向找陪经给接送见问同与帮替代"
+_SUBJECT = phrase(rf"(?P<me>{_MYSELF})|(?<![{_MET}])(?P<who>{NAME})")
+_ON_BEHALF = phrase(
+    rf"(?:帮|替|代|给|为)(?:一下)?(?:我们组的?)?(?P<who>{NAME})(?:同志)?(?:[^，。；\n]{{0,12}}假|[说讲报登记打]|(?=[，。； ]|$))"
+)
+_HIS = phrase("(?<![跟向和找])[他她]请个?假|[替帮代给][他她](?:把|也?[记登报][个一上]?下?)假")
+_LEAVE = phrase(
+    f"{away.LEAVE}|请假|的假|[来去到加学席开听][不没]|[赶回抽脱走][不没]|不(?:能|便|来|去)|没(?:法|空|时间)|走不开"
+)
+
+
+def without_messengers(said: Said) -> Said:
+    """帮我跟书记说一声, 书记已经同意了, 张书记好: taken out, so that nobody of them is put on leave."""
+    text = _BESIDE_IT.sub("，", said.text)
+    first = _FIRST.search(text)
+    if first is not None and first["pause"] and _TITLE.search(said.marks.plain(first["who"])):
+        text = text[first.end() :]
+    return said if text == said.text else said.part(text)
+
+
+def who_is_away(said: Said) -> str | None:
+    """The mark of the person on whose behalf leave is asked; None for the speaker: whoever is named last before it."""
+    asked_for = _ON_BEHALF.search(said.text)
+    if asked_for is not None:
+        return asked_for["who"]
+    leave = _LEAVE.search(said.text)
+    named = re.findall(NAME, said.text)
+    if len(named) == 1 and _HIS.search(said.text):
+        return str(named[0])
+    at = leave.start() if leave else len(said.text)
+    subjects = list(_SUBJECT.finditer(said.text))
+    before = [found for found in subjects if found.start() < at]
+    if before:
+        return before[-1]["who"]
+    return None if any(found["me"] for found in subjects) else next((one["who"] for one in subjects), None)
+
+
+_SURNAME = f"[{''.join(sorted(SURNAMES))}]"
+_WHEN = f"(?:[也要想的]|{DAY}|{PART}|{EVENT})"
+_STRANGER = (
+    f"[他她]们?|(?:我们?[庭组室科队]?的?)?(?:同事|.{{0,3}}同志|新来的|别人|人家|师傅|徒弟|[老小]{_SURNAME})"
+)
+_UNKNOWN = f"(?!{KIN}|{PARTIES}|[那这全大自单]){_SURNAME}[\\u4e00-\\u9fff]{{1,2}}?"
+"""Sounds like a name, and is nobody's in this branch."""
+_FOR_A_STRANGER = (
+    phrase(f"[替帮代]({_STRANGER}){_WHEN}*请个?假"),
+    phrase(f"(?:^|[，。 ])([他她]们?){_WHEN}*请个?假"),
+    phrase("[给替帮]([他她]们?)也?[记登报请][个一上]?下?假"),
+    phrase(f"[给替帮代]({_UNKNOWN}){_WHEN}*请个?假"),
+    phrase(
+        f"(?:^|[，。 ])({_UNKNOWN})(?:同志)?(?:说[他她]|(?:来电话?|打来?电话)了?[，。 ](?=.*(?:[他她]|代为|托我)))"
+    ),
+)
+_BY_NAME = phrase(f"([老小]{_SURNAME}|{_SURNAME}[\\u4e00-\\u9fff]{{2}}){_WHEN}+请假[。了]?")
+_NO_STRANGER = phrase("[我俺了的在是有到要去]|[天日周号点事病班差会庭习]$")
+
+
+def ask_if_a_strangers(said: Said) -> bool:
+    """替我同事请个假, 他周五请假: it is not the speaker's own, and nobody of the roster is named."""
+    found = next(filter(None, (way.search(said.text) for way in _FOR_A_STRANGER)), None) or _by_name(said)
+    if found is None or re.search(_MYSELF, said.text):
+        return False
+    with_a_blank = said.marks.plain(f"{said.text[: found.start(1)]}{BLANK}{said.text[found.end(1) :]}")
+    said.ask("请问是谁请假？请说名册上的姓名；是您自己，就说“我”。", name_into=with_a_blank)
+    return True
+
+
+_HIS_LEAVE = phrase(f"(?:^|[，。 准批意回])({_UNKNOWN})(?:同志)?(?:的请?|请)?假")
+
+
+def ask_whose_request(said: Said) -> None:
+    """准李强假, where the branch has no 李强: not whichever request happens to wait."""
+    found = _HIS_LEAVE.search(said.text)
+    if found is not None and found[1][:2] not in NO_NAME and not _NO_STRANGER.search(found[1]):
+        blank = said.marks.plain(said.text.replace(found[1], BLANK))
+        said.ask(f"名册里没有找到“{found[1]}”，请说全名。", name_into=blank)
+
+
+def _by_name(said: Said) -> re.Match[str] | None:
+    """吴小莉周五请假, and not 高血压周五请假."""
+    found = _BY_NAME.fullmatch(said.text)
+    is_a_word = found is None or found[1][:2] in NO_NAME or _NO_STRANGER.search(found[1]) or reason(said)
+    return None if is_a_word else found
+
+
+_HIMSELF = phrase("(?:就?是)?(?:我|俺|本人)(?:自己|本人)?(?:请假?)?[的啊呀。]*")
+
+
+def is_himself(said: Said) -> bool:
+    """The answer to 是谁请假."""
+    return _HIMSELF.fullmatch(said.words) is not None
+
+
+def ask_if_addressed(said: Said, mark: str) -> bool:
+    """老周，明天学习去不了; 书记明天学习请个假: is he told, or is he away? Better asked than a false entry."""
+    first = _FIRST.search(said.text)
+    words = said.marks.plain(mark)
+    if first is None or first["who"] != mark or not ("，" in first["pause"] or _TITLE.search(words)):
+        return False
+    person = said.marks.value(mark).person
+    if person is None or person.account == said.speaker.account or re.search("[他她]", said.words):
+        return False
+    rest = said.marks.plain(said.text[first.end() :])
+    said.ask(
+        f"请问是您请假，还是{person.name}同志请假？",
+        [
+            Choice("我请假", sentence=f"我{rest}"),
+            Choice(f"{person.name}请假", sentence=f"{person.name}{rest}"),
+        ],
+    )
+    return True

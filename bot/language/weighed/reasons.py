@@ -1,0 +1,63 @@
+"""Why somebody asks for leave: by the words that always mean one thing, else by what speaks for each reason.
+
+Examples of the others are in learning/reasons.py.
+"""
+
+from collections.abc import Iterator
+
+from bot.domain.activity import Reason
+from bot.language.marking import away
+from bot.language.marking.said import Said
+from bot.language.phrase import phrase
+from bot.language.weighed.weighing import pieces, shipped, shown
+
+TABLE = "reasons"
+NOTHING = "-"
+MEANT, CLEARLY = 0.0, 0.3
+"""So much must speak for a reason that no word names, and so much more than for none."""
+NAMED = 0.2
+"""So much more speaks for one that a word names."""
+LONGEST_PIECE = 2
+
+_HOLIDAY = phrase("[休歇请]年休?假|婚假|(?<!陪)产假")
+"""With whomever it is spent."""
+_CLAUSES = phrase("[，。；：！\n ]+")
+_NO_REASON = phrase(
+    "请.{0,2}假|告假|不是[只光就]?请?|[那这]?一?天|都要|[是从到]|(?:来|去|到|参加|赶|学|出席|开|听)不(?:了|成|到|上)|学习|支部|开会|[A-Z，。；：！/ ]+"
+)
+"""What everybody says who asks for leave, and the marks of days, names and meetings."""
+
+
+def reason(said: Said) -> str | None:
+    """The code of the reason; None where none is said. Another's illness is of the family; a child in a case is not."""
+    named = [why.value for why in _named(said)]
+    if _HOLIDAY.search(said.words):
+        return Reason.OTHER.value
+    whole = shipped(TABLE).weighed(*of_reason(said))
+    if named:
+        first = Reason.FAMILY.value if Reason.FAMILY.value in named else max(named, key=whole.__getitem__)
+        return max((why.value for why in Reason), key=lambda one: whole[one] + NAMED * (one == first))
+    why, likely = max(
+        ((one, part) for part in (whole, *_by_clause(said)) for one in part if one != NOTHING),
+        key=lambda found: found[1][found[0]],
+    )
+    return why if likely[why] > max(MEANT, likely[NOTHING] + CLEARLY) else None
+
+
+def _by_clause(said: Said) -> Iterator[dict[str, float]]:
+    """A reason is mostly told in a few words of a long sentence, and speaks louder there."""
+    for text in _CLAUSES.split(said.text):
+        clause = said.part(text)
+        if len(_NO_REASON.sub("", shown(clause))) > 1:
+            yield shipped(TABLE).weighed(*of_reason(clause))
+
+
+def of_reason(said: Said) -> tuple[list[str], list[str]]:
+    """What tells of it."""
+    return pieces(_NO_REASON.sub("/", f"/{shown(said)}/"), LONGEST_PIECE), [why.value for why in _named(said)]
+
+
+def _named(said: Said) -> list[Reason]:
+    """The reasons that are named outright, clause by clause."""
+    found = (away.reason(clause) for clause in _CLAUSES.split(said.words))
+    return list(dict.fromkeys(why for why in found if why is not None))
