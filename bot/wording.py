@@ -20,6 +20,7 @@ _FRIDAY = 4
 _MANY, _FEW = 8, 3
 _DIGITS = "零一二三四五六七八九十"
 
+PLEDGING = "承诺是年初自己定下要做的事，践诺是说做到了哪一步，评诺是支部评一评兑现得怎样。"
 IN_PRIVATE, OWN_IN_PRIVATE = "已私信您。", "您的个人记录已私信您。"
 """What a group reads of an answer that goes to the asker alone."""
 LEAVE_STATES = {"pending": "待批准", "approved": "已批准", "refused": "未获批准"}

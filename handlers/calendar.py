@@ -22,6 +22,7 @@ routes = Router()
 
 SOON = timedelta(days=14)
 """How far ahead is looked when no time was said; further for one kind of meeting."""
+_OF_THE_NEXT = {"时间", "地点", "要带的东西", "要准备的东西", "发言安排", "着装", "时长"}
 FRIDAY, WEEK = 5, timedelta(days=7)
 
 
@@ -37,7 +38,7 @@ def calendar(message: Message, work: Work) -> Reply:
     agenda = plans.agenda(work, message.house, message.sender.branch, first, last)
     group = message.slots.get("group")
     held = [one for one in agenda if event in (None, one.event) and (not group or one.group in (None, group))]
-    if period_of(message) is None and {"时间", "地点", "要带的东西"} & set(message.slots.get("details", ())):
+    if period_of(message) is None and _OF_THE_NEXT & set(message.slots.get("details", ())):
         held = held[:1]  # 几点？哪个会议室？ is of the next one
     lines = [f"{wording.line_of(meeting)}{_to_read(message, work, meeting)}" for meeting in held]
     if event is not None and held and held[-1].held_on < message.today < last:
@@ -121,12 +122,9 @@ def _not_known(message: Message, work: Work, held: Sequence[Activity]) -> list[s
         "内容": any(one.topic or work.materials.of([one]) for one in held),
         "材料": bool(work.materials.of(held)),
         "主讲人": all(one.lecturers for one in held),
-        "要带的东西": False,
-        "着装": False,
-        "怎么去": False,
         "时长": all(one.minutes for one in held),
     }
-    asked = [what for what in message.slots.get("details", ()) if not known[what]]
+    asked = [what for what in message.slots.get("details", ()) if not known.get(what)]
     return [f"{'、'.join(asked)}还没有登记{_ask_him(message)}。"] if asked else []
 
 

@@ -102,6 +102,18 @@ def what_counts(message: Message, work: Work) -> Reply:
     return quoted if quoted is not None and quoted.card is None else Reply(sentence, aside=wording.IN_PRIVATE)
 
 
+@routes.on(Intent.QUERY_RULE, title="承诺、践诺、评诺", reads=True, about="pledging")
+def pledging(message: Message, work: Work) -> Reply:
+    keeps_books = permissions.may_keep_books(message.sender, message.sender.branch, message.today)
+    how = (
+        "评完说一句就行，如“今天全体党员评诺”，也可以只说几个人的名字。"
+        if keeps_books
+        else "您自己的登记，可以问“我的先锋创绩”。"
+    )
+    sentence = f"{wording.PLEDGING}\n开会评还是逐个评，标准里没有规定，由支部定。书记、支委、党务干部都可以登记。{how}"
+    return _with_the_units_rule(message, work, sentence, "评诺")
+
+
 @routes.on(Intent.QUERY_RULE, title="整改的步骤", reads=True, about="rectifying")
 def rectifying(message: Message, work: Work) -> Reply:
     del work

@@ -50,6 +50,13 @@ def hand_in(message: Message, work: Work) -> Reply:
     return Reply(f"心得、笔记、思想汇报我这里不收。交给谁，请问{_keeper(message)}。")
 
 
+@routes.on(Intent.HELP, title="电话和办公室", reads=True, about="contact")
+def contact(message: Message, work: Work) -> Reply:
+    del work
+    who = wording.listed(message.slots.get("names", ()))
+    return Reply(f"我这里没有电话号码，{f'{who}同志' if who else '按姓名'}在通讯录里能找到。")
+
+
 @routes.on(Intent.HELP, title="要不要传照片", reads=True, about="photos")
 def photos(message: Message, work: Work) -> Reply:
     del message, work

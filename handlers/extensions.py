@@ -40,6 +40,9 @@ def extend(message: Message, work: Work) -> Reply | Proposal | Question:
     permissions.require_answering(message.sender, case.item.branch, message.today)
     until = _until(message, case)
     if until is None:
+        with work.savepoint(keep=False):  # what would be refused however short is not asked about
+            shortest = extensions.later(message.house, case, 1)
+            extensions.ask(work, message.house, message.sender, case, shortest, "", message.at)
         return Question(_how_long(case))
     reason = str(message.slots.get("note", ""))
     with work.savepoint(keep=meant.certain):  # what will be refused gets no card

@@ -26,7 +26,10 @@ def grade(message: Message, work: Work) -> Reply | Proposal | Question:
     indicator = indicator or _by_its_part(message)
     if branch is None or indicator is None:
         raise NotFound("这个支部或指标")
-    named = [part for part in indicator.graded if message.particulars.names(part.name, part.id)]
+    words = (
+        message.particulars if message.alone else message.particulars.beside(f"{message.slots['points']:g}")
+    )
+    named = [part for part in indicator.graded if words.names(part.name, part.id)]
     named = [part for part in indicator.graded if part.id == message.slots.get("part")] or named
     scores = _scores(indicator.graded, named, Decimal(str(message.slots["points"])))
     if indicator.graded and not scores:  # whoever may not grade is not asked for more
@@ -39,13 +42,14 @@ def grade(message: Message, work: Work) -> Reply | Proposal | Question:
     if message.confirmed:
         parts = wording.listed(f"{name}{score}" for name, score in given.items())
         return Reply(f"已评分：{branch.name}{indicator.id}{indicator.name}，{parts}。", done="已评分")
+    its_part = {"part": named[0].id} if len(named) == 1 else {}
     facts = (
         ("支部", branch.name),
         *((("年度", str(year)),) if year != message.today.year else ()),
         ("指标", f"{indicator.id}{indicator.name}"),
         *given.items(),
     )
-    return Proposal("检查评分", facts, message.slots, _can_be_corrected(), correctable=False)
+    return Proposal("检查评分", facts, {**message.slots, **its_part}, _can_be_corrected(), correctable=False)
 
 
 @routes.on(Intent.HELP, title="怎么评分", reads=True, about="grading", audience=Audience.INSPECTION)

@@ -8,6 +8,7 @@ from datetime import date, timedelta
 from bot import wording
 from bot.affairs import attendance, duties
 from bot.chat import Reply
+from bot.conversation import whom
 from bot.conversation.router import Message, Router
 from bot.conversation.slots import branch_of, event_of, period_of
 from bot.domain import permissions
@@ -73,7 +74,7 @@ def _held(message: Message, work: Work) -> Reply:
     when = wording.stretch(first, last) if period else "最近"
     announced = work.records.on_day(branch, first, event) if first == last and not found else []
     if announced:
-        return Reply("\n".join(["还没有登记，预告的是：", *map(wording.line_of, announced)]))
+        return Reply(_only_announced(message, announced))
     if not found:
         return Reply(f"{branch}{when}没有{EVENT_NAMES[event] if event else '会议和学习'}的登记。")
     if len(found) == 1 and (event or first == last) and permissions.may_log(message.sender, found[0], today):
@@ -130,6 +131,14 @@ def lectured(message: Message, work: Work) -> Reply:
     done = any(by_its_secretary(one, message.roster) for one in given)
     verdict = "时任书记讲过，这一条已经完成。" if done else "还没有书记讲课的登记。"
     return Reply("\n".join([f"{branch}{year}年党课{len(given)}次，主讲人：", *lines[-LINES:], verdict]))
+
+
+def _only_announced(message: Message, announced: Sequence[Activity]) -> str:
+    if any(one.topic for one in announced):
+        return "\n".join(["还没有登记，预告的是：", *map(wording.line_of, announced)])
+    secretary = "" if message.address.chat else whom.secretary(message)
+    ask = f"，可以问{secretary}" if secretary else ""
+    return f"{wording.listed(map(wording.what_and_when, announced))}的内容还没有登记{ask}。"
 
 
 def _ahead(message: Message, work: Work, branch: Branch, first: date, last: date) -> str:

@@ -70,7 +70,9 @@ def _of_branch(message: Message, work: Work, branch: str, state: str) -> Reply:
         return Reply(f"{branch}没有检查问题。")
     chosen = _in_state(message, cases, state)
     which_problem.show(message, work, chosen)
-    if 0 < len(chosen) <= IN_DETAIL and message.says(Cue.HISTORY):
+    to_verify = bool(message.sender.roles) and all(case.stage is Stage.SUBMITTED for case in chosen)
+    in_detail = to_verify or message.says(Cue.HISTORY) or message.slots.get("what") == "handed_in"
+    if 0 < len(chosen) <= IN_DETAIL and in_detail:
         return Reply("\n".join(_history(message, work, case) for case in chosen))
     lines = [_summary(message, branch, cases), *_lines(message, chosen)]
     if not chosen and state != "all":
@@ -78,7 +80,7 @@ def _of_branch(message: Message, work: Work, branch: str, state: str) -> Reply:
     if permissions.may_answer(message.sender, branch, message.today) and any(
         c.being_worked_on for c in chosen
     ):
-        lines.append(_how(next(case for case in chosen if case.being_worked_on)))
+        lines.append(_how(message, next(case for case in chosen if case.being_worked_on)))
     return Reply("\n".join(lines))
 
 
@@ -234,6 +236,8 @@ def _no_proof(case: Case, waiting: int) -> str:
     return f"{problems.label(case.item)}还没有佐证材料。"
 
 
-def _how(case: Case) -> str:
+def _how(message: Message, case: Case) -> str:
+    """What is overdue cannot be extended, so that is not offered."""
     number = f"{case.item.number}号" if case.item.number.isdecimal() else "第1条"
-    return f"改好后可以说“{number}整改完成了”，来不及可以说“{number}申请延期一周”。"
+    more_time = "" if _days_over(message, case) else f"，来不及可以说“{number}申请延期一周”"
+    return f"改好后可以说“{number}整改完成了”{more_time}。"

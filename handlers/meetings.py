@@ -208,7 +208,9 @@ def _not_mentioned(message: Message, meeting: Activity, listed: int = LISTED) ->
     due = due_people(message.roster, meeting.event, meeting.branch, meeting.held_on, meeting.group)
     away = away_of(message, meeting.branch, meeting.held_on).accounts
     named = {one.account for one in due if message.particulars.names(one.name, *one.aliases)}
-    known = named | away | {message.sender.account}
+    known = (
+        named | away | ({message.sender.account} if listed or not message.says(Cue.BUT_FOR_LEAVE) else set())
+    )
     return [one.name for one in due if one.account not in known] if len(named - away) >= listed else []
 
 

@@ -15,7 +15,7 @@ from bot.conversation.behind import of_all
 from bot.conversation.router import Audience, Message, Router
 from bot.conversation.slots import event_of, period_of, time_due
 from bot.domain import permissions
-from bot.domain.activity import EVENT_NAMES, THERE, Activity, Attendance, Event, Leave, Presence, State
+from bot.domain.activity import AWAY, EVENT_NAMES, THERE, Activity, Attendance, Event, Leave, Presence, State
 from bot.domain.duties import Duty
 from bot.domain.people import Branch, Office, Person
 from bot.domain.refusal import NotFound
@@ -181,13 +181,17 @@ def _of_person(message: Message, work: Work, first: date, last: date) -> Reply:
     )
     many = len(known.marks) > LATEST  # then they are counted, and only what was missed is named
     shown = [pair for pair in known.marks if not many or pair[1].presence not in THERE][-2 * LATEST :]
+    owes = "，还没有补学" if message.says(Cue.MADE_UP) else ""
     lines = [
         *(
             [f"{wording.stretch(first, last)}{wording.presences(mark for _, mark in known.marks)}"]
             if many
             else []
         ),
-        *(f"{wording.what_and_when(a)}：{wording.PRESENCE_NAMES[mark.presence]}" for a, mark in shown),
+        *(
+            f"{wording.what_and_when(a)}：{wording.PRESENCE_NAMES[mark.presence]}{owes * (mark.presence in AWAY)}"
+            for a, mark in shown
+        ),
         *(
             f"{wording.days(one.start, one.end)}请假：{wording.LEAVE_STATES[one.state]}"
             for one in known.leaves

@@ -1,6 +1,7 @@
 """催一下没签到的: who will be told is shown first, then each gets one line."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 from zlib import crc32
 
 from bot import wording
@@ -8,7 +9,7 @@ from bot.affairs import announcements, nudges, problems
 from bot.affairs.nudges import Nudge
 from bot.chat import Reply
 from bot.conversation import which_problem
-from bot.conversation.router import Audience, Message, Proposal, Router
+from bot.conversation.router import Audience, Message, Proposal, Question, Router
 from bot.conversation.slots import day_of, event_of, period_of
 from bot.conversation.spoken_of import naming, shown_last
 from bot.domain import permissions
@@ -41,14 +42,23 @@ _OF_PEOPLE = ("check_in", "make_up", "item")
 
 
 @routes.on(Intent.NOTIFY, title="催办", examples=("催一下没签到的",), audience=Audience.BRANCH)
-def notify(message: Message, work: Work) -> Reply | Proposal:
+def notify(message: Message, work: Work) -> Reply | Proposal | Question:
     if WORDS in message.slots:
-        return _in_own_words(message, work)
+        to_them = "names" in message.slots and TO not in message.slots
+        return _in_own_words(
+            replace(message, slots={**message.slots, TO: PASSED_ON}) if to_them else message, work
+        )
+    if message.slots.get(TO) == PASSED_ON:
+        return _a_word_instead(message, work)
     if message.slots.get("what") == "dues" and not permissions.may_rank(message.sender):
+        if "names" in message.slots:
+            return _a_word_instead(message, work)
         return Reply("谁没交党费我这里不记。要带话可以说“转告某某：……”，确认后原样发出。")
     if _is_of_nothing_owed(message):
         return Reply("要给各支部书记发通知，请这样说：“通知各支部：……”，冒号后面的话原样发出。")
     if _is_a_word_to_somebody(message):
+        if "names" in message.slots:
+            return _a_word_instead(message, work)
         return Reply("没有发。要给这位同志带话，请这样说：“转告某某：……”，冒号后面的话原样发出。")
     what, found = _meant(message, work)
     found = [
@@ -207,7 +217,7 @@ def _of(names: Sequence[str], found: list[Nudge]) -> list[Nudge]:
     return [one for one in found if not names or one.person.name in names]
 
 
-def _of_a_meeting(message: Message, work: Work) -> Reply | Proposal:
+def _of_a_meeting(message: Message, work: Work) -> Reply | Proposal | Question:
     """通知大家一下, of a meeting that is planned; 提醒陈立开小组会, of one that he still owes."""
     at, by, event = message.at, message.sender, event_of(message)
     if "names" in message.slots:
@@ -239,15 +249,16 @@ def _of_a_meeting(message: Message, work: Work) -> Reply | Proposal:
     return Proposal(f"通知{name}", facts, slots, note, correctable=False)
 
 
-def _to_hold(message: Message, work: Work, event: Event | None) -> Reply | Proposal:
+def _to_hold(message: Message, work: Work, event: Event | None) -> Reply | Proposal | Question:
     """Who leads a group hears which meetings of it are not logged yet."""
     today, by = message.today, message.sender
     people = [message.roster.member_named(by.branch, name, today) for name in message.slots["names"]]
+    event = Event.GROUP_MEETING if message.says(Cue.A_GROUPS_MEETING) else event
     found = nudges.owing_meetings(
         work, message.house, by, [one for one in people if one is not None], event, today
     )
     if not found:
-        return Reply(_owes_no_meeting(message.slots["names"]))
+        return _a_word_instead(message, work, "没有欠着的签到、补学、整改和小组会。")
     found = nudges.not_yet_sent(work, message.house, found, "meeting", message.at)
     if not found:
         return Reply(_told(message, 0))
@@ -310,8 +321,16 @@ def _nothing_planned() -> str:
     return "还没有安排好的会可以通知。请先说哪天开什么会，例如“下周三下午三点开党课，通知大家”。"
 
 
-def _owes_no_meeting(names: Sequence[str]) -> str:
-    return f"{wording.listed(names)}同志没有我能催的事（签到、补学、整改、小组会），别的请直接和本人说。"
+def _a_word_instead(message: Message, work: Work, why: str = "") -> Reply | Proposal | Question:
+    """No reminder of ours says it: his own words go out, or are asked for."""
+    if words := message.to_pass_on:
+        return _in_own_words(
+            replace(message, slots={"names": message.slots["names"], TO: PASSED_ON, WORDS: words}), work
+        )
+    who = f"{wording.listed(message.slots['names'])}同志"
+    return Question(
+        f"{who}{why}要我带什么话？" if why else f"要给{who}带什么话？确认后原样发出。", fills=WORDS
+    )
 
 
 def _announced(message: Message, name: str, many: int) -> str:

@@ -28,7 +28,8 @@ _NOT_MADE_UP = (Presence.ON_LEAVE, Presence.ABSENT)
 @routes.on(Intent.QUERY_OWN, title="请假批了没有", examples=("我请假批了没",), reads=True, about="leave")
 def own_leave(message: Message, work: Work) -> Reply:
     """The requests of the time named; else what is still to come, or the last one that was."""
-    asked = period_of(message)
+    this_year = (date(message.today.year, 1, 1), date(message.today.year, 12, 31))
+    asked = period_of(message) or (this_year if message.says(Cue.WHICH_TIMES) else None)
     first, last = asked or (message.today - LATELY, message.today + AHEAD)
     denied = message.particulars.knows_of_no_leave
     mine = _asked_for(message, work, first, last)
@@ -240,7 +241,4 @@ def _in_private() -> str:
 
 
 def _what_pledging_is() -> str:
-    return (
-        "承诺是年初自己定下要做的事，践诺是说做到了哪一步，评诺是支部评一评兑现得怎样。"
-        "评诺由书记或支委登记，如“今天全体党员评诺”。\n"
-    )
+    return f"{wording.PLEDGING}评诺由书记或支委登记，如“今天全体党员评诺”。\n"

@@ -102,6 +102,8 @@ def submit(message: Message, work: Work) -> Reply | Proposal | Question:
     if not meant.certain:
         permissions.require_evidence(sender, case.item.branch, case.responsible, message.today)
         shown = which_problem.propose(message, case, "提交整改", which_problem.described(message, case))
+        told = (("整改情况", message.slots["note"]),) if message.slots.get("note") else ()
+        shown = replace(shown, facts=(*shown.facts, *told))
         others = "这里只提交这一条；别的请接着说，带上编号。"
         return (
             replace(shown, note=others)

@@ -13,6 +13,7 @@ from bot.domain.activity import Activity
 from bot.domain.people import Person, names
 from bot.domain.refusal import NotAllowed
 from bot.ground.clock import ZONE
+from bot.language.exactly.gists import GIST
 from bot.language.intents import Intent
 from bot.store.reminded import ReminderCounts, total
 from bot.store.work import Work
@@ -28,10 +29,16 @@ routes = Router()
     audience=Audience.ORGAN,
 )
 def query_reminders(message: Message, work: Work) -> Reply:
-    if not permissions.may_count_reminders(message.sender):
+    counts, of_a_notice = permissions.may_count_reminders(message.sender), GIST in message.slots
+    if of_a_notice or not counts:
         meeting = announcements.meant(work, message.house, message.sender, message.at, event_of(message))
         if meeting is not None:
             return Reply(_of_meeting(message, work, meeting))
+    if of_a_notice and not counts:
+        return Reply(
+            f"预告过的会，前一个工作日{announcements.ANNOUNCED:%H:%M}自动通知应到的同志。眼下没有这样的会。"
+        )
+    if not counts:
         raise NotAllowed("机关党委或系统管理员")
     first, last = _span(message)
     start, end = (
@@ -60,7 +67,7 @@ def _of_meeting(message: Message, work: Work, meeting: Activity) -> str:
     """大家都收到通知了吗, from whoever planned the meeting."""
     many, name = announcements.told(work, meeting), wording.what_and_when(meeting)
     if many:
-        return f"{name}已通知{many}人。"
+        return f"{name}已通知{many}人。流动在外和免于参加的同志不通知。"
     on = announcements.day_of_notice(message.house, meeting)
     when = (
         f"{wording.day(on)}{announcements.ANNOUNCED:%H:%M}自动通知应到的同志"

@@ -33,7 +33,7 @@ def revoke(message: Message, work: Work) -> Reply | Proposal | Question:
     case = problems.last_step(work, message.sender, since)
     several = _all_leaves(message, work, entry) or _one_of_several(message, work, entry)
     several = several or _part_of_a_leave(message, work, entry)
-    several = several or _by_its_kind(message, work, entry)
+    several = several or _an_earlier_make_up(message, work, entry) or _by_its_kind(message, work, entry)
     if several is not None:
         return several
     names_one = bool(message.slots.keys() - {SAID}) or _names(message, entry)
@@ -141,6 +141,26 @@ def _part_of_a_leave(message: Message, work: Work, entry: OwnRecord | None) -> R
     leave.shorten(work, message.house, message.sender, one, (on, last), message.at)
     rest = f"{less_leave.left(one, on, last)}仍然请假，{wording.LEAVE_STATES[one.state]}"
     return Reply(f"已撤回{wording.days(on, last)}的请假；{rest}。", done="已撤回")
+
+
+def _an_earlier_make_up(message: Message, work: Work, last: OwnRecord | None) -> Reply | Proposal | None:
+    """把主题党日那条补学删掉, where he has recorded something else since: shown first."""
+    event, on = event_of(message), day_of(message)
+    if not message.says(Cue.MADE_UP) or _is_of_leave(message, None) or (event is None and on is None):
+        return None
+    named = [
+        one
+        for one in work.own.make_ups(message.sender.account, message.at - REVOCABLE)
+        if one.activity and event in (None, one.activity.event) and on in (None, one.activity.held_on)
+    ]
+    if len(named) != 1 or (named[0] == last and not message.confirmed):
+        return None
+    (entry,) = named
+    if not message.confirmed:
+        facts = (("登记于", wording.day(entry.recorded_at.date())),)
+        return Proposal(f"撤销{described(entry)}", facts, message.slots, correctable=False)
+    work.own.take_back(entry)
+    return Reply(f"已撤销：{described(entry)}。")
 
 
 def _by_its_kind(message: Message, work: Work, last: OwnRecord | None) -> Reply | Proposal | None:

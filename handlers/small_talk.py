@@ -116,7 +116,8 @@ def _expect(message: Message, work: Work) -> Reply:
     if secretary is None or secretary == message.sender:
         return Reply(f"知道了，{noted}")
     if message.says(Cue.TELL_HIM):
-        told = Reply(f"{wording.comrade(message.sender)}让我转告：{at_which}会晚到一会儿。")
+        by = f"约{wording.duration(message.slots['minutes'])}" if "minutes" in message.slots else "一会儿"
+        told = Reply(f"{wording.comrade(message.sender)}让我转告：{at_which}会晚到{by}。")
         work.promises.add(f"late:{message.id}", work.people.reach(secretary), told, urgent=True)
         return Reply(f"已转告{wording.comrade(secretary)}，{noted}")
     return Reply(f"知道了，{noted}要让{secretary.name}知道，说“跟书记说一声”就行。")
@@ -232,6 +233,11 @@ def _not_held(message: Message, work: Work) -> Reply:
     )
 
 
+def _by_when(message: Message, _work: Work) -> Reply:
+    """The terms that the last answer named, once more."""
+    return Reply(message.slots["terms"] or "您问的是哪件事的期限？可以说“补学最晚到哪天”“整改哪天到期”。")
+
+
 def _nothing_more(says: str) -> Callable[[Message, Work], Reply]:
     """还有呢, 为什么 after an answer that was whole: no other matter is told instead."""
     return lambda _message, _work: Reply(says)
@@ -254,6 +260,7 @@ _ANSWERS: dict[str, Callable[[Message, Work], Reply | Proposal]] = {
     "remark": _only_a_remark,
     "left open": _leave_open,
     "not held": _not_held,
+    "by when": _by_when,
     "will come": _nothing_more("好的。您没有请假，到了说“签到”就行。"),
     "whose make-up": _nothing_more("没有登记。是哪位同志补的，请说全名，如“张明上周五的学习补完了”。"),
     "service ahead": _nothing_more(

@@ -113,7 +113,7 @@ def _star_by_roster(message: Message, name: str, year: int) -> str:
 
 
 def _told(message: Message, now: Standing) -> list[str]:
-    if not message.says(Cue.WHY):
+    if not message.says(Cue.WHY) and message.slots.get("what") != "one_indicator":
         return _summary(now, in_detail=True)
     if message.says(Cue.STARS) and not now.vetoes and not now.lost:  # 没扣分为啥才三星
         return _summary(now, in_detail=True)

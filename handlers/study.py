@@ -2,6 +2,7 @@
 
 from dataclasses import replace
 from datetime import date
+from itertools import compress
 
 from bot import wording
 from bot.affairs import attendance, leave, records, study
@@ -58,7 +59,7 @@ def _own_make_up(message: Message, work: Work) -> Reply | Question:
         message.house,
         message.sender,
         message.at,
-        on=day_of(message) or _last_missed(message, work),
+        on=day_of(message) or _by_its_subject(message, work) or _last_missed(message, work),
         event=event_of(message),
         minutes=minutes,
         topic=topic,
@@ -126,6 +127,13 @@ def _only_one_owed(message: Message, work: Work, on: date) -> date | None:
         return None
     owed = study.owed(work, house, by, on)
     return owed[0].held_on if len(owed) == 1 else None
+
+
+def _by_its_subject(message: Message, work: Work) -> date | None:
+    """宪法那个看完了: of those that he missed, the one that was about that."""
+    missed = study.all_missed(work, message.sender, message.today, event_of(message))
+    named = list(compress(missed, message.particulars.speaks_of([one.topic for one in missed])))
+    return named[0].held_on if len(named) == 1 and len(missed) > 1 else None
 
 
 def _last_missed(message: Message, work: Work) -> date | None:

@@ -12,6 +12,10 @@ from bot.domain.people import OFFICE_NAMES, ROLE_NAMES, STATUS_NAMES, Branch, Pe
 from bot.ground.clock import ZONE
 
 HERE = Path(__file__).parent / "corpora" / "house"
+SAMPLE = HERE / "sample"
+"""What was said in whole conversations, by the people of the sandbox."""
+PROMISED, SURELY = ("dialogs", "buttons", "everyday"), 4
+"""What the bot itself tells people to say, and what all say every day, counts so much more."""
 
 
 @dataclass(frozen=True)
@@ -36,10 +40,10 @@ def collections() -> list[str]:
 
 
 @cache
-def roster() -> Roster:
+def roster(folder: Path = HERE) -> Roster:
     branches: list[Branch] = []
     people: list[Person] = []
-    for fields in _rows():
+    for fields in _rows(folder):
         if len(fields) == 5:
             name, short, department, committee, groups = fields
             branches.append(
@@ -57,8 +61,8 @@ def _utterance(line: Mapping[str, Any]) -> Utterance:
     )
 
 
-def _rows() -> Iterator[list[str]]:
-    for line in (HERE / "roster.tsv").read_text(encoding="utf-8").splitlines():
+def _rows(folder: Path) -> Iterator[list[str]]:
+    for line in (folder / "roster.tsv").read_text(encoding="utf-8").splitlines():
         if line and not line.startswith("#"):
             yield line.split("\t")
 

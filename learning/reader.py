@@ -15,6 +15,7 @@ from pathlib import Path
 
 from bot.domain.people import Person
 from bot.ground.almanac import load_calendar
+from bot.language import weights
 from bot.language.exactly import gists, two_answers
 from bot.language.intents import WRITES, Intent, Reading, Slots
 from bot.language.marking.items import as_items
@@ -24,13 +25,25 @@ from bot.language.slots.fills import FILLS, OF_ITEMS, is_study_attended, prepare
 from bot.language.slots.tallying import AWAY, NOTHING, ROLES, Tally
 from bot.language.slots.topics import take_topic
 from bot.language.understand import Reader
-from bot.language.weighed import deeds, dictation, matters, reasons, rivals, sifting, weighing, which
+from bot.language.weighed import (
+    deeds,
+    dictation,
+    free_words,
+    matters,
+    reasons,
+    rivals,
+    sifting,
+    weighing,
+    which,
+)
 from bot.standards import shipped_standard
-from learning import absences, gatherings, house, pauses, seams, slips, ways
+from learning import absences, conversations, gatherings, house, pauses, seams, slips, ways
+from learning import free_words as of_words
 from learning import gists as of_gists
 from learning import rivals as of_rivals
 from learning import two_answers as of_answers
 from learning.examples import CORPORA, WAITING, Line, lines, names, reader
+from learning.house import PROMISED, SURELY
 from learning.tables import Lesson, learnt
 
 FACTS = {
@@ -45,15 +58,14 @@ FACTS = {
     "seams": 0.2,
     "rivals": 0.2,
     "answers": 0.3,
+    "words": 1.0,
 }
 """The tables in the order in which they are made, and what a fact counts in each."""
-FAINT = {"intents": 0.085, "gists": 0.09, "rivals": 0.04, "pauses": 0.25}
+FAINT = {"intents": 0.093, "gists": 0.107, "rivals": 0.04, "pauses": 0.3, "words": 0.32}
 """Smaller weights of the large tables are left out."""
 ONLY = {"pauses": dictation.PAUSE, "seams": matters.CUT, "rivals": sifting.STRAY}
 
-FOLDER = Path(weighing.__file__).with_name("weights")
-PROMISED, SURELY = ("dialogs", "buttons", "everyday"), 4
-"""What the bot itself tells people to say, and what all say every day, counts so much more."""
+FOLDER = Path(weights.__file__).parent
 UNSIFTED = ("-8", "-9", "-11", "-12", "-13")
 """Nobody has looked for gists in the questions of these corpora, so they do not teach that there are none."""
 FEW = 15
@@ -63,8 +75,20 @@ FEW = 15
 def lessons() -> Iterator[tuple[str, Lesson]]:
     """What every message teaches, and the table that it is for."""
     yield from _house_lessons()
+    yield from _of_conversations()
     for corpus, line in _lines():
         yield from _taught_by(corpus, line)
+
+
+def _of_conversations() -> Iterator[tuple[str, Lesson]]:
+    by = conversations.reader()
+    for one in conversations.of_one_matter():
+        yield "intents", _of_intent(conversations.NAME, _heard(by, one.text, one.speaker, one.at), one.intent)
+        if len(one.text) <= gists.LONGEST:
+            yield (
+                "gists",
+                of_gists.lesson(conversations.NAME, by.whole(one.text, one.speaker, one.at), one.gist),
+            )
 
 
 def _house_lessons() -> Iterator[tuple[str, Lesson]]:
@@ -220,34 +244,17 @@ def _part(slots: Slots, name: str) -> tuple[str, str]:
     return NOTHING, ""
 
 
+_WHAT_IS_NOTICED = (
+    which, gists, matters, seams, dictation, pauses, deeds, slips, rivals, sifting, of_rivals, two_answers, of_answers, of_gists,
+    tallying, weighing, ways, absences, reasons, gatherings, free_words, of_words, conversations,
+)  # fmt: skip
+
+
 def fingerprint() -> str:
     """Of the corpora and of what is noticed: weights made from others do not belong here."""
     digest = hashlib.sha256()
     corpora = [path for path in sorted(CORPORA.rglob("*.[jt]s*")) if not path.name.startswith(WAITING)]
-    for path in [
-        *corpora,
-        Path(which.__file__),
-        Path(gists.__file__),
-        Path(matters.__file__),
-        Path(seams.__file__),
-        Path(dictation.__file__),
-        Path(pauses.__file__),
-        Path(deeds.__file__),
-        Path(slips.__file__),
-        Path(rivals.__file__),
-        Path(sifting.__file__),
-        Path(of_rivals.__file__),
-        Path(two_answers.__file__),
-        Path(of_answers.__file__),
-        Path(of_gists.__file__),
-        Path(tallying.__file__),
-        Path(weighing.__file__),
-        Path(ways.__file__),
-        Path(absences.__file__),
-        Path(reasons.__file__),
-        Path(gatherings.__file__),
-        Path(__file__),
-    ]:
+    for path in [*corpora, *(Path(str(one.__file__)) for one in _WHAT_IS_NOTICED), Path(__file__)]:
         digest.update(path.read_bytes())
     return digest.hexdigest()
 
@@ -264,16 +271,29 @@ def _all_lessons() -> list[tuple[str, Lesson]]:
 def tables(without: str = "", but: Container[str] = ()) -> Iterator[tuple[str, bytes]]:
     """The name and the bytes of each table `but` some, learnt `without` one corpus; this process reads by it from then on."""
     for name in (one for one in FACTS if one not in but):
-        packed = learnt(
-            [lesson for lesson in _lessons_of(name) if lesson.corpus != without],
-            FACTS[name],
-            fingerprint(),
-            FAINT.get(name, weighing.STEP / 2),
-            telling=name == which.TABLE,
-            only=ONLY.get(name, ""),
-        )
+        packed = _of_free_words() if name == free_words.TABLE else _learnt(name, without)
         weighing.IN_USE[name] = weighing.Table(packed)
         yield name, packed
+
+
+def _learnt(name: str, without: str) -> bytes:
+    return learnt(
+        [lesson for lesson in _lessons_of(name) if lesson.corpus != without],
+        FACTS[name],
+        fingerprint(),
+        FAINT.get(name, weighing.STEP / 2),
+        telling=name == which.TABLE,
+        only=ONLY.get(name, ""),
+    )
+
+
+def _of_free_words() -> bytes:
+    marked = of_words.examples(conversations.reader(), sorted((house.HERE / "words").glob("*.tsv")))
+    promised = list(of_words.examples(conversations.reader(), [house.HERE / "words" / "dialogs.tsv"]))
+    labelled = (
+        one for _, said, meant in _messages(with_slots=True) for one in of_words.of_a_corpus(said, meant)
+    )
+    return of_words.learnt([*marked, *labelled, *promised * SURELY], fingerprint(), FAINT[free_words.TABLE])
 
 
 def _lessons_of(name: str) -> Iterable[Lesson]:
@@ -311,8 +331,8 @@ def _of_rivals() -> Iterator[Lesson]:
 
 def _plainly(said: Said) -> Sequence[Reading]:
     """By the rules alone: the table that is being made is not asked."""
-    weights = which.likely(said)
-    intent = max(weights, key=weights.__getitem__)
+    spoken_for = which.likely(said)
+    intent = max(spoken_for, key=spoken_for.__getitem__)
     return FILLS[intent](prepared(as_items(said) if intent in OF_ITEMS else said, intent))
 
 

@@ -4,7 +4,7 @@ import json
 import zlib
 from array import array
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from concurrent.futures import ProcessPoolExecutor
 from dataclasses import dataclass
 from functools import partial
@@ -53,12 +53,26 @@ def learnt(
         columns = list(
             both.map(partial(_column, right, [seen[one] for one in features], fact, telling), answers)
         )
+    weights = {feature: [one[at] for one in columns] for feature, at in features.items()}
+    bias = [round(column[-1], 3) for column in columns]
+    return packed_weights(weights, answers, bias, made_from, fact=fact, faint=faint)
+
+
+def packed_weights(
+    weights: Mapping[str, Sequence[float]],
+    answers: Sequence[str],
+    bias: Sequence[float],
+    made_from: str,
+    *,
+    fact: float,
+    faint: float,
+) -> bytes:
+    """Of each feature, one weight for each answer."""
     rows = {
         key_of(feature): row
-        for feature, at in features.items()
-        if (row := {answer: _steps(one[at]) for answer, one in enumerate(columns) if abs(one[at]) > faint})
+        for feature, each in weights.items()
+        if (row := {answer: _steps(one) for answer, one in enumerate(each) if abs(one) > faint})
     }
-    bias = [round(column[-1], 3) for column in columns]
     return _packed({"made_from": made_from, "fact": fact, "answers": answers, "bias": bias}, rows)
 
 

@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from bot.language.exactly import two_answers
 from bot.language.marking.said import Said
 from bot.language.understand import Reader
-from learning import house, ways
+from learning import conversations, house, ways
 from learning.tables import Lesson
 
 SECOND = "‖"
@@ -21,6 +21,14 @@ def lessons(at_home: Reader) -> Iterator[Lesson]:
         who, text = line.split("\t")
         said = at_home.marked(text.replace(SECOND, ""), house.roster().named(who)[0], ways.WEDNESDAY)
         yield from _taught(said, text.partition(SECOND)[2])
+    by = conversations.reader()
+    for speaker, text in conversations.of_two_matters():
+        yield from _taught(
+            by.marked(text.replace(SECOND, ""), speaker, ways.WEDNESDAY), text.partition(SECOND)[2]
+        )
+    for one in conversations.of_one_matter():
+        if two_answers.may_need_two(one.text):
+            yield from _taught(by.marked(one.text, one.speaker, one.at), "")
     for name in OF_ONE_MATTER:
         for _, who, at, text in house.sayings(name):
             if two_answers.may_need_two(text):

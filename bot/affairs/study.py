@@ -183,15 +183,19 @@ def owed(work: Work, house: House, person: Person, today: date) -> list[Activity
 
 
 def _missed(work: Work, by: Person, today: date, event: Event | None) -> Activity | None:
-    """The latest session this member is known to have missed; today's only once it was logged."""
+    """The latest of its kind that this member is known to have missed; a study, where no kind is named."""
+    return next(reversed(all_missed(work, by, today, event or Event.FRIDAY_STUDY)), None)
+
+
+def all_missed(work: Work, by: Person, today: date, event: Event | None) -> list[Activity]:
+    """Lately; today's only once it was logged."""
     known = work.records.attended(by.account, today - RECENT, today)
-    missed = [
+    return [
         session
         for session, mark in known
         if mark.presence in AWAY and event in (None, session.event)
         if session.held_on < today or session.state is not State.PLANNED
     ]
-    return missed[-1] if missed else None
 
 
 def _session_on(work: Work, house: House, by: Person, on: date, event: Event | None) -> Activity:

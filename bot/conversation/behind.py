@@ -28,6 +28,8 @@ def of_all(message: Message, work: Work) -> Reply:
     what = f"{his}{_asked_about(event, first, last)}"
     if not owed:
         return Reply(_nobody_behind(message, work, what, looked_after))
+    if event is not None and message.says(Cue.NOT_ONCE):
+        return Reply(_not_once(message, work, what, looked_after, owed))
     head = f"{what}尚未登记的支部{len(owed)}个："
     one_each = all(len(of_branch) == 1 for of_branch in owed.values())
     if event not in (None, Event.GROUP_MEETING) and one_each:
@@ -55,6 +57,20 @@ def _nobody_behind(message: Message, work: Work, what: str, branches: Sequence[B
         if without
         else f"{since}，各支部都已登记。"
     )
+
+
+def _not_once(
+    message: Message, work: Work, what: str, branches: Sequence[Branch], behind: Collection[str]
+) -> str:
+    """一次都没上过的: to be behind is not to have held none."""
+    event, (first, last) = event_of(message), time_due(message)
+    done = {
+        one.branch for one in work.records.of_branches(behind, first, last, COUNTED) if one.event is event
+    }
+    without = [name for name in behind if name not in done]
+    if without:
+        return f"{what}一次都没有登记的支部{len(without)}个：{these(without, branches)}。"
+    return f"{what}，没有一次都没登记的支部。次数还不够的有{len(behind)}个支部。"
 
 
 def _signed_in(work: Work, branches: Collection[str], event: Event, on: date) -> str:

@@ -13,10 +13,12 @@ from bot.conversation.spoken_of import shown_last
 from bot.conversation.which_problem import likest
 from bot.language.cards.afresh import after_a_no, instead_of_that
 from bot.language.cards.card_changes import with_changes
+from bot.language.cards.card_matters import excused
 from bot.language.cards.card_words import exchanged, quoted_anew, struck_out
 from bot.language.cards.company import company
 from bot.language.cards.meeting_changes import names_away
 from bot.language.cards.new_names import PEOPLE
+from bot.language.cards.reworded import only_fills, reworded
 from bot.language.choice.offering import CARDS, is_shown_anyway
 from bot.language.context import recalling
 from bot.language.context.adding import held_on
@@ -38,7 +40,7 @@ from bot.language.intents import (
 from bot.language.marking.branches import ALL
 from bot.language.marking.cues import Cue
 from bot.language.marking.marks import NAME
-from bot.language.marking.mood import Mood
+from bot.language.marking.mood import Mood, told_to_somebody
 from bot.language.marking.said import Said
 from bot.language.slots.changes import came, came_alone
 from bot.language.slots.inspection import time_of_it
@@ -68,13 +70,48 @@ def as_known(
         return Settled(Settles.AMEND, told)
     if _of_people_unnamed(understanding, said, waits):
         return Settled(Settles.AMEND, waits.readings, Asked(waits.question))
-    if _of_one_on_the_card(understanding, said, waits):
+    if _of_one_on_the_card(understanding, said, waits) and not excused(said, waits):
         return with_changes(Settles.AMEND, said, waits)
     if _decides_on_leave(message, work):
         return Settled(Settles.NEW)
     if message.intent in (Intent.CONFIRM, Intent.CANCEL) or verdict(said) is None:
         return None
     return Settled(Settles.NEW) if _is_of_another(message, said, waits, asked_at, work) else None
+
+
+def in_other_words(
+    understanding: Understanding, said: Said, waits: Waiting, settled: Settled, *, just_shown: bool
+) -> Settled:
+    """With the topic, place, fault or note that the weights find; also in words that were not taken for a change."""
+    shown = waits.readings
+    if settled.how in (Settles.AMEND, Settles.ANSWER):
+        now = reworded(said, shown, settled.readings)
+        if now == settled.readings:
+            return settled
+        asked = Asked("") if now == shown else None if settled.readings == shown else settled.asked
+        return Settled(settled.how, now, asked)
+    if settled.how is Settles.CANCEL:
+        now = reworded(said, shown, shown) if _may_be_of_a_part(said, shown) else shown
+    elif settled.how is not Settles.CONFIRM and (just_shown or waits.question):
+        now = _beside_it(understanding, said, shown)
+    else:
+        now = shown
+    return settled if now == shown else Settled(Settles.ANSWER if waits.question else Settles.AMEND, now)
+
+
+def _may_be_of_a_part(said: Said, shown: Sequence[Reading]) -> bool:
+    """主题前半截不要, 党费那条不要了: no no to the whole card."""
+    return said.says(Cue.OF_THE_CARDS_WORDS) or (len(shown) > 1 and shown[0].intent is Intent.ADD_FINDING)
+
+
+def _beside_it(alone: Understanding, said: Said, shown: tuple[Reading, ...]) -> tuple[Reading, ...]:
+    """The card with what is dictated in so many words, or with what leads nowhere by itself and is all that it lacked."""
+    if said.says(Cue.DICTATES):
+        return reworded(said, shown, shown)
+    if shown[0].intent in (Intent.NOTIFY, Intent.ADD_FINDING) or not _leads_nowhere(alone, said):
+        return shown
+    now = reworded(said, shown, shown)
+    return now if said.says(Cue.OF_THE_CARDS_WORDS) or only_fills(said, shown[0], now[0]) else shown
 
 
 def after_all(understanding: Understanding, said: Said, waits: Waiting) -> Settled | None:
@@ -189,7 +226,12 @@ def afresh(message: Message, reader: Reader) -> tuple[Message, Understanding] | 
     rest = after_a_no(message.text)
     found = reader.closely(rest, message.sender, message.at) if rest else None
     first = found.readings[0] if found is not None and found.readings else None
-    of_the_card = (Intent.REVOKE, Intent.OTHER, *(() if message.says(Cue.TAKES_BACK) else (Intent.AMEND,)))
+    of_the_card = (
+        Intent.REVOKE,
+        Intent.OTHER,
+        Intent.CANCEL,
+        *(() if message.says(Cue.TAKES_BACK) else (Intent.AMEND,)),
+    )
     if found is None or first is None or first.intent in of_the_card:
         return None
     if found.asked is not None and found.asked.lacks != "item":
@@ -228,7 +270,19 @@ def is_a_matter(alone: Understanding, said: Said) -> bool:
         and alone.asked is None
         and all(one.intent in CARDS for one in alone.readings)
     )
-    return bool(alone.readings) and (to_log or any(WORDS in one.slots for one in alone.readings))
+    return bool(alone.readings) and (
+        to_log or _is_no_chat(alone, said) or any(WORDS in one.slots for one in alone.readings)
+    )
+
+
+def _is_no_chat(alone: Understanding, said: Said) -> bool:
+    """Nobody asks for a file, or tells of a service, dues or a talk, in passing."""
+    intents = {one.intent for one in alone.readings}
+    plain = alone.sure is Sure.QUITE and (alone.asked is None or intents == {Intent.LOG_TALK})
+    return plain and intents <= _NEVER_IN_PASSING and not told_to_somebody(said.text)
+
+
+_NEVER_IN_PASSING = frozenset({Intent.EXPORT, Intent.LOG_ACTIVITY, Intent.LOG_DUES, Intent.LOG_TALK})
 
 
 def _which_one(text: str, waits: Waiting) -> Settled | None:

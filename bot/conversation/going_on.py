@@ -1,6 +1,6 @@
 """几点？在哪？, 催一下: what leaves out its subject is of what was asked a moment ago."""
 
-from bot.conversation.last_question import asked_last, asks_only_details
+from bot.conversation.last_question import asked_last, asks_only_details, meeting_asked_about
 from bot.conversation.router import Message
 from bot.language.intents import Intent, Reading, Slots, Understanding
 from bot.language.marking.branches import ALL
@@ -25,6 +25,8 @@ def of_the_last_question(message: Message, understanding: Understanding, work: W
         return Understanding(
             (Reading(now.intent, {**now.slots, **(_of(before, "period") if before else {})}),)
         )
+    if now.intent is Intent.QUERY_MISSING and message.says(Cue.ONLY_WHETHER_HELD):
+        return Understanding((Reading(now.intent, {**meeting_asked_about(message, work), **now.slots}),))
     last = asked_last(message, work) if _leaves_out_its_subject(message, now) else None
     if last is None:
         return understanding

@@ -8,7 +8,7 @@ from bot.conversation.just_said import JUST
 from bot.conversation.router import Message, Route
 from bot.language.choice.labels import label
 from bot.language.context.replies import does_not_know, takes_note
-from bot.language.intents import NONE_OF_THESE, WRITES, Asked, Choice, Intent, Sure, Understanding
+from bot.language.intents import NONE_OF_THESE, WRITES, Asked, Choice, Intent, Reading, Sure, Understanding
 from bot.store.work import Work
 
 NOT_SURE = "不知道是不是您要问的："
@@ -18,6 +18,8 @@ def offered(message: Message, understanding: Understanding, route: Route | None)
     """In a group nobody is asked what he meant."""
     if understanding.sure is not Sure.HARDLY or understanding.asked or route is None or message.address.chat:
         return understanding
+    if route.intent is Intent.OTHER:  # no button says it
+        return Understanding((Reading(Intent.OTHER),))
     if route.intent is Intent.HELP and route.about:  # what the bot does not do is no button
         return understanding
     words = route.title if route.about else label(understanding.readings, message.today)

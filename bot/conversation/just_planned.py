@@ -10,6 +10,7 @@ from bot.conversation.router import Message
 from bot.domain import permissions
 from bot.domain.activity import Activity, State
 from bot.language.cards.card_matters import gives_topic, moves, who_is_to_lecture
+from bot.language.cards.new_values import new_time
 from bot.language.intents import Intent, Reading, Slots, Sure, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
@@ -43,10 +44,21 @@ def of_a_plan(message: Message, understanding: Understanding, said: Said, work: 
     if reading.intent is Intent.OTHER and asks_for_notice(said.words) and _last_plan(message, work):
         return Understanding((Reading(Intent.NOTIFY, {"what": "event"}),))
     return (
-        _of_that_day(message, reading, work)
+        _shifted(message, reading, said, work)
+        or _of_that_day(message, reading, work)
         or _moved(message, reading, said, work)
         or _put_right(message, reading, said, work)
     )
+
+
+def _shifted(message: Message, reading: Reading, said: Said, work: Work) -> Understanding | None:
+    """党课往后推一个钟头: from the hour that only the plan knows."""
+    by_a_length = (
+        reading.intent is Intent.MOVE_MEETING and said.length() and not {"to", "time"} & set(reading.slots)
+    )
+    planned = _meant(message, said, work) if by_a_length else None
+    later = new_time(said, {"time": planned.starts_at}) if planned and planned.starts_at else None
+    return _changed([planned], {"time": later}) if planned and later else None
 
 
 def _moved(message: Message, reading: Reading, said: Said, work: Work) -> Understanding | None:

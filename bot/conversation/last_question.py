@@ -19,9 +19,10 @@ from bot.language.context.following import (
     wanted_more,
 )
 from bot.language.context.pointing import only_points
-from bot.language.intents import Intent, Reading, Understanding
+from bot.language.intents import Intent, Reading, Slots, Understanding
 from bot.language.marking.branches import ALL
 from bot.language.marking.cues import Cue
+from bot.language.marking.days import Tense
 from bot.language.marking.said import Said
 from bot.language.text.normalise import clean
 from bot.language.understand import Reader
@@ -46,7 +47,11 @@ def remember(address: Address, text: str, understanding: Understanding, at: date
     if understanding.asked is not None or not understanding.readings or len(text) > LONGEST:
         return
     reading = understanding.readings[-1]
-    if reading.intent in QUESTIONS and not asks_only_details(reading):
+    if (
+        reading.intent in QUESTIONS
+        and not asks_only_details(reading)
+        and not Cue.ONLY_WHETHER_HELD.is_in(text)
+    ):
         work.pending.put(
             Pending(
                 address=_place(address),
@@ -159,6 +164,16 @@ def asked_last(message: Message, work: Work) -> Reading | None:
     """What was asked a moment ago."""
     last = _last(message, work)
     return None if last is None else Reading(Intent(last.readings[0]["intent"]), last.readings[0]["slots"])
+
+
+def meeting_asked_about(message: Message, work: Work) -> Slots:
+    """Its kind and time, as far as the last question names them; that may have been one about the rules."""
+    last = _last(message, work)
+    if last is None:
+        return {}
+    said = message.reader.marked(last.question, message.sender, message.at)
+    named = {"event": said.event_code(), "period": said.span(Tense.PAST)}
+    return {name: value for name, value in named.items() if value} if named["event"] else {}
 
 
 def asked_since(message: Message, moment: datetime, work: Work) -> bool:

@@ -96,7 +96,9 @@ def of_the_leave_ahead(
 ) -> Understanding | None:
     """周五的也撤了吧: the Friday to come, where he has leave of that day and has recorded nothing of the last one."""
     told, *others = understanding.readings
-    if told.intent is not Intent.REVOKE or others or understanding.asked is None or "name" in told.slots:
+    if told.intent is not Intent.REVOKE or others or "name" in told.slots:
+        return None
+    if understanding.asked is None and message.particulars.is_of_leave:
         return None
     ahead, past, last = said.glance(Tense.FUTURE), told.slots.get("date"), last_own(message, work)
     if ahead is None or past is None or past >= str(message.today) or (last is not None and last.on == past):

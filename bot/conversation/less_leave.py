@@ -11,10 +11,10 @@ from bot.language.marking.cues import Cue
 
 
 def shown(message: Message, one: Leave, on: date) -> Proposal | None:
-    """None where the whole is meant, which may be named by its first day."""
+    """None where the day is none of this leave, or the only one. A day that is named never takes the others with it unasked."""
     if message.says(Cue.SOME_DAYS) and one.start < one.end:  # which of them is not guessed
         return whole(one, on)
-    if not one.start <= on <= one.end or (on == one.start and not message.says(Cue.THAT_DAY_ALONE)):
+    if not one.start <= on <= one.end:
         return None
     last = one.end if message.says(Cue.FROM_THEN_ON) else on
     if not (rest := left(one, on, last)):

@@ -12,7 +12,7 @@ from bot.conversation.router import Message
 from bot.conversation.spoken_of import FRESH, shown_last
 from bot.language.context import pronouns
 from bot.language.context.pronouns import Pronoun
-from bot.language.context.replies import awaits_approval, is_no_answer
+from bot.language.context.replies import awaits_approval, is_no_answer, untold
 from bot.language.intents import WRITES, Intent, Reading, Sure, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.text.normalise import clean
@@ -60,7 +60,8 @@ def _is_his_own(message: Message, alone: Understanding, work: Work) -> bool:
     """催催他, of a member or of his own leave, is of whoever has to decide on it."""
     has_others = message.sender.offices_on(message.today) or message.sender.roles
     of_leave = any(one.slots.get("what") == "leave" for one in alone.readings)
-    return not has_others or of_leave or awaits_approval(shown_last(message, work))
+    shown = shown_last(message, work)
+    return not untold(shown) and (not has_others or of_leave or awaits_approval(shown))
 
 
 def _spoken_of(message: Message, word: Pronoun, work: Work) -> Iterator[list[str]]:
@@ -71,6 +72,7 @@ def _spoken_of(message: Message, word: Pronoun, work: Work) -> Iterator[list[str
         [message.quoted] if message.quoted else [one.text for one, _ in answers if not is_no_answer(one.text)]
     )
     for text in shown:
+        yield untold(text)
         branches = _in(text, [one.name for one in message.roster.branches])
         if word.may_be_branches and message.sender.roles and len(branches) > 1:
             yield branches

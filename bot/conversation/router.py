@@ -11,6 +11,7 @@ from bot.chat import Address, Attachment, Reply, Tap
 from bot.domain.people import Branch, Person, Roster
 from bot.language.cards.company import Company, company_of_a_deed
 from bot.language.context.particulars import Particulars
+from bot.language.exactly.relaying import to_pass_on
 from bot.language.intents import SAID, Choice, Intent, Reading, Slots
 from bot.language.marking.cues import Cue
 from bot.language.understand import Reader
@@ -78,6 +79,11 @@ class Message:
     def company(self) -> Company:
         """Who is said to belong to it, and who not."""
         return company_of_a_deed(self.reader.marked(self.said, self.sender, self.at))
+
+    @property
+    def to_pass_on(self) -> str:
+        """The words that are meant for somebody else; empty where there are none."""
+        return to_pass_on(self.reader.marked(self.said, self.sender, self.at))
 
     def says(self, cue: Cue) -> bool:
         return cue.is_in(self.said)

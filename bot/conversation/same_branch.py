@@ -13,6 +13,7 @@ from bot.language.cards.card_words import reworded
 from bot.language.intents import WRITES, Intent, Reading, Understanding
 from bot.language.marking.branches import ALL, OWN
 from bot.language.marking.cues import Cue
+from bot.language.marking.items import as_items, numbered
 from bot.language.marking.marks import BRANCH
 from bot.language.marking.said import Said, reading
 from bot.store.work import Work
@@ -25,6 +26,10 @@ _MAY_BE_MOVED = frozenset({Intent.OTHER, Intent.AMEND, Intent.CANCEL_ITEM, Inten
 def at_the_same_branch(message: Message, understanding: Understanding, work: Work) -> Understanding | None:
     """The finding with the branch, and 同样期限, that it leaves out; the card shows it before anything is written."""
     (first, *others) = understanding.readings or (Reading(Intent.OTHER),)
+    if first.intent is Intent.GRADE and "branch" not in first.slots and (named := _shown(message, work)):
+        return Understanding(
+            tuple(Reading(one.intent, {"branch": named, **one.slots}) for one in (first, *others))
+        )
     if first.intent is not Intent.ADD_FINDING or others:
         return None
     last = _found_last(message, work)
@@ -55,8 +60,11 @@ def at_the_wrong_branch(
 def in_other_words(message: Message, said: Said, work: Work) -> Understanding | None:
     """刚才那条描述改成…: what has been issued is never rewritten; it is withdrawn and issued anew, on one card."""
     words = reworded(said) if message.sender.roles and said.says(Cue.THAT_FINDING) else ""
-    last = _found_last(message, work) if words else None
-    return _anew(last, "描述有误", last.branch, words) if last is not None else None
+    numbers = numbered(as_items(said.part(said.text.partition("“")[0]))) if words else []
+    if not words or len(numbers) > 1:
+        return None
+    case = work.cases.get(str(numbers[0])) if numbers else _issued_last(message, work)
+    return _anew(case.item, "描述有误", case.item.branch, words) if case is not None and case.open else None
 
 
 def _anew(last: Item, why: str, branch: str, words: str) -> Understanding:
@@ -73,17 +81,23 @@ def of_their_branch(message: Message, understanding: Understanding, work: Work) 
     """他们有没有人缺课, 扣分明细: for who looks after other branches, the one that the last answer was about."""
     if not message.sender.roles or not message.says(Cue.OF_THEM) or message.says(Cue.SAYS_WHO):
         return understanding
-    shown, own = shown_last(message, work), message.sender.branch
-    named = [one.name for one in message.roster.branches if one.name in shown]
-    if len(named) != 1 or any(one.intent in WRITES for one in understanding.readings):
+    named, own = _shown(message, work), message.sender.branch
+    if not named or any(one.intent in WRITES for one in understanding.readings):
         return understanding
     readings = tuple(
-        Reading(one.intent, {**one.slots, "branch": named[0]})
+        Reading(one.intent, {**one.slots, "branch": named})
         if one.intent is not Intent.OTHER and one.slots.get("branch", own) in (own, ALL)
         else one
         for one in understanding.readings
     )
     return replace(understanding, readings=readings)
+
+
+def _shown(message: Message, work: Work) -> str:
+    """The one branch that the last answer names."""
+    shown = shown_last(message, work)
+    named = [one.name for one in message.roster.branches if one.name in shown]
+    return named[0] if len(named) == 1 else ""
 
 
 def _of_person(message: Message) -> str:

@@ -25,7 +25,7 @@ from bot.conversation.quoting import before_guessing
 from bot.conversation.repeating import for_the_next
 from bot.conversation.router import Message
 from bot.conversation.same_branch import of_their_branch
-from bot.conversation.spoken_of import of_what_was_shown, shown_last
+from bot.conversation.spoken_of import of_the_last_answer, of_what_was_shown, shown_last
 from bot.conversation.talk_again import with_another_day
 from bot.conversation.verdicts import on_requests
 from bot.domain.activity import Activity, State
@@ -81,6 +81,7 @@ def in_scene(message: Message, understanding: Understanding, work: Work, reader:
         or put_otherwise(message, understanding, said, work)
         or of_a_logged_one(message, understanding, said, work)
         or _lateness_passed_on(message, said, work, reader)
+        or of_the_last_answer(message, work)
     )
     if told is not None:
         return told

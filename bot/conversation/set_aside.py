@@ -38,11 +38,10 @@ def keep(message: Message, work: Work, card: Pending, *, pushed: bool = False) -
     return True
 
 
-def keep_cancelled(message: Message, work: Work, cancelled: Pending) -> None:
+def keep_cancelled(message: Message, work: Work, cancelled: Pending) -> bool:
     """取消 may have been a slip of the thumb. A card that he has still to hear of is worth more."""
     aside = card(message, work)
-    if aside is None or not aside.question:
-        keep(message, work, cancelled)
+    return (aside is None or not aside.question) and keep(message, work, cancelled)
 
 
 def make_room(message: Message, work: Work, new: Pending, replaced: Pending | None) -> None:

@@ -7,8 +7,10 @@ from collections.abc import Sequence
 from datetime import datetime, time, timedelta
 
 from bot.conversation.router import Message
+from bot.language.context import replies
 from bot.language.context.referring import is_bare, points_back, session_named, with_session
 from bot.language.intents import Asked, Intent, Reading, Understanding
+from bot.language.marking.cues import Cue
 from bot.language.marking.said import Said
 from bot.language.understand import Reader
 from bot.store.work import Work
@@ -29,17 +31,28 @@ def of_what_was_shown(
     shown = shown_last(message, work)
     session = session_named(reader.marked(shown, message.sender, message.at)) if shown else ""
     if not session:
-        return _which_day(understanding) if points_back(said) else None
+        return _which_day(understanding, said) if points_back(said) else None
     found = reader.closely(with_session(said, session), message.sender, message.at)
     offers = found.asked is not None and any(choice.readings for choice in found.asked.choices)
     clear = found.asked is None and found.readings[0].intent is not Intent.OTHER
     return found if clear or offers else None
 
 
-def _which_day(understanding: Understanding) -> Understanding | None:
+def of_the_last_answer(message: Message, work: Work) -> Understanding | None:
+    """最迟到几号, 书记看见了没有: of the term that it names, of the leave that it passed on."""
+    if message.says(Cue.ONLY_BY_WHEN):
+        terms = replies.terms_in(shown) if not replies.is_a_card(shown := shown_last(message, work)) else ""
+        return Understanding((Reading(Intent.OTHER, {"kind": "by when", "terms": terms}),))
+    if message.says(Cue.HAS_HE_SEEN_IT) and replies.awaits_approval(shown_last(message, work)):
+        return Understanding((Reading(Intent.QUERY_OWN, {"what": "leave"}),))
+    return None
+
+
+def _which_day(understanding: Understanding, said: Said) -> Understanding | None:
     """那天我去了, and no day was spoken of: it is not today."""
     reading = understanding.readings[0]
-    if understanding.asked is not None or reading.intent not in _OF_A_DAY:
+    by_its_subject = reading.intent is Intent.MAKE_UP and said.says(Cue.THAT_ONE_ABOUT)
+    if understanding.asked is not None or reading.intent not in _OF_A_DAY or by_its_subject:
         return None
     slots = {name: value for name, value in reading.slots.items() if name != "date"}
     return Understanding((Reading(reading.intent, slots),), Asked("请问是哪一天？", lacks="date"))

@@ -22,11 +22,12 @@ from bot.conversation.card_or_not import (
     as_known,
     called_back,
     in_its_place,
+    in_other_words,
     is_a_matter,
     is_of_the_roll,
 )
 from bot.conversation.handling import own_matter, together
-from bot.conversation.hearing import Heard, Listener, Sense
+from bot.conversation.hearing import Heard, Listener, MustWrite, Sense
 from bot.conversation.in_private import discreetly, inviting
 from bot.conversation.joining import joined
 from bot.conversation.router import Message, Router
@@ -94,7 +95,7 @@ class Dialogue:
             link = pages.answered(message, work)
             if link is not None:
                 return discreetly(message, link, work)
-            if heard.sense.only_reads:  # a matter of its own, answered where nothing can be written
+            if heard.sense.only_reads and not _is_a_choice(message, work, may_write=may_write):
                 reply = own_matter(message, heard.sense.understanding, work, may_write=may_write)
                 return inviting(reply, message, work) if incoming.event == ENTERED else reply
             return discreetly(message, self._in_context(message, heard.sense, work), work)
@@ -161,7 +162,12 @@ class Dialogue:
         if instead is not None:
             return own_matter(*instead, work)
         if pending is None or settled is None or _is_left_behind(settled, pending, understanding):
+            if pending is not None and not pending.shown and _does_something(understanding):
+                work.pending.drop(pending.address)  # he has gone on, and is not asked that again
             return own_matter(message, understanding, work)
+        if not pending.shown and _is_in_vain(message, settled, pending, work):
+            work.pending.drop(pending.address)
+            return joined([Reply(waiting.GIVEN_UP), own_matter(message, understanding, work)])
         if settled.how is Settles.ASIDE:
             return NOTHING if is_polite(message.text) else Reply(waiting.keeps_waiting(pending))
         if _is_as_before(settled, pending):
@@ -174,8 +180,9 @@ class Dialogue:
         if settled.how is Settles.CANCEL and may_be_of_a_leave(message, pending, work):
             return own_matter(message, Understanding((Reading(Intent.OTHER),)), work)
         if settled.how is Settles.CANCEL:
-            set_aside.keep_cancelled(message, work, pending)
-            return Reply(waiting.dropped(pending), done="已取消" if pending.shown else "")
+            kept = set_aside.keep_cancelled(message, work, pending)
+            again = set_aside.HOW if kept and len(message.text) > PLAIN_NO else ""
+            return Reply(waiting.dropped(pending) + again, done="已取消" if pending.shown else "")
         if settled.asked is not None and settled.asked.lacks != needed.ANYTHING:
             return waiting.ask(message, work, settled.asked, settled.readings)
         if settled.how is Settles.CONFIRM and pending.shown:
@@ -208,12 +215,11 @@ class Dialogue:
         if known is not None:
             return known
         settled = message.reader.settle(message.text, message.sender, message.at, waits)
-        if (
-            pending.shown
-            and settled.how in (Settles.NEW, Settles.ASIDE)
-            and message.at - pending.asked_at <= waiting.JUST
-        ):
+        just_shown = bool(pending.shown) and message.at - pending.asked_at <= waiting.JUST
+        if just_shown and settled.how in (Settles.NEW, Settles.ASIDE):
             settled = after_all(understanding, said, waits) or settled
+        if pending.shown or waits.readings[0].intent is Intent.AMEND:
+            settled = in_other_words(understanding, said, waits, settled, just_shown=just_shown)
         if settled.how is Settles.ASIDE and is_a_matter(understanding, said):
             return None
         if (
@@ -254,12 +260,26 @@ class Dialogue:
         )
 
 
+ASKED_AT_MOST = 2
+PLAIN_NO = 12
+"""A longer one may have meant a part of the card."""
 _YES_OR_NO = frozenset({Intent.CONFIRM, Intent.CANCEL})
 
 
 def _unread(incoming: Incoming) -> Reading:
     """What came without words: a picture or file belongs to something, the rest is small talk."""
     return Reading(Intent.OTHER if incoming.attachment is None else Intent.ATTACH)
+
+
+def _is_in_vain(message: Message, settled: Settled, question: Pending, work: Work) -> bool:
+    """To ask once more; who only speaks of something else meanwhile has one turn more [talk 34]."""
+    if settled.how is Settles.ASIDE:
+        return not is_polite(message.text) and waiting.times_asked(message, question, work) > ASKED_AT_MOST
+    return _is_as_before(settled, question) and waiting.times_asked(message, question, work) >= ASKED_AT_MOST
+
+
+def _does_something(alone: Understanding) -> bool:
+    return alone.asked is None and any(one.intent in WRITES for one in alone.readings)
 
 
 def _is_left_behind(settled: Settled, pending: Pending, alone: Understanding) -> bool:
@@ -307,6 +327,18 @@ def _not_the_card(
 def _is_offered(message: Message, pending: Pending | None) -> bool:
     """The label of a button, typed: on some platforms a tap is nothing else."""
     return pending is not None and offered(message.text, waiting.waits(pending)) is not None
+
+
+def _is_a_choice(message: Message, work: Work, *, may_write: bool) -> bool:
+    """台账档案 alone asks for a file; where it was offered, it is the answer.
+
+    Raises:
+        MustWrite: it is, and nothing may be written here.
+    """
+    chosen = message.intent is Intent.EXPORT and _is_offered(message, waiting.current(message, work))
+    if chosen and not may_write:
+        raise MustWrite
+    return chosen
 
 
 def _stands_alone(understanding: Understanding) -> bool:

@@ -1,12 +1,14 @@
 """What somebody says of requests that wait for his word, in his own words: 刘洋的假我替他批了."""
 
+from bot import wording
 from bot.affairs import leave_requests
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import shown_last
-from bot.language.choice.offering import shall_i
+from bot.language.choice.offering import SAY_YES, shall_i
 from bot.language.context.replies import is_of_leave
 from bot.language.intents import Asked, Intent, Reading, Understanding
 from bot.language.marking.cues import Cue
+from bot.language.marking.said import Said
 from bot.language.slots.deciding import may_decide, verdicts
 from bot.language.understand import Reader
 from bot.store.work import Work
@@ -31,7 +33,7 @@ def on_requests(
     ):
         return None
     if any(one.slots.get("name") == "all" for one in understanding.readings):
-        return None
+        return _all_but(message, reader.marked(message.text, message.sender, message.at), work)
     waiting = {one.person.name for one in leave_requests.waiting(work, message.sender, message.today)}
     if not waiting:
         return None
@@ -46,3 +48,17 @@ def on_requests(
         return Understanding(tuple(found))  # 那同意, of the request before his eyes
     meant = [one for one in found if "name" in one.slots or (decides and {"date", "event"} & set(one.slots))]
     return Understanding(tuple(meant)) if meant and meant == found else None
+
+
+def _all_but(message: Message, said: Said, work: Work) -> Understanding | None:
+    """都准，老许那个我再问问: who is named is not among them, and it is shown who is."""
+    if not said.says(Cue.LEFT_OPEN) or not (named := [one.name for one in said.known()]):
+        return None
+    shown, waiting = shown_last(message, work), leave_requests.waiting(work, message.sender, message.today)
+    meant = [one for one in waiting if one.person.name in shown] or leave_requests.undecided(
+        work, message.sender, message.today
+    )
+    others = list(dict.fromkeys(one.person.name for one in meant if one.person.name not in named))
+    readings = tuple(Reading(Intent.APPROVE, {"what": "leave", "name": name}) for name in others)
+    question = f"需要批准{wording.listed(others)}的请假，{wording.listed(named)}的先不批吗？{SAY_YES}"
+    return Understanding(readings, Asked(question)) if others else None

@@ -22,7 +22,7 @@ LIFE = timedelta(hours=24)
 JUST = timedelta(minutes=10)
 """So long a record that stands may still be taken back by a bare yes."""
 CONFIRM, CANCEL = "confirm", "cancel"
-SHOWN_ON_A_BUTTON = 10
+SHOWN_ON_A_BUTTON, LAST_FEW = 10, 6
 SAY = "say"
 """A button whose key is `say:…` says that sentence for the person who taps it."""
 
@@ -101,6 +101,11 @@ def current(message: Message, work: Work) -> Pending | None:
     return work.pending.get(str(message.address.private)) if here is None and message.address.chat else here
 
 
+def times_asked(message: Message, pending: Pending, work: Work) -> int:
+    answers = work.inbox.answers(str(message.address), pending.asked_at, LAST_FEW)
+    return sum(pending.question in one.text for one, _ in answers)
+
+
 def waits(pending: Pending) -> Waiting:
     """As the language sees it."""
     return Waiting(
@@ -167,6 +172,7 @@ def _names_others(message: Message, asked: Asked) -> bool:
 # ---------------------------------------------------------------------- the sentences
 
 UNCHANGED = "没有看出要改哪里，现在是下面这样。还不对的话，请把整句话重新说一遍。"
+GIVEN_UP = "刚才问的那件事没有登记，先放下了。"
 _ASK_IN_PRIVATE = "有一处要与您核对，已私信您，请在与我的单聊里回答。"
 
 

@@ -256,6 +256,8 @@ class Reader:
         whole = self.whole(text, speaker, at)
         if is_for_an_outsider(whole):
             return Settled(Settles.ASIDE)
+        if on_leave := excused(whole, waiting):
+            return complete(Settles.AMEND, on_leave, whole.branch)
         who_came = tells_who_came(whole, waiting)
         if who_came is not None:
             return with_changes(Settles.AMEND, self.marked(who_came, speaker, at), waiting)
@@ -263,8 +265,7 @@ class Reader:
             return Settled(Settles.AMEND, waiting.readings)
         if signed_in := as_signed_in(whole, waiting):
             return complete(Settles.ANSWER, signed_in, whole.branch)
-        kept = still_wanted(whole, waiting) or each_fault(whole, waiting) or excused(whole, waiting)
-        kept = kept or one_more_fault(whole, waiting)
+        kept = still_wanted(whole, waiting) or each_fault(whole, waiting) or one_more_fault(whole, waiting)
         kept = kept or with_one_changed(whole.words, lambda part: self.marked(part, speaker, at), waiting)
         if kept:
             return complete(Settles.AMEND, kept, whole.branch)

@@ -15,6 +15,7 @@ if TYPE_CHECKING:
     from bot.store.work import Work
 
 _a, _m = activities.c, attendance.c
+MOST = 10
 
 
 class Own:
@@ -27,7 +28,7 @@ class Own:
         found = [
             *self._meeting(account, since),
             *self._signed_in(account, since),
-            *self._mark(account, since),
+            *self._marks(account, since, 1),
             *studied,
             *self._work.ledger.own(account, since),
         ]
@@ -44,6 +45,15 @@ class Own:
     def last_meeting(self, account: str, since: datetime) -> OwnRecord | None:
         """The newest meeting this account wrote down since then, whatever else it has recorded."""
         return next(iter(self._meeting(account, since)), None)
+
+    def make_ups(self, account: str, since: datetime) -> list[OwnRecord]:
+        """Of his own, the newest first, each with what he said to have studied for it."""
+        found = []
+        for one in self._marks(account, since, MOST):
+            if one.activity is not None and one.mark is not None and one.mark.presence is Presence.MADE_UP:
+                beside = self._work.studies.own_study(account, since, one.activity.held_on)
+                found.append(replace(one, study=beside.study if beside else None))
+        return found
 
     def take_back(self, entry: OwnRecord) -> None:
         """Kept, not counted. What others said of themselves stays: their session is planned again."""
@@ -88,13 +98,13 @@ class Own:
         rows = self._work.connection.execute(statement).all()
         return [OwnRecord("activity", id_, at, activity=self._work.records.get(id_)) for id_, at in rows]
 
-    def _mark(self, account: str, since: datetime) -> list[OwnRecord]:
+    def _marks(self, account: str, since: datetime, most: int) -> list[OwnRecord]:
         statement = (
             select(_m.id, _m.activity_id, _m.recorded_at)
             .where(_m.recorded_by == account, _m.member_id == self._work.people.member_id(account))
             .where(_m.recorded_at >= since, _m.state != State.REVOKED.value)
             .order_by(_m.recorded_at.desc(), _m.id.desc())
-            .limit(1)
+            .limit(most)
         )
         records = self._work.records
         return [

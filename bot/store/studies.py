@@ -179,12 +179,12 @@ class Studies:
             )
         ]
 
-    def own_study(self, account: str, since: datetime) -> OwnRecord | None:
-        """The newest study he recorded since then that makes up for nothing."""
+    def own_study(self, account: str, since: datetime, missed: date | None = None) -> OwnRecord | None:
+        """The newest study he recorded since then that makes up for that day, or for nothing."""
         entries = study_entries.c
         rows = self._rows(
             select(study_entries)
-            .where(entries.recorded_by == account, entries.make_up_for.is_(None))
+            .where(entries.recorded_by == account, entries.make_up_for == missed)
             .where(entries.recorded_at >= since, entries.state != REVOKED)
             .order_by(entries.recorded_at.desc(), entries.id.desc())
             .limit(1)

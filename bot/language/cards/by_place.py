@@ -11,7 +11,9 @@ from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
 _PLACE = phrase("(?:第([一二三四五六1-6])|(最?后|前|头)(?:面那?)?一?)[条个项](?:问题)?(?!月|星期|礼拜|小组)")
-_DROPPED = phrase("[，。 ]*(?:就|先)?(?:不要|去掉|删掉|删了|不记|别记|不算|划掉|算了)[了吧。]*|^$")
+_DROPPED = phrase(
+    "[，。 ]*(?:[^，。 ]{1,8}那[个条])?(?:就|先)?(?:不要|去掉|删掉|删了|不记|别记|不算|划掉|算了)[了吧。]*(?:(?<=了)，[^，。第]{2,16}。?)?|^$"
+)
 _DROP_FIRST = phrase("(?:去掉|删掉|划掉|不要)$")
 _WORDED_ANEW = phrase("(?:改[成为]|写成?)：?“([^”]{2,})”。?")
 

@@ -4,9 +4,10 @@ import re
 
 from bot.language.cards.card_words import by_name
 from bot.language.intents import Intent, Reading, Understanding, Waiting
+from bot.language.marking import away
 from bot.language.marking.marks import BRANCH, DAY, EVENT, NAME, NUMBER, PART, TIME
 from bot.language.marking.mood import Mood
-from bot.language.marking.said import Said
+from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
 from bot.language.slots.findings import findings
 from bot.language.slots.gathering import gathering
@@ -61,12 +62,15 @@ _GIVES_PLACE = phrase(
 _OTHER_KIND = phrase(f"(?:不是|不对)[，的]*{EVENT}[，。 ]*(?:而?是|应该是){EVENT}")
 
 
+_A_TRIAL_MOVED = phrase("^[^，。 ]*(?:案子?|[的个]庭|调解|提审)[^，。 ]{0,2}[改挪换推][^，。 ]*。?$")
+"""明天那个商标案改到5号法庭了"""
 SHORT = 16
 _BY_THEN = phrase(f"(?:期限|时限|不是|[让叫喊要求]).*{DAY}[之以]?前")
 _ITS_FAULT = phrase("(?:问题|内容|描述)(?:应该?)?[是为]：?.{4}")
 _APART = phrase("[分拆]开|[分拆][成作为].{1,2}[个条]|(?<!不)是[两俩三四].?[个条件](?:问题|事)|各[记算登]一")
 
 
+_NOT_APART = phrase("[不别][用要必]?[分拆]")
 _NOT_THIS_WORD = phrase("不是([^，。 ]{2,8})[， ]?(?:应该|而)?是([^，。 ]{2,8})。?")
 """不是三份，是四份"""
 
@@ -77,9 +81,15 @@ def each_fault(said: Said, waiting: Waiting) -> tuple[Reading, ...]:
     instead = _NOT_THIS_WORD.fullmatch(words) if card.intent is Intent.ADD_FINDING and not others else None
     if instead is not None and card.slots.get("text", "").count(instead[1]) == 1:
         return (Reading(card.intent, {**card.slots, "text": card.slots["text"].replace(*instead.groups())}),)
-    if others or card.intent is not Intent.ADD_FINDING or not _APART.search(words) or "不" in words:
+    if (
+        others
+        or card.intent is not Intent.ADD_FINDING
+        or not _APART.search(words)
+        or _NOT_APART.search(words)
+    ):
         return ()
-    faults = re.split("[，； ]", card.slots.get("text", ""))
+    told = card.slots.get("text", "")
+    faults = re.split("[，； ]" if re.search("[，； ]", told) else "、", told)
     return tuple(Reading(card.intent, {**card.slots, "text": one}) for one in faults) if faults[1:] else ()
 
 
@@ -118,16 +128,13 @@ def excused(said: Said, waiting: Waiting) -> tuple[Reading, ...]:
         or waiting.question
         or not of_one
         or said.puts_a_question
-        or said.first(NAME)
+        or any(one.person is None or [one.person.name] != absent for one in said.values(NAME))
         or not _EXCUSED.search(said.words)
     ):
         return ()
     slots = {name: value for name, value in card.slots.items() if name != "absent"}
-    return (
-        Reading(
-            card.intent, {**slots, "leave": [*slots.get("leave", []), {"name": card.slots["absent"][0]}]}
-        ),
-    )
+    on_leave = reading(Intent.LEAVE, name=card.slots["absent"][0], reason=away.reason(said.words)).slots
+    return (Reading(card.intent, {**slots, "leave": [*slots.get("leave", []), dict(on_leave)]}),)
 
 
 SIGNED_IN = "signed_in"
@@ -187,7 +194,7 @@ def changes_it(said: Said, waiting: Waiting) -> bool:
     if not waiting.question and waiting.readings[0].intent is Intent.ADD_FINDING:
         return _ITS_FAULT.match(said.text) is not None and said.first(BRANCH) is None and not said.asks
     of_meetings = all(one.intent in _CARDS for one in waiting.readings)
-    if waiting.question or not of_meetings or said.mood is Mood.QUESTION:
+    if waiting.question or not of_meetings or said.mood is Mood.QUESTION or said.has(_A_TRIAL_MOVED):
         return False
     if (
         waiting.readings[0].intent is Intent.PLAN_MEETING

@@ -7,7 +7,7 @@ import re
 from collections.abc import Callable
 
 from bot.language.intents import Intent, Reading, Values, Waiting
-from bot.language.marking.marks import DAY, LENGTH, NAME, PART, TIME
+from bot.language.marking.marks import DAY, EVENT, LENGTH, NAME, PART, PERIOD, TIME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.slots.nudging import WORDS
@@ -132,7 +132,11 @@ def new_words(said: Said, slot: str) -> Values:
 
 def reworded(said: Said) -> str:
     """The new words for a fault; empty where none are given."""
-    return str(new_words(said, "text").get("text", ""))
+    quoted = _IN_QUOTES.search(said.source)
+    return str(new_words(said, "text").get("text", quoted[1] if quoted else ""))
+
+
+_IN_QUOTES = phrase("(?:应该?[是为]|改[成为]|写成)[：，]?“([^”]{6,})”")
 
 
 _LEADS_IN = phrase(
@@ -220,6 +224,11 @@ def exchanged(said: Said, card: Reading, marked: Callable[[str], Said]) -> Value
         return {slot: instead["new"]}
     if instead is not None and words.count(instead["old"]) == 1:
         return {slot: words.replace(instead["old"], instead["new"])}
+    if slot == "text" and (other := _OF_ANOTHER.fullmatch(said.text)):
+        fault = marked(words)
+        old = re.findall(PERIOD if other["period"] else EVENT, fault.text)
+        new = said.marks.plain(other["period"] or other["event"])
+        return {slot: words.replace(fault.marks.plain(old[0]), new)} if len(old) == 1 else {}
     to = _CHANGED_TO.search(said.text) if slot == WORDS else None
     if to is None:
         return {}
@@ -233,6 +242,10 @@ def exchanged(said: Said, card: Reading, marked: Callable[[str], Said]) -> Value
     return {slot: words} if words != card.slots[slot] else {}
 
 
+_OF_ANOTHER = phrase(
+    f"(?:[，。 哦啊]|不对|[说记写打搞]?错了|不是(?:{PERIOD}|{EVENT})的?)*(?:应该)?是(?:(?P<period>{PERIOD})份?|(?P<event>{EVENT}))的?[。啊哈]*"
+)
+"""说错了，是10月的"""
 _CHANGED_TO = phrase(f"(?:[改换挪][成为到]?|^(?:不对|不是|错了)[， ]是?)((?:{DAY}|{PART}|{TIME})+)")
 _BARE = phrase("周|星期|礼拜|[0-9一二三四五六七八九十两]{1,3}[点:]")
 _PART_OF_THE_DAY = phrase("[上中下]午|[早晚]上|[下本这]个?(?=周|星期|礼拜)")

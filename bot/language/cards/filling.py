@@ -53,16 +53,8 @@ FREE: Mapping[str, frozenset[Intent]] = {
 _INSTEAD = ({"date", "from", "to"}, {"days", "until", "due_on"}, {"present", "unpaid"})
 """One day or a stretch of them, a term or its end: what is said takes the place of the other."""
 _BESIDE_AN_ANSWER = (
-    "time",
-    "due_on",
-    "days",
-    "reason",
-    "minutes",
-    "severity",
-    "event",
-    "place",
-    "period",
-)
+    "time", "due_on", "days", "reason", "minutes", "severity", "event", "place", "period",
+)  # fmt: skip
 
 _ANOTHER_RECORD = phrase(f"{DAY}(?:开的)?那[次回场条]")
 """是7号那次: which record is put right."""

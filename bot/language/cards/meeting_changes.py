@@ -10,7 +10,8 @@ from bot.language.cards.new_values import new_event, new_place, what_is_new
 from bot.language.intents import Slots, Values
 from bot.language.marking import away
 from bot.language.marking.days import Tense
-from bot.language.marking.marks import DAY, LENGTH, NAME, NUMBER, TIME
+from bot.language.marking.marks import DAY, LENGTH, NAME, NUMBER, TIME, MarkKind
+from bot.language.marking.names import NameSaid
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.slots.asides import without_asides
@@ -58,12 +59,18 @@ def changed_meeting(said: Said, before: Slots, wanted: Sequence[str]) -> Values:
 
 
 _AS_ANNOUNCED = phrase("[用按照]我?(?:原[先来定]|之前|前几天|预告|通知)[^，。]{0,6}(?:题目|主题)")
+_HE_HIMSELF = phrase(
+    "(?<![跟给和向找帮替])我(?:自己|本人)?(?=(?:那天|当时)?[也是]*(?:请了?假|请的假|没[去到来]|迟到|缺席))|(?<=(?:请假|迟到|缺席|没[去到来])的是)我(?!们)"
+)
 _BOTH_COUNTS = phrase(f"应到[、和跟]?实到(?:人数)?[都均全](?:[是为写填]|改[成为]?)?({NUMBER})")
 
 
 def _written_out(said: Said, wanted: Sequence[str]) -> Said:
-    """应到实到都是14; 6/6, where heads were asked for."""
+    """应到实到都是14; 6/6, where heads were asked for; 我也请假了, of who reports it."""
     said = said.part(_BOTH_COUNTS.sub(r"应到\1实到\1", said.text))
+    if said.has(_HE_HIMSELF):
+        himself = said.marks.put(MarkKind.NAME, NameSaid("我", (said.speaker,)), "我")
+        said = said.part(_HE_HIMSELF.sub(himself, said.text))
     return with_shares(said, surely=True) if "present" in wanted else said
 
 
@@ -116,7 +123,7 @@ def _agreeing(slots: Values, counts: Values, told: Values) -> Values:
 
 
 _ONE_MORE = phrase(
-    "题[^，。]{0,3}(?:再|还有|加)|(?:再|还|^)加[^，。]{0,4}题|还(?:议|讲|学|研究|讨论)了|[少漏][记写登]?了?一[条个项]"
+    "题[^，。]{0,3}(?:再|还有|加)|(?:再|还|^)加[^，。]{0,4}题|还(?:议|讲|学|研究|讨论)了|[少漏][记写登]?了?一[条个项]|也[要得]?[写加记]上|[两俩三几]个都[要写]"
 )
 
 

@@ -9,7 +9,7 @@ from bot.language.phrase import phrase
 from bot.language.slots.activities import kind_named
 
 _TALKED = phrase("谈|聊|唠|交[流心]|沟通|[说讲]了|摆了|扯|谝|了解|征求|找")
-_APART_FROM_IT = phrase(f"另外|此外|还?自学|又[学看读]|也[学看读]|{DAY}.*[，。； ].*{DAY}")
+_APART_FROM_IT = phrase(f"另外|此外|[还再]自学|又[学看读]|也[学看读]|{DAY}.*[，。； ].*{DAY}")
 
 
 def one_matter(said: Said, found: Sequence[Reading]) -> Intent | None:

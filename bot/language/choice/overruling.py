@@ -11,11 +11,14 @@ from bot.language.cards.settling import settles
 from bot.language.choice.may_i import gives_an_order
 from bot.language.choice.offering import SAY_YES, only_asks
 from bot.language.intents import WRITES, Intent, Settles, Understanding, Waiting
+from bot.language.marking.cues import Cue
 from bot.language.marking.marks import ANY_MARK, BRANCH, DAY, EVENT, PART, TIME
 from bot.language.marking.mood import denies
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
+from bot.language.slots.nudging import WORDS
 from bot.language.weighed.not_done import is_denied
+from bot.language.weighed.talk import is_polite
 from bot.language.weighed.which import facts_of
 
 
@@ -28,6 +31,8 @@ def what_it_is(text: str, said: Said, whole: Said, alone: Understanding, waiting
     if _is_turned_down(whole, waiting):
         return Settles.CANCEL
     how = plainly(settles(text, said, alone, waiting), said, waiting)
+    if waiting.fills == WORDS and how is not Settles.CANCEL:
+        return _to_be_passed_on(said, alone)
     match how:
         case Settles.NEW | Settles.ASIDE if _insists(whole, alone, waiting):
             return Settles.CONFIRM
@@ -48,6 +53,20 @@ def what_it_is(text: str, said: Said, whole: Said, alone: Understanding, waiting
         case Settles.ASIDE if only_asks(alone) and "addressed" not in facts_of(said):
             return Settles.NEW
     return how
+
+
+_OF_HIS_OWN = frozenset(
+    {Intent.CHECK_IN, Intent.LEAVE, Intent.LOG_STUDY, Intent.MAKE_UP, Intent.REVOKE, Intent.CONFIRM}
+)
+
+
+def _to_be_passed_on(said: Said, alone: Understanding) -> Settles:
+    """Asked what somebody is to be told, any words are those; but not a deed of his own, or a question that has an answer."""
+    if is_polite(said.words) or wants_time(said):
+        return Settles.ASIDE
+    his_own = alone.asked is None and any(one.intent in _OF_HIS_OWN for one in alone.readings)
+    names_him = said.says(Cue.TELL_HIM)
+    return Settles.NEW if his_own or names_him or (said.asks and only_asks(alone)) else Settles.ANSWER
 
 
 def _to_be_logged_otherwise(said: Said, waiting: Waiting) -> bool:

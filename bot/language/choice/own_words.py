@@ -34,12 +34,13 @@ OWN_WORDS: Mapping[str, OwnWords] = {
     Intent.LEAVE: OwnWords(  # that somebody stays away, and from what
         to_write=(
             phrase("[假不没冇唔未别莫无难缺休歇]|请"),
-            phrase("[假请学课会]|党日|活动|支部|书记|组长|评议|讲堂"),
+            phrase("[假请学课]|(?<![长动览唱聚年])会|党日|活动|支部|书记|组长|评议|讲堂"),
         )
     ),
     Intent.MAKE_UP: OwnWords(
         to_write=(phrase("[补还顶]|[没冇缺落欠漏误假]|错过|回放|那[天周次]|上[周次]|[周期拜]五"),)
     ),
+    Intent.OTHER: OwnWords(nothing_but=phrase(f"(?:{DAY}的?)?{EVENT}的事[儿情]?")),
     Intent.LOG_MEETING: OwnWords(nothing_but=phrase("人都?[到来]?齐[了啦][哈啊。]*")),
     Intent.PLAN_MEETING: OwnWords(
         nothing_but=phrase(
@@ -99,7 +100,7 @@ OWN_WORDS: Mapping[str, OwnWords] = {
         phrase("^(?!.*(?:大家|汇总|帮我[想写]|点评|(?:完成|交)了。?$|哪个来评|谁来评)).*(?:诺|创绩|先锋)")
     ),
     "own_points": OwnWords(unless_clear=phrase("分|排|名次|第几|榜")),
-    "lateness": OwnWords(unless_clear=phrase("[迟晚早]|提前|[半中][场途路截]|先走|一半")),
+    "lateness": OwnWords(phrase("^(?!.*最[迟晚]到)"), phrase("[迟晚早]|提前|[半中][场途路截]|先走|一半")),
     "asking_leave": OwnWords(unless_clear=phrase("假")),
     "probationary_rights": OwnWords(phrase("^(?!.*(?:程序|流程|手续|材料))"), phrase("预备|转正")),
     "logged_late": OwnWords(unless_clear=phrase("补[登录报]|事后|[才晚迟]|及时|超")),
@@ -131,6 +132,11 @@ OWN_WORDS: Mapping[str, OwnWords] = {
     "all_calendars": OwnWords(unless_clear=phrase("安排|计划|活动|[开有]会|定在|哪天|几点|时候")),
     "wrong_record": OwnWords(unless_clear=phrase("[错漏改]|更正|申诉|缺|请假|没有?[我记登]|明明|不对")),
     "wrong_points": OwnWords(phrase("分|扣|评")),
+    "who_logs_a_talk": OwnWords(phrase("[谈聊唠谝]|龙门阵|交[心流]")),
+    "pledging": OwnWords(phrase("诺|创绩|先锋")),
+    "contact": OwnWords(phrase("电话|手机|号码|联系|[楼屋]|办公|分机|座机|微信|短号|哪儿?找")),
+    "few_stars": OwnWords(phrase("星")),
+    "grading": OwnWords(phrase("分|评")),
     "sign_off": OwnWords(unless_clear=phrase("签")),
     "lectured": OwnWords(phrase("[讲授]|上[过的了].{0,2}课")),
     "more_hours": OwnWords(phrase("学时|课时|小时|钟头|时长|时间")),

@@ -24,6 +24,7 @@ from bot.language.slots import deciding, findings
 from bot.language.slots.inspection import time_of_it
 from bot.language.slots.pledging import step_named
 from bot.language.slots.study import praises
+from bot.language.text.likeness import likest_of
 from bot.language.weighed.talk import is_polite
 
 _POST = phrase("副书记|组织委员|宣传委员|纪检委员|(?<!副)书记(?!员)|(?<![织传检])委员(?!会)")
@@ -67,6 +68,15 @@ class Particulars:
     def names(self, *names: str) -> bool:
         """Whether something is called by one of the names that the store or the standard has for it."""
         return any(name and name in self._words for name in names)
+
+    def beside(self, number: str) -> "Particulars":
+        """Of the clauses alone that have this number, where any has."""
+        own = [one for one in re.split("[，,。；; ]", self._words) if number in re.findall(r"[\d.]+", one)]
+        return Particulars("，".join(own)) if own else self
+
+    def speaks_of(self, subjects: Sequence[str]) -> list[bool]:
+        """For each, whether it is the one that the words are about."""
+        return likest_of(self._words, subjects)
 
     @property
     def so_many_last(self) -> int | None:

@@ -50,3 +50,20 @@ _AWAITS_APPROVAL = phrase("请假[^。]*(?:等|已转)[^，。]{2,6}同志批准
 
 def awaits_approval(shown: str) -> bool:
     return _AWAITS_APPROVAL.search(shown) is not None
+
+
+_UNTOLD = phrase("没有告诉(.{2,4}?)同志")
+
+
+def untold(shown: str) -> list[str]:
+    """Who was said not to have been told."""
+    return _UNTOLD.findall(shown)
+
+
+_SENTENCE = phrase("[^。\n]+")
+_TERM = phrase(r"\d+月\d+日(?:（周.）)?(?:前|到期|截止)")
+
+
+def terms_in(shown: str) -> str:
+    """The sentences that say by when something is to be done."""
+    return "\n".join(f"{one.strip()}。" for one in _SENTENCE.findall(shown) if _TERM.search(one))

@@ -5,13 +5,13 @@ from dataclasses import dataclass
 
 from bot.language.exactly.closer import closer
 from bot.language.exactly.detours import Read
-from bot.language.exactly.gists import may_have_one, refined
+from bot.language.exactly.gists import WHO_LOGS, may_have_one, refined
 from bot.language.exactly.kernel import by_its_kernel
 from bot.language.exactly.named_at_all import names_its_subject
 from bot.language.exactly.narrowing import may_be_narrowed, narrowed
-from bot.language.exactly.rather import WHO_LOGS
 from bot.language.exactly.sureness import with_sureness
 from bot.language.exactly.two_answers import in_two, may_need_two
+from bot.language.exactly.worded import may_be_worded, worded
 from bot.language.intents import Intent, Reading, Understanding
 from bot.language.marking.mood import forwarded
 from bot.language.marking.said import Said
@@ -51,4 +51,5 @@ class Closely:
         said = self.whole(text)
         found = with_sureness(said, found)
         found = narrowed(said, found) if may_be_narrowed(found) else found
-        return closer(text, said, found, self.plainly, self.marked, self.names)
+        found = closer(text, said, found, self.plainly, self.marked, self.names)
+        return worded(self.marked(text), found) if may_be_worded(found) else found

@@ -14,7 +14,7 @@ from bot.language.exactly.gists import has_gist
 from bot.language.exactly.overseeing import for_a_report, of_the_inspectors, of_those_he_oversees, widened
 from bot.language.exactly.own_notice import of_a_service, to_inspectors, to_members
 from bot.language.exactly.rather import rather
-from bot.language.exactly.relaying import may_be_passed_on, passed_on
+from bot.language.exactly.relaying import may_be_passed_on, ordered, passed_on
 from bot.language.exactly.whose_problem import branches_named, with_their_branches
 from bot.language.intents import Intent, Reading, Understanding
 from bot.language.marking.said import Said, reading
@@ -54,6 +54,7 @@ def closer(
         or of_a_service(said, understanding)
         or to_members(said, understanding)
         or (passed_on(marked(text), understanding) if may_be_passed_on(text) else None)
+        or ordered(said, understanding)
         or for_a_report(said, understanding)
         or what_they_owe(said, understanding)
         or rather(said, understanding)

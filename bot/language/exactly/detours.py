@@ -140,7 +140,12 @@ _NOT_YET = phrase("还没去|预告|报了名?|准备|打算|计划")
 def _is_a_service_ahead(understanding: Understanding, said: Said) -> bool:
     """周四上午九点半去社区共建, said on Monday, is not of last Thursday."""
     first, *others = understanding.readings
-    if others or first.intent not in (Intent.LOG_ACTIVITY, Intent.OTHER) or not names_a_service(said):
+    no_meeting = first.intent is Intent.PLAN_MEETING and "event" not in first.slots
+    if (
+        others
+        or not (no_meeting or first.intent in (Intent.LOG_ACTIVITY, Intent.OTHER))
+        or not names_a_service(said)
+    ):
         return False
     day = said.glance(Tense.FUTURE)
     if day is None or not 0 < (day - said.today).days < SOON:

@@ -8,10 +8,24 @@ from bot.language.exactly.reminding import own_reminder
 from bot.language.intents import Slots
 from bot.language.marking.branches import ALL, OWN
 from bot.language.marking.days import Tense
-from bot.language.marking.marks import BRANCH, DAY, EVENT, NAME, PERIOD
+from bot.language.marking.marks import BRANCH, DAY, EVENT, NAME, NUMBER, PERIOD
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.slots.nudging import POST, WORDS, addressed_post, as_a_notice
+
+DETAILS = {
+    "时间": phrase("几点|几时|什么时候开始|啥时候开始|时间"),
+    "地点": phrase("在哪|何处|哪里|哪儿|哪个屋|地点|会议室|地方|几楼"),
+    "内容": phrase("学(?:的)?(?:习)?(?:的)?(?:什么|啥|么|哪)|内容|讲(?:的)?(?:什么|啥|么)|主题(?!党日)"),
+    "主讲人": phrase("[谁哪][位个]?来?[讲上领]|主讲|讲课的"),
+    "要带的东西": phrase("带(?:点|些|个)?(?:什么|啥|东西)"),
+    "发言安排": phrase("发言|表态"),
+    "着装": phrase("穿(?:什么|啥|制服|警服|正装|便装)|着装"),
+    "怎么去": phrase("(?:咋|怎么)(?:过)?去|有没?有?车"),
+    "材料": phrase("材料|资料|课件"),
+    "时长": phrase("多久|多长|几点(?:能|才|可以)?(?:结束|散|完)|几个?(?:小时|钟头)"),
+}
+"""What may be asked of a coming meeting, by its name."""
 
 _LIMIT = phrase(f"{DAY}(?=[之以]?前)|(?<=最[迟晚]){DAY}")
 
@@ -48,6 +62,10 @@ def _named(said: Said) -> Slots:
     }
 
 
+def details(said: Said) -> list[str]:
+    return [name for name, words in DETAILS.items() if words.search(said.words)]
+
+
 def since(said: Said) -> Slots:
     """比上个月: its last day; 这个月怎么低了: the day before it began."""
     spans = (said.part(mark).span(Tense.PAST) for mark in said.text if _A_TIME.fullmatch(mark))
@@ -79,17 +97,24 @@ def _by_their_numbers(said: Said) -> Slots:
     return {"branches": named} if len(named) > 1 else {}
 
 
+_A_GROUP = phrase(f"{NUMBER}党?小?组")
 _MORE: Mapping[str, Callable[[Said], Slots]] = {
     "merging": _events,
     "held": _events,
     "totals": _events,
+    "urge_leaders": lambda said: {"group": None} if len(_A_GROUP.findall(said.text)) > 1 else {},
     "inspected": _by_their_numbers,
     **dict.fromkeys(
-        ("what_counts", "what_to_keep", "wrong_points"), lambda said: {"indicator": said.indicator()}
+        ("what_counts", "what_to_keep", "wrong_points", "one_indicator"),
+        lambda said: {"indicator": said.indicator()},
     ),
     "indicators": lambda said: {"aspect": said.aspect()},
     "score_change": since,
     "all_calendars": lambda said: {"period": said.span(Tense.FUTURE)},
+    "to_prepare": lambda said: {
+        "period": said.span(Tense.FUTURE),
+        "details": details(said) or ["要准备的东西"],
+    },
     "will_come": lambda said: {"date": said.glance(Tense.FUTURE)},
 }
 _INSTEAD: Mapping[str, Callable[[Said], Slots]] = {

@@ -25,6 +25,7 @@ LONGEST, LONGEST_PIECE = 90, 2
 CLEARLY, AT_A_LOSS = -0.4, -0.6
 """So much must speak for a gist, and so much where a question was not understood otherwise."""
 AGAINST = 0.45
+WHO_LOGS = "who logs a talk"
 UNNAMED = 0.3
 """So much must speak for what is to be done, where none of its own words is said."""
 
@@ -35,14 +36,18 @@ GISTS: Mapping[str, tuple[Intent, Slots]] = {
     **{gist: (Intent.QUERY_RULE, {"what": gist}) for gist in (
         "must_make_up", "cost_of_absence", "cost_of_problem", "veto", "applying", "standard", "logging_late", "lateness", "asking_leave",
         "three_meetings", "merging", "probationary_rights", "counting", "what_counts", "rectifying", "results", "indicators",
-        "more_hours", "what_to_keep", "duty_report",
+        "more_hours", "what_to_keep", "duty_report", "pledging",
     )},
     **{gist: (Intent.HELP, {"what": gist}) for gist in (
         "paying", "by_proxy", "drafting", "transfer", "hand_in", "relay", "photos", "paid", "will_come", "forms", "beyond",
-        "wrong_points",
+        "wrong_points", "contact", "grading",
     )},
     **{gist: (Intent.QUERY_RANKING, {"what": gist}) for gist in ("star_counts", "applications", "worst", "weak_everywhere")},
-    **{gist: (Intent.QUERY_STANDING, {"what": gist}) for gist in ("weak_spots", "score_change", "overview")},
+    **{gist: (Intent.QUERY_STANDING, {"what": gist}) for gist in ("weak_spots", "score_change", "overview", "one_indicator", "few_stars")},
+    "notice_sent": (Intent.QUERY_REMINDERS, {}),
+    "to_prepare": (Intent.QUERY_CALENDAR, {}),
+    "who_logs_a_talk": (Intent.OTHER, {"kind": WHO_LOGS}),
+    "handed_in": (Intent.QUERY_ITEMS, {"what": "handed_in"}),
     **{gist: (Intent.NOTIFY, {"what": gist}) for gist in ("remind_me", "forget_reminder", "notice_all", "wrong_record")},
     "problem_figures": (Intent.QUERY_ITEMS, {"what": "problem_figures"}),
     "all_calendars": (Intent.QUERY_CALENDAR, {"what": "all_calendars"}),
@@ -85,6 +90,7 @@ _OF_THE_ORGAN = frozenset(
         "applications",
         "sign_off",
         "inspection_days",
+        "grading",
     }
 )
 _FIGURES = phrase("多少|几次|率|次数|统计")
@@ -130,7 +136,7 @@ def refined(said: Said, read: Understanding) -> Understanding:
     named = named_beside(gist, said)
     gist = "colleague_year" if gist == "short_of_hours" and named["names"] else gist
     intent, slots = GISTS[gist]
-    if gist == "inspected" and len(several := named["branches"] or ()) > 1:
+    if gist == "inspected" and len(several := dict.fromkeys(named["branches"] or ())) > 1:
         return Understanding(tuple(reading(intent, branch=one, **slots, **{GIST: gist}) for one in several))
     if gist == "overview":
         of_it = {"branch": named["branch"], GIST: gist}

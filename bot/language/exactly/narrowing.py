@@ -11,35 +11,18 @@ from bot.domain.activity import Event
 from bot.domain.people import Role
 from bot.domain.permissions import LEADING, RECORDING
 from bot.language.cards.card_words import what_is_left
-from bot.language.exactly.gist_slots import since
+from bot.language.exactly import particulars
+from bot.language.exactly.gist_slots import DETAILS, details, since
 from bot.language.exactly.gists import GIST
-from bot.language.exactly.left_over import left_over
-from bot.language.exactly.side_by_side import for_each
+from bot.language.exactly.side_by_side import for_each, of_each_named
 from bot.language.intents import Intent, Reading, Slots, Sure, Understanding
 from bot.language.marking.branches import ALL, OWN
 from bot.language.marking.days import Tense
-from bot.language.marking.marks import BRANCH, DAY, EVENT, NAME, PART, PERIOD, TIME
+from bot.language.marking.marks import BRANCH, DAY, EVENT, NAME, PERIOD
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
-from bot.language.slots.gathering import gathering, only_gathers, with_gathering
-from bot.language.slots.nudging import NOT_LOGGED, more_exactly, spared
+from bot.language.slots.duties import OF_BRANCHES
 from bot.language.slots.own import HIMSELF
-from bot.language.slots.parts_played import parts_played
-from bot.language.slots.telling import to_be_said
-from bot.language.slots.topics import place
-
-DETAILS = {
-    "时间": phrase("几点|几时|什么时候开始|啥时候开始|时间"),
-    "地点": phrase("在哪|何处|哪里|哪儿|哪个屋|地点|会议室|地方|几楼"),
-    "内容": phrase("学(?:的)?(?:习)?(?:的)?(?:什么|啥|么|哪)|内容|讲(?:的)?(?:什么|啥|么)|主题(?!党日)"),
-    "主讲人": phrase("[谁哪][位个]?来?[讲上领]|主讲|讲课的"),
-    "要带的东西": phrase("带(?:点|些|个)?(?:什么|啥|东西)"),
-    "着装": phrase("穿(?:什么|啥|制服|警服|正装|便装)|着装"),
-    "怎么去": phrase("(?:咋|怎么)(?:过)?去|有没?有?车"),
-    "材料": phrase("材料|资料|课件"),
-    "时长": phrase("多久|多长|几点(?:能|才|可以)?(?:结束|散|完)|几个?(?:小时|钟头)"),
-}
-"""What may be asked of a coming meeting, by its name."""
 
 _OF_ITS_MEETING = phrase("组[^，。？]{0,10}[开会]")
 _WHAT_WAS_STUDIED = phrase("学[的了]是?(?:啥|什么)")
@@ -73,11 +56,11 @@ def narrowed(said: Said, read: Understanding) -> Understanding:
     (one,) = read.readings
     if _may_be_of_others(read) and (kept := _of_what_he_keeps(said, one)) is not None:
         return Understanding((kept,))
-    if one.intent is Intent.REVOKE and (his := _whose_leave(said, one)) != one:
+    if one.intent is Intent.REVOKE and (his := particulars.of_a_revocation(said, one)) != one:
         return Understanding((his,))  # its card asks whether it is meant
     if one.intent not in _NARROWED or _is_offered(read):
         return read
-    return replace(read, readings=(_NARROWED[one.intent](said, one),))
+    return replace(read, readings=of_each_named(said, _NARROWED[one.intent](said, one)))
 
 
 def may_be_narrowed(read: Understanding) -> bool:
@@ -93,7 +76,10 @@ def may_be_narrowed(read: Understanding) -> bool:
 
 
 def _is_offered(read: Understanding) -> bool:
-    return read.asked is not None and not read.asked.lacks
+    only_whether = (
+        read.readings[0].intent is Intent.NOTIFY and read.asked is not None and not read.asked.choices
+    )
+    return read.asked is not None and not read.asked.lacks and not only_whether
 
 
 def _may_be_of_others(read: Understanding) -> bool:
@@ -135,6 +121,8 @@ def _own(said: Said, asked: Reading) -> Reading:
         slots["what"] == "make_up" and "period" in slots and _TURNOUT.search(said.words)
     ):
         slots["what"] = "attendance"
+    if sum(bool(kind.search(said.words)) for kind in _KINDS_OF_RECORDS) > 1 and slots["what"] != "make_up":
+        return Reading(asked.intent, {**slots, "what": "all"})
     if slots["what"] == "hours" and _TURNOUT.search(said.words):
         slots["what"] = "all"
     if slots["what"] in ("all", "hours", "attendance") and _OF_SERVICE.search(said.words):
@@ -147,6 +135,17 @@ def _own(said: Said, asked: Reading) -> Reading:
     return Reading(asked.intent, slots)
 
 
+_KINDS_OF_RECORDS = tuple(
+    map(
+        phrase,
+        (
+            "学时",
+            "(?:落下?|缺|参加)了?(?:几|多少)[次回]",
+            "请了?(?:几|多少)[次回]",
+            "志愿服务[^，。 ]{0,2}(?:几|多少)",
+        ),
+    )
+)
 _IS_DOWN = phrase("[记签登]上了|算到会")
 _OURS = phrase("(?:我们|咱们?|本)(?:[那这]个)?(?:党?小?组(?!织)|党?支部)")
 _TURNOUT = phrase("出勤|考勤|到会(?:率|情况)|参学率")
@@ -190,6 +189,9 @@ def _of_the_branch(said: Said, asked: Reading) -> Reading:
     if _WHETHER_I_AM_DOWN.search(said.words) and GIST not in asked.slots:
         return _own(said, reading(Intent.QUERY_OWN, what="attendance", period=asked.slots.get("period")))
     slots = {**asked.slots, **_of_group(said)}
+    if slots.get("duty") in OF_BRANCHES and "name" in slots and (named := said.known()):
+        slots["branch"] = named[0].branch  # 方浩签收了没有: a secretary signs for his branch
+        del slots["name"]
     owes = "name" in slots and "period" not in slots and _OWES.search(said.words)
     if not {"duty", "what"} & set(slots) and (owes or _WHETHER_MADE_UP.search(said.words)):
         slots["duty"] = "make_up"
@@ -222,8 +224,7 @@ def _coming(said: Said, asked: Reading) -> Reading:
     slots |= _not_next_year(said, slots)
     if _WHETHER_STUDY.search(said.words):  # 上午上了党课，下午还学不学
         slots["event"] = Event.FRIDAY_STUDY.value
-    details = [name for name, words in DETAILS.items() if words.search(said.words)]
-    return reading(asked.intent, **slots, details=details or None)
+    return reading(asked.intent, **slots, details=details(said) or None)
 
 
 _OUR_GROUP = phrase("(?:我们?|咱们?)[那这]个?党?小?组")
@@ -251,109 +252,22 @@ def _of_group(said: Said) -> Slots:
     return {"group": group, **({"event": Event.GROUP_MEETING.value} if meets else {})}
 
 
-def _planned(said: Said, plan: Reading) -> Reading:
-    """我来讲, 老地方"""
-    lecturer = parts_played(said.aside()).roles.get("lecturer")
-    who = _HE_LECTURES.search(said.text)
-    lecturer = lecturer or (said.marks.value(who[1]).person if who else None)
-    lecturer = lecturer or (said.speaker if _I_LECTURE.search(said.words) else None)
-    slots = {
-        name: value for name, value in plan.slots.items() if name != "place" or not _AS_ALWAYS.search(value)
-    }
-    gather, rest = gathering(said)
-    if gather:
-        begins = rest.time()
-        slots |= {"time": begins and begins.at, "place": with_gathering(place(rest) or "", gather)}
-    slots["gathers"] = only_gathers(said)
-    if _ASKED_OF_ALL.search(said.words) and (note := to_be_said(said.words)):
-        slots |= {"notify": True, "note": note}
-    slots.setdefault("topic", left_over(said, plan.slots))
-    as_always = "place" not in slots and _AS_ALWAYS.search(said.words) is not None
-    same_hour = "time" not in slots and _SAME_HOUR.search(said.words) is not None
-    return reading(
-        plan.intent,
-        **slots,
-        lecturer=lecturer and lecturer.name,
-        as_always=as_always or None,
-        same_hour=same_hour or None,
-    )
-
-
-_ASKED_OF_ALL = phrase("[请让叫](?:大家|各位|同志们)")
-_I_LECTURE = phrase("(?<![跟和听给])我(?:自己|亲自|来)*主?讲(?![啊一两几])")
-_HE_LECTURES = phrase(f"(?<![跟和听给])({NAME})(?:同志)?来?讲(?=$|[，。 ])")
-_AS_ALWAYS = phrase("老地方|原来的?地方|地[点方](?:都|也)?(?:不变|照旧|[同跟和]上[周次回])")
-_SAME_HOUR = phrase("老时间|时间[、和]?(?:地[点方])?(?:都|也)?(?:不变|照旧|[同跟和]上[周次回])")
-
-
-def _to_be_told(said: Said, notice: Reading) -> Reading:
-    """通知大家 is not of whom one has just asked about; 提醒他 is of nobody else."""
-    if notice.slots.get(GIST) in ("remind_me", "forget_reminder", "notice_all"):
-        return notice
-    everybody, one = _EVERYBODY.search(said.words), _HIM.search(said.words)
-    slots, limit = dict(notice.slots), _BY_THEN.search(said.text)
-    if limit is not None:  # 今天下班前登记好: no day of a meeting
-        until = said.part(limit[1]).glance(Tense.FUTURE)
-        rest = said.aside().part(said.text.replace(limit[0], "，"))
-        slots = {"until": until, **slots} | ({} if rest.first(DAY) else {"date": None})
-    elif (within := _WITHIN.search(said.text)) and (span := said.part(within[1]).span(Tense.FUTURE)):
-        slots["until"] = span["to"]
-    if said.speaker.roles and _THEIR_SECRETARIES.search(said.words):
-        slots["names"] = None  # not the speaker's own
-    if NOT_LOGGED.search(said.words):
-        slots["within"] = said.aside().part(_BY_THEN.sub("，", said.text)).span(Tense.PAST)
-    return reading(
-        notice.intent,
-        **{**slots, **more_exactly(said, slots)},
-        but=spared(said) or None,
-        everybody=bool(everybody) or None,
-        him=bool(one) or None,
-    )
-
-
-_THEIR_SECRETARIES = phrase("[没未][^，。]*的(?:支部)?的?书记")
-_WITHIN = phrase(f"({PERIOD})(?:之|以)?内")
-_BY_THEN = phrase(f"({DAY})(?:(?:{PART}|{TIME}|下班)*[之以]?前|[之以]内)")
-_EVERYBODY, _HIM = phrase("大家|全体|各位|所有|各支部|[都全]催|没.{1,4}的"), phrase("(?<!其)[他她](?![们俩])")
-
-
-def _decided(said: Said, decision: Reading) -> Reading:
-    """明天的假准了: not his other one."""
-    day = said.up_to(_LEAVE).glance(Tense.FUTURE) if decision.slots.get("what") == "leave" else None
-    return reading(decision.intent, **{"date": day, **decision.slots})
-
-
 def _of_rules(said: Said, asked: Reading) -> Reading:
     """补学都学啥: what he owes, and no rule."""
     if not {GIST, "date"} & set(asked.slots) and "补" in said.words and DETAILS["内容"].search(said.words):
         return reading(Intent.QUERY_OWN, what="make_up")
+    period = said.span(Tense.PAST) if said.speaker.offices and said.has(_STILL_TO_HOLD) else None
+    if GIST not in asked.slots and period is not None and said.event_code():
+        return reading(
+            Intent.QUERY_MISSING, branch=said.branch_name(), event=said.event_code(), period=period
+        )
     return asked
 
 
-def _beside(said: Said, talk: Reading) -> Reading:
-    """周三党课我晚到一会儿: at which."""
-    if talk.slots.get("kind") != "late":
-        return talk
-    day, officers = (
-        said.glance(Tense.FUTURE),
-        [one.account for one in said.known() if one.offices and one != said.speaker],
-    )
-    when = {"date": day, "event": said.event_code()} if day is not None else {}
-    return reading(talk.intent, **{"to": next(iter(officers), None), **talk.slots, **when})
+_STILL_TO_HOLD = phrase(f"{PERIOD}[^，。]{{0,8}}还(?:得|要|需要?|用)再?[开上搞]")
+"""组织生活会今年是不是还得开: that depends on whether one was held."""
 
 
-def _whose_leave(said: Said, undone: Reading) -> Reading:
-    """孔知行的假不用请了 is never of the speaker's own."""
-    whose = _HIS_LEAVE.search(said.text)
-    person = said.marks.value(whose[1]).person if whose is not None and "我" not in whose[0] else None
-    if person is None or person == said.speaker:
-        return undone
-    return reading(undone.intent, **{**undone.slots, "what": "his_leave", "name": person.name})
-
-
-_HIS_LEAVE = phrase(
-    f"(?:^|[，。 那把给帮替回销消掉])({NAME})(?!(?:同志)?(?:[批准给帮替代说让]|同意))[^。；]{{0,14}}假"
-)
 _CLOSED_ONES_TOO = phrase("销了?号的也|包括已?销|以前|之前查|老问题|历[次史]|查出过|出过")
 
 
@@ -363,10 +277,6 @@ def _of_problems(said: Said, asked: Reading) -> Reading:
     return reading(asked.intent, **asked.slots, state="all") if ever else asked
 
 
-def _held(said: Said, report: Reading) -> Reading:
-    return reading(report.intent, **{"topic": left_over(said, report.slots), **report.slots})
-
-
 def _of_points(said: Said, asked: Reading) -> Reading:
     """上周还是99.8: since when."""
     if asked.slots.get("detail") != "change" or "indicator" in asked.slots:
@@ -374,24 +284,23 @@ def _of_points(said: Said, asked: Reading) -> Reading:
     return reading(asked.intent, **asked.slots, what="score_change", **since(said))
 
 
-_LEAVE = phrase("假")
 _NARROWED: Mapping[Intent, Callable[[Said, Reading], Reading]] = {
     Intent.QUERY_OWN: _own,
     Intent.QUERY_MISSING: _of_the_branch,
     Intent.QUERY_CALENDAR: _coming,
-    Intent.PLAN_MEETING: _planned,
-    Intent.LOG_MEETING: _held,
-    Intent.NOTIFY: _to_be_told,
+    Intent.PLAN_MEETING: particulars.of_a_plan,
+    Intent.LOG_MEETING: particulars.of_a_report,
+    Intent.NOTIFY: particulars.of_a_notice,
     Intent.QUERY_RULE: _of_rules,
     Intent.QUERY_MATERIAL: _of_rules,
     Intent.QUERY_STANDING: _of_points,
-    Intent.OTHER: _beside,
+    Intent.OTHER: particulars.of_a_lateness,
     Intent.QUERY_REMINDERS: lambda said, asked: reading(
         asked.intent, **{"event": said.event_code(), **asked.slots}
     ),
-    Intent.REVOKE: _whose_leave,
+    Intent.REVOKE: particulars.of_a_revocation,
     Intent.AMEND: lambda said, told: Reading(told.intent, {**told.slots, **what_is_left(said, told)}),
     Intent.QUERY_ITEMS: _of_problems,
-    Intent.APPROVE: _decided,
-    Intent.REFUSE: _decided,
+    Intent.APPROVE: particulars.of_a_decision,
+    Intent.REFUSE: particulars.of_a_decision,
 }

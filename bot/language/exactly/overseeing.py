@@ -22,6 +22,7 @@ _OWED = phrase("没开|没上|未开|缺|欠|没(?:交|开|补|登)?齐|补上|�
 _OF_PROBLEMS = phrase("逾期|超期|整改|延期|销号|宽限")
 _OF_PEOPLE = frozenset({"hours", "make_up", "talk", "volunteering", "pledge", "training", "dues"})
 _LEADING = frozenset({Office.SECRETARY, Office.DEPUTY_SECRETARY})
+_WHY_ITS_PLACE = phrase("(?:怎么|咋|为[啥什何]|凭)[^，。？]{0,4}(?:排|分|星)")
 _TURNOUT = phrase("出勤|考勤|到会率|到会情况")
 _OURS = phrase("我们|咱|本支部|组里")
 _ANOTHER_END = phrase(f"(?:检查|督[查察]).{{0,20}}(?:顺?延长?|改|推迟?)[到至]{DAY}")
@@ -119,6 +120,8 @@ def of_those_he_oversees(said: Said, understanding: Understanding) -> Understand
         and _TURNOUT.search(words)
         and first.intent not in WRITES - {Intent.NOTIFY}
     ):
+        if _WHY_ITS_PLACE.search(words):
+            return Understanding((reading(Intent.QUERY_STANDING, branch=branches[0], detail="why"),))
         return Understanding(
             (reading(Intent.QUERY_MISSING, what="totals", branch=branches[0], period=said.span(Tense.PAST)),)
         )

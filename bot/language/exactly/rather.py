@@ -1,7 +1,7 @@
 """Words that leave no doubt what is wanted, whatever the whole sentence resembles: 催…签收, 八点提醒我, 几种会各多久开一次."""
 
 from bot.domain.activity import Event
-from bot.language.exactly.gists import GIST
+from bot.language.exactly.gists import GIST, WHO_LOGS
 from bot.language.exactly.reminding import REMIND_ME, moved_reminder, own_reminder
 from bot.language.exactly.whose_problem import branches_named
 from bot.language.intents import WRITES, Intent, Reading, Sure, Understanding
@@ -15,7 +15,6 @@ from bot.language.slots.activities import activity, names_a_service
 from bot.language.slots.nudging import notices
 from bot.language.slots.reports import read_report
 
-WHO_LOGS = "who logs a talk"
 FAR_AHEAD = 240
 """Days: what would be planned so far ahead has been."""
 

@@ -4,6 +4,7 @@ A leave and a lateness of one's own have their own way; there the one who is to 
 """
 
 import re
+from collections.abc import Sequence
 
 from bot.domain.people import Person
 from bot.language.exactly.gists import GIST
@@ -12,7 +13,9 @@ from bot.language.intents import NONE_OF_THESE, WRITES, Intent, Slots, Sure, Und
 from bot.language.marking.marks import NAME, NUMBER
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
+from bot.language.slots.free import free_words, from_first_to_last
 from bot.language.slots.nudging import WORDS
+from bot.language.weighed.free_words import Told, is_weighed
 
 PASSED_ON = "passed_on"
 """For the slot `to`."""
@@ -26,7 +29,7 @@ _PASS_IT_ON = phrase(
     "(?:吧|哈|啊|呗|行[吗不]|好[吗不]|可以[吗不])?"
 )
 _BESIDE = phrase(
-    "^(?:[，。： 呗]|就说|说是?|我是说|我不是[^，。]{1,8}，|不是[^，。]{1,4}，?我是[叫让请]?)+|(?:[，。：？ ]|谢谢[你您]?|麻烦[你您]?了)+$"
+    "^(?:[，。： 呗呀]|那$|那?就$|要得|好的|就说|说是?|我是说|我不是[^，。]{1,8}，|不是[^，。]{1,4}，?我是[叫让请]?)+|(?:[，。：？ ]|谢谢[你您]?|麻烦[你您]?了)+$"
 )
 _RESEMBLING = ("relay", "beyond", "paid", "hand_in", "will_come", "lateness", "by_proxy", "notice_all")
 
@@ -62,14 +65,38 @@ def passed_on(said: Said, read: Understanding) -> Understanding | None:
     plain = dictated and _HIS_OWN.isdisjoint(one.intent for one in read.readings)
     if not plain and not all(_is_nothing_else(one.intent, one.slots, read, said) for one in read.readings):
         return None
-    words = "，".join(
-        filter(None, (_BESIDE.sub("", said.marks.plain(one)) for one in said.text.split(asked[0], 1)))
-    )
-    if len(words) < ENOUGH:
-        return None
+    before, behind = (_BESIDE.sub("", said.marks.plain(one)) for one in said.text.split(asked[0], 1))
+    words = "，".join(filter(None, (before if len(before) > ENOUGH or len(behind) < ENOUGH else "", behind)))
+    return _to(people, words if len(words) >= ENOUGH else "")
+
+
+def to_pass_on(said: Said) -> str:
+    words = from_first_to_last(said, free_words(said, Told.RELAY)) if is_weighed(said) else ""
+    return _HAVE_HIM.sub("请您", words) if len(words) >= ENOUGH else ""
+
+
+def _to(people: Sequence[Person], words: str) -> Understanding:
+    """He is spoken to, and not of. Without words they are asked for."""
+    words = _HAVE_HIM.sub("请您", words)
     return Understanding(
         (reading(Intent.NOTIFY, **{WORDS: words, TO: PASSED_ON}, names=[one.name for one in people]),)
     )
+
+
+_HAVE_HIM = phrase("(?:^|(?<=[，。 ]))(?:[让叫喊请]|要求?)[他她](?![们俩的])")
+_ORDER = phrase(
+    f"(?:那|你|请|麻烦|帮我|给我)*[让叫喊]({NAME})(?:同志)?(?=[^，。]*(?:把|[前内]|抓紧|尽快|赶紧))(.{{4,}})"
+)
+_BOOKS = frozenset({Intent.LOG_DUES, Intent.LOG_ACTIVITY, Intent.OTHER})
+
+
+def ordered(said: Said, read: Understanding) -> Understanding | None:
+    """让许娜30号前把党费收齐登上: nothing is complete yet, and she is to hear of it."""
+    order = _ORDER.fullmatch(said.text) if said.speaker.offices and not said.asks else None
+    if order is None or "了" in order[2] or any(one.intent not in _BOOKS for one in read.readings):
+        return None
+    people = [one for one in said.part(order[1]).known() if one != said.speaker]
+    return _to(people, f"请您{said.plain(order[2])}") if people else None
 
 
 def _addressees(said: Said, asked: re.Match[str]) -> list[Person]:
@@ -79,7 +106,7 @@ def _addressees(said: Said, asked: re.Match[str]) -> list[Person]:
     return named if len(named) == len(re.findall(f"{NAME}|[他她]", who)) else []
 
 
-_IN_SO_MANY_WORDS = phrase("转告|[带捎].{0,2}话")
+_IN_SO_MANY_WORDS = phrase("转告|[带捎发].{0,2}话|留个?言")
 _FOR_ME = phrase("[你您]?[帮替]我")
 _OF_A_LEAVE = phrase("[假批]")
 _ANOTHER_IS_LATE = phrase(f"(?:^|[，。： ]){NAME}(?![，： ])[^我。]{{0,10}}[晚迟]")
@@ -95,7 +122,7 @@ def _is_nothing_else(intent: Intent, slots: Slots, read: Understanding, said: Sa
         return (
             hurries or slots.get("what") == "dues" or (slots.get("what") == "event" and "event" not in slots)
         )
-    if intent is Intent.AMEND:
+    if intent is Intent.AMEND or (intent is Intent.ADD_FINDING and not said.speaker.roles):
         return read.asked is not None  # 你给彭慧敏说一声，让她改过来
     if intent is Intent.OTHER:
         return slots.get("kind") != "late" or said.has(_ANOTHER_IS_LATE)

@@ -4,9 +4,12 @@ from collections.abc import Callable, Sequence
 
 from bot.domain.activity import Event
 from bot.language.intents import Intent, Reading
+from bot.language.marking.marks import EVENT, NAME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
+from bot.language.slots.apart import each
 
+MOST = 4
 _AS_ONE = phrase("一[起块并]|合并|合在")
 
 
@@ -33,3 +36,20 @@ def _time_and_place(plans: Sequence[Reading]) -> dict[str, str]:
         for name in ("date", "time", "place")
         if one_day and name in one.slots
     }
+
+
+def of_each_named(said: Said, asked: Reading) -> tuple[Reading, ...]:
+    """汪丽雷涛补了没, 党员大会和党课哪些支部没开: half an answer would pass for the whole."""
+    slots = asked.slots
+    if (
+        asked.intent is not Intent.QUERY_MISSING
+        or "events" in slots
+        or slots.get("what", "behind") != "behind"
+    ):
+        return (asked,)
+    people = [one.name for part in each(said, NAME)[:MOST] for one in part.known()[:1]]
+    events = [code for part in each(said, EVENT)[:MOST] if (code := part.event_code())]
+    slot, named = ("name", people) if "name" in slots else ("event", events)
+    if slots.get(slot) not in named:
+        return (asked,)
+    return tuple(Reading(asked.intent, {**slots, slot: one}) for one in dict.fromkeys(named))

@@ -11,7 +11,8 @@ from dataclasses import dataclass, replace
 from bot.language.choice.carried_over import going_on
 from bot.language.choice.offering import CARDS, shall_i
 from bot.language.exactly import gists
-from bot.language.intents import NONE_OF_THESE, WRITES, Asked, Intent, PartSaid, Sure, Understanding
+from bot.language.exactly.own_notice import TO
+from bot.language.intents import NONE_OF_THESE, WRITES, Asked, Intent, PartSaid, Reading, Sure, Understanding
 from bot.language.marking.marks import ANY_MARK, BRANCH, NAME, kind_of
 from bot.language.marking.mood import Mood, mood
 from bot.language.marking.said import Said
@@ -73,6 +74,7 @@ def in_two(
     Args:
         plainly: the whole before any gist was looked for.
     """
+    whole = _without_what_is_known(said, whole)
     weighed = [(shipped(TABLE).weighed(*noticed(*halves))[CUT], halves) for halves in cuts(said)]
     weight, halves = max(weighed, key=lambda one: one[0], default=(CLEARLY, None))
     if halves is None or weight <= CLEARLY or {WORDS, BRANCHES} & set(whole.readings[0].slots):
@@ -100,12 +102,35 @@ def in_two(
         return whole
     if _IN_SURPRISE.fullmatch(first.words):
         return meant[1] if not _is_unclear(meant[1]) and not _deeds(meant[1]) else whole
+    if all(one.readings[0].intent is Intent.QUERY_CALENDAR for one in meant) and not ANY_MARK.search(
+        second.text
+    ):
+        return _of_the_same_meeting(*(one.readings[0] for one in meant))
     if _names_its_messenger(whole, meant) or _goes_on_telling(whole, meant[1], second):
         return whole
-    if not any(map(_only_asks, meant)) and (whole.asked is None or all(map(_will_wait, meant))):
+    has_both = {one.readings[0].intent for one in meant} <= {one.intent for one in whole.readings}
+    if not any(map(_only_asks, meant)) and (
+        (whole.asked is None and has_both) or all(map(_will_wait, meant))
+    ):
         return whole
     asked = next((one.asked for one in meant if one.asked is not None), None)
     return Understanding((*meant[0].readings, *meant[1].readings), asked, parts)
+
+
+def _without_what_is_known(said: Said, whole: Understanding) -> Understanding:
+    """党课不是一季度一回吗，还有几个没讲的: the rule is only recalled, and lends its subject."""
+    intents = [one.intent for one in whole.readings]
+    recalled = _AS_IS_KNOWN.search(said.words.partition("，")[0])
+    if intents != [Intent.QUERY_RULE, Intent.QUERY_MISSING] or not recalled:
+        return whole
+    subject = {"event": code} if (code := said.event_code()) else {}
+    return replace(whole, readings=(Reading(Intent.QUERY_MISSING, {**subject, **whole.readings[1].slots}),))
+
+
+def _of_the_same_meeting(first: Reading, second: Reading) -> Understanding:
+    """明天学习几点，要带笔记本不"""
+    details = list(dict.fromkeys([*first.slots.get("details", ()), *second.slots.get("details", ())]))
+    return Understanding((Reading(first.intent, {**first.slots, "details": details}),))
 
 
 def cuts(said: Said) -> Iterator[tuple[Half, Half]]:
@@ -231,7 +256,8 @@ _DECIDING = frozenset(
 
 def _names_its_messenger(whole: Understanding, parts: list[Understanding]) -> bool:
     """帮我和书记讲一下，周五来不了; …，请转告书记: the deed is what he is told."""
-    leads, follows = (part.readings[0].slots.get("what") == "relay" for part in parts)
+    told = (part.readings[0].slots for part in parts)
+    leads, follows = (one.get("what") == "relay" or (TO in one and WORDS not in one) for one in told)
     asks_leave = [one.intent for one in whole.readings] == [Intent.LEAVE]
     return (leads and asks_leave) or (follows and bool(_deeds(whole)))
 
@@ -239,11 +265,8 @@ def _names_its_messenger(whole: Understanding, parts: list[Understanding]) -> bo
 def _goes_on_telling(whole: Understanding, behind: Understanding, said: Said) -> bool:
     """支委会都到了，研究了明年的计划: what asks nothing, and is nothing that the bot does, is of the meeting."""
     reports = whole.readings[0].intent in (Intent.LOG_MEETING, Intent.PLAN_MEETING)
-    return (
-        reports
-        and not said.puts_a_question
-        and behind.readings[0].slots.get("what") in ("beyond", "drafting")
-    )
+    is_nothing = not said.puts_a_question and behind.readings[0].slots.get("what") in ("beyond", "drafting")
+    return reports and (is_nothing or (behind.sure is not Sure.QUITE and "？" not in said.words))
 
 
 def _deeds(read: Understanding) -> set[Intent]:

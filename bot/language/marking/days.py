@@ -67,7 +67,7 @@ class Day:
         months = [shifted_month(today, n) for n in range(-3, 4)]
         candidates = [_date(year, month, day) for year, month in months]
         fitting = [one for one in candidates if one is not None and one.isoweekday() == self.checked]
-        return _nearest(iter(fitting or candidates), today, tense)
+        return _nearest(iter(fitting), today, tense) or _nearest(iter(candidates), today, tense)
 
 
 def _nearest(candidates: Iterator[date | None], today: date, tense: Tense, ahead: int = 0) -> date | None:

@@ -88,6 +88,8 @@ _INEXACT = phrase(
     rf"|(?P<pre2>{_LABEL}|{NAME}[、和跟])(?P<name2>[{_CJK}]{{2,4}}?)(?=[、，。；（） \n]|$|[{_LIST}]{NAME})"
 )
 _INEXACT_HINT = phrase(rf"{LEAVE}|{STATUS}|请.{{1,8}}假|谈[心话了]")
+_WHERE_OR_WHAT_FOR = phrase(f"^(?!.*{NAME}).*(?:出差|[去到] ?)[ ]?$")
+"""出差 万州 送达: where nobody else is named, what follows a journey is no stranger."""
 _FUNCTION_WORDS = phrase(
     "[我你他她它们的了在是不没有这那也都就要人个咱俺谁哪几多少吗吧呢啊]|大家|谈[心话]|分别|单独|学习|会议|党课|上午|下午|.[上下里周员给为着]|.天$|支部|党校|宣布|无故|^谈.|改[成为]|^[全均齐]到|^席|^莫[记算写]|^代其|^高架|组长$"
 )
@@ -230,6 +232,12 @@ class Directory:
             said = branch.guess(words)
             if said is not None and not said.people and len(self._exact.get(words, ())) > 1:
                 said = NameSaid(words, tuple(self._exact[words]))  # they are on the roster, elsewhere
+            if (
+                said is not None
+                and not said.people
+                and _WHERE_OR_WHAT_FOR.search(found.string, 0, found.end("pre" if found["name"] else "pre2"))
+            ):
+                return found[0]
             return found[0] if said is None else pre + marks.put(MarkKind.NAME, said, words)
 
         return _INEXACT.sub(replace, _INEXACT.sub(replace, text))

@@ -26,6 +26,7 @@ MOST_GROUPS = 20
 MOST_CHOICES = 6
 """So many buttons a card has."""
 _GROUP = phrase(rf"第?({NUMBER})(?:党?小?组(?!织)|(?={EVENT}))")
+_NOT_KNOWN = phrase("(?:的|那边)?(?:情况)?[我俺]?就?不(?:晓得|清楚|知道|管)")
 _HOW_LATE = phrase(
     "(?:迟到?|晚到?|来晚|晚来|早退|早走|提前走)(?:了|个)?$|前$|中途[^，。]{0,4}$|(?:说好|原定|(?:本来|原本)(?:说|想.)|[等憋堵]了|耽误[您你])$"
 )
@@ -321,7 +322,7 @@ class Said:
     def group(self) -> int | None:
         for found in _GROUP.finditer(self.text):
             number = int(self.marks.value(found[1]))
-            if number <= MOST_GROUPS:
+            if number <= MOST_GROUPS and not _NOT_KNOWN.match(self.text, found.end()):
                 return number
         if _OUR_GROUP.search(self.text):
             return self.speaker.group

@@ -23,7 +23,7 @@ _TO = phrase(
 )
 _OLD_VALUE = phrase(
     "的?(?:缺席|请假)(?=改[成为]到会)|(?:[别莫]|不要)(?:给人家?)?[记写算]成?(?:缺席|请假|公务)|(?:不该(?:算|是|记)|不应(?:算|记)|不能?算|不是|并非|而不是|[写说变]成了?|登成了?|记成了?|报成了?|错写成|误写?成"
-    f"|误登?为)[^，。；不]{{1,14}}?(?=$|[，。；]|[， ]?(?:而?是|应该?(?:是|为)|改))"
+    f"|误登?为)[^，。；不]{{1,14}}?(?=$|[，。；]|[， ]?(?:而?是|应该?(?:是|为)|改)|(?<={PART}) {TIME})"
     f"|原来(?!定)(?:是|写的|登的)?[^，。；]{{1,10}}|(?:由|从)[^，。；]{{1,12}}?(?=改|更正|变更|调|换)"
     f"|(?:{LENGTH}|{NUMBER}|{DAY}|{TIME}) ?(?:→|->|=>)"
     f"|哪里?有(?:{LENGTH}|{NUMBER})|(?:[够算]不上|不至于)(?:较重|严重)|{NUMBER}(?:个|人|名)?(?:=?改(?:成|为))(?={NUMBER})"
@@ -35,8 +35,11 @@ _NUMBER_ALONE = phrase(
 
 def move(said: Said) -> Reading:
     """Which meeting, of which day, to when and where."""
-    target = _TO.search(said.text)
-    time = _new_time(said) or said.time()
+    targets = list(_TO.finditer(said.text))  # 审委会排到周三了，改到周四
+    target = next((one for one in targets if one[0][0] not in "排定"), next(iter(targets), None))
+    later_by = SHIFTED.search(said.text) if target is None else None
+    by_hours = later_by is not None and not said.marks.value(later_by["by"]).days
+    time = _new_time(said) or (None if by_hours else said.time())  # 往后推一个钟头，三点院长找我
     by = SHIFTED.search(said.text) if target is None else None
     to = said.resolve(said.marks.value(target[1]), Tense.FUTURE) if target else None
     planned = _planned_day(said, target[1] if target else "", to)

@@ -22,7 +22,7 @@ DUTIES: tuple[tuple[str, re.Pattern[str]], ...] = (
         phrase("补学|补课|补的?课|没补(?!登|录|记|签)|欠着?课|(?:课|学习)[^，。]{0,5}补(?:了[没吗]|没补)"),
     ),
     ("leave", phrase("请(?:了|过|的)?假|休假|病假|事假|的假(?![期日的])|假条|的批了?[没吗]")),
-    ("inspection", phrase("检查(?!组|出|发现)|没被?查(?:[到过]|$)")),
+    ("inspection", phrase("检查(?!组|出|发现|[快就马上]*要开始)|没被?查(?:[到过]|$)")),
 )
 """By what people call it. The first that fits is meant: 整改单没签收 is about the signature."""
 

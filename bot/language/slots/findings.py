@@ -201,6 +201,11 @@ def _with_term(one: Reading, above: Said) -> Reading:
     return reading(one.intent, **one.slots, **_any_term(above))
 
 
+def term_of(said: Said) -> Values:
+    """Of words in which there is no fault."""
+    return _days_given(said) or _term(said) or _any_term(said)
+
+
 def has_term(said: Said, text: str) -> bool:
     return _term(said.part(text)) != {}
 

@@ -26,7 +26,9 @@ def is_no_attendance(said: Said, day: date | None) -> bool:
 
 
 _TO_THE_BOT = phrase("[ ，](?:帮|给|请|麻烦|谢|[A-Za-z]).*")
-_NO_CONTENT = phrase("[给帮跟替][我俺]|[你您]|(?:学|看|补|读)[完好]|[销登记][上了下]?$|时长|时间|改[成为]")
+_NO_CONTENT = phrase(
+    "[给帮跟替][我俺]|[你您]|(?:学|看|补|读)[完好]|[销登记][上了下]?$|时长|时间|改[成为]|^一?(?:阵子?|会儿?|遍|下|点儿?|些|半)$"
+)
 
 
 def what_was_studied(topic: str) -> str:

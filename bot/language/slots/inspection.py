@@ -88,6 +88,8 @@ def time_of_it(text: str, today: date, calendar: WorkCalendar) -> dict[str, str]
     first, last = (
         (day(both), day(both, 2)) if both else (day(_FROM_THEN.search(said)), day(_BY_THEN.search(said)))
     )
+    if both and first and last and last < first:  # 下周一到周五
+        last = marks.value(both[2]).on(first, Tense.FUTURE, calendar)
     return {name: value.isoformat() for name, value in (("first", first), ("last", last)) if value}
 
 

@@ -6,21 +6,26 @@ from bot.domain.people import OFFICE_NAMES, Office
 from bot.language.intents import Intent, Reading, Slots, Values
 from bot.language.marking.branches import ALL
 from bot.language.marking.days import Tense
-from bot.language.marking.marks import BRANCH, NAME
+from bot.language.marking.marks import BRANCH, DAY, NAME
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
 from bot.language.slots.apart import each, each_clause
 from bot.language.slots.telling import to_be_said
 
 _WHAT = (
-    ("item", phrase("整改|问题|销号|签收|[逾超]期")),
+    ("item", phrase("整改|问题|销号|签收|[逾超]期|超了?.{1,3}天")),
     (
         "make_up",
         phrase(
             "(?:没|未|欠|该|还没|要)[^，。]{0,4}补(?:学|课)?|补学|补课|补一?补|(?<!签)补(?:了|掉|上|齐|$)"
         ),
     ),
-    ("check_in", phrase("(?:没|未)(?:来|到)(?:的|$)|(?:没|未)[^，。]{0,3}(?:签到|签|打卡|报到)|签[个下]?到")),
+    (
+        "check_in",
+        phrase(
+            "(?:没|未)(?:来|到)(?:的|$)|(?:没|未)[^，。]{0,3}(?:签到|签|打卡|报到)|签[个下]?到(?![表簿册])"
+        ),
+    ),
     ("dues", phrase("党费")),
     ("leave", phrase("假|[还没不][^，。]{0,3}批|批一?下")),
 )
@@ -30,7 +35,8 @@ NOT_LOGGED = phrase("(?:没有?|未)登")
 WORDS = "words"
 """The slot of a notice that goes out as it was written."""
 _TO_SECRETARIES = phrase(
-    "(?=[^：:]*通知)[^：:，,]{0,10}(?:各|所有|全体|每)[个位]?党?(?:支部)?(?:书记|支部)[^：:，,]{0,10}[：:]\\s*(?P<words>.{4,300})",
+    "(?=[^：:]*通知)[^：:，,]{0,10}(?:各|所有|全体|每)[个位]?党?(?:支部)?(?:书记|支部)[^：:，,]{0,10}[：:]\\s*(?P<words>.{4,300})"
+    "|(?:请|帮我|麻烦)*通知各(?:党?支部)?(?:书记|支部)[，, ]+(?P<said>(?!.*(?:整改|签收)).{12,300})",
     re.DOTALL,
 )
 
@@ -38,7 +44,7 @@ _TO_SECRETARIES = phrase(
 def to_secretaries(text: str) -> str:
     """发个通知给各支部书记：… → what stands behind the colon; empty for anything else."""
     found = _TO_SECRETARIES.fullmatch(text.strip())
-    return found["words"] if found else ""
+    return found["words"] or found["said"] if found else ""
 
 
 POST = "post"
@@ -109,7 +115,7 @@ def notice(said: Said) -> list[Reading]:
 
 
 _SPARED = phrase(
-    f"{NAME}(?:[、和]?{NAME})*(?:就|先)*(?:不用|不必|别|除外)|(?:除了|不用催|别催|不要催){NAME}(?:[、和]?{NAME})*"
+    f"{NAME}(?:[、和]?{NAME})*(?:就|先)*(?:不用|不必|不要催|别|除外)|{NAME}(?:已经?|{DAY}就?)?(?:补完?|交|签)了(?![吗没])|(?:除了|不用催|别催|不要催){NAME}(?:[、和]?{NAME})*"
 )
 
 

@@ -79,19 +79,26 @@ def _without_heading(said: Said) -> Said:
     return said.part(heading[1] + said.text[heading.end() :]) if heading else said
 
 
-_PUT_BEFORE = phrase(f"(?:提交|提请|报请?|交由?){EVENT}(?=讨论|审议|表决|研究|通过)")
+_PUT_BEFORE = phrase(
+    f"(?:提交|提请|报请?|交由?){EVENT}(?=讨论|审议|表决|研究|通过)|(?<=.)(?:研究|讨论|商量|部署|筹备)了?(?:一?下)?{EVENT}(?=的?(?:准备|筹备|方案|安排|事|怎么|咋))"
+)
 
 
 def _without_next_body(said: Said) -> Said:
-    """同意转正，提交党员大会讨论: that one has not met."""
+    """同意转正，提交党员大会讨论; 研究了组织生活会准备: that one has not met."""
     text = _PUT_BEFORE.sub(lambda found: said.marks.plain(found[0]), said.text)
     return said if text == said.text else said.part(text)
+
+
+_SIDE_BY_SIDE = phrase(
+    f"^(?:{DAY}|{PART})*第?{NUMBER}党?小?组[、和跟]?第?{NUMBER}党?小?组[^，。]*都[开搞学].*(?:都|全)[到齐来]"
+)
 
 
 def _met_together(said: Said) -> bool:
     """一并报了，一组应到9…二组应到8: counted apart, the groups were."""
     behind = _GROUP.split(said.text)[2::2]
-    return said.has(_MERGED) and sum(map(counts_heads, behind)) < 2
+    return (said.has(_MERGED) or said.has(_SIDE_BY_SIDE)) and sum(map(counts_heads, behind)) < 2
 
 
 def _without_count_of_groups(said: Said) -> Said:

@@ -160,6 +160,7 @@ _CONFUSIONS: tuple[tuple[str, str], ...] = (
     ("(?:^|(?<=[，。 我是]))前个儿?(?![人月星礼季])", "前天"),
     ("(?:^|(?<=[，。 我是到]))后个儿?(?![人月星礼季])", "后天"),
     ("夜儿黑", "昨晚"),
+    ("(?<=[天儿个一二三四五六日号])(?:黑夜|黑了|黑间|后晌黑|夜头|夜晚)", "晚上"),
     ("[琴寻噚]日", "昨天"),
     ("[琴寻噚]晚", "昨晚"),
     ("(?<![旁收])听日(?![本语程])", "明天"),
@@ -201,6 +202,7 @@ _CONFUSIONS: tuple[tuple[str, str], ...] = (
     ("冇(?=[谈交缴签补学参请]|得那么)", "没"),
     ("(?<![感假仿])冒(?=[交缴谈来到签补开去学参请])", "没"),
     ("(?<=[哦噢啊，])伐对", "不对"),
+    ("(?<=[有学讲说的])嘛(?=事|内容|会[没吗啊]|时候)", "什么"),
     ("甚(?=时候|安排|会|活动)", "什么"),
     ("阿母", "妈妈"),
     ("囝仔?", "孩子"),
@@ -266,9 +268,21 @@ _LEFT_OUT = phrase(
 """学的啥没写上啊 四中全会精神."""
 
 
+LAST_DAY = 31
+_BARE_DAYS = phrase(
+    r"(?:^|(?<=我)|(?<=[，。请])|(?<=[^\d] ))(?<!到 )(\d\d?)[ 、](\d\d?)(?=(?:两天)?[， ]?(?:出差|请假)|两天)"
+)
+"""24 25出差"""
+
+
+def _as_days(found: re.Match[str]) -> str:
+    follow = int(found[1]) + 1 == int(found[2]) <= LAST_DAY
+    return f"{found[1]}号{found[2]}号" if follow else found[0]
+
+
 def as_meant(text: str, is_name: Callable[[str, int, int], bool]) -> str:
     """Read dictation's slips as meant. `is_name(text, start, end)`: a member's name covers those characters."""
-    text = _NOT_THAT_DAY.sub("是", _LEFT_OUT.sub("主题：", text))
+    text = _BARE_DAYS.sub(_as_days, _NOT_THAT_DAY.sub("是", _LEFT_OUT.sub("主题：", text)))
 
     def replace(found: re.Match[str]) -> str:
         if is_name(text, found.start(), found.end()):

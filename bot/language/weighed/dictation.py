@@ -39,9 +39,14 @@ def _weighed(text: str) -> Iterator[tuple[float, int]]:
     for run in _RUN.finditer(text) if len(text) <= LONGEST else ():
         typed = len(run[0]) < AMONG_CLAUSES and len(run[0]) < len(text) - 1
         if not typed and not _WITHIN_A_TITLE.search(text, 0, run.start()):
-            letters = f"^{lettered(run[0])}$"
-            for at in range(SHORTEST, len(run[0]) - SHORTEST + 1):
-                yield shipped(TABLE).weights(noticed(letters[at - 2 : at + 4]), ())[0], run.start() + at
+            yield from ((weight, run.start() + at) for weight, at in between(lettered(run[0])))
+
+
+def between(run: str) -> Iterator[tuple[float, int]]:
+    """What speaks for a pause at each place of some words that have none; least of all within a word."""
+    table, letters = shipped(TABLE), f"^{run}$"
+    for at in range(SHORTEST, len(run) - SHORTEST + 1):
+        yield table.weights(noticed(letters[at - 2 : at + 4]), ())[0], at
 
 
 def noticed(around: str) -> list[str]:

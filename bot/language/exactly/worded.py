@@ -1,0 +1,160 @@
+"""Topics, places, faults and notes as the weights find them, where the rules took too much, too little or nothing [decision 40]."""
+
+import re
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import replace
+
+from bot.language.intents import Intent, Reading, Understanding, Values
+from bot.language.marking.cues import Cue
+from bot.language.marking.marks import EVENT
+from bot.language.marking.said import Said
+from bot.language.phrase import phrase
+from bot.language.slots.faults import each_with_its_own
+from bot.language.slots.fills import fill
+from bot.language.slots.free import Found, free_words, from_first_to_last, words_of
+from bot.language.weighed.free_words import Free, Told, is_weighed
+
+Readings = tuple[Reading, ...]
+A_FAULT = 20.0
+"""So much must speak for one, where a visit is reported."""
+_WHAT_CAME_OF_IT = phrase("(?:^|[，。； 上议还并])(?:决定|决议|强调|议定)")
+
+
+def may_be_worded(read: Understanding) -> bool:
+    return any(one.intent in _WORDED for one in read.readings)
+
+
+def worded(said: Said, read: Understanding) -> Understanding:
+    """Also what is offered. `said` has every word, and no pause that was not made."""
+    if not is_weighed(said):
+        return read
+    asked = read.asked and replace(
+        read.asked,
+        choices=tuple(replace(one, readings=_worded(said, one.readings)) for one in read.asked.choices),
+    )
+    readings = _worded(said, read.readings)
+    has_its_value = readings[0].intent is Intent.AMEND and set(readings[0].slots) > set(
+        read.readings[0].slots
+    )
+    return replace(
+        read, readings=readings, asked=None if has_its_value and asked and not asked.choices else asked
+    )
+
+
+def _worded(said: Said, readings: Readings) -> Readings:
+    """Of different matters in one message it is not known whose the words are."""
+    intents = {one.intent for one in readings}
+    way = _WORDED.get(intents.pop()) if len(intents) == 1 else None
+    return way(said, readings) if way is not None else readings
+
+
+def _of_meetings(said: Said, meetings: Readings) -> Readings:
+    """Of several, a topic is of the one that was named before it."""
+    found, events = free_words(said, Told.MEETING, meetings), [one.slots.get("event") for one in meetings]
+    if said.has(_WHAT_CAME_OF_IT):  # resolving.py tells topics from points and resolutions
+        return meetings
+    if len(meetings) == 1:
+        return (_of_a_meeting(meetings[0], found),)
+    topics = {one.slots.get("topic") for one in meetings}
+    if len(set(events)) < len(events) or (len(topics) == 1 and None not in topics):
+        return meetings
+    its = ([one for one in found if _event_before(said, one, found) == event] for event in events)
+    return tuple(
+        _with(one, _topics(one, own)) if words_of(own, Free.TOPIC) else one
+        for one, own in zip(meetings, its, strict=True)
+    )
+
+
+def _event_before(said: Said, words: Found, found: Sequence[Found]) -> str | None:
+    """Not the 学习 that leads to them, nor one that is part of a topic."""
+    marks = re.finditer(EVENT, said.text[: max(0, words.span.start - 1)])
+    named = (
+        said.part(one[0]).event_code()
+        for one in marks
+        if not any(other.span.has(one.start()) for other in found)
+    )
+    return next(reversed([code for code in named if code]), None)
+
+
+def _of_a_meeting(meeting: Reading, found: Sequence[Found]) -> Reading:
+    told = _topics(meeting, found)
+    if "集合" not in meeting.slots.get("place", "") and not meeting.slots.get("as_always"):
+        told["place"] = "".join(words_of(found, Free.PLACE)[-1:])
+    if meeting.slots.get("notify") and "note" not in meeting.slots:
+        told["note"] = "，".join(words_of(found, Free.NOTE))
+    return _with(meeting, told)
+
+
+def _topics(matter: Reading, found: Sequence[Found]) -> Values:
+    """A report keeps them one by one, for its minutes."""
+    topics = words_of(found, Free.TOPIC)
+    if matter.intent is Intent.LOG_MEETING:
+        return {"topic": "".join(topics[:1]), "more_topics": topics[1:]}
+    return {"topic": "、".join(topics)}
+
+
+def _put_right(said: Said, changes: Readings) -> Readings:
+    """Only words that the rules, too, take for a topic or a place; or where nothing else is changed."""
+    (change, *others), found = changes, free_words(said, Told.TO_A_MEETING, changes)
+    bare = not set(change.slots) - {"event", "date", "group"}
+    told = {
+        slot: words[-1]
+        for slot, what in (("topic", Free.TOPIC), ("place", Free.PLACE))
+        if (slot in change.slots or bare) and (words := words_of(found, what))
+    }
+    return changes if others else (_with(change, told),)
+
+
+def _of_a_study(said: Said, studies: Readings) -> Readings:
+    """It is written without a card: no words are better than wrong ones."""
+    one, *others = studies
+    return studies if others else (_with(one, _topics(one, free_words(said, Told.STUDY, studies))),)
+
+
+def _of_a_service(said: Said, services: Readings) -> Readings:
+    one, *others = services
+    found = free_words(said, Told.SERVICE, services) if one.slots.get("activity") != "pioneer_pledge" else []
+    found = [words for words in found if "志愿" not in words.words]
+    return (_with(one, _topics(one, found)),) if found and not others else services
+
+
+def _of_findings(said: Said, findings: Readings) -> Readings:
+    return each_with_its_own(said, free_words(said, Told.FINDING, findings), findings)
+
+
+def _of_a_visit(said: Said, visits: Readings) -> Readings:
+    """九支部和十二支部都查完了，十二支部记录太简单: what was found there is not lost."""
+    if any(one.slots.get("what") != "inspected" for one in visits):
+        return visits
+    by_rules = fill(said.aside(), Intent.ADD_FINDING)
+    faults = [one for one in free_words(said, Told.FINDING, by_rules) if one.span.weight > A_FAULT]
+    findings = (
+        each_with_its_own(said, faults, by_rules) if faults and not said.says(Cue.FOUND_NOTHING) else ()
+    )
+    return (*(one for one in findings if "branch" in one.slots), *visits)
+
+
+def _note(said: Said, readings: Readings) -> Readings:
+    """As the rules have it, where the weights find nothing."""
+    one, *others = readings
+    reminds = one.slots.get("what") == "remind_me"
+    if others or (one.intent is Intent.NOTIFY and (not reminds or "date" not in one.slots)):
+        return readings
+    note = from_first_to_last(said, free_words(said, Told.REMINDER if reminds else Told.ITEM, readings))
+    return (_with(one, {"note": note}),) if note else readings
+
+
+def _with(one: Reading, told: Values) -> Reading:
+    slots = {**one.slots, **told}
+    return Reading(one.intent, {name: value for name, value in slots.items() if value or name not in told})
+
+
+_WORDED: Mapping[Intent, Callable[[Said, Readings], Readings]] = {
+    **dict.fromkeys((Intent.LOG_MEETING, Intent.PLAN_MEETING), _of_meetings),
+    **dict.fromkeys((Intent.LOG_STUDY, Intent.MAKE_UP), _of_a_study),
+    **dict.fromkeys((Intent.SUBMIT_ITEM, Intent.RETURN_ITEM, Intent.CANCEL_ITEM, Intent.NOTIFY), _note),
+    Intent.LOG_ACTIVITY: _of_a_service,
+    Intent.OPEN_INSPECTION: _of_a_visit,
+    Intent.AMEND: _put_right,
+    Intent.ADD_FINDING: _of_findings,
+}

@@ -1,0 +1,87 @@
+"""Findings from the faults that the weights found: each with the branch before it, and the severity and the term that are its own."""
+
+import re
+from collections.abc import Sequence
+
+from bot.language.intents import Intent, Reading
+from bot.language.marking.branches import ALL, OWN
+from bot.language.marking.marks import BRANCH, DAY, ITEM, LENGTH, NUMBER
+from bot.language.marking.numbers import small
+from bot.language.marking.said import Said, reading
+from bot.language.phrase import phrase
+from bot.language.slots.findings import severity_of, term_of
+from bot.language.slots.free import Found, words_of
+from bot.language.text.secrecy import without_numbers
+from bot.language.weighed.free_words import Free, Span
+
+_OF_THAT_ONE = phrase(
+    f"(?P<place>第{NUMBER}[条个项]|{ITEM}|[前头后][面头]?[一那]?{NUMBER}?[条个])(?P<how>[^，。；]{{0,8}})"
+)
+_OF_THEM_ALL = phrase("[都均全][^，。；]*")
+
+
+def each_with_its_own(said: Said, found: Sequence[Found], by_rules: Sequence[Reading]) -> tuple[Reading, ...]:
+    """As the rules have them, in other words, where both count alike; and where they have told apart what the weights take for one."""
+    found = [_with_its_neighbours(said, one, found) for one in found]
+    faults = words_of(found, Free.FAULT)
+    known = [one.slots.get("text", "") for one in by_rules]
+    if not faults or any(sum(bool(one) and one in fault for one in known) > 1 for fault in faults):
+        return tuple(by_rules)
+    if len(faults) == len(by_rules):
+        return tuple(
+            Reading(one.intent, {**one.slots, "text": text})
+            for one, text in zip(by_rules, faults, strict=True)
+        )
+    ends = [0, *(at for one in found for at in (one.span.start, one.span.end)), len(said.text)]
+    head, *behind = (said.text[start:end] for start, end in zip(ends[::2], ends[1::2], strict=True))
+    shared = term_of(said.part(f"{head}，{behind[-1]}").aside())
+    return tuple(
+        reading(
+            Intent.ADD_FINDING,
+            branch=_branch(said, found[at].span) or by_rules[0].slots.get("branch"),
+            text=text,
+            severity=_severity(said, at, head, behind),
+            **(term_of(said.part(behind[at]).aside()) or shared),
+        )
+        for at, text in enumerate(faults)
+    )
+
+
+_A_FAULT = f"[^，。；： {BRANCH[1:-1]}{DAY[1:-1]}{LENGTH[1:-1]}问事让叫请]*(?:[没未缺漏少]|不[全齐符够]|差了|雷同|空白|代签)[^，。； {DAY[1:-1]}{LENGTH[1:-1]}问事改补]*"
+_BEFORE_IT = phrase(f"(?:^|(?<=[，： ])|(?<={BRANCH}))(?=[^，]{{4}}){_A_FAULT}，[还又也]?$")
+_BEHIND_IT = phrase(f"，(?=[^，]{{4}}){_A_FAULT}(?=[，。； ]|$)")
+
+
+def _with_its_neighbours(said: Said, fault: Found, all_found: Sequence[Found]) -> Found:
+    """台账不全，还缺照片: a clause that tells of a fault, and is no fault of its own, is never left out."""
+    start, end = fault.span.start, fault.span.end
+    before, behind = _BEFORE_IT.search(said.text, 0, start), _BEHIND_IT.match(said.text, end)
+    if before and fault is all_found[0]:
+        start = before.start()
+    if behind and not any(end < one.span.start < behind.end() for one in all_found):
+        end = behind.end()
+    if (start, end) == (fault.span.start, fault.span.end):
+        return fault
+    return Found(Span(Free.FAULT, start, end), without_numbers(said.plain(said.text[start:end])))
+
+
+def _branch(said: Said, fault: Span) -> str | None:
+    named = [said.marks.value(one) for one in re.findall(BRANCH, said.text[: fault.end])]
+    return next((one for one in reversed(named) if one not in (ALL, OWN)), None)
+
+
+def _severity(said: Said, at: int, head: str, behind: Sequence[str]) -> str | None:
+    """第二个算较重; else what is said right behind it; else of them all."""
+    by_place = [one for one in _OF_THAT_ONE.finditer(behind[-1]) if severity_of(one["how"])]
+    its = next(
+        (one["how"] for one in by_place if _place(said.marks.plain(one["place"]), len(behind)) == at), ""
+    )
+    last = _OF_THAT_ONE.sub("", behind[-1]) if by_place else behind[-1]
+    own = last if at == len(behind) - 1 else behind[at]
+    return next(filter(None, map(severity_of, (its, own, *_OF_THEM_ALL.findall(last), head))), None)
+
+
+def _place(words: str, many: int) -> int:
+    if words[0] in "前头后":
+        return many - 1 if words[0] == "后" else 0
+    return (small(words.strip("第条个项号")) or 0) - 1
