@@ -17,7 +17,7 @@ from benchmarks import grammar
 from bot.language.choice.offering import CARDS
 from bot.language.exactly import gists, two_answers
 from bot.language.intents import WRITES, Intent, Reading, Understanding
-from bot.language.weighed import dictation
+from bot.language.weighed import dictation, free_words
 from learning.examples import CORPORA, ROSTER, WAITING, Line, comparable, lines, names
 from learning.reader import tables
 
@@ -45,7 +45,11 @@ def main() -> None:
         )
         for name in sorted(wanted, key=lambda one: one in corpora):  # the shipped weights first
             if name in corpora:
-                dict(tables(without=name, but=(dictation.TABLE, gists.TABLE, two_answers.TABLE)))
+                dict(
+                    tables(
+                        without=name, but=(dictation.TABLE, gists.TABLE, two_answers.TABLE, free_words.TABLE)
+                    )
+                )
             said = list(lines(name, CORPORA if name in corpora else UNSEEN))
             for row in rows(said, old):
                 print(f"{name:18}{len(said):8}  {row}", flush=True)
