@@ -44,7 +44,7 @@ def own_records(message: Message, work: Work) -> Reply:
     mine = attended(work, message.house, message.sender, first, last)
     mine = [pair for pair in mine if not events or pair[0].event in events]
     what = message.slots.get("what", "all")
-    if what == "all" and message.says(Cue.ENOUGH_HOURS):
+    if what == "all" and message.says(Cue.ENOUGH_HOURS) and not message.says(Cue.HOW_MANY_TIMES):
         what = "hours"
     asked = leave.of_person(work, message.sender, first, last) if first == last and not mine else []
     if asked:

@@ -272,6 +272,9 @@ _ANSWERS: dict[str, Callable[[Message, Work], Reply | Proposal]] = {
     "who stands in": _nothing_more(
         "批假不用转交：本支部同志的假，书记和副书记本来都能批，说“批准某某请假”就行。您自己不在的日子，请另外请假。"
     ),
+    "closed by mistake": _nothing_more(
+        "没有改动：只有24小时内您最后办的一件事能撤销。问题其实还在的，可以说“1号回头看又反弹了”（换成那一条的编号），确认后支部重新整改。"
+    ),
     "restore": _nothing_more("撤销了的不能直接恢复，请把那件事再说一遍，我重新登记。"),
     "more rest": _nothing_more("刚才问的，登记的就是这些。"),
     "more detail": _nothing_more("刚才问的，登记的就是这些，没有更详细的了。"),

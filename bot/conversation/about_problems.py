@@ -1,11 +1,14 @@
 """A message as what it says of problems found by an inspection, where only what is known of them tells that."""
 
 from bot.affairs import decisions, problems
+from bot.affairs.records import REVOCABLE
 from bot.conversation.deciding import DECIDES, before_him, may_decide, of_a_decision, shown_numbers
 from bot.conversation.last_question import same_document
 from bot.conversation.our_problems import handed_in, of_our_problem
+from bot.conversation.own_record import last_own
 from bot.conversation.router import Message
 from bot.conversation.same_branch import at_the_same_branch, at_the_wrong_branch, in_other_words
+from bot.domain.case import Action
 from bot.language.exactly.procedure import (
     asked_about,
     asks_how_it_stands,
@@ -13,9 +16,11 @@ from bot.language.exactly.procedure import (
     asks_what_this_is,
     asks_whether_it_passed,
 )
+from bot.language.exactly.whose_problem import branches_named
 from bot.language.intents import Intent, Reading, Understanding
 from bot.language.marking.branches import ALL, OWN
 from bot.language.marking.cues import Cue
+from bot.language.marking.items import as_items, numbered
 from bot.language.marking.marks import BRANCH
 from bot.language.marking.said import Said
 from bot.store.work import Work
@@ -30,6 +35,8 @@ def of_problems(
         return Understanding(
             tuple(Reading(Intent.QUERY_ITEMS, {"branch": one, "state": "submitted"}) for one in named)
         )
+    if message.sender.roles and said.says(Cue.CLOSED_BY_MISTAKE):
+        return Understanding((Reading(Intent.OTHER, {"kind": _of_a_closing(message, said, work)}),))
     asked = asked_about(said) or _how_it_stands(message, said, work) or _in_detail(message, said, work)
     asked = asked or _upheld(understanding, said)
     if asked is not None:
@@ -45,6 +52,23 @@ def of_problems(
         or same_document(message, understanding, work)
         or of_our_problem(message, understanding, said, work)
     )
+
+
+def _of_a_closing(message: Message, said: Said, work: Work) -> str:
+    """Only the last thing that he did can be taken back; it is offered where it is the one that he names."""
+    case, own = problems.last_step(work, message.sender, message.at - REVOCABLE), last_own(message, work)
+    if (
+        case is None
+        or own is None
+        or case.steps[-1].action is not Action.CLOSE
+        or own.at != case.steps[-1].at
+    ):
+        return "closed by mistake"
+    numbers, branches = numbered(as_items(said)), branches_named(said)
+    of_another = (numbers and case.item.number not in map(str, numbers)) or (
+        branches and case.item.branch not in branches
+    )
+    return "closed by mistake" if of_another else "mistake"
 
 
 def _upheld(understanding: Understanding, said: Said) -> Reading | None:

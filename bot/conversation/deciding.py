@@ -15,7 +15,17 @@ from bot.conversation.which_problem import likest, people_named, pointed_at, sho
 from bot.domain.people import Role
 from bot.language.choice.labels import label
 from bot.language.context.replies import problems_in
-from bot.language.context.verdicts import Verdict, gives_time, of_all, plainly, reason, until, verdict
+from bot.language.context.verdicts import (
+    Verdict,
+    gives_time,
+    of_all,
+    plainly,
+    puts_something_off,
+    reason,
+    until,
+    verdict,
+    without_what_is_put_off,
+)
 from bot.language.exactly.procedure import asks_about_one, asks_how_it_stands
 from bot.language.exactly.whose_problem import branches_named
 from bot.language.intents import Asked, Choice, Intent, Reading, Understanding
@@ -77,7 +87,7 @@ def of_a_decision(
     again = _put_right(message, first, said, work)
     if again is not None:
         return Understanding((again,))
-    waiting = decisions.of(work, message.sender, message.today)
+    waiting, said = decisions.of(work, message.sender, message.today), without_what_is_put_off(said)
     branches = branches_named(said) if not _by_number(said, waiting) else []
     if branches and not (waiting := [one for one in waiting if one.case.item.branch in branches]):
         return None  # whatever waits, it is another branch's
@@ -165,6 +175,7 @@ def _decided(
         )
     # two characters that a problem has in common with the message do not make it certain
     certain = bool(named) and bool(_by_number(said, named) or _branches(message, said) or named == before)
+    certain = certain and not (said_to_it is Verdict.YES and puts_something_off(said))
     readings = [_reading(one, said, said_to_it, certain=certain) for one in meant]
     if len(readings) == 1:
         return Understanding((readings[0],))

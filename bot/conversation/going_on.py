@@ -7,7 +7,13 @@ from bot.language.marking.branches import ALL
 from bot.language.marking.cues import Cue
 from bot.store.work import Work
 
-_OWED = {"signature": "item", "rectification": "item", "make_up": "make_up", "dues": "dues"}
+_OWED = {
+    "signature": "item",
+    "rectification": "item",
+    "make_up": "make_up",
+    "dues": "dues",
+    "pledge": "pledge",
+}
 """By what was asked about, what people are reminded of."""
 
 
@@ -27,6 +33,10 @@ def of_the_last_question(message: Message, understanding: Understanding, work: W
         )
     if now.intent is Intent.QUERY_MISSING and message.says(Cue.ONLY_WHETHER_HELD):
         return Understanding((Reading(now.intent, {**meeting_asked_about(message, work), **now.slots}),))
+    if now.intent is Intent.NOTIFY and now.slots.get("what") == "event" and not _of(now, "event", "date"):
+        before = asked_last(message, work)  # whoever is named: of what they were said to lack
+        if before is not None and before.slots.get("duty") == "pledge" and "names" in now.slots:
+            return Understanding((Reading(now.intent, {**now.slots, "what": "pledge"}),))
     last = asked_last(message, work) if _leaves_out_its_subject(message, now) else None
     if last is None:
         return understanding

@@ -72,7 +72,8 @@ def put_right(message: Message, understanding: Understanding, said: Said, work: 
 
 def with_another_reason(message: Message, said: Said, work: Work) -> Understanding | None:
     """冯帆是病假，不是公务: of the one leave to come that the speaker has asked for, and of no meeting's record."""
-    if not said.says(Cue.REASON_PUT_RIGHT) or said.asks or last_meeting(message, work, JUST) is not None:
+    put_right = said.says(Cue.WHY_ANY_REASON) or (said.says(Cue.REASON_PUT_RIGHT) and not said.asks)
+    if not put_right or last_meeting(message, work, JUST) is not None:
         return None
     why, named = reason(said.part(without_old_values(said.text))), said.known()
     whose, day = named[0] if named else message.sender, said.glance(Tense.FUTURE)

@@ -8,7 +8,13 @@ from datetime import datetime, time, timedelta
 
 from bot.conversation.router import Message
 from bot.language.context import replies
-from bot.language.context.referring import is_bare, points_back, session_named, with_session
+from bot.language.context.referring import (
+    is_bare,
+    points_back,
+    reports_without_its_meeting,
+    session_named,
+    with_session,
+)
 from bot.language.intents import Asked, Intent, Reading, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.said import Said
@@ -26,9 +32,12 @@ def of_what_was_shown(
     message: Message, understanding: Understanding, said: Said, work: Work, reader: Reader
 ) -> Understanding | None:
     """The message with the day and the meeting that it leaves out; None where it leaves out none, or they are not known."""
-    if not points_back(said) and not is_bare(said, understanding):
+    leans = points_back(said) or is_bare(said, understanding)
+    if not leans and not reports_without_its_meeting(said, understanding):
         return None
     shown = shown_last(message, work)
+    if not leans and not replies.is_a_roll(shown):
+        return None
     session = session_named(reader.marked(shown, message.sender, message.at)) if shown else ""
     if not session:
         return _which_day(understanding, said) if points_back(said) else None

@@ -1,6 +1,6 @@
 """第一条是一般, 第二个不要了: problems on a card, by their places there."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from itertools import pairwise
 
 from bot.language.cards.card_words import struck_out
@@ -9,6 +9,7 @@ from bot.language.intents import Intent, Reading, Waiting
 from bot.language.marking.numbers import small
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
+from bot.language.text.likeness import likest_of
 
 _PLACE = phrase("(?:第([一二三四五六1-6])|(最?后|前|头)(?:面那?)?一?)[条个项](?:问题)?(?!月|星期|礼拜|小组)")
 _DROPPED = phrase(
@@ -34,6 +35,8 @@ def with_one_changed(words: str, marked: Callable[[str], Said], waiting: Waiting
         len(cards) > 1 and not waiting.question and all(one.intent is Intent.ADD_FINDING for one in cards)
     )
     starts = [found.start() for found in _PLACE.finditer(words)] if several else []
+    if several and not starts:
+        return _by_its_matter(words, marked, cards)
     now: list[Reading | None] = [*cards]
     for first, last in pairwise([0, *starts[1:], len(words)]) if starts else ():
         found = place_in(words[first:last].rstrip("，；"), len(cards))
@@ -43,6 +46,22 @@ def with_one_changed(words: str, marked: Callable[[str], Said], waiting: Waiting
         dropped = _DROPPED.fullmatch(behind) and (behind or _DROP_FIRST.search(before))
         now[at] = None if dropped else _changed(cards[at], behind, marked)
     return tuple(filter(None, now)) if now != [*cards] else ()
+
+
+_BY_ITS_MATTER = phrase(
+    "([^，。 ]{2,8})[那这][条个项](?:问题)?[，。 ]?((?:算|改[成为]|定[成为]|按|是)(?:一般|较重|严重)).*"
+)
+
+
+def _by_its_matter(
+    words: str, marked: Callable[[str], Said], cards: Sequence[Reading]
+) -> tuple[Reading, ...]:
+    """党费那条算较重"""
+    found = _BY_ITS_MATTER.fullmatch(words)
+    meant = likest_of(found[1], [one.slots.get("text", "") for one in cards]) if found else []
+    if found is None or meant.count(True) != 1:
+        return ()
+    return tuple(_changed(one, found[2], marked) if it else one for one, it in zip(cards, meant, strict=True))
 
 
 def _changed(card: Reading, words: str, marked: Callable[[str], Said]) -> Reading:

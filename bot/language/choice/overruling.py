@@ -109,6 +109,8 @@ _NO_LEAVE_AT_ALL = phrase("我?(?:又|并)?(?:没有?|不是)(?:要|想|说要?)
 def _is_turned_down(said: Said, waiting: Waiting) -> bool:
     """不不，别撤回: a no to taking back, whatever follows."""
     meant = waiting.readings[0].intent
+    if said.words.rstrip("。") == "取消" and not waiting.question:
+        return True  # the word that every card asks for
     never_asked = meant is Intent.LEAVE and waiting.question and _NO_LEAVE_AT_ALL.match(said.words)
     return bool(never_asked) or (meant is Intent.REVOKE and is_denied(said, Intent.REVOKE))
 

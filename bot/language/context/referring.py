@@ -92,6 +92,12 @@ def is_bare(said: Said, understanding: Understanding) -> bool:
     return said.event() is None and _BARE.fullmatch(said.words) is not None
 
 
+def reports_without_its_meeting(said: Said, understanding: Understanding) -> bool:
+    """都去了，就潘俊杰没到"""
+    lacks_it = understanding.asked is not None and understanding.asked.lacks == "event"
+    return lacks_it and understanding.readings[0].intent is Intent.LOG_MEETING and names_no_time(said)
+
+
 def session_named(shown: Said) -> str:
     """12月11日周五学习, where a text speaks of one day alone; empty where it speaks of several, or of none."""
     days = {shown.marks.plain(mark) for mark in re.findall(DAY, shown.text)}

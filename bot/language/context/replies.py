@@ -67,3 +67,8 @@ _TERM = phrase(r"\d+月\d+日(?:（周.）)?(?:前|到期|截止)")
 def terms_in(shown: str) -> str:
     """The sentences that say by when something is to be done."""
     return "\n".join(f"{one.strip()}。" for one in _SENTENCE.findall(shown) if _TERM.search(one))
+
+
+def is_a_roll(shown: str) -> bool:
+    """Of a session that the branch has not logged."""
+    return "未签到" in shown

@@ -5,7 +5,7 @@ from datetime import date
 from enum import Enum, auto
 
 from bot.language.marking.items import as_items
-from bot.language.marking.marks import DAY, ITEM
+from bot.language.marking.marks import BRANCH, DAY, ITEM
 from bot.language.marking.mood import Mood, mood
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
@@ -34,7 +34,7 @@ _PLAINLY_NO = phrase(
 _NO = phrase(
     "不(?:行(?!不)|算(?!了)|够)|[没不]齐|补[上齐好]?(?:了|完)?(?:再|以后|之后)|再(?:补|交|报|改)|还(?:差|缺|少)(?!不多)|(?:让|叫|要)[^，。]{1,4}(?:补|改|重)"
 )
-_LATER = phrase("再(?:说|定|议|看)|先(?:放|等|缓)|等(?:我|他|等|会)|回头|考虑|研究一?下")
+_LATER = phrase("再(?:说|讲|定|议|看)|先(?:放|等|缓)|等(?:我|他|等|会)|回头|考虑|研究一?下")
 _PLAINLY_YES = phrase(
     "同意|(?<![没未])通过|批准|(?<!不)成立|合格|属实|准了|批了|(?<![没未])销(?:号|掉|了)|没(?:什么|啥)?(?:问题|毛病)|改得(?:不错|挺好|可以|很好)|采纳|认可"
 )
@@ -61,6 +61,23 @@ def verdict(said: Said) -> Verdict | None:
         if pattern.search(words):
             return found
     return None
+
+
+_ITS_SUBJECT = phrase(f"[，。；！ ]+(?=[^，。；！ ]*(?:{BRANCH}|{ITEM}|那[个条]))")
+
+
+def without_what_is_put_off(said: Said) -> Said:
+    """九支部的通过。十二支部那个等我看了再讲: the yes is not of the second."""
+    each = [said.part(one) for one in _ITS_SUBJECT.split(said.text)]
+    said_to = [verdict(one) for one in each]
+    if Verdict.LATER not in said_to or not {Verdict.YES, Verdict.NO} & set(said_to):
+        return said
+    kept = (one.text for one, found in zip(each, said_to, strict=True) if found is not Verdict.LATER)
+    return said.part("，".join(kept))
+
+
+def puts_something_off(said: Said) -> bool:
+    return _LATER.search(said.words) is not None
 
 
 _CLAUSES = phrase("[^，。；！？\n]+？?")

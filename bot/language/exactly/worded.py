@@ -141,7 +141,15 @@ def _note(said: Said, readings: Readings) -> Readings:
     if others or (one.intent is Intent.NOTIFY and (not reminds or "date" not in one.slots)):
         return readings
     note = from_first_to_last(said, free_words(said, Told.REMINDER if reminds else Told.ITEM, readings))
-    return (_with(one, {"note": note}),) if note else readings
+    return (_with(one, {"note": _from_a_whole_word(said, one, note)}),) if note else readings
+
+
+def _from_a_whole_word(said: Said, one: Reading, note: str) -> str:
+    """机问题已整改, of 投影机: it does not begin within the words that name the problem."""
+    item = one.slots.get("item")
+    named = str(item.get("text", "")) if isinstance(item, Mapping) else ""
+    start, cut = said.words.find(named), said.words.find(note)
+    return said.words[start:cut] + note if 0 <= start < cut < start + len(named) else note
 
 
 def _with(one: Reading, told: Values) -> Reading:
