@@ -20,7 +20,7 @@ from bot.documents.roster_checks import (
 )
 from bot.documents.roster_printed import not_taken
 from bot.documents.workbook import Row, Sheet, Table, read_sheet, read_tables
-from bot.domain.people import OFFICE_NAMES, ROLE_NAMES, STATUS_NAMES, Branch, Person, Roster, Span
+from bot.domain.people import OFFICE_NAMES, ROLE_NAMES, STATUS_NAMES, Branch, Person, Roster, Spell
 
 _REFUSED = re.compile("身份证|身份号|证件号|电话|手机|联系方式|住址|地址|银行|卡号|工资")
 """What nobody may bring in, whatever the column is called exactly [privacy 3]."""
@@ -188,8 +188,8 @@ def _group(row: Row, branch: Branch | None) -> int | None:
     return group
 
 
-def _span(row: Row, header: str) -> Span | None:
+def _span(row: Row, header: str) -> Spell | None:
     """The dates are read only where the flag is 是 [workbooks 5]."""
     if not row.get(header, cells.yes):
         return None
-    return Span(row.get(f"{header}起", cells.day), row.get(f"{header}止", cells.day))
+    return Spell(row.get(f"{header}起", cells.day), row.get(f"{header}止", cells.day))

@@ -5,7 +5,7 @@ from dataclasses import replace
 from typing import Any
 
 from bot.config.platforms import ACCOUNT_COLUMNS
-from bot.domain.people import Branch, Person, Span
+from bot.domain.people import Branch, Person, Spell
 
 _OF_BRANCHES = {
     "简称": "short_name", "部门": "department", "设支委会": "has_committee", "党小组数": "groups", "成立日期": "founded_on",
@@ -47,7 +47,7 @@ def _missing(before: object, fields: Mapping[str, str], columns: Collection[str]
     return {name: getattr(before, name) for header, name in fields.items() if header not in columns}
 
 
-def _dates(now: Span | None, before: Span | None, header: str, columns: Collection[str]) -> Span | None:
+def _dates(now: Spell | None, before: Spell | None, header: str, columns: Collection[str]) -> Spell | None:
     """A flag that is still set keeps the dates that no column speaks of."""
     if now is None or before is None:
         return now

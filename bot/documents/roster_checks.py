@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from bot.documents.workbook import Row
-from bot.domain.people import Office, Person, Span
+from bot.domain.people import Office, Person, Spell
 
 Read = Sequence[tuple[Row, Person]]
 """Rows with the people they describe."""
@@ -11,7 +11,7 @@ Read = Sequence[tuple[Row, Person]]
 
 def check_order_of_dates(row: Row, person: Person) -> None:
     """Whoever leaves has come before."""
-    exempt, mobile = person.exempt or Span(), person.mobile or Span()
+    exempt, mobile = person.exempt or Spell(), person.mobile or Spell()
     for last, start, end in (
         ("离开支部日期", person.joined_branch_on, person.left_branch_on),
         ("卸任日期", person.office_from, person.office_until),

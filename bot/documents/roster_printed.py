@@ -9,7 +9,7 @@ from bot.documents import cells
 from bot.documents.faults import Fault
 from bot.documents.headings import Layout
 from bot.documents.workbook import Row, Table, read_sheet
-from bot.domain.people import OFFICE_NAMES, STATUS_NAMES, Person, Roster, Span
+from bot.domain.people import OFFICE_NAMES, STATUS_NAMES, Person, Roster, Spell
 
 PRINTED = Layout(
     "党员花名册", ("姓名", "支部/小组", "正式/预备", "职务", "流动/免除标注"), ("姓名",), re.compile("(?!)")
@@ -44,7 +44,7 @@ def not_taken(tables: Mapping[str, Table], roster: Roster) -> Iterator[Fault]:
 
 def _days(person: Person) -> list[date]:
     """One for each way his line may read: the file does not say of which day it is."""
-    spans = (Span(person.office_from, person.office_until), person.exempt, person.mobile)
+    spans = (Spell(person.office_from, person.office_until), person.exempt, person.mobile)
     ends = [day for span in spans if span is not None for day in (span.start, span.end)]
     return [date.max, *filter(None, (*ends, person.joined_branch_on, person.joined_party_on)), date.min]
 

@@ -71,7 +71,7 @@ STATUS_NAMES: dict[Status, str] = {Status.FULL: "正式", Status.PROBATIONARY: "
 
 
 @dataclass(frozen=True, slots=True)
-class Span:
+class Spell:
     """Days from `start` to `end`, both included; either may be open."""
 
     start: date | None = None
@@ -118,8 +118,8 @@ class Person:
     former_branch: str = ""
     office_from: date | None = None
     office_until: date | None = None  # first day the person no longer holds the offices
-    exempt: Span | None = None
-    mobile: Span | None = None
+    exempt: Spell | None = None
+    mobile: Spell | None = None
     id: int = 0
 
     def account_on(self, platform: str) -> str:

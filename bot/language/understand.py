@@ -26,6 +26,7 @@ from bot.language.cards.settling import tells_who_came
 from bot.language.choice.carried_over import going_on, with_their_branch, without_overruled
 from bot.language.choice.judging import judged
 from bot.language.choice.kinds import kind
+from bot.language.choice.may_i import without_what_is_only_asked
 from bot.language.choice.offering import guesses, is_remark, picked, taken
 from bot.language.choice.one_matter import one_matter
 from bot.language.choice.overruling import what_it_is
@@ -77,6 +78,7 @@ from bot.language.weighed.which import likely
 REFRAIN, REFRAINS = 20, 2_000
 """So many characters may be said by many alike, and so many readings of them are remembered."""
 
+_SENDS_SOMEBODY = phrase("([一-鿿]{2,3}?)[，, ]?你去(?:催|叫|喊|问|找)")
 _CALLS_UPON = phrase(r"@(\w{2,4})\s[^我@]*(?:你|自己|记得)")
 
 
@@ -183,6 +185,7 @@ class Reader:
             weights = weigh(text if text == whole.text else text.rstrip("，。； \n"))
             readings = judged(whole.in_its_mood(with_their_branch(text, whole)), weights)
             found += going_on(readings, found, whole.questions)
+        found = without_what_is_only_asked(whole, found)
         if (meant := one_matter(whole, found)) is not None:
             whole.questions.clear()
             found = list(fill(whole.in_its_mood(), meant))
@@ -192,8 +195,8 @@ class Reader:
         )
 
     def _is_for_a_colleague(self, text: str) -> bool:
-        """@高翔 到了自己签"""
-        called = _CALLS_UPON.match(text)
+        """@高翔 到了自己签; 夏雨你去催催他"""
+        called = _CALLS_UPON.match(text) or _SENDS_SOMEBODY.match(clean(text).lstrip("，。！ "))
         return called is not None and self._people.is_name(called[1])
 
     def _without_outcome(

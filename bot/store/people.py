@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from sqlalchemy import insert, select, update
 
 from bot.chat import Address
-from bot.domain.people import Branch, Office, Person, Role, Roster, Span, Status
+from bot.domain.people import Branch, Office, Person, Role, Roster, Spell, Status
 from bot.store import contacts
 from bot.store.prepared import Prepared
 from bot.store.tables import branches, members, memberships, posts, roster_version
@@ -304,7 +304,7 @@ def _branch(row: Columns) -> Branch:
 
 
 def _member_values(person: Person, position: int) -> Columns:
-    exempt, mobile = person.exempt or Span(), person.mobile or Span()
+    exempt, mobile = person.exempt or Spell(), person.mobile or Spell()
     return {
         "account": person.account.lower(),
         "elsewhere": dict(person.elsewhere) or None,
@@ -353,8 +353,8 @@ def _person(
         former_branch=former,
         office_from=min((post["from_on"] for post in offices if post["from_on"]), default=None),
         office_until=max((post["until_on"] for post in offices if post["until_on"]), default=None),
-        exempt=Span(row["exempt_from"], row["exempt_to"]) if row["exempt"] else None,
-        mobile=Span(row["mobile_from"], row["mobile_to"]) if row["mobile"] else None,
+        exempt=Spell(row["exempt_from"], row["exempt_to"]) if row["exempt"] else None,
+        mobile=Spell(row["mobile_from"], row["mobile_to"]) if row["mobile"] else None,
         id=row["id"],
     )
 

@@ -16,7 +16,7 @@ from bot.documents.ledger import parse_ledger
 from bot.documents.roster import parse_roster
 from bot.documents.workbook import Table
 from bot.domain.activity import Event, Presence
-from bot.domain.people import Branch, Office, Person, Role, Roster, Span, Status
+from bot.domain.people import Branch, Office, Person, Role, Roster, Spell, Status
 from bot.domain.rectification import Manner, Severity
 from tests.documents.ledger_reading import STANDARD, faults, parse, record, table, warnings
 from tests.documents.ledger_rows import ROSTER, THIRD
@@ -207,7 +207,7 @@ KNOWN = Roster(
     (
         Person(
             "张华", "zhanghua", THIRD, 2, frozenset({Office.SECRETARY}), roles=frozenset({Role.INSPECTOR}),
-            aliases=("老张",), elsewhere=(("dingtalk", "dt01"),), joined_party_on=date(2006, 7, 1), exempt=Span(date(2026, 1, 1), None),
+            aliases=("老张",), elsewhere=(("dingtalk", "dt01"),), joined_party_on=date(2006, 7, 1), exempt=Spell(date(2026, 1, 1), None),
         ),
     ),
 )  # fmt: skip
@@ -237,4 +237,4 @@ def test_an_empty_cell_says_that_there_is_nothing() -> None:
 def test_who_moves_leaves_his_offices_behind(cells: dict[str, str]) -> None:
     (person,) = _again("第六党支部", **cells).people
     assert (person.group, person.offices) == (None, frozenset())
-    assert (person.aliases, person.exempt) == (("老张",), Span(date(2026, 1, 1), None))
+    assert (person.aliases, person.exempt) == (("老张",), Spell(date(2026, 1, 1), None))

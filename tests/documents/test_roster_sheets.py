@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 from bot.documents.roster import read_roster
-from bot.domain.people import Branch, Office, Person, Role, Span, Status
+from bot.domain.people import Branch, Office, Person, Role, Spell, Status
 from tests.documents.roster_reading import BRANCHES, PEOPLE, branch, member, only_reason, read, said
 from tests.documents.sheets import Rows, written
 
@@ -44,7 +44,7 @@ def test_every_column_finds_its_place(tmp_path: Path) -> None:
             roles=frozenset({Role.INSPECTOR, Role.SYSADMIN}), aliases=("小张", "明哥"), elsewhere=(("dingtalk", "dt01"),),
             joined_party_on=date(2020, 7, 1), joined_branch_on=date(2024, 7, 1), left_branch_on=date(2026, 12, 15),
             former_branch="第五党支部", office_from=date(2024, 9, 1), office_until=date(2026, 11, 1),
-            exempt=Span(date(2026, 1, 1), None), mobile=Span(None, date(2026, 6, 30)),
+            exempt=Spell(date(2026, 1, 1), None), mobile=Spell(None, date(2026, 6, 30)),
         ),
     )  # fmt: skip
 

@@ -19,11 +19,11 @@ def _within(value: object) -> Iterator[object]:
 
 
 def test_every_phrase_can_be_looked_for() -> None:
-    found = 0
+    found, kind = 0, type(phrase(""))
     for module in pkgutil.walk_packages(bot.language.__path__, "bot.language."):
         for name, value in vars(import_module(module.name)).items():
             for one in _within(value):
-                if type(one) is type(phrase("")):
+                if type(one) is kind:
                     found += 1
                     assert re.compile(one.pattern).groups >= 0, (module.name, name)
     assert found > 500

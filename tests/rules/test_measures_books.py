@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from bot.domain.ledger import Books, Grade, Pledge, RoomItem, Service, ServiceKind
-from bot.domain.people import Branch, Office, Roster, Span
+from bot.domain.people import Branch, Office, Roster, Spell
 from bot.domain.rectification import Item, Severity, deadline
 from tests import make
 from tests.rules.branch_years import CALENDAR, STANDARD, YEAR_END, score, three, year
@@ -223,7 +223,7 @@ def test_any_day_of_the_year_is_enough() -> None:
 
 def test_exempt_members_need_not_pledge() -> None:
     roster = make.roster()
-    exempt = Roster(roster.branches, (*roster.people[:9], replace(roster.people[9], exempt=Span())))
+    exempt = Roster(roster.branches, (*roster.people[:9], replace(roster.people[9], exempt=Spell())))
     given = Books(pledges=[pledge(n, pledged=JUNE) for n in range(9)])
     assert three(year(roster=exempt, books=given), "E01")[0] == "1.00"
 

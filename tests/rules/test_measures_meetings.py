@@ -12,7 +12,7 @@ from hypothesis import strategies as st
 
 from bot.domain.activity import Activity, Event
 from bot.domain.measures.outcome import rounded
-from bot.domain.people import Roster, Span
+from bot.domain.people import Roster, Spell
 from bot.ground.almanac import load_calendar
 from tests import make
 from tests.rules.branch_years import CALENDAR, YEAR_END, away, changed, monthly, score, three, year
@@ -22,7 +22,7 @@ from tests.rules.branch_years import CALENDAR, YEAR_END, away, changed, monthly,
 
 def test_a_mobile_member_named_as_absent_changes_nothing() -> None:
     roster = make.roster(10)
-    mobile = replace(roster.people[9], mobile=Span())
+    mobile = replace(roster.people[9], mobile=Spell())
     roster = Roster(roster.branches, (*roster.people[:9], mobile))
     held = [make.activity(Event.THEME_DAY, date(2026, 5, 8))]
     (session,) = year(held, roster=roster, marks={1: away(1, "m7", "m8", "m9")}).sessions
@@ -243,7 +243,7 @@ def test_a_third_of_the_full_members_may_be_excellent_exempt_ones_included(
     excellent: int, earned: str
 ) -> None:
     roster = make.roster(9)
-    exempt = replace(roster.people[8], exempt=Span())
+    exempt = replace(roster.people[8], exempt=Spell())
     steps = ("self_assessment", "peer_review", "ballot", "conclusion")
     held = replace(
         make.activity(Event.MEMBER_APPRAISAL, date(2026, 12, 16)), steps=steps, excellent=excellent

@@ -13,7 +13,7 @@ from hypothesis import strategies as st
 from bot.domain.activity import Activity, Attendance, Event, Presence, Talk, Training
 from bot.domain.facts import session_of
 from bot.domain.measures.study_hours import StudyHours, hours_required
-from bot.domain.people import Branch, Office, Person, Roster, Span
+from bot.domain.people import Branch, Office, Person, Roster, Spell
 from tests import make
 from tests.rules.branch_years import STANDARD, YEAR_END, away, changed, score, three, year
 
@@ -64,7 +64,7 @@ def test_who_left_before_the_reference_day_is_not_assessed_and_who_joined_is() -
 
 def test_exempt_members_are_not_assessed_and_mobile_ones_are() -> None:
     talks = [talk(*(f"党员{n}" for n in range(1, 9)))]
-    exempt, mobile = with_last(exempt=Span()), with_last(mobile=Span())
+    exempt, mobile = with_last(exempt=Spell()), with_last(mobile=Spell())
     assert three(year(roster=exempt, talks=talks), "B08")[0] == "3.00"
     assert three(year(roster=mobile, talks=talks), "B08")[0] == "2.70"
 

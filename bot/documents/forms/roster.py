@@ -10,7 +10,7 @@ from bot.documents.forms.scope import members
 from bot.documents.listing import Cell, Column, Listing, carried, workbook
 from bot.documents.roster import BRANCHES, PEOPLE
 from bot.documents.roster_printed import PRINTED, printed
-from bot.domain.people import OFFICE_NAMES, ROLE_NAMES, STATUS_NAMES, Branch, Person, Span
+from bot.domain.people import OFFICE_NAMES, ROLE_NAMES, STATUS_NAMES, Branch, Person, Spell
 from bot.store.work import Work
 
 COLUMNS = (
@@ -66,7 +66,7 @@ def _elsewhere(person: Person) -> dict[str, Cell]:
     return {column: known.get(platform, "") for platform, column in ACCOUNT_COLUMNS.items()}
 
 
-def _span(name: str, span: Span | None) -> dict[str, Cell]:
+def _span(name: str, span: Spell | None) -> dict[str, Cell]:
     return {name: "是", f"{name}起": span.start, f"{name}止": span.end} if span is not None else {}
 
 

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Sequence
 
-from bot.language.intents import Reading
+from bot.language.intents import Intent, Reading
 from bot.language.marking.marks import DAY, EVENT, ITEM
 from bot.language.marking.mood import Mood, mood
 from bot.language.marking.said import Said
@@ -30,6 +30,15 @@ def asks_whether(said: Said, found: Sequence[Reading]) -> bool:
         return True
     rest = _ASKS_NOTHING.sub("", of_the_deed(said, found).text)
     return asks_leave_to(said.aside().in_its_mood(rest))
+
+
+_WHETHER_ON_LEAVE = phrase("[^假]*请了?假了?(?:吗|没有?)？?")
+
+
+def without_what_is_only_asked(said: Said, found: list[Reading]) -> list[Reading]:
+    """7月8日去北京送达，都请假了没有: the only word of a leave is in the question, so none is asked for."""
+    others = [one for one in found if one.intent is not Intent.LEAVE]
+    return others if others and _WHETHER_ON_LEAVE.fullmatch(said.words) else found
 
 
 def asks_leave_to(said: Said) -> bool:

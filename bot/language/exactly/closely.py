@@ -5,14 +5,14 @@ from dataclasses import dataclass
 
 from bot.language.exactly.closer import closer
 from bot.language.exactly.detours import Read
-from bot.language.exactly.gists import WHO_LOGS, may_have_one, refined
+from bot.language.exactly.gists import WHO_LOGS, has_gist, may_have_one, refined
 from bot.language.exactly.kernel import by_its_kernel
 from bot.language.exactly.named_at_all import names_its_subject
 from bot.language.exactly.narrowing import may_be_narrowed, narrowed
 from bot.language.exactly.sureness import with_sureness
 from bot.language.exactly.two_answers import in_two, may_need_two
 from bot.language.exactly.worded import may_be_worded, worded
-from bot.language.intents import Intent, Reading, Understanding
+from bot.language.intents import Intent, PartSaid, Reading, Sure, Understanding
 from bot.language.marking.mood import forwarded
 from bot.language.marking.said import Said
 from bot.language.weighed.dictation import with_its_pauses
@@ -37,7 +37,22 @@ class Closely:
         if found.readings[0].slots.get("kind") == WHO_LOGS:
             return found  # he has asked whether, and nothing of it is logged
         found = in_two(with_its_pauses(self.marked(text)), found, plainly, self._part)
+        found = self._with_its_leave(text, found, plainly)
         return by_its_kernel(self.whole(text), found, lambda part: (self._part(part), self.whole(part)))
+
+    def _with_its_leave(self, text: str, found: Understanding, plainly: Understanding) -> Understanding:
+        """明天出差，学习请假，回头怎么补？: the question about it never takes the place of the leave."""
+        if found.parts or not has_gist(found) or plainly.readings[0].intent is not Intent.LEAVE:
+            return found
+        told, _, asked = self.marked(text).words.rpartition("，")
+        if "请假" not in told or self.whole(told).puts_a_question:
+            return found
+        leave, question = self._part(told), self._part(asked)
+        plain = leave.asked is None and leave.sure is Sure.QUITE and "reason" in leave.readings[0].slots
+        if not plain or [one.intent for one in leave.readings] != [Intent.LEAVE] or not has_gist(question):
+            return found
+        parts = (PartSaid(told, leave), PartSaid(asked, question))
+        return Understanding((*leave.readings, *question.readings), None, parts)
 
     def _part(self, text: str) -> Understanding:
         return self._one(text, self.plainly(text))
