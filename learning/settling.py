@@ -13,22 +13,20 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import datetime
-from pathlib import Path
 
 from bot.domain.people import Person
 from bot.ground.almanac import load_calendar
 from bot.language.cards import settling
 from bot.language.intents import Intent, Settles, Waiting
 from bot.language.understand import Reader
-from bot.language.weighed import which
-from bot.language.weighed.weighing import Noticed, Table, shipped
+from bot.language.weighed.weighing import Noticed, Table
 from bot.standards import shipped_standard
 from learning import cards, house
 from learning.examples import CORPORA, WAITING, Line, lines, names, reader
-from learning.reader import FOLDER
+from learning.further import made_from, write
 from learning.tables import Lesson, learnt
 
-FACT, FAINT = 0.18, 0.06
+FACT, FAINT = 0.18, 0.07
 BORROWED = 0.25
 """What a message from another corpus counts beside one that was really said to a card."""
 PARTS = 5
@@ -110,12 +108,8 @@ def packed(taught: Iterable[Example]) -> bytes:
 
 
 def fingerprint() -> str:
-    """Of the corpora and of what is looked at: weights made from others do not belong here."""
-    digest = hashlib.sha256(shipped(which.TABLE).made_from.encode())
     corpora = [*sorted(CORPORA.glob("*.jsonl")), *sorted(cards.HERE.glob("*.tsv"))]
-    for path in [*corpora, Path(settling.__file__), Path(__file__), Path(cards.__file__)]:
-        digest.update(path.read_bytes())
-    return digest.hexdigest()
+    return made_from(corpora, (settling.__file__, __file__, cards.__file__))
 
 
 def judged(taught: Sequence[Example]) -> Iterator[tuple[Example, Settles]]:
@@ -137,7 +131,7 @@ def main() -> None:
     if parser.parse_args().judge:
         _report(list(judged(taught)))
     else:
-        (FOLDER / f"{settling.TABLE}.bin").write_bytes(packed(taught))
+        write(settling.TABLE, packed(taught))
 
 
 def _report(results: Sequence[tuple[Example, Settles]]) -> None:

@@ -17,7 +17,7 @@ def joined(replies: Sequence[Reply]) -> Reply:
     last = next((r for r in reversed(replies) if r.card), None)
     beside = [r.card.before if r is last and r.card else r.text for r in replies]
     return Reply(
-        text="\n".join(told) + hints,
+        text=_under_one_heading(told) + hints,
         card=replace(last.card, before="\n".join(filter(None, beside)) + hints)
         if last and last.card
         else None,
@@ -25,6 +25,15 @@ def joined(replies: Sequence[Reply]) -> Reply:
         document=_one_file([reply.document for reply in replies if reply.document]),
         done=next((r.done for r in replies if r.done), ""),
         aside=asides if any(reply.aside for reply in replies) else "",
+    )
+
+
+def _under_one_heading(texts: Sequence[str]) -> str:
+    """今年以来您的记录： is said once, where two answers in a row begin with it."""
+    parts = [text.partition("：\n") for text in texts]
+    return "\n".join(
+        rest if at and rest and head == parts[at - 1][0] else f"{head}{colon}{rest}"
+        for at, (head, colon, rest) in enumerate(parts)
     )
 
 

@@ -2,12 +2,14 @@
 
 import re
 from typing import Any, cast
+from weakref import WeakSet
 
 
 class _Pattern:
     """Keeps the compiled pattern's own methods, so that from the second time on nothing is in the way."""
 
     __slots__ = (
+        "__weakref__",
         "_flags",
         "_source",
         "findall",
@@ -22,24 +24,25 @@ class _Pattern:
 
     def __init__(self, source: str, flags: int) -> None:
         self._source, self._flags = source, flags
-        _ALL.append(self)
+        _ALL.add(self)
 
     def __getattr__(self, name: str) -> Any:
         """Whatever is not there yet, or never is."""
         if name == "pattern":  # to build another one from it
             return self._source
         compiled = re.compile(self._source, self._flags)
-        for slot in self.__slots__[2:]:
+        for slot in self.__slots__[3:]:
             setattr(self, slot, getattr(compiled, slot))
         return getattr(compiled, name)
 
 
-_ALL: list[_Pattern] = []
+_ALL: WeakSet[_Pattern] = WeakSet()
+"""Those that are made for a roster go with it."""
 
 
 def compile_all() -> None:
     """Now, so that no message waits for it."""
-    for one in _ALL:
+    for one in list(_ALL):
         one.search("")
 
 

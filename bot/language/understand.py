@@ -11,7 +11,7 @@ from bot.domain.people import Person, Roster
 from bot.domain.standard import Standard
 from bot.language.cards.answering import meant, together, with_the_rest
 from bot.language.cards.by_place import with_one_changed
-from bot.language.cards.card_changes import complete, with_changes
+from bot.language.cards.card_changes import as_weighed, complete, with_changes
 from bot.language.cards.card_matters import (
     as_signed_in,
     changes_it,
@@ -20,7 +20,7 @@ from bot.language.cards.card_matters import (
     one_more_fault,
     still_wanted,
 )
-from bot.language.cards.choosing import offered
+from bot.language.cards.choosing import chosen, offered
 from bot.language.cards.plain_answers import is_for_an_outsider, nods, several
 from bot.language.cards.settling import tells_who_came
 from bot.language.choice.carried_over import going_on, with_their_branch, without_overruled
@@ -183,7 +183,7 @@ class Reader:
         found: list[Reading] = []
         for text in matters(whole.text, weigh):
             weights = weigh(text if text == whole.text else text.rstrip("，。； \n"))
-            readings = judged(whole.in_its_mood(with_their_branch(text, whole)), weights)
+            readings = judged(whole.in_its_mood(with_their_branch(text, whole)), weights, weigh)
             found += going_on(readings, found, whole.questions)
         found = without_what_is_only_asked(whole, found)
         if (meant := one_matter(whole, found)) is not None:
@@ -240,6 +240,8 @@ class Reader:
     def settle(self, text: str, speaker: Person, at: datetime, waiting: Waiting) -> Settled:
         """What a message is to what waits, and what stands after it: decided here and nowhere else."""
         settled = self._settle(text, speaker, at, waiting)
+        if settled.how in (Settles.AMEND, Settles.ANSWER) and chosen(text, waiting) is None:
+            settled = as_weighed(settled, self.marked(text, speaker, at), waiting)
         if settled.how not in (Settles.CONFIRM, Settles.AMEND):
             return settled
         readings = tuple(with_notice(settled.readings, text))  # 好的，通知大家一下

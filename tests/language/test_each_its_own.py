@@ -47,3 +47,20 @@ def test_each_value_goes_to_its_matter(
     understood = read(text, who)
     assert [(one.intent.value, one.slots.get(slot)) for one in understood.readings] == found
     assert understood.asked is None
+
+
+@pytest.mark.parametrize(
+    ("who", "text", "slot", "found"),
+    [
+        ("张明", "上周三的党课补完了，上周五的学习也补完了", "date", ["2026-11-18", "2026-11-20"]),
+        ("张明", "周三请假出庭，周五也请一天，陪我妈看病", "reason", ["official_duty", "family"]),
+        ("张华", "同意孙涛的请假，高翔的假也同意", "name", ["孙涛", "高翔"]),
+        ("张华", "谁还没交党费，谁还欠着补学", "duty", ["dues", "make_up"]),
+        ("张明", "周二孩子就开始发烧了，周三的党课我请个假", "date", ["2026-11-25"]),
+        ("张华", "高翔的假同意，高翔的假批了哈", "name", ["高翔"]),
+    ],
+)
+def test_the_same_kind_of_matter_twice_is_two_and_one_said_twice_is_one(
+    who: str, text: str, slot: str, found: list[str]
+) -> None:
+    assert [one.slots.get(slot) for one in read(text, who).readings] == found

@@ -9,6 +9,7 @@ from bot.language.cards import needed
 from bot.language.cards.card_matters import moves
 from bot.language.cards.card_words import by_name, in_words
 from bot.language.cards.choosing import wanted
+from bot.language.cards.editing import edited
 from bot.language.cards.filling import filled
 from bot.language.cards.meeting_changes import with_topic
 from bot.language.intents import (
@@ -63,6 +64,17 @@ def with_changes(how: Settles, said: Said, waiting: Waiting) -> Settled:
     if said.questions:
         return Settled(how, tuple(readings), said.questions[0])
     return complete(how, tuple(readings), said.branch)
+
+
+def as_weighed(by_rules: Settled, said: Said, waiting: Waiting) -> Settled:
+    """The same, unless the weights plainly have the card otherwise. Who is not known is still asked about."""
+    unknown = by_rules.asked is not None and by_rules.asked.name_into
+    now = by_rules.readings if unknown else edited(said, waiting, by_rules.readings)
+    if now == by_rules.readings:
+        return by_rules
+    if now == waiting.readings:
+        return Settled(by_rules.how, now, Asked(waiting.question or _what_is_wrong()))
+    return complete(by_rules.how, now, said.branch)
 
 
 def _lacks_its_day(one: Reading) -> bool:

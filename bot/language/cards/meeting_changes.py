@@ -7,6 +7,7 @@ from typing import Any
 from bot.domain.activity import Event
 from bot.language.cards.card_words import new_words
 from bot.language.cards.new_values import new_event, new_place, what_is_new
+from bot.language.cards.roll import AWAY, how_many_away, name_of
 from bot.language.intents import Slots, Values
 from bot.language.marking import away
 from bot.language.marking.days import Tense
@@ -26,7 +27,6 @@ _IN_ADDITION = phrase("也|都请|还有|另外|加上|再加|再减|又|少了?
 _SWAPPED = phrase("主持.{0,6}记录.{0,4}反|记录.{0,6}主持.{0,4}反")
 
 
-_AWAY = ("leave", "absent")
 ON_ROSTER = "on_roster"
 """The slot for how many the roster expects, where another number was said: 哦那就11个 takes it over."""
 
@@ -101,24 +101,24 @@ def _counts(
     return counts
 
 
-def _away(slots: Slots) -> int:
-    return sum(one if isinstance(one, int) else len(one) for one in (slots.get(name, 0) for name in _AWAY))
-
-
 def names_away(slots: Slots) -> list[str]:
-    return [_name(one) for name in _AWAY if isinstance(slots.get(name), list) for one in slots[name]]
+    return [name_of(one) for name in AWAY if isinstance(slots.get(name), list) for one in slots[name]]
 
 
 def _still_unnamed(before: Slots, now: Slots) -> bool:
     """Of two who are missing one is named: the other has not come for that."""
     due, present = now.get("due"), now.get("present")
-    return isinstance(due, int) and isinstance(present, int) and _away(before) <= _away(now) < due - present
+    return (
+        isinstance(due, int)
+        and isinstance(present, int)
+        and how_many_away(before) <= how_many_away(now) < due - present
+    )
 
 
 def _agreeing(slots: Values, counts: Values, told: Values) -> Values:
     """Where all are now said to have come, nobody stays on the card as away."""
     all_came = "present" in counts and counts["present"] in ("all", slots.get("due"))
-    gone = [name for name in _AWAY if all_came and name not in told]
+    gone = [name for name in AWAY if all_came and name not in told]
     return {name: value for name, value in slots.items() if value != [] and name not in gone}
 
 
@@ -179,16 +179,16 @@ def _missing(said: Said, before: Slots, told: Values) -> Values:
         if isinstance(more, list):
             added = isinstance(known, list) and _adds(said, before, more)
             others = known if isinstance(known, list) and (added or there or _all_known(more, before)) else []
-            found[name] = [one for one in united(others, more) if _name(one) not in there]
+            found[name] = [one for one in united(others, more) if name_of(one) not in there]
         elif more is not None:
             found[name] = known if isinstance(known, list) and len(known) == more else more
         elif isinstance(known, list) and there:
-            found[name] = [one for one in known if _name(one) not in there]
-    elsewhere = {_name(one) for name in found if isinstance(told.get(name), list) for one in told[name]}
+            found[name] = [one for one in known if name_of(one) not in there]
+    elsewhere = {name_of(one) for name in found if isinstance(told.get(name), list) for one in told[name]}
     for name in ("leave", "absent"):  # not absent but on duty: out of one list, into the other
         known = found.get(name, before.get(name))
-        if isinstance(known, list) and name not in told and any(_name(one) in elsewhere for one in known):
-            found[name] = [one for one in known if _name(one) not in elsewhere]
+        if isinstance(known, list) and name not in told and any(name_of(one) in elsewhere for one in known):
+            found[name] = [one for one in known if name_of(one) not in elsewhere]
     return {name: value for name, value in found.items() if value != before.get(name)}
 
 
@@ -218,15 +218,13 @@ def _adds(said: Said, before: Slots, more: list[Any]) -> bool:
 
 def united(known: list[Any], more: list[Any]) -> list[Any]:
     """Everybody once, with the most that is known of him."""
-    by_name = {_name(one): one for one in known}
+    by_name = {name_of(one): one for one in known}
     by_name |= {
-        _name(one): one for one in more if isinstance(one, str) or len(one) > 1 or _name(one) not in by_name
+        name_of(one): one
+        for one in more
+        if isinstance(one, str) or len(one) > 1 or name_of(one) not in by_name
     }
     return list(by_name.values())
-
-
-def _name(one: object) -> str:
-    return str(one["name"] if isinstance(one, dict) else one)
 
 
 def _recounted(slots: Values) -> Values:
@@ -234,7 +232,7 @@ def _recounted(slots: Values) -> Values:
     slots = {name: value for name, value in slots.items() if value != []}
     due, present = slots.get("due"), slots.get("present")
     if isinstance(due, int):
-        return slots | {"present": due - _away(slots)}
+        return slots | {"present": due - how_many_away(slots)}
     return (
         {name: value for name, value in slots.items() if name != "present"} if present is not None else slots
     )
@@ -247,10 +245,10 @@ def _by_name(said: Said, before: Slots, told: Values, wanted: Sequence[str]) -> 
     if "late" not in told and re.search(f"{away.LATE}|[晚迟]了{LENGTH}", said.text) and came(said):
         return {"late": came(said)}
     part = _part_meant(said, before, wanted)
-    if part is None or "late" in told or (part in _AWAY and came(said)):
+    if part is None or "late" in told or (part in AWAY and came(said)):
         return {}
     named = [person.name for person in said.named()]
-    if part not in _AWAY:
+    if part not in AWAY:
         new = [name for name in named if name != before.get(part)] or [said.speaker.name] * said.has(_MYSELF)
         return {part: new[0]} if new else {}
     if not named and len(names_away(before)) == 1 and ("reason" in wanted or said.has(_WHY)):
@@ -282,7 +280,7 @@ def _part_meant(said: Said, before: Slots, wanted: Sequence[str]) -> str | None:
         return asked or (named[0] if len(named) == 1 else None)
     if away.reason(said.words) is not None:
         return "leave"
-    lists = [name for name in _AWAY if isinstance(before.get(name), list)]
+    lists = [name for name in AWAY if isinstance(before.get(name), list)]
     return lists[0] if len(lists) == 1 and _ONLY_NAMES.fullmatch(said.text) else None
 
 

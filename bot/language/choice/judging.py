@@ -5,10 +5,11 @@ asked first (is anything to be written at all?), the likeliest is filled (slots/
 (offering.py).
 """
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 
+from bot.language.choice import twice
 from bot.language.choice.frames import is_framed
-from bot.language.choice.offering import CARDS, offer, offer_both, shall_i
+from bot.language.choice.offering import CARDS, is_whole, offer, offer_both, shall_i
 from bot.language.choice.own_words import OWN_WORDS
 from bot.language.intents import WRITES, Intent, Reading
 from bot.language.marking.days import Tense
@@ -19,6 +20,7 @@ from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.slots.fills import OF_ITEMS, fillings
 from bot.language.slots.telling import wants_all_told
+from bot.language.weighed.matters import Weigh
 from bot.language.weighed.not_done import is_denied, is_of_outsiders
 from bot.language.weighed.stories import of_the_deed
 
@@ -40,7 +42,7 @@ CLEARLY = 1.0
 """So much speaks for a deed that is said in its own words and nothing else."""
 
 
-def judged(said: Said, weights: Weights) -> list[Reading]:
+def judged(said: Said, weights: Weights, weigh: Weigh) -> list[Reading]:
     """What a sentence says, nothing where it is about no matter; what is not clearly meant is asked about."""
     named = {
         Intent(one): CLEARLY
@@ -75,7 +77,7 @@ def judged(said: Said, weights: Weights) -> list[Reading]:
         likeliest = Intent.OTHER
     if _is_of_nothing(said, likeliest):
         return []
-    ways = fillings(as_items(said) if likeliest in OF_ITEMS else said, likeliest)
+    ways = _ways_to_read(as_items(said) if likeliest in OF_ITEMS else said, likeliest, weigh)
     found = next(ways)
     offer(said, found, weights)
     if likeliest in WRITES - CARDS and not said.questions:
@@ -83,6 +85,29 @@ def judged(said: Said, weights: Weights) -> list[Reading]:
     if found and found[0].intent in WRITES and not said.questions and _is_not_told(said, found):
         said.ask(shall_i(found[0]))
     return found
+
+
+def _ways_to_read(said: Said, intent: Intent, weigh: Weigh) -> Iterator[list[Reading]]:
+    """The likeliest, and another where that is in doubt: of its values (slots/fills.py), or whether it tells of two."""
+    asked_before = len(said.questions)
+    ways = fillings(said, intent)
+    whole = next(ways)
+    weight, way = twice.twice(said, intent, whole, weigh) or (twice.PERHAPS, None)
+    if way is None or weight <= twice.PERHAPS:
+        yield whole
+        yield from ways
+        return
+    parted, asked = twice.each_of(way, intent, weigh)
+    cannot_be_offered = intent in WRITES - CARDS and not is_whole(said)
+    if weight <= (twice.SURELY if cannot_be_offered else twice.LIKELY):
+        yield whole
+        yield from ways if asked else [parted]
+        return
+    is_complete = len(said.questions) == asked_before
+    said.questions[asked_before:] = asked
+    yield parted
+    if weight <= twice.SURELY and is_complete:
+        yield whole
 
 
 def _tells_who_came(said: Said) -> bool:

@@ -110,12 +110,12 @@ def offer(said: Said, found: Sequence[Reading], spoken_for: Weights) -> None:
             _ask(said, (), Intent.LOG_MEETING, spoken_for)
         elif not said.questions and _ALL_HERE.fullmatch(said.text) and not said.speaker.offices:
             _ask(said, (), Intent.CHECK_IN, spoken_for)
-        elif not said.questions and _is_whole(said) and not _for_others(said):
+        elif not said.questions and is_whole(said) and not _for_others(said):
             _ask(said, (), _beside_small_talk(spoken_for), spoken_for)
         return
     clearly = clearness(intent, spoken_for) - HARDLY_FOR_US * any(_is_a_pastime(said, one) for one in found)
     unclear = clearly < AT_ONCE + LACKING + HARDLY_FOR_US and clearly < _needed(said, intent)
-    if _is_whole(said) and (unclear or _is_undecided(said, found, spoken_for)):
+    if is_whole(said) and (unclear or _is_undecided(said, found, spoken_for)):
         _ask(said, found, intent, spoken_for)
     if intent in WRITES and not said.questions and asks_whether(said, found):
         said.ask(shall_i(found[0]))
@@ -124,7 +124,7 @@ def offer(said: Said, found: Sequence[Reading], spoken_for: Weights) -> None:
 def offer_both(said: Said, found: Sequence[Reading], otherwise: Sequence[Reading]) -> None:
     """Yesterday or today, one hour or three: what is written at once is not guessed."""
     both = {label(one, said.today): tuple(one) for one in (found, otherwise) if one}
-    if len(both) > 1 and _is_whole(said):
+    if len(both) > 1 and is_whole(said):
         said.ask(WHICH, (*(Choice(words, readings=one) for words, one in both.items()), NONE_OF_THESE))
 
 
@@ -202,7 +202,7 @@ _STUDIED_HERE = phrase(
 )
 
 
-def _is_whole(said: Said) -> bool:
+def is_whole(said: Said) -> bool:
     """Of a part of a message no button could say all that was meant."""
     return len(said.words) >= len(said.source)
 
@@ -220,7 +220,7 @@ def _beside_small_talk(spoken_for: Weights) -> Intent | None:
 
 def guesses(said: Said, spoken_for: Weights) -> tuple[Choice, ...]:
     """What might be meant by words that were not understood; nothing for plain talk, and where nothing speaks for anything."""
-    if spoken_for[Intent.OTHER] > TALK or not _is_whole(said) or _for_others(said):
+    if spoken_for[Intent.OTHER] > TALK or not is_whole(said) or _for_others(said):
         return ()
     likely = sorted(spoken_for.keys() - _NEVER - _OF_THE_BOT, key=lambda one: -spoken_for[one])[:MOST]
     least = max(spoken_for[likely[0]] - NEAR, HARDLY)

@@ -46,6 +46,8 @@ def what_it_is(text: str, said: Said, whole: Said, alone: Understanding, waiting
             return Settles.ASIDE
         case Settles.CONFIRM if yes_but(said, waiting) or _to_be_logged_otherwise(said, waiting):
             return Settles.AMEND
+        case Settles.AMEND if _only_mentions(said, alone, waiting):
+            return Settles.ASIDE
         case Settles.ANSWER if _only_drops_a_day(said, waiting):
             return Settles.ASIDE
         case Settles.ANSWER if _says_it_again(said, alone, waiting):
@@ -53,6 +55,20 @@ def what_it_is(text: str, said: Said, whole: Said, alone: Understanding, waiting
         case Settles.ASIDE if only_asks(alone) and "addressed" not in facts_of(said):
             return Settles.NEW
     return how
+
+
+_OBJECTS = phrase("[不没别错改换漏少多加写记算咋怎应]|其实|还有")
+_REPORTS = frozenset({Intent.LOG_MEETING, Intent.LOG_ACTIVITY, Intent.LOG_STUDY, Intent.LOG_TALK})
+
+
+def _only_mentions(said: Said, alone: Understanding, waiting: Waiting) -> bool:
+    """明天放假咯: talk that objects to nothing, and names a day or an hour that the card cannot take."""
+    talk = [one.intent for one in alone.readings] == [Intent.OTHER] and not _OBJECTS.search(said.words)
+    if not talk or not re.search(f"{DAY}|{TIME}", said.text) or len(_ELSE.findall(said.text)) < FEW_WORDS:
+        return False
+    now = with_changes(Settles.AMEND, said.aside(), waiting).readings
+    to_come = any(one.intent in _REPORTS and one.slots.get("date", "") > str(said.today) for one in now)
+    return to_come or (now == waiting.readings and not said.names_a_day() and "time" not in now[0].slots)
 
 
 _OF_HIS_OWN = frozenset(
@@ -92,7 +108,7 @@ def _is_another_fault(said: Said, alone: Understanding, waiting: Waiting) -> boo
 
 _SETS_IT = phrase(f"[定开搞办学就吧改放排好行议]|上课|{EVENT}|{TIME}|{PART}|[室厅楼]|可以|合适")
 _ELSE = phrase("[\u4e00-\u9fff]")
-MANY_WORDS = 7
+FEW_WORDS, MANY_WORDS = 3, 7
 
 
 def _only_drops_a_day(said: Said, waiting: Waiting) -> bool:

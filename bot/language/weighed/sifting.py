@@ -25,7 +25,7 @@ TERSE = 7
 """So many characters an entry of a list has."""
 
 
-_CORRECTS = phrase(
+CORRECTS = phrase(
     "[不勿]对|[不勿]是|[错岔混]了|[说记打写搞看]错|呸|[口笔手]误|抱歉|不好意思|划掉|慢着|更正|等[等下]|等一下|算了|那就|还是|应该是|其实|实际|[哦噢喔哎]|(?<![^，。… 啊])不(?=[，。… 不])|…|重说|改[成为]"
 )
 _ONLY_MEANT = phrase("本来|原[来本先定以打计说]|以为|打算|计划|想|约[了的]|通知上|说好")
@@ -72,7 +72,7 @@ def _is_a_list(kinds: Sequence[Sequence[Rival]], found: Sequence[Reading], said:
     """1号交周建平，2号交李娜; 1号过了，3号退回: in few words each item has a deed, a name or a day of its own."""
     terse = len(said.text) <= TERSE * len(found) and all("item" in one.slots for one in found)
     in_step = sum(len(among) == len(found) for among in kinds) > 1 or len({one.intent for one in found}) > 1
-    return terse and in_step and not _CORRECTS.search(said.text)
+    return terse and in_step and not CORRECTS.search(said.text)
 
 
 def _strays(among: Sequence[Rival], out: set[Rival], weights: Mapping[Rival, float]) -> list[Rival]:
@@ -89,9 +89,7 @@ def without(said: Said, strays: Sequence[Rival], among: Sequence[Rival]) -> Said
     for one in strays:
         first = one.places[0]
         later = (other for other in others if other.kind is one.kind and other.places[0] > first)
-        instead = next(
-            (other for other in later if _CORRECTS.search(said.text, first, other.places[0])), None
-        )
+        instead = next((other for other in later if CORRECTS.search(said.text, first, other.places[0])), None)
         for at in one.places:
             text[at] = said.marks.plain(text[at])
         if instead is not None:
@@ -158,13 +156,13 @@ def _place_among(text: str, one: Rival, among: Sequence[Rival]) -> Iterator[str]
         if _JOINS.fullmatch(between):
             yield f"joined {side}"
             yield f"joined {side} {between}"
-        elif corrected := _CORRECTS.findall(between):
+        elif corrected := CORRECTS.findall(between):
             nearest = not any(start < third.places[0] < end for third in others)
             yield f"{side} a correction {nearest}"
             yield from (f"{side} {word} {nearest}" for word in corrected)
             if text[start - 1 : start] == text[end - 1] or text[start + 1] == text[end + 1 : end + 2]:
                 yield f"{side} a correction, in the same words"
-        if any(_CORRECTS.search(text, first, at) for at in one.places[1:]) and side == "before":
+        if any(CORRECTS.search(text, first, at) for at in one.places[1:]) and side == "before":
             yield "repeated in a correction"
 
 

@@ -28,8 +28,11 @@ _LETTERED = {
     **str.maketrans(f"{ascii_uppercase}\n", f"{ascii_lowercase}/"),
     **{code: ord(letter) for kind, letter in _LETTERS.items() for code in codes_of(kind)},
 }
-_SHELF = 20
-"""Checksums that differ in so many last bits only stand on one shelf."""
+_BITS, _SHELF = 27, 15
+"""So many bits of a checksum are kept, and those that differ in so many last bits only stand on one shelf.
+
+One unknown feature in a thousand is taken for a known one, and counts as little as any one does; the tables are a seventh smaller for it.
+"""
 
 Noticed = tuple[list[str], list[str]]
 """Words and facts, as a table weighs them."""
@@ -68,7 +71,7 @@ class Table:
         self._steps = array("b", body[5 * many + self._starts[-1] :])
         self._nothing = sum(ZERO << 32 * at for at in range(len(self.answers)))
         self._shelves = array(
-            "I", (bisect_left(self._keys, at) for at in range(0, 1 + (1 << 32), 1 << _SHELF))
+            "I", (bisect_left(self._keys, at) for at in range(0, 1 + (1 << _BITS), 1 << _SHELF))
         )
         self._word = _AtHand(self._looked_up).__getitem__
         self._fact = _AtHand(lambda fact: self._looked_up(f" {fact}")).__getitem__
@@ -111,7 +114,7 @@ class Table:
 
 
 def key_of(feature: str) -> int:
-    return zlib.crc32(feature.encode(errors="replace"))
+    return zlib.crc32(feature.encode(errors="replace")) >> (32 - _BITS)
 
 
 IN_USE: dict[str, Table] = {}
