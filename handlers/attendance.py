@@ -19,7 +19,7 @@ from bot.store.work import Work
 
 routes = Router()
 
-SOON = timedelta(days=14)
+SOON, LATELY = timedelta(days=14), timedelta(days=3)
 
 
 @routes.on(Intent.CHECK_IN, title="签到", examples=("签到", "我参加了今天的党课"))
@@ -39,6 +39,8 @@ def check_in(message: Message, work: Work) -> Reply | Proposal | Question:
         return Reply(
             f"今天没有{EVENT_NAMES[later.event]}，没有签到。已安排的是{wording.what_and_when(later)}，到时说“签到”就行。"
         )
+    if (held := _held_just_now(message, work)) is not None:
+        return _that_one_or_another(held, message.today)
     arrival = attendance.check_in(
         work, message.house, message.sender, message.at, event=event_of(message), on=day_of(message), now=now
     )
@@ -54,6 +56,29 @@ def _planned_for_later(message: Message, work: Work) -> Activity | None:
         one for one in work.records.find(by.branch, today, today + SOON, event=event) if is_for(work, one, by)
     ]
     return coming[0] if coming and coming[0].held_on > today else None
+
+
+def _held_just_now(message: Message, work: Work) -> Activity | None:
+    """党课我到了的, the day after it: no second one is made up for today."""
+    event, today, by = event_of(message), message.today, message.sender
+    if event in (None, Event.FRIDAY_STUDY) or day_of(message) is not None:
+        return None
+    held = [
+        one
+        for one in work.records.find(by.branch, today - LATELY, today, event=event)
+        if is_for(work, one, by)
+    ]
+    last = max(held, key=lambda one: one.held_on, default=None)
+    return last if last is not None and last.held_on < today else None
+
+
+def _that_one_or_another(held: Activity, today: date) -> Question:
+    days = {wording.day(held.held_on): held.held_on, "今天": today}
+    name = EVENT_NAMES[held.event]
+    return Question(
+        f"今天没有预告{name}。您参加的是哪一次？",
+        tuple(Choice(f"{words}的{name}", {"date": on.isoformat()}) for words, on in days.items()),
+    )
 
 
 def _several(message: Message, work: Work) -> Reply | Proposal | Question:

@@ -14,7 +14,7 @@ from bot.language.context.referring import names_no_time
 from bot.language.intents import Intent, Reading, Settles, Understanding, Waiting
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
-from bot.language.marking.marks import NAME
+from bot.language.marking.marks import NAME, PERIOD
 from bot.language.marking.said import Said
 from bot.language.marking.said import reading as said_of
 from bot.language.slots.changes import without_old_values
@@ -48,7 +48,7 @@ def of_the_last_deed(
     unclear = unclear or (reading.intent is Intent.HELP and said.says(Cue.SAID_WRONGLY))
     if not (unclear or more) or said.puts_a_question or len(said.words) > SHORT:
         return None
-    if said.says(Cue.WHAT_HE_ASKED) or reading.intent in OF_ITEMS:
+    if said.says(Cue.WHAT_HE_ASKED) or reading.intent in OF_ITEMS or _is_of_other_books(said):
         return None
     own = work.own.last(message.sender.account, message.at - _how_long(said))
     if own is not None and own.talk is not None:
@@ -68,6 +68,13 @@ def of_the_last_deed(
     if changed and not said.says(Cue.PUTS_RIGHT):
         return None
     return Understanding((Reading(now.intent, {**now.slots, INSTEAD: True}),))
+
+
+def _is_of_other_books(said: Said) -> bool:
+    """七支部那条搞错了，是10月的: nothing that somebody records of himself is of another branch, or of a whole month."""
+    return said.branch_name(default=False) is not None or any(
+        one.unit == "month" for one in said.values(PERIOD)
+    )
 
 
 def _talked_on(talks: Sequence[Talk], said: Said) -> Understanding | None:

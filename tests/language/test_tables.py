@@ -24,3 +24,7 @@ def test_what_stands_above_the_head_stays() -> None:
 )
 def test_other_text_stays_as_it_is(text: str) -> None:
     assert as_sentences(text) == text
+
+
+def test_a_sheet_of_two_columns_is_a_form() -> None:
+    assert as_sentences("会议类型｜党课\n| 地点 | 第二审判庭 |") == "会议类型：党课\n地点：第二审判庭"

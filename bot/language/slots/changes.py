@@ -185,6 +185,7 @@ def amend(said: Said) -> Reading | None:
     to = _new_date(new)
     mistaken = _NOT_HE.search(said.text) if {"late", "leave", "absent"} & set(slots) else None
     there = came(new) or (came(said) if _TO_HAVE_COME.search(said.words) else [])
+    there += [said.speaker.name] if said.has(_I_WAS_THERE) and said.first(NAME) is None else []
     there += [one.name for one in said.named(mistaken[1]) if one.name not in there] if mistaken else []
     if "leave" not in slots and new.has(_WAS_ON_LEAVE) and len(named := new.named()) == 1:
         slots = {"leave": [reading(Intent.LEAVE, name=named[0].name, reason=reason(new)).slots]}
@@ -301,6 +302,7 @@ _CAME = phrase(
 )
 
 
+_I_WAS_THERE = phrase("我(?:并?没有?|不是)(?:请假|缺席)[， ]*(?:我|人)?(?:是)?(?:在|到|去|来|参加)[了的场]")
 _NOT_HE = phrase(f"(?:迟到|请假|缺席|没[来到])的人?是{NAME}[， ]?不是({NAME})(?=$|[，。 ])")
 """迟到的是李婷，不是崔晖: he was there as the others were."""
 

@@ -55,8 +55,8 @@ _UNTIL = phrase(rf"(?<![排改挪定推调约])(?:到|至)({DAY})")
 _FROM = phrase(rf"({DAY})(?:{PART})?(?:开始|起(?!床))")
 _DAYS_OF_A_MONTH = phrase(rf"({NUMBER})号?(?:到|至|[-~—])({DAY})")
 _THAT_DAYS_SESSION = phrase(f"(?:{DAY}|{PART})(?:{PART}|的|那[个次场天]?)*(?:{EVENT}|会|活动)")
-_HAS_LASTED = phrase(f"(?<![请休批])了(?:快|都|有)?{LENGTH}|{LENGTH}多?(?:了|没)")
-"""等了一个月了: how long something has been is not how long the leave is."""
+_HAS_LASTED = phrase(f"(?<![请休批])了(?:快|都|有)?{LENGTH}|{LENGTH}多?(?:了|没|[以之]?前)")
+"""等了一个月了, 半个月前挂的号: how long something has been is not how long the leave is."""
 _TWO = phrase(rf"({DAY})[和、与跟 ]?({DAY})")
 
 

@@ -83,6 +83,8 @@ _NUMBERING = "序号"
 _NOTHING = frozenset(["", "无", "-", "/", "—"])
 """Columns whose cells say by themselves what they are."""
 _GAP = phrase(r"[\t|｜,，]| {2,}|　+")
+_LABELLED_ROW = phrase(r"(?m)^[|｜]? *([\u4e00-\u9fff]{2,5}) *[\t|｜] *([^\t|｜\n]+?) *[|｜]?$")
+"""地点｜第二审判庭: a sheet of two columns is a form."""
 _ONE_BLANK = phrase(r"[ \t　|｜]+")
 
 
@@ -95,7 +97,7 @@ def as_sentences(text: str) -> str:
             if len(head) >= 3 and sum(label in _LABELS for label in head) == len(head):
                 rows = [_sentence(head, _cells(row, gap)) for row in lines[number + 1 :]]
                 return "\n".join([*lines[:number], *rows])
-    return text
+    return _LABELLED_ROW.sub(r"\1：\2", text)
 
 
 def _cells(line: str, gap: re.Pattern[str]) -> list[str]:
