@@ -18,6 +18,7 @@ HELD = Reading(
     {"event": "committee_meeting", "date": "2026-11-23", "due": 5, "present": 4, "absent": ["李娜"]},
 )
 ON_DUTY = {"name": "李娜", "reason": "official_duty"}
+COUNTED = Reading(HELD.intent, {**HELD.slots, "present": 3, "leave": 1})
 DUES = Reading(Intent.LOG_DUES, {"unpaid": ["李娜", "张明"]})
 AWAY = Reading(Intent.LEAVE, {"from": "2026-12-01", "to": "2026-12-04"})
 GRADE = Reading(Intent.GRADE, {"branch": "第六党支部", "indicator": "C04", "points": 1})
@@ -36,6 +37,7 @@ STUDIED = Reading(Intent.LOG_STUDY, {"date": "2026-11-20", "minutes": 90})
         (HELD, "李娜不是缺席，人家出差了，跟我请过假的", {"absent": None, "leave": [ON_DUTY]}),
         (HELD, "李娜来了的，就坐我旁边，没来的是赵磊", {"absent": ["赵磊"]}),
         (PLAN, "改十点吧，不行十点我有庭，还是十一点", {"time": "11:00"}),
+        (COUNTED, "李娜不能算缺席，请改成请假", {"leave": 2, "absent": None}),
         (PLAN, "顺延两天", {"date": "2026-11-27"}),
         (HELD, "都对，不过是上周四开的", {"date": "2026-11-19"}),
         (AWAY, "改成2号开始", {"from": "2026-12-02"}),

@@ -122,7 +122,7 @@ _EXCUSED = phrase("(?<![别不莫])(?:算|记|写|改)(?:成|为|作)?[他她]?(
 def excused(said: Said, waiting: Waiting) -> tuple[Reading, ...]:
     """别算缺席，算请假, of the one who is absent on the card; nothing where that is not said."""
     (card, *others), absent = waiting.readings, waiting.readings[0].slots.get("absent")
-    of_one = isinstance(absent, list) and len(absent) == 1 and isinstance(card.slots.get("leave", []), list)
+    of_one = isinstance(absent, list) and len(absent) == 1
     if (
         others
         or waiting.question
@@ -133,6 +133,8 @@ def excused(said: Said, waiting: Waiting) -> tuple[Reading, ...]:
     ):
         return ()
     slots = {name: value for name, value in card.slots.items() if name != "absent"}
+    if isinstance(slots.get("leave"), int):  # the others have no names
+        return (Reading(card.intent, {**slots, "leave": slots["leave"] + 1}),)
     on_leave = reading(Intent.LEAVE, name=card.slots["absent"][0], reason=away.reason(said.words)).slots
     return (Reading(card.intent, {**slots, "leave": [*slots.get("leave", []), dict(on_leave)]}),)
 

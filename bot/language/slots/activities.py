@@ -255,7 +255,7 @@ def talk(said: Said) -> list[Reading]:
     if not people:
         said.ask(_with_whom())
     other = None if "我" in _FOR_ME.sub("", said.text) else _TALKED_TO.search(said.text)
-    if other is not None and (led := said.who(other[1])) is not None and people and led.name in people:
+    if other is not None and (led := said.who(other[1])) is not None and people and led != said.speaker:
         return [
             reading(
                 Intent.LOG_TALK, date=day, by=led.name, names=[n for n in people if n != led.name] or None

@@ -59,9 +59,14 @@ def _by_clause(fill_one: Fill, *marks: str) -> Fill:
     return lambda said: [one for part in each_clause(said, *marks) for one in fill_one(part)]
 
 
+_STUDIED_THERE = phrase("主要是?学习[^，。 ]{2}")
+
+
 def _each_meeting(said: Said) -> list[Said]:
     """What is studied at a meeting (主题是学习党章) is no meeting beside it."""
     topic, rest = take_topic(said)
+    if _STUDIED_THERE.search(said.words) and len(re.findall(EVENT, said.text)) == 2:
+        return [said]
     if topic is not None and len({event.event for event in rest.values(EVENT)}) == 1:
         return [said]
     return [one for part in study.each_session(said) for one in leave.each_event(part)]
@@ -309,7 +314,8 @@ def fillings(said: Said, intent: Intent) -> Iterator[list[Reading]]:
         return
     said, asked_before = prepared(said, intent), len(said.questions)
     found = list(FILLS[intent](said))
-    likeliest, other = sifting.sifted(said, intent, found)
+    of_another = intent is Intent.LOG_TALK and any("by" in one.slots for one in found)  # he is no stray name
+    likeliest, other = (said, None) if of_another else sifting.sifted(said, intent, found)
     if likeliest is not said:
         del said.questions[asked_before:]
         found = list(FILLS[intent](likeliest))
