@@ -74,7 +74,24 @@ def revoke(message: Message, work: Work) -> Reply | Proposal | Question:
             correctable=False,
         )
     taken_back = records.take_back(work, message.sender, message.at, event=event, on=on)
-    return Reply(f"已撤销：{described(taken_back)}。")
+    return Reply(f"已撤销：{_in_full(taken_back)}。{_leave_again(message, work, taken_back)}")
+
+
+def _in_full(entry: OwnRecord) -> str:
+    """Of two leaves of one day it must be plain which is gone."""
+    return (
+        described(entry) if entry.leave is None or entry.leave.event is None else wording.leave(entry.leave)
+    )
+
+
+def _leave_again(message: Message, work: Work, undone: OwnRecord) -> str:
+    """The leave that a check-in had withdrawn."""
+    if undone.mark is None or undone.activity is None or undone.mark.presence not in THERE:
+        return ""
+    again = leave.after_all_not(
+        work, message.house, message.sender, undone.activity.held_on, undone.recorded_at
+    )
+    return "".join(f"{wording.leave(one)}恢复，{wording.LEAVE_STATES[one.state]}。" for one in again)
 
 
 def _all_leaves(message: Message, work: Work, entry: OwnRecord | None) -> Reply | Proposal | None:

@@ -256,6 +256,19 @@ def came_after_all(work: Work, by: Person, session: Activity) -> bool:
     return bool(needless)
 
 
+def after_all_not(work: Work, house: House, by: Person, day: date, checked_in: datetime) -> list[Leave]:
+    """A check-in is taken back: the leave that went with it stands again as it stood."""
+    gone = work.studies.given_up(by.account, day, checked_in)
+    approver = permissions.leave_approver(work.people.roster(), by, work.today)
+    for one in gone:
+        if one.state == "approved" or approver is None:
+            _grant(work, house, one, by)
+        else:
+            work.studies.decide_leave(one.id, "pending")
+            leave_requests.tell_again(work, Request(one, by, approver), approver, work.at)
+    return gone
+
+
 def to_come(work: Work, person: Person, today: date, event: Event | None, on: date | None) -> Leave | None:
     """The newest leave of a person that is not over yet, whoever asked for it and whenever: it can be taken back."""
     known = work.studies.leaves(person.account, today, today + AHEAD)

@@ -12,7 +12,7 @@ from bot.domain.people import Person
 from bot.store.entry import OwnRecord
 from bot.store.origin import recorded_values
 from bot.store.prepared import Prepared
-from bot.store.tables import leaves, memberships, study_entries, talks, trainings
+from bot.store.tables import audit, leaves, memberships, study_entries, talks, trainings
 
 if TYPE_CHECKING:
     from bot.store.work import Work
@@ -82,6 +82,18 @@ class Studies:
             known[person.branch, day] = {row[0] for row in rows}
         return person.id in known[person.branch, day]
 
+    def given_up(self, account: str, day: date, moment: datetime) -> list[Leave]:
+        """His requests of that one day which were taken back at that very moment, in the state that they had until then."""
+        of_it = (_c.member_id == self._work.people.member_id(account), _c.start_on == day, _c.end_on == day)
+        found = []
+        for row in self._rows(select(leaves).where(*of_it, _c.state == REVOKED)):
+            noted = select(audit.c.action, audit.c.at).where(audit.c.object == f"leave:{row['id']}")
+            steps = {one["action"]: one["at"] for one in self._rows(noted.order_by(audit.c.id))}
+            if steps.get("leave_revoked") == moment:
+                state = "approved" if "leave_approved" in steps else "pending"
+                found.append(replace(self._leave(row), state=state))
+        return found
+
     def leaves_of_branch(self, branch: str, first: date, last: date) -> list[Leave]:
         """Requests of all members of a branch that touch the time, newest last."""
         asked = self._of_branch(_touching(first, last), branch).where(leaves.c.state != REVOKED)
@@ -98,7 +110,7 @@ class Studies:
         return asked.join(memberships, of_member).where(here, memberships.c.current)
 
     def decide_leave(self, id_: int, state: str) -> None:
-        """`state` is approved or refused."""
+        """`state` is approved, refused or revoked; pending where it stands again."""
         self._work.connection.execute(update(leaves).where(leaves.c.id == id_).values(state=state))
         self._work.audit.note(f"leave_{state}", f"leave:{id_}")
 
