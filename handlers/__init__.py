@@ -23,6 +23,7 @@ from handlers import (
     inspection,
     items,
     leave,
+    looking_back,
     materials,
     meetings,
     missing,
@@ -45,6 +46,7 @@ from handlers import (
     revoking,
     room,
     rules,
+    sequels,
     small_talk,
     standards,
     standing,
@@ -105,6 +107,7 @@ MATTERS = (
     reminded,
     people,
     held,
+    looking_back,
     totals,
     summary,
     visits,
@@ -116,6 +119,7 @@ MATTERS = (
     remedies,
     elsewhere,
     help,
+    sequels,
     small_talk,
 )
 

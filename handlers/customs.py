@@ -54,6 +54,11 @@ def three_meetings(message: Message, work: Work) -> Reply:
     return Reply("\n".join([head, *map(_required, counting)]))
 
 
+@routes.on(Intent.QUERY_RULE, title="多久开一次", reads=True, about="frequency")
+def frequency(message: Message, work: Work) -> Reply:
+    return (how_it_is_earned if "indicator" in message.slots else three_meetings)(message, work)
+
+
 @routes.on(Intent.QUERY_RULE, title="能不能合并开", reads=True, about="merging")
 def merging(message: Message, work: Work) -> Reply:
     del work

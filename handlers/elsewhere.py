@@ -89,6 +89,8 @@ def relay(message: Message, work: Work) -> Reply:
 @routes.on(Intent.HELP, title="党费交了", reads=True, about="paid", in_group="每个人的党费不用在这里登记。")
 def paid(message: Message, work: Work) -> Reply:
     del work
+    if message.says(Cue.WHETHER_PAID):
+        return Reply(f"每个人交没交我这里不记，请问{_keeper(message)}。")
     if permissions.may_keep_books(message.sender, message.sender.branch, message.today):
         return Reply(
             f"知道了。个人的党费不逐笔登记；全支部收齐以后，说一声“{message.today.month}月党费收齐了”就行。"

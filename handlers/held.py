@@ -1,7 +1,7 @@
 """开过哪些会, 上回学的什么, 还欠哪几个会: a branch's year, looking back and ahead."""
 
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import date, timedelta
 
@@ -13,7 +13,6 @@ from bot.conversation.router import Message, Router
 from bot.conversation.slots import branch_of, event_of, period_of
 from bot.domain import permissions
 from bot.domain.activity import COUNTED, EVENT_NAMES, Activity, Event, State, by_its_secretary
-from bot.domain.ledger import SERVICE_NAMES, Service, ServiceKind
 from bot.domain.people import Branch
 from bot.language.intents import Intent
 from bot.language.marking.cues import Cue
@@ -58,8 +57,6 @@ def _held(message: Message, work: Work) -> Reply:
         period_of(message),
     )
     permissions.require_reading_total(message.sender, branch, today)
-    if event is None and message.says(Cue.OF_SERVICES):
-        return Reply(_services(work, branch, *(period or (date(today.year, 1, 1), date(today.year, 12, 31)))))
     first, last = period or (today - LATELY, today)
     kinds = [Event(code) for code in message.slots.get("events", ())]
     if len(kinds) > 1:
@@ -71,6 +68,7 @@ def _held(message: Message, work: Work) -> Reply:
         for one in work.records.find(branch, first, min(last, today), event=event)
         if one.state is not State.PLANNED and _of_the_group(message, one.event, one.group)
     ]
+    found = found[-1:] if event and period is None and message.says(Cue.THE_LAST_ONE) else found
     when = wording.stretch(first, last) if period else "最近"
     announced = work.records.on_day(branch, first, event) if first == last and not found else []
     if announced:
@@ -81,13 +79,13 @@ def _held(message: Message, work: Work) -> Reply:
         away = _who_was_away(message, work, found[0])
         return Reply(wording.record(found[0]) + away, aside=wording.IN_PRIVATE if away else "")
     if period is None:
-        return Reply("\n".join([f"{branch}最近登记的：", *map(_line, reversed(found[-LATEST:]))]))
+        return Reply("\n".join([f"{branch}最近登记的：", *_lines(message, found[: -LATEST - 1 : -1])]))
     counted = wording.listed(
         f"{EVENT_NAMES[kind]}{many}次" for kind, many in Counter(a.event for a in found).items()
     )
     meetings = [one for one in found if len(found) <= LINES or one.event is not Event.FRIDAY_STUDY] or found
     latest = "最近的：" if len(meetings) > LINES else ""
-    return Reply("\n".join([f"{branch}{when}已登记{counted}。{latest}", *map(_line, meetings[-LINES:])]))
+    return Reply("\n".join([f"{branch}{when}已登记{counted}。{latest}", *_lines(message, meetings[-LINES:])]))
 
 
 @routes.on(Intent.QUERY_MISSING, title="还欠哪些会", reads=True, about="owed")
@@ -167,26 +165,14 @@ def _who_was_away(message: Message, work: Work, meeting: Activity) -> str:
     return "".join(f"{how}：{wording.listed(names)}。" for how, names in named.items() if names and logged)
 
 
-def _services(work: Work, branch: str, first: date, last: date) -> str:
-    served = sorted(
-        (one for one in work.ledger.of_branch(Service, branch) if first <= one.on <= last),
-        key=lambda one: one.on,
-    )
-    volunteered = [one for one in served if one.kind is ServiceKind.VOLUNTEERING]
-    lines = (
-        f"{wording.day(one.on)}{SERVICE_NAMES[one.kind]}，{len(one.participants)}人，{one.topic or '没有登记主题'}"
-        for one in served[-LINES:]
-    )
-    return "\n".join(
-        [f"{branch}{wording.stretch(first, last)}已登记{wording.services(volunteered)}。", *lines]
-    )
-
-
 def _of_the_group(message: Message, event: Event, group: int | None) -> bool:
     named = message.slots.get("group")
     return named in (None, group) or (group is None and event is event_of(message))
 
 
-def _line(meeting: Activity) -> str:
-    came = f"，实到{meeting.present}人" if meeting.present is not None else ""
-    return f"{wording.what_and_when(meeting)}{came}，{meeting.topic or '没有登记主题'}"
+def _lines(message: Message, meetings: Sequence[Activity]) -> Iterator[str]:
+    for one in meetings:
+        came = f"，实到{one.present}人" if one.present is not None else ""
+        posts = f"，主持：{one.chair or '没有登记'}，记录：{one.recorder or '没有登记'}"
+        line = f"{wording.what_and_when(one)}{came}，{one.topic or '没有登记主题'}"
+        yield line + posts * message.says(Cue.WHO_CHAIRED)

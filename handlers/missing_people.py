@@ -72,9 +72,10 @@ def _of_person(message: Message, work: Work, found: list[Lacking], name: str) ->
         NotAllowed
     """
     lacks = [one for one in found if name in {person.name for person in one.named}]
-    if not lacks and any(one.others for one in found):
-        raise NotAllowed("支部书记")
     person = message.roster.member_named(message.sender.branch, name, message.today)
+    may_know = person is not None and permissions.may_read_records(message.sender, person, message.today)
+    if not lacks and any(one.others for one in found) and (message.slots["duty"] == "talk" or not may_know):
+        raise NotAllowed("支部书记")
     if message.slots["duty"] == "make_up" and person is not None:
         told = "还有学习要补" if lacks else "没有要补的学习"
         return "\n".join([f"{name}同志目前{told}。", *owed_study.of_a_colleague(message, work, person)])

@@ -15,9 +15,8 @@ from bot.conversation.spoken_of import naming, shown_last
 from bot.domain import permissions
 from bot.domain.activity import EVENT_NAMES, Event
 from bot.domain.people import COMMITTEE_OFFICES, OFFICE_NAMES, Office, Person
-from bot.domain.refusal import Refusal
-from bot.language.exactly.own_notice import INSPECTORS, TO
-from bot.language.exactly.relaying import PASSED_ON
+from bot.domain.refusal import NotAllowed, Refusal
+from bot.language.exactly.addressing import INSPECTORS, PASSED_ON, TO
 from bot.language.intents import Intent
 from bot.language.marking.branches import ALL
 from bot.language.marking.cues import Cue
@@ -120,7 +119,7 @@ def _in_own_words(message: Message, work: Work) -> Reply | Proposal:
     if message.slots.get(TO) == INSPECTORS:
         meant, whom = nudges.to_inspectors(work, by, words), "各位检查员"
     elif message.slots.get(TO) == PASSED_ON:
-        named = [one for name in message.slots["names"] for one in message.roster.named(name)]
+        named = [one for name in message.slots.get("names", ()) for one in message.roster.named(name)]
         meant = nudges.passed_on(by, [one for one in named if _is_the_one(one, named, by)], words)
         whom = wording.listed(one.person.name for one in meant)
     elif TO in message.slots:
@@ -232,6 +231,8 @@ def _of_a_meeting(message: Message, work: Work) -> Reply | Proposal | Question:
     ):
         return Reply(_only_these())  # who urges wants something done, and no invitation sent
     meeting = announcements.meant(work, message.house, by, at, event, day_of(message))
+    if meeting is None and not (by.offices or by.roles):
+        raise NotAllowed("支部书记、支委或党小组长")
     if meeting is None:
         return Reply(_nothing_planned())
     name = wording.what_and_when(meeting)

@@ -15,6 +15,7 @@ from bot.domain.refusal import NotAllowed
 from bot.ground.clock import ZONE
 from bot.language.exactly.gists import GIST
 from bot.language.intents import Intent
+from bot.language.marking.cues import Cue
 from bot.store.reminded import ReminderCounts, total
 from bot.store.work import Work
 
@@ -34,9 +35,10 @@ def query_reminders(message: Message, work: Work) -> Reply:
         meeting = announcements.meant(work, message.house, message.sender, message.at, event_of(message))
         if meeting is not None:
             return Reply(_of_meeting(message, work, meeting))
-    if of_a_notice and not counts:
+    if not counts and (of_a_notice or message.says(Cue.WHETHER_URGED)):
+        urged = "" if of_a_notice else "别的事，您说“催一下”并确认以后我才提醒。"
         return Reply(
-            f"预告过的会，前一个工作日{announcements.ANNOUNCED:%H:%M}自动通知应到的同志。眼下没有这样的会。"
+            f"预告过的会，前一个工作日{announcements.ANNOUNCED:%H:%M}自动通知应到的同志。眼下没有这样的会。{urged}"
         )
     if not counts:
         raise NotAllowed("机关党委或系统管理员")

@@ -1,5 +1,6 @@
 """每个人的到会情况: how often each came, for those who keep the branch's records."""
 
+from collections.abc import Sequence
 from datetime import date
 from fractions import Fraction
 
@@ -32,22 +33,62 @@ NAMES, LATEST = 30, 5
 )
 def of_everybody(message: Message, work: Work) -> Reply:
     today, branch = message.today, str(message.slots.get("branch", message.sender.branch))
-    first, last = period_of(message) or (date(today.year, 1, 1), today)
-    found = turnouts.of_branch(work, message.house, message.sender, branch, first, last, today)
     group = message.slots.get("group")
-    found = [one for one in found if group in (None, one.person.group)]
-    span = f"{branch}{wording.group_name(group) if group else ''}{wording.days(first, min(last, today))}"
+    whose = f"{branch}{wording.group_name(group) if group else ''}"
+
+    def of_them(first: date, last: date) -> list[OfPerson]:
+        found = turnouts.of_branch(work, message.house, message.sender, branch, first, last, today)
+        return [one for one in found if group in (None, one.person.group)]
+
+    first, last = period_of(message) or (date(today.year, 1, 1), today)
+    found, span = of_them(first, last), f"{whose}{wording.days(first, min(last, today))}"
+    if not found:
+        return Reply("别的小组的到会情况，支委和那个组的组长能看。您可以问“我们组的到会情况”。")
+    if "periods" in message.slots:
+        periods = [tuple(map(date.fromisoformat, one)) for one in message.slots["periods"]]
+        lines = [f"{wording.stretch(*one)}：{_rate(of_them(*one))}" for one in periods]
+        return Reply("\n".join([f"{whose}的到会率（含补学）：", *lines]))
     if not any(one.due for one in found):
         return Reply(f"{span}还没有登记过会议和学习。")
+    lines = _of_each_group(span, found) if "each_group" in message.slots else _of_each(message, span, found)
+    return Reply("\n".join(filter(None, lines)), aside="到会情况已私信您。")
+
+
+def _of_each(message: Message, span: str, found: Sequence[OfPerson]) -> list[str]:
+    always = [one.person.name for one in found if one.due and one.came == one.due]
+    if message.says(Cue.NEVER_AWAY):
+        return [
+            f"{span}每次都到的（含按期补学）有{len(always)}人{'：' * bool(always)}{wording.listed(always)}。"
+        ]
+    if message.says(Cue.WITHOUT_LEAVE):
+        absent = [f"{one.person.name}{one.absent}次" for one in found if one.absent]
+        return [f"{span}没请假缺席的：{wording.listed(absent) or '没有'}。"]
     missed = [one for one in found if one.came < one.due]
-    lines = [f"{one.person.name}：{_counted(one)}" for one in missed[:NAMES]]
-    due, came = sum(one.due for one in found), sum(one.came for one in found)
-    share = f"（合计{came / due:.1%}，含补学）" if message.says(Cue.RATE) else ""
+    share = f"（合计{_rate(found)}，含补学）" if message.says(Cue.RATE) else ""
     rest = len(found) - len(missed)
-    everybody = f"{'其余' if missed else ''}{rest}人每次都到了。" if rest else ""
-    return Reply(
-        "\n".join(filter(None, [f"{span}的到会情况{share}：", *lines, everybody])), aside="到会情况已私信您。"
+    return [
+        f"{span}的到会情况{share}：",
+        *(f"{one.person.name}：{_counted(one)}" for one in missed[:NAMES]),
+        f"{'其余' if missed else ''}{rest}人每次都到了。" if rest else "",
+    ]
+
+
+def _of_each_group(span: str, found: Sequence[OfPerson]) -> list[str]:
+    groups = sorted({one.person.group for one in found if one.person.group})
+    rates = (
+        f"{wording.group_name(group)}：{_rate([one for one in found if one.person.group == group])}"
+        for group in groups
     )
+    return [
+        f"{span}的到会率（含补学）：",
+        *rates,
+        "" if groups[1:] else "别的小组的，支委和那个组的组长能看。",
+    ]
+
+
+def _rate(found: Sequence[OfPerson]) -> str:
+    due = sum(one.due for one in found)
+    return f"{sum(one.came for one in found) / due:.1%}" if due else "没有登记"
 
 
 @routes.on(

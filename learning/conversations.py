@@ -15,6 +15,7 @@ from bot.standards import shipped_standard
 from learning import house
 
 NAME = "conversations"
+NOBODY = "-"
 
 
 @dataclass(frozen=True)
@@ -32,7 +33,7 @@ def reader() -> Reader:
 
 
 def of_one_matter(file: Path = house.SAMPLE / "one.tsv") -> Iterator[Saying]:
-    for intent, gist, who, at, text in _rows(file):
+    for intent, gist, who, at, text in house.rows(file):
         yield Saying(
             Intent(intent), gist, _person(who), datetime.fromisoformat(at).replace(tzinfo=ZONE), text
         )
@@ -40,12 +41,14 @@ def of_one_matter(file: Path = house.SAMPLE / "one.tsv") -> Iterator[Saying]:
 
 def of_two_matters() -> Iterator[tuple[Person, str]]:
     """With a sign where the second begins."""
-    return ((_person(who), text) for who, text in _rows(house.SAMPLE / "two.tsv"))
+    return ((_person(who), text) for who, text in house.rows(house.SAMPLE / "two.tsv"))
 
 
 def _person(name: str) -> Person:
     return house.roster(house.SAMPLE).named(name)[0]
 
 
-def _rows(file: Path) -> Iterator[list[str]]:
-    return (line.split("\t") for line in file.read_text(encoding="utf-8").splitlines())
+def words_passed_on() -> Iterator[tuple[Person, str, str]]:
+    """Who speaks, to whom it is to go (NOBODY, if it only sounds so), and the message with {n:those words} marked."""
+    for file in sorted((house.HERE / "relays").glob("*.tsv")):
+        yield from ((_person(who), to, text) for who, to, text in house.rows(file))

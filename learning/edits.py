@@ -4,20 +4,25 @@ python -m learning.edits    writes the weights; those of learning/reader.py are 
 """
 
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from pathlib import Path
 
 from bot.language.cards import editing, edits, mentions, roll
 from bot.language.cards.card_changes import with_changes
 from bot.language.cards.edits import IN_WORDS, NO_REASON, Alternative, Scene
-from bot.language.intents import Intent, Settles, Slots
+from bot.language.intents import Intent, Reading, Settles, Slots, Waiting
+from bot.language.marking.said import Said
+from learning import corrections
 from learning.examples import CORPORA, WAITING, Line, lines, reader
 from learning.further import made_from, write
 from learning.tables import Lesson, learnt
 
-FACT, FAINT = 0.2, 0.05
+FACT, FAINT = 0.2, 0.056
 _OF_THE_CARD = (Settles.AMEND, Settles.ANSWER, Settles.CONFIRM)
 A_CHANGE = 1.5
 """Most of what is named changes nothing; what does counts so much more."""
+OF_A_RECORD = 0.5
+"""So much counts a correction of a record, beside that of a card."""
 
 
 def lessons(corpus: str, line: Line) -> Iterator[Lesson]:
@@ -28,7 +33,23 @@ def lessons(corpus: str, line: Line) -> Iterator[Lesson]:
     right = waiting.readings if line.settles == Settles.CONFIRM else line.readings
     if [one.intent for one in right] != [one.intent for one in waiting.readings]:
         return
-    said = reader().marked(line.text, line.speaker, line.at)
+    yield from _taught(corpus, reader().marked(line.text, line.speaker, line.at), waiting, right)
+
+
+def _of_records() -> Iterator[Lesson]:
+    """Why somebody is on leave is not written down there."""
+    for one in corrections.of_records():
+        if one.meant is not None:
+            right = (Reading(Intent.LOG_MEETING, one.afterwards),)
+            taught = _taught("records", one.said, Waiting((one.meant.card,)), right)
+            yield from (
+                replace(one, counts=one.counts * OF_A_RECORD)
+                for one in taught
+                if not one.facts[0].startswith("why")
+            )
+
+
+def _taught(corpus: str, said: Said, waiting: Waiting, right: Sequence[Reading]) -> Iterator[Lesson]:
     by_rules = with_changes(Settles.ANSWER if waiting.question else Settles.AMEND, said.aside(), waiting)
     for scene in editing.scenes(said, waiting, by_rules.readings):
         for option, is_meant, counts in _judged(scene, right[scene.place].slots):
@@ -74,7 +95,7 @@ def fingerprint() -> str:
 
 def main() -> None:
     taught = [one for path in _corpora() for line in lines(path.stem) for one in lessons(path.stem, line)]
-    write(editing.TABLE, learnt(taught, FACT, fingerprint(), FAINT, only=editing.MEANT))
+    write(editing.TABLE, learnt([*taught, *_of_records()], FACT, fingerprint(), FAINT, only=editing.MEANT))
 
 
 if __name__ == "__main__":

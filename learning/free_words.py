@@ -10,6 +10,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from zlib import crc32
 
+from bot.domain.people import Person
 from bot.language.cards.card_changes import with_changes
 from bot.language.exactly.reminding import own_reminder
 from bot.language.intents import Intent, Reading, Settles, Waiting
@@ -41,23 +42,30 @@ class Example:
 
 
 def examples(reader: Reader, files: Iterable[Path]) -> Iterator[Example]:
-    """Not those whose words begin or end within a mark."""
     speaker = house.roster(house.SAMPLE).people[0]
-    for line in (line for file in files for line in file.read_text(encoding="utf-8").splitlines()):
-        kind, text = line.split("\t")
-        said = reader.marked(_MARKED.sub(r"\2", text), speaker, ways.WEDNESDAY)
-        found = [
-            span_of(
-                said,
-                Free(mark[1]),
-                re.escape(reader.marked(mark[2], speaker, ways.WEDNESDAY).words.strip("，。 ")),
-                near=len(_MARKED.sub(r"\2", text[: mark.start()])),
-            )
-            for mark in _MARKED.finditer(text)
-            if mark[1] in HOLDS[Told(kind)]
-        ]
-        if all(one and one.end - one.start > 1 for one in found):
-            yield Example(Told(kind), said, tuple(one for one in found if one))
+    for kind, text in (row for file in files for row in house.rows(file)):
+        yield from example(reader, Told(kind), speaker, text)
+
+
+def unmarked(text: str) -> str:
+    return _MARKED.sub(r"\2", text)
+
+
+def example(reader: Reader, kind: Told, speaker: Person, text: str) -> Iterator[Example]:
+    """None where its words begin or end within a mark."""
+    said = reader.marked(unmarked(text), speaker, ways.WEDNESDAY)
+    found = [
+        span_of(
+            said,
+            Free(mark[1]),
+            re.escape(reader.marked(mark[2], speaker, ways.WEDNESDAY).words.strip("，。 ")),
+            near=len(unmarked(text[: mark.start()])),
+        )
+        for mark in _MARKED.finditer(text)
+        if mark[1] in HOLDS[kind]
+    ]
+    if all(one and one.end - one.start > 1 for one in found):
+        yield Example(kind, said, tuple(one for one in found if one))
 
 
 _TOLD = {

@@ -5,8 +5,9 @@ from collections.abc import Iterable
 from pathlib import Path
 
 from bot.language.weighed import which
-from bot.language.weighed.weighing import shipped
+from bot.language.weighed.weighing import NO, YES, Noticed, shipped
 from learning.reader import FOLDER
+from learning.tables import Lesson
 
 
 def made_from(corpora: Iterable[Path], code: Iterable[str]) -> str:
@@ -19,3 +20,7 @@ def made_from(corpora: Iterable[Path], code: Iterable[str]) -> str:
 
 def write(table: str, packed: bytes) -> None:
     (FOLDER / f"{table}.bin").write_bytes(packed)
+
+
+def yes_or_no(noticed: Noticed, is_so: bool, counts: float = 1) -> Lesson:
+    return Lesson("", tuple(noticed[0]), tuple(noticed[1]), YES if is_so else NO, counts)

@@ -43,7 +43,7 @@ def collections() -> list[str]:
 def roster(folder: Path = HERE) -> Roster:
     branches: list[Branch] = []
     people: list[Person] = []
-    for fields in _rows(folder):
+    for fields in rows(folder / "roster.tsv"):
         if len(fields) == 5:
             name, short, department, committee, groups = fields
             branches.append(
@@ -61,8 +61,8 @@ def _utterance(line: Mapping[str, Any]) -> Utterance:
     )
 
 
-def _rows(folder: Path) -> Iterator[list[str]]:
-    for line in (folder / "roster.tsv").read_text(encoding="utf-8").splitlines():
+def rows(file: Path) -> Iterator[list[str]]:
+    for line in file.read_text(encoding="utf-8").splitlines():
         if line and not line.startswith("#"):
             yield line.split("\t")
 

@@ -61,7 +61,7 @@ FACTS = {
     "words": 1.0,
 }
 """The tables in the order in which they are made, and what a fact counts in each."""
-FAINT = {"intents": 0.093, "gists": 0.107, "rivals": 0.04, "pauses": 0.3, "words": 0.32}
+FAINT = {"intents": 0.093, "gists": 0.113, "rivals": 0.04, "pauses": 0.3, "words": 0.32}
 """Smaller weights of the large tables are left out."""
 ONLY = {"pauses": dictation.PAUSE, "seams": matters.CUT, "rivals": sifting.STRAY}
 
@@ -93,28 +93,28 @@ def _of_conversations() -> Iterator[tuple[str, Lesson]]:
 
 def _house_lessons() -> Iterator[tuple[str, Lesson]]:
     """The house's own sentences, read against its own people."""
-    at_home = _at_home()
+    home = at_home()
     for name in house.collections():
         for one in house.utterances(name):
             readings = tuple(Reading(Intent(given["intent"]), given["slots"]) for given in one.readings)
             yield from _taught(
-                "house", _heard(at_home, one.text, house.roster().named(one.who)[0], one.at), readings
+                "house", _heard(home, one.text, house.roster().named(one.who)[0], one.at), readings
             )
     promised = {text for name in PROMISED for *_, text in house.sayings(name)}
     for code, who, at, text in house.short_sayings():
         speaker = house.roster().named(who)[0]
-        said = _heard(at_home, text, speaker, at)
+        said = _heard(home, text, speaker, at)
         yield (
             "intents",
             replace(_of_intent("house", said, Intent(code)), counts=SURELY if text in promised else 1),
         )
-        yield from _without_gist("house", at_home.whole(text, speaker, at), text)
-    yield from (("gists", lesson) for lesson in of_gists.lessons(at_home))
-    yield from _lessons_put_together(at_home)
+        yield from _without_gist("house", home.whole(text, speaker, at), text)
+    yield from (("gists", lesson) for lesson in of_gists.lessons(home))
+    yield from _lessons_put_together(home)
     for intent, speaker, text in ways.said():
-        yield "intents", _of_intent("house", at_home.whole(text, speaker, ways.WEDNESDAY), intent)
+        yield "intents", _of_intent("house", home.whole(text, speaker, ways.WEDNESDAY), intent)
     for words, why in absences.said():
-        said = at_home.whole(words, ways.MEMBER, ways.WEDNESDAY)
+        said = home.whole(words, ways.MEMBER, ways.WEDNESDAY)
         yield "reasons", Lesson("house", *_both(reasons.of_reason(said)), why)
 
 
@@ -122,9 +122,9 @@ NAMES_IN = 3
 """One report of so many teaches of names, too; what is said beside names is learnt better from people."""
 
 
-def _lessons_put_together(at_home: Reader) -> Iterator[tuple[str, Lesson]]:
+def _lessons_put_together(home: Reader) -> Iterator[tuple[str, Lesson]]:
     def taught(text: str, slots: Slots) -> Iterator[tuple[str, Lesson]]:
-        whole = at_home.whole(text, ways.SECRETARY, ways.WEDNESDAY)
+        whole = home.whole(text, ways.SECRETARY, ways.WEDNESDAY)
         return _taught_by_meeting("house", tallying.tally(take_topic(whole)[1]), slots)
 
     for number, (text, slots) in enumerate(gatherings.reports()):
@@ -291,7 +291,7 @@ def _of_free_words() -> bytes:
     marked = of_words.examples(conversations.reader(), sorted((house.HERE / "words").glob("*.tsv")))
     promised = list(of_words.examples(conversations.reader(), [house.HERE / "words" / "dialogs.tsv"]))
     labelled = (
-        one for _, said, meant in _messages(with_slots=True) for one in of_words.of_a_corpus(said, meant)
+        one for _, said, meant in messages(with_slots=True) for one in of_words.of_a_corpus(said, meant)
     )
     return of_words.learnt([*marked, *labelled, *promised * SURELY], fingerprint(), FAINT[free_words.TABLE])
 
@@ -300,32 +300,32 @@ def _lessons_of(name: str) -> Iterable[Lesson]:
     """Most tables weigh what those before them say, so none is made before its turn."""
     match name:
         case dictation.TABLE:
-            marked = {said.text: corpus for corpus, said, _ in _messages()}
+            marked = {said.text: corpus for corpus, said, _ in messages()}
             return (one for text, corpus in marked.items() for one in pauses.lessons(corpus, text))
         case matters.TABLE:
             return (
                 one
-                for corpus, said, meant in _messages()
+                for corpus, said, meant in messages()
                 for one in seams.lessons(corpus, dictation.with_its_pauses(said), meant)
             )
         case sifting.TABLE:
             return _of_rivals()
         case two_answers.TABLE:
-            return of_answers.lessons(_at_home())
+            return of_answers.lessons(at_home())
         case _:
             return (lesson for table, lesson in _all_lessons() if table == name)
 
 
 def _of_rivals() -> Iterator[Lesson]:
     """Only what has its slots written down can teach it; the house's own sentences must come out right."""
-    for corpus, said, meant in _messages(with_slots=True):
+    for corpus, said, meant in messages(with_slots=True):
         for one in of_rivals.lessons(corpus, dictation.with_its_pauses(said).in_its_mood(), meant):
             yield replace(one, counts=SURELY) if corpus == "house" else one
-    at_home = _at_home()
+    home = at_home()
     for text, plain in slips.said():
-        said = _heard(at_home, text, ways.SECRETARY, ways.WEDNESDAY)
+        said = _heard(home, text, ways.SECRETARY, ways.WEDNESDAY)
         yield from of_rivals.lessons(
-            "house", said, _plainly(_heard(at_home, plain, ways.SECRETARY, ways.WEDNESDAY))
+            "house", said, _plainly(_heard(home, plain, ways.SECRETARY, ways.WEDNESDAY))
         )
 
 
@@ -336,15 +336,15 @@ def _plainly(said: Said) -> Sequence[Reading]:
     return FILLS[intent](prepared(as_items(said) if intent in OF_ITEMS else said, intent))
 
 
-def _messages(*, with_slots: bool = False) -> Iterator[tuple[str, Said, Sequence[Reading]]]:
+def messages(*, with_slots: bool = False) -> Iterator[tuple[str, Said, Sequence[Reading]]]:
     """All that people have said, marked, with its corpus and what it is about."""
-    at_home, people = _at_home(), house.roster()
+    home, people = at_home(), house.roster()
     for collection in house.collections():
         for one in house.utterances(collection):
-            said = at_home.marked(one.text, people.named(one.who)[0], one.at)
+            said = home.marked(one.text, people.named(one.who)[0], one.at)
             yield "house", said, [Reading(Intent(given["intent"]), given["slots"]) for given in one.readings]
     for code, who, at, text in () if with_slots else house.short_sayings():
-        yield "house", at_home.marked(text, people.named(who)[0], at), [Reading(Intent(code))]
+        yield "house", home.marked(text, people.named(who)[0], at), [Reading(Intent(code))]
     for corpus, line in _lines():
         yield corpus, reader().marked(line.text, line.speaker, line.at), line.readings
 
@@ -353,7 +353,7 @@ def _lines() -> Iterator[tuple[str, Line]]:
     return ((name, line) for name in names() if not name.startswith(WAITING) for line in lines(name))
 
 
-def _at_home() -> Reader:
+def at_home() -> Reader:
     return Reader(house.roster(), load_calendar(), shipped_standard())
 
 

@@ -79,7 +79,8 @@ def packed_weights(
 def _packed(head: dict[str, object], rows: dict[int, dict[int, int]]) -> bytes:
     """A line of JSON; the features in order; how many weights each has; for which answers; the weights.
 
-    Of each feature only the gap to the one before is told, and of all gaps byte by byte: so they pack well.
+    Of each feature only the gap to the one before is told, and of all gaps byte by byte: so they pack well,
+    each part by a code of its own.
     """
     keys = sorted(rows)
     gaps = array("I", (key - before for before, key in pairwise([0, *keys]))).tobytes()
@@ -90,7 +91,9 @@ def _packed(head: dict[str, object], rows: dict[int, dict[int, int]]) -> bytes:
         bytes(answer for key in keys for answer in rows[key]),
         array("b", (steps for key in keys for steps in rows[key].values())).tobytes(),
     )
-    return zlib.compress(b"".join(parts), 9)
+    packer = zlib.compressobj(9, memLevel=9, strategy=zlib.Z_FILTERED)
+    apart = [packer.compress(part) + packer.flush(zlib.Z_FULL_FLUSH) for part in parts]
+    return b"".join([*apart, packer.flush()])
 
 
 _examples: list[Example] = []

@@ -53,7 +53,7 @@ def of_the_last_deed(
     own = work.own.last(message.sender.account, message.at - _how_long(said))
     if own is not None and own.talk is not None:
         return _talked_on(work.studies.told_with(own.talk), said)
-    before = _as_said(own, message) if own is not None else None
+    before = as_said(own, message) if own is not None else None
     if before is None or said.says(Cue.ANOTHER_KIND_OF_RECORD):
         return None
     if more and not unclear:
@@ -131,7 +131,7 @@ def _tells(slot: str, said: Said) -> bool:
     return slot == "reason" or Cue.WHAT_WAS_STUDIED.is_in(said.text)
 
 
-def _as_said(own: OwnRecord, message: Message) -> Reading | None:
+def as_said(own: OwnRecord, message: Message) -> Reading | None:
     """The words for a record of oneself; None for what has a card of its own, or is of somebody else."""
     leave, study, mark, account = own.leave, own.study, own.mark, message.sender.account
     if leave is not None and leave.account == account == leave.asked_by:

@@ -128,6 +128,8 @@ def _may_be_more(said: Said, understanding: Understanding) -> bool:
         or (said.first(NAME) and _tells_who(said.aside()))
     ):
         return True
+    if understanding.readings[0].intent is Intent.QUERY_REMINDERS and not said.speaker.roles:
+        return True  # 你已经提醒过他们了？
     if has_gist(understanding):
         return not said.puts_a_question
     if not said.puts_a_question and understanding.readings[0].intent in _SOUND_LIKE_A_TOPIC:

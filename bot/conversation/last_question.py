@@ -92,7 +92,7 @@ def continued(message: Message, waits: Pending | None, work: Work, reader: Reade
         waits: what waits for an answer; if it was shown after the question, the words are about that.
     """
     text = clean(message.text)
-    last = _last(message, work)
+    last = kept(message, work)
     if waits is not None and (last is None or waits.asked_at > last.asked_at):
         return None
     before = asked_last(message, work)
@@ -162,13 +162,13 @@ def same_document(message: Message, understanding: Understanding, work: Work) ->
 
 def asked_last(message: Message, work: Work) -> Reading | None:
     """What was asked a moment ago."""
-    last = _last(message, work)
+    last = kept(message, work)
     return None if last is None else Reading(Intent(last.readings[0]["intent"]), last.readings[0]["slots"])
 
 
 def meeting_asked_about(message: Message, work: Work) -> Slots:
     """Its kind and time, as far as the last question names them; that may have been one about the rules."""
-    last = _last(message, work)
+    last = kept(message, work)
     if last is None:
         return {}
     said = message.reader.marked(last.question, message.sender, message.at)
@@ -177,11 +177,11 @@ def meeting_asked_about(message: Message, work: Work) -> Slots:
 
 
 def asked_since(message: Message, moment: datetime, work: Work) -> bool:
-    last = _last(message, work)
+    last = kept(message, work)
     return last is not None and last.asked_at > moment
 
 
-def _last(message: Message, work: Work) -> Pending | None:
+def kept(message: Message, work: Work) -> Pending | None:
     last = work.pending.get(_place(message.address))
     fresh = last is not None and last.expires_at > message.at and last.asked_at.date() == message.today
     return last if fresh else None

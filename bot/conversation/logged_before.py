@@ -1,17 +1,24 @@
 """What is said of a meeting that has been logged: more about it, or that another one was held with it."""
 
-from datetime import date
+from datetime import date, timedelta
+from math import inf
 
 from bot.affairs.meetings import existing
 from bot.conversation.just_said import JUST
+from bot.conversation.known_leave import EXCUSED
 from bot.conversation.own_record import last_meeting
 from bot.conversation.router import Message
-from bot.domain.activity import Activity, Event, Presence
-from bot.language.intents import Intent, Reading, Slots, Understanding
+from bot.domain import permissions
+from bot.domain.activity import Activity, Event, Presence, due_people
+from bot.language.cards import on_record, roll
+from bot.language.cards.on_record import Logged
+from bot.language.intents import Intent, Reading, Slots, Sure, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import EVENT, NAME, NUMBER
 from bot.language.marking.said import Said, reading
+from bot.language.slots.nudging import WORDS
+from bot.language.weighed.free_words import is_weighed
 from bot.language.weighed.reasons import reason
 from bot.store.work import Work
 
@@ -28,6 +35,111 @@ def of_a_logged_one(
     if said.says(Cue.HELD_WITH_IT) and (last := last_meeting(message, work, JUST)) is not None:
         return _held_with(last, said, work)
     return _excused(message, understanding, said, work) or _more_of_it(message, understanding, said, work)
+
+
+def corrected(
+    message: Message, read: Understanding, work: Work, *, surely: bool = False
+) -> Understanding | None:
+    """The record that the words put right, and how; None where they are about something else, or were read well enough."""
+    if (
+        not message.sender.offices
+        or message.tap is not None
+        or not read.readings
+        or _is_read_well(message, read)
+    ):
+        return None
+    said = message.reader.marked(message.text, message.sender, message.at)
+    speaks_for_it = on_record.weight(on_record.of_the_message(said)) if is_weighed(said) else -inf
+    if not surely and speaks_for_it < (AT_A_LOSS if _leads_nowhere(read, said) else CLEARLY):
+        return None
+    own = work.own.last(message.sender.account, message.at - JUST)
+    if own is not None and own.kind != "activity" and said.event() is None and said.first(NAME) is None:
+        return None  # it is of what he has just written
+    record = on_record.meant(said, _recent(message, work))
+    slots = on_record.changes(said, record) if record is not None else {}
+    if record is None or not slots or _is_another_meeting(said, read, record, slots):
+        return None
+    not_excused = [
+        name for name in slots.get("absent", ()) if roll.part_of(record.card.slots, name) == "leave"
+    ]
+    return Understanding(
+        (reading(Intent.AMEND, **slots, record=record.id, **{EXCUSED: not_excused or None}),)
+    )
+
+
+AT_A_LOSS, CLEARLY = -0.7, 0.0
+"""So much must speak for a correction where nothing else was understood, and so much where something was."""
+RECENT = timedelta(days=31)
+_COUNTED = frozenset({"due", "observers", "yes", "no", "abstain", "count", "points", "resolutions", "branch"})
+
+
+def _is_read_well(message: Message, read: Understanding) -> bool:
+    """Numbers are put right by their labels; and who tells who all came logs the meeting anew."""
+    first = read.readings[0]
+    if first.intent is Intent.AMEND and "record" in first.slots:
+        return True
+    if read.asked is not None or first.intent not in (Intent.AMEND, Intent.LOG_MEETING):
+        return WORDS in first.slots
+    if first.intent is Intent.LOG_MEETING:
+        return message.says(Cue.ALL_OTHERS_CAME)
+    return not _COUNTED.isdisjoint(first.slots) or ("present" in first.slots and message.says(Cue.HEADS))
+
+
+def _is_another_meeting(said: Said, read: Understanding, record: Logged, slots: Slots) -> bool:
+    """One of another day is not that record with its day put right, unless he says so."""
+    told = read.readings[0]
+    event = told.slots.get("event") if told.intent is Intent.LOG_MEETING and read.asked is None else None
+    if event not in (None, record.card.slots["event"]) and said.event_code() == event:
+        return True
+    on = slots.get("to") or (
+        told.slots.get("date") if told.intent is Intent.LOG_MEETING and said.names_a_day() else None
+    )
+    if on in (None, record.card.slots["date"]):
+        return False
+    return not said.says(Cue.PUTS_RIGHT) and not (record.just and set(slots) == {"to"})
+
+
+def _leads_nowhere(read: Understanding, said: Said) -> bool:
+    """Or to a deed of his own, though he speaks of a colleague."""
+    first = read.readings[0]
+    if (
+        first.intent in (Intent.CHECK_IN, Intent.LEAVE)
+        and {"name", "names"}.isdisjoint(first.slots)
+        and said.known()
+    ):
+        return True
+    unclear = read.asked is not None or read.sure is not Sure.QUITE
+    return unclear or read.readings[0].intent in (
+        Intent.OTHER,
+        Intent.AMEND,
+        Intent.LOG_MEETING,
+        Intent.QUERY_RULE,
+    )
+
+
+def _recent(message: Message, work: Work) -> list[Logged]:
+    """Those that he may correct, the newest last."""
+    by, today, last = message.sender, message.today, last_meeting(message, work, JUST)
+    return [
+        Logged(
+            one.id,
+            reading(Intent.LOG_MEETING, **_as_told(one), **_who_came(one, work)),
+            frozenset(
+                due.name for due in due_people(message.roster, one.event, one.branch, one.held_on, one.group)
+            ),
+            just=last is not None and last.id == one.id,
+        )
+        for one in work.records.find(by.branch, today - RECENT, today)
+        if one.due is not None and permissions.may_log(by, one, today)
+    ]
+
+
+def _as_told(record: Activity) -> Slots:
+    return {
+        "event": record.event.value, "date": record.held_on, "group": record.group, "time": record.starts_at, "minutes": record.minutes,
+        "place": record.place, "topic": record.topic, "chair": record.chair, "recorder": record.recorder,
+        "lecturer": next(iter(record.lecturers), None),
+    }  # fmt: skip
 
 
 def _excused(message: Message, understanding: Understanding, said: Said, work: Work) -> Understanding | None:
@@ -85,7 +197,14 @@ def _held_with(last: Activity, said: Said, work: Work) -> Understanding | None:
         return None
     if said.glance(Tense.PAST) not in (None, last.held_on):
         return None
-    slots = {"event": events.pop().value, "date": last.held_on, "group": last.group, **_who_came(last, work)}
+    heads = {"due": last.due, "present": last.present}
+    slots = {
+        "event": events.pop().value,
+        "date": last.held_on,
+        "group": last.group,
+        **heads,
+        **_who_came(last, work),
+    }
     return Understanding((reading(Intent.LOG_MEETING, **slots),))
 
 
@@ -94,7 +213,9 @@ def _who_came(record: Activity, work: Work) -> Slots:
     on_leave = [
         reading(Intent.LEAVE, name=one.name, reason=one.reason and one.reason.value).slots
         for one in marks
-        if one.presence is Presence.ON_LEAVE
+        if one.presence in (Presence.ON_LEAVE, Presence.MADE_UP)
     ]
-    absent = [one.name for one in marks if one.presence is Presence.ABSENT]
-    return {"due": record.due, "present": record.present, "leave": on_leave or None, "absent": absent or None}
+    absent, late = (
+        [one.name for one in marks if one.presence is part] for part in (Presence.ABSENT, Presence.LATE)
+    )
+    return {"leave": on_leave or None, "absent": absent or None, "late": late or None}

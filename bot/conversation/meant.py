@@ -42,7 +42,8 @@ def by_name(message: Message, alone: Understanding, work: Work) -> tuple[Message
     text = pronouns.spelled_out(said, word, names)
     found = message.reader.closely(text, message.sender, message.at)
     carried = str([one.slots.get(slot) for one in found.readings for slot in _WHO])
-    if found.asked is not None or found.sure is Sure.HARDLY or any(name not in carried for name in names):
+    in_doubt = found.sure is Sure.HARDLY or (found.asked is not None and not found.asked.lacks)
+    if in_doubt or any(name not in carried for name in names):
         return None
     if any(one.intent in WRITES - _SHOWN_FIRST for one in found.readings) or found.parts:
         return None

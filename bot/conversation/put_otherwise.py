@@ -3,15 +3,17 @@
 It is changed as its card would have been, and shown; with the yes it takes the place of the record.
 """
 
-from bot.conversation.completing import INSTEAD
+from bot.conversation.completing import INSTEAD, STUDIES, as_said
 from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.just_said import JUST
+from bot.conversation.leave_again import REPLACES
 from bot.conversation.router import Message
 from bot.domain.ledger import Service
-from bot.language.cards.card_changes import with_changes
+from bot.language.cards.card_changes import as_weighed, with_changes
 from bot.language.cards.company import company
 from bot.language.cards.new_names import PEOPLE
-from bot.language.intents import Intent, Reading, Settles, Sure, Understanding, Waiting
+from bot.language.choice.offering import shall_i
+from bot.language.intents import Asked, Intent, Reading, Settles, Sure, Understanding, Waiting
 from bot.language.marking.cues import Cue
 from bot.language.marking.marks import NAME
 from bot.language.marking.said import Said, reading
@@ -31,7 +33,7 @@ def put_otherwise(
     if not said.says(Cue.PUTS_RIGHT) and not said.says(Cue.ONE_MORE_OF_THEM):
         return None
     own = work.own.last(message.sender.account, message.at - JUST)
-    before = _as_told(own, said, work) if own is not None else None
+    before = _as_told(own, work) if own is not None and (own.talk is None or said.first(NAME)) else None
     if (
         own is None
         or before is None
@@ -45,6 +47,22 @@ def put_otherwise(
     return Understanding(
         (Reading(before.intent, {**now.readings[0].slots, INSTEAD: [own.kind, own.id], SHOWN_FIRST: True}),)
     )
+
+
+def with_any_change(message: Message, said: Said, own: OwnRecord, work: Work) -> Understanding | None:
+    """The same of a leave and a study, too, where the words are known to change it; None where they change nothing."""
+    before = _as_told(own, work) or as_said(own, message)
+    if before is None or (said.says(Cue.OF_SERVICES) and not own.books):
+        return None
+    waiting = Waiting((before,))
+    now = as_weighed(with_changes(Settles.AMEND, said.aside(), waiting), said, waiting)
+    (changed, *_) = now.readings
+    if now.asked is not None or changed == before or {"count", "name"} & set(changed.slots):
+        return None
+    if own.leave is not None:
+        return Understanding((Reading(before.intent, {**changed.slots, REPLACES: own.leave.id}),))
+    instead = Reading(before.intent, {**changed.slots, INSTEAD: [own.kind, own.id], SHOWN_FIRST: True})
+    return Understanding((instead,), Asked(shall_i(instead)) if before.intent in STUDIES else None)
 
 
 def _takes_one_off(said: Said, before: Reading) -> bool:
@@ -68,8 +86,8 @@ def _is_of_something_else(understanding: Understanding, said: Said) -> bool:
     return said.asks or named or of_days or any(one.intent not in may_be for one in understanding.readings)
 
 
-def _as_told(own: OwnRecord, said: Said, work: Work) -> Reading | None:
-    if own.talk is not None and said.first(NAME) is not None:
+def _as_told(own: OwnRecord, work: Work) -> Reading | None:
+    if own.talk is not None:
         names = [name for talk in work.studies.told_with(own.talk) for name in talk.partners]
         return reading(Intent.LOG_TALK, date=own.talk.on, names=names)
     service = own.books[0] if len(own.books) == 1 else None

@@ -17,7 +17,7 @@ from bot.conversation.held_together import of_them_all
 from bot.conversation.just_planned import of_a_plan
 from bot.conversation.just_said import JUST, of_the_last, one_more
 from bot.conversation.leave_again import of_the_leave_ahead, put_right, with_another_reason, with_other_days
-from bot.conversation.logged_before import of_a_logged_one
+from bot.conversation.logged_before import corrected, of_a_logged_one
 from bot.conversation.outcomes import of_a_record
 from bot.conversation.own_record import last_own
 from bot.conversation.put_otherwise import put_otherwise
@@ -25,6 +25,7 @@ from bot.conversation.quoting import before_guessing
 from bot.conversation.repeating import for_the_next
 from bot.conversation.router import Message
 from bot.conversation.same_branch import of_their_branch
+from bot.conversation.sequels import of_the_exchange
 from bot.conversation.spoken_of import of_the_last_answer, of_what_was_shown, shown_last
 from bot.conversation.talk_again import with_another_day
 from bot.conversation.verdicts import on_requests
@@ -72,6 +73,14 @@ def in_scene(message: Message, understanding: Understanding, work: Work, reader:
         return understanding
     if understanding.readings in _UNDOING and replies.is_own_reminder(shown_last(message, work)):
         return Understanding((Reading(Intent.NOTIFY, {"what": "forget_reminder"}),))
+    found = _with_what_is_known(message, understanding, work, reader)
+    found = corrected(message, found, work) or found
+    return of_the_exchange(message, found, work) or found
+
+
+def _with_what_is_known(
+    message: Message, understanding: Understanding, work: Work, reader: Reader
+) -> Understanding:
     said = reader.whole(message.text, message.sender, message.at)
     told = (
         (for_the_next(message, understanding, said, work) if understanding.readings else None)

@@ -9,6 +9,7 @@ from bot.affairs.house import House
 from bot.chat import ENTERED, NOTHING, Incoming, Reply
 from bot.conversation import (
     binding,
+    last_exchange,
     last_question,
     meant,
     pages,
@@ -71,6 +72,8 @@ class Dialogue:
         """What is asked, for what may go on with it."""
         incoming = heard.incoming
         last_question.remember(incoming.address, heard.text, heard.sense.understanding, incoming.at, work)
+        if any(one.intent is Intent.HELP and one.slots for one in heard.sense.understanding.readings):
+            last_exchange.keep(incoming.address, heard.text, incoming.at, work)
 
     def turn(self, heard: Heard, work: Work, *, may_write: bool = True) -> Reply:
         """Answer. A refusal undoes what its handler did and becomes a sentence.
@@ -98,9 +101,12 @@ class Dialogue:
             if heard.sense.only_reads and not _is_a_choice(message, work, may_write=may_write):
                 reply = own_matter(message, heard.sense.understanding, work, may_write=may_write)
                 return inviting(reply, message, work) if incoming.event == ENTERED else reply
-            return discreetly(message, self._in_context(message, heard.sense, work), work)
+            reply = discreetly(message, self._in_context(message, heard.sense, work), work)
         except Refusal as refused:
-            return whom.refusal(message, refused)
+            reply = whom.refusal(message, refused)
+        if may_write:
+            last_exchange.remember(message, reply, work)
+        return reply
 
     # ------------------------------------------------------------------ what was waiting
 

@@ -91,9 +91,11 @@ def correction(record: Activity, wanted: Activity, away: Away, marks: Sequence[A
     Raises:
         NumbersDoNotFit
     """
-    came = {person.account for person in away.came}
-    put_right = {*AWAY, *(() if came & {person.account for person in away.late} else (Presence.LATE,))}
-    returned = tuple(mark for mark in marks if mark.presence in put_right and mark.account in came)
+    late = {person.account for person in away.late}
+    came = {person.account for person in away.came} - late
+    returned = tuple(
+        mark for mark in marks if mark.presence in (*AWAY, Presence.LATE) and mark.account in came
+    )
     was = {mark.account: mark.presence for mark in marks}
     marked = [(p.name, was.get(p.account, Presence.PRESENT), presence) for p, presence, _ in away.marks]
     people = (
@@ -102,7 +104,9 @@ def correction(record: Activity, wanted: Activity, away: Away, marks: Sequence[A
     )
     after = _checked(wanted if wanted.present is not None else replace(wanted, present=record.present))
     if wanted.present is None:
-        after = _recounted(after, away, marks, sum(mark.presence in AWAY for mark in returned))
+        after = _recounted(
+            after, away, marks, sum(one.presence in AWAY and one.account in came | late for one in marks)
+        )
     return Correction(record, after, people, returned)
 
 

@@ -49,7 +49,13 @@ def scenes(said: Said, waiting: Waiting, by_rules: Sequence[Reading]) -> Iterato
 def edited(said: Said, waiting: Waiting, by_rules: Sequence[Reading]) -> tuple[Reading, ...]:
     """The card as it now stands."""
     each = (Reading(one.shown.intent, _edited(one)) for one in scenes(said, waiting, by_rules))
-    return tuple(each) or tuple(by_rules)
+    now = tuple(each)
+    in_vain = now == tuple(waiting.readings) and _IS_WRONG.match(said.words) is not None
+    return tuple(by_rules) if not now or in_vain else now
+
+
+_IS_WRONG = phrase("不对|错了")
+"""Who begins so does not leave the card as it is."""
 
 
 def slots_of(scene: Scene) -> list[str]:
@@ -100,7 +106,8 @@ def _with_its_people(scene: Scene) -> Values:
             continue
         why = _why(scene, one, roll.reason_of(scene.rules, one.value)) if part == "leave" else None
         now = roll.put(now, one.value, part, why)
-    return now
+    with_nobody = scene.shown.intent is Intent.LOG_TALK and not now.get("names")
+    return dict(scene.rules) if with_nobody else now
 
 
 _HE = phrase("(?<!其)[他她]")

@@ -20,6 +20,8 @@ class OwnWords:
     to_offer: re.Pattern[str] = phrase("")  # noqa: RUF009
     to_write: tuple[re.Pattern[str], ...] = ()
     nothing_but: re.Pattern[str] | None = None
+    plainly: re.Pattern[str] = phrase("(?!)")  # noqa: RUF009
+    """A gist that is asked for in just these words is not doubted."""
 
 
 _LIST = "(?:检查|问题|整改)+(?:清单|通知)"
@@ -81,7 +83,10 @@ OWN_WORDS: Mapping[str, OwnWords] = {
     "open_check_in": OwnWords(phrase("[签码到扫]|打卡|考勤|点名")),
     "relay": OwnWords(phrase("^(?!.*[批准]了)")),
     "inspected": OwnWords(phrase("^(?!.*(?:几个|几家|多少|哪[些几个]))")),
-    "inspectors": OwnWords(phrase("^(?!.*(?:异议|查出))")),
+    "inspectors": OwnWords(
+        phrase("^(?!.*(?:异议|查出))"),
+        plainly=phrase("那?(?:[我咱]们的?)?检查员(?:是|都?有)(?:谁|哪[个位些])[啊呀？]*"),
+    ),
     "to_verify": OwnWords(phrase("^(?!.*(?:异议|延期))")),
     Intent.CANCEL_ITEM: OwnWords(
         phrase("^(?!.*(?:描述|表述|几个字))(?:.*(?:[废撤删销消掉错除免]|不[算要成是对作]|没有?这|重复))"),
@@ -133,6 +138,9 @@ OWN_WORDS: Mapping[str, OwnWords] = {
     "wrong_record": OwnWords(unless_clear=phrase("[错漏改]|更正|申诉|缺|请假|没有?[我记登]|明明|不对")),
     "wrong_points": OwnWords(phrase("分|扣|评")),
     "who_logs_a_talk": OwnWords(phrase("[谈聊唠谝]|龙门阵|交[心流]")),
+    "talked": OwnWords(phrase("[谈聊唠谝]|龙门阵|交[心流]|倾偈|摆过")),
+    "served": OwnWords(phrase("志愿|义工|共建|服务|普法|公益|雷锋")),
+    "frequency": OwnWords(phrase("[几多每隔]|一[年月季次回]|截止|期限|之?前|什么时候|啥时|频|必须|好久")),
     "pledging": OwnWords(phrase("诺|创绩|先锋")),
     "contact": OwnWords(phrase("电话|手机|号码|联系|[楼屋]|办公|分机|座机|微信|短号|哪儿?找")),
     "few_stars": OwnWords(phrase("星")),

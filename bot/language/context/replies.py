@@ -72,3 +72,26 @@ def terms_in(shown: str) -> str:
 def is_a_roll(shown: str) -> bool:
     """Of a session that the branch has not logged."""
     return "未签到" in shown
+
+
+_ABOUT_THE_LAST = phrase("刚才|好的。$|好的，没有告诉|不客气|没有听懂|知道了，这句话没有登记")
+_REFERS = phrase("可以[找问]|请[找问]|让我转告|没有告诉|“跟书记说一声”")
+_SENT = phrase("(?:正在|上班时间再)(?:转告|通知|提醒)|已转告|已再次提醒")
+
+
+def is_about_the_last(shown: str) -> bool:
+    """It begins no matter of its own."""
+    return _ABOUT_THE_LAST.match(shown) is not None
+
+
+def refers_to_somebody(shown: str) -> bool:
+    return _REFERS.search(shown) is not None
+
+
+def has_sent(shown: str) -> bool:
+    return _SENT.match(shown) is not None
+
+
+def is_a_notice(shown: str) -> bool:
+    """Said unasked."""
+    return shown.startswith("【") and not shown.startswith("【请确认】")

@@ -9,8 +9,10 @@ from bot.language.exactly.gists import WHO_LOGS, has_gist, may_have_one, refined
 from bot.language.exactly.kernel import by_its_kernel
 from bot.language.exactly.named_at_all import names_its_subject
 from bot.language.exactly.narrowing import may_be_narrowed, narrowed
+from bot.language.exactly.relaying import passed_on
 from bot.language.exactly.sureness import with_sureness
 from bot.language.exactly.two_answers import in_two, may_need_two
+from bot.language.exactly.urged import of_those_listed
 from bot.language.exactly.worded import may_be_worded, worded
 from bot.language.intents import Intent, PartSaid, Reading, Sure, Understanding
 from bot.language.marking.mood import forwarded
@@ -32,12 +34,16 @@ class Closely:
     def read(self, text: str) -> Understanding:
         plainly = self.plainly(text)
         found = self._one(text, plainly)
-        if not may_need_two(text) or found.readings[0].intent in _AS_READ or forwarded(text):
+        if found.readings[0].intent in _AS_READ:
+            return found
+        if (word := passed_on(self.marked(text), found, self._part)) is not None:
+            return word
+        if not may_need_two(text) or forwarded(text):
             return found
         if found.readings[0].slots.get("kind") == WHO_LOGS:
             return found  # he has asked whether, and nothing of it is logged
         found = in_two(with_its_pauses(self.marked(text)), found, plainly, self._part)
-        found = self._with_its_leave(text, found, plainly)
+        found = of_those_listed(self._with_its_leave(text, found, plainly))
         return by_its_kernel(self.whole(text), found, lambda part: (self._part(part), self.whole(part)))
 
     def _with_its_leave(self, text: str, found: Understanding, plainly: Understanding) -> Understanding:
@@ -66,5 +72,5 @@ class Closely:
         said = self.whole(text)
         found = with_sureness(said, found)
         found = narrowed(said, found) if may_be_narrowed(found) else found
-        found = closer(text, said, found, self.plainly, self.marked, self.names)
+        found = closer(text, said, found, self.plainly, self.names)
         return worded(self.marked(text), found) if may_be_worded(found) else found

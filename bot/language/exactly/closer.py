@@ -3,18 +3,18 @@
 All of it goes by the words and by who says them. What needs the store is the scene's (bot/conversation/scene.py).
 """
 
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 
 from bot.language.cards.card_matters import by_its_sign_ins
 from bot.language.exactly.colleagues import how_often_each_came, what_they_owe, who_they_are
 from bot.language.exactly.detours import Read, without_detour
 from bot.language.exactly.doubts import forgotten
-from bot.language.exactly.for_others import whose_make_up
+from bot.language.exactly.for_others import never_his_own, whose_make_up
 from bot.language.exactly.gists import has_gist
+from bot.language.exactly.looking_back import looked_back_on
 from bot.language.exactly.overseeing import for_a_report, of_the_inspectors, of_those_he_oversees, widened
-from bot.language.exactly.own_notice import of_a_service, to_inspectors, to_members
+from bot.language.exactly.own_notice import of_a_service, to_inspectors
 from bot.language.exactly.rather import rather
-from bot.language.exactly.relaying import may_be_passed_on, ordered, passed_on
 from bot.language.exactly.whose_problem import branches_named, with_their_branches
 from bot.language.intents import Intent, Reading, Understanding
 from bot.language.marking.said import Said, reading
@@ -33,7 +33,6 @@ def closer(
     said: Said,
     understanding: Understanding,
     read: Read,
-    marked: Callable[[str], Said],
     names: Sequence[str],
 ) -> Understanding:
     """As it was understood, where nothing is closer."""
@@ -52,10 +51,8 @@ def closer(
     meant = (
         to_inspectors(said)
         or of_a_service(said, understanding)
-        or to_members(said, understanding)
-        or (passed_on(marked(text), understanding) if may_be_passed_on(text) else None)
-        or ordered(said, understanding)
         or for_a_report(said, understanding)
+        or looked_back_on(said, understanding)
         or what_they_owe(said, understanding)
         or rather(said, understanding)
         or who_they_are(said, understanding, names)
@@ -72,6 +69,7 @@ def closer(
         ) or understanding
     return (
         whose_make_up(said, understanding)
+        or never_his_own(said, understanding)
         or _forgotten(text, read)
         or _one_inspection(said, understanding)
         or with_its_pledges(said, understanding)

@@ -94,7 +94,9 @@ _ANY_CLAUSE = phrase("[^，。；！？\n]+")
 _MADE_UP = phrase("补|自学|[学看]完")
 _NOT_HIM = phrase("不是(?:说|给)?我(?:的|自己)?|我(?:是说|说的是)")
 _OF_HIMSELF = phrase("(?<![帮给跟让替向和对诉])(?:我|本人)(?![们组])(?!(?:也|就)?[帮给替代][他她])")
-_OF_SOMEBODY_ELSE = phrase("(?<![其跟和给向找])[他她](?:已经?|都|也)*补|[帮替给][他她][登记]")
+_OF_SOMEBODY_ELSE = phrase(
+    "(?<![其跟和给向找])[他她](?:(?:已经?|都|也)*|[^，。我]{0,10}算已?)补|[帮替给][他她][登记]"
+)
 _BESIDE_HIM = phrase(f"[跟和同与向找请]{NAME}|{NAME}(?:同志)?(?:你好|您好|好|，|：|[发给借转讲让催叫])")
 
 
@@ -122,6 +124,24 @@ def whose_make_up(said: Said, read: Understanding) -> Understanding | None:
     return Understanding(readings, read.asked if len(read.readings) > 1 else None)
 
 
+_HAS_COME = phrase(f"(?P<who>{NAME})(?:同志)?(?:也|已经?|刚才?|人)*[到来]了[^我俺]*")
+_FOR_SOMEBODY = phrase("(?:那|就|你|请)*[给帮替][他她][^，。我]{0,6}假[^我]*")
+
+
+def never_his_own(said: Said, read: Understanding) -> Understanding | None:
+    """张明到了，刚跑来补签了; 给他补个假, where nobody has been named."""
+    one, *others = read.readings
+    if others or not {"name", "names"}.isdisjoint(one.slots):
+        return None
+    if one.intent is Intent.LEAVE and _FOR_SOMEBODY.fullmatch(said.text):
+        return Understanding((Reading(Intent.OTHER, {"kind": "whose leave"}),))
+    found = _HAS_COME.fullmatch(said.text) if one.intent is Intent.CHECK_IN and read.asked is None else None
+    called = said.marks.value(found["who"]) if found else None
+    if called is None or called.person in (None, said.speaker) or is_office(called.words):
+        return None
+    return Understanding((Reading(Intent.CHECK_IN, {**one.slots, "names": [called.person.name]}),))
+
+
 _CONCERNS_ONE = phrase("[让叫喊和跟]")
 _IS_TO_DO = phrase(
     f"(?<![{NAME[1:-1]}医生导])(?:让|叫|喊)({NAME})(?:同志)?(?![^，。]*(?:[了过]|帮我[请说]))[^，。]"
@@ -140,6 +160,13 @@ def asked_of(said: Said) -> Person | None:
     """考勤让陈娟记"""
     found = _IS_TO_DO.search(said.text)
     return next(iter(said.part(found[1]).known()), None) if found else None
+
+
+def what_is_asked(said: Said) -> str:
+    """Of him, in words to him: 请您替我主持."""
+    found = _IS_TO_DO.search(said.text)
+    rest = _ANY_CLAUSE.match(said.text, found.end(1)) if found else None
+    return f"请您{said.plain(rest[0]).removeprefix('同志')}" if rest else ""
 
 
 def with_him(said: Said) -> list[Person]:

@@ -9,6 +9,7 @@ from bot.language.intents import Slots
 from bot.language.marking.branches import ALL, OWN
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import BRANCH, DAY, EVENT, NAME, NUMBER, PERIOD
+from bot.language.marking.numbers import small
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.slots.nudging import POST, WORDS, addressed_post, as_a_notice
@@ -97,15 +98,61 @@ def _by_their_numbers(said: Said) -> Slots:
     return {"branches": named} if len(named) > 1 else {}
 
 
+def _who_talked(said: Said) -> Slots:
+    """Also who is called by his office, and he himself."""
+    people = [*[said.speaker] * said.has(_HE_TALKED), *said.known()]
+    return {"names": list(dict.fromkeys(one.name for one in people)) or None}
+
+
+_HE_TALKED = phrase("(?:[找跟和同与]我|我(?![们想要看问得]|[打准需])[^，。]{0,10})(?:[谈聊]|交心)|我的谈")
+
+
+def _side_by_side(said: Said) -> Slots:
+    """一组和二组哪个好, 这季度比三季度."""
+    spans = [said.part(mark).span(Tense.PAST) for mark in re.findall(PERIOD, said.text)]
+    periods = sorted({(one["from"], one["to"]) for one in spans if one})
+    compares = len(set(_GROUPS.findall(said.words))) > 1 or _EACH_GROUP.search(said.words)
+    return {
+        **_so_far(said),
+        **(
+            {"periods": [list(one) for one in periods], "period": None}
+            if periods[1:] and said.has(_THAN)
+            else {}
+        ),
+        **({"group": None, "each_group": True} if compares else {}),
+    }
+
+
+_GROUPS = phrase("([一二三四五六1-6]|[我咱]们?|本)党?小?组(?![织长])")
+_EACH_GROUP, _THAN = phrase("(?:[两俩各哪]个?)党?小?组(?![织长])"), phrase("比|[升降]|[好差]了?还是")
+
+
+def _so_far(said: Said) -> Slots:
+    """到年底还来得及吗 asks of the year, and not of its last day."""
+    period, lately = said.span(Tense.PAST), _LATELY.search(said.words)
+    if period is None and lately is not None:
+        months = 6 if lately["half"] else small(lately["months"].replace("两", "二")) or 1
+        first = max(said.today - A_MONTH * months, said.today.replace(month=1, day=1))
+        return {"period": {"from": str(first), "to": str(said.today)}}
+    return {"period": None} if period and period["from"] > str(said.today) else {}
+
+
+A_MONTH = timedelta(days=31)
+_LATELY = phrase("[近这](?:(?P<months>[一两二三四五六1-6])个月|(?P<half>半年))")
+
+
 _A_GROUP = phrase(f"{NUMBER}党?小?组")
 _MORE: Mapping[str, Callable[[Said], Slots]] = {
     "merging": _events,
+    "talked": _who_talked,
+    "often_away": _side_by_side,
+    **dict.fromkeys(("colleague_year", "short_of_hours"), _so_far),
     "held": _events,
     "totals": _events,
     "urge_leaders": lambda said: {"group": None} if len(_A_GROUP.findall(said.text)) > 1 else {},
     "inspected": _by_their_numbers,
     **dict.fromkeys(
-        ("what_counts", "what_to_keep", "wrong_points", "one_indicator"),
+        ("frequency", "what_counts", "what_to_keep", "wrong_points", "one_indicator"),
         lambda said: {"indicator": said.indicator()},
     ),
     "indicators": lambda said: {"aspect": said.aspect()},

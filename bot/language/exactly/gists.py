@@ -31,12 +31,12 @@ UNNAMED = 0.3
 
 GISTS: Mapping[str, tuple[Intent, Slots]] = {
     **{gist: (Intent.WHOAMI, {"what": gist}) for gist in ("members", "officers", "expected", "own_joining")},
-    **{gist: (Intent.QUERY_MISSING, {"what": gist}) for gist in ("held", "owed", "inspectors", "totals", "behind", "colleague_year", "logged_late", "lectured")},
+    **{gist: (Intent.QUERY_MISSING, {"what": gist}) for gist in ("held", "owed", "inspectors", "totals", "behind", "colleague_year", "logged_late", "lectured", "talked", "served")},
     **{gist: (Intent.QUERY_OWN, {"what": gist}) for gist in ("own_dues", "own_service", "recorded", "why_refused", "own_pledge", "own_points")},
     **{gist: (Intent.QUERY_RULE, {"what": gist}) for gist in (
         "must_make_up", "cost_of_absence", "cost_of_problem", "veto", "applying", "standard", "logging_late", "lateness", "asking_leave",
         "three_meetings", "merging", "probationary_rights", "counting", "what_counts", "rectifying", "results", "indicators",
-        "more_hours", "what_to_keep", "duty_report", "pledging",
+        "more_hours", "frequency", "what_to_keep", "duty_report", "pledging",
     )},
     **{gist: (Intent.HELP, {"what": gist}) for gist in (
         "paying", "by_proxy", "drafting", "transfer", "hand_in", "relay", "photos", "paid", "will_come", "forms", "beyond",
@@ -68,6 +68,7 @@ _OF_ALL_BRANCHES = {
     "lectured": "lecturing",
     "held": "totals",
     "own_service": "totals",
+    "served": "totals",
     "own_year": "totals",
     "owed": "behind",
     "often_away": "turnout_each",

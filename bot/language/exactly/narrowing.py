@@ -3,12 +3,13 @@
 An answer that leaves out what was named is the answer to another question [talk 15].
 """
 
+import re
 from collections.abc import Callable, Mapping
 from dataclasses import replace
 from datetime import timedelta
 
 from bot.domain.activity import Event
-from bot.domain.people import Role
+from bot.domain.people import Office, Role
 from bot.domain.permissions import LEADING, RECORDING
 from bot.language.cards.card_words import what_is_left
 from bot.language.exactly import particulars
@@ -17,6 +18,7 @@ from bot.language.exactly.gists import GIST
 from bot.language.exactly.side_by_side import for_each, of_each_named
 from bot.language.intents import Intent, Reading, Slots, Sure, Understanding
 from bot.language.marking.branches import ALL, OWN
+from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import BRANCH, DAY, EVENT, NAME, PERIOD
 from bot.language.marking.said import Said, reading
@@ -188,7 +190,7 @@ def _of_the_branch(said: Said, asked: Reading) -> Reading:
     """二组的会开了没 is of that group's meeting, whoever else is named; 开了几次 is of what was held."""
     if _WHETHER_I_AM_DOWN.search(said.words) and GIST not in asked.slots:
         return _own(said, reading(Intent.QUERY_OWN, what="attendance", period=asked.slots.get("period")))
-    slots = {**asked.slots, **_of_group(said)}
+    slots = {**asked.slots, **({} if "each_group" in asked.slots else _of_group(said))}
     if slots.get("duty") in OF_BRANCHES and "name" in slots and (named := said.known()):
         slots["branch"] = named[0].branch  # 方浩签收了没有: a secretary signs for his branch
         del slots["name"]
@@ -214,6 +216,8 @@ def _of_the_branch(said: Said, asked: Reading) -> Reading:
         slots["what"] = "totals" if slots.get("branch") == ALL else "held"
         slots["events"] = list(dict.fromkeys(one.event.value for one in said.values(EVENT) if one.event))
         slots.setdefault("period", {"from": f"{said.today.year}-01-01", "to": f"{said.today.year}-12-31"})
+    if slots.get("what") == "held" and "event" not in slots and said.says(Cue.OF_SERVICES):
+        slots["what"] = "served"
     return Reading(asked.intent, slots)
 
 
@@ -228,6 +232,8 @@ def _coming(said: Said, asked: Reading) -> Reading:
 
 
 _OUR_GROUP = phrase("(?:我们?|咱们?)[那这]个?党?小?组")
+_BOTH_GROUPS = phrase("(?:两个|俩|各个?)党?小?组(?![织长])")
+_OF_ALL_GROUPS = phrase("[两俩各哪别]|其[他它]|支部|都开")
 _A_GROUP = phrase("([一二三四五六1-6]|我们)党?小?组(?!织)")
 
 
@@ -243,9 +249,13 @@ def _not_next_year(said: Said, slots: Slots) -> Slots:
 
 
 def _of_group(said: Said) -> Slots:
-    if len(set(_A_GROUP.findall(said.words))) > 1:
-        return {}
+    if len(set(_A_GROUP.findall(said.words))) > 1 or _BOTH_GROUPS.search(said.words):
+        meet = said.event() is None and _OF_ITS_MEETING.search(said.words)
+        return {"event": Event.GROUP_MEETING.value} if meet else {}
     group = said.group() or (said.speaker.group if _OUR_GROUP.search(said.words) else None)
+    only_leads = said.speaker.offices == {Office.GROUP_LEADER} and not _OF_ALL_GROUPS.search(said.words)
+    if group is None and only_leads and said.event_code() == Event.GROUP_MEETING and not said.names_a_day():
+        group = said.speaker.group
     if group is None:
         return {}
     meets = said.event() is None and _OF_ITS_MEETING.search(said.words)
@@ -284,6 +294,15 @@ def _of_points(said: Said, asked: Reading) -> Reading:
     return reading(asked.intent, **asked.slots, what="score_change", **since(said))
 
 
+def _of_a_correction(said: Said, told: Reading) -> Reading:
+    """议题补上：研究组织生活会方案 does not tell which meeting it is of."""
+    slots = {**told.slots, **what_is_left(said, told)}
+    named = [said.plain(one) for one in re.findall(EVENT, said.text)]
+    if "event" in slots and named and all(one in slots.get("topic", "") for one in named):
+        del slots["event"]
+    return Reading(told.intent, slots)
+
+
 _NARROWED: Mapping[Intent, Callable[[Said, Reading], Reading]] = {
     Intent.QUERY_OWN: _own,
     Intent.QUERY_MISSING: _of_the_branch,
@@ -299,7 +318,7 @@ _NARROWED: Mapping[Intent, Callable[[Said, Reading], Reading]] = {
         asked.intent, **{"event": said.event_code(), **asked.slots}
     ),
     Intent.REVOKE: particulars.of_a_revocation,
-    Intent.AMEND: lambda said, told: Reading(told.intent, {**told.slots, **what_is_left(said, told)}),
+    Intent.AMEND: _of_a_correction,
     Intent.QUERY_ITEMS: _of_problems,
     Intent.APPROVE: particulars.of_a_decision,
     Intent.REFUSE: particulars.of_a_decision,

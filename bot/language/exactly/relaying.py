@@ -1,129 +1,222 @@
-"""帮我转告方书记：任芳开庭晚到半小时: a word for somebody, which goes out as it was said, after a card.
+"""帮我转告方书记：任芳开庭晚到半小时: a word for somebody, which goes out as it was said, after a card [decision 44].
 
 A leave and a lateness of one's own have their own way; there the one who is to be told is only a messenger [talk 30].
+So have the notice of a meeting and the reminder of what is owed, unless more is to be said than these say.
 """
 
-import re
-from collections.abc import Sequence
+from collections.abc import Callable
 
-from bot.domain.people import Person
-from bot.language.exactly.gists import GIST
-from bot.language.exactly.own_notice import TO
-from bot.language.intents import NONE_OF_THESE, WRITES, Intent, Slots, Sure, Understanding
-from bot.language.marking.marks import NAME, NUMBER
+from bot.language.choice.offering import CARDS
+from bot.language.exactly.addressing import ALL, PASSED_ON, TO, Addressed, addressed, lettered
+from bot.language.intents import SAID, WRITES, Intent, PartSaid, Reading, Sure, Understanding
+from bot.language.marking.marks import DAY, EVENT, NAME, PART, TIME
+from bot.language.marking.mood import forwarded
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
-from bot.language.slots.free import free_words, from_first_to_last
 from bot.language.slots.nudging import WORDS
-from bot.language.weighed.free_words import Told, is_weighed
+from bot.language.slots.telling import to_be_said
+from bot.language.text.secrecy import without_numbers
+from bot.language.weighed.free_words import is_weighed
+from bot.language.weighed.relays import Stretch, words_for
 
-PASSED_ON = "passed_on"
-"""For the slot `to`."""
 ENOUGH = 4
-_ONCE = f"(?:(?:{NUMBER}|一)?[下声])"
+AT_A_LOSS, CLEARLY = -0.3, 0.2
+"""So much must speak for it where nothing else was understood, and so much where something was."""
+
 _PEOPLE = f"{NAME}(?:[、和跟]?{NAME})*"
-_PASS_IT_ON = phrase(
-    f"(?:那么|我想|[让叫托]我|请你?|麻烦[你您]?|劳驾|[帮替]我|帮忙|[你您]|能不能|就)*"
-    f"(?:(?:转告|告诉|通知|告){_ONCE}?(?P<a>{_PEOPLE})(?:同志)?{_ONCE}?|提醒(?P<d>{_PEOPLE})(?:同志)?(?=[，：])"
-    f"|问(?:{_ONCE}|问)(?P<c>{NAME})|[跟给和向对同](?P<b>{_PEOPLE}|[他她])(?:同志)?(?:(?:[说讲]|转告|报告|汇报){_ONCE}|[带捎](?:个|{NUMBER}?句)话|留个?言|[回发]个?(?:话|消息|信息)|[说讲](?=[，： ])))"
-    "(?:吧|哈|啊|呗|行[吗不]|好[吗不]|可以[吗不])?"
+_DICTATED = phrase(
+    f"(?:[那就请你您再， ]|麻烦|[帮替]我|帮忙)*(?:转告|告诉|通知|提醒|[跟给和向对])一?下?(?P<who>{_PEOPLE})(?:同志)?"
+    f"[^，。：]{{0,4}}(?:：(?P<words>[\\s\\S]+)|(?<=[话声言])。?$|(?<={NAME})。?$)"
 )
 _BESIDE = phrase(
-    "^(?:[，。： 呗呀]|那$|那?就$|要得|好的|就说|说是?|我是说|我不是[^，。]{1,8}，|不是[^，。]{1,4}，?我是[叫让请]?)+|(?:[，。：？ ]|谢谢[你您]?|麻烦[你您]?了)+$"
+    "^(?:同志|委员|们|我是说|就说)[，： ]?|[，。 ](?:谢谢|多谢|谢|麻烦|拜托|辛苦)[你您]?[了啦哈]?$"
 )
-_RESEMBLING = ("relay", "beyond", "paid", "hand_in", "will_come", "lateness", "by_proxy", "notice_all")
+_OF_HIM = phrase("(?P<words>[^：]+)[，。 ][你您]?[帮替]我[跟给和][他她][说讲].?[声下][呗吧啊哈]?。?")
+_ORDER = phrase(f"[那你]*[让叫喊](?P<who>{NAME})(?P<words>[^，。了]*[前内]把[^了]+)")
+_ONLY_ASKS = phrase(
+    "[你您我他她俩们那就也还再去来给跟和同帮替代的吧呀啊哈呗嘛么噻呢，。？！ 一下声句个儿]|说|讲|问|告诉|转告?|[带捎]话?|提醒?|麻烦|咋|没|挨|两|可以|行了?|好了?"
+)
+"""Words made of nothing else are the request, and not what is to be passed on."""
+_HAVE_HIM = phrase("(?:^|(?<=[，。 ]))(?:[让叫喊请]|要求?)[他她](?![们俩的])")
 
 
-_HIS_OWN = frozenset({Intent.LEAVE, Intent.CHECK_IN, Intent.LOG_STUDY, Intent.MAKE_UP})
-"""These are recorded, and not merely told."""
-_TELLS = phrase("[告说讲话问知报言息醒]")
+def passed_on(said: Said, read: Understanding, part: Callable[[str], Understanding]) -> Understanding | None:
+    """None where it is a deed that reaches him anyhow, or there is nothing to tell.
 
-
-def may_be_passed_on(text: str) -> bool:
-    """A first look, before its words are marked."""
-    return _TELLS.search(text) is not None
-
-
-def passed_on(said: Said, read: Understanding) -> Understanding | None:
-    """None where it is a deed that reaches him anyhow, or there is nothing to tell. `said` has every word, also of courtesy."""
-    asked = _PASS_IT_ON.search(said.text)
-    people = _addressees(said, asked) if asked else []
-    if (
-        asked is None
-        or not people
-        or said.speaker in people
-        or _HAS_TOLD.search(said.text[: asked.end() + 1])
-    ):
+    Args:
+        said: with every word, also of courtesy.
+        part: how some words are read by themselves.
+    """
+    if forwarded(said.words) or WORDS in read.readings[0].slots:
         return None
-    dictated = said.text.startswith("：", asked.end()) or (asked["c"] and _FOR_ME.match(asked[0]))
-    elsewhere = said.speaker.roles and all(one.branch != said.speaker.branch for one in people)
-    is_late = read.readings[0].slots.get("kind") == "late" and not said.has(_ANOTHER_IS_LATE)
-    dictated = dictated or (_IN_SO_MANY_WORDS.search(asked[0]) is not None and not is_late)
-    dictated = dictated or (elsewhere and said.text.startswith("，", asked.end()))
-    if (asked["c"] or asked["d"]) and not dictated:
+    dictated = _dictated(said) or _unmistakable(said)
+    if dictated is not None:
+        return None if _is_his_own(said, read) else Understanding((dictated,))
+    whom = addressed(said) if is_weighed(said) else None
+    is_meant = whom is not None and whom.weight > (AT_A_LOSS if _is_unclear(read) else CLEARLY)
+    place = words_for(lettered(said), whom.place) if whom is not None and is_meant else None
+    if whom is None or place is None:
         return None
-    plain = dictated and _HIS_OWN.isdisjoint(one.intent for one in read.readings)
-    if not plain and not all(_is_nothing_else(one.intent, one.slots, read, said) for one in read.readings):
-        return None
-    before, behind = (_BESIDE.sub("", said.marks.plain(one)) for one in said.text.split(asked[0], 1))
-    words = "，".join(filter(None, (before if len(before) > ENOUGH or len(behind) < ENOUGH else "", behind)))
-    return _to(people, words if len(words) >= ENOUGH else "")
+    start, end = place.start, place.end
+    word = reading(Intent.NOTIFY, **{WORDS: _words(said, place)}, **whom.slots)
+    if WORDS not in word.slots:  # they are asked for
+        is_asked = whom.slots[TO] == PASSED_ON and whom.weight > 0 and read.readings[0].intent is Intent.OTHER
+        return Understanding((word,)) if is_asked and read.readings[0].slots.get("kind") != "late" else None
+    beside = _beside_it(said, whom, start, end, read, part)
+    if beside is not None:
+        return _with(beside, word, said)
+    has_its_way = _is_his_own(said, read) or _says_no_more(said.part(said.text[start:end]), whom, read)
+    return None if has_its_way else Understanding((word,))
 
 
 def to_pass_on(said: Said) -> str:
-    words = from_first_to_last(said, free_words(said, Told.RELAY)) if is_weighed(said) else ""
-    return _HAVE_HIM.sub("请您", words) if len(words) >= ENOUGH else ""
+    """Of what is known to be for somebody."""
+    whom = addressed(said) if is_weighed(said) else None
+    place = words_for(lettered(said), whom.place) if whom is not None else None
+    return _words(said, place) if place is not None else ""
 
 
-def _to(people: Sequence[Person], words: str) -> Understanding:
-    """He is spoken to, and not of. Without words they are asked for."""
-    words = _HAVE_HIM.sub("请您", words)
-    return Understanding(
-        (reading(Intent.NOTIFY, **{WORDS: words, TO: PASSED_ON}, names=[one.name for one in people]),)
+def _words(said: Said, place: Stretch) -> str:
+    words = _BESIDE.sub("", said.plain(said.text[place.start : place.end]))
+    return _to_him(words) if len(words) >= ENOUGH - 1 and len(_ONLY_ASKS.sub("", words)) > 1 else ""
+
+
+def _to_him(words: str) -> str:
+    """He is spoken to, and not of."""
+    return _HAVE_HIM.sub("请您", without_numbers(words))
+
+
+def _dictated(said: Said) -> Reading | None:
+    """What stands behind the colon goes out as it is. Without words they are asked for."""
+    found = _DICTATED.match(said.text)
+    people = said.part(found["who"]).known() if found else []
+    if (
+        not found
+        or not people
+        or said.speaker in people
+        or len(people) != len(said.aside().named(found["who"]))
+    ):
+        return None
+    words = said.plain(found["words"] or "")
+    return reading(
+        Intent.NOTIFY, **{WORDS: _to_him(words), TO: PASSED_ON}, names=[one.name for one in people]
     )
 
 
-_HAVE_HIM = phrase("(?:^|(?<=[，。 ]))(?:[让叫喊请]|要求?)[他她](?![们俩的])")
-_ORDER = phrase(
-    f"(?:那|你|请|麻烦|帮我|给我)*[让叫喊]({NAME})(?:同志)?(?=[^，。]*(?:把|[前内]|抓紧|尽快|赶紧))(.{{4,}})"
-)
-_BOOKS = frozenset({Intent.LOG_DUES, Intent.LOG_ACTIVITY, Intent.OTHER})
-
-
-def ordered(said: Said, read: Understanding) -> Understanding | None:
-    """让许娜30号前把党费收齐登上: nothing is complete yet, and she is to hear of it."""
+def _unmistakable(said: Said) -> Reading | None:
+    """党费转给李娜了，帮我跟她说一声, where he is named within the word; 让王芳30号前把党费收齐登上."""
     order = _ORDER.fullmatch(said.text) if said.speaker.offices and not said.asks else None
-    if order is None or "了" in order[2] or any(one.intent not in _BOOKS for one in read.readings):
+    found = order or _OF_HIM.fullmatch(said.text)
+    people = said.part(order["who"] if order else found["words"]).known() if found else []
+    if not found or len(people) != 1 or said.speaker in people:
         return None
-    people = [one for one in said.part(order[1]).known() if one != said.speaker]
-    return _to(people, f"请您{said.plain(order[2])}") if people else None
+    words = "请您" * bool(order) + _to_him(said.plain(found["words"]))
+    return reading(Intent.NOTIFY, **{WORDS: words, TO: PASSED_ON}, names=[people[0].name])
 
 
-def _addressees(said: Said, asked: re.Match[str]) -> list[Person]:
-    """跟他说一声: the one who has been named."""
-    who = asked["a"] or asked["b"] or asked["c"] or asked["d"]
-    named = said.part(said.text[: asked.start()] if who in "他她" else who).known()
-    return named if len(named) == len(re.findall(f"{NAME}|[他她]", who)) else []
+def _is_unclear(read: Understanding) -> bool:
+    first = read.readings[0]
+    return (
+        read.asked is not None or read.sure is not Sure.QUITE or first.intent in (Intent.OTHER, Intent.HELP)
+    )
 
 
-_IN_SO_MANY_WORDS = phrase("转告|[带捎发].{0,2}话|留个?言")
-_FOR_ME = phrase("[你您]?[帮替]我")
-_OF_A_LEAVE = phrase("[假批]")
+# ---------------------------------------------------------------------- what has a way of its own
+
+_ASKS_FOR_LEAVE = phrase("我[^，。]*请.{0,2}假|请个.?假")
+_HAS_DONE_IT = phrase("[补学看到加][^，。]{0,3}[了完]|签到")
+_HIS_OWN = frozenset({Intent.CHECK_IN, Intent.LOG_STUDY, Intent.MAKE_UP})
 _ANOTHER_IS_LATE = phrase(f"(?:^|[，。： ]){NAME}(?![，： ])[^我。]{{0,10}}[晚迟]")
-_HAS_TOLD = phrase(
-    f"(?:[下声]|{NAME})[了过]$|(?:已经?|刚才?|[不没别]用?|要不要|我(?<![帮替让叫托]我)[好再去来就会]*|自己)[跟给和向对同告通转]"
+_IN_SO_MANY_WORDS = phrase("：")
+
+
+def _is_his_own(said: Said, read: Understanding) -> bool:
+    """These are recorded, and not merely told."""
+    first = read.readings[0]
+    if first.slots.get("kind") == "late":
+        return not said.has(_ANOTHER_IS_LATE) and not said.has(_IN_SO_MANY_WORDS)
+    if any(one.intent is Intent.LEAVE for one in read.readings):
+        return read.asked is None or _ASKS_FOR_LEAVE.search(said.words) is not None
+    is_done = read.asked is None and _HAS_DONE_IT.search(said.words) is not None
+    return is_done and not _HIS_OWN.isdisjoint(one.intent for one in read.readings)
+
+
+_OF_THE_MEETING = phrase(
+    f"{DAY}|{PART}|{TIME}|{EVENT}|[，。！ 的了要有在都吧啊哈]|别忘|记得|按时|准时|参加|开会?|召开|正常|照常|来|一下|抓紧|尽快|赶紧|谢谢"
+)
+_ANNOUNCED = frozenset({Intent.PLAN_MEETING, Intent.MOVE_MEETING, Intent.CANCEL_MEETING})
+_OWED = {
+    "leave": phrase("批|我的?假"), "check_in": phrase("签|卡"), "make_up": phrase("补"), "item": phrase("整改|签收|销号|问题"),
+    "leaders": phrase("会.*[开登录补]|开.*会"), "pledge": phrase("诺"), "verifiers": phrase("验"), "inspectors": phrase("查"),
+}  # fmt: skip
+A_REMINDER = 14
+"""Who says more than so many characters wants his own words to go out."""
+
+
+def _says_no_more(words: Said, whom: Addressed, read: Understanding) -> bool:
+    """Than the notice of a meeting would, or the reminder of what is owed."""
+    first, to = read.readings[0], whom.slots[TO]
+    if first.intent in _ANNOUNCED:
+        return to != PASSED_ON and read.asked is None
+    what = str(first.slots.get("what")) if first.intent is Intent.NOTIFY else ""
+    if what in _OWED and "names" in first.slots and _BEGINS_WITH_A_NAME.match(words.text):
+        return True  # 给孙涛 高翔 张明发个提醒: the row was cut in two
+    owed = _OWED.values() if what == "event" and to == PASSED_ON else [_OWED[what]] if what in _OWED else []
+    if read.asked is None and len(words.text) <= A_REMINDER and any(one.search(words.words) for one in owed):
+        return what != "event" or _URGES.search(words.source) is not None
+    of_all = to in (ALL, "group")
+    text = words.text.replace(to_be_said(words.words), "") if of_all else words.text
+    return what == "event" and len(_OF_THE_MEETING.sub("", text)) < (ENOUGH if of_all else 2)
+
+
+_BEGINS_WITH_A_NAME = phrase(NAME)
+_URGES = phrase("提醒|催")
+
+# ---------------------------------------------------------------------- a matter beside it
+
+_AND = "另外|另|再|然后|顺便|还有|完了|同时|对了|之后|以后|并且?|也"
+_LEADS_TO_IT = phrase(
+    f"[，。； ]*(?P<and>(?:(?:{_AND})[，： ]?)*)(?:[你您请就再]|麻烦|[帮替]我|帮忙|单独|顺便)*(?:[跟给和向同对让叫喊问发]|告诉|转告|通知|提醒|一?下)*$"
+)
+_FOLLOWS_IT = phrase(f"^[，。； ]*(?P<and>(?:(?:{_AND})[，： ]?)*)")
+_NO_MATTER = frozenset(
+    {Intent.OTHER, Intent.HELP, Intent.NOTIFY, Intent.CANCEL, Intent.CONFIRM, Intent.AMEND}
 )
 
 
-def _is_nothing_else(intent: Intent, slots: Slots, read: Understanding, said: Said) -> bool:
-    in_doubt = read.sure is not Sure.QUITE or (read.asked is not None and NONE_OF_THESE in read.asked.choices)
-    if intent is Intent.NOTIFY:
-        hurries = slots.get("what") == "leave" and _OF_A_LEAVE.search(said.words) is None
-        return (
-            hurries or slots.get("what") == "dues" or (slots.get("what") == "event" and "event" not in slots)
-        )
-    if intent is Intent.AMEND or (intent is Intent.ADD_FINDING and not said.speaker.roles):
-        return read.asked is not None  # 你给彭慧敏说一声，让她改过来
-    if intent is Intent.OTHER:
-        return slots.get("kind") != "late" or said.has(_ANOTHER_IS_LATE)
-    return in_doubt or (intent not in WRITES and slots.get(GIST, "") in _RESEMBLING)
+def _beside_it(
+    said: Said,
+    whom: Addressed,
+    start: int,
+    end: int,
+    whole: Understanding,
+    part: Callable[[str], Understanding],
+) -> PartSaid | None:
+    """What is said before the request, or behind its words, where that is plainly a matter of its own."""
+    head, tail = (
+        said.text[: min(whom.place.start, start)],
+        said.text[end:] if whom.place.start < start else "",
+    )
+    known = {one.intent for one in whole.readings}
+    for text, edge in ((head, _LEADS_TO_IT), (tail, _FOLLOWS_IT)):
+        joint = edge.search(text)
+        words = said.plain(edge.sub("", text, 1))
+        alone = part(words) if len(words) > ENOUGH else None
+        if alone is None or alone.sure is not Sure.QUITE or alone.readings[0].intent in _NO_MATTER:
+            continue
+        intents = {one.intent for one in alone.readings}
+        unasked = alone.asked is None and bool(intents & WRITES - CARDS)
+        is_joined = joint is not None and bool(joint["and"])
+        if (intents <= known and (is_joined or intents <= WRITES)) or (is_joined and not unasked):
+            return PartSaid(words, alone)
+    return None
+
+
+def _with(beside: PartSaid, word: Reading, said: Said) -> Understanding:
+    """One thing at most waits: two cards are one."""
+    first = beside.understanding
+    if first.asked is not None or not CARDS.isdisjoint(one.intent for one in first.readings):
+        told = (Reading(one.intent, {SAID: beside.text, **one.slots}) for one in first.readings)
+        return Understanding((*told, word), first.asked)
+    rest = PartSaid(said.words.replace(beside.text, "").strip("，。； "), Understanding((word,)))
+    return Understanding((*first.readings, word), None, (beside, rest))

@@ -81,3 +81,21 @@ def moved_reminder(said: Said) -> Slots:
     to = _MOVED.search(said.text) if "提醒" in said.words and said.event() is None else None
     when = said.part(to[1]) if to is not None else None
     return {"date": _day(when), "time": _hour(when)} if when is not None else {}
+
+
+def once_more(said: Said) -> Slots:
+    """过一个钟再喊我, 十点吧, of one that has just come: an hour of this evening is not one of tomorrow morning."""
+    day, hour, length = _day(said), said.time(), said.length()
+    if hour is None and length is not None and length.minutes and not length.days:
+        moment = said.at + timedelta(minutes=length.minutes)
+        return {"date": moment.date(), "time": f"{moment:%H:%M}"}
+    last_named = [said.part(one).glance(Tense.FUTURE) for one in re.findall(DAY, said.text)]
+    day, now = max(filter(None, last_named), default=day), f"{said.at:%H:%M}"
+    at = hour.at if hour else now if day and _SAME_HOUR.search(said.words) else _hour(said) if day else None
+    if at is None or day not in (None, said.today):
+        return {"date": day, "time": at}
+    later = next((one for one in (at, f"{int(at[:2]) + 12}{at[2:]}") if now < one < "24"), None)
+    return {"date": said.today + timedelta(days=later is None), "time": later or at}
+
+
+_SAME_HOUR = phrase("这个?(?:点|时[候间])|同一时间")

@@ -26,6 +26,8 @@ def with_sureness(said: Said, read: Understanding) -> Understanding:
     matter = one.slots.get(GIST, one.intent)
     if others or read.asked is not None or one.intent in WRITES or matter in _SAY_SO_THEMSELVES:
         return read
+    if own_words(matter).plainly.fullmatch(said.words):
+        return read
     weight = gists.likeliest(said)[1] if GIST in one.slots else _of_intent(said, one.intent)
     named = own_words(matter).unless_clear.search(said.words)
     if weight < CLEAR and named is None:

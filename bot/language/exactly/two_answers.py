@@ -11,7 +11,7 @@ from dataclasses import dataclass, replace
 from bot.language.choice.carried_over import going_on
 from bot.language.choice.offering import CARDS, shall_i
 from bot.language.exactly import gists
-from bot.language.exactly.own_notice import TO
+from bot.language.exactly.addressing import TO
 from bot.language.intents import NONE_OF_THESE, WRITES, Asked, Intent, PartSaid, Reading, Sure, Understanding
 from bot.language.marking.marks import ANY_MARK, BRANCH, NAME, kind_of
 from bot.language.marking.mood import Mood, mood

@@ -127,6 +127,14 @@ def shipped(name: str) -> Table:
     return IN_USE[name]
 
 
+YES, NO = "yes", "no"
+
+
+def speaks_for(table: str, noticed: Noticed) -> float:
+    """Of a table that tells only whether."""
+    return shipped(table).weighed(*noticed)[YES]
+
+
 def load_all() -> None:
     """Now, so that no message waits for it."""
     for file in files("bot.language.weights").iterdir():

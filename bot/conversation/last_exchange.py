@@ -1,0 +1,106 @@
+"""What the bot did for this person last, which the next message may speak of without naming it [decision 43].
+
+Nearly all of it is known from the answers and the records. His own words are kept only where the answer sent him to somebody.
+"""
+
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+
+from bot.affairs.own_reminders import HEAD
+from bot.chat import Address, Reply
+from bot.conversation import last_question, waiting
+from bot.conversation.own_record import Revocable, last_own
+from bot.conversation.router import Message
+from bot.language.context import replies
+from bot.language.intents import Intent
+from bot.language.slots.nudging import owed_in
+from bot.language.weighed.sequels import Before
+from bot.store.entry import OwnRecord
+from bot.store.pendings import Pending
+from bot.store.work import Work
+
+FRESH, AN_ALARM = timedelta(minutes=15), timedelta(hours=2)
+LAST_FEW = 4
+AT_ONCE = timedelta(seconds=30)
+"""The platform's clock and ours may differ by so much about one message."""
+
+
+@dataclass(frozen=True, slots=True)
+class Exchange:
+    """`shown` is the answer, `words` what he had said, where they were kept; `own` and `entry` what was written with it."""
+
+    before: Before
+    shown: str
+    words: str = ""
+    own: Revocable | None = None
+    entry: OwnRecord | None = None
+
+
+def remember(message: Message, reply: Reply, work: Work) -> None:
+    """Not what is secret, and not a sequel: that leaves the matter what it was."""
+    if message.intent is Intent.REFUSE_SECRET or replies.is_about_the_last(reply.text):
+        return
+    if replies.refers_to_somebody(reply.text):
+        keep(message.address, message.text, message.at, work)
+
+
+def keep(address: Address, words: str, at: datetime, work: Work) -> None:
+    """For a quarter of an hour, so that they can be passed on."""
+    if not address.chat and len(words) <= last_question.LONGEST:
+        work.pending.put(Pending(_place(address), "", words, [], "", at, at + FRESH))
+
+
+def last_exchange(message: Message, work: Work) -> Exchange | None:
+    """None where there was none lately, or something else has been pushed to him since."""
+    card = waiting.current(message, work)
+    if (
+        card is not None
+        and card.shown
+        and card.expires_at > message.at
+        and message.at - card.asked_at <= FRESH
+    ):
+        return Exchange(Before.CARD, card.shown)
+    answers = work.inbox.answers(str(message.address), message.at - FRESH, LAST_FEW)
+    last = next((one for one in answers if one[0].text and not replies.is_about_the_last(one[0].text)), None)
+    pushed = work.promises.last_to(message.address.private, last[1] if last else message.at - AN_ALARM)
+    if pushed is not None and pushed[0].text.startswith(HEAD):
+        return Exchange(Before.ALARM, pushed[0].text, pushed[0].text.removeprefix(HEAD).rstrip("。"))
+    if last is None or (pushed is not None and replies.is_a_notice(pushed[0].text)):
+        return None
+    return _answered(message, *last, work)
+
+
+def _answered(message: Message, answer: Reply, at: datetime, work: Work) -> Exchange:
+    own, words = last_own(message, work, FRESH), _words(message, at, work)
+    if own is not None and own.at >= at:
+        entry = work.own.last(message.sender.account, at)
+        return Exchange(_written(entry), answer.text, words, own, entry)
+    if replies.has_sent(answer.text):
+        return Exchange(Before.SENT, answer.text)
+    if replies.refers_to_somebody(answer.text):
+        return Exchange(Before.REFERS, answer.text, words)
+    lists = bool(message.sender.offices or message.sender.roles) and owed_in(answer.text) is not None
+    return Exchange(Before.LIST if lists else Before.ANSWER, answer.text)
+
+
+def _written(entry: OwnRecord | None) -> Before:
+    if entry is None or entry.talk is not None or entry.books:
+        return Before.ENTRY
+    return (
+        Before.LEAVE
+        if entry.leave is not None
+        else Before.MEETING
+        if entry.kind == "activity"
+        else Before.STUDY
+    )
+
+
+def _words(message: Message, answered: datetime, work: Work) -> str:
+    """Of a question they are kept anyhow."""
+    kept = (work.pending.get(_place(message.address)), last_question.kept(message, work))
+    of_it = (one for one in kept if one is not None and abs(one.asked_at - answered) <= AT_ONCE)
+    return next((one.question for one in of_it if one.question != message.text), "")
+
+
+def _place(address: Address) -> str:
+    return f"{address}<"

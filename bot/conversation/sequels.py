@@ -1,0 +1,162 @@
+"""要得，你讲一声; 记我名下了吧; 不对，是前天: a message that makes little sense by itself, and is about the exchange before it [decision 43].
+
+Whatever comes of it that writes or sends is shown first.
+"""
+
+from bot import wording
+from bot.conversation.last_exchange import Exchange, last_exchange
+from bot.conversation.logged_before import corrected
+from bot.conversation.put_otherwise import with_any_change
+from bot.conversation.router import Message
+from bot.language.context import replies
+from bot.language.context.particulars import Tone
+from bot.language.exactly import addressing, for_others
+from bot.language.exactly.addressing import PASSED_ON, TO
+from bot.language.exactly.gists import GIST
+from bot.language.exactly.reminding import once_more
+from bot.language.intents import WRITES, Intent, Reading, Slots, Sure, Understanding
+from bot.language.marking.cues import Cue
+from bot.language.marking.said import Said, reading
+from bot.language.slots.nudging import WORDS, owed_in
+from bot.language.weighed.free_words import is_weighed
+from bot.language.weighed.sequels import Before, Sequel, sequel
+from bot.store.work import Work
+
+AT_A_LOSS, EASILY_TAKEN, CLEARLY = 0.0, 0.4, 1.2
+"""So much more must speak for a sequel where nothing was understood, where it was read as what one resembles, and elsewhere."""
+_RESEMBLING = frozenset(
+    {
+        Intent.HELP,
+        Intent.QUERY_RULE,
+        Intent.QUERY_REMINDERS,
+        Intent.PRIVACY,
+        Intent.WHOAMI,
+        Intent.NOTIFY,
+        Intent.AMEND,
+    }
+)
+_OF_NOTHING = {
+    None: AT_A_LOSS,
+    "remark": AT_A_LOSS,
+    "more what": AT_A_LOSS,
+    "human": CLEARLY,
+    "thanks": CLEARLY,
+}
+_IS_EXACT = frozenset({"record", "but"})
+_KIND = (Tone.POLITE, Tone.THANKS)
+A_FEW_WORDS = 8
+"""No more than these say too little without what they are about."""
+
+
+def of_the_exchange(message: Message, read: Understanding, work: Work) -> Understanding | None:
+    """None where the message stands for itself."""
+    is_typed = message.text and message.tap is None and not message.address.chat
+    needed = _needed(message, read) if is_typed else None
+    last = last_exchange(message, work) if needed is not None else None
+    if needed is None or last is None:
+        return None
+    said = message.reader.marked(message.text, message.sender, message.at)
+    meant, by = sequel(said, last.before) if is_weighed(said) else (Sequel.NEW, 0.0)
+    if by <= needed:
+        return None
+    match meant:
+        case Sequel.TELL:
+            return _passed_on(message, read, said, last)
+        case Sequel.CHANGE:
+            return _changed(message, read, said, last, work) if WORDS not in read.readings[0].slots else None
+        case Sequel.AGAIN if not said.says(Cue.NO_MORE_REMINDING):
+            again = reading(Intent.NOTIFY, what="remind_me", **once_more(said), note=last.words)
+            return Understanding((again,))
+        case Sequel.THANKS if _is_answered_kindly(message, read):
+            return None
+        case _:
+            kind = Sequel.THANKS if meant is Sequel.AGAIN else meant
+            return Understanding((Reading(Intent.OTHER, {"what": "sequel", "kind": kind.value}),))
+
+
+def _needed(message: Message, read: Understanding) -> float | None:
+    """Nothing takes the place of what was plainly to be done, or is one of several matters."""
+    first, *others = read.readings or (Reading(Intent.OTHER),)
+    if read.asked is not None and read.asked.lacks:
+        return EASILY_TAKEN if first.intent in _RESEMBLING else CLEARLY
+    if read.asked is not None or read.sure is not Sure.QUITE:
+        return EASILY_TAKEN if first.intent in WRITES - _RESEMBLING else AT_A_LOSS
+    if first.intent is Intent.OTHER:
+        return _OF_NOTHING.get(first.slots.get("kind"))
+    if others or first.intent in WRITES - _RESEMBLING or not _IS_EXACT.isdisjoint(first.slots):
+        return None
+    if WORDS in first.slots:
+        return None if message.says(Cue.DICTATED) else CLEARLY
+    if first.slots.get(TO) == PASSED_ON:
+        return AT_A_LOSS  # he would be asked for the words
+    if first.intent is Intent.NOTIFY and (GIST in first.slots or "everybody" in first.slots):
+        return CLEARLY
+    resembles = first.intent in _RESEMBLING or first.slots.get("what") in ("all", "recorded")
+    return EASILY_TAKEN if resembles else CLEARLY
+
+
+def _is_answered_kindly(message: Message, read: Understanding) -> bool:
+    """Or, better still, not at all."""
+    is_plain = read.asked is None and read.readings[0].intent is Intent.OTHER
+    return is_plain and ("kind" in read.readings[0].slots or message.particulars.tone in _KIND)
+
+
+def _changed(
+    message: Message, read: Understanding, said: Said, last: Exchange, work: Work
+) -> Understanding | None:
+    """Where nothing can be changed by these words, he is told how it stands and what can."""
+    if last.before is Before.MEETING:
+        found = corrected(message, read, work, surely=True)
+    else:
+        found = with_any_change(message, said, last.entry, work) if last.entry is not None else None
+    intent = read.readings[0].intent
+    of_nothing = intent is Intent.AMEND and last.before is not Before.MEETING
+    is_plain = not of_nothing and read.asked is None and read.sure is Sure.QUITE and intent in WRITES
+    if found is not None or is_plain or (read.asked is not None and intent is Intent.REVOKE):
+        return found
+    return Understanding((Reading(Intent.OTHER, {"what": "sequel", "kind": Sequel.CHANGE.value}),))
+
+
+# ---------------------------------------------------------------------- somebody is to be told
+
+
+def _passed_on(message: Message, read: Understanding, said: Said, last: Exchange) -> Understanding | None:
+    """A reminder where something is owed, or a leave waits; else what he said, or what was written."""
+    named = addressing.addressed(said)
+    whom = named.slots if named is not None else _spoken_of(message, last)
+    first = read.readings[0]
+    own = str(first.slots.get(WORDS, ""))
+    if len(own) > A_FEW_WORDS:
+        return None
+    is_a_reminder = read.asked is None and first.intent is Intent.NOTIFY and "what" in first.slots
+    if last.before is Before.LIST:
+        listed = [name for name in whom.get("names", ()) if name in last.shown] if named is not None else []
+        remind = reading(Intent.NOTIFY, what=owed_in(last.shown), names=listed or None)
+        return None if is_a_reminder or (own and not listed) else Understanding((remind,))
+    of_the_approver = named is None or any(name in last.shown for name in whom.get("names", ()))
+    waits = replies.awaits_approval(last.shown) and not replies.untold(last.shown)
+    if waits and not own and (of_the_approver or is_a_reminder):
+        return Understanding((Reading(Intent.NOTIFY, {"what": "leave"}),))
+    if not whom or (is_a_reminder and first.slots.get("what") not in ("event", "leave")):
+        return None
+    words = "，".join(filter(None, (_to_be_told(message, last), own)))
+    is_for_some = words or whom[TO] == PASSED_ON
+    return Understanding((reading(Intent.NOTIFY, **whom, **{WORDS: words}),)) if is_for_some else None
+
+
+def _spoken_of(message: Message, last: Exchange) -> Slots:
+    """Who was said not to have been told, else the first whom the answer names."""
+    people = (one.name for one in message.roster.people if one != message.sender and one.name in last.shown)
+    names = replies.untold(last.shown) or sorted(people, key=last.shown.index)[:1]
+    return {TO: PASSED_ON, "names": names} if names else {}
+
+
+def _to_be_told(message: Message, last: Exchange) -> str:
+    """Of a leave never why, which may be an illness [privacy 3]."""
+    leave = last.entry.leave if last.entry is not None else None
+    if leave is not None and leave.account == message.sender.account:
+        asked = for_others.what_is_asked(message.reader.marked(last.words, message.sender, message.at))
+        return "，".join(filter(None, (f"我{wording.leave(leave)}", asked)))
+    if last.own is not None:
+        return f"{last.own.name.removesuffix('登记').removesuffix('的记录')}已经登记了"
+    return last.words if last.before is Before.REFERS else ""
