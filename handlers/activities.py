@@ -11,7 +11,7 @@ from bot.conversation.completing import IN_ITS_PLACE, made_before
 from bot.conversation.router import Audience, Message, Proposal, Question, Router
 from bot.domain import permissions
 from bot.domain.activity import Training
-from bot.domain.ledger import PLEDGE_STEP_NAMES, SERVICE_NAMES, PledgeStep, Service, ServiceKind
+from bot.domain.ledger import PLEDGE_STEP_NAMES, SERVICE_NAMES, Pledge, PledgeStep, Service, ServiceKind
 from bot.domain.people import Person, names
 from bot.language.cards.new_names import PEOPLE
 from bot.language.intents import Intent, Slots
@@ -128,7 +128,18 @@ def _pledge(message: Message, work: Work, on: date) -> Reply | Proposal:
         (name, wording.people(names(people))),
         *([("不含", wording.listed(without))] if without else []),
     )
-    return Proposal("先锋创绩", facts, _with(message, names(people)), "只登记日期，不记承诺内容。")
+    again = step is PledgeStep.PLEDGED and _all_have_pledged(work, people, on)
+    note = (
+        "今年已经登记过承诺。是承诺的事做到了，请说“不是承诺，是践诺”。"
+        if again
+        else "只登记日期，不记承诺内容。"
+    )
+    return Proposal("先锋创绩", facts, _with(message, names(people)), note)
+
+
+def _all_have_pledged(work: Work, people: Sequence[Person], on: date) -> bool:
+    known = work.ledger.of_people(Pledge, [one.account for one in people])
+    return sum(any(day.year == on.year for day in one.pledged) for one in known) >= len(people) > 0
 
 
 def _pledging(message: Message, work: Work, on: date, step: PledgeStep) -> Sequence[Person]:

@@ -85,7 +85,23 @@ def _held(message: Message, work: Work) -> Reply:
     )
     meetings = [one for one in found if len(found) <= LINES or one.event is not Event.FRIDAY_STUDY] or found
     latest = "最近的：" if len(meetings) > LINES else ""
-    return Reply("\n".join([f"{branch}{when}已登记{counted}。{latest}", *_lines(message, meetings[-LINES:])]))
+    group = message.slots.get("group") if event is Event.GROUP_MEETING else None
+    head = f"{wording.group_name(group) if group else branch}{when}已登记{counted}。{_lacking(message, work, first, last)}"
+    return Reply("\n".join([head + latest, *_lines(message, meetings[-LINES:])]))
+
+
+def _lacking(message: Message, work: Work, first: date, last: date) -> str:
+    """Twelve of one kind sound like enough, though a month may have none."""
+    event, today = event_of(message), message.today
+    if event is None:
+        return ""
+    missed = duties.unlogged(work, message.house, message.sender, branch_of(message), first, last, today)
+    over = [
+        one
+        for one in missed
+        if one.event is event and one.is_over(today) and _of_the_group(message, one.event, one.group)
+    ]
+    return f"没有登记的：{duties.listed(over, when=True)}。" if over else ""
 
 
 @routes.on(Intent.QUERY_MISSING, title="还欠哪些会", reads=True, about="owed")

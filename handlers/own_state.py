@@ -128,12 +128,12 @@ def own_pledge(message: Message, work: Work) -> Reply:
         "践诺": [day for one in mine for day in one.progress],
         "评诺": [day for one in mine for day in one.reviewed],
     }
-    latest = {
-        name: max((day for day in days if day.year == message.today.year), default=None)
-        for name, days in steps.items()
+    this_year = {
+        name: sorted({day for day in days if day.year == message.today.year}) for name, days in steps.items()
     }
     told = "，".join(
-        f"{wording.day(day)}{name}" if day else f"{name}还没有登记" for name, day in latest.items()
+        f"{wording.listed(map(wording.day, days))}{name}" if days else f"{name}还没有登记"
+        for name, days in this_year.items()
     )
     meaning = _what_pledging_is() if message.says(Cue.WHAT_IT_MEANS) else ""
     return Reply(

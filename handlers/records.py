@@ -68,8 +68,9 @@ def own_records(message: Message, work: Work) -> Reply:
         lines += [_line(activity, mark) for activity, mark in told_of[-2 * LATEST :]]
     if what == "all":
         lines.append(_beside(message, work, first, last))
-        lines += [f"最近{LATEST}次（更早的可以按月问，如“我3月的出勤”）："] * (len(mine) > LATEST)
-        lines += [_line(activity, mark) for activity, mark in mine[-LATEST:]]
+        listed = mine if last - first <= A_MONTH else mine[-LATEST:]
+        lines += [f"最近{LATEST}次（更早的可以按月问，如“我3月的出勤”）："] * (len(mine) > len(listed))
+        lines += [_line(activity, mark) for activity, mark in listed]
         lines += _requests(message, work)
     return Reply("\n".join(line for line in lines if line), aside=wording.OWN_IN_PRIVATE)
 

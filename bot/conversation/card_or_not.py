@@ -279,7 +279,8 @@ def _is_no_chat(alone: Understanding, said: Said) -> bool:
     """Nobody asks for a file, or tells of a service, dues or a talk, in passing."""
     intents = {one.intent for one in alone.readings}
     plain = alone.sure is Sure.QUITE and (alone.asked is None or intents == {Intent.LOG_TALK})
-    return plain and intents <= _NEVER_IN_PASSING and not told_to_somebody(said.text)
+    is_late = alone.readings[0].slots.get("kind") == "late" and not said.says(Cue.PUTS_RIGHT)
+    return plain and (is_late or intents <= _NEVER_IN_PASSING) and not told_to_somebody(said.text)
 
 
 _NEVER_IN_PASSING = frozenset({Intent.EXPORT, Intent.LOG_ACTIVITY, Intent.LOG_DUES, Intent.LOG_TALK})

@@ -73,6 +73,7 @@ def _moved(message: Message, reading: Reading, said: Said, work: Work) -> Unders
 
 def _put_right(message: Message, reading: Reading, said: Said, work: Work) -> Understanding | None:
     told = amend(said) if reading.intent is Intent.AMEND or gives_topic(said.words) else None
+    told = told or (reading if reading.intent is Intent.AMEND else None)
     if told is None or not told.slots.keys() <= _OF_A_PLAN | _WHICH:
         return None
     parts = each(take_topic(said.part(without_old_values(said.text)))[1], EVENT)

@@ -9,7 +9,7 @@ from bot.conversation.spoken_of import shown_last
 from bot.conversation.which_problem import people_named
 from bot.domain.case import Action, Case
 from bot.domain.rectification import Item
-from bot.language.cards.card_words import reworded
+from bot.language.cards.card_words import reworded, with_the_right_words
 from bot.language.intents import WRITES, Intent, Reading, Understanding
 from bot.language.marking.branches import ALL, OWN
 from bot.language.marking.cues import Cue
@@ -20,6 +20,8 @@ from bot.store.work import Work
 
 WITHIN = timedelta(hours=2)
 """So long an inspector is likely to be at the same place."""
+LATELY = timedelta(days=7)
+"""And so long he may speak of a problem as 那条."""
 _MAY_BE_MOVED = frozenset({Intent.OTHER, Intent.AMEND, Intent.CANCEL_ITEM, Intent.REVOKE})
 
 
@@ -59,12 +61,17 @@ def at_the_wrong_branch(
 
 def in_other_words(message: Message, said: Said, work: Work) -> Understanding | None:
     """刚才那条描述改成…: what has been issued is never rewritten; it is withdrawn and issued anew, on one card."""
-    words = reworded(said) if message.sender.roles and said.says(Cue.THAT_FINDING) else ""
+    if not message.sender.roles or not said.says(Cue.THAT_FINDING):
+        return None
+    last = _issued_last(message, work, LATELY)
+    words = reworded(said) or (with_the_right_words(said, last.item.problem) if last is not None else "")
     numbers = numbered(as_items(said.part(said.text.partition("“")[0]))) if words else []
     if not words or len(numbers) > 1:
         return None
-    case = work.cases.get(str(numbers[0])) if numbers else _issued_last(message, work)
-    return _anew(case.item, "描述有误", case.item.branch, words) if case is not None and case.open else None
+    case = work.cases.get(str(numbers[0])) if numbers else last
+    if case is None or not case.open or said.branch_name(default=False) not in (None, case.item.branch):
+        return None
+    return _anew(case.item, "描述有误", case.item.branch, words)
 
 
 def _anew(last: Item, why: str, branch: str, words: str) -> Understanding:
@@ -110,8 +117,8 @@ def _found_last(message: Message, work: Work) -> Item | None:
     return case.item if case is not None else None
 
 
-def _issued_last(message: Message, work: Work) -> Case | None:
-    touched = work.cases.touched(message.sender.account, message.at - WITHIN)
+def _issued_last(message: Message, work: Work, within: timedelta = WITHIN) -> Case | None:
+    touched = work.cases.touched(message.sender.account, message.at - within)
     issued = (case for case in touched if case.steps[0].action is Action.ISSUE)
     return next((case for case in issued if case.inspector == message.sender.account), None)
 

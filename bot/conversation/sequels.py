@@ -4,21 +4,26 @@ Whatever comes of it that writes or sends is shown first.
 """
 
 from bot import wording
+from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.last_exchange import Exchange, last_exchange
 from bot.conversation.logged_before import corrected
 from bot.conversation.put_otherwise import with_any_change
 from bot.conversation.router import Message
+from bot.domain.activity import Reason
 from bot.language.context import replies
 from bot.language.context.particulars import Tone
 from bot.language.exactly import addressing, for_others
 from bot.language.exactly.addressing import PASSED_ON, TO
+from bot.language.exactly.gist_slots import is_office
 from bot.language.exactly.gists import GIST
 from bot.language.exactly.reminding import once_more
 from bot.language.intents import WRITES, Intent, Reading, Slots, Sure, Understanding
 from bot.language.marking.cues import Cue
+from bot.language.marking.marks import NAME
 from bot.language.marking.said import Said, reading
 from bot.language.slots.nudging import WORDS, owed_in
 from bot.language.weighed.free_words import is_weighed
+from bot.language.weighed.reasons import reason
 from bot.language.weighed.sequels import Before, Sequel, sequel
 from bot.store.work import Work
 
@@ -56,6 +61,8 @@ def of_the_exchange(message: Message, read: Understanding, work: Work) -> Unders
     if needed is None or last is None:
         return None
     said = message.reader.marked(message.text, message.sender, message.at)
+    if (theirs := _on_leave_too(said, last)) is not None:
+        return theirs
     meant, by = sequel(said, last.before) if is_weighed(said) else (Sequel.NEW, 0.0)
     if by <= needed:
         return None
@@ -67,6 +74,8 @@ def of_the_exchange(message: Message, read: Understanding, work: Work) -> Unders
         case Sequel.AGAIN if not said.says(Cue.NO_MORE_REMINDING):
             again = reading(Intent.NOTIFY, what="remind_me", **once_more(said), note=last.words)
             return Understanding((again,))
+        case Sequel.STANDS if said.says(Cue.MUST_HE) or _names_another(said, last):
+            return None
         case Sequel.THANKS if _is_answered_kindly(message, read):
             return None
         case _:
@@ -93,6 +102,26 @@ def _needed(message: Message, read: Understanding) -> float | None:
         return CLEARLY
     resembles = first.intent in _RESEMBLING or first.slots.get("what") in ("all", "recorded")
     return EASILY_TAKEN if resembles else CLEARLY
+
+
+def _on_leave_too(said: Said, last: Exchange) -> Understanding | None:
+    """高翔跟孙涛也跟我去，一块儿给请上: as the leave that he has just asked for."""
+    leave = last.entry.leave if last.entry is not None else None
+    others = [one for one in said.known() if one != said.speaker]
+    if leave is None or not others or not said.says(Cue.LEAVE_FOR_THEM_TOO) or said.names_a_day():
+        return None
+    days = {"date": leave.start} if leave.start == leave.end else {"from": leave.start, "to": leave.end}
+    alike = {**days, "event": leave.event and leave.event.value, SHOWN_FIRST: True}
+    why = reason(said) or (leave.reason.value if leave.reason is Reason.OFFICIAL_DUTY else None)
+    return Understanding(tuple(reading(Intent.LEAVE, name=one.name, reason=why, **alike) for one in others))
+
+
+def _names_another(said: Said, last: Exchange) -> bool:
+    """那就只剩一帆了吧, after a talk with somebody else."""
+    called = (one for one in said.values(NAME) if one.person is not None and not is_office(one.words))
+    return last.before is Before.ENTRY and any(
+        one.person != said.speaker and one.person.name not in last.shown for one in called
+    )
 
 
 def _is_answered_kindly(message: Message, read: Understanding) -> bool:

@@ -54,6 +54,9 @@ def of_the_last_answer(message: Message, work: Work) -> Understanding | None:
         return Understanding((Reading(Intent.OTHER, {"kind": "by when", "terms": terms}),))
     if message.says(Cue.HAS_HE_SEEN_IT) and replies.awaits_approval(shown_last(message, work)):
         return Understanding((Reading(Intent.QUERY_OWN, {"what": "leave"}),))
+    urges = message.says(Cue.FOR_ME_URGED) and not (message.sender.offices or message.sender.roles)
+    if urges and replies.awaits_approval(shown_last(message, work)):
+        return Understanding((Reading(Intent.NOTIFY, {"what": "leave"}),))
     return None
 
 

@@ -136,6 +136,16 @@ def reworded(said: Said) -> str:
     return str(new_words(said, "text").get("text", quoted[1] if quoted else ""))
 
 
+def with_the_right_words(said: Said, fault: str) -> str:
+    """不是11月是10月的: the fault with those words changed; empty where it does not have them."""
+    found = _NOT_THESE_BUT.search(said.source)
+    if found is None or found["old"] not in fault:
+        return ""
+    same_end = re.match(f".{{1,6}}?{re.escape(found['old'][-1])}", found["new"])
+    return fault.replace(found["old"], same_end[0] if same_end else found["new"], 1)
+
+
+_NOT_THESE_BUT = phrase("不是(?P<old>[^，。 是]{2,10}?)的?[， ]*(?:而|应该)?是(?P<new>[^，。 ]{2,16})")
 _IN_QUOTES = phrase("(?:应该?[是为]|改[成为]|写成)[：，]?“([^”]{6,})”")
 
 

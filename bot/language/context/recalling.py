@@ -29,7 +29,7 @@ _WHETHER_DONE = phrase(
 )
 _THAT_ONE = phrase("那[个条][^，。]{0,4}还要")
 _POINTS_BACK = phrase(f"{_THAT}|那[条个张]")
-_NOT_WANTED = phrase("不[用要登发记]|别[登发记]|算了|[撤删]")
+_NOT_WANTED = phrase("不[用要登发记会]|别[登发记]|算了|[撤删]")
 
 
 def may_call_back(words: str) -> bool:

@@ -82,7 +82,13 @@ _A_TIME = phrase(f"{DAY}|{PERIOD}")
 
 
 def _events(said: Said) -> Slots:
-    return {"events": list(dict.fromkeys(one.event.value for one in said.values(EVENT) if one.event)) or None}
+    """Without one of which he says that it is not meant."""
+    meant = said.part(_NOT_THAT_ONE.sub("", said.text))
+    events = list(dict.fromkeys(one.event.value for one in meant.values(EVENT) if one.event))
+    return {"events": events or None, **({"event": events[0]} if len(events) == 1 else {})}
+
+
+_NOT_THAT_ONE = phrase(f"(?<!是)不是问?{EVENT}")
 
 
 _BARE_NUMBERS = phrase(

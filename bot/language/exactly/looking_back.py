@@ -12,6 +12,8 @@ _ASKS_BACK = phrase(
     "几[次回个月号时]|多少|哪[天些几次]|[啥么]时候|几个?(?:小时|钟头)|[跟和找]谁|谁去|都有谁|人次"
 )
 _OF_A_TALK = phrase("谈[心话]?过(?:几|多少)|[啥么]时候|哪天|几月")
+_APPLIED_FOR = phrase("(?<![通汇上])报了?[一二三四五]星")
+_AS_WHAT = phrase("请假还是缺|缺[席勤]还是请假")
 _HOW_OFTEN = phrase(
     "每[个一]?(?:月|季度?|周|年|礼拜|星期).{0,6}[开上搞学办]|多久|隔好?多|至少.{0,4}几[次回]|[一每]年.{0,6}几[次回]"
 )
@@ -30,6 +32,10 @@ def looked_back_on(said: Said, read: Understanding) -> Understanding | None:
 def _meant(said: Said, one: Reading) -> str | None:
     if one.intent is Intent.LOG_TALK:
         return "talked" if said.has(_OF_A_TALK) else None
+    if one.intent is Intent.QUERY_RANKING:
+        return "applications" if said.speaker.roles and _APPLIED_FOR.search(said.words) else None
+    if "name" in one.slots and "period" not in one.slots and _AS_WHAT.search(said.words):
+        return "colleague_year" if one.intent is Intent.QUERY_MISSING else None
     if one.intent is Intent.QUERY_RULE:
         is_plain = "what" not in one.slots and "indicator" not in one.slots and said.event_code()
         return "frequency" if is_plain and _HOW_OFTEN.search(said.words) else None

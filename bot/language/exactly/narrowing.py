@@ -28,6 +28,7 @@ from bot.language.slots.own import HIMSELF
 
 _OF_ITS_MEETING = phrase("组[^，。？]{0,10}[开会]")
 _WHAT_WAS_STUDIED = phrase("学[的了]是?(?:啥|什么)")
+_AT_A_MEETING = phrase("会上|[个次]会|会议")
 _HOW_OFTEN = phrase("[开上搞办]了?过?(?:几|多少)")
 _WHETHER_DOWN = phrase(
     "签[上过]?到?(?:成功)?了?[吗没啵不么]|签[上到]了吧|签没签|算(?:不算)?(?:我)?[到签]|刚才的签到"
@@ -132,7 +133,7 @@ def _own(said: Said, asked: Reading) -> Reading:
     if slots["what"] == "all" and _STILL_OWES.search(said.words):
         slots["what"] = "make_up"
     events = [one.event.value for one in said.values(EVENT) if one.event is not None]
-    if events and slots["what"] in ("all", "attendance"):
+    if events and slots["what"] in ("all", "attendance") and not _AT_A_MEETING.search(said.text):
         slots |= {"what": "attendance", "events": list(dict.fromkeys(events))}
     return Reading(asked.intent, slots)
 
@@ -148,7 +149,7 @@ _KINDS_OF_RECORDS = tuple(
         ),
     )
 )
-_IS_DOWN = phrase("[记签登]上了|算到会")
+_IS_DOWN = phrase("[记签登]上了|算到会|签[过了]到|签到了")
 _OURS = phrase("(?:我们|咱们?|本)(?:[那这]个)?(?:党?小?组(?!织)|党?支部)")
 _TURNOUT = phrase("出勤|考勤|到会(?:率|情况)|参学率")
 _ITS_RECORD = phrase(f"(?:{EVENT}|[那这][次回场个])的?(?:(?:会议)?记录|登记的?内容)")
@@ -208,7 +209,12 @@ def _of_the_branch(said: Said, asked: Reading) -> Reading:
         slots = {name: value for name, value in slots.items() if name != "name"}
     if said.has(_ITS_RECORD) and not {"name", "duty", "what"} & set(slots) and _TO_LOOK_AT.search(said.words):
         slots["what"] = "held"
-    if slots.get("what") == "held" and "event" not in slots and _WHAT_WAS_STUDIED.search(said.words):
+    if (
+        slots.get("what") == "held"
+        and "event" not in slots
+        and _WHAT_WAS_STUDIED.search(said.words)
+        and not _AT_A_MEETING.search(said.words)
+    ):
         slots["event"] = Event.FRIDAY_STUDY.value
     several = len({one.event for one in said.values(EVENT)} - {None}) > 1 and slots.get("branch") != ALL
     whether = several and "period" in slots and _WHETHER_HELD.search(said.words)
@@ -237,12 +243,14 @@ _OF_ALL_GROUPS = phrase("[两俩各哪别]|其[他它]|支部|都开")
 _A_GROUP = phrase("([一二三四五六1-6]|我们)党?小?组(?!织)")
 
 
+_OF_A_PAST_DAY = phrase("补学|明明|签[过了]到|签到了")
+"""18日学的什么，我准备补学; 18号那次我明明签到了."""
+
+
 def _not_next_year(said: Said, slots: Slots) -> Slots:
     """11月的是几号来着, asked in December."""
     far_ahead = "period" in slots and slots["period"]["from"] > str(said.today + _FAR_AHEAD)
-    missed = (
-        "period" in slots and "补学" in said.words and said.first(DAY) is not None
-    )  # 18日学的什么，我准备补学
+    missed = "period" in slots and _OF_A_PAST_DAY.search(said.words) and said.first(DAY) is not None
     if "period" in slots and _AT_THE_YEARS_END.search(said.words):
         return {"period": {"from": str(said.today), "to": str(said.today + _THESE_MONTHS)}}
     return {"period": said.aside().span(Tense.PAST)} if far_ahead or missed else {}

@@ -2,6 +2,7 @@
 
 from bot.domain import permissions
 from bot.domain.people import Office, Role
+from bot.language.exactly.gist_slots import is_of_all
 from bot.language.intents import WRITES, Intent, Reading, Understanding
 from bot.language.marking.branches import ALL, OWN
 from bot.language.marking.days import Tense
@@ -24,11 +25,12 @@ _OF_PEOPLE = frozenset({"hours", "make_up", "talk", "volunteering", "pledge", "t
 _LEADING = frozenset({Office.SECRETARY, Office.DEPUTY_SECRETARY})
 _WHY_ITS_PLACE = phrase("(?:怎么|咋|为[啥什何]|凭)[^，。？]{0,4}(?:排|分|星)")
 _TURNOUT = phrase("出勤|考勤|到会率|到会情况")
+_WHICH_BRANCHES = phrase("(?:哪些|哪几个|几个|多少个?)党?支部")
 _OURS = phrase("我们|咱|本支部|组里")
 _ANOTHER_END = phrase(f"(?:检查|督[查察]).{{0,20}}(?:顺?延长?|改|推迟?)[到至]{DAY}")
 """That is done on a page."""
 _ANOTHER_INSPECTOR = phrase(
-    f"(?:检查员|检查任务|{BRANCH}的任务)[^。]{{0,14}}(?:换[为成个人]|改由)|{BRANCH}[^。]*去不了[^。]*换{NAME}"
+    f"(?:检查员|检查任务|{BRANCH}的任务)[^。]{{0,14}}(?:换[为成个人]|改由)|{BRANCH}[^。]*去不了[^。]*换{NAME}|{BRANCH}[^。]{{0,6}}(?:换成?|改由){NAME}去?(?:检?查|[。 ]*$)"
 )
 _REQUESTS = phrase("(?:有没有|有人|有谁|哪些|谁)[^，。？]{0,6}(?:申请延期|延期申请|异议)")
 _NOT_SO = phrase("整改|签收|签到|补学|问题清单|[逾超]期|党费")
@@ -153,8 +155,15 @@ def widened(said: Said, understanding: Understanding) -> Understanding | None:
         and first.slots.get("duty") in _OF_PEOPLE
         and "name" not in first.slots
     )
-    names_whose = said.first(BRANCH) is not None or _OURS.search(said.words)
-    if others or not of_many or names_whose or said.speaker.offices_on(said.today) & _LEADING:
+    of_all = is_of_all(said) or _WHICH_BRANCHES.search(said.words)
+    names_whose = not of_all and (said.first(BRANCH) is not None or _OURS.search(said.words))
+    of_one_matter = _WHICH_BRANCHES.search(said.words) and all("duty" not in one.slots for one in others)
+    if (
+        (others and not (of_one_matter and "，" not in said.words))
+        or not of_many
+        or names_whose
+        or said.speaker.offices_on(said.today) & _LEADING
+    ):
         return None
     return Understanding((Reading(first.intent, {**first.slots, "branch": ALL}),))
 

@@ -93,7 +93,8 @@ def _to_be_reminded(said: Said, understanding: Understanding) -> Understanding |
 
 def _reminder_moved(said: Said, understanding: Understanding) -> Understanding | None:
     of_his_own = understanding.readings[0].slots.get(GIST) in ("remind_me", "forget_reminder")
-    when = moved_reminder(said) if of_his_own else {}
+    unclear = understanding.asked is not None or understanding.readings[0].intent is Intent.OTHER
+    when = moved_reminder(said) if of_his_own or unclear else {}
     return _only(Intent.NOTIFY, what="remind_me", moves=True, **when, **{GIST: "remind_me"}) if when else None
 
 
@@ -153,8 +154,14 @@ _WHO_LOGS_IT = phrase(
 )
 
 
+_WHETHER_ON_RECORD = phrase("有没?有?(?:记录|登记)|[记登][上过]了?[吗没]")
+
+
 def _who_logs_a_talk(said: Said, understanding: Understanding) -> Understanding | None:
-    del understanding
+    if understanding.readings[0].slots.get("kind") == WHO_LOGS and _WHETHER_ON_RECORD.search(said.words):
+        return _only(
+            Intent.QUERY_MISSING, what="talked", period=said.span(Tense.PAST), names=[said.speaker.name]
+        )
     return _only(Intent.OTHER, kind=WHO_LOGS) if _WHO_LOGS_IT.search(said.words) else None
 
 

@@ -76,10 +76,14 @@ def _event_before(said: Said, words: Found, found: Sequence[Found]) -> str | Non
     return next(reversed([code for code in named if code]), None)
 
 
+_ALL_CAME = phrase("(?<=[室厅楼庭])[全都]到?$")
+"""在我办公室全到"""
+
+
 def _of_a_meeting(meeting: Reading, found: Sequence[Found]) -> Reading:
     told = _topics(meeting, found)
     if "集合" not in meeting.slots.get("place", "") and not meeting.slots.get("as_always"):
-        told["place"] = "".join(words_of(found, Free.PLACE)[-1:])
+        told["place"] = _ALL_CAME.sub("", "".join(words_of(found, Free.PLACE)[-1:]))
     if meeting.slots.get("notify") and "note" not in meeting.slots:
         told["note"] = "，".join(words_of(found, Free.NOTE))
     return _with(meeting, told)
@@ -93,12 +97,15 @@ def _topics(matter: Reading, found: Sequence[Found]) -> Values:
     return {"topic": "、".join(topics)}
 
 
+_ADDED = phrase("题目?[^，。]{0,2}[加补写]上")
+
+
 def _put_right(said: Said, changes: Readings) -> Readings:
     """Only words that the rules, too, take for a topic or a place; or where nothing else is changed."""
     (change, *others), found = changes, free_words(said, Told.TO_A_MEETING, changes)
     bare = not set(change.slots) - {"event", "date", "group"}
     told = {
-        slot: words[-1]
+        slot: "、".join(words) if slot == "topic" and _ADDED.search(said.words) else words[-1]
         for slot, what in (("topic", Free.TOPIC), ("place", Free.PLACE))
         if (slot in change.slots or bare) and (words := words_of(found, what))
     }

@@ -118,8 +118,13 @@ def _planned_day(said: Said, target: str, to: date | None) -> date | None:
     return None
 
 
+MOST_OF_A_YEAR = 300
+
+
 def called_off(said: Said) -> Reading:
     day = said.session_day(said.event(), Tense.FUTURE)
+    if day is not None and (day - said.today).days > MOST_OF_A_YEAR:  # one that was planned and not held
+        day = said.glance(Tense.PAST)
     if day is None and said.first(DAY) is None and said.first(PART) is not None:
         day = said.today
     if day is None:

@@ -28,9 +28,9 @@ def with_its_pledges(said: Said, read: Understanding) -> Understanding | None:
     return Understanding((pledges,)) if in_doubt or report.intent is Intent.LOG_MEETING else None
 
 
-_OF_THE_REVIEW = phrase("评诺|评议承诺|诺言.{0,4}评")
+_OF_THE_REVIEW = phrase("评[了过完]?诺|评议承诺|诺言.{0,4}评")
 _PROGRESS = phrase(
-    "践诺|进[展度]|兑现|落实承诺|完成承诺|(?:已经?|都)[^，。]{0,4}完成|完成[了啦]|做到了|[标填]成完成"
+    "践诺|进[展度]|兑现|落实承诺|完成承诺|(?:已经?|都)[^，。]{0,4}完成|完成[了啦]|做到[了啦咯喽]|都[做办][完好][了啦]|[标填]成完成"
 )
 STEP = "step"
 """The slot of a card whose step was put right."""
