@@ -13,8 +13,7 @@ from bot.domain import permissions
 from bot.domain.activity import Training
 from bot.domain.ledger import PLEDGE_STEP_NAMES, SERVICE_NAMES, Pledge, PledgeStep, Service, ServiceKind
 from bot.domain.people import Person, names
-from bot.language.cards.new_names import PEOPLE
-from bot.language.intents import Intent, Slots
+from bot.language.intents import PEOPLE, Intent, Slots
 from bot.language.marking.cues import Cue
 from bot.language.slots.pledging import STEP
 from bot.store.work import Work

@@ -17,7 +17,6 @@ from bot.language.cards.card_matters import excused
 from bot.language.cards.card_words import exchanged, quoted_anew, struck_out
 from bot.language.cards.company import company
 from bot.language.cards.meeting_changes import names_away
-from bot.language.cards.new_names import PEOPLE
 from bot.language.cards.reworded import only_fills, reworded
 from bot.language.choice.offering import CARDS, is_shown_anyway
 from bot.language.context import recalling
@@ -28,6 +27,7 @@ from bot.language.context.replies import is_a_card
 from bot.language.context.verdicts import verdict
 from bot.language.intents import (
     NONE_OF_THESE,
+    PEOPLE,
     Asked,
     Intent,
     Reading,

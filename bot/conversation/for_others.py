@@ -3,8 +3,9 @@
 from bot.affairs import study
 from bot.affairs.today import on_now
 from bot.conversation.router import Message
+from bot.language.choice.offering import shall_i
 from bot.language.exactly.for_others import made_up_by_others, roll_call
-from bot.language.intents import Intent, Reading, Understanding
+from bot.language.intents import Asked, Intent, Reading, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.said import Said, reading
 from bot.store.work import Work
@@ -34,6 +35,9 @@ def for_others(
     if not unclear or message.tap is not None:
         return None
     made_up = [one for one in made_up_by_others(said) if _is_of_study(message, one, work)]
+    own = [one for one in understanding.readings if one.intent is Intent.MAKE_UP and "name" not in one.slots]
+    if made_up and own and said.says(Cue.HE_HIMSELF_MADE_UP):
+        return Understanding((*own, *made_up), understanding.asked and Asked(shall_i(own[0])))
     found = made_up or (_here_and_away(message, said, work) if message.sender.offices else [])
     return Understanding(tuple(found)) if found else None
 

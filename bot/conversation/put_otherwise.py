@@ -11,9 +11,8 @@ from bot.conversation.router import Message
 from bot.domain.ledger import Service
 from bot.language.cards.card_changes import as_weighed, with_changes
 from bot.language.cards.company import company
-from bot.language.cards.new_names import PEOPLE
 from bot.language.choice.offering import shall_i
-from bot.language.intents import Asked, Intent, Reading, Settles, Sure, Understanding, Waiting
+from bot.language.intents import PEOPLE, Asked, Intent, Reading, Settles, Sure, Understanding, Waiting
 from bot.language.marking.cues import Cue
 from bot.language.marking.marks import NAME
 from bot.language.marking.said import Said, reading

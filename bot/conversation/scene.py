@@ -37,6 +37,7 @@ from bot.language.choice.offering import is_shown_anyway
 from bot.language.context import replies
 from bot.language.context.referring import can_come_after_all, may_point_back, of_this_day, takes_part
 from bot.language.context.short_way import speaks_for_itself
+from bot.language.exactly.addressing import TO
 from bot.language.exactly.doubts import about_leave, misses_oneself
 from bot.language.exactly.gists import has_gist
 from bot.language.exactly.narrowing import narrowed
@@ -292,7 +293,7 @@ def _own_leave_hurried(message: Message, understanding: Understanding, work: Wor
     intents = [one.intent for choice in offered for one in choice.readings] or [
         understanding.readings[0].intent
     ]
-    if intents[0] is not Intent.NOTIFY or WORDS in understanding.readings[0].slots:
+    if intents[0] is not Intent.NOTIFY or {WORDS, TO} & set(understanding.readings[0].slots):
         return None
     has_others = message.sender.offices_on(message.today) or message.sender.roles
     if has_others and not (

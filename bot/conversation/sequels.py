@@ -166,7 +166,8 @@ def _passed_on(message: Message, read: Understanding, said: Said, last: Exchange
     waits = replies.awaits_approval(last.shown) and not replies.untold(last.shown)
     if waits and not own and (of_the_approver or is_a_reminder):
         return Understanding((Reading(Intent.NOTIFY, {"what": "leave"}),))
-    if not whom or (is_a_reminder and first.slots.get("what") not in ("event", "leave")):
+    may_be_this = ("event", "leave") if replies.untold(last.shown) else ("event",)
+    if not whom or (is_a_reminder and first.slots.get("what") not in may_be_this):
         return None
     words = "，".join(filter(None, (_to_be_told(message, last), own)))
     is_for_some = words or whom[TO] == PASSED_ON

@@ -5,6 +5,8 @@ from dataclasses import dataclass, field
 from enum import StrEnum
 from typing import Any
 
+PEOPLE = "people"
+"""The slot of a card that has everybody on it by name, the speaker too."""
 SAID = "said"
 """The slot that keeps the words of what waits for an answer."""
 

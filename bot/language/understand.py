@@ -28,7 +28,7 @@ from bot.language.choice.judging import judged
 from bot.language.choice.kinds import kind
 from bot.language.choice.may_i import without_what_is_only_asked
 from bot.language.choice.offering import guesses, is_remark, picked, taken
-from bot.language.choice.one_matter import one_matter
+from bot.language.choice.one_matter import one_matter, without_an_arrival
 from bot.language.choice.overruling import what_it_is
 from bot.language.choice.taught import Taught
 from bot.language.exactly.closely import Closely
@@ -185,7 +185,7 @@ class Reader:
             weights = weigh(text if text == whole.text else text.rstrip("，。； \n"))
             readings = judged(whole.in_its_mood(with_their_branch(text, whole)), weights, weigh)
             found += going_on(readings, found, whole.questions)
-        found = without_what_is_only_asked(whole, found)
+        found = without_an_arrival(whole, without_what_is_only_asked(whole, found))
         if (meant := one_matter(whole, found)) is not None:
             whole.questions.clear()
             found = list(fill(whole.in_its_mood(), meant))

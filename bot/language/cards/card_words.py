@@ -138,14 +138,17 @@ def reworded(said: Said) -> str:
 
 def with_the_right_words(said: Said, fault: str) -> str:
     """不是11月是10月的: the fault with those words changed; empty where it does not have them."""
-    found = _NOT_THESE_BUT.search(said.source)
+    found = next(filter(None, (way.search(said.source) for way in _NOT_THESE_BUT)), None)
     if found is None or found["old"] not in fault:
         return ""
     same_end = re.match(f".{{1,6}}?{re.escape(found['old'][-1])}", found["new"])
     return fault.replace(found["old"], same_end[0] if same_end else found["new"], 1)
 
 
-_NOT_THESE_BUT = phrase("不是(?P<old>[^，。 是]{2,10}?)的?[， ]*(?:而|应该)?是(?P<new>[^，。 ]{2,16})")
+_NOT_THESE_BUT = (
+    phrase("不是(?P<old>[^，。 是]{2,10}?)的?[， ]*(?:而|应该)?是(?P<new>[^，。 ]{2,16})"),
+    phrase("(?<!不)是(?P<new>[^，。 是]{2,10}?)的?[， ]*不是(?P<old>[^，。 ]{2,10}?)的?(?:[，。 ]|$)"),
+)
 _IN_QUOTES = phrase("(?:应该?[是为]|改[成为]|写成)[：，]?“([^”]{6,})”")
 
 
@@ -239,6 +242,8 @@ def exchanged(said: Said, card: Reading, marked: Callable[[str], Said]) -> Value
         old = re.findall(PERIOD if other["period"] else EVENT, fault.text)
         new = said.marks.plain(other["period"] or other["event"])
         return {slot: words.replace(fault.marks.plain(old[0]), new)} if len(old) == 1 else {}
+    if slot == "text" and (put_right := with_the_right_words(said, words)):
+        return {slot: put_right}
     to = _CHANGED_TO.search(said.text) if slot == WORDS else None
     if to is None:
         return {}

@@ -11,8 +11,7 @@ from bot.language.cards import edits, roll
 from bot.language.cards.choosing import wanted
 from bot.language.cards.edits import IN_WORDS, NO_REASON, Alternative, Scene
 from bot.language.cards.mentions import TAKES, Mention
-from bot.language.cards.new_names import PEOPLE
-from bot.language.intents import Intent, Reading, Slots, Values, Waiting
+from bot.language.intents import PEOPLE, Intent, Reading, Slots, Values, Waiting
 from bot.language.marking import away
 from bot.language.marking.marks import NUMBER
 from bot.language.marking.said import Said

@@ -5,22 +5,22 @@ from collections.abc import Callable, Iterable, Mapping
 from datetime import date, timedelta
 
 from bot.domain.activity import Event
-from bot.language.cards import new_names, roll
+from bot.language.cards import new_names
 from bot.language.cards.card_matters import who_is_to_lecture
 from bot.language.cards.card_words import in_words, new_words
-from bot.language.cards.meeting_changes import changed_meeting, united, with_topic
+from bot.language.cards.correction_changes import changed_correction
+from bot.language.cards.meeting_changes import changed_meeting, with_topic
 from bot.language.cards.new_values import new_event, new_place, new_time, what_is_new
 from bot.language.intents import Intent, Reading, Slots, Values
 from bot.language.marking import away
 from bot.language.marking.branches import ALL
 from bot.language.marking.days import Tense
 from bot.language.marking.items import as_days, as_items, numbered
-from bot.language.marking.marks import BRANCH, DAY, EVENT, NAME, NUMBER, PERIOD
+from bot.language.marking.marks import BRANCH, DAY, EVENT, NUMBER, PERIOD
 from bot.language.marking.said import Said
-from bot.language.marking.said import reading as reading_of
 from bot.language.phrase import phrase
 from bot.language.slots import activities, desk
-from bot.language.slots.changes import amend, in_that_week
+from bot.language.slots.changes import in_that_week
 from bot.language.slots.fills import NAMES_ITEMS
 from bot.language.slots.findings import fault_instead, severity_of
 from bot.language.slots.gathering import gathering, with_gathering
@@ -73,8 +73,7 @@ def filled(said: Said, reading: Reading, wanted: Iterable[str] = ()) -> Reading:
     if reading.intent is Intent.AMEND:
         if other := _ANOTHER_RECORD.search(what_is_new(said, reading.slots).text):
             return Reading(reading.intent, {**reading.slots, **_PAST(said.part(other[0]), {})})
-        corrected = {**(amend(said) or Reading(Intent.AMEND)).slots, **_of_him_alone(said, reading.slots)}
-        return Reading(reading.intent, _corrected(reading.slots, corrected))
+        return Reading(reading.intent, changed_correction(said, reading.slots))
     said = said.with_departments() if _branch in _TAKES.get(reading.intent, ()) else said
     new = what_is_new(_with_items(said, reading), reading.slots)
     told: Values = {}
@@ -123,32 +122,6 @@ def _with_items(said: Said, card: Reading) -> Said:
     of_items = as_items(said)
     has_days = card.intent in (Intent.EXTEND_ITEM, Intent.PLAN_ITEM, Intent.APPROVE)
     return said if has_days and card.slots["item"] not in numbered(of_items) else of_items
-
-
-def _corrected(before: Slots, told: Slots) -> Slots:
-    """The same record, with what is now said of it; who is named beside others is added to them."""
-    new = {name: value for name, value in told.items() if name not in ("event", "date", "branch")}
-    lists = {
-        name: value
-        for name, value in new.items()
-        if isinstance(value, list) and isinstance(before.get(name), list)
-    }
-    now = {**before, **new, **{name: united(before[name], value) for name, value in lists.items()}}
-    for part in ("names", "late", *roll.AWAY):  # he is on the list that was named last, and on no other
-        for who in map(roll.name_of, new[part] if isinstance(new.get(part), list) else ()):
-            now = roll.put(now, who, part, roll.reason_of(now, who))
-    return now
-
-
-def _of_him_alone(said: Said, before: Slots) -> Slots:
-    """别记缺席呀，算公假: of the one whom the correction names."""
-    named = roll.names_on(before)
-    if len(named) != 1 or said.first(NAME) is not None or not _ON_LEAVE_AFTER_ALL.search(said.words):
-        return {}
-    return {"leave": [reading_of(Intent.LEAVE, name=named[0], reason=reason(said)).slots]}
-
-
-_ON_LEAVE_AFTER_ALL = phrase("(?<![不别没])(?:算|记成?|改成?|是)(?:公务|因公)?(?:请|[公病事])假|请过假")
 
 
 def _laid_over(before: Slots, told: Values) -> Values:

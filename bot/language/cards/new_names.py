@@ -5,15 +5,12 @@ from collections.abc import Callable, Sequence
 from dataclasses import replace
 
 from bot.language.cards.company import OWING, REMINDED, TOOK_PART, Company, Denial, company
-from bot.language.intents import Slots, Values
+from bot.language.intents import PEOPLE, Slots, Values
 from bot.language.marking.marks import NAME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.slots.dues import have_paid
 from bot.language.slots.nudging import BOTH, POST, WORDS, post_named, to_both
-
-PEOPLE = "people"
-"""The slot of a card that has everybody on it by name, the speaker too."""
 
 
 def people(slot: str, denial: Denial = TOOK_PART) -> Callable[[Said, Slots], Values]:

@@ -28,3 +28,14 @@ def one_matter(said: Said, found: Sequence[Reading]) -> Intent | None:
         return Intent.LOG_MEETING  # 学习刚结束，学了一个半小时。老熊请假，其他人都到了
     same = all(first.slots.get(name) == second.slots.get(name) for name in ("event", "date"))
     return Intent.LOG_MEETING if same and intents == (Intent.PLAN_MEETING, Intent.LOG_MEETING) else None
+
+
+def without_an_arrival(said: Said, found: list[Reading]) -> list[Reading]:
+    """来活了，今天到周五都去不了: who asks for leave from today on has not come to anything that he does not name."""
+    today = str(said.today)
+    is_away = any(
+        one.intent is Intent.LEAVE and "name" not in one.slots and one.slots.get("from") == today
+        for one in found
+    )
+    unsaid = is_away and "签" not in said.words
+    return [one for one in found if not (unsaid and one == Reading(Intent.CHECK_IN))]

@@ -6,7 +6,7 @@ from datetime import date
 from bot.domain.activity import EVENT_NAMES, Event
 from bot.language.intents import Intent, Understanding
 from bot.language.marking.days import Tense
-from bot.language.marking.marks import DAY, EVENT, LENGTH, NAME, PART, PERIOD, TIME
+from bot.language.marking.marks import DAY, EVENT, LENGTH, NAME, NUMBER, PART, PERIOD, TIME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
@@ -137,7 +137,7 @@ _ANOTHER_END = phrase(
 
 
 _OTHER_DAYS = phrase(
-    "假(?:期|条)?(?:给我|帮我|也|就|得|要|[往推提][^，。 ]{1,7}[， ])*[挪改换推调][到成至为](.+)"
+    f"假(?:期|条)?(?:给我|帮我|也|就|得|要|改(?:{NUMBER}|一)?下(?:时间|日子)?[， ]?|[往推提][^，。 ]{{1,7}}[， ])*[挪改换推调][到成至为](.+)"
 )
 
 

@@ -44,7 +44,9 @@ class Closely:
             return found  # he has asked whether, and nothing of it is logged
         found = in_two(with_its_pauses(self.marked(text)), found, plainly, self._part)
         found = of_those_listed(self._with_its_leave(text, found, plainly))
-        return by_its_kernel(self.whole(text), found, lambda part: (self._part(part), self.whole(part)))
+        kernel = by_its_kernel(self.whole(text), found, lambda part: (self._part(part), self.whole(part)))
+        of_a_clause = kernel.readings != found.readings and may_be_narrowed(kernel)
+        return narrowed(self.whole(text), kernel) if of_a_clause else kernel  # the other clauses say of whom
 
     def _with_its_leave(self, text: str, found: Understanding, plainly: Understanding) -> Understanding:
         """明天出差，学习请假，回头怎么补？: the question about it never takes the place of the leave."""

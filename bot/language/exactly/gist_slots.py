@@ -92,15 +92,16 @@ _NOT_THAT_ONE = phrase(f"(?<!是)不是问?{EVENT}")
 
 
 _BARE_NUMBERS = phrase(
-    "(?:^|[，。 ])((?:[一二三四五六七八九十]{1,3}[、，和跟 ]?){1,6}?)(?:这?[两三四]?[个家])?(?:也|都|[查看])"
+    "(?:^|[，。、 ])((?:[一二三四五六七八九十]{1,3}[、，和跟 ]?){1,6}?)(?:这?[两三四几]?[个家])?(?:也|都|[查看])"
 )
 
 
 def _by_their_numbers(said: Said) -> Slots:
     """十六和二十一都查完了"""
-    found = _BARE_NUMBERS.search(said.words) if said.first(BRANCH) is None else None
+    found = _BARE_NUMBERS.search(said.words)
     stems = re.split("[、，和跟 ]", found[1]) if found else []
-    named = [one for one in map(said.branches.called, stems) if one]
+    marked = [one for one in said.values(BRANCH) if one not in (ALL, OWN)]
+    named = [*marked, *filter(None, map(said.branches.called, stems))]
     return {"branches": named} if len(named) > 1 else {}
 
 

@@ -180,6 +180,7 @@ _SO_MANY_MEETINGS = phrase("开了(?:几|多少|好多)[次回]")
 _TO_LOOK_AT = phrase("^(?!.*(?:导|打印|文件|表)).*看")
 _AS_A_FILE = phrase("导|打印|文件|表|[Ww]ord")
 _HIS_OWN = phrase("(?<![要用给帮让])我(?![们组]|要[抄写])|[给帮]我[登记签]|本人|自己")
+_ONLY_TOLD_IT = phrase(f"^听?{NAME}(?:跟我)?[说讲](?!.*(?:[他她]|{NAME}|自己))")
 _WHO_WAS_AWAY = phrase("那[次回天场]是?(?:谁|哪.{1,2}[个位])没")
 _OWES = phrase("欠|补[了没过完上]|差的是?哪")
 _WHETHER_HELD = phrase("[开上搞][过了]")
@@ -192,6 +193,8 @@ def _of_the_branch(said: Said, asked: Reading) -> Reading:
     if _WHETHER_I_AM_DOWN.search(said.words) and GIST not in asked.slots:
         return _own(said, reading(Intent.QUERY_OWN, what="attendance", period=asked.slots.get("period")))
     slots = {**asked.slots, **({} if "each_group" in asked.slots else _of_group(said))}
+    if "name" in slots and said.has(_ONLY_TOLD_IT):
+        del slots["name"]
     if slots.get("duty") in OF_BRANCHES and "name" in slots and (named := said.known()):
         slots["branch"] = named[0].branch  # 方浩签收了没有: a secretary signs for his branch
         del slots["name"]

@@ -9,7 +9,7 @@ from collections.abc import Callable
 from bot.language.choice.offering import CARDS
 from bot.language.exactly.addressing import ALL, PASSED_ON, TO, Addressed, addressed, lettered
 from bot.language.intents import SAID, WRITES, Intent, PartSaid, Reading, Sure, Understanding
-from bot.language.marking.marks import DAY, EVENT, NAME, PART, TIME
+from bot.language.marking.marks import DAY, EVENT, NAME, NUMBER, PART, TIME
 from bot.language.marking.mood import forwarded
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
@@ -32,6 +32,9 @@ _BESIDE = phrase(
     "^(?:同志|委员|们|我是说|就说)[，： ]?|[，。 ](?:谢谢|多谢|谢|麻烦|拜托|辛苦)[你您]?[了啦哈]?$"
 )
 _OF_HIM = phrase("(?P<words>[^：]+)[，。 ][你您]?[帮替]我[跟给和][他她][说讲].?[声下][呗吧啊哈]?。?")
+_ASK_HIM = phrase(
+    f"[那你请]*(?:麻烦)?[帮替]我问(?:{NUMBER}|[问一])?下?(?P<who>{NAME})(?:同志)?[，：](?P<words>.{{4,}})"
+)
 _ORDER = phrase(f"[那你]*[让叫喊](?P<who>{NAME})(?P<words>[^，。了]*[前内]把[^了]+)")
 _ONLY_ASKS = phrase(
     "[你您我他她俩们那就也还再去来给跟和同帮替代的吧呀啊哈呗嘛么噻呢，。？！ 一下声句个儿]|说|讲|问|告诉|转告?|[带捎]话?|提醒?|麻烦|咋|没|挨|两|催|能|不$|可以|行了?|好了?"
@@ -57,6 +60,7 @@ def passed_on(said: Said, read: Understanding, part: Callable[[str], Understandi
     place = words_for(lettered(said), whom.place) if whom is not None and is_meant else None
     if whom is None or place is None:
         return None
+    place = _to_its_end(said, whom, place, read, part)
     start, end = place.start, place.end
     word = reading(Intent.NOTIFY, **{WORDS: _words(said, place)}, **whom.slots)
     if WORDS not in word.slots:  # they are asked for
@@ -67,6 +71,19 @@ def passed_on(said: Said, read: Understanding, part: Callable[[str], Understandi
         return _with(beside, word, said)
     has_its_way = _is_his_own(said, read) or _says_no_more(said.part(said.text[start:end]), whom, read)
     return None if has_its_way else Understanding((word,))
+
+
+def _to_its_end(
+    said: Said, whom: Addressed, place: Stretch, read: Understanding, part: Callable[[str], Understanding]
+) -> Stretch:
+    """A reason or a consequence that follows is part of it: a word that is cut short says something else."""
+    rest = said.text[place.end :]
+    goes_on = whom.place.start < place.start and _GOES_ON.fullmatch(rest) is not None
+    is_apart = goes_on and _beside_it(said, whom, place.start, place.end, read, part) is not None
+    return Stretch(place.start, len(said.text)) if goes_on and not is_apart else place
+
+
+_GOES_ON = phrase("[， ]+(?:不然|否则|要不|免得|省得|因为|以免)[^你您]+")
 
 
 def to_pass_on(said: Said) -> str:
@@ -106,8 +123,8 @@ def _dictated(said: Said) -> Reading | None:
 def _unmistakable(said: Said) -> Reading | None:
     """党费转给李娜了，帮我跟她说一声, where he is named within the word; 让王芳30号前把党费收齐登上."""
     order = _ORDER.fullmatch(said.text) if said.speaker.offices and not said.asks else None
-    found = order or _OF_HIM.fullmatch(said.text)
-    people = said.part(order["who"] if order else found["words"]).known() if found else []
+    found = order or _ASK_HIM.fullmatch(said.text) or _OF_HIM.fullmatch(said.text)
+    people = said.part(found.groupdict().get("who") or found["words"]).known() if found else []
     if not found or len(people) != 1 or said.speaker in people:
         return None
     words = "请您" * bool(order) + _to_him(said.plain(found["words"]))

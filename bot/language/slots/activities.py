@@ -171,10 +171,12 @@ def _count(said: Said) -> int | None:
 _DID_NOT_GO = phrase(f"{NAME}[\u4e00-\u9fff]{{0,5}}没(?:去|来|参加)")
 
 
+_ONLY_ASKED = phrase(f"(?:问|请示)[过了]{NAME}")
+
+
 def _names(said: Said) -> list[str] | None:
-    people = [
-        person.name for person in said.part(_DID_NOT_GO.sub("", said.text)).named() if person != said.speaker
-    ]
+    went = said.part(_ONLY_ASKED.sub("", _DID_NOT_GO.sub("", said.text)))
+    people = [person.name for person in went.named() if person != said.speaker]
     return list(dict.fromkeys(people)) or None
 
 

@@ -139,11 +139,8 @@ def post_named(said: Said) -> Office | None:
 
 def more_exactly(said: Said, slots: Slots) -> Slots:
     """What is owed, and who is to hear of it, where the readings that are printed have no word for it."""
-    if (
-        slots.get("what") == "event"
-        and "event" not in slots
-        and _OF_A_PLEDGE.search(said.words.partition("：")[0])
-    ):
+    is_open = slots.get("what") == "event" or (slots.get("what") == "make_up" and "补学" not in said.words)
+    if is_open and "event" not in slots and _OF_A_PLEDGE.search(said.words.partition("：")[0]):
         return {"what": "pledge"}
     to_all = slots.get("what") == "branches" or slots.get("branch") == ALL
     post = post_named(said) if to_all else None

@@ -1,7 +1,8 @@
 """先锋创绩: which step is told of; and 顺手把评诺也都评了, which is logged beside its meeting, on the same card."""
 
 from bot.domain.ledger import PledgeStep
-from bot.language.intents import SAID, Intent, Slots, Understanding, Values
+from bot.language.intents import PEOPLE, SAID, Intent, Reading, Slots, Understanding, Values
+from bot.language.marking.marks import NAME
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
 
@@ -13,6 +14,8 @@ _REVIEWED = phrase(
 def with_its_pledges(said: Said, read: Understanding) -> Understanding | None:
     """None where they were only talked about."""
     report, *others = read.readings
+    if not others and report.slots.get("activity") == "pioneer_pledge" and (steps := _of_each(said)):
+        return Understanding(tuple(Reading(report.intent, {**report.slots, **one}) for one in steps))
     if others or said.asks or not _REVIEWED.search(said.words):
         return None
     pledges = reading(
@@ -28,6 +31,18 @@ def with_its_pledges(said: Said, read: Understanding) -> Understanding | None:
     return Understanding((pledges,)) if in_doubt or report.intent is Intent.LOG_MEETING else None
 
 
+def _of_each(said: Said) -> list[Values]:
+    """祁佳的承诺交了，李婧的践诺也交了: nothing where all are of one step."""
+    steps: dict[PledgeStep, list[str]] = {}
+    for found in _WHOSE_STEP.finditer(said.text):
+        people = [one.name for one in said.part(found["who"]).known()]
+        steps.setdefault(step_named(found["step"]) or PledgeStep.PLEDGED, []).extend(people)
+    return [{STEP: step.value, "names": names, PEOPLE: names} for step, names in steps.items()] * (
+        len(steps) > 1
+    )
+
+
+_WHOSE_STEP = phrase(f"(?P<who>(?:{NAME}[、和跟]?)+)[的是也都]*(?P<step>[承践评]诺)")
 _OF_THE_REVIEW = phrase("评[了过完]?诺|评议承诺|诺言.{0,4}评")
 _PROGRESS = phrase(
     "践诺|进[展度]|兑现|落实承诺|完成承诺|(?:已经?|都)[^，。]{0,4}完成|完成[了啦]|做到[了啦咯喽]|都[做办][完好][了啦]|[标填]成完成"
