@@ -53,8 +53,10 @@ def who_lacks(message: Message, work: Work) -> Reply:
         )
     counts = "\n".join(_counted(message, branch, one) for one in found)
     if not any(one.named for one in found):
-        hidden = any(one.others for one in found) and message.slots["duty"] == "talk"
-        return Reply(counts + ("名单只有书记、副书记能看。" if hidden else ""))
+        who = "书记、副书记" if message.slots["duty"] == "talk" else "支委和本组的组长"
+        return Reply(
+            counts + (f"名单只有{who}能看。" if any(one.others > one.oneself for one in found) else "")
+        )
     return Reply(
         "\n".join(_named(message, work, branch, one) for one in found), aside=f"{counts}\n名单已私信您。"
     )

@@ -263,6 +263,9 @@ _ANSWERS: dict[str, Callable[[Message, Work], Reply | Proposal]] = {
     "by when": _by_when,
     "will come": _nothing_more("好的。您没有请假，到了说“签到”就行。"),
     "whose make-up": _nothing_more("没有登记。是哪位同志补的，请说全名，如“张明上周五的学习补完了”。"),
+    "back from leave": _nothing_more(
+        "好的。假到期就自动结束，不用销假；提前回来的，请说“撤回请假”。落下的学习可以问“我要补哪些”。"
+    ),
     "whose leave": _nothing_more("没有登记。是哪位同志请假，请说全名，如“张明明天的学习请假，要开庭”。"),
     "service ahead": _nothing_more(
         "还没有做的，现在不登记，也不用预告。做完说一声就行，如“今天去社区做志愿服务，两个小时”。"

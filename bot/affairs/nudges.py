@@ -66,6 +66,7 @@ def owing_study(work: Work, house: House, by: Person, today: date) -> list[Nudge
         NotAllowed
     """
     permissions.require_logging(by, Activity(by.branch, Event.GROUP_MEETING, today, group=by.group), today)
+    _require_knowing_who(work, by, today)
     members = work.people.roster().due(by.branch, today)
     found = []
     for person in members:
@@ -73,6 +74,17 @@ def owing_study(work: Work, house: House, by: Person, today: date) -> list[Nudge
         if owed and person != by and permissions.may_read_records(by, person, today):
             found.append(Nudge(person, _to_make_up(house, owed)))
     return found
+
+
+def _require_knowing_who(work: Work, by: Person, today: date) -> None:
+    """Who may read nobody's record would be told that nobody owes anything.
+
+    Raises:
+        NotAllowed
+    """
+    others = (one for one in work.people.roster().due(by.branch, today) if one != by)
+    if not any(permissions.may_read_records(by, one, today) for one in others):
+        raise NotAllowed("支部书记、支委或党小组长")
 
 
 def owing_meetings(
@@ -142,6 +154,7 @@ def without_pledge(
         NotAllowed
     """
     permissions.require_bookkeeping(by, by.branch, today)
+    _require_knowing_who(work, by, today)
     lacks = {
         one.what: one.named
         for one in lacking.of_branch(work, house, by, "pledge", by.branch, today.year, today)

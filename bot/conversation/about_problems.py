@@ -37,6 +37,12 @@ def of_problems(
         )
     if message.sender.roles and said.says(Cue.CLOSED_BY_MISTAKE):
         return Understanding((Reading(Intent.OTHER, {"kind": _of_a_closing(message, said, work)}),))
+    if (
+        understanding.asked is None
+        and understanding.readings[:1]
+        and _is_of_his_days(understanding.readings[0], said)
+    ):
+        return None
     asked = asked_about(said) or _how_it_stands(message, said, work) or _in_detail(message, said, work)
     asked = asked or _upheld(understanding, said)
     if asked is not None:
@@ -52,6 +58,11 @@ def of_problems(
         or same_document(message, understanding, work)
         or of_our_problem(message, understanding, said, work)
     )
+
+
+def _is_of_his_days(one: Reading, said: Said) -> bool:
+    """25号的我不是已经补过了吗: a day, and no problem of that number."""
+    return one.intent is Intent.QUERY_OWN and one.slots.get("what") == "make_up" and said.says(Cue.STUDY)
 
 
 def _of_a_closing(message: Message, said: Said, work: Work) -> str:

@@ -53,12 +53,13 @@ def of_a_plan(message: Message, understanding: Understanding, said: Said, work: 
 
 def _shifted(message: Message, reading: Reading, said: Said, work: Work) -> Understanding | None:
     """党课往后推一个钟头: from the hour that only the plan knows."""
-    by_a_length = (
-        reading.intent is Intent.MOVE_MEETING and said.length() and not {"to", "time"} & set(reading.slots)
-    )
-    planned = _meant(message, said, work) if by_a_length else None
-    later = new_time(said, {"time": planned.starts_at}) if planned and planned.starts_at else None
-    return _changed([planned], {"time": later}) if planned and later else None
+    by_a_length = reading.intent is Intent.MOVE_MEETING and said.length()
+    same_day = reading.slots.get("to") in (None, reading.slots.get("date"))
+    planned = _meant(message, said, work) if by_a_length and same_day else None
+    if planned is None or not planned.starts_at or reading.slots.get("time") not in (None, planned.starts_at):
+        return None
+    later = new_time(said, {"time": planned.starts_at})
+    return _changed([planned], {"time": later}) if later else None
 
 
 def _moved(message: Message, reading: Reading, said: Said, work: Work) -> Understanding | None:

@@ -80,6 +80,7 @@ def _answered(message: Message, answer: Reply, at: datetime, work: Work) -> Exch
     if replies.refers_to_somebody(answer.text):
         return Exchange(Before.REFERS, answer.text, words)
     lists = bool(message.sender.offices or message.sender.roles) and owed_in(answer.text) is not None
+    lists = lists and replies.counts_some(answer.text)
     return Exchange(Before.LIST if lists else Before.ANSWER, answer.text)
 
 

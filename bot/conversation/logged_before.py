@@ -70,13 +70,15 @@ def corrected(
 AT_A_LOSS, CLEARLY = -0.7, 0.0
 """So much must speak for a correction where nothing else was understood, and so much where something was."""
 RECENT = timedelta(days=31)
+_FOUND_ALREADY = {Intent.AMEND: "record", Intent.CHECK_IN: "names", Intent.MAKE_UP: "name"}
+"""With these slots the context has told which record is meant, or whose deed it is."""
 _COUNTED = frozenset({"due", "observers", "yes", "no", "abstain", "count", "points", "resolutions", "branch"})
 
 
 def _is_read_well(message: Message, read: Understanding) -> bool:
     """Numbers are put right by their labels; and who tells who all came logs the meeting anew."""
     first = read.readings[0]
-    if first.intent is Intent.AMEND and "record" in first.slots:
+    if _FOUND_ALREADY.get(first.intent) in first.slots:
         return True
     if read.asked is not None or first.intent not in (Intent.AMEND, Intent.LOG_MEETING):
         return WORDS in first.slots

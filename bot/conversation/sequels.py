@@ -29,6 +29,8 @@ from bot.store.work import Work
 
 AT_A_LOSS, EASILY_TAKEN, CLEARLY = 0.0, 0.4, 1.2
 """So much more must speak for a sequel where nothing was understood, where it was read as what one resembles, and elsewhere."""
+TO_TELL = 0.25
+"""A card for somebody else is never shown on a guess."""
 _RESEMBLING = frozenset(
     {
         Intent.HELP,
@@ -56,7 +58,7 @@ A_FEW_WORDS = 8
 def of_the_exchange(message: Message, read: Understanding, work: Work) -> Understanding | None:
     """None where the message stands for itself."""
     is_typed = message.text and message.tap is None and not message.address.chat
-    needed = _needed(message, read) if is_typed else None
+    needed = _needed(message, read) if is_typed and read.readings else None
     last = last_exchange(message, work) if needed is not None else None
     if needed is None or last is None:
         return None
@@ -64,7 +66,7 @@ def of_the_exchange(message: Message, read: Understanding, work: Work) -> Unders
     if (theirs := _on_leave_too(said, last)) is not None:
         return theirs
     meant, by = sequel(said, last.before) if is_weighed(said) else (Sequel.NEW, 0.0)
-    if by <= needed:
+    if by <= (max(needed, TO_TELL) if meant is Sequel.TELL else needed):
         return None
     match meant:
         case Sequel.TELL:
@@ -85,7 +87,7 @@ def of_the_exchange(message: Message, read: Understanding, work: Work) -> Unders
 
 def _needed(message: Message, read: Understanding) -> float | None:
     """Nothing takes the place of what was plainly to be done, or is one of several matters."""
-    first, *others = read.readings or (Reading(Intent.OTHER),)
+    first, *others = read.readings
     if read.asked is not None and read.asked.lacks:
         return EASILY_TAKEN if first.intent in _RESEMBLING else CLEARLY
     if read.asked is not None or read.sure is not Sure.QUITE:
@@ -98,7 +100,8 @@ def _needed(message: Message, read: Understanding) -> float | None:
         return None if message.says(Cue.DICTATED) else CLEARLY
     if first.slots.get(TO) == PASSED_ON:
         return AT_A_LOSS  # he would be asked for the words
-    if first.intent is Intent.NOTIFY and (GIST in first.slots or "everybody" in first.slots):
+    is_exact = GIST in first.slots or "everybody" in first.slots
+    if (first.intent is Intent.NOTIFY and is_exact) or first.slots.get(GIST) in ("paid", "drafting"):
         return CLEARLY
     resembles = first.intent in _RESEMBLING or first.slots.get("what") in ("all", "recorded")
     return EASILY_TAKEN if resembles else CLEARLY
@@ -161,7 +164,11 @@ def _passed_on(message: Message, read: Understanding, said: Said, last: Exchange
     if last.before is Before.LIST:
         listed = [name for name in whom.get("names", ()) if name in last.shown] if named is not None else []
         remind = reading(Intent.NOTIFY, what=owed_in(last.shown), names=listed or None)
-        return None if is_a_reminder or (own and not listed) else Understanding((remind,))
+        return (
+            None
+            if is_a_reminder or (whom.get("names") and named is not None and not listed)
+            else Understanding((remind,))
+        )
     of_the_approver = named is None or any(name in last.shown for name in whom.get("names", ()))
     waits = replies.awaits_approval(last.shown) and not replies.untold(last.shown)
     if waits and not own and (of_the_approver or is_a_reminder):
@@ -170,7 +177,7 @@ def _passed_on(message: Message, read: Understanding, said: Said, last: Exchange
     if not whom or (is_a_reminder and first.slots.get("what") not in may_be_this):
         return None
     words = "，".join(filter(None, (_to_be_told(message, last), own)))
-    is_for_some = words or whom[TO] == PASSED_ON
+    is_for_some = words or (whom[TO] == PASSED_ON and not is_a_reminder)
     return Understanding((reading(Intent.NOTIFY, **whom, **{WORDS: words}),)) if is_for_some else None
 
 

@@ -138,6 +138,7 @@ def _those_that_stay(said: Said, card: Readings) -> Readings:
     return tuple(one for one, it in zip(card, meant, strict=True) if it == bool(alone))
 
 
+_OF_ITS_WORDS = phrase("内容|提醒我|[叫喊]我|[加添写]上|还[要得]|顺便")
 _BEHIND_A_COLON = phrase("[^：，]{0,8}(?:改[成为]|就?写成?|换成)：(.{2,})")
 
 
@@ -148,6 +149,8 @@ def _of_a_note(said: Said, before: Reading, now: Reading) -> Values:
         return {}
     if dictated := _BEHIND_A_COLON.fullmatch(said.words):
         return {slot: without_numbers(dictated[1])}
+    if now.slots.get("time") != before.slots.get("time") and not _OF_ITS_WORDS.search(said.words):
+        return {}  # 十点正是窗口最忙的时候，还是八点吧: why the hour is another
     found = _plain(said, Told.TO_A_NOTE, before, now)
     words, old = from_first_to_last(said, found), str(before.slots.get(slot, ""))
     if not words:

@@ -95,3 +95,11 @@ def has_sent(shown: str) -> bool:
 def is_a_notice(shown: str) -> bool:
     """Said unasked."""
     return shown.startswith("【") and not shown.startswith("【请确认】")
+
+
+_SOME = phrase(r"\d+[人个项]")
+
+
+def counts_some(shown: str) -> bool:
+    """People, branches or problems; a rule that speaks of making up counts nobody."""
+    return _SOME.search(shown) is not None

@@ -1,5 +1,6 @@
 """书记跟高翔谈过几次, 最近一次志愿服务是哪天, 每个月都必须开吗: questions that sound like another one, or like a report."""
 
+from bot.domain.permissions import OVERSEEING
 from bot.language.exactly.gist_slots import named_beside
 from bot.language.exactly.gists import GIST, GISTS
 from bot.language.intents import WRITES, Intent, Reading, Understanding
@@ -13,6 +14,7 @@ _ASKS_BACK = phrase(
 )
 _OF_A_TALK = phrase("谈[心话]?过(?:几|多少)|[啥么]时候|哪天|几月")
 _APPLIED_FOR = phrase("(?<![通汇上])报了?[一二三四五]星")
+_PLACES = phrase("能评几[个家]五星|五星.{0,6}名额|名额.{0,6}五星")
 _AS_WHAT = phrase("请假还是缺|缺[席勤]还是请假")
 _HOW_OFTEN = phrase(
     "每[个一]?(?:月|季度?|周|年|礼拜|星期).{0,6}[开上搞学办]|多久|隔好?多|至少.{0,4}几[次回]|[一每]年.{0,6}几[次回]"
@@ -23,6 +25,13 @@ def looked_back_on(said: Said, read: Understanding) -> Understanding | None:
     """None where it is as it was read."""
     one, *others = read.readings
     gist = _meant(said, one) if not others and GIST not in one.slots else None
+    if (
+        not others
+        and said.speaker.roles & OVERSEEING
+        and one.intent not in WRITES
+        and _PLACES.search(said.words)
+    ):
+        gist = "star_counts"
     if gist is None:
         return None
     intent, slots = GISTS[gist]

@@ -83,7 +83,7 @@ _URGES_SOMEBODY = phrase("(?<![^，。； ])(?![^，。； ]*[不别][用要]?�
 _THEIR_SECRETARIES = phrase("[没未][^，。]*的(?:支部)?的?书记")
 _WITHIN = phrase(f"({PERIOD})(?:之|以)?内")
 _BY_THEN = phrase(
-    f"({DAY}(?=(?:{PART}|{TIME}|下班)*[之以]?前|[之以]内)|(?<=最[迟晚]){DAY})(?:(?:{PART}|{TIME}|下班)*[之以]?[前内])?"
+    f"({DAY}(?=(?:{PART}|{TIME}|下班)*[之以]?前|[之以]内)|(?<=最[迟晚]){DAY}|{DAY}(?=是?(?:最后期限|截止)))(?:(?:{PART}|{TIME}|下班)*[之以]?[前内])?"
 )
 _EVERYBODY, _HIM = phrase("大家|全体|各位|所有|各支部|[都全]催|没.{1,4}的"), phrase("(?<!其)[他她](?![们俩])")
 

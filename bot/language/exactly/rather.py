@@ -12,6 +12,7 @@ from bot.language.marking.marks import BRANCH, DAY, EVENT, NAME, PART, PERIOD, T
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
 from bot.language.slots.activities import activity, names_a_service
+from bot.language.slots.fills import fill
 from bot.language.slots.nudging import notices
 from bot.language.slots.reports import read_report
 
@@ -49,6 +50,8 @@ def rather(said: Said, understanding: Understanding) -> Understanding | None:
         _for_a_neighbour,
         _to_be_named,
         _talk_taken_back,
+        _back_from_leave,
+        _served_if_it_counts,
         _whether_he_is_down,
     )
     return next(filter(None, (way(said, understanding) for way in ways)), None)
@@ -298,6 +301,24 @@ def _to_be_named(said: Said, understanding: Understanding) -> Understanding | No
 
 
 _NO_SUCH_TALK = phrase("(?:撤销|撤回|撤掉|删掉|删除)[^，。]*谈[心话]|谈[心话][^，。]{0,6}(?:删|撤)[了掉销]")
+
+
+def _back_from_leave(said: Said, understanding: Understanding) -> Understanding | None:
+    """我回来了，销个假 asks for none."""
+    in_doubt = understanding.asked is not None and not understanding.asked.lacks
+    in_doubt = in_doubt or understanding.readings == (Reading(Intent.OTHER),)
+    meant = in_doubt and said.says(Cue.BACK_FROM_LEAVE) and not said.asks and not said.known()
+    return _only(Intent.OTHER, kind="back from leave") if meant else None
+
+
+_IF_SO_LOG_IT = phrase("算志愿.*(?:的话|就)[帮给替]我[记登]")
+
+
+def _served_if_it_counts(said: Said, understanding: Understanding) -> Understanding | None:
+    """能算志愿服务吗，能的话帮我记一下: the card is the answer."""
+    if understanding.readings[0].intent is not Intent.QUERY_RULE or not _IF_SO_LOG_IT.search(said.words):
+        return None
+    return Understanding(tuple(fill(said.aside(), Intent.LOG_ACTIVITY)))
 
 
 def _talk_taken_back(said: Said, understanding: Understanding) -> Understanding | None:

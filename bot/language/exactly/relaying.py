@@ -35,6 +35,7 @@ _OF_HIM = phrase("(?P<words>[^：]+)[，。 ][你您]?[帮替]我[跟给和][他
 _ASK_HIM = phrase(
     f"[那你请]*(?:麻烦)?[帮替]我问(?:{NUMBER}|[问一])?下?(?P<who>{NAME})(?:同志)?[，：](?P<words>.{{4,}})"
 )
+_APOLOGISES = phrase("给(?:大家伙?儿?|同志们)添")
 _ORDER = phrase(f"[那你]*[让叫喊](?P<who>{NAME})(?P<words>[^，。了]*[前内]把[^了]+)")
 _ONLY_ASKS = phrase(
     "[你您我他她俩们那就也还再去来给跟和同帮替代的吧呀啊哈呗嘛么噻呢，。？！ 一下声句个儿]|说|讲|问|告诉|转告?|[带捎]话?|提醒?|麻烦|咋|没|挨|两|催|能|不$|可以|行了?|好了?"
@@ -55,7 +56,7 @@ def passed_on(said: Said, read: Understanding, part: Callable[[str], Understandi
     dictated = _dictated(said) or _unmistakable(said)
     if dictated is not None:
         return None if _is_his_own(said, read) else Understanding((dictated,))
-    whom = addressed(said) if is_weighed(said) else None
+    whom = addressed(said) if is_weighed(said) and not _APOLOGISES.search(said.words) else None
     is_meant = whom is not None and whom.weight > (AT_A_LOSS if _is_unclear(read) else CLEARLY)
     place = words_for(lettered(said), whom.place) if whom is not None and is_meant else None
     if whom is None or place is None:

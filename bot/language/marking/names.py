@@ -96,20 +96,7 @@ _FUNCTION_WORDS = phrase(
 
 
 _BEGINS_A_LEAVE = phrase("(?:[今明后]天|[下本这]?周[一二三四五])[^，。]{0,8}请个?假")
-_WHOM_TO_TELL = (
-    "通知",
-    "告诉",
-    "转告",
-    "催",
-    "催一下",
-    "催下",
-    "提醒",
-    "提醒一下",
-    "让",
-    "问",
-    "问下",
-    "问一下",
-)
+_WHOM_TO_TELL = phrase("(?:通知|告诉|转告|让|提醒(?:一下)?|[催问]一?下?)$")
 _IS_SOMEBODY = phrase(
     "同志|[说讲]一?[下声]|[带捎留][个句]|书记(?!员)|谈[心话了过]|[， ]?[一二三四五六七八九十0-9]{1,3}支部的"
 )
@@ -195,7 +182,7 @@ class Directory:
         if not own and _BOUNDARY.search(text[:at]) and _IS_SOMEBODY.match(text, at + len(words)):
             return True
         last_of_them = before == "、" and text.startswith("：", at + len(words))
-        if not own and (text.endswith(_WHOM_TO_TELL, 0, at) or last_of_them):
+        if not own and (_WHOM_TO_TELL.search(text, 0, at) or last_of_them):
             return True
         return own or (
             len(words) > 2 and (words[0] not in _NOT_A_NAME or _BOUNDARY.search(text[:at]) is not None)

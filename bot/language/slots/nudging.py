@@ -119,7 +119,7 @@ _SPARED = phrase(
 )
 
 
-_OF_A_PLEDGE = phrase("[承践]诺")
+_OF_A_PLEDGE = phrase("[承践]诺|创绩")
 _TO_WHO_HOLDS = phrase("(?<![别不]发)(?<![别不]催)(组织委员|宣传委员|纪检委员|党务干部)")
 
 

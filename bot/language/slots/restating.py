@@ -105,5 +105,5 @@ def shifted(said: Said, day: str) -> str | None:
 
 
 SHIFTED = phrase(
-    f"(?:(?P<sooner>提[前早]|前[提移挪]?|早)|推[迟后]?|往后|后[挪移错]|延[后期]?|晚)个?(?P<by>{LENGTH})"
+    f"(?:(?P<sooner>提[前早]|前[提移挪]?|早)|推[迟后]?|往后|后[头面]?[挪移错推]|延[后期]?|晚)个?(?P<by>{LENGTH})"
 )
