@@ -82,7 +82,8 @@ def served(message: Message, work: Work) -> Reply:
     group = message.slots.get("group")
     whose = wording.listed(message.slots.get("names", ())) or (wording.group_name(group) if group else branch)
     head = f"{whose}{wording.stretch(first, last)}已登记{wording.services(counted)}。"
-    lines = [_line(one, readable if one is found[-1] and not meant else ()) for one in found[-LINES:]]
+    latest = {one.kind: one for one in found}
+    lines = [_line(one, readable if one is latest[one.kind] and not meant else ()) for one in found[-LINES:]]
     return Reply("\n".join([head, *lines]), aside=wording.IN_PRIVATE if meant or readable[1:] else "")
 
 
