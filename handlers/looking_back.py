@@ -7,6 +7,7 @@ from datetime import date
 
 from bot import wording
 from bot.chat import Reply
+from bot.conversation import whom
 from bot.conversation.router import Message, Router
 from bot.conversation.slots import branch_of, period_of
 from bot.domain import permissions
@@ -68,6 +69,8 @@ def served(message: Message, work: Work) -> Reply:
     members = list(message.roster.members(branch, today))
     readable = [one for one in members if permissions.may_read_records(message.sender, one, today)]
     meant = _meant(message, members)
+    if message.slots.get("names") and not meant:  # the branch's figures would pass for his
+        return Reply(f"别的支部同志的记录，请在网页上看，或问{whom.office(message)}。")
     if any(one not in readable for one in meant):
         return Reply("别人参加了哪些，只有支委和本组的党小组长能看。支部做过哪些，可以问“支部的志愿服务”。")
     found = sorted(
