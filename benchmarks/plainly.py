@@ -1,0 +1,183 @@
+"""Whether a message does the same as the plain sentences that it means, said one by one in the same court.
+
+python -m benchmarks.plainly [--misses] [collection.tsv …]
+
+A line is the speaker, the message (after ‖ one that goes on from it) and its plain sentences. Every card gets its yes.
+Compared is what was written and who is told, without the free words; of a question, the first two facts of its answer.
+Lines whose plain sentences lead nowhere tell nothing, and are left out.
+"""
+
+import re
+import sys
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from enum import StrEnum
+from pathlib import Path
+from tempfile import TemporaryDirectory
+
+from sqlalchemy import text as sql
+
+from benchmarks.reading import UNSEEN
+from bot.affairs.house import House
+from bot.chat import Address, Incoming, Reply
+from bot.conversation.turn import Dialogue
+from bot.ground.almanac import load_calendar
+from bot.ground.clock import ZONE
+from bot.lab.courts import COURTS
+from bot.lab.sample import furnish
+from bot.lab.sample.waiting import let_wait
+from bot.standards import shipped_standard
+from bot.store import Store, Work
+from bot.store.schema import upgrade
+from handlers import all_routes
+
+IN_SCENE = UNSEEN / "in-scene"
+MORNING, BETWEEN = datetime(2026, 12, 17, 9, 0, tzinfo=ZONE), timedelta(seconds=5)
+THEN, YES, MOST_CARDS = " ‖ ", "确认", 3
+COURT = COURTS[0]
+
+_WRITTEN = {
+    "activities": "branch_id, event, held_on, group_no, starts_at, place, due, present, state",
+    "attendance": "member_id, presence, made_up_on, state",
+    "leaves": "member_id, start_on, end_on, event, state",
+    "item_steps": "CASE action WHEN 'issue' THEN 0 ELSE item_id END, action, until, responsible",
+    "rectification_items": "branch_id, severity, due_on, extended_to, state",
+    "grades": "branch_id, indicator, score",
+    "talks": "on_day, speakers, partners, state",
+    "services": "on_day, participants, hours, state",
+    "study_entries": "member_id, on_day, minutes, make_up_for, state",
+    "dues": "branch_id, month, complete",
+    "inspection_duties": "branch_id, progress",
+    "promises": "DISTINCT recipient, substr(not_before, 1, 13)",
+}
+_LEFT_OPEN = re.compile("没有?(?:听懂|听明白|把握|登记|另外登记|找到|看出|发出|办)|不知道|请问|只登记了|吗？")
+_FACT = re.compile(r"第.{1,3}党支部|[\d.]+[分项个次人件月]")
+
+Rows = Counter[tuple[object, ...]]
+
+
+class Mark(StrEnum):
+    SAME = "the same"
+    SAYS_SO = "less, and says so"
+    SILENT = "less, unsaid"
+    SHOWN = "other, on a card"
+    WRONG = "other, at once"
+
+
+@dataclass(frozen=True, slots=True)
+class Outcome:
+    written: Rows
+    at_once: Rows
+    answers: list[Reply]
+    told: list[str]
+    """What each answer that wrote nothing begins with."""
+
+    @property
+    def text(self) -> str:
+        return " ⇒ ".join(one.text for one in self.answers)
+
+    @property
+    def is_open(self) -> bool:
+        return any(_LEFT_OPEN.search(one.text) for one in self.answers if not _is_a_card(one))
+
+    def against(self, meant: "Outcome") -> Mark:
+        if self.written - meant.written:
+            return Mark.WRONG if self.at_once - meant.written else Mark.SHOWN
+        if self.written == meant.written and all(one in self.text for one in meant.told):
+            return Mark.SAME
+        return Mark.SAYS_SO if self.is_open else Mark.SILENT
+
+
+class Court:
+    """The sample court in one transaction, so that whatever is said there can be unsaid."""
+
+    def __init__(self, work: Work) -> None:
+        house = House(shipped_standard(), load_calendar())
+        furnish(work, work.today, house.calendar, house.standard, COURT.tables)
+        let_wait(work, work.today, house.calendar)
+        self._work, self._dialogue = work, Dialogue(all_routes(), house)
+        for line in (IN_SCENE / "scene.txt").read_text(encoding="utf-8").splitlines():
+            self._says(*line.split("：", 1))
+        work.at += timedelta(hours=3)
+        self._before = self._rows()
+
+    def outcome(self, name: str, messages: Sequence[str], before: Sequence[str] = ()) -> Outcome:
+        at_once, answers, told, began = Rows(), list[Reply](), list[str](), self._work.at
+        with self._work.savepoint(keep=False):
+            for one in before:
+                self._says(name, one)
+            rows = self._rows()
+            for one in messages:
+                answers.append(self._says(name, one))
+                at_once += (now := self._rows()) - rows
+                if now == rows and not _is_a_card(answers[-1]):
+                    first = answers[-1].text.partition("\n")[0]
+                    told += _FACT.findall(first)[:2] or [first]
+                for _ in range(MOST_CARDS):
+                    if _is_a_card(answers[-1]):
+                        answers.append(self._says(name, YES))
+                        now = self._rows()
+                rows = now
+        self._work.at = began
+        return Outcome(rows - self._before, at_once, answers, told)
+
+    def _says(self, name: str, text: str) -> Reply:
+        work = self._work
+        work.at += BETWEEN
+        roster = work.people.roster()
+        address = Address(COURT.home, roster.named(name)[0].account)
+        heard = self._dialogue.hear(Incoming(f"{work.at:%X}", address, work.at, text), roster)
+        if heard.sense.only_reads:
+            self._dialogue.remember(heard, work)
+        reply = self._dialogue.turn(heard, work)
+        work.inbox.first_time(heard.incoming.id, reply, str(address))
+        return reply
+
+    def _rows(self) -> Rows:
+        return Counter(
+            (table, *row)
+            for table, columns in _WRITTEN.items()
+            for row in self._work.connection.execute(sql(f"SELECT {columns} FROM {table}"))
+            if "revoked" not in row
+        )
+
+
+def _is_a_card(reply: Reply) -> bool:
+    return "【请确认】" in reply.text
+
+
+def measured(court: Court, collection: Path, *, misses: bool) -> Iterator[str]:
+    counted: Counter[Mark] = Counter()
+    for line in collection.read_text(encoding="utf-8").splitlines():
+        name, said, *plain = line.split("\t")
+        *before, message = said.split(THEN)
+        meant = court.outcome(name, plain)
+        if meant.is_open:
+            continue
+        found = court.outcome(name, [message], before)
+        counted[mark := found.against(meant)] += 1
+        if misses and mark is not Mark.SAME:
+            yield f"{mark.name} {name}：{said}\n    = {' + '.join(plain)}\n    → {found.text!r}"
+    yield f"{collection.stem:16}{counted.total():6}" + "".join(f"{counted[one]:19}" for one in Mark)
+
+
+def main(arguments: Sequence[str]) -> None:
+    collections = [Path(one) for one in arguments if one != "--misses"] or sorted(IN_SCENE.glob("*.tsv"))
+
+    def run(work: Work) -> None:
+        court = Court(work)
+        print(f"{'lines':>22}" + "".join(f"{one:>19}" for one in Mark))
+        for one in collections:
+            print("\n".join(measured(court, one, misses="--misses" in arguments)), flush=True)
+
+    with TemporaryDirectory() as folder:
+        upgrade(url := f"sqlite:///{folder}/fivestar.db")
+        store = Store.open(url, lambda: MORNING, COURT.home)
+        store.run_now(run)
+        store.close()
+
+
+if __name__ == "__main__":
+    main(sys.argv[1:])
