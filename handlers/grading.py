@@ -30,6 +30,7 @@ def grade(message: Message, work: Work) -> Reply | Proposal | Question:
         message.particulars if message.alone else message.particulars.beside(f"{message.slots['points']:g}")
     )
     named = [part for part in indicator.graded if words.names(part.name, part.id)]
+    named = named or [part for part in indicator.graded if words.names(part.name[:2])]  # 台账
     named = [part for part in indicator.graded if part.id == message.slots.get("part")] or named
     scores = _scores(indicator.graded, named, Decimal(str(message.slots["points"])))
     if indicator.graded and not scores:  # whoever may not grade is not asked for more

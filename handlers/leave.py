@@ -13,6 +13,7 @@ from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.leave_again import REPLACES
 from bot.conversation.router import Audience, Message, Proposal, Question, Router
 from bot.conversation.slots import day_of, event_of
+from bot.conversation.spoken_of import shown_last
 from bot.domain.activity import Event, Leave, Reason
 from bot.domain.people import Person
 from bot.domain.refusal import NoLeaveWaits, NotFound, NotOpenHere
@@ -21,6 +22,8 @@ from bot.language.marking.cues import Cue
 from bot.store.work import Work
 
 routes = Router()
+
+_GRANTED, _REFUSED = "已批准", "未予批准"
 
 MOST_CHOICES = 5
 """So many people are offered beside 全部."""
@@ -66,24 +69,28 @@ def ask_for_leave(message: Message, work: Work) -> Reply | Proposal:
 
 
 @routes.on(Intent.APPROVE, title="批准请假", examples=("批准张明请假",), audience=Audience.BRANCH)
-def approve(message: Message, work: Work) -> Reply | Question:
+def approve(message: Message, work: Work) -> Reply | Proposal | Question:
     meant = _meant(message, work)
     if isinstance(meant, Question):
         return meant
+    if _is_guessed(message, work, meant):
+        return _to_decide(message, meant, "批准请假")
     done = [leave.approve(work, message.house, message.sender, one, message.at) for one in meant]
-    return Reply(_done(done, "已批准"), done="已批准", aside=_decided())
+    return Reply(_done(done, _GRANTED), done="已批准", aside=_decided())
 
 
 @routes.on(Intent.REFUSE, title="不同意请假", examples=("不同意张明请假",), audience=Audience.BRANCH)
-def refuse(message: Message, work: Work) -> Reply | Question:
+def refuse(message: Message, work: Work) -> Reply | Proposal | Question:
     if message.says(Cue.PUTS_OFF):
         return Reply("好的，先放着，没有驳回。想好了再说“批准”或“不同意”。")
     meant = _meant(message, work)
     if isinstance(meant, Question):
         return meant
+    if _is_guessed(message, work, meant):
+        return _to_decide(message, meant, "不同意请假")
     done = [leave.refuse(work, message.sender, one, message.at) for one in meant]
     why = "理由没有转告，要说的请直接告诉本人。" if message.particulars.gives_a_reason else ""
-    return Reply(_done(done, "未予批准") + why, done="未批准", aside=_decided())
+    return Reply(_done(done, _REFUSED) + why, done="未批准", aside=_decided())
 
 
 @routes.on(Intent.REVOKE, title="撤回代请的假", about="his_leave", in_group=wording.IN_PRIVATE)
@@ -209,6 +216,17 @@ def _meant(message: Message, work: Work) -> list[Leave] | Question:
     return [request.leave for request in fitting]
 
 
+def _is_guessed(message: Message, work: Work, meant: list[Leave]) -> bool:
+    """等会儿，不能批, said after one leave was granted, is not of the next that waits."""
+    if message.confirmed or "name" in message.slots:
+        return SHOWN_FIRST in message.slots and not message.confirmed
+    shown = shown_last(message, work)
+    whose = (message.roster.person(one.account) for one in meant)
+    return shown.startswith((_GRANTED, _REFUSED)) and not any(
+        one and one.name in shown + message.said for one in whose
+    )
+
+
 def _is_of_day(leave: Leave, on: date | None) -> bool:
     """12月10日, said afterwards, may be read as the coming one: the day of the year decides."""
     return (
@@ -230,6 +248,17 @@ def _asked(message: Message, request: Request, approver: Person) -> str:
 def _done(requests: list[Request], verdict: str) -> str:
     whose = "；".join(f"{wording.comrade(one.person)}{wording.leave(one.leave)}" for one in requests)
     return f"{verdict}：{whose}，已通知本人。"
+
+
+def _to_decide(message: Message, leaves: list[Leave], title: str) -> Proposal:
+    people = (message.roster.person(one.account) for one in leaves)
+    names = list(dict.fromkeys(one.name for one in people if one is not None))
+    facts = (
+        ("请假人", wording.listed(names)),
+        ("时间", wording.listed(dict.fromkeys(map(wording.leave, leaves)))),
+    )
+    whose = {"name": names[0]} if len(names) == 1 else {}
+    return Proposal(title, facts, {**message.slots, **whose}, correctable=False)
 
 
 def _which(requests: list[Request], verdict: str) -> Question:

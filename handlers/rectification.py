@@ -61,12 +61,16 @@ def _issued(case: Case) -> bool:
     audience=Audience.BRANCH,
     in_group=which_problem.IN_PRIVATE,
 )
-def plan(message: Message, work: Work) -> Reply | Question:
+def plan(message: Message, work: Work) -> Reply | Proposal | Question:
     meant = which_problem.meant(message, work, lambda case: case.being_worked_on, "正在整改的问题")
     if isinstance(meant, Question):
         return meant
     responsible = _responsible(message, meant.case)
     until = message.slots.get("due_on")
+    if which_problem.is_guessed(message):
+        told = (("责任人", responsible.name if responsible else ""), ("措施", message.slots.get("note", "")))
+        facts = (("问题", problems.label(meant.case.item)), *(one for one in told if one[1]))
+        return which_problem.propose(message, meant.case, "整改安排", facts)
     case = rectification.plan(
         work, message.house, message.sender, meant.case, str(message.slots.get("note", "")), message.at,
         until=date.fromisoformat(str(until)) if until else None,

@@ -9,6 +9,7 @@ from bot.conversation import set_aside, waiting
 from bot.conversation.deciding import before_him, named_by
 from bot.conversation.outcomes import onto_card
 from bot.conversation.router import Message
+from bot.conversation.said_anew import for_other_branches, of_other_meetings, with_its_words
 from bot.conversation.spoken_of import shown_last
 from bot.conversation.which_problem import likest
 from bot.language.cards.afresh import after_a_no, instead_of_that
@@ -58,10 +59,13 @@ def as_known(
     if named is not None:
         return named
     told = (
-        onto_card(message, understanding, said, waits.readings)
+        for_other_branches(message, said, understanding, waits)
+        or of_other_meetings(message, said, waits)
+        or onto_card(message, understanding, said, waits.readings)
         or struck_out(message.text, waits)
         or quoted_anew(message.text, waits)
         or _with_other_words(message, said, waits)
+        or with_its_words(message, said, waits)
         or _at_another_time(message, waits)
         or _spared(message, said, waits)
         or _was_there(said, waits)
@@ -72,7 +76,7 @@ def as_known(
         return Settled(Settles.AMEND, waits.readings, Asked(waits.question))
     if _of_one_on_the_card(understanding, said, waits) and not excused(said, waits):
         return with_changes(Settles.AMEND, said, waits)
-    if _decides_on_leave(message, work):
+    if _decides_on_leave(message, work) or _decides_anew(message, waits):
         return Settled(Settles.NEW)
     if message.intent in (Intent.CONFIRM, Intent.CANCEL) or verdict(said) is None:
         return None
@@ -219,6 +223,12 @@ def _decides_on_leave(message: Message, work: Work) -> bool:
     shown = shown_last(message, work)
     waiting = leave_requests.waiting(work, message.sender, message.today)
     return not is_a_card(shown) and any(one.person.name in shown for one in waiting)
+
+
+def _decides_anew(message: Message, waits: Waiting) -> bool:
+    """老许的也准了, said to a card of others' leave, changes no name there."""
+    decides = (Intent.APPROVE, Intent.REFUSE)
+    return message.intent in decides and "name" in message.slots and waits.readings[0].intent in decides
 
 
 def afresh(message: Message, reader: Reader) -> tuple[Message, Understanding] | None:

@@ -38,13 +38,18 @@ def of_the_last_question(message: Message, understanding: Understanding, work: W
         if before is not None and before.slots.get("duty") == "pledge" and "names" in now.slots:
             return Understanding((Reading(now.intent, {**now.slots, "what": "pledge"}),))
     last = asked_last(message, work) if _leaves_out_its_subject(message, now) else None
-    if last is None:
-        return understanding
+    return understanding if last is None else Understanding((going_on_with(message, last, now),))
+
+
+def going_on_with(message: Message, last: Reading, now: Reading) -> Reading:
+    """With the subject of that question, where it leaves out its own."""
+    if not _leaves_out_its_subject(message, now):
+        return now
     kept = _to_remind(message, last, now) if now.intent is Intent.NOTIFY else _of_that_meeting(last)
     if now.intent is Intent.QUERY_MATERIAL:  # it goes by a day
         days = kept.get("period", {})
         kept = {"date": days["from"]} if days and days["from"] == days["to"] else {}
-    return Understanding((Reading(now.intent, {**now.slots, **kept}),))
+    return Reading(now.intent, {**now.slots, **kept})
 
 
 def _leaves_out_its_subject(message: Message, now: Reading) -> bool:

@@ -1,6 +1,6 @@
 """A matter of its own, once it is known to be one: completed by the scene, asked about, or given to its handlers."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from contextlib import nullcontext
 from dataclasses import replace
 
@@ -12,6 +12,8 @@ from bot.conversation import (
     waiting,
     whom,
 )
+from bot.conversation.each_matter import each_matter
+from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.hearing import MustWrite
 from bot.conversation.joining import joined
 from bot.conversation.router import Message, Proposal, Question, Route
@@ -19,7 +21,9 @@ from bot.conversation.scene import in_scene
 from bot.conversation.undone import left_undone
 from bot.domain.refusal import NotOpenHere, Refusal
 from bot.language.cards import needed
+from bot.language.choice.labels import named
 from bot.language.choice.offering import is_shown_anyway
+from bot.language.context.replies import what_was_done
 from bot.language.intents import (
     NONE_OF_THESE,
     SAID,
@@ -39,8 +43,18 @@ def own_matter(
     message: Message, understanding: Understanding, work: Work, *, may_write: bool = True
 ) -> Reply:
     """What is said for its own sake: asked about where something is missing, else given to its handlers."""
+    parts = each_matter(message, understanding, work)
+    matters = [one for part in parts for one in _each(message.about(part), part.understanding.readings)]
+    if not may_write and not all(_route(one, one.reading).reads for one in matters):
+        raise MustWrite
+    if matters:
+        return _all_of(message, matters, work)
     if understanding.parts:
         return joined([_part(message, one, work, may_write=may_write) for one in understanding.parts])
+    return _one_matter(message, understanding, work, may_write=may_write)
+
+
+def _one_matter(message: Message, understanding: Understanding, work: Work, *, may_write: bool) -> Reply:
     understanding = in_scene(message, understanding, work, message.reader)
     understanding = in_doubt.offered(
         message, understanding, message.routes.get((*understanding.readings, message.reading)[0])
@@ -75,44 +89,58 @@ def own_matter(
 
 def _part(whole: Message, part: PartSaid, work: Work, *, may_write: bool) -> Reply:
     """As if it had been said alone; what is refused does not keep the other from being answered."""
-    first = part.understanding.readings[0]
     if part.understanding == Understanding((Reading(Intent.OTHER),)) and not mood.asks(part.text):
         return NOTHING if Cue.LEADS_IN.is_in(part.text) else Reply(f"“{part.text}”这半句没有另外登记。")
-    message = replace(whole, text=part.text, intent=first.intent, slots=first.slots)
+    message = whole.about(part)
     try:
         with work.savepoint() if may_write else nullcontext():
-            return own_matter(message, part.understanding, work, may_write=may_write)
+            return _one_matter(message, part.understanding, work, may_write=may_write)
     except Refusal as refused:
         return whom.refusal(message, refused)
 
 
 def together(message: Message, readings: Sequence[Reading], work: Work, *, confirmed: bool = False) -> Reply:
     """Each reading's handler in turn: what they propose is confirmed together, what they answer is said together."""
-    replies: list[Reply] = []
-    proposed: list[tuple[Reading, Proposal]] = []
+    return _all_of(message, list(_each(message, readings, confirmed=confirmed)), work)
+
+
+def _each(message: Message, readings: Sequence[Reading], *, confirmed: bool = False) -> Iterator[Message]:
     intents = [reading.intent for reading in readings]
-    for reading in readings:
-        one, alone = message, intents.count(reading.intent) == 1
-        if (
-            confirmed
-            or not alone
-            or reading.slots is not message.slots
-            or reading.intent is not message.intent
-        ):
-            one = replace(
-                message, intent=reading.intent, slots=reading.slots, confirmed=confirmed, alone=alone
-            )
-        answer = _handled(one, work) if len(readings) == 1 else _among_others(one, work)
-        if isinstance(answer, Question):
-            asked = Asked(answer.text, answer.choices, fills=answer.fills)
-            return waiting.ask(one, work, asked, [reading], private=bool(_route(message, reading).in_group))
-        if isinstance(answer, Proposal):
-            proposed.append((reading, answer))
-        else:
-            replies.append(answer)
+    for one in readings:
+        alone = intents.count(one.intent) == 1
+        as_it_is = not confirmed and alone and one.slots is message.slots and one.intent is message.intent
+        yield (
+            message
+            if as_it_is
+            else replace(message, intent=one.intent, slots=one.slots, confirmed=confirmed, alone=alone)
+        )
+
+
+def _all_of(message: Message, matters: Sequence[Message], work: Work) -> Reply:
+    """One thing at most waits [talk 20]: the card; without one the first question. What does not is said."""
+    answers = [
+        (one, _handled(one, work) if len(matters) == 1 else _among_others(one, work)) for one in matters
+    ]
+    replies = [answer for _, answer in answers if isinstance(answer, Reply)]
+    proposed = [
+        (_told_in(one.said, one.reading), answer) for one, answer in answers if isinstance(answer, Proposal)
+    ]
+    questions = [(one, answer) for one, answer in answers if isinstance(answer, Question)]
+    waits: list[Reply] = []
     if proposed:
-        replies.append(waiting.propose(message, work, proposed))
-    return joined(replies)
+        waits.append(waiting.propose(message, work, proposed))
+    elif questions:
+        one, question = questions.pop(0)
+        asked = Asked(question.text, question.choices, fills=question.fills)
+        waits.append(
+            waiting.ask(one, work, asked, [one.reading], private=bool(_route(one, one.reading).in_group))
+        )
+    left = [Reply(_still_to_say(one, question)) for one, question in questions]
+    return joined([*replies, *left, *waits])
+
+
+def _still_to_say(message: Message, question: Question) -> str:
+    return f"还没有办：{named(message.reading)}，请接着单独说一遍。{question.text}"
 
 
 def _handled(message: Message, work: Work) -> Reply | Proposal | Question:
@@ -124,12 +152,24 @@ def _handled(message: Message, work: Work) -> Reply | Proposal | Question:
         missing = needed.lacking(message.reading)
     if missing is not None:
         return Question(missing)
-    answer = route.handler(message, work)
+    shown_first = SHOWN_FIRST in message.slots and not message.confirmed
+    answer = _on_trial(route, message, work) if shown_first else route.handler(message, work)
     if isinstance(answer, Reply):
         repeating.remember(message, work)
     if route.in_group and isinstance(answer, Reply) and answer and not answer.aside:
         return replace(answer, aside=route.in_group)
     return answer
+
+
+def _on_trial(route: Route, message: Message, work: Work) -> Reply | Proposal | Question:
+    """What its handler would write at once is undone, and shown."""
+    before = work.audit.noted
+    with work.savepoint(keep=False):
+        answer, wrote = route.handler(message, work), work.audit.noted > before
+    if not wrote or not isinstance(answer, Reply):
+        return answer
+    facts = (("内容", what_was_done(answer.text)),)
+    return Proposal(named(message.reading), facts, message.slots, correctable=False)
 
 
 def _among_others(message: Message, work: Work) -> Reply | Proposal | Question:

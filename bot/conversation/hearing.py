@@ -97,22 +97,31 @@ class Listener:
         understanding = (reader.closely if incoming.tap is None else reader.read)(text, speaker, incoming.at)
         if incoming.tap is None and last_question.may_go_on(text, speaker, incoming.at, reader):
             return Sense(understanding, goes_on=True)
-        only_reads = self._only_reads(incoming, understanding) and not _may_be_more(
+        only_reads = self._only_reads(incoming, speaker, understanding) and not _may_be_more(
             reader.whole(text, speaker, incoming.at), understanding
         )
         return Sense(understanding, only_reads=only_reads)
 
-    def _only_reads(self, incoming: Incoming, understanding: Understanding) -> bool:
+    def _only_reads(self, incoming: Incoming, speaker: Person, understanding: Understanding) -> bool:
         """In a group even a question may write: what others must not read is promised to the asker."""
         if incoming.address.chat or incoming.tap is not None or understanding.asked is not None:
             return False
         parts = (understanding, *(one.understanding for one in understanding.parts))
-        if Cue.LOG_IN.is_in(incoming.text) or any(one.sure is Sure.HARDLY for one in parts):
+        if Cue.LOG_IN.is_in(incoming.text) or any(one.sure is not Sure.QUITE for one in parts):
+            return False
+        if _may_be_of_another_branch(understanding, speaker):
             return False
         if may_call_back(text := clean(incoming.text)) or pronouns.may_have_one(text):
             return False
         routes = [self._router.get(reading) for reading in understanding.readings]
         return bool(routes) and all(route is not None and route.reads for route in routes)
+
+
+def _may_be_of_another_branch(understanding: Understanding, speaker: Person) -> bool:
+    """扣哪了, of somebody of the organ, is of the branch that he asked about before."""
+    return bool(speaker.roles) and any(
+        one.slots.get("branch") == speaker.branch for one in understanding.readings
+    )
 
 
 def _is_plain(sense: Sense, text: str, roster: Roster, speaker: Person) -> bool:

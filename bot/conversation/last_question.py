@@ -47,11 +47,7 @@ def remember(address: Address, text: str, understanding: Understanding, at: date
     if understanding.asked is not None or not understanding.readings or len(text) > LONGEST:
         return
     reading = understanding.readings[-1]
-    if (
-        reading.intent in QUESTIONS
-        and not asks_only_details(reading)
-        and not Cue.ONLY_WHETHER_HELD.is_in(text)
-    ):
+    if is_one(reading) and not asks_only_details(reading) and not Cue.ONLY_WHETHER_HELD.is_in(text):
         work.pending.put(
             Pending(
                 address=_place(address),
@@ -63,6 +59,12 @@ def remember(address: Address, text: str, understanding: Understanding, at: date
                 expires_at=at + FRESH,
             )
         )
+
+
+def is_one(reading: Reading) -> bool:
+    """Also who the secretary of a branch is."""
+    of_people = reading.intent is Intent.WHOAMI or reading.slots.get("kind") == "human"
+    return reading.intent in QUESTIONS or (of_people and "branch" in reading.slots)
 
 
 def asks_only_details(asked: Reading) -> bool:

@@ -1,7 +1,7 @@
 """Routes: which handler answers which intent."""
 
 from collections.abc import Callable, Iterator, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date, datetime
 from enum import StrEnum
 from typing import TypeVar
@@ -12,7 +12,7 @@ from bot.domain.people import Branch, Person, Roster
 from bot.language.cards.company import Company, company_of_a_deed
 from bot.language.context.particulars import Particulars
 from bot.language.exactly.relaying import to_pass_on
-from bot.language.intents import SAID, Choice, Intent, Reading, Slots
+from bot.language.intents import SAID, Choice, Intent, PartSaid, Reading, Slots
 from bot.language.marking.cues import Cue
 from bot.language.understand import Reader
 from bot.store.work import Work
@@ -84,6 +84,11 @@ class Message:
     def to_pass_on(self) -> str:
         """The words that are meant for somebody else; empty where there are none."""
         return to_pass_on(self.reader.marked(self.said, self.sender, self.at))
+
+    def about(self, part: PartSaid) -> "Message":
+        """As if that had been said alone."""
+        first = (*part.understanding.readings, self.reading)[0]
+        return replace(self, text=part.text, intent=first.intent, slots=first.slots)
 
     def says(self, cue: Cue) -> bool:
         return cue.is_in(self.said)

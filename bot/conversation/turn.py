@@ -13,6 +13,7 @@ from bot.conversation import (
     last_question,
     meant,
     pages,
+    said_anew,
     set_aside,
     waiting,
     whom,
@@ -129,6 +130,8 @@ class Dialogue:
         if goes_on is not None:
             message, understanding, pending = goes_on, Understanding((goes_on.reading,)), None
         named = meant.by_name(message, understanding, work) if goes_on is None else None
+        if named is None and (goes_on is None or goes_on.intent is Intent.OTHER):
+            named = said_anew.asked_anew(message, understanding, pending, work)
         if named is not None and (pending is None or not pending.shown or only_asks(named[1])):
             message, understanding = named
         last_question.remember(message.address, message.text, understanding, message.at, work)
@@ -157,6 +160,8 @@ class Dialogue:
         self, message: Message, understanding: Understanding, pending: Pending | None, work: Work
     ) -> Reply:
         instead = afresh(message, message.reader) if pending is not None else None
+        if instead is None and pending is not None and pending.shown and message.tap is None:
+            instead = said_anew.in_its_stead(message, waiting.waits(pending))
         if pending is not None and instead is not None:
             if pending.shown and instead[0].intent in CARDS:  # the new card says that it takes its place
                 return own_matter(*instead, work)

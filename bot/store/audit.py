@@ -89,6 +89,11 @@ class Audit:
         )
 
     @property
+    def noted(self) -> int:
+        """How much was done so far and not written yet."""
+        return len(self._notes)
+
+    @property
     def objects(self) -> list[str]:
         """What points may follow from, of what was noted so far and not written yet, as `kind:id`."""
         return [note["object"] for note in self._notes if note["weighty"]]

@@ -82,7 +82,7 @@ OWN_WORDS: Mapping[str, OwnWords] = {
     ),
     "open_check_in": OwnWords(phrase("[签码到扫]|打卡|考勤|点名")),
     "relay": OwnWords(phrase("^(?!.*[批准]了)")),
-    "inspected": OwnWords(phrase("^(?!.*(?:几个|几家|多少|哪[些几个]))")),
+    "inspected": OwnWords(phrase("^(?!.*(?:几个|几家|多少|哪[些几个]))(?![^完束毕]*检查发现[^完束毕]*$)")),
     "inspectors": OwnWords(
         phrase("^(?!.*(?:异议|查出))"),
         plainly=phrase("那?(?:[我咱]们的?)?检查员(?:是|都?有)(?:谁|哪[个位些])[啊呀？]*"),

@@ -103,3 +103,9 @@ _SOME = phrase(r"\d+[人个项]")
 def counts_some(shown: str) -> bool:
     """People, branches or problems; a rule that speaks of making up counts nobody."""
     return _SOME.search(shown) is not None
+
+
+def what_was_done(receipt: str) -> str:
+    """李婧同志，已登记补学：12月11日周五学习。 → 12月11日周五学习"""
+    sentence = receipt.partition("。")[0]
+    return sentence.partition("：")[2] or sentence.replace("已", "")

@@ -237,7 +237,7 @@ def _coming(said: Said, asked: Reading) -> Reading:
     slots |= _not_next_year(said, slots)
     if _WHETHER_STUDY.search(said.words):  # 上午上了党课，下午还学不学
         slots["event"] = Event.FRIDAY_STUDY.value
-    return reading(asked.intent, **slots, details=details(said) or None)
+    return reading(asked.intent, **{**slots, "details": details(said) or None})
 
 
 _OUR_GROUP = phrase("(?:我们?|咱们?)[那这]个?党?小?组")

@@ -235,6 +235,11 @@ def _branch_of_person(said: Said) -> str | None:
     return named[0].branch if len(named) == 1 else None
 
 
+def is_a_fault(words: str) -> bool:
+    """Whether they tell what is wrong, and not only that something is."""
+    return len(words) > 3 and _FAULT.search(words.replace("问题", "")) is not None
+
+
 def wrong_first(words: str) -> bool:
     """不对，问题是…"""
     return re.match("[，。 ]*(?:不对|错了|不是)[，。 ]", words) is not None

@@ -22,6 +22,14 @@ def likest_of(words: str, texts: Sequence[str]) -> list[bool]:
     return [many == most > 0 for many in own]
 
 
+def telling_pairs(text: str, others: Sequence[str]) -> set[str]:
+    """Those of its pairs of characters that tell it from the others."""
+    return {pair for pair in _pairs(text).difference(*map(_pairs, others)) if not _TELLS_NOTHING.search(pair)}
+
+
+_TELLS_NOTHING = phrase("[没有未不缺的了过于人月]|党员|记录|学习|内容|更新|活动|主题|党日|支委|委会|[题员]党")
+
+
 def _pairs(text: str) -> set[str]:
     pairs = {text[at : at + 2] for at in range(len(text) - 1)}
     return {pair for pair in pairs if _WORD.fullmatch(pair) and not _SAID_OF_ALL.fullmatch(pair)}

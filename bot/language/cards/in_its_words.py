@@ -1,0 +1,63 @@
+"""三楼被占了，六楼; 后半句拿掉; 发错人了，给张伟民: the words on a card put right by a few others, and whom they are for [decision 47]."""
+
+import re
+from collections.abc import Sequence
+
+from bot.language.context.anew import is_also, puts_right
+from bot.language.intents import Values
+from bot.language.marking.numbers import CHINESE
+from bot.language.phrase import phrase
+
+_N = f"(?:\\d+|[{CHINESE}]+)"
+_KINDS = tuple(
+    phrase(kind)
+    for kind in (
+        f"{_N}点(?:半|{_N}分)?(?![儿点])",
+        f"(?<![这本上下个]){_N}月份?(?!{_N}[号日])",
+        f"[今明后]天|[上下本这]?(?:周|星期|礼拜)[一二三四五六日天]|{_N}[号日]",
+        f"{_N}楼",
+        f"{_N}[名人位]",
+        f"{_N}[份本处次]",
+        f"第{_N}(?=党?小组)",
+    )
+)
+"""Of each, one can take the place of another."""
+_SHORT_OF_IT = phrase("不是|不对|错|改|换|吧|应该|说|占|来不[及赢]|够呛|又|宽限|^是|先啦|^.{1,5}$")
+_CLAUSE = phrase("[^，。；]+")
+_DROPS = phrase(
+    "(?:(?P<last>后半句|最后那?一?句|后[面头]那句)|(?P<first>前半句|第一句)|(?P<words>[^，。 ]{2,6}?)那半?句)[^，。]{0,5}(?:不要|拿掉|去掉|删)"
+)
+_ADDS = phrase("(?:后[面头边]儿?|最后|末尾)?再?[加添缀补]上?一句[：， ]*(.{2,60})")
+
+
+def in_other_words(said: str, words: str) -> str:
+    """Empty where nothing of them is touched."""
+    if more := _ADDS.fullmatch(said):
+        return f"{words}，{more[1].rstrip('。')}"
+    clauses = _CLAUSE.findall(words)
+    if (drop := _DROPS.search(said)) and len(clauses) > 1:
+        gone = clauses[-1] if drop["last"] else clauses[0] if drop["first"] else drop["words"]
+        kept = [one for one in clauses if gone not in one]
+        return "，".join(kept) if len(kept) < len(clauses) else ""
+    for kind in _KINDS if _SHORT_OF_IT.search(said) and not is_also(said) and "期限" not in said else ():
+        old = kind.findall(words)
+        new = [one for one in kind.findall(said) if one not in old]
+        if len(old) == 1 and new:
+            return words.replace(old[0], new[-1], 1)
+    return ""
+
+
+_TO_HIM = phrase("发错|弄错人|[给跟][他她](?:讲|说|发)|发给|^给")
+_ONE_MORE = phrase("别漏|^.{2,4}也(?:要|发|说|通知|告诉|带)")
+_NOT_TO_HIM = phrase("不用(?:给|发|告诉|通知|跟)")
+
+
+def for_others(said: str, named: Sequence[str], before: Sequence[str]) -> Values:
+    """Nothing where they stay who they were."""
+    new, old = [one for one in named if one not in before], [one for one in named if one in before]
+    if new and _ONE_MORE.search(said):
+        return {"names": [*before, *new]}
+    if new and (_TO_HIM.search(said) or (puts_right(said) and old)) and not re.search("加上|还有|也", said):
+        return {"names": new}
+    rest = [one for one in before if one not in old]
+    return {"names": rest} if old and rest and not new and _NOT_TO_HIM.search(said) else {}
