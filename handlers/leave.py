@@ -222,9 +222,8 @@ def _is_guessed(message: Message, work: Work, meant: list[Leave]) -> bool:
         return SHOWN_FIRST in message.slots and not message.confirmed
     shown = shown_last(message, work)
     whose = (message.roster.person(one.account) for one in meant)
-    return shown.startswith((_GRANTED, _REFUSED)) and not any(
-        one and one.name in shown + message.said for one in whose
-    )
+    is_named = any(one.name in shown or message.particulars.names(one.name) for one in whose if one)
+    return shown.startswith((_GRANTED, _REFUSED)) and not is_named
 
 
 def _is_of_day(leave: Leave, on: date | None) -> bool:

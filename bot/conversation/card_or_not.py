@@ -55,6 +55,8 @@ def as_known(
     message: Message, understanding: Understanding, said: Said, waits: Waiting, asked_at: datetime, work: Work
 ) -> Settled | None:
     """The decision; None where the words alone have to tell."""
+    if _is_a_meeting_of_its_own(understanding, waits):
+        return Settled(Settles.NEW)
     named = _which_one(message.text, waits) or _that_one(message, waits, work) or _its_branch(said, waits)
     if named is not None:
         return named
@@ -223,6 +225,13 @@ def _decides_on_leave(message: Message, work: Work) -> bool:
     shown = shown_last(message, work)
     waiting = leave_requests.waiting(work, message.sender, message.today)
     return not is_a_card(shown) and any(one.person.name in shown for one in waiting)
+
+
+def _is_a_meeting_of_its_own(alone: Understanding, waits: Waiting) -> bool:
+    """党课就定下周二三点，题目是…, while words for somebody wait, dictates none of them."""
+    first = alone.readings[0] if alone.readings else Reading(Intent.OTHER)
+    is_planned = first.intent is Intent.PLAN_MEETING and {"event", "date", "time"} <= set(first.slots)
+    return is_planned and WORDS in waits.readings[0].slots
 
 
 def _decides_anew(message: Message, waits: Waiting) -> bool:

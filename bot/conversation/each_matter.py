@@ -66,16 +66,11 @@ def _parts(
     runs = Runs(message, pieces, things).found()
     found = [one for run in runs for one in run.readings]
     of_things, named = any(run.things and run.readings for run in runs), [one.branch for one in branches]
-    if (
-        not found
-        or not all(map(standing_apart.is_whole, found))
-        or not (len(found) > 1 or of_things or named)
-    ):
+    may_be_more = len(found) > 1 or of_things or (found and named)
+    if not may_be_more or not all(map(standing_apart.is_whole, found)):
         return ()
-    usual = as_usual()
-    among_others = len({thing for one in pieces for thing in one.things}) > 1 or standing_apart.is_unclear(
-        usual
-    )
+    usual, spoken_of = as_usual(), {thing for one in pieces for thing in one.things}
+    among_others = len(spoken_of) > 1 or standing_apart.is_unclear(usual)
     is_more = (len(found) > 1 or (of_things and among_others)) and standing_apart.is_more(found, usual)
     if not is_more and not standing_apart.strays(found, usual, named):
         return ()

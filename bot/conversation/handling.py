@@ -135,7 +135,7 @@ def _all_of(message: Message, matters: Sequence[Message], work: Work) -> Reply:
         waits.append(
             waiting.ask(one, work, asked, [one.reading], private=bool(_route(one, one.reading).in_group))
         )
-    left = [Reply(_still_to_say(one, question)) for one, question in questions]
+    left = [Reply(_still_to_say(one, question), aside=wording.IN_PRIVATE) for one, question in questions]
     return joined([*replies, *left, *waits])
 
 

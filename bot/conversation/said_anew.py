@@ -179,7 +179,7 @@ def with_its_words(message: Message, said: Said, waits: Waiting) -> tuple[Readin
     if others or slot not in card.slots or said.asks or said.branch_name(default=False):
         return ()
     named = [one.name for one in (*said.known(), *people_named(message)) if one != message.sender]
-    if said.says(Cue.DICTATES) or "：" in said.words:
+    if said.says(Cue.DICTATES) or "：" in said.words or message.intent is Intent.REFUSE_SECRET:
         return ()
     whom = (
         in_its_words.for_others(said.words, list(dict.fromkeys(named)), card.slots["names"])
@@ -194,7 +194,7 @@ def with_its_words(message: Message, said: Said, waits: Waiting) -> tuple[Readin
 def in_its_stead(message: Message, waits: Waiting) -> tuple[Message, Understanding] | None:
     """这条不记了，直接给他们标个查完: the card is not wanted, and what is stands at the end."""
     words, card = _marked(message, message.text).words, waits.readings[0]
-    if not anew.drops_it(words) or len(words) > anew.LONGEST:
+    if not anew.drops_it(words) or len(words) > anew.LONGEST or message.intent is Intent.REFUSE_SECRET:
         return None
     branch = str(card.slots.get("branch", "")) if _is_at_a_branch(card) else ""
     for clauses in reversed(anew.last_clauses(words)):

@@ -38,7 +38,7 @@ from bot.language.context import replies
 from bot.language.context.referring import can_come_after_all, may_point_back, of_this_day, takes_part
 from bot.language.context.short_way import speaks_for_itself
 from bot.language.exactly.addressing import TO
-from bot.language.exactly.doubts import about_leave, misses_oneself
+from bot.language.exactly.doubts import about_leave, misses_oneself, of_his_own_mark
 from bot.language.exactly.gists import has_gist
 from bot.language.exactly.narrowing import narrowed
 from bot.language.exactly.signing import may_sign_in_others, signed_in
@@ -151,7 +151,7 @@ def _completed(
         return verdicts
     if len(understanding.readings) != 1:
         return understanding
-    others = _who_are_there(message, understanding, said, work)
+    others = _who_are_there(message, understanding, said, work) or _his_own_mark(understanding, said)
     if others is not None:
         return others
     if takes_back(message, work):
@@ -187,6 +187,12 @@ def _completed(
     if understanding.readings == (Reading(Intent.OTHER),) and message.sender.offices_on(message.today):
         understanding = _turnout(said) or understanding
     return _guessed(message, _of_today(message, understanding, work), reader)
+
+
+def _his_own_mark(understanding: Understanding, said: Said) -> Understanding | None:
+    in_vain = understanding.asked is not None and understanding.readings[0].intent is Intent.AMEND
+    meant = of_his_own_mark(said) if in_vain and not (said.speaker.offices or said.speaker.roles) else None
+    return Understanding((meant,)) if meant is not None else None
 
 
 def _guessed(message: Message, understanding: Understanding, reader: Reader) -> Understanding:

@@ -13,7 +13,7 @@ from bot.domain.people import Office, Person, Roster
 from bot.language.marking.branches import ALL, OWN
 from bot.language.marking.items import as_items
 from bot.language.marking.marks import BRANCH, EVENT, ITEM, NUMBER
-from bot.language.marking.numbers import CHINESE
+from bot.language.marking.numbers import CHINESE, small
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.text.likeness import telling_pairs
@@ -107,15 +107,22 @@ def things_in(said: Said, things: Sequence[Thing]) -> list[Named]:
 _THAT_ONE = phrase("[那这][个条]|的(?:问题|事)")
 """党课那条 is a problem, 党课 a meeting."""
 _UNKNOWN_BRANCH = phrase(f"(?:{NUMBER}|[{CHINESE}])党?支部")
+_RULED_BY_NUMBER = phrase(
+    rf"(?<![{CHINESE}\d])([{CHINESE}]{{1,3}}|\d{{1,2}})号(?=也?(?:不[行中成过]|[过退行中]|打回))"
+)
+"""一号过了二号不行: beside a problem, no day."""
 _NO_NUMBER = phrase("[到至月]$")
 
 
 def _by_number(said: Said, things: Sequence[Thing]) -> Iterator[Named]:
     with_items = as_items(said)
-    for start, end, mark in places(with_items, ITEM):
-        numbers = [str(one) for one in with_items.marks.value(mark)]
+    named = {(start, end): with_items.marks.value(mark) for start, end, mark in places(with_items, ITEM)}
+    for found in _RULED_BY_NUMBER.finditer(said.words) if named else ():
+        if not any(start <= found.start() < end for start, end in named):
+            named[found.span()] = (small(found[1]),)
+    for (start, end), numbers in named.items():
         if not _NO_NUMBER.search(said.words, 0, start):
-            yield from (Named(start, end, one) for one in things if one.key in numbers)
+            yield from (Named(start, end, one) for one in things if one.key in map(str, numbers))
 
 
 def _by_person(words: str, things: Sequence[Thing]) -> Iterator[Named]:

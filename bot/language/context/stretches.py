@@ -67,7 +67,8 @@ class Piece:
         """Without the words that tell which thing is meant."""
         words, spans = self.words, {(one.start, one.end) for one in self.names if one.thing in self.things}
         for start, end in sorted(spans, reverse=True):
-            words = f"{words[:start]}\0{words[end:]}"
+            if ruled_in(words[min(spans)[1] : start]) is not Verdict.NO:  # behind a no it is the reason
+                words = f"{words[:start]}\0{words[end:]}"
         return _WHICH.sub(instead, _LEADS_IN.sub("", words))
 
 
@@ -103,7 +104,10 @@ def _turns(words: str, names: Sequence[Named], cuts: set[int]) -> Iterator[int]:
         if any(before.start < cut <= one.start for cut in cuts) or _ONLY_JOINS.fullmatch(between):
             continue
         of_it = one.thing is not None and before.branch and one.thing.branch != before.branch
-        if _subject(before) != _subject(one) and (not of_it or ruled_in(between)):
+        two_things = before.thing is not None and one.thing is not None and before.thing != one.thing
+        if ((two_things and ruled_in(between)) or _subject(before) != _subject(one)) and (
+            not of_it or ruled_in(between)
+        ):
             yield one.start
 
 
@@ -184,6 +188,10 @@ _BLUNT = (
 _AS_BEFORE = phrase("也(?:是|一样|这样|照办)|一样|同样|照此|一起|一并")
 
 
+_SENT_BACK = phrase("^(?!.*(?:[吗么呢？]|能不能|要不要|怎么|咋)).*[打退]回去")
+"""哪能后补，打回去 asks nothing."""
+
+
 def ruled_in(words: str) -> Verdict | None:
     return next((found for found, its_words in _BLUNT if its_words.search(words)), None)
 
@@ -195,7 +203,7 @@ def points_elsewhere(run: Sequence[Piece]) -> bool:
 
 def ruling(said: Said) -> Verdict | None:
     """Of words from which it is known what they are about, and which are shown before anything is written."""
-    if said.asks:
+    if said.asks and not _SENT_BACK.search(said.words):
         return None
     plainly, bluntly = verdict(said), ruled_in(said.words)
     if Verdict.NO in (plainly, bluntly) and not (bluntly is Verdict.YES and gives_time(said)):

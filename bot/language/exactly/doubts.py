@@ -38,6 +38,21 @@ def misses_oneself(said: Said) -> Reading | None:
     )
 
 
+_IS_IT_RIGHT_NOW = phrase("改(?:过来|好|回来)?了?(?:没有?|吗)")
+_TO_PRESENT = phrase("改[成为回](?:到会|到了|出勤|参加)")
+
+
+def of_his_own_mark(said: Said) -> Reading | None:
+    """给我改成到会; 上周五那个缺席改过来没有: of a member, who can correct nobody else's, and is not asked what to."""
+    day = said.glance(Tense.PAST)
+    if _IS_IT_RIGHT_NOW.search(said.words):
+        period = {"from": day.isoformat(), "to": day.isoformat()} if day is not None else None
+        return reading(Intent.QUERY_OWN, what="attendance", period=period)
+    if not _TO_PRESENT.search(said.words):
+        return None
+    return reading(Intent.AMEND, names=[said.speaker.name], event=said.event_code(), date=day or said.today)
+
+
 def knows_of_no_leave(text: str) -> bool:
     """我没请假啊, 谁给我请的假: who says so may want it taken back."""
     return _NEVER_ASKED.search(text) is not None

@@ -97,6 +97,8 @@ _OF_HIMSELF = phrase("(?<![帮给跟让替向和对诉])(?:我|本人)(?![们组
 _OF_SOMEBODY_ELSE = phrase(
     "(?<![其跟和给向找])[他她](?:(?:已经?|都|也)*|[^，。我]{0,10}算已?)补|[帮替给][他她][登记]"
 )
+_HIS_SESSION = phrase(f"({NAME})(?:{DAY}|{PERIOD}|那次)+的?{EVENT}，(?![^。]*我[^，。]*补)")
+"""雷涛上周五的学习，在家补过了"""
 _BESIDE_HIM = phrase(f"[跟和同与向找请]{NAME}|{NAME}(?:同志)?(?:你好|您好|好|，|：|[发给借转讲让催叫])")
 
 
@@ -114,6 +116,9 @@ def whose_make_up(said: Said, read: Understanding) -> Understanding | None:
         people = [one for one in said.known() if one != said.speaker]  # he was named before
         if len(people) != 1:
             return Understanding((Reading(Intent.OTHER, {"kind": "whose make-up"}),))
+    if not people and len(read.readings) == 1 and (whose := _HIS_SESSION.match(said.text)):
+        people = [one for one in said.part(whose[1]).known() if one != said.speaker]
+        greeted = any(is_office(one.words) for one in said.part(whose[1]).values(NAME))
     in_a_row = len(people) == 1 or re.search(f"{NAME}(?:[、和跟]?{NAME}){{{len(people) - 1}}}", clause)
     if not people or not in_a_row or greeted or _OF_HIMSELF.search(clause) or _BESIDE_HIM.search(clause):
         return None
