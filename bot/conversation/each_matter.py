@@ -20,7 +20,7 @@ from bot.domain.people import Role
 from bot.language.context import naming, standing_apart, stretches
 from bot.language.context.naming import Sort, Thing
 from bot.language.context.standing_apart import key
-from bot.language.context.stretches import Piece
+from bot.language.context.stretches import Snippet
 from bot.language.context.verdicts import Verdict, gives_time, until
 from bot.language.intents import WRITES, Intent, PartSaid, Reading, Understanding
 from bot.language.marking.days import Tense
@@ -40,7 +40,7 @@ _STEPS = frozenset({Intent.SUBMIT_ITEM, Intent.EXTEND_ITEM, Intent.OBJECT_ITEM, 
 class Run:
     """Pieces that are about one matter; one that is put off has no readings."""
 
-    pieces: Sequence[Piece]
+    pieces: Sequence[Snippet]
     words: str
     readings: tuple[Reading, ...]
     things: Sequence[Thing] = ()
@@ -119,7 +119,7 @@ def _before_him(message: Message, work: Work) -> Iterator[Thing]:
 class Runs:
     """The matters of one message."""
 
-    def __init__(self, message: Message, pieces: Sequence[Piece], things: Sequence[Thing]) -> None:
+    def __init__(self, message: Message, pieces: Sequence[Snippet], things: Sequence[Thing]) -> None:
         self._message, self._pieces, self._things = message, pieces, things
 
     def found(self) -> list[Run]:
@@ -165,7 +165,7 @@ class Runs:
                 found += [_for_another(first, one) for one in run.pieces[at].branches]
         return found
 
-    def _is_alike(self, piece: Piece, run: Run) -> bool:
+    def _is_alike(self, piece: Snippet, run: Run) -> bool:
         if not stretches.is_as_before(piece.words):
             return False
         if run.ruled is not None:
@@ -173,7 +173,7 @@ class Runs:
         branches = {one.slots.get("branch") for one in run.readings}
         return bool(piece.branches) and None not in branches and branches.isdisjoint(piece.branches)
 
-    def _run(self, pieces: Sequence[Piece]) -> Run | None:
+    def _run(self, pieces: Sequence[Snippet]) -> Run | None:
         on = self._said(self._pieces[0].words + pieces[0].words).glance(Tense.FUTURE)
         things = stretches.meant_by(pieces, self._pieces, self._things, on)
         theirs = [one for one in things if one.sort is not Sort.OUR_PROBLEM]
@@ -188,7 +188,7 @@ class Runs:
         step = self._step(pieces, [one for one in things if one not in theirs])
         return step or (Run(pieces, "", (), things, ruled) if ruled is Verdict.LATER else by_itself)
 
-    def _by_itself(self, pieces: Sequence[Piece]) -> Run | None:
+    def _by_itself(self, pieces: Sequence[Snippet]) -> Run | None:
         """Its first piece says what it is about, or names whom; the others may add to it."""
         first, words = pieces[0], stretches.joined(pieces)
         alone, together = (self._of_its_branch(one, first) for one in (stretches.joined([first]), words))
@@ -201,18 +201,18 @@ class Runs:
                 return Run(pieces, run, _for_each_branch(read.readings, first))
         return None
 
-    def _of_its_branch(self, words: str, first: Piece) -> str:
+    def _of_its_branch(self, words: str, first: Snippet) -> str:
         leaves_out = (
             first.subject and not first.branches and standing_apart.lacks_its_branch(self._read(words), words)
         )
         return standing_apart.of_branch(words, first.subject) if leaves_out else words
 
-    def _ruled(self, pieces: Sequence[Piece], things: Sequence[Thing], ruled: Verdict) -> Run:
+    def _ruled(self, pieces: Sequence[Snippet], things: Sequence[Thing], ruled: Verdict) -> Run:
         said = self._said(_bare(pieces))
         readings = () if ruled is Verdict.LATER else tuple(_ruling(one, ruled, said) for one in things)
         return Run(pieces, said.words, readings, things, ruled)
 
-    def _step(self, pieces: Sequence[Piece], things: Sequence[Thing]) -> Run | None:
+    def _step(self, pieces: Sequence[Snippet], things: Sequence[Thing]) -> Run | None:
         """公开栏派给李强 is read with a number in the place of its words."""
         words = standing_apart.numbered(pieces[0].bare("\0")) + "".join(one.words for one in pieces[1:])
         read = self._read(words) if things and standing_apart.may_be_a_step(words) else None
@@ -237,7 +237,7 @@ class Runs:
         return self._message.reader.closely(words, self._message.sender, self._message.at)
 
 
-def _bare(pieces: Sequence[Piece]) -> str:
+def _bare(pieces: Sequence[Snippet]) -> str:
     return pieces[0].bare() + "".join(one.words for one in pieces[1:])
 
 
@@ -256,7 +256,7 @@ def _ruling(thing: Thing, ruled: Verdict, said: Said) -> Reading:
     return reading(Intent.APPROVE if yes else Intent.REFUSE, what=thing.sort.name.lower(), until=day, **slots)
 
 
-def _for_each_branch(readings: tuple[Reading, ...], first: Piece) -> tuple[Reading, ...]:
+def _for_each_branch(readings: tuple[Reading, ...], first: Snippet) -> tuple[Reading, ...]:
     """导下八支部和十二支部台账"""
     (one, *others) = readings
     if others or len(first.branches) < 2 or not standing_apart.is_of_one_branch(one):

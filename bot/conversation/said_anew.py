@@ -8,9 +8,8 @@ from bot.conversation.last_exchange import AT_ONCE
 from bot.conversation.router import Message
 from bot.conversation.scene import in_scene
 from bot.conversation.which_problem import people_named
-from bot.language.cards import in_its_words
 from bot.language.choice.offering import CARDS
-from bot.language.context import anew, naming, standing_apart
+from bot.language.context import anew, in_its_words, naming, standing_apart
 from bot.language.context.pointing import only_a_number
 from bot.language.intents import SAID, WRITES, Intent, PartSaid, Reading, Sure, Understanding, Waiting
 from bot.language.marking.branches import ALL
@@ -96,7 +95,7 @@ def _just_asked(message: Message, work: Work) -> Pending | None:
     return last if answer is None or answer[1] - last.asked_at <= AT_ONCE else None
 
 
-def _branches(message: Message, said: Said) -> list[naming.Named]:
+def _branches(message: Message, said: Said) -> list[naming.Naming]:
     return naming.loosely(said, message.roster) if message.sender.roles else naming.branches_in(said)
 
 
@@ -179,7 +178,7 @@ def with_its_words(message: Message, said: Said, waits: Waiting) -> tuple[Readin
     if others or slot not in card.slots or said.asks or said.branch_name(default=False):
         return ()
     named = [one.name for one in (*said.known(), *people_named(message)) if one != message.sender]
-    if said.says(Cue.DICTATES) or "：" in said.words or message.intent is Intent.REFUSE_SECRET:
+    if in_its_words.dictates(said) or message.intent is Intent.REFUSE_SECRET:
         return ()
     whom = (
         in_its_words.for_others(said.words, list(dict.fromkeys(named)), card.slots["names"])

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Sequence
 
-from bot.language.context.naming import Named, places
+from bot.language.context.naming import Naming, places
 from bot.language.marking.marks import ANY_MARK, DAY, EVENT, PERIOD
 from bot.language.marking.numbers import CHINESE
 from bot.language.marking.said import Said
@@ -70,12 +70,12 @@ def drops_it(words: str) -> bool:
     return _DROPS_IT.search(words) is not None
 
 
-def wanted(words: str, named: Sequence[Named]) -> list[str]:
+def wanted(words: str, named: Sequence[Naming]) -> list[str]:
     """The branches that are not named to be refused."""
     return list(dict.fromkeys(one.branch for one in named if not _NOT_THAT.search(words, 0, one.start)))
 
 
-def branches_now(words: str, named: Sequence[Named], before: Sequence[str]) -> list[str] | None:
+def branches_now(words: str, named: Sequence[Naming], before: Sequence[str]) -> list[str] | None:
     """Those that a card is of after these words; None where they do not say."""
     new = [one for one in wanted(words, named) if one not in before]
     old = [one.branch for one in named if one.branch in before]
@@ -110,7 +110,7 @@ def with_what_is_named(said: Said, before: Said) -> str:
     return before.marks.plain(text)
 
 
-def of_another_branch(words: str, named: Sequence[Named], branch: str) -> str:
+def of_another_branch(words: str, named: Sequence[Naming], branch: str) -> str:
     """The same words about that one."""
     return words[: named[0].start] + branch + words[named[-1].end :] if named else branch + words
 

@@ -40,7 +40,7 @@ class Thing:
 
 
 @dataclass(frozen=True, slots=True)
-class Named:
+class Naming:
     """A stretch of the plain words, and what it names."""
 
     start: int
@@ -56,9 +56,9 @@ def places(said: Said, marks_of: str) -> Iterator[tuple[int, int, str]]:
         yield start, start + len(said.marks.plain(found[0])), found[0]
 
 
-def branches_in(said: Said) -> list[Named]:
+def branches_in(said: Said) -> list[Naming]:
     return [
-        Named(start, end, branch=name)
+        Naming(start, end, branch=name)
         for start, end, mark in places(said, BRANCH)
         if (name := said.marks.value(mark)) not in (ALL, OWN)
     ]
@@ -71,11 +71,11 @@ _A_NUMBER = phrase(
 _THEIRS = "(?:书记)?(?:(?:[他她]们|那个)?支部|[他她]们|那[儿边里]儿?|家)"
 
 
-def loosely(said: Said, roster: Roster) -> list[Named]:
+def loosely(said: Said, roster: Roster) -> list[Naming]:
     """Also by a number alone, or by their secretary: where it is known that branches are spoken of."""
     found = branches_in(said)
     numbers = (
-        Named(one.start(), one.end(), branch=name)
+        Naming(one.start(), one.end(), branch=name)
         for one in _A_NUMBER.finditer(said.words)
         if (name := said.branches.called(one[1]))
     )
@@ -83,22 +83,24 @@ def loosely(said: Said, roster: Roster) -> list[Named]:
     return sorted([*found, *more], key=lambda one: one.start)
 
 
-def by_secretary(words: str, roster: Roster) -> Iterator[Named]:
+def by_secretary(words: str, roster: Roster) -> Iterator[Naming]:
     """方浩他们, 祝慧敏那边"""
     for person in roster.people:
         if person.name in words and Office.SECRETARY in person.offices:
             for found in re.finditer(f"{person.name}{_THEIRS}", words):
-                yield Named(found.start(), found.end(), branch=person.branch)
+                yield Naming(found.start(), found.end(), branch=person.branch)
 
 
-def things_in(said: Said, things: Sequence[Thing]) -> list[Named]:
+def things_in(said: Said, things: Sequence[Thing]) -> list[Naming]:
     """In the order of the words. A name counts more than a word of a problem."""
     found = [*_by_number(said, things), *_by_person(said.words, things)]
     for branch in branches_in(said):
         theirs = [one for one in things if one.branch == branch.branch]
-        found += [Named(branch.start, branch.end, one) for one in theirs if len(theirs) == 1]
+        found += [Naming(branch.start, branch.end, one) for one in theirs if len(theirs) == 1]
     taken = [*found, *branches_in(said)]
-    taken += [Named(*place[:2]) for place in places(said, EVENT) if not _THAT_ONE.match(said.words, place[1])]
+    taken += [
+        Naming(*place[:2]) for place in places(said, EVENT) if not _THAT_ONE.match(said.words, place[1])
+    ]
     by_words = [one for one in _by_words(said.words, things) if not _overlaps(one, taken)]
     by_words = [] if said.has(_UNKNOWN_BRANCH) else by_words
     return sorted([*found, *by_words], key=lambda one: one.start)
@@ -114,7 +116,7 @@ _RULED_BY_NUMBER = phrase(
 _NO_NUMBER = phrase("[到至月]$")
 
 
-def _by_number(said: Said, things: Sequence[Thing]) -> Iterator[Named]:
+def _by_number(said: Said, things: Sequence[Thing]) -> Iterator[Naming]:
     with_items = as_items(said)
     named = {(start, end): with_items.marks.value(mark) for start, end, mark in places(with_items, ITEM)}
     for found in _RULED_BY_NUMBER.finditer(said.words) if named else ():
@@ -122,10 +124,10 @@ def _by_number(said: Said, things: Sequence[Thing]) -> Iterator[Named]:
             named[found.span()] = (small(found[1]),)
     for (start, end), numbers in named.items():
         if not _NO_NUMBER.search(said.words, 0, start):
-            yield from (Named(start, end, one) for one in things if one.key in map(str, numbers))
+            yield from (Naming(start, end, one) for one in things if one.key in map(str, numbers))
 
 
-def _by_person(words: str, things: Sequence[Thing]) -> Iterator[Named]:
+def _by_person(words: str, things: Sequence[Thing]) -> Iterator[Naming]:
     for thing in things:
         others = {
             name
@@ -136,7 +138,7 @@ def _by_person(words: str, things: Sequence[Thing]) -> Iterator[Named]:
         }
         names = [name for person in thing.people for name in _called(person) if name not in others]
         for found in re.finditer("|".join(names), words) if names else ():
-            yield Named(found.start(), found.end(), thing)
+            yield Naming(found.start(), found.end(), thing)
 
 
 def _called(person: Person) -> list[str]:
@@ -147,7 +149,7 @@ def _called(person: Person) -> list[str]:
     return [name, *short, f"老{surname}", f"小{surname}", f"{surname}书记"]
 
 
-def _by_words(words: str, things: Sequence[Thing]) -> Iterator[Named]:
+def _by_words(words: str, things: Sequence[Thing]) -> Iterator[Naming]:
     for thing in things:
         others = [one.text for one in things if one.key != thing.key]
         own = telling_pairs(thing.text, others)
@@ -155,8 +157,8 @@ def _by_words(words: str, things: Sequence[Thing]) -> Iterator[Named]:
             "x" if words[max(0, at - 1) : at + 1] in own or words[at : at + 2] in own else " "
             for at in range(len(words))
         )
-        yield from (Named(found.start(), found.end(), thing) for found in re.finditer("x+", covered))
+        yield from (Naming(found.start(), found.end(), thing) for found in re.finditer("x+", covered))
 
 
-def _overlaps(one: Named, others: Sequence[Named]) -> bool:
+def _overlaps(one: Naming, others: Sequence[Naming]) -> bool:
     return any(one.start < other.end and other.start < one.end for other in others)

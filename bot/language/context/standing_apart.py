@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from bot.language.choice.offering import shall_i
 from bot.language.context.naming import Sort, Thing
-from bot.language.context.stretches import LONGEST, SHORTEST, Piece
+from bot.language.context.stretches import LONGEST, SHORTEST, Snippet
 from bot.language.exactly.addressing import TO
 from bot.language.exactly.gists import GIST
 from bot.language.intents import NONE_OF_THESE, WRITES, Intent, Reading, Sure, Understanding
@@ -12,7 +12,7 @@ from bot.language.marking.branches import ALL
 from bot.language.marking.marks import DAY, LENGTH, NAME, NUMBER, TIME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
-from bot.language.slots.findings import is_a_fault
+from bot.language.slots.findings import FAULT
 from bot.language.slots.nudging import WORDS
 
 Key = tuple[object, ...]
@@ -195,7 +195,9 @@ def is_whole(one: Reading) -> bool:
 
 
 def tells_a_fault(one: Reading) -> bool:
-    return one.intent is Intent.ADD_FINDING and is_a_fault(str(one.slots.get("text", "")))
+    """What is wrong, and not only that something is."""
+    words = str(one.slots.get("text", "")) if one.intent is Intent.ADD_FINDING else ""
+    return len(words) > 3 and FAULT.search(words.replace("问题", "")) is not None
 
 
 def opens(alone: Understanding, together: Understanding) -> bool:
@@ -206,7 +208,7 @@ def opens(alone: Understanding, together: Understanding) -> bool:
 _A_NEW_ONE = phrase("记[上个一下条]|登上|新问题|个问题|[又还新]查出|发现|毛病|严重|较重")
 
 
-def is_plain(readings: Sequence[Reading], first: Piece) -> bool:
+def is_plain(readings: Sequence[Reading], first: Snippet) -> bool:
     """七支部查完了，没问题: whatever of that branch waits for a word, these are none."""
     if readings[0].intent is Intent.ADD_FINDING:
         return _A_NEW_ONE.search(first.words) is not None
@@ -279,7 +281,7 @@ def is_of_one_branch(one: Reading) -> bool:
 # ---------------------------------------------------------------------- beside the one before
 
 
-def belongs(before: Sequence[Reading], readings: Sequence[Reading], first: Piece) -> bool:
+def belongs(before: Sequence[Reading], readings: Sequence[Reading], first: Snippet) -> bool:
     """支委会开了，李强请假; 退回，记录还是缺: what is told without a word of leading in is of the matter before it."""
     one = readings[0]
     if one.intent is Intent.ADD_FINDING:
@@ -314,7 +316,7 @@ def _about(question: Reading) -> Key:
 _OF_MEETINGS = frozenset({Intent.PLAN_MEETING, Intent.MOVE_MEETING, Intent.CANCEL_MEETING, Intent.LEAVE})
 
 
-def is_quoted(before: Sequence[Reading], readings: Sequence[Reading], first: Piece) -> bool:
+def is_quoted(before: Sequence[Reading], readings: Sequence[Reading], first: Snippet) -> bool:
     """What follows the words for somebody is more of them, unless it turns to the bot again."""
     has_words = any(
         TO in one.slots or WORDS in one.slots or one.slots.get("what") == "remind_me" for one in before

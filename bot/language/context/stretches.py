@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from datetime import date
 from itertools import pairwise
 
-from bot.language.context.naming import Named, Sort, Thing
+from bot.language.context.naming import Naming, Sort, Thing
 from bot.language.context.verdicts import Verdict, gives_time, verdict
 from bot.language.marking.numbers import small
 from bot.language.marking.said import Said
@@ -29,11 +29,11 @@ _ONLY_JOINS = phrase("(?:[、和跟与及的]|还有|那[个条]|[本表簿]儿?
 
 
 @dataclass(frozen=True, slots=True)
-class Piece:
+class Snippet:
     """`words` end with their pause; `names` count from their beginning. `subject` is the branch last spoken of."""
 
     words: str
-    names: tuple[Named, ...]
+    names: tuple[Naming, ...]
     subject: str
     after_a_stop: bool
 
@@ -77,20 +77,20 @@ _WHICH = phrase(
 )
 
 
-def pieces(words: str, names: Sequence[Named]) -> list[Piece]:
+def pieces(words: str, names: Sequence[Naming]) -> list[Snippet]:
     """Cut at pauses, and where somebody who dictates turns to something else."""
     cuts = {0, len(words), *(one.end() for one in _PAUSE.finditer(words))}
     cuts |= {one.start() for one in _DICTATED.finditer(words)}
     cuts |= set(_turns(words, names, cuts))
-    found: list[Piece] = []
+    found: list[Snippet] = []
     subject = ""
     for start, end in pairwise(sorted(cuts)):
         within = tuple(
-            Named(one.start - start, one.end - start, one.thing, one.branch)
+            Naming(one.start - start, one.end - start, one.thing, one.branch)
             for one in names
             if start <= one.start < end
         )
-        piece = Piece(words[start:end], within, subject, words[:start].endswith(tuple("。；！？")))
+        piece = Snippet(words[start:end], within, subject, words[:start].endswith(tuple("。；！？")))
         subject = (
             next(iter([*reversed(piece.branches), *(one.branch for one in piece.things)]), "") or subject
         )
@@ -98,7 +98,7 @@ def pieces(words: str, names: Sequence[Named]) -> list[Piece]:
     return found
 
 
-def _turns(words: str, names: Sequence[Named], cuts: set[int]) -> Iterator[int]:
+def _turns(words: str, names: Sequence[Naming], cuts: set[int]) -> Iterator[int]:
     for before, one in pairwise(sorted(names, key=lambda one: one.start)):
         between = words[before.end : one.start]
         if any(before.start < cut <= one.start for cut in cuts) or _ONLY_JOINS.fullmatch(between):
@@ -111,11 +111,11 @@ def _turns(words: str, names: Sequence[Named], cuts: set[int]) -> Iterator[int]:
             yield one.start
 
 
-def _subject(one: Named) -> str:
+def _subject(one: Naming) -> str:
     return one.branch if one.thing is None else one.thing.branch or one.thing.key
 
 
-def joined(run: Sequence[Piece]) -> str:
+def joined(run: Sequence[Snippet]) -> str:
     return "".join(one.spelled_out() for one in run).strip("，。；！~ ")
 
 
@@ -130,7 +130,7 @@ _SORTS = {Sort.LEAVE: phrase("假"), Sort.EXTENSION: phrase("延|宽限"), Sort.
 
 
 def meant_by(
-    run: Sequence[Piece], whole: Sequence[Piece], things: Sequence[Thing], on: date | None
+    run: Sequence[Snippet], whole: Sequence[Snippet], things: Sequence[Thing], on: date | None
 ) -> list[Thing]:
     """What its first piece names; or the others than those named; or so many as there are, `on` that day."""
     first, words = run[0], "".join(one.words for one in run)
@@ -155,7 +155,7 @@ def meant_by(
     return meant if count in (0, len(meant)) and len({one.sort for one in meant}) == 1 else []
 
 
-def _one_person(piece: Piece) -> bool:
+def _one_person(piece: Snippet) -> bool:
     """He has asked for leave, and for more time."""
     return len({(one.start, one.end) for one in piece.names if one.thing}) < len(piece.things)
 
@@ -196,7 +196,7 @@ def ruled_in(words: str) -> Verdict | None:
     return next((found for found, its_words in _BLUNT if its_words.search(words)), None)
 
 
-def points_elsewhere(run: Sequence[Piece]) -> bool:
+def points_elsewhere(run: Sequence[Snippet]) -> bool:
     """李婧的同意，另一张不同意, where it is not known which the other is: that no is not of her."""
     return any(_THE_REST.match(one.words) for one in run[1:])
 

@@ -47,7 +47,7 @@ _LED_IN = phrase(
     rf"|查了|{NUMBER}[个条]问题|按|关于|被查|记上|{NUMBER}[、.，)）]|报告|另外|还有|第?{NUMBER}[条个项](?!人)|[A-E]\d\d(?:项|指标)?|{PERIOD}检查"
     "|[:：])+"
 )
-_FAULT = phrase(
+FAULT = phrase(
     "没|未|缺|不(?!错|用|是)|漏|少|错|乱|空白|是空的?|超期|逾期|代签|雷同|抄|混|无|滞后|迟|造假|走过场|脱节|松散|旧|坏|破"
     "|过期|敷衍|简单|应付|问题"
 )
@@ -72,7 +72,7 @@ def findings(said: Said) -> list[Reading]:
     if len(_LISTED.split(said.text)) > 2 and re.search(BRANCH, said.text):
         return _findings_of_list(said)
     apart = _AND_ANOTHER.split(said.text)
-    if len(apart) > 1 and all(_FAULT.search(_fact(said, one)) for one in apart):
+    if len(apart) > 1 and all(FAULT.search(_fact(said, one)) for one in apart):
         branch = "".join(re.findall(BRANCH, apart[0])[:1])
         return [
             _finding(said.part(one if re.search(BRANCH, one) else f"{branch}{one}"), said) for one in apart
@@ -135,7 +135,7 @@ def _all_alike(said: Said) -> list[Reading]:
     """会议记录没签字，台账漏登两人，都是一般: who says 都 speaks of several, a clause each."""
     alike = _ALL_ALIKE.search(said.text)
     clauses = re.split("[，；。]", said.text[: alike.start()]) if alike else []
-    faults = [one for one in clauses if _FAULT.search(_fact(said, one))]
+    faults = [one for one in clauses if FAULT.search(_fact(said, one))]
     branches = set(re.findall(BRANCH, said.text))
     if len(faults) < 2 or len(branches) != 1 or any(_fact(said, one) for one in clauses if one not in faults):
         return []
@@ -160,7 +160,7 @@ _HEADING = phrase(rf"\n[^，。；\n]{{0,12}}({BRANCH})[^，。；\n]{{0,12}}\n*
 def lists_findings(said: Said) -> bool:
     """A numbered list of faults by somebody with a role in the organ: one document, never cut into its sentences."""
     points = _LISTED.split(said.text)[1:]
-    faults = [point for point in points if _FAULT.search(said.plain(point))]
+    faults = [point for point in points if FAULT.search(said.plain(point))]
     return (
         len(points) > 1
         and len(faults) == len(points)
@@ -235,11 +235,6 @@ def _branch_of_person(said: Said) -> str | None:
     return named[0].branch if len(named) == 1 else None
 
 
-def is_a_fault(words: str) -> bool:
-    """Whether they tell what is wrong, and not only that something is."""
-    return len(words) > 3 and _FAULT.search(words.replace("问题", "")) is not None
-
-
 def wrong_first(words: str) -> bool:
     """不对，问题是…"""
     return re.match("[，。 ]*(?:不对|错了|不是)[，。 ]", words) is not None
@@ -252,7 +247,7 @@ def fault_instead(said: Said) -> str:
     if not _PUT_RIGHT.search(said.words):
         return ""
     fault = _PUT_RIGHT.sub("", _fact(said, _PUT_RIGHT.sub("，", said.text)))
-    return fault if _FAULT.search(fault) else ""
+    return fault if FAULT.search(fault) else ""
 
 
 DICTATED = phrase("(?:问题|内容|描述)(?:改[成为]|就?写成?)：(.+)")

@@ -5,7 +5,9 @@ from collections.abc import Sequence
 
 from bot.language.context.anew import is_also, puts_right
 from bot.language.intents import Values
+from bot.language.marking.cues import Cue
 from bot.language.marking.numbers import CHINESE
+from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
 _N = f"(?:\\d+|[{CHINESE}]+)"
@@ -28,6 +30,11 @@ _DROPS = phrase(
     "(?:(?P<last>后半句|最后那?一?句|后[面头]那句)|(?P<first>前半句|第一句)|(?P<words>[^，。 ]{2,6}?)那半?句)[^，。]{0,5}(?:不要|拿掉|去掉|删)"
 )
 _ADDS = phrase("(?:后[面头边]儿?|最后|末尾)?再?[加添缀补]上?一句[：， ]*(.{2,60})")
+
+
+def dictates(said: Said) -> bool:
+    """All of the words anew, not a part of them."""
+    return said.says(Cue.DICTATES) or "：" in said.words
 
 
 def in_other_words(said: str, words: str) -> str:
