@@ -7,7 +7,7 @@ from bot.language.context.naming import Sort, Thing
 from bot.language.context.stretches import LONGEST, SHORTEST, Snippet
 from bot.language.exactly.addressing import TO
 from bot.language.exactly.gists import GIST
-from bot.language.intents import NONE_OF_THESE, WRITES, Intent, Reading, Sure, Understanding
+from bot.language.intents import NONE_OF_THESE, WRITES, Asked, Intent, Reading, Sure, Understanding
 from bot.language.marking.branches import ALL
 from bot.language.marking.marks import DAY, LENGTH, NAME, NUMBER, TIME
 from bot.language.marking.said import Said
@@ -101,9 +101,17 @@ def strays(found: Sequence[Reading], usual: Sequence[Understanding], named: Sequ
     )
 
 
+def _is_a_guess(asked: Asked) -> bool:
+    """Not 整改好了，还是登记党费, where the problem has been found and the question is the right one."""
+    items = (one.slots.get("item") for choice in asked.choices for one in choice.readings)
+    return NONE_OF_THESE in asked.choices and not any(
+        isinstance(one, dict) and "number" in one for one in items
+    )
+
+
 def is_unclear(usual: Sequence[Understanding]) -> bool:
     """Not understood, or only guessed at."""
-    guessed = any(read.asked is not None and NONE_OF_THESE in read.asked.choices for read in usual)
+    guessed = any(read.asked is not None and _is_a_guess(read.asked) for read in usual)
     return guessed or any(read.readings[:1] == (Reading(Intent.OTHER),) for read in usual)
 
 
