@@ -69,7 +69,8 @@ def plan(message: Message, work: Work) -> Reply | Proposal | Question:
     until = message.slots.get("due_on")
     if which_problem.is_guessed(message):
         told = (("责任人", responsible.name if responsible else ""), ("措施", message.slots.get("note", "")))
-        facts = (("问题", problems.label(meant.case.item)), *(one for one in told if one[1]))
+        by_then = (("计划完成", wording.day_of_week(date.fromisoformat(str(until)))),) if until else ()
+        facts = (("问题", problems.label(meant.case.item)), *(one for one in told if one[1]), *by_then)
         return which_problem.propose(message, meant.case, "整改安排", facts)
     case = rectification.plan(
         work, message.house, message.sender, meant.case, str(message.slots.get("note", "")), message.at,

@@ -92,9 +92,7 @@ def _as_usual(message: Message, whole: Understanding, work: Work) -> list[Unders
 
 
 def _shown_first(one: Reading) -> Reading:
-    """A problem that is only guessed is shown anyhow."""
-    at_once = one.intent in WRITES and "item" not in one.slots
-    return Reading(one.intent, {**one.slots, SHOWN_FIRST: True}) if at_once else one
+    return Reading(one.intent, {**one.slots, SHOWN_FIRST: True}) if one.intent in WRITES else one
 
 
 def _before_him(message: Message, work: Work) -> Iterator[Thing]:

@@ -11,6 +11,7 @@ from itertools import compress
 
 from bot import wording
 from bot.affairs import problems
+from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.router import Message, Proposal, Question
 from bot.domain.case import Case
 from bot.domain.people import Person
@@ -57,6 +58,8 @@ def meant(message: Message, work: Work, fits: Fits, none: str) -> Meant | Questi
     named, branches = message.slots.get("item"), message.slots.get(OF_BRANCHES, ())
     if isinstance(named, dict) and "number" in named:  # chosen from an offer, or found by what waits
         return Meant(_numbered(work, str(named["number"])), certain="guessed" not in named)
+    if isinstance(named, str | int) and is_guessed(message):
+        return Meant(_numbered(work, str(named)), certain=False)
     if not message.confirmed and (number := coded(message, work)):
         return Meant(_numbered(work, number), certain=True)
     if named is not None and not isinstance(named, dict):
@@ -87,7 +90,8 @@ def coded(message: Message, work: Work) -> str:
 def is_guessed(message: Message) -> bool:
     """Whether it was found by what lies before the sender, not named: then it is shown before it is written."""
     named = message.slots.get("item")
-    return isinstance(named, dict) and "guessed" in named
+    put_right = SHOWN_FIRST in message.slots and not message.confirmed  # its card has had no yes
+    return put_right or (isinstance(named, dict) and "guessed" in named)
 
 
 def offer(message: Message, work: Work, cases: Sequence[Case], text: str) -> Question:
