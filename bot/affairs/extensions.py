@@ -10,7 +10,7 @@ from bot.chat import Button, Card, Reply
 from bot.domain import permissions
 from bot.domain.case import Action, Case, Instruction
 from bot.domain.people import Person, Role, Roster
-from bot.domain.refused_work import ExtensionRefused
+from bot.domain.refused_work import ExtensionRefused, WrongStage
 from bot.store.work import Work
 
 
@@ -30,18 +30,37 @@ def later(house: House, case: Case, days: int) -> date:
 
 
 def ask(work: Work, house: House, by: Person, case: Case, until: date, reason: str, at: datetime) -> Case:
-    """Ask for a later day; until it is granted the old one holds.
+    """Ask for a later day, also in the place of a request that waits; until it is granted the old one holds.
 
     Raises:
         NotAllowed, WrongStage, ExtensionRefused
     """
     permissions.require_answering(by, case.item.branch, at.date())
+    if may_be_changed(case):
+        case = problems.step(work, house, case, Action.TAKE_BACK, Instruction(by, at))
     after = problems.step(work, house, case, Action.ASK_EXTENSION, Instruction(by, at, reason, until))
     deputies = deciders(work.people.roster(), by)
     problems.tell(
         work, by, [after], lambda _one: deputies, lambda cases, person: _to_grant(house, cases, person)
     )
     return after
+
+
+def may_be_changed(case: Case) -> bool:
+    """Whether a request waits, and nothing has been done about the problem since."""
+    return case.request is not None and case.steps[-1].action is Action.ASK_EXTENSION
+
+
+def withdraw(work: Work, house: House, by: Person, case: Case, at: datetime) -> Case:
+    """The branch needs no more time after all; that is not counted as an extension.
+
+    Raises:
+        NotAllowed, WrongStage
+    """
+    permissions.require_answering(by, case.item.branch, at.date())
+    if not may_be_changed(case):
+        raise WrongStage(case.item.number, case.stage.value, Action.TAKE_BACK.value)
+    return problems.take_back(work, house, by, case, at)
 
 
 def grant(

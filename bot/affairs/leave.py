@@ -172,7 +172,7 @@ def approve(work: Work, house: House, by: Person, leave: Leave, at: datetime) ->
     _grant(work, house, leave, request.person)
     leave_requests.no_longer(work, request.person, at)
     answer = Reply(granted(house, request.person, leave))
-    work.promises.add(f"leave:{leave.id}:granted", work.people.reach(request.person), answer)
+    answer_request(work, request, "granted", answer)
     return request
 
 
@@ -186,8 +186,15 @@ def refuse(work: Work, by: Person, leave: Leave, at: datetime) -> Request:
     work.studies.decide_leave(leave.id, "refused")
     leave_requests.no_longer(work, request.person, at)
     answer = Reply(_refused(request.person, leave, by))
-    work.promises.add(f"leave:{leave.id}:refused", work.people.reach(request.person), answer)
+    answer_request(work, request, "refused", answer)
     return request
+
+
+def answer_request(work: Work, request: Request, verdict: str, answer: Reply) -> None:
+    """Also where the same was said before, and taken back."""
+    key = f"leave:{request.leave.id}:{verdict}"
+    again = f":{work.origin.message_id}" if work.promises.has(key) else ""
+    work.promises.add(key + again, work.people.reach(request.person), answer)
 
 
 def withdraw(work: Work, by: Person, leave: Leave, *, shortened: bool = False) -> None:
@@ -199,10 +206,7 @@ def withdraw(work: Work, by: Person, leave: Leave, *, shortened: bool = False) -
     if by.account not in (leave.account, leave.asked_by):
         raise NotFound(_to_be_withdrawn())
     work.studies.decide_leave(leave.id, "revoked")
-    for session, mark in work.records.attended(leave.account, leave.start, leave.end):
-        of_it = leave.event in (None, session.event) and mark.presence is Presence.ON_LEAVE
-        if session.state is State.PLANNED and of_it:
-            work.records.unmark(mark)
+    unmark(work, leave)
     roster = work.people.roster()
     person, asker = roster.person(leave.account), roster.person(leave.asked_by)
     other = asker if by == person else person
@@ -213,6 +217,14 @@ def withdraw(work: Work, by: Person, leave: Leave, *, shortened: bool = False) -
     if person is not None and other is not None and other != by:
         told = Reply(_taken_back(person, leave, by))
         work.promises.add(f"leave:{leave.id}:withdrawn", work.people.reach(other), told)
+
+
+def unmark(work: Work, leave: Leave) -> None:
+    """It no longer stands beside the sessions that are still to be logged."""
+    for session, mark in work.records.attended(leave.account, leave.start, leave.end):
+        of_it = leave.event in (None, session.event) and mark.presence is Presence.ON_LEAVE
+        if session.state is State.PLANNED and of_it:
+            work.records.unmark(mark)
 
 
 def what_is_left(leave: Leave, first: date, last: date) -> list[Leave]:

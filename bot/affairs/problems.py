@@ -106,12 +106,19 @@ def take_back(work: Work, house: House, by: Person, case: Case, at: datetime) ->
     else:
         after = step(work, house, case, Action.TAKE_BACK, Instruction(by, at))
     correction = Reply(f"【更正】{last_done(case)}已撤销。")
-    tell(
-        work, by, [after],
-        lambda one: verifiers(roster, one, today) if undone is Action.SUBMIT else keepers(roster, one.item.branch, today),
-        lambda _cases, _person: correction,
-    )  # fmt: skip
+    tell(work, by, [after], lambda _one: _told_of_it(roster, case, today), lambda _cases, _person: correction)
     return after
+
+
+def _told_of_it(roster: Roster, case: Case, today: date) -> Sequence[Person]:
+    last = case.steps[-1]
+    if last.action is Action.SUBMIT:
+        return verifiers(roster, case, today)
+    if last.action is Action.ASK_EXTENSION:
+        return roster.holders(Role.FULL_TIME_DEPUTY)
+    if last.action is Action.PLAN:
+        return on_roster(roster, last.responsible)
+    return keepers(roster, case.item.branch, today)
 
 
 _TAKEN_BACK = "登记后撤销"

@@ -72,7 +72,7 @@ STEPS: Mapping[Action, tuple[frozenset[Stage], Stage | None]] = {
     Action.OBJECT: (BEING_WORKED_ON, None),
     Action.REJECT_OBJECTION: (OPEN, None),
     Action.REGRADE: (OPEN, None),
-    Action.TAKE_BACK: (frozenset({Stage.SUBMITTED, Stage.CLOSED, Stage.IN_PROGRESS}), None),
+    Action.TAKE_BACK: (OPEN | {Stage.CLOSED}, None),
 }
 """From where a step may be taken, and where it leads; None stays where it is."""
 
@@ -131,9 +131,17 @@ class Case:
         return issued.at if issued else None
 
     @property
+    def upheld(self) -> list[Step]:
+        """The steps without those that were taken back."""
+        steps: list[Step] = []
+        for step in self.steps:
+            steps = steps[:-1] if step.action is Action.TAKE_BACK else [*steps, step]
+        return steps
+
+    @property
     def responsible(self) -> str:
         """Who puts it right, as planned last; empty means the secretary."""
-        return next((step.responsible for step in reversed(self.steps) if step.responsible), "")
+        return next((step.responsible for step in reversed(self.upheld) if step.responsible), "")
 
     @property
     def submission(self) -> Step | None:
@@ -236,7 +244,7 @@ def take(case: Case, action: Action, said: Instruction, rules: "Rectifying", cal
     _CHECKS.get(action, _nothing)(case, said, rules, calendar)
     steps = case.steps
     if action is Action.TAKE_BACK:
-        return Case(_without_last(case), (*steps, _step(action, _BACK_AT[steps[-1].action], said)))
+        return Case(_without_last(case), (*steps, _step(action, _stage_before(case), said)))
     if action is Action.SUBMIT and case.stage is Stage.ISSUED:
         # who hands in has received the list: nobody is sent back for a formality
         steps = (*steps, _step(Action.ACKNOWLEDGE, Stage.ACKNOWLEDGED, replace(said, note="")))
@@ -280,11 +288,19 @@ _BACK_AT = {
     **dict.fromkeys(_DECIDED, Stage.EXTENSION_PENDING),
 }  # fmt: skip
 """The stages before the steps that may be taken back."""
+_CHANGE_NO_FACT = (Action.PLAN, Action.REPORT, Action.ASK_EXTENSION)
+"""So may these, which are taken at several stages."""
+
+
+def _stage_before(case: Case) -> Stage:
+    return _BACK_AT.get(case.steps[-1].action) or Case(case.item, case.steps[:-1]).stage
 
 
 def _without_last(case: Case) -> Item:
     """The facts as they stood before the last step."""
     item, last, again = case.item, case.steps[-1].action, case.reopened
+    if last in _CHANGE_NO_FACT:
+        return item
     if last is Action.SUBMIT:
         return item if again else replace(item, handed_in_on=None)
     if last in _DECIDED:
@@ -360,7 +376,9 @@ def _reopens(case: Case, said: Instruction, rules: "Rectifying", calendar: WorkC
 
 def _takes_back(case: Case, said: Instruction, _rules: "Rectifying", _calendar: WorkCalendar) -> None:
     last = case.steps[-1] if case.steps else None
-    own = last is not None and last.by == said.actor.account and last.action in _BACK_AT
+    if last is not None and last.action is Action.ASK_EXTENSION:
+        return  # a request is its branch's, as long as nobody has decided on it
+    own = last is not None and last.by == said.actor.account and last.action in (*_BACK_AT, *_CHANGE_NO_FACT)
     if not own or last is None or said.at - last.at > TAKEN_BACK_WITHIN:
         raise WrongStage(case.item.number, case.stage.value, Action.TAKE_BACK.value)
 

@@ -18,6 +18,7 @@ if TYPE_CHECKING:
     from bot.store.work import Work
 
 STANDS, REVOKED = State.CONFIRMED.value, State.REVOKED.value
+_DEALT_WITH = ("leave_approved", "leave_refused", "leave_revoked")
 _c = leaves.c
 _of_a_day = Prepared(
     select(_c.member_id)
@@ -93,6 +94,17 @@ class Studies:
                 state = "approved" if "leave_approved" in steps else "pending"
                 found.append(replace(self._leave(row), state=state))
         return found
+
+    def dealt_with(self, account: str, since: datetime) -> list[tuple[Leave, datetime]]:
+        """Those that this person granted, refused or took back since then, and that stand so; the last one first."""
+        done = (audit.c.actor == account, audit.c.at >= since, audit.c.action.in_(_DEALT_WITH))
+        noted = select(audit.c.object, audit.c.action, audit.c.at).where(*done).order_by(audit.c.id.desc())
+        found: dict[int, tuple[Leave, datetime]] = {}
+        for one in self._rows(noted):
+            (row,) = self._rows(select(leaves).where(_c.id == int(one["object"].partition(":")[2])))
+            if one["action"] == f"leave_{row['state']}":
+                found.setdefault(row["id"], (self._leave(row), one["at"]))
+        return list(found.values())
 
     def leaves_of_branch(self, branch: str, first: date, last: date) -> list[Leave]:
         """Requests of all members of a branch that touch the time, newest last."""

@@ -55,7 +55,7 @@ def _last(case: Case, actions: Collection[Action]) -> Step | None:
 
 def _note(case: Case, actions: Collection[Action]) -> str:
     """The last words said with such a step."""
-    return next((step.note for step in reversed(case.steps) if step.action in actions and step.note), "")
+    return next((step.note for step in reversed(case.upheld) if step.action in actions and step.note), "")
 
 
 def _verdict(judged: Step | None) -> str:
