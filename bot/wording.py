@@ -199,6 +199,12 @@ def leave_and_why(one: Leave) -> str:
     return f"{leave(one)}（{reason}）" if reason else leave(one)
 
 
+def leave_and_whether_why(one: Leave) -> str:
+    """To somebody who asks why. An illness is not told from no reason at all."""
+    told = leave_and_why(one)
+    return told if told != leave(one) else f"{told}（事由请问本人）"
+
+
 def line_of(meeting: Activity) -> str:
     """11月25日（周三）15:00支委会，三楼会议室，主题：…"""
     what = session(meeting.event, meeting.held_on, meeting.group, meeting.starts_at)

@@ -7,11 +7,13 @@ from bot import wording
 from bot.affairs import checkin_codes
 from bot.affairs.exports import WantedDocument, next_session
 from bot.chat import Document, Picture, Reply
+from bot.conversation import whom
 from bot.conversation.router import Audience, Message, Router
 from bot.conversation.slots import day_of, event_of, period_of
 from bot.documents.checkin_code import as_picture
 from bot.documents.exports import WHOLE, as_one, export
 from bot.documents.forms import FORMS
+from bot.domain.people import Role
 from bot.domain.refusal import NotAllowed
 from bot.language.intents import Intent
 from bot.store.work import Work
@@ -37,8 +39,13 @@ def send_document(message: Message, work: Work) -> Reply:
         return _code(message, work)
     if name not in FORMS:
         return Reply(_these())
-    wanted = _wanted(message, work, name)
-    documents = export(work, message.house, name, wanted)
+    try:
+        wanted = _wanted(message, work, name)
+        documents = export(work, message.house, name, wanted)
+    except NotAllowed:
+        if name not in OF_PROBLEMS or Role.INSPECTOR not in message.sender.roles:
+            raise
+        return Reply(f"这张表由{whom.office(message)}导出。在这里看，可以问“这次检查的整改情况”。")
     what = f"{wanted.time}{FORMS[name].title}"
     whose = documents[0].name.partition("_")[0] if len(documents) == 1 else WHOLE
     return Reply(_sent(f"{whose}{what}", documents), document=as_one(documents, f"{whose}{what}"))

@@ -15,6 +15,7 @@ from bot.store.work import Work
 
 routes = Router()
 
+_REQUESTS = "等待批准的延期申请"
 _NOT_HIS_TO_ASK = "这件事由该支部的书记申请，再由专职副书记批准。期限没有改。"
 
 
@@ -44,13 +45,34 @@ def extend(message: Message, work: Work) -> Reply | Proposal | Question:
             shortest = extensions.later(message.house, case, 1)
             extensions.ask(work, message.house, message.sender, case, shortest, "", message.at)
         return Question(_how_long(case))
-    reason = str(message.slots.get("note", ""))
-    with work.savepoint(keep=meant.certain):  # what will be refused gets no card
+    before = case.request
+    reason = str(message.slots.get("note", before.note if before is not None else ""))
+    if before is not None and (before.until, before.note) == (until, reason):
+        return Reply(_asked_for(message, case, until))
+    at_once = meant.certain and (before is None or message.confirmed)
+    with work.savepoint(keep=at_once):  # what will be refused gets no card
         extensions.ask(work, message.house, message.sender, case, until, reason, message.at)
-    if not meant.certain:
-        facts = (*which_problem.described(message, case), ("延期至", wording.day_of_week(until)))
-        return which_problem.propose(message, case, "申请延期", facts, f"理由：{reason}。" if reason else "")
-    return Reply(_asked_for(message, case, until), done="已申请")
+    if at_once:
+        return Reply(_asked_for(message, case, until), done="已申请")
+    facts = (*which_problem.described(message, case), ("延期至", wording.day_of_week(until)))
+    title = "申请延期" if before is None else "更改延期申请"
+    return which_problem.propose(message, case, title, facts, f"理由：{reason}。" if reason else "")
+
+
+@routes.on(Intent.REVOKE, title="撤回延期申请", about="extension", in_group=which_problem.IN_PRIVATE)
+def withdraw(message: Message, work: Work) -> Reply | Proposal | Question:
+    meant = which_problem.meant(
+        message, work, lambda case: which_problem.ours(message)(case) and bool(case.request), _REQUESTS
+    )
+    if isinstance(meant, Question):
+        return meant
+    case = meant.case
+    with work.savepoint(keep=message.confirmed):
+        extensions.withdraw(work, message.house, message.sender, case, message.at)
+    if not message.confirmed:
+        return which_problem.propose(message, case, "撤回延期申请", which_problem.described(message, case))
+    due = wording.day_of_week(problems.due(message.house, case))
+    return Reply(f"已撤回{problems.label(case.item)}的延期申请，期限仍是{due}。", done="已撤回")
 
 
 @routes.on(
@@ -103,7 +125,7 @@ def refuse(message: Message, work: Work) -> Reply | Proposal | Question:
 def _asked(message: Message, work: Work) -> which_problem.Meant | Question:
     """The problem for which more time was asked; nobody else learns that there is one."""
     permissions.require_granting(message.sender)
-    return which_problem.meant(message, work, lambda case: case.request is not None, "等待批准的延期申请")
+    return which_problem.meant(message, work, lambda case: case.request is not None, _REQUESTS)
 
 
 def _just_granted(message: Message, case: Case) -> bool:
@@ -124,9 +146,7 @@ def _until(message: Message, case: Case) -> date | None:
 
 
 def _how_long(case: Case) -> str:
-    return (
-        f"{problems.label(case.item)}要延期多久？例如“{wording.item_number(case.item.number)}申请延期一周”。"
-    )
+    return f"{problems.label(case.item)}要延期多久，或者延到哪天？例如“一周”。"
 
 
 def _asked_for(message: Message, case: Case, until: date) -> str:

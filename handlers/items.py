@@ -12,6 +12,7 @@ from bot.conversation.router import Message, Question, Router
 from bot.domain import permissions
 from bot.domain.case import Action, Case, Stage
 from bot.domain.inspection import Inspection
+from bot.domain.people import Role
 from bot.language.exactly.whose_problem import OF_BRANCHES
 from bot.language.intents import Intent
 from bot.language.marking.branches import ALL
@@ -52,6 +53,9 @@ def query_items(message: Message, work: Work) -> Reply | Question:
 
 
 def _says_own(message: Message) -> bool:
+    keeps = permissions.may_answer(message.sender, message.sender.branch, message.today)
+    if keeps and message.says(Cue.HIS_PROBLEMS):
+        return True
     return message.says(Cue.OURS) or message.particulars.names(message.branch.name, message.branch.short_name)
 
 
@@ -77,10 +81,9 @@ def _of_branch(message: Message, work: Work, branch: str, state: str) -> Reply:
     lines = [_summary(message, branch, cases), *_lines(message, chosen)]
     if not chosen and state != "all":
         lines.append(f"没有{_STATES[state]}的问题。")
-    if permissions.may_answer(message.sender, branch, message.today) and any(
-        c.being_worked_on for c in chosen
-    ):
-        lines.append(_how(message, next(case for case in chosen if case.being_worked_on)))
+    to_do = [one for one in zip(chosen, _called(chosen), strict=True) if one[0].being_worked_on]
+    if to_do and permissions.may_answer(message.sender, branch, message.today):
+        lines.append(_how(message, *to_do[0]))
     return Reply("\n".join(lines))
 
 
@@ -100,11 +103,11 @@ def _everywhere(message: Message, work: Work, state: str, named: Sequence[str] =
     which_problem.show(message, work, shown)
     lines = [_summary(message, whose, cases)]
     branch = ""
-    for place, case in enumerate(shown, 1):
+    for case, called in zip(shown, _called(shown), strict=True):
         if case.item.branch != branch:
             branch = case.item.branch
             lines.append(f"{branch}：")
-        lines.append(f"  {_line(message, case, place)}")
+        lines.append(f"  {_line(message, case, called)}")
     if len(chosen) > len(shown):
         lines.append(f"另有{len(chosen) - len(shown)}项，可以按支部查询，例如“{branch}整改情况”。")
     return Reply("\n".join(lines))
@@ -119,6 +122,7 @@ def _in_state(message: Message, cases: Sequence[Case], state: str) -> list[Case]
         "open": lambda case: case.open,
         "overdue": lambda case: _days_over(message, case) > 0,
         "submitted": lambda case: case.stage is Stage.SUBMITTED,
+        "extension": lambda case: case.request is not None,
         "closed": lambda case: case.stage is Stage.CLOSED,
     }
     fits = of_state.get(state, _any)
@@ -135,7 +139,14 @@ def _days_over(message: Message, case: Case) -> int:
 
 # ---------------------------------------------------------------------- the sentences
 
-_STATES = {"open": "未销号", "overdue": "逾期", "submitted": "待验收", "closed": "已销号", "all": ""}
+_STATES = {
+    "open": "未销号",
+    "overdue": "逾期",
+    "submitted": "待验收",
+    "extension": "延期待批",
+    "closed": "已销号",
+    "all": "",
+}
 
 STAGE_NAMES = {
     Stage.ISSUED: "待签收",
@@ -158,14 +169,30 @@ def _summary(message: Message, whose: str, cases: Sequence[Case]) -> str:
 
 
 def _lines(message: Message, cases: Sequence[Case]) -> list[str]:
-    lines = [_line(message, case, place) for place, case in enumerate(cases[:LONGEST], 1)]
+    lines = [_line(message, *one) for one in zip(cases[:LONGEST], _called(cases), strict=False)]
     return lines + ([f"另有{len(cases) - LONGEST}项。"] if len(cases) > LONGEST else [])
 
 
-def _line(message: Message, case: Case, place: int) -> str:
+def _called(cases: Sequence[Case]) -> list[str]:
+    """Those of the office's old lists by their place; but 第8条 never stands beside an 8号."""
+    numbers = [case.item.number for case in cases]
+    if any(one.isdecimal() for one in numbers):
+        return [wording.item_number(one) for one in numbers]
+    return [f"第{place}条" for place in range(1, len(cases) + 1)]
+
+
+def _line(message: Message, case: Case, number: str) -> str:
     item = case.item
-    number = wording.item_number(item.number) if item.number.isdecimal() else f"第{place}条"
-    return f"{number} {item.problem}（{problems.severity(item)}），{_standing(message, case)}"
+    return (
+        f"{number} {item.problem}（{problems.severity(item)}），{_standing(message, case)}{_asked_for(case)}"
+    )
+
+
+def _asked_for(case: Case) -> str:
+    request = case.request
+    if request is None or request.until is None:
+        return ""
+    return f"（申请延至{wording.day(request.until)}{f'：{request.note}' if request.note else ''}）"
 
 
 def _standing(message: Message, case: Case) -> str:
@@ -178,7 +205,8 @@ def _standing(message: Message, case: Case) -> str:
     if not case.being_worked_on:
         return STAGE_NAMES[case.stage]
     objected = "，异议复核中" if case.objection is not None else ""
-    return f"{_time_left(message.today, due, over)}，{STAGE_NAMES[case.stage]}{objected}"
+    extended = "，延期已批准" if case.granted else ""
+    return f"{_time_left(message.today, due, over)}，{STAGE_NAMES[case.stage]}{extended}{objected}"
 
 
 def _handed_in(case: Case) -> str:
@@ -212,6 +240,10 @@ def _history(message: Message, work: Work, case: Case) -> str:
         lines.append(f"责任人：{problems.name_of(message.roster, case.responsible)}。")
     if message.says(Cue.EXTENSION) and not case.extensions and case.request is None:
         lines.append("没有批准过延期。")
+    if officer and case.request is not None:
+        lines.append(_decided_by(message, case))
+    if message.says(Cue.WHO_IS_MEANT) and not any(one.name in item.problem for one in message.roster.people):
+        lines.append(_names_nobody(message, case))
     if officer and case.stage is Stage.SUBMITTED:
         lines += _verified_by(message, case)
     pieces = work.evidence.of_item(item.id)
@@ -222,6 +254,19 @@ def _history(message: Message, work: Work, case: Case) -> str:
         told = "，".join(part for part in more if part)
         lines.append(f"佐证材料{len(pieces)}件{f'（{told}）' if told else ''}。")
     return "\n".join(lines)
+
+
+def _decided_by(message: Message, case: Case) -> str:
+    deputies = message.roster.holders(Role.FULL_TIME_DEPUTY)
+    if message.sender in deputies:
+        number = wording.item_number(case.item.number)
+        return f"延期等您批：回复“同意{number}延期”或“不同意{number}延期”。"
+    return f"延期由专职副书记{wording.listed(one.name for one in deputies)}批，批准前期限不变。"
+
+
+def _names_nobody(message: Message, case: Case) -> str:
+    found_by = message.roster.person(case.inspector) if message.sender.offices else None
+    return f"问题里没有写是谁，可以问{wording.comrade(found_by) if found_by else '支部书记'}。"
 
 
 def _verified_by(message: Message, case: Case) -> list[str]:
@@ -236,8 +281,8 @@ def _no_proof(case: Case, waiting: int) -> str:
     return f"{problems.label(case.item)}还没有佐证材料。"
 
 
-def _how(message: Message, case: Case) -> str:
+def _how(message: Message, case: Case, number: str) -> str:
     """What is overdue cannot be extended, so that is not offered."""
-    number = f"{case.item.number}号" if case.item.number.isdecimal() else "第1条"
-    more_time = "" if _days_over(message, case) else f"，来不及可以说“{number}申请延期一周”"
+    has_had_it = case.request or case.extensions >= message.house.standard.rectifying.extension_max_times
+    more_time = "" if _days_over(message, case) or has_had_it else f"，来不及可以说“{number}申请延期一周”"
     return f"改好后可以说“{number}整改完成了”{more_time}。"

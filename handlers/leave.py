@@ -4,16 +4,18 @@ from dataclasses import replace
 from datetime import date
 
 from bot import wording
-from bot.affairs import leave, leave_requests
+from bot.affairs import leave, leave_requests, leave_verdicts
 from bot.affairs.leave_requests import Request
 from bot.affairs.plans import planned_days
 from bot.chat import Reply
 from bot.conversation.completing import INSTEAD, made_before
 from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.leave_again import REPLACES
+from bot.conversation.leave_ruled import INSTEAD_OF_RULING
 from bot.conversation.router import Audience, Message, Proposal, Question, Router
 from bot.conversation.slots import day_of, event_of
 from bot.conversation.spoken_of import shown_last
+from bot.conversation.which_problem import people_named
 from bot.domain.activity import Event, Leave, Reason
 from bot.domain.people import Person
 from bot.domain.refusal import NoLeaveWaits, NotFound, NotOpenHere
@@ -24,6 +26,8 @@ from bot.store.work import Work
 routes = Router()
 
 _GRANTED, _REFUSED = "已批准", "未予批准"
+
+_ILLNESS = "病假照实登记，这里不显示。"
 
 MOST_CHOICES = 5
 """So many people are offered beside 全部."""
@@ -48,10 +52,11 @@ def ask_for_leave(message: Message, work: Work) -> Reply | Proposal:
         now = f"{wording.day(wanted.end)}止" if ends else wording.days(wanted.start, wanted.end)
         same_days = (wanted.start, wanted.end) == (before.start, before.end)
         if same_days and (wanted.reason, wanted.event) == (before.reason, before.event):
-            return Reply(f"登记的就是{wording.leave_and_why(before)}，不用改。事由只记类别，不记原话。")
+            kept = _ILLNESS if before.reason is Reason.ILLNESS else "事由只记类别，不记原话。"
+            return Reply(f"登记的就是{wording.leave_and_why(before)}，不用改。{kept}")
         if same_days and wanted.reason != before.reason:
             told = (("原来", wording.leave_and_why(before)), ("改为", wording.leave_and_why(wanted)))
-            remark = "病假照实登记，这里不显示。" if wanted.reason is Reason.ILLNESS else ""
+            remark = _ILLNESS if wanted.reason is Reason.ILLNESS else ""
             title = f"更改{_who(message).name}的请假事由"
             return Proposal(title, told, message.slots, remark, correctable=False)
         facts = (("原来", wording.leave(before)), ("改到", now))
@@ -70,27 +75,29 @@ def ask_for_leave(message: Message, work: Work) -> Reply | Proposal:
 
 @routes.on(Intent.APPROVE, title="批准请假", examples=("批准张明请假",), audience=Audience.BRANCH)
 def approve(message: Message, work: Work) -> Reply | Proposal | Question:
+    undone = _taken_back(message, work)
     meant = _meant(message, work)
     if isinstance(meant, Question):
         return meant
     if _is_guessed(message, work, meant):
-        return _to_decide(message, meant, "批准请假")
+        return _to_decide(message, meant, "批准请假", undone)
     done = [leave.approve(work, message.house, message.sender, one, message.at) for one in meant]
-    return Reply(_done(done, _GRANTED), done="已批准", aside=_decided())
+    return Reply(_done(done, _GRANTED, undone), done="已批准", aside=_decided())
 
 
 @routes.on(Intent.REFUSE, title="不同意请假", examples=("不同意张明请假",), audience=Audience.BRANCH)
 def refuse(message: Message, work: Work) -> Reply | Proposal | Question:
     if message.says(Cue.PUTS_OFF):
         return Reply("好的，先放着，没有驳回。想好了再说“批准”或“不同意”。")
+    undone = _taken_back(message, work)
     meant = _meant(message, work)
     if isinstance(meant, Question):
         return meant
     if _is_guessed(message, work, meant):
-        return _to_decide(message, meant, "不同意请假")
+        return _to_decide(message, meant, "不同意请假", undone)
     done = [leave.refuse(work, message.sender, one, message.at) for one in meant]
     why = "理由没有转告，要说的请直接告诉本人。" if message.particulars.gives_a_reason else ""
-    return Reply(_done(done, _REFUSED) + why, done="未批准", aside=_decided())
+    return Reply(_done(done, _REFUSED, undone) + why, done="未批准", aside=_decided())
 
 
 @routes.on(Intent.REVOKE, title="撤回代请的假", about="his_leave", in_group=wording.IN_PRIVATE)
@@ -117,6 +124,16 @@ def withdraw_for_him(message: Message, work: Work) -> Reply | Proposal:
     return Reply(f"已撤回：{wording.comrade(person)}{wording.leave(one)}，已告诉本人。", done="已撤回")
 
 
+@routes.on(Intent.REVOKE, title="撤销批假", about="ruling", in_group=wording.IN_PRIVATE)
+def think_again(message: Message, work: Work) -> Reply | Proposal:
+    with work.savepoint(keep=message.confirmed):
+        undone = leave_verdicts.take_back(work, message.sender, message.slots["leave"], message.at)
+    if not message.confirmed:
+        remark = "确认后这条请假重新等您批，会告诉本人。"
+        return Proposal("撤销批假", (("原来", undone.name),), message.slots, remark, correctable=False)
+    return Reply(f"已撤销{undone.name}，已告诉本人。这条请假还在等您批。", done="已撤销")
+
+
 @routes.on(Intent.NOTIFY, title="催批请假", about="leave")
 def hurry(message: Message, work: Work) -> Reply:
     """老陈怎么还不批，你催一下: once a day the request is put before him again."""
@@ -131,6 +148,16 @@ def hurry(message: Message, work: Work) -> Reply:
 
 
 # ---------------------------------------------------------------------- reading the slots
+
+
+def _taken_back(message: Message, work: Work) -> str:
+    """The verdict whose place this one takes. Before the yes its handler is only on trial."""
+    if INSTEAD_OF_RULING not in message.slots:
+        return ""
+    before = leave_verdicts.lately(work, message.sender, message.at)
+    id_, name = message.slots[INSTEAD_OF_RULING], message.slots["name"]
+    of_another = any(one.leave.id == id_ and one.person.name != name for one in before)
+    return leave_verdicts.take_back(work, message.sender, id_, message.at, tell=of_another).name
 
 
 def _replaced(message: Message, work: Work) -> Leave | None:
@@ -188,8 +215,9 @@ def _meant(message: Message, work: Work) -> list[Leave] | Question:
         raise NotOpenHere({"extension": Intent.EXTEND_ITEM}.get(kind, f"approve_{kind}"))
     waiting = leave_requests.waiting(work, message.sender, message.today)
     # of two namesakes in other branches the reader knows neither
+    known = [one.person for one in waiting] + people_named(message)
     name = message.slots.get("name") or next(
-        (one.person.name for one in waiting if message.particulars.names(one.person.name)), None
+        (one.name for one in known if message.particulars.names(one.name)), None
     )
     if name in (None, "all"):
         waiting = leave_requests.undecided(work, message.sender, message.today) or waiting
@@ -244,12 +272,12 @@ def _asked(message: Message, request: Request, approver: Person) -> str:
     return f"{who}{wording.leave_and_why(request.leave)}已转{wording.comrade(approver)}批准，结果会通知本人。"
 
 
-def _done(requests: list[Request], verdict: str) -> str:
+def _done(requests: list[Request], verdict: str, undone: str) -> str:
     whose = "；".join(f"{wording.comrade(one.person)}{wording.leave(one.leave)}" for one in requests)
-    return f"{verdict}：{whose}，已通知本人。"
+    return f"{verdict}：{whose}，已通知本人。{f'刚才{undone}已撤销。' if undone else ''}"
 
 
-def _to_decide(message: Message, leaves: list[Leave], title: str) -> Proposal:
+def _to_decide(message: Message, leaves: list[Leave], title: str, undone: str) -> Proposal:
     people = (message.roster.person(one.account) for one in leaves)
     names = list(dict.fromkeys(one.name for one in people if one is not None))
     facts = (
@@ -257,7 +285,8 @@ def _to_decide(message: Message, leaves: list[Leave], title: str) -> Proposal:
         ("时间", wording.listed(dict.fromkeys(map(wording.leave, leaves)))),
     )
     whose = {"name": names[0]} if len(names) == 1 else {}
-    return Proposal(title, facts, {**message.slots, **whose}, correctable=False)
+    remark = f"确认后撤销刚才{undone}。" if undone else ""
+    return Proposal(title, facts, {**message.slots, **whose}, remark, correctable=False)
 
 
 def _which(requests: list[Request], verdict: str) -> Question:
@@ -267,7 +296,11 @@ def _which(requests: list[Request], verdict: str) -> Question:
         one.person.name + (wording.day(one.leave.start) if names.count(one.person.name) > 1 else "")
         for one in requests
     ]
-    choices = [Choice(one, sentence=f"{verdict}{one}请假") for one in dict.fromkeys(whole[:MOST_CHOICES])]
+    each = {
+        label: {"name": one.person.name, "date": one.leave.start.isoformat()}
+        for label, one in zip(whole[:MOST_CHOICES], requests, strict=False)
+    }
+    choices = [Choice(label, slots) for label, slots in each.items()]
     if len(set(names)) > 1:
         choices.insert(0, Choice("全部", sentence=f"{verdict}全部请假"))
     return Question(

@@ -82,11 +82,8 @@ def on_leave(message: Message, work: Work) -> Reply:
     Of meetings that are logged, what was logged.
     """
     first, last = _of_the_next(message, work) or (message.today, message.today + AHEAD)
-    waiting = (
-        leave_requests.waiting(work, message.sender, message.today) if message.says(Cue.WHY_AWAY) else []
-    )
-    if asked_of_him := [one for one in waiting if message.slots.get("name") in (None, one.person.name)]:
-        return _undecided(asked_of_him, wording.leave_and_why)
+    if asked_of_him := _asked_why(message, work):
+        return _undecided(asked_of_him, wording.leave_and_whether_why)
     if "name" in message.slots:
         asked = _request(message, work) if period_of(message) is None else None
         return asked or _of_person(message, work, first, last)
@@ -110,6 +107,15 @@ def on_leave(message: Message, work: Work) -> Reply:
 routes.on(Intent.QUERY_MISSING, title="哪些支部落后", reads=True, audience=Audience.ORGAN, about="behind")(
     of_all
 )
+
+
+def _asked_why(message: Message, work: Work) -> list[Request]:
+    """Who is to decide on a leave hears what kind of reason it has."""
+    if not message.says(Cue.WHY_AWAY) and "waiting" not in message.slots:
+        return []
+    waiting = leave_requests.waiting(work, message.sender, message.today)
+    named = message.slots.get("waiting") or [message.slots.get("name")]
+    return [one for one in waiting if named == [None] or one.person.name in named]
 
 
 def _of_the_next(message: Message, work: Work) -> tuple[date, date] | None:

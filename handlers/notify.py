@@ -305,10 +305,14 @@ def _found(message: Message, work: Work, what: str) -> list[Nudge]:
         return nudges.owing_study(work, house, by, today)
     branch = str(message.slots.get("branch", ALL if by.roles & problems.LOOKS_EVERYWHERE else by.branch))
     if branch == ALL:
-        return nudges.with_problems_anywhere(work, house, by, today, overdue=message.says(Cue.OVERDUE))
+        return nudges.with_problems_anywhere(work, house, by, today, overdue=_only_overdue(message))
     named = message.slots.get("names", ())
     entrusted = _of(named, nudges.entrusted(work, house, by, branch)) if named else []
     return entrusted or nudges.with_problems(work, house, by, branch, today)
+
+
+def _only_overdue(message: Message) -> bool:
+    return message.says(Cue.OVERDUE) or "overdue" in message.slots
 
 
 def _only_these() -> str:

@@ -67,7 +67,7 @@ def plan(message: Message, work: Work) -> Reply | Proposal | Question:
         return meant
     responsible = _responsible(message, meant.case)
     until = message.slots.get("due_on")
-    if which_problem.is_guessed(message):
+    if which_problem.is_guessed(message) or meant.spoken_of:
         told = (("责任人", responsible.name if responsible else ""), ("措施", message.slots.get("note", "")))
         by_then = (("计划完成", wording.day_of_week(date.fromisoformat(str(until)))),) if until else ()
         facts = (("问题", problems.label(meant.case.item)), *(one for one in told if one[1]), *by_then)
@@ -106,7 +106,9 @@ def submit(message: Message, work: Work) -> Reply | Proposal | Question:
     case, sender = meant.case, message.sender
     if not meant.certain:
         permissions.require_evidence(sender, case.item.branch, case.responsible, message.today)
-        shown = which_problem.propose(message, case, "提交整改", which_problem.described(message, case))
+        hands_in = permissions.may_answer(sender, case.item.branch, message.today)
+        title = "提交整改" if hands_in else "反映整改情况"
+        shown = which_problem.propose(message, case, title, which_problem.described(message, case))
         told = (("整改情况", message.slots["note"]),) if message.slots.get("note") else ()
         shown = replace(shown, facts=(*shown.facts, *told))
         others = "这里只提交这一条；别的请接着说，带上编号。"

@@ -27,7 +27,7 @@ def log_study(message: Message, work: Work) -> Reply | Question:
         return _own_make_up(message, work)
     if (missed := _only_one_owed(message, work, on)) is not None:
         return _own_make_up(replace(message, slots={**message.slots, "date": missed.isoformat()}), work)
-    _make_room(message, work)
+    instead = _make_room(message, work)
     minutes, topic = message.slots.get("minutes"), what_was_studied(message.slots.get("topic", ""))
     alone = bool(message.slots.get("alone"))
     studied = study.log(
@@ -36,7 +36,7 @@ def log_study(message: Message, work: Work) -> Reply | Question:
     if studied.known:
         return Reply(_known(on))
     words = _logged if studied.session is not None else _by_himself
-    return Reply(words(message, on, _about(minutes, topic)))
+    return Reply(words(message, on, _about(minutes, topic)) + "这一条代替了刚才那条。" * instead)
 
 
 @routes.on(Intent.MAKE_UP, title="登记补学", examples=("上周五的学习我补完了",))
@@ -143,11 +143,12 @@ def _last_missed(message: Message, work: Work) -> date | None:
     return attendance.last_study(work, message.house, message.sender, message.today)
 
 
-def _make_room(message: Message, work: Work) -> None:
-    """What was said before, and is put right now, does not stand beside it."""
+def _make_room(message: Message, work: Work) -> bool:
+    """What was said before, and is put right now, does not stand beside it. Whether there was something."""
     before = made_before(message, work)
     if before is not None:
         work.own.take_back(before)
+    return before is not None
 
 
 # ---------------------------------------------------------------------- the sentences

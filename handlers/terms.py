@@ -40,8 +40,10 @@ def term(message: Message, work: Work) -> Reply:
 )
 def log_term(message: Message, work: Work) -> Reply | Proposal | Question:
     branch = message.sender.branch
-    if "date" not in message.slots:  # whoever may not log it is not asked for more
-        permissions.require_term_entry(message.sender, branch, message.today)
+    permissions.require_term_entry(message.sender, branch, message.today)
+    if "what" not in message.slots:
+        return Reply("请说是什么事、哪一天，例如“11月20日换届选举完成”“副书记从10月2日起空缺”。")
+    if "date" not in message.slots:
         return Question("请问批准延期到哪一天？例如“批准延期换届到2027年3月31日”。")
     with work.savepoint(keep=message.confirmed):
         what = _happened(message, work, branch, date.fromisoformat(message.slots["date"]))

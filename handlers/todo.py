@@ -97,7 +97,7 @@ def _to_decide(message: Message, found: Todo) -> Iterator[Task]:
         name = request.person.name
         yield (
             today,
-            f"批假：{name}，{wording.leave(request.leave)}。回复“批准{name}请假”或“不同意{name}请假”",
+            f"批假：{name}，{wording.leave_and_why(request.leave)}。回复“批准{name}请假”或“不同意{name}请假”",
         )
     for case in found.extensions:
         until = case.request.until if case.request is not None else None

@@ -13,7 +13,7 @@ _OF = {
     Intent.QUERY_GAP: "stars",
     Intent.QUERY_ITEMS: "rectification",
 }
-_NAMED = {"stars": Cue.STAR_RATING, "duties": Cue.WHAT_IS_OWED}
+_NAMED = {"stars": Cue.STAR_RATING, "rectification": Cue.RECTIFYING, "duties": Cue.WHAT_IS_OWED}
 
 
 def _is_of_meetings(asked: Reading) -> bool:

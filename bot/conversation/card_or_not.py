@@ -5,13 +5,13 @@ from dataclasses import replace
 from datetime import datetime
 
 from bot.affairs import decisions, leave_requests
-from bot.conversation import set_aside, waiting
+from bot.conversation import card_of_a_step, set_aside, waiting
+from bot.conversation.card_of_a_step import number_on
 from bot.conversation.deciding import before_him, named_by
 from bot.conversation.outcomes import onto_card
 from bot.conversation.router import Message
 from bot.conversation.said_anew import for_other_branches, of_other_meetings, with_its_words
 from bot.conversation.spoken_of import shown_last
-from bot.conversation.which_problem import likest
 from bot.language.cards.afresh import after_a_no, instead_of_that
 from bot.language.cards.card_changes import with_changes
 from bot.language.cards.card_matters import excused
@@ -20,10 +20,10 @@ from bot.language.cards.company import company
 from bot.language.cards.meeting_changes import names_away
 from bot.language.cards.reworded import only_fills, reworded
 from bot.language.choice.offering import CARDS, is_shown_anyway
-from bot.language.context import recalling
+from bot.language.context import recalling, rulings
 from bot.language.context.adding import held_on
 from bot.language.context.following import names_only
-from bot.language.context.pointing import only_a_number
+from bot.language.context.pointing import may_be_problems
 from bot.language.context.replies import is_a_card
 from bot.language.context.verdicts import verdict
 from bot.language.intents import (
@@ -55,9 +55,10 @@ def as_known(
     message: Message, understanding: Understanding, said: Said, waits: Waiting, asked_at: datetime, work: Work
 ) -> Settled | None:
     """The decision; None where the words alone have to tell."""
-    if _is_a_meeting_of_its_own(understanding, waits):
+    if _is_none_of_its_words(understanding, said, waits):
         return Settled(Settles.NEW)
-    named = _which_one(message.text, waits) or _that_one(message, waits, work) or _its_branch(said, waits)
+    named = card_of_a_step.settled(message, understanding, said, waits, work)
+    named = named or _by_its_name(message, said, waits) or _its_branch(said, waits)
     if named is not None:
         return named
     told = (
@@ -70,6 +71,7 @@ def as_known(
         or with_its_words(message, said, waits)
         or _at_another_time(message, waits)
         or _spared(message, said, waits)
+        or _only_the_overdue(said, waits)
         or _was_there(said, waits)
     )
     if told:
@@ -78,7 +80,7 @@ def as_known(
         return Settled(Settles.AMEND, waits.readings, Asked(waits.question))
     if _of_one_on_the_card(understanding, said, waits) and not excused(said, waits):
         return with_changes(Settles.AMEND, said, waits)
-    if _decides_on_leave(message, work) or _decides_anew(message, waits):
+    if _decides_on_leave(message, work) or _decides_anew(message, said, waits):
         return Settled(Settles.NEW)
     if message.intent in (Intent.CONFIRM, Intent.CANCEL) or verdict(said) is None:
         return None
@@ -91,7 +93,7 @@ def in_other_words(
     """With the topic, place, fault or note that the weights find; also in words that were not taken for a change."""
     shown = waits.readings
     if settled.how in (Settles.AMEND, Settles.ANSWER):
-        now = reworded(said, shown, settled.readings)
+        now = _at_its_new_place(understanding, shown, reworded(said, shown, settled.readings))
         if now == settled.readings:
             return settled
         asked = Asked("") if now == shown else None if settled.readings == shown else settled.asked
@@ -103,6 +105,18 @@ def in_other_words(
     else:
         now = shown
     return settled if now == shown else Settled(Settles.ANSWER if waits.question else Settles.AMEND, now)
+
+
+def _at_its_new_place(
+    alone: Understanding, shown: Sequence[Reading], now: tuple[Reading, ...]
+) -> tuple[Reading, ...]:
+    """503被占了，换到508: read by itself, it moves a meeting there."""
+    moved = next(
+        (one.slots.get("place") for one in alone.readings if one.intent is Intent.MOVE_MEETING), None
+    )
+    if not moved or len(now) != 1 or now[0].slots.get("place", "") != shown[0].slots.get("place"):
+        return now
+    return (Reading(now[0].intent, {**now[0].slots, "place": moved}),)
 
 
 def _may_be_of_a_part(said: Said, shown: Sequence[Reading]) -> bool:
@@ -183,6 +197,14 @@ def _spared(message: Message, said: Said, waits: Waiting) -> tuple[Reading, ...]
     return (Reading(card.intent, {**card.slots, "names": rest}),) if rest and spared else ()
 
 
+def _only_the_overdue(said: Said, waits: Waiting) -> tuple[Reading, ...]:
+    (card, *others) = waits.readings
+    of_problems = not others and card.intent is Intent.NOTIFY and card.slots.get("what") == "item"
+    if not of_problems or not said.says(Cue.ONLY_THE_OVERDUE) or "overdue" in card.slots:
+        return ()
+    return (Reading(card.intent, {**card.slots, "overdue": True}),)
+
+
 def _was_there(said: Said, waits: Waiting) -> tuple[Reading, ...]:
     """杜浩来了的，哪个说他请假了; 迟到就甭记了: of who is away or late on a meeting's card, whatever else is said."""
     (card, *others) = waits.readings
@@ -227,17 +249,25 @@ def _decides_on_leave(message: Message, work: Work) -> bool:
     return not is_a_card(shown) and any(one.person.name in shown for one in waiting)
 
 
-def _is_a_meeting_of_its_own(alone: Understanding, waits: Waiting) -> bool:
-    """党课就定下周二三点，题目是…, while words for somebody wait, dictates none of them."""
+def _is_none_of_its_words(alone: Understanding, said: Said, waits: Waiting) -> bool:
+    """党课就定下周二三点; 催一下十九支部; 告诉李强…: while words for somebody wait, these are whole matters."""
     first = alone.readings[0] if alone.readings else Reading(Intent.OTHER)
     is_planned = first.intent is Intent.PLAN_MEETING and {"event", "date", "time"} <= set(first.slots)
-    return is_planned and WORDS in waits.readings[0].slots
+    card = waits.readings[0]
+    is_plain = first.intent is Intent.NOTIFY and alone.asked is None and alone.sure is Sure.QUITE
+    urges = first.slots.get("what") == "item" and "branch" in first.slots
+    anew = WORDS in first.slots and first.slots.get("names", ()) == card.slots.get("names")
+    is_whole = is_plain and (urges or anew) and not said.says(Cue.ADDS_TO_IT)
+    return (is_planned or is_whole) and WORDS in card.slots
 
 
-def _decides_anew(message: Message, waits: Waiting) -> bool:
+def _decides_anew(message: Message, said: Said, waits: Waiting) -> bool:
     """老许的也准了, said to a card of others' leave, changes no name there."""
     decides = (Intent.APPROVE, Intent.REFUSE)
-    return message.intent in decides and "name" in message.slots and waits.readings[0].intent in decides
+    is_whole = (message.intent in decides and "name" in message.slots) or (
+        bool(said.known()) and rulings.grants(said.words) is not None
+    )
+    return is_whole and waits.readings[0].intent in decides
 
 
 def afresh(message: Message, reader: Reader) -> tuple[Message, Understanding] | None:
@@ -305,24 +335,16 @@ def _is_no_chat(alone: Understanding, said: Said) -> bool:
 _NEVER_IN_PASSING = frozenset({Intent.EXPORT, Intent.LOG_ACTIVITY, Intent.LOG_DUES, Intent.LOG_TALK})
 
 
-def _which_one(text: str, waits: Waiting) -> Settled | None:
-    """3号, said to a card about a problem: yes, that one; or the same of another."""
-    number = only_a_number(text)
-    if number is None or len(waits.readings) != 1 or "item" not in waits.readings[0].slots:
+def _by_its_name(message: Message, said: Said, waits: Waiting) -> Settled | None:
+    """刚才6号确认, 于到那个确认哈: a yes, where all that it names is on the card."""
+    if not said.says(Cue.CONFIRMS_THAT):
         return None
-    (reading,) = waits.readings
-    if _number(reading) == number:
-        return Settled(Settles.CONFIRM, waits.readings)
-    return Settled(Settles.AMEND, (Reading(reading.intent, {**reading.slots, "item": int(number)}),))
-
-
-def _that_one(message: Message, waits: Waiting, work: Work) -> Settled | None:
-    """就党费那条: yes, if that is the one on the card."""
-    if not message.says(Cue.THAT_ONE) or len(waits.readings) != 1:
-        return None
-    case = work.cases.get(_number(waits.readings[0]))
-    meant = case is not None and likest(message.text, [case])
-    return Settled(Settles.CONFIRM, waits.readings) if meant else None
+    named = [*may_be_problems(said.words), *(one.name for one in said.known())]
+    points = named or (said.says(Cue.THAT_FINDING) and said.event() is None and not said.names_a_day())
+    on_it = {number_on(one) for one in waits.readings} | {
+        name for one in waits.readings for name in (one.slots.get("name"), *one.slots.get("names", ()))
+    }
+    return Settled(Settles.CONFIRM, waits.readings) if points and on_it.issuperset(named) else None
 
 
 def _its_branch(said: Said, waits: Waiting) -> Settled | None:
@@ -344,7 +366,7 @@ def _at_another_time(message: Message, waits: Waiting) -> tuple[Reading, ...]:
 
 def _is_of_another(message: Message, said: Said, waits: Waiting, asked_at: datetime, work: Work) -> bool:
     """张华那条同意, while a reminder waits for its yes: of what was named, or was pushed since."""
-    on_card = {_number(reading) for reading in waits.readings}
+    on_card = {number_on(reading) for reading in waits.readings}
     waiting = [
         one
         for one in decisions.of(work, message.sender, message.today)
@@ -353,11 +375,6 @@ def _is_of_another(message: Message, said: Said, waits: Waiting, asked_at: datet
     if not waiting:
         return False
     return bool(named_by(message, said, waiting) or before_him(message, work, waiting, since=asked_at))
-
-
-def _number(reading: Reading) -> str:
-    item = reading.slots.get("item")
-    return str(item["number"]) if isinstance(item, dict) and "number" in item else str(item)
 
 
 def called_back(
@@ -375,7 +392,7 @@ def called_back(
         said = reader.whole(message.text, message.sender, message.at)
         meant = recalling.calls_back(said, understanding, readings, card.shown)
         if (
-            meant and waits is not None and not card.question
+            meant and waits is not None and waits.shown and not card.question
         ):  # one that he did not miss: the words are of this one
             return None
     return (replace(message, intent=readings[0].intent, slots=readings[0].slots), readings) if meant else None

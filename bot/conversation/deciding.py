@@ -9,6 +9,7 @@ from datetime import date, datetime, timedelta
 
 from bot.affairs import decisions, extensions, leave_requests, problems
 from bot.affairs.decisions import Matter, ToDecide
+from bot.conversation import problem_named
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import before_his_eyes
 from bot.conversation.which_problem import likest, people_named, pointed_at, short
@@ -87,7 +88,11 @@ def of_a_decision(
     again = _put_right(message, first, said, work)
     if again is not None:
         return Understanding((again,))
+    if _is_not_his_to_grant(message, first):
+        return Understanding((first,))  # whose it is, is said at once
     waiting, said = decisions.of(work, message.sender, message.today), without_what_is_put_off(said)
+    if _names_another(message, said, work, waiting):
+        return None
     branches = branches_named(said) if not _by_number(said, waiting) else []
     if branches and not (waiting := [one for one in waiting if one.case.item.branch in branches]):
         return None  # whatever waits, it is another branch's
@@ -109,6 +114,19 @@ def of_a_decision(
 def _may_be_one(message: Message, first: Reading, understanding: Understanding) -> bool:
     elsewhere = "event" in first.slots or message.says(Cue.LEAVE)
     return first.intent in _MAY_DECIDE and not elsewhere and not _is_complete(first, understanding)
+
+
+def _is_not_his_to_grant(message: Message, first: Reading) -> bool:
+    of_time = first.slots.get("what") == "extension" and first.intent in (Intent.APPROVE, Intent.REFUSE)
+    return (
+        of_time and Role.FULL_TIME_DEPUTY not in message.sender.roles and not message.says(Cue.WANTS_TO_KNOW)
+    )
+
+
+def _names_another(message: Message, said: Said, work: Work, waiting: Sequence[ToDecide]) -> bool:
+    """A problem that is named by its number is never taken for one that happens to wait."""
+    named = problem_named.by_number(said, problem_named.open_ones(message, work))
+    return bool(named) and not any(one.case.item == case.item for one in waiting for case in named)
 
 
 def _told_that_nothing_waits(
@@ -241,7 +259,7 @@ def _put_right(message: Message, first: Reading, said: Said, work: Work) -> Read
     granted = last is not None and extensions.may_put_right(last, message.sender)
     if not numbers and last is not None and granted and first.intent in _PUTS_RIGHT:
         numbers = [last.item.number]
-    elif not said.says(Cue.TERM):
+    elif not said.says(Cue.TERM) and not _granted_today(message, numbers, work):
         return None
     theirs = [
         one.item.number
@@ -255,6 +273,12 @@ def _put_right(message: Message, first: Reading, said: Said, work: Work) -> Read
         return None
     slots = {"what": "extension", "item": {"number": numbers[0], **guessed}, "until": day.isoformat()}
     return Reading(Intent.APPROVE, slots) if work.cases.get(numbers[0]) is not None else None
+
+
+def _granted_today(message: Message, numbers: Sequence[str], work: Work) -> bool:
+    case = work.cases.get(numbers[0]) if len(numbers) == 1 else None
+    his = case is not None and extensions.may_put_right(case, message.sender)
+    return case is not None and his and case.steps[-1].at.date() == message.today
 
 
 _PUTS_RIGHT = frozenset({Intent.AMEND, Intent.EXTEND_ITEM, Intent.APPROVE, Intent.OTHER})

@@ -9,7 +9,7 @@ from dataclasses import dataclass, replace
 
 from bot.affairs import decisions, leave_requests
 from bot.affairs.decisions import Matter
-from bot.conversation.for_others import SHOWN_FIRST
+from bot.conversation.for_others import shown_first
 from bot.conversation.going_on import going_on_with
 from bot.conversation.router import Message
 from bot.conversation.scene import in_scene
@@ -75,7 +75,7 @@ def _parts(
     if not is_more and not standing_apart.strays(found, usual, named):
         return ()
     return tuple(
-        PartSaid(run.words, Understanding(tuple(map(_shown_first, run.readings))))
+        PartSaid(run.words, Understanding(tuple(map(shown_first, run.readings))))
         for run in sorted(runs, key=_only_visited)
         if run.readings
     )
@@ -89,10 +89,6 @@ def _only_visited(run: Run) -> bool:
 def _as_usual(message: Message, whole: Understanding, work: Work) -> list[Understanding]:
     parts = whole.parts or (PartSaid(message.text, whole),)
     return [in_scene(message.about(one), one.understanding, work, message.reader) for one in parts]
-
-
-def _shown_first(one: Reading) -> Reading:
-    return Reading(one.intent, {**one.slots, SHOWN_FIRST: True}) if one.intent in WRITES else one
 
 
 def _before_him(message: Message, work: Work) -> Iterator[Thing]:

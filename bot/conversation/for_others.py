@@ -5,7 +5,7 @@ from bot.affairs.today import on_now
 from bot.conversation.router import Message
 from bot.language.choice.offering import shall_i
 from bot.language.exactly.for_others import made_up_by_others, roll_call
-from bot.language.intents import Asked, Intent, Reading, Understanding
+from bot.language.intents import WRITES, Asked, Intent, Reading, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.said import Said, reading
 from bot.store.work import Work
@@ -25,6 +25,10 @@ _MAY_BE = frozenset(
         Intent.QUERY_TODO,
     }
 )
+
+
+def shown_first(one: Reading) -> Reading:
+    return Reading(one.intent, {**one.slots, SHOWN_FIRST: True}) if one.intent in WRITES else one
 
 
 def for_others(

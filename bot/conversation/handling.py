@@ -1,13 +1,15 @@
 """A matter of its own, once it is known to be one: completed by the scene, asked about, or given to its handlers."""
 
 from collections.abc import Iterator, Sequence
-from contextlib import nullcontext
+from contextlib import nullcontext, suppress
 from dataclasses import replace
 
 from bot import wording
 from bot.chat import NOTHING, Reply
 from bot.conversation import (
     in_doubt,
+    last_step,
+    nearest,
     repeating,
     waiting,
     whom,
@@ -23,7 +25,7 @@ from bot.domain.refusal import NotOpenHere, Refusal
 from bot.language.cards import needed
 from bot.language.choice.labels import named
 from bot.language.choice.offering import is_shown_anyway
-from bot.language.context.replies import what_was_done
+from bot.language.context.replies import is_at_a_loss, what_was_done
 from bot.language.intents import (
     NONE_OF_THESE,
     SAID,
@@ -51,7 +53,22 @@ def own_matter(
         return _all_of(message, matters, work)
     if understanding.parts:
         return joined([_part(message, one, work, may_write=may_write) for one in understanding.parts])
-    return _one_matter(message, understanding, work, may_write=may_write)
+    return _or_the_nearest(message, understanding, work, may_write=may_write)
+
+
+class Unwanted(Exception):
+    """An answer that was tried is undone, with what it has asked."""
+
+
+def _or_the_nearest(message: Message, understanding: Understanding, work: Work, *, may_write: bool) -> Reply:
+    """Who is not understood, and names something that lies before him, is shown how that stands."""
+    with suppress(Unwanted), work.savepoint() if may_write else nullcontext():
+        reply = _one_matter(message, understanding, work, may_write=may_write)
+        rather = nearest.things(message, understanding, work) if is_at_a_loss(reply.text) else []
+        if not rather:
+            return reply
+        raise Unwanted if may_write else MustWrite
+    return joined([Reply(nearest.lead(message)), together(message, rather, work)])
 
 
 def _one_matter(message: Message, understanding: Understanding, work: Work, *, may_write: bool) -> Reply:
@@ -153,7 +170,10 @@ def _handled(message: Message, work: Work) -> Reply | Proposal | Question:
     if missing is not None:
         return Question(missing)
     shown_first = SHOWN_FIRST in message.slots and not message.confirmed
-    answer = _on_trial(route, message, work) if shown_first else route.handler(message, work)
+    if last_step.INSTEAD_OF in message.slots:
+        answer = last_step.in_its_place(message, work, route.handler)
+    else:
+        answer = _on_trial(route, message, work) if shown_first else route.handler(message, work)
     if isinstance(answer, Reply):
         repeating.remember(message, work)
     if route.in_group and isinstance(answer, Reply) and answer and not answer.aside:

@@ -4,11 +4,12 @@ from datetime import timedelta
 
 from bot import wording
 from bot.affairs import leave
+from bot.conversation.for_others import shown_first
 from bot.conversation.just_said import JUST
 from bot.conversation.own_record import last_meeting, last_own
 from bot.conversation.router import Message
 from bot.language.choice.offering import SAY_YES
-from bot.language.context.referring import days_more, new_days, new_last_day
+from bot.language.context.referring import days_more, each_day, new_days, new_last_day
 from bot.language.intents import Asked, Intent, Reading, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
@@ -76,12 +77,13 @@ def with_another_reason(message: Message, said: Said, work: Work) -> Understandi
     if not put_right or last_meeting(message, work, JUST) is not None:
         return None
     why, named = reason(said.part(without_old_values(said.text))), said.known()
-    whose, day = named[0] if named else message.sender, said.glance(Tense.FUTURE)
+    whose = named[0] if named else message.sender
+    said_days = [day for one in each_day(said) if (day := one.glance(Tense.FUTURE)) and day >= message.today]
     asked = [
         one
         for one in leave.standing(work, whose, message.today, message.today + leave.AHEAD)
         if message.sender.account in (one.account, one.asked_by)
-        if day is None or one.start <= day <= one.end
+        if not said_days or any(one.start <= day <= one.end for day in said_days)
     ]
     if why is None or len(asked) != 1 or len(named) > 1:
         return None
@@ -109,6 +111,20 @@ def of_the_leave_ahead(
         return None
     meant = Reading(told.intent, {**told.slots, "date": str(ahead)})
     return Understanding((meant,), Asked(f"需要撤回{wording.leave(of_that_day[0])}吗？{SAY_YES}"))
+
+
+def restored(message: Message, said: Said, work: Work) -> Understanding | None:
+    """撤错了，给我恢复: the leave that he has just withdrawn is asked for anew, shown first."""
+    lately = (
+        work.studies.dealt_with(message.sender.account, message.at - JUST) if said.says(Cue.RESTORES) else []
+    )
+    one = next(
+        (one for one, _ in lately if one.state == "revoked" and one.account == message.sender.account), None
+    )
+    if one is None or said.names_a_day():
+        return None
+    days = {"date": one.start} if one.start == one.end else {"from": one.start, "to": one.end}
+    return Understanding((shown_first(reading(Intent.LEAVE, **days, event=one.event, reason=one.reason)),))
 
 
 def with_other_days(message: Message, said: Said, work: Work) -> Understanding | None:

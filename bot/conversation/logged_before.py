@@ -52,6 +52,8 @@ def corrected(
     speaks_for_it = on_record.weight(on_record.of_the_message(said)) if is_weighed(said) else -inf
     if not surely and speaks_for_it < (AT_A_LOSS if _leads_nowhere(read, said) else CLEARLY):
         return None
+    if said.event() is None and (said.says(Cue.TALK) or said.says(Cue.RECTIFYING)):
+        return None
     own = work.own.last(message.sender.account, message.at - JUST)
     if own is not None and own.kind != "activity" and said.event() is None and said.first(NAME) is None:
         return None  # it is of what he has just written
@@ -98,7 +100,8 @@ def _is_another_meeting(said: Said, read: Understanding, record: Logged, slots: 
     )
     if on in (None, record.card.slots["date"]):
         return False
-    return not said.says(Cue.PUTS_RIGHT) and not (record.just and set(slots) == {"to"})
+    puts_right = said.says(Cue.PUTS_RIGHT) and "to" in slots
+    return not puts_right and not (record.just and set(slots) == {"to"})
 
 
 def _leads_nowhere(read: Understanding, said: Said) -> bool:

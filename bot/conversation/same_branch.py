@@ -63,15 +63,12 @@ def in_other_words(message: Message, said: Said, work: Work) -> Understanding | 
     """刚才那条描述改成…: what has been issued is never rewritten; it is withdrawn and issued anew, on one card."""
     if not message.sender.roles or not said.says(Cue.THAT_FINDING):
         return None
-    last = _issued_last(message, work, LATELY)
-    words = reworded(said) or (with_the_right_words(said, last.item.problem) if last is not None else "")
-    numbers = numbered(as_items(said.part(said.text.partition("“")[0]))) if words else []
-    if not words or len(numbers) > 1:
-        return None
-    case = work.cases.get(str(numbers[0])) if numbers else last
+    numbers = numbered(as_items(said.part(said.text.partition("“")[0])))
+    case = work.cases.get(str(numbers[0])) if numbers else _issued_last(message, work, LATELY)
     if case is None or not case.open or said.branch_name(default=False) not in (None, case.item.branch):
         return None
-    return _anew(case.item, "描述有误", case.item.branch, words)
+    words = reworded(said) or with_the_right_words(said, case.item.problem)
+    return _anew(case.item, "描述有误", case.item.branch, words) if words and len(numbers) <= 1 else None
 
 
 def _anew(last: Item, why: str, branch: str, words: str) -> Understanding:

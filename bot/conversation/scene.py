@@ -7,6 +7,7 @@ from bot import wording
 from bot.affairs import leave
 from bot.affairs.plans import agenda
 from bot.affairs.today import expected, is_for, on_now, to_report
+from bot.conversation import last_step, leave_ruled, problem_named
 from bot.conversation.about_problems import of_problems
 from bot.conversation.as_file import as_file
 from bot.conversation.coming_or_not import coming_or_not
@@ -16,7 +17,13 @@ from bot.conversation.going_on import of_the_last_question
 from bot.conversation.held_together import of_them_all
 from bot.conversation.just_planned import of_a_plan
 from bot.conversation.just_said import JUST, of_the_last, one_more
-from bot.conversation.leave_again import of_the_leave_ahead, put_right, with_another_reason, with_other_days
+from bot.conversation.leave_again import (
+    of_the_leave_ahead,
+    put_right,
+    restored,
+    with_another_reason,
+    with_other_days,
+)
 from bot.conversation.logged_before import corrected, of_a_logged_one
 from bot.conversation.outcomes import of_a_record
 from bot.conversation.own_record import last_own
@@ -84,7 +91,11 @@ def _with_what_is_known(
 ) -> Understanding:
     said = reader.whole(message.text, message.sender, message.at)
     told = (
-        (for_the_next(message, understanding, said, work) if understanding.readings else None)
+        last_step.put_right(message, understanding, said, work)
+        or leave_ruled.ruled(message, understanding, said, work)
+        or restored(message, said, work)
+        or problem_named.no_day(message, understanding, said, work)
+        or (for_the_next(message, understanding, said, work) if understanding.readings else None)
         or for_others(message, understanding, said, work)
         or with_another_reason(message, said, work)
         or with_another_day(message, said, work)

@@ -12,6 +12,7 @@ from bot.conversation.router import Message
 from bot.domain.activity import Reason
 from bot.language.context import replies
 from bot.language.context.particulars import Tone
+from bot.language.context.referring import is_only_a_day
 from bot.language.exactly import addressing, for_others
 from bot.language.exactly.addressing import PASSED_ON, TO
 from bot.language.exactly.gist_slots import is_office
@@ -65,6 +66,8 @@ def of_the_exchange(message: Message, read: Understanding, work: Work) -> Unders
     said = message.reader.marked(message.text, message.sender, message.at)
     if (theirs := _on_leave_too(said, last)) is not None:
         return theirs
+    if is_only_a_day(said) and last.before in (Before.STUDY, Before.ENTRY) and last.entry is not None:
+        return with_any_change(message, said, last.entry, work)
     meant, by = sequel(said, last.before) if is_weighed(said) else (Sequel.NEW, 0.0)
     if by <= (max(needed, TO_TELL) if meant is Sequel.TELL else needed):
         return None
@@ -101,6 +104,8 @@ def _needed(message: Message, read: Understanding) -> float | None:
     if first.slots.get(TO) == PASSED_ON:
         return AT_A_LOSS  # he would be asked for the words
     is_exact = GIST in first.slots or "everybody" in first.slots
+    if first.slots.get(GIST) == "veto":
+        return None  # 这回否决没了吧 asks what came of the entry, not whether it stands
     if (first.intent is Intent.NOTIFY and is_exact) or first.slots.get(GIST) in ("paid", "drafting"):
         return CLEARLY
     resembles = first.intent in _RESEMBLING or first.slots.get("what") in ("all", "recorded")

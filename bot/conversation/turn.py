@@ -12,6 +12,7 @@ from bot.conversation import (
     last_exchange,
     last_question,
     meant,
+    not_of_it,
     pages,
     said_anew,
     set_aside,
@@ -33,17 +34,15 @@ from bot.conversation.hearing import Heard, Listener, MustWrite, Sense
 from bot.conversation.in_private import discreetly, inviting
 from bot.conversation.joining import joined
 from bot.conversation.router import Message, Router
-from bot.conversation.scene import may_be_of_a_leave, takes_back
+from bot.conversation.scene import takes_back
+from bot.conversation.settled import is_as_before, what_comes_of_it
 from bot.domain.people import Person, Roster
 from bot.domain.refusal import ConfirmationExpired, NothingPending, NotOnRoster, Refusal
-from bot.language.cards import needed
 from bot.language.cards.afresh import instead_of_that
 from bot.language.cards.choosing import offered
-from bot.language.choice.offering import CARDS, none_of_these, only_asks
+from bot.language.choice.offering import CARDS, only_asks
 from bot.language.exactly.gists import has_gist
 from bot.language.intents import (
-    NONE_OF_THESE,
-    SAID,
     WRITES,
     Intent,
     Reading,
@@ -52,7 +51,6 @@ from bot.language.intents import (
     Understanding,
 )
 from bot.language.text.normalise import clean
-from bot.language.weighed.talk import is_polite
 from bot.store.pendings import Pending
 from bot.store.work import Work
 
@@ -153,7 +151,10 @@ class Dialogue:
             kept = set_aside.keep(message, work, pending)
             if message.intent in _YES_OR_NO and pending.shown:
                 raise ConfirmationExpired(pending.shown, *[set_aside.HOW] * kept)
-            pending = None
+            return None
+        if pending is not None and pending.shown and not_of_it.is_done(message, pending, work):
+            work.pending.drop(pending.address)
+            return None
         return pending
 
     def _answer(
@@ -172,37 +173,20 @@ class Dialogue:
         instead = _not_the_card(message, understanding, pending, settled) if pending is not None else None
         if instead is not None:
             return own_matter(*instead, work)
-        if pending is None or settled is None or _is_left_behind(settled, pending, understanding):
+        if (
+            pending is None
+            or settled is None
+            or _is_left_behind(message, settled, pending, understanding, work)
+        ):
             if pending is not None and not pending.shown and _does_something(understanding):
                 work.pending.drop(pending.address)  # he has gone on, and is not asked that again
             return own_matter(message, understanding, work)
-        if not pending.shown and _is_in_vain(message, settled, pending, work):
-            work.pending.drop(pending.address)
-            return joined([Reply(waiting.GIVEN_UP), own_matter(message, understanding, work)])
-        if settled.how is Settles.ASIDE:
-            return NOTHING if is_polite(message.text) else Reply(waiting.keeps_waiting(pending))
-        if _is_as_before(settled, pending):
-            return _as_it_stands(message, pending, work)
-        work.pending.drop(pending.address)
-        unmet = none_of_these(message.text, waiting.waits(pending)) if settled.how is Settles.CANCEL else None
-        if unmet is not None:
-            slots = {"kind": "none of these", SAID: unmet.sentence}
-            return together(message, [Reading(Intent.OTHER, slots)], work)
-        if settled.how is Settles.CANCEL and may_be_of_a_leave(message, pending, work):
-            return own_matter(message, Understanding((Reading(Intent.OTHER),)), work)
-        if settled.how is Settles.CANCEL:
-            kept = set_aside.keep_cancelled(message, work, pending)
-            again = set_aside.HOW if kept and len(message.text) > PLAIN_NO else ""
-            return Reply(waiting.dropped(pending) + again, done="已取消" if pending.shown else "")
-        if settled.asked is not None and settled.asked.lacks != needed.ANYTHING:
-            return waiting.ask(message, work, settled.asked, settled.readings)
-        if settled.how is Settles.CONFIRM and pending.shown:
-            return together(message, settled.readings, work, confirmed=True)
-        try:
-            with work.savepoint():
-                return together(message, settled.readings, work)
-        except Refusal as refused:  # it has been answered: to go on asking would swallow what is said next
-            return whom.refusal(message, refused)
+        finds_nothing = settled.how is Settles.ASIDE or is_as_before(settled, pending)
+        if finds_nothing and (
+            own := not_of_it.as_its_own(message, understanding, pending, settled.how, work)
+        ):
+            return own
+        return what_comes_of_it(message, understanding, pending, settled, work)
 
     def _settled(
         self, message: Message, understanding: Understanding, pending: Pending, work: Work
@@ -271,9 +255,6 @@ class Dialogue:
         )
 
 
-ASKED_AT_MOST = 2
-PLAIN_NO = 12
-"""A longer one may have meant a part of the card."""
 _YES_OR_NO = frozenset({Intent.CONFIRM, Intent.CANCEL})
 
 
@@ -282,44 +263,24 @@ def _unread(incoming: Incoming) -> Reading:
     return Reading(Intent.OTHER if incoming.attachment is None else Intent.ATTACH)
 
 
-def _is_in_vain(message: Message, settled: Settled, question: Pending, work: Work) -> bool:
-    """To ask once more; who only speaks of something else meanwhile has one turn more [talk 34]."""
-    if settled.how is Settles.ASIDE:
-        return not is_polite(message.text) and waiting.times_asked(message, question, work) > ASKED_AT_MOST
-    return _is_as_before(settled, question) and waiting.times_asked(message, question, work) >= ASKED_AT_MOST
-
-
 def _does_something(alone: Understanding) -> bool:
     return alone.asked is None and any(one.intent in WRITES for one in alone.readings)
 
 
-def _is_left_behind(settled: Settled, pending: Pending, alone: Understanding) -> bool:
+def _is_left_behind(
+    message: Message, settled: Settled, pending: Pending, alone: Understanding, work: Work
+) -> bool:
     """Who does not go into a guess of ours is not reminded of it; and 撤销 is no answer to one that writes nothing."""
-    guessed = any(kept[0] == NONE_OF_THESE.label for kept in pending.choices)
+    if settled.how is Settles.NEW:
+        return True
+    if pending.shown:
+        return not_of_it.is_behind_him(message, alone, pending, settled.how, work)
     offered = {one.intent for choice in waiting.waits(pending).choices for one in choice.readings}
     takes_back = alone == Understanding((Reading(Intent.REVOKE),)) and WRITES.isdisjoint(offered)
-    return settled.how is Settles.NEW or (guessed and (settled.how is Settles.ASIDE or takes_back))
-
-
-def _as_it_stands(message: Message, pending: Pending, work: Work) -> Reply:
-    """That something is wrong was said, not what, or what is there already: a card is shown once more."""
-    if not pending.shown:
-        return Reply(waiting.question(pending))
-    readings = waiting.waits(pending).readings
-    with work.savepoint(keep=False):  # some are written at once now that the card has said which is meant
-        is_shown = together(message, readings, work).card is not None
-    if not is_shown:
-        return Reply(waiting.not_understood(pending))
-    work.pending.drop(pending.address)
-    return joined([Reply(waiting.UNCHANGED), together(message, readings, work)])
-
-
-def _is_as_before(settled: Settled, pending: Pending) -> bool:
-    """To choose the first of an offer is an answer, though it is what was read anyhow."""
-    waits = waiting.waits(pending)
-    if settled.asked is None or settled.readings != waits.readings:
-        return False
-    return settled.asked.text == waits.question or not any(choice.readings for choice in waits.choices)
+    decides = message.intent in (Intent.APPROVE, Intent.REFUSE) and message.intent not in offered
+    takes_none = settled.how is Settles.CANCEL or is_as_before(settled, pending)
+    goes_on = settled.how is Settles.ASIDE or takes_back or (decides and takes_none)
+    return not_of_it.is_a_guess(pending) and goes_on
 
 
 def _not_the_card(
@@ -331,7 +292,7 @@ def _not_the_card(
     waits, says_not_that = waiting.waits(pending), bool(instead_of_that(clean(message.text)))
     aside = settled is not None and settled.how is Settles.ASIDE
     turned_down = says_not_that and (aside or waits.readings[0].intent is Intent.NOTIFY)
-    unchanged = settled is not None and _is_as_before(settled, pending)
+    unchanged = settled is not None and is_as_before(settled, pending)
     return in_its_place(message, alone, waits) if turned_down or unchanged else None
 
 

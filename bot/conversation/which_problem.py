@@ -13,11 +13,13 @@ from bot import wording
 from bot.affairs import problems
 from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.router import Message, Proposal, Question
+from bot.conversation.spoken_of import shown_last
 from bot.domain.case import Case
 from bot.domain.people import Person
 from bot.domain.rectification import Item
 from bot.domain.refused_work import NoSuchItem
 from bot.language.context import pointing
+from bot.language.context.replies import problems_in
 from bot.language.exactly.whose_problem import OF_BRANCHES
 from bot.language.intents import Choice, Intent
 from bot.language.marking.cues import Cue
@@ -34,6 +36,11 @@ FRESH = timedelta(minutes=15)
 ENOUGH = 0.6
 """So many of the words' pairs of characters must stand in the problem for it to be meant."""
 
+_SHOW_A_GUESS = frozenset(
+    {Intent.PLAN_ITEM, Intent.SUBMIT_ITEM, Intent.EXTEND_ITEM, Intent.VERIFY_ITEM, Intent.RETURN_ITEM}
+)
+"""Their handlers write nothing of a problem that was only spoken of."""
+
 Fits = Callable[[Case], bool]
 
 
@@ -43,6 +50,7 @@ class Meant:
 
     case: Case
     certain: bool
+    spoken_of: bool = False  # others fit as well, and nothing in the message tells them apart
 
 
 def meant(message: Message, work: Work, fits: Fits, none: str) -> Meant | Question:
@@ -76,7 +84,10 @@ def meant(message: Message, work: Work, fits: Fits, none: str) -> Meant | Questi
         return _by_words(message, work, str(named["text"]), seen, fits)
     if not candidates:
         raise NoSuchItem(f"{wording.listed(branches)}{none}")
-    candidates = pointed_at(message, work, candidates) or likest(message.said, candidates) or candidates
+    likely = pointed_at(message, work, candidates) or likest(message.said, candidates)
+    if len(candidates) > 1 and not likely and (just := _just_spoken_of(message, work, candidates)):
+        return Meant(just[0], certain=False, spoken_of=True)
+    candidates = likely or candidates
     return Meant(candidates[0], certain=False) if len(candidates) == 1 else _which(message, work, candidates)
 
 
@@ -172,6 +183,12 @@ def pointed_at(message: Message, work: Work, cases: Sequence[Case]) -> list[Case
         shown = work.cases.shown(str(message.address), since)
         numbers = shown[place:][:1] if -len(shown) <= place < len(shown) else []
     return [case for case in cases if case.item.number in numbers]
+
+
+def _just_spoken_of(message: Message, work: Work, cases: Sequence[Case]) -> list[Case]:
+    """还是让王芳弄吧: the one that the last answer was about."""
+    numbers = problems_in(shown_last(message, work)) if message.intent in _SHOW_A_GUESS else []
+    return [case for case in cases if [case.item.number] == numbers]
 
 
 def _by_number(message: Message, work: Work, number: str, fits: Fits) -> Meant | Question:

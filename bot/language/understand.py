@@ -23,7 +23,7 @@ from bot.language.cards.card_matters import (
 from bot.language.cards.choosing import chosen, offered
 from bot.language.cards.plain_answers import is_for_an_outsider, nods, several
 from bot.language.cards.settling import tells_who_came
-from bot.language.choice.carried_over import going_on, with_their_branch, without_overruled
+from bot.language.choice.carried_over import going_on, with_its_day, with_their_branch, without_overruled
 from bot.language.choice.judging import judged
 from bot.language.choice.kinds import kind
 from bot.language.choice.may_i import without_what_is_only_asked
@@ -183,7 +183,8 @@ class Reader:
         found: list[Reading] = []
         for text in matters(whole.text, weigh):
             weights = weigh(text if text == whole.text else text.rstrip("，。； \n"))
-            readings = judged(whole.in_its_mood(with_their_branch(text, whole)), weights, weigh)
+            in_full = with_its_day(with_their_branch(text, whole), whole)
+            readings = judged(whole.in_its_mood(in_full), weights, weigh)
             found += going_on(readings, found, whole.questions)
         found = without_an_arrival(whole, without_what_is_only_asked(whole, found))
         if (meant := one_matter(whole, found)) is not None:

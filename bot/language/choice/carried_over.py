@@ -6,8 +6,11 @@ from datetime import date
 
 from bot.domain.activity import Event
 from bot.language.intents import Asked, Intent, Reading
-from bot.language.marking.marks import BRANCH
+from bot.language.marking.cues import Cue
+from bot.language.marking.days import Tense
+from bot.language.marking.marks import BRANCH, DAY
 from bot.language.marking.said import FRIDAY, Said
+from bot.language.phrase import phrase
 
 
 def going_on(readings: Sequence[Reading], before: Sequence[Reading], questions: list[Asked]) -> list[Reading]:
@@ -50,6 +53,20 @@ def with_their_branch(text: str, whole: Said) -> str:
     they = next((words for words in ("他们", "他家") if words in text), "")
     named = re.findall(BRANCH, whole.text.partition(text)[0]) if they else []
     return text.replace(they, named[-1], 1) if named else text
+
+
+_AFTER_THAT = phrase(
+    "[，。； ]*(?:还|又|顺[便带]|[散开]完?会[以之]?后|会后|之后|然后|接着)[^，。；]*(?:[谈聊学][了过]|[谈聊学][^，。；]{1,4}了)"
+)
+
+
+def with_its_day(text: str, whole: Said) -> str:
+    """昨天自学仨小时，还和张明谈了心: the day that has been named for the deed before it."""
+    goes_on = _AFTER_THAT.match(text) and not re.search(DAY, text)
+    before = whole.text.partition(text)[0] if goes_on else ""
+    days = re.findall(DAY, before)
+    day = whole.part(days[0]).glance(Tense.PAST) if len(days) == 1 and not Cue.LEAVE.is_in(before) else None
+    return f"{days[0]}{text.lstrip('，。； ')}" if day is not None and day < whole.today else text
 
 
 _TOLD_OF = frozenset({Intent.LOG_ACTIVITY, Intent.LOG_STUDY, Intent.REVOKE})

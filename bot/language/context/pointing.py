@@ -49,3 +49,17 @@ def only_a_number(text: str) -> str | None:
     """Of a problem."""
     number = _ONLY_A_NUMBER.fullmatch(text)
     return number[1] if number else None
+
+
+_MAY_BE_ONE = phrase(
+    rf"(?<![\d月.到至{CHINESE}])(?<!不是)(?P<nth>\d{{1,3}}|[{CHINESE}]{{1,3}})号(?![之以]?[前后]|楼|法庭|会议室|那天|[上中下]午|晚上|才|就|再)"
+)
+
+
+def may_be_problems(text: str) -> list[str]:
+    """The numbers of 4号, 三号, where nothing beside them makes days of them."""
+    return list(dict.fromkeys(str(small(one)) for one in _MAY_BE_ONE.findall(text)))
+
+
+def as_problems(text: str) -> str:
+    return _MAY_BE_ONE.sub(r"\g<0>问题", text)

@@ -171,3 +171,15 @@ def called_by(text: str) -> str:
     """扫雪那条删了: by what a record is called; empty where it is only the last one."""
     found = _DESCRIBED.search(text)
     return found[1] if found and not _THE_LAST.search(found[1]) else ""
+
+
+def each_day(said: Said) -> list[Said]:
+    """Every day that is named, by itself."""
+    return [said.part(one) for one in re.findall(DAY, said.text)]
+
+
+_ONLY_A_DAY = phrase(f"[哦啊是，。 ]*{DAY}[的吧啊。 ]*")
+
+
+def is_only_a_day(said: Said) -> bool:
+    return _ONLY_A_DAY.fullmatch(said.text) is not None

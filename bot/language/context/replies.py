@@ -3,12 +3,18 @@
 from bot.language.phrase import phrase
 
 _PROBLEM = phrase(r"(\d+)号[“（]")
+_LISTED = phrase(r"(\d+)号[“（ ]")
 _NUMBERED = phrase(r"\d+号")
 
 
 def problems_in(shown: str) -> list[str]:
     """Their numbers, once each."""
     return list(dict.fromkeys(_PROBLEM.findall(shown)))
+
+
+def numbers_in(shown: str) -> list[str]:
+    """The same, also of the lines of a list."""
+    return _LISTED.findall(shown)
 
 
 def has_a_number(label: str) -> bool:
@@ -39,6 +45,25 @@ def takes_note(shown: str) -> bool:
 def is_no_answer(shown: str) -> bool:
     """Whom it names is somebody to ask, and not who is spoken of."""
     return shown.startswith(("这个我不知道", "这件事", "没有听懂", "没听明白", "没有把握", "您是想"))
+
+
+_AT_A_LOSS = phrase(
+    "(?:不知道是不是您要问的：\n)?(?:这个我不知道|没有听懂|没听明白|没有把握|您是想|谁交了、谁没交|心得、笔记)"
+)
+
+
+def is_at_a_loss(shown: str) -> bool:
+    return _AT_A_LOSS.match(shown) is not None
+
+
+def tells_something(shown: str) -> bool:
+    """Without doubt, and more than that the words have been heard."""
+    says_little = (is_at_a_loss, is_no_answer, takes_note, is_about_the_last)
+    return bool(shown) and not shown.startswith("不知道") and not any(one(shown) for one in says_little)
+
+
+def proposes(shown: str) -> bool:
+    return "【请确认】" in shown
 
 
 def is_a_card(shown: str) -> bool:

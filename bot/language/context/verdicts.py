@@ -4,7 +4,8 @@ import re
 from datetime import date
 from enum import Enum, auto
 
-from bot.language.marking.items import as_items
+from bot.language.marking.days import Tense
+from bot.language.marking.items import as_days, as_items
 from bot.language.marking.marks import BRANCH, DAY, ITEM
 from bot.language.marking.mood import Mood, mood
 from bot.language.marking.said import Said
@@ -29,7 +30,7 @@ _RECEIVED = phrase(
 )
 _SIGNS = phrase("(?<![重补代没缺未要来再])签收?(?:了|吧|一下|掉)?(?=$|[，。！ ])")
 _PLAINLY_NO = phrase(
-    "退回|打回|驳回|退给|不(?:同意|批准?|准|成立|合格|予?通过|采纳|给过)|没(?:过关|通过)|过不了|重新?(?:补|交|报|改|弄|写|做)"
+    "退回|打回|驳回|退给|不(?:同意|批准?|准|成立|合格|予?通过|采纳|给过)|没(?:过关|通过)|过不了|不能(?:通?过|销)|重新?(?:补|交|报|改|弄|写|做)"
 )
 _NO = phrase(
     "不(?:行(?!不)|算(?!了)|够)|[没不]齐|补[上齐好]?(?:了|完)?(?:再|以后|之后)|再(?:补|交|报|改)|还(?:差|缺|少)(?!不多)|(?:让|叫|要)[^，。]{1,4}(?:补|改|重)"
@@ -76,6 +77,14 @@ def without_what_is_put_off(said: Said) -> Said:
     return said.part("，".join(kept))
 
 
+_HESITATES = phrase("^(?:[哦啊哎呀，。 ]|等[等一下会儿]+|慢着|算了|不对|还是)+")
+
+
+def without_hesitation(said: Said) -> Said:
+    """等等，不能过 puts nothing off."""
+    return said.part(_HESITATES.sub("", said.text))
+
+
 def puts_something_off(said: Said) -> bool:
     return _LATER.search(said.words) is not None
 
@@ -97,8 +106,14 @@ def until(said: Said) -> date | None:
     return day if isinstance(day, date) else None
 
 
+def last_day_named(said: Said) -> date | None:
+    """28号他们才回来，还是延到30号吧: of somebody who is known to speak of a term."""
+    days = re.findall(DAY, as_days(said.part(without_old_values(said.text))).text)
+    return said.part(days[-1]).glance(Tense.FUTURE) if days else until(said)
+
+
 _GIVES = phrase(
-    f"(?:给|延|缓|宽限?|批|准|同意|最多|最晚|放宽|期限)[^，。；]{{0,6}}{DAY}|(?:我说的是|应该是|改[成为到])[^，。；]{{0,3}}{DAY}"
+    f"(?:给|延|缓|宽限?|批|准|同意|最多|最晚|放宽|期限)[^，。；]{{0,6}}{DAY}|(?:我说的是|应该是|改[成为到]?)[^，。；]{{0,3}}{DAY}"
 )
 
 
@@ -125,11 +140,11 @@ def reason(said: Said) -> str:
     clauses = [said.plain(one) for one in re.split("[，。；！？\n]", said.text)]
     kept = [one for one in clauses if one and not one.endswith("呢") and not _SAYS_ONLY_THAT.fullmatch(one)]
     beside = (_VERDICT.sub("", one) if len(one) <= OF_ITS_OWN else one for one in kept)
-    return "，".join(one for one in beside if len(one) > 1 and (len(one) > WHOSE or not one.endswith("的")))
+    return "，".join(one for one in beside if len(one) > 1 and not _SAYS_WHICH.fullmatch(one))
 
 
-WHOSE = 5
-"""十三支部的: so short a clause only says whose it is."""
+_SAYS_WHICH = phrase(".{1,4}的|.{1,6}[那这][个条]")
+"""十三支部的, 电视机那个: so short a clause only says which is meant."""
 OF_ITS_OWN = 8
 """老孟的不成立: so short a clause says little but the verdict."""
 _VERDICT = phrase(f"(?:{_PLAINLY_NO.pattern})(?:去|给他们?|吧|了)*")

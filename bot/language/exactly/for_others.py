@@ -99,7 +99,9 @@ _OF_SOMEBODY_ELSE = phrase(
 )
 _HIS_SESSION = phrase(f"({NAME})(?:{DAY}|{PERIOD}|那次)+的?{EVENT}，(?![^。]*我[^，。]*补)")
 """雷涛上周五的学习，在家补过了"""
-_BESIDE_HIM = phrase(f"[跟和同与向找请]{NAME}|{NAME}(?:同志)?(?:你好|您好|好|，|：|[发给借转讲让催叫])")
+_BESIDE_HIM = phrase(
+    f"[跟和同与向找请抄借]了?{NAME}|{NAME}(?:同志)?(?:你好|您好|好|，|：|[发给借转讲让催叫])"
+)
 
 
 def whose_make_up(said: Said, read: Understanding) -> Understanding | None:

@@ -6,7 +6,7 @@ from bot.language.phrase import phrase
 
 _WORD = phrase("[\u4e00-\u9fff]{2}")
 _SAID_OF_ALL = phrase(
-    "整改|问题|没有|支部|检查|完成|一个|一条|两个|我们|他们|申请|延期|材料|月份|已经|同志|不是"
+    "整改|问题|没有|支部|检查|完成|一个|一条|两个|我们|他们|申请|延期|材料|月份|已经|同志|不是|还是|这个|那个"
 )
 
 
@@ -27,7 +27,9 @@ def telling_pairs(text: str, others: Sequence[str]) -> set[str]:
     return {pair for pair in _pairs(text).difference(*map(_pairs, others)) if not _TELLS_NOTHING.search(pair)}
 
 
-_TELLS_NOTHING = phrase("[没有未不缺的了过于人月]|党员|记录|学习|内容|更新|活动|主题|党日|支委|委会|[题员]党")
+_TELLS_NOTHING = phrase(
+    "[没有未不缺的了过于人月还是就也都在和与及或个这那已一]|季度|党员|记录|学习|内容|更新|活动|主题|党日|支委|委会|[题员]党"
+)
 
 
 def _pairs(text: str) -> set[str]:

@@ -1,0 +1,57 @@
+"""3号; 不对，是签到表那个; 情况写：…: what is said to a card of one step in a problem."""
+
+from bot.conversation import problem_named
+from bot.conversation.router import Message
+from bot.conversation.which_problem import likest
+from bot.language.cards import notes
+from bot.language.context.pointing import only_a_number
+from bot.language.intents import Intent, Reading, Settled, Settles, Understanding, Waiting
+from bot.language.marking.cues import Cue
+from bot.language.marking.said import Said
+from bot.store.work import Work
+
+_NAME_NO_DEED = frozenset({Intent.OTHER, Intent.AMEND, Intent.QUERY_ITEMS, Intent.CANCEL})
+
+
+def settled(message: Message, alone: Understanding, said: Said, waits: Waiting, work: Work) -> Settled | None:
+    """None where it is another card, or the words alone have to tell."""
+    (card, *others) = waits.readings
+    if others or "item" not in card.slots:
+        return None
+    number = only_a_number(message.text)
+    if number == number_on(card) or _is_that_one(message, card, work):
+        return Settled(Settles.CONFIRM, waits.readings)
+    if number is not None:
+        return _with(card, item=int(number))
+    if said.asks:
+        return None
+    if note := notes.dictated(said, str(card.slots.get("note", ""))):
+        return _with(card, note=note)
+    return _of_another(message, alone, said, card, work)
+
+
+def number_on(card: Reading) -> str:
+    item = card.slots.get("item")
+    return str(item["number"]) if isinstance(item, dict) and "number" in item else str(item)
+
+
+def _is_that_one(message: Message, card: Reading, work: Work) -> bool:
+    """就党费那条: yes, if that is the one on the card."""
+    case = work.cases.get(number_on(card)) if message.says(Cue.THAT_ONE) else None
+    return case is not None and not message.says(Cue.SLIPPED) and bool(likest(message.text, [case]))
+
+
+def _of_another(
+    message: Message, alone: Understanding, said: Said, card: Reading, work: Work
+) -> Settled | None:
+    deeds = {one.intent for one in alone.readings} - _NAME_NO_DEED - {card.intent}
+    if not said.says(Cue.SLIPPED) or deeds or said.says(Cue.EXTENSION):
+        return None
+    shown = work.cases.get(number_on(card))
+    others = [one for one in problem_named.named(message, said, work) if one.item.number != number_on(card)]
+    others = [one for one in others if shown is not None and one.stage is shown.stage] or others
+    return _with(card, item=others[0].item.number) if len(others) == 1 else None
+
+
+def _with(card: Reading, **slots: object) -> Settled:
+    return Settled(Settles.AMEND, (Reading(card.intent, {**card.slots, **slots}),))

@@ -1,0 +1,162 @@
+"""摁错了，4号; 还是延到30号吧; 再补一句…: the step in a problem that was taken a moment ago, put right [decision 48].
+
+One card shows what is to stand in its place. With the yes the step is taken back and the other one taken.
+"""
+
+from collections.abc import Callable
+from dataclasses import replace
+from datetime import timedelta
+
+from bot.affairs import problems
+from bot.chat import Reply
+from bot.conversation import problem_named
+from bot.conversation.for_others import SHOWN_FIRST
+from bot.conversation.own_record import last_own
+from bot.conversation.router import Message, Proposal, Question
+from bot.domain.case import Action, Case
+from bot.domain.refusal import RecordedSince
+from bot.language.cards import notes
+from bot.language.context.verdicts import Verdict, last_day_named, reason, verdict, without_hesitation
+from bot.language.intents import Intent, Reading, Understanding
+from bot.language.marking.cues import Cue
+from bot.language.marking.said import Said, reading
+from bot.store.work import Work
+
+INSTEAD_OF = "instead_of_step"
+"""The slot that names the step: its problem, and how many steps that has with it."""
+JUST = timedelta(minutes=15)
+_DEEDS = {
+    Action.PLAN: (Intent.PLAN_ITEM, None),
+    Action.REPORT: (Intent.SUBMIT_ITEM, None),
+    Action.SUBMIT: (Intent.SUBMIT_ITEM, None),
+    Action.ASK_EXTENSION: (Intent.EXTEND_ITEM, None),
+    Action.CLOSE: (Intent.VERIFY_ITEM, None),
+    Action.RETURN: (Intent.RETURN_ITEM, None),
+    Action.GRANT_EXTENSION: (Intent.APPROVE, "extension"),
+    Action.REFUSE_EXTENSION: (Intent.REFUSE, "extension"),
+}
+_THE_OTHER_WAY = {
+    (Action.CLOSE, Verdict.NO): Action.RETURN,
+    (Action.RETURN, Verdict.YES): Action.CLOSE,
+    (Action.GRANT_EXTENSION, Verdict.NO): Action.REFUSE_EXTENSION,
+    (Action.REFUSE_EXTENSION, Verdict.YES): Action.GRANT_EXTENSION,
+}
+_SAY_NOTHING_ELSE = frozenset({Intent.OTHER, Intent.AMEND, Intent.QUERY_ITEMS, Intent.CANCEL, Intent.REVOKE})
+_OF_A_DAY = frozenset({Intent.EXTEND_ITEM, Intent.AMEND, Intent.MOVE_MEETING, Intent.OTHER})
+
+
+def put_right(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
+    """None where no step was taken lately, or the words are of something else."""
+    if said.asks or not alone.readings or not (message.sender.offices or message.sender.roles):
+        return None
+    if said.says(Cue.NO_MORE_TIME) and (withdrawn := _no_more_time(message, said, work)):
+        return withdrawn
+    may_be = said.says(Cue.SLIPPED) or said.says(Cue.ON_SECOND_THOUGHTS) or notes.dictated(said, "")
+    case = _just_taken(message, work) if may_be else None
+    if case is None:
+        return None
+    others = [one for one in problem_named.named(message, said, work) if one.item != case.item]
+    meant = (
+        _of_another(message, alone, said, case, others)
+        or _with_another_day(alone, said, case, others)
+        or _in_other_words(message, said, case, others)
+        or _the_other_way(said, case, others)
+    )
+    return Understanding((meant,)) if meant is not None else None
+
+
+def in_its_place(
+    message: Message, work: Work, handler: Callable[[Message, Work], Reply | Proposal | Question]
+) -> Reply | Proposal | Question:
+    """The handler finds the step taken back; it stays so only with the yes.
+
+    Raises:
+        RecordedSince: something else has been done about that problem meanwhile.
+    """
+    number, steps = message.slots[INSTEAD_OF]
+    case = work.cases.get(number)
+    if case is None or len(case.steps) != steps:
+        raise RecordedSince
+    with work.savepoint(keep=message.confirmed):
+        problems.take_back(work, message.house, message.sender, case, message.at)
+        answer = handler(message, work)
+    undone = problems.last_done(case)
+    if isinstance(answer, Proposal):
+        return replace(answer, note=f"{answer.note}确认后撤销刚才{undone}。")
+    if isinstance(answer, Reply) and message.confirmed:
+        return replace(answer, text=f"已撤销刚才{undone}。\n{answer.text}")
+    return answer
+
+
+def _just_taken(message: Message, work: Work) -> Case | None:
+    """On this day: a hand-in that is taken anew keeps its date."""
+    case, own = problems.last_step(work, message.sender, message.at - JUST), last_own(message, work, JUST)
+    if case is None or own is None:
+        return None
+    step = case.steps[-1]
+    return case if step.action in _DEEDS and step.at == own.at and step.at.date() == message.today else None
+
+
+def _no_more_time(message: Message, said: Said, work: Work) -> Understanding | None:
+    """3号不用延了; where he says that it is done, that ends the request as well."""
+    asked = [case for case in work.cases.of_branch(message.sender.branch) if case.request is not None]
+    named = problem_named.named(message, said, work)
+    if not asked or message.intent is Intent.SUBMIT_ITEM or any(case not in asked for case in named):
+        return None
+    item = {"number": named[0].item.number} if len(named) == 1 else None
+    return Understanding((reading(Intent.REVOKE, what="extension", item=item),))
+
+
+def _of_another(
+    message: Message, alone: Understanding, said: Said, case: Case, others: list[Case]
+) -> Reading | None:
+    step = case.steps[-1]
+    if len(others) != 1 or not said.says(Cue.SLIPPED) or said.says(Cue.ALSO):
+        return None
+    intents = {one.intent for one in alone.readings} - {_DEEDS[step.action][0]}
+    if not intents <= _SAY_NOTHING_ELSE and alone.asked is None:
+        return None
+    return _instead(case, step.action, others[0], **_as_it_was(message, case))
+
+
+def _with_another_day(alone: Understanding, said: Said, case: Case, others: list[Case]) -> Reading | None:
+    """Its handler puts one request in the place of the other."""
+    may_be = alone.readings[0].intent in _OF_A_DAY and said.event() is None and not others
+    if case.steps[-1].action is not Action.ASK_EXTENSION or not may_be:
+        return None
+    day = last_day_named(said) if not notes.dictated(said, "") else None
+    return reading(Intent.EXTEND_ITEM, item=_guessed(case), until=day) if day is not None else None
+
+
+def _in_other_words(message: Message, said: Said, case: Case, others: list[Case]) -> Reading | None:
+    step = case.steps[-1]
+    note = notes.dictated(said, step.note) or (notes.corrected(said, step.note) if not others else "")
+    if not note or problem_named.by_number(said, others):
+        return None
+    return _instead(case, step.action, case, **{**_as_it_was(message, case), "note": note})
+
+
+def _the_other_way(said: Said, case: Case, others: list[Case]) -> Reading | None:
+    """等等，不能过，照片是去年的: it is no relapse, and costs nothing."""
+    said = without_hesitation(said)
+    now = verdict(said) if not others and not said.known() else None
+    action = _THE_OTHER_WAY.get((case.steps[-1].action, now)) if now is not None else None
+    return _instead(case, action, case, note=reason(said) if now is Verdict.NO else "") if action else None
+
+
+def _as_it_was(message: Message, case: Case) -> dict[str, object]:
+    step = case.steps[-1]
+    responsible = message.roster.person(step.responsible)
+    day = {"due_on": step.until} if step.action is Action.PLAN else {"until": step.until}
+    return {"note": step.note, "name": responsible.name if responsible else None, **day}
+
+
+def _instead(last: Case, action: Action, case: Case, **slots: object) -> Reading:
+    intent, what = _DEEDS[action]
+    told = {name: value for name, value in slots.items() if value}
+    step = {INSTEAD_OF: [last.item.number, len(last.steps)], SHOWN_FIRST: True}
+    return reading(intent, what=what, item=_guessed(case), **told, **step)
+
+
+def _guessed(case: Case) -> dict[str, object]:
+    return {"number": case.item.number, "guessed": True}

@@ -1,0 +1,118 @@
+"""给他批了嘛; 李婧的也一起; 不对，是李婧的; 算了，让他去吧: yes and no to leave, told by what was just shown or decided [decision 48].
+
+All of it is shown before it is written.
+"""
+
+from collections.abc import Sequence
+from datetime import timedelta
+
+from bot.affairs import leave_requests, leave_verdicts
+from bot.affairs.leave_requests import Request
+from bot.affairs.leave_verdicts import Ruling
+from bot.conversation.for_others import SHOWN_FIRST
+from bot.conversation.own_record import last_own
+from bot.conversation.router import Message
+from bot.conversation.spoken_of import FRESH
+from bot.language.context import rulings
+from bot.language.intents import Intent, Reading, Sure, Understanding
+from bot.language.marking.cues import Cue
+from bot.language.marking.days import Tense
+from bot.language.marking.said import Said, reading
+from bot.store.work import Work
+
+INSTEAD_OF_RULING = "instead_of_ruling"
+"""The slot that names the leave whose verdict is taken back with it."""
+JUST, LATELY = timedelta(minutes=15), timedelta(hours=3)
+"""So long the last verdict is the one that a bare name goes on with; and so long it is the one of 他."""
+_VERDICTS = {True: Intent.APPROVE, False: Intent.REFUSE}
+_MAY_BE = frozenset({Intent.OTHER, Intent.AMEND, Intent.REVOKE, *_VERDICTS.values()})
+
+
+def ruled(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
+    """None where the words say all that is needed, or are of something else."""
+    if not alone.readings or said.asks or not (message.sender.offices or message.sender.roles):
+        return None
+    unclear = alone.asked is not None or alone.sure is not Sure.QUITE
+    if not (unclear or _MAY_BE.issuperset(one.intent for one in alone.readings)):
+        return None
+    grants, takes_back = rulings.grants(said.words), message.intent is Intent.REVOKE
+    goes_on = said.says(Cue.SLIPPED) or rulings.is_likewise(said.words)
+    if (grants is None and not goes_on and not takes_back) or said.says(Cue.OF_PROBLEMS):
+        return None
+    before = leave_verdicts.lately(work, message.sender, message.at)
+    waiting = leave_requests.waiting(work, message.sender, message.today)
+    found = _anew(message, said, before, waiting, work) or _of_those_shown(
+        message, alone, said, waiting, work
+    )
+    return Understanding(tuple(found)) if found else None
+
+
+def _anew(
+    message: Message, said: Said, before: Sequence[Ruling], waiting: Sequence[Request], work: Work
+) -> list[Reading]:
+    """After a verdict: the same for others, for another instead, the other way, or none."""
+    if not before:
+        return []
+    last, grants = before[0], rulings.grants(said.words)
+    named = [one for one in waiting if _is_named(message, said, one.person.name)]
+    ruled_on = next((one for one in before if _is_named(message, said, one.person.name)), None)
+    own = last_own(message, work)
+    is_last = own is None or own.at < last.at
+    if named:
+        is_just = is_last and message.at - last.at <= JUST and rulings.only_names(said)
+        return _for_others(said, last, named) if is_just and grants is None else []
+    if grants is None:
+        of_it = ruled_on or (last if is_last and not message.slots and not said.known() else None)
+        takes_back = of_it is not None and message.intent is Intent.REVOKE
+        return [reading(Intent.REVOKE, what="ruling", leave=of_it.leave.id)] if of_it and takes_back else []
+    of_him = is_last and message.at - last.at <= LATELY and not said.known() and rulings.relents(said.words)
+    meant = ruled_on or (last if of_him else None)
+    if meant is None or grants == (meant.leave.state == "approved"):
+        return []
+    return [_verdict(meant, grants=grants, instead=meant)]
+
+
+def _for_others(said: Said, last: Ruling, named: Sequence[Request]) -> list[Reading]:
+    grants = last.leave.state == "approved"
+    if rulings.is_likewise(said.words):
+        return [_verdict(one, grants=grants) for one in named]
+    return [_verdict(named[0], grants=grants, instead=last)] if len(named) == 1 else []
+
+
+def _of_those_shown(
+    message: Message, alone: Understanding, said: Said, waiting: Sequence[Request], work: Work
+) -> list[Reading]:
+    """Those that are named, else those that the last answer names; not who is put off, and not what was read well."""
+    grants, first = rulings.grants(said.words), alone.readings[0]
+    names = {one.person.name for one in waiting}
+    put_off = {name for name in names if rulings.puts_off(said.words, name)}
+    is_read = first.intent in _VERDICTS.values() and first.slots.get("name") in names - put_off | {"all"}
+    if grants is None or is_read or len(alone.readings) > 1:
+        return []
+    named = [one for one in waiting if _is_named(message, said, one.person.name)]
+    meant = [one for one in named if one.person.name not in put_off]
+    if meant:
+        return [_verdict(one, grants=grants) for one in meant] if first.intent is Intent.REVOKE else []
+    answer = work.inbox.last_answer(str(message.address), message.at - FRESH)
+    shown = [one for one in waiting if answer is not None and rulings.lists(answer[0].text, one.person.name)]
+    day = said.glance(Tense.FUTURE)
+    meant = [
+        one
+        for one in (shown if day is None else waiting)
+        if one.person.name not in put_off and (day is None or one.leave.start <= day <= one.leave.end)
+    ]
+    is_of_all = said.says(Cue.ALL_OF_THEM) and rulings.counts(said.words) in (None, len(meant))
+    is_one_of_several = day is None and len(waiting) > 1
+    leans = first.intent not in _VERDICTS.values() or "name" in first.slots or is_of_all or is_one_of_several
+    of_others = any(message.particulars.names(one.name) for one in said.known() if one.name not in put_off)
+    is_plain = leans and not of_others and (len(meant) == 1 or is_of_all) and (shown or put_off)
+    return [_verdict(one, grants=grants) for one in meant] if is_plain else []
+
+
+def _is_named(message: Message, said: Said, name: str) -> bool:
+    return message.particulars.names(name) or any(one.name == name for one in said.known())
+
+
+def _verdict(of: Request | Ruling, *, grants: bool, instead: Ruling | None = None) -> Reading:
+    slots = {SHOWN_FIRST: True, INSTEAD_OF_RULING: instead.leave.id if instead is not None else None}
+    return reading(_VERDICTS[grants], what="leave", name=of.person.name, date=of.leave.start, **slots)

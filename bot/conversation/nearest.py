@@ -1,0 +1,55 @@
+"""7号为啥延, 方浩什么事由: what is not understood may still name a problem or a request, and how that stands tells most [decision 48]."""
+
+from bot.affairs import leave_requests
+from bot.conversation import problem_named
+from bot.conversation.router import Message
+from bot.language.intents import WRITES, Intent, Reading, Understanding
+from bot.language.marking.cues import Cue
+from bot.language.marking.said import Said
+from bot.store.work import Work
+
+MOST = 2
+
+
+def things(message: Message, alone: Understanding, work: Work) -> list[Reading]:
+    """Questions about them; none where he may want something done, and has been offered that."""
+    said = _said(message)
+    offered = [one for choice in alone.asked.choices for one in choice.readings] if alone.asked else []
+    may_want = not _asks(said) and any(one.intent in WRITES for one in offered)
+    if message.address.chat or message.tap is not None or may_want:
+        return []
+    return _of_leave(message, said, work) or _of_problems(message, said, work)
+
+
+def lead(message: Message) -> str:
+    return "" if _asks(_said(message)) else "这句话没有登记。现在的情况是："
+
+
+def _of_leave(message: Message, said: Said, work: Work) -> list[Reading]:
+    waiting = leave_requests.waiting(work, message.sender, message.today)
+    names = [one.person.name for one in waiting if message.particulars.names(one.person.name)]
+    is_of_it = names and (said.says(Cue.WHY_AWAY) or said.says(Cue.LEAVE) or said.says(Cue.LEFT_OPEN))
+    return [Reading(Intent.QUERY_MISSING, {"duty": "leave", "waiting": names})] if is_of_it else []
+
+
+def _of_problems(message: Message, said: Said, work: Work) -> list[Reading]:
+    cases = problem_named.named(message, said, work)
+    if said.says(Cue.OF_OTHER_DAYS) and not said.says(Cue.OF_PROBLEMS):
+        return []
+    if not cases and said.says(Cue.EXTENSION):
+        branch = said.branch_name(default=False)
+        asked = [one for one in problem_named.open_ones(message, work) if one.request is not None]
+        cases = [one for one in asked if one.item.branch == branch] or asked
+        if len(cases) > MOST:
+            return [Reading(Intent.QUERY_ITEMS, {"state": "extension"})]
+    if len(cases) > MOST:
+        return []
+    return [problem_named.how_it_stands(one) for one in cases]
+
+
+def _asks(said: Said) -> bool:
+    return said.puts_a_question or said.says(Cue.WANTS_TO_KNOW)
+
+
+def _said(message: Message) -> Said:
+    return message.reader.whole(message.text, message.sender, message.at)

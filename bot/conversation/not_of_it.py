@@ -1,0 +1,78 @@
+"""What waits does not swallow what is said of something else [decision 49].
+
+The language decides by the words alone. Where it finds nothing in them for the card or the question, or something has been
+recorded since the card was shown, the message is tried as a matter of its own.
+"""
+
+from contextlib import suppress
+
+from bot.chat import Reply
+from bot.conversation import waiting
+from bot.conversation.completing import INSTEAD
+from bot.conversation.handling import Unwanted, own_matter
+from bot.conversation.joining import joined
+from bot.conversation.last_step import INSTEAD_OF
+from bot.conversation.leave_again import REPLACES
+from bot.conversation.own_record import last_own
+from bot.conversation.router import Message
+from bot.conversation.scene import in_scene
+from bot.domain.refusal import Refusal
+from bot.language.context import replies
+from bot.language.intents import NONE_OF_THESE, Intent, Settles, Understanding
+from bot.language.marking import mood
+from bot.language.marking.cues import Cue
+from bot.language.weighed.talk import is_polite
+from bot.store.pendings import Pending
+from bot.store.work import Work
+
+_PUT_RIGHT = frozenset({INSTEAD, INSTEAD_OF, REPLACES})
+
+
+def is_a_guess(pending: Pending) -> bool:
+    """Of ours, at what was not understood."""
+    return any(kept[0] == NONE_OF_THESE.label for kept in pending.choices)
+
+
+def is_behind_him(message: Message, alone: Understanding, card: Pending, how: Settles, work: Work) -> bool:
+    """不对，是昨天 puts right what he has recorded since, where it can; and of yesterday's card he is not reminded."""
+    if how is Settles.ASIDE:
+        return card.asked_at.date() != message.today and not is_polite(message.text)
+    if how is not Settles.AMEND or not _has_gone_on(message, card, work):
+        return False
+    meant = in_scene(message, alone, work, message.reader)
+    takes_back = all(kept["intent"] == Intent.REVOKE for kept in card.readings)
+    return takes_back or any(not _PUT_RIGHT.isdisjoint(one.slots) for one in meant.readings)
+
+
+def is_done(message: Message, card: Pending, work: Work) -> bool:
+    """He has taken another step in its problem since: its yes would be to something that is over."""
+    items = [kept["slots"].get("item") for kept in card.readings]
+    case = work.cases.get(items[0]) if len(items) == 1 and isinstance(items[0], str) else None
+    steps = case.steps if case is not None else ()
+    return any(one.by == message.sender.account and one.at > card.asked_at for one in steps)
+
+
+def as_its_own(
+    message: Message, alone: Understanding, pending: Pending, how: Settles, work: Work
+) -> Reply | None:
+    """An answer to a question, or a card; None where nothing better comes of it. Nothing is written this way."""
+    asks = (how is Settles.ASIDE and mood.asks(message.text)) or (
+        not pending.shown and message.says(Cue.WANTS_TO_KNOW)
+    )
+    may_give_way = not pending.shown or _has_gone_on(message, pending, work)
+    if message.intent in (Intent.CONFIRM, Intent.CANCEL) or not (asks or may_give_way):
+        return None
+    before = work.audit.noted
+    with suppress(Unwanted, Refusal), work.savepoint():
+        reply = own_matter(message, alone, work)
+        is_a_card = reply.card is not None and replies.proposes(reply.text)
+        answers = waiting.current(message, work) == pending and replies.tells_something(reply.text)
+        if work.audit.noted > before or not ((is_a_card and may_give_way) or (answers and asks)):
+            raise Unwanted
+        return reply if is_a_card else joined([reply, Reply(waiting.keeps_waiting(pending))])
+    return None
+
+
+def _has_gone_on(message: Message, card: Pending, work: Work) -> bool:
+    own = last_own(message, work, message.at - card.asked_at)
+    return own is not None and own.at > card.asked_at

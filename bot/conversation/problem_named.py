@@ -1,0 +1,77 @@
+"""4号他们交的我看看, 电视机那个: what only those know for a problem who know the list [decision 48]."""
+
+from collections.abc import Sequence
+
+from bot.affairs import problems
+from bot.conversation.router import Message
+from bot.conversation.spoken_of import shown_last
+from bot.domain.case import Case
+from bot.language.context import pointing
+from bot.language.context.replies import numbers_in
+from bot.language.intents import WRITES, Intent, Reading, Understanding
+from bot.language.marking.cues import Cue
+from bot.language.marking.said import Said
+from bot.language.slots.fills import OF_ITEMS
+from bot.language.text.likeness import telling_pairs
+from bot.store.work import Work
+
+
+def named(message: Message, said: Said, work: Work) -> list[Case]:
+    """The open ones whose number is said; else those whose matter is, at the branch that is named."""
+    cases = open_ones(message, work)
+    branch = said.branch_name(default=False)
+    theirs = [case for case in cases if case.item.branch == branch] or cases
+    return by_number(said, cases) or _by_words(said.words, theirs)
+
+
+def open_ones(message: Message, work: Work) -> list[Case]:
+    if message.sender.roles & problems.LOOKS_EVERYWHERE:
+        return work.cases.open()
+    return [case for case in work.cases.of_branch(message.sender.branch) if case.open]
+
+
+def by_number(said: Said, cases: Sequence[Case]) -> list[Case]:
+    numbers = pointing.may_be_problems(said.words)
+    return [case for case in cases if case.item.number in numbers]
+
+
+def _by_words(words: str, cases: Sequence[Case]) -> list[Case]:
+    """Two that are worded alike are both meant."""
+    texts = {case.item.problem for case in cases}
+    telling = {text: telling_pairs(text, list(texts - {text})) for text in texts}
+    return [case for case in cases if any(pair in words for pair in telling[case.item.problem])]
+
+
+def no_day(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
+    """Read once more, where the number of an open problem was taken for a day."""
+    numbers = pointing.may_be_problems(said.words)
+    if len(numbers) > 1 and [one.intent for one in alone.readings] == [Intent.QUERY_ITEMS]:
+        return _each_of_them(message, said, work) if "item" in alone.readings[0].slots else None
+    if len(numbers) != 1 or len(alone.readings) != 1 or not _has_for_a_day(alone.readings[0], numbers[0]):
+        return None
+    if said.event() is not None or said.says(Cue.OF_OTHER_DAYS):
+        return None
+    is_at_hand = said.says(Cue.OF_PROBLEMS) or numbers[0] in numbers_in(shown_last(message, work))
+    if not is_at_hand or not by_number(said, open_ones(message, work)):
+        return None
+    found = message.reader.closely(pointing.as_problems(said.words), message.sender, message.at)
+    first, item = found.readings[0], {"number": numbers[0], "guessed": True}
+    if found.asked is None and first.intent in OF_ITEMS & WRITES and not said.asks:
+        return Understanding((Reading(first.intent, {**first.slots, "item": item}),))
+    return Understanding((Reading(Intent.QUERY_ITEMS, {"item": item}),))
+
+
+def _each_of_them(message: Message, said: Said, work: Work) -> Understanding | None:
+    """7号8号什么情况"""
+    cases = by_number(said, open_ones(message, work))
+    return Understanding(tuple(map(how_it_stands, cases))) if len(cases) > 1 else None
+
+
+def how_it_stands(case: Case) -> Reading:
+    return Reading(Intent.QUERY_ITEMS, {"item": {"number": case.item.number}})
+
+
+def _has_for_a_day(read: Reading, number: str) -> bool:
+    period = read.slots.get("period") or {}
+    day = read.slots.get("date") or (period["from"] if period and period["from"] == period["to"] else "")
+    return day.endswith(f"-{number.zfill(2)}")

@@ -1,0 +1,95 @@
+"""What comes of a card or a question once it is known what a message is to it."""
+
+from bot.chat import NOTHING, Reply
+from bot.conversation import set_aside, waiting, whom
+from bot.conversation.for_others import shown_first
+from bot.conversation.handling import own_matter, together
+from bot.conversation.joining import joined
+from bot.conversation.router import Message
+from bot.conversation.scene import may_be_of_a_leave
+from bot.domain.refusal import Refusal
+from bot.language.cards import needed
+from bot.language.choice.offering import none_of_these
+from bot.language.intents import SAID, Intent, Reading, Settled, Settles, Understanding
+from bot.language.weighed.talk import is_polite
+from bot.store.pendings import Pending
+from bot.store.work import Work
+
+_TERMS = frozenset({"until", "days"})
+ASKED_AT_MOST = 2
+PLAIN_NO = 12
+"""A longer one may have meant a part of the card."""
+
+
+def what_comes_of_it(
+    message: Message, understanding: Understanding, pending: Pending, settled: Settled, work: Work
+) -> Reply:
+    """A card that is put right is shown again, whatever its handler would write at once."""
+    if not pending.shown and _is_in_vain(message, settled, pending, work):
+        work.pending.drop(pending.address)
+        return joined([Reply(waiting.GIVEN_UP), own_matter(message, understanding, work)])
+    if settled.how is Settles.ASIDE:
+        return NOTHING if is_polite(message.text) else Reply(waiting.keeps_waiting(pending))
+    if is_as_before(settled, pending):
+        return _as_it_stands(message, pending, work)
+    work.pending.drop(pending.address)
+    unmet = none_of_these(message.text, waiting.waits(pending)) if settled.how is Settles.CANCEL else None
+    if unmet is not None:
+        slots = {"kind": "none of these", SAID: unmet.sentence}
+        return together(message, [Reading(Intent.OTHER, slots)], work)
+    if settled.how is Settles.CANCEL and may_be_of_a_leave(message, pending, work):
+        return own_matter(message, Understanding((Reading(Intent.OTHER),)), work)
+    if settled.how is Settles.CANCEL:
+        kept = set_aside.keep_cancelled(message, work, pending)
+        again = set_aside.HOW if kept and len(message.text) > PLAIN_NO else ""
+        return Reply(waiting.dropped(pending) + again, done="已取消" if pending.shown else "")
+    if settled.asked is not None and settled.asked.lacks != needed.ANYTHING:
+        return waiting.ask(message, work, settled.asked, settled.readings)
+    if settled.how is Settles.CONFIRM and pending.shown:
+        return together(message, settled.readings, work, confirmed=True)
+    try:
+        with work.savepoint():
+            readings = (
+                map(shown_first, settled.readings)
+                if pending.shown
+                else _with_its_term(settled, understanding)
+            )
+            return together(message, list(readings), work)
+    except Refusal as refused:  # it has been answered: to go on asking would swallow what is said next
+        return whom.refusal(message, refused)
+
+
+def _with_its_term(settled: Settled, alone: Understanding) -> tuple[Reading, ...]:
+    """嗯，缓到28号: the yes brings what would be asked next."""
+    first, *others = settled.readings
+    told = alone.readings[0].slots if alone.readings and alone.readings[0].intent is first.intent else {}
+    term = {name: told[name] for name in _TERMS & told.keys()} if _TERMS.isdisjoint(first.slots) else {}
+    return (Reading(first.intent, {**first.slots, **term}), *others)
+
+
+def _is_in_vain(message: Message, settled: Settled, question: Pending, work: Work) -> bool:
+    """To ask once more; who only speaks of something else meanwhile has one turn more [talk 34]."""
+    if settled.how is Settles.ASIDE:
+        return not is_polite(message.text) and waiting.times_asked(message, question, work) > ASKED_AT_MOST
+    return is_as_before(settled, question) and waiting.times_asked(message, question, work) >= ASKED_AT_MOST
+
+
+def _as_it_stands(message: Message, pending: Pending, work: Work) -> Reply:
+    """That something is wrong was said, not what, or what is there already: a card is shown once more."""
+    if not pending.shown:
+        return Reply(waiting.question(pending))
+    readings = waiting.waits(pending).readings
+    with work.savepoint(keep=False):  # some are written at once now that the card has said which is meant
+        is_shown = together(message, readings, work).card is not None
+    if not is_shown:
+        return Reply(waiting.not_understood(pending))
+    work.pending.drop(pending.address)
+    return joined([Reply(waiting.UNCHANGED), together(message, readings, work)])
+
+
+def is_as_before(settled: Settled, pending: Pending) -> bool:
+    """To choose the first of an offer is an answer, though it is what was read anyhow."""
+    waits = waiting.waits(pending)
+    if settled.asked is None or settled.readings != waits.readings:
+        return False
+    return settled.asked.text == waits.question or not any(choice.readings for choice in waits.choices)

@@ -1,0 +1,36 @@
+"""What is said with a step in a problem, put right: 再加一句…, 情况写：…, 理由改成…, 不是昨天是今天."""
+
+from bot.language.cards.card_words import with_the_right_words
+from bot.language.marking.said import Said
+from bot.language.phrase import phrase
+from bot.language.text.secrecy import without_numbers
+
+_ONE_MORE = phrase(
+    "(?<![让叫])(?<![让叫].)(?:补充|[加补添][上写]?(?=一[句条点]))(?:一[句条点下]话?|说明|个说明)?[，： ]*(?P<words>.{3,})"
+)
+_INSTEAD = phrase(
+    "(?:(?:情况|理由|原因|措施|意见|说明|要补的?)(?:那[里儿栏])?(?:不对|错了|换一下|[，。 ]|就|应该|给我)*(?:写[成上]?|改[成为]|换成|填)"
+    "|就写|[这那][么样]写(?=[：，])|^(?:改[成为]|写成?)(?=：))[：， ]*(?P<words>.{3,})"
+)
+_SAID_WRONGLY = phrase(
+    "(?:[哦啊哎呀，。 ]|不对|[说记写报]错了)*(?:不对|[说记写报]错了)[，。 ]*(?P<words>(?:应该)?是.{3,})"
+)
+
+
+def dictated(said: Said, note: str) -> str:
+    """The note as it is to be now; empty where the words say nothing of it."""
+    if found := _INSTEAD.search(said.words):
+        return _plain(found["words"])
+    if found := _ONE_MORE.search(said.words):
+        return "，".join(filter(None, (note, _plain(found["words"]))))
+    return with_the_right_words(said, note)
+
+
+def corrected(said: Said, note: str) -> str:
+    """不对，是今天上午换的: which words these take the place of is not known, so they stand behind them."""
+    found = _SAID_WRONGLY.fullmatch(said.words) if note else None
+    return f"{note}（更正：{_plain(found['words'])}）" if found else ""
+
+
+def _plain(words: str) -> str:
+    return without_numbers(words).strip("，。：“” ").rstrip("吧啊哈呀")

@@ -1,0 +1,57 @@
+"""The words of somebody who decides on leave that lies before him."""
+
+import re
+
+from bot.language.marking.marks import NAME
+from bot.language.marking.numbers import small
+from bot.language.marking.said import Said
+from bot.language.phrase import phrase
+
+_NO = phrase("不(?:同意|批|准(?![时备确])|给假?|让[他她]去|能[请批准])|别批|驳回")
+_YES = phrase(
+    "(?<![没未待不别])(?:同意|批[了准掉吧]|[准给]假|准了|准[他她])|给[他她]们?批|让[他她]们?(?:去|请|歇)(?:吧|嘛|呗|好了|$)"
+)
+_LATER = "先放|放一?放|先不|先别|再[说问看]|等[等一我]|缓一?缓"
+_PUT_OFF = phrase(f"[^，。 吧]{{0,8}}(?:{_LATER})[^，。 ]{{0,3}}")
+_LIKEWISE = phrase("也|一[起块并]|还有|同样|一样")
+_RELENTS = phrase("算了|还是|改[成为]|不对|错了|等[等下会]|收回")
+_BESIDE_NAMES = phrase(
+    f"{NAME}|{_LIKEWISE.pattern}|[说摁按点批看弄搞]错了?|不[对是]|应该|我?说?的?是|那[个条]|请?假|[的吧啊哦哈儿和跟、，。 ]"
+)
+_SO_MANY = phrase("([两俩三仨四五])[个条位张]|([俩仨])")
+LEFT = 3
+
+
+def grants(words: str) -> bool | None:
+    """None where neither yes nor no is said, or both."""
+    words = _PUT_OFF.sub("", words)
+    no, yes = bool(_NO.search(words)), bool(_YES.search(_NO.sub("", words)))
+    return yes if yes != no else None
+
+
+def puts_off(words: str, name: str) -> bool:
+    return any(name in one for one in _PUT_OFF.findall(words))
+
+
+def is_likewise(words: str) -> bool:
+    return _LIKEWISE.search(words) is not None
+
+
+def relents(words: str) -> bool:
+    return _RELENTS.search(words) is not None
+
+
+def only_names(said: Said) -> bool:
+    """Or one that is not marked, of another branch."""
+    return len(_BESIDE_NAMES.sub("", said.text)) <= LEFT
+
+
+def counts(words: str) -> int | None:
+    """这两个, 那仨"""
+    found = _SO_MANY.search(words)
+    return small((found[1] or found[2]).replace("俩", "两").replace("仨", "三")) if found else None
+
+
+def lists(shown: str, name: str) -> bool:
+    """Whether an answer has a line about this person's leave."""
+    return re.search(f"{re.escape(name)}[^\n。]*请假", shown) is not None
