@@ -236,15 +236,18 @@ def _of_a_meeting(message: Message, work: Work) -> Reply | Proposal | Question:
     if meeting is None:
         return Reply(_nothing_planned())
     name = wording.what_and_when(meeting)
+    group = message.slots.get("group") or (by.group if message.says(Cue.OUR_GROUP) else None)
+    reached = replace(meeting, group=meeting.group or group)
     if message.confirmed:
         text = announcements.with_note(announcements.invitation(meeting), message.slots.get("note", ""))
-        many = announcements.announce(work, message.house, by, meeting, text, at)
+        many = announcements.announce(work, message.house, by, reached, text, at)
         return Reply(_announced(message, name, many), done="已通知")
     slots = {**message.slots, "event": meeting.event.value, "date": meeting.held_on.isoformat()}
     before = announcements.told(work, meeting)
     note = f"已经通知过{before}人，确认后再发一次。" if before else ""
     facts = (
-        ("通知", announcements.how_many(work, by, meeting, message.today)),
+        *([("范围", wording.group_name(group))] if group and reached != meeting else []),
+        ("通知", announcements.how_many(work, by, reached, message.today)),
         *([("附言", slots["note"])] if "note" in slots else []),
     )
     return Proposal(f"通知{name}", facts, slots, note, correctable=False)

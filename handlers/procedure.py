@@ -56,6 +56,19 @@ def _objecting(message: Message, case: Case | None) -> str:
     return f"有不同意见，{wording.day(last)}前都可以提，签收以后也能提，例如“{number}有异议，当天有签到表”。"
 
 
+def _extending(message: Message, case: Case | None) -> str:
+    rules, deputies = message.house.standard.rectifying, message.roster.holders(Role.FULL_TIME_DEPUTY)
+    had = (
+        f"{problems.label(case.item)}{f'已延期{case.extensions}次' if case.extensions else '还没有延过期'}。"
+        if case
+        else ""
+    )
+    return (
+        f"{had}延期最多{rules.extension_max_times}次、{rules.extension_max_days}天，由专职副书记{wording.listed(one.name for one in deputies)}批。"
+        "批准后按新的期限算，在新期限内交不算逾期；批准前期限不变。"
+    )
+
+
 def _late(message: Message, _case: Case | None) -> str:
     rules = message.house.standard.measure_of(Rectification)
     if rules is None:
@@ -102,6 +115,7 @@ _ANSWERS: dict[Point, Callable[[Message, Case | None], str]] = {
     Point.SIGNING: _signing,
     Point.UNSIGNED: _unsigned,
     Point.OBJECTING: _objecting,
+    Point.EXTENDING: _extending,
     Point.LATE: _late,
     Point.VERIFIER: _verifier,
     Point.PROOF: _proof,

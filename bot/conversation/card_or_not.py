@@ -12,23 +12,20 @@ from bot.conversation.outcomes import onto_card
 from bot.conversation.router import Message
 from bot.conversation.said_anew import for_other_branches, of_other_meetings, with_its_words
 from bot.conversation.spoken_of import shown_last
+from bot.language.cards import some_of
 from bot.language.cards.afresh import after_a_no, instead_of_that
 from bot.language.cards.card_changes import with_changes
 from bot.language.cards.card_matters import excused
 from bot.language.cards.card_words import exchanged, quoted_anew, struck_out
-from bot.language.cards.company import company
 from bot.language.cards.meeting_changes import names_away
-from bot.language.cards.reworded import only_fills, reworded
 from bot.language.choice.offering import CARDS, is_shown_anyway
 from bot.language.context import recalling, rulings
-from bot.language.context.adding import held_on
 from bot.language.context.following import names_only
 from bot.language.context.pointing import may_be_problems
 from bot.language.context.replies import is_a_card
-from bot.language.context.verdicts import verdict
+from bot.language.context.verdicts import gives_time, verdict
 from bot.language.intents import (
     NONE_OF_THESE,
-    PEOPLE,
     Asked,
     Intent,
     Reading,
@@ -41,7 +38,7 @@ from bot.language.intents import (
 from bot.language.marking.branches import ALL
 from bot.language.marking.cues import Cue
 from bot.language.marking.marks import NAME
-from bot.language.marking.mood import Mood, told_to_somebody
+from bot.language.marking.mood import told_to_somebody
 from bot.language.marking.said import Said
 from bot.language.slots.changes import came, came_alone
 from bot.language.slots.inspection import time_of_it
@@ -55,7 +52,11 @@ def as_known(
     message: Message, understanding: Understanding, said: Said, waits: Waiting, asked_at: datetime, work: Work
 ) -> Settled | None:
     """The decision; None where the words alone have to tell."""
-    if _is_none_of_its_words(understanding, said, waits):
+    if said.says(Cue.CANCELS_AND_COMPLAINS):
+        return Settled(Settles.CANCEL)
+    if some := _only_some(said, waits):
+        return Settled(Settles.AMEND, some)
+    if _is_none_of_its_words(understanding, said, waits) or _is_said_anew(understanding, said, waits):
         return Settled(Settles.NEW)
     named = card_of_a_step.settled(message, understanding, said, waits, work)
     named = named or _by_its_name(message, said, waits) or _its_branch(said, waits)
@@ -72,6 +73,7 @@ def as_known(
         or _at_another_time(message, waits)
         or _spared(message, said, waits)
         or _only_the_overdue(said, waits)
+        or _only_that_group(said, waits)
         or _was_there(said, waits)
     )
     if told:
@@ -82,88 +84,9 @@ def as_known(
         return with_changes(Settles.AMEND, said, waits)
     if _decides_on_leave(message, work) or _decides_anew(message, said, waits):
         return Settled(Settles.NEW)
-    if message.intent in (Intent.CONFIRM, Intent.CANCEL) or verdict(said) is None:
+    if message.intent in (Intent.CONFIRM, Intent.CANCEL) or (verdict(said) is None and not gives_time(said)):
         return None
     return Settled(Settles.NEW) if _is_of_another(message, said, waits, asked_at, work) else None
-
-
-def in_other_words(
-    understanding: Understanding, said: Said, waits: Waiting, settled: Settled, *, just_shown: bool
-) -> Settled:
-    """With the topic, place, fault or note that the weights find; also in words that were not taken for a change."""
-    shown = waits.readings
-    if settled.how in (Settles.AMEND, Settles.ANSWER):
-        now = _at_its_new_place(understanding, shown, reworded(said, shown, settled.readings))
-        if now == settled.readings:
-            return settled
-        asked = Asked("") if now == shown else None if settled.readings == shown else settled.asked
-        return Settled(settled.how, now, asked)
-    if settled.how is Settles.CANCEL:
-        now = reworded(said, shown, shown) if _may_be_of_a_part(said, shown) else shown
-    elif settled.how is not Settles.CONFIRM and (just_shown or waits.question):
-        now = _beside_it(understanding, said, shown)
-    else:
-        now = shown
-    return settled if now == shown else Settled(Settles.ANSWER if waits.question else Settles.AMEND, now)
-
-
-def _at_its_new_place(
-    alone: Understanding, shown: Sequence[Reading], now: tuple[Reading, ...]
-) -> tuple[Reading, ...]:
-    """503被占了，换到508: read by itself, it moves a meeting there."""
-    moved = next(
-        (one.slots.get("place") for one in alone.readings if one.intent is Intent.MOVE_MEETING), None
-    )
-    if not moved or len(now) != 1 or now[0].slots.get("place", "") != shown[0].slots.get("place"):
-        return now
-    return (Reading(now[0].intent, {**now[0].slots, "place": moved}),)
-
-
-def _may_be_of_a_part(said: Said, shown: Sequence[Reading]) -> bool:
-    """主题前半截不要, 党费那条不要了: no no to the whole card."""
-    return said.says(Cue.OF_THE_CARDS_WORDS) or (len(shown) > 1 and shown[0].intent is Intent.ADD_FINDING)
-
-
-def _beside_it(alone: Understanding, said: Said, shown: tuple[Reading, ...]) -> tuple[Reading, ...]:
-    """The card with what is dictated in so many words, or with what leads nowhere by itself and is all that it lacked."""
-    if said.says(Cue.DICTATES):
-        return reworded(said, shown, shown)
-    if shown[0].intent in (Intent.NOTIFY, Intent.ADD_FINDING) or not _leads_nowhere(alone, said):
-        return shown
-    now = reworded(said, shown, shown)
-    return now if said.says(Cue.OF_THE_CARDS_WORDS) or only_fills(said, shown[0], now[0]) else shown
-
-
-def after_all(understanding: Understanding, said: Said, waits: Waiting) -> Settled | None:
-    """王芳不要算; 学的八项规定，你没写上: words that lead nowhere by themselves, and put the card's people or words right.
-
-    All that comes of it is the card once more.
-    """
-    if not _leads_nowhere(understanding, said):
-        return None
-    mended = (
-        *(("date",) if held_on(replace(said, mood=Mood.STATEMENT)) else ()),
-        *(_WORDS if said.says(Cue.OF_THE_CARDS_WORDS) else ()),
-        *(_PEOPLE if company(said).left_out else ()),
-    )
-    told = with_changes(Settles.AMEND, said.aside(), waits).readings if mended else ()
-    now = tuple(
-        Reading(one.intent, {**one.slots, **{slot: new.slots[slot] for slot in mended if slot in new.slots}})
-        for one, new in zip(waits.readings, told, strict=False)
-    )
-    return Settled(Settles.AMEND, now) if len(now) == len(waits.readings) and now != waits.readings else None
-
-
-_WORDS, _PEOPLE = ("topic", "place"), ("names", PEOPLE)
-
-
-def _leads_nowhere(understanding: Understanding, said: Said) -> bool:
-    """Or to a study of his own, of which neither day nor length is told."""
-    first = understanding.readings[0] if understanding.readings else Reading(Intent.OTHER)
-    studied = first.intent is Intent.LOG_STUDY and not said.names_a_day() and said.length() is None
-    looked_up = first.intent is Intent.QUERY_RULE and set(first.slots) <= {"topic"}
-    in_doubt = understanding.sure is not Sure.QUITE or understanding.asked is not None
-    return studied or looked_up or in_doubt or first.intent in (Intent.OTHER, Intent.HELP, Intent.AMEND)
 
 
 def _with_other_words(message: Message, said: Said, waits: Waiting) -> tuple[Reading, ...]:
@@ -203,6 +126,23 @@ def _only_the_overdue(said: Said, waits: Waiting) -> tuple[Reading, ...]:
     if not of_problems or not said.says(Cue.ONLY_THE_OVERDUE) or "overdue" in card.slots:
         return ()
     return (Reading(card.intent, {**card.slots, "overdue": True}),)
+
+
+def _only_that_group(said: Said, waits: Waiting) -> tuple[Reading, ...]:
+    """只通知第一小组"""
+    (card, *others) = waits.readings
+    of_a_meeting = not others and card.intent is Intent.NOTIFY and card.slots.get("what") == "event"
+    group = some_of.only_group(said) if of_a_meeting and "names" not in card.slots else None
+    return (Reading(card.intent, {**card.slots, "group": group}),) if group else ()
+
+
+def _only_some(said: Said, waits: Waiting) -> tuple[Reading, ...]:
+    """只报1号; 孙涛的先不批: of a card of several problems, or of several people's leave."""
+    called = [
+        f"{number_on(one)}号" if "item" in one.slots else one.slots.get("name", "") for one in waits.readings
+    ]
+    kept = some_of.those_wanted(said, called) if len(called) > 1 and all(called) else []
+    return tuple(one for one, name in zip(waits.readings, called, strict=True) if name in kept)
 
 
 def _was_there(said: Said, waits: Waiting) -> tuple[Reading, ...]:
@@ -259,6 +199,14 @@ def _is_none_of_its_words(alone: Understanding, said: Said, waits: Waiting) -> b
     anew = WORDS in first.slots and first.slots.get("names", ()) == card.slots.get("names")
     is_whole = is_plain and (urges or anew) and not said.says(Cue.ADDS_TO_IT)
     return (is_planned or is_whole) and WORDS in card.slots
+
+
+def _is_said_anew(alone: Understanding, said: Said, waits: Waiting) -> bool:
+    """我重新说一遍…, dictated without a pause."""
+    is_whole = alone.asked is None and [one.intent for one in alone.readings[:1]] == [
+        waits.readings[0].intent
+    ]
+    return is_whole and said.says(Cue.ONCE_MORE_FROM_THE_START)
 
 
 def _decides_anew(message: Message, said: Said, waits: Waiting) -> bool:

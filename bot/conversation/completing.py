@@ -48,6 +48,8 @@ def of_the_last_deed(
     unclear = unclear or (reading.intent is Intent.HELP and said.says(Cue.SAID_WRONGLY))
     if not (unclear or more) or said.puts_a_question or len(said.words) > SHORT:
         return None
+    if said.says(Cue.NOT_OF_HIMSELF):
+        return None
     if said.says(Cue.WHAT_HE_ASKED) or reading.intent in OF_ITEMS or _is_of_other_books(said):
         return None
     own = work.own.last(message.sender.account, message.at - _how_long(said))
@@ -67,7 +69,9 @@ def of_the_last_deed(
     changed = {slot for slot, value in before.slots.items() if now.slots.get(slot) != value}
     if changed and not said.says(Cue.PUTS_RIGHT):
         return None
-    return Understanding((Reading(now.intent, {**now.slots, INSTEAD: True}),))
+    whole = Reading(now.intent, {**now.slots, INSTEAD: True})
+    of_somebody = "date" in changed and any(one != message.sender for one in said.known())
+    return None if of_somebody else Understanding((whole,))
 
 
 def _is_of_other_books(said: Said) -> bool:

@@ -24,7 +24,9 @@ from bot.store.work import Work
 
 INSTEAD_OF = "instead_of_step"
 """The slot that names the step: its problem, and how many steps that has with it."""
-JUST = timedelta(minutes=15)
+JUST, EXCHANGES = timedelta(minutes=15), 2
+"""So long, and for so many exchanges, a step is the one that 错了 is said of."""
+FEW_WORDS = 24
 _DEEDS = {
     Action.PLAN: (Intent.PLAN_ITEM, None),
     Action.REPORT: (Intent.SUBMIT_ITEM, None),
@@ -53,7 +55,7 @@ def put_right(message: Message, alone: Understanding, said: Said, work: Work) ->
         return withdrawn
     may_be = said.says(Cue.SLIPPED) or said.says(Cue.ON_SECOND_THOUGHTS) or notes.dictated(said, "")
     case = _just_taken(message, work) if may_be else None
-    if case is None:
+    if case is None or (said.says(Cue.ONLY_TO_SEE) and not notes.dictated(said, "")):
         return None
     others = [one for one in problem_named.named(message, said, work) if one.item != case.item]
     meant = (
@@ -94,7 +96,9 @@ def _just_taken(message: Message, work: Work) -> Case | None:
     if case is None or own is None:
         return None
     step = case.steps[-1]
-    return case if step.action in _DEEDS and step.at == own.at and step.at.date() == message.today else None
+    is_last = step.action in _DEEDS and step.at == own.at and step.at.date() == message.today
+    since = work.inbox.answers(str(message.address), step.at, EXCHANGES + 2)
+    return case if is_last and len(since) <= EXCHANGES + 1 else None
 
 
 def _no_more_time(message: Message, said: Said, work: Work) -> Understanding | None:
@@ -111,10 +115,13 @@ def _of_another(
     message: Message, alone: Understanding, said: Said, case: Case, others: list[Case]
 ) -> Reading | None:
     step = case.steps[-1]
-    if len(others) != 1 or not said.says(Cue.SLIPPED) or said.says(Cue.ALSO):
+    if len(others) != 1 or len(said.words) > FEW_WORDS or not said.says(Cue.SLIPPED) or said.says(Cue.ALSO):
         return None
     intents = {one.intent for one in alone.readings} - {_DEEDS[step.action][0]}
-    if not intents <= _SAY_NOTHING_ELSE and alone.asked is None:
+    of_time = step.action in (Action.ASK_EXTENSION, Action.GRANT_EXTENSION, Action.REFUSE_EXTENSION)
+    if (not intents <= _SAY_NOTHING_ELSE and alone.asked is None) or (
+        said.says(Cue.EXTENSION) and not of_time
+    ):
         return None
     return _instead(case, step.action, others[0], **_as_it_was(message, case))
 

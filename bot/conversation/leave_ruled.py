@@ -25,7 +25,7 @@ INSTEAD_OF_RULING = "instead_of_ruling"
 JUST, LATELY = timedelta(minutes=15), timedelta(hours=3)
 """So long the last verdict is the one that a bare name goes on with; and so long it is the one of 他."""
 _VERDICTS = {True: Intent.APPROVE, False: Intent.REFUSE}
-_MAY_BE = frozenset({Intent.OTHER, Intent.AMEND, Intent.REVOKE, *_VERDICTS.values()})
+_MAY_BE = frozenset({Intent.OTHER, Intent.AMEND, Intent.QUERY_RULE, Intent.REVOKE, *_VERDICTS.values()})
 
 
 def ruled(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
@@ -92,7 +92,10 @@ def _of_those_shown(
     named = [one for one in waiting if _is_named(message, said, one.person.name)]
     meant = [one for one in named if one.person.name not in put_off]
     if meant:
-        return [_verdict(one, grants=grants) for one in meant] if first.intent is Intent.REVOKE else []
+        is_misread = first.intent is Intent.REVOKE or (
+            first.intent in _VERDICTS.values() and "name" in first.slots
+        )
+        return [_verdict(one, grants=grants) for one in meant] if is_misread else []
     answer = work.inbox.last_answer(str(message.address), message.at - FRESH)
     shown = [one for one in waiting if answer is not None and rulings.lists(answer[0].text, one.person.name)]
     day = said.glance(Tense.FUTURE)

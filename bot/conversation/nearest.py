@@ -36,7 +36,7 @@ def _of_problems(message: Message, said: Said, work: Work) -> list[Reading]:
     cases = problem_named.named(message, said, work)
     if said.says(Cue.OF_OTHER_DAYS) and not said.says(Cue.OF_PROBLEMS):
         return []
-    if not cases and said.says(Cue.EXTENSION):
+    if not cases and said.says(Cue.EXTENSION) and not said.says(Cue.IS_IT_POSSIBLE):
         branch = said.branch_name(default=False)
         asked = [one for one in problem_named.open_ones(message, work) if one.request is not None]
         cases = [one for one in asked if one.item.branch == branch] or asked

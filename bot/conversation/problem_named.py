@@ -10,10 +10,16 @@ from bot.language.context import pointing
 from bot.language.context.replies import numbers_in
 from bot.language.intents import WRITES, Intent, Reading, Understanding
 from bot.language.marking.cues import Cue
+from bot.language.marking.items import numbered
 from bot.language.marking.said import Said
 from bot.language.slots.fills import OF_ITEMS
 from bot.language.text.likeness import telling_pairs
 from bot.store.work import Work
+
+SEVERAL = 3
+_MAY_RESEMBLE = frozenset(
+    {Intent.QUERY_MISSING, Intent.QUERY_STANDING, Intent.QUERY_ITEMS, Intent.ADD_FINDING}
+)
 
 
 def named(message: Message, said: Said, work: Work) -> list[Case]:
@@ -31,15 +37,33 @@ def open_ones(message: Message, work: Work) -> list[Case]:
 
 
 def by_number(said: Said, cases: Sequence[Case]) -> list[Case]:
-    numbers = pointing.may_be_problems(said.words)
+    numbers = {*pointing.may_be_problems(said.words), *map(str, numbered(said))} - pointing.denied(said.words)
     return [case for case in cases if case.item.number in numbers]
 
 
-def _by_words(words: str, cases: Sequence[Case]) -> list[Case]:
+def _by_words(words: str, cases: Sequence[Case], least: int = 1) -> list[Case]:
     """Two that are worded alike are both meant."""
     texts = {case.item.problem for case in cases}
     telling = {text: telling_pairs(text, list(texts - {text})) for text in texts}
-    return [case for case in cases if any(pair in words for pair in telling[case.item.problem])]
+    return [case for case in cases if sum(pair in words for pair in telling[case.item.problem]) >= least]
+
+
+def asked_about(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
+    """A question that says 六号问题, or a branch and several words of its problem, is of that, whatever else it resembles."""
+    if not alone.readings or any("item" in one.slots for one in alone.readings) or alone.parts:
+        return None
+    first, branch = alone.readings[0], said.branch_name(default=False)
+    asks = said.asks or said.says(Cue.ONLY_TO_SEE) or said.says(Cue.WHETHER_PUT_RIGHT)
+    if (
+        not asks
+        or first.intent not in _MAY_RESEMBLE
+        or not (numbered(said) or (branch and message.sender.roles))
+    ):
+        return None
+    cases = open_ones(message, work)
+    theirs = [case for case in cases if case.item.branch == branch]
+    meant = by_number(said, cases) if said.says(Cue.SAYS_PROBLEM) else _by_words(said.words, theirs, SEVERAL)
+    return Understanding((how_it_stands(meant[0]),)) if len(meant) == 1 else None
 
 
 def no_day(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:

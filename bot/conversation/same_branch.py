@@ -5,7 +5,7 @@ from datetime import timedelta
 
 from bot.conversation.last_question import asked_last, asked_since
 from bot.conversation.router import Message
-from bot.conversation.spoken_of import shown_last
+from bot.conversation.spoken_of import FRESH, LAST_FEW, shown_last
 from bot.conversation.which_problem import people_named
 from bot.domain.case import Action, Case
 from bot.domain.rectification import Item
@@ -16,6 +16,7 @@ from bot.language.marking.cues import Cue
 from bot.language.marking.items import as_items, numbered
 from bot.language.marking.marks import BRANCH
 from bot.language.marking.said import Said, reading
+from bot.language.slots.nudging import WORDS
 from bot.store.work import Work
 
 WITHIN = timedelta(hours=2)
@@ -86,6 +87,8 @@ def of_their_branch(message: Message, understanding: Understanding, work: Work) 
     if not message.sender.roles or not message.says(Cue.OF_THEM) or message.says(Cue.SAYS_WHO):
         return understanding
     named, own = _shown(message, work), message.sender.branch
+    if (urged := _urged_there(message, understanding, work)) is not None:
+        return urged
     if not named or any(one.intent in WRITES for one in understanding.readings):
         return understanding
     readings = tuple(
@@ -95,6 +98,20 @@ def of_their_branch(message: Message, understanding: Understanding, work: Work) 
         for one in understanding.readings
     )
     return replace(understanding, readings=readings)
+
+
+def _urged_there(message: Message, understanding: Understanding, work: Work) -> Understanding | None:
+    """催一下他们书记, after one branch's problems: not the secretaries of all."""
+    (told, *others) = understanding.readings or (Reading(Intent.OTHER),)
+    if others or told.intent is not Intent.NOTIFY or {"branch", "branches", "event", WORDS} & set(told.slots):
+        return None
+    for shown, _ in work.inbox.answers(str(message.address), message.at - FRESH, LAST_FEW):
+        named = [one.name for one in message.roster.branches if one.name in shown.text]
+        if named:
+            is_of_problems = len(named) == 1 and Cue.RECTIFYING.is_in(shown.text)
+            urged = reading(Intent.NOTIFY, what="item", branch=named[0], until=told.slots.get("until"))
+            return Understanding((urged,)) if is_of_problems else None
+    return None
 
 
 def _shown(message: Message, work: Work) -> str:

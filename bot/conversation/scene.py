@@ -12,7 +12,8 @@ from bot.conversation.about_problems import of_problems
 from bot.conversation.as_file import as_file
 from bot.conversation.coming_or_not import coming_or_not
 from bot.conversation.completing import STUDIES, of_the_last_deed
-from bot.conversation.for_others import for_others
+from bot.conversation.deciding import DECIDES
+from bot.conversation.for_others import for_others, shown_first
 from bot.conversation.going_on import of_the_last_question
 from bot.conversation.held_together import of_them_all
 from bot.conversation.just_planned import of_a_plan
@@ -50,6 +51,7 @@ from bot.language.exactly.gists import has_gist
 from bot.language.exactly.narrowing import narrowed
 from bot.language.exactly.signing import may_sign_in_others, signed_in
 from bot.language.intents import Asked, Choice, Intent, Reading, Slots, Understanding
+from bot.language.marking import mood
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
 from bot.language.marking.said import Said
@@ -83,7 +85,18 @@ def in_scene(message: Message, understanding: Understanding, work: Work, reader:
         return Understanding((Reading(Intent.NOTIFY, {"what": "forget_reminder"}),))
     found = _with_what_is_known(message, understanding, work, reader)
     found = corrected(message, found, work) or found
-    return of_the_exchange(message, found, work) or found
+    found = of_the_exchange(message, found, work) or found
+    return _not_by_a_question(message, understanding, found)
+
+
+def _not_by_a_question(message: Message, alone: Understanding, found: Understanding) -> Understanding:
+    """8号能不能只给到31号: what only the scene makes a decision of a question is shown first; of a rule, none is made."""
+    decides = any(one.intent in DECIDES for one in found.readings) and found.readings != alone.readings
+    if not decides or not (mood.ends_asking(message.text) or message.says(Cue.IS_IT_POSSIBLE)):
+        return found
+    if alone.readings[0].intent is Intent.QUERY_RULE:
+        return alone
+    return replace(found, readings=tuple(map(shown_first, found.readings)))
 
 
 def _with_what_is_known(
@@ -94,6 +107,7 @@ def _with_what_is_known(
         last_step.put_right(message, understanding, said, work)
         or leave_ruled.ruled(message, understanding, said, work)
         or restored(message, said, work)
+        or problem_named.asked_about(message, understanding, said, work)
         or problem_named.no_day(message, understanding, said, work)
         or (for_the_next(message, understanding, said, work) if understanding.readings else None)
         or for_others(message, understanding, said, work)

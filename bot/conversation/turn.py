@@ -21,14 +21,13 @@ from bot.conversation import (
 )
 from bot.conversation.card_or_not import (
     afresh,
-    after_all,
     as_known,
     called_back,
     in_its_place,
-    in_other_words,
     is_a_matter,
     is_of_the_roll,
 )
+from bot.conversation.card_reworded import after_all, in_other_words
 from bot.conversation.handling import own_matter, together
 from bot.conversation.hearing import Heard, Listener, MustWrite, Sense
 from bot.conversation.in_private import discreetly, inviting
@@ -170,6 +169,8 @@ class Dialogue:
             dropped = Reply(waiting.dropped(pending)) if pending.shown else NOTHING
             return joined([dropped, own_matter(*instead, work)])
         settled = self._settled(message, understanding, pending, work) if pending is not None else None
+        if pending is not None and pending.shown and (both := _yes_and_more(message, pending, settled, work)):
+            return both
         instead = _not_the_card(message, understanding, pending, settled) if pending is not None else None
         if instead is not None:
             return own_matter(*instead, work)
@@ -281,6 +282,25 @@ def _is_left_behind(
     takes_none = settled.how is Settles.CANCEL or is_as_before(settled, pending)
     goes_on = settled.how is Settles.ASIDE or takes_back or (decides and takes_none)
     return not_of_it.is_a_guess(pending) and goes_on
+
+
+def _yes_and_more(message: Message, card: Pending, settled: Settled | None, work: Work) -> Reply | None:
+    """对，再把3号交了; not where the words put the card right."""
+    changes = (
+        settled is not None
+        and settled.how in (Settles.AMEND, Settles.CANCEL)
+        and not is_as_before(settled, card)
+    )
+    more = None if changes else not_of_it.behind_a_yes(message, card, work)
+    if more is None:
+        return None
+    work.pending.drop(card.address)
+    done = together(message, waiting.waits(card).readings, work, confirmed=True)
+    try:
+        with work.savepoint():
+            return joined([done, own_matter(*more, work)])
+    except Refusal as refused:
+        return joined([done, whom.refusal(more[0], refused)])
 
 
 def _not_the_card(

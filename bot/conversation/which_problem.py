@@ -65,7 +65,7 @@ def meant(message: Message, work: Work, fits: Fits, none: str) -> Meant | Questi
     """
     named, branches = message.slots.get("item"), message.slots.get(OF_BRANCHES, ())
     if isinstance(named, dict) and "number" in named:  # chosen from an offer, or found by what waits
-        return Meant(_numbered(work, str(named["number"])), certain="guessed" not in named)
+        return Meant(_numbered(work, str(named["number"])), certain=not is_guessed(message))
     if isinstance(named, str | int) and is_guessed(message):
         return Meant(_numbered(work, str(named)), certain=False)
     if not message.confirmed and (number := coded(message, work)):

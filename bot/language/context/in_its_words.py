@@ -30,6 +30,7 @@ _DROPS = phrase(
     "(?:(?P<last>后半句|最后那?一?句|后[面头]那句)|(?P<first>前半句|第一句)|(?P<words>[^，。 ]{2,6}?)那半?句)[^，。]{0,5}(?:不要|拿掉|去掉|删)"
 )
 _LEFT_OUT = phrase("把([^，。 ]{2,8}?)(?:也|给)?[加写]上去?[吧啊。]*$")
+_JUST_SAY = phrase("(?:内容|话)[^，。]{0,4}[改换][^，。]{0,3}[，。 ]?就[说写][：， ]?(.{4,})")
 _ADDS = phrase("(?:后[面头边]儿?|最后|末尾)?再?[加添缀补]上?一句[：， ]*(.{2,60})")
 
 
@@ -40,6 +41,8 @@ def dictates(said: Said) -> bool:
 
 def in_other_words(said: str, words: str) -> str:
     """Empty where nothing of them is touched."""
+    if anew := _JUST_SAY.search(said):
+        return anew[1].rstrip("。")
     if more := _ADDS.fullmatch(said):
         return f"{words}，{more[1].rstrip('。')}"
     if (left_out := _LEFT_OUT.search(said)) and left_out[1] not in words:

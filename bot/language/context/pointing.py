@@ -63,3 +63,10 @@ def may_be_problems(text: str) -> list[str]:
 
 def as_problems(text: str) -> str:
     return _MAY_BE_ONE.sub(r"\g<0>问题", text)
+
+
+_DENIED = phrase(rf"不是第?(\d{{1,3}}|[{CHINESE}]{{1,3}})[号条]")
+
+
+def denied(text: str) -> set[str]:
+    return {str(small(one)) for one in _DENIED.findall(text)}

@@ -185,7 +185,9 @@ _WHO_WAS_AWAY = phrase("那[次回天场]是?(?:谁|哪.{1,2}[个位])没")
 _OWES = phrase("欠|补[了没过完上]|差的是?哪")
 _WHETHER_HELD = phrase("[开上搞][过了]")
 _WHO_CANNOT = phrase("[来去到]不[了成]|参加不了|不能[来去参]|[么啥]事由")
-_WHETHER_MADE_UP = phrase("(?:没[来去到参]|缺|请假)[^。？]*补[了没上过完]|补[完上]了?[没吗]|谁还?没有?补")
+_WHETHER_MADE_UP = phrase(
+    "(?:没[来去到参]|缺|请假)[^。？]*(?:补[了没上过完]|[未没]补)|补[完上]了?[没吗]|谁还?没有?补"
+)
 
 
 def _of_the_branch(said: Said, asked: Reading) -> Reading:

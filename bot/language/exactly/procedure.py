@@ -16,6 +16,7 @@ class Point(StrEnum):
     SIGNING = "signing"
     UNSIGNED = "unsigned"
     OBJECTING = "objecting"
+    EXTENDING = "extending"
     LATE = "late"
     VERIFIER = "verifier"
     PROOF = "proof"
@@ -40,6 +41,12 @@ _POINTS = (
         ),
     ),
     (Point.UNSIGNED, phrase(f"(?:不|没|忘了?|晚)签(?:收|字)?(?:的话|了)?[^，。]{{0,4}}(?:{_WHAT_THEN})")),
+    (
+        Point.EXTENDING,
+        phrase(
+            "^(?!.*换届).*(?:延期?(?:的话|了|以后)?[^。]{0,4}(?:扣不扣|扣分[吗不么]|[会要还]扣)|(?:最多|最长|可以)能?延期?(?:几|多)|能延期?(?:几|多)|延期(?:申请)?(?:归|是|由|找|要)*(?:谁|哪个)来?批)"
+        ),
+    ),
     (
         Point.LATE,
         phrase(

@@ -88,6 +88,15 @@ def asks(text: str) -> bool:
     return mood(text)[0] is Mood.QUESTION or makes_sure(text)
 
 
+_LAST_SENTENCE = phrase("[^。？?！]+[。？?！]*$")
+
+
+def ends_asking(text: str) -> bool:
+    """讲稿呢？退回去补 does not."""
+    last = _LAST_SENTENCE.search(text)
+    return last is not None and asks(last[0])
+
+
 _HEARSAY = phrase(
     "^[，。 ]*(?:我)?(?:听说|据说|听(?:谁|人|他|她|别人|同事|人家).{0,4}说|网上(?:说|看到|看见|有人|传|都|讲)"
     "|新闻(?:里|上|说|报道)|电视(?:里|上)|(?:隔壁|人家)[^，。]{0,4}(?:支部|单位|院|庭)|(?:别的?|其他|外地?|兄弟)(?:单位|法院|部门|地方)|做梦|梦见"

@@ -109,6 +109,14 @@ _IN_ENGLISH = {
     "rank": "排名", "ddl|deadline": "截止", "weekend": "周末",
 }  # fmt: skip
 """What the young mix in."""
+_SPELLED = {
+    "qiandao": "签到", "qingjia": "请假", "buxue": "补学", "zixue": "自学", "xuexi": "学习", "xiaoshi": "小时", "dangfei": "党费",
+    "dangke": "党课", "zhenggai": "整改", "yanqi": "延期", "qianshou": "签收", "tongyi": "同意", "queren": "确认", "quxiao": "取消",
+    "chexiao": "撤销", "bangzhu": "帮助", "shoudao": "收到", "xiexie": "谢谢", "haode": "好的", "zhuanzheng": "转正",
+    "hao": "好", "xing": "行", "dui": "对", "cui": "催", "qian": "签",
+}  # fmt: skip
+"""Sent before the keyboard has made characters of it."""
+_LETTERS = phrase("(?<![A-Za-z0-9_./@=-])[a-z]{3,10}(?![A-Za-z0-9_./@=-])")
 _CONFUSIONS: tuple[tuple[str, str], ...] = (
     ("三会一客|三惠一课|三会一刻|三会议课|三会议客|三会一颗", "三会一课"),
     ("只为会|直委会|支尾会|只委会|之委会|支委汇|支伟会|知委会|支为会|支位会|指委会", "支委会"),
@@ -207,6 +215,7 @@ _CONFUSIONS: tuple[tuple[str, str], ...] = (
     ("(?<![如任])何解(?![决释除答])", "怎么"),
     ("(?<=[没都])拢(?![共来])", "到"),
     ("嗯[呐哪]", "嗯"),
+    ("请予(?=登记|记录|撤销|更正)", "请"),
     ("没见?影[儿子]?(?![响像印])", "没来"),
     ("^确[人任]$", "确认"),
     ("(?<=号)同一$", "同意"),
@@ -293,6 +302,7 @@ def _as_days(found: re.Match[str]) -> str:
 
 def as_meant(text: str, is_name: Callable[[str, int, int], bool]) -> str:
     """Read dictation's slips as meant. `is_name(text, start, end)`: a member's name covers those characters."""
+    text = _LETTERS.sub(lambda found: _SPELLED.get(found[0], found[0]), text)
     text = _BARE_DAYS.sub(_as_days, _NOT_THAT_DAY.sub("是", _LEFT_OUT.sub("主题：", text)))
 
     def replace(found: re.Match[str]) -> str:

@@ -1,0 +1,104 @@
+"""A card's free words, place and people put right by words that the rules did not take for a change."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from bot.language.cards.card_changes import with_changes
+from bot.language.cards.company import company
+from bot.language.cards.reworded import only_fills, reworded
+from bot.language.cards.staying import but_what_stays
+from bot.language.context.adding import held_on
+from bot.language.intents import (
+    PEOPLE,
+    Asked,
+    Intent,
+    Reading,
+    Settled,
+    Settles,
+    Sure,
+    Understanding,
+    Waiting,
+)
+from bot.language.marking.cues import Cue
+from bot.language.marking.mood import Mood
+from bot.language.marking.said import Said
+
+
+def in_other_words(
+    understanding: Understanding, said: Said, waits: Waiting, settled: Settled, *, just_shown: bool
+) -> Settled:
+    """With the topic, place, fault or note that the weights find; also in words that were not taken for a change."""
+    shown = waits.readings
+    if settled.how in (Settles.AMEND, Settles.ANSWER):
+        now = _at_its_new_place(understanding, shown, reworded(said, shown, settled.readings))
+        now = but_what_stays(said, shown, now)
+        if now == settled.readings:
+            return settled
+        asked = Asked("") if now == shown else None if settled.readings == shown else settled.asked
+        return Settled(settled.how, now, asked)
+    if settled.how is Settles.CANCEL:
+        now = reworded(said, shown, shown) if _may_be_of_a_part(said, shown) else shown
+    elif settled.how is not Settles.CONFIRM and (just_shown or waits.question):
+        now = _beside_it(understanding, said, shown)
+    else:
+        now = shown
+    return settled if now == shown else Settled(Settles.ANSWER if waits.question else Settles.AMEND, now)
+
+
+def _at_its_new_place(
+    alone: Understanding, shown: Sequence[Reading], now: tuple[Reading, ...]
+) -> tuple[Reading, ...]:
+    """503被占了，换到508: read by itself, it moves a meeting there."""
+    moved = next(
+        (one.slots.get("place") for one in alone.readings if one.intent is Intent.MOVE_MEETING), None
+    )
+    if not moved or len(now) != 1 or now[0].slots.get("place", "") != shown[0].slots.get("place"):
+        return now
+    return (Reading(now[0].intent, {**now[0].slots, "place": moved}),)
+
+
+def _may_be_of_a_part(said: Said, shown: Sequence[Reading]) -> bool:
+    """主题前半截不要, 党费那条不要了: no no to the whole card."""
+    return said.says(Cue.OF_THE_CARDS_WORDS) or (len(shown) > 1 and shown[0].intent is Intent.ADD_FINDING)
+
+
+def _beside_it(alone: Understanding, said: Said, shown: tuple[Reading, ...]) -> tuple[Reading, ...]:
+    """The card with what is dictated in so many words, or with what leads nowhere by itself and is all that it lacked."""
+    if said.says(Cue.DICTATES):
+        return reworded(said, shown, shown)
+    if shown[0].intent in (Intent.NOTIFY, Intent.ADD_FINDING) or not _leads_nowhere(alone, said):
+        return shown
+    now = reworded(said, shown, shown)
+    return now if said.says(Cue.OF_THE_CARDS_WORDS) or only_fills(said, shown[0], now[0]) else shown
+
+
+def after_all(understanding: Understanding, said: Said, waits: Waiting) -> Settled | None:
+    """王芳不要算; 学的八项规定，你没写上: words that lead nowhere by themselves, and put the card's people or words right.
+
+    All that comes of it is the card once more.
+    """
+    if not _leads_nowhere(understanding, said):
+        return None
+    mended = (
+        *(("date",) if held_on(replace(said, mood=Mood.STATEMENT)) else ()),
+        *(_WORDS if said.says(Cue.OF_THE_CARDS_WORDS) else ()),
+        *(_PEOPLE if company(said).left_out else ()),
+    )
+    told = with_changes(Settles.AMEND, said.aside(), waits).readings if mended else ()
+    now = tuple(
+        Reading(one.intent, {**one.slots, **{slot: new.slots[slot] for slot in mended if slot in new.slots}})
+        for one, new in zip(waits.readings, told, strict=False)
+    )
+    return Settled(Settles.AMEND, now) if len(now) == len(waits.readings) and now != waits.readings else None
+
+
+_WORDS, _PEOPLE = ("topic", "place"), ("names", PEOPLE)
+
+
+def _leads_nowhere(understanding: Understanding, said: Said) -> bool:
+    """Or to a study of his own, of which neither day nor length is told."""
+    first = understanding.readings[0] if understanding.readings else Reading(Intent.OTHER)
+    studied = first.intent is Intent.LOG_STUDY and not said.names_a_day() and said.length() is None
+    looked_up = first.intent is Intent.QUERY_RULE and set(first.slots) <= {"topic"}
+    in_doubt = understanding.sure is not Sure.QUITE or understanding.asked is not None
+    return studied or looked_up or in_doubt or first.intent in (Intent.OTHER, Intent.HELP, Intent.AMEND)

@@ -1,0 +1,37 @@
+"""只报1号; 2号先别报; 只通知第一小组: less than the card shows."""
+
+import re
+from collections.abc import Sequence
+
+from bot.language.marking.numbers import CHINESE, small
+from bot.language.marking.said import Said
+from bot.language.phrase import phrase
+
+_CLAUSE = phrase("[^，。；！ ]+")
+_ONLY = phrase("^(?:那|就|先)*(?:只|光|就)(?!是)|就行了?$")
+_NOT_YET = phrase(
+    "先?(?:别|不要|不用)[报交批销算登记]|先不[报交批销算登记]|先放|放一?放|去掉|拿掉|删掉|不要了|再[等说]"
+)
+_IN_CHINESE = phrase(f"[{CHINESE}]{{1,3}}(?=号)")
+
+
+def those_wanted(said: Said, called: Sequence[str]) -> list[str]:
+    """By what they are called, 2号 or a name; nothing where all are meant, or none."""
+    if said.asks:
+        return []
+    clauses = _CLAUSE.findall(_IN_CHINESE.sub(lambda found: str(small(found[0])), said.words))
+
+    def named(how: re.Pattern[str]) -> list[str]:
+        there = "，".join(filter(how.search, clauses))
+        return [one for one in called if re.search(rf"(?<!\d){re.escape(one)}", there)]
+
+    kept = named(_ONLY) or [one for one in called if one not in named(_NOT_YET)]
+    return kept if len(kept) < len(called) else []
+
+
+_ONLY_TO = phrase("[只就光](?:通知|发给?|提醒|告诉)[^，。]{0,6}组")
+
+
+def only_group(said: Said) -> int | None:
+    found = _ONLY_TO.search(said.text)
+    return (said.part(found[0]).group() or said.speaker.group) if found else None
