@@ -24,6 +24,10 @@ SOON, LATELY = timedelta(days=14), timedelta(days=3)
 
 @routes.on(Intent.CHECK_IN, title="签到", examples=("签到", "我参加了今天的党课"))
 def check_in(message: Message, work: Work) -> Reply | Proposal | Question:
+    if "names" in message.slots and (on := day_of(message)) is not None and on < message.today:
+        return Reply(
+            f"{wording.day(on)}的还没有登记，没有补签。登记那一次时算作到会就行，也可以请本人说“{wording.day(on)}的学习我参加了”。"
+        )
     if "names" in message.slots:
         return _several(message, work)
     unnamed = not {"event", "date"} & set(message.slots)

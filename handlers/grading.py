@@ -24,8 +24,11 @@ def grade(message: Message, work: Work) -> Reply | Proposal | Question:
     branch = message.roster.branch(str(message.slots["branch"]))
     indicator = message.house.standard.indicator(str(message.slots.get("indicator", "")))
     indicator = indicator or _by_its_part(message)
-    if branch is None or indicator is None:
-        raise NotFound("这个支部或指标")
+    if branch is None:
+        raise NotFound("这个支部")
+    if indicator is None:
+        permissions.require_grading(message.sender, branch.name, message.today)
+        return Reply(f"没有登记：总分由系统算，评分是一项一项评的。\n{how_to_grade(message, work).text}")
     words = (
         message.particulars if message.alone else message.particulars.beside(f"{message.slots['points']:g}")
     )

@@ -44,6 +44,8 @@ def query_items(message: Message, work: Work) -> Reply | Question:
         return Reply(_history(message, work, meant.case))
     branch = str(message.slots.get("branch", message.sender.branch))
     state = str(message.slots.get("state", "open"))
+    if "state" not in message.slots and message.says(Cue.WHICH_ASK_FOR_TIME):
+        state = "extension"
     if len(several := message.slots.get(OF_BRANCHES, ())) > 1:
         return _everywhere(message, work, state, several)
     looks_everywhere = bool(message.sender.roles & problems.LOOKS_EVERYWHERE)

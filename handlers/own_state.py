@@ -223,11 +223,15 @@ def _how_far(message: Message, one: Leave) -> str:
     if one.state != "pending":
         return wording.LEAVE_STATES[one.state]
     approver = permissions.leave_approver(message.roster, message.sender, message.today)
-    return (
-        f"还没有批，等{wording.comrade(approver)}批准"
-        if approver is not None
-        else wording.LEAVE_STATES[one.state]
-    )
+    if approver is None:
+        return wording.LEAVE_STATES[one.state]
+    others = [
+        other.name
+        for other in (message.roster.people if message.says(Cue.WHO_ELSE_GRANTS) else ())
+        if other != approver
+        and permissions.may_approve_leave(message.roster, other, message.sender, message.today)
+    ]
+    return f"还没有批，等{wording.comrade(approver)}批准{f'，{wording.listed(others)}也可以批' if others else ''}"
 
 
 def _none(message: Message, asked: tuple[date, date] | None) -> str:

@@ -114,7 +114,7 @@ def _in_detail(message: Message, said: Said, work: Work) -> Reading | None:
 def _how_it_stands(message: Message, said: Said, work: Work) -> Reading | None:
     """5号签收了没, 我那个过了没有, and 这是什么 of the list that has just come."""
     number = asks_how_it_stands(said)
-    if number is not None:
+    if number is not None and not said.says(Cue.LEAVE):
         return Reading(Intent.QUERY_ITEMS, {"item": number})
     numbers: list[str] = []
     if asks_what_this_is(said.words):

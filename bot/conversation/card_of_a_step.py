@@ -1,13 +1,15 @@
 """3号; 不对，是签到表那个; 情况写：…: what is said to a card of one step in a problem."""
 
 from bot.conversation import problem_named
+from bot.conversation.for_others import shown_first
 from bot.conversation.router import Message
 from bot.conversation.which_problem import likest
 from bot.language.cards import notes
 from bot.language.context.pointing import only_a_number
-from bot.language.intents import Intent, Reading, Settled, Settles, Understanding, Waiting
+from bot.language.intents import WRITES, Intent, Reading, Settled, Settles, Understanding, Waiting
 from bot.language.marking.cues import Cue
 from bot.language.marking.said import Said
+from bot.language.slots.fills import OF_ITEMS
 from bot.store.work import Work
 
 _NAME_NO_DEED = frozenset({Intent.OTHER, Intent.AMEND, Intent.QUERY_ITEMS, Intent.CANCEL})
@@ -28,6 +30,19 @@ def settled(message: Message, alone: Understanding, said: Said, waits: Waiting, 
     if note := notes.dictated(said, str(card.slots.get("note", ""))):
         return _with(card, note=note)
     return _of_another(message, alone, said, card, work)
+
+
+def instead_of_a_guess(read: Understanding) -> Understanding:
+    """One step that is offered with words is shown with them: its button would write what nobody has seen."""
+    choices = read.asked.choices if read.asked is not None else ()
+    offered = [one for choice in choices for one in choice.readings]
+    if (
+        len(offered) != 1
+        or offered[0].intent not in OF_ITEMS & WRITES
+        or not {"item", "note"} <= set(offered[0].slots)
+    ):
+        return read
+    return Understanding((shown_first(offered[0]),))
 
 
 def number_on(card: Reading) -> str:

@@ -198,7 +198,8 @@ def _is_none_of_its_words(alone: Understanding, said: Said, waits: Waiting) -> b
     urges = first.slots.get("what") == "item" and "branch" in first.slots
     anew = WORDS in first.slots and first.slots.get("names", ()) == card.slots.get("names")
     is_whole = is_plain and (urges or anew) and not said.says(Cue.ADDS_TO_IT)
-    return (is_planned or is_whole) and WORDS in card.slots
+    is_to_log = first.intent in _NEVER_IN_PASSING and _is_no_chat(alone, said) and said.says(Cue.TO_LOG)
+    return (is_planned or is_whole or is_to_log) and WORDS in card.slots
 
 
 def _is_said_anew(alone: Understanding, said: Said, waits: Waiting) -> bool:

@@ -9,7 +9,7 @@ from bot.conversation.just_said import JUST
 from bot.conversation.own_record import last_meeting, last_own
 from bot.conversation.router import Message
 from bot.language.choice.offering import SAY_YES
-from bot.language.context.referring import days_more, each_day, new_days, new_last_day
+from bot.language.context.referring import days_ahead, days_more, new_days, new_last_day
 from bot.language.intents import Asked, Intent, Reading, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
@@ -51,6 +51,9 @@ def put_right(message: Message, understanding: Understanding, said: Said, work: 
         and (stretch := when(said, study=False)).get("to")
     ):
         days = {name: day for name, day in stretch.items() if day is not None}
+    named = days_ahead(said, one.start)
+    if not days and one.start == one.end and len(named) == 2 and one.start in named:  # 开庭是15号，8号能来
+        days = {"date": str((named - {one.start}).pop())}
     if "to" not in days or days.get("from") == str(message.today):
         days = new_end(said, {"from": str(one.start), "to": str(one.end)}) or days
     stretch_said = "to" in days and len(list(said.values(DAY))) > 1
@@ -78,7 +81,7 @@ def with_another_reason(message: Message, said: Said, work: Work) -> Understandi
         return None
     why, named = reason(said.part(without_old_values(said.text))), said.known()
     whose = named[0] if named else message.sender
-    said_days = [day for one in each_day(said) if (day := one.glance(Tense.FUTURE)) and day >= message.today]
+    said_days = days_ahead(said, message.today)
     asked = [
         one
         for one in leave.standing(work, whose, message.today, message.today + leave.AHEAD)

@@ -52,7 +52,7 @@ def corrected(
     speaks_for_it = on_record.weight(on_record.of_the_message(said)) if is_weighed(said) else -inf
     if not surely and speaks_for_it < (AT_A_LOSS if _leads_nowhere(read, said) else CLEARLY):
         return None
-    if said.event() is None and (said.says(Cue.TALK) or said.says(Cue.RECTIFYING)):
+    if said.event() is None and (said.says(Cue.TALK) or said.says(Cue.RECTIFYING) or _hands_in(read, said)):
         return None
     own = work.own.last(message.sender.account, message.at - JUST)
     if own is not None and own.kind != "activity" and said.event() is None and said.first(NAME) is None:
@@ -87,6 +87,11 @@ def _is_read_well(message: Message, read: Understanding) -> bool:
     if first.intent is Intent.LOG_MEETING:
         return message.says(Cue.ALL_OTHERS_CAME)
     return not _COUNTED.isdisjoint(first.slots) or ("present" in first.slots and message.says(Cue.HEADS))
+
+
+def _hands_in(read: Understanding, said: Said) -> bool:
+    """缺的是邵鑫、吕霞，补签了，再报上去"""
+    return read.readings[0].intent is Intent.SUBMIT_ITEM and said.says(Cue.HANDS_IT_IN)
 
 
 def _is_another_meeting(said: Said, read: Understanding, record: Logged, slots: Slots) -> bool:

@@ -1,7 +1,7 @@
 """7号为啥延, 方浩什么事由: what is not understood may still name a problem or a request, and how that stands tells most [decision 48]."""
 
 from bot.affairs import leave_requests
-from bot.conversation import problem_named
+from bot.conversation import own_leave, problem_named
 from bot.conversation.router import Message
 from bot.language.intents import WRITES, Intent, Reading, Understanding
 from bot.language.marking.cues import Cue
@@ -26,6 +26,8 @@ def lead(message: Message) -> str:
 
 
 def _of_leave(message: Message, said: Said, work: Work) -> list[Reading]:
+    if said.says(Cue.WHO_ELSE_GRANTS) and own_leave.waits(message, work):
+        return [Reading(Intent.QUERY_OWN, {"what": "leave"})]
     waiting = leave_requests.waiting(work, message.sender, message.today)
     names = [one.person.name for one in waiting if message.particulars.names(one.person.name)]
     is_of_it = names and (said.says(Cue.WHY_AWAY) or said.says(Cue.LEAVE) or said.says(Cue.LEFT_OPEN))
@@ -48,7 +50,7 @@ def _of_problems(message: Message, said: Said, work: Work) -> list[Reading]:
 
 
 def _asks(said: Said) -> bool:
-    return said.puts_a_question or said.says(Cue.WANTS_TO_KNOW)
+    return said.puts_a_question or (said.says(Cue.WANTS_TO_KNOW) and not said.says(Cue.DICTATED))
 
 
 def _said(message: Message) -> Said:

@@ -3,14 +3,15 @@
 Nothing is written by it: a question is answered, a card is shown once more.
 """
 
-from bot.conversation import last_question
+from bot.conversation import last_question, problem_named
 from bot.conversation.last_exchange import AT_ONCE
 from bot.conversation.router import Message
 from bot.conversation.scene import in_scene
 from bot.conversation.which_problem import people_named
 from bot.language.choice.offering import CARDS
 from bot.language.context import anew, in_its_words, naming, standing_apart
-from bot.language.context.pointing import only_a_number
+from bot.language.context.pointing import bare_numbers, may_be_problems, only_a_number
+from bot.language.context.verdicts import verdict
 from bot.language.intents import SAID, WRITES, Intent, PartSaid, Reading, Sure, Understanding, Waiting
 from bot.language.marking.branches import ALL
 from bot.language.marking.cues import Cue
@@ -32,6 +33,8 @@ def asked_anew(
     if waits is not None and (waits.shown or waits.asked_at >= last.asked_at):
         return None
     said, before = _marked(message, message.text), _marked(message, last.question)
+    if (problems := _other_problems(message, alone, said, last, work)) is not None:
+        return problems
     named, were = _branches(message, said), _branches(message, before)
     branch = were[0].branch if len(were) == 1 and not named else ""
     usual = in_scene(message, alone, work, message.reader)
@@ -57,6 +60,22 @@ def asked_anew(
 
 _SLIPS = ([Intent.CHECK_IN], [Intent.REVOKE])
 """嘴瓢了，想问的是党课 has come to none, and 今天，打错了 takes nothing back."""
+
+
+def _other_problems(
+    message: Message, alone: Understanding, said: Said, last: Pending, work: Work
+) -> tuple[Message, Understanding] | None:
+    """5 6也给我看下, after 4号: no branches."""
+    if last.readings[0]["intent"] != Intent.QUERY_ITEMS or _is_clear(alone):
+        return None
+    numbers = may_be_problems(said.words) or (
+        bare_numbers(said.words) if may_be_problems(last.question) else []
+    )
+    cases = [one for one in problem_named.open_ones(message, work) if one.item.number in numbers]
+    if len(cases) < 2 or any(one.intent in WRITES for one in alone.readings) or verdict(said) is not None:
+        return None
+    found = Understanding(tuple(map(problem_named.how_it_stands, cases[:MOST])))
+    return message.about(PartSaid(message.text, found)), found
 
 
 def _at_its_end(message: Message, said: Said, branch: str) -> tuple[Message, Understanding] | None:

@@ -8,6 +8,7 @@ from bot.conversation.router import Message
 from bot.conversation.spoken_of import FRESH, LAST_FEW, shown_last
 from bot.conversation.which_problem import people_named
 from bot.domain.case import Action, Case
+from bot.domain.people import Role
 from bot.domain.rectification import Item
 from bot.language.cards.card_words import reworded, with_the_right_words
 from bot.language.intents import WRITES, Intent, Reading, Understanding
@@ -94,6 +95,22 @@ def of_their_branch(message: Message, understanding: Understanding, work: Work) 
     readings = tuple(
         Reading(one.intent, {**one.slots, "branch": named})
         if one.intent is not Intent.OTHER and one.slots.get("branch", own) in (own, ALL)
+        else one
+        for one in understanding.readings
+    )
+    return replace(understanding, readings=readings)
+
+
+def of_his_own_branch(message: Message, understanding: Understanding) -> Understanding:
+    """两个小组都开了吗, of a secretary who is an inspector as well: of others he asks in so many words."""
+    both = message.sender.roles == {Role.INSPECTOR} and message.sender.offices
+    if not both or message.says(Cue.OF_OTHER_BRANCHES):
+        return understanding
+    readings = tuple(
+        Reading(one.intent, {**one.slots, "branch": message.sender.branch})
+        if one.intent is Intent.QUERY_MISSING
+        and one.slots.get("branch") == ALL
+        and not {"duty", "what"} & set(one.slots)
         else one
         for one in understanding.readings
     )

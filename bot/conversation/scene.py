@@ -7,7 +7,7 @@ from bot import wording
 from bot.affairs import leave
 from bot.affairs.plans import agenda
 from bot.affairs.today import expected, is_for, on_now, to_report
-from bot.conversation import last_step, leave_ruled, problem_named
+from bot.conversation import card_of_a_step, last_step, leave_ruled, own_leave, problem_named
 from bot.conversation.about_problems import of_problems
 from bot.conversation.as_file import as_file
 from bot.conversation.coming_or_not import coming_or_not
@@ -27,12 +27,13 @@ from bot.conversation.leave_again import (
 )
 from bot.conversation.logged_before import corrected, of_a_logged_one
 from bot.conversation.outcomes import of_a_record
+from bot.conversation.own_leave import SOON
 from bot.conversation.own_record import last_own
 from bot.conversation.put_otherwise import put_otherwise
 from bot.conversation.quoting import before_guessing
 from bot.conversation.repeating import for_the_next
 from bot.conversation.router import Message
-from bot.conversation.same_branch import of_their_branch
+from bot.conversation.same_branch import of_his_own_branch, of_their_branch
 from bot.conversation.sequels import of_the_exchange
 from bot.conversation.spoken_of import of_the_last_answer, of_what_was_shown, shown_last
 from bot.conversation.talk_again import with_another_day
@@ -43,9 +44,8 @@ from bot.language.cards.settling import tells_of_somebody, tells_who_was_there
 from bot.language.choice.kinds import is_talk
 from bot.language.choice.offering import is_shown_anyway
 from bot.language.context import replies
-from bot.language.context.referring import can_come_after_all, may_point_back, of_this_day, takes_part
+from bot.language.context.referring import may_point_back, of_this_day
 from bot.language.context.short_way import speaks_for_itself
-from bot.language.exactly.addressing import TO
 from bot.language.exactly.doubts import about_leave, misses_oneself, of_his_own_mark
 from bot.language.exactly.gists import has_gist
 from bot.language.exactly.narrowing import narrowed
@@ -55,7 +55,6 @@ from bot.language.marking import mood
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
 from bot.language.marking.said import Said
-from bot.language.slots.nudging import WORDS
 from bot.language.slots.reports import read_report, turnout_alone, what_lacks
 from bot.language.slots.resolving import is_headed
 from bot.language.understand import Reader
@@ -70,8 +69,8 @@ _UNDOING = ((Reading(Intent.REVOKE),), (Reading(Intent.OTHER, {"kind": "mistake"
 _CHECK_IN = Understanding((Reading(Intent.CHECK_IN),))
 _OF_RECORDS = frozenset({Intent.OTHER, Intent.AMEND, Intent.LOG_MEETING, Intent.MOVE_MEETING})
 """What may be said of the record that was made last."""
-SOON, MOST_SESSIONS = timedelta(days=10), 3
-"""So far ahead, and so many sessions, leave without a day is likely to be of."""
+MOST_SESSIONS = 3
+"""So many sessions leave without a day is likely to be of."""
 OFFERED = timedelta(hours=2)
 
 
@@ -107,6 +106,7 @@ def _with_what_is_known(
         last_step.put_right(message, understanding, said, work)
         or leave_ruled.ruled(message, understanding, said, work)
         or restored(message, said, work)
+        or own_leave.hurried(message, understanding, work)
         or problem_named.asked_about(message, understanding, said, work)
         or problem_named.no_day(message, understanding, said, work)
         or (for_the_next(message, understanding, said, work) if understanding.readings else None)
@@ -120,11 +120,12 @@ def _with_what_is_known(
     )
     if told is not None:
         return told
-    understanding = of_the_last_question(message, of_their_branch(message, understanding, work), work)
+    understanding = of_their_branch(message, of_his_own_branch(message, understanding), work)
+    understanding = of_the_last_question(message, understanding, work)
     if has_gist(understanding):
         return _by_proxy(message, understanding, said, work) or understanding
     completed = of_them_all(message, _completed(message, understanding, said, work, reader), work)
-    return before_guessing(message, completed, work)
+    return before_guessing(message, card_of_a_step.instead_of_a_guess(completed), work)
 
 
 def _lateness_passed_on(message: Message, said: Said, work: Work, reader: Reader) -> Understanding | None:
@@ -181,10 +182,10 @@ def _completed(
         return others
     if takes_back(message, work):
         return Understanding((Reading(Intent.OTHER, {"kind": "mistake"}),))
-    hurried = _own_leave_hurried(message, understanding, work)
+    hurried = own_leave.urged(message, understanding, work)
     if hurried is not None or _is_whole(understanding, message.text):
         return hurried or understanding
-    needless = _needless_leave(message, understanding, said, work)
+    needless = own_leave.needless(message, understanding, said, work)
     if needless is not None:
         return needless
     known = _reported(understanding, said) or of_a_plan(message, understanding, said, work)
@@ -231,29 +232,6 @@ def _guessed(message: Message, understanding: Understanding, reader: Reader) -> 
     return replace(understanding, asked=Asked("没有听懂。您是想……？", choices)) if choices else understanding
 
 
-def _needless_leave(
-    message: Message, understanding: Understanding, said: Said, work: Work
-) -> Understanding | None:
-    """Who can come after all takes back the leave that stands; it is shown before it is done."""
-    unclear = understanding.asked is not None or understanding.readings[0].intent in _NOT_COMING
-    if not unclear or not can_come_after_all(said):
-        return None
-    standing = leave.standing(work, message.sender, message.today, message.today + SOON)
-    named = said.glance(Tense.FUTURE)
-    meant = [one for one in standing if named is None or one.start <= named <= one.end] or standing
-    if not meant:
-        nothing_else = understanding.readings == (Reading(Intent.OTHER),) and takes_part(said)
-        return Understanding((Reading(Intent.OTHER, {"kind": "will come"}),)) if nothing_else else None
-    of_it = [one for one in meant if one.event is None or said.event_code() in (None, one.event)]
-    kind = "can come" if of_it else "not on leave"
-    one = (of_it or meant)[0]
-    on = named if named is not None and one.start <= named <= one.end else one.start
-    return Understanding((Reading(Intent.OTHER, {"kind": kind, "date": on.isoformat()}),))
-
-
-_NOT_COMING = frozenset({Intent.OTHER, Intent.LEAVE})
-
-
 def _reported(understanding: Understanding, said: Said) -> Understanding | None:
     """今天上午的支委会就咱几个，人都到了哈: sounds like a question, and tells who came."""
     asks = understanding.readings[0].intent is Intent.QUERY_MISSING
@@ -278,8 +256,13 @@ def _who_are_there(
     if {"leave", "absent"} & set(reading.slots) or isinstance(reading.slots.get("present"), int):
         return None
     names, event = signed_in(said), said.event_code()
-    if not names or said.glance(Tense.PAST) not in (None, message.today):
+    if not names:
         return None
+    if (day := said.glance(Tense.PAST)) not in (None, message.today):  # never the speaker's own, of that day
+        told = {**reading.slots, "names": names, "date": str(day)}
+        is_logged = any(one.due is not None for one in work.records.on_day(message.sender.branch, day))
+        theirs = Reading(Intent.AMEND if is_logged else Intent.CHECK_IN, told)
+        return Understanding((theirs,)) if reading.intent is Intent.CHECK_IN else None
     now = [
         one for one in on_now(work, message.house, message.sender, message.at) if event in (None, one.event)
     ]
@@ -316,26 +299,6 @@ def _which_leave(message: Message, understanding: Understanding, said: Said, wor
     ]
     offered = tuple(Choice(wording.what_and_when(one), _named(one)) for one in coming[:MOST_SESSIONS])
     return replace(understanding, asked=replace(asked, choices=offered or asked.choices))
-
-
-def _own_leave_hurried(message: Message, understanding: Understanding, work: Work) -> Understanding | None:
-    """你帮我催催他: of a member, who has nothing to ask of others, it is of his own leave."""
-    offered = understanding.asked.choices if understanding.asked is not None else ()
-    intents = [one.intent for choice in offered for one in choice.readings] or [
-        understanding.readings[0].intent
-    ]
-    if intents[0] is not Intent.NOTIFY or {WORDS, TO} & set(understanding.readings[0].slots):
-        return None
-    has_others = message.sender.offices_on(message.today) or message.sender.roles
-    if has_others and not (
-        "him" in understanding.readings[0].slots and replies.awaits_approval(shown_last(message, work))
-    ):
-        return None
-    asked = leave.of_person(work, message.sender, message.today, message.today + SOON)
-    if any(one.state == "pending" for one in asked):
-        return Understanding((Reading(Intent.NOTIFY, {"what": "leave"}),))
-    decided = any(one.state in wording.LEAVE_STATES for one in asked)
-    return Understanding((Reading(Intent.QUERY_OWN, {"what": "leave"}),)) if decided else None
 
 
 def may_be_of_a_leave(message: Message, pending: Pending, work: Work) -> bool:

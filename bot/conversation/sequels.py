@@ -9,7 +9,7 @@ from bot.conversation.last_exchange import Exchange, last_exchange
 from bot.conversation.logged_before import corrected
 from bot.conversation.put_otherwise import with_any_change
 from bot.conversation.router import Message
-from bot.domain.activity import Reason
+from bot.domain.activity import Reason, State
 from bot.language.context import replies
 from bot.language.context.particulars import Tone
 from bot.language.context.referring import is_only_a_day
@@ -176,6 +176,15 @@ def _passed_on(message: Message, read: Understanding, said: Said, last: Exchange
         )
     of_the_approver = named is None or any(name in last.shown for name in whom.get("names", ()))
     waits = replies.awaits_approval(last.shown) and not replies.untold(last.shown)
+    of_something_owed = is_a_reminder and first.slots["what"] not in ("event", "leave")
+    of_a_plan = (
+        last.entry is not None
+        and last.entry.activity is not None
+        and last.entry.activity.state is State.PLANNED
+        and last.entry.mark is None
+    )
+    if of_something_owed or (of_a_plan and is_a_reminder and "names" not in whom):
+        return None
     if waits and not own and (of_the_approver or is_a_reminder):
         return Understanding((Reading(Intent.NOTIFY, {"what": "leave"}),))
     may_be_this = ("event", "leave") if replies.untold(last.shown) else ("event",)

@@ -49,6 +49,7 @@ from bot.language.intents import (
     Settles,
     Understanding,
 )
+from bot.language.marking.cues import Cue
 from bot.language.text.normalise import clean
 from bot.store.pendings import Pending
 from bot.store.work import Work
@@ -281,6 +282,8 @@ def _is_left_behind(
     decides = message.intent in (Intent.APPROVE, Intent.REFUSE) and message.intent not in offered
     takes_none = settled.how is Settles.CANCEL or is_as_before(settled, pending)
     goes_on = settled.how is Settles.ASIDE or takes_back or (decides and takes_none)
+    if message.intent is Intent.REVOKE and waiting.waits(pending).readings[0].intent is Intent.AMEND:
+        return message.says(Cue.TAKES_BACK)  # he was asked what to change, and wants it gone
     return not_of_it.is_a_guess(pending) and goes_on
 
 

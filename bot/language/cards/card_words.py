@@ -204,9 +204,14 @@ def quoted_anew(text: str, waits: Waiting) -> tuple[Reading, ...]:
     changed = []
     for one in waits.readings:
         slot = next((name for name in _SLOTS[found["what"]] if name in one.slots), "")
+        slot = slot or ("note" if _is_of_a_meetings_notice(one) and found["what"] == "内容" else "")
         words = f"{one.slots.get(slot, '') if found['more'] else ''}{found['words']}"
         changed.append(Reading(one.intent, {**one.slots, slot: without_numbers(words)}) if slot else one)
     return tuple(changed) if tuple(changed) != waits.readings else ()
+
+
+def _is_of_a_meetings_notice(card: Reading) -> bool:
+    return card.intent is Intent.NOTIFY and card.slots.get("what") == "event"
 
 
 def _without(reading: Reading, words: str) -> Reading:

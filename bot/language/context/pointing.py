@@ -70,3 +70,10 @@ _DENIED = phrase(rf"不是第?(\d{{1,3}}|[{CHINESE}]{{1,3}})[号条]")
 
 def denied(text: str) -> set[str]:
     return {str(small(one)) for one in _DENIED.findall(text)}
+
+
+_BARE = phrase(r"(?<![\d.])\d{1,2}(?![\d.月日号点个天次分支党])")
+
+
+def bare_numbers(text: str) -> list[str]:
+    return _BARE.findall(text)

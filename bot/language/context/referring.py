@@ -173,9 +173,13 @@ def called_by(text: str) -> str:
     return found[1] if found and not _THE_LAST.search(found[1]) else ""
 
 
-def each_day(said: Said) -> list[Said]:
-    """Every day that is named, by itself."""
-    return [said.part(one) for one in re.findall(DAY, said.text)]
+def days_ahead(said: Said, near: date) -> set[date]:
+    """All that are named; a bare 15号 is of the month that is spoken of."""
+    named = (
+        one.on(max(said.today, near.replace(day=1)) if one.day else said.today, Tense.FUTURE, said.calendar)
+        for one in said.values(DAY)
+    )
+    return {day for day in named if day is not None and day >= said.today}
 
 
 _ONLY_A_DAY = phrase(f"[哦啊是，。 ]*{DAY}[的吧啊。 ]*")

@@ -236,12 +236,15 @@ def _coming(said: Said, asked: Reading) -> Reading:
     slots = {**asked.slots, **_of_group(said)}
     if GIST in slots:
         return asked
+    if said.says(Cue.VOLUNTEERING) and _WHICH_DAY_IT_WAS.search(said.words):
+        return reading(Intent.QUERY_OWN, what="own_service")
     slots |= _not_next_year(said, slots)
     if _WHETHER_STUDY.search(said.words):  # 上午上了党课，下午还学不学
         slots["event"] = Event.FRIDAY_STUDY.value
     return reading(asked.intent, **{**slots, "details": details(said) or None})
 
 
+_WHICH_DAY_IT_WAS = phrase("(?:另|上|那|第)一?[次回]是(?:哪天|几号)")
 _OUR_GROUP = phrase("(?:我们?|咱们?)[那这]个?党?小?组")
 _BOTH_GROUPS = phrase("(?:两个|俩|各个?)党?小?组(?![织长])")
 _OF_ALL_GROUPS = phrase("[两俩各哪别]|其[他它]|支部|都开")

@@ -9,6 +9,7 @@ from bot.language.marking.branches import ALL
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import BRANCH, DAY, EVENT, NAME, PART, PERIOD, TIME
+from bot.language.marking.mood import asks
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
 from bot.language.slots.activities import activity, names_a_service
@@ -364,7 +365,7 @@ _MUST_GO = phrase(
 def _whether_he_must_go(said: Said, understanding: Understanding) -> Understanding | None:
     """支委会我用去不, 三点那会有我没: who is expected stands in the calendar, not in his record."""
     resembles = understanding.readings[0].intent in (Intent.QUERY_OWN, Intent.OTHER, Intent.QUERY_RULE)
-    if not (resembles or understanding.asked) or not said.has(_MUST_GO) or not said.puts_a_question:
+    if not (resembles or understanding.asked) or not said.has(_MUST_GO) or not asks(said.words):
         return None
     if (
         (past := said.glance(Tense.PAST)) is not None

@@ -18,7 +18,9 @@ _SIGNS_IN = phrase(
 _FOR_THEM = phrase(
     f"(?:(?<![别不用要能没])[给帮替][他她]们?俩?|[他她](?:们|{NUMBER})[^我别不没]{{0,10}}给)也?(?:都|补个?)?签(?:上|一下|个?到|了)?[吧啊哈。]*$"
 )
-_IN_HIS_STEAD = phrase("(?<![别不能])(?:代为|[代为替帮给]其)(?:补个?)?签")
+_IN_HIS_STEAD = phrase(
+    f"(?<![别不能])(?:(?:代为|[代为替帮给]其)(?:补个?)?签|[给帮替]{NAME}也(?:补个?)?签(?:上|一?[下个]))"
+)
 _MYSELF = phrase("(?<![帮给跟替让])[我咱]")
 
 
@@ -32,7 +34,7 @@ def signed_in(said: Said) -> list[str]:
     if said.mood is Mood.QUESTION or said.first(NAME) is None or not re.search(_THERE, said.text):
         return []
     if said.has(_IN_HIS_STEAD):
-        return [one.name for one in said.known() if one != said.speaker]
+        return list(dict.fromkeys(one.name for one in said.known() if one != said.speaker))
     is_plain = said.mood is Mood.STATEMENT and (_SIGNS_IN.fullmatch(said.text) or said.has(_FOR_THEM))
     if not is_plain or re.search(f"{ABSENT}|{LEAVE}", said.words):
         return []

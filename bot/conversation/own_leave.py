@@ -1,0 +1,89 @@
+"""催催他; 我又能来了: what somebody says of his own leave without naming it."""
+
+from datetime import timedelta
+
+from bot import wording
+from bot.affairs import leave
+from bot.conversation.router import Message
+from bot.conversation.spoken_of import shown_last
+from bot.domain import permissions
+from bot.language.context import replies
+from bot.language.context.referring import can_come_after_all, takes_part
+from bot.language.exactly.addressing import TO
+from bot.language.intents import Intent, Reading, Understanding
+from bot.language.marking.cues import Cue
+from bot.language.marking.days import Tense
+from bot.language.marking.said import Said
+from bot.language.slots.nudging import WORDS
+from bot.store.work import Work
+
+SOON = timedelta(days=10)
+"""So far ahead, leave without a day is likely to be."""
+
+
+def needless(message: Message, understanding: Understanding, said: Said, work: Work) -> Understanding | None:
+    """Who can come after all takes back the leave that stands; it is shown before it is done."""
+    unclear = understanding.asked is not None or understanding.readings[0].intent in _NOT_COMING
+    if not unclear or not can_come_after_all(said):
+        return None
+    named = said.glance(Tense.FUTURE)
+    standing = leave.standing(
+        work, message.sender, message.today, max(named or message.today, message.today + SOON)
+    )
+    meant = [one for one in standing if named is None or one.start <= named <= one.end] or standing
+    if not meant:
+        nothing_else = understanding.readings == (Reading(Intent.OTHER),) and takes_part(said)
+        return Understanding((Reading(Intent.OTHER, {"kind": "will come"}),)) if nothing_else else None
+    of_it = [one for one in meant if one.event is None or said.event_code() in (None, one.event)]
+    kind = "can come" if of_it else "not on leave"
+    one = (of_it or meant)[0]
+    on = named if named is not None and one.start <= named <= one.end else one.start
+    return Understanding((Reading(Intent.OTHER, {"kind": kind, "date": on.isoformat()}),))
+
+
+_NOT_COMING = frozenset({Intent.OTHER, Intent.LEAVE})
+
+
+def urged(message: Message, understanding: Understanding, work: Work) -> Understanding | None:
+    """你帮我催催他: of a member, who has nothing to ask of others, it is of his own leave."""
+    offered = understanding.asked.choices if understanding.asked is not None else ()
+    intents = [one.intent for choice in offered for one in choice.readings] or [
+        understanding.readings[0].intent
+    ]
+    if intents[0] is not Intent.NOTIFY or {WORDS, TO} & set(understanding.readings[0].slots):
+        return None
+    has_others = message.sender.offices_on(message.today) or message.sender.roles
+    if has_others and not (
+        "him" in understanding.readings[0].slots and replies.awaits_approval(shown_last(message, work))
+    ):
+        return None
+    asked = leave.of_person(work, message.sender, message.today, message.today + SOON)
+    if any(one.state == "pending" for one in asked):
+        return Understanding((Reading(Intent.NOTIFY, {"what": "leave"}),))
+    decided = any(one.state in wording.LEAVE_STATES for one in asked)
+    return Understanding((Reading(Intent.QUERY_OWN, {"what": "leave"}),)) if decided else None
+
+
+def hurried(message: Message, alone: Understanding, work: Work) -> Understanding | None:
+    """催催许立新, who has to decide on his leave, and owes him nothing else."""
+    (told, *others) = alone.readings or (Reading(Intent.OTHER),)
+    if others or told.intent is not Intent.NOTIFY or told.slots.get("what") not in ("event", "leave"):
+        return None
+    approver = permissions.leave_approver(message.roster, message.sender, message.today)
+    if (
+        approver is None
+        or told.slots.get("names") != [approver.name]
+        or {WORDS, "event", "date"} & set(told.slots)
+    ):
+        return None
+    urges = told.slots["what"] == "leave" or message.says(Cue.ONLY_URGES)
+    return (
+        Understanding((Reading(Intent.NOTIFY, {"what": "leave"}),))
+        if urges and waits(message, work)
+        else None
+    )
+
+
+def waits(message: Message, work: Work) -> bool:
+    asked = leave.of_person(work, message.sender, message.today, message.today + leave.AHEAD)
+    return any(one.state == "pending" for one in asked)
