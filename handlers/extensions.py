@@ -90,14 +90,14 @@ def grant(message: Message, work: Work) -> Reply | Proposal | Question:
     until = day_of(message, "until")
     if meant.case.request is None and meant.case.being_worked_on and not _just_granted(message, meant.case):
         return Reply(_nobody_has_asked(message, meant.case))
+    if until is not None and meant.case.granted[-1:] == [until]:
+        return Reply(f"{problems.label(meant.case.item)}的期限就是{wording.day_of_week(until)}，没有改动。")
     if which_problem.is_guessed(message):
         request = meant.case.request
         wanted = until or (request.until if request is not None else None)
         to = (("延期至", wording.day_of_week(wanted)),) if wanted is not None else ()
         facts = (*which_problem.described(message, meant.case), *to)
         return which_problem.propose(message, meant.case, "同意延期", facts)
-    if until is not None and meant.case.granted[-1:] == [until]:
-        return Reply(f"{problems.label(meant.case.item)}的期限就是{wording.day_of_week(until)}，没有改动。")
     note = str(message.slots.get("note", ""))
     case = extensions.grant(work, message.house, message.sender, meant.case, note, message.at, until)
     return Reply(_decided(message, case), done="已同意")

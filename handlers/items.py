@@ -66,7 +66,8 @@ def _proof(message: Message, work: Work, case: Case) -> Reply:
     to = message.address.private
     shown = evidence.show(work, message.house, message.sender, case, to, message.at)
     if not shown:
-        return Reply(_no_proof(case, len(work.evidence.of_item(case.item.id))))
+        what_was_said = f"\n{_history(message, work, case)}" if message.says(Cue.HISTORY) else ""
+        return Reply(_no_proof(case, len(work.evidence.of_item(case.item.id))) + what_was_said)
     return Reply(f"{problems.label(case.item)}的佐证材料{shown}件，随后发给您。")
 
 

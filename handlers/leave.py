@@ -231,6 +231,8 @@ def _meant(message: Message, work: Work) -> list[Leave] | Question:
     fitting = [
         one for one in fitting if one.leave.start == day_of(message)
     ] or fitting  # as the buttons name them
+    his = [one for one in waiting if one.person.name == name and _is_of_day(one.leave, day_of(message))]
+    fitting = fitting or (his if len(his) == 1 and message.says(Cue.BECAUSE) else [])
     if not fitting:
         raise NoLeaveWaits
     # two sessions of one day are one absence

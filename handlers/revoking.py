@@ -1,5 +1,6 @@
 """撤销: taking back what one has recorded oneself; never another record than the one that is named."""
 
+from dataclasses import replace
 from datetime import date, timedelta
 
 from bot import wording
@@ -7,6 +8,7 @@ from bot.affairs import leave, problems, records
 from bot.affairs.records import REVOCABLE
 from bot.chat import Reply
 from bot.conversation import less_leave, whom
+from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.own_record import described
 from bot.conversation.router import Message, Proposal, Question, Router
 from bot.conversation.slots import day_of, event_of
@@ -28,6 +30,9 @@ AHEAD = timedelta(days=180)
 
 @routes.on(Intent.REVOKE, title="撤销", examples=("刚才那条撤销",))
 def revoke(message: Message, work: Work) -> Reply | Proposal | Question:
+    message = replace(
+        message, slots={name: one for name, one in message.slots.items() if name != SHOWN_FIRST}
+    )
     since = message.at - REVOCABLE
     entry = work.own.last(message.sender.account, since)
     case = problems.last_step(work, message.sender, since)

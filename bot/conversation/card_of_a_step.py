@@ -27,6 +27,8 @@ def settled(message: Message, alone: Understanding, said: Said, waits: Waiting, 
         return _with(card, item=int(number))
     if said.asks:
         return None
+    if _is_said_in_full(alone, card):
+        return Settled(Settles.AMEND, (Reading(card.intent, {**card.slots, **alone.readings[0].slots}),))
     if note := notes.dictated(said, str(card.slots.get("note", ""))):
         return _with(card, note=note)
     return _of_another(message, alone, said, card, work)
@@ -48,6 +50,11 @@ def instead_of_a_guess(read: Understanding) -> Understanding:
 def number_on(card: Reading) -> str:
     item = card.slots.get("item")
     return str(item["number"]) if isinstance(item, dict) and "number" in item else str(item)
+
+
+def _is_said_in_full(alone: Understanding, card: Reading) -> bool:
+    told = alone.readings[0] if len(alone.readings) == 1 and alone.asked is None else Reading(Intent.OTHER)
+    return told.intent is card.intent and number_on(told) == number_on(card) and "until" in told.slots
 
 
 def _is_that_one(message: Message, card: Reading, work: Work) -> bool:

@@ -56,7 +56,9 @@ def as_known(
         return Settled(Settles.CANCEL)
     if some := _only_some(said, waits):
         return Settled(Settles.AMEND, some)
-    if _is_none_of_its_words(understanding, said, waits) or _is_said_anew(understanding, said, waits):
+    if any(
+        own(understanding, said, waits) for own in (_is_none_of_its_words, _is_said_anew, _is_another_meeting)
+    ):
         return Settled(Settles.NEW)
     named = card_of_a_step.settled(message, understanding, said, waits, work)
     named = named or _by_its_name(message, said, waits) or _its_branch(said, waits)
@@ -202,6 +204,17 @@ def _is_none_of_its_words(alone: Understanding, said: Said, waits: Waiting) -> b
     return (is_planned or is_whole or is_to_log) and WORDS in card.slots
 
 
+def _is_another_meeting(alone: Understanding, said: Said, waits: Waiting) -> bool:
+    """A 党课 with its own day and hour is not the topic of the 支委会 that is being moved."""
+    told = alone.readings[0] if alone.readings else Reading(Intent.OTHER)
+    is_planned = told.intent is Intent.PLAN_MEETING and {"event", "date", "time"} <= set(told.slots)
+    of_another = all(
+        one.intent is Intent.MOVE_MEETING and one.slots.get("event") != told.slots.get("event")
+        for one in waits.readings
+    )
+    return is_planned and of_another and not said.says(Cue.SLIPPED)
+
+
 def _is_said_anew(alone: Understanding, said: Said, waits: Waiting) -> bool:
     """我重新说一遍…, dictated without a pause."""
     is_whole = alone.asked is None and [one.intent for one in alone.readings[:1]] == [
@@ -286,6 +299,8 @@ _NEVER_IN_PASSING = frozenset({Intent.EXPORT, Intent.LOG_ACTIVITY, Intent.LOG_DU
 
 def _by_its_name(message: Message, said: Said, waits: Waiting) -> Settled | None:
     """刚才6号确认, 于到那个确认哈: a yes, where all that it names is on the card."""
+    if said.says(Cue.SEND_IT) and waits.readings[0].intent is Intent.NOTIFY:
+        return Settled(Settles.CONFIRM, waits.readings)
     if not said.says(Cue.CONFIRMS_THAT):
         return None
     named = [*may_be_problems(said.words), *(one.name for one in said.known())]

@@ -15,6 +15,7 @@ from bot.conversation.spoken_of import before_his_eyes
 from bot.conversation.which_problem import likest, people_named, pointed_at, short
 from bot.domain.people import Role
 from bot.language.choice.labels import label
+from bot.language.context.referring import days_ahead
 from bot.language.context.replies import problems_in
 from bot.language.context.verdicts import (
     Verdict,
@@ -98,7 +99,7 @@ def of_a_decision(
         return None  # whatever waits, it is another branch's
     matters = {one.matter for one in waiting}
     said_to_it = verdict(said) or _SAYS.get(first.intent)
-    if gives_time(said) and Matter.EXTENSION in matters and said_to_it is not Verdict.NO:
+    if gives_time(said) and Matter.EXTENSION in matters and verdict(said) is not Verdict.NO:
         said_to_it = Verdict.YES
     elif first.intent in _OF_VERIFYING and Matter.VERIFICATION not in matters:
         # whose it is, is said at once
@@ -212,6 +213,10 @@ def _is_of_leave(message: Message, first: Reading, work: Work, named: Sequence[T
 
 def _reading(one: ToDecide, said: Said, said_to_it: Verdict, *, certain: bool) -> Reading:
     day = until(said) if one.matter is Matter.EXTENSION and gives_time(said) else None
+    if day is None and one.matter is Matter.EXTENSION and said_to_it is Verdict.YES and one.case.request:
+        others = _days_beside(said, one.case.item.number) - {one.case.request.until}
+        if others:  # a day is named, and it is not the one that was asked for: he sees which is taken
+            day, certain = max(others), False
     if day is not None:
         said_to_it = Verdict.YES  # 最多给到1月4号
     intent, what = (_YES if said_to_it is Verdict.YES else _NO)[one.matter]
@@ -224,6 +229,11 @@ def _reading(one: ToDecide, said: Said, said_to_it: Verdict, *, certain: bool) -
         "until": day.isoformat() if day is not None else "",
     }
     return Reading(intent, {name: value for name, value in slots.items() if value})
+
+
+def _days_beside(said: Said, number: str) -> set[date]:
+    """Those that are named, but for the problem's number."""
+    return {day for day in days_ahead(plainly(said), said.today) if str(day.day) != number}
 
 
 def _exactly(one: ToDecide, *, guessed: bool = False) -> dict[str, object]:
@@ -271,8 +281,12 @@ def _put_right(message: Message, first: Reading, said: Said, work: Work) -> Read
     numbers = numbers or theirs
     if day is None or len(numbers) != 1:
         return None
+    case = work.cases.get(numbers[0])
+    others = _days_beside(said, numbers[0]) - set(case.granted[-1:] if case is not None else ())
+    if len(others) == 1 and day not in others:  # 我说的是30号，谁让你批到5号的
+        day, guessed = others.pop(), {"guessed": True}
     slots = {"what": "extension", "item": {"number": numbers[0], **guessed}, "until": day.isoformat()}
-    return Reading(Intent.APPROVE, slots) if work.cases.get(numbers[0]) is not None else None
+    return Reading(Intent.APPROVE, slots) if case is not None else None
 
 
 def _granted_today(message: Message, numbers: Sequence[str], work: Work) -> bool:

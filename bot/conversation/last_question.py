@@ -18,7 +18,7 @@ from bot.language.context.following import (
     thing,
     wanted_more,
 )
-from bot.language.context.pointing import only_points
+from bot.language.context.pointing import may_be_problems, only_points
 from bot.language.intents import Intent, Reading, Slots, Understanding
 from bot.language.marking.branches import ALL
 from bot.language.marking.cues import Cue
@@ -100,6 +100,8 @@ def continued(message: Message, waits: Pending | None, work: Work, reader: Reade
     before = asked_last(message, work)
     if only_points(text) and (before is None or before.intent is Intent.QUERY_ITEMS):
         return replace(message, text=text, intent=Intent.QUERY_ITEMS, slots={})
+    if before is not None and before.intent is Intent.QUERY_ITEMS and len(may_be_problems(text)) > 1:
+        return None
     if instead := meant_instead(text):
         if last is None or before is None or work.own.last(message.sender.account, last.asked_at) is not None:
             return None  # it may be of what he recorded since

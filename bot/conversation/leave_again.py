@@ -54,7 +54,7 @@ def put_right(message: Message, understanding: Understanding, said: Said, work: 
     named = days_ahead(said, one.start)
     if not days and one.start == one.end and len(named) == 2 and one.start in named:  # 开庭是15号，8号能来
         days = {"date": str((named - {one.start}).pop())}
-    if "to" not in days or days.get("from") == str(message.today):
+    elif "to" not in days or days.get("from") == str(message.today):
         days = new_end(said, {"from": str(one.start), "to": str(one.end)}) or days
     stretch_said = "to" in days and len(list(said.values(DAY))) > 1
     if not stretch_said and length is not None and length.days and said.says(Cue.ONLY_SO_LONG):

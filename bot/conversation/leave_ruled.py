@@ -30,7 +30,8 @@ _MAY_BE = frozenset({Intent.OTHER, Intent.AMEND, Intent.QUERY_RULE, Intent.REVOK
 
 def ruled(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
     """None where the words say all that is needed, or are of something else."""
-    if not alone.readings or said.asks or not (message.sender.offices or message.sender.roles):
+    asks = said.asks and not said.says(Cue.TAKE_IT_BACK)
+    if not alone.readings or asks or not (message.sender.offices or message.sender.roles):
         return None
     unclear = alone.asked is not None or alone.sure is not Sure.QUITE
     if not (unclear or _MAY_BE.issuperset(one.intent for one in alone.readings)):
@@ -47,6 +48,18 @@ def ruled(message: Message, alone: Understanding, said: Said, work: Work) -> Und
     return Understanding(tuple(found)) if found else None
 
 
+def why_away(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
+    """他明天请假是什么原因, of somebody whose request waits for the speaker: that request, and not anybody's year."""
+    first = alone.readings[0] if len(alone.readings) == 1 else Reading(Intent.OTHER)
+    of_him = first.intent is Intent.WHOAMI or first.slots.get("what") == "colleague_year"
+    may_be = first.intent is Intent.QUERY_OWN or of_him
+    if not may_be or not said.says(Cue.LEAVE) or not said.known() or said.says(Cue.OF_THE_YEAR):
+        return None
+    names = [one.person.name for one in leave_requests.waiting(work, message.sender, message.today)]
+    named = [name for name in names if _is_named(message, said, name)]
+    return Understanding((reading(Intent.QUERY_MISSING, duty="leave", waiting=named),)) if named else None
+
+
 def _anew(
     message: Message, said: Said, before: Sequence[Ruling], waiting: Sequence[Request], work: Work
 ) -> list[Reading]:
@@ -58,13 +71,14 @@ def _anew(
     ruled_on = next((one for one in before if _is_named(message, said, one.person.name)), None)
     own = last_own(message, work)
     is_last = own is None or own.at < last.at
+    if message.intent is Intent.REVOKE and ruled_on is not None and not named:
+        return [reading(Intent.REVOKE, what="ruling", leave=ruled_on.leave.id)]
     if named:
         is_just = is_last and message.at - last.at <= JUST and rulings.only_names(said)
         return _for_others(said, last, named) if is_just and grants is None else []
     if grants is None:
-        of_it = ruled_on or (last if is_last and not message.slots and not said.known() else None)
-        takes_back = of_it is not None and message.intent is Intent.REVOKE
-        return [reading(Intent.REVOKE, what="ruling", leave=of_it.leave.id)] if of_it and takes_back else []
+        takes_back = message.intent is Intent.REVOKE and is_last and not message.slots and not said.known()
+        return [reading(Intent.REVOKE, what="ruling", leave=last.leave.id)] if takes_back else []
     of_him = is_last and message.at - last.at <= LATELY and not said.known() and rulings.relents(said.words)
     meant = ruled_on or (last if of_him else None)
     if meant is None or grants == (meant.leave.state == "approved"):
@@ -87,10 +101,14 @@ def _of_those_shown(
     names = {one.person.name for one in waiting}
     put_off = {name for name in names if rulings.puts_off(said.words, name)}
     is_read = first.intent in _VERDICTS.values() and first.slots.get("name") in names - put_off | {"all"}
-    if grants is None or is_read or len(alone.readings) > 1:
-        return []
     named = [one for one in waiting if _is_named(message, said, one.person.name)]
     meant = [one for one in named if one.person.name not in put_off]
+    as_read = {one.slots.get("name") for one in alone.readings} if alone.asked is None else set()
+    if grants is not None and meant and put_off and "all" not in as_read:
+        is_right = as_read == {one.person.name for one in meant}
+        return [] if is_right else [_verdict(one, grants=grants) for one in meant]
+    if grants is None or is_read or len(alone.readings) > 1:
+        return []
     if meant:
         is_misread = first.intent is Intent.REVOKE or (
             first.intent in _VERDICTS.values() and "name" in first.slots

@@ -15,7 +15,9 @@ def things(message: Message, alone: Understanding, work: Work) -> list[Reading]:
     """Questions about them; none where he may want something done, and has been offered that."""
     said = _said(message)
     offered = [one for choice in alone.asked.choices for one in choice.readings] if alone.asked else []
-    may_want = not _asks(said) and any(one.intent in WRITES for one in offered)
+    may_want = not (said.asks or said.says(Cue.ONLY_TO_SEE) or said.says(Cue.WHY_AWAY)) and any(
+        one.intent in WRITES for one in offered
+    )
     if message.address.chat or message.tap is not None or may_want:
         return []
     return _of_leave(message, said, work) or _of_problems(message, said, work)
@@ -36,8 +38,11 @@ def _of_leave(message: Message, said: Said, work: Work) -> list[Reading]:
 
 def _of_problems(message: Message, said: Said, work: Work) -> list[Reading]:
     cases = problem_named.named(message, said, work)
-    if said.says(Cue.OF_OTHER_DAYS) and not said.says(Cue.OF_PROBLEMS):
+    of_a_session = said.says(Cue.LEAVE) or said.says(Cue.OF_HIS_STUDY)
+    if of_a_session and not said.says(Cue.OF_PROBLEMS):
         return []
+    if not cases and said.says(Cue.OVERDUE) and message.sender.roles:
+        return [Reading(Intent.QUERY_ITEMS, {"state": "overdue"})]
     if not cases and said.says(Cue.EXTENSION) and not said.says(Cue.IS_IT_POSSIBLE):
         branch = said.branch_name(default=False)
         asked = [one for one in problem_named.open_ones(message, work) if one.request is not None]

@@ -10,6 +10,7 @@ from bot.chat import Reply
 from bot.conversation import waiting
 from bot.conversation.completing import INSTEAD
 from bot.conversation.deciding import DECIDES
+from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.handling import Unwanted, own_matter
 from bot.conversation.joining import joined
 from bot.conversation.last_step import INSTEAD_OF
@@ -41,11 +42,21 @@ def is_behind_him(message: Message, alone: Understanding, card: Pending, how: Se
     """不对，是昨天 puts right what he has recorded since, where it can; and of yesterday's card he is not reminded."""
     if how is Settles.ASIDE:
         return card.asked_at.date() != message.today and not is_polite(message.text)
+    if how is Settles.AMEND and _has_nothing_to_change(message, card):
+        return True
     if how is not Settles.AMEND or not _has_gone_on(message, card, work):
         return False
     meant = in_scene(message, alone, work, message.reader)
     takes_back = all(kept["intent"] == Intent.REVOKE for kept in card.readings)
     return takes_back or any(not _PUT_RIGHT.isdisjoint(one.slots) for one in meant.readings)
+
+
+def _has_nothing_to_change(message: Message, card: Pending) -> bool:
+    """On a card of verdicts on leave a name is put right in so many words; on one of 撤销 alone, nothing is."""
+    readings = waiting.waits(card).readings
+    if all(one.intent in DECIDES and one.slots.get("what") == "leave" for one in readings):
+        return not (message.says(Cue.SLIPPED) or message.says(Cue.LEFT_OPEN) or message.says(Cue.ONLY_SOME))
+    return all(one.intent is Intent.REVOKE and SHOWN_FIRST in one.slots for one in readings)
 
 
 def is_done(message: Message, card: Pending, work: Work) -> bool:
@@ -91,7 +102,7 @@ def behind_a_yes(message: Message, card: Pending, work: Work) -> tuple[Message, 
         {"item", "name"} & set(one.slots) for one in meant.readings
     )
     asks = only_asks(meant) and other.says(Cue.WANTS_TO_KNOW) and not other.says(Cue.OF_WHAT_IS_SHOWN)
-    is_plain = meant.asked is None and meant.sure is Sure.QUITE and deeds.isdisjoint(on_card)
+    is_plain = meant.asked is None and meant.sure is Sure.QUITE and deeds.isdisjoint(on_card - DECIDES)
     return (other, part.understanding) if is_plain and (is_a_step or asks) else None
 
 

@@ -3,12 +3,15 @@
 from collections.abc import Sequence
 
 from bot.affairs import problems
+from bot.affairs.records import REVOCABLE
+from bot.conversation.for_others import shown_first
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import shown_last
 from bot.domain.case import Case
 from bot.language.context import pointing
 from bot.language.context.replies import numbers_in
 from bot.language.intents import WRITES, Intent, Reading, Understanding
+from bot.language.marking.branches import ALL
 from bot.language.marking.cues import Cue
 from bot.language.marking.items import numbered
 from bot.language.marking.said import Said
@@ -26,8 +29,9 @@ def named(message: Message, said: Said, work: Work) -> list[Case]:
     """The open ones whose number is said; else those whose matter is, at the branch that is named."""
     cases = open_ones(message, work)
     branch = said.branch_name(default=False)
-    theirs = [case for case in cases if case.item.branch == branch] or cases
-    return by_number(said, cases) or _by_words(said.words, theirs)
+    alike = by_words(said.words, [case for case in cases if branch in (None, ALL, case.item.branch)])
+    ours = [case for case in alike if case.item.branch == message.sender.branch]
+    return by_number(said, cases) or ours or alike
 
 
 def open_ones(message: Message, work: Work) -> list[Case]:
@@ -41,7 +45,7 @@ def by_number(said: Said, cases: Sequence[Case]) -> list[Case]:
     return [case for case in cases if case.item.number in numbers]
 
 
-def _by_words(words: str, cases: Sequence[Case], least: int = 1) -> list[Case]:
+def by_words(words: str, cases: Sequence[Case], least: int = 1) -> list[Case]:
     """Two that are worded alike are both meant."""
     texts = {case.item.problem for case in cases}
     telling = {text: telling_pairs(text, list(texts - {text})) for text in texts}
@@ -54,15 +58,18 @@ def asked_about(message: Message, alone: Understanding, said: Said, work: Work) 
         return None
     first, branch = alone.readings[0], said.branch_name(default=False)
     asks = said.asks or said.says(Cue.ONLY_TO_SEE) or said.says(Cue.WHETHER_PUT_RIGHT)
-    if (
-        not asks
-        or first.intent not in _MAY_RESEMBLE
-        or not (numbered(said) or (branch and message.sender.roles))
-    ):
+    is_that_one = said.says(Cue.SAYS_THAT_ONE) and (
+        first.intent is Intent.QUERY_ITEMS or said.says(Cue.PAPERS)
+    )
+    is_named = numbered(said) or (branch and message.sender.roles) or is_that_one
+    if not asks or first.intent not in _MAY_RESEMBLE or not is_named:
         return None
     cases = open_ones(message, work)
     theirs = [case for case in cases if case.item.branch == branch]
-    meant = by_number(said, cases) if said.says(Cue.SAYS_PROBLEM) else _by_words(said.words, theirs, SEVERAL)
+    meant = by_number(said, cases) if said.says(Cue.SAYS_PROBLEM) else by_words(said.words, theirs, SEVERAL)
+    if not meant and is_that_one:
+        alike = by_words(said.words, theirs or cases)
+        meant = [case for case in alike if case.item.number in numbers_in(shown_last(message, work))] or alike
     return Understanding((how_it_stands(meant[0]),)) if len(meant) == 1 else None
 
 
@@ -80,6 +87,9 @@ def no_day(message: Message, alone: Understanding, said: Said, work: Work) -> Un
         return None
     found = message.reader.closely(pointing.as_problems(said.words), message.sender, message.at)
     first, item = found.readings[0], {"number": numbers[0], "guessed": True}
+    last = problems.last_step(work, message.sender, message.at - REVOCABLE)
+    if alone.readings[0].intent is Intent.REVOKE and last is not None and last.item.number == numbers[0]:
+        return Understanding((shown_first(Reading(Intent.REVOKE)),))
     if found.asked is None and first.intent in OF_ITEMS & WRITES and not said.asks:
         return Understanding((Reading(first.intent, {**first.slots, "item": item}),))
     return Understanding((Reading(Intent.QUERY_ITEMS, {"item": item}),))

@@ -7,10 +7,12 @@ from bot.conversation import last_question, problem_named
 from bot.conversation.last_exchange import AT_ONCE
 from bot.conversation.router import Message
 from bot.conversation.scene import in_scene
+from bot.conversation.spoken_of import shown_last
 from bot.conversation.which_problem import people_named
 from bot.language.choice.offering import CARDS
 from bot.language.context import anew, in_its_words, naming, standing_apart
 from bot.language.context.pointing import bare_numbers, may_be_problems, only_a_number
+from bot.language.context.replies import problems_in
 from bot.language.context.verdicts import verdict
 from bot.language.intents import SAID, WRITES, Intent, PartSaid, Reading, Sure, Understanding, Waiting
 from bot.language.marking.branches import ALL
@@ -68,9 +70,8 @@ def _other_problems(
     """5 6也给我看下, after 4号: no branches."""
     if last.readings[0]["intent"] != Intent.QUERY_ITEMS or _is_clear(alone):
         return None
-    numbers = may_be_problems(said.words) or (
-        bare_numbers(said.words) if may_be_problems(last.question) else []
-    )
+    of_one = len(problems_in(shown_last(message, work))) == 1
+    numbers = may_be_problems(said.words) or (bare_numbers(said.words) if of_one else [])
     cases = [one for one in problem_named.open_ones(message, work) if one.item.number in numbers]
     if len(cases) < 2 or any(one.intent in WRITES for one in alone.readings) or verdict(said) is not None:
         return None

@@ -105,6 +105,7 @@ def _with_what_is_known(
     told = (
         last_step.put_right(message, understanding, said, work)
         or leave_ruled.ruled(message, understanding, said, work)
+        or leave_ruled.why_away(message, understanding, said, work)
         or restored(message, said, work)
         or own_leave.hurried(message, understanding, work)
         or problem_named.asked_about(message, understanding, said, work)

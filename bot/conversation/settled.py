@@ -5,6 +5,7 @@ from bot.conversation import set_aside, waiting, whom
 from bot.conversation.for_others import shown_first
 from bot.conversation.handling import own_matter, together
 from bot.conversation.joining import joined
+from bot.conversation.not_of_it import is_a_guess
 from bot.conversation.router import Message
 from bot.conversation.scene import may_be_of_a_leave
 from bot.domain.refusal import Refusal
@@ -54,9 +55,14 @@ def what_comes_of_it(
                 if pending.shown
                 else _with_its_term(settled, understanding)
             )
-            return together(message, list(readings), work)
+            return together(message, [_seen_first(one, pending) for one in readings], work)
     except Refusal as refused:  # it has been answered: to go on asking would swallow what is said next
         return whom.refusal(message, refused)
+
+
+def _seen_first(one: Reading, question: Pending) -> Reading:
+    """撤回请假或登记, on a button of a guess, does not say what would go."""
+    return shown_first(one) if one.intent is Intent.REVOKE and is_a_guess(question) else one
 
 
 def _with_its_term(settled: Settled, alone: Understanding) -> tuple[Reading, ...]:

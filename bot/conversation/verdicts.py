@@ -2,9 +2,11 @@
 
 from bot import wording
 from bot.affairs import leave_requests
+from bot.conversation.for_others import shown_first
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import shown_last
 from bot.language.choice.offering import SAY_YES, shall_i
+from bot.language.context import rulings
 from bot.language.context.replies import is_of_leave
 from bot.language.intents import Asked, Intent, Reading, Understanding
 from bot.language.marking.cues import Cue
@@ -46,6 +48,8 @@ def on_requests(
         and is_of_leave(shown_last(message, work))
     ):
         return Understanding(tuple(found))  # 那同意, of the request before his eyes
+    if any(rulings.puts_off(message.text, one.slots["name"]) for one in found if "name" in one.slots):
+        found = [shown_first(one) for one in found]
     meant = [one for one in found if "name" in one.slots or (decides and {"date", "event"} & set(one.slots))]
     return Understanding(tuple(meant)) if meant and meant == found else None
 

@@ -12,6 +12,7 @@ from itertools import compress
 from bot import wording
 from bot.affairs import problems
 from bot.conversation.for_others import SHOWN_FIRST
+from bot.conversation.problem_named import by_words
 from bot.conversation.router import Message, Proposal, Question
 from bot.conversation.spoken_of import shown_last
 from bot.domain.case import Case
@@ -204,9 +205,16 @@ def _by_number(message: Message, work: Work, number: str, fits: Fits) -> Meant |
     if len(fitting) > 1 and not message.confirmed and not _says_number(message.text, number):
         return _which(message, work, fitting)
     candidates = fitting or list(either.values())
+    if not candidates and len(alike := _by_its_matter(message, work, fits)) == 1:
+        return Meant(alike[0], certain=False, spoken_of=True)  # 展板24号来不及: the number was a day
     if not candidates:
         raise NoSuchItem(f"{number}号" if number.isdecimal() else number)
     return Meant(candidates[0], certain=True)
+
+
+def _by_its_matter(message: Message, work: Work, fits: Fits) -> list[Case]:
+    seen = problems.visible(work, message.sender) if message.intent in _SHOW_A_GUESS else []
+    return by_words(message.said, [case for case in seen if fits(case)])
 
 
 def _says_number(text: str, number: str) -> bool:

@@ -11,8 +11,9 @@ _NO = phrase("不(?:同意|批|准(?![时备确])|给假?|让[他她]去|能[请
 _YES = phrase(
     "(?<![没未待不别])(?:同意|批[了准掉吧]|[准给]假|准了|准[他她])|给[他她]们?批|让[他她]们?(?:去|请|歇)(?:吧|嘛|呗|好了|$|[，。 ])"
 )
-_LATER = "先放|放一?放|先不|先别|再[说问看]|(?<=.)等[等一我]|缓一?缓"
-_PUT_OFF = phrase(f"[^，。 吧]{{0,8}}(?:{_LATER})[^，。 ]{{0,3}}")
+_LATER = "先放|放一?放|先不|先别|再[说讲问看]|(?<=.)等[等一我]|缓一?缓"
+_PUT_OFF = phrase(f"(?:(?![批准]了|同意)[^，。 吧了]){{0,8}}(?:{_LATER})[^，。 ]{{0,3}}")
+_HE_IS_PUT_OFF = phrase(f"[^，。]{{0,8}}，[^，。]{{0,6}}(?:{_LATER})")
 _LIKEWISE = phrase("也|一[起块并]|还有|同样|一样")
 _RELENTS = phrase("算了|还是|改[成为]|不对|错了|等[等下会]|收回")
 _BESIDE_NAMES = phrase(
@@ -30,7 +31,10 @@ def grants(words: str) -> bool | None:
 
 
 def puts_off(words: str, name: str) -> bool:
-    return any(name in one for one in _PUT_OFF.findall(words))
+    """孙涛的先放一放; 孙涛的时间还早，等我问过他再说."""
+    behind = words.partition(name)[2]
+    of_him = _HE_IS_PUT_OFF.match(behind) is not None and grants(behind) is None
+    return of_him or any(name in one for one in _PUT_OFF.findall(words))
 
 
 def is_likewise(words: str) -> bool:
