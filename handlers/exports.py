@@ -7,7 +7,6 @@ from bot import wording
 from bot.affairs import checkin_codes
 from bot.affairs.exports import WantedDocument, next_session
 from bot.chat import Document, Picture, Reply
-from bot.conversation import whom
 from bot.conversation.router import Audience, Message, Router
 from bot.conversation.slots import day_of, event_of, period_of
 from bot.documents.checkin_code import as_picture
@@ -42,10 +41,9 @@ def send_document(message: Message, work: Work) -> Reply:
     try:
         wanted = _wanted(message, work, name)
         documents = export(work, message.house, name, wanted)
-    except NotAllowed:
-        if name not in OF_PROBLEMS or Role.INSPECTOR not in message.sender.roles:
-            raise
-        return Reply(f"这张表由{whom.office(message)}导出。在这里看，可以问“这次检查的整改情况”。")
+    except NotAllowed as refused:
+        of_other_branches = name in OF_PROBLEMS and Role.INSPECTOR in message.sender.roles
+        raise (NotAllowed("机关党委办公室") if of_other_branches else refused) from None
     what = f"{wanted.time}{FORMS[name].title}"
     whose = documents[0].name.partition("_")[0] if len(documents) == 1 else WHOLE
     return Reply(_sent(f"{whose}{what}", documents), document=as_one(documents, f"{whose}{what}"))

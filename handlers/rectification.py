@@ -15,6 +15,7 @@ from bot.domain.people import Person
 from bot.domain.refusal import NotFound
 from bot.language.intents import Intent
 from bot.language.marking.cues import Cue
+from bot.language.text.likeness import share_in
 from bot.store.work import Work
 
 routes = Router()
@@ -66,14 +67,17 @@ def plan(message: Message, work: Work) -> Reply | Proposal | Question:
     if isinstance(meant, Question):
         return meant
     responsible = _responsible(message, meant.case)
-    until = message.slots.get("due_on")
+    until, measures = message.slots.get("due_on"), str(message.slots.get("note", ""))
+    measures = (
+        "" if responsible and share_in(measures, meant.case.item.problem) == 1 else measures
+    )  # 公开栏归李强
     if which_problem.is_guessed(message) or meant.spoken_of:
-        told = (("责任人", responsible.name if responsible else ""), ("措施", message.slots.get("note", "")))
+        told = (("责任人", responsible.name if responsible else ""), ("措施", measures))
         by_then = (("计划完成", wording.day_of_week(date.fromisoformat(str(until)))),) if until else ()
         facts = (("问题", problems.label(meant.case.item)), *(one for one in told if one[1]), *by_then)
         return which_problem.propose(message, meant.case, "整改安排", facts)
     case = rectification.plan(
-        work, message.house, message.sender, meant.case, str(message.slots.get("note", "")), message.at,
+        work, message.house, message.sender, meant.case, measures, message.at,
         until=date.fromisoformat(str(until)) if until else None,
         responsible=responsible,
     )  # fmt: skip

@@ -7,7 +7,7 @@ from bot import wording
 from bot.affairs import leave, problems, records
 from bot.affairs.records import REVOCABLE
 from bot.chat import Reply
-from bot.conversation import less_leave, whom
+from bot.conversation import less_leave, which_problem, whom
 from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.own_record import described
 from bot.conversation.router import Message, Proposal, Question, Router
@@ -58,6 +58,8 @@ def revoke(message: Message, work: Work) -> Reply | Proposal | Question:
     if case is not None and (
         of_a_problem or (not names_one and (entry is None or entry.recorded_at < case.steps[-1].at))
     ):
+        if not message.confirmed and (which := _which_step(work, case)) is not None:
+            return which
         if not (message.confirmed or entry is None or entry.recorded_at < case.steps[-1].at) or names_one:
             return Proposal(
                 f"撤销{problems.last_done(case)}", (("支部", case.item.branch),), {}, correctable=False
@@ -80,6 +82,35 @@ def revoke(message: Message, work: Work) -> Reply | Proposal | Question:
         )
     taken_back = records.take_back(work, message.sender, message.at, event=event, on=on)
     return Reply(f"已撤销：{_in_full(taken_back)}。{_leave_again(message, work, taken_back)}")
+
+
+@routes.on(Intent.REVOKE, title="撤销整改中的一步", about="step", in_group=wording.IN_PRIVATE)
+def take_back_a_step(message: Message, work: Work) -> Reply | Proposal:
+    case = work.cases.get(str(message.slots["item"]))
+    if case is None or len(case.steps) != message.slots["steps"]:
+        raise RecordedSince
+    with work.savepoint(keep=message.confirmed):
+        problems.take_back(work, message.house, message.sender, case, message.at)
+    if message.confirmed:
+        return Reply(f"已撤销：{problems.last_done(case)}。", done="已撤销")
+    return Proposal(
+        f"撤销{problems.last_done(case)}", (("支部", case.item.branch),), message.slots, correctable=False
+    )
+
+
+def _which_step(work: Work, last: Case) -> Question | None:
+    """One message has dealt with several problems."""
+    step = last.steps[-1]
+    each = work.cases.said_with(step.message_id, step.action) if step.message_id else []
+    standing = [case for case in each if case.steps[-1].message_id == step.message_id]
+    choices = tuple(
+        Choice(
+            which_problem.short(case.item),
+            {"what": "step", "item": case.item.number, "steps": len(case.steps)},
+        )
+        for case in standing[: which_problem.CHOICES]
+    )
+    return Question("刚才一起办了几条，请问撤销哪一条？", choices) if len(choices) > 1 else None
 
 
 def _in_full(entry: OwnRecord) -> str:

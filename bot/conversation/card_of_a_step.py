@@ -7,6 +7,7 @@ from bot.conversation.which_problem import likest
 from bot.language.cards import notes
 from bot.language.context.pointing import only_a_number
 from bot.language.intents import WRITES, Intent, Reading, Settled, Settles, Understanding, Waiting
+from bot.language.marking import mood
 from bot.language.marking.cues import Cue
 from bot.language.marking.said import Said
 from bot.language.slots.fills import OF_ITEMS
@@ -25,7 +26,9 @@ def settled(message: Message, alone: Understanding, said: Said, waits: Waiting, 
         return Settled(Settles.CONFIRM, waits.readings)
     if number is not None:
         return _with(card, item=int(number))
-    if said.asks:
+    if said.says(Cue.ASKS_WHICH_ONES):
+        return Settled(Settles.NEW)  # 逾期那两个是哪家的 names no 2号
+    if mood.asks(message.text):
         return None
     if _is_said_in_full(alone, card):
         return Settled(Settles.AMEND, (Reading(card.intent, {**card.slots, **alone.readings[0].slots}),))

@@ -8,6 +8,7 @@ from datetime import datetime, timedelta
 
 from bot.chat import Address
 from bot.conversation.router import Message
+from bot.conversation.spoken_of import shown_last
 from bot.domain.people import Person
 from bot.language.context.following import (
     More,
@@ -18,7 +19,8 @@ from bot.language.context.following import (
     thing,
     wanted_more,
 )
-from bot.language.context.pointing import may_be_problems, only_points
+from bot.language.context.pointing import and_that_one, may_be_problems, only_points
+from bot.language.context.replies import problems_in
 from bot.language.intents import Intent, Reading, Slots, Understanding
 from bot.language.marking.branches import ALL
 from bot.language.marking.cues import Cue
@@ -102,6 +104,9 @@ def continued(message: Message, waits: Pending | None, work: Work, reader: Reade
         return replace(message, text=text, intent=Intent.QUERY_ITEMS, slots={})
     if before is not None and before.intent is Intent.QUERY_ITEMS and len(may_be_problems(text)) > 1:
         return None
+    number = and_that_one(text)
+    if number is not None and problems_in(shown_last(message, work)) and work.cases.get(number) is not None:
+        return replace(message, text=text, intent=Intent.QUERY_ITEMS, slots={"item": int(number)})
     if instead := meant_instead(text):
         if last is None or before is None or work.own.last(message.sender.account, last.asked_at) is not None:
             return None  # it may be of what he recorded since

@@ -13,9 +13,11 @@ from bot.conversation import problem_named
 from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.own_record import last_own
 from bot.conversation.router import Message, Proposal, Question
-from bot.domain.case import Action, Case
+from bot.domain import permissions
+from bot.domain.case import TAKEN_BACK_WITHIN, Action, Case
 from bot.domain.refusal import RecordedSince
 from bot.language.cards import notes
+from bot.language.context.pointing import to_take_back
 from bot.language.context.verdicts import Verdict, last_day_named, reason, verdict, without_hesitation
 from bot.language.intents import Intent, Reading, Understanding
 from bot.language.marking.cues import Cue
@@ -49,10 +51,16 @@ _OF_A_DAY = frozenset({Intent.EXTEND_ITEM, Intent.AMEND, Intent.MOVE_MEETING, In
 
 def put_right(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
     """None where no step was taken lately, or the words are of something else."""
-    if said.asks or not alone.readings or not (message.sender.offices or message.sender.roles):
+    if (
+        (said.asks and not said.says(Cue.TAKE_IT_BACK))
+        or not alone.readings
+        or not (message.sender.offices or message.sender.roles)
+    ):
         return None
     if said.says(Cue.NO_MORE_TIME) and (withdrawn := _no_more_time(message, said, work)):
         return withdrawn
+    if said.says(Cue.TAKES_BACK) and (undone := _by_its_number(message, said, work)):
+        return Understanding((undone,))
     may_be = said.says(Cue.SLIPPED) or said.says(Cue.ON_SECOND_THOUGHTS) or notes.dictated(said, "")
     case = _just_taken(message, work) if may_be else None
     if case is None or (said.says(Cue.ONLY_TO_SEE) and not notes.dictated(said, "")):
@@ -105,10 +113,29 @@ def _no_more_time(message: Message, said: Said, work: Work) -> Understanding | N
     """3号不用延了; where he says that it is done, that ends the request as well."""
     asked = [case for case in work.cases.of_branch(message.sender.branch) if case.request is not None]
     named = problem_named.named(message, said, work)
-    if not asked or message.intent is Intent.SUBMIT_ITEM or any(case not in asked for case in named):
+    keeps = permissions.may_answer(message.sender, message.sender.branch, message.today)
+    if (
+        not keeps
+        or not asked
+        or message.intent is Intent.SUBMIT_ITEM
+        or any(case not in asked for case in named)
+    ):
         return None
     item = {"number": named[0].item.number} if len(named) == 1 else None
     return Understanding((reading(Intent.REVOKE, what="extension", item=item),))
+
+
+def _by_its_number(message: Message, said: Said, work: Work) -> Reading | None:
+    """2号先撤回来，6号不动: also where it is not the last thing that he did."""
+    numbers = to_take_back(said.words)
+    if len(numbers) != 1 or said.says(Cue.LEAVE) or said.event() is not None:
+        return None
+    case = work.cases.get(numbers[0])
+    step = case.steps[-1] if case is not None and case.steps else None
+    is_his = step is not None and step.by == message.sender.account and step.action in _DEEDS
+    if case is None or step is None or not is_his or message.at - step.at > TAKEN_BACK_WITHIN:
+        return None
+    return reading(Intent.REVOKE, what="step", item=numbers[0], steps=len(case.steps))
 
 
 def _of_another(
@@ -128,7 +155,12 @@ def _of_another(
 
 def _with_another_day(alone: Understanding, said: Said, case: Case, others: list[Case]) -> Reading | None:
     """Its handler puts one request in the place of the other."""
-    may_be = alone.readings[0].intent in _OF_A_DAY and said.event() is None and not others
+    may_be = (
+        alone.readings[0].intent in _OF_A_DAY
+        and said.event() is None
+        and not others
+        and not said.says(Cue.LEAVE)
+    )
     if case.steps[-1].action is not Action.ASK_EXTENSION or not may_be:
         return None
     day = last_day_named(said) if not notes.dictated(said, "") else None

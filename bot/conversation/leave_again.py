@@ -9,7 +9,7 @@ from bot.conversation.just_said import JUST
 from bot.conversation.own_record import last_meeting, last_own
 from bot.conversation.router import Message
 from bot.language.choice.offering import SAY_YES
-from bot.language.context.referring import days_ahead, days_more, new_days, new_last_day
+from bot.language.context.referring import can_come_after_all, days_ahead, days_more, new_days, new_last_day
 from bot.language.intents import Asked, Intent, Reading, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
@@ -51,9 +51,11 @@ def put_right(message: Message, understanding: Understanding, said: Said, work: 
         and (stretch := when(said, study=False)).get("to")
     ):
         days = {name: day for name, day in stretch.items() if day is not None}
-    named = days_ahead(said, one.start)
-    if not days and one.start == one.end and len(named) == 2 and one.start in named:  # 开庭是15号，8号能来
-        days = {"date": str((named - {one.start}).pop())}
+    instead = days_ahead(said, one.start) - {one.start}
+    if (
+        not days and one.start == one.end and len(instead) == 1 and can_come_after_all(said)
+    ):  # 开庭是15号，8号能来
+        days = {"date": str(instead.pop())}
     elif "to" not in days or days.get("from") == str(message.today):
         days = new_end(said, {"from": str(one.start), "to": str(one.end)}) or days
     stretch_said = "to" in days and len(list(said.values(DAY))) > 1

@@ -110,7 +110,7 @@ def _of_those_shown(
     if grants is None or is_read or len(alone.readings) > 1:
         return []
     if meant:
-        is_misread = first.intent is Intent.REVOKE or (
+        is_misread = (first.intent is Intent.REVOKE and not grants) or (
             first.intent in _VERDICTS.values() and "name" in first.slots
         )
         return [_verdict(one, grants=grants) for one in meant] if is_misread else []

@@ -21,7 +21,7 @@ from bot.store.work import Work
 
 SEVERAL = 3
 _MAY_RESEMBLE = frozenset(
-    {Intent.QUERY_MISSING, Intent.QUERY_STANDING, Intent.QUERY_ITEMS, Intent.ADD_FINDING}
+    {Intent.QUERY_MISSING, Intent.QUERY_OWN, Intent.QUERY_STANDING, Intent.QUERY_ITEMS, Intent.ADD_FINDING}
 )
 
 
@@ -54,13 +54,25 @@ def by_words(words: str, cases: Sequence[Case], least: int = 1) -> list[Case]:
 
 def asked_about(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
     """A question that says 六号问题, or a branch and several words of its problem, is of that, whatever else it resembles."""
+    if [one.intent for one in alone.readings] == [Intent.EXTEND_ITEM] and said.says(Cue.ONLY_TO_SEE):
+        return (
+            Understanding(tuple(map(how_it_stands, cases))) if (cases := named(message, said, work)) else None
+        )
     if not alone.readings or any("item" in one.slots for one in alone.readings) or alone.parts:
         return None
     first, branch = alone.readings[0], said.branch_name(default=False)
-    asks = said.asks or said.says(Cue.ONLY_TO_SEE) or said.says(Cue.WHETHER_PUT_RIGHT)
-    is_that_one = said.says(Cue.SAYS_THAT_ONE) and (
-        first.intent is Intent.QUERY_ITEMS or said.says(Cue.PAPERS)
+    asks = (
+        said.asks
+        or said.says(Cue.ONLY_TO_SEE)
+        or said.says(Cue.WHETHER_PUT_RIGHT)
+        or said.says(Cue.WHO_IS_MEANT)
     )
+    of_papers = (
+        said.says(Cue.PAPERS)
+        and not {"duty", "event"} & set(first.slots)
+        and first.slots.get("what", "all") == "all"
+    )
+    is_that_one = of_papers or (said.says(Cue.SAYS_THAT_ONE) and first.intent is Intent.QUERY_ITEMS)
     is_named = numbered(said) or (branch and message.sender.roles) or is_that_one
     if not asks or first.intent not in _MAY_RESEMBLE or not is_named:
         return None

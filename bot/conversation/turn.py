@@ -4,6 +4,8 @@ There is no dialogue state machine: between two messages at most one thing is ke
 (bot/conversation/waiting.py). What a message is to it is decided once, by the language (Reader.settle).
 """
 
+from datetime import timedelta
+
 from bot import refusals
 from bot.affairs.house import House
 from bot.chat import ENTERED, NOTHING, Incoming, Reply
@@ -48,6 +50,7 @@ from bot.language.intents import (
     Settled,
     Settles,
     Understanding,
+    Waiting,
 )
 from bot.language.marking.cues import Cue
 from bot.language.text.normalise import clean
@@ -180,8 +183,8 @@ class Dialogue:
             or settled is None
             or _is_left_behind(message, settled, pending, understanding, work)
         ):
-            if pending is not None and not pending.shown and _does_something(understanding):
-                work.pending.drop(pending.address)  # he has gone on, and is not asked that again
+            if pending is not None and _is_over(pending, settled, understanding):
+                work.pending.drop(pending.address)
             return own_matter(message, understanding, work)
         finds_nothing = settled.how is Settles.ASIDE or is_as_before(settled, pending)
         if finds_nothing and (
@@ -227,6 +230,8 @@ class Dialogue:
             return None
         changes = settled.how in (Settles.AMEND, Settles.ANSWER)
         of_another_day = pending.asked_at.date() != message.today
+        if changes and message.at - pending.asked_at > LONG_AGO and _is_a_report_beside(understanding, waits):
+            return None
         return None if changes and of_another_day and _stands_alone(understanding) else settled
 
     def _message(self, heard: Heard, speaker: Person) -> Message:
@@ -257,6 +262,7 @@ class Dialogue:
         )
 
 
+LONG_AGO = timedelta(minutes=30)
 _YES_OR_NO = frozenset({Intent.CONFIRM, Intent.CANCEL})
 
 
@@ -265,8 +271,12 @@ def _unread(incoming: Incoming) -> Reading:
     return Reading(Intent.OTHER if incoming.attachment is None else Intent.ATTACH)
 
 
-def _does_something(alone: Understanding) -> bool:
-    return alone.asked is None and any(one.intent in WRITES for one in alone.readings)
+def _is_over(pending: Pending, settled: Settled | None, alone: Understanding) -> bool:
+    """Who has gone on is not asked that again; and no later yes takes back what he has objected to taking back."""
+    if not pending.shown:
+        return alone.asked is None and any(one.intent in WRITES for one in alone.readings)
+    objects = settled is not None and settled.how is Settles.AMEND
+    return objects and all(kept["intent"] == Intent.REVOKE for kept in pending.readings)
 
 
 def _is_left_behind(
@@ -334,6 +344,14 @@ def _is_a_choice(message: Message, work: Work, *, may_write: bool) -> bool:
     if chosen and not may_write:
         raise MustWrite
     return chosen
+
+
+def _is_a_report_beside(alone: Understanding, waits: Waiting) -> bool:
+    """Of a meeting, while a reminder has waited for hours: it changes nothing on that."""
+    reports = [one.intent for one in alone.readings] == [Intent.LOG_MEETING] and "event" in alone.readings[
+        0
+    ].slots
+    return reports and waits.readings[0].intent is Intent.NOTIFY
 
 
 def _stands_alone(understanding: Understanding) -> bool:

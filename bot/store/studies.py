@@ -97,7 +97,10 @@ class Studies:
 
     def dealt_with(self, account: str, since: datetime) -> list[tuple[Leave, datetime]]:
         """Those that this person granted, refused or took back since then, and that stand so; the last one first."""
-        done = (audit.c.actor == account, audit.c.at >= since, audit.c.action.in_(_DEALT_WITH))
+        # the audit is in the order of time and has no other index: it is read from its end
+        older = select(audit.c.id).where(audit.c.at < since).order_by(audit.c.id.desc()).limit(1)
+        after = self._work.connection.execute(older).scalar() or 0
+        done = (audit.c.id > after, audit.c.actor == account, audit.c.action.in_(_DEALT_WITH))
         noted = select(audit.c.object, audit.c.action, audit.c.at).where(*done).order_by(audit.c.id.desc())
         found: dict[int, tuple[Leave, datetime]] = {}
         for one in self._rows(noted):

@@ -4,16 +4,17 @@ from datetime import timedelta
 
 import pytest
 
-from bot.affairs import attendance, leave, leave_requests
+from bot.affairs import attendance, leave, leave_requests, leave_verdicts
 from bot.affairs.house import House
 from bot.chat import Address
 from bot.domain.activity import Event, Leave, Presence, Reason
 from bot.domain.people import Person
-from bot.domain.refusal import NotFound
+from bot.domain.refusal import NoLeaveWaits, NotFound
 from bot.ground.almanac import load_calendar
 from bot.standards import shipped_standard
 from bot.store import Store, Work
 from tests import make
+from tests.conftest import StandingClock
 
 HOUSE = House(shipped_standard(), load_calendar())
 NEXT_FRIDAY = make.FRIDAY + timedelta(days=7)
@@ -80,3 +81,27 @@ def test_what_was_refused_or_withdrawn_waits_for_nobody(store: Store) -> None:
     assert store.read_now(lambda work: leave_requests.waiting(work, someone(work, "m6"), work.today)) == []
     with pytest.raises(NotFound):
         store.run_now(lambda work: leave.approve(work, HOUSE, someone(work, "m6"), refused, work.at))
+
+
+def test_a_verdict_is_taken_back_by_who_gave_it_and_for_a_day(store: Store, clock: StandingClock) -> None:
+    asked = store.run_now(ask).leave
+
+    def approve(work: Work) -> None:
+        work.acting(actor="m6", source="wecom")
+        leave.approve(work, HOUSE, someone(work, "m6"), asked, work.at)
+
+    def take_back(account: str) -> None:
+        store.run_now(lambda work: leave_verdicts.take_back(work, someone(work, account), asked.id, work.at))
+
+    store.run_now(approve)
+    with pytest.raises(NoLeaveWaits):
+        take_back("m0")
+    take_back("m6")
+    assert store.read_now(lambda work: work.records.attended("m8", NEXT_FRIDAY, NEXT_FRIDAY)) == []
+    assert "还在等批准" in "".join(store.read_now(lambda work: told(work, "m8")))
+
+    store.run_now(approve)
+    assert sum("已批准" in one for one in store.read_now(lambda work: told(work, "m8"))) == 2
+    clock.move(hours=25)
+    with pytest.raises(NoLeaveWaits):
+        take_back("m6")

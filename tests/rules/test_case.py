@@ -176,6 +176,25 @@ def test_more_time_is_granted_until_another_day_and_put_right() -> None:
             after(asked, (Action.GRANT_EXTENSION, said(INSPECTOR, until=day)))
 
 
+def test_a_plan_that_is_taken_back_leaves_the_one_before_it() -> None:
+    first = after(problem(), (Action.PLAN, said(SECRETARY, responsible="lina")))
+    second = after(first, (Action.PLAN, said(SECRETARY, responsible="wangfang")))
+    undone = after(second, (Action.TAKE_BACK, said(SECRETARY)))
+    assert (second.responsible, undone.responsible) == ("wangfang", "lina")
+    assert after(first, (Action.TAKE_BACK, said(SECRETARY))).stage is Stage.ISSUED
+
+
+def test_a_request_is_withdrawn_until_it_is_decided_and_uses_up_no_extension() -> None:
+    more_time = (Action.ASK_EXTENSION, said(SECRETARY, until=date(2026, 10, 30)))
+    asked, days_later = after(problem(), more_time), OCTOBER_15 + timedelta(days=3)
+    withdrawn = after(asked, (Action.TAKE_BACK, said(SECRETARY, days_later)))
+    assert (withdrawn.request, withdrawn.extensions, withdrawn.item) == (None, 0, problem().item)
+    assert after(withdrawn, more_time).request is not None
+    refused = after(asked, (Action.REFUSE_EXTENSION, said(INSPECTOR)))
+    with pytest.raises(WrongStage):
+        after(refused, (Action.TAKE_BACK, said(SECRETARY)))
+
+
 def test_an_imported_item_stands_where_its_dates_say() -> None:
     item = Item("2026-Q3-01", HOME, date(2026, 9, 18), "讲稿未归档", Severity.MINOR, date(2026, 9, 28))
     assert Case(item).stage is Stage.IN_PROGRESS

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Sequence
 
+from bot.language.marking.mood import asks
 from bot.language.marking.numbers import CHINESE, small
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
@@ -17,7 +18,7 @@ _IN_CHINESE = phrase(f"[{CHINESE}]{{1,3}}(?=号)")
 
 def those_wanted(said: Said, called: Sequence[str]) -> list[str]:
     """By what they are called, 2号 or a name; nothing where all are meant, or none."""
-    if said.asks:
+    if asks(said.words):
         return []
     clauses = _CLAUSE.findall(_IN_CHINESE.sub(lambda found: str(small(found[0])), said.words))
 

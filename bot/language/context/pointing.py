@@ -77,3 +77,22 @@ _BARE = phrase(r"(?<![\d.])\d{1,2}(?![\d.月日号点个天次分支党])")
 
 def bare_numbers(text: str) -> list[str]:
     return _BARE.findall(text)
+
+
+_STAYS = phrase(
+    f"不是第?(?:\\d+|[{CHINESE}]+)号|(?:\\d+|[{CHINESE}]+)号的?(?:不[动撤变用]|别[动撤]|留着|没错)"
+)
+_OF_THE_PROBLEM = phrase("问题|作废|不用改|异议")
+
+
+def to_take_back(text: str) -> list[str]:
+    """Those whose step is to go; 撤销2号问题 is of the problem itself."""
+    return [] if _OF_THE_PROBLEM.search(text) else may_be_problems(_STAYS.sub("", text))
+
+
+_AND_THAT_ONE = phrase(r"那?(\d{1,4})号呢[？?。]*")
+
+
+def and_that_one(text: str) -> str | None:
+    number = _AND_THAT_ONE.fullmatch(text)
+    return number[1] if number else None

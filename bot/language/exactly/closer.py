@@ -11,6 +11,7 @@ from bot.language.exactly.detours import Read, without_detour
 from bot.language.exactly.doubts import forgotten
 from bot.language.exactly.for_others import never_his_own, whose_make_up
 from bot.language.exactly.gists import has_gist
+from bot.language.exactly.in_so_many_words import in_so_many_words
 from bot.language.exactly.looking_back import looked_back_on
 from bot.language.exactly.overseeing import for_a_report, of_the_inspectors, of_those_he_oversees, widened
 from bot.language.exactly.own_notice import of_a_service, to_inspectors
@@ -49,7 +50,8 @@ def closer(
             (reading(Intent.NOTIFY, what="event", everybody=True, note=to_be_said(said.words)),)
         )
     meant = (
-        to_inspectors(said)
+        in_so_many_words(said, understanding)
+        or to_inspectors(said)
         or of_a_service(said, understanding)
         or for_a_report(said, understanding)
         or looked_back_on(said, understanding)

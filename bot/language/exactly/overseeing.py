@@ -109,7 +109,7 @@ def of_those_he_oversees(said: Said, understanding: Understanding) -> Understand
         return Understanding(tuple(every), understanding.asked)  # all, and never the last alone
     if said.has(_ANOTHER_INSPECTOR):
         return Understanding((Reading(Intent.QUERY_MISSING, {"what": "inspectors", "to_swap": True}),))
-    if _LEFT_TO_VISIT.search(words):
+    if _LEFT_TO_VISIT.search(words) and understanding.readings[0].intent is not Intent.EXTEND_ITEM:
         return Understanding((Reading(Intent.QUERY_MISSING, {"duty": "inspection"}),))
     first = understanding.readings[0]
     if not branches and said.puts_a_question and _REQUESTS.search(words) and first.intent not in WRITES:

@@ -9,7 +9,6 @@ from bot.language.marking.branches import ALL
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import BRANCH, DAY, EVENT, NAME, PART, PERIOD, TIME
-from bot.language.marking.mood import asks
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
 from bot.language.slots.activities import activity, names_a_service
@@ -54,7 +53,6 @@ def rather(said: Said, understanding: Understanding) -> Understanding | None:
         _back_from_leave,
         _served_if_it_counts,
         _whether_he_is_down,
-        _whether_he_must_go,
         _of_the_whole_organ,
     )
     return next(filter(None, (way(said, understanding) for way in ways)), None)
@@ -355,27 +353,6 @@ def _whether_he_is_down(said: Said, understanding: Understanding) -> Understandi
 
 def _only(intent: Intent, **slots: object) -> Understanding:
     return Understanding((reading(intent, **slots),))
-
-
-_MUST_GO = phrase(
-    f"(?:{EVENT}|那个?会)[^。假补]{{0,6}}(?:有我[没吗不]|我[^，。假补]{{0,2}}[要用得](?:不[要用])?(?:去|参加))"
-)
-
-
-def _whether_he_must_go(said: Said, understanding: Understanding) -> Understanding | None:
-    """支委会我用去不, 三点那会有我没: who is expected stands in the calendar, not in his record."""
-    resembles = understanding.readings[0].intent in (Intent.QUERY_OWN, Intent.OTHER, Intent.QUERY_RULE)
-    if not (resembles or understanding.asked) or not said.has(_MUST_GO) or not asks(said.words):
-        return None
-    if (
-        (past := said.glance(Tense.PAST)) is not None
-        and past < said.today
-        and past == said.glance(Tense.FUTURE)
-    ):
-        return None
-    today = {"from": str(said.today), "to": str(said.today)} if said.time() else None
-    period = said.aside().span(Tense.FUTURE) or today
-    return _only(Intent.QUERY_CALENDAR, event=said.event_code(), period=period)
 
 
 _COMMON_FAULTS = phrase("扣分.*(?:共性|普遍)|(?:共性|普遍).*扣")
