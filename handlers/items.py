@@ -208,7 +208,7 @@ def _standing(message: Message, case: Case) -> str:
     if not case.being_worked_on:
         return STAGE_NAMES[case.stage]
     objected = "，异议复核中" if case.objection is not None else ""
-    extended = "，延期已批准" if case.granted else ""
+    extended = "，延期已批准" if case.granted and not over else ""
     return f"{_time_left(message.today, due, over)}，{STAGE_NAMES[case.stage]}{extended}{objected}"
 
 

@@ -198,7 +198,8 @@ def _is_none_of_its_words(alone: Understanding, said: Said, waits: Waiting) -> b
     card = waits.readings[0]
     is_plain = first.intent is Intent.NOTIFY and alone.asked is None and alone.sure is Sure.QUITE
     urges = first.slots.get("what") == "item" and "branch" in first.slots
-    anew = WORDS in first.slots and first.slots.get("names", ()) == card.slots.get("names")
+    to_whom = first.slots.get("names", ()) == card.slots.get("names") or said.says(Cue.A_NOTICE_OF_ITS_OWN)
+    anew = WORDS in first.slots and to_whom
     is_whole = is_plain and (urges or anew) and not said.says(Cue.ADDS_TO_IT)
     is_to_log = first.intent in _NEVER_IN_PASSING and _is_no_chat(alone, said) and said.says(Cue.TO_LOG)
     return (is_planned or is_whole or is_to_log) and WORDS in card.slots
@@ -229,7 +230,9 @@ def _decides_anew(message: Message, said: Said, waits: Waiting) -> bool:
     is_whole = (message.intent in decides and "name" in message.slots) or (
         bool(said.known()) and rulings.grants(said.words) is not None
     )
-    return is_whole and waits.readings[0].intent in decides
+    card = waits.readings[0].intent
+    beside_words = card is Intent.NOTIFY and bool(said.known()) and said.says(Cue.HAS_GRANTED)
+    return (is_whole and card in decides) or beside_words
 
 
 def afresh(message: Message, reader: Reader) -> tuple[Message, Understanding] | None:
@@ -301,10 +304,14 @@ def _by_its_name(message: Message, said: Said, waits: Waiting) -> Settled | None
     """刚才6号确认, 于到那个确认哈: a yes, where all that it names is on the card."""
     if said.says(Cue.SEND_IT) and waits.readings[0].intent is Intent.NOTIFY:
         return Settled(Settles.CONFIRM, waits.readings)
-    if not said.says(Cue.CONFIRMS_THAT):
+    if not said.says(Cue.CONFIRMS_THAT) and not said.says(Cue.THAT_IS_FINE):
         return None
     named = [*may_be_problems(said.words), *(one.name for one in said.known())]
-    points = named or (said.says(Cue.THAT_FINDING) and said.event() is None and not said.names_a_day())
+    points = (
+        named
+        or said.says(Cue.THAT_IS_FINE)
+        or (said.says(Cue.THAT_FINDING) and said.event() is None and not said.names_a_day())
+    )
     on_it = {number_on(one) for one in waits.readings} | {
         name for one in waits.readings for name in (one.slots.get("name"), *one.slots.get("names", ()))
     }

@@ -24,7 +24,7 @@ from bot.store.entry import OwnRecord
 from bot.store.work import Work
 
 JUST, LATELY = timedelta(minutes=10), timedelta(days=3)
-SHORT = 50
+SHORT, ONLY_A_DAY = 50, 16
 INSTEAD = "instead"
 """The slot that says so: the newest own record makes room for this one. On a card it names that record."""
 IN_ITS_PLACE = "确认后代替刚才的登记。"
@@ -85,6 +85,8 @@ def _talked_on(talks: Sequence[Talk], said: Said) -> Understanding | None:
     """记错了，是今天谈的，不是昨天: the same talks on another day."""
     day = said.part(without_old_values(said.text)).glance(Tense.PAST)
     if not said.says(Cue.PUTS_RIGHT) or said.event() or said.first(NAME) or day in (None, talks[0].on):
+        return None
+    if len(said.words) > ONLY_A_DAY and not said.says(Cue.OF_A_TALK):
         return None
     names = [name for talk in talks for name in talk.partners]
     return Understanding((said_of(Intent.LOG_TALK, date=day, names=names, **{INSTEAD: True}),))

@@ -126,6 +126,8 @@ def restored(message: Message, said: Said, work: Work) -> Understanding | None:
     one = next(
         (one for one, _ in lately if one.state == "revoked" and one.account == message.sender.account), None
     )
+    if one is None and message.intent is Intent.REVOKE and said.says(Cue.RESTORES):
+        return Understanding((Reading(Intent.OTHER, {"kind": "restore"}),))  # it takes back nothing more
     if one is None or said.names_a_day():
         return None
     days = {"date": one.start} if one.start == one.end else {"from": one.start, "to": one.end}

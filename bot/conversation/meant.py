@@ -30,6 +30,7 @@ def by_name(message: Message, alone: Understanding, work: Work) -> tuple[Message
         message.tap is not None
         or not pronouns.may_have_one(clean(message.text))
         or message.says(Cue.SAYS_WHO)
+        or message.says(Cue.IS_A_VERDICT)
         or message.says(Cue.ASKS_WHICH_ONES)
     ):
         return None

@@ -78,7 +78,8 @@ def asked_about(message: Message, alone: Understanding, said: Said, work: Work) 
         return None
     cases = open_ones(message, work)
     theirs = [case for case in cases if case.item.branch == branch]
-    meant = by_number(said, cases) if said.says(Cue.SAYS_PROBLEM) else by_words(said.words, theirs, SEVERAL)
+    least = 1 if said.says(Cue.WHETHER_PUT_RIGHT) else SEVERAL
+    meant = by_number(said, cases) if said.says(Cue.SAYS_PROBLEM) else by_words(said.words, theirs, least)
     if not meant and is_that_one:
         alike = by_words(said.words, theirs or cases)
         meant = [case for case in alike if case.item.number in numbers_in(shown_last(message, work))] or alike
@@ -90,6 +91,8 @@ def no_day(message: Message, alone: Understanding, said: Said, work: Work) -> Un
     numbers = pointing.may_be_problems(said.words)
     if len(numbers) > 1 and [one.intent for one in alone.readings] == [Intent.QUERY_ITEMS]:
         return _each_of_them(message, said, work) if "item" in alone.readings[0].slots else None
+    if len(numbers) > 1 and said.says(Cue.WHETHER_SIGNED_FOR) and message.sender.roles:
+        return _each_of_them(message, said, work)
     if len(numbers) != 1 or len(alone.readings) != 1 or not _has_for_a_day(alone.readings[0], numbers[0]):
         return None
     if said.event() is not None or said.says(Cue.OF_OTHER_DAYS):

@@ -73,7 +73,7 @@ def of_the_exchange(message: Message, read: Understanding, work: Work) -> Unders
         return None
     match meant:
         case Sequel.TELL:
-            return _passed_on(message, read, said, last)
+            return None if said.says(Cue.IS_A_VERDICT) else _passed_on(message, read, said, last)
         case Sequel.CHANGE:
             return _changed(message, read, said, last, work) if WORDS not in read.readings[0].slots else None
         case Sequel.AGAIN if not said.says(Cue.NO_MORE_REMINDING):

@@ -163,7 +163,9 @@ def in_words(said: Said) -> str:
     return _SAID_BEFORE.sub("", words) if _SAID_BEFORE.match(words) else _LEADS_IN.sub("", words)
 
 
-_SAID_BEFORE = phrase("^我?(?:刚才?|已经|不是|前面)(?:都|就)?(?:说|讲)(?:过|了)+(?:吗|嘛)?[，。 ]*(?=.{2})")
+_SAID_BEFORE = phrase(
+    "^我?(?:不?刚才?|已经|不是?|前面)(?:都|就)?(?:说|讲)(?:过|了|完)+(?:吗|嘛|么)?[，。 ]*(?=.{2})"
+)
 
 
 # ---------------------------------------------------------------------- by themselves

@@ -137,6 +137,9 @@ _WAS_DONE = phrase("(?<!报)[了过完]|的[，。 ]|的$|已|[登记][一下上
 _NOT_YET = phrase("还没去|预告|报了名?|准备|打算|计划")
 
 
+_HAS_BEEN = phrase("[搞做干]了|忘[了记]+[报登记]")
+
+
 def _is_a_service_ahead(understanding: Understanding, said: Said) -> bool:
     """周四上午九点半去社区共建, said on Monday, is not of last Thursday."""
     first, *others = understanding.readings
@@ -148,7 +151,7 @@ def _is_a_service_ahead(understanding: Understanding, said: Said) -> bool:
     ):
         return False
     day = said.glance(Tense.FUTURE)
-    if day is None or not 0 < (day - said.today).days < SOON:
+    if day is None or not 0 < (day - said.today).days < SOON or _HAS_BEEN.search(said.words):
         return False
     either_way = said.glance(Tense.PAST) != day
     told_ahead = _NOT_YET.search(said.words) or (said.time() is not None and not _WAS_DONE.search(said.words))

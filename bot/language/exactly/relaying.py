@@ -9,6 +9,7 @@ from collections.abc import Callable
 from bot.language.choice.offering import CARDS
 from bot.language.exactly.addressing import ALL, PASSED_ON, TO, Addressed, addressed, lettered
 from bot.language.intents import SAID, WRITES, Intent, PartSaid, Reading, Sure, Understanding
+from bot.language.marking.cues import Cue
 from bot.language.marking.marks import DAY, EVENT, NAME, NUMBER, PART, TIME
 from bot.language.marking.mood import forwarded
 from bot.language.marking.said import Said, reading
@@ -52,6 +53,8 @@ def passed_on(said: Said, read: Understanding, part: Callable[[str], Understandi
         part: how some words are read by themselves.
     """
     if forwarded(said.words) or WORDS in read.readings[0].slots:
+        return None
+    if said.says(Cue.IS_A_VERDICT):
         return None
     dictated = _dictated(said) or _unmistakable(said)
     if dictated is not None:

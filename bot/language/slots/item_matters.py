@@ -62,7 +62,7 @@ def _plan(said: Said, _found: re.Match[str]) -> Values:
     said, worded = _apart_from_measures(said)
     person = re.search(f"{_GIVEN_TO}({NAME})", said.text) or re.search(f"({NAME})", said.text)
     named = said.part(person[1]).named() if person is not None else []
-    days = re.findall(DAY, said.text)
+    days = re.findall(f"(?<!每)(?<!每月)(?<!每周){DAY}", said.text)
     return {
         "name": named[0].name if named else None,
         "due_on": said.resolve(said.marks.value(days[-1]), Tense.FUTURE) if days else None,
@@ -70,7 +70,7 @@ def _plan(said: Said, _found: re.Match[str]) -> Values:
     }
 
 
-_MEASURES = phrase("措施(?:应该?是|改[成为]|是|为|：)：?(.+)", re.DOTALL)
+_MEASURES = phrase("措施(?:写得[^，。]{2,5}，)?(?:应该?是|改[成为]|是|为|：)：?(.+)", re.DOTALL)
 _WHO_AND_WHEN = phrase(
     f"(?:{_GIVEN_TO})?{NAME}(?:同志)?(?:具体|来)?(?:负责|牵头|整改|落实|[来去]?[改办弄做跑]|盯着)*"
     f"|(?:计划|争取|保证|预计|期限|完成|时[限间]|[在于是：])*{DAY}[之以]?前?(?:全部|整改|完成|到位|[改弄补][好完齐]|搞定)*"
