@@ -233,6 +233,8 @@ def _meant(message: Message, work: Work) -> list[Leave] | Question:
     ] or fitting  # as the buttons name them
     his = [one for one in waiting if one.person.name == name and _is_of_day(one.leave, day_of(message))]
     fitting = fitting or (his if len(his) == 1 and message.says(Cue.BECAUSE) else [])
+    if not fitting and SHOWN_FIRST in message.slots and not message.confirmed:  # another name on its card
+        fitting = [one for one in waiting if one.person.name == name]
     if not fitting:
         raise NoLeaveWaits
     # two sessions of one day are one absence
@@ -287,6 +289,7 @@ def _to_decide(message: Message, leaves: list[Leave], title: str, undone: str) -
         ("时间", wording.listed(dict.fromkeys(map(wording.leave, leaves)))),
     )
     whose = {"name": names[0]} if len(names) == 1 else {}
+    whose |= {"date": leaves[0].start.isoformat()} if "date" in message.slots and len(leaves) == 1 else {}
     remark = f"确认后撤销刚才{undone}。" if undone else ""
     return Proposal(title, facts, {**message.slots, **whose}, remark, correctable=False)
 
