@@ -78,7 +78,7 @@ def _one_matter(message: Message, understanding: Understanding, work: Work, *, m
     )
     if may_write and (instead := in_doubt.beside_a_card(message, understanding, work)):
         return instead
-    readings, asked = understanding.readings or (message.reading,), understanding.asked
+    readings, asked = _without_a_yes(understanding.readings) or (message.reading,), understanding.asked
     if not may_write and (asked is not None or not all(_route(message, one).reads for one in readings)):
         raise MustWrite
     if asked is None:
@@ -102,6 +102,11 @@ def _one_matter(message: Message, understanding: Understanding, work: Work, *, m
         _told_in(message.text, one) if one.intent is Intent.LOG_ACTIVITY else one for one in readings
     )
     return waiting.ask(message, work, replace(asked, choices=choices or kept), readings)
+
+
+def _without_a_yes(readings: tuple[Reading, ...]) -> tuple[Reading, ...]:
+    """确认，另外我请个假, where no card waits for it."""
+    return tuple(one for one in readings if one.intent not in (Intent.CONFIRM, Intent.CANCEL)) or readings
 
 
 def _part(whole: Message, part: PartSaid, work: Work, *, may_write: bool) -> Reply:

@@ -9,6 +9,7 @@ from bot.conversation import last_question, waiting
 from bot.conversation.deciding import may_decide
 from bot.conversation.router import Router
 from bot.domain.people import Person, Roster
+from bot.language.cards.and_more import yes_first
 from bot.language.cards.card_matters import gives_topic, may_drop_one
 from bot.language.cards.company import company
 from bot.language.cards.settling import tells_of_oneself, tells_of_somebody, tells_who_was_there
@@ -111,7 +112,7 @@ class Listener:
             return False
         if _may_be_of_another_branch(understanding, speaker):
             return False
-        if may_call_back(text := clean(incoming.text)) or pronouns.may_have_one(text):
+        if may_call_back(text := clean(incoming.text)) or pronouns.may_have_one(text) or yes_first(text):
             return False
         routes = [self._router.get(reading) for reading in understanding.readings]
         return bool(routes) and all(route is not None and route.reads for route in routes)

@@ -19,13 +19,10 @@ from bot.conversation.own_record import last_own
 from bot.conversation.router import Message
 from bot.conversation.scene import in_scene
 from bot.domain.refusal import Refusal
-from bot.language.cards.afresh import after_a_yes
-from bot.language.choice.offering import only_asks
 from bot.language.context import replies
-from bot.language.intents import NONE_OF_THESE, Intent, PartSaid, Settles, Sure, Understanding
+from bot.language.intents import NONE_OF_THESE, Intent, Settles, Understanding
 from bot.language.marking import mood
 from bot.language.marking.cues import Cue
-from bot.language.slots.fills import OF_ITEMS
 from bot.language.weighed.talk import is_polite
 from bot.store.pendings import Pending
 from bot.store.work import Work
@@ -86,24 +83,6 @@ def as_its_own(
             raise Unwanted
         return reply if is_a_card else joined([reply, Reply(waiting.keeps_waiting(pending))])
     return None
-
-
-def behind_a_yes(message: Message, card: Pending, work: Work) -> tuple[Message, Understanding] | None:
-    """What is said behind the yes, where that is plainly about another thing: a problem or a leave to decide, or a question."""
-    rest = after_a_yes(message.text)
-    if not rest:
-        return None
-    part = PartSaid(rest, message.reader.closely(rest, message.sender, message.at))
-    other = message.about(part)
-    meant = in_scene(other, part.understanding, work, message.reader)
-    on_card = {Intent(kept["intent"]) for kept in card.readings}
-    deeds = {one.intent for one in meant.readings}
-    is_a_step = deeds <= OF_ITEMS | DECIDES and all(
-        {"item", "name"} & set(one.slots) for one in meant.readings
-    )
-    asks = only_asks(meant) and other.says(Cue.WANTS_TO_KNOW) and not other.says(Cue.OF_WHAT_IS_SHOWN)
-    is_plain = meant.asked is None and meant.sure is Sure.QUITE and deeds.isdisjoint(on_card - DECIDES)
-    return (other, part.understanding) if is_plain and (is_a_step or asks) else None
 
 
 def _has_gone_on(message: Message, card: Pending, work: Work) -> bool:

@@ -326,9 +326,9 @@ def _of_today(message: Message, understanding: Understanding, work: Work) -> Und
         return understanding
     due = reading.slots.get("due")
     held = to_report(work, message.house, message.sender, message.at, due if isinstance(due, int) else None)
-    if len(held) == 1:
-        completed = Reading(reading.intent, {**reading.slots, **_named(held[0])})
-        return Understanding((completed,), what_lacks(completed, message.branch))
+    if len(held) == 1 or (len(held) == 2 and message.says(Cue.BOTH_MEETINGS)):
+        each = tuple(Reading(reading.intent, {**reading.slots, **_named(one)}) for one in held)
+        return Understanding(each, what_lacks(each[0], message.branch))
     offered = tuple(Choice(wording.event_name(one.event, one.group), _named(one)) for one in held)
     return Understanding(understanding.readings, replace(asked, choices=offered or asked.choices))
 

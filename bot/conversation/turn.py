@@ -32,6 +32,7 @@ from bot.conversation.card_or_not import (
 from bot.conversation.card_reworded import after_all, in_other_words
 from bot.conversation.handling import own_matter, together
 from bot.conversation.hearing import Heard, Listener, MustWrite, Sense
+from bot.conversation.in_a_row import InARow
 from bot.conversation.in_private import discreetly, inviting
 from bot.conversation.joining import joined
 from bot.conversation.router import Message, Router
@@ -120,6 +121,8 @@ class Dialogue:
         """
         pending, reader = self._pending(message, work), message.reader
         understanding = sense.understanding
+        if pending is not None and (both := self._in_a_row(message, pending, work)):
+            return both
         back = called_back(message, understanding, work, reader)
         if back is not None:
             with work.savepoint():
@@ -141,6 +144,13 @@ class Dialogue:
             settled = pending is not None and waiting.current(message, work) is None
             left = set_aside.reminder(message, work) if settled and not message.address.chat else ""
             return joined([reply, Reply(left)]) if left else reply
+
+    def _in_a_row(self, message: Message, pending: Pending, work: Work) -> Reply | None:
+        def goes_on(words: str) -> Reply:
+            heard = self.hear(Incoming(message.id, message.address, message.at, words), message.roster)
+            return self._in_context(self._message(heard, message.sender), heard.sense, work)
+
+        return InARow(message, pending, work, self._settled, goes_on).answered()
 
     def _pending(self, message: Message, work: Work) -> Pending | None:
         """What waits for this person. What lapsed is gone; who says yes or no to it all the same is told.
@@ -173,8 +183,6 @@ class Dialogue:
             dropped = Reply(waiting.dropped(pending)) if pending.shown else NOTHING
             return joined([dropped, own_matter(*instead, work)])
         settled = self._settled(message, understanding, pending, work) if pending is not None else None
-        if pending is not None and pending.shown and (both := _yes_and_more(message, pending, settled, work)):
-            return both
         instead = _not_the_card(message, understanding, pending, settled) if pending is not None else None
         if instead is not None:
             return own_matter(*instead, work)
@@ -295,25 +303,6 @@ def _is_left_behind(
     if message.intent is Intent.REVOKE and waiting.waits(pending).readings[0].intent is Intent.AMEND:
         return message.says(Cue.TAKES_BACK)  # he was asked what to change, and wants it gone
     return not_of_it.is_a_guess(pending) and goes_on
-
-
-def _yes_and_more(message: Message, card: Pending, settled: Settled | None, work: Work) -> Reply | None:
-    """对，再把3号交了; not where the words put the card right."""
-    changes = (
-        settled is not None
-        and settled.how in (Settles.AMEND, Settles.CANCEL)
-        and not is_as_before(settled, card)
-    )
-    more = None if changes else not_of_it.behind_a_yes(message, card, work)
-    if more is None:
-        return None
-    work.pending.drop(card.address)
-    done = together(message, waiting.waits(card).readings, work, confirmed=True)
-    try:
-        with work.savepoint():
-            return joined([done, own_matter(*more, work)])
-    except Refusal as refused:
-        return joined([done, whom.refusal(more[0], refused)])
 
 
 def _not_the_card(

@@ -9,6 +9,7 @@ from functools import cache
 from bot.domain.calendar import WorkCalendar
 from bot.domain.people import Person, Roster
 from bot.domain.standard import Standard
+from bot.language.cards.and_more import before_a_yes
 from bot.language.cards.answering import meant, together, with_the_rest
 from bot.language.cards.by_place import with_one_changed
 from bot.language.cards.card_changes import as_weighed, complete, with_changes
@@ -240,6 +241,10 @@ class Reader:
 
     def settle(self, text: str, speaker: Person, at: datetime, waiting: Waiting) -> Settled:
         """What a message is to what waits, and what stands after it: decided here and nowhere else."""
+        head = "" if waiting.question else before_a_yes(text)
+        changed = self.settle(head, speaker, at, waiting) if head else None
+        if changed is not None and changed.how is Settles.AMEND and changed.readings != waiting.readings:
+            return changed
         settled = self._settle(text, speaker, at, waiting)
         if settled.how in (Settles.AMEND, Settles.ANSWER) and chosen(text, waiting) is None:
             settled = as_weighed(settled, self.marked(text, speaker, at), waiting)

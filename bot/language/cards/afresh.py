@@ -26,14 +26,3 @@ def instead_of_that(text: str) -> str:
     """不是催办。通知雷震：…; 不是开会的事儿是催整改: what is wanted in the place of what was shown."""
     found = _NOT_THAT.fullmatch(text.strip())
     return found["rest"] if found is not None else ""
-
-
-_YES_FIRST = phrase(
-    "(?:确认|对的?|是的|没错|可以)[，。；！,. \n]+(?:再|然后|另外|还有|顺便)?(?P<rest>.{3,})", re.DOTALL
-)
-
-
-def after_a_yes(text: str) -> str:
-    """对，再把3号交了: the same of a plain yes."""
-    found = _YES_FIRST.fullmatch(text.strip())
-    return found["rest"] if found is not None else ""

@@ -55,7 +55,7 @@ def offered(text: str, waiting: Waiting) -> int | None:
 def chosen(words: str, waiting: Waiting) -> int | None:
     """Which of the choices is meant: by its number, its place, its label or a part that only it has."""
     labels = [choice.label for choice in waiting.choices]
-    bare = unicodedata.normalize("NFKC", words).strip(" 。.，,！!~～吧呀啊的呢嘛")
+    bare = _HUMS.sub("", unicodedata.normalize("NFKC", words)).strip(" 。.，,！!~～吧呀啊的呢嘛")
     clauses = [one.rstrip("吧呀啊呢嘛呗哈噻") for one in _CLAUSES.split(bare) if not _TURNED_DOWN.search(one)]
     pointed_at = next((at for one in (bare, *clauses) if (at := _pointed_at(one, labels)) is not None), None)
     if pointed_at is not None or _BY_NUMBER.fullmatch(bare):
@@ -89,6 +89,7 @@ def _pointed_at(words: str, labels: Sequence[str]) -> int | None:
     return next((at % len(offered) for where, at in _PLACES if where.match(words)), None)
 
 
+_HUMS = phrase("^(?:[嗯恩哦噢呃额哎]|那个?(?=[第选就\\d])|我?[要选](?=第))+")
 _CLAUSES = phrase("[,。;!~ ]+")
 _TURNED_DOWN = phrase("[不没莫别]|还差")
 

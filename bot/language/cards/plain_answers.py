@@ -164,20 +164,25 @@ def _is_just_the_answer(said: Said, waiting: Waiting) -> bool:
     return any(re.search(mark, said.text) for mark in marks)
 
 
+_OF_EACH = frozenset({Intent.LOG_MEETING, Intent.CANCEL_MEETING, Intent.LEAVE})
+MOST_AT_ONCE = 3
+"""More meetings than these are the kinds that there are, and not those of his day."""
 _SEVERAL = phrase(
     r"(?:(?:第|号|条|个|和|跟|[、，, ])*(?<!\d)\d{1,3}(?!\d)(?:号|条|个)?){2,}(?:都|全|是|要|了|吧|[。 ])*"
 )
 _ALL = phrase(
-    r"(?:[两三四五六几\d][个条]|俩|小?组|所有|[，。 ])*(?:都|全)(?:是|部|签|开|通?过|收到?|要|改|好|了|的|吧|[，。 ])*"
+    r"(?:[两三四五六几\d][个条]|俩|小?组|所有|[，。 ])*(?:都|全)(?:是|部|签|开|请|登记?|取消|通?过|收到?|要|改|好|了|的|吧|[，。 ])*"
 )
 
 
 def several(text: str, waiting: Waiting) -> list[int]:
-    """1 2 3, 都是: the choices that are meant where each is a problem or a group of its own; none where one is meant."""
+    """1 2 3, 都是: the choices that are meant where each is a problem, a group or a meeting of its own; none where one is meant."""
     if len(text) > SHORT or len(waiting.choices) < 2:
         return []
     told = [choice.readings[0].slots if choice.readings else choice.slots for choice in waiting.choices]
-    if any("item" not in slots and set(slots) != {"group"} for slots in told):
+    are_meetings = waiting.readings[0].intent in _OF_EACH and all("event" in slots for slots in told)
+    are_meetings = are_meetings and len(told) <= MOST_AT_ONCE
+    if not are_meetings and any("item" not in slots and set(slots) != {"group"} for slots in told):
         return []
     if _ALL.fullmatch(text):
         return list(range(len(waiting.choices)))

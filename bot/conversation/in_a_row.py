@@ -1,0 +1,172 @@
+"""A word to what waits, and then something else: answered as two messages in a row [decision 50]."""
+
+from collections.abc import Callable
+from contextlib import suppress
+from dataclasses import dataclass
+from enum import Enum, auto
+
+from bot.chat import Reply
+from bot.conversation import waiting, whom
+from bot.conversation.deciding import DECIDES
+from bot.conversation.handling import Unwanted, own_matter, together
+from bot.conversation.joining import joined
+from bot.conversation.router import Message
+from bot.conversation.scene import in_scene
+from bot.conversation.settled import is_as_before, what_comes_of_it
+from bot.conversation.spoken_of import shown_last
+from bot.domain.refusal import Refusal
+from bot.language.cards.and_more import AndMore, cuts, yes_first
+from bot.language.context import replies
+from bot.language.context.standing_apart import is_a_matter
+from bot.language.intents import WRITES, Intent, PartSaid, Settled, Settles, Sure, Understanding
+from bot.language.marking import mood
+from bot.language.marking.cues import Cue
+from bot.language.slots.fills import OF_ITEMS
+from bot.store.pendings import Pending
+from bot.store.work import Work
+
+_OF_WHAT_WAITS = frozenset({Intent.OTHER, Intent.AMEND, Intent.REVOKE, Intent.CONFIRM, Intent.CANCEL})
+
+
+class Rest(Enum):
+    """What is said behind a yes."""
+
+    OF_THE_CARD = auto()  # the message is weighed as a whole
+    TALK = auto()  # the yes holds, and there is nothing to answer
+    A_MATTER = auto()  # the yes holds, and it is answered next
+
+
+@dataclass(frozen=True, slots=True)
+class InARow:
+    """`settles` tells what some words are to what waits; `goes_on` answers them once nothing does."""
+
+    message: Message
+    pending: Pending
+    work: Work
+    settles: Callable[[Message, Understanding, Pending, Work], Settled | None]
+    goes_on: Callable[[str], Reply]
+
+    def answered(self) -> Reply | None:
+        """None where it is one message."""
+        if self.message.tap is not None or self.message.intent is Intent.REFUSE_SECRET:
+            return None
+        yes = yes_first(self.message.text) if self.pending.shown else None
+        follows = self._behind(yes) if yes is not None else Rest.OF_THE_CARD
+        if yes is not None and follows is not Rest.OF_THE_CARD:
+            return self._confirmed(yes.rest if follows is Rest.A_MATTER else "")
+        return next(filter(None, map(self._changed, cuts(self.message.text))), None)
+
+    # ------------------------------------------------------------------ a yes
+
+    def _behind(self, yes: AndMore) -> Rest:
+        if not (yes.firm or yes.turns or replies.proposes(shown_last(self.message, self.work))):
+            return Rest.OF_THE_CARD  # 好的 may be to what he was told since
+        rest, alone = self._alone(yes.rest)
+        meant, to_card = self._meant(rest, alone), self.settles(rest, alone, self.pending, self.work)
+        is_another = self._is_another(meant) and (meant.asked is None or yes.turns)
+        if yes.turns and is_another:
+            return Rest.A_MATTER
+        if to_card is not None and self._is_of_the_card(to_card, is_another=is_another):
+            return Rest.OF_THE_CARD
+        asks, is_new = mood.asks(yes.rest), to_card is None or to_card.how is Settles.NEW
+        if asks and not yes.turns and rest.says(Cue.OF_WHAT_IS_SHOWN):
+            return Rest.OF_THE_CARD
+        if is_another or (yes.turns and is_new):
+            return Rest.A_MATTER
+        if not yes.firm:
+            return Rest.OF_THE_CARD
+        return Rest.A_MATTER if asks or (is_new and not self._names_one_on_it(yes.rest)) else Rest.TALK
+
+    def _is_of_the_card(self, to_card: Settled, *, is_another: bool) -> bool:
+        if to_card.how is Settles.AMEND:
+            return not (is_another and is_as_before(to_card, self.pending))
+        return to_card.how in (Settles.CONFIRM, Settles.CANCEL)
+
+    def _confirmed(self, rest: str) -> Reply:
+        with self.work.savepoint():
+            self.work.pending.drop(self.pending.address)
+            done = together(self.message, waiting.waits(self.pending).readings, self.work, confirmed=True)
+        try:
+            return joined([done, self.goes_on(rest)]) if rest else done
+        except Refusal as refused:
+            return joined([done, whom.refusal(self._alone(rest)[0], refused)])
+
+    # ------------------------------------------------------------------ a change, or an answer
+
+    def _changed(self, cut: AndMore) -> Reply | None:
+        rest, alone = self._alone(cut.rest)
+        meant = self._meant(rest, alone)
+        if meant.asked is not None or not self._is_another(meant) or not self._stands_apart(cut, meant):
+            return None
+        to_card = None if cut.turns else self.settles(rest, alone, self.pending, self.work)
+        if to_card is not None and to_card.how is not Settles.NEW:
+            return None
+        head, of_head = self._alone(cut.head)
+        settled = self.settles(head, of_head, self.pending, self.work)
+        if settled is None or settled.how not in (Settles.AMEND, Settles.ANSWER):
+            return None
+        if is_as_before(settled, self.pending):
+            return None
+        with self.work.savepoint():
+            first = what_comes_of_it(head, of_head, self.pending, settled, self.work)
+            waits = waiting.current(head, self.work)
+            second = self._beside(rest, alone, waits)
+        return joined([first, second] if waits is None else [second, first])
+
+    def _stands_apart(self, cut: AndMore, meant: Understanding) -> bool:
+        """Behind a mere pause only a question does, or a word on somebody's request."""
+        deeds = {one.intent for one in meant.readings} & WRITES
+        if not deeds:
+            said = self.message.reader.marked(cut.rest, self.message.sender, self.message.at)
+            return cut.turns or (mood.asks(cut.rest) and (cut.firm or is_a_matter(meant, said)))
+        return deeds <= DECIDES or ((cut.turns or cut.firm) and not self._takes(meant))
+
+    def _takes(self, meant: Understanding) -> bool:
+        """还有王芳请假 is of the meeting that waits."""
+        of_a_meeting = any(
+            kept["intent"] in (Intent.LOG_MEETING, Intent.AMEND) for kept in self.pending.readings
+        )
+        return of_a_meeting and any(
+            one.intent in (Intent.LEAVE, Intent.CHECK_IN) and ("name" in one.slots or "date" not in one.slots)
+            for one in meant.readings
+        )
+
+    def _beside(self, rest: Message, alone: Understanding, waits: Pending | None) -> Reply:
+        """One thing at most waits [talk 20], and that is the first."""
+        try:
+            with suppress(Unwanted), self.work.savepoint():
+                reply = own_matter(rest, alone, self.work)
+                if waits is None or waiting.current(rest, self.work) == waits:
+                    return reply
+                raise Unwanted
+        except Refusal as refused:
+            return whom.refusal(rest, refused)
+        return Reply(f"“{rest.text.rstrip('。')}”还没有办，请在下面这件事之后再说一遍。")
+
+    # ------------------------------------------------------------------ some of the words
+
+    def _alone(self, words: str) -> tuple[Message, Understanding]:
+        read = self.message.reader.closely(words, self.message.sender, self.message.at)
+        return self.message.about(PartSaid(words, read)), read
+
+    def _meant(self, rest: Message, alone: Understanding) -> Understanding:
+        return in_scene(rest, alone, self.work, rest.reader)
+
+    def _is_another(self, meant: Understanding) -> bool:
+        """Plainly a matter, and not the one that waits once more."""
+        waits = waiting.waits(self.pending).readings
+        if meant.sure is not Sure.QUITE or not meant.readings:
+            return False
+        if all(
+            one.intent in OF_ITEMS | DECIDES and {"item", "name"} & set(one.slots) for one in meant.readings
+        ):
+            return meant.asked is None and not any(one in waits for one in meant.readings)
+        kinds = {one.intent for one in waits} | _OF_WHAT_WAITS
+        return all(
+            one.intent not in kinds or (one.intent is Intent.OTHER and "what" in one.slots)
+            for one in meant.readings
+        )
+
+    def _names_one_on_it(self, words: str) -> bool:
+        said = self.message.reader.marked(words, self.message.sender, self.message.at)
+        return any(one.name in str(self.pending.readings) for one in said.known())
