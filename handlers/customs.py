@@ -96,6 +96,15 @@ def counting(message: Message, work: Work) -> Reply:
     )
 
 
+@routes.on(Intent.QUERY_RULE, title="最高可得是什么", reads=True, about="attainable")
+def attainable(message: Message, work: Work) -> Reply:
+    del message, work
+    return Reply(
+        "“最高可得”是满分减去已经扣定的分：还没到期、还没评分的都按做到了算，所以只是上限。\n"
+        "排名里的“最高可达”是把它和日常检查得分合起来的综合分，星级按综合分评。"
+    )
+
+
 @routes.on(Intent.QUERY_RULE, title="这样算不算", reads=True, about="what_counts")
 def what_counts(message: Message, work: Work) -> Reply:
     """The standard knows numbers, not forms: nothing is said to count that it does not name."""

@@ -22,7 +22,7 @@ from bot.store.work import Work
 routes = Router()
 
 LONGEST = 15
-SHOWN_STEPS, IN_DETAIL = 8, 2
+SHOWN_STEPS, IN_DETAIL, TOLD_IN_FULL = 8, 2, 4
 
 
 @routes.on(
@@ -46,6 +46,8 @@ def query_items(message: Message, work: Work) -> Reply | Question:
     state = str(message.slots.get("state", "open"))
     if "state" not in message.slots and message.says(Cue.WHICH_ASK_FOR_TIME):
         state = "extension"
+    if state == "open" and message.says(Cue.THOSE_TO_VERIFY):
+        state = "submitted"
     if len(several := message.slots.get(OF_BRANCHES, ())) > 1:
         return _everywhere(message, work, state, several)
     looks_everywhere = bool(message.sender.roles & problems.LOOKS_EVERYWHERE)
@@ -104,6 +106,8 @@ def _everywhere(message: Message, work: Work, state: str, named: Sequence[str] =
     chosen.sort(key=lambda case: (order.get(case.item.branch, len(order)), problems.due(message.house, case)))
     shown = chosen[:LONGEST]
     which_problem.show(message, work, shown)
+    if len(chosen) <= TOLD_IN_FULL and message.says(Cue.HISTORY):
+        return Reply("\n".join(_history(message, work, case) for case in chosen))
     lines = [_summary(message, whose, cases)]
     branch = ""
     for case, called in zip(shown, _called(shown), strict=True):
@@ -241,11 +245,14 @@ def _history(message: Message, work: Work, case: Case) -> str:
         )
     if officer and case.responsible and case.open:
         lines.append(f"责任人：{problems.name_of(message.roster, case.responsible)}。")
+    elif officer and case.open and message.says(Cue.WHO_ANSWERS_FOR_IT):
+        lines.append("没有登记责任人，由支部书记负责。")
     if message.says(Cue.EXTENSION) and not case.extensions and case.request is None:
         lines.append("没有批准过延期。")
     if officer and case.request is not None:
         lines.append(_decided_by(message, case))
-    if message.says(Cue.WHO_IS_MEANT) and not any(one.name in item.problem for one in message.roster.people):
+    asks_who = message.says(Cue.WHO_IS_MEANT) and not message.says(Cue.WHO_ANSWERS_FOR_IT)
+    if asks_who and not any(one.name in item.problem for one in message.roster.people):
         lines.append(_names_nobody(message, case))
     if officer and case.stage is Stage.SUBMITTED:
         lines += _verified_by(message, case)

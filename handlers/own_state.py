@@ -55,7 +55,7 @@ def own_leave(message: Message, work: Work) -> Reply:
     if asked is None:
         mine = [one for one in mine if one.end >= message.today or one.state == "pending"] or mine[-1:]
     count = _count(mine, len(logged), first, last) if asked and first != last else ""
-    lines = (f"{wording.leave(one)}：{_state(message, one)}。" for one in mine[-LATEST:])
+    lines = (f"{wording.leave_and_why(one)}：{_state(message, one)}。" for one in mine[-LATEST:])
     to_come = denied and mine[-1].end >= message.today
     return Reply(
         count + "\n".join([*logged[-LATEST:], *lines, *([_how_to_withdraw()] if to_come else [])]),
@@ -166,7 +166,7 @@ def why_refused(message: Message, work: Work) -> Reply:
 @routes.on(Intent.QUERY_OWN, title="刚才的记上没有", reads=True, about="recorded")
 def recorded(message: Message, work: Work) -> Reply:
     """What still waits is named first: it is what people take for done."""
-    waits, own = waiting.current(message, work), last_own(message, work)
+    waits, own = waiting.current(message, work), last_own(message, work, LATELY)
     lines = []
     if waits is not None and waits.expires_at > message.at:
         card = f"“{waits.shown}”还没有办，等您回复“确认”。"
@@ -177,7 +177,9 @@ def recorded(message: Message, work: Work) -> Reply:
         )
     if own is not None and (meeting := last_meeting(message, work)) is not None:
         lines.append(wording.record(meeting))
-    return Reply("\n".join(lines) or "最近一天没有您的新登记。更早的可以说“我的记录”。", aside=_in_private())
+    return Reply(
+        "\n".join(lines) or "最近一个月没有您的新登记。更早的可以说“我的记录”。", aside=_in_private()
+    )
 
 
 def _too_long_ago(message: Message, work: Work, day: date) -> str:

@@ -274,7 +274,7 @@ def _standing_leave(message: Message, work: Work, on: date | None) -> Leave | No
     return next(iter(named or standing), None)
 
 
-def _leave_meant(message: Message, work: Work, on: date | None) -> Proposal | None:
+def _leave_meant(message: Message, work: Work, on: date | None) -> Reply | Proposal | None:
     """庭改到周一了，假不用请了: the day that was named is not that of the leave, and there is one alone."""
     if on is None:
         return None
@@ -282,6 +282,8 @@ def _leave_meant(message: Message, work: Work, on: date | None) -> Proposal | No
     if len(standing) != 1 or standing[0].start <= on <= standing[0].end:
         return None
     (one,) = standing
+    if message.says(Cue.CAN_COME):
+        return Reply(f"{wording.day(on)}您没有请假，照常参加就行。")
     return less_leave.whole(one, one.start)
 
 

@@ -262,6 +262,7 @@ _ANSWERS: dict[str, Callable[[Message, Work], Reply | Proposal]] = {
     "not held": _not_held,
     "by when": _by_when,
     "will come": _nothing_more("好的。您没有请假，到了说“签到”就行。"),
+    "will come then": _nothing_more("那一次您没有请假，照常参加就行。"),
     "whose make-up": _nothing_more("没有登记。是哪位同志补的，请说全名，如“张明上周五的学习补完了”。"),
     "back from leave": _nothing_more(
         "好的。假到期就自动结束，不用销假；提前回来的，请说“撤回请假”。落下的学习可以问“我要补哪些”。"

@@ -167,10 +167,10 @@ def _of_the_branch(message: Message, work: Work, found: Todo) -> Iterator[Task]:
 
 
 def _of_his_year(message: Message, work: Work) -> Iterator[Task]:
-    """我今年还有什么没完成"""
+    """我今年还有什么没完成, 到年底还有啥"""
     year = date(message.today.year, 1, 1), date(message.today.year, 12, 31)
     asked = message.house.standard.measure_of(Volunteering)
-    if period_of(message) != year:
+    if period_of(message) not in (year, (year[1], year[1]), (message.today, year[1])):
         return
     had, needed = records.study_hours(
         work, message.house, message.sender, year[0], message.today, message.today

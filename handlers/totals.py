@@ -59,6 +59,7 @@ def totals(message: Message, work: Work) -> Reply:
             [one for one in held if event in (None, one.event)],
             EVENT_NAMES[event] if event else "",
             each="each" in message.slots,
+            heads=message.says(Cue.HEADS),
         ),
         _of_each(held, branches, event) if event and not named and message.says(Cue.OF_EACH) else "",
         _not_logged(held, branches, event) if event is not None and not named else "",
@@ -67,7 +68,7 @@ def totals(message: Message, work: Work) -> Reply:
     return Reply("\n".join(filter(None, lines)))
 
 
-def _turnout(held: Sequence[Activity], of_what: str, *, each: bool) -> str:
+def _turnout(held: Sequence[Activity], of_what: str, *, each: bool, heads: bool) -> str:
     due, came = Counter[str](), Counter[str]()
     for one in held:
         if one.due and one.present is not None:
@@ -79,7 +80,8 @@ def _turnout(held: Sequence[Activity], of_what: str, *, each: bool) -> str:
         f"{name}{came[name] / due[name]:.1%}" for name in sorted(due, key=lambda name: came[name] / due[name])
     ]
     share = f"{of_what}实到占应到{came.total() / due.total():.1%}{'（不含补学）' if of_what == EVENT_NAMES[Event.FRIDAY_STUDY] else ''}"
-    if each and len(rates) <= MOST:
+    share += f"，应到{due.total()}人次、实到{came.total()}人次" if heads else ""
+    if each and 1 < len(rates) <= MOST:
         return "\n".join([f"{share}，从高到低：", *reversed(rates)])
     return f"{share}，最低的是{wording.listed(rates[:LOWEST])}" if len(due) > 1 else share
 

@@ -62,7 +62,8 @@ def _of_each(message: Message, span: str, found: Sequence[OfPerson]) -> list[str
         ]
     if message.says(Cue.WITHOUT_LEAVE):
         absent = [f"{one.person.name}{one.absent}次" for one in found if one.absent]
-        return [f"{span}没请假缺席的：{wording.listed(absent) or '没有'}。"]
+        counted = "各种会和周五学习都算在内，不是每一次都扣分。" if absent else ""
+        return [f"{span}没请假缺席的：{wording.listed(absent) or '没有'}。", counted]
     missed = [one for one in found if one.came < one.due]
     share = f"（合计{_rate(found)}，含补学）" if message.says(Cue.RATE) else ""
     rest = len(found) - len(missed)

@@ -54,6 +54,8 @@ def as_known(
     """The decision; None where the words alone have to tell."""
     if said.says(Cue.CANCELS_AND_COMPLAINS):
         return Settled(Settles.CANCEL)
+    if waits.readings[0].intent is Intent.LOG_MEETING and said.says(Cue.ASKS_HOW_IT_IS_DOWN):
+        return Settled(Settles.AMEND, waits.readings, Asked(waits.question))  # the card is the answer
     if some := _only_some(said, waits):
         return Settled(Settles.AMEND, some)
     if any(
@@ -77,6 +79,7 @@ def as_known(
         or _only_the_overdue(said, waits)
         or _only_that_group(said, waits)
         or _was_there(said, waits)
+        or _all_its_days(said, waits)
     )
     if told:
         return Settled(Settles.AMEND, told)
@@ -128,6 +131,17 @@ def _only_the_overdue(said: Said, waits: Waiting) -> tuple[Reading, ...]:
     if not of_problems or not said.says(Cue.ONLY_THE_OVERDUE) or "overdue" in card.slots:
         return ()
     return (Reading(card.intent, {**card.slots, "overdue": True}),)
+
+
+def _all_its_days(said: Said, waits: Waiting) -> tuple[Reading, ...]:
+    """三天都不请了, where one of them was to be withdrawn."""
+    (card, *others) = waits.readings
+    of_a_part = not others and card.intent is Intent.REVOKE and "until" in card.slots
+    return (
+        (Reading(card.intent, {"date": card.slots["date"]}),)
+        if of_a_part and said.says(Cue.ALL_ITS_DAYS)
+        else ()
+    )
 
 
 def _only_that_group(said: Said, waits: Waiting) -> tuple[Reading, ...]:

@@ -18,6 +18,7 @@ from bot.conversation.each_matter import each_matter
 from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.hearing import MustWrite
 from bot.conversation.joining import joined
+from bot.conversation.problem_named import by_the_list
 from bot.conversation.router import Message, Proposal, Question, Route
 from bot.conversation.scene import in_scene
 from bot.conversation.undone import left_undone
@@ -46,6 +47,8 @@ def own_matter(
 ) -> Reply:
     """What is said for its own sake: asked about where something is missing, else given to its handlers."""
     parts = each_matter(message, understanding, work)
+    if not parts and (step := by_the_list(message, understanding, work)):
+        parts = (step,)
     matters = [one for part in parts for one in _each(message.about(part), part.understanding.readings)]
     if not may_write and not all(_route(one, one.reading).reads for one in matters):
         raise MustWrite

@@ -14,6 +14,7 @@ from bot.language.cards.card_matters import gives_topic, may_drop_one
 from bot.language.cards.company import company
 from bot.language.cards.settling import tells_of_oneself, tells_of_somebody, tells_who_was_there
 from bot.language.context import pronouns
+from bot.language.context.anew import may_stay_with_a_branch
 from bot.language.context.following import names_only
 from bot.language.context.recalling import may_call_back
 from bot.language.context.repeating import likewise
@@ -135,11 +136,15 @@ def _may_be_more(said: Said, understanding: Understanding) -> bool:
     if (
         said.says(Cue.OF_THE_CARDS_WORDS)
         or said.says(Cue.NO_LATENESS)
+        or said.says(Cue.ASKS_HOW_IT_IS_DOWN)
+        or said.says(Cue.IS_THAT_ALL)
         or (said.first(NAME) and _tells_who(said.aside()))
     ):
         return True
     if understanding.readings[0].intent is Intent.QUERY_REMINDERS and not said.speaker.roles:
         return True  # 你已经提醒过他们了？
+    if said.speaker.roles and may_stay_with_a_branch(said, understanding):
+        return True
     if has_gist(understanding):
         return not said.puts_a_question
     if not said.puts_a_question and understanding.readings[0].intent in _SOUND_LIKE_A_TOPIC:

@@ -69,7 +69,8 @@ class InARow:
         if to_card is not None and self._is_of_the_card(to_card, is_another=is_another):
             return Rest.OF_THE_CARD
         asks, is_new = mood.asks(yes.rest), to_card is None or to_card.how is Settles.NEW
-        if asks and not yes.turns and rest.says(Cue.OF_WHAT_IS_SHOWN):
+        doubts_it = rest.says(Cue.OF_WHAT_IS_SHOWN) or (not yes.firm and self._names_one_on_it(yes.rest))
+        if asks and not yes.turns and doubts_it:
             return Rest.OF_THE_CARD
         if is_another or (yes.turns and is_new):
             return Rest.A_MATTER

@@ -51,6 +51,29 @@ def of_a_plan(message: Message, understanding: Understanding, said: Said, work: 
     )
 
 
+def after_a_plan(
+    message: Message, understanding: Understanding, said: Said, work: Work
+) -> Understanding | None:
+    """党课完了接着开党员大会; 同一天再开个支委会: the day, and the place, of the one that is planned."""
+    plans = understanding.readings
+    if (
+        not plans
+        or any(one.intent is not Intent.PLAN_MEETING for one in plans)
+        or said.first(DAY) is not None
+    ):
+        return None
+    follows = len(plans) == 2 and said.says(Cue.AFTER_IT)
+    if not follows and not (len(plans) == 1 and said.says(Cue.ON_THE_SAME_DAY)):
+        return None
+    before = _meant(message, each(said, EVENT)[0], work) if follows else _last_plan(message, work)
+    if before is None or before.event == plans[-1].slots.get("event"):
+        return None
+    there = {"place": before.place or None} if said.says(Cue.AT_THE_SAME_PLACE) else {}
+    return Understanding(
+        (said_of(Intent.PLAN_MEETING, **{**plans[-1].slots, **there, "date": before.held_on}),)
+    )
+
+
 def _shifted(message: Message, reading: Reading, said: Said, work: Work) -> Understanding | None:
     """党课往后推一个钟头: from the hour that only the plan knows."""
     by_a_length = reading.intent is Intent.MOVE_MEETING and said.length()

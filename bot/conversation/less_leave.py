@@ -12,7 +12,8 @@ from bot.language.marking.cues import Cue
 
 def shown(message: Message, one: Leave, on: date) -> Proposal | None:
     """None where the day is none of this leave, or the only one. A day that is named never takes the others with it unasked."""
-    if message.says(Cue.SOME_DAYS) and one.start < one.end:  # which of them is not guessed
+    of_several = message.says(Cue.ALL_ITS_DAYS) or message.says(Cue.SOME_DAYS)  # which of them is not guessed
+    if of_several and one.start < one.end:
         return whole(one, on)
     if not one.start <= on <= one.end:
         return None
@@ -23,7 +24,7 @@ def shown(message: Message, one: Leave, on: date) -> Proposal | None:
         f"撤回{wording.days(on, last)}的请假",
         (("仍然请假", rest),),
         {"date": on.isoformat(), "until": last.isoformat()},
-        "整段都不请了，请取消后说“撤回请假”。",
+        "整段都不请了，请说“全撤”。",
         intent=Intent.REVOKE,
         correctable=False,
     )

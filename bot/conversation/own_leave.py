@@ -34,6 +34,8 @@ def needless(message: Message, understanding: Understanding, said: Said, work: W
     if not meant:
         nothing_else = understanding.readings == (Reading(Intent.OTHER),) and takes_part(said)
         return Understanding((Reading(Intent.OTHER, {"kind": "will come"}),)) if nothing_else else None
+    if named is not None and said.event() and not any(one.start <= named <= one.end for one in meant):
+        return Understanding((Reading(Intent.OTHER, {"kind": "will come then"}),))
     of_it = [one for one in meant if one.event is None or said.event_code() in (None, one.event)]
     kind = "can come" if of_it else "not on leave"
     one = (of_it or meant)[0]

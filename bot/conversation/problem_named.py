@@ -10,7 +10,8 @@ from bot.conversation.spoken_of import shown_last
 from bot.domain.case import Case
 from bot.language.context import pointing
 from bot.language.context.replies import numbers_in
-from bot.language.intents import WRITES, Intent, Reading, Understanding
+from bot.language.context.standing_apart import only_whether
+from bot.language.intents import WRITES, Intent, PartSaid, Reading, Understanding
 from bot.language.marking.branches import ALL
 from bot.language.marking.cues import Cue
 from bot.language.marking.items import numbered
@@ -20,6 +21,7 @@ from bot.language.text.likeness import telling_pairs
 from bot.store.work import Work
 
 SEVERAL = 3
+_MAY_BE_A_STEP = (OF_ITEMS & WRITES) | {Intent.HELP}
 _MAY_RESEMBLE = frozenset(
     {Intent.QUERY_MISSING, Intent.QUERY_OWN, Intent.QUERY_STANDING, Intent.QUERY_ITEMS, Intent.ADD_FINDING}
 )
@@ -50,6 +52,36 @@ def by_words(words: str, cases: Sequence[Case], least: int = 1) -> list[Case]:
     texts = {case.item.problem for case in cases}
     telling = {text: telling_pairs(text, list(texts - {text})) for text in texts}
     return [case for case in cases if sum(pair in words for pair in telling[case.item.problem]) >= least]
+
+
+def by_the_list(message: Message, alone: Understanding, work: Work) -> PartSaid | None:
+    """3号笔记24号来不及: read once more, where the list tells problems from days, or one of them is only said to wait."""
+    numbers = pointing.numbers_with_words(message.text)
+    intents = {one.intent for one in alone.readings}
+    if not numbers or message.tap or not intents <= _MAY_BE_A_STEP:
+        return None
+    cases = open_ones(message, work)
+    listed = {case.item.number for case in cases}
+    sure = {
+        number
+        for number, words in numbers
+        if number in listed
+        if words.startswith("问题") or any(case.item.number == number for case in by_words(words, cases))
+    }
+    is_done = intents == {Intent.SUBMIT_ITEM}
+    text = pointing.before_what_is_not_yet(message.text, listed) if is_done else message.text
+    read = {str(one.slots["item"]) for one in alone.readings if "item" in one.slots}
+    if sure and (not read or read & {number for number, _ in numbers} - listed):
+        text = pointing.spelled_out(text, sure, listed)
+    if text == message.text:
+        return None
+    found = message.reader.closely(text, message.sender, message.at)
+    steps = found.readings and all(
+        one.intent in OF_ITEMS & WRITES and "item" in one.slots for one in found.readings
+    )
+    if not steps or found == alone or (found.asked is not None and not only_whether(found)):
+        return None
+    return PartSaid(text, Understanding(tuple(map(shown_first, found.readings))))
 
 
 def asked_about(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:

@@ -45,6 +45,10 @@ def asked_anew(
         and anew.puts_right(said.words)
         and anew.only_names(said)
     )
+    of_a_person = last.readings[0]["intent"] == Intent.OTHER and not named  # 三支部书记 names no branch
+    stays_at = last.readings[0]["slots"].get("branch", "") if of_a_person else branch
+    if not is_a_slip and (same := _of_the_same_branch(message, alone, said, stays_at)):
+        return same
     if _is_clear(usual) and not alone.parts and not is_a_slip:
         of_his_own = all(one.slots.get("branch") != ALL for one in alone.readings) or message.says(
             Cue.OF_THEM
@@ -62,6 +66,17 @@ def asked_anew(
 
 _SLIPS = ([Intent.CHECK_IN], [Intent.REVOKE])
 """嘴瓢了，想问的是党课 has come to none, and 今天，打错了 takes nothing back."""
+
+
+def _of_the_same_branch(
+    message: Message, alone: Understanding, said: Said, branch: str
+) -> tuple[Message, Understanding] | None:
+    """党课开了没, 书记是谁: who has just asked about one branch means neither his own nor all."""
+    if not branch or not message.sender.roles or not anew.may_stay_with_a_branch(said, alone):
+        return None
+    found = _read(message, [standing_apart.of_branch(said.words, branch)])
+    is_of_it = found is not None and all(one.slots.get("branch") == branch for one in found[1].readings)
+    return found if is_of_it else None
 
 
 def _other_problems(

@@ -16,7 +16,7 @@ from bot.conversation.deciding import DECIDES
 from bot.conversation.for_others import for_others, shown_first
 from bot.conversation.going_on import of_the_last_question
 from bot.conversation.held_together import of_them_all
-from bot.conversation.just_planned import of_a_plan
+from bot.conversation.just_planned import after_a_plan, of_a_plan
 from bot.conversation.just_said import JUST, of_the_last, one_more
 from bot.conversation.leave_again import (
     of_the_leave_ahead,
@@ -176,8 +176,8 @@ def _completed(
     verdicts = on_requests(message, understanding, work, reader)
     if verdicts is not None:
         return verdicts
-    if len(understanding.readings) != 1:
-        return understanding
+    if (next_one := after_a_plan(message, understanding, said, work)) or len(understanding.readings) != 1:
+        return next_one or understanding
     others = _who_are_there(message, understanding, said, work) or _his_own_mark(understanding, said)
     if others is not None:
         return others

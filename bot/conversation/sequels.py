@@ -66,7 +66,16 @@ def of_the_exchange(message: Message, read: Understanding, work: Work) -> Unders
     said = message.reader.marked(message.text, message.sender, message.at)
     if (theirs := _on_leave_too(said, last)) is not None:
         return theirs
-    if is_only_a_day(said) and last.before in (Before.STUDY, Before.ENTRY) and last.entry is not None:
+    if last.entry is not None and last.entry.talk is not None and said.says(Cue.IS_THAT_ALL):
+        return Understanding((reading(Intent.QUERY_MISSING, duty="talk", branch=message.sender.branch),))
+    moves_it = (
+        read.readings[0].intent is Intent.AMEND and "to" in read.readings[0].slots and said.event() is None
+    )
+    if (
+        (moves_it or is_only_a_day(said))
+        and last.before in (Before.STUDY, Before.ENTRY)
+        and last.entry is not None
+    ):
         return with_any_change(message, said, last.entry, work)
     meant, by = sequel(said, last.before) if is_weighed(said) else (Sequel.NEW, 0.0)
     if by <= (max(needed, TO_TELL) if meant is Sequel.TELL else needed):

@@ -12,6 +12,7 @@ from bot.domain.refusal import Refusal
 from bot.language.cards import needed
 from bot.language.choice.offering import none_of_these
 from bot.language.intents import SAID, Intent, Reading, Settled, Settles, Understanding
+from bot.language.marking.cues import Cue
 from bot.language.weighed.talk import is_polite
 from bot.store.pendings import Pending
 from bot.store.work import Work
@@ -90,7 +91,8 @@ def _as_it_stands(message: Message, pending: Pending, work: Work) -> Reply:
     if not is_shown:
         return Reply(waiting.not_understood(pending))
     work.pending.drop(pending.address)
-    return joined([Reply(waiting.UNCHANGED), together(message, readings, work)])
+    lead = waiting.AS_IT_READS if message.says(Cue.ASKS_HOW_IT_IS_DOWN) else waiting.UNCHANGED
+    return joined([Reply(lead), together(message, readings, work)])
 
 
 def is_as_before(settled: Settled, pending: Pending) -> bool:

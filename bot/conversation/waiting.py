@@ -171,6 +171,7 @@ def _names_others(message: Message, asked: Asked) -> bool:
 
 # ---------------------------------------------------------------------- the sentences
 
+AS_IT_READS = "现在是下面这样写的，还没有登记。"
 UNCHANGED = "没有看出要改哪里，现在是下面这样。还不对的话，请把整句话重新说一遍。"
 GIVEN_UP = "刚才问的那件事没有登记，先放下了。"
 _ASK_IN_PRIVATE = "有一处要与您核对，已私信您，请在与我的单聊里回答。"

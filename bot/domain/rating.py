@@ -138,7 +138,7 @@ def _star(standard: Standard, now: Standing, final_score: Decimal) -> int:
 def in_order(entrants: Sequence[Entrant], standard: Standard) -> Order:
     """`entrants` in roster order, which decides the order of equals."""
     ranked = sorted(entrants, key=attrgetter("rank"))
-    places = _places(standard, entrants)
+    places = places_for(standard, [one.applied for one in entrants])
     quota = _quota([one for one in ranked if one.star == standard.quota.star], places, standard)
     return Order(places, tuple(_decisions(ranked, quota, places)), tuple(ranked), quota)
 
@@ -159,13 +159,13 @@ def _tie_break(standard: Standard, now: Standing, name: str) -> Decimal | int:
     return -sum((score.earned for score in wanted), Decimal(0))
 
 
-def _places(standard: Standard, scoped: Sequence[Entrant]) -> int:
-    """不超过30%: rounded down, at least the places a conference has fixed."""
+def places_for(standard: Standard, applied: Sequence[int | None]) -> int:
+    """不超过30%: rounded down, at least the places a conference has fixed. `applied`: the star of each branch in scope."""
     quota = standard.quota
     base = {
-        "all_branches": len(scoped),
-        "applicants": sum(now.applied is not None for now in scoped),
-        "five_star_applicants": sum(now.applied == quota.star for now in scoped),
+        "all_branches": len(applied),
+        "applicants": sum(star is not None for star in applied),
+        "five_star_applicants": sum(star == quota.star for star in applied),
     }[quota.base]
     return max(int(base * quota.max_percent // 100), quota.min_places)
 

@@ -9,6 +9,7 @@ from bot.language.phrase import phrase
 from bot.language.slots.activities import kind_named
 
 _TALKED = phrase("谈|聊|唠|交[流心]|沟通|[说讲]了|摆了|扯|谝|了解|征求|找")
+_ONLY_URGES = phrase("(?:帮我|你|再)*(?:催|提醒)(?:(?!登记|另外|已)[^了过。；])*")
 _APART_FROM_IT = phrase(f"另外|此外|[还再]自学|又[学看读]|也[学看读]|{DAY}.*[，。； ].*{DAY}")
 
 
@@ -20,6 +21,8 @@ def one_matter(said: Said, found: Sequence[Reading]) -> Intent | None:
     intents = (first.intent, second.intent)
     if Intent.LOG_TALK in intents and Intent.LOG_ACTIVITY in intents and not _TALKED.search(said.words):
         return Intent.LOG_ACTIVITY  # 我跟丁亚男 郑昊去做志愿者了
+    if intents == (Intent.NOTIFY, Intent.LOG_ACTIVITY) and _ONLY_URGES.fullmatch(said.words):
+        return Intent.NOTIFY  # 催一下杜慎言 承诺践诺
     if intents == (Intent.MAKE_UP, Intent.LOG_STUDY) and not said.questions and not said.has(_APART_FROM_IT):
         return Intent.MAKE_UP  # 补完了，把总纲看了一遍，一个半钟头
     if intents == (Intent.LOG_ACTIVITY, Intent.LOG_MEETING) and not kind_named(said):

@@ -4,7 +4,8 @@ import re
 from collections.abc import Sequence
 
 from bot.language.context.naming import Naming, places
-from bot.language.marking.marks import ANY_MARK, DAY, EVENT, PERIOD
+from bot.language.intents import WRITES, Understanding
+from bot.language.marking.marks import ANY_MARK, BRANCH, DAY, EVENT, NAME, PERIOD
 from bot.language.marking.numbers import CHINESE
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
@@ -124,3 +125,29 @@ def last_clauses(words: str) -> list[str]:
     """不是扣分，我是想问他们没整改完的问题: what is wanted stands at the end; the shortest first."""
     starts = [found.end() for found in _CLAUSE_END.finditer(words) if found.end() < len(words)]
     return [_TURNS.sub("", words[start:]) for start in reversed(starts[-3:])]
+
+
+_OF_ANY_BRANCH = phrase(
+    "支部|家|几个[没未还]|全|各|所有|总共|一共|别的|其[他它余]|[我咱俺]|哪[些几个](?![次位月人项条]|个月|同志)|逾期|超期|验收|延期|异议|检查|排|名额"
+    "|[怎咋]么?算|规定|要求|标准|扣分吗|[要该应能得][^，。]{0,3}[几多]|\\d号"
+)
+_OF_ITS_LIFE = phrase(
+    f"{EVENT}|缺席|请假|整改|书记|委员|组长|到会率|参学率|补学|党费|党员|志愿|谈[心话]|换届"
+)
+_POINTS_BACK, IN_PASSING = phrase("[这那]"), 10
+_ASKS_OF_IT = phrase("[谁几哪啥吗没]|多少|什么|怎么样|咋样|情况")
+
+
+def may_stay_with_a_branch(said: Said, alone: Understanding) -> bool:
+    """A question about what a branch has and does, that names none, and nobody."""
+    is_a_deed = alone.asked is None and any(one.intent in WRITES for one in alone.readings)
+    if (
+        is_a_deed
+        or alone.parts
+        or said.first(BRANCH)
+        or said.first(NAME)
+        or _OF_ANY_BRANCH.search(said.words)
+    ):
+        return False
+    goes_on = len(said.text) <= IN_PASSING or _POINTS_BACK.search(said.words) is not None
+    return goes_on and said.has(_OF_ITS_LIFE) and _ASKS_OF_IT.search(said.words) is not None

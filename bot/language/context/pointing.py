@@ -2,6 +2,7 @@
 
 import re
 
+from bot.language.marking.items import LAST_OF_A_MONTH
 from bot.language.marking.numbers import CHINESE, small
 from bot.language.phrase import phrase
 
@@ -96,3 +97,49 @@ _AND_THAT_ONE = phrase(r"那?(\d{1,4})号呢[？?。]*")
 def and_that_one(text: str) -> str | None:
     number = _AND_THAT_ONE.fullmatch(text)
     return number[1] if number else None
+
+
+_A_NUMBER = phrase(rf"(?<![\d月.{CHINESE}])(?P<nth>\d{{1,3}}|[{CHINESE}]{{1,3}})号(?!楼|法庭|会议室)")
+_CLAUSE = phrase("[^，。；！？\n ]*")
+_NOT_THAT_ONE = phrase(rf"不是第?(?:\d{{1,3}}|[{CHINESE}]{{1,3}})号[^，。；]*[，。；]")
+_NOT_YET = phrase(
+    "先?(?:不|别|甭|不用|不要|不急着?)[报交提]|还(?:没|在|差|得|要|缺)|没(?:[弄改做][好完]|好|完)|再[等说]|等[等一几]"
+)
+_WANTS_MORE = phrase("延|宽限|缓|异议|不认|负责|交给|[让叫请催].{2,4}[去来抓]|[吗呢？?]|怎么|咋|谁")
+
+
+def numbers_with_words(text: str) -> list[tuple[str, str]]:
+    """Each N号, and what follows it in its clause."""
+    return [
+        (str(small(one["nth"])), clause[0])
+        for one in _A_NUMBER.finditer(text)
+        if (clause := _CLAUSE.match(text, one.end()))
+    ]
+
+
+def spelled_out(text: str, problems: set[str], may_be_more: set[str]) -> str:
+    """Those numbers as problems, and as days all that can be none."""
+
+    def spelled(found: re.Match[str]) -> str:
+        number = str(small(found["nth"]))
+        if number in problems:
+            return found[0] if text.startswith(("问题", "那", "这"), found.end()) else f"{found[0]}问题，"
+        return found[0] if number in may_be_more or int(number) > LAST_OF_A_MONTH else f"{found['nth']}日"
+
+    text = _NOT_THAT_ONE.sub("", text)
+    return _A_NUMBER.sub(spelled, text)
+
+
+def before_what_is_not_yet(text: str, problems: set[str]) -> str:
+    """1号补签了。2号还没好，先不报: up to the clause from which on nothing is asked for."""
+    named = [one for one in _A_NUMBER.finditer(text) if str(small(one["nth"])) in problems]
+    for at, one in enumerate(named[1:], 1):
+        opens = text[one.start() - 1] in "，。；！\n " and one["nth"] != named[0]["nth"]
+        own = text[one.start() : named[at + 1].start()] if at + 1 < len(named) else text[one.start() :]
+        rest = text[one.start() :]
+        if opens and _NOT_YET.search(own) and not _WANTS_MORE.search(rest) and not _IS_DONE.search(rest):
+            return text[: one.start()].rstrip("，。；！\n ")
+    return text
+
+
+_IS_DONE = phrase("[好完齐签补交报换]了|已|通过|退|销")

@@ -183,10 +183,10 @@ _ITS_WORDS = {
     Intent.OPEN_INSPECTION: phrase(
         "^(?!.*[别不没先][^，。]{0,2}[标登算查完]).*(?:[查搞看](?:完|好了|利索)|完事|完毕|结束)"
     ),
-    Intent.REVOKE: phrase(f"假|{DAY}"),
+    Intent.REVOKE: phrase(f"假|{DAY}(?![^不]*[能以](?:来|去|到|参加))"),
     Intent.LOG_ACTIVITY: phrase("志愿|共建|普法|义务|社区|培训"),
     Intent.CANCEL_MEETING: phrase("取消|撤|不开"),
-    Intent.GRADE: phrase(f"[给打评]|台账|{NUMBER}分$"),
+    Intent.GRADE: phrase(f"^(?!.*[扣丢][的了]).*(?:[给打评]|台账|{NUMBER}分$)"),
     Intent.PLAN_MEETING: phrase(f"{TIME}"),
     Intent.LOG_STUDY: phrase(f"{LENGTH}"),
     Intent.LOG_DUES: phrase("齐"),

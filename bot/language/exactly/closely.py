@@ -5,6 +5,7 @@ from dataclasses import dataclass
 
 from bot.language.exactly.closer import closer
 from bot.language.exactly.detours import Read
+from bot.language.exactly.each_question import each_question
 from bot.language.exactly.gists import WHO_LOGS, has_gist, may_have_one, refined
 from bot.language.exactly.kernel import by_its_kernel
 from bot.language.exactly.named_at_all import names_its_subject
@@ -43,6 +44,7 @@ class Closely:
         if found.readings[0].slots.get("kind") == WHO_LOGS:
             return found  # he has asked whether, and nothing of it is logged
         found = in_two(with_its_pauses(self.marked(text)), found, plainly, self._part)
+        found = each_question(self.marked(text), found, self._part)
         found = of_those_listed(self._with_its_leave(text, found, plainly))
         kernel = by_its_kernel(self.whole(text), found, lambda part: (self._part(part), self.whole(part)))
         of_a_clause = kernel.readings != found.readings and may_be_narrowed(kernel)

@@ -9,8 +9,9 @@ from bot.language.phrase import phrase
 
 _GO = "(?:[要用得](?:不[要用])?|需不需要)(?:去|参加)"
 _MUST_GO = phrase(
-    f"(?:{EVENT}|那个?会)[^。假补]{{0,6}}(?:有我[没吗不]|我[^，。假补]{{0,2}}{_GO})|^我不是[^，。]{{2,4}}，{EVENT}[也还]{_GO}"
+    f"(?:{EVENT}|那个?会)[^。假补]{{0,6}}(?:有我[没吗不]|我?还?[要用](?:去|参加)不[要用]?|我[^，。假补]{{0,2}}{_GO})|^我不是[^，。]{{2,4}}，{EVENT}[也还]{_GO}"
 )
+_OR_NOT = phrase("(?:去|参加)不[要用]")
 _HAS_IT_BEEN_GRANTED = phrase("假[^，。]{0,2}[准批]了[吧吗没]")
 
 
@@ -23,7 +24,7 @@ def in_so_many_words(said: Said, read: Understanding) -> Understanding | None:
 def _whether_he_must_go(said: Said, read: Understanding) -> Understanding | None:
     """支委会我用去不, 三点那会有我没: who is expected stands in the calendar, not in his record."""
     is_a_deed = read.asked is None and read.readings[0].intent in WRITES
-    if is_a_deed or not said.has(_MUST_GO) or not asks(said.words):
+    if is_a_deed or not said.has(_MUST_GO) or not (asks(said.words) or said.has(_OR_NOT)):
         return None
     past = said.glance(Tense.PAST)
     if past is not None and past < said.today and past == said.glance(Tense.FUTURE):

@@ -58,6 +58,8 @@ _HOW_IT_WENT = phrase(
 )
 _RATE_OF_STUDY = phrase("^(?!.*(?:[怎咋]么?[算计]|如何|要求|达标|扣)).*参学率")
 """How high it is; how it is worked out is a rule."""
+_WHO_DROPS_OUT = phrase("(?:哪|谁)[^，。]{0,6}(?:落选|刷下|挤[下掉]|[超排]出名额|名额[之以]?外)")
+_HEADS_OF_ALL = phrase("全院.*[应实]到(?:多少|几)")
 _OF_A_FILE = phrase("导|表|文件|通报|报告|[Ee]xcel|[Ww]ord")
 
 
@@ -74,6 +76,12 @@ def for_a_report(said: Said, understanding: Understanding) -> Understanding | No
     period = said.span(Tense.PAST) if said.first(PERIOD) or said.first(DAY) else None
     if _SECRETARIES_LECTURE.search(words):
         return Understanding((reading(Intent.QUERY_MISSING, what="lecturing", period=period),))
+    if _WHO_DROPS_OUT.search(words):
+        return Understanding((reading(Intent.QUERY_RANKING, what="star_counts"),))
+    if _HEADS_OF_ALL.search(words) and (period or said.event()):
+        return Understanding(
+            (reading(Intent.QUERY_MISSING, what="totals", period=period, event=said.event_code()),)
+        )
     if _RATE_OF_STUDY.search(words):
         return Understanding(
             (

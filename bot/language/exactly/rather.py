@@ -2,6 +2,7 @@
 
 from bot.domain.activity import Event
 from bot.language.exactly.gists import GIST, WHO_LOGS
+from bot.language.exactly.of_what_time import of_what_time
 from bot.language.exactly.reminding import REMIND_ME, moved_reminder, own_reminder
 from bot.language.exactly.whose_problem import branches_named
 from bot.language.intents import WRITES, Intent, Reading, Sure, Understanding
@@ -43,6 +44,8 @@ def rather(said: Said, understanding: Understanding) -> Understanding | None:
         _done_and_asked_about,
         _how_often,
         _why_so_few_stars,
+        _what_the_top_is,
+        of_what_time,
         _how_to_grade,
         _what_he_owes,
         _what_is_ahead,
@@ -199,7 +202,20 @@ def _how_often(said: Said, understanding: Understanding) -> Understanding | None
     return Understanding(rules) if len(rules) > 1 else None
 
 
-_SO_FEW = phrase("(?:怎么|咋|为[啥什么何][么事]?)[^，。]{0,4}(?:才|只[报是有评能]+了?)[一二三四]颗?星")
+_SO_FEW = phrase(
+    "(?:怎么|咋|为[啥什么何][么事]?)[^，。]{0,4}(?:才|只[报是有评能]+了?|[成变降掉][成到了]+)[一二三四]颗?星"
+)
+
+
+_THE_TOP = phrase(
+    "最高可[达得].{0,4}(?:口径|意思|[怎咋]么?[算来]|是个?(?:什么|啥))|(?:什么|啥)[叫是].?最高可"
+)
+
+
+def _what_the_top_is(said: Said, understanding: Understanding) -> Understanding | None:
+    """A word of our own answers."""
+    del understanding
+    return _only(Intent.QUERY_RULE, what="attainable") if _THE_TOP.search(said.words) else None
 
 
 def _why_so_few_stars(said: Said, understanding: Understanding) -> Understanding | None:
@@ -263,6 +279,7 @@ def _what_is_ahead(said: Said, understanding: Understanding) -> Understanding | 
 
 _COSTS = phrase("扣分不|扣不扣|会不会扣|扣分[吗么]")
 _WHAT_PLEDGING_IS = phrase("[评践]诺是个?(?:什么|啥)|(?:什么|啥)[是叫][评践]诺")
+_WHICH_REASON = phrase("(?:我的?|请假|那)*(?:理由|事由|原因)你?(?:给我)?[写记填登]的?是?(?:啥|什么)")
 _WHO_DECIDES = phrase("(?:那|这|要?得?是?由?)*(?:谁|哪个)来?批[啊呀呢的？。]*")
 
 
@@ -275,7 +292,12 @@ def _what_follows(said: Said, understanding: Understanding) -> Understanding | N
         return _only(Intent.QUERY_RULE, what="cost_of_absence")
     if first.intent not in WRITES and _WHAT_PLEDGING_IS.search(said.words):
         return _only(Intent.QUERY_OWN, what="own_pledge")
-    return _only(Intent.QUERY_OWN, what="leave") if _WHO_DECIDES.fullmatch(said.words) else None
+    of_his_reason = (
+        first.intent not in WRITES and not said.speaker.offices and _WHICH_REASON.match(said.words)
+    )
+    return (
+        _only(Intent.QUERY_OWN, what="leave") if of_his_reason or _WHO_DECIDES.fullmatch(said.words) else None
+    )
 
 
 _FOR_HIM_TOO = phrase(f"(?:给|替|帮)(?:[他她]|{NAME})也?(?:签|记上|打[个卡])")

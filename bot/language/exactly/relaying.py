@@ -32,6 +32,12 @@ _DICTATED = phrase(
 _BESIDE = phrase(
     "^(?:同志|委员|们|我是说|就说)[，： ]?|[，。 ](?:谢谢|多谢|谢|麻烦|拜托|辛苦)[你您]?[了啦哈]?$"
 )
+_WHY_NOT_HIMSELF = phrase(
+    "(?:^|[，。； ])(?:[他她](?:正?在[开出外忙][^，。 ]{0,4}?|电话)?[，]?)?(?:我|俺)?(?:自己|这边|一直|也|又|都|实在|有点)*"
+    "(?:不(?:太?敢|好意思|太?方便|好)(?:直接|当面|自己|老是?)?(?:[跟和找][他她])?(?:催|问|说|讲|开口|找)|联系不[上到]|找不[到着](?=[他她人])"
+    "|打不通|没有?[他她]的?(?:微信|电话|号码)|[不没](?:接我?电话|回我|理我))[他她人]?[了啊呀哈呢]?(?=$|[，。； ])"
+)
+"""Why he does not say it himself is said to the bot."""
 _OF_HIM = phrase("(?P<words>[^：]+)[，。 ][你您]?[帮替]我[跟给和][他她][说讲].?[声下][呗吧啊哈]?。?")
 _ASK_HIM = phrase(
     f"[那你请]*(?:麻烦)?[帮替]我问(?:{NUMBER}|[问一])?下?(?P<who>{NAME})(?:同志)?[，：](?P<words>.{{4,}})"
@@ -54,7 +60,7 @@ def passed_on(said: Said, read: Understanding, part: Callable[[str], Understandi
     """
     if forwarded(said.words) or WORDS in read.readings[0].slots:
         return None
-    if said.says(Cue.IS_A_VERDICT):
+    if said.says(Cue.IS_A_VERDICT) or read.readings[0].slots.get("what") == "by_proxy":
         return None
     dictated = _dictated(said) or _unmistakable(said)
     if dictated is not None:
@@ -98,7 +104,7 @@ def to_pass_on(said: Said) -> str:
 
 
 def _words(said: Said, place: Stretch) -> str:
-    words = _BESIDE.sub("", said.plain(said.text[place.start : place.end]))
+    words = _BESIDE.sub("", _WHY_NOT_HIMSELF.sub("", said.plain(said.text[place.start : place.end])))
     return _to_him(words) if len(words) >= ENOUGH - 1 and len(_ONLY_ASKS.sub("", words)) > 1 else ""
 
 

@@ -2,7 +2,7 @@
 
 import re
 
-from bot.language.marking.marks import ANY_MARK, DAY, EVENT, PERIOD, MarkKind, Marks, kind_of
+from bot.language.marking.marks import ANY_MARK, DAY, EVENT, PERIOD, TIME, MarkKind, Marks, kind_of
 from bot.language.phrase import phrase
 
 _MARK, _WORD = ANY_MARK.pattern, "[^，。；\n\ue000-\uf8ff]"
@@ -31,8 +31,13 @@ _OF_A_RECORD = phrase("刚才|那条|登的|[登记写报]成|更正|改一下")
 """There the old value tells which record is to be put right."""
 
 
+_NOT_BUT = phrase(f"^(不是(?:({DAY})|{TIME}))[， ](?=(?(2){DAY}|{TIME})[^是]*$)")
+"""不是今天 23号"""
+
+
 def as_corrected(text: str, marks: Marks) -> str:
     """The marked text as it would have been said without the slip."""
+    text = _NOT_BUT.sub(r"\1，是", text)
     for _ in range(MOST):
         mended = _not_asked(text) or _named_again(text, marks) or _both_again(text) or _said_again(text)
         if not mended:
@@ -46,8 +51,13 @@ _NOT_ASKED = phrase(
 )
 
 
+_ASKED, _AND_NOT_THAT = phrase("我?问的是"), phrase(f"{_PAUSE}+不是(?:{_MARK})+的?。?$")
+
+
 def _not_asked(text: str) -> str:
     """不是问十支部，我问的是十一支部: of an answer, which is not corrected but wanted anew."""
+    if (behind := _AND_NOT_THAT.search(text)) and _ASKED.match(text):
+        return text[: behind.start()]
     found = _NOT_ASKED.match(text)
     return text[found.end() :] if found is not None and "问" in found[0] else ""
 

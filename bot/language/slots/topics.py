@@ -57,6 +57,8 @@ _AT_THE_END = phrase(
     f"[到齐来席假了。][，。 ](?:就是|关于)?(?P<t>(?![有没无])(?!.*[讲上开]了{EVENT})[^，。；\n ]{{0,24}}(?:工作|精神|讲话|总结|规划|计划|方案|条例|准则|党章|纪律|建设|事项|问题|{EVENT}))[。 ]*$"
 )
 """5个人都到了，三季度工作: behind who came, in the words of an agenda."""
+_SO_MANY = phrase(f"(?<=[，。； ]){NUMBER}[个项]$")
+"""两个议题: left behind, it would count heads."""
 _TITLE = phrase("《(?P<t>[^》\n]{1,60})》")
 _PARTY_WORK = phrase(
     "(?:研究|部署|安排|谋划|听取|讨论|审议|分析)[^，。；]{0,16}党(?:建|的建设)"
@@ -137,7 +139,9 @@ def take_topic(said: Said, *, studied: bool = False) -> tuple[Topic | None, Said
                 kept = "".join(re.findall(f"{LENGTH}|{TIME}", found[0]))
                 if found[0][:1] in "讲上" and _HE_DID.search(said.text, 0, found.start()):
                     kept = f"讲的{kept}"  # who lectured is read from these words
-                rest = f"{said.text[: found.start()]}，{kept}{said.text[found.end() :]}"
+                before = said.text[: found.start()]
+                before = _SO_MANY.sub("", before) if pattern is _LABELLED else before
+                rest = f"{before}，{kept}{said.text[found.end() :]}"
                 return Topic(text, party_work), said.part(
                     _without_more(rest) if pattern is _LABELLED else rest
                 )

@@ -95,8 +95,13 @@ _RESTART = phrase(
 )
 
 
+_COMES_TO_MIND = phrase("^[^，。]{1,8}[？！]+[哦啊对了， ]*我?想起来了[，。：！ ]+(?=.{6})")
+"""还差一次？想起来了，…: the first words are said to the last answer."""
+
+
 def as_restarted(text: str) -> str:
     """算了重说，支委会11月18日开的: what was said before is dropped [talk 17]."""
+    text = _COMES_TO_MIND.sub("", text)
     restarts = list(_RESTART.finditer(text))
     rest = text[restarts[-1].end() :] if restarts else ""
     if restarts and re.search("撤|删|作废", text[: restarts[-1].start()]):
@@ -145,6 +150,8 @@ _CONFUSIONS: tuple[tuple[str, str], ...] = (
     ("树职|述值|竖职|数职", "述职"),
     ("支布|之部|只部|支不(?=[几多得])|知部", "支部"),
     ("几份(?=[啊呀了吗？]*$)(?<!打印几份)(?<!导几份)", "几分"),
+    ("[戳敲](?=一?下)", "催"),
+    ("(?<=^[行好])8(?=[。！~ ]*$)", "吧"),
     ("缺习|缺席席|却席|缺西", "缺席"),
     ("烈席|列习|列西|裂席", "列席"),
     ("请(?:加|驾|价|嫁)(?=[了，。 到]|$)|清假|情假|请甲", "请假"),

@@ -1,0 +1,71 @@
+"""我党费交了没，志愿服务够了没: two questions that each name their subject get two answers [decision 50].
+
+The weights cut where the halves look unlike; two questions of one kind they take for one, and half an answer passes for the whole.
+"""
+
+from collections.abc import Callable
+
+from bot.language.intents import WRITES, Intent, PartSaid, Reading, Sure, Understanding
+from bot.language.marking.marks import BRANCH, DAY, EVENT, NAME
+from bot.language.marking.said import Said
+from bot.language.phrase import phrase
+
+MOST = 3
+_PAUSE = phrase("(?<=[？?])[，。 ]*|[，。； ]+")
+_AND = phrase("^(?:另外|顺便|还有(?![几多哪啥什谁没])|对了|再就是)")
+_ASKS = phrase("谁|几|多少|多久|哪|啥|什么|[了过够完齐](?:没有?|吗|吧)[？?]?$|吗[？?]?$|(.)[不没]\\1")
+_SUBJECT = phrase(
+    f"{EVENT}|假|补学|党费|志愿|学时|组长|书记|党龄|整改|逾期|没检查|缺席|迟到|谈[心话]|[么啥]会|多少(?:人|党员)|申报|延期"
+)
+_LEANS_ON_THE_FIRST = phrase(
+    "^(?:那|这[个条次]|[他她它]|都|各|分别|其中|里面|是|还是|或者|有没有我|要不)|不是|的话"
+)
+_OF_SOMEBODY = phrase(f"{NAME}|{BRANCH}")
+_OF_A_SESSION = phrase(f"{DAY}|{EVENT}")
+_TELLS_APART = ("what", "duty", "event", "state", "topic", "kind")
+
+
+def each_question(said: Said, whole: Understanding, read: Callable[[str], Understanding]) -> Understanding:
+    """As the `whole` was read, unless that leaves one of them out."""
+    clauses = [_AND.sub("", one) for one in _PAUSE.split(said.text) if one]
+    if whole.parts or len(whole.readings) != 1 or not _is_a_question(whole) or not 1 < len(clauses) <= MOST:
+        return whole
+    if not all(_ASKS.search(one) and _SUBJECT.search(one) for one in clauses):
+        return whole
+    if any(_LEANS_ON_THE_FIRST.search(one) for one in clauses[1:]):
+        return whole
+    parts = tuple(
+        PartSaid(words, read(words)) for words in (said.marks.plain(one) for one in _of_whom(clauses))
+    )
+    meant = [one.understanding for one in parts]
+    if not all(one.asked is None and one.sure is Sure.QUITE and _is_a_question(one) for one in meant):
+        return whole
+    readings = [one.readings[0] for one in meant]
+    return (
+        Understanding(tuple(readings), None, parts)
+        if len(set(map(_about, readings))) == len(parts)
+        else whole
+    )
+
+
+def _of_whom(clauses: list[str]) -> list[str]:
+    """Whom and which session the first is about, the others are too, unless they say otherwise."""
+    first, *others = clauses
+    named = _OF_SOMEBODY.search(first)
+    whom = named[0] if named else "我" if first.startswith("我") and not first.startswith("我们") else ""
+    session = "".join(_OF_A_SESSION.findall(first))
+    others = [
+        session + one if one.startswith("谁") and not _OF_A_SESSION.search(one) else one for one in others
+    ]
+    return [first, *(one if _OF_SOMEBODY.search(one) or "我" in one else whom + one for one in others)]
+
+
+def _is_a_question(read: Understanding) -> bool:
+    first = read.readings[0]
+    return first.intent not in WRITES and (
+        first.intent is not Intent.OTHER or first.slots.get("kind") == "human"
+    )
+
+
+def _about(one: Reading) -> tuple[object, ...]:
+    return one.intent, *(one.slots.get(name) for name in _TELLS_APART)
