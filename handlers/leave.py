@@ -278,7 +278,7 @@ def _asked(message: Message, request: Request, approver: Person) -> str:
 
 def _done(requests: list[Request], verdict: str, undone: str) -> str:
     whose = "；".join(f"{wording.comrade(one.person)}{wording.leave(one.leave)}" for one in requests)
-    return f"{verdict}：{whose}，已通知本人。{f'刚才{undone}已撤销。' if undone else ''}"
+    return f"{verdict}：{whose}，已通知本人。{f'之前{undone}已撤销。' if undone else ''}"
 
 
 def _to_decide(message: Message, leaves: list[Leave], title: str, undone: str) -> Proposal:
@@ -290,7 +290,7 @@ def _to_decide(message: Message, leaves: list[Leave], title: str, undone: str) -
     )
     whose = {"name": names[0]} if len(names) == 1 else {}
     whose |= {"date": leaves[0].start.isoformat()} if "date" in message.slots and len(leaves) == 1 else {}
-    remark = f"确认后撤销刚才{undone}。" if undone else ""
+    remark = f"确认后撤销之前{undone}。" if undone else ""
     return Proposal(title, facts, {**message.slots, **whose}, remark, correctable=False)
 
 

@@ -331,7 +331,10 @@ def _nothing_planned() -> str:
 
 def _a_word_instead(message: Message, work: Work, why: str = "") -> Reply | Proposal | Question:
     """No reminder of ours says it: his own words go out, or are asked for."""
-    if words := message.to_pass_on:
+    words = message.to_pass_on
+    if message.slots.get("what") == "dues" and len(words) <= len("把党费交了吗"):
+        words = f"请交{message.today.month}月党费"
+    if words:
         return _in_own_words(
             replace(message, slots={"names": message.slots["names"], TO: PASSED_ON, WORDS: words}), work
         )

@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 
-from bot.affairs.ranking import Running, answer, last_ones, side_by_side
+from bot.affairs.ranking import Running, answer, last_ones, place_of, side_by_side
 from bot.chat import Reply
 from bot.conversation.router import Audience, Message, Router
 from bot.domain import permissions
@@ -29,10 +29,19 @@ def ranking(message: Message, work: Work) -> Reply:
         )
     year = int(message.slots.get("year", message.today.year))
     compared = side_by_side(work, message.house, message.sender, year, message.today)
+    if isinstance(compared, Running) and (its := _asked_about(message, compared)):
+        return place_of(compared, its)
     last = message.says(Cue.LAST_ONES) or message.slots.get("what") == "worst"
     if isinstance(compared, Running) and last and not message.says(Cue.FIRST_ONES):
         return last_ones(compared, message.particulars.so_many_last)
     return answer(compared, message.slots.get("star"))
+
+
+def _asked_about(message: Message, compared: Running) -> str:
+    """我们一支部排第几"""
+    ours = message.sender.branch if message.says(Cue.OURS) else None
+    meant = message.slots.get("branch", ours) if message.says(Cue.WHICH_PLACE) else None
+    return next((one.branch for one in compared.standings if one.branch == meant), "")
 
 
 def _own_instead(message: Message, work: Work) -> Reply:

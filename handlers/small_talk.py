@@ -263,6 +263,8 @@ _ANSWERS: dict[str, Callable[[Message, Work], Reply | Proposal]] = {
     "by when": _by_when,
     "will come": _nothing_more("好的。您没有请假，到了说“签到”就行。"),
     "will come then": _nothing_more("那一次您没有请假，照常参加就行。"),
+    "no leave yet": _nothing_more("好的，没有给您请假。定下来再说一声就行，事后也能补。"),
+    "a meeting to log": _nothing_more("好的。请说哪天、什么会、谁没到，如“上周三开了支委会，都到了”。"),
     "whose make-up": _nothing_more("没有登记。是哪位同志补的，请说全名，如“张明上周五的学习补完了”。"),
     "back from leave": _nothing_more(
         "好的。假到期就自动结束，不用销假；提前回来的，请说“撤回请假”。落下的学习可以问“我要补哪些”。"

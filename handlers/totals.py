@@ -47,6 +47,8 @@ def totals(message: Message, work: Work) -> Reply:
         and first <= one.on <= last
         and (not named or one.branch == named.name)
     ]
+    if not named and len(branches) <= MOST and (each := _branch_by_branch(message, held, served, branches)):
+        return Reply("\n".join([f"{wording.stretch(first, last)}各支部，按已登记的算：", *each]))
     kinds = Counter(one.event for one in held)
     lines = (
         f"{wording.stretch(first, last)}{named.name if named else '各支部合计'}，按已登记的算：",
@@ -84,6 +86,40 @@ def _turnout(held: Sequence[Activity], of_what: str, *, each: bool, heads: bool)
     if each and 1 < len(rates) <= MOST:
         return "\n".join([f"{share}，从高到低：", *reversed(rates)])
     return f"{share}，最低的是{wording.listed(rates[:LOWEST])}" if len(due) > 1 else share
+
+
+def _branch_by_branch(
+    message: Message, held: Sequence[Activity], served: Sequence[Service], branches: Sequence[str]
+) -> list[str]:
+    """Nothing where the sum is wanted, or one kind of meeting."""
+    if message.says(Cue.VOLUNTEERING) and (
+        message.says(Cue.WHO_HAS_MOST) or message.says(Cue.BRANCH_BY_BRANCH)
+    ):
+        of_each = {name: [one for one in served if one.branch == name] for name in branches}
+        hours = {
+            name: sum((one.hours or 0) * len(one.participants) for one in its)
+            for name, its in of_each.items()
+        }
+        return [
+            f"{name}：{wording.services(of_each[name])}"
+            for name in sorted(branches, key=lambda name: -hours[name])
+        ]
+    if event_of(message) is not None or not message.says(Cue.BRANCH_BY_BRANCH):
+        return []
+    counts = Counter((one.branch, one.event) for one in held)
+    return [
+        f"{name}：{wording.listed(f'{short}{counts[name, kind]}' for kind, short in _COUNTED.items())}"
+        for name in branches
+    ]
+
+
+_COUNTED = {
+    Event.BRANCH_ASSEMBLY: "大会",
+    Event.COMMITTEE_MEETING: "支委会",
+    Event.GROUP_MEETING: "小组会",
+    Event.PARTY_LECTURE: "党课",
+    Event.THEME_DAY: "党日",
+}
 
 
 def _of_each(held: Sequence[Activity], branches: Sequence[str], event: Event) -> str:

@@ -1,4 +1,4 @@
-"""Who has granted or refused a leave may think better of it, for a day and until the leave is over [decision 48]."""
+"""Who has granted or refused a leave may think better of it, until the leave is over: of a yes for a day [decision 48]."""
 
 from dataclasses import dataclass, replace
 from datetime import datetime
@@ -33,7 +33,8 @@ def lately(work: Work, by: Person, at: datetime) -> list[Ruling]:
     roster = work.people.roster()
     return [
         Ruling(one, person, moment)
-        for one, moment in work.studies.dealt_with(by.account, at - REVOCABLE)
+        for one, moment in work.studies.dealt_with(by.account, at - leave.AHEAD)
+        if one.state == "refused" or moment >= at - REVOCABLE
         if one.state != "revoked" and one.end >= at.date() and by.account not in (one.account, one.asked_by)
         if (person := roster.person(one.account)) is not None
         if permissions.may_approve_leave(roster, by, person, at.date())
@@ -47,7 +48,7 @@ def take_back(work: Work, by: Person, leave_id: int, at: datetime, *, tell: bool
         tell: the member, who otherwise hears the other verdict in the same breath.
 
     Raises:
-        NoLeaveWaits: it is none of his of the last day, or stands otherwise now.
+        NoLeaveWaits: it is none of those, or stands otherwise now.
     """
     ruling = next((one for one in lately(work, by, at) if one.leave.id == leave_id), None)
     if ruling is None:

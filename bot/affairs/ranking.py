@@ -95,6 +95,21 @@ def last_ones(compared: Running, many: int | None = None) -> Reply:
     return Reply("\n".join([*lines, wording.DISCLAIMER]), aside="各支部得分已私信您。")
 
 
+def place_of(compared: Running, branch: str) -> Reply:
+    """With what keeps it from more stars, where that is not its points."""
+    place, now = next((at, one) for at, one in enumerate(compared.standings, 1) if one.branch == branch)
+    as_applied = now.applied == now.star_attainable < now.star_without_veto
+    capped = f"申报的是{wording.star(now.star_attainable)}，最高评到这一级。" if as_applied else ""
+    capped = "一票否决没有过。" if now.vetoes else capped
+    lines = [
+        f"{len(compared.standings)}个支部里排第{place}（按综合最高可达）：",
+        _line(now),
+        capped,
+        wording.DISCLAIMER,
+    ]
+    return Reply("\n".join(filter(None, lines)), aside="名次已私信您。")
+
+
 def _awarded(compared: Awarded, wanted: int | None) -> str:
     year, stars = compared.year, compared.stars
     if stars is None:

@@ -7,6 +7,7 @@ from datetime import datetime
 from bot.affairs import decisions, leave_requests
 from bot.conversation import card_of_a_step, set_aside, waiting
 from bot.conversation.card_of_a_step import number_on
+from bot.conversation.completing import INSTEAD
 from bot.conversation.deciding import before_him, named_by
 from bot.conversation.outcomes import onto_card
 from bot.conversation.router import Message
@@ -52,7 +53,10 @@ def as_known(
     message: Message, understanding: Understanding, said: Said, waits: Waiting, asked_at: datetime, work: Work
 ) -> Settled | None:
     """The decision; None where the words alone have to tell."""
-    if said.says(Cue.CANCELS_AND_COMPLAINS):
+    replaces = all(INSTEAD in one.slots for one in waits.readings) and not said.names_a_day()
+    if said.says(Cue.CANCELS_AND_COMPLAINS) or (
+        replaces and said.says(Cue.LEAVE_IT_ALONE) and said.says(Cue.SLIPPED)
+    ):
         return Settled(Settles.CANCEL)
     if waits.readings[0].intent is Intent.LOG_MEETING and said.says(Cue.ASKS_HOW_IT_IS_DOWN):
         return Settled(Settles.AMEND, waits.readings, Asked(waits.question))  # the card is the answer
@@ -215,6 +219,9 @@ def _is_none_of_its_words(alone: Understanding, said: Said, waits: Waiting) -> b
     to_whom = first.slots.get("names", ()) == card.slots.get("names") or said.says(Cue.A_NOTICE_OF_ITS_OWN)
     anew = WORDS in first.slots and to_whom
     is_whole = is_plain and (urges or anew) and not said.says(Cue.ADDS_TO_IT)
+    is_whole = is_whole or (
+        is_plain and first.slots.get("what") in ("pledge", "make_up") and "names" in first.slots
+    )
     is_to_log = first.intent in _NEVER_IN_PASSING and _is_no_chat(alone, said) and said.says(Cue.TO_LOG)
     return (is_planned or is_whole or is_to_log) and WORDS in card.slots
 
@@ -316,7 +323,8 @@ _NEVER_IN_PASSING = frozenset({Intent.EXPORT, Intent.LOG_ACTIVITY, Intent.LOG_DU
 
 def _by_its_name(message: Message, said: Said, waits: Waiting) -> Settled | None:
     """刚才6号确认, 于到那个确认哈: a yes, where all that it names is on the card."""
-    if said.says(Cue.SEND_IT) and waits.readings[0].intent is Intent.NOTIFY:
+    sends_it = said.says(Cue.SEND_IT) and waits.readings[0].intent is Intent.NOTIFY
+    if sends_it or (said.says(Cue.AS_IT_WAS_SHOWN) and not said.asks):
         return Settled(Settles.CONFIRM, waits.readings)
     if not said.says(Cue.CONFIRMS_THAT) and not said.says(Cue.THAT_IS_FINE):
         return None

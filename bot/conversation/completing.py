@@ -117,7 +117,9 @@ def made_before(message: Message, work: Work) -> OwnRecord | None:
 
 def _how_long(said: Said) -> timedelta:
     """昨天那个写错了，应该是2小时: so long a length is put right by saying so."""
-    puts_right = said.says(Cue.PUTS_RIGHT) and said.length() is not None
+    puts_right = said.says(Cue.PUTS_RIGHT) and (
+        said.length() is not None or said.says(Cue.TOPIC_OF_NO_MEETING)
+    )
     return LATELY if puts_right else JUST
 
 

@@ -17,7 +17,7 @@ from bot.conversation.which_problem import ours
 from bot.domain import permissions
 from bot.domain.case import Stage
 from bot.domain.people import Role
-from bot.language.context import naming, standing_apart, stretches
+from bot.language.context import naming, rulings, standing_apart, stretches
 from bot.language.context.naming import Sort, Thing
 from bot.language.context.standing_apart import key
 from bot.language.context.stretches import Snippet
@@ -63,7 +63,7 @@ def _parts(
     pieces = stretches.pieces(said.words, [*naming.things_in(said, things), *branches])
     if len(pieces) > stretches.MOST or (len(pieces) < 2 and not things and not branches):
         return ()
-    runs = Runs(message, pieces, things).found()
+    runs = [_but_who_is_put_off(one, said.words) for one in Runs(message, pieces, things).found()]
     found = [one for run in runs for one in run.readings]
     of_things, named = any(run.things and run.readings for run in runs), [one.branch for one in branches]
     may_be_more = len(found) > 1 or of_things or (found and named)
@@ -79,6 +79,13 @@ def _parts(
         for run in sorted(runs, key=_only_visited)
         if run.readings
     )
+
+
+def _but_who_is_put_off(run: Run, words: str) -> Run:
+    """李婧的也同意吧，等等，李婧那个先放一放"""
+    granted = (one for one in run.readings if one.intent is Intent.APPROVE and "name" in one.slots)
+    later = [one for one in granted if rulings.puts_off(words, one.slots["name"])]
+    return replace(run, readings=tuple(one for one in run.readings if one not in later))
 
 
 def _only_visited(run: Run) -> bool:

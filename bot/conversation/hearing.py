@@ -13,6 +13,7 @@ from bot.language.cards.and_more import yes_first
 from bot.language.cards.card_matters import gives_topic, may_drop_one
 from bot.language.cards.company import company
 from bot.language.cards.settling import tells_of_oneself, tells_of_somebody, tells_who_was_there
+from bot.language.cards.what_follows import follows
 from bot.language.context import pronouns
 from bot.language.context.anew import may_stay_with_a_branch
 from bot.language.context.following import names_only
@@ -113,7 +114,12 @@ class Listener:
             return False
         if _may_be_of_another_branch(understanding, speaker):
             return False
-        if may_call_back(text := clean(incoming.text)) or pronouns.may_have_one(text) or yes_first(text):
+        if (
+            may_call_back(text := clean(incoming.text))
+            or pronouns.may_have_one(text)
+            or yes_first(text)
+            or follows(text)
+        ):
             return False
         routes = [self._router.get(reading) for reading in understanding.readings]
         return bool(routes) and all(route is not None and route.reads for route in routes)
@@ -138,6 +144,7 @@ def _may_be_more(said: Said, understanding: Understanding) -> bool:
         or said.says(Cue.NO_LATENESS)
         or said.says(Cue.ASKS_HOW_IT_IS_DOWN)
         or said.says(Cue.IS_THAT_ALL)
+        or said.says(Cue.AS_IT_WAS_SHOWN)
         or (said.first(NAME) and _tells_who(said.aside()))
     ):
         return True

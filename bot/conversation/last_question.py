@@ -138,6 +138,8 @@ def _asked_again(message: Message, said: Said, last: str, before: Reading, reade
         year = f"{before.slots['year']}年" if "year" in before.slots else ""
         slots = {**before.slots, "branch": named}
         return replace(message, text=f"{year}{named}几分", intent=Intent.QUERY_STANDING, slots=slots)
+    if before.slots.get("kind") == "human" and named is not None and not said.known():  # their secretary
+        return replace(message, intent=before.intent, slots={**before.slots, "branch": named})
     question = asked_again(said, reader.marked(last, message.sender, message.at))
     if question is None:
         return None

@@ -9,14 +9,16 @@ from datetime import timedelta
 from bot.affairs import leave_requests, leave_verdicts
 from bot.affairs.leave_requests import Request
 from bot.affairs.leave_verdicts import Ruling
+from bot.affairs.records import REVOCABLE
 from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.own_record import last_own
 from bot.conversation.router import Message
-from bot.conversation.spoken_of import FRESH
+from bot.conversation.spoken_of import FRESH, shown_last
 from bot.language.context import rulings
 from bot.language.intents import Intent, Reading, Sure, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
+from bot.language.marking.marks import NAME
 from bot.language.marking.said import Said, reading
 from bot.store.work import Work
 
@@ -52,11 +54,26 @@ def why_away(message: Message, alone: Understanding, said: Said, work: Work) -> 
     """他明天请假是什么原因, of somebody whose request waits for the speaker: that request, and not anybody's year."""
     first = alone.readings[0] if len(alone.readings) == 1 else Reading(Intent.OTHER)
     of_him = first.intent is Intent.WHOAMI or first.slots.get("what") == "colleague_year"
-    may_be = first.intent is Intent.QUERY_OWN or of_him
-    if not may_be or not said.says(Cue.LEAVE) or not said.known() or said.says(Cue.OF_THE_YEAR):
+    to_see = first.intent is Intent.REVOKE and said.says(Cue.ONLY_TO_SEE) and not said.says(Cue.DROPS)
+    of_a_day = first.intent is Intent.QUERY_MISSING and "duty" not in first.slots and said.says(Cue.WHY_AWAY)
+    may_be = first.intent is Intent.QUERY_OWN or of_him or to_see or of_a_day
+    if not may_be or said.first(NAME) is None or said.says(Cue.OF_THE_YEAR):
         return None
-    names = [one.person.name for one in leave_requests.waiting(work, message.sender, message.today)]
-    named = [name for name in names if _is_named(message, said, name)]
+    waiting, day = leave_requests.waiting(work, message.sender, message.today), said.glance(Tense.FUTURE)
+    if not said.says(Cue.LEAVE) or of_a_day:
+        shown = shown_last(message, work) if said.says(Cue.WHY_AWAY) else None
+        waiting = [
+            one
+            for one in waiting
+            if shown is not None
+            if (one.leave.start <= day <= one.leave.end if day else rulings.lists(shown, one.person.name))
+        ]
+    called = {one.name for name in said.values(NAME) for one in name.people}
+    named = [
+        one.person.name
+        for one in waiting
+        if one.person.name in called or _is_named(message, said, one.person.name)
+    ]
     return Understanding((reading(Intent.QUERY_MISSING, duty="leave", waiting=named),)) if named else None
 
 
@@ -70,7 +87,7 @@ def _anew(
     named = [one for one in waiting if _is_named(message, said, one.person.name)]
     ruled_on = next((one for one in before if _is_named(message, said, one.person.name)), None)
     own = last_own(message, work)
-    is_last = own is None or own.at < last.at
+    is_last = (own is None or own.at < last.at) and message.at - last.at <= REVOCABLE
     if message.intent is Intent.REVOKE and ruled_on is not None and not named:
         return [reading(Intent.REVOKE, what="ruling", leave=ruled_on.leave.id)]
     if named:

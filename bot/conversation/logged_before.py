@@ -4,6 +4,7 @@ from datetime import date, timedelta
 from math import inf
 
 from bot.affairs.meetings import existing
+from bot.affairs.today import on_now
 from bot.conversation.just_said import JUST
 from bot.conversation.known_leave import EXCUSED
 from bot.conversation.own_record import last_meeting
@@ -61,6 +62,11 @@ def corrected(
     slots = on_record.changes(said, record) if record is not None else {}
     if record is None or not slots or _is_another_meeting(said, read, record, slots):
         return None
+    is_unnamed = (
+        not record.just and said.event() is None and not said.names_a_day() and not said.says(Cue.PUTS_RIGHT)
+    )
+    if is_unnamed and any(one.due is None for one in on_now(work, message.house, message.sender, message.at)):
+        return None  # it is of the one in which he sits
     not_excused = [
         name for name in slots.get("absent", ()) if roll.part_of(record.card.slots, name) == "leave"
     ]

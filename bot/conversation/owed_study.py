@@ -54,6 +54,10 @@ def to_come(message: Message, work: Work) -> list[str]:
         for on in days(max(one.start, today), min(one.end, today + AHEAD))
     )
     owed = {one.held_on for one in study.owed(work, house, message.sender, today)}
+    there = work.records.attended(message.sender.account, today, today)
+    owed |= {
+        one.held_on for one, mark in there if one.event is Event.FRIDAY_STUDY and mark.presence not in AWAY
+    }
     return [
         f"{wording.day(on)}的学习您请了假，之后在{wording.day(study.make_up_by(house, on))}前补学。"
         for on in dict.fromkeys(on_leave)

@@ -79,6 +79,7 @@ def _is_of_something_else(understanding: Understanding, said: Said) -> bool:
     named = (
         said.event() is not None
         or said.says(Cue.WHAT_HE_ASKED)
+        or said.says(Cue.A_MEETING_MEANT)
         or said.says(Cue.LEAVE)
         or said.says(Cue.OF_THE_ROLL)
     )

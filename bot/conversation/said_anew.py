@@ -37,6 +37,13 @@ def asked_anew(
     said, before = _marked(message, message.text), _marked(message, last.question)
     if (problems := _other_problems(message, alone, said, last, work)) is not None:
         return problems
+    if (
+        last.readings[0]["slots"].get("what") == "totals"
+        and said.says(Cue.BRANCH_BY_BRANCH)
+        and not _is_clear(alone)
+    ):
+        again = Understanding((Reading(Intent.QUERY_MISSING, last.readings[0]["slots"]),))
+        return message.about(PartSaid(f"{last.question}，{message.text}", again)), again
     named, were = _branches(message, said), _branches(message, before)
     branch = were[0].branch if len(were) == 1 and not named else ""
     usual = in_scene(message, alone, work, message.reader)
@@ -210,6 +217,9 @@ def with_its_words(message: Message, said: Said, waits: Waiting) -> tuple[Readin
     """A fault, or words for somebody."""
     (card, *others) = waits.readings
     slot = "text" if card.intent is Intent.ADD_FINDING else WORDS
+    dictated = in_its_words.all_anew(said.source) if message.intent is not Intent.REFUSE_SECRET else ""
+    if dictated and not others and WORDS in card.slots:
+        return (Reading(card.intent, {**card.slots, WORDS: dictated}),)
     if others or slot not in card.slots or said.asks or said.branch_name(default=False):
         return ()
     named = [one.name for one in (*said.known(), *people_named(message)) if one != message.sender]

@@ -22,6 +22,7 @@ from bot.language.intents import WRITES, Intent, Reading, Slots, Sure, Understan
 from bot.language.marking.cues import Cue
 from bot.language.marking.marks import NAME
 from bot.language.marking.said import Said, reading
+from bot.language.slots.fills import fill
 from bot.language.slots.nudging import WORDS, owed_in
 from bot.language.weighed.free_words import is_weighed
 from bot.language.weighed.reasons import reason
@@ -68,6 +69,8 @@ def of_the_exchange(message: Message, read: Understanding, work: Work) -> Unders
         return theirs
     if last.entry is not None and last.entry.talk is not None and said.says(Cue.IS_THAT_ALL):
         return Understanding((reading(Intent.QUERY_MISSING, duty="talk", branch=message.sender.branch),))
+    if (served := _counts_after_all(message, said, last)) is not None:
+        return served
     moves_it = (
         read.readings[0].intent is Intent.AMEND and "to" in read.readings[0].slots and said.event() is None
     )
@@ -131,6 +134,18 @@ def _on_leave_too(said: Said, last: Exchange) -> Understanding | None:
     alike = {**days, "event": leave.event and leave.event.value, SHOWN_FIRST: True}
     why = reason(said) or (leave.reason.value if leave.reason is Reason.OFFICIAL_DUTY else None)
     return Understanding(tuple(reading(Intent.LEAVE, name=one.name, reason=why, **alike) for one in others))
+
+
+def _counts_after_all(message: Message, said: Said, last: Exchange) -> Understanding | None:
+    """书记说算的，给我登记上: what he had told when he asked whether it counts."""
+    if not last.words or not said.says(Cue.THEN_LOG_IT) or said.names_a_day():
+        return None
+    told = message.reader.marked(last.words, message.sender, message.at)
+    return (
+        Understanding(tuple(fill(told, Intent.LOG_ACTIVITY)))
+        if told.says(Cue.OF_SERVICES) and told.names_a_day()
+        else None
+    )
 
 
 def _names_another(said: Said, last: Exchange) -> bool:

@@ -19,6 +19,7 @@ from bot.conversation import (
     said_anew,
     set_aside,
     waiting,
+    what_follows,
     whom,
 )
 from bot.conversation.card_or_not import (
@@ -121,6 +122,8 @@ class Dialogue:
         """
         pending, reader = self._pending(message, work), message.reader
         understanding = sense.understanding
+        if told := what_follows.answered(message, understanding, pending, work):
+            return told
         if pending is not None and (both := self._in_a_row(message, pending, work)):
             return both
         back = called_back(message, understanding, work, reader)

@@ -38,7 +38,15 @@ ENOUGH = 0.6
 """So many of the words' pairs of characters must stand in the problem for it to be meant."""
 
 _SHOW_A_GUESS = frozenset(
-    {Intent.PLAN_ITEM, Intent.SUBMIT_ITEM, Intent.EXTEND_ITEM, Intent.VERIFY_ITEM, Intent.RETURN_ITEM}
+    {
+        Intent.CANCEL_ITEM,
+        Intent.REGRADE_ITEM,
+        Intent.PLAN_ITEM,
+        Intent.SUBMIT_ITEM,
+        Intent.EXTEND_ITEM,
+        Intent.VERIFY_ITEM,
+        Intent.RETURN_ITEM,
+    }
 )
 """Their handlers write nothing of a problem that was only spoken of."""
 
@@ -110,8 +118,9 @@ def offer(message: Message, work: Work, cases: Sequence[Case], text: str) -> Que
     """Several fit: offered with their numbers, and remembered as shown."""
     offered = list(cases)[:CHOICES]
     show(message, work, offered)
+    by_place = not any(case.item.number.isdecimal() for case in offered)  # else two would be called 1号
     choices = tuple(
-        Choice(short(case.item, place), {"item": {"number": case.item.number}})
+        Choice(short(case.item, place * by_place), {"item": {"number": case.item.number}})
         for place, case in enumerate(offered, 1)
     )
     return Question(text, choices)
@@ -257,8 +266,10 @@ def _which(message: Message, work: Work, cases: Sequence[Case]) -> Question:
 
 
 def short(item: Item, place: int = 1) -> str:
+    """Without a `place`, one of the office's old lists goes by its own number."""
     problem = item.problem if len(item.problem) <= SHORT else f"{item.problem[: SHORT - 1]}…"
-    return f"{item.number if item.number.isdecimal() else place}号 {problem}"
+    called = f"{item.number}号" if item.number.isdecimal() else f"{place}号" if place else item.number
+    return f"{called} {problem}"
 
 
 def _ask_which(more: int) -> str:

@@ -244,7 +244,7 @@ class Reader:
         head = "" if waiting.question else before_a_yes(text)
         changed = self.settle(head, speaker, at, waiting) if head else None
         if changed is not None and changed.how is Settles.AMEND and changed.readings != waiting.readings:
-            return changed
+            return replace(changed, readings=tuple(with_notice(changed.readings, text)))
         settled = self._settle(text, speaker, at, waiting)
         if settled.how in (Settles.AMEND, Settles.ANSWER) and chosen(text, waiting) is None:
             settled = as_weighed(settled, self.marked(text, speaker, at), waiting)

@@ -48,7 +48,7 @@ REMINDED = _denial("催|发|提醒|通知|管", "|[交补签来到][好完过上
 OWING = _denial("欠")
 """Who 没交 is off the first list, and on the two others."""
 _ALONE_BEFORE = phrase(
-    "(?:(?<![不能别])[只光单仅](?:有|是|要|留|跟|和|找|给|登记?|记|写|催|发给?|提醒|通知)*|(?<![再])就(?:催|登记?|记|写|发给?)?)$"
+    "(?:(?<![不能别])(?<!不是)[只光单仅](?:有|是|要|留|跟|和|找|给|登记?|记|写|催|发给?|提醒|通知)*|(?<![再])就(?:催|登记?|记|写|发给?)?)$"
 )
 _STRESSED = phrase("(?:的|对象)是$")
 _ALONE_BEHIND = phrase("的?一个?人?(?:$|[就啊哈])")
@@ -60,6 +60,7 @@ _EVERYBODY = phrase(
 )
 _HIS_PROMISES = phrase("我(?:自己|本人)?的[践承]诺.*|[承践]诺的[^，。]*")
 """承诺的都完成了: all of them, and not everybody."""
+_EVERY_ONE = phrase(f"全|{NUMBER}[个名位](?:人|党员|同志)都")
 _THE_REST = phrase("其[他余它]|剩[下余]")
 
 
@@ -108,7 +109,7 @@ def company(said: Said, denial: Denial = TOOK_PART) -> Company:
         beside=_BESIDE.search(said.words) is not None,
         everybody=everybody
         and not alone
-        and (bool(left_out) or not set(named) - {said.speaker.name} or "全" in said.words),
+        and (bool(left_out) or not set(named) - {said.speaker.name} or bool(_EVERY_ONE.search(said.text))),
         the_rest=everybody and not rows and _THE_REST.search(said.words) is not None,
     )
 

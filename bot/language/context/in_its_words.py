@@ -9,6 +9,7 @@ from bot.language.marking.cues import Cue
 from bot.language.marking.numbers import CHINESE
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
+from bot.language.text.secrecy import without_numbers
 
 _N = f"(?:\\d+|[{CHINESE}]+)"
 _KINDS = tuple(
@@ -32,6 +33,15 @@ _DROPS = phrase(
 _LEFT_OUT = phrase("把([^，。 ]{2,8}?)(?:也|给)?[加写]上去?[吧啊。]*$")
 _JUST_SAY = phrase("(?:内容|话)[^，。]{0,4}[改换][^，。]{0,3}[，。 ]?就[说写][：， ]?(.{4,})")
 _ADDS = phrase("(?:后[面头边]儿?|最后|末尾)?再?[加添缀补]上?一句[：， ]*(.{2,60})")
+
+
+_ALL_ANEW = phrase("(?:把?内容|话)改[成为][：， ]+(.{4,})", re.DOTALL)
+
+
+def all_anew(said: str) -> str:
+    """内容改成 …: whatever branches and people stand in the new words."""
+    found = _ALL_ANEW.fullmatch(said)
+    return without_numbers(found[1].rstrip("。")) if found else ""
 
 
 def dictates(said: Said) -> bool:

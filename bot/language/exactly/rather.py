@@ -2,6 +2,7 @@
 
 from bot.domain.activity import Event
 from bot.language.exactly.gists import GIST, WHO_LOGS
+from bot.language.exactly.in_passing import in_passing
 from bot.language.exactly.of_what_time import of_what_time
 from bot.language.exactly.reminding import REMIND_ME, moved_reminder, own_reminder
 from bot.language.exactly.whose_problem import branches_named
@@ -46,6 +47,7 @@ def rather(said: Said, understanding: Understanding) -> Understanding | None:
         _why_so_few_stars,
         _what_the_top_is,
         of_what_time,
+        in_passing,
         _how_to_grade,
         _what_he_owes,
         _what_is_ahead,

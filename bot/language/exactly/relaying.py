@@ -38,6 +38,7 @@ _WHY_NOT_HIMSELF = phrase(
     "|打不通|没有?[他她]的?(?:微信|电话|号码)|[不没](?:接我?电话|回我|理我))[他她人]?[了啊呀哈呢]?(?=$|[，。； ])"
 )
 """Why he does not say it himself is said to the bot."""
+_CAN_YOU = phrase("你?(?:能|可以)(?:麻烦你?)?[帮替]我(?!问)")
 _OF_HIM = phrase("(?P<words>[^：]+)[，。 ][你您]?[帮替]我[跟给和][他她][说讲].?[声下][呗吧啊哈]?。?")
 _ASK_HIM = phrase(
     f"[那你请]*(?:麻烦)?[帮替]我问(?:{NUMBER}|[问一])?下?(?P<who>{NAME})(?:同志)?[，：](?P<words>.{{4,}})"
@@ -105,6 +106,7 @@ def to_pass_on(said: Said) -> str:
 
 def _words(said: Said, place: Stretch) -> str:
     words = _BESIDE.sub("", _WHY_NOT_HIMSELF.sub("", said.plain(said.text[place.start : place.end])))
+    words = words.removesuffix("吗") if _CAN_YOU.match(said.words) else words
     return _to_him(words) if len(words) >= ENOUGH - 1 and len(_ONLY_ASKS.sub("", words)) > 1 else ""
 
 

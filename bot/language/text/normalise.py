@@ -152,6 +152,8 @@ _CONFUSIONS: tuple[tuple[str, str], ...] = (
     ("几份(?=[啊呀了吗？]*$)(?<!打印几份)(?<!导几份)", "几分"),
     ("[戳敲](?=一?下)", "催"),
     ("(?<=^[行好])8(?=[。！~ ]*$)", "吧"),
+    ("(?<=[听看学读]了)个把(?=钟头|小时)", "一个"),
+    ("(?<=有我)[莫没]得", "没有"),
     ("缺习|缺席席|却席|缺西", "缺席"),
     ("烈席|列习|列西|裂席", "列席"),
     ("请(?:加|驾|价|嫁)(?=[了，。 到]|$)|清假|情假|请甲", "请假"),
@@ -293,6 +295,10 @@ _NOT_THAT_DAY = phrase(
     r"|^不是\d{1,2}[号日][！。]+(?=\d{1,2}[月号日])"
 )
 """啥17号，是今天的: the day that was taken wrongly is none of what is said."""
+_WHAT_DO_YOU_MEAN = phrase(
+    "^(?:啥子?|什么)(?![意情时叫是事会问活])[^，。？ ]{2,16}[，。？ ]+(?:明明|应该)?是(?!不是)(?![^，。]*[吗么？啥几哪谁])"
+)
+"""啥子钟头二十大，是二十大报告"""
 _LEFT_OUT = phrase(
     "^(?:那个|诶|哎呀?|哦|等[等下]|对了|，| )*(?:学|讲|议|开会|会上|学习|会议)?的?(?:啥|什么|内容|主题|议题|题目)(?:都|还|也|好像|咋|怎么)?(?:没|忘了?|漏了?)(?:有)?(?:给我)?(?:写|记|登|报|填)?(?:上|进去|了|啦|啊|呢|呀)*[，。：？ ]+是?(?=[^，。？]{3,}[。！]?$)"
 )
@@ -315,6 +321,7 @@ def as_meant(text: str, is_name: Callable[[str, int, int], bool]) -> str:
     """Read dictation's slips as meant. `is_name(text, start, end)`: a member's name covers those characters."""
     text = _LETTERS.sub(lambda found: _SPELLED.get(found[0], found[0]), text)
     text = _BARE_DAYS.sub(_as_days, _NOT_THAT_DAY.sub("是", _LEFT_OUT.sub("主题：", text)))
+    text = _WHAT_DO_YOU_MEAN.sub("不对，是", text)
 
     def replace(found: re.Match[str]) -> str:
         if is_name(text, found.start(), found.end()):
