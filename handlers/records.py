@@ -61,6 +61,8 @@ def own_records(message: Message, work: Work) -> Reply:
         lines += [_rate(mine)] if message.says(Cue.RATE) and mine else []
     if what in ("all", "hours"):
         lines.append(_hours(message, work, first, last) + _not_counted_yet(mine, message))
+    if what == "hours" and (first == last or message.says(Cue.BY_HIMSELF)):
+        lines.append(_studied_alone(message, work, first, last))
     if what == "attendance":  # of a month each one, of a year those that were missed
         told_of = [pair for pair in mine if last - first <= A_MONTH or pair[1].presence not in THERE]
         if message.says(Cue.ABSENCES):
@@ -101,13 +103,20 @@ def _beside(message: Message, work: Work, first: date, last: date) -> str:
         for days, name in ((pledge.pledged, "承诺"), (pledge.progress, "践诺"), (pledge.reviewed, "评诺"))
         if any(first <= day <= last for day in days)
     ]
-    alone = [
-        entry for entry in work.studies.entries(message.sender.account, first, last) if _is_own(work, entry)
-    ]
-    minutes = sum(entry.minutes or 0 for entry in alone)
-    known = [f"自学{len(alone)}次" + (f"共{wording.duration(minutes)}" if minutes else "")] * bool(alone)
+    known = _alone(message, work, first, last)
     known += [f"志愿服务{served}次"] * bool(served) + [f"先锋创绩已{wording.listed(pledges)}"] * bool(pledges)
     return f"{'，'.join(known)}。" if known else ""
+
+
+def _alone(message: Message, work: Work, first: date, last: date) -> list[str]:
+    alone = [one for one in work.studies.entries(message.sender.account, first, last) if _is_own(work, one)]
+    minutes = sum(entry.minutes or 0 for entry in alone)
+    return [f"自学{len(alone)}次" + (f"共{wording.duration(minutes)}" if minutes else "")] * bool(alone)
+
+
+def _studied_alone(message: Message, work: Work, first: date, last: date) -> str:
+    """It is not lost, though it is none of the hours that count."""
+    return "".join(f"另有{one}，单独记着，不计入集中学习学时。" for one in _alone(message, work, first, last))
 
 
 def _talks(message: Message, work: Work, first: date, last: date) -> str:

@@ -10,6 +10,7 @@ from bot.conversation.last_exchange import Exchange, last_exchange
 from bot.conversation.router import Message, Router
 from bot.domain import permissions
 from bot.domain.activity import Activity, Leave, Talk, due_people
+from bot.language.context import replies
 from bot.language.intents import Intent
 from bot.language.weighed.sequels import WROTE, Before, Sequel
 from bot.store.work import Work
@@ -33,6 +34,8 @@ def _stands(message: Message, work: Work) -> Reply:
         return Reply(f"刚才的{waiting.keeps_waiting(card)}")
     if last.before in WROTE:
         return Reply(_as_written(message, last, work))
+    if replies.has_taken_back(last.shown):
+        return Reply(f"刚才{last.shown.splitlines()[0]}不用再跟谁说。")
     return Reply(_NOT_WRITTEN.get(last.before, "").format(last.shown.partition("\n")[0]))
 
 
@@ -89,7 +92,7 @@ def _of_a_leave(message: Message, one: Leave, work: Work) -> str:
 
 def _of_a_talk(message: Message, talk: Talk, work: Work) -> str:
     partners = wording.listed(name for one in work.studies.told_with(talk) for name in one.partners)
-    return f"刚才记的是{wording.day(talk.on)}的谈心谈话，谈话人是您（{message.sender.name}），对象是{partners}。只记了一次，对方不用再登记。"
+    return f"刚才记的是{wording.day(talk.on)}的谈心谈话：您（{message.sender.name}）和{partners}。不分谁找谁，两边都算，对方不用再登记。"
 
 
 def _of_a_meeting(message: Message, record: Activity) -> str:

@@ -7,7 +7,12 @@ from bot.conversation.last_question import same_document
 from bot.conversation.our_problems import handed_in, of_our_problem
 from bot.conversation.own_record import last_own
 from bot.conversation.router import Message
-from bot.conversation.same_branch import at_the_same_branch, at_the_wrong_branch, in_other_words
+from bot.conversation.same_branch import (
+    at_the_same_branch,
+    at_the_wrong_branch,
+    in_other_words,
+    one_more_fault,
+)
 from bot.domain.case import Action
 from bot.language.exactly.procedure import (
     asked_about,
@@ -52,6 +57,7 @@ def of_problems(
     decides = may_decide(said) or any(one.intent in DECIDES for one in understanding.readings)
     return (
         at_the_wrong_branch(message, understanding, said, work)
+        or one_more_fault(message, understanding, said, work)
         or in_other_words(message, said, work)
         or (of_a_decision(message, understanding, said, work) if decides else None)
         or at_the_same_branch(message, understanding, work)

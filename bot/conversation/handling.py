@@ -25,11 +25,13 @@ from bot.conversation.undone import left_undone
 from bot.domain.refusal import NotOpenHere, Refusal
 from bot.language.cards import needed
 from bot.language.choice.labels import named
-from bot.language.choice.offering import is_shown_anyway
+from bot.language.choice.offering import CARDS, is_shown_anyway
 from bot.language.context.replies import is_at_a_loss, what_was_done
+from bot.language.context.wavering import OF_DECISIONS, Wavers, framed, wavers
 from bot.language.intents import (
     NONE_OF_THESE,
     SAID,
+    WRITES,
     Asked,
     Choice,
     Intent,
@@ -39,6 +41,7 @@ from bot.language.intents import (
 )
 from bot.language.marking import mood
 from bot.language.marking.cues import Cue
+from bot.language.text.normalise import clean
 from bot.store.work import Work
 
 
@@ -177,6 +180,11 @@ def _handled(message: Message, work: Work) -> Reply | Proposal | Question:
         missing = needed.lacking(message.reading)
     if missing is not None:
         return Question(missing)
+    doubt = _doubt(message)
+    if doubt is Wavers.NOT_WANTED:
+        return Reply("好的，没有办，还是原来那样。")
+    if doubt is Wavers.UNSURE:
+        message = replace(message, slots={**message.slots, SHOWN_FIRST: True})
     shown_first = SHOWN_FIRST in message.slots and not message.confirmed
     if last_step.INSTEAD_OF in message.slots:
         answer = last_step.in_its_place(message, work, route.handler)
@@ -187,6 +195,19 @@ def _handled(message: Message, work: Work) -> Reply | Proposal | Question:
     if route.in_group and isinstance(answer, Reply) and answer and not answer.aside:
         return replace(answer, aside=route.in_group)
     return answer
+
+
+def _doubt(message: Message) -> Wavers | None:
+    """Of what would be written without a card; of several matters it is not known which is taken back."""
+    if message.confirmed or message.tap is not None or message.intent not in _AT_ONCE:
+        return None
+    found = framed(clean(message.text), message.intent)
+    if found is not None or message.intent not in OF_DECISIONS:
+        return found if message.alone or found is None else Wavers.UNSURE
+    return wavers(message.reader.marked(message.text, message.sender, message.at), message.reading)
+
+
+_AT_ONCE = WRITES - CARDS
 
 
 def _on_trial(route: Route, message: Message, work: Work) -> Reply | Proposal | Question:
@@ -217,7 +238,14 @@ def _route(message: Message, reading: Reading) -> Route:
 
 
 _GO_BY_WORDS = frozenset(
-    {Intent.REVOKE, Intent.OPEN_INSPECTION, Intent.LOG_ACTIVITY, Intent.LOG_MEETING, Intent.NOTIFY}
+    {
+        Intent.REVOKE,
+        Intent.CANCEL_ITEM,
+        Intent.OPEN_INSPECTION,
+        Intent.LOG_ACTIVITY,
+        Intent.LOG_MEETING,
+        Intent.NOTIFY,
+    }
 )
 
 

@@ -122,6 +122,8 @@ def _no_more_time(message: Message, said: Said, work: Work) -> Understanding | N
     ):
         return None
     item = {"number": named[0].item.number} if len(named) == 1 else None
+    if item is not None and said.says(Cue.HANDS_IT_IN):
+        return Understanding((reading(Intent.SUBMIT_ITEM, item={**item, "guessed": True}),))
     return Understanding((reading(Intent.REVOKE, what="extension", item=item),))
 
 

@@ -111,7 +111,8 @@ def asked_about(message: Message, alone: Understanding, said: Said, work: Work) 
     cases = open_ones(message, work)
     theirs = [case for case in cases if case.item.branch == branch]
     least = 1 if said.says(Cue.WHETHER_PUT_RIGHT) else SEVERAL
-    meant = by_number(said, cases) if said.says(Cue.SAYS_PROBLEM) else by_words(said.words, theirs, least)
+    says_which = said.says(Cue.SAYS_PROBLEM) or (said.says(Cue.WHETHER_PUT_RIGHT) and bool(numbered(said)))
+    meant = by_number(said, cases) if says_which else by_words(said.words, theirs, least)
     if not meant and is_that_one:
         alike = by_words(said.words, theirs or cases)
         meant = [case for case in alike if case.item.number in numbers_in(shown_last(message, work))] or alike

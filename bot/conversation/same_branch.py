@@ -46,6 +46,18 @@ def at_the_same_branch(message: Message, understanding: Understanding, work: Wor
     )
 
 
+def one_more_fault(
+    message: Message, understanding: Understanding, said: Said, work: Work
+) -> Understanding | None:
+    """还有个，11月党员大会记录没写人数: of who has just issued one it asks nothing about meetings."""
+    asks_nothing = not said.asks and [one.intent for one in understanding.readings] == [Intent.QUERY_MISSING]
+    last = _found_last(message, work) if asks_nothing and said.says(Cue.ONE_MORE_FAULT) else None
+    if last is None or said.first(BRANCH) is not None:
+        return None
+    sentence = f"{last.branch}检查发现问题：{said.words.partition('，')[2]}"
+    return message.reader.read(sentence, message.sender, message.at)
+
+
 def at_the_wrong_branch(
     message: Message, understanding: Understanding, said: Said, work: Work
 ) -> Understanding | None:

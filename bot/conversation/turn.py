@@ -44,6 +44,7 @@ from bot.domain.refusal import ConfirmationExpired, NothingPending, NotOnRoster,
 from bot.language.cards.afresh import instead_of_that
 from bot.language.cards.choosing import offered
 from bot.language.choice.offering import CARDS, only_asks
+from bot.language.context import rulings
 from bot.language.exactly.gists import has_gist
 from bot.language.intents import (
     WRITES,
@@ -301,6 +302,9 @@ def _is_left_behind(
     offered = {one.intent for choice in waiting.waits(pending).choices for one in choice.readings}
     takes_back = alone == Understanding((Reading(Intent.REVOKE),)) and WRITES.isdisjoint(offered)
     decides = message.intent in (Intent.APPROVE, Intent.REFUSE) and message.intent not in offered
+    grants = rulings.grants(message.reader.marked(message.text, message.sender, message.at).words)
+    if grants is not None and offered == {Intent.REFUSE if grants else Intent.APPROVE}:
+        return True  # 不是，他是同意的 takes no offer to refuse
     takes_none = settled.how is Settles.CANCEL or is_as_before(settled, pending)
     goes_on = settled.how is Settles.ASIDE or takes_back or (decides and takes_none)
     if message.intent is Intent.REVOKE and waiting.waits(pending).readings[0].intent is Intent.AMEND:

@@ -49,19 +49,21 @@ def with_one_changed(words: str, marked: Callable[[str], Said], waiting: Waiting
 
 
 _BY_ITS_MATTER = phrase(
-    "([^，。 ]{2,8})[那这][条个项](?:问题)?[，。 ]?((?:算|改[成为]|定[成为]|按|是)(?:一般|较重|严重)).*"
+    "([^，。 ]{2,8}?)(?:[那这][条个项](?:问题)?[，。 ]?(?:算|改[成为]|定[成为]|按|是)?|算|改[成为]|定[成为]|(?<!不)是)(一般|较重|严重)"
 )
 
 
 def _by_its_matter(
     words: str, marked: Callable[[str], Said], cards: Sequence[Reading]
 ) -> tuple[Reading, ...]:
-    """党费那条算较重"""
-    found = _BY_ITS_MATTER.fullmatch(words)
-    meant = likest_of(found[1], [one.slots.get("text", "") for one in cards]) if found else []
-    if found is None or meant.count(True) != 1:
-        return ()
-    return tuple(_changed(one, found[2], marked) if it else one for one, it in zip(cards, meant, strict=True))
+    """党费那条算较重，收据是一般"""
+    now = list(cards)
+    for matter, how in _BY_ITS_MATTER.findall(words):
+        meant = likest_of(matter, [one.slots.get("text", "") for one in cards])
+        if meant.count(True) != 1:
+            return ()
+        now[meant.index(True)] = _changed(cards[meant.index(True)], f"算{how}", marked)
+    return tuple(now) if now != [*cards] else ()
 
 
 def _changed(card: Reading, words: str, marked: Callable[[str], Said]) -> Reading:

@@ -60,6 +60,8 @@ def chosen(words: str, waiting: Waiting) -> int | None:
     pointed_at = next((at for one in (bare, *clauses) if (at := _pointed_at(one, labels)) is not None), None)
     if pointed_at is not None or _BY_NUMBER.fullmatch(bare):
         return pointed_at
+    if _A_PROBLEM.fullmatch(bare) and any(_A_PROBLEM.match(label) for label in labels):  # 12号 is not 2号
+        return next((at for at, label in enumerate(labels) if label.startswith(bare)), None)
     denied = _NOT_THAT.search(bare)
     if denied is not None and bare not in labels:
         wrong, right = chosen(denied[1], waiting), chosen(bare.replace(denied[0], "").strip(", "), waiting)
@@ -89,6 +91,7 @@ def _pointed_at(words: str, labels: Sequence[str]) -> int | None:
     return next((at % len(offered) for where, at in _PLACES if where.match(words)), None)
 
 
+_A_PROBLEM = phrase("[0-9]{1,4}号")
 _HUMS = phrase("^(?:[嗯恩哦噢呃额哎]|那个?(?=[第选就\\d])|我?[要选](?=第))+")
 _CLAUSES = phrase("[,。;!~ ]+")
 _TURNED_DOWN = phrase("[不没莫别]|还差")

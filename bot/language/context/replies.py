@@ -4,7 +4,7 @@ from bot.language.phrase import phrase
 
 _PROBLEM = phrase(r"(\d+)号[“（]")
 _LISTED = phrase(r"(\d+)号[“（ ]")
-_NUMBERED = phrase(r"\d+号")
+_NUMBERED = phrase(r"\d+号|20\d\d-")
 
 
 def problems_in(shown: str) -> list[str]:
@@ -111,6 +111,10 @@ def is_about_the_last(shown: str) -> bool:
 
 def refers_to_somebody(shown: str) -> bool:
     return _REFERS.search(shown) is not None
+
+
+def has_taken_back(shown: str) -> bool:
+    return shown.startswith(("已撤销", "已撤回"))
 
 
 def has_sent(shown: str) -> bool:

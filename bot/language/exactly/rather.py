@@ -159,7 +159,7 @@ _OF_A_YEAR = (
     Event.BRANCH_ASSEMBLY, Event.COMMITTEE_MEETING, Event.GROUP_MEETING, Event.PARTY_LECTURE, Event.THEME_DAY, Event.FRIDAY_STUDY,
 )  # fmt: skip
 _WHO_LOGS_IT = phrase(
-    "(?:谈[心话]|聊)[^。]*(?:谁来?登|[要用]我[^，。]{0,3}登[^，。]{0,2}[吗不么]|[要用]不[要用]我[^，。]{0,2}登|登记?还是我)"
+    "(?:谈[心话]|聊)[^。]*(?:谁来?登|[用要]不[用要][记登]|[要用]我[^，。]{0,3}登[^，。]{0,2}[吗不么]|[要用]不[要用]我[^，。]{0,2}登|登记?还是我)"
 )
 
 
@@ -302,13 +302,15 @@ def _what_follows(said: Said, understanding: Understanding) -> Understanding | N
     )
 
 
-_FOR_HIM_TOO = phrase(f"(?:给|替|帮)(?:[他她]|{NAME})也?(?:签|记上|打[个卡])")
+_FOR_HIM_TOO = phrase(f"(?:给|替|帮)(?:[他她]|{NAME})也?(?:签|记上|打[个卡]|[划报]个?到)")
 
 
 def _for_a_neighbour(said: Said, understanding: Understanding) -> Understanding | None:
     """郝岚也来了，给她也记上, of a member: it is not he who is to be signed in."""
     (first,) = understanding.readings
-    unclear = first.intent is Intent.OTHER or (first.intent is Intent.CHECK_IN and understanding.asked)
+    unclear = first.intent is Intent.OTHER or (
+        first.intent is Intent.CHECK_IN and not said.says(Cue.HIMSELF_TOO)
+    )
     meant = unclear and not said.speaker.offices and said.first(NAME) and said.has(_FOR_HIM_TOO)
     return _only(Intent.HELP, what="by_proxy") if meant else None
 

@@ -12,11 +12,12 @@ from bot.language.marking.mood import Mood, mood
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
 
-_MAY_DECIDE = phrase("批|准|同意|可以|不得?行|不能请|驳回|没问题")
-_NO = phrase("不(?:同意|批|准(?!时|备|确)|予|能[请批]|可以请|行)|别批|驳回|不能(?:请|准)")
+_MAY_DECIDE = phrase("批|准|同意|可以|不得?行|不得|不能请|驳回|没问题")
+_NO = phrase("不(?:同意|批|准(?!时|备|确)|予|能[请批]|可以请|行|得$)|别批|驳回|不能(?:请|准)")
 _YES = phrase(
     "(?<!没)(?<!未)(?<!待)同意|(?<![没未待谁大上这那一])批(?![评发次复改注量]|没|过没)|准(?:了|假|他|她)|^(?:就|都|的|那|也)*可以(?:的|吧)?$|可以请|(?:的|那个)可以[的吧]?$"
 )
+_HE_MAY = phrase(f"{NAME}的?(?:可以|行|得)[的吧啦]?")
 _CLAUSE = phrase(r"[^，。；！\n ]+")
 
 
@@ -58,7 +59,8 @@ def verdicts(said: Said, asked_for_leave: Collection[str]) -> list[Reading]:
         day = part.day(Tense.FUTURE) if re.search(DAY, clause) else day
         event = Event(code) if (code := part.event_code()) else event
         says_no = _NO.search(part.words) is not None
-        if mood(clause)[0] is not Mood.STATEMENT or not (says_no or _YES.search(part.words)):
+        says_yes = _YES.search(part.words) or _HE_MAY.fullmatch(clause)
+        if mood(clause)[0] is not Mood.STATEMENT or not (says_no or says_yes):
             continue
         if re.search(f"{NUMBER}(?:号|条)|全部|都", part.words):
             return []  # several at once, or problems of an inspection

@@ -169,7 +169,7 @@ def lists_findings(said: Said) -> bool:
     )
 
 
-_OF_ONE = phrase(f"[，。 ](?P<place>第{NUMBER}[条个项]|{ITEM})(?:问题)?[算是定按]为?(?P<how>较重|严重|一般)")
+_OF_ONE = phrase(f"[，。 ](?P<place>[第头]{NUMBER}[条个项]|{ITEM})(?:问题)?[算是定按]为?(?P<how>.重|一般)")
 _BEHIND_THE_LIST = phrase("。|\n(?=[都均全以统])|，(?=[都均][是算定按为])")
 
 
@@ -178,7 +178,7 @@ def _findings_of_list(said: Said) -> list[Reading]:
     head, *points = _LISTED.split(said.text)
     points[-1], *behind = _BEHIND_THE_LIST.split(points[-1], maxsplit=1)
     of_one = _OF_ONE.search(f"{points[-1]}。{''.join(behind)}")  # 第二个算较重，给他们两周
-    place = (small(said.marks.plain(of_one["place"]).strip("第条个项")) or 0) if of_one else 0
+    place = (small(said.marks.plain(of_one["place"]).strip("第头条个项")) or 0) if of_one else 0
     if of_one and 0 < place <= len(points):
         last, _, rest = of_one.string.partition(of_one[0])
         points[-1], *more = last.split("。", 1)

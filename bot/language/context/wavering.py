@@ -1,0 +1,84 @@
+"""4号我本来想通过; 5号不用退回; 孙涛的假批了未: the word of a decision is there, and nothing is decided [decision 51].
+
+Others are told of a decision at once, so the last look before it is written is at the clauses that hold its word.
+"""
+
+import re
+from enum import Enum, auto
+
+from bot.language.intents import Intent, Reading
+from bot.language.marking import mood
+from bot.language.marking.marks import NAME
+from bot.language.marking.said import Said
+from bot.language.phrase import phrase
+
+
+class Wavers(Enum):
+    UNSURE = auto()  # it is shown first
+    NOT_WANTED = auto()
+
+
+_NO = "不(?:同意|批|准|予|给|行|得|让|可以|能|合格|通?过|成立)|别批|驳|退|打回|重[新做交报弄改]"
+_YES = "同意|[批准]|通过|[过销]|可以|合格"
+_ITS_WORD = {
+    Intent.APPROVE: phrase(_YES),
+    Intent.VERIFY_ITEM: phrase(_YES),
+    Intent.REFUSE: phrase(_NO),
+    Intent.RETURN_ITEM: phrase(_NO),
+    Intent.SUBMIT_ITEM: phrase("[好完齐]了|[提报]交|[报交]上|完成|已|[补换签]了|到位"),
+}
+OF_DECISIONS = frozenset(_ITS_WORD)
+_CLAUSE = phrase("[^，。；！？\n ]+？?")
+_HEDGED = phrase(
+    f"要是|如果|假如|的话|本来|原本|差点|[听据]说|{NAME}(?:同志)?[说讲](?!的|得|过)|[^我，。]说(?=同意|通过|批了|可以)|不能不|说过[^，。]*了吧|不可能"
+)
+_DENIED = phrase(
+    "(?:不用|不要|不必|别|莫|先不|暂时?不|没[叫让要说][^，。]{0,3})再?(?:给[他她]们?)?(?:退|打回|驳)|没[叫让]你(?:批|通过|同意|提交)"
+)
+_GIVES_UP = phrase("(?:本来|原本)[^。]*算了[吧。]*$")
+_PUT_OFF = phrase("再[说讲定议]|先放|放一?放|待定|不急|没想好")
+
+
+_TAKEN_BACK = phrase(
+    "[，。…！ ](?:我?发错(?:人|群|地方)?了|开个?玩笑的?|逗你(?:玩儿?)?的?|当我没说|先不要|先别[发办登记报提交]*)[了啊哈吧。！]*$"
+)
+_ONE_CLAUSE = "[^，。；！？ ]+[。！？]?"
+_NEVER_SAID = phrase(f"(?:我?没说要?|谁说|先别|你别以为){_ONE_CLAUSE}")
+_NOT_QUITE = phrase(f"(?:不是要|比如|打个比方|差点|不用){_ONE_CLAUSE}")
+_MAY_SAY_NO = frozenset({Intent.REVOKE, Intent.MUTE, Intent.UNMUTE})
+
+
+def framed(words: str, intent: Intent) -> Wavers | None:
+    """…，不对，发错了; 我没说…: of whatever would be written at once."""
+    if intent in _MAY_SAY_NO:
+        return None
+    if _TAKEN_BACK.search(words) or _NEVER_SAID.fullmatch(words):
+        return Wavers.NOT_WANTED
+    return Wavers.UNSURE if _NOT_QUITE.fullmatch(words) else None
+
+
+def wavers(said: Said, one: Reading) -> Wavers | None:
+    """None where it is plainly meant."""
+    its_word, clauses = _ITS_WORD[one.intent], _CLAUSE.findall(said.text)
+    holding = [each for each in clauses if its_word.search(said.plain(each))]
+    if _GIVES_UP.search(said.words) or (holding and all(_DENIED.search(each) for each in holding)):
+        return Wavers.NOT_WANTED
+    its_own = [each for each in clauses if _names(said.plain(each), one)]
+    is_put_off = bool(its_own) and all(_PUT_OFF.search(each) and each not in holding for each in its_own)
+    in_doubt = bool(holding) and all(_HEDGED.search(each) or _asks(each, one) for each in holding)
+    return Wavers.UNSURE if is_put_off or in_doubt else None
+
+
+def _asks(clause: str, one: Reading) -> bool:
+    """Who hands something in may ask politely; who decides has nobody to ask."""
+    how = mood.mood(clause)[0]
+    return how is mood.Mood.QUESTION or (how is mood.Mood.REQUEST and one.intent is not Intent.SUBMIT_ITEM)
+
+
+def _names(clause: str, one: Reading) -> bool:
+    item = one.slots.get("item")
+    number = item.get("number") if isinstance(item, dict) else item
+    name = one.slots.get("name")
+    return bool(
+        (name and name in clause) or (number and re.search(rf"(?<!\d){re.escape(str(number))}号", clause))
+    )
