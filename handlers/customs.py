@@ -11,9 +11,11 @@ from bot.domain.case import OBJECTION_WORKING_DAYS
 from bot.domain.measures.attendance_rate import AttendanceRate
 from bot.domain.measures.friday_study import FridayStudy
 from bot.domain.measures.meeting_count import MeetingCount
+from bot.domain.people import Role
 from bot.domain.rectification import SEVERITY_NAMES
 from bot.domain.standard import Indicator
 from bot.language.intents import Intent
+from bot.language.marking.cues import Cue
 from bot.store.work import Work
 
 routes = Router()
@@ -33,6 +35,11 @@ def lateness(message: Message, work: Work) -> Reply:
 def asking_leave(message: Message, work: Work) -> Reply:
     approver = permissions.leave_approver(message.roster, message.sender, message.today)
     decides = f"您的假由{wording.comrade(approver)}批。" if approver else ""
+    if message.says(Cue.LEAVE_OF_AN_OFFICER):
+        deputies = wording.listed(one.name for one in message.roster.holders(Role.FULL_TIME_DEPUTY))
+        return Reply(
+            f"支部书记的假由专职副书记{deputies}批；支委、党小组长的由支部书记批；其他党员的由本组组长批，书记、副书记也能批。"
+        )
     others = "替别人请，说上名字就行。" if message.sender.offices else ""
     sentence = (
         f"请假跟我说一声就行，如“明天的学习请假，要开庭”；事后也能补，时间长的说起止日期。{decides}{others}\n"

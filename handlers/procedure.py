@@ -7,9 +7,11 @@ from bot.affairs import problems
 from bot.chat import Reply
 from bot.conversation import which_problem
 from bot.conversation.router import Message, Router
+from bot.conversation.spoken_of import shown_last
 from bot.domain.case import OBJECTION_WORKING_DAYS, Case, Stage
 from bot.domain.measures.rectification import Rectification
 from bot.domain.people import Role
+from bot.language.context.replies import problems_in
 from bot.language.exactly.procedure import Point
 from bot.language.intents import Intent
 from bot.store.work import Work
@@ -25,10 +27,12 @@ def explain(message: Message, work: Work) -> Reply:
 
 
 def _case(message: Message, work: Work) -> Case | None:
-    """The problem that is meant: by its number, else the only one the branch has open."""
+    """The problem that is meant: by its number, as the one just shown, else the only one the branch has open."""
     seen = problems.visible(work, message.sender)
     if "item" in message.slots:
         return next((case for case in seen if case.item.number == str(message.slots["item"])), None)
+    if len(shown := problems_in(shown_last(message, work))) == 1:
+        return next((case for case in seen if case.item.number == shown[0]), None)
     own = [case for case in seen if case.open and case.item.branch == message.sender.branch]
     return own[0] if len(own) == 1 else None
 
@@ -95,7 +99,10 @@ def _verifier(message: Message, case: Case | None) -> str:
     )
     handed_in = case.submission
     on = f"{wording.day(handed_in.at.date())}已提交，" if handed_in and case.stage is Stage.SUBMITTED else ""
-    return f"{problems.label(case.item)}{on}{who}。"
+    he_too = Role.FULL_TIME_DEPUTY in message.sender.roles and message.sender not in verifiers
+    he_too = he_too and case.stage is Stage.SUBMITTED and message.sender.branch != case.item.branch
+    himself = f"您是专职副书记，也可以直接验收，说“{case.item.number}号通过”就行。" if he_too else ""
+    return f"{problems.label(case.item)}{on}{who}。{himself}"
 
 
 def _proof(_message: Message, case: Case | None) -> str:

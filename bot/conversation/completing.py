@@ -6,6 +6,7 @@ The record before is taken back and the whole one takes its place, so that nobod
 from collections.abc import Mapping, Sequence
 from datetime import date, timedelta
 
+from bot.affairs import records
 from bot.conversation.router import Message
 from bot.domain.activity import Event, Presence, Talk
 from bot.domain.refusal import RecordedSince
@@ -104,15 +105,19 @@ def made_before(message: Message, work: Work) -> OwnRecord | None:
     """The record that this one takes the place of, if it was said of one.
 
     Raises:
-        RecordedSince: he has recorded something else, or taken it back, since its card was shown.
+        RecordedSince: he has recorded another of its kind, or taken it back, since its card was shown.
     """
     meant = message.slots.get(INSTEAD)
     if meant is None:
         return None
     last = work.own.last(message.sender.account, message.at - LATELY)
-    if meant is not True and (last is None or [last.kind, last.id] != meant):
+    if meant is True:
+        return last
+    lately = (last, *records.talks_and_books(work, message.sender, message.at))
+    found = next((one for one in lately if one is not None and [one.kind, one.id] == meant), None)
+    if found is None:
         raise RecordedSince
-    return last
+    return found
 
 
 def _how_long(said: Said) -> timedelta:

@@ -186,7 +186,7 @@ def _decided(
     meant = [one for one in named or before or waiting if one.matter is matter] or named or before or waiting
     if len(meant) > 1:
         meant = [one for one in meant if one in before] or meant
-    if not meant or _is_of_leave(message, first, work, named):
+    if not meant or _is_of_leave(message, first, work, named or _alone(message, work, before)):
         return None
     if said_to_it is Verdict.LATER:
         return Understanding(
@@ -205,9 +205,14 @@ def _decided(
     )
 
 
+def _alone(message: Message, work: Work, before: Sequence[ToDecide]) -> Sequence[ToDecide]:
+    """The one problem that was shown last, with no leave beside it."""
+    return before if len(before) == 1 and not Cue.LEAVE.is_in(before_his_eyes(message, work)) else ()
+
+
 def _is_of_leave(message: Message, first: Reading, work: Work, named: Sequence[ToDecide]) -> bool:
     """同意, where somebody also waits for leave: it is not taken for a problem unless one was named."""
-    decides = first.intent in (Intent.APPROVE, Intent.REFUSE)
+    decides = first.intent in (Intent.APPROVE, Intent.REFUSE) and first.slots.get("what") != "extension"
     return decides and not named and bool(leave_requests.waiting(work, message.sender, message.today))
 
 

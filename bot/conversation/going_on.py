@@ -46,6 +46,8 @@ def going_on_with(message: Message, last: Reading, now: Reading) -> Reading:
     if not _leaves_out_its_subject(message, now):
         return now
     kept = _to_remind(message, last, now) if now.intent is Intent.NOTIFY else _of_that_meeting(last)
+    if last.intent is Intent.QUERY_OWN and kept.get("period", {}).get("to", "~") < str(message.today):
+        return now  # his record of a day that is over
     if now.intent is Intent.QUERY_MATERIAL:  # it goes by a day
         days = kept.get("period", {})
         kept = {"date": days["from"]} if days and days["from"] == days["to"] else {}

@@ -21,6 +21,7 @@ from bot.conversation.joining import joined
 from bot.conversation.problem_named import by_the_list
 from bot.conversation.router import Message, Proposal, Question, Route
 from bot.conversation.scene import in_scene
+from bot.conversation.this_one import and_another
 from bot.conversation.undone import left_undone
 from bot.domain.refusal import NotOpenHere, Refusal
 from bot.language.cards import needed
@@ -49,7 +50,7 @@ def own_matter(
     message: Message, understanding: Understanding, work: Work, *, may_write: bool = True
 ) -> Reply:
     """What is said for its own sake: asked about where something is missing, else given to its handlers."""
-    parts = each_matter(message, understanding, work)
+    parts = and_another(message, work) or each_matter(message, understanding, work)
     if not parts and (step := by_the_list(message, understanding, work)):
         parts = (step,)
     matters = [one for part in parts for one in _each(message.about(part), part.understanding.readings)]

@@ -97,7 +97,12 @@ def _anew(
         takes_back = message.intent is Intent.REVOKE and is_last and not message.slots and not said.known()
         return [reading(Intent.REVOKE, what="ruling", leave=last.leave.id)] if takes_back else []
     of_him = is_last and message.at - last.at <= LATELY and not said.known() and rulings.relents(said.words)
-    meant = ruled_on or (last if of_him else None)
+    shown = shown_last(message, work) if not said.known() and not of_him else ""
+    listed = [
+        one for one in before if rulings.lists(shown, one.person.name) or f"{one.person.name}同志：" in shown
+    ]
+    is_alone = len(listed) == 1 and not any(one.person.name in shown for one in waiting)
+    meant = ruled_on or (last if of_him else listed[0] if is_alone else None)
     if meant is None or grants == (meant.leave.state == "approved"):
         return []
     return [_verdict(meant, grants=grants, instead=meant)]
@@ -124,6 +129,13 @@ def _of_those_shown(
     if grants is not None and meant and put_off and "all" not in as_read:
         is_right = as_read == {one.person.name for one in meant}
         return [] if is_right else [_verdict(one, grants=grants) for one in meant]
+    if (
+        grants is not None
+        and len(meant) > max(len(as_read), 1)
+        and said.says(Cue.ALL_OF_THEM)
+        and "all" not in as_read
+    ):
+        return [_verdict(one, grants=grants) for one in meant]  # of two whom he names, only one was read
     if grants is None or is_read or len(alone.readings) > 1:
         return []
     if meant:

@@ -72,13 +72,12 @@ def hurried(message: Message, alone: Understanding, work: Work) -> Understanding
     if others or told.intent is not Intent.NOTIFY or told.slots.get("what") not in ("event", "leave"):
         return None
     approver = permissions.leave_approver(message.roster, message.sender, message.today)
-    if (
-        approver is None
-        or told.slots.get("names") != [approver.name]
-        or {WORDS, "event", "date"} & set(told.slots)
-    ):
+    if approver is None or {WORDS, "event", "date"} & set(told.slots):
         return None
-    urges = told.slots["what"] == "leave" or message.says(Cue.ONLY_URGES)
+    familiarly = "names" not in told.slots and message.particulars.names(f"老{approver.name[0]}")
+    if told.slots.get("names") != [approver.name] and not familiarly:
+        return None
+    urges = told.slots["what"] == "leave" or familiarly or message.says(Cue.ONLY_URGES)
     return (
         Understanding((Reading(Intent.NOTIFY, {"what": "leave"}),))
         if urges and waits(message, work)

@@ -106,7 +106,8 @@ def asked_about(message: Message, alone: Understanding, said: Said, work: Work) 
     )
     is_that_one = of_papers or (said.says(Cue.SAYS_THAT_ONE) and first.intent is Intent.QUERY_ITEMS)
     is_named = numbered(said) or (branch and message.sender.roles) or is_that_one
-    if not asks or first.intent not in _MAY_RESEMBLE or not is_named:
+    may_be = first.intent in _MAY_RESEMBLE or (first == Reading(Intent.OTHER) and said.says(Cue.WHO_IS_MEANT))
+    if not asks or not may_be or not is_named:
         return None
     cases = open_ones(message, work)
     theirs = [case for case in cases if case.item.branch == branch]

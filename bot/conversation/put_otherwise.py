@@ -3,6 +3,7 @@
 It is changed as its card would have been, and shown; with the yes it takes the place of the record.
 """
 
+from bot.affairs import records
 from bot.conversation.completing import INSTEAD, STUDIES, as_said
 from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.just_said import JUST
@@ -14,6 +15,7 @@ from bot.language.cards.company import company
 from bot.language.choice.offering import shall_i
 from bot.language.intents import PEOPLE, Asked, Intent, Reading, Settles, Sure, Understanding, Waiting
 from bot.language.marking.cues import Cue
+from bot.language.marking.days import Tense
 from bot.language.marking.marks import NAME
 from bot.language.marking.said import Said, reading
 from bot.language.slots.activities import names_a_service
@@ -31,7 +33,7 @@ def put_otherwise(
     """None where the message is of something else, or changes nothing."""
     if not said.says(Cue.PUTS_RIGHT) and not said.says(Cue.ONE_MORE_OF_THEM):
         return None
-    own = work.own.last(message.sender.account, message.at - JUST)
+    own = _named(message, said, work) or work.own.last(message.sender.account, message.at - JUST)
     before = _as_told(own, work) if own is not None and (own.talk is None or said.first(NAME)) else None
     if (
         own is None
@@ -45,6 +47,16 @@ def put_otherwise(
         return None
     return Understanding(
         (Reading(before.intent, {**now.readings[0].slots, INSTEAD: [own.kind, own.id], SHOWN_FIRST: True}),)
+    )
+
+
+def _named(message: Message, said: Said, work: Work) -> OwnRecord | None:
+    """周六志愿服务改成2.5小时: the last that he recorded, whatever he has done since; not one of another day."""
+    lately = records.talks_and_books(work, message.sender, message.at) if said.says(Cue.VOLUNTEERING) else []
+    day = said.glance(Tense.PAST) if lately else None
+    return next(
+        (one for one in lately for book in one.books if isinstance(book, Service) and day in (None, book.on)),
+        None,
     )
 
 

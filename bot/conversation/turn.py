@@ -43,8 +43,10 @@ from bot.domain.people import Person, Roster
 from bot.domain.refusal import ConfirmationExpired, NothingPending, NotOnRoster, Refusal
 from bot.language.cards.afresh import instead_of_that
 from bot.language.cards.choosing import offered
+from bot.language.cards.in_its_word import leaves_it_to_us
 from bot.language.choice.offering import CARDS, only_asks
 from bot.language.context import rulings
+from bot.language.context.verdicts import gives_time
 from bot.language.exactly.gists import has_gist
 from bot.language.intents import (
     WRITES,
@@ -237,6 +239,7 @@ class Dialogue:
         if (
             has_gist(understanding)
             and settled.how is not Settles.AMEND
+            and not leaves_it_to_us(said, waits)
             and offered(message.text, waits) is None
         ):
             return None
@@ -302,7 +305,10 @@ def _is_left_behind(
     offered = {one.intent for choice in waiting.waits(pending).choices for one in choice.readings}
     takes_back = alone == Understanding((Reading(Intent.REVOKE),)) and WRITES.isdisjoint(offered)
     decides = message.intent in (Intent.APPROVE, Intent.REFUSE) and message.intent not in offered
-    grants = rulings.grants(message.reader.marked(message.text, message.sender, message.at).words)
+    said = message.reader.marked(message.text, message.sender, message.at)
+    if waiting.waits(pending).readings[0].intent in (Intent.APPROVE, Intent.REFUSE) and gives_time(said):
+        return True  # the day is more than a yes, or the number that was asked for
+    grants = rulings.grants(said.words)
     if grants is not None and offered == {Intent.REFUSE if grants else Intent.APPROVE}:
         return True  # 不是，他是同意的 takes no offer to refuse
     takes_none = settled.how is Settles.CANCEL or is_as_before(settled, pending)

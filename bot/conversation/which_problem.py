@@ -223,7 +223,11 @@ def _by_number(message: Message, work: Work, number: str, fits: Fits) -> Meant |
 
 def _by_its_matter(message: Message, work: Work, fits: Fits) -> list[Case]:
     seen = problems.visible(work, message.sender) if message.intent in _SHOW_A_GUESS else []
-    return by_words(message.said, [case for case in seen if fits(case)])
+    fitting = [case for case in seen if fits(case)]
+    its_term = [
+        case for case in fitting if _says_number(message.text, str(problems.due(message.house, case).day))
+    ]
+    return by_words(message.said, fitting) or _just_spoken_of(message, work, its_term)
 
 
 def _says_number(text: str, number: str) -> bool:

@@ -186,7 +186,10 @@ _QUOTED = phrase(
     "(?:(?P<more>后[面头]再?[加补]上?)|只?(?:保留|留|要|写)|应该?[为是]|改[为成])[：:]?[“「](?P<words>[^”」]{1,60})[”」](?:就行|即可)?[。！ ]*"
 )
 _BEHIND_A_COLON = phrase(
-    "[^：:]{0,16}(?P<what>内容)(?P<more>)(?:(?:[改换][成为]|应该?[是为])[：:]|就?写成?[：: ]) *(?P<words>.{4,300})"
+    "[^：:]{0,16}(?P<what>内容)(?P<more>)(?:[^：:，,]{0,8}[，,])?(?:请?修?(?:[改换][成为]|应该?[是为])[：:]|就?写成?[：: ]) *(?P<words>.{4,300})"
+)
+_AT_ITS_END = phrase(
+    "(?:[^“”]{0,12}[，,])?请?在?(?P<what>)(?P<more>末尾|最后|后面|结尾)再?(?:补充|加上?|补上?)(?:一句)?[：:]?[“「](?P<words>[^”」]{1,100})[”」][。！ ]*"
 )
 _IN_WORDS = (WORDS, "text", "topic", "note", "place")
 
@@ -201,13 +204,15 @@ def struck_out(text: str, waits: Waiting) -> tuple[Reading, ...]:
 def quoted_anew(text: str, waits: Waiting) -> tuple[Reading, ...]:
     """内容只保留“准备课件”, 主题后面加上“第六章”: what stands in quotation marks is taken as it is."""
     found = _QUOTED.fullmatch(text.strip()) or _BEHIND_A_COLON.fullmatch(text.strip())
+    found = found or _AT_ITS_END.fullmatch(text.strip())
     if found is None or waits.question or (len(waits.readings) > 1 and found["what"] != "地点"):
         return ()  # of several matters only the place is that of all
     changed = []
     for one in waits.readings:
-        slot = next((name for name in _SLOTS[found["what"]] if name in one.slots), "")
+        slot = next((name for name in _SLOTS[found["what"] or "内容"] if name in one.slots), "")
         slot = slot or ("note" if _is_of_a_meetings_notice(one) and found["what"] == "内容" else "")
-        words = f"{one.slots.get(slot, '') if found['more'] else ''}{found['words']}"
+        before = str(one.slots.get(slot, "")).rstrip("。") + "，" * (slot == WORDS) if found["more"] else ""
+        words = before + found["words"]
         changed.append(Reading(one.intent, {**one.slots, slot: without_numbers(words)}) if slot else one)
     return tuple(changed) if tuple(changed) != waits.readings else ()
 

@@ -5,6 +5,7 @@ import re
 from bot.language.cards.card_changes import by_number, only_new_values, with_changes, yes_but
 from bot.language.cards.card_matters import is_another_meeting
 from bot.language.cards.choosing import wanted
+from bot.language.cards.in_its_word import leaves_it_to_us, turns_it_down
 from bot.language.cards.no_yes import is_no_yes
 from bot.language.cards.plain_answers import plainly, wants_time
 from bot.language.cards.settling import settles
@@ -34,6 +35,14 @@ def what_it_is(text: str, said: Said, whole: Said, alone: Understanding, waiting
     if waiting.fills == WORDS and how is not Settles.CANCEL:
         return _to_be_passed_on(said, alone)
     match how:
+        case Settles.NEW | Settles.ASIDE | Settles.AMEND if _is_no_after_all(
+            how, said, whole, alone, waiting
+        ):
+            return Settles.CANCEL
+        case Settles.NEW | Settles.ASIDE | Settles.AMEND | Settles.CONFIRM if leaves_it_to_us(said, waiting):
+            return Settles.CONFIRM
+        case Settles.ASIDE if _begins_with_a_value(whole, waiting):
+            return Settles.AMEND
         case Settles.NEW | Settles.ASIDE if _insists(whole, alone, waiting):
             return Settles.CONFIRM
         case Settles.NEW | Settles.ASIDE if wants_time(said):
@@ -55,6 +64,24 @@ def what_it_is(text: str, said: Said, whole: Said, alone: Understanding, waiting
         case Settles.ASIDE if only_asks(alone) and "addressed" not in facts_of(said):
             return Settles.NEW
     return how
+
+
+def _is_no_after_all(how: Settles, said: Said, whole: Said, alone: Understanding, waiting: Waiting) -> bool:
+    """Not where the words are a matter of their own, or change the card."""
+    if not turns_it_down(whole, waiting):
+        return False
+    if how is Settles.AMEND:
+        return with_changes(how, said.aside(), waiting).readings == waiting.readings
+    return how is Settles.ASIDE or alone.readings[0].intent in (Intent.OTHER, Intent.AMEND, Intent.REVOKE)
+
+
+_HOLD_ON = phrase("(?:(?:等[等下一]+|慢着|哎呀?|[啊哦]不?|不对)[，。！ ]+)+(?P<first>[^，。！ ]+)")
+
+
+def _begins_with_a_value(said: Said, waiting: Waiting) -> bool:
+    """等下 2.5h 中间吃饭去了: the rest says why."""
+    found = _HOLD_ON.match(said.text)
+    return found is not None and only_new_values(said.part(found["first"]), waiting)
 
 
 _OBJECTS = phrase("[不没别错改换漏少多加写记算咋怎应]|其实|还有")

@@ -246,9 +246,9 @@ def may_be_a_step(words: str) -> bool:
 
 def only_whether(read: Understanding) -> bool:
     """All that would be asked is whether it is meant."""
-    return read.asked is not None and (
-        read.asked.text == shall_i(read.readings[0]) or any(one.readings for one in read.asked.choices[:1])
-    )
+    if read.asked is None or any(one.readings for one in read.asked.choices[:1]):
+        return read.asked is not None
+    return read.readings[0].intent is not Intent.OTHER and read.asked.text == shall_i(read.readings[0])
 
 
 def numbered(words: str) -> str:

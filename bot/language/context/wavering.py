@@ -8,7 +8,7 @@ from enum import Enum, auto
 
 from bot.language.intents import Intent, Reading
 from bot.language.marking import mood
-from bot.language.marking.marks import NAME
+from bot.language.marking.marks import BRANCH, DAY, ITEM, NAME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
@@ -36,7 +36,7 @@ _DENIED = phrase(
     "(?:不用|不要|不必|别|莫|先不|暂时?不|没[叫让要说][^，。]{0,3})再?(?:给[他她]们?)?(?:退|打回|驳)|没[叫让]你(?:批|通过|同意|提交)"
 )
 _GIVES_UP = phrase("(?:本来|原本)[^。]*算了[吧。]*$")
-_PUT_OFF = phrase("再[说讲定议]|先放|放一?放|待定|不急|没想好")
+_PUT_OFF = phrase("再[说讲定议想等看]|先[放不别]|放一?放|待定|不急|没想好|还[没在]|留[给着]|不管")
 
 
 _TAKEN_BACK = phrase(
@@ -66,7 +66,28 @@ def wavers(said: Said, one: Reading) -> Wavers | None:
     its_own = [each for each in clauses if _names(said.plain(each), one)]
     is_put_off = bool(its_own) and all(_PUT_OFF.search(each) and each not in holding for each in its_own)
     in_doubt = bool(holding) and all(_HEDGED.search(each) or _asks(each, one) for each in holding)
-    return Wavers.UNSURE if is_put_off or in_doubt else None
+    is_apart = bool(its_own) and set(its_own).isdisjoint(holding) and before_the_name(said) is not None
+    return Wavers.UNSURE if is_put_off or in_doubt or is_apart else None
+
+
+_NAMED_NEXT = phrase(
+    f"[，。；！ ]+(?=(?:至于|另外|但是?|不过|那个|还有)?(?:{NAME}|{ITEM}|(?P<day>{DAY}))(?:的假?|那[个条])?[^，。；！ 的那个条吧啊]{{2}})"
+)
+_A_WORD = phrase("|".join(one.pattern for one in _ITS_WORD.values()))
+_A_NAME = phrase(f"{NAME}|{ITEM}|{BRANCH}")
+_A_NUMBER = phrase(r"(?<![\d月])[\d一二三四五六七八九十]{1,3}号")
+
+
+def before_the_name(said: Said) -> tuple[str, str] | None:
+    """可以，销号。5号还没看: the words that decide and name nothing; and those that begin with a name and say more of it."""
+    for pause in _NAMED_NEXT.finditer(said.text):
+        head = said.part(said.text[: pause.start()])
+        if _A_NAME.search(head.text) or _A_NUMBER.search(head.words):
+            return None
+        is_a_day = pause["day"] and not _A_NUMBER.fullmatch(said.marks.plain(pause["day"]))
+        if not is_a_day and _A_WORD.search(head.words):
+            return head.words, said.marks.plain(said.text[pause.end() :])
+    return None
 
 
 def _asks(clause: str, one: Reading) -> bool:

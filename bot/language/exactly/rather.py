@@ -1,6 +1,7 @@
 """Words that leave no doubt what is wanted, whatever the whole sentence resembles: 催…签收, 八点提醒我, 几种会各多久开一次."""
 
 from bot.domain.activity import Event
+from bot.language.exactly.all_the_same import all_the_same
 from bot.language.exactly.gists import GIST, WHO_LOGS
 from bot.language.exactly.in_passing import in_passing
 from bot.language.exactly.of_what_time import of_what_time
@@ -48,6 +49,7 @@ def rather(said: Said, understanding: Understanding) -> Understanding | None:
         _what_the_top_is,
         of_what_time,
         in_passing,
+        all_the_same,
         _how_to_grade,
         _what_he_owes,
         _what_is_ahead,
@@ -63,7 +65,9 @@ def rather(said: Said, understanding: Understanding) -> Understanding | None:
     return next(filter(None, (way(said, understanding) for way in ways)), None)
 
 
-_HIS_LEAVE_HURRIED = phrase("^[^催]*我[^，。？ 们]{0,6}假[^催]*[没未不]批[^催不别]*催[催一下他她呗吧啊。 ]*$")
+_HIS_LEAVE_HURRIED = phrase(
+    "^[^催]*我[^，。？ 们]{0,6}假[^催]*[没未不]批[^催不别]*催[催一下他她呗吧啊。 ]*$|(?<![不别没用])催[^，。]{0,6}批我的假[啊吧。]*$"
+)
 
 
 _THEIR_SECRETARIES = phrase("整改[^。？]*[，。 ]催(?:催|一下)?[他她]们")

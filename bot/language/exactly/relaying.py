@@ -43,6 +43,11 @@ _OF_HIM = phrase("(?P<words>[^：]+)[，。 ][你您]?[帮替]我[跟给和][他
 _ASK_HIM = phrase(
     f"[那你请]*(?:麻烦)?[帮替]我问(?:{NUMBER}|[问一])?下?(?P<who>{NAME})(?:同志)?[，：](?P<words>.{{4,}})"
 )
+_HE_ASKS_HIMSELF = phrase(
+    f"^(?:[^帮替你您麻请]*[，。？… ])?(?:算了，?)?我(?:自己|先|去|再|回头|得|来|当面)+(?:打个?电话)?(?:问问?|问.?下|找)(?:{NAME})(?:再[说讲定]|问问|[吧了啊])*。?$"
+)
+_THIS_MATTER = phrase("^(?:那么?|请|麻烦|[你您]|[代帮替]我)*[将把](.{4,}?)(?:一事|的事情?|这件事)?$")
+_IS_PASSED_ON = phrase("转告|告诉|告知|转给|通知|[跟向].(?:同志)?[说讲汇]")
 _APOLOGISES = phrase("给(?:大家伙?儿?|同志们)添")
 _ORDER = phrase(f"[那你]*[让叫喊](?P<who>{NAME})(?P<words>[^，。了]*[前内]把[^了]+)")
 _ONLY_ASKS = phrase(
@@ -60,6 +65,8 @@ def passed_on(said: Said, read: Understanding, part: Callable[[str], Understandi
         part: how some words are read by themselves.
     """
     if forwarded(said.words) or WORDS in read.readings[0].slots:
+        return None
+    if said.has(_HE_ASKS_HIMSELF):
         return None
     if said.says(Cue.IS_A_VERDICT) or read.readings[0].slots.get("what") == "by_proxy":
         return None
@@ -106,6 +113,7 @@ def to_pass_on(said: Said) -> str:
 
 def _words(said: Said, place: Stretch) -> str:
     words = _BESIDE.sub("", _WHY_NOT_HIMSELF.sub("", said.plain(said.text[place.start : place.end])))
+    words = _THIS_MATTER.sub(r"\1", words) if _IS_PASSED_ON.match(said.text, place.end) else words
     words = words.removesuffix("吗") if _CAN_YOU.match(said.words) else words
     return _to_him(words) if len(words) >= ENOUGH - 1 and len(_ONLY_ASKS.sub("", words)) > 1 else ""
 

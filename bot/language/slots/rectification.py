@@ -81,7 +81,9 @@ _ALL = phrase("全部|所有|都|一起|一并|全[批准同]")
 _WHOSE = phrase(f"{NAME}(?=的?(?:请?假|补学)|的[准批]了，)")
 _OF_MORE_TIME = phrase("^[^假]*延[^假]*$")
 _OF_LEAVE = phrase("假")
-_ON_CONDITION = phrase("(?<=[准意批了])[，。 ](?:[让叫请][他她]|[过事]后|记得|回[来头]|顺便|提醒[他她]).*")
+_ON_CONDITION = phrase(
+    "(?<=[准意批了])[，。 ](?:[让叫请][他她]|[过事]后|.{0,3}记得|回[来头]|顺便|提醒[他她]).*"
+)
 _OF_SOMEBODY = phrase(
     f"{NAME}|(?<=[\u4e00-\u9fff]{{2}})(?<!大家)(?<!他们)(?<!她们)(?<!这些)(?<!那些)(?<!所有)(?<!全部)(?<!一起)(?<!人)(?<!同志)(?<!位)的请?假"
 )
@@ -254,6 +256,7 @@ def _kept(said: Said, clauses: Sequence[str]) -> str | None:
 _THE_TERM_FIRST = phrase(f"^ ?{DAY}吧 ")
 _GRUMBLE = phrase(
     "(?:咋|怎么|为啥|凭啥|凭什么)(?:又|就|还)?给?.{0,3}(?:退|打回)|^(?:啥|什么)意思$|^我?是?说$|^我?[要想]提交$"
+    f"|^{DAY}(?:先不|先别|再[等说看]|不动|不急|留[给着]|我还?没看)"
 )
 """It is said to the bot, and is no reason for whoever decides."""
 

@@ -1,0 +1,41 @@
+"""不要转给他; 假别动; 算的话就记上: a no or a yes that is said with the card's own deed, and with no word for either [decision 52]."""
+
+from bot.language.intents import Intent, Waiting
+from bot.language.marking.said import Said
+from bot.language.phrase import phrase
+
+_NOT = "(?:(?<![要用])不要|(?<!用)不用|不必|(?<![分个特告级])别|[甭莫勿]|不能|没[让叫要]你|并?不是(?:要|让你|想))(?:再|给我|帮我|去)?"
+_END = "(?:[掉了啊哦呀哈吧啦]|出去|它)*(?=$|[，。！ ])"
+_ONLY_ASKED = "我?(?:刚才)?(?:只是|就是|不过是?)想?(?:随[口便])?(?:问问|问一[下声句]|询问|咨询|查一下)(?:[，。呀啊 ]|而已|$)"
+_NOT_TO_SEND = phrase(
+    f"{_NOT}(?:转告?|发|告诉|通知)(?:给?[^，。 ]{{1,4}}?)?{_END}|^(?:还是)?我(?:自己|当面|回头|直接)+(?:去|来)?(?:[跟和给找][^，。]{{1,4}}[说讲]|打电话)|{_ONLY_ASKED}"
+)
+_NOT_TO_UNDO = phrase(f"{_NOT}(?:撤[回销]?|删|动)(?:我的|那[个条])?(?:请?假|记录|登记)?{_END}")
+_NOT_TO_LOG = phrase(f"{_NOT}(?:改动|更正|覆盖|动)原(?:来|有|先)?的?(?:记录|登记|那条)|{_ONLY_ASKED}")
+_GOES_ON = phrase("改[成为]|换[成个]|应该|[发转]给|但是|不过[^是]|其[他余]|只[发留要]")
+
+
+def turns_it_down(said: Said, waiting: Waiting) -> bool:
+    """Of all that waits, and nothing is wanted in its place."""
+    deeds = {one.intent for one in waiting.readings}
+    no = (
+        _NOT_TO_SEND
+        if deeds == {Intent.NOTIFY}
+        else _NOT_TO_UNDO
+        if deeds == {Intent.REVOKE}
+        else _NOT_TO_LOG
+    )
+    if said.puts_a_question or not no.search(said.words) or _GOES_ON.search(no.sub("", said.words)):
+        return False
+    to_whom, named = set(waiting.readings[0].slots.get("names", ())), {one.name for one in said.known()}
+    return deeds != {Intent.NOTIFY} or not named or named == to_whom
+
+
+_IF_IT_WILL_DO = phrase(
+    "(?:(?:如果|要是)?(?:能?算|可以|行|没问题|没错|符合)(?:的话)?，?|那)就(?:给我|帮我)?(?:[记登]上?|登记|提交|这样|[报发])(?:好了|[了吧呗啊])*[。！]?"
+)
+
+
+def leaves_it_to_us(said: Said, waiting: Waiting) -> bool:
+    """His condition is one that the card has met."""
+    return not waiting.question and _IF_IT_WILL_DO.fullmatch(said.words) is not None

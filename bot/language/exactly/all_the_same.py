@@ -1,0 +1,66 @@
+"""…应到17、实到14，没到的是谁; 记个自学吧: a plain question or request, whatever is told beside it."""
+
+from dataclasses import replace
+
+from bot.language.intents import NONE_OF_THESE, Intent, Reading, Understanding
+from bot.language.marking.cues import Cue
+from bot.language.marking.said import Said, reading
+from bot.language.phrase import phrase
+
+_WHO = "(?:分别|都|具体)?(?:是谁|有谁|是哪)"
+_WHO_WAS_AWAY = phrase(f"(?:[未没][到来]|缺席|缺的|请假)的?[^，。]{{0,6}}{_WHO}")
+_WHO_LACKS_A_TALK = phrase(f"(?:[还尚][需要得差没未]|[没未]有?)[^，。]{{0,6}}谈[心话][^，。]{{0,10}}{_WHO}")
+_ALL_KINDS = phrase("三会一课”?[和及与、]")
+_LEAVE_AFTERWARDS = phrase("(?:能|可以)[^，。]{0,2}补(?:请|个|一个)+假(?![期日])")
+_IN_SO_MANY_WORDS = {
+    Intent.LOG_STUDY: phrase("(?<![不别没用])(?:登记|记)(?:个|上|一?下)自学(?![^，。 ]*[吗不么没])"),
+    Intent.LEAVE: phrase("(?<![不别没用能])[给帮]我补?(?:请个假|个请假|个假)(?![^，。 ]*[吗么])"),
+}
+
+
+def all_the_same(said: Said, understanding: Understanding) -> Understanding | None:
+    """None where it is as it was read."""
+    (first,) = understanding.readings
+    meant = _who(said, first) or _of_all_kinds(said, first)
+    return Understanding((meant,)) if meant else _no_guess(said, understanding) or _afterwards(said, first)
+
+
+def _who(said: Said, first: Reading) -> Reading | None:
+    """The figures are those that he was shown, and no report."""
+    if first.intent is Intent.LOG_MEETING and "date" in first.slots and _WHO_WAS_AWAY.search(said.words):
+        day = {"from": first.slots["date"], "to": first.slots["date"]}
+        return reading(
+            Intent.QUERY_MISSING, event=first.slots.get("event"), group=first.slots.get("group"), period=day
+        )
+    of_talks = first.intent is Intent.QUERY_RULE and _WHO_LACKS_A_TALK.search(said.words)
+    return reading(Intent.QUERY_MISSING, duty="talk", branch=said.branch_name()) if of_talks else None
+
+
+def _of_all_kinds(said: Said, first: Reading) -> Reading | None:
+    """三会一课和主题党日 is not the last of them alone."""
+    if (
+        first.intent is not Intent.QUERY_MISSING
+        or "event" not in first.slots
+        or not _ALL_KINDS.search(said.words)
+    ):
+        return None
+    return Reading(first.intent, {name: value for name, value in first.slots.items() if name != "event"})
+
+
+def _no_guess(said: Said, understanding: Understanding) -> Understanding | None:
+    """Who has said what is to be done is not asked whether he means it."""
+    asked, (first,) = understanding.asked, understanding.readings
+    if asked is None or NONE_OF_THESE not in asked.choices:
+        return None
+    if first.intent is Intent.QUERY_CALENDAR and "event" in first.slots and said.says(Cue.MUST_I):
+        return Understanding((first,))
+    words = _IN_SO_MANY_WORDS.get(first.intent)
+    is_whole = "date" in first.slots and {"minutes", "reason"} & set(first.slots) and not said.known()
+    return replace(understanding, asked=None) if words and is_whole and words.search(said.words) else None
+
+
+def _afterwards(said: Said, first: Reading) -> Understanding | None:
+    """学习没去成，还能补个假不: of the leave, and not of making up."""
+    if first.slots.get("what") != "must_make_up" or not _LEAVE_AFTERWARDS.search(said.words):
+        return None
+    return Understanding((reading(Intent.QUERY_RULE, what="asking_leave"),))
