@@ -58,6 +58,8 @@ def missing(message: Message, work: Work) -> Reply:
     if branch is None:
         raise NotFound(name)
     session = _session(message, work, branch)
+    if session is not None and session.due is None and message.says(Cue.WHO_WILL_NOT_COME):
+        return on_leave(message, work)
     if session is not None:
         reply = _turnout(attendance.who_is_missing(work, message.sender, session, message.today))
         return (
@@ -335,7 +337,8 @@ def _away(missing: Missing, counts: str) -> Reply:
     ]
     if not told:
         unnamed = (missing.session.due or 0) > (missing.session.present or 0) and not missing.others
-        return Reply(counts + "没到的没有登记姓名。" * unnamed)
+        elsewhere = "没到的是谁，可以问支部书记。" if missing.others else ""
+        return Reply(counts + "没到的没有登记姓名。" * unnamed + elsewhere)
     others = f"，其他小组{missing.others}人" if missing.others else ""
     return Reply(f"{counts}\n{'；'.join(told)}{others}。", aside=f"{counts}名单已私信您。")
 

@@ -17,6 +17,7 @@ from bot.domain.activity import (
     Leave,
 )
 from bot.domain.case import Case
+from bot.domain.ledger import Service
 from bot.domain.refusal import RecordedSince
 from bot.language.intents import SAID, Choice, Intent
 from bot.language.marking.cues import Cue
@@ -242,6 +243,11 @@ def _by_its_kind(message: Message, work: Work, last: OwnRecord | None) -> Reply 
     if not message.confirmed:
         facts = (
             *([("对象", wording.listed(partners))] if partners else []),
+            *(
+                ("活动", f"{wording.day(one.on)}{one.topic}")
+                for one in entry.books
+                if isinstance(one, Service)
+            ),
             ("登记于", wording.day(entry.recorded_at.date())),
         )
         return Proposal(f"撤销{described(entry)}", facts, {"record": meant}, correctable=False)

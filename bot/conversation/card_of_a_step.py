@@ -5,7 +5,7 @@ from bot.conversation.for_others import shown_first
 from bot.conversation.router import Message
 from bot.conversation.which_problem import likest
 from bot.language.cards import notes
-from bot.language.context.pointing import only_a_number
+from bot.language.context.pointing import denied, only_a_number
 from bot.language.intents import WRITES, Intent, Reading, Settled, Settles, Understanding, Waiting
 from bot.language.marking import mood
 from bot.language.marking.cues import Cue
@@ -70,7 +70,11 @@ def _of_another(
     message: Message, alone: Understanding, said: Said, card: Reading, work: Work
 ) -> Settled | None:
     deeds = {one.intent for one in alone.readings} - _NAME_NO_DEED - {card.intent}
-    if not said.says(Cue.SLIPPED) or deeds or said.says(Cue.EXTENSION):
+    if (
+        not (said.says(Cue.SLIPPED) or number_on(card) in denied(said.words))
+        or deeds
+        or said.says(Cue.EXTENSION)
+    ):
         return None
     shown = work.cases.get(number_on(card))
     others = [one for one in problem_named.named(message, said, work) if one.item.number != number_on(card)]

@@ -93,7 +93,8 @@ def as_known(
         return with_changes(Settles.AMEND, said, waits)
     if _decides_on_leave(message, work) or _decides_anew(message, said, waits):
         return Settled(Settles.NEW)
-    if message.intent in (Intent.CONFIRM, Intent.CANCEL) or (verdict(said) is None and not gives_time(said)):
+    decides = verdict(said) is not None or gives_time(said) or said.says(Cue.NO_MORE_TIME)
+    if message.intent in (Intent.CONFIRM, Intent.CANCEL) or not decides:
         return None
     return Settled(Settles.NEW) if _is_of_another(message, said, waits, asked_at, work) else None
 

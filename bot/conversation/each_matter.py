@@ -23,6 +23,7 @@ from bot.language.context.standing_apart import key
 from bot.language.context.stretches import Snippet
 from bot.language.context.verdicts import Verdict, gives_time, until
 from bot.language.intents import WRITES, Intent, PartSaid, Reading, Understanding
+from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
 from bot.language.marking.mood import forwarded
 from bot.language.marking.said import Said, reading
@@ -51,6 +52,8 @@ def each_matter(message: Message, whole: Understanding, work: Work) -> tuple[Par
     """Ready for their handlers; nothing where the message is best taken as it was read."""
     if not standing_apart.may_be_several(message.text, whole) or message.tap or forwarded(message.text):
         return ()
+    if [one.intent for one in whole.readings] == [Intent.QUERY_MISSING] and message.says(Cue.WHO_WAS_AWAY):
+        return ()  # its figures are no report
     things = list(_before_him(message, work))
     return _parts(message, things, lambda: _as_usual(message, whole, work))
 

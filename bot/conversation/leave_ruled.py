@@ -32,7 +32,7 @@ _MAY_BE = frozenset({Intent.OTHER, Intent.AMEND, Intent.QUERY_RULE, Intent.REVOK
 
 def ruled(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
     """None where the words say all that is needed, or are of something else."""
-    asks = said.asks and not said.says(Cue.TAKE_IT_BACK)
+    asks = said.asks and not said.says(Cue.TAKE_IT_BACK) and not said.says(Cue.THEN_GRANT_IT)
     if not alone.readings or asks or not (message.sender.offices or message.sender.roles):
         return None
     unclear = alone.asked is not None or alone.sure is not Sure.QUITE
@@ -129,13 +129,10 @@ def _of_those_shown(
     if grants is not None and meant and put_off and "all" not in as_read:
         is_right = as_read == {one.person.name for one in meant}
         return [] if is_right else [_verdict(one, grants=grants) for one in meant]
-    if (
-        grants is not None
-        and len(meant) > max(len(as_read), 1)
-        and said.says(Cue.ALL_OF_THEM)
-        and "all" not in as_read
-    ):
-        return [_verdict(one, grants=grants) for one in meant]  # of two whom he names, only one was read
+    all_these = [one for one in meant if rulings.is_among_all(said.words, one.person.name)]
+    some_unread = len({one.person.name for one in all_these}) > max(len(as_read), 1) and "all" not in as_read
+    if grants is not None and some_unread:
+        return [_verdict(one, grants=grants) for one in all_these]
     if grants is None or is_read or len(alone.readings) > 1:
         return []
     if meant:

@@ -5,14 +5,20 @@ from datetime import timedelta
 from bot import wording
 from bot.affairs import leave, records, study
 from bot.affairs.materials import address, quoted
+from bot.conversation.for_others import shown_first
 from bot.conversation.router import Message
 from bot.domain.activity import AWAY, Activity, Event
 from bot.domain.calendar import days
 from bot.domain.people import Person
+from bot.language.intents import Intent, Understanding
 from bot.language.marking.cues import Cue
+from bot.language.marking.said import Said, reading
+from bot.language.text.likeness import share_in
 from bot.store.work import Work
 
 AHEAD, LATELY = timedelta(days=14), timedelta(days=45)
+ENOUGH = 0.5
+"""So much of a topic must be said for it to be meant."""
 
 
 def line(message: Message, work: Work, session: Activity) -> str:
@@ -63,3 +69,16 @@ def to_come(message: Message, work: Work) -> list[str]:
         for on in dict.fromkeys(on_leave)
         if on not in owed and study.is_study_day(work, house.calendar, message.sender.branch, on)
     ]
+
+
+def by_its_topic(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
+    """典型案例看完了, of who owes the study that was about it: shown first."""
+    first = alone.readings[0] if len(alone.readings) == 1 else None
+    unclear = first is not None and (alone.asked is not None or first.intent in (Intent.OTHER, Intent.HELP))
+    if not unclear or not said.says(Cue.IS_THROUGH) or said.asks or said.known():
+        return None
+    owed = study.owed(work, message.house, message.sender, message.today)
+    meant = [one for one in owed if one.topic and share_in(one.topic, said.words) >= ENOUGH]
+    if len(meant) != 1:
+        return None
+    return Understanding((shown_first(reading(Intent.MAKE_UP, date=meant[0].held_on)),))

@@ -101,7 +101,8 @@ def asked_about(message: Message, alone: Understanding, said: Said, work: Work) 
     )
     of_papers = (
         said.says(Cue.PAPERS)
-        and not {"duty", "event"} & set(first.slots)
+        and "event" not in first.slots
+        and first.slots.get("duty", "inspection") == "inspection"
         and first.slots.get("what", "all") == "all"
     )
     is_that_one = of_papers or (said.says(Cue.SAYS_THAT_ONE) and first.intent is Intent.QUERY_ITEMS)
@@ -118,6 +119,17 @@ def asked_about(message: Message, alone: Understanding, said: Said, work: Work) 
         alike = by_words(said.words, theirs or cases)
         meant = [case for case in alike if case.item.number in numbers_in(shown_last(message, work))] or alike
     return Understanding((how_it_stands(meant[0]),)) if len(meant) == 1 else None
+
+
+def to_be_handed_in(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
+    """公开栏看过了没问题，报上去吧: the one of ours whose matter is named; shown first."""
+    only_shows = [one.intent for one in alone.readings] in ([Intent.QUERY_ITEMS], [Intent.OTHER])
+    if not only_shows or not said.says(Cue.SEND_IT_UP) or not message.sender.offices:
+        return None
+    ours = [case for case in work.cases.of_branch(message.sender.branch) if case.being_worked_on]
+    meant = by_number(said, ours) or by_words(said.words, ours)
+    item = {"number": meant[0].item.number, "guessed": True} if len(meant) == 1 else None
+    return Understanding((Reading(Intent.SUBMIT_ITEM, {"item": item}),)) if item else None
 
 
 def no_day(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:

@@ -1,5 +1,6 @@
 """What is on today, as evidence: a report that names no meeting is of the one that was planned or has just been held."""
 
+from collections.abc import Callable
 from dataclasses import replace
 from datetime import date, timedelta
 
@@ -7,7 +8,7 @@ from bot import wording
 from bot.affairs import leave
 from bot.affairs.plans import agenda
 from bot.affairs.today import expected, is_for, on_now, to_report
-from bot.conversation import card_of_a_step, last_step, leave_ruled, own_leave, problem_named
+from bot.conversation import card_of_a_step, last_step, leave_ruled, owed_study, own_leave, problem_named
 from bot.conversation.about_problems import of_problems
 from bot.conversation.as_file import as_file
 from bot.conversation.coming_or_not import coming_or_not
@@ -102,23 +103,7 @@ def _with_what_is_known(
     message: Message, understanding: Understanding, work: Work, reader: Reader
 ) -> Understanding:
     said = reader.whole(message.text, message.sender, message.at)
-    told = (
-        last_step.put_right(message, understanding, said, work)
-        or leave_ruled.ruled(message, understanding, said, work)
-        or leave_ruled.why_away(message, understanding, said, work)
-        or restored(message, said, work)
-        or own_leave.hurried(message, understanding, work)
-        or problem_named.asked_about(message, understanding, said, work)
-        or problem_named.no_day(message, understanding, said, work)
-        or (for_the_next(message, understanding, said, work) if understanding.readings else None)
-        or for_others(message, understanding, said, work)
-        or with_another_reason(message, said, work)
-        or with_another_day(message, said, work)
-        or put_otherwise(message, understanding, said, work)
-        or of_a_logged_one(message, understanding, said, work)
-        or _lateness_passed_on(message, said, work, reader)
-        or of_the_last_answer(message, work)
-    )
+    told = next(filter(None, (way(message, understanding, said, work) for way in _TOLD_BY_THE_SCENE)), None)
     if told is not None:
         return told
     understanding = of_their_branch(message, of_his_own_branch(message, understanding), work)
@@ -129,7 +114,7 @@ def _with_what_is_known(
     return before_guessing(message, card_of_a_step.instead_of_a_guess(completed), work)
 
 
-def _lateness_passed_on(message: Message, said: Said, work: Work, reader: Reader) -> Understanding | None:
+def _lateness_passed_on(message: Message, said: Said, work: Work) -> Understanding | None:
     """跟组长说一声吧, after he has said that he will be late."""
     whom = [one.account for one in said.known() if one.branch == message.sender.branch and one.offices]
     to_him = message.says(Cue.TELL_HIM_THAT) and not said.known()
@@ -142,7 +127,36 @@ def _lateness_passed_on(message: Message, said: Said, work: Work, reader: Reader
     if not shown:
         return None
     late = Understanding((Reading(Intent.OTHER, {"kind": "late", "to": next(reversed(whom), "")}),))
-    return narrowed(reader.whole(shown, message.sender, message.at), late)
+    return narrowed(message.reader.whole(shown, message.sender, message.at), late)
+
+
+Way = Callable[[Message, Understanding, Said, Work], Understanding | None]
+
+
+def _however_read(way: Callable[[Message, Said, Work], Understanding | None]) -> Way:
+    return lambda message, _alone, said, work: way(message, said, work)
+
+
+_TOLD_BY_THE_SCENE: tuple[Way, ...] = (
+    last_step.put_right,
+    leave_ruled.ruled,
+    leave_ruled.why_away,
+    _however_read(restored),
+    lambda message, alone, _said, work: own_leave.hurried(message, alone, work),
+    problem_named.asked_about,
+    problem_named.to_be_handed_in,
+    problem_named.no_day,
+    lambda message, alone, said, work: for_the_next(message, alone, said, work) if alone.readings else None,
+    for_others,
+    _however_read(with_another_reason),
+    _however_read(with_another_day),
+    put_otherwise,
+    of_a_logged_one,
+    owed_study.by_its_topic,
+    _however_read(_lateness_passed_on),
+    lambda message, _alone, _said, work: of_the_last_answer(message, work),
+)
+"""The first that has something to say settles what is meant."""
 
 
 def _by_proxy(message: Message, understanding: Understanding, said: Said, work: Work) -> Understanding | None:
@@ -227,7 +241,7 @@ def _guessed(message: Message, understanding: Understanding, reader: Reader) -> 
     nothing = understanding == Understanding((Reading(Intent.OTHER),)) and message.tap is None
     if not nothing or message.address.chat or is_talk(message.text):
         return understanding
-    if reader.is_remark(message.text, message.sender, message.at):
+    if message.says(Cue.HE_ASKS_HIMSELF) or reader.is_remark(message.text, message.sender, message.at):
         return Understanding((Reading(Intent.OTHER, {"kind": "remark"}),))
     choices = reader.guesses(message.text, message.sender, message.at)
     return replace(understanding, asked=Asked("没有听懂。您是想……？", choices)) if choices else understanding

@@ -60,6 +60,7 @@ A_FEW_WORDS = 8
 def of_the_exchange(message: Message, read: Understanding, work: Work) -> Understanding | None:
     """None where the message stands for itself."""
     is_typed = message.text and message.tap is None and not message.address.chat
+    is_typed = is_typed and not message.says(Cue.HE_ASKS_HIMSELF)
     needed = _needed(message, read) if is_typed and read.readings else None
     last = last_exchange(message, work) if needed is not None else None
     if needed is None or last is None:

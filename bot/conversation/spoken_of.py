@@ -6,6 +6,7 @@ Whoever reads 明天下午支委会 and says 我去不了 means that one.
 from collections.abc import Sequence
 from datetime import datetime, time, timedelta
 
+from bot.conversation.in_private import privacy_notice
 from bot.conversation.router import Message
 from bot.language.context import replies
 from bot.language.context.referring import (
@@ -80,7 +81,9 @@ def before_his_eyes(message: Message, work: Work) -> str:
     midnight = datetime.combine(message.today, time(0), message.at.tzinfo)
     answer = work.inbox.last_answer(str(message.address), midnight)
     pushed = work.promises.told_since(message.address.private, answer[1] if answer is not None else midnight)
-    return "\n".join(one.text for one in pushed) or shown_last(message, work)
+    return "\n".join(one.text for one in pushed if one != privacy_notice(message.address)[1]) or shown_last(
+        message, work
+    )
 
 
 def shown_last(message: Message, work: Work) -> str:

@@ -227,7 +227,7 @@ def _by_its_matter(message: Message, work: Work, fits: Fits) -> list[Case]:
     its_term = [
         case for case in fitting if _says_number(message.text, str(problems.due(message.house, case).day))
     ]
-    return by_words(message.said, fitting) or _just_spoken_of(message, work, its_term)
+    return by_words(message.said, fitting) or its_term
 
 
 def _says_number(text: str, number: str) -> bool:

@@ -212,7 +212,7 @@ def quoted_anew(text: str, waits: Waiting) -> tuple[Reading, ...]:
         slot = next((name for name in _SLOTS[found["what"] or "内容"] if name in one.slots), "")
         slot = slot or ("note" if _is_of_a_meetings_notice(one) and found["what"] == "内容" else "")
         before = str(one.slots.get(slot, "")).rstrip("。") + "，" * (slot == WORDS) if found["more"] else ""
-        words = before + found["words"]
+        words = before + found["words"].rstrip("。")
         changed.append(Reading(one.intent, {**one.slots, slot: without_numbers(words)}) if slot else one)
     return tuple(changed) if tuple(changed) != waits.readings else ()
 

@@ -66,11 +66,13 @@ def as_problems(text: str) -> str:
     return _MAY_BE_ONE.sub(r"\g<0>问题", text)
 
 
-_DENIED = phrase(rf"不是第?(\d{{1,3}}|[{CHINESE}]{{1,3}})[号条]")
+_DENIED = phrase(
+    rf"(?:(?<=不是)|(?<=不是第))(\d{{1,3}}|[{CHINESE}]{{1,3}})[号条]|(\d{{1,3}}|[{CHINESE}]{{1,3}})号的?先?(?:不[要用]?动|别动|留[着给])"
+)
 
 
 def denied(text: str) -> set[str]:
-    return {str(small(one)) for one in _DENIED.findall(text)}
+    return {str(small(one or other)) for one, other in _DENIED.findall(text)}
 
 
 _BARE = phrase(r"(?<![\d.])\d{1,2}(?![\d.月日号点个天次分支党])")

@@ -11,7 +11,7 @@ _NO = phrase("不(?:同意|批|准(?![时备确])|给假?|让[他她]去|能[请
 _YES = phrase(
     "(?<![没未待不别])(?:同意|批[了准掉吧]|[准给]假|准了|准[他她])|给[他她]们?批|批给[他她]|让[他她]们?(?:去|请|歇)(?:吧|嘛|呗|好了|$|[，。 ])"
 )
-_LATER = "先放|放一?放|先不|先别|再[说讲问看]|(?<=.)等[等一我]|缓一?缓"
+_LATER = "先[放搁]|放一?放|先不|先别|再[说讲问看]|(?<=.)等[等一我]|缓一?缓"
 _PUT_OFF = phrase(f"(?:(?![批准]了|同意)[^，。 吧了]){{0,8}}(?:{_LATER})[^，。 ]{{0,3}}")
 _HE_IS_PUT_OFF = phrase(f"[^，。]{{0,8}}，[^，。]{{0,6}}(?:{_LATER})")
 _LIKEWISE = phrase("也|一[起块并]|还有|同样|一样")
@@ -35,6 +35,12 @@ def puts_off(words: str, name: str) -> bool:
     behind = words.partition(name)[2]
     of_him = _HE_IS_PUT_OFF.match(behind) is not None and grants(behind) is None
     return of_him or any(name in one for one in _PUT_OFF.findall(words))
+
+
+def is_among_all(words: str, name: str) -> bool:
+    """方浩和明天宇都是公务，都准了"""
+    before, all_of_them, _ = words.partition("都")
+    return bool(all_of_them) and name in before
 
 
 def is_likewise(words: str) -> bool:

@@ -8,7 +8,6 @@ from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
 
 _WHO = "(?:分别|都|具体)?(?:是谁|有谁|是哪)"
-_WHO_WAS_AWAY = phrase(f"(?:[未没][到来]|缺席|缺的|请假)的?[^，。]{{0,6}}{_WHO}")
 _WHO_LACKS_A_TALK = phrase(f"(?:[还尚][需要得差没未]|[没未]有?)[^，。]{{0,6}}谈[心话][^，。]{{0,10}}{_WHO}")
 _ALL_KINDS = phrase("三会一课”?[和及与、]")
 _LEAVE_AFTERWARDS = phrase("(?:能|可以)[^，。]{0,2}补(?:请|个|一个)+假(?![期日])")
@@ -27,7 +26,7 @@ def all_the_same(said: Said, understanding: Understanding) -> Understanding | No
 
 def _who(said: Said, first: Reading) -> Reading | None:
     """The figures are those that he was shown, and no report."""
-    if first.intent is Intent.LOG_MEETING and "date" in first.slots and _WHO_WAS_AWAY.search(said.words):
+    if first.intent is Intent.LOG_MEETING and "date" in first.slots and said.says(Cue.WHO_WAS_AWAY):
         day = {"from": first.slots["date"], "to": first.slots["date"]}
         return reading(
             Intent.QUERY_MISSING, event=first.slots.get("event"), group=first.slots.get("group"), period=day

@@ -320,7 +320,7 @@ def _for_a_neighbour(said: Said, understanding: Understanding) -> Understanding 
 
 
 _NAMED_IN_PUBLIC = phrase(
-    "(?:列入|需要|[该要被])通报的?[^，。]{0,4}(?:支部|哪|谁)|哪.{0,4}支部[^，。]{0,3}通报"
+    "(?:列入|需要|[该要被])通报的?[^，。]{0,4}(?:支部|哪|谁)|哪.{0,4}支部[^，。]{0,3}通报|^哪[些几]个?(?:支部|家)[逾超]期了?[？。]?$"
 )
 
 

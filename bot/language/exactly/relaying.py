@@ -43,9 +43,6 @@ _OF_HIM = phrase("(?P<words>[^：]+)[，。 ][你您]?[帮替]我[跟给和][他
 _ASK_HIM = phrase(
     f"[那你请]*(?:麻烦)?[帮替]我问(?:{NUMBER}|[问一])?下?(?P<who>{NAME})(?:同志)?[，：](?P<words>.{{4,}})"
 )
-_HE_ASKS_HIMSELF = phrase(
-    f"^(?:[^帮替你您麻请]*[，。？… ])?(?:算了，?)?我(?:自己|先|去|再|回头|得|来|当面)+(?:打个?电话)?(?:问问?|问.?下|找)(?:{NAME})(?:再[说讲定]|问问|[吧了啊])*。?$"
-)
 _THIS_MATTER = phrase("^(?:那么?|请|麻烦|[你您]|[代帮替]我)*[将把](.{4,}?)(?:一事|的事情?|这件事)?$")
 _IS_PASSED_ON = phrase("转告|告诉|告知|转给|通知|[跟向].(?:同志)?[说讲汇]")
 _APOLOGISES = phrase("给(?:大家伙?儿?|同志们)添")
@@ -66,9 +63,11 @@ def passed_on(said: Said, read: Understanding, part: Callable[[str], Understandi
     """
     if forwarded(said.words) or WORDS in read.readings[0].slots:
         return None
-    if said.has(_HE_ASKS_HIMSELF):
-        return None
-    if said.says(Cue.IS_A_VERDICT) or read.readings[0].slots.get("what") == "by_proxy":
+    if (
+        said.says(Cue.IS_A_VERDICT)
+        or said.says(Cue.HE_ASKS_HIMSELF)
+        or read.readings[0].slots.get("what") == "by_proxy"
+    ):
         return None
     dictated = _dictated(said) or _unmistakable(said)
     if dictated is not None:

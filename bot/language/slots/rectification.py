@@ -7,7 +7,7 @@ from datetime import date
 from bot.language.intents import Intent, Reading, Values
 from bot.language.marking.days import Day, Tense
 from bot.language.marking.items import as_items, items
-from bot.language.marking.marks import DAY, ITEM, LENGTH, NAME, PERIOD
+from bot.language.marking.marks import DAY, ITEM, LENGTH, NAME, NUMBER, PERIOD
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
 from bot.language.slots.whose_leave import ask_whose_request
@@ -256,7 +256,7 @@ def _kept(said: Said, clauses: Sequence[str]) -> str | None:
 _THE_TERM_FIRST = phrase(f"^ ?{DAY}吧 ")
 _GRUMBLE = phrase(
     "(?:咋|怎么|为啥|凭啥|凭什么)(?:又|就|还)?给?.{0,3}(?:退|打回)|^(?:啥|什么)意思$|^我?是?说$|^我?[要想]提交$"
-    f"|^{DAY}(?:先不|先别|再[等说看]|不动|不急|留[给着]|我还?没看)"
+    f"|^(?:{DAY}|{NUMBER}号)(?:先不|先别|再[等说看]|不动|不急|留[给着]|我还?没看)"
 )
 """It is said to the bot, and is no reason for whoever decides."""
 
