@@ -7,7 +7,6 @@ from bot.affairs import extensions, problems
 from bot.chat import Reply
 from bot.conversation import which_problem
 from bot.conversation.router import Audience, Message, Proposal, Question, Router
-from bot.conversation.slots import day_of
 from bot.domain import permissions
 from bot.domain.case import Case
 from bot.language.intents import Intent
@@ -87,7 +86,7 @@ def grant(message: Message, work: Work) -> Reply | Proposal | Question:
     meant = _asked(message, work)
     if isinstance(meant, Question):
         return meant
-    until = day_of(message, "until")
+    until = _until(message, meant.case)
     if meant.case.request is None and meant.case.being_worked_on and not _just_granted(message, meant.case):
         return Reply(_nobody_has_asked(message, meant.case))
     if until is not None and meant.case.granted[-1:] == [until]:
@@ -139,6 +138,10 @@ def _until(message: Message, case: Case) -> date | None:
         return date.fromisoformat(str(message.slots["until"]))
     if "days" in message.slots:
         return extensions.later(message.house, case, int(message.slots["days"]))
+    if "workdays" in message.slots:
+        return message.house.calendar.add_workdays(
+            problems.due(message.house, case), int(message.slots["workdays"])
+        )
     return None
 
 

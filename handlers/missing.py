@@ -58,7 +58,7 @@ def missing(message: Message, work: Work) -> Reply:
     if branch is None:
         raise NotFound(name)
     session = _session(message, work, branch)
-    if session is not None and session.due is None and message.says(Cue.WHO_WILL_NOT_COME):
+    if message.says(Cue.WHO_WILL_NOT_COME) and _is_not_over(message, session):
         return on_leave(message, work)
     if session is not None:
         reply = _turnout(attendance.who_is_missing(work, message.sender, session, message.today))
@@ -279,6 +279,12 @@ def _not_for_you(message: Message, person: Person) -> str:
     secretary = message.roster.secretary(person.branch, message.today)
     ask = f"，可以问{wording.comrade(secretary)}" if secretary not in (None, message.sender) else ""
     return f"{wording.comrade(person)}的签到和请假，只有本人和书记、支委能查{ask}。"
+
+
+def _is_not_over(message: Message, session: Activity | None) -> bool:
+    days = period_of(message)
+    is_logged = days is not None and session is not None and session.due is not None
+    return (days is None or days[1] >= message.today) and not is_logged
 
 
 def _decided_by(person: Person, approver: Person) -> str:

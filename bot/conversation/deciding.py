@@ -20,6 +20,7 @@ from bot.language.context.replies import problems_in
 from bot.language.context.verdicts import (
     Verdict,
     gives_time,
+    how_long,
     of_all,
     plainly,
     puts_something_off,
@@ -222,6 +223,10 @@ def _reading(one: ToDecide, said: Said, said_to_it: Verdict, *, certain: bool) -
         others = _days_beside(said, one.case.item.number) - {one.case.request.until}
         if others:  # a day is named, and it is not the one that was asked for: he sees which is taken
             day, certain = max(others), False
+    length = (
+        how_long(said) if day is None and one.matter is Matter.EXTENSION and said_to_it is Verdict.YES else {}
+    )
+    certain = certain and not length
     if day is not None:
         said_to_it = Verdict.YES  # 最多给到1月4号
     intent, what = (_YES if said_to_it is Verdict.YES else _NO)[one.matter]
@@ -232,6 +237,7 @@ def _reading(one: ToDecide, said: Said, said_to_it: Verdict, *, certain: bool) -
         "what": what,
         "note": note,
         "until": day.isoformat() if day is not None else "",
+        **length,
     }
     return Reading(intent, {name: value for name, value in slots.items() if value})
 

@@ -62,6 +62,8 @@ def _parts(
     message: Message, things: Sequence[Thing], as_usual: Callable[[], Sequence[Understanding]]
 ) -> tuple[PartSaid, ...]:
     said = message.reader.marked(message.text, message.sender, message.at)
+    if (others := _all_but(said, things)) is not None:
+        return (PartSaid(said.words, Understanding(tuple(map(shown_first, others)))),)
     branches = naming.loosely(said, message.roster) if message.sender.roles else []
     pieces = stretches.pieces(said.words, [*naming.things_in(said, things), *branches])
     if len(pieces) > stretches.MOST or (len(pieces) < 2 and not things and not branches):
@@ -82,6 +84,15 @@ def _parts(
         for run in sorted(runs, key=_only_visited)
         if run.readings
     )
+
+
+def _all_but(said: Said, things: Sequence[Thing]) -> list[Reading] | None:
+    theirs = [one for one in things if one.sort is not Sort.OUR_PROBLEM]
+    others, words = stretches.all_but(said.words, naming.things_in(said, theirs), theirs) or ([], "")
+    ruled = stretches.ruling(said.part(words)) if others else None
+    if ruled is None or ruled is Verdict.LATER:
+        return None
+    return [_ruling(one, ruled, said.part(words)) for one in others]
 
 
 def _but_who_is_put_off(run: Run, words: str) -> Run:

@@ -16,6 +16,7 @@ from bot.conversation import (
 )
 from bot.conversation.each_matter import each_matter
 from bot.conversation.for_others import SHOWN_FIRST
+from bot.conversation.handed_out import handed_out
 from bot.conversation.hearing import MustWrite
 from bot.conversation.joining import joined
 from bot.conversation.problem_named import by_the_list
@@ -23,12 +24,14 @@ from bot.conversation.router import Message, Proposal, Question, Route
 from bot.conversation.scene import in_scene
 from bot.conversation.this_one import and_another
 from bot.conversation.undone import left_undone
+from bot.conversation.which_problem import people_named
 from bot.domain.refusal import NotOpenHere, Refusal
 from bot.language.cards import needed
 from bot.language.choice.labels import named
 from bot.language.choice.offering import CARDS, is_shown_anyway
+from bot.language.context.plain_word import MUST_BE_PLAIN, is_plain
 from bot.language.context.replies import is_at_a_loss, what_was_done
-from bot.language.context.wavering import OF_DECISIONS, Wavers, framed, wavers
+from bot.language.context.wavering import LOOKED_AT, Wavers, framed, wavers
 from bot.language.intents import (
     NONE_OF_THESE,
     SAID,
@@ -50,7 +53,9 @@ def own_matter(
     message: Message, understanding: Understanding, work: Work, *, may_write: bool = True
 ) -> Reply:
     """What is said for its own sake: asked about where something is missing, else given to its handlers."""
-    parts = and_another(message, work) or each_matter(message, understanding, work)
+    parts = (
+        handed_out(message, work) or and_another(message, work) or each_matter(message, understanding, work)
+    )
     if not parts and (step := by_the_list(message, understanding, work)):
         parts = (step,)
     matters = [one for part in parts for one in _each(message.about(part), part.understanding.readings)]
@@ -182,8 +187,8 @@ def _handled(message: Message, work: Work) -> Reply | Proposal | Question:
     if missing is not None:
         return Question(missing)
     doubt = _doubt(message)
-    if doubt is Wavers.NOT_WANTED:
-        return Reply("好的，没有办，还是原来那样。")
+    if doubt in _LEFT_AS_IT_IS:
+        return Reply(_LEFT_AS_IT_IS[doubt])
     if doubt is Wavers.UNSURE:
         message = replace(message, slots={**message.slots, SHOWN_FIRST: True})
     shown_first = SHOWN_FIRST in message.slots and not message.confirmed
@@ -203,12 +208,26 @@ def _doubt(message: Message) -> Wavers | None:
     if message.confirmed or message.tap is not None or message.intent not in _AT_ONCE:
         return None
     found = framed(clean(message.text), message.intent)
-    if found is not None or message.intent not in OF_DECISIONS:
-        return found if message.alone or found is None else Wavers.UNSURE
-    return wavers(message.reader.marked(message.text, message.sender, message.at), message.reading)
+    if found is not None:
+        return found if message.alone else Wavers.UNSURE
+    if message.intent not in LOOKED_AT | MUST_BE_PLAIN:
+        return None
+    said = message.reader.marked(message.text, message.sender, message.at)
+    found = wavers(said, message.reading) if message.intent in LOOKED_AT else None
+    if found is not None or message.answers or message.intent not in MUST_BE_PLAIN:
+        return found
+    named = people_named(message) if {"item", "name"}.isdisjoint(message.slots) else []
+    whose = {"name": named[0].name} if len(named) == 1 else {}  # of another branch: the handler finds him
+    meant = Reading(message.intent, {**message.slots, **whose})
+    return None if is_plain(said, meant, alone=message.alone) else Wavers.UNSURE
 
 
-_AT_ONCE = WRITES - CARDS
+_LEFT_AS_IT_IS = {
+    Wavers.NOT_WANTED: "好的，没有办，还是原来那样。",
+    Wavers.NOT_HELD: "好的，这次不登记。谈完了再告诉我。",
+    Wavers.NOT_YET: "好的，先不办，它还在待办里。定下来再告诉我。",
+}
+_AT_ONCE = (WRITES - CARDS) | MUST_BE_PLAIN
 
 
 def _on_trial(route: Route, message: Message, work: Work) -> Reply | Proposal | Question:

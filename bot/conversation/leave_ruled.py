@@ -101,7 +101,7 @@ def _anew(
     listed = [
         one for one in before if rulings.lists(shown, one.person.name) or f"{one.person.name}同志：" in shown
     ]
-    is_alone = len(listed) == 1 and not any(one.person.name in shown for one in waiting)
+    is_alone = len(listed) == 1 and not any(is_last or one.person.name in shown for one in waiting)
     meant = ruled_on or (last if of_him else listed[0] if is_alone else None)
     if meant is None or grants == (meant.leave.state == "approved"):
         return []

@@ -7,7 +7,7 @@ from bot.affairs.records import REVOCABLE
 from bot.conversation.for_others import shown_first
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import shown_last
-from bot.domain.case import Case
+from bot.domain.case import Action, Case
 from bot.language.context import pointing
 from bot.language.context.replies import numbers_in
 from bot.language.context.standing_apart import only_whether
@@ -119,6 +119,16 @@ def asked_about(message: Message, alone: Understanding, said: Said, work: Work) 
         alike = by_words(said.words, theirs or cases)
         meant = [case for case in alike if case.item.number in numbers_in(shown_last(message, work))] or alike
     return Understanding((how_it_stands(meant[0]),)) if len(meant) == 1 else None
+
+
+def why_sent_back(message: Message, _alone: Understanding, said: Said, work: Work) -> Understanding | None:
+    """咋给我打回来了: of those of his branch that have just been."""
+    if not said.says(Cue.WHY_SENT_BACK) or said.says(Cue.LEAVE) or said.says(Cue.HANDS_IT_IN):
+        return None
+    ours = work.cases.of_branch(message.sender.branch) if message.sender.offices else []
+    back = [case for case in ours if case.steps and case.steps[-1].action is Action.RETURN]
+    meant = by_number(said, back) or back
+    return Understanding(tuple(map(how_it_stands, meant))) if 0 < len(meant) < SEVERAL else None
 
 
 def to_be_handed_in(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:

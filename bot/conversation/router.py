@@ -56,6 +56,7 @@ class Message:
     attachment: Attachment | None = None
     alone: bool = True  # nothing else of the same intent was said with it
     quoted: str = ""  # the words of ours that he pointed at
+    answers: bool = False  # it only adds what was asked for to what was said before
 
     @property
     def today(self) -> date:

@@ -145,6 +145,7 @@ _TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     lambda message, alone, _said, work: own_leave.hurried(message, alone, work),
     problem_named.asked_about,
     problem_named.to_be_handed_in,
+    problem_named.why_sent_back,
     problem_named.no_day,
     lambda message, alone, said, work: for_the_next(message, alone, said, work) if alone.readings else None,
     for_others,

@@ -1,5 +1,7 @@
 """What comes of a card or a question once it is known what a message is to it."""
 
+from dataclasses import replace
+
 from bot.chat import NOTHING, Reply
 from bot.conversation import set_aside, waiting, whom
 from bot.conversation.for_others import shown_first
@@ -56,7 +58,8 @@ def what_comes_of_it(
                 if pending.shown
                 else _with_its_term(settled, understanding)
             )
-            return together(message, [_seen_first(one, pending) for one in readings], work)
+            answer = replace(message, answers=True)
+            return together(answer, [_seen_first(one, pending) for one in readings], work)
     except Refusal as refused:  # it has been answered: to go on asking would swallow what is said next
         return whom.refusal(message, refused)
 

@@ -7,14 +7,14 @@ from bot.conversation.for_others import shown_first
 from bot.conversation.router import Message
 from bot.conversation.scene import in_scene
 from bot.conversation.spoken_of import shown_last
-from bot.language.context import pointing, rulings
+from bot.language.context import pointing, rulings, stretches
 from bot.language.context.replies import problems_in
 from bot.language.context.standing_apart import only_whether
 from bot.language.context.wavering import before_the_name
-from bot.language.intents import Intent, PartSaid, Understanding
+from bot.language.intents import Intent, PartSaid, Reading, Understanding
 from bot.store.work import Work
 
-_STEPS = DECIDES | {Intent.SUBMIT_ITEM}
+_STEPS = DECIDES | {Intent.SUBMIT_ITEM, Intent.PLAN_ITEM, Intent.EXTEND_ITEM}
 
 
 def and_another(message: Message, work: Work) -> tuple[PartSaid, ...]:
@@ -26,7 +26,20 @@ def and_another(message: Message, work: Work) -> tuple[PartSaid, ...]:
     if cut is None or not _is_another(message, cut[1], work):
         return ()
     this, other = (_step(message, words, work) for words in cut)
+    if this is not None and stretches.is_as_before(cut[1]):
+        other = _likewise(this, cut[1])
     return () if this is None else (this,) if other is None else (this, other)
+
+
+def _likewise(this: PartSaid, words: str) -> PartSaid | None:
+    """不同意，8号也是"""
+    each = [
+        Reading(one.intent, {**one.slots, "item": {"number": number, "guessed": True}})
+        for number, _ in pointing.numbers_with_words(words)
+        for one in this.understanding.readings
+        if one.slots.get("what") != "leave"
+    ]
+    return PartSaid(words, Understanding(tuple(each))) if each else None
 
 
 def _is_another(message: Message, words: str, work: Work) -> bool:
@@ -48,4 +61,6 @@ def _step(message: Message, words: str, work: Work) -> PartSaid | None:
     is_plain = meant.asked is None or only_whether(meant) or meant.asked.lacks == "item"
     if not is_plain or not meant.readings or any(one.intent not in _STEPS for one in meant.readings):
         return None
+    if any(one.intent is Intent.PLAN_ITEM and "name" not in one.slots for one in meant.readings):
+        return None  # 2号还在弄
     return PartSaid(words, Understanding(tuple(map(shown_first, meant.readings))))

@@ -36,6 +36,7 @@ from bot.conversation.hearing import Heard, Listener, MustWrite, Sense
 from bot.conversation.in_a_row import InARow
 from bot.conversation.in_private import discreetly, inviting
 from bot.conversation.joining import joined
+from bot.conversation.no_answer import second_thought
 from bot.conversation.router import Message, Router
 from bot.conversation.scene import takes_back
 from bot.conversation.settled import is_as_before, what_comes_of_it
@@ -127,6 +128,8 @@ class Dialogue:
         understanding = sense.understanding
         if told := what_follows.answered(message, understanding, pending, work):
             return told
+        if pending is not None and (rather := second_thought(message, understanding, pending, work)):
+            return rather
         if pending is not None and (both := self._in_a_row(message, pending, work)):
             return both
         back = called_back(message, understanding, work, reader)

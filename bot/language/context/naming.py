@@ -110,7 +110,7 @@ _THAT_ONE = phrase("[那这][个条]|的(?:问题|事)")
 """党课那条 is a problem, 党课 a meeting."""
 _UNKNOWN_BRANCH = phrase(f"(?:{NUMBER}|[{CHINESE}])党?支部")
 _RULED_BY_NUMBER = phrase(
-    rf"(?<![{CHINESE}\d])([{CHINESE}]{{1,3}}|\d{{1,2}})号(?=也?(?:不[行中成过]|[过退行中]|打回))"
+    rf"(?<![{CHINESE}\d])([{CHINESE}]{{1,3}}|\d{{1,2}})号(?=(?:[、和跟]?\d{{1,2}}号)*[也都]?(?:不[行中成过]|[过退行中]|打回|可以|没(?:啥|什么)?(?:问题|毛病)))"
 )
 """一号过了二号不行: beside a problem, no day."""
 _NO_NUMBER = phrase("[到至月]$")

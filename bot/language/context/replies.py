@@ -136,5 +136,5 @@ def counts_some(shown: str) -> bool:
 
 def what_was_done(receipt: str) -> str:
     """李婧同志，已登记补学：12月11日周五学习。 → 12月11日周五学习"""
-    sentence = receipt.partition("。")[0]
+    sentence = receipt.partition("。")[0].partition("，已通知")[0]
     return sentence.partition("：")[2] or sentence.replace("已", "")

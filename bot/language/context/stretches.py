@@ -162,7 +162,25 @@ def _one_person(piece: Snippet) -> bool:
 
 def _of_the_sort(words: str, things: Sequence[Thing]) -> list[Thing]:
     sorts = {sort for sort, its_word in _SORTS.items() if its_word.search(words)}
+    sorts = sorts or ({Sort.LEAVE, Sort.EXTENSION} if _IS_GRANTED.search(words) else set())
     return [one for one in things if one.sort in sorts] or list(things)
+
+
+_IS_GRANTED = phrase("[批准]|同意")
+"""What was handed in is passed, and not granted."""
+_ALL_BUT = phrase(
+    "(?:除[了掉去开]?[^，。 ]+?|[^，。 ]+?[以之]外的?)[， ]?(?:(?:其[他它余]|别|剩[下余])的?[都全]?|[都全])部?(?P<ruled>[^，。 ]{1,6})。?"
+)
+
+
+def all_but(words: str, names: Sequence[Naming], things: Sequence[Thing]) -> tuple[list[Thing], str] | None:
+    """除了5号都通过: the others of its sort, and what is said of them."""
+    found = _ALL_BUT.fullmatch(words)
+    named = _of_the_sort(words, [one.thing for one in names if one.thing is not None])
+    if found is None or not named or ruled_in(words[: found.start("ruled")]) is not None:
+        return None
+    sorts = {one.sort for one in named}
+    return [one for one in things if one.sort in sorts and one not in named], found["ruled"]
 
 
 # ---------------------------------------------------------------------- what is ruled

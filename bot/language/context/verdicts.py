@@ -6,7 +6,7 @@ from enum import Enum, auto
 
 from bot.language.marking.days import Tense
 from bot.language.marking.items import as_days, as_items
-from bot.language.marking.marks import BRANCH, DAY, ITEM
+from bot.language.marking.marks import BRANCH, DAY, ITEM, LENGTH
 from bot.language.marking.mood import Mood, mood
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
@@ -108,6 +108,17 @@ def until(said: Said) -> date | None:
     return day if isinstance(day, date) else None
 
 
+_SO_LONG = phrase(f"(?:[延缓给]期?|宽限|最多)[他她]?们?个?{LENGTH}")
+
+
+def how_long(said: Said) -> dict[str, int]:
+    """同意，但只给一周: so many `days` or `workdays` after the term that holds."""
+    found = _SO_LONG.search(said.text)
+    length = said.part(found[0]).length() if found else None
+    told = {"days": length.days, "workdays": length.workdays} if length is not None else {}
+    return {name: count for name, count in told.items() if count}
+
+
 def last_day_named(said: Said) -> date | None:
     """28号他们才回来，还是延到30号吧: of somebody who is known to speak of a term."""
     days = re.findall(DAY, as_days(said.part(without_old_values(said.text))).text)
@@ -133,7 +144,7 @@ def of_all(said: Said) -> bool:
 
 
 _SAYS_ONLY_THAT = phrase(
-    f"(?:{_LITTLE}|看|退回去?|打回|补|不行|不成立|同意|通过|不|再|他|她|让|把|重交|重报|材料|照片|还|太|延期?)*"
+    f"(?:{_LITTLE}|看|退回去?|打回|补|不行|不成立|同意|通过|不|再|他|她|让|把|重交|重报|材料|照片|还是?|算了|太|延期?)*"
 )
 
 
@@ -142,7 +153,11 @@ def reason(said: Said) -> str:
     clauses = [said.plain(one) for one in re.split("[，。；！？\n]", said.text)]
     kept = [one for one in clauses if one and not one.endswith("呢") and not _SAYS_ONLY_THAT.fullmatch(one)]
     beside = (_VERDICT.sub("", one) if len(one) <= OF_ITS_OWN else one for one in kept)
-    return "，".join(one for one in beside if len(one) > 1 and not _SAYS_WHICH.fullmatch(one))
+    return "，".join(
+        one
+        for one in beside
+        if len(one) > 1 and not _SAYS_ONLY_THAT.fullmatch(one) and not _SAYS_WHICH.fullmatch(one)
+    )
 
 
 _SAYS_WHICH = phrase(".{1,4}的|.{1,6}[那这][个条]")

@@ -8,7 +8,7 @@ from enum import Enum, auto
 
 from bot.language.intents import Intent, Reading
 from bot.language.marking import mood
-from bot.language.marking.marks import BRANCH, DAY, ITEM, NAME
+from bot.language.marking.marks import BRANCH, DAY, ITEM, LENGTH, NAME, NUMBER
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
@@ -16,6 +16,8 @@ from bot.language.phrase import phrase
 class Wavers(Enum):
     UNSURE = auto()  # it is shown first
     NOT_WANTED = auto()
+    NOT_YET = auto()
+    NOT_HELD = auto()
 
 
 _NO = "不(?:同意|批|准|予|给|行|得|让|可以|能|合格|通?过|成立)|别批|驳|退|打回|重[新做交报弄改]"
@@ -27,7 +29,7 @@ _ITS_WORD = {
     Intent.RETURN_ITEM: phrase(_NO),
     Intent.SUBMIT_ITEM: phrase("[好完齐]了|[提报]交|[报交]上|完成|已|[补换签]了|到位"),
 }
-OF_DECISIONS = frozenset(_ITS_WORD)
+LOOKED_AT = frozenset({*_ITS_WORD, Intent.LOG_TALK})
 _CLAUSE = phrase("[^，。；！？\n ]+？?")
 _HEDGED = phrase(
     f"要是|如果|假如|的话|本来|原本|差点|[听据]说|{NAME}(?:同志)?[说讲](?!的|得|过)|[^我，。]说(?=同意|通过|批了|可以)|不能不|说过[^，。]*了吧|不可能"
@@ -57,12 +59,25 @@ def framed(words: str, intent: Intent) -> Wavers | None:
     return Wavers.UNSURE if _NOT_QUITE.fullmatch(words) else None
 
 
+_NOT_NOW = phrase(
+    f"批不了|不好批|没法批|(?:让|请|找|叫|等){NAME}?(?:同志|.?书记|.?组长|.?庭长|.?院长)?(?<![让请找叫等])[来去]?(?:批|销号|验收|定)|(?:{NAME}|书记)[来去]?批(?:一|{NUMBER})下"
+    "|[了完到齐][^，。]{0,2}再(?:给[他她]们?)?(?:通?过|批|销|同意)|(?:去|来)(?:现场|实地|[他她]们那儿?)?(?:看|验收?|核)(?:看|一下)?吧?$|还[得要]再?去?[^，。]{0,2}看"
+    "|[补加签换交][^，。]{1,8}[就才](?:可以|能|给|算)|没(?:有)?(?:看|见|收|找)[到见着]"
+)
+"""It is for somebody else to decide, or for himself once he has seen it."""
+
+
 def wavers(said: Said, one: Reading) -> Wavers | None:
-    """None where it is plainly meant."""
+    """None where nothing speaks against it."""
+    if one.intent is Intent.LOG_TALK:
+        return _of_a_talk(said, one)
     its_word, clauses = _ITS_WORD[one.intent], _CLAUSE.findall(said.text)
     holding = [each for each in clauses if its_word.search(said.plain(each))]
     if _GIVES_UP.search(said.words) or (holding and all(_DENIED.search(each) for each in holding)):
         return Wavers.NOT_WANTED
+    grants = one.intent in (Intent.APPROVE, Intent.VERIFY_ITEM)
+    if grants and said.has(_NOT_NOW) and all(_NOT_NOW.search(each) for each in holding):
+        return Wavers.NOT_YET
     its_own = [each for each in clauses if _names(said.plain(each), one)]
     is_put_off = bool(its_own) and all(_PUT_OFF.search(each) and each not in holding for each in its_own)
     in_doubt = bool(holding) and all(_HEDGED.search(each) or _asks(each, one) for each in holding)
@@ -70,10 +85,29 @@ def wavers(said: Said, one: Reading) -> Wavers | None:
     return Wavers.UNSURE if is_put_off or in_doubt or is_apart else None
 
 
+_HAS_TALKED = phrase(
+    f"(?:[谈聊]|交流|沟通)[^，。]{{0,3}}[了过完]|(?<!约)(?<!好)了[^，。]{{0,4}}[谈聊]|[登记]|{LENGTH}"
+)
+_NOT_TALKED = phrase("约|打算|准备|要[找跟和]|不在|没在|没(?:找到|见[到着]|谈|碰[到上])")
+_LATER_TODAY = {"下午": 12, "晚上": 17, "今晚": 17, "下班": 16}
+
+
+def _of_a_talk(said: Said, one: Reading) -> Wavers | None:
+    """下午找肖浩然谈心, said in the morning; 昨天找他谈话他不在."""
+    if said.has(_HAS_TALKED):
+        return None
+    is_of_today = one.slots.get("date") == said.today.isoformat()
+    is_ahead = is_of_today and any(
+        part in said.words and said.at.hour < hour for part, hour in _LATER_TODAY.items()
+    )
+    return Wavers.NOT_HELD if is_ahead or said.has(_NOT_TALKED) else None
+
+
 _NAMED_NEXT = phrase(
     f"[，。；！ ]+(?=(?:至于|另外|但是?|不过|那个|还有)?(?:{NAME}|{ITEM}|(?P<day>{DAY}))(?:的假?|那[个条])?[^，。；！ 的那个条吧啊]{{2}})"
 )
-_A_WORD = phrase("|".join(one.pattern for one in _ITS_WORD.values()))
+_A_WORD = phrase("|".join([*(one.pattern for one in _ITS_WORD.values()), "没问题|延期|延到"]))
+_WHO_TAKES_IT = phrase(f"^(?:[这那][个条])?就?(?:交?给|[让由归])?{NAME}(?:同志)?来?(?:负责|牵头)?吧?$")
 _A_NAME = phrase(f"{NAME}|{ITEM}|{BRANCH}")
 _A_NUMBER = phrase(r"(?<![\d月])[\d一二三四五六七八九十]{1,3}号")
 
@@ -82,10 +116,10 @@ def before_the_name(said: Said) -> tuple[str, str] | None:
     """可以，销号。5号还没看: the words that decide and name nothing; and those that begin with a name and say more of it."""
     for pause in _NAMED_NEXT.finditer(said.text):
         head = said.part(said.text[: pause.start()])
-        if _A_NAME.search(head.text) or _A_NUMBER.search(head.words):
+        if _A_NAME.search(_WHO_TAKES_IT.sub("", head.text)) or _A_NUMBER.search(head.words):
             return None
         is_a_day = pause["day"] and not _A_NUMBER.fullmatch(said.marks.plain(pause["day"]))
-        if not is_a_day and _A_WORD.search(head.words):
+        if not is_a_day and (_A_WORD.search(head.words) or head.has(_WHO_TAKES_IT)):
             return head.words, said.marks.plain(said.text[pause.end() :])
     return None
 

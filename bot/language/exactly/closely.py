@@ -18,8 +18,10 @@ from bot.language.exactly.worded import may_be_worded, worded
 from bot.language.intents import Intent, PartSaid, Reading, Sure, Understanding
 from bot.language.marking.mood import forwarded
 from bot.language.marking.said import Said
+from bot.language.phrase import phrase
 from bot.language.weighed.dictation import with_its_pauses
 
+_SUPPOSES = phrase("[那我]{0,2}(?:要是|如果|假如|万一)[^，。？]*$")
 _AS_READ = frozenset({Intent.REFUSE_SECRET, Intent.CONFIRM, Intent.CANCEL})
 
 
@@ -43,12 +45,18 @@ class Closely:
             return found
         if found.readings[0].slots.get("kind") == WHO_LOGS:
             return found  # he has asked whether, and nothing of it is logged
-        found = in_two(with_its_pauses(self.marked(text)), found, plainly, self._part)
+        both = in_two(with_its_pauses(self.marked(text)), found, plainly, self._part)
+        found = found if self._only_supposes(both) else both
         found = each_question(self.marked(text), found, self._part)
         found = of_those_listed(self._with_its_leave(text, found, plainly))
         kernel = by_its_kernel(self.whole(text), found, lambda part: (self._part(part), self.whole(part)))
         of_a_clause = kernel.readings != found.readings and may_be_narrowed(kernel)
         return narrowed(self.whole(text), kernel) if of_a_clause else kernel  # the other clauses say of whom
+
+    def _only_supposes(self, found: Understanding) -> bool:
+        """要是不批，会怎么样: the first half is the condition of the question, and nothing to be done."""
+        halves = [one.text for one in found.parts]
+        return bool(halves and _SUPPOSES.match(halves[0])) and self.whole(halves[-1]).puts_a_question
 
     def _with_its_leave(self, text: str, found: Understanding, plainly: Understanding) -> Understanding:
         """明天出差，学习请假，回头怎么补？: the question about it never takes the place of the leave."""

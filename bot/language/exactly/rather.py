@@ -6,6 +6,7 @@ from bot.language.exactly.gists import GIST, WHO_LOGS
 from bot.language.exactly.in_passing import in_passing
 from bot.language.exactly.of_what_time import of_what_time
 from bot.language.exactly.reminding import REMIND_ME, moved_reminder, own_reminder
+from bot.language.exactly.urged import urged_at_last
 from bot.language.exactly.whose_problem import branches_named
 from bot.language.intents import WRITES, Intent, Reading, Sure, Understanding
 from bot.language.marking.branches import ALL
@@ -25,13 +26,8 @@ FAR_AHEAD = 240
 
 def rather(said: Said, understanding: Understanding) -> Understanding | None:
     """None where it is as it was read. Nothing here is written without a card."""
-    if _HIS_LEAVE_HURRIED.search(said.words) and not any(map(_is_a_deed, understanding.readings)):
-        return _only(Intent.NOTIFY, what="leave")
-    if said.speaker.roles and said.has(_THEIR_SECRETARIES) and (named := branches_named(said)):
-        until = next((one.slots["until"] for one in understanding.readings if "until" in one.slots), None)
-        return Understanding(
-            tuple(reading(Intent.NOTIFY, what="item", branch=one, until=until) for one in named)
-        )
+    if (urged := urged_at_last(said, understanding)) is not None:
+        return urged
     if len(understanding.readings) != 1:
         return None
     ways = (
@@ -63,18 +59,6 @@ def rather(said: Said, understanding: Understanding) -> Understanding | None:
         _of_the_whole_organ,
     )
     return next(filter(None, (way(said, understanding) for way in ways)), None)
-
-
-_HIS_LEAVE_HURRIED = phrase(
-    "^[^催]*我[^，。？ 们]{0,6}假[^催]*[没未不]批[^催不别]*催[催一下他她呗吧啊。 ]*$|(?<![不别没用])催[^，。]{0,6}批我的假[啊吧。]*$"
-)
-
-
-_THEIR_SECRETARIES = phrase("整改[^。？]*[，。 ]催(?:催|一下)?[他她]们")
-
-
-def _is_a_deed(one: Reading) -> bool:
-    return one.intent in WRITES and one.intent is not Intent.NOTIFY
 
 
 _URGES = phrase(f"^(?:请|麻烦|帮我|你|再)*(?:催|提醒|督促).{{0,3}}(?:{BRANCH}|{NAME})")

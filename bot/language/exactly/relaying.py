@@ -43,8 +43,9 @@ _OF_HIM = phrase("(?P<words>[^：]+)[，。 ][你您]?[帮替]我[跟给和][他
 _ASK_HIM = phrase(
     f"[那你请]*(?:麻烦)?[帮替]我问(?:{NUMBER}|[问一])?下?(?P<who>{NAME})(?:同志)?[，：](?P<words>.{{4,}})"
 )
-_THIS_MATTER = phrase("^(?:那么?|请|麻烦|[你您]|[代帮替]我)*[将把](.{4,}?)(?:一事|的事情?|这件事)?$")
-_IS_PASSED_ON = phrase("转告|告诉|告知|转给|通知|[跟向].(?:同志)?[说讲汇]")
+_THIS_TO_HIM = phrase(
+    f"(?:那么?|请|麻烦|[你您]|[代帮替]我)*[将把](?P<words>.{{4,}}?)(?:(?:一|{NUMBER})事|的事情?|这件事)(?:转告|告诉|告知)给?(?P<who>{NAME})(?:同志)?[吧。]*"
+)
 _APOLOGISES = phrase("给(?:大家伙?儿?|同志们)添")
 _ORDER = phrase(f"[那你]*[让叫喊](?P<who>{NAME})(?P<words>[^，。了]*[前内]把[^了]+)")
 _ONLY_ASKS = phrase(
@@ -112,7 +113,6 @@ def to_pass_on(said: Said) -> str:
 
 def _words(said: Said, place: Stretch) -> str:
     words = _BESIDE.sub("", _WHY_NOT_HIMSELF.sub("", said.plain(said.text[place.start : place.end])))
-    words = _THIS_MATTER.sub(r"\1", words) if _IS_PASSED_ON.match(said.text, place.end) else words
     words = words.removesuffix("吗") if _CAN_YOU.match(said.words) else words
     return _to_him(words) if len(words) >= ENOUGH - 1 and len(_ONLY_ASKS.sub("", words)) > 1 else ""
 
@@ -142,7 +142,12 @@ def _dictated(said: Said) -> Reading | None:
 def _unmistakable(said: Said) -> Reading | None:
     """党费转给李娜了，帮我跟她说一声, where he is named within the word; 让王芳30号前把党费收齐登上."""
     order = _ORDER.fullmatch(said.text) if said.speaker.offices and not said.asks else None
-    found = order or _ASK_HIM.fullmatch(said.text) or _OF_HIM.fullmatch(said.text)
+    found = (
+        order
+        or _THIS_TO_HIM.fullmatch(said.text)
+        or _ASK_HIM.fullmatch(said.text)
+        or _OF_HIM.fullmatch(said.text)
+    )
     people = said.part(found.groupdict().get("who") or found["words"]).known() if found else []
     if not found or len(people) != 1 or said.speaker in people:
         return None

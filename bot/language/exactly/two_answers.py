@@ -36,8 +36,6 @@ _AS_IS_KNOWN = phrase("(?<!是)不是[^，。？]+[吗嘛么]？?$")
 """党课不是一季度一回吗 leads to the question, and is none."""
 _URGED = ("leave", "item")
 _ONLY_URGES = phrase(".{0,3}催")
-_SUPPOSES = phrase("[那我]{0,2}(?:要是|如果|假如|万一)[^，。？]*$")
-"""It is the condition of the question, and nothing to be done."""
 _HOW_MANY = phrase("(?:多少|几)[次场回]")
 """……，讲党课多少次 goes on counting, and asks for no rule."""
 _LONG_AGO = phrase("[去前]年|上一?年")
@@ -85,8 +83,6 @@ def in_two(
     if urges and _ONLY_URGES.match(halves[1].said.words):
         return whole  # 我的假还没批？催一下
     first, second = (half.said for half in halves)
-    if _SUPPOSES.match(first.words) and second.puts_a_question:
-        return whole
     texts = (first.words, said.marks.plain(_with_its_subject(second.text, first.text)))
     meant = [_not_unasked(read(text), plainly) for text in texts]
     meant[1] = replace(meant[1], readings=tuple(going_on(meant[1].readings, meant[0].readings, [])))

@@ -2,7 +2,10 @@
 
 from dataclasses import replace
 
-from bot.language.intents import Intent, PartSaid, Reading, Understanding
+from bot.language.exactly.whose_problem import branches_named
+from bot.language.intents import WRITES, Intent, PartSaid, Reading, Understanding
+from bot.language.marking.said import Said, reading
+from bot.language.phrase import phrase
 
 _URGED = frozenset({"make_up", "pledge", "dues"})
 _OF_A_MEETING = frozenset({"event", "date", "everybody", "note"})
@@ -23,3 +26,27 @@ def of_those_listed(read: Understanding) -> Understanding:
         for one in read.parts
     )
     return replace(read, readings=(listed, of_that), parts=parts)
+
+
+_HIS_LEAVE_HURRIED = phrase(
+    "^[^催]*我[^，。？ 们]{0,6}假[^催]*[没未不]批[^催不别]*催[催一下他她呗吧啊。 ]*$|(?<![不别没用])催[^，。]{0,6}批我的假[啊吧。]*$"
+)
+
+
+_THEIR_SECRETARIES = phrase("整改[^。？]*[，。 ]催(?:催|一下)?[他她]们")
+
+
+def _is_a_deed(one: Reading) -> bool:
+    return one.intent in WRITES and one.intent is not Intent.NOTIFY
+
+
+def urged_at_last(said: Said, understanding: Understanding) -> Understanding | None:
+    """我的假还没批，催一下: what goes before only says why."""
+    if _HIS_LEAVE_HURRIED.search(said.words) and not any(map(_is_a_deed, understanding.readings)):
+        return Understanding((reading(Intent.NOTIFY, what="leave"),))
+    if said.speaker.roles and said.has(_THEIR_SECRETARIES) and (named := branches_named(said)):
+        until = next((one.slots["until"] for one in understanding.readings if "until" in one.slots), None)
+        return Understanding(
+            tuple(reading(Intent.NOTIFY, what="item", branch=one, until=until) for one in named)
+        )
+    return None

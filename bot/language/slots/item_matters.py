@@ -56,11 +56,17 @@ def objection_settled(said: Said, intent: Intent) -> list[Reading]:
 
 _GIVEN_TO = "(?:[^，。]{0,12}[那这][条个项](?:问题|事)?)?(?:责任人(?:是|为|：)?|由|让|喊|叫|交给?|给|归|安排)"
 
+_WHO_TAKES_IT = (
+    phrase(f"(?<![、和跟])({NAME})(?:同志)?(?:具体|来)?(?:负责|牵头)(?!人)"),
+    phrase(f"(?<![别不]){_GIVEN_TO}({NAME})"),
+    phrase(f"({NAME})"),
+)
+
 
 def _plan(said: Said, _found: re.Match[str]) -> Values:
     """第2条整改措施：补齐记录，责任人李娜，10月20日前完成."""
     said, worded = _apart_from_measures(said)
-    person = re.search(f"{_GIVEN_TO}({NAME})", said.text) or re.search(f"({NAME})", said.text)
+    person = next(filter(None, (one.search(said.text) for one in _WHO_TAKES_IT)), None)
     named = said.part(person[1]).named() if person is not None else []
     days = re.findall(f"(?<!每)(?<!每月)(?<!每周){DAY}", said.text)
     return {

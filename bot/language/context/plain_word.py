@@ -1,0 +1,111 @@
+"""6号下午去看; 孙涛的让陈立批; 除了5号都通过: no list of what is no decision is ever whole [decision 53].
+
+So it is the other way round: a decision is written at once only if one clause says it and nothing else.
+Every word of that clause must be known, and it must be of the one thing that is decided.
+"""
+
+from collections.abc import Iterator
+
+from bot.language.context.verdicts import gives_time
+from bot.language.intents import Intent, Reading
+from bot.language.marking.marks import BRANCH, DAY, EVENT, ITEM, LENGTH, NAME, NUMBER, PART, PERIOD
+from bot.language.marking.numbers import CHINESE, small
+from bot.language.marking.said import Said
+from bot.language.phrase import phrase
+
+_YES = (
+    "同意|批准|照准|准[许予假]?|批|通过|过关|过|销号|销|可以|合格|没(?:有|得|啥|什么)?(?:问题|毛病|意见)|认可?|采纳|支持|成立|属实"
+    "|行|好|中|成|要得|OK|ok|齐全?|给假|让[他她]们?[去延请歇]"
+)
+_NO = (
+    "不(?:能|予|给|太)?(?:同意|批准?|准|行|可以|合格|通?过|成立|认可?|采纳|支持|给|[延缓销请])|[没未](?:通过|过关)|过不了|别批"
+    "|不能?算|不[得许]再?延|不得$|勿[批同]|[驳退打发]回|退|驳|否|返工|重新?[做交报弄改]|再[补交]"
+)
+_ITS_MATTER = "整改|问题|材料|佐证|请求|申请|延期|[延缓]|宽限|异议|意见|请?假单?|补学|笔记|学习|验收|[复审][核查批]|到位|现场|实地"
+_HAS_LOOKED = "(?:看|瞅|核|验|查)(?:过|完|了)+|已阅"
+_LITTLE = (
+    "同志|[这那第][一二]?[个条项张回次份]?|最后|[上前][面头]|现(?!场)|的?事[儿情]?|结论|刚[才刚]?|[提交报请要](?:出|上来)?(?=的)|一事|之|关于|对|其(?![他它])|所|予以|原则上?|已经?|确实|直接|只|^[^不没别再]{2,6}那[个条]|麻烦|帮|^请|[全都]部?"
+    "|给|[他她它我你俺咱额]们?|[就也那还]是?|经|把|掉|去$|一?下|人家|算|先(?=[批准退])|[的了吧啊哈嘛呗啦咯嘞呢咧哇呀喽哦嗯儿咗撒噻哒和跟、： ]"
+)
+_NAMED = f"{ITEM}|{BRANCH}|{EVENT}|{NUMBER}[号条项]?"
+_WHEN = f"[给只]*[到至]?(?:{DAY}|{PERIOD}|{LENGTH})(?:{PART})?[之以]?前?"
+_OF_ANY = f"{_HAS_LOOKED}|{_ITS_MATTER}|{_YES}|{_NAMED}|{_LITTLE}"
+_HAS_ASKED = f"{NAME}(?=(?:同志)?(?:[的那提申交报]|[他她]们))"
+_OF_A_PROBLEM = phrase(f"{_HAS_ASKED}|[到至](?:{DAY}|{PERIOD})|{_OF_ANY}|{_WHEN}(?![去再])")
+_OF_A_LEAVE = phrase(f"{NAME}|{_WHEN}|{_OF_ANY}")
+_SAYS = {True: phrase(_YES), False: phrase(_NO)}
+_CLAUSE = phrase("[^，。；！？…~\n ]+")
+_NO_WORD = phrase(r"[^\w\ue000-\uf8ff]|\[[^]]{1,4}\]")
+_A_NUMBER = phrase(
+    rf"(?<![\d月到至{CHINESE}])第?(\d{{1,4}}|[{CHINESE}]{{1,3}})(?:号(?![之以]?前|那天)|(?<!这一)(?<!那一)(?<!后一)[条项])"
+)
+_SETS_A_TERM = phrase(f"{LENGTH}|{PERIOD}|减半|一半|太[长久]|只给|最多|[前内](?:必须|要|得|完成|改)")
+_GRANTS = frozenset({Intent.APPROVE, Intent.VERIFY_ITEM})
+_STEPS = {Intent.PLAN_ITEM: phrase(f"{NAME}|给[他她]"), Intent.EXTEND_ITEM: phrase("[延缓推]|宽限")}
+MUST_BE_PLAIN = _GRANTS | {Intent.REFUSE, Intent.RETURN_ITEM, *_STEPS}
+
+
+def is_plain(said: Said, one: Reading, *, alone: bool) -> bool:
+    """`alone`: nothing else is decided by this message."""
+    if one.intent in _STEPS:
+        return _is_of_its_problem(said, one)
+    of_more_time = one.intent is Intent.APPROVE and "item" in one.slots and "until" not in one.slots
+    if of_more_time and "days" not in one.slots and said.has(_SETS_A_TERM):
+        return False
+    if "until" in one.slots and gives_time(said):
+        return True
+    own = _own(one)
+    its_clauses = [
+        clause if own is None else clause.replace(own, "")
+        for clause, named in _with_subjects(said, of_a_problem="item" in one.slots)
+        if own is None or not named or (named == {own} if alone else own in named)
+    ]
+    of_any_day = one.intent in _GRANTS and "date" not in one.slots
+    if of_any_day and any(_says_only(False, each, one) or "除" in each for each in its_clauses):
+        return False
+    return any(_says_only(one.intent in _GRANTS, each, one) for each in its_clauses)
+
+
+def _is_of_its_problem(said: Said, one: Reading) -> bool:
+    """这个给李娜，2号给李强: where several are named, the words for it stand with its own number, and name one person."""
+    clauses, own = list(_with_subjects(said, of_a_problem=True)), _own(one)
+    its_words = [clause for clause, named in clauses if own in named] or [said.text]
+    if one.intent is Intent.PLAN_ITEM and len(said.part("".join(its_words)).known()) > 1:
+        return False
+    its_word, before = _STEPS[one.intent], "".join(clause for clause, named in clauses if not named)
+    if not its_word.search(before) or not any(named for _, named in clauses):
+        return True
+    return not _THIS_ONE.search(before) and its_word.search("".join(its_words)) is not None
+
+
+_THIS_ONE = phrase("[这那][个条]")
+
+
+def _own(one: Reading) -> str | None:
+    item = one.slots.get("item")
+    number = item.get("number") if isinstance(item, dict) else item
+    own = number if "item" in one.slots else one.slots.get("name")
+    return None if own in (None, "all", "last") else str(own)
+
+
+def _with_subjects(said: Said, *, of_a_problem: bool) -> Iterator[tuple[str, set[str]]]:
+    """A clause that names nothing is of what was named last."""
+    named: set[str] = set()
+    for clause in _CLAUSE.findall(said.text):
+        part = said.part(clause)
+        if of_a_problem:
+            listed = {str(number) for value in part.values(ITEM) for number in value}
+            named = listed | {str(small(one)) for one in _A_NUMBER.findall(part.words)} or named
+        else:
+            named = {one.name for one in part.known()} or named
+        yield clause, named
+
+
+def _says_only(grants: bool, clause: str, one: Reading) -> bool:
+    """Behind a no comes its reason, in any words."""
+    known = _OF_A_PROBLEM if "item" in one.slots else _OF_A_LEAVE
+    found = _SAYS[grants].search(clause)
+    if found is None:
+        return False
+    rest = known.sub("", clause if grants else clause[: found.start()])
+    return not _NO_WORD.sub("", rest)
