@@ -15,6 +15,7 @@ from bot.conversation.router import Message, Proposal, Router
 from bot.conversation.slots import day_of, event_of
 from bot.conversation.useful import useful_now
 from bot.domain.activity import COUNTED, THERE, Activity, Event, due_people
+from bot.language.choice.still_to_do import NOT_YET
 from bot.language.context.following import OF_WHAT
 from bot.language.context.particulars import Tone
 from bot.language.intents import SAID, Intent
@@ -261,6 +262,7 @@ _ANSWERS: dict[str, Callable[[Message, Work], Reply | Proposal]] = {
     "left open": _leave_open,
     "not held": _not_held,
     "by when": _by_when,
+    NOT_YET: _nothing_more(wording.NOT_DONE_YET),
     "will come": _nothing_more("好的。您没有请假，到了说“签到”就行。"),
     "will come then": _nothing_more("那一次您没有请假，照常参加就行。"),
     "no leave yet": _nothing_more("好的，没有给您请假。定下来再说一声就行，事后也能补。"),

@@ -60,7 +60,7 @@ def of_the_last_deed(
     if before is None or said.says(Cue.ANOTHER_KIND_OF_RECORD):
         return None
     if more and not unclear:
-        return _more_of_it(before, reading)
+        return _more_of_it(before, reading, in_truth=said.says(Cue.IN_TRUTH))
     settled = reader.settle(message.text, message.sender, message.at, _as_if_asked(before, said))
     if settled.how is Settles.ASIDE and before.intent is Intent.LEAVE and said.says(Cue.ANOTHER_REASON):
         settled = with_changes(Settles.AMEND, said, Waiting((before,)))
@@ -93,10 +93,10 @@ def _talked_on(talks: Sequence[Talk], said: Said) -> Understanding | None:
     return Understanding((said_of(Intent.LOG_TALK, date=day, names=names, **{INSTEAD: True}),))
 
 
-def _more_of_it(before: Reading, reading: Reading) -> Understanding | None:
-    """学的是民法典, of the study that was logged without saying what: no other one of today."""
+def _more_of_it(before: Reading, reading: Reading, *, in_truth: bool) -> Understanding | None:
+    """学的是民法典, of the study that was logged without saying what, or 其实学了两小时: no other one of today."""
     new = {slot: reading.slots[slot] for slot in ("minutes", "topic") if slot in reading.slots}
-    if before.intent not in STUDIES or not new or set(new) & set(before.slots):
+    if before.intent not in STUDIES or not new or (set(new) & set(before.slots) and not in_truth):
         return None
     return Understanding((Reading(before.intent, {**before.slots, **new, INSTEAD: True}),))
 

@@ -224,7 +224,7 @@ def _doubt(message: Message) -> Wavers | None:
 
 _LEFT_AS_IT_IS = {
     Wavers.NOT_WANTED: "好的，没有办，还是原来那样。",
-    Wavers.NOT_HELD: "好的，这次不登记。谈完了再告诉我。",
+    Wavers.NOT_DONE: wording.NOT_DONE_YET,
     Wavers.NOT_YET: "好的，先不办，它还在待办里。定下来再告诉我。",
 }
 _AT_ONCE = (WRITES - CARDS) | MUST_BE_PLAIN

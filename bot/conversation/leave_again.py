@@ -16,7 +16,7 @@ from bot.language.marking.days import Tense
 from bot.language.marking.marks import DAY
 from bot.language.marking.said import Said, reading
 from bot.language.slots.changes import without_old_values
-from bot.language.slots.leave import goes_and_returns, when
+from bot.language.slots.leave_days import goes_and_returns, when
 from bot.language.slots.restating import new_end
 from bot.language.weighed.reasons import reason
 from bot.store import Work

@@ -4,6 +4,8 @@ from datetime import timedelta
 
 from bot import wording
 from bot.affairs import leave
+from bot.affairs.records import REVOCABLE
+from bot.conversation.for_others import shown_first
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import shown_last
 from bot.domain import permissions
@@ -88,3 +90,15 @@ def hurried(message: Message, alone: Understanding, work: Work) -> Understanding
 def waits(message: Message, work: Work) -> bool:
     asked = leave.of_person(work, message.sender, message.today, message.today + leave.AHEAD)
     return any(one.state == "pending" for one in asked)
+
+
+def as_it_was_shown(message: Message, alone: Understanding, _said: Said, work: Work) -> Understanding | None:
+    """我的假批了吗 — 那撤销吧: of the leave that he has just asked about, whatever he recorded last."""
+    if alone.readings != (Reading(Intent.REVOKE),) or set(message.particulars.records) - {"请假"}:
+        return None
+    shown, last = shown_last(message, work), work.own.last(message.sender.account, message.at - REVOCABLE)
+    standing = leave.standing(work, message.sender, message.today, message.today + leave.AHEAD)
+    listed = [one for one in standing if wording.leave(one) in shown]
+    if len(listed) != 1 or last is None or (last.leave is not None and last.leave.id == listed[0].id):
+        return None
+    return Understanding((shown_first(Reading(Intent.REVOKE, {"leave": listed[0].id})),))

@@ -143,6 +143,7 @@ _TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     leave_ruled.why_away,
     _however_read(restored),
     lambda message, alone, _said, work: own_leave.hurried(message, alone, work),
+    own_leave.as_it_was_shown,
     problem_named.asked_about,
     problem_named.to_be_handed_in,
     problem_named.why_sent_back,

@@ -31,6 +31,7 @@ from bot.language.choice.may_i import without_what_is_only_asked
 from bot.language.choice.offering import guesses, is_remark, picked, taken
 from bot.language.choice.one_matter import one_matter, without_an_arrival
 from bot.language.choice.overruling import what_it_is
+from bot.language.choice.still_to_do import without_what_is_still_to_do
 from bot.language.choice.taught import Taught
 from bot.language.exactly.closely import Closely
 from bot.language.intents import (
@@ -188,6 +189,7 @@ class Reader:
             readings = judged(whole.in_its_mood(in_full), weights, weigh)
             found += going_on(readings, found, whole.questions)
         found = without_an_arrival(whole, without_what_is_only_asked(whole, found))
+        found = without_what_is_still_to_do(whole, found)
         if (meant := one_matter(whole, found)) is not None:
             whole.questions.clear()
             found = list(fill(whole.in_its_mood(), meant))

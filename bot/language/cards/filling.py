@@ -25,7 +25,7 @@ from bot.language.slots.fills import NAMES_ITEMS
 from bot.language.slots.findings import fault_instead, severity_of
 from bot.language.slots.gathering import gathering, with_gathering
 from bot.language.slots.inspection import of_all_branches
-from bot.language.slots.leave import when
+from bot.language.slots.leave_days import when
 from bot.language.slots.pledging import new_step
 from bot.language.slots.restating import (
     new_end,

@@ -33,11 +33,16 @@ def one_matter(said: Said, found: Sequence[Reading]) -> Intent | None:
     return Intent.LOG_MEETING if same and intents == (Intent.PLAN_MEETING, Intent.LOG_MEETING) else None
 
 
+_HAS_COME_ELSEWHERE = phrase("^我?(?:已经?|刚)?到[^，。 了]{1,4}了")
+
+
 def without_an_arrival(said: Said, found: list[Reading]) -> list[Reading]:
     """来活了，今天到周五都去不了: who asks for leave from today on has not come to anything that he does not name."""
-    today = str(said.today)
+    today, elsewhere = str(said.today), said.has(_HAS_COME_ELSEWHERE)
     is_away = any(
-        one.intent is Intent.LEAVE and "name" not in one.slots and one.slots.get("from") == today
+        one.intent is Intent.LEAVE
+        and "name" not in one.slots
+        and today in (one.slots.get("from"), elsewhere and one.slots.get("date"))
         for one in found
     )
     unsaid = is_away and "签" not in said.words

@@ -8,6 +8,7 @@ from enum import Enum, auto
 
 from bot.language.intents import Intent, Reading
 from bot.language.marking import mood
+from bot.language.marking.days import Tense
 from bot.language.marking.marks import BRANCH, DAY, ITEM, LENGTH, NAME, NUMBER
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
@@ -17,7 +18,7 @@ class Wavers(Enum):
     UNSURE = auto()  # it is shown first
     NOT_WANTED = auto()
     NOT_YET = auto()
-    NOT_HELD = auto()
+    NOT_DONE = auto()
 
 
 _NO = "不(?:同意|批|准|予|给|行|得|让|可以|能|合格|通?过|成立)|别批|驳|退|打回|重[新做交报弄改]"
@@ -29,7 +30,8 @@ _ITS_WORD = {
     Intent.RETURN_ITEM: phrase(_NO),
     Intent.SUBMIT_ITEM: phrase("[好完齐]了|[提报]交|[报交]上|完成|已|[补换签]了|到位"),
 }
-LOOKED_AT = frozenset({*_ITS_WORD, Intent.LOG_TALK})
+_DEEDS = (Intent.LOG_TALK, Intent.LOG_STUDY, Intent.MAKE_UP)
+LOOKED_AT = frozenset({*_ITS_WORD, *_DEEDS})
 _CLAUSE = phrase("[^，。；！？\n ]+？?")
 _HEDGED = phrase(
     f"要是|如果|假如|的话|本来|原本|差点|[听据]说|{NAME}(?:同志)?[说讲](?!的|得|过)|[^我，。]说(?=同意|通过|批了|可以)|不能不|说过[^，。]*了吧|不可能"
@@ -69,8 +71,8 @@ _NOT_NOW = phrase(
 
 def wavers(said: Said, one: Reading) -> Wavers | None:
     """None where nothing speaks against it."""
-    if one.intent is Intent.LOG_TALK:
-        return _of_a_talk(said, one)
+    if one.intent in _DEEDS:
+        return _is_still_ahead(said, one)
     its_word, clauses = _ITS_WORD[one.intent], _CLAUSE.findall(said.text)
     holding = [each for each in clauses if its_word.search(said.plain(each))]
     if _GIVES_UP.search(said.words) or (holding and all(_DENIED.search(each) for each in holding)):
@@ -88,19 +90,21 @@ def wavers(said: Said, one: Reading) -> Wavers | None:
 _HAS_TALKED = phrase(
     f"(?:[谈聊]|交流|沟通)[^，。]{{0,3}}[了过完]|(?<!约)(?<!好)了[^，。]{{0,4}}[谈聊]|[登记]|{LENGTH}"
 )
+_HAS_STUDIED = phrase("[了过完已登记昨]")
 _NOT_TALKED = phrase("约|打算|准备|要[找跟和]|不在|没在|没(?:找到|见[到着]|谈|碰[到上])")
 _LATER_TODAY = {"下午": 12, "晚上": 17, "今晚": 17, "下班": 16}
 
 
-def _of_a_talk(said: Said, one: Reading) -> Wavers | None:
+def _is_still_ahead(said: Said, one: Reading) -> Wavers | None:
     """下午找肖浩然谈心, said in the morning; 昨天找他谈话他不在."""
-    if said.has(_HAS_TALKED):
+    is_a_talk = one.intent is Intent.LOG_TALK
+    if said.has(_HAS_TALKED if is_a_talk else _HAS_STUDIED):
         return None
-    is_of_today = one.slots.get("date") == said.today.isoformat()
+    is_of_today = said.glance(Tense.PAST) in (None, said.today) or "今晚" in said.words
     is_ahead = is_of_today and any(
         part in said.words and said.at.hour < hour for part, hour in _LATER_TODAY.items()
     )
-    return Wavers.NOT_HELD if is_ahead or said.has(_NOT_TALKED) else None
+    return Wavers.NOT_DONE if is_ahead or (is_a_talk and said.has(_NOT_TALKED)) else None
 
 
 _NAMED_NEXT = phrase(

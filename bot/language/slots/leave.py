@@ -8,13 +8,14 @@ from itertools import pairwise
 from bot.domain.activity import Event
 from bot.language.intents import Choice, Intent, Reading
 from bot.language.marking import away
-from bot.language.marking.days import Day, Tense, nearest_weekday
+from bot.language.marking.days import Tense, nearest_weekday
 from bot.language.marking.events import EventSaid
-from bot.language.marking.marks import DAY, EVENT, LENGTH, NAME, NUMBER, PART, PERIOD
+from bot.language.marking.marks import DAY, EVENT, NAME, NUMBER, PART, PERIOD
 from bot.language.marking.said import FRIDAY, Said, reading
-from bot.language.marking.times import Length
 from bot.language.phrase import phrase
 from bot.language.slots.apart import each, each_clause
+from bot.language.slots.leave_days import RANGE, when
+from bot.language.slots.leave_words import ASKS_LEAVE, asks_leave
 from bot.language.slots.whose_leave import (
     ask_if_a_strangers,
     ask_if_addressed,
@@ -22,64 +23,6 @@ from bot.language.slots.whose_leave import (
     without_messengers,
 )
 from bot.language.weighed.reasons import reason
-
-FARTHEST = 180
-"""So many days ahead at most leave is asked for."""
-
-_ASKS_LEAVE = phrase(
-    f"{away.LEAVE}|请假|也(?:一[起并块])?请了?吧?(?=$|[，。 ])|把假请|假(?:给)?请(?:了|上|好)|(?:请|补|告)[^，。请]{{0,10}}的假|准(?:我|个)?假"
-    f"|(?:请|补|告)(?:一|半|{LENGTH}的?)?个?(?:{LENGTH})?(?:的)?[病事公长]?假|请(?:{LENGTH}|{DAY}|{PERIOD})的?假"
-)
-_CANNOT = phrase(
-    "(?:来|去|到|参加|赶|学|出席|开|听)不(?:了|成|到|上)"
-    "|(?:不能|没法|无法|没办法|没空|不得空|没时间|不便|不方便)(?:去|来|参加|到|出席|学|赶|按时到)|去不成|来不成"
-    "|走不开|抽不开身|脱不开身|赶不(?:上|回|过)|(?:就)?不(?:来|去|参加)(?:了(?!吗)|(?=$|[，。]|可以|行|成|好吧))"
-    "|缺席一[次下]|要缺席|得缺席"
-)
-_PAST_MISS = phrase(
-    "没(?:去|来|到|参加)(?:成)?.{0,12}补(?:请)?(?:个|一个)?假|没来得及请假|补上?个?假条|补请|补(?:个|一个|请|办)?(?:了)?(?:病|事|公)?假"
-)
-_RANGE = phrase(rf"({DAY})(?:{PART})?(?:开始|起|往后)?(?:，)?(?:到|至|-|~|—)(?:{PART})?({DAY})")
-_LONG_RANGE = phrase(
-    rf"({DAY})[^。；{DAY[1:-1]}]{{0,16}}(?:住|待|休|出差|一直|养|忙|请假?|[，计概能][要得])到({DAY})"
-)
-_THERE_AND_BACK = phrase(
-    f"({DAY})(?:{PART})?[我要得就]*(?:走|去(?!不)|[飞赴]|出发|动身)[^。；假{DAY[1:-1]}]{{0,12}}({DAY})(?:{PART})?[才就]?能?回(?!不)"
-)
-_IN_AND_OUT = phrase(
-    f"({DAY})(?:{PART})?[^。；{DAY[1:-1]}]{{0,4}}(?:[住入]院|手术|出差|外出|培训)[^。；{DAY[1:-1]}]{{0,14}}({DAY})(?:{PART})?才?能?(?:出院|回[来院]|结束)"
-)
-_ALL_THERE_IS = phrase(
-    "学习[和跟与、及]?(?:会议|开会)|学习[和跟与、及]活动|(?:会议|开会|活动)[和跟与、及]学习"
-)
-_AS_ON_A_FORM = phrase(f"(?:起|开始)[^\n]{{0,3}}：({DAY})\n(?:止|结束|截止)[^\n]{{0,3}}：({DAY})")
-_UNTIL = phrase(rf"(?<![排改挪定推调约])(?:到|至)({DAY})")
-_FROM = phrase(rf"({DAY})(?:{PART})?(?:开始|起(?!床))")
-_DAYS_OF_A_MONTH = phrase(rf"({NUMBER})号?(?:到|至|[-~—])({DAY})")
-_THAT_DAYS_SESSION = phrase(f"(?:{DAY}|{PART})(?:{PART}|的|那[个次场天]?)*(?:{EVENT}|会|活动)")
-_HAS_LASTED = phrase(f"(?<![请休批])了(?:快|都|有)?{LENGTH}|{LENGTH}多?(?:了|没|[以之]?前)")
-"""等了一个月了, 半个月前挂的号: how long something has been is not how long the leave is."""
-_TWO = phrase(rf"({DAY})[和、与跟 ]?({DAY})")
-
-
-_SOMEBODY_ELSES = phrase(
-    "它[^，。]{0,8}请|(?:服务器|电脑|打印机|电梯|空调|系统)[^。]{0,20}请[病事]?假"
-    "|(?:老婆|老公|爱人|媳妇|孩子|儿子|女儿|同事|领导|律师|当事人|家属|保姆|老师|员工)(?:今天|昨天|明天|也|都|又"
-    "|刚)?请(?:了)?(?:个)?假"
-)
-
-
-_NO_LEAVE = phrase(
-    "谁说我|我没请|(?:不许|不准|不得|严禁|禁止|一律不|原则上不)(?:随意|无故|准)?请假"
-    "|我(?:并|又|今天|昨天|上次|那天)*(?:没有?|未|不用|不必|不需要)请(?:过|了)?假"
-)
-
-
-def asks_leave(said: Said) -> bool:
-    if _SOMEBODY_ELSES.search(said.words) or _NO_LEAVE.search(said.words):
-        return False
-    return said.has(_ASKS_LEAVE) or said.has(_CANNOT)
-
 
 _SEPARATE_DAYS = phrase(rf"{DAY}(?:(?:{PART})?(?:和|跟|与|、|及|还有|，| (?={DAY}的?{EVENT}?都)){DAY})+")
 
@@ -217,9 +160,20 @@ def _without_what_is_attended(said: Said) -> Said:
     return said.part(rest)
 
 
+_HAS_HAD_ONE = phrase(f"我?(?:{DAY}|{PERIOD}|上[次回])我?[就刚也]?(?:请假了|请[过了]假了?)[，。 ]")
+
+
+def _without_one_that_is_over(said: Said) -> Said:
+    """上周五请假了，这周五也来不了"""
+    had = _HAS_HAD_ONE.match(said.text)
+    rest = said.part(said.text[had.end() :]) if had else said
+    is_over = had is not None and (said.part(had[0]).glance(Tense.FUTURE) or date.min) < said.today
+    return rest if is_over and asks_leave(rest) and rest.first(DAY) is not None else said
+
+
 def read_leaves(said: Said) -> list[Reading]:
     """One reading for each day, and for each event, that is not in one stretch."""
-    said = without_messengers(_without_what_is_attended(said))
+    said = without_messengers(_without_what_is_attended(_without_one_that_is_over(said)))
     people = [one for request in each_request(said) for one in each_person(request)]
     parts = [one for who in people for part in _each_of_his(who) for one in each_day(part)]
     found = [one for part in parts if (one := read_leave(part)) is not None]
@@ -228,10 +182,10 @@ def read_leaves(said: Said) -> list[Reading]:
 
 def _each_of_his(said: Said) -> list[Said]:
     """熊彩霞21日至25日培训，党课和学习都请假: who is away, and for which stretch, holds for each event."""
-    parts, stretch = each_event(said), _RANGE.search(said.text)
+    parts, stretch = each_event(said), RANGE.search(said.text)
     who = who_is_away(said) if len(re.findall(NAME, said.text)) == 1 and "我" not in said.text else None
     first_named = re.search(f"{DAY}|{EVENT}", said.text)
-    asked_first = first_named is not None and said.part(said.text[: first_named.start()]).has(_ASKS_LEAVE)
+    asked_first = first_named is not None and said.part(said.text[: first_named.start()]).has(ASKS_LEAVE)
     return [
         one.part(
             ("请假，" if asked_first and not asks_leave(one) else "")
@@ -245,6 +199,11 @@ def _each_of_his(said: Said) -> list[Said]:
 
 def read_leave(said: Said) -> Reading | None:
     return leave(said) if asks_leave(said) else None
+
+
+_ALL_THERE_IS = phrase(
+    "学习[和跟与、及]?(?:会议|开会)|学习[和跟与、及]活动|(?:会议|开会|活动)[和跟与、及]学习"
+)
 
 
 def leave(said: Said) -> Reading:
@@ -287,101 +246,6 @@ def _who(said: Said) -> tuple[str | None, bool]:
     if person is None:
         return None, True
     return (None if person.account == said.speaker.account else person.name), False
-
-
-def goes_and_returns(said: Said) -> bool:
-    """6号走，12号回来"""
-    return said.has(_THERE_AND_BACK)
-
-
-def _names_the_hour(said: Said) -> bool:
-    """下午, 下午4点: of today, unless a week or a month is spoken of."""
-    return said.first(PART) is not None or (said.time() is not None and said.first(PERIOD) is None)
-
-
-def when(said: Said, study: bool) -> dict[str, date | None]:
-    tense = Tense.PAST if said.has(_PAST_MISS) else Tense.FUTURE
-    found = next(
-        filter(
-            None,
-            (
-                way.search(said.text)
-                for way in (_RANGE, _LONG_RANGE, _THERE_AND_BACK, _IN_AND_OUT, _AS_ON_A_FORM)
-            ),
-        ),
-        None,
-    )
-    if found is not None:
-        first = said.resolve(said.marks.value(found[1]), tense)
-        last = _after(said, said.marks.value(found[2]), first)
-        return {"from": first, "to": last}
-    found = _DAYS_OF_A_MONTH.search(said.text)
-    if found is not None and (last := said.resolve(said.marks.value(found[2]), tense)) is not None:
-        return {"from": last.replace(day=min(last.day, int(said.marks.value(found[1])))), "to": last}
-    found = _UNTIL.search(said.text)
-    begins = _FROM.search(said.text)
-    if found is not None and (begins is not None or len(list(said.values(DAY))) == 1):
-        first = said.resolve(said.marks.value(begins[1]), Tense.FUTURE) if begins is not None else said.today
-        return {"from": first, "to": _after(said, said.marks.value(found[1]), first)}
-    of_study = _study_day_among_others(said, tense) if study else None
-    if of_study is not None:
-        return {"date": of_study}
-    two = _TWO.search(said.text)
-    if two is not None:
-        first = said.resolve(said.marks.value(two[1]), tense)
-        last = _after(said, said.marks.value(two[2]), first)
-        if first and last and (last - first).days == 1:
-            return {"from": first, "to": last}
-    length: Length | None = next(
-        (n for n in said.part(_HAS_LASTED.sub("", said.text)).values(LENGTH) if n.is_several_days), None
-    )
-    if length is not None and not said.has(_THAT_DAYS_SESSION):
-        first = said.day(tense) or said.today
-        return {"from": first, "to": length.last_day(first, said.calendar)}
-    day = _where_it_is_asked(said).session_day(said.event(), tense)
-    if day is None and said.first(DAY) is None and said.event() is not None and _names_the_hour(said):
-        day = said.today  # 我下午要开庭，学习请个假
-    if day is not None and (day - said.today).days > FARTHEST:
-        day = said.session_day(
-            said.event(), Tense.PAST
-        )  # 11月25号…请假, said on the 27th, is no leave of next year
-    if day is not None or said.first(DAY) is not None:
-        return {"date": day}
-    period = said.span(Tense.FUTURE)
-    named = said.first(PERIOD)
-    if period is not None and tense is Tense.FUTURE and period["to"] < str(said.today - timedelta(days=31)):
-        return {}  # 去年我没去成 tells why
-    if named is not None and named.unit == "month" and not said.has(_ALL_OF_IT):
-        return {}  # 下个月做手术: some of its days, and which is asked
-    if period is not None and not (study and named is not None and named.unit == "week"):
-        return {"from": date.fromisoformat(period["from"]), "to": date.fromisoformat(period["to"])}
-    return {}
-
-
-def _where_it_is_asked(said: Said) -> Said:
-    """昨晚吃坏了，今天请假: of several days the one in the clause that asks, unless one stands with the session."""
-    clauses = [said.part(one) for one in re.split("[，。；！ ]", said.text) if re.search(DAY, one)]
-    asking = [one for one in clauses if asks_leave(one)]
-    return asking[0] if asking and not said.has(_THAT_DAYS_SESSION) else said
-
-
-def _study_day_among_others(said: Said, tense: Tense) -> date | None:
-    """孩子今晚发烧，明天下午的学习去不了: of several days that are named, the one on which there is study."""
-    named = {day for said_day in said.values(DAY) if (day := said_day.on(said.today, tense, said.calendar))}
-    studied = [day for day in named if said.calendar.is_study_friday(day)]
-    return studied[0] if len(named) > 1 and len(studied) == 1 else None
-
-
-_ALL_OF_IT = phrase("整|全|都|一直|期间")
-
-
-def _after(said: Said, last: Day, first: date | None) -> date | None:
-    """The end of a range: the nearest such day not before its beginning."""
-    if first is None:
-        return None
-    if (last.weekday is not None and last.week is None) or last.day is not None:
-        return last.on(first, Tense.FUTURE, said.calendar)
-    return said.resolve(last, Tense.FUTURE)
 
 
 def _from_when() -> str:

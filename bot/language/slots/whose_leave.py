@@ -82,6 +82,7 @@ _FOR_A_STRANGER = (
     phrase(f"[替帮代]({_STRANGER}){_WHEN}*请个?假"),
     phrase(f"(?:^|[，。 ])([他她]们?){_WHEN}*请个?假"),
     phrase("[给替帮]([他她]们?)也?[记登报请][个一上]?下?假"),
+    phrase(f"^(我们?[庭组室科队屋]?的?(?:同事|徒弟|师傅|书记员|助理|新来的)|书记员){_WHEN}*请个?假"),
     phrase(f"[给替帮代]({_UNKNOWN}){_WHEN}*请个?假"),
     phrase(
         f"(?:^|[，。 ])({_UNKNOWN})(?:同志)?(?:说[他她]|(?:来电话?|打来?电话)了?[，。 ](?=.*(?:[他她]|代为|托我)))"
@@ -94,7 +95,7 @@ _NO_STRANGER = phrase("[我俺了的在是有到要去]|[天日周号点事病�
 def ask_if_a_strangers(said: Said) -> bool:
     """替我同事请个假, 他周五请假: it is not the speaker's own, and nobody of the roster is named."""
     found = next(filter(None, (way.search(said.text) for way in _FOR_A_STRANGER)), None) or _by_name(said)
-    if found is None or re.search(_MYSELF, said.text):
+    if found is None or re.search(_MYSELF, said.text[found.end() :] if found.start() == 0 else said.text):
         return False
     with_a_blank = said.marks.plain(f"{said.text[: found.start(1)]}{BLANK}{said.text[found.end(1) :]}")
     said.ask("请问是谁请假？请说名册上的姓名；是您自己，就说“我”。", name_into=with_a_blank)

@@ -1,0 +1,47 @@
+"""补学看了一半; 2号改好了我再报; 书记让我找高翔谈谈: the deed is named, and has not been done [decision 53]."""
+
+import re
+
+from bot.language.intents import Intent, Reading
+from bot.language.marking.marks import DAY, EVENT, ITEM, NAME, PART
+from bot.language.marking.said import Said
+from bot.language.phrase import phrase
+
+NOT_YET = "not yet"
+_UNFINISHED = "还?没有?(?:[看学补读弄])完|[看学补读]了?[一大小]半(?![天年])|快[看学补读]完了|还[剩差](?:一半|一点|一些|一截)"
+_ONLY_FETCHED = "(?:材料|视频|课件|链接)我?(?:已经?|刚)?(?:下载|收到|拿到|领|打印)[好完]?了。?$"
+_SOON = f"(?:{DAY}|{PART}|马上|一会儿?|很快)就(?:能|可以)?(?:整改|改|弄|补)[好完]"
+_THEN = "[好完齐]了?(?:[之以]?后)?[，]?我?(?:再(?:[报交]|提交|[跟和给告]|说)|就?告诉你|就?[跟和]你[说讲])"
+_TOLD_TO = "(?:[让叫喊要催]|提醒|安排)我[^，。 了过]*[谈聊][^，。 了过完]*$"
+_SEEN = f"(?:看[到见]|听[说见到]|撞见){NAME}[跟和与找同]{NAME}"
+_NOT_DONE = {
+    Intent.MAKE_UP: phrase(f"{_UNFINISHED}|{_ONLY_FETCHED}"),
+    Intent.SUBMIT_ITEM: phrase(f"^[^，。]*(?:{_SOON}|{_THEN})[^{ITEM[1:-1]}]*$"),
+    Intent.LOG_TALK: phrase(f"^[^了过]*(?:{_TOLD_TO})|{_SEEN}[^我]*$"),
+}
+_DONE_ALL_THE_SAME = phrase("(?<![快没有])[看学补读]完了|[补看学]完[，。 ]|补[上好齐]了|[登记]")
+_COMES = phrase(
+    f"[，。 ](?:{PART})?(?:(?:回来|照常|正常|能|可以)(?:参加|来){EVENT}|的?{EVENT}(?:不影响|不耽误|能来|照常|能参加))[^，。不]*。?$"
+)
+
+
+def without_what_is_still_to_do(said: Said, found: list[Reading]) -> list[Reading]:
+    """Of a message about one thing; what is left of it is a remark."""
+    if len(found) != 1:
+        return found
+    (one,) = found
+    if one.intent is Intent.LEAVE and _is_away_before_it(said):
+        said.questions.clear()
+        return [Reading(Intent.OTHER, {"kind": "will come then"})]
+    undone = _NOT_DONE.get(one.intent)
+    if undone is None or not said.has(undone):
+        return found
+    if one.intent is Intent.MAKE_UP and said.has(_DONE_ALL_THE_SAME):
+        return found
+    said.questions.clear()
+    return [Reading(Intent.OTHER, {"kind": NOT_YET})]
+
+
+def _is_away_before_it(said: Said) -> bool:
+    """明天上午请假去医院，下午学习能来: that leave is from his work."""
+    return said.has(_COMES) and len(re.findall(EVENT, said.text)) == 1 and len(re.findall(DAY, said.text)) < 2

@@ -1,0 +1,166 @@
+"""On which days somebody is away: 明天; 21号到25号; 从明天起休假，28号上班 [talk 7]."""
+
+import re
+from datetime import date, timedelta
+
+from bot.language.marking.days import Day, Tense
+from bot.language.marking.marks import DAY, EVENT, LENGTH, NUMBER, PART, PERIOD
+from bot.language.marking.said import Said
+from bot.language.marking.times import Length
+from bot.language.phrase import phrase
+from bot.language.slots.leave_words import asks_leave
+
+FARTHEST = 180
+"""So many days ahead at most leave is asked for."""
+
+_PAST_MISS = phrase(
+    "没(?:去|来|到|参加)(?:成)?.{0,12}补(?:请)?(?:个|一个)?假|没来得及请假|补上?个?假条|补请|补(?:个|一个|请|办)?(?:了)?(?:病|事|公)?假"
+)
+RANGE = phrase(rf"({DAY})(?:{PART})?(?:开始|起|往后)?(?:，)?(?:到|至|-|~|—)(?:{PART})?({DAY})")
+_LONG_STRETCH = phrase(
+    rf"({DAY})[^。；{DAY[1:-1]}]{{0,16}}(?:住|待|休|出差|一直|养|忙|请假?|[，计概能][要得])到({DAY})"
+)
+_THERE_AND_BACK = phrase(
+    f"({DAY})(?:{PART})?[我要得就]*(?:走|去(?!不)|[飞赴]|出发|动身)[^。；假{DAY[1:-1]}]{{0,12}}({DAY})(?:{PART})?[才就]?能?回(?!不)"
+)
+_IN_AND_OUT = phrase(
+    f"({DAY})(?:{PART})?[^。；{DAY[1:-1]}]{{0,4}}(?:[住入]院|手术|出差|外出|培训)[^。；{DAY[1:-1]}]{{0,14}}({DAY})(?:{PART})?才?能?(?:出院|回[来院]|结束)"
+)
+_AS_ON_A_FORM = phrase(f"(?:起|开始)[^\n]{{0,3}}：({DAY})\n(?:止|结束|截止)[^\n]{{0,3}}：({DAY})")
+_UNTIL = phrase(rf"(?<![排改挪定推调约])(?:到|至)({DAY})")
+_FROM = phrase(rf"({DAY})(?:{PART})?(?:开始|起(?!床))")
+_DAYS_OF_A_MONTH = phrase(rf"({NUMBER})号?(?:到|至|[-~—])({DAY})")
+_THAT_DAYS_SESSION = phrase(f"(?:{DAY}|{PART})(?:{PART}|的|那[个次场天]?)*(?:{EVENT}|会|活动)")
+_HAS_LASTED = phrase(f"(?<![请休批])了(?:快|都|有)?{LENGTH}|{LENGTH}多?(?:了|没|[以之]?前)")
+"""等了一个月了, 半个月前挂的号: how long something has been is not how long the leave is."""
+_TWO = phrase(rf"({DAY})[和、与跟 ]?({DAY})")
+
+
+def goes_and_returns(said: Said) -> bool:
+    """6号走，12号回来"""
+    return said.has(_THERE_AND_BACK)
+
+
+def _names_the_hour(said: Said) -> bool:
+    """下午, 下午4点: of today, unless a week or a month is spoken of."""
+    return said.first(PART) is not None or (said.time() is not None and said.first(PERIOD) is None)
+
+
+def when(said: Said, study: bool) -> dict[str, date | None]:
+    if said.has(_ALL_BUT):
+        return {}  # it is asked for which days, and not filed for the one on which he comes
+    tense = Tense.PAST if said.has(_PAST_MISS) else Tense.FUTURE
+    found = next(
+        filter(
+            None,
+            (
+                way.search(said.text)
+                for way in (RANGE, _LONG_STRETCH, _THERE_AND_BACK, _IN_AND_OUT, _AS_ON_A_FORM)
+            ),
+        ),
+        None,
+    )
+    if found is not None:
+        first = said.resolve(said.marks.value(found[1]), tense)
+        last = _after(said, said.marks.value(found[2]), first)
+        return {"from": first, "to": last}
+    if (away := _until_he_is_back(said) or _only_that_day(said)) is not None:
+        return away
+    found = _DAYS_OF_A_MONTH.search(said.text)
+    if found is not None and (last := said.resolve(said.marks.value(found[2]), tense)) is not None:
+        return {"from": last.replace(day=min(last.day, int(said.marks.value(found[1])))), "to": last}
+    found = _UNTIL.search(said.text)
+    begins = _FROM.search(said.text)
+    if found is not None and (begins is not None or len(list(said.values(DAY))) == 1):
+        first = said.resolve(said.marks.value(begins[1]), Tense.FUTURE) if begins is not None else said.today
+        return {"from": first, "to": _after(said, said.marks.value(found[1]), first)}
+    of_study = _study_day_among_others(said, tense) if study else None
+    if of_study is not None:
+        return {"date": of_study}
+    two = _TWO.search(said.text)
+    if two is not None:
+        first = said.resolve(said.marks.value(two[1]), tense)
+        last = _after(said, said.marks.value(two[2]), first)
+        if first and last and (last - first).days == 1:
+            return {"from": first, "to": last}
+    length: Length | None = next(
+        (n for n in said.part(_HAS_LASTED.sub("", said.text)).values(LENGTH) if n.is_several_days), None
+    )
+    if length is not None and not said.has(_THAT_DAYS_SESSION):
+        first = said.day(tense) or said.today
+        return {"from": first, "to": length.last_day(first, said.calendar)}
+    day = _where_it_is_asked(said).session_day(said.event(), tense)
+    if day is None and said.first(DAY) is None and said.event() is not None and _names_the_hour(said):
+        day = said.today  # 我下午要开庭，学习请个假
+    if day is not None and (day - said.today).days > FARTHEST:
+        day = said.session_day(
+            said.event(), Tense.PAST
+        )  # 11月25号…请假, said on the 27th, is no leave of next year
+    if day is not None or said.first(DAY) is not None:
+        return {"date": day}
+    period = said.span(Tense.FUTURE)
+    named = said.first(PERIOD)
+    if period is not None and tense is Tense.FUTURE and period["to"] < str(said.today - timedelta(days=31)):
+        return {}  # 去年我没去成 tells why
+    if named is not None and named.unit == "month" and not said.has(_ALL_OF_IT):
+        return {}  # 下个月做手术: some of its days, and which is asked
+    if period is not None and not (study and named is not None and named.unit == "week"):
+        return {"from": date.fromisoformat(period["from"]), "to": date.fromisoformat(period["to"])}
+    return {}
+
+
+_IS_BACK = phrase(
+    f"(?:^|[，。 ])(?:[要得]|预计|估计|大概)?({DAY})(?:{PART})?[才就]?能?(?:回(?:来|(?=[，。 ]|$))(上班)?|(上班)|出院)(?![^，。]*(?:{EVENT}|补))"
+)
+_AWAY_UNTIL = phrase(f"(?:出差|休假?|培训|住院|外地)到({DAY})")
+_ALL_BUT = phrase(f"除了?{DAY}")
+_ONLY_THEN = phrase(f"(?:{PERIOD}|{LENGTH})[，]?我?(?:只|就)请?({DAY})")
+
+
+def _until_he_is_back(said: Said) -> dict[str, date | None] | None:
+    """我住院了，25号出院: the day is the end of it, and not the one that is asked for. At work again, he is not away."""
+    back = _IS_BACK.search(said.text)
+    if back is None or said.has(_THAT_DAYS_SESSION):
+        return None
+    rest = said.part(said.text.replace(back[1], ""))
+    until = _AWAY_UNTIL.search(rest.text)
+    begins = _FROM.search(rest.text)
+    if len(list(rest.values(DAY))) > bool(until) + bool(begins) or rest.first(PERIOD) is not None:
+        return None
+    first = said.resolve(said.marks.value(begins[1]), Tense.FUTURE) if begins else said.today
+    last = _after(said, said.marks.value((until or back)[1]), first)
+    if last is not None and until is None and (back[2] or back[3]):
+        last -= timedelta(days=1)
+    return {"from": first, "to": last} if first and last and first < last else None
+
+
+def _only_that_day(said: Said) -> dict[str, date | None] | None:
+    """这两周只请明天的假"""
+    found = _ONLY_THEN.search(said.text)
+    return {"date": said.resolve(said.marks.value(found[1]), Tense.FUTURE)} if found else None
+
+
+def _where_it_is_asked(said: Said) -> Said:
+    """昨晚吃坏了，今天请假: of several days the one in the clause that asks, unless one stands with the session."""
+    clauses = [said.part(one) for one in re.split("[，。；！ ]", said.text) if re.search(DAY, one)]
+    asking = [one for one in clauses if asks_leave(one)]
+    return asking[0] if asking and not said.has(_THAT_DAYS_SESSION) else said
+
+
+def _study_day_among_others(said: Said, tense: Tense) -> date | None:
+    """孩子今晚发烧，明天下午的学习去不了: of several days that are named, the one on which there is study."""
+    named = {day for said_day in said.values(DAY) if (day := said_day.on(said.today, tense, said.calendar))}
+    studied = [day for day in named if said.calendar.is_study_friday(day)]
+    return studied[0] if len(named) > 1 and len(studied) == 1 else None
+
+
+_ALL_OF_IT = phrase("整|全|都|一直|期间")
+
+
+def _after(said: Said, last: Day, first: date | None) -> date | None:
+    """The end of a range: the nearest such day not before its beginning."""
+    if first is None:
+        return None
+    if (last.weekday is not None and last.week is None) or last.day is not None:
+        return last.on(first, Tense.FUTURE, said.calendar)
+    return said.resolve(last, Tense.FUTURE)
