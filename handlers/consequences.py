@@ -64,6 +64,17 @@ def logging_late(message: Message, work: Work) -> Reply:
     return Reply(f"可以补登记：把哪天、什么会、谁没到一起说就行，如“上月26号党小组会，全到”。{late}")
 
 
+@routes.on(Intent.QUERY_RULE, title="没开的会能不能补开", reads=True, about="holding_late")
+def holding_late(message: Message, work: Work) -> Reply:
+    del work
+    days = message.house.standard.meetings.month_grace_days
+    grace = f"每月一次的会，下月头{days}天内补开的还算上月。" if days else ""
+    return Reply(
+        f"会按实际召开的日子算：本月、本季度还没过完的，现在开就算；已经过去的，现在再开算这一期的，补不回那一期的分。{grace}\n"
+        "当时开过、只是没登记的，补登记就算。确实没开的，能否豁免由机关党委会议决定。"
+    )
+
+
 @routes.on(Intent.QUERY_RULE, title="检查问题扣不扣分", reads=True, about="cost_of_problem")
 def cost_of_problem(message: Message, work: Work) -> Reply:
     del work

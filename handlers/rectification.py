@@ -111,6 +111,8 @@ def submit(message: Message, work: Work) -> Reply | Proposal | Question:
     if not meant.certain:
         permissions.require_evidence(sender, case.item.branch, case.responsible, message.today)
         hands_in = permissions.may_answer(sender, case.item.branch, message.today)
+        with work.savepoint(keep=False):  # what will be refused gets no card
+            rectification.hand_in(work, message.house, sender, case, "", message.at)
         title = "提交整改" if hands_in else "反映整改情况"
         shown = which_problem.propose(message, case, title, which_problem.described(message, case))
         told = (("整改情况", message.slots["note"]),) if message.slots.get("note") else ()

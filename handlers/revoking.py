@@ -170,7 +170,7 @@ def _one_of_several(message: Message, work: Work, entry: OwnRecord | None) -> Re
     if (
         of_leave
         and len(standing) > 1
-        and message.says(Cue.TWO_DAYS)
+        and (message.says(Cue.TWO_DAYS) or (on is None and message.says(Cue.AN_EARLIER_ONE)))
         and not message.confirmed
         and len(fitting) < 2
     ):

@@ -25,6 +25,7 @@ from bot.language.context.following import names_only
 from bot.language.context.pointing import may_be_problems
 from bot.language.context.replies import is_a_card
 from bot.language.context.verdicts import gives_time, verdict
+from bot.language.exactly.whose_problem import branches_named
 from bot.language.intents import (
     NONE_OF_THESE,
     Asked,
@@ -329,14 +330,16 @@ def _by_its_name(message: Message, said: Said, waits: Waiting) -> Settled | None
         return Settled(Settles.CONFIRM, waits.readings)
     if not said.says(Cue.CONFIRMS_THAT) and not said.says(Cue.THAT_IS_FINE):
         return None
-    named = [*may_be_problems(said.words), *(one.name for one in said.known())]
+    named = [*may_be_problems(said.words), *(one.name for one in said.known()), *branches_named(said)]
     points = (
         named
         or said.says(Cue.THAT_IS_FINE)
         or (said.says(Cue.THAT_FINDING) and said.event() is None and not said.names_a_day())
     )
     on_it = {number_on(one) for one in waits.readings} | {
-        name for one in waits.readings for name in (one.slots.get("name"), *one.slots.get("names", ()))
+        name
+        for one in waits.readings
+        for name in (one.slots.get("name"), one.slots.get("branch"), *one.slots.get("names", ()))
     }
     return Settled(Settles.CONFIRM, waits.readings) if points and on_it.issuperset(named) else None
 
@@ -352,7 +355,7 @@ def _its_branch(said: Said, waits: Waiting) -> Settled | None:
 def _at_another_time(message: Message, waits: Waiting) -> tuple[Reading, ...]:
     """时间不对，18号到23号, of an inspection that is to be opened."""
     (reading, *_) = waits.readings
-    if reading.intent is not Intent.OPEN_INSPECTION:
+    if reading.intent is not Intent.OPEN_INSPECTION or reading.slots.get("what") == "inspected":
         return ()
     days = time_of_it(message.text, message.today, message.house.calendar)
     return (Reading(reading.intent, {**reading.slots, **days}),) if days else ()

@@ -1,5 +1,6 @@
 """几点？在哪？, 催一下: what leaves out its subject is of what was asked a moment ago."""
 
+from bot.conversation.card_of_a_step import number_on
 from bot.conversation.last_question import asked_last, asks_only_details, meeting_asked_about
 from bot.conversation.router import Message
 from bot.language.intents import Intent, Reading, Slots, Understanding
@@ -38,6 +39,9 @@ def of_the_last_question(message: Message, understanding: Understanding, work: W
         if before is not None and before.slots.get("duty") == "pledge" and "names" in now.slots:
             return Understanding((Reading(now.intent, {**now.slots, "what": "pledge"}),))
     last = asked_last(message, work) if _leaves_out_its_subject(message, now) else None
+    if last is not None and last.intent is Intent.QUERY_ITEMS and "item" in last.slots:
+        case = work.cases.get(number_on(last))
+        last = Reading(last.intent, {**last.slots, "branch": case.item.branch}) if case else last
     return understanding if last is None else Understanding((going_on_with(message, last, now),))
 
 

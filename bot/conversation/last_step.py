@@ -52,7 +52,7 @@ _OF_A_DAY = frozenset({Intent.EXTEND_ITEM, Intent.AMEND, Intent.MOVE_MEETING, In
 def put_right(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
     """None where no step was taken lately, or the words are of something else."""
     if (
-        (said.asks and not said.says(Cue.TAKE_IT_BACK))
+        (said.asks and not said.says(Cue.TAKE_IT_BACK) and not notes.dictated(said, ""))
         or not alone.readings
         or not (message.sender.offices or message.sender.roles)
     ):
@@ -62,7 +62,7 @@ def put_right(message: Message, alone: Understanding, said: Said, work: Work) ->
     if said.says(Cue.TAKES_BACK) and (undone := _by_its_number(message, said, work)):
         return Understanding((undone,))
     may_be = said.says(Cue.SLIPPED) or said.says(Cue.ON_SECOND_THOUGHTS) or notes.dictated(said, "")
-    case = _just_taken(message, work) if may_be else None
+    case = (_just_taken(message, work) or _handed_in_today(message, said, work)) if may_be else None
     if case is None or (said.says(Cue.ONLY_TO_SEE) and not notes.dictated(said, "")):
         return None
     others = [one for one in problem_named.named(message, said, work) if one.item != case.item]
@@ -107,6 +107,18 @@ def _just_taken(message: Message, work: Work) -> Case | None:
     is_last = step.action in _DEEDS and step.at == own.at and step.at.date() == message.today
     since = work.inbox.answers(str(message.address), step.at, EXCHANGES + 2)
     return case if is_last and len(since) <= EXCHANGES + 1 else None
+
+
+def _handed_in_today(message: Message, said: Said, work: Work) -> Case | None:
+    """1号的整改情况改成…, whatever he has done since."""
+    named = (
+        problem_named.by_number(said, work.cases.of_branch(message.sender.branch))
+        if notes.dictated(said, "")
+        else []
+    )
+    step = named[0].steps[-1] if len(named) == 1 and named[0].steps else None
+    is_his = step is not None and step.by == message.sender.account and step.at.date() == message.today
+    return named[0] if is_his and step is not None and step.action is Action.SUBMIT else None
 
 
 def _no_more_time(message: Message, said: Said, work: Work) -> Understanding | None:

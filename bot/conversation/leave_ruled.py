@@ -35,7 +35,7 @@ def ruled(message: Message, alone: Understanding, said: Said, work: Work) -> Und
     asks = said.asks and not said.says(Cue.TAKE_IT_BACK) and not said.says(Cue.THEN_GRANT_IT)
     if not alone.readings or asks or not (message.sender.offices or message.sender.roles):
         return None
-    unclear = alone.asked is not None or alone.sure is not Sure.QUITE
+    unclear = alone.asked is not None or alone.sure is not Sure.QUITE or said.says(Cue.THEN_GRANT_IT)
     if not (unclear or _MAY_BE.issuperset(one.intent for one in alone.readings)):
         return None
     grants, takes_back = rulings.grants(said.words), message.intent is Intent.REVOKE
@@ -139,6 +139,7 @@ def _of_those_shown(
         is_misread = (first.intent is Intent.REVOKE and not grants) or (
             first.intent in _VERDICTS.values() and "name" in first.slots
         )
+        is_misread = is_misread or (first.intent is Intent.OTHER and len(meant) == 1)
         return [_verdict(one, grants=grants) for one in meant] if is_misread else []
     answer = work.inbox.last_answer(str(message.address), message.at - FRESH)
     shown = [one for one in waiting if answer is not None and rulings.lists(answer[0].text, one.person.name)]

@@ -102,3 +102,11 @@ def as_it_was_shown(message: Message, alone: Understanding, _said: Said, work: W
     if len(listed) != 1 or last is None or (last.leave is not None and last.leave.id == listed[0].id):
         return None
     return Understanding((shown_first(Reading(Intent.REVOKE, {"leave": listed[0].id})),))
+
+
+def stays(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
+    """明天的假不用撤; 可能能来，假先留着: he is told how it stands."""
+    if not said.says(Cue.LEAVE_STAYS) or said.says(Cue.TWO_DAYS) or said.known() or len(alone.readings) > 1:
+        return None
+    has_one = leave.standing(work, message.sender, message.today, message.today + leave.AHEAD)
+    return Understanding((Reading(Intent.QUERY_OWN, {"what": "leave"}),)) if has_one else None

@@ -105,7 +105,8 @@ def asked_about(message: Message, alone: Understanding, said: Said, work: Work) 
         and first.slots.get("duty", "inspection") == "inspection"
         and first.slots.get("what", "all") == "all"
     )
-    is_that_one = of_papers or (said.says(Cue.SAYS_THAT_ONE) and first.intent is Intent.QUERY_ITEMS)
+    is_of_problems = any(one.intent is Intent.QUERY_ITEMS for one in alone.readings)
+    is_that_one = of_papers or (said.says(Cue.SAYS_THAT_ONE) and is_of_problems)
     is_named = numbered(said) or (branch and message.sender.roles) or is_that_one
     may_be = first.intent in _MAY_RESEMBLE or (first == Reading(Intent.OTHER) and said.says(Cue.WHO_IS_MEANT))
     if not asks or not may_be or not is_named:

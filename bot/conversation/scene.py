@@ -144,6 +144,7 @@ _TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     _however_read(restored),
     lambda message, alone, _said, work: own_leave.hurried(message, alone, work),
     own_leave.as_it_was_shown,
+    own_leave.stays,
     problem_named.asked_about,
     problem_named.to_be_handed_in,
     problem_named.why_sent_back,

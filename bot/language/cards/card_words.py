@@ -248,7 +248,7 @@ def exchanged(said: Said, card: Reading, marked: Callable[[str], Said]) -> Value
     if instead is not None and slot and not instead["old"]:  # …去掉，写成…
         return {slot: instead["new"]}
     if instead is not None and words.count(instead["old"]) == 1:
-        return {slot: words.replace(instead["old"], instead["new"])}
+        return {slot: words.replace(instead["old"], instead["new"]).replace("的的", "的")}
     if slot == "text" and (other := _OF_ANOTHER.fullmatch(said.text)):
         fault = marked(words)
         old = re.findall(PERIOD if other["period"] else EVENT, fault.text)

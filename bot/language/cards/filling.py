@@ -327,6 +327,8 @@ def _day_of_notice(said: Said, slots: Slots) -> Values:
     limit = _BEFORE.search(said.text)
     if limit is not None and (slots.get("what") != "event" or "names" in slots):
         return _day("until")(said.part(limit[1]), {})
+    if "until" in slots and "date" not in slots:
+        return _day("until")(said, {})
     return _like_its_day(said, slots) if "date" in slots else {}
 
 

@@ -164,11 +164,14 @@ def new_last_day(said: Said) -> date | None:
 
 
 _DESCRIBED = phrase("(?:^|[，。 把])([^，。 把]{2,10}?)的?那[条笔]")
+_AN_EARLIER = phrase("第[一二1]个|第[一二1]条|上上[条个]|(?:前面|原来|原先|之前)的?(?=那[条个])")
 _THE_LAST = phrase("刚|方才|[上前][面头边一]|最后|我|[登记报发说错]|[撤删]")
 
 
 def called_by(text: str) -> str:
     """扫雪那条删了: by what a record is called; empty where it is only the last one."""
+    if earlier := _AN_EARLIER.search(text):
+        return earlier[0]
     found = _DESCRIBED.search(text)
     return found[1] if found and not _THE_LAST.search(found[1]) else ""
 

@@ -98,7 +98,7 @@ _LATER_TODAY = {"下午": 12, "晚上": 17, "今晚": 17, "下班": 16}
 def _is_still_ahead(said: Said, one: Reading) -> Wavers | None:
     """下午找肖浩然谈心, said in the morning; 昨天找他谈话他不在."""
     is_a_talk = one.intent is Intent.LOG_TALK
-    if said.has(_HAS_TALKED if is_a_talk else _HAS_STUDIED):
+    if said.has(_HAS_TALKED) if is_a_talk else _HAS_STUDIED.search(said.source):
         return None
     is_of_today = said.glance(Tense.PAST) in (None, said.today) or "今晚" in said.words
     is_ahead = is_of_today and any(

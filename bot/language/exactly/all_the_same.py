@@ -2,7 +2,8 @@
 
 from dataclasses import replace
 
-from bot.language.intents import NONE_OF_THESE, Intent, Reading, Understanding
+from bot.language.intents import NONE_OF_THESE, WRITES, Intent, Reading, Understanding
+from bot.language.marking.branches import ALL
 from bot.language.marking.cues import Cue
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
@@ -20,7 +21,9 @@ _IN_SO_MANY_WORDS = {
 def all_the_same(said: Said, understanding: Understanding) -> Understanding | None:
     """None where it is as it was read."""
     (first,) = understanding.readings
-    meant = _who(said, first) or _of_all_kinds(said, first)
+    meant = (
+        _who(said, first) or _of_all_kinds(said, first) or _held_late(said, first) or _how_far(said, first)
+    )
     return Understanding((meant,)) if meant else _no_guess(said, understanding) or _afterwards(said, first)
 
 
@@ -44,6 +47,33 @@ def _of_all_kinds(said: Said, first: Reading) -> Reading | None:
     ):
         return None
     return Reading(first.intent, {name: value for name, value in first.slots.items() if name != "event"})
+
+
+_NOT_HELD = "[没未](?:有)?(?:开|上|搞|召开)"
+_HELD_LATE = phrase(
+    f"(?:补开|现在补(?![登记录学签])|{_NOT_HELD}.*(?:找补|[能再]补(?![登记录学签假])))[^，。]*(?:算|挽回|来得及|有用|管用|行|吗|不$)"
+)
+_HE_MISSED_IT = phrase("[补自]学|我(?:没|请假)|登记|忘")
+
+
+def _held_late(said: Said, first: Reading) -> Reading | None:
+    """11月的小组会现在补开算不算: neither making up for study, nor logging late."""
+    has_a_say = said.speaker.offices or said.speaker.roles
+    if (
+        not has_a_say
+        or first.intent in WRITES
+        or not said.puts_a_question
+        or _HE_MISSED_IT.search(said.words)
+    ):
+        return None
+    return reading(Intent.QUERY_RULE, what="holding_late") if _HELD_LATE.search(said.words) else None
+
+
+def _how_far(said: Said, first: Reading) -> Reading | None:
+    """督查的整改情况怎么样了 is of the problems, and not of who has been visited."""
+    if first.slots.get("duty") != "inspection" or "整改情况" not in said.words:
+        return None
+    return reading(Intent.QUERY_ITEMS, branch=said.branch_name(default=False) or ALL)
 
 
 def _no_guess(said: Said, understanding: Understanding) -> Understanding | None:

@@ -22,6 +22,7 @@ from bot.language.phrase import phrase
 from bot.language.weighed.dictation import with_its_pauses
 
 _SUPPOSES = phrase("[那我]{0,2}(?:要是|如果|假如|万一)[^，。？]*$")
+_ASKS_FOR_LEAVE = phrase("(?<!已经)(?<!已)请个?假(?![了期中])")
 _AS_READ = frozenset({Intent.REFUSE_SECRET, Intent.CONFIRM, Intent.CANCEL})
 
 
@@ -60,6 +61,8 @@ class Closely:
 
     def _with_its_leave(self, text: str, found: Understanding, plainly: Understanding) -> Understanding:
         """明天出差，学习请假，回头怎么补？: the question about it never takes the place of the leave."""
+        if [one.intent for one in found.readings] == [Intent.MUTE] and not found.parts:
+            return self._and_no_reminder(text, found)
         if found.parts or not has_gist(found) or plainly.readings[0].intent is not Intent.LEAVE:
             return found
         told, _, asked = self.marked(text).words.rpartition("，")
@@ -71,6 +74,16 @@ class Closely:
             return found
         parts = (PartSaid(told, leave), PartSaid(asked, question))
         return Understanding((*leave.readings, *question.readings), None, parts)
+
+    def _and_no_reminder(self, text: str, found: Understanding) -> Understanding:
+        """明天请假开庭，不用提醒我了"""
+        told, _, rest = self.marked(text).words.rpartition("，")
+        leave = self._part(told) if _ASKS_FOR_LEAVE.search(told) else found
+        if leave.asked is not None or [one.intent for one in leave.readings] != [Intent.LEAVE]:
+            return found
+        return Understanding(
+            (*leave.readings, *found.readings), None, (PartSaid(told, leave), PartSaid(rest, found))
+        )
 
     def _part(self, text: str) -> Understanding:
         return self._one(text, self.plainly(text))

@@ -47,6 +47,10 @@ def is_office(words: str) -> bool:
     return words.endswith(("书记", "委员", "组长"))
 
 
+_BY_A_DAY = phrase(f"(?<!{DAY}){DAY}[之以]?前")
+"""A term, and not the time that is meant."""
+
+
 def _named(said: Said) -> Slots:
     people = [
         one.person.name for one in said.values(NAME) if one.person is not None and not is_office(one.words)
@@ -58,7 +62,7 @@ def _named(said: Said) -> Slots:
         "branches": [one for one in said.values(BRANCH) if one not in (ALL, OWN)] or None,
         "event": said.event_code(),
         "group": said.group(),
-        "period": said.span(Tense.PAST),
+        "period": said.part(_BY_A_DAY.sub("", said.text)).span(Tense.PAST),
         "names": people or None,
     }
 

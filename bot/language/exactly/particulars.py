@@ -7,6 +7,7 @@ from bot.language.marking.days import Tense
 from bot.language.marking.marks import DAY, NAME, PART, PERIOD, TIME
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
+from bot.language.slots.deciding import WAS_TOLD_THEN
 from bot.language.slots.gathering import gathering, only_gathers, with_gathering
 from bot.language.slots.nudging import NOT_LOGGED, more_exactly, spared
 from bot.language.slots.parts_played import parts_played
@@ -91,6 +92,7 @@ _EVERYBODY, _HIM = phrase("大家|全体|各位|所有|各支部|[都全]催|没
 def of_a_decision(said: Said, decision: Reading) -> Reading:
     """明天的假准了: not his other one."""
     day = said.up_to(_LEAVE).glance(Tense.FUTURE) if decision.slots.get("what") == "leave" else None
+    day = None if WAS_TOLD_THEN.search(said.text) else day
     return reading(decision.intent, **{"date": day, **decision.slots})
 
 

@@ -46,7 +46,9 @@ _ASK_HIM = phrase(
 _THIS_TO_HIM = phrase(
     f"(?:那么?|请|麻烦|[你您]|[代帮替]我)*[将把](?P<words>.{{4,}}?)(?:(?:一|{NUMBER})事|的事情?|这件事)(?:转告|告诉|告知)给?(?P<who>{NAME})(?:同志)?[吧。]*"
 )
-_APOLOGISES = phrase("给(?:大家伙?儿?|同志们)添")
+_APOLOGISES = phrase("给(?:大家伙?儿?|同志们)添|给[你您]添麻烦了。")
+_IS_FOR_THE_BOT = phrase("你?[帮给替]我[整写列拟理弄捋汇总统算导]")
+"""要给许书记汇报，帮我整一段"""
 _ORDER = phrase(f"[那你]*[让叫喊](?P<who>{NAME})(?P<words>[^，。了]*[前内]把[^了]+)")
 _ONLY_ASKS = phrase(
     "[你您我他她俩们那就也还再去来给跟和同帮替代的吧呀啊哈呗嘛么噻呢，。？！ 一下声句个儿]|说|讲|问|告诉|转告?|[带捎]话?|提醒?|麻烦|咋|没|挨|两|催|能|不$|可以|行了?|好了?"
@@ -81,6 +83,8 @@ def passed_on(said: Said, read: Understanding, part: Callable[[str], Understandi
     place = _to_its_end(said, whom, place, read, part)
     start, end = place.start, place.end
     word = reading(Intent.NOTIFY, **{WORDS: _words(said, place)}, **whom.slots)
+    if _IS_FOR_THE_BOT.match(word.slots.get(WORDS, "")) and not _is_unclear(read):
+        return None
     if WORDS not in word.slots:  # they are asked for
         is_asked = whom.slots[TO] == PASSED_ON and whom.weight > 0 and read.readings[0].intent is Intent.OTHER
         return Understanding((word,)) if is_asked and read.readings[0].slots.get("kind") != "late" else None

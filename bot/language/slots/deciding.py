@@ -19,6 +19,8 @@ _YES = phrase(
 )
 _HE_MAY = phrase(f"{NAME}的?(?:可以|行|得)[的吧啦]?")
 _CLAUSE = phrase(r"[^，。；！\n ]+")
+WAS_TOLD_THEN = phrase(f"{DAY}[^，。假]{{0,4}}(?:[跟和给找问]我|[讲说提]过|打过?招呼)")
+"""That day is not the one of the leave."""
 
 
 def may_decide(text: str) -> bool:
@@ -56,7 +58,7 @@ def verdicts(said: Said, asked_for_leave: Collection[str]) -> list[Reading]:
         part = said.part(clause)
         here = [one.person.name for one in part.values(NAME) if one.person is not None]
         names = [name for name in here if name in asked_for_leave] or names
-        day = part.day(Tense.FUTURE) if re.search(DAY, clause) else day
+        day = part.day(Tense.FUTURE) if re.search(DAY, clause) and not part.has(WAS_TOLD_THEN) else day
         event = Event(code) if (code := part.event_code()) else event
         says_no = _NO.search(part.words) is not None
         says_yes = _YES.search(part.words) or _HE_MAY.fullmatch(clause)
