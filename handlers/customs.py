@@ -48,6 +48,12 @@ def asking_leave(message: Message, work: Work) -> Reply:
     return _with_the_units_rule(message, work, sentence, "请假")
 
 
+@routes.on(Intent.QUERY_RULE, title="要不要交假条", reads=True, about="leave_on_paper")
+def leave_on_paper(message: Message, work: Work) -> Reply:
+    sentence = "组织生活的假跟我说了就会转给批假的同志，这里不用另交假条。工作上的假按单位的规定另请。"
+    return _with_the_units_rule(message, work, sentence, "假条")
+
+
 @routes.on(Intent.QUERY_RULE, title="三会一课是什么", reads=True, about="three_meetings")
 def three_meetings(message: Message, work: Work) -> Reply:
     del work

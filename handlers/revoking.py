@@ -40,6 +40,7 @@ def revoke(message: Message, work: Work) -> Reply | Proposal | Question:
     several = _all_leaves(message, work, entry) or _one_of_several(message, work, entry)
     several = several or _part_of_a_leave(message, work, entry)
     several = several or _an_earlier_make_up(message, work, entry) or _by_its_kind(message, work, entry)
+    several = several or _some_of_those_signed_in(message, work, entry)
     if several is not None:
         return several
     names_one = bool(message.slots.keys() - {SAID}) or _names(message, entry)
@@ -72,6 +73,8 @@ def revoke(message: Message, work: Work) -> Reply | Proposal | Question:
     if other is not None:
         return other
     called = "" if names_one or message.confirmed else message.particulars.called_by
+    if entry is not None and not message.confirmed and (of_others := _of_other_people(message, entry)):
+        return of_others
     if entry is not None and called not in described(entry):
         remark = f"这是您最近登记的一条，不是“{called}”那条的话请取消。"
         return Proposal(
@@ -112,6 +115,43 @@ def _which_step(work: Work, last: Case) -> Question | None:
         for case in standing[: which_problem.CHOICES]
     )
     return Question("刚才一起办了几条，请问撤销哪一条？", choices) if len(choices) > 1 else None
+
+
+def _some_of_those_signed_in(message: Message, work: Work, last: OwnRecord | None) -> Reply | Proposal | None:
+    """把李强的签到撤了, where he has signed in several together."""
+    named = (
+        tuple(one for one in last.others if message.particulars.names(one.name)) if last is not None else ()
+    )
+    if message.confirmed and message.slots.get("marks", []) != [
+        one.id for one in named if "marks" in message.slots
+    ]:
+        raise RecordedSince
+    if last is None or not 0 < len(named) < len(last.others):
+        return None
+    theirs, names = replace(last, others=named), wording.listed(one.name for one in named)
+    if not message.confirmed:
+        slots = {"marks": [one.id for one in named]}
+        return Proposal(f"撤销{described(theirs)}", (("名单", names),), slots, correctable=False)
+    work.own.take_back(theirs)
+    return Reply(f"已撤销：{described(theirs)}（{names}），其他人的还在。")
+
+
+def _of_other_people(message: Message, entry: OwnRecord) -> Proposal | None:
+    """王芳的撤销, where the last that he recorded is of somebody else, or of more than her."""
+    members = message.roster.members(message.sender.branch, message.today)
+    named = {one.name for one in members if message.particulars.names(one.name)}
+    named |= {message.sender.name} if not named and message.says(Cue.HIS_OWN_ONE) else set()
+    whose = {one.name for one in entry.others}
+    whose |= {
+        one.name for one in members for his in (entry.mark, entry.leave) if his and his.account == one.account
+    }
+    whose |= set(entry.talk.partners) if entry.talk is not None else set()
+    if not named or not whose or whose <= named or (entry.talk is not None and message.sender.name in named):
+        return None
+    remark = "能撤销的是您最近登记的这一条，上面的人会一起撤销。不是这个意思请取消。"
+    return Proposal(
+        f"撤销{described(entry)}", (("涉及", wording.listed(sorted(whose))),), {}, remark, correctable=False
+    )
 
 
 def _in_full(entry: OwnRecord) -> str:

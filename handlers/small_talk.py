@@ -15,7 +15,7 @@ from bot.conversation.router import Message, Proposal, Router
 from bot.conversation.slots import day_of, event_of
 from bot.conversation.useful import useful_now
 from bot.domain.activity import COUNTED, THERE, Activity, Event, due_people
-from bot.language.choice.still_to_do import NOT_YET
+from bot.language.choice.still_to_do import NO_LEAVE_NEEDED, NOT_YET
 from bot.language.context.following import OF_WHAT
 from bot.language.context.particulars import Tone
 from bot.language.intents import SAID, Intent
@@ -263,6 +263,8 @@ _ANSWERS: dict[str, Callable[[Message, Work], Reply | Proposal]] = {
     "not held": _not_held,
     "by when": _by_when,
     NOT_YET: _nothing_more(wording.NOT_DONE_YET),
+    NO_LEAVE_NEEDED: _nothing_more("好的。不耽误参加就不用在这里请假，这次没有登记。"),
+    "chair to come": _nothing_more("主持人不用先报，也没有通知他本人。开完登记时说一句“某某主持”就行。"),
     "will come": _nothing_more("好的。您没有请假，到了说“签到”就行。"),
     "will come then": _nothing_more("那一次您没有请假，照常参加就行。"),
     "no leave yet": _nothing_more("好的，没有给您请假。定下来再说一声就行，事后也能补。"),

@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from datetime import date
 
 from bot import wording
+from bot.affairs import leave
 from bot.chat import Reply
 from bot.conversation.behind import of_all
 from bot.conversation.router import Audience, Message, Router
@@ -131,3 +132,27 @@ def _not_logged(held: Sequence[Activity], branches: Sequence[str], event: Event)
     """A rate says nothing of those who have not logged."""
     many = len(set(branches) - {one.branch for one in held if one.event is event})
     return f"另有{many}个支部这段时间没有登记{EVENT_NAMES[event]}" if many else ""
+
+
+@routes.on(
+    Intent.QUERY_MISSING,
+    title="全部支部请假的",
+    reads=True,
+    audience=Audience.ORGAN,
+    about="leave_everywhere",
+    in_group=wording.IN_PRIVATE,
+)
+def on_leave(message: Message, work: Work) -> Reply:
+    """Counted by branch; a reason is never told."""
+    first, last = period_of(message) or (message.today, message.today)
+    away: Counter[str] = Counter()
+    for branch in message.roster.branches:
+        named, others = leave.on_leave(
+            work, message.sender, branch.name, first, last, message.today, event_of(message)
+        )
+        away[branch.name] = len({one.person.account for one in named}) + others
+    when = wording.stretch(first, last)
+    if not away.total():
+        return Reply(f"各支部{when}都没有请假的登记。")
+    each = wording.listed([f"{name}{count}人" for name, count in away.items() if count][:MOST])
+    return Reply(f"各支部{when}请假共{away.total()}人（含还没批的）：{each}。")

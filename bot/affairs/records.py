@@ -112,9 +112,9 @@ def take_back(
     return entry
 
 
-def studied_alone(work: Work, by: Person, at: datetime) -> OwnRecord | None:
-    """His newest study by himself, as long as it can be taken back."""
-    entry = work.studies.own_study(by.account, at - REVOCABLE)
+def studied_alone(work: Work, by: Person, at: datetime, within: timedelta = REVOCABLE) -> OwnRecord | None:
+    """His newest study by himself, as long as it can be taken back or put right."""
+    entry = work.studies.own_study(by.account, at - within)
     if entry is None or entry.study is None:
         return None
     sessions = work.records.attended(by.account, entry.study.on, entry.study.on)

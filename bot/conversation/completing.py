@@ -59,6 +59,8 @@ def of_the_last_deed(
     before = as_said(own, message) if own is not None else None
     if before is None or said.says(Cue.ANOTHER_KIND_OF_RECORD):
         return None
+    if said.says(Cue.STUDIED_ALONE) and own is not None and own.mark is not None:
+        return None  # it is not of the session at which he has signed in since
     if more and not unclear:
         return _more_of_it(before, reading, in_truth=said.says(Cue.IN_TRUTH))
     settled = reader.settle(message.text, message.sender, message.at, _as_if_asked(before, said))
@@ -113,7 +115,8 @@ def made_before(message: Message, work: Work) -> OwnRecord | None:
     last = work.own.last(message.sender.account, message.at - LATELY)
     if meant is True:
         return last
-    lately = (last, *records.talks_and_books(work, message.sender, message.at))
+    alone = records.studied_alone(work, message.sender, message.at, LATELY)
+    lately = (last, alone, *records.talks_and_books(work, message.sender, message.at))
     found = next((one for one in lately if one is not None and [one.kind, one.id] == meant), None)
     if found is None:
         raise RecordedSince

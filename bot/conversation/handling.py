@@ -14,6 +14,7 @@ from bot.conversation import (
     waiting,
     whom,
 )
+from bot.conversation.completing import INSTEAD
 from bot.conversation.each_matter import each_matter
 from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.handed_out import handed_out
@@ -29,6 +30,7 @@ from bot.domain.refusal import NotOpenHere, Refusal
 from bot.language.cards import needed
 from bot.language.choice.labels import named
 from bot.language.choice.offering import CARDS, is_shown_anyway
+from bot.language.context.another_number import is_no_reason
 from bot.language.context.plain_word import MUST_BE_PLAIN, is_plain
 from bot.language.context.replies import is_at_a_loss, what_was_done
 from bot.language.context.wavering import LOOKED_AT, Wavers, framed, wavers
@@ -178,6 +180,8 @@ def _still_to_say(message: Message, question: Question) -> str:
 
 
 def _handled(message: Message, work: Work) -> Reply | Proposal | Question:
+    if message.intent is Intent.RETURN_ITEM and is_no_reason(str(message.slots.get("note", ""))):
+        message = replace(message, slots={name: one for name, one in message.slots.items() if name != "note"})
     reading = message.reading
     route, missing = _route(message, reading), needed.lacking(reading)
     days = route.knows(message, work) if missing and route.knows and "date" not in message.slots else ()
@@ -237,7 +241,7 @@ def _on_trial(route: Route, message: Message, work: Work) -> Reply | Proposal | 
         answer, wrote = route.handler(message, work), work.audit.noted > before
     if not wrote or not isinstance(answer, Reply):
         return answer
-    facts = (("内容", what_was_done(answer.text)),)
+    facts = (("更正为" if INSTEAD in message.slots else "内容", what_was_done(answer.text)),)
     return Proposal(named(message.reading), facts, message.slots, correctable=False)
 
 

@@ -16,12 +16,14 @@ from bot.conversation.settled import is_as_before, what_comes_of_it
 from bot.conversation.spoken_of import shown_last
 from bot.domain.refusal import Refusal
 from bot.language.cards.and_more import AndMore, cuts, yes_first
+from bot.language.cards.no_yes import holds_back
 from bot.language.context import replies
 from bot.language.context.standing_apart import is_a_matter
 from bot.language.intents import WRITES, Intent, PartSaid, Settled, Settles, Sure, Understanding
 from bot.language.marking import mood
 from bot.language.marking.cues import Cue
 from bot.language.slots.fills import OF_ITEMS
+from bot.language.text.normalise import clean
 from bot.store.pendings import Pending
 from bot.store.work import Work
 
@@ -50,7 +52,10 @@ class InARow:
         """None where it is one message."""
         if self.message.tap is not None or self.message.intent is Intent.REFUSE_SECRET:
             return None
-        yes = yes_first(self.message.text) if self.pending.shown else None
+        may_be_one = self.pending.shown and not holds_back(
+            clean(self.message.text), waiting.waits(self.pending)
+        )
+        yes = yes_first(self.message.text) if may_be_one else None
         follows = self._behind(yes) if yes is not None else Rest.OF_THE_CARD
         if yes is not None and follows is not Rest.OF_THE_CARD:
             return self._confirmed(yes.rest if follows is Rest.A_MATTER else "")

@@ -38,6 +38,13 @@ def of_a_logged_one(
     return _excused(message, understanding, said, work) or _more_of_it(message, understanding, said, work)
 
 
+def chair_to_come(message: Message, _alone: Understanding, said: Said, _work: Work) -> Understanding | None:
+    """明天周五学习主持人换陆诗雨 corrects no record of last week."""
+    is_ahead = (said.glance(Tense.PAST) or message.today) > message.today
+    meant = is_ahead and message.sender.offices and said.says(Cue.ANOTHER_CHAIR) and not said.asks
+    return Understanding((Reading(Intent.OTHER, {"kind": "chair to come"}),)) if meant else None
+
+
 def corrected(
     message: Message, read: Understanding, work: Work, *, surely: bool = False
 ) -> Understanding | None:
@@ -50,6 +57,8 @@ def corrected(
     ):
         return None
     said = message.reader.marked(message.text, message.sender, message.at)
+    if chair_to_come(message, read, said, work) is not None:
+        return None
     speaks_for_it = on_record.weight(on_record.of_the_message(said)) if is_weighed(said) else -inf
     if not surely and speaks_for_it < (AT_A_LOSS if _leads_nowhere(read, said) else CLEARLY):
         return None
@@ -111,6 +120,8 @@ def _is_another_meeting(said: Said, read: Understanding, record: Logged, slots: 
     )
     if on in (None, record.card.slots["date"]):
         return False
+    if str(on) > str(said.today):
+        return True  # what has been held is never moved to a day to come
     puts_right = said.says(Cue.PUTS_RIGHT) and "to" in slots
     return not puts_right and not (record.just and set(slots) == {"to"})
 

@@ -31,6 +31,8 @@ def second_thought(message: Message, alone: Understanding, question: Pending, wo
     other = _another(message, said, step, work)
     if other is None and not (step.intent is Intent.RETURN_ITEM and is_plain(said, passes, alone=True)):
         return None
+    if other is not None and other.as_well:
+        return Reply(f"一条一条来，{other.number}号请接着再说。{waiting.question(question)}")
     work.pending.drop(question.address)
     if other is None:
         return together(message, [shown_first(passes)], work)

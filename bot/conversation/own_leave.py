@@ -12,7 +12,7 @@ from bot.domain import permissions
 from bot.language.context import replies
 from bot.language.context.referring import can_come_after_all, takes_part
 from bot.language.exactly.addressing import TO
-from bot.language.intents import Intent, Reading, Understanding
+from bot.language.intents import WRITES, Intent, Reading, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
 from bot.language.marking.said import Said
@@ -85,6 +85,16 @@ def hurried(message: Message, alone: Understanding, work: Work) -> Understanding
         if urges and waits(message, work)
         else None
     )
+
+
+def has_he_nodded(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
+    """陈组长点头了没, of who decides on his leave."""
+    if not said.says(Cue.HAS_HE_NODDED) or len(alone.readings) != 1 or alone.readings[0].intent in WRITES:
+        return None
+    approver = permissions.leave_approver(message.roster, message.sender, message.today)
+    asked = leave.of_person(work, message.sender, message.today, message.today + leave.AHEAD)
+    is_his = asked and said.known() == [approver]
+    return Understanding((Reading(Intent.QUERY_OWN, {"what": "leave"}),)) if is_his else None
 
 
 def waits(message: Message, work: Work) -> bool:

@@ -174,3 +174,18 @@ def _asked_about(message: Message, work: Work) -> str:
     last = asked_last(message, work)
     branch = str(last.slots.get("branch", "")) if last is not None else ""
     return branch if branch not in (ALL, message.sender.branch) else ""
+
+
+def of_somebody_there(
+    message: Message, alone: Understanding, _said: Said, _work: Work
+) -> Understanding | None:
+    """方浩今年出勤情况, asked by who looks after all: of that man, and not of the asker's own branch."""
+    (first, *others) = alone.readings or (Reading(Intent.OTHER),)
+    if others or first.intent is not Intent.QUERY_MISSING or first.slots.get("duty") != "attendance":
+        return None
+    names = [one.name for one in people_named(message) if one.branch != message.sender.branch]
+    if not names or message.says(Cue.OF_THEM):
+        return None
+    return Understanding(
+        (reading(first.intent, what="colleague_year", names=names, period=first.slots.get("period")),)
+    )

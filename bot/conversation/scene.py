@@ -26,7 +26,7 @@ from bot.conversation.leave_again import (
     with_another_reason,
     with_other_days,
 )
-from bot.conversation.logged_before import corrected, of_a_logged_one
+from bot.conversation.logged_before import chair_to_come, corrected, of_a_logged_one
 from bot.conversation.outcomes import of_a_record
 from bot.conversation.own_leave import SOON
 from bot.conversation.own_record import last_own
@@ -34,9 +34,10 @@ from bot.conversation.put_otherwise import put_otherwise
 from bot.conversation.quoting import before_guessing
 from bot.conversation.repeating import for_the_next
 from bot.conversation.router import Message
-from bot.conversation.same_branch import of_his_own_branch, of_their_branch
+from bot.conversation.same_branch import of_his_own_branch, of_somebody_there, of_their_branch
 from bot.conversation.sequels import of_the_exchange
 from bot.conversation.spoken_of import of_the_last_answer, of_what_was_shown, shown_last
+from bot.conversation.studied_otherwise import studied_otherwise
 from bot.conversation.talk_again import with_another_day
 from bot.conversation.verdicts import on_requests
 from bot.domain.activity import Activity, State
@@ -145,6 +146,7 @@ _TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     lambda message, alone, _said, work: own_leave.hurried(message, alone, work),
     own_leave.as_it_was_shown,
     own_leave.stays,
+    own_leave.has_he_nodded,
     problem_named.asked_about,
     problem_named.to_be_handed_in,
     problem_named.why_sent_back,
@@ -153,6 +155,9 @@ _TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     for_others,
     _however_read(with_another_reason),
     _however_read(with_another_day),
+    studied_otherwise,
+    of_somebody_there,
+    chair_to_come,
     put_otherwise,
     of_a_logged_one,
     owed_study.by_its_topic,

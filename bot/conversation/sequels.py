@@ -117,7 +117,7 @@ def _needed(message: Message, read: Understanding) -> float | None:
     if first.slots.get(TO) == PASSED_ON:
         return AT_A_LOSS  # he would be asked for the words
     is_exact = GIST in first.slots or "everybody" in first.slots
-    if first.slots.get(GIST) == "veto":
+    if first.slots.get(GIST) in ("veto", "leave_on_paper"):
         return None  # 这回否决没了吧 asks what came of the entry, not whether it stands
     if (first.intent is Intent.NOTIFY and is_exact) or first.slots.get(GIST) in ("paid", "drafting"):
         return CLEARLY

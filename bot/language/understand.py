@@ -189,12 +189,12 @@ class Reader:
             readings = judged(whole.in_its_mood(in_full), weights, weigh)
             found += going_on(readings, found, whole.questions)
         found = without_an_arrival(whole, without_what_is_only_asked(whole, found))
-        found = without_what_is_still_to_do(whole, found)
         if (meant := one_matter(whole, found)) is not None:
             whole.questions.clear()
             found = list(fill(whole.in_its_mood(), meant))
+        found = without_what_is_still_to_do(whole, without_overruled(found, whole.words))
         return _found(
-            with_notice(without_overruled(found, whole.words), whole.words) or [self._small_talk(whole)],
+            with_notice(found, whole.words) or [self._small_talk(whole)],
             whole,
         )
 

@@ -357,7 +357,7 @@ _TAKES: Mapping[Intent, tuple[Take, ...]] = {
     Intent.LOG_TALK: (_PAST, new_names.people("names")),
     Intent.LOG_ACTIVITY: (_PAST, new_minutes, new_names.who_took_part, _heads, _topic, _activity, new_step),
     Intent.LOG_DUES: (_month, new_names.unpaid),
-    Intent.CHECK_IN: (_PAST, _event),
+    Intent.CHECK_IN: (_PAST, _event, new_names.who_is_there),
     Intent.REVOKE: (_like_its_day, _event),
     Intent.APPROVE: (new_names.person, _whose_request, _until),
     Intent.REFUSE: (new_names.person, _whose_request),

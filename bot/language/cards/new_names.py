@@ -6,6 +6,7 @@ from dataclasses import replace
 
 from bot.language.cards.company import OWING, REMINDED, TOOK_PART, Company, Denial, company
 from bot.language.intents import PEOPLE, Slots, Values
+from bot.language.marking.cues import Cue
 from bot.language.marking.marks import NAME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
@@ -24,6 +25,18 @@ def people(slot: str, denial: Denial = TOOK_PART) -> Callable[[Said, Slots], Val
         return {slot: now} if now else {}
 
     return take
+
+
+def who_is_there(said: Said, slots: Slots) -> Values:
+    """Of those whom he signs in; 李强到了 is one more, and as many names as were there are the whole list."""
+    if "names" not in slots:
+        return {}
+    told = _company(said, slots["names"], TOOK_PART)
+    is_one_more = (
+        len(told.named) == 1 and not told.left_out and not told.alone and not said.says(Cue.PUTS_RIGHT)
+    )
+    now = replace(told, beside=told.beside or is_one_more).laid_over(slots["names"])
+    return {"names": now} if now and (told.named or told.left_out) else {}
 
 
 def who_took_part(said: Said, slots: Slots) -> Values:

@@ -3,6 +3,7 @@
 The weights go by resemblance, and to them 确认 is nearly always a yes. What they take for one is held against this.
 """
 
+from bot.language.intents import Intent, Waiting
 from bot.language.phrase import phrase
 
 _YES = "(?:确[认定]|点头)"
@@ -36,3 +37,31 @@ def is_no_yes(words: str) -> bool:
     put_off = _NOT_NOW.search(words) is not None and _YES_AT_THE_END.search(words) is None
     wavers = _WAVERS.search(words) is not None and _THIS_ONE.search(words) is None
     return put_off or wavers or _ONLY_A_NO.fullmatch(words) is not None
+
+
+_SOFT_YES = phrase("(?:[对是行好嗯成中]+的?[啊呀了]?|没错|可以|要得)[，。！ ]+(?P<rest>.+)")
+_NOTHING_AGAINST = phrase(
+    "没(?:有|啥|什么)?(?:错|问题|意见|毛病)|不错|不用[改看再]|别忘|不容易|下不为例|下次|不用[问等]"
+)
+_HOLDS_BACK = phrase(
+    "先(?![这批准同销])|[^，。]再[批报交提通销签说]|等|还[没差不有]|[没不][来到批同用行]|别|不过|但|催"
+)
+_OF_OTHERS = frozenset(
+    {
+        Intent.APPROVE,
+        Intent.VERIFY_ITEM,
+        Intent.SUBMIT_ITEM,
+        Intent.EXTEND_ITEM,
+        Intent.OBJECT_ITEM,
+        Intent.CHECK_IN,
+    }
+)
+"""What is shown first because it was not plainly meant: 对 may then be to his own words, and not to the card."""
+
+
+def holds_back(words: str, waiting: Waiting) -> bool:
+    """对，先不批; 是的，照片还没补"""
+    found = _SOFT_YES.fullmatch(words) if not waiting.question else None
+    if found is None or any(one.intent not in _OF_OTHERS for one in waiting.readings) or "确认" in words:
+        return False
+    return _HOLDS_BACK.search(_NOTHING_AGAINST.sub("", found["rest"])) is not None

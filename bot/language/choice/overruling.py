@@ -6,7 +6,7 @@ from bot.language.cards.card_changes import by_number, only_new_values, with_cha
 from bot.language.cards.card_matters import is_another_meeting
 from bot.language.cards.choosing import wanted
 from bot.language.cards.in_its_word import leaves_it_to_us, turns_it_down
-from bot.language.cards.no_yes import is_no_yes
+from bot.language.cards.no_yes import holds_back, is_no_yes
 from bot.language.cards.plain_answers import plainly, wants_time
 from bot.language.cards.settling import settles
 from bot.language.choice.may_i import gives_an_order
@@ -51,7 +51,7 @@ def what_it_is(text: str, said: Said, whole: Said, alone: Understanding, waiting
             return Settles.ANSWER
         case Settles.ASIDE | Settles.CONFIRM if only_new_values(whole, waiting):
             return Settles.AMEND
-        case Settles.CONFIRM if is_no_yes(said.words):
+        case Settles.CONFIRM if is_no_yes(said.words) or holds_back(said.words, waiting):
             return Settles.ASIDE
         case Settles.CONFIRM if yes_but(said, waiting) or _to_be_logged_otherwise(said, waiting):
             return Settles.AMEND

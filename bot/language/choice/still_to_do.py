@@ -3,38 +3,42 @@
 import re
 
 from bot.language.intents import Intent, Reading
-from bot.language.marking.marks import DAY, EVENT, ITEM, NAME, PART
+from bot.language.marking.marks import DAY, EVENT, ITEM, NAME, NUMBER, PART
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
-NOT_YET = "not yet"
+NOT_YET, NO_LEAVE_NEEDED = "not yet", "no leave needed"
 _UNFINISHED = "还?没有?(?:[看学补读弄])完|[看学补读]了?[一大小]半(?![天年])|快[看学补读]完了|还[剩差](?:一半|一点|一些|一截)"
 _ONLY_FETCHED = "(?:材料|视频|课件|链接)我?(?:已经?|刚)?(?:下载|收到|拿到|领|打印)[好完]?了。?$"
 _SOON = f"(?:{DAY}|{PART}|马上|一会儿?|很快)就(?:能|可以)?(?:整改|改|弄|补)[好完]"
 _THEN = "[好完齐]了?(?:[之以]?后)?[，]?我?(?:再(?:[报交]|提交|[跟和给告]|说)|就?告诉你|就?[跟和]你[说讲])"
 _TOLD_TO = "(?:[让叫喊要催]|提醒|安排)我[^，。 了过]*[谈聊][^，。 了过完]*$"
+_UNDER_WAY = f"(?:在|开始|安排|着手)整改了?。?$|完[了成]+(?:一半|{NUMBER}(?:%|半))|完成的?(?:时间|期限)[是为定]|，?[让叫]{NAME}整?改[好完]了?，?(?:报|告诉|跟我)"
+_IS_DUE = f"^我?(?:还?[该得]|想|还欠)[^了过，。 ]*(?:[谈聊][^了过，。 ]*)了?。?$|^{NAME}(?:想|要求?)[^了过，。 ]*[谈聊][^了过，。 ]*$"
 _SEEN = f"(?:看[到见]|听[说见到]|撞见){NAME}[跟和与找同]{NAME}"
 _NOT_DONE = {
     Intent.MAKE_UP: phrase(f"{_UNFINISHED}|{_ONLY_FETCHED}"),
-    Intent.SUBMIT_ITEM: phrase(f"^[^，。]*(?:{_SOON}|{_THEN})[^{ITEM[1:-1]}]*$"),
-    Intent.LOG_TALK: phrase(f"^[^了过]*(?:{_TOLD_TO})|{_SEEN}[^我]*$"),
+    Intent.SUBMIT_ITEM: phrase(f"^[^，。]*(?:{_SOON}|{_THEN}|{_UNDER_WAY})[^{ITEM[1:-1]}]*$"),
+    Intent.LOG_TALK: phrase(f"^[^了过]*(?:{_TOLD_TO})|{_SEEN}[^我]*$|{_IS_DUE}"),
 }
 _DONE_ALL_THE_SAME = phrase("(?<![快没有])[看学补读]完了|[补看学]完[，。 ]|补[上好齐]了|[登记]")
 _COMES = phrase(
-    f"[，。 ](?:{PART})?(?:(?:回来|照常|正常|能|可以)(?:参加|来){EVENT}|的?{EVENT}(?:不影响|不耽误|能来|照常|能参加))[^，。不]*。?$"
+    f"假[，。 ]{PART}就?回?来。?$|[，。 ](?:{PART})?(?:(?:回来|照常|正常|能|可以)(?:参加|来){EVENT}|的?{EVENT}(?:不影响|不耽误|能来|照常|能参加))[^，。不]*。?$"
 )
 
 
 def without_what_is_still_to_do(said: Said, found: list[Reading]) -> list[Reading]:
     """Of a message about one thing; what is left of it is a remark."""
-    if len(found) != 1:
+    if not found or any(one != found[0] for one in found):
         return found
-    (one,) = found
+    one = found[0]
     if one.intent is Intent.LEAVE and _is_away_before_it(said):
         said.questions.clear()
-        return [Reading(Intent.OTHER, {"kind": "will come then"})]
+        return [Reading(Intent.OTHER, {"kind": NO_LEAVE_NEEDED})]
     undone = _NOT_DONE.get(one.intent)
-    if undone is None or not said.has(undone):
+    if undone is None or not (
+        said.has(undone) or (one.intent is Intent.MAKE_UP and undone.search(said.words))
+    ):
         return found
     if one.intent is Intent.MAKE_UP and said.has(_DONE_ALL_THE_SAME):
         return found
@@ -44,4 +48,4 @@ def without_what_is_still_to_do(said: Said, found: list[Reading]) -> list[Readin
 
 def _is_away_before_it(said: Said) -> bool:
     """明天上午请假去医院，下午学习能来: that leave is from his work."""
-    return said.has(_COMES) and len(re.findall(EVENT, said.text)) == 1 and len(re.findall(DAY, said.text)) < 2
+    return said.has(_COMES) and len(re.findall(EVENT, said.text)) < 2 and len(re.findall(DAY, said.text)) < 2

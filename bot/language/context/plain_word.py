@@ -39,14 +39,18 @@ _NO_WORD = phrase(r"[^\w\ue000-\uf8ff]|\[[^]]{1,4}\]")
 _A_NUMBER = phrase(
     rf"(?<![\d月到至{CHINESE}])第?(\d{{1,4}}|[{CHINESE}]{{1,3}})(?:号(?![之以]?前|那天)|(?<!这一)(?<!那一)(?<!后一)[条项])"
 )
+_WHAT_LACKS = phrase("[缺少补]|没有?(?![用必])|不[全齐清符对]|重新")
+_ON_CONDITION = phrase("(?:^|[，。； ])(?:但是?|不过|可是)[^，。]*先|等我|再[核问看查想]|先[问核看查]")
 _SETS_A_TERM = phrase(f"{LENGTH}|{PERIOD}|减半|一半|太[长久]|只给|最多|[前内](?:必须|要|得|完成|改)")
 _GRANTS = frozenset({Intent.APPROVE, Intent.VERIFY_ITEM})
 _STEPS = {Intent.PLAN_ITEM: phrase(f"{NAME}|给[他她]"), Intent.EXTEND_ITEM: phrase("[延缓推]|宽限")}
-MUST_BE_PLAIN = _GRANTS | {Intent.REFUSE, Intent.RETURN_ITEM, *_STEPS}
+MUST_BE_PLAIN = _GRANTS | {Intent.REFUSE, Intent.RETURN_ITEM, Intent.LOG_TALK, *_STEPS}
 
 
 def is_plain(said: Said, one: Reading, *, alone: bool) -> bool:
     """`alone`: nothing else is decided by this message."""
+    if one.intent is Intent.LOG_TALK:
+        return _is_a_plain_talk(said)
     if one.intent in _STEPS:
         return _is_of_its_problem(said, one)
     of_more_time = one.intent is Intent.APPROVE and "item" in one.slots and "until" not in one.slots
@@ -55,6 +59,10 @@ def is_plain(said: Said, one: Reading, *, alone: bool) -> bool:
     if "until" in one.slots and gives_time(said):
         return True
     own = _own(one)
+    if one.intent in _GRANTS and alone and said.has(_ON_CONDITION) and not _names_another(said, one):
+        return False
+    if one.intent is Intent.RETURN_ITEM and alone and _names_another(said, one, in_its_reason=True):
+        return False
     its_clauses = [
         clause if own is None else clause.replace(own, "")
         for clause, named in _with_subjects(said, of_a_problem="item" in one.slots)
@@ -81,6 +89,30 @@ def _is_of_its_problem(said: Said, one: Reading) -> bool:
 _THIS_ONE = phrase("[这那][个条]")
 
 
+def _names_another(said: Said, one: Reading, *, in_its_reason: bool = False) -> bool:
+    """A clause begins with another problem or person."""
+    reason = str(one.slots.get("note", ""))
+    return any(
+        named - {_own(one)}
+        and (not in_its_reason or (_A_NUMBER.match(words := said.plain(clause)) and words in reason))
+        for clause, named in _with_subjects(said, of_a_problem="item" in one.slots)
+    )
+
+
+_TALKS = phrase("谈|聊|唠|交[流心]|沟通")
+_NOT_HIS_PARTNER = phrase(
+    f"{NAME}(?:同志)?(?:的(?![谈聊])|[他她](?!们)[^，。谈聊]|家[里属])|(?:让|叫|安排|请){NAME}"
+)
+
+
+def _is_a_plain_talk(said: Said) -> bool:
+    """It names no other time than its day, and nobody for whom, or of whose family, somebody else has talked."""
+    talked = list(_TALKS.finditer(said.text))
+    before = said.part(said.text[: talked[-1].start()] if talked else said.text)
+    is_of_a_month = said.first(DAY) is None and said.first(PERIOD) is not None
+    return not is_of_a_month and not before.has(_NOT_HIS_PARTNER)
+
+
 def _own(one: Reading) -> str | None:
     item = one.slots.get("item")
     number = item.get("number") if isinstance(item, dict) else item
@@ -102,10 +134,13 @@ def _with_subjects(said: Said, *, of_a_problem: bool) -> Iterator[tuple[str, set
 
 
 def _says_only(grants: bool, clause: str, one: Reading) -> bool:
-    """Behind a no comes its reason, in any words."""
+    """Behind a no comes what lacks, in any words."""
     known = _OF_A_PROBLEM if "item" in one.slots else _OF_A_LEAVE
     found = _SAYS[grants].search(clause)
     if found is None:
         return False
-    rest = known.sub("", clause if grants else clause[: found.start()])
+    has_its_reason = not grants and _WHAT_LACKS.search(clause, found.end())
+    rest = known.sub(
+        "", clause[: found.start()] if has_its_reason else clause if grants else _SAYS[False].sub("", clause)
+    )
     return not _NO_WORD.sub("", rest)

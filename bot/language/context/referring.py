@@ -190,3 +190,14 @@ _ONLY_A_DAY = phrase(f"[哦啊是，。 ]*{DAY}[的吧啊。 ]*")
 
 def is_only_a_day(said: Said) -> bool:
     return _ONLY_A_DAY.fullmatch(said.text) is not None
+
+
+_STUDIED_INSTEAD = phrase(
+    "(?:内容|书名|题目|篇目)(?:[写搞记弄]错了[， ]*)?(?:应该?是|是|改[成为]|写成)[：， ]*《?([^，。？ 《》]{2,30})"
+)
+
+
+def studied_instead(text: str) -> str:
+    """书名搞错了，是……; empty where none is named."""
+    found = _STUDIED_INSTEAD.search(text)
+    return found[1].rstrip("吧啊哈") if found else ""

@@ -49,18 +49,29 @@ _TAKEN_BACK = phrase(
 _ONE_CLAUSE = "[^，。；！？ ]+[。！？]?"
 _NEVER_SAID = phrase(f"(?:我?没说要?|谁说|先别|你别以为){_ONE_CLAUSE}")
 _NOT_QUITE = phrase(f"(?:不是要|比如|打个比方|差点|不用){_ONE_CLAUSE}")
+_STEPS = frozenset({Intent.REFUSE, Intent.RETURN_ITEM, Intent.EXTEND_ITEM, Intent.OBJECT_ITEM})
+_REJECTED = phrase(
+    "(?:退回|打回|不批|不同意|延期[^，。不]{0,4})[就也又]?(?:没必要|没用|不合适|不太好|太严|来不及|说不过去)了?[啊吧呀。]*$"
+    "|不(?:批|同意)[也又]?不行[啊吧呀。]*$|没必要提[了。]*$"
+)
+"""The step is named only to say that it would not do."""
+_BY_ITS_VERDICT = phrase("(?:批假|批的|退回的|通过的|销号的)[那这]?[个条]?的?[撤删]")
+"""It may not be the last thing that he did."""
 _MAY_SAY_NO = frozenset({Intent.REVOKE, Intent.MUTE, Intent.UNMUTE})
 
 
 def framed(words: str, intent: Intent) -> Wavers | None:
     """…，不对，发错了; 我没说…: of whatever would be written at once."""
     if intent in _MAY_SAY_NO:
-        return None
+        return Wavers.UNSURE if intent is Intent.REVOKE and _BY_ITS_VERDICT.search(words) else None
+    if intent in _STEPS and _REJECTED.search(words):
+        return Wavers.NOT_WANTED
     if _TAKEN_BACK.search(words) or _NEVER_SAID.fullmatch(words):
         return Wavers.NOT_WANTED
     return Wavers.UNSURE if _NOT_QUITE.fullmatch(words) else None
 
 
+_TO_BE_HANDED_IN_LATER = phrase("(?:[明后改]天|(?:周|星期|礼拜).?|月底|回头|过两天|晚点)(?:再|一?起)[报交]")
 _NOT_NOW = phrase(
     f"批不了|不好批|没法批|(?:让|请|找|叫|等){NAME}?(?:同志|.?书记|.?组长|.?庭长|.?院长)?(?<![让请找叫等])[来去]?(?:批|销号|验收|定)|(?:{NAME}|书记)[来去]?批(?:一|{NUMBER})下"
     "|[了完到齐][^，。]{0,2}再(?:给[他她]们?)?(?:通?过|批|销|同意)|(?:去|来)(?:现场|实地|[他她]们那儿?)?(?:看|验收?|核)(?:看|一下)?吧?$|还[得要]再?去?[^，。]{0,2}看"
@@ -77,6 +88,8 @@ def wavers(said: Said, one: Reading) -> Wavers | None:
     holding = [each for each in clauses if its_word.search(said.plain(each))]
     if _GIVES_UP.search(said.words) or (holding and all(_DENIED.search(each) for each in holding)):
         return Wavers.NOT_WANTED
+    if one.intent is Intent.SUBMIT_ITEM and _TO_BE_HANDED_IN_LATER.search(said.words):
+        return Wavers.UNSURE
     grants = one.intent in (Intent.APPROVE, Intent.VERIFY_ITEM)
     if grants and said.has(_NOT_NOW) and all(_NOT_NOW.search(each) for each in holding):
         return Wavers.NOT_YET

@@ -69,9 +69,12 @@ def _held_late(said: Said, first: Reading) -> Reading | None:
     return reading(Intent.QUERY_RULE, what="holding_late") if _HELD_LATE.search(said.words) else None
 
 
+_OF_RECTIFYING = phrase("整改[^。]{0,5}情况")
+
+
 def _how_far(said: Said, first: Reading) -> Reading | None:
     """督查的整改情况怎么样了 is of the problems, and not of who has been visited."""
-    if first.slots.get("duty") != "inspection" or "整改情况" not in said.words:
+    if first.slots.get("duty") != "inspection" or not _OF_RECTIFYING.search(said.words):
         return None
     return reading(Intent.QUERY_ITEMS, branch=said.branch_name(default=False) or ALL)
 

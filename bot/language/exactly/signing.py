@@ -13,14 +13,15 @@ _THERE = "坐(?:在?这[儿里]?|一起|着|下)|在(?:这[儿里]?|现?场|会�
 _MAY_BE = phrase(f"(?=.*[到来在坐签卡]).{{4,{LONGEST}}}", re.DOTALL)
 _SIGNS_IN = phrase(
     f"(?:{NAME}|{DAY}|{PART}|{EVENT}|{_THERE}|(?:我们)?{NUMBER}(?:个|位|名)?(?:人|同志)?|[，。、！~ ]|同志|[和跟与]|还有|今天|刚刚?|现在|已经?|[都也全就]"
-    "|手机(?:没带|没电|忘带?|坏|不在身边)|[没忘]带手机|不会[弄用]|不是我|一块儿?|[补是]|[给帮替把]|[他她]们?|[俩仨]|我们?|咱们?|[这那]?几[个位]人?|一起|麻烦|请|你|先|算|登记|记|一下|[了呢啊呀啦吧哈的上])+"
+    "|手机(?:没带|没电|忘带?|坏|不在身边)|[没忘]带手机|不会[弄用]|不是我|一块儿?|好的|在(?=[，。 ])|只|[补是]|[给帮替把]|[他她]们?|[俩仨]|我们?|咱们?|[这那]?几[个位]人?|一起|麻烦|请|你|先|算|登记|记|一下|[了呢啊呀啦吧哈的上])+"
 )
 _FOR_THEM = phrase(
-    f"(?:(?<![别不用要能没])[给帮替][他她]们?俩?|[他她](?:们|{NUMBER})[^我别不没]{{0,10}}给)也?(?:都|补个?)?签(?:上|一下|个?到|了)?[吧啊哈。]*$"
+    f"(?:(?<![别不用要能没])[给帮替][他她]们?俩?|[，。 ]一[起块]儿?|[他她](?:们|{NUMBER})[^我别不没]{{0,10}}给)也?(?:都|补个?)?签(?:上|一下|个?到|了)?[吧啊哈。]*$"
 )
 _IN_HIS_STEAD = phrase(
     f"(?<![别不能])(?:(?:代为|[代为替帮给]其)(?:补个?)?签|[替帮][他她]报个到|[给帮替]{NAME}也(?:补个?)?签(?:上|一?[下个]))"
 )
+_IS_STILL_TO_COME = phrase(f"(?<=[到来]了)[，。 ](?:就差)?{NAME}还没[到来]呢?。?$")
 _MYSELF = phrase("(?<![帮给跟替让问])[我咱](?!可以|能|[作做]证|[替帮给代])")
 
 
@@ -33,6 +34,7 @@ def signed_in(said: Said) -> list[str]:
     """The names of those who are there, the speaker's among them where he counts himself in; nobody where more is told."""
     if said.mood is Mood.QUESTION or said.first(NAME) is None or not re.search(_THERE, said.text):
         return []
+    said = said.part(_IS_STILL_TO_COME.sub("", said.text))
     if said.has(_IN_HIS_STEAD):
         return list(dict.fromkeys(one.name for one in said.known() if one != said.speaker))
     is_plain = said.mood is Mood.STATEMENT and (_SIGNS_IN.fullmatch(said.text) or said.has(_FOR_THEM))

@@ -153,6 +153,12 @@ def _note(said: Said, readings: Readings) -> Readings:
 
 def _from_a_whole_word(said: Said, one: Reading, note: str) -> str:
     """机问题已整改, of 投影机: it does not begin within the words that name the problem."""
+    if (
+        began := re.search(f"(?:[\\d月]+[日号])?[那这上](?={re.escape(note)})", said.words)
+        if note[0] in "次个回"
+        else None
+    ):
+        return began[0] + note
     item = one.slots.get("item")
     named = str(item.get("text", "")) if isinstance(item, Mapping) else ""
     start, cut = said.words.find(named), said.words.find(note)

@@ -246,11 +246,14 @@ _ITS_NUMBERS = phrase(f"(?:一共|共|去了|来了|出动|时长)?{NUMBER}[个�
 
 _NOT_YET = phrase(f"{NAME}(?:同志|那[里边儿])?(?:(?:还|都|倒)*[没未]|放到|改天|下次)")
 _CAME_TO_NOTHING = phrase(f"{NAME}(?=没[谈聊]成)")
+_SPOKEN_OF = phrase(
+    f"[谈聊]了?(?:一下|下|谈|聊)?[^，。 {NAME[1:-1]}]{{0,3}}{NAME}[^，。 ]{{0,4}}的(?:事|矛盾|问题|情况)"
+)
 _ONLY_WITH = phrase(f"只[跟和找与](?={NAME})")
 
 
 def talk(said: Said) -> list[Reading]:
-    people = _names(said.part(_NOT_YET.sub("", _ONLY_WITH.split(said.text)[-1])))
+    people = _names(said.part(_NOT_YET.sub("", _ONLY_WITH.split(_SPOKEN_OF.sub("谈了", said.text))[-1])))
     not_held = {one.name for found in _CAME_TO_NOTHING.findall(said.text) for one in said.named(found)}
     people = [name for name in people or () if name not in not_held] or None
     day = said.today if _is_of_just_now(said) else _done_on(said)

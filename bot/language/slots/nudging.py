@@ -139,7 +139,9 @@ def post_named(said: Said) -> Office | None:
 
 def more_exactly(said: Said, slots: Slots) -> Slots:
     """What is owed, and who is to hear of it, where the readings that are printed have no word for it."""
-    is_open = slots.get("what") == "event" or (slots.get("what") == "make_up" and "补学" not in said.words)
+    is_open = slots.get("what") == "event" or (
+        slots.get("what") == "make_up" and "补学" not in said.words.replace("不是补学", "")
+    )
     if is_open and "event" not in slots and _OF_A_PLEDGE.search(said.words.partition("：")[0]):
         return {"what": "pledge"}
     to_all = slots.get("what") == "branches" or slots.get("branch") == ALL

@@ -36,13 +36,16 @@ def _of_each(said: Said) -> list[Values]:
     steps: dict[PledgeStep, list[str]] = {}
     for found in _WHOSE_STEP.finditer(said.text):
         people = [one.name for one in said.part(found["who"]).known()]
-        steps.setdefault(step_named(found["step"]) or PledgeStep.PLEDGED, []).extend(people)
+        for step in filter(None, (found["step"], found["and"])):
+            steps.setdefault(step_named(step) or PledgeStep.PLEDGED, []).extend(people)
     return [{STEP: step.value, "names": names, PEOPLE: names} for step, names in steps.items()] * (
         len(steps) > 1
     )
 
 
-_WHOSE_STEP = phrase(f"(?P<who>(?:{NAME}[、和跟]?)+)[的是也都]*(?P<step>[承践评]诺)")
+_WHOSE_STEP = phrase(
+    f"(?P<who>(?:{NAME}[、和跟]?)+)[的是也都]*(?P<step>[承践评]诺)(?:[、和跟同与及]?(?P<and>[承践评]诺))?"
+)
 _OF_THE_REVIEW = phrase("评[了过完]?诺|评议承诺|诺言.{0,4}评")
 _PROGRESS = phrase(
     "践诺|进[展度]|兑现|落实承诺|完成承诺|(?:已经?|都)[^，。]{0,4}完成|完成[了啦]|做到[了啦咯喽]|都[做办][完好][了啦]|[标填]成完成"
