@@ -108,7 +108,7 @@ def submit(message: Message, work: Work) -> Reply | Proposal | Question:
     if isinstance(meant, Question):
         return meant
     case, sender = meant.case, message.sender
-    if not meant.certain:
+    if not meant.certain or which_problem.is_guessed(message):
         permissions.require_evidence(sender, case.item.branch, case.responsible, message.today)
         hands_in = permissions.may_answer(sender, case.item.branch, message.today)
         with work.savepoint(keep=False):  # what will be refused gets no card

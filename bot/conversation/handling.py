@@ -8,6 +8,7 @@ from bot import wording
 from bot.chat import NOTHING, Reply
 from bot.conversation import (
     in_doubt,
+    last_look,
     last_step,
     nearest,
     repeating,
@@ -25,19 +26,16 @@ from bot.conversation.router import Message, Proposal, Question, Route
 from bot.conversation.scene import in_scene
 from bot.conversation.this_one import and_another
 from bot.conversation.undone import left_undone
-from bot.conversation.which_problem import people_named
 from bot.domain.refusal import NotOpenHere, Refusal
 from bot.language.cards import needed
 from bot.language.choice.labels import named
-from bot.language.choice.offering import CARDS, is_shown_anyway
+from bot.language.choice.offering import is_shown_anyway
 from bot.language.context.another_number import is_no_reason
-from bot.language.context.plain_word import MUST_BE_PLAIN, is_plain
 from bot.language.context.replies import is_at_a_loss, what_was_done
-from bot.language.context.wavering import LOOKED_AT, Wavers, framed, wavers
+from bot.language.context.wavering import Wavers
 from bot.language.intents import (
     NONE_OF_THESE,
     SAID,
-    WRITES,
     Asked,
     Choice,
     Intent,
@@ -47,7 +45,6 @@ from bot.language.intents import (
 )
 from bot.language.marking import mood
 from bot.language.marking.cues import Cue
-from bot.language.text.normalise import clean
 from bot.store.work import Work
 
 
@@ -190,9 +187,9 @@ def _handled(message: Message, work: Work) -> Reply | Proposal | Question:
         missing = needed.lacking(message.reading)
     if missing is not None:
         return Question(missing)
-    doubt = _doubt(message)
-    if doubt in _LEFT_AS_IT_IS:
-        return Reply(_LEFT_AS_IT_IS[doubt])
+    doubt = last_look.doubt(message)
+    if doubt in last_look.LEFT_AS_IT_IS:
+        return Reply(last_look.LEFT_AS_IT_IS[doubt])
     if doubt is Wavers.UNSURE:
         message = replace(message, slots={**message.slots, SHOWN_FIRST: True})
     shown_first = SHOWN_FIRST in message.slots and not message.confirmed
@@ -205,33 +202,6 @@ def _handled(message: Message, work: Work) -> Reply | Proposal | Question:
     if route.in_group and isinstance(answer, Reply) and answer and not answer.aside:
         return replace(answer, aside=route.in_group)
     return answer
-
-
-def _doubt(message: Message) -> Wavers | None:
-    """Of what would be written without a card; of several matters it is not known which is taken back."""
-    if message.confirmed or message.tap is not None or message.intent not in _AT_ONCE:
-        return None
-    found = framed(clean(message.text), message.intent)
-    if found is not None:
-        return found if message.alone else Wavers.UNSURE
-    if message.intent not in LOOKED_AT | MUST_BE_PLAIN:
-        return None
-    said = message.reader.marked(message.text, message.sender, message.at)
-    found = wavers(said, message.reading) if message.intent in LOOKED_AT else None
-    if found is not None or message.answers or message.intent not in MUST_BE_PLAIN:
-        return found
-    named = people_named(message) if {"item", "name"}.isdisjoint(message.slots) else []
-    whose = {"name": named[0].name} if len(named) == 1 else {}  # of another branch: the handler finds him
-    meant = Reading(message.intent, {**message.slots, **whose})
-    return None if is_plain(said, meant, alone=message.alone) else Wavers.UNSURE
-
-
-_LEFT_AS_IT_IS = {
-    Wavers.NOT_WANTED: "好的，没有办，还是原来那样。",
-    Wavers.NOT_DONE: wording.NOT_DONE_YET,
-    Wavers.NOT_YET: "好的，先不办，它还在待办里。定下来再告诉我。",
-}
-_AT_ONCE = (WRITES - CARDS) | MUST_BE_PLAIN
 
 
 def _on_trial(route: Route, message: Message, work: Work) -> Reply | Proposal | Question:

@@ -139,7 +139,10 @@ def _of_those_shown(
         is_misread = (first.intent is Intent.REVOKE and not grants) or (
             first.intent in _VERDICTS.values() and "name" in first.slots
         )
-        is_misread = is_misread or (first.intent is Intent.OTHER and len(meant) == 1)
+        is_a_guess = first.intent is Intent.OTHER or (
+            first.intent is Intent.LEAVE and alone.asked is not None
+        )
+        is_misread = is_misread or (is_a_guess and len(meant) == 1)
         return [_verdict(one, grants=grants) for one in meant] if is_misread else []
     answer = work.inbox.last_answer(str(message.address), message.at - FRESH)
     shown = [one for one in waiting if answer is not None and rulings.lists(answer[0].text, one.person.name)]

@@ -142,7 +142,11 @@ def with_the_right_words(said: Said, fault: str) -> str:
     if found is None or found["old"] not in fault:
         return ""
     same_end = re.match(f".{{1,6}}?{re.escape(found['old'][-1])}", found["new"])
-    return fault.replace(found["old"], same_end[0] if same_end else found["new"], 1)
+    new, behind = same_end[0] if same_end else found["new"], fault.partition(found["old"])[2]
+    said_twice = next(
+        (n for n in range(len(new) - 1, 0, -1) if behind.startswith(new[-n:])), 0
+    )  # 是翠园社区，不是翠湖
+    return fault.replace(found["old"], new[: len(new) - said_twice], 1)
 
 
 _NOT_THESE_BUT = (
@@ -243,6 +247,8 @@ _WHEN = (f"{PART}?{TIME}", DAY)
 def exchanged(said: Said, card: Reading, marked: Callable[[str], Said]) -> Values:
     """不是三份，是四份; 改成十点吧, of a notice that has an hour: one piece of the words for another."""
     slot = WORDS if WORDS in card.slots else "text" if card.intent is Intent.ADD_FINDING else ""
+    if not slot and (topic := with_the_right_words(said, str(card.slots.get("topic", "")))):
+        return {"topic": topic}
     words = str(card.slots.get(slot, ""))
     instead = next(filter(None, (way.fullmatch(said.words) for way in _FOR_ANOTHER)), None)
     if instead is not None and slot and not instead["old"]:  # …去掉，写成…

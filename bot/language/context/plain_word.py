@@ -41,16 +41,16 @@ _A_NUMBER = phrase(
 )
 _WHAT_LACKS = phrase("[缺少补]|没有?(?![用必])|不[全齐清符对]|重新")
 _ON_CONDITION = phrase("(?:^|[，。； ])(?:但是?|不过|可是)[^，。]*先|等我|再[核问看查想]|先[问核看查]")
-_SETS_A_TERM = phrase(f"{LENGTH}|{PERIOD}|减半|一半|太[长久]|只给|最多|[前内](?:必须|要|得|完成|改)")
+_SETS_A_TERM = phrase(
+    f"{LENGTH}|{PERIOD}|星期|礼拜|跨年|不[能得许]|减半|一半|太[长久]|只给|最多|[前内](?:必须|要|得|完成|改)"
+)
 _GRANTS = frozenset({Intent.APPROVE, Intent.VERIFY_ITEM})
 _STEPS = {Intent.PLAN_ITEM: phrase(f"{NAME}|给[他她]"), Intent.EXTEND_ITEM: phrase("[延缓推]|宽限")}
-MUST_BE_PLAIN = _GRANTS | {Intent.REFUSE, Intent.RETURN_ITEM, Intent.LOG_TALK, *_STEPS}
+MUST_BE_PLAIN = _GRANTS | {Intent.REFUSE, Intent.RETURN_ITEM, *_STEPS}
 
 
 def is_plain(said: Said, one: Reading, *, alone: bool) -> bool:
     """`alone`: nothing else is decided by this message."""
-    if one.intent is Intent.LOG_TALK:
-        return _is_a_plain_talk(said)
     if one.intent in _STEPS:
         return _is_of_its_problem(said, one)
     of_more_time = one.intent is Intent.APPROVE and "item" in one.slots and "until" not in one.slots
@@ -97,20 +97,6 @@ def _names_another(said: Said, one: Reading, *, in_its_reason: bool = False) -> 
         and (not in_its_reason or (_A_NUMBER.match(words := said.plain(clause)) and words in reason))
         for clause, named in _with_subjects(said, of_a_problem="item" in one.slots)
     )
-
-
-_TALKS = phrase("谈|聊|唠|交[流心]|沟通")
-_NOT_HIS_PARTNER = phrase(
-    f"{NAME}(?:同志)?(?:的(?![谈聊])|[他她](?!们)[^，。谈聊]|家[里属])|(?:让|叫|安排|请){NAME}"
-)
-
-
-def _is_a_plain_talk(said: Said) -> bool:
-    """It names no other time than its day, and nobody for whom, or of whose family, somebody else has talked."""
-    talked = list(_TALKS.finditer(said.text))
-    before = said.part(said.text[: talked[-1].start()] if talked else said.text)
-    is_of_a_month = said.first(DAY) is None and said.first(PERIOD) is not None
-    return not is_of_a_month and not before.has(_NOT_HIS_PARTNER)
 
 
 def _own(one: Reading) -> str | None:

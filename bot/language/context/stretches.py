@@ -169,7 +169,7 @@ def _of_the_sort(words: str, things: Sequence[Thing]) -> list[Thing]:
 _IS_GRANTED = phrase("[批准]|同意")
 """What was handed in is passed, and not granted."""
 _ALL_BUT = phrase(
-    "(?:除[了掉去开]?[^，。 ]+?|[^，。 ]+?[以之]外的?)[， ]?(?:(?:其[他它余]|别|剩[下余])的?[都全]?|[都全])部?(?P<ruled>[^，。 ]{1,6})。?"
+    "(?:除[了掉去开]?[^，。 ]+?|[^，。 ]+?[以之除]外的?)[， ]?(?:(?:其[他它余]|别|剩[下余])的?[都全]?|[都全])部?(?P<ruled>[^，。 ]{1,6})。?"
 )
 
 

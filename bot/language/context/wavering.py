@@ -55,7 +55,7 @@ _REJECTED = phrase(
     "|不(?:批|同意)[也又]?不行[啊吧呀。]*$|没必要提[了。]*$"
 )
 """The step is named only to say that it would not do."""
-_BY_ITS_VERDICT = phrase("(?:批假|批的|退回的|通过的|销号的)[那这]?[个条]?的?[撤删]")
+_BY_ITS_VERDICT = phrase("(?:批假|请假(?=[那这])|批的|退回的|通过的|销号的)[那这]?[个条]?的?[撤删]")
 """It may not be the last thing that he did."""
 _MAY_SAY_NO = frozenset({Intent.REVOKE, Intent.MUTE, Intent.UNMUTE})
 

@@ -47,7 +47,7 @@ class Closely:
         if found.readings[0].slots.get("kind") == WHO_LOGS:
             return found  # he has asked whether, and nothing of it is logged
         both = in_two(with_its_pauses(self.marked(text)), found, plainly, self._part)
-        found = found if self._only_supposes(both) else both
+        found = found if self._only_supposes(both) or _cuts_a_note(text, both) else both
         found = each_question(self.marked(text), found, self._part)
         found = of_those_listed(self._with_its_leave(text, found, plainly))
         kernel = by_its_kernel(self.whole(text), found, lambda part: (self._part(part), self.whole(part)))
@@ -99,3 +99,14 @@ class Closely:
         found = narrowed(said, found) if may_be_narrowed(found) else found
         found = closer(text, said, found, self.plainly, self.names)
         return worded(self.marked(text), found) if may_be_worded(found) else found
+
+
+def _cuts_a_note(text: str, found: Understanding) -> bool:
+    """…换上了四季度党费收缴情况: what was done about a problem is not cut, without a pause, for a guess at something else."""
+    if len(found.parts) != 2:
+        return False
+    step, rest = found.parts
+    is_a_note = all(
+        one.intent is Intent.SUBMIT_ITEM and "note" in one.slots for one in step.understanding.readings
+    )
+    return is_a_note and rest.understanding.asked is not None and step.text[-1:] + rest.text[:1] in text

@@ -70,7 +70,7 @@ _LISTED = phrase(f"{NUMBER}(?=(?:[、和跟]{NUMBER})*[、和跟]{ITEM})")
 _NO_DAY = phrase(
     f"(?<!到)(?<!至)({DAY})(?!之?前|以前|之后|以后|太[晚迟久远]|那天|开|上午|下午|晚上|{EVENT}|的?学习)"
 )
-_ANOTHER = phrase(f"(?:^|(?<=[，。； ])){DAY}(?=还[得要没差]|也|来不及|先|想)")
+_ANOTHER = phrase(f"(?:^|(?<=[，。； ])){DAY}(?=还[得要没差]|也|来不及|先|想|[好完]了|没整?改)")
 """3号改好了，5号还得一礼拜: spoken of in the same way as the item beside it."""
 
 

@@ -54,8 +54,8 @@ LENGTH = rf"""
   | (?<!第) (?P<workdays>{_N})个?(?:工作日|工作天)
   | (?:(?<![第月这后前])|(?<=[推延往提][后前])) (?P<days>{_N}) (?: 整?天(?P<days_half>半)?(?![前后以之]|气|使|天|到晚|.遍) | 日(?=[内整]|[之以]内|期限) )
   | (?:(?<=[延迟])|(?<=延[期长])|(?<=宽限|提前|推后)) (?P<more_days>{_N})日(?![之以]?前)
-  | (?<![第]) (?P<weeks>{_N})个?(?:周|星期|礼拜)(?![一二三四五六日天前后])
-  | (?P<months>{_N})个月(?!前|后|底)
+  | (?<![第]) (?P<weeks>{_N})个?(?:周|星期|礼拜)(?:(?P<half_a_week>半(?![天小年个]))|[零又](?P<and_days>{_N})天|(?![一二三四五六日天前后]))
+  | (?P<months>{_N})个(?P<half_a_month>半)?月(?!前|后|底)
 """
 """Pattern of a length, to be compiled with re.VERBOSE."""
 
@@ -96,8 +96,9 @@ def length(found: re.Match[str]) -> Length | None:
     if group["more_days"]:
         return Length(days=small(group["more_days"]))
     if group["weeks"]:
-        return Length(days=7 * int(parse(group["weeks"]) or 0))
-    return Length(days=30 * int(parse(group["months"]) or 0))
+        more = 3 if group["half_a_week"] else small(group["and_days"]) if group["and_days"] else 0
+        return Length(days=7 * int(parse(group["weeks"]) or 0) + more)
+    return Length(days=30 * int(parse(group["months"]) or 0) + 15 * bool(group["half_a_month"]))
 
 
 # ---------------------------------------------------------------- times of day

@@ -33,6 +33,9 @@ _DAYS_OF_A_MONTH = phrase(rf"({NUMBER})号?(?:到|至|[-~—])({DAY})")
 _THAT_DAYS_SESSION = phrase(f"(?:{DAY}|{PART})(?:{PART}|的|那[个次场天]?)*(?:{EVENT}|会|活动)")
 _HAS_LASTED = phrase(f"(?<![请休批])了(?:快|都|有)?{LENGTH}|{LENGTH}多?(?:了|没|[以之]?前)")
 """等了一个月了, 半个月前挂的号: how long something has been is not how long the leave is."""
+_OF_THE_REASON = phrase(
+    f"(?:孕|满|剩|孩子|宝宝|审限|术后)[下有]?{LENGTH}|{LENGTH}(?:岁|产检|复查|大|的(?![病事年婚产]?假))"
+)
 _TWO = phrase(rf"({DAY})[和、与跟 ]?({DAY})")
 
 
@@ -84,7 +87,12 @@ def when(said: Said, study: bool) -> dict[str, date | None]:
         if first and last and (last - first).days == 1:
             return {"from": first, "to": last}
     length: Length | None = next(
-        (n for n in said.part(_HAS_LASTED.sub("", said.text)).values(LENGTH) if n.is_several_days), None
+        (
+            n
+            for n in said.part(_OF_THE_REASON.sub("", _HAS_LASTED.sub("", said.text))).values(LENGTH)
+            if n.is_several_days
+        ),
+        None,
     )
     if length is not None and not said.has(_THAT_DAYS_SESSION):
         first = said.day(tense) or said.today
@@ -110,7 +118,7 @@ def when(said: Said, study: bool) -> dict[str, date | None]:
 
 
 _IS_BACK = phrase(
-    f"(?:^|[，。 ])(?:[要得]|预计|估计|大概)?({DAY})(?:{PART})?[才就]?能?(?:回(?:来|(?=[，。 ]|$))(上班)?|(上班)|出院)(?![^，。]*(?:{EVENT}|补))"
+    f"(?:^|[，。 ])(?:[要得]|预计|估计|大概)?({DAY})(?:{PART})?[才就]?能?(?:回(?:来|(?=[，。 ]|$))(上班)?|(上班|返岗|归队|复工)|出院)(?![^，。]*(?:{EVENT}|补))"
 )
 _AWAY_UNTIL = phrase(f"(?:出差|休假?|培训|住院|外地)到({DAY})")
 _ALL_BUT = phrase(f"除了?{DAY}")
@@ -142,7 +150,11 @@ def _only_that_day(said: Said) -> dict[str, date | None] | None:
 
 def _where_it_is_asked(said: Said) -> Said:
     """昨晚吃坏了，今天请假: of several days the one in the clause that asks, unless one stands with the session."""
-    clauses = [said.part(one) for one in re.split("[，。；！ ]", said.text) if re.search(DAY, one)]
+    each = [said.part(one) for one in re.split("[，。；！ ]", said.text)]
+    on_friday = [one for one in each if asks_leave(one) and (event := one.event()) and event.on_friday]
+    if on_friday and said.glance(Tense.FUTURE) == said.today:
+        return on_friday[0]  # 我妈今天手术，周五的学习来不了了
+    clauses = [one for one in each if one.first(DAY) is not None]
     asking = [one for one in clauses if asks_leave(one)]
     return asking[0] if asking and not said.has(_THAT_DAYS_SESSION) else said
 

@@ -1,0 +1,52 @@
+"""What would be written without a card is held against its words once more [decision 51] [decision 53]."""
+
+from bot import wording
+from bot.conversation.completing import INSTEAD
+from bot.conversation.leave_again import REPLACES
+from bot.conversation.router import Message
+from bot.conversation.which_problem import people_named
+from bot.language.choice.offering import CARDS
+from bot.language.context import plain_deed, plain_word
+from bot.language.context.wavering import LOOKED_AT, Wavers, framed, wavers
+from bot.language.intents import WRITES, Intent, Reading
+from bot.language.marking.said import Said
+from bot.language.text.normalise import clean
+
+LEFT_AS_IT_IS = {
+    Wavers.NOT_WANTED: "好的，没有办，还是原来那样。",
+    Wavers.NOT_DONE: wording.NOT_DONE_YET,
+    Wavers.NOT_YET: "好的，先不办，它还在待办里。定下来再告诉我。",
+}
+_AT_ONCE = (WRITES - CARDS) | plain_word.MUST_BE_PLAIN
+_BY_ITS_MARKS = LOOKED_AT | plain_word.MUST_BE_PLAIN | plain_deed.DEEDS
+BARE = 3
+"""签到, 撤销: so few characters hold nothing but the deed."""
+
+
+def doubt(message: Message) -> Wavers | None:
+    """None where it is plainly meant. Of several matters it is not known which is taken back."""
+    if message.confirmed or message.tap is not None or message.intent not in _AT_ONCE:
+        return None
+    words = clean(message.text)
+    found = framed(words, message.intent)
+    if found is not None:
+        return found if message.alone else Wavers.UNSURE
+    is_bare = len(words) <= BARE and message.intent in (Intent.CHECK_IN, Intent.REVOKE)
+    if is_bare or message.intent not in _BY_ITS_MARKS:
+        return None
+    said = message.reader.marked(message.text, message.sender, message.at)
+    found = wavers(said, message.reading) if message.intent in LOOKED_AT else None
+    return found or (None if _is_plain(message, said) else Wavers.UNSURE)
+
+
+def _is_plain(message: Message, said: Said) -> bool:
+    if message.answers:
+        return plain_deed.is_a_plain_answer(said, message.reading)
+    is_a_deed = message.intent in plain_deed.DEEDS and {INSTEAD, REPLACES}.isdisjoint(message.slots)
+    if is_a_deed and not plain_deed.is_plainly_done(said, message.reading, alone=message.alone):
+        return False
+    if message.intent not in plain_word.MUST_BE_PLAIN:
+        return True
+    named = people_named(message) if {"item", "name"}.isdisjoint(message.slots) else []
+    whose = {"name": named[0].name} if len(named) == 1 else {}  # of another branch: the handler finds him
+    return plain_word.is_plain(said, Reading(message.intent, {**message.slots, **whose}), alone=message.alone)

@@ -1,0 +1,159 @@
+"""我老公昨晚自学了一小时; 轮到我跟高翔谈心了; 2号说是整改好了: one's own deeds, held against their words as decisions are [decision 53].
+
+Whatever stands before the word of the deed in its clause tells who did it and whether: every word there must be known.
+Behind it come topics and reasons, in any words.
+"""
+
+import re
+from dataclasses import dataclass
+
+from bot.language.intents import Intent, Reading
+from bot.language.marking import away
+from bot.language.marking.marks import BRANCH, DAY, EVENT, ITEM, LENGTH, NAME, NUMBER, PART, PERIOD, TIME
+from bot.language.marking.said import Said
+from bot.language.phrase import phrase
+
+_CLAUSE = phrase("[^，。；：！？…~\n ]+")
+_NO_WORD = phrase(r"[^\w\ue000-\uf8ff]|\[[^]]{1,4}\]")
+_WHEN = f"[早晚夜][上里]?|{DAY}|{PART}|{TIME}|{LENGTH}|{EVENT}|{NUMBER}[个次回场]?"
+_LITTLE = (
+    "(?:帮|给|替)?(?:我|俺|本人|咱|额|偶)(?:自己|个人)?|自己|同志|刚[才刚]?|已经?|登记|[登记补]上?|麻烦|请|一?下子?|[这那上][个次回场天]?|[今本昨]|抽空|利用|时间|左右|大概"
+    "|[也又都就还个次]|[的了过啊呀哈吧呢嘛啦咯哦噢嗯哒咗儿好]"
+)
+_AT = "在?(?:家里?|办公室|单位|宿舍|路上|车上|高铁上|网上|线上|手机上|学习强国上?)"
+
+
+@dataclass(frozen=True, slots=True)
+class Wording:
+    """`behind` is None where anything may follow the deed in its clause."""
+
+    deed: re.Pattern[str]
+    before: re.Pattern[str]
+    behind: re.Pattern[str] | None = None
+
+
+def _known(*words: str) -> re.Pattern[str]:
+    return phrase("|".join((*words, _WHEN, _LITTLE)))
+
+
+_THAT_ONE = "^[^不没别再]{2,12}那[个条项](?:问题)?"
+_DONE = f"{_THAT_ONE}|整改?|业已|按要求|解决|材料|问题|那[条项]|提交|上报|报|交|验收|销号|申请|完成|完毕|到位|落实|搞定|[改弄补做搞换]|再|[好完齐]|全部?|我们|支部|可以|上去|掉|和|跟"
+_TERM = f"{_THAT_ONE}|得|恳|申请|延期|延长?|缓|宽限|推迟|[到至]|整改|问题|那[条项]|想|要|需要?|再|给|我们|支部|能不能|能否|可以|吗|前|{PERIOD}|底"
+_WORDINGS = {
+    Intent.LOG_STUDY: Wording(
+        phrase(f"自学|[学看读听]|参加|去了|{EVENT}"),
+        _known(_AT, PERIOD, "打卡|报|[把去]|认真|一起|集中|跟着?|全程"),
+    ),
+    Intent.MAKE_UP: Wording(
+        phrase("补|还上|自学|[看学](?:完|了|过)"),
+        _known(
+            _AT,
+            PERIOD,
+            NAME,
+            "请假|^.{2,8}那[次个回]|趁|是|耽误|出差|值班|开庭|[落缺欠漏误拉]下?|自学|现|终于|没[去来到上]成?|课|把|视频|材料|回放|内容|那节|上次",
+        ),
+    ),
+    Intent.LOG_TALK: Wording(
+        phrase("谈|聊|唠|交[流心]|沟通"),
+        _known(NAME, _AT, "[跟和与找同约、]|分别|单独|各|开展|进行|做|位|[他她]们?|俩"),
+        _known(
+            NAME, "[谈聊唠]|[心话天嗑]|一?会儿?|完|对象|是|[跟和与、]|思想|交心|沟通|交流|一?[次个]|各|多"
+        ),
+    ),
+    Intent.SUBMIT_ITEM: Wording(
+        phrase(f"[改弄补做搞]?[好完齐]|到位|落实|搞定|[交报]|已|解决|{ITEM}了"),
+        _known(ITEM, BRANCH, _DONE),
+        _known(ITEM, _DONE),
+    ),
+    Intent.EXTEND_ITEM: Wording(phrase("[延缓]|宽限|推迟"), _known(ITEM, _TERM), _known(ITEM, _TERM)),
+    Intent.REVOKE: Wording(
+        phrase("撤|删|取消|作废|不[请算要用]|销假|去掉|错了|能[来去]"),
+        _known(
+            NAME,
+            PERIOD,
+            "[条笔张]|假|签到|补学|自学|谈[心话]+|记录|把|最后|前面|[发说弄搞点按写]|不对|算了|快|先|之前|销",
+        ),
+    ),
+}
+_STUDIES = (Intent.LOG_STUDY, Intent.MAKE_UP)
+_IS_OVER = phrase("(?<![下吃])[了过完](?![班饭])|已|补[上齐好咧]|算补|[登记]")
+_WHEN_OR_WHERE = phrase(f"{DAY}|{PART}|{PERIOD}|[在把]|^.{{0,3}}[上路]")
+_WHAT_LACKS = phrase("[缺少补差]|没(?!问题|事)|不[全齐清符对够]|重新|照片|签[字名到]|记录|材料|原件")
+_OF_ANOTHER_DEED = phrase("补|学了|谈|到了|自学")
+_OF_ANOTHER = phrase("那[个条]|上[次回]")
+_ASKS = phrase(f"{away.LEAVE}|请[^，。 ]{{0,8}}假|[来去到加学席][不没]|赶不|不(?:能|来|去)")
+_WHO_ELSE = phrase(
+    f"(?P<who>[^{DAY[1:-1]}{EVENT[1:-1]}{PART[1:-1]}{PERIOD[1:-1]}]*)(?:{DAY}|{PERIOD}|{EVENT}|{PART})"
+)
+_NOBODY_ELSE = _known(
+    NAME,
+    "[跟和]我[说讲]|[从自因为想要得需跟和、替帮给代]|这段时间|期间|中间|当[日天]|支部|所有|不好意思|抱歉|报告|书记|组长|领导|另外|所以|估计|可能|应该|恐怕|但是?|还有|对了|申请",
+)
+_LEAVES_DOUBT = {
+    Intent.SUBMIT_ITEM: phrase(
+        f"没(?!问题|毛病|错)|(?<![了，])不(?![少错])|还[是差]|[等压]|先|[^再]{{4}}再[报交](?!一|{NUMBER})|一[块起]儿?[报交]|结果|才怪"
+    ),
+    Intent.LOG_STUDY: phrase("(?:陪|辅导|教|带)着?(?:孩子|娃|儿子|女儿|孙)|以为"),
+    Intent.MAKE_UP: phrase("分之|差[个一]|一半|以为|别人|他们"),
+    Intent.LOG_TALK: phrase("结果|没[谈聊]成"),
+    Intent.CHECK_IN: phrase(PERIOD),
+}
+DEEDS = frozenset({*_WORDINGS, *_LEAVES_DOUBT, Intent.LEAVE})
+
+
+def is_plainly_done(said: Said, one: Reading, *, alone: bool) -> bool:
+    """Whether it may be written without a card; `alone` where it is the only one of its kind."""
+    clauses = _CLAUSE.findall(said.text)
+    if one.intent is Intent.LEAVE:
+        return not alone or _is_a_plain_leave(said, clauses, one)
+    if one.intent in _LEAVES_DOUBT and said.has(_LEAVES_DOUBT[one.intent]):
+        return False
+    wording = _WORDINGS.get(one.intent)
+    if wording is None:
+        return True
+    is_over = one.intent in _STUDIES and _IS_OVER.search(said.words) is not None
+    holding = [each for each in clauses if _says_only_that(each, wording, is_over=is_over)]
+    if one.intent is Intent.EXTEND_ITEM and {"days", "until"} & set(one.slots):
+        return bool(holding) and any(_is_a_term(each) for each in clauses)
+    return bool(holding)
+
+
+def is_a_plain_answer(said: Said, one: Reading) -> bool:
+    """To how long: 一周, and no 一周肯定不够. To what lacks: 缺签字, and no 得了，放他们一马."""
+    if one.intent is Intent.EXTEND_ITEM and re.search(f"{LENGTH}|{DAY}|{PERIOD}", said.text):
+        return any(map(_is_a_term, _CLAUSE.findall(said.text))) and not _OF_ANOTHER.search(said.words)
+    return one.intent is not Intent.RETURN_ITEM or _WHAT_LACKS.search(said.words) is not None
+
+
+def _is_a_term(clause: str) -> bool:
+    before = _WORDINGS[Intent.EXTEND_ITEM].before
+    return re.search(f"{LENGTH}|{DAY}|{PERIOD}", clause) is not None and _is_known(clause, before)
+
+
+def _says_only_that(clause: str, wording: Wording, *, is_over: bool) -> bool:
+    """Of what `is_over`, only who did it is in doubt, and he stands before the time and the place."""
+    found = wording.deed.search(clause)
+    before = clause[: found.start()] if found else ""
+    if found is None or not _is_known(_WHEN_OR_WHERE.split(before)[0] if is_over else before, wording.before):
+        return False
+    return wording.behind is None or _is_known(clause[found.start() :], wording.behind)
+
+
+def _is_known(words: str, known: re.Pattern[str]) -> bool:
+    return not _NO_WORD.sub("", known.sub("", words))
+
+
+def _is_a_plain_leave(said: Said, clauses: list[str], one: Reading) -> bool:
+    """Nobody else stands before its day, and no day is named that it leaves out."""
+    asking = next((each for each in clauses if _ASKS.search(each)), "")
+    before = _WHO_ELSE.match(asking)
+    if before is not None and not _ASKS.search(before["who"]) and not _is_known(before["who"], _NOBODY_ELSE):
+        return False
+    lasts = re.search(LENGTH, said.text.replace(asking, "")) and not re.search(LENGTH, asking)
+    if "from" in one.slots and lasts and re.search(DAY, asking) and len(re.findall(DAY, said.text)) == 1:
+        return False  # 明天请假，孩子要打3天针
+    if "date" in one.slots and re.search(DAY, asking) and "都" not in asking:
+        return True
+    its_words = "".join(each for each in clauses if each == asking or not _OF_ANOTHER_DEED.search(each))
+    days = {said.marks.plain(mark) for mark in re.findall(f"{DAY}|{PERIOD}", its_words)}
+    return len(days) <= (2 if "from" in one.slots else 1)
