@@ -81,7 +81,9 @@ _WHEN_OR_WHERE = phrase(f"{DAY}|{PART}|{PERIOD}|[在把]|^.{{0,3}}[上路]")
 _WHAT_LACKS = phrase("[缺少补差]|没(?!问题|事)|不[全齐清符对够]|重新|照片|签[字名到]|记录|材料|原件")
 _OF_ANOTHER_DEED = phrase("补|学了|谈|到了|自学")
 _OF_ANOTHER = phrase("那[个条]|上[次回]")
-_ASKS = phrase(f"{away.LEAVE}|请[^，。 ]{{0,8}}假|[来去到加学席][不没]|赶不|不(?:能|来|去)")
+_ASKS = phrase(
+    f"{away.LEAVE}|请[^，。 ]{{0,8}}假|[来去到加学席][不没]|赶不|不(?:能|来|去|参加)|(?<![年病婚产休事])假|缺席|[没冇]办?法|请掉"
+)
 _WHO_ELSE = phrase(
     f"(?P<who>[^{DAY[1:-1]}{EVENT[1:-1]}{PART[1:-1]}{PERIOD[1:-1]}]*)(?:{DAY}|{PERIOD}|{EVENT}|{PART})"
 )
@@ -95,7 +97,7 @@ _LEAVES_DOUBT = {
     ),
     Intent.LOG_STUDY: phrase("(?:陪|辅导|教|带)着?(?:孩子|娃|儿子|女儿|孙)|以为"),
     Intent.MAKE_UP: phrase("分之|差[个一]|一半|以为|别人|他们"),
-    Intent.LOG_TALK: phrase("结果|没[谈聊]成"),
+    Intent.LOG_TALK: phrase("结果|没[谈聊]成|不在|没[找见碰]|本来"),
     Intent.CHECK_IN: phrase(PERIOD),
 }
 DEEDS = frozenset({*_WORDINGS, *_LEAVES_DOUBT, Intent.LEAVE})
@@ -143,9 +145,33 @@ def _is_known(words: str, known: re.Pattern[str]) -> bool:
     return not _NO_WORD.sub("", known.sub("", words))
 
 
+_OF_A_PART = phrase("上午|早上|明早|晚上")
+_IS_ONLY_LATE = phrase("[晚迟]点?到|半段|提前.{0,6}走|早退|(?:分钟|小时)的?假")
+_MAY_COME = phrase(f"照常|尽量|争取|能|参加|[来赶回]|去(?:支部)?{EVENT}")
+_STAYS_AWAY = phrase("[假不没缺]|冲突|撞")
+
+
+def _may_be_of_something_else(asking: str, clauses: list[str]) -> bool:
+    """明天的调解我去不了，要去支部学习; 学习我尽量赶: no leave is asked for, or the session is named apart from it."""
+    of_the_session = [each for each in clauses if re.search(EVENT, each)]
+    last = of_the_session[-1] if of_the_session else ""
+    if not asking:
+        return bool(last) or any(map(_MAY_COME.search, clauses))
+    is_of_that_day = not (re.search(DAY, last) and re.search(DAY, asking))
+    if last != asking and is_of_that_day and _MAY_COME.search(last) and not _STAYS_AWAY.search(last):
+        return True
+    cannot = _ASKS.search(asking) if "假" not in asking and not of_the_session else None
+    return (
+        cannot is not None and "的" in asking[: cannot.start()] and "会" not in asking[: cannot.start()][-3:]
+    )
+
+
 def _is_a_plain_leave(said: Said, clauses: list[str], one: Reading) -> bool:
     """Nobody else stands before its day, and no day is named that it leaves out."""
     asking = next((each for each in clauses if _ASKS.search(each)), "")
+    of_a_part = _OF_A_PART.search(said.marks.plain(asking)) and not re.search(EVENT, asking)
+    if of_a_part or _IS_ONLY_LATE.search(said.words) or _may_be_of_something_else(asking, clauses):
+        return False
     before = _WHO_ELSE.match(asking)
     if before is not None and not _ASKS.search(before["who"]) and not _is_known(before["who"], _NOBODY_ELSE):
         return False

@@ -41,6 +41,7 @@ _A_NUMBER = phrase(
 )
 _WHAT_LACKS = phrase("[缺少补]|没有?(?![用必])|不[全齐清符对]|重新")
 _ON_CONDITION = phrase("(?:^|[，。； ])(?:但是?|不过|可是)[^，。]*先|等我|再[核问看查想]|先[问核看查]")
+_NOT_THAT_DAY = phrase(f"不(?!对|是)|太|[没别]|{PERIOD}|底")
 _SETS_A_TERM = phrase(
     f"{LENGTH}|{PERIOD}|星期|礼拜|跨年|不[能得许]|减半|一半|太[长久]|只给|最多|[前内](?:必须|要|得|完成|改)"
 )
@@ -57,7 +58,7 @@ def is_plain(said: Said, one: Reading, *, alone: bool) -> bool:
     if of_more_time and "days" not in one.slots and said.has(_SETS_A_TERM):
         return False
     if "until" in one.slots and gives_time(said):
-        return True
+        return not said.has(_NOT_THAT_DAY)
     own = _own(one)
     if one.intent in _GRANTS and alone and said.has(_ON_CONDITION) and not _names_another(said, one):
         return False

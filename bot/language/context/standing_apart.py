@@ -225,7 +225,7 @@ def is_plain(readings: Sequence[Reading], first: Snippet) -> bool:
 
 _RULED_ON = {
     Sort.LEAVE: phrase("假|[批准]|同意"),
-    Sort.VERIFICATION: phrase("[过销退驳行中成]|打回|合格|可以|验收|那[条个]|整改(?!$)"),
+    Sort.VERIFICATION: phrase("[过销退驳行中成]|打回|合格|可以|验收|号没问题|那[条个]|整改(?!$)"),
 }
 
 

@@ -6,7 +6,7 @@ from datetime import date
 
 from bot.language.intents import Intent, Reading, Values
 from bot.language.marking.days import Day, Tense
-from bot.language.marking.items import as_items, items
+from bot.language.marking.items import as_days, as_items, items
 from bot.language.marking.marks import DAY, ITEM, LENGTH, NAME, NUMBER, PERIOD
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
@@ -79,6 +79,8 @@ _ALL = phrase("全部|所有|都|一起|一并|全[批准同]")
 
 
 _WHOSE = phrase(f"{NAME}(?=的?(?:请?假|补学)|的[准批]了，)")
+_HIS_DAY = phrase(f"^{NAME}(?:{DAY}|{ITEM})")
+"""孙涛25号那个: a problem is not called by a person and a number."""
 _OF_MORE_TIME = phrase("^[^假]*延[^假]*$")
 _OF_LEAVE = phrase("假")
 _ON_CONDITION = phrase(
@@ -96,6 +98,8 @@ def decision(said: Said, intent: Intent) -> list[Reading]:
         "", said.up_to(_OF_LEAVE).words
     )  # 假同意了，回来补学: what follows is a condition
     what = next((code for code, words in _WHAT if words.search(of_it)), None)
+    if what is None and said.has(_HIS_DAY):
+        what, said = "leave", as_days(said)
     wanted = (
         items(as_items(said) if what or _OF_MORE_TIME.search(said.source) else said)
         if what in (None, "extension")
