@@ -76,6 +76,21 @@ def put_right(message: Message, understanding: Understanding, said: Said, work: 
     )
 
 
+def for_another_person(message: Message, said: Said, work: Work) -> Understanding | None:
+    """不是祁佳，是郑一帆, of the leave that he has just asked for her: one card withdraws it and asks for him."""
+    may_be = len(said.known()) == 2 and said.says(Cue.PUTS_RIGHT) and not said.asks and not said.names_a_day()
+    own = work.own.last(message.sender.account, message.at - JUST) if may_be else None
+    one = own.leave if own is not None else None
+    meant = said.part(without_old_values(said.text)).known()
+    wrong = next((who for who in said.known() if one is not None and who.account == one.account), None)
+    if one is None or wrong is None or len(meant) != 1 or meant == [wrong] or wrong == message.sender:
+        return None
+    days = {"date": one.start} if one.start == one.end else {"from": one.start, "to": one.end}
+    withdrawn = reading(Intent.REVOKE, what="his_leave", name=wrong.name, **{REPLACES: one.id})
+    asked = reading(Intent.LEAVE, **days, event=one.event, reason=one.reason, name=meant[0].name)
+    return Understanding((withdrawn, shown_first(asked)))
+
+
 def with_another_reason(message: Message, said: Said, work: Work) -> Understanding | None:
     """冯帆是病假，不是公务: of the one leave to come that the speaker has asked for, and of no meeting's record."""
     put_right = said.says(Cue.WHY_ANY_REASON) or (said.says(Cue.REASON_PUT_RIGHT) and not said.asks)

@@ -20,6 +20,7 @@ from bot.conversation.held_together import of_them_all
 from bot.conversation.just_planned import after_a_plan, of_a_plan
 from bot.conversation.just_said import JUST, of_the_last, one_more
 from bot.conversation.leave_again import (
+    for_another_person,
     of_the_leave_ahead,
     put_right,
     restored,
@@ -153,6 +154,7 @@ _TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     problem_named.no_day,
     lambda message, alone, said, work: for_the_next(message, alone, said, work) if alone.readings else None,
     for_others,
+    _however_read(for_another_person),
     _however_read(with_another_reason),
     _however_read(with_another_day),
     studied_otherwise,
