@@ -26,6 +26,8 @@ def second_thought(message: Message, alone: Understanding, question: Pending, wo
     step = waits.readings[0]
     if question.shown or message.tap or step.intent not in _OF_ONE_PROBLEM or "item" not in step.slots:
         return None
+    if waits.choices:
+        return None  # it was asked which: a number is the answer
     said = message.reader.marked(message.text, message.sender, message.at)
     passes = Reading(Intent.VERIFY_ITEM, {"item": step.slots["item"]})
     other = _another(message, said, step, work)

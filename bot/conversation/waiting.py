@@ -52,8 +52,14 @@ def propose(message: Message, work: Work, proposed: Sequence[tuple[Reading, Prop
             note="；".join(remarks),
             buttons=_yes_and_no(token),
         ),
-        aside=f"收到“{title}”，内容已私信您，请在与我的单聊里确认。",
+        aside=f"收到{_for_all_to_read(message, title)}，内容已私信您，请在与我的单聊里确认。",
     )
+
+
+def _for_all_to_read(message: Message, title: str) -> str:
+    """崔永红请假 would tell a whole group whose it is."""
+    names_one = message.address.chat and any(one.name in title for one in message.roster.people)
+    return "" if names_one else f"“{title}”"
 
 
 def _yes_and_no(token: str) -> tuple[Button, ...]:
