@@ -3,7 +3,8 @@
 import re
 
 from bot.language.intents import Intent, Reading
-from bot.language.marking.marks import DAY, EVENT, ITEM, NAME, NUMBER, PART
+from bot.language.marking.days import Tense
+from bot.language.marking.marks import DAY, EVENT, ITEM, LENGTH, NAME, NUMBER, PART
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
@@ -49,3 +50,23 @@ def without_what_is_still_to_do(said: Said, found: list[Reading]) -> list[Readin
 def _is_away_before_it(said: Said) -> bool:
     """明天上午请假去医院，下午学习能来: that leave is from his work."""
     return said.has(_COMES) and len(re.findall(EVENT, said.text)) < 2 and len(re.findall(DAY, said.text)) < 2
+
+
+_HAS_TALKED = phrase(
+    f"(?:[谈聊]|交流|沟通)[^，。]{{0,3}}[了过完]|(?<!约)(?<!好)了[^，。]{{0,4}}[谈聊]|[登记]|{LENGTH}"
+)
+_HAS_STUDIED = phrase("[了过完已登记昨]")
+_NOT_TALKED = phrase("约|打算|准备|要[找跟和]|不在|没在|没(?:找到|见[到着]|谈|碰[到上])")
+_LATER_TODAY = {"下午": 12, "晚上": 17, "今晚": 17, "下班": 16}
+
+
+def is_still_ahead(said: Said, one: Reading) -> bool:
+    """下午找肖浩然谈心, said in the morning; 昨天找他谈话他不在."""
+    is_a_talk = one.intent is Intent.LOG_TALK
+    if said.has(_HAS_TALKED) if is_a_talk else _HAS_STUDIED.search(said.source):
+        return False
+    is_of_today = said.glance(Tense.PAST) in (None, said.today) or "今晚" in said.words
+    is_ahead = is_of_today and any(
+        part in said.words and said.at.hour < hour for part, hour in _LATER_TODAY.items()
+    )
+    return is_ahead or (is_a_talk and said.has(_NOT_TALKED))

@@ -7,14 +7,13 @@ Behind it come topics and reasons, in any words.
 import re
 from dataclasses import dataclass
 
+from bot.language.context.plainly import CLAUSE, WHAT_LACKS, is_known
 from bot.language.intents import Intent, Reading
 from bot.language.marking import away
 from bot.language.marking.marks import BRANCH, DAY, EVENT, ITEM, LENGTH, NAME, NUMBER, PART, PERIOD, TIME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
-_CLAUSE = phrase("[^，。；：！？…~\n ]+")
-_NO_WORD = phrase(r"[^\w\ue000-\uf8ff]|\[[^]]{1,4}\]")
 _WHEN = f"[早晚夜][上里]?|{DAY}|{PART}|{TIME}|{LENGTH}|{EVENT}|{NUMBER}[个次回场]?"
 _LITTLE = (
     "(?:帮|给|替)?(?:我|俺|本人|咱|额|偶)(?:自己|个人)?|自己|同志|刚[才刚]?|已经?|登记|[登记补]上?|麻烦|请|一?下子?|[这那上][个次回场天]?|[今本昨]|抽空|利用|时间|左右|大概"
@@ -78,7 +77,7 @@ _WORDINGS = {
 _STUDIES = (Intent.LOG_STUDY, Intent.MAKE_UP)
 _IS_OVER = phrase("(?<![下吃])[了过完](?![班饭])|已|补[上齐好咧]|算补|[登记]")
 _WHEN_OR_WHERE = phrase(f"{DAY}|{PART}|{PERIOD}|[在把]|^.{{0,3}}[上路]")
-_WHAT_LACKS = phrase("[缺少补差]|没(?!问题|事)|不[全齐清符对够]|重新|照片|签[字名到]|记录|材料|原件")
+_WHAT_LACKS = phrase(f"{WHAT_LACKS}|照片|签[字名到]|记录|材料|原件")
 _OF_ANOTHER_DEED = phrase("补|学了|谈|到了|自学")
 _OF_ANOTHER = phrase("那[个条]|上[次回]")
 _ASKS = phrase(
@@ -105,7 +104,7 @@ DEEDS = frozenset({*_WORDINGS, *_LEAVES_DOUBT, Intent.LEAVE})
 
 def is_plainly_done(said: Said, one: Reading, *, alone: bool) -> bool:
     """Whether it may be written without a card; `alone` where it is the only one of its kind."""
-    clauses = _CLAUSE.findall(said.text)
+    clauses = _clauses(said)
     if one.intent is Intent.LEAVE:
         return not alone or _is_a_plain_leave(said, clauses, one)
     if one.intent in _LEAVES_DOUBT and said.has(_LEAVES_DOUBT[one.intent]):
@@ -123,26 +122,27 @@ def is_plainly_done(said: Said, one: Reading, *, alone: bool) -> bool:
 def is_a_plain_answer(said: Said, one: Reading) -> bool:
     """To how long: 一周, and no 一周肯定不够. To what lacks: 缺签字, and no 得了，放他们一马."""
     if one.intent is Intent.EXTEND_ITEM and re.search(f"{LENGTH}|{DAY}|{PERIOD}", said.text):
-        return any(map(_is_a_term, _CLAUSE.findall(said.text))) and not _OF_ANOTHER.search(said.words)
+        return any(map(_is_a_term, _clauses(said))) and not _OF_ANOTHER.search(said.words)
     return one.intent is not Intent.RETURN_ITEM or _WHAT_LACKS.search(said.words) is not None
+
+
+def _clauses(said: Said) -> list[str]:
+    """自学：…: behind a colon comes the topic."""
+    return CLAUSE.findall(said.text.replace("：", "，"))
 
 
 def _is_a_term(clause: str) -> bool:
     before = _WORDINGS[Intent.EXTEND_ITEM].before
-    return re.search(f"{LENGTH}|{DAY}|{PERIOD}", clause) is not None and _is_known(clause, before)
+    return re.search(f"{LENGTH}|{DAY}|{PERIOD}", clause) is not None and is_known(clause, before)
 
 
 def _says_only_that(clause: str, wording: Wording, *, is_over: bool) -> bool:
     """Of what `is_over`, only who did it is in doubt, and he stands before the time and the place."""
     found = wording.deed.search(clause)
     before = clause[: found.start()] if found else ""
-    if found is None or not _is_known(_WHEN_OR_WHERE.split(before)[0] if is_over else before, wording.before):
+    if found is None or not is_known(_WHEN_OR_WHERE.split(before)[0] if is_over else before, wording.before):
         return False
-    return wording.behind is None or _is_known(clause[found.start() :], wording.behind)
-
-
-def _is_known(words: str, known: re.Pattern[str]) -> bool:
-    return not _NO_WORD.sub("", known.sub("", words))
+    return wording.behind is None or is_known(clause[found.start() :], wording.behind)
 
 
 _OF_A_PART = phrase("上午|早上|明早|晚上")
@@ -173,7 +173,7 @@ def _is_a_plain_leave(said: Said, clauses: list[str], one: Reading) -> bool:
     if of_a_part or _IS_ONLY_LATE.search(said.words) or _may_be_of_something_else(asking, clauses):
         return False
     before = _WHO_ELSE.match(asking)
-    if before is not None and not _ASKS.search(before["who"]) and not _is_known(before["who"], _NOBODY_ELSE):
+    if before is not None and not _ASKS.search(before["who"]) and not is_known(before["who"], _NOBODY_ELSE):
         return False
     lasts = re.search(LENGTH, said.text.replace(asking, "")) and not re.search(LENGTH, asking)
     if "from" in one.slots and lasts and re.search(DAY, asking) and len(re.findall(DAY, said.text)) == 1:

@@ -6,6 +6,7 @@ Every word of that clause must be known, and it must be of the one thing that is
 
 from collections.abc import Iterator
 
+from bot.language.context.plainly import CLAUSE, WHAT_LACKS, is_known
 from bot.language.context.verdicts import gives_time
 from bot.language.intents import Intent, Reading
 from bot.language.marking.marks import BRANCH, DAY, EVENT, ITEM, LENGTH, NAME, NUMBER, PART, PERIOD
@@ -34,12 +35,10 @@ _HAS_ASKED = f"{NAME}(?=(?:同志)?(?:[的那提申交报]|[他她]们))"
 _OF_A_PROBLEM = phrase(f"{_HAS_ASKED}|[到至](?:{DAY}|{PERIOD})|{_OF_ANY}|{_WHEN}(?![去再])")
 _OF_A_LEAVE = phrase(f"{NAME}|{_WHEN}|{_OF_ANY}")
 _SAYS = {True: phrase(_YES), False: phrase(_NO)}
-_CLAUSE = phrase("[^，。；！？…~\n ]+")
-_NO_WORD = phrase(r"[^\w\ue000-\uf8ff]|\[[^]]{1,4}\]")
 _A_NUMBER = phrase(
     rf"(?<![\d月到至{CHINESE}])第?(\d{{1,4}}|[{CHINESE}]{{1,3}})(?:号(?![之以]?前|那天)|(?<!这一)(?<!那一)(?<!后一)[条项])"
 )
-_WHAT_LACKS = phrase("[缺少补]|没有?(?![用必])|不[全齐清符对]|重新")
+_WHAT_LACKS = phrase(WHAT_LACKS)
 _ON_CONDITION = phrase("(?:^|[，。； ])(?:但是?|不过|可是)[^，。]*先|等我|再[核问看查想]|先[问核看查]")
 _NOT_THAT_DAY = phrase(f"不(?!对|是)|太|[没别]|{PERIOD}|底")
 _SETS_A_TERM = phrase(
@@ -110,7 +109,7 @@ def _own(one: Reading) -> str | None:
 def _with_subjects(said: Said, *, of_a_problem: bool) -> Iterator[tuple[str, set[str]]]:
     """A clause that names nothing is of what was named last."""
     named: set[str] = set()
-    for clause in _CLAUSE.findall(said.text):
+    for clause in CLAUSE.findall(said.text):
         part = said.part(clause)
         if of_a_problem:
             listed = {str(number) for value in part.values(ITEM) for number in value}
@@ -127,7 +126,6 @@ def _says_only(grants: bool, clause: str, one: Reading) -> bool:
     if found is None:
         return False
     has_its_reason = not grants and _WHAT_LACKS.search(clause, found.end())
-    rest = known.sub(
-        "", clause[: found.start()] if has_its_reason else clause if grants else _SAYS[False].sub("", clause)
-    )
-    return not _NO_WORD.sub("", rest)
+    if has_its_reason:
+        return is_known(clause[: found.start()], known)
+    return is_known(clause if grants else _SAYS[False].sub("", clause), known)

@@ -6,10 +6,10 @@ Others are told of a decision at once, so the last look before it is written is 
 import re
 from enum import Enum, auto
 
+from bot.language.choice.still_to_do import is_still_ahead
 from bot.language.intents import Intent, Reading
 from bot.language.marking import mood
-from bot.language.marking.days import Tense
-from bot.language.marking.marks import BRANCH, DAY, ITEM, LENGTH, NAME, NUMBER
+from bot.language.marking.marks import BRANCH, DAY, ITEM, NAME, NUMBER
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
@@ -83,7 +83,7 @@ _NOT_NOW = phrase(
 def wavers(said: Said, one: Reading) -> Wavers | None:
     """None where nothing speaks against it."""
     if one.intent in _DEEDS:
-        return _is_still_ahead(said, one)
+        return Wavers.NOT_DONE if is_still_ahead(said, one) else None
     its_word, clauses = _ITS_WORD[one.intent], _CLAUSE.findall(said.text)
     holding = [each for each in clauses if its_word.search(said.plain(each))]
     if _GIVES_UP.search(said.words) or (holding and all(_DENIED.search(each) for each in holding)):
@@ -98,26 +98,6 @@ def wavers(said: Said, one: Reading) -> Wavers | None:
     in_doubt = bool(holding) and all(_HEDGED.search(each) or _asks(each, one) for each in holding)
     is_apart = bool(its_own) and set(its_own).isdisjoint(holding) and before_the_name(said) is not None
     return Wavers.UNSURE if is_put_off or in_doubt or is_apart else None
-
-
-_HAS_TALKED = phrase(
-    f"(?:[谈聊]|交流|沟通)[^，。]{{0,3}}[了过完]|(?<!约)(?<!好)了[^，。]{{0,4}}[谈聊]|[登记]|{LENGTH}"
-)
-_HAS_STUDIED = phrase("[了过完已登记昨]")
-_NOT_TALKED = phrase("约|打算|准备|要[找跟和]|不在|没在|没(?:找到|见[到着]|谈|碰[到上])")
-_LATER_TODAY = {"下午": 12, "晚上": 17, "今晚": 17, "下班": 16}
-
-
-def _is_still_ahead(said: Said, one: Reading) -> Wavers | None:
-    """下午找肖浩然谈心, said in the morning; 昨天找他谈话他不在."""
-    is_a_talk = one.intent is Intent.LOG_TALK
-    if said.has(_HAS_TALKED) if is_a_talk else _HAS_STUDIED.search(said.source):
-        return None
-    is_of_today = said.glance(Tense.PAST) in (None, said.today) or "今晚" in said.words
-    is_ahead = is_of_today and any(
-        part in said.words and said.at.hour < hour for part, hour in _LATER_TODAY.items()
-    )
-    return Wavers.NOT_DONE if is_ahead or (is_a_talk and said.has(_NOT_TALKED)) else None
 
 
 _NAMED_NEXT = phrase(

@@ -12,6 +12,7 @@ from bot.language.marking.marks import BRANCH, DAY, EVENT, NAME, NUMBER, PERIOD
 from bot.language.marking.numbers import small
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
+from bot.language.slots.duties import time_looked_back_on
 from bot.language.slots.nudging import POST, WORDS, addressed_post, as_a_notice
 
 DETAILS = {
@@ -47,10 +48,6 @@ def is_office(words: str) -> bool:
     return words.endswith(("书记", "委员", "组长"))
 
 
-_BY_A_DAY = phrase(f"(?<!{DAY}){DAY}[之以]?前")
-"""A term, and not the time that is meant."""
-
-
 def _named(said: Said) -> Slots:
     people = [
         one.person.name for one in said.values(NAME) if one.person is not None and not is_office(one.words)
@@ -62,7 +59,7 @@ def _named(said: Said) -> Slots:
         "branches": [one for one in said.values(BRANCH) if one not in (ALL, OWN)] or None,
         "event": said.event_code(),
         "group": said.group(),
-        "period": said.part(_BY_A_DAY.sub("", said.text)).span(Tense.PAST),
+        "period": time_looked_back_on(said),
         "names": people or None,
     }
 

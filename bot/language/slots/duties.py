@@ -50,10 +50,15 @@ def asks_of_branches(words: str) -> bool:
 _BY_THEN = phrase(f"(?<!{DAY}){DAY}[之以]?前")
 
 
+def time_looked_back_on(said: Said) -> dict[str, str] | None:
+    """31号前还有没登的吗: a term is not the time that is meant."""
+    return said.part(_BY_THEN.sub("", said.text)).span(Tense.PAST)
+
+
 def time_of(said: Said, duty: str | None) -> dict[str, str] | None:
     """The time that is asked about."""
-    if duty is None:  # 31号前还有没登的吗 asks about all until then
-        return said.part(_BY_THEN.sub("", said.text)).span(Tense.PAST)
+    if duty is None:
+        return time_looked_back_on(said)
     said = said.up_to(dict(DUTIES)[duty])
     return _about_now(said) if duty == "leave" else _until_now(said)
 
