@@ -47,6 +47,7 @@ from bot.language.cards.choosing import offered
 from bot.language.cards.in_its_word import leaves_it_to_us
 from bot.language.choice.offering import CARDS, only_asks
 from bot.language.context import rulings
+from bot.language.context.other_way import other_way
 from bot.language.context.verdicts import gives_time
 from bot.language.exactly.gists import has_gist
 from bot.language.intents import (
@@ -226,10 +227,10 @@ class Dialogue:
         if not message.text or is_of_the_roll(message, waits):
             return None
         said = message.reader.marked(message.text, message.sender, message.at)
-        known = (
-            as_known(message, understanding, said, waits, pending.asked_at, work) if pending.shown else None
-        )
-        if known is not None:
+        if pending.shown and (
+            known := other_way(said, waits)
+            or as_known(message, understanding, said, waits, pending.asked_at, work)
+        ):
             return known
         settled = message.reader.settle(message.text, message.sender, message.at, waits)
         just_shown = bool(pending.shown) and message.at - pending.asked_at <= waiting.JUST

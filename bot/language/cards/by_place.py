@@ -3,7 +3,7 @@
 from collections.abc import Callable, Sequence
 from itertools import pairwise
 
-from bot.language.cards.card_words import struck_out
+from bot.language.cards.card_words import struck_out, with_the_right_words
 from bot.language.cards.filling import filled
 from bot.language.intents import Intent, Reading, Waiting
 from bot.language.marking.numbers import small
@@ -11,12 +11,16 @@ from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.text.likeness import likest_of
 
-_PLACE = phrase("(?:第([一二三四五六1-6])|(最?后|前|头)(?:面那?)?一?)[条个项](?:问题)?(?!月|星期|礼拜|小组)")
+_PLACE = phrase(
+    "(?:第([一二三四五六1-6])|(最?后|前|头)(?:[面头边]那?)?一?)[条个项](?:问题)?(?!月|星期|礼拜|小组)"
+)
 _DROPPED = phrase(
     "[，。 ]*(?:[^，。 ]{1,8}那[个条])?(?:就|先)?(?:不要|去掉|删掉|删了|不记|别记|不算|划掉|算了)[了吧。]*(?:(?<=了)，[^，。第]{2,16}。?)?|^$"
 )
 _DROP_FIRST = phrase("(?:去掉|删掉|划掉|不要)$")
-_WORDED_ANEW = phrase("(?:改[成为]|写成?)：?“([^”]{2,})”。?")
+_WORDED_ANEW = phrase(
+    "(?:[^“”：]{0,10}[，。])?(?:的?(?:内容|描述|问题))?(?:请?[改换][成为]|写成?|应[该当]?[是为写]?)(?:：?“([^”]{2,})”|：([^“”]{4,}?))。?"
+)
 
 
 def place_in(words: str, many: int) -> tuple[int, str, str] | None:
@@ -69,5 +73,7 @@ def _by_its_matter(
 def _changed(card: Reading, words: str, marked: Callable[[str], Said]) -> Reading:
     """改成“四季度党课未开展”, 把“一个礼拜”去掉, 算严重"""
     if anew := _WORDED_ANEW.fullmatch(words):
-        return Reading(card.intent, {**card.slots, "text": anew[1]})
+        return Reading(card.intent, {**card.slots, "text": anew[1] or anew[2]})
+    if put_right := with_the_right_words(marked(words), card.slots.get("text", "")):
+        return Reading(card.intent, {**card.slots, "text": put_right})
     return next(iter(struck_out(words, Waiting((card,)))), None) or filled(marked(words), card)

@@ -127,6 +127,8 @@ _REWORDED = {
 def new_words(said: Said, slot: str) -> Values:
     """理由换一下，写成…: free words that are put right by their name."""
     found = _REWORDED[slot].search(said.source)
+    if found is not None and slot != "topic" and said.source[: found.start(1)].endswith("："):
+        return {slot: without_numbers(said.plain(said.source[found.start(1) :]))}  # dictated, with its commas
     return {slot: without_numbers(said.plain(found[1])).rstrip("吧啊哈呀啦")} if found else {}
 
 
@@ -138,7 +140,8 @@ def reworded(said: Said) -> str:
 
 def with_the_right_words(said: Said, fault: str) -> str:
     """不是11月是10月的: the fault with those words changed; empty where it does not have them."""
-    found = next(filter(None, (way.search(said.source) for way in _NOT_THESE_BUT)), None)
+    unquoted = re.sub(_Q, "", said.source)
+    found = next(filter(None, (way.search(unquoted) for way in _NOT_THESE_BUT)), None)
     if found is None or found["old"] not in fault:
         return ""
     same_end = re.match(f".{{1,6}}?{re.escape(found['old'][-1])}", found["new"])

@@ -94,10 +94,14 @@ _LEAVES_DOUBT = {
     Intent.SUBMIT_ITEM: phrase(
         f"没(?!问题|毛病|错)|(?<![了，])不(?![少错])|还[是差]|[等压]|先|[^再]{{4}}再[报交](?!一|{NUMBER})|一[块起]儿?[报交]|结果|才怪"
     ),
-    Intent.LOG_STUDY: phrase("(?:陪|辅导|教|带)着?(?:孩子|娃|儿子|女儿|孙)|以为"),
+    Intent.LOG_STUDY: phrase(
+        f"{LENGTH}[以之]外|{DAY}.*{LENGTH}.*{DAY}.*{LENGTH}|(?:陪|辅导|教|带)着?(?:孩子|娃|儿子|女儿|孙)|以为"
+    ),
     Intent.MAKE_UP: phrase("分之|差[个一]|一半|以为|别人|他们"),
     Intent.LOG_TALK: phrase("结果|没[谈聊]成|不在|没[找见碰]|本来"),
-    Intent.CHECK_IN: phrase(PERIOD),
+    Intent.CHECK_IN: phrase(
+        f"{PERIOD}|[给帮替][他她]|^[^我俺，。 ]*{NAME}(?:同志)?[也都已经刚]*[到来]了。?$"
+    ),
 }
 DEEDS = frozenset({*_WORDINGS, *_LEAVES_DOUBT, Intent.LEAVE})
 

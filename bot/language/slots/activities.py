@@ -252,7 +252,14 @@ _SPOKEN_OF = phrase(
 _ONLY_WITH = phrase(f"只[跟和找与](?={NAME})")
 
 
+_STILL_TO_COME = phrase(
+    f"(?<=[，。； ])(?:[还剩]+下?)?(?:(?:{DAY}|{PERIOD}|{PART})+再?[跟和找与]?{NAME}再?|{NAME}(?:同志|的)?(?:{DAY}|{PERIOD}|{PART}|回头)+再)[谈聊][吧心话]*(?=$|[，。； ])"
+)
+"""…，郑一帆明天再谈: neither he nor that day is of the talk that has been."""
+
+
 def talk(said: Said) -> list[Reading]:
+    said = said.part(_STILL_TO_COME.sub("", said.text)) if re.search("[了过]", said.text) else said
     people = _names(said.part(_NOT_YET.sub("", _ONLY_WITH.split(_SPOKEN_OF.sub("谈了", said.text))[-1])))
     not_held = {one.name for found in _CAME_TO_NOTHING.findall(said.text) for one in said.named(found)}
     people = [name for name in people or () if name not in not_held] or None

@@ -103,6 +103,9 @@ def _measures(said: Said) -> str | None:
     """What will be done: the clauses without item, person and day."""
     text = re.sub(f"{_GIVEN_TO}{NAME}(?:同志)?(?:负责|牵头|整改|[来去]?[改办弄做跑]|盯着)?", "，", said.text)
     text = re.sub(f"{NAME}(?:同志)?(?:具体|来)?(?:负责|牵头)", "，", text)
+    text = re.sub(
+        f"(?<={ITEM})的?{NAME}(?:同志)?(?:[来去]?[改办弄做跑收催管]|盯着)?(?=$|[，。； ])", "，", text
+    )
     text = re.sub(f"{ITEM}(?:的)?", "，", re.sub(f"{DAY}(?:之|以)?前?(?:完成|改好|整改到位)?", "，", text))
     clauses = [
         said.plain(
