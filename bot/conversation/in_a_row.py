@@ -17,6 +17,7 @@ from bot.conversation.spoken_of import shown_last
 from bot.domain.refusal import Refusal
 from bot.language.cards.and_more import AndMore, cuts, yes_first
 from bot.language.cards.no_yes import holds_back
+from bot.language.cards.plain_yes import has_second_thoughts
 from bot.language.context import replies
 from bot.language.context.standing_apart import is_a_matter
 from bot.language.intents import WRITES, Intent, PartSaid, Settled, Settles, Sure, Understanding
@@ -36,6 +37,19 @@ class Rest(Enum):
     OF_THE_CARD = auto()  # the message is weighed as a whole
     TALK = auto()  # the yes holds, and there is nothing to answer
     A_MATTER = auto()  # the yes holds, and it is answered next
+
+
+_NEVER_OF_A_CARD = (
+    frozenset({Intent.LEAVE, Intent.LOG_STUDY, Intent.MAKE_UP, Intent.LOG_TALK}) | DECIDES | OF_ITEMS
+)
+
+
+def _follows_a_mild_yes(rest: str, meant: Understanding) -> bool:
+    """好，4号通过; and not 行，线上开 [decision 54]."""
+    return mood.asks(rest) or all(
+        one.intent in _NEVER_OF_A_CARD or (one.intent is Intent.NOTIFY and "names" in one.slots)
+        for one in meant.readings
+    )
 
 
 @dataclass(frozen=True, slots=True)
@@ -66,9 +80,13 @@ class InARow:
     def _behind(self, yes: AndMore) -> Rest:
         if not (yes.firm or yes.turns or replies.proposes(shown_last(self.message, self.work))):
             return Rest.OF_THE_CARD  # 好的 may be to what he was told since
+        if not yes.turns and has_second_thoughts(clean(self.message.text)):
+            return Rest.OF_THE_CARD
         rest, alone = self._alone(yes.rest)
         meant, to_card = self._meant(rest, alone), self.settles(rest, alone, self.pending, self.work)
         is_another = self._is_another(meant) and (meant.asked is None or yes.turns)
+        if not (yes.firm or yes.turns or _follows_a_mild_yes(yes.rest, meant)):
+            return Rest.OF_THE_CARD
         if yes.turns and is_another:
             return Rest.A_MATTER
         if to_card is not None and self._is_of_the_card(to_card, is_another=is_another):

@@ -18,11 +18,14 @@ from bot.conversation.leave_again import REPLACES
 from bot.conversation.own_record import last_own
 from bot.conversation.router import Message
 from bot.conversation.scene import in_scene
+from bot.conversation.spoken_of import shown_last
 from bot.domain.refusal import Refusal
+from bot.language.cards.plain_yes import only_acknowledges
 from bot.language.context import replies
 from bot.language.intents import NONE_OF_THESE, Intent, Settles, Understanding
 from bot.language.marking import mood
 from bot.language.marking.cues import Cue
+from bot.language.text.normalise import clean
 from bot.language.weighed.talk import is_polite
 from bot.store.pendings import Pending
 from bot.store.work import Work
@@ -54,6 +57,14 @@ def _has_nothing_to_change(message: Message, card: Pending) -> bool:
     if all(one.intent in DECIDES and one.slots.get("what") == "leave" for one in readings):
         return not (message.says(Cue.SLIPPED) or message.says(Cue.LEFT_OPEN) or message.says(Cue.ONLY_SOME))
     return all(one.intent is Intent.REVOKE and SHOWN_FIRST in one.slots for one in readings)
+
+
+def is_to_another_answer(message: Message, card: Pending, work: Work) -> bool:
+    """严重扣几分 — … — 好的: he has been told something else since the card, and takes note of that [decision 54]."""
+    if not card.shown or message.tap is not None or not only_acknowledges(clean(message.text)):
+        return False
+    shown = shown_last(message, work)
+    return bool(shown) and not replies.is_a_card(shown)
 
 
 def is_done(message: Message, card: Pending, work: Work) -> bool:

@@ -18,6 +18,8 @@ _GOES_ON = phrase("改[成为]|换[成个]|应该|[发转]给|但是|不过[^是
 def turns_it_down(said: Said, waiting: Waiting) -> bool:
     """Of all that waits, and nothing is wanted in its place."""
     deeds = {one.intent for one in waiting.readings}
+    if not waiting.question and _as_it_was(said, waiting.readings[0].intent):
+        return True
     no = (
         _NOT_TO_SEND
         if deeds == {Intent.NOTIFY}
@@ -29,6 +31,22 @@ def turns_it_down(said: Said, waiting: Waiting) -> bool:
         return False
     to_whom, named = set(waiting.readings[0].slots.get("names", ())), {one.name for one in said.known()}
     return deeds != {Intent.NOTIFY} or not named or named == to_whom
+
+
+_AFTER_ALL = "(?:[好行嗯哦，。 ]|[的吧]|算了|还是|那|就|已经|群里)*"
+_STAYS = "照[常旧]开?|维持(?:原样|不变)?|保留|留着|不(?:动|变)|[按照]原[定来]的?(?:时间|计划)?|按之前的"
+_AS_IT_WAS = {
+    Intent.CANCEL_MEETING: phrase(f"{_AFTER_ALL}(?:{_STAYS}|(?:接着|继续)?[开学]|不取消)[了吧。]*"),
+    Intent.CANCEL_ITEM: phrase(f"{_AFTER_ALL}(?:{_STAYS}|不作废)[了吧。]*"),
+    Intent.MOVE_MEETING: phrase(f"{_AFTER_ALL}(?:{_STAYS}|不[改挪推](?=了))[了吧。]*"),
+    Intent.REGRADE_ITEM: phrase(f"{_AFTER_ALL}(?:{_STAYS})[了吧。]*"),
+    Intent.NOTIFY: phrase(f"{_AFTER_ALL}(?:(?:发|提醒|通知|说)过了|我(?:自己|当面|来)*[发说]吧)。?"),
+}
+
+
+def _as_it_was(said: Said, deed: Intent) -> bool:
+    """行，照常; 那就开吧; 群里发过了"""
+    return deed in _AS_IT_WAS and _AS_IT_WAS[deed].fullmatch(said.words) is not None
 
 
 _IF_IT_WILL_DO = phrase(

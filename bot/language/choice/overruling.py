@@ -8,6 +8,7 @@ from bot.language.cards.choosing import wanted
 from bot.language.cards.in_its_word import leaves_it_to_us, turns_it_down
 from bot.language.cards.no_yes import holds_back, is_no_yes
 from bot.language.cards.plain_answers import plainly, wants_time
+from bot.language.cards.plain_yes import is_a_plain_yes
 from bot.language.cards.settling import settles
 from bot.language.choice.may_i import gives_an_order
 from bot.language.choice.offering import SAY_YES, only_asks
@@ -55,6 +56,8 @@ def what_it_is(text: str, said: Said, whole: Said, alone: Understanding, waiting
             return Settles.ASIDE
         case Settles.CONFIRM if yes_but(said, waiting) or _to_be_logged_otherwise(said, waiting):
             return Settles.AMEND
+        case Settles.CONFIRM if not is_a_plain_yes(said, waiting):
+            return _instead_of_a_yes(said, waiting)
         case Settles.AMEND if _only_mentions(said, alone, waiting):
             return Settles.ASIDE
         case Settles.ANSWER if _only_drops_a_day(said, waiting):
@@ -73,6 +76,13 @@ def _is_no_after_all(how: Settles, said: Said, whole: Said, alone: Understanding
     if how is Settles.AMEND:
         return with_changes(how, said.aside(), waiting).readings == waiting.readings
     return how is Settles.ASIDE or alone.readings[0].intent in (Intent.OTHER, Intent.AMEND, Intent.REVOKE)
+
+
+def _instead_of_a_yes(said: Said, waiting: Waiting) -> Settles:
+    if turns_it_down(said, waiting):
+        return Settles.CANCEL
+    changes = with_changes(Settles.AMEND, said.aside(), waiting).readings != waiting.readings
+    return Settles.AMEND if changes and not waiting.question else Settles.ASIDE
 
 
 _HOLD_ON = phrase("(?:(?:等[等下一]+|慢着|哎呀?|[啊哦]不?|不对)[，。！ ]+)+(?P<first>[^，。！ ]+)")

@@ -15,7 +15,7 @@ _NOT_MEANT = phrase(
     f"(?:我?(?:不是|不用|不要|不必|别|没有?(?:[让叫]你|说|要))[要说]?(?:{_NO}|{_YES}|[批准退])|[弄搞整写]?反了|不对|[弄搞说]?错了)[，。！ ]*(?:而|应该|我说的)?"
 )
 _SAYS_NO, _SAYS_YES = phrase(_NO), phrase(f"(?<![没未再才能])(?:{_YES})")
-_NEXT_TIME = phrase("(?:下[次回]|以后|再有|不然|否则)[^，。]*")
+_NEXT_TIME = phrase("(?:下[次回]|以后|再有|不然|否则|先(?=不))[^，。]*")
 _AGREES = phrase("我?同意[了的啊吧。！]*")
 """To a refusal's card: with the card, or with what was asked for?"""
 _WHAT_WAS_DECIDED = ("note", "until", "days", "workdays")

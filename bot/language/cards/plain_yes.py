@@ -1,0 +1,122 @@
+"""对，下午; 行，照常; 好，晚点发: people begin with a yes whatever they go on to say [decision 54].
+
+So 对, 好 and 行 confirm only with words that are known to say no more than the card does. A yes that can only be to the
+card (确认, 没错, 登上吧) confirms with any words, unless a second thought follows it.
+"""
+
+import re
+
+from bot.language.intents import Intent, Waiting
+from bot.language.marking import away
+from bot.language.marking.days import Tense
+from bot.language.marking.marks import ANY_MARK, DAY, ITEM, LENGTH, NAME, NUMBER, PART, PERIOD, TIME
+from bot.language.marking.said import Said
+from bot.language.phrase import phrase
+
+_CLAUSE = phrase("[^，。；！？~… ]+")
+_IS_RIGHT = phrase(
+    "[确却][认定人]|无误|属实|[正准]确|相符|一致|无(?:异议|出入|遗漏)|照[此准办登]|敲定|完美|同意(?!一)|予以?|审核通过"
+    "|(?:没|[冇莫木无])[得有啥甚]*(?:[写记说搞弄]?错|毛病|问题(?!了)|意见|差|跑|出入|bug)|错不了|差不了|不[错差](?:$|[的了])"
+    "|(?:没|[冇莫])[^，]{0,5}(?:改|动|补充|不妥|不对)(?:的|之|$)|不(?:用|必|消|需|要再)再?[改动]|无需修改|(?:都|全|写得|记得|是|总算|这[回下]|终于)对"
+    "|对[头着得]|就是?(?:这样|这么|恁个|酱|它|这个|[按照](?:这|你|您|卡|上))|[按照][这此]|就?是这[么样个]|正是|一[点字个分].{0,4}[不没][错差]"
+)
+_DEED = "登记|记录|录入|提交|保存|存档|[归入][档账库]|执行|办理|上报|下[发达]|发送|启动|通知|申报|安排|更正|[登记存交报发录催办定递排整]"
+_LEADS_IN = "[好行嗯对是]的?|那就?|就|请|烦请|麻烦|劳驾|[你您]|[帮给替]我|直接|赶紧|快点?|马上|即刻?|可以|都|一[起并块]儿?|两[条个场]|只管|先|给"
+_LITTLE = "[的了吧呀啊哈嘛呗啦咯嘞呢咧哇喽哦儿撒噻哒叭滴哩唦哎喔呐哪]"
+_STOPPED = "取消|作废|撤[销回]?|删|不(?:开|学|上|搞|办|去|要|算)|停"
+_MOVED = "改|[挪推调]|顺延"
+_ITS_OWN_WORD = {
+    Intent.CANCEL_MEETING: _STOPPED, Intent.REVOKE: _STOPPED, Intent.CANCEL_ITEM: _STOPPED,
+    Intent.MOVE_MEETING: _MOVED, Intent.AMEND: _MOVED, Intent.REGRADE_ITEM: _MOVED,
+    Intent.REFUSE: "不(?:批|准|同意|采纳)|驳回?", Intent.RETURN_ITEM: "[退打]回?去?|不能?通过", Intent.APPROVE: "[批准]",
+    Intent.VERIFY_ITEM: "通?过|销号?", Intent.EXTEND_ITEM: "申请|延期?", Intent.CHECK_IN: "签到?", Intent.NOTIFY: "提醒",
+    Intent.LEAVE: "请假?|[去来]不[了成]", Intent.ACKNOWLEDGE_ITEM: "签收?", Intent.LOG_DUES: "收齐",
+}  # fmt: skip
+_ORDERS = {
+    intent: phrase(
+        f"(?:(?:{_LEADS_IN})*(?:{deeds})(?:[上出过下][去来]|一下|给?[他她]们?|[这那][个条]|[上起住到着掉它]|就[行是好]|即可|得了)*{_LITTLE}*)+"
+    )
+    for intent, deeds in ((None, _DEED), *((one, f"{own}|{_DEED}") for one, own in _ITS_OWN_WORD.items()))
+}
+_ENDS_WITH_AN_ORDER = phrase(
+    "(?<![再先别不才我])(?<!我来)(?:提交|[登记存交报](?:上去?|起|[吧嘛呗哇噻]))[吧嘛呗啊]*$"
+)
+_SOFT = f"(?:可以|[要作做可]得|[好行嗯恩对是中成妥昂哦噢]+|[oO][kK]){_LITTLE}*"
+_ENDS_WITH_A_YES = phrase(f"(?:{_SOFT})+")
+_BEGINS_SOFTLY = phrase(f"(?:(?:{_SOFT})+[，。！ ]+)+|(?:那?就(?!是)|[好嗯]{_LITTLE}+)")
+_NOT_NOW = phrase("待定|(?<![不别莫])(?<!不用)再[定发报交记登]|别[发报交]给|先[不别]")
+_GOES_BACK = phrase(
+    "照[常旧]|维持|[保留]留|留着吧|原定|之前的|接着|[看记搞弄][错混反]了$|除了|就[差剩]|差[一两]|口头|[早晚迟轻重]一?点(?!都)|太[紧重轻早晚]了"
+    "|下就算了|一马|还是(?!你|取消)|不算问题|[那这]是|[加补]一?.?句|[记改换][成为]|[前后]发|一起发"
+)
+_IS_DONE_OTHERWISE = phrase(
+    f"(?:{_DEED}|提醒)(?:过了|了没){_LITTLE}*$|我(?:自己|当面)?来?(?:{_DEED}|说)吧$|已经(?:{_DEED})了$|{NAME}(?:{_DEED})了$|没问题了"
+)
+"""发过了, 发了没, 我来发吧: the card's deed, and no order to do it."""
+_NO_MORE = phrase(
+    f"{_SOFT}|{_LEADS_IN}|{_LITTLE}|{_DEED}|谢谢?|多谢|辛苦|难为|有劳|受累|不好意思|小?同志|小助手|亲|没办法|[这那][天次回场条个位]?|[他她]们?[俩仨]?"
+    "|都[来到交齐]|够|就|冲|掉|会|课|人|[按照]|样|种|么|日子|请假|我|大家|各位|一[下声]|告诉|是|[两俩仨]|[A-Za-z]|\\W"
+)
+TALK = 7
+"""More characters than these, beside a yes, tell why or how he feels; what is to be changed is said in so few."""
+
+
+def is_a_plain_yes(said: Said, waiting: Waiting) -> bool:
+    """Of words that were weighed as a yes."""
+    clauses, deed = _CLAUSE.findall(said.text), waiting.readings[0].intent
+    firm = [at for at, one in enumerate(clauses) if _is_firm(said.marks.plain(one), deed)]
+    if firm:
+        behind = clauses[firm[-1] + 1 :]
+        return not any(_NOT_NOW.search(one) or _IS_DONE_OTHERWISE.search(one) for one in behind)
+    if not clauses or _ENDS_WITH_A_YES.fullmatch(clauses[-1]):
+        return True
+    if any(map(_IS_DONE_OTHERWISE.search, clauses)) or said.has(_NOT_NOW) or said.has(_GOES_BACK):
+        return False
+    soft = _BEGINS_SOFTLY.match(said.text)
+    return soft is None or _says_no_more(said.part(said.text[soft.end() :]), waiting)
+
+
+def has_second_thoughts(words: str) -> bool:
+    """Of what follows a yes."""
+    return any(one.search(words) for one in (_NOT_NOW, _GOES_BACK, _IS_DONE_OTHERWISE))
+
+
+def only_acknowledges(words: str) -> bool:
+    """好, 嗯, 行吧: that is said to any answer."""
+    return _ACKNOWLEDGES.fullmatch(words) is not None
+
+
+_ACKNOWLEDGES = phrase(f"(?:(?:[好行嗯恩哦噢]|[oO][kK]){_LITTLE}*[，。！ ]*)+")
+
+
+def _is_firm(clause: str, deed: Intent) -> bool:
+    order = _ORDERS.get(deed, _ORDERS[None])
+    return bool(_IS_RIGHT.search(clause) or order.fullmatch(clause) or _ENDS_WITH_AN_ORDER.search(clause))
+
+
+def _says_no_more(rest: Said, waiting: Waiting) -> bool:
+    """Than the card; or so much more that it is talk, and names nothing that the card does not."""
+    own_word = _ITS_OWN_WORD.get(waiting.readings[0].intent, _DEED)
+    left = _NO_MORE.sub("", re.sub(f"{own_word}|{ANY_MARK.pattern}", "", rest.text))
+    is_talk = len(rest.text.strip("。！")) > TALK
+    if not is_talk and not _is_on_the_card(rest, waiting):
+        return False
+    tells_why = waiting.readings[0].intent in _WITH_A_REASON and away.reason(rest.words) is not None
+    return is_talk or tells_why or not left or left in str(waiting.readings)
+
+
+_WITH_A_REASON = frozenset({Intent.LEAVE, Intent.CANCEL_MEETING, Intent.MOVE_MEETING, Intent.LOG_MEETING})
+
+
+def _is_on_the_card(said: Said, waiting: Waiting) -> bool:
+    """Every name, day, hour and number."""
+    values = {str(value) for one in waiting.readings for value in one.slots.values()}
+    days = [day.on(said.today, tense, said.calendar) for day in said.values(DAY) for tense in Tense]
+    return (
+        all(one.name in str(values) for one in said.known())
+        and (not days or not values.isdisjoint(map(str, days)))
+        and all(str(number) in values for number in said.values(NUMBER))
+        and said.event_code() in (None, *values)
+        and all(str(one.days or one.minutes) in values for one in said.values(LENGTH))
+        and not re.search(f"{PART}|{PERIOD}|{TIME}|{ITEM}", said.text)
+    )
