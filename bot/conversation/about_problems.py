@@ -14,6 +14,7 @@ from bot.conversation.same_branch import (
     one_more_fault,
 )
 from bot.domain.case import Action
+from bot.language.context.pointing import may_be_problems
 from bot.language.exactly.procedure import (
     asked_about,
     asks_how_it_stands,
@@ -48,6 +49,8 @@ def of_problems(
         and _is_of_his_days(understanding.readings[0], said)
     ):
         return None
+    if theirs := _of_their_requests(message, said, named, work):
+        return Understanding(theirs)
     asked = asked_about(said) or _how_it_stands(message, said, work) or _in_detail(message, said, work)
     asked = asked or _upheld(understanding, said)
     if asked is not None:
@@ -64,6 +67,22 @@ def of_problems(
         or same_document(message, understanding, work)
         or of_our_problem(message, understanding, said, work)
     )
+
+
+def _of_their_requests(message: Message, said: Said, named: list[str], work: Work) -> tuple[Reading, ...]:
+    """二支部和十三支部申请延期是什么理由, 谁申请延期了: each request that waits, with all that was written."""
+    if not message.sender.roles & problems.LOOKS_EVERYWHERE or not said.says(Cue.ASKS_FOR_THEIR_REQUESTS):
+        return ()
+    if may_be_problems(said.words) or (not named and not said.says(Cue.WHICH_BRANCHES_ASK)):
+        return ()
+    return tuple(
+        Reading(Intent.QUERY_ITEMS, {"item": {"number": case.item.number}})
+        for case in problems.visible(work, message.sender)
+        if case.open and case.request is not None and (not named or case.item.branch in named)
+    )[:MOST_REQUESTS]
+
+
+MOST_REQUESTS = 4
 
 
 def _is_of_his_days(one: Reading, said: Said) -> bool:

@@ -100,7 +100,7 @@ def _one_matter(message: Message, understanding: Understanding, work: Work, *, m
     several_planned = route.knows and asked.lacks == "date" and len(readings) > 1
     if several_planned or (asked.lacks == "item" and any(_route(message, one).finds for one in readings)):
         return together(message, readings, work)
-    days = route.knows(message, work) if route.knows and asked.lacks == "date" else ()
+    days = route.knows(message, work) if route.knows and asked.lacks == "date" and not asked.name_into else ()
     choices = tuple(
         Choice(wording.day_of_week(day), sentence=f"{wording.day(day)}的{message.text}") for day in days
     )

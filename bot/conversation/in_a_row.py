@@ -7,6 +7,7 @@ from enum import Enum, auto
 
 from bot.chat import Reply
 from bot.conversation import waiting, whom
+from bot.conversation.card_of_a_step import number_on
 from bot.conversation.deciding import DECIDES
 from bot.conversation.handling import Unwanted, own_matter, together
 from bot.conversation.joining import joined
@@ -80,12 +81,13 @@ class InARow:
     def _behind(self, yes: AndMore) -> Rest:
         if not (yes.firm or yes.turns or replies.proposes(shown_last(self.message, self.work))):
             return Rest.OF_THE_CARD  # 好的 may be to what he was told since
-        if not yes.turns and has_second_thoughts(clean(self.message.text)):
+        said = self.message.reader.marked(self.message.text, self.message.sender, self.message.at)
+        if not yes.turns and has_second_thoughts(said, waiting.waits(self.pending).readings[0].intent):
             return Rest.OF_THE_CARD
         rest, alone = self._alone(yes.rest)
         meant, to_card = self._meant(rest, alone), self.settles(rest, alone, self.pending, self.work)
         is_another = self._is_another(meant) and (meant.asked is None or yes.turns)
-        if not (yes.firm or yes.turns or _follows_a_mild_yes(yes.rest, meant)):
+        if not (yes.firm or yes.turns or _follows_a_mild_yes(yes.rest, meant)) or self._is_on_it(meant):
             return Rest.OF_THE_CARD
         if yes.turns and is_another:
             return Rest.A_MATTER
@@ -100,6 +102,11 @@ class InARow:
         if not yes.firm:
             return Rest.OF_THE_CARD
         return Rest.A_MATTER if asks or (is_new and not self._names_one_on_it(yes.rest)) else Rest.TALK
+
+    def _is_on_it(self, meant: Understanding) -> bool:
+        """好，8号只给到月底: one problem is not decided twice."""
+        on_it = {number_on(one) for one in waiting.waits(self.pending).readings if "item" in one.slots}
+        return any(one.intent in DECIDES and number_on(one) in on_it for one in meant.readings)
 
     def _is_of_the_card(self, to_card: Settled, *, is_another: bool) -> bool:
         if to_card.how is Settles.AMEND:

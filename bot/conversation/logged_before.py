@@ -53,6 +53,7 @@ def corrected(
         not message.sender.offices
         or message.tap is not None
         or not read.readings
+        or message.says(Cue.ASKS_LEST_ABSENT)
         or _is_read_well(message, read)
     ):
         return None

@@ -10,6 +10,7 @@ from bot.conversation.handling import own_matter, together
 from bot.conversation.router import Message
 from bot.language.context import stretches
 from bot.language.context.another_number import Another, another_number
+from bot.language.context.other_way import other_way
 from bot.language.context.plain_word import is_plain
 from bot.language.context.verdicts import Verdict
 from bot.language.intents import Intent, Reading, Understanding, Waiting
@@ -31,7 +32,8 @@ def second_thought(message: Message, alone: Understanding, question: Pending, wo
     said = message.reader.marked(message.text, message.sender, message.at)
     passes = Reading(Intent.VERIFY_ITEM, {"item": step.slots["item"]})
     other = _another(message, said, step, work)
-    if other is None and not (step.intent is Intent.RETURN_ITEM and is_plain(said, passes, alone=True)):
+    relents = is_plain(said, passes, alone=True) or other_way(said, waits) is not None
+    if other is None and not (step.intent is Intent.RETURN_ITEM and relents):
         return None
     if other is not None and other.as_well:
         return Reply(f"一条一条来，{other.number}号请接着再说。{waiting.question(question)}")

@@ -311,8 +311,8 @@ def _which_leave(message: Message, understanding: Understanding, said: Said, wor
     reading, asked = understanding.readings[0], understanding.asked
     if reading.intent is not Intent.LEAVE or asked is None or {"event", "from"} & set(reading.slots):
         return understanding
-    if any(choice.readings for choice in asked.choices):
-        return understanding  # whether leave is meant at all is asked: a session alone on a button would not say so
+    if asked.name_into or any(choice.readings for choice in asked.choices):
+        return understanding  # whose it is, or whether it is meant, is asked: a session alone on a button would not say so
     on = date.fromisoformat(str(reading.slots["date"])) if "date" in reading.slots else None
     on = on or (message.today if of_this_day(said) else None)
     days = (on, on) if on is not None else (message.today, message.today + SOON)

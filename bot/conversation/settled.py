@@ -12,6 +12,9 @@ from bot.conversation.router import Message
 from bot.conversation.scene import may_be_of_a_leave
 from bot.domain.refusal import Refusal
 from bot.language.cards import needed
+from bot.language.cards.choosing import offered
+from bot.language.cards.plain_choice import is_a_plain_choice
+from bot.language.cards.plain_yes import has_second_thoughts
 from bot.language.choice.offering import none_of_these
 from bot.language.intents import SAID, Intent, Reading, Settled, Settles, Understanding
 from bot.language.marking.cues import Cue
@@ -55,13 +58,22 @@ def what_comes_of_it(
         with work.savepoint():
             readings = (
                 map(shown_first, settled.readings)
-                if pending.shown
+                if pending.shown or _is_in_doubt(message, pending)
                 else _with_its_term(settled, understanding)
             )
             answer = replace(message, answers=True)
             return together(answer, [_seen_first(one, pending) for one in readings], work)
     except Refusal as refused:  # it has been answered: to go on asking would swallow what is said next
         return whom.refusal(message, refused)
+
+
+def _is_in_doubt(message: Message, question: Pending) -> bool:
+    """More is said than which one is meant."""
+    waits = waiting.waits(question)
+    if message.tap is not None or offered(message.text, waits) is not None:
+        return False
+    said = message.reader.marked(message.text, message.sender, message.at)
+    return not is_a_plain_choice(said, waits) or has_second_thoughts(said, waits.readings[0].intent)
 
 
 def _seen_first(one: Reading, question: Pending) -> Reading:

@@ -47,7 +47,7 @@ from bot.language.cards.choosing import offered
 from bot.language.cards.in_its_word import leaves_it_to_us
 from bot.language.choice.offering import CARDS, only_asks
 from bot.language.context import rulings
-from bot.language.context.other_way import other_way
+from bot.language.context.other_way import against_the_question, on_other_terms, other_way
 from bot.language.context.verdicts import gives_time
 from bot.language.exactly.gists import has_gist
 from bot.language.intents import (
@@ -232,9 +232,12 @@ class Dialogue:
         if pending.shown and (
             known := other_way(said, waits)
             or as_known(message, understanding, said, waits, pending.asked_at, work)
+            or on_other_terms(said, waits)
         ):
             return known
         settled = message.reader.settle(message.text, message.sender, message.at, waits)
+        if not pending.shown and offered(message.text, waits) is None:
+            settled = against_the_question(said, waits, settled)
         just_shown = bool(pending.shown) and message.at - pending.asked_at <= waiting.JUST
         if just_shown and settled.how in (Settles.NEW, Settles.ASIDE):
             settled = after_all(understanding, said, waits) or settled

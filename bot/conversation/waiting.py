@@ -198,12 +198,14 @@ def keeps_waiting(pending: Pending) -> str:
     if not pending.shown:
         return f"刚才的事还没有登记，等您回答：{question(pending)}"
     undone = "还没有办" if _takes_back(pending) else f"还{_not_done(pending)}"
-    return f"“{pending.shown}”{undone}，等您确认：没有错请回复“确认”，不要了请回复“取消”。"
+    return f"“{pending.shown}”{undone}，等您确认：没有错请回复“确认”，要改请直接说，不要了请回复“取消”。"
 
 
 def dropped(pending: Pending) -> str:
     if _takes_back(pending):
         return "好的，没有撤销，原来的登记还在。"
+    if pending.shown and all(kept["intent"] == Intent.CANCEL_MEETING for kept in pending.readings):
+        return "好的，没有取消，原来的安排不变。"
     return f"已取消，“{pending.shown}”{_not_done(pending)}。" if pending.shown else "好的，没有登记。"
 
 

@@ -5,7 +5,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import replace
 
 from bot.language.cards.card_changes import complete
-from bot.language.cards.choosing import chosen
+from bot.language.cards.choosing import AFTER_ALL, EXCEPTED, chosen
 from bot.language.cards.filling import filled
 from bot.language.cards.new_values import what_is_new
 from bot.language.intents import NONE_OF_THESE, Intent, Reading, Settled, Waiting
@@ -14,6 +14,7 @@ from bot.language.marking.items import as_days, as_items, numbered
 from bot.language.marking.marks import BRANCH, DAY, NAME, NUMBER
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
+from bot.language.text.normalise import clean
 
 _ALL = phrase(
     "(?:^|[，。 ]|其实)(?:[两三四][个条场次位样项人]|[他她]?[俩仨])人?(?:[都全]|一[并起块])(?!不[是对]|没)|^都(?:通?过|批|准|签|要)了?吧?。?$"
@@ -34,6 +35,10 @@ def meant(text: str, said: Said, waiting: Waiting, marked: Callable[[str], Said]
     """The places of the choices: 两个都谈了, 后天那场, 二支部的, or as `chosen` has it."""
     labels = [marked(one.label) for one in waiting.choices if one.label != NONE_OF_THESE.label]
     alike = len(labels) > 1 and not any(one.readings or one.sentence for one in waiting.choices)
+    if len(labels) > 1 and (others := _all_but(said, waiting, labels, marked)):
+        return others
+    if (after_all := AFTER_ALL.fullmatch(clean(text))) is not None:
+        return meant(after_all[1], marked(after_all[1]), waiting, marked)
     if alike or (labels and waiting.name_into):
         if _THE_FIRST_TWO.search(said.words):
             return [0, 1]
@@ -54,6 +59,21 @@ def meant(text: str, said: Said, waiting: Waiting, marked: Callable[[str], Said]
         return [1 - others[0]]
     place = chosen(text, waiting)
     return [] if place is None else [place]
+
+
+def _all_but(
+    said: Said, waiting: Waiting, labels: Sequence[Said], marked: Callable[[str], Said]
+) -> list[int]:
+    """除了高翔都批: of people and problems; all days but one are no choice."""
+    found = EXCEPTED.search(said.words)
+    if found is None or waiting.readings[0].intent in _OF_ONE_DAY:
+        return []
+    excepted = meant(found[1] or found[2], marked(found[1] or found[2]), waiting, marked)
+    each = [at for at, label in enumerate(labels) if label.words != "全部"]
+    return [at for at in each if at not in excepted] if excepted else []
+
+
+_OF_ONE_DAY = frozenset({Intent.LEAVE, Intent.MAKE_UP, Intent.CHECK_IN, Intent.CANCEL_MEETING})
 
 
 def _is_ruled_out(beside: Said, label: Said) -> bool:

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from bot.domain.activity import Event
 from bot.domain.people import Branch
 from bot.language.cards import needed
+from bot.language.cards.by_place import place_in
 from bot.language.cards.card_matters import moves
 from bot.language.cards.card_words import by_name, in_words
 from bot.language.cards.choosing import wanted
@@ -69,7 +70,10 @@ def with_changes(how: Settles, said: Said, waiting: Waiting) -> Settled:
 def as_weighed(by_rules: Settled, said: Said, waiting: Waiting) -> Settled:
     """The same, unless the weights plainly have the card otherwise. Who is not known is still asked about."""
     unknown = by_rules.asked is not None and by_rules.asked.name_into
-    now = by_rules.readings if unknown else edited(said, waiting, by_rules.readings)
+    by_its_place = waiting.readings[0].intent is Intent.ADD_FINDING and place_in(
+        said.words, len(waiting.readings)
+    )
+    now = by_rules.readings if unknown or by_its_place else edited(said, waiting, by_rules.readings)
     if now == by_rules.readings:
         return by_rules
     if now == waiting.readings:

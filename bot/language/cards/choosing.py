@@ -6,6 +6,7 @@ from collections.abc import Sequence
 
 from bot.language.intents import NONE_OF_THESE, Waiting
 from bot.language.phrase import phrase
+from bot.language.text.normalise import clean
 
 ASKED_FOR: tuple[tuple[re.Pattern[str], tuple[str, ...], str], ...] = (
     (phrase("应到(?!、实到).{0,3}几|应到、实到"), ("due",), "X"),
@@ -76,6 +77,15 @@ def chosen(words: str, waiting: Waiting) -> int | None:
     ):
         return stressed[0]
     return _by_its_own_words(bare, labels)
+
+
+AFTER_ALL = phrase("[^，。 ]{1,4}[，。 ]+[哦啊]?(?:不对|错了|不)[，。 ]+是?([^，。 ]{1,4})。?")
+EXCEPTED = phrase("(?:除了|除开|就差)([^，。 都其别以之外了]+)|([^，。 除了]+?)(?:除外|[以之]外)")
+"""4号，不对，5号; 除了4号: the one that is named first is not the one that is meant."""
+
+
+def names_another_first(text: str) -> bool:
+    return bool(AFTER_ALL.fullmatch(clean(text)) or EXCEPTED.search(text))
 
 
 def _pointed_at(words: str, labels: Sequence[str]) -> int | None:

@@ -9,7 +9,7 @@ import re
 from bot.language.intents import Intent, Waiting
 from bot.language.marking import away
 from bot.language.marking.days import Tense
-from bot.language.marking.marks import ANY_MARK, DAY, ITEM, LENGTH, NAME, NUMBER, PART, PERIOD, TIME
+from bot.language.marking.marks import ANY_MARK, BRANCH, DAY, ITEM, LENGTH, NAME, NUMBER, PART, PERIOD, TIME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
@@ -28,7 +28,7 @@ _MOVED = "改|[挪推调]|顺延"
 _ITS_OWN_WORD = {
     Intent.CANCEL_MEETING: _STOPPED, Intent.REVOKE: _STOPPED, Intent.CANCEL_ITEM: _STOPPED,
     Intent.MOVE_MEETING: _MOVED, Intent.AMEND: _MOVED, Intent.REGRADE_ITEM: _MOVED,
-    Intent.REFUSE: "不(?:批|准|同意|采纳)|驳回?", Intent.RETURN_ITEM: "[退打]回?去?|不能?通过", Intent.APPROVE: "[批准]",
+    Intent.REFUSE: "不(?:批|准|同意|采纳)|驳回?", Intent.RETURN_ITEM: "[退打]回?去?|不能?通过", Intent.APPROVE: "[批准]|让[他她]们?[去延请]",
     Intent.VERIFY_ITEM: "通?过|销号?", Intent.EXTEND_ITEM: "申请|延期?", Intent.CHECK_IN: "签到?", Intent.NOTIFY: "提醒",
     Intent.LEAVE: "请假?|[去来]不[了成]", Intent.ACKNOWLEDGE_ITEM: "签收?", Intent.LOG_DUES: "收齐",
 }  # fmt: skip
@@ -64,6 +64,8 @@ TALK = 7
 def is_a_plain_yes(said: Said, waiting: Waiting) -> bool:
     """Of words that were weighed as a yes."""
     clauses, deed = _CLAUSE.findall(said.text), waiting.readings[0].intent
+    if _is_against_it(said, deed) or (deed in _GRANTS and not _is_on_the_card(said, waiting)):
+        return False
     firm = [at for at, one in enumerate(clauses) if _is_firm(said.marks.plain(one), deed)]
     if firm:
         behind = clauses[firm[-1] + 1 :]
@@ -76,9 +78,42 @@ def is_a_plain_yes(said: Said, waiting: Waiting) -> bool:
     return soft is None or _says_no_more(said.part(said.text[soft.end() :]), waiting)
 
 
-def has_second_thoughts(words: str) -> bool:
-    """Of what follows a yes."""
-    return any(one.search(words) for one in (_NOT_NOW, _GOES_BACK, _IS_DONE_OTHERWISE))
+_GRANTS = frozenset({Intent.APPROVE, Intent.VERIFY_ITEM})
+"""同意延期一周, 同意二支部的: what is granted is not what was asked for."""
+_BUT = phrase(
+    f"(?:就是|不过|只是|但是?|可是)[^，。]{{0,8}}(?:不对|[写记弄搞]错|还没|[要得]?[换改](?![吧嘛了])|[长短轻重早晚多少]了?(?:一|{NUMBER}|{TIME}|点)(?![都个]))|^(?:对|是|好)的?还(?:要|有|研究|得)"
+)
+_NOT_AN_ORDER = {
+    intent: phrase(
+        f"(?<![不没])(?:{verb})(?:错了|早了|多了|不得|不了|什么)"  # 批错了
+        f"|(?:{verb})[也又]?(?:不行|不好|不合适|说不过去)"  # 不批不行
+        f"|(?:(?:[^，。 ]{{2}}|{DAY}|{PART})(?<!不用)(?<![不别莫])再|[^，。 那行好嗯的]{{2}}就)(?:{verb})(?:了|吧)?$"  # 修好了再销号
+        f"|[让叫]{NAME}[来去]?(?:{verb}|验收)|再[问想看][问想看]|先问问"
+    )
+    for intent, verb in (
+        (None, "提交|[交发报]"),
+        (Intent.APPROVE, "[批准]|同意"),
+        (Intent.VERIFY_ITEM, "销号?|通过"),
+        (Intent.REFUSE, "不批|不同意"),
+        (Intent.RETURN_ITEM, "退回?"),
+        *((one, "撤|取消|作废") for one in (Intent.REVOKE, Intent.CANCEL_ITEM, Intent.CANCEL_MEETING)),
+    )
+}
+
+
+def _is_against_it(said: Said, deed: Intent) -> bool:
+    """The card's own verb, denied or on a condition; or a yes with a but."""
+    words = _AS_IT_MUST.sub("", said.text)
+    return bool(_BUT.search(words) or _NOT_AN_ORDER.get(deed, _NOT_AN_ORDER[None]).search(words))
+
+
+_AS_IT_MUST = phrase("该?(.{1,3})就\\1")
+"""取消就取消"""
+
+
+def has_second_thoughts(said: Said, deed: Intent) -> bool:
+    """Whatever yes it begins with."""
+    return _is_against_it(said, deed) or any(map(said.has, (_NOT_NOW, _GOES_BACK, _IS_DONE_OTHERWISE)))
 
 
 def only_acknowledges(words: str) -> bool:
@@ -111,12 +146,14 @@ _WITH_A_REASON = frozenset({Intent.LEAVE, Intent.CANCEL_MEETING, Intent.MOVE_MEE
 def _is_on_the_card(said: Said, waiting: Waiting) -> bool:
     """Every name, day, hour and number."""
     values = {str(value) for one in waiting.readings for value in one.slots.values()}
+    lengths = {str(one.slots.get(name)) for one in waiting.readings for name in ("days", "minutes")}
     days = [day.on(said.today, tense, said.calendar) for day in said.values(DAY) for tense in Tense]
     return (
         all(one.name in str(values) for one in said.known())
         and (not days or not values.isdisjoint(map(str, days)))
-        and all(str(number) in values for number in said.values(NUMBER))
+        and all(str(number) in values or number == len(waiting.readings) for number in said.values(NUMBER))
         and said.event_code() in (None, *values)
-        and all(str(one.days or one.minutes) in values for one in said.values(LENGTH))
+        and (len(waiting.readings) == 1 or said.first(BRANCH) is None)
+        and all(str(one.days or one.minutes) in lengths for one in said.values(LENGTH))
         and not re.search(f"{PART}|{PERIOD}|{TIME}|{ITEM}", said.text)
     )

@@ -9,9 +9,9 @@ from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
 _CLAUSE = phrase("[^，。；！ ]+")
-_ONLY = phrase("^(?:那|就|先)*(?:只|光|就)(?!是)|就行了?$")
+_ONLY = phrase("^(?:那|就|先)*(?:只|光|就)(?!是)|就行了?$|^(?:确认|同意|批)\\d+号的?$")
 _NOT_YET = phrase(
-    "先?(?:别|不要|不用)[报交批销算登记]|先不[报交批销算登记]|先放|放一?放|去掉|拿掉|删掉|不要了|再[等说]"
+    "先?(?:别|不要|不用)[报交批销算登记]|先不[报交批销算登记]|先放|放一?放|去掉|拿掉|删掉|不要了|再[等说]|除了|除外|以外"
 )
 _IN_CHINESE = phrase(f"[{CHINESE}]{{1,3}}(?=号)")
 

@@ -9,7 +9,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from datetime import date
 
 from bot.domain.people import Branch
-from bot.language.cards.choosing import chosen
+from bot.language.cards.choosing import chosen, names_another_first
 from bot.language.cards.choosing import offered as tapped
 from bot.language.cards.settling import CHANGES
 from bot.language.choice.kinds import kind
@@ -316,7 +316,7 @@ def picked(
     )
     if offers and how is Settles.CANCEL and whole and len(text) > A_SENTENCE:
         return Settled(Settles.NEW, alone.readings)  # its 不是 is said of something else
-    if not offers or how not in CHANGES:
+    if not offers or how not in CHANGES or (len(offers) > 1 and names_another_first(text)):
         return None
     place = chosen(text, waiting)
     word_for_word = tapped(text, waiting) is not None

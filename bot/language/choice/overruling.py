@@ -52,6 +52,8 @@ def what_it_is(text: str, said: Said, whole: Said, alone: Understanding, waiting
             return Settles.ANSWER
         case Settles.ASIDE | Settles.CONFIRM if only_new_values(whole, waiting):
             return Settles.AMEND
+        case Settles.CONFIRM if waiting.name_into and not waiting.choices:
+            return Settles.ANSWER  # and no name: it is asked once more
         case Settles.CONFIRM if is_no_yes(said.words) or holds_back(said.words, waiting):
             return Settles.ASIDE
         case Settles.CONFIRM if yes_but(said, waiting) or _to_be_logged_otherwise(said, waiting):

@@ -1,9 +1,12 @@
 """不是退回，是验收通过; 是不同意: said to the card of a decision, the opposite word is no yes, however it begins [decision 54]."""
 
-from bot.language.context import verdicts
+from bot.language.cards.plain_choice import is_a_plain_choice
+from bot.language.context import stretches, verdicts
 from bot.language.context.pointing import may_be_problems
+from bot.language.context.verdicts import Verdict
 from bot.language.intents import Intent, Reading, Settled, Settles, Waiting
-from bot.language.marking.marks import BRANCH, NAME
+from bot.language.marking.items import as_items
+from bot.language.marking.marks import ANY_MARK, BRANCH, ITEM, NAME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
@@ -18,7 +21,8 @@ _SAYS_NO, _SAYS_YES = phrase(_NO), phrase(f"(?<![没未再才能])(?:{_YES})")
 _NEXT_TIME = phrase("(?:下[次回]|以后|再有|不然|否则|先(?=不))[^，。]*")
 _AGREES = phrase("我?同意[了的啊吧。！]*")
 """To a refusal's card: with the card, or with what was asked for?"""
-_WHAT_WAS_DECIDED = ("note", "until", "days", "workdays")
+_TERM = ("until", "days", "workdays")
+_DECISIONS = frozenset({*_GRANTED_INSTEAD, *_REFUSED_INSTEAD})
 
 
 def other_way(said: Said, waiting: Waiting) -> Settled | None:
@@ -43,5 +47,53 @@ def other_way(said: Said, waiting: Waiting) -> Settled | None:
 
 
 def _turned(decision: Reading, opposite: Intent, why: str) -> Reading:
-    slots = {name: value for name, value in decision.slots.items() if name not in _WHAT_WAS_DECIDED}
+    slots = {name: value for name, value in decision.slots.items() if name not in ("note", *_TERM)}
     return Reading(opposite, {**slots, "note": why} if why else slots)
+
+
+def on_other_terms(said: Said, waiting: Waiting) -> Settled | None:
+    """同意，延三天; 7号批8号不批: of a card that grants more time, or decides on several problems."""
+    cards = waiting.readings
+    if said.asks or any("item" not in one.slots or one.intent not in _DECISIONS for one in cards):
+        return None
+    plainly = verdicts.plainly(said)
+    if len(cards) > 1 and (plainly.first(ITEM) or said.first(BRANCH)):
+        return Settled(Settles.NEW) if not said.words.startswith("确认") else Settled(Settles.ASIDE)
+    if any(one.intent is not Intent.APPROVE or one.slots.get("what") == "objection" for one in cards):
+        return None
+    day = verdicts.until(said) if verdicts.gives_time(said) else None
+    term = {"until": day.isoformat()} if day else verdicts.how_long(said)
+    if not term or plainly.first(ITEM):
+        return None
+    kept = ({name: value for name, value in one.slots.items() if name not in _TERM} for one in cards)
+    return Settled(Settles.AMEND, tuple(Reading(Intent.APPROVE, {**slots, **term}) for slots in kept))
+
+
+def against_the_question(said: Said, waiting: Waiting, answer: Settled) -> Settled:
+    """通过 — 哪一条？ — 4号不行: he names one, and does not choose it."""
+    asked = waiting.readings[0].intent
+    if answer.how is not Settles.ANSWER or not waiting.choices or is_a_plain_choice(said, waiting):
+        return answer
+    if _EXCEPTS.search(said.words) or asked not in (*_DECISIONS, Intent.SUBMIT_ITEM):
+        return answer
+    ruled, opposite = stretches.ruling(said), _GRANTED_INSTEAD.get(asked) or _REFUSED_INSTEAD.get(asked)
+    if len(said.known()) + len(may_be_problems(said.words)) > 1 or _OF_THE_OTHERS.search(said.words):
+        return Settled(Settles.NEW) if ruled is not None else answer
+    if opposite and ruled is (Verdict.YES if asked in _GRANTED_INSTEAD else Verdict.NO):
+        why = (
+            ""
+            if ruled is Verdict.YES
+            else verdicts.reason(said.part(ANY_MARK.sub("", as_items(said).text, 1)))
+        )
+        return Settled(Settles.ANSWER, tuple(_turned(one, opposite, why) for one in answer.readings))
+    if asked is Intent.APPROVE and (term := verdicts.how_long(said)):
+        return Settled(
+            Settles.ANSWER, tuple(Reading(asked, {**one.slots, **term}) for one in answer.readings)
+        )
+    doubts = asked not in _GRANTED_INSTEAD and _NOT_THAT_ONE.search(said.words)
+    return Settled(Settles.ASIDE) if doubts else answer
+
+
+_EXCEPTS = phrase("除|[以之]外|就差|不对|错了")
+_OF_THE_OTHERS = phrase("其[他它余]|别的|剩")
+_NOT_THAT_ONE = phrase("不(?!错)|没(?!问题|毛病|意见)|还在|快了|太.了|哪|是.+的吧")

@@ -60,7 +60,7 @@ _WORDINGS = {
         ),
     ),
     Intent.SUBMIT_ITEM: Wording(
-        phrase(f"[改弄补做搞]?[好完齐]|到位|落实|搞定|[交报]|已|解决|{ITEM}了"),
+        phrase(f"[改弄补做搞]?[好完齐]|到位|落实|搞定|提?[交报]|已|解决|{ITEM}了"),
         _known(ITEM, BRANCH, _DONE),
         _known(ITEM, _DONE),
     ),
@@ -100,7 +100,7 @@ _LEAVES_DOUBT = {
     Intent.MAKE_UP: phrase("分之|差[个一]|一半|以为|别人|他们"),
     Intent.LOG_TALK: phrase("结果|没[谈聊]成|不在|没[找见碰]|本来"),
     Intent.CHECK_IN: phrase(
-        f"{PERIOD}|[给帮替][他她]|^[^我俺，。 ]*{NAME}(?:同志)?[也都已经刚]*[到来]了。?$"
+        f"{PERIOD}|[给帮替][他她]|帮忙补|^[^我俺，。 ]*{NAME}(?:同志)?[也都已经刚]*[到来]了。?$"
     ),
 }
 DEEDS = frozenset({*_WORDINGS, *_LEAVES_DOUBT, Intent.LEAVE})

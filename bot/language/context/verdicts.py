@@ -108,7 +108,7 @@ def until(said: Said) -> date | None:
     return day if isinstance(day, date) else None
 
 
-_SO_LONG = phrase(f"(?:[延缓给]期?|宽限|最多)[他她]?们?个?{LENGTH}")
+_SO_LONG = phrase(f"(?:[延缓给批准]期?|宽限|最多)[他她]?们?个?{LENGTH}")
 
 
 def how_long(said: Said) -> dict[str, int]:

@@ -1,9 +1,10 @@
 """What is said in the very words that stand for it, whatever the rest of the sentence resembles."""
 
 from bot.language.exactly.gists import GIST
+from bot.language.exactly.whose_problem import branches_named
 from bot.language.intents import WRITES, Intent, Understanding
 from bot.language.marking.days import Tense
-from bot.language.marking.marks import EVENT, NUMBER
+from bot.language.marking.marks import BRANCH, DAY, EVENT, NUMBER
 from bot.language.marking.mood import asks
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
@@ -20,7 +21,14 @@ _HAS_IT_BEEN_GRANTED = phrase("假[^，。]{0,2}[准批]了[吧吗没]")
 def in_so_many_words(said: Said, read: Understanding) -> Understanding | None:
     if len(read.readings) != 1:
         return None
-    return _on_paper_too(said) or _whether_he_must_go(said, read) or _whether_granted(said, read)
+    found = _on_paper_too(said) or _whether_he_must_go(said, read) or _whether_granted(said, read)
+    return (
+        found
+        or _no_leave(said, read)
+        or _how_many_can_come(said)
+        or _what_one_lacks(said)
+        or _whether_handed_in(said)
+    )
 
 
 def _whether_he_must_go(said: Said, read: Understanding) -> Understanding | None:
@@ -60,3 +68,57 @@ def _whether_granted(said: Said, read: Understanding) -> Understanding | None:
     ):
         return None
     return Understanding((reading(Intent.QUERY_OWN, what="leave"),))
+
+
+_HOW_MANY_COME = phrase(
+    "(?:[几多]少?个?人?|几位)(?:能|可以)(?:来|去|到|参加)|能(?:来|去|到|参加)(?:几个|多少)"
+)
+
+
+def _how_many_can_come(said: Said) -> Understanding | None:
+    """明天学习还有几个人能参加: all who are due, but for those on leave."""
+    if not said.speaker.offices or not _HOW_MANY_COME.search(said.words) or not said.asks:
+        return None
+    period = said.aside().span(Tense.FUTURE)
+    of_ours = {
+        "branch": said.speaker.branch,
+        "group": said.group(),
+        "event": said.event_code(),
+        GIST: "can_come",
+    }
+    return Understanding((reading(Intent.QUERY_MISSING, what="can_come", period=period, **of_ours),))
+
+
+_LACKS = phrase(f"[^，。]{{2,10}}?(?:{NUMBER}分)?还?(?:差|扣|丢|少)在哪[儿里]?了?[啊呢？。]*")
+
+
+def _what_one_lacks(said: Said) -> Understanding | None:
+    """志愿服务差在哪"""
+    indicator = said.indicator() if _LACKS.fullmatch(said.text) else None
+    if indicator is None:
+        return None
+    what = {"what": "one_indicator", GIST: "one_indicator"}
+    return Understanding(
+        (reading(Intent.QUERY_STANDING, branch=said.branch_name(), indicator=indicator, **what),)
+    )
+
+
+_HANDED_IN = phrase(
+    f"(?:{DAY}?刚?催[的过]+)?(?:{BRANCH}[、和跟， ]?)+都?(?:提?交|报)上?来?了(?:没有?|吗)[啊？。]*"
+)
+
+
+def _whether_handed_in(said: Said) -> Understanding | None:
+    """十三、十九支部交了没有, asked by who waits for their rectification."""
+    if not said.speaker.roles or not _HANDED_IN.fullmatch(said.text):
+        return None
+    return Understanding(tuple(reading(Intent.QUERY_ITEMS, branch=one) for one in branches_named(said)))
+
+
+_OF_JOINING = phrase("^(?!.*(?:假|延期|异议)).*(?:转正|入党)")
+
+
+def _no_leave(said: Said, read: Understanding) -> Understanding | None:
+    """同意高翔转正 decides nothing that is decided here."""
+    decides = read.readings[0].intent in (Intent.APPROVE, Intent.REFUSE) and said.has(_OF_JOINING)
+    return Understanding((reading(Intent.HELP, what="beyond", **{GIST: "beyond"}),)) if decides else None

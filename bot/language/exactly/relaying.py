@@ -50,6 +50,8 @@ _APOLOGISES = phrase("给(?:大家伙?儿?|同志们)添|给[你您]添麻烦了
 _IS_FOR_THE_BOT = phrase("你?[帮给替]我[整写列拟理弄捋汇总统算导]")
 """要给许书记汇报，帮我整一段"""
 _ORDER = phrase(f"[那你]*[让叫喊](?P<who>{NAME})(?P<words>[^，。了]*[前内]把[^了]+)")
+_THEIR_SECRETARIES = phrase(f"的支部[，。 ][^，。]{{0,8}}{NAME}")
+"""党课没上的支部，提醒一下书记: not the speaker's own."""
 _ONLY_ASKS = phrase(
     "[你您我他她俩们那就也还再去来给跟和同帮替代的吧呀啊哈呗嘛么噻呢，。？！ 一下声句个儿]|说|讲|问|告诉|转告?|[带捎]话?|提醒?|麻烦|咋|没|挨|两|催|能|不$|可以|行了?|好了?"
 )
@@ -70,6 +72,7 @@ def passed_on(said: Said, read: Understanding, part: Callable[[str], Understandi
         said.says(Cue.IS_A_VERDICT)
         or said.says(Cue.HE_ASKS_HIMSELF)
         or read.readings[0].slots.get("what") == "by_proxy"
+        or (read.readings[0].slots.get("what") == "branches" and said.has(_THEIR_SECRETARIES))
     ):
         return None
     dictated = _dictated(said) or _unmistakable(said)

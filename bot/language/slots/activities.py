@@ -253,7 +253,7 @@ _ONLY_WITH = phrase(f"只[跟和找与](?={NAME})")
 
 
 _STILL_TO_COME = phrase(
-    f"(?<=[，。； ])(?:[还剩]+下?)?(?:(?:{DAY}|{PERIOD}|{PART})+再?[跟和找与]?{NAME}再?|{NAME}(?:同志|的)?(?:{DAY}|{PERIOD}|{PART}|回头)+再)[谈聊][吧心话]*(?=$|[，。； ])"
+    f"(?<=[，。； ])(?:[还剩]+下?)?(?:(?:{DAY}|{PERIOD}|{PART})+再[跟和找与]?{NAME}|{NAME}(?:同志|的)?(?:{DAY}|{PERIOD}|{PART}|回头)+再)[谈聊][吧心话]*(?=$|[，。； ])"
 )
 """…，郑一帆明天再谈: neither he nor that day is of the talk that has been."""
 

@@ -1,6 +1,7 @@
 """One's own attendance: check-in, study, make-up [talk 12]."""
 
 import re
+from datetime import date, timedelta
 
 from bot.language.intents import Intent, Reading
 from bot.language.marking.days import Tense
@@ -101,12 +102,23 @@ def study(said: Said) -> Reading:
     """When, how long, and what."""
     topic, rest = take_topic(said, studied=True)
     event = said.event()
-    day = rest.session_day(event, Tense.PAST) or (said.today if rest.first(DAY) is None else None)
+    day = rest.session_day(event, Tense.PAST) or (
+        _unless_last_night(rest) if rest.first(DAY) is None else None
+    )
     said.check_not_future(day)
     said.check_session(event, day)
     text = topic.text if topic and _may_be_studied(topic.text) else None
     alone = True if event is None and is_no_attendance(said, day) else None
     return reading(Intent.LOG_STUDY, date=day, minutes=rest.minutes(), topic=text, alone=alone)
+
+
+_IN_THE_EVENING = phrase("^我?(?:晚上|夜里)[^，。]*[了过]")
+NOON = 12
+
+
+def _unless_last_night(said: Said) -> date:
+    """晚上自学了一小时, said in the morning."""
+    return said.today - timedelta(days=bool(said.at.hour < NOON and _IN_THE_EVENING.match(said.words)))
 
 
 def _may_be_studied(topic: str) -> bool:

@@ -79,7 +79,8 @@ _STRANGER = (
 _UNKNOWN = f"(?!{KIN}|{PARTIES}|[那这全大自单]){_SURNAME}[\\u4e00-\\u9fff]{{1,2}}?"
 """Sounds like a name, and is nobody's in this branch."""
 _FOR_A_STRANGER = (
-    phrase(f"[替帮代]({_STRANGER}){_WHEN}*请个?假"),
+    phrase(f"[替帮代]({_STRANGER}|个?人){_WHEN}*请个?假"),
+    phrase(f"^((?:我们?|咱们?)?(?:[庭组室科队]|支部)?里?有(?:个?人|[个位]同[志事])){_WHEN}*请个?假"),
     phrase(f"(?:^|[，。 ])([他她]们?){_WHEN}*请个?假"),
     phrase("[给替帮]([他她]们?)也?[记登报请][个一上]?下?假"),
     phrase(f"^(我们?[庭组室科队屋]?的?(?:同事|徒弟|师傅|书记员|助理|新来的)|书记员){_WHEN}*请个?假"),

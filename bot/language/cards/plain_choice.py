@@ -1,0 +1,58 @@
+"""通过 — 哪一条？ — 6号材料不全: a reply that names one of the choices need not choose it [decision 54].
+
+What is chosen is written at once only where nothing else is said: a number, a name, a day, the words of its button.
+"""
+
+import re
+
+from bot.language.intents import Intent, Waiting
+from bot.language.marking import away
+from bot.language.marking.marks import ANY_MARK, BRANCH, LENGTH
+from bot.language.marking.said import Said
+from bot.language.phrase import phrase
+
+_POINTS = (
+    "第|[一二两三四五六俩仨]|[这那][个条项场次天回位]?|[个条项号场位]|最?后|[前头上下][面头边]?|就|(?<!不)是|选|要|先|当然|肯定|说|[都全]部?|一[起块并]|[和跟还]有?"
+    "|同志|[我咱俺他她]们?|自己|本人|小?组|会|课|学习|问题|整改|假|麻烦|谢谢|请|[帮给]|[好行嗯哦噢对]|[的了吧啊哈呀嘛呗啦呢咯儿]|\\W|\\d"
+)
+_ITS_DEED = {
+    Intent.APPROVE: "同意|[批准]|可以|延期?",
+    Intent.VERIFY_ITEM: "验收|通?过|销号?|可以|合格|没问题",
+    Intent.REFUSE: "不(?:同意|[批准行])|驳回?|延期?",
+    Intent.RETURN_ITEM: "[退打]回?去?|不(?:通过|合格|行).*|[缺少补没].*",
+    Intent.SUBMIT_ITEM: "(?<![没未])(?:[改弄补做][好完齐]?|完成|到位)|已经?|提交|[报交]上?去?",
+    Intent.EXTEND_ITEM: "申请|延期?|[到至缓]|来不及",
+    Intent.LEAVE: f"{away.REASON}|{away.LEAVE}|[有去]|事",
+    Intent.LOG_TALK: "[谈聊][心话]?过?|[找与同]|刚才?",
+    Intent.MAKE_UP: "补学?完?|[看学]完?|没[去来]|缺|落下?",
+}
+_KNOWN = {deed: phrase(f"{words}|{_POINTS}") for deed, words in _ITS_DEED.items()}
+_ALWAYS_DOUBTED = phrase("除|以外|不[对是]|哪|[吧吗么]？$|是.+的吧|就差|再谈|是.*谈的|\\d[ ，、]+\\d")
+_WHAT_I_MEAN = phrase("^不是[，。 ]+我是说|[去来]不了")
+ON_ITS_BUTTON = 2
+"""So many characters more than a button says may be another word for the same thing."""
+
+
+def is_a_plain_choice(said: Said, waiting: Waiting) -> bool:
+    """Of an answer to a question; true of any where no deed is done by it that others are told of."""
+    deed = waiting.readings[0].intent
+    if not waiting.choices and deed in _OF_ONE_PROBLEM:
+        return said.first(BRANCH) is None and _OF_ANOTHER.search(said.words) is None
+    if deed not in _KNOWN or not (waiting.choices or deed is Intent.LOG_TALK):
+        return True
+    if _ALWAYS_DOUBTED.search(_WHAT_I_MEAN.sub("", said.words)) or (
+        deed is Intent.APPROVE and re.search(LENGTH, said.text)
+    ):
+        return False
+    if deed is Intent.SUBMIT_ITEM and said.names_a_day() and not said.words.endswith("了"):
+        return False
+    buttons = "".join(one.label for one in waiting.choices)
+    left = _KNOWN[deed].sub("", ANY_MARK.sub("", _WHAT_I_MEAN.sub("", said.text)))
+    strange = [one for one in left if one not in buttons or one in "不没未"]
+    return not strange or (deed in _OF_HIS_OWN and len(strange) <= ON_ITS_BUTTON and "不" not in strange)
+
+
+_OF_ONE_PROBLEM = frozenset({Intent.RETURN_ITEM, Intent.EXTEND_ITEM})
+_OF_ANOTHER = phrase("号也|^\\d号。?$")
+"""Asked for a day: 2号也要 is a problem."""
+_OF_HIS_OWN = frozenset({Intent.LEAVE, Intent.MAKE_UP, Intent.LOG_TALK})
