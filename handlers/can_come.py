@@ -24,7 +24,7 @@ def can_come(message: Message, work: Work) -> Reply:
     coming = (one for one in agenda(work, message.house, asker.branch, *days) if one.due is None)
     session = next((one for one in coming if event in (None, one.event)), None)
     if session is None:
-        return Reply(f"{wording.stretch(*days)}没有还没开的会或学习。")
+        return Reply(f"{wording.stretch(*days)}没有待开的会议或学习。")
     turnout = attendance.who_is_missing(work, asker, session, message.today).turnout
     day = session.held_on
     named, others = leave.on_leave(work, asker, asker.branch, day, day, message.today, session.event)

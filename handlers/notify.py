@@ -60,9 +60,7 @@ def notify(message: Message, work: Work) -> Reply | Proposal | Question:
             return _a_word_instead(message, work)
         return Reply("没有发。要给这位同志带话，请这样说：“转告某某：……”，冒号后面的话原样发出。")
     what, found = _meant(message, work)
-    found = [
-        one for one in found if {one.person.name, one.person.branch}.isdisjoint(message.slots.get("but", ()))
-    ]
+    found = _but_the_spared(message, found)
     if what == "event":
         return _of_a_meeting(message, work)
     if what not in _NAMES:
@@ -129,7 +127,7 @@ def _in_own_words(message: Message, work: Work) -> Reply | Proposal:
         posts = _posts(message)
         meant, whom = nudges.to_secretaries(work, by, words, today, posts), f"各支部{_called(posts)}"
         remark = "" if Office.SECRETARY in posts else f"\n没有{_called(posts)}的支部发给书记。"
-    found = nudges.not_yet_sent(work, message.house, meant, matter, message.at)
+    found = nudges.not_yet_sent(work, message.house, _but_the_spared(message, meant), matter, message.at)
     if not found:
         return Reply(
             "这条通知今天已经发过，没有重复发。" if meant else "这几位不归您通知，没有发。请直接和本人说。"
@@ -142,6 +140,11 @@ def _in_own_words(message: Message, work: Work) -> Reply | Proposal:
     if message.slots.get(TO) == PASSED_ON:
         return Proposal(f"转告{whom}", (("内容", words),), message.slots)
     return Proposal(f"通知{whom}", (("通知", f"{len(found)}人"),), message.slots, f"内容：{words}{remark}")
+
+
+def _but_the_spared(message: Message, meant: Sequence[Nudge]) -> list[Nudge]:
+    spared = message.slots.get("but", ())
+    return [one for one in meant if {one.person.name, one.person.branch}.isdisjoint(spared)]
 
 
 def _is_the_one(one: Person, named: Sequence[Person], by: Person) -> bool:

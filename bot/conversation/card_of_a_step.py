@@ -5,6 +5,7 @@ from bot.conversation.for_others import shown_first
 from bot.conversation.router import Message
 from bot.conversation.which_problem import likest
 from bot.language.cards import notes
+from bot.language.cards.choosing import EXCEPTED
 from bot.language.context.pointing import denied, only_a_number
 from bot.language.intents import WRITES, Intent, Reading, Settled, Settles, Understanding, Waiting
 from bot.language.marking import mood
@@ -26,12 +27,16 @@ def settled(message: Message, alone: Understanding, said: Said, waits: Waiting, 
         return Settled(Settles.CONFIRM, waits.readings)
     if number is not None:
         return _with(card, item=int(number))
+    if (excepted := EXCEPTED.fullmatch(said.words)) and (one := only_a_number(excepted[1] or excepted[2])):
+        return Settled(Settles.CANCEL) if one == number_on(card) else Settled(Settles.ASIDE)
     if said.says(Cue.ASKS_WHICH_ONES):
         return Settled(Settles.NEW)  # 逾期那两个是哪家的 names no 2号
     if mood.asks(message.text):
         return None
     if _is_said_in_full(alone, card):
         return Settled(Settles.AMEND, (Reading(card.intent, {**card.slots, **alone.readings[0].slots}),))
+    if number_on(card) in denied(said.words) and (other := _of_another(message, alone, said, card, work)):
+        return other
     if note := notes.dictated(said, str(card.slots.get("note", ""))):
         return _with(card, note=note)
     return _of_another(message, alone, said, card, work)

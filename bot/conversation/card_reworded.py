@@ -3,8 +3,11 @@
 from collections.abc import Sequence
 from dataclasses import replace
 
+from bot.conversation import waiting
+from bot.conversation.router import Message
 from bot.language.cards.card_changes import with_changes
 from bot.language.cards.company import company
+from bot.language.cards.one_change import with_one_change
 from bot.language.cards.reworded import only_fills, reworded
 from bot.language.cards.staying import but_what_stays
 from bot.language.context.adding import held_on
@@ -22,6 +25,20 @@ from bot.language.intents import (
 from bot.language.marking.cues import Cue
 from bot.language.marking.mood import Mood
 from bot.language.marking.said import Said
+from bot.store.pendings import Pending
+
+
+def one_change(message: Message, card: Pending) -> Settled | None:
+    """Of a card of one matter that was shown just now; whatever the words would be by themselves."""
+    if not card.shown or len(card.readings) != 1 or message.tap or message.at - card.asked_at > waiting.JUST:
+        return None
+
+    def marked(words: str) -> Said:
+        return message.reader.marked(words, message.sender, message.at)
+
+    (shown,) = waiting.waits(card).readings
+    slots = with_one_change(marked(message.text), shown, marked)
+    return Settled(Settles.AMEND, (Reading(shown.intent, slots),)) if slots and slots != shown.slots else None
 
 
 def in_other_words(

@@ -58,7 +58,7 @@ def what_comes_of_it(
         with work.savepoint():
             readings = (
                 map(shown_first, settled.readings)
-                if pending.shown or _is_in_doubt(message, pending)
+                if pending.shown or _is_in_doubt(message, pending, settled)
                 else _with_its_term(settled, understanding)
             )
             answer = replace(message, answers=True)
@@ -67,13 +67,14 @@ def what_comes_of_it(
         return whom.refusal(message, refused)
 
 
-def _is_in_doubt(message: Message, question: Pending) -> bool:
+def _is_in_doubt(message: Message, question: Pending, answer: Settled) -> bool:
     """More is said than which one is meant."""
     waits = waiting.waits(question)
     if message.tap is not None or offered(message.text, waits) is not None:
         return False
     said = message.reader.marked(message.text, message.sender, message.at)
-    return not is_a_plain_choice(said, waits) or has_second_thoughts(said, waits.readings[0].intent)
+    deed = (answer.readings or waits.readings)[0].intent
+    return not is_a_plain_choice(said, waits, deed) or has_second_thoughts(said, deed)
 
 
 def _seen_first(one: Reading, question: Pending) -> Reading:

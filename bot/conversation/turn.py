@@ -30,7 +30,7 @@ from bot.conversation.card_or_not import (
     is_a_matter,
     is_of_the_roll,
 )
-from bot.conversation.card_reworded import after_all, in_other_words
+from bot.conversation.card_reworded import after_all, in_other_words, one_change
 from bot.conversation.handling import own_matter, together
 from bot.conversation.hearing import Heard, Listener, MustWrite, Sense
 from bot.conversation.in_a_row import InARow
@@ -185,6 +185,8 @@ class Dialogue:
     def _answer(
         self, message: Message, understanding: Understanding, pending: Pending | None, work: Work
     ) -> Reply:
+        if pending is not None and (changed := one_change(message, pending)) is not None:
+            return what_comes_of_it(message, understanding, pending, changed, work)
         instead = afresh(message, message.reader) if pending is not None else None
         if instead is None and pending is not None and pending.shown and message.tap is None:
             instead = said_anew.in_its_stead(message, waiting.waits(pending))

@@ -55,6 +55,8 @@ def changed_meeting(said: Said, before: Slots, wanted: Sequence[str]) -> Values:
     slots |= missing | counts
     if missing and "present" not in counts and not _still_unnamed(before, slots):
         slots = _recounted(slots)
+        if not how_many_away(slots):  # 王芳后来来了, and she was the one who was away
+            slots.setdefault("present", "all")
     return _agreeing(slots, counts, told)
 
 

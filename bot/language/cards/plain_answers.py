@@ -146,12 +146,15 @@ def _spares_some(said: Said, waiting: Waiting) -> bool:
 
 _KEEPS_ONE = phrase("[只就光](?:留|保留|[登记])")
 """Which one was not made out; but not all of them are to go."""
+_LACKS = phrase("还?(?:[缺少差]|要?补).")
 _BOTH_COUNTS = phrase(f"(?:应到|该[来到]){NUMBER}.{{0,3}}(?:实到|[来到]了){NUMBER}")
 _OF_ANOTHER = phrase("庭审|开庭|陪审|证人|当事人|人家|隔壁|他们|别的|去年|上[次回]")
 
 
 def _tells_what_is_wanted(said: Said, waiting: Waiting) -> bool:
     """该来四个来了三个…: of the meeting that waits, whatever else is said without a pause."""
+    if waiting.question and waiting.readings[0].intent is Intent.RETURN_ITEM and not waiting.choices:
+        return _LACKS.match(said.words) is not None and not said.puts_a_question
     counted = _BOTH_COUNTS.search(said.text)
     if counted is None or waiting.readings[0].intent is not Intent.LOG_MEETING or said.puts_a_question:
         return False

@@ -33,12 +33,13 @@ ON_ITS_BUTTON = 2
 """So many characters more than a button says may be another word for the same thing."""
 
 
-def is_a_plain_choice(said: Said, waiting: Waiting) -> bool:
+def is_a_plain_choice(said: Said, waiting: Waiting, deed: Intent) -> bool:
     """Of an answer to a question; true of any where no deed is done by it that others are told of."""
-    deed = waiting.readings[0].intent
+    if deed is Intent.OBJECT_ITEM and not waiting.choices:
+        return _NO_OBJECTION.search(said.words) is None and not said.asks
     if not waiting.choices and deed in _OF_ONE_PROBLEM:
         return said.first(BRANCH) is None and _OF_ANOTHER.search(said.words) is None
-    if deed not in _KNOWN or not (waiting.choices or deed is Intent.LOG_TALK):
+    if deed not in _KNOWN or (not waiting.choices and deed in (Intent.LEAVE, Intent.MAKE_UP)):
         return True
     if _ALWAYS_DOUBTED.search(_WHAT_I_MEAN.sub("", said.words)) or (
         deed is Intent.APPROVE and re.search(LENGTH, said.text)
@@ -53,6 +54,7 @@ def is_a_plain_choice(said: Said, waiting: Waiting) -> bool:
 
 
 _OF_ONE_PROBLEM = frozenset({Intent.RETURN_ITEM, Intent.EXTEND_ITEM})
-_OF_ANOTHER = phrase("号也|^\\d号。?$")
-"""Asked for a day: 2号也要 is a problem."""
+_OF_ANOTHER = phrase("是齐的|都[有齐]了|已经补|没看见|号也|^\\d号。?$")
+"""Asked for a day, 2号也要 is a problem; asked what lacks, 材料是齐的 says that nothing does."""
+_NO_OBJECTION = phrase("认了|确实(?:是我|没)|看错|就?按[^，。]*[办改]$|再[写说提]|谁|不是\\d+号|算了")
 _OF_HIS_OWN = frozenset({Intent.LEAVE, Intent.MAKE_UP, Intent.LOG_TALK})

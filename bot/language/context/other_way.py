@@ -71,10 +71,11 @@ def on_other_terms(said: Said, waiting: Waiting) -> Settled | None:
 
 def against_the_question(said: Said, waiting: Waiting, answer: Settled) -> Settled:
     """通过 — 哪一条？ — 4号不行: he names one, and does not choose it."""
-    asked = waiting.readings[0].intent
-    if answer.how is not Settles.ANSWER or not waiting.choices or is_a_plain_choice(said, waiting):
+    asked = (answer.readings or waiting.readings)[0].intent
+    is_which = waiting.choices or {"item", "name"}.isdisjoint(waiting.readings[0].slots)
+    if answer.how is not Settles.ANSWER or not is_which or is_a_plain_choice(said, waiting, asked):
         return answer
-    if _EXCEPTS.search(said.words) or asked not in (*_DECISIONS, Intent.SUBMIT_ITEM):
+    if (waiting.choices and _EXCEPTS.search(said.words)) or asked not in (*_DECISIONS, Intent.SUBMIT_ITEM):
         return answer
     ruled, opposite = stretches.ruling(said), _GRANTED_INSTEAD.get(asked) or _REFUSED_INSTEAD.get(asked)
     if len(said.known()) + len(may_be_problems(said.words)) > 1 or _OF_THE_OTHERS.search(said.words):
@@ -90,10 +91,11 @@ def against_the_question(said: Said, waiting: Waiting, answer: Settled) -> Settl
         return Settled(
             Settles.ANSWER, tuple(Reading(asked, {**one.slots, **term}) for one in answer.readings)
         )
-    doubts = asked not in _GRANTED_INSTEAD and _NOT_THAT_ONE.search(said.words)
+    doubts = (_NOT_HIM if asked in _GRANTED_INSTEAD else _NOT_THAT_ONE).search(said.words)
     return Settled(Settles.ASIDE) if doubts else answer
 
 
 _EXCEPTS = phrase("除|[以之]外|就差|不对|错了")
 _OF_THE_OTHERS = phrase("其[他它余]|别的|剩")
-_NOT_THAT_ONE = phrase("不(?!错)|没(?!问题|毛病|意见)|还在|快了|太.了|哪|是.+的吧")
+_NOT_HIM = phrase("不是|除|就?不[用退]|再[说等]|等等")
+_NOT_THAT_ONE = phrase("除|再[说报等]|够呛|才能|不(?!错)|没(?!问题|毛病|意见)|还在|快了|太.了|哪|是.+的吧")

@@ -1,0 +1,197 @@
+"""往后推一天; 再加个议题，…; 只发给支委: one change to a card, in words that can be nothing else while it waits.
+
+By themselves they would move a meeting, extend a problem's term or ask who is on the committee.
+"""
+
+import re
+from collections.abc import Callable
+from datetime import date, timedelta
+
+from bot.language.cards.new_values import new_time
+from bot.language.intents import Intent, Reading, Values
+from bot.language.marking.days import Tense
+from bot.language.marking.marks import DAY, LENGTH, NAME, NUMBER, PART, TIME
+from bot.language.marking.said import Said
+from bot.language.phrase import phrase
+from bot.language.slots.findings import severity_of
+from bot.language.slots.nudging import BOTH, POST, WORDS, post_named
+from bot.language.text.secrecy import without_numbers
+
+Marked = Callable[[str], Said]
+_WELL = "(?:[好行嗯对，。 ]|可以|不对|那|还是|把)*"
+_END = "(?:就行|好了)?[吧了啊哈。]*"
+
+
+def with_one_change(said: Said, card: Reading, marked: Marked) -> Values | None:
+    """Its slots as they then are; None where the words are none of these."""
+    if said.asks:
+        return None
+    ways = (_shifted, _reminder, _fault, _topics, _not_signed_in, _to_whom, _room)
+    told = next(filter(None, (way(said, card) for way in ways)), None) or _in_its_words(said, card, marked)
+    return (
+        {name: value for name, value in {**card.slots, **told}.items() if value is not None} if told else None
+    )
+
+
+# ---------------------------------------------------------------------- from what the card says
+
+_SHIFT = phrase(
+    f"{_WELL}(?:日期|日子|时间|期限)?再?(?:(?P<sooner>提[前早]|往前[提挪推]?|少给|缩短)|往后[推延挪]?|推[迟后]?|顺延|延[后长]|多给|宽限|放宽)个?(?P<by>{LENGTH}){_END}"
+)
+_ITS_DAY = {
+    Intent.PLAN_MEETING: "date", Intent.LOG_MEETING: "date", Intent.MOVE_MEETING: "to", Intent.NOTIFY: "date",
+    Intent.ADD_FINDING: "due_on", Intent.EXTEND_ITEM: "until",
+}  # fmt: skip
+
+
+def _shifted(said: Said, card: Reading) -> Values:
+    """Not from today, and not from the day that was planned at first."""
+    found, slot = _SHIFT.fullmatch(said.text), _ITS_DAY.get(card.intent, "")
+    days = (said.marks.value(found["by"]).days or 0) * (-1 if found["sooner"] else 1) if found else 0
+    if found and not days and card.intent in _ITS_DAY and (time := new_time(said, card.slots)):
+        return {"time": time}
+    if days and slot in card.slots:
+        day = date.fromisoformat(card.slots[slot]) + timedelta(days=days)
+        return {slot: day.isoformat()} if (day <= said.today) == (card.intent is Intent.LOG_MEETING) else {}
+    longer = card.slots.get("days", 0) + days if slot in ("due_on", "until") else 0
+    return {"days": longer} if days and "days" in card.slots and longer > 0 else {}
+
+
+# ---------------------------------------------------------------------- a reminder for oneself
+
+_WHEN = phrase(f"{_WELL}(?:改[成为到]?|换[成到]?)?(?P<when>(?:{DAY}|{PART})*{TIME}){_END}")
+_OF_WHAT = phrase(
+    f"{_WELL}(?:(?:提醒的?)?内容(?:改[成为]|是|写)|不是[^，。]{{2,12}}[， ]是)：?(?P<words>.{{2,40}}?){_END}"
+)
+_AND_THIS = phrase(f"{_WELL}(?:还有|再加上?|顺便提醒我|也提醒我)(?P<words>.{{2,40}}?){_END}")
+
+
+def _reminder(said: Said, card: Reading) -> Values:
+    if card.slots.get("what") != "remind_me":
+        return {}
+    if when := _WHEN.fullmatch(said.text):
+        day = said.part(when["when"]).glance(Tense.FUTURE)
+        return {"time": new_time(said, card.slots), **({"date": day.isoformat()} if day else {})}
+    found = _OF_WHAT.fullmatch(said.text) or _AND_THIS.fullmatch(said.text)
+    if found is None or re.search(f"{DAY}|{TIME}|{PART}", said.text):
+        return {}
+    before = [card.slots["note"]] if _AND_THIS.fullmatch(said.text) and "note" in card.slots else []
+    return {"note": "、".join([*before, _plain(said, found["words"])])}
+
+
+def _plain(said: Said, text: str) -> str:
+    return without_numbers(said.plain(text))
+
+
+# ---------------------------------------------------------------------- a problem
+
+_HOW_GRAVE = phrase(
+    f"{_WELL}不是(?:一般|较重|严重)(?:问题)?[， ]?而?是(?P<how>一般|较重|严重)(?:问题)?{_END}"
+)
+_BESIDES = phrase(f"{_WELL}补充(?:一[下点句])?[，： ](?P<words>[^，。]{{3,30}}){_END}")
+
+
+def _fault(said: Said, card: Reading) -> Values:
+    if card.intent is not Intent.ADD_FINDING:
+        return {}
+    if how := _HOW_GRAVE.fullmatch(said.source):
+        return {"severity": severity_of(how["how"])}
+    more = _BESIDES.fullmatch(said.text)
+    if more is None or severity_of(said.words) or re.search(f"{DAY}|{LENGTH}", said.text):
+        return {}
+    return {"text": f"{card.slots.get('text', '')}，{_plain(said, more['words'])}"}
+
+
+# ---------------------------------------------------------------------- a meeting
+
+_MEETINGS = frozenset({Intent.PLAN_MEETING, Intent.MOVE_MEETING, Intent.LOG_MEETING})
+_ONE = f"(?:一|{NUMBER})?[个项条]"
+_ONE_MORE = phrase(
+    f"{_WELL}(?:议题呢?[， ]?(?:再|还要?)?加上?(?:{_ONE})?|再?加上?(?:{_ONE})?议题)[，： ]?(?P<words>[^，。]{{1,30}}?){_END}"
+)
+_ONE_LESS = phrase(f"{_WELL}(?P<words>[^，。]{{2,20}}?)(?:[那这][个项条])?议题(?:去掉|删掉|不要){_END}")
+_INSTEAD = phrase(f"{_WELL}(?:主题|议题)改[成为]：?(?P<words>[^，。]{{2,40}}?){_END}")
+_ROOM = phrase(f"{_WELL}房间号?(?:是|在|改[成为到]?)(?P<room>[1-9][0-9]{{2,3}}){_END}")
+
+
+def _topics(said: Said, card: Reading) -> Values:
+    if card.intent not in _MEETINGS:
+        return {}
+    known = [one for one in (card.slots.get("topic"), *card.slots.get("more_topics", ())) if one]
+    if more := _ONE_MORE.fullmatch(said.text):
+        return {"topic": "、".join([*known, _plain(said, more["words"])]), "more_topics": []}
+    if instead := _INSTEAD.fullmatch(said.text):
+        return {"topic": _plain(said, instead["words"]), "more_topics": []}
+    less, were = _ONE_LESS.fullmatch(said.words), "、".join(known)
+    if less is None or less["words"] not in were:
+        return {}
+    gone = re.escape(less["words"])
+    return {"topic": re.sub(f"[和、与及]{gone}|{gone}[和、与及]?", "", were) or None, "more_topics": []}
+
+
+def _room(said: Said, card: Reading) -> Values:
+    """房间是305 counts nobody."""
+    found = _ROOM.fullmatch(said.words) if card.intent in _MEETINGS else None
+    if found is None:
+        return {}
+    place, changed = re.subn("[0-9]{3,4}", found["room"], card.slots.get("place", ""))
+    return {"place": place if changed == 1 else found["room"]}
+
+
+_NOT_HIM = phrase(f"{_WELL}(?P<who>{NAME})(?:还?没[到来][，。 ])?先?(?:别|不用|不要)(?:给[他她])?签到?{_END}")
+
+
+def _not_signed_in(said: Said, card: Reading) -> Values:
+    found = _NOT_HIM.fullmatch(said.text) if card.intent is Intent.CHECK_IN else None
+    gone = {one.name for one in said.part(found["who"]).known()} if found else set()
+    rest = [name for name in card.slots.get("names", ()) if name not in gone]
+    return {"names": rest} if gone and rest else {}
+
+
+# ---------------------------------------------------------------------- words for others
+
+_ONLY_TO = phrase(
+    f"{_WELL}[只就光](?:发给?|通知|告诉)(?:(?P<committee>支委们?|委员们?)|(?P<leaders>党?小?组长们?)|(?P<group>[^，。]{{1,5}}组)){_END}"
+)
+_TO_A_POST = phrase(
+    f"{_WELL}(?:改?发给(?:各支部的?)?(?:..委员|党务干部)|(?:..委员|党务干部)也(?:通知|发)(?:一下)?){_END}"
+)
+_SPARED = phrase(f"{_WELL}[^，。]{{1,12}}?就?(?:不用|不要|别)(?:发|通知){_END}")
+
+
+def _to_whom(said: Said, card: Reading) -> Values:
+    if WORDS not in card.slots or card.slots.get("to") == "passed_on":
+        return {}
+    if (only := _ONLY_TO.fullmatch(said.words)) and card.slots.get("to") == "all":
+        group = said.group() if only["group"] else None
+        return {"to": only.lastgroup, "group": group} if group or not only["group"] else {}
+    if (
+        card.slots.get("what") == "notice_all"
+        and _TO_A_POST.fullmatch(said.words)
+        and (post := post_named(said))
+    ):
+        return {POST: post.value, BOTH: "也" in said.words}
+    spared = [*(one.name for one in said.known()), *filter(None, [said.branch_name(default=False)])]
+    return {"but": [*card.slots.get("but", ()), *spared]} if spared and _SPARED.fullmatch(said.text) else {}
+
+
+_AT = phrase(f"{_WELL}(?:改[成为到]?|换[成到]?)?(?P<when>(?:{DAY}|{PART}|{TIME})+)(?:之?前)?{_END}")
+_WHERE = phrase(f"{_WELL}地点(?:是|在|改[成为到]?|换[成到]?)在?(?P<place>[^，。]{{2,12}}?){_END}")
+_A_PLACE = phrase("(?<=[在到去])[^，。在到去]{1,8}(?:[室厅堂]|法庭)")
+
+
+def _in_its_words(said: Said, card: Reading, marked: Marked) -> Values:
+    """改成下午, 地点是六楼会议室: in the place of the one day, hour or room that the words have."""
+    words = str(card.slots.get(WORDS, ""))
+    if (where := _WHERE.fullmatch(said.words)) and len(_A_PLACE.findall(words)) == 1:
+        return {WORDS: _A_PLACE.sub(lambda _: where["place"], words)}
+    at = _AT.fullmatch(said.text) if words else None
+    if at is None or not re.search(f"{PART}|{TIME}.*前", said.words + said.text):
+        return {}
+    notice = marked(words)
+    old = re.findall(f"(?P<day>{DAY})?((?:{PART}|{TIME})+)", notice.text)
+    if len(old) != 1 or (re.search(TIME, old[0][1]) and not re.search(TIME, at["when"])):
+        return {}
+    was = notice.marks.plain("".join(old[0]) if re.search(DAY, at["when"]) else old[0][1])
+    before = "前" if "前" in said.text and not words.partition(was)[2].startswith(("前", "之前")) else ""
+    return {WORDS: words.replace(was, said.marks.plain(at["when"]) + before, 1)}
