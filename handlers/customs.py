@@ -3,6 +3,7 @@
 from bot import wording
 from bot.chat import Reply
 from bot.conversation import quoting, whom
+from bot.conversation.completing import JUST
 from bot.conversation.router import Message, Router
 from bot.conversation.slots import event_of
 from bot.domain import permissions
@@ -122,11 +123,26 @@ def attainable(message: Message, work: Work) -> Reply:
 def what_counts(message: Message, work: Work) -> Reply:
     """The standard knows numbers, not forms: nothing is said to count that it does not name."""
     standard, event = message.house.standard, event_of(message)
+    if _is_of_self_study(message, work):
+        how = "还没记的，说“昨晚自学了一小时”就行。" * message.says(Cue.WHETHER_SELF_STUDY_COUNTS)
+        return Reply(f"自学另外记在您的学习记录里，不计入集中学习的学时和到会。{how}")
     indicator = standard.indicator(message.slots.get("indicator", ""))
     required = f"标准里写的是{_required(indicator)}" if indicator and indicator.requirement else ""
     sentence = f"这样算不算，标准里没有细说，请问{whom.to_ask(message)}。{required}"
     quoted = quoting.quoted(message, work) if event is None or indicator is None else None
     return quoted if quoted is not None and quoted.card is None else Reply(sentence, aside=wording.IN_PRIVATE)
+
+
+def _is_of_self_study(message: Message, work: Work) -> bool:
+    """自学算学时吗; 这个算学时吗, of the one that he has just logged."""
+    if message.says(Cue.WHETHER_SELF_STUDY_COUNTS):
+        return True
+    own = (
+        work.own.last(message.sender.account, message.at - JUST)
+        if message.says(Cue.WHETHER_THIS_COUNTS)
+        else None
+    )
+    return own is not None and own.study is not None and own.study.make_up_for is None
 
 
 @routes.on(Intent.QUERY_RULE, title="承诺、践诺、评诺", reads=True, about="pledging")

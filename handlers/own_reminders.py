@@ -110,9 +110,7 @@ def _moment(message: Message, reminder: Promise) -> datetime:
 
 
 def _fact(message: Message, reminder: Promise) -> tuple[str, str]:
-    return _when(_moment(message, reminder)), reminder.reply.text.removeprefix(own_reminders.HEAD).rstrip(
-        "。"
-    )
+    return _when(_moment(message, reminder)), own_reminders.words_of(reminder)
 
 
 def _when(moment: datetime) -> str:

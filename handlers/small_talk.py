@@ -8,6 +8,7 @@ from bot.affairs import leave, problems
 from bot.affairs.study import is_study_day
 from bot.chat import NOTHING, Button, Card, Reply
 from bot.conversation import less_leave, quoting, whom
+from bot.conversation.just_confirmed import IS_OUT
 from bot.conversation.just_said import JUST
 from bot.conversation.missed import keep_as_missed
 from bot.conversation.own_record import Revocable, last_meeting, last_own
@@ -285,6 +286,9 @@ _ANSWERS: dict[str, Callable[[Message, Work], Reply | Proposal]] = {
     ),
     "closed by mistake": _nothing_more(
         "没有改动：只有24小时内您最后办的一件事能撤销。问题其实还在的，可以说“1号回头看又反弹了”（换成那一条的编号），确认后支部重新整改。"
+    ),
+    IS_OUT: _nothing_more(
+        "已经发出的撤不回，也改不了。要更正或补充，请把新的话再发一次，如“通知大家：更正，改为下周一交”。"
     ),
     "restore": _nothing_more("撤销了的不能直接恢复，请把那件事再说一遍，我重新登记。"),
     "more rest": _nothing_more("刚才问的，登记的就是这些。"),

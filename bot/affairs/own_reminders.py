@@ -33,3 +33,7 @@ def standing(work: Work, by: Person) -> list[Promise]:
 
 def drop(work: Work, reminder: Promise) -> None:
     work.promises.unsay(reminder.key)
+
+
+def words_of(reminder: Promise) -> str:
+    return reminder.reply.text.removeprefix(HEAD).rstrip("。")

@@ -325,7 +325,7 @@ _NEVER_IN_PASSING = frozenset({Intent.EXPORT, Intent.LOG_ACTIVITY, Intent.LOG_DU
 
 def _by_its_name(message: Message, said: Said, waits: Waiting) -> Settled | None:
     """刚才6号确认, 于到那个确认哈: a yes, where all that it names is on the card."""
-    sends_it = said.says(Cue.SEND_IT) and waits.readings[0].intent is Intent.NOTIFY
+    sends_it = said.says(Cue.SEND_IT) and waits.readings[0].intent in (Intent.NOTIFY, Intent.PLAN_MEETING)
     if sends_it or (said.says(Cue.AS_IT_WAS_SHOWN) and not said.asks):
         return Settled(Settles.CONFIRM, waits.readings)
     if not said.says(Cue.CONFIRMS_THAT) and not said.says(Cue.THAT_IS_FINE):

@@ -36,12 +36,12 @@ def of_a_plan(message: Message, understanding: Understanding, said: Said, work: 
     if (unclear or reading.intent in _MAY_BE) and (lecturer := who_is_to_lecture(said)):
         planned = _meant(message, said, work)
         if planned is not None:
-            return _changed([planned], {"lecturer": lecturer})
+            return changed([planned], {"lecturer": lecturer})
     if not (reading.intent in _MAY_BE or gives_topic(said.words)):
         return None
     if said.says(Cue.TOPIC_OF_NO_MEETING):
         return None
-    if reading.intent is Intent.OTHER and asks_for_notice(said.words) and _last_plan(message, work):
+    if reading.intent is Intent.OTHER and asks_for_notice(said.words) and last_plan(message, work):
         return Understanding((Reading(Intent.NOTIFY, {"what": "event"}),))
     return (
         _shifted(message, reading, said, work)
@@ -65,7 +65,7 @@ def after_a_plan(
     follows = len(plans) == 2 and said.says(Cue.AFTER_IT)
     if not follows and not (len(plans) == 1 and said.says(Cue.ON_THE_SAME_DAY)):
         return None
-    before = _meant(message, each(said, EVENT)[0], work) if follows else _last_plan(message, work)
+    before = _meant(message, each(said, EVENT)[0], work) if follows else last_plan(message, work)
     if before is None or before.event == plans[-1].slots.get("event"):
         return None
     there = {"place": before.place or None} if said.says(Cue.AT_THE_SAME_PLACE) else {}
@@ -82,17 +82,17 @@ def _shifted(message: Message, reading: Reading, said: Said, work: Work) -> Unde
     if planned is None or not planned.starts_at or reading.slots.get("time") not in (None, planned.starts_at):
         return None
     later = new_time(said, {"time": planned.starts_at})
-    return _changed([planned], {"time": later}) if later else None
+    return changed([planned], {"time": later}) if later else None
 
 
 def _moved(message: Message, reading: Reading, said: Said, work: Work) -> Understanding | None:
-    planned = _last_plan(message, work) if "date" not in reading.slots and moves(said) else None
+    planned = last_plan(message, work) if "date" not in reading.slots and moves(said) else None
     if planned is None or said.event_code() not in (None, planned.event.value):
         return None
     time, target = said.time(), said.first(DAY)
     day = in_that_week(said, target, planned.held_on, said.day(Tense.FUTURE)) if target is not None else None
     new = said_of(Intent.MOVE_MEETING, to=day, time=time.at if time else None, place=place(said))
-    return _changed([planned], new.slots)
+    return changed([planned], new.slots)
 
 
 def _put_right(message: Message, reading: Reading, said: Said, work: Work) -> Understanding | None:
@@ -102,7 +102,7 @@ def _put_right(message: Message, reading: Reading, said: Said, work: Work) -> Un
         return None
     parts = each(take_topic(said.part(without_old_values(said.text)))[1], EVENT)
     new = {name: value for name, value in told.slots.items() if name in _OF_A_PLAN}
-    return _changed([one for part in parts if (one := _meant(message, part, work)) is not None], new)
+    return changed([one for part in parts if (one := _meant(message, part, work)) is not None], new)
 
 
 def _of_that_day(message: Message, reading: Reading, work: Work) -> Understanding | None:
@@ -121,7 +121,7 @@ def _of_that_day(message: Message, reading: Reading, work: Work) -> Understandin
 def _meant(message: Message, said: Said, work: Work) -> Activity | None:
     """Of that day; without a day the one just planned, or the only one of its kind unless a record was just made."""
     by, today, event, day = message.sender, message.today, said.event_code(), said.glance(Tense.FUTURE)
-    last = _last_plan(message, work)
+    last = last_plan(message, work)
     if last is not None and event in (None, last.event) and day in (None, last.held_on):
         return last
     if day is None and (
@@ -137,7 +137,7 @@ def _meant(message: Message, said: Said, work: Work) -> Activity | None:
     return coming[0] if len(coming) == 1 else None
 
 
-def _changed(planned: Sequence[Activity], new: Slots) -> Understanding | None:
+def changed(planned: Sequence[Activity], new: Slots) -> Understanding | None:
     moved = (
         said_of(Intent.MOVE_MEETING, event=one.event.value, date=one.held_on, group=one.group, **new)
         for one in planned
@@ -145,7 +145,7 @@ def _changed(planned: Sequence[Activity], new: Slots) -> Understanding | None:
     return Understanding(tuple(moved)) if new and planned else None
 
 
-def _last_plan(message: Message, work: Work) -> Activity | None:
+def last_plan(message: Message, work: Work) -> Activity | None:
     last = work.own.last_meeting(message.sender.account, message.at - JUST)
     meeting = last.activity if last is not None else None
     coming = meeting is not None and meeting.state is State.PLANNED and meeting.held_on >= message.today

@@ -79,6 +79,7 @@ def by_its_topic(message: Message, alone: Understanding, said: Said, work: Work)
         return None
     owed = study.owed(work, message.house, message.sender, message.today)
     meant = [one for one in owed if one.topic and share_in(one.topic, said.words) >= ENOUGH]
+    meant = meant or (list(owed) if said.says(Cue.THAT_ONE_IS_MADE_UP) else [])
     if len(meant) != 1:
         return None
     return Understanding((shown_first(reading(Intent.MAKE_UP, date=meant[0].held_on)),))

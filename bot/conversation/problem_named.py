@@ -7,10 +7,11 @@ from bot.affairs.records import REVOCABLE
 from bot.conversation.for_others import shown_first
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import shown_last
-from bot.domain.case import Action, Case
+from bot.domain.case import Action, Case, Stage
 from bot.language.context import pointing
 from bot.language.context.replies import numbers_in
 from bot.language.context.standing_apart import only_whether
+from bot.language.context.verdicts import Verdict, puts_something_off, verdict
 from bot.language.intents import WRITES, Intent, PartSaid, Reading, Understanding
 from bot.language.marking.branches import ALL
 from bot.language.marking.cues import Cue
@@ -141,6 +142,24 @@ def to_be_handed_in(message: Message, alone: Understanding, said: Said, work: Wo
     meant = by_number(said, ours) or by_words(said.words, ours)
     item = {"number": meant[0].item.number, "guessed": True} if len(meant) == 1 else None
     return Understanding((Reading(Intent.SUBMIT_ITEM, {"item": item}),)) if item else None
+
+
+def to_be_closed(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
+    """电视机那个也销了: the one that has been handed in and whose matter is named; shown first."""
+    unclear = alone.asked is not None or [one.intent for one in alone.readings] == [Intent.OTHER]
+    if (
+        not unclear
+        or not message.sender.roles
+        or not said.says(Cue.CLOSES_IT)
+        or verdict(said) is not Verdict.YES
+    ):
+        return None
+    meant = named(message, said, work)
+    if len(meant) != 1 or meant[0].stage is not Stage.SUBMITTED or said.asks or puts_something_off(said):
+        return None
+    return Understanding(
+        (shown_first(Reading(Intent.VERIFY_ITEM, {"item": {"number": meant[0].item.number}})),)
+    )
 
 
 def no_day(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:

@@ -17,6 +17,7 @@ from bot.conversation.deciding import DECIDES
 from bot.conversation.for_others import for_others, shown_first
 from bot.conversation.going_on import of_the_last_question
 from bot.conversation.held_together import of_them_all
+from bot.conversation.just_confirmed import of_what_was_confirmed
 from bot.conversation.just_planned import after_a_plan, of_a_plan
 from bot.conversation.just_said import JUST, of_the_last, one_more
 from bot.conversation.leave_again import (
@@ -68,7 +69,6 @@ _DOUBTFUL = frozenset(
     {Intent.OTHER, Intent.APPROVE, Intent.REFUSE, Intent.REVOKE, Intent.QUERY_RULE, Intent.QUERY_MISSING}
 )
 """What a question about a leave is easily taken for."""
-_UNDOING = ((Reading(Intent.REVOKE),), (Reading(Intent.OTHER, {"kind": "mistake"}),))
 _CHECK_IN = Understanding((Reading(Intent.CHECK_IN),))
 _OF_RECORDS = frozenset({Intent.OTHER, Intent.AMEND, Intent.LOG_MEETING, Intent.MOVE_MEETING})
 """What may be said of the record that was made last."""
@@ -83,8 +83,6 @@ def in_scene(message: Message, understanding: Understanding, work: Work, reader:
         return understanding
     if understanding.readings == (Reading(Intent.REFUSE_SECRET),):
         return understanding
-    if understanding.readings in _UNDOING and replies.is_own_reminder(shown_last(message, work)):
-        return Understanding((Reading(Intent.NOTIFY, {"what": "forget_reminder"}),))
     found = _with_what_is_known(message, understanding, work, reader)
     found = corrected(message, found, work) or found
     found = of_the_exchange(message, found, work) or found
@@ -140,6 +138,7 @@ def _however_read(way: Callable[[Message, Said, Work], Understanding | None]) ->
 
 
 _TOLD_BY_THE_SCENE: tuple[Way, ...] = (
+    of_what_was_confirmed,
     last_step.put_right,
     leave_ruled.ruled,
     leave_ruled.why_away,
@@ -150,6 +149,7 @@ _TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     own_leave.has_he_nodded,
     problem_named.asked_about,
     problem_named.to_be_handed_in,
+    problem_named.to_be_closed,
     problem_named.why_sent_back,
     problem_named.no_day,
     lambda message, alone, said, work: for_the_next(message, alone, said, work) if alone.readings else None,

@@ -206,6 +206,8 @@ def dropped(pending: Pending) -> str:
         return "好的，没有撤销，原来的登记还在。"
     if pending.shown and all(kept["intent"] == Intent.CANCEL_MEETING for kept in pending.readings):
         return "好的，没有取消，原来的安排不变。"
+    if pending.shown and all(kept["slots"].get("what") == "forget_reminder" for kept in pending.readings):
+        return "好的，提醒还在。"
     return f"已取消，“{pending.shown}”{_not_done(pending)}。" if pending.shown else "好的，没有登记。"
 
 

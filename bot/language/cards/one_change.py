@@ -59,7 +59,7 @@ def _shifted(said: Said, card: Reading) -> Values:
 
 # ---------------------------------------------------------------------- a reminder for oneself
 
-_WHEN = phrase(f"{_WELL}(?:改[成为到]?|换[成到]?)?(?P<when>(?:{DAY}|{PART})*{TIME}){_END}")
+_WHEN = phrase(f"{_WELL}(?:改[成为到]?|换[成到]?|是)?(?P<when>(?:{DAY}|{PART})*(?:{TIME}|{DAY})){_END}")
 _OF_WHAT = phrase(
     f"{_WELL}(?:(?:提醒的?)?内容(?:改[成为]|是|写)|不是[^，。]{{2,12}}[， ]是)：?(?P<words>.{{2,40}}?){_END}"
 )
@@ -71,7 +71,8 @@ def _reminder(said: Said, card: Reading) -> Values:
         return {}
     if when := _WHEN.fullmatch(said.text):
         day = said.part(when["when"]).glance(Tense.FUTURE)
-        return {"time": new_time(said, card.slots), **({"date": day.isoformat()} if day else {})}
+        time = new_time(said, card.slots) or card.slots.get("time")
+        return {"time": time, **({"date": day.isoformat()} if day else {})}
     found = _OF_WHAT.fullmatch(said.text) or _AND_THIS.fullmatch(said.text)
     if found is None or re.search(f"{DAY}|{TIME}|{PART}", said.text):
         return {}
@@ -110,8 +111,12 @@ _ONE_MORE = phrase(
     f"{_WELL}(?:议题呢?[， ]?(?:再|还要?)?加上?(?:{_ONE})?|再?加上?(?:{_ONE})?议题)[，： ]?(?P<words>[^，。]{{1,30}}?){_END}"
 )
 _ONE_LESS = phrase(f"{_WELL}(?P<words>[^，。]{{2,20}}?)(?:[那这][个项条])?议题(?:去掉|删掉|不要){_END}")
-_INSTEAD = phrase(f"{_WELL}(?:主题|议题)改[成为]：?(?P<words>[^，。]{{2,40}}?){_END}")
-_ROOM = phrase(f"{_WELL}房间号?(?:是|在|改[成为到]?)(?P<room>[1-9][0-9]{{2,3}}){_END}")
+_INSTEAD = phrase(
+    f"{_WELL}(?:重复了[，。]|)(?:主题|议题)(?:改[成为]|就写|是(?!.*(?:{DAY}|{TIME}|{NAME}|我)))(?!.*(?:地点|主持))[： ]?(?P<words>[^，。]{{1,40}}?){_END}"
+)
+_ROOM = phrase(
+    f"{_WELL}(?:房间号?(?:是|在|改[成为到]?)|[0-9]{{3,4}}[^，。]{{2,5}}[， ][改换][成到]?)(?P<room>[1-9][0-9]{{2,3}}){_END}"
+)
 
 
 def _topics(said: Said, card: Reading) -> Values:

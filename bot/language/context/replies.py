@@ -33,6 +33,10 @@ def is_own_reminder(shown: str) -> bool:
     return shown.startswith("提醒已定好")
 
 
+def has_planned(shown: str) -> bool:
+    return shown.startswith(("已预告", "已改期"))
+
+
 def does_not_know(shown: str) -> bool:
     return shown.startswith("这个我不知道")
 

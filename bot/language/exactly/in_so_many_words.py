@@ -24,6 +24,7 @@ def in_so_many_words(said: Said, read: Understanding) -> Understanding | None:
     found = _on_paper_too(said) or _whether_he_must_go(said, read) or _whether_granted(said, read)
     return (
         found
+        or _taken_back(said)
         or _no_leave(said, read)
         or _how_many_can_come(said)
         or _what_one_lacks(said)
@@ -122,3 +123,12 @@ def _no_leave(said: Said, read: Understanding) -> Understanding | None:
     """同意高翔转正 decides nothing that is decided here."""
     decides = read.readings[0].intent in (Intent.APPROVE, Intent.REFUSE) and said.has(_OF_JOINING)
     return Understanding((reading(Intent.HELP, what="beyond", **{GIST: "beyond"}),)) if decides else None
+
+
+_TAKEN_BACK = phrase(
+    "(?:取消|撤销)我?的?签到[吧。]*|(?:刚才)?[这那][条个次](?:不要记|别记|不用记|不算)了?[吧。]*"
+)
+
+
+def _taken_back(said: Said) -> Understanding | None:
+    return Understanding((reading(Intent.REVOKE),)) if _TAKEN_BACK.fullmatch(said.words) else None

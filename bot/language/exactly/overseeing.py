@@ -99,6 +99,7 @@ def for_a_report(said: Said, understanding: Understanding) -> Understanding | No
             (reading(Intent.QUERY_MISSING, what="totals", each=True, period=period, event=said.event_code()),)
         )
     if _HOW_IT_WENT.search(words) and said.event() is None and not _OF_A_FILE.search(words):
+        period = None if period and period["from"] > str(said.today) else period  # 下周要开会 tells what for
         return Understanding((reading(Intent.QUERY_MISSING, what="summary", period=period),))
     return None
 

@@ -81,7 +81,7 @@ def of_a_notice(said: Said, notice: Reading) -> Reading:
 
 
 _URGES_SOMEBODY = phrase("(?<![^，。； ])(?![^，。； ]*[不别][用要]?催)[^，。； ]*催[^，。； ]*")
-_THEIR_SECRETARIES = phrase("[没未][^，。]*的(?:支部)?的?书记")
+_THEIR_SECRETARIES = phrase("[没未][^，。]*的(?:支部)?的?书记|他们的?书记")
 _WITHIN = phrase(f"({PERIOD})(?:之|以)?内")
 _BY_THEN = phrase(
     f"({DAY}(?=(?:{PART}|{TIME}|下班)*[之以]?前|[之以]内)|(?<=最[迟晚]){DAY}|{DAY}(?=是?(?:最后期限|截止)))(?:(?:{PART}|{TIME}|下班)*[之以]?[前内])?"

@@ -104,9 +104,16 @@ _HOW_IT_STANDS = phrase(
 )
 
 
+_OF_A_DAY = phrase("号[^，。]{0,6}那一?[次天回场]")
+
+
 def asks_how_it_stands(said: Said) -> int | None:
     """5号签收了没: the number of the problem that is asked about, nothing that is to be done."""
-    numbers = numbered(as_items(said)) if _HOW_IT_STANDS.search(said.words) else []
+    numbers = (
+        numbered(as_items(said))
+        if _HOW_IT_STANDS.search(said.words) and not _OF_A_DAY.search(said.words)
+        else []
+    )
     return numbers[0] if len(numbers) == 1 else None
 
 

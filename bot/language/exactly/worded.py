@@ -82,7 +82,8 @@ _ALL_CAME = phrase("(?<=[室厅楼庭])[全都]到?$")
 
 def _of_a_meeting(meeting: Reading, found: Sequence[Found]) -> Reading:
     told = _topics(meeting, found)
-    if "集合" not in meeting.slots.get("place", "") and not meeting.slots.get("as_always"):
+    by_rules = meeting.slots.get("place", "")
+    if "集合" not in by_rules and not by_rules.isdigit() and not meeting.slots.get("as_always"):
         told["place"] = _ALL_CAME.sub("", "".join(words_of(found, Free.PLACE)[-1:]))
     if meeting.slots.get("notify") and "note" not in meeting.slots:
         told["note"] = "，".join(words_of(found, Free.NOTE))

@@ -307,6 +307,10 @@ def fill(said: Said, intent: Intent) -> list[Reading]:
     return next(fillings(said, intent))
 
 
+_HELD_AND_DISCUSSED = phrase(f"开了({EVENT})(?!.*不[对是]).*(?:研究|讨论|商量|部署)[^，。]*{EVENT}")
+"""开了支委会，研究了民主评议: whatever the weights say, it is the first that has met."""
+
+
 def fillings(said: Said, intent: Intent) -> Iterator[list[Reading]]:
     """The same, and then, where it is in doubt which of its days, lengths or people belong to it, the other way to read it."""
     if intent not in FILLS:
@@ -316,6 +320,9 @@ def fillings(said: Said, intent: Intent) -> Iterator[list[Reading]]:
     found = list(FILLS[intent](said))
     of_another = intent is Intent.LOG_TALK and any("by" in one.slots for one in found)  # he is no stray name
     likeliest, other = (said, None) if of_another else sifting.sifted(said, intent, found)
+    held = _HELD_AND_DISCUSSED.search(said.text) if intent is Intent.LOG_MEETING else None
+    if held is not None and held[1] not in likeliest.text:
+        likeliest, other = said, None
     if likeliest is not said:
         del said.questions[asked_before:]
         found = list(FILLS[intent](likeliest))

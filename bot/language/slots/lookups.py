@@ -9,7 +9,7 @@ from bot.language.intents import Intent, Reading
 from bot.language.marking.branches import ALL
 from bot.language.marking.days import Tense
 from bot.language.marking.items import in_words, numbered
-from bot.language.marking.marks import BRANCH, DAY
+from bot.language.marking.marks import BRANCH, DAY, NAME
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
 from bot.language.slots.duties import OF_BRANCHES, OF_SESSIONS, asks_of_branches, duty_named, time_of
@@ -26,9 +26,8 @@ def missing(said: Said) -> list[Reading]:
     event, duty = said.event_code(), duty_named(said.words)
     if event is not None and duty not in OF_SESSIONS:
         duty = None
-    who = (
-        None if _OF_ALL.search(said.words) or asks_of_branches(said.words) else next(iter(said.named()), None)
-    )
+    of_all = _OF_ALL.search(said.words) or asks_of_branches(said.words)
+    who = None if of_all else next(iter(said.part(_WHO_WANTS_TO_KNOW.sub("", said.text)).named()), None)
     return [
         reading(
             Intent.QUERY_MISSING,
@@ -41,6 +40,7 @@ def missing(said: Said) -> list[Reading]:
     ]
 
 
+_WHO_WANTS_TO_KNOW = phrase(f"{NAME}(?=[要让叫]我|[在要]?问我)")
 _OF_ALL = phrase("谁|哪[些几个位家]|名单|[几多]少?个?人|我们支部|咱们?支部|大家")
 """Whoever asks so asks about nobody in particular, whatever name he drops beside it."""
 

@@ -1,0 +1,85 @@
+"""改成10点; 往后推一周; 撤回: said right after a yes, it is of the reminder, plan or notice that was confirmed.
+
+What would have changed its card changes the thing itself, on a new card.
+"""
+
+from bot.affairs import own_reminders
+from bot.conversation.just_planned import changed, last_plan
+from bot.conversation.last_exchange import last_exchange
+from bot.conversation.router import Message
+from bot.conversation.spoken_of import shown_last
+from bot.language.cards.one_change import with_one_change
+from bot.language.context import replies
+from bot.language.exactly.reminding import own_reminder
+from bot.language.intents import Intent, Reading, Understanding, Values
+from bot.language.marking.cues import Cue
+from bot.language.marking.said import Said, reading
+from bot.language.weighed.sequels import Before
+from bot.store.work import Work
+
+IS_OUT = "the notice is out"
+_UNDOING = ((Reading(Intent.REVOKE),), (Reading(Intent.OTHER, {"kind": "mistake"}),))
+_FORGET_IT = Understanding((Reading(Intent.NOTIFY, {"what": "forget_reminder"}),))
+A_FEW_WORDS = 24
+
+
+def of_what_was_confirmed(
+    message: Message, alone: Understanding, said: Said, work: Work
+) -> Understanding | None:
+    """None where the last answer confirmed none of these, or the words are of something else."""
+    shown = shown_last(message, work) if len(said.words) <= A_FEW_WORDS else ""
+    if replies.is_own_reminder(shown):
+        return _of_the_reminder(message, alone, said, work)
+    if replies.has_planned(shown):
+        return _of_the_plan(message, said, work)
+    return _of_the_notice(message, alone, said, work) if replies.has_sent(shown) else None
+
+
+def _of_the_reminder(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
+    last = max(own_reminders.standing(work, message.sender), key=lambda one: one.id, default=None)
+    if last is None:
+        return None
+    if alone.readings in _UNDOING or said.says(Cue.NOT_THAT_REMINDER) or said.says(Cue.IS_IT_SET):
+        return _FORGET_IT  # without a word for dropping it, it is only shown
+    moment = last.not_before.astimezone(message.at.tzinfo)
+    note = own_reminders.words_of(last)
+    as_set = reading(Intent.NOTIFY, what="remind_me", date=moment.date(), time=f"{moment:%H:%M}", note=note)
+    if now := _with_one_change(message, said, as_set):
+        return Understanding((Reading(Intent.NOTIFY, {**now, "moves": True}),))
+    if not said.says(Cue.REMIND_ONCE_MORE) or said.known() or said.event():
+        return None
+    when = own_reminder(said)
+    day = when.get("date") if said.names_a_day() else None
+    told = reading(Intent.NOTIFY, date=day, time=when.get("time")).slots
+    return Understanding((Reading(Intent.NOTIFY, {**as_set.slots, **told}),)) if told else None
+
+
+def _of_the_plan(message: Message, said: Said, work: Work) -> Understanding | None:
+    planned = last_plan(message, work)
+    if planned is None:
+        return None
+    if said.says(Cue.NOT_TO_BE_HELD):
+        which = {"event": planned.event.value, "date": planned.held_on, "group": planned.group}
+        return Understanding((reading(Intent.CANCEL_MEETING, **which),))
+    as_planned = reading(
+        Intent.PLAN_MEETING,
+        date=planned.held_on,
+        time=planned.starts_at,
+        place=planned.place,
+        topic=planned.topic,
+    )
+    now = _with_one_change(message, said, as_planned) or {}
+    new = {name: value for name, value in now.items() if value and value != as_planned.slots.get(name)}
+    return changed([planned], {"to" if name == "date" else name: value for name, value in new.items()})
+
+
+def _of_the_notice(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
+    """撤回 is not of whatever he recorded before it."""
+    corrects = said.says(Cue.PUTS_THE_NOTICE_RIGHT) and said.event() is None
+    last = last_exchange(message, work) if corrects or alone.readings in _UNDOING else None
+    is_out = last is not None and last.before is Before.SENT
+    return Understanding((Reading(Intent.OTHER, {"kind": IS_OUT}),)) if is_out else None
+
+
+def _with_one_change(message: Message, said: Said, done: Reading) -> Values | None:
+    return with_one_change(said, done, lambda words: message.reader.marked(words, message.sender, message.at))
