@@ -14,7 +14,7 @@ from bot.language.phrase import phrase
 SHORT = 16
 """Longer messages speak for themselves."""
 OF_WHAT = "没听明白您想问什么。请把话说全，如“上个月支委会开了吗”。"
-_LINKS = "(?:那么?|我?想?要(?!是|求)|给我|再|哦|噢|嗯+|好的?|还有|[，。 ])*"
+_LINKS = "(?:那么?|我?想?要(?!是|求)|给我|再|哦|噢|嗯|好的?|还有|[，。 ])*"
 _END = r"[？?。！!~～，. 啊呀呐嘛]*"
 _LEANS = phrase(rf"^(?:那|还有|我?想?要|给我).+|.+(?:[呢咧喃嘞]|咋样|怎么样|如何){_END}$")
 

@@ -12,7 +12,7 @@ _FROM_THE_END = phrase(rf"倒数第{_N}{_ONE}|(?:最后|最末|最下面|末尾)
 _PLACED = phrase(rf"第{_N}(?:条|项|个)(?:问题|整改)?")
 _THAT = phrase(f"(?:[这那]一?|(?:上面|刚才|前面)(?:的)?[这那]?一?){_ONE}")
 _ONLY = phrase(
-    r"(?:那么?|再|看看?|查一?下?|说说|[，。 ])*"
+    r"(?:那么?|再|看|查一?下?|说说|[，。 ])*"
     f"(?:{'|'.join(one.pattern.replace('?P<nth>', '?:') for one in (_FROM_THE_END, _PLACED, _THAT))})"
     r"(?:的|呢|详情|内容|怎么样|咋样|什么情况|是什么|是啥|看看|说说|[？?。！，~ ])*"
 )

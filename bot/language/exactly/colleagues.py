@@ -39,7 +39,7 @@ def who_they_are(said: Said, read: Understanding, names: Sequence[str]) -> Under
 
 
 _THEY_ARE_THE_SUBJECT = phrase(
-    f"(?:[，。 ]|那么?|对了|还有|再|请问|麻烦|你|[帮给]我|我想?|[查看问](?:(?:{NUMBER}|一)?下|[查看问])?)*(?P<who>{NAME}(?:同志)?(?:[、和跟与 ]?{NAME}(?:同志)?)*)(?P<what>.*)"
+    f"(?:[，。 ]|那么?|对了|还有|再|请问|麻烦|你|[帮给]我|我想?|[查看问](?:(?:{NUMBER}|一)?下)?)*(?P<who>{NAME}(?:同志)?(?:[、和跟与 ]?{NAME}(?:同志)?)*)(?P<what>.*)"
 )
 _LOOK = phrase("^[^，。]{0,6}(?:查|看[看一下])|情况|的记录$")
 _DUTIES = (

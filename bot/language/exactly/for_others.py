@@ -68,7 +68,7 @@ class Roll:
 
 
 _OF_ONE = phrase(f"(?:{NAME}[、和跟]?)+[^{NAME[1:-1]}]*")
-_IS_ON_LEAVE = phrase(f"(?:{NAME}|{away.LEAVE}|{away.REASON}|同志|[、和跟也都去在要了呢的，。 ])+")
+_IS_ON_LEAVE = phrase(f"(?>{NAME}|{away.LEAVE}|{away.REASON}|同志|[、和跟也都去在要了呢的，。 ])+")
 _WITH_ME = phrase("在我[这那旁身][儿里边]?")
 
 

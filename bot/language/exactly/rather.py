@@ -270,7 +270,7 @@ def _what_is_ahead(said: Said, understanding: Understanding) -> Understanding | 
 _COSTS = phrase("扣分不|扣不扣|会不会扣|扣分[吗么]")
 _WHAT_PLEDGING_IS = phrase("[评践]诺是个?(?:什么|啥)|(?:什么|啥)[是叫][评践]诺")
 _WHICH_REASON = phrase("(?:我的?|请假|那)*(?:理由|事由|原因)你?(?:给我)?[写记填登]的?是?(?:啥|什么)")
-_WHO_DECIDES = phrase("(?:那|这|要?得?是?由?)*(?:谁|哪个)来?批[啊呀呢的？。]*")
+_WHO_DECIDES = phrase("[那这要得是由]*(?:谁|哪个)来?批[啊呀呢的？。]*")
 
 
 def _what_follows(said: Said, understanding: Understanding) -> Understanding | None:

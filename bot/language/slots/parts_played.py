@@ -35,7 +35,7 @@ _LEAVE = phrase(away.LEAVE)
 _ABSENT = phrase(away.ABSENT)
 _LATE = phrase(away.LATE)
 _NOT_COUNTED = phrase(away.NOT_COUNTED)
-_NOW_REASON = phrase(rf"^(?:他|她|他们|是|说是|因为?|在|去|要|有|说|都|两人都|确实)*.{{0,6}}{away.REASON}")
+_NOW_REASON = phrase(rf"^(?:他|她|他们|是|因为?|在|去|要|有|说|都|两人都|确实)*.{{0,6}}{away.REASON}")
 _ME = phrase(
     f"(?<![跟向和给找])(?:我|本人)(?=(?:自己|亲自|来)?(?:{away.PART_PLAYED}|请假|{away.LATE}))|(?<=主持[：:是])我"
     "|(?<=[持录讲]人[是：])我|(?<=记录[：:是])我|(?<=主讲[：:是])我|(?<=[持录讲学])我(?=$|[，。 ])"

@@ -34,7 +34,7 @@ _KEYS = phrase(
 _CLAUSES = phrase("[，。；/（）]")
 _LISTED = phrase("[NW、和跟与及同，, ]*")
 _ANY_NAME = phrase("[NW]")
-_BARE = phrase(f"(?:{away.LEAVE}|{away.ABSENT}|没去|缺|差|少|人员|同志|[了的是有也都M位个人名：，。 ])*")
+_BARE = phrase(f"(?>{away.LEAVE}|{away.ABSENT}|缺|差|少|人员|同志|[了的是有也都M位个人名：，。 ])*")
 """Nothing but that somebody was not there: no reason is given."""
 _TO_OTHERS = phrase("[NW；/]|其[余他它]|剩|别的|应到|实到|主持|议题|都[到来在]")
 NEAR = 12

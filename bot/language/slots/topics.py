@@ -229,7 +229,7 @@ def place(said: Said) -> str | None:
     """Where: after 地点, 在…, 去…, or a room's name."""
     for found in PLACE.finditer(said.text):
         words = said.plain(next(value for value in found.groupdict().values() if value))
-        words = re.sub("^(?:在|去|到|了|的是|的|把|于|咱们?|我们|支部|改|换|定)+", "", words)
+        words = re.sub("^(?:在|去|到|了|的是|的|把|于|咱们?|我们|支部|改|换|定)+|(?<=\\d)召?开$", "", words)
         if len(words) > 1 and not _NO_PLACE.search(words):
             return re.sub("^我的?(?=办公室)", said.speaker.name, words)
     went, meet = _AFTER_WENT.search(said.text), _MEET_AT.search(said.text)
@@ -240,9 +240,7 @@ def place(said: Said) -> str | None:
     return where if where and not _NO_PLACE.search(where) else None
 
 
-_ROOM = phrase(
-    r"(?<=在)[1-9][01]\d(?=召?开)|(?:(?<=[， 在])[1-9][01]\d|(?<=[， ])(?![在到去])[\u4e00-\u9fff]{2,7}[室厅])(?=[，。 ]|$)"
-)
+_ROOM = phrase(r"(?:(?<=[， 在])[1-9][01]\d|(?<=[， ])(?![在到去])[\u4e00-\u9fff]{2,7}[室厅])(?=[，。 ]|$)")
 """…，306，…: a room, by its number or its name alone."""
 _NO_PLACE = phrase(
     f"(?:{away.REASON})(?!.*[室心楼馆厅处所园])|不了|不成|不开|不[变动改]|^[同跟和]|照[旧常]|一样|同上|[漏错忘][说掉]?[了啦]|没[写填了]|咋|不对|有误|通知|提醒|[跟和给]我|说[过了]|几个字"

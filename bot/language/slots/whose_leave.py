@@ -12,9 +12,7 @@ from bot.language.weighed.not_done import KIN, PARTIES
 from bot.language.weighed.reasons import reason
 
 _ONCE = f"(?:了|过|好|(?:{NUMBER}|一)?[下声句])*"
-_KINDLY = (
-    "(?:麻烦|请|劳驾|劳烦|烦请|拜托|辛苦|你|您|帮我?|替我?|代我?|我|俺|再|也|顺便|已经?|刚才?|会|先|回头)*"
-)
+_KINDLY = "(?:麻烦|请|劳驾|劳烦|烦请|拜托|辛苦|你|您|帮|替|代|我|俺|再|也|顺便|已经?|刚才?|会|先|回头)*"
 _SPOKEN_TO = rf"{_KINDLY}(?:跟|和|向|给|同|与|对){NAME}(?:同志)?(?:说|讲|报告|汇报|打(?:个|了|过)?招呼|转达|带[个句]?话|反映|提|知会|请示|解释|(?=请个?假)(?<=[帮替]我..)){_ONCE}"
 _TOLD = rf"{_KINDLY}(?:告诉|告知|转告|通知|知会|转达|报告|汇报){_ONCE}给?{NAME}(?:同志)?{_ONCE}"
 _DECIDES = (
