@@ -7,7 +7,7 @@ from bot.affairs import own_reminders
 from bot.conversation.just_planned import changed, last_plan
 from bot.conversation.last_exchange import last_exchange
 from bot.conversation.router import Message
-from bot.conversation.spoken_of import shown_last
+from bot.conversation.spoken_of import shown_before_the_notice
 from bot.language.cards.one_change import with_one_change
 from bot.language.context import replies
 from bot.language.exactly.reminding import own_reminder
@@ -27,7 +27,7 @@ def of_what_was_confirmed(
     message: Message, alone: Understanding, said: Said, work: Work
 ) -> Understanding | None:
     """None where the last answer confirmed none of these, or the words are of something else."""
-    shown = shown_last(message, work) if len(said.words) <= A_FEW_WORDS else ""
+    shown = shown_before_the_notice(message, work) if len(said.words) <= A_FEW_WORDS else ""
     if replies.is_own_reminder(shown):
         return _of_the_reminder(message, alone, said, work)
     if replies.has_planned(shown):

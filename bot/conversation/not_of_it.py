@@ -18,7 +18,7 @@ from bot.conversation.leave_again import REPLACES
 from bot.conversation.own_record import last_own
 from bot.conversation.router import Message
 from bot.conversation.scene import in_scene
-from bot.conversation.spoken_of import shown_last
+from bot.conversation.spoken_of import shown_before_the_notice
 from bot.domain.refusal import Refusal
 from bot.language.cards.plain_yes import only_acknowledges
 from bot.language.context import replies
@@ -63,7 +63,7 @@ def is_to_another_answer(message: Message, card: Pending, work: Work) -> bool:
     """严重扣几分 — … — 好的: he has been told something else since the card, and takes note of that [decision 54]."""
     if not card.shown or message.tap is not None or not only_acknowledges(clean(message.text)):
         return False
-    shown = shown_last(message, work)
+    shown = shown_before_the_notice(message, work)
     return bool(shown) and not replies.is_a_card(shown)
 
 

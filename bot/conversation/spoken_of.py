@@ -97,6 +97,15 @@ def shown_last(message: Message, work: Work) -> str:
     return newest[0].text if newest is not None and len(newest[0].text) <= LONGEST else ""
 
 
+def shown_before_the_notice(message: Message, work: Work) -> str:
+    """The same; the notice about data, which follows somebody's first answers, does not come between them and him."""
+    shown = shown_last(message, work)
+    if shown != privacy_notice(message.address)[1].text:
+        return shown
+    answer = work.inbox.last_answer(str(message.address), message.at - FRESH)
+    return answer[0].text if answer is not None else ""
+
+
 def naming(message: Message, work: Work, names: Sequence[str]) -> list[str]:
     """The last few answers that name one of these people, the newest first."""
     lately = work.inbox.answers(str(message.address), message.at - FRESH, LAST_FEW) if names else []
