@@ -1,5 +1,7 @@
 """高翔已经补学了; 高翔补签，郑一帆请假: what is told of others is never written of the speaker, and is shown first."""
 
+from datetime import date
+
 from bot.affairs import study
 from bot.affairs.today import on_now
 from bot.conversation.router import Message
@@ -40,10 +42,18 @@ def for_others(
         return None
     made_up = [one for one in made_up_by_others(said) if _is_of_study(message, one, work)]
     own = [one for one in understanding.readings if one.intent is Intent.MAKE_UP and "name" not in one.slots]
+    missed = [
+        one for one in own if (on := _day_of(one)) is None or message.house.calendar.is_study_friday(on)
+    ]
+    own = missed or own  # 昨晚 tells when he did it
     if made_up and own and said.says(Cue.HE_HIMSELF_MADE_UP):
         return Understanding((*own, *made_up), understanding.asked and Asked(shall_i(own[0])))
     found = made_up or (_here_and_away(message, said, work) if message.sender.offices else [])
     return Understanding(tuple(found)) if found else None
+
+
+def _day_of(one: Reading) -> date | None:
+    return date.fromisoformat(one.slots["date"]) if "date" in one.slots else None
 
 
 def _is_of_study(message: Message, told: Reading, work: Work) -> bool:

@@ -142,6 +142,7 @@ def _may_be_more(said: Said, understanding: Understanding) -> bool:
     if (
         said.says(Cue.OF_THE_CARDS_WORDS)
         or said.says(Cue.NO_LATENESS)
+        or said.says(Cue.WHO_DECIDES_THIS)
         or said.says(Cue.ASKS_HOW_IT_IS_DOWN)
         or said.says(Cue.IS_THAT_ALL)
         or said.says(Cue.AS_IT_WAS_SHOWN)

@@ -85,6 +85,8 @@ class InARow:
         if not yes.turns and has_second_thoughts(said, waiting.waits(self.pending).readings[0].intent):
             return Rest.OF_THE_CARD
         rest, alone = self._alone(yes.rest)
+        if yes.firm and not yes.turns and rest.says(Cue.ONLY_THIS_ONCE):
+            return Rest.TALK
         meant, to_card = self._meant(rest, alone), self.settles(rest, alone, self.pending, self.work)
         is_another = self._is_another(meant) and (meant.asked is None or yes.turns)
         if not (yes.firm or yes.turns or _follows_a_mild_yes(yes.rest, meant)) or self._is_on_it(meant):

@@ -97,6 +97,13 @@ def has_he_nodded(message: Message, alone: Understanding, said: Said, work: Work
     return Understanding((Reading(Intent.QUERY_OWN, {"what": "leave"}),)) if is_his else None
 
 
+def who_decides_it(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
+    """这个是谁批, of the leave that he has just asked for."""
+    of_it = said.says(Cue.WHO_DECIDES_THIS) and replies.awaits_approval(shown_last(message, work))
+    is_his = of_it and WRITES.isdisjoint(one.intent for one in alone.readings) and waits(message, work)
+    return Understanding((Reading(Intent.QUERY_OWN, {"what": "leave"}),)) if is_his else None
+
+
 def waits(message: Message, work: Work) -> bool:
     asked = leave.of_person(work, message.sender, message.today, message.today + leave.AHEAD)
     return any(one.state == "pending" for one in asked)

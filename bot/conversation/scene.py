@@ -147,6 +147,7 @@ _TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     own_leave.as_it_was_shown,
     own_leave.stays,
     own_leave.has_he_nodded,
+    own_leave.who_decides_it,
     problem_named.asked_about,
     problem_named.to_be_handed_in,
     problem_named.to_be_closed,

@@ -78,8 +78,9 @@ def _is_in_doubt(message: Message, question: Pending, answer: Settled) -> bool:
 
 
 def _seen_first(one: Reading, question: Pending) -> Reading:
-    """撤回请假或登记, on a button of a guess, does not say what would go."""
-    return shown_first(one) if one.intent is Intent.REVOKE and is_a_guess(question) else one
+    """撤回请假或登记, on a button of a guess, does not say what would go; nor does a number, with what words."""
+    half_done = one.intent is Intent.SUBMIT_ITEM and Cue.SOMETHING_LACKS.is_in(str(one.slots.get("note", "")))
+    return shown_first(one) if half_done or (one.intent is Intent.REVOKE and is_a_guess(question)) else one
 
 
 def _with_its_term(settled: Settled, alone: Understanding) -> tuple[Reading, ...]:

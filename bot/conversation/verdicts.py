@@ -40,6 +40,7 @@ def on_requests(
     if not waiting:
         return None
     found = verdicts(reader.marked(message.text, message.sender, message.at), waiting)
+    found = [one for at, one in enumerate(found) if one not in found[:at]]  # 我同意，给她批了
     decides = any(one.intent in (Intent.APPROVE, Intent.REFUSE) for one in understanding.readings)
     if (
         decides

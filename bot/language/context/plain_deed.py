@@ -170,9 +170,19 @@ def _may_be_of_something_else(asking: str, clauses: list[str]) -> bool:
     )
 
 
+_TOLD_OF_HIMSELF = phrase(f"{NAME}.*说[他她]")
+"""王芳说她下午开庭…: and nowhere does the speaker say that he is away."""
+
+
 def _is_a_plain_leave(said: Said, clauses: list[str], one: Reading) -> bool:
     """Nobody else stands before its day, and no day is named that it leaves out."""
     asking = next((each for each in clauses if _ASKS.search(each)), "")
+    if (
+        "name" not in one.slots
+        and said.has(_TOLD_OF_HIMSELF)
+        and not re.search("我[^，。]*(?:假|不了)", said.words)
+    ):
+        return False
     of_a_part = _OF_A_PART.search(said.marks.plain(asking)) and not re.search(EVENT, asking)
     if of_a_part or _IS_ONLY_LATE.search(said.words) or _may_be_of_something_else(asking, clauses):
         return False

@@ -34,7 +34,7 @@ def is_own_reminder(shown: str) -> bool:
 
 
 def has_planned(shown: str) -> bool:
-    return shown.startswith(("已预告", "已改期"))
+    return shown.startswith(("已预告", "已改期", "已更改"))
 
 
 def does_not_know(shown: str) -> bool:

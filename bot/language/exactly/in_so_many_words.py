@@ -25,6 +25,8 @@ def in_so_many_words(said: Said, read: Understanding) -> Understanding | None:
     return (
         found
         or _taken_back(said)
+        or _whether_put_right(said)
+        or _pledges_urged(said, read)
         or _no_leave(said, read)
         or _how_many_can_come(said)
         or _what_one_lacks(said)
@@ -132,3 +134,30 @@ _TAKEN_BACK = phrase(
 
 def _taken_back(said: Said) -> Understanding | None:
     return Understanding((reading(Intent.REVOKE),)) if _TAKEN_BACK.fullmatch(said.words) else None
+
+
+_PUT_RIGHT_YET = phrase("(?:缺[席勤]|请假)(?:给我)?改(?:过来|好|了)了?(?:没有?|吗)[啊呀？。]*$")
+
+
+def _whether_put_right(said: Said) -> Understanding | None:
+    """上周五那个缺席改过来没有, of somebody who keeps no records but has his own."""
+    if said.speaker.offices or said.speaker.roles or said.known() or not _PUT_RIGHT_YET.search(said.words):
+        return None
+    return Understanding(
+        (reading(Intent.QUERY_OWN, what="attendance", period=said.aside().span(Tense.PAST)),)
+    )
+
+
+_PLEDGES_URGED = phrase("的[承践]诺也?(?:[帮给]我)?(?:提醒|催)一?下?[吧。]*$")
+
+
+def _pledges_urged(said: Said, read: Understanding) -> Understanding | None:
+    """高翔和张明的承诺帮我提醒一下 logs none."""
+    if (
+        read.asked is None
+        or not said.speaker.offices
+        or not said.known()
+        or not _PLEDGES_URGED.search(said.words)
+    ):
+        return None
+    return Understanding((reading(Intent.NOTIFY, what="pledge", names=[one.name for one in said.known()]),))
