@@ -23,6 +23,7 @@ from bot.language.weighed.dictation import with_its_pauses
 
 _SUPPOSES = phrase("[那我]{0,2}(?:要是|如果|假如|万一)[^，。？]*$")
 _ASKS_FOR_LEAVE = phrase("(?<!已经)(?<!已)请个?假(?![了期中])")
+_WANTS_ITS_OBJECT = phrase("[换贴挂加写]上了$")
 _AS_READ = frozenset({Intent.REFUSE_SECRET, Intent.CONFIRM, Intent.CANCEL})
 
 
@@ -109,4 +110,5 @@ def _cuts_a_note(text: str, found: Understanding) -> bool:
     is_a_note = all(
         one.intent is Intent.SUBMIT_ITEM and "note" in one.slots for one in step.understanding.readings
     )
-    return is_a_note and rest.understanding.asked is not None and step.text[-1:] + rest.text[:1] in text
+    is_a_guess = rest.understanding.asked is not None or _WANTS_ITS_OBJECT.search(step.text) is not None
+    return is_a_note and is_a_guess and step.text[-1:] + rest.text[:1] in text

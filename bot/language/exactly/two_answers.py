@@ -61,10 +61,6 @@ class Half:
         return self.gist or self.intent.value
 
 
-_WANTS_ITS_OBJECT = phrase("[换贴挂加写]上了$")
-"""换上了四季度党费收缴情况: what follows without a pause is what was put up."""
-
-
 def may_need_two(text: str) -> bool:
     """A first look, before its words are marked."""
     return SHORTEST <= len(text) <= LONGEST and "\n" not in text
@@ -87,8 +83,6 @@ def in_two(
     if urges and _ONLY_URGES.match(halves[1].said.words):
         return whole  # 我的假还没批？催一下
     first, second = (half.said for half in halves)
-    if _WANTS_ITS_OBJECT.search(first.words) and first.words + second.words in said.words:
-        return whole
     texts = (first.words, said.marks.plain(_with_its_subject(second.text, first.text)))
     meant = [_not_unasked(read(text), plainly) for text in texts]
     meant[1] = replace(meant[1], readings=tuple(going_on(meant[1].readings, meant[0].readings, [])))
