@@ -7,9 +7,11 @@ from bot import wording
 from bot.affairs import leave, problems, records
 from bot.affairs.records import REVOCABLE
 from bot.chat import Reply
-from bot.conversation import less_leave, which_problem, whom
+from bot.conversation import less_leave, which_problem
+from bot.conversation.completing import LATELY
 from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.own_record import described
+from bot.conversation.record_named import RECORDS, in_detail
 from bot.conversation.router import Message, Proposal, Question, Router
 from bot.conversation.slots import day_of, event_of
 from bot.domain.activity import (
@@ -17,7 +19,6 @@ from bot.domain.activity import (
     Leave,
 )
 from bot.domain.case import Case
-from bot.domain.ledger import Service
 from bot.domain.refusal import RecordedSince
 from bot.language.intents import SAID, Choice, Intent
 from bot.language.marking.cues import Cue
@@ -39,7 +40,6 @@ def revoke(message: Message, work: Work) -> Reply | Proposal | Question:
     case = problems.last_step(work, message.sender, since)
     several = _all_leaves(message, work, entry) or _one_of_several(message, work, entry)
     several = several or _part_of_a_leave(message, work, entry)
-    several = several or _an_earlier_make_up(message, work, entry) or _by_its_kind(message, work, entry)
     several = several or _some_of_those_signed_in(message, work, entry)
     if several is not None:
         return several
@@ -86,6 +86,49 @@ def revoke(message: Message, work: Work) -> Reply | Proposal | Question:
         )
     taken_back = records.take_back(work, message.sender, message.at, event=event, on=on)
     return Reply(f"已撤销：{_in_full(taken_back)}。{_leave_again(message, work, taken_back)}")
+
+
+@routes.on(Intent.REVOKE, title="撤销指名的登记", about=RECORDS, in_group=wording.IN_PRIVATE)
+def take_back_those_named(message: Message, work: Work) -> Reply | Proposal:
+    row = records.of_his_own(work, message.sender, message.at, LATELY)
+    named = [one for one in row if [one.kind, one.id] in message.slots[RECORDS]]
+    if len(named) != len(message.slots[RECORDS]):
+        raise RecordedSince
+    old = next((one for one in named if one.leave is None and one.recorded_at < message.at - REVOCABLE), None)
+    if old is not None:
+        return Reply(
+            f"{in_detail(old, work)}登记已超过24小时，不能自己撤销了，请找书记更正。别的登记没有动。"
+        )
+    each, verb = (
+        [in_detail(one, work) for one in named],
+        "撤回" if all(one.leave for one in named) else "撤销",
+    )
+    if not message.confirmed:
+        title = (
+            f"{verb}{each[0]}"
+            if len(named) == 1
+            else f"{verb}{len(named)}条{'请假' if verb == '撤回' else '登记'}"
+        )
+        facts = tuple(_how_it_stands(one) for one in named)
+        if len(named) > 1:
+            facts = tuple(
+                (what, how if one.leave else "已登记")
+                for one, what, (_, how) in zip(named, each, facts, strict=True)
+            )
+        return Proposal(
+            title, facts, message.slots, "别的登记不动。" * (len(row) > len(named)), correctable=False
+        )
+    for one in named:
+        records.undo(work, message.sender, one)
+    return Reply(
+        f"已{verb}：{wording.listed(each)}。{''.join(_leave_again(message, work, one) for one in named)}"
+    )
+
+
+def _how_it_stands(entry: OwnRecord) -> tuple[str, str]:
+    if entry.leave is not None:
+        return "状态", wording.LEAVE_STATES.get(entry.leave.state, "已登记")
+    return "登记于", wording.day(entry.recorded_at.date())
 
 
 @routes.on(Intent.REVOKE, title="撤销整改中的一步", about="step", in_group=wording.IN_PRIVATE)
@@ -136,7 +179,7 @@ def _some_of_those_signed_in(message: Message, work: Work, last: OwnRecord | Non
     return Reply(f"已撤销：{described(theirs)}（{names}），其他人的还在。")
 
 
-def _of_other_people(message: Message, entry: OwnRecord) -> Proposal | None:
+def _of_other_people(message: Message, entry: OwnRecord) -> Reply | Proposal | None:
     """王芳的撤销, where the last that he recorded is of somebody else, or of more than her."""
     members = message.roster.members(message.sender.branch, message.today)
     named = {one.name for one in members if message.particulars.names(one.name)}
@@ -148,6 +191,8 @@ def _of_other_people(message: Message, entry: OwnRecord) -> Proposal | None:
     whose |= set(entry.talk.partners) if entry.talk is not None else set()
     if not named or not whose or whose <= named or (entry.talk is not None and message.sender.name in named):
         return None
+    if named.isdisjoint(whose):
+        return Reply(f"没有找到您刚登记的、和{wording.listed(sorted(named))}有关的记录，什么也没有撤销。")
     remark = "能撤销的是您最近登记的这一条，上面的人会一起撤销。不是这个意思请取消。"
     return Proposal(
         f"撤销{described(entry)}", (("涉及", wording.listed(sorted(whose))),), {}, remark, correctable=False
@@ -237,64 +282,6 @@ def _part_of_a_leave(message: Message, work: Work, entry: OwnRecord | None) -> R
     return Reply(f"已撤回{wording.days(on, last)}的请假；{rest}。", done="已撤回")
 
 
-def _an_earlier_make_up(message: Message, work: Work, last: OwnRecord | None) -> Reply | Proposal | None:
-    """把主题党日那条补学删掉, where he has recorded something else since: shown first."""
-    event, on = event_of(message), day_of(message)
-    if not message.says(Cue.MADE_UP) or _is_of_leave(message, None) or (event is None and on is None):
-        return None
-    named = [
-        one
-        for one in work.own.make_ups(message.sender.account, message.at - REVOCABLE)
-        if one.activity and event in (None, one.activity.event) and on in (None, one.activity.held_on)
-    ]
-    if len(named) != 1 or (named[0] == last and not message.confirmed):
-        return None
-    (entry,) = named
-    if not message.confirmed:
-        facts = (("登记于", wording.day(entry.recorded_at.date())),)
-        return Proposal(f"撤销{described(entry)}", facts, message.slots, correctable=False)
-    work.own.take_back(entry)
-    return Reply(f"已撤销：{described(entry)}。")
-
-
-def _by_its_kind(message: Message, work: Work, last: OwnRecord | None) -> Reply | Proposal | None:
-    """那条自学删了, 撤销和丁亚男的谈话: not the last that he recorded, and shown first."""
-    by, named = message.sender, message.particulars.records
-    alone = records.studied_alone(work, by, message.at) if "自学" in named else None
-    others = records.talks_and_books(work, by, message.at) if named else []
-    entry = alone or next((one for one in others if any(kind in described(one) for kind in named)), None)
-    meant = [entry.kind, entry.id] if entry is not None else None
-    if message.confirmed and message.slots.get("record", meant) != meant:
-        raise RecordedSince
-    if entry is None:
-        return None
-    talks = work.studies.told_with(entry.talk) if entry.talk is not None else []
-    partners = [name for talk in talks for name in talk.partners]
-    others_named = (
-        one.name for one in message.roster.members(by.branch, message.today) if one.name not in partners
-    )
-    if partners and message.particulars.names(*others_named):
-        return Reply(
-            f"能撤销的是最近登记的那次谈话（与{wording.listed(partners)}），什么也没有撤销。更早的请找{whom.office(message)}。"
-        )
-    of_one_of_them = len(partners) > 1 and message.particulars.names(*partners)  # they go together
-    if entry == last and alone is None and not of_one_of_them and "record" not in message.slots:
-        return None
-    if not message.confirmed:
-        facts = (
-            *([("对象", wording.listed(partners))] if partners else []),
-            *(
-                ("活动", f"{wording.day(one.on)}{one.topic}")
-                for one in entry.books
-                if isinstance(one, Service)
-            ),
-            ("登记于", wording.day(entry.recorded_at.date())),
-        )
-        return Proposal(f"撤销{described(entry)}", facts, {"record": meant}, correctable=False)
-    work.own.take_back(entry)
-    return Reply(f"已撤销：{described(entry)}。")
-
-
 def _leave_alone(message: Message, work: Work) -> Reply:
     """Who names a leave loses nothing else."""
     asked = _standing_leave(message, work, day_of(message))
@@ -347,4 +334,4 @@ def _named_another(message: Message, entry: OwnRecord | None, case: Case | None)
     last += [(case.steps[-1].at, problems.last_done(case))] if case is not None else []
     if not named or not last or any(named in what for _, what in last):
         return ""
-    return f"没有找到刚登记的{named}。您最近办的是{max(last)[1]}，要撤销它，请说“撤销”。"
+    return f"没有找到刚登记的{named.removesuffix('登记')}。您最近办的是{max(last)[1]}，要撤销它，请说“撤销”。"

@@ -103,13 +103,32 @@ def take_back(
         entry = _leave_to_come(work, by, at, event, on)
     if entry is None:
         raise NothingToRevoke
+    undo(work, by, entry)
+    return entry
+
+
+def undo(work: Work, by: Person, entry: OwnRecord) -> None:
     if entry.leave is not None:
         leave.withdraw(work, by, entry.leave)
     else:
         work.own.take_back(entry)
     if entry.kind == "activity" and entry.activity is not None:
         plans.move_back(work, entry.activity)
-    return entry
+
+
+def of_his_own(work: Work, by: Person, at: datetime, within: timedelta = REVOCABLE) -> list[OwnRecord]:
+    """What he has recorded lately, the newest last; before it the leave that he asked for earlier, and that is not over."""
+    lately = [
+        one
+        for one in work.own.lately(by.account, at - within)
+        if one.leave is None or one.leave.state != "refused"
+    ]
+    known = {one.leave.id for one in lately if one.leave is not None}
+    earlier = leave.standing(work, by, at.date(), at.date() + leave.AHEAD)
+    return [
+        *(OwnRecord("leave", one.id, at - within, leave=one) for one in earlier if one.id not in known),
+        *lately,
+    ]
 
 
 def studied_alone(work: Work, by: Person, at: datetime, within: timedelta = REVOCABLE) -> OwnRecord | None:

@@ -7,11 +7,14 @@ from collections.abc import Mapping, Sequence
 from datetime import date, timedelta
 
 from bot.affairs import records
+from bot.conversation.for_others import SHOWN_FIRST
+from bot.conversation.leave_again import REPLACES
 from bot.conversation.router import Message
 from bot.domain.activity import Event, Presence, Talk
 from bot.domain.refusal import RecordedSince
 from bot.language.cards.card_changes import with_changes
 from bot.language.context.referring import names_no_time
+from bot.language.context.which_record import calls_it_something
 from bot.language.intents import Intent, Reading, Settles, Understanding, Waiting
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
@@ -73,8 +76,19 @@ def of_the_last_deed(
     if changed and not said.says(Cue.PUTS_RIGHT):
         return None
     whole = Reading(now.intent, {**now.slots, INSTEAD: True})
+    if own is not None and changed and _may_be_of_another(message, said, work):
+        whole = shown_in_its_place(now, own)
     of_somebody = "date" in changed and any(one != message.sender for one in said.known())
     return None if of_somebody else Understanding((whole,))
+
+
+def shown_in_its_place(now: Reading, own: OwnRecord) -> Reading:
+    instead = {REPLACES: own.leave.id} if own.leave else {INSTEAD: [own.kind, own.id], SHOWN_FIRST: True}
+    return Reading(now.intent, {**now.slots, **instead})
+
+
+def _may_be_of_another(message: Message, said: Said, work: Work) -> bool:
+    return calls_it_something(said) and len(records.of_his_own(work, message.sender, message.at)) > 1
 
 
 def _is_of_other_books(said: Said) -> bool:
@@ -115,8 +129,7 @@ def made_before(message: Message, work: Work) -> OwnRecord | None:
     last = work.own.last(message.sender.account, message.at - LATELY)
     if meant is True:
         return last
-    alone = records.studied_alone(work, message.sender, message.at, LATELY)
-    lately = (last, alone, *records.talks_and_books(work, message.sender, message.at))
+    lately = (last, *records.of_his_own(work, message.sender, message.at, LATELY))
     found = next((one for one in lately if one is not None and [one.kind, one.id] == meant), None)
     if found is None:
         raise RecordedSince

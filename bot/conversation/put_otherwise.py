@@ -4,10 +4,8 @@ It is changed as its card would have been, and shown; with the yes it takes the 
 """
 
 from bot.affairs import records
-from bot.conversation.completing import INSTEAD, STUDIES, as_said
-from bot.conversation.for_others import SHOWN_FIRST
+from bot.conversation.completing import STUDIES, as_said, shown_in_its_place
 from bot.conversation.just_said import JUST
-from bot.conversation.leave_again import REPLACES
 from bot.conversation.router import Message
 from bot.domain.ledger import Service
 from bot.language.cards.card_changes import as_weighed, with_changes
@@ -45,9 +43,7 @@ def put_otherwise(
     now = with_changes(Settles.AMEND, said, Waiting((before,)))
     if now.asked is not None or now.readings == (before,) or "count" in now.readings[0].slots:
         return None
-    return Understanding(
-        (Reading(before.intent, {**now.readings[0].slots, INSTEAD: [own.kind, own.id], SHOWN_FIRST: True}),)
-    )
+    return Understanding((shown_in_its_place(now.readings[0], own),))
 
 
 def _named(message: Message, said: Said, work: Work) -> OwnRecord | None:
@@ -70,9 +66,7 @@ def with_any_change(message: Message, said: Said, own: OwnRecord, work: Work) ->
     (changed, *_) = now.readings
     if now.asked is not None or changed == before or {"count", "name"} & set(changed.slots):
         return None
-    if own.leave is not None:
-        return Understanding((Reading(before.intent, {**changed.slots, REPLACES: own.leave.id}),))
-    instead = Reading(before.intent, {**changed.slots, INSTEAD: [own.kind, own.id], SHOWN_FIRST: True})
+    instead = shown_in_its_place(changed, own)
     return Understanding((instead,), Asked(shall_i(instead)) if before.intent in STUDIES else None)
 
 

@@ -34,6 +34,7 @@ from bot.conversation.own_leave import SOON
 from bot.conversation.own_record import last_own
 from bot.conversation.put_otherwise import put_otherwise
 from bot.conversation.quoting import before_guessing
+from bot.conversation.record_named import of_one_of_several
 from bot.conversation.repeating import for_the_next
 from bot.conversation.router import Message
 from bot.conversation.same_branch import of_his_own_branch, of_somebody_there, of_their_branch
@@ -143,6 +144,7 @@ _TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     leave_ruled.ruled,
     leave_ruled.why_away,
     _however_read(restored),
+    of_one_of_several,
     lambda message, alone, _said, work: own_leave.hurried(message, alone, work),
     own_leave.as_it_was_shown,
     own_leave.stays,

@@ -3,14 +3,23 @@
 from collections.abc import Sequence
 
 from bot.conversation.router import Message
+from bot.domain.people import Person
 from bot.language.exactly import for_others
 from bot.language.intents import Intent, Reading
+from bot.language.slots.persons import studied_beside_him, talked_beside_him
 
 _OF_HIMSELF = frozenset({Intent.LEAVE, Intent.CHECK_IN, Intent.LOG_STUDY, Intent.MAKE_UP})
+_MAY_BE_SHARED = frozenset({Intent.LOG_STUDY, Intent.LOG_TALK})
 
 
 def left_undone(message: Message, readings: Sequence[Reading]) -> str:
     """Of deeds of his own; empty where nobody else is concerned."""
+    if (
+        not message.address.chat
+        and {one.intent for one in readings} <= _MAY_BE_SHARED
+        and (told := _theirs(message))
+    ):
+        return told
     if message.address.chat or any(
         one.intent not in _OF_HIMSELF or {"name", "names"} & set(one.slots) for one in readings
     ):
@@ -21,4 +30,18 @@ def left_undone(message: Message, readings: Sequence[Reading]) -> str:
     if asked := for_others.asked_of(said):
         return f"没有告诉{asked.name}同志。要我带话，请说“转告{asked.name}：……”。"
     beside = for_others.with_him(said) if readings[0].intent is not Intent.LEAVE else []
+    return _only_his(beside)
+
+
+def _theirs(message: Message) -> str:
+    """我自学了1小时，祁佳学了3小时"""
+    if not message.particulars.names(*message.roster.short_names(message.sender.branch)):
+        return ""
+    said = message.reader.marked(message.text, message.sender, message.at)
+    return _only_his(
+        [*talked_beside_him(said), *(who for one in studied_beside_him(said) for who in one.people)]
+    )
+
+
+def _only_his(beside: Sequence[Person]) -> str:
     return f"只登记了您本人，{'、'.join(one.name for one in beside)}的请本人跟我说一声。" if beside else ""

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from sqlalchemy import select
 
-from bot.domain.activity import Activity, Attendance, Presence, State, StudyEntry
+from bot.domain.activity import THERE, Activity, Attendance, Event, Presence, State, StudyEntry
 from bot.store.entry import OwnRecord
 from bot.store.marks import away_again
 from bot.store.tables import activities, attendance
@@ -32,11 +32,7 @@ class Own:
             *studied,
             *self._work.ledger.own(account, since),
         ]
-        newest = max(
-            found,
-            key=lambda entry: (entry.recorded_at, entry.kind not in ("activity", "study"), entry.id),
-            default=None,
-        )
+        newest = max(found, key=_place, default=None)
         if newest is None or newest.mark is None:
             return newest
         beside = (one for one in studied if one.kind == "study" and one.recorded_at == newest.recorded_at)
@@ -46,14 +42,25 @@ class Own:
         """The newest meeting this account wrote down since then, whatever else it has recorded."""
         return next(iter(self._meeting(account, since)), None)
 
-    def make_ups(self, account: str, since: datetime) -> list[OwnRecord]:
-        """Of his own, the newest first, each with what he said to have studied for it."""
-        found = []
-        for one in self._marks(account, since, MOST):
-            if one.activity is not None and one.mark is not None and one.mark.presence is Presence.MADE_UP:
-                beside = self._work.studies.own_study(account, since, one.activity.held_on)
-                found.append(replace(one, study=beside.study if beside else None))
-        return found
+    def lately(self, account: str, since: datetime) -> list[OwnRecord]:
+        """All of it, in the order in which it was recorded. What is taken back together is one."""
+        told = self._work.studies.own(account, since, MOST)
+        marks = [
+            replace(one, study=next((each.study for each in told if _goes_with(each, one)), None))
+            for one in self._marks(account, since, MOST)
+            if one.mark is not None and one.mark.presence in {*THERE, Presence.MADE_UP}
+        ]
+        with_a_mark = {one.study for one in marks if one.study is not None}
+        talks = {(one.recorded_at, one.talk.on): one for one in told if one.talk is not None}
+        found = [
+            *self._meeting(account, since),
+            *self._signed_in(account, since),
+            *marks,
+            *(one for one in told if one.talk is None and one.study not in with_a_mark),
+            *talks.values(),
+            *self._work.ledger.own(account, since),
+        ]
+        return sorted(found, key=_place)
 
     def take_back(self, entry: OwnRecord) -> None:
         """Kept, not counted. What others said of themselves stays: their session is planned again."""
@@ -133,3 +140,17 @@ class Own:
         ids = set(self._work.connection.execute(together).scalars())
         marks = tuple(mark for mark in self._work.records.attendance(of) if mark.id in ids)
         return [OwnRecord("signed_in", marks[-1].id, at, activity=self._work.records.get(of), others=marks)]
+
+
+def _place(entry: OwnRecord) -> tuple[datetime, bool, int]:
+    return entry.recorded_at, entry.kind not in ("activity", "study"), entry.id
+
+
+def _goes_with(told: OwnRecord, marked: OwnRecord) -> bool:
+    """What he said to have studied at a session, or to make up for it."""
+    if told.study is None or marked.activity is None:
+        return False
+    if told.study.make_up_for is not None:
+        return told.study.make_up_for == marked.activity.held_on
+    is_of_it = marked.activity.event is Event.FRIDAY_STUDY and told.study.on == marked.activity.held_on
+    return is_of_it and told.recorded_at == marked.recorded_at

@@ -192,8 +192,8 @@ class Studies:
 
     # ------------------------------------------------------------------ taking back
 
-    def own(self, account: str, since: datetime) -> list[OwnRecord]:
-        """The newest entry of each kind this account recorded itself since then, and the newest leave asked for him."""
+    def own(self, account: str, since: datetime, most: int = 1) -> list[OwnRecord]:
+        """The newest entries of each kind that this account recorded itself since then, and leave asked for him."""
         return [
             self._own_entry(kind, row)
             for kind, table in _OWN.items()
@@ -202,7 +202,7 @@ class Studies:
                 .where(self._may_take_back(table, account))
                 .where(table.c.recorded_at >= since, table.c.state != REVOKED)
                 .order_by(table.c.recorded_at.desc(), table.c.id.desc())
-                .limit(1)
+                .limit(most)
             )
         ]
 

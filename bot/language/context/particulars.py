@@ -38,7 +38,8 @@ _RECORDS = {
     **{kind: phrase(kind) for kind in ("党费", "创绩", "评分", "申报")},
     "志愿服务": phrase("志愿"),
     "谈心谈话": phrase("谈[心话]"),
-    "自学": phrase("(?<!不是)自学"),
+    "学习登记": phrase("(?<!不是)自学"),
+    **{kind: phrase(f"(?<!不是){kind}(?![留不别照保了过])") for kind in ("签到", "补学")},
 }
 """Those that a message names by words of their own."""
 BRIEF = 6

@@ -13,6 +13,7 @@ from bot.language.marking import away
 from bot.language.marking.marks import BRANCH, DAY, EVENT, ITEM, LENGTH, NAME, NUMBER, PART, PERIOD, TIME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
+from bot.language.slots.persons import by_person
 
 _WHEN = f"[早晚夜][上里]?|{DAY}|{PART}|{TIME}|{LENGTH}|{EVENT}|{NUMBER}[个次回场]?"
 _LITTLE = (
@@ -69,7 +70,6 @@ _WORDINGS = {
         phrase("撤|删|取消|作废|不[请算要用]|销假|去掉|错了|能[来去]"),
         _known(
             NAME,
-            PERIOD,
             "[条笔张]|假|签到|补学|自学|谈[心话]+|记录|把|最后|前面|[发说弄搞点按写]|不对|算了|快|先|之前|销",
         ),
     ),
@@ -101,6 +101,7 @@ _LEAVES_DOUBT = {
     Intent.LOG_TALK: phrase("结果|没[谈聊]成|不在|没[找见碰]|本来"),
     Intent.CHECK_IN: phrase(
         f"{PERIOD}|[给帮替][他她]|帮忙补|^[^我俺，。 ]*{NAME}(?:同志)?[也都已经刚]*[到来]了。?$"
+        f"|^[^我俺]*{NAME}[^，。我俺]*[到来][^，。我俺]*[，。 ]*[我俺](?:还在|没|不|在{away.REASON})[^到签]*$"
     ),
 }
 DEEDS = frozenset({*_WORDINGS, *_LEAVES_DOUBT, Intent.LEAVE})
@@ -174,6 +175,16 @@ _TOLD_OF_HIMSELF = phrase(f"{NAME}.*说[他她]")
 """王芳说她下午开庭…: and nowhere does the speaker say that he is away."""
 
 
+def _is_the_day_of_another(said: Said) -> bool:
+    """周五学习我请假，祁佳是下周五"""
+    told = by_person(said)
+    if told is None or told.own is None or re.search(DAY, told.opening + told.own.text):
+        return False
+    return bool(re.search(EVENT, told.opening + told.own.text)) and any(
+        re.search(DAY, one.text) for one in told.colleagues
+    )
+
+
 def _is_a_plain_leave(said: Said, clauses: list[str], one: Reading) -> bool:
     """Nobody else stands before its day, and no day is named that it leaves out."""
     asking = next((each for each in clauses if _ASKS.search(each)), "")
@@ -182,6 +193,8 @@ def _is_a_plain_leave(said: Said, clauses: list[str], one: Reading) -> bool:
         and said.has(_TOLD_OF_HIMSELF)
         and not re.search("我[^，。]*(?:假|不了)", said.words)
     ):
+        return False
+    if "name" not in one.slots and _is_the_day_of_another(said):
         return False
     of_a_part = _OF_A_PART.search(said.marks.plain(asking)) and not re.search(EVENT, asking)
     if of_a_part or _IS_ONLY_LATE.search(said.words) or _may_be_of_something_else(asking, clauses):

@@ -119,11 +119,16 @@ def _with_subjects(said: Said, *, of_a_problem: bool) -> Iterator[tuple[str, set
         yield clause, named
 
 
+_YES_TO_SOMEBODY = phrase(f"(?:同意|批准){NAME}|{NAME}的?(?:同意|批准|批了)")
+
+
 def _says_only(grants: bool, clause: str, one: Reading) -> bool:
     """Behind a no comes what lacks, in any words."""
     known = _OF_A_PROBLEM if "item" in one.slots else _OF_A_LEAVE
     found = _SAYS[grants].search(clause)
     if found is None:
+        return False
+    if not grants and _YES_TO_SOMEBODY.search(_SAYS[False].sub("", clause)):
         return False
     has_its_reason = not grants and _WHAT_LACKS.search(clause, found.end())
     if has_its_reason:

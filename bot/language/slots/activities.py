@@ -9,6 +9,7 @@ from bot.language.marking.days import Tense
 from bot.language.marking.marks import DAY, LENGTH, NAME, NUMBER, PART, PERIOD, TIME
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
+from bot.language.slots.persons import without_their_talks
 
 # ---------------------------------------------------------------------- activities
 
@@ -258,7 +259,12 @@ _STILL_TO_COME = phrase(
 """…，郑一帆明天再谈: neither he nor that day is of the talk that has been."""
 
 
+_CAME_TO_US = phrase(f"({NAME}(?:同志)?[^，。 我]{{0,4}}[找跟约和与]我)(?:[和跟、]{NAME})+")
+"""赵磊找我和张明谈了心: he has not talked with the other."""
+
+
 def talk(said: Said) -> list[Reading]:
+    said = said.part(_CAME_TO_US.sub(r"\1", without_their_talks(said).text))
     said = said.part(_STILL_TO_COME.sub("", said.text)) if re.search("[了过]", said.text) else said
     people = _names(said.part(_NOT_YET.sub("", _ONLY_WITH.split(_SPOKEN_OF.sub("谈了", said.text))[-1])))
     not_held = {one.name for found in _CAME_TO_NOTHING.findall(said.text) for one in said.named(found)}

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Collection
 from datetime import date
+from itertools import chain
 
 from bot.domain.activity import Event
 from bot.language.intents import Intent, Reading
@@ -15,7 +16,7 @@ from bot.language.phrase import phrase
 _MAY_DECIDE = phrase("批|准|同意|可以|不得?行|不得|不能请|驳回|没问题")
 _NO = phrase("不(?:同意|批|准(?!时|备|确)|予|能[请批]|可以请|行|得$)|别批|驳回|不能(?:请|准)")
 _YES = phrase(
-    "(?<!没)(?<!未)(?<!待)同意|(?<![没未待谁大上这那一])批(?![评发次复改注量]|没|过没)|准(?:了|假|他|她)|^(?:就|都|的|那|也)*可以(?:的|吧)?$|可以请|(?:的|那个)可以[的吧]?$"
+    "(?<!没)(?<!未)(?<!待)同意|(?<![没未待谁大上这那一用])批(?![评发次复改注量]|没|过没)|准(?:了|假|他|她)|^(?:就|都|的|那|也)*可以(?:的|吧)?$|可以请|(?:的|那个)可以[的吧]?$"
 )
 _HE_MAY = phrase(f"{NAME}的?(?:可以|行|得)[的吧啦]?")
 _CLAUSE = phrase(r"[^，。；！\n ]+")
@@ -45,6 +46,15 @@ def without_verdict(text: str) -> str:
     return rest if rest != text else ""
 
 
+_VERB_FIRST = phrase(f"(?:不同意|不批准?|不准|同意|批准|驳回)(?:{NAME}[、和跟]?)+的?(?:请?假)?")
+
+
+def _apart(clause: str) -> list[str]:
+    """同意张明不同意李婧 are two."""
+    each = _VERB_FIRST.findall(clause)
+    return each if "".join(each) == clause else [clause]
+
+
 def verdicts(said: Said, asked_for_leave: Collection[str]) -> list[Reading]:
     """One reading for each yes or no, with whom and what it is of: those named who did ask for leave.
 
@@ -54,7 +64,7 @@ def verdicts(said: Said, asked_for_leave: Collection[str]) -> list[Reading]:
     names: list[str] = []
     day: date | None = None
     event: Event | None = None
-    for clause in _CLAUSE.findall(said.text):
+    for clause in chain.from_iterable(map(_apart, _CLAUSE.findall(said.text))):
         part = said.part(clause)
         here = [one.person.name for one in part.values(NAME) if one.person is not None]
         names = [name for name in here if name in asked_for_leave] or names

@@ -35,6 +35,7 @@ from bot.language.slots.deciding import each_verdict
 from bot.language.slots.home_study import at_home_instead
 from bot.language.slots.item_matters import belonging, item_matter, names_an_objection, objection_settled
 from bot.language.slots.pauses import with_pauses
+from bot.language.slots.persons import his_own_study
 from bot.language.slots.rectification import decision, item_action
 from bot.language.slots.superseded import as_it_came
 from bot.language.slots.topics import take_topic
@@ -340,5 +341,6 @@ def prepared(said: Said, intent: Intent) -> Said:
     said = without_asides(said) if intent in (Intent.LOG_MEETING, Intent.AMEND) else said
     said = as_it_came(said) if intent in _TOLD_AT_LENGTH else said
     said = revoking.without_what_stays(said) if intent is Intent.REVOKE else said
+    said = his_own_study(said) if intent in (Intent.LOG_STUDY, Intent.MAKE_UP) else said
     said = with_pauses(said) if intent in _DICTATED else said
     return said if intent in NAMES_ITEMS else as_days(said)

@@ -15,11 +15,14 @@ from bot.language.marking.said import FRIDAY, Said, reading
 from bot.language.phrase import phrase
 from bot.language.slots.apart import each, each_clause
 from bot.language.slots.leave_days import RANGE, when
+from bot.language.slots.leave_of_each import each_ones_leave
 from bot.language.slots.leave_words import ASKS_LEAVE, asks_leave
 from bot.language.slots.whose_leave import (
     ask_if_a_strangers,
     ask_if_addressed,
+    ask_which_of_them,
     who_is_away,
+    without_a_stand_in,
     without_messengers,
 )
 from bot.language.weighed.reasons import reason
@@ -59,6 +62,9 @@ def each_person(said: Said) -> list[Said]:
 _CLAUSE_OF_ONE = phrase(f"[，；。 ](我(?![们俩])|[他她](?![们俩])|{NAME})[^，；。 ]*")
 
 
+_BOTH_OF_US = phrase(f"(?<=[，；。 ])我们?{NUMBER}个?人?")
+
+
 def _of_him(said: Said, who: str, people: list[str], behind: str) -> str:
     """…，我去提讯，她孩子开家长会: without the reason that is given for another of them."""
     colleagues = [one for one in people if one not in ("我", "本人")]
@@ -70,7 +76,8 @@ def _of_him(said: Said, who: str, people: list[str], behind: str) -> str:
 
     others = [one for one in map(person, people) if one not in (person(who), None)]
     return _CLAUSE_OF_ONE.sub(
-        lambda clause: "" if person(clause[1]) in others and "假" not in clause[0] else clause[0], behind
+        lambda clause: "" if person(clause[1]) in others and "假" not in clause[0] else clause[0],
+        _BOTH_OF_US.sub("", behind),
     )
 
 
@@ -173,8 +180,10 @@ def _without_one_that_is_over(said: Said) -> Said:
 
 def read_leaves(said: Said) -> list[Reading]:
     """One reading for each day, and for each event, that is not in one stretch."""
-    said = without_messengers(_without_what_is_attended(_without_one_that_is_over(said)))
-    people = [one for request in each_request(said) for one in each_person(request)]
+    said = without_messengers(_without_what_is_attended(_without_one_that_is_over(without_a_stand_in(said))))
+    if ask_which_of_them(said):
+        return [leave(said)]
+    people = [one for request in each_ones_leave(said) or each_request(said) for one in each_person(request)]
     parts = [one for who in people for part in _each_of_his(who) for one in each_day(part)]
     found = [one for part in parts if (one := read_leave(part)) is not None]
     return [one for at, one in enumerate(found) if one not in found[:at]]

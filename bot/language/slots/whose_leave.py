@@ -54,9 +54,23 @@ def without_messengers(said: Said) -> Said:
     return said if text == said.text else said.part(text)
 
 
+_DOES_HIS_WORK = phrase(
+    f"(?<=[，。； ]){NAME}(?:同志)?[替代帮]我去?{away.REASON}(?=$|[，。； ])(?![^。]*[他她])"
+)
+
+
+def without_a_stand_in(said: Said) -> Said:
+    """我生病请假，祁佳替我开庭: what she does is not why he is away, where he has a reason of his own."""
+    rest = said.part(_DOES_HIS_WORK.sub("", said.text))
+    return rest if rest.text != said.text and away.reason(rest.words) else said
+
+
+_IT_IS_HERS = phrase(f"假的(?:人|同志)?是(?P<who>{NAME})")
+
+
 def who_is_away(said: Said) -> str | None:
     """The mark of the person on whose behalf leave is asked; None for the speaker: whoever is named last before it."""
-    asked_for = _ON_BEHALF.search(said.text)
+    asked_for = _ON_BEHALF.search(said.text) or _IT_IS_HERS.search(said.text)
     if asked_for is not None:
         return asked_for["who"]
     leave = _LEAVE.search(said.text)
@@ -138,12 +152,30 @@ def ask_if_addressed(said: Said, mark: str) -> bool:
     person = said.marks.value(mark).person
     if person is None or person.account == said.speaker.account or re.search("[他她]", said.words):
         return False
-    rest = said.marks.plain(said.text[first.end() :])
-    said.ask(
-        f"请问是您请假，还是{person.name}同志请假？",
-        [
-            Choice("我请假", sentence=f"我{rest}"),
-            Choice(f"{person.name}请假", sentence=f"{person.name}{rest}"),
-        ],
-    )
+    _ask_which(said, person.name, BLANK + said.marks.plain(said.text[first.end() :]))
     return True
+
+
+_ONE_OF_TWO = phrase(
+    f"我(?:或者?|还是){NAME}|{NAME}或者?我|(?:我[和跟]{NAME}|{NAME}[和跟]我)(?:其?中|当中)?得?有{NUMBER}个人?"
+)
+_THEN_A_COLLEAGUE = phrase(
+    f"(?P<asks>(?:{DAY}|{PART}|{EVENT}|的)+[要想]?请个?假)，(?P<who>{NAME})[^，他她我假]+，[^他她我假]*(?:没人|人手|[得要][顶盯替值])[^他她假]*"
+)
+"""周五请假，祁佳出差了，庭里没人"""
+
+
+def ask_which_of_them(said: Said) -> bool:
+    """Where the words leave it open whether the speaker is away, or the colleague whom he names."""
+    either, after = _ONE_OF_TWO.search(said.text), _THEN_A_COLLEAGUE.fullmatch(said.text)
+    others = [one for one in said.known() if one != said.speaker]
+    if len(others) != 1 or not (either or after):
+        return False
+    blank = said.text.replace(either[0], BLANK) if either else f"{BLANK}{after['asks'] if after else ''}"
+    _ask_which(said, others[0].name, said.marks.plain(blank))
+    return True
+
+
+def _ask_which(said: Said, name: str, with_a_blank: str) -> None:
+    choices = [Choice(f"{one}请假", sentence=with_a_blank.replace(BLANK, one)) for one in ("我", name)]
+    said.ask(f"请问是您请假，还是{name}同志请假？", choices)

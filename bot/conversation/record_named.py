@@ -1,0 +1,148 @@
+"""Who has several records and names one of them means that one, not the newest [decision 56]. It is always shown first."""
+
+from bot import wording
+from bot.affairs import records
+from bot.conversation.completing import LATELY
+from bot.conversation.just_said import JUST
+from bot.conversation.own_record import described
+from bot.conversation.put_otherwise import with_any_change
+from bot.conversation.router import Message
+from bot.domain.activity import Presence
+from bot.domain.ledger import Application, Dues, Grade, Pledge, Service
+from bot.language.context.which_record import Pointed, Sort, Traits, may_point, pointed_at
+from bot.language.intents import Asked, Choice, Intent, Reading, Sure, Understanding
+from bot.language.marking.marks import DAY
+from bot.language.marking.said import MOST_CHOICES, Said
+from bot.store.entry import OwnRecord
+from bot.store.work import Work
+
+RECORDS = "records"
+"""What such a reading is about, and its slot with their kinds and numbers."""
+_BOOKS: dict[type[object], Sort] = {
+    Dues: Sort.DUES, Service: Sort.SERVICE, Pledge: Sort.PLEDGE, Grade: Sort.GRADE, Application: Sort.APPLICATION,
+}  # fmt: skip
+_TAKEN_FOR = frozenset({Intent.OTHER, Intent.REVOKE, Intent.AMEND, Intent.QUERY_OWN, Intent.CANCEL})
+_IF_IT_CHANGES = frozenset({Intent.LEAVE, Intent.LOG_STUDY, Intent.LOG_TALK, Intent.MOVE_MEETING})
+
+
+def of_one_of_several(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
+    """None where nothing is named, or plainly the newest: that goes its usual way."""
+    if not may_point(message.text) or said.asks or said.branch_name(default=False) is not None:
+        return None
+    is_sure = alone.asked is None and alone.sure is Sure.QUITE
+    intents = {one.intent for one in alone.readings}
+    if (is_sure and not intents <= _TAKEN_FOR | _IF_IT_CHANGES) or message.particulars.is_of_a_problem:
+        return None
+    row = records.of_his_own(work, message.sender, message.at, LATELY)
+    found = pointed_at(said, [_known(one, message, work) for one in row]) if len(row) > 1 else None
+    if found is None:
+        return None
+    meant = [row[at] for at in found.meant]
+    is_fresh = found.only_by_kind and message.at - row[-1].recorded_at <= JUST
+    is_the_newest = meant == row[-1:] or (found.is_open and is_fresh and row[-1] in meant)
+    if found.change:
+        return _changed(message, said, found, meant, work) if found.spares or not is_the_newest else None
+    is_plain = is_sure and intents == {Intent.REVOKE} and not found.spares
+    is_the_leave = message.particulars.is_of_leave and meant == [one for one in row if one.leave is not None]
+    if (
+        (is_sure and not intents <= _TAKEN_FOR)
+        or (is_plain and (is_the_newest or (is_the_leave and len(meant) == 1)))
+        or _is_of_some_days(said, meant)
+    ):
+        return None
+    if (
+        len(meant) == 1
+        and meant[0].leave
+        and meant[0].leave.account != message.sender.account
+        and said.known()
+    ):
+        return None  # a colleague's has its own card
+    if not found.is_open:
+        return Understanding((_taking_back(meant),))
+    choices = tuple(
+        Choice(in_detail(one, work), readings=(_taking_back([one]),)) for one in meant[-MOST_CHOICES:]
+    )
+    return Understanding((Reading(Intent.REVOKE),), Asked("请问撤销哪一条？", choices))
+
+
+def _taking_back(meant: list[OwnRecord]) -> Reading:
+    return Reading(Intent.REVOKE, {"what": RECORDS, RECORDS: [[one.kind, one.id] for one in meant]})
+
+
+def _is_of_some_days(said: Said, meant: list[OwnRecord]) -> bool:
+    """周五那天的不要了, of a leave of a whole week."""
+    return said.first(DAY) is not None and any(one.leave and one.leave.start < one.leave.end for one in meant)
+
+
+def _changed(
+    message: Message, said: Said, found: Pointed, meant: list[OwnRecord], work: Work
+) -> Understanding | None:
+    """A meeting is put right in its own way. Of the others, nothing is ever changed in place of the one that is named."""
+    if any(one.kind in ("activity", "signed_in") for one in meant):
+        return None
+    each = [(one, with_any_change(message, said.part(found.change), one, work)) for one in meant]
+    changed = [(one, now) for one, now in each if now is not None]
+    if not changed:
+        return None
+    if not found.is_open:
+        return Understanding(changed[0][1].readings)
+    choices = tuple(
+        Choice(in_detail(one, work), readings=now.readings) for one, now in changed[-MOST_CHOICES:]
+    )
+    return Understanding((Reading(Intent.AMEND),), Asked("请问改哪一条？", choices))
+
+
+def in_detail(entry: OwnRecord, work: Work) -> str:
+    """12月8日的学习登记（党章，1小时）: so that it is told from others of its kind."""
+    if entry.leave is not None:
+        whose = (
+            work.people.roster().person(entry.leave.account)
+            if entry.leave.asked_by != entry.leave.account
+            else None
+        )
+        return f"{whose.name if whose else ''}{wording.leave(entry.leave)}"
+    study = entry.study
+    details = (
+        *((study.topic, wording.duration(study.minutes) if study.minutes else "") if study else ()),
+        wording.listed(_people(entry, work)),
+        *(f"{wording.day(one.on)}{one.topic}" for one in entry.books if isinstance(one, Service)),
+    )
+    told = "，".join(filter(None, details))
+    return f"{described(entry)}（{told}）" if told else described(entry)
+
+
+def _people(entry: OwnRecord, work: Work) -> tuple[str, ...]:
+    talks = work.studies.told_with(entry.talk) if entry.talk is not None else []
+    return (*(name for talk in talks for name in talk.partners), *(one.name for one in entry.others))
+
+
+def _known(entry: OwnRecord, message: Message, work: Work) -> Traits:
+    entered, session, study, leave = entry.recorded_at.date(), entry.activity, entry.study, entry.leave
+    if leave is not None:
+        whose = message.roster.person(leave.account)
+        names = (whose.name,) if whose is not None and whose != message.sender else ()
+        return Traits(Sort.LEAVE, entered, (leave.start, leave.end), leave.event, names, leave.reason)
+    service = next((one for one in entry.books if isinstance(one, Service)), None)
+    dated = service or entry.talk or study
+    on = session.held_on if session else (study and study.make_up_for) or (dated.on if dated else None)
+    told = study or service or session
+    return Traits(
+        _kind(entry),
+        entered,
+        (on, on) if on is not None else None,
+        session.event if session else None,
+        _people(entry, work),
+        minutes=study.minutes if study else None,
+        topic=told.topic if told else "",
+    )
+
+
+def _kind(entry: OwnRecord) -> Sort | None:
+    made_up = entry.mark is not None and entry.mark.presence is Presence.MADE_UP
+    if made_up or (entry.study is not None and entry.study.make_up_for is not None):
+        return Sort.MAKE_UP
+    if entry.mark is not None or entry.others:
+        return Sort.CHECK_IN
+    if entry.books:
+        return _BOOKS.get(type(entry.books[0]))
+    return Sort.MEETING if entry.activity else Sort.TALK if entry.talk else Sort.ALONE
