@@ -39,7 +39,10 @@ def extend(message: Message, work: Work) -> Reply | Proposal | Question:
         return Reply(_NOT_HIS_TO_ASK)
     permissions.require_answering(message.sender, case.item.branch, message.today)
     until = _until(message, case)
-    if until is None:
+    is_its_term = (
+        until is not None and "until" not in message.slots and until <= problems.due(message.house, case)
+    )
+    if until is None or is_its_term:
         with work.savepoint(keep=False):  # what would be refused however short is not asked about
             shortest = extensions.later(message.house, case, 1)
             extensions.ask(work, message.house, message.sender, case, shortest, "", message.at)

@@ -29,6 +29,8 @@ LATELY, LATEST = timedelta(days=366), 3
 def held(message: Message, work: Work) -> Reply:
     """With the share of those who came, where that is asked for too."""
     told = _held(message, work)
+    if EVENT_NAMES[Event.COMMITTEE_MEETING] in told.text:  # what it dealt with may be about a person
+        told = replace(told, aside=wording.IN_PRIVATE)
     if not message.says(Cue.RATE):
         return told
     first, last = period_of(message) or (date(message.today.year, 1, 1), message.today)

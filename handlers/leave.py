@@ -139,7 +139,7 @@ def hurry(message: Message, work: Work) -> Reply:
     """老陈怎么还不批，你催一下: once a day the request is put before him again."""
     done = leave_requests.hurry(work, message.sender, message.at)
     if done is None:
-        return Reply("您没有等着批的请假。", aside=_in_private())
+        return Reply("您没有等着批的请假。", aside=wording.IN_PRIVATE)
     approver, told = done
     again = "已再次提醒" if told else "今天已经提醒过"
     return Reply(

@@ -71,8 +71,8 @@ def notify(message: Message, work: Work) -> Reply | Proposal | Question:
     if not found:
         return Reply(_told(message, 0))
     until = day_of(message, "until")
+    found = [nudges.sooner(one, message.sender, until) if until else one for one in found]
     if message.confirmed:
-        found = [nudges.sooner(one, message.sender, until) if until else one for one in found]
         many = nudges.send(work, message.house, found, what, message.at)
         return Reply(_told(message, many), done="已提醒")
     names = wording.listed(one.person.name for one in found[:MOST_NAMES])

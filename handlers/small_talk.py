@@ -12,6 +12,7 @@ from bot.conversation.just_confirmed import IS_OUT
 from bot.conversation.just_said import JUST
 from bot.conversation.missed import keep_as_missed
 from bot.conversation.own_record import Revocable, last_meeting, last_own
+from bot.conversation.push_answered import NOTED
 from bot.conversation.router import Message, Proposal, Router
 from bot.conversation.slots import day_of, event_of
 from bot.conversation.useful import useful_now
@@ -263,6 +264,7 @@ _ANSWERS: dict[str, Callable[[Message, Work], Reply | Proposal]] = {
     "left open": _leave_open,
     "not held": _not_held,
     "by when": _by_when,
+    NOTED: lambda message, _work: Reply(message.slots["says"]),
     NOT_YET: _nothing_more(wording.NOT_DONE_YET),
     NO_LEAVE_NEEDED: _nothing_more("好的。不耽误参加就不用在这里请假，这次没有登记。"),
     "chair to come": _nothing_more("主持人不用先报，也没有通知他本人。开完登记时说一句“某某主持”就行。"),

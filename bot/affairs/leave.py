@@ -31,7 +31,7 @@ def ask(work: Work, house: House, by: Person, leave: Leave, at: datetime) -> Req
 
     Raises:
         NotFound: it is for somebody of another branch.
-        LeaveKnown: the same was asked for before.
+        LeaveKnown: the same was asked for before, or days that include it.
         NothingThatDay: no event was named, and the day has none.
     """
     roster = work.people.roster()
@@ -40,11 +40,7 @@ def ask(work: Work, house: House, by: Person, leave: Leave, at: datetime) -> Req
         raise NotFound(member_of_branch(person.name if person is not None else leave.account))
     leave = _where_it_is_held(work, person, leave)
     for known in work.studies.leaves(person.account, leave.start, leave.end):
-        if known.state != "refused" and (known.start, known.end, known.event) == (
-            leave.start,
-            leave.end,
-            leave.event,
-        ):
+        if known.state != "refused" and _covers(known, leave):
             raise LeaveKnown(f"{wording.comrade(person)}的{wording.leave(known)}", known.state == "approved")
     of_study = leave.event in (None, Event.FRIDAY_STUDY)
     if of_study and leave.start == leave.end and not _sessions(work, house, leave, person):
@@ -67,6 +63,14 @@ def ask(work: Work, house: House, by: Person, leave: Leave, at: datetime) -> Req
     return request
 
 
+def _covers(known: Leave, wanted: Leave) -> bool:
+    """Who is away for a week need not ask again for a meeting in it."""
+    if (known.start, known.end, known.event) == (wanted.start, wanted.end, wanted.event):
+        return True
+    is_longer = known.start < known.end and known.start <= wanted.start and wanted.end <= known.end
+    return is_longer and known.event is None and wanted.event is not None
+
+
 def _where_it_is_held(work: Work, person: Person, leave: Leave) -> Leave:
     """这周学习请假 is of the day to which this week's study was moved."""
     if leave.event is not Event.FRIDAY_STUDY or leave.start != leave.end or leave.start.weekday() != FRIDAY:
@@ -85,11 +89,13 @@ def _next_study(work: Work, house: House, person: Person, today: date) -> date |
 
 
 def change(work: Work, house: House, by: Person, before: Leave, now: Leave, at: datetime) -> Request:
-    """A request that one has made, as it is now said to be. A reason alone is added to it; other days are asked for anew.
+    """A request that one has made, as it is now said to be. A reason alone is added to it; other days, or what was refused, are asked for anew.
 
     Raises:
         LeaveKnown, NothingThatDay: as for `ask`.
     """
+    if before.state == "refused":
+        return ask(work, house, by, now, at)
     if (before.start, before.end, before.event) != (now.start, now.end, now.event):
         withdraw(work, by, before)
         return ask(work, house, by, now, at)

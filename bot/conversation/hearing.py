@@ -1,6 +1,6 @@
 """Listening: who speaks and what it means, against one roster. Pure, and done before a transaction is begun."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import NamedTuple
 
 from bot.affairs.house import House
@@ -15,6 +15,7 @@ from bot.language.cards.company import company
 from bot.language.cards.settling import tells_of_oneself, tells_of_somebody, tells_who_was_there
 from bot.language.cards.what_follows import follows
 from bot.language.context import pronouns
+from bot.language.context.among_many import apart_from_its_quote, own_line
 from bot.language.context.anew import may_stay_with_a_branch
 from bot.language.context.following import names_only
 from bot.language.context.recalling import may_call_back
@@ -80,10 +81,13 @@ class Listener:
         return self._reader
 
     def hear(self, incoming: Incoming, roster: Roster) -> Heard:
+        if both := apart_from_its_quote(incoming.text):
+            incoming = replace(incoming, quoted=both[0], text=both[1])
         speaker, text = roster.at(incoming.address.platform, incoming.address.user), words_of(incoming)
         if speaker is None or not text:
             return Heard(incoming, roster, speaker, text, NO_SENSE)
         reader = self.reader(roster)
+        text = text if speaker.offices else own_line(text, speaker.name)  # an officer reports the whole list
         if incoming.tap is not None or incoming.address.chat:
             return Heard(incoming, roster, speaker, text, self._sense(incoming, speaker, text, reader))
         said_by_many = alike(text, speaker, incoming.at)

@@ -6,7 +6,7 @@ from bot.conversation.leave_again import REPLACES
 from bot.conversation.router import Message
 from bot.conversation.which_problem import people_named
 from bot.language.choice.offering import CARDS
-from bot.language.context import plain_deed, plain_word
+from bot.language.context import among_many, plain_deed, plain_word
 from bot.language.context.wavering import LOOKED_AT, Wavers, framed, wavers
 from bot.language.intents import WRITES, Intent, Reading
 from bot.language.marking.said import Said
@@ -27,6 +27,8 @@ def doubt(message: Message) -> Wavers | None:
     """None where it is plainly meant. Of several matters it is not known which is taken back."""
     if message.confirmed or message.tap is not None or message.intent not in _AT_ONCE:
         return None
+    if message.address.chat and _may_be_to_others(message):
+        return Wavers.UNSURE
     words = clean(message.text)
     found = framed(words, message.intent)
     if found is not None:
@@ -37,6 +39,18 @@ def doubt(message: Message) -> Wavers | None:
     said = message.reader.marked(message.text, message.sender, message.at)
     found = wavers(said, message.reading) if message.intent in LOOKED_AT else None
     return found or (None if _is_plain(message, said) else Wavers.UNSURE)
+
+
+def _may_be_to_others(message: Message) -> bool:
+    decides = message.intent in (Intent.APPROVE, Intent.REFUSE)
+    return to_a_colleague(message) or (decides and not among_many.names_what_is_decided(message.text))
+
+
+def to_a_colleague(message: Message) -> bool:
+    others = (
+        [one.name for one in message.roster.people if one != message.sender] if "@" in message.text else []
+    )
+    return among_many.is_to_a_colleague(message.text, others)
 
 
 def _is_plain(message: Message, said: Said) -> bool:

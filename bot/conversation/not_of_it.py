@@ -13,6 +13,7 @@ from bot.conversation.deciding import DECIDES
 from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.handling import Unwanted, own_matter
 from bot.conversation.joining import joined
+from bot.conversation.last_look import to_a_colleague
 from bot.conversation.last_step import INSTEAD_OF
 from bot.conversation.leave_again import REPLACES
 from bot.conversation.own_record import last_own
@@ -20,9 +21,9 @@ from bot.conversation.router import Message
 from bot.conversation.scene import in_scene
 from bot.conversation.spoken_of import shown_before_the_notice
 from bot.domain.refusal import Refusal
-from bot.language.cards.plain_yes import only_acknowledges
+from bot.language.cards.plain_yes import is_a_soft_yes, only_acknowledges
 from bot.language.context import replies
-from bot.language.intents import NONE_OF_THESE, Intent, Settles, Understanding
+from bot.language.intents import NONE_OF_THESE, Intent, Reading, Settles, Understanding
 from bot.language.marking import mood
 from bot.language.marking.cues import Cue
 from bot.language.text.normalise import clean
@@ -61,10 +62,20 @@ def _has_nothing_to_change(message: Message, card: Pending) -> bool:
 
 def is_to_another_answer(message: Message, card: Pending, work: Work) -> bool:
     """严重扣几分 — … — 好的: he has been told something else since the card, and takes note of that [decision 54]."""
+    if card.fills and message.reading == Reading(Intent.CONFIRM):
+        return True  # words were asked for, and a yes is none
     if not card.shown or message.tap is not None or not only_acknowledges(clean(message.text)):
         return False
     shown = shown_before_the_notice(message, work)
     return bool(shown) and not replies.is_a_card(shown)
+
+
+def is_to_the_group(message: Message, card: Pending) -> bool:
+    """@李娜 好的; 可以, in a group that has not seen his card: he answers a colleague [decision 58]."""
+    if not message.address.chat or message.tap is not None or not card.shown:
+        return False
+    is_unseen = card.address != str(message.address) and is_a_soft_yes(clean(message.text))
+    return is_unseen or (to_a_colleague(message) and message.intent in (Intent.CONFIRM, Intent.OTHER))
 
 
 def is_done(message: Message, card: Pending, work: Work) -> bool:

@@ -51,13 +51,15 @@ def of_a_colleague(message: Message, work: Work, person: Person) -> list[str]:
 
 
 def to_come(message: Message, work: Work) -> list[str]:
-    """The study that he has asked leave of, and will owe."""
+    """The study that he has asked leave of, and will owe: also one that has been, and is not logged yet."""
     house, today = message.house, message.today
+    logged = {one.held_on for one, _ in work.records.attended(message.sender.account, today - AHEAD, today)}
     on_leave = (
         on
-        for one in leave.standing(work, message.sender, today, today + AHEAD)
+        for one in leave.standing(work, message.sender, today - AHEAD, today + AHEAD)
         if one.event in (None, Event.FRIDAY_STUDY)
-        for on in days(max(one.start, today), min(one.end, today + AHEAD))
+        for on in days(max(one.start, today - AHEAD), min(one.end, today + AHEAD))
+        if on >= today or (on not in logged and study.make_up_by(house, on) >= today)
     )
     owed = {one.held_on for one in study.owed(work, house, message.sender, today)}
     there = work.records.attended(message.sender.account, today, today)

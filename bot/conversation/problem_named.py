@@ -22,6 +22,8 @@ from bot.language.text.likeness import telling_pairs
 from bot.store.work import Work
 
 SEVERAL = 3
+SHIFTED = 2
+"""By so many days a term is moved that falls on a weekend."""
 _MAY_BE_A_STEP = (OF_ITEMS & WRITES) | {Intent.HELP}
 _MAY_RESEMBLE = frozenset(
     {Intent.QUERY_MISSING, Intent.QUERY_OWN, Intent.QUERY_STANDING, Intent.QUERY_ITEMS, Intent.ADD_FINDING}
@@ -200,3 +202,19 @@ def _has_for_a_day(read: Reading, number: str) -> bool:
     period = read.slots.get("period") or {}
     day = read.slots.get("date") or (period["from"] if period and period["from"] == period["to"] else "")
     return day.endswith(f"-{number.zfill(2)}")
+
+
+def a_day_after_all(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
+    """20号来不及，能不能宽限几天: no problem of his has that number, so it is the term."""
+    (first, *others) = alone.readings or (Reading(Intent.OTHER),)
+    number = first.slots.get("item") if first.intent is Intent.EXTEND_ITEM and not others else None
+    if not isinstance(number, int) or not said.says(Cue.NOT_BY_THAT_DAY):
+        return None
+    cases = work.cases.of_branch(message.sender.branch)
+    is_due = any(
+        case.open and abs(problems.due(message.house, case).day - number) <= SHIFTED for case in cases
+    )
+    if not is_due or any(case.item.number == str(number) for case in cases):
+        return None
+    rest = {name: value for name, value in first.slots.items() if name not in ("item", "note", "until")}
+    return Understanding((shown_first(Reading(first.intent, rest)),))

@@ -9,7 +9,7 @@ from bot.conversation.put_otherwise import with_any_change
 from bot.conversation.router import Message
 from bot.domain.activity import Presence
 from bot.domain.ledger import Application, Dues, Grade, Pledge, Service
-from bot.language.context.which_record import Pointed, Sort, Traits, may_point, pointed_at
+from bot.language.context.which_record import Entered, Pointed, Traits, may_point, pointed_at
 from bot.language.intents import Asked, Choice, Intent, Reading, Sure, Understanding
 from bot.language.marking.marks import DAY
 from bot.language.marking.said import MOST_CHOICES, Said
@@ -18,8 +18,8 @@ from bot.store.work import Work
 
 RECORDS = "records"
 """What such a reading is about, and its slot with their kinds and numbers."""
-_BOOKS: dict[type[object], Sort] = {
-    Dues: Sort.DUES, Service: Sort.SERVICE, Pledge: Sort.PLEDGE, Grade: Sort.GRADE, Application: Sort.APPLICATION,
+_BOOKS: dict[type[object], Entered] = {
+    Dues: Entered.DUES, Service: Entered.SERVICE, Pledge: Entered.PLEDGE, Grade: Entered.GRADE, Application: Entered.APPLICATION,
 }  # fmt: skip
 _TAKEN_FOR = frozenset({Intent.OTHER, Intent.REVOKE, Intent.AMEND, Intent.QUERY_OWN, Intent.CANCEL})
 _IF_IT_CHANGES = frozenset({Intent.LEAVE, Intent.LOG_STUDY, Intent.LOG_TALK, Intent.MOVE_MEETING})
@@ -121,7 +121,7 @@ def _known(entry: OwnRecord, message: Message, work: Work) -> Traits:
     if leave is not None:
         whose = message.roster.person(leave.account)
         names = (whose.name,) if whose is not None and whose != message.sender else ()
-        return Traits(Sort.LEAVE, entered, (leave.start, leave.end), leave.event, names, leave.reason)
+        return Traits(Entered.LEAVE, entered, (leave.start, leave.end), leave.event, names, leave.reason)
     service = next((one for one in entry.books if isinstance(one, Service)), None)
     dated = service or entry.talk or study
     on = session.held_on if session else (study and study.make_up_for) or (dated.on if dated else None)
@@ -137,12 +137,12 @@ def _known(entry: OwnRecord, message: Message, work: Work) -> Traits:
     )
 
 
-def _kind(entry: OwnRecord) -> Sort | None:
+def _kind(entry: OwnRecord) -> Entered | None:
     made_up = entry.mark is not None and entry.mark.presence is Presence.MADE_UP
     if made_up or (entry.study is not None and entry.study.make_up_for is not None):
-        return Sort.MAKE_UP
+        return Entered.MAKE_UP
     if entry.mark is not None or entry.others:
-        return Sort.CHECK_IN
+        return Entered.CHECK_IN
     if entry.books:
         return _BOOKS.get(type(entry.books[0]))
-    return Sort.MEETING if entry.activity else Sort.TALK if entry.talk else Sort.ALONE
+    return Entered.MEETING if entry.activity else Entered.TALK if entry.talk else Entered.ALONE

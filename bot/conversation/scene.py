@@ -32,6 +32,7 @@ from bot.conversation.logged_before import chair_to_come, corrected, of_a_logged
 from bot.conversation.outcomes import of_a_record
 from bot.conversation.own_leave import SOON
 from bot.conversation.own_record import last_own
+from bot.conversation.push_answered import of_the_push
 from bot.conversation.put_otherwise import put_otherwise
 from bot.conversation.quoting import before_guessing
 from bot.conversation.record_named import of_one_of_several
@@ -85,8 +86,9 @@ def in_scene(message: Message, understanding: Understanding, work: Work, reader:
     if understanding.readings == (Reading(Intent.REFUSE_SECRET),):
         return understanding
     found = _with_what_is_known(message, understanding, work, reader)
-    found = corrected(message, found, work) or found
-    found = of_the_exchange(message, found, work) or found
+    if not any(one.intent is Intent.MOVE_MEETING for one in found.readings) or found is understanding:
+        found = corrected(message, found, work) or found
+    found = of_the_push(message, found, work) or of_the_exchange(message, found, work) or found
     return _not_by_a_question(message, understanding, found)
 
 
@@ -155,6 +157,7 @@ _TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     problem_named.to_be_closed,
     problem_named.why_sent_back,
     problem_named.no_day,
+    problem_named.a_day_after_all,
     lambda message, alone, said, work: for_the_next(message, alone, said, work) if alone.readings else None,
     for_others,
     _however_read(for_another_person),

@@ -129,6 +129,8 @@ class Dialogue:
         understanding = sense.understanding
         if told := what_follows.answered(message, understanding, pending, work):
             return told
+        if pending is not None and not_of_it.is_to_the_group(message, pending):
+            return NOTHING
         if pending is not None and not_of_it.is_to_another_answer(message, pending, work):
             return Reply(waiting.keeps_waiting(pending))
         if pending is not None and (rather := second_thought(message, understanding, pending, work)):

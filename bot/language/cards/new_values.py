@@ -32,7 +32,7 @@ def what_is_new(said: Said, card: Slots) -> Said:
 
 _IS_TO_BE = phrase("改[成为到]$")
 _WILL_NOT_DO = phrase("不(?![变过好])|没(?!错|问题)|[冇莫太]|有(?:个?庭|事|会)|开庭|冲突|照[开旧常]")
-_WAS_MEANT = phrase("(?:本来|原[定本来先])[^，。]{0,2}$")
+_WAS_MEANT = phrase("(?:本来|原[定本来先])[^，。]{0,2}$|(?:别|不要|不用)[写定填]成?$")
 
 
 def _is_turned_down(text: str, mark: str) -> bool:

@@ -116,6 +116,11 @@ def has_second_thoughts(said: Said, deed: Intent) -> bool:
     return _is_against_it(said, deed) or any(map(said.has, (_NOT_NOW, _GOES_BACK, _IS_DONE_OTHERWISE)))
 
 
+def is_a_soft_yes(words: str) -> bool:
+    """可以, 好的: not 确认."""
+    return _ENDS_WITH_A_YES.fullmatch(words.strip("。！ ")) is not None
+
+
 def only_acknowledges(words: str) -> bool:
     """好, 嗯, 行吧: that is said to any answer."""
     return _ACKNOWLEDGES.fullmatch(words) is not None

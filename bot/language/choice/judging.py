@@ -15,7 +15,14 @@ from bot.language.intents import WRITES, Intent, Reading
 from bot.language.marking.days import Tense
 from bot.language.marking.items import as_items
 from bot.language.marking.marks import DAY, EVENT, LENGTH, NAME, PART, TIME
-from bot.language.marking.mood import came_to_nothing, held_back, is_not_there, supposes, told_to_somebody
+from bot.language.marking.mood import (
+    came_to_nothing,
+    held_back,
+    is_not_there,
+    is_to_whoever,
+    supposes,
+    told_to_somebody,
+)
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.slots.fills import OF_ITEMS, fillings
@@ -53,6 +60,8 @@ def judged(said: Said, weights: Weights, weigh: Weigh) -> list[Reading]:
         weights = {**weights, **named}
     if is_not_there(said.words):
         weights = _without(Intent.CHECK_IN, weights)
+    if is_to_whoever(said.text):
+        weights = _without(Intent.LOG_STUDY, _without(Intent.LEAVE, weights))
     if said.time() is not None and wants_all_told(said.words):
         # 学习三点在三楼，通知大家: nobody has come yet
         weights = _as_one(Intent.PLAN_MEETING, Intent.LOG_STUDY, _without(Intent.CHECK_IN, weights))

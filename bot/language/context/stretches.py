@@ -98,6 +98,9 @@ def pieces(words: str, names: Sequence[Naming]) -> list[Snippet]:
     return found
 
 
+_BEFORE_WHOM = phrase("的?(?:请?假)?不?(?:同意|批准?|准|通过|驳回|退回)")
+
+
 def _turns(words: str, names: Sequence[Naming], cuts: set[int]) -> Iterator[int]:
     for before, one in pairwise(sorted(names, key=lambda one: one.start)):
         between = words[before.end : one.start]
@@ -105,7 +108,14 @@ def _turns(words: str, names: Sequence[Naming], cuts: set[int]) -> Iterator[int]
             continue
         of_it = one.thing is not None and before.branch and one.thing.branch != before.branch
         two_things = before.thing is not None and one.thing is not None and before.thing != one.thing
-        if ((two_things and ruled_in(between)) or _subject(before) != _subject(one)) and (
+        begins = max(cut for cut in cuts if cut <= before.start)
+        if (
+            two_things
+            and _BEFORE_WHOM.fullmatch(between)
+            and _BEFORE_WHOM.fullmatch(words[begins : before.start])
+        ):
+            yield before.end  # 同意张明不同意李婧: each word stands before whom it is of
+        elif ((two_things and ruled_in(between)) or _subject(before) != _subject(one)) and (
             not of_it or ruled_in(between)
         ):
             yield one.start

@@ -52,7 +52,7 @@ _NOT_QUITE = phrase(f"(?:不是要|比如|打个比方|差点|不用){_ONE_CLAUS
 _STEPS = frozenset({Intent.REFUSE, Intent.RETURN_ITEM, Intent.EXTEND_ITEM, Intent.OBJECT_ITEM})
 _REJECTED = phrase(
     "(?:退回|打回|不批|不同意|延期[^，。不]{0,4})[就也又]?(?:没必要|没用|不合适|不太好|太严|来不及|说不过去)了?[啊吧呀。]*$"
-    "|不(?:批|同意)[也又]?不行[啊吧呀。]*$|没必要提[了。]*$"
+    "|不(?:批|同意)[也又]?不行[啊吧呀]*(?:$|[，。 ])|没必要提[了。]*$"
 )
 """The step is named only to say that it would not do."""
 _BY_ITS_VERDICT = phrase("(?:批假|请假(?=[那这])|批的|退回的|通过的|销号的)[那这]?[个条]?的?[撤删]")

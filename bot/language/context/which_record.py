@@ -20,7 +20,7 @@ from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
 
-class Sort(Enum):
+class Entered(Enum):
     """By the words that people have for it."""
 
     MAKE_UP = "补学|补课|补的"
@@ -40,7 +40,7 @@ class Sort(Enum):
 class Traits:
     """What a record can be called by. `names` are those of other people."""
 
-    kind: Sort | None
+    kind: Entered | None
     entered_on: date
     days: tuple[date, date] | None = None
     event: Event | None = None
@@ -90,8 +90,8 @@ _PLACES = {
     -1: phrase("后一[条个张]|后[面头来]|最[后新近]一?[条个张]?|上一?[条个张]|刚[才刚]?"),
 }
 _REASON = phrase(away.REASON)
-_KINDS = {kind: phrase(kind.value) for kind in Sort}
-_STUDIED = frozenset({Sort.ALONE, Sort.MAKE_UP, Sort.CHECK_IN})
+_KINDS = {kind: phrase(kind.value) for kind in Entered}
+_STUDIED = frozenset({Entered.ALONE, Entered.MAKE_UP, Entered.CHECK_IN})
 _ENTERED = phrase(f"{DAY}(?:{PART})?我?[登报录填记]")
 _WORDLESS = phrase(
     f"[那这]一?[条个次笔张天]|登记|记录|[写说记登填报搞弄点发]错?|错|麻烦|帮我|给我|一下|同志|自己|学习?|[我请把的了吧啊哈呀就也先还是要得和跟与、：给]|{PART}"
@@ -115,7 +115,7 @@ def pointed_at(said: Said, row: Sequence[Traits]) -> Pointed | None:
     others = [one for one in clauses if not _STAY.search(one)]
     verb = _GO if any(map(_GO.search, others)) else _CALLED_OFF
     if any(map(_ASKS_NO_MORE.search, others)):
-        free = [at for at in free if row[at].kind is Sort.LEAVE]
+        free = [at for at in free if row[at].kind is Entered.LEAVE]
     if any(map(verb.search, others)):
         return _taken_back(said, others, verb, row, free)
     return _put_right(said, others, row, free)
@@ -165,7 +165,7 @@ def _put_right(said: Said, clauses: list[str], row: Sequence[Traits], free: list
         return None
     length = said.part(text[found.start() :]).length()
     if length is not None and not length.days:  # no leave is of two hours
-        free = [at for at in free if row[at].kind is not Sort.LEAVE]
+        free = [at for at in free if row[at].kind is not Entered.LEAVE]
     fits = _fitting(said, called, row, free)
     if not fits:
         return None
@@ -212,7 +212,9 @@ def _fitting(
         by_topic = [at for at in fits if _shares_a_word(rest, row[at].topic)]
         is_a_topic = not (kinds or why) or any(row[at].topic for at in fits)
         fits = by_topic or ([] if is_a_topic else fits)
-    fits = [at for at in fits if not row[at].names or row[at].kind is not Sort.LEAVE] or fits  # his own first
+    fits = [
+        at for at in fits if not row[at].names or row[at].kind is not Entered.LEAVE
+    ] or fits  # his own first
     if place is not None and len(fits) > 1:
         fits = [fits[place]] if place < len(fits) else []
     return [at for at in fits if among is None or at in among]
@@ -240,6 +242,6 @@ def _is_as_told(part: Said, one: Traits, *, by_kind: bool) -> bool:
         return False
     if event is None:
         return True
-    if one.kind is Sort.LEAVE:
+    if one.kind is Entered.LEAVE:
         return by_kind and one.event in (None, event.event)
     return event.event is (one.event or (Event.FRIDAY_STUDY if one.kind in _STUDIED else None))

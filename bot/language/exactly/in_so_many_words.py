@@ -1,13 +1,15 @@
 """What is said in the very words that stand for it, whatever the rest of the sentence resembles."""
 
+from bot.language.exactly.addressing import TO
 from bot.language.exactly.gists import GIST
 from bot.language.exactly.whose_problem import branches_named
 from bot.language.intents import WRITES, Intent, Understanding
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import BRANCH, DAY, EVENT, NUMBER
-from bot.language.marking.mood import asks
+from bot.language.marking.mood import asks, is_to_whoever
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
+from bot.language.slots.nudging import WORDS
 
 _GO = "(?:[要用得](?:不[要用])?|需不需要)(?:去|参加)"
 _MUST_GO = phrase(
@@ -24,7 +26,11 @@ def in_so_many_words(said: Said, read: Understanding) -> Understanding | None:
     found = _on_paper_too(said) or _whether_he_must_go(said, read) or _whether_granted(said, read)
     return (
         found
-        or _taken_back(said)
+        or _taken_back(said, read)
+        or _whether_he_must_ask_again(said, read)
+        or _to_all(said, read)
+        or _who_is_often_away(said)
+        or _what_waits_for_him(said, read)
         or _whether_put_right(said)
         or _pledges_urged(said, read)
         or _no_leave(said, read)
@@ -132,8 +138,57 @@ _TAKEN_BACK = phrase(
 )
 
 
-def _taken_back(said: Said) -> Understanding | None:
-    return Understanding((reading(Intent.REVOKE),)) if _TAKEN_BACK.fullmatch(said.words) else None
+_ASKS_NO_MORE = phrase("假(?:先|就|暂时|还是)*(?:别|不用?|甭)请了[吧啊。]*$")
+
+
+def _taken_back(said: Said, read: Understanding) -> Understanding | None:
+    of_leave = read.readings[0].intent is Intent.OTHER and not said.known() and said.has(_ASKS_NO_MORE)
+    return Understanding((reading(Intent.REVOKE),)) if of_leave or _TAKEN_BACK.fullmatch(said.words) else None
+
+
+_ASK_AGAIN = phrase("(?:还[要用得]|要不要|用不用|需不需要)(?:另外?|再|单独|重新|专门)+请一?[个次]?假")
+
+
+def _whether_he_must_ask_again(said: Said, read: Understanding) -> Understanding | None:
+    """明天党员大会我还要另外请假不: he has leave, and wants to know how far it goes."""
+    is_asked = said.has(_ASK_AGAIN) and (asks(said.words) or said.words.endswith("不"))
+    if not is_asked or said.known() or (read.asked is None and read.readings[0].intent in WRITES):
+        return None
+    return Understanding((reading(Intent.QUERY_OWN, what="leave", period=said.aside().span(Tense.FUTURE)),))
+
+
+def _to_all(said: Said, read: Understanding) -> Understanding | None:
+    """不能参加的请提前请假, of an officer: it is offered as a notice, unless it plans a meeting or is one already."""
+    first = read.readings[0]
+    is_taken = first.intent is Intent.NOTIFY and first.slots.get("what") != "leave"
+    if not said.speaker.offices or said.asks or not is_to_whoever(said.text):
+        return None
+    if is_taken or first.intent not in (Intent.NOTIFY, Intent.OTHER, Intent.QUERY_RULE):
+        return None
+    return Understanding((reading(Intent.NOTIFY, what="event", **{TO: "all", WORDS: said.source}),))
+
+
+_OFTEN_AWAY = phrase("(?:谁|哪[几些个位])[^，。]{0,6}(?:缺[席勤课]?|落下?|请假)[得的](?:最|比较)?多")
+
+
+def _who_is_often_away(said: Said) -> Understanding | None:
+    if not said.speaker.offices or "支部" in said.words or not said.has(_OFTEN_AWAY):
+        return None
+    of_ours = {"branch": said.speaker.branch, "period": said.aside().span(Tense.PAST), GIST: "often_away"}
+    return Understanding((reading(Intent.QUERY_MISSING, duty="attendance", **of_ours),))
+
+
+_WAITS_FOR_HIM = phrase(
+    "(?:有没有|还有|有谁|有啥|有什么)[^，。]{0,10}(?:等着?我批|要我批|我还?没批)准?的?[假吗没？。]*$"
+)
+
+
+def _what_waits_for_him(said: Said, read: Understanding) -> Understanding | None:
+    """However long he takes to come to it."""
+    is_read = read.readings[0].intent is Intent.QUERY_TODO and read.asked is None
+    if is_read or not said.speaker.offices or not said.has(_WAITS_FOR_HIM):
+        return None
+    return Understanding((reading(Intent.QUERY_TODO),))
 
 
 _PUT_RIGHT_YET = phrase("(?:缺[席勤]|请假)(?:给我)?改(?:过来|好|了)了?(?:没有?|吗)[啊呀？。]*$")
@@ -149,15 +204,16 @@ def _whether_put_right(said: Said) -> Understanding | None:
 
 
 _PLEDGES_URGED = phrase("的[承践]诺也?(?:[帮给]我)?(?:提醒|催)一?下?[吧。]*$")
+_URGES_FIRST = phrase(
+    "(?:帮我|麻烦|请|你|再)*(?:催|提醒)(?!我)(?:(?!登记|另外|已)[^了过。；])*[承践]诺[^了过。；]*。?"
+)
 
 
 def _pledges_urged(said: Said, read: Understanding) -> Understanding | None:
     """高翔和张明的承诺帮我提醒一下 logs none."""
-    if (
-        read.asked is None
-        or not said.speaker.offices
-        or not said.known()
-        or not _PLEDGES_URGED.search(said.words)
-    ):
+    would_log = read.readings[0].intent is Intent.LOG_ACTIVITY and _URGES_FIRST.fullmatch(said.words)
+    urges = would_log or (read.asked is not None and _PLEDGES_URGED.search(said.words))
+    if not urges or not said.speaker.offices or not said.known():
         return None
-    return Understanding((reading(Intent.NOTIFY, what="pledge", names=[one.name for one in said.known()]),))
+    names, until = [one.name for one in said.known()], said.glance(Tense.FUTURE)
+    return Understanding((reading(Intent.NOTIFY, what="pledge", names=names, until=until),))

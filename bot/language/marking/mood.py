@@ -198,3 +198,13 @@ def came_to_nothing(text: str) -> bool:
 def is_not_there(text: str) -> bool:
     """怕是赶不到, 签不了到: whatever else it means, nobody has come."""
     return _CANNOT_COME.search(text) is not None
+
+
+_TO_WHOEVER = phrase(
+    f"^(?![^：]*[我俺])(?:[^{NAME[1:-1]}]*(?:(?:不能(?:参加|来|到)|[来去加]不了|有事)的(?:同志|党员)?，?[请要须需]*(?:提前|及时|事先|[跟向找].{{1,3}})?请假|请假格式)|请(?:大家|各位|全体))"
+)
+
+
+def is_to_whoever(text: str) -> bool:
+    """不能参加的请提前请假: said to all, and no leave or study of the speaker's."""
+    return _TO_WHOEVER.search(text) is not None

@@ -73,8 +73,15 @@ def _each_meeting(said: Said) -> list[Said]:
     return [one for part in study.each_session(said) for one in leave.each_event(part)]
 
 
+_HELD_WITH_IT = phrase(f"[，。 ]{EVENT}(?:也|就|跟着)*(?:一[块起并]儿?|合并)[办开搞]了?吧?(?=$|[，。 ])")
+
+
 def _plans(said: Said) -> list[Reading]:
     """What follows on the same day is in the same room, unless another is named."""
+    if (beside := _HELD_WITH_IT.search(said.text)) and len(re.findall(EVENT, said.text)) > 1:
+        *_, main = planned = _plans(said.part(said.text.replace(beside[0], "")))
+        shared = {name: value for name, value in main.slots.items() if name in ("date", "time", "place")}
+        return [*planned, reading(Intent.PLAN_MEETING, event=said.part(beside[0]).event_code(), **shared)]
     first, *others = map(reports.plan, _each_meeting(said))
     room = {"place": first.slots["place"]} if "place" in first.slots else {}
     return [
@@ -322,7 +329,7 @@ def fillings(said: Said, intent: Intent) -> Iterator[list[Reading]]:
     of_another = intent is Intent.LOG_TALK and any("by" in one.slots for one in found)  # he is no stray name
     likeliest, other = (said, None) if of_another else sifting.sifted(said, intent, found)
     held = _HELD_AND_DISCUSSED.search(said.text) if intent is Intent.LOG_MEETING else None
-    if held is not None and held[1] not in likeliest.text:
+    if (held is not None and held[1] not in likeliest.text) or said.has(_HELD_WITH_IT):
         likeliest, other = said, None
     if likeliest is not said:
         del said.questions[asked_before:]

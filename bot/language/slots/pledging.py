@@ -7,7 +7,7 @@ from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
 
 _REVIEWED = phrase(
-    "评诺[^，。]{0,14}(?:评[了完过]|[做搞]了|完成)|(?<![究论量署排])(?:[做搞]了|进行了|完成了)评诺|都评诺了"
+    "评诺[^，。]{0,14}(?:评[了完过]|[做搞]了|完成|过了一遍)|(?<![究论量署排])(?:[做搞]了|进行了|完成了)评诺|都评诺了"
 )
 
 
@@ -28,6 +28,7 @@ def with_its_pledges(said: Said, read: Understanding) -> Understanding | None:
     if report.intent is Intent.LOG_MEETING and not of_them_alone:
         return Understanding((report, pledges), read.asked)
     in_doubt = report.intent is Intent.LOG_ACTIVITY and read.asked is not None and not read.asked.lacks
+    in_doubt = in_doubt or (report.intent is Intent.QUERY_RULE and "记上" in said.words)
     return Understanding((pledges,)) if in_doubt or report.intent is Intent.LOG_MEETING else None
 
 

@@ -229,7 +229,9 @@ def place(said: Said) -> str | None:
     """Where: after 地点, 在…, 去…, or a room's name."""
     for found in PLACE.finditer(said.text):
         words = said.plain(next(value for value in found.groupdict().values() if value))
-        words = re.sub("^(?:在|去|到|了|的是|的|把|于|咱们?|我们|支部|改|换|定)+|(?<=\\d)召?开$", "", words)
+        words = re.sub(
+            "^(?:在|去|到|了|的是|的|把|于|咱们?|我们|支部|改|换|定)+|(?<=\\d)(?:召?开|召)$", "", words
+        )
         if len(words) > 1 and not _NO_PLACE.search(words):
             return re.sub("^我的?(?=办公室)", said.speaker.name, words)
     went, meet = _AFTER_WENT.search(said.text), _MEET_AT.search(said.text)

@@ -1,0 +1,223 @@
+"""已经交了; 好的我去; 这个啥意思: words that lead nowhere by themselves answer what the bot has just asked of him [decision 57].
+
+Whatever comes of it that writes or sends is shown first.
+"""
+
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+from datetime import timedelta
+
+from bot import wording
+from bot.affairs import decisions, leave_requests
+from bot.affairs.decisions import Matter
+from bot.conversation.for_others import shown_first
+from bot.conversation.in_private import privacy_notice
+from bot.conversation.router import Message
+from bot.domain.activity import EVENT_NAMES, Event
+from bot.language.context import pushes, replies
+from bot.language.context.pushes import Demand, Stance
+from bot.language.context.referring import session_named
+from bot.language.exactly.addressing import PASSED_ON, TO
+from bot.language.intents import WRITES, Intent, Reading, Sure, Understanding
+from bot.language.marking.cues import Cue
+from bot.language.marking.days import Tense
+from bot.language.marking.marks import EVENT
+from bot.language.marking.said import Said, reading
+from bot.language.slots.fills import OF_ITEMS
+from bot.language.slots.nudging import WORDS
+from bot.language.weighed.reasons import reason
+from bot.store.work import Work
+
+NOTED = "noted"
+"""The kind of talk that is answered with its slot `says`."""
+UNANSWERED, LAST_FEW = timedelta(hours=24), 4
+_SAYS_LITTLE = frozenset({None, "remark", "simpler", "more what", "will come", "human"})
+_RESEMBLE = frozenset({None, "paid", "paying", "will_come", "hand_in", "forms"})
+_ITS_DEED = {Demand.PLEDGE: Intent.LOG_ACTIVITY, Demand.MAKE_UP: Intent.MAKE_UP}
+
+
+@dataclass(frozen=True, slots=True)
+class Answering:
+    message: Message
+    said: Said
+    pushed: str
+    stance: Stance | None
+    work: Work
+
+    def read(self, words: str) -> Understanding:
+        found = self.message.reader.closely(words, self.message.sender, self.message.at)
+        return Understanding(tuple(map(shown_first, found.readings)), found.asked)
+
+    @property
+    def marked(self) -> Said:
+        return self.message.reader.marked(self.pushed, self.message.sender, self.message.at)
+
+
+def of_the_push(message: Message, read: Understanding, work: Work) -> Understanding | None:
+    """None where nothing was asked of him, or the words stand for themselves."""
+    if message.tap is not None or message.address.chat or len(read.readings) != 1 or not message.text:
+        return None
+    (first,) = read.readings
+    may_be_a_deed = first.intent in _ITS_DEED.values() or first.intent in OF_ITEMS & WRITES
+    pushed = unanswered(message, work) if may_be_a_deed or _leads_nowhere(read) else ""
+    if (demand := pushes.demand(pushed)) is None:
+        return None
+    said = message.reader.marked(message.text, message.sender, message.at)
+    stance = pushes.stance(said, demand)
+    if demand is Demand.WORDS and first.intent in OF_ITEMS and not pushes.names_a_problem(said.words):
+        return _to_its_sender(Answering(message, said, pushed, stance, work)) or _shown(read)
+    is_only_promised = stance is Stance.WILL and first.intent is _ITS_DEED.get(demand)
+    if not is_only_promised and not _leads_nowhere(read):
+        return None
+    return _ANSWERS[demand](Answering(message, said, pushed, stance, work))
+
+
+def unanswered(message: Message, work: Work) -> str:
+    """The newest that was said to him unasked, unless he has been told something since; or the one that he quotes."""
+    if message.quoted:
+        return message.quoted
+    answers = work.inbox.answers(str(message.address), message.at - UNANSWERED, LAST_FEW)
+    since = next((at for one, at in answers if replies.tells_something(one.text)), message.at - UNANSWERED)
+    told = work.promises.told_since(message.address.private, since)
+    return next((one.text for one in reversed(told) if one != privacy_notice(message.address)[1]), "")
+
+
+def _leads_nowhere(read: Understanding) -> bool:
+    first, asked = read.readings[0], read.asked
+    if first.intent is Intent.NOTIFY and first.slots.get(TO) == PASSED_ON and WORDS not in first.slots:
+        return True  # he would be asked for the words
+    if asked is not None:
+        is_of_no_day = first.intent is Intent.LEAVE and {"date", "from", "name"}.isdisjoint(first.slots)
+        return any(one.readings for one in asked.choices) or asked.lacks in ("date", "event") or is_of_no_day
+    if first.intent is Intent.OTHER:
+        return first.slots.get("kind") in _SAYS_LITTLE
+    return read.sure is not Sure.QUITE or (
+        first.intent is Intent.HELP and first.slots.get("what") in _RESEMBLE
+    )
+
+
+def _shown(read: Understanding) -> Understanding:
+    return Understanding(tuple(map(shown_first, read.readings)), read.asked)
+
+
+def _noted(says: str) -> Understanding:
+    return Understanding((reading(Intent.OTHER, kind=NOTED, says=says),))
+
+
+def _one(intent: Intent, **slots: object) -> Understanding:
+    return Understanding((shown_first(reading(intent, **slots)),))
+
+
+# ---------------------------------------------------------------------- by what was asked of him
+
+
+def _to_a_request(it: Answering) -> Understanding | None:
+    waiting = leave_requests.undecided(it.work, it.message.sender, it.message.today)
+    asking = [one for one in waiting if one.person.name in it.pushed]
+    meant = [one for one in asking if one.person in it.said.known()] or asking
+    names = list(dict.fromkeys(one.person.name for one in meant))
+    if not meant or it.said.event() is not None:
+        return None
+    if it.stance is Stance.AGREES:
+        each = (
+            reading(Intent.APPROVE, what="leave", name=one.person.name, date=one.leave.start) for one in meant
+        )
+        return _shown(Understanding(tuple(each)))
+    if it.stance is Stance.HOW:
+        return _one(Intent.QUERY_MISSING, duty="leave", waiting=names)
+    return _noted(
+        f"知道了。{wording.listed(names)}的请假还没有批，在您的待办里。定下来回复“批准”或“不同意”就行。"
+    )
+
+
+def _to_an_invitation(it: Answering) -> Understanding | None:
+    shown = it.marked
+    on, event = shown.glance(Tense.FUTURE), shown.event_code()
+    on = it.message.today if on is None and not session_named(shown) else on
+    of_another = it.said.glance(Tense.FUTURE) not in (None, on) or it.said.event_code() not in (None, event)
+    if on is None or on < it.message.today or of_another:
+        return None
+    if it.stance is Stance.HOW and it.said.says(Cue.MUST_HE_COME):
+        return _noted("要参加的，通知只发给应到的同志。来不了可以请假，说“去不了”和原因就行。")
+    if it.stance is Stance.HOW:
+        return _one(Intent.QUERY_CALENDAR, event=event, period={"from": str(on), "to": str(on)})
+    if it.stance is Stance.CANNOT and it.said.known():
+        return it.read(f"{wording.day(on)}{EVENT_NAMES[Event(event)] if event else ''}，{it.said.words}")
+    if it.stance is Stance.CANNOT:
+        return _one(Intent.LEAVE, date=on, event=event, reason=reason(it.said))
+    return _noted("好的。不用报名，到了说“签到”就行。") if it.stance is Stance.WILL else None
+
+
+def _to_what_is_owed(looked_up: Reading) -> Callable[[Answering], Understanding | None]:
+    """The message has told him what to say when it is done."""
+
+    def answer(it: Answering) -> Understanding | None:
+        says = pushes.to_say(it.pushed)
+        if it.stance is Stance.HOW:
+            return Understanding((looked_up,))
+        if it.stance is Stance.DONE and says:
+            return it.read(says)
+        return (
+            _noted(f"好的，现在不登记。办完说“{says}”就行。") if it.stance is Stance.WILL and says else None
+        )
+
+    return answer
+
+
+def _to_a_meeting_owed(it: Answering) -> Understanding | None:
+    owed = list(dict.fromkeys(EVENT_NAMES[one.event] for one in it.marked.values(EVENT) if one.event))
+    if it.stance is Stance.HOW:
+        return _one(Intent.QUERY_TODO)
+    if it.said.event() is not None or it.stance is None:
+        return None
+    ahead = it.said.glance(Tense.FUTURE)
+    if it.stance is Stance.DONE:
+        return _held(it, owed)
+    if len(owed) == 1 and ahead is not None and ahead > it.message.today and it.said.says(Cue.HOLDS_IT):
+        return _one(
+            Intent.PLAN_MEETING,
+            event=it.marked.event_code(),
+            date=ahead,
+            group=it.marked.group(),
+            time=(time := it.said.time()) and time.at,
+        )
+    return _noted(f"好的。开完说一声就行，如“今天开了{(owed or ['支委会'])[0]}，都到了”。")
+
+
+def _held(it: Answering, owed: Sequence[str]) -> Understanding:
+    if len(owed) == 1 and it.said.names_a_day():
+        return it.read(f"{owed[0]}{it.said.words}")
+    return _noted(f"好的，还差登记。请说哪天开的、谁没到，如“上周三开了{(owed or ['支委会'])[0]}，都到了”。")
+
+
+def _to_a_problem(it: Answering) -> Understanding | None:
+    numbers = replies.problems_in(it.pushed)
+    item = {"number": numbers[0], "guessed": True} if len(numbers) == 1 else None
+    if it.stance is Stance.HOW:
+        return _one(Intent.QUERY_ITEMS, item=item)
+    if it.stance is not Stance.WILL or not numbers:
+        return None
+    to_sign = decisions.of(it.work, it.message.sender, it.message.today)
+    if any(one.matter is Matter.SIGNATURE and one.case.item.number in numbers for one in to_sign):
+        return _one(Intent.ACKNOWLEDGE_ITEM, item=item)
+    return _noted(f"好的，现在不登记。改好后说“{numbers[0]}号整改完成了”就行。")
+
+
+def _to_its_sender(it: Answering) -> Understanding | None:
+    """What he says to somebody's words is for that somebody; a mere 收到 is not passed on."""
+    name = pushes.sender(it.pushed)
+    if not name or it.stance is None:
+        return None
+    return _one(Intent.NOTIFY, what="event", names=[name], **{TO: PASSED_ON, WORDS: it.message.text})
+
+
+_ANSWERS: dict[Demand, Callable[[Answering], Understanding | None]] = {
+    Demand.VERDICT: _to_a_request,
+    Demand.TO_COME: _to_an_invitation,
+    Demand.MAKE_UP: _to_what_is_owed(reading(Intent.QUERY_OWN, what="make_up")),
+    Demand.PLEDGE: _to_what_is_owed(reading(Intent.QUERY_OWN, what="own_pledge")),
+    Demand.DUES: _to_what_is_owed(reading(Intent.QUERY_TODO)),
+    Demand.TO_HOLD: _to_a_meeting_owed,
+    Demand.RECTIFY: _to_a_problem,
+    Demand.WORDS: _to_its_sender,
+}

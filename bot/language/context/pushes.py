@@ -1,0 +1,108 @@
+"""What a message of the bot's own asks of somebody, and how he stands to it: 已经交了, 晚点弄, 咋交啊 [decision 57]."""
+
+from enum import Enum
+
+from bot.language.marking import mood
+from bot.language.marking.marks import DAY, NUMBER, PART, TIME
+from bot.language.marking.said import Said
+from bot.language.phrase import phrase
+
+
+class Demand(Enum):
+    """By the heading of the message."""
+
+    VERDICT = "【请假(?:申请|待批)】"
+    TO_COME = "【(?:会议(?:通知|改期|变更)|学习通知|签到提醒)】"
+    MAKE_UP = "【补学提醒】"
+    PLEDGE = "【先锋创绩提醒】"
+    DUES = "【(?:党费|机关党委)提醒】[^。]*党费"
+    TO_HOLD = "【(?:会议|工作|补登|登记)提醒】|【上周学习】[^。]*尚未登记|【机关党委提醒】[^。]*还没有登记："
+    RECTIFY = "【(?:问题清单|整改提醒|整改任务|逾期提醒|退回通知|签收提醒|回头看)】"
+    WORDS = "【(?:支部|机关党委|检查)通知】[^【]*同志发）|^.{2,4}同志让我转告"
+
+
+class Stance(Enum):
+    HOW = "how"
+    DONE = "done"
+    CANNOT = "cannot"
+    AGREES = "agrees"
+    WILL = "will"
+
+
+_DEMANDS = {one: phrase(one.value) for one in Demand}
+_TO_SAY = phrase("(?:回复|说)“([^”]+)”")
+_SENDER = phrase("（(.{2,4})同志发）|^(.{2,4})同志让我转告")
+LONGEST = 40
+
+
+def demand(pushed: str) -> Demand | None:
+    """None of a digest of several."""
+    found = [one for one, heading in _DEMANDS.items() if heading.search(pushed)]
+    return found[0] if len(found) == 1 and "【今日提醒】" not in pushed else None
+
+
+def to_say(pushed: str) -> str:
+    """The sentence that it suggests."""
+    found = _TO_SAY.search(pushed)
+    return found[1] if found else ""
+
+
+def sender(pushed: str) -> str:
+    found = _SENDER.search(pushed)
+    return (found[1] or found[2]) if found else ""
+
+
+_DO = "交|报|开|办|做|弄|搞|补|改|写|收|学|看|登记?|完成|处理|安排|落实|整"
+_ASKS = phrase(
+    "啥|什么|咋|怎么|怎样|如何|[给找是]谁|^谁|哪|几[点号]|多久|[吗么？]$|要不要|用不用|[没不]懂|不明白|有没有|模板"
+)
+_DONE = phrase(
+    f"(?:已经?|早就?|都|刚刚?|就|也)[^，。就不没]{{0,5}}(?:{_DO}|给)[^，。]{{0,4}}[了过啦]|(?:^|[，。 我])(?:{_DO})[好完过齐到上掉]?去?[了啦]|搞定|已(?:{_DO})"
+)
+_NOT_DONE = phrase("[没未不]|一半|[完好]了[就再]|快.{1,3}了|在[^，。]{1,2}了")
+_CANNOT = phrase(
+    "[来去到]不[了成]|参加不了|赶不[回上过到]|不[来去]了|不参加|不能[来去到参]|[没冇](?:空|时间|法[来去参])|[走脱]不开|请个?假|缺席|冲突|撞"
+)
+_CAN = phrase("(?<!不)(?:能|可以|准时|按时|照常)[来去到参]|不[用需]?请假|晚[到点]|迟")
+_COMES = phrase(
+    "一定|会[去到来参]|[我俺](?:这就|会|也|马上)?(?:去|来|到|参加)(?![不了过])|见[。！]?$|到时|马上[来到去]|这就[来去]"
+)
+_AGREES = phrase(
+    "(?:^|[，。 ])(?:那就?|请假|这个?|嗯)?(?:可以|行|好|中|成|要得|准|没(?:有|啥)?(?:意见|问题)|OK|ok|去吧|下不为例)[的吧了啊嘛呗]*(?=$|[，。！ ])"
+    "|让[他她](?:去|请|忙|安心)|(?<![不没])同意|不批不行|只能批"
+)
+_HOLDS_BACK = phrase(
+    "不(?:行|可以|同意|准|好)(?<!不批不行)|再说|再批|[问想看]{2}|等[等一我]|先[不别放]|书记|别人|找"
+)
+_WILL = phrase(
+    "马上|这就|立[刻即马]|尽快|抓紧|[晚迟]点|晚些|回头|[待等一]会|稍后|改天|再说|有空|下班前|一定|准时|按时|会[去到来参]|[我俺](?:这就|会|也)?(?:去|来|参加)(?![不了过])"
+    f"|[在正](?:{_DO})|见[。！]?$|问问|问一下|太忙|忙完|到时|{NUMBER}天[就内再]"
+    f"|(?:{DAY}|{PART}|{TIME})[^，。]{{0,6}}(?:{_DO}|能到)(?![了过])|了就(?:{_DO})"
+)
+
+
+def stance(said: Said, to: Demand) -> Stance | None:
+    """None where the words are long enough to have a matter of their own, or say none of these."""
+    words = said.words
+    if len(words) > LONGEST or mood.forwarded(words):
+        return None
+    if _ASKS.search(words) and not _AGREES.search(words):
+        return Stance.HOW
+    if to is Demand.VERDICT:
+        if _HOLDS_BACK.search(words):
+            return Stance.WILL
+        return Stance.AGREES if _AGREES.search(words) else Stance.WILL if said.has(_WILL) else None
+    if to is Demand.TO_COME:
+        if _CANNOT.search(words) and not _CAN.search(words):
+            return Stance.CANNOT
+        return Stance.WILL if _COMES.search(words) or _CAN.search(words) else None
+    if _DONE.search(words) and not _NOT_DONE.search(words):
+        return Stance.DONE
+    return Stance.WILL if said.has(_WILL) else None
+
+
+_NAMES_ITS_MATTER = phrase("整改|问题|签收|[0-9一二三四五六七八九十]号(?!之?前)")
+
+
+def names_a_problem(words: str) -> bool:
+    return _NAMES_ITS_MATTER.search(words) is not None
