@@ -101,7 +101,7 @@ def counting(message: Message, work: Work) -> Reply:
     del work
     standard = message.house.standard
     rates = [one for one in standard.indicators if isinstance(one.measure, AttendanceRate | FridayStudy)]
-    head = (
+    head = "学时够了也要参加，每一次都计入到会率。" * message.says(Cue.HAS_ENOUGH_HOURS) + (
         "到会率、参学率都是实到人次除以应到人次。请假的算应到、不算实到；流动在外和经批准免于参加的不算应到。"
         f"{standard.study.makeup_within_days}天内补学的，计入参学率。"
     )

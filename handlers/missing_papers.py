@@ -148,8 +148,9 @@ def dues_missing(message: Message, work: Work) -> Reply:
     (branch,) = branches
     if not behind:
         return Reply(f"{branch}{when}党费已登记收齐。")
+    others = "其余月份都已收齐。" * (len(behind[branch]) < len(months))
     return Reply(
-        f"{branch}{wording.listed(behind[branch])}党费还没有登记收齐。{_whom_to_ask(message, branch)}"
+        f"{branch}{wording.listed(behind[branch])}党费还没有登记收齐。{others}{_whom_to_ask(message, branch)}"
     )
 
 

@@ -38,7 +38,7 @@ NEARBY, A_MONTH, AHEAD = timedelta(days=3), timedelta(days=31), timedelta(days=1
 @routes.on(Intent.QUERY_OWN, title="我的记录", examples=("我的记录", "我这个月学了几个学时"), reads=True)
 def own_records(message: Message, work: Work) -> Reply:
     first, last = period_of(message) or (date(message.today.year, 1, 1), message.today)
-    if message.says(Cue.TALKS):
+    if message.says(Cue.TALKS) or message.slots.get("what") == "talks":
         return Reply(_talks(message, work, first, last), aside=wording.OWN_IN_PRIVATE)
     events = [Event(code) for code in message.slots.get("events", ())] if first < last else []
     mine = attended(work, message.house, message.sender, first, last)

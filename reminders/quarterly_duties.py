@@ -1,11 +1,11 @@
 """季度: the assembly and the lecture that are still to be held; and to the committee, who is behind [reminders 2]."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from datetime import date, timedelta
 
 from bot import wording
 from bot.affairs.house import House
-from bot.domain.activity import Event
+from bot.domain.activity import Activity, Event, State
 from bot.domain.duties import Duty, duties, unlogged
 from bot.domain.measures.outcome import Period, periods
 from bot.domain.people import Branch, Role
@@ -28,9 +28,9 @@ def due(work: Work, day: date, house: House) -> Iterable[Notice]:
         if missing and secretary is not None:
             key = f"quarterly_duties:{day:%Y}-Q{day.month // 3}:{branch.name}"
             lectures = _lectures(work, branch, day, secretary.name)
-            yield Notice(
-                key, secretary.account, _text(missing, quarter, lectures), at(day), "本季度应开未登记"
-            )
+            planned = work.records.find(branch.name, day, quarter.last, states=[State.PLANNED])
+            text = _text(missing, quarter, lectures, planned)
+            yield Notice(key, secretary.account, text, at(day), "本季度应开未登记")
 
 
 def at_risk(work: Work, day: date, house: House) -> Iterable[Notice]:
@@ -75,11 +75,15 @@ def _name(quarter: Period) -> str:
     return f"{QUARTERS[(quarter.first.month - 1) // 3]}季度"
 
 
-def _text(missing: list[Duty], quarter: Period, lectures: int) -> str:
+def _text(missing: list[Duty], quarter: Period, lectures: int, planned: Sequence[Activity]) -> str:
     what = wording.listed(wording.event_name(duty.event, duty.group) for duty in missing)
     lecture = any(duty.event is Event.PARTY_LECTURE for duty in missing)
     own = f"今年书记讲党课{lectures}次{'（已完成）' if lectures else ''}。" if lecture else ""
-    return f"【工作提醒】{_name(quarter)}{what}尚未登记。{own}请于{wording.day(quarter.last)}前安排。"
+    ahead = [next((one for one in planned if one.event is duty.event), None) for duty in missing]
+    to_do = f"请于{wording.day(quarter.last)}前安排。"
+    if all(ahead):
+        to_do = f"已预告{wording.listed(wording.what_and_when(one) for one in ahead if one)}，开完请登记。"
+    return f"【工作提醒】{_name(quarter)}{what}尚未登记。{own}{to_do}"
 
 
 def _behind(quarter: Period, behind: list[tuple[str, list[Duty]]]) -> str:

@@ -3,7 +3,7 @@
 Whatever comes of it that writes or sends is shown first.
 """
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import timedelta
 
@@ -16,7 +16,6 @@ from bot.conversation.router import Message
 from bot.domain.activity import EVENT_NAMES, Event
 from bot.language.context import pushes, replies
 from bot.language.context.pushes import Demand, Stance
-from bot.language.context.referring import session_named
 from bot.language.exactly.addressing import PASSED_ON, TO
 from bot.language.intents import WRITES, Intent, Reading, Sure, Understanding
 from bot.language.marking.cues import Cue
@@ -33,7 +32,8 @@ NOTED = "noted"
 UNANSWERED, LAST_FEW = timedelta(hours=24), 4
 _SAYS_LITTLE = frozenset({None, "remark", "simpler", "more what", "will come", "human"})
 _RESEMBLE = frozenset({None, "paid", "paying", "will_come", "hand_in", "forms"})
-_ITS_DEED = {Demand.PLEDGE: Intent.LOG_ACTIVITY, Demand.MAKE_UP: Intent.MAKE_UP}
+_ITS_DEED = {Demand.PLEDGE: Intent.LOG_ACTIVITY, Demand.MAKE_UP: Intent.MAKE_UP, Demand.DUES: Intent.LOG_DUES}
+_MAY_BE_OF_IT = OF_ITEMS | {*_ITS_DEED.values(), Intent.AMEND, Intent.APPROVE, Intent.LOG_STUDY}
 
 
 @dataclass(frozen=True, slots=True)
@@ -48,6 +48,12 @@ class Answering:
         found = self.message.reader.closely(words, self.message.sender, self.message.at)
         return Understanding(tuple(map(shown_first, found.readings)), found.asked)
 
+    def read_of(self, session: str, *intents: Intent) -> Understanding | None:
+        """His words with the session before them, where they then are one of these."""
+        found = self.read(f"{session}，{self.said.words}")
+        is_a_guess = found.asked is not None and any(one.readings for one in found.asked.choices)
+        return found if {one.intent for one in found.readings} <= set(intents) and not is_a_guess else None
+
     @property
     def marked(self) -> Said:
         return self.message.reader.marked(self.pushed, self.message.sender, self.message.at)
@@ -57,19 +63,38 @@ def of_the_push(message: Message, read: Understanding, work: Work) -> Understand
     """None where nothing was asked of him, or the words stand for themselves."""
     if message.tap is not None or message.address.chat or len(read.readings) != 1 or not message.text:
         return None
-    (first,) = read.readings
-    may_be_a_deed = first.intent in _ITS_DEED.values() or first.intent in OF_ITEMS & WRITES
-    pushed = unanswered(message, work) if may_be_a_deed or _leads_nowhere(read) else ""
+    (first,), leads_nowhere = read.readings, _leads_nowhere(read)
+    pushed = unanswered(message, work) if leads_nowhere or first.intent in _MAY_BE_OF_IT else ""
     if (demand := pushes.demand(pushed)) is None:
         return None
     said = message.reader.marked(message.text, message.sender, message.at)
-    stance = pushes.stance(said, demand)
-    if demand is Demand.WORDS and first.intent in OF_ITEMS and not pushes.names_a_problem(said.words):
-        return _to_its_sender(Answering(message, said, pushed, stance, work)) or _shown(read)
-    is_only_promised = stance is Stance.WILL and first.intent is _ITS_DEED.get(demand)
-    if not is_only_promised and not _leads_nowhere(read):
-        return None
-    return _ANSWERS[demand](Answering(message, said, pushed, stance, work))
+    it = Answering(message, said, pushed, pushes.stance(said, demand), work)
+    if (
+        demand is Demand.WORDS
+        and first.intent in OF_ITEMS & WRITES
+        and not pushes.names_a_problem(said.words)
+    ):
+        return _to_its_sender(it) or _shown(read)
+    if demand is Demand.MAKE_UP and first.intent is Intent.LOG_STUDY and not said.says(Cue.STUDIED_ALONE):
+        return _made_up_instead(it, first) if said.event() is None and read.asked is None else None
+    return _ANSWERS[demand](it) if leads_nowhere or _is_misread(it, demand, read) else None
+
+
+def _is_misread(it: Answering, demand: Demand, read: Understanding) -> bool:
+    """A promise as the deed, a report as a correction of another meeting, a yes as a question."""
+    first = read.readings[0]
+    if first.intent is _ITS_DEED.get(demand):
+        return it.stance is Stance.WILL
+    if demand is Demand.TO_HOLD and first.intent is Intent.AMEND:
+        return it.said.event() is None and not it.said.says(Cue.PUTS_RIGHT) and not it.said.names_a_day()
+    if demand is Demand.VERIFY and first.intent is Intent.QUERY_ITEMS:
+        return it.stance is Stance.AGREES
+    return (
+        demand is Demand.VERDICT
+        and first.intent is Intent.APPROVE
+        and read.asked is not None
+        and it.stance is not None
+    )
 
 
 def unanswered(message: Message, work: Work) -> str:
@@ -131,21 +156,44 @@ def _to_a_request(it: Answering) -> Understanding | None:
 
 
 def _to_an_invitation(it: Answering) -> Understanding | None:
-    shown = it.marked
-    on, event = shown.glance(Tense.FUTURE), shown.event_code()
-    on = it.message.today if on is None and not session_named(shown) else on
-    of_another = it.said.glance(Tense.FUTURE) not in (None, on) or it.said.event_code() not in (None, event)
-    if on is None or on < it.message.today or of_another:
+    shown, today = it.marked, it.message.today
+    on, event = shown.glance(Tense.FUTURE) or today, shown.event_code()
+    if on < today or it.said.event_code() not in (None, event):
+        return None
+    session = f"{wording.day(on)}{EVENT_NAMES[Event(event)] if event else ''}"
+    if it.message.sender.offices and (
+        moved := it.read_of(session, Intent.MOVE_MEETING, Intent.CANCEL_MEETING)
+    ):
+        return moved
+    if it.said.glance(Tense.FUTURE) not in (None, on):
         return None
     if it.stance is Stance.HOW and it.said.says(Cue.MUST_HE_COME):
         return _noted("要参加的，通知只发给应到的同志。来不了可以请假，说“去不了”和原因就行。")
     if it.stance is Stance.HOW:
         return _one(Intent.QUERY_CALENDAR, event=event, period={"from": str(on), "to": str(on)})
     if it.stance is Stance.CANNOT and it.said.known():
-        return it.read(f"{wording.day(on)}{EVENT_NAMES[Event(event)] if event else ''}，{it.said.words}")
+        return it.read_of(session, Intent.LEAVE)
     if it.stance is Stance.CANNOT:
         return _one(Intent.LEAVE, date=on, event=event, reason=reason(it.said))
     return _noted("好的。不用报名，到了说“签到”就行。") if it.stance is Stance.WILL else None
+
+
+def _to_a_refusal(it: Answering) -> Understanding | None:
+    """真去不了，我妈住院: he asks again, for the same days."""
+    if it.stance is Stance.HOW:
+        return _one(Intent.QUERY_OWN, what="why_refused")
+    span = it.marked.aside().span(Tense.FUTURE)
+    if it.stance is not Stance.CANNOT or span is None or it.said.names_a_day():
+        return None
+    days = {"date": span["from"]} if span["from"] == span["to"] else span
+    return _one(Intent.LEAVE, **days, event=it.marked.event_code(), reason=reason(it.said))
+
+
+def _made_up_instead(it: Answering, studied: Reading) -> Understanding:
+    """昨晚学了一小时, of who has just been asked to make up."""
+    (made_up, *_) = it.read(pushes.to_say(it.pushed)).readings
+    told = {name: value for name, value in studied.slots.items() if name in ("minutes", "topic")}
+    return Understanding((Reading(made_up.intent, {**made_up.slots, **told}),))
 
 
 def _to_what_is_owed(looked_up: Reading) -> Callable[[Answering], Understanding | None]:
@@ -165,29 +213,42 @@ def _to_what_is_owed(looked_up: Reading) -> Callable[[Answering], Understanding 
 
 
 def _to_a_meeting_owed(it: Answering) -> Understanding | None:
-    owed = list(dict.fromkeys(EVENT_NAMES[one.event] for one in it.marked.values(EVENT) if one.event))
+    shown = it.marked
+    owed = list(dict.fromkeys(EVENT_NAMES[one.event] for one in shown.values(EVENT) if one.event))
     if it.stance is Stance.HOW:
         return _one(Intent.QUERY_TODO)
-    if it.said.event() is not None or it.stance is None:
+    if it.said.event() is not None:
         return None
-    ahead = it.said.glance(Tense.FUTURE)
+    if len(owed) == 1 and not pushes.only_sets_a_limit(it.said) and (found := _of_that_meeting(it, owed[0])):
+        return found
+    example = (owed or ["支委会"])[0]
     if it.stance is Stance.DONE:
-        return _held(it, owed)
-    if len(owed) == 1 and ahead is not None and ahead > it.message.today and it.said.says(Cue.HOLDS_IT):
-        return _one(
-            Intent.PLAN_MEETING,
-            event=it.marked.event_code(),
-            date=ahead,
-            group=it.marked.group(),
-            time=(time := it.said.time()) and time.at,
-        )
-    return _noted(f"好的。开完说一声就行，如“今天开了{(owed or ['支委会'])[0]}，都到了”。")
+        return _noted(f"好的，还差登记。请说哪天开的、谁没到，如“上周三开了{example}，都到了”。")
+    return (
+        _noted(f"好的。开完说一声就行，如“今天开了{example}，都到了”。") if it.stance is Stance.WILL else None
+    )
 
 
-def _held(it: Answering, owed: Sequence[str]) -> Understanding:
-    if len(owed) == 1 and it.said.names_a_day():
-        return it.read(f"{owed[0]}{it.said.words}")
-    return _noted(f"好的，还差登记。请说哪天开的、谁没到，如“上周三开了{(owed or ['支委会'])[0]}，都到了”。")
+def _of_that_meeting(it: Answering, name: str) -> Understanding | None:
+    """It is logged where he tells its day, or who came to the one of a day; and planned where he names a day to come."""
+    ahead, today = it.said.glance(Tense.FUTURE), it.message.today
+    if ahead is not None and ahead > today and it.said.says(Cue.HOLDS_IT) and it.stance is not Stance.DONE:
+        time, which = it.said.time(), {"event": it.marked.event_code(), "group": it.marked.group()}
+        planned = _one(Intent.PLAN_MEETING, date=ahead, time=time and time.at, **which)
+        return it.read_of(name, Intent.PLAN_MEETING, Intent.LOG_MEETING) or planned
+    if it.said.names_a_day():
+        return it.read_of(name, Intent.LOG_MEETING, Intent.PLAN_MEETING)
+    on = it.marked.glance(Tense.PAST) if it.marked.event_code() == Event.FRIDAY_STUDY else None
+    session = f"{wording.day(on)}{name}" if on is not None and on <= today else ""
+    return it.read_of(session, Intent.LOG_MEETING, Intent.CANCEL_MEETING) if session else None
+
+
+def _to_what_was_handed_in(it: Answering) -> Understanding | None:
+    numbers = replies.problems_in(it.pushed)
+    intent = {Stance.AGREES: Intent.VERIFY_ITEM, Stance.HOW: Intent.QUERY_ITEMS}.get(it.stance or Stance.WILL)
+    return (
+        _one(intent, item={"number": numbers[0], "guessed": True}) if intent and len(numbers) == 1 else None
+    )
 
 
 def _to_a_problem(it: Answering) -> Understanding | None:
@@ -214,6 +275,8 @@ def _to_its_sender(it: Answering) -> Understanding | None:
 _ANSWERS: dict[Demand, Callable[[Answering], Understanding | None]] = {
     Demand.VERDICT: _to_a_request,
     Demand.TO_COME: _to_an_invitation,
+    Demand.REFUSED: _to_a_refusal,
+    Demand.VERIFY: _to_what_was_handed_in,
     Demand.MAKE_UP: _to_what_is_owed(reading(Intent.QUERY_OWN, what="make_up")),
     Demand.PLEDGE: _to_what_is_owed(reading(Intent.QUERY_OWN, what="own_pledge")),
     Demand.DUES: _to_what_is_owed(reading(Intent.QUERY_TODO)),

@@ -6,6 +6,7 @@ Whoever reads 明天下午支委会 and says 我去不了 means that one.
 from collections.abc import Sequence
 from datetime import datetime, time, timedelta
 
+from bot import wording
 from bot.conversation.in_private import privacy_notice
 from bot.conversation.router import Message
 from bot.language.context import replies
@@ -40,7 +41,9 @@ def of_what_was_shown(
     if not leans and not replies.is_a_roll(shown):
         return None
     session = session_named(reader.marked(shown, message.sender, message.at)) if shown else ""
-    if not session:
+    if not session or (
+        session.startswith(("今天", wording.day(message.today))) and said.says(Cue.NOT_OF_TODAY)
+    ):
         return _which_day(understanding, said) if points_back(said) else None
     found = reader.closely(with_session(said, session), message.sender, message.at)
     offers = found.asked is not None and any(choice.readings for choice in found.asked.choices)
@@ -53,6 +56,8 @@ def of_the_last_answer(message: Message, work: Work) -> Understanding | None:
     if message.says(Cue.ONLY_BY_WHEN):
         terms = replies.terms_in(shown) if not replies.is_a_card(shown := shown_last(message, work)) else ""
         return Understanding((Reading(Intent.OTHER, {"kind": "by when", "terms": terms}),))
+    if message.says(Cue.HAS_HE_LOGGED_IT) and replies.says_who_logs_a_talk(shown_last(message, work)):
+        return Understanding((Reading(Intent.QUERY_OWN, {"what": "talks"}),))
     if message.says(Cue.HAS_HE_SEEN_IT) and replies.awaits_approval(shown_last(message, work)):
         return Understanding((Reading(Intent.QUERY_OWN, {"what": "leave"}),))
     urges = message.says(Cue.FOR_ME_URGED) and not (message.sender.offices or message.sender.roles)

@@ -1,7 +1,7 @@
 """那条自学没写时间，是一个半小时; 不是第三章，是第五章: what he studied by himself is put right, whatever he has recorded since."""
 
 from bot.affairs import records
-from bot.conversation.completing import INSTEAD, LATELY, as_said
+from bot.conversation.completing import INSTEAD, JUST, LATELY, as_said
 from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.router import Message
 from bot.language.cards.card_words import with_the_right_words
@@ -16,7 +16,12 @@ from bot.store.work import Work
 
 def studied_otherwise(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
     """On a card; None where the words are of another record, or change neither its length nor its topic."""
-    is_named = said.says(Cue.THAT_STUDY_OF_HIS)
+    last = (
+        work.own.last(message.sender.account, message.at - JUST)
+        if said.says(Cue.ITS_CONTENT_IS_WRONG)
+        else None
+    )
+    is_named = said.says(Cue.THAT_STUDY_OF_HIS) or (last is not None and last.kind == "study")
     if not (is_named or said.says(Cue.PUTS_RIGHT)) or any(
         one.intent is Intent.REVOKE for one in alone.readings
     ):

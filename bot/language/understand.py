@@ -47,6 +47,7 @@ from bot.language.intents import (
 )
 from bot.language.marking.branches import BranchNames
 from bot.language.marking.corrections import as_corrected
+from bot.language.marking.counted_days import mark_counted_days
 from bot.language.marking.dates import mark_dates
 from bot.language.marking.events import mark_events
 from bot.language.marking.items import mark_items
@@ -365,7 +366,7 @@ class Reader:
         text = self._branches.mark_bare(text, marks) if speaker.roles else text
         text = mark_events(text, marks)
         text = self._people.mark_spoken(text, speaker, marks)
-        text = mark_items(text, marks)
+        text = mark_items(mark_counted_days(text, marks), marks)
         text = mark_dates(text, marks)
         text = self._people.mark_inexact(text, speaker, marks)
         text = as_corrected(mark_numbers(text, marks), marks)

@@ -22,6 +22,15 @@ _NOT_DONE = {
     Intent.SUBMIT_ITEM: phrase(f"^[^，。]*(?:{_SOON}|{_THEN}|{_UNDER_WAY})[^{ITEM[1:-1]}]*$"),
     Intent.LOG_TALK: phrase(f"^[^了过]*(?:{_TOLD_TO})|{_SEEN}[^我]*$|{_IS_DUE}"),
 }
+_HE_WILL_TELL = phrase(
+    "[好完齐]了(?:[之以]?后)?我?(?:[再就]?(?:告诉|[跟和])[你您][说讲]?|再[说报登]记?)[啊哈吧。]*$"
+)
+_PROMISED = {
+    **dict.fromkeys((Intent.MAKE_UP, Intent.LOG_STUDY, Intent.LOG_DUES), _HE_WILL_TELL),
+    Intent.SUBMIT_ITEM: phrase(
+        "^[^，。了已]*(?:[明后]天|下个?(?:周|星期|礼拜).?|月底)(?:之?前|就|能|可以|一定|保证)*(?:整改|改|弄|补)?(?:完成|完毕|完|好|到位)。?$"
+    ),
+}
 _DONE_ALL_THE_SAME = phrase("(?<![快没有])[看学补读]完了|[补看学]完[，。 ]|补[上好齐]了|[登记]")
 _COMES = phrase(
     f"假[，。 ]{PART}就?回?来。?$|[，。 ](?:{PART})?(?:(?:回来|照常|正常|能|可以)(?:参加|来){EVENT}|的?{EVENT}(?:不影响|不耽误|误不了|能来|照常|能参加))[^，。不]*。?$"
@@ -36,6 +45,9 @@ def without_what_is_still_to_do(said: Said, found: list[Reading]) -> list[Readin
     if one.intent is Intent.LEAVE and _is_away_before_it(said):
         said.questions.clear()
         return [Reading(Intent.OTHER, {"kind": NO_LEAVE_NEEDED})]
+    if one.intent in _PROMISED and _PROMISED[one.intent].search(said.words):
+        said.questions.clear()
+        return [Reading(Intent.OTHER, {"kind": NOT_YET})]
     undone = _NOT_DONE.get(one.intent)
     if undone is None or not (
         said.has(undone) or (one.intent is Intent.MAKE_UP and undone.search(said.words))

@@ -104,12 +104,21 @@ _LEAVES_DOUBT = {
         f"|^[^我俺]*{NAME}[^，。我俺]*[到来][^，。我俺]*[，。 ]*[我俺](?:还在|没|不|在{away.REASON})[^到签]*$"
     ),
 }
+_OF_A_DAY = frozenset({Intent.LOG_STUDY, Intent.LOG_TALK, Intent.LEAVE})
+_ROUGHLY = phrase(
+    "(?<![到至])(?<![到至][本这下年])(?<![到至][这下]个)月[底末](?![前了那])|[大小]半[天个]|(?<![一两二三四俩0-9])个半(?:小时|钟)"
+)
+"""A day or a length is made of it by convention."""
+_ON_EACH_DAY = phrase(f"{DAY}[、和到至]?{DAY}[^，。假]*(?:各|每[天晚])")
+A_WHOLE_DAY = 480
 DEEDS = frozenset({*_WORDINGS, *_LEAVES_DOUBT, Intent.LEAVE})
 
 
 def is_plainly_done(said: Said, one: Reading, *, alone: bool) -> bool:
     """Whether it may be written without a card; `alone` where it is the only one of its kind."""
     clauses = _clauses(said)
+    if one.intent in _OF_A_DAY and (_ROUGHLY.search(said.words) or (alone and said.has(_ON_EACH_DAY))):
+        return False
     if one.intent is Intent.LEAVE:
         return not alone or _is_a_plain_leave(said, clauses, one)
     if one.intent in _LEAVES_DOUBT and said.has(_LEAVES_DOUBT[one.intent]):
@@ -126,6 +135,8 @@ def is_plainly_done(said: Said, one: Reading, *, alone: bool) -> bool:
 
 def is_a_plain_answer(said: Said, one: Reading) -> bool:
     """To how long: 一周, and no 一周肯定不够. To what lacks: 缺签字, and no 得了，放他们一马."""
+    if one.slots.get("minutes", 0) > A_WHOLE_DAY:
+        return False
     if one.intent is Intent.EXTEND_ITEM and re.search(f"{LENGTH}|{DAY}|{PERIOD}", said.text):
         return any(map(_is_a_term, _clauses(said))) and not _OF_ANOTHER.search(said.words)
     return one.intent is not Intent.RETURN_ITEM or _WHAT_LACKS.search(said.words) is not None

@@ -13,6 +13,8 @@ class Demand(Enum):
 
     VERDICT = "【请假(?:申请|待批)】"
     TO_COME = "【(?:会议(?:通知|改期|变更)|学习通知|签到提醒)】"
+    REFUSED = "请假[^。]*未[获予]批准"
+    VERIFY = "【(?:整改验收|验收提醒)】"
     MAKE_UP = "【补学提醒】"
     PLEDGE = "【先锋创绩提醒】"
     DUES = "【(?:党费|机关党委)提醒】[^。]*党费"
@@ -59,24 +61,26 @@ _ASKS = phrase(
 _DONE = phrase(
     f"(?:已经?|早就?|都|刚刚?|就|也)[^，。就不没]{{0,5}}(?:{_DO}|给)[^，。]{{0,4}}[了过啦]|(?:^|[，。 我])(?:{_DO})[好完过齐到上掉]?去?[了啦]|搞定|已(?:{_DO})"
 )
-_NOT_DONE = phrase("[没未不]|一半|[完好]了[就再]|快.{1,3}了|在[^，。]{1,2}了")
+_NOT_DONE = phrase("[没未不等]|我的|一半|[完好齐]了(?:[就再]|告诉|[跟和]你|我就)|快.{1,3}了|在[^，。]{1,2}了")
 _CANNOT = phrase(
     "[来去到]不[了成]|参加不了|赶不[回上过到]|不[来去]了|不参加|不能[来去到参]|[没冇](?:空|时间|法[来去参])|[走脱]不开|请个?假|缺席|冲突|撞"
 )
 _CAN = phrase("(?<!不)(?:能|可以|准时|按时|照常)[来去到参]|不[用需]?请假|晚[到点]|迟")
+_ONCE_MORE = phrase("(?:再|重新)(?:申请|请|报|提)")
 _COMES = phrase(
-    "一定|会[去到来参]|[我俺](?:这就|会|也|马上)?(?:去|来|到|参加)(?![不了过])|见[。！]?$|到时|马上[来到去]|这就[来去]"
+    "一定|会[去到来参]|[我俺](?:这就|会|也|马上)?(?:去|来|到|参加)(?=[的啊吧哈]*(?:$|[，。！ ])|参加|做?记录)|见[。！]?$|到时|马上[来到去]|这就[来去]"
 )
 _AGREES = phrase(
-    "(?:^|[，。 ])(?:那就?|请假|这个?|嗯)?(?:可以|行|好|中|成|要得|准|没(?:有|啥)?(?:意见|问题)|OK|ok|去吧|下不为例)[的吧了啊嘛呗]*(?=$|[，。！ ])"
+    "(?:^|[，。 ]|看[过完]?了)(?:那就?|请假|这个?|嗯)?(?:可以|行|好|中|成|要得|准|没(?:有|啥)?(?:意见|问题)|OK|ok|去吧|下不为例)[的吧了啊嘛呗]*(?=$|[，。！ ])"
     "|让[他她](?:去|请|忙|安心)|(?<![不没])同意|不批不行|只能批"
 )
 _HOLDS_BACK = phrase(
-    "不(?:行|可以|同意|准|好)(?<!不批不行)|再说|再批|[问想看]{2}|等[等一我]|先[不别放]|书记|别人|找"
+    "(?:同意|批)不了|"
+    + "不(?:行|可以|同意|准|好)(?<!不批不行)|再说|再批|[问想看]{2}|等[等一我]|先[不别放]|书记|别人|找"
 )
 _WILL = phrase(
     "马上|这就|立[刻即马]|尽快|抓紧|[晚迟]点|晚些|回头|[待等一]会|稍后|改天|再说|有空|下班前|一定|准时|按时|会[去到来参]|[我俺](?:这就|会|也)?(?:去|来|参加)(?![不了过])"
-    f"|[在正](?:{_DO})|见[。！]?$|问问|问一下|太忙|忙完|到时|{NUMBER}天[就内再]"
+    f"|[在正](?:{_DO})|见[。！]?$|问问|问一下|太忙|忙完|到时|回来[就再]?[补交开]|找时间|[完好齐]了(?:告诉|[跟和]你|我就)|{NUMBER}天[就内再]"
     f"|(?:{DAY}|{PART}|{TIME})[^，。]{{0,6}}(?:{_DO}|能到)(?![了过])|了就(?:{_DO})"
 )
 
@@ -88,7 +92,9 @@ def stance(said: Said, to: Demand) -> Stance | None:
         return None
     if _ASKS.search(words) and not _AGREES.search(words):
         return Stance.HOW
-    if to is Demand.VERDICT:
+    if to is Demand.REFUSED:
+        return Stance.CANNOT if _CANNOT.search(words) or _ONCE_MORE.search(words) else None
+    if to in (Demand.VERDICT, Demand.VERIFY):
         if _HOLDS_BACK.search(words):
             return Stance.WILL
         return Stance.AGREES if _AGREES.search(words) else Stance.WILL if said.has(_WILL) else None
@@ -102,6 +108,12 @@ def stance(said: Said, to: Demand) -> Stance | None:
 
 
 _NAMES_ITS_MATTER = phrase("整改|问题|签收|[0-9一二三四五六七八九十]号(?!之?前)")
+_A_LIMIT = phrase(f"{DAY}[之以]?前|再说")
+
+
+def only_sets_a_limit(said: Said) -> bool:
+    """31号前开 plans nothing."""
+    return said.has(_A_LIMIT)
 
 
 def names_a_problem(words: str) -> bool:

@@ -9,6 +9,7 @@ from bot.language.marking.days import Tense
 from bot.language.marking.marks import DAY, EVENT, LENGTH, NAME, NUMBER, PART, PERIOD, TIME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
+from bot.language.slots.some_day import names_some_day
 
 SHORT = 24
 """Longer messages tell what they are about."""
@@ -77,12 +78,17 @@ def is_at_that_time(text: str, starts_at: str | None) -> bool:
 
 def points_back(said: Said) -> bool:
     """Whether 那天 or 那次 stands for a day that the message does not name."""
-    return names_no_time(said) and _THAT_DAY.search(said.words) is not None
+    return names_no_time(said) and _THAT_DAY.search(said.words) is not None and not names_some_day(said.words)
 
 
 def is_bare(said: Said, understanding: Understanding) -> bool:
     """Whether the day, or even the meeting, is all that is missing: 参加了, 我去不了."""
-    if len(said.words) > SHORT or said.puts_a_question or not names_no_time(said):
+    if (
+        len(said.words) > SHORT
+        or said.puts_a_question
+        or not names_no_time(said)
+        or names_some_day(said.words)
+    ):
         return False
     if re.search(f"{PART}|{TIME}", said.text) and said.event() is not None:
         return False  # 下午学习来不了 is of today
@@ -193,7 +199,7 @@ def is_only_a_day(said: Said) -> bool:
 
 
 _STUDIED_INSTEAD = phrase(
-    "(?:内容|书名|题目|篇目)(?:[写搞记弄]错了[， ]*)?(?:应该?是|是|改[成为]|写成)[：， ]*《?([^，。？ 《》]{2,30})"
+    "(?:内容|书名|题目|篇目)(?:(?:[写搞记弄]错了|不对)[， ]*)?(?:应该?是|是|改[成为]|写成)[：， ]*《?([^，。？ 《》你]{2,30})"
 )
 
 

@@ -37,6 +37,10 @@ def has_planned(shown: str) -> bool:
     return shown.startswith(("已预告", "已改期", "已更改"))
 
 
+def says_who_logs_a_talk(shown: str) -> bool:
+    return shown.startswith("一般由找人谈的一方登记")
+
+
 def does_not_know(shown: str) -> bool:
     return shown.startswith("这个我不知道")
 

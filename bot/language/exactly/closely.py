@@ -3,6 +3,7 @@
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 
+from bot.language.exactly.by_its_point import by_its_point
 from bot.language.exactly.closer import closer
 from bot.language.exactly.detours import Read
 from bot.language.exactly.each_question import each_question
@@ -38,6 +39,8 @@ class Closely:
 
     def read(self, text: str) -> Understanding:
         plainly = self.plainly(text)
+        if (point := by_its_point(text, plainly, self.whole)) is not None:
+            return point
         found = self._one(text, plainly)
         if found.readings[0].intent in _AS_READ:
             return found

@@ -15,7 +15,7 @@ _PAUSE = phrase("(?<=[？?])[，。 ]*|[，。； ]+")
 _AND = phrase("^(?:另外|顺便|还有(?![几多哪啥什谁没])|对了|再就是)")
 _ASKS = phrase("谁|几|多少|多久|哪|啥|什么|[了过够完齐](?:没有?|吗|吧)[？?]?$|吗[？?]?$|(.)[不没]\\1")
 _SUBJECT = phrase(
-    f"{EVENT}|假|补学|党费|志愿|学时|组长|书记|党龄|整改|逾期|没检查|缺席|迟到|谈[心话]|[么啥些]会|多少(?:人|党员)|申报|延期|验收"
+    f"{EVENT}|假|补学|签到|党费|志愿|学时|组长|书记|党龄|整改|逾期|没检查|缺席|迟到|谈[心话]|[么啥些]会|多少(?:人|党员)|申报|延期|验收"
 )
 _LEANS_ON_THE_FIRST = phrase(
     "^(?:那|这[个条次]|[他她它]|都|各|分别|其中|里面|是|还是|或者|有没有我|要不)|不是|的话"
@@ -55,7 +55,8 @@ def _of_whom(clauses: list[str]) -> list[str]:
     whom = named[0] if named else "我" if first.startswith("我") and not first.startswith("我们") else ""
     session = "".join(_OF_A_SESSION.findall(first))
     others = [
-        session + one if one.startswith("谁") and not _OF_A_SESSION.search(one) else one for one in others
+        session + one if one.startswith(("谁", "有")) and not _OF_A_SESSION.search(one) else one
+        for one in others
     ]
     return [first, *(one if _OF_SOMEBODY.search(one) or "我" in one else whom + one for one in others)]
 

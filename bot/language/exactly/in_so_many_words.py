@@ -1,9 +1,10 @@
 """What is said in the very words that stand for it, whatever the rest of the sentence resembles."""
 
+from bot.language.choice.offering import shall_i
 from bot.language.exactly.addressing import TO
 from bot.language.exactly.gists import GIST
 from bot.language.exactly.whose_problem import branches_named
-from bot.language.intents import WRITES, Intent, Understanding
+from bot.language.intents import WRITES, Asked, Intent, Understanding
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import BRANCH, DAY, EVENT, NUMBER
 from bot.language.marking.mood import asks, is_to_whoever
@@ -28,6 +29,7 @@ def in_so_many_words(said: Said, read: Understanding) -> Understanding | None:
         found
         or _taken_back(said, read)
         or _whether_he_must_ask_again(said, read)
+        or _forgot_to_sign(said, read)
         or _to_all(said, read)
         or _who_is_often_away(said)
         or _what_waits_for_him(said, read)
@@ -155,6 +157,17 @@ def _whether_he_must_ask_again(said: Said, read: Understanding) -> Understanding
     if not is_asked or said.known() or (read.asked is None and read.readings[0].intent in WRITES):
         return None
     return Understanding((reading(Intent.QUERY_OWN, what="leave", period=said.aside().span(Tense.FUTURE)),))
+
+
+_FORGOT_TO_SIGN = phrase("我(?:去|到|参加)了.*(?:忘了?|没)签到.*[给帮]我补")
+
+
+def _forgot_to_sign(said: Said, read: Understanding) -> Understanding | None:
+    """…我去了，忘了签到，老陈就坐我边上，能给我补上不: nobody is to sign in his place."""
+    if read.readings[0].intent is not Intent.HELP or not _FORGOT_TO_SIGN.search(said.words):
+        return None
+    meant = reading(Intent.CHECK_IN, event=said.event_code(), date=said.glance(Tense.PAST))
+    return Understanding((meant,), Asked(shall_i(meant)))
 
 
 def _to_all(said: Said, read: Understanding) -> Understanding | None:

@@ -50,6 +50,8 @@ _APOLOGISES = phrase("给(?:大家伙?儿?|同志们)添|给[你您]添麻烦了
 _IS_FOR_THE_BOT = phrase("你?[帮给替]我[整写列拟理弄捋汇总统算导]")
 """要给许书记汇报，帮我整一段"""
 _ORDER = phrase(f"[那你]*[让叫喊](?P<who>{NAME})(?P<words>[^，。了]*[前内]把[^了]+)")
+_HAVE_IT_LOGGED = phrase("[帮给替]我[登记][上一]下?[吧啊。]*$")
+_TELLS = phrase("告|说|讲|问|通知|提醒|[让叫请]")
 _THEIR_SECRETARIES = phrase(f"的支部[，。 ][^，。]{{0,8}}{NAME}")
 """党课没上的支部，提醒一下书记: not the speaker's own."""
 _ONLY_ASKS = phrase(
@@ -81,7 +83,11 @@ def passed_on(said: Said, read: Understanding, part: Callable[[str], Understandi
     whom = addressed(said) if is_weighed(said) and not _APOLOGISES.search(said.words) else None
     is_meant = whom is not None and whom.weight > (AT_A_LOSS if _is_unclear(read) else CLEARLY)
     place = words_for(lettered(said), whom.place) if whom is not None and is_meant else None
-    if whom is None or place is None:
+    if (
+        whom is None
+        or place is None
+        or (_HAVE_IT_LOGGED.search(said.words) and not _TELLS.search(said.words))
+    ):
         return None
     place = _to_its_end(said, whom, place, read, part)
     start, end = place.start, place.end

@@ -2,10 +2,11 @@
 
 import re
 from collections.abc import Callable
+from dataclasses import replace
 from typing import Any
 
 from bot.language.marking import times
-from bot.language.marking.days import LAST, WEEKDAYS, Day, DaySpan
+from bot.language.marking.days import LAST, WEEKDAYS, Counted, Day, DaySpan
 from bot.language.marking.marks import DAY, EVENT, MarkKind, Marks
 from bot.language.marking.numbers import small
 from bot.language.phrase import phrase
@@ -22,14 +23,14 @@ _ITEM_AHEAD = (
 """Behind 3号 these words make it an item, no day."""
 
 _RELATIVE = {
-    "大前天": -3, "大前": -3, "前天": -2, "前日": -2, "前儿": -2, "前": -2, "昨天": -1, "昨日": -1, "昨儿": -1, "昨": -1,
+    "大大前天": -4, "大前天": -3, "大前": -3, "前天": -2, "前日": -2, "前儿": -2, "前": -2, "昨天": -1, "昨日": -1, "昨儿": -1, "昨": -1,
     "今天": 0, "今日": 0, "今朝": 0, "明朝": 1, "今儿": 0, "今": 0, "当天": 0,
     "明天": 1, "明日": 1, "明儿": 1, "明": 1, "后天": 2, "后日": 2, "后儿": 2, "后": 2, "大后天": 3, "大后": 3,
 }  # fmt: skip
-_WEEKS = {"上上": -2, "上": -1, "这": 0, "本": 0, "当": 0, "下": 1, "下下": 2}
-_SHIFTS = {"上上": -2, "上": -1, "这": 0, "本": 0, "当": 0, "下": 1, "": 0}
+WEEK_SHIFTS = {"上上": -2, "上": -1, "这": 0, "本": 0, "当": 0, "下": 1, "下下": 2}
+MONTH_SHIFTS = {"上上": -2, "上": -1, "这": 0, "本": 0, "当": 0, "下": 1, "": 0}
 _YEARS = {"前年": -2, "去年": -1, "今年": 0, "本年": 0, "明年": 1}
-_FESTIVALS = {
+FESTIVALS = {
     "七一": (7, 1),
     "建党节": (7, 1),
     "五四": (5, 4),
@@ -37,6 +38,9 @@ _FESTIVALS = {
     "元旦": (1, 1),
     "国庆": (10, 1),
     "五一": (5, 1),
+    "宪法日": (12, 4),
+    "圣诞": (12, 25),
+    "双十一": (11, 11),
 }
 _OF_A_NUMBER = (
     r"\d(?!\d?[:点时]|(?<=\D\d)[\d.]{0,2}个?(?:小时|分钟)|(?<=\D\d)\d?[号日])|(?<=礼拜[二三])十.?号"
@@ -44,7 +48,7 @@ _OF_A_NUMBER = (
 """Behind what would be a weekday: not 周五25号, which names its day twice."""
 
 _DATES = phrase(
-    rf"""(?=[0-9〇一二两三四五六七八九十廿卅俩仨半今明昨后前大上下本这当周星礼月年季去清早中凌傍晚夜国元建午正全]|学时)(?:
+    rf"""(?=[0-9〇一二两三四五六七八九十廿卅俩仨半今明昨后前大上下本这当周星礼月年季去清早中凌傍晚夜国元建午正全宪圣双]|学时)(?:
     (?P<iso>(?P<iso_y>20\d\d)[-/.](?P<iso_m>\d{{1,2}})[-/.](?P<iso_d>\d{{1,2}})[日号]?)
   | (?P<compact>(?<!\d)20\d\d(?:0[1-9]|1[0-2])(?:0[1-9]|[12]\d|3[01])(?!\d))
   | (?P<date>(?:{_YEAR.format("dy")})?(?P<dm>{_N})月份?(?:的)?(?P<dd>{_N})(?:[日号]|(?![\d个人名次条月]|会一课|支部|组|(?<=一)[共直起般定])))
@@ -53,7 +57,7 @@ _DATES = phrase(
   | (?P<moon>(?P<mr>上上|上|本|这|当|下)个?月的?(?P<md>{_N})[日号])
   | (?P<edge>(?:(?P<em>{_N})月份?|(?P<er>(?<![不对])上|本|这|当|下)个?月(?:的)?|(?P<bare_month>月)|(?P<ey>去年|今年|本年|明年)?年)
         (?P<end>底|末)(?!考))
-  | (?P<relative>(?:大前天|大后天|(?!(?<=跟)前儿)[今明昨后前](?:[天日]|儿个?(?!童)))|[今明昨](?=[早晚上中下夜])|(?<![^，。\ ])[今明昨](?={EVENT}|[\ 赴])|[前后](?=晚)|当天(?!气)|[今明]朝)
+  | (?P<relative>(?:大?大前天|大后天|(?!(?<=跟)前儿)[今明昨后前](?:[天日]|儿个?(?!童)))|[今明昨](?=[早晚上中下夜])|(?<![^，。\ ])[今明昨](?={EVENT}|[\ 赴])|[前后](?=晚)|当天(?!气)|[今明]朝)
   | (?P<ago>(?P<an>{_N})天(?:之|以)?(?P<ad>[前后]))
   | (?P<workday>下一?个工作日)
   | (?P<weekday>(?P<wr>上上|(?<![一看查请问])下下|上|这|本|当|下)(?:一)?个?{_WEEK}(?:的)?(?:{_WEEK})?(?P<wd>[一二三四五六日天1-6])(?![个些程常历]|志(?!愿)|{_OF_A_NUMBER}))
@@ -66,24 +70,34 @@ _DATES = phrase(
   | (?P<length>{times.LENGTH})
   | (?P<year>{_YEAR.format("yy")}度?|(?P<this_year>本年度|全年|今年度|年内))
   | (?P<monthday>(?<![第\d编])(?P<bn>{_N})(?:号|日)(?!内|之内|以内|楼|安检|[门口窗岗车机院厅案文令线桌位]|会议室|调解室|法庭|审判庭|{_ITEM_AHEAD}))
-  | (?P<festival>(?:七一|建党节|五四|八一|元旦|国庆|五一)(?:节|青年节)?(?:当天|那[天日]|这天|(?=[上下中早晚]|前[一几]天|的{EVENT}))|(?<=[延缓给][到至])(?:元旦|国庆|五一)(?![节以之前后过假]))
+  | (?P<festival>(?:(?:宪法日|圣诞节?|双十一)(?=那天|当天)|七一|建党节|五四|八一|元旦|国庆|五一)(?:节|青年节)?(?:当天|那[天日]|这天|(?=[上下中早晚]|前[一几]天|的{EVENT}))|(?<=[延缓给][到至])(?:元旦|国庆|五一)(?![节以之前后过假]))
   | (?P<part>凌晨|清早|清晨|早上|早晨|上午|中午|午后|下午|傍晚|晚上|夜里|[早晚](?=\d|上))
     )""",
     re.VERBOSE,
 )
 
 _TWO_DAYS = phrase(rf"({DAY})[ ]?([（(]?)[ ]?({DAY})([）)]?)")
+_ITS_EVE = phrase(f"({DAY})的?([前后])一天")
 
 
 def mark_dates(text: str, marks: Marks) -> str:
     """Replace what names a day (with the weekday said beside it), a period, a time of day or a length."""
 
-    def replace(found: re.Match[str]) -> str:
+    def marked_as(found: re.Match[str]) -> str:
         kind, value = _MAKERS[_which(found)](found)
         return found[0] if value is None else marks.put(kind, value, found[0])
 
-    marked = _DATES.sub(replace, text)
-    return _TWO_DAYS.sub(lambda found: _merge(found, marks), marked) if marks.has(MarkKind.DAY) else marked
+    marked = _DATES.sub(marked_as, text)
+    if not marks.has(MarkKind.DAY):
+        return marked
+    marked = _TWO_DAYS.sub(lambda found: _merge(found, marks), marked)
+    return _ITS_EVE.sub(lambda found: _beside(found, marks), marked)
+
+
+def _beside(found: re.Match[str], marks: Marks) -> str:
+    """下周三的前一天"""
+    day = replace(marks.value(found[1]), then=Counted(-1 if found[2] == "前" else 1))
+    return marks.put(MarkKind.DAY, day, marks.plain(found[0]))
 
 
 def _merge(found: re.Match[str], marks: Marks) -> str:
@@ -115,7 +129,7 @@ def _which(found: re.Match[str]) -> str:
     return next(name for name in _MAKERS if found[name] is not None)
 
 
-def _weekday(char: str) -> int:
+def weekday_of(char: str) -> int:
     return int(char) if char.isdigit() else WEEKDAYS.index("日" if char == "天" else char) + 1
 
 
@@ -133,7 +147,7 @@ def _made(kind: MarkKind, value: object) -> tuple[MarkKind, Any]:
 def _day(**said: int | None) -> tuple[MarkKind, Day | None]:
     month, day = said.get("month"), said.get("day")
     plausible = (month is None or 1 <= month <= 12) and (day is None or 0 <= day <= 31)
-    return MarkKind.DAY, Day(**said) if plausible else None
+    return MarkKind.DAY, Day(then=None, **said) if plausible else None
 
 
 _A_SEASON = phrase(
@@ -149,13 +163,13 @@ def _edge(found: re.Match[str]) -> tuple[MarkKind, Day | None]:
     if found["em"]:
         return _day(month=small(found["em"]), day=LAST)
     if found["er"] or found["bare_month"]:
-        return _day(month_shift=_SHIFTS[found["er"] or ""], day=LAST)
+        return _day(month_shift=MONTH_SHIFTS[found["er"] or ""], day=LAST)
     return _day(month=12, day=31, year_shift=_YEARS[found["ey"] or "今年"])
 
 
 def _month(found: re.Match[str]) -> tuple[MarkKind, DaySpan | None]:
     if found["pr"]:
-        return MarkKind.PERIOD, DaySpan("month", shift=_SHIFTS[found["pr"]])
+        return MarkKind.PERIOD, DaySpan("month", shift=MONTH_SHIFTS[found["pr"]])
     number = small(found["mn"])
     return MarkKind.PERIOD, DaySpan(
         "month", number=number, **_year(found, "my")
@@ -164,7 +178,7 @@ def _month(found: re.Match[str]) -> tuple[MarkKind, DaySpan | None]:
 
 def _quarter(found: re.Match[str]) -> tuple[MarkKind, DaySpan]:
     if found["qr"]:
-        return MarkKind.PERIOD, DaySpan("quarter", shift=_SHIFTS[found["qr"]])
+        return MarkKind.PERIOD, DaySpan("quarter", shift=MONTH_SHIFTS[found["qr"]])
     return MarkKind.PERIOD, DaySpan("quarter", number=small(found["qn"]), **_year(found, "qy"))
 
 
@@ -187,7 +201,7 @@ def _time(found: re.Match[str]) -> tuple[MarkKind, times.Time | None]:
 
 
 def _festival(found: re.Match[str]) -> tuple[MarkKind, Day | None]:
-    month, day = next(when for name, when in _FESTIVALS.items() if found["festival"].startswith(name))
+    month, day = next(when for name, when in FESTIVALS.items() if found["festival"].startswith(name))
     return _day(month=month, day=day)
 
 
@@ -198,14 +212,14 @@ _MAKERS: dict[str, Callable[[re.Match[str]], tuple[MarkKind, Any]]] = {
     ),
     "date": lambda f: _day(month=small(f["dm"]), day=small(f["dd"]) or 99, **_year(f, "dy")),
     "slash": _slash,
-    "moon": lambda f: _day(month_shift=_SHIFTS[f["mr"]], day=small(f["md"]) or 99),
+    "moon": lambda f: _day(month_shift=MONTH_SHIFTS[f["mr"]], day=small(f["md"]) or 99),
     "edge": _edge,
     "relative": lambda f: _day(shift=_RELATIVE[f["relative"].removesuffix("个")]),
     "ago": lambda f: _day(shift=small(f["an"]) * (-1 if f["ad"] == "前" else 1)),
     "workday": lambda f: _day(workdays=1),
-    "weekday": lambda f: _day(week=_WEEKS[f["wr"]], weekday=_weekday(f["wd"])),
-    "week": lambda f: _made(MarkKind.PERIOD, DaySpan("week", shift=_WEEKS[f["kr"]])),
-    "bare": lambda f: _day(weekday=_weekday(f["bd"])),
+    "weekday": lambda f: _day(week=WEEK_SHIFTS[f["wr"]], weekday=weekday_of(f["wd"])),
+    "week": lambda f: _made(MarkKind.PERIOD, DaySpan("week", shift=WEEK_SHIFTS[f["kr"]])),
+    "bare": lambda f: _day(weekday=weekday_of(f["bd"])),
     "time": _time,
     "quarter": _quarter,
     "half": lambda f: _made(

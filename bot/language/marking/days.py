@@ -5,12 +5,14 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import date, timedelta
 from enum import Enum
+from itertools import islice
 
 from bot.domain.calendar import WorkCalendar
 
 WEEKDAYS = "一二三四五六日"
 LAST = 0
 """As `Day.day`: the last day of the month (月底)."""
+FARTHEST_COUNTED = 62
 
 
 class Tense(Enum):
@@ -21,12 +23,32 @@ class Tense(Enum):
 
 
 @dataclass(frozen=True, slots=True)
+class Counted:
+    """The `nth` from a day on, or back from it: of a `weekday`, or of any; of working days alone where `working`."""
+
+    nth: int
+    weekday: int | None = None
+    working: bool = False
+    with_itself: bool = False
+
+    def from_day(self, day: date, calendar: WorkCalendar) -> date | None:
+        step = 1 if self.nth > 0 else -1
+        days = (day + timedelta(days=step * n) for n in range(not self.with_itself, FARTHEST_COUNTED))
+        fitting = (
+            one
+            for one in days
+            if self.weekday in (None, one.isoweekday()) and (not self.working or calendar.is_workday(one))
+        )
+        return next(islice(fitting, abs(self.nth) - 1, None), None)
+
+
+@dataclass(frozen=True, slots=True)
 class Day:
     """One day as said. Exactly one way of naming it is filled in.
 
     `shift`: days from today. `week` with `weekday`: of the ISO week so many weeks from now; `weekday` alone: the
     nearest. `day` with `month` or `month_shift`, `year`: a day of the calendar; alone: the nearest such day.
-    `checked`: the weekday said beside a date. `workdays`: the n-th working day from now.
+    `checked`: the weekday said beside a date. `workdays`: the n-th working day from now. `then`: counted on from there.
     """
 
     shift: int | None = None
@@ -39,9 +61,14 @@ class Day:
     day: int | None = None
     checked: int | None = None
     workdays: int | None = None
+    then: Counted | None = None
 
     def on(self, today: date, tense: Tense, calendar: WorkCalendar) -> date | None:
         """The date, or None when there is no such day (2月30号)."""
+        day = self._named(today, tense, calendar)
+        return day if day is None or self.then is None else self.then.from_day(day, calendar)
+
+    def _named(self, today: date, tense: Tense, calendar: WorkCalendar) -> date | None:
         if self.shift is not None:
             return today + timedelta(days=self.shift)
         if self.workdays is not None:

@@ -37,6 +37,7 @@ from bot.language.slots.item_matters import belonging, item_matter, names_an_obj
 from bot.language.slots.pauses import with_pauses
 from bot.language.slots.persons import his_own_study
 from bot.language.slots.rectification import decision, item_action
+from bot.language.slots.some_day import without_a_made_up_day
 from bot.language.slots.superseded import as_it_came
 from bot.language.slots.topics import take_topic
 from bot.language.slots.whose_leave import without_messengers
@@ -334,7 +335,7 @@ def fillings(said: Said, intent: Intent) -> Iterator[list[Reading]]:
     if likeliest is not said:
         del said.questions[asked_before:]
         found = list(FILLS[intent](likeliest))
-    yield found
+    yield without_a_made_up_day(likeliest, intent, found)
     if other is not None:
         aside = other.aside()
         otherwise = list(FILLS[intent](aside))

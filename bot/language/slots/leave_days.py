@@ -96,7 +96,8 @@ def when(said: Said, study: bool) -> dict[str, date | None]:
         None,
     )
     if length is not None and not said.has(_THAT_DAYS_SESSION):
-        first = said.day(tense) or said.today
+        ahead = said.aside().span(tense) if said.first(PERIOD) is not None else None
+        first = said.day(tense) or max(said.today, date.fromisoformat(ahead["from"]) if ahead else said.today)
         return {"from": first, "to": length.last_day(first, said.calendar)}
     day = _where_it_is_asked(said).session_day(said.event(), tense)
     if day is None and said.first(DAY) is None and said.event() is not None and _names_the_hour(said):

@@ -70,12 +70,16 @@ def speaks_of_hours(said: Said) -> bool:
 
 _BEGINS = phrase(f"({DAY})[就才]?(?:开始|算?起|得?走|出发)|(?:开始|起始)[^，。]{{0,5}}?({DAY})")
 _ENDS = phrase(
-    f"({DAY})(?:才能?|就)?(?:回|为?止|结束)|(?:(?:结束|截止)[^，。]{{0,5}}?|[请延休住待，]到)({DAY})"
+    f"({DAY})(?:才能?|就)?(?:回|为?止|结束)|(?:(?:结束|截止)[^，。]{{0,5}}?|[请延休住待，是]到)({DAY})"
 )
+
+
+_NOT_UNTIL = phrase(f"不是到{DAY}")
 
 
 def new_end(said: Said, card: Slots) -> Values:
     """Of a stretch of days one end is another, and the other stays."""
+    said = said.part(_NOT_UNTIL.sub("", said.text))
     ends = {
         slot: str(day)
         for slot, pattern in (("from", _BEGINS), ("to", _ENDS))
@@ -89,9 +93,10 @@ def new_end(said: Said, card: Slots) -> Values:
 
 
 def _day_in(said: Said, begins: str | None) -> date | None:
-    """A bare weekday at the end is the first such after the beginning."""
+    """A bare weekday, or day of a month, at the end is the first such after the beginning."""
     day: Day = next(said.values(DAY))
-    bare = begins is not None and day.weekday is not None and day.week is None
+    of_no_month = day.day is not None and day.month is None and day.month_shift is None
+    bare = begins is not None and (of_no_month or (day.weekday is not None and day.week is None))
     return day.on(date.fromisoformat(str(begins)) if bare else said.today, Tense.FUTURE, said.calendar)
 
 

@@ -1,10 +1,9 @@
 """One's own attendance: check-in, study, make-up [talk 12]."""
 
 import re
-from calendar import SATURDAY
 from datetime import date, timedelta
 
-from bot.language.intents import Choice, Intent, Reading
+from bot.language.intents import Intent, Reading
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import DAY, EVENT, NUMBER, PART, PERIOD
 from bot.language.marking.said import Said, reading
@@ -63,6 +62,7 @@ _OF_WHAT_WAS_MISSED = phrase(f"(?:{PART})?(?:的|那|这|{EVENT}|缺|没|未|落
 
 
 _WEEKEND = (6, 7)
+_AFTER_ITS_WEEK = phrase(f"{PERIOD}的?{EVENT}我?{DAY}补")
 _WHEN_DONE = phrase(f"(?:趁着?|利用){DAY}|{DAY}(?:{PART})?(?:在家|抽空|我|就|已经?)*(?=把{DAY})")
 
 
@@ -71,7 +71,7 @@ def _without_day_of_doing(said: Said) -> str:
 
     def kept(found: re.Match[str]) -> str:
         day = said.marks.value(found[0])
-        recent = day.shift in (0, -1) or day.weekday in _WEEKEND
+        recent = day.shift in (0, -1) or day.weekday in _WEEKEND or bool(_AFTER_ITS_WEEK.search(said.text))
         return "" if recent and not _OF_WHAT_WAS_MISSED.match(said.text, found.end()) else found[0]
 
     return re.sub(DAY, kept, _WHEN_DONE.sub("", said.text))
@@ -108,29 +108,9 @@ def study(said: Said) -> Reading:
     )
     said.check_not_future(day)
     said.check_session(event, day)
-    ask_which_weekend_day(said)
-    text = topic.text if topic and _may_be_studied(topic.text) else None
+    text = topic.text.rstrip("那这") if topic and _may_be_studied(topic.text) else None
     alone = True if event is None and is_no_attendance(said, day) else None
     return reading(Intent.LOG_STUDY, date=day, minutes=rest.minutes(), topic=text, alone=alone)
-
-
-_AT_THE_WEEKEND = phrase("^[^，。 ]{0,4}?((?:[上这]个?)?周末)")
-
-
-def ask_which_weekend_day(said: Said) -> None:
-    """周末自学了一小时, said on a working day, is not of today."""
-    found = _AT_THE_WEEKEND.match(said.words)
-    if found is None or said.first(DAY) is not None or said.event() or said.today.weekday() >= SATURDAY:
-        return
-    sunday = said.today - timedelta(days=said.today.isoweekday())
-    days = {"周六": sunday - timedelta(days=1), "周日": sunday}
-    said.ask(
-        "请问是周六还是周日？",
-        [
-            Choice(name, sentence=said.words.replace(found[1], f"{on.month}月{on.day}日", 1))
-            for name, on in days.items()
-        ],
-    )
 
 
 _IN_THE_EVENING = phrase("^我?(?:晚上|夜里)[^，。]*[了过]")

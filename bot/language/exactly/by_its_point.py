@@ -1,0 +1,99 @@
+"""我今年参学率多少呀，评议会不会有影响: a question whose point is in a few words, whatever is said around them."""
+
+import re
+from collections.abc import Callable
+from dataclasses import dataclass
+
+from bot.domain.people import Person, Status
+from bot.language.exactly.gists import GIST
+from bot.language.intents import WRITES, Intent, Reading, Understanding
+from bot.language.marking.branches import ALL
+from bot.language.marking.days import Tense
+from bot.language.marking.said import Said, reading
+from bot.language.phrase import phrase
+
+
+@dataclass(frozen=True, slots=True)
+class ItsPoint:
+    """`words` are looked for only where the speaker `may_ask` so."""
+
+    words: re.Pattern[str]
+    may_ask: Callable[[Person], object]
+    meant: Callable[[Said], Reading]
+
+
+def _anybody(_speaker: Person) -> bool:
+    return True
+
+
+def _gist(intent: Intent, what: str) -> Callable[[Said], Reading]:
+    return lambda _said: reading(intent, what=what, **{GIST: what})
+
+
+LONGEST = 60
+_AS_READ = WRITES | {Intent.REFUSE_SECRET}
+_POINTS = (
+    ItsPoint(
+        phrase("我(?![们组])[^，。]{0,6}(?:参学|到会|出勤)率"),
+        lambda speaker: not speaker.offices,
+        lambda said: reading(Intent.QUERY_OWN, what="all", period=said.aside().span(Tense.PAST)),
+    ),
+    ItsPoint(phrase("先锋创绩是[啥什].*我"), _anybody, _gist(Intent.QUERY_OWN, "own_pledge")),
+    ItsPoint(
+        phrase("(?:任务|该[做办干]的)[^，。]{0,4}都(?:齐|完成|[做办干]完)"),
+        lambda speaker: not speaker.offices and not speaker.roles,
+        lambda _said: reading(Intent.QUERY_TODO),
+    ),
+    ItsPoint(
+        phrase("学时[^，。]{0,2}(?:够|达标|满)了.*(?:还[用要得]|可以不|能不能不)(?:去|参加|来|学)"),
+        _anybody,
+        _gist(Intent.QUERY_RULE, "counting"),
+    ),
+    ItsPoint(
+        phrase("(?:民主评议|组织生活会)[^，。]{0,3}我[^，。]{0,3}(?:参加|去).*(?:等次|投票|打分)"),
+        lambda speaker: speaker.status is Status.PROBATIONARY,
+        _gist(Intent.QUERY_RULE, "probationary_rights"),
+    ),
+    ItsPoint(
+        phrase("(?:前面?几个月|各月|每个?月)的?党费[^，。]{0,2}登记|党费.*有没有漏"),
+        lambda speaker: speaker.offices and not speaker.roles,
+        lambda said: reading(
+            Intent.QUERY_MISSING,
+            duty="dues",
+            branch=said.speaker.branch,
+            period={"from": str(said.today.replace(month=1, day=1)), "to": str(said.today)},
+        ),
+    ),
+    ItsPoint(
+        phrase("(?:刚才|这个|那个)[^，。]{0,3}会[^。]{0,8}(?:缺不缺|还缺|少不少|还[需]?要补)"),
+        lambda speaker: speaker.offices,
+        _gist(Intent.QUERY_RULE, "what_to_keep"),
+    ),
+    ItsPoint(
+        phrase("(?:各|所有|全部|[0-9]{2}个|二十.?个)支部[^，。]{0,6}(?:总体|整体|总的)情况"),
+        lambda speaker: speaker.roles,
+        lambda _said: reading(Intent.QUERY_RANKING),
+    ),
+    ItsPoint(
+        phrase("^(?:今天|现在|最近)?有没有(?:书记|人|谁)?请假(?:或者?|和|、)(?:申请)?延期"),
+        lambda speaker: speaker.roles,
+        lambda _said: reading(Intent.QUERY_TODO),
+    ),
+    ItsPoint(
+        phrase("支部.*[对影][^，。]{0,4}评[一二三四五]?星[^，。]{0,4}(?:影响|[吗么])"),
+        lambda speaker: speaker.roles,
+        lambda said: reading(Intent.QUERY_GAP, branch=said.branch_name(default=False) or ALL),
+    ),
+)
+
+
+def by_its_point(text: str, read: Understanding, whole: Callable[[str], Said]) -> Understanding | None:
+    """Never in the place of something to be done, nor of a colleague who is named."""
+    fitting = [one for one in _POINTS if one.words.search(text)] if len(text) <= LONGEST else []
+    if not fitting or len(read.readings) != 1 or (read.asked is None and read.readings[0].intent in _AS_READ):
+        return None
+    said = whole(text)
+    found = next((one for one in fitting if one.may_ask(said.speaker)), None)
+    if found is None or any(one.name in text for one in said.known()):
+        return None
+    return Understanding((found.meant(said),))
