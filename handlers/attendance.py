@@ -11,7 +11,7 @@ from bot.affairs.today import is_for, on_now, to_attend
 from bot.chat import Reply
 from bot.conversation.router import Message, Proposal, Question, Router
 from bot.conversation.slots import day_of, event_of
-from bot.domain.activity import EVENT_NAMES, Activity, Event
+from bot.domain.activity import EVENT_NAMES, Activity, Event, State
 from bot.domain.people import Person
 from bot.domain.refusal import NothingToCheckIn
 from bot.language.intents import Choice, Intent
@@ -43,6 +43,8 @@ def check_in(message: Message, work: Work) -> Reply | Proposal | Question:
         return Reply(
             f"今天没有{EVENT_NAMES[later.event]}，没有签到。已安排的是{wording.what_and_when(later)}，到时说“签到”就行。"
         )
+    if (called_off := _called_off(message, work)) is not None:
+        return Reply(f"{wording.what_and_when(called_off)}已经取消，没有签到。确实开了的话，请支部登记。")
     if (held := _held_just_now(message, work)) is not None:
         return _that_one_or_another(held, message.today)
     arrival = attendance.check_in(
@@ -60,6 +62,14 @@ def _planned_for_later(message: Message, work: Work) -> Activity | None:
         one for one in work.records.find(by.branch, today, today + SOON, event=event) if is_for(work, one, by)
     ]
     return coming[0] if coming and coming[0].held_on > today else None
+
+
+def _called_off(message: Message, work: Work) -> Activity | None:
+    event, on, branch = event_of(message), day_of(message) or message.today, message.sender.branch
+    if event in (None, Event.FRIDAY_STUDY) or work.records.on_day(branch, on, event):
+        return None
+    gone = work.records.find(branch, on, on, event=event, states=[State.REVOKED])
+    return next((one for one in gone if one.due is None and is_for(work, one, message.sender)), None)
 
 
 def _held_just_now(message: Message, work: Work) -> Activity | None:

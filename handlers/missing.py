@@ -52,6 +52,9 @@ def missing(message: Message, work: Work) -> Reply:
         return Reply(_not_kept(message))
     if unnamed and not of_meetings and not message.particulars.is_a_number:
         return Reply("没听明白您要查什么。我能查谁没到、哪些会没开，以及谈话、补学、党费、整改还差谁。")
+    first, last = period_of(message) or (message.today, message.today)
+    if message.today < first < last and name == "all":
+        return Reply(f"{wording.stretch(first, last)}还没有到。已经预告的会，可以问“各支部的安排”。")
     if name == "all":
         return of_all(message, work)
     branch = message.roster.branch(name)

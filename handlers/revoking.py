@@ -207,13 +207,21 @@ def _in_full(entry: OwnRecord) -> str:
 
 
 def _leave_again(message: Message, work: Work, undone: OwnRecord) -> str:
-    """The leave that a check-in had withdrawn."""
+    """The leave that a check-in had withdrawn; and that to withdraw today's is no check-in."""
+    if undone.leave is not None:
+        return _then_sign_in(message, undone.leave)
     if undone.mark is None or undone.activity is None or undone.mark.presence not in THERE:
         return ""
     again = leave.after_all_not(
         work, message.house, message.sender, undone.activity.held_on, undone.recorded_at
     )
     return "".join(f"{wording.leave(one)}恢复，{wording.LEAVE_STATES[one.state]}。" for one in again)
+
+
+def _then_sign_in(message: Message, gone: Leave) -> str:
+    return "到了请说“签到”。" * (
+        gone.account == message.sender.account and gone.start == gone.end == message.today
+    )
 
 
 def _all_leaves(message: Message, work: Work, entry: OwnRecord | None) -> Reply | Proposal | None:
@@ -296,7 +304,7 @@ def _leave_alone(message: Message, work: Work) -> Reply:
         counted = f"{wording.what_and_when(there[-1])}您已签到，按到会算。" if there else ""
         return Reply(f"没有找到您可以撤回的请假，什么也没有撤销。{counted}")
     leave.withdraw(work, message.sender, asked)
-    return Reply(f"已撤回：{wording.leave(asked)}。")
+    return Reply(f"已撤回：{wording.leave(asked)}。{_then_sign_in(message, asked)}")
 
 
 def _standing_leave(message: Message, work: Work, on: date | None) -> Leave | None:

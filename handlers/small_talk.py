@@ -276,6 +276,7 @@ _ANSWERS: dict[str, Callable[[Message, Work], Reply | Proposal]] = {
     "back from leave": _nothing_more(
         "好的。假到期就自动结束，不用销假；提前回来的，请说“撤回请假”。落下的学习可以问“我要补哪些”。"
     ),
+    "whose check-in": _nothing_more("没有签到。是哪位同志到了，请说全名，如“给张明签到”。"),
     "whose leave": _nothing_more("没有登记。是哪位同志请假，请说全名，如“张明明天的学习请假，要开庭”。"),
     "service ahead": _nothing_more(
         "还没有做的，现在不登记，也不用预告。做完说一声就行，如“今天去社区做志愿服务，两个小时”。"

@@ -43,6 +43,7 @@ from bot.conversation.sequels import of_the_exchange
 from bot.conversation.spoken_of import of_the_last_answer, of_what_was_shown, shown_last
 from bot.conversation.studied_otherwise import studied_otherwise
 from bot.conversation.talk_again import with_another_day
+from bot.conversation.two_in_a_day import at_which_of_the_day
 from bot.conversation.verdicts import on_requests
 from bot.domain.activity import Activity, State
 from bot.language.cards.card_matters import gives_topic
@@ -147,6 +148,7 @@ _TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     leave_ruled.why_away,
     _however_read(restored),
     of_one_of_several,
+    at_which_of_the_day,
     lambda message, alone, _said, work: own_leave.hurried(message, alone, work),
     own_leave.as_it_was_shown,
     own_leave.stays,
@@ -282,7 +284,8 @@ def _who_are_there(
 ) -> Understanding | None:
     """李娜 李强都到了，给他们签上: signed in; where the meeting has been logged, put right there."""
     reading = understanding.readings[0]
-    if reading.intent not in _OF_BEING_THERE or not may_sign_in_others(message.text):
+    may_be = reading.intent in _OF_BEING_THERE or reading.slots.get("what") == "check_in"
+    if not may_be or not may_sign_in_others(message.text):
         return None
     if {"leave", "absent"} & set(reading.slots) or isinstance(reading.slots.get("present"), int):
         return None

@@ -47,9 +47,14 @@ def wanted(question: str) -> list[str]:
     return [slot for words, slots, _ in ASKED_FOR if words.search(question) for slot in slots]
 
 
+_YES = phrase("确认|[对是][的啊呀]?|没错|嗯")
+
+
 def offered(text: str, waiting: Waiting) -> int | None:
     """The choice whose label was tapped or typed, word for word."""
     words = text.strip(" 。.，,")
+    if len(waiting.choices) == 1 and waiting.question.endswith("吗？") and _YES.fullmatch(words):
+        return 0
     return next((at for at, choice in enumerate(waiting.choices) if choice.label == words), None)
 
 

@@ -10,9 +10,9 @@ from bot.language.cards.new_values import new_event, new_place, what_is_new
 from bot.language.cards.roll import AWAY, how_many_away, name_of
 from bot.language.intents import Slots, Values
 from bot.language.marking import away
+from bot.language.marking.colleagues import NameSaid
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import DAY, LENGTH, NAME, NUMBER, TIME, MarkKind
-from bot.language.marking.names import NameSaid
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.slots.asides import without_asides

@@ -42,6 +42,7 @@ _WHO_DID_NOT = phrase(f"(?<![跟和向找]){NAME}(?:出差|开庭|公务)?(?:请
 """So it is where an officer tells who was away; a member only mentions it."""
 _FOR_THEM = phrase(f"[代替帮给]{NAME}[^，。：]{{0,10}}请个?假")
 """Of a day to come it is leave, however many are named."""
+_HOW_THE_DUES_STAND = phrase("^[^，。：齐完了]{0,14}党费的?[收缴交纳]{0,2}情况。?$")
 _I_STUDIED = phrase(f"我学了{LENGTH}")
 _YES_OR_NO = frozenset({Intent.CONFIRM, Intent.CANCEL})
 """What says yes or no says it plainly."""
@@ -60,6 +61,8 @@ def judged(said: Said, weights: Weights, weigh: Weigh) -> list[Reading]:
         weights = {**weights, **named}
     if is_not_there(said.words):
         weights = _without(Intent.CHECK_IN, weights)
+    if _HOW_THE_DUES_STAND.search(said.words):
+        weights = _as_one(Intent.QUERY_MISSING, Intent.LOG_DUES, weights)
     if is_to_whoever(said.text):
         weights = _without(Intent.LOG_STUDY, _without(Intent.LEAVE, weights))
     if said.time() is not None and wants_all_told(said.words):

@@ -26,7 +26,10 @@ _HE_WILL_TELL = phrase(
     "[好完齐]了(?:[之以]?后)?我?(?:[再就]?(?:告诉|[跟和])[你您][说讲]?|再[说报登]记?)[啊哈吧。]*$"
 )
 _PROMISED = {
-    **dict.fromkeys((Intent.MAKE_UP, Intent.LOG_STUDY, Intent.LOG_DUES), _HE_WILL_TELL),
+    Intent.LOG_DUES: phrase(f"^[^差没欠]*{_HE_WILL_TELL.pattern}"),
+    Intent.MAKE_UP: phrase(f"{_HE_WILL_TELL.pattern}|^[^了过]*(?:下周|回头|改天)再?补上?。?$"),
+    Intent.LOG_STUDY: phrase(f"{_HE_WILL_TELL.pattern}|^[^了过完已，。]*打算[^了过完已]*$"),
+    Intent.LOG_TALK: phrase("^下下?个?(?:周|月|星期|礼拜)(?![一二三四五六日天])[^了过]*$"),
     Intent.SUBMIT_ITEM: phrase(
         "^[^，。了已]*(?:[明后]天|下个?(?:周|星期|礼拜).?|月底)(?:之?前|就|能|可以|一定|保证)*(?:整改|改|弄|补)?(?:完成|完毕|完|好|到位)。?$"
     ),

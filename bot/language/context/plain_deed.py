@@ -100,7 +100,8 @@ _LEAVES_DOUBT = {
     Intent.MAKE_UP: phrase("分之|差[个一]|一半|以为|别人|他们"),
     Intent.LOG_TALK: phrase("结果|没[谈聊]成|不在|没[找见碰]|本来"),
     Intent.CHECK_IN: phrase(
-        f"{PERIOD}|[给帮替][他她]|帮忙补|^[^我俺，。 ]*{NAME}(?:同志)?[也都已经刚]*[到来]了。?$"
+        f"(?:全院|全机关|机关党委|[中高]院|院里|{BRANCH})[^，。]{{0,8}}(?:{EVENT}|培训)|^我到(?!会|现场|场|[了啦咯]|[^，。]*[室场厅楼位])[^，。]{{2,4}}了|先签"
+        f"|{PERIOD}|[给帮替][他她]|帮忙补|^[^我俺，。 ]*{NAME}(?:同志)?[也都已经刚]*[到来]了。?$"
         f"|^[^我俺]*{NAME}[^，。我俺]*[到来][^，。我俺]*[，。 ]*[我俺](?:还在|没|不|在{away.REASON})[^到签]*$"
     ),
 }
@@ -109,7 +110,9 @@ _ROUGHLY = phrase(
     "(?<![到至])(?<![到至][本这下年])(?<![到至][这下]个)月[底末](?![前了那])|[大小]半[天个]|(?<![一两二三四俩0-9])个半(?:小时|钟)"
 )
 """A day or a length is made of it by convention."""
-_ON_EACH_DAY = phrase(f"{DAY}[、和到至]?{DAY}[^，。假]*(?:各|每[天晚])")
+_ON_EACH_DAY = phrase(f"{DAY}[、和到至]?(?:{DAY}|{NUMBER})[^，。假]*(?:各|每[天晚])")
+_MAY_BE_ANOTHER = phrase("^.(?:院长|局长|大爷|大妈|阿姨)$")
+"""Than the one member of that surname."""
 A_WHOLE_DAY = 480
 DEEDS = frozenset({*_WORDINGS, *_LEAVES_DOUBT, Intent.LEAVE})
 
@@ -118,6 +121,8 @@ def is_plainly_done(said: Said, one: Reading, *, alone: bool) -> bool:
     """Whether it may be written without a card; `alone` where it is the only one of its kind."""
     clauses = _clauses(said)
     if one.intent in _OF_A_DAY and (_ROUGHLY.search(said.words) or (alone and said.has(_ON_EACH_DAY))):
+        return False
+    if one.intent in _OF_A_DAY and any(_MAY_BE_ANOTHER.search(name.words) for name in said.values(NAME)):
         return False
     if one.intent is Intent.LEAVE:
         return not alone or _is_a_plain_leave(said, clauses, one)

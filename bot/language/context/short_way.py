@@ -10,6 +10,8 @@ from bot.language.intents import Intent, Understanding
 from bot.language.phrase import phrase
 
 _OTHERS = phrase("[给帮替他她都们俩仨]|大家|[老小](?!组)[\u4e00-\u9fff]")
+_OF_AN_HOUR = phrase("[上下]午|早上|[0-9]点|都")
+"""The day may have two meetings."""
 
 
 def speaks_for_itself(text: str, understanding: Understanding, roster: Roster, branch: str) -> bool:
@@ -18,7 +20,7 @@ def speaks_for_itself(text: str, understanding: Understanding, roster: Roster, b
         return False
     if understanding.readings[0].intent is not Intent.CHECK_IN or may_point_back(text):
         return False
-    if forgotten(text) is not None:
+    if forgotten(text) is not None or _OF_AN_HOUR.search(text):
         return False
     return not may_sign_in_others(text) or not _names_others(text, roster, branch)
 

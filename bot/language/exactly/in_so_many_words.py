@@ -1,5 +1,6 @@
 """What is said in the very words that stand for it, whatever the rest of the sentence resembles."""
 
+from bot.language.choice.kinds import leaves_early
 from bot.language.choice.offering import shall_i
 from bot.language.exactly.addressing import TO
 from bot.language.exactly.gists import GIST
@@ -30,6 +31,9 @@ def in_so_many_words(said: Said, read: Understanding) -> Understanding | None:
         or _taken_back(said, read)
         or _whether_he_must_ask_again(said, read)
         or _forgot_to_sign(said, read)
+        or _for_somebody_unknown(said, read)
+        or _came_after_all(said)
+        or _leaves_early(said, read)
         or _to_all(said, read)
         or _who_is_often_away(said)
         or _what_waits_for_him(said, read)
@@ -168,6 +172,32 @@ def _forgot_to_sign(said: Said, read: Understanding) -> Understanding | None:
         return None
     meant = reading(Intent.CHECK_IN, event=said.event_code(), date=said.glance(Tense.PAST))
     return Understanding((meant,), Asked(shall_i(meant)))
+
+
+_SIGNS_FOR = phrase("^[给帮替](?![我俺咱忙签个下]|本人|自己)[^，。我俺]{2,8}签个?到")
+
+
+def _for_somebody_unknown(said: Said, read: Understanding) -> Understanding | None:
+    """帮小吴签个到, where there is none: it is not the speaker who has come."""
+    if read.readings[0].intent is not Intent.CHECK_IN or said.known() or not _SIGNS_FOR.search(said.words):
+        return None
+    return Understanding((reading(Intent.OTHER, kind="whose check-in"),))
+
+
+_CAME_AFTER_ALL = phrase(f"^{DAY}[^，。]*请[了过]假[^。没不]*(?:还是|又)(?:去|到|来|参加)了[的啊。]*$")
+
+
+def _came_after_all(said: Said) -> Understanding | None:
+    """昨天虽然请了假，后来我还是去了: his sign-in ends the leave."""
+    on = said.glance(Tense.PAST) if said.has(_CAME_AFTER_ALL) and not said.known() else None
+    meant = reading(Intent.CHECK_IN, event=said.event_code(), date=on)
+    return Understanding((meant,), Asked(shall_i(meant))) if on is not None and on <= said.today else None
+
+
+def _leaves_early(said: Said, read: Understanding) -> Understanding | None:
+    """我有急事先走了 asks for nothing that is to be done."""
+    is_misread = read.readings[0].intent is Intent.QUERY_TODO and not said.asks and leaves_early(said.words)
+    return Understanding((reading(Intent.OTHER, kind="early"),)) if is_misread else None
 
 
 def _to_all(said: Said, read: Understanding) -> Understanding | None:

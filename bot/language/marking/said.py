@@ -11,12 +11,13 @@ from bot.domain.calendar import WorkCalendar
 from bot.domain.people import Branch, Person
 from bot.language.intents import BLANK, Asked, Choice, Intent, Reading
 from bot.language.marking.branches import ALL, OWN, BranchNames
+from bot.language.marking.colleagues import NameSaid
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Day, DaySpan, Tense, nearest_weekday
 from bot.language.marking.events import EventSaid
 from bot.language.marking.marks import BRANCH, DAY, EVENT, LENGTH, NAME, NUMBER, PART, PERIOD, TIME, Marks
 from bot.language.marking.mood import Mood, mood
-from bot.language.marking.names import NameSaid
+from bot.language.marking.spans import Spans
 from bot.language.marking.subjects import Subjects
 from bot.language.marking.times import Length, Time
 from bot.language.phrase import phrase
@@ -223,6 +224,8 @@ class Said:
 
     def span(self, tense: Tense) -> dict[str, str] | None:
         """The period named, or from one to another (一月到三月, 明天和后天); a single day is a period of one day."""
+        if counted := Spans(self.text, self.marks, self.today, tense, self.calendar).found():
+            return {"from": counted[0].isoformat(), "to": counted[1].isoformat()}
         both = _FROM_ONE_TO_ANOTHER.search(self.text)
         if both is not None:
             begins, ends = self.part(both[1]).span(tense), self.part(both[2]).span(tense)
@@ -231,8 +234,6 @@ class Said:
         period: DaySpan | None = self.first(PERIOD)
         if period is not None:
             first, last = period.span(self.today, tense)
-            if period.unit != "year" and re.search(f"{PERIOD}(?:以来|至今|到现在)", self.text):
-                last = max(last, self.today)
             return {"from": first.isoformat(), "to": last.isoformat()}
         day = self.day(tense)
         return None if day is None else {"from": day.isoformat(), "to": day.isoformat()}

@@ -247,6 +247,8 @@ _ITS_NUMBERS = phrase(f"(?:一共|共|去了|来了|出动|时长)?{NUMBER}[个�
 
 _NOT_YET = phrase(f"{NAME}(?:同志|那[里边儿])?(?:(?:还|都|倒)*[没未]|放到|改天|下次)")
 _CAME_TO_NOTHING = phrase(f"{NAME}(?=没[谈聊]成)")
+_OF_HIS_DAY = phrase(f"，(?:聊|说|谈|问)[的了]?是?[他她]{DAY}[^，。]*")
+"""…，聊他上周五请假的事: not the day of the talk."""
 _SPOKEN_OF = phrase(
     f"[谈聊]了?(?:一下|下|谈|聊)?[^，。 {NAME[1:-1]}]{{0,3}}{NAME}[^，。 ]{{0,4}}的(?:事|矛盾|问题|情况)"
 )
@@ -264,7 +266,7 @@ _CAME_TO_US = phrase(f"({NAME}(?:同志)?[^，。 我]{{0,4}}[找跟约和与]�
 
 
 def talk(said: Said) -> list[Reading]:
-    said = said.part(_CAME_TO_US.sub(r"\1", without_their_talks(said).text))
+    said = said.part(_OF_HIS_DAY.sub("", _CAME_TO_US.sub(r"\1", without_their_talks(said).text)))
     said = said.part(_STILL_TO_COME.sub("", said.text)) if re.search("[了过]", said.text) else said
     people = _names(said.part(_NOT_YET.sub("", _ONLY_WITH.split(_SPOKEN_OF.sub("谈了", said.text))[-1])))
     not_held = {one.name for found in _CAME_TO_NOTHING.findall(said.text) for one in said.named(found)}

@@ -320,6 +320,10 @@ _HELD_AND_DISCUSSED = phrase(f"开了({EVENT})(?!.*不[对是]).*(?:研究|讨�
 """开了支委会，研究了民主评议: whatever the weights say, it is the first that has met."""
 
 
+_STUDIED_THEN = phrase(f"({DAY})自?学了{DAY}")
+"""昨天学了12月1日的评论: the second day is of the topic."""
+
+
 def fillings(said: Said, intent: Intent) -> Iterator[list[Reading]]:
     """The same, and then, where it is in doubt which of its days, lengths or people belong to it, the other way to read it."""
     if intent not in FILLS:
@@ -330,12 +334,13 @@ def fillings(said: Said, intent: Intent) -> Iterator[list[Reading]]:
     of_another = intent is Intent.LOG_TALK and any("by" in one.slots for one in found)  # he is no stray name
     likeliest, other = (said, None) if of_another else sifting.sifted(said, intent, found)
     held = _HELD_AND_DISCUSSED.search(said.text) if intent is Intent.LOG_MEETING else None
+    held = held or (_STUDIED_THEN.match(said.text) if intent is Intent.LOG_STUDY else None)
     if (held is not None and held[1] not in likeliest.text) or said.has(_HELD_WITH_IT):
         likeliest, other = said, None
     if likeliest is not said:
         del said.questions[asked_before:]
         found = list(FILLS[intent](likeliest))
-    yield without_a_made_up_day(likeliest, intent, found)
+    yield without_a_made_up_day(said if intent is Intent.PLAN_MEETING else likeliest, intent, found)
     if other is not None:
         aside = other.aside()
         otherwise = list(FILLS[intent](aside))

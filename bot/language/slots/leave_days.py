@@ -54,6 +54,8 @@ def when(said: Said, study: bool) -> dict[str, date | None]:
     if said.has(_ALL_BUT):
         return {}  # it is asked for which days, and not filed for the one on which he comes
     tense = Tense.PAST if said.has(_PAST_MISS) else Tense.FUTURE
+    if said.has(_ALL_FROM_NOW) and (ahead := said.aside().span(Tense.FUTURE)) and tense is Tense.FUTURE:
+        return {"from": said.today, "to": date.fromisoformat(ahead["to"])}
     found = next(
         filter(
             None,
@@ -123,6 +125,9 @@ _IS_BACK = phrase(
     f"(?:^|[，。 ])(?:[要得]|预计|估计|大概)?({DAY})(?:{PART})?[才就]?能?(?:回(?:来|(?=[，。 ]|$))(上班)?|(上班|返岗|归队|复工)|出院)(?![^，。]*(?:{EVENT}|补))"
 )
 _AWAY_UNTIL = phrase(f"(?:出差|休假?|培训|住院|外地)到({DAY})")
+_ALL_FROM_NOW = phrase(
+    f"^(?:接下来的?{LENGTH}|这{NUMBER}周|{PERIOD}[剩余]下|{DAY}[之以]?前)的?{EVENT}我?(?:都|请假)"
+)
 _ALL_BUT = phrase(f"除了?{DAY}")
 _ONLY_THEN = phrase(f"(?:{PERIOD}|{LENGTH})[，]?我?(?:只|就)请?({DAY})")
 

@@ -37,7 +37,7 @@ _STATES = (("attendance", _NOT_THERE), ("leave", _LEAVE), ("make_up", _OWED))
 def own(said: Said) -> list[Reading]:
     """Which of one's records, and of what time: leave may still be to come, everything else is past."""
     what = "all" if _wants_all(said.words) else own_state(said.words) or _record(said.words)
-    coming = what == "leave" and "几" not in said.words
+    coming = what == "leave" and not re.search("几|请过", said.words)
     asked = said.part(_HANDED_IN.sub("", said.text)).up_to(_ASKED_FOR.get(what, _ANY_RECORD))
     return [reading(Intent.QUERY_OWN, what=what, period=asked.span(Tense.FUTURE if coming else Tense.PAST))]
 

@@ -6,8 +6,8 @@ from dataclasses import dataclass, field
 
 from bot.domain.people import Person
 from bot.language.marking import away
+from bot.language.marking.colleagues import NameSaid
 from bot.language.marking.marks import NAME, NUMBER, MarkKind
-from bot.language.marking.names import NameSaid
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 

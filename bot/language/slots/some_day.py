@@ -16,13 +16,17 @@ _OF_A_MONTH = "月[初中]|[上中下]旬"
 _SO_LONG = "[一两二三四几半]个?多?(?:周|星期|礼拜|月)"
 _THAT_HAS_BEEN = phrase(
     f"(?<![目提以当眼跟面])[前头早](?:[两几些]|一?阵|一?段)(?:天|日子|时间|子|儿)|(?<![目提以当眼跟面])前一?阵|{_OF_A_MONTH}|(?:{_FEASTS})节?(?:那|期间|假期|放假|后)"
-    f"|节后|节前(?!最后|党课|廉)|假期[里中]|那[两几些]?天|这[两几](?:周|个?星期|个?礼拜)|{_SO_LONG}[之以]?前|^我?之前|^跨年夜|有一?天"
+    f"|节后|节前(?!最后|党课|廉)|假期[里中]|那[两几些]?天|这[两几](?:周|个?星期|个?礼拜)|{_SO_LONG}[之以]?前|^我?之前|^(?:重阳|中秋|端午|清明|跨年夜)(?!节?前)|^年中|有一?天"
 )
 _THAT_IS_TO_COME = phrase(
     f"过[两几些][天日]|过一?[阵段]|{_OF_A_MONTH}|(?:{_FEASTS})节?(?:那|期间|假期|放假|[之以过]?[前后]|回)|节[前后](?!廉|教育)|{_SO_LONG}[之以]?后"
-    "|下下[次回]|[前后]半周|两三(?:个?星期|个?礼拜|周)"
+    "|下下[次回]|过两周|隔周|[前后]半周|两三(?:个?星期|个?礼拜|周)"
 )
 _AT_THE_WEEKEND = phrase("^[^，。 ]{0,4}?((?:[上这]个?)?周末|双休日)")
+_AT_ITS_END = phrase(
+    f"[，。 ](?:是|就是?)?(?:(?:(?:{_THAT_HAS_BEEN.pattern})(?:的时候)?|(?:休年?假|出差|住院)的时候)(?:的事|[学谈看]的)?|有些日子了|[^，。]{{2,8}}那天)。?$"
+)
+_EITHER = phrase(f"{DAY}(?:或者?|还是){DAY}(?!.*(?:[就定改]|还是){DAY})")
 _MEANS_TO = phrase("打算|准备|计划|[想要再]")
 _JUST_NOW = phrase("刚|现在|这会儿")
 _REPORTS = frozenset({Intent.LOG_STUDY, Intent.LOG_TALK, Intent.LOG_ACTIVITY, Intent.LOG_MEETING})
@@ -34,9 +38,12 @@ AT_ITS_HEAD = 12
 
 def without_a_made_up_day(said: Said, intent: Intent, found: Sequence[Reading]) -> list[Reading]:
     """As they were filled, unless the words tell that it is not the day which they were given for want of one."""
-    if intent not in _REPORTS | _AHEAD or not found or said.first(DAY) is not None:
+    if intent not in _REPORTS | _AHEAD or not found:
         return list(found)
-    asked = _of_a_report(said, found[0]) if intent in _REPORTS else _of_what_is_to_come(said, intent)
+    if said.first(DAY) is not None:
+        asked = _one_or_the_other(said)
+    else:
+        asked = _of_a_report(said, found[0]) if intent in _REPORTS else _of_what_is_to_come(said, intent)
     if asked is None or all(set(_DAYS).isdisjoint(one.slots) for one in found):
         return list(found)
     said.questions.insert(0, asked)
@@ -51,6 +58,11 @@ def names_some_day(words: str) -> bool:
     return any(one[0][0] != "那" for way in (_THAT_HAS_BEEN, _THAT_IS_TO_COME) for one in way.finditer(words))
 
 
+def _one_or_the_other(said: Said) -> Asked | None:
+    """下周二或者周三"""
+    return Asked("请问是哪一天？", lacks="date") if said.has(_EITHER) else None
+
+
 def _of_a_report(said: Said, first: Reading) -> Asked | None:
     if first.slots.get("date") != str(said.today) or _JUST_NOW.search(said.words):
         return None
@@ -61,7 +73,8 @@ def _of_a_report(said: Said, first: Reading) -> Asked | None:
     of_a_time = re.match(f"[^{EVENT[1:-1]}]{{0,3}}{PERIOD}(?!的|{EVENT})", head.text) is not None
     period = head.aside().span(Tense.PAST) if of_a_time else None
     is_over = period is not None and period["to"] < str(said.today)
-    return Asked("请问是哪一天？", lacks="date") if is_over or _THAT_HAS_BEEN.search(head.words) else None
+    told = is_over or _THAT_HAS_BEEN.search(head.words) or _AT_ITS_END.search(said.words)
+    return Asked("请问是哪一天？", lacks="date") if told else None
 
 
 def _which_of_the_weekend(said: Said, its_word: str) -> Asked:

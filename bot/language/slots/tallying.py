@@ -10,8 +10,8 @@ from dataclasses import dataclass
 from bot.domain.people import Person
 from bot.language.intents import Values
 from bot.language.marking import away
+from bot.language.marking.colleagues import NameSaid
 from bot.language.marking.marks import NAME, NUMBER, MarkKind
-from bot.language.marking.names import NameSaid
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.slots.attendance import WhoCame, attendance, only_named_came, who_came
@@ -37,6 +37,8 @@ _ANY_NAME = phrase("[NW]")
 _BARE = phrase(f"(?>{away.LEAVE}|{away.ABSENT}|缺|差|少|人员|同志|[了的是有也都M位个人名：，。 ])*")
 """Nothing but that somebody was not there: no reason is given."""
 _TO_OTHERS = phrase("[NW；/]|其[余他它]|剩|别的|应到|实到|主持|议题|都[到来在]")
+_A_LONG_LIST = phrase(f"(?:{NAME}、){{4}}{NAME}[^，。]{{0,6}}(?:{away.LEAVE}|{away.ABSENT})")
+"""Its first names stand too far from the word that is said of them all."""
 NEAR = 12
 MOST = 24
 """So many numbers and so many names are weighed."""
@@ -80,7 +82,7 @@ def tallied(said: Said) -> WhoCame:
     """Slots as a reading has them, and what does not fit. Where the numbers add up by the rules, nothing is weighed."""
     asked = len(said.questions)
     rules = attendance(said)
-    if rules.unknown or adds_up(rules.slots):
+    if rules.unknown or adds_up(rules.slots) or said.has(_A_LONG_LIST):
         return rules
     whole = tally(said)
     if explained(whole):

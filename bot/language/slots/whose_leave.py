@@ -59,8 +59,15 @@ _DOES_HIS_WORK = phrase(
 )
 
 
+_STANDS_IN_HIMSELF = phrase(
+    f"{NAME}(?:同志)?[让叫请要托]我[替帮代顶][他她](?=去?{away.REASON}[，。 ](?![^。]*[他她]))"
+)
+"""张明让我替他开庭，周五学习请假"""
+
+
 def without_a_stand_in(said: Said) -> Said:
     """我生病请假，祁佳替我开庭: what she does is not why he is away, where he has a reason of his own."""
+    said = said.part(_STANDS_IN_HIMSELF.sub("我", said.text))
     rest = said.part(_DOES_HIS_WORK.sub("", said.text))
     return rest if rest.text != said.text and away.reason(rest.words) else said
 
