@@ -77,7 +77,8 @@ def _participants(message: Message, on: date) -> Sequence[Person]:
         return _members(message, message.slots[PEOPLE], on)
     told, speaker = message.company, message.sender.name
     if told.everybody:
-        return [one for one in message.roster.due(message.sender.branch, on) if one.name not in told.left_out]
+        due = message.roster.due(message.sender.branch, on)
+        return [one for one in due if one.name not in told.left_out and told.group in (None, one.group)]
     named = [name for name in message.slots.get("names", ()) if name not in told.left_out]
     alone = not named and "count" not in message.slots
     himself = speaker not in told.left_out and (alone or speaker in told.named or message.says(Cue.TOGETHER))
@@ -153,7 +154,7 @@ def _pledging(message: Message, work: Work, on: date, step: PledgeStep) -> Seque
     named = [one.name for one in _members(message, told.named, on) if one != by]
     if told.everybody or (not named and (message.says(Cue.WHOLE_BRANCH) or told.left_out)):
         members = (one for one in message.roster.members(by.branch, on) if not one.is_exempt(on))
-        return [one for one in members if one.name not in told.left_out]
+        return [one for one in members if one.name not in told.left_out and told.group in (None, one.group)]
     himself = not named or (by.name in told.named and message.says(Cue.HIMSELF_TOO))  # not 我收了张明的承诺书
     return _members(message, [*[by.name] * himself, *named], on)
 

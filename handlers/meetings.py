@@ -24,6 +24,8 @@ from bot.store.work import Work
 
 routes = Router()
 
+_OF_THE_WHOLE_BRANCH = (Event.BRANCH_ASSEMBLY, Event.COMMITTEE_MEETING)
+
 
 @routes.on(
     Intent.LOG_MEETING,
@@ -36,6 +38,7 @@ def log_meeting(message: Message, work: Work) -> Reply | Proposal | Question:
     if SIGNED_IN in message.slots:
         return _as_signed_in(message, work)
     meeting = _meeting(message)
+    message = message if message.alone or meeting.due else _of_those_due(message, meeting)
     if message.says(Cue.BUT_FOR_LEAVE) and message.slots.get("present") == "all":
         message = replace(
             message, slots={name: one for name, one in message.slots.items() if name != "present"}
@@ -64,6 +67,20 @@ def log_meeting(message: Message, work: Work) -> Reply | Proposal | Question:
     return Proposal(title, _facts(draft.minutes), slots, "".join([*excused, *_remarks(message, draft)]))
 
 
+def _of_those_due(message: Message, meeting: Activity) -> Message:
+    """支委会和党员大会，张明请假: of several meetings he is away from those at which he is expected."""
+    group = meeting.group if meeting.event is Event.GROUP_MEETING else None
+    due = {
+        one.name for one in due_people(message.roster, meeting.event, meeting.branch, meeting.held_on, group)
+    }
+    kept = {
+        part: [one for one in named if (one["name"] if isinstance(one, dict) else one) in due]
+        for part in ("leave", "absent")
+        if isinstance(named := message.slots.get(part), list)
+    }
+    return replace(message, slots={**message.slots, **kept}) if due else message
+
+
 def _meeting(message: Message) -> Activity:
     """The meeting as it was said; 全到 is no number."""
     slots = message.slots
@@ -71,7 +88,7 @@ def _meeting(message: Message) -> Activity:
         branch=slots.get("branch", message.sender.branch),
         event=Event(slots["event"]),
         held_on=date.fromisoformat(slots["date"]),
-        group=slots.get("group"),
+        group=slots.get("group") if slots["event"] not in _OF_THE_WHOLE_BRANCH else None,
         starts_at=slots.get("time"),
         minutes=slots.get("minutes"),
         place=slots.get("place", ""),

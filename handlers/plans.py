@@ -15,7 +15,6 @@ from bot.domain.activity import Activity, Event, State
 from bot.domain.people import Office
 from bot.domain.refusal import NotFound
 from bot.language.intents import Intent
-from bot.language.marking.cues import Cue
 from bot.language.slots.gathering import with_gathering
 from bot.store.work import Work
 
@@ -100,8 +99,6 @@ def move(message: Message, work: Work) -> Reply | Proposal:
     )
     if elsewhere and planned.id and known:  # or they come in vain
         message = replace(message, slots={**message.slots, "notify": True})
-    if moved == planned and message.says(Cue.SOONER_OR_LATER):
-        return Reply(f"{_name(moved)}几点开始没有登记，没有改动。请直接说改到几点，如“改到下午3点”。")
     if _when(moved) == _when(planned):
         return Proposal(
             f"更改{_name(moved)}", (*_facts(moved), *_to_tell(message, work, moved)), message.slots

@@ -69,7 +69,10 @@ def _own_make_up(message: Message, work: Work) -> Reply | Question:
     if made_up.there is not None:
         return Reply(_was_there(made_up.session, made_up.there))
     late = "" if made_up.in_time else _too_late(message.house.standard.study.makeup_within_days)
-    return Reply(_made_up(message, made_up.session, _about(minutes, topic)) + late)
+    unnamed = day_of(message) is None and message.alone
+    others = study.owed(work, message.house, message.sender, message.today) if unnamed else []
+    still = f"还要补：{wording.listed(map(wording.what_and_when, others))}。" if others else ""
+    return Reply(_made_up(message, made_up.session, _about(minutes, topic)) + late + still)
 
 
 def _of_somebody_else(message: Message, work: Work) -> Reply | Proposal:

@@ -13,6 +13,7 @@ from bot.domain import permissions
 from bot.domain.activity import Activity, Event, Presence, due_people
 from bot.language.cards import on_record, roll
 from bot.language.cards.on_record import Logged
+from bot.language.context.referring import of_this_day
 from bot.language.intents import Intent, Reading, Slots, Sure, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
@@ -72,9 +73,8 @@ def corrected(
     slots = on_record.changes(said, record) if record is not None else {}
     if record is None or not slots or _is_another_meeting(said, read, record, slots):
         return None
-    is_unnamed = (
-        not record.just and said.event() is None and not said.names_a_day() and not said.says(Cue.PUTS_RIGHT)
-    )
+    is_of_none = said.event() is None or of_this_day(said)
+    is_unnamed = not record.just and is_of_none and not said.names_a_day() and not said.says(Cue.PUTS_RIGHT)
     if is_unnamed and any(one.due is None for one in on_now(work, message.house, message.sender, message.at)):
         return None  # it is of the one in which he sits
     not_excused = [

@@ -16,8 +16,9 @@ from bot.conversation.router import Message
 from bot.domain.activity import EVENT_NAMES, Event
 from bot.language.context import pushes, replies
 from bot.language.context.pushes import Demand, Stance
+from bot.language.context.referring import names_no_time
 from bot.language.exactly.addressing import PASSED_ON, TO
-from bot.language.intents import WRITES, Intent, Reading, Sure, Understanding
+from bot.language.intents import NONE_OF_THESE, WRITES, Intent, Reading, Sure, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import EVENT
@@ -113,7 +114,7 @@ def _leads_nowhere(read: Understanding) -> bool:
         return True  # he would be asked for the words
     if asked is not None:
         is_of_no_day = first.intent is Intent.LEAVE and {"date", "from", "name"}.isdisjoint(first.slots)
-        return any(one.readings for one in asked.choices) or asked.lacks in ("date", "event") or is_of_no_day
+        return NONE_OF_THESE in asked.choices or asked.lacks in ("date", "event") or is_of_no_day
     if first.intent is Intent.OTHER:
         return first.slots.get("kind") in _SAYS_LITTLE
     return read.sure is not Sure.QUITE or (
@@ -239,7 +240,7 @@ def _of_that_meeting(it: Answering, name: str) -> Understanding | None:
     if it.said.names_a_day():
         return it.read_of(name, Intent.LOG_MEETING, Intent.PLAN_MEETING)
     on = it.marked.glance(Tense.PAST) if it.marked.event_code() == Event.FRIDAY_STUDY else None
-    session = f"{wording.day(on)}{name}" if on is not None and on <= today else ""
+    session = f"{wording.day(on)}{name}" if on is not None and on <= today and names_no_time(it.said) else ""
     return it.read_of(session, Intent.LOG_MEETING, Intent.CANCEL_MEETING) if session else None
 
 

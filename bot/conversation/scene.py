@@ -29,9 +29,11 @@ from bot.conversation.leave_again import (
     with_other_days,
 )
 from bot.conversation.logged_before import chair_to_come, corrected, of_a_logged_one
+from bot.conversation.made_up import which_were_made_up
 from bot.conversation.outcomes import of_a_record
 from bot.conversation.own_leave import SOON
 from bot.conversation.own_record import last_own
+from bot.conversation.plan_named import as_it_was_planned, of_a_planned_one
 from bot.conversation.push_answered import of_the_push
 from bot.conversation.put_otherwise import put_otherwise
 from bot.conversation.quoting import before_guessing
@@ -75,6 +77,7 @@ _DOUBTFUL = frozenset(
 _CHECK_IN = Understanding((Reading(Intent.CHECK_IN),))
 _OF_RECORDS = frozenset({Intent.OTHER, Intent.AMEND, Intent.LOG_MEETING, Intent.MOVE_MEETING})
 """What may be said of the record that was made last."""
+_OF_PLANS = frozenset({Intent.MOVE_MEETING, Intent.CANCEL_MEETING})
 MOST_SESSIONS = 3
 """So many sessions leave without a day is likely to be of."""
 OFFERED = timedelta(hours=2)
@@ -87,10 +90,14 @@ def in_scene(message: Message, understanding: Understanding, work: Work, reader:
     if understanding.readings == (Reading(Intent.REFUSE_SECRET),):
         return understanding
     found = _with_what_is_known(message, understanding, work, reader)
-    if not any(one.intent is Intent.MOVE_MEETING for one in found.readings) or found is understanding:
+    if not any(_is_of_a_plan(one, message.today) for one in found.readings):
         found = corrected(message, found, work) or found
     found = of_the_push(message, found, work) or of_the_exchange(message, found, work) or found
     return _not_by_a_question(message, understanding, found)
+
+
+def _is_of_a_plan(one: Reading, today: date) -> bool:
+    return one.intent in _OF_PLANS and "event" in one.slots and one.slots.get("date", "") >= str(today)
 
 
 def _not_by_a_question(message: Message, alone: Understanding, found: Understanding) -> Understanding:
@@ -142,7 +149,9 @@ def _however_read(way: Callable[[Message, Said, Work], Understanding | None]) ->
 
 
 _TOLD_BY_THE_SCENE: tuple[Way, ...] = (
+    as_it_was_planned,
     of_what_was_confirmed,
+    of_a_planned_one,
     last_step.put_right,
     leave_ruled.ruled,
     leave_ruled.why_away,
@@ -161,6 +170,7 @@ _TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     problem_named.no_day,
     problem_named.a_day_after_all,
     lambda message, alone, said, work: for_the_next(message, alone, said, work) if alone.readings else None,
+    which_were_made_up,
     for_others,
     _however_read(for_another_person),
     _however_read(with_another_reason),

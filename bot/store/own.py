@@ -1,7 +1,7 @@
 """What somebody recorded himself, newest first in mind: it can be spoken of, put right and taken back."""
 
 from dataclasses import replace
-from datetime import datetime
+from datetime import date, datetime
 from typing import TYPE_CHECKING
 
 from sqlalchemy import select
@@ -9,6 +9,7 @@ from sqlalchemy import select
 from bot.domain.activity import THERE, Activity, Attendance, Event, Presence, State, StudyEntry
 from bot.store.entry import OwnRecord
 from bot.store.marks import away_again
+from bot.store.revising import version
 from bot.store.tables import activities, attendance
 
 if TYPE_CHECKING:
@@ -41,6 +42,16 @@ class Own:
     def last_meeting(self, account: str, since: datetime) -> OwnRecord | None:
         """The newest meeting this account wrote down since then, whatever else it has recorded."""
         return next(iter(self._meeting(account, since)), None)
+
+    def plan_before(self, now: Activity) -> Activity | None:
+        """When and where it was to be, before it was moved or called off; None where it was no plan."""
+        row = version(self._work, "activity", now.id, now.revision - 1)
+        if row is None or row["state"] != State.PLANNED.value:
+            return None
+        on = date.fromisoformat(row["held_on"])
+        return replace(
+            now, held_on=on, starts_at=row["starts_at"], place=row["place"] or "", state=State.PLANNED
+        )
 
     def lately(self, account: str, since: datetime) -> list[OwnRecord]:
         """All of it, in the order in which it was recorded. What is taken back together is one."""

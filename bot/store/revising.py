@@ -1,5 +1,6 @@
 """Earlier versions: the row as it stands goes to the revisions before it is changed."""
 
+from collections.abc import Mapping
 from datetime import date
 from decimal import Decimal
 from functools import cache
@@ -54,3 +55,10 @@ def plain(value: object) -> Any:
     if isinstance(value, date):
         return value.isoformat()
     return str(value) if isinstance(value, Decimal) else value
+
+
+def version(work: "Work", kind: str, id_: int, revision: int) -> Mapping[str, Any] | None:
+    """The row as it stood then."""
+    of_it = (revisions.c.kind == kind, revisions.c.fact_id == id_, revisions.c.revision == revision)
+    row: Mapping[str, Any] | None = work.connection.execute(select(revisions.c.before).where(*of_it)).scalar()
+    return row

@@ -6,7 +6,7 @@ of a reminder. Each clause is taken by itself, and in it each row of names by th
 
 import re
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from bot.language.marking.marks import EVENT, NAME, NUMBER
 from bot.language.marking.said import Said
@@ -68,7 +68,7 @@ _THE_REST = phrase("其[他余它]|剩[下余]")
 class Company:
     """By name, the speaker too. `alone`: nobody but the `named`; `beside`: they come to those who are known.
 
-    `everybody` is of all but those `left_out`, `the_rest` of all who are not known yet.
+    `everybody` is of all but those `left_out`, `the_rest` of all who are not known yet; both within a `group`, where one is named.
     """
 
     named: tuple[str, ...]
@@ -77,6 +77,7 @@ class Company:
     beside: bool
     everybody: bool
     the_rest: bool
+    group: int | None = None
 
     def laid_over(self, known: Sequence[str]) -> list[str]:
         """Those on a card, after this was said to it."""
@@ -87,11 +88,16 @@ class Company:
 
 def company_of_a_deed(said: Said) -> Company:
     """Of a service or a pledge: who came to a meeting that is told beside it is another matter."""
-    sentences = re.split("[。；\n]", said.text)
+    sentences = re.split("[。；\n]", _NOT_OF_THEM.sub("", said.text))
     own = [one for one in sentences if not re.search(EVENT, one) or _A_DEED.search(one)]
-    return company(said.part("。".join(own)))
+    found = company(said.part("。".join(own)))
+    return replace(found, group=said.group()) if found.everybody else found
 
 
+_NOT_OF_THEM = phrase(
+    f"《[^》]*》|我(?=派|安排)|{NAME}(?=给{NAME}.*评)|{NAME}(?=的(?:[父母]亲|家属|爱人|老伴))"
+)
+"""A title, who sends them, who rates them, and whose mother is visited."""
 _A_DEED = phrase("诺|志愿|共建|培训|普法")
 
 

@@ -47,7 +47,7 @@ _BEGINS_SOFTLY = phrase(f"(?:(?:{_SOFT})+[，。！ ]+)+|(?:那?就(?!是)|[好�
 _NOT_NOW = phrase("待定|(?<![不别莫])(?<!不用)再[定发报交记登]|别[发报交]给|先[不别]")
 _GOES_BACK = phrase(
     "照[常旧]|维持|[保留]留|留着吧|原定|之前的|接着|[看记搞弄][错混反]了$|除了|就[差剩]|差[一两]|口头|[早晚迟轻重]一?点(?!都)|太[紧重轻早晚]了"
-    "|下就算了|一马|还是(?!你|取消)|不算问题|[那这]是|[加补]一?.?句|[记改换][成为]|[前后]发|一起发"
+    "|下就算了|一马|还是(?!你|取消)|不算问题|[那这]是|[加补]一?.?句|[记改换][成为]|[前后]发|一起发|^是(?!这|对|我说|那)[^，。的]{2,3}的$"
 )
 _IS_DONE_OTHERWISE = phrase(
     f"(?:{_DEED}|提醒)(?:过了|了没){_LITTLE}*$|我(?:自己|当面)?来?(?:{_DEED}|说)吧$|已经(?:{_DEED})了$|{NAME}(?:{_DEED})了$|没问题了"
@@ -66,6 +66,8 @@ def is_a_plain_yes(said: Said, waiting: Waiting) -> bool:
     clauses, deed = _CLAUSE.findall(said.text), waiting.readings[0].intent
     if _is_against_it(said, deed) or (deed in _GRANTS and not _is_on_the_card(said, waiting)):
         return False
+    if _A_ROOM.fullmatch(said.words):
+        return False
     firm = [at for at, one in enumerate(clauses) if _is_firm(said.marks.plain(one), deed)]
     if firm:
         behind = clauses[firm[-1] + 1 :]
@@ -78,6 +80,7 @@ def is_a_plain_yes(said: Said, waiting: Waiting) -> bool:
     return soft is None or _says_no_more(said.part(said.text[soft.end() :]), waiting)
 
 
+_A_ROOM = phrase("(?!666|111)[1-9][0-9]{2,3}")
 _GRANTS = frozenset({Intent.APPROVE, Intent.VERIFY_ITEM})
 """同意延期一周, 同意二支部的: what is granted is not what was asked for."""
 _BUT = phrase(

@@ -9,7 +9,7 @@ from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
 NOT_YET, NO_LEAVE_NEEDED = "not yet", "no leave needed"
-_UNFINISHED = "还?没有?(?:[看学补读弄])完|[看学补读]了?[一大小]半(?![天年])|快[看学补读]完了|还[剩差](?:一半|一点|一些|一截)"
+_UNFINISHED = "还?没有?(?:[看学补读弄])完|(?:[看学补读]|完成)了?[一大小]半(?![天年])|快[看学补读]完了|还[剩差](?:一半|一点|一些|一截)"
 _ONLY_FETCHED = "(?:材料|视频|课件|链接)我?(?:已经?|刚)?(?:下载|收到|拿到|领|打印)[好完]?了。?$"
 _SOON = f"(?:{DAY}|{PART}|马上|一会儿?|很快)就(?:能|可以)?(?:整改|改|弄|补)[好完]"
 _THEN = "[好完齐]了?(?:[之以]?后)?[，]?我?(?:再(?:[报交]|提交|[跟和给告]|说)|就?告诉你|就?[跟和]你[说讲])"
@@ -26,7 +26,10 @@ _HE_WILL_TELL = phrase(
     "[好完齐]了(?:[之以]?后)?我?(?:[再就]?(?:告诉|[跟和])[你您][说讲]?|再[说报登]记?)[啊哈吧。]*$"
 )
 _PROMISED = {
-    Intent.LOG_DUES: phrase(f"^[^差没欠]*{_HE_WILL_TELL.pattern}"),
+    Intent.LOG_DUES: phrase(f"^[^差没欠]*(?:{_HE_WILL_TELL.pattern}|快收[齐完]|[能会该]收[齐完]|开始收)"),
+    Intent.LOG_ACTIVITY: phrase(
+        "^(?!.*(?:参加了|去了|做了|[改换][成为去]|小时|钟头)).*(?:推迟了|取消了|改期了?|报名的有|商量了?一?下|课件)[^，。]*。?$|^[^，。了]*还没有?[承践评]诺。?$"
+    ),
     Intent.MAKE_UP: phrase(f"{_HE_WILL_TELL.pattern}|^[^了过]*(?:下周|回头|改天)再?补上?。?$"),
     Intent.LOG_STUDY: phrase(f"{_HE_WILL_TELL.pattern}|^[^了过完已，。]*打算[^了过完已]*$"),
     Intent.LOG_TALK: phrase("^下下?个?(?:周|月|星期|礼拜)(?![一二三四五六日天])[^了过]*$"),

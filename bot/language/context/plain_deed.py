@@ -97,7 +97,7 @@ _LEAVES_DOUBT = {
     Intent.LOG_STUDY: phrase(
         f"{LENGTH}[以之]外|学[^，]*{LENGTH}，?{DAY}[^，。]{{0,4}}{LENGTH}|(?:陪|辅导|教|带)着?(?:孩子|娃|儿子|女儿|孙)|以为"
     ),
-    Intent.MAKE_UP: phrase("分之|差[个一]|一半|以为|别人|他们"),
+    Intent.MAKE_UP: phrase(f"分之|差[个一]|一半|以为|别人|他们|^{NAME}补[^我]*$|还自学"),
     Intent.LOG_TALK: phrase("结果|没[谈聊]成|不在|没[找见碰]|本来"),
     Intent.CHECK_IN: phrase(
         f"(?:全院|全机关|机关党委|[中高]院|院里|{BRANCH})[^，。]{{0,8}}(?:{EVENT}|培训)|^我到(?!会|现场|场|[了啦咯]|[^，。]*[室场厅楼位])[^，。]{{2,4}}了|先签"
@@ -125,7 +125,8 @@ def is_plainly_done(said: Said, one: Reading, *, alone: bool) -> bool:
     if one.intent in _OF_A_DAY and any(_MAY_BE_ANOTHER.search(name.words) for name in said.values(NAME)):
         return False
     if one.intent is Intent.LEAVE:
-        return not alone or _is_a_plain_leave(said, clauses, one)
+        has_been = "name" in one.slots and one.slots.get("date", str(said.today)) < str(said.today)
+        return not has_been and (not alone or _is_a_plain_leave(said, clauses, one))
     if one.intent in _LEAVES_DOUBT and said.has(_LEAVES_DOUBT[one.intent]):
         return False
     wording = _WORDINGS.get(one.intent)
@@ -201,9 +202,16 @@ def _is_the_day_of_another(said: Said) -> bool:
     )
 
 
+_OF_A_MEETING_HELD = phrase(f"^{DAY}{EVENT}(?:{EVENT}|学)?[^，。假]*，")
+
+
 def _is_a_plain_leave(said: Said, clauses: list[str], one: Reading) -> bool:
     """Nobody else stands before its day, and no day is named that it leaves out."""
     asking = next((each for each in clauses if _ASKS.search(each)), "")
+    if (not asking and "培训" in said.words) or (
+        "name" in one.slots and len(said.known()) > 1 and said.has(_OF_A_MEETING_HELD)
+    ):
+        return False
     if (
         "name" not in one.slots
         and said.has(_TOLD_OF_HIMSELF)

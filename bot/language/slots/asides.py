@@ -15,11 +15,9 @@ _ASIDES = phrase(
     f"|(?<=我){DAY}(?=才?刚?[批准])"
     f"|(?:^|(?<=[，。 ])){NAME}(?:跟我)?说(?={DAY}[^，。他她]*(?:都|全)[到来在])"
 )
-_ONLY_WE = phrase(f"(?<=[，。 ])[就只]有?我(?:[和跟、]{NAME})+({NUMBER})个?人(?:参加|在|到了?)?(?=。?$)")
-"""就我和张明、李娜三个人: these came."""
 
 
 def without_asides(said: Said) -> Said:
     """李婧到了没签到, 事先跟书记请过假, 我昨天才批的: she came, he was there, and the meeting keeps its day."""
-    text = _ONLY_WE.sub(r"实到\1人", _ASIDES.sub("", said.text))
+    text = _ASIDES.sub("", said.text)
     return said if text == said.text else said.part(text)

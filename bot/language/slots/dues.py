@@ -51,7 +51,7 @@ def dues(said: Said) -> list[Reading]:
         slots["unpaid"] = number
     elif len(said.questions) > asked:
         pass  # somebody was named who is not known: the question is asked, nothing is concluded
-    elif _somebody_owes(said):
+    elif _somebody_owes(said) or said.has(_ONLY_SOME):
         said.ask("请问还有谁没交党费？")
     else:
         slots["present"] = "all"
@@ -70,6 +70,7 @@ def _somebody_owes(said: Said) -> bool:
     )
 
 
+_ONLY_SOME = phrase(f"收了{NUMBER}个?人的。?$|^[^，。]*{NUMBER}组的?收齐了。?$")
 _NOBODY = phrase(
     "无(?:人)?欠|没有?(?:人)?(?:欠|漏|拖欠|不交|没交|未交)|一个(?:都)?(?:没|不)[落少差缺]|一分不[少差]"
 )

@@ -36,7 +36,9 @@ from bot.language.slots.home_study import at_home_instead
 from bot.language.slots.item_matters import belonging, item_matter, names_an_objection, objection_settled
 from bot.language.slots.pauses import with_pauses
 from bot.language.slots.persons import his_own_study
+from bot.language.slots.plainly_told import plainly_told
 from bot.language.slots.rectification import decision, item_action
+from bot.language.slots.restating import without_the_old_end
 from bot.language.slots.some_day import without_a_made_up_day
 from bot.language.slots.superseded import as_it_came
 from bot.language.slots.topics import take_topic
@@ -351,6 +353,8 @@ def fillings(said: Said, intent: Intent) -> Iterator[list[Reading]]:
 def prepared(said: Said, intent: Intent) -> Said:
     """With what its marks mean in this matter."""
     said = said.with_departments() if intent in _OF_BRANCHES else said
+    said = without_the_old_end(said) if intent is Intent.LEAVE else said
+    said = plainly_told(said) if intent is Intent.LOG_MEETING else said
     said = without_asides(said) if intent in (Intent.LOG_MEETING, Intent.AMEND) else said
     said = as_it_came(said) if intent in _TOLD_AT_LENGTH else said
     said = revoking.without_what_stays(said) if intent is Intent.REVOKE else said

@@ -77,9 +77,14 @@ _ENDS = phrase(
 _NOT_UNTIL = phrase(f"不是到{DAY}")
 
 
+def without_the_old_end(said: Said) -> Said:
+    """不是到十五号，是到十三号"""
+    return said.part(_NOT_UNTIL.sub("", said.text)) if said.has(_NOT_UNTIL) else said
+
+
 def new_end(said: Said, card: Slots) -> Values:
     """Of a stretch of days one end is another, and the other stays."""
-    said = said.part(_NOT_UNTIL.sub("", said.text))
+    said = without_the_old_end(said)
     ends = {
         slot: str(day)
         for slot, pattern in (("from", _BEGINS), ("to", _ENDS))

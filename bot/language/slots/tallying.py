@@ -37,7 +37,7 @@ _ANY_NAME = phrase("[NW]")
 _BARE = phrase(f"(?>{away.LEAVE}|{away.ABSENT}|缺|差|少|人员|同志|[了的是有也都M位个人名：，。 ])*")
 """Nothing but that somebody was not there: no reason is given."""
 _TO_OTHERS = phrase("[NW；/]|其[余他它]|剩|别的|应到|实到|主持|议题|都[到来在]")
-_A_LONG_LIST = phrase(f"(?:{NAME}、){{4}}{NAME}[^，。]{{0,6}}(?:{away.LEAVE}|{away.ABSENT})")
+_A_LONG_LIST = phrase(f"(?:{NAME}、){{4}}{NAME}[^，。（\n]{{0,6}}(?:{away.LEAVE}|{away.ABSENT})")
 """Its first names stand too far from the word that is said of them all."""
 NEAR = 12
 MOST = 24

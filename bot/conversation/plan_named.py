@@ -1,0 +1,125 @@
+"""Who moves or calls off a meeting means one that is planned, and not one that has been [decision 61]."""
+
+from collections.abc import Sequence
+
+from bot import wording
+from bot.affairs import plans
+from bot.affairs.records import REVOCABLE
+from bot.conversation.own_record import last_own
+from bot.conversation.router import Message
+from bot.domain import permissions
+from bot.domain.activity import Activity, State
+from bot.language.context.which_plan import (
+    Replanned,
+    may_change_one,
+    replanned,
+    what_he_has_not_said,
+    what_is_new,
+)
+from bot.language.intents import Asked, Choice, Intent, Reading, Sure, Understanding
+from bot.language.marking.cues import Cue
+from bot.language.marking.said import MOST_CHOICES, Said, reading
+from bot.store.work import Work
+
+_CHANGES = frozenset({Intent.MOVE_MEETING, Intent.CANCEL_MEETING})
+_TAKEN_FOR = _CHANGES | {Intent.AMEND, Intent.OTHER, Intent.PLAN_MEETING, Intent.LOG_MEETING, Intent.REVOKE}
+
+
+def of_a_planned_one(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
+    """None where the words were read as just that, or are of no plan of his."""
+    is_clear = alone.asked is None and alone.sure is Sure.QUITE
+    if not message.sender.offices or not may_change_one(message.text) or said.asks:
+        return None
+    if is_clear and not {one.intent for one in alone.readings} <= _TAKEN_FOR:
+        return None
+    found = replanned(said, _coming(message, work))
+    if found is None or _has_just_logged_one(message, found, work):
+        return None
+    new = said.part(found.new)
+    asked = None if found.calls_off else what_he_has_not_said(new, what_is_new(new, found.meant[0]))
+    each = [_changed(said, found, one) for one in found.meant]
+    says_nothing = not found.calls_off and not what_is_new(new, found.meant[0])
+    if asked is None and (says_nothing or (is_clear and _is_as_read(alone.readings, each))):
+        return None
+    if found.is_open and said.event() is not None and alone.readings[0].intent in _CHANGES:
+        return None  # their days are offered
+    if found.is_open:
+        choices = (
+            Choice(wording.what_and_when(one), readings=(now,))
+            for one, now in zip(found.meant[:MOST_CHOICES], each, strict=False)
+        )
+        return Understanding((Reading(each[0].intent),), Asked("请问是哪一个？", tuple(choices)))
+    return Understanding(tuple(each), asked)
+
+
+def _coming(message: Message, work: Work) -> list[Activity]:
+    by, today = message.sender, message.today
+    return [
+        one
+        for one in plans.agenda(work, message.house, by.branch, today, today + plans.COMING)
+        if (one.state is State.PLANNED or not one.id) and permissions.may_log(by, one, today)
+    ]
+
+
+def _has_just_logged_one(message: Message, found: Replanned, work: Work) -> bool:
+    last = work.own.last_meeting(message.sender.account, message.at - REVOCABLE)
+    logged = last.activity if last is not None else None
+    return logged is not None and logged.due is not None and logged.event is found.meant[0].event
+
+
+def _changed(said: Said, found: Replanned, one: Activity) -> Reading:
+    which = {"event": one.event.value, "date": one.held_on, "group": one.group}
+    if found.calls_off:
+        return reading(Intent.CANCEL_MEETING, **which)
+    new = what_is_new(said.part(found.new), one)
+    return reading(Intent.MOVE_MEETING, **which, **new)
+
+
+def _is_as_read(read: Sequence[Reading], each: Sequence[Reading]) -> bool:
+    """The reader may have found more, such as a notice; but the same meeting, and no other hour or room."""
+    return len(read) == len(each) and all(
+        one.intent is now.intent
+        and all(one.slots.get(name) == value for name, value in now.slots.items() if name != "group")
+        for one, now in zip(read, each, strict=True)
+    )
+
+
+def as_it_was_planned(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
+    """撤销, 改回原来的时间, 还是照常上: what he has just moved goes back, and is not taken away; what he called off is planned again."""
+    undoes = [one.intent for one in alone.readings] == [Intent.REVOKE] and not message.particulars.is_of_leave
+    if (
+        not message.sender.offices
+        or not (undoes or said.says(Cue.AS_IT_WAS_PLANNED))
+        or said.asks
+        or said.known()
+    ):
+        return None
+    now = _changed_last(message, said, work)
+    before = work.own.plan_before(now) if now is not None else None
+    if now is None or before is None or (now.state is State.PLANNED and now == before):
+        return None
+    told = {
+        "event": now.event.value,
+        "group": now.group,
+        "time": before.starts_at,
+        "place": before.place or None,
+    }
+    if now.state is State.REVOKED:
+        again = reading(Intent.PLAN_MEETING, date=now.held_on, topic=now.topic or None, **told)
+        return Understanding((again,))
+    return Understanding((reading(Intent.MOVE_MEETING, date=now.held_on, to=before.held_on, **told),))
+
+
+def _changed_last(message: Message, said: Said, work: Work) -> Activity | None:
+    """Unless he has recorded something else since."""
+    by, today, own = message.sender, message.today, last_own(message, work)
+    since = own.at if own is not None else message.at - REVOCABLE
+    changed = [
+        (one.recorded_at, one)
+        for one in work.records.find(
+            by.branch, today, today + plans.COMING, states=[State.PLANNED, State.REVOKED]
+        )
+        if one.recorded_by == by.account and one.recorded_at is not None and one.recorded_at >= since
+        if said.event_code() in (None, one.event)
+    ]
+    return max(changed, key=lambda pair: (pair[0], pair[1].id))[1] if changed else None

@@ -1,0 +1,158 @@
+"""五楼那个会推迟一天, 下周的两个会都取消: which of the planned meetings is to be changed, and how [decision 61].
+
+What it is called stands before the verb, and what is new behind it.
+"""
+
+import re
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import date, timedelta
+
+from bot.domain.activity import Activity, Event
+from bot.language.context.referring import is_at_that_time
+from bot.language.intents import Asked, Values
+from bot.language.marking.days import LAST, Day, Tense
+from bot.language.marking.marks import DAY, EVENT, LENGTH, NAME, NUMBER, PART, PERIOD, TIME
+from bot.language.marking.said import Said
+from bot.language.phrase import phrase
+from bot.language.slots.changes import in_that_week
+from bot.language.slots.restating import SHIFTED
+from bot.language.slots.topics import place
+
+LONGEST, AFTER_LUNCH, NOON = 40, "14:00", "12:00"
+AT_ITS_END, MOST = timedelta(days=7), 5
+_CALLS_OFF = "取消|不[开上学搞办]了|暂停|停[一了]"
+_MOVES = "改[到在去回]|[挪换调推][到至在去]|推迟|提[前早]|往[前后][提推挪]|顺延|延[期后]"
+_MAY_BE = phrase(f"{_CALLS_OFF}|{_MOVES}|[改换]")
+_VERB = phrase(f"(?P<off>{_CALLS_OFF})|(?P<ahead>{_MOVES})|(?<![不整修更批])[改换](?!届)[成为]?")
+_OF_A_RECORD = phrase(
+    "登记|记录|[记写登报弄]错|[实应]到|上[次回]|[开上]的是|请假|假|问题|整改|通知|提醒|主题(?!党日)|议题|主[讲持]"
+)
+_STAYS = phrase("[，。 ][^，。 ]*照[常旧][^，。 ]*")
+_A_MEETING = phrase(f"{EVENT}|会(?![儿上后]|议室)|活动")
+_ALL = phrase(f"都|全部?|(?<!第){NUMBER}[个场次]|几个|剩下")
+_OURS = phrase("我们组|咱们?组")
+_HIS_GROUP = phrase(f"({NAME})他?们?组")
+_ROOM = phrase("[0-9]{3,4}|[一二三四五六七八九十0-9]楼")
+_NEW_PLACE = phrase(f"[成为到在去至]?(?P<where>{NUMBER}(?:会议)?室?|线上)(?:开|吧|了)*(?=$|[，。 ])")
+_A_PLACE = phrase("[室厅楼馆园院堂庭区地心场0-9]$")
+_ROOM_BEHIND = phrase(f"[，。 ](?P<where>{NUMBER}(?:会议)?室)")
+
+
+@dataclass(frozen=True, slots=True)
+class Replanned:
+    """`meant` are all of them, or one of them where it `is_open`; `new` is the marked text from the verb on."""
+
+    meant: tuple[Activity, ...]
+    is_open: bool
+    calls_off: bool
+    new: str
+
+
+def may_change_one(text: str) -> bool:
+    """A first look, before its words are marked."""
+    return len(text) <= LONGEST and _MAY_BE.search(text) is not None
+
+
+def replanned(said: Said, coming: Sequence[Activity]) -> Replanned | None:
+    """None where the words are of none of these, or of two changes."""
+    said = said.part(_STAYS.sub("", said.text))
+    verb = _VERB.search(said.text)
+    if verb is None or _OF_A_RECORD.search(said.words) or re.search(EVENT, said.text[verb.end() :]):
+        return None
+    called = next(
+        (one for one in reversed(re.split("[，。 ]", said.text[: verb.start()])) if _A_MEETING.search(one)),
+        "",
+    )
+    fits = [one for one in coming if called and _fits(said.part(called), one)]
+    of_study = bool(fits) and all(one.event is Event.FRIDAY_STUDY for one in fits)
+    if not fits or (of_study and not (verb["off"] or verb["ahead"])):
+        return None  # 改成 is as often of the last one's record
+    of_all = _ALL.search(called) is not None or len(re.findall(f"{EVENT}|{DAY}", called)) >= 2 * len(fits) > 2
+    of_all = of_all and not (of_study and len(fits) > MOST)  # 以后的学习都…: the card shows the next
+    of_all = of_all or len({(one.held_on, one.starts_at) for one in fits}) == 1  # held as one
+    is_open = len(fits) > 1 and not of_all and not of_study
+    return Replanned(
+        tuple(fits if of_all or is_open else fits[:1]), is_open, bool(verb["off"]), said.text[verb.start() :]
+    )
+
+
+def _fits(called: Said, one: Activity) -> bool:
+    events = {each.event for each in called.values(EVENT) if each.event is not None}
+    if (one.event not in events) if events else (one.event is Event.FRIDAY_STUDY or called.outside()):
+        return False
+    his = _HIS_GROUP.search(called.text)
+    whose = (
+        called.speaker if _OURS.search(called.words) else next(iter(called.known()), None) if his else None
+    )
+    if (whose.group if whose else called.group()) not in (None, one.group):
+        return False
+    if re.search(PART, called.text) and not is_at_that_time(called.words, one.starts_at or AFTER_LUNCH):
+        return False
+    rooms = _ROOM.findall(called.marks.plain(re.sub(f"{DAY}|{TIME}|{PERIOD}", "", called.text)))
+    return all(room in one.place for room in rooms) and _is_then(called, one.held_on)
+
+
+def _is_then(called: Said, on: date) -> bool:
+    """周三的 is of the first Wednesday that has one; an hour or half a day without a day is of today."""
+    days: list[Day] = list(called.values(DAY))
+    if days:
+        return any(_is_that_day(called, day, on) for day in days)
+    span = called.aside().span(Tense.FUTURE)
+    if span is not None:
+        return bool(span["from"] <= str(on) <= span["to"])
+    return on == called.today or not re.search(PART, called.text)
+
+
+def _is_that_day(called: Said, day: Day, on: date) -> bool:
+    named = day.on(called.today, Tense.FUTURE, called.calendar)
+    if named is not None and day.day == LAST and day.then is None:
+        return named - AT_ITS_END <= on <= named
+    return on == named or (
+        named == called.today and day.week is None and on == named + AT_ITS_END and bool(day.weekday)
+    )
+
+
+def what_is_new(new: Said, one: Activity) -> Values:
+    """Day, hour and place. Half a day that its hour does not lie in is an hour that is not known: `time` is None."""
+    told: Values = {}
+    target, shifted, time = new.first(DAY), SHIFTED.search(new.text), new.time()
+    if target is not None:
+        told["to"] = in_that_week(new, target, one.held_on, new.aside().day(Tense.FUTURE))
+    elif shifted is not None and (length := new.marks.value(shifted["by"])):
+        told |= _shifted(one, (length.days or 0, length.minutes or 0), -1 if shifted["sooner"] else 1)
+    elif (week := new.first(PERIOD)) is not None and week.unit == "week" and "同一" in new.words:
+        told["to"] = week.span(new.today, Tense.FUTURE)[0] + timedelta(days=one.held_on.weekday())
+    if time is not None:
+        told["time"] = time.at
+    elif re.search(PART, new.text) and one.starts_at and not _lies_in(new.words, one.starts_at):
+        told["time"] = None
+    room = _NEW_PLACE.search(_VERB.sub("", new.text)) or _ROOM_BEHIND.search(new.text)
+    where = place(new.part(re.sub(f"^[改换挪调][成为到在去至]?(?!{LENGTH})", "在", new.text)))
+    where = where if where and (_A_PLACE.search(where) or new.words.startswith(("改去", "改在"))) else None
+    where = where or (new.plain(room["where"]) if room else "")
+    return told | ({"place": where} if where else {})
+
+
+def what_he_has_not_said(new: Said, told: Values) -> Asked | None:
+    """党员大会改下午; 换个地方"""
+    if told.get("time", "") is None:
+        return Asked("请问改到几点？", lacks="time")
+    if not told and re.fullmatch("[改换]个?(?:地方|地点|会议室)吧?。?", new.words):
+        return Asked("请问改到哪里？", fills="place")
+    is_open = not told and re.fullmatch("改(?:一?下|个?时间)吧?。?", new.words)
+    return Asked("请问改到哪一天、几点？", lacks="date") if is_open else None
+
+
+def _shifted(one: Activity, by: tuple[int, int], sign: int) -> Values:
+    days, minutes = by
+    if days:
+        return {"to": one.held_on + timedelta(days=days * sign)}
+    if not one.starts_at:
+        return {"time": None}
+    hour, minute = divmod(int(one.starts_at[:2]) * 60 + int(one.starts_at[3:]) + minutes * sign, 60)
+    return {"time": f"{hour:02}:{minute:02}"} if 0 <= hour < 24 else {}
+
+
+def _lies_in(words: str, starts_at: str) -> bool:
+    return starts_at >= "18:00" if "晚" in words else is_at_that_time(words, starts_at)

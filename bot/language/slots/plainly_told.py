@@ -1,0 +1,96 @@
+"""张明没来，请过假; 孙涛线上参加; 就我和李娜两个人: who came, put into the few ways of saying it that are known well."""
+
+import re
+from collections.abc import Callable
+
+from bot.language.marking import away
+from bot.language.marking.marks import BRANCH, NAME, NUMBER, MarkKind
+from bot.language.marking.said import Said
+from bot.language.phrase import phrase
+
+_BEGINS, _ENDS = "(?<=[，。；： ])", "(?=$|[，。； \n])"
+_NAMES = f"{NAME}(?:[、和跟]?{NAME})*"
+_WE = f"(?:我|{NAME})(?:[、和跟]?(?:我|{NAME}))*"
+_HAD_ASKED = phrase(
+    f"({_NAMES})(?:都)?没[来到]，(?:都|事先|提前|已经?|之前|[跟和给]我)*(?:请[过了]假了?|请假了|说[过了]了?|打[过了]招呼了?){_ENDS}"
+)
+_SO_IS_HE = phrase(
+    f"(?:{away.LEAVE}|{away.REASON})[^，。；]{{0,4}}(?:，{_NAMES}(?:也是|也一样|同上){_ENDS})+"
+)
+_ALIKE = phrase("也是|也一样|同上")
+_FROM_AFAR = "线上|视频|电话|腾讯会议|远程"
+_WAS_THERE = phrase(
+    f"{_BEGINS}{_NAMES}(?:[^，。；没不{NAME[1:-1]}]{{0,8}}(?:(?:{_FROM_AFAR})(?:参[加会]的?|接入|听的)|带病参[加会]|坚持参[加会]"
+    f"|(?:中途|提前|一半)[^，。；{NAME[1:-1]}]{{0,4}}(?:走了?|离开了?|离场|去{away.REASON}了))|线上|没有?迟到"
+    f"|没请假，按时参加了|请假[^，。；]{{0,4}}，后来[到来]了|汇报了[^，。；]{{1,8}}){_ENDS}"
+)
+_THE_OTHERS_TOO = phrase(f"{_BEGINS}其[余他]人?都?(?:在?现场|全程参加){_ENDS}")
+_GUESTS = phrase(f"{_BEGINS}列席[：:]?({_NAMES}){_ENDS}")
+_GUEST_OF_A_GROUP = phrase(f"{_BEGINS}{NUMBER}组的?({_NAMES})(?:列席|旁听|过来一起听了){_ENDS}")
+_OF_ANOTHER_BRANCH = phrase(f"{_BEGINS}{BRANCH}也来了{NUMBER}个?人{_ENDS}")
+_SOME_HAD_ASKED = phrase(
+    f"{_BEGINS}(?:未到(?:人员)?({_NAMES})|({_NAMES})没[来到])，(?:其中|只有)({_NAMES})已?请(?:[了过]假|假了?){_ENDS}"
+)
+_ONE_AND_THE_OTHER = phrase(
+    f"({NAME})[和跟、]({NAME})，?(?:一|{NUMBER})个({away.REASON})，?(?:一|{NUMBER})个({away.REASON})"
+)
+_EACH_FOR_HIS = phrase(f"({_NAMES})分别因({away.REASON}(?:、[^，。、]{{2,3}})+?)请假")
+_ELECTED = phrase(f"{NAME}得{NUMBER}票当选|(?<=票同意)推荐{NAME}|(?<=票)当选{NAME}")
+_IN_TWO_ROOMS = phrase(f"现场({NUMBER})人，(?:{_FROM_AFAR})({NUMBER})人(?:（[^）]*）)?")
+_OF_THEM_AFAR = phrase(f"，其中(?:{_FROM_AFAR}){NUMBER}人(?:（[^）]*）)?")
+_ONLY_THESE = phrase(
+    f"{_BEGINS}(?:(?:就|只有)(?=[^，。]*我)({_WE}){NUMBER}个?人(?:参加|在|[到来]了?)?|只有({_WE})(?:{NUMBER}个?人)?(?:参加了?|[到来]了)|只[到来]了({_WE})){_ENDS}"
+)
+_COUNTED_AND_NAMED = phrase(f"{NUMBER}[名人位](?:因公)?请假（({_NAMES})）")
+
+
+def plainly_told(said: Said) -> Said:
+    """Who took part from afar, or for a while, was there; who is not named as away needs no word."""
+
+    def number(value: int) -> str:
+        return said.marks.put(MarkKind.NUMBER, value, str(value))
+
+    def so_many(names: str) -> str:
+        return number(len(re.findall(f"我|{NAME}", names)))
+
+    ways: tuple[tuple[re.Pattern[str], str | Callable[[re.Match[str]], str]], ...] = (
+        (_HAD_ASKED, r"\1请假"),
+        (_SO_IS_HE, lambda found: _ALIKE.sub(_why(found[0]), found[0])),
+        (_IN_TWO_ROOMS, lambda found: f"实到{number(sum(map(said.marks.value, found.groups())))}人"),
+        (_OF_THEM_AFAR, ""),
+        (_WAS_THERE, ""),
+        (_THE_OTHERS_TOO, "全到"),
+        (_GUESTS, lambda found: f"列席{so_many(found[1])}人"),
+        (_GUEST_OF_A_GROUP, lambda found: f"列席{so_many(found[1])}人"),
+        (_OF_ANOTHER_BRANCH, ""),
+        (_SOME_HAD_ASKED, lambda found: _each_as_he_was(said, found)),
+        (_ONE_AND_THE_OTHER, r"\1\3，\2\4"),
+        (_EACH_FOR_HIS, _each_with_his_reason),
+        (_ELECTED, ""),
+        (_ONLY_THESE, lambda found: f"实到{so_many(found[1] or found[2] or found[3])}人"),
+        (_COUNTED_AND_NAMED, lambda found: f"{found[1]}{'因公' * ('因公' in found[0])}请假"),
+    )
+    text = said.text
+    for pattern, instead in ways if re.search(f"{NAME}|现场", text) else ():
+        text = pattern.sub(instead, text)
+    return said if text == said.text else said.part(text)
+
+
+def _each_as_he_was(said: Said, found: re.Match[str]) -> str:
+    on_leave = said.part(found[3]).known()
+    others = [
+        one for one in re.findall(NAME, found[1] or found[2]) if said.marks.value(one).person not in on_leave
+    ]
+    return f"{found[3]}请假" + f"，{'、'.join(others)}没来" * bool(others)
+
+
+def _each_with_his_reason(found: re.Match[str]) -> str:
+    people, reasons = re.findall(NAME, found[1]), found[2].split("、")
+    if len(people) != len(reasons):
+        return found[0]
+    return "，".join(f"{who}{why}请假" for who, why in zip(people, reasons, strict=True))
+
+
+def _why(words: str) -> str:
+    found = re.search(away.REASON, words)
+    return f"{found[0] if found else ''}请假"
