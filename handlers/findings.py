@@ -15,6 +15,7 @@ from bot.domain.rectification import MANNER_NAMES, SEVERITY_NAMES, Item, Manner,
 from bot.domain.refusal import NotFound
 from bot.language.intents import SAID, Intent
 from bot.language.marking.cues import Cue
+from bot.language.slots.terms import AT_ONCE
 from bot.store.work import Work
 
 routes = Router()
@@ -114,7 +115,7 @@ def _item(message: Message, branch: str) -> tuple[Item, list[str]]:
         until = date.fromisoformat(str(slots["due_on"]))
     elif "days" in slots:
         until = found_on + timedelta(days=int(slots["days"]))
-    elif message.says(Cue.AT_ONCE):
+    elif AT_ONCE in slots or message.says(Cue.AT_ONCE):
         until = calendar.add_workdays(found_on, rules.immediate_working_days)
     else:
         until = due_on(severity, found_on, rules)

@@ -14,6 +14,7 @@ from bot.domain.measures.outcome import rounded
 from bot.domain.refusal import NotFound
 from bot.domain.standard import Indicator, Part
 from bot.language.intents import Choice, Intent
+from bot.language.slots.restating import OFF
 from bot.store.work import Work
 
 routes = Router()
@@ -35,7 +36,17 @@ def grade(message: Message, work: Work) -> Reply | Proposal | Question:
     named = [part for part in indicator.graded if words.names(part.name, part.id)]
     named = named or [part for part in indicator.graded if words.names(part.name[:2])]  # 台账
     named = [part for part in indicator.graded if part.id == message.slots.get("part")] or named
-    scores = _scores(indicator.graded, named, Decimal(str(message.slots["points"])))
+    points, parts = Decimal(str(message.slots["points"])), named or indicator.graded
+    if (
+        len(parts) == 1
+        and parts[0].target is not None
+        and (OFF in message.slots or 0 < points <= parts[0].most)
+    ):
+        permissions.require_grading(message.sender, branch.name, message.today)
+        return Reply(_by_its_share(parts[0], branch.short_name or branch.name))
+    if OFF in message.slots:
+        points = max(Decimal(0), sum((part.most for part in parts), -points))
+    scores = _scores(indicator.graded, named, points)
     if indicator.graded and not scores:  # whoever may not grade is not asked for more
         permissions.require_grading(message.sender, branch.name, message.today)
         return Reply(_one_by_one(indicator, branch.short_name or branch.name)) if named else _which(indicator)
@@ -44,8 +55,8 @@ def grade(message: Message, work: Work) -> Reply | Proposal | Question:
         year = registers.grade(work, message.sender, branch.name, indicator, scores, note, message.at)
     given = {part.name: _scored(part, score) for part, score in scores.items()}
     if message.confirmed:
-        parts = wording.listed(f"{name}{score}" for name, score in given.items())
-        return Reply(f"已评分：{branch.name}{indicator.id}{indicator.name}，{parts}。", done="已评分")
+        each = wording.listed(f"{name}{score}" for name, score in given.items())
+        return Reply(f"已评分：{branch.name}{indicator.id}{indicator.name}，{each}。", done="已评分")
     its_part = {"part": named[0].id} if len(named) == 1 else {}
     facts = (
         ("支部", branch.name),
@@ -53,7 +64,14 @@ def grade(message: Message, work: Work) -> Reply | Proposal | Question:
         ("指标", f"{indicator.id}{indicator.name}"),
         *given.items(),
     )
-    return Proposal("检查评分", facts, {**message.slots, **its_part}, _can_be_corrected(), correctable=False)
+    slots = {name: value for name, value in message.slots.items() if name != OFF}
+    return Proposal(
+        "检查评分",
+        facts,
+        {**slots, "points": float(points), **its_part},
+        _can_be_corrected(),
+        correctable=False,
+    )
 
 
 @routes.on(Intent.HELP, title="怎么评分", reads=True, about="grading", audience=Audience.INSPECTION)
@@ -107,6 +125,10 @@ def _which(indicator: Indicator) -> Question:
     parts = "、".join(f"{part.name}（满分{wording.points(part.most)}）" for part in indicator.graded)
     choices = tuple(Choice(part.name, {"part": part.id}) for part in indicator.graded)
     return Question(f"{indicator.id}{indicator.name}分项评分：{parts}。请问评的是哪一项？", choices)
+
+
+def _by_its_share(part: Part, branch: str) -> str:
+    return f"没有登记：{part.name}按测评的百分比折分，请说如“{branch}{part.name}95%”。"
 
 
 def _one_by_one(indicator: Indicator, branch: str) -> str:

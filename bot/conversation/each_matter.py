@@ -54,6 +54,8 @@ def each_matter(message: Message, whole: Understanding, work: Work) -> tuple[Par
         return ()
     if [one.intent for one in whole.readings] == [Intent.QUERY_MISSING] and message.says(Cue.WHO_WAS_AWAY):
         return ()  # its figures are no report
+    if any("part" in one.slots for one in whole.readings if one.intent is Intent.GRADE):
+        return ()  # why points are taken off is no problem of its own
     things = list(_before_him(message, work))
     return _parts(message, things, lambda: _as_usual(message, whole, work))
 

@@ -63,7 +63,7 @@ from bot.language.marking.said import Said, reading
 from bot.language.marking.subjects import Subjects
 from bot.language.phrase import phrase
 from bot.language.slots.fills import fill
-from bot.language.slots.findings import findings, lists_findings
+from bot.language.slots.findings import findings, lists_findings, rates_a_fault
 from bot.language.slots.materials import cited, link_in, names_material, of_material
 from bot.language.slots.resolving import without_outcome
 from bot.language.slots.telling import asks_for_notice, with_notice
@@ -180,7 +180,7 @@ class Reader:
         studied = of_material(whole.aside().in_its_mood()) if names_material(plain) else None
         if studied is not None:
             return _found([studied], whole)
-        if lists_findings(whole):
+        if lists_findings(whole) or rates_a_fault(whole.in_its_mood()):
             return _found(findings(whole), whole)
         weigh = weigher(whole)
         found: list[Reading] = []

@@ -6,6 +6,7 @@ from itertools import pairwise
 from bot.language.cards.card_words import struck_out, with_the_right_words
 from bot.language.cards.filling import filled
 from bot.language.intents import Intent, Reading, Waiting
+from bot.language.marking.marks import BRANCH
 from bot.language.marking.numbers import small
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
@@ -60,10 +61,13 @@ _BY_ITS_MATTER = phrase(
 def _by_its_matter(
     words: str, marked: Callable[[str], Said], cards: Sequence[Reading]
 ) -> tuple[Reading, ...]:
-    """党费那条算较重，收据是一般"""
+    """党费那条算较重，收据是一般; 七支部算较重"""
     now = list(cards)
     for matter, how in _BY_ITS_MATTER.findall(words):
-        meant = likest_of(matter, [one.slots.get("text", "") for one in cards])
+        branch = marked(matter).first(BRANCH)
+        meant = [one.slots.get("branch") == branch for one in cards]
+        if meant.count(True) != 1 or branch is None:
+            meant = likest_of(matter, [one.slots.get("text", "") for one in cards])
         if meant.count(True) != 1:
             return ()
         now[meant.index(True)] = _changed(cards[meant.index(True)], f"算{how}", marked)

@@ -221,7 +221,7 @@ def is_another_meeting(said: Said, alone: Understanding, waiting: Waiting) -> bo
     return plans and any(one.slots.get("event") not in {None, *events} for one in alone.readings)
 
 
-_NEXT = phrase("下一[个条家]|再[记登来]一[个条]")
+_NEXT = phrase("(?:[好行嗯]的?[，。 ])?(?:下一[个条家]|再[记登来]一[个条])")
 _CORRECTS = phrase("不是|不对|错|改|换")
 
 

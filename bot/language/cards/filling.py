@@ -21,6 +21,7 @@ from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.slots import activities, desk
 from bot.language.slots.changes import in_that_week
+from bot.language.slots.eves import eve
 from bot.language.slots.fills import NAMES_ITEMS
 from bot.language.slots.findings import fault_instead, severity_of
 from bot.language.slots.gathering import gathering, with_gathering
@@ -205,8 +206,12 @@ def _term(slot: str) -> Take:
         if last is not None:
             return {slot: last.isoformat()}
         length = said.length()
+        if length is not None and length.workdays and slot == "due_on":
+            return {slot: said.calendar.add_workdays(said.today, length.workdays).isoformat()}
         days = (length.days or length.workdays) if length is not None else None
         days = days or (said.first(NUMBER) if len(said.text) == 1 else None)
+        if not days and (before := eve(said, said.words)):
+            return {slot: before.isoformat()}
         return {"days": days} if days else _day(slot)(said, {})
 
     return take

@@ -10,11 +10,12 @@ from datetime import date, timedelta
 from bot.language.cards.new_values import new_time
 from bot.language.intents import Intent, Reading, Values
 from bot.language.marking.days import Tense
-from bot.language.marking.marks import DAY, LENGTH, NAME, NUMBER, PART, TIME
-from bot.language.marking.said import Said
+from bot.language.marking.marks import BRANCH, DAY, LENGTH, NAME, NUMBER, PART, TIME
+from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
-from bot.language.slots.findings import severity_of
+from bot.language.slots.findings import NOT_GRAVE, severity_of
 from bot.language.slots.nudging import BOTH, POST, WORDS, post_named
+from bot.language.slots.terms import AT_ONCE, only_a_term
 from bot.language.text.secrecy import without_numbers
 
 Marked = Callable[[str], Said]
@@ -26,7 +27,7 @@ def with_one_change(said: Said, card: Reading, marked: Marked) -> Values | None:
     """Its slots as they then are; None where the words are none of these."""
     if said.asks:
         return None
-    ways = (_shifted, _reminder, _fault, _topics, _not_signed_in, _to_whom, _room)
+    ways = (_shifted, _reminder, _fault, _its_term, _topics, _not_signed_in, _to_whom, _room)
     told = next(filter(None, (way(said, card) for way in ways)), None) or _in_its_words(said, card, marked)
     return (
         {name: value for name, value in {**card.slots, **told}.items() if value is not None} if told else None
@@ -86,8 +87,15 @@ def _plain(said: Said, text: str) -> str:
 
 # ---------------------------------------------------------------------- a problem
 
+_GRADE = "(?:一般|较重|严重)(?:问题)?"
 _HOW_GRAVE = phrase(
-    f"{_WELL}不是(?:一般|较重|严重)(?:问题)?[， ]?而?是(?P<how>一般|较重|严重)(?:问题)?{_END}"
+    f"{_WELL}(?:不是{_GRADE}[， ]?而?是|{_GRADE}[改降升][成为到]?|(?:{NOT_GRAVE})[， ][算按定]?)(?P<how>{_GRADE}){_END}"
+)
+_A_STEP = phrase(f"{_WELL}(?:(?P<less>{NOT_GRAVE}|[降轻]一?[档级])|[升提加重]一[档级]){_END}")
+_OTHER_VALUES = phrase(f"(?:(?:{BRANCH}|{_GRADE})[， ])+")
+_STEPS = ("minor", "serious", "grave")
+_AT_ONCE = phrase(
+    f"{_WELL}(?:期限|改[成为]|[让叫要]他们|就|按)*(?:立行立改|(?:立即|立刻|马上|当场)整?改){_END}"
 )
 _BESIDES = phrase(f"{_WELL}补充(?:一[下点句])?[，： ](?P<words>[^，。]{{3,30}}){_END}")
 
@@ -97,10 +105,30 @@ def _fault(said: Said, card: Reading) -> Values:
         return {}
     if how := _HOW_GRAVE.fullmatch(said.source):
         return {"severity": severity_of(how["how"])}
+    if step := _A_STEP.fullmatch(said.source):
+        at = _STEPS.index(card.slots.get("severity", _STEPS[0])) + (-1 if step["less"] else 1)
+        return {"severity": _STEPS[at]} if 0 <= at < len(_STEPS) else {}
     more = _BESIDES.fullmatch(said.text)
     if more is None or severity_of(said.words) or re.search(f"{DAY}|{LENGTH}", said.text):
         return {}
     return {"text": f"{card.slots.get('text', '')}，{_plain(said, more['words'])}"}
+
+
+def _its_term(said: Said, card: Reading) -> Values:
+    """元旦前吧, 立行立改吧: softly as they are said, they are no yes to the term that is shown."""
+    if card.intent is not Intent.ADD_FINDING:
+        return {}
+    values = _OTHER_VALUES.match(said.text)
+    term = only_a_term(said.part(said.text[values.end() :]) if values else said)
+    term = {AT_ONCE: True} if _AT_ONCE.fullmatch(said.source) else term
+    beside = said.part(values[0] if values else "")
+    told = reading(
+        card.intent,
+        branch=beside.first(BRANCH) and beside.branch_name(),
+        severity=severity_of(beside.text),
+        **term,
+    )
+    return {"days": None, "due_on": None, **told.slots} if term else {}
 
 
 # ---------------------------------------------------------------------- a meeting

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 
-from bot.language.exactly.by_its_point import by_its_point
+from bot.language.exactly.by_its_point import LONGEST, by_its_point
 from bot.language.exactly.closer import closer
 from bot.language.exactly.detours import Read
 from bot.language.exactly.each_question import each_question
@@ -11,6 +11,7 @@ from bot.language.exactly.gists import WHO_LOGS, has_gist, may_have_one, refined
 from bot.language.exactly.kernel import by_its_kernel
 from bot.language.exactly.named_at_all import names_its_subject
 from bot.language.exactly.narrowing import may_be_narrowed, narrowed
+from bot.language.exactly.points_given import MAY_GIVE_POINTS, points_given
 from bot.language.exactly.relaying import passed_on
 from bot.language.exactly.sureness import with_sureness
 from bot.language.exactly.two_answers import in_two, may_need_two
@@ -41,6 +42,8 @@ class Closely:
         plainly = self.plainly(text)
         if (point := by_its_point(text, plainly, self.whole)) is not None:
             return point
+        if plainly.readings[0].intent not in _AS_READ and (points := self._points(text)) is not None:
+            return points
         found = self._one(text, plainly)
         if found.readings[0].intent in _AS_READ:
             return found
@@ -57,6 +60,9 @@ class Closely:
         kernel = by_its_kernel(self.whole(text), found, lambda part: (self._part(part), self.whole(part)))
         of_a_clause = kernel.readings != found.readings and may_be_narrowed(kernel)
         return narrowed(self.whole(text), kernel) if of_a_clause else kernel  # the other clauses say of whom
+
+    def _points(self, text: str) -> Understanding | None:
+        return points_given(self.whole(text)) if MAY_GIVE_POINTS.search(text[:LONGEST]) else None
 
     def _only_supposes(self, found: Understanding) -> bool:
         """要是不批，会怎么样: the first half is the condition of the question, and nothing to be done."""

@@ -59,6 +59,8 @@ class Subjects:
         self._ids = {indicator.id.upper() for indicator in standard.indicators}
         self._aspects = {aspect.name: aspect.id for aspect in standard.aspects}
         self._pieces = _pieces({indicator.id: indicator.name for indicator in standard.indicators})
+        self._parts = {(one.id, part.id): part.name for one in standard.indicators for part in one.graded}
+        self._part_pieces = _pieces({" ".join(ids): name for ids, name in self._parts.items()})
         self._events = {
             event: indicator.id for indicator in standard.indicators for event in _measured_alone(indicator)
         }
@@ -84,6 +86,14 @@ class Subjects:
         longest = max((length for length, _ in found), default=0)
         ids = {id_ for length, id_ in found if length == longest}
         return ids.pop() if len(ids) == 1 else None
+
+    def part(self, words: str, of: str | None = None) -> tuple[str, str] | None:
+        """The indicator, and the part of it that an inspector scores; `of` which indicator, where that is known."""
+        found = [(len(piece), ids) for piece, ids in self._part_pieces.items() if piece in words]
+        named = {tuple(ids.split()) for length, ids in found if length == max(found)[0]}
+        near = {ids for ids, name in self._parts.items() if ids[0] == of and name[-2:] in words}
+        fitting = [ids for ids in self._parts if ids in (named or near) and of in (None, ids[0])]
+        return fitting[0] if len(fitting) == 1 else None
 
 
 def _pieces(names: Mapping[str, str]) -> dict[str, str]:

@@ -10,12 +10,13 @@ _BEGINS = {
     "七一": ((7, 1), 1), "八一": ((8, 1), 1), "中秋": ((9, 7), 32), "国庆": ((10, 1), 1),
 }  # fmt: skip
 """The first day on which each may begin, and on how many days; of several, it is the first weekday that is free."""
-_EVE = phrase(f"({'|'.join(_BEGINS)})节?(?:之|以)?前(?![一两几天后])")
+HOLIDAY = "|".join(_BEGINS)
+_EVE = phrase(f"({HOLIDAY})节?(?:之|以)?前(?![一两几天后])")
 
 
-def eve(said: Said) -> date | None:
+def eve(said: Said, words: str) -> date | None:
     """The day before the holiday that is named as a limit."""
-    found = _EVE.search(said.words)
+    found = _EVE.search(words)
     if found is None:
         return None
     (month, day), many = _BEGINS[found[1]]

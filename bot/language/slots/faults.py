@@ -9,8 +9,9 @@ from bot.language.marking.marks import BRANCH, DAY, ITEM, LENGTH, NUMBER
 from bot.language.marking.numbers import small
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
-from bot.language.slots.findings import severity_of, term_of
+from bot.language.slots.findings import severity_of
 from bot.language.slots.free import Found, words_of
+from bot.language.slots.terms import term_of
 from bot.language.text.secrecy import without_numbers
 from bot.language.weighed.free_words import Free, Span
 
@@ -27,6 +28,8 @@ def each_with_its_own(said: Said, found: Sequence[Found], by_rules: Sequence[Rea
     known = [one.slots.get("text", "") for one in by_rules]
     if not faults or any(sum(bool(one) and one in fault for one in known) > 1 for fault in faults):
         return tuple(by_rules)
+    if len(faults) < len(by_rules) and len({one.slots.get("severity") for one in by_rules}) == len(by_rules):
+        return tuple(by_rules)  # each is rated for itself
     if len(faults) == len(by_rules):
         return tuple(
             Reading(one.intent, {**one.slots, "text": text})
@@ -47,7 +50,7 @@ def each_with_its_own(said: Said, found: Sequence[Found], by_rules: Sequence[Rea
     )
 
 
-_A_FAULT = f"[^，。；： {BRANCH[1:-1]}{DAY[1:-1]}{LENGTH[1:-1]}问事让叫请]*(?:[没未缺漏少]|不[全齐符够]|差了|雷同|空白|代签)[^，。； {DAY[1:-1]}{LENGTH[1:-1]}问事改补]*"
+_A_FAULT = f"[^，。；： {BRANCH[1:-1]}{DAY[1:-1]}{LENGTH[1:-1]}问事让叫请]*(?:[没未缺漏少]|不[全齐符够]|差了|雷同|空白|是空的|代签)[^，。； {DAY[1:-1]}{LENGTH[1:-1]}问事改补]*"
 _BEFORE_IT = phrase(f"(?:^|(?<=[，： ])|(?<={BRANCH}))(?=[^，]{{4}}){_A_FAULT}，[还又也]?$")
 _BEHIND_IT = phrase(f"，(?=[^，]{{4}}){_A_FAULT}(?=[，。； ]|$)")
 

@@ -1,47 +1,34 @@
 """What is wrong with a branch, as it is found: the fault, how bad it is, and by when it has to be put right."""
 
 import re
-from datetime import date
 
-from bot.language.intents import Intent, Reading, Values
+from bot.language.intents import Intent, Reading
 from bot.language.marking.branches import ALL
-from bot.language.marking.days import Tense
+from bot.language.marking.cues import Cue
 from bot.language.marking.marks import BRANCH, DAY, EVENT, ITEM, LENGTH, NAME, NUMBER, PART, PERIOD
 from bot.language.marking.numbers import CHINESE, small
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
-from bot.language.slots.eves import eve
+from bot.language.slots.terms import AT_ONCE, any_term, has_term, term_apart, term_named, without_term
 
+NOT_GRAVE = "(?:不算?是?[很太]?|没有?那么|算不上)严重|问题不大"
 _SEVERITIES = (
     ("grave", phrase("严重(?!不足)|重大问题|性质恶劣")),
     ("serious", phrase("较重|较为?严重|比较(?:严)?重|偏重|较大")),
-    ("minor", phrase("一般(?!来说|都|是|情况下)|轻微|不严重|较轻|小问题")),
+    ("minor", phrase("一般(?!来说|都|是|情况下)|轻微|较轻|小问题|" + NOT_GRAVE)),
 )
 _SEVERITY_CLAUSE = phrase(
     "(?:程度|定|算|属|列|按|记|为|个|是|属于|性质|问题){0,4}(?:较为严重|较严重|比较严重|比较重|较重|偏重|一般|严重"
     "|轻微|较轻)(?:的)?(?:问题|程度|级|级别|处理|情形|违规)?(?:问题)?"
 )
-_TERM_WORDS = "说明|说清|整改|改[好完正掉]?|补[齐好上]?|完成|内|前|期|限|销号|解决|落实|交|到位|弄好"
-_TERM = phrase(
-    "(?:[要限请责给]令?|务必|最迟|必须)?(?:求|期|他们|你们|它|在|于|时间|他"
-    f"|其){{0,4}}(?P<length>{LENGTH})(?:的)?(?:之|以)?(?:内|期限|时间)?(?:要|必须|务必|把它|给|得)?(?:整改|改|补"
-    "|完成|解决|落实|销号|交)?(?:[好完齐上正]|到位|完毕|结束|掉)?"
-    "|(?:[要限请责]令?|务必|最迟|必须|给他们|整改|期限)?(?:求|期|在|于|时限|到|至|是|为"
-    f"|：){{0,4}}(?P<day>{DAY})(?:之|以)?前?(?:要|必须|务必|得|把|给)?(?:整改|改|补|完成|解决|落实|销号"
-    "|交|说明|说清)?(?:[好完齐上正]|到位|完毕|结束|掉)?"
-)
 _RATED = phrase(
-    "(?:^|[，。；、 （])(?:程度|定为|属|算|性质|按)?(?:较为?严重|比较重|较重|一般|严重|轻微)(?:问题|程度)?(?=$"
+    f"(?:^|[，。；、 （])(?:程度|定为?|属|算|性质|按|问题)?(?:{NOT_GRAVE}|较为?严重|比较重|较重|一般|严重|轻微)(?:问题|程度)?(?=$"
     "|[，。；、 ）])"
 )
 """A severity as a clause of its own."""
-_LIMITED = phrase("(?:[限期改]|整改|务必|最迟|必须)(?:在|于|到|至|是|为|：)?$")
-_BY_THEN = phrase(
-    "(?:之|以)?[内前](?:要|整改|改|补|完|解决|落实|销号|交|务必|必须|到位|弄|$|[，。；])|整改|改|补|完成"
-)
 POINTS_OFF = phrase(rf"扣(?:掉|除|了)?{NUMBER}分?")
 _LED_IN = phrase(
-    f"^(?:{DAY}(?!的?{EVENT})|{PART}|刚才?|刚刚|录入?(?=一|个|条)|[要想](?:记|登记)|查完了?|今天|我们?|检查组?|抽查|现场|检查|这次|去|在|到|查[看出]?|看完|台账(?![漏缺少没未不错])"
+    f"^(?:{DAY}(?!的?{EVENT})|{PART}|刚才?|刚刚|录入?(?=一|个|条)|[要想](?:记|登记)|查完了?|今天|我们?|检查组?|抽查|现场|检查|这次|去|在|到|查[看出]?|看完|台账(?![漏缺少没未不错严])"
     "|发现|查到|查出|查的|看到|看|记(?=[一上个条下])|登记(?=[一个条问：])|录入|新增|再?加(?=[一个条上：]|[\ue000-\uf8ff])|[漏落]了(?=[\ue000-\uf8ff]条|一条)|加|添加|存在|列|一个|一条|个|条"
     rf"|一下|下|了|着|的|啊|哈|诶|哎|嗯|开(?={NUMBER}条)|{NUMBER}条(?=[：啊，])|那个|问题|是|有(?!的)|如下|：|；|，|。|、| |\n|{BRANCH}|给|那边|这边|他们|该支部|指标|对应|整改"
     rf"|查了|{NUMBER}[个条]问题|按|关于|被查|记上|{NUMBER}[、.，)）]|报告|另外|还有|第?{NUMBER}[条个项](?!人)|[A-E]\d\d(?:项|指标)?|{PERIOD}检查"
@@ -198,31 +185,30 @@ def _findings_of_list(said: Said) -> list[Reading]:
 
 
 def _with_term(one: Reading, above: Said) -> Reading:
-    return reading(one.intent, **one.slots, **_any_term(above))
+    return reading(one.intent, **one.slots, **(term_apart(above) or any_term(above)))
 
 
-def term_of(said: Said) -> Values:
-    """Of words in which there is no fault."""
-    return _days_given(said) or _term(said) or _any_term(said)
-
-
-def has_term(said: Said, text: str) -> bool:
-    return _term(said.part(text)) != {}
+_OF_ITS_SECRETARY = phrase("(.{1,5}?)党?支部(?=书记)")
 
 
 def _finding(said: Said, whole: Said) -> Reading:
     branch = said.branch_name(default=False) or (said.speaker.branch if said.names_own_branch() else None)
-    branch = branch or _branch_of_person(said)
+    secretary = _OF_ITS_SECRETARY.match(said.words)
+    branch = branch or _branch_of_person(said) or (said.branches.called(secretary[1]) if secretary else None)
     if branch is None or branch == ALL:
         branch = None
         whole.ask(which_branch())
-    term = _days_given(said) or _term(said) or (_term(whole) if whole is not said else {}) or _any_term(said)
-    severity = severity_of(said.plain(said.text)) or (severity_of(whole.words) if whole is not said else None)
+    at_once = {AT_ONCE: True} if whole is not said and said.says(Cue.AT_ONCE) else {}
+    term = term_named(said) or at_once or (term_named(whole) if whole is not said else {}) or any_term(said)
+    rated = "，".join(_RATED.findall(said.text))  # 台账严重滞后，一般
+    severity = severity_of(rated or said.plain(said.text)) or (
+        severity_of(whole.words) if whole is not said else None
+    )
     return reading(
         Intent.ADD_FINDING,
         branch=branch,
         indicator=said.by_id(),
-        text=_fact(said, said.text),
+        text=_fact(said, said.text).removeprefix(secretary[0] if secretary and branch else ""),
         severity=severity,
         **term,
     )
@@ -235,6 +221,19 @@ def _branch_of_person(said: Said) -> str | None:
     return named[0].branch if len(named) == 1 else None
 
 
+_AT_A_BRANCH = phrase(f"{BRANCH}(?!.*(?:[那这][条个]|{ITEM}|{BRANCH}|改[成为]))")
+
+
+def rates_a_fault(said: Said) -> bool:
+    """十七支部组织关系转接拖了两个月，较重: a branch, some words and how bad that is, whatever the words are about."""
+    rated = _RATED.search(said.text)
+    is_told = bool(said.speaker.roles) and not said.puts_a_question and _AT_A_BRANCH.match(said.text)
+    return bool(rated and is_told and rated.start() > _A_FAULT_AT_LEAST)
+
+
+_A_FAULT_AT_LEAST = 6
+
+
 def wrong_first(words: str) -> bool:
     """不对，问题是…"""
     return re.match("[，。 ]*(?:不对|错了|不是)[，。 ]", words) is not None
@@ -243,14 +242,14 @@ def wrong_first(words: str) -> bool:
 def fault_instead(said: Said) -> str:
     """不对，问题是党费没交: what takes the place of the fault on a card; empty where none is told."""
     if dictated := DICTATED.search(said.text):
-        return _fact(said, dictated[1])
+        return _fact(said, dictated[1]).strip("“”")
     if not _PUT_RIGHT.search(said.words):
         return ""
     fault = _PUT_RIGHT.sub("", _fact(said, _PUT_RIGHT.sub("，", said.text)))
     return fault if FAULT.search(fault) else ""
 
 
-DICTATED = phrase("(?:问题|内容|描述)(?:改[成为]|就?写成?)：(.+)")
+DICTATED = phrase("(?:问题|内容|描述)(?:改[成为]|就?写成?)(?:：|(?=“))(.+)")
 _PUT_RIGHT = phrase(
     "(?:不对|错了)[，。 ]*(?:问题|内容)?(?:应该)?(?:是|写成)?|(?:问题|内容)(?:应该)?(?:是|改[成为]|写成)|(?:改|写)成|应该是"
 )
@@ -264,95 +263,13 @@ def severity_of(words: str) -> str | None:
     return None
 
 
-def _term(said: Said) -> Values:
-    """`days` from now, or `due_on`; a day counts only with a word of what is to be done by then."""
-    for found in _TERM.finditer(said.text):
-        around = (
-            _LIMITED.search(said.text[: found.start()]),
-            found[0],
-            said.text[found.end() : found.end() + 3],
-        )
-        alone = found["length"] and re.fullmatch(
-            "[，。； ]?[，。； ]?",
-            said.text[max(0, found.start() - 1) : found.start()] + said.text[found.end() : found.end() + 1],
-        )
-        before, inside, behind = around
-        if not (alone or before or re.search(_TERM_WORDS, inside) or _BY_THEN.match(behind)):
-            continue
-        if found["length"]:
-            length = said.marks.value(found["length"])
-            if length.workdays:
-                return {"due_on": said.calendar.add_workdays(said.today, length.workdays)}
-            if length.days:
-                return {"days": length.days}
-        elif found["day"]:
-            day: date | None = said.resolve(said.marks.value(found["day"]), Tense.FUTURE)
-            return {"due_on": day} if day is not None and day >= said.today else {}
-    return {}
-
-
-_DAYS_GIVEN = phrase(f"限(?:期|时)?({DAY})(?!之?前)")
-_SOON = 120
-
-
-def _days_given(said: Said) -> Values:
-    """限十日 gives ten days, no day of the month; 国庆前 is a day."""
-    limited = _DAYS_GIVEN.search(said.text)
-    number = _DAY_OF_MONTH.fullmatch(said.marks.plain(limited[1])) if limited is not None else None
-    if number is not None:
-        return {"days": small(number[1])}
-    before = eve(said)
-    return {"due_on": before} if before is not None else {}
-
-
-_OF_THE_FAULT = phrase("(?:缺|断|少|差|晚|欠|漏|空|超|拖|同)了?$")
-"""缺一周, 断了三个月: how long something was missing is no time to put it right."""
-
-
-def _is_of_the_fault(length: re.Match[str]) -> bool:
-    """Also 半年没更新."""
-    before, behind = length.string[: length.start()], length.string[length.end() :]
-    return bool(_OF_THE_FAULT.search(before) or re.match("[多都也]{0,2}[没未]", behind))
-
-
-def _any_term(said: Said) -> Values:
-    """给个二十天, 12月18日。: the time there is for it, where no other is named."""
-    days = next(
-        (
-            length.days
-            for found in re.finditer(LENGTH, said.text)
-            if (length := said.marks.value(found[0])).days and not _is_of_the_fault(found)
-        ),
-        None,
-    )
-    if days:
-        return {"days": days}
-    last = [
-        said.marks.value(mark).on(said.today, Tense.FUTURE, said.calendar)
-        for mark in re.findall(DAY, said.text)
-    ][-1:]
-    soon = [day for day in last if day is not None and 0 < (day - said.today).days < _SOON]
-    return {"due_on": soon[0]} if soon else {}
-
-
-_DAY_OF_MONTH = phrase(rf"([{CHINESE}\d]{{1,3}})日")
-
-
 def _fact(said: Said, text: str) -> str:
     """The fault itself: without branch, indicator, severity, points and term."""
     text = _WRITE_IT.sub("，", _ON_THE_WAY_TO.sub("", text))
     text = _GIVEN_TO.sub("，", _TIME_FOR.sub(lambda found: found[1], text))
     text = POINTS_OFF.sub("，", _COSTS.sub("，", text))
-    text = _SEVERITY_CLAUSE.sub("，", text)
-    text = _TERM.sub(
-        lambda found: (
-            "，"
-            if re.search(_TERM_WORDS, found[0])
-            or (re.fullmatch(LENGTH, found[0]) and not _is_of_the_fault(found))
-            else found[0]
-        ),
-        text,
-    )
+    text = _RATED.sub("，", text) if _RATED.search(text) else _SEVERITY_CLAUSE.sub("，", text)
+    text = without_term(said.part(text))
     text = re.sub(r"[A-E]\d\d", "，", text, count=1)
     clauses = []
     for clause in re.split(r"[，。；\n]", text):
@@ -378,11 +295,11 @@ _TIME_FOR = phrase(
 _GIVEN_TO = phrase(
     f"(?:给|替|帮)({NAME}|[\u4e00-\u9fff]{{2,3}}?)(?:同志|他们|那边)?(?:也|再|先)?(?:记|登|列|加|添)(?:上|了|下)?(?:{NUMBER}|[一个条笔下])*"
 )
-_ALSO = phrase("^就是|也(?=没|未|不|缺|少|漏|有)")
+_ALSO = phrase("^(?:就是|不过|但是)|也(?=没|未|不|缺|少|漏|有)")
 SAME_TERM = "(?:同样|一样|相同|同一个?)的?(?:期限|时间)|(?:期限|时限|时间)(?:跟上一?条|和上一?条|也)?(?:一样|同上|相同|照旧)"
 _BESIDE_IT = phrase(
     f"{SAME_TERM}|给?到?(?:元旦|春节|国庆|节)[前后][0-9]{{1,2}}[号日]前?|"
-    "(?:别的|其他|整体|总体|看完了?|都|也|还|挺|很|蛮)*(?:好的?|可以|不错|行)(?:没(?:啥|什么)(?:大)?问题)?|(?:.{2,6}支部)?是?没(?:啥|什么|有)?(?:大)?问题|"
+    "不急|[^，。没未缺不]{0,6}(?:很|挺|也)(?:齐全|整齐|及时|规范|不错)|值得表扬|(?:别的|其他|整体|总体|看完了?|都|也|还|挺|很|蛮)*(?:好的?|可以|不错|行)(?:没(?:啥|什么)(?:大)?问题)?|(?:.{2,6}支部)?是?没(?:啥|什么|有)?(?:大)?问题|"
     "(?:我|咱|们|刚|又|都|今天|已经)*(?:到|去|翻|看|查|走|转|问)(?:了|过|完)(?:一?[圈遍下])?[^没缺未不少漏错空]{0,6}"
     "|(?:换|挂|贴|装|修|撕|拆|配|补|重做)(?:上|掉|好|新|齐|到位)(?:的)?|不对|错了|这么多|这么少|好家伙|[^，。]{0,4}回答你的?|没别人了?|就(?:他|她)[俩们]|再?也?(?:记|算|加)(?:成|作|上|一)?[^，。没缺]{0,5}(?:问题|一条|一个)|(?:这个)?也记上"
     "|都?(?:让|叫|请|要求?)(?:他们?|她们?|支部|书记)*(?:尽快|马上|抓紧|赶紧)?(?:(?:补上?|补齐|整改|改|弄|处理)(?:好|了|掉|一下)?)?|(?:给我|帮我)?记一?[笔条下]"

@@ -12,6 +12,7 @@ from bot.language.marking.marks import BRANCH, DAY, NUMBER, PERIOD, Marks
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
 from bot.language.slots.findings import which_branch
+from bot.language.slots.restating import OFF
 
 _CAMPAIGN = phrase("专项(?:整治|检查|行动|治理|督查|考核|活动|整改)|灯下黑|重点考核|集中整治|专项")
 _TITLES = (
@@ -117,6 +118,7 @@ _GRADED = phrase(
     f"|(?:给|打|得|评|记|分[值数]?：)(?:了|个)?(?P<m>{NUMBER})(?=$|[，。；吧\n])"
 )
 _BARE_POINTS = phrase(rf"(?P<n>{NUMBER})(?P<m>)(?=$|[，。； 吧份])")
+_TAKEN_OFF = phrase("扣[掉了]?个?$")
 _HALF = phrase(rf"({NUMBER})分半")
 
 
@@ -169,6 +171,7 @@ def _grade(said: Said, whole: Said, note: str) -> Reading | None:
         branch=branch,
         indicator=said.indicator() or whole.indicator(),
         points=float(points),
+        **({OFF: True} if _TAKEN_OFF.search(said.text, 0, found.start("n" if found["n"] else "m")) else {}),
         note=note,
     )
 

@@ -37,8 +37,15 @@ def new_number(said: Said, known: object, least: int = 0, most: int = 1000) -> f
     return next((one for one in reversed(found) if least <= one <= most), None)
 
 
+OFF = "off"
+"""The slot of points that are taken off the most that there is."""
+_TAKEN_OFF = phrase(f"(?<![再多少])扣个?({NUMBER}|半)分?[吧啊。]*$|满分[吧啊。]*$")
+
+
 def new_points(said: Said, card: Slots) -> Values:
     """二点五 is no time of day here."""
+    if off := _TAKEN_OFF.search(said.text):
+        return {"points": 0.5 if off[1] == "半" else said.marks.value(off[1]) if off[1] else 0, OFF: True}
     if _NOTHING.search(said.words):
         return {"points": 0}
     spoken = _FRACTION.sub(lambda found: str(parse(found[0])), said.words)
