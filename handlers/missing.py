@@ -11,9 +11,11 @@ from bot.affairs.leave import OnLeave
 from bot.affairs.leave_requests import Request
 from bot.affairs.today import on_now
 from bot.chat import Reply
+from bot.conversation.among import some_of
 from bot.conversation.behind import of_all
 from bot.conversation.router import Audience, Message, Router
 from bot.conversation.slots import event_of, period_of, time_due
+from bot.conversation.who_came import who_came
 from bot.domain import permissions
 from bot.domain.activity import AWAY, EVENT_NAMES, THERE, Activity, Attendance, Event, Leave, Presence, State
 from bot.domain.duties import Duty
@@ -64,7 +66,7 @@ def missing(message: Message, work: Work) -> Reply:
     if message.says(Cue.WHO_WILL_NOT_COME) and _is_not_over(message, session):
         return on_leave(message, work)
     if session is not None:
-        reply = _turnout(attendance.who_is_missing(work, message.sender, session, message.today))
+        reply = who_came(message, attendance.who_is_missing(work, message.sender, session, message.today))
         return (
             _joined([_not_logged(message, session), reply])
             if session.due is None and message.says(Cue.LOGGED)
@@ -99,9 +101,12 @@ def on_leave(message: Message, work: Work) -> Reply:
         return _undecided(leave_requests.waiting(work, message.sender, message.today))
     logged = _logged_on(message, work, branch, first) if first == last else []
     if logged:
-        return _joined([_turnout(one) for one in logged])
+        return _joined([who_came(message, one) for one in logged])
     found = leave.on_leave(work, message.sender, branch, first, last, message.today, event_of(message))
     group = message.slots.get("group")
+    if (some := some_of(message, branch)) is not None and not found[1]:
+        theirs = [one for one in found[0] if one.person in some.people]
+        return _who_is_on_leave(some.called, wording.stretch(first, last), theirs, 0)
     leads = Office.GROUP_LEADER in message.sender.offices_on(message.today)
     if leads and group is not None and group == message.sender.group:  # he knows of every request in it
         named = [one for one in found[0] if one.person.group == group]
@@ -316,40 +321,6 @@ def _who_is_on_leave(branch: str, when: str, named: Sequence[OnLeave], others: i
     ]
     rest = [f"另有{others}人，名字只有批假的同志能看。"] if others else []
     return Reply("\n".join([f"{counts}：", *lines, *rest]), aside=f"{counts}。名单已私信您。")
-
-
-def _turnout(missing: Missing) -> Reply:
-    """The counts for everybody; the names for whoever may read those persons' records, and never in a group."""
-    session, turnout = missing.session, missing.turnout
-    what = wording.what_and_when(session)
-    if session.due is not None and session.present is not None:
-        return _away(missing, f"{what}已登记：应到{session.due}人，实到{session.present}人。")
-    leave = f"，请假{len(turnout.on_leave)}人" if turnout.on_leave else ""
-    there = f"应到{turnout.due}人，已签到{len(turnout.there)}人{leave}"
-    counts = f"{what}：{there}，未签到{len(turnout.silent)}人。"
-    if not missing.named:
-        return Reply(counts)
-    names = wording.listed(person.name for person in missing.named[:NAMES])
-    more = "等" if len(missing.named) > NAMES else ""
-    others = f"，其他小组{missing.others}人" if missing.others else ""
-    return Reply(f"{counts}\n未签到：{names}{more}{others}。", aside=f"{counts}名单已私信您。")
-
-
-def _away(missing: Missing, counts: str) -> Reply:
-    """Of a logged meeting: who was on leave, and who was absent without it."""
-    on_leave = [person for person in missing.named if person in missing.turnout.on_leave]
-    absent = [person for person in missing.named if person not in on_leave]
-    told = [
-        f"{label}：{wording.listed(person.name for person in people[:NAMES])}"
-        for label, people in (("请假", on_leave), ("缺席", absent))
-        if people
-    ]
-    if not told:
-        unnamed = (missing.session.due or 0) > (missing.session.present or 0) and not missing.others
-        elsewhere = "没到的是谁，可以问支部书记。" if missing.others else ""
-        return Reply(counts + "没到的没有登记姓名。" * unnamed + elsewhere)
-    others = f"，其他小组{missing.others}人" if missing.others else ""
-    return Reply(f"{counts}\n{'；'.join(told)}{others}。", aside=f"{counts}名单已私信您。")
 
 
 def _joined(replies: Sequence[Reply]) -> Reply:

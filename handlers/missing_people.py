@@ -1,5 +1,7 @@
 """还差谁没谈话, 谁没补学, 承诺书谁没交: which members still owe something that is no meeting."""
 
+from collections.abc import Callable
+from dataclasses import replace
 from datetime import date
 
 from bot import wording
@@ -7,14 +9,17 @@ from bot.affairs import lacking, records, study
 from bot.affairs.lacking import Lacking
 from bot.chat import Reply
 from bot.conversation import owed_study
+from bot.conversation.among import Some, some_of
 from bot.conversation.router import Audience, Message, Router
 from bot.conversation.slots import period_of
 from bot.domain import permissions
+from bot.domain.activity import Activity, Event
 from bot.domain.measures.outcome import rounded
 from bot.domain.people import Person
 from bot.domain.refusal import NotAllowed, NotFound
 from bot.language.intents import Intent
 from bot.language.marking.branches import ALL
+from bot.language.marking.cues import Cue
 from bot.store.work import Work
 
 routes = Router()
@@ -51,6 +56,11 @@ def who_lacks(message: Message, work: Work) -> Reply:
         return Reply(
             "\n".join(_of_person(message, work, found, name) for name in names), aside="个人记录已私信您。"
         )
+    some = some_of(message, branch)
+    if some is not None and not any(one.others for one in found if message.slots["duty"] == "talk"):
+        branch, found = some.called, [_among(one, some) for one in found]
+    if (otherwise := _otherwise(message, work, branch, found, some)) is not None:
+        return Reply(otherwise, aside="名单已私信您。")
     counts = "\n".join(_counted(message, branch, one) for one in found)
     if not any(one.named for one in found):
         who = "书记、副书记" if message.slots["duty"] == "talk" else "支委和本组的组长"
@@ -59,6 +69,73 @@ def who_lacks(message: Message, work: Work) -> Reply:
         )
     return Reply(
         "\n".join(_named(message, work, branch, one) for one in found), aside=f"{counts}\n名单已私信您。"
+    )
+
+
+def _among(one: Lacking, some: Some) -> Lacking:
+    named, done = (tuple(each for each in people if each in some.people) for people in (one.named, one.done))
+    return replace(one, named=named, others=0, done=done)
+
+
+def _otherwise(
+    message: Message, work: Work, whose: str, found: list[Lacking], some: Some | None
+) -> str | None:
+    """Who has done it; of make-up study also who has let its time pass, and who owes one session.
+
+    Only for whoever may know them all.
+    """
+    circle, today = message.circle, message.today
+    branch = str(message.slots.get("branch", message.sender.branch))
+    people = [one for one in message.roster.due(branch, today) if some is None or one in some.people]
+    if not all(permissions.may_read_records(message.sender, one, today) for one in people):
+        return None
+    if message.slots["duty"] == "make_up":
+        return _of_studies(message, work, whose, people)
+    if not circle.have_done or message.slots["duty"] == "training" or any(one.others for one in found):
+        return None
+    enough = "已经够了" if message.slots["duty"] in _COUNTED else "已有登记"
+    asked = [one for one in found if message.particulars.names(one.what)] or found
+    return "\n".join(
+        _listed(f"{whose}{_when(message)}{one.what}{enough}的", [each.name for each in one.done])
+        for one in asked
+    )
+
+
+def _of_studies(message: Message, work: Work, whose: str, people: list[Person]) -> str | None:
+    circle, house, today = message.circle, message.house, message.today
+
+    def too_late(person: Person) -> list[Activity]:
+        owed = study.owed(work, house, person, today)
+        return [one for one in study.all_missed(work, person, today, Event.FRIDAY_STUDY) if one not in owed]
+
+    sessions: Callable[[Person], list[Activity]]
+    if circle.have_done:
+        what, sessions = "已经补学的", lambda person: study.made_up(work, person, today)
+    elif message.says(Cue.OVERDUE):
+        what, sessions = "过了期限没补学的", too_late
+    elif circle.day is not None and today - circle.day <= study.RECENT:
+        what, sessions = (
+            "还没补学的",
+            lambda person: study.all_missed(work, person, today, Event.FRIDAY_STUDY),
+        )
+    else:
+        return None
+    days = {
+        one: [each.held_on for each in sessions(one) if circle.day in (None, each.held_on)] for one in people
+    }
+    if circle.day is not None:
+        return _listed(
+            f"{whose}{wording.day(circle.day)}的学习{what}", [one.name for one in people if days[one]]
+        )
+    names = [f"{one.name}（{wording.listed(map(wording.day, days[one]))}）" for one in people if days[one]]
+    return _listed(f"{whose}近一个月{what}", names)
+
+
+def _listed(who: str, names: list[str]) -> str:
+    return (
+        f"{who}有{len(names)}人：{wording.listed(names[:NAMES])}{'等' * (len(names) > NAMES)}。"
+        if names
+        else f"{who}：没有。"
     )
 
 

@@ -9,6 +9,7 @@ from bot.affairs import announcements, nudges, problems
 from bot.affairs.nudges import Nudge
 from bot.chat import Reply
 from bot.conversation import which_problem
+from bot.conversation.among import some_of
 from bot.conversation.router import Audience, Message, Proposal, Question, Router
 from bot.conversation.slots import day_of, event_of, period_of
 from bot.conversation.spoken_of import naming, shown_last
@@ -36,7 +37,12 @@ _NAMES = {
     "item": "整改没交的",
     "dues": "没登记党费的支部",
     "pledge": "先锋创绩没登记的",
+    "talk": "还没谈心谈话的",
+    "hours": "学时不够的",
+    "volunteering": "志愿服务次数不够的",
 }
+_OF_THE_YEAR = ("talk", "hours", "volunteering")
+_OF_MEMBERS = ("check_in", "make_up", "pledge", *_OF_THE_YEAR)
 _OF_PEOPLE = ("check_in", "make_up", "item")
 
 
@@ -53,6 +59,10 @@ def notify(message: Message, work: Work) -> Reply | Proposal | Question:
         if "names" in message.slots:
             return _a_word_instead(message, work)
         return Reply("谁没交党费我这里不记。要带话可以说“转告某某：……”，确认后原样发出。")
+    if message.slots.get("what") in ("check_in", "make_up") and message.says(Cue.TO_WHO_HAS_DONE):
+        return Reply("没有发：我只能提醒还没办的同志。要发给大家，请说“通知大家：……”，冒号后面的话原样发出。")
+    if message.slots.get("what") == "make_up" and message.says(Cue.TO_WHO_IS_TOO_LATE):
+        return Reply("过了期限就不能再补学了，没有发。还来得及补的，可以说“催一下没补学的”。")
     if _is_of_nothing_owed(message):
         return Reply("要给各支部书记发通知，请这样说：“通知各支部：……”，冒号后面的话原样发出。")
     if _is_a_word_to_somebody(message):
@@ -66,7 +76,7 @@ def notify(message: Message, work: Work) -> Reply | Proposal | Question:
     if what not in _NAMES:
         return Reply(_only_these())
     if not found:
-        return Reply(f"没有{_NAMES[what]}，不用提醒。")
+        return Reply(_nobody(message, what))
     found = nudges.not_yet_sent(work, message.house, found, what, message.at)
     if not found:
         return Reply(_told(message, 0))
@@ -85,6 +95,13 @@ def notify(message: Message, work: Work) -> Reply | Proposal | Question:
     slots = {**message.slots, "what": what, "names": [one.person.name for one in found]}
     words = "\n".join(f"{name}：{text}。" for name, text in _words(found)) if what == "leaders" else ""
     return Proposal(f"提醒{_whom(message, what)}", facts, slots, words, correctable=False)
+
+
+def _nobody(message: Message, what: str) -> str:
+    some = some_of(message, message.sender.branch) if what in _OF_MEMBERS else None
+    if some is None and what in _OF_MEMBERS and message.circle.group not in (None, message.sender.group):
+        return "别的小组的同志，由支委或那个组的组长提醒，没有发。"
+    return f"{some.called if some else ''}没有{_NAMES[what]}，不用提醒。"
 
 
 def _whom(message: Message, what: str) -> str:
@@ -183,7 +200,9 @@ def _meant(message: Message, work: Work) -> tuple[str, list[Nudge]]:
     if what == "leaders" and permissions.may_rank(message.sender) and not message.sender.offices:
         what = "branches"
     if what in _NAMES:
-        return what, _of(names, _found(message, work, what))
+        found, circle = _of(names, _found(message, work, what)), message.circle
+        is_of_members = what in _OF_MEMBERS and not names
+        return what, [one for one in found if not is_of_members or circle.holds(one.person, message.today)]
     if "branch" in message.slots and message.sender.roles:  # of another branch no meeting is announced
         late = [] if "event" in message.slots else _owed(message, work, "item")
         return ("item", late) if late else ("branches", _found(message, work, "branches"))
@@ -308,7 +327,9 @@ def _found(message: Message, work: Work, what: str) -> list[Nudge]:
     if what == "check_in":
         return nudges.not_checked_in(work, house, by, today)
     if what == "make_up":
-        return nudges.owing_study(work, house, by, today)
+        return nudges.owing_study(work, house, by, today, message.circle.day)
+    if what in _OF_THE_YEAR:
+        return nudges.short_of(work, house, by, what, today)
     branch = str(message.slots.get("branch", ALL if by.roles & problems.LOOKS_EVERYWHERE else by.branch))
     if branch == ALL:
         return nudges.with_problems_anywhere(work, house, by, today, overdue=_only_overdue(message))

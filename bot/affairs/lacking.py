@@ -28,6 +28,7 @@ class Lacking:
     named: tuple[Person, ...]
     others: int
     oneself: bool = False  # the reader is one of them
+    done: tuple[Person, ...] = ()  # who has done it, of those whom the reader may know
 
     @property
     def count(self) -> int:
@@ -56,16 +57,17 @@ def within(work: Work, house: House, by: Person, duty: str, facts: BranchYear, t
     """The same of facts that this reader was given."""
     may_know = _may_know_talks if duty == "talk" else permissions.may_read_records
 
-    def told(what: str, lack: str, people: list[Person]) -> Lacking:
+    def told(what: str, lack: str, people: list[Person], asked: list[Person]) -> Lacking:
+        done = tuple(person for person in asked if person not in people and may_know(by, person, today))
         named = tuple(person for person in people if may_know(by, person, today))
         if named == (by,) and len(people) > 1:  # who may read nobody else's record reads the numbers alone
             named = ()
-        return Lacking(what, lack, named, len(people) - len(named), by in people)
+        return Lacking(what, lack, named, len(people) - len(named), by in people, done)
 
     if duty == "make_up":
         members = work.people.roster().due(facts.branch.name, today)
         owing = [person for person in members if study.owed(work, house, person, today)]
-        return [told("已登记的学习，补学", "还有学习要补", owing)]
+        return [told("已登记的学习，补学", "还有学习要补", owing, [])]
     return [told(*one) for one in _LISTS[duty](facts)]
 
 
@@ -75,8 +77,8 @@ def _may_know_talks(reader: Person, person: Person, today: date) -> bool:
 
 # ---------------------------------------------------------------------- by the standard's own measures
 
-_Lists = list[tuple[str, str, list[Person]]]
-"""What is asked for, what those lack who have not done it, and who they are."""
+_Lists = list[tuple[str, str, list[Person], list[Person]]]
+"""What is asked for, what those lack who have not done it, who they are, and of whom it is asked."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -94,8 +96,10 @@ def talks(facts: BranchYear) -> Talks | None:
 
 
 def _talks(facts: BranchYear) -> _Lists:
-    found = talks(facts)
-    return [("谈心谈话", "还没有谈心谈话登记", list(found.open))] if found is not None else []
+    given = facts.standard.measure_of(TalkCoverage)
+    if given is None:
+        return []
+    return [("谈心谈话", "还没有谈心谈话登记", without_talk(facts, given), assessed_members(facts, given))]
 
 
 def _services(facts: BranchYear) -> _Lists:
@@ -103,7 +107,7 @@ def _services(facts: BranchYear) -> _Lists:
     if given is None:
         return []
     lack = f"参加志愿服务不满{given.member_per_year}次"
-    return [("志愿服务", lack, seldom_out(facts, given))]
+    return [("志愿服务", lack, seldom_out(facts, given), assessed_members(facts, given))]
 
 
 def _pledges(facts: BranchYear) -> _Lists:
@@ -111,7 +115,7 @@ def _pledges(facts: BranchYear) -> _Lists:
     if given is None:
         return []
     return [
-        (name, f"还没有{name}登记", without_step(facts, given, step))
+        (name, f"还没有{name}登记", without_step(facts, given, step), assessed_members(facts, given))
         for step, name in PLEDGE_STEP_NAMES.items()
     ]
 
@@ -121,12 +125,14 @@ def _trainings(facts: BranchYear) -> _Lists:
     if given is None:
         return []
     people = [person for person, _ in to_be_trained(facts, given)]
-    return [("党务干部培训", "还没有参加党务干部培训", people)]
+    return [("党务干部培训", "还没有参加党务干部培训", people, [])]
 
 
 def _hours(facts: BranchYear) -> _Lists:
     given = facts.standard.measure_of(StudyHours)
-    return [("学时", "学时还不够", short_of_hours(facts, given))] if given is not None else []
+    if given is None:
+        return []
+    return [("学时", "学时还不够", short_of_hours(facts, given), assessed_members(facts, given))]
 
 
 _LISTS: Mapping[str, Callable[[BranchYear], _Lists]] = {

@@ -59,8 +59,8 @@ def not_checked_in(work: Work, house: House, by: Person, today: date) -> list[Nu
     ]
 
 
-def owing_study(work: Work, house: House, by: Person, today: date) -> list[Nudge]:
-    """Who missed study and may still make up for it, as far as the one who asks keeps their records.
+def owing_study(work: Work, house: House, by: Person, today: date, on: date | None = None) -> list[Nudge]:
+    """Who missed study, that of the day `on` where one is given, and may still make up for it, as far as the one who asks keeps their records.
 
     Raises:
         NotAllowed
@@ -70,7 +70,7 @@ def owing_study(work: Work, house: House, by: Person, today: date) -> list[Nudge
     members = work.people.roster().due(by.branch, today)
     found = []
     for person in members:
-        owed = study.owed(work, house, person, today)
+        owed = [one for one in study.owed(work, house, person, today) if on in (None, one.held_on)]
         if owed and person != by and permissions.may_read_records(by, person, today):
             found.append(Nudge(person, _to_make_up(house, owed)))
     return found
@@ -166,6 +166,23 @@ def without_pledge(
         for person in lacks.get(name, ()):
             found.setdefault(person.account, Nudge(person, text))
     return [one for one in found.values() if one.person != by]
+
+
+def short_of(work: Work, house: House, by: Person, duty: str, today: date) -> list[Nudge]:
+    """Who of his branch has not had his talk, his hours or his days of service this year.
+
+    Raises:
+        NotAllowed
+    """
+    _require_knowing_who(work, by, today)
+    if duty == "talk" and not permissions.may_read_talks(by, by.branch, today):
+        raise NotAllowed("支部书记")
+    return [
+        Nudge(person, f"【{one.what}提醒】{wording.comrade(by)}提醒您：您今年{one.lack}。")
+        for one in lacking.of_branch(work, house, by, duty, by.branch, today.year, today)
+        for person in one.named
+        if person != by
+    ]
 
 
 def without_dues(work: Work, by: Person, branches: Collection[str], month: date, today: date) -> list[Nudge]:

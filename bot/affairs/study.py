@@ -198,6 +198,12 @@ def all_missed(work: Work, by: Person, today: date, event: Event | None) -> list
     ]
 
 
+def made_up(work: Work, by: Person, today: date) -> list[Activity]:
+    """The studies that this member has made up for lately."""
+    known = work.records.attended(by.account, today - RECENT, today)
+    return [session for session, mark in known if mark.presence is Presence.MADE_UP]
+
+
 def _session_on(work: Work, house: House, by: Person, on: date, event: Event | None) -> Activity:
     """The session of that day, one that he missed first.
 

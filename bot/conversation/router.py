@@ -10,6 +10,7 @@ from bot.affairs.house import House
 from bot.chat import Address, Attachment, Reply, Tap
 from bot.domain.people import Branch, Person, Roster
 from bot.language.cards.company import Company, company_of_a_deed
+from bot.language.context.circle import Circle, circle_of
 from bot.language.context.particulars import Particulars
 from bot.language.exactly.relaying import to_pass_on
 from bot.language.intents import SAID, Choice, Intent, PartSaid, Reading, Slots
@@ -80,6 +81,11 @@ class Message:
     def company(self) -> Company:
         """Who is said to belong to it, and who not."""
         return company_of_a_deed(self.reader.marked(self.said, self.sender, self.at))
+
+    @property
+    def circle(self) -> Circle:
+        """Of whom a list is wanted."""
+        return circle_of(self.reader.marked(self.said, self.sender, self.at))
 
     @property
     def to_pass_on(self) -> str:

@@ -14,6 +14,7 @@ from bot.language.exactly.narrowing import may_be_narrowed, narrowed
 from bot.language.exactly.points_given import MAY_GIVE_POINTS, points_given
 from bot.language.exactly.relaying import passed_on
 from bot.language.exactly.sureness import with_sureness
+from bot.language.exactly.those_who import those_who
 from bot.language.exactly.two_answers import in_two, may_need_two
 from bot.language.exactly.urged import of_those_listed
 from bot.language.exactly.worded import may_be_worded, worded
@@ -40,7 +41,8 @@ class Closely:
 
     def read(self, text: str) -> Understanding:
         plainly = self.plainly(text)
-        if (point := by_its_point(text, plainly, self.whole)) is not None:
+        point = by_its_point(text, plainly, self.whole) or those_who(text, plainly, self.whole)
+        if point is not None:
             return point
         if plainly.readings[0].intent not in _AS_READ and (points := self._points(text)) is not None:
             return points

@@ -1,0 +1,81 @@
+"""Who came to a session and who did not, in words; of all, or of those who are asked about."""
+
+from dataclasses import replace
+
+from bot import wording
+from bot.affairs.attendance import Missing
+from bot.chat import Reply
+from bot.conversation.among import Some, some_of
+from bot.conversation.router import Message
+from bot.domain import permissions
+from bot.domain.activity import Event
+from bot.domain.turnout import Turnout
+
+NAMES = 30
+
+
+def who_came(message: Message, missing: Missing) -> Reply:
+    """The counts for everybody; the names for whoever may read those persons' records, and never in a group."""
+    session, turnout = missing.session, missing.turnout
+    by_name = session.due is None or (session.due, session.present) == (
+        turnout.due,
+        turnout.due - len(missing.named) - missing.others,
+    )
+    of_all = session.event not in (Event.GROUP_MEETING, Event.COMMITTEE_MEETING)
+    some = some_of(message, session.branch) if by_name and of_all else None
+    missing = _among(missing, some) if some else missing
+    reply = _counted(missing, some.called if some else "")
+    there = missing.turnout.there
+    may_know = all(permissions.may_read_records(message.sender, one, message.today) for one in there)
+    if not (message.circle.have_done and there and may_know and session.due is None):
+        return reply
+    counts, *rest = reply.text.split("\n")
+    names = f"已签到：{wording.listed(one.name for one in there[:NAMES])}{'等' * (len(there) > NAMES)}。"
+    return Reply("\n".join([counts, names, *rest]), aside=f"{counts}名单已私信您。")
+
+
+def _among(missing: Missing, some: Some) -> Missing:
+    known = missing.turnout
+    there, on_leave, silent, named = (
+        tuple(one for one in people if one in some.people)
+        for people in (known.there, known.on_leave, known.silent, missing.named)
+    )
+    turnout, session = Turnout(there, on_leave, silent), missing.session
+    if session.due is not None:
+        session = replace(session, due=turnout.due, present=turnout.due - len(named))
+    return Missing(session, turnout, named, 0)
+
+
+def _counted(missing: Missing, whose: str) -> Reply:
+    session, turnout = missing.session, missing.turnout
+    what = wording.what_and_when(session) + (f"，{whose}" if whose else "")
+    if session.due is not None and session.present is not None:
+        return _away(
+            missing, f"{what}{'' if whose else '已登记'}：应到{session.due}人，实到{session.present}人。"
+        )
+    leave = f"，请假{len(turnout.on_leave)}人" if turnout.on_leave else ""
+    there = f"应到{turnout.due}人，已签到{len(turnout.there)}人{leave}"
+    counts = f"{what}：{there}，未签到{len(turnout.silent)}人。"
+    if not missing.named:
+        return Reply(counts)
+    names = wording.listed(person.name for person in missing.named[:NAMES])
+    more = "等" if len(missing.named) > NAMES else ""
+    others = f"，其他小组{missing.others}人" if missing.others else ""
+    return Reply(f"{counts}\n未签到：{names}{more}{others}。", aside=f"{counts}名单已私信您。")
+
+
+def _away(missing: Missing, counts: str) -> Reply:
+    """Of a logged meeting: who was on leave, and who was absent without it."""
+    on_leave = [person for person in missing.named if person in missing.turnout.on_leave]
+    absent = [person for person in missing.named if person not in on_leave]
+    told = [
+        f"{label}：{wording.listed(person.name for person in people[:NAMES])}"
+        for label, people in (("请假", on_leave), ("缺席", absent))
+        if people
+    ]
+    if not told:
+        unnamed = (missing.session.due or 0) > (missing.session.present or 0) and not missing.others
+        elsewhere = "没到的是谁，可以问支部书记。" if missing.others else ""
+        return Reply(counts + "没到的没有登记姓名。" * unnamed + elsewhere)
+    others = f"，其他小组{missing.others}人" if missing.others else ""
+    return Reply(f"{counts}\n{'；'.join(told)}{others}。", aside=f"{counts}名单已私信您。")

@@ -1,0 +1,74 @@
+"""谁已经补了, 提醒二组没做志愿服务的: people told by what they have done, or not [decision 63].
+
+The question is no deed of the speaker's, and the condition no text to be sent.
+"""
+
+from collections.abc import Callable
+
+from bot.language.context.circle import asks_who_has
+from bot.language.intents import WRITES, Intent, Reading, Understanding
+from bot.language.marking.days import Tense
+from bot.language.marking.said import Said, reading
+from bot.language.phrase import phrase
+
+_DUTIES = {
+    "make_up": phrase("补[学课了完]"),
+    "volunteering": phrase("志愿"),
+    "hours": phrase("学时"),
+    "talk": phrase("谈[心话过]"),
+    "pledge": phrase("[承践评]诺"),
+    "dues": phrase("交党费"),
+}
+_URGED = phrase(
+    "(?:[请你]|帮我|麻烦)*(?:提醒|催)一?[下催]?(?=[^，。：]*(?:[没未]|不[够满足]|[逾超过]期))[^，。：]{2,18}的(?:同志|人|党员)?们?[吧。]*"
+)
+_WHO_IS_THERE = phrase("(?:今天|现在)?都?(?:谁[到来]|(?:已经?)?签到的有(?:谁|哪些人))了?[呀啊？。]*")
+_TOO_LATE = phrase("补[学课][^，。]{0,2}[逾超过]了?期")
+_ASKS_WHO = phrase("谁|哪些|哪几|有没有|名单")
+_NEITHER = phrase("没请假[也又还]?没(?:签到|[来到])的?(?:有|是)")
+_THIS_WEEKS_LEAVE = phrase("[这本]个?(?:周|星期)都?有?谁请假")
+LONGEST = 30
+
+
+def those_who(text: str, read: Understanding, whole: Callable[[str], Said]) -> Understanding | None:
+    """None where the words are none of these, or have been read so already."""
+    if len(text) > LONGEST or len(read.readings) != 1:
+        return None
+    duty = next((code for code, words in _DUTIES.items() if words.search(text)), None)
+    if duty not in (None, "pledge") and _URGED.fullmatch(text):
+        said = whole(text)
+        is_plain = (
+            said.speaker.offices
+            and not said.speaker.roles
+            and not said.known()
+            and said.branch_name(default=False) is None
+        )
+        return Understanding((Reading(Intent.NOTIFY, {"what": duty}),)) if is_plain else None
+    first = read.readings[0]
+    mistaken = first.intent in WRITES or first.intent in (Intent.OTHER, Intent.QUERY_ITEMS)
+    if first.intent is Intent.QUERY_MISSING and duty in ("make_up", "pledge") and asks_who_has(text):
+        return Understanding((Reading(first.intent, {**first.slots, "duty": duty}),))
+    mistaken = mistaken and duty != "dues"
+    of_a_duty = (
+        duty and mistaken and (asks_who_has(text) or (_TOO_LATE.search(text) and _ASKS_WHO.search(text)))
+    )
+    of_leave = _THIS_WEEKS_LEAVE.search(text)
+    if not (of_a_duty or of_leave or _WHO_IS_THERE.fullmatch(text) or _NEITHER.match(text)):
+        return None
+    said = whole(text).aside()
+    if of_a_duty and _SPEAKS_OF_HIMSELF.search(text):
+        return None
+    return Understanding(
+        (
+            reading(
+                Intent.QUERY_MISSING,
+                branch=said.branch_name(),
+                duty="leave" if of_leave else duty,
+                group=said.group(),
+                period=said.span(Tense.FUTURE) if of_leave else None,
+            ),
+        )
+    )
+
+
+_SPEAKS_OF_HIMSELF = phrase("我(?![们组])|[，。].")
