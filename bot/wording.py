@@ -84,8 +84,13 @@ def day_of_week(value: date) -> str:
     return f"{day(value)}（{weekday(value)}）"
 
 
+HALF_A_YEAR = 182
+
+
 def days(first: date, last: date) -> str:
-    """11月23日至11月30日; of one day 11月27日（周五）"""
+    """11月23日至11月30日; of one day 11月27日（周五）; with the years where it would not be clear without them."""
+    if first.year != last.year and (last - first).days > HALF_A_YEAR:
+        return f"{first.year}年{day(first)}至{last.year}年{day(last)}"
     return day_of_week(first) if first == last else f"{day(first)}至{day(last)}"
 
 

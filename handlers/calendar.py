@@ -39,7 +39,8 @@ def calendar(message: Message, work: Work) -> Reply:
     group = message.slots.get("group")
     held = [one for one in agenda if event in (None, one.event) and (not group or one.group in (None, group))]
     if period_of(message) is None and _OF_THE_NEXT & set(message.slots.get("details", ())):
-        held = held[:1]  # 几点？哪个会议室？ is of the next one
+        his = [one for one in held if one.group in (None, message.sender.group)]
+        held = (his or held)[:1]  # 几点？哪个会议室？ is of the next one
     lines = [f"{wording.line_of(meeting)}{_to_read(message, work, meeting)}" for meeting in held]
     if event is not None and held and held[-1].held_on < message.today < last:
         lines.append(f"以上已经过去，下一次{EVENT_NAMES[event]}还没有安排。")

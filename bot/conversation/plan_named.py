@@ -11,18 +11,29 @@ from bot.domain import permissions
 from bot.domain.activity import Activity, State
 from bot.language.context.which_plan import (
     Replanned,
+    each_change,
+    is_of_one_held,
     may_change_one,
     replanned,
+    tells_them_too,
     what_he_has_not_said,
     what_is_new,
 )
 from bot.language.intents import Asked, Choice, Intent, Reading, Sure, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.said import MOST_CHOICES, Said, reading
+from bot.language.slots.telling import with_notice
 from bot.store.work import Work
 
 _CHANGES = frozenset({Intent.MOVE_MEETING, Intent.CANCEL_MEETING})
-_TAKEN_FOR = _CHANGES | {Intent.AMEND, Intent.OTHER, Intent.PLAN_MEETING, Intent.LOG_MEETING, Intent.REVOKE}
+_TAKEN_FOR = _CHANGES | {
+    Intent.EXTEND_ITEM,
+    Intent.AMEND,
+    Intent.OTHER,
+    Intent.PLAN_MEETING,
+    Intent.LOG_MEETING,
+    Intent.REVOKE,
+}
 
 
 def of_a_planned_one(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
@@ -30,9 +41,13 @@ def of_a_planned_one(message: Message, alone: Understanding, said: Said, work: W
     is_clear = alone.asked is None and alone.sure is Sure.QUITE
     if not message.sender.offices or not may_change_one(message.text) or said.asks:
         return None
-    if is_clear and not {one.intent for one in alone.readings} <= _TAKEN_FOR:
+    taken_for = _TAKEN_FOR | ({Intent.NOTIFY} if tells_them_too(said) else set())
+    if is_clear and not {one.intent for one in alone.readings} <= taken_for:
         return None
-    found = replanned(said, _coming(message, work))
+    coming = _coming(message, work)
+    if len(clauses := each_change(said)) > 1:
+        return _of_each(alone, clauses, coming)
+    found = replanned(said, coming)
     if found is None or _has_just_logged_one(message, found, work):
         return None
     new = said.part(found.new)
@@ -49,7 +64,37 @@ def of_a_planned_one(message: Message, alone: Understanding, said: Said, work: W
             for one, now in zip(found.meant[:MOST_CHOICES], each, strict=False)
         )
         return Understanding((Reading(each[0].intent),), Asked("请问是哪一个？", tuple(choices)))
-    return Understanding(tuple(each), asked)
+    return Understanding(tuple(with_notice(each, message.text)), asked)
+
+
+def _of_each(
+    alone: Understanding, clauses: Sequence[Said], coming: Sequence[Activity]
+) -> Understanding | None:
+    """Only where every one of them is plain."""
+    each: list[Reading] = []
+    for clause in clauses:
+        found = replanned(clause, coming)
+        if found is None or found.is_open:
+            return None
+        new = what_is_new(clause.part(found.new), found.meant[0])
+        if not found.calls_off and (not new or None in new.values()):
+            return None
+        each += [_changed(clause, found, one) for one in found.meant]
+    return None if alone.asked is None and _is_as_read(alone.readings, each) else Understanding(tuple(each))
+
+
+def of_a_held_one(message: Message, alone: Understanding, _said: Said, _work: Work) -> Understanding | None:
+    """What has been is put right, and no plan is moved for it; unless it is to take place on a day to come."""
+    moved = [one for one in alone.readings if one.intent is Intent.MOVE_MEETING]
+    if len(alone.readings) != 1 or not moved or not is_of_one_held(message.text):
+        return None
+    if str(message.today) <= moved[0].slots.get("to", "") <= str(message.today + plans.COMING):
+        return None
+    right = message.reader.read(f"更正：{message.text}", message.sender, message.at)
+    if [one.intent for one in right.readings] == [Intent.AMEND]:
+        return right
+    kept = {name: moved[0].slots.get(name) for name in ("event", "date", "place", "time")}
+    return Understanding((reading(Intent.AMEND, **kept),))
 
 
 def _coming(message: Message, work: Work) -> list[Activity]:

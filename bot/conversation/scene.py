@@ -33,7 +33,7 @@ from bot.conversation.made_up import which_were_made_up
 from bot.conversation.outcomes import of_a_record
 from bot.conversation.own_leave import SOON
 from bot.conversation.own_record import last_own
-from bot.conversation.plan_named import as_it_was_planned, of_a_planned_one
+from bot.conversation.plan_named import as_it_was_planned, of_a_held_one, of_a_planned_one
 from bot.conversation.push_answered import of_the_push
 from bot.conversation.put_otherwise import put_otherwise
 from bot.conversation.quoting import before_guessing
@@ -152,6 +152,7 @@ _TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     as_it_was_planned,
     of_what_was_confirmed,
     of_a_planned_one,
+    of_a_held_one,
     last_step.put_right,
     leave_ruled.ruled,
     leave_ruled.why_away,

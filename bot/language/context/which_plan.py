@@ -12,6 +12,7 @@ from bot.domain.activity import Activity, Event
 from bot.language.context.referring import is_at_that_time
 from bot.language.intents import Asked, Values
 from bot.language.marking.days import LAST, Day, Tense
+from bot.language.marking.items import as_days
 from bot.language.marking.marks import DAY, EVENT, LENGTH, NAME, NUMBER, PART, PERIOD, TIME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
@@ -23,12 +24,18 @@ LONGEST, AFTER_LUNCH, NOON = 40, "14:00", "12:00"
 AT_ITS_END, MOST = timedelta(days=7), 5
 _CALLS_OFF = "取消|不[开上学搞办]了|暂停|停[一了]"
 _MOVES = "改[到在去回]|[挪换调推][到至在去]|推迟|提[前早]|往[前后][提推挪]|顺延|延[期后]"
-_MAY_BE = phrase(f"{_CALLS_OFF}|{_MOVES}|[改换]")
+_MAY_BE = phrase(f"{_CALLS_OFF}|{_MOVES}|[改换]|不[在去].{{2,8}}[，, ][在到去]")
 _VERB = phrase(f"(?P<off>{_CALLS_OFF})|(?P<ahead>{_MOVES})|(?<![不整修更批])[改换](?!届)[成为]?")
 _OF_A_RECORD = phrase(
-    "登记|记录|[记写登报弄]错|[实应]到|上[次回]|[开上]的是|请假|假|问题|整改|通知|提醒|主题(?!党日)|议题|主[讲持]"
+    "登记|记录|[记写登报弄]错|[实应]到|上[次回周]|上个?月|[昨前]天|已经开|开过|才开|后来|[开上]的是|请假|假|问题|整改|通知|提醒|主题(?!党日)|议题|主[讲持]"
 )
 _STAYS = phrase("[，。 ][^，。 ]*照[常旧][^，。 ]*")
+_TELL_THEM = phrase(
+    f"(?:^|[，。 ])(?:请|帮我|麻烦)?(?:通知一?下?大家一?下?|[跟和给]大家[说讲](?:一|{NUMBER})?[声下])[吧啊]?(?:[，。 ]|$)"
+)
+_OFF_AND_MOVED = phrase(f"(?:{_CALLS_OFF})了?[，。 ](?=[改挪推换][到至]?(?:{DAY}|{PART}|{TIME}))")
+_ELSEWHERE = phrase("(?:不[在去][^，。 ]{2,8}|换个?地方)[，。 ](?:改?[在到去])")
+_BUT = phrase(f"除了({EVENT})以?外?[，。 ]?")
 _A_MEETING = phrase(f"{EVENT}|会(?![儿上后]|议室)|活动")
 _ALL = phrase(f"都|全部?|(?<!第){NUMBER}[个场次]|几个|剩下")
 _OURS = phrase("我们组|咱们?组")
@@ -56,7 +63,11 @@ def may_change_one(text: str) -> bool:
 
 def replanned(said: Said, coming: Sequence[Activity]) -> Replanned | None:
     """None where the words are of none of these, or of two changes."""
-    said = said.part(_STAYS.sub("", said.text))
+    said = as_days(said.part(_in_plain_words(said.text)))
+    spared = _BUT.search(said.text)
+    if spared is not None:
+        coming = [one for one in coming if not _fits(said.part(spared[1]), one)]
+        said = said.part(said.text.replace(spared[0], ""))
     verb = _VERB.search(said.text)
     if verb is None or _OF_A_RECORD.search(said.words) or re.search(EVENT, said.text[verb.end() :]):
         return None
@@ -75,6 +86,31 @@ def replanned(said: Said, coming: Sequence[Activity]) -> Replanned | None:
     return Replanned(
         tuple(fits if of_all or is_open else fits[:1]), is_open, bool(verb["off"]), said.text[verb.start() :]
     )
+
+
+def _in_plain_words(text: str) -> str:
+    """Without what stays and whom to tell; 不开了，改到周三 moves it, and so does 不在三楼了，去五楼."""
+    text = _TELL_THEM.sub("", _STAYS.sub("", text))
+    return _ELSEWHERE.sub("改在", _OFF_AND_MOVED.sub("", text))
+
+
+def each_change(said: Said) -> list[Said]:
+    """支委会改10点，党员大会改4点: clause by clause, where each has a meeting and a verb of its own."""
+    clauses = [one for one in re.split("[，。； ]", _in_plain_words(said.text)) if one]
+    are_whole = all(re.search(EVENT, one) and _VERB.search(one) for one in clauses)
+    return [said.part(one) for one in clauses] if len(clauses) > 1 and are_whole else [said]
+
+
+_HAS_BEEN = phrase("(?:上[次回周]|上个?月|[昨前]天|已经开过)[^，。没未原本]*[改换]")
+
+
+def is_of_one_held(text: str) -> bool:
+    """上个月的党员大会地点改为报告厅"""
+    return _HAS_BEEN.match(text) is not None
+
+
+def tells_them_too(said: Said) -> bool:
+    return _TELL_THEM.search(said.text) is not None
 
 
 def _fits(called: Said, one: Activity) -> bool:
@@ -130,7 +166,7 @@ def what_is_new(new: Said, one: Activity) -> Values:
     room = _NEW_PLACE.search(_VERB.sub("", new.text)) or _ROOM_BEHIND.search(new.text)
     where = place(new.part(re.sub(f"^[改换挪调][成为到在去至]?(?!{LENGTH})", "在", new.text)))
     where = where if where and (_A_PLACE.search(where) or new.words.startswith(("改去", "改在"))) else None
-    where = where or (new.plain(room["where"]) if room else "")
+    where = re.sub("^改[在到去]", "", where or "") or (new.plain(room["where"]) if room else "")
     return told | ({"place": where} if where else {})
 
 
