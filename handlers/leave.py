@@ -306,8 +306,10 @@ def _which(requests: list[Request], verdict: str) -> Question:
         for label, one in zip(whole[:MOST_CHOICES], requests, strict=False)
     }
     choices = [Choice(label, slots) for label, slots in each.items()]
-    if len(set(names)) > 1:
-        choices.insert(0, Choice("全部", sentence=f"{verdict}全部请假"))
+    days = {one.leave.start for one in requests}
+    if len(set(names)) > 1:  # all of those that are offered, where he has named their day
+        of_that_day = f"{wording.day(min(days))}的" if len(days) == 1 else ""
+        choices.insert(0, Choice("全部", sentence=f"{verdict}{of_that_day}全部请假"))
     return Question(
         f"有{len(requests)}条请假等您批准（{wording.listed(whole)}），请问{verdict}哪一条？", tuple(choices)
     )

@@ -25,6 +25,7 @@ from bot.language.context.verdicts import Verdict, gives_time, until
 from bot.language.intents import WRITES, Intent, PartSaid, Reading, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
+from bot.language.marking.marks import BRANCH
 from bot.language.marking.mood import forwarded
 from bot.language.marking.said import Said, reading
 from bot.store.work import Work
@@ -64,7 +65,11 @@ def _parts(
     message: Message, things: Sequence[Thing], as_usual: Callable[[], Sequence[Understanding]]
 ) -> tuple[PartSaid, ...]:
     said = message.reader.marked(message.text, message.sender, message.at)
-    if (others := _all_but(said, things)) is not None:
+    if said.says(Cue.WITHIN_ONE_BRANCH) and len(set(said.values(BRANCH))) == 1:
+        things = [one for one in things if one.branch == said.first(BRANCH)] or things
+    turned = stretches.but_first(said)
+    but_first = message.reader.marked(turned, message.sender, message.at) if turned else said
+    if (others := _all_but(but_first, things)) is not None:
         return (PartSaid(said.words, Understanding(tuple(map(shown_first, others)))),)
     branches = naming.loosely(said, message.roster) if message.sender.roles else []
     pieces = stretches.pieces(said.words, [*naming.things_in(said, things), *branches])

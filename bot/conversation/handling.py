@@ -24,6 +24,7 @@ from bot.conversation.joining import joined
 from bot.conversation.problem_named import by_the_list
 from bot.conversation.router import Message, Proposal, Question, Route
 from bot.conversation.scene import in_scene
+from bot.conversation.selected import of_those_selected
 from bot.conversation.this_one import and_another
 from bot.conversation.undone import left_undone
 from bot.domain.refusal import NotOpenHere, Refusal
@@ -53,7 +54,10 @@ def own_matter(
 ) -> Reply:
     """What is said for its own sake: asked about where something is missing, else given to its handlers."""
     parts = (
-        handed_out(message, work) or and_another(message, work) or each_matter(message, understanding, work)
+        of_those_selected(message, work)
+        or handed_out(message, work)
+        or and_another(message, work)
+        or each_matter(message, understanding, work)
     )
     if not parts and (step := by_the_list(message, understanding, work)):
         parts = (step,)
@@ -151,6 +155,8 @@ def _each(message: Message, readings: Sequence[Reading], *, confirmed: bool = Fa
 
 def _all_of(message: Message, matters: Sequence[Message], work: Work) -> Reply:
     """One thing at most waits [talk 20]: the card; without one the first question. What does not is said."""
+    if whose := last_look.granted_and_refused(matters):
+        return Reply(f"没有办：没听明白{whose}的假批还是不批。请回复“批准{whose}请假”或“不同意{whose}请假”。")
     answers = [
         (one, _handled(one, work) if len(matters) == 1 else _among_others(one, work)) for one in matters
     ]

@@ -11,6 +11,7 @@ from bot.domain import permissions
 from bot.domain.activity import Activity, State
 from bot.language.cards.card_matters import gives_topic, moves, who_is_to_lecture
 from bot.language.cards.new_values import new_time
+from bot.language.context.which_plan import is_of_one_held
 from bot.language.intents import Intent, Reading, Slots, Sure, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
@@ -30,7 +31,7 @@ _OF_A_PLAN, _WHICH = {"time", "place", "topic", "lecturer"}, {"event", "date", "
 def of_a_plan(message: Message, understanding: Understanding, said: Said, work: Work) -> Understanding | None:
     """Another day, hour, place or topic for it, or its notice; None where no planned meeting is meant."""
     reading = understanding.readings[0]
-    if said.puts_a_question:
+    if said.puts_a_question or is_of_one_held(message.text):
         return None
     unclear = understanding.asked is not None or understanding.sure is Sure.HARDLY
     if (unclear or reading.intent in _MAY_BE) and (lecturer := who_is_to_lecture(said)):

@@ -1,5 +1,7 @@
 """What would be written without a card is held against its words once more [decision 51] [decision 53]."""
 
+from collections.abc import Sequence
+
 from bot import wording
 from bot.conversation.completing import INSTEAD
 from bot.conversation.leave_again import REPLACES
@@ -7,6 +9,7 @@ from bot.conversation.router import Message
 from bot.conversation.which_problem import people_named
 from bot.language.choice.offering import CARDS
 from bot.language.context import among_many, plain_deed, plain_word
+from bot.language.context.some_problems import is_left_out
 from bot.language.context.wavering import LOOKED_AT, Wavers, framed, wavers
 from bot.language.intents import WRITES, Intent, Reading
 from bot.language.marking.said import Said
@@ -14,6 +17,7 @@ from bot.language.text.normalise import clean
 
 LEFT_AS_IT_IS = {
     Wavers.NOT_WANTED: "好的，没有办，还是原来那样。",
+    Wavers.UNCLEAR: "没有办：没听明白是哪几条。请直接说编号，如“1号、2号……”。",
     Wavers.NOT_DONE: wording.NOT_DONE_YET,
     Wavers.NOT_YET: "好的，先不办，它还在待办里。定下来再告诉我。",
 }
@@ -30,6 +34,8 @@ def doubt(message: Message) -> Wavers | None:
     if message.address.chat and _may_be_to_others(message):
         return Wavers.UNSURE
     words = clean(message.text)
+    if is_left_out(words, message.slots.get("item")):
+        return Wavers.UNCLEAR
     found = framed(words, message.intent)
     if found is not None:
         return found if message.alone else Wavers.UNSURE
@@ -39,6 +45,21 @@ def doubt(message: Message) -> Wavers | None:
     said = message.reader.marked(message.text, message.sender, message.at)
     found = wavers(said, message.reading) if message.intent in LOOKED_AT else None
     return found or (None if _is_plain(message, said) else Wavers.UNSURE)
+
+
+def granted_and_refused(matters: Sequence[Message]) -> str:
+    """Whose leave one message would both grant and refuse; empty where nobody's."""
+    granted, refused = (
+        [(one.slots.get("name"), one.slots.get("date")) for one in matters if one.intent is verdict]
+        for verdict in (Intent.APPROVE, Intent.REFUSE)
+    )
+    both = [
+        name
+        for name, day in granted
+        for other, on in refused
+        if name == other and name not in (None, "all") and (day == on or None in (day, on))
+    ]
+    return str(both[-1]) if both else ""
 
 
 def _may_be_to_others(message: Message) -> bool:

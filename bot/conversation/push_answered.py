@@ -140,11 +140,13 @@ def _one(intent: Intent, **slots: object) -> Understanding:
 def _to_a_request(it: Answering) -> Understanding | None:
     waiting = leave_requests.undecided(it.work, it.message.sender, it.message.today)
     asking = [one for one in waiting if one.person.name in it.pushed]
-    meant = [one for one in asking if one.person in it.said.known()] or asking
+    meant = [one for one in waiting if one.person in it.said.known()] if it.said.known() else asking
+    if len(meant) < len(waiting) and not it.said.known() and it.said.says(Cue.ALL_OF_THEM):
+        return None
     names = list(dict.fromkeys(one.person.name for one in meant))
     if not meant or it.said.event() is not None:
         return None
-    if it.stance is Stance.AGREES:
+    if it.stance is Stance.AGREES and len(it.said.known()) < 2 and not it.said.names_a_day():
         each = (
             reading(Intent.APPROVE, what="leave", name=one.person.name, date=one.leave.start) for one in meant
         )

@@ -150,9 +150,9 @@ def _however_read(way: Callable[[Message, Said, Work], Understanding | None]) ->
 
 _TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     as_it_was_planned,
+    of_a_held_one,
     of_what_was_confirmed,
     of_a_planned_one,
-    of_a_held_one,
     last_step.put_right,
     leave_ruled.ruled,
     leave_ruled.why_away,

@@ -184,7 +184,7 @@ def _not_signed_in(said: Said, card: Reading) -> Values:
 # ---------------------------------------------------------------------- words for others
 
 _ONLY_TO = phrase(
-    f"{_WELL}[只就光](?:发给?|通知|告诉)(?:(?P<committee>支委们?|委员们?)|(?P<leaders>党?小?组长们?)|(?P<group>[^，。]{{1,5}}组)){_END}"
+    f"{_WELL}[只就光]?(?:发给?|通知到?|告诉)(?:(?P<committee>支委们?|委员们?)|(?P<leaders>党?小?组长们?)|(?P<group>[^，。]{{1,5}}组)){_END}"
 )
 _TO_A_POST = phrase(
     f"{_WELL}(?:改?发给(?:各支部的?)?(?:..委员|党务干部)|(?:..委员|党务干部)也(?:通知|发)(?:一下)?){_END}"

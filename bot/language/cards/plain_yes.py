@@ -66,7 +66,7 @@ def is_a_plain_yes(said: Said, waiting: Waiting) -> bool:
     clauses, deed = _CLAUSE.findall(said.text), waiting.readings[0].intent
     if _is_against_it(said, deed) or (deed in _GRANTS and not _is_on_the_card(said, waiting)):
         return False
-    if _A_ROOM.fullmatch(said.words):
+    if _A_ROOM.fullmatch(said.words) or _is_the_deed_otherwise(said, waiting):
         return False
     firm = [at for at, one in enumerate(clauses) if _is_firm(said.marks.plain(one), deed)]
     if firm:
@@ -78,6 +78,24 @@ def is_a_plain_yes(said: Said, waiting: Waiting) -> bool:
         return False
     soft = _BEGINS_SOFTLY.match(said.text)
     return soft is None or _says_no_more(said.part(said.text[soft.end() :]), waiting)
+
+
+_DEED_AND_MORE = phrase(
+    f"(?:那?就|那)?(?P<when>(?:{DAY}|{PERIOD}|{PART}|(?:元旦|春节|[年节])后)*)再?(?:{_DEED}|提醒|[开改补扣])(?P<how>[^，。]{{0,8}}?)(?:吧|就行|就可以|就好)了?。?"
+)
+_NEARLY = phrase("(?:快|基本上?|应该|大概|好像)[^，。]{0,2}齐[了吧。]*|[^，。]*，不用(?:下达|发|通知)[了。]*")
+
+
+def _is_the_deed_otherwise(said: Said, waiting: Waiting) -> bool:
+    """发给支委就行, 定在上午吧, 下周发吧: the card's own verb, with something that the card does not say."""
+    found = _DEED_AND_MORE.fullmatch(said.text)
+    if found is None or _IS_RIGHT.search(said.words):
+        return _NEARLY.fullmatch(said.words) is not None
+    when, how = said.part(found["when"]), said.part(found["how"])
+    is_later = bool(when.text) and when.marks.plain(when.text) not in ("今天", "现在")
+    is_an_order = _ORDERS.get(waiting.readings[0].intent, _ORDERS[None]).fullmatch(said.words.strip("。"))
+    names_a_stranger = re.search(NAME, how.text) is not None and not how.known()
+    return is_later or names_a_stranger or not (is_an_order or _says_no_more(how, waiting))
 
 
 _A_ROOM = phrase("(?!666|111)[1-9][0-9]{2,3}")

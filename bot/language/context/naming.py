@@ -146,7 +146,10 @@ def _called(person: Person) -> list[str]:
     name = person.name
     surname = name[: 2 if len(name) > 3 else 1]
     short = [name[-2:]] * (len(name) > 2) + [surname] * (len(surname) > 1)
-    return [name, *short, f"老{surname}", f"小{surname}", f"{surname}书记"]
+    titled = [f"{surname}书记"] * bool(
+        person.roles or person.offices & {Office.SECRETARY, Office.DEPUTY_SECRETARY}
+    )
+    return [name, *short, f"老{surname}", f"小{surname}", *titled]
 
 
 def _by_words(words: str, things: Sequence[Thing]) -> Iterator[Naming]:

@@ -8,6 +8,7 @@ from itertools import pairwise
 
 from bot.language.context.naming import Naming, Sort, Thing
 from bot.language.context.verdicts import Verdict, gives_time, verdict
+from bot.language.marking.marks import NAME
 from bot.language.marking.numbers import small
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
@@ -181,6 +182,17 @@ _IS_GRANTED = phrase("[批准]|同意")
 _ALL_BUT = phrase(
     "(?:除[了掉去开]?[^，。 ]+?|[^，。 ]+?[以之除]外的?)[， ]?(?:(?:其[他它余]|别|剩[下余])的?[都全]?|[都全])部?(?P<ruled>[^，。 ]{1,6})。?"
 )
+
+
+_BUT_BEHIND = phrase(
+    f"(?P<ruled>(?:都|全部)[^，。 ]{{1,4}})[， ]就?(?P<who>{NAME})的?(?:除外|再说|先放.?放|先不.{{1,2}}|不行)[了吧。]*"
+)
+
+
+def but_first(said: Said) -> str:
+    """都同意，张明除外 is 除了张明都同意; empty for anything else."""
+    found = _BUT_BEHIND.fullmatch(said.text)
+    return said.marks.plain(f"除了{found['who']}{found['ruled']}") if found else ""
 
 
 def all_but(words: str, names: Sequence[Naming], things: Sequence[Thing]) -> tuple[list[Thing], str] | None:

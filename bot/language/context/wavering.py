@@ -7,6 +7,7 @@ import re
 from enum import Enum, auto
 
 from bot.language.choice.still_to_do import is_still_ahead
+from bot.language.context.stretches import but_first
 from bot.language.intents import Intent, Reading
 from bot.language.marking import mood
 from bot.language.marking.marks import BRANCH, DAY, ITEM, NAME, NUMBER
@@ -19,6 +20,7 @@ class Wavers(Enum):
     NOT_WANTED = auto()
     NOT_YET = auto()
     NOT_DONE = auto()
+    UNCLEAR = auto()
 
 
 _NO = "不(?:同意|批|准|予|给|行|得|让|可以|能|合格|通?过|成立)|别批|驳|退|打回|重[新做交报弄改]"
@@ -68,16 +70,37 @@ def framed(words: str, intent: Intent) -> Wavers | None:
         return Wavers.NOT_WANTED
     if _TAKEN_BACK.search(words) or _NEVER_SAID.fullmatch(words):
         return Wavers.NOT_WANTED
-    return Wavers.UNSURE if _NOT_QUITE.fullmatch(words) else None
+    of_some = intent in _OF_OUR_PROBLEMS and _ONLY_SOME.search(words)
+    return Wavers.UNSURE if of_some or _NOT_QUITE.fullmatch(words) else None
+
+
+_OF_OUR_PROBLEMS = frozenset(
+    {Intent.ACKNOWLEDGE_ITEM, Intent.PLAN_ITEM, Intent.SUBMIT_ITEM, Intent.EXTEND_ITEM, Intent.OBJECT_ITEM}
+)
+_ONLY_SOME = phrase(
+    "(?:^|[，。 ])除|号[以除]外|就差|号也?快了|[前后][两三][条个](?!月)|不签(?![字名])|签收[两三一第]|号.*延[到至].*号.*号.*延[到至]"
+)
+"""Which of them is meant is easily mistaken."""
 
 
 _TO_BE_HANDED_IN_LATER = phrase("(?:[明后改]天|(?:周|星期|礼拜).?|月底|回头|过两天|晚点)(?:再|一?起)[报交]")
 _NOT_NOW = phrase(
+    "(?:不用|不急着|很难|不好|不能(?=都)|不是很|暂缓|本来想)都?(?:批|同意)|(?:批|同意)[^，。]{0,6}(?:不可能|不太?合适)|只能(?:批|同意).个|批不批都|"
     f"(?:批|同意)不了|不好批|没法批|(?:让|请|找|叫|等){NAME}?(?:同志|.?书记|.?组长|.?庭长|.?院长)?(?<![让请找叫等])[来去]?(?:批|销号|验收|定)|(?:{NAME}|书记)[来去]?批(?:一|{NUMBER})下"
     "|[了完到齐][^，。]{0,2}再(?:给[他她]们?)?(?:通?过|批|销|同意)|(?:去|来)(?:现场|实地|[他她]们那儿?)?(?:看|验收?|核)(?:看|一下)?吧?$|还[得要]再?去?[^，。]{0,2}看"
     "|[补加签换交][^，。]{1,8}[就才](?:可以|能|给|算)|没(?:有)?(?:看|见|收|找)[到见着]"
 )
 """It is for somebody else to decide, or for himself once he has seen it."""
+
+
+_ON_LEAVE = (Intent.APPROVE, Intent.REFUSE)
+_AS_ANOTHER_HAS = phrase(
+    f"^(?:{NAME}的请?假{NAME}(?:已经)?(?:同意|批)了|{NAME}(?:同意|批准)了?{NAME}(?:请|的)假了?)。?$"
+)
+"""老周同意李娜请假: the word is somebody else's, and his own leave is not spoken of."""
+_MAY_BE_OTHERWISE = phrase(
+    "前提|条件是|点头|争取|玩笑|书记说|[， ][他她](?:自己)?说|[让叫][他她]来|可以来|不[行批同准][^。]*[， ]批了吧?。?$"
+)
 
 
 def wavers(said: Said, one: Reading) -> Wavers | None:
@@ -91,9 +114,14 @@ def wavers(said: Said, one: Reading) -> Wavers | None:
     if one.intent is Intent.SUBMIT_ITEM and _TO_BE_HANDED_IN_LATER.search(said.words):
         return Wavers.UNSURE
     grants = one.intent in (Intent.APPROVE, Intent.VERIFY_ITEM)
-    if grants and said.has(_NOT_NOW) and all(_NOT_NOW.search(each) for each in holding):
-        return Wavers.NOT_YET
     its_own = [each for each in clauses if _names(said.plain(each), one)]
+    deciding = [each for each in holding if each in its_own] or holding
+    if grants and said.has(_NOT_NOW) and all(_NOT_NOW.search(each) for each in deciding):
+        return Wavers.NOT_YET
+    if one.intent in _ON_LEAVE and said.has(_AS_ANOTHER_HAS):
+        return Wavers.NOT_YET
+    if one.intent in _ON_LEAVE and "item" not in one.slots and said.has(_MAY_BE_OTHERWISE):
+        return Wavers.UNSURE
     is_put_off = bool(its_own) and all(_PUT_OFF.search(each) and each not in holding for each in its_own)
     in_doubt = bool(holding) and all(_HEDGED.search(each) or _asks(each, one) for each in holding)
     is_apart = bool(its_own) and set(its_own).isdisjoint(holding) and before_the_name(said) is not None
@@ -111,7 +139,7 @@ _A_NUMBER = phrase(r"(?<![\d月])[\d一二三四五六七八九十]{1,3}号")
 
 def before_the_name(said: Said) -> tuple[str, str] | None:
     """可以，销号。5号还没看: the words that decide and name nothing; and those that begin with a name and say more of it."""
-    for pause in _NAMED_NEXT.finditer(said.text):
+    for pause in () if but_first(said) else _NAMED_NEXT.finditer(said.text):
         head = said.part(said.text[: pause.start()])
         if _A_NAME.search(_WHO_TAKES_IT.sub("", head.text)) or _A_NUMBER.search(head.words):
             return None

@@ -32,7 +32,7 @@ _SOME_HAD_ASKED = phrase(
     f"{_BEGINS}(?:未到(?:人员)?({_NAMES})|({_NAMES})没[来到])，(?:其中|只有)({_NAMES})已?请(?:[了过]假|假了?){_ENDS}"
 )
 _ONE_AND_THE_OTHER = phrase(
-    f"({NAME})[和跟、]({NAME})，?(?:一|{NUMBER})个({away.REASON})，?(?:一|{NUMBER})个({away.REASON})"
+    f"({NAME})[和跟、]({NAME})，?(?:一|{NUMBER})个(?P<his>生?{away.REASON})，?(?:一|{NUMBER})个(?P<hers>生?{away.REASON})"
 )
 _EACH_FOR_HIS = phrase(f"({_NAMES})分别因({away.REASON}(?:、[^，。、]{{2,3}})+?)请假")
 _ELECTED = phrase(f"{NAME}得{NUMBER}票当选|(?<=票同意)推荐{NAME}|(?<=票)当选{NAME}")
@@ -64,7 +64,7 @@ def plainly_told(said: Said) -> Said:
         (_GUEST_OF_A_GROUP, lambda found: f"列席{so_many(found[1])}人"),
         (_OF_ANOTHER_BRANCH, ""),
         (_SOME_HAD_ASKED, lambda found: _each_as_he_was(said, found)),
-        (_ONE_AND_THE_OTHER, r"\1\3，\2\4"),
+        (_ONE_AND_THE_OTHER, r"\1\g<his>，\2\g<hers>"),
         (_EACH_FOR_HIS, _each_with_his_reason),
         (_ELECTED, ""),
         (_ONLY_THESE, lambda found: f"实到{so_many(found[1] or found[2] or found[3])}人"),
