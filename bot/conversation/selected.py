@@ -5,7 +5,7 @@ from bot.conversation.for_others import shown_first
 from bot.conversation.router import Message
 from bot.conversation.which_problem import FRESH, Fits, ours
 from bot.domain.case import Case, Stage
-from bot.language.context.some_problems import Selection, selection
+from bot.language.context.some_problems import Picked, selection
 from bot.language.intents import Intent, PartSaid, Reading, Understanding
 from bot.language.text.normalise import clean
 from bot.store.work import Work
@@ -32,7 +32,7 @@ def of_those_selected(message: Message, work: Work) -> tuple[PartSaid, ...]:
     )
 
 
-def _read(message: Message, picked: Selection, number: str) -> Reading | None:
+def _read(message: Message, picked: Picked, number: str) -> Reading | None:
     found = message.reader.closely(picked.for_one(number), message.sender, message.at)
     first, *others = found.readings
     is_a_step = first.intent in _STEPS and str(first.slots.get("item")) == number
@@ -56,7 +56,7 @@ def _fits(message: Message, step: Reading) -> Fits:
     return ours(message) if step.intent in _OF_OURS else lambda case: case.open
 
 
-def _before_him(message: Message, work: Work, picked: Selection, fits: Fits) -> list[Case]:
+def _before_him(message: Message, work: Work, picked: Picked, fits: Fits) -> list[Case]:
     """Of the branch that is named; else of the list that he has just seen, in its order; else of one branch alone."""
     branch = message.reader.marked(message.text, message.sender, message.at).branch_name(default=False)
     cases = [one for one in problems.visible(work, message.sender) if fits(one)]

@@ -4,6 +4,7 @@ from dataclasses import dataclass
 from datetime import date
 
 from bot.domain.people import COMMITTEE_OFFICES, Person
+from bot.language.exactly.those_who import asks_who_has
 from bot.language.marking.days import Tense
 from bot.language.marking.items import as_days
 from bot.language.marking.marks import DAY
@@ -11,12 +12,6 @@ from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
 _COMMITTEE = phrase("支委(?![会扩])")
-_NOT_YET = phrase("[没未欠差缺]|[逾超过]了?期|不[够满到]|[了齐完][吗么没]")
-_WHO = "谁|哪些人?|哪几[个位]|几个人?|多少人|名单"
-_DEED = "补|签|[到来交写谈评做满]|参加"
-_HAVE_DONE = phrase(
-    f"(?:{_WHO})都?(?:已经?)?(?:{_DEED})[^，。]{{0,3}}[了过]|已经?[^，。]{{0,4}}(?:{_DEED}).*(?:{_WHO})|(?:[到来]了|完成的)(?:{_WHO})"
-)
 _BY_THEN = phrase(f"{DAY}(?:[之以]?前|到期|截止)")
 
 
@@ -52,8 +47,3 @@ def circle_of(said: Said) -> Circle:
 
 _TWO_GROUPS = phrase("组.*组(?![长织])|[各两俩]个?小?组|[一二三1-3][、和]?[二三2-3]小?组|别的|其他|除了")
 _FRIDAY = 5
-
-
-def asks_who_has(words: str) -> bool:
-    """谁已经补了: and not who has not."""
-    return _HAVE_DONE.search(words) is not None and not _NOT_YET.search(words)

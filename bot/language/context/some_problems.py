@@ -30,7 +30,7 @@ _MAY_BE = phrase(
 
 
 @dataclass(frozen=True, slots=True)
-class Selection:
+class Picked:
     """What stands `before` and `behind` the words that `select`; `but` where those are the ones that are left out."""
 
     before: str
@@ -64,15 +64,15 @@ class Selection:
         return [one for one in numbers if (one in named) != self.but]
 
 
-def selection(words: str) -> Selection | None:
+def selection(words: str) -> Picked | None:
     """None where no problems are picked out in one of these ways."""
     if len(words) > LONGEST or not _MAY_BE.search(words):
         return None
     if (behind := _BUT_BEHIND.search(words)) and (all_of := _ALL.search(words, 0, behind.start())):
-        return Selection(words[: all_of.start()], words[all_of.end() : behind.start()], behind, but=True)
+        return Picked(words[: all_of.start()], words[all_of.end() : behind.start()], behind, but=True)
     for pattern in (*_BUT, _FROM_TO, _BY_PLACE, _BY_ITS_MATTER):
         if found := pattern.search(words):
-            return Selection(words[: found.start()], words[found.end() :], found, but=pattern in _BUT)
+            return Picked(words[: found.start()], words[found.end() :], found, but=pattern in _BUT)
     return None
 
 

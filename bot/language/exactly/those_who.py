@@ -5,7 +5,6 @@ The question is no deed of the speaker's, and the condition no text to be sent.
 
 from collections.abc import Callable
 
-from bot.language.context.circle import asks_who_has
 from bot.language.intents import WRITES, Intent, Reading, Understanding
 from bot.language.marking.days import Tense
 from bot.language.marking.said import Said, reading
@@ -27,7 +26,18 @@ _TOO_LATE = phrase("补[学课][^，。]{0,2}[逾超过]了?期")
 _ASKS_WHO = phrase("谁|哪些|哪几|有没有|名单")
 _NEITHER = phrase("没请假[也又还]?没(?:签到|[来到])的?(?:有|是)")
 _THIS_WEEKS_LEAVE = phrase("[这本]个?(?:周|星期)都?有?谁请假")
+_NOT_YET = phrase("[没未欠差缺]|[逾超过]了?期|不[够满到]|[了齐完][吗么没]")
+_WHO = "谁|哪些人?|哪几[个位]|几个人?|多少人|名单"
+_DEED = "补|签|[到来交写谈评做满]|参加"
+_HAVE_DONE = phrase(
+    f"(?:{_WHO})都?(?:已经?)?(?:{_DEED})[^，。]{{0,3}}[了过]|已经?[^，。]{{0,4}}(?:{_DEED}).*(?:{_WHO})|(?:[到来]了|完成的)(?:{_WHO})"
+)
 LONGEST = 30
+
+
+def asks_who_has(words: str) -> bool:
+    """谁已经补了: and not who has not."""
+    return _HAVE_DONE.search(words) is not None and not _NOT_YET.search(words)
 
 
 def those_who(text: str, read: Understanding, whole: Callable[[str], Said]) -> Understanding | None:
