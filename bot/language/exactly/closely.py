@@ -1,7 +1,7 @@
 """The steps from what `fivestar parse` tells to what a conversation goes by: gist, sureness, what is named, two answers."""
 
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from bot.language.exactly.by_its_point import LONGEST, by_its_point
 from bot.language.exactly.closer import closer
@@ -75,6 +75,8 @@ class Closely:
         """明天出差，学习请假，回头怎么补？: the question about it never takes the place of the leave."""
         if [one.intent for one in found.readings] == [Intent.MUTE] and not found.parts:
             return self._and_no_reminder(text, found)
+        if [one.intent for one in found.readings] == [Intent.LEAVE, Intent.MUTE] and not found.parts:
+            return _for_as_long(found)
         if found.parts or not has_gist(found) or plainly.readings[0].intent is not Intent.LEAVE:
             return found
         told, _, asked = self.marked(text).words.rpartition("，")
@@ -111,6 +113,17 @@ class Closely:
         found = narrowed(said, found) if may_be_narrowed(found) else found
         found = closer(text, said, found, self.plainly, self.names)
         return worded(self.marked(text), found) if may_be_worded(found) else found
+
+
+def _for_as_long(found: Understanding) -> Understanding:
+    """No reminders for the days of the leave, where he does not say how long."""
+    leave, mute = found.readings
+    last = leave.slots.get("to") or leave.slots.get("date")
+    return (
+        replace(found, readings=(leave, Reading(mute.intent, {"until": last})))
+        if last and not mute.slots
+        else found
+    )
 
 
 def _cuts_a_note(text: str, found: Understanding) -> bool:

@@ -29,6 +29,7 @@ _DICTATED = phrase(
     f"(?:[那就请你您再， ]|麻烦|[帮替]我|帮忙)*(?:转告|告诉|通知|提醒|[跟给和向对])一?下?(?P<who>{_PEOPLE})(?:同志)?"
     f"[^，。：]{{0,4}}(?:：(?P<words>[\\s\\S]+)|(?<=[话声言])。?$|(?<={NAME})。?$)"
 )
+_GO_AND_TELL = phrase(f"(?P<who>{_PEOPLE})那[边里儿]你[去来]?[说讲].?[声下][吧啊。]*(?P<words>)")
 _BESIDE = phrase(
     "^(?:同志|委员|们|我是说|就说)[，： ]?|[，。 ](?:谢谢|多谢|谢|麻烦|拜托|辛苦)[你您]?[了啦哈]?$"
 )
@@ -137,7 +138,7 @@ def _to_him(words: str) -> str:
 
 def _dictated(said: Said) -> Reading | None:
     """What stands behind the colon goes out as it is. Without words they are asked for."""
-    found = _DICTATED.match(said.text)
+    found = _DICTATED.match(said.text) or _GO_AND_TELL.fullmatch(said.text)
     people = said.part(found["who"]).known() if found else []
     if (
         not found
