@@ -14,6 +14,7 @@ from bot.domain.measures.outcome import rounded
 from bot.domain.refusal import NotFound
 from bot.domain.standard import Indicator, Part
 from bot.language.intents import Choice, Intent
+from bot.language.marking.cues import Cue
 from bot.language.slots.restating import OFF
 from bot.store.work import Work
 
@@ -76,14 +77,20 @@ def grade(message: Message, work: Work) -> Reply | Proposal | Question:
 
 @routes.on(Intent.HELP, title="怎么评分", reads=True, about="grading", audience=Audience.INSPECTION)
 def how_to_grade(message: Message, work: Work) -> Reply:
-    del work
     graded = [one for one in message.house.standard.indicators if one.graded]
     if not graded:
         return Reply("今年的标准全部按登记计分，没有要检查组评的。")
+    branch = message.circle.branch if message.says(Cue.NOT_SCORED_YET) else None
+    done = registers.scored(work, message.sender, branch, message.today) if branch else set()
     lines = [
-        f"{one.id} {wording.listed(f'{part.name}{wording.points(part.most)}' for part in one.graded)}"
+        f"{one.id} {wording.listed(f'{part.name}{wording.points(part.most)}' for part in parts)}"
         for one in graded
+        if (parts := [part for part in one.graded if (one.id, part.id) not in done])
     ]
+    if branch:
+        return Reply(
+            "\n".join([f"{branch}还没评的（和满分）：", *lines]) if lines else f"{branch}各项都评过了。"
+        )
     example = f"三支部{graded[0].id}{graded[0].graded[0].name}给1分"
     return Reply("\n".join([f"评分直接说就行，如“{example}”。要检查组评的（和满分）：", *lines]))
 

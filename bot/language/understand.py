@@ -29,7 +29,7 @@ from bot.language.choice.judging import judged
 from bot.language.choice.kinds import kind
 from bot.language.choice.may_i import without_what_is_only_asked
 from bot.language.choice.offering import guesses, is_remark, picked, taken
-from bot.language.choice.one_matter import one_matter, without_an_arrival
+from bot.language.choice.one_matter import each_once, one_matter, without_an_arrival
 from bot.language.choice.overruling import what_it_is
 from bot.language.choice.still_to_do import without_what_is_still_to_do
 from bot.language.choice.taught import Taught
@@ -393,7 +393,5 @@ def weigher(whole: Said) -> Weigh:
 
 def _found(readings: Sequence[Reading], whole: Said) -> Understanding:
     asked = whole.questions[0] if whole.questions else None
-    once = tuple(
-        as_dictated(one, whole.source) for at, one in enumerate(readings) if one not in readings[:at]
-    )
+    once = tuple(as_dictated(one, whole.source) for one in each_once(readings))
     return Understanding(once or (Reading(Intent.OTHER),), asked)

@@ -63,6 +63,8 @@ _WHAT_HE_DID = phrase(f"{NAME}(?:刚才?|正在?|又)?把(?![^，。]*(?:假|学
 _PLAINLY_YES = phrase(
     "(?:(?:(?:行|成|中|好着|可以|是(?!吧)|审核通过|就它了)[啊呀吧呢嘞的]?|(?:[好对是]的|要得|可以|行)[哈哦噻嘛呀啦])[，。！ ]*){1,3}"
 )
+_SAY_SO = "“确认”。"
+_GLADLY = phrase("要{2,4}[啊呀！。]*|(?:这[回下次]对了)?[，。 ]?确认[，。 ]?(?:谢谢[你您]?)?。?")
 _IT_IS_I = phrase("就?是?我(?:自己|本人)?[啊呀。]*")
 
 
@@ -75,6 +77,8 @@ def plainly(how: Settles, said: Said, waiting: Waiting) -> Settles:
     ):
         return Settles.CONFIRM
     if how is Settles.ASIDE and not waiting.question and _PLAINLY_YES.fullmatch(said.words):
+        return Settles.CONFIRM
+    if how is Settles.ASIDE and waiting.question.endswith(_SAY_SO) and _GLADLY.fullmatch(said.words):
         return Settles.CONFIRM
     if how is Settles.ASIDE and waiting.name_into and _IT_IS_I.fullmatch(said.words):
         return Settles.ANSWER

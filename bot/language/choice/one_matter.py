@@ -46,4 +46,28 @@ def without_an_arrival(said: Said, found: list[Reading]) -> list[Reading]:
         for one in found
     )
     unsaid = is_away and "签" not in said.words
-    return [one for one in found if not (unsaid and one == Reading(Intent.CHECK_IN))]
+    has_come = _HAS_COME.search(said.words) is not None or all(
+        one.intent is not Intent.LEAVE for one in found
+    )
+    kept = [one for one in found if has_come or one.intent is not Intent.CHECK_IN]
+    return [one for one in kept if not (unsaid and one == Reading(Intent.CHECK_IN))]
+
+
+_HAS_COME = phrase(
+    "签|打卡|报个?到|参加|出席|[到来去听学][了啦咯过]|到[会场位]|[已我][到在来]|在[了这场]|都在|就位|坐|进[来会]"
+)
+"""Beside a leave, nobody is signed in without a word for it."""
+
+
+def each_once(readings: Sequence[Reading]) -> list[Reading]:
+    """Also a plan that only says less than one before it."""
+
+    def repeats(one: Reading, before: Reading) -> bool:
+        is_a_plan = one.intent is before.intent is Intent.PLAN_MEETING and "date" in one.slots
+        return one == before or (
+            is_a_plan and all(before.slots.get(name) == value for name, value in one.slots.items())
+        )
+
+    return [
+        one for at, one in enumerate(readings) if not any(repeats(one, before) for before in readings[:at])
+    ]

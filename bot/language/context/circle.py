@@ -23,6 +23,7 @@ class Circle:
     committee: bool = False
     have_done: bool = False
     day: date | None = None
+    branch: str | None = None  # where another is named than his own
 
     @property
     def is_everybody(self) -> bool:
@@ -42,6 +43,7 @@ def circle_of(said: Said) -> Circle:
         _COMMITTEE.search(said.words) is not None,
         asks_who_has(said.words),
         day if day is not None and day.isoweekday() == _FRIDAY and day <= said.today else None,
+        said.branch_name(default=False),
     )
 
 

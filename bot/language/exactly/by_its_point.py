@@ -31,8 +31,31 @@ def _gist(intent: Intent, what: str) -> Callable[[Said], Reading]:
 
 
 LONGEST = 60
+_STARS = {"三": 3, "四": 4, "五": 5}
 _AS_READ = WRITES | {Intent.REFUSE_SECRET}
+_OF_A_KIND = "党员大会|支委会|党?小组会|党课|主题党日|周五学习日?|组织生活会|民主评议(?:党员)?"
 _POINTS = (
+    ItsPoint(
+        phrase(
+            f"(?:^|我是问)(?:(?:啥|什么)[是叫](?:{_OF_A_KIND})|(?:{_OF_A_KIND})(?:是(?:啥|什么|干[啥嘛]|干什么)(?:意思|的)?|啥意思))[啊呀啦呢？?。 ]*$"
+            "|(?:民主评议|组织生活会) ?(?:这是啥 ?)?我?要准备(?:啥|什么)"
+        ),
+        _anybody,
+        lambda said: reading(
+            Intent.QUERY_RULE,
+            what="what_it_is",
+            event=said.event_code(),
+            indicator=said.indicator(),
+            **{GIST: "what_it_is"},
+        ),
+    ),
+    ItsPoint(
+        phrase("^今年(?:能不能|还能|能)评上?[三四五]星[吗么不]?[？?]?$"),
+        lambda speaker: not speaker.roles,
+        lambda said: reading(
+            Intent.QUERY_GAP, branch=said.speaker.branch, star=_STARS[said.words.rstrip("吗么不？")[-2]]
+        ),
+    ),
     ItsPoint(
         phrase("我(?![们组])[^，。]{0,6}(?:参学|到会|出勤)率"),
         lambda speaker: not speaker.offices,

@@ -2,15 +2,16 @@
 
 import re
 
-from bot.language.intents import Intent, Reading, Understanding
+from bot.language.intents import Asked, Intent, Reading, Understanding
 from bot.language.marking.branches import ALL, OWN
 from bot.language.marking.marks import BRANCH, NUMBER
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
+from bot.language.slots.findings import which_branch
 from bot.language.slots.restating import OFF
 from bot.language.slots.terms import term_apart
 
-MAY_GIVE_POINTS = phrase("支部.*(?:[0-9满半一两零得扣]分|%|[扣给][0-9]|[0-9][.][0-9])")
+MAY_GIVE_POINTS = phrase("(?:支部.*|^.{2,10})(?:[0-9满半一两零得扣]分|%|[扣给][0-9]|[0-9][.][0-9])")
 _GIVEN = phrase(
     f"(?P<full>满分|不扣分)|(?P<none>不[得给]分)|扣掉?个?(?P<off>{NUMBER}|半)分?(?![的了])|(?P<share>{NUMBER})%"
     f"|(?P<points>{NUMBER})(?:分(?![钟之别数析半])|(?=$|[，。；吧]))"
@@ -39,14 +40,19 @@ def points_given(said: Said) -> Understanding | None:
             continue  # 满意度95%，给1.5分
         part, branches = its or (part if named and is_bare else None), named or branches
         is_a_share = given["share"] is not None
-        if part is None or not branches:
+        if part is None or not (branches or said.subjects.is_a_part(words.rstrip("给打"))):
             return None
         note = _why(words)
         found += [
             reading(
-                Intent.GRADE, branch=one, indicator=part[0], part=part[1], note=note, **_score(said, given)
+                Intent.GRADE,
+                branch=one or None,
+                indicator=part[0],
+                part=part[1],
+                note=note,
+                **_score(said, given),
             )
-            for one in branches
+            for one in branches or [""]
         ]
     rest = said.part(said.text[done:])
     if found and len(branches) == 1 and "note" in found[-1].slots and (term := term_apart(rest)):
@@ -54,7 +60,7 @@ def points_given(said: Said) -> Understanding | None:
         found.append(reading(Intent.ADD_FINDING, branch=branches[0], text=fault, **term))
     elif len(said.plain(rest.text)) > 2:
         return None
-    return Understanding(tuple(found)) if found else None
+    return Understanding(tuple(found), None if branches else Asked(which_branch())) if found else None
 
 
 _LEADS_TO_IT = phrase("(?:[和跟、，；。 都也就给打评得]|这项)*")

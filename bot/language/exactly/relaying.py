@@ -8,6 +8,7 @@ from collections.abc import Callable
 
 from bot.language.choice.offering import CARDS
 from bot.language.exactly.addressing import ALL, PASSED_ON, TO, Addressed, addressed, lettered
+from bot.language.exactly.signing import signed_in
 from bot.language.intents import SAID, WRITES, Intent, PartSaid, Reading, Sure, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.marks import DAY, EVENT, NAME, NUMBER, PART, TIME
@@ -52,6 +53,7 @@ _IS_FOR_THE_BOT = phrase("你?[帮给替]我[整写列拟理弄捋汇总统算�
 """要给许书记汇报，帮我整一段"""
 _ORDER = phrase(f"[那你]*[让叫喊](?P<who>{NAME})(?P<words>[^，。了]*[前内]把[^了]+)")
 _HAVE_IT_LOGGED = phrase("[帮给替]我[登记][上一]下?[吧啊。]*$")
+_IS_TO_BE_HANDED_IN = phrase("^(?!.*(?:告|说|讲|让|叫)).*整改.*[，。 ](?:报上去|提交验收)吧?。?$")
 _TELLS = phrase("告|说|讲|问|通知|提醒|[让叫请]")
 _THEIR_SECRETARIES = phrase(f"的支部[，。 ][^，。]{{0,8}}{NAME}")
 """党课没上的支部，提醒一下书记: not the speaker's own."""
@@ -77,6 +79,8 @@ def passed_on(said: Said, read: Understanding, part: Callable[[str], Understandi
         or read.readings[0].slots.get("what") == "by_proxy"
         or (read.readings[0].slots.get("what") == "branches" and said.has(_THEIR_SECRETARIES))
     ):
+        return None
+    if (said.speaker.offices and signed_in(said)) or _IS_TO_BE_HANDED_IN.search(said.words):
         return None
     dictated = _dictated(said) or _unmistakable(said)
     if dictated is not None:

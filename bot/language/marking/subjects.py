@@ -87,6 +87,9 @@ class Subjects:
         ids = {id_ for length, id_ in found if length == longest}
         return ids.pop() if len(ids) == 1 else None
 
+    def is_a_part(self, words: str) -> bool:
+        return words.strip("，；。 ") in self._parts.values()
+
     def part(self, words: str, of: str | None = None) -> tuple[str, str] | None:
         """The indicator, and the part of it that an inspector scores; `of` which indicator, where that is known."""
         found = [(len(piece), ids) for piece, ids in self._part_pieces.items() if piece in words]

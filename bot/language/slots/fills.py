@@ -79,8 +79,14 @@ def _each_meeting(said: Said) -> list[Said]:
 _HELD_WITH_IT = phrase(f"[，。 ]{EVENT}(?:也|就|跟着)*(?:一[块起并]儿?|合并)[办开搞]了?吧?(?=$|[，。 ])")
 
 
+_WHO_LECTURES = phrase(f"，{EVENT}(?=由?(?:我|{NAME})[来主]?讲。?$)")
+"""主题党日和党课，党课我讲: no third meeting."""
+
+
 def _plans(said: Said) -> list[Reading]:
     """What follows on the same day is in the same room, unless another is named."""
+    if len(re.findall(EVENT, said.text)) > 2:
+        said = said.part(_WHO_LECTURES.sub("，", said.text))
     if (beside := _HELD_WITH_IT.search(said.text)) and len(re.findall(EVENT, said.text)) > 1:
         *_, main = planned = _plans(said.part(said.text.replace(beside[0], "")))
         shared = {name: value for name, value in main.slots.items() if name in ("date", "time", "place")}

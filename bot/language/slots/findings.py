@@ -22,7 +22,7 @@ _SEVERITY_CLAUSE = phrase(
     "|轻微|较轻)(?:的)?(?:问题|程度|级|级别|处理|情形|违规)?(?:问题)?"
 )
 _RATED = phrase(
-    f"(?:^|[，。；、 （])(?:程度|定为?|属|算|性质|按|问题)?(?:{NOT_GRAVE}|较为?严重|比较重|较重|一般|严重|轻微)(?:问题|程度)?(?=$"
+    f"(?:^|[，。；、 （])(?:程度|定为?|属|算|记|性质|按|问题)?(?:{NOT_GRAVE}|较为?严重|比较重|较重|一般|严重|轻微)(?:问题|程度)?吧?(?=$"
     "|[，。；、 ）])"
 )
 """A severity as a clause of its own."""
@@ -200,7 +200,7 @@ def _finding(said: Said, whole: Said) -> Reading:
         whole.ask(which_branch())
     at_once = {AT_ONCE: True} if whole is not said and said.says(Cue.AT_ONCE) else {}
     term = term_named(said) or at_once or (term_named(whole) if whole is not said else {}) or any_term(said)
-    rated = "，".join(_RATED.findall(said.text))  # 台账严重滞后，一般
+    rated = "".join(_RATED.findall(said.text)[-1:])  # 台账严重滞后，一般
     severity = severity_of(rated or said.plain(said.text)) or (
         severity_of(whole.words) if whole is not said else None
     )
@@ -221,7 +221,7 @@ def _branch_of_person(said: Said) -> str | None:
     return named[0].branch if len(named) == 1 else None
 
 
-_AT_A_BRANCH = phrase(f"{BRANCH}(?!.*(?:[那这][条个]|{ITEM}|{BRANCH}|改[成为]))")
+_AT_A_BRANCH = phrase(f"{BRANCH}(?!.*(?:[那这][条个]|{ITEM}|{BRANCH}|改[成为]|[给打]{NUMBER}))")
 
 
 def rates_a_fault(said: Said) -> bool:

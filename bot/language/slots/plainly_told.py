@@ -35,6 +35,7 @@ _ONE_AND_THE_OTHER = phrase(
     f"({NAME})[和跟、]({NAME})，?(?:一|{NUMBER})个(?P<his>生?{away.REASON})，?(?:一|{NUMBER})个(?P<hers>生?{away.REASON})"
 )
 _EACH_FOR_HIS = phrase(f"({_NAMES})分别因({away.REASON}(?:、[^，。、]{{2,3}})+?)请假")
+_BUT_THOSE_ON_LEAVE = phrase(f"除了请假的那?({NUMBER})[个位]人?(?:同志)?，?(?:其[他余]人?)?都")
 _ELECTED = phrase(f"{NAME}得{NUMBER}票当选|(?<=票同意)推荐{NAME}|(?<=票)当选{NAME}")
 _IN_TWO_ROOMS = phrase(f"现场({NUMBER})人，(?:{_FROM_AFAR})({NUMBER})人(?:（[^）]*）)?")
 _OF_THEM_AFAR = phrase(f"，其中(?:{_FROM_AFAR}){NUMBER}人(?:（[^）]*）)?")
@@ -55,6 +56,7 @@ def plainly_told(said: Said) -> Said:
 
     ways: tuple[tuple[re.Pattern[str], str | Callable[[re.Match[str]], str]], ...] = (
         (_HAD_ASKED, r"\1请假"),
+        (_BUT_THOSE_ON_LEAVE, r"请假\1人，其他人都"),
         (_SO_IS_HE, lambda found: _ALIKE.sub(_why(found[0]), found[0])),
         (_IN_TWO_ROOMS, lambda found: f"实到{number(sum(map(said.marks.value, found.groups())))}人"),
         (_OF_THEM_AFAR, ""),
@@ -71,7 +73,7 @@ def plainly_told(said: Said) -> Said:
         (_COUNTED_AND_NAMED, lambda found: f"{found[1]}{'因公' * ('因公' in found[0])}请假"),
     )
     text = said.text
-    for pattern, instead in ways if re.search(f"{NAME}|现场", text) else ():
+    for pattern, instead in ways if re.search(f"{NAME}|现场|除了请假", text) else ():
         text = pattern.sub(instead, text)
     return said if text == said.text else said.part(text)
 
