@@ -24,7 +24,7 @@ from bot.conversation.joining import joined
 from bot.conversation.problem_named import by_the_list
 from bot.conversation.router import Message, Proposal, Question, Route
 from bot.conversation.scene import in_scene
-from bot.conversation.selected import of_those_selected
+from bot.conversation.selected import of_each_handed_in, of_each_problem, of_those_selected
 from bot.conversation.this_one import and_another
 from bot.conversation.undone import left_undone
 from bot.domain.refusal import NotOpenHere, Refusal
@@ -56,7 +56,9 @@ def own_matter(
     parts = (
         of_those_selected(message, work)
         or handed_out(message, work)
+        or of_each_problem(message, understanding, work)
         or and_another(message, work)
+        or of_each_handed_in(message, understanding, work)
         or each_matter(message, understanding, work)
     )
     if not parts and (step := by_the_list(message, understanding, work)):

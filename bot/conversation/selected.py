@@ -1,12 +1,21 @@
 """One step for some of the problems before somebody: each is read as if it were named, and all are shown first [decision 64]."""
 
-from bot.affairs import problems
+from collections.abc import Mapping, Sequence
+
+from bot.affairs import decisions, problems
+from bot.affairs.decisions import Matter
 from bot.conversation.for_others import shown_first
+from bot.conversation.push_answered import NOTED
 from bot.conversation.router import Message
 from bot.conversation.which_problem import FRESH, Fits, ours
 from bot.domain.case import Case, Stage
+from bot.language.context import stretches
+from bot.language.context.problem_by_problem import OfProblems, may_name_several, problem_by_problem
 from bot.language.context.some_problems import Picked, selection
+from bot.language.context.standing_apart import only_whether
+from bot.language.context.verdicts import Verdict
 from bot.language.intents import Intent, PartSaid, Reading, Understanding
+from bot.language.marking.said import reading
 from bot.language.text.normalise import clean
 from bot.store.work import Work
 
@@ -65,3 +74,90 @@ def _before_him(message: Message, work: Work, picked: Picked, fits: Fits) -> lis
     shown = work.cases.shown(str(message.address), message.at - FRESH) if picked.is_by_place else []
     listed = [one for number in shown for one in cases if one.item.number == number]
     return listed if len(listed) > 1 else cases if len({one.item.branch for one in cases}) == 1 else []
+
+
+def of_each_problem(message: Message, alone: Understanding, work: Work) -> tuple[PartSaid, ...]:
+    """Of who answers for his branch's problems."""
+    may_be = message.tap is None and message.sender.offices and not message.sender.roles
+    if not may_be or not may_name_several(message.text):
+        return ()
+    open_ones = {
+        one.item.number for one in filter(ours(message), work.cases.of_branch(message.sender.branch))
+    }
+    told = problem_by_problem(clean(message.text), open_ones)
+    steps = {number: _step(message, one, number) for one in told for number in one.numbers}
+    return _as_parts(message, alone, told, steps)
+
+
+def of_each_handed_in(message: Message, alone: Understanding, work: Work) -> tuple[PartSaid, ...]:
+    """The same of who verifies: 1号通过2号不通过."""
+    if message.tap is not None or not message.sender.roles or not may_name_several(message.text):
+        return ()
+    waiting = {
+        one.case.item.number
+        for one in decisions.of(work, message.sender, message.today)
+        if one.matter is Matter.VERIFICATION
+    }
+    told = problem_by_problem(clean(message.text), waiting)
+    steps = {number: _verdict(message, one, number) for one in told for number in one.numbers}
+    return _as_parts(message, alone, told, steps)
+
+
+def _verdict(message: Message, told: OfProblems, number: str) -> Reading | None:
+    said = message.reader.marked(told.words, message.sender, message.at)
+    ruled = None if told.is_put_off else stretches.ruling(said)
+    if ruled is Verdict.YES and not told.only_tells_how_far and not told.has_a_but:
+        return Reading(Intent.VERIFY_ITEM, {"item": int(number)})
+    return (
+        reading(Intent.RETURN_ITEM, item=int(number), note=stretches.why(said.words) or None)
+        if ruled is Verdict.NO
+        else None
+    )
+
+
+def _as_parts(
+    message: Message, alone: Understanding, told: Sequence[OfProblems], steps: Mapping[str, Reading | None]
+) -> tuple[PartSaid, ...]:
+    if not any(steps.values()):
+        return ()
+    if _is_as_read(alone, steps):
+        return (PartSaid(message.text, alone),)
+    return tuple(
+        PartSaid(one.as_if_alone(number), Understanding((_shown_or_left(one, number, steps[number]),)))
+        for one in told
+        for number in one.numbers
+    )
+
+
+def _step(message: Message, told: OfProblems, number: str) -> Reading | None:
+    found = message.reader.closely(told.as_if_alone(number), message.sender, message.at)
+    first, *others = found.readings
+    is_ours = first.intent in _OF_OURS | {Intent.ACKNOWLEDGE_ITEM} and str(first.slots.get("item")) == number
+    if others or not is_ours or (found.asked is not None and not only_whether(found)):
+        return None
+    if first.intent is Intent.SUBMIT_ITEM and told.is_unfinished:
+        return None
+    is_asked_for = first.intent is not Intent.EXTEND_ITEM or {"until", "days"} & set(first.slots)
+    names_nobody = first.intent is Intent.PLAN_ITEM and "name" not in first.slots
+    return first if is_asked_for and not names_nobody else None
+
+
+def _is_as_read(alone: Understanding, steps: Mapping[str, Reading | None]) -> bool:
+    def what(one: Reading) -> tuple[object, ...]:
+        return one.intent, *(str(one.slots.get(name)) for name in ("item", "name", "until", "days", "due_on"))
+
+    strays = any(f"{number}号" in one.slots.get("note", "") for one in alone.readings for number in steps)
+    is_whole = None not in steps.values() and alone.asked is None and not strays
+    return is_whole and list(map(what, alone.readings)) == [what(one) for one in steps.values() if one]
+
+
+def _shown_or_left(told: OfProblems, number: str, step: Reading | None) -> Reading:
+    if step is not None:
+        return shown_first(step)
+    is_clear = told.only_tells_how_far or told.is_put_off
+    says = (
+        f"{number}号先不登记，还是原来那样。"
+        if is_clear
+        else f"{number}号那句没听明白，没有登记，请单独再说一遍。"
+    )
+    return Reading(Intent.OTHER, {"kind": NOTED, "says": says})

@@ -95,12 +95,13 @@ _LEAVES_DOUBT = {
         f"没(?!问题|毛病|错)|(?<![了，])不(?![少错])|还[是差]|[等压]|先|[^再]{{4}}再[报交](?!一|{NUMBER})|一[块起]儿?[报交]|结果|才怪"
     ),
     Intent.LOG_STUDY: phrase(
-        f"{LENGTH}[以之]外|学[^，]*{LENGTH}，?{DAY}[^，。]{{0,4}}{LENGTH}|(?:陪|辅导|教|带)着?(?:孩子|娃|儿子|女儿|孙)|以为"
+        f"{LENGTH}[以之]外|学[^，]*{LENGTH}，?{DAY}[^，。]{{0,4}}{LENGTH}|^(?!.*{DAY}).*{PERIOD}|{LENGTH}多{LENGTH}|{DAY}.*{LENGTH}.*{PART}又|说错了|(?:陪|辅导|教|带)着?(?:孩子|娃|儿子|女儿|孙)|以为"
     ),
     Intent.MAKE_UP: phrase(f"分之|差[个一]|一半|以为|别人|他们|^{NAME}补[^我]*$|还自学"),
     Intent.LOG_TALK: phrase("结果|没[谈聊]成|不在|没[找见碰]|本来"),
     Intent.CHECK_IN: phrase(
         f"(?:全院|全机关|机关党委|[中高]院|院里|{BRANCH})[^，。]{{0,8}}(?:{EVENT}|培训)|^我到(?!会|现场|场|[了啦咯]|[^，。]*[室场厅楼位])[^，。]{{2,4}}了|先签"
+        f"|(?:上[次回]|前{NUMBER}次).*补签|不签到?了|[过来去]不[去了来].*签|马上就到|正往|志愿服务|业务(?:培训|学习)"
         f"|{PERIOD}|[给帮替][他她]|帮忙补|^[^我俺，。 ]*{NAME}(?:同志)?[也都已经刚]*[到来]了。?$"
         f"|^[^我俺]*{NAME}[^，。我俺]*[到来][^，。我俺]*[，。 ]*[我俺](?:还在|没|不|在{away.REASON})[^到签]*$"
     ),
@@ -205,9 +206,21 @@ def _is_the_day_of_another(said: Said) -> bool:
 _OF_A_MEETING_HELD = phrase(f"^{DAY}{EVENT}(?:{EVENT}|学)?[^，。假]*，")
 
 
+_HAS_BEEN = phrase("没有?(?:参加|[去来])成")
+_FOR_SOMEBODY = phrase("替(?!我)[^，。 ]{2,3}请")
+_OF_OTHER_DAYS = phrase(
+    f"(?:元旦|春节|冬至|过年|国庆)[^，。]{{0,3}}那|说错了是{PERIOD}|连着{NUMBER}次|以后每|{EVENT}我?照常"
+    f"|不用你?再?登记|{DAY}的我已经到了"
+)
+"""The day, or that it is a leave from ours at all, hangs on words that are not read."""
+
+
 def _is_a_plain_leave(said: Said, clauses: list[str], one: Reading) -> bool:
     """Nobody else stands before its day, and no day is named that it leaves out."""
     asking = next((each for each in clauses if _ASKS.search(each)), "")
+    has_been = _HAS_BEEN.search(said.words) and one.slots.get("date", "") > str(said.today)
+    if has_been or said.has(_OF_OTHER_DAYS) or ("name" not in one.slots and _FOR_SOMEBODY.search(said.words)):
+        return False
     if (not asking and "培训" in said.words) or (
         "name" in one.slots and len(said.known()) > 1 and said.has(_OF_A_MEETING_HELD)
     ):
