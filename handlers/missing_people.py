@@ -56,10 +56,13 @@ def who_lacks(message: Message, work: Work) -> Reply:
         return Reply(
             "\n".join(_of_person(message, work, found, name) for name in names), aside="个人记录已私信您。"
         )
-    some = some_of(message, branch)
-    if some is not None and not any(one.others for one in found if message.slots["duty"] == "talk"):
+    may_know = message.slots["duty"] != "talk" or permissions.may_read_talks(
+        message.sender, branch, message.today
+    )
+    some = some_of(message, branch) if may_know else None
+    if some is not None:
         branch, found = some.called, [_among(one, some) for one in found]
-    if (otherwise := _otherwise(message, work, branch, found, some)) is not None:
+    if may_know and (otherwise := _otherwise(message, work, branch, found, some)) is not None:
         return Reply(otherwise, aside="名单已私信您。")
     counts = "\n".join(_counted(message, branch, one) for one in found)
     if not any(one.named for one in found):
@@ -108,12 +111,14 @@ def _of_studies(message: Message, work: Work, whose: str, people: list[Person]) 
         owed = study.owed(work, house, person, today)
         return [one for one in study.all_missed(work, person, today, Event.FRIDAY_STUDY) if one not in owed]
 
+    if circle.day is not None and today - circle.day > study.RECENT:
+        return None
     sessions: Callable[[Person], list[Activity]]
     if circle.have_done:
         what, sessions = "已经补学的", lambda person: study.made_up(work, person, today)
     elif message.says(Cue.OVERDUE):
         what, sessions = "过了期限没补学的", too_late
-    elif circle.day is not None and today - circle.day <= study.RECENT:
+    elif circle.day is not None:
         what, sessions = (
             "还没补学的",
             lambda person: study.all_missed(work, person, today, Event.FRIDAY_STUDY),

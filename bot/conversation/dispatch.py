@@ -20,6 +20,7 @@ from bot.conversation.turn import Dialogue
 from bot.domain.people import Person, Roster
 from bot.language.text.sounds import sound
 from bot.store import Store
+from bot.store.promises import ANSWER
 from bot.store.work import Work
 
 log = logging.getLogger(__name__)
@@ -339,7 +340,7 @@ def _promise(incoming: Incoming, reply: Reply, work: Work) -> None:
 
 def _pushed(incoming: Incoming) -> str:
     """The key of the promise that brings the reply to this message."""
-    return f"answer:{incoming.id}"
+    return ANSWER + incoming.id
 
 
 def _once_more(incoming: Incoming, work: Work) -> Reply | None:

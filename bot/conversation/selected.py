@@ -1,4 +1,4 @@
-"""One step for some of the problems before somebody: each is read as if it were named, and all are shown first [decision 64]."""
+"""Several of the problems before somebody in one message: each is read as if it were named alone, and shown first [decision 64]."""
 
 from collections.abc import Mapping, Sequence
 
@@ -15,6 +15,7 @@ from bot.language.context.some_problems import Picked, selection
 from bot.language.context.standing_apart import only_whether
 from bot.language.context.verdicts import Verdict
 from bot.language.intents import Intent, PartSaid, Reading, Understanding
+from bot.language.marking.mood import forwarded
 from bot.language.marking.said import reading
 from bot.language.text.normalise import clean
 from bot.store.work import Work
@@ -24,7 +25,7 @@ MOST = 8
 
 def of_those_selected(message: Message, work: Work) -> tuple[PartSaid, ...]:
     """Nothing where the words are of no problems, or say more than one thing of them."""
-    may_be = message.tap is None and (message.sender.offices or message.sender.roles)
+    may_be = _may_be_read_anew(message) and (message.sender.offices or message.sender.roles)
     picked = selection(clean(message.text)) if may_be else None
     step = _read(message, picked, "1") if picked is not None else None
     if picked is None or step is None:
@@ -39,6 +40,11 @@ def of_those_selected(message: Message, work: Work) -> tuple[PartSaid, ...]:
         for number, one in zip(numbers, each, strict=True)
         if one is not None
     )
+
+
+def _may_be_read_anew(message: Message) -> bool:
+    """Nothing of what must not enter is kept piece by piece."""
+    return message.tap is None and message.intent is not Intent.REFUSE_SECRET and not forwarded(message.text)
 
 
 def _read(message: Message, picked: Picked, number: str) -> Reading | None:
@@ -78,7 +84,7 @@ def _before_him(message: Message, work: Work, picked: Picked, fits: Fits) -> lis
 
 def of_each_problem(message: Message, alone: Understanding, work: Work) -> tuple[PartSaid, ...]:
     """Of who answers for his branch's problems."""
-    may_be = message.tap is None and message.sender.offices and not message.sender.roles
+    may_be = _may_be_read_anew(message) and message.sender.offices and not message.sender.roles
     if not may_be or not may_name_several(message.text):
         return ()
     open_ones = {
@@ -91,7 +97,7 @@ def of_each_problem(message: Message, alone: Understanding, work: Work) -> tuple
 
 def of_each_handed_in(message: Message, alone: Understanding, work: Work) -> tuple[PartSaid, ...]:
     """The same of who verifies: 1号通过2号不通过."""
-    if message.tap is not None or not message.sender.roles or not may_name_several(message.text):
+    if not _may_be_read_anew(message) or not message.sender.roles or not may_name_several(message.text):
         return ()
     waiting = {
         one.case.item.number

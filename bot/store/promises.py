@@ -10,7 +10,7 @@ from datetime import datetime, timedelta
 from functools import cache
 from typing import TYPE_CHECKING, Any
 
-from sqlalchemy import and_, bindparam, delete, func, null, or_, select, update
+from sqlalchemy import Select, and_, bindparam, delete, func, null, or_, select, update
 from sqlalchemy.sql.dml import ReturningUpdate
 
 from bot.chat import NOTHING, Address, Receipt, Reply
@@ -42,6 +42,8 @@ _add = insert_once(
 FARTHEST = timedelta(days=1, hours=1)
 UNMET = "unmet"
 """Why something does not go out: its recipient has never written to us where he alone may begin."""
+ANSWER = "answer:"
+"""How the key of a promise begins that brings the reply to a message, as every reply does on DingTalk."""
 FORGOTTEN = ""
 """The recipient of a message that nobody can read any more."""
 _claimable = or_(
@@ -328,25 +330,21 @@ class Promises:
 
     def last_to(self, to: Address, since: datetime) -> tuple[Reply, datetime] | None:
         """What was said unasked to somebody last since then, and when."""
-        statement = (
-            select(_c.reply, _c.not_before)
-            .where(_c.recipient == str(to), _c.not_before.between(since, self._work.at))
-            .where(_c.state.in_(["due", "sending", "sent"]))
-            .order_by(_c.not_before.desc(), _c.id.desc())
-            .limit(1)
-        )
-        row = self._work.connection.execute(statement).first()
+        newest = self._unasked(to, since).order_by(_c.not_before.desc(), _c.id.desc()).limit(1)
+        row = self._work.connection.execute(newest).first()
         return (reply_from_json(row[0]), row[1]) if row is not None else None
 
     def told_since(self, to: Address, since: datetime) -> list[Reply]:
         """All that was said unasked to somebody since then, the newest last."""
-        statement = (
-            select(_c.reply)
+        in_order = self._unasked(to, since).order_by(_c.not_before, _c.id)
+        return [reply_from_json(row[0]) for row in self._work.connection.execute(in_order)]
+
+    def _unasked(self, to: Address, since: datetime) -> Select[Any]:
+        return (
+            select(_c.reply, _c.not_before)
             .where(_c.recipient == str(to), _c.not_before.between(since, self._work.at))
-            .where(_c.state.in_(["due", "sending", "sent"]))
-            .order_by(_c.not_before, _c.id)
+            .where(_c.state.in_(["due", "sending", "sent"]), ~_c.key.startswith(ANSWER))
         )
-        return [reply_from_json(row[0]) for row in self._work.connection.execute(statement)]
 
     def counts(self) -> dict[str, int]:
         """How many are in which state."""

@@ -20,13 +20,14 @@ from bot.language.exactly.urged import of_those_listed
 from bot.language.exactly.worded import may_be_worded, worded
 from bot.language.intents import Intent, PartSaid, Reading, Sure, Understanding
 from bot.language.marking.mood import forwarded
-from bot.language.marking.said import Said
+from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
 from bot.language.weighed.dictation import with_its_pauses
 
 _SUPPOSES = phrase("[那我]{0,2}(?:要是|如果|假如|万一)[^，。？]*$")
 _ASKS_FOR_LEAVE = phrase("(?<!已经)(?<!已)请个?假(?![了期中])")
 _WANTS_ITS_OBJECT = phrase("[换贴挂加写]上了$")
+_WANTS_A_FILE = phrase("[导发要给下打]|[来份]|生成")
 _AS_READ = frozenset({Intent.REFUSE_SECRET, Intent.CONFIRM, Intent.CANCEL})
 
 
@@ -51,6 +52,11 @@ class Closely:
             return found
         if (word := passed_on(self.marked(text), found, self._part)) is not None:
             return word
+        if [one.intent for one in found.readings] == [
+            Intent.SUBMIT_ITEM,
+            Intent.EXPORT,
+        ] and not _WANTS_A_FILE.search(text):
+            return _as_its_note(found.readings[0], self.marked(text).words)
         if not may_need_two(text) or forwarded(text):
             return found
         if found.readings[0].slots.get("kind") == WHO_LOGS:
@@ -113,6 +119,11 @@ class Closely:
         found = narrowed(said, found) if may_be_narrowed(found) else found
         found = closer(text, said, found, self.plainly, self.names)
         return worded(self.marked(text), found) if may_be_worded(found) else found
+
+
+def _as_its_note(step: Reading, words: str) -> Understanding:
+    """2号整改完成，已补录9至11月台账: the ledger is what was put right, and not asked for."""
+    return Understanding((reading(step.intent, **{**step.slots, "note": words.partition("，")[2] or None}),))
 
 
 def _for_as_long(found: Understanding) -> Understanding:

@@ -6,6 +6,7 @@ The question is no deed of the speaker's, and the condition no text to be sent.
 from collections.abc import Callable
 
 from bot.language.intents import WRITES, Intent, Reading, Understanding
+from bot.language.marking.branches import ALL
 from bot.language.marking.days import Tense
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
@@ -19,7 +20,7 @@ _DUTIES = {
     "dues": phrase("交党费"),
 }
 _URGED = phrase(
-    "(?:[请你]|帮我|麻烦)*(?:提醒|催)一?[下催]?(?=[^，。：]*(?:[没未]|不[够满足]|[逾超过]期))[^，。：]{2,18}的(?:同志|人|党员)?们?[吧。]*"
+    "(?:[请你]|帮我|麻烦)*(?:提醒|催)一?[下催]?(?!我(?![们组]))(?=[^，。：]*(?:[没未]|不[够满足]|[逾超过]期))[^，。：]{2,18}的(?:同志|人|党员)?们?[吧。]*"
 )
 _WHO_IS_THERE = phrase("(?:今天|现在)?都?(?:谁[到来]|(?:已经?)?签到的有(?:谁|哪些人))了?[呀啊？。]*")
 _TOO_LATE = phrase("补[学课][^，。]{0,2}[逾超过]了?期")
@@ -42,7 +43,7 @@ def asks_who_has(words: str) -> bool:
 
 def those_who(text: str, read: Understanding, whole: Callable[[str], Said]) -> Understanding | None:
     """None where the words are none of these, or have been read so already."""
-    if len(text) > LONGEST or len(read.readings) != 1:
+    if len(text) > LONGEST or len(read.readings) != 1 or read.readings[0].intent is Intent.REFUSE_SECRET:
         return None
     duty = next((code for code, words in _DUTIES.items() if words.search(text)), None)
     if duty not in (None, "pledge") and _URGED.fullmatch(text):
@@ -67,6 +68,8 @@ def those_who(text: str, read: Understanding, whole: Callable[[str], Said]) -> U
         return None
     said = whole(text).aside()
     if of_a_duty and _SPEAKS_OF_HIMSELF.search(text):
+        return None
+    if said.branch_name() == ALL and not of_a_duty:
         return None
     return Understanding(
         (
