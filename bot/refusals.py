@@ -27,6 +27,7 @@ _PLAIN: dict[type[why.Refusal], str] = {
     why.RecordedSince: "您后来又办了别的事，这一条没有更正，原来的登记还在。请找书记或机关党委办公室更正。",
     why.NothingPending: "目前没有等待您确认的内容。",
     why.ConfirmationExpired: "“{what}”等待确认已超过24小时，没有登记。{cure}",
+    why.ConfirmationLate: "“{what}”隔了一阵才确认，怕弄错，没有办。{cure}",
     work.NotTheNextStep: "目前是“{now}”，不能直接改为“{wanted}”，没有更改。",
     work.AlreadyOpened: "{what}已经启动，不用重复启动。",
     work.DrawStillSealed: "抽查{number}还没有登记检查情况，检查以后才能再抽，没有抽取。",

@@ -1,14 +1,17 @@
 """用不用补, 扣不扣分, 一票否决清了没, 什么时候申报: what follows from the standard in force."""
 
+from datetime import date
+
 from bot import wording
 from bot.affairs import kept, standings, study
 from bot.affairs.ranking import LISTED
 from bot.chat import Reply
 from bot.conversation import owed_study, whom
 from bot.conversation.router import Message, Router
-from bot.conversation.slots import branch_of, event_of
+from bot.conversation.slots import branch_of, event_of, period_of
+from bot.conversation.spoken_of import shown_last
 from bot.domain import permissions
-from bot.domain.activity import Event
+from bot.domain.activity import AWAY, EVENT_NAMES, Event
 from bot.domain.application import closing_day, opening_day
 from bot.domain.ledger import Application
 from bot.domain.rectification import SEVERITY_NAMES
@@ -23,7 +26,9 @@ routes = Router()
 
 @routes.on(Intent.QUERY_RULE, title="用不用补学", reads=True, about="must_make_up")
 def must_make_up(message: Message, work: Work) -> Reply:
-    house, event = message.house, event_of(message)
+    house, event = message.house, event_of(message) or _spoken_of(message, work)
+    if was_there := _was_there(message, work):
+        return Reply(was_there, aside=wording.OWN_IN_PRIVATE)
     rule = (
         f"周五学习请假或缺席的，应在{house.standard.study.makeup_within_days}天内补学，按期补的计入参学率。"
         "学完说一声“补学完了”就行。"
@@ -41,6 +46,23 @@ def must_make_up(message: Message, work: Work) -> Reply:
     if not owed and message.says(Cue.SPEAKER) and not message.address.chat:
         return Reply(f"您现在没有要补的周五学习。\n{rule}")
     return Reply("\n".join([rule, *owed]), aside=rule if owed else "")
+
+
+def _spoken_of(message: Message, work: Work) -> Event | None:
+    """这个会要补吗"""
+    shown = shown_last(message, work) if message.says(Cue.A_MEETING_MEANT) else ""
+    return next((event for event, name in EVENT_NAMES.items() if name in shown), None)
+
+
+def _was_there(message: Message, work: Work) -> str:
+    """那今天的不用补了吧"""
+    first, last = period_of(message) or (date.min, date.max)
+    marks = work.records.attended(message.sender.account, first, last) if first == last else []
+    if not marks or any(mark.presence in AWAY for _, mark in marks):
+        return ""
+    return "不用补。" + "".join(
+        f"{wording.what_and_when(one)}：{wording.PRESENCE_NAMES[mark.presence]}。" for one, mark in marks
+    )
 
 
 @routes.on(Intent.QUERY_RULE, title="请假扣不扣分", reads=True, about="cost_of_absence")

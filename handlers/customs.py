@@ -153,6 +153,10 @@ def attainable(message: Message, work: Work) -> Reply:
 def what_counts(message: Message, work: Work) -> Reply:
     """The standard knows numbers, not forms: nothing is said to count that it does not name."""
     standard, event = message.house.standard, event_of(message)
+    if message.says(Cue.WHAT_SELF_STUDY_IS_FOR):
+        return Reply(
+            "自学记在您自己的学习记录里，以后写总结查得到；不计分，不记也行。缺了周五学习以后自己补的，说“补学完了”，那个计入参学率。"
+        )
     if _is_of_self_study(message, work):
         how = "还没记的，说“昨晚自学了一小时”就行。" * message.says(Cue.WHETHER_SELF_STUDY_COUNTS)
         return Reply(f"自学另外记在您的学习记录里，不计入集中学习的学时和到会。{how}")

@@ -1,19 +1,23 @@
 """检查工作: a quarter's inspection, a campaign, and the spot-check draw [inspection 1, 8, 9]."""
 
 from collections import Counter
+from contextlib import suppress
+from dataclasses import replace
 from datetime import date
 
 from bot import wording
-from bot.affairs import inspections
+from bot.affairs import inspection_plans, inspections
 from bot.affairs.draws import draw_branches
-from bot.affairs.inspections import Wanted
+from bot.affairs.inspection_plans import Wanted
 from bot.chat import Reply
 from bot.conversation.router import Audience, Message, Proposal, Question, Router
 from bot.domain import permissions
 from bot.domain.inspection import Inspection
 from bot.domain.people import Role, Roster
 from bot.domain.rectification import Manner
+from bot.domain.refused_work import TooFewInspectors
 from bot.language.intents import Intent
+from bot.language.slots.inspection import INSPECTORS
 from bot.store.inspections import Draw
 from bot.store.work import Work
 
@@ -34,15 +38,16 @@ def open_inspection(message: Message, work: Work) -> Reply | Proposal | Question
     if wanted is None:
         permissions.require_opening(by)  # nobody is asked back about what he may not do
         return Question("请问专项检查的名称是什么？例如“开展‘灯下黑’专项整治”。", fills="topic")
+    wanted, too_few = _by_those_named(message, wanted, work)
     if message.confirmed:
         opened = inspections.open_inspection(work, house, by, wanted, message.at)
         return Reply(_opened(opened, message.roster), done="已启动")
-    planned = inspections.plan(work, house, by, wanted, message.at)
+    planned = inspection_plans.plan(work, house, by, wanted, message.at)
     return Proposal(
         f"启动{planned.title}",
         _facts(planned),
         message.slots,
-        _remark(planned, message.roster) + _of_those_named(message),
+        _remark(planned, message.roster) + too_few,
         correctable=False,
     )
 
@@ -76,9 +81,26 @@ def _wanted(message: Message) -> Wanted | None:
     quarter, year = (
         ((first.month + 2) // 3, first.year)
         if first is not None
-        else (inspections.coming_quarter(message.house.standard, today), None)
+        else (inspection_plans.coming_quarter(message.house.standard, today), None)
     )
     return Wanted(quarter, year=year, branches=branches, first=begins, last=ends)
+
+
+def _by_those_named(message: Message, wanted: Wanted, work: Work) -> tuple[Wanted, str]:
+    """Where they are too few for it, all inspect, and that is said."""
+    everybody = {one.name: one.account for one in message.roster.holders(Role.INSPECTOR)}
+    named = {**message.particulars.who_inspects(list(everybody)), **message.slots}.get(INSPECTORS)
+    if named is None:
+        return wanted, ""
+    theirs = replace(
+        wanted, inspectors=tuple(account for name, account in everybody.items() if name in named)
+    )
+    with suppress(TooFewInspectors):
+        if theirs.inspectors:
+            inspection_plans.plan(work, message.house, message.sender, theirs, message.at)
+            return theirs, ""
+    page = f"{message.house.address}/board/inspection"
+    return wanted, f"按您说的人排不开，仍按名册排；启动后可以换人：{page}"
 
 
 # ---------------------------------------------------------------------- the sentences
@@ -89,7 +111,7 @@ def _facts(planned: Inspection) -> tuple[tuple[str, str], ...]:
     branches = planned.duties[0].branch if many == 1 else f"{many}个"
     inspectors = {account for duty in planned.duties for account in duty.inspectors}
     return (
-        ("时间", inspections.window(planned)),
+        ("时间", inspection_plans.window(planned)),
         ("支部", branches),
         ("检查员", f"{len(inspectors)}名"),
     )
@@ -105,16 +127,9 @@ def _remark(planned: Inspection, roster: Roster) -> str:
     return f"每个支部两名检查员：{each}。确认后把分工发给检查员和支部书记。"
 
 
-def _of_those_named(message: Message) -> str:
-    """由赵明远、方一鸣负责: nobody is chosen here."""
-    named = message.particulars.names(*(one.name for one in message.roster.holders(Role.INSPECTOR)))
-    page = f"{message.house.address}/board/inspection"
-    return f"检查员按名册排，不能在这里指定；启动后可以换人：{page}" if named else ""
-
-
 def _opened(opened: Inspection, roster: Roster) -> str:
     return (
-        f"已启动{opened.title}，{inspections.window(opened)}，已通知检查员和支部书记。\n"
+        f"已启动{opened.title}，{inspection_plans.window(opened)}，已通知检查员和支部书记。\n"
         f"{inspections.by_branch(opened, roster)}"
     )
 
@@ -123,7 +138,7 @@ def _drawn(checked: Inspection, sealed: Draw, roster: Roster) -> str:
     statement = sealed.statement
     return (
         f"{checked.title}（编号{sealed.check_id}）：从{len(statement.candidates)}个支部中抽取{statement.count}个，"
-        f"{inspections.window(checked)}检查，已私信检查员。检查前请保密。\n"
+        f"{inspection_plans.window(checked)}检查，已私信检查员。检查前请保密。\n"
         f"{inspections.by_branch(checked, roster)}\n"
         f"承诺码：{sealed.seal}\n"
         f"请抄下承诺码。检查后公布随机数，任何人都可以重新计算核对。"

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from datetime import timedelta
 
 from bot import wording
-from bot.affairs import materials
+from bot.affairs import materials, study
 from bot.affairs.announcements import is_announced
 from bot.affairs.materials import Lesson, Target, address, quoted
 from bot.chat import Document, Reply
@@ -45,7 +45,10 @@ def _wanted(message: Message, work: Work) -> Lesson | None:
         )
         on = held[-1].held_on if held else None
     if on is None and event is None:
-        return following
+        owed = study.owed(work, message.house, message.sender, message.today)
+        if not owed or (following is not None and following.materials):
+            return following
+        on, event = owed[-1].held_on, owed[-1].event
     coming = materials.lessons(work, message.house, message.sender.branch, message.today)
     known = [*coming, *materials.missed(work, message.sender, message.today)]
     fitting = [

@@ -14,11 +14,11 @@ from bot.conversation.router import Audience, Message, Proposal, Question, Route
 from bot.conversation.slots import away_of, not_expected
 from bot.domain.activity import Activity, Event, Reason, State, due_people
 from bot.domain.minutes import Minutes
-from bot.domain.people import Person
+from bot.domain.people import Office, Person
 from bot.domain.refusal import NotYetHeld, NumbersDoNotFit
 from bot.language.cards.card_matters import SIGNED_IN
 from bot.language.cards.meeting_changes import ON_ROSTER
-from bot.language.intents import Intent
+from bot.language.intents import Intent, Slots
 from bot.language.marking.cues import Cue
 from bot.store.work import Work
 
@@ -34,7 +34,9 @@ _OF_THE_WHOLE_BRANCH = (Event.BRANCH_ASSEMBLY, Event.COMMITTEE_MEETING)
     audience=Audience.BRANCH,
 )
 def log_meeting(message: Message, work: Work) -> Reply | Proposal | Question:
-    message = replace(message, slots={**message.slots, **outcomes.told(message)})
+    message = replace(
+        message, slots={**message.slots, **outcomes.told(message), **_his_groups(message, work)}
+    )
     if SIGNED_IN in message.slots:
         return _as_signed_in(message, work)
     meeting = _meeting(message)
@@ -65,6 +67,27 @@ def log_meeting(message: Message, work: Work) -> Reply | Proposal | Question:
     if draft.minutes.activity.topic:  # as it was announced, for what is added to it
         slots = {**slots, "topic": draft.minutes.activity.topic}
     return Proposal(title, _facts(draft.minutes), slots, "".join([*excused, *_remarks(message, draft)]))
+
+
+def _his_groups(message: Message, work: Work) -> Slots:
+    """A group's leader who reports the day's study means his group's, where that alone was announced."""
+    by, slots = message.sender, message.slots
+    if (
+        slots["event"] != Event.FRIDAY_STUDY
+        or "group" in slots
+        or by.offices != {Office.GROUP_LEADER}
+        or message.says(Cue.WHOLE_BRANCH)
+    ):
+        return {}
+    known = work.records.on_day(by.branch, date.fromisoformat(slots["date"]), Event.FRIDAY_STUDY)
+    groups = {one.group for one in known}
+    many = len(due_people(message.roster, Event.FRIDAY_STUDY, by.branch, message.today, by.group))
+    heads = [one for name in ("due", "present") if isinstance(one := slots.get(name), int)]
+    return (
+        {"group": by.group}
+        if by.group in groups and None not in groups and max(heads, default=0) <= many
+        else {}
+    )
 
 
 def _of_those_due(message: Message, meeting: Activity) -> Message:

@@ -269,6 +269,8 @@ def _duties(message: Message, work: Work, branch: Branch) -> list[str]:
 
 def _not_kept(message: Message) -> str:
     """What nobody writes down here is no reason to tell of something else: only whom to ask."""
+    if permissions.may_rank(message.sender) and message.says(Cue.WHICH_BRANCHES):
+        return "谁交了、谁没交，我这里没有登记。要催，可以说“通知各支部书记：……”。"
     secretary = message.roster.secretary(message.sender.branch, message.today)
     asked = (
         f"请问{wording.comrade(secretary)}" if secretary not in (None, message.sender) else "请问收材料的同志"

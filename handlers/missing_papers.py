@@ -95,13 +95,21 @@ def who_inspects(message: Message, work: Work) -> Reply:
             f"检查的时间没有改，仍到{wording.day(inspection.last)}。要改请到：{message.house.address}/board/inspection"
         )
     his_own = message.says(Cue.SPEAKER) and not named and bool(inspection.of_inspector(by.account))
+    whose = {
+        one.account
+        for one in message.roster.holders(Role.INSPECTOR)
+        if one.name in message.slots.get("names", ())
+    }
     lines = [
         f"{duty.branch}：{wording.listed(problems.name_of(message.roster, one) for one in duty.inspectors)}"
         for duty in inspection.duties
         if not named or duty.branch in named
         if by.account in duty.inspectors or not his_own
+        if named or not whose or not whose.isdisjoint(duty.inspectors)
         if permissions.may_rank(by) or duty.branch == by.branch or by.account in duty.inspectors
     ]
+    if not lines and permissions.may_rank(by):
+        return Reply(f"{inspection.title}没有您问的这项分工。")
     if not lines:
         raise NotAllowed("机关党委")
     if permissions.allows(permissions.require_opening, by):

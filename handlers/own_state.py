@@ -56,9 +56,14 @@ def own_leave(message: Message, work: Work) -> Reply:
         mine = [one for one in mine if one.end >= message.today or one.state == "pending"] or mine[-1:]
     count = _count(mine, len(logged), first, last) if asked and first != last else ""
     lines = (f"{wording.leave_and_why(one)}：{_state(message, one)}。" for one in mine[-LATEST:])
+    whole_days = "这个假按天请的，当天的会和学习都算在内。" * (
+        mine[-1].event is None and "events" in message.slots
+    )
     to_come = denied and mine[-1].end >= message.today
     return Reply(
-        count + "\n".join([*logged[-LATEST:], *lines, *([_how_to_withdraw()] if to_come else [])]),
+        count
+        + "\n".join([*logged[-LATEST:], *lines, *([_how_to_withdraw()] if to_come else [])])
+        + whole_days,
         aside=_in_private(),
     )
 
@@ -125,7 +130,12 @@ def own_service(message: Message, work: Work) -> Reply:
     head += f"，共{wording.number(hours)}小时。" if hours else "。"
     head += f"全年要求{asked.member_per_year}次。" if asked is not None else ""
     lines = (f"{wording.day(one.on)} {one.topic}".rstrip() for one in served[-LATEST:])
-    return Reply("\n".join([head, *lines]), aside=_in_private())
+    card = waiting.current(message, work)
+    waits = card is not None and card.shown and card.readings[0]["intent"] == Intent.LOG_ACTIVITY
+    return Reply(
+        "\n".join([head, *lines, *([waiting.keeps_waiting(card)] if card and waits else [])]),
+        aside=_in_private(),
+    )
 
 
 @routes.on(Intent.QUERY_OWN, title="我的先锋创绩", reads=True, about="own_pledge")

@@ -1,6 +1,7 @@
 """我的记录: what is kept about the one who asks."""
 
 from datetime import date, timedelta
+from itertools import compress
 
 from bot import wording
 from bot.affairs import leave, records
@@ -40,6 +41,8 @@ def own_records(message: Message, work: Work) -> Reply:
     first, last = period_of(message) or (date(message.today.year, 1, 1), message.today)
     if message.says(Cue.TALKS) or message.slots.get("what") == "talks":
         return Reply(_talks(message, work, first, last), aside=wording.OWN_IN_PRIVATE)
+    if served := _service_named(message, work, first, last):
+        return Reply(served, aside=wording.OWN_IN_PRIVATE)
     events = [Event(code) for code in message.slots.get("events", ())] if first < last else []
     mine = attended(work, message.house, message.sender, first, last)
     mine = [pair for pair in mine if not events or pair[0].event in events]
@@ -78,6 +81,13 @@ def own_records(message: Message, work: Work) -> Reply:
 
 
 # ---------------------------------------------------------------------- the sentences
+
+
+def _service_named(message: Message, work: Work, first: date, last: date) -> str:
+    """敬老院那回记上没"""
+    served = records.services(work, message.sender, first, last) if message.says(Cue.THAT_ONE_ABOUT) else []
+    meant = compress(served, message.particulars.speaks_of([one.topic for one in served]))
+    return "".join(f"记上了：{wording.day(one.on)}志愿服务，{one.topic}。" for one in meant)
 
 
 def _hours(message: Message, work: Work, first: date, last: date) -> str:

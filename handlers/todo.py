@@ -20,6 +20,7 @@ from bot.domain.inspection import VisitProgress
 from bot.domain.measures.outcome import rounded
 from bot.domain.measures.volunteer import Volunteering
 from bot.language.intents import Intent
+from bot.language.marking.cues import Cue
 from bot.store.work import Work
 
 routes = Router()
@@ -170,7 +171,8 @@ def _of_his_year(message: Message, work: Work) -> Iterator[Task]:
     """我今年还有什么没完成, 到年底还有啥"""
     year = date(message.today.year, 1, 1), date(message.today.year, 12, 31)
     asked = message.house.standard.measure_of(Volunteering)
-    if period_of(message) not in (year, (year[1], year[1]), (message.today, year[1])):
+    of_the_year = period_of(message) in (year, (year[1], year[1]), (message.today, year[1]))
+    if not of_the_year and not message.says(Cue.AT_THE_YEARS_END):
         return
     had, needed = records.study_hours(
         work, message.house, message.sender, year[0], message.today, message.today

@@ -5,7 +5,8 @@ from datetime import datetime, timedelta
 
 from bot.affairs.branches import all_branches
 from bot.affairs.house import House
-from bot.affairs.inspections import own_branches, tell_inspectors, window
+from bot.affairs.inspection_plans import window
+from bot.affairs.inspections import own_branches, tell_inspectors
 from bot.domain import draw, permissions
 from bot.domain.inspection import Inspection, assign
 from bot.domain.people import Person, Roster

@@ -2,12 +2,13 @@
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
-from datetime import date, datetime, timedelta
+from datetime import date, datetime
 
 from bot import wording
 from bot.affairs import problems
-from bot.affairs.branches import all_branches, branch_called
+from bot.affairs.branches import branch_called
 from bot.affairs.house import House
+from bot.affairs.inspection_plans import Wanted, plan, window
 from bot.affairs.notices import opening, tell_secretaries
 from bot.chat import Reply
 from bot.domain import permissions
@@ -16,16 +17,13 @@ from bot.domain.inspection import (
     PROGRESS_NAMES,
     Assignment,
     Inspection,
-    Phase,
     VisitProgress,
-    assign,
     inspectors_of,
 )
 from bot.domain.people import Person, Role, Roster
 from bot.domain.rectification import Manner
 from bot.domain.refusal import NotAllowed
 from bot.domain.refused_work import (
-    EndsBeforeItBegins,
     InspectorsNeeded,
     InspectsAtHome,
     NoCampaign,
@@ -33,75 +31,14 @@ from bot.domain.refused_work import (
     NoSuchInspection,
     NotInspected,
     NotTheNextStep,
-    OverAlready,
 )
-from bot.domain.standard import Standard
 from bot.domain.standard.conduct import Inspecting
-from bot.domain.standard.values import QUARTERS
 from bot.store.work import Work
 
 LINES = 10
-CAMPAIGN_LASTS = timedelta(days=30)
-"""A campaign for which nobody said how long."""
-A_WEEK = timedelta(days=7)
 
 
 # ---------------------------------------------------------------------- opening
-
-
-@dataclass(frozen=True, slots=True)
-class Wanted:
-    """What is to be opened: the inspection of a quarter, or a campaign on a topic.
-
-    Without days it takes place when the standard says, without branches (as people call them) in all of them.
-    """
-
-    quarter: int | None = None
-    topic: str = ""
-    year: int | None = None
-    branches: tuple[str, ...] = ()
-    first: date | None = None
-    last: date | None = None
-
-
-def coming_quarter(standard: Standard, today: date) -> int:
-    """The quarter whose inspection is on or comes next in this year; the last one when all are over."""
-    rules = standard.inspecting
-    coming = (quarter for quarter in range(1, 5) if rules.window(today.year, quarter)[1] >= today)
-    return next(coming, 4)
-
-
-def unopened(work: Work, house: House, today: date) -> tuple[int, date] | None:
-    """The quarter whose inspection is on or begins within a week, and that nobody has opened; and its first day."""
-    quarter = coming_quarter(house.standard, today)
-    first, last = house.standard.inspecting.window(today.year, quarter)
-    if not first - A_WEEK <= today <= last:
-        return None
-    opened = any(one.quarter == quarter for one in work.inspections.of_year(today.year))
-    return None if opened else (quarter, first)
-
-
-def plan(work: Work, house: House, by: Person, wanted: Wanted, at: datetime) -> Inspection:
-    """What would be opened, with who inspects whom; nothing is written.
-
-    Raises:
-        NotAllowed, NoSuchBranch, TooFewInspectors, EndsBeforeItBegins, OverAlready, AlreadyOpened
-    """
-    permissions.require_opening(by)
-    roster, today = work.people.roster(), at.date()
-    named = dict.fromkeys(branch_called(roster, name) for name in wanted.branches)
-    duties = assign(roster, list(named) or all_branches(roster, today), today, house.standard.inspecting)
-    planned = (
-        _campaign(wanted, duties, today)
-        if wanted.quarter is None
-        else _quarterly(wanted, wanted.quarter, house.standard, duties, today)
-    )
-    if planned.last < planned.first:
-        raise EndsBeforeItBegins
-    if planned.last < today:
-        raise OverAlready(planned.title, window(planned))
-    work.inspections.require_new(planned)
-    return planned
 
 
 def open_inspection(
@@ -123,25 +60,6 @@ def open_inspection(
     branches = [duty.branch for duty in opened.duties]
     tell_secretaries(work, branches, announced, f"inspection:{opened.id}:branch", at.date(), not_before)
     return opened
-
-
-def _quarterly(
-    wanted: Wanted, quarter: int, standard: Standard, duties: tuple[Assignment, ...], today: date
-) -> Inspection:
-    """In the standard's time where no other is said."""
-    year = wanted.year or today.year
-    opens, closes = standard.inspecting.window(year, quarter)
-    title = f"{year}年{QUARTERS[quarter]}检查"
-    first, last = wanted.first or opens, wanted.last or closes
-    return Inspection(Manner.QUARTERLY_INSPECTION, title, year, first, last, duties, quarter)
-
-
-def _campaign(wanted: Wanted, duties: tuple[Assignment, ...], today: date) -> Inspection:
-    """It begins with the branches' own check."""
-    begins = wanted.first or today
-    ends = wanted.last or begins + CAMPAIGN_LASTS
-    title = f"“{wanted.topic}”专项检查"
-    return Inspection(Manner.CAMPAIGN, title, begins.year, begins, ends, duties, phase=Phase.SELF_CHECK)
 
 
 # ---------------------------------------------------------------------- going on
@@ -343,11 +261,6 @@ def names(duty: Assignment, roster: Roster) -> str:
         person.name if (person := roster.person(account)) is not None else account
         for account in duty.inspectors
     )
-
-
-def window(inspection: Inspection) -> str:
-    """12月1日至12月31日; with the year where it is not the inspection's own."""
-    return f"{wording.day(inspection.first)}至{'次年' if inspection.last.year > inspection.year else ''}{wording.day(inspection.last)}"
 
 
 def by_branch(inspection: Inspection, roster: Roster) -> str:

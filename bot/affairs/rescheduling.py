@@ -4,7 +4,8 @@ from dataclasses import replace
 from datetime import date, datetime
 
 from bot.affairs.house import House
-from bot.affairs.inspections import going_on, window
+from bot.affairs.inspection_plans import window
+from bot.affairs.inspections import going_on
 from bot.affairs.notices import opening
 from bot.chat import Reply
 from bot.domain import permissions

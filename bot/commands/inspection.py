@@ -7,7 +7,7 @@ from typing import Annotated
 import typer
 
 from bot import wording
-from bot.affairs import inspections
+from bot.affairs import inspection_plans, inspections
 from bot.affairs.notices import opening
 from bot.commands.acting import act, person_of
 from bot.commands.common import (
@@ -52,7 +52,7 @@ def list_(
         print(f"{of_year}年还没有启动检查。")
     for inspection in opened:
         phase = f"，{_phase(inspection)}" if inspection.phase is not None else ""
-        print(f"{inspection.id}. {inspection.title}，{inspections.window(inspection)}{phase}")
+        print(f"{inspection.id}. {inspection.title}，{inspection_plans.window(inspection)}{phase}")
         for duty in inspection.duties:
             print(f"   {duty.branch}：{inspections.names(duty, roster)}（{PROGRESS_NAMES[duty.progress]}）")
 
@@ -78,7 +78,7 @@ def open_(
         fail("专项检查的名称最多80个字。")
     house = house_of(read_settings(config), year)
     begins, ends = first.date() if first else None, last.date() if last else None
-    wanted = inspections.Wanted(quarter, topic, year, tuple(branch or ()), begins, ends)
+    wanted = inspection_plans.Wanted(quarter, topic, year, tuple(branch or ()), begins, ends)
 
     def write(work: Work) -> tuple[Inspection, Roster]:
         by, not_before = person_of(work, account), opening(house, work.at)
@@ -86,7 +86,9 @@ def open_(
         return opened, work.people.roster()
 
     opened, roster = act(config, write, account)
-    print(f"已启动{opened.title}（编号{opened.id}），{inspections.window(opened)}，已通知检查员和支部书记。")
+    print(
+        f"已启动{opened.title}（编号{opened.id}），{inspection_plans.window(opened)}，已通知检查员和支部书记。"
+    )
     print(inspections.by_branch(opened, roster))
 
 

@@ -1,18 +1,19 @@
 """What a message is to a card, where that is told by what else is known: words to strike out, another thing that was shown since."""
 
-from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime
 
 from bot.affairs import decisions, leave_requests
-from bot.conversation import card_of_a_step, set_aside, waiting
+from bot.conversation import card_of_a_step
 from bot.conversation.card_of_a_step import number_on
 from bot.conversation.completing import INSTEAD
 from bot.conversation.deciding import before_him, named_by
+from bot.conversation.just_planned import in_place_of_a_record
 from bot.conversation.outcomes import onto_card
 from bot.conversation.router import Message
 from bot.conversation.said_anew import for_other_branches, of_other_meetings, with_its_words
 from bot.conversation.spoken_of import shown_last
+from bot.domain.people import Role
 from bot.language.cards import some_of
 from bot.language.cards.afresh import after_a_no, instead_of_that
 from bot.language.cards.card_changes import with_changes
@@ -20,7 +21,7 @@ from bot.language.cards.card_matters import excused
 from bot.language.cards.card_words import exchanged, quoted_anew, struck_out
 from bot.language.cards.meeting_changes import names_away
 from bot.language.choice.offering import CARDS, is_shown_anyway
-from bot.language.context import recalling, rulings
+from bot.language.context import rulings
 from bot.language.context.following import names_only
 from bot.language.context.pointing import may_be_problems
 from bot.language.context.replies import is_a_card
@@ -43,7 +44,7 @@ from bot.language.marking.marks import NAME
 from bot.language.marking.mood import told_to_somebody
 from bot.language.marking.said import Said
 from bot.language.slots.changes import came, came_alone
-from bot.language.slots.inspection import time_of_it
+from bot.language.slots.inspection import INSPECTORS, time_of_it, who_inspects
 from bot.language.slots.nudging import WORDS, post_named
 from bot.language.text.normalise import clean
 from bot.language.understand import Reader
@@ -79,7 +80,8 @@ def as_known(
         or quoted_anew(message.text, waits)
         or _with_other_words(message, said, waits)
         or with_its_words(message, said, waits)
-        or _at_another_time(message, waits)
+        or in_place_of_a_record(message, said, waits, work)
+        or _inspected_otherwise(message, said, waits)
         or _spared(message, said, waits)
         or _only_the_overdue(said, waits)
         or _only_that_group(said, waits)
@@ -225,7 +227,8 @@ def _is_none_of_its_words(alone: Understanding, said: Said, waits: Waiting) -> b
         is_plain and first.slots.get("what") in ("pledge", "make_up") and "names" in first.slots
     )
     is_to_log = first.intent in _NEVER_IN_PASSING and _is_no_chat(alone, said) and said.says(Cue.TO_LOG)
-    return (is_planned or is_whole or is_to_log) and WORDS in card.slots
+    dictates = said.says(Cue.DICTATES) and said.says(Cue.DICTATED)
+    return (is_planned or is_whole or is_to_log) and WORDS in card.slots and not dictates
 
 
 def _is_another_meeting(alone: Understanding, said: Said, waits: Waiting) -> bool:
@@ -352,13 +355,17 @@ def _its_branch(said: Said, waits: Waiting) -> Settled | None:
     return Settled(Settles.AMEND, (Reading(reading.intent, {**reading.slots, "branch": branch}),))
 
 
-def _at_another_time(message: Message, waits: Waiting) -> tuple[Reading, ...]:
-    """时间不对，18号到23号, of an inspection that is to be opened."""
+def _inspected_otherwise(message: Message, said: Said, waits: Waiting) -> tuple[Reading, ...]:
+    """时间不对，18号到23号; 黎喆出差，不要排他: of an inspection that is to be opened."""
     (reading, *_) = waits.readings
     if reading.intent is not Intent.OPEN_INSPECTION or reading.slots.get("what") == "inspected":
         return ()
     days = time_of_it(message.text, message.today, message.house.calendar)
-    return (Reading(reading.intent, {**reading.slots, **days}),) if days else ()
+    everybody = [one.name for one in message.roster.holders(Role.INSPECTOR)]
+    who = who_inspects(said.words, reading.slots.get(INSPECTORS, everybody), everybody)
+    if who and said.says(Cue.ON_DUTY):
+        days = {}  # those on which he is away
+    return (Reading(reading.intent, {**reading.slots, **days, **who}),) if days or who else ()
 
 
 def _is_of_another(message: Message, said: Said, waits: Waiting, asked_at: datetime, work: Work) -> bool:
@@ -372,24 +379,3 @@ def _is_of_another(message: Message, said: Said, waits: Waiting, asked_at: datet
     if not waiting:
         return False
     return bool(named_by(message, said, waiting) or before_him(message, work, waiting, since=asked_at))
-
-
-def called_back(
-    message: Message, understanding: Understanding, work: Work, reader: Reader
-) -> tuple[Message, Sequence[Reading]] | None:
-    """The card that was set aside, as it was first said: it is asked for, or its own 确认 is tapped."""
-    tapped = message.tap is not None and message.intent is Intent.CONFIRM
-    card = set_aside.card(message, work) if tapped or recalling.may_call_back(clean(message.text)) else None
-    if card is None:
-        return None
-    readings, waits = waiting.waits(card).readings, waiting.current(message, work)
-    if message.tap is not None:
-        meant = message.tap.key.endswith(f":{card.token}")
-    else:
-        said = reader.whole(message.text, message.sender, message.at)
-        meant = recalling.calls_back(said, understanding, readings, card.shown)
-        if (
-            meant and waits is not None and waits.shown and not card.question
-        ):  # one that he did not miss: the words are of this one
-            return None
-    return (replace(message, intent=readings[0].intent, slots=readings[0].slots), readings) if meant else None

@@ -10,6 +10,8 @@ from bot.language.marking.marks import NAME
 from bot.language.marking.said import Said
 from bot.store.work import Work
 
+ON_LEAVE_THEN = "要请假吗？请问是哪一项？"
+
 
 def coming_or_not(
     message: Message, understanding: Understanding, said: Said, work: Work
@@ -53,5 +55,5 @@ def _busy_that_day(
     why = {"reason": "official_duty"} if busy else {}
     return Understanding(
         (Reading(Intent.LEAVE, {"date": on.isoformat(), **why}),),
-        Asked("要请假吗？请问是哪一项？", lacks="event"),
+        Asked(ON_LEAVE_THEN, lacks="event"),
     )

@@ -3,9 +3,11 @@
 from bot.conversation.card_of_a_step import number_on
 from bot.conversation.last_question import asked_last, asks_only_details, meeting_asked_about
 from bot.conversation.router import Message
+from bot.domain.activity import Event
 from bot.language.intents import Intent, Reading, Slots, Understanding
 from bot.language.marking.branches import ALL
 from bot.language.marking.cues import Cue
+from bot.language.slots.reports import what_lacks
 from bot.store.work import Work
 
 _OWED = {
@@ -20,8 +22,10 @@ _OWED = {
 
 def of_the_last_question(message: Message, understanding: Understanding, work: Work) -> Understanding:
     """With the day, the meeting, the person or the branch of that question; as it was where it names its own."""
-    if len(understanding.readings) != 1 or understanding.asked is not None:
+    if len(understanding.readings) != 1:
         return understanding
+    if understanding.asked is not None:
+        return _the_meeting_asked_about(message, understanding, work)
     (now,) = understanding.readings
     if (
         now.intent is Intent.QUERY_MISSING
@@ -43,6 +47,23 @@ def of_the_last_question(message: Message, understanding: Understanding, work: W
         case = work.cases.get(number_on(last))
         last = Reading(last.intent, {**last.slots, "branch": case.item.branch}) if case else last
     return understanding if last is None else Understanding((going_on_with(message, last, now),))
+
+
+def _the_meeting_asked_about(message: Message, told: Understanding, work: Work) -> Understanding:
+    """二组11月的会还能补登吗 — 25号开的，都到了: a report that names no meeting, of a day in the time that was asked about."""
+    (now,) = told.readings
+    last = (
+        asked_last(message, work) if now.intent is Intent.LOG_MEETING and "event" not in now.slots else None
+    )
+    days = last.slots.get("period") if last is not None else None
+    if last is None or not days or not days["from"] <= now.slots.get("date", "") <= days["to"]:
+        return told
+    which = {
+        **({"event": Event.GROUP_MEETING.value} if "group" in last.slots else {}),
+        **_of(last, "event", "group"),
+    }
+    whole = Reading(now.intent, {**which, **now.slots})
+    return Understanding((whole,), what_lacks(whole, message.branch)) if which else told
 
 
 def going_on_with(message: Message, last: Reading, now: Reading) -> Reading:

@@ -7,6 +7,7 @@ from enum import Enum, auto
 
 from bot.chat import Reply
 from bot.conversation import waiting, whom
+from bot.conversation.calling_back import called_back
 from bot.conversation.card_of_a_step import number_on
 from bot.conversation.deciding import DECIDES
 from bot.conversation.handling import Unwanted, own_matter, together
@@ -85,6 +86,8 @@ class InARow:
         if not yes.turns and has_second_thoughts(said, waiting.waits(self.pending).readings[0].intent):
             return Rest.OF_THE_CARD
         rest, alone = self._alone(yes.rest)
+        if yes.firm and called_back(rest, alone, self.work, rest.reader) is not None:
+            return Rest.A_MATTER
         if yes.firm and not yes.turns and rest.says(Cue.ONLY_THIS_ONCE):
             return Rest.TALK
         meant, to_card = self._meant(rest, alone), self.settles(rest, alone, self.pending, self.work)

@@ -12,7 +12,7 @@ from bot.domain.activity import Activity, State
 from bot.language.cards.card_matters import gives_topic, moves, who_is_to_lecture
 from bot.language.cards.new_values import new_time
 from bot.language.context.which_plan import is_of_one_held
-from bot.language.intents import Intent, Reading, Slots, Sure, Understanding
+from bot.language.intents import Intent, Reading, Slots, Sure, Understanding, Waiting
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import DAY, EVENT
@@ -31,7 +31,8 @@ _OF_A_PLAN, _WHICH = {"time", "place", "topic", "lecturer"}, {"event", "date", "
 def of_a_plan(message: Message, understanding: Understanding, said: Said, work: Work) -> Understanding | None:
     """Another day, hour, place or topic for it, or its notice; None where no planned meeting is meant."""
     reading = understanding.readings[0]
-    if said.puts_a_question or is_of_one_held(message.text):
+    says_what_is_right = reading.intent is Intent.AMEND and said.says(Cue.SLIPPED)
+    if (said.puts_a_question and not says_what_is_right) or is_of_one_held(message.text):
         return None
     unclear = understanding.asked is not None or understanding.sure is Sure.HARDLY
     if (unclear or reading.intent in _MAY_BE) and (lecturer := who_is_to_lecture(said)):
@@ -136,6 +137,28 @@ def _meant(message: Message, said: Said, work: Work) -> Activity | None:
         if permissions.may_log(by, one, today)
     ]
     return coming[0] if len(coming) == 1 else None
+
+
+def in_place_of_a_record(message: Message, said: Said, waits: Waiting, work: Work) -> tuple[Reading, ...]:
+    """不是上周的，是这周五那次, said to a correction: the same change, of the meeting that is planned."""
+    (card, *others), day = waits.readings, said.glance(Tense.FUTURE)
+    new = {name: value for name, value in card.slots.items() if name in _OF_A_PLAN}
+    if (
+        others
+        or card.intent is not Intent.AMEND
+        or "record" not in card.slots
+        or day is None
+        or day <= message.today
+    ):
+        return ()
+    record = work.records.get(int(card.slots["record"]))
+    planned = [
+        one
+        for one in work.records.on_day(message.sender.branch, day, record.event if record else None)
+        if one.state is State.PLANNED and permissions.may_log(message.sender, one, message.today)
+    ]
+    found = changed(planned, new) if len(planned) == 1 else None
+    return found.readings if found is not None else ()
 
 
 def changed(planned: Sequence[Activity], new: Slots) -> Understanding | None:

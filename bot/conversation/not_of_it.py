@@ -79,7 +79,12 @@ def is_to_the_group(message: Message, card: Pending) -> bool:
 
 
 def is_done(message: Message, card: Pending, work: Work) -> bool:
-    """He has taken another step in its problem since: its yes would be to something that is over."""
+    """He has taken another step in its problem since, or granted its leave: its yes would be to something that is over."""
+    if all(kept["intent"] == Intent.APPROVE and "name" in kept["slots"] for kept in card.readings):
+        since = work.inbox.answers(str(message.address), card.asked_at, waiting.LAST_FEW)
+        granted = "".join(one.text.partition("\n")[0] for one, _ in since if one.text.startswith("已批准："))
+        if all(kept["slots"]["name"] in granted for kept in card.readings):
+            return True
     items = [kept["slots"].get("item") for kept in card.readings]
     case = work.cases.get(items[0]) if len(items) == 1 and isinstance(items[0], str) else None
     steps = case.steps if case is not None else ()

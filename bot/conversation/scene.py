@@ -11,7 +11,7 @@ from bot.affairs.today import expected, is_for, on_now, to_report
 from bot.conversation import card_of_a_step, last_step, leave_ruled, owed_study, own_leave, problem_named
 from bot.conversation.about_problems import of_problems
 from bot.conversation.as_file import as_file
-from bot.conversation.coming_or_not import coming_or_not
+from bot.conversation.coming_or_not import ON_LEAVE_THEN, coming_or_not
 from bot.conversation.completing import STUDIES, of_the_last_deed
 from bot.conversation.deciding import DECIDES
 from bot.conversation.for_others import for_others, shown_first
@@ -343,7 +343,10 @@ def _which_leave(message: Message, understanding: Understanding, said: Said, wor
         if (one.state is State.PLANNED or not one.id) and is_for(work, one, whose or message.sender)
     ]
     offered = tuple(Choice(wording.what_and_when(one), _named(one)) for one in coming[:MOST_SESSIONS])
-    return replace(understanding, asked=replace(asked, choices=offered or asked.choices))
+    text = (
+        f"要请{offered[0].label}的假吗？" if len(offered) == 1 and asked.text == ON_LEAVE_THEN else asked.text
+    )
+    return replace(understanding, asked=replace(asked, text=text, choices=offered or asked.choices))
 
 
 def may_be_of_a_leave(message: Message, pending: Pending, work: Work) -> bool:

@@ -104,6 +104,12 @@ def of_the_exchange(message: Message, read: Understanding, work: Work) -> Unders
 def _needed(message: Message, read: Understanding) -> float | None:
     """Nothing takes the place of what was plainly to be done, or is one of several matters."""
     first, *others = read.readings
+    if (
+        first.slots.get(GIST) == "own_service"
+        and message.says(Cue.VOLUNTEERING)
+        and not message.says(Cue.LOGGED)
+    ):
+        return None  # 这下志愿够数了吧
     if read.asked is not None and read.asked.lacks:
         return EASILY_TAKEN if first.intent in _RESEMBLING else CLEARLY
     if read.asked is not None or read.sure is not Sure.QUITE:
@@ -117,7 +123,7 @@ def _needed(message: Message, read: Understanding) -> float | None:
     if first.slots.get(TO) == PASSED_ON:
         return AT_A_LOSS  # he would be asked for the words
     is_exact = GIST in first.slots or "everybody" in first.slots
-    if first.slots.get(GIST) in ("veto", "leave_on_paper"):
+    if first.slots.get(GIST) in ("veto", "leave_on_paper", "no_absence", "must_he_sign"):
         return None  # 这回否决没了吧 asks what came of the entry, not whether it stands
     if (first.intent is Intent.NOTIFY and is_exact) or first.slots.get(GIST) in ("paid", "drafting"):
         return CLEARLY

@@ -31,7 +31,8 @@ def keep(message: Message, work: Work, card: Pending, *, pushed: bool = False) -
     Args:
         pushed: he did not want it gone, and hears of it once the other matter is settled.
     """
-    if not card.shown or not all(map(_is_shown_again, card.readings)):
+    lapsed = card.expires_at <= message.at
+    if not card.shown or not all(_is_shown_again(one, lapsed=lapsed) for one in card.readings):
         return False
     reminder = f"前面的“{card.shown}”还没有登记。{HOW}" if pushed else ""
     work.pending.put(replace(card, address=_place(message), question=reminder, asked_at=message.at))
@@ -58,13 +59,13 @@ def card(message: Message, work: Work) -> Pending | None:
     return aside if aside is not None and message.at - aside.asked_at <= KEPT else None
 
 
-def reminder(message: Message, work: Work) -> str:
-    """Once, and on the same day."""
-    aside = card(message, work)
+def with_reminder(message: Message, reply: Reply, work: Work) -> Reply:
+    """Once, on the same day, and never in a group."""
+    aside = None if message.address.chat else card(message, work)
     if aside is None or not aside.question or aside.asked_at.date() != message.today:
-        return ""
+        return reply
     work.pending.put(replace(aside, question=""))
-    return aside.question
+    return joined([reply, Reply(aside.question)])
 
 
 def once_more(message: Message, card: Reply) -> Reply:
@@ -73,8 +74,10 @@ def once_more(message: Message, card: Reply) -> Reply:
     return joined([Reply("还没有，那一条没有点确认。"), card]) if asks else card
 
 
-def _is_shown_again(kept: Mapping[str, Any]) -> bool:
+def _is_shown_again(kept: Mapping[str, Any], *, lapsed: bool) -> bool:
     intent = Intent(kept["intent"])
+    if intent in (Intent.LEAVE, Intent.REVOKE):
+        return lapsed
     return intent in CARDS - {Intent.PLAN_ITEM} or (intent is Intent.MAKE_UP and "name" in kept["slots"])
 
 

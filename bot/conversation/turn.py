@@ -22,10 +22,10 @@ from bot.conversation import (
     what_follows,
     whom,
 )
+from bot.conversation.calling_back import called_back
 from bot.conversation.card_or_not import (
     afresh,
     as_known,
-    called_back,
     in_its_place,
     is_a_matter,
     is_of_the_roll,
@@ -41,7 +41,7 @@ from bot.conversation.router import Message, Router
 from bot.conversation.scene import takes_back
 from bot.conversation.settled import is_as_before, what_comes_of_it
 from bot.domain.people import Person, Roster
-from bot.domain.refusal import ConfirmationExpired, NothingPending, NotOnRoster, Refusal
+from bot.domain.refusal import ConfirmationExpired, ConfirmationLate, NothingPending, NotOnRoster, Refusal
 from bot.language.cards.afresh import instead_of_that
 from bot.language.cards.choosing import offered
 from bot.language.cards.in_its_word import leaves_it_to_us
@@ -136,7 +136,11 @@ class Dialogue:
         if pending is not None and (rather := second_thought(message, understanding, pending, work)):
             return rather
         if pending is not None and (both := self._in_a_row(message, pending, work)):
-            return both
+            return (
+                set_aside.with_reminder(message, both, work)
+                if waiting.current(message, work) is None
+                else both
+            )
         back = called_back(message, understanding, work, reader)
         if back is not None:
             with work.savepoint():
@@ -156,8 +160,7 @@ class Dialogue:
         with work.savepoint():
             reply = self._answer(message, understanding, pending, work)
             settled = pending is not None and waiting.current(message, work) is None
-            left = set_aside.reminder(message, work) if settled and not message.address.chat else ""
-            return joined([reply, Reply(left)]) if left else reply
+            return set_aside.with_reminder(message, reply, work) if settled else reply
 
     def _in_a_row(self, message: Message, pending: Pending, work: Work) -> Reply | None:
         def goes_on(words: str) -> Reply:
@@ -177,7 +180,10 @@ class Dialogue:
             work.pending.drop(pending.address)
             kept = set_aside.keep(message, work, pending)
             if message.intent in _YES_OR_NO and pending.shown:
-                raise ConfirmationExpired(pending.shown, *[set_aside.HOW] * kept)
+                lapsed = (
+                    ConfirmationExpired if message.at - pending.asked_at >= waiting.LIFE else ConfirmationLate
+                )
+                raise lapsed(pending.shown, *[set_aside.HOW] * kept)
             return None
         if pending is not None and pending.shown and not_of_it.is_done(message, pending, work):
             work.pending.drop(pending.address)

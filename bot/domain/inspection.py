@@ -1,7 +1,7 @@
 """Inspections: who looks at which branch when, and how far each branch's has come [inspection 1, 9]."""
 
 from collections import deque
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from enum import StrEnum
@@ -117,17 +117,26 @@ def inspectors_of(roster: Roster, day: date) -> list[Person]:
     return [person for person in roster.holders(Role.INSPECTOR) if person.branch_on(day) is not None]
 
 
-def assign(roster: Roster, branches: Sequence[str], day: date, rules: Inspecting) -> tuple[Assignment, ...]:
+def assign(
+    roster: Roster, branches: Sequence[str], day: date, rules: Inspecting, only: Collection[str] = ()
+) -> tuple[Assignment, ...]:
     """So many inspectors for each branch, none of his own, and nobody more than need be.
 
     The same roster gives the same plan. First everybody with the least to do takes the next branch; then work is
     handed on, over several hands where it must be, until nobody can be relieved any more by somebody with at
     least two branches fewer: then the loads are as even as the inspectors' own branches allow.
 
+    Args:
+        only: the accounts of those who take part; all inspectors where there are none.
+
     Raises:
         TooFewInspectors: a branch has not enough from elsewhere.
     """
-    homes = {person.account: person.branch_on(day) for person in inspectors_of(roster, day)}
+    homes = {
+        person.account: person.branch_on(day)
+        for person in inspectors_of(roster, day)
+        if not only or person.account in only
+    }
 
     def may(account: str, branch: str) -> bool:
         return not rules.own_branch_forbidden or homes[account] != branch

@@ -96,6 +96,11 @@ class ConfirmationExpired(Refusal):
 
 
 @dataclass(eq=False)
+class ConfirmationLate(ConfirmationExpired):
+    """To take a record back, the yes has to come at once."""
+
+
+@dataclass(eq=False)
 class NotOpenHere(Refusal):
     """The matter is not (yet) opened in this unit; an honest answer instead of a facade."""
 

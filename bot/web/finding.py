@@ -1,7 +1,7 @@
 """/branch/{id}/finding: an inspector in the corridor writes down what he finds; /inspecting: where he still has to go."""
 
 from bot import wording
-from bot.affairs import findings, inspections, on_site, problems
+from bot.affairs import findings, inspection_plans, inspections, on_site, problems
 from bot.affairs.on_site import Observation
 from bot.domain import permissions
 from bot.domain.inspection import PROGRESS_NAMES, VisitProgress
@@ -82,7 +82,7 @@ def inspecting(visit: Visit) -> Page:
         raise NotHere
     roster, account = visit.work.people.roster(), visit.person.account
     going_on = [
-        (one, inspections.window(one), [
+        (one, inspection_plans.window(one), [
             (roster.branch(duty.branch), PROGRESS_NAMES[duty.progress], duty.progress in _GOING_ON)
             for duty in one.of_inspector(account)
         ])

@@ -3,8 +3,8 @@
 from dataclasses import dataclass
 
 from bot import refusals, wording
-from bot.affairs import inspections, rescheduling
-from bot.affairs.inspections import Wanted
+from bot.affairs import inspection_plans, inspections, rescheduling
+from bot.affairs.inspection_plans import Wanted
 from bot.affairs.notices import opening
 from bot.domain import permissions
 from bot.domain.case import Case
@@ -71,7 +71,7 @@ def to_decide(visit: Visit) -> list[Task]:
     if not permissions.allows(permissions.require_opening, visit.person):
         return []
     tasks = []
-    due = inspections.unopened(visit.work, visit.house, visit.today)
+    due = inspection_plans.unopened(visit.work, visit.house, visit.today)
     if due is not None:
         quarter, first = due
         by = max(first, visit.today)
@@ -94,9 +94,9 @@ def _current(visit: Visit) -> list[Inspection]:
 
 def _planned(visit: Visit, sheet: ListSheet) -> tuple[dict[str, object] | None, str]:
     """The quarter's inspection as it would be opened, or why it cannot be."""
-    quarter = inspections.coming_quarter(visit.house.standard, visit.today)
+    quarter = inspection_plans.coming_quarter(visit.house.standard, visit.today)
     try:
-        plan = inspections.plan(visit.work, visit.house, visit.person, Wanted(quarter), visit.at)
+        plan = inspection_plans.plan(visit.work, visit.house, visit.person, Wanted(quarter), visit.at)
     except (AlreadyOpened, NotAllowed):
         return None, ""
     except Refusal as reason:
@@ -105,7 +105,7 @@ def _planned(visit: Visit, sheet: ListSheet) -> tuple[dict[str, object] | None, 
     return {
         "branches": len(plan.duties),
         "title": plan.title,
-        "window": inspections.window(plan),
+        "window": inspection_plans.window(plan),
         "quarter": quarter,
         "rows": rows,
     }, ""
@@ -119,7 +119,7 @@ def _opened(visit: Visit, one: Inspection, sheet: ListSheet) -> Opened:
     return Opened(
         one,
         one.title,
-        inspections.window(one),
+        inspection_plans.window(one),
         len(one.duties),
         tuple(_row(visit, duty, found[duty.branch]) for duty in sheet.part(one.duties)),
         sum(duty.progress in _LOOKED_THROUGH for duty in one.duties),

@@ -10,7 +10,7 @@ from sqlalchemy import select
 from bot.affairs import inspections
 from bot.affairs.draws import draw_branches
 from bot.affairs.house import House
-from bot.affairs.inspections import Wanted
+from bot.affairs.inspection_plans import Wanted
 from bot.domain.draw import faults
 from bot.domain.inspection import Inspection, Phase, VisitProgress
 from bot.domain.people import Branch, Office, Role, Roster

@@ -6,7 +6,8 @@ from bot import wording
 from bot.affairs.branches import all_branches
 from bot.affairs.exports import WantedDocument
 from bot.affairs.house import House
-from bot.affairs.inspections import coming_quarter, names
+from bot.affairs.inspection_plans import coming_quarter
+from bot.affairs.inspections import names
 from bot.documents.papers.filling import filled
 from bot.domain.inspection import Inspection
 from bot.domain.people import Role, Roster

@@ -110,7 +110,7 @@ _IN_PASSING = ("lecturer", "chair", "leave", "group", "minutes", "days", "period
 
 def with_the_rest(said: Said, waiting: Waiting, settled: Settled) -> Settled:
     """党课，谭斌讲的: what the choice itself has settled stays."""
-    if not re.search("[，。 ].", said.text) or len(settled.readings) != 1:
+    if not (re.search("[，。 ].", said.text) or said.group()) or len(settled.readings) != 1:
         return settled
     before, (now,) = waiting.readings[0].slots, settled.readings
     told = filled(said.aside(), now).slots

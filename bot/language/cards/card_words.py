@@ -20,7 +20,7 @@ _OF_MEETINGS = frozenset({Intent.PLAN_MEETING, Intent.MOVE_MEETING, Intent.LOG_M
 _BEGINS = "(?:^|(?<=[，。； ]))(?:把|那|还有|学习|会议|活动)*"
 _IS = "(?:[噻嘛啊呀]，|就|应[该当]?|要|请|给我)*(?:[是为叫：]|写[成上为]?|改[成为]|换成|填| |(?<=，))[：， ]?"
 _ENOUGH = "(?:就(?:是|行|可以|好|成|中)了?|即可|好了|[漏忘]写?了|没写上?|[吧哈啊呀噻嘛])*"
-_NEXT = f"(?=$|[。；\n]|[， ](?:{NAME}|我|[请麻再还另其别不应实没谢对这那都把给帮添加通记主地时人内题]|[^，。]{{0,8}}(?:[点号人了假]|小时|分钟|[室厅楼]|周.)(?:[，。 ]|$)))"
+_NEXT = f"(?=$|[。；\n]|[， ](?:{NAME}|我|[后前][面头半]|多余|剩下|[请麻再还另其别不应实没谢对这那都把给帮添加通记主地时人内题]|[^，。]{{0,8}}(?:[点号人了假]|小时|分钟|[室厅楼]|周.)(?:[，。 ]|$)))"
 _TOPIC = phrase(
     f"(?:{_BEGINS}(?:加(?:个|上)?)?(?:主题|题目|议题|内容){_IS}|(?:[做学讲干搞]的是))"
     f"(?:(?P<title>《[^》]{{2,40}}》|“[^”]{{2,40}}”)|(?P<words>[^。；\n]{{2,40}}?)){_ENOUGH}(?:{_NEXT}|(?=地点))"
@@ -30,6 +30,7 @@ _INSTEAD = phrase(
     f"([^，。；？ 吗]{{2,30}}?){_ENOUGH}。?$"
 )
 """啥玩意，主题不是那个，是…: what leads up to it may well sound like a question."""
+_ONLY_THAT = phrase("[就只]写|不要|就行")
 _REMINDS_OF = phrase(f"(?:提醒的?)?(?:内容|事情?){_IS}：?([^。；？]{{2,40}}?){_ENOUGH}。?$")
 _ROOM = phrase("地点(?:是|在|：|写|改[成为到]?)?([1-9][0-9]{2,3})(?=$|[，。 漏吧啊哈])")
 _PLACE = phrase("地点[漏忘没写错][^，。]{0,4}[，。 ]+(?:地点)?(?:是|在|：)([^，。； ]{2,20})")
@@ -51,6 +52,7 @@ def by_name(said: Said, card: Reading) -> Values:
     words = without_numbers(said.plain(found["title"] or _NOT_OF_IT.sub("", found["words"]))) if found else ""
     if len(words) > 1 and not _NO_TOPIC.search(words) and not said.asks:
         told["topic"] = words
+        told |= {"more_topics": []} if "more_topics" in card.slots and _ONLY_THAT.search(said.words) else {}
     has_one = "topic" in card.slots or (card.intent in _OF_MEETINGS and "写上" not in said.words)
     if has_one and (instead := _INSTEAD.search(said.text)) and not said.part(instead[1]).named():
         told["topic"] = without_numbers(said.plain(instead[1]))

@@ -48,12 +48,17 @@ def wanted(question: str) -> list[str]:
 
 
 _YES = phrase("确认|[对是][的啊呀]?|没错|嗯")
+_YES_TO_LEAVE = phrase(
+    "[嗯对是的，, ]*(?:[要请]的?|要请|好的?|请吧|请一?下|(?:估计|应该|可能|确实)?[去来]不了了?)"
+)
 
 
 def offered(text: str, waiting: Waiting) -> int | None:
     """The choice whose label was tapped or typed, word for word."""
     words = text.strip(" 。.，,")
     if len(waiting.choices) == 1 and waiting.question.endswith("吗？") and _YES.fullmatch(words):
+        return 0
+    if len(waiting.choices) == 1 and waiting.question.endswith("的假吗？") and _YES_TO_LEAVE.fullmatch(words):
         return 0
     return next((at for at, choice in enumerate(waiting.choices) if choice.label == words), None)
 

@@ -1,6 +1,6 @@
 """不要转给他; 假别动; 算的话就记上: a no or a yes that is said with the card's own deed, and with no word for either [decision 52]."""
 
-from bot.language.intents import Intent, Waiting
+from bot.language.intents import WRITES, Intent, Waiting
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
@@ -52,8 +52,13 @@ def _as_it_was(said: Said, deed: Intent) -> bool:
 _IF_IT_WILL_DO = phrase(
     "(?:(?:如果|要是)?(?:能?算|可以|行|没问题|没错|符合)(?:的话)?，?|那)就(?:给我|帮我)?(?:[记登]上?|登记|提交|这样|[报发])(?:好了|[了吧呗啊])*[。！]?"
 )
+_LOG_IT = phrase(
+    "(?:[嗯好行对是的哦，。 ]|可以|没错)*(?:那?就|给我|帮我|请)*(?:[记登录](?:上|进去|下来)?|登记)吧[。！]?"
+)
+_LOGS = WRITES - {Intent.REVOKE, Intent.CANCEL_MEETING, Intent.CANCEL_ITEM, Intent.NOTIFY}
 
 
 def leaves_it_to_us(said: Said, waiting: Waiting) -> bool:
-    """His condition is one that the card has met."""
-    return not waiting.question and _IF_IT_WILL_DO.fullmatch(said.words) is not None
+    """His condition is one that the card has met; or he tells us to write it: 记上吧 does not ask, as 记上了吧 does."""
+    logs = all(one.intent in _LOGS for one in waiting.readings) and _LOG_IT.fullmatch(said.words)
+    return not waiting.question and bool(logs or _IF_IT_WILL_DO.fullmatch(said.words))

@@ -10,7 +10,7 @@ _EACH = phrase(
     f"(?P<which>(?:(?:{DAY}|{ITEM})[、和跟]?)+|[这那][个条]|^)[，： ]?[也都就还]?是?(?:改?(?:交?给|[由让归])|换成?|改成|责任人是?)?"
     f"(?P<who>{NAME}|[他她]|我自?己?)(?:同志)?[来去]?(?:负责|牵头|[改办弄管])?吧?[，。；、 ]*"
 )
-_SLIPPED = phrase("^(?:(?:[哦啊]|不对|错了|说错了|算了|等等)[，。 ]*)+")
+_SLIPPED = phrase("^(?:(?:[哦啊]|不对|错了|说错了|算了|等等|收到了?|知道了|好的)[，。 ]*)+")
 THIS_ONE = ""
 """It stands for the number of the one that was just shown."""
 _A_NUMBER = phrase(rf"\d+|[{CHINESE}]+")

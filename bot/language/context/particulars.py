@@ -21,7 +21,7 @@ from bot.language.marking import mood
 from bot.language.marking.numbers import small
 from bot.language.phrase import phrase
 from bot.language.slots import deciding, findings
-from bot.language.slots.inspection import time_of_it
+from bot.language.slots.inspection import time_of_it, who_inspects
 from bot.language.slots.pledging import step_named
 from bot.language.slots.study import praises
 from bot.language.text.likeness import likest_of
@@ -205,6 +205,9 @@ class Particulars:
 
     def days_of_inspection(self, today: date, calendar: WorkCalendar) -> Slots:
         return time_of_it(self._words, today, calendar)
+
+    def who_inspects(self, everybody: Sequence[str]) -> Slots:
+        return who_inspects(self._words, everybody, everybody)
 
     @property
     def puts_right(self) -> bool:

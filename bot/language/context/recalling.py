@@ -18,7 +18,7 @@ _PLAINLY = phrase(
     "(?<=[续着才刚前面条个张件的])(?:呢|继续|也?确认|也要|还要|登记?|办|吧|啊|[，。！？ ])*"
 )
 _FORGOTTEN = phrase(
-    "(?:忘|没有?|未)(?:了|记了?|来得及|顾上)?(?:点|按|回复?|说)确认|忘(?:了|记了?)确认|没(?:来得及|顾上)确认"
+    "(?:忘|没有?|未)(?:了|记了?|来得及|顾上)?(?:点|按|回复?|说)确认|忘(?:了|记了?)?确认|没(?:来得及|顾上)确认"
     "|取消错了|不该取消|谁让你取消|[咋怎]么?[都全就]?给?我?取消了|[整弄找拿调]回来|(?:点|按)(?:错|成)了?[，。 ]?(?:点|按)?[成了]*取消|误[点按]了?取消|被(?:顶|冲|挤)[掉没]了?"
 )
 _STILL_WANTED = phrase(
@@ -67,7 +67,10 @@ def calls_back(said: Said, alone: Understanding, card: Sequence[Reading], title:
         or any(one not in on_it for one in named)
     ):
         return False
-    by_name = bool(named) or any(title[at : at + 2] in said.words for at in range(len(title) - 1))
+    its_words = (title, *(str(one.slots.get("topic", "")) for one in card))
+    by_name = bool(named) or any(
+        one[at : at + 2] in said.words for one in its_words for at in range(len(one) - 1)
+    )
     if _WHETHER_DONE.search(said.words) and card[0].intent is Intent.NOTIFY:
         by_name = by_name or "催" in said.words
     wanted = _STILL_WANTED.search(said.words) and (by_name or _POINTS_BACK.search(said.words))

@@ -9,6 +9,7 @@ from bot.language.exactly.gists import GIST
 from bot.language.intents import WRITES, Intent, Reading, Understanding
 from bot.language.marking.branches import ALL
 from bot.language.marking.days import Tense
+from bot.language.marking.marks import EVENT
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
 
@@ -60,6 +61,46 @@ _POINTS = (
         phrase("我(?![们组])[^，。]{0,6}(?:参学|到会|出勤)率"),
         lambda speaker: not speaker.offices,
         lambda said: reading(Intent.QUERY_OWN, what="all", period=said.aside().span(Tense.PAST)),
+    ),
+    ItsPoint(
+        phrase(
+            "请了?假[^。还]{0,8}算不?算?(?:缺[勤席]|旷[会课]?)了?[不吗么吧]?[啊呀？?]*$|^[那就这样]*不算我?(?:缺[勤席]|旷[会课]?)了?[呗吧？]"
+        ),
+        _anybody,
+        _gist(Intent.QUERY_RULE, "no_absence"),
+    ),
+    ItsPoint(
+        phrase(
+            "(?:^那?我?|今天|下午)[就还我]*(?:不用(?:再)?签到?了?[吧呗吗]|[用要]签到?[吗不么]|[用要]不[用要]签到?)[啊呀？?]*$"
+        ),
+        _anybody,
+        _gist(Intent.QUERY_OWN, "must_he_sign"),
+    ),
+    ItsPoint(
+        phrase("都(?:给我|帮我)?请上了[吧吗没]"),
+        _anybody,
+        lambda said: reading(
+            Intent.QUERY_OWN,
+            what="leave",
+            events=[one.event.value for one in said.values(EVENT) if one.event] or None,
+        ),
+    ),
+    ItsPoint(
+        phrase("(?:还是|仍然?|依然)(?:最[高多]|只能)+评?三星[吗么不？?]"),
+        lambda speaker: not speaker.roles,
+        _gist(Intent.QUERY_RULE, "veto"),
+    ),
+    ItsPoint(
+        phrase(
+            "哪[些几个]+支部[^，。]{0,6}(?:基本制度[^，。]{0,3}[没不][^，。]{0,2}满|降星|[压卡封]在?到?三星)"
+        ),
+        lambda speaker: speaker.roles,
+        _gist(Intent.QUERY_RULE, "veto"),
+    ),
+    ItsPoint(
+        phrase("[项条个]还?(?:[没未]到期|[没未]逾期)的[^。]{0,4}哪"),
+        lambda speaker: speaker.roles,
+        lambda _said: reading(Intent.QUERY_ITEMS, branch=ALL, state="open"),
     ),
     ItsPoint(phrase("先锋创绩是[啥什].*我"), _anybody, _gist(Intent.QUERY_OWN, "own_pledge")),
     ItsPoint(

@@ -20,7 +20,7 @@ from bot.language.exactly.urged import of_those_listed
 from bot.language.exactly.worded import may_be_worded, worded
 from bot.language.intents import Intent, PartSaid, Reading, Sure, Understanding
 from bot.language.marking.mood import forwarded
-from bot.language.marking.said import Said, reading
+from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.weighed.dictation import with_its_pauses
 
@@ -52,11 +52,6 @@ class Closely:
             return found
         if (word := passed_on(self.marked(text), found, self._part)) is not None:
             return word
-        if [one.intent for one in found.readings] == [
-            Intent.SUBMIT_ITEM,
-            Intent.EXPORT,
-        ] and not _WANTS_A_FILE.search(text):
-            return _as_its_note(found.readings[0], self.marked(text).words)
         if not may_need_two(text) or forwarded(text):
             return found
         if found.readings[0].slots.get("kind") == WHO_LOGS:
@@ -121,11 +116,6 @@ class Closely:
         return worded(self.marked(text), found) if may_be_worded(found) else found
 
 
-def _as_its_note(step: Reading, words: str) -> Understanding:
-    """2号整改完成，已补录9至11月台账: the ledger is what was put right, and not asked for."""
-    return Understanding((reading(step.intent, **{**step.slots, "note": words.partition("，")[2] or None}),))
-
-
 def _for_as_long(found: Understanding) -> Understanding:
     """No reminders for the days of the leave, where he does not say how long."""
     leave, mute = found.readings
@@ -145,5 +135,12 @@ def _cuts_a_note(text: str, found: Understanding) -> bool:
     is_a_note = all(
         one.intent is Intent.SUBMIT_ITEM and "note" in one.slots for one in step.understanding.readings
     )
-    is_a_guess = rest.understanding.asked is not None or _WANTS_ITS_OBJECT.search(step.text) is not None
-    return is_a_note and is_a_guess and step.text[-1:] + rest.text[:1] in text
+    only_names_a_file = rest.understanding.readings[0].intent is Intent.EXPORT and not _WANTS_A_FILE.search(
+        rest.text
+    )
+    is_a_guess = (
+        rest.understanding.asked is not None
+        or only_names_a_file
+        or _WANTS_ITS_OBJECT.search(step.text) is not None
+    )
+    return is_a_note and is_a_guess and (only_names_a_file or step.text[-1:] + rest.text[:1] in text)

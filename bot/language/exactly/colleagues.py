@@ -43,12 +43,13 @@ _THEY_ARE_THE_SUBJECT = phrase(
 )
 _LOOK = phrase("^[^，。]{0,6}(?:查|看[看一下])|情况|的记录$")
 _DUTIES = (
-    ("make_up", phrase("补(?![签登交])|欠|到期|过期")),
+    ("make_up", phrase("补(?![签登交好齐])|欠|到期|过期")),
     ("pledge", phrase("诺|创绩")),
     ("volunteering", phrase("志愿")),
     ("talk", phrase("谈[心话过了]")),
     ("training", phrase("培训")),
 )
+_GIVES_A_TASK = phrase("[让叫][他她]")
 _OF_HIS_RECORDS = phrase("学时|情况|记录|表现|咋样|怎么样|没完成|没做|还[差缺]|名单|[出考]勤|缺")
 _OF_A_MEETING = phrase(f"{DAY}|{EVENT}|假|签")
 _MAY_BE_OF_THEM = _LOOKING_UP - {Intent.EXPORT} | {Intent.QUERY_TODO, Intent.QUERY_TERM}
@@ -63,6 +64,8 @@ def what_they_owe(said: Said, read: Understanding) -> Understanding | None:
     names = [one.person.name for one in called if one.person and one.person.branch == said.speaker.branch]
     first, words = read.readings[0], said.marks.plain(asked["what"])
     doubted = read.asked is not None or read.sure is not Sure.QUITE
+    if _GIVES_A_TASK.search(words):
+        return None
     if len(names) < len(called) or any(is_office(one.words) for one in called) or said.speaker.name in names:
         return None
     if (first.intent not in _MAY_BE_OF_THEM and not doubted) or _NO_RECORD_OF_HIS.search(words):

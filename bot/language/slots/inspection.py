@@ -1,10 +1,11 @@
 """What the organ committee does with all branches: inspections, draws, points of an indicator."""
 
 import re
+from collections.abc import Sequence
 from datetime import date
 
 from bot.domain.calendar import WorkCalendar
-from bot.language.intents import Intent, Reading
+from bot.language.intents import Intent, Reading, Values
 from bot.language.marking.branches import ALL
 from bot.language.marking.dates import mark_dates
 from bot.language.marking.days import Tense
@@ -190,3 +191,31 @@ def _note(said: Said) -> str:
 
 def _how_many() -> str:
     return "请问抽几个支部？"
+
+
+INSPECTORS = "inspectors"
+_IS_LEFT_OUT = phrase(
+    "[不别][要用]?(?:安?排|派|让|参加|去)|去掉|拿掉|除了|除外|[去来]不了|没空|不在|休假|请假|出差"
+)
+_IS_ADDED = phrase("加上|也(?:排|参加|去|要)|还有")
+_ARE_ALL = phrase(
+    "检查员(?:就|只)?(?:是|有|用|：)|[由让派请][^，。]{2,30}(?:负责|[去来]?查)|[只就][排派让用]"
+)
+
+
+def who_inspects(words: str, so_far: Sequence[str], everybody: Sequence[str]) -> Values:
+    """黎喆不要排; 检查员是赵明远、方一鸣: those who are to inspect; nothing where the words do not say."""
+    clauses = re.split("[，,。；;]", words)
+    named = [name for name in everybody if name in words]
+    out = [name for name in named if any(name in one and _IS_LEFT_OUT.search(one) for one in clauses)]
+    others = [name for name in named if name not in out]
+    if others and _ARE_ALL.search(words):
+        return {INSPECTORS: others}
+    added = others if _IS_ADDED.search(words) else []
+    if not others and _IS_LEFT_OUT.search(words):
+        out = named
+    return (
+        {INSPECTORS: [name for name in everybody if name in (*so_far, *added) and name not in out]}
+        if out or added
+        else {}
+    )

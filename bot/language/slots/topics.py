@@ -227,7 +227,7 @@ def _readable(said: Said, words: str) -> str:
 
 def place(said: Said) -> str | None:
     """Where: after 地点, 在…, 去…, or a room's name."""
-    for found in PLACE.finditer(said.text):
+    for found in PLACE.finditer(_TAKEN.sub("", said.text)):
         words = said.plain(next(value for value in found.groupdict().values() if value))
         words = re.sub(
             "^(?:在|去|到|了|的是|的|把|于|咱们?|我们|支部|改|换|定)+|(?<=\\d)(?:召?开|召)$", "", words
@@ -242,9 +242,13 @@ def place(said: Said) -> str | None:
     return where if where and not _NO_PLACE.search(where) else None
 
 
+_TAKEN = phrase(
+    "(?:^|(?<=[，。； ]))[^，。； ]{0,24}(?:被[^，。； ]{0,6}[占用订借]了|用不了了?|在装修|坐不下|太小了?|有人用了?)(?=[，。； ].*[换改挪][到在成去])"
+)
+"""五楼那间被占了，换到六楼: where it cannot be."""
 _ROOM = phrase(r"(?:(?<=[， 在])[1-9][01]\d|(?<=[， ])(?![在到去])[\u4e00-\u9fff]{2,7}[室厅])(?=[，。 ]|$)")
 """…，306，…: a room, by its number or its name alone."""
 _NO_PLACE = phrase(
-    f"(?:{away.REASON})(?!.*[室心楼馆厅处所园])|不了|不成|不开|不[变动改]|^[同跟和]|照[旧常]|一样|同上|[漏错忘][说掉]?[了啦]|没[写填了]|咋|不对|有误|通知|提醒|[跟和给]我|说[过了]|几个字"
+    f"(?:{away.REASON})(?!.*[室心楼馆厅处所园])|不了|不成|不开|不[变动改]|^[同跟和]|照[旧常]|一样|同上|[漏错忘][说掉]?[了啦]|没[写填了]|咋|不对|有误|通知|提醒|[跟和给]我|说[过了]|几个字|没有?改|？"
 )
 """What somebody is away for: 在窗口值班, 去送达文书, 去不了."""

@@ -1,0 +1,63 @@
+"""请了假算不算缺席, 今天不用签到了吧: what his own leave spares somebody."""
+
+from datetime import timedelta
+
+from bot import wording
+from bot.affairs import leave
+from bot.affairs.plans import agenda
+from bot.affairs.today import is_for
+from bot.chat import Reply
+from bot.conversation import owed_study
+from bot.conversation.router import Message, Router
+from bot.domain.activity import THERE, Leave
+from bot.language.intents import Intent
+from bot.store.work import Work
+
+routes = Router()
+
+NEARBY = timedelta(days=14)
+
+
+@routes.on(Intent.QUERY_RULE, title="请假算不算缺席", reads=True, about="no_absence")
+def no_absence(message: Message, work: Work) -> Reply:
+    rule = (
+        f"请了假的记请假，不记缺席。{wording.cost_of_leave(message.house.standard.study.makeup_within_days)}"
+    )
+    mine = leave.standing(work, message.sender, message.today - NEARBY, message.today + NEARBY)[-1:]
+    return Reply("\n".join([rule, *map(_how_it_stands, mine)]), aside=rule if mine else "")
+
+
+@routes.on(
+    Intent.QUERY_OWN,
+    title="今天用不用签到",
+    reads=True,
+    about="must_he_sign",
+    in_group=wording.OWN_IN_PRIVATE,
+)
+def must_he_sign(message: Message, work: Work) -> Reply:
+    me, today = message.sender, message.today
+    held = [one for one in agenda(work, message.house, me.branch, today, today) if is_for(work, one, me)]
+    if not held:
+        return Reply("今天没有您要参加的会和学习，不用签到。")
+    asked = leave.standing(work, me, today, today)
+    signed = {
+        one.event for one, mark in work.records.attended(me.account, today, today) if mark.presence in THERE
+    }
+    open_ = [
+        one
+        for one in held
+        if one.event not in signed and not any(away.event in (None, one.event) for away in asked)
+    ]
+    if open_:
+        return Reply(
+            f"要的：{wording.listed(map(wording.what_and_when, open_))}，到了说“签到”。来不了请说“今天请假”和原因。"
+        )
+    if not asked:
+        return Reply("您已经记了到会，不用再签。")
+    return Reply(
+        "\n".join(["不用。" + "".join(map(_how_it_stands, asked)), *owed_study.to_come(message, work)])
+    )
+
+
+def _how_it_stands(one: Leave) -> str:
+    return f"您{wording.leave_and_why(one)}：{wording.LEAVE_STATES.get(one.state, '已登记')}。"
