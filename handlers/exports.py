@@ -78,7 +78,10 @@ def _wanted(message: Message, work: Work, name: str) -> WantedDocument:
     branch = str(message.slots.get("branch", ""))
     wanted = WantedDocument.of(house, by, today, branch=branch, event=event_of(message))
     period = period_of(message)
-    if period is not None:
+    is_when_it_is_needed = (
+        period is not None and period[0] == period[1] > today and name in OF_A_RATING | OF_PROBLEMS
+    )
+    if period is not None and not is_when_it_is_needed:
         return replace(wanted, first=period[0], last=period[1])
     if name == "sign_in":
         day = next_session(work, house, branch or by.branch, today)

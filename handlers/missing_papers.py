@@ -69,6 +69,8 @@ def not_inspected(message: Message, work: Work) -> Reply:
     first, last = period_of(message) or (message.today, message.today)
     known = [one for one in work.inspections.of_year(first.year) if one.first <= last]
     running = [one for one in known if one.last >= first] or known[-1:]
+    if not running and work.inspections.of_year(first.year):
+        return Reply(f"{wording.stretch(first, last)}没有在这里启动过检查。")
     if not running:
         return Reply(f"{'今年' if first.year == message.today.year else f'{first.year}年'}还没有启动检查。")
     return Reply("\n".join(_progress(message, one) for one in running))
@@ -146,6 +148,17 @@ def dues_missing(message: Message, work: Work) -> Reply:
     lacking = {branch: _incomplete(work, branch, months) for branch in branches}
     behind = {branch: names for branch, names in lacking.items() if names}
     when = wording.listed(f"{month.month}月" for month in months)
+    if len(branches) > 1 and len(months) > 1 and behind:
+        each = {
+            f"{month.month}月": [one for one in behind if f"{month.month}月" in behind[one]]
+            for month in months
+        }
+        lines = [f"{month}：{these(its, message.roster.branches)}" for month, its in each.items() if its]
+        return Reply(
+            "\n".join(
+                ["党费还没有登记收齐的：", *lines, *["其余月份各支部都已收齐。"] * (len(lines) < len(months))]
+            )
+        )
     if len(branches) > 1:
         head = f"{when}党费还没有登记收齐的支部{len(behind)}个"
         return Reply(

@@ -143,6 +143,11 @@ def _in_own_words(message: Message, work: Work) -> Reply | Proposal:
     else:
         posts = _posts(message)
         meant, whom = nudges.to_secretaries(work, by, words, today, posts), f"各支部{_called(posts)}"
+        whom = (
+            f"{wording.listed(message.slots['branches'])}的{_called(posts)}"
+            if "branches" in message.slots
+            else whom
+        )
         remark = "" if Office.SECRETARY in posts else f"\n没有{_called(posts)}的支部发给书记。"
     found = nudges.not_yet_sent(work, message.house, _but_the_spared(message, meant), matter, message.at)
     if not found:
@@ -160,7 +165,10 @@ def _in_own_words(message: Message, work: Work) -> Reply | Proposal:
 
 
 def _but_the_spared(message: Message, meant: Sequence[Nudge]) -> list[Nudge]:
-    spared = message.slots.get("but", ())
+    spared, only = message.slots.get("but", ()), message.slots.get("branches")
+    meant = [
+        one for one in meant if not only or one.person.branch in only or message.slots["what"] == "inspectors"
+    ]
     return [one for one in meant if {one.person.name, one.person.branch}.isdisjoint(spared)]
 
 

@@ -2,10 +2,11 @@
 
 from dataclasses import replace
 
-from bot.affairs.ranking import Running, answer, last_ones, place_of, side_by_side
+from bot.affairs.ranking import Running, answer, last_ones, mean_of, place_of, side_by_side, those_with
 from bot.chat import Reply
 from bot.conversation.router import Audience, Message, Router
 from bot.domain import permissions
+from bot.domain.scoring import Standing
 from bot.language.intents import Intent, Reading
 from bot.language.marking.cues import Cue
 from bot.store.work import Work
@@ -31,10 +32,28 @@ def ranking(message: Message, work: Work) -> Reply:
     compared = side_by_side(work, message.house, message.sender, year, message.today)
     if isinstance(compared, Running) and (its := _asked_about(message, compared)):
         return place_of(compared, its)
+    if isinstance(compared, Running) and "mean" in message.slots:
+        return mean_of(compared)
+    if isinstance(compared, Running) and (such := _within_points(message, compared)) is not None:
+        return those_with(compared, *such)
     last = message.says(Cue.LAST_ONES) or message.slots.get("what") == "worst"
     if isinstance(compared, Running) and last and not message.says(Cue.FIRST_ONES):
         return last_ones(compared, message.particulars.so_many_last)
     return answer(compared, message.slots.get("star"))
+
+
+def _within_points(message: Message, compared: Running) -> tuple[str, list[Standing]] | None:
+    """95分以下的有几个: what they are called, and which they are."""
+    slots, everybody = message.slots, compared.standings
+    if "below" in slots:
+        return f"最高可达不到{slots['below']}分", [
+            one for one in everybody if one.final_attainable < slots["below"]
+        ]
+    if "at_least" in slots:
+        return f"最高可达{slots['at_least']}分以上", [
+            one for one in everybody if one.final_attainable >= slots["at_least"]
+        ]
+    return ("还没有扣分", [one for one in everybody if not one.lost]) if "lost" in slots else None
 
 
 def _asked_about(message: Message, compared: Running) -> str:

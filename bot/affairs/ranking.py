@@ -3,6 +3,7 @@
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
+from decimal import Decimal
 
 from bot import wording
 from bot.affairs.house import House
@@ -93,6 +94,21 @@ def last_ones(compared: Running, many: int | None = None) -> Reply:
             if one.losses
         ]
     return Reply("\n".join([*lines, wording.DISCLAIMER]), aside="各支部得分已私信您。")
+
+
+def those_with(compared: Running, called: str, such: Sequence[Standing]) -> Reply:
+    head = f"截至{wording.day(compared.as_of)}，{called}的支部{len(such)}个"
+    lines = [f"{head}：", *_lines(such, compared.year), wording.DISCLAIMER] if such else [f"{head}。"]
+    return Reply("\n".join(lines), aside="各支部得分已私信您。")
+
+
+def mean_of(compared: Running) -> Reply:
+    many = len(compared.standings)
+    if not many:
+        return Reply("还没有参加评定的支部。")
+    mean = sum((one.final_attainable for one in compared.standings), Decimal(0)) / many
+    told = f"截至{wording.day(compared.as_of)}，{many}个支部的综合最高可达平均{wording.points(mean.quantize(Decimal('0.01')))}。"
+    return Reply(f"{told}\n{wording.DISCLAIMER}", aside="各支部得分已私信您。")
 
 
 def place_of(compared: Running, branch: str) -> Reply:

@@ -73,6 +73,13 @@ def own_matter(
     return _or_the_nearest(message, understanding, work, may_write=may_write)
 
 
+def as_it_is_read(message: Message, understanding: Understanding, work: Work) -> Reply:
+    """What needs no scene any more."""
+    if understanding.asked is not None:
+        return waiting.ask(message, work, understanding.asked, understanding.readings)
+    return together(message, understanding.readings, work)
+
+
 class Unwanted(Exception):
     """An answer that was tried is undone, with what it has asked."""
 

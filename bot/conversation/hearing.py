@@ -18,9 +18,11 @@ from bot.language.context import pronouns
 from bot.language.context.among_many import apart_from_its_quote, own_line
 from bot.language.context.anew import may_stay_with_a_branch
 from bot.language.context.following import names_only
+from bot.language.context.following_up import follow_up
 from bot.language.context.recalling import may_call_back
 from bot.language.context.repeating import likewise
 from bot.language.context.short_way import speaks_for_itself
+from bot.language.context.worries import worry
 from bot.language.exactly.gists import has_gist
 from bot.language.intents import Intent, Sure, Understanding
 from bot.language.marking.cues import Cue
@@ -123,6 +125,8 @@ class Listener:
             or pronouns.may_have_one(text)
             or yes_first(text)
             or follows(text)
+            or worry(text)
+            or (speaker.roles and follow_up(text))
         ):
             return False
         routes = [self._router.get(reading) for reading in understanding.readings]

@@ -126,7 +126,7 @@ def _shown(read: Understanding) -> Understanding:
     return Understanding(tuple(map(shown_first, read.readings)), read.asked)
 
 
-def _noted(says: str) -> Understanding:
+def noted(says: str) -> Understanding:
     return Understanding((reading(Intent.OTHER, kind=NOTED, says=says),))
 
 
@@ -153,7 +153,7 @@ def _to_a_request(it: Answering) -> Understanding | None:
         return _shown(Understanding(tuple(each)))
     if it.stance is Stance.HOW:
         return _one(Intent.QUERY_MISSING, duty="leave", waiting=names)
-    return _noted(
+    return noted(
         f"知道了。{wording.listed(names)}的请假还没有批，在您的待办里。定下来回复“批准”或“不同意”就行。"
     )
 
@@ -171,14 +171,14 @@ def _to_an_invitation(it: Answering) -> Understanding | None:
     if it.said.glance(Tense.FUTURE) not in (None, on):
         return None
     if it.stance is Stance.HOW and it.said.says(Cue.MUST_HE_COME):
-        return _noted("要参加的，通知只发给应到的同志。来不了可以请假，说“去不了”和原因就行。")
+        return noted("要参加的，通知只发给应到的同志。来不了可以请假，说“去不了”和原因就行。")
     if it.stance is Stance.HOW:
         return _one(Intent.QUERY_CALENDAR, event=event, period={"from": str(on), "to": str(on)})
     if it.stance is Stance.CANNOT and it.said.known():
         return it.read_of(session, Intent.LEAVE)
     if it.stance is Stance.CANNOT:
         return _one(Intent.LEAVE, date=on, event=event, reason=reason(it.said))
-    return _noted("好的。不用报名，到了说“签到”就行。") if it.stance is Stance.WILL else None
+    return noted("好的。不用报名，到了说“签到”就行。") if it.stance is Stance.WILL else None
 
 
 def _to_a_refusal(it: Answering) -> Understanding | None:
@@ -208,9 +208,7 @@ def _to_what_is_owed(looked_up: Reading) -> Callable[[Answering], Understanding 
             return Understanding((looked_up,))
         if it.stance is Stance.DONE and says:
             return it.read(says)
-        return (
-            _noted(f"好的，现在不登记。办完说“{says}”就行。") if it.stance is Stance.WILL and says else None
-        )
+        return noted(f"好的，现在不登记。办完说“{says}”就行。") if it.stance is Stance.WILL and says else None
 
     return answer
 
@@ -226,9 +224,9 @@ def _to_a_meeting_owed(it: Answering) -> Understanding | None:
         return found
     example = (owed or ["支委会"])[0]
     if it.stance is Stance.DONE:
-        return _noted(f"好的，还差登记。请说哪天开的、谁没到，如“上周三开了{example}，都到了”。")
+        return noted(f"好的，还差登记。请说哪天开的、谁没到，如“上周三开了{example}，都到了”。")
     return (
-        _noted(f"好的。开完说一声就行，如“今天开了{example}，都到了”。") if it.stance is Stance.WILL else None
+        noted(f"好的。开完说一声就行，如“今天开了{example}，都到了”。") if it.stance is Stance.WILL else None
     )
 
 
@@ -264,7 +262,7 @@ def _to_a_problem(it: Answering) -> Understanding | None:
     to_sign = decisions.of(it.work, it.message.sender, it.message.today)
     if any(one.matter is Matter.SIGNATURE and one.case.item.number in numbers for one in to_sign):
         return _one(Intent.ACKNOWLEDGE_ITEM, item=item)
-    return _noted(f"好的，现在不登记。改好后说“{numbers[0]}号整改完成了”就行。")
+    return noted(f"好的，现在不登记。改好后说“{numbers[0]}号整改完成了”就行。")
 
 
 def _to_its_sender(it: Answering) -> Understanding | None:

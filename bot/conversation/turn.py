@@ -21,6 +21,7 @@ from bot.conversation import (
     waiting,
     what_follows,
     whom,
+    worries,
 )
 from bot.conversation.calling_back import called_back
 from bot.conversation.card_or_not import (
@@ -31,7 +32,8 @@ from bot.conversation.card_or_not import (
     is_of_the_roll,
 )
 from bot.conversation.card_reworded import after_all, in_other_words, one_change
-from bot.conversation.handling import own_matter, together
+from bot.conversation.following_up import of_the_list
+from bot.conversation.handling import as_it_is_read, own_matter, together
 from bot.conversation.hearing import Heard, Listener, MustWrite, Sense
 from bot.conversation.in_a_row import InARow
 from bot.conversation.in_private import discreetly, inviting
@@ -60,6 +62,7 @@ from bot.language.intents import (
     Waiting,
 )
 from bot.language.marking.cues import Cue
+from bot.language.slots.nudging import WORDS
 from bot.language.text.normalise import clean
 from bot.store.pendings import Pending
 from bot.store.work import Work
@@ -129,6 +132,12 @@ class Dialogue:
         understanding = sense.understanding
         if told := what_follows.answered(message, understanding, pending, work):
             return told
+        if pending is None and (told := worries.answered(message, work)):
+            return told
+        if pending is None and (listed := of_the_list(message, understanding, work)):
+            last_question.remember(message.address, message.text, listed[1], message.at, work)
+            with work.savepoint():
+                return as_it_is_read(*listed, work)
         if pending is not None and not_of_it.is_to_the_group(message, pending):
             return NOTHING
         if pending is not None and not_of_it.is_to_another_answer(message, pending, work):
@@ -255,8 +264,10 @@ class Dialogue:
             settled = in_other_words(understanding, said, waits, settled, just_shown=just_shown)
         if settled.how is Settles.ASIDE and is_a_matter(understanding, said):
             return None
+        dictates = waits.fills == WORDS and settled.how is Settles.ANSWER and not said.asks
         if (
             has_gist(understanding)
+            and not dictates
             and settled.how is not Settles.AMEND
             and not leaves_it_to_us(said, waits)
             and offered(message.text, waits) is None

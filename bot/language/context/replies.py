@@ -1,5 +1,7 @@
 """What the bot's own words speak of: whoever answers them refers to that."""
 
+from collections.abc import Sequence
+
 from bot.language.phrase import phrase
 
 _PROBLEM = phrase(r"(\d+)号[“（]")
@@ -146,3 +148,9 @@ def what_was_done(receipt: str) -> str:
     """李婧同志，已登记补学：12月11日周五学习。 → 12月11日周五学习"""
     sentence = receipt.partition("。")[0].partition("，已通知")[0]
     return sentence.partition("：")[2] or sentence.replace("已", "")
+
+
+def branches_listed(shown: str, branches: Sequence[str]) -> list[str]:
+    """In the order in which they stand; of 除…以外的全部支部, all others."""
+    named = sorted((one for one in branches if one in shown), key=shown.index)
+    return [one for one in branches if one not in named] if "全部支部" in shown else named

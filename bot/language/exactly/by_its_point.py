@@ -134,7 +134,7 @@ _POINTS = (
         _gist(Intent.QUERY_RULE, "what_to_keep"),
     ),
     ItsPoint(
-        phrase("(?:各|所有|全部|[0-9]{2}个|二十.?个)支部[^，。]{0,6}(?:总体|整体|总的)情况"),
+        phrase("(?:各|所有|全部|[0-9]{2}个|二十.?个)支部(?:[^，。]{0,6}(?:总体|整体|总的)|的?星级)情况"),
         lambda speaker: speaker.roles,
         lambda _said: reading(Intent.QUERY_RANKING),
     ),

@@ -62,6 +62,9 @@ _ONLY_ASKS = phrase(
 )
 """Words made of nothing else are the request, and not what is to be passed on."""
 _HAVE_HIM = phrase("(?:^|(?<=[，。 ]))(?:[让叫喊请]|要求?)[他她](?![们俩的])")
+_ASKS_WHETHER_TO = phrase(
+    "^[^，。：]{0,3}(?:要不要|用不用|需不需要|是不是还?[得要])(?:再|另外|当面)*(?:[跟和给向]|告诉)[^，。：]{0,12}$"
+)
 
 
 def passed_on(said: Said, read: Understanding, part: Callable[[str], Understanding]) -> Understanding | None:
@@ -71,6 +74,8 @@ def passed_on(said: Said, read: Understanding, part: Callable[[str], Understandi
         said: with every word, also of courtesy.
         part: how some words are read by themselves.
     """
+    if _ASKS_WHETHER_TO.search(said.words):
+        return None
     if forwarded(said.words) or WORDS in read.readings[0].slots:
         return None
     if (

@@ -315,6 +315,7 @@ class Cue(Enum):
     WHETHER_SELF_STUDY_COUNTS = "^(?!.*补).*(?:自学[^，。]*[算计].*学时|算自学)"
     WHAT_SELF_STUDY_IS_FOR = "自学[^，。]*(?:有(?:啥|什么)用|干[啥嘛]|白[学记])"
     AT_THE_YEARS_END = "年[底末终]"
+    NAMES_A_PAPER = "总结|材料|心得|报告|计划|申报表"
     WHETHER_THIS_COUNTS = "^[这那]个?能?算不?算?学时"
     SOMETHING_LACKS = "还[差没缺剩在]"
     WHO_DECIDES_THIS = "^[这那]个?假?是?(?:归|由)?谁来?批"

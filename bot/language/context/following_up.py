@@ -1,0 +1,113 @@
+"""催一下, 七支部交了没, 较重的呢: how those who look after all branches go on from a list [decision 67]."""
+
+import re
+from collections.abc import Sequence
+from enum import Enum
+
+from bot.language.context.naming import Naming
+from bot.language.intents import Values
+from bot.language.marking.numbers import CHINESE, small
+from bot.language.phrase import phrase
+
+LONGEST = 36
+_SO = "(?:那么?|好的?|还有|再|[就只]看|[，。 ])*"
+_END = "[呢啊呀吧？。 ]*$"
+_A_BRANCH = f"第?[0-9{CHINESE}]{{1,3}}党?支部"
+
+
+class GoesOn(Enum):
+    """Each with the words that show it; the first that fits."""
+
+    EACH_HIS_OWN = "把(?:各自|他们|各支部|每个支部)[缺差欠][的了]"
+    FORWARD = "把(?:这[个份张]?|刚才的?|上面的?)?(?:清单|名单|排名|结果|表格?|明细|情况)[发转]给(?!我)"
+    CHASE = f"催|提醒(?!我)|^{_SO}(?:通知|让)(?:他们|这[些几]|[前后][0-9{CHINESE}]|排名)"
+    OF_ONE = f"^{_SO}{_A_BRANCH}的?(?:[交开做上谈补][齐完]?了[没吗]有?|具体[差缺](?:什么|啥)|都?是(?:谁|哪.个人?)|还有谁没.){_END}"
+    HOW_MANY = f"^{_SO}(?:一共|总共|还差)?(?:几|多少)(?:家|个(?:支部)?){_END}"
+    OF_DUES = f"^{_SO}党费(?:方面|这块)?{_END}"
+    OF_PROBLEMS = f"^{_SO}整改(?:方面|这块)?呢{_END}"
+    OF_MEETINGS = f"^{_SO}三会一课(?:方面|这块)?{_END}"
+    SOME_PROBLEMS = f"^{_SO}(?:一般|较重|严重|(?:[这本下]个?(?:周|月|礼拜)|[今明]天)到期)的(?:有哪[些几][条项]?|有几[条项])?{_END}"
+    AS_A_FILE = f"^{_SO}(?:把?(?:名单|明细)(?:发我|给我)(?:看看|一[份下])?|导出(?:来|一下)?){_END}"
+    ITS_SHEET = f"^{_SO}把?{_A_BRANCH}的(?:扣分)?明细(?:发我|导出)"
+    BY_POINTS = "[0-9]{2}分以[上下]|平均分|^(?:一分也?都?)?没扣分?的"
+    OF_THE_SAME = "有没有[^，。]{0,8}[不没漏]交|查完了[吗没]|查了(?:几|多少)[个家]|^哪个支部(?:最差|差得最多)"
+
+
+_PATTERNS = {one: phrase(one.value) for one in GoesOn}
+_MAY_BE = phrase("|".join(one.value for one in GoesOn))
+_ASKS_ABOUT_CHASING = phrase("催过|催的|催了|提醒过|提醒了|[：“]|什么时候|[不别]用?要?(?:催|提醒)了?$")
+
+
+def follow_up(words: str) -> GoesOn | None:
+    if len(words) > LONGEST or not _MAY_BE.search(words) or _ASKS_ABOUT_CHASING.search(words):
+        return None
+    return next(one for one, pattern in _PATTERNS.items() if pattern.search(words))
+
+
+_OF_ANOTHER_MATTER = phrase("整改|问题|材料|会|总结")
+_ITS_WORD = {"dues": "交", "inspection": "查", "hours": "差", "talk": "差"}
+
+
+def is_of_that_duty(words: str, duty: str) -> bool:
+    """有没有一直不交的, after dues."""
+    return duty in _ITS_WORD and _ITS_WORD[duty] in words and not _OF_ANOTHER_MATTER.search(words)
+
+
+_BOUND = phrase("([0-9]{2})分以([上下])")
+
+
+def within_points(words: str) -> Values:
+    """95分以下; 没扣分的; 平均分."""
+    bound = _BOUND.search(words)
+    if bound is not None:
+        return {"at_least" if bound[2] == "上" else "below": int(bound[1])}
+    return {"mean": True} if "平均" in words else {"lost": 0}
+
+
+_THEM = phrase(f"他们|这[些几]|各自|[前后][0-9{CHINESE}]{{1,2}}名")
+
+
+def points_at_them(words: str) -> bool:
+    return _THEM.search(words) is not None
+
+
+_THE_OTHERS = phrase("其[他它余]|另外[两几那的]|剩下|别的")
+_SPARES = phrase("除了|除外|不[用要必]|[别甭][催发提]|已经?|过了")
+
+
+def chosen_and_spared(words: str, named: Sequence[Naming]) -> tuple[list[str], list[str]]:
+    """十九支部打过电话了，催一下另外两个: each branch by the clause that it stands in."""
+    if _THE_OTHERS.search(words):
+        return [], [one.branch for one in named]
+    clauses = [one.span() for one in re.finditer("[^，。；]+", words)]
+    spared = [
+        one.branch
+        for one in named
+        if any(start <= one.start < end and _SPARES.search(words[start:end]) for start, end in clauses)
+    ]
+    return [one.branch for one in named if one.branch not in spared], spared
+
+
+_BY_PLACE = phrase(
+    f"(?P<which>前|后|倒数)(?P<many>[0-9]{{1,2}}|[{CHINESE}]{{1,2}})[名个家位]|(?P<last>最后一[名个家])"
+)
+
+
+def by_their_place(words: str, ranked: Sequence[str]) -> list[str]:
+    """前五名, 后三名, 最后一名; nobody where no place is named."""
+    found = _BY_PLACE.search(words)
+    if found is None:
+        return []
+    many = 1 if found["last"] else small(found["many"]) or 0
+    return list(ranked[:many] if found["which"] == "前" else ranked[len(ranked) - many :])
+
+
+_WHAT_THEY_ARE_TO_DO = phrase(
+    f"(?:通知|让|提醒)(?:他们|这[些几][个家]?|[前后][0-9{CHINESE}]{{1,2}}名|{_A_BRANCH})的?(?:支部)?的?(?:书记)?[， ]?([^，。]{{3,}}.*)"
+)
+
+
+def to_be_done(words: str) -> str:
+    """通知这几个支部周五前交申报材料 → 周五前交申报材料"""
+    found = _WHAT_THEY_ARE_TO_DO.search(words)
+    return found[1].rstrip("。") if found else ""
