@@ -39,6 +39,10 @@ def amend(message: Message, work: Work) -> Reply | Proposal:
     if other:
         return Reply(_say_it_anew(other))
     record = _meant(message, work)
+    if (day_of(message, "to") or message.today) > message.today:
+        return Reply(
+            f"没有改：{wording.what_and_when(record)}已经开过，不能改到以后的日子。要改还没开的，请说哪天的什么会改到哪天。"
+        )
     slots, excused = with_known_leave(message, work, record.branch, record.event, record.held_on)
     message = replace(message, slots=slots)
     if "topic" in slots and not message.confirmed and not slots["topic"].startswith(record.topic):

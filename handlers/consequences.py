@@ -43,7 +43,8 @@ def must_make_up(message: Message, work: Work) -> Reply:
         f"您要补的：{owed_study.line(message, work, one)}"
         for one in study.owed(work, house, message.sender, message.today)
     ] + owed_study.to_come(message, work)
-    if not owed and message.says(Cue.SPEAKER) and not message.address.chat:
+    of_himself = message.says(Cue.SPEAKER) or (message.says(Cue.STILL_OWED) and not message.sender.offices)
+    if not owed and of_himself and not message.address.chat:
         return Reply(f"您现在没有要补的周五学习。\n{rule}")
     return Reply("\n".join([rule, *owed]), aside=rule if owed else "")
 

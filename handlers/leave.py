@@ -11,6 +11,7 @@ from bot.chat import Reply
 from bot.conversation.completing import INSTEAD, made_before
 from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.leave_again import REPLACES
+from bot.conversation.leave_listed import those_on_it
 from bot.conversation.leave_ruled import INSTEAD_OF_RULING
 from bot.conversation.router import Audience, Message, Proposal, Question, Router
 from bot.conversation.slots import day_of, event_of
@@ -220,7 +221,12 @@ def _meant(message: Message, work: Work) -> list[Leave] | Question:
         (one.name for one in known if message.particulars.names(one.name)), None
     )
     if name in (None, "all"):
-        waiting = leave_requests.undecided(work, message.sender, message.today) or waiting
+        listed = those_on_it(message, waiting, work)
+        waiting = (
+            listed
+            if listed != waiting
+            else leave_requests.undecided(work, message.sender, message.today) or waiting
+        )
     fitting = [
         request
         for request in waiting

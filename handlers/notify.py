@@ -75,8 +75,10 @@ def notify(message: Message, work: Work) -> Reply | Proposal | Question:
         return _of_a_meeting(message, work)
     if what not in _NAMES:
         return Reply(_only_these())
+    if not found and what in ("item", "pledge") and "names" in message.slots and not message.sender.roles:
+        return _a_word_instead(message, work)
     if not found:
-        return Reply(_nobody(message, what))
+        return Reply(_nobody(message, what, work))
     found = nudges.not_yet_sent(work, message.house, found, what, message.at)
     if not found:
         return Reply(_told(message, 0))
@@ -97,7 +99,10 @@ def notify(message: Message, work: Work) -> Reply | Proposal | Question:
     return Proposal(f"提醒{_whom(message, what)}", facts, slots, words, correctable=False)
 
 
-def _nobody(message: Message, what: str) -> str:
+def _nobody(message: Message, what: str, work: Work) -> str:
+    ours = work.cases.of_branch(message.sender.branch) if what == "item" and not message.sender.roles else []
+    if any(case.being_worked_on for case in ours):
+        return "本支部还没提交的整改都在您名下，没有别人可催。要交给别人办，请说“1号交给某某”。"
     some = some_of(message, message.sender.branch) if what in _OF_MEMBERS else None
     if some is None and what in _OF_MEMBERS and message.circle.group not in (None, message.sender.group):
         return "别的小组的同志，由支委或那个组的组长提醒，没有发。"
@@ -329,7 +334,7 @@ def _found(message: Message, work: Work, what: str) -> list[Nudge]:
     if what == "verifiers":
         return nudges.still_to_verify(work, by, today)
     if what == "leaders":
-        group = message.slots.get("group")
+        group = message.slots.get("group", message.circle.group)
         people = [one for one in message.roster.members(by.branch, today) if group in (None, one.group)]
         return nudges.owing_meetings(work, house, by, people, None, today)
     if what == "check_in":

@@ -1,38 +1,28 @@
 """What the organ committee says after a list of branches is of that list's matter, and of those on it [decision 67]."""
 
-from bot.affairs import problems
-from bot.affairs.ranking import Running, side_by_side
 from bot.conversation import last_question
+from bot.conversation.chasing import chased
 from bot.conversation.push_answered import noted
 from bot.conversation.router import Message
-from bot.conversation.which_problem import people_named
 from bot.domain import permissions
-from bot.domain.people import Office, Person
-from bot.language.context import naming, replies
 from bot.language.context.following_up import (
     GoesOn,
-    by_their_place,
-    chosen_and_spared,
+    another_duty,
     follow_up,
     is_of_that_duty,
-    points_at_them,
-    to_be_done,
+    may_be_of_our_list,
+    only_a_group,
     within_points,
 )
-from bot.language.exactly.gist_slots import is_office
-from bot.language.intents import Asked, Intent, PartSaid, Reading, Slots, Understanding
+from bot.language.intents import Intent, PartSaid, Reading, Understanding
 from bot.language.marking.branches import ALL
-from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
-from bot.language.marking.marks import ITEM, NAME
 from bot.language.marking.said import Said, reading
 from bot.language.slots.findings import severity_of
-from bot.language.slots.nudging import BOTH, POST, WORDS
 from bot.language.text.normalise import clean
 from bot.store.work import Work
 
 _LISTS = (Intent.QUERY_MISSING, Intent.QUERY_ITEMS, Intent.QUERY_RANKING)
-_REMINDERS = {"dues": "dues", "signature": "item", "rectification": "item", "inspection": "inspectors"}
 _DOCUMENTS = {"dues": "dues", "hours": "hours", "talk": "talks", "volunteering": "services"}
 _NOT_PASSED_ON = (
     "没有发：查询的结果我不能替您转发。可以说“导出”，再把文件转过去；要带话，请说“转告某某：……”。"
@@ -55,11 +45,32 @@ def of_the_list(message: Message, alone: Understanding, work: Work) -> tuple[Mes
     if wanted is GoesOn.FORWARD:
         found: Understanding | None = noted(_NOT_PASSED_ON)
     elif wanted in (GoesOn.CHASE, GoesOn.EACH_HIS_OWN):
-        found = _chased(message, said, alone, last, work)
+        found = chased(message, said, alone.readings[0], last, work)
     else:
         asked = _asked(wanted, said, last)
         found = Understanding((asked,)) if asked is not None else None
     return (message.about(PartSaid(message.text, found)), found) if found is not None else None
+
+
+def of_our_list(message: Message, work: Work) -> tuple[Message, Understanding] | None:
+    """那承诺呢, 只看二组的, 过期的扣分吗: of what an officer has just been told that his branch lacks."""
+    words = clean(message.text)
+    may_be = message.tap is None and message.sender.offices and may_be_of_our_list(words)
+    last = last_question.asked_last(message, work) if may_be else None
+    if last is None or last.intent is not Intent.QUERY_MISSING:
+        return None
+    branch = last.slots.get("branch", message.sender.branch)
+    if duty := another_duty(words):
+        asked = reading(last.intent, branch=branch, duty=duty)
+    elif only_a_group(words):
+        group = message.reader.marked(message.text, message.sender, message.at).group()
+        asked = Reading(last.intent, {**last.slots, "group": group})
+    elif last.slots.get("duty") == "make_up":
+        asked = reading(Intent.QUERY_RULE, what="cost_of_absence")
+    else:
+        asked = reading(Intent.QUERY_STANDING, branch=branch, detail="why")
+    found = Understanding((asked,))
+    return message.about(PartSaid(message.text, found)), found
 
 
 def _asked(wanted: GoesOn, said: Said, last: Reading) -> Reading | None:
@@ -93,113 +104,3 @@ def _asked(wanted: GoesOn, said: Said, last: Reading) -> Reading | None:
             )
             return reading(last.intent, **{**last.slots, "period": period})
     return None
-
-
-# ---------------------------------------------------------------------- those on the list are chased
-
-
-def _chased(
-    message: Message, said: Said, alone: Understanding, last: Reading, work: Work
-) -> Understanding | None:
-    owed, first = _owed(last), alone.readings[0]
-    has_words = WORDS in first.slots or message.says(Cue.NAMES_A_PAPER)
-    of_another = first.intent is Intent.NOTIFY and first.slots.get("what") not in (
-        None,
-        "event",
-        "notice_all",
-        owed.get("what"),
-    )
-    names_its_own = (
-        of_another
-        or (has_words and not points_at_them(said.words) and not naming.branches_in(said))
-        or said.first(ITEM) is not None
-    )
-    people, of_inspectors = _people(message, said), owed.get("what") == "inspectors"
-    names_people = not of_inspectors and not all(Office.SECRETARY in one.offices for one in people)
-    if names_its_own or names_people or said.event() is not None or said.asks or message.says(Cue.OVERDUE):
-        return None
-    chosen, spared = chosen_and_spared(said.words, naming.loosely(said, message.roster))
-    if people and not of_inspectors and not chosen and not spared:
-        (spared if message.says(Cue.SPARES) else chosen).extend(one.branch for one in people)
-    if owed.get("what") == "item" and (severity := severity_of(said.words)):
-        cases = problems.of_all(work, message.sender)
-        chosen = [one.item.branch for one in cases if one.being_worked_on and one.item.severity == severity]
-        if not chosen:
-            return noted("没有这一类还没提交的整改，没有发。")
-    if owed and not message.says(Cue.NAMES_A_PAPER):
-        until = first.slots.get("until") or (
-            said.glance(Tense.FUTURE) if message.says(Cue.BY_A_DAY) else None
-        )
-        whom = {name: first.slots[name] for name in (POST, BOTH) if name in first.slots}
-        return Understanding(
-            (
-                reading(
-                    Intent.NOTIFY,
-                    **owed,
-                    **whom,
-                    branches=chosen or None,
-                    but=spared or None,
-                    until=until,
-                    names=[one.name for one in people if of_inspectors] or None,
-                ),
-            )
-        )
-    listed = _listed(message, work)
-    chosen = (
-        chosen
-        or by_their_place(said.words, _ranked(message, last, work) or listed)
-        or [one for one in listed if one not in spared]
-    )
-    if not chosen or (
-        last.intent is Intent.QUERY_RANKING and "star" not in last.slots and len(chosen) == len(listed)
-    ):
-        return None
-    notice = reading(
-        Intent.NOTIFY, what="notice_all", branches=chosen, **{WORDS: to_be_done(said.words) or None}
-    )
-    asked = Asked(f"要对这{len(chosen)}个支部的书记说什么？确认后原样发出。", fills=WORDS)
-    return Understanding((notice,), None if WORDS in notice.slots else asked)
-
-
-def _people(message: Message, said: Said) -> list[Person]:
-    """By their names or nicknames; 书记 is nobody in particular here."""
-    called = (one.person for one in said.values(NAME) if one.person is not None and not is_office(one.words))
-    return list(dict.fromkeys([*people_named(message), *called]))
-
-
-def _owed(last: Reading) -> Slots:
-    """The reminder that says what was asked about; nothing where there is none of ours."""
-    within = {"within": last.slots["period"]} if "period" in last.slots else {}
-    if last.intent is Intent.QUERY_ITEMS:
-        return {
-            "what": "item",
-            "branch": ALL,
-            **({"overdue": True} if last.slots.get("state") == "overdue" else {}),
-        }
-    if last.intent is not Intent.QUERY_MISSING:
-        return {}
-    if "duty" in last.slots:
-        return (
-            {"what": _REMINDERS[last.slots["duty"]], "branch": ALL, **within}
-            if last.slots["duty"] in _REMINDERS
-            else {}
-        )
-    if last.slots.get("what") not in (None, "behind"):
-        return {}
-    return {"what": "branches", **within, **({"event": last.slots["event"]} if "event" in last.slots else {})}
-
-
-def _ranked(message: Message, last: Reading, work: Work) -> list[str]:
-    """Best first, where their points were asked about."""
-    if last.intent is not Intent.QUERY_RANKING:
-        return []
-    compared = side_by_side(work, message.house, message.sender, message.today.year, message.today)
-    return [one.branch for one in compared.standings] if isinstance(compared, Running) else []
-
-
-def _listed(message: Message, work: Work) -> list[str]:
-    """The branches that the last answer is of, in its order."""
-    answer = work.inbox.last_answer(str(message.address), message.at - last_question.FRESH)
-    return replies.branches_listed(
-        answer[0].text if answer else "", [one.name for one in message.roster.branches]
-    )

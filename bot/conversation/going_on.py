@@ -10,12 +10,13 @@ from bot.language.marking.cues import Cue
 from bot.language.slots.reports import what_lacks
 from bot.store.work import Work
 
+_OF_THE_YEAR = ("pledge", "talk", "hours", "volunteering")
 _OWED = {
     "signature": "item",
     "rectification": "item",
     "make_up": "make_up",
     "dues": "dues",
-    "pledge": "pledge",
+    **{duty: duty for duty in _OF_THE_YEAR},
 }
 """By what was asked about, what people are reminded of."""
 
@@ -40,8 +41,8 @@ def of_the_last_question(message: Message, understanding: Understanding, work: W
         return Understanding((Reading(now.intent, {**meeting_asked_about(message, work), **now.slots}),))
     if now.intent is Intent.NOTIFY and now.slots.get("what") == "event" and not _of(now, "event", "date"):
         before = asked_last(message, work)  # whoever is named: of what they were said to lack
-        if before is not None and before.slots.get("duty") == "pledge" and "names" in now.slots:
-            return Understanding((Reading(now.intent, {**now.slots, "what": "pledge"}),))
+        if before is not None and before.slots.get("duty") in _OF_THE_YEAR and "names" in now.slots:
+            return Understanding((Reading(now.intent, {**now.slots, "what": before.slots["duty"]}),))
     last = asked_last(message, work) if _leaves_out_its_subject(message, now) else None
     if last is not None and last.intent is Intent.QUERY_ITEMS and "item" in last.slots:
         case = work.cases.get(number_on(last))
@@ -118,6 +119,8 @@ def _to_remind(message: Message, last: Reading, now: Reading) -> Slots:
     branch = last.slots.get("branch", ALL)
     if what is None and last.slots.get("branch") == ALL and not {"duty", "what"} & set(last.slots):
         return {"what": "branches", **_of(last, "event"), **_within(last)}  # 催下这23个
+    if last.slots.get("what") == "owed" and now.slots.get("what") == "event":
+        return {"what": "leaders"}
     return {
         **({"what": what} if what else {}),
         **(_within(last) if what == "dues" else {}),

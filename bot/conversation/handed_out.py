@@ -5,8 +5,8 @@ from bot.conversation.deciding import JUST
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import shown_last
 from bot.conversation.which_problem import ours
-from bot.language.context.handing_out import THIS_ONE, who_takes_which
-from bot.language.context.replies import problems_in
+from bot.language.context.handing_out import AT_PLACE, THIS_ONE, who_takes_which
+from bot.language.context.replies import numbers_in, problems_in
 from bot.language.intents import Intent, PartSaid, Reading, Understanding
 from bot.store.work import Work
 
@@ -20,12 +20,11 @@ def handed_out(message: Message, work: Work) -> tuple[PartSaid, ...]:
         return ()
     last = problems.last_step(work, message.sender, message.at - JUST)
     spoken_of = message.roster.person(last.responsible) if last is not None and last.responsible else None
-    shown = problems_in(shown_last(message, work))
-    this_one = shown[0] if len(shown) == 1 else ""
-    takes = {
-        this_one if number == THIS_ONE else number: who
-        for number, who in who_takes_which(said, spoken_of).items()
-    }
+    text = shown_last(message, work)
+    shown = problems_in(text)
+    called = {f"{AT_PLACE}{place}": number for place, number in enumerate(numbers_in(text), 1)}
+    called[THIS_ONE] = shown[0] if len(shown) == 1 else ""
+    takes = {called.get(number, number): who for number, who in who_takes_which(said, spoken_of).items()}
     theirs = {case.item.number for case in filter(ours(message), work.cases.of_branch(message.sender.branch))}
     if not takes or not theirs.issuperset(takes):
         return ()

@@ -21,13 +21,14 @@ from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.handed_out import handed_out
 from bot.conversation.hearing import MustWrite
 from bot.conversation.joining import joined
+from bot.conversation.missed import keep_as_missed
 from bot.conversation.problem_named import by_the_list
 from bot.conversation.router import Message, Proposal, Question, Route
 from bot.conversation.scene import in_scene
 from bot.conversation.selected import of_each_handed_in, of_each_problem, of_those_selected
 from bot.conversation.this_one import and_another
 from bot.conversation.undone import left_undone
-from bot.domain.refusal import NotOpenHere, Refusal
+from bot.domain.refusal import NothingPending, NotOpenHere, Refusal
 from bot.language.cards import needed
 from bot.language.choice.labels import named
 from bot.language.choice.offering import is_shown_anyway
@@ -54,8 +55,8 @@ def own_matter(
 ) -> Reply:
     """What is said for its own sake: asked about where something is missing, else given to its handlers."""
     parts = (
-        of_those_selected(message, work)
-        or handed_out(message, work)
+        handed_out(message, work)
+        or of_those_selected(message, work)
         or of_each_problem(message, understanding, work)
         or and_another(message, work)
         or of_each_handed_in(message, understanding, work)
@@ -89,9 +90,13 @@ def _or_the_nearest(message: Message, understanding: Understanding, work: Work, 
     with suppress(Unwanted), work.savepoint() if may_write else nullcontext():
         reply = _one_matter(message, understanding, work, may_write=may_write)
         rather = nearest.things(message, understanding, work) if is_at_a_loss(reply.text) else []
-        if not rather:
+        his_own = nearest.own_matter(message, reply, work) if may_write and not rather else ""
+        if not rather and not his_own:
             return reply
         raise Unwanted if may_write else MustWrite
+    if his_own:
+        keep_as_missed(message, work)
+        return Reply(f"{nearest.ONLY_THIS}\n{his_own}")
     return joined([Reply(nearest.lead(message)), together(message, rather, work)])
 
 
@@ -242,7 +247,11 @@ def _among_others(message: Message, work: Work) -> Reply | Proposal | Question:
 def _route(message: Message, reading: Reading) -> Route:
     route = message.routes.get(reading)
     if route is None:
-        raise NotOpenHere(reading.intent)
+        raise (
+            NothingPending
+            if reading.intent in (Intent.CONFIRM, Intent.CANCEL)
+            else NotOpenHere(reading.intent)
+        )
     return route
 
 

@@ -18,11 +18,11 @@ from bot.language.context import pronouns
 from bot.language.context.among_many import apart_from_its_quote, own_line
 from bot.language.context.anew import may_stay_with_a_branch
 from bot.language.context.following import names_only
-from bot.language.context.following_up import follow_up
+from bot.language.context.following_up import follow_up, may_be_of_our_list
 from bot.language.context.recalling import may_call_back
 from bot.language.context.repeating import likewise
 from bot.language.context.short_way import speaks_for_itself
-from bot.language.context.worries import worry
+from bot.language.context.worries import may_be_of_his_matter, worry
 from bot.language.exactly.gists import has_gist
 from bot.language.intents import Intent, Sure, Understanding
 from bot.language.marking.cues import Cue
@@ -126,7 +126,9 @@ class Listener:
             or yes_first(text)
             or follows(text)
             or worry(text)
+            or (not speaker.offices and may_be_of_his_matter(text))
             or (speaker.roles and follow_up(text))
+            or (speaker.offices and may_be_of_our_list(text))
         ):
             return False
         routes = [self._router.get(reading) for reading in understanding.readings]

@@ -12,7 +12,7 @@ from bot.domain.activity import Activity, State
 from bot.language.cards.card_matters import gives_topic, moves, who_is_to_lecture
 from bot.language.cards.new_values import new_time
 from bot.language.context.which_plan import is_of_one_held
-from bot.language.intents import Intent, Reading, Slots, Sure, Understanding, Waiting
+from bot.language.intents import Asked, Intent, Reading, Slots, Sure, Understanding, Waiting
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import DAY, EVENT
@@ -39,6 +39,9 @@ def of_a_plan(message: Message, understanding: Understanding, said: Said, work: 
         planned = _meant(message, said, work)
         if planned is not None:
             return changed([planned], {"lecturer": lecturer})
+        if reading.intent is Intent.LOG_MEETING and not said.names_a_day():
+            to_plan = said_of(Intent.PLAN_MEETING, event=said.event_code(), lecturer=lecturer)
+            return Understanding((to_plan,), Asked("请问定在哪一天？", lacks="date"))
     if not (reading.intent in _MAY_BE or gives_topic(said.words)):
         return None
     if said.says(Cue.TOPIC_OF_NO_MEETING):

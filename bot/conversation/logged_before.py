@@ -5,6 +5,7 @@ from math import inf
 
 from bot.affairs.meetings import existing
 from bot.affairs.today import on_now
+from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.just_said import JUST
 from bot.conversation.known_leave import EXCUSED
 from bot.conversation.own_record import last_meeting
@@ -96,6 +97,12 @@ _COUNTED = frozenset({"due", "observers", "yes", "no", "abstain", "count", "poin
 def _is_read_well(message: Message, read: Understanding) -> bool:
     """Numbers are put right by their labels; and who tells who all came logs the meeting anew."""
     first = read.readings[0]
+    if (
+        first.intent is Intent.LEAVE
+        and SHOWN_FIRST in first.slots
+        and first.slots.get("date", "") > str(message.today)
+    ):
+        return True
     if _FOUND_ALREADY.get(first.intent) in first.slots:
         return True
     if read.asked is not None or first.intent not in (Intent.AMEND, Intent.LOG_MEETING):

@@ -1,11 +1,16 @@
 """7号为啥延, 方浩什么事由: what is not understood may still name a problem or a request, and how that stands tells most [decision 48]."""
 
 from bot.affairs import leave_requests
+from bot.chat import Reply
 from bot.conversation import own_leave, problem_named
+from bot.conversation.on_his_mind import all_of_it, on_his_mind
 from bot.conversation.router import Message
+from bot.language.context import replies
+from bot.language.context.worries import may_be_of_his_matter
 from bot.language.intents import WRITES, Intent, Reading, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.said import Said
+from bot.language.text.normalise import clean
 from bot.store.work import Work
 
 MOST = 2
@@ -21,6 +26,29 @@ def things(message: Message, alone: Understanding, work: Work) -> list[Reading]:
     if message.address.chat or message.tap is not None or may_want:
         return []
     return _of_leave(message, said, work) or _of_problems(message, said, work)
+
+
+ONLY_THIS = "这句我没有把握，先说说您眼下的情况："
+
+
+def own_matter(message: Message, reply: Reply, work: Work) -> str:
+    """All that follows from what a member has on his mind, in the place of an answer that is in doubt [decision 66]."""
+    in_doubt = (
+        replies.is_at_a_loss(reply.text) or replies.is_hedged(reply.text) or replies.only_repeats(reply.text)
+    )
+    is_typed = message.tap is None and not message.address.chat
+    if (
+        not in_doubt
+        or not is_typed
+        or message.sender.offices
+        or not may_be_of_his_matter(clean(message.text))
+    ):
+        return ""
+    said = _said(message)
+    it = on_his_mind(message, said, work) if all(one.offices for one in said.known()) else None
+    if it is None or (replies.only_repeats(reply.text) and message.says(Cue.WHETHER_IT_IS_IN)):
+        return ""
+    return all_of_it(it)
 
 
 def lead(message: Message) -> str:

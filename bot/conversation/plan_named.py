@@ -83,6 +83,18 @@ def _of_each(
     return None if alone.asked is None and _is_as_read(alone.readings, each) else Understanding(tuple(each))
 
 
+def first_planned(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
+    """党课放到下周三, where none is planned: there is nothing to move."""
+    moves = [one for one in alone.readings if one.intent is Intent.MOVE_MEETING and "date" not in one.slots]
+    if len(moves) != 1 or not {"event", "to"} <= set(moves[0].slots) or not said.says(Cue.PUTS_IT_ON):
+        return None
+    slots = dict(moves[0].slots)
+    if not message.sender.offices or any(one.event == slots["event"] for one in _coming(message, work)):
+        return None
+    plan = Reading(Intent.PLAN_MEETING, {"date": slots.pop("to"), **slots})
+    return Understanding((plan,))
+
+
 def of_a_held_one(message: Message, alone: Understanding, _said: Said, _work: Work) -> Understanding | None:
     """What has been is put right, and no plan is moved for it; unless it is to take place on a day to come."""
     moved = [one for one in alone.readings if one.intent is Intent.MOVE_MEETING]

@@ -2,13 +2,22 @@
 
 from collections.abc import Callable
 from dataclasses import replace
-from datetime import date, timedelta
+from datetime import date
 
 from bot import wording
 from bot.affairs import leave
 from bot.affairs.plans import agenda
 from bot.affairs.today import expected, is_for, on_now, to_report
-from bot.conversation import card_of_a_step, last_step, leave_ruled, owed_study, own_leave, problem_named
+from bot.conversation import (
+    card_of_a_step,
+    coming_late,
+    last_step,
+    leave_listed,
+    leave_ruled,
+    owed_study,
+    own_leave,
+    problem_named,
+)
 from bot.conversation.about_problems import of_problems
 from bot.conversation.as_file import as_file
 from bot.conversation.coming_or_not import ON_LEAVE_THEN, coming_or_not
@@ -33,7 +42,7 @@ from bot.conversation.made_up import which_were_made_up
 from bot.conversation.outcomes import of_a_record
 from bot.conversation.own_leave import SOON
 from bot.conversation.own_record import last_own
-from bot.conversation.plan_named import as_it_was_planned, of_a_held_one, of_a_planned_one
+from bot.conversation.plan_named import as_it_was_planned, first_planned, of_a_held_one, of_a_planned_one
 from bot.conversation.push_answered import of_the_push
 from bot.conversation.put_otherwise import put_otherwise
 from bot.conversation.quoting import before_guessing
@@ -42,7 +51,7 @@ from bot.conversation.repeating import for_the_next
 from bot.conversation.router import Message
 from bot.conversation.same_branch import of_his_own_branch, of_somebody_there, of_their_branch
 from bot.conversation.sequels import of_the_exchange
-from bot.conversation.spoken_of import of_the_last_answer, of_what_was_shown, shown_last
+from bot.conversation.spoken_of import of_the_last_answer, of_what_was_shown
 from bot.conversation.studied_otherwise import studied_otherwise
 from bot.conversation.talk_again import with_another_day
 from bot.conversation.two_in_a_day import at_which_of_the_day
@@ -51,13 +60,11 @@ from bot.domain.activity import Activity, State
 from bot.language.cards.card_matters import gives_topic
 from bot.language.cards.settling import tells_of_somebody, tells_who_was_there
 from bot.language.choice.kinds import is_talk
-from bot.language.choice.offering import is_shown_anyway
-from bot.language.context import replies
+from bot.language.choice.offering import SAY_YES, is_shown_anyway
 from bot.language.context.referring import may_point_back, of_this_day
 from bot.language.context.short_way import speaks_for_itself
 from bot.language.exactly.doubts import about_leave, misses_oneself, of_his_own_mark
 from bot.language.exactly.gists import has_gist
-from bot.language.exactly.narrowing import narrowed
 from bot.language.exactly.signing import may_sign_in_others, signed_in
 from bot.language.intents import Asked, Choice, Intent, Reading, Slots, Understanding
 from bot.language.marking import mood
@@ -80,7 +87,6 @@ _OF_RECORDS = frozenset({Intent.OTHER, Intent.AMEND, Intent.LOG_MEETING, Intent.
 _OF_PLANS = frozenset({Intent.MOVE_MEETING, Intent.CANCEL_MEETING})
 MOST_SESSIONS = 3
 """So many sessions leave without a day is likely to be of."""
-OFFERED = timedelta(hours=2)
 
 
 def in_scene(message: Message, understanding: Understanding, work: Work, reader: Reader) -> Understanding:
@@ -125,22 +131,6 @@ def _with_what_is_known(
     return before_guessing(message, card_of_a_step.instead_of_a_guess(completed), work)
 
 
-def _lateness_passed_on(message: Message, said: Said, work: Work) -> Understanding | None:
-    """跟组长说一声吧, after he has said that he will be late."""
-    whom = [one.account for one in said.known() if one.branch == message.sender.branch and one.offices]
-    to_him = message.says(Cue.TELL_HIM_THAT) and not said.known()
-    if not to_him and not (whom and message.says(Cue.ONLY_TELL_HIM)):
-        return None
-    lately = [shown_last(message, work)]
-    if message.says(Cue.TELL_HIM_THAT):  # the words that were offered hold good after others
-        lately += [one.text for one, _ in work.inbox.answers(str(message.address), message.at - OFFERED, 8)]
-    shown = next(filter(replies.is_of_lateness, lately), "")
-    if not shown:
-        return None
-    late = Understanding((Reading(Intent.OTHER, {"kind": "late", "to": next(reversed(whom), "")}),))
-    return narrowed(message.reader.whole(shown, message.sender, message.at), late)
-
-
 Way = Callable[[Message, Understanding, Said, Work], Understanding | None]
 
 
@@ -151,6 +141,8 @@ def _however_read(way: Callable[[Message, Said, Work], Understanding | None]) ->
 _TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     as_it_was_planned,
     of_a_held_one,
+    first_planned,
+    leave_listed.of_its_day,
     of_what_was_confirmed,
     of_a_planned_one,
     last_step.put_right,
@@ -182,7 +174,7 @@ _TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     put_otherwise,
     of_a_logged_one,
     owed_study.by_its_topic,
-    _however_read(_lateness_passed_on),
+    _however_read(coming_late.passed_on),
     lambda message, _alone, _said, work: of_the_last_answer(message, work),
 )
 """The first that has something to say settles what is meant."""
@@ -331,7 +323,7 @@ def _which_leave(message: Message, understanding: Understanding, said: Said, wor
     reading, asked = understanding.readings[0], understanding.asked
     if reading.intent is not Intent.LEAVE or asked is None or {"event", "from"} & set(reading.slots):
         return understanding
-    if asked.name_into or any(choice.readings for choice in asked.choices):
+    if asked.name_into or asked.text.endswith(SAY_YES) or any(choice.readings for choice in asked.choices):
         return understanding  # whose it is, or whether it is meant, is asked: a session alone on a button would not say so
     on = date.fromisoformat(str(reading.slots["date"])) if "date" in reading.slots else None
     on = on or (message.today if of_this_day(said) else None)

@@ -32,7 +32,7 @@ from bot.conversation.card_or_not import (
     is_of_the_roll,
 )
 from bot.conversation.card_reworded import after_all, in_other_words, one_change
-from bot.conversation.following_up import of_the_list
+from bot.conversation.following_up import of_our_list, of_the_list
 from bot.conversation.handling import as_it_is_read, own_matter, together
 from bot.conversation.hearing import Heard, Listener, MustWrite, Sense
 from bot.conversation.in_a_row import InARow
@@ -134,7 +134,9 @@ class Dialogue:
             return told
         if pending is None and (told := worries.answered(message, work)):
             return told
-        if pending is None and (listed := of_the_list(message, understanding, work)):
+        if pending is None and (
+            listed := of_the_list(message, understanding, work) or of_our_list(message, work)
+        ):
             last_question.remember(message.address, message.text, listed[1], message.at, work)
             with work.savepoint():
                 return as_it_is_read(*listed, work)

@@ -4,7 +4,7 @@ import re
 
 from bot.language.intents import Intent, Reading
 from bot.language.marking.days import Tense
-from bot.language.marking.marks import DAY, EVENT, ITEM, LENGTH, NAME, NUMBER, PART
+from bot.language.marking.marks import DAY, EVENT, ITEM, LENGTH, NAME, NUMBER, PART, PERIOD
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
@@ -14,13 +14,14 @@ _ONLY_FETCHED = "(?:材料|视频|课件|链接)我?(?:已经?|刚)?(?:下载|�
 _SOON = f"(?:{DAY}|{PART}|马上|一会儿?|很快)就(?:能|可以)?(?:整改|改|弄|补)[好完]"
 _THEN = "[好完齐]了?(?:[之以]?后)?[，]?我?(?:再(?:[报交]|提交|[跟和给告]|说)|就?告诉你|就?[跟和]你[说讲])"
 _TOLD_TO = "(?:[让叫喊要催]|提醒|安排)我[^，。 了过]*[谈聊][^，。 了过完]*$"
-_UNDER_WAY = f"(?:在|开始|安排|着手)整改了?。?$|完[了成]+(?:一半|{NUMBER}(?:%|半))|完成的?(?:时间|期限)[是为定]|，?[让叫]{NAME}整?改[好完]了?，?(?:报|告诉|跟我)"
+_UNDER_WAY = f"(?:在|开始|安排|着手)整改了?。?$|在[改弄]了?。?$|(?:{DAY}|{PERIOD})能[改弄][好完]。?$|完[了成]+(?:一半|{NUMBER}(?:%|半))|完成的?(?:时间|期限)[是为定]|，?[让叫]{NAME}整?改[好完]了?，?(?:报|告诉|跟我)"
 _IS_DUE = f"^我?(?:还?[该得]|想|还欠)[^了过，。 ]*(?:[谈聊][^了过，。 ]*)了?。?$|^{NAME}(?:想|要求?)[^了过，。 ]*[谈聊][^了过，。 ]*$"
 _SEEN = f"(?:看[到见]|听[说见到]|撞见){NAME}[跟和与找同]{NAME}"
+_SHARED_OUT = f"^(?!.*[了过完的]).*(?:我来[谈聊]|(?:^|[，。 {NAME[1:-1]}])[让请叫]{NAME}[^，。]*[谈聊])"
 _NOT_DONE = {
     Intent.MAKE_UP: phrase(f"{_UNFINISHED}|{_ONLY_FETCHED}"),
     Intent.SUBMIT_ITEM: phrase(f"^[^，。]*(?:{_SOON}|{_THEN}|{_UNDER_WAY})[^{ITEM[1:-1]}]*$"),
-    Intent.LOG_TALK: phrase(f"^[^了过]*(?:{_TOLD_TO})|{_SEEN}[^我]*$|{_IS_DUE}"),
+    Intent.LOG_TALK: phrase(f"^[^了过]*(?:{_TOLD_TO})|{_SEEN}[^我]*$|{_IS_DUE}|{_SHARED_OUT}"),
 }
 _HE_WILL_TELL = phrase(
     "[好完齐]了(?:[之以]?后)?我?(?:[再就]?(?:告诉|[跟和])[你您][说讲]?|再[说报登]记?)[啊哈吧。]*$"
@@ -37,6 +38,7 @@ _PROMISED = {
         "^[^，。了已]*(?:[明后]天|下个?(?:周|星期|礼拜).?|月底)(?:之?前|就|能|可以|一定|保证)*(?:整改|改|弄|补)?(?:完成|完毕|完|好|到位)。?$"
     ),
 }
+_WAS_NOT_HELD = phrase("(?!.*[补我自])[^，。]*没有?[学开搞]成?[，。 ].*(?:冲掉|冲了|取消|放假|停).*")
 _DONE_ALL_THE_SAME = phrase("(?<![快没有])[看学补读]完了|[补看学]完[，。 ]|补[上好齐]了|[登记]")
 _COMES = phrase(
     f"假[，。 ]{PART}就?回?来。?$|[，。 ](?:{PART})?(?:(?:回来|照常|正常|能|可以)(?:参加|来){EVENT}|的?{EVENT}(?:不影响|不耽误|误不了|能来|照常|能参加))[^，。不]*。?$"
@@ -51,6 +53,16 @@ def without_what_is_still_to_do(said: Said, found: list[Reading]) -> list[Readin
     if one.intent is Intent.LEAVE and _is_away_before_it(said):
         said.questions.clear()
         return [Reading(Intent.OTHER, {"kind": NO_LEAVE_NEEDED})]
+    if (
+        one.intent is Intent.MAKE_UP
+        and said.speaker.offices
+        and _WAS_NOT_HELD.fullmatch(said.words)
+        and "date" in one.slots
+    ):
+        said.questions.clear()
+        return [
+            Reading(Intent.OTHER, {"kind": "not held", "date": one.slots["date"], "event": "friday_study"})
+        ]
     if one.intent in _PROMISED and _PROMISED[one.intent].search(said.words):
         said.questions.clear()
         return [Reading(Intent.OTHER, {"kind": NOT_YET})]

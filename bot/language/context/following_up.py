@@ -111,3 +111,30 @@ def to_be_done(words: str) -> str:
     """通知这几个支部周五前交申报材料 → 周五前交申报材料"""
     found = _WHAT_THEY_ARE_TO_DO.search(words)
     return found[1].rstrip("。") if found else ""
+
+
+_DUTIES = {
+    "pledge": "[承践评]诺",
+    "make_up": "补[学课]",
+    "talk": "谈[心话]+",
+    "volunteering": "志愿服务",
+    "hours": "学时",
+}
+_ANOTHER_DUTY = {duty: phrase(f"{_SO}(?:{words})的?呢{_END}") for duty, words in _DUTIES.items()}
+_ONE_GROUP = phrase(f"{_SO}只?看第?[0-9{CHINESE}]党?小?组的?{_END}")
+_WHAT_IS_OVER = phrase("(?!.*(?:整改|问题))[^，。]{0,2}过期[^，。]*扣")
+
+
+def another_duty(words: str) -> str | None:
+    """那承诺呢"""
+    return next((duty for duty, pattern in _ANOTHER_DUTY.items() if pattern.fullmatch(words)), None)
+
+
+def may_be_of_our_list(words: str) -> bool:
+    return len(words) <= LONGEST and bool(
+        another_duty(words) or _ONE_GROUP.fullmatch(words) or _WHAT_IS_OVER.match(words)
+    )
+
+
+def only_a_group(words: str) -> bool:
+    return _ONE_GROUP.fullmatch(words) is not None

@@ -9,6 +9,7 @@ from collections.abc import Iterator
 from bot.language.context.plainly import CLAUSE, WHAT_LACKS, is_known
 from bot.language.context.verdicts import gives_time
 from bot.language.intents import Intent, Reading
+from bot.language.marking.cues import Cue
 from bot.language.marking.marks import BRANCH, DAY, EVENT, ITEM, LENGTH, NAME, NUMBER, PART, PERIOD
 from bot.language.marking.numbers import CHINESE, small
 from bot.language.marking.said import Said
@@ -78,7 +79,9 @@ def _is_of_its_problem(said: Said, one: Reading) -> bool:
     """这个给李娜，2号给李强: where several are named, the words for it stand with its own number, and name one person."""
     clauses, own = list(_with_subjects(said, of_a_problem=True)), _own(one)
     its_words = [clause for clause, named in clauses if own in named] or [said.text]
-    if one.intent is Intent.PLAN_ITEM and len(said.part("".join(its_words)).known()) > 1:
+    takes_it = [each.name for each in said.part("".join(its_words)).known()]
+    is_another = len(takes_it) > 1 or (takes_it and one.slots.get("name") not in (None, *takes_it))
+    if one.intent is Intent.PLAN_ITEM and (is_another or said.says(Cue.IS_IT_POSSIBLE)):
         return False
     its_word, before = _STEPS[one.intent], "".join(clause for clause, named in clauses if not named)
     if not its_word.search(before) or not any(named for _, named in clauses):

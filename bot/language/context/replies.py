@@ -154,3 +154,12 @@ def branches_listed(shown: str, branches: Sequence[str]) -> list[str]:
     """In the order in which they stand; of 除…以外的全部支部, all others."""
     named = sorted((one for one in branches if one in shown), key=shown.index)
     return [one for one in branches if one not in named] if "全部支部" in shown else named
+
+
+def is_hedged(shown: str) -> bool:
+    return shown.startswith("不知道是不是")
+
+
+def only_repeats(shown: str) -> bool:
+    """What was written last, once more."""
+    return shown.startswith(("刚才已登记", "刚才记的是", "刚才的记上了"))

@@ -21,20 +21,23 @@ class Worry(Enum):
         f"(?:{_MUST})(?:再|另外|当面|还|单独)*{_TELL}|还[用得要](?:再|另外)?{_TELL}{_SO}{{0,4}}[吗不么][啊呀？]*$"
         f"|^那?{_ABOVE}(?:那边)?(?:知道|会收到){_SO}{{0,5}}[吗不没么][啊呀？]*$"
     )
-    COMES_AFTER_ALL = f"假撤了才能|(?:要是|万一|如果).{{0,10}}(?:又能{_GO}|还能去?签到)"
+    COMES_AFTER_ALL = f"假撤了才能|(?:要是|万一|如果).{{0,10}}(?:又能{_GO}|还能去)"
     STILL_UNDECIDED = "(?:一直|老是|总)不批|时候能批|多久能批|有动静没|还没回我"
-    WHO_DECIDED = "谁(?:批的|不同意|没批|不批)"
+    WHO_DECIDED = "谁(?:给我)?(?:批的|不同意|没批|不批)"
     ASKS_AGAIN = "(?:能|可以)再请|再请一次|改成.假能批|理由没写"
+    NOT_SIGNED_IN = "忘[了记]*签|^(?!.*[谁哪]).*(?:我|人去了)[^，。]{0,8}没签|现在签到?还"
     ABSENT = (
         f"算我?(?:无故)?{_AWAY}|不去{_SO}{{0,3}}(?:会|有){_SO}{{0,3}}(?:后果|咋样|怎么样)|去不了会有|留记录"
     )
-    MUST_GO = f"(?:还|就|必须|是不是)+(?:[用得要]|不用|是要){_GO}{_SO}?[吗不么吧呗？]|还得{_GO}$|(?:不用{_GO}了|不{_GO}没事)[吧吗]?$|能先不{_GO}"
-    HOURS = "这次的?学时"
+    MUST_GO = f"(?:还|就|必须|是不是)+(?:[用得要]|不用|是要){_GO}{_SO}?[吗不么吧呗？]|还得{_GO}$|(?:不用{_GO}了|不{_GO}没事)[是对]?[吧吗]?$|能先不{_GO}|非去不可"
+    HOURS = "这次[^，。]{0,4}学时"
     TWICE = f"[签登记]重|重复了|再签一次|签退|签早了|中途{_SO}{{0,2}}出去|现在走了"
     SELF_STUDY_COUNTS = f"(?:为什么|为啥|咋)不(?:算|计)|白学|自学{_SO}{{0,3}}加分|拿这个?抵"
+    WITHDRAWN = "撤[掉回销]?了[是对]?[吧吗没]|不请了吗"
+    HOW_IT_STANDS = "周五[^，。]{0,4}(?:什么|啥)(?:情况|状态)|不[去来]了.*没问题吧"
     ANYBODY_GRANTS = f"[要用得]{_SO}{{0,3}}(?:审核|确认|审批)[吗不么]"
     ENOUGH = "^(?:那|我|是不是)*(?:一年[要得]做?几次|(?:一共|总共)(?:多少|几个?)小时|还差[一几]次|达标了|够了)|还[得要]再去一次"
-    IN_TIME = f"[没算]{_SO}?(?:超期|按期|过期)|^(?:那|这样|就|是)*(?:[补请][上好]了|算出勤了)"
+    IN_TIME = f"[没算]{_SO}?(?:超期|按期|过期)|过了期限补的|算到会还是|补[^，。]{{0,4}}学时|^(?:那|这样|就|是)*(?:[补请][上好]了|算出勤了)"
     MARKED_ABSENT = (
         "不补会|连累|还有救|缺一次|通报我|找我谈话|补学?完?了(?:是不是)?就(?:没事|不扣)|缺席能消|几号之?前得?补"
         "|给我记的(?:啥|什么)|会我算啥|我(?:明明|其实)(?:去|到)了|口头请过|能改成请假"
@@ -56,3 +59,15 @@ def worry(words: str) -> Worry | None:
     if _NOT_OF_HIS_OWN.search(words) or mood.forwarded(words):
         return None
     return next(one for one, pattern in _PATTERNS.items() if pattern.search(words))
+
+
+_OF_HIS_MATTER = phrase(
+    "[假批去签补算缺报撤]|到场|证明|学时|[加扣]分|[看查]得?到|知道|要紧|记上|影响|通融|延期|参加|顶|笔记"
+)
+_OF_SOMETHING_ELSE = phrase("谁没|哪些人|党费|整改|支部|手册|规定|材料|谈[心话]|承诺|星|[他她]们")
+
+
+def may_be_of_his_matter(words: str) -> bool:
+    """A short question in the words of leave, attendance and study, whatever it asks."""
+    is_one = len(words) <= LONGEST and _ASKS.search(words) and _OF_HIS_MATTER.search(words)
+    return bool(is_one) and not _OF_SOMETHING_ELSE.search(words) and not _NOT_OF_HIS_OWN.search(words)

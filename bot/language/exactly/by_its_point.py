@@ -102,6 +102,21 @@ _POINTS = (
         lambda speaker: speaker.roles,
         lambda _said: reading(Intent.QUERY_ITEMS, branch=ALL, state="open"),
     ),
+    ItsPoint(
+        phrase("^[这那会个]*(?:影响评?星级?|对(?:评星|星级)有影响)[吗不么][啊呀？?]*$|别的硬伤|申请豁免"),
+        lambda speaker: not speaker.roles,
+        _gist(Intent.QUERY_RULE, "veto"),
+    ),
+    ItsPoint(
+        phrase("^[A-Ea-e][0-9]{2}[^，。]{0,4}(?:规定|要求|是什么|是啥|怎么算)"),
+        _anybody,
+        lambda said: reading(
+            Intent.QUERY_RULE,
+            what="indicator" if said.indicator() else "indicators",
+            indicator=said.indicator(),
+        ),
+    ),
+    ItsPoint(phrase("扣得不对|扣错了.*申诉"), _anybody, _gist(Intent.HELP, "wrong_points")),
     ItsPoint(phrase("先锋创绩是[啥什].*我"), _anybody, _gist(Intent.QUERY_OWN, "own_pledge")),
     ItsPoint(
         phrase("(?:任务|该[做办干]的)[^，。]{0,4}都(?:齐|完成|[做办干]完)"),

@@ -274,7 +274,11 @@ def talk(said: Said) -> list[Reading]:
     day = said.today if _is_of_just_now(said) else _done_on(said)
     if not people:
         said.ask(_with_whom())
-    other = None if "我" in _FOR_ME.sub("", said.text) else _TALKED_TO.search(said.text)
+    other = (
+        None
+        if "我" in _FOR_ME.sub("", said.text)
+        else _TALKED_TO.search(said.text) or _WAS_TALKED_TO.search(said.text)
+    )
     if other is not None and (led := said.who(other[1])) is not None and people and led != said.speaker:
         return [
             reading(
@@ -293,6 +297,7 @@ _TALKED_TO = phrase(
     f"(?:^|[，。 是]|{DAY}|{PART})({NAME})(?:{DAY}|{PART}|分别|又|也|刚|已经?)*(?:[跟找与]|和(?!{NAME}[都也各]))(?:{NAME}|[他她]们?)[^，。]*[谈聊]"
 )
 """张书记分别和祁佳、郑一帆谈了心: the speaker was not there."""
+_WAS_TALKED_TO = phrase(f"^{NAME}是({NAME})[^，。]*[谈聊]的")
 _FOR_ME = phrase(
     f"(?:[帮给替]|不是)我|我们|我来?(?:[代替帮给](?:[他她忙]|{NAME})?)(?:[录记登报])|[让叫托]我[录记登报]"
 )

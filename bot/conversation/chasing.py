@@ -1,0 +1,131 @@
+"""催一下七支部, 通知这几个支部…: those on the list that the organ committee has just asked for are chased [decision 67]."""
+
+from bot.affairs import problems
+from bot.affairs.ranking import Running, side_by_side
+from bot.conversation import last_question
+from bot.conversation.push_answered import noted
+from bot.conversation.router import Message
+from bot.conversation.which_problem import people_named
+from bot.domain.people import Office, Person
+from bot.language.context import naming, replies
+from bot.language.context.following_up import (
+    by_their_place,
+    chosen_and_spared,
+    points_at_them,
+    to_be_done,
+)
+from bot.language.exactly.gist_slots import is_office
+from bot.language.intents import Asked, Intent, Reading, Slots, Understanding
+from bot.language.marking.branches import ALL
+from bot.language.marking.cues import Cue
+from bot.language.marking.days import Tense
+from bot.language.marking.marks import ITEM, NAME
+from bot.language.marking.said import Said, reading
+from bot.language.slots.findings import severity_of
+from bot.language.slots.nudging import BOTH, POST, WORDS
+from bot.store.work import Work
+
+_REMINDERS = {"dues": "dues", "signature": "item", "rectification": "item", "inspection": "inspectors"}
+_UNNAMED = (None, "event", "notice_all")
+
+
+def chased(message: Message, said: Said, first: Reading, last: Reading, work: Work) -> Understanding | None:
+    """With a reminder of what was asked about, where there is one; else in the speaker's words.
+
+    Args:
+        first: what the words are by themselves.
+    """
+    owed, people = _owed(last), _people(message, said)
+    of_inspectors = owed.get("what") == "inspectors"
+    of_secretaries = all(Office.SECRETARY in one.offices for one in people)
+    if _is_of_its_own(said, first, owed) or not (of_inspectors or of_secretaries):
+        return None
+    chosen, spared = chosen_and_spared(said.words, naming.loosely(said, message.roster))
+    if not (of_inspectors or chosen or spared):
+        (spared if said.says(Cue.SPARES) else chosen).extend(one.branch for one in people)
+    if owed.get("what") == "item" and (severity := severity_of(said.words)):
+        cases = problems.of_all(work, message.sender)
+        chosen = [one.item.branch for one in cases if one.being_worked_on and one.item.severity == severity]
+        if not chosen:
+            return noted("没有这一类还没提交的整改，没有发。")
+    if not owed or said.says(Cue.NAMES_A_PAPER):
+        return _in_own_words(said, chosen or _on_the_list(message, said, last, spared, work))
+    until = first.slots.get("until") or (said.glance(Tense.FUTURE) if said.says(Cue.BY_A_DAY) else None)
+    whom = {name: first.slots[name] for name in (POST, BOTH) if name in first.slots}
+    whom |= {
+        "branches": chosen or None,
+        "but": spared or None,
+        "names": [one.name for one in people if of_inspectors] or None,
+    }
+    return Understanding((reading(Intent.NOTIFY, **owed, **whom, until=until),))
+
+
+def _is_of_its_own(said: Said, first: Reading, owed: Slots) -> bool:
+    """It names another matter, or has words for all."""
+    of_another = first.intent is Intent.NOTIFY and first.slots.get("what") not in (
+        *_UNNAMED,
+        owed.get("what"),
+    )
+    has_words = WORDS in first.slots or said.says(Cue.NAMES_A_PAPER)
+    is_for_all = has_words and not points_at_them(said.words) and not naming.branches_in(said)
+    names_one = said.first(ITEM) is not None or said.event() is not None
+    return of_another or is_for_all or names_one or said.asks or said.says(Cue.OVERDUE)
+
+
+def _on_the_list(message: Message, said: Said, last: Reading, spared: list[str], work: Work) -> list[str]:
+    """Nobody of the ranking of all, where no place is named."""
+    listed = _listed(message, work)
+    by_place = by_their_place(said.words, _ranked(message, last, work) or listed)
+    is_everybody = last.intent is Intent.QUERY_RANKING and len(listed) == len(message.roster.branches)
+    return by_place or [one for one in listed if one not in spared and not is_everybody]
+
+
+def _in_own_words(said: Said, branches: list[str]) -> Understanding | None:
+    words = to_be_done(said.words)
+    notice = reading(Intent.NOTIFY, what="notice_all", branches=branches, **{WORDS: words or None})
+    asked = Asked(f"要对这{len(branches)}个支部的书记说什么？确认后原样发出。", fills=WORDS)
+    return Understanding((notice,), None if words else asked) if branches else None
+
+
+def _people(message: Message, said: Said) -> list[Person]:
+    """By their names or nicknames; 书记 is nobody in particular here."""
+    called = (one.person for one in said.values(NAME) if one.person is not None and not is_office(one.words))
+    return list(dict.fromkeys([*people_named(message), *called]))
+
+
+def _owed(last: Reading) -> Slots:
+    """The reminder that says what was asked about; nothing where there is none of ours."""
+    within = {"within": last.slots["period"]} if "period" in last.slots else {}
+    if last.intent is Intent.QUERY_ITEMS:
+        return {
+            "what": "item",
+            "branch": ALL,
+            **({"overdue": True} if last.slots.get("state") == "overdue" else {}),
+        }
+    if last.intent is not Intent.QUERY_MISSING:
+        return {}
+    if "duty" in last.slots:
+        return (
+            {"what": _REMINDERS[last.slots["duty"]], "branch": ALL, **within}
+            if last.slots["duty"] in _REMINDERS
+            else {}
+        )
+    if last.slots.get("what") not in (None, "behind"):
+        return {}
+    return {"what": "branches", **within, **({"event": last.slots["event"]} if "event" in last.slots else {})}
+
+
+def _ranked(message: Message, last: Reading, work: Work) -> list[str]:
+    """Best first, where their points were asked about."""
+    if last.intent is not Intent.QUERY_RANKING:
+        return []
+    compared = side_by_side(work, message.house, message.sender, message.today.year, message.today)
+    return [one.branch for one in compared.standings] if isinstance(compared, Running) else []
+
+
+def _listed(message: Message, work: Work) -> list[str]:
+    """The branches that the last answer is of, in its order."""
+    answer = work.inbox.last_answer(str(message.address), message.at - last_question.FRESH)
+    return replies.branches_listed(
+        answer[0].text if answer else "", [one.name for one in message.roster.branches]
+    )

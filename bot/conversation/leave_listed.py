@@ -1,0 +1,69 @@
+"""再加一个高翔; 改到下周一吧; 都同意: said to a list of who is on leave, it is of that list's day, and of those on it [decision 68]."""
+
+from datetime import date
+
+from bot import wording
+from bot.affairs.leave_requests import Request
+from bot.affairs.plans import agenda
+from bot.conversation import last_question
+from bot.conversation.for_others import shown_first
+from bot.conversation.just_planned import changed
+from bot.conversation.router import Message
+from bot.language.intents import Intent, Understanding
+from bot.language.marking.cues import Cue
+from bot.language.marking.days import Tense
+from bot.language.marking.said import Said, reading
+from bot.language.slots.changes import without_old_values
+from bot.language.weighed.reasons import reason
+from bot.store.work import Work
+
+LAST_FEW = 6
+
+
+def of_its_day(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
+    """What would else put last week's record right."""
+    first = alone.readings[0] if len(alone.readings) == 1 and message.sender.offices else None
+    adds = said.says(Cue.ONE_MORE_OF_THEM) and said.says(Cue.LEAVE)
+    if first is None or not (first.intent is Intent.AMEND or adds) or said.event() is not None or said.asks:
+        return None
+    on = _its_day(message, work) if "date" not in first.slots else None
+    if on is None:
+        return None
+    if "to" in first.slots:
+        sessions = agenda(work, message.house, message.sender.branch, on, on)
+        return (
+            changed(sessions, {name: first.slots[name] for name in ("to", "time") if name in first.slots})
+            if len(sessions) == 1
+            else None
+        )
+    away = (
+        [one.name for one in said.known() if one != message.sender] if "leave" in first.slots or adds else []
+    )
+    asked = (
+        reading(Intent.LEAVE, name=name, date=on, reason=reason(said.part(without_old_values(said.text))))
+        for name in away
+    )
+    return Understanding(tuple(map(shown_first, asked))) if away else None
+
+
+def those_on_it(message: Message, waiting: list[Request], work: Work) -> list[Request]:
+    """All, where no such list has just been shown, or none of them is on it."""
+    shown = _shown(message, work)
+    return [one for one in waiting if f"{one.person.name}：{wording.leave(one.leave)}" in shown] or waiting
+
+
+def _its_day(message: Message, work: Work) -> date | None:
+    """Where it is still to come, and he has recorded nothing since."""
+    asked, shown = last_question.kept(message, work), _shown(message, work)
+    if asked is None or not shown or work.own.last(message.sender.account, asked.asked_at) is not None:
+        return None
+    on = message.reader.marked(shown.splitlines()[-1], message.sender, message.at).glance(Tense.PAST)
+    return on if on is not None and on > message.today else None
+
+
+def _shown(message: Message, work: Work) -> str:
+    asked = last_question.kept(message, work)
+    if asked is None or asked.readings[0]["slots"].get("duty") != "leave":
+        return ""
+    answers = work.inbox.answers(str(message.address), asked.asked_at, LAST_FEW)
+    return answers[-1][0].text if answers else ""
