@@ -7,7 +7,6 @@ from bot.domain import refusal as why
 from bot.domain import refused_work as work
 
 MATTERS: dict[str, str] = {
-    "approve_make_up": "补学审批",
     "approve_amend": "锁定记录更正审批",
 }
 """Matters that are understood and not opened in a unit, by their code."""

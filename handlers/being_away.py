@@ -1,14 +1,15 @@
-"""请了假算不算缺席, 今天不用签到了吧: what his own leave spares somebody."""
+"""请了假算不算缺席, 今天不用签到了吧: what a leave spares somebody, and what a make-up needs."""
 
 from datetime import timedelta
 
 from bot import wording
-from bot.affairs import leave
+from bot.affairs import leave, study
 from bot.affairs.plans import agenda
 from bot.affairs.today import is_for
 from bot.chat import Reply
 from bot.conversation import owed_study
-from bot.conversation.router import Message, Router
+from bot.conversation.router import Audience, Message, Router
+from bot.domain import permissions
 from bot.domain.activity import THERE, Leave
 from bot.language.intents import Intent
 from bot.store.work import Work
@@ -61,3 +62,30 @@ def must_he_sign(message: Message, work: Work) -> Reply:
 
 def _how_it_stands(one: Leave) -> str:
     return f"您{wording.leave_and_why(one)}：{wording.LEAVE_STATES.get(one.state, '已登记')}。"
+
+
+@routes.on(
+    Intent.APPROVE,
+    title="补学要不要批",
+    audience=Audience.BRANCH,
+    about="make_up",
+    in_group=wording.IN_PRIVATE,
+)
+@routes.on(
+    Intent.REFUSE, title="补学不认可", audience=Audience.BRANCH, about="make_up", in_group=wording.IN_PRIVATE
+)
+def needs_no_verdict(message: Message, work: Work) -> Reply:
+    """A make-up counts as it is told; who would decide on one learns how it stands, and what he can do."""
+    name = str(message.slots.get("name", ""))
+    person = message.roster.member_named(message.sender.branch, name, message.today)
+    who = person.name if person is not None else "某某"
+    if message.intent is Intent.REFUSE:
+        return Reply(f"补学登记了就算，这里不能退回，没有改动。要本人重做，可以说“转告{who}：……”。")
+    may_know = person is not None and permissions.may_read_records(message.sender, person, message.today)
+    owed = study.owed(work, message.house, person, message.today) if person is not None and may_know else None
+    if owed:
+        days = wording.listed(wording.day(one.held_on) for one in owed)
+        return Reply(
+            f"补学不用批，登记了就算。{who}同志{days}的还没有登记，可以替他说“{who}{wording.day(owed[0].held_on)}的学习补完了”。"
+        )
+    return Reply("补学不用批，登记了就算。" + (f"{who}同志现在没有要补的学习。" if owed is not None else ""))

@@ -47,7 +47,7 @@ def test_every_reminder_file_is_in_the_list() -> None:
 
 def test_every_intent_is_answered_or_said_to_be_not_open() -> None:
     routed = {route.intent for route in all_routes()} | {Intent.CONFIRM, Intent.CANCEL}
-    requests = {"approve_make_up", "approve_amend"}  # matters within an intent
+    requests = {"approve_amend"}  # matters within an intent
     assert {intent.value for intent in Intent if intent not in routed} == set(refusals.MATTERS) - requests
 
 

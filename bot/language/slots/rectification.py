@@ -69,7 +69,7 @@ _FILLER = phrase(
 )
 _WHAT = (
     ("extension", phrase("延|宽限|缓|展期|按期(?:完成|整改)|期限")),
-    ("make_up", phrase("补学|补的?课")),
+    ("make_up", phrase("(?<!记得)(?<!回来)(?<!回头)补学|补的?课")),
     ("amend", phrase("更正|修改|改记录|更改|改动")),
     ("leave", phrase("假")),
 )
