@@ -10,7 +10,7 @@ from bot.affairs.materials import Lesson, Target, address, quoted
 from bot.chat import Document, Reply
 from bot.conversation import whom
 from bot.conversation.router import Audience, Message, Router
-from bot.conversation.slots import day_of, event_of
+from bot.conversation.slots import as_one_that_has_been, day_of, event_of
 from bot.domain.activity import Activity, Event
 from bot.domain.permissions import may_keep_books, may_take_over
 from bot.domain.refusal import NotFound
@@ -38,6 +38,8 @@ def find(message: Message, work: Work) -> Reply:
 def _wanted(message: Message, work: Work) -> Lesson | None:
     """Of the session that was named, else of the next one."""
     on, event = day_of(message), event_of(message)
+    if on is not None and message.says(Cue.LAST_TIME):
+        on = as_one_that_has_been(message, on)
     following = materials.next_lesson(work, message.house, message.sender, message.today)
     if on is None and message.says(Cue.THE_ONE_BEFORE):
         held = work.records.find(

@@ -129,8 +129,13 @@ def _of_studies(message: Message, work: Work, whose: str, people: list[Person]) 
         one: [each.held_on for each in sessions(one) if circle.day in (None, each.held_on)] for one in people
     }
     if circle.day is not None:
-        return _listed(
-            f"{whose}{wording.day(circle.day)}的学习{what}", [one.name for one in people if days[one]]
+        held = work.records.on_day(message.sender.branch, circle.day, Event.FRIDAY_STUDY)
+        unlogged = "\n这次学习支部还没有登记，谁没到还不知道。" * all(one.due is None for one in held)
+        return (
+            _listed(
+                f"{whose}{wording.day(circle.day)}的学习{what}", [one.name for one in people if days[one]]
+            )
+            + unlogged
         )
     names = [f"{one.name}（{wording.listed(map(wording.day, days[one]))}）" for one in people if days[one]]
     return _listed(f"{whose}近一个月{what}", names)

@@ -9,7 +9,7 @@ from bot.chat import Reply
 from bot.conversation import owed_study, waiting
 from bot.conversation.own_record import last_meeting, last_own
 from bot.conversation.router import Message, Router
-from bot.conversation.slots import period_of
+from bot.conversation.slots import as_one_that_has_been, period_of
 from bot.domain import permissions
 from bot.domain.activity import Leave, Presence
 from bot.domain.ledger import Pledge
@@ -41,9 +41,9 @@ def own_leave(message: Message, work: Work) -> Reply:
         mine = _asked_for(message, work, first, last)
     if not mine and asked is not None and first == last > message.today and message.says(Cue.WEEKDAY):
         mine = _asked_for(message, work, first - A_WEEK, last - A_WEEK)  # 周五那个假批了没, asked on a Monday
-    if not mine and asked is not None and first == last and _of_last_month(message, first):
-        first = last = asked_day = (first.replace(day=1) - timedelta(days=1)).replace(day=first.day)
-        asked, mine = (asked_day, asked_day), _asked_for(message, work, first, last)
+    if not mine and asked is not None and first == last != as_one_that_has_been(message, first):
+        first = last = as_one_that_has_been(message, first)  # 16号那次怎么是请假
+        asked, mine = (first, last), _asked_for(message, work, first, last)
     logged = _only_logged(message, work, mine, first, last) if asked is not None else []
     if logged and not mine:
         return Reply(
@@ -66,12 +66,6 @@ def own_leave(message: Message, work: Work) -> Reply:
         + whole_days,
         aside=_in_private(),
     )
-
-
-def _of_last_month(message: Message, day: date) -> bool:
-    """16号那次怎么是请假, asked on the 30th: read as a day to come, of which he has no leave."""
-    is_bare = not message.says(Cue.NAMES_A_MONTH)
-    return is_bare and day > message.today and day.day < message.today.day
 
 
 def _as_logged(message: Message, work: Work, day: date) -> str:

@@ -18,7 +18,7 @@ from bot.language.cards import some_of
 from bot.language.cards.afresh import after_a_no, instead_of_that
 from bot.language.cards.card_changes import with_changes
 from bot.language.cards.card_matters import excused
-from bot.language.cards.card_words import exchanged, quoted_anew, struck_out
+from bot.language.cards.card_words import exchanged, quoted_anew, struck_out, told_afterwards
 from bot.language.cards.meeting_changes import names_away
 from bot.language.choice.offering import CARDS, is_shown_anyway
 from bot.language.context import rulings
@@ -76,6 +76,7 @@ def as_known(
         for_other_branches(message, said, understanding, waits)
         or of_other_meetings(message, said, waits)
         or onto_card(message, understanding, said, waits.readings)
+        or told_afterwards(said, waits)
         or struck_out(message.text, waits)
         or quoted_anew(message.text, waits)
         or _with_other_words(message, said, waits)

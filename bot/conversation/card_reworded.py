@@ -6,6 +6,7 @@ from dataclasses import replace
 from bot.conversation import waiting
 from bot.conversation.router import Message
 from bot.language.cards.card_changes import with_changes
+from bot.language.cards.card_words import topic_told
 from bot.language.cards.company import company
 from bot.language.cards.one_change import with_one_change
 from bot.language.cards.reworded import only_fills, reworded
@@ -119,3 +120,14 @@ def _leads_nowhere(understanding: Understanding, said: Said) -> bool:
     looked_up = first.intent is Intent.QUERY_RULE and set(first.slots) <= {"topic"}
     in_doubt = understanding.sure is not Sure.QUITE or understanding.asked is not None
     return studied or looked_up or in_doubt or first.intent in (Intent.OTHER, Intent.HELP, Intent.AMEND)
+
+
+def with_its_topic(said: Said, settled: Settled) -> Settled:
+    """五个支委都到了。研究的是组织生活会安排: an answer may tell what the meeting was about, too."""
+    card = settled.readings[0] if settled.how is Settles.ANSWER and len(settled.readings) == 1 else None
+    told = topic_told(said, card) if card is not None and "topic" not in card.slots else {}
+    return (
+        replace(settled, readings=(Reading(card.intent, {**card.slots, **told}),))
+        if card and told
+        else settled
+    )

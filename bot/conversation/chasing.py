@@ -6,6 +6,7 @@ from bot.conversation import last_question
 from bot.conversation.push_answered import noted
 from bot.conversation.router import Message
 from bot.conversation.which_problem import people_named
+from bot.domain import permissions
 from bot.domain.people import Office, Person
 from bot.language.context import naming, replies
 from bot.language.context.following_up import (
@@ -15,7 +16,8 @@ from bot.language.context.following_up import (
     to_be_done,
 )
 from bot.language.exactly.gist_slots import is_office
-from bot.language.intents import Asked, Intent, Reading, Slots, Understanding
+from bot.language.exactly.to_a_secretary import wanted_of_him
+from bot.language.intents import Asked, Intent, PartSaid, Reading, Slots, Understanding
 from bot.language.marking.branches import ALL
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
@@ -58,6 +60,17 @@ def chased(message: Message, said: Said, first: Reading, last: Reading, work: Wo
         "names": [one.name for one in people if of_inspectors] or None,
     }
     return Understanding((reading(Intent.NOTIFY, **owed, **whom, until=until),))
+
+
+def by_his_name(message: Message, alone: Understanding) -> tuple[PartSaid, ...]:
+    """8月支委会没登记，叫孟庆山赶紧补: one matter, whatever was asked before."""
+    people = people_named(message) if permissions.may_rank(message.sender) and message.tap is None else []
+    if len(people) != 1 or any(
+        WORDS in one.slots or one.intent is Intent.REFUSE_SECRET for one in alone.readings
+    ):
+        return ()
+    wanted = wanted_of_him(message.reader.marked(message.text, message.sender, message.at), people[0])
+    return (PartSaid(message.text, wanted),) if wanted is not None else ()
 
 
 def _is_of_its_own(said: Said, first: Reading, owed: Slots) -> bool:

@@ -37,6 +37,12 @@ def of_the_last_question(message: Message, understanding: Understanding, work: W
         return Understanding(
             (Reading(now.intent, {**now.slots, **(_of(before, "period") if before else {})}),)
         )
+    if (
+        now.intent is Intent.QUERY_MISSING
+        and message.says(Cue.ONLY_WHO_WAS_AWAY)
+        and (of_it := _one_held(message, work))
+    ):
+        return Understanding((Reading(now.intent, {**now.slots, **of_it}),))
     if now.intent is Intent.QUERY_MISSING and message.says(Cue.ONLY_WHETHER_HELD):
         return Understanding((Reading(now.intent, {**meeting_asked_about(message, work), **now.slots}),))
     if now.intent is Intent.NOTIFY and now.slots.get("what") == "event" and not _of(now, "event", "date"):
@@ -48,6 +54,17 @@ def of_the_last_question(message: Message, understanding: Understanding, work: W
         case = work.cases.get(number_on(last))
         last = Reading(last.intent, {**last.slots, "branch": case.item.branch}) if case else last
     return understanding if last is None else Understanding((going_on_with(message, last, now),))
+
+
+def _one_held(message: Message, work: Work) -> Slots:
+    """The meeting of one day that was asked about a moment ago."""
+    last = asked_last(message, work)
+    days = last.slots.get("period") if last is not None and last.intent is Intent.QUERY_MISSING else None
+    return (
+        _of(last, "branch", "event", "group", "period")
+        if last and days and days["from"] == days["to"]
+        else {}
+    )
 
 
 def _the_meeting_asked_about(message: Message, told: Understanding, work: Work) -> Understanding:

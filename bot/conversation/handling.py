@@ -15,6 +15,7 @@ from bot.conversation import (
     waiting,
     whom,
 )
+from bot.conversation.chasing import by_his_name
 from bot.conversation.completing import INSTEAD
 from bot.conversation.each_matter import each_matter
 from bot.conversation.for_others import SHOWN_FIRST
@@ -55,7 +56,8 @@ def own_matter(
 ) -> Reply:
     """What is said for its own sake: asked about where something is missing, else given to its handlers."""
     parts = (
-        handed_out(message, work)
+        by_his_name(message, understanding)
+        or handed_out(message, work)
         or of_those_selected(message, work)
         or of_each_problem(message, understanding, work)
         or and_another(message, work)

@@ -162,6 +162,8 @@ class InARow:
         of_a_meeting = any(
             kept["intent"] in (Intent.LOG_MEETING, Intent.AMEND) for kept in self.pending.readings
         )
+        if of_a_meeting and self.message.says(Cue.TELLS_ITS_TOPIC):
+            return any(one.intent is Intent.PLAN_MEETING for one in meant.readings)
         return of_a_meeting and any(
             one.intent in (Intent.LEAVE, Intent.CHECK_IN) and ("name" in one.slots or "date" not in one.slots)
             for one in meant.readings

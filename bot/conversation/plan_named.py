@@ -21,6 +21,7 @@ from bot.language.context.which_plan import (
 )
 from bot.language.intents import Asked, Choice, Intent, Reading, Sure, Understanding
 from bot.language.marking.cues import Cue
+from bot.language.marking.days import Tense
 from bot.language.marking.said import MOST_CHOICES, Said, reading
 from bot.language.slots.telling import with_notice
 from bot.store.work import Work
@@ -81,6 +82,30 @@ def _of_each(
             return None
         each += [_changed(clause, found, one) for one in found.meant]
     return None if alone.asked is None and _is_as_read(alone.readings, each) else Understanding(tuple(each))
+
+
+def notice_taken_back(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
+    """31号那个组织生活会的预告给我撤了: the meeting is called off."""
+    takes_back = [one.intent for one in alone.readings] == [Intent.REVOKE] and said.says(
+        Cue.OF_A_NOTICE_GIVEN
+    )
+    coming = (
+        _coming(message, work) if takes_back and message.sender.offices and said.event() is not None else []
+    )
+    meant = [
+        one
+        for one in coming
+        if one.event == said.event_code() and said.glance(Tense.FUTURE) in (None, one.held_on)
+    ]
+    if len(meant) != 1:
+        return None
+    return Understanding(
+        (
+            reading(
+                Intent.CANCEL_MEETING, event=meant[0].event.value, date=meant[0].held_on, group=meant[0].group
+            ),
+        )
+    )
 
 
 def first_planned(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:

@@ -9,6 +9,7 @@ from bot.conversation.router import Message
 from bot.conversation.spoken_of import shown_last
 from bot.domain.case import Action, Case, Stage
 from bot.language.context import pointing
+from bot.language.context.pointing import may_be_problems
 from bot.language.context.replies import numbers_in
 from bot.language.context.standing_apart import only_whether
 from bot.language.context.verdicts import Verdict, puts_something_off, verdict
@@ -222,3 +223,25 @@ def a_day_after_all(message: Message, alone: Understanding, said: Said, work: Wo
         return None
     rest = {name: value for name, value in first.slots.items() if name not in ("item", "note")}
     return Understanding((shown_first(Reading(first.intent, rest)),))
+
+
+def to_be_urged(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
+    """4号催一下, of who looks after other branches: the branch of that problem, and no meeting of the 4th."""
+    urges = (
+        [one.intent for one in alone.readings] == [Intent.NOTIFY]
+        and said.says(Cue.URGES)
+        and message.sender.roles
+    )
+    numbers = (
+        may_be_problems(said.words) if urges and said.event() is None and not said.says(Cue.BY_A_DAY) else []
+    )
+    branches = (
+        dict.fromkeys(one.item.branch for one in open_ones(message, work) if one.item.number in numbers)
+        if numbers
+        else {}
+    )
+    return (
+        Understanding(tuple(Reading(Intent.NOTIFY, {"what": "item", "branch": one}) for one in branches))
+        if branches
+        else None
+    )

@@ -42,7 +42,13 @@ from bot.conversation.made_up import which_were_made_up
 from bot.conversation.outcomes import of_a_record
 from bot.conversation.own_leave import SOON
 from bot.conversation.own_record import last_own
-from bot.conversation.plan_named import as_it_was_planned, first_planned, of_a_held_one, of_a_planned_one
+from bot.conversation.plan_named import (
+    as_it_was_planned,
+    first_planned,
+    notice_taken_back,
+    of_a_held_one,
+    of_a_planned_one,
+)
 from bot.conversation.push_answered import of_the_push
 from bot.conversation.put_otherwise import put_otherwise
 from bot.conversation.quoting import before_guessing
@@ -142,6 +148,8 @@ _TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     as_it_was_planned,
     of_a_held_one,
     first_planned,
+    notice_taken_back,
+    problem_named.to_be_urged,
     leave_listed.of_its_day,
     of_what_was_confirmed,
     of_a_planned_one,

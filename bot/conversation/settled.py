@@ -36,7 +36,10 @@ def what_comes_of_it(
         work.pending.drop(pending.address)
         return joined([Reply(waiting.GIVEN_UP), own_matter(message, understanding, work)])
     if settled.how is Settles.ASIDE:
-        return NOTHING if is_polite(message.text) else Reply(waiting.keeps_waiting(pending))
+        takes_leave = bool(pending.shown) and len(message.text) > PLAIN_NO  # he may think that it is done
+        return (
+            NOTHING if is_polite(message.text) and not takes_leave else Reply(waiting.keeps_waiting(pending))
+        )
     if is_as_before(settled, pending):
         return _as_it_stands(message, pending, work)
     work.pending.drop(pending.address)

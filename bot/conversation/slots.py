@@ -7,6 +7,7 @@ from bot.domain.activity import Event, Reason
 from bot.domain.duties import running
 from bot.domain.minutes import Away
 from bot.domain.people import Branch, Person
+from bot.language.marking.cues import Cue
 
 
 def event_of(message: Message) -> Event | None:
@@ -71,4 +72,14 @@ def away_of(message: Message, branch: str, on: date) -> Away:
         came=people(slots.get("names")),
         more_on_leave=leave if isinstance(leave, int) else 0,
         more_absent=absent if isinstance(absent, int) else 0,
+    )
+
+
+def as_one_that_has_been(message: Message, day: date) -> date:
+    """16号, said on the 30th and read as a day to come: that of this month."""
+    is_bare = not message.says(Cue.NAMES_A_MONTH)
+    return (
+        message.today.replace(day=day.day)
+        if is_bare and day > message.today and day.day < message.today.day
+        else day
     )

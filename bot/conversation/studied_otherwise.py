@@ -4,7 +4,7 @@ from bot.affairs import records
 from bot.conversation.completing import INSTEAD, JUST, LATELY, as_said
 from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.router import Message
-from bot.language.cards.card_words import with_the_right_words
+from bot.language.cards.card_words import with_another_part, with_the_right_words
 from bot.language.context.referring import studied_instead
 from bot.language.intents import Intent, Reading, Understanding
 from bot.language.marking.cues import Cue
@@ -31,6 +31,8 @@ def studied_otherwise(message: Message, alone: Understanding, said: Said, work: 
     if own is None or own.study is None or before is None:
         return None
     topic = with_the_right_words(said, own.study.topic) if own.study.topic else ""
+    is_just = work.own.last(message.sender.account, message.at - JUST) == own
+    topic = topic or (with_another_part(said.words, own.study.topic) if is_just or is_named else "")
     told: dict[str, object] = {"topic": topic}
     if is_named and said.glance(Tense.PAST) in (None, own.study.on):
         minutes = said.part(without_old_values(said.text)).minutes()

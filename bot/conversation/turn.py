@@ -31,7 +31,7 @@ from bot.conversation.card_or_not import (
     is_a_matter,
     is_of_the_roll,
 )
-from bot.conversation.card_reworded import after_all, in_other_words, one_change
+from bot.conversation.card_reworded import after_all, in_other_words, one_change, with_its_topic
 from bot.conversation.following_up import of_our_list, of_the_list
 from bot.conversation.handling import as_it_is_read, own_matter, together
 from bot.conversation.hearing import Heard, Listener, MustWrite, Sense
@@ -258,7 +258,7 @@ class Dialogue:
             return known
         settled = message.reader.settle(message.text, message.sender, message.at, waits)
         if not pending.shown and offered(message.text, waits) is None:
-            settled = against_the_question(said, waits, settled)
+            settled = with_its_topic(said, against_the_question(said, waits, settled))
         just_shown = bool(pending.shown) and message.at - pending.asked_at <= waiting.JUST
         if just_shown and settled.how in (Settles.NEW, Settles.ASIDE):
             settled = after_all(understanding, said, waits) or settled

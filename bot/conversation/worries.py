@@ -29,7 +29,13 @@ from bot.language.marking.marks import BRANCH
 from bot.language.text.normalise import clean
 from bot.store.work import Work
 
-_NAME_AN_OFFICER = (Worry.TELL_ANYBODY, Worry.STILL_UNDECIDED, Worry.ANYBODY_GRANTS, Worry.MARKED_ABSENT)
+_NAME_AN_OFFICER = (
+    Worry.TELL_ANYBODY,
+    Worry.STILL_UNDECIDED,
+    Worry.ANYBODY_GRANTS,
+    Worry.MARKED_ABSENT,
+    Worry.WHO_DECIDED,
+)
 
 
 def answered(message: Message, work: Work) -> Reply | None:
@@ -94,7 +100,7 @@ _OF_A_LEAVE = {
         pending="{0}说“催一下”，我再提醒他；书记、副书记也能批。", approved="{0}", refused="{0}"
     ),
     Worry.WHO_DECIDED: _by_its_state(
-        **dict.fromkeys(("approved", "refused"), "{0}您的假归{1}批，书记、副书记也能批。")
+        **dict.fromkeys(("pending", "approved", "refused"), "{0}您的假归{1}批，书记、副书记也能批。")
     ),
     Worry.ASKS_AGAIN: _by_its_state(refused="{0}原因我这里不记。" + AGAIN),
     Worry.HOURS: _by_its_state(pending=_HOURS, approved=_HOURS),

@@ -54,6 +54,10 @@ def with_changes(how: Settles, said: Said, waiting: Waiting) -> Settled:
     if how is Settles.ANSWER and before.slots.get("what") == "inspected" and named:
         return Settled(how, tuple(Reading(before.intent, {**before.slots, "branch": one}) for one in named))
     readings[at] = filled(said, before, wanted(waiting.question) if how is Settles.ANSWER else ())
+    if how is Settles.ANSWER and before.intent is Intent.GRADE and "branch" in readings[at].slots:
+        readings = [
+            Reading(one.intent, {"branch": readings[at].slots["branch"], **one.slots}) for one in readings
+        ]
     if how is Settles.ANSWER and before.intent is Intent.LEAVE and (other := _somebody_else(said)):
         readings[at] = Reading(before.intent, {**readings[at].slots, "name": other})
     if called := _by_its_name(said, before):

@@ -45,6 +45,26 @@ _NO_TOPIC = phrase(
 _ONE_MORE = phrase("(?:[，。 ]|再|后面|最后|末尾|给我|帮我)*[加补添](?:上|写)?一?句话?[：， ]*(.{2,60})")
 
 
+_TELLS_MORE = phrase("[到来假席点]")
+_WAS_ITS_TOPIC = phrase(
+    "(?:会的(?:议题|主题)[，：是]*|(?=(?:研究|讨论)的是))(?:(?:研究|讨论)的是)?([^。；，]{4,40}?)(?:的事)?。?$"
+)
+
+
+def topic_told(said: Said, card: Reading) -> Values:
+    """研究的是年底组织生活会安排: the meeting that it names is talked about, and not planned."""
+    found = _WAS_ITS_TOPIC.search(said.words) if card.intent is Intent.LOG_MEETING and not said.asks else None
+    return {"topic": without_numbers(found[1])} if found is not None and said.event() is not None else {}
+
+
+def told_afterwards(said: Said, waits: Waiting) -> tuple[Reading, ...]:
+    """The card with that topic, where nothing else is told."""
+    (card, *others) = waits.readings
+    told = topic_told(said, card) if not others else {}
+    tells_more = _TELLS_MORE.search(_WAS_ITS_TOPIC.sub("", said.words))
+    return (Reading(card.intent, {**card.slots, **told}),) if told and not tells_more else ()
+
+
 def by_name(said: Said, card: Reading) -> Values:
     """Nothing where none is called so, or the card has no room for it."""
     told: Values = {}
@@ -152,6 +172,15 @@ def with_the_right_words(said: Said, fault: str) -> str:
         (n for n in range(len(new) - 1, 0, -1) if behind.startswith(new[-n:])), 0
     )  # 是翠园社区，不是翠湖
     return fault.replace(found["old"], new[: len(new) - said_twice], 1)
+
+
+_A_PART = phrase("第[0-9一二三四五六七八九十]{1,3}([章节讲篇卷编])")
+
+
+def with_another_part(words: str, topic: str) -> str:
+    """说错了，是第四章: the topic with that chapter for its own; empty where there is not one of each."""
+    new, old = list(_A_PART.finditer(words)), list(_A_PART.finditer(topic))
+    return topic.replace(old[0][0], new[0][0]) if len(new) == len(old) == 1 and new[0][1] == old[0][1] else ""
 
 
 _NOT_THESE_BUT = (

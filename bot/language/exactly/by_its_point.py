@@ -3,6 +3,7 @@
 import re
 from collections.abc import Callable
 from dataclasses import dataclass
+from datetime import timedelta
 
 from bot.domain.people import Person, Status
 from bot.language.exactly.gists import GIST
@@ -32,6 +33,7 @@ def _gist(intent: Intent, what: str) -> Callable[[Said], Reading]:
 
 
 LONGEST = 60
+A_MONTH = timedelta(days=30)
 _STARS = {"三": 3, "四": 4, "五": 5}
 _AS_READ = WRITES | {Intent.REFUSE_SECRET}
 _OF_A_KIND = "党员大会|支委会|党?小组会|党课|主题党日|周五学习日?|组织生活会|民主评议(?:党员)?"
@@ -117,6 +119,33 @@ _POINTS = (
         ),
     ),
     ItsPoint(phrase("扣得不对|扣错了.*申诉"), _anybody, _gist(Intent.HELP, "wrong_points")),
+    ItsPoint(
+        phrase("[请告]假[^。]*对(?:支部|考核)[^。]*(?:影响|妨碍)"),
+        _anybody,
+        _gist(Intent.QUERY_RULE, "cost_of_absence"),
+    ),
+    ItsPoint(
+        phrase("^(?:我?[跟和].{2,3}的?)?那?[个次]?谈[心话]+[记登]{1,2}[上起]?了[没吗][有得]?[啊呀？?]*$"),
+        lambda speaker: not speaker.offices,
+        lambda _said: reading(Intent.QUERY_OWN, what="talks"),
+    ),
+    ItsPoint(
+        phrase("我[^。]*转正[^。]*(?:做|准备|办)些?(?:啥|什么)"),
+        lambda speaker: speaker.status is Status.PROBATIONARY,
+        _gist(Intent.WHOAMI, "own_joining"),
+    ),
+    ItsPoint(
+        phrase("还有[^，。]{0,3}活动[^，。]{0,2}参加"),
+        lambda speaker: not speaker.roles,
+        lambda said: reading(
+            Intent.QUERY_CALENDAR, period={"from": str(said.today), "to": str(said.today + A_MONTH)}
+        ),
+    ),
+    ItsPoint(
+        phrase("^(?:通知|消息)已?[收知]悉[。！]?$"),
+        _anybody,
+        lambda _said: reading(Intent.OTHER, kind="thanks"),
+    ),
     ItsPoint(phrase("先锋创绩是[啥什].*我"), _anybody, _gist(Intent.QUERY_OWN, "own_pledge")),
     ItsPoint(
         phrase("(?:任务|该[做办干]的)[^，。]{0,4}都(?:齐|完成|[做办干]完)"),

@@ -26,6 +26,7 @@ _AT_THE_WEEKEND = phrase("^[^，。 ]{0,4}?((?:[上这]个?)?周末|双休日)")
 _AT_ITS_END = phrase(
     f"[，。 ](?:是|就是?)?(?:(?:(?:{_THAT_HAS_BEEN.pattern})(?:的时候)?|(?:休年?假|出差|住院)的时候)(?:的事|[学谈看]的)?|有些日子了|[^，。]{{2,8}}那天)。?$"
 )
+_ON_A_FEAST = phrase(f"(?:{_FEASTS})节?那天")
 _EITHER = phrase(f"{DAY}(?:或者?|还是){DAY}(?!.*(?:[就定改]|还是){DAY})")
 _MEANS_TO = phrase("打算|准备|计划|[想要再]")
 _JUST_NOW = phrase("刚|现在|这会儿")
@@ -73,7 +74,12 @@ def _of_a_report(said: Said, first: Reading) -> Asked | None:
     of_a_time = re.match(f"[^{EVENT[1:-1]}]{{0,3}}{PERIOD}(?!的|{EVENT})", head.text) is not None
     period = head.aside().span(Tense.PAST) if of_a_time else None
     is_over = period is not None and period["to"] < str(said.today)
-    told = is_over or _THAT_HAS_BEEN.search(head.words) or _AT_ITS_END.search(said.words)
+    told = (
+        is_over
+        or _THAT_HAS_BEEN.search(head.words)
+        or _AT_ITS_END.search(said.words)
+        or _ON_A_FEAST.search(said.words)
+    )
     return Asked("请问是哪一天？", lacks="date") if told else None
 
 
