@@ -114,7 +114,7 @@ def cost_of_problem(message: Message, work: Work) -> Reply:
 
 @routes.on(Intent.QUERY_RULE, title="一票否决", reads=True, about="veto")
 def veto(message: Message, work: Work) -> Reply:
-    if permissions.may_rank(message.sender) and message.says(Cue.WHICH_BRANCHES):
+    if permissions.may_rank(message.sender) and (message.says(Cue.WHICH_BRANCHES) or _of_any_branch(message)):
         return _vetoed(message, work)
     by, today, branch = message.sender, message.today, branch_of(message).name
     rule = _vetoes(message.house.standard) or "今年的标准没有一票否决。"
@@ -129,6 +129,17 @@ def veto(message: Message, work: Work) -> Reply:
     )
     in_detail = permissions.may_read_detail(by, branch, today) and not message.address.chat
     return Reply("\n".join([head, *(_at_stake(now) if in_detail else ()), rule]))
+
+
+def _of_any_branch(message: Message) -> bool:
+    """有没有一票否决的"""
+    is_named = message.slots.get("branch", message.sender.branch) != message.sender.branch
+    return (
+        message.says(Cue.ANY_AT_ALL)
+        and not is_named
+        and not message.says(Cue.OURS)
+        and not message.sender.offices
+    )
 
 
 def _vetoed(message: Message, work: Work) -> Reply:

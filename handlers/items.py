@@ -61,7 +61,8 @@ def _says_own(message: Message) -> bool:
     keeps = permissions.may_answer(message.sender, message.sender.branch, message.today)
     if keeps and message.says(Cue.HIS_PROBLEMS):
         return True
-    return message.says(Cue.OURS) or message.particulars.names(message.branch.name, message.branch.short_name)
+    is_ours = message.says(Cue.OURS) and not message.says(Cue.WAITS_FOR_US)
+    return is_ours or message.particulars.names(message.branch.name, message.branch.short_name)
 
 
 def _proof(message: Message, work: Work, case: Case) -> Reply:

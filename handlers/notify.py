@@ -206,7 +206,11 @@ def _addressed(message: Message) -> list[Person]:
 def _meant(message: Message, work: Work) -> tuple[str, list[Nudge]]:
     """What is owed, and by whom: as it is said, else what was shown last, else whatever the named person owes."""
     what = str(message.slots.get("what", ""))
-    names = message.slots.get("names") or [person.name for person in which_problem.people_named(message)]
+    names = message.slots.get("names") or [
+        one.name
+        for one in which_problem.people_named(message)
+        if one.name not in message.slots.get("but", ())
+    ]
     if not names and message.sender.group and message.says(Cue.OUR_GROUP):
         members = message.roster.members(message.sender.branch, message.today)
         names = [one.name for one in members if one.group == message.sender.group]

@@ -37,7 +37,8 @@ def settled(message: Message, alone: Understanding, said: Said, waits: Waiting, 
         return Settled(Settles.AMEND, (Reading(card.intent, {**card.slots, **alone.readings[0].slots}),))
     if number_on(card) in denied(said.words) and (other := _of_another(message, alone, said, card, work)):
         return other
-    if note := notes.dictated(said, str(card.slots.get("note", ""))):
+    measures = notes.measures(said) if card.intent is Intent.PLAN_ITEM else ""
+    if note := measures or notes.dictated(said, str(card.slots.get("note", ""))):
         return _with(card, note=note)
     return _of_another(message, alone, said, card, work)
 

@@ -5,8 +5,9 @@ from bot.affairs.ranking import Running, side_by_side
 from bot.conversation import last_question
 from bot.conversation.push_answered import noted
 from bot.conversation.router import Message
-from bot.conversation.which_problem import people_named
+from bot.conversation.which_problem import people_named, pointed_at
 from bot.domain import permissions
+from bot.domain.activity import Event
 from bot.domain.people import Office, Person
 from bot.language.context import naming, replies
 from bot.language.context.following_up import (
@@ -29,6 +30,8 @@ from bot.store.work import Work
 
 _REMINDERS = {"dues": "dues", "signature": "item", "rectification": "item", "inspection": "inspectors"}
 _UNNAMED = (None, "event", "notice_all")
+_NOT_DUE_YET = (Event.ORG_LIFE_MEETING, Event.MEMBER_APPRAISAL)
+"""No reminder of ours speaks of them before the year is over."""
 
 
 def chased(message: Message, said: Said, first: Reading, last: Reading, work: Work) -> Understanding | None:
@@ -42,9 +45,21 @@ def chased(message: Message, said: Said, first: Reading, last: Reading, work: Wo
     of_secretaries = all(Office.SECRETARY in one.offices for one in people)
     if _is_of_its_own(said, first, owed) or not (of_inspectors or of_secretaries):
         return None
+    if said.says(Cue.CHASES_LATER):
+        return noted("好的，现在没有发。要我到时提醒您，可以说“明天九点提醒我催他们”。")
     chosen, spared = chosen_and_spared(said.words, naming.loosely(said, message.roster))
     if not (of_inspectors or chosen or spared):
         (spared if said.says(Cue.SPARES) else chosen).extend(one.branch for one in people)
+    if of_inspectors and said.says(Cue.SPARES):
+        spared, people = [one.name for one in people], []
+    if said.first(ITEM) is not None:
+        cases = (
+            pointed_at(message, work, problems.of_all(work, message.sender))
+            if owed.get("what") == "item"
+            else []
+        )
+        if not (chosen := [one.item.branch for one in cases]):
+            return None
     if owed.get("what") == "item" and (severity := severity_of(said.words)):
         cases = problems.of_all(work, message.sender)
         chosen = [one.item.branch for one in cases if one.being_worked_on and one.item.severity == severity]
@@ -81,8 +96,8 @@ def _is_of_its_own(said: Said, first: Reading, owed: Slots) -> bool:
     )
     has_words = WORDS in first.slots or said.says(Cue.NAMES_A_PAPER)
     is_for_all = has_words and not points_at_them(said.words) and not naming.branches_in(said)
-    names_one = said.first(ITEM) is not None or said.event() is not None
-    return of_another or is_for_all or names_one or said.asks or said.says(Cue.OVERDUE)
+    names_one = said.event() is not None or (of_another and said.says(Cue.NAMES_WHAT_IS_OWED))
+    return is_for_all or names_one or said.asks or said.says(Cue.OVERDUE)
 
 
 def _on_the_list(message: Message, said: Said, last: Reading, spared: list[str], work: Work) -> list[str]:
@@ -123,7 +138,7 @@ def _owed(last: Reading) -> Slots:
             if last.slots["duty"] in _REMINDERS
             else {}
         )
-    if last.slots.get("what") not in (None, "behind"):
+    if last.slots.get("what") not in (None, "behind") or last.slots.get("event") in _NOT_DUE_YET:
         return {}
     return {"what": "branches", **within, **({"event": last.slots["event"]} if "event" in last.slots else {})}
 
@@ -137,8 +152,7 @@ def _ranked(message: Message, last: Reading, work: Work) -> list[str]:
 
 
 def _listed(message: Message, work: Work) -> list[str]:
-    """The branches that the last answer is of, in its order."""
-    answer = work.inbox.last_answer(str(message.address), message.at - last_question.FRESH)
+    """The branches that the answer was of, in its order."""
     return replies.branches_listed(
-        answer[0].text if answer else "", [one.name for one in message.roster.branches]
+        last_question.its_answer(message, work), [one.name for one in message.roster.branches]
     )

@@ -16,6 +16,7 @@ from bot.language.context.following_up import (
 )
 from bot.language.intents import Intent, PartSaid, Reading, Understanding
 from bot.language.marking.branches import ALL
+from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
 from bot.language.marking.said import Said, reading
 from bot.language.slots.findings import severity_of
@@ -100,7 +101,7 @@ def _asked(wanted: GoesOn, said: Said, last: Reading) -> Reading | None:
         case GoesOn.OF_THE_SAME if is_of_that_duty(said.words, str(last.slots.get("duty"))):
             year = {"from": f"{said.today.year}-01-01", "to": str(said.today)}
             period = said.span(Tense.PAST) or (
-                year if "duty" in last.slots and "period" in last.slots else None
+                year if "period" in last.slots and said.says(Cue.ANY_AT_ALL) else last.slots.get("period")
             )
             return reading(last.intent, **{**last.slots, "period": period})
     return None

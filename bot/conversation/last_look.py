@@ -12,6 +12,7 @@ from bot.language.context import among_many, plain_deed, plain_word
 from bot.language.context.some_problems import is_left_out
 from bot.language.context.wavering import LOOKED_AT, Wavers, framed, wavers
 from bot.language.intents import WRITES, Intent, Reading
+from bot.language.marking.cues import Cue
 from bot.language.marking.said import Said
 from bot.language.text.normalise import clean
 
@@ -43,6 +44,8 @@ def doubt(message: Message) -> Wavers | None:
     if is_bare or message.intent not in _BY_ITS_MARKS:
         return None
     said = message.reader.marked(message.text, message.sender, message.at)
+    if message.alone and plain_word.is_left_open(said, message.reading):
+        return Wavers.NOT_YET
     found = wavers(said, message.reading) if message.intent in LOOKED_AT else None
     return found or (None if _is_plain(message, said) else Wavers.UNSURE)
 
@@ -77,6 +80,8 @@ def to_a_colleague(message: Message) -> bool:
 def _is_plain(message: Message, said: Said) -> bool:
     if message.answers:
         return plain_deed.is_a_plain_answer(said, message.reading)
+    if message.intent is Intent.LOG_TALK and message.says(Cue.WITH_HIS_OWN_LEADER):
+        return False
     is_a_deed = message.intent in plain_deed.DEEDS and {INSTEAD, REPLACES}.isdisjoint(message.slots)
     if is_a_deed and not plain_deed.is_plainly_done(said, message.reading, alone=message.alone):
         return False

@@ -33,6 +33,7 @@ from bot.store.work import Work
 
 FRESH = timedelta(minutes=15)
 """So long a person still has his question, and its answer, before him."""
+LAST_FEW = 6
 LONGEST = 100
 """A question within a long message is not the whole of it."""
 
@@ -175,6 +176,13 @@ def asked_last(message: Message, work: Work) -> Reading | None:
     """What was asked a moment ago."""
     last = kept(message, work)
     return None if last is None else Reading(Intent(last.readings[0]["intent"]), last.readings[0]["slots"])
+
+
+def its_answer(message: Message, work: Work) -> str:
+    """What he was told to it, whatever has been said since."""
+    last = kept(message, work)
+    answers = work.inbox.answers(str(message.address), last.asked_at, LAST_FEW) if last is not None else []
+    return answers[-1][0].text if answers else ""
 
 
 def meeting_asked_about(message: Message, work: Work) -> Slots:

@@ -17,8 +17,6 @@ from bot.language.slots.changes import without_old_values
 from bot.language.weighed.reasons import reason
 from bot.store.work import Work
 
-LAST_FEW = 6
-
 
 def of_its_day(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
     """What would else put last week's record right."""
@@ -62,8 +60,9 @@ def _its_day(message: Message, work: Work) -> date | None:
 
 
 def _shown(message: Message, work: Work) -> str:
-    asked = last_question.kept(message, work)
-    if asked is None or asked.readings[0]["slots"].get("duty") != "leave":
-        return ""
-    answers = work.inbox.answers(str(message.address), asked.asked_at, LAST_FEW)
-    return answers[-1][0].text if answers else ""
+    asked = last_question.asked_last(message, work)
+    return (
+        last_question.its_answer(message, work)
+        if asked is not None and asked.slots.get("duty") == "leave"
+        else ""
+    )

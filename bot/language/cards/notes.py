@@ -26,6 +26,11 @@ def dictated(said: Said, note: str) -> str:
     return with_the_right_words(said, note)
 
 
+def measures(said: Said) -> str:
+    """措施是…, said to a card that has room for them."""
+    return _plain(said.words.removeprefix("措施是")) if said.words.startswith("措施是") else ""
+
+
 def corrected(said: Said, note: str) -> str:
     """不对，是今天上午换的: which words these take the place of is not known, so they stand behind them."""
     found = _SAID_WRONGLY.fullmatch(said.words) if note else None

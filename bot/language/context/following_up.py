@@ -20,8 +20,8 @@ class GoesOn(Enum):
 
     EACH_HIS_OWN = "把(?:各自|他们|各支部|每个支部)[缺差欠][的了]"
     FORWARD = "把(?:这[个份张]?|刚才的?|上面的?)?(?:清单|名单|排名|结果|表格?|明细|情况)[发转]给(?!我)"
-    CHASE = f"催|提醒(?!我)|^{_SO}(?:通知|让)(?:他们|这[些几]|[前后][0-9{CHINESE}]|排名)"
-    OF_ONE = f"^{_SO}{_A_BRANCH}的?(?:[交开做上谈补][齐完]?了[没吗]有?|具体[差缺](?:什么|啥)|都?是(?:谁|哪.个人?)|还有谁没.){_END}"
+    CHASE = f"催|给他们[^，。]{{0,3}}发个?消息|提醒(?!我)|^{_SO}(?:通知|让)(?:他们|这[些几]|[前后][0-9{CHINESE}]|排名)"
+    OF_ONE = f"^{_SO}{_A_BRANCH}的?(?:[交开做上谈补][齐完]?了[没吗]有?|具体[差缺](?:什么|啥)|都?是(?:谁|哪.个人?)|还?有?谁没.){_END}"
     HOW_MANY = f"^{_SO}(?:一共|总共|还差)?(?:几|多少)(?:家|个(?:支部)?){_END}"
     OF_DUES = f"^{_SO}党费(?:方面|这块)?{_END}"
     OF_PROBLEMS = f"^{_SO}整改(?:方面|这块)?呢{_END}"
@@ -30,7 +30,7 @@ class GoesOn(Enum):
     AS_A_FILE = f"^{_SO}(?:把?(?:名单|明细)(?:发我|给我)(?:看看|一[份下])?|导出(?:来|一下)?){_END}"
     ITS_SHEET = f"^{_SO}把?{_A_BRANCH}的(?:扣分)?明细(?:发我|导出)"
     BY_POINTS = "[0-9]{2}分以[上下]|平均分|^(?:一分也?都?)?没扣分?的"
-    OF_THE_SAME = "有没有[^，。]{0,8}[不没漏]交|查完了[吗没]|查了(?:几|多少)[个家]|^哪个支部(?:最差|差得最多)"
+    OF_THE_SAME = "^还?没交齐?的[是有]哪|其他的?都交了|那边还剩几|有没有[^，。]{0,8}[不没漏]交|查完了[吗没]|查了(?:几|多少)[个家]|^哪个支部(?:最差|差得最多)"
 
 
 _PATTERNS = {one: phrase(one.value) for one in GoesOn}
@@ -45,12 +45,16 @@ def follow_up(words: str) -> GoesOn | None:
 
 
 _OF_ANOTHER_MATTER = phrase("整改|问题|材料|会|总结")
-_ITS_WORD = {"dues": "交", "inspection": "查", "hours": "差", "talk": "差"}
+_ITS_WORD = {"dues": "交", "inspection": "[查剩]", "hours": "差", "talk": "差"}
 
 
 def is_of_that_duty(words: str, duty: str) -> bool:
     """有没有一直不交的, after dues."""
-    return duty in _ITS_WORD and _ITS_WORD[duty] in words and not _OF_ANOTHER_MATTER.search(words)
+    return (
+        duty in _ITS_WORD
+        and re.search(_ITS_WORD[duty], words) is not None
+        and not _OF_ANOTHER_MATTER.search(words)
+    )
 
 
 _BOUND = phrase("([0-9]{2})分以([上下])")

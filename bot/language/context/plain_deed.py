@@ -101,6 +101,7 @@ _LEAVES_DOUBT = {
     Intent.LOG_TALK: phrase(
         f"结果|没[谈聊]成|不在|没[找见碰]|本来|^(?!.*(?:{DAY}|刚)).*[谈聊]过的|是{NAME}[^，。]*[谈聊]的"
     ),
+    Intent.ACKNOWLEDGE_ITEM: phrase(f"{NAME}[^，。]{{0,2}}说|听说"),
     Intent.CHECK_IN: phrase(
         f"(?:全院|全机关|机关党委|[中高]院|院里|{BRANCH})[^，。]{{0,8}}(?:{EVENT}|培训)|^我到(?!会|现场|场|[了啦咯]|[^，。]*[室场厅楼位])[^，。]{{2,4}}了|先签"
         f"|(?:上[次回]|前{NUMBER}次).*补签|不签到?了|[过来去]不[去了来].*签|马上就到|正往|志愿服务|业务(?:培训|学习)"
@@ -139,7 +140,22 @@ def is_plainly_done(said: Said, one: Reading, *, alone: bool) -> bool:
     holding = [each for each in clauses if _says_only_that(each, wording, is_over=is_over)]
     if one.intent is Intent.EXTEND_ITEM and {"days", "until"} & set(one.slots):
         return bool(holding) and any(_is_a_term(each) for each in clauses)
+    if one.intent is Intent.LOG_TALK and not all(
+        _is_of_a_talk(said, each, one) for each in clauses if each not in holding
+    ):
+        return False
     return bool(holding)
+
+
+_ONLY_NAMES = _known(NAME, _AT, "[跟和与找同、]|还有|以及|分别|一样|是|对象|谈[心话]*|聊")
+
+
+def _is_of_a_talk(said: Said, clause: str, one: Reading) -> bool:
+    """跟张明谈了，郑一帆赵磊去: who is logged stands beside a word for a talk, or beside none at all."""
+    logged = any(each.name in one.slots.get("names", ()) for each in said.part(clause).known())
+    return (
+        not logged or is_known(clause, _ONLY_NAMES) or re.search("[谈聊唠]|交[流心]|沟通", clause) is not None
+    )
 
 
 def is_a_plain_answer(said: Said, one: Reading) -> bool:

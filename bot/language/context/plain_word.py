@@ -4,6 +4,7 @@ So it is the other way round: a decision is written at once only if one clause s
 Every word of that clause must be known, and it must be of the one thing that is decided.
 """
 
+import re
 from collections.abc import Iterator
 
 from bot.language.context.plainly import CLAUSE, WHAT_LACKS, is_known
@@ -83,6 +84,8 @@ def _is_of_its_problem(said: Said, one: Reading) -> bool:
     is_another = len(takes_it) > 1 or (takes_it and one.slots.get("name") not in (None, *takes_it))
     if one.intent is Intent.PLAN_ITEM and (is_another or said.says(Cue.IS_IT_POSSIBLE)):
         return False
+    if one.intent is Intent.PLAN_ITEM and "name" in one.slots and not _only_hands_it_over(said):
+        return False
     its_word, before = _STEPS[one.intent], "".join(clause for clause, named in clauses if not named)
     if not its_word.search(before) or not any(named for _, named in clauses):
         return True
@@ -90,6 +93,45 @@ def _is_of_its_problem(said: Said, one: Reading) -> bool:
 
 
 _THIS_ONE = phrase("[这那][个条]")
+_HANDS_IT_OVER = phrase(
+    f"{NAME}|{_NAMED}|{_WHEN}|责任人|负责|牵头|具体|落实|完成|整改|问题|安排|指定|签收|收到|^[^不没别再]{{2,12}}那[个条项]|^[^不没别再]{{2,8}}(?=归|交给|由)|是|[改换][成为由]|[交转]|[由让叫归来去改办弄做管抓跑盯着好]|{_LITTLE}"
+)
+_NOT_SETTLED = phrase("再[定说议]|还没|待定|不合适|不愿")
+
+
+def _only_hands_it_over(said: Said) -> bool:
+    """1号我问问李娜 names her, and gives her nothing: beside a name only the words for that may stand, but in the measures."""
+    told = said.text.partition("措施")
+    clauses = CLAUSE.findall(told[0]) + [
+        each for each in CLAUSE.findall(told[2]) if re.search("负责|责任人", each)
+    ]
+    named = [each for each in clauses if re.search(NAME, each)]
+    return all(is_known(each, _HANDS_IT_OVER) for each in named) and not _NOT_SETTLED.search(said.words)
+
+
+_NOT_FOR_HIM = phrase(
+    f"(?:别|不要?|不该|不能|不是|先不)(?:[让叫由]|交?给)?{NAME}|{NAME}[^，。]{{0,3}}(?:不合适|不愿)|要么|交给谁|本来想|问问{NAME}"
+)
+_NOT_YET_GRANTED = phrase(
+    "不太?想(?:同意|批)|不能老批|等[^，。]{1,4}(?:同意|批)|(?:同意|批)[^，。]{0,6}我[就再才](?:同意|批)|来我[就再才](?:同意|批)|(?:待会|等会|回头|晚点)儿?再?(?:同意|批)"
+    "|(?:同意|批)了?的话|上[次回][^，。]*批"
+)
+
+
+def is_left_open(said: Said, one: Reading) -> bool:
+    """1号别让李娜负责了; 孙涛的等书记同意: it is spoken of, and nothing is to be shown for a yes."""
+    if one.intent is Intent.PLAN_ITEM and "name" in one.slots:
+        its_clauses = [
+            each
+            for each in CLAUSE.findall(said.text)
+            if any(who.name == one.slots["name"] for who in said.part(each).known())
+        ]
+        return all(_NOT_FOR_HIM.search(each) for each in its_clauses) and bool(its_clauses)
+    return (
+        one.intent is Intent.APPROVE
+        and len(CLAUSE.findall(said.text)) == 1
+        and _NOT_YET_GRANTED.search(said.words) is not None
+    )
 
 
 def _names_another(said: Said, one: Reading, *, in_its_reason: bool = False) -> bool:
