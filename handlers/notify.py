@@ -10,6 +10,7 @@ from bot.affairs.nudges import Nudge
 from bot.chat import Reply
 from bot.conversation import which_problem
 from bot.conversation.among import some_of
+from bot.conversation.chasing import ONLY
 from bot.conversation.router import Audience, Message, Proposal, Question, Router
 from bot.conversation.slots import day_of, event_of, period_of
 from bot.conversation.spoken_of import naming, shown_last
@@ -148,11 +149,7 @@ def _in_own_words(message: Message, work: Work) -> Reply | Proposal:
     else:
         posts = _posts(message)
         meant, whom = nudges.to_secretaries(work, by, words, today, posts), f"各支部{_called(posts)}"
-        whom = (
-            f"{wording.listed(message.slots['branches'])}的{_called(posts)}"
-            if "branches" in message.slots
-            else whom
-        )
+        whom = f"{wording.listed(message.slots[ONLY])}的{_called(posts)}" if ONLY in message.slots else whom
         remark = "" if Office.SECRETARY in posts else f"\n没有{_called(posts)}的支部发给书记。"
     found = nudges.not_yet_sent(work, message.house, _but_the_spared(message, meant), matter, message.at)
     if not found:
@@ -170,10 +167,8 @@ def _in_own_words(message: Message, work: Work) -> Reply | Proposal:
 
 
 def _but_the_spared(message: Message, meant: Sequence[Nudge]) -> list[Nudge]:
-    spared, only = message.slots.get("but", ()), message.slots.get("branches")
-    meant = [
-        one for one in meant if not only or one.person.branch in only or message.slots["what"] == "inspectors"
-    ]
+    spared, only = message.slots.get("but", ()), message.slots.get(ONLY)
+    meant = [one for one in meant if not only or one.person.branch in only]
     return [one for one in meant if {one.person.name, one.person.branch}.isdisjoint(spared)]
 
 

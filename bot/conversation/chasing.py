@@ -29,6 +29,8 @@ from bot.language.slots.nudging import BOTH, POST, WORDS
 from bot.store.work import Work
 
 _REMINDERS = {"dues": "dues", "signature": "item", "rectification": "item", "inspection": "inspectors"}
+ONLY = "only"
+"""The slot of the branches whose people alone are told."""
 _UNNAMED = (None, "event", "notice_all")
 _NOT_DUE_YET = (Event.ORG_LIFE_MEETING, Event.MEMBER_APPRAISAL)
 """No reminder of ours speaks of them before the year is over."""
@@ -70,7 +72,7 @@ def chased(message: Message, said: Said, first: Reading, last: Reading, work: Wo
     until = first.slots.get("until") or (said.glance(Tense.FUTURE) if said.says(Cue.BY_A_DAY) else None)
     whom = {name: first.slots[name] for name in (POST, BOTH) if name in first.slots}
     whom |= {
-        "branches": chosen or None,
+        ONLY: None if of_inspectors else chosen or None,
         "but": spared or None,
         "names": [one.name for one in people if of_inspectors] or None,
     }
@@ -110,7 +112,7 @@ def _on_the_list(message: Message, said: Said, last: Reading, spared: list[str],
 
 def _in_own_words(said: Said, branches: list[str]) -> Understanding | None:
     words = to_be_done(said.words)
-    notice = reading(Intent.NOTIFY, what="notice_all", branches=branches, **{WORDS: words or None})
+    notice = reading(Intent.NOTIFY, what="notice_all", **{ONLY: branches, WORDS: words or None})
     asked = Asked(f"要对这{len(branches)}个支部的书记说什么？确认后原样发出。", fills=WORDS)
     return Understanding((notice,), None if words else asked) if branches else None
 

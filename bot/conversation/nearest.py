@@ -6,7 +6,7 @@ from bot.conversation import own_leave, problem_named
 from bot.conversation.on_his_mind import all_of_it, on_his_mind
 from bot.conversation.router import Message
 from bot.language.context import replies
-from bot.language.context.worries import may_be_of_his_matter
+from bot.language.context.worries import has_a_pause, may_be_of_his_matter
 from bot.language.intents import WRITES, Intent, Reading, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.said import Said
@@ -44,11 +44,13 @@ def own_matter(message: Message, reply: Reply, work: Work) -> str:
         or not may_be_of_his_matter(clean(message.text))
     ):
         return ""
+    if replies.proposes(reply.text) or (reply.card is not None and has_a_pause(clean(message.text))):
+        return ""  # he has told of something new, too
     said = _said(message)
     it = on_his_mind(message, said, work) if all(one.offices for one in said.known()) else None
     if it is None or (replies.only_repeats(reply.text) and message.says(Cue.WHETHER_IT_IS_IN)):
         return ""
-    return all_of_it(it)
+    return all_of_it(it) if it.served or not message.says(Cue.VOLUNTEERING) else ""
 
 
 def lead(message: Message) -> str:

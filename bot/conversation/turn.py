@@ -132,7 +132,7 @@ class Dialogue:
         understanding = sense.understanding
         if told := what_follows.answered(message, understanding, pending, work):
             return told
-        if pending is None and (told := worries.answered(message, work)):
+        if pending is None and (told := worries.answered(message, understanding, work)):
             return told
         if pending is None and (
             listed := of_the_list(message, understanding, work) or of_our_list(message, work)

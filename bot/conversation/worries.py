@@ -22,8 +22,8 @@ from bot.conversation.on_his_mind import (
     withdrawn,
 )
 from bot.conversation.router import Message
-from bot.language.context.worries import Worry, worry
-from bot.language.intents import Intent, Reading
+from bot.language.context.worries import Worry, has_a_pause, worry
+from bot.language.intents import WRITES, Intent, Reading, Understanding
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import BRANCH
 from bot.language.text.normalise import clean
@@ -38,10 +38,10 @@ _NAME_AN_OFFICER = (
 )
 
 
-def answered(message: Message, work: Work) -> Reply | None:
+def answered(message: Message, alone: Understanding, work: Work) -> Reply | None:
     """None where the words are no worry, are of others, or nothing is known that answers them."""
     asked = worry(clean(message.text)) if message.tap is None and not message.address.chat else None
-    if asked is None or message.intent is Intent.REFUSE_SECRET:
+    if asked is None or message.intent is Intent.REFUSE_SECRET or _also_does_it(message, alone):
         return None
     said = message.reader.marked(message.text, message.sender, message.at)
     others = [
@@ -62,6 +62,14 @@ def answered(message: Message, work: Work) -> Reply | None:
         )
     told = _ANSWERS[asked](it)
     return Reply(told) if told else None
+
+
+def _also_does_it(message: Message, alone: Understanding) -> bool:
+    """下周五请假，还用去吗; 忘签了补签吧: the deed is not lost for the question beside it."""
+    deeds = {one.intent for one in alone.readings} & (WRITES - {Intent.NOTIFY, Intent.AMEND})
+    return (
+        alone.asked is None and bool(deeds) and (Intent.CHECK_IN in deeds or has_a_pause(clean(message.text)))
+    )
 
 
 # ---------------------------------------------------------------------- of his leave

@@ -71,3 +71,7 @@ def may_be_of_his_matter(words: str) -> bool:
     """A short question in the words of leave, attendance and study, whatever it asks."""
     is_one = len(words) <= LONGEST and _ASKS.search(words) and _OF_HIS_MATTER.search(words)
     return bool(is_one) and not _OF_SOMETHING_ELSE.search(words) and not _NOT_OF_HIS_OWN.search(words)
+
+
+def has_a_pause(words: str) -> bool:
+    return any(pause in words.strip("，。？ ") for pause in "，。 ")
