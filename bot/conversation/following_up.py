@@ -14,7 +14,7 @@ from bot.language.context.following_up import (
     only_a_group,
     within_points,
 )
-from bot.language.intents import Intent, PartSaid, Reading, Understanding
+from bot.language.intents import Intent, PartSaid, Reading, Sure, Understanding
 from bot.language.marking.branches import ALL
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
@@ -46,7 +46,7 @@ def of_the_list(message: Message, alone: Understanding, work: Work) -> tuple[Mes
     if wanted is GoesOn.FORWARD:
         found: Understanding | None = noted(_NOT_PASSED_ON)
     elif wanted in (GoesOn.CHASE, GoesOn.EACH_HIS_OWN):
-        found = chased(message, said, alone.readings[0], last, work)
+        found = None if _is_of_reminders(alone) else chased(message, said, alone.readings[0], last, work)
     else:
         asked = _asked(wanted, said, last)
         found = Understanding((asked,)) if asked is not None else None
@@ -72,6 +72,16 @@ def of_our_list(message: Message, work: Work) -> tuple[Message, Understanding] |
         asked = reading(Intent.QUERY_STANDING, branch=branch, detail="why")
     found = Understanding((asked,))
     return message.about(PartSaid(message.text, found)), found
+
+
+def _is_of_reminders(alone: Understanding) -> bool:
+    """提醒都发到了吗; 别给我发提醒: nobody is chased."""
+    first = alone.readings[0]
+    is_a_question = (
+        first.intent in last_question.QUESTIONS and alone.asked is None and alone.sure is Sure.QUITE
+    )
+    is_his_own = first.intent is Intent.MUTE or first.slots.get("what") in ("remind_me", "forget_reminder")
+    return is_a_question or is_his_own or first.intent is Intent.QUERY_REMINDERS
 
 
 def _asked(wanted: GoesOn, said: Said, last: Reading) -> Reading | None:

@@ -140,10 +140,8 @@ def is_plainly_done(said: Said, one: Reading, *, alone: bool) -> bool:
     holding = [each for each in clauses if _says_only_that(each, wording, is_over=is_over)]
     if one.intent is Intent.EXTEND_ITEM and {"days", "until"} & set(one.slots):
         return bool(holding) and any(_is_a_term(each) for each in clauses)
-    if one.intent is Intent.LOG_TALK and not all(
-        _is_of_a_talk(said, each, one) for each in clauses if each not in holding
-    ):
-        return False
+    if one.intent is Intent.LOG_TALK and holding:
+        return all(_is_of_a_talk(said, each, one) for each in clauses[clauses.index(holding[0]) + 1 :])
     return bool(holding)
 
 
