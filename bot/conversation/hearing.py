@@ -127,7 +127,7 @@ class Listener:
             or follows(text)
             or worry(text)
             or (not speaker.offices and may_be_of_his_matter(text))
-            or (speaker.roles and follow_up(text))
+            or (speaker.roles and follow_up(text) and not _is_of_the_reminders_sent(understanding))
             or (speaker.offices and may_be_of_our_list(text))
         ):
             return False
@@ -140,6 +140,11 @@ def _may_be_of_another_branch(understanding: Understanding, speaker: Person) -> 
     return bool(speaker.roles) and any(
         one.slots.get("branch") == speaker.branch for one in understanding.readings
     )
+
+
+def _is_of_the_reminders_sent(understanding: Understanding) -> bool:
+    """本月应提醒多少 chases nobody."""
+    return [one.intent for one in understanding.readings] == [Intent.QUERY_REMINDERS]
 
 
 def _is_plain(sense: Sense, text: str, roster: Roster, speaker: Person) -> bool:
