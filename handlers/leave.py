@@ -11,7 +11,7 @@ from bot.chat import Reply
 from bot.conversation.completing import INSTEAD, made_before
 from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.leave_again import REPLACES
-from bot.conversation.leave_listed import those_on_it
+from bot.conversation.leave_listed import leaves_them_out, those_on_it
 from bot.conversation.leave_ruled import INSTEAD_OF_RULING
 from bot.conversation.router import Audience, Message, Proposal, Question, Router
 from bot.conversation.slots import day_of, event_of
@@ -256,6 +256,8 @@ def _meant(message: Message, work: Work) -> list[Leave] | Question:
 
 def _is_guessed(message: Message, work: Work, meant: list[Leave]) -> bool:
     """等会儿，不能批, said after one leave was granted, is not of the next that waits."""
+    if message.slots.get("name") == "all" and not message.confirmed and leaves_them_out(message, meant, work):
+        return True
     if message.confirmed or "name" in message.slots:
         return SHOWN_FIRST in message.slots and not message.confirmed
     shown = shown_last(message, work)

@@ -9,6 +9,8 @@ from bot.conversation import last_question
 from bot.conversation.for_others import shown_first
 from bot.conversation.just_planned import changed
 from bot.conversation.router import Message
+from bot.domain.activity import Leave
+from bot.domain.people import Person
 from bot.language.intents import Intent, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
@@ -47,7 +49,18 @@ def of_its_day(message: Message, alone: Understanding, said: Said, work: Work) -
 def those_on_it(message: Message, waiting: list[Request], work: Work) -> list[Request]:
     """All, where no such list has just been shown, or none of them is on it."""
     shown = _shown(message, work)
-    return [one for one in waiting if f"{one.person.name}：{wording.leave(one.leave)}" in shown] or waiting
+    return [one for one in waiting if _line(one.person, one.leave) in shown] or waiting
+
+
+def leaves_them_out(message: Message, meant: list[Leave], work: Work) -> bool:
+    """Such a list has just been shown, and one of these was not on it."""
+    shown = _shown(message, work)
+    whose = ((message.roster.person(one.account), one) for one in meant)
+    return bool(shown) and not all(who is not None and _line(who, one) in shown for who, one in whose)
+
+
+def _line(who: Person, one: Leave) -> str:
+    return f"{who.name}：{wording.leave(one)}"
 
 
 def _its_day(message: Message, work: Work) -> date | None:
