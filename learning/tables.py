@@ -37,12 +37,14 @@ def learnt(
     *,
     telling: bool = False,
     only: str = "",
+    most: int = 0,
 ) -> bytes:
     """The table, as bot/language/weighed/weighing.py reads it, without the weights that are no more than `faint`.
 
     Args:
         telling: words that tell one answer from the others get weight more readily [decision 35].
         only: of two answers the one that gets weights; the other is its opposite.
+        most: so many weights at most, the strongest: a table need not grow with the corpora.
     """
     seen = Counter(feature for one in lessons for feature in _features(one))
     features = {feature: at for at, feature in enumerate(sorted(f for f, n in seen.items() if n > SELDOM))}
@@ -55,6 +57,8 @@ def learnt(
         )
     weights = {feature: [one[at] for one in columns] for feature, at in features.items()}
     bias = [round(column[-1], 3) for column in columns]
+    strong = sorted((abs(one) for each in weights.values() for one in each if abs(one) > faint), reverse=True)
+    faint = strong[most] if 0 < most < len(strong) else faint
     return packed_weights(weights, answers, bias, made_from, fact=fact, faint=faint)
 
 

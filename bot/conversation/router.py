@@ -58,6 +58,7 @@ class Message:
     alone: bool = True  # nothing else of the same intent was said with it
     quoted: str = ""  # the words of ours that he pointed at
     answers: bool = False  # it only adds what was asked for to what was said before
+    mended: bool = False  # `text` is what stands of more words, some of which were taken back
 
     @property
     def today(self) -> date:

@@ -8,6 +8,7 @@ The rooms in the order in which a message passes them; each may know only those 
     slots     WHAT it holds, a file for each kind of matter
     cards     what is said to a card or a question that waits
     choice    act, ask, offer, or not understood
+    pruning   read once more without what is taken back, only recalled, or left for later
     exactly   what is wanted, where an intent is too coarse to answer by
     context   words that lean on what was said before
 

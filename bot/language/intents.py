@@ -149,12 +149,14 @@ class Understanding:
     """All that a message says, and the one thing that must be asked back, or None.
 
     `parts`: the same matter by matter, where each gets an answer of its own.
+    `stands`: the words that were read, where others were taken back or only recalled.
     """
 
     readings: tuple[Reading, ...]
     asked: Asked | None = None
     parts: tuple["PartSaid", ...] = ()
     sure: Sure = Sure.QUITE
+    stands: str = field(default="", compare=False)
 
     @property
     def question(self) -> str | None:

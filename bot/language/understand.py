@@ -9,39 +9,21 @@ from functools import cache
 from bot.domain.calendar import WorkCalendar
 from bot.domain.people import Person, Roster
 from bot.domain.standard import Standard
-from bot.language.cards.and_more import before_a_yes
-from bot.language.cards.answering import meant, together, with_the_rest
-from bot.language.cards.by_place import with_one_changed
-from bot.language.cards.card_changes import as_weighed, complete, with_changes
-from bot.language.cards.card_matters import (
-    as_signed_in,
-    changes_it,
-    each_fault,
-    excused,
-    one_more_fault,
-    still_wanted,
-)
-from bot.language.cards.choosing import chosen, offered
-from bot.language.cards.plain_answers import is_for_an_outsider, nods, several
-from bot.language.cards.settling import tells_who_came
+from bot.language.choice.beside_a_card import Settling
 from bot.language.choice.carried_over import going_on, with_its_day, with_their_branch, without_overruled
 from bot.language.choice.judging import judged
 from bot.language.choice.kinds import kind
 from bot.language.choice.may_i import without_what_is_only_asked
-from bot.language.choice.offering import guesses, is_remark, picked, taken
+from bot.language.choice.offering import guesses, is_remark
 from bot.language.choice.one_matter import each_once, one_matter, without_an_arrival
-from bot.language.choice.overruling import what_it_is
 from bot.language.choice.still_to_do import without_what_is_still_to_do
 from bot.language.choice.taught import Taught
 from bot.language.exactly.closely import Closely
 from bot.language.intents import (
-    BLANK,
-    Asked,
     Choice,
     Intent,
     Reading,
     Settled,
-    Settles,
     Understanding,
     Waiting,
 )
@@ -62,15 +44,14 @@ from bot.language.marking.numbers import mark_numbers
 from bot.language.marking.said import Said, reading
 from bot.language.marking.subjects import Subjects
 from bot.language.phrase import phrase
+from bot.language.pruning.standing import what_stands
 from bot.language.slots.fills import fill
 from bot.language.slots.findings import findings, lists_findings, rates_a_fault
 from bot.language.slots.materials import cited, link_in, names_material, of_material
 from bot.language.slots.resolving import without_outcome
-from bot.language.slots.telling import asks_for_notice, with_notice
+from bot.language.slots.telling import with_notice
 from bot.language.slots.topics import take_topic
-from bot.language.slots.whose_leave import is_himself
 from bot.language.text.normalise import as_meant, as_restarted, clean, without_pictures
-from bot.language.text.second_thoughts import on_second_thoughts
 from bot.language.text.secrecy import must_not_enter
 from bot.language.text.tables import as_sentences
 from bot.language.weighed.dictation import as_dictated, with_its_pauses
@@ -173,10 +154,12 @@ class Reader:
             return Understanding((done,))
         if forwarded(plain) or self._is_for_a_colleague(text):
             return Understanding((Reading(Intent.OTHER),))
-        anew = on_second_thoughts(plain, lambda part: self._read(part, speaker, at, marks))
-        if anew is not None:
-            return anew
         whole = with_its_pauses(self._marked(plain, speaker, at, marks))
+        return what_stands(
+            whole, self._as_said(whole, plain), lambda part: self._read(part, speaker, at, marks)
+        )
+
+    def _as_said(self, whole: Said, plain: str) -> Understanding:
         studied = of_material(whole.aside().in_its_mood()) if names_material(plain) else None
         if studied is not None:
             return _found([studied], whole)
@@ -244,105 +227,12 @@ class Reader:
 
     def settle(self, text: str, speaker: Person, at: datetime, waiting: Waiting) -> Settled:
         """What a message is to what waits, and what stands after it: decided here and nowhere else."""
-        head = "" if waiting.question else before_a_yes(text)
-        changed = self.settle(head, speaker, at, waiting) if head else None
-        if changed is not None and changed.how is Settles.AMEND and changed.readings != waiting.readings:
-            return replace(changed, readings=tuple(with_notice(changed.readings, text)))
-        settled = self._settle(text, speaker, at, waiting)
-        if settled.how in (Settles.AMEND, Settles.ANSWER) and chosen(text, waiting) is None:
-            settled = as_weighed(settled, self.marked(text, speaker, at), waiting)
-        if settled.how not in (Settles.CONFIRM, Settles.AMEND):
-            return settled
-        readings = tuple(with_notice(settled.readings, text))  # 好的，通知大家一下
-        is_the_change = not waiting.question and settled.readings == waiting.readings != readings
-        return Settled(settled.how, readings, None if is_the_change else settled.asked)
-
-    def _settle(self, text: str, speaker: Person, at: datetime, waiting: Waiting) -> Settled:
-        place = offered(text, waiting)
-        if place is not None:
-            return self._chosen(waiting.choices[place], speaker, at, waiting)
-        places = several(clean(text), waiting)
-        if places:
-            each = (self._chosen(waiting.choices[place], speaker, at, waiting) for place in places)
-            return Settled(Settles.ANSWER, tuple(one.readings[0] for one in each))
-        if nods(text, waiting):
-            return Settled(Settles.CONFIRM, waiting.readings)
-        whole = self.whole(text, speaker, at)
-        if is_for_an_outsider(whole):
-            return Settled(Settles.ASIDE)
-        if on_leave := excused(whole, waiting):
-            return complete(Settles.AMEND, on_leave, whole.branch)
-        who_came = tells_who_came(whole, waiting)
-        if who_came is not None:
-            return with_changes(Settles.AMEND, self.marked(who_came, speaker, at), waiting)
-        if asks_for_notice(text) and with_notice(waiting.readings, text) != list(waiting.readings):
-            return Settled(Settles.AMEND, waiting.readings)
-        if signed_in := as_signed_in(whole, waiting):
-            return complete(Settles.ANSWER, signed_in, whole.branch)
-        kept = still_wanted(whole, waiting) or each_fault(whole, waiting) or one_more_fault(whole, waiting)
-        kept = kept or with_one_changed(whole.words, lambda part: self.marked(part, speaker, at), waiting)
-        if kept:
-            return complete(Settles.AMEND, kept, whole.branch)
-        if changes_it(whole, waiting):
-            changed = with_changes(Settles.AMEND, whole, waiting)
-            return (
-                Settled(Settles.ASIDE)
-                if tuple(with_notice(changed.readings, text)) == waiting.readings
-                else changed
-            )
-        alone = self.read(text, speaker, at)
-        said = self.marked(text, speaker, at)
-        how = what_it_is(text, said, whole, alone, waiting)
-        to_an_offer = picked(text, how, alone, waiting, said.branch)
-        if to_an_offer is not None:
-            return to_an_offer
-        if how is Settles.NEW:
-            return Settled(Settles.NEW, alone.readings, alone.asked)
-        if how is Settles.CONFIRM:
-            return Settled(how, waiting.readings)
-        if how is Settles.AMEND:
-            return with_changes(how, said, waiting)
-        return self._answered(text, said, waiting) if how is Settles.ANSWER else Settled(how)
-
-    def _answered(self, text: str, said: Said, waiting: Waiting) -> Settled:
-        speaker, at = said.speaker, said.at
-        places = meant(text, said, waiting, lambda label: self.marked(label, speaker, at))
-        choices = [waiting.choices[place] for place in places]
-        if len(choices) == 1:
-            return with_the_rest(said, waiting, self._chosen(choices[0], speaker, at, waiting))
-        named = said.named() if waiting.name_into and not choices else []
-        if waiting.name_into and (choices or len(named) == 1):
-            who = "和".join(one.label for one in choices) or named[0].name
-            return self._meant(waiting.name_into.replace(BLANK, who), speaker, at)
-        if (
-            waiting.name_into and waiting.readings[0].intent is Intent.LEAVE
-        ):  # never his own for want of a name
-            if is_himself(said):
-                return self._meant(waiting.name_into.replace(BLANK, "我"), speaker, at)
-            return Settled(
-                Settles.ANSWER, waiting.readings, Asked(waiting.question, name_into=waiting.name_into)
-            )
-        if choices:
-            each = together([self._chosen(one, speaker, at, waiting).readings[0] for one in choices])
-            return complete(Settles.ANSWER, (*each, *waiting.readings[1:]), said.branch)
-        return with_changes(Settles.ANSWER, said, waiting)
-
-    def _chosen(self, choice: Choice, speaker: Person, at: datetime, waiting: Waiting) -> Settled:
-        of_an_offer = taken(choice, self._roster.branch(speaker.branch))
-        if of_an_offer is not None:
-            return of_an_offer
-        if choice.sentence:
-            return self._meant(choice.sentence, speaker, at)
-        if choice.slots:
-            first, *others = waiting.readings
-            laid_over = Reading(first.intent, {**first.slots, **choice.slots})
-            return complete(Settles.ANSWER, (laid_over, *others), self._roster.branch(speaker.branch))
-        return with_changes(Settles.ANSWER, self.marked(choice.label, speaker, at), waiting)
-
-    def _meant(self, sentence: str, speaker: Person, at: datetime) -> Settled:
-        """What was said first, with the one word put right that was asked about."""
-        read = self.read(sentence, speaker, at)
-        return Settled(Settles.ANSWER, read.readings, read.asked)
+        return Settling(
+            lambda part: self.marked(part, speaker, at),
+            lambda part: self.read(part, speaker, at),
+            self._roster.branch(speaker.branch),
+            waiting,
+        ).settle(text)
 
     def whole(self, text: str, speaker: Person, at: datetime) -> Said:
         """The same, in the mood in which it is said."""

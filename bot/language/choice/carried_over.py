@@ -25,6 +25,8 @@ def _like(before: Reading, one: Reading) -> Reading:
     on_friday = "date" in one.slots and date.fromisoformat(one.slots["date"]).isoweekday() == FRIDAY
     if one.intent is Intent.LEAVE and studied and on_friday:
         return Reading(one.intent, {"event": Event.FRIDAY_STUDY.value, **one.slots})
+    if one == Reading(Intent.MUTE) and before.intent is Intent.LEAVE and "to" in before.slots:
+        return Reading(one.intent, {"until": before.slots["to"]})
     owing = before.slots.get("unpaid")
     if one.intent is Intent.NOTIFY and isinstance(owing, list) and set(one.slots) == {"what"}:
         return Reading(one.intent, {"what": "dues", "names": owing})

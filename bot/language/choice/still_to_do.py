@@ -27,11 +27,14 @@ _HE_WILL_TELL = phrase(
     "[好完齐]了(?:[之以]?后)?我?(?:[再就]?(?:告诉|[跟和])[你您][说讲]?|再[说报登]记?)[啊哈吧。]*$"
 )
 _PROMISED = {
+    Intent.CHECK_IN: phrase("^[^签]*到了?[^，。签]{0,4}再(?:[跟和给]你[说讲]|找你)?签到?[啊哈吧。]*$"),
     Intent.LOG_DUES: phrase(f"^[^差没欠]*(?:{_HE_WILL_TELL.pattern}|快收[齐完]|[能会该]收[齐完]|开始收)"),
     Intent.LOG_ACTIVITY: phrase(
         "^(?!.*(?:参加了|去了|做了|[改换][成为去]|小时|钟头)).*(?:推迟了|取消了|改期了?|报名的有|商量了?一?下|课件)[^，。]*。?$|^[^，。了]*还没有?[承践评]诺。?$"
     ),
-    Intent.MAKE_UP: phrase(f"{_HE_WILL_TELL.pattern}|^[^了过]*(?:下周|回头|改天)再?补上?。?$"),
+    Intent.MAKE_UP: phrase(
+        f"{_HE_WILL_TELL.pattern}|^[^了过]*(?:下周|回头|改天)再?补上?。?$|^[^了过完已]*(?:准备|打算)[^了过完已]*$"
+    ),
     Intent.LOG_STUDY: phrase(f"{_HE_WILL_TELL.pattern}|^[^了过完已，。]*打算[^了过完已]*$"),
     Intent.LOG_TALK: phrase("^下下?个?(?:周|月|星期|礼拜)(?![一二三四五六日天])[^了过]*$"),
     Intent.SUBMIT_ITEM: phrase(

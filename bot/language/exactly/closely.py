@@ -22,6 +22,7 @@ from bot.language.intents import Intent, PartSaid, Reading, Sure, Understanding
 from bot.language.marking.mood import forwarded
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
+from bot.language.slots.nudging import WORDS
 from bot.language.weighed.dictation import with_its_pauses
 
 _SUPPOSES = phrase("[那我]{0,2}(?:要是|如果|假如|万一)[^，。？]*$")
@@ -41,7 +42,14 @@ class Closely:
     names: Sequence[str]
 
     def read(self, text: str) -> Understanding:
+        """Of the words that stand; but a word for somebody goes out as it was said."""
         plainly = self.plainly(text)
+        found = self._of_all(text, plainly)
+        if not plainly.stands or any(WORDS in one.slots for one in found.readings):
+            return replace(found, stands="") if found.stands else found
+        return replace(self._of_all(plainly.stands, plainly), stands=plainly.stands)
+
+    def _of_all(self, text: str, plainly: Understanding) -> Understanding:
         point = by_its_point(text, plainly, self.whole) or those_who(text, plainly, self.whole)
         if point is not None:
             return point

@@ -77,6 +77,7 @@ _DATES = phrase(
 )
 
 _TWO_DAYS = phrase(rf"({DAY})[ ]?([（(]?)[ ]?({DAY})([）)]?)")
+_THAT_DAY = phrase(f"({DAY})([^{DAY[1:-1]}]*)({DAY})")
 _ITS_EVE = phrase(f"({DAY})的?([前后])一天")
 
 
@@ -91,7 +92,15 @@ def mark_dates(text: str, marks: Marks) -> str:
     if not marks.has(MarkKind.DAY):
         return marked
     marked = _TWO_DAYS.sub(lambda found: _merge(found, marks), marked)
+    marked = _THAT_DAY.sub(lambda found: _as_named(found, marks), marked) if "当天" in text else marked
     return _ITS_EVE.sub(lambda found: _beside(found, marks), marked)
+
+
+def _as_named(found: re.Match[str], marks: Marks) -> str:
+    """12月4日出庭，无法参加当天的学习"""
+    if marks.plain(found[3]) != "当天":
+        return found[0]
+    return found[1] + found[2] + marks.put(MarkKind.DAY, marks.value(found[1]), "当天")
 
 
 def _beside(found: re.Match[str], marks: Marks) -> str:

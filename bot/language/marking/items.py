@@ -4,7 +4,7 @@ import re
 from typing import Any
 
 from bot.language.marking.days import Day
-from bot.language.marking.marks import BRANCH, DAY, EVENT, ITEM, NUMBER, PART, PERIOD, MarkKind, Marks
+from bot.language.marking.marks import BRANCH, DAY, EVENT, ITEM, NAME, NUMBER, PART, PERIOD, MarkKind, Marks
 from bot.language.marking.numbers import CHINESE, small
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
@@ -68,9 +68,11 @@ _TO_A_DAY = phrase(f"(?<!第)({NUMBER})(?:到|至|[-~—])({DAY})")
 _LISTED = phrase(f"{NUMBER}(?=(?:[、和跟]{NUMBER})*[、和跟]{ITEM})")
 """22、23、24号: those before the last have no word of their own."""
 _NO_DAY = phrase(
-    f"(?<!到)(?<!至)({DAY})(?!之?前|以前|之后|以后|太[晚迟久远]|那天|开|上午|下午|晚上|{EVENT}|的?学习)"
+    f"(?<!到)(?<!至)({DAY})(?!之?前|以前|之后|以后|太[晚迟久远]|那天|就?开|[上交办]的|就[上交]|上午|下午|晚上|{EVENT}|的?学习)"
 )
-_ANOTHER = phrase(f"(?:^|(?<=[，。； ])){DAY}(?=还[得要没差]|也|来不及|先|想|[好完]了|没整?改)")
+_ANOTHER = phrase(
+    f"(?:^|(?<=[，。； ])){DAY}(?=还[得要没差]|也|来不及|先|想|[好完]了|没整?改|[得要]延|[是由让归]{NAME})"
+)
 """3号改好了，5号还得一礼拜: spoken of in the same way as the item beside it."""
 
 
@@ -144,7 +146,7 @@ _IN_WORDS = phrase(
 )
 _EMPTY = phrase(
     r"^(?:[的了吧呢啊]|检查|整改|问题|清单|所有|全部|几[条项个]|[一两二三四五六七八九十\d]++[条项个]?|这个?|那个?|该|其他"
-    "|剩下|我们?|咱们?|分?给我|就?是|最后|[上此本][次回]|上述|[验查]|指出|新?下[来发]?|新来?|书记|上面|你们?|以上|提出?|说|刚才?|[交报](?:上?来)?|前面)*$"
+    "|剩下|我们?|咱们?|分?给我|就?是|最后|[上此本][次回]|上述|[验查]|指出|新?发?下[来发]?|新来?|书记|上面|你们?|以上|提出?|说|刚才?|[交报](?:上?来)?|前面)*$"
 )
 
 

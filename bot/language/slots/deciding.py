@@ -84,7 +84,7 @@ def verdicts(said: Said, asked_for_leave: Collection[str]) -> list[Reading]:
 
 
 _OF_A_REQUEST = phrase(
-    f"^(?:{NAME}(?:[、和跟]{NAME})*(?:的|请假|补学|那个|也)|{ITEM}).*(?:[批准]|同意|通过|认可|驳回)"
+    f"^(?:{NAME}(?:[、和跟]{NAME})*(?:{NUMBER}[个位]?人?)?(?:的|请假|补学|那个|也)|{ITEM}).*(?:[批准]|同意|通过|认可|驳回)"
 )
 
 

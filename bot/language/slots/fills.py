@@ -137,7 +137,7 @@ def is_study_attended(said: Said) -> bool:
     return said.event_code() == Event.FRIDAY_STUDY and "参加" in said.words and not said.has(_ARRIVES)
 
 
-_ARRIVES = phrase("[签到来]|打卡|在")
+_ARRIVES = phrase("[签到来]|(?<!忘)(?<!忘了)打卡|在")
 _OF_SOMEBODY = phrase(f"({NAME})(?:同志)?[^，。？ ]{{0,5}}(?:假|学时|补)")
 
 
@@ -244,7 +244,7 @@ FILLS: Mapping[Intent, Fill] = {
     Intent.CANCEL_MEETING: _each(_each_changed, changes.called_off),
     Intent.AMEND: _changed,
     Intent.REVOKE: lambda said: [revoking.revoke(said)],
-    Intent.LOG_TALK: _by_clause(activities.talk, f"{DAY}(?:.*{NAME}.*[谈聊]|谈的是?{NAME}|[是跟和找与 ]?(?:{NAME}[、和]?)+$)"),
+    Intent.LOG_TALK: _by_clause(activities.talk, f"{DAY}(?:.*{NAME}.*[谈聊]|谈的是?{NAME}|(?:那[次回]|的)是[跟和找与]{NAME}|[是跟和找与 ]?(?:{NAME}[、和]?)+$)"),
     Intent.LOG_ACTIVITY: lambda said: [one for part in each_dated_length(said) for one in activities.activity(part)],
     Intent.LOG_DUES: _by_clause(_apart(PERIOD, dues.dues), f"{PERIOD}.*[齐差交缴]"),
     Intent.LOG_ROOM: registers.room,

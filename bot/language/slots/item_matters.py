@@ -91,7 +91,7 @@ _TELL_HIM = phrase(
 def _apart_from_measures(said: Said) -> tuple[Said, str]:
     """措施是…: those words stand as they were said; the rest tells who and when."""
     found = _MEASURES.search(said.text)
-    clauses = [one for one in re.split("[，。；\n]", found[1]) if one] if found else []
+    clauses = [one for one in re.split("[，。；|\n]", found[1]) if one] if found else []
     worded = [one for one in clauses if not _WHO_AND_WHEN.fullmatch(one) and not _TELL_HIM.fullmatch(one)]
     if found is None or not worded:
         return said, ""

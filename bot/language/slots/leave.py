@@ -62,7 +62,7 @@ def each_person(said: Said) -> list[Said]:
 _CLAUSE_OF_ONE = phrase(f"[，；。 ](我(?![们俩])|[他她](?![们俩])|{NAME})[^，；。 ]*")
 
 
-_BOTH_OF_US = phrase(f"(?<=[，；。 ])我们?{NUMBER}个?人?")
+_BOTH_OF_US = phrase(f"(?<=[，；。 ])我们?{NUMBER}个?人?|[我俺咱]们?{NUMBER}个?人?(?=都)")
 
 
 def _of_him(said: Said, who: str, people: list[str], behind: str) -> str:

@@ -35,7 +35,7 @@ _THAT_DAYS_SESSION = phrase(f"(?:{DAY}|{PART})(?:{PART}|的|那[个次场天]?)*
 _HAS_LASTED = phrase(f"(?<![请休批])了(?:快|都|有)?{LENGTH}|{LENGTH}多?(?:了|没|[以之]?前)")
 """等了一个月了, 半个月前挂的号: how long something has been is not how long the leave is."""
 _OF_THE_REASON = phrase(
-    f"(?:孕|满|剩|孩子|宝宝|审限|术后)[下有]?{LENGTH}|{LENGTH}(?:岁|产检|复查|大|的(?![病事年婚产]?假))"
+    f"(?:孕|满|剩|孩子|宝宝|审限|术后)[下有]?{LENGTH}|{LENGTH}(?:都[要得有]|岁|产检|复查|大|的(?![病事年婚产]?假))"
 )
 _TWO = phrase(rf"({DAY})[和、与跟 ]?({DAY})")
 

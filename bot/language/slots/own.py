@@ -4,7 +4,7 @@ import re
 
 from bot.language.intents import Intent, Reading
 from bot.language.marking.days import Tense
-from bot.language.marking.marks import DAY, PERIOD
+from bot.language.marking.marks import DAY, PART, PERIOD, TIME
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
 
@@ -42,7 +42,9 @@ def own(said: Said) -> list[Reading]:
     return [reading(Intent.QUERY_OWN, what=what, period=asked.span(Tense.FUTURE if coming else Tense.PAST))]
 
 
-_HANDED_IN = phrase(f"(?:{DAY}|{PERIOD})(?=[递交提]的)|都{DAY}了")
+_HANDED_IN = phrase(
+    f"(?:{DAY}|{PERIOD})(?=[递交提]的|交给你|就报上|不是记|(?:{PART}|{TIME}|多)*报的)|都{DAY}了"
+)
 """When it was asked for, and how late it is, are not what is asked about."""
 _EVERYTHING = phrase("(?:所有|全部|各种|什么)的?[^，。？]{0,4}记录|啥都")
 

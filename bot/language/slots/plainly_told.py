@@ -14,6 +14,7 @@ _WE = f"(?:我|{NAME})(?:[、和跟]?(?:我|{NAME}))*"
 _HAD_ASKED = phrase(
     f"({_NAMES})(?:都)?没[来到]，(?:都|事先|提前|已经?|之前|[跟和给]我)*(?:请[过了]假了?|请假了|说[过了]了?|打[过了]招呼了?){_ENDS}"
 )
+_ALL_HAD_ASKED = phrase(f"缺了?({NUMBER})个?人?，?都(?:请了?假了?|在[^，。]{{0,4}}{away.REASON}.?){_ENDS}")
 _SO_IS_HE = phrase(
     f"(?:{away.LEAVE}|{away.REASON})[^，。；]{{0,4}}(?:，{_NAMES}(?:也是|也一样|同上){_ENDS})+"
 )
@@ -57,6 +58,7 @@ def plainly_told(said: Said) -> Said:
     ways: tuple[tuple[re.Pattern[str], str | Callable[[re.Match[str]], str]], ...] = (
         (_HAD_ASKED, r"\1请假"),
         (_BUT_THOSE_ON_LEAVE, r"请假\1人，其他人都"),
+        (_ALL_HAD_ASKED, r"请假\1人"),
         (_SO_IS_HE, lambda found: _ALIKE.sub(_why(found[0]), found[0])),
         (_IN_TWO_ROOMS, lambda found: f"实到{number(sum(map(said.marks.value, found.groups())))}人"),
         (_OF_THEM_AFAR, ""),
@@ -73,7 +75,7 @@ def plainly_told(said: Said) -> Said:
         (_COUNTED_AND_NAMED, lambda found: f"{found[1]}{'因公' * ('因公' in found[0])}请假"),
     )
     text = said.text
-    for pattern, instead in ways if re.search(f"{NAME}|现场|除了请假", text) else ():
+    for pattern, instead in ways if re.search(f"{NAME}|现场|请了?假|都在", text) else ():
         text = pattern.sub(instead, text)
     return said if text == said.text else said.part(text)
 

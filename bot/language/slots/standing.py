@@ -8,7 +8,7 @@ from bot.language.marking.marks import EVENT, NUMBER
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
 
-_WHICH_STAR = phrase(rf"(?<!再上)(?<![再上]升)(?<!再加)(?<!上够)(?<![多涨])({NUMBER})颗?星(?![得积评]分)")
+_WHICH_STAR = phrase(rf"(?<!再上)(?<![再上头]升)(?<!再加)(?<!上够)(?<![多涨])({NUMBER})颗?星(?![得积评]分)")
 
 
 def _star(said: Said) -> int | None:

@@ -77,12 +77,17 @@ _OF_THE_BRANCH = phrase("假|补学|整改|支部|问题|党|[，。 ].*[号条�
 _TELLS_OF_HIS_OWN = phrase(f"被?(?:{PARTIES})(?:说|讲|来电)")
 _FOR_HIM = phrase("[帮给替代][他她]也?(?:签|记上|登上)")
 _HE_HIMSELF = phrase("我(?:也|已经?|自己|人)?(?:[到来]了|签|在)|^签到")
+_OF_PRIVATE_LIFE = phrase(
+    "^(?!.*(?:[党签]|志愿|学习|自学|普法|我[到来]))(?:.*(?:健身房|私教|驾校|瑜伽)|.*(?:快递|外卖|奶茶|咖啡|盒饭|包裹)也?到了[啊啦。！]*$)"
+)
 _AND_I = phrase("[，。 ].*(?:[党记登]|我.*[学补到])")
 
 
 def is_of_outsiders(said: Said, intent: Intent) -> bool:
     """A child's lesson is nobody's study, a word with the plaintiff no talk with a member."""
     if intent is Intent.CHECK_IN and _FOR_HIM.search(said.words) and not _HE_HIMSELF.search(said.words):
+        return True
+    if intent in _ONES_OWN and _OF_PRIVATE_LIFE.search(said.words) and said.event() is None:
         return True
     if intent in _ONES_OWN:
         return bool(_SOMEBODY_ELSE_DOES.search(said.words)) and not _AND_I.search(said.words)

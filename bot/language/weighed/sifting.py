@@ -31,6 +31,7 @@ CORRECTS = phrase(
 _ONLY_MEANT = phrase("本来|原[来本先定以打计说]|以为|打算|计划|想|约[了的]|通知上|说好")
 _OTHER_BUSINESS = phrase(f"[^，。；E]{{0,3}}(?:{away.REASON}|加班|[熬睡堵])")
 _NOT_DONE = phrase("[没不未别莫冇想要]")
+_IS_ADDED = phrase("[^，。；]{0,3}(?:也|还要)")
 _JOINS = phrase("[、，和跟与及同到至~\\- ]|还有|以及|")
 _PAUSE = phrase("[，。；！？~/ …]")
 
@@ -147,6 +148,7 @@ def _place_among(text: str, one: Rival, among: Sequence[Rival]) -> Iterator[str]
         yield "of other business"
     if not others:
         return
+    yield f"one is added {any(_IS_ADDED.match(text, other.places[0] + 1) for other in others)}"
     yield f"first {one is among[0]} last {one is among[-1]}"
     yield f"again {len(one.places) > 1} {any(len(other.places) > 1 for other in others)}"
     for other in others:

@@ -1,0 +1,152 @@
+"""What a message is to the card or the question that waits, and what stands after it [talk 22]."""
+
+from collections.abc import Callable
+from dataclasses import dataclass, replace
+
+from bot.domain.people import Branch
+from bot.language.cards.and_more import before_a_yes
+from bot.language.cards.answering import meant, together, with_the_rest
+from bot.language.cards.by_place import with_one_changed
+from bot.language.cards.card_changes import as_weighed, complete, with_changes
+from bot.language.cards.card_matters import (
+    as_signed_in,
+    changes_it,
+    each_fault,
+    excused,
+    one_more_fault,
+    still_wanted,
+)
+from bot.language.cards.choosing import chosen, offered
+from bot.language.cards.plain_answers import is_for_an_outsider, nods, several
+from bot.language.cards.settling import tells_who_came
+from bot.language.choice.offering import picked, taken
+from bot.language.choice.overruling import what_it_is
+from bot.language.intents import (
+    BLANK,
+    Asked,
+    Choice,
+    Intent,
+    Reading,
+    Settled,
+    Settles,
+    Understanding,
+    Waiting,
+)
+from bot.language.marking.said import Said
+from bot.language.slots.telling import asks_for_notice, with_notice
+from bot.language.slots.whose_leave import is_himself
+from bot.language.text.normalise import clean
+
+
+@dataclass(frozen=True, slots=True)
+class Settling:
+    """For one speaker at one moment: words `marked`, and `read` as if nothing waited."""
+
+    marked: Callable[[str], Said]
+    read: Callable[[str], Understanding]
+    branch: Branch | None
+    waiting: Waiting
+
+    def settle(self, text: str) -> Settled:
+        waiting = self.waiting
+        head = "" if waiting.question else before_a_yes(text)
+        changed = self.settle(head) if head else None
+        if changed is not None and changed.how is Settles.AMEND and changed.readings != waiting.readings:
+            return replace(changed, readings=tuple(with_notice(changed.readings, text)))
+        settled = self._settle(text)
+        if settled.how in (Settles.AMEND, Settles.ANSWER) and chosen(text, waiting) is None:
+            settled = as_weighed(settled, self.marked(text), waiting)
+        if settled.how not in (Settles.CONFIRM, Settles.AMEND):
+            return settled
+        readings = tuple(with_notice(settled.readings, text))  # 好的，通知大家一下
+        is_the_change = not waiting.question and settled.readings == waiting.readings != readings
+        return Settled(settled.how, readings, None if is_the_change else settled.asked)
+
+    def _settle(self, text: str) -> Settled:
+        waiting = self.waiting
+        place = offered(text, waiting)
+        if place is not None:
+            return self._chosen(waiting.choices[place])
+        places = several(clean(text), waiting)
+        if places:
+            each = (self._chosen(waiting.choices[place]) for place in places)
+            return Settled(Settles.ANSWER, tuple(one.readings[0] for one in each))
+        if nods(text, waiting):
+            return Settled(Settles.CONFIRM, waiting.readings)
+        whole = self.marked(text).in_its_mood()
+        if is_for_an_outsider(whole):
+            return Settled(Settles.ASIDE)
+        if on_leave := excused(whole, waiting):
+            return complete(Settles.AMEND, on_leave, whole.branch)
+        who_came = tells_who_came(whole, waiting)
+        if who_came is not None:
+            return with_changes(Settles.AMEND, self.marked(who_came), waiting)
+        if asks_for_notice(text) and with_notice(waiting.readings, text) != list(waiting.readings):
+            return Settled(Settles.AMEND, waiting.readings)
+        if signed_in := as_signed_in(whole, waiting):
+            return complete(Settles.ANSWER, signed_in, whole.branch)
+        kept = still_wanted(whole, waiting) or each_fault(whole, waiting) or one_more_fault(whole, waiting)
+        kept = kept or with_one_changed(whole.words, self.marked, waiting)
+        if kept:
+            return complete(Settles.AMEND, kept, whole.branch)
+        if changes_it(whole, waiting):
+            changed = with_changes(Settles.AMEND, whole, waiting)
+            return (
+                Settled(Settles.ASIDE)
+                if tuple(with_notice(changed.readings, text)) == waiting.readings
+                else changed
+            )
+        alone = self.read(text)
+        said = self.marked(text)
+        how = what_it_is(text, said, whole, alone, waiting)
+        to_an_offer = picked(text, how, alone, waiting, said.branch)
+        if to_an_offer is not None:
+            return to_an_offer
+        if how is Settles.NEW:
+            return Settled(Settles.NEW, alone.readings, alone.asked)
+        if how is Settles.CONFIRM:
+            return Settled(how, waiting.readings)
+        if how is Settles.AMEND:
+            return with_changes(how, said, waiting)
+        return self._answered(text, said) if how is Settles.ANSWER else Settled(how)
+
+    def _answered(self, text: str, said: Said) -> Settled:
+        waiting = self.waiting
+        places = meant(text, said, waiting, self.marked)
+        choices = [waiting.choices[place] for place in places]
+        if len(choices) == 1:
+            return with_the_rest(said, waiting, self._chosen(choices[0]))
+        named = said.named() if waiting.name_into and not choices else []
+        if waiting.name_into and (choices or len(named) == 1):
+            who = "和".join(one.label for one in choices) or named[0].name
+            return self._meant(waiting.name_into.replace(BLANK, who))
+        if (
+            waiting.name_into and waiting.readings[0].intent is Intent.LEAVE
+        ):  # never his own for want of a name
+            if is_himself(said):
+                return self._meant(waiting.name_into.replace(BLANK, "我"))
+            return Settled(
+                Settles.ANSWER, waiting.readings, Asked(waiting.question, name_into=waiting.name_into)
+            )
+        if choices:
+            each = together([self._chosen(one).readings[0] for one in choices])
+            return complete(Settles.ANSWER, (*each, *waiting.readings[1:]), said.branch)
+        return with_changes(Settles.ANSWER, said, waiting)
+
+    def _chosen(self, choice: Choice) -> Settled:
+        waiting = self.waiting
+        of_an_offer = taken(choice, self.branch)
+        if of_an_offer is not None:
+            return of_an_offer
+        if choice.sentence:
+            return self._meant(choice.sentence)
+        if choice.slots:
+            first, *others = waiting.readings
+            laid_over = Reading(first.intent, {**first.slots, **choice.slots})
+            return complete(Settles.ANSWER, (laid_over, *others), self.branch)
+        return with_changes(Settles.ANSWER, self.marked(choice.label), waiting)
+
+    def _meant(self, sentence: str) -> Settled:
+        """What was said first, with the one word put right that was asked about."""
+        read = self.read(sentence)
+        return Settled(Settles.ANSWER, read.readings, read.asked)

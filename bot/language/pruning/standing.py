@@ -1,0 +1,141 @@
+"""A message is read once more, without what does not stand in it. That reading counts only where it is what was to be expected."""
+
+from collections.abc import Callable
+from dataclasses import replace
+
+from bot.language.choice import twice
+from bot.language.choice.offering import CARDS, shall_i
+from bot.language.intents import WRITES, Asked, Intent, Reading, Understanding
+from bot.language.marking.said import Said
+from bot.language.phrase import phrase
+from bot.language.pruning.background import without_what_is_recalled
+from bot.language.pruning.left_aside import A_PERSON, TOLD_APART_BY, without_what_is_left_aside
+from bot.language.pruning.second_thoughts import decided_anew, on_second_thoughts
+from bot.language.pruning.slips import mended, topic_instead
+from bot.language.pruning.turns import TAKES_BACK
+from bot.language.weighed.rivals import all_named, is_in
+
+SHORTEST, LONGEST, OF_SEVERAL_LINES = 9, 120, 36
+"""A longer message is a document."""
+Read = Callable[[str], Understanding]
+_IN_WORDS = ("topic", "place", "text", "note")
+_MAY_BE_PUT_OFF = WRITES - {Intent.LEAVE, Intent.EXTEND_ITEM, Intent.PLAN_ITEM, Intent.MUTE}
+"""…，改周四 tells what is put off."""
+_WHICH_RECORD = phrase("[撤删]|那[条个]")
+"""…撤销，我记混了，我去的是3号那次 tells why."""
+
+
+def what_stands(said: Said, as_said: Understanding, read: Read) -> Understanding:
+    """`as_said`: how all of its words are read."""
+    anew = on_second_thoughts(said.source, read)
+    if not SHORTEST <= len(said.words) <= (OF_SEVERAL_LINES if "\n" in said.words else LONGEST):
+        return anew or as_said
+    return (
+        _put_right(said, anew or as_said, read)
+        or anew
+        or decided_anew(said, read)
+        or _with_another_topic(said, as_said)
+        or _only_asked(said, as_said, read)
+        or _of_the_others(said, as_said, read)
+        or _unless_taken_back(said, as_said)
+    )
+
+
+def _intents(read: Understanding) -> set[Intent]:
+    return {one.intent for one in read.readings}
+
+
+def _tells_less(anew: Understanding, as_said: Understanding) -> bool:
+    """All that it holds was read anyway, and more."""
+    pairs = zip(anew.readings, as_said.readings, strict=False)
+    each = [
+        [{(one.intent, k, str(v)) for k, v in one.slots.items() if k not in _IN_WORDS} for one in pair]
+        for pair in pairs
+    ]
+    holds_no_more = len(anew.readings) == len(as_said.readings) and all(new <= old for new, old in each)
+    return holds_no_more and any(new < old for new, old in each)
+
+
+def _takes_it_up_again(anew: Reading, before: Reading, as_said: Reading) -> bool:
+    """Of two slips one is mended, where the weights had seen the other."""
+    hard = {name: value for name, value in before.slots.items() if name not in _IN_WORDS}
+    return any(
+        anew.slots.get(name) == value != as_said.slots.get(name, value) for name, value in hard.items()
+    )
+
+
+def _put_right(said: Said, as_said: Understanding, read: Read) -> Understanding | None:
+    """It was a whole matter before he turned, and remains that matter: 明天的支委会，改周五 is moved."""
+    found = mended(said)
+    if found is None or len(found.words) >= len(said.words):
+        return None
+    before, anew = read(found.before).readings[0], read(found.words)
+    matter, first = _intents(anew), anew.readings[0]
+    if Intent.OTHER in matter or first.intent not in twice.alike(before.intent):
+        return None
+    if as_said.asked is None and (
+        anew.asked is not None
+        or not matter <= {one for intent in _intents(as_said) for one in twice.alike(intent)}
+        or _tells_less(anew, as_said)
+        or (len(as_said.readings) == 1 and _takes_it_up_again(first, before, as_said.readings[0]))
+    ):
+        return None
+    if first.intent is Intent.REVOKE and not _WHICH_RECORD.search(found.behind):
+        return None
+    is_put_off = not matter.isdisjoint(_MAY_BE_PUT_OFF) and "改" in found.behind
+    is_the_same = matter == _intents(as_said) and not is_put_off
+    return replace(anew, stands=anew.stands or found.words) if found.is_told or is_the_same else None
+
+
+def _with_another_topic(said: Said, as_said: Understanding) -> Understanding | None:
+    first, *others = as_said.readings
+    is_a_study = first.intent in (Intent.LOG_STUDY, Intent.MAKE_UP) and not others and "topic" in first.slots
+    topic = topic_instead(said, first.slots["topic"]) if is_a_study else None
+    if topic is None:
+        return None
+    return replace(
+        as_said,
+        readings=(Reading(first.intent, {**first.slots, "topic": topic.strip("《》")}),),
+        stands=said.words,
+    )
+
+
+def _only_asked(said: Said, as_said: Understanding, read: Read) -> Understanding | None:
+    """A question that hangs on what is recalled keeps it, unless that would be entered again."""
+    found = without_what_is_recalled(said)
+    if found is None or not (found[1] or _intents(as_said) & WRITES):
+        return None
+    anew = read(found[0])
+    is_a_question = anew.readings[-1].intent not in WRITES | {Intent.OTHER, Intent.CONFIRM, Intent.CANCEL}
+    return replace(anew, stands=anew.stands or found[0]) if is_a_question and anew.asked is None else None
+
+
+_ONLY_SEEM_DEEDS = frozenset({Intent.APPROVE, Intent.REFUSE, Intent.UNMUTE})
+"""不归我批, 明天照常提醒"""
+
+
+def _of_the_others(said: Said, as_said: Understanding, read: Read) -> Understanding | None:
+    found = without_what_is_left_aside(said)
+    if found is None:
+        return None
+    words, aside = found
+    anew = read(words)
+    lost = (_intents(as_said) - _intents(anew)) & WRITES - _ONLY_SEEM_DEEDS
+    lost -= {Intent.REVOKE} if all(map(A_PERSON.match, aside)) else set()  # 邵学军换了班，不用请了
+    if anew.asked is not None or (lost and as_said.asked is None) or _tells_less(anew, as_said):
+        return None
+    kinds = [TOLD_APART_BY.get(intent, ()) for intent in _intents(anew)]
+    return anew if all(any(kind.match(one) for kind in each) for each in kinds for one in aside) else None
+
+
+def _unless_taken_back(said: Said, as_said: Understanding) -> Understanding:
+    """…，不对，…: where nothing that follows has got into the reading, it is not written without asking."""
+    first = as_said.readings[0]
+    at_once = as_said.asked is None and first.intent in WRITES - CARDS - {Intent.REVOKE}
+    turn = TAKES_BACK.search(said.text) if at_once else None
+    if turn is None:
+        return as_said
+    before, behind = said.part(said.text[: turn.start()]), said.part(said.text[turn.end() :])
+    is_held = [[is_in(as_said.readings, one, said) for one in all_named(part)] for part in (before, behind)]
+    has_given_way = not all(is_held[0]) and any(is_held[1])
+    return as_said if has_given_way or not is_held[0] else replace(as_said, asked=Asked(shall_i(first)))
