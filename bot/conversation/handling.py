@@ -55,7 +55,8 @@ def own_matter(
     message: Message, understanding: Understanding, work: Work, *, may_write: bool = True
 ) -> Reply:
     """What is said for its own sake: asked about where something is missing, else given to its handlers."""
-    message = replace(message, text=understanding.stands, mended=True) if understanding.stands else message
+    if understanding.stands:
+        message = replace(message, text=understanding.stands, turned=understanding.turned)
     parts = (
         by_his_name(message, understanding)
         or handed_out(message, work)

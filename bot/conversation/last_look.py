@@ -32,7 +32,11 @@ def doubt(message: Message) -> Wavers | None:
     """None where it is plainly meant. Of several matters it is not known which is taken back."""
     if message.confirmed or message.tap is not None or message.intent not in _AT_ONCE:
         return None
-    if message.mended or (message.address.chat and _may_be_to_others(message)):
+    return _by_its_words(message) or (Wavers.UNSURE if message.turned else None)
+
+
+def _by_its_words(message: Message) -> Wavers | None:
+    if message.address.chat and _may_be_to_others(message):
         return Wavers.UNSURE
     words = clean(message.text)
     if is_left_out(words, message.slots.get("item")):

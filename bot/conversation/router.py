@@ -58,7 +58,7 @@ class Message:
     alone: bool = True  # nothing else of the same intent was said with it
     quoted: str = ""  # the words of ours that he pointed at
     answers: bool = False  # it only adds what was asked for to what was said before
-    mended: bool = False  # `text` is what stands of more words, some of which were taken back
+    turned: bool = False  # he took something back in it, and `text` is what stands
 
     @property
     def today(self) -> date:

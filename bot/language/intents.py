@@ -149,7 +149,7 @@ class Understanding:
     """All that a message says, and the one thing that must be asked back, or None.
 
     `parts`: the same matter by matter, where each gets an answer of its own.
-    `stands`: the words that were read, where others were taken back or only recalled.
+    `stands`: the words that were read, where others were taken back (`turned`), only recalled or left for later.
     """
 
     readings: tuple[Reading, ...]
@@ -157,6 +157,7 @@ class Understanding:
     parts: tuple["PartSaid", ...] = ()
     sure: Sure = Sure.QUITE
     stands: str = field(default="", compare=False)
+    turned: bool = field(default=False, compare=False)
 
     @property
     def question(self) -> str | None:

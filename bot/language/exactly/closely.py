@@ -3,6 +3,7 @@
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 
+from bot.language.choice.offering import shall_i
 from bot.language.exactly.by_its_point import LONGEST, by_its_point
 from bot.language.exactly.closer import closer
 from bot.language.exactly.detours import Read
@@ -46,8 +47,10 @@ class Closely:
         plainly = self.plainly(text)
         found = self._of_all(text, plainly)
         if not plainly.stands or any(WORDS in one.slots for one in found.readings):
-            return replace(found, stands="") if found.stands else found
-        return replace(self._of_all(plainly.stands, plainly), stands=plainly.stands)
+            return replace(found, stands="", turned=False) if found.stands else found
+        is_shown = plainly.question == shall_i(plainly.readings[0]) and not self.whole(text).puts_a_question
+        plainly = replace(plainly, asked=None) if is_shown else plainly  # a card asks that, and tells more
+        return replace(self._of_all(plainly.stands, plainly), stands=plainly.stands, turned=plainly.turned)
 
     def _of_all(self, text: str, plainly: Understanding) -> Understanding:
         point = by_its_point(text, plainly, self.whole) or those_who(text, plainly, self.whole)

@@ -85,4 +85,4 @@ def decided_anew(said: Said, read: Callable[[str], Understanding]) -> Understand
     found = anew.readings[0]
     is_another = (found.intent, found.slots.get("what")) != (first.intent, first.slots.get("what"))
     in_its_place = any({first.intent, found.intent} <= hand for hand in _OF_ONE_HAND)
-    return replace(anew, stands=words) if is_another and in_its_place else None
+    return replace(anew, stands=words, turned=True) if is_another and in_its_place else None

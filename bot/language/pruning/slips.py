@@ -127,7 +127,7 @@ def _what_follows(said: Said, end: int, head: str, slipped: list[str]) -> Iterat
     for clause in CLAUSE.findall(rest if stop else rest[repeated:].lstrip("的了吧啊")):
         words = clause.rstrip(PAUSE)
         if (
-            len(words) > 1
+            words.rstrip("他她的") not in head
             and not _ONLY_STRESSES.fullmatch(words)
             and not any(one in words for one in slipped)
         ):
@@ -137,7 +137,7 @@ def _what_follows(said: Said, end: int, head: str, slipped: list[str]) -> Iterat
 def _mend(said: Said, kind: re.Pattern[str]) -> Mend | None:
     text = said.text
     runs = list(kind.finditer(text))
-    if len(runs) < 2:
+    if len(runs) < 2 or text.endswith("不是", 0, runs[0].start()):
         return None
     turn = _turn(said, runs)
     olds = [one for one in runs if one.end() <= turn]

@@ -84,7 +84,11 @@ def _put_right(said: Said, as_said: Understanding, read: Read) -> Understanding 
         return None
     is_put_off = not matter.isdisjoint(_MAY_BE_PUT_OFF) and "改" in found.behind
     is_the_same = matter == _intents(as_said) and not is_put_off
-    return replace(anew, stands=anew.stands or found.words) if found.is_told or is_the_same else None
+    return (
+        replace(anew, stands=anew.stands or found.words, turned=True)
+        if found.is_told or is_the_same
+        else None
+    )
 
 
 def _with_another_topic(said: Said, as_said: Understanding) -> Understanding | None:
@@ -97,6 +101,7 @@ def _with_another_topic(said: Said, as_said: Understanding) -> Understanding | N
         as_said,
         readings=(Reading(first.intent, {**first.slots, "topic": topic.strip("《》")}),),
         stands=said.words,
+        turned=True,
     )
 
 
@@ -125,7 +130,8 @@ def _of_the_others(said: Said, as_said: Understanding, read: Read) -> Understand
     if anew.asked is not None or (lost and as_said.asked is None) or _tells_less(anew, as_said):
         return None
     kinds = [TOLD_APART_BY.get(intent, ()) for intent in _intents(anew)]
-    return anew if all(any(kind.match(one) for kind in each) for each in kinds for one in aside) else None
+    are_its_like = all(any(kind.match(one) for kind in each) for each in kinds for one in aside)
+    return replace(anew, stands=anew.stands or words) if are_its_like else None
 
 
 def _unless_taken_back(said: Said, as_said: Understanding) -> Understanding:
@@ -138,4 +144,8 @@ def _unless_taken_back(said: Said, as_said: Understanding) -> Understanding:
     before, behind = said.part(said.text[: turn.start()]), said.part(said.text[turn.end() :])
     is_held = [[is_in(as_said.readings, one, said) for one in all_named(part)] for part in (before, behind)]
     has_given_way = not all(is_held[0]) and any(is_held[1])
-    return as_said if has_given_way or not is_held[0] else replace(as_said, asked=Asked(shall_i(first)))
+    return (
+        as_said
+        if has_given_way or not is_held[0]
+        else replace(as_said, asked=Asked(shall_i(first)), stands=said.words, turned=True)
+    )
