@@ -4,6 +4,7 @@ from bot.conversation.router import Router
 from handlers import (
     activities,
     amendments,
+    arrived,
     attendance,
     being_away,
     calendar,
@@ -69,6 +70,7 @@ MATTERS = (
     study,
     meetings,
     amendments,
+    arrived,
     plans,
     calendar,
     can_come,

@@ -26,6 +26,8 @@ from bot.store.work import Work
 routes = Router()
 
 FEW, LINES = 5, 20
+ROOM = 1400
+"""Bytes for a list with reasons; the rest of a message is for those that are only named."""
 SOON = timedelta(days=14)
 
 
@@ -89,6 +91,23 @@ def weak_everywhere(message: Message, work: Work) -> Reply:
     return Reply(
         "\n".join(["各支部合计扣分最多的指标：", *lines, f"按方面：{by_aspect}。", wording.DISCLAIMER])
     )
+
+
+def who_lost(message: Message, work: Work) -> Reply:
+    """Of one indicator, the dearest first, each with its first reason."""
+    scores = [(now.branch, now.score(message.slots["indicator"])) for now in _standings(message, work)]
+    known = [(branch, score) for branch, score in scores if score is not None]
+    lost = sorted((one for one in known if one[1].lost), key=lambda one: -one[1].lost)
+    name = wording.short(known[0][1].indicator.name) if known else "这一项"
+    if not lost:
+        return Reply(f"{name}：各支部目前都没有扣分。")
+    lines = [
+        f"{branch}扣{wording.points(score.lost)}：{score.losses[0].text}{'等' * (len(score.losses) > 1)}"
+        for branch, score in lost
+    ]
+    fitting = [line for at, line in enumerate(lines) if len("\n".join(lines[: at + 1]).encode()) <= ROOM]
+    rest = [f"其余：{_some([branch for branch, _ in lost[len(fitting) :]])}"] if lines != fitting else []
+    return Reply("\n".join([f"{name}扣了分的有{len(lost)}个支部：", *fitting, *rest, wording.DISCLAIMER]))
 
 
 def problem_figures(message: Message, work: Work) -> Reply:
@@ -159,6 +178,7 @@ def logged_late(message: Message, work: Work) -> Reply:
 _of_all(Intent.QUERY_RANKING, "star_counts", "各星级几个支部", star_counts)
 _of_all(Intent.QUERY_RANKING, "applications", "各支部申报几星", applications)
 _of_all(Intent.QUERY_RANKING, "weak_everywhere", "哪些指标扣分最多", weak_everywhere)
+_of_all(Intent.QUERY_RANKING, "who_lost", "一项指标哪些支部扣了分", who_lost)
 _of_all(Intent.QUERY_ITEMS, "problem_figures", "问题统计", problem_figures)
 _of_all(Intent.QUERY_CALENDAR, "all_calendars", "各支部的安排", all_calendars)
 _of_all(Intent.QUERY_MISSING, "logged_late", "哪些支部补登", logged_late)

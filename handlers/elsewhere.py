@@ -30,6 +30,8 @@ def own_dues(message: Message, work: Work) -> Reply:
 @routes.on(Intent.HELP, title="党费怎么交", reads=True, about="paying", in_group=wording.IN_PRIVATE)
 def paying(message: Message, work: Work) -> Reply:
     sentence = f"党费不在我这里交。交多少、怎么交，请问{_keeper(message)}。"
+    if message.says(Cue.HOW_TO_PAY) and not message.says(Cue.HOW_MUCH):
+        return Reply(f"党费不在我这里交，请问{_keeper(message)}怎么交。要带话可以说“转告某某：……”。")
     answer = _with_the_rule(message, work, sentence)
     tells_how_much = any(word in answer.text for word in ("基数", "比例", "%", "百分之", "元"))
     return answer if tells_how_much or not message.says(Cue.HOW_MUCH) else Reply(sentence)

@@ -82,7 +82,7 @@ def _turnout(held: Sequence[Activity], of_what: str, *, each: bool, heads: bool)
     rates = [
         f"{name}{came[name] / due[name]:.1%}" for name in sorted(due, key=lambda name: came[name] / due[name])
     ]
-    share = f"{of_what}实到占应到{came.total() / due.total():.1%}{'（不含补学）' if of_what == EVENT_NAMES[Event.FRIDAY_STUDY] else ''}"
+    share = f"{of_what}实到占应到{came.total() / due.total():.1%}{'（不含补学）' if of_what in ('', EVENT_NAMES[Event.FRIDAY_STUDY]) else ''}"
     share += f"，应到{due.total()}人次、实到{came.total()}人次" if heads else ""
     if each and 1 < len(rates) <= MOST:
         return "\n".join([f"{share}，从高到低：", *reversed(rates)])

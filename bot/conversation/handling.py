@@ -235,7 +235,8 @@ def _on_trial(route: Route, message: Message, work: Work) -> Reply | Proposal | 
         answer, wrote = route.handler(message, work), work.audit.noted > before
     if not wrote or not isinstance(answer, Reply):
         return answer
-    facts = (("更正为" if INSTEAD in message.slots else "内容", what_was_done(answer.text)),)
+    done = what_was_done(answer.text)
+    facts = (("更正为" if INSTEAD in message.slots else "时间" if "，内容：" in done else "内容", done),)
     return Proposal(named(message.reading), facts, message.slots, correctable=False)
 
 

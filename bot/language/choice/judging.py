@@ -12,6 +12,7 @@ from bot.language.choice.frames import is_framed
 from bot.language.choice.offering import CARDS, is_whole, offer, offer_both, shall_i
 from bot.language.choice.own_words import OWN_WORDS
 from bot.language.intents import WRITES, Intent, Reading
+from bot.language.marking import away
 from bot.language.marking.days import Tense
 from bot.language.marking.items import as_items
 from bot.language.marking.marks import DAY, EVENT, LENGTH, NAME, PART, TIME
@@ -43,6 +44,7 @@ _WHO_DID_NOT = phrase(f"(?<![跟和向找]){NAME}(?:出差|开庭|公务)?(?:请
 _FOR_THEM = phrase(f"[代替帮给]{NAME}[^，。：]{{0,10}}请个?假")
 """Of a day to come it is leave, however many are named."""
 _HOW_THE_DUES_STAND = phrase("^[^，。：齐完了]{0,14}党费的?[收缴交纳]{0,2}情况。?$")
+_TELLS_WHY_AWAY = phrase(f"^{NAME}(?:[、和跟]?{NAME})*都?请假了?[， ]?都?{away.REASON}了?。?$")
 _I_STUDIED = phrase(f"我学了{LENGTH}")
 _YES_OR_NO = frozenset({Intent.CONFIRM, Intent.CANCEL})
 """What says yes or no says it plainly."""
@@ -63,6 +65,8 @@ def judged(said: Said, weights: Weights, weigh: Weigh) -> list[Reading]:
         weights = _without(Intent.CHECK_IN, weights)
     if _HOW_THE_DUES_STAND.search(said.words):
         weights = _as_one(Intent.QUERY_MISSING, Intent.LOG_DUES, weights)
+    if not said.puts_a_question and said.has(_TELLS_WHY_AWAY):
+        weights = _as_one(Intent.LEAVE, Intent.QUERY_MISSING, weights)
     if is_to_whoever(said.text):
         weights = _without(Intent.LOG_STUDY, _without(Intent.LEAVE, weights))
     if said.time() is not None and wants_all_told(said.words):

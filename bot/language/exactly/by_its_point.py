@@ -21,7 +21,7 @@ class ItsPoint:
 
     words: re.Pattern[str]
     may_ask: Callable[[Person], object]
-    meant: Callable[[Said], Reading]
+    meant: Callable[[Said], Reading | None]
 
 
 def _anybody(_speaker: Person) -> bool:
@@ -32,12 +32,47 @@ def _gist(intent: Intent, what: str) -> Callable[[Said], Reading]:
     return lambda _said: reading(intent, what=what, **{GIST: what})
 
 
+def _who_lost(said: Said) -> Reading | None:
+    indicator = said.indicator()
+    return reading(Intent.QUERY_RANKING, what="who_lost", indicator=indicator) if indicator else None
+
+
+def _logged_since(said: Said) -> Reading | None:
+    """It is of those that were lacking, and not of the latest."""
+    if said.event() is None or said.aside().span(Tense.PAST) is not None:
+        return None
+    year = {"from": str(said.today.replace(month=1, day=1)), "to": str(said.today)}
+    return reading(Intent.QUERY_MISSING, branch=said.branch_name(), event=said.event_code(), period=year)
+
+
 LONGEST = 60
 A_MONTH = timedelta(days=30)
 _STARS = {"三": 3, "四": 4, "五": 5}
 _AS_READ = WRITES | {Intent.REFUSE_SECRET}
 _OF_A_KIND = "党员大会|支委会|党?小组会|党课|主题党日|周五学习日?|组织生活会|民主评议(?:党员)?"
 _POINTS = (
+    ItsPoint(
+        phrase(
+            "哪[些几个家0-9十一二三四五六七八九]+支部.*[扣丢失]了?分|[扣丢失]了?分的[^，。]{0,4}(?:哪[^，。]{0,4}支部|支部[^，。]{0,2}哪)"
+        ),
+        lambda speaker: speaker.roles,
+        _who_lost,
+    ),
+    ItsPoint(phrase("^[^，。谁哪]*补登记?[上了]+[没吗]"), lambda speaker: speaker.roles, _logged_since),
+    ItsPoint(
+        phrase("申?报[的了]?.星[^。]{0,5}能(?:不能)?[改换][成报为]?[三四五]星"),
+        lambda speaker: speaker.offices,
+        lambda said: reading(
+            Intent.APPLY_STAR,
+            branch=said.speaker.branch,
+            star=_STARS[re.findall("[三四五](?=星)", said.words)[-1]],
+        ),
+    ),
+    ItsPoint(
+        phrase("^(?:[那这样会不要]*)扣支部的?分[吗不么][啊呀？?]*$"),
+        lambda speaker: not speaker.offices and not speaker.roles,
+        _gist(Intent.QUERY_RULE, "cost_of_absence"),
+    ),
     ItsPoint(
         phrase(
             f"(?:^|我是问)(?:(?:啥|什么)[是叫](?:{_OF_A_KIND})|(?:{_OF_A_KIND})(?:是(?:啥|什么|干[啥嘛]|干什么)(?:意思|的)?|啥意思))[啊呀啦呢？?。 ]*$"
@@ -204,4 +239,5 @@ def by_its_point(text: str, read: Understanding, whole: Callable[[str], Said]) -
     found = next((one for one in fitting if one.may_ask(said.speaker)), None)
     if found is None or any(one.name in text for one in said.known()):
         return None
-    return Understanding((found.meant(said),))
+    meant = found.meant(said)
+    return Understanding((meant,)) if meant is not None else None

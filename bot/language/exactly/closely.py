@@ -4,6 +4,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 
 from bot.language.choice.offering import shall_i
+from bot.language.exactly.arrived import whether_it_arrived
 from bot.language.exactly.by_its_point import LONGEST, by_its_point
 from bot.language.exactly.closer import closer
 from bot.language.exactly.detours import Read
@@ -54,6 +55,7 @@ class Closely:
 
     def _of_all(self, text: str, plainly: Understanding) -> Understanding:
         point = by_its_point(text, plainly, self.whole) or those_who(text, plainly, self.whole)
+        point = point or whether_it_arrived(text, self.whole)
         if point is not None:
             return point
         if plainly.readings[0].intent not in _AS_READ and (points := self._points(text)) is not None:

@@ -92,7 +92,9 @@ def _of_a_meeting(meeting: Reading, found: Sequence[Found]) -> Reading:
 
 def _topics(matter: Reading, found: Sequence[Found]) -> Values:
     """A report keeps them one by one, for its minutes."""
-    topics = words_of(found, Free.TOPIC)
+    topics, by_rules = words_of(found, Free.TOPIC), str(matter.slots.get("topic", ""))
+    if len(topics) == 1 and (row := re.match(f"([^，。]{{4,}}[和、及]){re.escape(topics[0])}", by_rules)):
+        topics = [row[0]]  # not the last of several alone
     if matter.intent is Intent.LOG_MEETING:
         return {"topic": "".join(topics[:1]), "more_topics": topics[1:]}
     return {"topic": "、".join(topics)}

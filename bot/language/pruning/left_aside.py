@@ -44,6 +44,8 @@ TOLD_APART_BY: Mapping[Intent, tuple[re.Pattern[str], ...]] = {
     Intent.MUTE: (_A_TIME,),
 }
 """What such a clause begins with. One that begins otherwise gives a reason: 2号申请延期，李娜还没弄完."""
+_MORE_TIME_FOR_IT = phrase(f"[{PAUSE}](?:想|要|只好|只能)?申请延")
+"""2号还差孙涛的，16号来不及，申请延期: that it is not done is the reason."""
 _ANOTHER_SESSION = phrase(f"({DAY}|{PERIOD})(?:的|那[次回场个])(?![假补])")
 
 
@@ -54,7 +56,7 @@ def without_what_is_left_aside(said: Said) -> tuple[str, list[str]] | None:
     each = list(_by_subject(said.text))
     aside = [one for one in each if _does_not_hold(one) and not _IS_A_MATTER.search(one)]
     rest = "".join(one for one in each if one not in aside)
-    if not aside or not rest:
+    if not aside or not rest or (aside[0] == each[0] and _MORE_TIME_FOR_IT.search(rest)):
         return None
     if not re.search(EVENT, rest) and (event := re.search(EVENT, said.text)):
         rest = _ANOTHER_SESSION.sub(rf"\1的{event[0]}", rest, count=1)
