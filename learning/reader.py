@@ -67,7 +67,7 @@ MOST = {"intents": 367_000, "gists": 178_000, "pauses": 74_000}
 ONLY = {"pauses": dictation.PAUSE, "seams": matters.CUT, "rivals": sifting.STRAY}
 
 FOLDER = Path(weights.__file__).parent
-UNSIFTED = ("-8", "-9", "-11", "-12", "-13", "-14")
+UNSIFTED = ("-8", "-9", "-11", "-12", "-13", "-14", "-16")
 """Nobody has looked for gists in the questions of these corpora, so they do not teach that there are none."""
 FEW = 15
 """An intent with fewer examples is left to the grammar."""

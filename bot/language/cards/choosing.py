@@ -76,9 +76,10 @@ def chosen(words: str, waiting: Waiting) -> int | None:
     denied = _NOT_THAT.search(bare)
     if denied is not None and bare not in labels:
         wrong, right = chosen(denied[1], waiting), chosen(bare.replace(denied[0], "").strip(", "), waiting)
-        return (
-            1 - wrong if right is None and wrong is not None and len(labels) == 2 and "另" in bare else right
+        is_the_other = len(labels) == 2 and (
+            "另" in bare or (denied[0] == bare and "哪一位" in waiting.question)
         )
+        return 1 - wrong if right is None and wrong is not None and is_the_other else right
     fitting = [at for at, label in enumerate(labels) if label in bare or (len(bare) > 1 and bare in label)]
     if len(fitting) == 1:
         return fitting[0]
@@ -118,7 +119,7 @@ _TURNED_DOWN = phrase("[不没莫别]|还差")
 
 _BY_NUMBER = phrase("(?:第|选|就是?)?([0-9]|[一二三四五六])(?:个|号|条|项|位|种|档|[\ufe0f\u20e3]+)?")
 _AMID_WORDS = phrase("(?:^|[选要就按,，]|(?<!不)是)第([1-6一二三四五六])[个项](?:吧|就|登|[,，。 ]|$)")
-_NOT_THAT = phrase("^不是([^,。!; ]{1,10}?)(?=[,。!; 是]|$)")
+_NOT_THAT = phrase("(?<![^,。 ])不是([^,。!; ]{1,10}?)(?=[,。!; 是]|$)")
 _CALLED = phrase("(?:姓|^[老小]|^..的(?=.(?:那个|[,呀啊]|$)))(.)|^(.)(?:哥|姐|老师|法官|,|$)")
 """姓史的, 楠木的楠"""
 _TAKE = "(?:[^不没,]*[选就是按挑要报给算过]个?)?"

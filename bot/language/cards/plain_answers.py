@@ -42,6 +42,9 @@ _SAYS_NO = phrase(
 )
 """带笔记本 drops no card."""
 _ENDS_WITH_A_NO = phrase("(?:取消){2,3}吧?[。！ ]*$")
+_NOT_TO_BE_KEPT = phrase(
+    "(?:^|[，。 ])(?:不过|这[俩条个]|都)*(?:先别(?:给我)?[存录记登]|不用[存录记登])了?[吧啊哈。]*$"
+)
 _IN_CHINESE = phrase("[\u4e00-\u9fff]")
 _NAMES_ONE = phrase("不是[，。 ]*(?:我)?(?:是|说|讲|要)")
 """不是，我是说学习去不了: a no to how it was taken, and the answer."""
@@ -61,7 +64,7 @@ _WHAT_HE_DID = phrase(f"{NAME}(?:刚才?|正在?|又)?把(?![^，。]*(?:假|学
 
 
 _PLAINLY_YES = phrase(
-    "(?:(?:(?:行|成|中|好着|可以|是(?!吧)|审核通过|就它了)[啊呀吧呢嘞的]?|(?:[好对是]的|要得|可以|行)[哈哦噻嘛呀啦])[，。！ ]*){1,3}"
+    "(?:(?:(?:行|成|中|好着|可以|是(?!吧)|审核通过|就它了|嗯，?就改成这样|(?:[您你]受累)?给?[存录][上下]|合适着)[啊呀吧呢嘞的]?|(?:[好对是]的|要得|可以|行)[哈哦噻嘛呀啦])[，。！ ]*){1,3}"
 )
 _SAY_SO = "“确认”。"
 _GLADLY = phrase("要{2,4}[啊呀！。]*|(?:这[回下次]对了)?[，。 ]?确认[，。 ]?(?:谢谢[你您]?)?。?")
@@ -82,7 +85,7 @@ def plainly(how: Settles, said: Said, waiting: Waiting) -> Settles:
         return Settles.CONFIRM
     if how is Settles.ASIDE and waiting.name_into and _IT_IS_I.fullmatch(said.words):
         return Settles.ANSWER
-    if _ENDS_WITH_A_NO.search(said.words):
+    if _ENDS_WITH_A_NO.search(said.words) or (how is Settles.ASIDE and _NOT_TO_BE_KEPT.search(said.words)):
         return Settles.CANCEL
     if _is_just_the_answer(said, waiting):
         return Settles.ANSWER

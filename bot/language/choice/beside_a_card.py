@@ -16,7 +16,7 @@ from bot.language.cards.card_matters import (
     one_more_fault,
     still_wanted,
 )
-from bot.language.cards.choosing import chosen, offered
+from bot.language.cards.choosing import chosen, offered, wanted
 from bot.language.cards.plain_answers import is_for_an_outsider, nods, several
 from bot.language.cards.settling import tells_who_came
 from bot.language.choice.offering import picked, taken
@@ -32,10 +32,14 @@ from bot.language.intents import (
     Understanding,
     Waiting,
 )
+from bot.language.marking.marks import NUMBER
 from bot.language.marking.said import Said
+from bot.language.phrase import phrase
 from bot.language.slots.telling import asks_for_notice, with_notice
 from bot.language.slots.whose_leave import is_himself
 from bot.language.text.normalise import clean
+
+_A_NUMBER = phrase(f"第?{NUMBER}。?")
 
 
 @dataclass(frozen=True, slots=True)
@@ -112,6 +116,8 @@ class Settling:
 
     def _answered(self, text: str, said: Said) -> Settled:
         waiting = self.waiting
+        if "branch" in wanted(waiting.question) and not waiting.choices and _A_NUMBER.fullmatch(said.text):
+            said = self.marked(f"{said.words.rstrip('。')}支部")
         places = meant(text, said, waiting, self.marked)
         choices = [waiting.choices[place] for place in places]
         if len(choices) == 1:

@@ -15,7 +15,7 @@ from bot.language.intents import WRITES, Intent, Reading
 from bot.language.marking import away
 from bot.language.marking.days import Tense
 from bot.language.marking.items import as_items
-from bot.language.marking.marks import DAY, EVENT, LENGTH, NAME, PART, TIME
+from bot.language.marking.marks import DAY, EVENT, ITEM, LENGTH, NAME, PART, TIME
 from bot.language.marking.mood import (
     came_to_nothing,
     held_back,
@@ -45,6 +45,7 @@ _FOR_THEM = phrase(f"[代替帮给]{NAME}[^，。：]{{0,10}}请个?假")
 """Of a day to come it is leave, however many are named."""
 _HOW_THE_DUES_STAND = phrase("^[^，。：齐完了]{0,14}党费的?[收缴交纳]{0,2}情况。?$")
 _TELLS_WHY_AWAY = phrase(f"^{NAME}(?:[、和跟]?{NAME})*都?请假了?[， ]?都?{away.REASON}了?。?$")
+_WHETHER_DONE = phrase(f"{ITEM}(?:整改)?(?:完成|[改弄做][好完]|提?交)了(?:吗|没有?)[啊呀？]*")
 _I_STUDIED = phrase(f"我学了{LENGTH}")
 _YES_OR_NO = frozenset({Intent.CONFIRM, Intent.CANCEL})
 """What says yes or no says it plainly."""
@@ -67,6 +68,8 @@ def judged(said: Said, weights: Weights, weigh: Weigh) -> list[Reading]:
         weights = _as_one(Intent.QUERY_MISSING, Intent.LOG_DUES, weights)
     if not said.puts_a_question and said.has(_TELLS_WHY_AWAY):
         weights = _as_one(Intent.LEAVE, Intent.QUERY_MISSING, weights)
+    if _WHETHER_DONE.fullmatch(said.text):
+        weights = _as_one(Intent.QUERY_ITEMS, Intent.SUBMIT_ITEM, weights)
     if is_to_whoever(said.text):
         weights = _without(Intent.LOG_STUDY, _without(Intent.LEAVE, weights))
     if said.time() is not None and wants_all_told(said.words):

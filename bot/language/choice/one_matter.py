@@ -31,6 +31,8 @@ def one_matter(said: Said, found: Sequence[Reading]) -> Intent | None:
         return Intent.LOG_MEETING  # 学习刚结束，学了一个半小时。老熊请假，其他人都到了
     if intents == (Intent.PLAN_MEETING, Intent.PLAN_ITEM) and "item" not in second.slots:
         return Intent.PLAN_MEETING  # …去社区普法，让李娜负责
+    if intents == (Intent.QUERY_MISSING, Intent.APPLY_STAR) and "star" not in second.slots:
+        return Intent.QUERY_MISSING  # 还有哪几个支部没交星级申报
     same = all(first.slots.get(name) == second.slots.get(name) for name in ("event", "date"))
     return Intent.LOG_MEETING if same and intents == (Intent.PLAN_MEETING, Intent.LOG_MEETING) else None
 

@@ -9,6 +9,7 @@ from bot.language.intents import WRITES, Asked, Intent, Reading, Understanding
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.pruning.background import without_what_is_recalled
+from bot.language.pruning.disowned import is_disowned
 from bot.language.pruning.left_aside import A_PERSON, TOLD_APART_BY, without_what_is_left_aside
 from bot.language.pruning.second_thoughts import decided_anew, on_second_thoughts
 from bot.language.pruning.slips import mended, topic_instead
@@ -21,12 +22,21 @@ Read = Callable[[str], Understanding]
 _IN_WORDS = ("topic", "place", "text", "note")
 _MAY_BE_PUT_OFF = WRITES - {Intent.LEAVE, Intent.EXTEND_ITEM, Intent.PLAN_ITEM, Intent.MUTE}
 """…，改周四 tells what is put off."""
+_NAME_WHAT_IS_FALSE = frozenset(
+    {Intent.REVOKE, Intent.AMEND, Intent.CANCEL_ITEM, Intent.OBJECT_ITEM, Intent.RETURN_ITEM, Intent.REFUSE}
+)
+"""…是瞎编的，退回"""
 _WHICH_RECORD = phrase("[撤删]|那[条个]")
 """…撤销，我记混了，我去的是3号那次 tells why."""
 
 
 def what_stands(said: Said, as_said: Understanding, read: Read) -> Understanding:
     """`as_said`: how all of its words are read."""
+    if any(
+        one.intent in WRITES - _NAME_WHAT_IS_FALSE and is_disowned(said, one.intent)
+        for one in as_said.readings
+    ):
+        return Understanding((Reading(Intent.OTHER),))
     anew = on_second_thoughts(said.source, read)
     if not SHORTEST <= len(said.words) <= (OF_SEVERAL_LINES if "\n" in said.words else LONGEST):
         return anew or as_said

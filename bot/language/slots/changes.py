@@ -160,6 +160,8 @@ _COUNT_CHANGED = phrase(
 
 _IN_TRUTH = phrase(f"实[为系]|(?<=[，人])[系为](?={NAME})|[补订修纠]正为|更改为|应作")
 """As offices write it."""
+_FROM_SO_MANY = phrase(f"(?<=[应实]到){NUMBER}人?改[成为到]?(?={NUMBER})")
+"""应到25改24"""
 _SAID_OF_HIM = phrase(f"({NAME})([^{NAME[1:-1]}]*?)(?<!其)[他她](?!们)")
 
 
@@ -179,7 +181,7 @@ def without_old_values(text: str) -> str:
 
 def amend(said: Said) -> Reading | None:
     """The new values, and the record they are of; None where no value is said."""
-    said = without_asides(said.part(_IN_TRUTH.sub("应为", said.text)))
+    said = without_asides(said.part(_FROM_SO_MANY.sub("改成", _IN_TRUTH.sub("应为", said.text))))
     new = said.part(without_old_values(said.text))
     slots: dict[str, object] = {
         **_new_role(new),

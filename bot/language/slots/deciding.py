@@ -8,6 +8,7 @@ from itertools import chain
 from bot.domain.activity import Event
 from bot.language.intents import Intent, Reading
 from bot.language.marking.days import Tense
+from bot.language.marking.items import as_items
 from bot.language.marking.marks import DAY, ITEM, NAME, NUMBER
 from bot.language.marking.mood import Mood, mood
 from bot.language.marking.said import Said, reading
@@ -90,7 +91,12 @@ _OF_A_REQUEST = phrase(
 
 def each_verdict(said: Said) -> list[tuple[Said, Intent]]:
     """Nothing where fewer than two clauses name a request and decide on it."""
-    clauses = [one for one in _CLAUSE.findall(said.text) if _OF_A_REQUEST.match(one) and "没" not in one]
+    said = as_items(said) if "延期" in said.words else said
+    clauses = [
+        one
+        for one in _CLAUSE.findall(said.text.replace("：", "，"))
+        if _OF_A_REQUEST.match(one) and "没" not in one
+    ]
     found = [
         (said.part(one), Intent.REFUSE if re.search("不|驳回", one) else Intent.APPROVE) for one in clauses
     ]

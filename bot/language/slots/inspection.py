@@ -30,7 +30,12 @@ _RATHER = phrase(f"[， ](?:那就|还?是|改成?)?抽?({NUMBER})[个家](?:吧
 _COUNT_OF_BRANCHES = phrase(rf"({NUMBER})(?:个|家)(?:党?支部|单位)?")
 
 
+_OUT_OF = phrase(f"{NUMBER}个(?:党?支部|{BRANCH})?(?:里面?|当?中)(?=.*{NUMBER})")
+"""24个支部里抽4个"""
+
+
 def draw(said: Said) -> list[Reading]:
+    said = said.part(_OUT_OF.sub("", said.text))
     found = _DRAW.search(said.text) or _COUNT_OF_BRANCHES.search(said.text)
     if found is None:
         said.ask(_how_many())

@@ -162,7 +162,7 @@ def _where_it_is_asked(said: Said) -> Said:
     if on_friday and said.glance(Tense.FUTURE) == said.today:
         return on_friday[0]  # 我妈今天手术，周五的学习来不了了
     clauses = [one for one in each if one.first(DAY) is not None]
-    asking = [one for one in clauses if asks_leave(one)]
+    asking = [one for one in clauses if asks_leave(one) and not one.has(_COMES_TO_MIND)]
     return asking[0] if asking and not said.has(_THAT_DAYS_SESSION) else said
 
 
@@ -173,6 +173,7 @@ def _study_day_among_others(said: Said, tense: Tense) -> date | None:
     return studied[0] if len(named) > 1 and len(studied) == 1 else None
 
 
+_COMES_TO_MIND = phrase(f"{DAY}才?想起")
 _ALL_OF_IT = phrase("整|全|都|一直|期间")
 
 

@@ -4,7 +4,7 @@ import re
 from collections.abc import Callable
 
 from bot.language.marking import away
-from bot.language.marking.marks import BRANCH, NAME, NUMBER, MarkKind
+from bot.language.marking.marks import BRANCH, EVENT, NAME, NUMBER, MarkKind
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
@@ -15,6 +15,9 @@ _HAD_ASKED = phrase(
     f"({_NAMES})(?:都)?没[来到]，(?:都|事先|提前|已经?|之前|[跟和给]我)*(?:请[过了]假了?|请假了|说[过了]了?|打[过了]招呼了?){_ENDS}"
 )
 _ALL_HAD_ASKED = phrase(f"缺了?({NUMBER})个?人?，?都(?:请了?假了?|在[^，。]{{0,4}}{away.REASON}.?){_ENDS}")
+_KEPT_THE_MINUTES = phrase(f"{_BEGINS}(?:({NAME})记的|记录[让是由]({NAME})[写记做]的){_ENDS}")
+_BOTH_PARTS = phrase(f"主持[、和]?记录都是(我|{NAME})")
+_NOT_HELD = phrase(f"{_BEGINS}{EVENT}[也都]?还没有?[开上搞]{_ENDS}")
 _SO_IS_HE = phrase(
     f"(?:{away.LEAVE}|{away.REASON})[^，。；]{{0,4}}(?:，{_NAMES}(?:也是|也一样|同上){_ENDS})+"
 )
@@ -59,6 +62,9 @@ def plainly_told(said: Said) -> Said:
         (_HAD_ASKED, r"\1请假"),
         (_BUT_THOSE_ON_LEAVE, r"请假\1人，其他人都"),
         (_ALL_HAD_ASKED, r"请假\1人"),
+        (_KEPT_THE_MINUTES, lambda found: f"记录人{found[1] or found[2]}"),
+        (_BOTH_PARTS, r"\1主持，\1记录"),
+        (_NOT_HELD, ""),
         (_SO_IS_HE, lambda found: _ALIKE.sub(_why(found[0]), found[0])),
         (_IN_TWO_ROOMS, lambda found: f"实到{number(sum(map(said.marks.value, found.groups())))}人"),
         (_OF_THEM_AFAR, ""),
@@ -75,7 +81,7 @@ def plainly_told(said: Said) -> Said:
         (_COUNTED_AND_NAMED, lambda found: f"{found[1]}{'因公' * ('因公' in found[0])}请假"),
     )
     text = said.text
-    for pattern, instead in ways if re.search(f"{NAME}|现场|请了?假|都在", text) else ():
+    for pattern, instead in ways if re.search(f"{NAME}|现场|请了?假|都[在是]|还没", text) else ():
         text = pattern.sub(instead, text)
     return said if text == said.text else said.part(text)
 

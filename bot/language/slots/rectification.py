@@ -10,6 +10,7 @@ from bot.language.marking.items import as_days, as_items, items
 from bot.language.marking.marks import DAY, ITEM, LENGTH, NAME, NUMBER, PERIOD
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
+from bot.language.slots.eves import eve
 from bot.language.slots.whose_leave import ask_whose_request
 
 _OBJECTS = phrase(
@@ -214,7 +215,7 @@ def new_term(said: Said) -> Values:
     period = _UNTIL_PERIOD.search(said.text)
     if period is not None:
         return {"until": said.marks.value(period[1]).span(said.today, Tense.FUTURE)[1]}
-    day: date | None = said.day(Tense.FUTURE)
+    day: date | None = said.day(Tense.FUTURE) or eve(said, said.words)
     return {"until": day} if day is not None and day >= said.today else {}
 
 

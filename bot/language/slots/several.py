@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 
 from bot.domain.activity import Event
 from bot.language.marking.events import EventSaid
-from bot.language.marking.marks import DAY, EVENT, NUMBER, PART, TIME
+from bot.language.marking.marks import BRANCH, DAY, EVENT, NUMBER, PART, TIME
 from bot.language.marking.said import MOST_GROUPS, Said
 from bot.language.phrase import phrase
 from bot.language.slots.headcount import EVERYONE, counts_heads
@@ -18,7 +18,7 @@ _MERGED = phrase(
 )
 _GROUP = phrase(rf"第?({NUMBER})(?:党?小?组(?!织)|(?={EVENT}))")
 _NOT_HELD = phrase("组的?[还尚]?[没未]召?开")
-_ONLY_WHEN = phrase(rf"(?:{DAY}|{PART}|{TIME}|[，。；、\n ]|{NUMBER}[、.，)）])+")
+_ONLY_WHEN = phrase(rf"(?:{BRANCH}|{DAY}|{PART}|{TIME}|[，。；、\n ]|{NUMBER}[、.，)）])+")
 _SHARED = phrase(
     "^(?:两个会?|三个会?|全部|全)?(?:都|均)(?!到|在|来|参加)(?:是)?.*"
     f"|^(?:两个会|三个会|各组|两组|三个组|两个组).*都.*|^(?:一共|总共)?(?:日期|时间)都?是?{DAY}"
