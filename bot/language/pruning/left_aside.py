@@ -33,11 +33,11 @@ _THE_REST = "其[余他它]|别的|剩下"
 _A_PROBLEM, A_PERSON, _A_TIME = (
     phrase(f"^[^{PAUSE}]{{0,2}}?({one}|{_THE_REST})") for one in (f"{ITEM}|{DAY}", NAME, f"{DAY}|{PERIOD}")
 )
-_OF_PROBLEMS = (
+TOLD_BY_ITS_NUMBER = frozenset({
     Intent.SUBMIT_ITEM, Intent.EXTEND_ITEM, Intent.OBJECT_ITEM, Intent.VERIFY_ITEM, Intent.RETURN_ITEM, Intent.ACKNOWLEDGE_ITEM, Intent.PLAN_ITEM,
-)  # fmt: skip
+})  # fmt: skip
 TOLD_APART_BY: Mapping[Intent, tuple[re.Pattern[str], ...]] = {
-    **dict.fromkeys(_OF_PROBLEMS, (_A_PROBLEM,)),
+    **dict.fromkeys(TOLD_BY_ITS_NUMBER, (_A_PROBLEM,)),
     **dict.fromkeys((Intent.APPROVE, Intent.REFUSE), (_A_PROBLEM, A_PERSON)),
     **dict.fromkeys((Intent.CHECK_IN, Intent.LOG_TALK, Intent.READ_STANDARD), (A_PERSON,)),
     **dict.fromkeys((Intent.LOG_STUDY, Intent.MAKE_UP, Intent.LEAVE, Intent.REVOKE), (_A_TIME, A_PERSON)),

@@ -6,11 +6,17 @@ from dataclasses import replace
 from bot.language.choice import twice
 from bot.language.choice.offering import CARDS, shall_i
 from bot.language.intents import WRITES, Asked, Intent, Reading, Understanding
+from bot.language.marking.items import as_items, numbered
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.pruning.background import without_what_is_recalled
 from bot.language.pruning.disowned import is_disowned
-from bot.language.pruning.left_aside import A_PERSON, TOLD_APART_BY, without_what_is_left_aside
+from bot.language.pruning.left_aside import (
+    A_PERSON,
+    TOLD_APART_BY,
+    TOLD_BY_ITS_NUMBER,
+    without_what_is_left_aside,
+)
 from bot.language.pruning.second_thoughts import decided_anew, on_second_thoughts
 from bot.language.pruning.slips import mended, topic_instead
 from bot.language.pruning.turns import TAKES_BACK
@@ -129,6 +135,14 @@ _ONLY_SEEM_DEEDS = frozenset({Intent.APPROVE, Intent.REFUSE, Intent.UNMUTE})
 """不归我批, 明天照常提醒"""
 
 
+def _takes_it_in(deed: Reading, aside: Said) -> bool:
+    """都批了，高翔的先放着; 周一到周五请假，周三照常: there he makes an exception, which must not be lost."""
+    if deed.intent in TOLD_BY_ITS_NUMBER | {Intent.APPROVE, Intent.REFUSE}:
+        its_own = deed.slots.get("item", deed.slots.get("name", "all"))
+        return its_own == "all" or isinstance(its_own, dict) or its_own in numbered(as_items(aside))[:1]
+    return "from" in deed.slots and A_PERSON.match(aside.text) is None
+
+
 def _of_the_others(said: Said, as_said: Understanding, read: Read) -> Understanding | None:
     found = without_what_is_left_aside(said)
     if found is None:
@@ -138,6 +152,8 @@ def _of_the_others(said: Said, as_said: Understanding, read: Read) -> Understand
     lost = (_intents(as_said) - _intents(anew)) & WRITES - _ONLY_SEEM_DEEDS
     lost -= {Intent.REVOKE} if all(map(A_PERSON.match, aside)) else set()  # 邵学军换了班，不用请了
     if anew.asked is not None or (lost and as_said.asked is None) or _tells_less(anew, as_said):
+        return None
+    if any(_takes_it_in(one, said.part(each)) for one in anew.readings for each in aside):
         return None
     kinds = [TOLD_APART_BY.get(intent, ()) for intent in _intents(anew)]
     are_its_like = all(any(kind.match(one) for kind in each) for each in kinds for one in aside)
