@@ -30,6 +30,10 @@ def log_study(message: Message, work: Work) -> Reply | Question:
     instead = _make_room(message, work)
     minutes, topic = message.slots.get("minutes"), what_was_studied(message.slots.get("topic", ""))
     alone = bool(message.slots.get("alone"))
+    if not instead and _was_told_before(message, work, on, minutes, topic):
+        return Reply(
+            f"{wording.day(on)}已经登记过一样的学习{_about(minutes, topic)}，没有重复登记。另外还学了的话，请说“又学了……”。"
+        )
     studied = study.log(
         work, message.house, message.sender, on, message.at, minutes=minutes, topic=topic, alone=alone
     )
@@ -109,6 +113,13 @@ def _of_somebody_else(message: Message, work: Work) -> Reply | Proposal:
         "event": made_up.session.event.value,
     }
     return Proposal(f"{member.name}补学", (("补的是", session),), slots, late, correctable=False)
+
+
+def _was_told_before(message: Message, work: Work, on: date, minutes: int | None, topic: str) -> bool:
+    """昨天学了一小时党章，怎么学时没涨: as long, on that day, and of nothing else."""
+    known = work.studies.entries(message.sender.account, on, on) if minutes else []
+    is_there = any(one.minutes == minutes and topic in ("", one.topic) for one in known)
+    return is_there and not message.says(Cue.STUDIED_AGAIN)
 
 
 def _was_on_leave(message: Message, work: Work, on: date) -> bool:

@@ -14,6 +14,8 @@ from bot.language.context.wavering import LOOKED_AT, Wavers, framed, wavers
 from bot.language.intents import WRITES, Intent, Reading
 from bot.language.marking.cues import Cue
 from bot.language.marking.said import Said
+from bot.language.pruning.disowned import is_given_up
+from bot.language.pruning.standing import turns_back
 from bot.language.text.normalise import clean
 
 LEFT_AS_IT_IS = {
@@ -48,6 +50,11 @@ def _by_its_words(message: Message) -> Wavers | None:
     if is_bare or message.intent not in _BY_ITS_MARKS:
         return None
     said = message.reader.marked(message.text, message.sender, message.at)
+    if message.alone and message.intent is not Intent.REVOKE and not message.answers:
+        if is_given_up(said):
+            return Wavers.NOT_WANTED
+        if turns_back(said, [message.reading]):
+            return Wavers.UNSURE
     if message.alone and plain_word.is_left_open(said, message.reading):
         return Wavers.NOT_YET
     found = wavers(said, message.reading) if message.intent in LOOKED_AT else None

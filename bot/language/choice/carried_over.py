@@ -8,7 +8,7 @@ from bot.domain.activity import Event
 from bot.language.intents import Asked, Intent, Reading
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
-from bot.language.marking.marks import BRANCH, DAY
+from bot.language.marking.marks import BRANCH, DAY, NAME
 from bot.language.marking.said import FRIDAY, Said
 from bot.language.phrase import phrase
 
@@ -50,8 +50,14 @@ def _of_the_same_item(
     return [Reading(one.intent, {"item": item, **one.slots}) for one in readings]
 
 
+_OF_HIM = phrase("[他她](?![们俩家]).*(?:学时|出勤|几次|转正|入党)")
+
+
 def with_their_branch(text: str, whole: Said) -> str:
-    """十四支部几分，他们有没有超期的: the branch that was named in a matter before."""
+    """十四支部几分，他们有没有超期的: the branch, or the one person, that was named in a matter before."""
+    people = re.findall(NAME, whole.text.partition(text)[0]) if _OF_HIM.match(text) else []
+    if len(people) == 1:
+        return str(people[0]) + text[1:]
     they = next((words for words in ("他们", "他家") if words in text), "")
     named = re.findall(BRANCH, whole.text.partition(text)[0]) if they else []
     return text.replace(they, named[-1], 1) if named else text

@@ -95,13 +95,15 @@ _LEAVES_DOUBT = {
         f"没(?!问题|毛病|错)|(?<![了，])不(?![少错])|还[是差]|[等压]|先|[^再]{{4}}再[报交](?!一|{NUMBER})|一[块起]儿?[报交]|结果|才怪"
     ),
     Intent.LOG_STUDY: phrase(
-        f"{LENGTH}[以之]外|学[^，]*{LENGTH}，?{DAY}[^，。]{{0,4}}{LENGTH}|^(?!.*{DAY}).*{PERIOD}|{LENGTH}多{LENGTH}|{DAY}.*{LENGTH}.*{PART}又|说错了|(?:陪|辅导|教|带)着?(?:孩子|娃|儿子|女儿|孙)|以为"
+        f"{LENGTH}[以之]外|{LENGTH}.*{LENGTH}留|学[^，]*{LENGTH}，?{DAY}[^，。]{{0,4}}{LENGTH}|^(?!.*{DAY}).*{PERIOD}|{LENGTH}多{LENGTH}|{DAY}.*{LENGTH}.*{PART}又|说错了|(?:陪|辅导|教|带)着?(?:孩子|娃|儿子|女儿|孙)|以为"
     ),
     Intent.MAKE_UP: phrase(f"分之|差[个一]|一半|以为|别人|他们|^{NAME}补[^我]*$|还自学"),
     Intent.LOG_TALK: phrase(
         f"结果|没[谈聊]成|不在|没[找见碰]|本来|^(?!.*(?:{DAY}|刚)).*[谈聊]过的|是{NAME}[^，。]*[谈聊]的"
     ),
-    Intent.ACKNOWLEDGE_ITEM: phrase(f"{NAME}[^，。]{{0,2}}说|听说"),
+    Intent.ACKNOWLEDGE_ITEM: phrase(
+        f"{NAME}[^，。]{{0,2}}说|听说|[，。；].*(?:那条|不属实|不认|除外|核实|不是我们)"
+    ),
     Intent.CHECK_IN: phrase(
         f"(?:全院|全机关|机关党委|[中高]院|院里|{BRANCH})[^，。]{{0,8}}(?:{EVENT}|培训)|^我到(?!会|现场|场|[了啦咯]|[^，。]*[室场厅楼位])[^，。]{{2,4}}了|先签"
         f"|(?:上[次回]|前{NUMBER}次).*补签|不签到?了|[过来去]不[去了来].*签|马上就到|正往|志愿服务|业务(?:培训|学习)"

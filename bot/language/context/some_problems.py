@@ -78,7 +78,7 @@ def selection(words: str) -> Picked | None:
 
 def is_left_out(words: str, item: object) -> bool:
     """Whether this is the very problem that the words except."""
-    picked = selection(words) if item is not None else None
+    picked = selection(words.replace("签收，", "都签收，")) if item is not None else None
     number = str(item.get("number") if isinstance(item, dict) else item)
     named = picked.select["named"] if picked is not None and picked.but else ""
     return "号" in named and number in (str(small(one)) for one in re.findall(_N, named))

@@ -5,6 +5,7 @@ from dataclasses import dataclass, replace
 
 from bot.language.choice.offering import shall_i
 from bot.language.exactly.arrived import whether_it_arrived
+from bot.language.exactly.beside_a_question import with_its_deed
 from bot.language.exactly.by_its_point import LONGEST, by_its_point
 from bot.language.exactly.closer import closer
 from bot.language.exactly.detours import Read
@@ -47,8 +48,10 @@ class Closely:
         """Of the words that stand; but a word for somebody goes out as it was said."""
         plainly = self.plainly(text)
         found = self._of_all(text, plainly)
-        if not plainly.stands or any(WORDS in one.slots for one in found.readings):
-            return replace(found, stands="", turned=False) if found.stands else found
+        if any(WORDS in one.slots for one in found.readings):
+            return replace(found, stands="", turned=False)
+        if not plainly.stands:
+            return with_its_deed(self.marked(text), found, self._part) if may_need_two(text) else found
         is_shown = plainly.question == shall_i(plainly.readings[0]) and not self.whole(text).puts_a_question
         plainly = replace(plainly, asked=None) if is_shown else plainly  # a card asks that, and tells more
         return replace(self._of_all(plainly.stands, plainly), stands=plainly.stands, turned=plainly.turned)

@@ -18,12 +18,15 @@ _RECALLS = phrase(
     f"(?:{_EARLIER}|已经?|都|刚)[^{PAUSE}没]{{0,8}}?(?:{_ENTERED}){_OVER}|(?:{_ENTERED}|{_DEALT_WITH})过(?![关来去])|登记早"
     f"|(?:{_EARLIER})[^{PAUSE}没]{{0,8}}?(?:{_DEALT_WITH}){_OVER}|已经?(?:[撤销删]掉|报(?![^{PAUSE}]))"
 )
+_IS_OVER = phrase(f"(?:已经|早就?)[^{PAUSE}没]{{0,3}}[开谈]过[^{PAUSE}]{{0,3}}了")
+"""Of a deed that is not read as one, the day and the meeting are none of the question."""
+_ITS_DUTY = phrase("志愿服务|党费|谈[心话]|补学|承诺")
 _IS_NEWS = phrase(
     "[没未忘把]|要是|如果|承诺|心得|党费[^登记录报]*$|[应实]到|全到|[帮给替]我[登记签请补报]|[登记][一下上]+(?![了过])"
 )
 _ONLY_LEADS_IN = phrase(f"(?:{ANY_MARK.pattern}|[^了过请假签到学补]){{1,10}}")
 _STANDS_ALONE = phrase(
-    "[几多少得总]分|分是|排名|活动|安排|日程|[啥么些]会|整改|问题|[几哪][条项]|[逾超过]期|销号|学时|学了多少|请[过了]?假|[回次]假|补|欠|处理"
+    "[几多少得总]分|分是|还缺(?:什么|啥)|排名|活动|安排|日程|[啥么些]会|整改|问题|[几哪][条项]|[逾超过]期|销号|学时|学了多少|请[过了]?假|[回次]假|补|欠|处理"
     "|[要该][我办做干弄批]|待办|换届|表|台账|党费|志愿|培训|谈[心话]|[出考]勤|星|哪些|其他|下[次回]"
 )
 _HANGS_ON_IT = phrase(
@@ -33,10 +36,12 @@ _WANTS = phrase("导出|[查看问]一?下|看看|想[了知问]|列")
 _NEEDS_NO_ANSWER = phrase("(?:不用|别|不要|莫)(?:再|重复)+.{1,3}|不是再")
 
 
-def without_what_is_recalled(said: Said) -> tuple[str, bool] | None:
+def without_what_is_recalled(said: Said, *, is_no_deed: bool) -> tuple[str, bool] | None:
     """The question, and whether it stands alone; if not, with what was named before it."""
     clauses = CLAUSE.findall(said.text)
-    recalled = [at for at, one in enumerate(clauses[:-1]) if _RECALLS.search(one) and _has_been(said, one)]
+    recalled = [
+        at for at, one in enumerate(clauses[:1]) if is_no_deed and clauses[1:] and _IS_OVER.search(one)
+    ] or [at for at, one in enumerate(clauses[:-1]) if _RECALLS.search(one) and _has_been(said, one)]
     if not recalled:
         return None
     first, last = recalled[0], recalled[-1] + 1
@@ -48,7 +53,7 @@ def without_what_is_recalled(said: Said) -> tuple[str, bool] | None:
         return None
     alone = _STANDS_ALONE.search(words) is not None and _HANGS_ON_IT.search(words) is None
     lent = "" if re.search(BRANCH, asked) else "".join(re.findall(BRANCH, told)[:1])
-    lent += "" if alone else "".join(re.findall(f"{EVENT}|{ITEM}", told)[:1])
+    lent += "" if alone else "".join(re.findall(f"{EVENT}|{ITEM}|{_ITS_DUTY.pattern}", told)[:1])
     return said.marks.plain(f"{''.join(clauses[:first])}{lent}{asked.removeprefix('他们')}"), alone
 
 

@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterator, Mapping
 
 from bot.language.intents import Intent
-from bot.language.marking.marks import DAY, EVENT, ITEM, NAME, PERIOD
+from bot.language.marking.marks import BRANCH, DAY, EVENT, ITEM, NAME, NUMBER, PART, PERIOD
 from bot.language.marking.mood import asks
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
@@ -13,12 +13,12 @@ from bot.language.pruning.turns import CLAUSE, PAUSE
 _END = f"[的了呢吧啊哈]*(?=[{PAUSE}]|$)"
 _LATER = (
     f"再(?:[说议定看批审验报交补分排签办谈聊改弄学]|研究|考虑|商量|处理)[一下看]*{_END}|先?[放搁缓压留][着一][放缓]?{_END}|(?<![走跑挪])先?[不别][动管变]{_END}"
-    f"|(?<![原来只])(?:打算|准备)|待定|不急|等[等着]{_END}|暂缓|往后推|(?<!，)[推放]到|留待|(?:先|暂时?)不[签退批交提报]"
+    f"|(?<![原来只])(?:打算|准备)|待定|不急|等[等着]{_END}|暂缓|往后推|(?:推迟|取消)了{_END}|留到|轮到|再问问|还要核|[让请叫]{NAME}去?[谈批签验]{_END}|(?:{DAY}|{PART})(?:吧|再?批|去[^{PAUSE}]{{0,2}}看){_END}|接着学|(?<!，)[推放]到|留待|(?:先|暂时?)不[签退批交提报]"
 )
-_NOT_YET = f"(?:还|都还|尚)[没未]有?(?:来得及|顾上)?(?:[看审批定谈聊补改弄学核完好交来签验轮]|点开|想好|到{_END})|还[差卡]|还在[改弄办路补学看]|不归我|不是我管|还不(?:晓得|知道)"
+_NOT_YET = f"(?:还|都还|尚)[没未]有?(?:来得及|顾上)?(?:[看审批定谈聊补改弄学核完好交来签验轮]|点开|想好|到{_END})|还[差卡]|还?堵?在路上|还在[改弄办补学看]|在[弄改]{_END}|说快了|得等|还没动|不归我|不是我管|还不(?:晓得|知道)"
 _NOT_NEEDED = (
     f"不(?:用|需要?|必|想)?(?:再?[请补延报谈]假?|申请|提异议)(?:[^{PAUSE}]{{0,2}}了|{_END})|没有?(?:意见|异议){_END}|我们?认{_END}"
-    f"|[别莫][^{PAUSE}]{{0,4}}算|不算{_END}|去掉|各签各"
+    f"|[别莫][^{PAUSE}]{{0,4}}算|不算{_END}|去掉|各签各|不用{_END}"
 )
 _AS_USUAL = (
     f"照[常旧]|正常[参来去]|(?:[我都也]|本来就)(?:在|会?[来去到]|参加)的?(?=[{PAUSE}]|$)|(?<!不)能(?:[来去到]|参加){_END}"
@@ -29,9 +29,10 @@ _IS_A_MATTER = phrase(
     f"催|提醒[他她一下]|通知|告诉|[帮替给][我他她]|登记|[登记]一下|撤|退回|不[批准同]|但是?|所以|只能|只好|负责|重新|的假不|^{DAY}.*我的"
 )
 
-_THE_REST = "其[余他它]|别的|剩下"
+_THE_REST = f"其[余他它]|别的|剩下|另外?{NUMBER}"
 _A_PROBLEM, A_PERSON, _A_TIME = (
-    phrase(f"^[^{PAUSE}]{{0,2}}?({one}|{_THE_REST})") for one in (f"{ITEM}|{DAY}", NAME, f"{DAY}|{PERIOD}")
+    phrase(f"^[^{PAUSE}]{{0,2}}?({one}|{_THE_REST})")
+    for one in (f"{ITEM}|{DAY}|{BRANCH}", NAME, f"{DAY}|{PERIOD}")
 )
 TOLD_BY_ITS_NUMBER = frozenset({
     Intent.SUBMIT_ITEM, Intent.EXTEND_ITEM, Intent.OBJECT_ITEM, Intent.VERIFY_ITEM, Intent.RETURN_ITEM, Intent.ACKNOWLEDGE_ITEM, Intent.PLAN_ITEM,
@@ -61,11 +62,11 @@ def without_what_is_left_aside(said: Said) -> tuple[str, list[str]] | None:
     if not re.search(EVENT, rest) and (event := re.search(EVENT, said.text)):
         rest = _ANOTHER_SESSION.sub(rf"\1的{event[0]}", rest, count=1)
     words = said.marks.plain(rest)
-    for who in (said.marks.plain(found[1]) for one in aside if (found := A_PERSON.match(one))):
+    for who in (said.marks.plain(found[1]) for one in aside if (found := _subject(one))):
         words = re.sub(
             f"[、和 ]{re.escape(who)}|{re.escape(who)}[、和 ]", "", words
         )  # he was named in a row, too
-        if who in words:
+        if re.search(f"(?<![\\d上下]){re.escape(who)}", words):
             return None
     return words, aside
 

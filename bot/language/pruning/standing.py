@@ -1,16 +1,17 @@
 """A message is read once more, without what does not stand in it. That reading counts only where it is what was to be expected."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 
 from bot.language.choice import twice
 from bot.language.choice.offering import CARDS, shall_i
 from bot.language.intents import WRITES, Asked, Intent, Reading, Understanding
 from bot.language.marking.items import as_items, numbered
+from bot.language.marking.marks import BRANCH
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.pruning.background import without_what_is_recalled
-from bot.language.pruning.disowned import is_disowned
+from bot.language.pruning.disowned import is_a_colleagues, is_disowned, is_given_up
 from bot.language.pruning.left_aside import (
     A_PERSON,
     TOLD_APART_BY,
@@ -20,6 +21,7 @@ from bot.language.pruning.left_aside import (
 from bot.language.pruning.second_thoughts import decided_anew, on_second_thoughts
 from bot.language.pruning.slips import mended, topic_instead
 from bot.language.pruning.turns import TAKES_BACK
+from bot.language.weighed.deeds import DEEDS
 from bot.language.weighed.rivals import all_named, is_in
 
 SHORTEST, LONGEST, OF_SEVERAL_LINES = 9, 120, 36
@@ -29,20 +31,32 @@ _IN_WORDS = ("topic", "place", "text", "note")
 _MAY_BE_PUT_OFF = WRITES - {Intent.LEAVE, Intent.EXTEND_ITEM, Intent.PLAN_ITEM, Intent.MUTE}
 """…，改周四 tells what is put off."""
 _NAME_WHAT_IS_FALSE = frozenset(
-    {Intent.REVOKE, Intent.AMEND, Intent.CANCEL_ITEM, Intent.OBJECT_ITEM, Intent.RETURN_ITEM, Intent.REFUSE}
+    {
+        Intent.REVOKE,
+        Intent.AMEND,
+        Intent.ADD_FINDING,
+        Intent.CANCEL_ITEM,
+        Intent.OBJECT_ITEM,
+        Intent.RETURN_ITEM,
+        Intent.REFUSE,
+    }
 )
 """…是瞎编的，退回"""
+_ARE_NO_DEEDS = frozenset({Intent.REVOKE, Intent.MUTE, Intent.UNMUTE})
+GIVEN_UP, NOT_HIS_STUDY = "given up", "not his study"
 _WHICH_RECORD = phrase("[撤删]|那[条个]")
 """…撤销，我记混了，我去的是3号那次 tells why."""
 
 
 def what_stands(said: Said, as_said: Understanding, read: Read) -> Understanding:
     """`as_said`: how all of its words are read."""
-    if any(
-        one.intent in WRITES - _NAME_WHAT_IS_FALSE and is_disowned(said, one.intent)
-        for one in as_said.readings
-    ):
+    deeds = _intents(as_said) & WRITES
+    if Intent.LOG_STUDY in deeds and is_a_colleagues(said):
+        return Understanding((Reading(Intent.OTHER, {"kind": NOT_HIS_STUDY}),))
+    if any(is_disowned(said, one, in_doubt=as_said.asked is not None) for one in deeds - _NAME_WHAT_IS_FALSE):
         return Understanding((Reading(Intent.OTHER),))
+    if len(as_said.readings) == 1 and deeds - CARDS - _ARE_NO_DEEDS and is_given_up(said):
+        return Understanding((Reading(Intent.OTHER, {"kind": GIVEN_UP}),))
     anew = on_second_thoughts(said.source, read)
     if not SHORTEST <= len(said.words) <= (OF_SEVERAL_LINES if "\n" in said.words else LONGEST):
         return anew or as_said
@@ -68,7 +82,8 @@ def _tells_less(anew: Understanding, as_said: Understanding) -> bool:
         [{(one.intent, k, str(v)) for k, v in one.slots.items() if k not in _IN_WORDS} for one in pair]
         for pair in pairs
     ]
-    holds_no_more = len(anew.readings) == len(as_said.readings) and all(new <= old for new, old in each)
+    are_alike = [one.intent for one in anew.readings] == [one.intent for one in as_said.readings]
+    holds_no_more = are_alike and all(new <= old for new, old in each)
     return holds_no_more and any(new < old for new, old in each)
 
 
@@ -123,7 +138,7 @@ def _with_another_topic(said: Said, as_said: Understanding) -> Understanding | N
 
 def _only_asked(said: Said, as_said: Understanding, read: Read) -> Understanding | None:
     """A question that hangs on what is recalled keeps it, unless that would be entered again."""
-    found = without_what_is_recalled(said)
+    found = without_what_is_recalled(said, is_no_deed=not _intents(as_said) & WRITES)
     if found is None or not (found[1] or _intents(as_said) & WRITES):
         return None
     anew = read(found[0])
@@ -135,10 +150,12 @@ _ONLY_SEEM_DEEDS = frozenset({Intent.APPROVE, Intent.REFUSE, Intent.UNMUTE})
 """不归我批, 明天照常提醒"""
 
 
-def _takes_it_in(deed: Reading, aside: Said) -> bool:
+def _takes_it_in(deed: Reading, aside: Said, *, names_a_branch: bool) -> bool:
     """都批了，高翔的先放着; 周一到周五请假，周三照常: there he makes an exception, which must not be lost."""
     if deed.intent in TOLD_BY_ITS_NUMBER | {Intent.APPROVE, Intent.REFUSE}:
         its_own = deed.slots.get("item", deed.slots.get("name", "all"))
+        if its_own == "all" and aside.first(BRANCH) is not None and names_a_branch:
+            return False
         return its_own == "all" or isinstance(its_own, dict) or its_own in numbered(as_items(aside))[:1]
     return "from" in deed.slots and A_PERSON.match(aside.text) is None
 
@@ -151,9 +168,18 @@ def _of_the_others(said: Said, as_said: Understanding, read: Read) -> Understand
     anew = read(words)
     lost = (_intents(as_said) - _intents(anew)) & WRITES - _ONLY_SEEM_DEEDS
     lost -= {Intent.REVOKE} if all(map(A_PERSON.match, aside)) else set()  # 邵学军换了班，不用请了
-    if anew.asked is not None or (lost and as_said.asked is None) or _tells_less(anew, as_said):
+    if (
+        (anew.asked is not None and anew.asked.lacks != "item")
+        or (lost and as_said.asked is None)
+        or _tells_less(anew, as_said)
+    ):
         return None
-    if any(_takes_it_in(one, said.part(each)) for one in anew.readings for each in aside):
+    of_branches = len(set(said.values(BRANCH))) > 1
+    if any(
+        _takes_it_in(one, said.part(each), names_a_branch=of_branches)
+        for one in anew.readings
+        for each in aside
+    ):
         return None
     kinds = [TOLD_APART_BY.get(intent, ()) for intent in _intents(anew)]
     are_its_like = all(any(kind.match(one) for kind in each) for each in kinds for one in aside)
@@ -163,15 +189,30 @@ def _of_the_others(said: Said, as_said: Understanding, read: Read) -> Understand
 def _unless_taken_back(said: Said, as_said: Understanding) -> Understanding:
     """…，不对，…: where nothing that follows has got into the reading, it is not written without asking."""
     first = as_said.readings[0]
-    at_once = as_said.asked is None and first.intent in WRITES - CARDS - {Intent.REVOKE}
-    turn = TAKES_BACK.search(said.text) if at_once else None
-    if turn is None:
+    if as_said.asked is not None or first.intent not in WRITES - CARDS - {Intent.REVOKE}:
         return as_said
+    if (
+        _MAY_BE_RECALLED.match(said.text)
+        and as_said.readings[-1].intent not in WRITES
+        and not said.names_a_day()
+    ):
+        return replace(as_said, stands=said.words, turned=True)
+    if not turns_back(said, as_said.readings):
+        return as_said
+    return replace(as_said, asked=Asked(shall_i(first)), stands=said.words, turned=True)
+
+
+_MAY_BE_RECALLED = phrase("[^，。]*(?:已经|早就)[^，。]*过[^，。]{0,2}了")
+"""我已经跟高翔谈过了，还有谁没谈"""
+
+
+def turns_back(said: Said, readings: Sequence[Reading]) -> bool:
+    """Behind the deed or one of its values, and none of them has given way to another."""
+    turn, deed = TAKES_BACK.search(said.text), DEEDS.get(readings[0].intent)
+    if turn is None:
+        return False
     before, behind = said.part(said.text[: turn.start()]), said.part(said.text[turn.end() :])
-    is_held = [[is_in(as_said.readings, one, said) for one in all_named(part)] for part in (before, behind)]
-    has_given_way = not all(is_held[0]) and any(is_held[1])
-    return (
-        as_said
-        if has_given_way or not is_held[0]
-        else replace(as_said, asked=Asked(shall_i(first)), stands=said.words, turned=True)
-    )
+    held, then = ([is_in(readings, one, said) for one in all_named(part)] for part in (before, behind))
+    if not held:
+        return deed is not None and deed.words.search(before.text) is not None
+    return all(held) or not any(then)

@@ -7,6 +7,7 @@ from itertools import pairwise
 from bot.language.intents import Intent, Reading
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import DAY, LENGTH, NAME, NUMBER, PART, PERIOD, TIME
+from bot.language.marking.mood import asks
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
 from bot.language.slots.persons import without_their_talks
@@ -190,7 +191,7 @@ def _aim(said: Said, kind: str, words: re.Pattern[str]) -> str | None:
     beside = [
         clause
         for clause in clauses
-        if not words.search(said.plain(clause)) and not _ITS_NUMBERS.search(clause)
+        if not words.search(said.plain(clause)) and not _ITS_NUMBERS.search(clause) and not asks(clause)
     ]
     for one in named[: len(_NAMED)]:
         if one is not None and len(called := said.plain(one["t"])) > 1:
@@ -246,7 +247,7 @@ _ITS_NUMBERS = phrase(f"(?:一共|共|去了|来了|出动|时长)?{NUMBER}[个�
 
 
 _NOT_YET = phrase(
-    f"{NAME}(?:同志|那[里边儿])?(?:(?:还|都|倒)*[没未]|放到|改天|下次)|(?:就?剩下?|还剩|还差|下{NUMBER}个是?)(?:{NAME}[、和跟]?)+|(?<=，){NAME}{NAME}(?:去|来|包了)"
+    f"{NAME}(?:同志|那[里边儿])?(?:(?:还|都|倒)*[没未]|放到|改天|下次)|(?:就?剩下?|还剩|还差|下{NUMBER}个是?)(?:{NAME}[、和跟]?)+|(?<=，){NAME}{NAME}(?:去|来|包了)|^除了(?:{NAME}[、和]?)+(?![^。]*[还也])"
 )
 _CAME_TO_NOTHING = phrase(f"{NAME}(?=没[谈聊]成)")
 _OF_HIS_DAY = phrase(f"，(?:聊|说|谈|问)[的了]?是?[他她]{DAY}[^，。]*")

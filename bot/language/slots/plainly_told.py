@@ -18,6 +18,7 @@ _ALL_HAD_ASKED = phrase(f"缺了?({NUMBER})个?人?，?都(?:请了?假了?|在[
 _KEPT_THE_MINUTES = phrase(f"{_BEGINS}(?:({NAME})记的|记录[让是由]({NAME})[写记做]的){_ENDS}")
 _BOTH_PARTS = phrase(f"主持[、和]?记录都是(我|{NAME})")
 _NOT_HELD = phrase(f"{_BEGINS}{EVENT}[也都]?还没有?[开上搞]{_ENDS}")
+_ALL_OTHERS_WENT = phrase(f"(除了{_NAMES}，?(?:其[他余]人?)?)都去了")
 _SO_IS_HE = phrase(
     f"(?:{away.LEAVE}|{away.REASON})[^，。；]{{0,4}}(?:，{_NAMES}(?:也是|也一样|同上){_ENDS})+"
 )
@@ -65,6 +66,7 @@ def plainly_told(said: Said) -> Said:
         (_KEPT_THE_MINUTES, lambda found: f"记录人{found[1] or found[2]}"),
         (_BOTH_PARTS, r"\1主持，\1记录"),
         (_NOT_HELD, ""),
+        (_ALL_OTHERS_WENT, r"\1都到了"),
         (_SO_IS_HE, lambda found: _ALIKE.sub(_why(found[0]), found[0])),
         (_IN_TWO_ROOMS, lambda found: f"实到{number(sum(map(said.marks.value, found.groups())))}人"),
         (_OF_THEM_AFAR, ""),
