@@ -57,6 +57,8 @@ def each_matter(message: Message, whole: Understanding, work: Work) -> tuple[Par
         return ()  # its figures are no report
     if any("part" in one.slots for one in whole.readings if one.intent is Intent.GRADE):
         return ()  # why points are taken off is no problem of its own
+    if [one.intent for one in whole.readings] == [Intent.LEAVE] and message.says(Cue.HAD_LEAVE_BEFORE):
+        return ()
     things = list(_before_him(message, work))
     return _parts(message, things, lambda: _as_usual(message, whole, work))
 

@@ -50,15 +50,14 @@ def _by_its_words(message: Message) -> Wavers | None:
     if is_bare or message.intent not in _BY_ITS_MARKS:
         return None
     said = message.reader.marked(message.text, message.sender, message.at)
-    if message.alone and message.intent is not Intent.REVOKE and not message.answers:
-        if is_given_up(said):
-            return Wavers.NOT_WANTED
-        if turns_back(said, [message.reading]):
-            return Wavers.UNSURE
+    may_turn = message.alone and message.intent is not Intent.REVOKE and not message.answers
+    if may_turn and is_given_up(said):
+        return Wavers.NOT_WANTED
     if message.alone and plain_word.is_left_open(said, message.reading):
         return Wavers.NOT_YET
     found = wavers(said, message.reading) if message.intent in LOOKED_AT else None
-    return found or (None if _is_plain(message, said) else Wavers.UNSURE)
+    is_plain = _is_plain(message, said) and not (may_turn and turns_back(said, [message.reading]))
+    return found or (None if is_plain else Wavers.UNSURE)
 
 
 def granted_and_refused(matters: Sequence[Message]) -> str:

@@ -64,7 +64,10 @@ def of_the_push(message: Message, read: Understanding, work: Work) -> Understand
     """None where nothing was asked of him, or the words stand for themselves."""
     if message.tap is not None or message.address.chat or len(read.readings) != 1 or not message.text:
         return None
-    (first,), leads_nowhere = read.readings, _leads_nowhere(read)
+    (first,) = read.readings
+    leads_nowhere = _leads_nowhere(read) or (
+        first.intent is Intent.QUERY_RULE and message.says(Cue.MUST_HE_COME)
+    )
     pushed = unanswered(message, work) if leads_nowhere or first.intent in _MAY_BE_OF_IT else ""
     if (demand := pushes.demand(pushed)) is None:
         return None

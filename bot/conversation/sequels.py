@@ -112,6 +112,8 @@ def _needed(message: Message, read: Understanding) -> float | None:
         return None  # 这下志愿够数了吧
     if first.intent is Intent.QUERY_ITEMS and message.says(Cue.HISTORY):
         return None  # 这是谁提的
+    if first.intent is Intent.PLAN_ITEM and "note" in first.slots and message.says(Cue.MEASURES):
+        return None  # 措施是…, of the problem that he has just handed out
     if read.asked is not None and read.asked.lacks:
         return EASILY_TAKEN if first.intent in _RESEMBLING else CLEARLY
     if read.asked is not None or read.sure is not Sure.QUITE:

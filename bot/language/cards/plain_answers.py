@@ -5,7 +5,7 @@ from unicodedata import normalize
 
 from bot.language.cards.choosing import chosen, wanted
 from bot.language.cards.settling import CHANGES
-from bot.language.intents import Intent, Settles, Waiting
+from bot.language.intents import NONE_OF_THESE, Intent, Settles, Waiting
 from bot.language.marking.marks import ANY_MARK, BRANCH, DAY, ITEM, LENGTH, NAME, NUMBER
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
@@ -85,6 +85,8 @@ def plainly(how: Settles, said: Said, waiting: Waiting) -> Settles:
         return Settles.CONFIRM
     if how is Settles.ASIDE and waiting.name_into and _IT_IS_I.fullmatch(said.words):
         return Settles.ANSWER
+    if said.words == NONE_OF_THESE.label and not waiting.question:
+        return Settles.ASIDE  # a button of something else
     if _ENDS_WITH_A_NO.search(said.words) or (how is Settles.ASIDE and _NOT_TO_BE_KEPT.search(said.words)):
         return Settles.CANCEL
     if _is_just_the_answer(said, waiting):

@@ -32,7 +32,8 @@ from bot.language.intents import (
     Understanding,
     Waiting,
 )
-from bot.language.marking.marks import NUMBER
+from bot.language.marking import away
+from bot.language.marking.marks import NAME, NUMBER
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.slots.telling import asks_for_notice, with_notice
@@ -40,6 +41,16 @@ from bot.language.slots.whose_leave import is_himself
 from bot.language.text.normalise import clean
 
 _A_NUMBER = phrase(f"第?{NUMBER}。?")
+_ON_LEAVE = phrase(f"{NAME}(?:[、和跟]?{NAME})*都?请假了?[， ]?(?:都?{away.REASON}了?)?。?")
+
+
+def _why_they_were_away(said: Said, waiting: Waiting) -> str | None:
+    """孙涛和高翔请假了，出差: it names no day, and the meeting on the card has some who did not come."""
+    card = waiting.readings[0]
+    counts = card.slots.get("present"), card.slots.get("due")
+    lacks_some = isinstance(counts[0], int) and isinstance(counts[1], int) and counts[0] < counts[1]
+    is_of_it = card.intent is Intent.LOG_MEETING and lacks_some and not waiting.question
+    return said.words if is_of_it and _ON_LEAVE.fullmatch(said.text) else None
 
 
 @dataclass(frozen=True, slots=True)
@@ -82,7 +93,7 @@ class Settling:
             return Settled(Settles.ASIDE)
         if on_leave := excused(whole, waiting):
             return complete(Settles.AMEND, on_leave, whole.branch)
-        who_came = tells_who_came(whole, waiting)
+        who_came = tells_who_came(whole, waiting) or _why_they_were_away(whole, waiting)
         if who_came is not None:
             return with_changes(Settles.AMEND, self.marked(who_came), waiting)
         if asks_for_notice(text) and with_notice(waiting.readings, text) != list(waiting.readings):

@@ -3,13 +3,14 @@
 from collections.abc import Sequence
 
 from bot.language.intents import Intent, Reading
-from bot.language.marking.marks import DAY
+from bot.language.marking.marks import DAY, EVENT
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.slots.activities import kind_named
 
 _TALKED = phrase("谈|聊|唠|交[流心]|沟通|[说讲]了|摆了|扯|谝|了解|征求|找")
 _ONLY_URGES = phrase("(?:帮我|你|再)*(?:催|提醒)(?:(?!登记|另外|已)[^了过。；])*")
+_WITH_IT = phrase(f"{EVENT}也?一[块起并]儿?[办开搞]吧?。?$")
 _APART_FROM_IT = phrase(f"另外|此外|[还再]自学|又[学看读]|也[学看读]|{DAY}.*[，。； ].*{DAY}")
 
 
@@ -33,6 +34,8 @@ def one_matter(said: Said, found: Sequence[Reading]) -> Intent | None:
         return Intent.PLAN_MEETING  # …去社区普法，让李娜负责
     if intents == (Intent.QUERY_MISSING, Intent.APPLY_STAR) and "star" not in second.slots:
         return Intent.QUERY_MISSING  # 还有哪几个支部没交星级申报
+    if intents == (Intent.PLAN_MEETING, Intent.LOG_MEETING) and said.has(_WITH_IT):
+        return Intent.PLAN_MEETING  # 组织生活会定8号。民主评议一起搞
     same = all(first.slots.get(name) == second.slots.get(name) for name in ("event", "date"))
     return Intent.LOG_MEETING if same and intents == (Intent.PLAN_MEETING, Intent.LOG_MEETING) else None
 

@@ -21,7 +21,7 @@ from bot.language.exactly.those_who import those_who
 from bot.language.exactly.two_answers import in_two, may_need_two
 from bot.language.exactly.urged import of_those_listed
 from bot.language.exactly.worded import may_be_worded, worded
-from bot.language.intents import Intent, PartSaid, Reading, Sure, Understanding
+from bot.language.intents import WRITES, Intent, PartSaid, Reading, Sure, Understanding
 from bot.language.marking.mood import forwarded
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
@@ -31,6 +31,7 @@ from bot.language.weighed.dictation import with_its_pauses
 _SUPPOSES = phrase("[那我]{0,2}(?:要是|如果|假如|万一)[^，。？]*$")
 _ASKS_FOR_LEAVE = phrase("(?<!已经)(?<!已)请个?假(?![了期中])")
 _WANTS_ITS_OBJECT = phrase("[换贴挂加写]上了$")
+_HE_AGAIN = phrase("[他她](?![们俩家])")
 _WANTS_A_FILE = phrase("[导发要给下打]|[来份]|生成")
 _AS_READ = frozenset({Intent.REFUSE_SECRET, Intent.CONFIRM, Intent.CANCEL})
 
@@ -74,7 +75,7 @@ class Closely:
             return found  # he has asked whether, and nothing of it is logged
         both = in_two(with_its_pauses(self.marked(text)), found, plainly, self._part)
         found = found if self._only_supposes(both) or _cuts_a_note(text, both) else both
-        found = each_question(self.marked(text), found, self._part)
+        found = self._of_him(text, each_question(self.marked(text), found, self._part))
         found = of_those_listed(self._with_its_leave(text, found, plainly))
         kernel = by_its_kernel(self.whole(text), found, lambda part: (self._part(part), self.whole(part)))
         of_a_clause = kernel.readings != found.readings and may_be_narrowed(kernel)
@@ -115,6 +116,21 @@ class Closely:
         return Understanding(
             (*leave.readings, *found.readings), None, (PartSaid(told, leave), PartSaid(rest, found))
         )
+
+    def _of_him(self, text: str, found: Understanding) -> Understanding:
+        """跟祁佳谈过了，她学时够了吗: the question is of her, as if it had been asked alone."""
+        said = self.marked(text)
+        told, _, asked = said.words.rpartition("，")
+        if len(found.readings) != 2 or not _HE_AGAIN.match(asked) or len(said.known()) != 1 or found.asked:
+            return found
+        words = said.known()[0].name + asked[1:]
+        deed, question = Understanding(found.readings[:1]), self._part(words)
+        if question.asked is not None or any(
+            one.intent in WRITES for one in (*question.readings, found.readings[1])
+        ):
+            return found
+        parts = (PartSaid(told, deed), PartSaid(words, question))
+        return Understanding((*deed.readings, *question.readings), None, parts)
 
     def _part(self, text: str) -> Understanding:
         return self._one(text, self.plainly(text))

@@ -211,8 +211,6 @@ def _of_half(name: str, half: Half) -> Iterator[str]:
 def _with_its_subject(second: str, first: str) -> str:
     """三支部整改交了没，书记是谁"""
     second = _GOES_ON.sub("", second)
-    if len(named := re.findall(NAME, first)) == 1 and second.startswith(("他", "她")) and second[1] != "们":
-        return str(named[0]) + second[1:]
     if re.search(f"{BRANCH}|{NAME}|我", second) or re.search(NAME, first):
         return second
     branch = re.search(BRANCH, first)

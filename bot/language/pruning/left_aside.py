@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterator, Mapping
 
 from bot.language.intents import Intent
-from bot.language.marking.marks import BRANCH, DAY, EVENT, ITEM, NAME, NUMBER, PART, PERIOD
+from bot.language.marking.marks import ANY_MARK, BRANCH, DAY, EVENT, ITEM, NAME, NUMBER, PART, PERIOD
 from bot.language.marking.mood import asks
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
@@ -94,3 +94,9 @@ def _by_subject(text: str) -> Iterator[str]:
             found = ""
         found += clause
     yield found
+
+
+def one_by_name(said: Said, aside: str) -> str:
+    """The person or the problem that such words begin with; empty for 其余."""
+    found = _subject(aside)
+    return said.marks.plain(found[1]) if found and ANY_MARK.fullmatch(found[1]) else ""

@@ -39,7 +39,7 @@ from bot.language.pruning.turns import (
 )
 
 _RUNS = tuple(
-    phrase(f"{kind}(?:(?:[、和跟与到至~-]|(?<={NAME}|{ITEM})|(?={ITEM})){kind})*")
+    phrase(f"{kind}(?:(?>[、和跟与到至~-]|(?<={NAME}|{ITEM})|(?={ITEM})){kind})*")
     for kind in (f"(?:{DAY}|{PERIOD}|{ITEM})", NAME, EVENT, LENGTH, BRANCH, TIME, NUMBER)
 )
 """One value or several side by side. Whether 4号 is a day or a problem is told by what it stands for."""

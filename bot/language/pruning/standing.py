@@ -16,11 +16,12 @@ from bot.language.pruning.left_aside import (
     A_PERSON,
     TOLD_APART_BY,
     TOLD_BY_ITS_NUMBER,
+    one_by_name,
     without_what_is_left_aside,
 )
 from bot.language.pruning.second_thoughts import decided_anew, on_second_thoughts
 from bot.language.pruning.slips import mended, topic_instead
-from bot.language.pruning.turns import TAKES_BACK
+from bot.language.pruning.turns import PAUSE, TAKES_BACK
 from bot.language.weighed.deeds import DEEDS
 from bot.language.weighed.rivals import all_named, is_in
 
@@ -160,12 +161,32 @@ def _takes_it_in(deed: Reading, aside: Said, *, names_a_branch: bool) -> bool:
     return "from" in deed.slots and A_PERSON.match(aside.text) is None
 
 
+def _is_of_all(deed: Understanding, words: str) -> bool:
+    first, *others = deed.readings
+    is_a_yes = first.intent in (Intent.APPROVE, Intent.VERIFY_ITEM, Intent.ACKNOWLEDGE_ITEM) and not others
+    return (
+        is_a_yes
+        and first.slots.get("item", first.slots.get("name", "all")) == "all"
+        and _ALL.match(words) is not None
+    )
+
+
+_ALL = phrase("[^，。]{0,3}[都全]")
+
+
 def _of_the_others(said: Said, as_said: Understanding, read: Read) -> Understanding | None:
     found = without_what_is_left_aside(said)
     if found is None:
         return None
     words, aside = found
     anew = read(words)
+    if _is_of_all(anew, words) and len(aside) == 1 and (excepted := one_by_name(said, aside[0])):
+        return replace(
+            anew,
+            asked=Asked(shall_i(anew.readings[0])),
+            stands=f"{words.rstrip(PAUSE)}，{excepted}除外",
+            turned=True,
+        )
     lost = (_intents(as_said) - _intents(anew)) & WRITES - _ONLY_SEEM_DEEDS
     lost -= {Intent.REVOKE} if all(map(A_PERSON.match, aside)) else set()  # 邵学军换了班，不用请了
     if (
