@@ -22,7 +22,8 @@ from bot.language.intents import Asked, Intent, Reading, Understanding
 from bot.language.understand import Reader
 from bot.standards import shipped_standard
 
-FIRST_WEIGHED = "bot/language/weighed/weighing.py"
+FIRST_WEIGHED = "bot/language/weighing.py"
+"""Where it stood when it was first written; it has moved since."""
 
 Spoken = tuple[str, str, datetime]
 """The words, the speaker's account, the moment."""

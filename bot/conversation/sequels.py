@@ -112,6 +112,10 @@ def _needed(message: Message, read: Understanding) -> float | None:
         return None  # 这下志愿够数了吧
     if first.intent is Intent.QUERY_ITEMS and message.says(Cue.HISTORY):
         return None  # 这是谁提的
+    if first.intent is Intent.QUERY_OWN and message.says(Cue.MARKED_ABSENT):
+        return None
+    if first.intent is Intent.QUERY_REMINDERS and message.says(Cue.JUST_SENT):
+        return AT_A_LOSS
     if first.intent is Intent.PLAN_ITEM and "note" in first.slots and message.says(Cue.MEASURES):
         return None  # 措施是…, of the problem that he has just handed out
     if read.asked is not None and read.asked.lacks:

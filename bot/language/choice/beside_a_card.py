@@ -47,8 +47,8 @@ _ON_LEAVE = phrase(f"{NAME}(?:[、和跟]?{NAME})*都?请假了?[， ]?(?:都?{a
 def _why_they_were_away(said: Said, waiting: Waiting) -> str | None:
     """孙涛和高翔请假了，出差: it names no day, and the meeting on the card has some who did not come."""
     card = waiting.readings[0]
-    counts = card.slots.get("present"), card.slots.get("due")
-    lacks_some = isinstance(counts[0], int) and isinstance(counts[1], int) and counts[0] < counts[1]
+    present, due = card.slots.get("present"), card.slots.get("due")
+    lacks_some = isinstance(present, int) and present != due
     is_of_it = card.intent is Intent.LOG_MEETING and lacks_some and not waiting.question
     return said.words if is_of_it and _ON_LEAVE.fullmatch(said.text) else None
 

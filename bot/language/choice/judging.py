@@ -60,7 +60,7 @@ def judged(said: Said, weights: Weights, weigh: Weigh) -> list[Reading]:
         for one, words in OWN_WORDS.items()
         if words.nothing_but and words.nothing_but.fullmatch(said.text)
     }
-    if named and not said.puts_a_question:
+    if named and (Intent.QUERY_ITEMS in named or not said.puts_a_question):
         weights = {**weights, **named}
     if is_not_there(said.words):
         weights = _without(Intent.CHECK_IN, weights)

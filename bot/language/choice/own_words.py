@@ -5,7 +5,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 
 from bot.language.intents import Intent
-from bot.language.marking.marks import DAY, EVENT, PART, PERIOD
+from bot.language.marking.marks import BRANCH, DAY, EVENT, PART, PERIOD
 from bot.language.phrase import phrase
 
 
@@ -120,9 +120,12 @@ OWN_WORDS: Mapping[str, OwnWords] = {
     "colleague_year": OwnWords(phrase("^(?!.*(?:入党|党龄|转正))")),
     "officers": OwnWords(unless_clear=phrase("委|长|书记|干部|班子|管|负责")),
     Intent.QUERY_ITEMS: OwnWords(
+        nothing_but=phrase(
+            f"(?:早|[你您]好)?，?(?:现在|目前)?{BRANCH}的?整改(?:情况|进度|得)?(?:怎么样|咋样|如何)了?[啊？。]*"
+        ),
         unless_clear=phrase(
             "[题改条号销验查退延限账帐单]|[逾超到]期|毛病|异议|申诉|意见|反馈|[弄办做搞][完好]|通过|过了|材料|[第几那这].?[项个]|责任|负责"
-        )
+        ),
     ),
     Intent.QUERY_STANDING: OwnWords(
         unless_clear=phrase(

@@ -25,7 +25,7 @@ class Entered(Enum):
 
     MAKE_UP = "补学|补课|补的"
     CHECK_IN = "签到|打卡|签的到?"
-    LEAVE = "请的假|请假|假条?"
+    LEAVE = "请的假|请假|(?<![作造虚])假条?"
     TALK = "谈心谈话|谈[心话的]"
     ALONE = "自学|自己学"
     SERVICE = "志愿(?:服务|活动)?|共建"

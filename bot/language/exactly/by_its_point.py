@@ -52,6 +52,11 @@ _AS_READ = WRITES | {Intent.REFUSE_SECRET}
 _OF_A_KIND = "党员大会|支委会|党?小组会|党课|主题党日|周五学习日?|组织生活会|民主评议(?:党员)?"
 _POINTS = (
     ItsPoint(
+        phrase("五星级?(?:支部)?(?:最多)?(?:能|可以)评(?:几|多少)个"),
+        lambda speaker: speaker.roles,
+        _gist(Intent.QUERY_RANKING, "star_counts"),
+    ),
+    ItsPoint(
         phrase(
             "哪[些几个家0-9十一二三四五六七八九]+支部.*[扣丢失]了?分|[扣丢失]了?分的[^，。]{0,4}(?:哪[^，。]{0,4}支部|支部[^，。]{0,2}哪)"
         ),
