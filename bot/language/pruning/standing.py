@@ -45,6 +45,7 @@ _NAME_WHAT_IS_FALSE = frozenset(
 """…是瞎编的，退回"""
 _ARE_NO_DEEDS = frozenset({Intent.REVOKE, Intent.MUTE, Intent.UNMUTE})
 GIVEN_UP, NOT_HIS_STUDY = "given up", "not his study"
+_SOMETHING_FOLLOWS = phrase(f"[{PAUSE}].|[不错误]|算了|等[等下会]|慢")
 _WHICH_RECORD = phrase("[撤删]|那[条个]")
 """…撤销，我记混了，我去的是3号那次 tells why."""
 
@@ -59,7 +60,9 @@ def what_stands(said: Said, as_said: Understanding, read: Read) -> Understanding
     if len(as_said.readings) == 1 and deeds - CARDS - _ARE_NO_DEEDS and is_given_up(said):
         return Understanding((Reading(Intent.OTHER, {"kind": GIVEN_UP}),))
     anew = on_second_thoughts(said.source, read)
-    if not SHORTEST <= len(said.words) <= (OF_SEVERAL_LINES if "\n" in said.words else LONGEST):
+    if not _SOMETHING_FOLLOWS.search(said.text) or not SHORTEST <= len(said.words) <= (
+        OF_SEVERAL_LINES if "\n" in said.words else LONGEST
+    ):
         return anew or as_said
     return (
         _put_right(said, anew or as_said, read)

@@ -7,7 +7,7 @@ from bot.domain.activity import Event
 from bot.language.intents import Choice, Intent, Reading
 from bot.language.marking.days import Tense
 from bot.language.marking.items import as_days
-from bot.language.marking.marks import BRANCH, DAY, EVENT, ITEM, NAME, PERIOD
+from bot.language.marking.marks import ANY_MARK, BRANCH, DAY, EVENT, ITEM, NAME, PERIOD, kind_of
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
 from bot.language.slots import (
@@ -332,6 +332,16 @@ _STUDIED_THEN = phrase(f"({DAY})自?学了{DAY}")
 """昨天学了12月1日的评论: the second day is of the topic."""
 
 
+_A_PAUSE = phrase("[，。；！？… \n](?=.)")
+IN_ONE_BREATH = 14
+
+
+def _names_each_once(said: Said) -> bool:
+    """In one short clause there is nothing else that a day or a name could be of."""
+    kinds = [kind_of(mark) for mark in ANY_MARK.findall(said.text)]
+    return len(said.text) <= IN_ONE_BREATH and len(set(kinds)) == len(kinds) and not said.has(_A_PAUSE)
+
+
 def fillings(said: Said, intent: Intent) -> Iterator[list[Reading]]:
     """The same, and then, where it is in doubt which of its days, lengths or people belong to it, the other way to read it."""
     if intent not in FILLS:
@@ -340,7 +350,9 @@ def fillings(said: Said, intent: Intent) -> Iterator[list[Reading]]:
     said, asked_before = prepared(said, intent), len(said.questions)
     found = list(FILLS[intent](said))
     of_another = intent is Intent.LOG_TALK and any("by" in one.slots for one in found)  # he is no stray name
-    likeliest, other = (said, None) if of_another else sifting.sifted(said, intent, found)
+    likeliest, other = (
+        (said, None) if of_another or _names_each_once(said) else sifting.sifted(said, intent, found)
+    )
     held = _HELD_AND_DISCUSSED.search(said.text) if intent is Intent.LOG_MEETING else None
     held = held or (_STUDIED_THEN.match(said.text) if intent is Intent.LOG_STUDY else None)
     if (held is not None and held[1] not in likeliest.text) or said.has(_HELD_WITH_IT):
