@@ -74,8 +74,11 @@ def corrected(
     slots = on_record.changes(said, record) if record is not None else {}
     if record is None or not slots or _is_another_meeting(said, read, record, slots):
         return None
-    is_of_none = said.event() is None or of_this_day(said)
-    is_unnamed = not record.just and is_of_none and not said.names_a_day() and not said.says(Cue.PUTS_RIGHT)
+    is_of_none = (said.event() is None or of_this_day(said)) and not said.names_a_day()
+    is_of_today = (
+        said.glance(Tense.PAST) == message.today != record.day and read.readings[0].intent is Intent.LEAVE
+    )
+    is_unnamed = not record.just and (is_of_none or is_of_today) and not said.says(Cue.PUTS_RIGHT)
     if is_unnamed and any(one.due is None for one in on_now(work, message.house, message.sender, message.at)):
         return None  # it is of the one in which he sits
     not_excused = [

@@ -81,3 +81,26 @@ def _changed(card: Reading, words: str, marked: Callable[[str], Said]) -> Readin
     if put_right := with_the_right_words(marked(words), card.slots.get("text", "")):
         return Reading(card.intent, {**card.slots, "text": put_right})
     return next(iter(struck_out(words, Waiting((card,)))), None) or filled(marked(words), card)
+
+
+_NOT_THAT_ONE = phrase(
+    f"(?<![^，。？！ ])({_PLACE.pattern})(?:就|先)?(?:不要|去掉|删掉|删了|划掉)[了吧]*(?![^，。！ ])"
+)
+_ONLY_THAT_ONE = phrase(f"[只就][留要]({_PLACE.pattern})(?:就[行好可]以?)?[了吧]*(?![^，。！ ])")
+
+
+def without_one(said: Said, waiting: Waiting) -> tuple[Reading, ...]:
+    """第二条不要, 只留后面那条, of whatever stands on the card; nothing where more is to be changed."""
+    cards = waiting.readings
+    dropped, kept = _NOT_THAT_ONE.search(said.words), _ONLY_THAT_ONE.search(said.words)
+    found = kept or dropped
+    is_all = len(_PLACE.findall(said.words)) == bool(dropped) + bool(kept)
+    place = (
+        place_in(found[1], len(cards)) if found and is_all and cards[1:] and not waiting.question else None
+    )
+    if place is None or _CHANGES_MORE.search(said.words):
+        return ()
+    return tuple(one for at, one in enumerate(cards) if (at == place[0]) == bool(kept))
+
+
+_CHANGES_MORE = phrase("改|换|挪|[再还]加|[算是](?:一般|较重|严重)|期限")

@@ -6,8 +6,8 @@ from collections.abc import Sequence
 from bot.domain.activity import Event
 from bot.domain.people import Branch
 from bot.language.cards import needed
-from bot.language.cards.by_place import place_in
-from bot.language.cards.card_matters import moves
+from bot.language.cards.by_place import place_in, without_one
+from bot.language.cards.card_matters import moves, one_fault, only_these
 from bot.language.cards.card_words import by_name, in_words
 from bot.language.cards.choosing import wanted
 from bot.language.cards.editing import edited
@@ -74,8 +74,9 @@ def with_changes(how: Settles, said: Said, waiting: Waiting) -> Settled:
 def as_weighed(by_rules: Settled, said: Said, waiting: Waiting) -> Settled:
     """The same, unless the weights plainly have the card otherwise. Who is not known is still asked about."""
     unknown = by_rules.asked is not None and by_rules.asked.name_into
-    by_its_place = waiting.readings[0].intent is Intent.ADD_FINDING and place_in(
-        said.words, len(waiting.readings)
+    is_a_list = waiting.readings[0].intent is Intent.ADD_FINDING
+    by_its_place = (is_a_list and place_in(said.words, len(waiting.readings))) or any(
+        rule(said.aside().in_its_mood(), waiting) for rule in (without_one, one_fault, only_these)
     )
     now = by_rules.readings if unknown or by_its_place else edited(said, waiting, by_rules.readings)
     if now == by_rules.readings:

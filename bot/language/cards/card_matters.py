@@ -41,6 +41,18 @@ def still_wanted(said: Said, waiting: Waiting) -> tuple[Reading, ...]:
     return tuple(one for one in waiting.readings if one.slots.get("event") in kept)
 
 
+_THESE_ALONE = phrase(f"(?:只|光|就)要?(?:催|提醒|通知|发给?)(?:一?下)?((?:{NAME}[、和跟]?)+)")
+
+
+def only_these(said: Said, waiting: Waiting) -> tuple[Reading, ...]:
+    """只催刘洋一个: of those who were to be reminded."""
+    (card, *others), found = waiting.readings, _THESE_ALONE.search(said.text)
+    if found is None or others or card.intent is not Intent.NOTIFY or not card.slots.get("names"):
+        return ()
+    names = [one.name for one in said.part(found[1]).known()]
+    return (Reading(card.intent, {**card.slots, "names": names}),) if names else ()
+
+
 def _named(said: Said, pattern: re.Pattern[str]) -> set[object]:
     marks = [mark for found in pattern.finditer(said.text) for mark in found.groups() if mark]
     return {event.value for mark in marks if (event := said.marks.value(mark).event) is not None}
@@ -91,6 +103,22 @@ def each_fault(said: Said, waiting: Waiting) -> tuple[Reading, ...]:
     told = card.slots.get("text", "")
     faults = re.split("[，； ]" if re.search("[，； ]", told) else "、", told)
     return tuple(Reading(card.intent, {**card.slots, "text": one}) for one in faults) if faults[1:] else ()
+
+
+_AS_ONE = phrase("(?<![不别])(?:合[在到成为]?一[起条个块]|合并|[是算]同?一[个条回](?:问题|事))")
+
+
+def one_fault(said: Said, waiting: Waiting) -> tuple[Reading, ...]:
+    """这是一个问题，合在一起: the findings on the card, all at one branch, become one."""
+    first, *others = cards = waiting.readings
+    alike = all(
+        one.intent is Intent.ADD_FINDING and one.slots.get("branch") == first.slots.get("branch")
+        for one in cards
+    )
+    if not others or not alike or waiting.question or not _AS_ONE.search(said.words) or said.asks:
+        return ()
+    slots = {name: value for one in reversed(cards) for name, value in one.slots.items()}
+    return (Reading(first.intent, {**slots, "text": "，".join(one.slots.get("text", "") for one in cards)}),)
 
 
 _ONE_MORE_FAULT = phrase(

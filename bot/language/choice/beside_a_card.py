@@ -6,14 +6,16 @@ from dataclasses import dataclass, replace
 from bot.domain.people import Branch
 from bot.language.cards.and_more import before_a_yes
 from bot.language.cards.answering import meant, together, with_the_rest
-from bot.language.cards.by_place import with_one_changed
+from bot.language.cards.by_place import with_one_changed, without_one
 from bot.language.cards.card_changes import as_weighed, complete, with_changes
 from bot.language.cards.card_matters import (
     as_signed_in,
     changes_it,
     each_fault,
     excused,
+    one_fault,
     one_more_fault,
+    only_these,
     still_wanted,
 )
 from bot.language.cards.choosing import chosen, offered, wanted
@@ -40,6 +42,8 @@ from bot.language.slots.telling import asks_for_notice, with_notice
 from bot.language.slots.whose_leave import is_himself
 from bot.language.text.normalise import clean
 
+_WHAT_STAYS = (still_wanted, only_these, one_fault, each_fault, one_more_fault, without_one)
+"""Each gives the card as it then stands, or nothing where the words are not of its kind."""
 _A_NUMBER = phrase(f"第?{NUMBER}。?")
 _ON_LEAVE = phrase(f"{NAME}(?:[、和跟]?{NAME})*都?请假了?[， ]?(?:都?{away.REASON}了?)?。?")
 
@@ -100,7 +104,7 @@ class Settling:
             return Settled(Settles.AMEND, waiting.readings)
         if signed_in := as_signed_in(whole, waiting):
             return complete(Settles.ANSWER, signed_in, whole.branch)
-        kept = still_wanted(whole, waiting) or each_fault(whole, waiting) or one_more_fault(whole, waiting)
+        kept = next(filter(None, (rule(whole, waiting) for rule in _WHAT_STAYS)), ())
         kept = kept or with_one_changed(whole.words, self.marked, waiting)
         if kept:
             return complete(Settles.AMEND, kept, whole.branch)

@@ -28,6 +28,8 @@ def what_it_is(text: str, said: Said, whole: Said, alone: Understanding, waiting
     """`whole` is `said` in its mood; `alone` what it would be if nothing waited."""
     if is_another_meeting(said, alone, waiting) or _is_another_fault(said, alone, waiting):
         return Settles.NEW
+    if _is_to_be_put_off(alone, waiting):
+        return Settles.NEW
     if "branch" in wanted(waiting.question) and (_ONLY_BRANCHES.fullmatch(said.text) or by_number(said)[1:]):
         return Settles.ANSWER
     if _is_turned_down(whole, waiting):
@@ -143,6 +145,12 @@ def _is_another_fault(said: Said, alone: Understanding, waiting: Waiting) -> boo
     text, branch = new.slots.get("text", ""), new.slots.get("branch")
     known = any(one.slots.get("branch") in (None, branch) or one.slots.get("text") == text for one in shown)
     return bool(branch) and len(text) >= MANY_WORDS and not known and not _PUTS_RIGHT.search(said.words)
+
+
+def _is_to_be_put_off(alone: Understanding, waiting: Waiting) -> bool:
+    """3号给他放到1月8号: a later term is never the number of another problem to be closed."""
+    closes = waiting.readings[0].intent is Intent.VERIFY_ITEM
+    return closes and any(one.intent is Intent.EXTEND_ITEM and "until" in one.slots for one in alone.readings)
 
 
 _SETS_IT = phrase(f"[定开搞办学就吧改放排好行议]|上课|{EVENT}|{TIME}|{PART}|[室厅楼]|可以|合适")

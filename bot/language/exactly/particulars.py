@@ -67,6 +67,8 @@ def of_a_notice(said: Said, notice: Reading) -> Reading:
     urged = [one.name for clause in _URGES_SOMEBODY.findall(said.text) for one in said.part(clause).known()]
     if urged and slots.get("names"):  # 李婧补了，郑一帆你催下
         slots["names"] = urged if set(urged).isdisjoint(slots["names"]) else slots["names"]
+    if slots.get("what") in ("event", "check_in") and (missed := _IS_WAITED_FOR.fullmatch(said.text)):
+        slots |= {"what": "check_in", "names": [one.name for one in said.part(missed[1]).known()] or None}
     if said.speaker.roles and _THEIR_SECRETARIES.search(said.words):
         slots["names"] = None  # not the speaker's own
     if NOT_LOGGED.search(said.words):
@@ -81,6 +83,10 @@ def of_a_notice(said: Said, notice: Reading) -> Reading:
 
 
 _URGES_SOMEBODY = phrase("(?<![^，。； ])(?![^，。； ]*[不别][用要]?催)[^，。； ]*催[^，。； ]*")
+_IS_WAITED_FOR = phrase(
+    f"({NAME})(?:同志)?(?:怎么|咋|好像)?还?没(?:来|到|签到?)[呢啊]?[，。 ][^，。]{{0,4}}催[^，。]{{0,5}}。?"
+)
+"""刘洋还没来，催他一下"""
 _THEIR_SECRETARIES = phrase("[没未][^，。]*的(?:支部)?的?书记|他们的?书记")
 _WITHIN = phrase(f"({PERIOD})(?:之|以)?内")
 _BY_THEN = phrase(

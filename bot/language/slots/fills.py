@@ -63,7 +63,7 @@ def _by_clause(fill_one: Fill, *marks: str) -> Fill:
     return lambda said: [one for part in each_clause(said, *marks) for one in fill_one(part)]
 
 
-_STUDIED_THERE = phrase("主要是?学习[^，。 ]{2}")
+_STUDIED_THERE = phrase("主要是?学习[^，。 ]{2}|[，。 ]学习(?:党章|党规|条例|《|.{0,12}精神)")
 
 
 def _each_meeting(said: Said) -> list[Said]:
