@@ -105,7 +105,8 @@ def _(_reason: why.NoLeaveWaits) -> str:
 
 @sentence.register
 def _(reason: why.NotFound) -> str:
-    return f"没有找到{reason.what}。请说明是哪项活动、哪一天，例如“11月20日周五学习”。"
+    which = "哪个支部" if reason.what.endswith("支部") else "哪项活动、哪一天，例如“11月20日周五学习”"
+    return f"没有找到{reason.what}。请说明是{which}。"
 
 
 @sentence.register

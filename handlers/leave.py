@@ -45,6 +45,9 @@ def _days(message: Message, work: Work) -> list[date]:
 @routes.on(Intent.LEAVE, title="请假", examples=("明天的学习我请个假，要开庭",), knows=_days)
 def ask_for_leave(message: Message, work: Work) -> Reply | Proposal:
     wanted = _leave(message)
+    if wanted.end < wanted.start:
+        first, last = wording.day(wanted.start), wording.day(wanted.end)
+        return Reply(f"没有登记：从{first}到{last}，起止对不上。请把起止日期重说一遍，如“下周一到周三请假”。")
     if not message.confirmed and (longer := _overlapped(message, work, wanted)) is not None:
         message = replace(message, slots={**message.slots, REPLACES: longer.id})
     before = _replaced(message, work)

@@ -15,7 +15,7 @@ from bot.domain.case import Action, Case, Instruction, take
 from bot.domain.people import Office, Person, Role, Roster
 from bot.domain.permissions import OVERSEEING
 from bot.domain.rectification import SEVERITY_NAMES, Item
-from bot.domain.refusal import NotAllowed
+from bot.domain.refusal import NotAllowed, NotFound
 from bot.store.work import Work
 
 LOOKS_EVERYWHERE = OVERSEEING | {Role.INSPECTOR}
@@ -42,9 +42,12 @@ def of_branch(work: Work, by: Person, branch: str) -> list[Case]:
 
     Raises:
         NotAllowed: it is another branch than the reader's, and he has no role in the organ.
+        NotFound: there is no such branch.
     """
     if branch != by.branch and not by.roles & LOOKS_EVERYWHERE:
         raise NotAllowed("该支部党员、检查员或机关党委")
+    if work.people.roster().branch(branch) is None:
+        raise NotFound(branch)
     return work.cases.of_branch(branch)
 
 

@@ -12,7 +12,7 @@ from bot.chat import Address, Attachment
 from bot.domain.case import Case, Stage
 from bot.domain.people import Office, Person, Role, Roster
 from bot.domain.rectification import Item, Severity
-from bot.domain.refusal import NotAllowed
+from bot.domain.refusal import NotAllowed, NotFound
 from bot.domain.refused_work import NoSuchItem, ReasonMissing, WrongStage
 from bot.ground.almanac import load_calendar
 from bot.standards import shipped_standard
@@ -145,3 +145,8 @@ def test_evidence_sent_before_it_is_handed_in_belongs_to_it(desk: Desk) -> None:
 
     (piece,) = desk.store.read_now(lambda work: work.evidence.of_item(case.item.id))
     assert piece.name == "讲稿.jpg"
+
+
+def test_a_branch_that_does_not_exist_is_not_found(desk: Desk) -> None:
+    with pytest.raises(NotFound):
+        desk.store.read_now(lambda work: problems.of_branch(work, INSPECTOR, "十一支部"))

@@ -64,7 +64,7 @@ def test_what_is_left_for_later_is_not_decided(left: str) -> None:
 @pytest.mark.parametrize(
     "words",
     [
-        "都批了，高翔的先放着",
+        "都批了，高翔除外",
         "1到3号都验收通过，2号先不动",
         "下周一到周五请假，周三照常",
         "2号申请延期一周，李娜还没弄完",
@@ -98,3 +98,7 @@ def test_what_is_given_up_made_up_or_another_s_is_no_deed(words: str) -> None:
 )
 def test_the_same_words_in_a_real_report_take_nothing_away(words: str, intent: Intent) -> None:
     assert [one for one, _ in deeds(words)] == [intent]
+
+
+def test_what_is_put_off_is_an_exception_to_all() -> None:
+    assert read("都批了，高翔的先放着").stands == "都批了，高翔除外"

@@ -307,7 +307,7 @@ def _of_points(said: Said, asked: Reading) -> Reading:
     """上周还是99.8: since when."""
     if asked.slots.get("detail") != "change" or "indicator" in asked.slots:
         return asked
-    return reading(asked.intent, **asked.slots, what="score_change", **since(said))
+    return reading(asked.intent, **{**asked.slots, "what": "score_change", **since(said)})
 
 
 def _of_a_correction(said: Said, told: Reading) -> Reading:

@@ -334,12 +334,15 @@ _STUDIED_THEN = phrase(f"({DAY})自?学了{DAY}")
 
 _A_PAUSE = phrase("[，。；！？… \n](?=.)")
 IN_ONE_BREATH = 14
+_A_STORY_BETWEEN = phrase(f"{DAY}.{{3,}}{EVENT}|{EVENT}.{{2,}}{DAY}")
+"""昨晚值班到两点党课签到: dictated without a pause."""
 
 
 def _names_each_once(said: Said) -> bool:
     """In one short clause there is nothing else that a day or a name could be of."""
     kinds = [kind_of(mark) for mark in ANY_MARK.findall(said.text)]
-    return len(said.text) <= IN_ONE_BREATH and len(set(kinds)) == len(kinds) and not said.has(_A_PAUSE)
+    is_short = len(said.text) <= IN_ONE_BREATH and not said.has(_A_PAUSE)
+    return is_short and len(set(kinds)) == len(kinds) and not said.has(_A_STORY_BETWEEN)
 
 
 def fillings(said: Said, intent: Intent) -> Iterator[list[Reading]]:
