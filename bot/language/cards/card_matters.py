@@ -41,7 +41,9 @@ def still_wanted(said: Said, waiting: Waiting) -> tuple[Reading, ...]:
     return tuple(one for one in waiting.readings if one.slots.get("event") in kept)
 
 
-_THESE_ALONE = phrase(f"(?:只|光|就)要?(?:催|提醒|通知|发给?)(?:一?下)?((?:{NAME}[、和跟]?)+)")
+_THESE_ALONE = phrase(
+    f"([不别莫][要用能是]?)?(?:只|光|就)要?(?:催|提醒|通知|发给?)(?:一?下)?((?:{NAME}[、和跟]?)+)"
+)
 
 
 def only_these(said: Said, waiting: Waiting) -> tuple[Reading, ...]:
@@ -49,7 +51,9 @@ def only_these(said: Said, waiting: Waiting) -> tuple[Reading, ...]:
     (card, *others), found = waiting.readings, _THESE_ALONE.search(said.text)
     if found is None or others or card.intent is not Intent.NOTIFY or not card.slots.get("names"):
         return ()
-    names = [one.name for one in said.part(found[1]).known()]
+    if found[1]:
+        return (card,)  # 不要只催刘洋: him, and the others too
+    names = [one.name for one in said.part(found[2]).known()]
     return (Reading(card.intent, {**card.slots, "names": names}),) if names else ()
 
 
@@ -105,7 +109,9 @@ def each_fault(said: Said, waiting: Waiting) -> tuple[Reading, ...]:
     return tuple(Reading(card.intent, {**card.slots, "text": one}) for one in faults) if faults[1:] else ()
 
 
-_AS_ONE = phrase("(?<![不别])(?:合[在到成为]?一[起条个块]|合并|[是算]同?一[个条回](?:问题|事))")
+_AS_ONE = phrase(
+    "(?<![不别莫没])(?<![不别][要用能必该是])(?:合[在到成为]?一[起条个块]|合并|[是算]同?一[个条回](?:问题|事))"
+)
 
 
 def one_fault(said: Said, waiting: Waiting) -> tuple[Reading, ...]:
