@@ -8,6 +8,7 @@ from bot import wording
 from bot.affairs import meetings
 from bot.chat import Reply
 from bot.conversation import whom
+from bot.conversation.completing import LATELY
 from bot.conversation.just_said import JUST
 from bot.conversation.known_leave import with_known_leave
 from bot.conversation.own_record import last_meeting, last_own
@@ -36,6 +37,10 @@ def amend(message: Message, work: Work) -> Reply | Proposal:
         and not {"event", "record", "topic"} & set(message.slots)
     ):
         return Reply(f"早先登记的志愿服务不能在这里改，什么也没有改动。请找{whom.office(message)}更正。")
+    if message.says(Cue.STUDIED_ALONE) and not {"event", "record"} & set(message.slots) and not other:
+        return Reply(
+            f"什么也没有改。自学登记后{LATELY.days}天内可以更正，如“7号的自学改成6号”“那条自学是两小时”。自学不计分，更早的不改也没有影响。"
+        )
     if other:
         return Reply(_say_it_anew(other))
     record = _meant(message, work)

@@ -55,6 +55,25 @@ def leave_on_paper(message: Message, work: Work) -> Reply:
     return _with_the_units_rule(message, work, sentence, "假条")
 
 
+@routes.on(Intent.QUERY_RULE, title="怎么签到", reads=True, about="signing_in")
+def signing_in(message: Message, work: Work) -> Reply:
+    del work
+    if not message.sender.offices_on(message.today):
+        return Reply("到了会场，跟我说一声“签到”就行。忘了的事后也能说，如“上周五的学习我参加了”。")
+    return Reply(
+        "不用发起。到了的同志各自跟我说“签到”；没带手机的您代签，如“李娜到了，给她签上”。\n"
+        "也可以不签，散会后您说一句，如“今天学习李娜请假，其他都到了”。想让大家扫码，请说“签到码”。"
+    )
+
+
+@routes.on(Intent.QUERY_RULE, title="谈心谈话谁来谈", reads=True, about="who_may_talk")
+def who_may_talk(message: Message, work: Work) -> Reply:
+    del message, work
+    return Reply(
+        "不必是书记。委员、组长找党员谈，党员之间互相谈，都算，谈的两位各记一次。谈完说一声“我和张明谈了话”就行。"
+    )
+
+
 @routes.on(Intent.QUERY_RULE, title="三会一课是什么", reads=True, about="three_meetings")
 def three_meetings(message: Message, work: Work) -> Reply:
     del work

@@ -1,16 +1,16 @@
 """我们组都有谁, 组织委员是哪位, 怎么应到是17: what the roster knows, for those who may [privacy 1]."""
 
 from collections.abc import Sequence
-from datetime import date
 
 from bot import wording
 from bot.chat import Reply
 from bot.conversation import waiting, whom
+from bot.conversation.on_the_card import who_is_on_it
 from bot.conversation.router import Message, Router
 from bot.conversation.slots import branch_of
 from bot.domain import permissions
-from bot.domain.activity import Event, due_people
 from bot.domain.people import OFFICE_NAMES, Office, Person, Status
+from bot.language.exactly.no_such_branch import NO_SUCH_BRANCH
 from bot.language.intents import Intent
 from bot.language.marking.branches import ALL
 from bot.store.work import Work
@@ -32,6 +32,14 @@ def members(message: Message, work: Work) -> Reply:
     known = [one for one in _known(message, people) if message.sender.offices or message.sender.roles]
     rest = [f"完整的名单可以问{whom.to_ask(message)}。"] if len(known) < len(people) else []
     return Reply("\n".join([f"{whose}{_counted(people)}。", *_by_group(known), *rest]))
+
+
+@routes.on(Intent.WHOAMI, title="没有这个支部", reads=True, about=NO_SUCH_BRANCH)
+def no_such_branch(message: Message, work: Work) -> Reply:
+    del work
+    return Reply(
+        f"名册里的{len(message.roster.branches)}个支部中没有“{message.slots['called']}”，请核对后再说一遍。"
+    )
 
 
 @routes.on(Intent.WHOAMI, title="预备党员有谁", reads=True, about="probationary", in_group=IN_PRIVATE)
@@ -67,8 +75,9 @@ def officers(message: Message, work: Work) -> Reply:
 @routes.on(Intent.WHOAMI, title="应到人数怎么来的", reads=True, about="expected", in_group=IN_PRIVATE)
 def expected(message: Message, work: Work) -> Reply:
     people, branch, today = _members(message), branch_of(message).name, message.today
-    if on_the_card := _due_on_the_card(message, work):
-        return Reply(on_the_card)
+    card = waiting.current(message, work)
+    if card is not None and card.shown and (told := who_is_on_it(message, waiting.waits(card).readings[0])):
+        return Reply(told)
     due = message.roster.due(branch, today)
     left_out = [
         f"{one.name}（{'流动在外' if one.is_mobile(today) else '经批准免于参加'}）"
@@ -80,19 +89,6 @@ def expected(message: Message, work: Work) -> Reply:
         f"{branch}有党员{len(people)}人，应到{len(due)}人。流动在外和经批准免于参加的不算应到{who}。\n"
         f"请假的仍算应到；支委会只算支委，小组会只算本组。名册有误请找{whom.office(message)}。"
     )
-
-
-def _due_on_the_card(message: Message, work: Work) -> str:
-    """应到9人是哪9个, of the committee's or a group's meeting that waits for his yes."""
-    card = waiting.current(message, work)
-    shown = waiting.waits(card).readings[0] if card is not None and card.shown else None
-    event = shown.slots.get("event") if shown is not None and shown.intent is Intent.LOG_MEETING else None
-    if shown is None or event not in (Event.COMMITTEE_MEETING, Event.GROUP_MEETING):
-        return ""
-    on, group = date.fromisoformat(shown.slots["date"]), shown.slots.get("group") or message.sender.group
-    group = group if event == Event.GROUP_MEETING else None
-    due = due_people(message.roster, Event(event), message.sender.branch, on, group)
-    return f"{wording.event_name(Event(event), group)}应到{len(due)}人：{wording.listed(one.name for one in due)}。"
 
 
 def _officers_of_each(message: Message) -> Reply:

@@ -57,6 +57,8 @@ def of_the_last_deed(
     if said.says(Cue.WHAT_HE_ASKED) or reading.intent in OF_ITEMS or _is_of_other_books(said):
         return None
     own = work.own.last(message.sender.account, message.at - _how_long(said))
+    if own is not None and own.study is None and own.leave is None and said.says(Cue.STUDIED_ALONE):
+        return None  # it is not of what he has recorded since
     if own is not None and own.talk is not None:
         return _talked_on(work.studies.told_with(own.talk), said)
     before = as_said(own, message) if own is not None else None
@@ -101,7 +103,8 @@ def _is_of_other_books(said: Said) -> bool:
 def _talked_on(talks: Sequence[Talk], said: Said) -> Understanding | None:
     """记错了，是今天谈的，不是昨天: the same talks on another day."""
     day = said.part(without_old_values(said.text)).glance(Tense.PAST)
-    if not said.says(Cue.PUTS_RIGHT) or said.event() or said.first(NAME) or day in (None, talks[0].on):
+    of_another = said.event() or said.first(NAME) or said.says(Cue.NOT_OF_A_TALK)
+    if not said.says(Cue.PUTS_RIGHT) or of_another or day in (None, talks[0].on):
         return None
     if len(said.words) > ONLY_A_DAY and not said.says(Cue.OF_A_TALK):
         return None

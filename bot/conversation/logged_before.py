@@ -65,7 +65,12 @@ def corrected(
     speaks_for_it = on_record.weight(on_record.of_the_message(said)) if is_weighed(said) else -inf
     if not surely and speaks_for_it < (AT_A_LOSS if _leads_nowhere(read, said) else CLEARLY):
         return None
-    if said.event() is None and (said.says(Cue.TALK) or said.says(Cue.RECTIFYING) or _hands_in(read, said)):
+    if said.event() is None and (
+        said.says(Cue.TALK)
+        or said.says(Cue.RECTIFYING)
+        or _hands_in(read, said)
+        or "moves" in read.readings[0].slots
+    ):
         return None
     own = work.own.last(message.sender.account, message.at - JUST)
     if own is not None and own.kind != "activity" and said.event() is None and said.first(NAME) is None:

@@ -34,14 +34,16 @@ def of_one_of_several(message: Message, alone: Understanding, said: Said, work: 
     if (is_sure and not intents <= _TAKEN_FOR | _IF_IT_CHANGES) or message.particulars.is_of_a_problem:
         return None
     row = records.of_his_own(work, message.sender, message.at, LATELY)
-    found = pointed_at(said, [_known(one, message, work) for one in row]) if len(row) > 1 else None
-    if found is None:
+    found = pointed_at(said, [_known(one, message, work) for one in row]) if row else None
+    if found is None or (len(row) == 1 and not (found.change and found.only_by_kind)):
         return None
     meant = [row[at] for at in found.meant]
     is_fresh = found.only_by_kind and message.at - row[-1].recorded_at <= JUST
     is_the_newest = meant == row[-1:] or (found.is_open and is_fresh and row[-1] in meant)
     if found.change:
-        return _changed(message, said, found, meant, work) if found.spares or not is_the_newest else None
+        is_just = message.at - row[-1].recorded_at <= JUST and not (is_sure and Intent.LEAVE in intents)
+        has_its_way = is_the_newest and not found.spares and (is_just or not found.only_by_kind)
+        return None if has_its_way else _changed(message, said, found, meant, work)
     is_plain = is_sure and intents == {Intent.REVOKE} and not found.spares
     is_the_leave = message.particulars.is_of_leave and meant == [one for one in row if one.leave is not None]
     if (

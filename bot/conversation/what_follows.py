@@ -8,6 +8,7 @@ from bot.affairs.notices import opening
 from bot.chat import Reply
 from bot.conversation import waiting
 from bot.conversation.last_exchange import FRESH
+from bot.conversation.on_the_card import who_is_on_it
 from bot.conversation.router import Message
 from bot.domain.activity import State
 from bot.domain.rectification import SEVERITY_NAMES
@@ -27,12 +28,24 @@ def answered(message: Message, alone: Understanding, card: Pending | None, work:
     if card is not None and card.shown and message.at - card.asked_at <= FRESH:
         first = waiting.waits(card).readings[0]
         told = _told(message, first.intent, asked) if first.intent is not Intent.LEAVE else ""
+        if asked is Follows.WHO_IS_ON_IT and not _is_of_something_else(alone, first):
+            told = who_is_on_it(message, first)
         if first.intent is Intent.NOTIFY:
             told = "" if first.slots.get("what") == "remind_me" else told or _signed(first, asked)
         return Reply(f"{told}\n{waiting.keeps_waiting(card)}") if told else None
     done = _just_done(message, work) if card is None and not _is_of_something_named(alone) else None
     told = _told(message, done, asked) if done is not None else ""
     return Reply(told) if told else None
+
+
+def _is_of_something_else(alone: Understanding, card: Reading) -> bool:
+    """上周的学习实到的是谁"""
+    its_own = {**card.slots, "period": {"from": card.slots.get("date"), "to": card.slots.get("date")}}
+    return any(
+        slot in one.slots and one.slots[slot] != its_own.get(slot)
+        for one in alone.readings
+        for slot in ("event", "period")
+    )
 
 
 def _is_of_something_named(alone: Understanding) -> bool:

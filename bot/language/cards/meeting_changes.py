@@ -295,10 +295,17 @@ _ALONE = phrase(
 )
 
 
+_OF_THOSE_AWAY = phrase(
+    f"(?<={NAME})(?:[他她]们|这|等)*{NUMBER}(?=[个位人名]|都)|{NUMBER}(?=[个位人名]+(?:同志)?都?(?:请了?[病事公]?假|没[来到]|缺席))"
+)
+"""张华、孙涛、李婧三个请假"""
+
+
 def _number_alone(said: Said, wanted: Sequence[str], told: Values) -> Values:
     """4个人: what was asked for, else how many came. 再加一句 counts nobody."""
     said = said.part(re.sub(f"([改查看数对]){NUMBER}\\1", r"\1", said.text))  # 把人数改一改
     said = said if "group" in wanted[:1] else said.part(re.sub(f"{NUMBER}党?小?组", "", said.text))
+    said = said.part(_OF_THOSE_AWAY.sub("", said.text))
     asked = not {"due", "present", "group", "observers"}.isdisjoint(wanted)
     numbers = [int(number) for number in said.values(NUMBER)] if asked or said.has(_ALONE) else []
     numbers = [number for number in numbers if number not in told.values()]

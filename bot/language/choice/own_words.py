@@ -99,7 +99,10 @@ OWN_WORDS: Mapping[str, OwnWords] = {
     "remind_me": OwnWords(
         unless_clear=phrase("(?:提醒|提示|[叫喊催]|通知|告诉).{0,2}[我俺]|[定设].{0,12}(?:提醒|闹钟)")
     ),
-    "forget_reminder": OwnWords(unless_clear=phrase("提醒|闹钟|[叫喊]我")),
+    "forget_reminder": OwnWords(
+        phrase("^(?!.*(?<![不别没])(?:要的|还要|留着|照旧)[。！啊哈]*$)"),
+        unless_clear=phrase("提醒|闹钟|[叫喊]我"),
+    ),
     "paid": OwnWords(unless_clear=phrase("费|废|钱|[块元]")),
     "own_pledge": OwnWords(
         phrase("^(?!.*(?:大家|汇总|帮我[想写]|点评|(?:完成|交)了。?$|哪个来评|谁来评)).*(?:诺|创绩|先锋)")
@@ -140,7 +143,7 @@ OWN_WORDS: Mapping[str, OwnWords] = {
     "all_calendars": OwnWords(unless_clear=phrase("安排|计划|活动|[开有]会|定在|哪天|几点|时候")),
     "wrong_record": OwnWords(unless_clear=phrase("[错漏改]|更正|申诉|缺|请假|没有?[我记登]|明明|不对")),
     "wrong_points": OwnWords(phrase("分|扣|评")),
-    "who_logs_a_talk": OwnWords(phrase("[谈聊唠谝]|龙门阵|交[心流]")),
+    "who_logs_a_talk": OwnWords(phrase("^(?!.*我是?要登记[^吗么不？]*$).*(?:[谈聊唠谝]|龙门阵|交[心流])")),
     "talked": OwnWords(phrase("[谈聊唠谝]|龙门阵|交[心流]|倾偈|摆过")),
     "served": OwnWords(phrase("志愿|义工|共建|服务|普法|公益|雷锋")),
     "frequency": OwnWords(phrase("[几多每隔]|一[年月季次回]|截止|期限|之?前|什么时候|啥时|频|必须|好久")),

@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from datetime import timedelta
 
 from bot.domain.people import Person, Status
+from bot.domain.permissions import may_rank
 from bot.language.exactly.gists import GIST
 from bot.language.intents import WRITES, Intent, Reading, Understanding
 from bot.language.marking.branches import ALL
@@ -51,6 +52,36 @@ _STARS = {"三": 3, "四": 4, "五": 5}
 _AS_READ = WRITES | {Intent.REFUSE_SECRET}
 _OF_A_KIND = "党员大会|支委会|党?小组会|党课|主题党日|周五学习日?|组织生活会|民主评议(?:党员)?"
 _POINTS = (
+    ItsPoint(
+        phrase(
+            "(?:副书记|支委|委员|组长|党员之间)[^，。]{0,5}谈[的了心话]*[^，。]{0,2}算(?:不算|数|谈心|吗)"
+            "|谈[心话][^，。]{0,2}(?:必须|一定要?|非得|只能)[是由]?书记|谈[心话][^，。]{0,2}(?:谁|哪些人)[都来去]?(?:能|可以)谈"
+        ),
+        _anybody,
+        _gist(Intent.QUERY_RULE, "who_may_talk"),
+    ),
+    ItsPoint(
+        phrase(
+            "^(?!.*(?:码|[别他她]人?|[帮替]))(?:.*签到是?(?:咋|怎么|如何)个?(?:[签弄搞]法?|操作)|.*(?:[用要]不[用要]|需不需要)我?先?发起)"
+        ),
+        _anybody,
+        _gist(Intent.QUERY_RULE, "signing_in"),
+    ),
+    ItsPoint(
+        phrase("(?:较重|严重|一般)的?(?:问题)?(?:一[条个项])?[要会得能是]?扣(?:他们)?(?:几|多少)分"),
+        _anybody,
+        _gist(Intent.QUERY_RULE, "cost_of_problem"),
+    ),
+    ItsPoint(
+        phrase("谁还?没有?补(?![登记录签交])[^。]*(?:最[晚迟]|哪天|几号|[啥么]时候)"),
+        lambda speaker: speaker.offices and not speaker.roles,
+        lambda said: reading(Intent.QUERY_MISSING, duty="make_up", branch=said.speaker.branch),
+    ),
+    ItsPoint(
+        phrase("哪[几些]?[个家]?支部[^，。]{0,3}(?:落后|拖后腿|跟不上|进度慢)"),
+        lambda speaker: speaker.roles and not may_rank(speaker),
+        lambda _said: reading(Intent.QUERY_MISSING, branch=ALL, what="behind", **{GIST: "behind"}),
+    ),
     ItsPoint(
         phrase("五星级?(?:支部)?(?:最多)?(?:能|可以)评(?:几|多少)个"),
         lambda speaker: speaker.roles,

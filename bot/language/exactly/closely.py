@@ -14,6 +14,8 @@ from bot.language.exactly.gists import WHO_LOGS, has_gist, may_have_one, refined
 from bot.language.exactly.kernel import by_its_kernel
 from bot.language.exactly.named_at_all import names_its_subject
 from bot.language.exactly.narrowing import may_be_narrowed, narrowed
+from bot.language.exactly.no_such_branch import of_no_such_branch
+from bot.language.exactly.our_words import what_a_word_means
 from bot.language.exactly.points_given import MAY_GIVE_POINTS, points_given
 from bot.language.exactly.relaying import passed_on
 from bot.language.exactly.sureness import with_sureness
@@ -48,7 +50,7 @@ class Closely:
     def read(self, text: str) -> Understanding:
         """Of the words that stand; but a word for somebody goes out as it was said."""
         plainly = self.plainly(text)
-        found = self._of_all(text, plainly)
+        found = of_no_such_branch(text, self._of_all(text, plainly), self.marked)
         if any(WORDS in one.slots for one in found.readings):
             return replace(found, stands="", turned=False)
         if not plainly.stands:
@@ -59,7 +61,7 @@ class Closely:
 
     def _of_all(self, text: str, plainly: Understanding) -> Understanding:
         point = by_its_point(text, plainly, self.whole) or those_who(text, plainly, self.whole)
-        point = point or whether_it_arrived(text, self.whole)
+        point = point or whether_it_arrived(text, self.whole) or what_a_word_means(text, plainly)
         if point is not None:
             return point
         if plainly.readings[0].intent not in _AS_READ and (points := self._points(text)) is not None:

@@ -90,7 +90,10 @@ def _to_be_reminded(said: Said, understanding: Understanding) -> Understanding |
 
 def _reminder_moved(said: Said, understanding: Understanding) -> Understanding | None:
     of_his_own = understanding.readings[0].slots.get(GIST) in ("remind_me", "forget_reminder")
-    unclear = understanding.asked is not None or understanding.readings[0].intent is Intent.OTHER
+    unclear = understanding.asked is not None or understanding.readings[0].intent in (
+        Intent.OTHER,
+        Intent.AMEND,
+    )
     when = moved_reminder(said) if of_his_own or unclear else {}
     return _only(Intent.NOTIFY, what="remind_me", moves=True, **when, **{GIST: "remind_me"}) if when else None
 

@@ -226,6 +226,8 @@ def _says_no_more(words: Said, whom: Addressed, read: Understanding) -> bool:
     if what in _OWED and "names" in first.slots and _BEGINS_WITH_A_NAME.match(words.text):
         return True  # 给孙涛 高翔 张明发个提醒: the row was cut in two
     owed = _OWED.values() if what == "event" and to == PASSED_ON else [_OWED[what]] if what in _OWED else []
+    if owed and words.words.endswith("的话"):
+        return True  # 还没签收的话，催一下刘伟: that is when to remind, and nothing to be told
     if read.asked is None and len(words.text) <= A_REMINDER and any(one.search(words.words) for one in owed):
         return what != "event" or _URGES.search(words.source) is not None
     of_all = to in (ALL, "group")

@@ -73,7 +73,9 @@ def _hour(said: Said) -> str | None:
     return time.at if time else next((at for part, at in _HOURS.items() if re.search(part, said.words)), None)
 
 
-_MOVED = phrase(f"(?:改[到成在为]?|提醒不要了[，。 ]*)((?:{DAY}|{PART}|{TIME})+)")
+_MOVED = phrase(
+    f"(?:改[到成在为]?|提醒不要了[，。 ]*|提醒的?(?:时间|日期|日子)?(?:不对|[定设说写弄]?错了)[，。 ]*(?:应该)?是)((?:{DAY}|{PART}|{TIME})+)"
+)
 
 
 def moved_reminder(said: Said) -> Slots:

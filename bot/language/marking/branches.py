@@ -40,6 +40,8 @@ _IN_A_DATE = phrase(r"(?<=\d[./月])\d\d")
 _LONGEST = 12
 _NOT_BEFORE_ORDINAL = phrase("(?:[哪每这那另某](?=一)|[第十]|(?:周|星期|礼拜)(?=[一二三四五六])).$")
 """With its first character: 那一支部, 周四支部大会."""
+_WITHIN_A_NUMBER = phrase(r"(?<=[二三四五六七八九])(?<![周期拜].)十|(?<=[1-9])(?<![\d.:/月-].)\d")
+"""二十八支部 is not the eighteenth, where there is no twenty-eighth."""
 _CONCERNS = (
     "的?(?:现在|目前|今年|去年|这个?季度|上?季度)?(?:[几多]少?分|得|扣|换届|哪天|离|申报|能|报|的?整改|问题|[A-E]0"
     "|C0)"
@@ -141,9 +143,10 @@ class BranchNames:
         suffix = "联合" if joint else ""
         for start in range(max(done, end - _LONGEST), end + bool(joint)):
             stem = text[start:end]
-            if (stem + suffix in self._by_stem or stem in self._by_stem) and not (
+            is_a_part = _WITHIN_A_NUMBER.match(text, start) or (
                 stem[:1] in CHINESE and _NOT_BEFORE_ORDINAL.search(text[done : start + 1])
-            ):
+            )
+            if (stem + suffix in self._by_stem or stem in self._by_stem) and not is_a_part:
                 return start
         return None
 

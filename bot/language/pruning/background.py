@@ -3,11 +3,11 @@
 import re
 
 from bot.language.marking.days import Tense
-from bot.language.marking.marks import ANY_MARK, BRANCH, DAY, EVENT, ITEM, PART, PERIOD
+from bot.language.marking.marks import ANY_MARK, BRANCH, DAY, EVENT, ITEM, NAME, PART, PERIOD
 from bot.language.marking.mood import asks
 from bot.language.marking.said import Said
+from bot.language.marking.turns import CLAUSE, PAUSE
 from bot.language.phrase import phrase
-from bot.language.pruning.turns import CLAUSE, PAUSE
 
 _EARLIER = f"早就?|[之此先]前|前面|前[两几]天|上[回次]|月初|节前|当天|当时|一早|(?:{DAY}|{PERIOD})(?!{PART}?[那这的]|{PART}?{EVENT})|{PART}.{{0,2}}就"
 _ENTERED = "(?<![记笔])录(?![像音])|登记?|(?<![书笔忘日])记(?![录得错忘])|(?<![汇申通日])报(?![告名到])|填|排|打(?=[完过])|操作"
@@ -55,6 +55,31 @@ def without_what_is_recalled(said: Said, *, is_no_deed: bool) -> tuple[str, bool
     lent = "" if re.search(BRANCH, asked) else "".join(re.findall(BRANCH, told)[:1])
     lent += "" if alone else "".join(re.findall(f"{EVENT}|{ITEM}|{_ITS_DUTY.pattern}", told)[:1])
     return said.marks.plain(f"{''.join(clauses[:first])}{lent}{asked.removeprefix('他们')}"), alone
+
+
+_IS_AWAY = phrase(
+    f"{NAME}(?:同志)?(?:{DAY}|{PERIOD}|这[两几]天|最近|现在)?(?:不在家?|出差了?|去?[培外][训出]了?|休假了?|住院了?)[{PAUSE}]+"
+)
+_OF_OTHERS = phrase("谁|哪些|有没有|还有[啥什几]")
+_OF_HIM = phrase("[他她](?![批管办们])|[替代顶]|谁来?(?:批|主持|管|负责)|找谁|请假了?[没吗]")
+
+
+def without_who_is_away(said: Said) -> str | None:
+    """书记不在家，有没有还没批的假: that is why he asks, and not of whom."""
+    found = _IS_AWAY.match(said.text)
+    rest = said.marks.plain(said.text[found.end() :]) if found else ""
+    return rest if _OF_OTHERS.search(rest) and not _OF_HIM.search(rest) else None
+
+
+_NOT_YET = phrase(
+    f"^[^{PAUSE}]*{EVENT}[^{PAUSE}]*没有?(?:[开搞上办]|安排|定)[呢哩过]?[{PAUSE}]+(?=.*(?:先|就|把)[^{PAUSE}]{{0,3}}{EVENT})"
+)
+
+
+def without_what_is_lacking(said: Said) -> Said:
+    """党课和主题党日都还没搞，先把主题党日定下来: only the one that is taken up is planned."""
+    found = _NOT_YET.match(said.text)
+    return said.part(said.text[found.end() :]) if found else said
 
 
 def _has_been(said: Said, clause: str) -> bool:

@@ -6,8 +6,8 @@ from bot.language.intents import Intent
 from bot.language.marking.marks import DAY, EVENT, ITEM, NAME, PART
 from bot.language.marking.mood import without_quotes
 from bot.language.marking.said import Said
+from bot.language.marking.turns import OH, PAUSE, TAKES_BACK
 from bot.language.phrase import phrase
-from bot.language.pruning.turns import OH, PAUSE, TAKES_BACK
 from bot.language.weighed.not_done import KIN
 
 _MADE_UP = (

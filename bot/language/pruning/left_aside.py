@@ -7,8 +7,8 @@ from bot.language.intents import Intent
 from bot.language.marking.marks import ANY_MARK, BRANCH, DAY, EVENT, ITEM, NAME, NUMBER, PART, PERIOD
 from bot.language.marking.mood import asks
 from bot.language.marking.said import Said
+from bot.language.marking.turns import CLAUSE, PAUSE
 from bot.language.phrase import phrase
-from bot.language.pruning.turns import CLAUSE, PAUSE
 
 _END = f"[的了呢吧啊哈]*(?=[{PAUSE}]|$)"
 _LATER = (

@@ -7,8 +7,8 @@ from dataclasses import replace
 from bot.language.intents import Intent, Reading, Understanding
 from bot.language.marking.marks import DAY, ITEM, NAME
 from bot.language.marking.said import Said
+from bot.language.marking.turns import PAUSE, TURNS
 from bot.language.phrase import phrase
-from bot.language.pruning.turns import PAUSE, TURNS
 
 _TAKEN_BACK = phrase(
     "[，。…  ]+[哦噢啊呃哎呀]*(?:不对|(?<=[哦噢啊])不|呸|等下|等等|(?:[说打看搞弄]错了?){1,2}|不是\\d{1,3}号)[，。… ]+(?=.{3,40}$)"

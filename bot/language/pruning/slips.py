@@ -25,8 +25,7 @@ from bot.language.marking.marks import (
 )
 from bot.language.marking.numbers import CHINESE, small
 from bot.language.marking.said import Said
-from bot.language.phrase import phrase
-from bot.language.pruning.turns import (
+from bot.language.marking.turns import (
     CLAUSE,
     HESITATES,
     OH,
@@ -37,6 +36,7 @@ from bot.language.pruning.turns import (
     clause_at,
     was_dictated,
 )
+from bot.language.phrase import phrase
 
 _RUNS = tuple(
     phrase(f"{kind}(?:(?>[、和跟与到至~-]|(?<={NAME}|{ITEM})|(?={ITEM})){kind})*")

@@ -9,8 +9,13 @@ from bot.language.intents import WRITES, Asked, Intent, Reading, Understanding
 from bot.language.marking.items import as_items, numbered
 from bot.language.marking.marks import BRANCH
 from bot.language.marking.said import Said
+from bot.language.marking.turns import PAUSE, TAKES_BACK
 from bot.language.phrase import phrase
-from bot.language.pruning.background import without_what_is_recalled
+from bot.language.pruning.background import (
+    without_what_is_lacking,
+    without_what_is_recalled,
+    without_who_is_away,
+)
 from bot.language.pruning.disowned import is_a_colleagues, is_disowned, is_given_up
 from bot.language.pruning.left_aside import (
     A_PERSON,
@@ -21,7 +26,6 @@ from bot.language.pruning.left_aside import (
 )
 from bot.language.pruning.second_thoughts import decided_anew, on_second_thoughts
 from bot.language.pruning.slips import mended, topic_instead
-from bot.language.pruning.turns import PAUSE, TAKES_BACK
 from bot.language.weighed.deeds import DEEDS
 from bot.language.weighed.rivals import all_named, is_in
 
@@ -70,6 +74,7 @@ def what_stands(said: Said, as_said: Understanding, read: Read) -> Understanding
         or decided_anew(said, read)
         or _with_another_topic(said, as_said)
         or _only_asked(said, as_said, read)
+        or _without_its_occasion(said, as_said, read)
         or _of_the_others(said, as_said, read)
         or _unless_taken_back(said, as_said)
     )
@@ -148,6 +153,19 @@ def _only_asked(said: Said, as_said: Understanding, read: Read) -> Understanding
     anew = read(found[0])
     is_a_question = anew.readings[-1].intent not in WRITES | {Intent.OTHER, Intent.CONFIRM, Intent.CANCEL}
     return replace(anew, stands=anew.stands or found[0]) if is_a_question and anew.asked is None else None
+
+
+def _without_its_occasion(said: Said, as_said: Understanding, read: Read) -> Understanding | None:
+    """It remains the question or the plan that it was."""
+    matter = _intents(as_said)
+    if matter == {Intent.PLAN_MEETING}:
+        rest = without_what_is_lacking(said)
+        words = rest.words if rest is not said else None
+    else:
+        words = without_who_is_away(said) if matter == {Intent.QUERY_MISSING} else None
+    anew = read(words) if words else None
+    is_the_same = anew is not None and _intents(anew) == matter and anew.asked is None
+    return replace(anew, stands=anew.stands or words) if anew and words and is_the_same else None
 
 
 _ONLY_SEEM_DEEDS = frozenset({Intent.APPROVE, Intent.REFUSE, Intent.UNMUTE})

@@ -12,6 +12,7 @@ from bot.language.marking.days import Tense, nearest_weekday
 from bot.language.marking.events import EventSaid
 from bot.language.marking.marks import DAY, EVENT, NAME, NUMBER, PART, PERIOD
 from bot.language.marking.said import FRIDAY, Said, reading
+from bot.language.marking.turns import TAKES_BACK
 from bot.language.phrase import phrase
 from bot.language.slots.apart import each, each_clause
 from bot.language.slots.leave_days import RANGE, when
@@ -215,6 +216,19 @@ _ALL_THERE_IS = phrase(
 )
 
 
+def _last_reason(said: Said) -> str | None:
+    """出差，不对，是去医院; 开庭是上午，下午是带孩子打疫苗: what he turns to, where that names one."""
+    turn = TAKES_BACK.search(said.text)
+    instead = _INSTEAD.match(said.text, turn.end()) if turn else None
+    behind = said.part(instead[1]) if instead else None
+    return reason(behind if behind is not None and away.reason(behind.words) else said)
+
+
+_INSTEAD = phrase(
+    f"[，。 ]*(?:{away.REASON}[是在](?:{DAY}|{PART})+[，。 ]+(?:{DAY}|{PART})+)?(?:应该)?是([^，。 我]+)(?![^，。 ])"
+)
+
+
 def leave(said: Said) -> Reading:
     """Whose, when, of what and why."""
     event = said.event()
@@ -225,7 +239,7 @@ def leave(said: Said) -> Reading:
         event=None if "from" in slots and _ALL_THERE_IS.search(said.words) else said.event_code(),
         **slots,
         name=who,
-        reason=reason(said),
+        reason=_last_reason(said),
     )
     if "date" not in asked.slots and "from" not in asked.slots and not unknown:
         said.ask(_from_when(), _next_session(said, event), lacks="date" if event is not None else "")
