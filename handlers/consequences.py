@@ -118,6 +118,15 @@ def veto(message: Message, work: Work) -> Reply:
         return _vetoed(message, work)
     by, today, branch = message.sender, message.today, branch_of(message).name
     rule = _vetoes(message.house.standard) or "今年的标准没有一票否决。"
+    if (
+        permissions.may_rank(by)
+        and "branch" not in message.slots
+        and not by.offices
+        and not message.says(Cue.OURS)
+    ):
+        return Reply(
+            f"按{message.house.standard.year}年度标准：{rule}少一次也算；能否豁免由机关党委会议决定。"
+        )
     facts = standings.year_of(work, message.house, by, branch, today.year, today)
     now = standings.as_read_by(by, facts, today)
     head = f"{branch}{'已经' if now.vetoes else '目前没有'}触及一票否决。"

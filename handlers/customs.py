@@ -236,6 +236,8 @@ def results(message: Message, work: Work) -> Reply:
         f"{year}年度的星级{state}。\n"
         f"星级按综合得分、申报和名额提出，由机关党委会议决定，公示{standard.publishing.notice_working_days}个工作日后公布；公示期间可以提异议。"
         + (f"\n没有申报或星级低的：{follows}。" if follows else "")
+        + f"\n走到哪一步、下一步该谁办：{message.house.address}/board/rating"
+        * permissions.may_rank(message.sender)
     )
 
 

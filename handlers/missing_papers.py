@@ -260,9 +260,12 @@ def _progress(message: Message, inspection: Inspection) -> str:
 
 def _of_each_inspector(message: Message, inspection: Inspection) -> str:
     """Where they are asked about."""
-    if not message.says(Cue.INSPECTORS):
+    named = [
+        one.account for one in message.roster.holders(Role.INSPECTOR) if message.particulars.names(one.name)
+    ]
+    if not named and not message.says(Cue.INSPECTORS):
         return ""
-    accounts = dict.fromkeys(one for duty in inspection.duties for one in duty.inspectors)
+    accounts = dict.fromkeys(named or (one for duty in inspection.duties for one in duty.inspectors))
     lines = (
         f"\n{problems.name_of(message.roster, one)}：分到{len(his)}个，还有{sum(duty.progress is VisitProgress.ASSIGNED for duty in his)}个没查"
         for one in accounts

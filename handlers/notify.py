@@ -96,7 +96,8 @@ def notify(message: Message, work: Work) -> Reply | Proposal | Question:
         *([("期限", f"{wording.day(until)}前")] if until else []),
     )
     slots = {**message.slots, "what": what, "names": [one.person.name for one in found]}
-    words = "\n".join(f"{name}：{text}。" for name, text in _words(found)) if what == "leaders" else ""
+    is_shown = what == "leaders" or (what == "branches" and len(found) == 1)
+    words = "\n".join(f"{name}：{text}。" for name, text in _words(found)) if is_shown else ""
     return Proposal(f"提醒{_whom(message, what)}", facts, slots, words, correctable=False)
 
 

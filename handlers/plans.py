@@ -1,7 +1,7 @@
 """Meetings to come: planned, moved, called off; and what the calendar holds."""
 
 from dataclasses import replace
-from datetime import date
+from datetime import date, timedelta
 
 from bot import wording
 from bot.affairs import announcements, plans
@@ -19,6 +19,9 @@ from bot.language.slots.gathering import with_gathering
 from bot.store.work import Work
 
 routes = Router()
+
+FAR_AHEAD = timedelta(days=150)
+"""A day so far ahead may be meant of this year."""
 
 
 @routes.on(
@@ -41,9 +44,10 @@ def plan(message: Message, work: Work) -> Reply | Proposal:
         )
         return Reply(f"已预告：{wording.line_of(planned)}。{told}", done="已预告")
     permissions.require_logging(message.sender, meeting, message.today)
-    return Proposal(
-        f"预告{_name(meeting)}", (*_facts(meeting), *_to_tell(message, work, meeting)), message.slots
-    )
+    is_far = meeting.held_on.year > message.today.year and meeting.held_on > message.today + FAR_AHEAD
+    note = f"这是{meeting.held_on.year}年的日子。要登记开过的会，请连到会情况一起说。" * is_far
+    facts = (*_facts(meeting), *_to_tell(message, work, meeting))
+    return Proposal(f"预告{_name(meeting)}", facts, message.slots, note)
 
 
 def _beside_what_is_known(message: Message, work: Work, meeting: Activity) -> Activity:

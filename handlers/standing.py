@@ -42,8 +42,25 @@ ROOM = 1700
 @routes.on(Intent.QUERY_STANDING, title="我们几分", examples=("我们几分", "制度执行扣了多少"), reads=True)
 def our_standing(message: Message, work: Work) -> Reply:
     told = _standing(message, work)
+    told = replace(told, text=f"{_of_a_part(message, work)}{told.text}")
     kept_back = message.says(Cue.RANK) and not permissions.may_rank(message.sender)
     return replace(told, text=f"{told.text}\n各支部的名次只有机关党委能查。") if kept_back else told
+
+
+def _of_a_part(message: Message, work: Work) -> str:
+    """Of a past year in whose course the branch began to log, the points tell little."""
+    year, branch = (
+        int(message.slots.get("year", message.today.year)),
+        message.slots.get("branch", message.sender.branch),
+    )
+    if year >= message.today.year or work.ratings.published(year) is not None:
+        return ""
+    first = min(
+        (one.held_on for one in work.records.find(branch, date(year, 1, 1), date(year, 12, 31))), default=None
+    )
+    if first is None or first < date(year, 4, 1) or message.says(Cue.STAR_RATING):
+        return ""
+    return f"{year}年的登记从{wording.day(first)}才有，之前的都按没做算，下面不是当年的评定结果。\n"
 
 
 def _standing(message: Message, work: Work) -> Reply:

@@ -9,6 +9,7 @@ from bot.language.cards.card_changes import with_changes
 from bot.language.cards.card_words import topic_told
 from bot.language.cards.company import company
 from bot.language.cards.one_change import with_one_change
+from bot.language.cards.one_more_meeting import held_with
 from bot.language.cards.reworded import only_fills, reworded
 from bot.language.cards.staying import but_what_stays
 from bot.language.context.adding import held_on
@@ -30,15 +31,18 @@ from bot.store.pendings import Pending
 
 
 def one_change(message: Message, card: Pending) -> Settled | None:
-    """Of a card of one matter that was shown just now; whatever the words would be by themselves."""
-    if not card.shown or len(card.readings) != 1 or message.tap or message.at - card.asked_at > waiting.JUST:
+    """Of a card that was shown just now, one value or one more meeting; whatever the words would be by themselves."""
+    if not card.shown or message.tap or message.at - card.asked_at > waiting.JUST:
         return None
 
     def marked(words: str) -> Said:
         return message.reader.marked(words, message.sender, message.at)
 
-    (shown,) = waiting.waits(card).readings
-    slots = with_one_change(marked(message.text), shown, marked)
+    shown, *others = waiting.waits(card).readings
+    said = marked(message.text)
+    if more := held_with(said, (shown, *others)):
+        return Settled(Settles.AMEND, (shown, *others, *more))
+    slots = None if others else with_one_change(said, shown, marked)
     return Settled(Settles.AMEND, (Reading(shown.intent, slots),)) if slots and slots != shown.slots else None
 
 

@@ -95,12 +95,17 @@ def _or_the_nearest(message: Message, understanding: Understanding, work: Work, 
         reply = _one_matter(message, understanding, work, may_write=may_write)
         rather = nearest.things(message, understanding, work) if is_at_a_loss(reply.text) else []
         his_own = nearest.own_matter(message, reply, work) if may_write and not rather else ""
-        if not rather and not his_own:
+        is_lost = not rather and not his_own and reply.card is None and is_at_a_loss(reply.text)
+        clause = nearest.by_a_clause(message) if is_lost else ()
+        if not rather and not his_own and not clause:
             return reply
         raise Unwanted if may_write else MustWrite
     if his_own:
         keep_as_missed(message, work)
         return Reply(f"{nearest.ONLY_THIS}\n{his_own}")
+    if clause:
+        keep_as_missed(message, work)
+        return joined([Reply(in_doubt.NOT_SURE), together(message, clause, work)])
     return joined([Reply(nearest.lead(message)), together(message, rather, work)])
 
 

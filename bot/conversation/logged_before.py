@@ -11,9 +11,10 @@ from bot.conversation.known_leave import EXCUSED
 from bot.conversation.own_record import last_meeting
 from bot.conversation.router import Message
 from bot.domain import permissions
-from bot.domain.activity import Activity, Event, Presence, due_people
+from bot.domain.activity import Activity, Event, Presence, State, due_people
 from bot.language.cards import on_record, roll
 from bot.language.cards.on_record import Logged
+from bot.language.cards.one_more_meeting import held_with
 from bot.language.context.referring import of_this_day
 from bot.language.intents import Intent, Reading, Slots, Sure, Understanding
 from bot.language.marking.cues import Cue
@@ -37,6 +38,8 @@ def of_a_logged_one(
         return None
     if said.says(Cue.HELD_WITH_IT) and (last := last_meeting(message, work, JUST)) is not None:
         return _held_with(last, said, work)
+    if more := _planned_with(message, said, work):
+        return Understanding(more)
     return _excused(message, understanding, said, work) or _more_of_it(message, understanding, said, work)
 
 
@@ -235,20 +238,29 @@ def _more_of_it(
 
 def _held_with(last: Activity, said: Said, work: Work) -> Understanding | None:
     """学习是跟党课一块儿搞的，人也一样: on that day, with the same people."""
-    events = {one.event for one in said.values(EVENT)} - {None, last.event}
-    if len(events) != 1 or said.puts_a_question or said.first(NAME) or said.first(NUMBER):
+    events = dict.fromkeys(one.event for one in said.values(EVENT) if one.event not in (None, last.event))
+    if not events or said.puts_a_question or said.first(NAME) or said.first(NUMBER):
         return None
     if said.glance(Tense.PAST) not in (None, last.held_on):
         return None
     heads = {"due": last.due, "present": last.present}
     slots = {
-        "event": events.pop().value,
         "date": last.held_on,
         "group": last.group,
         **heads,
         **_who_came(last, work),
     }
-    return Understanding((reading(Intent.LOG_MEETING, **slots),))
+    return Understanding(tuple(reading(Intent.LOG_MEETING, event=one.value, **slots) for one in events))
+
+
+def _planned_with(message: Message, said: Said, work: Work) -> tuple[Reading, ...]:
+    """党课也一起上, of the meeting that he has just announced."""
+    own = work.own.last(message.sender.account, message.at - JUST) if said.event() else None
+    plan = own.activity if own is not None and own.kind == "activity" else None
+    if plan is None or plan.state is not State.PLANNED or plan.branch != message.sender.branch:
+        return ()
+    known = {"event": plan.event.value, "date": plan.held_on, "time": plan.starts_at, "place": plan.place}
+    return held_with(said, [reading(Intent.PLAN_MEETING, **known)])
 
 
 def _who_came(record: Activity, work: Work) -> Slots:

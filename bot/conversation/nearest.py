@@ -5,9 +5,12 @@ from bot.chat import Reply
 from bot.conversation import own_leave, problem_named
 from bot.conversation.on_his_mind import all_of_it, on_his_mind
 from bot.conversation.router import Message
+from bot.language.choice.offering import only_asks
 from bot.language.context import replies
+from bot.language.context.plainly import CLAUSE
 from bot.language.context.worries import has_a_pause, may_be_of_his_matter
-from bot.language.intents import WRITES, Intent, Reading, Understanding
+from bot.language.exactly.gists import has_gist
+from bot.language.intents import WRITES, Intent, Reading, Sure, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.said import Said
 from bot.language.text.normalise import clean
@@ -26,6 +29,16 @@ def things(message: Message, alone: Understanding, work: Work) -> list[Reading]:
     if message.address.chat or message.tap is not None or may_want:
         return []
     return _of_leave(message, said, work) or _of_problems(message, said, work)
+
+
+def by_a_clause(message: Message) -> tuple[Reading, ...]:
+    """我问张明了，今晚看看报纸，算不算补: where the whole finds no answer, the last clause that plainly asks for one."""
+    clauses = CLAUSE.findall(clean(message.text))
+    if len(clauses) < 2 or message.tap is not None or not _said(message).asks:
+        return ()
+    last = message.reader.closely(clauses[-1], message.sender, message.at)
+    is_plain = last.asked is None and last.sure is Sure.QUITE and has_gist(last) and only_asks(last)
+    return last.readings if is_plain else ()
 
 
 ONLY_THIS = "这句我没有把握，先说说您眼下的情况："

@@ -7,7 +7,7 @@ from datetime import date
 from bot import wording
 from bot.affairs import leave
 from bot.affairs.plans import agenda
-from bot.affairs.today import expected, is_for, on_now, to_report
+from bot.affairs.today import expected, is_for, on_now
 from bot.conversation import (
     card_of_a_step,
     coming_late,
@@ -39,6 +39,7 @@ from bot.conversation.leave_again import (
 )
 from bot.conversation.logged_before import chair_to_come, corrected, of_a_logged_one
 from bot.conversation.made_up import which_were_made_up
+from bot.conversation.meeting_shown import of_the_meeting_shown
 from bot.conversation.outcomes import of_a_record
 from bot.conversation.own_leave import SOON
 from bot.conversation.own_record import last_own
@@ -60,9 +61,11 @@ from bot.conversation.sequels import of_the_exchange
 from bot.conversation.spoken_of import of_the_last_answer, of_what_was_shown
 from bot.conversation.studied_otherwise import studied_otherwise
 from bot.conversation.talk_again import with_another_day
+from bot.conversation.todays_meeting import asks_which_of_today, of_today, slots_of
 from bot.conversation.two_in_a_day import at_which_of_the_day
+from bot.conversation.urged_before import of_those_urged
 from bot.conversation.verdicts import on_requests
-from bot.domain.activity import Activity, State
+from bot.domain.activity import State
 from bot.language.cards.card_matters import gives_topic
 from bot.language.cards.settling import tells_of_somebody, tells_who_was_there
 from bot.language.choice.kinds import is_talk
@@ -72,12 +75,12 @@ from bot.language.context.short_way import speaks_for_itself
 from bot.language.exactly.doubts import about_leave, misses_oneself, of_his_own_mark
 from bot.language.exactly.gists import has_gist
 from bot.language.exactly.signing import may_sign_in_others, signed_in
-from bot.language.intents import Asked, Choice, Intent, Reading, Slots, Understanding
+from bot.language.intents import Asked, Choice, Intent, Reading, Understanding
 from bot.language.marking import mood
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
 from bot.language.marking.said import Said
-from bot.language.slots.reports import read_report, turnout_alone, what_lacks
+from bot.language.slots.reports import read_report, turnout_alone
 from bot.language.slots.resolving import is_headed
 from bot.language.understand import Reader
 from bot.store.pendings import Pending
@@ -104,7 +107,8 @@ def in_scene(message: Message, understanding: Understanding, work: Work, reader:
     found = _with_what_is_known(message, understanding, work, reader)
     if not any(_is_of_a_plan(one, message.today) for one in found.readings):
         found = corrected(message, found, work) or found
-    found = of_the_push(message, found, work) or of_the_exchange(message, found, work) or found
+    pushed = None if asks_which_of_today(found, message.today) else of_the_push(message, found, work)
+    found = pushed or of_the_exchange(message, found, work) or found
     return _not_by_a_question(message, understanding, found)
 
 
@@ -145,6 +149,8 @@ def _however_read(way: Callable[[Message, Said, Work], Understanding | None]) ->
 
 
 _TOLD_BY_THE_SCENE: tuple[Way, ...] = (
+    _however_read(of_the_meeting_shown),
+    _however_read(of_those_urged),
     as_it_was_planned,
     of_a_held_one,
     first_planned,
@@ -256,7 +262,7 @@ def _completed(
         understanding = of_the_last(message, understanding, said, work)
     if understanding.readings == (Reading(Intent.OTHER),) and message.sender.offices_on(message.today):
         understanding = _turnout(said) or understanding
-    return _guessed(message, _of_today(message, understanding, work), reader)
+    return _guessed(message, of_today(message, understanding, work), reader)
 
 
 def _his_own_mark(understanding: Understanding, said: Said) -> Understanding | None:
@@ -342,7 +348,7 @@ def _which_leave(message: Message, understanding: Understanding, said: Said, wor
         for one in agenda(work, message.house, message.sender.branch, *days)
         if (one.state is State.PLANNED or not one.id) and is_for(work, one, whose or message.sender)
     ]
-    offered = tuple(Choice(wording.what_and_when(one), _named(one)) for one in coming[:MOST_SESSIONS])
+    offered = tuple(Choice(wording.what_and_when(one), slots_of(one)) for one in coming[:MOST_SESSIONS])
     text = (
         f"要请{offered[0].label}的假吗？" if len(offered) == 1 and asked.text == ON_LEAVE_THEN else asked.text
     )
@@ -363,23 +369,6 @@ def takes_back(message: Message, work: Work) -> bool:
     return message.intent is Intent.CANCEL and last_own(message, work, JUST) is not None
 
 
-def _of_today(message: Message, understanding: Understanding, work: Work) -> Understanding:
-    """A report that names no meeting is of the one that is on; of several it is asked."""
-    asked = understanding.asked
-    if asked is None or asked.lacks != "event":
-        return understanding
-    reading = understanding.readings[0]
-    if reading.intent is not Intent.LOG_MEETING or reading.slots.get("date") != message.today.isoformat():
-        return understanding
-    due = reading.slots.get("due")
-    held = to_report(work, message.house, message.sender, message.at, due if isinstance(due, int) else None)
-    if len(held) == 1 or (len(held) == 2 and message.says(Cue.BOTH_MEETINGS)):
-        each = tuple(Reading(reading.intent, {**reading.slots, **_named(one)}) for one in held)
-        return Understanding(each, what_lacks(each[0], message.branch))
-    offered = tuple(Choice(wording.event_name(one.event, one.group), _named(one)) for one in held)
-    return Understanding(understanding.readings, replace(asked, choices=offered or asked.choices))
-
-
 def _turnout(said: Said) -> Understanding | None:
     """全到齐, which is about nothing in particular where nothing is on."""
     if not turnout_alone(said):
@@ -387,8 +376,3 @@ def _turnout(said: Said) -> Understanding | None:
     found = read_report(said)
     asked = said.questions[0] if said.questions else None
     return Understanding(tuple(found), asked) if found else None
-
-
-def _named(session: Activity) -> Slots:
-    slots = {"event": session.event.value, "group": session.group, "date": session.held_on.isoformat()}
-    return {name: value for name, value in slots.items() if value is not None}

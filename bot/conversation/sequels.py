@@ -112,7 +112,9 @@ def _needed(message: Message, read: Understanding) -> float | None:
         return None  # 这下志愿够数了吧
     if first.intent is Intent.QUERY_ITEMS and message.says(Cue.HISTORY):
         return None  # 这是谁提的
-    if first.intent is Intent.QUERY_OWN and message.says(Cue.MARKED_ABSENT):
+    if first.intent is Intent.QUERY_OWN and (
+        message.says(Cue.MARKED_ABSENT) or message.says(Cue.WHETHER_SIGNED_IN)
+    ):
         return None
     if first.intent is Intent.QUERY_REMINDERS and message.says(Cue.JUST_SENT):
         return AT_A_LOSS

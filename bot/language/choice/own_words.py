@@ -118,7 +118,9 @@ OWN_WORDS: Mapping[str, OwnWords] = {
     "own_service": OwnWords(phrase("^(?!.*(?:下一?[次回]|我们组|大家|改一下|填[少多错]))")),
     "own_year": OwnWords(phrase("^(?!.*(?:转告|捎|告诉.{2,4}书记))")),
     "expected": OwnWords(phrase("^(?!.*实到(?:多少|几))")),
-    "will_come": OwnWords(phrase("^(?!.*(?:发个?|取消|招募|加一?[项个]|什么时候|啥时候|有什么|带))")),
+    "will_come": OwnWords(
+        phrase("^(?!.*(?:发个?|取消|招募|加一?[项个]|什么时候|啥时候|有什么|带|必须|晚到|迟到|要请假))")
+    ),
     "problem_figures": OwnWords(unless_clear=phrase("问题|整改|销号|毛病|查出")),
     "colleague_year": OwnWords(phrase("^(?!.*(?:入党|党龄|转正))")),
     "officers": OwnWords(unless_clear=phrase("委|长|书记|干部|班子|管|负责")),

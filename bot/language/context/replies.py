@@ -1,6 +1,7 @@
 """What the bot's own words speak of: whoever answers them refers to that."""
 
-from collections.abc import Sequence
+import re
+from collections.abc import Mapping, Sequence
 
 from bot.language.phrase import phrase
 
@@ -163,3 +164,34 @@ def is_hedged(shown: str) -> bool:
 def only_repeats(shown: str) -> bool:
     """What was written last, once more."""
     return shown.startswith(("刚才已登记", "刚才记的是", "刚才的记上了"))
+
+
+def names_session(text: str, what_and_when: str) -> bool:
+    """1月5日党课 is not within 11月5日党课."""
+    return re.search(rf"(?<!\d){re.escape(what_and_when)}", text) is not None
+
+
+_HAS_REMINDED = phrase(r"(?:正在提醒|上班时间再提醒)\d+人")
+_REMINDERS: Mapping[str, Mapping[str, str | None]] = {
+    "没签到的": {"what": None},
+    "没补学的": {"duty": "make_up"},
+    "整改没交的": {"duty": "rectification"},
+    "该验收的": {"duty": "rectification"},
+    "还要去查的": {"duty": "inspection"},
+    "没登记党费的": {"duty": "dues"},
+    "先锋创绩没登记的": {"duty": "pledge"},
+    "还没谈心谈话的": {"duty": "talk"},
+    "学时不够的": {"duty": "hours"},
+    "志愿服务次数不够的": {"duty": "volunteering"},
+    "该开小组会的": {"event": "group_meeting"},
+    "没开齐会的": {"what": "behind"},
+}
+
+
+def has_reminded(shown: str) -> bool:
+    return _HAS_REMINDED.search(shown) is not None
+
+
+def reminds_of(shown: str) -> Mapping[str, str | None]:
+    """Of the card of a reminder, the slots of the question who still owes that."""
+    return next((slots for whom, slots in _REMINDERS.items() if f"【请确认】提醒{whom}" in shown), {})

@@ -53,6 +53,26 @@ _AS_READ = WRITES | {Intent.REFUSE_SECRET}
 _OF_A_KIND = "党员大会|支委会|党?小组会|党课|主题党日|周五学习日?|组织生活会|民主评议(?:党员)?"
 _POINTS = (
     ItsPoint(
+        phrase("你是(?:真?人|活人)?(?:还是|吗，?还是)?(?:机器人?|电脑|真人)[吗啊呀还？]*(?:是人)?[啊吗？]*$"),
+        _anybody,
+        lambda _said: reading(Intent.OTHER, kind="human"),
+    ),
+    ItsPoint(
+        phrase("(?:评定|评星)[^，。]{0,8}(?:哪几步|步骤|流程|程序|怎么走)"),
+        _anybody,
+        _gist(Intent.QUERY_RULE, "results"),
+    ),
+    ItsPoint(
+        phrase("^[^假]*(?:会|党课|学习|党日)[^，。]{0,3}(?:好像|是不是)[也还]?没[录登][^。]{0,4}[瞅看查]"),
+        lambda speaker: speaker.offices,
+        lambda said: reading(
+            Intent.QUERY_MISSING,
+            branch=said.branch_name(),
+            event=said.event_code(),
+            period=said.aside().span(Tense.PAST),
+        ),
+    ),
+    ItsPoint(
         phrase(
             "(?:副书记|支委|委员|组长|党员之间)[^，。]{0,5}谈[的了心话]*[^，。]{0,2}算(?:不算|数|谈心|吗)"
             "|谈[心话][^，。]{0,2}(?:必须|一定要?|非得|只能)[是由]?书记|谈[心话][^，。]{0,2}(?:谁|哪些人)[都来去]?(?:能|可以)谈"

@@ -36,6 +36,11 @@ _WANTS = phrase("导出|[查看问]一?下|看看|想[了知问]|列")
 _NEEDS_NO_ANSWER = phrase("(?:不用|别|不要|莫)(?:再|重复)+.{1,3}|不是再")
 
 
+def stands_alone(question: str) -> bool:
+    """It names what it is of, and leans on nothing that was said before it."""
+    return _STANDS_ALONE.search(question) is not None and _HANGS_ON_IT.search(question) is None
+
+
 def without_what_is_recalled(said: Said, *, is_no_deed: bool) -> tuple[str, bool] | None:
     """The question, and whether it stands alone; if not, with what was named before it."""
     clauses = CLAUSE.findall(said.text)
@@ -51,7 +56,7 @@ def without_what_is_recalled(said: Said, *, is_no_deed: bool) -> tuple[str, bool
     words = said.marks.plain(asked)
     if _IS_NEWS.search(said.marks.plain(told)) or not (asks(words) or _WANTS.search(words)):
         return None
-    alone = _STANDS_ALONE.search(words) is not None and _HANGS_ON_IT.search(words) is None
+    alone = stands_alone(words)
     lent = "" if re.search(BRANCH, asked) else "".join(re.findall(BRANCH, told)[:1])
     lent += "" if alone else "".join(re.findall(f"{EVENT}|{ITEM}|{_ITS_DUTY.pattern}", told)[:1])
     return said.marks.plain(f"{''.join(clauses[:first])}{lent}{asked.removeprefix('他们')}"), alone

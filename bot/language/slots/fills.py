@@ -79,7 +79,7 @@ def _each_meeting(said: Said) -> list[Said]:
 _HELD_WITH_IT = phrase(f"[，。 ]{EVENT}(?:也|就|跟着)*(?:一[块起并]儿?|合并)[办开搞]了?吧?(?=$|[，。 ])")
 
 
-_WHO_LECTURES = phrase(f"，{EVENT}(?=由?(?:我|{NAME})[来主]?讲。?$)")
+_WHO_LECTURES = phrase(f"[， ]{EVENT}(?=由?(?:我|{NAME})[来主]?讲(?:$|[，。 ]))")
 """主题党日和党课，党课我讲: no third meeting."""
 
 

@@ -1,0 +1,46 @@
+"""全到, 三个都开了: a report that names no meeting is of those that are on today."""
+
+from dataclasses import replace
+from datetime import date
+
+from bot import wording
+from bot.affairs.today import to_report
+from bot.conversation.router import Message
+from bot.domain.activity import Activity
+from bot.language.intents import Choice, Intent, Reading, Slots, Understanding
+from bot.language.marking.cues import Cue
+from bot.language.slots.reports import what_lacks
+from bot.store.work import Work
+
+
+def of_today(message: Message, understanding: Understanding, work: Work) -> Understanding:
+    """A report that names no meeting is of the one that is on; of several it is asked."""
+    asked = understanding.asked
+    if asked is None or asked.lacks != "event":
+        return understanding
+    reading = understanding.readings[0]
+    if reading.intent is not Intent.LOG_MEETING or reading.slots.get("date") != message.today.isoformat():
+        return understanding
+    due = reading.slots.get("due")
+    held = to_report(work, message.house, message.sender, message.at, due if isinstance(due, int) else None)
+    of_all = message.says(Cue.ALL_MEETINGS) or (len(held) == 2 and message.says(Cue.BOTH_MEETINGS))
+    if len(held) == 1 or (held and of_all):
+        each = tuple(Reading(reading.intent, {**reading.slots, **slots_of(one)}) for one in held)
+        return Understanding(each, what_lacks(each[0], message.branch))
+    offered = tuple(Choice(wording.event_name(one.event, one.group), slots_of(one)) for one in held)
+    return Understanding(understanding.readings, replace(asked, choices=offered or asked.choices))
+
+
+def asks_which_of_today(found: Understanding, today: date) -> bool:
+    """It is only asked which of today's meetings he reports: none that he was reminded of."""
+    asked = found.asked
+    return (
+        asked is not None
+        and asked.lacks == "event"
+        and any(one.slots.get("date") == str(today) for one in asked.choices)
+    )
+
+
+def slots_of(session: Activity) -> Slots:
+    slots = {"event": session.event.value, "group": session.group, "date": session.held_on.isoformat()}
+    return {name: value for name, value in slots.items() if value is not None}

@@ -1,0 +1,35 @@
+"""还有党课和主题党日，三个一起的: further meetings at the same time, with the same people, as the one on the card."""
+
+from collections.abc import Sequence
+
+from bot.domain.activity import Event
+from bot.language.intents import Intent, Reading
+from bot.language.marking.marks import EVENT, NUMBER
+from bot.language.marking.said import Said
+from bot.language.phrase import phrase
+
+_SOME = f"{EVENT}(?:[、和跟， ]?{EVENT})*"
+_WITH_IT = f"(?:{NUMBER}[个项场]|人员?)?[也都]?(?:一[起块并]儿?|一样|同上|合并|连着)[开搞办上]?[的了吧]?"
+_BESIDE = "[，。 ]*(?:(?:哦|对了|等下)[，。 ]*)?"
+_ONE_MORE = phrase(
+    f"{_BESIDE}(?:(?:还有|再?加[上个]?|[漏少]了个?|连带|顺便[开上搞]?个?){_SOME}(?:[，。 ]*{_WITH_IT})?"
+    f"|{_SOME}(?:{_WITH_IT}|也[开搞办上]了|也加上)(?:[，。 ]+{_WITH_IT})?)[啊哈呢。！]*"
+)
+_OF_ALL = frozenset(Event) - {Event.COMMITTEE_MEETING, Event.GROUP_MEETING, Event.LECTURE_HALL}
+"""The same people are due at each of them."""
+_SHARED = ("date", "time", "place", "branch", "notify", "due", "present", "leave", "absent", "late")
+
+
+def held_with(said: Said, shown: Sequence[Reading]) -> tuple[Reading, ...]:
+    """Those that come to the plans or reports that are `shown`; none where the words say anything else."""
+    known = {one.slots.get("event") for one in shown}
+    alike = {one.intent for one in shown} in ({Intent.PLAN_MEETING}, {Intent.LOG_MEETING})
+    if not alike or len({one.slots.get("date") for one in shown}) > 1 or not _ONE_MORE.fullmatch(said.text):
+        return ()
+    named = dict.fromkeys(one.event for one in said.values(EVENT))
+    if not known | set(named) <= _OF_ALL:
+        return ()
+    shared = {slot: shown[0].slots[slot] for slot in _SHARED if slot in shown[0].slots}
+    return tuple(
+        Reading(shown[0].intent, {"event": one.value, **shared}) for one in named if one not in known
+    )
