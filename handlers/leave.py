@@ -58,10 +58,10 @@ def ask_for_leave(message: Message, work: Work) -> Reply | Proposal:
         if same_days and (wanted.reason, wanted.event) == (before.reason, before.event):
             kept = _ILLNESS if before.reason is Reason.ILLNESS else "事由只记类别，不记原话。"
             return Reply(f"登记的就是{wording.leave_and_why(before)}，不用改。{kept}")
-        if same_days and wanted.reason != before.reason:
+        if same_days and (wanted.reason, wanted.event) != (before.reason, before.event):
             told = (("原来", wording.leave_and_why(before)), ("改为", wording.leave_and_why(wanted)))
             remark = _ILLNESS if wanted.reason is Reason.ILLNESS else ""
-            title = f"更改{_who(message).name}的请假事由"
+            title = f"更改{_who(message).name}的请假{'事由' * (wanted.reason != before.reason)}"
             return Proposal(title, told, message.slots, remark, correctable=False)
         facts = (("原来", wording.leave(before)), ("改到", now))
         return Proposal("更改请假", facts, message.slots, "改后要重新批准。", correctable=False)

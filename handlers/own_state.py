@@ -39,7 +39,7 @@ def own_leave(message: Message, work: Work) -> Reply:
         # 我昨天请的假: that was the day of asking
         asked, first, last = None, message.today - LATELY, message.today + AHEAD
         mine = _asked_for(message, work, first, last)
-    if not mine and asked is not None and first == last > message.today and message.says(Cue.WEEKDAY):
+    if not mine and asked is not None and first == last > message.today and message.says(Cue.BARE_WEEKDAY):
         mine = _asked_for(message, work, first - A_WEEK, last - A_WEEK)  # 周五那个假批了没, asked on a Monday
     if not mine and asked is not None and first == last != as_one_that_has_been(message, first):
         first = last = as_one_that_has_been(message, first)  # 16号那次怎么是请假
@@ -63,7 +63,8 @@ def own_leave(message: Message, work: Work) -> Reply:
     return Reply(
         count
         + "\n".join([*logged[-LATEST:], *lines, *([_how_to_withdraw()] if to_come else [])])
-        + whole_days,
+        + whole_days
+        + "党员的假由本组组长批，支委和组长的由书记批。" * message.says(Cue.WHY_HE_DECIDES),
         aside=_in_private(),
     )
 

@@ -35,6 +35,7 @@ from bot.language.choice.labels import named
 from bot.language.choice.offering import is_shown_anyway
 from bot.language.context.another_number import is_no_reason
 from bot.language.context.replies import is_at_a_loss, what_was_done
+from bot.language.context.swapping import swapped
 from bot.language.context.wavering import Wavers
 from bot.language.intents import (
     NONE_OF_THESE,
@@ -55,7 +56,7 @@ def own_matter(
     message: Message, understanding: Understanding, work: Work, *, may_write: bool = True
 ) -> Reply:
     """What is said for its own sake: asked about where something is missing, else given to its handlers."""
-    if understanding.stands:
+    if understanding.stands and not swapped(message.reader.whole(message.text, message.sender, message.at)):
         message = replace(message, text=understanding.stands, turned=understanding.turned)
     parts = (
         by_his_name(message, understanding)

@@ -99,7 +99,8 @@ def has_he_nodded(message: Message, alone: Understanding, said: Said, work: Work
 
 def who_decides_it(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
     """这个是谁批, of the leave that he has just asked for."""
-    of_it = said.says(Cue.WHO_DECIDES_THIS) and replies.awaits_approval(shown_last(message, work))
+    asks_who = said.says(Cue.WHO_DECIDES_THIS) or said.says(Cue.WHY_HE_DECIDES)
+    of_it = asks_who and replies.awaits_approval(shown_last(message, work))
     is_his = of_it and WRITES.isdisjoint(one.intent for one in alone.readings) and waits(message, work)
     return Understanding((Reading(Intent.QUERY_OWN, {"what": "leave"}),)) if is_his else None
 

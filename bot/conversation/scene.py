@@ -37,6 +37,7 @@ from bot.conversation.leave_again import (
     with_another_reason,
     with_other_days,
 )
+from bot.conversation.leave_swapped import one_for_another
 from bot.conversation.logged_before import chair_to_come, corrected, of_a_logged_one
 from bot.conversation.made_up import which_were_made_up
 from bot.conversation.meeting_shown import of_the_meeting_shown
@@ -151,6 +152,7 @@ def _however_read(way: Callable[[Message, Said, Work], Understanding | None]) ->
 _TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     _however_read(of_the_meeting_shown),
     _however_read(of_those_urged),
+    _however_read(one_for_another),
     as_it_was_planned,
     of_a_held_one,
     first_planned,

@@ -53,7 +53,7 @@ _IF_IT_WILL_DO = phrase(
     "(?:(?:如果|要是)?(?:能?算|可以|行|没问题|没错|符合)(?:的话)?，?|那)就(?:给我|帮我)?(?:[记登]上?|登记|提交|这样|[报发])(?:好了|[了吧呗啊])*[。！]?"
 )
 _LOG_IT = phrase(
-    "(?:[嗯好行对是的哦，。 ]|可以|没错)*(?:那?就|给我|帮我|请)*(?:[记登录](?:上|进去|下来)?|登记)吧[。！]?"
+    "(?:[嗯好行对是的哦，。 ]|可以|没错)*(?:[那就请]|给我|帮我)*(?:[记登录](?:上|进去|下来)?|登记)吧[。！]?"
 )
 _LOGS = WRITES - {Intent.REVOKE, Intent.CANCEL_MEETING, Intent.CANCEL_ITEM, Intent.NOTIFY}
 
@@ -61,4 +61,5 @@ _LOGS = WRITES - {Intent.REVOKE, Intent.CANCEL_MEETING, Intent.CANCEL_ITEM, Inte
 def leaves_it_to_us(said: Said, waiting: Waiting) -> bool:
     """His condition is one that the card has met; or he tells us to write it: 记上吧 does not ask, as 记上了吧 does."""
     logs = all(one.intent in _LOGS for one in waiting.readings) and _LOG_IT.fullmatch(said.words)
-    return not waiting.question and bool(logs or _IF_IT_WILL_DO.fullmatch(said.words))
+    asks_only_whether = not waiting.question or (logs and waiting.question.startswith("需要登记"))
+    return bool(asks_only_whether) and bool(logs or _IF_IT_WILL_DO.fullmatch(said.words))

@@ -117,12 +117,15 @@ _OF_HIS_OWN = frozenset(
 )
 
 
+_TO_HIM = phrase("你?就?[跟和给][他她][说讲][，：]")
+
+
 def _to_be_passed_on(said: Said, alone: Understanding) -> Settles:
     """Asked what somebody is to be told, any words are those; but not a deed of his own, or a question that has an answer."""
     if is_polite(said.words) or wants_time(said):
         return Settles.ASIDE
     his_own = alone.asked is None and any(one.intent in _OF_HIS_OWN for one in alone.readings)
-    names_him = said.says(Cue.TELL_HIM)
+    names_him = said.says(Cue.TELL_HIM) and not _TO_HIM.match(said.words)
     return Settles.NEW if his_own or names_him or (said.asks and only_asks(alone)) else Settles.ANSWER
 
 

@@ -53,6 +53,13 @@ _AS_READ = WRITES | {Intent.REFUSE_SECRET}
 _OF_A_KIND = "党员大会|支委会|党?小组会|党课|主题党日|周五学习日?|组织生活会|民主评议(?:党员)?"
 _POINTS = (
     ItsPoint(
+        phrase(r"那[0-9]{1,2}\.[0-9]{1,2}分?(?:是个?(?:啥|什么)|回来了?[没吗]|怎么回事)"),
+        lambda speaker: speaker.offices,
+        lambda said: reading(
+            Intent.QUERY_STANDING, branch=said.speaker.branch, what="weak_spots", **{GIST: "weak_spots"}
+        ),
+    ),
+    ItsPoint(
         phrase("你是(?:真?人|活人)?(?:还是|吗，?还是)?(?:机器人?|电脑|真人)[吗啊呀还？]*(?:是人)?[啊吗？]*$"),
         _anybody,
         lambda _said: reading(Intent.OTHER, kind="human"),

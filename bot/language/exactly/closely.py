@@ -20,7 +20,7 @@ from bot.language.exactly.points_given import MAY_GIVE_POINTS, points_given
 from bot.language.exactly.relaying import passed_on
 from bot.language.exactly.sureness import with_sureness
 from bot.language.exactly.those_who import those_who
-from bot.language.exactly.two_answers import in_two, may_need_two
+from bot.language.exactly.two_answers import SHORTEST, in_two, may_need_two
 from bot.language.exactly.urged import of_those_listed
 from bot.language.exactly.worded import may_be_worded, worded
 from bot.language.intents import WRITES, Intent, PartSaid, Reading, Sure, Understanding
@@ -28,6 +28,7 @@ from bot.language.marking.mood import forwarded
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.slots.nudging import WORDS
+from bot.language.text.normalise import clean
 from bot.language.weighed.dictation import with_its_pauses
 
 _SUPPOSES = phrase("[那我]{0,2}(?:要是|如果|假如|万一)[^，。？]*$")
@@ -71,14 +72,16 @@ class Closely:
             return found
         if (word := passed_on(self.marked(text), found, self._part)) is not None:
             return word
-        if not may_need_two(text) or forwarded(text):
+        if forwarded(text):
             return found
+        if not may_need_two(text):
+            return of_those_listed(clean(text), found, self._part) if len(text) < SHORTEST else found
         if found.readings[0].slots.get("kind") == WHO_LOGS:
             return found  # he has asked whether, and nothing of it is logged
         both = in_two(with_its_pauses(self.marked(text)), found, plainly, self._part)
         found = found if self._only_supposes(both) or _cuts_a_note(text, both) else both
         found = self._of_him(text, each_question(self.marked(text), found, self._part))
-        found = of_those_listed(self._with_its_leave(text, found, plainly))
+        found = of_those_listed(clean(text), self._with_its_leave(text, found, plainly), self._part)
         kernel = by_its_kernel(self.whole(text), found, lambda part: (self._part(part), self.whole(part)))
         of_a_clause = kernel.readings != found.readings and may_be_narrowed(kernel)
         return narrowed(self.whole(text), kernel) if of_a_clause else kernel  # the other clauses say of whom

@@ -1,31 +1,62 @@
 """谁还欠着补学，替我催催: who is asked for and urged in one breath is urged to do that."""
 
+from collections.abc import Callable
 from dataclasses import replace
 
+from bot.domain.activity import Event
 from bot.language.exactly.whose_problem import branches_named
 from bot.language.intents import WRITES, Intent, PartSaid, Reading, Understanding
+from bot.language.marking.branches import ALL
+from bot.language.marking.mood import asks
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
 
-_URGED = frozenset({"make_up", "pledge", "dues"})
+_URGED = frozenset({"make_up", "pledge", "dues", "talk", "hours", "volunteering"})
 _OF_A_MEETING = frozenset({"event", "date", "everybody", "note"})
+_AND_URGE = phrase(
+    "(.{4,}?)[，。？ ]+((?:(?:还?没|不够|逾期)[^，。 ]{0,3}的|有的话|有)?(?:[就再你都]|帮我|替我|给我)*(?:催催?|提醒)(?:一?下)?(?:他们)?)[吧呗啊。]*"
+)
 
 
-def of_those_listed(read: Understanding) -> Understanding:
-    """As it was, unless a list of who owes is followed by a reminder that names no matter."""
+def of_those_listed(text: str, read: Understanding, part: Callable[[str], Understanding]) -> Understanding:
+    """As it was, unless a question who owes is followed by a reminder that names no matter."""
+    both = _AND_URGE.fullmatch(text)
+    if both is not None and (listed := part(both[1])).asked is None and len(listed.readings) == 1:
+        owed = _owed(listed.readings[0])
+        if owed is not None and asks(both[1]):
+            parts = (PartSaid(both[1], listed), PartSaid(both[2], Understanding((owed,))))
+            return Understanding((*listed.readings, owed), None, parts)
     if len(read.readings) != 2:
         return read
-    listed, urged = read.readings
-    duty = listed.slots.get("duty") if listed.intent is Intent.QUERY_MISSING else None
+    question, urged = read.readings
     of_nothing = urged.intent is Intent.NOTIFY and urged.slots.get("what") == "event"
-    if duty not in _URGED or not of_nothing or not _OF_A_MEETING.isdisjoint(urged.slots):
+    owed = _owed(question) if of_nothing and _OF_A_MEETING.isdisjoint(urged.slots) else None
+    if owed is None:
         return read
-    of_that = Reading(Intent.NOTIFY, {**urged.slots, "what": duty})
-    parts = tuple(
+    of_that = Reading(Intent.NOTIFY, {**urged.slots, **owed.slots})
+    parts_now = tuple(
         PartSaid(one.text, Understanding((of_that,))) if one.understanding.readings == (urged,) else one
         for one in read.parts
     )
-    return replace(read, readings=(listed, of_that), parts=parts)
+    return replace(read, readings=(question, of_that), parts=parts_now)
+
+
+def _owed(question: Reading) -> Reading | None:
+    """The reminder of what it asks about."""
+    slots = question.slots
+    if question.intent is Intent.QUERY_ITEMS and (slots.get("state"), slots.get("branch")) == (
+        "overdue",
+        ALL,
+    ):
+        return reading(Intent.NOTIFY, what="item", overdue=True)
+    if question.intent is not Intent.QUERY_MISSING or not {"name", "names"}.isdisjoint(slots):
+        return None
+    if "duty" in slots:
+        return reading(Intent.NOTIFY, what=slots["duty"]) if slots["duty"] in _URGED else None
+    if slots.get("branch") == ALL:
+        return reading(Intent.NOTIFY, what="branches", event=slots.get("event"), within=slots.get("period"))
+    of_groups = slots.get("event") == Event.GROUP_MEETING
+    return reading(Intent.NOTIFY, what="leaders", group=slots.get("group")) if of_groups else None
 
 
 _HIS_LEAVE_HURRIED = phrase(
