@@ -5,7 +5,7 @@ from dataclasses import replace
 from datetime import date
 
 from bot import refusals, wording
-from bot.affairs import meetings
+from bot.affairs import leave, meetings
 from bot.affairs.meetings import MeetingDraft
 from bot.chat import Reply
 from bot.conversation import outcomes
@@ -224,7 +224,9 @@ def _as_signed_in(message: Message, work: Work) -> Reply | Proposal | Question:
     if not came:
         return Reply("这次没有人签到，没有登记。请连谁没到一起说，如“今天学习张明请假，其他都到了”。")
     due = due_people(message.roster, meeting.event, meeting.branch, meeting.held_on, meeting.group)
-    there = {*came, *(slots.get(part) for part in ("chair", "recorder", "lecturer"))}
+    is_today, by = meeting.held_on == message.today, message.sender
+    tells_it = [by.name] if is_today and not leave.standing(work, by, message.today, message.today) else []
+    there = {*came, *tells_it, *(slots.get(part) for part in ("chair", "recorder", "lecturer"))}
     if absent := [
         one.name for one in due if one.name not in there and not message.particulars.names(one.name)
     ]:

@@ -87,8 +87,10 @@ def move(message: Message, work: Work) -> Reply | Proposal:
     was = wording.day_of_week(meeting.held_on)
     try:
         if message.confirmed:
+            before = plans.planned(work, message.sender, meeting, message.at)
+            lapses = _leave_lapses(work, plans.relocated(before, to), before.held_on)
             moved = plans.move(work, message.sender, meeting, to, message.at)
-            told = _tell(message, work, moved, announcements.moved(moved, meeting.held_on))
+            told = _tell(message, work, moved, announcements.moved(moved, meeting.held_on) + lapses)
             if moved.held_on == meeting.held_on and not to.starts_at:
                 return Reply(f"已更改：{wording.line_of(moved)}。{told}", done="已更改")
             return Reply(f"已改期：{wording.line_of(moved)}，原定{was}。{told}", done="已改期")
@@ -112,7 +114,7 @@ def move(message: Message, work: Work) -> Reply | Proposal:
         f"{_name(moved)}改期",
         (("原定", was), ("改到", _when(moved)), *where, *_to_tell(message, work, moved)),
         message.slots,
-        _week_without(planned, moved),
+        _week_without(planned, moved) + _leave_lapses(work, moved, planned.held_on),
     )
 
 
@@ -214,6 +216,13 @@ def _session(meeting: Activity) -> str:
 
 def _when(meeting: Activity) -> str:
     return f"{wording.day_of_week(meeting.held_on)}{meeting.starts_at or ''}"
+
+
+def _leave_lapses(work: Work, moved: Activity, was: date) -> str:
+    lapses = moved.held_on != was and plans.no_longer_on_leave(work, moved)
+    return (
+        f"{wording.day(was)}的假不顺延，{wording.day(moved.held_on)}也来不了的请重新请假。" if lapses else ""
+    )
 
 
 def _facts(meeting: Activity) -> tuple[tuple[str, str], ...]:

@@ -9,6 +9,7 @@ from bot.conversation.card_of_a_step import number_on
 from bot.conversation.completing import INSTEAD
 from bot.conversation.deciding import before_him, named_by
 from bot.conversation.just_planned import in_place_of_a_record
+from bot.conversation.not_on_the_card import is_of_something_else
 from bot.conversation.outcomes import onto_card
 from bot.conversation.router import Message
 from bot.conversation.said_anew import for_other_branches, of_other_meetings, with_its_words
@@ -62,6 +63,8 @@ def as_known(
         return Settled(Settles.CANCEL)
     if waits.readings[0].intent is Intent.LOG_MEETING and said.says(Cue.ASKS_HOW_IT_IS_DOWN):
         return Settled(Settles.AMEND, waits.readings, Asked(waits.question))  # the card is the answer
+    if is_of_something_else(message, understanding, said, waits, asked_at):
+        return Settled(Settles.NEW)
     if some := _only_some(said, waits):
         return Settled(Settles.AMEND, some)
     if any(

@@ -59,6 +59,7 @@ def corrected(
         or message.tap is not None
         or not read.readings
         or message.says(Cue.ASKS_LEST_ABSENT)
+        or message.says(Cue.ABOUT_THE_MEASURES)
         or _is_read_well(message, read)
     ):
         return None

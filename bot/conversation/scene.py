@@ -25,6 +25,7 @@ from bot.conversation.completing import STUDIES, of_the_last_deed
 from bot.conversation.deciding import DECIDES
 from bot.conversation.for_others import for_others, shown_first
 from bot.conversation.going_on import of_the_last_question
+from bot.conversation.held_after_all import it_was_held
 from bot.conversation.held_together import of_them_all
 from bot.conversation.just_confirmed import of_what_was_confirmed
 from bot.conversation.just_planned import after_a_plan, of_a_plan
@@ -62,7 +63,7 @@ from bot.conversation.sequels import of_the_exchange
 from bot.conversation.spoken_of import of_the_last_answer, of_what_was_shown
 from bot.conversation.studied_otherwise import studied_otherwise
 from bot.conversation.talk_again import with_another_day
-from bot.conversation.todays_meeting import asks_which_of_today, of_today, slots_of
+from bot.conversation.todays_meeting import as_they_signed_in, asks_which_of_today, of_today, slots_of
 from bot.conversation.two_in_a_day import at_which_of_the_day
 from bot.conversation.urged_before import of_those_urged
 from bot.conversation.verdicts import on_requests
@@ -124,6 +125,8 @@ def _not_by_a_question(message: Message, alone: Understanding, found: Understand
         return found
     if alone.readings[0].intent is Intent.QUERY_RULE:
         return alone
+    if message.says(Cue.ASKS_FOR_REASONS) and "item" in found.readings[0].slots:
+        return Understanding((Reading(Intent.QUERY_ITEMS, {"item": found.readings[0].slots["item"]}),))
     return replace(found, readings=tuple(map(shown_first, found.readings)))
 
 
@@ -153,6 +156,8 @@ _TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     _however_read(of_the_meeting_shown),
     _however_read(of_those_urged),
     _however_read(one_for_another),
+    _however_read(it_was_held),
+    _however_read(as_they_signed_in),
     as_it_was_planned,
     of_a_held_one,
     first_planned,

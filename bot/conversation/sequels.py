@@ -133,7 +133,7 @@ def _needed(message: Message, read: Understanding) -> float | None:
     if first.slots.get(TO) == PASSED_ON:
         return AT_A_LOSS  # he would be asked for the words
     is_exact = GIST in first.slots or "everybody" in first.slots
-    if first.slots.get(GIST) in ("veto", "leave_on_paper", "no_absence", "must_he_sign"):
+    if first.slots.get(GIST) in ("veto", "leave_on_paper", "no_absence", "must_he_sign", "must_make_up"):
         return None  # 这回否决没了吧 asks what came of the entry, not whether it stands
     if (first.intent is Intent.NOTIFY and is_exact) or first.slots.get(GIST) in ("paid", "drafting"):
         return CLEARLY
@@ -238,7 +238,8 @@ def _passed_on(message: Message, read: Understanding, said: Said, last: Exchange
 
 def _spoken_of(message: Message, last: Exchange) -> Slots:
     """Who was said not to have been told, else the first whom the answer names."""
-    people = (one.name for one in message.roster.people if one != message.sender and one.name in last.shown)
+    told = replies.without_examples(last.shown)
+    people = (one.name for one in message.roster.people if one != message.sender and one.name in told)
     names = replies.untold(last.shown) or sorted(people, key=last.shown.index)[:1]
     return {TO: PASSED_ON, "names": names} if names else {}
 

@@ -7,8 +7,10 @@ from bot import wording
 from bot.affairs.today import to_report
 from bot.conversation.router import Message
 from bot.domain.activity import Activity
+from bot.language.cards.card_matters import SIGNED_IN, only_as_signed_in
 from bot.language.intents import Choice, Intent, Reading, Slots, Understanding
 from bot.language.marking.cues import Cue
+from bot.language.marking.said import Said
 from bot.language.slots.reports import what_lacks
 from bot.store.work import Work
 
@@ -44,3 +46,19 @@ def asks_which_of_today(found: Understanding, today: date) -> bool:
 def slots_of(session: Activity) -> Slots:
     slots = {"event": session.event.value, "group": session.group, "date": session.held_on.isoformat()}
     return {name: value for name, value in slots.items() if value is not None}
+
+
+def as_they_signed_in(message: Message, said: Said, work: Work) -> Understanding | None:
+    """结束了，就按签到的登记; 剩下的都记缺席: of the one meeting that is on, by who has signed in."""
+    if not message.sender.offices or not only_as_signed_in(said):
+        return None
+    held = [
+        one
+        for one in to_report(work, message.house, message.sender, message.at, None)
+        if said.event_code() in (None, one.event)
+    ]
+    if len(held) != 1:
+        return None
+    return Understanding(
+        (Reading(Intent.LOG_MEETING, {**slots_of(held[0]), "present": "all", SIGNED_IN: True}),)
+    )

@@ -177,6 +177,21 @@ SIGNED_IN = "signed_in"
 _AS_SIGNED_IN = phrase("[按照以]照?(?:大家|他们)?签到的?(?:来|算|记|登|为准|情况|名单|人)")
 
 
+_NOT_SIGNED_IS_ABSENT = phrase("(?:剩下|其[他余]|没签到?)的?人?都?就?[记算按]缺[席勤]")
+_ONLY_BESIDE_IT = phrase("(?:今天|下午|[开学搞]完|结束|散会?|登记|[的了就那都吧啊来算记你，。 ]|帮我|一下)*")
+
+
+def only_as_signed_in(said: Said) -> bool:
+    """Nobody is named or counted, and no other day."""
+    words = said.words
+    found = _AS_SIGNED_IN.search(words) or _NOT_SIGNED_IS_ABSENT.search(words)
+    if found is None:
+        return False
+    names = (said.marks.plain(one) for one in re.findall(EVENT, said.text))
+    rest = re.sub("|".join(map(re.escape, [found[0], *names])), "", words)
+    return _ONLY_BESIDE_IT.fullmatch(rest) is not None
+
+
 def as_signed_in(said: Said, waiting: Waiting) -> tuple[Reading, ...]:
     """就按签到的来, where it was asked who came; nothing where anybody is named or counted."""
     (report, *others) = waiting.readings

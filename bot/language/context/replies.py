@@ -195,3 +195,15 @@ def has_reminded(shown: str) -> bool:
 def reminds_of(shown: str) -> Mapping[str, str | None]:
     """Of the card of a reminder, the slots of the question who still owes that."""
     return next((slots for whom, slots in _REMINDERS.items() if f"【请确认】提醒{whom}" in shown), {})
+
+
+_AN_EXAMPLE = phrase("如(?:“[^”]*”)+")
+
+
+def without_examples(shown: str) -> str:
+    """Whoever stands in 如“我和张明谈了话” has not been spoken of."""
+    return _AN_EXAMPLE.sub("", shown)
+
+
+def says_it_is_lacking(shown: str) -> bool:
+    return "尚未登记" in shown

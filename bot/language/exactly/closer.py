@@ -6,7 +6,12 @@ All of it goes by the words and by who says them. What needs the store is the sc
 from collections.abc import Sequence
 
 from bot.language.cards.card_matters import by_its_sign_ins
-from bot.language.exactly.colleagues import how_often_each_came, what_they_owe, who_they_are
+from bot.language.exactly.colleagues import (
+    how_often_each_came,
+    what_they_owe,
+    whether_their_groups_met,
+    who_they_are,
+)
 from bot.language.exactly.detours import Read, without_detour
 from bot.language.exactly.doubts import forgotten
 from bot.language.exactly.for_others import never_his_own, whose_make_up
@@ -56,6 +61,7 @@ def closer(
         or for_a_report(said, understanding)
         or looked_back_on(said, understanding)
         or what_they_owe(said, understanding)
+        or whether_their_groups_met(said)
         or rather(said, understanding)
         or who_they_are(said, understanding, names)
     )

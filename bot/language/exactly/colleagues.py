@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 
+from bot.domain.activity import Event
 from bot.language.exactly.gist_slots import is_office
 from bot.language.intents import WRITES, Intent, Reading, Sure, Understanding
 from bot.language.marking.days import Tense
@@ -53,6 +54,21 @@ _GIVES_A_TASK = phrase("[让叫][他她]")
 _OF_HIS_RECORDS = phrase("学时|情况|记录|表现|咋样|怎么样|没完成|没做|还[差缺]|名单|[出考]勤|缺")
 _OF_A_MEETING = phrase(f"{DAY}|{EVENT}|假|签")
 _MAY_BE_OF_THEM = _LOOKING_UP - {Intent.EXPORT} | {Intent.QUERY_TODO, Intent.QUERY_TERM}
+
+
+_THEIR_GROUPS_MEETING = phrase(f"{NAME}(?:[、和跟]?{NAME})+的{EVENT}都?开(?:了[没吗]|没开)")
+
+
+def whether_their_groups_met(said: Said) -> Understanding | None:
+    """老周老陈的小组会开了没: of their groups, and not whether they were there."""
+    if said.event_code() != Event.GROUP_MEETING or not said.has(_THEIR_GROUPS_MEETING):
+        return None
+    slots = {
+        "branch": said.branch_name(),
+        "event": said.event_code(),
+        "period": said.aside().span(Tense.PAST),
+    }
+    return Understanding((reading(Intent.QUERY_MISSING, **slots),))
 
 
 def what_they_owe(said: Said, read: Understanding) -> Understanding | None:
