@@ -156,9 +156,7 @@ def _(reason: why.NumbersDoNotFit) -> str:
 
 @sentence.register
 def _(reason: why.LoggedAbsent) -> str:
-    return (
-        f"{reason.session}登记的是您缺席，没有改动。您参加了的，请登记的同志更正；没参加的，补学以后告诉我。"
-    )
+    return f"{reason.session}登记的是您{reason.marked}，没有改动。您参加了的，请登记的同志更正；没参加的，补学以后告诉我。"
 
 
 @sentence.register

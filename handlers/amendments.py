@@ -1,13 +1,13 @@
 """更正: a record is corrected, old value and new shown side by side [meetings 4]."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from datetime import date, timedelta
 
 from bot import wording
 from bot.affairs import meetings
 from bot.chat import Reply
-from bot.conversation import whom
+from bot.conversation import as_it_was, whom
 from bot.conversation.completing import LATELY
 from bot.conversation.just_said import JUST
 from bot.conversation.known_leave import with_known_leave
@@ -15,7 +15,7 @@ from bot.conversation.own_record import last_meeting, last_own
 from bot.conversation.router import Audience, Message, Proposal, Router
 from bot.conversation.slots import away_of, day_of, event_of
 from bot.domain import permissions
-from bot.domain.activity import Activity, State
+from bot.domain.activity import Activity, Attendance, Presence, State
 from bot.domain.minutes import Away, Correction
 from bot.domain.refusal import NotFound
 from bot.language.intents import Intent, Slots
@@ -63,7 +63,9 @@ def amend(message: Message, work: Work) -> Reply | Proposal:
         # the record is pinned: what the person confirms is this one, whatever is logged meanwhile
         note = "".join([*excused, *_reasons(away)])
         return Proposal(f"更正{what}", _facts(change), {**message.slots, "record": record.id}, note)
+    marks = work.records.attendance(record.id)
     change = meetings.amend(work, message.house, message.sender, wanted, away, message.at)
+    as_it_was.remember(message, work, _way_back(change, marks))
     amended = f"已更正：{wording.what_and_when(change.after)}"
     differences = "，".join(f"{label}{value}" for label, value in _facts(change))
     return Reply(f"{amended}，{differences}。", done="已更正", aside=f"{amended}。")
@@ -117,12 +119,35 @@ def _corrected(record: Activity, slots: Slots) -> Activity:
     values = {field: slots[slot] for slot, field in _AMENDABLE.items() if slot in slots}
     values |= {field: tuple(slots[field]) for field in _TEXTS if field in slots}
     if "lecturer" in slots:
-        values["lecturers"] = (slots["lecturer"],)
+        values["lecturers"] = (slots["lecturer"],) if slots["lecturer"] else ()
     if "to" in slots:
         values["held_on"] = date.fromisoformat(slots["to"])
     wanted = replace(record, **values)
     present = slots.get("present")
     return replace(wanted, present=wanted.due if present == "all" else present)
+
+
+def _way_back(change: Correction, marks: Sequence[Attendance]) -> Slots:
+    """What would have to be said for the record to be as it was."""
+    before, after = change.before, change.after
+    fields = {**_AMENDABLE, **{field: field for field in _TEXTS}, "present": "present"}
+    slots = {
+        slot: getattr(before, field)
+        for slot, field in fields.items()
+        if getattr(before, field) != getattr(after, field)
+    }
+    slots |= {"to": before.held_on.isoformat()} if before.held_on != after.held_on else {}
+    slots |= {"lecturer": wording.listed(before.lecturers)} if before.lecturers != after.lecturers else {}
+    reasons = {mark.name: {"reason": mark.reason.value} for mark in marks if mark.reason}
+    for name, was, _ in change.people:
+        listed = _LISTS.get(was, "leave")
+        slots.setdefault(listed, []).append(
+            {"name": name, **reasons.get(name, {})} if listed == "leave" else name
+        )
+    return {"record": before.id, "present": before.present, **slots}
+
+
+_LISTS = {Presence.PRESENT: "names", Presence.ABSENT: "absent", Presence.LATE: "late"}
 
 
 # ---------------------------------------------------------------------- the sentences

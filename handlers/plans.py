@@ -88,7 +88,7 @@ def move(message: Message, work: Work) -> Reply | Proposal:
     try:
         if message.confirmed:
             before = plans.planned(work, message.sender, meeting, message.at)
-            lapses = _leave_lapses(work, plans.relocated(before, to), before.held_on)
+            lapses = _what_lapses(work, plans.relocated(before, to), before.held_on)
             moved = plans.move(work, message.sender, meeting, to, message.at)
             told = _tell(message, work, moved, announcements.moved(moved, meeting.held_on) + lapses)
             if moved.held_on == meeting.held_on and not to.starts_at:
@@ -114,7 +114,7 @@ def move(message: Message, work: Work) -> Reply | Proposal:
         f"{_name(moved)}改期",
         (("原定", was), ("改到", _when(moved)), *where, *_to_tell(message, work, moved)),
         message.slots,
-        _week_without(planned, moved) + _leave_lapses(work, moved, planned.held_on),
+        _week_without(planned, moved) + _what_lapses(work, moved, planned.held_on),
     )
 
 
@@ -218,9 +218,12 @@ def _when(meeting: Activity) -> str:
     return f"{wording.day_of_week(meeting.held_on)}{meeting.starts_at or ''}"
 
 
-def _leave_lapses(work: Work, moved: Activity, was: date) -> str:
-    lapses = moved.held_on != was and plans.no_longer_on_leave(work, moved)
-    return (
+def _what_lapses(work: Work, moved: Activity, was: date) -> str:
+    if moved.held_on == was:
+        return ""
+    signed = "已经签的到不算，到时请重新签到。" * bool(plans.signed_in_too_early(work, moved, work.today))
+    lapses = plans.no_longer_on_leave(work, moved)
+    return signed + (
         f"{wording.day(was)}的假不顺延，{wording.day(moved.held_on)}也来不了的请重新请假。" if lapses else ""
     )
 

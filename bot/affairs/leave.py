@@ -9,11 +9,11 @@ from bot import wording
 from bot.affairs import leave_requests
 from bot.affairs.house import House
 from bot.affairs.leave_requests import Request
-from bot.affairs.meetings import session_of
+from bot.affairs.meetings import mark_the_excused, session_of
 from bot.affairs.study import is_study_day, make_up_by
 from bot.chat import Button, Card, Reply
 from bot.domain import permissions
-from bot.domain.activity import Activity, Attendance, Event, Leave, Presence, State
+from bot.domain.activity import THERE, Activity, Attendance, Event, Leave, Presence, State
 from bot.domain.calendar import days
 from bot.domain.people import Office, Person
 from bot.domain.refusal import LeaveKnown, NotFound, NothingThatDay
@@ -231,6 +231,7 @@ def unmark(work: Work, leave: Leave) -> None:
         of_it = leave.event in (None, session.event) and mark.presence is Presence.ON_LEAVE
         if session.state is State.PLANNED and of_it:
             work.records.unmark(mark)
+            mark_the_excused(work, session)  # another leave may hold that day, too
 
 
 def what_is_left(leave: Leave, first: date, last: date) -> list[Leave]:
@@ -307,11 +308,24 @@ def _request(work: Work, by: Person, leave: Leave, today: date) -> Request:
 
 
 def _grant(work: Work, house: House, leave: Leave, person: Person) -> None:
-    """Approve, and write the leave beside every session that is known to fall into it and is not made up for already."""
+    """Approve, and write the leave beside every session that is known to fall into it, unless he was there or has made up for it."""
     work.studies.decide_leave(leave.id, "approved")
     for session in _sessions(work, house, leave, person):
         known = session if session.id else session_of(work, person.branch, session.event, session.held_on)
-        work.records.mark(known, person, Presence.ON_LEAVE, reason=leave.reason, unless={Presence.MADE_UP})
+        if not _was_at(work, known, person, leave):
+            work.records.mark(
+                known, person, Presence.ON_LEAVE, reason=leave.reason, unless={Presence.MADE_UP}
+            )
+
+
+def _was_at(work: Work, session: Activity, person: Person, leave: Leave) -> bool:
+    """A record that counts him as there stays as it was logged; his own check-in gives way to a leave of that very meeting."""
+    marks = work.records.attendance(session.id)
+    his = next((one.presence for one in marks if one.account == person.account), None)
+    if session.due is None or session.present is None:
+        return his in THERE and leave.event is not session.event
+    are_all_named = session.due - session.present <= sum(one.presence not in THERE for one in marks)
+    return his in THERE or (his is None and are_all_named)
 
 
 def _sessions(work: Work, house: House, leave: Leave, person: Person) -> list[Activity]:

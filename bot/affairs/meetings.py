@@ -6,7 +6,7 @@ from datetime import date, datetime
 from bot import wording
 from bot.affairs.house import House
 from bot.domain import permissions
-from bot.domain.activity import AWAY, Activity, Event, Presence, State
+from bot.domain.activity import AWAY, Activity, Event, Leave, Presence, State, due_people
 from bot.domain.minutes import Away, Correction, Minutes, completed, correction
 from bot.domain.people import Person
 from bot.domain.refusal import NotFound, NotYetHeld, TooLateToChange
@@ -33,7 +33,29 @@ def session_of(work: Work, branch: str, event: Event, on: date, group: int | Non
     A member's own word is kept with it; it earns points only once somebody entitled logs the meeting.
     """
     planned = Activity(branch=branch, event=event, held_on=on, group=group, state=State.PLANNED)
-    return existing(work, branch, event, on, group) or work.records.add(planned)
+    known = existing(work, branch, event, on, group)
+    if known is None:
+        known = work.records.add(planned)
+        mark_the_excused(work, known)
+    return known
+
+
+def excused_from(work: Work, plan: Activity) -> dict[str, Leave]:
+    """By account, the leave that has been granted of it."""
+    known = work.studies.leaves_of_branch(plan.branch, plan.held_on, plan.held_on)
+    return {one.account: one for one in known if one.state == "approved" and one.event in (None, plan.event)}
+
+
+def mark_the_excused(work: Work, plan: Activity) -> None:
+    """Leave that was granted before a meeting was known stands beside it, too."""
+    excused = excused_from(work, plan)
+    due = (
+        due_people(work.people.roster(), plan.event, plan.branch, plan.held_on, plan.group) if excused else []
+    )
+    for person in due:
+        if person.account in excused:
+            why = excused[person.account].reason
+            work.records.mark(plan, person, Presence.ON_LEAVE, reason=why, unless=set(Presence))
 
 
 # ---------------------------------------------------------------------- logging

@@ -5,9 +5,9 @@ from datetime import date, datetime, timedelta
 
 from bot import wording
 from bot.affairs.house import House
-from bot.affairs.meetings import existing, is_called_off, session_of
+from bot.affairs.meetings import excused_from, existing, is_called_off, mark_the_excused, session_of
 from bot.domain import permissions
-from bot.domain.activity import Activity, Attendance, Event, Leave, Presence, State, due_people
+from bot.domain.activity import THERE, Activity, Attendance, Event, Presence, State
 from bot.domain.calendar import days
 from bot.domain.people import Person
 from bot.domain.refusal import NotFound
@@ -28,7 +28,9 @@ def plan(work: Work, by: Person, meeting: Activity, at: datetime) -> Activity:
     earlier = existing(work, meeting.branch, meeting.event, meeting.held_on, meeting.group)
     if earlier is not None and earlier.state is State.PLANNED:
         return work.records.change(replace(wanted, id=earlier.id), reason="预告")
-    return work.records.add(wanted)
+    added = work.records.add(wanted)
+    mark_the_excused(work, added)
+    return added
 
 
 def as_usual(work: Work, meeting: Activity) -> tuple[str | None, str]:
@@ -69,31 +71,30 @@ def move(work: Work, by: Person, meeting: Activity, to: Activity, at: datetime) 
         work.records.add(_called_off(before))
     moved = work.records.change(moved, reason="改期") if moved.id else work.records.add(moved)
     if moved.held_on != before.held_on:
-        with_the_leave_of_its_day(work, moved)
+        as_of_its_day(work, moved)
     return moved
 
 
 def no_longer_on_leave(work: Work, moved: Activity) -> list[Attendance]:
     """Leave is of a day: who had it of the one that the meeting is moved from has none of the new one."""
-    excused = _excused(work, moved)
+    excused = excused_from(work, moved)
     marks = work.records.attendance(moved.id) if moved.id else []
     return [one for one in marks if one.presence is Presence.ON_LEAVE and one.account not in excused]
 
 
-def with_the_leave_of_its_day(work: Work, plan: Activity) -> None:
-    """Beside a plan stands the leave of the day that it is on now, and no other."""
+def as_of_its_day(work: Work, plan: Activity) -> None:
+    """Beside a plan stands what is known of the day that it is on now, and of no other."""
     for mark in no_longer_on_leave(work, plan):
         work.records.unmark(mark)
-    excused = _excused(work, plan)
-    for person in due_people(work.people.roster(), plan.event, plan.branch, plan.held_on, plan.group):
-        if person.account in excused:
-            why = excused[person.account].reason
-            work.records.mark(plan, person, Presence.ON_LEAVE, reason=why, unless=set(Presence))
+    for mark in signed_in_too_early(work, plan, work.today):
+        work.records.unmark(mark)
+    mark_the_excused(work, plan)
 
 
-def _excused(work: Work, plan: Activity) -> dict[str, Leave]:
-    known = work.studies.leaves_of_branch(plan.branch, plan.held_on, plan.held_on)
-    return {one.account: one for one in known if one.state == "approved" and one.event in (None, plan.event)}
+def signed_in_too_early(work: Work, moved: Activity, today: date) -> list[Attendance]:
+    """Who had come to a meeting that is put off has not been to it."""
+    marks = work.records.attendance(moved.id) if moved.id and moved.held_on > today else []
+    return [one for one in marks if one.presence in (*THERE, Presence.MADE_UP)]
 
 
 def relocated(meeting: Activity, to: Activity) -> Activity:
@@ -123,7 +124,7 @@ def move_back(work: Work, moved: Activity) -> None:
     """A study whose move is taken back is held on its own day again; any plan has the leave of that day again."""
     back = work.records.get(moved.id) if moved.state is State.PLANNED else None
     if back is not None and back.state is State.PLANNED and back.held_on != moved.held_on:
-        with_the_leave_of_its_day(work, back)
+        as_of_its_day(work, back)
     if moved.event is not Event.FRIDAY_STUDY or moved.state is not State.PLANNED:
         return
     around = moved.held_on - COMING, moved.held_on + COMING

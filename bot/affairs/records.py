@@ -6,9 +6,10 @@ from fractions import Fraction
 
 from bot.affairs import leave, plans
 from bot.affairs.house import House
+from bot.affairs.meetings import mark_the_excused
 from bot.affairs.took_part import Known, attended
 from bot.domain import permissions
-from bot.domain.activity import THERE, Event, Leave
+from bot.domain.activity import THERE, Event, Leave, State
 from bot.domain.ledger import Service, ServiceKind
 from bot.domain.measures.study_hours import hours_of, required_hours
 from bot.domain.people import Person
@@ -114,6 +115,8 @@ def undo(work: Work, by: Person, entry: OwnRecord) -> None:
         work.own.take_back(entry)
     if entry.kind == "activity" and entry.activity is not None:
         plans.move_back(work, entry.activity)
+    elif entry.activity is not None and entry.activity.state is State.PLANNED:
+        mark_the_excused(work, entry.activity)  # who signed in amid a long leave has it again
 
 
 def of_his_own(work: Work, by: Person, at: datetime, within: timedelta = REVOCABLE) -> list[OwnRecord]:

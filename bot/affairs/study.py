@@ -48,9 +48,10 @@ def was_there(work: Work, session: Activity, by: Person, at: datetime) -> Attend
     Raises:
         LoggedAbsent
     """
-    earlier = work.records.mark(session, by, Presence.PRESENT, at=at, unless=_SETTLED)
-    if earlier is not None and earlier.presence is Presence.ABSENT:
-        raise LoggedAbsent(wording.what_and_when(session))
+    settled = _SETTLED if session.present is None else {*_SETTLED, Presence.ON_LEAVE}
+    earlier = work.records.mark(session, by, Presence.PRESENT, at=at, unless=settled)
+    if earlier is not None and earlier.presence in (Presence.ABSENT, Presence.ON_LEAVE):
+        raise LoggedAbsent(wording.what_and_when(session), wording.PRESENCE_NAMES[earlier.presence])
     return earlier
 
 

@@ -8,7 +8,7 @@ from bot.affairs.records import REVOCABLE
 from bot.conversation.own_record import last_own
 from bot.conversation.router import Message
 from bot.domain import permissions
-from bot.domain.activity import Activity, State
+from bot.domain.activity import Activity, Event, State
 from bot.language.context.which_plan import (
     Replanned,
     each_change,
@@ -178,6 +178,8 @@ def as_it_was_planned(message: Message, alone: Understanding, said: Said, work: 
         return None
     now = _changed_last(message, said, work)
     before = work.own.plan_before(now) if now is not None else None
+    if now is not None and before is None and _was_only_called_off(message, now, work):
+        before = now
     if now is None or before is None or (now.state is State.PLANNED and now == before):
         return None
     told = {
@@ -190,6 +192,15 @@ def as_it_was_planned(message: Message, alone: Understanding, said: Said, work: 
         again = reading(Intent.PLAN_MEETING, date=now.held_on, topic=now.topic or None, **told)
         return Understanding((again,))
     return Understanding((reading(Intent.MOVE_MEETING, date=now.held_on, to=before.held_on, **told),))
+
+
+def _was_only_called_off(message: Message, study: Activity, work: Work) -> bool:
+    """A Friday's study that nobody had announced, and that was not moved either."""
+    around = study.held_on - plans.COMING, study.held_on + plans.COMING
+    others = work.records.find(message.sender.branch, *around, event=study.event)
+    is_moved = any(one.recorded_at == study.recorded_at for one in others)
+    is_bare = study.starts_at is None and study.due is None
+    return study.event is Event.FRIDAY_STUDY and study.state is State.REVOKED and is_bare and not is_moved
 
 
 def _changed_last(message: Message, said: Said, work: Work) -> Activity | None:

@@ -20,6 +20,7 @@ from bot.conversation import (
 )
 from bot.conversation.about_problems import of_problems
 from bot.conversation.as_file import as_file
+from bot.conversation.as_it_was import correction_taken_back
 from bot.conversation.coming_or_not import ON_LEAVE_THEN, coming_or_not
 from bot.conversation.completing import STUDIES, of_the_last_deed
 from bot.conversation.deciding import DECIDES
@@ -159,6 +160,7 @@ _TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     _however_read(it_was_held),
     _however_read(as_they_signed_in),
     as_it_was_planned,
+    correction_taken_back,
     of_a_held_one,
     first_planned,
     notice_taken_back,

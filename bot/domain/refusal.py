@@ -184,6 +184,7 @@ class LoggedAbsent(Refusal):
     """Who logged the session has named him as absent: his own word does not change that [talk 25]."""
 
     session: str
+    marked: str = "缺席"
 
 
 @dataclass(eq=False)

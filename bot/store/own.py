@@ -53,6 +53,11 @@ class Own:
             now, held_on=on, starts_at=row["starts_at"], place=row["place"] or "", state=State.PLANNED
         )
 
+    def was_logged_before(self, now: Activity) -> bool:
+        """Its newest version took the place of one that counted already."""
+        row = version(self._work, "activity", now.id, now.revision - 1)
+        return row is not None and row["due"] is not None
+
     def lately(self, account: str, since: datetime) -> list[OwnRecord]:
         """All of it, in the order in which it was recorded. What is taken back together is one."""
         told = self._work.studies.own(account, since, MOST)

@@ -1,0 +1,45 @@
+"""撤销, after a record was corrected: the correction is taken back, on a card, and the record stays [decision 72]."""
+
+from bot.affairs import leave_verdicts
+from bot.affairs.records import REVOCABLE
+from bot.conversation.own_record import last_own
+from bot.conversation.router import Message
+from bot.language.intents import Intent, Reading, Slots, Understanding
+from bot.language.marking.cues import Cue
+from bot.language.marking.said import Said
+from bot.store.pendings import Pending
+from bot.store.work import Work
+
+
+def remember(message: Message, work: Work, back: Slots) -> None:
+    """The correction that would undo the one just made; of several on one card, all."""
+    kept = work.pending.get(_place(message))
+    beside = kept.readings if kept is not None and kept.asked_at == message.at else []
+    readings = [*beside, {"intent": Intent.AMEND.value, "slots": dict(back)}]
+    work.pending.put(Pending(_place(message), "", "", readings, "", message.at, message.at + REVOCABLE))
+
+
+def correction_taken_back(
+    message: Message, alone: Understanding, said: Said, work: Work
+) -> Understanding | None:
+    """None where he names what is to go, or has done something else since."""
+    if (
+        alone.readings != (Reading(Intent.REVOKE),)
+        or not message.sender.offices
+        or said.says(Cue.THE_WHOLE_RECORD)
+    ):
+        return None
+    kept = work.pending.get(_place(message))
+    if kept is None or kept.expires_at <= message.at or message.particulars.records:
+        return None
+    own = last_own(message, work)
+    since = [one.at for one in leave_verdicts.lately(work, message.sender, message.at)] + (
+        [own.at] if own else []
+    )
+    if any(at > kept.asked_at for at in since):
+        return None
+    return Understanding(tuple(Reading(Intent.AMEND, one["slots"]) for one in kept.readings))
+
+
+def _place(message: Message) -> str:
+    return f"{message.address.private}<"
