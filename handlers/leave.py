@@ -86,7 +86,12 @@ def approve(message: Message, work: Work) -> Reply | Proposal | Question:
     if _is_guessed(message, work, meant):
         return _to_decide(message, meant, "批准请假", undone)
     done = [leave.approve(work, message.house, message.sender, one, message.at) for one in meant]
-    return Reply(_done(done, _GRANTED, undone), done="已批准", aside=_decided())
+    stays = "".join(
+        f"{wording.what_and_when(session)}登记的是{one.person.name}到会，没有改动；确实没到的，请登记的同志更正。"
+        for one in done
+        for session in leave.counted_as_there(work, message.house, one.leave, one.person)
+    )
+    return Reply(_done(done, _GRANTED, undone) + stays, done="已批准", aside=_decided())
 
 
 @routes.on(Intent.REFUSE, title="不同意请假", examples=("不同意张明请假",), audience=Audience.BRANCH)

@@ -18,7 +18,9 @@ def mute(message: Message, work: Work) -> Reply | Question:
     until = day_of(message, "until")
     if until is None:
         return Question(_how_long(), _CHOICES)
-    return Reply(_quiet(reminders.mute(work, message.sender, until, message.at), message.today))
+    return Reply(
+        _quiet(reminders.mute(work, message.sender, until, message.at), message.today), done="已暂停"
+    )
 
 
 @routes.on(Intent.UNMUTE, title="恢复提醒", examples=("恢复提醒",))

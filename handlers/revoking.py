@@ -10,6 +10,7 @@ from bot.chat import Reply
 from bot.conversation import less_leave, which_problem
 from bot.conversation.completing import LATELY
 from bot.conversation.for_others import SHOWN_FIRST
+from bot.conversation.more_than_meant import to_be_shown
 from bot.conversation.own_record import described
 from bot.conversation.record_named import RECORDS, in_detail
 from bot.conversation.router import Message, Proposal, Question, Router
@@ -84,16 +85,13 @@ def revoke(message: Message, work: Work) -> Reply | Proposal | Question:
             remark,
             correctable=False,
         )
-    meeting = entry.activity if entry is not None and entry.kind == "activity" else None
     if (
-        meeting is not None
+        entry is not None
         and not message.confirmed
         and not names_one
-        and work.own.was_logged_before(meeting)
+        and (card := to_be_shown(message, entry, work))
     ):
-        facts = (("现在", f"应到{meeting.due}人，实到{meeting.present}人"),)
-        remark = "撤销的是整条记录，不只是刚才的改动。只想改回去的，请取消，再说正确的内容。"
-        return Proposal(f"撤销{wording.what_and_when(meeting)}的记录", facts, {}, remark, correctable=False)
+        return card
     taken_back = records.take_back(work, message.sender, message.at, event=event, on=on)
     return Reply(f"已撤销：{_in_full(taken_back)}。{_leave_again(message, work, taken_back)}")
 
@@ -315,7 +313,7 @@ def _leave_alone(message: Message, work: Work) -> Reply:
         return Reply(f"没有找到您可以撤回的请假，什么也没有撤销。{counted}")
     on = day_of(message)
     if on is not None and on > message.today and not leave.concerns(asked, None, on):
-        return Reply(f"{wording.day(on)}您没有请假，什么也没有撤销。您请的是{wording.leave(asked)}。")
+        return Reply(f"{wording.day(on)}您没有请假，什么也没有撤销。{wording.leave(asked)}照旧。")
     leave.withdraw(work, message.sender, asked)
     return Reply(f"已撤回：{wording.leave(asked)}。{_then_sign_in(message, asked)}")
 

@@ -318,6 +318,12 @@ def _grant(work: Work, house: House, leave: Leave, person: Person) -> None:
             )
 
 
+def counted_as_there(work: Work, house: House, leave: Leave, person: Person) -> list[Activity]:
+    """The logged meetings in its time that have him as present."""
+    logged = (one for one in _sessions(work, house, leave, person) if one.present is not None)
+    return [one for one in logged if _was_at(work, one, person, leave)]
+
+
 def _was_at(work: Work, session: Activity, person: Person, leave: Leave) -> bool:
     """A record that counts him as there stays as it was logged; his own check-in gives way to a leave of that very meeting."""
     marks = work.records.attendance(session.id)

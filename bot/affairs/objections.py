@@ -9,7 +9,7 @@ from bot.affairs.house import House
 from bot.chat import Button, Card, Reply
 from bot.domain import permissions
 from bot.domain.case import Action, Case, Instruction, Stage
-from bot.domain.people import Person, Role, Roster
+from bot.domain.people import Person
 from bot.domain.refused_work import NoSuchItem, ReasonMissing
 from bot.store.work import Work
 
@@ -25,7 +25,7 @@ def object_to(work: Work, house: House, by: Person, case: Case, reason: str, at:
     if not reason:
         raise ReasonMissing(case.item.number)
     after = problems.step(work, house, case, Action.OBJECT, Instruction(by, at, reason))
-    reviewers = deciders(work.people.roster())
+    reviewers = problems.reviewers(work.people.roster())
     problems.tell(work, by, [after], lambda _one: reviewers, _to_review)
     return after
 
@@ -67,11 +67,6 @@ def _review(work: Work, house: House, case: Case, action: Action, instruction: I
         lambda cases, _person: Reply("\n".join(reviewed(house, one) for one in cases)),
     )  # fmt: skip
     return after
-
-
-def deciders(roster: Roster) -> Sequence[Person]:
-    """Who looks into objections: the committee's office, else the full-time deputy."""
-    return roster.holders(Role.ORGAN_OFFICE) or roster.holders(Role.FULL_TIME_DEPUTY)
 
 
 # ---------------------------------------------------------------------- the sentences

@@ -113,12 +113,19 @@ def take_back(work: Work, house: House, by: Person, case: Case, at: datetime) ->
     return after
 
 
+def reviewers(roster: Roster) -> Sequence[Person]:
+    """Who looks into objections: the committee's office, else the full-time deputy."""
+    return roster.holders(Role.ORGAN_OFFICE) or roster.holders(Role.FULL_TIME_DEPUTY)
+
+
 def _told_of_it(roster: Roster, case: Case, today: date) -> Sequence[Person]:
     last = case.steps[-1]
     if last.action is Action.SUBMIT:
         return verifiers(roster, case, today)
     if last.action is Action.ASK_EXTENSION:
         return roster.holders(Role.FULL_TIME_DEPUTY)
+    if last.action is Action.OBJECT:
+        return reviewers(roster)
     if last.action is Action.PLAN:
         return on_roster(roster, last.responsible)
     return keepers(roster, case.item.branch, today)

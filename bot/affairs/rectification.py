@@ -6,7 +6,7 @@ from datetime import date, datetime, timedelta
 from bot import wording
 from bot.affairs import problems
 from bot.affairs.house import House
-from bot.affairs.objections import deciders
+from bot.affairs.problems import reviewers
 from bot.chat import Button, Card, Reply
 from bot.domain import permissions
 from bot.domain.case import Action, Case, Instruction
@@ -81,7 +81,7 @@ def hand_in(work: Work, house: House, by: Person, case: Case, note: str, at: dat
 def _ask_verifiers(work: Work, house: House, by: Person, case: Case, today: date) -> None:
     roster = work.people.roster()
     if not problems.verifiers(roster, case, today):  # whoever keeps the roster finds somebody
-        overseers = deciders(roster)
+        overseers = reviewers(roster)
         problems.tell(work, by, [case], lambda _one: overseers, lambda cases, _person: _nobody(cases))
         return
     problems.tell(

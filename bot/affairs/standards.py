@@ -7,7 +7,7 @@ from functools import lru_cache
 
 from bot.affairs.house import House
 from bot.affairs.notices import tell_secretaries
-from bot.affairs.objections import deciders
+from bot.affairs.problems import reviewers
 from bot.chat import Button, Card, Reply
 from bot.domain import permissions
 from bot.domain.measures.outcome import ZERO
@@ -128,7 +128,7 @@ def comment(work: Work, by: Person, name: str, text: str, at: datetime) -> None:
     if kept.state is not StandardState.COMMENTING:
         raise NotCommenting(kept.year)
     reply = Reply(f"【征求意见】{branch}对{kept.year}年度评定标准（{kept.name}）的意见：{text}")
-    for person in deciders(work.people.roster()):
+    for person in reviewers(work.people.roster()):
         key = f"standard:{kept.id}:comment:{by.account}:{at.isoformat()}:{person.account}"
         work.promises.add(key, work.people.reach(person), reply)
     work.audit.note("standard_commented", f"standard:{kept.name}", None, text)

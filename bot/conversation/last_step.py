@@ -17,7 +17,7 @@ from bot.domain import permissions
 from bot.domain.case import TAKEN_BACK_WITHIN, Action, Case
 from bot.domain.refusal import RecordedSince
 from bot.language.cards import notes
-from bot.language.context.pointing import to_take_back
+from bot.language.context.pointing import to_take_back, withdraws_an_objection
 from bot.language.context.verdicts import Verdict, last_day_named, reason, verdict, without_hesitation
 from bot.language.intents import Intent, Reading, Understanding
 from bot.language.marking.cues import Cue
@@ -59,6 +59,8 @@ def put_right(message: Message, alone: Understanding, said: Said, work: Work) ->
         return None
     if said.says(Cue.NO_MORE_TIME) and (withdrawn := _no_more_time(message, said, work)):
         return withdrawn
+    if withdraws_an_objection(said.words) and (objection := _his_objection(message, said, work)):
+        return Understanding((objection,))
     if said.says(Cue.TAKES_BACK) and (undone := _by_its_number(message, said, work)):
         return Understanding((undone,))
     may_be = said.says(Cue.SLIPPED) or said.says(Cue.ON_SECOND_THOUGHTS) or notes.dictated(said, "")
@@ -137,6 +139,15 @@ def _no_more_time(message: Message, said: Said, work: Work) -> Understanding | N
     if item is not None and said.says(Cue.HANDS_IT_IN):
         return Understanding((reading(Intent.SUBMIT_ITEM, item={**item, "guessed": True}),))
     return Understanding((reading(Intent.REVOKE, what="extension", item=item),))
+
+
+def _his_objection(message: Message, said: Said, work: Work) -> Reading | None:
+    """算了，异议撤回: the one that is named, or the only one, as long as it is the last step."""
+    cases = problem_named.named(message, said, work) or work.cases.of_branch(message.sender.branch)
+    his = [one for one in cases if one.objection is not None and one.objection.by == message.sender.account]
+    if len(his) != 1 or his[0].steps[-1] != his[0].objection:
+        return None
+    return reading(Intent.REVOKE, what="step", item=his[0].item.number, steps=len(his[0].steps))
 
 
 def _by_its_number(message: Message, said: Said, work: Work) -> Reading | None:

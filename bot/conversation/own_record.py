@@ -9,9 +9,12 @@ from bot.affairs.records import REVOCABLE
 from bot.conversation.router import Message
 from bot.domain.activity import Activity, Presence
 from bot.domain.ledger import Application, Dues, Grade, Pledge, Service
+from bot.language.context import replies
 from bot.store.entry import OwnRecord
 from bot.store.work import Work
 
+LATEST = 20
+"""So many answers are looked at."""
 _BOOKS: dict[type[object], str] = {
     Dues: "党费收缴登记", Service: "志愿服务、共建活动登记", Pledge: "先锋创绩登记", Grade: "检查评分", Application: "星级申报",
 }  # fmt: skip
@@ -40,6 +43,15 @@ def last_own(message: Message, work: Work, within: timedelta = REVOCABLE) -> Rev
     if activity is None:
         return Revocable(described(entry), entry.recorded_at)
     return Revocable(described(entry), entry.recorded_at, activity.event.value, activity.held_on.isoformat())
+
+
+def done_since(message: Message, work: Work, at: datetime) -> str:
+    """The first line of the answer to what he has had done last, after that moment; to revoke, or to turn down a card, is no such deed."""
+    answers = work.inbox.answers(str(message.address), at, LATEST)
+    deeds = (
+        one.text for one, when in answers if when > at and one.done and not replies.only_undoes(one.text)
+    )
+    return next(deeds, "").partition("\n")[0]
 
 
 def last_meeting(message: Message, work: Work, within: timedelta = REVOCABLE) -> Activity | None:

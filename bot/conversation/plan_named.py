@@ -1,14 +1,16 @@
 """Who moves or calls off a meeting means one that is planned, and not one that has been [decision 61]."""
 
 from collections.abc import Sequence
+from datetime import timedelta
 
 from bot import wording
 from bot.affairs import plans
 from bot.affairs.records import REVOCABLE
-from bot.conversation.own_record import last_own
+from bot.conversation.own_record import done_since, last_own
 from bot.conversation.router import Message
 from bot.domain import permissions
 from bot.domain.activity import Activity, Event, State
+from bot.language.context import replies
 from bot.language.context.which_plan import (
     Replanned,
     each_change,
@@ -178,6 +180,13 @@ def as_it_was_planned(message: Message, alone: Understanding, said: Said, work: 
         return None
     now = _changed_last(message, said, work)
     before = work.own.plan_before(now) if now is not None else None
+    if (
+        now is not None
+        and before is None
+        and undoes
+        and (undone := _first_version_undone(message, now, work))
+    ):
+        return Understanding((undone,))
     if now is not None and before is None and _was_only_called_off(message, now, work):
         before = now
     if now is None or before is None or (now.state is State.PLANNED and now == before):
@@ -192,6 +201,22 @@ def as_it_was_planned(message: Message, alone: Understanding, said: Said, work: 
         again = reading(Intent.PLAN_MEETING, date=now.held_on, topic=now.topic or None, **told)
         return Understanding((again,))
     return Understanding((reading(Intent.MOVE_MEETING, date=now.held_on, to=before.held_on, **told),))
+
+
+def _first_version_undone(message: Message, plan: Activity, work: Work) -> Reading | None:
+    """A study that was moved from its Friday goes back there; a meeting that was announced without an hour is called off."""
+    if plan.state is not State.PLANNED or plan.recorded_at is None:
+        return None
+    told = done_since(message, work, plan.recorded_at - timedelta(microseconds=1))
+    around = plan.held_on - plans.COMING, plan.held_on + plans.COMING
+    called_off = work.records.find(plan.branch, *around, event=plan.event, states=[State.REVOKED])
+    was = next((one.held_on for one in called_off if one.recorded_at == plan.recorded_at), None)
+    which = {"event": plan.event.value, "group": plan.group, "date": plan.held_on}
+    if plan.starts_at is not None or not replies.tells_of_a_plan(told):
+        return None
+    if was is not None:
+        return reading(Intent.MOVE_MEETING, **which, to=was)
+    return None if plan.event is Event.FRIDAY_STUDY else reading(Intent.CANCEL_MEETING, **which)
 
 
 def _was_only_called_off(message: Message, study: Activity, work: Work) -> bool:

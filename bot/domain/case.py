@@ -161,7 +161,8 @@ class Case:
     @property
     def objection(self) -> Step | None:
         """The objection that waits for a decision."""
-        last = self._last(Action.OBJECT, Action.REJECT_OBJECTION)
+        of_objections = (Action.OBJECT, Action.REJECT_OBJECTION)
+        last = next((step for step in reversed(self.upheld) if step.action in of_objections), None)
         return last if last is not None and last.action is Action.OBJECT and self.open else None
 
     @property
@@ -288,7 +289,7 @@ _BACK_AT = {
     **dict.fromkeys(_DECIDED, Stage.EXTENSION_PENDING),
 }  # fmt: skip
 """The stages before the steps that may be taken back."""
-_CHANGE_NO_FACT = (Action.PLAN, Action.REPORT, Action.ASK_EXTENSION)
+_CHANGE_NO_FACT = (Action.PLAN, Action.REPORT, Action.ASK_EXTENSION, Action.OBJECT)
 """So may these, which are taken at several stages."""
 
 

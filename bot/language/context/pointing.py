@@ -145,3 +145,12 @@ def before_what_is_not_yet(text: str, problems: set[str]) -> str:
 
 
 _IS_DONE = phrase("[好完齐签补交报换]了|已|通过|退|销")
+
+
+_NO_MORE_OBJECTION = phrase(
+    "异议[^，。不别]{0,3}(?:撤|收回|不提了|不要了)|(?<![不别])(?:撤[回销掉]|收回)[^，。]{0,6}异议|不提异议了"
+)
+
+
+def withdraws_an_objection(words: str) -> bool:
+    return _NO_MORE_OBJECTION.search(words) is not None

@@ -207,3 +207,12 @@ def without_examples(shown: str) -> str:
 
 def says_it_is_lacking(shown: str) -> bool:
     return "尚未登记" in shown
+
+
+def tells_of_a_plan(shown: str) -> bool:
+    return shown.startswith(("已预告", "已改期"))
+
+
+def only_undoes(shown: str) -> bool:
+    """Of a record that is revoked, or a card that is turned down."""
+    return shown.startswith(("已撤", "已取消，", "好的，没有"))
