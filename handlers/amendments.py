@@ -130,7 +130,7 @@ def _corrected(record: Activity, slots: Slots) -> Activity:
 def _way_back(change: Correction, marks: Sequence[Attendance]) -> Slots:
     """What would have to be said for the record to be as it was."""
     before, after = change.before, change.after
-    fields = {**_AMENDABLE, **{field: field for field in _TEXTS}, "present": "present"}
+    fields = {**_AMENDABLE, **{field: field for field in _TEXTS}}
     slots = {
         slot: getattr(before, field)
         for slot, field in fields.items()
@@ -144,7 +144,8 @@ def _way_back(change: Correction, marks: Sequence[Attendance]) -> Slots:
         slots.setdefault(listed, []).append(
             {"name": name, **reasons.get(name, {})} if listed == "leave" else name
         )
-    return {"record": before.id, "present": before.present, **slots}
+    more = (before.present or 0) - (after.present or 0)
+    return {"record": before.id, **slots, as_it_was.MORE_PRESENT: more}
 
 
 _LISTS = {Presence.PRESENT: "names", Presence.ABSENT: "absent", Presence.LATE: "late"}

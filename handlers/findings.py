@@ -41,6 +41,13 @@ def add_finding(message: Message, work: Work) -> Reply | Proposal:
     if not message.confirmed:
         permissions.require_finding(message.sender, branch.name, message.today)
         remarks += _said_wrong(message, work)
+        remarks += [
+            f"这个支部已有同样的{problems.label(case.item)}，再下达会重复扣分。"
+            for case in work.cases.of_branch(branch.name)
+            if case.open
+            and case.item.problem == item.problem
+            and case in problems.visible(work, message.sender)
+        ]
         slots = {**message.slots, SAID_ON: item.found_on.isoformat()}
         return Proposal("检查问题", _facts(message, item), slots, "".join(remarks))
     case = findings.issue(work, message.house, message.sender, item, message.at)

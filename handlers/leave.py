@@ -73,7 +73,7 @@ def ask_for_leave(message: Message, work: Work) -> Reply | Proposal:
     else:
         request = leave.ask(work, message.house, message.sender, wanted, message.at)
     if request.approver is None:
-        return Reply(_granted(message, request), aside=_in_private())
+        return Reply(_granted(message, request) + _record_stays(message, request, work), aside=_in_private())
     return Reply(_asked(message, request, request.approver), aside=_in_private())
 
 
@@ -86,11 +86,7 @@ def approve(message: Message, work: Work) -> Reply | Proposal | Question:
     if _is_guessed(message, work, meant):
         return _to_decide(message, meant, "批准请假", undone)
     done = [leave.approve(work, message.house, message.sender, one, message.at) for one in meant]
-    stays = "".join(
-        f"{wording.what_and_when(session)}登记的是{one.person.name}到会，没有改动；确实没到的，请登记的同志更正。"
-        for one in done
-        for session in leave.counted_as_there(work, message.house, one.leave, one.person)
-    )
+    stays = "".join(_record_stays(message, one, work) for one in done)
     return Reply(_done(done, _GRANTED, undone) + stays, done="已批准", aside=_decided())
 
 
@@ -308,6 +304,13 @@ def _to_decide(message: Message, leaves: list[Leave], title: str, undone: str) -
     whose |= {"date": leaves[0].start.isoformat()} if "date" in message.slots and len(leaves) == 1 else {}
     remark = f"确认后撤销之前{undone}。" if undone else ""
     return Proposal(title, facts, {**message.slots, **whose}, remark, correctable=False)
+
+
+def _record_stays(message: Message, granted: Request, work: Work) -> str:
+    return "".join(
+        f"{wording.what_and_when(session)}登记的是{granted.person.name}到会，没有改动；确实没到的，请登记的同志更正。"
+        for session in leave.counted_as_there(work, message.house, granted.leave, granted.person)
+    )
 
 
 def _which(requests: list[Request], verdict: str) -> Question:

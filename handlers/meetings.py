@@ -12,7 +12,7 @@ from bot.conversation import outcomes
 from bot.conversation.known_leave import signed_in, with_known_leave
 from bot.conversation.router import Audience, Message, Proposal, Question, Router
 from bot.conversation.slots import away_of, not_expected
-from bot.domain.activity import Activity, Event, Reason, State, due_people
+from bot.domain.activity import Activity, Event, Presence, Reason, State, due_people
 from bot.domain.minutes import Minutes
 from bot.domain.people import Office, Person
 from bot.domain.refusal import NotYetHeld, NumbersDoNotFit
@@ -24,6 +24,8 @@ from bot.store.work import Work
 
 routes = Router()
 
+SEEN = "seen"
+"""On a card: the record of that meeting as it stood then."""
 _OF_THE_WHOLE_BRANCH = (Event.BRANCH_ASSEMBLY, Event.COMMITTEE_MEETING)
 
 
@@ -49,6 +51,10 @@ def log_meeting(message: Message, work: Work) -> Reply | Proposal | Question:
     slots, excused = with_known_leave(message, work, meeting.branch, meeting.event, meeting.held_on, silent)
     message = replace(message, slots=slots)
     away = away_of(message, meeting.branch, meeting.held_on)
+    known = meetings.existing(work, meeting.branch, meeting.event, meeting.held_on, meeting.group)
+    seen = f"{known.id}.{known.revision}" if known is not None and known.due is not None else "none"
+    if message.slots.get(SEEN, seen) != seen:  # somebody has logged it while the card waited
+        message = replace(message, confirmed=False)
     try:
         if message.confirmed:
             minutes = meetings.log(work, message.sender, meeting, away, message.at)
@@ -64,13 +70,14 @@ def log_meeting(message: Message, work: Work) -> Reply | Proposal | Question:
     title = wording.held(meeting.event, meeting.held_on, meeting.group)
     expected = draft.minutes.expected
     slots = message.slots if expected == draft.minutes.count.due else {**message.slots, ON_ROSTER: expected}
+    slots = {**slots, SEEN: seen}
     if draft.minutes.activity.topic:  # as it was announced, for what is added to it
         slots = {**slots, "topic": draft.minutes.activity.topic}
     return Proposal(title, _facts(draft.minutes), slots, "".join([*excused, *_remarks(message, draft)]))
 
 
 def _his_groups(message: Message, work: Work) -> Slots:
-    """A group's leader who reports the day's study means his group's, where that alone was announced."""
+    """A group's leader who reports the day's study means his group's, where the groups study apart."""
     by, slots = message.sender, message.slots
     if (
         slots["event"] != Event.FRIDAY_STUDY
@@ -83,11 +90,7 @@ def _his_groups(message: Message, work: Work) -> Slots:
     groups = {one.group for one in known}
     many = len(due_people(message.roster, Event.FRIDAY_STUDY, by.branch, message.today, by.group))
     heads = [one for name in ("due", "present") if isinstance(one := slots.get(name), int)]
-    return (
-        {"group": by.group}
-        if by.group in groups and None not in groups and max(heads, default=0) <= many
-        else {}
-    )
+    return {"group": by.group} if groups and None not in groups and max(heads, default=0) <= many else {}
 
 
 def _of_those_due(message: Message, meeting: Activity) -> Message:
@@ -194,7 +197,16 @@ def _remarks(message: Message, draft: MeetingDraft) -> Iterable[str]:
     if minutes.count.unexplained:
         yield f"还有{minutes.count.unexplained}人未说明请假或缺席，可补充“×××请假”。"
     if draft.earlier is not None and draft.earlier.state is not State.PLANNED:
-        yield "当天已有一条记录，确认后按本条更正。"
+        other = message.roster.person(draft.earlier.recorded_by)
+        whose = f"{wording.comrade(other)}登记的" if other is not None and other != message.sender else ""
+        yield f"当天已有一条{whose}记录，确认后按本条更正。"
+    for mark in draft.contradicted:
+        was = (
+            "自己签过到"
+            if mark.presence is Presence.PRESENT
+            else f"原来记的是{wording.PRESENCE_NAMES[mark.presence]}"
+        )
+        yield f"{mark.name}{was}，本条按{'没到' if mark.presence is Presence.PRESENT else '到会'}记。"
     silent = _not_mentioned(message, minutes.activity)
     if silent:
         yield f"没有提到{wording.listed(silent)}，按到会计算，没来的请直接说。"

@@ -66,7 +66,9 @@ def missing(message: Message, work: Work) -> Reply:
     if message.says(Cue.WHO_WILL_NOT_COME) and _is_not_over(message, session):
         return on_leave(message, work)
     if session is not None:
-        reply = who_came(message, attendance.who_is_missing(work, message.sender, session, message.today))
+        parts = attendance.with_the_other_groups(work, message.sender, session, message.slots.get("group"))
+        each = (attendance.who_is_missing(work, message.sender, one, message.today) for one in parts)
+        reply = _joined([who_came(message, one) for one in each])
         return (
             _joined([_not_logged(message, session), reply])
             if session.due is None and message.says(Cue.LOGGED)

@@ -44,8 +44,18 @@ def plan(message: Message, work: Work) -> Reply | Proposal:
         )
         return Reply(f"已预告：{wording.line_of(planned)}。{told}", done="已预告")
     permissions.require_logging(message.sender, meeting, message.today)
+    before = existing(work, meeting.branch, meeting.event, meeting.held_on, meeting.group)
+    was = (before.starts_at, before.place) if before is not None and before.state is State.PLANNED else ()
+    differs = any(
+        old and old != new for old, new in zip(was, (meeting.starts_at, meeting.place), strict=False)
+    )
+    if (differs or before is None) and announcements.told(
+        work, meeting
+    ):  # of another hour, or that it is off
+        message = replace(message, slots={**message.slots, "notify": True})
     is_far = meeting.held_on.year > message.today.year and meeting.held_on > message.today + FAR_AHEAD
     note = f"这是{meeting.held_on.year}年的日子。要登记开过的会，请连到会情况一起说。" * is_far
+    note += f"确认后代替原来的预告：{wording.line_of(before)}。" if differs and before else ""
     facts = (*_facts(meeting), *_to_tell(message, work, meeting))
     return Proposal(f"预告{_name(meeting)}", facts, message.slots, note)
 
@@ -100,11 +110,7 @@ def move(message: Message, work: Work) -> Reply | Proposal:
     except NotFound:
         return _plan_anew(message, work, meeting, to)
     elsewhere = (_when(moved), moved.place) != (_when(planned), planned.place)
-    known = announcements.told(work, planned) or announcements.is_announced(
-        message.house, planned.held_on, message.at
-    )
-    if elsewhere and planned.id and known:  # or they come in vain
-        message = replace(message, slots={**message.slots, "notify": True})
+    message = _and_notify(message, work, planned) if elsewhere and planned.id else message
     if _when(moved) == _when(planned):
         return Proposal(
             f"更改{_name(moved)}", (*_facts(moved), *_to_tell(message, work, moved)), message.slots
@@ -114,7 +120,9 @@ def move(message: Message, work: Work) -> Reply | Proposal:
         f"{_name(moved)}改期",
         (("原定", was), ("改到", _when(moved)), *where, *_to_tell(message, work, moved)),
         message.slots,
-        _week_without(planned, moved) + _what_lapses(work, moved, planned.held_on),
+        _is_of_all(meeting, planned)
+        + _week_without(planned, moved)
+        + _what_lapses(work, moved, planned.held_on),
     )
 
 
@@ -135,9 +143,17 @@ def cancel(message: Message, work: Work) -> Reply | Proposal:
         planned = plans.planned(work, message.sender, meeting, message.at)
     except NotFound:
         return Reply(f"没有登记过{_session(meeting)}的安排，不用取消。")
-    return Proposal(
-        f"取消{_name(planned)}", (("时间", _when(planned)), *_to_tell(message, work, planned)), message.slots
+    message = _and_notify(message, work, planned) if planned.id else message
+    facts = (("时间", _when(planned)), *_to_tell(message, work, planned))
+    return Proposal(f"取消{_name(planned)}", facts, message.slots, _is_of_all(meeting, planned))
+
+
+def _and_notify(message: Message, work: Work, plan: Activity) -> Message:
+    """Who has been told of it hears what becomes of it, or he comes in vain."""
+    is_known = announcements.told(work, plan) or announcements.is_announced(
+        message.house, plan.held_on, message.at
     )
+    return replace(message, slots={**message.slots, "notify": True}) if is_known else message
 
 
 def _own_group(message: Message) -> int | None:
@@ -195,6 +211,11 @@ def _plan_anew(message: Message, work: Work, meeting: Activity, to: Activity) ->
 
 
 # ---------------------------------------------------------------------- the sentences
+
+
+def _is_of_all(meant: Activity, planned: Activity) -> str:
+    is_more = meant.group is not None and planned.group is None and planned.event is Event.FRIDAY_STUDY
+    return "这次学习没有按小组分开安排，改的是全支部的。" * is_more
 
 
 def _week_without(planned: Activity, moved: Activity) -> str:

@@ -11,7 +11,7 @@ from bot.conversation import less_leave, which_problem
 from bot.conversation.completing import LATELY
 from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.more_than_meant import to_be_shown
-from bot.conversation.own_record import described
+from bot.conversation.own_record import described, done_since
 from bot.conversation.record_named import RECORDS, in_detail
 from bot.conversation.router import Message, Proposal, Question, Router
 from bot.conversation.slots import day_of, event_of
@@ -63,7 +63,10 @@ def revoke(message: Message, work: Work) -> Reply | Proposal | Question:
     ):
         if not message.confirmed and (which := _which_step(work, case)) is not None:
             return which
-        if not (message.confirmed or entry is None or entry.recorded_at < case.steps[-1].at) or names_one:
+        is_older = done_since(message, work, case.steps[-1].at) or (
+            entry and entry.recorded_at >= case.steps[-1].at
+        )
+        if (is_older and not message.confirmed) or names_one:
             return Proposal(
                 f"撤销{problems.last_done(case)}", (("支部", case.item.branch),), {}, correctable=False
             )

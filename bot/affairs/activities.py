@@ -129,6 +129,8 @@ def log_talks(
         if set(talk.partners) <= set(partners):
             work.studies.revoke_talk(talk)
     known = {name for talk in _talks(work, by, on) for name in talk.partners}
+    by_the_other = (talk for talk in work.studies.talks(by.branch, on, on) if by.name in talk.partners)
+    known |= {name for talk in by_the_other for name in talk.speakers}
     new = [name for name in partners if name not in known]
     for partner in new:
         work.studies.add_talk(Talk(by.branch, on, (by.name,), (partner,)))

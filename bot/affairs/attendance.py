@@ -7,12 +7,12 @@ from datetime import date, datetime, timedelta
 from bot import wording
 from bot.affairs import leave
 from bot.affairs.house import House
-from bot.affairs.meetings import session_of
+from bot.affairs.meetings import existing, of_his_group, session_of
 from bot.affairs.study import is_study_day, was_there
 from bot.affairs.today import held_for, to_attend
 from bot.domain import permissions
 from bot.domain.activity import AWAY, THERE, Activity, Event, Presence, State
-from bot.domain.people import Person
+from bot.domain.people import Office, Person
 from bot.domain.refusal import AlreadyCheckedIn, NothingToCheckIn, TooEarly
 from bot.domain.turnout import Turnout, turnout
 from bot.store.work import Work
@@ -53,6 +53,7 @@ def check_in(
     session = now[0] if now else _session(work, house, by, at, event, on or at.date())
     if session.held_on > at.date():
         raise TooEarly(wording.what_and_when(session))
+    session = of_his_group(work, session, by)
     earlier = was_there(work, session, by, at)
     if earlier is not None:
         raise AlreadyCheckedIn(wording.event_name(session.event), earlier.at)
@@ -106,7 +107,7 @@ def sign_in(work: Work, found: SignedIn, at: datetime) -> Activity:
     if not session.id:
         session = session_of(work, session.branch, session.event, session.held_on)
     for person in found.people:
-        work.records.mark(session, person, Presence.PRESENT, at=at)
+        work.records.mark(of_his_group(work, session, person), person, Presence.PRESENT, at=at)
     return session
 
 
@@ -147,6 +148,19 @@ def latest_session(
     if asks_for_study and is_study_day(work, house.calendar, branch, last):
         return Activity(branch, Event.FRIDAY_STUDY, last, state=State.PLANNED)
     return None
+
+
+def with_the_other_groups(work: Work, by: Person, session: Activity, named: int | None) -> list[Activity]:
+    """Of a study by groups: the one that is named, a leader's own, else each."""
+    branch = work.people.roster().branch(session.branch)
+    if session.event is not Event.FRIDAY_STUDY or session.group is None or branch is None:
+        return [session]
+    own = by.group if by.offices == {Office.GROUP_LEADER} and by.branch == branch.name else None
+    groups = [one for one in [named or own] if one] or range(1, branch.groups + 1)
+    unwritten = (
+        Activity(branch.name, session.event, session.held_on, one, state=State.PLANNED) for one in groups
+    )
+    return [existing(work, one.branch, one.event, one.held_on, one.group) or one for one in unwritten]
 
 
 def who_is_missing(work: Work, by: Person, session: Activity, today: date) -> Missing:

@@ -104,7 +104,7 @@ def _decide(work: Work, house: House, case: Case, action: Action, instruction: I
     roster = work.people.roster()
     problems.tell(
         work, instruction.actor, [after],
-        lambda one: problems.keepers(roster, one.item.branch, instruction.at.date()),
+        lambda one: problems.working_on(roster, one, instruction.at.date()),
         lambda cases, _person: Reply("\n".join(decision(house, one) for one in cases)),
     )  # fmt: skip
     return after

@@ -110,7 +110,7 @@ def _correct(work: Work, by: Person, cases: Sequence[Case], today: date) -> None
     roster = work.people.roster()
     problems.tell(
         work, by, cases,
-        lambda one: problems.keepers(roster, one.item.branch, today),
+        lambda one: problems.working_on(roster, one, today),
         lambda about, _person: Reply("【问题更正】" + "\n".join(corrected(one) for one in about)),
     )  # fmt: skip
 

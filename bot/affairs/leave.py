@@ -9,7 +9,7 @@ from bot import wording
 from bot.affairs import leave_requests
 from bot.affairs.house import House
 from bot.affairs.leave_requests import Request
-from bot.affairs.meetings import mark_the_excused, session_of
+from bot.affairs.meetings import mark_the_excused, of_his_group, session_of
 from bot.affairs.study import is_study_day, make_up_by
 from bot.chat import Button, Card, Reply
 from bot.domain import permissions
@@ -312,6 +312,7 @@ def _grant(work: Work, house: House, leave: Leave, person: Person) -> None:
     work.studies.decide_leave(leave.id, "approved")
     for session in _sessions(work, house, leave, person):
         known = session if session.id else session_of(work, person.branch, session.event, session.held_on)
+        known = of_his_group(work, known, person)
         if not _was_at(work, known, person, leave):
             work.records.mark(
                 known, person, Presence.ON_LEAVE, reason=leave.reason, unless={Presence.MADE_UP}
@@ -341,7 +342,7 @@ def _sessions(work: Work, house: House, leave: Leave, person: Person) -> list[Ac
         known = [one for one in work.records.on_day(person.branch, on) if leave.event in (None, one.event)]
         found += [one for one in known if _is_expected(one, person)]
         for_study = leave.event in (None, Event.FRIDAY_STUDY)
-        written_down = any(one.event is Event.FRIDAY_STUDY for one in known)
+        written_down = any(one.event is Event.FRIDAY_STUDY and _is_expected(one, person) for one in known)
         if for_study and not written_down and is_study_day(work, house.calendar, person.branch, on):
             found.append(Activity(person.branch, Event.FRIDAY_STUDY, on))
     return found

@@ -1,15 +1,16 @@
 """Meetings that were held: logged and corrected."""
 
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, datetime
 
 from bot import wording
 from bot.affairs.house import House
 from bot.domain import permissions
-from bot.domain.activity import AWAY, Activity, Event, Leave, Presence, State, due_people
+from bot.domain.activity import AWAY, THERE, Activity, Attendance, Event, Leave, Presence, State, due_people
 from bot.domain.minutes import Away, Correction, Minutes, completed, correction
 from bot.domain.people import Person
-from bot.domain.refusal import NotFound, NotYetHeld, TooLateToChange
+from bot.domain.refusal import LoggedForAll, NotFound, NotYetHeld, TooLateToChange
 from bot.store.work import Work
 
 
@@ -40,6 +41,13 @@ def session_of(work: Work, branch: str, event: Event, on: date, group: int | Non
     return known
 
 
+def of_his_group(work: Work, session: Activity, person: Person) -> Activity:
+    """Once the groups study apart, what somebody says of the day's study is of his own group's."""
+    if session.event is not Event.FRIDAY_STUDY or session.group in (None, person.group) or not person.group:
+        return session
+    return session_of(work, session.branch, session.event, session.held_on, person.group)
+
+
 def excused_from(work: Work, plan: Activity) -> dict[str, Leave]:
     """By account, the leave that has been granted of it."""
     known = work.studies.leaves_of_branch(plan.branch, plan.held_on, plan.held_on)
@@ -49,9 +57,8 @@ def excused_from(work: Work, plan: Activity) -> dict[str, Leave]:
 def mark_the_excused(work: Work, plan: Activity) -> None:
     """Leave that was granted before a meeting was known stands beside it, too."""
     excused = excused_from(work, plan)
-    due = (
-        due_people(work.people.roster(), plan.event, plan.branch, plan.held_on, plan.group) if excused else []
-    )
+    due = _due_at(work, plan) if excused else []
+
     for person in due:
         if person.account in excused:
             why = excused[person.account].reason
@@ -68,21 +75,70 @@ class MeetingDraft:
     minutes: Minutes
     earlier: Activity | None
     excused: tuple[Person, ...]
+    contradicted: tuple[Attendance, ...] = ()
+    """What stands of somebody, and would not any more: his own check-in, or that he was logged as away."""
 
 
 def draft(work: Work, by: Person, meeting: Activity, away: Away, at: datetime) -> MeetingDraft:
     """What `log` would write.
 
     Raises:
-        NumbersDoNotFit, NotAllowed, NotYetHeld
+        NumbersDoNotFit, NotAllowed, NotYetHeld, LoggedForAll
     """
     minutes = completed(work.people.roster(), replace(meeting, state=State.CONFIRMED), away)
     permissions.require_logging(by, minutes.activity, at.date())
     if meeting.held_on > at.date():
         raise NotYetHeld(wording.held(meeting.event, meeting.held_on, meeting.group), meeting.held_on)
     earlier = existing(work, meeting.branch, meeting.event, meeting.held_on, meeting.group)
+    if earlier is not None and earlier.state is not State.PLANNED and _is_a_part_of(meeting, earlier):
+        raise LoggedForAll(wording.what_and_when(earlier))
     minutes = replace(minutes, activity=_with_what_is_known(minutes.activity, earlier))
-    return MeetingDraft(minutes, earlier, _excused(work, minutes, earlier))
+    known = [earlier, *_other_groups(work, meeting, earlier)] if earlier is not None else []
+    excused = tuple(person for one in known for person in _excused(work, minutes, one))
+    return MeetingDraft(minutes, earlier, excused, tuple(_contradicted(work, minutes, known)))
+
+
+def _is_a_part_of(meeting: Activity, earlier: Activity) -> bool:
+    return meeting.event is Event.FRIDAY_STUDY and meeting.group is not None and earlier.group is None
+
+
+def _other_groups(work: Work, meeting: Activity, earlier: Activity) -> list[Activity]:
+    """A study of the whole branch takes the place of those of all its groups."""
+    if meeting.event is not Event.FRIDAY_STUDY or meeting.group is not None:
+        return []
+    of_that_day = work.records.on_day(meeting.branch, meeting.held_on, meeting.event)
+    return [one for one in of_that_day if one.group is not None and one.id != earlier.id]
+
+
+def _contradicted(work: Work, minutes: Minutes, known: Sequence[Activity]) -> Iterator[Attendance]:
+    due = {one.account for one in _due_at(work, minutes.activity)}
+    for session in known:
+        was_logged = session.state is not State.PLANNED and minutes.everybody_is_accounted_for
+        for mark in work.records.attendance(session.id):
+            is_away = mark.account in minutes.away.accounts
+            was_away = mark.presence is Presence.MADE_UP or (was_logged and mark.presence in AWAY)
+            if mark.account in due and (
+                is_away if mark.presence is Presence.PRESENT else was_away and not is_away
+            ):
+                yield mark
+
+
+def _due_at(work: Work, session: Activity) -> list[Person]:
+    return due_people(work.people.roster(), session.event, session.branch, session.held_on, session.group)
+
+
+def _regroup(work: Work, logged: Activity, earlier: Activity) -> None:
+    """A group that logs its part leaves the others theirs; the whole branch gathers the parts."""
+    roster = work.people.roster()
+    for part in _other_groups(work, logged, earlier):
+        for mark in work.records.attendance(part.id):
+            if (person := roster.person(mark.account)) is not None:
+                work.records.carry(mark, person, logged)
+        work.records.change(replace(part, state=State.REVOKED), reason="并入全支部的登记")
+    for mark in work.records.attendance(logged.id) if _is_a_part_of(logged, earlier) else ():
+        person = roster.person(mark.account)
+        if person is not None and (own := of_his_group(work, logged, person)) is not logged:
+            work.records.carry(mark, person, own)
 
 
 def log(work: Work, by: Person, meeting: Activity, away: Away, at: datetime) -> Minutes:
@@ -93,9 +149,11 @@ def log(work: Work, by: Person, meeting: Activity, away: Away, at: datetime) -> 
     """
     ready = draft(work, by, meeting, away, at)
     logged = _write(work, ready.minutes.activity, ready.earlier)
+    if ready.earlier is not None:
+        _regroup(work, logged, ready.earlier)
     if ready.minutes.everybody_is_accounted_for:
         for mark in work.records.attendance(logged.id):
-            if mark.presence in AWAY and mark.account not in away.accounts:
+            if mark.presence not in THERE and mark.account not in away.accounts:
                 work.records.unmark(mark)
     _mark(work, logged, away)
     return replace(ready.minutes, activity=logged)

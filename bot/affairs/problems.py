@@ -113,6 +113,11 @@ def take_back(work: Work, house: House, by: Person, case: Case, at: datetime) ->
     return after
 
 
+def working_on(roster: Roster, case: Case, today: date) -> list[Person]:
+    """Who answers for its branch, and whom he has entrusted with it."""
+    return keepers(roster, case.item.branch, today) + on_roster(roster, case.responsible)
+
+
 def reviewers(roster: Roster) -> Sequence[Person]:
     """Who looks into objections: the committee's office, else the full-time deputy."""
     return roster.holders(Role.ORGAN_OFFICE) or roster.holders(Role.FULL_TIME_DEPUTY)

@@ -5,7 +5,7 @@ from datetime import date, datetime, timedelta
 
 from bot import wording
 from bot.affairs.house import House
-from bot.affairs.meetings import existing, is_called_off, session_of
+from bot.affairs.meetings import existing, is_called_off, of_his_group, session_of
 from bot.affairs.took_part import attended
 from bot.chat import Reply
 from bot.domain import permissions
@@ -48,6 +48,7 @@ def was_there(work: Work, session: Activity, by: Person, at: datetime) -> Attend
     Raises:
         LoggedAbsent
     """
+    session = of_his_group(work, session, by)
     settled = _SETTLED if session.present is None else {*_SETTLED, Presence.ON_LEAVE}
     earlier = work.records.mark(session, by, Presence.PRESENT, at=at, unless=settled)
     if earlier is not None and earlier.presence in (Presence.ABSENT, Presence.ON_LEAVE):
@@ -88,7 +89,7 @@ def log(
     if alone or not is_study_day(work, house.calendar, by.branch, on):
         work.studies.log(entry)
         return Studied(None)
-    session = session_of(work, by.branch, Event.FRIDAY_STUDY, on)
+    session = of_his_group(work, session_of(work, by.branch, Event.FRIDAY_STUDY, on), by)
     require_begun(session, at)
     known = was_there(work, session, by, at) is not None
     if minutes or topic:

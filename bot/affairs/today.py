@@ -31,7 +31,7 @@ def on_now(work: Work, house: House, person: Person, at: datetime) -> list[Activ
     if near:  # a meeting that is logged already has been counted
         return [one for one in near if one.state is State.PLANNED] or near
     if is_study_day(work, house.calendar, person.branch, today):
-        known = existing(work, person.branch, Event.FRIDAY_STUDY, today)
+        known = existing(work, person.branch, Event.FRIDAY_STUDY, today, person.group)
         return [known or Activity(person.branch, Event.FRIDAY_STUDY, today, state=State.PLANNED)]
     return [one for one in held if not one.starts_at or (one.state is State.PLANNED and _has_begun(one, at))]
 

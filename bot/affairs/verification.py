@@ -83,7 +83,7 @@ def _tell_branch(work: Work, by: Person, case: Case, words: Callable[[Case], str
 
 def _concerned(roster: Roster, case: Case, today: date) -> list[Person]:
     handed_in = [step.by for step in case.steps if step.action is Action.SUBMIT]
-    return problems.keepers(roster, case.item.branch, today) + problems.on_roster(roster, *handed_in[-1:])
+    return problems.working_on(roster, case, today) + problems.on_roster(roster, *handed_in[-1:])
 
 
 def _tell_deputy(work: Work, house: House, by: Person, case: Case) -> None:

@@ -10,6 +10,8 @@ from bot.language.marking.said import Said
 from bot.store.pendings import Pending
 from bot.store.work import Work
 
+MORE_PRESENT = "more_present"
+
 
 def remember(message: Message, work: Work, back: Slots) -> None:
     """The correction that would undo the one just made; of several on one card, all."""
@@ -38,7 +40,15 @@ def correction_taken_back(
     )
     if any(at > kept.asked_at for at in since):
         return None
-    return Understanding(tuple(Reading(Intent.AMEND, one["slots"]) for one in kept.readings))
+    return Understanding(tuple(_from_now(one["slots"], work) for one in kept.readings))
+
+
+def _from_now(back: Slots, work: Work) -> Reading:
+    """Somebody else may have corrected its numbers since."""
+    record, slots = work.records.get(back["record"]), dict(back)
+    more = slots.pop(MORE_PRESENT)
+    counted = {} if record is None or record.present is None else {"present": record.present + more}
+    return Reading(Intent.AMEND, {**slots, **counted})
 
 
 def _place(message: Message) -> str:

@@ -11,7 +11,7 @@ from bot.conversation.known_leave import EXCUSED
 from bot.conversation.own_record import last_meeting
 from bot.conversation.router import Message
 from bot.domain import permissions
-from bot.domain.activity import Activity, Event, Presence, State, due_people
+from bot.domain.activity import THERE, Activity, Event, Presence, State, due_people
 from bot.language.cards import on_record, roll
 from bot.language.cards.on_record import Logged
 from bot.language.cards.one_more_meeting import held_with
@@ -38,7 +38,7 @@ def of_a_logged_one(
         return None
     if said.says(Cue.HELD_WITH_IT) and (last := last_meeting(message, work, JUST)) is not None:
         return _held_with(last, said, work)
-    if more := _planned_with(message, said, work):
+    if more := _planned_with(message, said, work) or _on_leave_from_it(message, understanding, work):
         return Understanding(more)
     return _excused(message, understanding, said, work) or _more_of_it(message, understanding, said, work)
 
@@ -252,6 +252,24 @@ def _held_with(last: Activity, said: Said, work: Work) -> Understanding | None:
         **_who_came(last, work),
     }
     return Understanding(tuple(reading(Intent.LOG_MEETING, event=one.value, **slots) for one in events))
+
+
+def _on_leave_from_it(message: Message, read: Understanding, work: Work) -> tuple[Reading, ...]:
+    """昨天的支委会李强请假, of a record that has him as present: that is corrected, which no leave would do."""
+    told, *others = read.readings
+    if others or told.intent is not Intent.LEAVE or not {"name", "event", "date"} <= set(told.slots):
+        return ()
+    on = date.fromisoformat(told.slots["date"])
+    logged = [
+        one
+        for one in work.records.on_day(message.sender.branch, on, Event(told.slots["event"]))
+        if one.present is not None and permissions.may_log(message.sender, one, message.today)
+    ]
+    marks = work.records.attendance(logged[0].id) if len(logged) == 1 else []
+    if len(logged) != 1 or any(one.name == told.slots["name"] and one.presence not in THERE for one in marks):
+        return ()
+    entry = {slot: told.slots[slot] for slot in ("name", "reason") if slot in told.slots}
+    return (reading(Intent.AMEND, record=logged[0].id, leave=[entry]),)
 
 
 def _planned_with(message: Message, said: Said, work: Work) -> tuple[Reading, ...]:

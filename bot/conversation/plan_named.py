@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from datetime import timedelta
 
 from bot import wording
-from bot.affairs import plans
+from bot.affairs import announcements, plans
 from bot.affairs.records import REVOCABLE
 from bot.conversation.own_record import done_since, last_own
 from bot.conversation.router import Message
@@ -204,7 +204,7 @@ def as_it_was_planned(message: Message, alone: Understanding, said: Said, work: 
 
 
 def _first_version_undone(message: Message, plan: Activity, work: Work) -> Reading | None:
-    """A study that was moved from its Friday goes back there; a meeting that was announced without an hour is called off."""
+    """A study that was moved from its Friday goes back there; a meeting that was announced without an hour, or to others, is called off."""
     if plan.state is not State.PLANNED or plan.recorded_at is None:
         return None
     told = done_since(message, work, plan.recorded_at - timedelta(microseconds=1))
@@ -212,7 +212,8 @@ def _first_version_undone(message: Message, plan: Activity, work: Work) -> Readi
     called_off = work.records.find(plan.branch, *around, event=plan.event, states=[State.REVOKED])
     was = next((one.held_on for one in called_off if one.recorded_at == plan.recorded_at), None)
     which = {"event": plan.event.value, "group": plan.group, "date": plan.held_on}
-    if plan.starts_at is not None or not replies.tells_of_a_plan(told):
+    is_taken_back_quietly = plan.starts_at is not None and not announcements.told(work, plan)
+    if is_taken_back_quietly or not replies.tells_of_a_plan(told):
         return None
     if was is not None:
         return reading(Intent.MOVE_MEETING, **which, to=was)

@@ -146,7 +146,7 @@ class Case:
     @property
     def submission(self) -> Step | None:
         """The last hand-in, where it is neither returned nor from before a relapse."""
-        for step in reversed(self.steps):
+        for step in reversed(self.upheld):
             if step.action is Action.SUBMIT:
                 return step
             if step.action in (Action.RETURN, Action.REOPEN):

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
-from bot.domain.activity import AWAY, Activity, Attendance, Presence, Reason, due_people
+from bot.domain.activity import AWAY, THERE, Activity, Attendance, Presence, Reason, due_people
 from bot.domain.headcount import Headcount, head_count
 from bot.domain.people import Person, Roster
 
@@ -93,9 +93,7 @@ def correction(record: Activity, wanted: Activity, away: Away, marks: Sequence[A
     """
     late = {person.account for person in away.late}
     came = {person.account for person in away.came} - late
-    returned = tuple(
-        mark for mark in marks if mark.presence in (*AWAY, Presence.LATE) and mark.account in came
-    )
+    returned = tuple(mark for mark in marks if mark.presence is not Presence.PRESENT and mark.account in came)
     was = {mark.account: mark.presence for mark in marks}
     marked = [(p.name, was.get(p.account, Presence.PRESENT), presence) for p, presence, _ in away.marks]
     people = (
@@ -105,7 +103,7 @@ def correction(record: Activity, wanted: Activity, away: Away, marks: Sequence[A
     after = _checked(wanted if wanted.present is not None else replace(wanted, present=record.present))
     if wanted.present is None:
         after = _recounted(
-            after, away, marks, sum(one.presence in AWAY and one.account in came | late for one in marks)
+            after, away, marks, sum(one.presence not in THERE and one.account in came | late for one in marks)
         )
     return Correction(record, after, people, returned)
 
@@ -123,7 +121,7 @@ def _recounted(activity: Activity, away: Away, marks: Sequence[Attendance], retu
     """
     if activity.due is None or activity.present is None:
         return activity
-    marked = {mark.account for mark in marks if mark.presence in AWAY}
+    marked = {mark.account for mark in marks if mark.presence not in THERE}
     unnamed = max(0, activity.due - activity.present - len(marked))
     fewer = max(0, len(away.accounts - marked) - unnamed)
     return replace(activity, present=activity.present - fewer + returned)

@@ -188,6 +188,13 @@ class LoggedAbsent(Refusal):
 
 
 @dataclass(eq=False)
+class LoggedForAll(Refusal):
+    """A group's report does not take the place of the whole branch's."""
+
+    session: str
+
+
+@dataclass(eq=False)
 class TooEarly(Refusal):
     """Nobody has been at, or made up for, a session that has not begun."""
 

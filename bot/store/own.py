@@ -126,6 +126,7 @@ class Own:
             select(_m.id, _m.activity_id, _m.recorded_at)
             .where(_m.recorded_by == account, _m.member_id == self._work.people.member_id(account))
             .where(_m.recorded_at >= since, _m.state != State.REVOKED.value)
+            .where(_m.presence != Presence.ON_LEAVE.value)  # it goes with the leave, or with the meeting
             .order_by(_m.recorded_at.desc(), _m.id.desc())
             .limit(most)
         )

@@ -282,6 +282,16 @@ class Records:
         )
         return None
 
+    def carry(self, mark: Attendance, person: Person, to: Activity) -> None:
+        """To another record of the same session; it remains the word of whoever made it."""
+        connection = self._work.connection
+        if _mark_of(connection, activity=to.id, member=person.id):
+            self.unmark(mark)
+            self.mark(to, person, mark.presence, reason=mark.reason, at=mark.at, made_up_on=mark.made_up_on)
+            return
+        connection.execute(update(attendance).where(_m.id == mark.id).values(activity_id=to.id))
+        self._work.audit.note("attendance_moved", f"attendance:{mark.id}", mark.activity_id, to.id)
+
     def unmark(self, mark: Attendance) -> None:
         """Revoke a mark: kept, no longer counted."""
         self._revoke(attendance, "attendance", mark.id)
