@@ -15,7 +15,7 @@ from bot.conversation.own_record import last_meeting, last_own
 from bot.conversation.router import Audience, Message, Proposal, Router
 from bot.conversation.slots import away_of, day_of, event_of
 from bot.domain import permissions
-from bot.domain.activity import Activity, Attendance, Presence, State
+from bot.domain.activity import Activity, Attendance, Event, Presence, State
 from bot.domain.minutes import Away, Correction
 from bot.domain.refusal import NotFound
 from bot.language.intents import Intent, Slots
@@ -44,6 +44,10 @@ def amend(message: Message, work: Work) -> Reply | Proposal:
     if other:
         return Reply(_say_it_anew(other))
     record = _meant(message, work)
+    if strangers := _of_other_groups(message, record):
+        return Reply(
+            f"没有改：{wording.listed(strangers)}不在{wording.group_name(record.group or 0)}，那个组的这次还没有登记。"
+        )
     if (day_of(message, "to") or message.today) > message.today:
         return Reply(
             f"没有改：{wording.what_and_when(record)}已经开过，不能改到以后的日子。要改还没开的，请说哪天的什么会改到哪天。"
@@ -99,9 +103,18 @@ def _meant(message: Message, work: Work) -> Activity:
     logged = [one for one in logged if permissions.may_log(message.sender, one, message.today)] or logged
     if on is None and "to" in message.slots:  # 11月的支委会应该是11月9日: of that month, where it has one
         logged = [one for one in logged if f"{one.held_on:%Y-%m}" == message.slots["to"][:7]] or logged
+    logged = [one for one in logged if not _of_other_groups(message, one)] or logged
     if not logged:
         raise NotFound(meetings.no_record())
     return max(logged, key=lambda record: (record.held_on, record.id))
+
+
+def _of_other_groups(message: Message, record: Activity) -> list[str]:
+    """Those who are said to have been away from a group's study, and are not due at it."""
+    if record.event is not Event.FRIDAY_STUDY or record.group is None:
+        return []
+    named = away_of(message, record.branch, record.held_on).marks
+    return [person.name for person, *_ in named if person.group not in (None, record.group)]
 
 
 _AMENDABLE: Mapping[str, str] = {

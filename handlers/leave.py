@@ -4,7 +4,7 @@ from dataclasses import replace
 from datetime import date
 
 from bot import wording
-from bot.affairs import leave, leave_requests, leave_verdicts
+from bot.affairs import leave, leave_changes, leave_requests, leave_verdicts
 from bot.affairs.leave_requests import Request
 from bot.affairs.plans import planned_days
 from bot.chat import Reply
@@ -17,7 +17,7 @@ from bot.conversation.router import Audience, Message, Proposal, Question, Route
 from bot.conversation.slots import day_of, event_of
 from bot.conversation.spoken_of import shown_last
 from bot.conversation.which_problem import people_named
-from bot.domain.activity import Event, Leave, Reason
+from bot.domain.activity import Event, Leave, Presence, Reason
 from bot.domain.people import Person
 from bot.domain.refusal import NoLeaveWaits, NotFound, NotOpenHere
 from bot.language.intents import Choice, Intent
@@ -64,12 +64,18 @@ def ask_for_leave(message: Message, work: Work) -> Reply | Proposal:
             title = f"更改{_who(message).name}的请假{'事由' * (wanted.reason != before.reason)}"
             return Proposal(title, told, message.slots, remark, correctable=False)
         facts = (("原来", wording.leave(before)), ("改到", now))
-        return Proposal("更改请假", facts, message.slots, "改后要重新批准。", correctable=False)
+        stays = (
+            ends and before.state == "approved" and before.start < before.end and before.event == wanted.event
+        )
+        stays = stays and before.account == message.sender.account
+        more = "，多出的几天另外报批" * (wanted.end > before.end)
+        note = f"已批的不用再批{more}。" if stays else "改后要重新批准。"
+        return Proposal("更改请假", facts, message.slots, note, correctable=False)
     if SHOWN_FIRST in message.slots and not message.confirmed:
         title = f"{_who(message).name}请假"
         return Proposal(title, (("时间", wording.leave_and_why(wanted)),), message.slots, correctable=False)
     if before is not None:
-        request = leave.change(work, message.house, message.sender, before, wanted, message.at)
+        request = leave_changes.change(work, message.house, message.sender, before, wanted, message.at)
     else:
         request = leave.ask(work, message.house, message.sender, wanted, message.at)
     if request.approver is None:
@@ -102,6 +108,14 @@ def refuse(message: Message, work: Work) -> Reply | Proposal | Question:
         return _to_decide(message, meant, "不同意请假", undone)
     done = [leave.refuse(work, message.sender, one, message.at) for one in meant]
     why = "理由没有转告，要说的请直接告诉本人。" if message.particulars.gives_a_reason else ""
+    why += "".join(
+        f"{wording.what_and_when(session)}登记的仍是{one.person.name}请假；要改成缺席，请登记的同志更正。"
+        for one in done
+        for session, mark in work.records.attended(one.person.account, one.leave.start, one.leave.end)
+        if session.present is not None
+        and mark.presence is Presence.ON_LEAVE
+        and leave.concerns(one.leave, session.event, None)
+    )
     return Reply(_done(done, _REFUSED, undone) + why, done="未批准", aside=_decided())
 
 

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable
 from dataclasses import replace
-from datetime import date
+from datetime import date, timedelta
 
 from bot import refusals, wording
 from bot.affairs import leave, meetings
@@ -86,7 +86,8 @@ def _his_groups(message: Message, work: Work) -> Slots:
         or message.says(Cue.WHOLE_BRANCH)
     ):
         return {}
-    known = work.records.on_day(by.branch, date.fromisoformat(slots["date"]), Event.FRIDAY_STUDY)
+    on = date.fromisoformat(slots["date"])
+    known = work.records.find(by.branch, on - timedelta(days=on.weekday()), on, event=Event.FRIDAY_STUDY)
     groups = {one.group for one in known}
     many = len(due_people(message.roster, Event.FRIDAY_STUDY, by.branch, message.today, by.group))
     heads = [one for name in ("due", "present") if isinstance(one := slots.get(name), int)]

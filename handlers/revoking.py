@@ -230,6 +230,8 @@ def _leave_again(message: Message, work: Work, undone: OwnRecord) -> str:
 
 
 def _then_sign_in(message: Message, gone: Leave) -> str:
+    if (taken := leave.already_taken(gone, message.today)) is not None:
+        return f"已经过去的{wording.days(taken.start, taken.end)}仍算请假。"
     return "到了请说“签到”。" * (
         gone.account == message.sender.account and gone.start == gone.end == message.today
     )

@@ -88,27 +88,6 @@ def _next_study(work: Work, house: House, person: Person, today: date) -> date |
     return next((on for on in ahead if is_study_day(work, house.calendar, person.branch, on)), None)
 
 
-def change(work: Work, house: House, by: Person, before: Leave, now: Leave, at: datetime) -> Request:
-    """A request that one has made, as it is now said to be. A reason alone is added to it; other days, or what was refused, are asked for anew.
-
-    Raises:
-        LeaveKnown, NothingThatDay: as for `ask`.
-    """
-    if before.state == "refused":
-        return ask(work, house, by, now, at)
-    if (before.start, before.end, before.event) != (now.start, now.end, now.event):
-        withdraw(work, by, before)
-        return ask(work, house, by, now, at)
-    work.studies.explain_leave(before.id, now.reason)
-    roster, waits = work.people.roster(), before.state == "pending"
-    person = roster.person(before.account) or by
-    approver = permissions.leave_approver(roster, person, at.date()) if waits else None
-    request = Request(replace(before, reason=now.reason), person, approver)
-    if approver is not None:
-        leave_requests.tell_again(work, request, approver, at)
-    return request
-
-
 @dataclass(frozen=True, slots=True)
 class OnLeave:
     """Somebody who is away, or asks to be, on a day or some days of a time."""
@@ -212,7 +191,12 @@ def withdraw(work: Work, by: Person, leave: Leave, *, shortened: bool = False) -
     if by.account not in (leave.account, leave.asked_by):
         raise NotFound(_to_be_withdrawn())
     work.studies.decide_leave(leave.id, "revoked")
-    unmark(work, leave)
+    taken = None if shortened else already_taken(leave, work.today)
+    if taken is not None:
+        work.studies.decide_leave(
+            work.studies.ask_leave(replace(taken, id=0, state="pending")).id, "approved"
+        )
+    unmark(work, leave if taken is None else replace(leave, start=work.today))
     roster = work.people.roster()
     person, asker = roster.person(leave.account), roster.person(leave.asked_by)
     other = asker if by == person else person
@@ -223,6 +207,12 @@ def withdraw(work: Work, by: Person, leave: Leave, *, shortened: bool = False) -
     if person is not None and other is not None and other != by:
         told = Reply(_taken_back(person, leave, by))
         work.promises.add(f"leave:{leave.id}:withdrawn", work.people.reach(other), told)
+
+
+def already_taken(leave: Leave, today: date) -> Leave | None:
+    """Who comes back early has been on leave until yesterday all the same."""
+    is_under_way = leave.state == "approved" and leave.start < today <= leave.end
+    return replace(leave, end=today - timedelta(days=1)) if is_under_way else None
 
 
 def unmark(work: Work, leave: Leave) -> None:

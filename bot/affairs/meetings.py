@@ -135,7 +135,13 @@ def _regroup(work: Work, logged: Activity, earlier: Activity) -> None:
             if (person := roster.person(mark.account)) is not None:
                 work.records.carry(mark, person, logged)
         work.records.change(replace(part, state=State.REVOKED), reason="并入全支部的登记")
-    for mark in work.records.attendance(logged.id) if _is_a_part_of(logged, earlier) else ():
+    branch = roster.branch(logged.branch)
+    if branch is None or not _is_a_part_of(logged, earlier):
+        return
+    for group in range(1, branch.groups + 1) if earlier.starts_at or earlier.place or earlier.topic else ():
+        if existing(work, branch.name, logged.event, logged.held_on, group) is None:  # as it was announced
+            work.records.add(replace(earlier, id=0, group=group))
+    for mark in work.records.attendance(logged.id):
         person = roster.person(mark.account)
         if person is not None and (own := of_his_group(work, logged, person)) is not logged:
             work.records.carry(mark, person, own)

@@ -32,7 +32,8 @@ def on_now(work: Work, house: House, person: Person, at: datetime) -> list[Activ
         return [one for one in near if one.state is State.PLANNED] or near
     if is_study_day(work, house.calendar, person.branch, today):
         known = existing(work, person.branch, Event.FRIDAY_STUDY, today, person.group)
-        return [known or Activity(person.branch, Event.FRIDAY_STUDY, today, state=State.PLANNED)]
+        group = person.group if work.records.on_day(person.branch, today, Event.FRIDAY_STUDY) else None
+        return [known or Activity(person.branch, Event.FRIDAY_STUDY, today, group, state=State.PLANNED)]
     return [one for one in held if not one.starts_at or (one.state is State.PLANNED and _has_begun(one, at))]
 
 

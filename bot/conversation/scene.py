@@ -64,7 +64,13 @@ from bot.conversation.sequels import of_the_exchange
 from bot.conversation.spoken_of import of_the_last_answer, of_what_was_shown
 from bot.conversation.studied_otherwise import studied_otherwise
 from bot.conversation.talk_again import with_another_day
-from bot.conversation.todays_meeting import as_they_signed_in, asks_which_of_today, of_today, slots_of
+from bot.conversation.todays_meeting import (
+    as_he_was_asked_to,
+    as_they_signed_in,
+    asks_which_of_today,
+    of_today,
+    slots_of,
+)
 from bot.conversation.two_in_a_day import at_which_of_the_day
 from bot.conversation.urged_before import of_those_urged
 from bot.conversation.verdicts import on_requests
@@ -159,6 +165,7 @@ _TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     _however_read(one_for_another),
     _however_read(it_was_held),
     _however_read(as_they_signed_in),
+    _however_read(as_he_was_asked_to),
     as_it_was_planned,
     correction_taken_back,
     of_a_held_one,

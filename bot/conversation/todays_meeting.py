@@ -6,12 +6,15 @@ from datetime import date
 from bot import wording
 from bot.affairs.today import to_report
 from bot.conversation.router import Message
+from bot.conversation.spoken_of import before_his_eyes
 from bot.domain.activity import Activity
 from bot.language.cards.card_matters import SIGNED_IN, only_as_signed_in
+from bot.language.context import replies
+from bot.language.context.of_that_meeting import only_tells_who_was_on_leave
 from bot.language.intents import Choice, Intent, Reading, Slots, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.said import Said
-from bot.language.slots.reports import what_lacks
+from bot.language.slots.reports import read_report, what_lacks
 from bot.store.work import Work
 
 
@@ -62,3 +65,13 @@ def as_they_signed_in(message: Message, said: Said, work: Work) -> Understanding
     return Understanding(
         (Reading(Intent.LOG_MEETING, {**slots_of(held[0]), "present": "all", SIGNED_IN: True}),)
     )
+
+
+def as_he_was_asked_to(message: Message, said: Said, work: Work) -> Understanding | None:
+    """周五学习 孙涛请假, the very words that the reminder to log it suggests, is a report and asks for no leave."""
+    if not message.sender.offices or not only_tells_who_was_on_leave(said):
+        return None
+    if not replies.suggests_a_report(before_his_eyes(message, work)):
+        return None
+    found = read_report(said, surely=True)
+    return Understanding(tuple(found), next(iter(said.questions), None)) if found else None

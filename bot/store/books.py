@@ -215,13 +215,26 @@ class Ledger:
         revision = self._work.connection.execute(
             select(table.c.revision).where(table.c.id == record.id)
         ).scalar_one()
-        if revision == 1:
+        standing = self._standing(kind, record.id)
+        if len(standing) < 2:
             self.revoke(record)
             return
-        before = self._before(register, record.id, revision - 1)
+        before = self._before(register, record.id, standing[-2])
         keep(self._work, table, kind, record.id, "撤销")
         self._update(register, record.id, {**before, "revision": revision + 1})
         self._work.audit.note(f"{kind}_taken_back", f"{kind}:{record.id}", record)
+
+    def _standing(self, kind: str, id_: int) -> list[int]:
+        """The revisions that have not been taken back, the first one first."""
+        statement = (
+            select(revisions.c.revision, revisions.c.reason)
+            .where(revisions.c.kind == kind, revisions.c.fact_id == id_)
+            .order_by(revisions.c.revision)
+        )
+        standing = [1]
+        for revision, reason in self._work.connection.execute(statement):
+            standing = standing[:-1] if reason == "撤销" else [*standing, revision + 1]
+        return standing
 
     def _before(self, register: Register, id_: int, revision: int) -> dict[str, object]:
         """The columns of a record as they were at a revision."""

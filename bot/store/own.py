@@ -115,7 +115,7 @@ class Own:
                 _a.state.in_([State.LOGGED.value, State.CONFIRMED.value, State.PLANNED.value]),
                 _a.due.is_not(None) | (_a.starts_at.is_not(None)),
             )
-            .order_by(_a.recorded_at.desc(), _a.id.desc())
+            .order_by(_a.recorded_at.desc(), _a.due.is_(None), _a.id.desc())
             .limit(1)
         )
         rows = self._work.connection.execute(statement).all()

@@ -1,5 +1,7 @@
 """讲的啥; 那回没来的是谁; 再上一次呢: a short question that can only be of a meeting that was just shown."""
 
+from bot.language.marking.marks import EVENT, NAME
+from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
 _IT = "(?:[那这]一?[次回天场]|[那这]个会|当时|那|都|一共|会上|[，。 ])*"
@@ -20,3 +22,10 @@ def asks_a_detail(words: str) -> bool:
 
 def asks_for_the_one_before(words: str) -> bool:
     return _THE_ONE_BEFORE.fullmatch(words) is not None
+
+
+_ON_LEAVE_FROM_IT = phrase(f"{EVENT}[，： ]*{NAME}(?:[、和 ]?{NAME})*请假。?")
+
+
+def only_tells_who_was_on_leave(said: Said) -> bool:
+    return _ON_LEAVE_FROM_IT.fullmatch(said.text) is not None

@@ -216,3 +216,7 @@ def tells_of_a_plan(shown: str) -> bool:
 def only_undoes(shown: str) -> bool:
     """Of a record that is revoked, or a card that is turned down."""
     return shown.startswith(("已撤", "已取消，", "好的，没有"))
+
+
+def suggests_a_report(shown: str) -> bool:
+    return "【登记提醒】今日" in shown

@@ -1,0 +1,51 @@
+"""A leave gets another reason, or other days."""
+
+from dataclasses import replace
+from datetime import datetime, timedelta
+
+from bot.affairs import leave_requests
+from bot.affairs.house import House
+from bot.affairs.leave import ask, shorten, withdraw
+from bot.affairs.leave_requests import Request
+from bot.domain import permissions
+from bot.domain.activity import Leave
+from bot.domain.people import Person
+from bot.store.work import Work
+
+
+def change(work: Work, house: House, by: Person, before: Leave, now: Leave, at: datetime) -> Request:
+    """A request that one has made, as it is now said to be. A reason alone is added to it; other days, or what was refused, are asked for anew.
+
+    Raises:
+        LeaveKnown, NothingThatDay: as for `ask`.
+    """
+    if before.state == "refused":
+        return ask(work, house, by, now, at)
+    if before.state == "approved" and before.event == now.event and before.start < before.end:
+        kept = _on_the_granted_one(work, house, by, before, now, at)
+        if kept is not None:
+            return kept
+    if (before.start, before.end, before.event) != (now.start, now.end, now.event):
+        withdraw(work, by, before)
+        return ask(work, house, by, now, at)
+    work.studies.explain_leave(before.id, now.reason)
+    roster, waits = work.people.roster(), before.state == "pending"
+    person = roster.person(before.account) or by
+    approver = permissions.leave_approver(roster, person, at.date()) if waits else None
+    request = Request(replace(before, reason=now.reason), person, approver)
+    if approver is not None:
+        leave_requests.tell_again(work, request, approver, at)
+    return request
+
+
+def _on_the_granted_one(
+    work: Work, house: House, by: Person, before: Leave, now: Leave, at: datetime
+) -> Request | None:
+    """With another last day, what was granted stays so: only more days are asked for."""
+    if now.start != before.start or now.end == before.end or before.account != by.account:
+        return None
+    day = timedelta(days=1)
+    if now.end > before.end:
+        return ask(work, house, by, replace(now, start=before.end + day), at)
+    shorten(work, house, by, before, (now.end + day, before.end), at)
+    return Request(replace(before, end=now.end), by, None)
