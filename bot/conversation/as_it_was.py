@@ -16,9 +16,9 @@ MORE_PRESENT = "more_present"
 def remember(message: Message, work: Work, back: Slots) -> None:
     """The correction that would undo the one just made; of several on one card, all."""
     kept = work.pending.get(_place(message))
-    beside = kept.readings if kept is not None and kept.asked_at == message.at else []
+    beside = kept.readings if kept is not None and kept.asked_at == work.at else []
     readings = [*beside, {"intent": Intent.AMEND.value, "slots": dict(back)}]
-    work.pending.put(Pending(_place(message), "", "", readings, "", message.at, message.at + REVOCABLE))
+    work.pending.put(Pending(_place(message), "", "", readings, "", work.at, work.at + REVOCABLE))
 
 
 def correction_taken_back(

@@ -1,5 +1,6 @@
 """A card's free words, place and people put right by words that the rules did not take for a change."""
 
+import re
 from collections.abc import Sequence
 from dataclasses import replace
 
@@ -25,6 +26,7 @@ from bot.language.intents import (
     Waiting,
 )
 from bot.language.marking.cues import Cue
+from bot.language.marking.marks import DAY
 from bot.language.marking.mood import Mood
 from bot.language.marking.said import Said
 from bot.store.pendings import Pending
@@ -53,7 +55,7 @@ def in_other_words(
     shown = waits.readings
     if settled.how in (Settles.AMEND, Settles.ANSWER):
         now = _at_its_new_place(understanding, shown, reworded(said, shown, settled.readings))
-        now = but_what_stays(said, shown, now)
+        now = _on_its_day(said, shown, but_what_stays(said, shown, now))
         if now == settled.readings:
             return settled
         asked = Asked("") if now == shown else None if settled.readings == shown else settled.asked
@@ -65,6 +67,21 @@ def in_other_words(
     else:
         now = shown
     return settled if now == shown else Settled(Settles.ANSWER if waits.question else Settles.AMEND, now)
+
+
+def _on_its_day(said: Said, shown: tuple[Reading, ...], now: tuple[Reading, ...]) -> tuple[Reading, ...]:
+    """还有年底组织生活会: a day that has become part of the topic is not the meeting's."""
+    days = [said.marks.plain(one) for one in re.findall(DAY, said.text)]
+    if len(days) != 1 or len(shown) != 1 or len(now) != 1 or "date" not in shown[0].slots:
+        return now
+    is_of_the_topic = days[0] in now[0].slots.get("topic", "") and days[0] not in shown[0].slots.get(
+        "topic", ""
+    )
+    return (
+        (Reading(now[0].intent, {**now[0].slots, "date": shown[0].slots["date"]}),)
+        if is_of_the_topic
+        else now
+    )
 
 
 def _at_its_new_place(

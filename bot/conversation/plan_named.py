@@ -207,7 +207,9 @@ def _first_version_undone(message: Message, plan: Activity, work: Work) -> Readi
     """A study that was moved from its Friday goes back there; a meeting that was announced without an hour, or to others, is called off."""
     if plan.state is not State.PLANNED or plan.recorded_at is None:
         return None
-    told = done_since(message, work, plan.recorded_at - timedelta(microseconds=1))
+    told = done_since(
+        message, work, plan.recorded_at - timedelta(minutes=1)
+    )  # it was said before it was written
     around = plan.held_on - plans.COMING, plan.held_on + plans.COMING
     called_off = work.records.find(plan.branch, *around, event=plan.event, states=[State.REVOKED])
     was = next((one.held_on for one in called_off if one.recorded_at == plan.recorded_at), None)

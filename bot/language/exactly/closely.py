@@ -23,7 +23,7 @@ from bot.language.exactly.those_who import those_who
 from bot.language.exactly.two_answers import SHORTEST, in_two, may_need_two
 from bot.language.exactly.urged import of_those_listed
 from bot.language.exactly.worded import may_be_worded, worded
-from bot.language.intents import WRITES, Intent, PartSaid, Reading, Sure, Understanding
+from bot.language.intents import WRITES, Asked, Intent, PartSaid, Reading, Sure, Understanding
 from bot.language.marking.mood import forwarded
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
@@ -36,6 +36,7 @@ _ASKS_FOR_LEAVE = phrase("(?<!已经)(?<!已)请个?假(?![了期中])")
 _WANTS_ITS_OBJECT = phrase("[换贴挂加写]上了$")
 _HE_AGAIN = phrase("[他她](?![们俩家])")
 _WANTS_A_FILE = phrase("[导发要给下打]|[来份]|生成")
+_WHETHER_IT_COUNTS = phrase("算(?:不算)?[是个一次]*(?:谈[心话]){1,2}[吗不么嘛啊？?]*$")
 _AS_READ = frozenset({Intent.REFUSE_SECRET, Intent.CONFIRM, Intent.CANCEL})
 
 
@@ -54,6 +55,9 @@ class Closely:
         found = of_no_such_branch(text, self._of_all(text, plainly), self.marked)
         if any(WORDS in one.slots for one in found.readings):
             return replace(found, stands="", turned=False)
+        if _WHETHER_IT_COUNTS.search(text) and any(one.intent is Intent.LOG_TALK for one in found.readings):
+            talks = tuple(one for one in found.readings if one.intent is Intent.LOG_TALK)
+            return Understanding(talks, found.asked or Asked(shall_i(talks[0])))
         if not plainly.stands:
             return with_its_deed(self.marked(text), found, self._part) if may_need_two(text) else found
         is_shown = plainly.question == shall_i(plainly.readings[0]) and not self.whole(text).puts_a_question
