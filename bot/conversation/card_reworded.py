@@ -1,6 +1,5 @@
 """A card's free words, place and people put right by words that the rules did not take for a change."""
 
-import re
 from collections.abc import Sequence
 from dataclasses import replace
 
@@ -14,6 +13,7 @@ from bot.language.cards.one_more_meeting import held_with
 from bot.language.cards.reworded import only_fills, reworded
 from bot.language.cards.staying import but_what_stays
 from bot.language.context.adding import held_on
+from bot.language.context.of_that_meeting import days_as_said
 from bot.language.intents import (
     PEOPLE,
     Asked,
@@ -26,7 +26,6 @@ from bot.language.intents import (
     Waiting,
 )
 from bot.language.marking.cues import Cue
-from bot.language.marking.marks import DAY
 from bot.language.marking.mood import Mood
 from bot.language.marking.said import Said
 from bot.store.pendings import Pending
@@ -71,7 +70,7 @@ def in_other_words(
 
 def _on_its_day(said: Said, shown: tuple[Reading, ...], now: tuple[Reading, ...]) -> tuple[Reading, ...]:
     """还有年底组织生活会: a day that has become part of the topic is not the meeting's."""
-    days = [said.marks.plain(one) for one in re.findall(DAY, said.text)]
+    days = days_as_said(said)
     if len(days) != 1 or len(shown) != 1 or len(now) != 1 or "date" not in shown[0].slots:
         return now
     is_of_the_topic = days[0] in now[0].slots.get("topic", "") and days[0] not in shown[0].slots.get(

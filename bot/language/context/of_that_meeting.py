@@ -1,6 +1,6 @@
 """讲的啥; 那回没来的是谁; 再上一次呢: a short question that can only be of a meeting that was just shown."""
 
-from bot.language.marking.marks import EVENT, NAME
+from bot.language.marking.marks import DAY, EVENT, NAME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
@@ -29,3 +29,10 @@ _ON_LEAVE_FROM_IT = phrase(f"{EVENT}[，： ]*{NAME}(?:[、和 ]?{NAME})*请假�
 
 def only_tells_who_was_on_leave(said: Said) -> bool:
     return _ON_LEAVE_FROM_IT.fullmatch(said.text) is not None
+
+
+_A_DAY = phrase(DAY)
+
+
+def days_as_said(said: Said) -> list[str]:
+    return [said.marks.plain(one) for one in _A_DAY.findall(said.text)]
