@@ -195,6 +195,8 @@ def _logged(service: Service) -> str:
 
 def _note(message: Message, entry: activities.LoggedService, told: Service) -> str:
     joined = "当天已有这项活动的登记，合并为一次。" if entry.joined else ""
+    if told.hours is not None and entry.service.hours not in (None, told.hours):
+        joined += f"时长按已登记的{wording.number(entry.service.hours or 0)}小时算，不对的话请支委更正。"
     if entry.himself:
         return joined + (
             "只登记您本人，其他同志请本人或支委登记。"

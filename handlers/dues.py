@@ -6,6 +6,7 @@ from bot import wording
 from bot.affairs import registers
 from bot.chat import Reply
 from bot.conversation.router import Audience, Message, Proposal, Router
+from bot.domain.ledger import Dues
 from bot.language.intents import Intent
 from bot.store.work import Work
 
@@ -16,6 +17,7 @@ routes = Router()
 def log_dues(message: Message, work: Work) -> Reply | Proposal:
     branch, complete = message.sender.branch, message.slots.get("present") == "all"
     first, last = (date.fromisoformat(message.slots["period"][end]) for end in ("from", "to"))
+    known = [one for one in work.ledger.of_branch(Dues, branch) if one.complete]
     with work.savepoint(keep=message.confirmed):
         dues = registers.log_dues(work, message.sender, branch, first, last, complete=complete, at=message.at)
     months = wording.listed(_name(one.month, message.today.year) for one in dues)
@@ -27,7 +29,13 @@ def log_dues(message: Message, work: Work) -> Reply | Proposal:
         )
         return Reply(f"已登记：{branch}{months}党费{state}", done="已登记")
     facts = (("支部", branch), ("月份", months), ("收齐", "是" if complete else "否"))
-    return Proposal("党费收缴", facts, message.slots, "只登记是否收齐，不记名单和金额。", correctable=False)
+    stood = wording.listed(
+        _name(one.month, message.today.year) for one in known if any(one.month == each.month for each in dues)
+    )
+    note = f"{stood}已经登记过收齐{'，不会重复计' if complete else '，确认后改为没有收齐'}。" if stood else ""
+    return Proposal(
+        "党费收缴", facts, message.slots, f"{note}只登记是否收齐，不记名单和金额。", correctable=False
+    )
 
 
 def _name(month: date, this_year: int) -> str:

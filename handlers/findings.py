@@ -6,7 +6,7 @@ from datetime import date, timedelta
 from bot import wording
 from bot.affairs import findings, problems
 from bot.chat import Reply
-from bot.conversation import which_problem
+from bot.conversation import meanwhile, which_problem
 from bot.conversation.router import Audience, Message, Proposal, Question, Router
 from bot.domain import permissions
 from bot.domain.case import Action, Case, due_on
@@ -70,6 +70,7 @@ def regrade(message: Message, work: Work) -> Reply | Proposal | Question:
     permissions.require_finding(message.sender, item.branch, message.today)
     if severity is item.severity:
         return Reply(f"{problems.label(item)}的程度就是{SEVERITY_NAMES[severity]}，没有改动。")
+    message = meanwhile.as_it_stands(message, item.severity.value)
     if not message.confirmed:
         change = f"{SEVERITY_NAMES[item.severity]}改为{SEVERITY_NAMES[severity]}"
         return which_problem.propose(

@@ -1,12 +1,13 @@
 """检查评分: an inspector's points for what no record can show [scoring 23]."""
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from decimal import Decimal
 from fractions import Fraction
 
 from bot import wording
 from bot.affairs import registers
 from bot.chat import Reply
+from bot.conversation import meanwhile
 from bot.conversation.router import Audience, Message, Proposal, Question, Router
 from bot.domain import permissions
 from bot.domain.measures.grading import highest, points_of
@@ -51,7 +52,8 @@ def grade(message: Message, work: Work) -> Reply | Proposal | Question:
     if indicator.graded and not scores:  # whoever may not grade is not asked for more
         permissions.require_grading(message.sender, branch.name, message.today)
         return Reply(_one_by_one(indicator, branch.short_name or branch.name)) if named else _which(indicator)
-    note = str(message.slots.get("note", ""))
+    note, before = str(message.slots.get("note", "")), _given(message, work, branch.name, indicator, scores)
+    message = meanwhile.as_it_stands(message, before)
     with work.savepoint(keep=message.confirmed):
         year = registers.grade(work, message.sender, branch.name, indicator, scores, note, message.at)
     given = {part.name: _scored(part, score) for part, score in scores.items()}
@@ -70,7 +72,7 @@ def grade(message: Message, work: Work) -> Reply | Proposal | Question:
         "检查评分",
         facts,
         {**slots, "points": float(points), **its_part},
-        _can_be_corrected(),
+        f"已经评过：{before}。确认后以本条为准。" if before else _can_be_corrected(),
         correctable=False,
     )
 
@@ -81,7 +83,7 @@ def how_to_grade(message: Message, work: Work) -> Reply:
     if not graded:
         return Reply("今年的标准全部按登记计分，没有要检查组评的。")
     branch = message.circle.branch if message.says(Cue.NOT_SCORED_YET) else None
-    done = registers.scored(work, message.sender, branch, message.today) if branch else set()
+    done = registers.scored(work, message.sender, branch, message.today) if branch else {}
     lines = [
         f"{one.id} {wording.listed(f'{part.name}{wording.points(part.most)}' for part in parts)}"
         for one in graded
@@ -93,6 +95,16 @@ def how_to_grade(message: Message, work: Work) -> Reply:
         )
     example = f"三支部{graded[0].id}{graded[0].graded[0].name}给1分"
     return Reply("\n".join([f"评分直接说就行，如“{example}”。要检查组评的（和满分）：", *lines]))
+
+
+def _given(message: Message, work: Work, branch: str, indicator: Indicator, parts: Iterable[Part]) -> str:
+    """What these parts have got before, and from whom."""
+    known = registers.scored(work, message.sender, branch, message.today)
+    return wording.listed(
+        f"{part.name}{_scored(part, one.score)}{f'（{one.inspector}）' * bool(one.inspector)}"
+        for part in parts
+        if (one := known.get((indicator.id, part.id))) is not None
+    )
 
 
 def _by_its_part(message: Message) -> Indicator | None:

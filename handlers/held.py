@@ -101,7 +101,7 @@ def _lacking(message: Message, work: Work, first: date, last: date) -> str:
     over = [
         one
         for one in missed
-        if one.event is event and one.is_over(today) and _of_the_group(message, one.event, one.group)
+        if one.event is event and one.is_over(today) and _of_the_group(message, one.event, one.whose)
     ]
     return f"没有登记的：{duties.listed(over, when=True)}。" if over else ""
 
@@ -117,7 +117,7 @@ def owed(message: Message, work: Work) -> Reply:
     if last >= today or first == last:
         first, last = date(today.year, 1, 1), date(today.year, 12, 31)
     missed = duties.unlogged(work, message.house, message.sender, branch, first, last, today)
-    missed = [one for one in missed if _of_the_group(message, one.event, one.group)]
+    missed = [one for one in missed if _of_the_group(message, one.event, one.whose)]
     whose = f"{branch.name}{wording.stretch(first, last)}"
     if not missed:
         return Reply(f"{whose}到现在应开的会和学习都已登记。")

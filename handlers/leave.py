@@ -64,10 +64,7 @@ def ask_for_leave(message: Message, work: Work) -> Reply | Proposal:
             title = f"更改{_who(message).name}的请假{'事由' * (wanted.reason != before.reason)}"
             return Proposal(title, told, message.slots, remark, correctable=False)
         facts = (("原来", wording.leave(before)), ("改到", now))
-        stays = (
-            ends and before.state == "approved" and before.start < before.end and before.event == wanted.event
-        )
-        stays = stays and before.account == message.sender.account
+        stays = leave_changes.stays_granted(message.sender, before, wanted)
         more = "，多出的几天另外报批" * (wanted.end > before.end)
         note = f"已批的不用再批{more}。" if stays else "改后要重新批准。"
         return Proposal("更改请假", facts, message.slots, note, correctable=False)

@@ -8,11 +8,11 @@ from bot import refusals, wording
 from bot.affairs import leave, meetings
 from bot.affairs.meetings import MeetingDraft
 from bot.chat import Reply
-from bot.conversation import outcomes
+from bot.conversation import meanwhile, outcomes
 from bot.conversation.known_leave import signed_in, with_known_leave
 from bot.conversation.router import Audience, Message, Proposal, Question, Router
 from bot.conversation.slots import away_of, not_expected
-from bot.domain.activity import Activity, Event, Presence, Reason, State, due_people
+from bot.domain.activity import Activity, Event, Presence, Reason, due_people
 from bot.domain.minutes import Minutes
 from bot.domain.people import Office, Person
 from bot.domain.refusal import NotYetHeld, NumbersDoNotFit
@@ -24,8 +24,6 @@ from bot.store.work import Work
 
 routes = Router()
 
-SEEN = "seen"
-"""On a card: the record of that meeting as it stood then."""
 _OF_THE_WHOLE_BRANCH = (Event.BRANCH_ASSEMBLY, Event.COMMITTEE_MEETING)
 
 
@@ -53,8 +51,7 @@ def log_meeting(message: Message, work: Work) -> Reply | Proposal | Question:
     away = away_of(message, meeting.branch, meeting.held_on)
     known = meetings.existing(work, meeting.branch, meeting.event, meeting.held_on, meeting.group)
     seen = f"{known.id}.{known.revision}" if known is not None and known.due is not None else "none"
-    if message.slots.get(SEEN, seen) != seen:  # somebody has logged it while the card waited
-        message = replace(message, confirmed=False)
+    message = meanwhile.as_it_stands(message, seen)
     try:
         if message.confirmed:
             minutes = meetings.log(work, message.sender, meeting, away, message.at)
@@ -70,7 +67,6 @@ def log_meeting(message: Message, work: Work) -> Reply | Proposal | Question:
     title = wording.held(meeting.event, meeting.held_on, meeting.group)
     expected = draft.minutes.expected
     slots = message.slots if expected == draft.minutes.count.due else {**message.slots, ON_ROSTER: expected}
-    slots = {**slots, SEEN: seen}
     if draft.minutes.activity.topic:  # as it was announced, for what is added to it
         slots = {**slots, "topic": draft.minutes.activity.topic}
     return Proposal(title, _facts(draft.minutes), slots, "".join([*excused, *_remarks(message, draft)]))
@@ -197,10 +193,12 @@ def _remarks(message: Message, draft: MeetingDraft) -> Iterable[str]:
         yield f"{wording.listed(one.name for one in spared)}不算应到（免于参加或流动在外），不记请假、缺席。"
     if minutes.count.unexplained:
         yield f"还有{minutes.count.unexplained}人未说明请假或缺席，可补充“×××请假”。"
-    if draft.earlier is not None and draft.earlier.state is not State.PLANNED:
-        other = message.roster.person(draft.earlier.recorded_by)
-        whose = f"{wording.comrade(other)}登记的" if other is not None and other != message.sender else ""
-        yield f"当天已有一条{whose}记录，确认后按本条更正。"
+    if draft.replaced:
+        by = (message.roster.person(one.recorded_by) for one in draft.replaced)
+        others = dict.fromkeys(wording.comrade(one) for one in by if one and one != message.sender)
+        whose = f"{wording.listed(others)}登记的" if others else ""
+        many = "一条" if len(draft.replaced) == 1 else f"{len(draft.replaced)}条"
+        yield f"当天已有{many}{whose}记录，确认后按本条更正。"
     for mark in draft.contradicted:
         was = (
             "自己签过到"

@@ -249,7 +249,7 @@ def _duties(message: Message, work: Work, branch: Branch) -> list[str]:
     owed = duties.unlogged(work, message.house, message.sender, branch, first, last, today, event)
     held = work.records.find(branch.name, first, last, event=event)
     if (group := message.slots.get("group")) is not None:
-        owed = [one for one in owed if one.group in (None, group)]
+        owed = [one for one in owed if one.whose in (None, group)]
         held = [one for one in held if one.group in (None, group)]
     planned = [a for a in held if a.state is State.PLANNED and a.held_on >= today]
     logged = [a for a in held if a.state is not State.PLANNED and a.held_on <= today]

@@ -8,6 +8,7 @@ from bot.affairs import announcements, plans
 from bot.affairs.materials import mention
 from bot.affairs.meetings import existing
 from bot.chat import Reply
+from bot.conversation import meanwhile
 from bot.conversation.router import Audience, Message, Proposal, Router
 from bot.conversation.slots import day_of, event_of
 from bot.domain import permissions
@@ -22,6 +23,8 @@ routes = Router()
 
 FAR_AHEAD = timedelta(days=150)
 """A day so far ahead may be meant of this year."""
+PLAN = "plan"
+"""On a card: the record that it would move or call off."""
 
 
 @routes.on(
@@ -37,6 +40,8 @@ def plan(message: Message, work: Work) -> Reply | Proposal:
     if message.slots.get("same_hour") and not meeting.starts_at:
         meeting = replace(meeting, starts_at=plans.as_usual(work, meeting)[0])
     meeting = _beside_what_is_known(message, work, meeting)
+    before = existing(work, meeting.branch, meeting.event, meeting.held_on, meeting.group)
+    message = meanwhile.as_it_stands(message, _announced(before))
     if message.confirmed:
         planned = plans.plan(work, message.sender, meeting, message.at)
         told = _tell(
@@ -44,7 +49,6 @@ def plan(message: Message, work: Work) -> Reply | Proposal:
         )
         return Reply(f"已预告：{wording.line_of(planned)}。{told}", done="已预告")
     permissions.require_logging(message.sender, meeting, message.today)
-    before = existing(work, meeting.branch, meeting.event, meeting.held_on, meeting.group)
     was = (before.starts_at, before.place) if before is not None and before.state is State.PLANNED else ()
     differs = any(
         old and old != new for old, new in zip(was, (meeting.starts_at, meeting.place), strict=False)
@@ -58,6 +62,11 @@ def plan(message: Message, work: Work) -> Reply | Proposal:
     note += f"确认后代替原来的预告：{wording.line_of(before)}。" if differs and before else ""
     facts = (*_facts(meeting), *_to_tell(message, work, meeting))
     return Proposal(f"预告{_name(meeting)}", facts, message.slots, note)
+
+
+def _announced(plan: Activity | None) -> str:
+    """A check-in or a leave makes a session, too, and announces nothing."""
+    return f"{plan.starts_at or ''}{plan.place}{plan.topic}" if plan is not None else ""
 
 
 def _beside_what_is_known(message: Message, work: Work, meeting: Activity) -> Activity:
@@ -108,7 +117,8 @@ def move(message: Message, work: Work) -> Reply | Proposal:
         moved = plans.relocated(planned, to)
         was = _when(planned) if moved.held_on == planned.held_on else was
     except NotFound:
-        return _plan_anew(message, work, meeting, to)
+        return _changed_since(message, work) or _plan_anew(message, work, meeting, to)
+    message = replace(message, slots={**message.slots, PLAN: planned.id})
     elsewhere = (_when(moved), moved.place) != (_when(planned), planned.place)
     message = _and_notify(message, work, planned) if elsewhere and planned.id else message
     if _when(moved) == _when(planned):
@@ -142,10 +152,22 @@ def cancel(message: Message, work: Work) -> Reply | Proposal:
             return Reply(f"已取消：{wording.line_of(cancelled)}。{told}", done="已取消")
         planned = plans.planned(work, message.sender, meeting, message.at)
     except NotFound:
-        return Reply(f"没有登记过{_session(meeting)}的安排，不用取消。")
+        return _changed_since(message, work) or Reply(f"没有登记过{_session(meeting)}的安排，不用取消。")
+    message = replace(message, slots={**message.slots, PLAN: planned.id})
     message = _and_notify(message, work, planned) if planned.id else message
     facts = (("时间", _when(planned)), *_to_tell(message, work, planned))
     return Proposal(f"取消{_name(planned)}", facts, message.slots, _is_of_all(meeting, planned))
+
+
+def _changed_since(message: Message, work: Work) -> Reply | None:
+    """What became of the plan while the card waited that was to move it, or call it off."""
+    now = work.records.get(message.slots.get(PLAN, 0)) if message.confirmed else None
+    if now is None:
+        return None
+    by = message.roster.person(now.recorded_by)
+    who = wording.comrade(by) if by is not None and by != message.sender else ""
+    what = {State.REVOKED: "取消了", State.PLANNED: f"改到了{_when(now)}"}.get(now.state, "登记为开过了")
+    return Reply(f"没有改动：等您确认的时候，{who}已经把这次{_name(now)}{what}。还要改的话请重新说一遍。")
 
 
 def _and_notify(message: Message, work: Work, plan: Activity) -> Message:

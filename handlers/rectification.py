@@ -127,7 +127,9 @@ def submit(message: Message, work: Work) -> Reply | Proposal | Question:
     after = rectification.hand_in(work, message.house, sender, case, note, message.at)
     if after.steps[-1].action is Action.REPORT:
         return Reply(_reported(message, after))
-    return Reply(_submitted(message, after, len(work.evidence.of_item(case.item.id))), done="已提交")
+    submitted = _submitted(message, after, len(work.evidence.of_item(case.item.id)))
+    lapses = "之前的延期申请不再办理，如被退回仍按原期限。" * (case.request is not None)
+    return Reply(submitted + lapses, done="已提交")
 
 
 # ---------------------------------------------------------------------- the sentences

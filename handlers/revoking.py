@@ -11,7 +11,7 @@ from bot.conversation import less_leave, which_problem
 from bot.conversation.completing import LATELY
 from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.more_than_meant import to_be_shown
-from bot.conversation.own_record import described, done_since
+from bot.conversation.own_record import described, done_since, what_is_left
 from bot.conversation.record_named import RECORDS, in_detail
 from bot.conversation.router import Message, Proposal, Question, Router
 from bot.conversation.slots import day_of, event_of
@@ -95,8 +95,8 @@ def revoke(message: Message, work: Work) -> Reply | Proposal | Question:
         and (card := to_be_shown(message, entry, work))
     ):
         return card
-    taken_back = records.take_back(work, message.sender, message.at, event=event, on=on)
-    return Reply(f"已撤销：{_in_full(taken_back)}。{_leave_again(message, work, taken_back)}")
+    gone = records.take_back(work, message.sender, message.at, event=event, on=on)
+    return Reply(f"已撤销：{_in_full(gone)}。{what_is_left(gone, work)}{_leave_again(message, work, gone)}")
 
 
 @routes.on(Intent.REVOKE, title="撤销指名的登记", about=RECORDS, in_group=wording.IN_PRIVATE)

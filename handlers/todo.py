@@ -198,10 +198,10 @@ def _meetings(owed: Sequence[Duty], today: date) -> Iterator[Task]:
     others = sorted((duty for duty in owed if duty not in studies), key=_last_day)
     over = [duty for duty in others if duty.is_over(today)]
     if over:
-        names = wording.listed(duty.period.name + wording.event_name(duty.event, duty.group) for duty in over)
+        names = wording.listed(duty.period.name + wording.event_name(duty.event, duty.whose) for duty in over)
         yield today, f"开过的请补登记：{names}"
     for last, together in groupby(others[len(over) :], key=_last_day):
-        names = wording.listed(wording.event_name(duty.event, duty.group) for duty in together)
+        names = wording.listed(wording.event_name(duty.event, duty.whose) for duty in together)
         yield last, f"开会并登记：{names}，{wording.day(last)}前"
 
 

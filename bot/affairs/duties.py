@@ -62,7 +62,7 @@ MOST_NAMED = 5
 
 def label(duty: Duty) -> str:
     """9月支委会, 四季度党课, 11月27日周五学习."""
-    return f"{duty.period.name}{wording.event_name(duty.event, duty.group)}"
+    return f"{duty.period.name}{wording.event_name(duty.event, duty.whose)}"
 
 
 def listed(owed: Sequence[Duty], *, when: bool = False) -> str:

@@ -21,10 +21,8 @@ def change(work: Work, house: House, by: Person, before: Leave, now: Leave, at: 
     """
     if before.state == "refused":
         return ask(work, house, by, now, at)
-    if before.state == "approved" and before.event == now.event and before.start < before.end:
-        kept = _on_the_granted_one(work, house, by, before, now, at)
-        if kept is not None:
-            return kept
+    if stays_granted(by, before, now):
+        return _on_the_granted_one(work, house, by, before, now, at)
     if (before.start, before.end, before.event) != (now.start, now.end, now.event):
         withdraw(work, by, before)
         return ask(work, house, by, now, at)
@@ -38,12 +36,15 @@ def change(work: Work, house: House, by: Person, before: Leave, now: Leave, at: 
     return request
 
 
+def stays_granted(by: Person, before: Leave, now: Leave) -> bool:
+    """With another last day, his own days that were granted stay so: only more days are asked for."""
+    is_his = before.state == "approved" and before.account == by.account and before.start < before.end
+    return is_his and (now.start, now.event) == (before.start, before.event) and now.end != before.end
+
+
 def _on_the_granted_one(
     work: Work, house: House, by: Person, before: Leave, now: Leave, at: datetime
-) -> Request | None:
-    """With another last day, what was granted stays so: only more days are asked for."""
-    if now.start != before.start or now.end == before.end or before.account != by.account:
-        return None
+) -> Request:
     day = timedelta(days=1)
     if now.end > before.end:
         return ask(work, house, by, replace(now, start=before.end + day), at)

@@ -9,9 +9,10 @@ from bot.affairs.leave_requests import Request
 from bot.affairs.records import REVOCABLE
 from bot.chat import Reply
 from bot.domain import permissions
-from bot.domain.activity import Leave
+from bot.domain.activity import Leave, Presence
 from bot.domain.people import Person
 from bot.domain.refusal import NoLeaveWaits
+from bot.store import marks
 from bot.store.work import Work
 
 
@@ -55,6 +56,9 @@ def take_back(work: Work, by: Person, leave_id: int, at: datetime, *, tell: bool
         raise NoLeaveWaits
     work.studies.decide_leave(leave_id, "pending")
     leave.unmark(work, ruling.leave)
+    for session, mark in work.records.attended(ruling.person.account, ruling.leave.start, ruling.leave.end):
+        if session.present is not None and mark.presence is Presence.ON_LEAVE:
+            marks.as_before(work, mark, ruling.at)  # an absence that the grant had made a leave
     if tell:
         told = f"【更正】{wording.comrade(by)}撤销了刚才的答复，您的{wording.leave(ruling.leave)}还在等批准。"
         request = Request(replace(ruling.leave, state="pending"), ruling.person, by)

@@ -22,6 +22,11 @@ def existing(work: Work, branch: str, event: Event, on: date, group: int | None 
     return None
 
 
+def expected(work: Work, session: Activity) -> list[Person]:
+    """Who is due at it."""
+    return due_people(work.people.roster(), session.event, session.branch, session.held_on, session.group)
+
+
 def is_called_off(work: Work, branch: str, friday: date) -> bool:
     """Whether the usual study of that day was cancelled or moved away: it is kept as revoked, with no hour and no count."""
     gone = work.records.find(branch, friday, friday, event=Event.FRIDAY_STUDY, states=[State.REVOKED])
@@ -57,8 +62,7 @@ def excused_from(work: Work, plan: Activity) -> dict[str, Leave]:
 def mark_the_excused(work: Work, plan: Activity) -> None:
     """Leave that was granted before a meeting was known stands beside it, too."""
     excused = excused_from(work, plan)
-    due = _due_at(work, plan) if excused else []
-
+    due = expected(work, plan) if excused else []
     for person in due:
         if person.account in excused:
             why = excused[person.account].reason
@@ -77,6 +81,8 @@ class MeetingDraft:
     excused: tuple[Person, ...]
     contradicted: tuple[Attendance, ...] = ()
     """What stands of somebody, and would not any more: his own check-in, or that he was logged as away."""
+    replaced: tuple[Activity, ...] = ()
+    """The logged records whose place it takes."""
 
 
 def draft(work: Work, by: Person, meeting: Activity, away: Away, at: datetime) -> MeetingDraft:
@@ -95,7 +101,8 @@ def draft(work: Work, by: Person, meeting: Activity, away: Away, at: datetime) -
     minutes = replace(minutes, activity=_with_what_is_known(minutes.activity, earlier))
     known = [earlier, *_other_groups(work, meeting, earlier)] if earlier is not None else []
     excused = tuple(person for one in known for person in _excused(work, minutes, one))
-    return MeetingDraft(minutes, earlier, excused, tuple(_contradicted(work, minutes, known)))
+    replaced = tuple(one for one in known if one.state is not State.PLANNED)
+    return MeetingDraft(minutes, earlier, excused, tuple(_contradicted(work, minutes, known)), replaced)
 
 
 def _is_a_part_of(meeting: Activity, earlier: Activity) -> bool:
@@ -111,7 +118,7 @@ def _other_groups(work: Work, meeting: Activity, earlier: Activity) -> list[Acti
 
 
 def _contradicted(work: Work, minutes: Minutes, known: Sequence[Activity]) -> Iterator[Attendance]:
-    due = {one.account for one in _due_at(work, minutes.activity)}
+    due = {one.account for one in expected(work, minutes.activity)}
     for session in known:
         was_logged = session.state is not State.PLANNED and minutes.everybody_is_accounted_for
         for mark in work.records.attendance(session.id):
@@ -121,10 +128,6 @@ def _contradicted(work: Work, minutes: Minutes, known: Sequence[Activity]) -> It
                 is_away if mark.presence is Presence.PRESENT else was_away and not is_away
             ):
                 yield mark
-
-
-def _due_at(work: Work, session: Activity) -> list[Person]:
-    return due_people(work.people.roster(), session.event, session.branch, session.held_on, session.group)
 
 
 def _regroup(work: Work, logged: Activity, earlier: Activity) -> None:

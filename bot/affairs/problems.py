@@ -199,6 +199,16 @@ def tell(
             work.promises.rewrite(key, work.people.reach(person), words(about, person), urgent=True)
 
 
+def no_longer(work: Work, by: Person, case: Case, asked: Iterable[Person], why: str) -> None:
+    """Those who were asked to decide something hear that the last step has left nothing to decide."""
+    for person in asked:
+        if person.account != by.account:
+            key = f"items:needless:{case.item.number}-{len(case.steps)}:{person.account}"
+            work.promises.add(
+                key, work.people.reach(person), Reply(f"{case.item.branch}{label(case.item)}{why}。")
+            )
+
+
 def occasion(cases: Sequence[Case]) -> str:
     """What makes a message about the last step of these unique: what it was said with, else the step's own place."""
     first = cases[0]

@@ -115,6 +115,8 @@ def undo(work: Work, by: Person, entry: OwnRecord) -> None:
         work.own.take_back(entry)
     if entry.kind == "activity" and entry.activity is not None:
         plans.move_back(work, entry.activity)
+        if (left := work.records.get(entry.activity.id)) is not None and left.state is State.PLANNED:
+            mark_the_excused(work, left)
     elif entry.activity is not None and entry.activity.state is State.PLANNED:
         mark_the_excused(work, entry.activity)  # who signed in amid a long leave has it again
 

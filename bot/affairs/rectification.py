@@ -10,7 +10,7 @@ from bot.affairs.problems import reviewers
 from bot.chat import Button, Card, Reply
 from bot.domain import permissions
 from bot.domain.case import Action, Case, Instruction
-from bot.domain.people import Person
+from bot.domain.people import Person, Role
 from bot.store.work import Work
 
 JUST_NOW = timedelta(hours=2)
@@ -53,7 +53,17 @@ def plan(
             lambda one: problems.on_roster(roster, one.responsible),
             lambda cases, _person: Reply("\n".join(_entrusted(house, one) for one in cases)),
         )  # fmt: skip
+        _release(work, by, case, responsible)
     return after
+
+
+def _release(work: Work, by: Person, before: Case, now: Person) -> None:
+    """Who was entrusted with it until now would go on working at it."""
+    for person in problems.on_roster(work.people.roster(), before.responsible):
+        if person not in (by, now):
+            told = f"【整改任务】{problems.label(before.item)}改由{wording.comrade(now)}负责，您不用再办了。"
+            key = f"items:released:{before.item.number}-{len(before.steps)}:{person.account}"
+            work.promises.add(key, work.people.reach(person), Reply(told), urgent=True)
 
 
 def hand_in(work: Work, house: House, by: Person, case: Case, note: str, at: datetime) -> Case:
@@ -73,6 +83,9 @@ def hand_in(work: Work, house: House, by: Person, case: Case, note: str, at: dat
     work.evidence.assign(work.evidence.loose(by.account, at - JUST_NOW), case.item.id)
     if in_charge:
         _ask_verifiers(work, house, by, after, today)
+        if case.request is not None:
+            deputies = work.people.roster().holders(Role.FULL_TIME_DEPUTY)
+            problems.no_longer(work, by, after, deputies, "已提交整改，延期申请不用批了")
     else:
         _tell_keepers(work, by, after, today)
     return after

@@ -119,15 +119,17 @@ def grade(
     return year
 
 
-def scored(work: Work, by: Person, branch: str, today: date) -> set[tuple[str, str]]:
-    """The indicators and parts that have their points, of the year that is being rated.
+def scored(work: Work, by: Person, branch: str, today: date) -> dict[tuple[str, str], Grade]:
+    """By indicator and part, the points that were given for the year that is being rated.
 
     Raises:
         NotAllowed
     """
     permissions.require_grading(by, branch, today)
     year = work.ratings.being_rated(today)
-    return {(one.indicator, one.part) for one in work.ledger.of_branch(Grade, branch) if one.year == year}
+    return {
+        (one.indicator, one.part): one for one in work.ledger.of_branch(Grade, branch) if one.year == year
+    }
 
 
 def clear_grade(work: Work, by: Person, branch: str, indicator: Indicator, part: Part, at: datetime) -> None:

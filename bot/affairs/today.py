@@ -4,10 +4,10 @@ from dataclasses import replace
 from datetime import date, datetime, time, timedelta
 
 from bot.affairs.house import House
-from bot.affairs.meetings import existing, session_of
+from bot.affairs.meetings import existing, expected, session_of
 from bot.affairs.study import is_study_day
 from bot.domain import permissions
-from bot.domain.activity import Activity, Event, State, due_people
+from bot.domain.activity import Activity, Event, State
 from bot.domain.people import Person
 from bot.store.work import Work
 
@@ -68,11 +68,6 @@ def _own(session: Activity, by: Person, today: date) -> Activity:
     """Who may log no more than his group's part means that part."""
     whole = permissions.may_log(by, replace(session, group=-1), today)
     return session if whole or session.group is not None else replace(session, group=by.group)
-
-
-def expected(work: Work, session: Activity) -> list[Person]:
-    """Who is due at it."""
-    return due_people(work.people.roster(), session.event, session.branch, session.held_on, session.group)
 
 
 def is_for(work: Work, session: Activity, person: Person) -> bool:

@@ -118,5 +118,5 @@ def _meetings(work: Work, house: House, person: Person, today: date) -> list[Dut
     return [
         duty
         for duty in owed
-        if permissions.may_log(person, Activity(branch.name, duty.event, today, duty.group), today)
+        if permissions.may_log(person, Activity(branch.name, duty.event, today, duty.whose), today)
     ]

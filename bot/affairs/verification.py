@@ -38,6 +38,10 @@ def accept(work: Work, house: House, by: Person, case: Case, note: str, at: date
     require_verifier(work, by, case, at.date())
     after = problems.step(work, house, case, Action.CLOSE, Instruction(by, at, note))
     _tell_branch(work, by, after, lambda one: _closed(by, one, at.date()), at.date())
+    if case.objection is not None:
+        roster = work.people.roster()
+        waiting = [*problems.reviewers(roster), *problems.keepers(roster, case.item.branch, at.date())]
+        problems.no_longer(work, by, after, waiting, "已销号，对它的异议不再复核")
     return after
 
 

@@ -10,6 +10,7 @@ from bot.conversation import (
     in_doubt,
     last_look,
     last_step,
+    meanwhile,
     nearest,
     repeating,
     waiting,
@@ -190,6 +191,8 @@ def _all_of(message: Message, matters: Sequence[Message], work: Work) -> Reply:
     ]
     questions = [(one, answer) for one, answer in answers if isinstance(answer, Question)]
     waits: list[Reply] = []
+    if any(meanwhile.is_overtaken(one, answer) for one, answer in answers):
+        waits.append(Reply(meanwhile.OVERTAKEN))
     if proposed:
         waits.append(waiting.propose(message, work, proposed))
     elif questions:

@@ -85,3 +85,14 @@ def described(entry: OwnRecord) -> str:
     if entry.books:
         return _BOOKS.get(type(entry.books[0]), "刚才的登记")
     return "刚才的登记"
+
+
+def what_is_left(gone: OwnRecord, work: Work) -> str:
+    """Several may have told of one service: whether all of it has gone."""
+    service = next((one for one in gone.books if isinstance(one, Service)), None)
+    if service is None or not service.participants:
+        return ""
+    left, on = next(iter(work.ledger.find(Service, id=service.id)), None), wording.day(service.on)
+    if left is None:
+        return f"{on}{wording.people(service.participants)}的这一次不再计入。"
+    return f"{on}在这之前登记的还在{f'：{wording.people(left.participants)}' * bool(left.participants)}。"

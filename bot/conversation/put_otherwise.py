@@ -99,12 +99,14 @@ def _as_told(own: OwnRecord, work: Work) -> Reading | None:
     service = own.books[0] if len(own.books) == 1 else None
     if not isinstance(service, Service) or not service.participants:
         return None
+    earlier = work.ledger.earlier(service)  # what he has only added to is not his to move
+    added = [one for one in service.participants if earlier is None or one not in earlier.participants]
     return reading(
         Intent.LOG_ACTIVITY,
         activity=service.kind.value,
         date=service.on,
         minutes=int(service.hours * _HOUR) if service.hours else None,
         topic=service.topic,
-        people=list(service.participants),
+        people=added or list(service.participants),
         for_public=service.for_public or None,
     )

@@ -6,8 +6,9 @@ from datetime import date
 
 from bot import wording
 from bot.affairs import leave
+from bot.affairs.meetings import expected
 from bot.affairs.plans import agenda
-from bot.affairs.today import expected, is_for, on_now
+from bot.affairs.today import is_for, on_now
 from bot.conversation import (
     card_of_a_step,
     coming_late,

@@ -2,7 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, field, replace
 from datetime import date, timedelta
 
 from bot.domain.activity import Activity, Event, State, due_people
@@ -20,6 +20,14 @@ class Duty:
     event: Event
     period: Period
     group: int | None = None
+    studying: frozenset[int] = field(default=frozenset(), compare=False)
+    """The groups that each owe a week's study, where they study apart."""
+    left_to: int | None = field(default=None, compare=False)
+    """The one of them that has not logged it."""
+
+    @property
+    def whose(self) -> int | None:
+        return self.group or self.left_to
 
     @property
     def due_on(self) -> date:
@@ -69,11 +77,15 @@ def duties(
             for period in periods(year, kind):
                 if period.last >= first and period.first <= last and _founded(branch, period.first):
                     yield from _of(event, period, branch, roster)
+    groups = range(1, branch.groups + 1)
+    studying = frozenset(
+        one for one in groups if due_people(roster, Event.FRIDAY_STUDY, branch.name, last, one)
+    )
     for day in days(first, last):
         if calendar.is_study_friday(day) and _founded(branch, day):
             monday = date.fromordinal(day.toordinal() - 4)
             week = Period(f"{day.month}月{day.day}日", monday, date.fromordinal(day.toordinal() + 2))
-            yield Duty(Event.FRIDAY_STUDY, week)
+            yield Duty(Event.FRIDAY_STUDY, week, studying=studying)
 
 
 def unlogged(owed: Iterable[Duty], held: Iterable[Activity]) -> list[Duty]:
@@ -82,7 +94,16 @@ def unlogged(owed: Iterable[Duty], held: Iterable[Activity]) -> list[Duty]:
     for activity in held:
         if activity.state not in (State.PLANNED, State.REVOKED):
             logged[activity.event].append(activity)
-    return [duty for duty in owed if not any(_fulfils(one, duty) for one in logged[duty.event])]
+    return [left for duty in owed if (left := _what_is_left(duty, logged[duty.event])) is not None]
+
+
+def _what_is_left(duty: Duty, logged: Iterable[Activity]) -> Duty | None:
+    """A week's study that only some groups have logged is owed still, as the points have it; of the one that lacks it by name."""
+    groups = {one.group for one in logged if _fulfils(one, duty)}
+    if not groups:
+        return duty
+    lacking = () if None in groups else duty.studying - groups
+    return replace(duty, left_to=min(lacking) if len(lacking) == 1 else None) if lacking else None
 
 
 def _of(event: Event, period: Period, branch: Branch, roster: Roster) -> Iterator[Duty]:

@@ -224,6 +224,15 @@ class Ledger:
         self._update(register, record.id, {**before, "revision": revision + 1})
         self._work.audit.note(f"{kind}_taken_back", f"{kind}:{record.id}", record)
 
+    def earlier(self, record: E) -> E | None:
+        """What would stand if its last change were taken back."""
+        register = BY_RECORD[type(record)]
+        standing = self._standing(fact_name(register), record.id)
+        if len(standing) < 2:
+            return None
+        before = {**self._before(register, record.id, standing[-2]), "id": record.id}
+        return reader(self._work.people, type(record))([before[column.name] for column in register.columns])
+
     def _standing(self, kind: str, id_: int) -> list[int]:
         """The revisions that have not been taken back, the first one first."""
         statement = (

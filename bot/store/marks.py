@@ -9,6 +9,7 @@ from sqlalchemy import select, update
 from bot.domain.activity import Attendance, Presence, State
 from bot.store.revising import UNDONE, keep
 from bot.store.tables import activities, attendance, revisions
+from bot.store.types import Columns
 
 if TYPE_CHECKING:
     from bot.store.work import Work
@@ -65,24 +66,60 @@ def _once_absent(work: "Work", made_up: Sequence[int]) -> set[int]:
 
 def away_again(work: "Work", mark: Attendance) -> bool:
     """The leave or absence that a mark took the place of stands again, as whoever wrote it then. False: there was none."""
+    before = next((row for row in _earlier(work, mark) if row["presence"] != mark.presence.value), None)
+    if before is None or before["presence"] not in AWAY or _is_revoked(before):
+        return False
+    _restore(work, mark, before)
+    return True
+
+
+def own_word_again(work: "Work", mark: Attendance) -> bool:
+    """The check-in or make-up that a report had overruled stands again. False: there was none."""
+    said = (row for row in _earlier(work, mark) if row["at"] or row["made_up_on"] or _is_revoked(row))
+    before = next(said, None)
+    if before is None or _is_revoked(before):
+        return False
+    _restore(work, mark, before)
+    return True
+
+
+def as_before(work: "Work", mark: Attendance, written_at: datetime) -> None:
+    """What was written of somebody at that moment is undone; what was written at another stays."""
+    statement = select(attendance.c.recorded_at).where(attendance.c.id == mark.id)
+    if work.connection.execute(statement).scalar_one() != written_at:
+        return
+    before = next(iter(_earlier(work, mark)), None)
+    if before is None or _is_revoked(before):
+        work.records.unmark(mark)
+    else:
+        _restore(work, mark, before)
+
+
+def _earlier(work: "Work", mark: Attendance) -> Sequence[Columns]:
+    """The newest first."""
     statement = (
         select(revisions.c.before)
         .where(revisions.c.kind == "attendance", revisions.c.fact_id == mark.id)
         .where(revisions.c.reason.is_distinct_from(UNDONE))
         .order_by(revisions.c.revision.desc())
     )
-    earlier = work.connection.execute(statement).scalars().all()
-    before = next((row for row in earlier if row["presence"] != mark.presence.value), None)
-    if before is None or before["presence"] not in AWAY or before["state"] == State.REVOKED.value:
-        return False
+    return work.connection.execute(statement).scalars().all()
+
+
+def _is_revoked(row: Columns) -> bool:
+    return bool(row["state"] == State.REVOKED.value)
+
+
+def _restore(work: "Work", mark: Attendance, before: Columns) -> None:
     values = {
         name: before[name] for name in ("presence", "reason", "state", "source", "message_id", "recorded_by")
     }
     values["recorded_at"] = datetime.fromisoformat(before["recorded_at"])
+    values["at"] = before["at"] and datetime.fromisoformat(before["at"])
     values["made_up_on"] = before["made_up_on"] and date.fromisoformat(before["made_up_on"])
     revision = keep(work, attendance, "attendance", mark.id, "撤销")
     work.connection.execute(
-        update(attendance).where(attendance.c.id == mark.id).values(**values, at=None, revision=revision + 1)
+        update(attendance).where(attendance.c.id == mark.id).values(**values, revision=revision + 1)
     )
     work.audit.note(
         "attendance_restored",
@@ -90,7 +127,6 @@ def away_again(work: "Work", mark: Attendance) -> bool:
         None,
         (mark.activity_id, mark.account, before["presence"]),
     )
-    return True
 
 
 def portions(values: Sequence[T]) -> Iterator[Sequence[T]]:

@@ -8,7 +8,7 @@ from sqlalchemy import select
 
 from bot.domain.activity import THERE, Activity, Attendance, Event, Presence, State, StudyEntry
 from bot.store.entry import OwnRecord
-from bot.store.marks import away_again
+from bot.store.marks import away_again, own_word_again
 from bot.store.revising import version
 from bot.store.tables import activities, attendance
 
@@ -87,12 +87,38 @@ class Own:
             self._unmark(entry.activity, entry.mark)
         elif entry.study is not None:
             self._not_made_up(entry.study)
+        elif entry.activity is not None and entry.activity.due is not None:
+            self._not_held(entry.activity)
         elif entry.activity is not None:
             self._work.records.revoke(entry.activity)
         for record in entry.books:
             self._work.ledger.take_back(record)
         if entry.study or entry.leave or entry.talk:
             self._work.studies.revoke(entry)
+
+    def _not_held(self, logged: Activity) -> None:
+        """All that its reports said of people goes. What they said themselves, and what was announced, stands again."""
+        records = self._work.records
+        for mark in records.attendance(logged.id):
+            is_his_own = mark.at is not None or mark.presence is Presence.MADE_UP
+            if not is_his_own and not own_word_again(self._work, mark):
+                records.unmark(mark)
+        plan = self._as_announced(logged)
+        if plan is None:
+            records.revoke(logged)
+        else:
+            records.change(plan, reason="撤销")
+
+    def _as_announced(self, logged: Activity) -> Activity | None:
+        rows = (version(self._work, "activity", logged.id, one) for one in range(logged.revision - 1, 0, -1))
+        row = next((one for one in rows if one is not None and one["state"] == State.PLANNED.value), None)
+        if row is None or not (row["starts_at"] or row["place"] or row["topic"]):
+            return None
+        return Activity(
+            logged.branch, logged.event, date.fromisoformat(row["held_on"]), logged.group, row["starts_at"],
+            place=row["place"] or "", topic=row["topic"] or "", lecturers=tuple(row["lecturers"] or ()),
+            state=State.PLANNED, id=logged.id,
+        )  # fmt: skip
 
     def _unmark(self, session: Activity | None, mark: Attendance) -> None:
         """To say something and take it back wipes out no absence. Who came to what is not logged yet gave up his leave."""
