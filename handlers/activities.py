@@ -21,8 +21,8 @@ from bot.store.work import Work
 routes = Router()
 
 _HOUR, FEW = 60, 4
-PUBLIC = "for_public"
-"""The slot that keeps what the first words told, when the card is corrected with others."""
+PUBLIC, ONLINE = "for_public", "online"
+"""The slots that keep what the first words told, when the card is corrected with others."""
 
 
 @routes.on(
@@ -165,12 +165,28 @@ def _training(message: Message, work: Work, on: date) -> Reply | Proposal | Ques
         permissions.require_bookkeeping(message.sender, message.sender.branch, message.today)
         return Question("请问这次培训是几个学时？例如“8个小时”。")
     people = _participants(message, on) or [message.sender]
-    told = Training(message.sender.account, on, _topic(message), hours, message.says(Cue.ONLINE))
+    online = message.says(Cue.ONLINE) or ONLINE in message.slots
+    told = Training(message.sender.account, on, _topic(message), hours, online)
+    before = made_before(message, work)
     with work.savepoint(keep=message.confirmed):
+        if before is not None:
+            work.own.take_back(before)
+        twice = [one for one in people if _has_another(work, one, told)]
         activities.log_training(work, message.sender, people, told, message.at)
     if message.confirmed:
         return Reply(_trained(people, told), done="已登记", aside="培训已登记，详情已私信您。")
-    return Proposal("培训", _training_facts(people, told), _with(message, names(people)))
+    note = IN_ITS_PLACE * (before is not None)
+    note += (
+        f"{wording.people(names(twice))}当天已登记过培训，是同一次的话请取消，否则学时会重复计算。"
+        * bool(twice)
+    )
+    slots = {**_with(message, names(people)), **({ONLINE: True} if online else {})}
+    return Proposal("培训", _training_facts(people, told), slots, note)
+
+
+def _has_another(work: Work, person: Person, told: Training) -> bool:
+    """One of the same title gives way."""
+    return any(one.title != told.title for one in work.studies.trainings(person.account, told.on, told.on))
 
 
 # ---------------------------------------------------------------------- the sentences

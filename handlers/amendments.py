@@ -7,7 +7,7 @@ from datetime import date, timedelta
 from bot import wording
 from bot.affairs import meetings
 from bot.chat import Reply
-from bot.conversation import as_it_was, whom
+from bot.conversation import as_it_was, its_stages, whom
 from bot.conversation.completing import LATELY
 from bot.conversation.just_said import JUST
 from bot.conversation.known_leave import with_known_leave
@@ -58,7 +58,12 @@ def amend(message: Message, work: Work) -> Reply | Proposal:
         topic = message.particulars.topic(record.topic, slots["topic"])
         message = replace(message, slots={**slots, "topic": topic})
     what, wanted = wording.what_and_when(record), _corrected(record, message.slots)
-    away = away_of(message, record.branch, record.held_on)
+    away, there = away_of(message, record.branch, record.held_on), meetings.in_its_way(work, wanted)
+    if there is not None and there.state is not State.PLANNED:
+        permissions.require_logging(message.sender, record, message.today)
+        return Reply(
+            f"没有改：{wording.what_and_when(there)}已经登记过了。{what}这条是多登的话，请把它撤销。"
+        )
     if not message.confirmed:
         try:
             change = meetings.corrected(work, message.house, message.sender, wanted, away, message.at)
@@ -72,7 +77,8 @@ def amend(message: Message, work: Work) -> Reply | Proposal:
     as_it_was.remember(message, work, _way_back(change, marks))
     amended = f"已更正：{wording.what_and_when(change.after)}"
     differences = "，".join(f"{label}{value}" for label, value in _facts(change))
-    return Reply(f"{amended}，{differences}。", done="已更正", aside=f"{amended}。")
+    lacks = its_stages.what_lacks(message, change.after) if its_stages.STEPS in message.slots else ""
+    return Reply(f"{amended}，{differences}。{lacks}", done="已更正", aside=f"{amended}。")
 
 
 def _something_else(message: Message, work: Work) -> str:
@@ -119,7 +125,7 @@ def _of_other_groups(message: Message, record: Activity) -> list[str]:
 
 _AMENDABLE: Mapping[str, str] = {
     "due": "due", "observers": "observers", "minutes": "minutes", "place": "place", "topic": "topic", "chair": "chair",
-    "recorder": "recorder", "time": "starts_at", "yes": "yes", "no": "no", "abstain": "abstain",
+    "recorder": "recorder", "time": "starts_at", "yes": "yes", "no": "no", "abstain": "abstain", "excellent": "excellent",
 }  # fmt: skip
 """By slot, what it says of a record."""
 
@@ -130,7 +136,7 @@ _TEXTS = {"points": "要点", "resolutions": "决议"}
 def _corrected(record: Activity, slots: Slots) -> Activity:
     """The record as it was said to be; how many were present only where that was said."""
     values = {field: slots[slot] for slot, field in _AMENDABLE.items() if slot in slots}
-    values |= {field: tuple(slots[field]) for field in _TEXTS if field in slots}
+    values |= {field: tuple(slots[field]) for field in (*_TEXTS, its_stages.STEPS) if field in slots}
     if "lecturer" in slots:
         values["lecturers"] = (slots["lecturer"],) if slots["lecturer"] else ()
     if "to" in slots:
@@ -143,7 +149,7 @@ def _corrected(record: Activity, slots: Slots) -> Activity:
 def _way_back(change: Correction, marks: Sequence[Attendance]) -> Slots:
     """What would have to be said for the record to be as it was."""
     before, after = change.before, change.after
-    fields = {**_AMENDABLE, **{field: field for field in _TEXTS}}
+    fields = {**_AMENDABLE, **{field: field for field in (*_TEXTS, its_stages.STEPS)}}
     slots = {
         slot: getattr(before, field)
         for slot, field in fields.items()
@@ -169,7 +175,7 @@ _LISTS = {Presence.PRESENT: "names", Presence.ABSENT: "absent", Presence.LATE: "
 _LABELS = {
     "due": "应到", "present": "实到", "observers": "列席", "minutes": "时长", "place": "地点", "topic": "主题",
     "chair": "主持", "recorder": "记录", "starts_at": "时间", "yes": "赞成", "no": "反对", "abstain": "弃权",
-    "lecturers": "主讲", "held_on": "日期",
+    "lecturers": "主讲", "held_on": "日期", "excellent": "优秀",
 }  # fmt: skip
 
 
@@ -193,8 +199,18 @@ def _facts(change: Correction) -> tuple[tuple[str, str], ...]:
     return (
         *((label, _becomes(old, new)) for label, old, new in values if old != new),
         *((label, _rewritten(old, new)) for label, old, new in texts if old != new),
+        *_steps(change.before.steps, change.after.steps),
         *((person, f"由{names[was]}改为{names[becomes]}") for person, was, becomes in change.people),
     )
+
+
+def _steps(old: Sequence[str], new: Sequence[str]) -> list[tuple[str, str]]:
+    changes = (
+        ("补上", [one for one in new if one not in old]),
+        ("去掉", [one for one in old if one not in new]),
+    )
+    told = "，".join(f"{verb}{its_stages.names(steps)}" for verb, steps in changes if steps)
+    return [("环节", told)] if told else []
 
 
 def _say_it_anew(recorded: str) -> str:

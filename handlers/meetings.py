@@ -8,7 +8,7 @@ from bot import refusals, wording
 from bot.affairs import leave, meetings
 from bot.affairs.meetings import MeetingDraft
 from bot.chat import Reply
-from bot.conversation import meanwhile, outcomes
+from bot.conversation import its_stages, meanwhile, outcomes
 from bot.conversation.known_leave import signed_in, with_known_leave
 from bot.conversation.router import Audience, Message, Proposal, Question, Router
 from bot.conversation.slots import away_of, not_expected
@@ -37,6 +37,7 @@ def log_meeting(message: Message, work: Work) -> Reply | Proposal | Question:
     message = replace(
         message, slots={**message.slots, **outcomes.told(message), **_his_groups(message, work)}
     )
+    message = replace(message, slots={**message.slots, **its_stages.told(message)})
     if SIGNED_IN in message.slots:
         return _as_signed_in(message, work)
     meeting = _meeting(message)
@@ -55,7 +56,8 @@ def log_meeting(message: Message, work: Work) -> Reply | Proposal | Question:
     try:
         if message.confirmed:
             minutes = meetings.log(work, message.sender, meeting, away, message.at)
-            return Reply(_logged(minutes), done="已登记", hint=_how_to_correct())
+            lacks = its_stages.what_lacks(message, minutes.activity)
+            return Reply(_logged(minutes) + lacks, done="已登记", hint=_how_to_correct())
         draft = meetings.draft(work, message.sender, meeting, away, message.at)
     except NumbersDoNotFit as problem:
         whole = len(away.accounts) + int(meeting.present or 0)
@@ -126,6 +128,8 @@ def _meeting(message: Message) -> Activity:
         yes=slots.get("yes"),
         no=slots.get("no"),
         abstain=slots.get("abstain"),
+        steps=tuple(slots.get(its_stages.STEPS, ())),
+        excellent=slots.get(its_stages.EXCELLENT),
         more_topics=tuple(slots.get("more_topics", ())),
         points=tuple(slots.get("points", ())),
         resolutions=tuple(slots.get("resolutions", ())),
@@ -153,6 +157,8 @@ def _facts(minutes: Minutes) -> tuple[tuple[str, str], ...]:
         ("主持", meeting.chair),
         ("记录", meeting.recorder),
         ("表决", _vote(meeting)),
+        ("环节", its_stages.names(meeting.steps)),
+        ("优秀", f"{meeting.excellent}人" if meeting.excellent is not None else ""),
         ("要点", _texts(meeting.points)),
         ("决议", _texts(meeting.resolutions)),
     )
@@ -213,6 +219,10 @@ def _remarks(message: Message, draft: MeetingDraft) -> Iterable[str]:
         yield f"{wording.listed(excused)}已批准请假，如没有到会请补充“{excused[0]}请假”。"
     if (message.today - minutes.activity.held_on).days > late_after:
         yield f"距活动已超过{late_after}天，将标为补登。"
+    yield its_stages.what_lacks(message, minutes.activity)
+    for plan in draft.plans:
+        named = wording.session(plan.event, plan.held_on, plan.group)
+        yield f"另有{named}的预告还在；就是这一次的话，登记后请说“{named}取消”。"
     told = outcomes.outcome_of(message)
     if told.has_speeches:
         yield "个人发言不保存，请在打印的会议记录上补写。"

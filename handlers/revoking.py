@@ -41,7 +41,7 @@ def revoke(message: Message, work: Work) -> Reply | Proposal | Question:
     case = problems.last_step(work, message.sender, since)
     several = _all_leaves(message, work, entry) or _one_of_several(message, work, entry)
     several = several or _part_of_a_leave(message, work, entry)
-    several = several or _some_of_those_signed_in(message, work, entry)
+    several = several or _some_of_those_signed_in(message, work, entry) or _some_talks(message, work, entry)
     if several is not None:
         return several
     names_one = bool(message.slots.keys() - {SAID}) or _names(message, entry)
@@ -186,8 +186,25 @@ def _some_of_those_signed_in(message: Message, work: Work, last: OwnRecord | Non
     if not message.confirmed:
         slots = {"marks": [one.id for one in named]}
         return Proposal(f"撤销{described(theirs)}", (("名单", names),), slots, correctable=False)
-    work.own.take_back(theirs)
+    records.undo(work, message.sender, theirs)
     return Reply(f"已撤销：{described(theirs)}（{names}），其他人的还在。")
+
+
+def _some_talks(message: Message, work: Work, last: OwnRecord | None) -> Reply | Proposal | None:
+    """撤销和郑一帆的谈话, where he has told of several together."""
+    talks = work.studies.told_with(last.talk) if last is not None and last.talk is not None else []
+    named = [one for one in talks if message.particulars.names(*one.partners)]
+    if message.confirmed and message.slots.get("talks") not in (None, [one.id for one in named]):
+        raise RecordedSince
+    if not 0 < len(named) < len(talks) or (message.confirmed and "talks" not in message.slots):
+        return None
+    partners = wording.listed(name for one in named for name in one.partners)
+    if not message.confirmed:
+        facts = (("时间", wording.day(named[0].on)), ("谈话对象", partners))
+        return Proposal("撤销谈心谈话登记", facts, {"talks": [one.id for one in named]}, correctable=False)
+    for one in named:
+        work.studies.revoke_talk(one)
+    return Reply(f"已撤销：{wording.day(named[0].on)}与{partners}的谈心谈话，其他人的还在。")
 
 
 def _of_other_people(message: Message, entry: OwnRecord) -> Reply | Proposal | None:

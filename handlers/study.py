@@ -7,7 +7,7 @@ from itertools import compress
 from bot import wording
 from bot.affairs import attendance, leave, records, study
 from bot.chat import Reply
-from bot.conversation.completing import made_before
+from bot.conversation.completing import IN_ITS_PLACE, INSTEAD, made_before
 from bot.conversation.router import Message, Proposal, Question, Router
 from bot.conversation.slots import day_of, event_of
 from bot.domain.activity import Activity, Event, Presence
@@ -85,11 +85,14 @@ def _of_somebody_else(message: Message, work: Work) -> Reply | Proposal:
     if member is None:
         raise NotFound(leave.member_of_branch(message.slots["name"]))
     who, on, event = wording.comrade(member), day_of(message), event_of(message)
+    before = made_before(message, work)
     try:
         with work.savepoint(keep=message.confirmed):
             made_up = study.make_up_for(
                 work, message.house, message.sender, member, message.at, on=on, event=event
             )
+            if before is not None and made_up is not None and made_up.there is None:
+                records.undo(work, message.sender, before)
     except NotAllowed as refused:
         return Reply(f"没有登记。{who}的补学请本人说一声，或者由{refused.who}登记。")
     if made_up is None:
@@ -111,8 +114,10 @@ def _of_somebody_else(message: Message, work: Work) -> Reply | Proposal:
         "name": member.name,
         "date": made_up.session.held_on.isoformat(),
         "event": made_up.session.event.value,
+        **({INSTEAD: message.slots[INSTEAD]} if before is not None else {}),
     }
-    return Proposal(f"{member.name}补学", (("补的是", session),), slots, late, correctable=False)
+    note = IN_ITS_PLACE * (before is not None) + late
+    return Proposal(f"{member.name}补学", (("补的是", session),), slots, note, correctable=False)
 
 
 def _was_told_before(message: Message, work: Work, on: date, minutes: int | None, topic: str) -> bool:

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
-from datetime import date, datetime
+from datetime import date, datetime, timedelta
 
 from bot import wording
 from bot.affairs.house import House
@@ -12,6 +12,8 @@ from bot.domain.minutes import Away, Correction, Minutes, completed, correction
 from bot.domain.people import Person
 from bot.domain.refusal import LoggedForAll, NotFound, NotYetHeld, TooLateToChange
 from bot.store.work import Work
+
+NEARBY = timedelta(days=6)
 
 
 def existing(work: Work, branch: str, event: Event, on: date, group: int | None = None) -> Activity | None:
@@ -83,6 +85,8 @@ class MeetingDraft:
     """What stands of somebody, and would not any more: his own check-in, or that he was logged as away."""
     replaced: tuple[Activity, ...] = ()
     """The logged records whose place it takes."""
+    plans: tuple[Activity, ...] = ()
+    """Of the same kind, on a day nearby: it may have been held sooner or later than was announced."""
 
 
 def draft(work: Work, by: Person, meeting: Activity, away: Away, at: datetime) -> MeetingDraft:
@@ -102,7 +106,16 @@ def draft(work: Work, by: Person, meeting: Activity, away: Away, at: datetime) -
     known = [earlier, *_other_groups(work, meeting, earlier)] if earlier is not None else []
     excused = tuple(person for one in known for person in _excused(work, minutes, one))
     replaced = tuple(one for one in known if one.state is not State.PLANNED)
-    return MeetingDraft(minutes, earlier, excused, tuple(_contradicted(work, minutes, known)), replaced)
+    contradicted, plans = tuple(_contradicted(work, minutes, known)), () if known else _nearby(work, meeting)
+    return MeetingDraft(minutes, earlier, excused, contradicted, replaced, plans)
+
+
+def _nearby(work: Work, meeting: Activity) -> tuple[Activity, ...]:
+    if meeting.event is Event.FRIDAY_STUDY:
+        return ()
+    days = meeting.held_on - NEARBY, meeting.held_on + NEARBY
+    found = work.records.find(meeting.branch, *days, event=meeting.event, states=[State.PLANNED])
+    return tuple(one for one in found if one.group == meeting.group)
 
 
 def _is_a_part_of(meeting: Activity, earlier: Activity) -> bool:
@@ -185,6 +198,8 @@ def _with_what_is_known(meeting: Activity, earlier: Activity | None) -> Activity
         topic=meeting.topic or earlier.topic,
         lecturers=meeting.lecturers or earlier.lecturers,
         minutes=meeting.minutes or earlier.minutes,
+        steps=meeting.steps or earlier.steps,
+        excellent=earlier.excellent if meeting.excellent is None else meeting.excellent,
         more_topics=meeting.more_topics or earlier.more_topics,
         points=meeting.points or earlier.points,
         resolutions=meeting.resolutions or earlier.resolutions,
@@ -197,9 +212,16 @@ def _mark(work: Work, meeting: Activity, away: Away) -> None:
     made_up = {mark.account: mark.made_up_on for mark in marks if mark.presence is Presence.MADE_UP}
     for person, presence, reason in away.marks:
         work.records.mark(meeting, person, presence, reason=reason)
-        if presence in AWAY and person.account in made_up:
-            day = made_up[person.account]
+        day = made_up.get(person.account) or _said_to_be_made_up(work, meeting, person)
+        if presence in AWAY and (day is not None or person.account in made_up):
             work.records.mark(meeting, person, Presence.MADE_UP, reason=reason, made_up_on=day)
+
+
+def _said_to_be_made_up(work: Work, meeting: Activity, person: Person) -> date | None:
+    """His word stands, though the record has had him as present in between."""
+    is_study = meeting.event is Event.FRIDAY_STUDY
+    told = work.studies.entries(person.account, meeting.held_on, work.today) if is_study else []
+    return next((one.on for one in told if one.make_up_for == meeting.held_on), None)
 
 
 def _excused(work: Work, minutes: Minutes, earlier: Activity | None) -> tuple[Person, ...]:
@@ -245,12 +267,35 @@ def amend(work: Work, house: House, by: Person, wanted: Activity, away: Away, at
     """
     change = corrected(work, house, by, wanted, away, at)
     record = change.after
+    plan = in_its_way(work, record)
+    if plan is not None and plan.state is State.PLANNED:
+        _take_over(work, record, plan)
     if record != change.before:
         record = work.records.change(record, reason="更正")
     _mark(work, record, away)
     for mark in change.returned:
         work.records.unmark(mark)
     return change
+
+
+def in_its_way(work: Work, wanted: Activity) -> Activity | None:
+    """The other record of that kind and group, on the day that this one is said to be of."""
+    before = work.records.get(wanted.id)
+    if before is None or before.held_on == wanted.held_on:
+        return None
+    return existing(work, wanted.branch, wanted.event, wanted.held_on, wanted.group)
+
+
+def _take_over(work: Work, logged: Activity, plan: Activity) -> None:
+    """The plan of that day was of this very meeting. Its check-ins count, unless the record says otherwise."""
+    if plan.group != logged.group:
+        return
+    named = {one.account for one in work.records.attendance(logged.id)}
+    for mark in work.records.attendance(plan.id):
+        person = work.people.roster().person(mark.account)
+        if person is not None and mark.presence in THERE and mark.account not in named:
+            work.records.carry(mark, person, logged)
+    work.records.change(replace(plan, state=State.REVOKED), reason="并入登记")
 
 
 def no_record() -> str:

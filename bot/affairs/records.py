@@ -4,10 +4,13 @@ from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 from fractions import Fraction
 
+from bot import wording
 from bot.affairs import leave, plans
 from bot.affairs.house import House
 from bot.affairs.meetings import mark_the_excused
+from bot.affairs.problems import on_roster
 from bot.affairs.took_part import Known, attended
+from bot.chat import Reply
 from bot.domain import permissions
 from bot.domain.activity import THERE, Event, Leave, State
 from bot.domain.ledger import Service, ServiceKind
@@ -113,12 +116,30 @@ def undo(work: Work, by: Person, entry: OwnRecord) -> None:
         leave.withdraw(work, by, entry.leave)
     else:
         work.own.take_back(entry)
+        _tell_them(work, by, entry)
     if entry.kind == "activity" and entry.activity is not None:
         plans.move_back(work, entry.activity)
         if (left := work.records.get(entry.activity.id)) is not None and left.state is State.PLANNED:
             mark_the_excused(work, left)
     elif entry.activity is not None and entry.activity.state is State.PLANNED:
         mark_the_excused(work, entry.activity)  # who signed in amid a long leave has it again
+
+
+def _tell_them(work: Work, by: Person, gone: OwnRecord) -> None:
+    """Who has heard that he is signed in, or has made up, does not say it himself any more."""
+    if gone.others and gone.activity is not None:
+        whose = [one.account for one in gone.others]
+        what = f"{wording.what_and_when(gone.activity)}的签到。您参加了的话，请自己说“签到”。"
+    elif gone.study is not None and gone.study.make_up_for is not None:
+        whose = [gone.study.account]
+        what = f"{wording.day(gone.study.make_up_for)}的补学。您补过了的话，请自己说一声。"
+    else:
+        return
+    told = Reply(f"【更正】{wording.comrade(by)}撤销了代您登记的{what}")
+    for person in on_roster(work.people.roster(), *whose):
+        if person != by:
+            key = f"undone:{gone.kind}:{gone.id}:{work.origin.message_id}:{person.account}"
+            work.promises.add(key, work.people.reach(person), told)
 
 
 def of_his_own(work: Work, by: Person, at: datetime, within: timedelta = REVOCABLE) -> list[OwnRecord]:

@@ -17,6 +17,8 @@ def of_them_all(message: Message, understanding: Understanding, work: Work) -> U
     if understanding.asked is not None or [one.intent for one in understanding.readings] != [Intent.AMEND]:
         return understanding
     slots = understanding.readings[0].slots
+    if "to" in slots and slots.keys() <= {"to", "record"} and not _names_one(message):
+        return _on_another_day(message, understanding, work)
     if _WHO_CAME.isdisjoint(slots) or not slots.keys() <= _WHO_CAME | _BESIDE_IT:
         return understanding
     last = last_meeting(message, work)
@@ -30,3 +32,16 @@ def of_them_all(message: Message, understanding: Understanding, work: Work) -> U
     return Understanding(
         tuple(Reading(Intent.AMEND, {**slots, "event": one.event.value, "record": one.id}) for one in held)
     )
+
+
+def _names_one(message: Message) -> bool:
+    return message.reader.marked(message.text, message.sender, message.at).event() is not None
+
+
+def _on_another_day(message: Message, understanding: Understanding, work: Work) -> Understanding:
+    last, slots = last_meeting(message, work), understanding.readings[0].slots
+    if last is None or slots.get("record", last.id) != last.id:
+        return understanding
+    held = [one for one in work.records.on_day(last.branch, last.held_on) if one.due is not None]
+    together = [one for one in held if one.recorded_at == last.recorded_at]
+    return Understanding(tuple(Reading(Intent.AMEND, {**slots, "record": one.id}) for one in together))

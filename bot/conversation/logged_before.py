@@ -8,7 +8,7 @@ from bot.affairs.today import on_now
 from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.just_said import JUST
 from bot.conversation.known_leave import EXCUSED
-from bot.conversation.own_record import last_meeting
+from bot.conversation.own_record import last_meeting, named_by_its_day
 from bot.conversation.router import Message
 from bot.domain import permissions
 from bot.domain.activity import THERE, Activity, Event, Presence, State, due_people
@@ -79,7 +79,7 @@ def corrected(
     own = work.own.last(message.sender.account, message.at - JUST)
     if own is not None and own.kind != "activity" and said.event() is None and said.first(NAME) is None:
         return None  # it is of what he has just written
-    record = on_record.meant(said, _recent(message, work))
+    record = on_record.meant(said, _recent(message, work, named_by_its_day(message, said, work)))
     slots = on_record.changes(said, record) if record is not None else {}
     if record is None or not slots or _is_another_meeting(said, read, record, slots):
         return None
@@ -164,8 +164,8 @@ def _leads_nowhere(read: Understanding, said: Said) -> bool:
     )
 
 
-def _recent(message: Message, work: Work) -> list[Logged]:
-    """Those that he may correct, the newest last."""
+def _recent(message: Message, work: Work, named: Activity | None) -> list[Logged]:
+    """Those that he may correct, the newest last; beside one that is named, no others."""
     by, today, last = message.sender, message.today, last_meeting(message, work, JUST)
     return [
         Logged(
@@ -176,7 +176,7 @@ def _recent(message: Message, work: Work) -> list[Logged]:
             ),
             just=last is not None and last.id == one.id,
         )
-        for one in work.records.find(by.branch, today - RECENT, today)
+        for one in ([named] if named else work.records.find(by.branch, today - RECENT, today))
         if one.due is not None and permissions.may_log(by, one, today)
     ]
 

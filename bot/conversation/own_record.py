@@ -9,7 +9,8 @@ from bot.affairs.records import REVOCABLE
 from bot.conversation.router import Message
 from bot.domain.activity import Activity, Presence
 from bot.domain.ledger import Application, Dues, Grade, Pledge, Service
-from bot.language.context import replies
+from bot.language.context import referring, replies
+from bot.language.marking.said import Said
 from bot.store.entry import OwnRecord
 from bot.store.work import Work
 
@@ -64,6 +65,14 @@ def last_meeting(message: Message, work: Work, within: timedelta = REVOCABLE) ->
     return meeting if meeting is not None and meeting.due is not None else None
 
 
+def named_by_its_day(message: Message, said: Said, work: Work) -> Activity | None:
+    """12月2日的支委会: that record, whatever was logged last."""
+    named = referring.day_and_kind(said)
+    found = work.records.on_day(message.sender.branch, *named) if named is not None else []
+    logged = [one for one in found if one.due is not None]
+    return logged[0] if len(logged) == 1 else None
+
+
 def described(entry: OwnRecord) -> str:
     """12月18日周五学习的签到."""
     if entry.activity is not None:
@@ -82,13 +91,20 @@ def described(entry: OwnRecord) -> str:
         return f"{wording.day(entry.leave.start)}{until}的请假"
     if entry.talk is not None:
         return f"{wording.day(entry.talk.on)}的谈心谈话登记"
+    if entry.trainings:
+        return f"{wording.day(entry.trainings[0].on)}的培训登记"
     if entry.books:
         return _BOOKS.get(type(entry.books[0]), "刚才的登记")
     return "刚才的登记"
 
 
 def what_is_left(gone: OwnRecord, work: Work) -> str:
-    """Several may have told of one service: whether all of it has gone."""
+    """Meetings that were logged together go one by one, and several may have told of one service."""
+    if gone.kind == "activity" and (meeting := gone.activity) is not None and meeting.due is not None:
+        held = work.records.on_day(meeting.branch, meeting.held_on)
+        with_it = [one for one in held if one.due is not None and one.recorded_at == meeting.recorded_at]
+        names = wording.listed(wording.event_name(one.event, one.group) for one in with_it)
+        return f"一起登记的{names}还在，也不要的话请再说一次“撤销”。" if names else ""
     service = next((one for one in gone.books if isinstance(one, Service)), None)
     if service is None or not service.participants:
         return ""

@@ -3,10 +3,13 @@
 It is changed as its card would have been, and shown; with the yes it takes the place of the record.
 """
 
+from collections.abc import Sequence
+
 from bot.affairs import records
 from bot.conversation.completing import STUDIES, as_said, shown_in_its_place
 from bot.conversation.just_said import JUST
 from bot.conversation.router import Message
+from bot.domain.activity import Training
 from bot.domain.ledger import Service
 from bot.language.cards.card_changes import as_weighed, with_changes
 from bot.language.cards.company import company
@@ -32,6 +35,8 @@ def put_otherwise(
     if not said.says(Cue.PUTS_RIGHT) and not said.says(Cue.ONE_MORE_OF_THEM):
         return None
     own = _named(message, said, work) or work.own.last(message.sender.account, message.at - JUST)
+    if own is not None and (instead := _made_up_by_another(message, said, own)) is not None:
+        return Understanding((shown_in_its_place(instead, own),))
     before = _as_told(own, work) if own is not None and (own.talk is None or said.first(NAME)) else None
     if (
         own is None
@@ -44,6 +49,17 @@ def put_otherwise(
     if now.asked is not None or now.readings == (before,) or "count" in now.readings[0].slots:
         return None
     return Understanding((shown_in_its_place(now.readings[0], own),))
+
+
+def _made_up_by_another(message: Message, said: Said, own: OwnRecord) -> Reading | None:
+    """不对，是孙涛, after he has told of 张明's make-up: who came to the study is not in question."""
+    told = own.study
+    if told is None or told.make_up_for is None or told.account == message.sender.account:
+        return None
+    others = [one for one in said.known() if one.account != told.account]
+    if len(others) != 1 or said.asks or said.says(Cue.OF_THE_ROLL) or not said.says(Cue.PUTS_RIGHT):
+        return None
+    return reading(Intent.MAKE_UP, name=others[0].name, date=told.make_up_for)
 
 
 def _named(message: Message, said: Said, work: Work) -> OwnRecord | None:
@@ -96,6 +112,8 @@ def _as_told(own: OwnRecord, work: Work) -> Reading | None:
     if own.talk is not None:
         names = [name for talk in work.studies.told_with(own.talk) for name in talk.partners]
         return reading(Intent.LOG_TALK, date=own.talk.on, names=names)
+    if own.trainings:
+        return _trained(own.trainings, work)
     service = own.books[0] if len(own.books) == 1 else None
     if not isinstance(service, Service) or not service.participants:
         return None
@@ -109,4 +127,17 @@ def _as_told(own: OwnRecord, work: Work) -> Reading | None:
         topic=service.topic,
         people=added or list(service.participants),
         for_public=service.for_public or None,
+    )
+
+
+def _trained(each: Sequence[Training], work: Work) -> Reading:
+    people = (work.people.roster().person(one.account) for one in each)
+    return reading(
+        Intent.LOG_ACTIVITY,
+        activity="training",
+        date=each[0].on,
+        minutes=int(each[0].hours * _HOUR),
+        topic=each[0].title,
+        people=[one.name for one in people if one is not None],
+        online=each[0].online or None,
     )

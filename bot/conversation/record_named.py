@@ -145,6 +145,6 @@ def _kind(entry: OwnRecord) -> Entered | None:
         return Entered.MAKE_UP
     if entry.mark is not None or entry.others:
         return Entered.CHECK_IN
-    if entry.books:
-        return _BOOKS.get(type(entry.books[0]))
+    if entry.books or entry.trainings:
+        return _BOOKS.get(type(entry.books[0])) if entry.books else None
     return Entered.MEETING if entry.activity else Entered.TALK if entry.talk else Entered.ALONE

@@ -12,6 +12,7 @@ from bot.affairs.today import is_for, on_now
 from bot.conversation import (
     card_of_a_step,
     coming_late,
+    its_stages,
     last_step,
     leave_listed,
     leave_ruled,
@@ -161,6 +162,7 @@ def _however_read(way: Callable[[Message, Said, Work], Understanding | None]) ->
 
 
 _TOLD_BY_THE_SCENE: tuple[Way, ...] = (
+    its_stages.afterwards,
     _however_read(of_the_meeting_shown),
     _however_read(of_those_urged),
     _however_read(one_for_another),

@@ -72,7 +72,8 @@ class Own:
             *self._meeting(account, since),
             *self._signed_in(account, since),
             *marks,
-            *(one for one in told if one.talk is None and one.study not in with_a_mark),
+            *(one for one in told if one.kind in ("study", "leave") and one.study not in with_a_mark),
+            *{one.trainings: one for one in reversed(told) if one.trainings}.values(),
             *talks.values(),
             *self._work.ledger.own(account, since),
         ]
@@ -93,7 +94,7 @@ class Own:
             self._work.records.revoke(entry.activity)
         for record in entry.books:
             self._work.ledger.take_back(record)
-        if entry.study or entry.leave or entry.talk:
+        if entry.study or entry.leave or entry.talk or entry.trainings:
             self._work.studies.revoke(entry)
 
     def _not_held(self, logged: Activity) -> None:

@@ -26,7 +26,7 @@ _of_a_day = Prepared(
     .where(memberships.c.branch_id == bindparam("branch"))
     .where(_c.start_on == bindparam("day"), _c.end_on == bindparam("day"))
 )
-_OWN = {"study": study_entries, "leave": leaves, "talk": talks}
+_OWN = {"study": study_entries, "leave": leaves, "talk": talks, "training": trainings}
 """What members record themselves, by the kind of an entry."""
 
 
@@ -222,6 +222,8 @@ class Studies:
         own = table.c.recorded_by == account
         if table is talks:
             return own
+        if table is trainings:  # a workbook is undone as a whole
+            return own & table.c.message_id.is_not(None)
         his = table.c.member_id == self._work.people.member_id(account)
         if table is study_entries:  # a make-up that was told of him
             return own | (his & table.c.make_up_for.is_not(None) & table.c.message_id.is_not(None))
@@ -235,11 +237,18 @@ class Studies:
             study=self._entry(row) if kind == "study" else None,
             leave=self._leave(row) if kind == "leave" else None,
             talk=self._talk(row) if kind == "talk" else None,
+            trainings=self._trained_with(row) if kind == "training" else (),
         )
+
+    def _trained_with(self, row: RowMapping) -> tuple[Training, ...]:
+        alike = (trainings.c[name] == row[name] for name in ("recorded_by", "recorded_at", "on_day"))
+        found = select(trainings).where(trainings.c.state != REVOKED, *alike).order_by(trainings.c.id)
+        return tuple(map(self._training, self._rows(found)))
 
     def revoke(self, entry: OwnRecord) -> None:
         together = [("talk", one) for one in self.told_with(entry.talk)] if entry.talk is not None else []
-        for kind, fact in (("study", entry.study), ("leave", entry.leave), *together):
+        trained = (("training", one) for one in entry.trainings)
+        for kind, fact in (("study", entry.study), ("leave", entry.leave), *together, *trained):
             if fact is not None:
                 self._revoke(kind, fact.id)
 

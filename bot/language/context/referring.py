@@ -207,3 +207,15 @@ def studied_instead(text: str) -> str:
     """书名搞错了，是……; empty where none is named."""
     found = _STUDIED_INSTEAD.search(text)
     return found[1].rstrip("吧啊哈") if found else ""
+
+
+_THAT_DAYS = phrase(f"(?<![是为成到])({DAY})(?:{PART}|{TIME}| )*(?:[开上搞]的|那[次个场天]的?|的)?{EVENT}")
+
+
+def day_and_kind(said: Said) -> tuple[date, Event] | None:
+    """Of the one meeting that the words name by its day; not the day that it is said to have instead."""
+    found, event = _THAT_DAYS.search(said.text), said.event_code()
+    if found is None or event is None or len({one.event for one in said.values(EVENT)}) > 1:
+        return None
+    day = said.part(found[1]).glance(Tense.PAST)
+    return (day, Event(event)) if day is not None else None

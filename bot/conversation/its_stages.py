@@ -1,0 +1,115 @@
+"""环节 and 优秀人数 of the year's two meetings: told with the report, onto its card, or afterwards [decision 73]."""
+
+from collections.abc import Sequence
+from datetime import timedelta
+
+from bot import wording
+from bot.conversation.just_said import JUST
+from bot.conversation.own_record import last_meeting
+from bot.conversation.router import Message
+from bot.domain.activity import EVENT_NAMES, Activity, Event
+from bot.domain.measures.yearly_meeting import STEP_NAMES, YearlyMeeting
+from bot.language.intents import Intent, Reading, Slots, Understanding
+from bot.language.marking.days import Tense
+from bot.language.marking.marks import EVENT, NAME
+from bot.language.marking.said import Said
+from bot.language.slots.stages import Stages, is_only_of_stages, stages
+from bot.store.work import Work
+
+STEPS, EXCELLENT = "steps", "excellent"
+ITS_SEASON = timedelta(days=183)
+_A_REPORT = frozenset({"due", "present", "leave", "absent"})
+
+
+def told(message: Message) -> Slots:
+    """With the report; what an earlier version of its card holds stays."""
+    slots, event = message.slots, Event(message.slots["event"])
+    is_new = not message.confirmed and STEPS not in slots and _rule(message, event) is not None
+    found = stages(message.said) if is_new else None
+    if found is None or not found.by_name:
+        return {}
+    no_topic = {"topic": "", "more_topics": []} if is_only_of_stages(slots.get("topic", "")) else {}
+    return {STEPS: [], **_changes(message, event, (), found), **no_topic}
+
+
+def onto_card(message: Message, said: Said, waits: Sequence[Reading]) -> tuple[Reading, ...]:
+    """Nothing where no such meeting waits, or the words are about more."""
+    events = [Event(one.slots["event"]) for one in waits if one.intent is Intent.LOG_MEETING]
+    found = _alone(said) if any(_rule(message, one) for one in events) else None
+    if found is None or len(events) != len(waits):
+        return ()
+    named = {one.event for one in said.values(EVENT)} or set(events)
+    each = [
+        _changes(message, event, one.slots.get(STEPS, ()), found) if event in named else {}
+        for one, event in zip(waits, events, strict=True)
+    ]
+    changed = (Reading(one.intent, {**one.slots, **new}) for one, new in zip(waits, each, strict=True))
+    return tuple(changed) if any(each) else ()
+
+
+def afterwards(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
+    """组织生活会的整改清单也列好了: of the last of that kind; without its name, of those that were just logged."""
+    found = _alone(said) if message.sender.offices else None
+    reports = (one for one in alone.readings if one.intent is Intent.LOG_MEETING)
+    if found is None or any(_A_REPORT & set(one.slots) for one in reports):
+        return None
+    each = [
+        (one, _changes(message, one.event, one.steps, found)) for one in _meant(message, said, found, work)
+    ]
+    readings = tuple(Reading(Intent.AMEND, {**new, "record": one.id}) for one, new in each if new)
+    return Understanding(readings) if readings else None
+
+
+def _meant(message: Message, said: Said, found: Stages, work: Work) -> list[Activity]:
+    named, branch = {one.event for one in said.values(EVENT)}, message.sender.branch
+    if not named:
+        last = last_meeting(message, work, JUST)
+        held = work.records.on_day(branch, last.held_on) if last is not None else []
+        return [one for one in held if last is not None and one.recorded_at == last.recorded_at]
+    if not found.by_name or said.branch_name(default=False) not in (None, branch):
+        return []
+    held = work.records.find(branch, message.today - ITS_SEASON, message.today)
+    newest = {one.event: one for one in held if one.event in named and one.due is not None}
+    on = said.glance(Tense.PAST)
+    return [one for one in newest.values() if on in (None, message.today) or on <= one.held_on]
+
+
+def _alone(said: Said) -> Stages | None:
+    """Not asked about, and not of a talk with somebody."""
+    return None if said.asks or said.first(NAME) is not None else stages(said.words)
+
+
+def _changes(message: Message, event: Event, known: Sequence[str], found: Stages) -> Slots:
+    rule = _rule(message, event)
+    if rule is None:
+        return {}
+    is_of_it = found.the_rest or not (found.done | found.lacking).isdisjoint(rule.steps)
+    is_counted = event is Event.MEMBER_APPRAISAL and found.excellent is not None
+    return {
+        **({STEPS: found.beside(known, rule.steps)} if is_of_it else {}),
+        **({EXCELLENT: found.excellent} if is_counted else {}),
+    }
+
+
+def _rule(message: Message, event: Event) -> YearlyMeeting | None:
+    measures = (one.measure for one in message.house.standard.indicators)
+    return next((one for one in measures if isinstance(one, YearlyMeeting) and event in one.events), None)
+
+
+# ---------------------------------------------------------------------- the sentences
+
+
+def names(steps: Sequence[str]) -> str:
+    return wording.listed(STEP_NAMES[one] for one in steps)
+
+
+def what_lacks(message: Message, meeting: Activity) -> str:
+    """Nobody is to lose points for a word that he was never asked for."""
+    rule = _rule(message, meeting.event)
+    lacking = [one for one in rule.steps if one not in meeting.steps] if rule is not None else []
+    if rule is None or not lacking:
+        return ""
+    name, each = EVENT_NAMES[meeting.event], wording.points(rule.deduct_per_missing_step)
+    return (
+        f"{name}还没有记上的环节：{names(lacking)}，每缺一个扣{each}。做了的请说一声，如“{name}环节都做了”。"
+    )

@@ -1,0 +1,85 @@
+"""The steps (环节) of a 组织生活会 or a 民主评议 that somebody says were taken, or not [scoring 9]."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+
+from bot.language.marking.numbers import small
+from bot.language.phrase import phrase
+
+_STEPS = {
+    "pre_study": "会前.{0,5}?学[习了过]",
+    "talks": "谈心谈话|谈[了过]?[心话]",
+    "opinions": "(?:征求|听取|征集|收集)[^、，]{0,6}?意见|意见(?:征求|征集|收集)|意见也?都?(?:征求|听取)",
+    "problems_and_criticism": "查摆(?:问题|批评)?|批评[与和及]自我批评|(?:相互|互相|自我)批评|批评环节",
+    "rectification_list": "整改(?:清单|措施|台账|方案)|问题清单|会后整改",
+    "self_assessment": "(?:个人)?自评|自我评[价议]",
+    "peer_review": "(?:党员)?互评|相互评议",
+    "ballot": "(?:民主)?测评|投[了过]?票",
+    "conclusion": "结论|评定意见|组织评定|[评定][了出定]?等次|等次",
+}
+_NAMED = phrase("|".join(f"(?P<{code}>{words})" for code, words in _STEPS.items()))
+_A_LIST = phrase("[、和与及跟 ]*")
+_CLAUSE = phrase("[，。；！\n]|(?=其[他它余]|别的|剩下的|但是?|只是|就是?[差缺])")
+_NOT_YET = phrase("[没未不差缺]|除了?|[还再]?要|准备|打算|计划|下[周次个]|[明后]天|待|正在|回头|漏|忘")
+_NOTHING_LACKS = phrase("一[个项样]都?也?[不没][少落缺差]下?|[不没]有?[缺少漏]的?$")
+_DONE = (
+    "(?:都|全都?|均|已经?|也)+(?:[做走搞弄办][完过全到]?|完成|进行|开展|有|齐|到位)|齐[全了]|[走做]完|完整"
+)
+_ALL = phrase(f"(?:环节|步骤|程序|规定动作)[^、]{{0,3}}?(?:{_DONE})")
+_THE_REST = phrase(f"^(?:其[他它余]|别的|剩下)?的?(?:这些|[四五]个|[四五]项)?(?:{_DONE})[了啦的]?$")
+_HOW_MANY = "([0-9]{1,2}|[零一二两三四五六七八九十]{1,3})"
+_EXCELLENT = phrase(
+    f"优秀(?:党员|等次|人数)?的?(?:改成|改为|应该是|是|为|有|评了|共)?{_HOW_MANY}(?:[个名人位]|$|(?=[，。；、 ]))"
+    f"|{_HOW_MANY}[个名人位]人?(?:党员|同志)?(?:被?评[为了上成]?|是)?优秀"
+)
+
+
+@dataclass(frozen=True, slots=True)
+class Stages:
+    """`the_rest` are done too; `by_name`: the words are about steps by themselves, which 都做了 is not."""
+
+    done: frozenset[str]
+    lacking: frozenset[str]
+    the_rest: bool
+    by_name: bool
+    excellent: int | None
+
+    def beside(self, known: Sequence[str], asked_for: Sequence[str]) -> list[str]:
+        """Of those that the standard asks for, the ones that have been taken now."""
+        taken = {*known, *self.done, *(asked_for if self.the_rest else ())} - self.lacking
+        return [one for one in asked_for if one in taken]
+
+
+def stages(words: str) -> Stages | None:
+    """None where nothing is said of them."""
+    done, lacking = set[str](), set[str]()
+    of_all = the_rest = False
+    for clause in _clauses(_NOTHING_LACKS.sub("齐全", words)):
+        is_not = _NOT_YET.search(clause) is not None
+        (lacking if is_not else done).update(one.lastgroup or "" for one in _NAMED.finditer(clause))
+        of_all = of_all or (not is_not and _ALL.search(clause) is not None)
+        the_rest = the_rest or _THE_REST.search(clause) is not None
+    counted = [one[1] or one[2] for one in _EXCELLENT.finditer(words)]
+    excellent = small(counted[-1]) if counted else None
+    by_name = bool(done or lacking or of_all or counted)
+    the_rest = of_all or (the_rest and (bool(lacking) or not by_name))
+    return (
+        Stages(frozenset(done), frozenset(lacking), the_rest, by_name, excellent)
+        if by_name or the_rest
+        else None
+    )
+
+
+def is_only_of_stages(topic: str) -> bool:
+    return _A_LIST.fullmatch(_NAMED.sub("", topic)) is not None
+
+
+def _clauses(words: str) -> Iterator[str]:
+    """自评，互评，测评都没搞: bare names belong to what follows them."""
+    bare = ""
+    for clause in filter(None, _CLAUSE.split(words)):
+        bare += f"、{clause}" if bare else clause
+        if not is_only_of_stages(clause):
+            yield bare
+            bare = ""
+    yield bare
