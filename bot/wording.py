@@ -23,6 +23,7 @@ _DIGITS = "零一二三四五六七八九十"
 PLEDGING = "承诺是年初自己定下要做的事，践诺是说做到了哪一步，评诺是支部评一评兑现得怎样。"
 IN_PRIVATE, OWN_IN_PRIVATE = "已私信您。", "您的个人记录已私信您。"
 """What a group reads of an answer that goes to the asker alone."""
+ILLNESS_UNSAID = "病假照实登记，这里不显示。"
 LEAVE_STATES = {"pending": "待批准", "approved": "已批准", "refused": "未获批准"}
 REASON_NAMES: dict[Reason, str] = {
     Reason.OFFICIAL_DUTY: "公务",

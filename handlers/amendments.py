@@ -15,7 +15,7 @@ from bot.conversation.own_record import last_meeting, last_own
 from bot.conversation.router import Audience, Message, Proposal, Router
 from bot.conversation.slots import away_of, day_of, event_of
 from bot.domain import permissions
-from bot.domain.activity import Activity, Attendance, Event, Presence, State
+from bot.domain.activity import Activity, Attendance, Event, Presence, Reason, State
 from bot.domain.minutes import Away, Correction
 from bot.domain.refusal import NotFound
 from bot.language.intents import Intent, Slots
@@ -68,7 +68,8 @@ def amend(message: Message, work: Work) -> Reply | Proposal:
         try:
             change = meetings.corrected(work, message.house, message.sender, wanted, away, message.at)
         except NotFound:
-            return Reply(f"{what}的记录已经是这样，不用改。")
+            is_ill = any(why is Reason.ILLNESS for _, why in away.leave)
+            return Reply(f"{what}的记录已经是这样，不用改。{wording.ILLNESS_UNSAID * is_ill}")
         # the record is pinned: what the person confirms is this one, whatever is logged meanwhile
         note = "".join([*excused, *_reasons(away)])
         return Proposal(f"更正{what}", _facts(change), {**message.slots, "record": record.id}, note)

@@ -7,6 +7,8 @@ from bot.affairs import kept, standings, study
 from bot.affairs.ranking import LISTED
 from bot.chat import Reply
 from bot.conversation import owed_study, whom
+from bot.conversation.just_said import JUST
+from bot.conversation.own_record import last_meeting
 from bot.conversation.router import Message, Router
 from bot.conversation.slots import branch_of, event_of, period_of
 from bot.conversation.spoken_of import shown_last
@@ -27,8 +29,8 @@ routes = Router()
 @routes.on(Intent.QUERY_RULE, title="用不用补学", reads=True, about="must_make_up")
 def must_make_up(message: Message, work: Work) -> Reply:
     house, event = message.house, event_of(message) or _spoken_of(message, work)
-    if was_there := _was_there(message, work):
-        return Reply(was_there, aside=wording.OWN_IN_PRIVATE)
+    if of_that_day := _was_there(message, work) or _is_too_late(message, work):
+        return Reply(of_that_day, aside=wording.OWN_IN_PRIVATE)
     rule = (
         f"周五学习请假或缺席的，应在{house.standard.study.makeup_within_days}天内补学，按期补的计入参学率。"
         "学完说一声“补学完了”就行。"
@@ -51,7 +53,8 @@ def must_make_up(message: Message, work: Work) -> Reply:
 
 def _spoken_of(message: Message, work: Work) -> Event | None:
     """这个会要补吗"""
-    shown = shown_last(message, work) if message.says(Cue.A_MEETING_MEANT) else ""
+    is_of_it = message.says(Cue.A_MEETING_MEANT) or last_meeting(message, work, JUST) is not None
+    shown = shown_last(message, work) if is_of_it else ""
     return next((event for event, name in EVENT_NAMES.items() if name in shown), None)
 
 
@@ -63,6 +66,19 @@ def _was_there(message: Message, work: Work) -> str:
         return ""
     return "不用补。" + "".join(
         f"{wording.what_and_when(one)}：{wording.PRESENCE_NAMES[mark.presence]}。" for one, mark in marks
+    )
+
+
+def _is_too_late(message: Message, work: Work) -> str:
+    """7月17那次还能补不"""
+    first, last = period_of(message) or (date.min, date.max)
+    marks = work.records.attended(message.sender.account, first, last) if first == last else []
+    missed = [one for one, mark in marks if one.event is Event.FRIDAY_STUDY and mark.presence in AWAY]
+    if not missed or (until := study.make_up_by(message.house, first)) >= message.today:
+        return ""
+    return (
+        f"{wording.what_and_when(missed[0])}的补学期限{wording.day(until)}已过。"
+        f"补了仍可以登记，说“{wording.day(first)}的学习补完了”，只是不再计入参学率。"
     )
 
 

@@ -27,6 +27,7 @@ def show_help(message: Message, work: Work) -> Reply:
     about = [
         route for route in known if len(route.title) > len(topic) and message.particulars.names(route.title)
     ]
+    about = about or [route for route in known if route.title == topic]
     about = about or [route for route in known if topic and _is_about(route, topic)]
     if about:
         return Reply(

@@ -28,8 +28,6 @@ routes = Router()
 
 _GRANTED, _REFUSED = "已批准", "未予批准"
 
-_ILLNESS = "病假照实登记，这里不显示。"
-
 MOST_CHOICES = 5
 """So many people are offered beside 全部."""
 
@@ -56,11 +54,11 @@ def ask_for_leave(message: Message, work: Work) -> Reply | Proposal:
         now = f"{wording.day(wanted.end)}止" if ends else wording.days(wanted.start, wanted.end)
         same_days = (wanted.start, wanted.end) == (before.start, before.end)
         if same_days and (wanted.reason, wanted.event) == (before.reason, before.event):
-            kept = _ILLNESS if before.reason is Reason.ILLNESS else "事由只记类别，不记原话。"
+            kept = wording.ILLNESS_UNSAID if before.reason is Reason.ILLNESS else "事由只记类别，不记原话。"
             return Reply(f"登记的就是{wording.leave_and_why(before)}，不用改。{kept}")
         if same_days and (wanted.reason, wanted.event) != (before.reason, before.event):
             told = (("原来", wording.leave_and_why(before)), ("改为", wording.leave_and_why(wanted)))
-            remark = _ILLNESS if wanted.reason is Reason.ILLNESS else ""
+            remark = wording.ILLNESS_UNSAID if wanted.reason is Reason.ILLNESS else ""
             title = f"更改{_who(message).name}的请假{'事由' * (wanted.reason != before.reason)}"
             return Proposal(title, told, message.slots, remark, correctable=False)
         facts = (("原来", wording.leave(before)), ("改到", now))

@@ -15,7 +15,7 @@ from bot.domain.activity import THERE, Activity, Event, Presence, State, due_peo
 from bot.language.cards import on_record, roll
 from bot.language.cards.on_record import Logged
 from bot.language.cards.one_more_meeting import held_with
-from bot.language.context.referring import of_this_day
+from bot.language.context.referring import is_only_a_day, of_this_day
 from bot.language.intents import Intent, Reading, Slots, Sure, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
@@ -63,7 +63,7 @@ def corrected(
         or _is_read_well(message, read)
     ):
         return None
-    said = message.reader.marked(message.text, message.sender, message.at)
+    said = _marked(message, message.text)
     if chair_to_come(message, read, said, work) is not None:
         return None
     speaks_for_it = on_record.weight(on_record.of_the_message(said)) if is_weighed(said) else -inf
@@ -81,6 +81,10 @@ def corrected(
         return None  # it is of what he has just written
     record = on_record.meant(said, _recent(message, work, named_by_its_day(message, said, work)))
     slots = on_record.changes(said, record) if record is not None else {}
+    if "to" in slots and is_only_a_day(
+        _marked(message, str(slots.get("topic", "")))
+    ):  # 主题党日日期错了，是19号
+        slots = {name: one for name, one in slots.items() if name != "topic"}
     if record is None or not slots or _is_another_meeting(said, read, record, slots):
         return None
     is_of_none = (said.event() is None or of_this_day(said)) and not said.names_a_day()
@@ -96,6 +100,10 @@ def corrected(
     return Understanding(
         (reading(Intent.AMEND, **slots, record=record.id, **{EXCUSED: not_excused or None}),)
     )
+
+
+def _marked(message: Message, words: str) -> Said:
+    return message.reader.marked(words, message.sender, message.at)
 
 
 AT_A_LOSS, CLEARLY = -0.7, 0.0

@@ -71,15 +71,16 @@ def urged(message: Message, understanding: Understanding, work: Work) -> Underst
 def hurried(message: Message, alone: Understanding, work: Work) -> Understanding | None:
     """催催许立新, who has to decide on his leave, and owes him nothing else."""
     (told, *others) = alone.readings or (Reading(Intent.OTHER),)
-    if others or told.intent is not Intent.NOTIFY or told.slots.get("what") not in ("event", "leave"):
+    if others or told.intent is not Intent.NOTIFY or told.slots.get("what") not in (None, "event", "leave"):
         return None
+    only_urges = message.says(Cue.ONLY_URGES)  # 催下许书记，明天就要用了: that is no word for him
     approver = permissions.leave_approver(message.roster, message.sender, message.today)
-    if approver is None or {WORDS, "event", "date"} & set(told.slots):
+    if approver is None or {"event", "date"} & set(told.slots) or (WORDS in told.slots and not only_urges):
         return None
     familiarly = "names" not in told.slots and message.particulars.names(f"老{approver.name[0]}")
     if told.slots.get("names") != [approver.name] and not familiarly:
         return None
-    urges = told.slots["what"] == "leave" or familiarly or message.says(Cue.ONLY_URGES)
+    urges = told.slots.get("what") == "leave" or (familiarly and "what" in told.slots) or only_urges
     return (
         Understanding((Reading(Intent.NOTIFY, {"what": "leave"}),))
         if urges and waits(message, work)
@@ -99,7 +100,9 @@ def has_he_nodded(message: Message, alone: Understanding, said: Said, work: Work
 
 def who_decides_it(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
     """这个是谁批, of the leave that he has just asked for."""
-    asks_who = said.says(Cue.WHO_DECIDES_THIS) or said.says(Cue.WHY_HE_DECIDES)
+    asks_who = (
+        said.says(Cue.WHO_DECIDES_THIS) or said.says(Cue.WHY_HE_DECIDES) or said.says(Cue.WHO_ELSE_GRANTS)
+    )
     of_it = asks_who and replies.awaits_approval(shown_last(message, work))
     is_his = of_it and WRITES.isdisjoint(one.intent for one in alone.readings) and waits(message, work)
     return Understanding((Reading(Intent.QUERY_OWN, {"what": "leave"}),)) if is_his else None

@@ -85,7 +85,7 @@ from bot.language.context.referring import may_point_back, of_this_day
 from bot.language.context.short_way import speaks_for_itself
 from bot.language.exactly.doubts import about_leave, misses_oneself, of_his_own_mark
 from bot.language.exactly.gists import has_gist
-from bot.language.exactly.signing import may_sign_in_others, signed_in
+from bot.language.exactly.signing import may_sign_in_others, signed_in, signs_himself_in
 from bot.language.intents import Asked, Choice, Intent, Reading, Understanding
 from bot.language.marking import mood
 from bot.language.marking.cues import Cue
@@ -214,13 +214,12 @@ _TOLD_BY_THE_SCENE: tuple[Way, ...] = (
 
 
 def _by_proxy(message: Message, understanding: Understanding, said: Said, work: Work) -> Understanding | None:
-    """An officer may sign others in."""
-    asks = understanding.readings[0].slots.get("what") == "by_proxy"
-    return (
-        _who_are_there(message, _CHECK_IN, said, work)
-        if asks and message.sender.offices_on(message.today)
-        else None
-    )
+    """An officer may sign others in; a member who asks for it is signed in himself all the same."""
+    if understanding.readings[0].slots.get("what") != "by_proxy":
+        return None
+    if message.sender.offices_on(message.today):
+        return _who_are_there(message, _CHECK_IN, said, work)
+    return Understanding((*_CHECK_IN.readings, *understanding.readings)) if signs_himself_in(said) else None
 
 
 def _completed(

@@ -51,6 +51,7 @@ _OF_NOTHING = {
     "human": CLEARLY,
     "thanks": CLEARLY,
 }
+_WHAT_CAME_OF_IT = ("veto", "leave_on_paper", "no_absence", "must_he_sign", "must_make_up")
 _IS_EXACT = frozenset({"record", "but"})
 _KIND = (Tone.POLITE, Tone.THANKS)
 A_FEW_WORDS = 8
@@ -120,6 +121,8 @@ def _needed(message: Message, read: Understanding) -> float | None:
         return AT_A_LOSS
     if first.intent is Intent.PLAN_ITEM and "note" in first.slots and message.says(Cue.MEASURES):
         return None  # 措施是…, of the problem that he has just handed out
+    if first.slots.get(GIST) in _WHAT_CAME_OF_IT and read.asked is None and read.sure is not Sure.HARDLY:
+        return None  # 这回否决没了吧 asks what came of the entry, not whether it stands
     if read.asked is not None and read.asked.lacks:
         return EASILY_TAKEN if first.intent in _RESEMBLING else CLEARLY
     if read.asked is not None or read.sure is not Sure.QUITE:
@@ -133,8 +136,6 @@ def _needed(message: Message, read: Understanding) -> float | None:
     if first.slots.get(TO) == PASSED_ON:
         return AT_A_LOSS  # he would be asked for the words
     is_exact = GIST in first.slots or "everybody" in first.slots
-    if first.slots.get(GIST) in ("veto", "leave_on_paper", "no_absence", "must_he_sign", "must_make_up"):
-        return None  # 这回否决没了吧 asks what came of the entry, not whether it stands
     if (first.intent is Intent.NOTIFY and is_exact) or first.slots.get(GIST) in ("paid", "drafting"):
         return CLEARLY
     resembles = first.intent in _RESEMBLING or first.slots.get("what") in ("all", "recorded")

@@ -19,7 +19,7 @@ from bot.language.slots.terms import AT_ONCE, only_a_term
 from bot.language.text.secrecy import without_numbers
 
 Marked = Callable[[str], Said]
-_WELL = "(?:[好行嗯对，。 ]|可以|不对|那|还是|把)*"
+_WELL = "(?:[好行嗯对，。 ]|可以|不对|不是(?=[， ])|那|还是|把)*"
 _END = "(?:就行|好了)?[吧了啊哈。]*"
 
 
@@ -62,7 +62,7 @@ def _shifted(said: Said, card: Reading) -> Values:
 
 _WHEN = phrase(f"{_WELL}(?:改[成为到]?|换[成到]?|是)?(?P<when>(?:{DAY}|{PART})*(?:{TIME}|{DAY})){_END}")
 _OF_WHAT = phrase(
-    f"{_WELL}(?:(?:提醒的?)?内容(?:改[成为]|是|写)|不是[^，。]{{2,12}}[， ]是)：?(?P<words>.{{2,40}}?){_END}"
+    f"{_WELL}(?:(?:提醒的?)?内容(?:改[成为]|还?是|应该是|写)|不是[^，。]{{2,12}}[， ]是)：?(?P<words>.{{2,40}}?){_END}"
 )
 _AND_THIS = phrase(f"{_WELL}(?:还有|再加上?|顺便提醒我|也提醒我)(?P<words>.{{2,40}}?){_END}")
 

@@ -128,7 +128,7 @@ def _own(said: Said, asked: Reading) -> Reading:
         return Reading(asked.intent, {**slots, "what": "all"})
     if slots["what"] == "hours" and _TURNOUT.search(said.words):
         slots["what"] = "all"
-    if slots["what"] in ("all", "hours", "attendance") and _OF_SERVICE.search(said.words):
+    if slots["what"] in ("all", "hours", "attendance", "make_up") and _OF_SERVICE.search(said.words):
         slots["what"] = "own_service"
     if slots["what"] == "all" and _STILL_OWES.search(said.words):
         slots["what"] = "make_up"

@@ -17,7 +17,7 @@ _SIGNS_IN = phrase(
 )
 _FOR_THEM = phrase(
     f"(?:(?<![别不用要能没])[给帮替][他她]们?(?:[俩仨]|{NUMBER}[个位]?人?)?|[，。 ]一[起块]儿?|[他她](?:们|{NUMBER})[^我别不没]{{0,10}}给)也?(?:都|补个?)?签(?:上|一?下|个?到|了|{NUMBER}[个下])?[子吧啊哈呗嗷。]*$"
-    f"|(?:[到来]了|在[这场我]).*(?<![别不用要能没])[给帮替][他她]们?(?:{NUMBER}[个位]?人?)?(?:登记|[记登报])(?:上|一?下|个?到|{NUMBER}下)[吧啊哈呗。]*$"
+    f"|(?:[到来]了|在[这场我]|坐[着这]).*(?<![别不用要能没])[给帮替][他她]们?(?:[俩仨]|{NUMBER}[个位]?人?)?(?:登记|[记登报])(?:上|一?下|个?到|{NUMBER}下)[吧啊哈呗。]*$"
 )
 _IN_HIS_STEAD = phrase(
     f"(?<![别不能])(?:(?:代为|[代为替帮给]其)(?:补个?)?签|[替帮][他她]报个到|[给帮替]{NAME}也(?:补个?)?签(?:上|一?[下个]))"
@@ -46,3 +46,13 @@ def signed_in(said: Said) -> list[str]:
     people += [said.speaker.name] * bool(_MYSELF.search(said.words))
     found = list(dict.fromkeys(people))
     return [] if found == [said.speaker.name] else found
+
+
+_FOR_HIMSELF = phrase(
+    "^我[^，。没不]{0,3}[到来][^，。]{0,4}了[，。 ][^他她]*(?:给|帮)我(?:签上|[签报打]个?[到卡])"
+)
+
+
+def signs_himself_in(said: Said) -> bool:
+    """我到了，给我报个到。老陈也在……"""
+    return _FOR_HIMSELF.search(said.words) is not None and not said.names_a_day()
