@@ -19,7 +19,7 @@ def sentence(reason: why.Refusal) -> str:
 
 
 _PLAIN: dict[type[why.Refusal], str] = {
-    why.TooLateToChange: "“{what}”登记已超过{days}天并锁定，更改须由书记说明原因、专职副书记批准。",
+    why.TooLateToChange: "“{what}”登记已超过{days}天并锁定，更改须由书记向专职副书记说明原因，批准后由机关党委办公室改台账导入。",
     why.LoggedForAll: "{session}已经按全支部登记过，小组不用再登，没有改动。本组有谁记错了，直接说就行，如“那次学习孙涛是请假”。",
     why.NothingToRevoke: "24小时内没有您本人登记的记录可以撤销。更早的记录请书记更正。",
     why.ChangedSince: "“{file}”写入的内容，后来有{records}处又登记或更改过，不能整批撤销，一条也没有动。请直接更正有错的记录，或者改好表格再导入一次。",
@@ -30,7 +30,7 @@ _PLAIN: dict[type[why.Refusal], str] = {
     why.ConfirmationLate: "“{what}”隔了一阵才确认，怕弄错，没有办。{cure}",
     work.NotTheNextStep: "目前是“{now}”，不能直接改为“{wanted}”，没有更改。",
     work.AlreadyOpened: "{what}已经启动，不用重复启动。",
-    work.DrawStillSealed: "抽查{number}还没有登记检查情况，检查以后才能再抽，没有抽取。",
+    work.DrawStillSealed: "抽查{number}还没有登记检查情况，检查以后才能再抽，没有抽取。查完了的请说“抽查查完了”。",
     work.NoSuchBranch: "名册里没有“{name}”这个支部。",
     work.NoSuchInspection: "没有编号为{number}的检查，见 fivestar inspection list。",
     work.NotInspected: "{what}不查{branch}。",

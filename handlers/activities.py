@@ -1,6 +1,6 @@
 """志愿服务, 结对共建, 微党课, 先锋创绩, 培训: what is done beside meetings, told in a sentence [members 8] [meetings 11]."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from datetime import date
 from decimal import Decimal
 
@@ -134,6 +134,8 @@ def _pledge(message: Message, work: Work, on: date) -> Reply | Proposal:
         if again
         else "只登记日期，不记承诺内容。"
     )
+    if message.particulars.names(f"{on.year - 1}年", "去年", "上年"):
+        note = f"按这个日期计入{on.year}年度；是{on.year - 1}年内做的，请说那天的日期。"
     return Proposal("先锋创绩", facts, _with(message, names(people)), note)
 
 
@@ -147,7 +149,8 @@ def _pledging(message: Message, work: Work, on: date, step: PledgeStep) -> Seque
     if PEOPLE in message.slots:
         return _members(message, message.slots[PEOPLE], on)
     by, told = message.sender, message.company
-    if told.the_rest and permissions.may_keep_books(by, by.branch, message.today):
+    many = message.slots.get("count", 0) > 1 and not told.named  # 登记16名党员的践诺, as the points advise it
+    if (told.the_rest or many) and permissions.may_keep_books(by, by.branch, message.today):
         steps = lacking.of_branch(work, message.house, by, "pledge", by.branch, on.year, message.today)
         if people := next((one.named for one in steps if one.what == PLEDGE_STEP_NAMES[step]), ()):
             return people
@@ -165,28 +168,19 @@ def _training(message: Message, work: Work, on: date) -> Reply | Proposal | Ques
         permissions.require_bookkeeping(message.sender, message.sender.branch, message.today)
         return Question("请问这次培训是几个学时？例如“8个小时”。")
     people = _participants(message, on) or [message.sender]
-    online = message.says(Cue.ONLINE) or ONLINE in message.slots
+    online = bool(message.slots.get(ONLINE, message.says(Cue.ONLINE)))
     told = Training(message.sender.account, on, _topic(message), hours, online)
     before = made_before(message, work)
     with work.savepoint(keep=message.confirmed):
         if before is not None:
             work.own.take_back(before)
-        twice = [one for one in people if _has_another(work, one, told)]
+        known = {one.name: work.studies.trainings(one.account, on, on) for one in people}
         activities.log_training(work, message.sender, people, told, message.at)
     if message.confirmed:
         return Reply(_trained(people, told), done="已登记", aside="培训已登记，详情已私信您。")
-    note = IN_ITS_PLACE * (before is not None)
-    note += (
-        f"{wording.people(names(twice))}当天已登记过培训，是同一次的话请取消，否则学时会重复计算。"
-        * bool(twice)
-    )
+    note = IN_ITS_PLACE * (before is not None) + _of_that_day(known, told)
     slots = {**_with(message, names(people)), **({ONLINE: True} if online else {})}
     return Proposal("培训", _training_facts(people, told), slots, note)
-
-
-def _has_another(work: Work, person: Person, told: Training) -> bool:
-    """One of the same title gives way."""
-    return any(one.title != told.title for one in work.studies.trainings(person.account, told.on, told.on))
 
 
 # ---------------------------------------------------------------------- the sentences
@@ -219,6 +213,8 @@ def _note(message: Message, entry: activities.LoggedService, told: Service) -> s
             if told.participants[1:] or "names" in message.slots
             else ""
         )
+    if told.kind is ServiceKind.PAIRED_BUILDING and not entry.service.for_public:
+        joined += "为群众提供了法律咨询等服务的，请说一声，这也计分。"
     count = message.slots.get("count")
     nameless = isinstance(count, int) and count > len(entry.service.participants)
     return joined + ("没有写名字的不计入个人次数，可以补充“参加的有张明、李娜”。" if nameless else "")
@@ -244,3 +240,12 @@ def _training_facts(people: Sequence[Person], training: Training) -> tuple[tuple
 def _trained(people: Sequence[Person], training: Training) -> str:
     who = wording.people(names(people))
     return f"已登记培训：{wording.day(training.on)}，{who}，{wording.number(training.hours)}学时。"
+
+
+def _of_that_day(known: Mapping[str, Sequence[Training]], told: Training) -> str:
+    """One of the same title gives way; another would count beside it."""
+    twice = [name for name, each in known.items() if any(one.title != told.title for one in each)]
+    if twice:
+        return f"{wording.people(twice)}当天已登记过培训，是同一次的话请取消，否则学时会重复计算。"
+    was = {one.hours for each in known.values() for one in each}
+    return f"确认后代替原来登记的{wording.listed(map(wording.number, sorted(was)))}学时。" if was else ""

@@ -7,7 +7,7 @@ from datetime import date, timedelta
 from bot import wording
 from bot.affairs import meetings
 from bot.chat import Reply
-from bot.conversation import as_it_was, its_stages, whom
+from bot.conversation import as_it_was, its_stages, what_counts
 from bot.conversation.completing import LATELY
 from bot.conversation.just_said import JUST
 from bot.conversation.known_leave import with_known_leave
@@ -36,7 +36,9 @@ def amend(message: Message, work: Work) -> Reply | Proposal:
         and "志愿服务" not in other
         and not {"event", "record", "topic"} & set(message.slots)
     ):
-        return Reply(f"早先登记的志愿服务不能在这里改，什么也没有改动。请找{whom.office(message)}更正。")
+        return Reply(_OF_A_SERVICE)
+    if set(message.slots) <= {"to", "date", "record"} and not other and message.says(Cue.TALK):
+        return Reply(_OF_A_TALK)
     if message.says(Cue.STUDIED_ALONE) and not {"event", "record"} & set(message.slots) and not other:
         return Reply(
             f"什么也没有改。自学登记后{LATELY.days}天内可以更正，如“7号的自学改成6号”“那条自学是两小时”。自学不计分，更早的不改也没有影响。"
@@ -57,6 +59,8 @@ def amend(message: Message, work: Work) -> Reply | Proposal:
     if "topic" in slots and not message.confirmed and not slots["topic"].startswith(record.topic):
         topic = message.particulars.topic(record.topic, slots["topic"])
         message = replace(message, slots={**slots, "topic": topic})
+    if "topic" in slots and what_counts.is_party_work(message):
+        message = replace(message, slots={what_counts.PARTY_WORK: True, **message.slots})
     what, wanted = wording.what_and_when(record), _corrected(record, message.slots)
     away, there = away_of(message, record.branch, record.held_on), meetings.in_its_way(work, wanted)
     if there is not None and there.state is not State.PLANNED:
@@ -78,8 +82,9 @@ def amend(message: Message, work: Work) -> Reply | Proposal:
     as_it_was.remember(message, work, _way_back(change, marks))
     amended = f"已更正：{wording.what_and_when(change.after)}"
     differences = "，".join(f"{label}{value}" for label, value in _facts(change))
-    lacks = its_stages.what_lacks(message, change.after) if its_stages.STEPS in message.slots else ""
-    return Reply(f"{amended}，{differences}。{lacks}", done="已更正", aside=f"{amended}。")
+    known = set(what_counts.warnings(message, change.before))
+    warned = "".join(one for one in what_counts.warnings(message, change.after) if one not in known)
+    return Reply(f"{amended}，{differences}。{warned}", done="已更正", aside=f"{amended}。")
 
 
 def _something_else(message: Message, work: Work) -> str:
@@ -126,7 +131,7 @@ def _of_other_groups(message: Message, record: Activity) -> list[str]:
 
 _AMENDABLE: Mapping[str, str] = {
     "due": "due", "observers": "observers", "minutes": "minutes", "place": "place", "topic": "topic", "chair": "chair",
-    "recorder": "recorder", "time": "starts_at", "yes": "yes", "no": "no", "abstain": "abstain", "excellent": "excellent",
+    "recorder": "recorder", "time": "starts_at", "yes": "yes", "no": "no", "abstain": "abstain", "excellent": "excellent", "party_work": "party_work",
 }  # fmt: skip
 """By slot, what it says of a record."""
 
@@ -173,6 +178,11 @@ _LISTS = {Presence.PRESENT: "names", Presence.ABSENT: "absent", Presence.LATE: "
 
 # ---------------------------------------------------------------------- the sentences
 
+_OF_A_SERVICE = (
+    "什么也没有改。早先的志愿服务，改时长、加人的，请支委连日期再说一遍，如“12月8日张明志愿服务1小时”；"
+    "其他的请机关党委办公室改台账后导入。"
+)
+_OF_A_TALK = "什么也没有改。谈心谈话请登记的同志自己更正，如“跟李婧那次谈话不是9号，是8号”。"
 _LABELS = {
     "due": "应到", "present": "实到", "observers": "列席", "minutes": "时长", "place": "地点", "topic": "主题",
     "chair": "主持", "recorder": "记录", "starts_at": "时间", "yes": "赞成", "no": "反对", "abstain": "弃权",
@@ -196,10 +206,15 @@ def _facts(change: Correction) -> tuple[tuple[str, str], ...]:
         (label, getattr(change.before, field), getattr(change.after, field))
         for field, label in _TEXTS.items()
     ]
-    names = wording.PRESENCE_NAMES
+    names, is_otherwise = wording.PRESENCE_NAMES, change.before.party_work != change.after.party_work
     return (
-        *((label, _becomes(old, new)) for label, old, new in values if old != new),
+        *(
+            (label, _becomes(old, new) + "分钟" * (label == "时长" and bool(new)))
+            for label, old, new in values
+            if old != new
+        ),
         *((label, _rewritten(old, new)) for label, old, new in texts if old != new),
+        *([("专题研究党建", "记上" if change.after.party_work else "去掉")] * is_otherwise),
         *_steps(change.before.steps, change.after.steps),
         *((person, f"由{names[was]}改为{names[becomes]}") for person, was, becomes in change.people),
     )

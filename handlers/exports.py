@@ -21,6 +21,7 @@ routes = Router()
 
 OF_A_QUARTER = frozenset({"pack", "quarter_end"})
 OF_PROBLEMS = frozenset({"findings", "rectification"})
+OF_THE_DUTY_REPORT = frozenset({"duty_report", "ballot"})
 OF_A_RATING = frozenset({"stars", "score_sheet", "application"})
 
 
@@ -88,7 +89,7 @@ def _wanted(message: Message, work: Work, name: str) -> WantedDocument:
         return replace(wanted, branch=branch or by.branch, first=day, last=day)
     if name in OF_A_QUARTER:
         return WantedDocument.of(house, by, today, branch=wanted.branch, quarter=(today.month + 2) // 3)
-    if name in OF_A_RATING:
+    if name in OF_A_RATING | OF_THE_DUTY_REPORT:
         return WantedDocument.of(house, by, today, branch=wanted.branch, year=work.ratings.being_rated(today))
     if name in OF_PROBLEMS:
         return WantedDocument.of(house, by, today, branch=wanted.branch, year=_found_last(work, today))

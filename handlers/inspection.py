@@ -141,5 +141,5 @@ def _drawn(checked: Inspection, sealed: Draw, roster: Roster) -> str:
         f"{inspection_plans.window(checked)}检查，已私信检查员。检查前请保密。\n"
         f"{inspections.by_branch(checked, roster)}\n"
         f"承诺码：{sealed.seal}\n"
-        f"请抄下承诺码。检查后公布随机数，任何人都可以重新计算核对。"
+        f"请抄下承诺码。检查后说“抽查查完了”即公布随机数，任何人都可以重新计算核对。"
     )

@@ -46,6 +46,10 @@ def ask_for_leave(message: Message, work: Work) -> Reply | Proposal:
     if wanted.end < wanted.start:
         first, last = wording.day(wanted.start), wording.day(wanted.end)
         return Reply(f"没有登记：从{first}到{last}，起止对不上。请把起止日期重说一遍，如“下周一到周三请假”。")
+    if wanted.end < message.today - leave.LATELY:
+        return Reply(
+            f"没有登记：过去{leave.LATELY.days}天以上的不能再补请假。那次的记录有误的话，请找书记更正。"
+        )
     if not message.confirmed and (longer := _overlapped(message, work, wanted)) is not None:
         message = replace(message, slots={**message.slots, REPLACES: longer.id})
     before = _replaced(message, work)
@@ -74,7 +78,9 @@ def ask_for_leave(message: Message, work: Work) -> Reply | Proposal:
     else:
         request = leave.ask(work, message.house, message.sender, wanted, message.at)
     if request.approver is None:
-        return Reply(_granted(message, request) + _record_stays(message, request, work), aside=_in_private())
+        return Reply(
+            _granted(message, request, work) + _record_stays(message, request, work), aside=_in_private()
+        )
     return Reply(_asked(message, request, request.approver), aside=_in_private())
 
 
@@ -343,10 +349,10 @@ def _which(requests: list[Request], verdict: str) -> Question:
     )
 
 
-def _granted(message: Message, request: Request) -> str:
+def _granted(message: Message, request: Request, work: Work) -> str:
     """Said to whoever asked; whose leave it is has been told apart."""
     if request.person == message.sender:
-        return leave.granted(message.house, request.person, request.leave)
+        return leave.granted(work, message.house, request.person, request.leave)
     return f"{wording.comrade(request.person)}的{wording.leave_and_why(request.leave)}已批准，已告诉本人。"
 
 

@@ -8,7 +8,7 @@ from bot import refusals, wording
 from bot.affairs import leave, meetings
 from bot.affairs.meetings import MeetingDraft
 from bot.chat import Reply
-from bot.conversation import its_stages, meanwhile, outcomes
+from bot.conversation import its_stages, meanwhile, outcomes, what_counts
 from bot.conversation.known_leave import signed_in, with_known_leave
 from bot.conversation.router import Audience, Message, Proposal, Question, Router
 from bot.conversation.slots import away_of, not_expected
@@ -56,8 +56,9 @@ def log_meeting(message: Message, work: Work) -> Reply | Proposal | Question:
     try:
         if message.confirmed:
             minutes = meetings.log(work, message.sender, meeting, away, message.at)
-            lacks = its_stages.what_lacks(message, minutes.activity)
-            return Reply(_logged(minutes) + lacks, done="已登记", hint=_how_to_correct())
+            logged = minutes.activity
+            more = (*what_counts.warnings(message, logged), *what_counts.beside_it(message, logged))
+            return Reply("".join((_logged(minutes), *more)), done="已登记", hint=_how_to_correct())
         draft = meetings.draft(work, message.sender, meeting, away, message.at)
     except NumbersDoNotFit as problem:
         whole = len(away.accounts) + int(meeting.present or 0)
@@ -121,7 +122,7 @@ def _meeting(message: Message) -> Activity:
         chair=slots.get("chair", ""),
         recorder=slots.get("recorder", ""),
         lecturers=(slots["lecturer"],) if "lecturer" in slots else (),
-        party_work=bool(slots.get("party_work")),
+        party_work=what_counts.is_party_work(message),
         due=slots.get("due"),
         present=slots.get("present") if slots.get("present") != "all" else None,
         observers=slots.get("observers"),
@@ -219,7 +220,8 @@ def _remarks(message: Message, draft: MeetingDraft) -> Iterable[str]:
         yield f"{wording.listed(excused)}已批准请假，如没有到会请补充“{excused[0]}请假”。"
     if (message.today - minutes.activity.held_on).days > late_after:
         yield f"距活动已超过{late_after}天，将标为补登。"
-    yield its_stages.what_lacks(message, minutes.activity)
+    yield what_counts.counts_as(message, minutes.activity)
+    yield from what_counts.warnings(message, minutes.activity)
     for plan in draft.plans:
         named = wording.session(plan.event, plan.held_on, plan.group)
         yield f"另有{named}的预告还在；就是这一次的话，登记后请说“{named}取消”。"

@@ -8,7 +8,7 @@ from bot.affairs import announcements, plans
 from bot.affairs.materials import mention
 from bot.affairs.meetings import existing
 from bot.chat import Reply
-from bot.conversation import meanwhile
+from bot.conversation import meanwhile, what_counts
 from bot.conversation.router import Audience, Message, Proposal, Router
 from bot.conversation.slots import day_of, event_of
 from bot.domain import permissions
@@ -197,6 +197,7 @@ def _meeting(message: Message) -> Activity:
         place=slots.get("place", ""),
         topic=slots.get("topic", ""),
         lecturers=(slots["lecturer"],) if "lecturer" in slots else (),
+        party_work=what_counts.is_party_work(message),
     )
 
 

@@ -135,7 +135,9 @@ def duty_report(message: Message, work: Work) -> Reply:
     return Reply(
         f"{wording.punctuated(indicator.requirement)}，时间是{opens}至次年{closes}。"
         f"这一项{wording.points(indicator.points)}，{wording.punctuated(indicator.deduction)}。\n"
-        + "说“导出述职报告”，我按今年的登记生成底稿。" * may
+        + "说“导出述职报告”，我按全年的登记生成底稿。" * may
+        + "测评票数这样登记：“张华述职测评，机关党委好4、较好6”。"
+        * permissions.allows(permissions.require_proposing, message.sender)
         + f"具体安排请问{whom.office(message)}。"
     )
 

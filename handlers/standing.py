@@ -187,7 +187,7 @@ def _summary(now: Standing, *, in_detail: bool) -> list[str]:
     lines += [*_at_stake(now), *_worst(now)]
     steps = [f"{wording.by(step.by, now.as_of)}{wording.to_do(step)}" for step, _ in _next(now)[:NEXT_STEPS]]
     lines += [f"接下来：{'；'.join(steps)}。"] if steps else []
-    return [*lines, f"每一项的得分请说“扣分明细”。{wording.DISCLAIMER}"]
+    return [*lines, f"每一项的得分请说“{_in_detail(now)}”。{wording.DISCLAIMER}"]
 
 
 def _published(result: Result, year: int, house: House) -> str:
@@ -228,6 +228,10 @@ def _by_aspect(now: Standing) -> str:
     return f"{_whose(now)}扣得最多的方面：{told}。" if told else f"{_whose(now)}各方面都没有扣分。"
 
 
+def _in_detail(now: Standing) -> str:
+    return f"{now.year}年扣分明细" if now.as_of.year > now.year else "扣分明细"
+
+
 def _why_in_short(now: Standing) -> list[str]:
     """The dearest indicators by name, and how to ask for more."""
     lost = sorted((score for score in now.scores if score.lost > 0), key=lambda score: -score.lost)
@@ -238,7 +242,7 @@ def _why_in_short(now: Standing) -> list[str]:
     )
     return [
         f"已扣{wording.points(now.lost)}，{_best(now)}。扣得最多的是：{names}。",
-        "想看每一项的原因，请说“扣分明细”。",
+        f"想看每一项的原因，请说“{_in_detail(now)}”。",
     ]
 
 

@@ -1,11 +1,14 @@
 """六支部看完了，没问题: an inspector has looked a branch through. 签发: the deputy lets the results out."""
 
 from bot import wording
-from bot.affairs import inspections, todo
-from bot.chat import Reply
+from bot.affairs import draws, inspections, todo
+from bot.chat import Document, Reply
+from bot.conversation.draw_over import DRAW_OVER
 from bot.conversation.router import Audience, Message, Proposal, Question, Router
 from bot.domain import permissions
+from bot.domain.draw import render
 from bot.domain.inspection import VisitProgress
+from bot.domain.rectification import Manner
 from bot.language.intents import Intent
 from bot.store.work import Work
 
@@ -26,6 +29,10 @@ def looked_through(message: Message, work: Work) -> Reply | Proposal | Question:
     within = work.inspections.covering(branch.name, message.sender.account, message.today)
     if within is None:
         return Reply(f"眼下没有分给您检查{branch.name}的任务，没有登记。")
+    if within.manner is Manner.SPOT_CHECK:
+        return Reply(
+            "抽查不用逐个登记查完，问题和评分记下就生效。抽到的支部都查完后，请专职副书记对我说“抽查查完了”。"
+        )
     if _is_done(message, work, within.inspection_id, branch.name):
         return Reply(f"{branch.name}{within.title}已经登记查完，不用再说。")
     with work.savepoint(keep=message.confirmed):
@@ -67,6 +74,36 @@ def sign_off(message: Message, work: Work) -> Reply | Proposal:
     slots = {"what": "sign_off", "ready": branches}
     return Proposal(
         f"签发{inspection.title}结果", (("支部", wording.listed(branches)),), slots, note, correctable=False
+    )
+
+
+@routes.on(
+    Intent.OPEN_INSPECTION,
+    title="结束抽查并公布",
+    audience=Audience.DEPUTY,
+    about=DRAW_OVER,
+    in_group=wording.IN_PRIVATE,
+)
+def close_the_draw(message: Message, work: Work) -> Reply | Proposal:
+    """The newest; one that is published already is shown again."""
+    permissions.require_deputy(message.sender)
+    year = message.today.year
+    drawn = next(reversed([*work.inspections.draws(year - 1), *work.inspections.draws(year)]), None)
+    if drawn is None:
+        return Reply("还没有抽查过。要抽查请说“随机抽查3个支部”。")
+    branches = wording.listed(drawn.record.drawn)
+    is_agreed = message.confirmed and message.slots.get("draw") == drawn.check_id
+    if drawn.published_at is None and not is_agreed:
+        note = "确认后登记为都已检查，公布名单和随机数，此后可以再抽。"
+        facts, slots = (("支部", branches),), {"what": DRAW_OVER, "draw": drawn.check_id}
+        return Proposal(f"结束抽查{drawn.check_id}", facts, slots, note, correctable=False)
+    if drawn.visited_on is None:
+        draws.record_visit(work, message.sender, drawn.check_id)
+    record = draws.publish(work, message.sender, drawn.check_id)
+    return Reply(
+        f"抽查{drawn.check_id}已公布：{branches}。\n随机数：{record.nonce}\n附件是完整的抽取记录，可以交给任何人核对。",
+        document=Document(f"抽查{drawn.check_id}抽取记录.json", render(record).encode()),
+        done="已公布",
     )
 
 

@@ -156,7 +156,7 @@ def approve(work: Work, house: House, by: Person, leave: Leave, at: datetime) ->
     request = _request(work, by, leave, at.date())
     _grant(work, house, leave, request.person)
     leave_requests.no_longer(work, request.person, at)
-    answer = Reply(granted(house, request.person, leave))
+    answer = Reply(granted(work, house, request.person, leave))
     answer_request(work, request, "granted", answer)
     return request
 
@@ -346,9 +346,12 @@ def _is_expected(session: Activity, person: Person) -> bool:
 # ---------------------------------------------------------------------- the sentences
 
 
-def granted(house: House, person: Person, leave: Leave) -> str:
+def granted(work: Work, house: House, person: Person, leave: Leave) -> str:
+    """He is not sent to make up for what the record has him at, or when it is too late for that."""
     missed = [on for on in days(leave.start, leave.end) if house.calendar.is_study_friday(on)]
     owes = leave.event is Event.FRIDAY_STUDY or (leave.event is None and missed)
+    is_down = leave.start == leave.end and counted_as_there(work, house, leave, person)
+    owes = owes and not is_down and make_up_by(house, leave.end) >= work.today
     make_up = f"，请于{wording.day(make_up_by(house, next(iter(missed), leave.end)))}前补学" if owes else ""
     if owes and len(missed) > 1:
         make_up = f"，落下的学习请各在{house.standard.study.makeup_within_days}天内补上"

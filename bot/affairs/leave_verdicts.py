@@ -1,4 +1,4 @@
-"""Who has granted or refused a leave may think better of it, until the leave is over: of a yes for a day [decision 48]."""
+"""Who has granted or refused a leave may think better of it, for a day; of a no, until the leave is over [decision 48]."""
 
 from dataclasses import dataclass, replace
 from datetime import datetime
@@ -36,7 +36,8 @@ def lately(work: Work, by: Person, at: datetime) -> list[Ruling]:
         Ruling(one, person, moment)
         for one, moment in work.studies.dealt_with(by.account, at - leave.AHEAD)
         if one.state == "refused" or moment >= at - REVOCABLE
-        if one.state != "revoked" and one.end >= at.date() and by.account not in (one.account, one.asked_by)
+        if one.state != "revoked" and by.account not in (one.account, one.asked_by)
+        if one.end >= at.date() or moment >= at - REVOCABLE
         if (person := roster.person(one.account)) is not None
         if permissions.may_approve_leave(roster, by, person, at.date())
     ]

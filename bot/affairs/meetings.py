@@ -198,6 +198,7 @@ def _with_what_is_known(meeting: Activity, earlier: Activity | None) -> Activity
         topic=meeting.topic or earlier.topic,
         lecturers=meeting.lecturers or earlier.lecturers,
         minutes=meeting.minutes or earlier.minutes,
+        party_work=meeting.party_work or (earlier.party_work and meeting.topic in ("", earlier.topic)),
         steps=meeting.steps or earlier.steps,
         excellent=earlier.excellent if meeting.excellent is None else meeting.excellent,
         more_topics=meeting.more_topics or earlier.more_topics,

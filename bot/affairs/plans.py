@@ -101,9 +101,11 @@ def relocated(meeting: Activity, to: Activity) -> Activity:
     """The meeting on another day; its time, place, topic and lecturer stay unless others are said."""
     starts_at, place = to.starts_at or meeting.starts_at, to.place or meeting.place
     topic, lecturers = to.topic or meeting.topic, to.lecturers or meeting.lecturers
+    party_work = to.party_work if to.topic else meeting.party_work
     return replace(
-        meeting, held_on=to.held_on, starts_at=starts_at, place=place, topic=topic, lecturers=lecturers
-    )
+        meeting, held_on=to.held_on, starts_at=starts_at, place=place, topic=topic, lecturers=lecturers,
+        party_work=party_work,
+    )  # fmt: skip
 
 
 def cancel(work: Work, by: Person, meeting: Activity, at: datetime) -> Activity:

@@ -257,9 +257,9 @@ def severity(item: Item) -> str:
 def numbers(cases: Iterable[Case]) -> str:
     """1号, 第1、2条: what a button says, where each has a number."""
     each = [case.item.number for case in cases]
-    if not all(number.isdecimal() for number in each):
-        return "问题清单"
-    return f"{each[0]}号" if len(each) == 1 else f"第{'、'.join(each)}条"
+    if len(each) == 1:
+        return wording.item_number(each[0])
+    return f"第{'、'.join(each)}条" if all(number.isdecimal() for number in each) else "问题清单"
 
 
 def name_of(roster: Roster, account: str) -> str:

@@ -1,6 +1,5 @@
 """`fivestar draw`: spot-check draws are listed without their branches, published after the visit, and recomputed by anybody."""
 
-import json
 import os
 from pathlib import Path
 from typing import Annotated
@@ -20,7 +19,7 @@ from bot.commands.common import (
     print_json,
 )
 from bot.config import load
-from bot.domain.draw import BadRecord, DrawRecord, faults, read_record
+from bot.domain.draw import BadRecord, DrawRecord, faults, read_record, render
 from bot.domain.refused_work import NotTheNextStep
 from bot.ground.clock import wall_clock
 from bot.ground.exchange import Json
@@ -113,11 +112,6 @@ def verify(
     else:
         print(_fits(record, compared=kept_otherwise is not None))
     raise typer.Exit(FINDINGS if wrong else DONE)
-
-
-def render(record: DrawRecord) -> str:
-    """The published file: JSON for people's eyes as well."""
-    return json.dumps(record.document(), ensure_ascii=False, indent=1) + "\n"
 
 
 def _read(file: Path) -> DrawRecord:

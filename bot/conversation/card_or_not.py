@@ -4,7 +4,7 @@ from dataclasses import replace
 from datetime import datetime
 
 from bot.affairs import decisions, leave_requests
-from bot.conversation import card_of_a_step, its_stages
+from bot.conversation import card_of_a_step, its_stages, what_counts
 from bot.conversation.card_of_a_step import number_on
 from bot.conversation.completing import INSTEAD
 from bot.conversation.deciding import before_him, named_by
@@ -63,8 +63,10 @@ def as_known(
         return Settled(Settles.CANCEL)
     if waits.readings[0].intent is Intent.LOG_MEETING and said.says(Cue.ASKS_HOW_IT_IS_DOWN):
         return Settled(Settles.AMEND, waits.readings, Asked(waits.question))  # the card is the answer
-    if with_steps := its_stages.onto_card(message, said, waits.readings):
-        return Settled(Settles.AMEND, with_steps)
+    if scored := its_stages.onto_card(message, said, waits.readings) or what_counts.onto_card(
+        said, waits.readings
+    ):
+        return Settled(Settles.AMEND, scored)
     if is_of_something_else(message, understanding, said, waits, asked_at):
         return Settled(Settles.NEW)
     if some := _only_some(said, waits):

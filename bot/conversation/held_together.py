@@ -6,6 +6,7 @@ from bot.conversation.own_record import last_meeting
 from bot.conversation.router import Message
 from bot.language.context.referring import is_at_that_time
 from bot.language.intents import Intent, Reading, Understanding
+from bot.language.marking.cues import Cue
 from bot.store.work import Work
 
 _WHO_CAME = {"leave", "absent", "names"}
@@ -35,7 +36,8 @@ def of_them_all(message: Message, understanding: Understanding, work: Work) -> U
 
 
 def _names_one(message: Message) -> bool:
-    return message.reader.marked(message.text, message.sender, message.at).event() is not None
+    said = message.reader.marked(message.text, message.sender, message.at)
+    return said.event() is not None or said.says(Cue.TALK)
 
 
 def _on_another_day(message: Message, understanding: Understanding, work: Work) -> Understanding:

@@ -8,7 +8,7 @@ from bot.conversation.just_said import JUST
 from bot.conversation.own_record import last_meeting
 from bot.conversation.router import Message
 from bot.domain.activity import EVENT_NAMES, Activity, Event
-from bot.domain.measures.yearly_meeting import STEP_NAMES, YearlyMeeting
+from bot.domain.measures.yearly_meeting import STEP_NAMES, Appraisal, YearlyMeeting
 from bot.language.intents import Intent, Reading, Slots, Understanding
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import EVENT, NAME
@@ -112,4 +112,14 @@ def what_lacks(message: Message, meeting: Activity) -> str:
     name, each = EVENT_NAMES[meeting.event], wording.points(rule.deduct_per_missing_step)
     return (
         f"{name}还没有记上的环节：{names(lacking)}，每缺一个扣{each}。做了的请说一声，如“{name}环节都做了”。"
+    )
+
+
+def too_many(message: Message, meeting: Activity) -> str:
+    rule = _rule(message, meeting.event)
+    if not isinstance(rule, Appraisal) or meeting.excellent is None:
+        return ""
+    most = rule.most_excellent(message.roster.members(meeting.branch, meeting.held_on))
+    return f"“优秀”最多{most}人，超过的扣{wording.points(rule.deduct_over_ratio)}。" * (
+        meeting.excellent > most
     )

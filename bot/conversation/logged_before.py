@@ -252,6 +252,8 @@ def _held_with(last: Activity, said: Said, work: Work) -> Understanding | None:
         return None
     if said.glance(Tense.PAST) not in (None, last.held_on):
         return None
+    if len(events) > 1 and last.event not in {one.event for one in said.values(EVENT)}:
+        return None  # they were held with each other
     heads = {"due": last.due, "present": last.present}
     slots = {
         "date": last.held_on,

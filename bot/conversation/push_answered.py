@@ -65,6 +65,8 @@ def of_the_push(message: Message, read: Understanding, work: Work) -> Understand
     if message.tap is not None or message.address.chat or len(read.readings) != 1 or not message.text:
         return None
     (first,) = read.readings
+    if first.intent is Intent.HELP and any(one.title == first.slots.get("topic") for one in message.routes):
+        return None  # 咋签到
     leads_nowhere = _leads_nowhere(read) or (
         first.intent is Intent.QUERY_RULE and message.says(Cue.MUST_HE_COME)
     )

@@ -14,6 +14,7 @@ from bot.domain.ledger import Service
 from bot.language.cards.card_changes import as_weighed, with_changes
 from bot.language.cards.company import company
 from bot.language.choice.offering import shall_i
+from bot.language.context import scored_words
 from bot.language.intents import PEOPLE, Asked, Intent, Reading, Settles, Sure, Understanding, Waiting
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
@@ -32,6 +33,8 @@ def put_otherwise(
     message: Message, understanding: Understanding, said: Said, work: Work
 ) -> Understanding | None:
     """None where the message is of something else, or changes nothing."""
+    if scored_words.tells_who_took_part(said.words) and (named := _with_names(message, said, work)):
+        return named
     if not said.says(Cue.PUTS_RIGHT) and not said.says(Cue.ONE_MORE_OF_THEM):
         return None
     own = _named(message, said, work) or work.own.last(message.sender.account, message.at - JUST)
@@ -49,6 +52,16 @@ def put_otherwise(
     if now.asked is not None or now.readings == (before,) or "count" in now.readings[0].slots:
         return None
     return Understanding((shown_in_its_place(now.readings[0], own),))
+
+
+def _with_names(message: Message, said: Said, work: Work) -> Understanding | None:
+    """参加的有张明、李娜, once its card has had its yes: they are added."""
+    own = work.own.last(message.sender.account, message.at - JUST)
+    service = next((one for one in own.books if isinstance(one, Service)), None) if own else None
+    if service is None or said.asks or not said.known():
+        return None
+    which = {"activity": service.kind.value, "date": service.on, "topic": service.topic}
+    return Understanding((reading(Intent.LOG_ACTIVITY, **which, people=[one.name for one in said.known()]),))
 
 
 def _made_up_by_another(message: Message, said: Said, own: OwnRecord) -> Reading | None:

@@ -6,9 +6,8 @@ from datetime import date
 
 from bot import wording
 from bot.affairs import leave
-from bot.affairs.meetings import expected
 from bot.affairs.plans import agenda
-from bot.affairs.today import is_for, on_now
+from bot.affairs.today import is_for
 from bot.conversation import (
     card_of_a_step,
     coming_late,
@@ -19,6 +18,7 @@ from bot.conversation import (
     owed_study,
     own_leave,
     problem_named,
+    what_counts,
 )
 from bot.conversation.about_problems import of_problems
 from bot.conversation.as_file import as_file
@@ -26,6 +26,7 @@ from bot.conversation.as_it_was import correction_taken_back
 from bot.conversation.coming_or_not import ON_LEAVE_THEN, coming_or_not
 from bot.conversation.completing import STUDIES, of_the_last_deed
 from bot.conversation.deciding import DECIDES
+from bot.conversation.draw_over import of_the_draw
 from bot.conversation.for_others import for_others, shown_first
 from bot.conversation.going_on import of_the_last_question
 from bot.conversation.held_after_all import it_was_held
@@ -63,6 +64,7 @@ from bot.conversation.repeating import for_the_next
 from bot.conversation.router import Message
 from bot.conversation.same_branch import of_his_own_branch, of_somebody_there, of_their_branch
 from bot.conversation.sequels import of_the_exchange
+from bot.conversation.signed_for import by_proxy, himself_at_least, who_are_there
 from bot.conversation.spoken_of import of_the_last_answer, of_what_was_shown
 from bot.conversation.studied_otherwise import studied_otherwise
 from bot.conversation.talk_again import with_another_day
@@ -73,6 +75,7 @@ from bot.conversation.todays_meeting import (
     of_today,
     slots_of,
 )
+from bot.conversation.training_again import with_other_hours
 from bot.conversation.two_in_a_day import at_which_of_the_day
 from bot.conversation.urged_before import of_those_urged
 from bot.conversation.verdicts import on_requests
@@ -85,11 +88,9 @@ from bot.language.context.referring import may_point_back, of_this_day
 from bot.language.context.short_way import speaks_for_itself
 from bot.language.exactly.doubts import about_leave, misses_oneself, of_his_own_mark
 from bot.language.exactly.gists import has_gist
-from bot.language.exactly.signing import may_sign_in_others, signed_in, signs_himself_in
 from bot.language.intents import Asked, Choice, Intent, Reading, Understanding
 from bot.language.marking import mood
 from bot.language.marking.cues import Cue
-from bot.language.marking.days import Tense
 from bot.language.marking.said import Said
 from bot.language.slots.reports import read_report, turnout_alone
 from bot.language.slots.resolving import is_headed
@@ -101,7 +102,6 @@ _DOUBTFUL = frozenset(
     {Intent.OTHER, Intent.APPROVE, Intent.REFUSE, Intent.REVOKE, Intent.QUERY_RULE, Intent.QUERY_MISSING}
 )
 """What a question about a leave is easily taken for."""
-_CHECK_IN = Understanding((Reading(Intent.CHECK_IN),))
 _OF_RECORDS = frozenset({Intent.OTHER, Intent.AMEND, Intent.LOG_MEETING, Intent.MOVE_MEETING})
 """What may be said of the record that was made last."""
 _OF_PLANS = frozenset({Intent.MOVE_MEETING, Intent.CANCEL_MEETING})
@@ -149,7 +149,7 @@ def _with_what_is_known(
     understanding = of_their_branch(message, of_his_own_branch(message, understanding), work)
     understanding = of_the_last_question(message, understanding, work)
     if has_gist(understanding):
-        return _by_proxy(message, understanding, said, work) or understanding
+        return by_proxy(message, understanding, said, work) or understanding
     completed = of_them_all(message, _completed(message, understanding, said, work, reader), work)
     return before_guessing(message, card_of_a_step.instead_of_a_guess(completed), work)
 
@@ -163,6 +163,10 @@ def _however_read(way: Callable[[Message, Said, Work], Understanding | None]) ->
 
 _TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     its_stages.afterwards,
+    what_counts.its_length,
+    with_other_hours,
+    himself_at_least,
+    _however_read(of_the_draw),
     _however_read(of_the_meeting_shown),
     _however_read(of_those_urged),
     _however_read(one_for_another),
@@ -213,15 +217,6 @@ _TOLD_BY_THE_SCENE: tuple[Way, ...] = (
 """The first that has something to say settles what is meant."""
 
 
-def _by_proxy(message: Message, understanding: Understanding, said: Said, work: Work) -> Understanding | None:
-    """An officer may sign others in; a member who asks for it is signed in himself all the same."""
-    if understanding.readings[0].slots.get("what") != "by_proxy":
-        return None
-    if message.sender.offices_on(message.today):
-        return _who_are_there(message, _CHECK_IN, said, work)
-    return Understanding((*_CHECK_IN.readings, *understanding.readings)) if signs_himself_in(said) else None
-
-
 def _completed(
     message: Message, understanding: Understanding, said: Said, work: Work, reader: Reader
 ) -> Understanding:
@@ -245,7 +240,7 @@ def _completed(
         return verdicts
     if (next_one := after_a_plan(message, understanding, said, work)) or len(understanding.readings) != 1:
         return next_one or understanding
-    others = _who_are_there(message, understanding, said, work) or _his_own_mark(understanding, said)
+    others = who_are_there(message, understanding, said, work) or _his_own_mark(understanding, said)
     if others is not None:
         return others
     if takes_back(message, work):
@@ -307,39 +302,6 @@ def _reported(understanding: Understanding, said: Said) -> Understanding | None:
         return None
     found = read_report(said, surely=True)
     return Understanding(tuple(found), said.questions[0] if said.questions else None) if found else None
-
-
-_OF_BEING_THERE = frozenset(
-    {Intent.CHECK_IN, Intent.LOG_MEETING, Intent.OTHER, Intent.QUERY_MISSING, Intent.LOG_STUDY, Intent.AMEND}
-)
-
-
-def _who_are_there(
-    message: Message, understanding: Understanding, said: Said, work: Work
-) -> Understanding | None:
-    """李娜 李强都到了，给他们签上: signed in; where the meeting has been logged, put right there."""
-    reading = understanding.readings[0]
-    may_be = reading.intent in _OF_BEING_THERE or reading.slots.get("what") == "check_in"
-    if not may_be or not may_sign_in_others(message.text):
-        return None
-    if {"leave", "absent"} & set(reading.slots) or isinstance(reading.slots.get("present"), int):
-        return None
-    names, event = signed_in(said), said.event_code()
-    if not names:
-        return None
-    if (day := said.glance(Tense.PAST)) not in (None, message.today):  # never the speaker's own, of that day
-        told = {**reading.slots, "names": names, "date": str(day)}
-        is_logged = any(one.due is not None for one in work.records.on_day(message.sender.branch, day))
-        theirs = Reading(Intent.AMEND if is_logged else Intent.CHECK_IN, told)
-        return Understanding((theirs,)) if reading.intent is Intent.CHECK_IN else None
-    now = [
-        one for one in on_now(work, message.house, message.sender, message.at) if event in (None, one.event)
-    ]
-    if not now or len(names) >= len(expected(work, now[0])):
-        return None  # 五个支委的名字都点了，都到了: the meeting is reported
-    slots = {"names": names, "event": now[0].event.value, "date": message.today.isoformat()}
-    intent = Intent.CHECK_IN if now[0].due is None else Intent.AMEND
-    return Understanding((Reading(intent, slots),))
 
 
 def _is_whole(understanding: Understanding, text: str) -> bool:

@@ -269,7 +269,7 @@ def _which(message: Message, work: Work, cases: Sequence[Case]) -> Question:
 # ---------------------------------------------------------------------- the sentences
 
 
-def short(item: Item, place: int = 1) -> str:
+def short(item: Item, place: int = 0) -> str:
     """Without a `place`, one of the office's old lists goes by its own number."""
     problem = item.problem if len(item.problem) <= SHORT else f"{item.problem[: SHORT - 1]}…"
     called = f"{item.number}号" if item.number.isdecimal() else f"{place}号" if place else item.number

@@ -232,3 +232,8 @@ _KEYS: Mapping[str, Callable[[Any], bool]] = {
 
 def _sha256(text: str) -> str:
     return hashlib.sha256(text.encode()).hexdigest()
+
+
+def render(record: DrawRecord) -> str:
+    """The published file: JSON for people's eyes as well."""
+    return json.dumps(record.document(), ensure_ascii=False, indent=1) + "\n"

@@ -118,7 +118,7 @@ class Own:
         return Activity(
             logged.branch, logged.event, date.fromisoformat(row["held_on"]), logged.group, row["starts_at"],
             place=row["place"] or "", topic=row["topic"] or "", lecturers=tuple(row["lecturers"] or ()),
-            state=State.PLANNED, id=logged.id,
+            party_work=row["party_work"], state=State.PLANNED, id=logged.id,
         )  # fmt: skip
 
     def _unmark(self, session: Activity | None, mark: Attendance) -> None:

@@ -12,8 +12,7 @@ from bot.__main__ import build
 from bot.affairs.draws import draw_branches
 from bot.affairs.house import House
 from bot.chat import Address
-from bot.commands.draw import render
-from bot.domain.draw import commit, drawn, read_record, record
+from bot.domain.draw import commit, drawn, read_record, record, render
 from bot.domain.people import Branch, Office, Role, Roster
 from bot.domain.standard.conduct import Drawing
 from bot.ground.almanac import load_calendar

@@ -9,7 +9,6 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.commands.draw import render
 from bot.domain.draw import (
     BadRecord,
     DrawRecord,
@@ -20,6 +19,7 @@ from bot.domain.draw import (
     how_many,
     read_record,
     record,
+    render,
 )
 from bot.domain.standard.conduct import Drawing
 from bot.ground.chance import fresh_nonce

@@ -1,5 +1,6 @@
 """org_life and appraisal: one meeting in its window, with all its steps [scoring 9]."""
 
+from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import date, timedelta
 from decimal import Decimal
@@ -10,7 +11,7 @@ from bot.domain.document import TomlTable
 from bot.domain.facts import BranchYear, Session
 from bot.domain.measures.kind import Kind, OfRecords
 from bot.domain.measures.outcome import NOT_APPLICABLE, Advice, Loss, Outcome, month_day
-from bot.domain.people import Status
+from bot.domain.people import Person, Status
 from bot.domain.standard import Indicator, Standard, values
 from bot.domain.standard.parameters import Words, named, parameter
 from bot.domain.standard.values import Day, Value
@@ -55,6 +56,9 @@ class Appraisal(YearlyMeeting):
     excellent_max: Fraction = named("“优秀”比例上限", values.SHARE)
     excellent_base: str = named("“优秀”比例的基数", values.choice({"full_members": "正式党员"}))
     deduct_over_ratio: Decimal = named("“优秀”超比例", values.OFF)
+
+    def most_excellent(self, members: Iterable[Person]) -> int:
+        return int(sum(person.status is Status.FULL for person in members) * self.excellent_max)
 
 
 def measure(facts: BranchYear, indicator: Indicator, given: YearlyMeeting) -> Outcome:
@@ -101,8 +105,7 @@ def _losses(facts: BranchYear, given: YearlyMeeting, session: Session) -> tuple[
     missing = [step for step in given.steps if step not in activity.steps]
     losses = [Loss(f"{name}缺“{STEP_NAMES.get(step, step)}”环节", each) for step in missing]
     if isinstance(given, Appraisal) and activity.excellent is not None:
-        members = facts.roster.members(facts.branch.name, session.on)
-        most = int(sum(person.status is Status.FULL for person in members) * given.excellent_max)
+        most = given.most_excellent(facts.roster.members(facts.branch.name, session.on))
         if activity.excellent > most:
             losses.append(Loss(_too_many(activity.excellent, most), Fraction(given.deduct_over_ratio)))
     return tuple(losses)

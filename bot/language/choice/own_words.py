@@ -105,7 +105,9 @@ OWN_WORDS: Mapping[str, OwnWords] = {
     ),
     "paid": OwnWords(unless_clear=phrase("费|废|钱|[块元]")),
     "own_pledge": OwnWords(
-        phrase("^(?!.*(?:大家|汇总|帮我[想写]|点评|(?:完成|交)了。?$|哪个来评|谁来评)).*(?:诺|创绩|先锋)")
+        phrase(
+            "^(?!.*(?:大家|汇总|帮我[想写]|点评|(?:(?:完成|交)了|有了?新?进展了?)。?$|哪个来评|谁来评)).*(?:诺|创绩|先锋)"
+        )
     ),
     "own_points": OwnWords(unless_clear=phrase("分|排|名次|第几|榜")),
     "lateness": OwnWords(phrase("^(?!.*最[迟晚]到)"), phrase("[迟晚早]|提前|[半中][场途路截]|先走|一半")),

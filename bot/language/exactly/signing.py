@@ -49,10 +49,10 @@ def signed_in(said: Said) -> list[str]:
 
 
 _FOR_HIMSELF = phrase(
-    "^我[^，。没不]{0,3}[到来][^，。]{0,4}了[，。 ][^他她]*(?:给|帮)我(?:签上|[签报打]个?[到卡])"
+    "^我[^，。没不]{0,3}[到来][^，。]{0,6}了[，。 ][^他她]*(?:给|帮)我(?:签上|[签报打]个?[到卡])"
 )
 
 
 def signs_himself_in(said: Said) -> bool:
     """我到了，给我报个到。老陈也在……"""
-    return _FOR_HIMSELF.search(said.words) is not None and not said.names_a_day()
+    return _FOR_HIMSELF.search(said.source) is not None and not said.names_a_day()

@@ -60,7 +60,7 @@ _AT_THE_END = phrase(
 _SO_MANY = phrase(f"(?<=[，。； ]){NUMBER}[个项]$")
 """两个议题: left behind, it would count heads."""
 _TITLE = phrase("《(?P<t>[^》\n]{1,60})》")
-_PARTY_WORK = phrase(
+PARTY_WORK = phrase(
     "(?:研究|部署|安排|谋划|听取|讨论|审议|分析)[^，。；]{0,16}党(?:建|的建设)"
     "|党(?:建|的建设)[^，。；]{0,10}(?:研究|部署|安排|谋划)"
 )
@@ -135,7 +135,7 @@ def take_topic(said: Said, *, studied: bool = False) -> tuple[Topic | None, Said
             words = f"重温{words}" if found.groupdict().get("verb") == "重温" else words
             text = _readable(said, words)
             if text and (not _NOT_A_TOPIC.match(words) or _is_of_another(said, found, pattern)):
-                party_work = _PARTY_WORK.search(said.plain(found[0])) is not None
+                party_work = PARTY_WORK.search(said.plain(found[0])) is not None
                 kept = "".join(re.findall(f"{LENGTH}|{TIME}", found[0]))
                 if found[0][:1] in "讲上" and _HE_DID.search(said.text, 0, found.start()):
                     kept = f"讲的{kept}"  # who lectured is read from these words

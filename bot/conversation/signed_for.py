@@ -1,0 +1,57 @@
+"""Somebody says that others are there."""
+
+from bot.affairs.meetings import expected
+from bot.affairs.today import on_now
+from bot.conversation.router import Message
+from bot.language.exactly.signing import may_sign_in_others, signed_in, signs_himself_in
+from bot.language.intents import Intent, Reading, Understanding
+from bot.language.marking.days import Tense
+from bot.language.marking.said import Said
+from bot.store.work import Work
+
+_CHECK_IN = Understanding((Reading(Intent.CHECK_IN),))
+_OF_BEING_THERE = frozenset(
+    {Intent.CHECK_IN, Intent.LOG_MEETING, Intent.OTHER, Intent.QUERY_MISSING, Intent.LOG_STUDY, Intent.AMEND}
+)
+
+
+def who_are_there(
+    message: Message, understanding: Understanding, said: Said, work: Work
+) -> Understanding | None:
+    """李娜 李强都到了，给他们签上: signed in; where the meeting has been logged, put right there."""
+    reading = understanding.readings[0]
+    may_be = reading.intent in _OF_BEING_THERE or reading.slots.get("what") == "check_in"
+    if not may_be or not may_sign_in_others(message.text):
+        return None
+    if {"leave", "absent"} & set(reading.slots) or isinstance(reading.slots.get("present"), int):
+        return None
+    names, event = signed_in(said), said.event_code()
+    if not names:
+        return None
+    if (day := said.glance(Tense.PAST)) not in (None, message.today):  # never the speaker's own, of that day
+        told = {**reading.slots, "names": names, "date": str(day)}
+        is_logged = any(one.due is not None for one in work.records.on_day(message.sender.branch, day))
+        theirs = Reading(Intent.AMEND if is_logged else Intent.CHECK_IN, told)
+        return Understanding((theirs,)) if reading.intent is Intent.CHECK_IN else None
+    now = [
+        one for one in on_now(work, message.house, message.sender, message.at) if event in (None, one.event)
+    ]
+    if not now or len(names) >= len(expected(work, now[0])):
+        return None  # 五个支委的名字都点了，都到了: the meeting is reported
+    slots = {"names": names, "event": now[0].event.value, "date": message.today.isoformat()}
+    intent = Intent.CHECK_IN if now[0].due is None else Intent.AMEND
+    return Understanding((Reading(intent, slots),))
+
+
+def by_proxy(message: Message, understanding: Understanding, said: Said, work: Work) -> Understanding | None:
+    """An officer may sign others in."""
+    asks = understanding.readings[0].slots.get("what") == "by_proxy"
+    is_officer = message.sender.offices_on(message.today)
+    return who_are_there(message, _CHECK_IN, said, work) if asks and is_officer else None
+
+
+def himself_at_least(message: Message, alone: Understanding, said: Said, _work: Work) -> Understanding | None:
+    """A member who asks for a colleague as well is signed in himself all the same."""
+    asks = [one.slots.get("what") for one in alone.readings] == ["by_proxy"]
+    is_meant = asks and not message.sender.offices and signs_himself_in(said)
+    return Understanding((*_CHECK_IN.readings, *alone.readings)) if is_meant else None

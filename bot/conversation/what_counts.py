@@ -1,0 +1,91 @@
+"""What the points of a meeting depend on is seen to when it is logged, and not found wanting at the quarter's end [decision 73]."""
+
+from collections.abc import Iterator, Sequence
+
+from bot import wording
+from bot.conversation import its_stages
+from bot.conversation.just_said import JUST
+from bot.conversation.own_record import last_meeting, named_by_its_day
+from bot.conversation.router import Message
+from bot.domain.activity import Activity, Event
+from bot.domain.measures.meeting_count import MeetingCount
+from bot.language.context import scored_words
+from bot.language.intents import Intent, Reading, Understanding
+from bot.language.marking.cues import Cue
+from bot.language.marking.said import Said
+from bot.store.work import Work
+
+PARTY_WORK = "party_work"
+
+
+def is_party_work(message: Message) -> bool:
+    """Of several meetings in one message, only by its own topic."""
+    slots = message.slots
+    topics = (slots.get("topic", ""), *slots.get("more_topics", ()))
+    return bool(slots.get(PARTY_WORK)) or scored_words.is_of_party_work(message.said * message.alone, *topics)
+
+
+def onto_card(said: Said, waits: Sequence[Reading]) -> tuple[Reading, ...]:
+    """专题研究了党建工作, to the one meeting that waits."""
+    if [one.intent for one in waits] != [Intent.LOG_MEETING] or not scored_words.only_adds_party_work(
+        said.words
+    ):
+        return ()
+    slots = waits[0].slots
+    return (
+        Reading(Intent.LOG_MEETING, {**slots, "topic": slots.get("topic") or "党建工作", PARTY_WORK: True}),
+    )
+
+
+def its_length(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
+    """不对，学了3个小时, by who has logged the meeting: that is everybody's hours, and no study of his own."""
+    told, *others = alone.readings or (Reading(Intent.OTHER),)
+    if (
+        others
+        or told.intent is not Intent.LOG_STUDY
+        or "minutes" not in told.slots
+        or not message.sender.offices
+    ):
+        return None
+    if said.says(Cue.SPEAKER) or said.says(Cue.STUDIED_ALONE) or said.says(Cue.AT_HOME):
+        return None
+    is_of_the_last = said.says(Cue.PUTS_RIGHT) or said.event() is not None
+    last = last_meeting(message, work, JUST) if is_of_the_last and not said.names_a_day() else None
+    record = named_by_its_day(message, said, work) or last
+    if record is None or record.recorded_by != message.sender.account:
+        return None
+    return Understanding((Reading(Intent.AMEND, {"minutes": told.slots["minutes"], "record": record.id}),))
+
+
+# ---------------------------------------------------------------------- the sentences
+
+
+def counts_as(message: Message, meeting: Activity) -> str:
+    """On its card: 党建工作 as a topic does not show that it earns a point."""
+    measures = (one.measure for one in message.house.standard.indicators)
+    counts = any(
+        isinstance(one, MeetingCount)
+        and one.topic_tag == PARTY_WORK
+        and meeting.event in ((not message.branch.has_committee and one.substitute_events) or one.events)
+        for one in measures
+    )
+    return "记为专题研究党建工作。" * (counts and meeting.party_work)
+
+
+def warnings(message: Message, meeting: Activity) -> Iterator[str]:
+    """On its card, and again once it is logged."""
+    least = message.house.standard.meetings.min_attendance
+    if meeting.due and meeting.present is not None and meeting.present < meeting.due * least:
+        yield f"实到不足应到的{least.numerator}/{least.denominator}，按标准这一次不计次，需要再组织一次。"
+    yield its_stages.too_many(message, meeting)
+    yield its_stages.what_lacks(message, meeting)
+
+
+def beside_it(message: Message, meeting: Activity) -> Iterator[str]:
+    """What was done at it and is kept in a register of its own."""
+    on = wording.day(meeting.held_on)
+    if meeting.event is Event.BRANCH_ASSEMBLY and scored_words.was_an_election(meeting.topic):
+        yield f"换届要另外登记才计分，选完了的请说“{on}换届选举完成”。"
+    if meeting.event is Event.THEME_DAY:
+        for name in scored_words.services_in(f"{message.said}，{meeting.topic}"):
+            yield f"{name}要另外登记才计分，还没登记的请说“{on}全体党员参加了{name}”。"

@@ -1,0 +1,55 @@
+"""Words on which points depend, though they are no slot of what is said [decision 73]."""
+
+from bot.language.phrase import phrase
+from bot.language.slots.topics import PARTY_WORK
+
+_IS_THE_TOPIC = phrase("^(?!.*(?:学习|传达)).*党(?:建|的建设)(?:工作)?$")
+_ONLY_THAT = phrase(
+    "(?:[对嗯，。 ]|另外|还|也|是|会上|这次)*(?:专题)?(?:研究|部署)+[了的]?(?:[^，。]{0,6})党建(?:工作)?[的了。]*"
+)
+_ELECTION = phrase("换届")
+_NOT_HELD_YET = phrase(
+    "(?:研究|讨论|筹备|酝酿|准备|部署|商量)[^，。]{0,8}换届|换届[^，。]{0,4}(?:筹备|准备|方案|事宜|候选)"
+)
+_SERVICE = phrase("志愿")
+_PAIRED = phrase("共建")
+_TOOK_PART = phrase("^(?:对了[， ])?(?:参加|去)(?:的|人|人员)+(?:有|是|：)|^(?:名单|人员)(?:是|有|：)")
+_TRAINING = phrase("培训|党校|轮训")
+_IN_PERSON = phrase("(?<!不是)(?:线下|集中|面授|脱产)")
+_DRAW_IS_OVER = phrase(
+    "^[^没不未别]*(?:抽查[^，。]{0,8}(?:[查做]完|结束|完成|完了|查过了)|公布[^，。]{0,4}(?:随机数|抽查)|随机数[^，。]{0,3}公布)"
+)
+
+
+def is_of_party_work(words: str, *topics: str) -> bool:
+    """专题研究党建: it is said to have been dealt with, or is the very topic."""
+    return any(map(PARTY_WORK.search, (words, *topics))) or any(map(_IS_THE_TOPIC.search, topics))
+
+
+def only_adds_party_work(words: str) -> bool:
+    return _ONLY_THAT.fullmatch(words) is not None
+
+
+def was_an_election(words: str) -> bool:
+    return _ELECTION.search(words) is not None and not _NOT_HELD_YET.search(words)
+
+
+def services_in(words: str) -> list[str]:
+    """As they are called when they are logged."""
+    return [name for name, named in (("志愿服务", _SERVICE), ("结对共建", _PAIRED)) if named.search(words)]
+
+
+def tells_who_took_part(words: str) -> bool:
+    return _TOOK_PART.search(words) is not None
+
+
+def is_of_a_training(words: str) -> bool:
+    return _TRAINING.search(words) is not None
+
+
+def was_in_person(words: str) -> bool:
+    return _IN_PERSON.search(words) is not None
+
+
+def draw_is_over(words: str) -> bool:
+    return _DRAW_IS_OVER.search(words) is not None
