@@ -7,6 +7,7 @@ from decimal import Decimal
 
 from bot import wording
 from bot.affairs import kept, problems
+from bot.affairs.applications import year_applied_for
 from bot.affairs.ranking import LISTED
 from bot.chat import Reply
 from bot.conversation.router import Audience, Handler, Message, Router
@@ -52,7 +53,8 @@ def star_counts(message: Message, work: Work) -> Reply:
 
 def applications(message: Message, work: Work) -> Reply:
     permissions.require_overseeing(message.sender)
-    year = (period_of(message) or (message.today,))[0].year
+    period = period_of(message)
+    year = period[0].year if period else year_applied_for(work, message.today)
     stars = {one.branch: one.star for one in work.ledger.find(Application, year=year)}
     lines = []
     for star in sorted({stars.get(one.name, 0) for one in message.roster.branches}, reverse=True):

@@ -10,7 +10,7 @@ from bot.conversation import owed_study, whom
 from bot.conversation.just_said import JUST
 from bot.conversation.own_record import last_meeting
 from bot.conversation.router import Message, Router
-from bot.conversation.slots import branch_of, event_of, period_of
+from bot.conversation.slots import branch_of, event_of, period_of, year_meant
 from bot.conversation.spoken_of import shown_last
 from bot.domain import permissions
 from bot.domain.activity import AWAY, EVENT_NAMES, Event
@@ -143,7 +143,7 @@ def veto(message: Message, work: Work) -> Reply:
         return Reply(
             f"按{message.house.standard.year}年度标准：{rule}少一次也算；能否豁免由机关党委会议决定。"
         )
-    facts = standings.year_of(work, message.house, by, branch, today.year, today)
+    facts = standings.year_of(work, message.house, by, branch, year_meant(message), today)
     now = standings.as_read_by(by, facts, today)
     head = f"{branch}{'已经' if now.vetoes else '目前没有'}触及一票否决。"
     head += "" if now.not_applied else f"照现在，最高能评{wording.star(now.star_attainable)}。"
@@ -170,7 +170,7 @@ def _of_any_branch(message: Message) -> bool:
 def _vetoed(message: Message, work: Work) -> Reply:
     """Of all branches, each with its first cause."""
     found = [
-        now for now in kept.standings(work, message.house, message.today.year, message.today) if now.vetoes
+        now for now in kept.standings(work, message.house, year_meant(message), message.today) if now.vetoes
     ]
     lines = [f"{now.branch}：{wording.listed(_causes(now))}" for now in found[:LISTED]]
     more = [f"只列前{LISTED}个。"] if len(found) > LISTED else []

@@ -3,9 +3,10 @@
 from datetime import timedelta
 
 from bot import wording
-from bot.affairs.standings import as_read_by, year_of
+from bot.affairs.standings import as_read_by, is_still_to_be_rated, year_of
 from bot.chat import Reply
 from bot.conversation.router import Message, Router
+from bot.conversation.slots import year_meant
 from bot.domain import permissions
 from bot.domain.activity import EVENT_NAMES, Event
 from bot.domain.facts import BranchYear
@@ -39,7 +40,7 @@ def gap(message: Message, work: Work) -> Reply:
         permissions.may_read_detail(message.sender, now.branch, message.today) and not message.address.chat
     )
     lines = [
-        f"{now.branch} 距{wording.star(wanted)}级（截至{wording.day(now.as_of)}）",
+        f"{now.branch}{f'{now.year}年度' * (now.year != message.today.year)} 距{wording.star(wanted)}级（截至{wording.day(now.as_of)}）",
         *_verdict(now, wanted, detail=detail),
     ]
     if detail:
@@ -61,7 +62,8 @@ def _facts(message: Message, work: Work) -> BranchYear:
     branch, today = str(message.slots.get("branch", message.sender.branch)), message.today
     if message.roster.branch(branch) is None:
         raise OneBranchOnly
-    return year_of(work, message.house, message.sender, branch, today.year, today)
+    year = year_meant(message) if is_still_to_be_rated(work, [branch], today.year - 1, today) else today.year
+    return year_of(work, message.house, message.sender, branch, year, today)
 
 
 # ---------------------------------------------------------------------- the way to a star

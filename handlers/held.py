@@ -6,11 +6,11 @@ from dataclasses import replace
 from datetime import date, timedelta
 
 from bot import wording
-from bot.affairs import attendance, duties
+from bot.affairs import at_stake, attendance, duties
 from bot.chat import Reply
 from bot.conversation import whom
 from bot.conversation.router import Message, Router
-from bot.conversation.slots import branch_of, event_of, period_of
+from bot.conversation.slots import branch_of, event_of, period_of, time_due
 from bot.domain import permissions
 from bot.domain.activity import COUNTED, EVENT_NAMES, Activity, Event, State, by_its_secretary
 from bot.domain.people import Branch
@@ -56,7 +56,7 @@ def _held(message: Message, work: Work) -> Reply:
         branch_of(message).name,
         message.today,
         event_of(message),
-        period_of(message),
+        period_of(message) and time_due(message),
     )
     permissions.require_reading_total(message.sender, branch, today)
     first, last = period or (today - LATELY, today)
@@ -119,8 +119,9 @@ def owed(message: Message, work: Work) -> Reply:
     missed = duties.unlogged(work, message.house, message.sender, branch, first, last, today)
     missed = [one for one in missed if _of_the_group(message, one.event, one.whose)]
     whose = f"{branch.name}{wording.stretch(first, last)}"
+    also = _beside_meetings(message, work, branch)
     if not missed:
-        return Reply(f"{whose}到现在应开的会和学习都已登记。")
+        return Reply("\n".join([f"{whose}到现在应开的会和学习都已登记。", *also]))
     over = [one for one in missed if one.is_over(today)]
     coming = [one for one in missed if one not in over]
     lines = [
@@ -128,7 +129,19 @@ def owed(message: Message, work: Work) -> Reply:
         for day in sorted({one.period.last for one in coming})
     ]
     lines += [f"已过期，开过的请补登记：{duties.listed(over, when=True)}"] if over else []
-    return Reply("\n".join([f"{whose}还没有登记的：", *lines]))
+    return Reply("\n".join([f"{whose}还没有登记的：", *lines, *also]))
+
+
+def _beside_meetings(message: Message, work: Work, branch: Branch) -> list[str]:
+    """Not to a group, and not where only one party group is asked about."""
+    if message.address.chat or "group" in message.slots or event_of(message) is not None:
+        return []
+    of_meetings = message.particulars.names("会", "开")
+    each = at_stake.due_soon(
+        work, message.house, message.sender, branch, message.today, only_meetings=of_meetings
+    ).items()
+    told = "；".join(f"{wording.by(day, message.today)}{wording.listed(steps)}" for day, steps in each)
+    return [f"另外还要：{told}。"] if told else []
 
 
 @routes.on(Intent.QUERY_MISSING, title="党课是谁讲的", reads=True, about="lectured")

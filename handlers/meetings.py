@@ -11,7 +11,7 @@ from bot.chat import Reply
 from bot.conversation import its_stages, meanwhile, outcomes, what_counts
 from bot.conversation.known_leave import signed_in, with_known_leave
 from bot.conversation.router import Audience, Message, Proposal, Question, Router
-from bot.conversation.slots import away_of, not_expected
+from bot.conversation.slots import away_of, month_without_its_day, not_expected
 from bot.domain.activity import Activity, Event, Presence, Reason, due_people
 from bot.domain.minutes import Minutes
 from bot.domain.people import Office, Person
@@ -41,6 +41,9 @@ def log_meeting(message: Message, work: Work) -> Reply | Proposal | Question:
     if SIGNED_IN in message.slots:
         return _as_signed_in(message, work)
     meeting = _meeting(message)
+    if month := month_without_its_day(message):
+        name = wording.event_name(meeting.event, meeting.group)
+        return Reply(f"还没有登记：请连日子一起说，如“{month}月15日{name}全到”。")
     message = message if message.alone or meeting.due else _of_those_due(message, meeting)
     if message.says(Cue.BUT_FOR_LEAVE) and message.slots.get("present") == "all":
         message = replace(

@@ -5,6 +5,7 @@ from datetime import date
 
 from bot import wording
 from bot.affairs import problems
+from bot.affairs.applications import year_applied_for
 from bot.affairs.registers import dues_complete, dues_keeper
 from bot.chat import Reply
 from bot.conversation import which_problem, whom
@@ -125,7 +126,8 @@ def who_inspects(message: Message, work: Work) -> Reply:
     Intent.QUERY_MISSING, title="哪些支部没申报", reads=True, audience=Audience.ORGAN, about="application"
 )
 def not_applied(message: Message, work: Work) -> Reply:
-    year = (period_of(message) or (message.today,))[0].year
+    period = period_of(message)
+    year = period[0].year if period else year_applied_for(work, message.today)
     standard = message.house.standard
     when = f"{year}年度星级申报（{wording.day(opening_day(standard, year))}至{wording.day(closing_day(standard, year))}）"
     applied = {one.branch for one in work.ledger.find(Application, year=year)}

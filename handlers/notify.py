@@ -80,13 +80,14 @@ def notify(message: Message, work: Work) -> Reply | Proposal | Question:
         return _a_word_instead(message, work)
     if not found:
         return Reply(_nobody(message, what, work))
-    found = nudges.not_yet_sent(work, message.house, found, what, message.at)
+    matter = f"{what}{message.slots.get('event', '') if what == 'branches' else ''}"
+    found = nudges.not_yet_sent(work, message.house, found, matter, message.at)
     if not found:
         return Reply(_told(message, 0))
     until = day_of(message, "until")
     found = [nudges.sooner(one, message.sender, until) if until else one for one in found]
     if message.confirmed:
-        many = nudges.send(work, message.house, found, what, message.at)
+        many = nudges.send(work, message.house, found, matter, message.at)
         return Reply(_told(message, many), done="已提醒")
     names = wording.listed(one.person.name for one in found[:MOST_NAMES])
     more = "等" if len(found) > MOST_NAMES else ""
@@ -322,7 +323,8 @@ def _found(message: Message, work: Work, what: str) -> list[Nudge]:
     house, by, today = message.house, message.sender, message.today
     branches = {*message.slots.get("branches", ()), message.slots.get("branch", ALL)} - {ALL}
     if what == "branches":
-        within = period_of(message, "within")
+        over = period if (period := period_of(message)) and period[1] < today else None
+        within = period_of(message, "within") or over
         return nudges.behind(work, house, by, branches, today, event_of(message), within, _posts(message))
     if what == "pledge":
         return nudges.without_pledge(work, house, by, message.particulars.pledges_owed, today)

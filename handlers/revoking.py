@@ -214,7 +214,10 @@ def _of_other_people(message: Message, entry: OwnRecord) -> Reply | Proposal | N
     named |= {message.sender.name} if not named and message.says(Cue.HIS_OWN_ONE) else set()
     whose = {one.name for one in entry.others}
     whose |= {
-        one.name for one in members for his in (entry.mark, entry.leave) if his and his.account == one.account
+        one.name
+        for one in members
+        for his in (entry.mark, entry.leave, *entry.trainings)
+        if his and his.account == one.account
     }
     whose |= set(entry.talk.partners) if entry.talk is not None else set()
     if not named or not whose or whose <= named or (entry.talk is not None and message.sender.name in named):

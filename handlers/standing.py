@@ -9,7 +9,7 @@ from bot import wording
 from bot.affairs.house import House
 from bot.affairs.ranking import answer, side_by_side
 from bot.affairs.ratings import labels
-from bot.affairs.standings import as_read_by, year_of
+from bot.affairs.standings import as_read_by, is_still_to_be_rated, year_of
 from bot.chat import Picture, Reply
 from bot.conversation.router import Message, Router
 from bot.documents.standing_picture import standing_picture, text_bars
@@ -43,8 +43,17 @@ ROOM = 1700
 def our_standing(message: Message, work: Work) -> Reply:
     told = _standing(message, work)
     told = replace(told, text=f"{_of_a_part(message, work)}{told.text}")
+    told = replace(told, text=f"{told.text}{_last_year_too(message, work)}")
     kept_back = message.says(Cue.RANK) and not permissions.may_rank(message.sender)
     return replace(told, text=f"{told.text}\n各支部的名次只有机关党委能查。") if kept_back else told
+
+
+def _last_year_too(message: Message, work: Work) -> str:
+    """In January nothing is lost yet, and the stars to come are last year's."""
+    today, branch = message.today, str(message.slots.get("branch", message.sender.branch))
+    is_plain = message.alone and {"year", "indicator", "aspect"}.isdisjoint(message.slots) and branch != "all"
+    waits = is_plain and is_still_to_be_rated(work, [branch], today.year - 1, today)
+    return f"\n{today.year - 1}年度还没有评定，要看请加上“去年”再问。" * waits
 
 
 def _of_a_part(message: Message, work: Work) -> str:

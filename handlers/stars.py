@@ -1,9 +1,12 @@
 """星级申报: the branch's own application, with what stands in its way said before it is handed in [stars 2]."""
 
+from decimal import Decimal
+
 from bot import refusals, wording
 from bot.affairs.applications import hand_in, remarks, require_possible
 from bot.chat import Reply
 from bot.conversation.router import Audience, Message, Proposal, Question, Router
+from bot.conversation.what_counts import SELF_SCORE
 from bot.domain.application import closing_day
 from bot.domain.ledger import Application
 from bot.domain.refused_work import ApplicationOutOfTime
@@ -48,7 +51,7 @@ def _application(message: Message, branch: str) -> Application:
         branch,
         message.today.year,
         int(message.slots["star"]),
-        message.particulars.self_score,
+        Decimal(message.slots[SELF_SCORE]) if SELF_SCORE in message.slots else message.particulars.self_score,
         message.today,
         str(message.slots.get("late_reason", "")) or message.particulars.because,
     )

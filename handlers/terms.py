@@ -7,6 +7,7 @@ from bot import wording
 from bot.affairs import terms
 from bot.chat import Reply
 from bot.conversation.router import Audience, Message, Proposal, Question, Router
+from bot.conversation.slots import branch_in_words
 from bot.domain import permissions
 from bot.domain.people import Branch
 from bot.domain.refusal import NotAllowed, NotFound
@@ -39,7 +40,7 @@ def term(message: Message, work: Work) -> Reply:
     audience=Audience.BRANCH,
 )
 def log_term(message: Message, work: Work) -> Reply | Proposal | Question:
-    branch = message.sender.branch
+    branch = branch_in_words(message).name
     permissions.require_term_entry(message.sender, branch, message.today)
     if "what" not in message.slots:
         return Reply("请说是什么事、哪一天，例如“11月20日换届选举完成”“副书记从10月2日起空缺”。")

@@ -5,7 +5,7 @@ from datetime import date, timedelta
 from itertools import groupby
 
 from bot import wording
-from bot.affairs import inspections, lacking, plans, problems, records, study, todo, verification
+from bot.affairs import at_stake, inspections, lacking, plans, problems, records, study, todo, verification
 from bot.affairs.today import is_for
 from bot.affairs.todo import Todo
 from bot.chat import Reply
@@ -152,6 +152,8 @@ def _of_the_branch(message: Message, work: Work, found: Todo) -> Iterator[Task]:
         if case.being_worked_on and case not in found.to_rectify:
             due = problems.due(house, case)
             yield due, f"支部的整改还没有提交：{problems.label(case.item)}，{_time_left(today, due)}"
+    for day, steps_due in at_stake.due_soon(work, house, by, message.branch, today).items():
+        yield day, f"关系得分：{wording.listed(steps_due)}，{wording.by(day, today)}"
     end = date(today.year, 12, 31)
     if end - today <= YEARS_END:
         pledges = lacking.of_branch(work, house, by, "pledge", by.branch, today.year, today)

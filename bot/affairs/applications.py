@@ -1,6 +1,6 @@
 """星级申报: a branch applies for its star while applications are open, or a few days later with a reason."""
 
-from datetime import datetime
+from datetime import date, datetime
 from decimal import Decimal
 
 from bot import wording
@@ -86,3 +86,9 @@ def _barred(now: Standing, failed: FailedVeto) -> str:
     found = f"当前{lost}" if lost else f"当前不符合“{failed.veto.name}”"
     must = f"申报{stars}须{failed.veto.name}，" if failed.veto.condition == "full_marks" else ""
     return f"{must}{found}，是否改报{wording.star(failed.veto.cap_star)}？"
+
+
+def year_applied_for(work: Work, today: date) -> int:
+    """Until it is rated, the last one; nobody has applied for the new one yet."""
+    rated = work.ratings.being_rated(today)
+    return rated if work.ledger.find(Application, year=rated) else today.year

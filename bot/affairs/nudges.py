@@ -135,7 +135,9 @@ def behind(
     for branch, missed in owed.items():
         so_far = [one for one in missed if one.event is not Event.FRIDAY_STUDY or one.due_on < reached]
         if so_far and (not branches or branch in branches):
-            text = _to_catch_up(branch, duties.listed(so_far), quarter.last)
+            text = _to_catch_up(
+                branch, duties.listed(so_far), quarter.last if last >= quarter.first else None
+            )
             found += [Nudge(one, text) for one in _reached_in(roster, branch, offices, today)]
     return found
 
@@ -383,10 +385,9 @@ def _to_meet(by: Person, owed: Iterable[Duty], today: date) -> str:
     return f"【会议提醒】{wording.comrade(by)}提醒您：{''.join(each)}"
 
 
-def _to_catch_up(branch: str, owed: str, last: date) -> str:
-    return (
-        f"【机关党委提醒】{branch}还没有登记：{owed}。开过的请补登记，没开的请在{wording.day(last)}前召开。"
-    )
+def _to_catch_up(branch: str, owed: str, last: date | None) -> str:
+    still = f"，没开的请在{wording.day(last)}前召开" if last is not None else ""
+    return f"【机关党委提醒】{branch}还没有登记：{owed}。开过的请补登记{still}。"
 
 
 def _to_make_up(house: House, owed: list[Activity]) -> str:

@@ -8,6 +8,7 @@ from decimal import Decimal
 from bot import wording
 from bot.affairs.house import House
 from bot.affairs.kept import standings
+from bot.affairs.standings import is_still_to_be_rated
 from bot.chat import Reply
 from bot.domain import permissions
 from bot.domain.people import Person, Roster
@@ -47,7 +48,8 @@ def side_by_side(work: Work, house: House, by: Person, year: int, today: date) -
     published = work.ratings.published(year)
     if published is not None:
         return Awarded(year, {result.branch: result.star for result in published.results})
-    if year < today.year:
+    names = [one.name for one in work.people.roster().branches]
+    if year < today.year and not is_still_to_be_rated(work, names, year, today):
         return Awarded(year, _of_last_year(work.people.roster(), year, today))
     if not permissions.may_rank(by):
         raise NotAllowed("机关党委")

@@ -188,6 +188,6 @@ def _is_of(entry: OwnRecord, event: Event | None, on: date | None) -> bool:
     activity = entry.activity
     if activity is not None:
         return event in (None, activity.event) and on in (None, activity.held_on)
-    day = entry.study.on if entry.study else entry.talk.on if entry.talk else None
+    day = next((one.on for one in (entry.study, entry.talk, *entry.trainings) if one is not None), None)
     of_event = event is None or (entry.study is not None and event is Event.FRIDAY_STUDY)
     return of_event and (on is None or (on == day if day else on <= entry.recorded_at.date()))

@@ -6,6 +6,7 @@ from datetime import date
 from bot.affairs.house import House
 from bot.affairs.standards import in_year
 from bot.domain import permissions
+from bot.domain.activity import COUNTED
 from bot.domain.facts import BranchYear
 from bot.domain.people import Branch, Person
 from bot.domain.rating import in_scope
@@ -36,6 +37,13 @@ def as_read_by(by: Person, facts: BranchYear, today: date) -> Standing:
     """The standing as somebody may read it: with whom talks are still to be held is not for everybody [privacy 2]."""
     now = standing(facts)
     return now if permissions.may_read_talks(by, now.branch, today) else now.without_names()
+
+
+def is_still_to_be_rated(work: Work, branches: Sequence[str], year: int, today: date) -> bool:
+    """Of a year that is over, and whose last quarter was kept here: the roster's stars are of the one before."""
+    if year >= today.year or work.ratings.being_rated(today) != year:
+        return False
+    return bool(list(work.records.to_score(branches, date(year, 10, 1), date(year, 12, 31), COUNTED)))
 
 
 def years(

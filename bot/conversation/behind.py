@@ -8,7 +8,7 @@ from bot import wording
 from bot.affairs import duties
 from bot.chat import Reply
 from bot.conversation.router import Message
-from bot.conversation.slots import event_of, period_of, time_due
+from bot.conversation.slots import event_of, time_due
 from bot.domain import permissions
 from bot.domain.activity import COUNTED, EVENT_NAMES, THERE, Event, State
 from bot.domain.duties import Duty
@@ -47,13 +47,12 @@ def _nobody_behind(message: Message, work: Work, what: str, branches: Sequence[B
     event, (first, last) = event_of(message), time_due(message)
     if event is not Event.ORG_LIFE_MEETING and event is not Event.MEMBER_APPRAISAL:
         return f"{what}，各支部都已登记。"
-    first = first if period_of(message) else date(message.today.year, 1, 1)
     held = work.records.of_branches([one.name for one in branches], first, last, COUNTED)
     done = {one.branch for one in held if one.event is event}
     without = [one.name for one in branches if one.name not in done]
     since = f"{wording.stretch(first, last)}{EVENT_NAMES[event]}"
     return (
-        f"{since}还没有登记的：{these(without, branches)}，都还没到期限。"
+        f"{since}还没有登记的：{these(without, branches)}{'，都还没到期限' * (last >= message.today)}。"
         if without
         else f"{since}，各支部都已登记。"
     )

@@ -276,6 +276,7 @@ _GO_BY_WORDS = frozenset(
         Intent.OPEN_INSPECTION,
         Intent.LOG_ACTIVITY,
         Intent.LOG_MEETING,
+        Intent.LOG_TERM,
         Intent.NOTIFY,
     }
 )

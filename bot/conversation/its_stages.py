@@ -1,6 +1,7 @@
 """环节 and 优秀人数 of the year's two meetings: told with the report, onto its card, or afterwards [decision 73]."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 from datetime import timedelta
 
 from bot import wording
@@ -8,39 +9,48 @@ from bot.conversation.just_said import JUST
 from bot.conversation.own_record import last_meeting
 from bot.conversation.router import Message
 from bot.domain.activity import EVENT_NAMES, Activity, Event
-from bot.domain.measures.yearly_meeting import STEP_NAMES, Appraisal, YearlyMeeting
+from bot.domain.measures.yearly_meeting import STEP_NAMES, Appraisal, YearlyMeeting, rule_of
 from bot.language.intents import Intent, Reading, Slots, Understanding
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import EVENT, NAME
 from bot.language.marking.said import Said
-from bot.language.slots.stages import Stages, is_only_of_stages, stages
+from bot.language.slots.stages import (
+    Stages,
+    as_one_meeting,
+    is_only_of_stages,
+    of_one,
+    stages,
+    tells_nothing_else,
+    who_is_excellent,
+)
 from bot.store.work import Work
 
 STEPS, EXCELLENT = "steps", "excellent"
 ITS_SEASON = timedelta(days=183)
-_A_REPORT = frozenset({"due", "present", "leave", "absent"})
+_COUNTS = frozenset({"due", "present"})
+_A_REPORT = _COUNTS | {"leave", "absent"}
 
 
 def told(message: Message) -> Slots:
     """With the report; what an earlier version of its card holds stays."""
     slots, event = message.slots, Event(message.slots["event"])
     is_new = not message.confirmed and STEPS not in slots and _rule(message, event) is not None
-    found = stages(message.said) if is_new else None
-    if found is None or not found.by_name:
+    found = stages(of_one(message.said, event)) if is_new else None
+    said = message.reader.marked(message.said, message.sender, message.at) if is_new else None
+    if said is None or not (_the_best(said) or (found is not None and found.by_name)):
         return {}
     no_topic = {"topic": "", "more_topics": []} if is_only_of_stages(slots.get("topic", "")) else {}
-    return {STEPS: [], **_changes(message, event, (), found), **no_topic}
+    return {STEPS: [], **_as_said(message, said, event, ()), **no_topic}
 
 
 def onto_card(message: Message, said: Said, waits: Sequence[Reading]) -> tuple[Reading, ...]:
     """Nothing where no such meeting waits, or the words are about more."""
     events = [Event(one.slots["event"]) for one in waits if one.intent is Intent.LOG_MEETING]
-    found = _alone(said) if any(_rule(message, one) for one in events) else None
-    if found is None or len(events) != len(waits):
+    if len(events) != len(waits) or not any(_rule(message, one) for one in events) or not _may_tell(said):
         return ()
     named = {one.event for one in said.values(EVENT)} or set(events)
     each = [
-        _changes(message, event, one.slots.get(STEPS, ()), found) if event in named else {}
+        _as_said(message, said, event, one.slots.get(STEPS, ())) if event in named else {}
         for one, event in zip(waits, events, strict=True)
     ]
     changed = (Reading(one.intent, {**one.slots, **new}) for one, new in zip(waits, each, strict=True))
@@ -49,12 +59,17 @@ def onto_card(message: Message, said: Said, waits: Sequence[Reading]) -> tuple[R
 
 def afterwards(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
     """组织生活会的整改清单也列好了: of the last of that kind; without its name, of those that were just logged."""
-    found = _alone(said) if message.sender.offices else None
-    reports = (one for one in alone.readings if one.intent is Intent.LOG_MEETING)
-    if found is None or any(_A_REPORT & set(one.slots) for one in reports):
+    found = stages(said.words) if message.sender.offices else None
+    if found is None:
+        return None
+    reports = [one for one in alone.readings if one.intent is Intent.LOG_MEETING]
+    if len(reports) > 1 and (words := as_one_meeting(message.text)) != message.text:
+        return message.reader.read(words, message.sender, message.at)
+    of_a_report = _COUNTS if _the_best(said) else _A_REPORT
+    if not _may_tell(said) or any(of_a_report & set(one.slots) for one in reports):
         return None
     each = [
-        (one, _changes(message, one.event, one.steps, found)) for one in _meant(message, said, found, work)
+        (one, _as_said(message, said, one.event, one.steps)) for one in _meant(message, said, found, work)
     ]
     readings = tuple(Reading(Intent.AMEND, {**new, "record": one.id}) for one, new in each if new)
     return Understanding(readings) if readings else None
@@ -74,9 +89,21 @@ def _meant(message: Message, said: Said, found: Stages, work: Work) -> list[Acti
     return [one for one in newest.values() if on in (None, message.today) or on <= one.held_on]
 
 
-def _alone(said: Said) -> Stages | None:
-    """Not asked about, and not of a talk with somebody."""
-    return None if said.asks or said.first(NAME) is not None else stages(said.words)
+def _may_tell(said: Said) -> bool:
+    """Not asked about, and not of a talk with somebody; where no meeting is named, nothing else is told."""
+    if said.asks or (said.first(NAME) is not None and not _the_best(said)):
+        return False
+    return said.event() is not None or tells_nothing_else(said.words) or bool(_the_best(said))
+
+
+def _the_best(said: Said) -> int:
+    """张明、李婧评为优秀: they are counted, and no name is kept."""
+    return len(said.named(who_is_excellent(said.text)))
+
+
+def _as_said(message: Message, said: Said, event: Event, known: Sequence[str]) -> Slots:
+    found = stages(of_one(said.words, event)) or Stages(frozenset(), frozenset(), False, False, None)
+    return _changes(message, event, known, replace(found, excellent=_the_best(said) or found.excellent))
 
 
 def _changes(message: Message, event: Event, known: Sequence[str], found: Stages) -> Slots:
@@ -92,8 +119,7 @@ def _changes(message: Message, event: Event, known: Sequence[str], found: Stages
 
 
 def _rule(message: Message, event: Event) -> YearlyMeeting | None:
-    measures = (one.measure for one in message.house.standard.indicators)
-    return next((one for one in measures if isinstance(one, YearlyMeeting) and event in one.events), None)
+    return rule_of(message.house.standard, event)
 
 
 # ---------------------------------------------------------------------- the sentences

@@ -4,7 +4,7 @@ from datetime import date, timedelta
 from math import inf
 
 from bot.affairs.meetings import existing
-from bot.affairs.today import on_now
+from bot.affairs.today import on_now, to_report
 from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.just_said import JUST
 from bot.conversation.known_leave import EXCUSED
@@ -36,7 +36,14 @@ def of_a_logged_one(
     """Either is shown before it is written; None for anything else."""
     if not message.sender.offices or not understanding.readings:
         return None
-    if said.says(Cue.HELD_WITH_IT) and (last := last_meeting(message, work, JUST)) is not None:
+    is_whole = len(understanding.readings) > 1 and all(
+        "present" in one.slots for one in understanding.readings
+    )
+    if (
+        said.says(Cue.HELD_WITH_IT)
+        and not is_whole
+        and (last := last_meeting(message, work, JUST)) is not None
+    ):
         return _held_with(last, said, work)
     if more := _planned_with(message, said, work) or _on_leave_from_it(message, understanding, work):
         return Understanding(more)
@@ -91,8 +98,11 @@ def corrected(
     is_of_today = (
         said.glance(Tense.PAST) == message.today != record.day and read.readings[0].intent is Intent.LEAVE
     )
+    is_of_none = is_of_none or (
+        said.event() is not None and not said.names_a_day() and _is_on(message, said, work)
+    )
     is_unnamed = not record.just and (is_of_none or is_of_today) and not said.says(Cue.PUTS_RIGHT)
-    if is_unnamed and any(one.due is None for one in on_now(work, message.house, message.sender, message.at)):
+    if is_unnamed and _is_on(message, said, work):
         return None  # it is of the one in which he sits
     not_excused = [
         name for name in slots.get("absent", ()) if roll.part_of(record.card.slots, name) == "leave"
@@ -100,6 +110,16 @@ def corrected(
     return Understanding(
         (reading(Intent.AMEND, **slots, record=record.id, **{EXCUSED: not_excused or None}),)
     )
+
+
+def _is_on(message: Message, said: Said, work: Work) -> bool:
+    """A meeting of today, of the kind that is named if one is, waits to be logged."""
+    by, house = message.sender, message.house
+    now = [
+        *on_now(work, house, by, message.at),
+        *to_report(work, house, by, message.at, None) * bool(said.event()),
+    ]
+    return any(one.due is None and said.event_code() in (None, one.event) for one in now)
 
 
 def _marked(message: Message, words: str) -> Said:
@@ -252,8 +272,6 @@ def _held_with(last: Activity, said: Said, work: Work) -> Understanding | None:
         return None
     if said.glance(Tense.PAST) not in (None, last.held_on):
         return None
-    if len(events) > 1 and last.event not in {one.event for one in said.values(EVENT)}:
-        return None  # they were held with each other
     heads = {"due": last.due, "present": last.present}
     slots = {
         "date": last.held_on,

@@ -16,7 +16,7 @@ from bot.conversation.router import Message
 from bot.domain.activity import EVENT_NAMES, Event
 from bot.language.context import pushes, replies
 from bot.language.context.pushes import Demand, Stance
-from bot.language.context.referring import names_no_time
+from bot.language.context.referring import is_only_a_day, names_no_time
 from bot.language.exactly.addressing import PASSED_ON, TO
 from bot.language.intents import NONE_OF_THESE, WRITES, Intent, Reading, Sure, Understanding
 from bot.language.marking.cues import Cue
@@ -31,6 +31,7 @@ from bot.store.work import Work
 NOTED = "noted"
 """The kind of talk that is answered with its slot `says`."""
 UNANSWERED, LAST_FEW = timedelta(hours=24), 4
+A_MONTH = timedelta(days=31)
 _SAYS_LITTLE = frozenset({None, "remark", "simpler", "more what", "will come", "human"})
 _RESEMBLE = frozenset({None, "paid", "paying", "will_come", "hand_in", "forms"})
 _ITS_DEED = {Demand.PLEDGE: Intent.LOG_ACTIVITY, Demand.MAKE_UP: Intent.MAKE_UP, Demand.DUES: Intent.LOG_DUES}
@@ -242,6 +243,8 @@ def _of_that_meeting(it: Answering, name: str) -> Understanding | None:
         time, which = it.said.time(), {"event": it.marked.event_code(), "group": it.marked.group()}
         planned = _one(Intent.PLAN_MEETING, date=ahead, time=time and time.at, **which)
         return it.read_of(name, Intent.PLAN_MEETING, Intent.LOG_MEETING) or planned
+    if is_only_a_day(it.said) and (ahead is None or not today < ahead < today + A_MONTH):
+        return it.read(f"{it.said.words}开了{name}")
     if it.said.names_a_day():
         return it.read_of(name, Intent.LOG_MEETING, Intent.PLAN_MEETING)
     on = it.marked.glance(Tense.PAST) if it.marked.event_code() == Event.FRIDAY_STUDY else None

@@ -2,6 +2,7 @@
 
 from bot import wording
 from bot.affairs import records
+from bot.affairs.problems import on_roster
 from bot.conversation.completing import LATELY
 from bot.conversation.just_said import JUST
 from bot.conversation.own_record import described
@@ -115,7 +116,14 @@ def in_detail(entry: OwnRecord, work: Work) -> str:
 
 def _people(entry: OwnRecord, work: Work) -> tuple[str, ...]:
     talks = work.studies.told_with(entry.talk) if entry.talk is not None else []
-    return (*(name for talk in talks for name in talk.partners), *(one.name for one in entry.others))
+    trained = (
+        one.name for one in on_roster(work.people.roster(), *(each.account for each in entry.trainings))
+    )
+    return (
+        *(name for talk in talks for name in talk.partners),
+        *(one.name for one in entry.others),
+        *trained,
+    )
 
 
 def _known(entry: OwnRecord, message: Message, work: Work) -> Traits:
@@ -125,7 +133,7 @@ def _known(entry: OwnRecord, message: Message, work: Work) -> Traits:
         names = (whose.name,) if whose is not None and whose != message.sender else ()
         return Traits(Entered.LEAVE, entered, (leave.start, leave.end), leave.event, names, leave.reason)
     service = next((one for one in entry.books if isinstance(one, Service)), None)
-    dated = service or entry.talk or study
+    dated = service or entry.talk or study or next(iter(entry.trainings), None)
     on = session.held_on if session else (study and study.make_up_for) or (dated.on if dated else None)
     told = study or service or session
     return Traits(

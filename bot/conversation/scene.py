@@ -164,6 +164,7 @@ def _however_read(way: Callable[[Message, Said, Work], Understanding | None]) ->
 _TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     its_stages.afterwards,
     what_counts.its_length,
+    _however_read(what_counts.no_party_work),
     with_other_hours,
     himself_at_least,
     _however_read(of_the_draw),

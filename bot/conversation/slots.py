@@ -5,8 +5,10 @@ from datetime import date
 from bot.conversation.router import Message
 from bot.domain.activity import Event, Reason
 from bot.domain.duties import running
+from bot.domain.measures import yearly_meeting
 from bot.domain.minutes import Away
 from bot.domain.people import Branch, Person
+from bot.language.context.referring import month_of_a_meeting
 from bot.language.marking.cues import Cue
 
 
@@ -18,6 +20,20 @@ def event_of(message: Message) -> Event | None:
 def branch_of(message: Message) -> Branch:
     """The one that was named, else the sender's."""
     return message.roster.branch(str(message.slots.get("branch", ""))) or message.branch
+
+
+def branch_in_words(message: Message) -> Branch:
+    """The same, where it is no slot."""
+    named = message.reader.marked(message.said, message.sender, message.at).branch_name(default=False)
+    return message.roster.branch(named or "") or message.branch
+
+
+def month_without_its_day(message: Message) -> int | None:
+    """12月主题党日 全到, said in January, is not of today."""
+    if message.confirmed or message.answers or day_of(message) != message.today:
+        return None
+    month = month_of_a_meeting(message.reader.marked(message.said, message.sender, message.at))
+    return month if month != message.today.month else None
 
 
 def day_of(message: Message, slot: str = "date") -> date | None:
@@ -33,7 +49,31 @@ def period_of(message: Message, slot: str = "period") -> tuple[date, date] | Non
 
 def time_due(message: Message) -> tuple[date, date]:
     """The time said, else the one in which such a meeting is due."""
-    return period_of(message) or running(message.house.standard, event_of(message), message.today)
+    return (
+        its_season(message)
+        or period_of(message)
+        or running(message.house.standard, event_of(message), message.today)
+    )
+
+
+def its_season(message: Message) -> tuple[date, date] | None:
+    """A year's 组织生活会 is the one of its window, which ends in the next: January's was for the year before."""
+    period, today = period_of(message), message.today
+    rule = yearly_meeting.rule_of(message.house.standard, event_of(message))
+    if rule is None or (
+        period is not None and period != (date(period[0].year, 1, 1), date(period[0].year, 12, 31))
+    ):
+        return None
+    last_years = yearly_meeting.window(rule, today.year - 1)
+    if period is None or period[0].year == today.year:
+        return last_years if today <= last_years[1] else yearly_meeting.window(rule, today.year)
+    return yearly_meeting.window(rule, period[0].year)
+
+
+def year_meant(message: Message) -> int:
+    """This one, unless the last is named."""
+    last = message.today.year - 1
+    return int(message.slots.get("year", last if message.particulars.names("去年", str(last)) else last + 1))
 
 
 def not_expected(message: Message, branch: str, on: date) -> list[Person]:

@@ -10,30 +10,51 @@ from bot.conversation.router import Message
 from bot.domain.activity import Activity, Event
 from bot.domain.measures.meeting_count import MeetingCount
 from bot.language.context import scored_words
+from bot.language.context.particulars import Particulars
 from bot.language.intents import Intent, Reading, Understanding
 from bot.language.marking.cues import Cue
+from bot.language.marking.marks import NAME
 from bot.language.marking.said import Said
 from bot.store.work import Work
 
-PARTY_WORK = "party_work"
+PARTY_WORK, SELF_SCORE = "party_work", "self_score"
 
 
 def is_party_work(message: Message) -> bool:
     """Of several meetings in one message, only by its own topic."""
     slots = message.slots
+    if slots.get(PARTY_WORK) is False or scored_words.denies_party_work(message.said):
+        return False
     topics = (slots.get("topic", ""), *slots.get("more_topics", ()))
     return bool(slots.get(PARTY_WORK)) or scored_words.is_of_party_work(message.said * message.alone, *topics)
 
 
 def onto_card(said: Said, waits: Sequence[Reading]) -> tuple[Reading, ...]:
-    """专题研究了党建工作, to the one meeting that waits."""
-    if [one.intent for one in waits] != [Intent.LOG_MEETING] or not scored_words.only_adds_party_work(
-        said.words
-    ):
-        return ()
+    """专题研究了党建工作, to the one meeting that waits; 自评95分, to an application."""
     slots = waits[0].slots
+    if [one.intent for one in waits] == [Intent.APPLY_STAR] and (own := Particulars(said.words).self_score):
+        return (Reading(Intent.APPLY_STAR, {**slots, SELF_SCORE: str(own)}),) if said.event() is None else ()
+    if [one.intent for one in waits] != [Intent.LOG_MEETING]:
+        return ()
+    if scored_words.denies_party_work(said.words) and not said.asks and said.first(NAME) is None:
+        return (Reading(Intent.LOG_MEETING, {**slots, PARTY_WORK: False}),)
+    if not scored_words.only_adds_party_work(said.words):
+        return ()
     return (
         Reading(Intent.LOG_MEETING, {**slots, "topic": slots.get("topic") or "党建工作", PARTY_WORK: True}),
+    )
+
+
+def no_party_work(message: Message, said: Said, work: Work) -> Understanding | None:
+    """昨天的支委会不是专题研究党建"""
+    if not message.sender.offices or said.asks or not scored_words.denies_party_work(said.words):
+        return None
+    record = named_by_its_day(message, said, work) if said.names_a_day() else last_meeting(message, work)
+    is_so = record is not None and record.party_work and said.event_code() in (None, record.event)
+    return (
+        Understanding((Reading(Intent.AMEND, {PARTY_WORK: False, "record": record.id}),))
+        if record and is_so
+        else None
     )
 
 

@@ -6,7 +6,7 @@ from datetime import date, timedelta
 from decimal import Decimal
 from fractions import Fraction
 
-from bot.domain.activity import EVENT_NAMES
+from bot.domain.activity import EVENT_NAMES, Event
 from bot.domain.document import TomlTable
 from bot.domain.facts import BranchYear, Session
 from bot.domain.measures.kind import Kind, OfRecords
@@ -86,6 +86,11 @@ def window(given: YearlyMeeting, year: int) -> tuple[date, date]:
     opens = year - (given.cycle == "closes_in_year")
     first, last = given.window
     return date(opens, *first), date(opens + 1, *last)
+
+
+def rule_of(standard: Standard, event: Event | None) -> YearlyMeeting | None:
+    measures = (one.measure for one in standard.indicators)
+    return next((one for one in measures if isinstance(one, YearlyMeeting) and event in one.events), None)
 
 
 def span(standard: Standard, year: int) -> tuple[date, date]:

@@ -219,3 +219,14 @@ def day_and_kind(said: Said) -> tuple[date, Event] | None:
         return None
     day = said.part(found[1]).glance(Tense.PAST)
     return (day, Event(event)) if day is not None else None
+
+
+_THAT_MONTHS = phrase(f"^(?:补登记?|登记)?[：，]?({PERIOD})份?的?[^，。 ]{{0,5}}?{EVENT}")
+
+
+def month_of_a_meeting(said: Said) -> int | None:
+    """Where a report names its month, and no day."""
+    found = _THAT_MONTHS.search(said.text) if said.first(DAY) is None and said.first(PART) is None else None
+    span = said.part(found[1]).span(Tense.PAST) if found is not None else None
+    is_a_month = span is not None and span["from"][:7] == span["to"][:7] and span["from"].endswith("-01")
+    return date.fromisoformat(span["from"]).month if span is not None and is_a_month else None

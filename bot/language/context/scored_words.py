@@ -17,13 +17,19 @@ _TOOK_PART = phrase("^(?:对了[， ])?(?:参加|去)(?:的|人|人员)+(?:有|�
 _TRAINING = phrase("培训|党校|轮训")
 _IN_PERSON = phrase("(?<!不是)(?:线下|集中|面授|脱产)")
 _DRAW_IS_OVER = phrase(
-    "^[^没不未别]*(?:抽查[^，。]{0,8}(?:[查做]完|结束|完成|完了|查过了)|公布[^，。]{0,4}(?:随机数|抽查)|随机数[^，。]{0,3}公布)"
+    "(?:[好的行那，。 ]|请|帮我|现在|可以|这次|本次|.{2,3}个支部的?)*"
+    "(?:抽查(?:[都已经全部]|.{1,2}个支部)*(?:[查做]完|结束|完成|完|查过)[了啦]?|(?:结束抽查|公布.{0,2}(?:随机数|抽查结果|抽查名单)|随机数.{0,3}公布)|[，。 吧了]|一下|并|可以|请)+"
 )
+_NO_PARTY_WORK = phrase("(?:没有?|不是|不算|未|下个?(?:月|次|季度))[^，。]{0,2}(?:专题)?(?:研究|部署)?党建")
 
 
 def is_of_party_work(words: str, *topics: str) -> bool:
     """专题研究党建: it is said to have been dealt with, or is the very topic."""
     return any(map(PARTY_WORK.search, (words, *topics))) or any(map(_IS_THE_TOPIC.search, topics))
+
+
+def denies_party_work(words: str) -> bool:
+    return _NO_PARTY_WORK.search(words) is not None
 
 
 def only_adds_party_work(words: str) -> bool:
@@ -52,4 +58,4 @@ def was_in_person(words: str) -> bool:
 
 
 def draw_is_over(words: str) -> bool:
-    return _DRAW_IS_OVER.search(words) is not None
+    return _DRAW_IS_OVER.fullmatch(words) is not None and ("抽查" in words or "随机数" in words)

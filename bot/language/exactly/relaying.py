@@ -62,7 +62,7 @@ _ONLY_ASKS = phrase(
 )
 """Words made of nothing else are the request, and not what is to be passed on."""
 _HAVE_HIM = phrase("(?:^|(?<=[，。 ]))(?:[让叫喊请]|要求?)[他她](?![们俩的])")
-_HAD_A_TALK = phrase(f"我[跟和找同与][^。]{{0,8}}{NAME}[^。]{{0,16}}[聊谈](?:了|过)")
+_HAD_A_TALK = phrase(f"(?:^|我)[跟和找同与][^。]{{0,8}}{NAME}[^。]{{0,16}}[聊谈](?:了|过)")
 _IS_TO_BE_TOLD = phrase("告|通知|提醒|[让叫请催]|[说讲问].?[声下]|[带捎].?话")
 _ASKS_WHETHER_TO = phrase(
     "^[^，。：]{0,3}(?:要不要|用不用|需不需要|是不是还?[得要])(?:再|另外|当面)*(?:[跟和给向]|告诉)[^，。：]{0,12}$"

@@ -3,6 +3,8 @@
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
+from bot.domain.activity import Event
+from bot.language.marking.marks import NAME, NUMBER
 from bot.language.marking.numbers import small
 from bot.language.phrase import phrase
 
@@ -14,14 +16,19 @@ _STEPS = {
     "rectification_list": "整改(?:清单|措施|台账|方案)|问题清单|会后整改",
     "self_assessment": "(?:个人)?自评|自我评[价议]",
     "peer_review": "(?:党员)?互评|相互评议",
-    "ballot": "(?:民主)?测评|投[了过]?票",
-    "conclusion": "结论|评定意见|组织评定|[评定][了出定]?等次|等次",
+    "ballot": "(?<!述职)(?:民主)?测评|投[了过]?票",
+    "conclusion": "结论|评定意见|组织评定|[评定][了出定]?等次|等次|(?:结果|结论)[^，]{0,2}出来了|其[余他]的?都?是?合格",
 }
 _NAMED = phrase("|".join(f"(?P<{code}>{words})" for code, words in _STEPS.items()))
 _A_LIST = phrase("[、和与及跟 ]*")
 _CLAUSE = phrase("[，。；！\n]|(?=其[他它余]|别的|剩下的|但是?|只是|就是?[差缺])")
-_NOT_YET = phrase("[没未不差缺]|除了?|[还再]?要|准备|打算|计划|下[周次个]|[明后]天|待|正在|回头|漏|忘")
+_NOT_DONE = phrase("[没未不差缺]|除了?|漏|忘")
+_SAYS_NOTHING_YET = phrase(
+    "[还再]?要|准备|打算|计划|将|下[周次个]|[明后]天|待|正在|回头|提醒|通知|请|.内|(?<!会)前[交报完做]|后(?:再|确定|形成)|去年|上年"
+)
+"""Of what is still to come, or of another year's."""
 _NOTHING_LACKS = phrase("一[个项样]都?也?[不没][少落缺差]下?|[不没]有?[缺少漏]的?$")
+_NOBODY_FAILED = phrase("没有不合格的?|不合格[0零]人?")
 _DONE = (
     "(?:都|全都?|均|已经?|也)+(?:[做走搞弄办][完过全到]?|完成|进行|开展|有|齐|到位)|齐[全了]|[走做]完|完整"
 )
@@ -30,6 +37,7 @@ _THE_REST = phrase(f"^(?:其[他它余]|别的|剩下)?的?(?:这些|[四五]个
 _HOW_MANY = "([0-9]{1,2}|[零一二两三四五六七八九十]{1,3})"
 _EXCELLENT = phrase(
     f"优秀(?:党员|等次|人数)?的?(?:改成|改为|应该是|是|为|有|评了|共)?{_HOW_MANY}(?:[个名人位]|$|(?=[，。；、 ]))"
+    f"|优秀[^。；]{{0,8}}[，]?(?:应该是|是|改成|改为){_HOW_MANY}[个名人位]"
     f"|{_HOW_MANY}[个名人位]人?(?:党员|同志)?(?:被?评[为了上成]?|是)?优秀"
 )
 
@@ -54,12 +62,14 @@ def stages(words: str) -> Stages | None:
     """None where nothing is said of them."""
     done, lacking = set[str](), set[str]()
     of_all = the_rest = False
-    for clause in _clauses(_NOTHING_LACKS.sub("齐全", words)):
-        is_not = _NOT_YET.search(clause) is not None
+    for clause in _clauses(_NOTHING_LACKS.sub("齐全", _NOBODY_FAILED.sub("", words))):
+        is_not = _NOT_DONE.search(clause) is not None
+        if _SAYS_NOTHING_YET.search(clause) and not is_not:
+            continue
         (lacking if is_not else done).update(one.lastgroup or "" for one in _NAMED.finditer(clause))
         of_all = of_all or (not is_not and _ALL.search(clause) is not None)
         the_rest = the_rest or _THE_REST.search(clause) is not None
-    counted = [one[1] or one[2] for one in _EXCELLENT.finditer(words)]
+    counted = [one[one.lastindex or 0] for one in _EXCELLENT.finditer(words)]
     excellent = small(counted[-1]) if counted else None
     by_name = bool(done or lacking or of_all or counted)
     the_rest = of_all or (the_rest and (bool(lacking) or not by_name))
@@ -68,6 +78,40 @@ def stages(words: str) -> Stages | None:
         if by_name or the_rest
         else None
     )
+
+
+_MEETINGS = {Event.ORG_LIFE_MEETING: "生活会", Event.MEMBER_APPRAISAL: "评议"}
+
+
+def of_one(words: str, event: Event) -> str:
+    """组织生活会环节都做了，民主评议只做了自评: without the clauses that are of the other meeting alone."""
+    kept, is_of_it = [], True
+    for clause in _SENTENCE.split(words):
+        named = {one for one, name in _MEETINGS.items() if name in clause}
+        is_of_it = event in named if named else is_of_it
+        kept += [clause] * is_of_it
+    return "，".join(kept)
+
+
+_SENTENCE = phrase("[，。；\n]")
+_AROUND_THEM = phrase(
+    f"{_DONE}|{_HOW_MANY}|[对嗯哦好的了过也都还是有没在个人名项、和与及，。！ ]|环节|步骤|程序|其[他它余]|别的|除|不对|报错|少|我们|大家"
+    "|会[上前后]|[做搞列弄]|开展|进行|形成|组织|评[了出]?|优秀|人数|合格|改[成为]|应该|补[上充]?|漏|忘说?|刚才"
+)
+
+
+def tells_nothing_else(words: str) -> bool:
+    """自评做完了 is of the meeting that was just logged; 党建考核自评做完了 is not."""
+    return len(_AROUND_THEM.sub("", _NAMED.sub("", words))) < 2
+
+
+_WITH_THE_OTHERS = phrase("(会前[^，。]{0,4})(?:集中|集体)(?=学习)")
+_LEFT_TO_THE_COMMITTEE = phrase("[，。；](?:会后)?由?支(?:委会|部委员会)将[^。]*")
+
+
+def as_one_meeting(words: str) -> str:
+    """会前组织了集中学习 is a step of it, and no study beside it; nor has 支委会将… met."""
+    return _LEFT_TO_THE_COMMITTEE.sub("", _WITH_THE_OTHERS.sub(r"\1", words))
 
 
 def is_only_of_stages(topic: str) -> bool:
@@ -83,3 +127,14 @@ def _clauses(words: str) -> Iterator[str]:
             yield bare
             bare = ""
     yield bare
+
+
+_THESE_ARE = phrase(
+    f"(?P<who>(?:{NAME}[、和跟]?)+)(?:等?{NUMBER}[人名位])?(?:同志)?(?:被?评[为了上成]?|是)优秀"
+)
+
+
+def who_is_excellent(text: str) -> str:
+    """The marks of their names."""
+    found = _THESE_ARE.search(text)
+    return found["who"] if found is not None else ""
