@@ -79,7 +79,8 @@ def _participants(message: Message, on: date) -> Sequence[Person]:
     if told.everybody:
         due = message.roster.due(message.sender.branch, on)
         return [one for one in due if one.name not in told.left_out and told.group in (None, one.group)]
-    named = [name for name in message.slots.get("names", ()) if name not in told.left_out]
+    took_part = [name for name in told.named if name != speaker and message.particulars.names(f"{name}参加")]
+    named = [name for name in message.slots.get("names", took_part) if name not in told.left_out]
     alone = not named and "count" not in message.slots
     himself = speaker not in told.left_out and (alone or speaker in told.named or message.says(Cue.TOGETHER))
     return _members(message, [*[speaker] * himself, *named], on)
@@ -113,11 +114,11 @@ def _topic(message: Message) -> str:
 
 def _pledge(message: Message, work: Work, on: date) -> Reply | Proposal:
     step = PledgeStep(message.slots.get(STEP, message.particulars.pledge_step))
+    meant, name = _pledging(message, work, on, step), PLEDGE_STEP_NAMES[step]
+    if not meant and _so_many(message):
+        return Reply(f"还没有登记：请说是哪几位，如“张明、李娜{name}了”。")
     with work.savepoint(keep=message.confirmed):
-        people = activities.log_pledges(
-            work, message.sender, _pledging(message, work, on, step), step, on, message.at
-        )
-    name = PLEDGE_STEP_NAMES[step]
+        people = activities.log_pledges(work, message.sender, meant, step, on, message.at)
     if message.confirmed:
         whose = people[0].name if len(people) == 1 else f"{len(people)}名党员"
         return Reply(f"已登记：{whose}{wording.day(on)}{name}。", done="已登记", aside="先锋创绩已登记。")
@@ -139,6 +140,12 @@ def _pledge(message: Message, work: Work, on: date) -> Reply | Proposal:
     return Proposal("先锋创绩", facts, _with(message, names(people)), note)
 
 
+def _so_many(message: Message) -> int:
+    """Of several people who are only counted."""
+    count: int = message.slots.get("count", 0)
+    return count if count > 1 and not message.company.named else 0
+
+
 def _all_have_pledged(work: Work, people: Sequence[Person], on: date) -> bool:
     known = work.ledger.of_people(Pledge, [one.account for one in people])
     return sum(any(day.year == on.year for day in one.pledged) for one in known) >= len(people) > 0
@@ -149,11 +156,14 @@ def _pledging(message: Message, work: Work, on: date, step: PledgeStep) -> Seque
     if PEOPLE in message.slots:
         return _members(message, message.slots[PEOPLE], on)
     by, told = message.sender, message.company
-    many = message.slots.get("count", 0) > 1 and not told.named  # 登记16名党员的践诺, as the points advise it
+    many = _so_many(message)  # 登记16名党员的践诺, as the points advise it
     if (told.the_rest or many) and permissions.may_keep_books(by, by.branch, message.today):
         steps = lacking.of_branch(work, message.house, by, "pledge", by.branch, on.year, message.today)
-        if people := next((one.named for one in steps if one.what == PLEDGE_STEP_NAMES[step]), ()):
+        people = next((one.named for one in steps if one.what == PLEDGE_STEP_NAMES[step]), ())
+        if people and (told.the_rest or many == len(people)):
             return people
+        if many and not told.everybody:
+            return []
     named = [one.name for one in _members(message, told.named, on) if one != by]
     if told.everybody or (not named and (message.says(Cue.WHOLE_BRANCH) or told.left_out)):
         members = (one for one in message.roster.members(by.branch, on) if not one.is_exempt(on))

@@ -15,7 +15,7 @@ from bot.conversation.own_record import last_meeting, last_own
 from bot.conversation.router import Audience, Message, Proposal, Router
 from bot.conversation.slots import away_of, day_of, event_of
 from bot.domain import permissions
-from bot.domain.activity import Activity, Attendance, Event, Presence, Reason, State
+from bot.domain.activity import THERE, Activity, Attendance, Event, Presence, Reason, State
 from bot.domain.minutes import Away, Correction
 from bot.domain.refusal import NotFound
 from bot.language.intents import Intent, Slots
@@ -75,7 +75,7 @@ def amend(message: Message, work: Work) -> Reply | Proposal:
             is_ill = any(why is Reason.ILLNESS for _, why in away.leave)
             return Reply(f"{what}的记录已经是这样，不用改。{wording.ILLNESS_UNSAID * is_ill}")
         # the record is pinned: what the person confirms is this one, whatever is logged meanwhile
-        note = "".join([*excused, *_reasons(away)])
+        note = "".join([*excused, *_reasons(away), *_away_that_day(work, there, record)])
         return Proposal(f"更正{what}", _facts(change), {**message.slots, "record": record.id}, note)
     marks = work.records.attendance(record.id)
     change = meetings.amend(work, message.house, message.sender, wanted, away, message.at)
@@ -188,6 +188,14 @@ _LABELS = {
     "chair": "主持", "recorder": "记录", "starts_at": "时间", "yes": "赞成", "no": "反对", "abstain": "弃权",
     "lecturers": "主讲", "held_on": "日期", "excellent": "优秀",
 }  # fmt: skip
+
+
+def _away_that_day(work: Work, plan: Activity | None, record: Activity) -> Iterable[str]:
+    """Who had leave from the plan whose place the record takes."""
+    named = {one.account for one in work.records.attendance(record.id)}
+    for mark in work.records.attendance(plan.id) if plan is not None else ():
+        if mark.presence not in THERE and mark.account not in named:
+            yield f"{mark.name}那天记的是{wording.PRESENCE_NAMES[mark.presence]}，改后按到会记；没到的请再更正。"
 
 
 def _reasons(away: Away) -> Iterable[str]:

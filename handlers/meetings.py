@@ -37,9 +37,11 @@ def log_meeting(message: Message, work: Work) -> Reply | Proposal | Question:
     message = replace(
         message, slots={**message.slots, **outcomes.told(message), **_his_groups(message, work)}
     )
-    message = replace(message, slots={**message.slots, **its_stages.told(message)})
     if SIGNED_IN in message.slots:
         return _as_signed_in(message, work)
+    meeting = _meeting(message)
+    known = meetings.existing(work, meeting.branch, meeting.event, meeting.held_on, meeting.group)
+    message = replace(message, slots=what_counts.with_what_is_known(message, known))
     meeting = _meeting(message)
     if month := month_without_its_day(message):
         name = wording.event_name(meeting.event, meeting.group)
@@ -53,7 +55,6 @@ def log_meeting(message: Message, work: Work) -> Reply | Proposal | Question:
     slots, excused = with_known_leave(message, work, meeting.branch, meeting.event, meeting.held_on, silent)
     message = replace(message, slots=slots)
     away = away_of(message, meeting.branch, meeting.held_on)
-    known = meetings.existing(work, meeting.branch, meeting.event, meeting.held_on, meeting.group)
     seen = f"{known.id}.{known.revision}" if known is not None and known.due is not None else "none"
     message = meanwhile.as_it_stands(message, seen)
     try:

@@ -5,6 +5,7 @@ from bot.chat import Reply
 from bot.conversation import quoting, whom
 from bot.conversation.router import Message, Router
 from bot.domain.activity import Event, due_people
+from bot.domain.people import Status
 from bot.domain.quorum import Majority, Quorum
 from bot.domain.standard import Indicator, Standard
 from bot.language.handbook.rule_questions import OfStudy
@@ -71,7 +72,10 @@ def _quorum(message: Message, code: str) -> str:
     passing = _passing(message.house.standard, code, whole, present)
     if not isinstance(present, int):
         basis = f"应到{whole}人" if isinstance(due, int) else f"本支部现有{whole}人"
-        return f"{head}{basis}，至少到{needed}人。{passing}"
+        his = "您是预备党员，可以参加，没有表决权，不在其中。" * (
+            message.sender.status is Status.PROBATIONARY
+        )
+        return f"{head}{basis}，至少到{needed}人。{passing}{his}"
     met = quorum.is_met(whole, present)
     verdict = f"应到{whole}人，至少到{needed}人，实到{present}人，{'符合' if met else '不够'}。"
     edge = "恰为半数，表决是否有效请向机关党委确认。" if met and quorum.is_exact(whole, present) else ""

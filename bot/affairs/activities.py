@@ -55,8 +55,13 @@ def _same_thing(known: Iterable[Service], told: Service, *, roughly: bool) -> Se
     """What was recorded of the same kind and day; `roughly`: also under a topic that only has a word in common."""
     same = [one for one in known if (one.on, one.kind) == (told.on, told.kind)]
     exact = [one for one in same if one.topic == told.topic or not one.topic or not told.topic]
-    if told.kind is ServiceKind.PAIRED_BUILDING:  # with one partner, once a day
-        exact = exact or same
+    if (
+        told.kind is ServiceKind.PAIRED_BUILDING
+        and told.for_public
+        and told.hours is None
+        and len(told.participants) < 2
+    ):
+        exact = exact or same  # it only says what was done there
     pairs = [told.topic[at : at + 2] for at in range(len(told.topic) - 1)] if roughly else []
     return next(iter(exact or [one for one in same if any(pair in one.topic for pair in pairs)]), None)
 

@@ -198,9 +198,6 @@ def _with_what_is_known(meeting: Activity, earlier: Activity | None) -> Activity
         topic=meeting.topic or earlier.topic,
         lecturers=meeting.lecturers or earlier.lecturers,
         minutes=meeting.minutes or earlier.minutes,
-        party_work=meeting.party_work or (earlier.party_work and meeting.topic in ("", earlier.topic)),
-        steps=meeting.steps or earlier.steps,
-        excellent=earlier.excellent if meeting.excellent is None else meeting.excellent,
         more_topics=meeting.more_topics or earlier.more_topics,
         points=meeting.points or earlier.points,
         resolutions=meeting.resolutions or earlier.resolutions,
@@ -220,7 +217,9 @@ def _mark(work: Work, meeting: Activity, away: Away) -> None:
 
 def _said_to_be_made_up(work: Work, meeting: Activity, person: Person) -> date | None:
     """His word stands, though the record has had him as present in between."""
-    is_study = meeting.event is Event.FRIDAY_STUDY
+    that_day = work.records.attended(person.account, meeting.held_on, meeting.held_on)
+    of_another = any(one.id != meeting.id and mark.presence is Presence.MADE_UP for one, mark in that_day)
+    is_study = meeting.event is Event.FRIDAY_STUDY and not of_another
     told = work.studies.entries(person.account, meeting.held_on, work.today) if is_study else []
     return next((one.on for one in told if one.make_up_for == meeting.held_on), None)
 
@@ -296,7 +295,9 @@ def _take_over(work: Work, logged: Activity, plan: Activity) -> None:
         person = work.people.roster().person(mark.account)
         if person is not None and mark.presence in THERE and mark.account not in named:
             work.records.carry(mark, person, logged)
-    work.records.change(replace(plan, state=State.REVOKED), reason="并入登记")
+    work.records.change(
+        replace(plan, state=State.REVOKED, due=logged.due), reason="并入登记"
+    )  # not called off
 
 
 def no_record() -> str:

@@ -119,6 +119,9 @@ def _one_matter(message: Message, understanding: Understanding, work: Work, *, m
     if may_write and (instead := in_doubt.beside_a_card(message, understanding, work)):
         return instead
     readings, asked = _without_a_yes(understanding.readings) or (message.reading,), understanding.asked
+    readings = tuple(
+        _told_in(message.text, one) if one.intent is Intent.LOG_TERM else one for one in readings
+    )
     if not may_write and (asked is not None or not all(_route(message, one).reads for one in readings)):
         raise MustWrite
     if asked is None:

@@ -10,28 +10,31 @@ from bot.conversation.own_record import last_meeting
 from bot.conversation.router import Message
 from bot.domain.activity import EVENT_NAMES, Activity, Event
 from bot.domain.measures.yearly_meeting import STEP_NAMES, Appraisal, YearlyMeeting, rule_of
-from bot.language.intents import Intent, Reading, Slots, Understanding
+from bot.language.intents import SAID, Intent, Reading, Slots, Understanding
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import EVENT, NAME
 from bot.language.marking.said import Said
 from bot.language.slots.stages import (
     Stages,
     as_one_meeting,
+    asks_what_lacks,
+    beside_them,
     is_only_of_stages,
     of_one,
     stages,
-    tells_nothing_else,
     who_is_excellent,
 )
 from bot.store.work import Work
 
 STEPS, EXCELLENT = "steps", "excellent"
+ON_A_CARD = 8
+"""So many characters may be of something else, where its card has asked for them."""
 ITS_SEASON = timedelta(days=183)
 _COUNTS = frozenset({"due", "present"})
 _A_REPORT = _COUNTS | {"leave", "absent"}
 
 
-def told(message: Message) -> Slots:
+def told(message: Message, known: Sequence[str]) -> Slots:
     """With the report; what an earlier version of its card holds stays."""
     slots, event = message.slots, Event(message.slots["event"])
     is_new = not message.confirmed and STEPS not in slots and _rule(message, event) is not None
@@ -40,15 +43,19 @@ def told(message: Message) -> Slots:
     if said is None or not (_the_best(said) or (found is not None and found.by_name)):
         return {}
     no_topic = {"topic": "", "more_topics": []} if is_only_of_stages(slots.get("topic", "")) else {}
-    return {STEPS: [], **_as_said(message, said, event, ()), **no_topic}
+    return {STEPS: list(known), **_as_said(message, said, event, known), **no_topic}
 
 
 def onto_card(message: Message, said: Said, waits: Sequence[Reading]) -> tuple[Reading, ...]:
     """Nothing where no such meeting waits, or the words are about more."""
     events = [Event(one.slots["event"]) for one in waits if one.intent is Intent.LOG_MEETING]
-    if len(events) != len(waits) or not any(_rule(message, one) for one in events) or not _may_tell(said):
+    if (
+        len(events) != len(waits)
+        or not any(_rule(message, one) for one in events)
+        or not _may_tell(said, ON_A_CARD)
+    ):
         return ()
-    named = {one.event for one in said.values(EVENT)} or set(events)
+    named = _named(said) or set(events)
     each = [
         _as_said(message, said, event, one.slots.get(STEPS, ())) if event in named else {}
         for one, event in zip(waits, events, strict=True)
@@ -75,8 +82,20 @@ def afterwards(message: Message, alone: Understanding, said: Said, work: Work) -
     return Understanding(readings) if readings else None
 
 
+def asked_about(message: Message, said: Said, work: Work) -> Understanding | None:
+    """组织生活会还缺哪些环节: what the logged one lacks, else what the standard asks for."""
+    event = min(_named(said), default=None)
+    if event is None or not asks_what_lacks(said.words):
+        return None
+    held = work.records.find(message.sender.branch, message.today - ITS_SEASON, message.today, event=event)
+    is_logged = message.sender.offices and any(one.due is not None for one in held)
+    words = f"{EVENT_NAMES[event]}{'为什么扣分' if is_logged else '有哪些环节'}"
+    (read, *_) = message.reader.read(words, message.sender, message.at).readings
+    return Understanding((Reading(read.intent, {**read.slots, SAID: words}),))
+
+
 def _meant(message: Message, said: Said, found: Stages, work: Work) -> list[Activity]:
-    named, branch = {one.event for one in said.values(EVENT)}, message.sender.branch
+    named, branch = _named(said), message.sender.branch
     if not named:
         last = last_meeting(message, work, JUST)
         held = work.records.on_day(branch, last.held_on) if last is not None else []
@@ -89,11 +108,20 @@ def _meant(message: Message, said: Said, found: Stages, work: Work) -> list[Acti
     return [one for one in newest.values() if on in (None, message.today) or on <= one.held_on]
 
 
-def _may_tell(said: Said) -> bool:
+def _named(said: Said) -> set[Event]:
+    """The 学习 of 会前学习 names no meeting."""
+    return {
+        one.event
+        for one in said.values(EVENT)
+        if one.event in (Event.ORG_LIFE_MEETING, Event.MEMBER_APPRAISAL)
+    }
+
+
+def _may_tell(said: Said, beside: int = 1) -> bool:
     """Not asked about, and not of a talk with somebody; where no meeting is named, nothing else is told."""
     if said.asks or (said.first(NAME) is not None and not _the_best(said)):
         return False
-    return said.event() is not None or tells_nothing_else(said.words) or bool(_the_best(said))
+    return bool(_named(said)) or beside_them(said.words) <= beside or bool(_the_best(said))
 
 
 def _the_best(said: Said) -> int:
@@ -110,7 +138,7 @@ def _changes(message: Message, event: Event, known: Sequence[str], found: Stages
     rule = _rule(message, event)
     if rule is None:
         return {}
-    is_of_it = found.the_rest or not (found.done | found.lacking).isdisjoint(rule.steps)
+    is_of_it = found.the_rest or found.first or not (found.done | found.lacking).isdisjoint(rule.steps)
     is_counted = event is Event.MEMBER_APPRAISAL and found.excellent is not None
     return {
         **({STEPS: found.beside(known, rule.steps)} if is_of_it else {}),

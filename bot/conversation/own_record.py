@@ -105,10 +105,16 @@ def what_is_left(gone: OwnRecord, work: Work) -> str:
         with_it = [one for one in held if one.due is not None and one.recorded_at == meeting.recorded_at]
         names = wording.listed(wording.event_name(one.event, one.group) for one in with_it)
         return f"一起登记的{names}还在，也不要的话请再说一次“撤销”。" if names else ""
+    if gone.trainings:
+        one = gone.trainings[0]
+        left = [
+            each for each in work.studies.trainings(one.account, one.on, one.on) if each.title == one.title
+        ]
+        return f"原来登记的{wording.number(left[0].hours)}学时恢复。" if left else ""
     service = next((one for one in gone.books if isinstance(one, Service)), None)
     if service is None or not service.participants:
         return ""
-    left, on = next(iter(work.ledger.find(Service, id=service.id)), None), wording.day(service.on)
-    if left is None:
+    stands, on = next(iter(work.ledger.find(Service, id=service.id)), None), wording.day(service.on)
+    if stands is None:
         return f"{on}{wording.people(service.participants)}的这一次不再计入。"
-    return f"{on}在这之前登记的还在{f'：{wording.people(left.participants)}' * bool(left.participants)}。"
+    return f"{on}在这之前登记的还在{f'：{wording.people(stands.participants)}' * bool(stands.participants)}。"

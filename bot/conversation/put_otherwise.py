@@ -60,8 +60,10 @@ def _with_names(message: Message, said: Said, work: Work) -> Understanding | Non
     service = next((one for one in own.books if isinstance(one, Service)), None) if own else None
     if service is None or said.asks or not said.known():
         return None
+    left_out = company(said.aside()).left_out
+    people = [one.name for one in said.known() if one.name not in left_out]
     which = {"activity": service.kind.value, "date": service.on, "topic": service.topic}
-    return Understanding((reading(Intent.LOG_ACTIVITY, **which, people=[one.name for one in said.known()]),))
+    return Understanding((reading(Intent.LOG_ACTIVITY, **which, people=people),))
 
 
 def _made_up_by_another(message: Message, said: Said, own: OwnRecord) -> Reading | None:

@@ -162,6 +162,7 @@ def _however_read(way: Callable[[Message, Said, Work], Understanding | None]) ->
 
 
 _TOLD_BY_THE_SCENE: tuple[Way, ...] = (
+    _however_read(its_stages.asked_about),
     its_stages.afterwards,
     what_counts.its_length,
     _however_read(what_counts.no_party_work),

@@ -8,8 +8,11 @@ from bot.domain.duties import running
 from bot.domain.measures import yearly_meeting
 from bot.domain.minutes import Away
 from bot.domain.people import Branch, Person
+from bot.domain.refusal import OneBranchOnly
 from bot.language.context.referring import month_of_a_meeting
+from bot.language.marking.branches import ALL
 from bot.language.marking.cues import Cue
+from bot.language.marking.marks import BRANCH
 
 
 def event_of(message: Message) -> Event | None:
@@ -23,9 +26,15 @@ def branch_of(message: Message) -> Branch:
 
 
 def branch_in_words(message: Message) -> Branch:
-    """The same, where it is no slot."""
-    named = message.reader.marked(message.said, message.sender, message.at).branch_name(default=False)
-    return message.roster.branch(named or "") or message.branch
+    """The same, where it is no slot.
+
+    Raises:
+        OneBranchOnly
+    """
+    said = message.reader.marked(message.said, message.sender, message.at)
+    if ALL in said.values(BRANCH):
+        raise OneBranchOnly
+    return message.roster.branch(said.branch_name(default=False) or "") or message.branch
 
 
 def month_without_its_day(message: Message) -> int | None:

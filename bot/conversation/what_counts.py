@@ -11,7 +11,7 @@ from bot.domain.activity import Activity, Event
 from bot.domain.measures.meeting_count import MeetingCount
 from bot.language.context import scored_words
 from bot.language.context.particulars import Particulars
-from bot.language.intents import Intent, Reading, Understanding
+from bot.language.intents import Intent, Reading, Slots, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.marks import NAME
 from bot.language.marking.said import Said
@@ -27,6 +27,21 @@ def is_party_work(message: Message) -> bool:
         return False
     topics = (slots.get("topic", ""), *slots.get("more_topics", ()))
     return bool(slots.get(PARTY_WORK)) or scored_words.is_of_party_work(message.said * message.alone, *topics)
+
+
+def with_what_is_known(message: Message, known: Activity | None) -> Slots:
+    """What was announced or logged of it stays, and what the report tells is added."""
+    slots = message.slots
+    if known is None:
+        return {**slots, **its_stages.told(message, ())}
+    stays = known.party_work and slots.get("topic", "") in ("", known.topic)
+    kept = {
+        its_stages.STEPS: list(known.steps),
+        its_stages.EXCELLENT: known.excellent,
+        PARTY_WORK: stays or None,
+    }
+    told = its_stages.told(message, known.steps)
+    return {**{name: one for name, one in kept.items() if one not in (None, [])}, **slots, **told}
 
 
 def onto_card(said: Said, waits: Sequence[Reading]) -> tuple[Reading, ...]:

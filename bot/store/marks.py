@@ -17,6 +17,7 @@ if TYPE_CHECKING:
 T = TypeVar("T")
 
 AWAY = (Presence.ON_LEAVE, Presence.ABSENT, Presence.MADE_UP)
+TAKEN_BACK, _WHY = "撤销", "replaced_because"
 _IN = 10_000
 """So many values in one statement at the most."""
 
@@ -74,10 +75,9 @@ def away_again(work: "Work", mark: Attendance) -> bool:
 
 
 def own_word_again(work: "Work", mark: Attendance) -> bool:
-    """The check-in or make-up that a report had overruled stands again. False: there was none."""
-    said = (row for row in _earlier(work, mark) if row["at"] or row["made_up_on"] or _is_revoked(row))
-    before = next(said, None)
-    if before is None or _is_revoked(before):
+    """The check-in that a report had overruled stands again. False: there was none, or he took it back himself."""
+    before = next((row for row in _earlier(work, mark) if row["at"] or _is_revoked(row)), None)
+    if before is None or _is_revoked(before) or before[_WHY] == TAKEN_BACK:
         return False
     _restore(work, mark, before)
     return True
@@ -96,14 +96,14 @@ def as_before(work: "Work", mark: Attendance, written_at: datetime) -> None:
 
 
 def _earlier(work: "Work", mark: Attendance) -> Sequence[Columns]:
-    """The newest first."""
+    """The newest first, each with why it was replaced."""
     statement = (
-        select(revisions.c.before)
+        select(revisions.c.before, revisions.c.reason)
         .where(revisions.c.kind == "attendance", revisions.c.fact_id == mark.id)
         .where(revisions.c.reason.is_distinct_from(UNDONE))
         .order_by(revisions.c.revision.desc())
     )
-    return work.connection.execute(statement).scalars().all()
+    return [{**before, _WHY: why} for before, why in work.connection.execute(statement)]
 
 
 def _is_revoked(row: Columns) -> bool:
@@ -117,7 +117,7 @@ def _restore(work: "Work", mark: Attendance, before: Columns) -> None:
     values["recorded_at"] = datetime.fromisoformat(before["recorded_at"])
     values["at"] = before["at"] and datetime.fromisoformat(before["at"])
     values["made_up_on"] = before["made_up_on"] and date.fromisoformat(before["made_up_on"])
-    revision = keep(work, attendance, "attendance", mark.id, "撤销")
+    revision = keep(work, attendance, "attendance", mark.id, TAKEN_BACK)
     work.connection.execute(
         update(attendance).where(attendance.c.id == mark.id).values(**values, revision=revision + 1)
     )

@@ -1,8 +1,9 @@
 """What somebody recorded himself, newest first in mind: it can be spoken of, put right and taken back."""
 
+from collections.abc import Mapping
 from dataclasses import replace
 from datetime import date, datetime
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import select
 
@@ -56,7 +57,7 @@ class Own:
     def was_logged_before(self, now: Activity) -> bool:
         """Its newest version took the place of one that counted already."""
         row = version(self._work, "activity", now.id, now.revision - 1)
-        return row is not None and row["due"] is not None
+        return now.due is not None and row is not None and row["due"] is not None
 
     def lately(self, account: str, since: datetime) -> list[OwnRecord]:
         """All of it, in the order in which it was recorded. What is taken back together is one."""
@@ -104,22 +105,18 @@ class Own:
             is_his_own = mark.at is not None or mark.presence is Presence.MADE_UP
             if not is_his_own and not own_word_again(self._work, mark):
                 records.unmark(mark)
-        plan = self._as_announced(logged)
-        if plan is None:
-            records.revoke(logged)
+        if (row := self._announcement(logged)) is not None:
+            records.as_it_was(logged, row)
+        elif records.attendance(logged.id):
+            records.change(replace(logged, state=State.PLANNED, due=None, present=None), reason="撤销")
         else:
-            records.change(plan, reason="撤销")
+            records.revoke(logged)
 
-    def _as_announced(self, logged: Activity) -> Activity | None:
+    def _announcement(self, logged: Activity) -> Mapping[str, Any] | None:
         rows = (version(self._work, "activity", logged.id, one) for one in range(logged.revision - 1, 0, -1))
-        row = next((one for one in rows if one is not None and one["state"] == State.PLANNED.value), None)
-        if row is None or not (row["starts_at"] or row["place"] or row["topic"]):
-            return None
-        return Activity(
-            logged.branch, logged.event, date.fromisoformat(row["held_on"]), logged.group, row["starts_at"],
-            place=row["place"] or "", topic=row["topic"] or "", lecturers=tuple(row["lecturers"] or ()),
-            party_work=row["party_work"], state=State.PLANNED, id=logged.id,
-        )  # fmt: skip
+        plans = (one for one in rows if one is not None and one["state"] == State.PLANNED.value)
+        row = next(plans, None)
+        return row if row is not None and (row["starts_at"] or row["place"] or row["topic"]) else None
 
     def _unmark(self, session: Activity | None, mark: Attendance) -> None:
         """To say something and take it back wipes out no absence. Who came to what is not logged yet gave up his leave."""

@@ -1,15 +1,16 @@
 """Activities and attendance. Nothing is overwritten: an older version goes to the revisions, a revoked one stays."""
 
 import json
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterator, Mapping
 from dataclasses import fields, replace
 from datetime import date, datetime
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import Table, Text, bindparam, cast, insert, select, update
 
 from bot.domain.activity import Activity, Attendance, Event, Presence, Reason, State
 from bot.domain.people import Person
+from bot.store.book_rows import restored
 from bot.store.dialects import insert_once
 from bot.store.marks import AWAY
 from bot.store.origin import recorded_values
@@ -209,6 +210,15 @@ class Records:
         self._work.transaction.days.clear()
         self._work.audit.note("activity_changed", f"activity:{stored.id}", _shallow(before), _shallow(stored))
         return stored
+
+    def as_it_was(self, now: Activity, earlier: Mapping[str, Any]) -> None:
+        """An earlier version stands again, as the word of whoever gave it then."""
+        revision = keep(self._work, activities, "activity", now.id, "撤销")
+        values = {name: restored(column, earlier[name]) for name, column in _a.items() if name in earlier}
+        values["revision"] = revision + 1
+        self._work.connection.execute(update(activities).where(_a.id == now.id).values(values))
+        self._work.transaction.days.clear()
+        self._work.audit.note("activity_taken_back", f"activity:{now.id}", _shallow(now))
 
     # ------------------------------------------------------------------ attendance
 

@@ -251,6 +251,24 @@ class Studies:
         for kind, fact in (("study", entry.study), ("leave", entry.leave), *together, *trained):
             if fact is not None:
                 self._revoke(kind, fact.id)
+        for training in entry.trainings:
+            self._as_before(training, entry.recorded_at)
+
+    def _as_before(self, gone: Training, written_at: datetime) -> None:
+        """The record of the same class whose place it had taken counts again."""
+        columns, member = trainings.c, self._work.people.member_id(gone.account)
+        earlier = select(columns.id).where(
+            columns.member_id == member, columns.on_day == gone.on, columns.id < gone.id
+        )
+        for id_ in self._work.connection.execute(earlier.where(columns.state == REVOKED)).scalars().all():
+            replaced = (
+                audit.c.object == f"training:{id_}",
+                audit.c.at == written_at,
+                audit.c.before_hash.is_not(None),
+            )
+            if self._rows(select(audit.c.id).where(*replaced)):
+                self._work.connection.execute(update(trainings).where(columns.id == id_).values(state=STANDS))
+                self._work.audit.note("training_restored", f"training:{id_}")
 
     def revoke_talk(self, talk: Talk) -> None:
         """This one alone, whatever was told with it."""

@@ -97,6 +97,7 @@ _STEPS = ("minor", "serious", "grave")
 _AT_ONCE = phrase(
     f"{_WELL}(?:期限|改[成为]|[让叫要]他们|就|按)*(?:立行立改|(?:立即|立刻|马上|当场)整?改){_END}"
 )
+_MORE_TIME = phrase(f"(?:^|[，。 ])[那就给他们]*(?:宽限?|放宽|缓|延|推)到(?P<day>{DAY}){_END}$")
 _BESIDES = phrase(f"{_WELL}补充(?:一[下点句])?[，： ](?P<words>[^，。]{{3,30}}){_END}")
 
 
@@ -120,6 +121,8 @@ def _its_term(said: Said, card: Reading) -> Values:
         return {}
     values = _OTHER_VALUES.match(said.text)
     term = only_a_term(said.part(said.text[values.end() :]) if values else said)
+    later = _MORE_TIME.search(said.text)
+    term = term or (only_a_term(said.part(later["day"] + "前")) if later is not None else {})
     term = {AT_ONCE: True} if _AT_ONCE.fullmatch(said.source) else term
     beside = said.part(values[0] if values else "")
     told = reading(

@@ -112,7 +112,9 @@ OWN_WORDS: Mapping[str, OwnWords] = {
     "own_points": OwnWords(unless_clear=phrase("分|排|名次|第几|榜")),
     "lateness": OwnWords(phrase("^(?!.*最[迟晚]到)"), phrase("[迟晚早]|提前|[半中][场途路截]|先走|一半")),
     "asking_leave": OwnWords(unless_clear=phrase("假")),
-    "probationary_rights": OwnWords(phrase("^(?!.*(?:程序|流程|手续|材料))"), phrase("预备|转正")),
+    "probationary_rights": OwnWords(
+        phrase("^(?!.*(?:程序|流程|手续|材料|有(?:啥|什么|哪些)))"), phrase("预备|转正")
+    ),
     "logged_late": OwnWords(unless_clear=phrase("补[登录报]|事后|[才晚迟]|及时|超")),
     "applications": OwnWords(unless_clear=phrase("[报申]")),
     "star_counts": OwnWords(unless_clear=phrase("星")),

@@ -323,7 +323,8 @@ class Said:
     def group(self) -> int | None:
         for found in _GROUP.finditer(self.text):
             number = int(self.marks.value(found[1]))
-            if number <= MOST_GROUPS and not _NOT_KNOWN.match(self.text, found.end()):
+            is_a_count = self.marks.plain(found[1]) in ("俩", "两", "仨")  # 俩党小组
+            if number <= MOST_GROUPS and not is_a_count and not _NOT_KNOWN.match(self.text, found.end()):
                 return number
         if _OUR_GROUP.search(self.text):
             return self.speaker.group

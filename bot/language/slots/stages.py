@@ -22,7 +22,7 @@ _STEPS = {
 _NAMED = phrase("|".join(f"(?P<{code}>{words})" for code, words in _STEPS.items()))
 _A_LIST = phrase("[、和与及跟 ]*")
 _CLAUSE = phrase("[，。；！\n]|(?=其[他它余]|别的|剩下的|但是?|只是|就是?[差缺])")
-_NOT_DONE = phrase("[没未不差缺]|除了?|漏|忘")
+_NOT_DONE = phrase("[没未]|不(?![错足少])|差(?![距不])|缺(?![点席陷])|除了?|漏|忘")
 _SAYS_NOTHING_YET = phrase(
     "[还再]?要|准备|打算|计划|将|下[周次个]|[明后]天|待|正在|回头|提醒|通知|请|.内|(?<!会)前[交报完做]|后(?:再|确定|形成)|去年|上年"
 )
@@ -35,6 +35,8 @@ _DONE = (
 _ALL = phrase(f"(?:环节|步骤|程序|规定动作)[^、]{{0,3}}?(?:{_DONE})")
 _THE_REST = phrase(f"^(?:其[他它余]|别的|剩下)?的?(?:这些|[四五]个|[四五]项)?(?:{_DONE})[了啦的]?$")
 _HOW_MANY = "([0-9]{1,2}|[零一二两三四五六七八九十]{1,3})"
+_THE_FIRST = phrase(f"前面?{_HOW_MANY}[个样项条]")
+_ONLY_THESE = phrase(f"[这前]面?(?:{_HOW_MANY}|几)[个样项条]")
 _EXCELLENT = phrase(
     f"优秀(?:党员|等次|人数)?的?(?:改成|改为|应该是|是|为|有|评了|共)?{_HOW_MANY}(?:[个名人位]|$|(?=[，。；、 ]))"
     f"|优秀[^。；]{{0,8}}[，]?(?:应该是|是|改成|改为){_HOW_MANY}[个名人位]"
@@ -51,30 +53,38 @@ class Stages:
     the_rest: bool
     by_name: bool
     excellent: int | None
+    first: int = 0  # 前四样都做了
 
     def beside(self, known: Sequence[str], asked_for: Sequence[str]) -> list[str]:
         """Of those that the standard asks for, the ones that have been taken now."""
-        taken = {*known, *self.done, *(asked_for if self.the_rest else ())} - self.lacking
+        taken = {
+            *known,
+            *self.done,
+            *asked_for[: self.first],
+            *(asked_for if self.the_rest else ()),
+        } - self.lacking
         return [one for one in asked_for if one in taken]
 
 
 def stages(words: str) -> Stages | None:
     """None where nothing is said of them."""
     done, lacking = set[str](), set[str]()
-    of_all = the_rest = False
+    of_all, the_rest, first = False, False, 0
     for clause in _clauses(_NOTHING_LACKS.sub("齐全", _NOBODY_FAILED.sub("", words))):
         is_not = _NOT_DONE.search(clause) is not None
         if _SAYS_NOTHING_YET.search(clause) and not is_not:
             continue
         (lacking if is_not else done).update(one.lastgroup or "" for one in _NAMED.finditer(clause))
-        of_all = of_all or (not is_not and _ALL.search(clause) is not None)
+        some = _THE_FIRST.search(clause)
+        first = small(some[1]) if some is not None and not is_not else first
+        of_all = of_all or (not is_not and not _ONLY_THESE.search(clause) and _ALL.search(clause) is not None)
         the_rest = the_rest or _THE_REST.search(clause) is not None
     counted = [one[one.lastindex or 0] for one in _EXCELLENT.finditer(words)]
     excellent = small(counted[-1]) if counted else None
-    by_name = bool(done or lacking or of_all or counted)
+    by_name = bool(done or lacking or of_all or counted or first)
     the_rest = of_all or (the_rest and (bool(lacking) or not by_name))
     return (
-        Stages(frozenset(done), frozenset(lacking), the_rest, by_name, excellent)
+        Stages(frozenset(done), frozenset(lacking), the_rest, by_name, excellent, first)
         if by_name or the_rest
         else None
     )
@@ -95,14 +105,14 @@ def of_one(words: str, event: Event) -> str:
 
 _SENTENCE = phrase("[，。；\n]")
 _AROUND_THEM = phrase(
-    f"{_DONE}|{_HOW_MANY}|[对嗯哦好的了过也都还是有没在个人名项、和与及，。！ ]|环节|步骤|程序|其[他它余]|别的|除|不对|报错|少|我们|大家"
+    f"{_DONE}|{_HOW_MANY}|[这前样对嗯哦好的了过也都还是有没在个人名项、和与及，。！ ]|环节|步骤|程序|其[他它余]|别的|除|不对|报错|少|我们|大家"
     "|会[上前后]|[做搞列弄]|开展|进行|形成|组织|评[了出]?|优秀|人数|合格|改[成为]|应该|补[上充]?|漏|忘说?|刚才"
 )
 
 
-def tells_nothing_else(words: str) -> bool:
-    """自评做完了 is of the meeting that was just logged; 党建考核自评做完了 is not."""
-    return len(_AROUND_THEM.sub("", _NAMED.sub("", words))) < 2
+def beside_them(words: str) -> int:
+    """How many characters tell of something else: none in 自评做完了, four in 党建考核自评做完了."""
+    return len(_AROUND_THEM.sub("", _NAMED.sub("", words)))
 
 
 _WITH_THE_OTHERS = phrase("(会前[^，。]{0,4})(?:集中|集体)(?=学习)")
@@ -138,3 +148,12 @@ def who_is_excellent(text: str) -> str:
     """The marks of their names."""
     found = _THESE_ARE.search(text)
     return found["who"] if found is not None else ""
+
+
+_WHICH_LACK = phrase(
+    "[缺差少](?:哪些|哪几?个|什么|啥)环节|环节[^，。]{0,2}(?:[缺差少](?:哪|什么|啥)|齐了?[没吗])"
+)
+
+
+def asks_what_lacks(words: str) -> bool:
+    return _WHICH_LACK.search(words) is not None
