@@ -79,7 +79,7 @@ def _participants(message: Message, on: date) -> Sequence[Person]:
     if told.everybody:
         due = message.roster.due(message.sender.branch, on)
         return [one for one in due if one.name not in told.left_out and told.group in (None, one.group)]
-    took_part = [name for name in told.named if name != speaker and message.particulars.names(f"{name}参加")]
+    took_part = [name for name in told.named if name != speaker and message.particulars.took_part(name)]
     named = [name for name in message.slots.get("names", took_part) if name not in told.left_out]
     alone = not named and "count" not in message.slots
     himself = speaker not in told.left_out and (alone or speaker in told.named or message.says(Cue.TOGETHER))
@@ -135,7 +135,7 @@ def _pledge(message: Message, work: Work, on: date) -> Reply | Proposal:
         if again
         else "只登记日期，不记承诺内容。"
     )
-    if message.particulars.names(f"{on.year - 1}年", "去年", "上年"):
+    if message.particulars.names_the_year_before(on.year):
         note = f"按这个日期计入{on.year}年度；是{on.year - 1}年内做的，请说那天的日期。"
     return Proposal("先锋创绩", facts, _with(message, names(people)), note)
 

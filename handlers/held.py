@@ -136,7 +136,7 @@ def _beside_meetings(message: Message, work: Work, branch: Branch) -> list[str]:
     """Not to a group, and not where only one party group is asked about."""
     if message.address.chat or "group" in message.slots or event_of(message) is not None:
         return []
-    of_meetings = message.particulars.names("会", "开")
+    of_meetings = message.particulars.is_of_meetings
     each = at_stake.due_soon(
         work, message.house, message.sender, branch, message.today, only_meetings=of_meetings
     ).items()

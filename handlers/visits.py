@@ -9,6 +9,7 @@ from bot.domain import permissions
 from bot.domain.draw import render
 from bot.domain.inspection import VisitProgress
 from bot.domain.rectification import Manner
+from bot.ground.archive import archived
 from bot.language.intents import Intent
 from bot.store.work import Work
 
@@ -99,10 +100,10 @@ def close_the_draw(message: Message, work: Work) -> Reply | Proposal:
         return Proposal(f"结束抽查{drawn.check_id}", facts, slots, note, correctable=False)
     if drawn.visited_on is None:
         draws.record_visit(work, message.sender, drawn.check_id)
-    record = draws.publish(work, message.sender, drawn.check_id)
+    record, name = draws.publish(work, message.sender, drawn.check_id), f"抽查{drawn.check_id}抽取记录"
     return Reply(
         f"抽查{drawn.check_id}已公布：{branches}。\n随机数：{record.nonce}\n附件是完整的抽取记录，可以交给任何人核对。",
-        document=Document(f"抽查{drawn.check_id}抽取记录.json", render(record).encode()),
+        document=Document(f"{name}.zip", archived([(f"{name}.json", render(record).encode())])),
         done="已公布",
     )
 

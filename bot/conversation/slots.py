@@ -81,8 +81,8 @@ def its_season(message: Message) -> tuple[date, date] | None:
 
 def year_meant(message: Message) -> int:
     """This one, unless the last is named."""
-    last = message.today.year - 1
-    return int(message.slots.get("year", last if message.particulars.names("去年", str(last)) else last + 1))
+    year = message.today.year
+    return int(message.slots.get("year", year - message.particulars.names_the_year_before(year)))
 
 
 def not_expected(message: Message, branch: str, on: date) -> list[Person]:

@@ -37,7 +37,7 @@ def refusal(message: Message, reason: Refusal) -> Reply:
         return Reply(refusals.sentence(reason))
     own = message.slots.get("branch", message.sender.branch) == message.sender.branch
     if own and reason.who == "其他支部的检查员":
-        return Reply(f"{message.sender.branch}是您所在的支部，按规定回避。{refusals.sentence(reason)}")
+        return Reply(f"{refusals.sentence(reason)}那是您所在的支部，按规定回避。")
     names = [secretary(message)] if own and reason.who.startswith("支部书记") else []
     for role in (Role.ORGAN_OFFICE, Role.FULL_TIME_DEPUTY, Role.ORGAN_SECRETARY):
         if ROLE_NAMES[role] in reason.who or reason.who.endswith("机关党委"):

@@ -229,3 +229,14 @@ class Particulars:
     @property
     def only_points(self) -> bool:
         return pointing.only_points(self._words)
+
+    def names_the_year_before(self, year: int) -> bool:
+        return self.names("去年", "上年", str(year - 1))
+
+    def took_part(self, name: str) -> bool:
+        return self.names(f"{name}参加")
+
+    @property
+    def is_of_meetings(self) -> bool:
+        """还差哪些会 asks for less than 还缺什么."""
+        return self.names("会", "开")

@@ -242,7 +242,7 @@ def _beside_the_kind(said: Said, words: re.Pattern[str]) -> str | None:
 
 
 _ITS_NUMBERS = phrase(
-    f"(?:一共|共|去了|来了|出动|时长)?{NUMBER}[个名位]?(?:人|同志|党员)|时长|{LENGTH}$|^(?:{NAME}[、和]?)+参加了?$|^[跟和与同]{NAME}.{{0,8}}一[起块]儿?去?的?$"
+    f"(?:一共|共|去了|来了|出动|时长)?{NUMBER}[个名位]?(?:人|同志|党员)|时长|{LENGTH}$|^[跟和与同]{NAME}.{{0,8}}一[起块]儿?去?的?$"
 )
 
 
