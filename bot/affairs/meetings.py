@@ -295,9 +295,8 @@ def _take_over(work: Work, logged: Activity, plan: Activity) -> None:
         person = work.people.roster().person(mark.account)
         if person is not None and mark.presence in THERE and mark.account not in named:
             work.records.carry(mark, person, logged)
-    work.records.change(
-        replace(plan, state=State.REVOKED, due=logged.due), reason="并入登记"
-    )  # not called off
+    gone = replace(plan, state=State.REVOKED, due=logged.due)  # without a count it would pass for called off
+    work.records.change(gone, reason="并入登记")
 
 
 def no_record() -> str:

@@ -30,6 +30,7 @@ STEPS, EXCELLENT = "steps", "excellent"
 ON_A_CARD = 8
 """So many characters may be of something else, where its card has asked for them."""
 ITS_SEASON = timedelta(days=183)
+_THE_TWO = (Event.ORG_LIFE_MEETING, Event.MEMBER_APPRAISAL)
 _COUNTS = frozenset({"due", "present"})
 _A_REPORT = _COUNTS | {"leave", "absent"}
 
@@ -95,26 +96,28 @@ def asked_about(message: Message, said: Said, work: Work) -> Understanding | Non
 
 
 def _meant(message: Message, said: Said, found: Stages, work: Work) -> list[Activity]:
+    """环节都做了, which a receipt has asked for, is of the last of them however late it comes."""
     named, branch = _named(said), message.sender.branch
-    if not named:
-        last = last_meeting(message, work, JUST)
-        held = work.records.on_day(branch, last.held_on) if last is not None else []
-        return [one for one in held if last is not None and one.recorded_at == last.recorded_at]
-    if not found.by_name or said.branch_name(default=False) not in (None, branch):
+    if not named and (last := last_meeting(message, work, JUST)) is not None:
+        return [
+            one for one in work.records.on_day(branch, last.held_on) if one.recorded_at == last.recorded_at
+        ]
+    if (
+        not found.by_name
+        or not (named or found.the_rest)
+        or said.branch_name(default=False) not in (None, branch)
+    ):
         return []
     held = work.records.find(branch, message.today - ITS_SEASON, message.today)
-    newest = {one.event: one for one in held if one.event in named and one.due is not None}
+    newest = {one.event: one for one in held if one.event in (named or _THE_TWO) and one.due is not None}
     on = said.glance(Tense.PAST)
-    return [one for one in newest.values() if on in (None, message.today) or on <= one.held_on]
+    lacking = (one for one in newest.values() if named or what_lacks(message, one))
+    return [one for one in lacking if on in (None, message.today) or on <= one.held_on]
 
 
 def _named(said: Said) -> set[Event]:
     """The 学习 of 会前学习 names no meeting."""
-    return {
-        one.event
-        for one in said.values(EVENT)
-        if one.event in (Event.ORG_LIFE_MEETING, Event.MEMBER_APPRAISAL)
-    }
+    return {one.event for one in said.values(EVENT) if one.event in _THE_TWO}
 
 
 def _may_tell(said: Said, beside: int = 1) -> bool:
@@ -164,9 +167,7 @@ def what_lacks(message: Message, meeting: Activity) -> str:
     if rule is None or not lacking:
         return ""
     name, each = EVENT_NAMES[meeting.event], wording.points(rule.deduct_per_missing_step)
-    return (
-        f"{name}还没有记上的环节：{names(lacking)}，每缺一个扣{each}。做了的请说一声，如“{name}环节都做了”。"
-    )
+    return f"{name}还差{names(lacking)}，每缺一个环节扣{each}；做了请说“环节都做了”。"
 
 
 def too_many(message: Message, meeting: Activity) -> str:

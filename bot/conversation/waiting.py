@@ -49,7 +49,7 @@ def propose(message: Message, work: Work, proposed: Sequence[tuple[Reading, Prop
             title=f"请确认：{title}",
             subtitle="".join(replaced),
             facts=facts,
-            note="；".join(remarks),
+            note="；".join(remarks).replace("。；", "。"),
             buttons=_yes_and_no(token),
         ),
         aside=f"收到{_for_all_to_read(message, title)}，内容已私信您，请在与我的单聊里确认。",

@@ -212,9 +212,10 @@ class Records:
         return stored
 
     def as_it_was(self, now: Activity, earlier: Mapping[str, Any]) -> None:
-        """An earlier version stands again, as the word of whoever gave it then."""
+        """An earlier version stands again, as the word of whoever gave it then. Groups that have parted stay apart."""
         revision = keep(self._work, activities, "activity", now.id, "撤销")
         values = {name: restored(column, earlier[name]) for name, column in _a.items() if name in earlier}
+        del values["id"], values["group_no"]
         values["revision"] = revision + 1
         self._work.connection.execute(update(activities).where(_a.id == now.id).values(values))
         self._work.transaction.days.clear()

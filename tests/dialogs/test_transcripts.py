@@ -234,5 +234,12 @@ async def test_the_conversation_goes_as_written(path: Path, door: str, url: str)
         stage.store.close()
 
 
+@pytest.mark.parametrize("url", ["postgresql"], indirect=True)
+@pytest.mark.parametrize("number", [515, 521, 522, 528])
+async def test_earlier_versions_stand_again_on_postgresql_too(number: int, url: str) -> None:
+    (path,) = HERE.glob(f"{number}-*.txt")
+    await test_the_conversation_goes_as_written(path, "wecom", url)
+
+
 def test_every_platform_carries_the_conversations() -> None:
     assert set(DOORS.values()) == set(MAKERS)
