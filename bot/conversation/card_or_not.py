@@ -4,7 +4,7 @@ from dataclasses import replace
 from datetime import datetime
 
 from bot.affairs import decisions, leave_requests
-from bot.conversation import card_of_a_step, its_stages, what_counts
+from bot.conversation import card_of_a_step, its_stages, several_meetings, what_counts
 from bot.conversation.card_of_a_step import number_on
 from bot.conversation.completing import INSTEAD
 from bot.conversation.deciding import before_him, named_by
@@ -95,6 +95,7 @@ def as_known(
         or _only_that_group(said, waits)
         or _was_there(said, waits)
         or _all_its_days(said, waits)
+        or several_meetings.changed(message, said, waits)
     )
     if told:
         return Settled(Settles.AMEND, told)

@@ -3,7 +3,9 @@
 from bot.conversation.card_of_a_step import number_on
 from bot.conversation.last_question import asked_last, asks_only_details, meeting_asked_about
 from bot.conversation.router import Message
+from bot.conversation.spoken_of import shown_last
 from bot.domain.activity import Event
+from bot.language.context import replies
 from bot.language.intents import Intent, Reading, Slots, Understanding
 from bot.language.marking.branches import ALL
 from bot.language.marking.cues import Cue
@@ -28,6 +30,8 @@ def of_the_last_question(message: Message, understanding: Understanding, work: W
     if understanding.asked is not None:
         return _the_meeting_asked_about(message, understanding, work)
     (now,) = understanding.readings
+    if now.intent is Intent.QUERY_STANDING and (year := _of_the_ranking(message, now, work)):
+        return Understanding((Reading(now.intent, {**now.slots, **year}),))
     if (
         now.intent is Intent.QUERY_MISSING
         and "period" not in now.slots
@@ -54,6 +58,14 @@ def of_the_last_question(message: Message, understanding: Understanding, work: W
         case = work.cases.get(number_on(last))
         last = Reading(last.intent, {**last.slots, "branch": case.item.branch}) if case else last
     return understanding if last is None else Understanding((going_on_with(message, last, now),))
+
+
+def _of_the_ranking(message: Message, now: Reading, work: Work) -> Slots:
+    """十一支部怎么扣这么多, after last year's ranking: of that year."""
+    if "year" in now.slots or not message.sender.roles or message.particulars.names_a_year:
+        return {}
+    year = message.today.year - 1
+    return {"year": year} if replies.ranks(shown_last(message, work), year) else {}
 
 
 def _one_held(message: Message, work: Work) -> Slots:

@@ -18,6 +18,7 @@ from bot.conversation import (
     owed_study,
     own_leave,
     problem_named,
+    several_meetings,
     what_counts,
 )
 from bot.conversation.about_problems import of_problems
@@ -164,6 +165,7 @@ def _however_read(way: Callable[[Message, Said, Work], Understanding | None]) ->
 _TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     _however_read(its_stages.asked_about),
     its_stages.afterwards,
+    several_meetings.on_each_day,
     what_counts.its_length,
     _however_read(what_counts.no_party_work),
     with_other_hours,

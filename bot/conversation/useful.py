@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 
 from bot import wording
+from bot.affairs import leave
 from bot.affairs.study import is_study_day
 from bot.conversation.router import Message
 from bot.domain import permissions
@@ -118,7 +119,7 @@ def _for_members(message: Message, work: Work) -> Iterator[Hint]:
         day = wording.day(friday)
         yield Hint(f"{day}的学习还没有您的登记，参加了就说", f"{day}学习已参加")
     coming = today + timedelta(days=(FRIDAY - today.weekday()) % 7 or 7)
-    if calendar.is_workday(coming):
+    if calendar.is_workday(coming) and not leave.standing(work, message.sender, coming, coming):
         day = wording.day(coming)
         yield Hint(f"{day}有学习，来不了就说", f"{day}学习请假，要出差")
     yield Hint("想看学时，可以问", "我这个月学了几个学时")

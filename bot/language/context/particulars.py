@@ -240,3 +240,7 @@ class Particulars:
     def is_of_meetings(self) -> bool:
         """还差哪些会 asks for less than 还缺什么."""
         return self.names("会", "开")
+
+    @property
+    def names_a_year(self) -> bool:
+        return self.names("年", "现在", "目前")

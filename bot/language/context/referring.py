@@ -1,6 +1,7 @@
 """那天, 参加了, 我去不了: words whose day and meeting were named before, by the bot or by who speaks."""
 
 import re
+from calendar import monthrange
 from datetime import date
 
 from bot.domain.activity import EVENT_NAMES, Event
@@ -10,6 +11,7 @@ from bot.language.marking.marks import DAY, EVENT, LENGTH, NAME, NUMBER, PART, P
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.slots.some_day import names_some_day
+from bot.language.text.secrecy import without_numbers
 
 SHORT = 24
 """Longer messages tell what they are about."""
@@ -230,3 +232,47 @@ def month_of_a_meeting(said: Said) -> int | None:
     span = said.part(found[1]).span(Tense.PAST) if found is not None else None
     is_a_month = span is not None and span["from"][:7] == span["to"][:7] and span["from"].endswith("-01")
     return date.fromisoformat(span["from"]).month if span is not None and is_a_month else None
+
+
+_FOR_THE_NOTICE = phrase(
+    "通知[里上中]面?再?(?:带上?|加上?|写上|补上?|捎上?)(?:一句话?|句话?)?[，： ]+(?P<words>.{4,200})"
+)
+_ONE_OF_THEM = phrase("第[一二三123]|[前后]面?一?[个场条那]|最后")
+
+
+def for_the_notice(source: str) -> str:
+    """通知里带上一句，……"""
+    found = _FOR_THE_NOTICE.fullmatch(source)
+    return without_numbers(found["words"].rstrip("。")) if found is not None else ""
+
+
+def points_at_one(words: str) -> bool:
+    return _ONE_OF_THEM.search(words) is not None
+
+
+_DAYS_LISTED = phrase(f"{DAY}(?:[和跟与及、]{DAY}){{1,5}}")
+_ALL_CAME = phrase("(?:^|[，。 ])人?(?:全|都|全都|全员)到[了齐]+(?:$|[，。 ])")
+
+
+def days_listed(said: Said) -> list[date]:
+    """Days that are past, where they are all that it names; 11月20号和27号 are of one month."""
+    found = _DAYS_LISTED.search(said.text)
+    marks = re.findall(DAY, found[0]) if found is not None else []
+    days: list[date] = []
+    for mark in marks if len(marks) == len(re.findall(DAY, said.text)) else ():
+        words = said.marks.plain(mark)
+        is_bare = bool(days) and words[0].isdigit() and "月" not in words
+        day = said.part(mark).glance(Tense.PAST)
+        if day is None or day > said.today:
+            return []
+        if is_bare and days[-1].day < day.day <= monthrange(days[-1].year, days[-1].month)[1]:
+            day = days[-1].replace(day=day.day)
+        days.append(day)
+    return sorted(set(days))
+
+
+def all_came(said: Said) -> bool:
+    """Without any exception."""
+    return _ALL_CAME.search(said.words) is not None and not re.search(
+        f"除|{NAME}[^，。]{{0,6}}(?:假|没|缺)", said.text
+    )

@@ -36,6 +36,10 @@ def is_own_reminder(shown: str) -> bool:
     return shown.startswith("提醒已定好")
 
 
+def ranks(shown: str, year: int) -> bool:
+    return shown.startswith((f"{year}年度各支部得分", f"{year}年度排在最后"))
+
+
 def has_planned(shown: str) -> bool:
     return shown.startswith(("已预告", "已改期", "已更改"))
 
