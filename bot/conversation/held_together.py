@@ -2,7 +2,7 @@
 
 from datetime import date
 
-from bot.conversation.own_record import last_meeting
+from bot.conversation.own_record import last_meeting, logged_with
 from bot.conversation.router import Message
 from bot.language.context.referring import is_at_that_time
 from bot.language.intents import Intent, Reading, Understanding
@@ -44,6 +44,5 @@ def _on_another_day(message: Message, understanding: Understanding, work: Work) 
     last, slots = last_meeting(message, work), understanding.readings[0].slots
     if last is None or slots.get("record", last.id) != last.id:
         return understanding
-    held = [one for one in work.records.on_day(last.branch, last.held_on) if one.due is not None]
-    together = [one for one in held if one.recorded_at == last.recorded_at]
+    together = logged_with(last, work)
     return Understanding(tuple(Reading(Intent.AMEND, {**slots, "record": one.id}) for one in together))

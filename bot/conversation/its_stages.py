@@ -6,7 +6,7 @@ from datetime import timedelta
 
 from bot import wording
 from bot.conversation.just_said import JUST
-from bot.conversation.own_record import last_meeting
+from bot.conversation.own_record import last_meeting, logged_with
 from bot.conversation.router import Message
 from bot.domain.activity import EVENT_NAMES, Activity, Event
 from bot.domain.measures.yearly_meeting import STEP_NAMES, Appraisal, YearlyMeeting, rule_of
@@ -99,9 +99,7 @@ def _meant(message: Message, said: Said, found: Stages, work: Work) -> list[Acti
     """环节都做了, which a receipt has asked for, is of the last of them however late it comes."""
     named, branch = _named(said), message.sender.branch
     if not named and (last := last_meeting(message, work, JUST)) is not None:
-        return [
-            one for one in work.records.on_day(branch, last.held_on) if one.recorded_at == last.recorded_at
-        ]
+        return logged_with(last, work)
     if (
         not found.by_name
         or not (named or found.the_rest)

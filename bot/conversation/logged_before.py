@@ -88,9 +88,8 @@ def corrected(
         return None  # it is of what he has just written
     record = on_record.meant(said, _recent(message, work, named_by_its_day(message, said, work)))
     slots = on_record.changes(said, record) if record is not None else {}
-    if "to" in slots and is_only_a_day(
-        _marked(message, str(slots.get("topic", "")))
-    ):  # 主题党日日期错了，是19号
+    # 主题党日日期错了，是19号 gives it no topic
+    if "to" in slots and is_only_a_day(_marked(message, str(slots.get("topic", "")))):
         slots = {name: one for name, one in slots.items() if name != "topic"}
     if record is None or not slots or _is_another_meeting(said, read, record, slots):
         return None

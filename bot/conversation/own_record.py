@@ -65,6 +65,12 @@ def last_meeting(message: Message, work: Work, within: timedelta = REVOCABLE) ->
     return meeting if meeting is not None and meeting.due is not None else None
 
 
+def logged_with(meeting: Activity, work: Work) -> list[Activity]:
+    """Those of its day that were logged in the same breath; itself among them, while it stands."""
+    held = work.records.on_day(meeting.branch, meeting.held_on)
+    return [one for one in held if one.due is not None and one.recorded_at == meeting.recorded_at]
+
+
 def named_by_its_day(message: Message, said: Said, work: Work) -> Activity | None:
     """12月2日的支委会: that record, whatever was logged last."""
     named = referring.day_and_kind(said)
@@ -101,9 +107,7 @@ def described(entry: OwnRecord) -> str:
 def what_is_left(gone: OwnRecord, work: Work) -> str:
     """Meetings that were logged together go one by one, and several may have told of one service."""
     if gone.kind == "activity" and (meeting := gone.activity) is not None and meeting.due is not None:
-        held = work.records.on_day(meeting.branch, meeting.held_on)
-        with_it = [one for one in held if one.due is not None and one.recorded_at == meeting.recorded_at]
-        names = wording.listed(wording.event_name(one.event, one.group) for one in with_it)
+        names = wording.listed(wording.event_name(one.event, one.group) for one in logged_with(meeting, work))
         return f"一起登记的{names}还在，也不要的话请再说一次“撤销”。" if names else ""
     if gone.trainings:
         one = gone.trainings[0]
