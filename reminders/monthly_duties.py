@@ -4,9 +4,10 @@ from collections.abc import Iterable
 from datetime import date, timedelta
 
 from bot import wording
+from bot.affairs.duties import name
 from bot.affairs.house import House
 from bot.domain.activity import Activity, Event
-from bot.domain.duties import Duty, duties, unlogged
+from bot.domain.duties import Duty, duties, still_owed
 from bot.domain.people import Branch, Office, Role
 from bot.store.work import Work
 from reminders.kind import Notice, Reminder, at, month_end
@@ -32,9 +33,9 @@ def _for_the_committee(work: Work, day: date, house: House) -> Iterable[Notice]:
     roster = work.people.roster()
     behind = []
     for branch in roster.branches:
-        missing = unlogged(_monthly(work, branch, day, house), _held(work, branch, day))
+        missing = still_owed(_monthly(work, branch, day, house), _held(work, branch, day), day)
         if missing:
-            names = wording.listed(wording.event_name(duty.event, duty.group) for duty in missing)
+            names = wording.listed(name(duty) for duty in missing)
             behind.append(f"{branch.short_name or branch.name}：{names}")
     if behind:
         for person in roster.holders(Role.FULL_TIME_DEPUTY):
@@ -68,19 +69,19 @@ def _held(work: Work, branch: Branch, day: date) -> list[Activity]:
 def _missing(work: Work, branch: Branch, day: date, house: House) -> dict[str, list[str]]:
     """Account → what this person's branch or group has not logged: the secretary all, a group leader his group's."""
     roster = work.people.roster()
-    missing = unlogged(_monthly(work, branch, day, house), _held(work, branch, day))
+    missing = still_owed(_monthly(work, branch, day, house), _held(work, branch, day), day)
     found: dict[str, list[str]] = {}
     secretary = roster.secretary(branch.name, day)
     if secretary is not None and missing:
-        found[secretary.account] = [wording.event_name(duty.event, duty.group) for duty in missing]
-    groups = [duty.group for duty in missing if duty.event is Event.GROUP_MEETING]
+        found[secretary.account] = [name(duty) for duty in missing]
+    groups = {duty.group: duty for duty in missing if duty.event is Event.GROUP_MEETING}
     for person in roster.members(branch.name, day):
         if (
             Office.GROUP_LEADER in person.offices_on(day)
             and person.group in groups
             and person.account not in found
         ):
-            found[person.account] = [wording.event_name(Event.GROUP_MEETING, person.group)]
+            found[person.account] = [name(groups[person.group])]
     return found
 
 

@@ -6,7 +6,7 @@ from datetime import date, timedelta
 from bot import wording
 from bot.affairs.house import House
 from bot.domain.activity import Activity, Event, State
-from bot.domain.duties import Duty, duties, unlogged
+from bot.domain.duties import Duty, duties, still_owed
 from bot.domain.measures.outcome import Period, periods
 from bot.domain.people import Branch, Role
 from bot.store.work import Work
@@ -62,7 +62,7 @@ def _missing(work: Work, branch: Branch, quarter: Period, house: House) -> list[
         for duty in duties(house.standard, house.calendar, branch, roster, quarter.first, quarter.last)
         if duty.period == quarter
     ]
-    return unlogged(owed, work.records.find(branch.name, quarter.first, quarter.last))
+    return still_owed(owed, work.records.find(branch.name, quarter.first, quarter.last), quarter.last)
 
 
 def _lectures(work: Work, branch: Branch, day: date, secretary: str) -> int:

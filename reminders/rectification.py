@@ -42,12 +42,16 @@ def _after(case: Case, day: date, house: House, roster: Roster) -> Iterator[Noti
     """The ladder: on each of its days, or the next working day, to those named in the standard."""
     rules, last = house.standard.rectifying, problems.due(house, case)
     ladder = [*rules.escalate, (rules.report_after_days, (Role.ORGAN_OFFICE.value,))]
+    told: set[tuple[str, str]] = set()  # after a holiday two rungs fall on one day
     for days, offices in ladder:
         moment = date.fromordinal(last.toordinal() + days)
         if house.calendar.next_workday(moment) != day:
             continue
         late = (day - last).days
         for person, text in _told(case, offices, day, late, roster, report=days == rules.report_after_days):
+            if (person.account, text) in told:
+                continue
+            told.add((person.account, text))
             key = f"rectification:{case.item.number}:{last}:D+{days}"
             yield Notice(key, person.account, text, at(day), f"整改逾期{days}天，按规定提醒", deadline=True)
 
@@ -90,7 +94,8 @@ def _unverified(case: Case, day: date, house: House, roster: Roster) -> Iterator
 
 def _responsible(case: Case, day: date, roster: Roster) -> list[Person]:
     people = problems.keepers(roster, case.item.branch, day)
-    person = roster.person(case.responsible) if case.responsible else None
+    has_to = case.responsible and problems.is_up_to(case, case.responsible)
+    person = roster.person(case.responsible) if has_to else None
     return people + ([person] if person is not None and person not in people else [])
 
 

@@ -41,7 +41,7 @@ def unlogged(
     if not owed:
         return []
     begin, end = min(duty.period.first for duty in owed), max(duty.period.last for duty in owed)
-    return duties.unlogged(owed, work.records.find(branch.name, begin, end))
+    return duties.still_owed(owed, work.records.find(branch.name, begin, end), today)
 
 
 def kept(
@@ -62,7 +62,12 @@ MOST_NAMED = 5
 
 def label(duty: Duty) -> str:
     """9月支委会, 四季度党课, 11月27日周五学习."""
-    return f"{duty.period.name}{wording.event_name(duty.event, duty.whose)}"
+    return f"{duty.period.name}{name(duty)}"
+
+
+def name(duty: Duty) -> str:
+    again = "（上次到会人数不足，需再开一次）" * duty.once_more
+    return f"{wording.event_name(duty.event, duty.whose)}{again}"
 
 
 def listed(owed: Sequence[Duty], *, when: bool = False) -> str:

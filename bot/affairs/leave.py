@@ -351,6 +351,7 @@ def granted(work: Work, house: House, person: Person, leave: Leave) -> str:
     missed = [on for on in days(leave.start, leave.end) if house.calendar.is_study_friday(on)]
     owes = leave.event is Event.FRIDAY_STUDY or (leave.event is None and missed)
     is_down = leave.start == leave.end and counted_as_there(work, house, leave, person)
+    owes = owes and not person.is_exempt(leave.start)
     owes = owes and not is_down and make_up_by(house, leave.end) >= work.today
     make_up = f"，请于{wording.day(make_up_by(house, next(iter(missed), leave.end)))}前补学" if owes else ""
     if owes and len(missed) > 1:

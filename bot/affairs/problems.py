@@ -265,3 +265,10 @@ def numbers(cases: Iterable[Case]) -> str:
 def name_of(roster: Roster, account: str) -> str:
     person = roster.person(account)
     return wording.comrade(person) if person is not None else "同志"
+
+
+def is_up_to(case: Case, account: str) -> bool:
+    """He has been named for it, and has not told yet that it is done: to hand it in is then for others."""
+    last = [one for one in case.upheld if one.action in (Action.REPORT, Action.RETURN, Action.REOPEN)][-1:]
+    has_told = any(one.action is Action.REPORT and one.by == account for one in last)
+    return case.responsible == account and not has_told

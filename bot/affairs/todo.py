@@ -60,7 +60,7 @@ def of(work: Work, house: House, person: Person, today: date) -> Todo:
         inspections=[
             one for one in work.inspections.of_inspector(person.account, today) if to_visit(one, person)
         ],
-        dues=_dues(work, person, today),
+        dues=_dues(work, house, person, today),
         application=_application(work, house, person, today),
     )
 
@@ -84,10 +84,19 @@ def dues_end(month: date) -> date:
     return periods(month.year, "month")[month.month - 1].last
 
 
-def _dues(work: Work, person: Person, today: date) -> date | None:
-    month = today.replace(day=1)
-    keeps = registers.dues_keeper(work.people.roster(), person.branch, today) == person
-    return month if keeps and not registers.dues_complete(work, person.branch, month) else None
+def _dues(work: Work, house: House, person: Person, today: date) -> date | None:
+    """Of the last month while that may still be logged, else of this one."""
+    if registers.dues_keeper(work.people.roster(), person.branch, today) != person:
+        return None
+    months = (_since(house, today), today.replace(day=1))
+    return next((one for one in months if not registers.dues_complete(work, person.branch, one)), None)
+
+
+def _since(house: House, today: date) -> date:
+    """The first of this month, or of the last while what that lacks may still be logged."""
+    last_month = today.replace(day=1) - timedelta(days=1)
+    is_early = today <= house.calendar.add_workdays(last_month, duties.DAYS_TO_LOG_LATE)
+    return (last_month if is_early else today).replace(day=1)
 
 
 def _application(work: Work, house: House, person: Person, today: date) -> date | None:
@@ -99,7 +108,7 @@ def _application(work: Work, house: House, person: Person, today: date) -> date 
 def _puts_right(work: Work, person: Person, case: Case, today: date) -> bool:
     """Who answers for the branch, and who was named for this problem."""
     keepers = problems.keepers(work.people.roster(), case.item.branch, today)
-    return person in keepers or case.responsible == person.account
+    return person in keepers or problems.is_up_to(case, person.account)
 
 
 def _meetings(work: Work, house: House, person: Person, today: date) -> list[Duty]:
@@ -110,11 +119,7 @@ def _meetings(work: Work, house: House, person: Person, today: date) -> list[Dut
     branch = work.people.roster().branch(person.branch)
     if branch is None or not person.offices_on(today) & HOLDS_MEETINGS:
         return []
-    first = today.replace(day=1)
-    last_month = first - timedelta(days=1)
-    if today <= house.calendar.add_workdays(last_month, duties.DAYS_TO_LOG_LATE):
-        first = last_month.replace(day=1)
-    owed = duties.unlogged(work, house, person, branch, first, today, today)
+    owed = duties.unlogged(work, house, person, branch, _since(house, today), today, today)
     return [
         duty
         for duty in owed

@@ -59,6 +59,7 @@ def to_come(message: Message, work: Work) -> list[str]:
         for one in leave.standing(work, message.sender, today - AHEAD, today + AHEAD)
         if one.event in (None, Event.FRIDAY_STUDY)
         for on in days(max(one.start, today - AHEAD), min(one.end, today + AHEAD))
+        if not message.sender.is_exempt(on)
         if on >= today or (on not in logged and study.make_up_by(house, on) >= today)
     )
     owed = {one.held_on for one in study.owed(work, house, message.sender, today)}

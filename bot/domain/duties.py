@@ -1,9 +1,10 @@
 """Which meetings a branch owes in a time, by the standard's rhythm, and which of them nobody has logged [meetings 1]."""
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date, timedelta
+from fractions import Fraction
 
 from bot.domain.activity import Activity, Event, State, due_people
 from bot.domain.calendar import WorkCalendar, days
@@ -24,6 +25,10 @@ class Duty:
     """The groups that each owe a week's study, where they study apart."""
     left_to: int | None = field(default=None, compare=False)
     """The one of them that has not logged it."""
+    least: Fraction = field(default=Fraction(0), compare=False)
+    """The share of those expected who must have been there for it to count."""
+    once_more: bool = field(default=False, compare=False)
+    """It has been held with fewer."""
 
     @property
     def whose(self) -> int | None:
@@ -72,11 +77,12 @@ def duties(
     standard: Standard, calendar: WorkCalendar, branch: Branch, roster: Roster, first: date, last: date
 ) -> Iterator[Duty]:
     """Everything owed in periods that touch the time, by kind and period."""
+    least = standard.meetings.min_attendance
     for event, kind in rhythm(standard).items():
         for year in range(first.year, last.year + 1):
             for period in periods(year, kind):
                 if period.last >= first and period.first <= last and _founded(branch, period.first):
-                    yield from _of(event, period, branch, roster)
+                    yield from (replace(one, least=least) for one in _of(event, period, branch, roster))
     groups = range(1, branch.groups + 1)
     studying = frozenset(
         one for one in groups if due_people(roster, Event.FRIDAY_STUDY, branch.name, last, one)
@@ -95,6 +101,24 @@ def unlogged(owed: Iterable[Duty], held: Iterable[Activity]) -> list[Duty]:
         if activity.state not in (State.PLANNED, State.REVOKED):
             logged[activity.event].append(activity)
     return [left for duty in owed if (left := _what_is_left(duty, logged[duty.event])) is not None]
+
+
+def still_owed(owed: Sequence[Duty], held: Sequence[Activity], today: date) -> list[Duty]:
+    """The same, and those that have been held with too few, as long as they can be held once more."""
+    without_any = {duty: duty for duty in unlogged(owed, held)}
+    return [
+        without_any.get(duty) or replace(duty, once_more=True)
+        for duty in owed
+        if duty in without_any or (not duty.is_over(today) and _were_too_few(duty, held))
+    ]
+
+
+def _were_too_few(duty: Duty, held: Iterable[Activity]) -> bool:
+    return all(
+        one.due is not None and one.present is not None and one.present < one.due * duty.least
+        for one in held
+        if _fulfils(one, duty) and one.state not in (State.PLANNED, State.REVOKED)
+    )
 
 
 def _what_is_left(duty: Duty, logged: Iterable[Activity]) -> Duty | None:

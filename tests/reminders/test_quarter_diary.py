@@ -190,3 +190,12 @@ def test_the_ledger_of_reminders(diary: Diary) -> None:
         4 * 4,
         0,
     )  # four Fridays, four people; 三支部 has logged them already
+
+
+def test_two_rungs_that_fall_on_one_working_day_are_told_once(diary: Diary) -> None:
+    """Due on Friday the 16th: one day after it and three days after it are both the Monday."""
+    diary.until("10-12")
+    item = Item("", make.BRANCH, date(2026, 10, 12), "台账不全", Severity.SERIOUS, date(2026, 10, 16))
+    diary.store.run_now(lambda work: work.cases.issue(item, Instruction(INSPECTOR, work.at)))
+    late = [line for line in diary.until("10-19") if "逾期提醒" in line]
+    assert [line.partition("：")[0] for line in late] == ["10-19 09:00 张华", "10-19 09:00 许立新"]
