@@ -228,7 +228,10 @@ def _remarks(message: Message, draft: MeetingDraft) -> Iterable[str]:
     yield from what_counts.warnings(message, minutes.activity)
     for plan in draft.plans:
         named = wording.session(plan.event, plan.held_on, plan.group)
-        yield f"另有{named}的预告还在；就是这一次的话，登记后请说“{named}取消”。"
+        if plan.held_on < minutes.activity.held_on:
+            yield f"另有{named}的预告还没有登记。是那天开的，请回复“是{wording.day(plan.held_on)}”；那天没开，登记后请说“{named}取消”。"
+        else:
+            yield f"另有{named}的预告还在；就是这一次的话，登记后请说“{named}取消”。"
     told = outcomes.outcome_of(message)
     if told.has_speeches:
         yield "个人发言不保存，请在打印的会议记录上补写。"

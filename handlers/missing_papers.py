@@ -69,6 +69,8 @@ def not_inspected(message: Message, work: Work) -> Reply:
     """Of the inspections that run on the day asked about, else of the latest; spot checks are told to nobody."""
     first, last = period_of(message) or (message.today, message.today)
     known = [one for one in work.inspections.of_year(first.year) if one.first <= last]
+    if not known and period_of(message) is None:  # in January the last round is still being seen to
+        known = work.inspections.of_year(first.year - 1)
     running = [one for one in known if one.last >= first] or known[-1:]
     if not running and work.inspections.of_year(first.year):
         return Reply(f"{wording.stretch(first, last)}没有在这里启动过检查。")

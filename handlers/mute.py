@@ -18,6 +18,8 @@ def mute(message: Message, work: Work) -> Reply | Question:
     until = day_of(message, "until")
     if until is None:
         return Question(_how_long(), _CHOICES)
+    if until < message.today:
+        return Question(f"{wording.day_of_week(until)}已经过去了。想暂停到哪天？", _CHOICES)
     return Reply(
         _quiet(reminders.mute(work, message.sender, until, message.at), message.today), done="已暂停"
     )

@@ -142,16 +142,16 @@ def own_pledge(message: Message, work: Work) -> Reply:
         "践诺": [day for one in mine for day in one.progress],
         "评诺": [day for one in mine for day in one.reviewed],
     }
-    this_year = {
-        name: sorted({day for day in days if day.year == message.today.year}) for name, days in steps.items()
-    }
+    year = message.today.year - message.particulars.names_the_year_before(message.today.year)
+    of_the_year = {name: sorted({day for day in days if day.year == year}) for name, days in steps.items()}
     told = "，".join(
         f"{wording.listed(map(wording.day, days))}{name}" if days else f"{name}还没有登记"
-        for name, days in this_year.items()
+        for name, days in of_the_year.items()
     )
+    when = "今年" if year == message.today.year else f"{year}年"
     meaning = _what_pledging_is() if message.says(Cue.WHAT_IT_MEANS) else ""
     return Reply(
-        f"{meaning}您今年的先锋创绩：{told}。\n承诺的内容我这里不记，要看、要改请找支部。登记说一声就行，如“承诺书交了”“我的承诺完成了”。",
+        f"{meaning}您{when}的先锋创绩：{told}。\n承诺的内容我这里不记，要看、要改请找支部。登记说一声就行，如“承诺书交了”“我的承诺完成了”。",
         aside=_in_private(),
     )
 

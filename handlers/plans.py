@@ -37,6 +37,8 @@ def plan(message: Message, work: Work) -> Reply | Proposal:
     meeting = _meeting(message)
     if message.slots.get("as_always") and not meeting.place:
         meeting = replace(meeting, place=plans.as_usual(work, meeting)[1])
+    if meeting.held_on < message.today:
+        return Reply(_has_been(meeting.held_on))
     if message.slots.get("same_hour") and not meeting.starts_at:
         meeting = replace(meeting, starts_at=plans.as_usual(work, meeting)[0])
     meeting = _beside_what_is_known(message, work, meeting)
@@ -103,6 +105,8 @@ def _days(message: Message, work: Work) -> list[date]:
 def move(message: Message, work: Work) -> Reply | Proposal:
     meeting = _meeting(message)
     to = replace(meeting, held_on=day_of(message, "to") or meeting.held_on)
+    if to.held_on < message.today <= meeting.held_on:
+        return Reply(_has_been(to.held_on))
     was = wording.day_of_week(meeting.held_on)
     try:
         if message.confirmed:
@@ -234,6 +238,10 @@ def _plan_anew(message: Message, work: Work, meeting: Activity, to: Activity) ->
 
 
 # ---------------------------------------------------------------------- the sentences
+
+
+def _has_been(day: date) -> str:
+    return f"{wording.day_of_week(day)}已经过去了，安排没有改动。日期说错了请重说一遍；那天开过了，请连到会情况一起说。"
 
 
 def _is_of_all(meant: Activity, planned: Activity) -> str:

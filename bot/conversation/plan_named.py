@@ -1,7 +1,7 @@
 """Who moves or calls off a meeting means one that is planned, and not one that has been [decision 61]."""
 
 from collections.abc import Sequence
-from datetime import timedelta
+from datetime import date, timedelta
 
 from bot import wording
 from bot.affairs import announcements, plans
@@ -122,10 +122,17 @@ def first_planned(message: Message, alone: Understanding, said: Said, work: Work
     return Understanding((plan,))
 
 
-def of_a_held_one(message: Message, alone: Understanding, _said: Said, _work: Work) -> Understanding | None:
+def of_a_held_one(message: Message, alone: Understanding, _said: Said, work: Work) -> Understanding | None:
     """What has been is put right, and no plan is moved for it; unless it is to take place on a day to come."""
     moved = [one for one in alone.readings if one.intent is Intent.MOVE_MEETING]
-    if len(alone.readings) != 1 or not moved or not is_of_one_held(message.text):
+    if len(alone.readings) != 1 or not moved:
+        return None
+    days = [moved[0].slots.get(name, str(message.today)) for name in ("date", "to")]
+    then = work.records.on_day(message.sender.branch, date.fromisoformat(days[0]))
+    is_planned = any(one.state is State.PLANNED and one.event == moved[0].slots.get("event") for one in then)
+    if max(days) < str(message.today) and not is_planned:
+        return Understanding((Reading(Intent.AMEND, moved[0].slots),))
+    if not is_of_one_held(message.text):
         return None
     if str(message.today) <= moved[0].slots.get("to", "") <= str(message.today + plans.COMING):
         return None

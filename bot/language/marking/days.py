@@ -13,6 +13,8 @@ WEEKDAYS = "一二三四五六日"
 LAST = 0
 """As `Day.day`: the last day of the month (月底)."""
 FARTHEST_COUNTED = 62
+NEARLY_A_YEAR = 300
+"""A day that comes again only in so many days is the one that has just been, in whatever tense it is spoken of."""
 
 
 class Tense(Enum):
@@ -103,7 +105,7 @@ def _nearest(candidates: Iterator[date | None], today: date, tense: Tense, ahead
     coming = min((day for day in days if day >= today), default=None)
     past = max((day for day in days if day <= today), default=None)
     if tense is Tense.FUTURE:
-        return coming
+        return past if coming is not None and (coming - today).days > NEARLY_A_YEAR else coming
     if coming is not None and past != today and 0 < (coming - today).days <= ahead:
         return coming
     return past if past is not None else coming
