@@ -22,7 +22,7 @@ from bot.language.context.following import OF_WHAT
 from bot.language.context.particulars import Tone
 from bot.language.intents import SAID, Intent
 from bot.language.marking.cues import Cue
-from bot.language.pruning.standing import GIVEN_UP, NOT_HIS_STUDY
+from bot.language.pruning.standing import GIVEN_UP, MENTIONED, NOT_HIS_STUDY
 from bot.store.work import Work
 
 routes = Router()
@@ -268,6 +268,7 @@ _ANSWERS: dict[str, Callable[[Message, Work], Reply | Proposal]] = {
     NOTED: lambda message, _work: Reply(message.slots["says"]),
     NOT_HIS_STUDY: _nothing_more("没有登记。自学只记本人说的，请这位同志自己跟我说一声。"),
     GIVEN_UP: _nothing_more("好的，没有办，还是原来那样。"),
+    MENTIONED: _nothing_more("知道了，这句没有登记。要登记的话，请单独说一句，如“补学完了”“周五学习请假”。"),
     NOT_YET: _nothing_more(wording.NOT_DONE_YET),
     NO_LEAVE_NEEDED: _nothing_more("好的。不耽误参加就不用在这里请假，这次没有登记。"),
     "chair to come": _nothing_more("主持人不用先报，也没有通知他本人。开完登记时说一句“某某主持”就行。"),

@@ -13,7 +13,7 @@ from bot.conversation.router import Message
 from bot.domain.activity import Event, Presence, Talk
 from bot.domain.refusal import RecordedSince
 from bot.language.cards.card_changes import with_changes
-from bot.language.context.referring import names_no_time
+from bot.language.context.referring import is_a_rate, names_no_time
 from bot.language.context.which_record import calls_it_something
 from bot.language.intents import Intent, Reading, Settles, Understanding, Waiting
 from bot.language.marking.cues import Cue
@@ -52,7 +52,7 @@ def of_the_last_deed(
     unclear = unclear or (reading.intent is Intent.HELP and said.says(Cue.SAID_WRONGLY))
     if not (unclear or more) or said.puts_a_question or len(said.words) > SHORT:
         return None
-    if said.says(Cue.NOT_OF_HIMSELF):
+    if said.says(Cue.NOT_OF_HIMSELF) or is_a_rate(said):
         return None
     if said.says(Cue.WHAT_HE_ASKED) or reading.intent in OF_ITEMS or _is_of_other_books(said):
         return None

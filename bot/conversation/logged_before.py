@@ -15,7 +15,7 @@ from bot.domain.activity import THERE, Activity, Event, Presence, State, due_peo
 from bot.language.cards import on_record, roll
 from bot.language.cards.on_record import Logged
 from bot.language.cards.one_more_meeting import held_with
-from bot.language.context.referring import is_only_a_day, of_this_day
+from bot.language.context.referring import is_only_a_day, is_only_a_limit, of_this_day
 from bot.language.intents import Intent, Reading, Slots, Sure, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
@@ -71,7 +71,7 @@ def corrected(
     ):
         return None
     said = _marked(message, message.text)
-    if chair_to_come(message, read, said, work) is not None:
+    if chair_to_come(message, read, said, work) is not None or is_only_a_limit(said):
         return None
     speaks_for_it = on_record.weight(on_record.of_the_message(said)) if is_weighed(said) else -inf
     if not surely and speaks_for_it < (AT_A_LOSS if _leads_nowhere(read, said) else CLEARLY):

@@ -41,6 +41,8 @@ def is_a_guess(pending: Pending) -> bool:
 
 def is_behind_him(message: Message, alone: Understanding, card: Pending, how: Settles, work: Work) -> bool:
     """不对，是昨天 puts right what he has recorded since, where it can; and of yesterday's card he is not reminded."""
+    if how is Settles.ASIDE and message.intent is Intent.REVOKE and _has_gone_on(message, card, work):
+        return True
     if how is Settles.ASIDE:
         return card.asked_at.date() != message.today and not is_polite(message.text)
     if how is Settles.AMEND and _has_nothing_to_change(message, card):

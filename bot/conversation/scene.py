@@ -18,7 +18,6 @@ from bot.conversation import (
     owed_study,
     own_leave,
     problem_named,
-    several_meetings,
     what_counts,
 )
 from bot.conversation.about_problems import of_problems
@@ -93,6 +92,7 @@ from bot.language.intents import Asked, Choice, Intent, Reading, Understanding
 from bot.language.marking import mood
 from bot.language.marking.cues import Cue
 from bot.language.marking.said import Said
+from bot.language.pruning.standing import MENTIONED
 from bot.language.slots.reports import read_report, turnout_alone
 from bot.language.slots.resolving import is_headed
 from bot.language.understand import Reader
@@ -106,6 +106,7 @@ _DOUBTFUL = frozenset(
 _OF_RECORDS = frozenset({Intent.OTHER, Intent.AMEND, Intent.LOG_MEETING, Intent.MOVE_MEETING})
 """What may be said of the record that was made last."""
 _OF_PLANS = frozenset({Intent.MOVE_MEETING, Intent.CANCEL_MEETING})
+_NO_MORE_THAN_THAT = ((Reading(Intent.REFUSE_SECRET),), (Reading(Intent.OTHER, {"kind": MENTIONED}),))
 MOST_SESSIONS = 3
 """So many sessions leave without a day is likely to be of."""
 
@@ -114,7 +115,7 @@ def in_scene(message: Message, understanding: Understanding, work: Work, reader:
     """What was said, completed by what is known of this day and this person; as it was where that tells nothing."""
     if speaks_for_itself(message.text, understanding, message.roster, message.sender.branch):
         return understanding
-    if understanding.readings == (Reading(Intent.REFUSE_SECRET),):
+    if understanding.readings in _NO_MORE_THAN_THAT:
         return understanding
     found = _with_what_is_known(message, understanding, work, reader)
     if not any(_is_of_a_plan(one, message.today) for one in found.readings):
@@ -165,7 +166,6 @@ def _however_read(way: Callable[[Message, Said, Work], Understanding | None]) ->
 _TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     _however_read(its_stages.asked_about),
     its_stages.afterwards,
-    several_meetings.on_each_day,
     what_counts.its_length,
     _however_read(what_counts.no_party_work),
     with_other_hours,

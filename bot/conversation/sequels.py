@@ -83,6 +83,8 @@ def of_the_exchange(message: Message, read: Understanding, work: Work) -> Unders
     ):
         return with_any_change(message, said, last.entry, work)
     meant, by = sequel(said, last.before) if is_weighed(said) else (Sequel.NEW, 0.0)
+    if replies.untold(last.shown) and said.says(Cue.TELL_HIM) and len(said.words) <= A_FEW_WORDS:
+        return _passed_on(message, read, said, last)  # 那你就告诉他呀
     if by <= (max(needed, TO_TELL) if meant is Sequel.TELL else needed):
         return None
     match meant:
@@ -229,6 +231,8 @@ def _passed_on(message: Message, read: Understanding, said: Said, last: Exchange
         return None
     if waits and not own and (of_the_approver or is_a_reminder):
         return Understanding((Reading(Intent.NOTIFY, {"what": "leave"}),))
+    if is_a_reminder and not own and message.says(Cue.ONLY_URGES):
+        return None  # 催下李娜: he is reminded of what he owes, and not told what has been entered
     may_be_this = ("event", "leave") if replies.untold(last.shown) else ("event",)
     if not whom or (is_a_reminder and first.slots.get("what") not in may_be_this):
         return None

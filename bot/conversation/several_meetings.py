@@ -4,12 +4,11 @@ from collections.abc import Sequence
 
 from bot.conversation.router import Message
 from bot.language.cards.card_changes import as_weighed, with_changes
-from bot.language.context.referring import all_came, days_listed, for_the_notice, points_at_one
-from bot.language.intents import Intent, Reading, Settles, Understanding, Waiting
+from bot.language.context.referring import all_came, for_the_notice, points_at_one
+from bot.language.intents import Intent, Reading, Settles, Waiting
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import DAY
 from bot.language.marking.said import Said
-from bot.store.work import Work
 
 
 def changed(message: Message, said: Said, waits: Waiting) -> tuple[Reading, ...]:
@@ -25,16 +24,6 @@ def changed(message: Message, said: Said, waits: Waiting) -> tuple[Reading, ...]
     return (
         _in_another_room(message, said, waits) if len(each) > 1 and intents == {Intent.PLAN_MEETING} else ()
     )
-
-
-def on_each_day(_message: Message, alone: Understanding, said: Said, _work: Work) -> Understanding | None:
-    """10月15号和11月12号开了支委会，全到: both, and not one of them without a word."""
-    if alone.asked is not None or [one.intent for one in alone.readings] != [Intent.LOG_MEETING]:
-        return None
-    slots, days = alone.readings[0].slots, [str(one) for one in days_listed(said)]
-    if len(days) < 2 or slots.get("date") not in days:
-        return None
-    return Understanding(tuple(Reading(Intent.LOG_MEETING, {**slots, "date": one}) for one in days))
 
 
 def _of_its_day(message: Message, said: Said, each: Sequence[Reading]) -> tuple[Reading, ...]:

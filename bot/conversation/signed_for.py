@@ -3,7 +3,8 @@
 from bot.affairs.meetings import expected
 from bot.affairs.today import on_now
 from bot.conversation.router import Message
-from bot.language.exactly.signing import may_sign_in_others, signed_in, signs_himself_in
+from bot.conversation.spoken_of import shown_last
+from bot.language.exactly.signing import is_for_the_one_named, may_sign_in_others, signed_in, signs_himself_in
 from bot.language.intents import Intent, Reading, Understanding
 from bot.language.marking.days import Tense
 from bot.language.marking.said import Said
@@ -25,7 +26,7 @@ def who_are_there(
         return None
     if {"leave", "absent"} & set(reading.slots) or isinstance(reading.slots.get("present"), int):
         return None
-    names, event = signed_in(said), said.event_code()
+    names, event = signed_in(said) or _just_named(message, said, work), said.event_code()
     if not names:
         return None
     if (day := said.glance(Tense.PAST)) not in (None, message.today):  # never the speaker's own, of that day
@@ -41,6 +42,14 @@ def who_are_there(
     slots = {"names": names, "event": now[0].event.value, "date": message.today.isoformat()}
     intent = Intent.CHECK_IN if now[0].due is None else Intent.AMEND
     return Understanding((Reading(intent, slots),))
+
+
+def _just_named(message: Message, said: Said, work: Work) -> list[str]:
+    """The one whom the last answer was of."""
+    shown = shown_last(message, work) if is_for_the_one_named(said) else ""
+    others = message.roster.members(message.sender.branch, message.today)
+    named = [one.name for one in others if one != message.sender and one.name in shown]
+    return named if len(named) == 1 else []
 
 
 def by_proxy(message: Message, understanding: Understanding, said: Said, work: Work) -> Understanding | None:

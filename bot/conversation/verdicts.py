@@ -28,6 +28,11 @@ def on_requests(
         offered = [Reading(Intent.APPROVE, {"what": "leave", "name": one.person.name}) for one in undecided]
         if len(offered) == 1:
             return Understanding((offered[0],), Asked(shall_i(offered[0])))
+    is_of_all = understanding.readings == (Reading(Intent.APPROVE, {"what": "leave", "name": "all"}),)
+    if is_of_all and understanding.asked is not None and is_of_leave(shown_last(message, work)):
+        return Understanding(
+            tuple(map(shown_first, understanding.readings))
+        )  # 都批, of those before his eyes
     if not may_decide(message.text) or not {one.intent for one in understanding.readings} <= _MAY_BE:
         return None
     if any(
@@ -49,8 +54,11 @@ def on_requests(
         and is_of_leave(shown_last(message, work))
     ):
         return Understanding(tuple(found))  # 那同意, of the request before his eyes
-    if any(rulings.puts_off(message.text, one.slots["name"]) for one in found if "name" in one.slots):
-        found = [shown_first(one) for one in found]
+    put_off = [
+        one for one in found if "name" in one.slots and rulings.puts_off(message.text, one.slots["name"])
+    ]
+    if put_off:
+        found = [shown_first(one) for one in found if one not in put_off or found == put_off]
     meant = [one for one in found if "name" in one.slots or (decides and {"date", "event"} & set(one.slots))]
     return Understanding(tuple(meant)) if meant and meant == found else None
 

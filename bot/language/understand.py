@@ -10,7 +10,13 @@ from bot.domain.calendar import WorkCalendar
 from bot.domain.people import Person, Roster
 from bot.domain.standard import Standard
 from bot.language.choice.beside_a_card import Settling
-from bot.language.choice.carried_over import going_on, with_its_day, with_their_branch, without_overruled
+from bot.language.choice.carried_over import (
+    going_on,
+    on_each_day,
+    with_its_day,
+    with_their_branch,
+    without_overruled,
+)
 from bot.language.choice.judging import judged
 from bot.language.choice.kinds import kind
 from bot.language.choice.may_i import without_what_is_only_asked
@@ -176,7 +182,7 @@ class Reader:
         if (meant := one_matter(whole, found)) is not None:
             whole.questions.clear()
             found = list(fill(whole.in_its_mood(), meant))
-        found = without_what_is_still_to_do(whole, without_overruled(found, whole.words))
+        found = without_what_is_still_to_do(whole, without_overruled(on_each_day(whole, found), whole.words))
         return _found(
             with_notice(found, whole.words) or [self._small_talk(whole)],
             whole,

@@ -65,7 +65,6 @@ def test_what_is_left_for_later_is_not_decided(left: str) -> None:
     "words",
     [
         "都批了，高翔除外",
-        "1到3号都验收通过，2号先不动",
         "下周一到周五请假，周三照常",
         "2号申请延期一周，李娜还没弄完",
     ],

@@ -60,6 +60,8 @@ def with_changes(how: Settles, said: Said, waiting: Waiting) -> Settled:
         ]
     if how is Settles.ANSWER and before.intent is Intent.LEAVE and (other := _somebody_else(said)):
         readings[at] = Reading(before.intent, {**readings[at].slots, "name": other})
+    if before.intent is Intent.NOTIFY:
+        readings[at : at + 1] = _to_the_other_branch(said, before, readings[at])
     if called := _by_its_name(said, before):
         readings[at] = Reading(before.intent, {**readings[at].slots, **called})
     if said.event() is None:
@@ -84,6 +86,17 @@ def as_weighed(by_rules: Settled, said: Said, waiting: Waiting) -> Settled:
     if now == waiting.readings:
         return Settled(by_rules.how, now, Asked(waiting.question or _what_is_wrong()))
     return complete(by_rules.how, now, said.branch)
+
+
+_AS_WELL = phrase("也|还有|加上|再加|一[起块并]")
+
+
+def _to_the_other_branch(said: Said, before: Reading, now: Reading) -> list[Reading]:
+    """十三支部也一起; 不对，是十三支部: those who were to be reminded in the first are not of this one."""
+    if before.slots.get("branch") in (None, now.slots.get("branch")) or said.known():
+        return [now]
+    other = Reading(now.intent, {name: one for name, one in now.slots.items() if name != "names"})
+    return [before, other] if said.has(_AS_WELL) else [other]
 
 
 def _lacks_its_day(one: Reading) -> bool:

@@ -57,6 +57,15 @@ def _why_they_were_away(said: Said, waiting: Waiting) -> str | None:
     return said.words if is_of_it and _ON_LEAVE.fullmatch(said.text) else None
 
 
+_LED_UP_TO = phrase("[^“”]{0,6}[，是：为]“([^“”]+)”")
+
+
+def _as_quoted(one: Reading) -> Reading:
+    """题目写全，是“…”: what leads up to the quotation is no part of the topic."""
+    found = _LED_UP_TO.fullmatch(str(one.slots.get("topic", "")))
+    return Reading(one.intent, {**one.slots, "topic": found[1]}) if found else one
+
+
 @dataclass(frozen=True, slots=True)
 class Settling:
     """For one speaker at one moment: words `marked`, and `read` as if nothing waited."""
@@ -75,6 +84,7 @@ class Settling:
         settled = self._settle(text)
         if settled.how in (Settles.AMEND, Settles.ANSWER) and chosen(text, waiting) is None:
             settled = as_weighed(settled, self.marked(text), waiting)
+            settled = replace(settled, readings=tuple(map(_as_quoted, settled.readings)))
         if settled.how not in (Settles.CONFIRM, Settles.AMEND):
             return settled
         readings = tuple(with_notice(settled.readings, text))  # 好的，通知大家一下

@@ -1,6 +1,7 @@
 """What one matter of a message names holds for the next, where that one leaves it out."""
 
 import re
+from calendar import monthrange
 from collections.abc import Sequence
 from datetime import date
 
@@ -80,6 +81,15 @@ def with_its_day(text: str, whole: Said) -> str:
 _TOLD_OF = frozenset({Intent.LOG_ACTIVITY, Intent.LOG_STUDY, Intent.REVOKE})
 
 
+def _overrules(later: Reading, one: Reading) -> bool:
+    """恢复提醒，按错了，关到14号; 6号申请延期，不用了，6号整改完成"""
+    pair = one.intent, later.intent
+    is_of_it = "item" in one.slots and one.slots["item"] == later.slots.get("item")
+    return pair == (Intent.UNMUTE, Intent.MUTE) or (
+        is_of_it and pair == (Intent.EXTEND_ITEM, Intent.SUBMIT_ITEM)
+    )
+
+
 def without_overruled(readings: Sequence[Reading], words: str) -> list[Reading]:
     """8号通过，慢着，退回去: what is sent back in the same message has not passed.
 
@@ -87,9 +97,44 @@ def without_overruled(readings: Sequence[Reading], words: str) -> list[Reading]:
     """
     if "签到" not in words and not _TOLD_OF.isdisjoint(one.intent for one in readings):
         readings = [one for one in readings if one != Reading(Intent.CHECK_IN)]
+    readings = [
+        one
+        for at, one in enumerate(readings)
+        if not any(_overrules(later, one) for later in readings[at + 1 :])
+    ]
     returned = [one.slots.get("item") for one in readings if one.intent is Intent.RETURN_ITEM]
     return [
         one
         for one in readings
         if one.intent is not Intent.VERIFY_ITEM or one.slots.get("item", 0) not in returned
     ]
+
+
+_DAYS_LISTED = phrase(f"{DAY}(?:[和跟与及、]{DAY}){{1,5}}")
+
+
+def on_each_day(said: Said, found: list[Reading]) -> list[Reading]:
+    """10月15号和11月12号开了支委会，全到: what is told holds of both."""
+    if said.questions or [one.intent for one in found] != [Intent.LOG_MEETING]:
+        return found
+    slots, days = found[0].slots, [str(one) for one in _days_listed(said)]
+    if len(days) < 2 or slots.get("date") not in days:
+        return found
+    return [Reading(Intent.LOG_MEETING, {**slots, "date": one}) for one in days]
+
+
+def _days_listed(said: Said) -> list[date]:
+    """Days that are past, where they are all that it names; 11月20号和27号 are of one month."""
+    found = _DAYS_LISTED.search(said.text)
+    marks = re.findall(DAY, found[0]) if found is not None else []
+    days: list[date] = []
+    for mark in marks if len(marks) == len(re.findall(DAY, said.text)) else ():
+        words = said.marks.plain(mark)
+        is_bare = bool(days) and words[0].isdigit() and "月" not in words
+        day = said.part(mark).glance(Tense.PAST)
+        if day is None or day > said.today:
+            return []
+        if is_bare and days[-1].day < day.day <= monthrange(days[-1].year, days[-1].month)[1]:
+            day = days[-1].replace(day=day.day)
+        days.append(day)
+    return sorted(set(days))

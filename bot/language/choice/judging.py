@@ -9,6 +9,7 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from bot.language.choice import twice
 from bot.language.choice.frames import is_framed
+from bot.language.choice.may_i import gives_an_order
 from bot.language.choice.offering import CARDS, is_whole, offer, offer_both, shall_i
 from bot.language.choice.own_words import OWN_WORDS
 from bot.language.intents import WRITES, Intent, Reading
@@ -64,6 +65,8 @@ def judged(said: Said, weights: Weights, weigh: Weigh) -> list[Reading]:
         weights = {**weights, **named}
     if is_not_there(said.words):
         weights = _without(Intent.CHECK_IN, weights)
+    if said.speaker.offices and _LOGGED_LATE.fullmatch(said.text):
+        weights = _as_one(Intent.LOG_MEETING, Intent.MAKE_UP, weights)
     if _HOW_THE_DUES_STAND.search(said.words):
         weights = _as_one(Intent.QUERY_MISSING, Intent.LOG_DUES, weights)
     if not said.puts_a_question and said.has(_TELLS_WHY_AWAY):
@@ -106,12 +109,16 @@ def judged(said: Said, weights: Weights, weigh: Weigh) -> list[Reading]:
     return found
 
 
+_BOTH = phrase("(?:两[个场次]|俩)会?都请个?假")
+
+
 def _ways_to_read(said: Said, intent: Intent, weigh: Weigh) -> Iterator[list[Reading]]:
     """The likeliest, and another where that is in doubt: of its values (slots/fills.py), or whether it tells of two."""
     asked_before = len(said.questions)
     ways = fillings(said, intent)
     whole = next(ways)
-    weight, way = twice.twice(said, intent, whole, weigh) or (twice.PERHAPS, None)
+    is_counted = intent is Intent.LEAVE and len(whole) == 2 and _BOTH.search(said.words) is not None
+    weight, way = (None if is_counted else twice.twice(said, intent, whole, weigh)) or (twice.PERHAPS, None)
     if way is None or weight <= twice.PERHAPS:
         yield whole
         yield from ways
@@ -141,6 +148,8 @@ def _as_one(meant: Intent, alike: Intent, weights: Weights) -> Weights:
     return {**_without(alike, weights), meant: max(weights.get(one, ENOUGH) for one in (meant, alike))}
 
 
+_LOGGED_LATE = phrase(f"{DAY}的?{EVENT}，?补登记?(?:一下)?。?|补登记?(?:一下)?：?{DAY}的?{EVENT}。?")
+"""As the list of what is missing says it."""
 _DAY_AND_MEETING = phrase(f"{DAY}的?{EVENT}。?")
 _MEETING_AND_DAY = phrase(f"{EVENT}[， ]?{DAY}(?:{PART}|{TIME})*。?")
 
@@ -176,5 +185,7 @@ def _is_not_told(said: Said, found: Sequence[Reading]) -> bool:
     """What might be, was heard elsewhere, is for somebody else or is to wait, is not written without asking."""
     if told_to_somebody(said.text) or is_framed(said, found[0].intent):
         return True
+    if said.words.startswith("听说") and gives_an_order(said):
+        return False  # 听说改到三点了，我要开庭，请个假
     in_doubt = supposes(said.words) or held_back(said.words)
     return in_doubt and (supposes(words := of_the_deed(said, found).words) or held_back(words))

@@ -110,7 +110,7 @@ def offer(said: Said, found: Sequence[Reading], spoken_for: Weights) -> None:
             _ask(said, (), Intent.LOG_MEETING, spoken_for)
         elif not said.questions and _ALL_HERE.fullmatch(said.text) and not said.speaker.offices:
             _ask(said, (), Intent.CHECK_IN, spoken_for)
-        elif not said.questions and is_whole(said) and not _for_others(said):
+        elif not said.questions and is_whole(said) and not for_others(said):
             _ask(said, (), _beside_small_talk(spoken_for), spoken_for)
         return
     clearly = clearness(intent, spoken_for) - HARDLY_FOR_US * any(_is_a_pastime(said, one) for one in found)
@@ -207,7 +207,7 @@ def is_whole(said: Said) -> bool:
     return len(said.words) >= len(said.source)
 
 
-def _for_others(said: Said) -> bool:
+def for_others(said: Said) -> bool:
     """Plainly not for the bot, or answered in another way."""
     return not _BESIDE.isdisjoint(facts_of(said)) or bool(kind(said.words))
 
@@ -220,7 +220,7 @@ def _beside_small_talk(spoken_for: Weights) -> Intent | None:
 
 def guesses(said: Said, spoken_for: Weights) -> tuple[Choice, ...]:
     """What might be meant by words that were not understood; nothing for plain talk, and where nothing speaks for anything."""
-    if spoken_for[Intent.OTHER] > TALK or not is_whole(said) or _for_others(said):
+    if spoken_for[Intent.OTHER] > TALK or not is_whole(said) or for_others(said):
         return ()
     likely = sorted(spoken_for.keys() - _NEVER - _OF_THE_BOT, key=lambda one: -spoken_for[one])[:MOST]
     least = max(spoken_for[likely[0]] - NEAR, HARDLY)

@@ -42,6 +42,8 @@ def what_it_is(text: str, said: Said, whole: Said, alone: Understanding, waiting
             how, said, whole, alone, waiting
         ):
             return Settles.CANCEL
+        case Settles.CONFIRM | Settles.ASIDE if _urges_something_else(alone, waiting):
+            return Settles.NEW
         case Settles.NEW | Settles.ASIDE | Settles.AMEND | Settles.CONFIRM if leaves_it_to_us(said, waiting):
             return Settles.CONFIRM
         case Settles.ASIDE if _begins_with_a_value(whole, waiting):
@@ -71,6 +73,13 @@ def what_it_is(text: str, said: Said, whole: Said, alone: Understanding, waiting
         case Settles.ASIDE if only_asks(alone) and "addressed" not in facts_of(said):
             return Settles.NEW
     return how
+
+
+def _urges_something_else(alone: Understanding, waiting: Waiting) -> bool:
+    """提醒老周批假, while other words for him wait: those are not sent in its place."""
+    new, card = alone.readings[0], waiting.readings[0]
+    is_a_duty = new.intent is Intent.NOTIFY and new.slots.get("what") not in (None, "event")
+    return is_a_duty and WORDS in card.slots and WORDS not in new.slots and not waiting.question
 
 
 def _is_no_after_all(how: Settles, said: Said, whole: Said, alone: Understanding, waiting: Waiting) -> bool:

@@ -43,6 +43,7 @@ _PROMISED = {
         "^[^，。了已]*(?:[明后]天|下个?(?:周|星期|礼拜).?|月底)(?:之?前|就|能|可以|一定|保证)*(?:整改|改|弄|补)?(?:完成|完毕|完|好|到位)。?$"
     ),
 }
+_WITH_SOMEBODY = phrase(f"{NAME}.*[谈聊]")
 _WAS_NOT_HELD = phrase("(?!.*[补我自])[^，。]*没有?[学开搞]成?[，。 ].*(?:冲掉|冲了|取消|放假|停).*")
 _DONE_ALL_THE_SAME = phrase("(?<![快没有])[看学补读]完了|[补看学]完[，。 ]|补[上好齐]了|[登记]")
 _COMES = phrase(
@@ -52,6 +53,9 @@ _COMES = phrase(
 
 def without_what_is_still_to_do(said: Said, found: list[Reading]) -> list[Reading]:
     """Of a message about one thing; what is left of it is a remark."""
+    if not found and _PROMISED[Intent.LOG_TALK].search(said.words) and said.has(_WITH_SOMEBODY):
+        said.questions.clear()
+        return [Reading(Intent.OTHER, {"kind": NOT_YET})]
     if not found or any(one != found[0] for one in found):
         return found
     one = found[0]

@@ -7,6 +7,7 @@ Behind it come topics and reasons, in any words.
 import re
 from dataclasses import dataclass
 
+from bot.language.context.other_clauses import are_in_keeping
 from bot.language.context.plainly import CLAUSE, WHAT_LACKS, is_known
 from bot.language.intents import Intent, Reading
 from bot.language.marking import away
@@ -126,6 +127,8 @@ DEEDS = frozenset({*_WORDINGS, *_LEAVES_DOUBT, Intent.LEAVE})
 def is_plainly_done(said: Said, one: Reading, *, alone: bool) -> bool:
     """Whether it may be written without a card; `alone` where it is the only one of its kind."""
     clauses = _clauses(said)
+    if alone and not are_in_keeping(said, one):
+        return False
     if one.intent in _OF_A_DAY and (_ROUGHLY.search(said.words) or (alone and said.has(_ON_EACH_DAY))):
         return False
     if one.intent in _OF_A_DAY and any(_MAY_BE_ANOTHER.search(name.words) for name in said.values(NAME)):

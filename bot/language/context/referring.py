@@ -1,7 +1,6 @@
 """那天, 参加了, 我去不了: words whose day and meeting were named before, by the bot or by who speaks."""
 
 import re
-from calendar import monthrange
 from datetime import date
 
 from bot.domain.activity import EVENT_NAMES, Event
@@ -250,25 +249,7 @@ def points_at_one(words: str) -> bool:
     return _ONE_OF_THEM.search(words) is not None
 
 
-_DAYS_LISTED = phrase(f"{DAY}(?:[和跟与及、]{DAY}){{1,5}}")
 _ALL_CAME = phrase("(?:^|[，。 ])人?(?:全|都|全都|全员)到[了齐]+(?:$|[，。 ])")
-
-
-def days_listed(said: Said) -> list[date]:
-    """Days that are past, where they are all that it names; 11月20号和27号 are of one month."""
-    found = _DAYS_LISTED.search(said.text)
-    marks = re.findall(DAY, found[0]) if found is not None else []
-    days: list[date] = []
-    for mark in marks if len(marks) == len(re.findall(DAY, said.text)) else ():
-        words = said.marks.plain(mark)
-        is_bare = bool(days) and words[0].isdigit() and "月" not in words
-        day = said.part(mark).glance(Tense.PAST)
-        if day is None or day > said.today:
-            return []
-        if is_bare and days[-1].day < day.day <= monthrange(days[-1].year, days[-1].month)[1]:
-            day = days[-1].replace(day=day.day)
-        days.append(day)
-    return sorted(set(days))
 
 
 def all_came(said: Said) -> bool:
@@ -276,3 +257,19 @@ def all_came(said: Said) -> bool:
     return _ALL_CAME.search(said.words) is not None and not re.search(
         f"除|{NAME}[^，。]{{0,6}}(?:假|没|缺)", said.text
     )
+
+
+_A_RATE = phrase(f"每(?:个?月|[周年]|季度)[^，。]{{0,4}}{LENGTH}")
+
+
+def is_a_rate(said: Said) -> bool:
+    """应该是每月两小时吧: what is asked of everybody, and no length of his own study."""
+    return said.has(_A_RATE)
+
+
+_UNTIL_THEN = phrase(f"{DAY}[之以]?前")
+
+
+def is_only_a_limit(said: Said) -> bool:
+    """18号之前的请假都转给我: the one day that is named is none of a meeting."""
+    return said.has(_UNTIL_THEN) and len(re.findall(DAY, said.text)) == 1 and said.event() is None

@@ -21,12 +21,12 @@ class Worry(Enum):
         f"(?:{_MUST})(?:再|另外|当面|还|单独)*{_TELL}|还(?:[用得]|需?要)我?(?:自己|再|另外|去)*{_TELL}{_SO}{{0,4}}[吗不么][啊呀？]*$"
         f"|^那?{_ABOVE}(?:那边)?(?:知道|会收到){_SO}{{0,5}}[吗不没么][啊呀？]*$"
     )
-    COMES_AFTER_ALL = f"假撤了才能|(?:要是|万一|如果).{{0,10}}(?:又能{_GO}|还能去)"
+    COMES_AFTER_ALL = f"假撤了才能|(?:要是|万一|如果).{{0,10}}(?:又能{_GO}|还能去|赶[上回].{{0,3}}还?能{_GO})"
     STILL_UNDECIDED = "(?:一直|老是|总)不批|时候能批|多久能批|有动静没|还没回我"
     WHO_DECIDED = "(?:咋个?|怎么|为啥|为什么)是.{2,3}批|谁(?:给我)?(?:批的|不同意|没批|不批)"
     ASKS_AGAIN = "(?:能|可以)再请|再请一次|改成.假能批|理由没写"
     NOT_SIGNED_IN = "忘[了记]*签|^(?!.*[谁哪]).*(?:我|人去了)[^，。]{0,8}没签|现在签到?还"
-    ABSENT = f"^(?!.*(?:补|没去|没请)).*算我?(?:无故)?{_AWAY}|不去{_SO}{{0,3}}(?:会|有){_SO}{{0,3}}(?:后果|咋样|怎么样)|去不了会有|留记录"
+    ABSENT = f"^(?!.*(?:补|没去|没请)).*算我?(?:无故)?{_AWAY}|还没批.*算我?(?:无故)?{_AWAY}|不去{_SO}{{0,3}}(?:会|有){_SO}{{0,3}}(?:后果|咋样|怎么样)|去不了会有|留记录"
     MUST_GO = f"(?:还|就|必须|是不是)+(?:[用得要]|不用|是要){_GO}{_SO}?[吗不么吧呗？]|还得{_GO}$|(?:不用{_GO}了|不{_GO}没事)[是对]?[吧吗]?$|能先不{_GO}|非去不可"
     HOURS = "这次[^，。]{0,4}学时"
     TWICE = f"[签登记]重|重复了|再签一次|签退|签早了|中途{_SO}{{0,2}}出去|现在走了"
@@ -47,11 +47,14 @@ _MAY_BE = phrase("|".join(one.value for one in Worry))
 _ASKS = phrase(
     "[吧呗不呢？]$|[吗么]|是不是|会不会|要不要|用不用|需不需要|谁|咋|怎么|为[啥什]|啥|什么|几|多[少久]|算不算|有没有|不是白|没$"
 )
-_NOT_OF_HIS_OWN = phrase("帮我|麻烦|[：“]|催|提醒|请你|^[^跟和给向诉]*[他她]")
+_SUPPOSED_AT_THE_END = phrase("(?<=[，。])(?:要是|万一|如果)[^。]{4,22}$")
+_NOT_OF_HIS_OWN = phrase("帮我|麻烦|[：“]|催|提醒|请你|^[^跟和给向诉]*[他她](?!还没批)")
 
 
 def worry(words: str) -> Worry | None:
-    """None where it is no such question."""
+    """None where it is no such question. Of a long message, what it supposes at its end."""
+    if len(words) > LONGEST and (supposed := _SUPPOSED_AT_THE_END.search(words)):
+        words = supposed[0]
     if len(words) > LONGEST or not _MAY_BE.search(words) or not _ASKS.search(words):
         return None
     if _NOT_OF_HIS_OWN.search(words) or mood.forwarded(words):

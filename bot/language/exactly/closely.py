@@ -3,6 +3,7 @@
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 
+from bot.domain.activity import Event
 from bot.language.choice.offering import shall_i
 from bot.language.exactly.arrived import whether_it_arrived
 from bot.language.exactly.beside_a_question import with_its_deed
@@ -24,10 +25,11 @@ from bot.language.exactly.two_answers import SHORTEST, in_two, may_need_two
 from bot.language.exactly.urged import of_those_listed
 from bot.language.exactly.worded import may_be_worded, worded
 from bot.language.intents import WRITES, Asked, Intent, PartSaid, Reading, Sure, Understanding
-from bot.language.marking.mood import forwarded
+from bot.language.marking.mood import asks, forwarded
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.slots.nudging import WORDS
+from bot.language.slots.stages import stages
 from bot.language.text.normalise import clean
 from bot.language.weighed.dictation import with_its_pauses
 
@@ -60,7 +62,8 @@ class Closely:
             return Understanding(talks, found.asked or Asked(shall_i(talks[0])))
         if not plainly.stands:
             return with_its_deed(self.marked(text), found, self._part) if may_need_two(text) else found
-        is_shown = plainly.question == shall_i(plainly.readings[0]) and not self.whole(text).puts_a_question
+        is_shown = plainly.readings[0].intent in WRITES and plainly.question == shall_i(plainly.readings[0])
+        is_shown = is_shown and not self.whole(text).puts_a_question
         plainly = replace(plainly, asked=None) if is_shown else plainly  # a card asks that, and tells more
         return replace(self._of_all(plainly.stands, plainly), stands=plainly.stands, turned=plainly.turned)
 
@@ -83,7 +86,9 @@ class Closely:
         if found.readings[0].slots.get("kind") == WHO_LOGS:
             return found  # he has asked whether, and nothing of it is logged
         both = in_two(with_its_pauses(self.marked(text)), found, plainly, self._part)
-        found = found if self._only_supposes(both) or _cuts_a_note(text, both) else both
+        found = (
+            found if self._only_supposes(both) or _cuts_a_note(text, both) or _cuts_its_stages(both) else both
+        )
         found = self._of_him(text, each_question(self.marked(text), found, self._part))
         found = of_those_listed(clean(text), self._with_its_leave(text, found, plainly), self._part)
         kernel = by_its_kernel(self.whole(text), found, lambda part: (self._part(part), self.whole(part)))
@@ -185,3 +190,11 @@ def _cuts_a_note(text: str, found: Understanding) -> bool:
         or _WANTS_ITS_OBJECT.search(step.text) is not None
     )
     return is_a_note and is_a_guess and (only_names_a_file or step.text[-1:] + rest.text[:1] in text)
+
+
+def _cuts_its_stages(found: Understanding) -> bool:
+    """…，整改清单也列了 is of the 组织生活会 that is reported, and asks for no list."""
+    if len(found.parts) != 2 or found.readings[0].slots.get("event") != Event.ORG_LIFE_MEETING:
+        return False
+    rest = found.parts[1].text
+    return found.readings[0].intent is Intent.LOG_MEETING and stages(rest) is not None and not asks(rest)

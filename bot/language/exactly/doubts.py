@@ -39,7 +39,7 @@ def misses_oneself(said: Said) -> Reading | None:
 
 
 _IS_IT_RIGHT_NOW = phrase("改(?:过来|好|回来)?了?(?:没有?|吗)")
-_TO_PRESENT = phrase("改[成为回](?:到会|到了|出勤|参加)")
+_TO_ANOTHER_MARK = phrase("改[成为回](?:到会|到了|出勤|参加|缺席)")
 
 
 def of_his_own_mark(said: Said) -> Reading | None:
@@ -48,7 +48,7 @@ def of_his_own_mark(said: Said) -> Reading | None:
     if _IS_IT_RIGHT_NOW.search(said.words):
         period = {"from": day.isoformat(), "to": day.isoformat()} if day is not None else None
         return reading(Intent.QUERY_OWN, what="attendance", period=period)
-    if not _TO_PRESENT.search(said.words):
+    if not _TO_ANOTHER_MARK.search(said.words):
         return None
     return reading(Intent.AMEND, names=[said.speaker.name], event=said.event_code(), date=day or said.today)
 

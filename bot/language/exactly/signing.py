@@ -48,6 +48,14 @@ def signed_in(said: Said) -> list[str]:
     return [] if found == [said.speaker.name] else found
 
 
+_ONLY_FOR_HIM = phrase("那?你?就?先?[给帮替][他她](?:签上|签一?下|签个?到|补个?签)[吧啊撒呗嘛哈。]*")
+
+
+def is_for_the_one_named(said: Said) -> bool:
+    """那你给他签上"""
+    return _ONLY_FOR_HIM.fullmatch(said.words) is not None
+
+
 _FOR_HIMSELF = phrase(
     "^我[^，。没不]{0,3}[到来][^，。]{0,6}了[，。 ][^他她]*(?:给|帮)我(?:签上|[签报打]个?[到卡])"
 )

@@ -23,7 +23,7 @@ _TITLE = rf"(?<!总)(?<!党委)(?<!党组)(?<!当)(?:{'|'.join(TITLES)})(?!员|�
 _SURNAME = f"(?:{'|'.join(COMPOUND_SURNAMES)}|[{''.join(sorted(SURNAMES))}])"
 _COURTESY = (
     "庭长|副庭长|局长|院长|主任|处长|科长|队长|法官|老师|大姐|大哥|大爷|大妈|阿姨|师傅|[姐哥叔姨工]"
-    f"|老(?!师|同|人|{_SURNAME})"
+    f"|老(?!师|同|人|[伴婆公家爸妈母父]|{_SURNAME})"
 )
 _SPOKEN = phrase(
     f"(?P<nick>[老小阿](?P<by>{_SURNAME}))(?:同志)?|(?P<titled>{_SURNAME})?(?P<title>{_TITLE})"

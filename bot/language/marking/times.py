@@ -47,7 +47,7 @@ LENGTH = rf"""
     (?P<half_of>半)个?(?P<half_unit>小时|钟头|钟(?![点声表])|学时|课时|天|日|个?月|年)
   | (?:(?<![后前第])|(?<=[推延往提][后前])) (?P<whole>一整?个?(?:上午|下午|晚上|天(?![前后半]|到[晚黑]|.遍)))
   | (?<!第) (?P<n>{_N}) 个? (?:(?P<and_half>半)|(?<=个)[多来把])? (?P<unit>小时|钟头|(?<=[个半])钟(?![点声表])|学时|课时|h(?![a-z])|hours?)
-        (?: (?P<extra>[零又]?\d{{1,2}}|[零又]?[{CHINESE}]{{1,3}})分钟?(?!钟?[也都]?[没不][少落差快]) | (?P<half_more>半) | [零又]?(?P<quarters_more>[一三])刻钟? )?
+        (?: (?P<extra>[零又]?\d{{1,2}}|[零又]?[{CHINESE}]{{1,3}})分钟?(?!钟?[也都]?[没不][少落差快]) | (?P<unsaid>[1-5]\d|[二三四五]?十五?)(?=$|[，。； ]) | (?P<half_more>半) | [零又]?(?P<quarters_more>[一三])刻钟? )?
   | (?<!几)学时[：是 ]?(?P<credits>\d(?:\.5)?)(?![\d个])
   | (?P<minutes>{_N}|[{CHINESE}]{{1,4}})(?:[来多几]?分钟(?!(?<=一分钟)[也都]?[没不])|min(?![a-z]))
   | (?P<quarters>[一二两三123])刻钟
@@ -77,7 +77,8 @@ def length(found: re.Match[str]) -> Length | None:
             30 if group["and_half"] or group["half_more"] else 0
         )
         minutes += 15 * small(group["quarters_more"]) if group["quarters_more"] else 0
-        return Length(minutes + (small(group["extra"].lstrip("零又")) if group["extra"] else 0))
+        more = group["extra"] or group["unsaid"]
+        return Length(minutes + (small(more.lstrip("零又")) if more else 0))
     if group["credits"]:
         return Length(round(float(group["credits"]) * 60))
     if group["minutes"]:

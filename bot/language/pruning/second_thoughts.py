@@ -4,14 +4,14 @@ import re
 from collections.abc import Callable
 from dataclasses import replace
 
-from bot.language.intents import Intent, Reading, Understanding
+from bot.language.intents import WRITES, Intent, Reading, Understanding
 from bot.language.marking.marks import DAY, ITEM, NAME
 from bot.language.marking.said import Said
-from bot.language.marking.turns import PAUSE, TURNS
+from bot.language.marking.turns import OH, PAUSE, TURNS
 from bot.language.phrase import phrase
 
 _TAKEN_BACK = phrase(
-    "[，。…  ]+[哦噢啊呃哎呀]*(?:不对|(?<=[哦噢啊])不|呸|等下|等等|(?:[说打看搞弄]错了?){1,2}|不是\\d{1,3}号)[，。… ]+(?=.{3,40}$)"
+    "[，。…  ]+[哦噢啊呃哎呀]*(?:不对|(?<=[哦噢啊])不|呸|等下|等等|(?:[说打看搞弄]错了?){1,2}|错了|按错键了|不是\\d{1,3}号)[，。… ]+(?=.{3,40}$)"
 )
 _ONE_MORE = phrase("也|还有|另外|顺便")
 _IN_PLACE_OF_EACH_OTHER = (
@@ -28,6 +28,8 @@ _SAID_ONCE = ("item", "what", "name", "period")
 
 def on_second_thoughts(plain: str, read: Callable[[str], Understanding]) -> Understanding | None:
     """What is said last; None where nothing is taken back, or what follows is no deed in its place."""
+    if (anew := _the_other_way_round(plain, read)) is not None:
+        return anew
     found = _TAKEN_BACK.search(plain)
     if found is None or not found.start() or _ONE_MORE.search(plain, found.end()):
         return None
@@ -49,6 +51,30 @@ def on_second_thoughts(plain: str, read: Callable[[str], Understanding]) -> Unde
         kept["what"] = first.slots["what"]
     asked = None if kept and after.asked is not None and not after.asked.choices else after.asked
     return Understanding((Reading(last.intent, {**last.slots, **kept}),), asked)
+
+
+_MIXED_UP = phrase(
+    f"(?:(?:[说弄搞]|(?<=[{PAUSE}{OH}了]))反[了啦]|全?[说弄搞]拧了)+[，。…！： ]*(?=.{{4,40}}$)"
+)
+
+
+def _the_other_way_round(plain: str, read: Callable[[str], Understanding]) -> Understanding | None:
+    """4号通过，7号退回，反了，7号通过，4号退回: all of it is said again."""
+    found = _MIXED_UP.search(plain)
+    if found is None or found.start() < len(found[0]):
+        return None
+    anew = read(plain[found.end() :])
+    is_whole = anew.asked is None and all(one.intent in WRITES for one in anew.readings)
+    before, now = (
+        {str(one.slots.get("item") or one.slots.get("name")) for one in each.readings}
+        for each in (read(plain[: found.start()]), anew)
+    )
+    is_all = before <= now
+    return (
+        replace(anew, stands=anew.stands or plain[found.end() :], turned=True)
+        if is_whole and is_all
+        else None
+    )
 
 
 _OF_ONE_HAND = (

@@ -92,10 +92,11 @@ class Mended:
     is_told: bool
 
 
-def mended(said: Said) -> Mended | None:
+def mended(said: Said, *, anyhow: bool = False) -> Mended | None:
+    """`anyhow`: it is known that there is a slip, though no word tells of it."""
     if said.has(_OF_A_RECORD):
         return None
-    mends = sorted((one for kind in _RUNS if (one := _mend(said, kind))), key=lambda one: -one.old[0])
+    mends = sorted((one for kind in _RUNS if (one := _mend(said, kind, anyhow))), key=lambda one: -one.old[0])
     if not mends:
         return None
     turn, end = max(min(one.turn for one in mends), mends[0].old[1]), max(one.end for one in mends)
@@ -134,7 +135,7 @@ def _what_follows(said: Said, end: int, head: str, slipped: list[str]) -> Iterat
             yield words
 
 
-def _mend(said: Said, kind: re.Pattern[str]) -> Mend | None:
+def _mend(said: Said, kind: re.Pattern[str], anyhow: bool) -> Mend | None:
     text = said.text
     runs = list(kind.finditer(text))
     if len(runs) < 2 or text.endswith("不是", 0, runs[0].start()):
@@ -159,7 +160,7 @@ def _mend(said: Said, kind: re.Pattern[str]) -> Mend | None:
     )
     is_told = is_told or (_is_named_again(said, old, between) and not re.match(NUMBER, old[0]))
     least = Put.WITH_THE_DEED if is_told else Put.ALONE if HESITATES.search(between) else Put.AS_THE_RIGHT_ONE
-    swap = _swap(said, old, new, between) if put >= least else None
+    swap = _swap(said, old, new, between) if put >= least or anyhow else None
     return swap and Mend(*swap, turn, new.end(), is_told)
 
 

@@ -5,11 +5,12 @@ from dataclasses import replace
 
 from bot.language.choice import twice
 from bot.language.choice.offering import CARDS, shall_i
+from bot.language.choice.still_to_do import NOT_YET
 from bot.language.intents import WRITES, Asked, Intent, Reading, Understanding
 from bot.language.marking.items import as_items, numbered
 from bot.language.marking.marks import BRANCH
 from bot.language.marking.said import Said
-from bot.language.marking.turns import PAUSE, TAKES_BACK
+from bot.language.marking.turns import CLAUSE, PAUSE, TAKES_BACK
 from bot.language.phrase import phrase
 from bot.language.pruning.background import (
     without_what_is_lacking,
@@ -17,6 +18,8 @@ from bot.language.pruning.background import (
     without_who_is_away,
 )
 from bot.language.pruning.disowned import is_a_colleagues, is_disowned, is_given_up
+from bot.language.pruning.idle_values import is_left_idle
+from bot.language.pruning.lead_in import without_its_lead_in
 from bot.language.pruning.left_aside import (
     A_PERSON,
     TOLD_APART_BY,
@@ -24,6 +27,9 @@ from bot.language.pruning.left_aside import (
     one_by_name,
     without_what_is_left_aside,
 )
+from bot.language.pruning.one_by_one import STEPS, each_by_its_own_words
+from bot.language.pruning.only_mentioned import OF_DEEDS, Mentioned, only_agrees, only_mentioned
+from bot.language.pruning.roll_call import but_one_of_them, each_by_name
 from bot.language.pruning.second_thoughts import decided_anew, on_second_thoughts
 from bot.language.pruning.slips import mended, topic_instead
 from bot.language.weighed.deeds import DEEDS
@@ -48,8 +54,15 @@ _NAME_WHAT_IS_FALSE = frozenset(
 )
 """…是瞎编的，退回"""
 _ARE_NO_DEEDS = frozenset({Intent.REVOKE, Intent.MUTE, Intent.UNMUTE})
-GIVEN_UP, NOT_HIS_STUDY = "given up", "not his study"
+GIVEN_UP, NOT_HIS_STUDY, MENTIONED = "given up", "not his study", "mentioned"
+_ONLY_MENTIONED = {
+    Mentioned.AT_ALL: {"kind": MENTIONED},
+    Mentioned.IN_A_QUESTION: {},
+    Mentioned.FOR_LATER: {"kind": NOT_YET},
+    Mentioned.AS_NOT_COUNTING: {"kind": GIVEN_UP},
+}
 _SOMETHING_FOLLOWS = phrase(f"[{PAUSE}].|[不错误]|算了|等[等下会]|慢")
+_THE_OPPOSITE = {Intent.REFUSE: Intent.APPROVE, Intent.RETURN_ITEM: Intent.VERIFY_ITEM}
 _WHICH_RECORD = phrase("[撤删]|那[条个]")
 """…撤销，我记混了，我去的是3号那次 tells why."""
 
@@ -63,11 +76,15 @@ def what_stands(said: Said, as_said: Understanding, read: Read) -> Understanding
         return Understanding((Reading(Intent.OTHER),))
     if len(as_said.readings) == 1 and deeds - CARDS - _ARE_NO_DEEDS and is_given_up(said):
         return Understanding((Reading(Intent.OTHER, {"kind": GIVEN_UP}),))
+    if len(as_said.readings) == 1 and deeds & OF_DEEDS and (how := only_mentioned(said, as_said.readings[0])):
+        return Understanding((Reading(Intent.OTHER, _ONLY_MENTIONED[how]),))
+    if _intents(as_said) <= {Intent.APPROVE, Intent.OTHER} and only_agrees(said):
+        return Understanding((Reading(Intent.OTHER, {"kind": MENTIONED}),))
     anew = on_second_thoughts(said.source, read)
     if not _SOMETHING_FOLLOWS.search(said.text) or not SHORTEST <= len(said.words) <= (
         OF_SEVERAL_LINES if "\n" in said.words else LONGEST
     ):
-        return anew or as_said
+        return anew or each_by_its_own_words(said, as_said, read) or as_said
     return (
         _put_right(said, anew or as_said, read)
         or anew
@@ -75,7 +92,11 @@ def what_stands(said: Said, as_said: Understanding, read: Read) -> Understanding
         or _with_another_topic(said, as_said)
         or _only_asked(said, as_said, read)
         or _without_its_occasion(said, as_said, read)
+        or _as_they_are_told_apart(said, as_said, read)
+        or each_by_its_own_words(said, as_said, read)
+        or _for_its_own_sake(said, as_said, read)
         or _of_the_others(said, as_said, read)
+        or _with_the_idle_value(said, as_said, read)
         or _unless_taken_back(said, as_said)
     )
 
@@ -120,6 +141,9 @@ def _put_right(said: Said, as_said: Understanding, read: Read) -> Understanding 
         or (len(as_said.readings) == 1 and _takes_it_up_again(first, before, as_said.readings[0]))
     ):
         return None
+    last = CLAUSE.findall(found.behind)[-1:] if first.intent in _THE_OPPOSITE else []
+    if any(_intents(read(one)) == {_THE_OPPOSITE[first.intent]} for one in last):
+        return None  # 张明的不批，日期填反了，李婧的同意
     if first.intent is Intent.REVOKE and not _WHICH_RECORD.search(found.behind):
         return None
     is_put_off = not matter.isdisjoint(_MAY_BE_PUT_OFF) and "改" in found.behind
@@ -129,6 +153,39 @@ def _put_right(said: Said, as_said: Understanding, read: Read) -> Understanding 
         if found.is_told or is_the_same
         else None
     )
+
+
+def _with_the_idle_value(said: Said, as_said: Understanding, read: Read) -> Understanding | None:
+    """Where it cannot be put in the place of the first, it is asked."""
+    matter = _intents(as_said)
+    if not matter <= WRITES - CARDS or not is_left_idle(said, as_said.readings):
+        return None
+    found = mended(said, anyhow=True)
+    anew = read(found.words) if found is not None and len(found.words) < len(said.words) else None
+    if found and anew and anew.asked is None and _intents(anew) == matter and not _tells_less(anew, as_said):
+        return replace(anew, stands=anew.stands or found.words, turned=True)
+    if as_said.asked is not None:
+        return None
+    return replace(as_said, asked=Asked(shall_i(as_said.readings[0])), stands=said.words, turned=True)
+
+
+def _as_they_are_told_apart(said: Said, as_said: Understanding, read: Read) -> Understanding | None:
+    words = but_one_of_them(said) or each_by_name(said)
+    anew = read(words) if words else None
+    if not words or anew is None or not _intents(anew) <= STEPS or anew.readings == as_said.readings:
+        return None
+    return replace(anew, stands=anew.stands or words, turned=True)
+
+
+def _for_its_own_sake(said: Said, as_said: Understanding, read: Read) -> Understanding | None:
+    """It remains the matter that it was, and has nothing of what led up to it."""
+    words = without_its_lead_in(said)
+    anew = read(words) if words else None
+    if not words or anew is None or anew.asked is not None or _tells_less(anew, as_said):
+        return None
+    matter, before = _intents(anew), _intents(as_said)
+    is_the_same = matter <= CARDS if before == {Intent.OTHER} else matter == before
+    return replace(anew, stands=anew.stands or words) if is_the_same else None
 
 
 def _with_another_topic(said: Said, as_said: Understanding) -> Understanding | None:
@@ -244,6 +301,9 @@ def _unless_taken_back(said: Said, as_said: Understanding) -> Understanding:
     return replace(as_said, asked=Asked(shall_i(first)), stands=said.words, turned=True)
 
 
+_TELL_WHY = frozenset({Intent.REFUSE, Intent.RETURN_ITEM})
+_WHAT_IS_WRONG = phrase("日[期子][写填]错了。?")
+"""4号退回，日期写错了"""
 _MAY_BE_RECALLED = phrase("[^，。]*(?:已经|早就)[^，。]*过[^，。]{0,2}了")
 """我已经跟高翔谈过了，还有谁没谈"""
 
@@ -251,7 +311,9 @@ _MAY_BE_RECALLED = phrase("[^，。]*(?:已经|早就)[^，。]*过[^，。]{0,2
 def turns_back(said: Said, readings: Sequence[Reading]) -> bool:
     """Behind the deed or one of its values, and none of them has given way to another."""
     turn, deed = TAKES_BACK.search(said.text), DEEDS.get(readings[0].intent)
-    if turn is None:
+    if turn is None or (
+        readings[-1].intent in _TELL_WHY and _WHAT_IS_WRONG.fullmatch(said.text, turn.start())
+    ):
         return False
     before, behind = said.part(said.text[: turn.start()]), said.part(said.text[turn.end() :])
     held, then = ([is_in(readings, one, said) for one in all_named(part)] for part in (before, behind))

@@ -300,7 +300,7 @@ def _is_of_just_now(said: Said) -> bool:
 
 
 _TALKED_TO = phrase(
-    f"(?:^|[，。 是]|{DAY}|{PART})({NAME})(?:{DAY}|{PART}|分别|又|也|刚|已经?)*(?:[跟找与]|和(?!{NAME}[都也各]))(?:{NAME}|[他她]们?)[^，。]*[谈聊]"
+    f"(?:^|[，。 是]|{DAY}|{PART})({NAME})(?:{DAY}|{PART}|分别|又|也|刚|已经?)*(?:[跟找与]|和(?!{NAME}(?:{DAY}|{PART})*[都也各]))(?:{NAME}|[他她]们?)[^，。]*[谈聊]"
 )
 """张书记分别和祁佳、郑一帆谈了心: the speaker was not there."""
 _WAS_TALKED_TO = phrase(

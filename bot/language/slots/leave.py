@@ -190,9 +190,27 @@ def read_leaves(said: Said) -> list[Reading]:
     return [one for at, one in enumerate(found) if one not in found[:at]]
 
 
+_AN_UNNAMED_ONE = phrase(f"{DAY}(?:{PART})?的(?:会议?|活动)(?![上里场])[和跟、]?")
+_HE_COMES = phrase("[^，。不没假]*(?:能|可以|照常|正常|没问题|我[去来到])")
+_ITS_OWN_DAY = phrase(f"(?P<day>{DAY}(?:{PART})?的?)?{EVENT}")
+
+
+def _with_an_unnamed_one(said: Said) -> list[Said]:
+    """今天下午的会和周五的学习都请假: two days, and only one of them is of the study."""
+    unnamed, named = _AN_UNNAMED_ONE.search(said.text), list(_ITS_OWN_DAY.finditer(said.text))
+    if unnamed is None or len(named) != 1 or not re.search("[都也]", said.text[named[0].end() :]):
+        return []
+    if _HE_COMES.match(said.text, unnamed.end()):
+        return []
+    event = said.event()
+    if event is None or not (named[0]["day"] or event.on_friday) or unnamed.start() > named[0].start():
+        return []
+    return [said.part(said.text.replace(one[0], "")) for one in (named[0], unnamed)]
+
+
 def _each_of_his(said: Said) -> list[Said]:
     """熊彩霞21日至25日培训，党课和学习都请假: who is away, and for which stretch, holds for each event."""
-    parts, stretch = each_event(said), RANGE.search(said.text)
+    parts, stretch = _with_an_unnamed_one(said) or each_event(said), RANGE.search(said.text)
     who = who_is_away(said) if len(re.findall(NAME, said.text)) == 1 and "我" not in said.text else None
     first_named = re.search(f"{DAY}|{EVENT}", said.text)
     asked_first = first_named is not None and said.part(said.text[: first_named.start()]).has(ASKS_LEAVE)

@@ -3,9 +3,9 @@
 import re
 from datetime import date, timedelta
 
-from bot.language.marking.days import Day, Tense
+from bot.language.marking.days import Day, Tense, nearest_weekday
 from bot.language.marking.marks import DAY, EVENT, LENGTH, NUMBER, PART, PERIOD
-from bot.language.marking.said import Said
+from bot.language.marking.said import FRIDAY, Said
 from bot.language.marking.times import Length
 from bot.language.phrase import phrase
 from bot.language.slots.leave_words import asks_leave
@@ -159,7 +159,9 @@ def _where_it_is_asked(said: Said) -> Said:
     """昨晚吃坏了，今天请假: of several days the one in the clause that asks, unless one stands with the session."""
     each = [said.part(one) for one in re.split("[，。；！ ]", said.text)]
     on_friday = [one for one in each if asks_leave(one) and (event := one.event()) and event.on_friday]
-    if on_friday and said.glance(Tense.FUTURE) == said.today:
+    named, friday = said.glance(Tense.FUTURE), nearest_weekday(said.today, FRIDAY, Tense.FUTURE)
+    is_before_it = named is not None and said.today < named < friday and bool(on_friday)
+    if on_friday and (named == said.today or (is_before_it and not said.has(_IS_MOVED))):
         return on_friday[0]  # 我妈今天手术，周五的学习来不了了
     clauses = [one for one in each if one.first(DAY) is not None]
     asking = [one for one in clauses if asks_leave(one) and not one.has(_COMES_TO_MIND)]
@@ -173,6 +175,7 @@ def _study_day_among_others(said: Said, tense: Tense) -> date | None:
     return studied[0] if len(named) > 1 and len(studied) == 1 else None
 
 
+_IS_MOVED = phrase("[挪改调换]到|提前到")
 _COMES_TO_MIND = phrase(f"{DAY}才?想起")
 _ALL_OF_IT = phrase("整|全|都|一直|期间")
 
