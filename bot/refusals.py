@@ -66,7 +66,7 @@ def _(_reason: why.NotOnRoster) -> str:
 
 @sentence.register
 def _(reason: why.NotAllowed) -> str:
-    return f"这件事由{reason.who}办理，您可以请他们登记或查询。"
+    return f"这件事由{reason.who}办理{'' if reason.who.endswith('同志') else '，您可以请他们登记或查询'}。"
 
 
 @sentence.register

@@ -180,6 +180,10 @@ def star(value: int) -> str:
     return f"{_DIGITS[value]}星" if value else "未定星"
 
 
+def why_not_due(person: Person, on: date) -> str:
+    return "流动在外" if person.is_mobile(on) else "经批准免于参加"
+
+
 def comrade(person: Person) -> str:
     """张明同志"""
     return f"{person.name}同志"

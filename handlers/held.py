@@ -20,7 +20,8 @@ from bot.store.work import Work
 
 routes = Router()
 
-LINES = 10
+LINES, OF_ONE_KIND = 10, 14
+"""So many are listed; a year of monthly meetings is not cut short."""
 LATELY, LATEST = timedelta(days=366), 3
 """Where no time is named: so far is looked back, and so many are told."""
 
@@ -86,10 +87,11 @@ def _held(message: Message, work: Work) -> Reply:
         f"{EVENT_NAMES[kind]}{many}次" for kind, many in Counter(a.event for a in found).items()
     )
     meetings = [one for one in found if len(found) <= LINES or one.event is not Event.FRIDAY_STUDY] or found
-    latest = "最近的：" if len(meetings) > LINES else ""
+    most = OF_ONE_KIND if event not in (None, Event.FRIDAY_STUDY) else LINES
+    latest = "最近的：" if len(meetings) > most else ""
     group = message.slots.get("group") if event is Event.GROUP_MEETING else None
     head = f"{wording.group_name(group) if group else branch}{when}已登记{counted}。{_lacking(message, work, first, last)}"
-    return Reply("\n".join([head + latest, *_lines(message, meetings[-LINES:])]))
+    return Reply("\n".join([head + latest, *_lines(message, meetings[-most:])]))
 
 
 def _lacking(message: Message, work: Work, first: date, last: date) -> str:

@@ -68,6 +68,8 @@ def who_am_i(message: Message, work: Work) -> Reply:
         and Office.GROUP_LEADER in one.offices_on(message.today)
     ]
     held += f"；组长是{wording.listed(leaders)}" if leaders and message.says(Cue.GROUP_LEADER) else ""
+    if person.branch and person not in message.roster.due(person.branch, message.today):
+        held += f"；{wording.why_not_due(person, message.today)}，不算应到"
     return Reply(
         f"您是{person.name}同志，{person.branch}，{group}{STATUS_NAMES[person.status]}党员{held}。\n"
         f"{_joined(message) if message.says(Cue.JOINING) or 'what' in message.slots else ''}"

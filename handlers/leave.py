@@ -17,9 +17,10 @@ from bot.conversation.router import Audience, Message, Proposal, Question, Route
 from bot.conversation.slots import day_of, event_of
 from bot.conversation.spoken_of import shown_last
 from bot.conversation.which_problem import people_named
+from bot.domain import permissions
 from bot.domain.activity import Event, Leave, Presence, Reason
 from bot.domain.people import Person
-from bot.domain.refusal import NoLeaveWaits, NotFound, NotOpenHere
+from bot.domain.refusal import NoLeaveWaits, NotAllowed, NotFound, NotOpenHere
 from bot.language.intents import Choice, Intent
 from bot.language.marking.cues import Cue
 from bot.store.work import Work
@@ -261,6 +262,7 @@ def _meant(message: Message, work: Work) -> list[Leave] | Question:
     if not fitting and SHOWN_FIRST in message.slots and not message.confirmed:  # another name on its card
         fitting = [one for one in waiting if one.person.name == name]
     if not fitting:
+        _require_deciding(message, name)
         raise NoLeaveWaits
     # two sessions of one day are one absence
     all_of_his = name is not None and message.says(Cue.ALL_OF_THEM)
@@ -271,6 +273,15 @@ def _meant(message: Message, work: Work) -> list[Leave] | Question:
     ):
         return _which(fitting, "批准" if message.intent is Intent.APPROVE else "不同意")
     return [request.leave for request in fitting]
+
+
+def _require_deciding(message: Message, name: str | None) -> None:
+    """Who may not decide on somebody's leave hears who does, and not whether there is one."""
+    roster, today = message.roster, message.today
+    whose = roster.member_named(message.sender.branch, name or "", today)
+    approver = permissions.leave_approver(roster, whose, today) if whose is not None else None
+    if whose and approver and not permissions.may_approve_leave(roster, message.sender, whose, today):
+        raise NotAllowed(wording.comrade(approver))
 
 
 def _is_guessed(message: Message, work: Work, meant: list[Leave]) -> bool:

@@ -108,12 +108,12 @@ def on_leave(message: Message, work: Work) -> Reply:
     group = message.slots.get("group")
     if (some := some_of(message, branch)) is not None and not found[1]:
         theirs = [one for one in found[0] if one.person in some.people]
-        return _who_is_on_leave(some.called, wording.stretch(first, last), theirs, 0)
+        return _who_is_on_leave(message, some.called, wording.stretch(first, last), theirs, 0)
     leads = Office.GROUP_LEADER in message.sender.offices_on(message.today)
     if leads and group is not None and group == message.sender.group:  # he knows of every request in it
         named = [one for one in found[0] if one.person.group == group]
-        return _who_is_on_leave(wording.group_name(group), wording.stretch(first, last), named, 0)
-    return _who_is_on_leave(branch, wording.stretch(first, last), *found)
+        return _who_is_on_leave(message, wording.group_name(group), wording.stretch(first, last), named, 0)
+    return _who_is_on_leave(message, branch, wording.stretch(first, last), *found)
 
 
 routes.on(Intent.QUERY_MISSING, title="哪些支部落后", reads=True, audience=Audience.ORGAN, about="behind")(
@@ -312,7 +312,15 @@ def _how_it_stands(person: Person, asked: Leave, decides: Person | None, reader:
     return f"{known}，您可以批。同意请回复“批准{person.name}请假”，不同意请回复“不同意{person.name}请假”。"
 
 
-def _who_is_on_leave(branch: str, when: str, named: Sequence[OnLeave], others: int) -> Reply:
+def _with_whom(message: Message, one: OnLeave) -> str:
+    approver = permissions.leave_approver(message.roster, one.person, message.today)
+    is_with_another = one.leave.state == "pending" and approver not in (None, message.sender)
+    return f"（在{wording.comrade(approver)}那里）" if approver and is_with_another else ""
+
+
+def _who_is_on_leave(
+    message: Message, branch: str, when: str, named: Sequence[OnLeave], others: int
+) -> Reply:
     people = len({one.person.account for one in named}) + others
     if not people:
         return Reply(f"{branch}{when}没有请假的登记。")
@@ -320,7 +328,7 @@ def _who_is_on_leave(branch: str, when: str, named: Sequence[OnLeave], others: i
     if not named:
         return Reply(f"{counts}。是谁请的，可以问书记或组长。")
     lines = [
-        f"{one.person.name}：{wording.leave(one.leave)}，{wording.LEAVE_STATES[one.leave.state]}"
+        f"{one.person.name}：{wording.leave(one.leave)}，{wording.LEAVE_STATES[one.leave.state]}{_with_whom(message, one)}"
         for one in named[:NAMES]
     ]
     rest = [f"另有{others}人，名字只有批假的同志能看。"] if others else []

@@ -80,7 +80,7 @@ def expected(message: Message, work: Work) -> Reply:
         return Reply(told)
     due = message.roster.due(branch, today)
     left_out = [
-        f"{one.name}（{'流动在外' if one.is_mobile(today) else '经批准免于参加'}）"
+        f"{one.name}（{wording.why_not_due(one, today)}）"
         for one in _known(message, people)
         if one not in due
     ]

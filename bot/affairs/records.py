@@ -12,7 +12,7 @@ from bot.affairs.problems import on_roster
 from bot.affairs.took_part import Known, attended
 from bot.chat import Reply
 from bot.domain import permissions
-from bot.domain.activity import THERE, Event, Leave, State
+from bot.domain.activity import THERE, Activity, Event, Leave, State
 from bot.domain.ledger import Service, ServiceKind
 from bot.domain.measures.study_hours import hours_of, required_hours
 from bot.domain.people import Person
@@ -121,8 +121,17 @@ def undo(work: Work, by: Person, entry: OwnRecord) -> None:
         plans.move_back(work, entry.activity)
         if (left := work.records.get(entry.activity.id)) is not None and left.state is State.PLANNED:
             mark_the_excused(work, left)
+    elif entry.activity is not None and _was_only_his_word(work, by, entry.activity):
+        work.records.revoke(entry.activity)
     elif entry.activity is not None and entry.activity.state is State.PLANNED:
         mark_the_excused(work, entry.activity)  # who signed in amid a long leave has it again
+
+
+def _was_only_his_word(work: Work, by: Person, session: Activity) -> bool:
+    """签到 党课 has made a session that nobody planned, and nobody else has come to."""
+    is_his = session.recorded_by == by.account and not permissions.may_log(by, session, work.today)
+    is_unplanned = is_his and session.state is State.PLANNED and session.event is not Event.FRIDAY_STUDY
+    return is_unplanned and all(one.presence not in THERE for one in work.records.attendance(session.id))
 
 
 def _tell_them(work: Work, by: Person, gone: OwnRecord) -> None:
