@@ -59,9 +59,8 @@ def each_matter(message: Message, whole: Understanding, work: Work) -> tuple[Par
         return ()  # why points are taken off is no problem of its own
     if [one.intent for one in whole.readings] == [Intent.LEAVE] and message.says(Cue.HAD_LEAVE_BEFORE):
         return ()
-    if {one.intent for one in whole.readings[1:]} == {whole.readings[0].intent} == {
-        Intent.LEAVE
-    } and message.says(Cue.ALL_OF_THEM):
+    are_leaves = len(whole.readings) > 1 and all(one.intent is Intent.LEAVE for one in whole.readings)
+    if are_leaves and message.says(Cue.ALL_OF_THEM):
         return ()  # 两个都请假: the reason is of both
     things = list(_before_him(message, work))
     return _parts(message, things, lambda: _as_usual(message, whole, work))

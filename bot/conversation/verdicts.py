@@ -30,9 +30,7 @@ def on_requests(
             return Understanding((offered[0],), Asked(shall_i(offered[0])))
     is_of_all = understanding.readings == (Reading(Intent.APPROVE, {"what": "leave", "name": "all"}),)
     if is_of_all and understanding.asked is not None and is_of_leave(shown_last(message, work)):
-        return Understanding(
-            tuple(map(shown_first, understanding.readings))
-        )  # 都批, of those before his eyes
+        return Understanding((shown_first(understanding.readings[0]),))  # 都批, of those before his eyes
     if not may_decide(message.text) or not {one.intent for one in understanding.readings} <= _MAY_BE:
         return None
     if any(

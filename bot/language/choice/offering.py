@@ -67,7 +67,7 @@ NEAR, FAINT = 0.3, -0.85
 TALK, HARDLY = 0.0, -0.9
 """So clearly may it be small talk, and so little may speak for a matter, to be guessed at where nothing was understood."""
 
-PLAIN_TALK, REMARK = 0.3, 6
+PLAIN_TALK, REMARK = 0.25, 6
 """So clearly small talk, of so many characters, has been understood."""
 
 CARDS = frozenset(
