@@ -125,3 +125,7 @@ def test_a_question_is_not_of_the_branch_that_leads_up_to_it(lead_in: str) -> No
 @pytest.mark.parametrize("excepted", ["2号先不动", "2号除外", "2号我还没看"])
 def test_one_of_a_stretch_is_excepted(excepted: str) -> None:
     assert deeds(f"1到3号都验收通过，{excepted}") == [(Intent.VERIFY_ITEM, 1), (Intent.VERIFY_ITEM, 3)]
+
+
+def test_two_days_that_are_taken_back_are_no_row_of_problems() -> None:
+    assert "date" in read("撤销18号和25号的假").readings[0].slots
