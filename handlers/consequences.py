@@ -4,6 +4,7 @@ from datetime import date
 
 from bot import wording
 from bot.affairs import kept, standings, study
+from bot.affairs.applications import year_applied_for
 from bot.affairs.ranking import LISTED
 from bot.chat import Reply
 from bot.conversation import owed_study, whom
@@ -169,21 +170,23 @@ def _of_any_branch(message: Message) -> bool:
 
 def _vetoed(message: Message, work: Work) -> Reply:
     """Of all branches, each with its first cause."""
-    found = [
-        now for now in kept.standings(work, message.house, year_meant(message), message.today) if now.vetoes
-    ]
+    year = year_meant(message)
+    found = [now for now in kept.standings(work, message.house, year, message.today) if now.vetoes]
     lines = [f"{now.branch}：{wording.listed(_causes(now))}" for now in found[:LISTED]]
     more = [f"只列前{LISTED}个。"] if len(found) > LISTED else []
     head = f"目前触及一票否决的支部{len(found)}个：" if found else "目前没有支部触及一票否决。"
+    head = head if year == message.today.year else head.replace("目前", f"{year}年度")
     return Reply("\n".join([head, *lines, *more, wording.DISCLAIMER]), aside=wording.IN_PRIVATE)
 
 
 @routes.on(Intent.QUERY_RULE, title="怎么申报星级", reads=True, about="applying")
 def applying(message: Message, work: Work) -> Reply:
-    standard, year = message.house.standard, message.today.year
+    standard, today = message.house.standard, message.today
+    year = year_applied_for(work, today)
+    when = "今年" if year == today.year else f"{year}年度"
     opens, closes = opening_day(standard, year), closing_day(standard, year)
     ours = [one for one in work.ledger.find(Application, year=year) if one.branch == message.sender.branch]
-    state = f"本支部今年申报了{wording.star(ours[-1].star)}" if ours else "本支部今年没有申报"
+    state = f"本支部{when}申报了{wording.star(ours[-1].star)}" if ours else f"本支部{when}没有申报"
     lines = (
         f"按{standard.year}年度标准，{wording.day(opens)}至{wording.day(closes)}申报，书记或副书记说一声“我们申报五星”就行。",
         _bands(standard),

@@ -77,18 +77,20 @@ def _verdict(now: Standing, wanted: int, *, detail: bool) -> list[str]:
             lost = wording.listed(failed.failed)
             what = f"（{lost}已扣分）" if lost and detail else ""
             lines.append(
-                f"一票否决：未达到“{failed.veto.name}”{what}，今年最高评{wording.star(failed.veto.cap_star)}，"
+                f"一票否决：未达到“{failed.veto.name}”{what}，{_year(now)}最高评{wording.star(failed.veto.cap_star)}，"
                 f"{'除非机关党委会议豁免' if failed.veto.waiver_allowed else '不能豁免'}。"
             )
     if now.not_applied:
         lines.append("申报已截止，本支部没有申报，按规定列为后进党支部。")
     elif now.applied is not None and now.standard.award_is_capped and now.applied < wanted:
-        lines.append(f"今年申报的是{wording.star(now.applied)}级，最高评{wording.star(now.applied)}。")
+        lines.append(
+            f"{_year(now)}申报的是{wording.star(now.applied)}级，最高评{wording.star(now.applied)}。"
+        )
     needed = annual_needed(now.standard, wanted, now.quarters)
     least = next(band.min for band in now.standard.bands if band.star == wanted)
     if now.attainable < needed:
         lines.append(
-            f"综合最高可达{wording.points(now.final_attainable)}，低于{wording.points(least)}，今年评不上{wording.star(wanted)}。"
+            f"综合最高可达{wording.points(now.final_attainable)}，低于{wording.points(least)}，{_year(now)}评不上{wording.star(wanted)}。"
         )
     elif now.earned >= needed:
         lines.append(
@@ -158,7 +160,13 @@ def _gone(now: Standing) -> list[str]:
     lost = sorted((score for score in now.scores if score.lost > 0), key=lambda score: -score.lost)
     told = [f"{wording.short(score.indicator.name)}{wording.points(score.lost)}" for score in lost[:GONE]]
     more = f"等{len(lost)}项" if len(lost) > GONE else ""
-    return [f"今年已不能得：{wording.listed(told)}{more}，共{wording.points(now.lost)}。"] if lost else []
+    is_over = now.year < now.as_of.year
+    head, tail = ("已经扣掉", "去年做过而没有登记的，补登后分数恢复。") if is_over else ("今年已不能得", "")
+    return [f"{head}：{wording.listed(told)}{more}，共{wording.points(now.lost)}。{tail}"] if lost else []
+
+
+def _year(now: Standing) -> str:
+    return "今年" if now.year == now.as_of.year else f"{now.year}年度"
 
 
 def _aside(message: Message, now: Standing, wanted: int) -> str:

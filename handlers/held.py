@@ -6,7 +6,8 @@ from dataclasses import replace
 from datetime import date, timedelta
 
 from bot import wording
-from bot.affairs import at_stake, attendance, duties
+from bot.affairs import at_stake, attendance, duties, lacking, registers
+from bot.affairs.standings import is_still_to_be_rated, year_of
 from bot.chat import Reply
 from bot.conversation import whom
 from bot.conversation.router import Message, Router
@@ -121,7 +122,10 @@ def owed(message: Message, work: Work) -> Reply:
     missed = duties.unlogged(work, message.house, message.sender, branch, first, last, today)
     missed = [one for one in missed if _of_the_group(message, one.event, one.whose)]
     whose = f"{branch.name}{wording.stretch(first, last)}"
-    also = _beside_meetings(message, work, branch)
+    also = [
+        *_left_of_last_year(message, work, branch, (first, last)),
+        *_beside_meetings(message, work, branch),
+    ]
     if not missed:
         return Reply("\n".join([f"{whose}到现在应开的会和学习都已登记。", *also]))
     over = [one for one in missed if one.is_over(today)]
@@ -132,6 +136,29 @@ def owed(message: Message, work: Work) -> Reply:
     ]
     lines += [f"已过期，开过的请补登记：{duties.listed(over, when=True)}"] if over else []
     return Reply("\n".join([f"{whose}还没有登记的：", *lines, *also]))
+
+
+def _left_of_last_year(message: Message, work: Work, branch: Branch, days: tuple[date, date]) -> list[str]:
+    """What was done then, and not logged, counts until it is rated."""
+    by, today, year = message.sender, message.today, message.today.year - 1
+    is_narrow = "group" in message.slots or event_of(message) or message.particulars.is_of_meetings
+    if days != (date(year, 1, 1), date(year, 12, 31)) or message.address.chat or is_narrow:
+        return []
+    if not permissions.may_read_detail(by, branch.name, today) or not is_still_to_be_rated(
+        work, [branch.name], year, today
+    ):
+        return []
+    facts = year_of(work, message.house, by, branch.name, year, today)
+    each = (
+        one
+        for duty in ("talk", "volunteering", "pledge")
+        for one in lacking.within(work, message.house, by, duty, facts, today)
+    )
+    told = [f"{one.what}还差{one.count}人" for one in each if one.count]
+    months = (date(year, month, 1) for month in range(1, 13))
+    if unpaid := [f"{one.month}月" for one in months if not registers.dues_complete(work, branch.name, one)]:
+        told.append(f"{wording.listed(unpaid)}党费没有登记收齐")
+    return [f"去年做过的还可以补登记：{'，'.join(told)}。"] if told else []
 
 
 def _beside_meetings(message: Message, work: Work, branch: Branch) -> list[str]:

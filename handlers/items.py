@@ -99,7 +99,7 @@ def _everywhere(message: Message, work: Work, state: str, named: Sequence[str] =
     whose = wording.listed(named) or "各支部"
     cases = [case for branch in named for case in problems.of_branch(work, message.sender, branch)]
     cases = cases if named else problems.of_all(work, message.sender)
-    latest = work.inspections.of_year(message.today.year)[-1:] if message.says(Cue.THIS_INSPECTION) else []
+    latest = work.inspections.lately(message.today)[-1:] if message.says(Cue.THIS_INSPECTION) else []
     cases = [case for case in cases if not latest or _is_of(case, latest[0])]
     chosen = _in_state(message, cases, state)
     if not chosen:

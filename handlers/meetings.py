@@ -230,7 +230,7 @@ def _remarks(message: Message, draft: MeetingDraft) -> Iterable[str]:
         named = wording.session(plan.event, plan.held_on, plan.group)
         if plan.held_on < minutes.activity.held_on:
             yield f"另有{named}的预告还没有登记。是那天开的，请回复“是{wording.day(plan.held_on)}”；那天没开，登记后请说“{named}取消”。"
-        else:
+        elif not message.particulars.was_held_sooner:  # then the same card calls it off
             yield f"另有{named}的预告还在；就是这一次的话，登记后请说“{named}取消”。"
     told = outcomes.outcome_of(message)
     if told.has_speeches:

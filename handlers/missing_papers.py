@@ -71,6 +71,8 @@ def not_inspected(message: Message, work: Work) -> Reply:
     known = [one for one in work.inspections.of_year(first.year) if one.first <= last]
     if not known and period_of(message) is None:  # in January the last round is still being seen to
         known = work.inspections.of_year(first.year - 1)
+    if not known and period_of(message):  # a quarter's may have been begun when that was over
+        known = [one for one in work.inspections.of_year(first.year) if one.quarter == (last.month + 2) // 3]
     running = [one for one in known if one.last >= first] or known[-1:]
     if not running and work.inspections.of_year(first.year):
         return Reply(f"{wording.stretch(first, last)}没有在这里启动过检查。")
@@ -84,7 +86,7 @@ def who_inspects(message: Message, work: Work) -> Reply:
     """Of the latest inspection; spot checks are told to nobody."""
     if message.says(Cue.SPOT_CHECK):
         return Reply("抽查抽到哪些支部，检查前保密，只私信抽签的专职副书记和去查的检查员；检查后公布。")
-    known = work.inspections.of_year(message.today.year)
+    known = work.inspections.lately(message.today)
     if not known:
         inspectors = wording.listed(one.name for one in message.roster.holders(Role.INSPECTOR))
         return Reply(

@@ -9,6 +9,7 @@ from bot.affairs.materials import mention
 from bot.affairs.meetings import existing
 from bot.chat import Reply
 from bot.conversation import meanwhile, what_counts
+from bot.conversation.plan_named import BACK
 from bot.conversation.router import Audience, Message, Proposal, Router
 from bot.conversation.slots import day_of, event_of
 from bot.domain import permissions
@@ -23,6 +24,7 @@ routes = Router()
 
 FAR_AHEAD = timedelta(days=150)
 """A day so far ahead may be meant of this year."""
+NEAR = timedelta(days=6)
 PLAN = "plan"
 """On a card: the record that it would move or call off."""
 
@@ -62,8 +64,21 @@ def plan(message: Message, work: Work) -> Reply | Proposal:
     is_far = meeting.held_on.year > message.today.year and meeting.held_on > message.today + FAR_AHEAD
     note = f"这是{meeting.held_on.year}年的日子。要登记开过的会，请连到会情况一起说。" * is_far
     note += f"确认后代替原来的预告：{wording.line_of(before)}。" if differs and before else ""
+    note += _beside_another(work, meeting, message.today) if before is None and message.alone else ""
     facts = (*_facts(meeting), *_to_tell(message, work, meeting))
     return Proposal(f"预告{_name(meeting)}", facts, message.slots, note)
+
+
+def _beside_another(work: Work, meeting: Activity, today: date) -> str:
+    """Two of a kind within days are seldom meant."""
+    days = plans.planned_days(work, meeting.branch, meeting.event, today, meeting.group)
+    near = [one for one in days if abs(one - meeting.held_on) <= NEAR]
+    if not near or meeting.event is Event.FRIDAY_STUDY:
+        return ""
+    instead = f"{wording.day(near[0])}的{_name(meeting)}改到{wording.day(meeting.held_on)}"
+    return (
+        f"{wording.day(near[0])}已经预告了一次，确认后两次都开。是改期的话，请回复“取消”，再说“{instead}”。"
+    )
 
 
 def _announced(plan: Activity | None) -> str:
@@ -107,21 +122,25 @@ def move(message: Message, work: Work) -> Reply | Proposal:
     to = replace(meeting, held_on=day_of(message, "to") or meeting.held_on)
     if to.held_on < message.today <= meeting.held_on:
         return Reply(_has_been(to.held_on))
-    was = wording.day_of_week(meeting.held_on)
+    was, back = wording.day_of_week(meeting.held_on), BACK in message.slots
     try:
         if message.confirmed:
             before = plans.planned(work, message.sender, meeting, message.at)
             lapses = _what_lapses(work, plans.relocated(before, to), before.held_on)
-            moved = plans.move(work, message.sender, meeting, to, message.at)
+            moved = plans.move(work, message.sender, meeting, to, message.at, back=back)
             told = _tell(message, work, moved, announcements.moved(moved, meeting.held_on) + lapses)
-            if moved.held_on == meeting.held_on and not to.starts_at:
+            if _when(moved) == _when(before):
                 return Reply(f"已更改：{wording.line_of(moved)}。{told}", done="已更改")
             return Reply(f"已改期：{wording.line_of(moved)}，原定{was}。{told}", done="已改期")
         planned = plans.planned(work, message.sender, meeting, message.at)
-        moved = plans.relocated(planned, to)
+        moved = plans.as_it_will_be(work, planned, to, back=back)
         was = _when(planned) if moved.held_on == planned.held_on else was
     except NotFound:
-        return _changed_since(message, work) or _plan_anew(message, work, meeting, to)
+        return (
+            _changed_since(message, work)
+            or _on_another_day(message, work, meeting)
+            or _plan_anew(message, work, meeting, to)
+        )
     message = replace(message, slots={**message.slots, PLAN: planned.id})
     elsewhere = (_when(moved), moved.place) != (_when(planned), planned.place)
     message = _and_notify(message, work, planned) if elsewhere and planned.id else message
@@ -172,6 +191,20 @@ def _changed_since(message: Message, work: Work) -> Reply | None:
     who = wording.comrade(by) if by is not None and by != message.sender else ""
     what = {State.REVOKED: "取消了", State.PLANNED: f"改到了{_when(now)}"}.get(now.state, "登记为开过了")
     return Reply(f"没有改动：等您确认的时候，{who}已经把这次{_name(now)}{what}。还要改的话请重新说一遍。")
+
+
+def _on_another_day(message: Message, work: Work, meant: Activity) -> Reply | None:
+    """A colleague has moved it; to plan it anew would make two of it."""
+    coming = work.records.find(
+        meant.branch, message.today, meant.held_on + plans.COMING, event=meant.event, states=[State.PLANNED]
+    )
+    for one in coming:
+        before = work.own.plan_before(one)
+        if before is not None and before.held_on == meant.held_on and meant.group in (None, one.group):
+            return Reply(
+                f"没有改动：{_session(meant)}已经改到了{_when(one)}。还要改的话，请按这一天重新说一遍。"
+            )
+    return None
 
 
 def _and_notify(message: Message, work: Work, plan: Activity) -> Message:
@@ -252,7 +285,7 @@ def _is_of_all(meant: Activity, planned: Activity) -> str:
 def _week_without(planned: Activity, moved: Activity) -> str:
     another = planned.held_on.isocalendar()[:2] != moved.held_on.isocalendar()[:2]
     return (
-        "学习按周计，改到另一周，原来那周就算没有学。"
+        "学习按周计：改到另一周，原来那周就算没有学；改到的那一周，周五不再另排。"
         if another and planned.event is Event.FRIDAY_STUDY
         else ""
     )

@@ -12,8 +12,9 @@ from bot.conversation.last_question import asked_last
 from bot.conversation.router import Message, Proposal, Router
 from bot.conversation.slots import event_of, period_of
 from bot.domain import permissions
-from bot.domain.activity import EVENT_NAMES, THERE, Activity, Attendance, State
+from bot.domain.activity import EVENT_NAMES, THERE, Activity, Attendance, Event, State
 from bot.domain.case import OBJECTION_WORKING_DAYS
+from bot.domain.measures import yearly_meeting
 from bot.domain.measures.duty_review import DutyReview
 from bot.domain.measures.outcome import rounded
 from bot.domain.standard import Indicator
@@ -121,6 +122,24 @@ def what_to_keep(message: Message, work: Work) -> Reply:
             filter(None, ["标准要求留存的材料：" if lines else "标准没有要求留存材料。", *lines, rest, made])
         )
     )
+
+
+@routes.on(Intent.QUERY_RULE, title="算哪一年的", reads=True, about="which_year")
+def which_year(message: Message, work: Work) -> Reply:
+    del work
+    standard = message.house.standard
+    windows = (
+        (EVENT_NAMES[event], yearly_meeting.window(rule, standard.year))
+        for event in (Event.ORG_LIFE_MEETING, Event.MEMBER_APPRAISAL)
+        if (rule := yearly_meeting.rule_of(standard, event)) is not None and rule.cycle == "opens_in_year"
+    )
+    later = [f"{name}在次年{wording.day(last)}前开的，算上一年度。" for name, (_, last) in windows]
+    lines = (
+        "会议、学习、谈话、志愿服务都按做的那天算：1月才做的算新的一年，补不了上一年的。",
+        "".join(later),
+        f"做过而没有登记的，评定之前都可以补登，说清几月几日就行；会议晚{standard.meetings.late_after_days}天以上登记的标为补登。",
+    )
+    return Reply("\n".join(filter(None, lines)))
 
 
 @routes.on(Intent.QUERY_RULE, title="书记述职怎么办", reads=True, about="duty_report")

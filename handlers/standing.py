@@ -9,8 +9,9 @@ from bot import wording
 from bot.affairs.house import House
 from bot.affairs.ranking import answer, side_by_side
 from bot.affairs.ratings import labels
-from bot.affairs.standings import as_read_by, is_still_to_be_rated, year_of
+from bot.affairs.standings import as_read_by, year_of
 from bot.chat import Picture, Reply
+from bot.conversation import earlier_years
 from bot.conversation.router import Message, Router
 from bot.documents.standing_picture import standing_picture, text_bars
 from bot.domain import permissions
@@ -42,34 +43,10 @@ ROOM = 1700
 @routes.on(Intent.QUERY_STANDING, title="我们几分", examples=("我们几分", "制度执行扣了多少"), reads=True)
 def our_standing(message: Message, work: Work) -> Reply:
     told = _standing(message, work)
-    told = replace(told, text=f"{_of_a_part(message, work)}{told.text}")
-    told = replace(told, text=f"{told.text}{_last_year_too(message, work)}")
+    told = replace(told, text=f"{earlier_years.of_a_part(message, work)}{told.text}")
+    told = replace(told, text=f"{told.text}{earlier_years.last_year_too(message, work)}")
     kept_back = message.says(Cue.RANK) and not permissions.may_rank(message.sender)
     return replace(told, text=f"{told.text}\n各支部的名次只有机关党委能查。") if kept_back else told
-
-
-def _last_year_too(message: Message, work: Work) -> str:
-    """In January nothing is lost yet, and the stars to come are last year's."""
-    today, branch = message.today, str(message.slots.get("branch", message.sender.branch))
-    is_plain = message.alone and {"year", "indicator", "aspect"}.isdisjoint(message.slots) and branch != "all"
-    waits = is_plain and is_still_to_be_rated(work, [branch], today.year - 1, today)
-    return f"\n{today.year - 1}年度还没有评定，要看请加上“去年”再问。" * waits
-
-
-def _of_a_part(message: Message, work: Work) -> str:
-    """Of a past year in whose course the branch began to log, the points tell little."""
-    year, branch = (
-        int(message.slots.get("year", message.today.year)),
-        message.slots.get("branch", message.sender.branch),
-    )
-    if year >= message.today.year or work.ratings.published(year) is not None:
-        return ""
-    first = min(
-        (one.held_on for one in work.records.find(branch, date(year, 1, 1), date(year, 12, 31))), default=None
-    )
-    if first is None or first < date(year, 4, 1) or message.says(Cue.STAR_RATING):
-        return ""
-    return f"{year}年的登记从{wording.day(first)}才有，之前的都按没做算，下面不是当年的评定结果。\n"
 
 
 def _standing(message: Message, work: Work) -> Reply:
@@ -91,8 +68,12 @@ def _standing(message: Message, work: Work) -> Reply:
         and result is None
         and not work.records.find(branch, date(year, 1, 1), date(year, 12, 31))
     ):
-        return Reply(_before_our_time(message, branch, year))
-    if result is None and message.says(Cue.STAR_RATING) and (star := _star_by_roster(message, branch, year)):
+        return Reply(earlier_years.before_our_time(message, work, branch, year))
+    if (
+        result is None
+        and message.says(Cue.STAR_RATING)
+        and (star := earlier_years.star_by_roster(message, work, branch, year))
+    ):
         return Reply(f"{branch}：{star}")
     now = as_read_by(message.sender, year_of(work, house, message.sender, branch, year, today), today)
     # a group conversation reads totals only, whoever asks [privacy 2]
@@ -124,18 +105,6 @@ def _standing(message: Message, work: Work) -> Reply:
     )
     first, *rest = _told(message, now)
     return Reply(_lines([first, *([] if message.says(Cue.WHY) else ranked), *rest]))
-
-
-def _before_our_time(message: Message, name: str, year: int) -> str:
-    """A year without records is not a year without meetings."""
-    return f"这里没有{name}{year}年的登记，算不出得分。{_star_by_roster(message, name, year)}"
-
-
-def _star_by_roster(message: Message, name: str, year: int) -> str:
-    permissions.require_reading_total(message.sender, name, message.today)
-    branch = message.roster.branch(name)
-    star = branch.previous_star if branch is not None and year == message.today.year - 1 else None
-    return f"名册上记的上年星级是{star}星。" if star else ""
 
 
 def _told(message: Message, now: Standing) -> list[str]:

@@ -65,7 +65,7 @@ def _to_watch(message: Message, work: Work) -> list[str]:
     if not permissions.may_rank(message.sender):
         return []
     house, today = message.house, message.today
-    running = [one for one in work.inspections.of_year(today.year) if one.first <= today][-1:]
+    running = [one for one in work.inspections.lately(today) if one.first <= today][-1:]
     unvisited = sum(duty.progress is VisitProgress.ASSIGNED for one in running for duty in one.duties)
     cases = [one for one in problems.of_all(work, message.sender) if one.open]
     counts = {

@@ -11,6 +11,7 @@ from bot.domain.inspection import VisitProgress
 from bot.domain.rectification import Manner
 from bot.ground.archive import archived
 from bot.language.intents import Intent
+from bot.store.inspections import Covering
 from bot.store.work import Work
 
 routes = Router()
@@ -27,7 +28,7 @@ def looked_through(message: Message, work: Work) -> Reply | Proposal | Question:
     branch = message.roster.branch(str(message.slots.get("branch", "")))
     if branch is None:
         return Question("请问是哪个支部？")
-    within = work.inspections.covering(branch.name, message.sender.account, message.today)
+    within = _within(message, work, branch.name)
     if within is None:
         return Reply(f"眼下没有分给您检查{branch.name}的任务，没有登记。")
     if within.manner is Manner.SPOT_CHECK:
@@ -106,6 +107,13 @@ def close_the_draw(message: Message, work: Work) -> Reply | Proposal:
         document=Document(f"{name}.zip", archived([(f"{name}.json", render(record).encode())])),
         done="已公布",
     )
+
+
+def _within(message: Message, work: Work, branch: str) -> Covering | None:
+    """What runs today; else the last one, whose time is over though he has not said that he is done."""
+    over = [one.last for one in work.inspections.lately(message.today)[-1:] if one.last < message.today]
+    found = (work.inspections.covering(branch, message.sender.account, day) for day in (message.today, *over))
+    return next(filter(None, found), None)
 
 
 def _is_done(message: Message, work: Work, inspection_id: int, branch: str) -> bool:

@@ -112,4 +112,6 @@ def _campaign(wanted: Wanted, duties: tuple[Assignment, ...], today: date) -> In
 
 def window(inspection: Inspection) -> str:
     """12月1日至12月31日; with the year where it is not the inspection's own."""
-    return f"{wording.day(inspection.first)}至{'次年' if inspection.last.year > inspection.year else ''}{wording.day(inspection.last)}"
+    first, last = inspection.first, inspection.last
+    year = f"{first.year}年" * (first.year != inspection.year)
+    return f"{year}{wording.day(first)}至{'次年' * (last.year > first.year)}{wording.day(last)}"

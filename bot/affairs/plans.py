@@ -59,20 +59,27 @@ def planned(work: Work, by: Person, meeting: Activity, at: datetime) -> Activity
     raise NotFound(f"待召开的{wording.session(event, on, group)}")
 
 
-def move(work: Work, by: Person, meeting: Activity, to: Activity, at: datetime) -> Activity:
+def move(
+    work: Work, by: Person, meeting: Activity, to: Activity, at: datetime, *, back: bool = False
+) -> Activity:
     """Hold a planned meeting on the day, at the time and place of `to`; the meeting as it is planned now.
 
     Raises:
         NotAllowed, NotFound
     """
     before = planned(work, by, meeting, at)
-    moved = relocated(before, to)
+    moved = as_it_will_be(work, before, to, back=back)
     if before.event is Event.FRIDAY_STUDY and moved.held_on != before.held_on:
         work.records.add(_called_off(before))
     moved = work.records.change(moved, reason="改期") if moved.id else work.records.add(moved)
     if moved.held_on != before.held_on:
         as_of_its_day(work, moved)
     return moved
+
+
+def as_it_will_be(work: Work, plan: Activity, to: Activity, *, back: bool) -> Activity:
+    """Where its last change is taken `back`, a room or a topic that came with it goes."""
+    return relocated((work.own.plan_before(plan) if back else None) or plan, to)
 
 
 def no_longer_on_leave(work: Work, moved: Activity) -> list[Attendance]:

@@ -10,6 +10,7 @@ from bot.conversation import (
     in_doubt,
     last_look,
     last_step,
+    last_year,
     meanwhile,
     nearest,
     repeating,
@@ -113,6 +114,7 @@ def _or_the_nearest(message: Message, understanding: Understanding, work: Work, 
 
 def _one_matter(message: Message, understanding: Understanding, work: Work, *, may_write: bool) -> Reply:
     understanding = in_scene(message, understanding, work, message.reader)
+    understanding = last_year.where_it_is_meant(message, understanding, work)
     understanding = in_doubt.offered(
         message, understanding, message.routes.get((*understanding.readings, message.reading)[0])
     )
@@ -126,6 +128,7 @@ def _one_matter(message: Message, understanding: Understanding, work: Work, *, m
         raise MustWrite
     if asked is None:
         reply = in_doubt.hedged(together(message, readings, work), understanding)
+        reply = last_year.with_a_pointer(message, understanding, reply, work)
         undone = left_undone(message, readings) if reply.card is None else ""
         return joined([reply, Reply(undone)]) if undone else reply
     route = _route(message, message.reading)  # what is not open here need not be asked about

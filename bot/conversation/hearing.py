@@ -58,6 +58,7 @@ class Heard(NamedTuple):
     speaker: Person | None
     text: str
     sense: Sense
+    typed: str = ""  # where `text` is without its greeting and thanks
 
 
 NO_SENSE = Sense(Understanding(()))
@@ -90,8 +91,10 @@ class Listener:
             return Heard(incoming, roster, speaker, text, NO_SENSE)
         reader = self.reader(roster)
         text = text if speaker.offices else own_line(text, speaker.name)  # an officer reports the whole list
+        point = text if incoming.tap else reader.to_the_point(text, speaker, incoming.at)
+        typed, text = text * (point != text), point
         if incoming.tap is not None or incoming.address.chat:
-            return Heard(incoming, roster, speaker, text, self._sense(incoming, speaker, text, reader))
+            return Heard(incoming, roster, speaker, text, self._sense(incoming, speaker, text, reader), typed)
         said_by_many = alike(text, speaker, incoming.at)
         sense = self._refrains.get(said_by_many)
         if sense is None:
@@ -100,7 +103,14 @@ class Listener:
                 sense = Sense(sense.understanding, plain=True)
             if reader.remembers(said_by_many):
                 self._refrains[said_by_many] = sense
-        return Heard(incoming, roster, speaker, text, sense)
+        return Heard(incoming, roster, speaker, text, sense, typed)
+
+    def as_typed(self, heard: Heard) -> Heard:
+        """With all its words."""
+        if heard.speaker is None:
+            return heard
+        sense = self._sense(heard.incoming, heard.speaker, heard.typed, self.reader(heard.roster))
+        return heard._replace(text=heard.typed, sense=sense, typed="")
 
     def _sense(self, incoming: Incoming, speaker: Person, text: str, reader: Reader) -> Sense:
         understanding = (reader.closely if incoming.tap is None else reader.read)(text, speaker, incoming.at)

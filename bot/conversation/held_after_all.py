@@ -1,7 +1,7 @@
 """尚未登记：11月第二党小组会 — 开过的，26号，我主持: the meeting that he was just told is lacking is reported."""
 
 from bot.conversation.router import Message
-from bot.conversation.spoken_of import shown_last
+from bot.conversation.spoken_of import shown_before_the_notice, shown_last
 from bot.domain.activity import EVENT_NAMES
 from bot.language.context import replies
 from bot.language.intents import Intent, Reading, Understanding
@@ -34,3 +34,15 @@ def it_was_held(message: Message, said: Said, work: Work) -> Understanding | Non
     group = {"group": lacking.group()} if lacking.group() and shown.count("小组会") == 1 else {}
     whole = Reading(Intent.LOG_MEETING, {**group, **told[0].slots})
     return Understanding((whole,), what_lacks(whole, message.branch))
+
+
+def dues_are_in(message: Message, said: Said, work: Work) -> Understanding | None:
+    """12月党费还没有登记收齐 — 已经收齐了"""
+    if not message.sender.offices or said.puts_a_question or not replies.says_they_are_in(said.words):
+        return None
+    shown = shown_before_the_notice(message, work)
+    month = replies.month_without_dues(shown)
+    period = message.reader.marked(month, message.sender, message.at).span(Tense.PAST) if month else None
+    return (
+        Understanding((Reading(Intent.LOG_DUES, {"period": period, "present": "all"}),)) if period else None
+    )

@@ -25,6 +25,8 @@ def of_them_all(message: Message, understanding: Understanding, work: Work) -> U
     last = last_meeting(message, work)
     day = date.fromisoformat(slots["date"]) if "date" in slots else last and last.held_on
     held = [one for one in work.records.on_day(message.sender.branch, day) if one.due] if day else []
+    if last is not None and "date" not in slots and len(together := logged_with(last, work)) > 1:
+        held = together
     of_then = [one for one in held if is_at_that_time(message.text, one.starts_at)]
     if len(held) > 1 and 0 < len(of_then) < len(held):  # 上周五下午, where there was a lecture in the morning
         held = of_then
@@ -32,6 +34,15 @@ def of_them_all(message: Message, understanding: Understanding, work: Work) -> U
         return understanding
     return Understanding(
         tuple(Reading(Intent.AMEND, {**slots, "event": one.event.value, "record": one.id}) for one in held)
+    )
+
+
+def of_both(message: Message, correction: Understanding, work: Work) -> Understanding:
+    """The same, where the record that it is of has been guessed."""
+    last = last_meeting(message, work)
+    is_of_the_last = last is not None and correction.readings[0].slots.get("record") == last.id
+    return (
+        of_them_all(message, correction, work) if is_of_the_last and not _names_one(message) else correction
     )
 
 

@@ -6,7 +6,7 @@ A correction is shown before it is written, so what is taken for one and is none
 from datetime import timedelta
 
 from bot.conversation.outcomes import of_a_record
-from bot.conversation.own_record import last_meeting, last_own, named_by_its_day
+from bot.conversation.own_record import last_meeting, last_of_its_kind, last_own, named_by_its_day
 from bot.conversation.router import Message
 from bot.domain.activity import Event
 from bot.language.context.adding import added, held_on, only_wrong
@@ -40,7 +40,7 @@ def of_the_last(message: Message, understanding: Understanding, said: Said, work
     decided = of_a_record(message, said, work)
     if decided is not None:
         return Understanding((decided,))
-    record, new = last_meeting(message, work, JUST), added(without_asides(said))
+    record, new = last_of_its_kind(message, said, work, JUST), added(without_asides(said))
     record = record and (named_by_its_day(message, said, work) or record)
     if record is None or new is None or ("lecturer" in new.slots and record.event not in _LECTURED):
         return understanding

@@ -8,14 +8,17 @@ from bot.affairs.today import on_now, to_report
 from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.just_said import JUST
 from bot.conversation.known_leave import EXCUSED
-from bot.conversation.own_record import last_meeting, named_by_its_day
+from bot.conversation.own_record import last_meeting, last_of_its_kind, named_by_its_day
+from bot.conversation.plan_named import to_come
 from bot.conversation.router import Message
 from bot.domain import permissions
 from bot.domain.activity import THERE, Activity, Event, Presence, State, due_people
 from bot.language.cards import on_record, roll
 from bot.language.cards.on_record import Logged
 from bot.language.cards.one_more_meeting import held_with
+from bot.language.context.about_a_plan import has_been
 from bot.language.context.referring import is_only_a_day, is_only_a_limit, of_this_day
+from bot.language.context.which_year import is_of_other_books
 from bot.language.intents import Intent, Reading, Slots, Sure, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
@@ -71,7 +74,11 @@ def corrected(
     ):
         return None
     said = _marked(message, message.text)
-    if chair_to_come(message, read, said, work) is not None or is_only_a_limit(said):
+    if (
+        chair_to_come(message, read, said, work) is not None
+        or is_only_a_limit(said)
+        or is_of_other_books(said)
+    ):
         return None
     speaks_for_it = on_record.weight(on_record.of_the_message(said)) if is_weighed(said) else -inf
     if not surely and speaks_for_it < (AT_A_LOSS if _leads_nowhere(read, said) else CLEARLY):
@@ -86,12 +93,14 @@ def corrected(
     own = work.own.last(message.sender.account, message.at - JUST)
     if own is not None and own.kind != "activity" and said.event() is None and said.first(NAME) is None:
         return None  # it is of what he has just written
-    record = on_record.meant(said, _recent(message, work, named_by_its_day(message, said, work)))
+    record = on_record.meant(said, _recent(message, said, work))
     slots = on_record.changes(said, record) if record is not None else {}
     # 主题党日日期错了，是19号 gives it no topic
     if "to" in slots and is_only_a_day(_marked(message, str(slots.get("topic", "")))):
         slots = {name: one for name, one in slots.items() if name != "topic"}
     if record is None or not slots or _is_another_meeting(said, read, record, slots):
+        return None
+    if _is_of_another_kind(said, record) or _may_be_of_a_plan(message, said, record, slots, work):
         return None
     is_of_none = (said.event() is None or of_this_day(said)) and not said.names_a_day()
     is_of_today = (
@@ -109,6 +118,21 @@ def corrected(
     return Understanding(
         (reading(Intent.AMEND, **slots, record=record.id, **{EXCUSED: not_excused or None}),)
     )
+
+
+def _is_of_another_kind(said: Said, record: Logged) -> bool:
+    """党员大会在五楼 changes no study of three weeks ago."""
+    kinds = {one.event for one in said.values(EVENT) if one.event is not None}
+    return (
+        bool(kinds) and not record.just and record.card.slots["event"] not in kinds and not said.names_a_day()
+    )
+
+
+def _may_be_of_a_plan(message: Message, said: Said, record: Logged, slots: Slots, work: Work) -> bool:
+    """An hour or a room, said of no day, while such a meeting is announced."""
+    if record.just or not slots.keys() <= {"time", "place"} or said.names_a_day() or has_been(said):
+        return False
+    return any(one.starts_at and said.event_code() in (None, one.event) for one in to_come(message, work))
 
 
 def _is_on(message: Message, said: Said, work: Work) -> bool:
@@ -191,9 +215,10 @@ def _leads_nowhere(read: Understanding, said: Said) -> bool:
     )
 
 
-def _recent(message: Message, work: Work, named: Activity | None) -> list[Logged]:
+def _recent(message: Message, said: Said, work: Work) -> list[Logged]:
     """Those that he may correct, the newest last; beside one that is named, no others."""
-    by, today, last = message.sender, message.today, last_meeting(message, work, JUST)
+    by, today, last = message.sender, message.today, last_of_its_kind(message, said, work, JUST)
+    named = named_by_its_day(message, said, work)
     return [
         Logged(
             one.id,

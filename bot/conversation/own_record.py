@@ -5,6 +5,7 @@ from datetime import datetime, timedelta
 
 from bot import wording
 from bot.affairs import problems
+from bot.affairs.plans import COMING
 from bot.affairs.records import REVOCABLE
 from bot.conversation.router import Message
 from bot.domain.activity import Activity, Presence
@@ -71,6 +72,23 @@ def logged_with(meeting: Activity, work: Work) -> list[Activity]:
     return [one for one in held if one.due is not None and one.recorded_at == meeting.recorded_at]
 
 
+def said_with(meeting: Activity, work: Work) -> list[Activity]:
+    """Those of whatever day that were logged or announced in the same breath; itself among them, while it stands."""
+    around = work.records.find(meeting.branch, meeting.held_on - COMING, meeting.held_on + COMING)
+    breath = meeting.recorded_at, meeting.recorded_by
+    return [
+        one for one in around if (one.recorded_at, one.recorded_by) == breath and (one.due or one.starts_at)
+    ]
+
+
+def last_of_its_kind(message: Message, said: Said, work: Work, within: timedelta) -> Activity | None:
+    """The last meeting; of several that were logged together, the one whose kind is named."""
+    last, kind = last_meeting(message, work, within), said.event_code()
+    if last is None or kind in (None, last.event):
+        return last
+    return next((one for one in reversed(said_with(last, work)) if one.due and one.event == kind), last)
+
+
 def named_by_its_day(message: Message, said: Said, work: Work) -> Activity | None:
     """12月2日的支委会: that record, whatever was logged last."""
     named = referring.day_and_kind(said)
@@ -106,9 +124,16 @@ def described(entry: OwnRecord) -> str:
 
 def what_is_left(gone: OwnRecord, work: Work) -> str:
     """Meetings that were logged together go one by one, and several may have told of one service."""
-    if gone.kind == "activity" and (meeting := gone.activity) is not None and meeting.due is not None:
-        names = wording.listed(wording.event_name(one.event, one.group) for one in logged_with(meeting, work))
-        return f"一起登记的{names}还在，也不要的话请再说一次“撤销”。" if names else ""
+    if gone.kind == "activity" and (meeting := gone.activity) is not None:
+        names = wording.listed(
+            wording.event_name(one.event, one.group)
+            if one.held_on == meeting.held_on
+            else wording.what_and_when(one)
+            for one in said_with(meeting, work)
+            if one.id != meeting.id
+        )
+        told = "预告" if meeting.due is None else "登记"
+        return f"一起{told}的{names}还在，也不要的话请再说一次“撤销”。" if names else ""
     if gone.trainings:
         one = gone.trainings[0]
         left = [

@@ -8,6 +8,7 @@ from bot.affairs import announcements, plans
 from bot.affairs.records import REVOCABLE
 from bot.conversation.own_record import done_since, last_own
 from bot.conversation.router import Message
+from bot.conversation.spoken_of import shown_before_the_notice
 from bot.domain import permissions
 from bot.domain.activity import Activity, Event, State
 from bot.language.context import replies
@@ -28,6 +29,8 @@ from bot.language.marking.said import MOST_CHOICES, Said, reading
 from bot.language.slots.telling import with_notice
 from bot.store.work import Work
 
+BACK = "back"
+"""The slot of a move by which a plan is again all that it was before its last change."""
 _CHANGES = frozenset({Intent.MOVE_MEETING, Intent.CANCEL_MEETING})
 _TAKEN_FOR = _CHANGES | {
     Intent.EXTEND_ITEM,
@@ -47,12 +50,17 @@ def of_a_planned_one(message: Message, alone: Understanding, said: Said, work: W
     taken_for = _TAKEN_FOR | ({Intent.NOTIFY} if tells_them_too(said) else set())
     if is_clear and not {one.intent for one in alone.readings} <= taken_for:
         return None
-    coming = _coming(message, work)
+    coming = to_come(message, work)
     if len(clauses := each_change(said)) > 1:
         return _of_each(alone, clauses, coming)
     found = replanned(said, coming)
     if found is None or _has_just_logged_one(message, found, work):
         return None
+    held = [one for one in alone.readings if _tells_who_came(one)]
+    if any(one.slots.get("event") == plan.event for one in held for plan in found.meant):
+        if alone.asked is None:
+            return None  # it has been
+        held = []
     new = said.part(found.new)
     asked = None if found.calls_off else what_he_has_not_said(new, what_is_new(new, found.meant[0]))
     each = [_changed(said, found, one) for one in found.meant]
@@ -67,7 +75,14 @@ def of_a_planned_one(message: Message, alone: Understanding, said: Said, work: W
             for one, now in zip(found.meant[:MOST_CHOICES], each, strict=False)
         )
         return Understanding((Reading(each[0].intent),), Asked("请问是哪一个？", tuple(choices)))
-    return Understanding(tuple(with_notice(each, message.text)), asked)
+    return Understanding((*held, *with_notice(each, message.text)), asked)
+
+
+def _tells_who_came(one: Reading) -> bool:
+    is_whole = {"event", "date"} <= set(one.slots) and not {"present", "leave", "absent"}.isdisjoint(
+        one.slots
+    )
+    return one.intent is Intent.LOG_MEETING and is_whole
 
 
 def _of_each(
@@ -92,7 +107,7 @@ def notice_taken_back(message: Message, alone: Understanding, said: Said, work: 
         Cue.OF_A_NOTICE_GIVEN
     )
     coming = (
-        _coming(message, work) if takes_back and message.sender.offices and said.event() is not None else []
+        to_come(message, work) if takes_back and message.sender.offices and said.event() is not None else []
     )
     meant = [
         one
@@ -116,7 +131,7 @@ def first_planned(message: Message, alone: Understanding, said: Said, work: Work
     if len(moves) != 1 or not {"event", "to"} <= set(moves[0].slots) or not said.says(Cue.PUTS_IT_ON):
         return None
     slots = dict(moves[0].slots)
-    if not message.sender.offices or any(one.event == slots["event"] for one in _coming(message, work)):
+    if not message.sender.offices or any(one.event == slots["event"] for one in to_come(message, work)):
         return None
     plan = Reading(Intent.PLAN_MEETING, {"date": slots.pop("to"), **slots})
     return Understanding((plan,))
@@ -143,7 +158,8 @@ def of_a_held_one(message: Message, alone: Understanding, _said: Said, work: Wor
     return Understanding((reading(Intent.AMEND, **kept),))
 
 
-def _coming(message: Message, work: Work) -> list[Activity]:
+def to_come(message: Message, work: Work) -> list[Activity]:
+    """The plans that he may change."""
     by, today = message.sender, message.today
     return [
         one
@@ -185,18 +201,19 @@ def as_it_was_planned(message: Message, alone: Understanding, said: Said, work: 
         or said.known()
     ):
         return None
-    now = _changed_last(message, said, work)
-    before = work.own.plan_before(now) if now is not None else None
-    if (
-        now is not None
-        and before is None
-        and undoes
-        and (undone := _first_version_undone(message, now, work))
-    ):
-        return Understanding((undone,))
-    if now is not None and before is None and _was_only_called_off(message, now, work):
+    if replies.has_sent(shown_before_the_notice(message, work)):
+        return None  # 撤回 is of those words
+    each = [_put_back(message, one, work, undoes=undoes) for one in _changed_last(message, said, work)]
+    return Understanding(tuple(filter(None, each))) if each and each[-1] is not None else None
+
+
+def _put_back(message: Message, now: Activity, work: Work, *, undoes: bool) -> Reading | None:
+    before = work.own.plan_before(now)
+    if before is None and undoes and (undone := _first_version_undone(message, now, work)):
+        return undone
+    if before is None and _was_only_called_off(message, now, work):
         before = now
-    if now is None or before is None or (now.state is State.PLANNED and now == before):
+    if before is None or (now.state is State.PLANNED and now == before):
         return None
     told = {
         "event": now.event.value,
@@ -205,9 +222,8 @@ def as_it_was_planned(message: Message, alone: Understanding, said: Said, work: 
         "place": before.place or None,
     }
     if now.state is State.REVOKED:
-        again = reading(Intent.PLAN_MEETING, date=now.held_on, topic=now.topic or None, **told)
-        return Understanding((again,))
-    return Understanding((reading(Intent.MOVE_MEETING, date=now.held_on, to=before.held_on, **told),))
+        return reading(Intent.PLAN_MEETING, date=now.held_on, topic=now.topic or None, **told)
+    return reading(Intent.MOVE_MEETING, date=now.held_on, to=before.held_on, **told, **{BACK: True})
 
 
 def _first_version_undone(message: Message, plan: Activity, work: Work) -> Reading | None:
@@ -238,8 +254,8 @@ def _was_only_called_off(message: Message, study: Activity, work: Work) -> bool:
     return study.event is Event.FRIDAY_STUDY and study.state is State.REVOKED and is_bare and not is_moved
 
 
-def _changed_last(message: Message, said: Said, work: Work) -> Activity | None:
-    """Unless he has recorded something else since."""
+def _changed_last(message: Message, said: Said, work: Work) -> list[Activity]:
+    """All of one breath; unless he has recorded something else since."""
     by, today, own = message.sender, message.today, last_own(message, work)
     since = own.at if own is not None else message.at - REVOCABLE
     changed = [
@@ -250,4 +266,8 @@ def _changed_last(message: Message, said: Said, work: Work) -> Activity | None:
         if one.recorded_by == by.account and one.recorded_at is not None and one.recorded_at >= since
         if said.event_code() in (None, one.event)
     ]
-    return max(changed, key=lambda pair: (pair[0], pair[1].id))[1] if changed else None
+    last = max((at for at, _ in changed), default=None)
+    together = sorted((one for at, one in changed if at == last), key=lambda one: one.id)
+    # a study that is moved leaves a mark on its Friday, which is no change of its own
+    studies = [one for one in together if one.event is Event.FRIDAY_STUDY]
+    return [one for one in together if one not in studies[:-1]]

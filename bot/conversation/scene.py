@@ -11,6 +11,7 @@ from bot.affairs.today import is_for
 from bot.conversation import (
     card_of_a_step,
     coming_late,
+    his_plans,
     its_stages,
     last_step,
     leave_listed,
@@ -29,8 +30,8 @@ from bot.conversation.deciding import DECIDES
 from bot.conversation.draw_over import of_the_draw
 from bot.conversation.for_others import for_others, shown_first
 from bot.conversation.going_on import of_the_last_question
-from bot.conversation.held_after_all import it_was_held
-from bot.conversation.held_together import of_them_all
+from bot.conversation.held_after_all import dues_are_in, it_was_held
+from bot.conversation.held_together import of_both, of_them_all
 from bot.conversation.just_confirmed import of_what_was_confirmed
 from bot.conversation.just_planned import after_a_plan, of_a_plan
 from bot.conversation.just_said import JUST, of_the_last, one_more
@@ -119,7 +120,10 @@ def in_scene(message: Message, understanding: Understanding, work: Work, reader:
         return understanding
     found = _with_what_is_known(message, understanding, work, reader)
     if not any(_is_of_a_plan(one, message.today) for one in found.readings):
-        found = corrected(message, found, work) or found
+        right = corrected(message, found, work)
+        found = of_both(message, right, work) if right is not None else found
+    if [one.intent for one in understanding.readings] != [Intent.REVOKE]:
+        found = his_plans.with_those_planned_with_it(message, found, work)
     pushed = None if asks_which_of_today(found, message.today) else of_the_push(message, found, work)
     found = pushed or of_the_exchange(message, found, work) or found
     return _not_by_a_question(message, understanding, found)
@@ -175,11 +179,13 @@ _TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     _however_read(of_those_urged),
     _however_read(one_for_another),
     _however_read(it_was_held),
+    _however_read(dues_are_in),
     _however_read(as_they_signed_in),
     _however_read(as_he_was_asked_to),
     as_it_was_planned,
     correction_taken_back,
     of_a_held_one,
+    his_plans.in_other_words,
     first_planned,
     notice_taken_back,
     problem_named.to_be_urged,

@@ -11,6 +11,7 @@ from bot.affairs.house import House
 from bot.chat import ENTERED, NOTHING, Incoming, Reply
 from bot.conversation import (
     binding,
+    gone_on,
     last_exchange,
     last_question,
     meant,
@@ -23,11 +24,11 @@ from bot.conversation import (
     whom,
     worries,
 )
+from bot.conversation.as_typed import or_as_typed
 from bot.conversation.calling_back import called_back
 from bot.conversation.card_or_not import (
     afresh,
     as_known,
-    in_its_place,
     is_a_matter,
     is_of_the_roll,
 )
@@ -44,26 +45,19 @@ from bot.conversation.scene import takes_back
 from bot.conversation.settled import is_as_before, what_comes_of_it
 from bot.domain.people import Person, Roster
 from bot.domain.refusal import ConfirmationExpired, ConfirmationLate, NothingPending, NotOnRoster, Refusal
-from bot.language.cards.afresh import instead_of_that
 from bot.language.cards.choosing import offered
 from bot.language.cards.in_its_word import leaves_it_to_us
 from bot.language.choice.offering import CARDS, only_asks
-from bot.language.context import rulings
 from bot.language.context.other_way import against_the_question, on_other_terms, other_way
-from bot.language.context.verdicts import gives_time
 from bot.language.exactly.gists import has_gist
 from bot.language.intents import (
-    WRITES,
     Intent,
     Reading,
     Settled,
     Settles,
     Understanding,
-    Waiting,
 )
-from bot.language.marking.cues import Cue
 from bot.language.slots.nudging import WORDS
-from bot.language.text.normalise import clean
 from bot.store.pendings import Pending
 from bot.store.work import Work
 
@@ -93,6 +87,11 @@ class Dialogue:
         Raises:
             MustWrite: it may not, and the scene made more of a question than its words showed.
         """
+        if not heard.typed:
+            return self._turn(heard, work, may_write=may_write)
+        return or_as_typed(heard, work, self._turn, self._listener, may_write=may_write)
+
+    def _turn(self, heard: Heard, work: Work, *, may_write: bool) -> Reply:
         incoming, speaker = heard.incoming, heard.speaker
         if speaker is None:
             return NOTHING if incoming.event else Reply(refusals.sentence(NotOnRoster(incoming.address.user)))
@@ -216,15 +215,17 @@ class Dialogue:
             dropped = Reply(waiting.dropped(pending)) if pending.shown else NOTHING
             return joined([dropped, own_matter(*instead, work)])
         settled = self._settled(message, understanding, pending, work) if pending is not None else None
-        instead = _not_the_card(message, understanding, pending, settled) if pending is not None else None
+        instead = (
+            gone_on.not_the_card(message, understanding, pending, settled) if pending is not None else None
+        )
         if instead is not None:
             return own_matter(*instead, work)
         if (
             pending is None
             or settled is None
-            or _is_left_behind(message, settled, pending, understanding, work)
+            or gone_on.is_left_behind(message, settled, pending, understanding, work)
         ):
-            if pending is not None and _is_over(pending, settled, understanding):
+            if pending is not None and gone_on.is_over(pending, settled, understanding):
                 work.pending.drop(pending.address)
             return own_matter(message, understanding, work)
         finds_nothing = settled.how is Settles.ASIDE or is_as_before(settled, pending)
@@ -277,9 +278,13 @@ class Dialogue:
             return None
         changes = settled.how in (Settles.AMEND, Settles.ANSWER)
         of_another_day = pending.asked_at.date() != message.today
-        if changes and message.at - pending.asked_at > LONG_AGO and _is_a_report_beside(understanding, waits):
+        if (
+            changes
+            and message.at - pending.asked_at > LONG_AGO
+            and gone_on.is_a_report_beside(understanding, waits)
+        ):
             return None
-        return None if changes and of_another_day and _stands_alone(understanding) else settled
+        return None if changes and of_another_day and gone_on.stands_alone(understanding) else settled
 
     def _message(self, heard: Heard, speaker: Person) -> Message:
         incoming = heard.incoming
@@ -318,51 +323,6 @@ def _unread(incoming: Incoming) -> Reading:
     return Reading(Intent.OTHER if incoming.attachment is None else Intent.ATTACH)
 
 
-def _is_over(pending: Pending, settled: Settled | None, alone: Understanding) -> bool:
-    """Who has gone on is not asked that again; and no later yes takes back what he has objected to taking back."""
-    if not pending.shown:
-        return alone.asked is None and any(one.intent in WRITES for one in alone.readings)
-    objects = settled is not None and settled.how is Settles.AMEND
-    return objects and all(kept["intent"] == Intent.REVOKE for kept in pending.readings)
-
-
-def _is_left_behind(
-    message: Message, settled: Settled, pending: Pending, alone: Understanding, work: Work
-) -> bool:
-    """Who does not go into a guess of ours is not reminded of it; and 撤销 is no answer to one that writes nothing."""
-    if settled.how is Settles.NEW:
-        return True
-    if pending.shown:
-        return not_of_it.is_behind_him(message, alone, pending, settled.how, work)
-    offered = {one.intent for choice in waiting.waits(pending).choices for one in choice.readings}
-    takes_back = alone == Understanding((Reading(Intent.REVOKE),)) and WRITES.isdisjoint(offered)
-    decides = message.intent in (Intent.APPROVE, Intent.REFUSE) and message.intent not in offered
-    said = message.reader.marked(message.text, message.sender, message.at)
-    if waiting.waits(pending).readings[0].intent in (Intent.APPROVE, Intent.REFUSE) and gives_time(said):
-        return True  # the day is more than a yes, or the number that was asked for
-    grants = rulings.grants(said.words)
-    if grants is not None and offered == {Intent.REFUSE if grants else Intent.APPROVE}:
-        return True  # 不是，他是同意的 takes no offer to refuse
-    takes_none = settled.how is Settles.CANCEL or is_as_before(settled, pending)
-    goes_on = settled.how is Settles.ASIDE or takes_back or (decides and takes_none)
-    if message.intent is Intent.REVOKE and waiting.waits(pending).readings[0].intent is Intent.AMEND:
-        return message.says(Cue.TAKES_BACK)  # he was asked what to change, and wants it gone
-    return not_of_it.is_a_guess(pending) and goes_on
-
-
-def _not_the_card(
-    message: Message, alone: Understanding, pending: Pending, settled: Settled | None
-) -> tuple[Message, Understanding] | None:
-    """What is meant in its place, where the words change nothing on it; of a reminder, whoever else they name."""
-    if not pending.shown:
-        return None
-    waits, says_not_that = waiting.waits(pending), bool(instead_of_that(clean(message.text)))
-    aside = settled is not None and settled.how is Settles.ASIDE
-    turned_down = says_not_that and (aside or waits.readings[0].intent is Intent.NOTIFY)
-    unchanged = settled is not None and is_as_before(settled, pending)
-    return in_its_place(message, alone, waits) if turned_down or unchanged else None
-
-
 def _is_offered(message: Message, pending: Pending | None) -> bool:
     """The label of a button, typed: on some platforms a tap is nothing else."""
     return pending is not None and offered(message.text, waiting.waits(pending)) is not None
@@ -378,20 +338,3 @@ def _is_a_choice(message: Message, work: Work, *, may_write: bool) -> bool:
     if chosen and not may_write:
         raise MustWrite
     return chosen
-
-
-def _is_a_report_beside(alone: Understanding, waits: Waiting) -> bool:
-    """Of a meeting, while a reminder has waited for hours: it changes nothing on that."""
-    reports = [one.intent for one in alone.readings] == [Intent.LOG_MEETING] and "event" in alone.readings[
-        0
-    ].slots
-    return reports and waits.readings[0].intent is Intent.NOTIFY
-
-
-def _stands_alone(understanding: Understanding) -> bool:
-    """A whole sentence of its own: it need not be about what was asked yesterday."""
-    return (
-        understanding.asked is None
-        and understanding.readings != ()
-        and understanding.readings[0].intent not in (Intent.OTHER, Intent.AMEND)
-    )

@@ -19,6 +19,7 @@ from bot.language.choice.carried_over import (
 )
 from bot.language.choice.judging import judged
 from bot.language.choice.kinds import kind
+from bot.language.choice.manners import however_it_is_said, is_a_matter, says_more
 from bot.language.choice.may_i import without_what_is_only_asked
 from bot.language.choice.offering import guesses, is_remark
 from bot.language.choice.one_matter import each_once, one_matter, without_an_arrival
@@ -57,6 +58,7 @@ from bot.language.slots.materials import cited, link_in, names_material, of_mate
 from bot.language.slots.resolving import without_outcome
 from bot.language.slots.telling import with_notice
 from bot.language.slots.topics import take_topic
+from bot.language.text.courtesy import without_courtesy
 from bot.language.text.normalise import as_meant, as_restarted, clean, without_pictures
 from bot.language.text.secrecy import must_not_enter
 from bot.language.text.tables import as_sentences
@@ -102,6 +104,8 @@ class Reader:
         known = self._refrains.get(position)
         if known is not None:
             return known
+        if (plain := without_courtesy(text)) != text and is_a_matter(found := self.read(plain, speaker, at)):
+            return found
         anywhere, marks = self._anywhere(text, speaker, at), Marks()
         known = self._refrains.get(anywhere)
         if known is None or self._names_any(text, speaker, at):
@@ -233,12 +237,18 @@ class Reader:
 
     def settle(self, text: str, speaker: Person, at: datetime, waiting: Waiting) -> Settled:
         """What a message is to what waits, and what stands after it: decided here and nowhere else."""
-        return Settling(
+        settling = Settling(
             lambda part: self.marked(part, speaker, at),
             lambda part: self.read(part, speaker, at),
             self._roster.branch(speaker.branch),
             waiting,
-        ).settle(text)
+        )
+        return however_it_is_said(text, waiting, settling.settle)
+
+    def to_the_point(self, text: str, speaker: Person, at: datetime) -> str:
+        """Without greeting and thanks; with them where they are all that it says, or are meant for others."""
+        plain = without_courtesy(text)
+        return plain if plain != text and says_more(text, plain, self.closely(plain, speaker, at)) else text
 
     def whole(self, text: str, speaker: Person, at: datetime) -> Said:
         """The same, in the mood in which it is said."""

@@ -136,6 +136,10 @@ class Inspections:
         """Quarterly inspections and campaigns. Spot checks are not among them: what is sealed is asked for by name."""
         return self._read(inspections.c.year == year, inspections.c.kind != Manner.SPOT_CHECK.value)
 
+    def lately(self, today: date) -> list[Inspection]:
+        """This year's; until one is opened those of the last, while that is being rated."""
+        return self.of_year(today.year) or self.of_year(self._work.ratings.being_rated(today))
+
     def of_inspector(self, account: str, day: date) -> list[Inspection]:
         """Everything that is going on in which this inspector has a branch, sealed spot checks included."""
         running = self._read(inspections.c.first_on <= day, inspections.c.last_on >= day)

@@ -50,8 +50,9 @@ class Own:
         if row is None or row["state"] != State.PLANNED.value:
             return None
         on = date.fromisoformat(row["held_on"])
+        place, topic = row["place"] or "", row["topic"] or ""
         return replace(
-            now, held_on=on, starts_at=row["starts_at"], place=row["place"] or "", state=State.PLANNED
+            now, held_on=on, starts_at=row["starts_at"], place=place, topic=topic, state=State.PLANNED
         )
 
     def was_logged_before(self, now: Activity) -> bool:

@@ -115,12 +115,18 @@ _DAYS_LISTED = phrase(f"{DAY}(?:[和跟与及、]{DAY}){{1,5}}")
 
 def on_each_day(said: Said, found: list[Reading]) -> list[Reading]:
     """10月15号和11月12号开了支委会，全到: what is told holds of both."""
-    if said.questions or [one.intent for one in found] != [Intent.LOG_MEETING]:
+    if said.questions or len(found) != 1 or not _may_be_repeated(found[0]):
         return found
     slots, days = found[0].slots, [str(one) for one in _days_listed(said)]
     if len(days) < 2 or slots.get("date") not in days:
         return found
-    return [Reading(Intent.LOG_MEETING, {**slots, "date": one}) for one in days]
+    return [Reading(found[0].intent, {**slots, "date": one}) for one in days]
+
+
+def _may_be_repeated(one: Reading) -> bool:
+    """Hours that are told of two days may be those of both together."""
+    is_a_service = one.slots.get("activity") == "volunteering" and "minutes" not in one.slots
+    return one.intent is Intent.LOG_MEETING or is_a_service
 
 
 def _days_listed(said: Said) -> list[date]:

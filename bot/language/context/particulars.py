@@ -14,6 +14,7 @@ from bot.domain.ledger import PLEDGE_STEP_NAMES, PledgeStep
 from bot.domain.standard import Standard
 from bot.language.cards.meeting_changes import with_topic
 from bot.language.context import pointing, referring, verdicts
+from bot.language.context.which_year import names_last_year
 from bot.language.exactly import doubts
 from bot.language.handbook.rule_questions import RuleQuestion, rule_question
 from bot.language.intents import Slots
@@ -231,7 +232,18 @@ class Particulars:
         return pointing.only_points(self._words)
 
     def names_the_year_before(self, year: int) -> bool:
-        return self.names("去年", "上年", str(year - 1))
+        return names_last_year(self._words, year)
+
+    @property
+    def asks_for_points(self) -> bool:
+        """Of one branch: 去年多少分，排第几."""
+        return self.names("多少分", "几分") and not self.names(
+            "支部", "都", "别", "第一", "最高", "最低", "平均"
+        )
+
+    @property
+    def was_held_sooner(self) -> bool:
+        return self.names("提前", "提早")
 
     def took_part(self, name: str) -> bool:
         return self.names(f"{name}参加")

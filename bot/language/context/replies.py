@@ -40,6 +40,16 @@ def ranks(shown: str, year: int) -> bool:
     return shown.startswith((f"{year}年度各支部得分", f"{year}年度排在最后"))
 
 
+def is_of_year(shown: str, year: int) -> bool:
+    """By its heading; that the standard is of that year says nothing."""
+    head = shown.removeprefix("不知道是不是您要问的：\n").partition("\n")[0]
+    return (
+        f"{year}年" in head.replace(f"{year}年度标准", "")
+        and f"{year + 1}年" not in head
+        and not head.startswith("【")
+    )
+
+
 def has_planned(shown: str) -> bool:
     return shown.startswith(("已预告", "已改期", "已更改"))
 
@@ -65,6 +75,14 @@ def is_no_answer(shown: str) -> bool:
 _AT_A_LOSS = phrase(
     "(?:不知道是不是您要问的：\n)?(?:这个我不知道|(?:这句)?没有听懂|没听明白|没有把握|您是想|名册里没有找到|谁交了、谁没交|心得、笔记)"
 )
+
+
+_NOTHING_OF_IT = phrase("没有听懂，|“[^”]+”还没有[^，]{1,3}，等您确认")
+
+
+def has_made_nothing_of_it(shown: str) -> bool:
+    """Not even a guess."""
+    return _NOTHING_OF_IT.match(shown) is not None
 
 
 def is_at_a_loss(shown: str) -> bool:
@@ -224,3 +242,18 @@ def only_undoes(shown: str) -> bool:
 
 def suggests_a_report(shown: str) -> bool:
     return "【登记提醒】今日" in shown
+
+
+_NO_DUES = phrase("部((?:[0-9]{4}年)?[0-9]{1,2}月)党费还没有登记收齐")
+_ARE_IN = phrase(
+    "(?:[哦嗯，。 ]|其实|早就?|已经|都|全)*[收交缴]?[齐完]了[啊呀的，。 ]*(?:忘了?[登记]+了?[，。 ]*)?(?:(?:[帮给]我|麻烦|你|请)*(?:登记?|记|补登?)(?:一下|上)吧?)?。?"
+)
+
+
+def month_without_dues(shown: str) -> str:
+    found = _NO_DUES.search(shown) if "\n" not in shown else None
+    return found[1] if found else ""
+
+
+def says_they_are_in(words: str) -> bool:
+    return _ARE_IN.fullmatch(words) is not None

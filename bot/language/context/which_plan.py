@@ -34,6 +34,7 @@ _TELL_THEM = phrase(
     f"(?:^|[，。 ])(?:请|帮我|麻烦)?(?:通知一?下?大家一?下?|[跟和给]大家[说讲](?:一|{NUMBER})?[声下])[吧啊]?(?:[，。 ]|$)"
 )
 _OFF_AND_MOVED = phrase(f"(?:{_CALLS_OFF})了?[，。 ](?=[改挪推换][到至]?(?:{DAY}|{PART}|{TIME}))")
+_VERB_FIRST = phrase("^(?:请|帮我|麻烦)*(取消)掉?([^，。 ]+会)[吧。]*$")
 _ELSEWHERE = phrase("(?:不[在去][^，。 ]{2,8}|换个?地方)[，。 ](?:改?[在到去])")
 _BUT = phrase(f"除了({EVENT})以?外?[，。 ]?")
 _A_MEETING = phrase(f"{EVENT}|会(?![儿上后]|议室)|活动")
@@ -66,7 +67,7 @@ def replanned(said: Said, coming: Sequence[Activity]) -> Replanned | None:
     said = as_days(said.part(_in_plain_words(said.text)))
     spared = _BUT.search(said.text)
     if spared is not None:
-        coming = [one for one in coming if not _fits(said.part(spared[1]), one)]
+        coming = [one for one in coming if not is_called(said.part(spared[1]), one)]
         said = said.part(said.text.replace(spared[0], ""))
     verb = _VERB.search(said.text)
     if verb is None or _OF_A_RECORD.search(said.words) or re.search(EVENT, said.text[verb.end() :]):
@@ -75,12 +76,13 @@ def replanned(said: Said, coming: Sequence[Activity]) -> Replanned | None:
         (one for one in reversed(re.split("[，。 ]", said.text[: verb.start()])) if _A_MEETING.search(one)),
         "",
     )
-    fits = [one for one in coming if called and _fits(said.part(called), one)]
+    fits = [one for one in coming if called and is_called(said.part(called), one)]
     of_study = bool(fits) and all(one.event is Event.FRIDAY_STUDY for one in fits)
     if not fits or (of_study and not (verb["off"] or verb["ahead"])):
         return None  # 改成 is as often of the last one's record
     of_all = _ALL.search(called) is not None or len(re.findall(f"{EVENT}|{DAY}", called)) >= 2 * len(fits) > 2
     of_all = of_all and not (of_study and len(fits) > MOST)  # 以后的学习都…: the card shows the next
+    of_all = of_all or len(re.findall(DAY, called)) == len({one.held_on for one in fits}) > 1
     of_all = of_all or len({(one.held_on, one.starts_at) for one in fits}) == 1  # held as one
     is_open = len(fits) > 1 and not of_all and not of_study
     return Replanned(
@@ -90,7 +92,7 @@ def replanned(said: Said, coming: Sequence[Activity]) -> Replanned | None:
 
 def _in_plain_words(text: str) -> str:
     """Without what stays and whom to tell; 不开了，改到周三 moves it, and so does 不在三楼了，去五楼."""
-    text = _TELL_THEM.sub("", _STAYS.sub("", text))
+    text = _VERB_FIRST.sub(r"\2\1", _TELL_THEM.sub("", _STAYS.sub("", text)))
     return _ELSEWHERE.sub("改在", _OFF_AND_MOVED.sub("", text))
 
 
@@ -113,7 +115,8 @@ def tells_them_too(said: Said) -> bool:
     return _TELL_THEM.search(said.text) is not None
 
 
-def _fits(called: Said, one: Activity) -> bool:
+def is_called(called: Said, one: Activity) -> bool:
+    """Whether kind, group, day and room fit it, as far as they are said."""
     events = {each.event for each in called.values(EVENT) if each.event is not None}
     if (one.event not in events) if events else (one.event is Event.FRIDAY_STUDY or called.outside()):
         return False

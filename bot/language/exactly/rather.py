@@ -1,6 +1,7 @@
 """Words that leave no doubt what is wanted, whatever the whole sentence resembles: 催…签收, 八点提醒我, 几种会各多久开一次."""
 
 from bot.domain.activity import Event
+from bot.language.exactly import ahead
 from bot.language.exactly.all_the_same import all_the_same
 from bot.language.exactly.gists import GIST, WHO_LOGS
 from bot.language.exactly.in_passing import in_passing
@@ -12,7 +13,7 @@ from bot.language.intents import WRITES, Intent, Reading, Sure, Understanding
 from bot.language.marking.branches import ALL
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
-from bot.language.marking.marks import BRANCH, DAY, EVENT, NAME, PART, PERIOD, TIME
+from bot.language.marking.marks import BRANCH, DAY, EVENT, NAME, PART, TIME
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
 from bot.language.slots.activities import activity, names_a_service
@@ -48,7 +49,9 @@ def rather(said: Said, understanding: Understanding) -> Understanding | None:
         all_the_same,
         _how_to_grade,
         _what_he_owes,
-        _what_is_ahead,
+        ahead.what_is_owed,
+        ahead.what_is_announced,
+        ahead.for_which_year,
         _what_follows,
         _for_a_neighbour,
         _to_be_named,
@@ -254,20 +257,6 @@ def _what_he_owes(said: Said, understanding: Understanding) -> Understanding | N
 
 _OF_OTHERS = phrase("谁|哪[个位些]|们|支部|组|大家|别人")
 _WHO = phrase("(?<![找问])(?:谁|哪个|哪位|哪些人)")
-_MUST_HOLD = phrase("(?:必须|[应该要需得])(?:完成|召?开|组织|搞)的?(?:哪些|什么|啥|几个)(?:会|组织生活|活动)")
-
-
-def _what_is_ahead(said: Said, understanding: Understanding) -> Understanding | None:
-    """一月必须完成哪些组织生活"""
-    if not (said.first(PERIOD) and said.speaker.offices and _MUST_HOLD.search(said.words)):
-        return None
-    ahead = said.span(Tense.FUTURE)
-    to_come = (
-        ahead is not None
-        and ahead["from"] > str(said.today)
-        and understanding.readings[0].intent not in WRITES
-    )
-    return _only(Intent.QUERY_MISSING, what="owed", period=ahead) if to_come else None
 
 
 _COSTS = phrase("扣分不|扣不扣|会不会扣|扣分[吗么]")

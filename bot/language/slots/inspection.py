@@ -62,7 +62,11 @@ def inspection(said: Said) -> list[Reading]:
     branch = ALL if of_all_branches(said) else said.branch_name(default=False)
     if not said.has(_CAMPAIGN):
         of_a_year = said.first(PERIOD) and _THE_YEARS_END.search(said.words)
-        period = said.span(Tense.PAST) if said.first(PERIOD) and not of_a_year else None
+        quarters = [one for one in re.findall(PERIOD, said.text) if said.marks.value(one).unit == "quarter"]
+        which = (
+            said.part(quarters[0]) if len(quarters) == 1 and said.first(DAY) else said
+        )  # days are when it is done
+        period = which.span(Tense.PAST) if said.first(PERIOD) and not of_a_year else None
         return [reading(Intent.OPEN_INSPECTION, kind="quarterly_inspection", period=period, branch=branch)]
     return [
         reading(

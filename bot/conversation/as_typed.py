@@ -1,0 +1,35 @@
+"""A message is answered without its greeting and thanks; with them where it leads nowhere without [decision 77]."""
+
+from contextlib import nullcontext, suppress
+from typing import Protocol
+
+from bot.chat import Reply
+from bot.conversation import waiting
+from bot.conversation.handling import Unwanted
+from bot.conversation.hearing import Heard, Listener, MustWrite
+from bot.language.context import replies
+from bot.language.slots.nudging import WORDS
+from bot.store.work import Work
+
+
+class Answering(Protocol):
+    def __call__(self, heard: Heard, work: Work, *, may_write: bool) -> Reply: ...
+
+
+def or_as_typed(heard: Heard, work: Work, answer: Answering, listener: Listener, *, may_write: bool) -> Reply:
+    """Raises MustWrite where the second try has to be made by the writer."""
+    if not _is_dictated(heard, work):
+        with suppress(Unwanted), work.savepoint() if may_write else nullcontext():
+            reply = answer(heard, work, may_write=may_write)
+            if not replies.has_made_nothing_of_it(reply.text):
+                return reply
+            raise Unwanted
+    if not may_write:
+        raise MustWrite
+    return answer(listener.as_typed(heard), work, may_write=True)
+
+
+def _is_dictated(heard: Heard, work: Work) -> bool:
+    """Words that were asked for, to be passed on, keep their thanks."""
+    pending = work.pending.get(str(heard.incoming.address))
+    return pending is not None and not pending.shown and waiting.waits(pending).fills == WORDS

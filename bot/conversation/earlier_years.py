@@ -1,0 +1,50 @@
+"""What is said of a year that is over, beside its points or in their place."""
+
+from datetime import date
+
+from bot import wording
+from bot.affairs.standings import is_still_to_be_rated
+from bot.conversation.last_year import pointer
+from bot.conversation.router import Message
+from bot.domain import permissions
+from bot.language.marking.cues import Cue
+from bot.store.work import Work
+
+
+def last_year_too(message: Message, work: Work) -> str:
+    """In January nothing is lost yet, and the stars to come are last year's."""
+    today, branch = message.today, str(message.slots.get("branch", message.sender.branch))
+    is_plain = message.alone and {"year", "indicator", "aspect"}.isdisjoint(message.slots) and branch != "all"
+    waits = is_plain and is_still_to_be_rated(work, [branch], today.year - 1, today)
+    return f"\n{pointer(today)}" * waits
+
+
+def of_a_part(message: Message, work: Work) -> str:
+    """Of a past year in whose course the branch began to log, the points tell little."""
+    year, branch = (
+        int(message.slots.get("year", message.today.year)),
+        message.slots.get("branch", message.sender.branch),
+    )
+    if year >= message.today.year or work.ratings.published(year) is not None:
+        return ""
+    first = min(
+        (one.held_on for one in work.records.find(branch, date(year, 1, 1), date(year, 12, 31))), default=None
+    )
+    if first is None or first < date(year, 4, 1) or message.says(Cue.STAR_RATING):
+        return ""
+    return f"{year}年的登记从{wording.day(first)}才有，之前的都按没做算，下面不是当年的评定结果。\n"
+
+
+def before_our_time(message: Message, work: Work, name: str, year: int) -> str:
+    """A year without records is not a year without meetings."""
+    return f"这里没有{name}{year}年的登记，算不出得分。{star_by_roster(message, work, name, year)}"
+
+
+def star_by_roster(message: Message, work: Work, name: str, year: int) -> str:
+    """It is that of the last year that has been rated."""
+    permissions.require_reading_total(message.sender, name, message.today)
+    branch = message.roster.branch(name)
+    last = message.today.year - 1
+    rated = last - is_still_to_be_rated(work, [name], last, message.today)
+    star = branch.previous_star if branch is not None and year == rated else None
+    return f"名册上记的上年星级是{star}星。" if star else ""

@@ -1,0 +1,89 @@
+"""Whether somebody has gone on from the card or the question that waits, so that his words are not about it."""
+
+from bot.conversation import (
+    not_of_it,
+    waiting,
+)
+from bot.conversation.card_or_not import (
+    in_its_place,
+)
+from bot.conversation.router import Message
+from bot.conversation.settled import is_as_before
+from bot.language.cards.afresh import instead_of_that
+from bot.language.context import rulings
+from bot.language.context.verdicts import gives_time
+from bot.language.intents import (
+    WRITES,
+    Intent,
+    Reading,
+    Settled,
+    Settles,
+    Understanding,
+    Waiting,
+)
+from bot.language.marking.cues import Cue
+from bot.language.text.normalise import clean
+from bot.store.pendings import Pending
+from bot.store.work import Work
+
+
+def is_over(pending: Pending, settled: Settled | None, alone: Understanding) -> bool:
+    """Who has gone on is not asked that again; and no later yes takes back what he has objected to taking back."""
+    if not pending.shown:
+        return alone.asked is None and any(one.intent in WRITES for one in alone.readings)
+    objects = settled is not None and settled.how is Settles.AMEND
+    return objects and all(kept["intent"] == Intent.REVOKE for kept in pending.readings)
+
+
+def is_left_behind(
+    message: Message, settled: Settled, pending: Pending, alone: Understanding, work: Work
+) -> bool:
+    """Who does not go into a guess of ours is not reminded of it; and 撤销 is no answer to one that writes nothing."""
+    if settled.how is Settles.NEW:
+        return True
+    if pending.shown:
+        return not_of_it.is_behind_him(message, alone, pending, settled.how, work)
+    offered = {one.intent for choice in waiting.waits(pending).choices for one in choice.readings}
+    takes_back = alone == Understanding((Reading(Intent.REVOKE),)) and WRITES.isdisjoint(offered)
+    decides = message.intent in (Intent.APPROVE, Intent.REFUSE) and message.intent not in offered
+    said = message.reader.marked(message.text, message.sender, message.at)
+    if waiting.waits(pending).readings[0].intent in (Intent.APPROVE, Intent.REFUSE) and gives_time(said):
+        return True  # the day is more than a yes, or the number that was asked for
+    grants = rulings.grants(said.words)
+    if grants is not None and offered == {Intent.REFUSE if grants else Intent.APPROVE}:
+        return True  # 不是，他是同意的 takes no offer to refuse
+    takes_none = settled.how is Settles.CANCEL or is_as_before(settled, pending)
+    goes_on = settled.how is Settles.ASIDE or takes_back or (decides and takes_none)
+    if message.intent is Intent.REVOKE and waiting.waits(pending).readings[0].intent is Intent.AMEND:
+        return message.says(Cue.TAKES_BACK)  # he was asked what to change, and wants it gone
+    return not_of_it.is_a_guess(pending) and goes_on
+
+
+def not_the_card(
+    message: Message, alone: Understanding, pending: Pending, settled: Settled | None
+) -> tuple[Message, Understanding] | None:
+    """What is meant in its place, where the words change nothing on it; of a reminder, whoever else they name."""
+    if not pending.shown:
+        return None
+    waits, says_not_that = waiting.waits(pending), bool(instead_of_that(clean(message.text)))
+    aside = settled is not None and settled.how is Settles.ASIDE
+    turned_down = says_not_that and (aside or waits.readings[0].intent is Intent.NOTIFY)
+    unchanged = settled is not None and is_as_before(settled, pending)
+    return in_its_place(message, alone, waits) if turned_down or unchanged else None
+
+
+def is_a_report_beside(alone: Understanding, waits: Waiting) -> bool:
+    """Of a meeting, while a reminder has waited for hours: it changes nothing on that."""
+    reports = [one.intent for one in alone.readings] == [Intent.LOG_MEETING] and "event" in alone.readings[
+        0
+    ].slots
+    return reports and waits.readings[0].intent is Intent.NOTIFY
+
+
+def stands_alone(understanding: Understanding) -> bool:
+    """A whole sentence of its own: it need not be about what was asked yesterday."""
+    return (
+        understanding.asked is None
+        and understanding.readings != ()
+        and understanding.readings[0].intent not in (Intent.OTHER, Intent.AMEND)
+    )

@@ -1,0 +1,118 @@
+"""Until it is rated, last year is as much on people's minds as the new one [decision 76].
+
+A question goes on with the year of the answer before it; what is told as last year's is not written into the new one.
+"""
+
+from dataclasses import replace
+from datetime import date
+
+from bot import wording
+from bot.affairs.standings import is_still_to_be_rated
+from bot.chat import Reply
+from bot.conversation.for_others import SHOWN_FIRST
+from bot.conversation.router import Message
+from bot.conversation.spoken_of import FRESH
+from bot.domain.activity import Event
+from bot.domain.measures import yearly_meeting
+from bot.language.choice.offering import SAY_YES
+from bot.language.context import replies, which_year
+from bot.language.intents import Asked, Intent, Reading, Slots, Understanding
+from bot.language.marking.said import Said
+from bot.store.ratings import LATEST_MONTH
+from bot.store.work import Work
+
+_OF_POINTS = frozenset({Intent.QUERY_STANDING, Intent.QUERY_GAP, Intent.QUERY_RANKING, Intent.QUERY_WHAT_IF})
+_YEARLY = frozenset({"talk", "pledge", "hours", "volunteering", "training", "owed", "lectured"})
+_DEEDS = frozenset({Intent.LOG_MEETING, Intent.LOG_TALK, Intent.LOG_ACTIVITY})
+WHICH_DAY = "请问是去年几月几日？今年做的请说今年的日子，计入今年。"
+
+
+def is_open(message: Message, work: Work) -> bool:
+    today = message.today
+    if today.month > LATEST_MONTH:
+        return False
+    branches = (
+        [one.name for one in message.roster.branches] if message.sender.roles else [message.sender.branch]
+    )
+    return is_still_to_be_rated(work, branches, today.year - 1, today)
+
+
+def where_it_is_meant(message: Message, found: Understanding, work: Work) -> Understanding:
+    """As it was, for nine months of the year."""
+    if message.today.month > LATEST_MONTH or not found.readings:
+        return found
+    said = message.reader.marked(message.text, message.sender, message.at)
+    if found.readings[0].intent in _DEEDS:
+        return _done_then(message, found, said, work) if len(found.readings) == 1 else found
+    if not any(map(_is_of_a_year, found.readings)) or which_year.names_another_time(said):
+        return found
+    is_named = message.particulars.names_the_year_before(message.today.year)
+    if not (is_named or (_was_spoken_of(message, work) and is_open(message, work))):
+        return found
+    return replace(found, readings=tuple(_of_year(one, message.today.year - 1) for one in found.readings))
+
+
+def with_a_pointer(message: Message, found: Understanding, reply: Reply, work: Work) -> Reply:
+    """In January nobody has hours yet and no branch has lost a point: that may not be what he wanted to know."""
+    if message.today.month > 1 or reply.card is not None or len(found.readings) != 1:
+        return reply
+    (one,) = found.readings
+    if one.intent is Intent.QUERY_STANDING or not _is_of_a_year(one) or {"year", "period"} & set(one.slots):
+        return reply
+    said = message.reader.marked(message.text, message.sender, message.at)
+    is_meant = not which_year.names_another_time(said) and is_open(message, work)
+    return replace(reply, text=f"{reply.text}\n{pointer(message.today)}") if is_meant else reply
+
+
+def pointer(today: date) -> str:
+    return f"{today.year - 1}年度还没有评定，要看请加上“去年”再问。"
+
+
+def _is_of_a_year(one: Reading) -> bool:
+    about = one.slots.get("what") or one.slots.get("duty")
+    if one.intent in (Intent.QUERY_MISSING, Intent.QUERY_OWN):
+        return about in _YEARLY or (about == "held" and "period" in one.slots)
+    is_a_veto = one.intent is Intent.QUERY_RULE and about == "veto" and "branch" in one.slots
+    return is_a_veto or (one.intent in _OF_POINTS and about in (None, "few_stars", "weak_spots", "worst"))
+
+
+def _of_year(one: Reading, year: int) -> Reading:
+    if not _is_of_a_year(one):
+        return one
+    whole: Slots = {"period": {"from": f"{year}-01-01", "to": f"{year}-12-31"}}
+    by_days = one.intent in (Intent.QUERY_MISSING, Intent.QUERY_OWN)
+    return Reading(one.intent, {**one.slots, **(whole if by_days else {"year": year})})
+
+
+def _was_spoken_of(message: Message, work: Work, *names: str) -> bool:
+    """The last answer was of last year, and named one of these, if any are given."""
+    answer = work.inbox.last_answer(str(message.address), message.at - FRESH)
+    shown = answer[0].text if answer is not None else ""
+    return replies.is_of_year(shown, message.today.year - 1) and (
+        not names or any(one in shown for one in names)
+    )
+
+
+def _done_then(message: Message, found: Understanding, said: Said, work: Work) -> Understanding:
+    (deed,), year = found.readings, message.today.year
+    event = Event(deed.slots["event"]) if "event" in deed.slots else None
+    may_be = deed.slots.get("date", "") >= f"{year}" and not yearly_meeting.rule_of(
+        message.house.standard, event
+    )
+    is_named = may_be and which_year.is_last_years_deed(said)
+    is_listed = (
+        may_be
+        and deed.intent is Intent.LOG_TALK
+        and _was_spoken_of(message, work, *deed.slots.get("names", ()))
+    )
+    if not (is_named or is_listed) or message.tap is not None:
+        return found
+    if not said.names_a_day():
+        undated = Reading(deed.intent, {name: one for name, one in deed.slots.items() if name != "date"})
+        return Understanding((undated,), Asked(WHICH_DAY, lacks="date"))
+    if is_named and (day := which_year.bare_day(said)):
+        then = Reading(deed.intent, {**deed.slots, "date": f"{year - 1}-12-{day:02}", SHOWN_FIRST: True})
+        return replace(found, readings=(then,))
+    on = wording.day(date.fromisoformat(deed.slots["date"]))
+    warned = Asked(f"{on}做的计入{year}年度，补不了{year - 1}年的。要这样登记吗？{SAY_YES}")
+    return replace(found, asked=found.asked or warned) if is_named else found

@@ -1,0 +1,40 @@
+"""When a message means what it would without its manners: greeting, thanks, a last little word [decision 77]."""
+
+from collections.abc import Callable
+
+from bot.language.cards.plain_yes import only_acknowledges
+from bot.language.choice.kinds import is_talk, kind
+from bot.language.intents import WRITES, Intent, Settled, Settles, Understanding, Waiting
+from bot.language.slots.nudging import WORDS
+from bot.language.text.courtesy import trails_off, without_courtesy, without_fillers
+
+
+def is_a_matter(plain: Understanding) -> bool:
+    """Thanks are answered as thanks, and words for others go out as they were said."""
+    return any(one.intent is not Intent.OTHER for one in plain.readings) and not _is_for_others(plain)
+
+
+def says_more(text: str, plain: str, found: Understanding) -> bool:
+    """Also what only the conversation makes something of: 都到了谢谢."""
+    if kind(text) == "late" and WRITES.isdisjoint(one.intent for one in found.readings):
+        return False  # 不好意思迟到了 tells it, and 迟到了 may ask
+    is_only_manners = only_acknowledges(plain) or is_talk(plain)
+    return is_a_matter(found) or not (is_only_manners or _is_for_others(found))
+
+
+def _is_for_others(found: Understanding) -> bool:
+    told = (one.slots for one in found.readings if one.intent is Intent.NOTIFY)
+    return any({WORDS, "note"} & set(one) and one.get("what") != "remind_me" for one in told)
+
+
+def however_it_is_said(text: str, waiting: Waiting, settle: Callable[[str], Settled]) -> Settled:
+    """取消哈, 改成三点。。。: what is nothing to a card as it is typed gets a second look. A yes that trails off is none."""
+    plain = without_courtesy(text)
+    plain = text if waiting.fills or only_acknowledges(plain) else plain
+    settled = settle(plain)
+    settled = settle(text) if settled.how is Settles.ASIDE and plain != text else settled
+    if settled.how is not Settles.ASIDE or (bare := without_fillers(plain)) == plain:
+        return settled
+    again = settle(bare)
+    is_doubtful = again.how is Settles.NEW or (again.how is Settles.CONFIRM and trails_off(plain))
+    return settled if is_doubtful else again

@@ -1,0 +1,66 @@
+"""Whether words are of the year that is over, or of the one that has begun [decision 76]."""
+
+import re
+
+from bot.language.marking.days import Day
+from bot.language.marking.marks import DAY, PERIOD
+from bot.language.marking.said import Said
+from bot.language.phrase import phrase
+
+_OF_NOW = phrase("今年|本年|新年|新的一年|现在|目前|眼下")
+
+
+def names_last_year(words: str, this_year: int) -> bool:
+    return _has_its_number(words, this_year - 1) or any(one in words for one in ("去年", "上年", "上一年"))
+
+
+def names_another_time(said: Said) -> bool:
+    """This year, or any day, week or month; 全年 is whichever year is spoken of."""
+    times = (said.marks.plain(one) for one in re.findall(f"{DAY}|{PERIOD}", said.text))
+    year = said.today.year
+    return (
+        _OF_NOW.search(said.words) is not None
+        or _has_its_number(said.words, year)
+        or any(one != "全年" and not _IS_A_YEAR.fullmatch(one) for one in times)
+        or any(one.year not in (None, year - 1) or one.shift == -2 for one in said.values(PERIOD))
+    )
+
+
+_IS_A_YEAR = phrase("(?:去|上一?|[0-9]{2,4})年度?")
+
+
+def _has_its_number(words: str, year: int) -> bool:
+    return re.search(f"(?<![0-9-])(?:{year}(?![0-9-])|{year % 100}年)", words) is not None
+
+
+_LAST_YEARS = phrase(
+    "(?:^|[，。 ]|补[上登录记开]?了?|把|登记)(?:一下)?(?:(?:去年|上年度|20[0-9]{2}年度?)(?:第?[四4]季度|12月份?)?|第?[四4]季度)[的那个次]{0,3}"
+    "(?:党课|支委会|支部党员大会|党员大会|支部大会|党?小组会|主题党日|谈[心话]|志愿)"
+)
+
+
+def is_last_years_deed(said: Said) -> bool:
+    """补登去年的党课, and not 支委会总结去年的工作."""
+    found = _LAST_YEARS.search(said.words)
+    return found is not None and not _has_its_number(found[0], said.today.year)
+
+
+def bare_day(said: Said) -> int | None:
+    """8号, of no month."""
+    days: list[Day] = list(said.values(DAY))
+    return days[0].day if len(days) == 1 and days[0] == Day(day=days[0].day) else None
+
+
+_OTHER_BOOKS = phrase("[承践评]诺|谈过?了?[心话]|志愿|党费|微党课")
+
+
+def is_of_other_books(said: Said) -> bool:
+    """祁佳去年就承诺了，漏登了 is of no meeting."""
+    return (
+        said.event() is None
+        and _OTHER_BOOKS.search(said.words) is not None
+        and not _OF_A_MEETING.search(said.words)
+    )
+
+
+_OF_A_MEETING = phrase("主题|议题|内容|[学讲]的|研究|讨论|请假|没[来到]|会上")

@@ -1,0 +1,44 @@
+"""你好…, …麻烦你了: what is said for politeness before and behind a message changes nothing of it [decision 77]."""
+
+from bot.language.phrase import phrase
+
+_PAUSE = "[，,。.！!、~～… \n]"
+_YOU = "小?同志|小?助手"
+_OPENING = (
+    "[你您]好(?![像好久歹意多几]|不[好容])[啊呀]?|(?:早上|上午|中午|下午|晚上)好(?![像好久多几了的]|[学开])[啊呀]?|(?:实在|真是?|很)?(?:不好意思|抱歉|对不起)[啊呀哈]?"
+    "|打扰(?:[你您]?了|[你您]?一下)[啊哈]?"
+)
+_BEFORE = phrase(f"(?:(?:(?:{_YOU}){_PAUSE}?)?(?:{_OPENING})(?:(?:{_YOU})(?!们))?{_PAUSE}*+){{1,3}}+")
+_THANKS = (
+    "(?:(?<![说声示句])(?:非常|十分|万分|先)?(?:谢谢|多谢|(?<!的)感谢)[你您]?|(?<![不别太用必再劳])(?:给[你您]添麻烦|麻烦[你您]|辛苦[你您]|拜托[你您]?|有劳[你您]?)(?=[了啦]))[了啦]?"
+    f"|(?<={_PAUSE})(?:麻烦|辛苦)[了啦]"
+)
+_BEHIND = phrase(f"{_PAUSE}{{0,3}}(?:(?:{_THANKS})[啊哈呀]?(?:{_YOU})?{_PAUSE}{{0,3}}){{1,3}}$")
+_MAY_END_SO = phrase("[谢烦苦托劳]")
+_TAIL, SHORTEST = 30, 2
+
+
+def without_courtesy(text: str) -> str:
+    """As it is where nothing else is said."""
+    opening = _BEFORE.match(text)
+    rest = text[opening.end() :] if opening else text
+    near_the_end = max(len(rest) - _TAIL, 0)
+    thanks = _BEHIND.search(rest, near_the_end) if _MAY_END_SO.search(rest, near_the_end) else None
+    rest = rest[: thanks.start()] if thanks else rest
+    return rest if len(rest) >= SHORTEST else text
+
+
+_HEMMING = phrase(f"^(?:(?:那个|这个|[呃额唉哎]){_PAUSE}{{1,3}}){{1,3}}")
+_LITTLE_WORD = phrase("(?<![哈嘿呵])哈[。！!~ ]{0,3}$")
+_DOTS = phrase("(?:…|[。.，,]{2})[…。.，,]{0,12}$")
+
+
+def without_fillers(text: str) -> str:
+    """On one line, without hemming before it and dots behind it."""
+    bare = _LITTLE_WORD.sub("", _DOTS.sub("", _HEMMING.sub("", text.strip().replace("\n", "，"))))
+    return bare or text
+
+
+def trails_off(text: str) -> bool:
+    """确认。。。 is how some end every sentence; 行…… is not sure."""
+    return _DOTS.search(text.strip()) is not None and not text.startswith("确认")
