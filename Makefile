@@ -18,7 +18,7 @@ run: $(MADE)-run  ## the whole thing on this machine: sample organ, fake WeCom, 
 
 test: $(MADE)-dev ## all tests (SQLite, PostgreSQL, browser)
 	@sh tests/browser.sh
-	@$(BIN)/python -m pytest -q --numprocesses auto $(ARGS)
+	@$(BIN)/python -m pytest -q --numprocesses auto --dist worksteal $(ARGS)
 
 lint: $(MADE)-dev ## ruff, mypy --strict, import contracts
 	@$(BIN)/python -m ruff check . && $(BIN)/python -m ruff format --check .

@@ -1,5 +1,6 @@
 """党费: whether a month's are in; never who owes, never how much [privacy 3]."""
 
+from collections.abc import Sequence
 from datetime import date
 
 from bot import wording
@@ -12,6 +13,8 @@ from bot.store.work import Work
 
 routes = Router()
 
+FEW = 3
+
 
 @routes.on(Intent.LOG_DUES, title="登记党费收缴", examples=("11月党费收齐了",), audience=Audience.BRANCH)
 def log_dues(message: Message, work: Work) -> Reply | Proposal:
@@ -20,7 +23,7 @@ def log_dues(message: Message, work: Work) -> Reply | Proposal:
     known = [one for one in work.ledger.of_branch(Dues, branch) if one.complete]
     with work.savepoint(keep=message.confirmed):
         dues = registers.log_dues(work, message.sender, branch, first, last, complete=complete, at=message.at)
-    months = wording.listed(_name(one.month, message.today.year) for one in dues)
+    months = _months([one.month for one in dues], message.today.year)
     if message.confirmed:
         state = (
             "已收齐。"
@@ -29,13 +32,21 @@ def log_dues(message: Message, work: Work) -> Reply | Proposal:
         )
         return Reply(f"已登记：{branch}{months}党费{state}", done="已登记")
     facts = (("支部", branch), ("月份", months), ("收齐", "是" if complete else "否"))
-    stood = wording.listed(
-        _name(one.month, message.today.year) for one in known if any(one.month == each.month for each in dues)
+    stood = _months(
+        [each.month for each in dues if any(one.month == each.month for one in known)], message.today.year
     )
     note = f"{stood}已经登记过收齐{'，不会重复计' if complete else '，确认后改为没有收齐'}。" if stood else ""
     return Proposal(
         "党费收缴", facts, message.slots, f"{note}只登记是否收齐，不记名单和金额。", correctable=False
     )
+
+
+def _months(months: Sequence[date], this_year: int) -> str:
+    """1月至11月, where there are many in a row."""
+    in_a_row = len(months) > FEW and months[-1].month - months[0].month == len(months) - 1
+    if in_a_row and months[0].year == months[-1].year:
+        return f"{_name(months[0], this_year)}至{months[-1].month}月"
+    return wording.listed(_name(one, this_year) for one in months)
 
 
 def _name(month: date, this_year: int) -> str:

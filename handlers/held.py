@@ -157,7 +157,8 @@ def _left_of_last_year(message: Message, work: Work, branch: Branch, days: tuple
     told = [f"{one.what}还差{one.count}人" for one in each if one.count]
     months = (date(year, month, 1) for month in range(1, 13))
     if unpaid := [f"{one.month}月" for one in months if not registers.dues_complete(work, branch.name, one)]:
-        told.append(f"{wording.listed(unpaid)}党费没有登记收齐")
+        which = wording.listed(unpaid) if len(unpaid) <= LINES // 2 else f"{len(unpaid)}个月的"
+        told.append(f"{which}党费没有登记收齐")
     return [f"去年做过的还可以补登记：{'，'.join(told)}。"] if told else []
 
 

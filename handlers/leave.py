@@ -78,11 +78,12 @@ def ask_for_leave(message: Message, work: Work) -> Reply | Proposal:
         request = leave_changes.change(work, message.house, message.sender, before, wanted, message.at)
     else:
         request = leave.ask(work, message.house, message.sender, wanted, message.at)
+    is_unseen = before is not None and not message.confirmed and before.start != wanted.start
+    gone = f"刚才请的{wording.days(before.start, before.end)}已撤回。" if before and is_unseen else ""
     if request.approver is None:
-        return Reply(
-            _granted(message, request, work) + _record_stays(message, request, work), aside=_in_private()
-        )
-    return Reply(_asked(message, request, request.approver), aside=_in_private())
+        granted = _granted(message, request, work) + _record_stays(message, request, work)
+        return Reply(granted + gone, aside=_in_private())
+    return Reply(_asked(message, request, request.approver) + gone, aside=_in_private())
 
 
 @routes.on(Intent.APPROVE, title="批准请假", examples=("批准张明请假",), audience=Audience.BRANCH)

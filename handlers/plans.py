@@ -145,8 +145,10 @@ def move(message: Message, work: Work) -> Reply | Proposal:
     elsewhere = (_when(moved), moved.place) != (_when(planned), planned.place)
     message = _and_notify(message, work, planned) if elsewhere and planned.id else message
     if _when(moved) == _when(planned):
+        gone = [value for name, value in _facts(planned) if name not in dict(_facts(moved))]
+        note = f"去掉刚才加上的“{wording.listed(gone)}”。" if gone else ""
         return Proposal(
-            f"更改{_name(moved)}", (*_facts(moved), *_to_tell(message, work, moved)), message.slots
+            f"更改{_name(moved)}", (*_facts(moved), *_to_tell(message, work, moved)), message.slots, note
         )
     where = (("地点", to.place),) if to.place else ()
     return Proposal(

@@ -7,9 +7,8 @@ from bot.chat import Reply
 from bot.conversation.router import Audience, Message, Router
 from bot.domain import permissions
 from bot.domain.scoring import Standing
-from bot.language.intents import Intent
+from bot.language.intents import Intent, Reading
 from bot.language.marking.cues import Cue
-from bot.language.marking.said import reading
 from bot.store.work import Work
 
 routes = Router()
@@ -66,7 +65,8 @@ def _asked_about(message: Message, compared: Running) -> str:
 
 def _own_instead(message: Message, work: Work) -> Reply:
     """我们排第几，能评几星: of the two, one can be told."""
-    own = reading(Intent.QUERY_STANDING, branch=message.sender.branch, year=message.slots.get("year"))
+    year = {"year": message.slots["year"]} if "year" in message.slots else {}
+    own = Reading(Intent.QUERY_STANDING, {"branch": message.sender.branch, **year})
     route = message.routes.get(own)
     told = route.handler(replace(message, intent=own.intent, slots=own.slots), work) if route else None
     return told if isinstance(told, Reply) else Reply(_not_yet_known())

@@ -68,6 +68,10 @@ def plan(message: Message, work: Work) -> Reply | Proposal | Question:
         return meant
     responsible = _responsible(message, meant.case)
     until, measures = message.slots.get("due_on"), str(message.slots.get("note", ""))
+    if until and str(until) < str(message.today):
+        return Reply(
+            f"没有登记：{wording.day(date.fromisoformat(str(until)))}已经过去了。请把计划完成的日子重说一遍。"
+        )
     measures = (
         "" if responsible and share_in(measures, meant.case.item.problem) == 1 else measures
     )  # 公开栏归李强

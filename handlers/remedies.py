@@ -133,7 +133,15 @@ def which_year(message: Message, work: Work) -> Reply:
         for event in (Event.ORG_LIFE_MEETING, Event.MEMBER_APPRAISAL)
         if (rule := yearly_meeting.rule_of(standard, event)) is not None and rule.cycle == "opens_in_year"
     )
-    later = [f"{name}在次年{wording.day(last)}前开的，算上一年度。" for name, (_, last) in windows]
+    by_day: dict[date, list[str]] = {}
+    for name, (_, last) in windows:
+        by_day.setdefault(last, []).append(name)
+    later = [
+        f"{wording.listed(names)}例外：次年{wording.day(last)}前开的，算上一年度。"
+        for last, names in by_day.items()
+    ]
+    if grace := standard.meetings.month_grace_days:
+        later.append(f"每月要开的会，下月{grace}日前开的也可以算上月的。")
     lines = (
         "会议、学习、谈话、志愿服务都按做的那天算：1月才做的算新的一年，补不了上一年的。",
         "".join(later),

@@ -5,9 +5,10 @@ from decimal import Decimal
 from bot import refusals, wording
 from bot.affairs.applications import hand_in, remarks, require_possible
 from bot.chat import Reply
+from bot.conversation import whom
 from bot.conversation.router import Audience, Message, Proposal, Question, Router
 from bot.conversation.what_counts import SELF_SCORE
-from bot.domain.application import closing_day
+from bot.domain.application import closing_day, opening_day
 from bot.domain.ledger import Application
 from bot.domain.refused_work import ApplicationOutOfTime
 from bot.domain.scoring import standing
@@ -22,6 +23,13 @@ routes = Router()
 def apply_star(message: Message, work: Work) -> Reply | Proposal | Question:
     branch = str(message.slots.get("branch", message.sender.branch))
     application, house = _application(message, branch), message.house
+    if message.particulars.names_the_year_before(application.year) and message.today < opening_day(
+        house.standard, application.year
+    ):
+        last = application.year - 1
+        return Reply(
+            f"没有登记：{last}年度的申报{wording.day(closing_day(house.standard, last))}已经截止。要补报或改报，请找{whom.office(message)}。"
+        )
     try:
         require_possible(house, message.sender, application, message.at)
     except ApplicationOutOfTime as refused:

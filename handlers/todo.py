@@ -6,9 +6,11 @@ from itertools import groupby
 
 from bot import wording
 from bot.affairs import at_stake, inspections, lacking, plans, problems, records, study, todo, verification
+from bot.affairs.standings import year_of
 from bot.affairs.today import is_for
 from bot.affairs.todo import Todo
 from bot.chat import Reply
+from bot.conversation import last_year
 from bot.conversation.behind import these
 from bot.conversation.router import Message, Router
 from bot.conversation.slots import period_of
@@ -42,6 +44,7 @@ def what_to_do(message: Message, work: Work) -> Reply:
             *_to_see_to(message, found),
             *_of_the_branch(message, work, found),
             *_of_his_year(message, work),
+            *_of_last_year(message, work),
         ],
         key=lambda task: task[0],
     )
@@ -189,6 +192,21 @@ def _of_his_year(message: Message, work: Work) -> Iterator[Task]:
         and (lacks := asked.member_per_year - len(records.services(work, message.sender, *year))) > 0
     ):
         yield year[1], f"志愿服务：您还差{lacks}次，{wording.day(year[1])}前"
+
+
+def _of_last_year(message: Message, work: Work) -> Iterator[Task]:
+    """我去年还有什么没完成"""
+    by, today, year = message.sender, message.today, message.today.year - 1
+    if period_of(message) != (date(year, 1, 1), date(year, 12, 31)) or not last_year.is_open(message, work):
+        return
+    facts = year_of(work, message.house, by, by.branch, year, today)
+    each = (
+        one
+        for duty in ("hours", "volunteering", "pledge")
+        for one in lacking.within(work, message.house, by, duty, facts, today)
+    )
+    if his := [one for one in each if one.oneself]:
+        yield today, f"{year}年您{lacking.in_a_word(his)}；做过而没有登记的，说清日期还可以补登"
 
 
 def _meetings(owed: Sequence[Duty], today: date) -> Iterator[Task]:

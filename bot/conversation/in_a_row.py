@@ -132,6 +132,8 @@ class InARow:
     def _changed(self, cut: AndMore) -> Reply | None:
         rest, alone = self._alone(cut.rest)
         meant = self._meant(rest, alone)
+        if cut.turns and self._is_another(meant) and self._is_a_yes(cut.head):
+            return self._confirmed(cut.rest)
         if meant.asked is not None or not self._is_another(meant) or not self._stands_apart(cut, meant):
             return None
         to_card = None if cut.turns else self.settles(rest, alone, self.pending, self.work)
@@ -148,6 +150,13 @@ class InARow:
             waits = waiting.current(head, self.work)
             second = self._beside(rest, alone, waits)
         return joined([first, second] if waits is None else [second, first])
+
+    def _is_a_yes(self, words: str) -> bool:
+        """是的就是把今天的撤了, before 另外: in more words than a yes needs."""
+        if not self.pending.shown or not replies.proposes(shown_last(self.message, self.work)):
+            return False
+        settled = self.settles(*self._alone(words), self.pending, self.work)
+        return settled is not None and settled.how is Settles.CONFIRM and not mood.asks(words)
 
     def _stands_apart(self, cut: AndMore, meant: Understanding) -> bool:
         """Behind a mere pause only a question does, or a word on somebody's request."""

@@ -114,5 +114,7 @@ def _done_then(message: Message, found: Understanding, said: Said, work: Work) -
         then = Reading(deed.intent, {**deed.slots, "date": f"{year - 1}-12-{day:02}", SHOWN_FIRST: True})
         return replace(found, readings=(then,))
     on = wording.day(date.fromisoformat(deed.slots["date"]))
+    if event is not None and message.house.standard.meetings.month_grace_days:
+        return found  # it may count for December
     warned = Asked(f"{on}做的计入{year}年度，补不了{year - 1}年的。要这样登记吗？{SAY_YES}")
     return replace(found, asked=found.asked or warned) if is_named else found

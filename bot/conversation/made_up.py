@@ -31,6 +31,8 @@ def which_were_made_up(
         is_clear and not {one.intent for one in alone.readings} <= _TAKEN_FOR
     ):
         return None
+    if said.branch_name(default=False) or any(one.intent is Intent.RETURN_ITEM for one in alone.readings):
+        return None  # 他们只补了一个月的
     named = said.known()
     if (named and not message.sender.offices) or said.event_code() not in (None, Event.FRIDAY_STUDY):
         return None

@@ -57,6 +57,8 @@ def own_matter(message: Message, reply: Reply, work: Work) -> str:
         or not may_be_of_his_matter(clean(message.text))
     ):
         return ""
+    if replies.is_of_something_named(reply.text):
+        return ""
     if replies.proposes(reply.text) or (reply.card is not None and has_a_pause(clean(message.text))):
         return ""  # he has told of something new, too
     said = _said(message)

@@ -165,7 +165,8 @@ def _is_clear(read: Understanding) -> bool:
         first.intent is Intent.OTHER
         and first.slots.get("kind") in (None, "remark", "mistake", "wrong", "more what")
     )
-    return read.asked is None and read.sure is Sure.QUITE and not is_nothing
+    is_whole = first.intent is Intent.QUERY_CALENDAR and {"event", "period", "details"} <= set(first.slots)
+    return read.asked is None and (read.sure is Sure.QUITE or is_whole) and not is_nothing
 
 
 def _is_a_question(read: Understanding) -> bool:

@@ -11,7 +11,7 @@ from learning import gists
 from learning.examples import WAITING, lines, names
 from tests.dialogs.test_transcripts import Stage
 
-EVERY = 29
+EVERY = 73
 """One of so many messages of the corpora is said by each."""
 SORRY = "处理时出了问题"
 

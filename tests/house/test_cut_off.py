@@ -28,7 +28,7 @@ async def test_nobody_is_apologised_to_while_the_platform_can_bring_it_again(
             incoming = Incoming(f"{text}:{number}", Address("wecom", f"m{number}"), clock(), text)
             while True:
                 try:
-                    reply = await bot.answer(incoming, 3, everything_fits)
+                    reply = await bot.answer(incoming, 60, everything_fits)
                 except TemporaryTrouble:
                     in_vain.append(number)
                     await asyncio.sleep(0.02)

@@ -8,17 +8,21 @@ from bot.language.intents import WRITES, Intent, Settled, Settles, Understanding
 from bot.language.slots.nudging import WORDS
 from bot.language.text.courtesy import trails_off, without_courtesy, without_fillers
 
+_POLITE = frozenset({Intent.OTHER, Intent.CANCEL})
+"""不用了谢谢 takes nothing back."""
+
 
 def is_a_matter(plain: Understanding) -> bool:
     """Thanks are answered as thanks, and words for others go out as they were said."""
-    return any(one.intent is not Intent.OTHER for one in plain.readings) and not _is_for_others(plain)
+    return any(one.intent not in _POLITE for one in plain.readings) and not _is_for_others(plain)
 
 
 def says_more(text: str, plain: str, found: Understanding) -> bool:
     """Also what only the conversation makes something of: 都到了谢谢."""
     if kind(text) == "late" and WRITES.isdisjoint(one.intent for one in found.readings):
         return False  # 不好意思迟到了 tells it, and 迟到了 may ask
-    is_only_manners = only_acknowledges(plain) or is_talk(plain)
+    declines = [one.intent for one in found.readings] == [Intent.CANCEL]
+    is_only_manners = declines or only_acknowledges(plain) or is_talk(plain)
     return is_a_matter(found) or not (is_only_manners or _is_for_others(found))
 
 

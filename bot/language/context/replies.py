@@ -179,6 +179,18 @@ def branches_listed(shown: str, branches: Sequence[str]) -> list[str]:
     return [one for one in branches if one not in named] if "全部支部" in shown else named
 
 
+def has_kept_no_file(shown: str) -> bool:
+    return shown.startswith("收到，没有保存")
+
+
+def is_of_something_named(shown: str) -> bool:
+    """Where to hand in a paper, or what was on at one day: in doubt or not, it is of nothing else."""
+    return _OF_SOMETHING.search(shown) is not None
+
+
+_OF_SOMETHING = phrase("思想汇报我这里不收|\n[0-9]+月[0-9]+日（周.），本支部的安排：\n[^\n]*主题：")
+
+
 def is_hedged(shown: str) -> bool:
     return shown.startswith("不知道是不是")
 

@@ -112,7 +112,11 @@ def _only_asks(said: Said, understanding: Understanding) -> Understanding | None
     if asked is None or others or reading.intent not in WRITES or asked.text != shall_i(reading):
         return None
     if reading.intent in _OF_A_PROBLEM and _HOW_FAR.search(said.words):
-        where = {"branch": reading.slots["branch"]} if "branch" in reading.slots else {}
+        where = {
+            name: one
+            for name, one in reading.slots.items()
+            if name == "branch" or (name == "item" and isinstance(one, int))
+        }
         return Understanding((Reading(Intent.QUERY_ITEMS, where),))
     if reading.intent is Intent.OPEN_INSPECTION and _HOW_FAR.search(said.words):
         return Understanding((Reading(Intent.QUERY_MISSING, {"branch": "all", "duty": "inspection"}),))

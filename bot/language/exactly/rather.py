@@ -6,6 +6,7 @@ from bot.language.exactly.all_the_same import all_the_same
 from bot.language.exactly.gists import GIST, WHO_LOGS
 from bot.language.exactly.in_passing import in_passing
 from bot.language.exactly.of_what_time import of_what_time
+from bot.language.exactly.outright import asked_outright
 from bot.language.exactly.reminding import REMIND_ME, moved_reminder, own_reminder
 from bot.language.exactly.urged import urged_at_last
 from bot.language.exactly.whose_problem import branches_named
@@ -44,6 +45,7 @@ def rather(said: Said, understanding: Understanding) -> Understanding | None:
         _how_often,
         _why_so_few_stars,
         _what_the_top_is,
+        asked_outright,
         of_what_time,
         in_passing,
         all_the_same,
@@ -168,16 +170,23 @@ def _who_logs_a_talk(said: Said, understanding: Understanding) -> Understanding 
     return _only(Intent.OTHER, kind=WHO_LOGS) if _WHO_LOGS_IT.search(said.words) else None
 
 
+_MAY_IT_BE_LOGGED = phrase("(?:能|可以)补[登录记]")
+
+
 def _done_and_asked_about(said: Said, understanding: Understanding) -> Understanding | None:
     """周六去社区普法了，仨小时，能算志愿不: what has been done, and for so long, is shown to be logged."""
-    if understanding.readings[0].slots.get(GIST) != "what_counts" or not names_a_service(said):
+    first = understanding.readings[0]
+    may_it_be_logged = first.intent is Intent.QUERY_RULE and _MAY_IT_BE_LOGGED.search(said.words)
+    if not (first.slots.get(GIST) == "what_counts" or may_it_be_logged) or not names_a_service(said):
         return None
     alone = said.aside()
     told = activity(alone) if "了" in said.words and said.names_a_day() and said.minutes() else []
     return Understanding(tuple(told)) if told and not alone.questions else None
 
 
-_STANDS_IN = phrase("代批|审批权|(?:批假|请假)[^，。]{0,8}(?:交给|转给|替我)|替我批")
+_STANDS_IN = phrase(
+    "代批|审批权|(?:批假|请假)[^，。]{0,8}(?:交给|转给|替我)|替我批|我不在[^。]*假[^，。]{0,3}(?:谁|哪个)来?批"
+)
 
 
 def _who_stands_in(said: Said, understanding: Understanding) -> Understanding | None:

@@ -157,7 +157,7 @@ def lists_findings(said: Said) -> bool:
 
 
 _OF_ONE = phrase(f"[，。 ](?P<place>[第头]{NUMBER}[条个项]|{ITEM})(?:问题)?[算是定按]为?(?P<how>.重|一般)")
-_BEHIND_THE_LIST = phrase("。|\n(?=[都均全以统])|，(?=[都均][是算定按为])")
+_BEHIND_THE_LIST = phrase("。|\n(?=[都均全以统])|，(?=[都均][是算定按为]|都?[给限]他们)")
 
 
 def _findings_of_list(said: Said) -> list[Reading]:

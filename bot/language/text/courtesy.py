@@ -1,5 +1,7 @@
 """你好…, …麻烦你了: what is said for politeness before and behind a message changes nothing of it [decision 77]."""
 
+import re
+
 from bot.language.phrase import phrase
 
 _PAUSE = "[，,。.！!、~～… \n]"
@@ -15,17 +17,45 @@ _THANKS = (
 )
 _BEHIND = phrase(f"{_PAUSE}{{0,3}}(?:(?:{_THANKS})[啊哈呀]?(?:{_YOU})?{_PAUSE}{{0,3}}){{1,3}}$")
 _MAY_END_SO = phrase("[谢烦苦托劳]")
-_TAIL, SHORTEST = 30, 2
+_TAIL = 30
+
+
+_STOPS = "。！!～~… "
+_LAID_OUT = phrase("[：:\t|【]|^ *(?:[0-9一二三四五①-⑳]+[、.）) ]|[-*·•（(])|\n\n", re.MULTILINE)
+FEW_LINES, A_WORD = 5, 6
 
 
 def without_courtesy(text: str) -> str:
-    """As it is where nothing else is said."""
+    """And without the full stop that dictation puts behind everything; as it is where nothing else is said."""
+    text = _on_one_line(text) if "\n" in text else text
     opening = _BEFORE.match(text)
     rest = text[opening.end() :] if opening else text
     near_the_end = max(len(rest) - _TAIL, 0)
     thanks = _BEHIND.search(rest, near_the_end) if _MAY_END_SO.search(rest, near_the_end) else None
     rest = rest[: thanks.start()] if thanks else rest
-    return rest if len(rest) >= SHORTEST else text
+    bare = rest.rstrip(_STOPS)
+    rest = rest if len(bare) <= A_WORD and bare != rest and _may_waver(rest) else bare
+    return rest or text
+
+
+def _on_one_line(text: str) -> str:
+    """Some press the return key for a comma; a list or a form keeps its lines."""
+    lines = text.strip().splitlines()
+    if len(lines) > FEW_LINES or _LAID_OUT.search(text):
+        return text
+    return (
+        "".join(one if one.endswith(tuple("，。；？！,?!")) else f"{one.strip()}，" for one in lines[:-1])
+        + lines[-1]
+        if lines
+        else text
+    )
+
+
+def _may_waver(words: str) -> bool:
+    return trails_off(words) and _A_YES.search(words) is not None
+
+
+_A_YES = phrase("[好行对是嗯批准中成过]|可以|同意")
 
 
 _HEMMING = phrase(f"^(?:(?:那个|这个|[呃额唉哎]){_PAUSE}{{1,3}}){{1,3}}")
