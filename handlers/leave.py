@@ -51,6 +51,7 @@ def ask_for_leave(message: Message, work: Work) -> Reply | Proposal:
         return Reply(
             f"没有登记：过去{leave.LATELY.days}天以上的不能再补请假。那次的记录有误的话，请找书记更正。"
         )
+    wanted = leave_changes.as_asked_before(work, message.house, wanted)
     if not message.confirmed and (longer := _overlapped(message, work, wanted)) is not None:
         message = replace(message, slots={**message.slots, REPLACES: longer.id})
     before = _replaced(message, work)

@@ -9,6 +9,7 @@ from bot.affairs import leave, meetings
 from bot.affairs.meetings import MeetingDraft
 from bot.chat import Reply
 from bot.conversation import its_stages, meanwhile, outcomes, what_counts
+from bot.conversation.his_plans import IN_PLACE_OF
 from bot.conversation.known_leave import signed_in, with_known_leave
 from bot.conversation.router import Audience, Message, Proposal, Question, Router
 from bot.conversation.slots import away_of, month_without_its_day, not_expected
@@ -230,7 +231,7 @@ def _remarks(message: Message, draft: MeetingDraft) -> Iterable[str]:
         named = wording.session(plan.event, plan.held_on, plan.group)
         if plan.held_on < minutes.activity.held_on:
             yield f"另有{named}的预告还没有登记。是那天开的，请回复“是{wording.day(plan.held_on)}”；那天没开，登记后请说“{named}取消”。"
-        elif not message.particulars.was_held_sooner:  # then the same card calls it off
+        elif message.slots.get(IN_PLACE_OF) != str(plan.held_on):  # that the same card calls off
             yield f"另有{named}的预告还在；就是这一次的话，登记后请说“{named}取消”。"
     told = outcomes.outcome_of(message)
     if told.has_speeches:

@@ -5,6 +5,7 @@ from decimal import Decimal
 
 from bot import wording
 from bot.affairs import leave, records, study
+from bot.affairs.plans import what_became_of
 from bot.chat import Reply
 from bot.conversation import owed_study, waiting
 from bot.conversation.own_record import last_meeting, last_own
@@ -55,7 +56,10 @@ def own_leave(message: Message, work: Work) -> Reply:
     if asked is None:
         mine = [one for one in mine if one.end >= message.today or one.state == "pending"] or mine[-1:]
     count = _count(mine, len(logged), first, last) if asked and first != last else ""
-    lines = (f"{wording.leave_and_why(one)}：{_state(message, one)}。" for one in mine[-LATEST:])
+    lines = (
+        f"{wording.leave_and_why(one)}：{_state(message, one)}。{what_became_of(work, message.sender.branch, one)}"
+        for one in mine[-LATEST:]
+    )
     whole_days = "这个假按天请的，当天的会和学习都算在内。" * (
         mine[-1].event is None and "events" in message.slots
     )

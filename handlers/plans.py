@@ -214,7 +214,14 @@ def _and_notify(message: Message, work: Work, plan: Activity) -> Message:
     is_known = announcements.told(work, plan) or announcements.is_announced(
         message.house, plan.held_on, message.at
     )
+    is_known = is_known or _has_leave(work, plan, plan.held_on)
     return replace(message, slots={**message.slots, "notify": True}) if is_known else message
+
+
+def _has_leave(work: Work, plan: Activity, on: date) -> bool:
+    """Somebody has asked for it, for this meeting alone."""
+    asked = work.studies.leaves_of_branch(plan.branch, on, on)
+    return any(one.event is plan.event and one.start == one.end and one.state != "refused" for one in asked)
 
 
 def _own_group(message: Message) -> int | None:
@@ -309,7 +316,7 @@ def _what_lapses(work: Work, moved: Activity, was: date) -> str:
     if moved.held_on == was:
         return ""
     signed = "已经签的到不算，到时请重新签到。" * bool(plans.signed_in_too_early(work, moved, work.today))
-    lapses = plans.no_longer_on_leave(work, moved)
+    lapses = plans.no_longer_on_leave(work, moved) or _has_leave(work, moved, was)
     return signed + (
         f"{wording.day(was)}的假不顺延，{wording.day(moved.held_on)}也来不了的请重新请假。" if lapses else ""
     )

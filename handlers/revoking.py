@@ -56,6 +56,8 @@ def revoke(message: Message, work: Work) -> Reply | Proposal | Question:
     if another:
         return Reply(another)
     of_a_problem = message.particulars.is_of_a_problem
+    if case is None and entry is None and (gone_on := _gone_on(message, work)):
+        return gone_on
     if of_a_problem and case is None:
         return Reply("没有找到您刚办的检查问题，什么也没有撤销。登错了的问题可以说“2号登错了，作废”。")
     if case is not None and (
@@ -153,6 +155,21 @@ def take_back_a_step(message: Message, work: Work) -> Reply | Proposal:
         return Reply(f"已撤销：{problems.last_done(case)}。", done="已撤销")
     return Proposal(
         f"撤销{problems.last_done(case)}", (("支部", case.item.branch),), message.slots, correctable=False
+    )
+
+
+def _gone_on(message: Message, work: Work) -> Reply | None:
+    """A problem that he issued a moment ago, and that has been signed for since."""
+    touched = (
+        work.cases.touched(message.sender.account, message.at - REVOCABLE) if message.sender.roles else []
+    )
+    his = [one for one in touched if one.open and one.inspector == message.sender.account]
+    if not his or his[0].steps[-1].by == message.sender.account:
+        return None
+    number = wording.item_number(his[0].item.number)
+    return Reply(
+        f"没有撤销：{his[0].item.branch}已经接着办了{number}。问题登错了，可以说“{number}登错了，作废”。",
+        aside=wording.IN_PRIVATE,
     )
 
 

@@ -8,6 +8,7 @@ from bot.affairs import leave, problems
 from bot.affairs.study import is_study_day
 from bot.chat import NOTHING, Button, Card, Reply
 from bot.conversation import less_leave, quoting, whom
+from bot.conversation.about_himself import NOT_THERE
 from bot.conversation.just_confirmed import IS_OUT
 from bot.conversation.just_said import JUST
 from bot.conversation.missed import keep_as_missed
@@ -187,6 +188,17 @@ def _take_back(message: Message, work: Work) -> Reply | Proposal:
     return Reply(_have_it_corrected(logged, whom.secretary(message)) if logged else _noted(None))
 
 
+def _was_not_there(message: Message, work: Work) -> Reply:
+    del work
+    day, secretary = wording.day(day_of(message) or message.today), whom.secretary(message)
+    how = (
+        f"请找{secretary}更正，也可以说“转告书记：{day}我没有参加，请更正”"
+        if secretary
+        else f"请直接说“更正{day}的记录，我请假”"
+    )
+    return Reply(f"{day}登记的是您到会，这句话没有改动它。{how}。", aside=wording.IN_PRIVATE)
+
+
 def _no_leave_needed(message: Message, work: Work) -> Reply | Proposal:
     """我还是来学习: the leave that stands is offered to be taken back."""
     on = date.fromisoformat(message.slots["date"])
@@ -258,6 +270,7 @@ _ANSWERS: dict[str, Callable[[Message, Work], Reply | Proposal]] = {
     "simpler": _simplify,
     "none of these": _help_to_say_it,
     "mistake": _take_back,
+    NOT_THERE: _was_not_there,
     "wrong": _ask_what,
     "can come": _no_leave_needed,
     "not on leave": _leave_stays,

@@ -49,6 +49,15 @@ def make_up(message: Message, work: Work) -> Reply | Proposal | Question:
 
 
 def _own_make_up(message: Message, work: Work) -> Reply | Question:
+    """What it was to take the place of stays, where there is nothing to make up for."""
+    if INSTEAD in message.slots:
+        with work.savepoint(keep=False):
+            _make_room(message, work)
+            found = study.make_up(
+                work, message.house, message.sender, message.at, on=day_of(message), event=event_of(message)
+            )
+        if found is not None and found.there is not None:
+            return Reply(f"{_was_there(found.session, found.there)}刚才的登记没有改动。")
     _make_room(message, work)
     alone = (
         records.studied_alone(work, message.sender, message.at) if message.says(Cue.NO_SELF_STUDY) else None

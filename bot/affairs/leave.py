@@ -10,6 +10,7 @@ from bot.affairs import leave_requests
 from bot.affairs.house import House
 from bot.affairs.leave_requests import Request
 from bot.affairs.meetings import mark_the_excused, of_his_group, session_of
+from bot.affairs.plans import what_became_of
 from bot.affairs.study import is_study_day, make_up_by
 from bot.chat import Button, Card, Reply
 from bot.domain import permissions
@@ -348,6 +349,8 @@ def _is_expected(session: Activity, person: Person) -> bool:
 
 def granted(work: Work, house: House, person: Person, leave: Leave) -> str:
     """He is not sent to make up for what the record has him at, or when it is too late for that."""
+    if is_void := what_became_of(work, person.branch, leave):
+        return f"{wording.comrade(person)}，{wording.leave_and_why(leave)}已批准。{is_void}"
     missed = [on for on in days(leave.start, leave.end) if house.calendar.is_study_friday(on)]
     owes = leave.event is Event.FRIDAY_STUDY or (leave.event is None and missed)
     is_down = leave.start == leave.end and counted_as_there(work, house, leave, person)

@@ -5,8 +5,10 @@ from datetime import datetime, timedelta
 
 from bot.affairs import leave_requests
 from bot.affairs.house import House
-from bot.affairs.leave import ask, shorten, withdraw
+from bot.affairs.leave import ask, shorten, standing, withdraw
 from bot.affairs.leave_requests import Request
+from bot.affairs.plans import agenda
+from bot.affairs.today import is_for
 from bot.domain import permissions
 from bot.domain.activity import Leave
 from bot.domain.people import Person
@@ -50,3 +52,17 @@ def _on_the_granted_one(
         return ask(work, house, by, replace(now, start=before.end + day), at)
     shorten(work, house, by, before, (now.end + day, before.end), at)
     return Request(replace(before, end=now.end), by, None)
+
+
+def as_asked_before(work: Work, house: House, wanted: Leave) -> Leave:
+    """明天真去不了, after leave from tomorrow's study: where the day has nothing else, it is the same leave."""
+    person = work.people.roster().person(wanted.account)
+    if person is None or wanted.event is not None or wanted.start != wanted.end:
+        return wanted
+    known = {one.event for one in standing(work, person, wanted.start, wanted.end) if one.start == one.end}
+    on = {
+        one.event
+        for one in agenda(work, house, person.branch, wanted.start, wanted.end)
+        if is_for(work, one, person)
+    }
+    return replace(wanted, event=known.pop()) if len(known) == 1 and known == on else wanted

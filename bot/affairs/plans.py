@@ -7,7 +7,7 @@ from bot import wording
 from bot.affairs.house import House
 from bot.affairs.meetings import excused_from, existing, is_called_off, mark_the_excused, session_of
 from bot.domain import permissions
-from bot.domain.activity import THERE, Activity, Attendance, Event, Presence, State
+from bot.domain.activity import THERE, Activity, Attendance, Event, Leave, Presence, State
 from bot.domain.calendar import days
 from bot.domain.people import Person
 from bot.domain.refusal import NotFound
@@ -170,3 +170,20 @@ def agenda(work: Work, house: House, branch: str, first: date, last: date) -> li
         if not is_called_off(work, branch, on)
     ]
     return sorted([*held, *usual], key=lambda one: (one.held_on, one.event, one.group or 0, one.id))
+
+
+def what_became_of(work: Work, branch: str, leave: Leave) -> str:
+    """Of the one meeting that a leave was asked for, where that is not held on its day; else empty."""
+    on, event = leave.start, leave.event
+    if event is None or on != leave.end or work.records.on_day(branch, on, event):
+        return ""
+    for plan in work.records.find(branch, on - COMING, on + COMING, event=event, states=[State.PLANNED]):
+        if (before := work.own.plan_before(plan)) is not None and before.held_on == on:
+            return f"这次已改到{wording.day_of_week(plan.held_on)}，假不顺延；那天也来不了，请重新请假。"
+    gone = work.records.find(branch, on, on, event=event, states=[State.REVOKED])
+    is_off = (
+        is_called_off(work, branch, on)
+        if event is Event.FRIDAY_STUDY
+        else any(one.due is None and one.starts_at for one in gone)
+    )
+    return "这次已取消或改期，这条假用不上了。" * is_off

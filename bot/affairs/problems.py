@@ -109,7 +109,10 @@ def take_back(work: Work, house: House, by: Person, case: Case, at: datetime) ->
     else:
         after = step(work, house, case, Action.TAKE_BACK, Instruction(by, at))
     correction = Reply(f"【更正】{last_done(case)}已撤销。")
-    tell(work, by, [after], lambda _one: _told_of_it(roster, case, today), lambda _cases, _person: correction)
+    for person in _told_of_it(roster, case, today):
+        if person.account != by.account:  # a message for each problem: several may go with one yes
+            key = f"items:undone:{after.item.number}-{len(after.steps)}:{person.account}"
+            work.promises.add(key, work.people.reach(person), correction, urgent=True)
     return after
 
 

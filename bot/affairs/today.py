@@ -13,6 +13,7 @@ from bot.store.work import Work
 
 NEAR = timedelta(hours=2)
 """A meeting is “now” from two hours before its beginning until two hours after its end."""
+A_WHILE, NOON = timedelta(minutes=45), 13
 
 
 def to_attend(work: Work, house: House, person: Person, at: datetime) -> list[Activity]:
@@ -28,13 +29,21 @@ def on_now(work: Work, house: House, person: Person, at: datetime) -> list[Activ
     today = at.date()
     held = held_for(work, person, today)
     near = [one for one in held if _is_near(one, at)]
-    if near:  # a meeting that is logged already has been counted
-        return [one for one in near if one.state is State.PLANNED] or near
-    if is_study_day(work, house.calendar, person.branch, today):
+    studies = is_study_day(work, house.calendar, person.branch, today)
+    if near and not (studies and all(_is_behind_him(work, one, person, at) for one in near)):
+        return [one for one in near if one.state is State.PLANNED] or near  # what is logged has been counted
+    if studies:
         known = existing(work, person.branch, Event.FRIDAY_STUDY, today, person.group)
         group = person.group if work.records.on_day(person.branch, today, Event.FRIDAY_STUDY) else None
         return [known or Activity(person.branch, Event.FRIDAY_STUDY, today, group, state=State.PLANNED)]
     return [one for one in held if not one.starts_at or (one.state is State.PLANNED and _has_begun(one, at))]
+
+
+def _is_behind_him(work: Work, meeting: Activity, person: Person, at: datetime) -> bool:
+    """It is logged, and he signed in at it a good while ago: who signs in again has come to the day's study."""
+    is_over = meeting.state is not State.PLANNED and meeting.event is not Event.FRIDAY_STUDY
+    mark = work.records.attendance_of(meeting.id, person.account) if is_over and at.hour >= NOON else None
+    return mark is not None and mark.at is not None and at - mark.at >= A_WHILE
 
 
 def held_for(work: Work, person: Person, on: date, event: Event | None = None) -> list[Activity]:

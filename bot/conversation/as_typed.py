@@ -12,11 +12,11 @@ from bot.language.slots.nudging import WORDS
 from bot.store.work import Work
 
 
-class Turn(Protocol):
+class OneTurn(Protocol):
     def __call__(self, heard: Heard, work: Work, *, may_write: bool) -> Reply: ...
 
 
-def or_as_typed(heard: Heard, work: Work, answer: Turn, listener: Listener, *, may_write: bool) -> Reply:
+def or_as_typed(heard: Heard, work: Work, answer: OneTurn, listener: Listener, *, may_write: bool) -> Reply:
     """Raises MustWrite where the second try has to be made by the writer."""
     if not _is_dictated(heard, work):
         with suppress(Unwanted), work.savepoint() if may_write else nullcontext():

@@ -13,6 +13,7 @@ from bot.conversation.router import Message
 from bot.domain.activity import Event, Presence, Talk
 from bot.domain.refusal import RecordedSince
 from bot.language.cards.card_changes import with_changes
+from bot.language.context.just_after import tells_when_he_did_it
 from bot.language.context.referring import is_a_rate, names_no_time
 from bot.language.context.which_record import calls_it_something
 from bot.language.intents import Intent, Reading, Settles, Understanding, Waiting
@@ -24,6 +25,7 @@ from bot.language.marking.said import reading as said_of
 from bot.language.slots.changes import without_old_values
 from bot.language.slots.fills import OF_ITEMS
 from bot.language.understand import Reader
+from bot.language.weighed.sequels import Sequel
 from bot.store.entry import OwnRecord
 from bot.store.work import Work
 
@@ -68,6 +70,8 @@ def of_the_last_deed(
         return None  # it is not of the session at which he has signed in since
     if more and not unclear:
         return _more_of_it(before, reading, in_truth=said.says(Cue.IN_TRUTH))
+    if before.intent is Intent.MAKE_UP and tells_when_he_did_it(said):
+        return Understanding((said_of(Intent.OTHER, what="sequel", kind=Sequel.STANDS.value),))
     settled = reader.settle(message.text, message.sender, message.at, _as_if_asked(before, said))
     if settled.how is Settles.ASIDE and before.intent is Intent.LEAVE and said.says(Cue.ANOTHER_REASON):
         settled = with_changes(Settles.AMEND, said, Waiting((before,)))

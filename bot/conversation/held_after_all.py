@@ -41,7 +41,7 @@ def dues_are_in(message: Message, said: Said, work: Work) -> Understanding | Non
     if not message.sender.offices or said.puts_a_question or not replies.says_they_are_in(said.words):
         return None
     shown = shown_before_the_notice(message, work)
-    month = replies.month_without_dues(shown)
+    month = replies.month_without_dues(shown) if shown.startswith(message.sender.branch) else ""
     period = message.reader.marked(month, message.sender, message.at).span(Tense.PAST) if month else None
     return (
         Understanding((Reading(Intent.LOG_DUES, {"period": period, "present": "all"}),)) if period else None

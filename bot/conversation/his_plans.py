@@ -1,20 +1,29 @@
 """What is said of a meeting to come changes its plan, and never the record of an earlier one [decision 75]."""
 
 from collections.abc import Sequence
+from dataclasses import replace
+from datetime import timedelta
 
 from bot import wording
 from bot.conversation.just_planned import changed, last_plan
 from bot.conversation.own_record import last_meeting, said_with
 from bot.conversation.plan_named import to_come
 from bot.conversation.router import Message
+from bot.conversation.spoken_of import shown_before_the_notice
+from bot.domain import permissions
 from bot.domain.activity import Activity, Event, State
-from bot.language.context import about_a_plan
+from bot.language.context import about_a_plan, replies
 from bot.language.context.which_plan import is_called, what_is_new
 from bot.language.intents import Asked, Choice, Intent, Reading, Slots, Understanding
+from bot.language.marking.days import Tense
 from bot.language.marking.marks import DAY
 from bot.language.marking.said import MOST_CHOICES, Said, reading
 from bot.store.work import Work
 
+WHICH_ONE = "请问是哪一个？"
+IN_PLACE_OF = "in_place_of"
+"""The slot with the day for which a meeting that was held sooner had been planned."""
+SOONER = timedelta(days=10)
 NO_DAY_YET = "改期，时间另行通知"
 _CHANGES = frozenset({Intent.MOVE_MEETING, Intent.CANCEL_MEETING})
 _WHICH = ("event", "date", "group")
@@ -29,7 +38,7 @@ def in_other_words(message: Message, alone: Understanding, said: Said, work: Wor
         or _with_its_topic(message, said, work)
         or _of_another_kind(message, said, work)
         or _put_off(message, said, work)
-        or _held_sooner(message, alone, work)
+        or _held_sooner(message, alone, said, work)
     )
 
 
@@ -38,11 +47,14 @@ def _with_a_detail(message: Message, said: Said, work: Work) -> Understanding | 
     if told is None:
         return None
     just = _just_planned(message, work)
+    if not told.puts_right and (_has_asked_about_a_held_one(message, work) or _has_just_been(told.new)):
+        return None
     meant = [one for one in just if not told.called.text or is_called(told.called, one)]
     names_a_day = told.new.first(DAY) is not None
     if names_a_day and (told.may_be_another or not (meant or told.puts_right)):
         return None
     meant = meant or _named(message, told.called, work)
+    meant = [one for one in meant if names_a_day or told.puts_right or not _has_begun(one, message)]
     each = [(one, new) for one in meant if (new := what_is_new(told.new, one)) and None not in new.values()]
     moves = [now for one, new in each if (found := changed([one], new)) for now in found.readings]
     if not moves:
@@ -64,6 +76,7 @@ def _of_another_kind(message: Message, said: Said, work: Work) -> Understanding 
     if told is None or len(meant) != 1 or meant[0].event == told[1]:
         return None
     (one,) = meant
+    permissions.require_logging(message.sender, replace(one, event=Event(told[1]), group=None), message.today)
     instead = reading(
         Intent.PLAN_MEETING, event=told[1], date=one.held_on, time=one.starts_at, place=one.place
     )
@@ -79,9 +92,9 @@ def _put_off(message: Message, said: Said, work: Work) -> Understanding | None:
     return Understanding(tuple(each)) if _are_held_as_one(meant) else _which(meant, each)
 
 
-def _held_sooner(message: Message, alone: Understanding, work: Work) -> Understanding | None:
+def _held_sooner(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
     """支委会提前到今天开了，全到: it is logged, and nobody is called to it any more."""
-    if alone.asked is not None or len(alone.readings) != 1 or not message.particulars.was_held_sooner:
+    if alone.asked is not None or len(alone.readings) != 1 or not about_a_plan.was_held_sooner(said):
         return None
     (held,) = alone.readings
     if held.intent is not Intent.LOG_MEETING or held.slots.get("event") == Event.FRIDAY_STUDY:
@@ -90,9 +103,12 @@ def _held_sooner(message: Message, alone: Understanding, work: Work) -> Understa
         one
         for one in to_come(message, work)
         if (one.event, one.group) == (held.slots.get("event"), held.slots.get("group"))
-        if str(one.held_on) > held.slots.get("date", "~")
+        if str(one.held_on - SOONER) <= held.slots.get("date", "") < str(one.held_on)
     ]
-    return Understanding((held, _called_off(later[0]))) if len(later) == 1 else None
+    if len(later) != 1:
+        return None
+    logged = Reading(held.intent, {**held.slots, IN_PLACE_OF: str(later[0].held_on)})
+    return Understanding((logged, _called_off(later[0])))
 
 
 def with_those_planned_with_it(message: Message, found: Understanding, work: Work) -> Understanding:
@@ -123,6 +139,33 @@ def _named(message: Message, called: Said, work: Work) -> list[Activity]:
     return [one for one in coming if one.starts_at and one.event not in just and is_called(called, one)]
 
 
+def may_be_meant(message: Message, said: Said, work: Work) -> bool:
+    """One of the kind that is named, or any, is announced, and nothing speaks for one that has been."""
+    logged = last_meeting(message, work)
+    if _has_asked_about_a_held_one(message, work) or (logged and said.event_code() in (None, logged.event)):
+        return False
+    return any(one.starts_at and said.event_code() in (None, one.event) for one in to_come(message, work))
+
+
+def _has_asked_about_a_held_one(message: Message, work: Work) -> bool:
+    return replies.tells_of_a_held_one(shown_before_the_notice(message, work))
+
+
+def _has_just_been(new: Said) -> bool:
+    """15号, said on the 17th, is hardly of next month."""
+    past, ahead = new.glance(Tense.PAST), new.glance(Tense.FUTURE)
+    return (
+        past is not None
+        and ahead is not None
+        and past < new.today
+        and ahead - new.today > 2 * (new.today - past) + SOONER
+    )
+
+
+def _has_begun(plan: Activity, message: Message) -> bool:
+    return plan.held_on == message.today and (plan.starts_at or "24:00") < f"{message.at:%H:%M}"
+
+
 def _are_held_as_one(plans: Sequence[Activity]) -> bool:
     return len({(one.held_on, one.starts_at) for one in plans}) == 1
 
@@ -133,7 +176,7 @@ def _which(plans: Sequence[Activity], each: Sequence[Reading]) -> Understanding 
     choices = (
         Choice(wording.what_and_when(one), readings=(now,)) for one, now in zip(plans, each, strict=True)
     )
-    return Understanding((Reading(each[0].intent),), Asked("请问是哪一个？", tuple(choices)[:MOST_CHOICES]))
+    return Understanding((Reading(each[0].intent),), Asked(WHICH_ONE, tuple(choices)[:MOST_CHOICES]))
 
 
 def _named_so(plan: Activity) -> Slots:

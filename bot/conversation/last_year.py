@@ -16,7 +16,8 @@ from bot.domain.activity import Event
 from bot.domain.measures import yearly_meeting
 from bot.language.choice.offering import SAY_YES
 from bot.language.context import replies, which_year
-from bot.language.intents import Asked, Intent, Reading, Slots, Understanding
+from bot.language.intents import Asked, Intent, Reading, Settled, Settles, Slots, Understanding, Waiting
+from bot.language.marking.cues import Cue
 from bot.language.marking.said import Said
 from bot.store.ratings import LATEST_MONTH
 from bot.store.work import Work
@@ -24,6 +25,7 @@ from bot.store.work import Work
 _OF_POINTS = frozenset({Intent.QUERY_STANDING, Intent.QUERY_GAP, Intent.QUERY_RANKING, Intent.QUERY_WHAT_IF})
 _YEARLY = frozenset({"talk", "pledge", "hours", "volunteering", "training", "owed", "lectured"})
 _DEEDS = frozenset({Intent.LOG_MEETING, Intent.LOG_TALK, Intent.LOG_ACTIVITY})
+LAST_OF_DECEMBER = 31
 WHICH_DAY = "请问是去年几月几日？今年做的请说今年的日子，计入今年。"
 
 
@@ -99,7 +101,7 @@ def _done_then(message: Message, found: Understanding, said: Said, work: Work) -
     may_be = deed.slots.get("date", "") >= f"{year}" and not yearly_meeting.rule_of(
         message.house.standard, event
     )
-    is_named = may_be and which_year.is_last_years_deed(said)
+    is_named = may_be and _is_called(message, deed, which_year.last_years_deed(said))
     is_listed = (
         may_be
         and deed.intent is Intent.LOG_TALK
@@ -107,14 +109,39 @@ def _done_then(message: Message, found: Understanding, said: Said, work: Work) -
     )
     if not (is_named or is_listed) or message.tap is not None:
         return found
-    if not said.names_a_day():
+    if not said.names_a_day() and not which_year.is_of_just_now(said):
         undated = Reading(deed.intent, {name: one for name, one in deed.slots.items() if name != "date"})
         return Understanding((undated,), Asked(WHICH_DAY, lacks="date"))
-    if is_named and (day := which_year.bare_day(said)):
-        then = Reading(deed.intent, {**deed.slots, "date": f"{year - 1}-12-{day:02}", SHOWN_FIRST: True})
+    if is_named and (then := _in_december(deed, said)):
         return replace(found, readings=(then,))
     on = wording.day(date.fromisoformat(deed.slots["date"]))
     if event is not None and message.house.standard.meetings.month_grace_days:
         return found  # it may count for December
     warned = Asked(f"{on}做的计入{year}年度，补不了{year - 1}年的。要这样登记吗？{SAY_YES}")
     return replace(found, asked=found.asked or warned) if is_named else found
+
+
+def as_answered(said: Said, waits: Waiting, settled: Settled) -> Settled:
+    """8号, to the question for last year's day."""
+    is_to_it = waits.question == WHICH_DAY and settled.how is Settles.ANSWER and len(settled.readings) == 1
+    then = _in_december(settled.readings[0], said) if is_to_it else None
+    return replace(settled, readings=(then,)) if then is not None else settled
+
+
+def _in_december(deed: Reading, said: Said) -> Reading | None:
+    day = None if which_year.is_done_late(said) else which_year.bare_day(said)
+    if day is None or day > LAST_OF_DECEMBER:
+        return None
+    return Reading(
+        deed.intent, {**deed.slots, "date": f"{said.today.year - 1}-12-{day:02}", SHOWN_FIRST: True}
+    )
+
+
+def _is_called(message: Message, deed: Reading, words: str) -> bool:
+    """去年志愿服务, said of a meeting, is what it was about."""
+    if not words:
+        return False
+    event = message.reader.marked(words, message.sender, message.at).event_code()
+    if event is not None:
+        return deed.slots.get("event") == event
+    return deed.intent is (Intent.LOG_TALK if Cue.TALK.is_in(words) else Intent.LOG_ACTIVITY)

@@ -4,6 +4,7 @@ All of it is shown before it is written.
 """
 
 from collections.abc import Sequence
+from dataclasses import replace
 from datetime import timedelta
 
 from bot.affairs import leave_requests, leave_verdicts
@@ -13,8 +14,9 @@ from bot.affairs.records import REVOCABLE
 from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.own_record import last_own
 from bot.conversation.router import Message
-from bot.conversation.spoken_of import FRESH, shown_last
+from bot.conversation.spoken_of import FRESH, shown_before_the_notice, shown_last
 from bot.language.context import rulings
+from bot.language.context.just_after import verdicts_by_place, what_slipped
 from bot.language.intents import Intent, Reading, Sure, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
@@ -27,7 +29,9 @@ INSTEAD_OF_RULING = "instead_of_ruling"
 JUST, LATELY = timedelta(minutes=15), timedelta(hours=3)
 """So long the last verdict is the one that a bare name goes on with; and so long it is the one of 他."""
 _VERDICTS = {True: Intent.APPROVE, False: Intent.REFUSE}
-_MAY_BE = frozenset({Intent.OTHER, Intent.AMEND, Intent.QUERY_RULE, Intent.REVOKE, *_VERDICTS.values()})
+_MAY_BE = frozenset(
+    {Intent.OTHER, Intent.AMEND, Intent.QUERY_RULE, Intent.REVOKE, Intent.CANCEL, *_VERDICTS.values()}
+)
 
 
 def ruled(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
@@ -39,6 +43,9 @@ def ruled(message: Message, alone: Understanding, said: Said, work: Work) -> Und
     if not (unclear or _MAY_BE.issuperset(one.intent for one in alone.readings)):
         return None
     grants, takes_back = rulings.grants(said.words), message.intent is Intent.REVOKE
+    if what_slipped(said) == "批":
+        grants, takes_back = None, True
+        message = replace(message, intent=Intent.REVOKE, slots={})
     goes_on = said.says(Cue.SLIPPED) or rulings.is_likewise(said.words)
     if (grants is None and not goes_on and not takes_back) or said.says(Cue.OF_PROBLEMS):
         return None
@@ -48,6 +55,27 @@ def ruled(message: Message, alone: Understanding, said: Said, work: Work) -> Und
         message, alone, said, waiting, work
     )
     return Understanding(tuple(found)) if found else None
+
+
+def relents(message: Message, work: Work) -> bool:
+    """算了，还是批了吧 is no no to a card, where he has just decided."""
+    said = message.reader.marked(message.text, message.sender, message.at)
+    alone = Understanding((message.reading,))
+    return message.intent is Intent.CANCEL and ruled(message, alone, said, work) is not None
+
+
+def by_their_places(message: Message, said: Said, work: Work) -> Understanding | None:
+    """1同意2不同意, of the requests in the order in which he was last shown them."""
+    told = verdicts_by_place(said) if message.sender.offices and not message.sender.roles else []
+    shown = shown_before_the_notice(message, work) if told else ""
+    waiting = leave_requests.waiting(work, message.sender, message.today) if told else []
+    listed = sorted(
+        (one for one in waiting if one.person.name in shown), key=lambda one: shown.index(one.person.name)
+    )
+    is_plain = len({one.person for one in listed}) == len(listed) and len(dict(told)) == len(told)
+    if not told or not is_plain or not all(0 < place <= len(listed) for place, _ in told):
+        return None
+    return Understanding(tuple(_verdict(listed[place - 1], grants=grants) for place, grants in told))
 
 
 def why_away(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
@@ -83,7 +111,7 @@ def _anew(
     """After a verdict: the same for others, for another instead, the other way, or none."""
     if not before:
         return []
-    last, grants = before[0], rulings.grants(said.words)
+    last, grants = before[0], None if what_slipped(said) else rulings.grants(said.words)
     named = [one for one in waiting if _is_named(message, said, one.person.name)]
     ruled_on = next((one for one in before if _is_named(message, said, one.person.name)), None)
     own = last_own(message, work)

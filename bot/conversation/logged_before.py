@@ -5,11 +5,11 @@ from math import inf
 
 from bot.affairs.meetings import existing
 from bot.affairs.today import on_now, to_report
+from bot.conversation import his_plans
 from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.just_said import JUST
 from bot.conversation.known_leave import EXCUSED
 from bot.conversation.own_record import last_meeting, last_of_its_kind, named_by_its_day
-from bot.conversation.plan_named import to_come
 from bot.conversation.router import Message
 from bot.domain import permissions
 from bot.domain.activity import THERE, Activity, Event, Presence, State, due_people
@@ -132,7 +132,7 @@ def _may_be_of_a_plan(message: Message, said: Said, record: Logged, slots: Slots
     """An hour or a room, said of no day, while such a meeting is announced."""
     if record.just or not slots.keys() <= {"time", "place"} or said.names_a_day() or has_been(said):
         return False
-    return any(one.starts_at and said.event_code() in (None, one.event) for one in to_come(message, work))
+    return his_plans.may_be_meant(message, said, work)
 
 
 def _is_on(message: Message, said: Said, work: Work) -> bool:

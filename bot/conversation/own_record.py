@@ -8,7 +8,7 @@ from bot.affairs import problems
 from bot.affairs.plans import COMING
 from bot.affairs.records import REVOCABLE
 from bot.conversation.router import Message
-from bot.domain.activity import Activity, Presence
+from bot.domain.activity import Activity, Presence, State
 from bot.domain.ledger import Application, Dues, Grade, Pledge, Service
 from bot.language.context import referring, replies
 from bot.language.marking.said import Said
@@ -133,7 +133,8 @@ def what_is_left(gone: OwnRecord, work: Work) -> str:
             if one.id != meeting.id
         )
         told = "预告" if meeting.due is None else "登记"
-        return f"一起{told}的{names}还在，也不要的话请再说一次“撤销”。" if names else ""
+        others = f"一起{told}的{names}还在，也不要的话请再说一次“撤销”。" if names else ""
+        return others + _still_called_off(meeting, work)
     if gone.trainings:
         one = gone.trainings[0]
         left = [
@@ -147,3 +148,18 @@ def what_is_left(gone: OwnRecord, work: Work) -> str:
     if stands is None:
         return f"{on}{wording.people(service.participants)}的这一次不再计入。"
     return f"{on}在这之前登记的还在{f'：{wording.people(stands.participants)}' * bool(stands.participants)}。"
+
+
+def _still_called_off(held: Activity, work: Work) -> str:
+    """The plan that went with a meeting that was held sooner."""
+    later = work.records.find(
+        held.branch, held.held_on, held.held_on + COMING, event=held.event, states=[State.REVOKED]
+    )
+    off = [
+        one for one in later if one.id != held.id and one.starts_at and one.recorded_at == held.recorded_at
+    ]
+    return (
+        f"一起取消的{wording.what_and_when(off[0])}没有恢复，还要开的话请重新预告。"
+        if off and held.due
+        else ""
+    )

@@ -201,9 +201,15 @@ def as_it_was_planned(message: Message, alone: Understanding, said: Said, work: 
         or said.known()
     ):
         return None
-    if replies.has_sent(shown_before_the_notice(message, work)):
-        return None  # 撤回 is of those words
-    each = [_put_back(message, one, work, undoes=undoes) for one in _changed_last(message, said, work)]
+    shown = shown_before_the_notice(message, work)
+    if replies.has_sent(shown) or (undoes and replies.has_logged(shown)):
+        return None  # 撤回 is of those words, or of that record
+    changed = _changed_last(message, said, work)
+    each = [_put_back(message, one, work, undoes=undoes) for one in changed]
+    if undoes and any(each) and each[-1] is None and (new := changed[-1]).state is State.PLANNED:
+        each[-1] = reading(
+            Intent.CANCEL_MEETING, event=new.event.value, date=new.held_on, group=new.group
+        )  # it took the other's place
     return Understanding(tuple(filter(None, each))) if each and each[-1] is not None else None
 
 

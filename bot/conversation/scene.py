@@ -21,6 +21,7 @@ from bot.conversation import (
     problem_named,
     what_counts,
 )
+from bot.conversation.about_himself import there_or_not
 from bot.conversation.about_problems import of_problems
 from bot.conversation.as_file import as_file
 from bot.conversation.as_it_was import correction_taken_back
@@ -37,9 +38,11 @@ from bot.conversation.just_planned import after_a_plan, of_a_plan
 from bot.conversation.just_said import JUST, of_the_last, one_more
 from bot.conversation.leave_again import (
     for_another_person,
+    not_for_him_after_all,
     of_the_leave_ahead,
     put_right,
     restored,
+    with_another_end,
     with_another_reason,
     with_other_days,
 )
@@ -124,6 +127,8 @@ def in_scene(message: Message, understanding: Understanding, work: Work, reader:
         found = of_both(message, right, work) if right is not None else found
     if [one.intent for one in understanding.readings] != [Intent.REVOKE]:
         found = his_plans.with_those_planned_with_it(message, found, work)
+    if found.asked is not None and found.asked.text == his_plans.WHICH_ONE:
+        return found
     pushed = None if asks_which_of_today(found, message.today) else of_the_push(message, found, work)
     found = pushed or of_the_exchange(message, found, work) or found
     return _not_by_a_question(message, understanding, found)
@@ -193,9 +198,13 @@ _TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     of_what_was_confirmed,
     of_a_planned_one,
     last_step.put_right,
+    _however_read(leave_ruled.by_their_places),
     leave_ruled.ruled,
     leave_ruled.why_away,
     _however_read(restored),
+    _however_read(with_another_end),
+    not_for_him_after_all,
+    there_or_not,
     of_one_of_several,
     at_which_of_the_day,
     lambda message, alone, _said, work: own_leave.hurried(message, alone, work),

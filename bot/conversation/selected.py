@@ -11,10 +11,11 @@ from bot.conversation.which_problem import FRESH, Fits, ours
 from bot.domain.case import Case, Stage
 from bot.language.context import stretches
 from bot.language.context.problem_by_problem import OfProblems, may_name_several, problem_by_problem
-from bot.language.context.some_problems import Picked, selection
+from bot.language.context.some_problems import Picked, all_done_and_how, selection
 from bot.language.context.standing_apart import only_whether
 from bot.language.context.verdicts import Verdict
 from bot.language.intents import Intent, PartSaid, Reading, Understanding
+from bot.language.marking import mood
 from bot.language.marking.mood import forwarded
 from bot.language.marking.said import reading
 from bot.language.text.normalise import clean
@@ -27,6 +28,8 @@ def of_those_selected(message: Message, work: Work) -> tuple[PartSaid, ...]:
     """Nothing where the words are of no problems, or say more than one thing of them."""
     may_be = _may_be_read_anew(message) and (message.sender.offices or message.sender.roles)
     picked = selection(clean(message.text)) if may_be else None
+    if may_be and picked is None and (all_done := all_done_and_how(clean(message.text))):
+        return _all_handed_in(message, work, *all_done)
     step = _read(message, picked, "1") if picked is not None else None
     if picked is None or step is None:
         return ()
@@ -40,6 +43,17 @@ def of_those_selected(message: Message, work: Work) -> tuple[PartSaid, ...]:
         for number, one in zip(numbers, each, strict=True)
         if one is not None
     )
+
+
+def _all_handed_in(message: Message, work: Work, many: int, how: str) -> tuple[PartSaid, ...]:
+    """Where so many are open; what he tells of them goes with each."""
+    cases = list(filter(ours(message), work.cases.of_branch(message.sender.branch)))
+    each = (
+        reading(Intent.SUBMIT_ITEM, item={"number": one.item.number, "guessed": True}, note=how)
+        for one in cases
+    )
+    fits = many == len(cases) <= MOST and not mood.asks(message.text)
+    return tuple(PartSaid(message.text, Understanding((shown_first(one),))) for one in each) if fits else ()
 
 
 def _may_be_read_anew(message: Message) -> bool:

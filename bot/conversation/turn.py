@@ -14,6 +14,7 @@ from bot.conversation import (
     gone_on,
     last_exchange,
     last_question,
+    last_year,
     meant,
     not_of_it,
     pages,
@@ -39,6 +40,7 @@ from bot.conversation.hearing import Heard, Listener, MustWrite, Sense
 from bot.conversation.in_a_row import InARow
 from bot.conversation.in_private import discreetly, inviting
 from bot.conversation.joining import joined
+from bot.conversation.leave_ruled import relents
 from bot.conversation.no_answer import second_thought
 from bot.conversation.router import Message, Router
 from bot.conversation.scene import takes_back
@@ -155,7 +157,11 @@ class Dialogue:
         if back is not None:
             with work.savepoint():
                 return set_aside.once_more(message, together(*back, work))
-        if pending is None and message.intent in _YES_OR_NO and not takes_back(message, work):
+        if (
+            pending is None
+            and message.intent in _YES_OR_NO
+            and not (takes_back(message, work) or relents(message, work))
+        ):
             raise NothingPending
         new = sense.goes_on and not _is_offered(message, pending)
         goes_on = last_question.continued(message, pending, work, reader) if new else None
@@ -260,6 +266,7 @@ class Dialogue:
         settled = message.reader.settle(message.text, message.sender, message.at, waits)
         if not pending.shown and offered(message.text, waits) is None:
             settled = with_its_topic(said, against_the_question(said, waits, settled))
+            settled = last_year.as_answered(said, waits, settled)
         just_shown = bool(pending.shown) and message.at - pending.asked_at <= waiting.JUST
         if just_shown and settled.how in (Settles.NEW, Settles.ASIDE):
             settled = after_all(understanding, said, waits) or settled

@@ -310,12 +310,11 @@ def _without_last(case: Case) -> Item:
     if last is Action.CLOSE:
         before = [step.at.date() for step in case.steps[:-1] if step.action is Action.CLOSE]
         return replace(item, closed_on=before[-1] if again and before else None)
-    handed_in = next(step for step in reversed(case.steps) if step.action is Action.SUBMIT)
-    return replace(
-        item,
-        handed_in_on=item.handed_in_on if again else handed_in.at.date(),
-        returns=item.returns - 1,
-    )
+    handed_in = next((step for step in reversed(case.steps) if step.action is Action.SUBMIT), None)
+    if handed_in is None:  # it came from a workbook as handed in, and that day is not known any more
+        raise WrongStage(item.number, case.stage.value, Action.TAKE_BACK.value)
+    on = item.handed_in_on if again else handed_in.at.date()
+    return replace(item, handed_in_on=on, returns=item.returns - 1)
 
 
 # ---------------------------------------------------------------------- the guards

@@ -39,6 +39,7 @@ from bot.language.marking.corrections import as_corrected
 from bot.language.marking.counted_days import mark_counted_days
 from bot.language.marking.dates import mark_dates
 from bot.language.marking.events import mark_events
+from bot.language.marking.headed import with_their_labels
 from bot.language.marking.items import mark_items
 from bot.language.marking.marks import BRANCH, MarkKind, Marks
 from bot.language.marking.mood import (
@@ -104,7 +105,9 @@ class Reader:
         known = self._refrains.get(position)
         if known is not None:
             return known
-        if (plain := without_courtesy(text)) != text and is_a_matter(found := self.read(plain, speaker, at)):
+        if (plain := without_courtesy(text)) != text and is_a_matter(
+            text, found := self.read(plain, speaker, at)
+        ):
             return found
         anywhere, marks = self._anywhere(text, speaker, at), Marks()
         known = self._refrains.get(anywhere)
@@ -274,7 +277,7 @@ class Reader:
         text = self._people.mark_spoken(text, speaker, marks)
         text = mark_items(mark_counted_days(text, marks), marks)
         text = mark_dates(text, marks)
-        text = self._people.mark_inexact(text, speaker, marks)
+        text = with_their_labels(self._people.mark_inexact(text, speaker, marks))
         text = as_corrected(mark_numbers(text, marks), marks)
         branch = self._roster.branch(speaker.branch)
         return Said(

@@ -41,7 +41,7 @@ def with_one_changed(words: str, marked: Callable[[str], Said], waiting: Waiting
     )
     starts = [found.start() for found in _PLACE.finditer(words)] if several else []
     if several and not starts:
-        return _by_its_matter(words, marked, cards)
+        return _by_its_matter(words, marked, cards) or _by_its_branch(marked(words), marked, cards)
     now: list[Reading | None] = [*cards]
     for first, last in pairwise([0, *starts[1:], len(words)]) if starts else ():
         found = place_in(words[first:last].rstrip("，；"), len(cards))
@@ -72,6 +72,32 @@ def _by_its_matter(
             return ()
         now[meant.index(True)] = _changed(cards[meant.index(True)], f"算{how}", marked)
     return tuple(now) if now != [*cards] else ()
+
+
+_ANOTHER_BRANCH = phrase(
+    f"(?:不对|[，。 ])*(?:不是({BRANCH})[，。 ]?而?是|({BRANCH})的?(?:那[条个])?(?:改[成为]|换成|应该是))({BRANCH})的?。?"
+)
+_OF_THAT_BRANCH = phrase(f"(?:不对|[，。 ])*({BRANCH})(?:的|那[条个]|的那[条个])([^{BRANCH[1:-1]}]+)")
+
+
+def _by_its_branch(
+    said: Said, marked: Callable[[str], Said], cards: Sequence[Reading]
+) -> tuple[Reading, ...]:
+    """不是五支部，是七支部; 五支部的改成月底: those of the other branches stay as they are."""
+    other, of_it = _ANOTHER_BRANCH.fullmatch(said.text), _OF_THAT_BRANCH.fullmatch(said.text)
+    found = other or of_it
+    branch = said.marks.value(next(filter(None, found.groups()))) if found else None
+    meant = [one.slots.get("branch") == branch for one in cards]
+    if all(meant) or not any(meant):
+        return ()
+
+    def changed(one: Reading) -> Reading:
+        if other is not None:
+            return Reading(one.intent, {**one.slots, "branch": said.marks.value(other[3])})
+        return _changed(one, said.marks.plain(of_it[2] if of_it else ""), marked)
+
+    now = tuple(changed(one) if is_meant else one for one, is_meant in zip(cards, meant, strict=True))
+    return now if now != tuple(cards) else ()
 
 
 def _changed(card: Reading, words: str, marked: Callable[[str], Said]) -> Reading:

@@ -189,6 +189,9 @@ _ALL = phrase(
 )
 
 
+_ALL_GO = phrase("(?:.[条个])?(?:全部?|都|全都)撤[销回掉]?[了吧。]*")
+
+
 def several(text: str, waiting: Waiting) -> list[int]:
     """1 2 3, 都是: the choices that are meant where each is a problem, a group or a meeting of its own; none where one is meant."""
     if len(text) > SHORT or len(waiting.choices) < 2:
@@ -198,7 +201,7 @@ def several(text: str, waiting: Waiting) -> list[int]:
     are_meetings = are_meetings and len(told) <= MOST_AT_ONCE
     if not are_meetings and any("item" not in slots and set(slots) != {"group"} for slots in told):
         return []
-    if _ALL.fullmatch(text):
+    if _ALL.fullmatch(text) or (waiting.readings[0].intent is Intent.REVOKE and _ALL_GO.fullmatch(text)):
         return list(range(len(waiting.choices)))
     numbers = re.findall(r"\d+", text) if _SEVERAL.fullmatch(text) else []
     places = [chosen(number, waiting) for number in dict.fromkeys(numbers)]

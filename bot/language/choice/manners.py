@@ -4,26 +4,35 @@ from collections.abc import Callable
 
 from bot.language.cards.plain_yes import only_acknowledges
 from bot.language.choice.kinds import is_talk, kind
-from bot.language.intents import WRITES, Intent, Settled, Settles, Understanding, Waiting
+from bot.language.intents import NONE_OF_THESE, WRITES, Intent, Settled, Settles, Understanding, Waiting
 from bot.language.slots.nudging import WORDS
-from bot.language.text.courtesy import trails_off, without_courtesy, without_fillers
+from bot.language.text.courtesy import apologises, trails_off, without_courtesy, without_fillers
 
 _POLITE = frozenset({Intent.OTHER, Intent.CANCEL})
 """不用了谢谢 takes nothing back."""
 
 
-def is_a_matter(plain: Understanding) -> bool:
+def is_a_matter(text: str, plain: Understanding) -> bool:
     """Thanks are answered as thanks, and words for others go out as they were said."""
+    if _needs_its_apology(text, plain):
+        return False
     return any(one.intent not in _POLITE for one in plain.readings) and not _is_for_others(plain)
 
 
 def says_more(text: str, plain: str, found: Understanding) -> bool:
     """Also what only the conversation makes something of: 都到了谢谢."""
-    if kind(text) == "late" and WRITES.isdisjoint(one.intent for one in found.readings):
-        return False  # 不好意思迟到了 tells it, and 迟到了 may ask
+    if _needs_its_apology(text, found):
+        return False
     declines = [one.intent for one in found.readings] == [Intent.CANCEL]
     is_only_manners = declines or only_acknowledges(plain) or is_talk(plain)
-    return is_a_matter(found) or not (is_only_manners or _is_for_others(found))
+    return is_a_matter(text, found) or not (is_only_manners or _is_for_others(found))
+
+
+def _needs_its_apology(text: str, plain: Understanding) -> bool:
+    """不好意思迟到了 tells it, and 迟到了 may ask."""
+    is_a_guess = plain.asked is not None and NONE_OF_THESE in plain.asked.choices
+    is_late = kind(text) == "late" and WRITES.isdisjoint(one.intent for one in plain.readings)
+    return apologises(text) and (is_a_guess or is_late)
 
 
 def _is_for_others(found: Understanding) -> bool:
@@ -36,7 +45,8 @@ def however_it_is_said(text: str, waiting: Waiting, settle: Callable[[str], Sett
     plain = without_courtesy(text)
     plain = text if waiting.fills or only_acknowledges(plain) else plain
     settled = settle(plain)
-    settled = settle(text) if settled.how is Settles.ASIDE and plain != text else settled
+    if settled.how is Settles.ASIDE and plain != text and (typed := settle(text)).how is not Settles.CONFIRM:
+        settled = typed
     if settled.how is not Settles.ASIDE or (bare := without_fillers(plain)) == plain:
         return settled
     again = settle(bare)

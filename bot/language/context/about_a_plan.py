@@ -4,7 +4,7 @@ import re
 from dataclasses import dataclass
 
 from bot.language.marking.items import as_days
-from bot.language.marking.marks import DAY, EVENT, NUMBER, PART, TIME
+from bot.language.marking.marks import DAY, EVENT, LENGTH, NUMBER, PART, TIME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.text.secrecy import without_numbers
@@ -12,9 +12,9 @@ from bot.language.text.secrecy import without_numbers
 LONGEST = 40
 _WELL = "(?P<slipped>[哦哎啊呀]?(?:不对|[说写记弄搞打]?错了)[，。 ]?)?(?:[哦嗯，。 ]|对了|那个?|刚才(?:说?的|那个)?)*"
 _CALLED = f"(?P<called>(?:{DAY}{PART}?(?:的|那个)?)?(?:第?{NUMBER}组的?)?{EVENT}|{DAY}{PART}?(?:的|那个)会|这?{NUMBER}个会)"
-_END = "(?:召?开|上)?[了吧啊哈。]*"
+_END = "(?:召?开|上|了)?[吧啊哈。]*"
 _WHEN = f"(?:{DAY}|{PART}|{TIME})+"
-_WHERE = f"(?:[^，。 {DAY[1:-1]}{TIME[1:-1]}{EVENT[1:-1]}]{{0,10}}(?:[室厅楼馆堂]|法庭)|线上)"
+_WHERE = f"(?:[^，。 几哪啥什{DAY[1:-1]}{TIME[1:-1]}{EVENT[1:-1]}]{{0,10}}(?:[室厅楼馆堂]|法庭)|线上)"
 _DETAIL = phrase(
     f"{_WELL}{_CALLED}?的?(?:地点|时间|日期|日子)?都?(?P<at_last>最[后终]|还是)?都?(?P<verb>是在?|在|[定放][在到])"
     f"(?P<new>{_WHEN}(?:[， ]?在?{_WHERE})?|{_WHERE}){_END}"
@@ -38,6 +38,8 @@ def detail(said: Said) -> PlanDetail | None:
     if found is None:
         return None
     puts_right = bool(found["slipped"] or found["at_last"])
+    if not puts_right and found["verb"][0] in "是在" and "吧" in said.words:
+        return None  # he supposes so
     new = re.sub(f"^({_WHEN})[， ]?在?(?=.)(?!{_WHEN})", r"\1，在", found["new"])
     return PlanDetail(
         said.part(found["called"] or ""),
@@ -83,7 +85,7 @@ def put_off(said: Said) -> Said | None:
     return said.part(found["called"]) if found else None
 
 
-_OF_ALL = phrase(f"都|(?<!第){NUMBER}个会|一[起块]")
+_OF_ALL = phrase(f"都(?=[改挪推换放定在是不取提往])|(?<!第){NUMBER}个会|一[起块]")
 
 
 def is_of_all(said: Said) -> bool:
@@ -105,3 +107,11 @@ _WAS = phrase(
 
 def has_been(said: Said) -> bool:
     return _WAS.search(said.words) is not None
+
+
+_SOONER = phrase(f"提[前早](?:了|到)?(?:{DAY}|{PART}|{TIME}|{LENGTH})*就?(?:召?开|上)[了完过的]")
+
+
+def was_held_sooner(said: Said) -> bool:
+    """Not 王芳提前请假了."""
+    return said.has(_SOONER)

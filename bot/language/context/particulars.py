@@ -241,10 +241,6 @@ class Particulars:
             "支部", "都", "别", "第一", "最高", "最低", "平均"
         )
 
-    @property
-    def was_held_sooner(self) -> bool:
-        return self.names("提前", "提早")
-
     def took_part(self, name: str) -> bool:
         return self.names(f"{name}参加")
 

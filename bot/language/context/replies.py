@@ -50,6 +50,15 @@ def is_of_year(shown: str, year: int) -> bool:
     )
 
 
+def tells_of_a_held_one(shown: str) -> bool:
+    """In answer to a question."""
+    return "实到" in shown and not shown.startswith(("已", "【"))
+
+
+def has_logged(shown: str) -> bool:
+    return shown.startswith("已登记")
+
+
 def has_planned(shown: str) -> bool:
     return shown.startswith(("已预告", "已改期", "已更改"))
 

@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from bot.language.marking.numbers import CHINESE, small
 from bot.language.phrase import phrase
 from bot.language.text.likeness import likest_of
+from bot.language.text.secrecy import without_numbers
 
 LONGEST = 50
 _N = f"(?:[0-9]{{1,3}}|[{CHINESE}]{{1,3}})"
@@ -82,3 +83,14 @@ def is_left_out(words: str, item: object) -> bool:
     number = str(item.get("number") if isinstance(item, dict) else item)
     named = picked.select["named"] if picked is not None and picked.but else ""
     return "号" in named and number in (str(small(one)) for one in re.findall(_N, named))
+
+
+_ALL_DONE = phrase(
+    "这?([两三四五六七八2-8])[条个项](?:问题)?全?都(?:已经?)?整?[改弄][好完]成?了[，。 ：](?!.*(?:[没未不差剩]|还[在要]|但|除了|就是))(.+)"
+)
+
+
+def all_done_and_how(words: str) -> tuple[int, str] | None:
+    """三条都改完了，…: how many, and what was done; None where there is a but."""
+    found = _ALL_DONE.fullmatch(words)
+    return (small(found[1].replace("两", "二")), without_numbers(found[2])) if found else None

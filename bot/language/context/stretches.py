@@ -151,7 +151,7 @@ def meant_by(
     alike = [one for one in things if not named or one.sort in {each.sort for each in named}]
     many = _SO_MANY.search(first.words)
     if _THE_REST.search(first.words) and named:
-        meant = _of_the_sort(first.words, [one for one in alike if one not in named])
+        meant = _of_the_sort(first.words, _beside(named, [one for one in alike if one not in named]))
         meant = [one for one in meant if on is None or one.day in (None, on)]
         return meant if len(meant) == 1 or "另" not in first.words or many else []
     if many is None or not _ALIKE.search(words):
@@ -202,7 +202,13 @@ def all_but(words: str, names: Sequence[Naming], things: Sequence[Thing]) -> tup
     if found is None or not named or ruled_in(words[: found.start("ruled")]) is not None:
         return None
     sorts = {one.sort for one in named}
-    return [one for one in things if one.sort in sorts and one not in named], found["ruled"]
+    return _beside(named, [one for one in things if one.sort in sorts and one not in named]), found["ruled"]
+
+
+def _beside(named: Sequence[Thing], others: Sequence[Thing]) -> list[Thing]:
+    """2号退回，其余通过: the rest of that branch's problems, where it has others."""
+    theirs = [one for one in others if one.branch and one.branch in {each.branch for each in named}]
+    return theirs or list(others)
 
 
 # ---------------------------------------------------------------------- what is ruled

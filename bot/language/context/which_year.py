@@ -7,11 +7,17 @@ from bot.language.marking.marks import DAY, PERIOD
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
-_OF_NOW = phrase("今年|本年|新年|新的一年|现在|目前|眼下")
+_OF_NOW = phrase(
+    "今年|本年|新年|新的一年|现在|目前|眼下|接下来|下一步|[以往]后|后面|元旦|[过跨]了?年|年后|要开"
+)
 
 
 def names_last_year(words: str, this_year: int) -> bool:
-    return _has_its_number(words, this_year - 1) or any(one in words for one in ("去年", "上年", "上一年"))
+    """And not this one beside it."""
+    is_named = _has_its_number(words, this_year - 1) or any(
+        one in words for one in ("去年", "上年", "上一年")
+    )
+    return is_named and "今年" not in words
 
 
 def names_another_time(said: Said) -> bool:
@@ -35,14 +41,24 @@ def _has_its_number(words: str, year: int) -> bool:
 
 _LAST_YEARS = phrase(
     "(?:^|[，。 ]|补[上登录记开]?了?|把|登记)(?:一下)?(?:(?:去年|上年度|20[0-9]{2}年度?)(?:第?[四4]季度|12月份?)?|第?[四4]季度)[的那个次]{0,3}"
-    "(?:党课|支委会|支部党员大会|党员大会|支部大会|党?小组会|主题党日|谈[心话]|志愿)"
+    "(?P<what>党课|支委会|支部党员大会|党员大会|支部大会|党?小组会|主题党日|谈[心话]|志愿服务)(?!情况|总结|的?[记台材])"
 )
 
 
-def is_last_years_deed(said: Said) -> bool:
-    """补登去年的党课, and not 支委会总结去年的工作."""
+def last_years_deed(said: Said) -> str:
+    """What it is called: 补登去年的党课, and not 支委会总结去年的工作."""
     found = _LAST_YEARS.search(said.words)
-    return found is not None and not _has_its_number(found[0], said.today.year)
+    return found["what"] if found is not None and not _has_its_number(found[0], said.today.year) else ""
+
+
+_DONE_LATE = phrase(
+    "补[开做谈讲]|补上[了的]|[没未]有?[开上做谈搞]|今年|(?<![1十])[1一]月|[推改挪拖]迟?到|又|才|刚"
+)
+
+
+def is_done_late(said: Said) -> bool:
+    """去年的支委会没开，8号补开了"""
+    return _DONE_LATE.search(said.words) is not None
 
 
 def bare_day(said: Said) -> int | None:
@@ -64,3 +80,7 @@ def is_of_other_books(said: Said) -> bool:
 
 
 _OF_A_MEETING = phrase("主题|议题|内容|[学讲]的|研究|讨论|请假|没[来到]|会上")
+
+
+def is_of_just_now(said: Said) -> bool:
+    return "刚" in said.words

@@ -6,9 +6,9 @@ from bot.language.marking.numbers import small
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
 
-_MAY_VOTE = phrase("我[^，。]{0,6}(?:投票|表决|举手)")
+_MAY_VOTE = phrase("我(?:能|可以|要|用|有|没)[^，。]{0,4}(?:投票|表决|举手)")
 _APPLIED_FOR = phrase("申报[的了]是?几颗?星")
-_ENDS_TODAY = phrase("过了今天[^，。]{0,4}(?:不了|来不及|不[行能])|今天(?:截止|到期|必须[办做])的")
+_ENDS_TODAY = phrase("过了今天[^，。]{0,4}(?:不了|来不及|不[行能])|今天必须[办做]的")
 _HOW_MANY_VISITED = phrase("(?:检查|督查)[^，。]{0,3}查了(?:几|多少)[个家]")
 _WHO_HAS_STARS = phrase(
     "(?:去年|今年)?([一二三四五])星(?:级|支部|的)*(?:都?是|有)哪[几些0-9一二三四五六七八九]个?(?:支部|家)?[啊呀？。]*"

@@ -124,9 +124,13 @@ def _all_alike(said: Said) -> list[Reading]:
     clauses = re.split("[，；。]", said.text[: alike.start()]) if alike else []
     faults = [one for one in clauses if FAULT.search(_fact(said, one))]
     branches = set(re.findall(BRANCH, said.text))
-    if len(faults) < 2 or len(branches) != 1 or any(_fact(said, one) for one in clauses if one not in faults):
+    if len(faults) < 2 or any(_fact(said, one) for one in clauses if one not in faults):
         return []
     rated = [_rated_behind(one, clauses) for one in faults]
+    if alike and len(branches) > 1 and all(re.search(BRANCH, one) for one in faults):
+        return [_finding(said.part(one), said.part(said.text[alike.end() :])) for one in rated]
+    if len(branches) != 1:
+        return []
     return [_finding(said.part(f"{next(iter(branches))}{one}"), said) for one in rated]
 
 
@@ -137,7 +141,7 @@ def _rated_behind(fault: str, clauses: list[str]) -> str:
 
 
 _LISTED = phrase(
-    rf"(?:^|(?<=[\n；。：:， ]))[ 　]*(?:[（(]?{NUMBER}[）)、．.，：]|(?:{NUMBER}|[{CHINESE}])是)[ 　]*"
+    rf"(?:^|(?<=[\n；。：:， ）]))[ 　]*(?:[（(]?{NUMBER}[）)、．.，：]|(?:{NUMBER}|[{CHINESE}])是)[ 　]*"
 )
 """1. … 2. …: where the points of a list begin."""
 _HEADING = phrase(rf"\n[^，。；\n]{{0,12}}({BRANCH})[^，。；\n]{{0,12}}\n*$")
@@ -157,7 +161,9 @@ def lists_findings(said: Said) -> bool:
 
 
 _OF_ONE = phrase(f"[，。 ](?P<place>[第头]{NUMBER}[条个项]|{ITEM})(?:问题)?[算是定按]为?(?P<how>.重|一般)")
-_BEHIND_THE_LIST = phrase("。|\n(?=[都均全以统])|，(?=[都均][是算定按为]|都?[给限]他们)")
+_BEHIND_THE_LIST = phrase(
+    f"。|\n(?=[都均全以统])|，(?=[都均][是算定按为]|都?[给限]他们|(?:以上|上述)|(?:{DAY}|{PERIOD})之?前[^，。]{{0,4}}$|{LENGTH}内[^，。]{{0,4}}$)"
+)
 
 
 def _findings_of_list(said: Said) -> list[Reading]:
@@ -188,6 +194,7 @@ def _with_term(one: Reading, above: Said) -> Reading:
     return reading(one.intent, **one.slots, **(term_apart(above) or any_term(above)))
 
 
+_IN_BRACKETS = phrase("（(?:一般|较重|严重)）?$")
 _OF_ITS_SECRETARY = phrase("(.{1,5}?)党?支部(?=书记)")
 
 
@@ -208,7 +215,9 @@ def _finding(said: Said, whole: Said) -> Reading:
         Intent.ADD_FINDING,
         branch=branch,
         indicator=said.by_id(),
-        text=_fact(said, said.text).removeprefix(secretary[0] if secretary and branch else ""),
+        text=_IN_BRACKETS.sub("", _fact(said, said.text)).removeprefix(
+            secretary[0] if secretary and branch else ""
+        ),
         severity=severity,
         **term,
     )

@@ -77,7 +77,7 @@ def speaks_of_hours(said: Said) -> bool:
 
 _BEGINS = phrase(f"({DAY})[就才]?(?:开始|算?起|得?走|出发)|(?:开始|起始)[^，。]{{0,5}}?({DAY})")
 _ENDS = phrase(
-    f"({DAY})(?:才能?|就)?(?:回|为?止|结束)|(?:(?:结束|截止)[^，。]{{0,5}}?|[请延休住待，是]到)({DAY})"
+    f"({DAY})(?:才能?|就)?(?:回|为?止|结束)|(?:(?:结束|截止)[^，。]{{0,5}}?|(?:^|[请延休住待，是 改长])到)({DAY})"
 )
 
 
@@ -89,9 +89,16 @@ def without_the_old_end(said: Said) -> Said:
     return said.part(_NOT_UNTIL.sub("", said.text)) if said.has(_NOT_UNTIL) else said
 
 
+_SO_LONG = phrase(f"(?:不对|说?错了|[哦嗯，。 ]|改[成为]|一共|应该|[是要请])*({LENGTH})的?假?[吧啊。]*")
+
+
 def new_end(said: Said, card: Slots) -> Values:
     """Of a stretch of days one end is another, and the other stays."""
     said = without_the_old_end(said)
+    if (so_long := _SO_LONG.fullmatch(said.text)) and (begins := card.get("from") or card.get("date")):
+        days = said.marks.value(so_long[1]).days or 0
+        last = date.fromisoformat(begins) + timedelta(days=days - 1)
+        return {"from": begins, "to": str(last)} if days > 1 else {}
     ends = {
         slot: str(day)
         for slot, pattern in (("from", _BEGINS), ("to", _ENDS))

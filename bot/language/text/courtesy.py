@@ -1,7 +1,5 @@
 """你好…, …麻烦你了: what is said for politeness before and behind a message changes nothing of it [decision 77]."""
 
-import re
-
 from bot.language.phrase import phrase
 
 _PAUSE = "[，,。.！!、~～… \n]"
@@ -12,43 +10,31 @@ _OPENING = (
 )
 _BEFORE = phrase(f"(?:(?:(?:{_YOU}){_PAUSE}?)?(?:{_OPENING})(?:(?:{_YOU})(?!们))?{_PAUSE}*+){{1,3}}+")
 _THANKS = (
-    "(?:(?<![说声示句])(?:非常|十分|万分|先)?(?:谢谢|多谢|(?<!的)感谢)[你您]?|(?<![不别太用必再劳])(?:给[你您]添麻烦|麻烦[你您]|辛苦[你您]|拜托[你您]?|有劳[你您]?)(?=[了啦]))[了啦]?"
-    f"|(?<={_PAUSE})(?:麻烦|辛苦)[了啦]"
+    "(?:(?<![说声示句])(?:非常|十分|万分|先)?(?:谢谢|多谢)[你您]?|(?<![不别太用必再劳])(?:给[你您]添麻烦|麻烦[你您]|辛苦[你您]|拜托[你您]?|有劳[你您]?)(?=[了啦]))[了啦]?"
+    f"|(?<={_PAUSE})(?:(?:麻烦|辛苦)[了啦]|(?:非常|十分|万分)?感谢[你您]?了?)"
 )
 _BEHIND = phrase(f"{_PAUSE}{{0,3}}(?:(?:{_THANKS})[啊哈呀]?(?:{_YOU})?{_PAUSE}{{0,3}}){{1,3}}$")
+_DICTATES = phrase("主题(?!党日)|题目|告诉|转告|[跟和给].{1,4}[说讲]一?[声下].{2,}")
+"""Behind these, thanks without a pause before them are part of the words."""
 _MAY_END_SO = phrase("[谢烦苦托劳]")
 _TAIL = 30
 
 
 _STOPS = "。！!～~… "
-_LAID_OUT = phrase("[：:\t|【]|^ *(?:[0-9一二三四五①-⑳]+[、.）) ]|[-*·•（(])|\n\n", re.MULTILINE)
-FEW_LINES, A_WORD = 5, 6
+A_WORD = 6
 
 
 def without_courtesy(text: str) -> str:
     """And without the full stop that dictation puts behind everything; as it is where nothing else is said."""
-    text = _on_one_line(text) if "\n" in text else text
     opening = _BEFORE.match(text)
     rest = text[opening.end() :] if opening else text
     near_the_end = max(len(rest) - _TAIL, 0)
     thanks = _BEHIND.search(rest, near_the_end) if _MAY_END_SO.search(rest, near_the_end) else None
-    rest = rest[: thanks.start()] if thanks else rest
+    is_dictated = thanks is not None and thanks[0][0].isalnum() and _DICTATES.search(rest) is not None
+    rest = rest[: thanks.start()] if thanks and not is_dictated else rest
     bare = rest.rstrip(_STOPS)
     rest = rest if len(bare) <= A_WORD and bare != rest and _may_waver(rest) else bare
     return rest or text
-
-
-def _on_one_line(text: str) -> str:
-    """Some press the return key for a comma; a list or a form keeps its lines."""
-    lines = text.strip().splitlines()
-    if len(lines) > FEW_LINES or _LAID_OUT.search(text):
-        return text
-    return (
-        "".join(one if one.endswith(tuple("，。；？！,?!")) else f"{one.strip()}，" for one in lines[:-1])
-        + lines[-1]
-        if lines
-        else text
-    )
 
 
 def _may_waver(words: str) -> bool:
@@ -71,4 +57,11 @@ def without_fillers(text: str) -> str:
 
 def trails_off(text: str) -> bool:
     """确认。。。 is how some end every sentence; 行…… is not sure."""
-    return _DOTS.search(text.strip()) is not None and not text.startswith("确认")
+    return _DOTS.search(text.strip()) is not None and text.rstrip(_STOPS + ".，,") not in ("确认", "确认了")
+
+
+def apologises(text: str) -> bool:
+    return _SORRY.match(text) is not None
+
+
+_SORRY = phrase(".{0,4}(?:不好意思|抱歉|对不起)")

@@ -72,7 +72,7 @@ def clean(text: str) -> str:
     text = _ARROW.sub("改为", text.replace("➕", "+"))
     text = _CIRCLED.sub(
         lambda found: (
-            f"{unicodedata.normalize('NFKC', found[0])}{'）' if found.string[found.end() :][:1].isdigit() else '、'}"
+            f"{' ' * ('一' <= found.string[found.start() - 1 : found.start()] <= '鿿')}{unicodedata.normalize('NFKC', found[0])}{'）' if found.string[found.end() :][:1].isdigit() else '、'}"
         ),
         text,
     )

@@ -1,0 +1,56 @@
+"""Few words that people send right after a check-in, a leave or a verdict, or with it."""
+
+from bot.domain.people import Person
+from bot.language.marking.marks import DAY, LENGTH, NAME, NUMBER
+from bot.language.marking.said import Said
+from bot.language.phrase import phrase
+
+_WELL = "(?:不对|说?错了|等等|算了|[哦嗯哎呀，。！ ])*"
+_ITS_END = phrase(f"{_WELL}(?:改[成为]?|延长?|一共|应该|[是要请])*(?:{LENGTH}|到{DAY})[吧啊。]*")
+_NOT_FOR_HIM = phrase(
+    f"{_WELL}把?({NAME})(?:同志)?的?(?:请?假(?:不用|不请|撤|取消)|(?:那[个条])?不(?:用请|请了))[^，。]{{0,3}}。?"
+)
+_IS_HERE = phrase("我?(?:已经?)?(?:到了|来了|签到)[啊哈]?[，。 ]")
+_SLIPPED = phrase(
+    f"{_WELL}(?:刚才?)?(?P<what>[签点按搞弄批])错了(?:[，。 ]我?(?:人还?|还)(?:没到|在[^，。]{{1,6}}))?[。！]*"
+)
+_WAS_NOT_THERE = phrase("我(?:其实|根本|压根|那天)?没有?(?:去|来|参加|到)")
+_WHEN_HE_DID_IT = phrase(f"{DAY}[^，。]{{0,3}}[补学看]完?的[啊。]*$")
+_A_PLACE = phrase(f"第?({NUMBER})(?:个|位|条)?的?[ ，]?(不?(?:同意|批准|批|准)|驳回)了?[，。； ]?")
+
+
+def only_tells_its_end(said: Said) -> bool:
+    return _ITS_END.fullmatch(said.text) is not None
+
+
+def whose_is_withdrawn(said: Said) -> Person | None:
+    found = _NOT_FOR_HIM.fullmatch(said.text)
+    return next(iter(said.part(found[1]).known()), None) if found else None
+
+
+def is_here(said: Said) -> bool:
+    """到了，不过五点要先走"""
+    return not said.puts_a_question and _IS_HERE.match(said.words) is not None
+
+
+def what_slipped(said: Said) -> str:
+    """签, of 签错了，我还在法庭; empty where more is said."""
+    found = _SLIPPED.fullmatch(said.words)
+    return found["what"] if found else ""
+
+
+def was_not_there(said: Said) -> bool:
+    return not said.puts_a_question and not said.known() and _WAS_NOT_THERE.search(said.words) is not None
+
+
+def tells_when_he_did_it(said: Said) -> bool:
+    """是昨天补的 does not tell which study was missed."""
+    return said.has(_WHEN_HE_DID_IT)
+
+
+def verdicts_by_place(said: Said) -> list[tuple[int, bool]]:
+    """1同意2不同意: each place in a list, and whether it is granted; nothing where anything else is said."""
+    found = list(_A_PLACE.finditer(said.text))
+    if len(found) < 2 or "".join(one[0] for one in found) != said.text:
+        return []
+    return [(int(said.marks.value(one[1])), one[2][0] not in "不驳") for one in found]

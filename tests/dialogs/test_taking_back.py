@@ -1,0 +1,38 @@
+"""What a transcript cannot show of 撤销: all the messages that go out, and a problem that came from a workbook."""
+
+from collections.abc import Iterator
+
+import pytest
+
+from tests.dialogs.test_nothing_breaks import SORRY
+from tests.dialogs.test_transcripts import Stage
+
+pytestmark = pytest.mark.parametrize("url", ["sqlite"], indirect=True)
+
+
+@pytest.fixture
+def stage(url: str) -> Iterator[Stage]:
+    opened = Stage(url)
+    opened.fill("更多支部")
+    yield opened
+    opened.store.close()
+
+
+async def test_the_secretary_hears_of_each_problem_that_is_taken_back(stage: Stage) -> None:
+    for words in ("三支部两个问题：台账没归档；党费没公示", "确认", "撤销", "都撤销", "确认"):
+        await stage.says("赵立军", words)
+
+    told = [one.text for one in stage.pushed_to("张华") if one.text.startswith("【更正】")]
+    assert told == ["【更正】1号“台账没归档”的下达已撤销。", "【更正】2号“党费没公示”的下达已撤销。"]
+
+
+async def test_a_return_stands_where_the_day_of_handing_in_is_not_known(stage: Stage) -> None:
+    found, due, handed_in = (date(2026, 11, day) for day in (16, 27, 20))
+    item = Item("1", "第三党支部", found, "主题党日没有签到表", Severity.MINOR, due, handed_in_on=handed_in)
+    stage.store.run_now(lambda work: work.ledger.save([item]))
+    assert "已退回" in await stage.says("许立新", "1号退回，要补签到表")
+
+    answer = await stage.says("许立新", "撤销")
+
+    assert SORRY not in answer
+    assert "已撤销" not in answer
