@@ -1,9 +1,11 @@
 """What a transcript cannot show of 撤销: all the messages that go out, and a problem that came from a workbook."""
 
 from collections.abc import Iterator
+from datetime import date
 
 import pytest
 
+from bot.domain.rectification import Item, Severity
 from tests.dialogs.test_nothing_breaks import SORRY
 from tests.dialogs.test_transcripts import Stage
 
