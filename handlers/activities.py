@@ -154,7 +154,9 @@ def _all_have_pledged(work: Work, people: Sequence[Person], on: date) -> bool:
 def _pledging(message: Message, work: Work, on: date, step: PledgeStep) -> Sequence[Person]:
     """其余的也都评了 is of those who still lack it."""
     if PEOPLE in message.slots:
-        return _members(message, message.slots[PEOPLE], on)
+        return _members(
+            message, message.slots[PEOPLE], message.today
+        )  # it is his, in whichever branch he was then
     by, told = message.sender, message.company
     many = _so_many(message)  # 登记16名党员的践诺, as the points advise it
     if (told.the_rest or many) and permissions.may_keep_books(by, by.branch, message.today):
@@ -164,12 +166,12 @@ def _pledging(message: Message, work: Work, on: date, step: PledgeStep) -> Seque
             return people
         if many and not told.everybody:
             return []
-    named = [one.name for one in _members(message, told.named, on) if one != by]
+    named = [one.name for one in _members(message, told.named, message.today) if one != by]
     if told.everybody or (not named and (message.says(Cue.WHOLE_BRANCH) or told.left_out)):
         members = (one for one in message.roster.members(by.branch, on) if not one.is_exempt(on))
         return [one for one in members if one.name not in told.left_out and told.group in (None, one.group)]
     himself = not named or (by.name in told.named and message.says(Cue.HIMSELF_TOO))  # not 我收了张明的承诺书
-    return _members(message, [*[by.name] * himself, *named], on)
+    return _members(message, [*[by.name] * himself, *named], message.today)
 
 
 def _training(message: Message, work: Work, on: date) -> Reply | Proposal | Question:

@@ -40,12 +40,12 @@ def _of_all(intent: Intent, about: str, title: str, handler: Handler) -> None:
 
 def star_counts(message: Message, work: Work) -> Reply:
     now, standard = _standings(message, work), message.house.standard
-    quota = standard.quota
+    quota, year = standard.quota, f"{message.slots['year']}年度" if "year" in message.slots else ""
     many = Counter(one.star_attainable for one in now if not one.not_applied)
     counts = [f"{wording.star(star)}{many[star]}个" for star in sorted({*many, quota.star}, reverse=True)]
     counts += [f"未申报{unapplied}个"] if (unapplied := len(now) - many.total()) else []
     return Reply(
-        f"{len(now)}个支部照现在最高能评：{wording.listed(counts)}。\n"
+        f"{year}{len(now)}个支部照现在最高能评：{wording.listed(counts)}。\n"
         f"{_places(standard, [one.applied for one in now])}{_beyond_the_places(standard, now)}\n"
         f"要名单可以问“哪些支部能评{wording.star(quota.star)}”。{wording.DISCLAIMER}"
     )
@@ -188,7 +188,9 @@ _of_all(Intent.QUERY_MISSING, "logged_late", "哪些支部补登", logged_late)
 
 def _standings(message: Message, work: Work) -> list[Standing]:
     permissions.require_overseeing(message.sender)
-    return list(kept.standings(work, message.house, message.today.year, message.today))
+    return list(
+        kept.standings(work, message.house, int(message.slots.get("year", message.today.year)), message.today)
+    )
 
 
 def _time(message: Message) -> tuple[date, date]:

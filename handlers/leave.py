@@ -51,7 +51,6 @@ def ask_for_leave(message: Message, work: Work) -> Reply | Proposal:
         return Reply(
             f"没有登记：过去{leave.LATELY.days}天以上的不能再补请假。那次的记录有误的话，请找书记更正。"
         )
-    wanted = leave_changes.as_asked_before(work, message.house, wanted)
     if not message.confirmed and (longer := _overlapped(message, work, wanted)) is not None:
         message = replace(message, slots={**message.slots, REPLACES: longer.id})
     before = _replaced(message, work)
@@ -194,8 +193,11 @@ def _replaced(message: Message, work: Work) -> Leave | None:
 
 def _overlapped(message: Message, work: Work, wanted: Leave) -> Leave | None:
     """年假28号到31号, where 28 to 30 stands: one absence, told anew. No day of it is lost."""
-    if {REPLACES, INSTEAD} & set(message.slots) or wanted.start == wanted.end:
+    if {REPLACES, INSTEAD} & set(message.slots):
         return None
+    if wanted.start == wanted.end:
+        is_his = wanted.account == message.sender.account and message.alone
+        return leave_changes.asked_before(work, message.house, wanted) if is_his else None
     within = [
         one
         for one in leave.standing(work, _who(message), wanted.start, wanted.end)

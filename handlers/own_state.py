@@ -57,7 +57,7 @@ def own_leave(message: Message, work: Work) -> Reply:
         mine = [one for one in mine if one.end >= message.today or one.state == "pending"] or mine[-1:]
     count = _count(mine, len(logged), first, last) if asked and first != last else ""
     lines = (
-        f"{wording.leave_and_why(one)}：{_state(message, one)}。{what_became_of(work, message.sender.branch, one)}"
+        f"{wording.leave_and_why(one)}：{_state(message, one)}。{what_became_of(work, message.sender, one)}"
         for one in mine[-LATEST:]
     )
     whole_days = "这个假按天请的，当天的会和学习都算在内。" * (

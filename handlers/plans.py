@@ -7,6 +7,7 @@ from bot import wording
 from bot.affairs import announcements, plans
 from bot.affairs.materials import mention
 from bot.affairs.meetings import existing
+from bot.affairs.notices import opening
 from bot.chat import Reply
 from bot.conversation import meanwhile, what_counts
 from bot.conversation.plan_named import BACK
@@ -129,6 +130,7 @@ def move(message: Message, work: Work) -> Reply | Proposal:
             lapses = _what_lapses(work, plans.relocated(before, to), before.held_on)
             moved = plans.move(work, message.sender, meeting, to, message.at, back=back)
             told = _tell(message, work, moved, announcements.moved(moved, meeting.held_on) + lapses)
+            told += _tell_those_on_leave(message, work, before)
             if _when(moved) == _when(before):
                 return Reply(f"已更改：{wording.line_of(moved)}。{told}", done="已更改")
             return Reply(f"已改期：{wording.line_of(moved)}，原定{was}。{told}", done="已改期")
@@ -174,6 +176,7 @@ def cancel(message: Message, work: Work) -> Reply | Proposal:
         if message.confirmed:
             cancelled = plans.cancel(work, message.sender, meeting, message.at)
             told = _tell(message, work, cancelled, announcements.called_off(cancelled))
+            told += _tell_those_on_leave(message, work, cancelled)
             return Reply(f"已取消：{wording.line_of(cancelled)}。{told}", done="已取消")
         planned = plans.planned(work, message.sender, meeting, message.at)
     except NotFound:
@@ -214,14 +217,7 @@ def _and_notify(message: Message, work: Work, plan: Activity) -> Message:
     is_known = announcements.told(work, plan) or announcements.is_announced(
         message.house, plan.held_on, message.at
     )
-    is_known = is_known or _has_leave(work, plan, plan.held_on)
     return replace(message, slots={**message.slots, "notify": True}) if is_known else message
-
-
-def _has_leave(work: Work, plan: Activity, on: date) -> bool:
-    """Somebody has asked for it, for this meeting alone."""
-    asked = work.studies.leaves_of_branch(plan.branch, on, on)
-    return any(one.event is plan.event and one.start == one.end and one.state != "refused" for one in asked)
 
 
 def _own_group(message: Message) -> int | None:
@@ -255,6 +251,19 @@ def _tell(message: Message, work: Work, meeting: Activity, text: str) -> str:
     many = announcements.announce(work, message.house, message.sender, meeting, text, message.at)
     at_once = message.house.window.allows(message.at, message.house.calendar)
     return f"{'正在通知' if at_once else '上班时间再通知'}{many}人。" if many else "没有需要通知的人。"
+
+
+def _tell_those_on_leave(message: Message, work: Work, was: Activity) -> str:
+    """Where nobody else is told, they are: or they stay away from the new day, too."""
+    told = []
+    for person, leave in [] if message.slots.get("notify") else plans.with_leave_from(work, was, was.held_on):
+        if person != message.sender and (news := plans.what_became_of(work, person, leave)):
+            key, text = f"leave:{leave.id}:void:{message.id}", f"【请假】{wording.leave(leave)}：{news}"
+            work.promises.add(
+                key, work.people.reach(person), Reply(text), not_before=opening(message.house, message.at)
+            )
+            told.append(person)
+    return f"另告诉请了假的{len(told)}人。" if told else ""
 
 
 def _to_tell(message: Message, work: Work, meeting: Activity) -> tuple[tuple[str, str], ...]:
@@ -316,7 +325,7 @@ def _what_lapses(work: Work, moved: Activity, was: date) -> str:
     if moved.held_on == was:
         return ""
     signed = "已经签的到不算，到时请重新签到。" * bool(plans.signed_in_too_early(work, moved, work.today))
-    lapses = plans.no_longer_on_leave(work, moved) or _has_leave(work, moved, was)
+    lapses = plans.no_longer_on_leave(work, moved) or plans.with_leave_from(work, moved, was)
     return signed + (
         f"{wording.day(was)}的假不顺延，{wording.day(moved.held_on)}也来不了的请重新请假。" if lapses else ""
     )

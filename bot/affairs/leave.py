@@ -349,7 +349,7 @@ def _is_expected(session: Activity, person: Person) -> bool:
 
 def granted(work: Work, house: House, person: Person, leave: Leave) -> str:
     """He is not sent to make up for what the record has him at, or when it is too late for that."""
-    if is_void := what_became_of(work, person.branch, leave):
+    if is_void := what_became_of(work, person, leave):
         return f"{wording.comrade(person)}，{wording.leave_and_why(leave)}已批准。{is_void}"
     missed = [on for on in days(leave.start, leave.end) if house.calendar.is_study_friday(on)]
     owes = leave.event is Event.FRIDAY_STUDY or (leave.event is None and missed)

@@ -54,15 +54,15 @@ def _on_the_granted_one(
     return Request(replace(before, end=now.end), by, None)
 
 
-def as_asked_before(work: Work, house: House, wanted: Leave) -> Leave:
-    """明天真去不了, after leave from tomorrow's study: where the day has nothing else, it is the same leave."""
+def asked_before(work: Work, house: House, wanted: Leave) -> Leave | None:
+    """明天真去不了, while leave from tomorrow's study waits: where the day has nothing else, it is that one told anew."""
     person = work.people.roster().person(wanted.account)
     if person is None or wanted.event is not None or wanted.start != wanted.end:
-        return wanted
-    known = {one.event for one in standing(work, person, wanted.start, wanted.end) if one.start == one.end}
+        return None
+    known = [one for one in standing(work, person, wanted.start, wanted.end) if one.start == one.end]
     on = {
         one.event
         for one in agenda(work, house, person.branch, wanted.start, wanted.end)
         if is_for(work, one, person)
     }
-    return replace(wanted, event=known.pop()) if len(known) == 1 and known == on else wanted
+    return known[0] if len(known) == 1 and known[0].state == "pending" and on == {known[0].event} else None

@@ -5,7 +5,7 @@ from datetime import date, datetime, timedelta
 
 from bot import wording
 from bot.affairs.house import House
-from bot.affairs.meetings import excused_from, existing, is_called_off, mark_the_excused, session_of
+from bot.affairs.meetings import excused_from, existing, expected, is_called_off, mark_the_excused, session_of
 from bot.domain import permissions
 from bot.domain.activity import THERE, Activity, Attendance, Event, Leave, Presence, State
 from bot.domain.calendar import days
@@ -172,18 +172,36 @@ def agenda(work: Work, house: House, branch: str, first: date, last: date) -> li
     return sorted([*held, *usual], key=lambda one: (one.held_on, one.event, one.group or 0, one.id))
 
 
-def what_became_of(work: Work, branch: str, leave: Leave) -> str:
+def with_leave_from(work: Work, plan: Activity, on: date) -> list[tuple[Person, Leave]]:
+    """Those of its people who have asked for leave from it alone, as it was on that day."""
+    asked = work.studies.leaves_of_branch(plan.branch, on, on)
+    of_it = {
+        one.account: one
+        for one in asked
+        if one.event is plan.event and one.start == one.end and one.state != "refused"
+    }
+    return [
+        (one, of_it[one.account]) for one in (expected(work, plan) if of_it else ()) if one.account in of_it
+    ]
+
+
+def what_became_of(work: Work, person: Person, leave: Leave) -> str:
     """Of the one meeting that a leave was asked for, where that is not held on its day; else empty."""
-    on, event = leave.start, leave.event
-    if event is None or on != leave.end or work.records.on_day(branch, on, event):
+    on, event, branch = leave.start, leave.event, person.branch
+    if (
+        event is None
+        or on != leave.end
+        or any(one.group in (None, person.group) for one in work.records.on_day(branch, on, event))
+    ):
         return ""
     for plan in work.records.find(branch, on - COMING, on + COMING, event=event, states=[State.PLANNED]):
-        if (before := work.own.plan_before(plan)) is not None and before.held_on == on:
+        before = work.own.plan_before(plan) if plan.group in (None, person.group) else None
+        if before is not None and before.held_on == on:
             return f"这次已改到{wording.day_of_week(plan.held_on)}，假不顺延；那天也来不了，请重新请假。"
     gone = work.records.find(branch, on, on, event=event, states=[State.REVOKED])
     is_off = (
         is_called_off(work, branch, on)
         if event is Event.FRIDAY_STUDY
-        else any(one.due is None and one.starts_at for one in gone)
+        else any(one.due is None and one.starts_at and one.group in (None, person.group) for one in gone)
     )
     return "这次已取消或改期，这条假用不上了。" * is_off

@@ -10,6 +10,7 @@ from bot.language.cards.card_words import topic_told
 from bot.language.cards.company import company
 from bot.language.cards.one_change import with_one_change
 from bot.language.cards.one_more_meeting import held_with
+from bot.language.cards.plain_yes import ends_in_a_yes
 from bot.language.cards.reworded import only_fills, reworded
 from bot.language.cards.staying import but_what_stays
 from bot.language.context.adding import held_on
@@ -45,6 +46,14 @@ def one_change(message: Message, card: Pending) -> Settled | None:
         return Settled(Settles.AMEND, (shown, *others, *more))
     slots = None if others else with_one_change(said, shown, marked)
     return Settled(Settles.AMEND, (Reading(shown.intent, slots),)) if slots and slots != shown.slots else None
+
+
+def as_a_yes(message: Message, card: Pending) -> Settled | None:
+    """Whatever else its first words resemble."""
+    if not card.shown or message.tap:
+        return None
+    said, waits = message.reader.marked(message.text, message.sender, message.at), waiting.waits(card)
+    return Settled(Settles.CONFIRM, waits.readings) if ends_in_a_yes(said, waits) else None
 
 
 def in_other_words(

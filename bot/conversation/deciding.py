@@ -10,6 +10,7 @@ from datetime import date, datetime, timedelta
 from bot.affairs import decisions, extensions, leave_requests, problems
 from bot.affairs.decisions import Matter, ToDecide
 from bot.conversation import problem_named
+from bot.conversation.card_of_a_step import number_on
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import before_his_eyes
 from bot.conversation.which_problem import likest, people_named, pointed_at, short
@@ -88,7 +89,9 @@ def of_a_decision(
     if not _may_be_one(message, first, understanding):
         return None
     again = _put_right(message, first, said, work)
-    if again is not None:
+    case = work.cases.get(number_on(again)) if again is not None and "item" in again.slots else None
+    is_of_another = case is not None and case.item.branch not in (branches_named(said) or [case.item.branch])
+    if again is not None and not is_of_another:
         return Understanding((again,))
     if _is_not_his_to_grant(message, first):
         return Understanding((first,))  # whose it is, is said at once

@@ -13,6 +13,7 @@ from bot.conversation.spoken_of import shown_before_the_notice
 from bot.domain import permissions
 from bot.domain.activity import Activity, Event, State
 from bot.language.context import about_a_plan, replies
+from bot.language.context.referring import days_ahead
 from bot.language.context.which_plan import is_called, what_is_new
 from bot.language.intents import Asked, Choice, Intent, Reading, Slots, Understanding
 from bot.language.marking.days import Tense
@@ -47,7 +48,8 @@ def _with_a_detail(message: Message, said: Said, work: Work) -> Understanding | 
     if told is None:
         return None
     just = _just_planned(message, work)
-    if not told.puts_right and (_has_asked_about_a_held_one(message, work) or _has_just_been(told.new)):
+    looks_ahead = told.puts_right or told.may_be_another
+    if not looks_ahead and (_has_asked_about_a_held_one(message, work) or _has_just_been(told.new)):
         return None
     meant = [one for one in just if not told.called.text or is_called(told.called, one)]
     names_a_day = told.new.first(DAY) is not None
@@ -103,7 +105,8 @@ def _held_sooner(message: Message, alone: Understanding, said: Said, work: Work)
         one
         for one in to_come(message, work)
         if (one.event, one.group) == (held.slots.get("event"), held.slots.get("group"))
-        if str(one.held_on - SOONER) <= held.slots.get("date", "") < str(one.held_on)
+        if held.slots.get("date", "~") < str(one.held_on)
+        if str(one.held_on - SOONER) <= held.slots["date"] or one.held_on in days_ahead(said, message.today)
     ]
     if len(later) != 1:
         return None

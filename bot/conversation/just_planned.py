@@ -87,7 +87,8 @@ def _shifted(message: Message, reading: Reading, said: Said, work: Work) -> Unde
     if planned is None or not planned.starts_at or reading.slots.get("time") not in (None, planned.starts_at):
         return None
     later = new_time(said, {"time": planned.starts_at})
-    return changed([planned], {"time": later}) if later else None
+    also = {name: reading.slots[name] for name in ("place", "notify") if name in reading.slots}
+    return changed([planned], {"time": later, **also}) if later else None
 
 
 def _moved(message: Message, reading: Reading, said: Said, work: Work) -> Understanding | None:

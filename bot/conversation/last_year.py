@@ -49,7 +49,10 @@ def where_it_is_meant(message: Message, found: Understanding, work: Work) -> Und
     if not any(map(_is_of_a_year, found.readings)) or which_year.names_another_time(said):
         return found
     is_named = message.particulars.names_the_year_before(message.today.year)
-    if not (is_named or (_was_spoken_of(message, work) and is_open(message, work))):
+    is_being_rated = bool(message.sender.roles) and message.says(
+        Cue.STAR_RATING
+    )  # the stars to come are last year's
+    if not (is_named or ((is_being_rated or _was_spoken_of(message, work)) and is_open(message, work))):
         return found
     return replace(found, readings=tuple(_of_year(one, message.today.year - 1) for one in found.readings))
 
@@ -75,7 +78,9 @@ def _is_of_a_year(one: Reading) -> bool:
     if one.intent in (Intent.QUERY_MISSING, Intent.QUERY_OWN):
         return about in _YEARLY or (about == "held" and "period" in one.slots)
     is_a_veto = one.intent is Intent.QUERY_RULE and about == "veto" and "branch" in one.slots
-    return is_a_veto or (one.intent in _OF_POINTS and about in (None, "few_stars", "weak_spots", "worst"))
+    return is_a_veto or (
+        one.intent in _OF_POINTS and about in (None, "few_stars", "weak_spots", "worst", "star_counts")
+    )
 
 
 def _of_year(one: Reading, year: int) -> Reading:

@@ -73,6 +73,10 @@ def by_their_places(message: Message, said: Said, work: Work) -> Understanding |
         (one for one in waiting if one.person.name in shown), key=lambda one: shown.index(one.person.name)
     )
     is_plain = len({one.person for one in listed}) == len(listed) and len(dict(told)) == len(told)
+    members = message.roster.members(message.sender.branch, message.today)
+    is_plain = is_plain and len(listed) == sum(
+        one.name in shown and one != message.sender for one in members
+    )  # none has gone since
     if not told or not is_plain or not all(0 < place <= len(listed) for place, _ in told):
         return None
     return Understanding(tuple(_verdict(listed[place - 1], grants=grants) for place, grants in told))

@@ -33,7 +33,7 @@ from bot.conversation.card_or_not import (
     is_a_matter,
     is_of_the_roll,
 )
-from bot.conversation.card_reworded import after_all, in_other_words, one_change, with_its_topic
+from bot.conversation.card_reworded import after_all, as_a_yes, in_other_words, one_change, with_its_topic
 from bot.conversation.following_up import of_our_list, of_the_list
 from bot.conversation.handling import as_it_is_read, own_matter, together
 from bot.conversation.hearing import Heard, Listener, MustWrite, Sense
@@ -131,6 +131,8 @@ class Dialogue:
         """
         pending, reader = self._pending(message, work), message.reader
         understanding = sense.understanding
+        if pending is not None and (yes := as_a_yes(message, pending)):
+            return what_comes_of_it(message, understanding, pending, yes, work)
         if told := what_follows.answered(message, understanding, pending, work):
             return told
         if pending is None and (told := worries.answered(message, understanding, work)):

@@ -84,7 +84,7 @@ def new_place(said: Said, card: Slots) -> str | None:
     return next((one for one in named if one is not None and one not in str(card.get("place", ""))), None)
 
 
-_PART_OF_THE_DAY = phrase("[上中]午|早|凌晨|清晨|:")
+_PART_OF_THE_DAY = phrase("[上中]午|(?<![太点])早|凌晨|清晨|:")
 EVENING = "18:00"
 
 

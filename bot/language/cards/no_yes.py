@@ -31,6 +31,8 @@ _WAVERS = phrase(
 
 
 _TO_LOOK_UP = phrase("(?:查看?|看看?)?我的(?:请假|假|签到|补学|记录|学时|待办)(?:记录|情况)?[。呢]?")
+_OBJECTS = phrase("^(?:不对|错了)|[跟和与][^，。]{2,10}(?:没[得有啥]?关系|无关)")
+_ALL_THE_SAME = phrase(f"{_YES}|没错|是对的|就这样|[撤删退]|作废|取消|[登记发]吧")
 _THIS_ONE = phrase("(?:[就按照要]|就是)[这那]个[。 ]*$")
 
 
@@ -38,7 +40,8 @@ def is_no_yes(words: str) -> bool:
     """刚才忘了没确认，确认 ends with one all the same."""
     put_off = _NOT_NOW.search(words) is not None and _YES_AT_THE_END.search(words) is None
     wavers = _WAVERS.search(words) is not None and _THIS_ONE.search(words) is None
-    return put_off or wavers or any(one.fullmatch(words) for one in (_ONLY_A_NO, _TO_LOOK_UP))
+    objects = _OBJECTS.search(words) is not None and _ALL_THE_SAME.search(words) is None
+    return put_off or wavers or objects or any(one.fullmatch(words) for one in (_ONLY_A_NO, _TO_LOOK_UP))
 
 
 _SOFT_YES = phrase("(?:[对是行好嗯成中]+的?[啊呀了]?|没错|可以|要得)[，。！ ]+(?P<rest>.+)")

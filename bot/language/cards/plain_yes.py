@@ -183,3 +183,13 @@ def _is_on_the_card(said: Said, waiting: Waiting) -> bool:
         and all(str(one.days or one.minutes) in lengths for one in said.values(LENGTH))
         and not re.search(f"{PART}|{PERIOD}|{TIME}|{ITEM}", said.text)
     )
+
+
+_YES_AT_LAST = phrase(
+    f"(?:(?:名单|人数|内容|时间|这样|这[个条次回下])都?是?(?:对的?|对了|没错|没问题|无误)|给{NAME}(?:同志)?的(?:通知|话))[，。 ]确认(?:登记|提交|发出|发送)?[吧。]*"
+)
+
+
+def ends_in_a_yes(said: Said, waiting: Waiting) -> bool:
+    """名单对的，确认登记 asks for no list, and 给韦娜的通知，确认发出 dictates nothing."""
+    return _YES_AT_LAST.fullmatch(said.text) is not None and _is_on_the_card(said, waiting)

@@ -38,7 +38,7 @@ def detail(said: Said) -> PlanDetail | None:
     if found is None:
         return None
     puts_right = bool(found["slipped"] or found["at_last"])
-    if not puts_right and found["verb"][0] in "是在" and "吧" in said.words:
+    if not puts_right and found["verb"][0] in "是在" and "吧" in said.words and "开吧" not in said.words:
         return None  # he supposes so
     new = re.sub(f"^({_WHEN})[， ]?在?(?=.)(?!{_WHEN})", r"\1，在", found["new"])
     return PlanDetail(
@@ -109,7 +109,9 @@ def has_been(said: Said) -> bool:
     return _WAS.search(said.words) is not None
 
 
-_SOONER = phrase(f"提[前早](?:了|到)?(?:{DAY}|{PART}|{TIME}|{LENGTH})*就?(?:召?开|上)[了完过的]")
+_SOONER = phrase(
+    f"提[前早](?:了|到)?(?:{DAY}|{PART}|{TIME}|{LENGTH})*，?(?:就|已经?)?(?:召?开|上)(?:[了完过的，。 ]|$)"
+)
 
 
 def was_held_sooner(said: Said) -> bool:

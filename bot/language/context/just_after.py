@@ -1,7 +1,7 @@
 """Few words that people send right after a check-in, a leave or a verdict, or with it."""
 
 from bot.domain.people import Person
-from bot.language.marking.marks import DAY, LENGTH, NAME, NUMBER
+from bot.language.marking.marks import DAY, LENGTH, NAME, NUMBER, PART
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
@@ -14,13 +14,16 @@ _IS_HERE = phrase("我?(?:已经?)?(?:到了|来了|签到)[啊哈]?[，。 ]")
 _SLIPPED = phrase(
     f"{_WELL}(?:刚才?)?(?P<what>[签点按搞弄批])错了(?:[，。 ]我?(?:人还?|还)(?:没到|在[^，。]{{1,6}}))?[。！]*"
 )
-_WAS_NOT_THERE = phrase("我(?:其实|根本|压根|那天)?没有?(?:去|来|参加|到)")
-_WHEN_HE_DID_IT = phrase(f"{DAY}[^，。]{{0,3}}[补学看]完?的[啊。]*$")
+_WAS_NOT_THERE = phrase(
+    "我(?:其实|根本|压根|那天)?没有?(?:去|来|参加|到)(?:成|学习|开会)?[啊的]?(?:[，。 ]|$)"
+)
+_WHEN_HE_DID_IT = phrase(f"{_WELL}我?是?{DAY}{PART}?[补学看]完?的[啊。]*")
 _A_PLACE = phrase(f"第?({NUMBER})(?:个|位|条)?的?[ ，]?(不?(?:同意|批准|批|准)|驳回)了?[，。； ]?")
 
 
 def only_tells_its_end(said: Said) -> bool:
-    return _ITS_END.fullmatch(said.text) is not None
+    """A length alone may be the answer to anything."""
+    return len(said.text.rstrip("。")) > 1 and _ITS_END.fullmatch(said.text) is not None
 
 
 def whose_is_withdrawn(said: Said) -> Person | None:
@@ -45,7 +48,7 @@ def was_not_there(said: Said) -> bool:
 
 def tells_when_he_did_it(said: Said) -> bool:
     """是昨天补的 does not tell which study was missed."""
-    return said.has(_WHEN_HE_DID_IT)
+    return _WHEN_HE_DID_IT.fullmatch(said.text) is not None
 
 
 def verdicts_by_place(said: Said) -> list[tuple[int, bool]]:

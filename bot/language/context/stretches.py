@@ -151,7 +151,8 @@ def meant_by(
     alike = [one for one in things if not named or one.sort in {each.sort for each in named}]
     many = _SO_MANY.search(first.words)
     if _THE_REST.search(first.words) and named:
-        meant = _of_the_sort(first.words, _beside(named, [one for one in alike if one not in named]))
+        rest = [one for one in alike if one not in named]
+        meant = _of_the_sort(first.words, rest if many or "全" in first.words else _beside(named, rest))
         meant = [one for one in meant if on is None or one.day in (None, on)]
         return meant if len(meant) == 1 or "另" not in first.words or many else []
     if many is None or not _ALIKE.search(words):

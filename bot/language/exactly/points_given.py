@@ -14,7 +14,7 @@ from bot.language.slots.terms import term_apart
 MAY_GIVE_POINTS = phrase("(?:支部.*|^.{2,10})(?:[0-9满半一两零得扣]分|%|[扣给][0-9]|[0-9][.][0-9])")
 _GIVEN = phrase(
     f"(?P<full>满分|不扣分)|(?P<none>不[得给]分)|扣掉?个?(?P<off>{NUMBER}|半)分?(?![的了])|(?P<share>{NUMBER})%"
-    f"|(?P<points>{NUMBER})(?:分(?![钟之别数析半])|(?=$|[，。；吧]| [^0-9]))"
+    f"|(?P<points>{NUMBER})(?:分(?![钟之别数析半])|(?=$|[，。；吧])|(?<![ 缺少差漏有].)(?= [^0-9次个条本份人]))"
 )
 _ONLY_TOLD = phrase(
     "[吗么？]|为[啥什]|怎么|咋|扣[了的过]|被扣|去年|上次|申诉|复核|不对|不是|等会|算了|改|分半"

@@ -1,6 +1,7 @@
-"""What a transcript cannot show of 撤销: all the messages that go out, and a problem that came from a workbook."""
+"""What a transcript cannot show: all the messages that go out, a problem from a workbook, a member who has come lately."""
 
 from collections.abc import Iterator
+from dataclasses import replace
 from datetime import date
 
 import pytest
@@ -38,3 +39,27 @@ async def test_a_return_stands_where_the_day_of_handing_in_is_not_known(stage: S
 
     assert SORRY not in answer
     assert "已撤销" not in answer
+
+
+async def test_the_pledge_of_who_has_come_since_is_not_the_speakers(stage: Stage) -> None:
+    people = tuple(
+        replace(one, joined_branch_on=date(2026, 9, 1), former_branch="第六党支部")
+        if one.name == "孙涛"
+        else one
+        for one in stage.roster.people
+    )
+    stage.store.run_now(lambda work: work.people.save(replace(stage.roster, people=people)))
+
+    await stage.says("李娜", "登记承诺：孙涛，3月10日")
+
+    assert await stage.says("李娜", "确认") == "已登记：孙涛3月10日承诺。"
+
+
+async def test_who_has_leave_hears_that_the_meeting_is_moved_and_nobody_else(stage: Stage) -> None:
+    for who, words in (
+        ("张华", "周四下午三点上党课"), ("张华", "确认"), ("孙涛", "党课请假，开庭"), ("张华", "党课改到下周一"), ("张华", "确认"),
+    ):  # fmt: skip
+        await stage.says(who, words)
+
+    assert "已改到11月30日（周一），假不顺延" in stage.pushed_to("孙涛")[-1].text
+    assert stage.pushed_to("高翔") == []
