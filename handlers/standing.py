@@ -51,7 +51,12 @@ def our_standing(message: Message, work: Work) -> Reply:
 
 def _standing(message: Message, work: Work) -> Reply:
     branch = str(message.slots.get("branch", message.sender.branch))
-    if branch == "all" and message.says(Cue.OURS) and not permissions.may_rank(message.sender):
+    if (
+        branch == "all"
+        and message.says(Cue.OURS)
+        and message.says(Cue.RANK)
+        and not permissions.may_rank(message.sender)
+    ):
         branch = message.sender.branch  # 咱们多少分，全院排第几
     if branch == "all":
         return _of_all(message, work)

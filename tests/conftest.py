@@ -1,5 +1,6 @@
 """What tests share: stores on both data bases, and a clock that stands where it is put."""
 
+import gc
 import logging
 import os
 import shutil
@@ -41,6 +42,12 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
             lacking = pytest.mark.skip(reason=f"{LACKING}{package}")
             for item in marked:
                 item.add_marker(lacking)
+
+
+def pytest_collection_finish() -> None:
+    """Modules, weights and thousands of tests stay to the end: the collector need not go through them again and again."""
+    gc.freeze()
+    gc.set_threshold(50_000, 20, 100)
 
 
 def pytest_sessionfinish(session: pytest.Session) -> None:

@@ -15,7 +15,7 @@ from bot.conversation.joining import joined
 from bot.conversation.router import Message
 from bot.conversation.scene import in_scene
 from bot.conversation.settled import is_as_before, what_comes_of_it
-from bot.conversation.spoken_of import shown_last
+from bot.conversation.spoken_of import shown_before_the_notice, shown_last
 from bot.domain.refusal import Refusal
 from bot.language.cards.and_more import AndMore, cuts, yes_first
 from bot.language.cards.no_yes import holds_back
@@ -153,7 +153,7 @@ class InARow:
 
     def _is_a_yes(self, words: str) -> bool:
         """是的就是把今天的撤了, before 另外: in more words than a yes needs."""
-        if not self.pending.shown or not replies.proposes(shown_last(self.message, self.work)):
+        if not self.pending.shown or not replies.proposes(shown_before_the_notice(self.message, self.work)):
             return False
         settled = self.settles(*self._alone(words), self.pending, self.work)
         return settled is not None and settled.how is Settles.CONFIRM and not mood.asks(words)

@@ -49,9 +49,8 @@ def where_it_is_meant(message: Message, found: Understanding, work: Work) -> Und
     if not any(map(_is_of_a_year, found.readings)) or which_year.names_another_time(said):
         return found
     is_named = message.particulars.names_the_year_before(message.today.year)
-    is_being_rated = bool(message.sender.roles) and message.says(
-        Cue.STAR_RATING
-    )  # the stars to come are last year's
+    # to the organ the stars to come are last year's
+    is_being_rated = bool(message.sender.roles) and message.says(Cue.STAR_RATING)
     if not (is_named or ((is_being_rated or _was_spoken_of(message, work)) and is_open(message, work))):
         return found
     return replace(found, readings=tuple(_of_year(one, message.today.year - 1) for one in found.readings))

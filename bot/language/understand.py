@@ -101,14 +101,16 @@ class Reader:
 
         A few words that name nobody mean the same from everybody in a like position: 签到 is read once, not 300 times.
         """
+        plain = without_courtesy(text)
+        if plain != text and is_a_matter(text, found := self._as_typed(plain, speaker, at)):
+            return found
+        return self._as_typed(text, speaker, at)
+
+    def _as_typed(self, text: str, speaker: Person, at: datetime) -> Understanding:
         position = alike(text, speaker, at)
         known = self._refrains.get(position)
         if known is not None:
             return known
-        if (plain := without_courtesy(text)) != text and is_a_matter(
-            text, found := self.read(plain, speaker, at)
-        ):
-            return found
         anywhere, marks = self._anywhere(text, speaker, at), Marks()
         known = self._refrains.get(anywhere)
         if known is None or self._names_any(text, speaker, at):

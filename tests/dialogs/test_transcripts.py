@@ -1,4 +1,4 @@
-"""The transcripts beside this file, spoken to the real program on a real store, through each door of each platform."""
+"""The transcripts beside this file, spoken to the real program on a real store, through the doors of the platforms."""
 
 from datetime import date, datetime
 from pathlib import Path
@@ -219,9 +219,27 @@ async def play(stage: Stage, script: list[str]) -> None:
             answer = await stage.says(speaker, words)
 
 
+OF_A_DOOR = ("按“", "（群）", "引用“", "发来：", "转来：", "打开聊天", "文件：", "推送给", "重启")
+"""What each door does in a way of its own."""
+
+
+def doors_of(path: Path) -> list[str]:
+    """All; of mere words in a private chat WeCom's application, and one of the two others by its number."""
+    text = path.read_text(encoding="utf-8")
+    first, *others = DOORS
+    is_plain = not any(one in text for one in OF_A_DOOR)
+    return [first, others[int(path.stem.partition("-")[0]) % len(others)]] if is_plain else list(DOORS)
+
+
 @pytest.mark.parametrize("url", ["sqlite"], indirect=True)
-@pytest.mark.parametrize("door", DOORS)
-@pytest.mark.parametrize("path", sorted(HERE.glob("[0-9]*.txt")), ids=lambda path: path.stem)
+@pytest.mark.parametrize(
+    ("path", "door"),
+    [
+        pytest.param(path, door, id=f"{path.stem}-{door}")
+        for path in sorted(HERE.glob("[0-9]*.txt"))
+        for door in doors_of(path)
+    ],
+)
 async def test_the_conversation_goes_as_written(path: Path, door: str, url: str) -> None:
     script = blocks(path.read_text(encoding="utf-8"))  # noqa: ASYNC240 - a test reads its own file
     stage = Stage(url, DOORS[door])

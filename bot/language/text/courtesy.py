@@ -17,15 +17,16 @@ _BEHIND = phrase(f"{_PAUSE}{{0,3}}(?:(?:{_THANKS})[啊哈呀]?(?:{_YOU})?{_PAUSE
 _DICTATES = phrase("主题(?!党日)|题目|告诉|转告|[跟和给].{1,4}[说讲]一?[声下].{2,}")
 """Behind these, thanks without a pause before them are part of the words."""
 _MAY_END_SO = phrase("[谢烦苦托劳该]")
-_TAIL = 30
-
-
 _STOPS = "。！!～~… "
-A_WORD = 6
+_TAIL, A_WORD = 30, 6
+LONGEST = 200
+"""In a longer message they weigh little, and to read it twice would take too long."""
 
 
 def without_courtesy(text: str) -> str:
     """And without the full stop that dictation puts behind everything; as it is where nothing else is said."""
+    if len(text) > LONGEST:
+        return text
     opening = _BEFORE.match(text)
     rest = text[opening.end() :] if opening else text
     near_the_end = max(len(rest) - _TAIL, 0)
