@@ -4,7 +4,7 @@ import re
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime
-from functools import cache
+from functools import cache, lru_cache
 
 from bot.domain.calendar import WorkCalendar
 from bot.domain.people import Person, Roster
@@ -70,6 +70,8 @@ from bot.language.weighed.which import likely
 
 REFRAIN, REFRAINS = 20, 2_000
 """So many characters may be said by many alike, and so many readings of them are remembered."""
+OF_ONE_TURN = 64
+"""In one turn the same words are looked at from many sides: so many of them are remembered, with their moment."""
 
 _SENDS_SOMEBODY = phrase("([一-鿿]{2,3}?)[，, ]?你去(?:催|叫|喊|问|找)")
 _CALLS_UPON = phrase(r"@(\w{2,4})\s[^我@]*(?:你|自己|记得)")
@@ -95,6 +97,8 @@ class Reader:
         self._names = tuple(person.name for person in roster.people)
         self._refrains: dict[Position, Understanding] = {}
         self._taught = Taught(roster, self.whole)
+        self._closely = lru_cache(OF_ONE_TURN)(self._closely_anew)
+        self._as_marked = lru_cache(OF_ONE_TURN)(self._marked_anew)
 
     def read(self, text: str, speaker: Person, at: datetime) -> Understanding:
         """Everything a message says. Never raises for what is in the text.
@@ -126,6 +130,9 @@ class Reader:
 
     def closely(self, text: str, speaker: Person, at: datetime) -> Understanding:
         """The same, or more exactly what is wanted where the intents have no name for it: what a conversation goes by."""
+        return self._closely(text, speaker, at)
+
+    def _closely_anew(self, text: str, speaker: Person, at: datetime) -> Understanding:
         return Closely(
             lambda part: self.marked(part, speaker, at),
             lambda part: self.whole(part, speaker, at),
@@ -261,6 +268,10 @@ class Reader:
 
     def marked(self, text: str, speaker: Person, at: datetime) -> Said:
         """A message with everything that is known in it marked."""
+        known = self._as_marked(text, speaker, at)
+        return replace(known, marks=known.marks.copy(), questions=[])  # whoever reads it adds to both
+
+    def _marked_anew(self, text: str, speaker: Person, at: datetime) -> Said:
         return self._marked(clean(text), speaker, at, Marks())
 
     def _spoken_of(self, text: str) -> str:

@@ -17,6 +17,7 @@ from bot.domain.rectification import Item
 from bot.store.book_rows import E, reader, restored, value_of, values_of
 from bot.store.entry import OwnRecord
 from bot.store.origin import recorded_values
+from bot.store.prepared import Prepared
 from bot.store.registers import BY_RECORD, COLUMNS, REGISTERS, Key, Register, fact_name, key_of
 from bot.store.revising import keep
 from bot.store.tables import revisions
@@ -40,7 +41,17 @@ def _of_owners(register: Register) -> Select[Any]:
     )
 
 
+def _recorded_by(register: Register) -> Prepared:
+    c = register.table.c
+    return Prepared(
+        select(c.recorded_at, *register.columns)
+        .where(c.recorded_by == bindparam("account"), c.recorded_at >= bindparam("since"), c.state != REVOKED)
+        .order_by(c.recorded_at.desc(), c.id)
+    )
+
+
 _OF_OWNERS = {register.name: _of_owners(register) for register in REGISTERS}
+_RECORDED_BY = {register.name: _recorded_by(register) for register in REGISTERS}
 
 
 @dataclass(frozen=True, slots=True)
@@ -186,22 +197,12 @@ class Ledger:
 
     def own(self, account: str, since: datetime) -> list[OwnRecord]:
         """What this account recorded last in each register since then: all records of that one moment."""
-        lasts = [
-            self._last_own(register, account, since)
-            for register in REGISTERS
-            if register.record
-            is not Item  # a problem goes its way by steps, and back by a step (bot.domain.case)
-        ]
+        # a problem goes its way by steps, and back by a step (bot.domain.case)
+        lasts = [self._last_own(one, account, since) for one in REGISTERS if one.record is not Item]
         return [last for last in lasts if last is not None]
 
     def _last_own(self, register: Register, account: str, since: datetime) -> OwnRecord | None:
-        table = register.table
-        statement = (
-            select(table.c.recorded_at, *register.columns)
-            .where(table.c.recorded_by == account, table.c.recorded_at >= since, table.c.state != REVOKED)
-            .order_by(table.c.recorded_at.desc(), table.c.id)
-        )
-        rows = self._work.connection.execute(statement).all()
+        rows = _RECORDED_BY[register.name](self._work.connection, account=account, since=since)
         if not rows:
             return None
         read, last = reader(self._work.people, register.record), rows[0][0]

@@ -5,11 +5,12 @@ from dataclasses import replace
 from datetime import date, datetime
 from typing import TYPE_CHECKING, Any
 
-from sqlalchemy import select
+from sqlalchemy import bindparam, or_, select
 
 from bot.domain.activity import THERE, Activity, Attendance, Event, Presence, State, StudyEntry
 from bot.store.entry import OwnRecord
 from bot.store.marks import away_again, own_word_again
+from bot.store.prepared import Prepared
 from bot.store.revising import version
 from bot.store.tables import activities, attendance
 
@@ -18,6 +19,35 @@ if TYPE_CHECKING:
 
 _a, _m = activities.c, attendance.c
 MOST = 10
+
+_last_meeting = Prepared(
+    select(_a.id, _a.recorded_at)
+    .where(_a.recorded_by == bindparam("account"), _a.recorded_at >= bindparam("since"))
+    .where(or_(*(_a.state == one.value for one in (State.LOGGED, State.CONFIRMED, State.PLANNED))))
+    .where(_a.due.is_not(None) | _a.starts_at.is_not(None))
+    .order_by(_a.recorded_at.desc(), _a.due.is_(None), _a.id.desc())
+    .limit(1)
+)
+_marked_by_him = (
+    _m.recorded_by == bindparam("account"),
+    _m.recorded_at >= bindparam("since"),
+    _m.state != State.REVOKED.value,
+)
+_own_marks = Prepared(
+    select(_m.id, _m.activity_id, _m.recorded_at)
+    .where(*_marked_by_him, _m.member_id == bindparam("member"))
+    .where(_m.presence != Presence.ON_LEAVE.value)  # it goes with the leave, or with the meeting
+    .order_by(_m.recorded_at.desc(), _m.id.desc())
+    .limit(bindparam("most"))
+)
+_last_signed_in = Prepared(
+    select(_m.activity_id, _m.recorded_at)
+    .join(activities, _a.id == _m.activity_id)
+    .where(*_marked_by_him, _m.member_id != bindparam("member"))
+    .where(_m.presence == Presence.PRESENT.value, _a.due.is_(None))
+    .order_by(_m.recorded_at.desc())
+    .limit(1)
+)
 
 
 class Own:
@@ -132,52 +162,29 @@ class Own:
             if mark.presence is Presence.MADE_UP and mark.made_up_on == study.on:
                 self._unmark(session, mark)
 
+    def _his(self, account: str, since: datetime) -> dict[str, object]:
+        return {"account": account, "member": self._work.people.member_id(account), "since": since}
+
     def _meeting(self, account: str, since: datetime) -> list[OwnRecord]:
-        statement = (
-            select(_a.id, _a.recorded_at)
-            .where(_a.recorded_by == account, _a.recorded_at >= since)
-            .where(
-                _a.state.in_([State.LOGGED.value, State.CONFIRMED.value, State.PLANNED.value]),
-                _a.due.is_not(None) | (_a.starts_at.is_not(None)),
-            )
-            .order_by(_a.recorded_at.desc(), _a.due.is_(None), _a.id.desc())
-            .limit(1)
-        )
-        rows = self._work.connection.execute(statement).all()
+        rows = _last_meeting(self._work.connection, account=account, since=since)
         return [OwnRecord("activity", id_, at, activity=self._work.records.get(id_)) for id_, at in rows]
 
     def _marks(self, account: str, since: datetime, most: int) -> list[OwnRecord]:
-        statement = (
-            select(_m.id, _m.activity_id, _m.recorded_at)
-            .where(_m.recorded_by == account, _m.member_id == self._work.people.member_id(account))
-            .where(_m.recorded_at >= since, _m.state != State.REVOKED.value)
-            .where(_m.presence != Presence.ON_LEAVE.value)  # it goes with the leave, or with the meeting
-            .order_by(_m.recorded_at.desc(), _m.id.desc())
-            .limit(most)
-        )
+        rows = _own_marks(self._work.connection, most=most, **self._his(account, since))
         records = self._work.records
         return [
             OwnRecord(
                 "attendance", id_, at, activity=records.get(of), mark=records.attendance_of(of, account)
             )
-            for id_, of, at in self._work.connection.execute(statement).all()
+            for id_, of, at in rows
         ]
 
     def _signed_in(self, account: str, since: datetime) -> list[OwnRecord]:
         """Those whom this account said to be there at one moment; what a logged meeting says of people belongs to that."""
-        statement = (
-            select(_m.activity_id, _m.recorded_at)
-            .join(activities, _a.id == _m.activity_id)
-            .where(_m.recorded_by == account, _m.member_id != self._work.people.member_id(account))
-            .where(_m.recorded_at >= since, _m.state != State.REVOKED.value)
-            .where(_m.presence == Presence.PRESENT.value, _a.due.is_(None))
-            .order_by(_m.recorded_at.desc())
-            .limit(1)
-        )
-        found = self._work.connection.execute(statement).first()
-        if found is None:
+        found = _last_signed_in(self._work.connection, **self._his(account, since))
+        if not found:
             return []
-        of, at = found
+        of, at = found[0]
         together = select(_m.id).where(_m.activity_id == of, _m.recorded_at == at, _m.recorded_by == account)
         ids = set(self._work.connection.execute(together).scalars())
         marks = tuple(mark for mark in self._work.records.attendance(of) if mark.id in ids)

@@ -1,6 +1,6 @@
 """Small facts about members: what they studied, when they were on leave, whom they talked with, trainings."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import date, datetime
 from typing import TYPE_CHECKING, Any
@@ -28,6 +28,30 @@ _of_a_day = Prepared(
 )
 _OWN = {"study": study_entries, "leave": leaves, "talk": talks, "training": trainings}
 """What members record themselves, by the kind of an entry."""
+Row = RowMapping | Mapping[str, Any]
+
+
+def _may_take_back(table: Table) -> ColumnElement[bool]:
+    own = table.c.recorded_by == bindparam("account")
+    if table is talks:
+        return own
+    if table is trainings:  # a workbook is undone as a whole
+        return own & table.c.message_id.is_not(None)
+    his = table.c.member_id == bindparam("member")
+    if table is study_entries:  # a make-up that was told of him
+        return own | (his & table.c.make_up_for.is_not(None) & table.c.message_id.is_not(None))
+    return own | his
+
+
+_TO_TAKE_BACK = {
+    kind: Prepared(
+        select(table)
+        .where(_may_take_back(table), table.c.recorded_at >= bindparam("since"), table.c.state != REVOKED)
+        .order_by(table.c.recorded_at.desc(), table.c.id.desc())
+        .limit(bindparam("most"))
+    )
+    for kind, table in _OWN.items()
+}
 
 
 class Studies:
@@ -194,16 +218,16 @@ class Studies:
 
     def own(self, account: str, since: datetime, most: int = 1) -> list[OwnRecord]:
         """The newest entries of each kind that this account recorded itself since then, and leave asked for him."""
+        values = {
+            "account": account,
+            "member": self._work.people.member_id(account),
+            "since": since,
+            "most": most,
+        }
         return [
-            self._own_entry(kind, row)
+            self._own_entry(kind, dict(zip(table.c.keys(), row, strict=True)))
             for kind, table in _OWN.items()
-            for row in self._rows(
-                select(table)
-                .where(self._may_take_back(table, account))
-                .where(table.c.recorded_at >= since, table.c.state != REVOKED)
-                .order_by(table.c.recorded_at.desc(), table.c.id.desc())
-                .limit(most)
-            )
+            for row in _TO_TAKE_BACK[kind](self._work.connection, **values)
         ]
 
     def own_study(self, account: str, since: datetime, missed: date | None = None) -> OwnRecord | None:
@@ -218,18 +242,7 @@ class Studies:
         )
         return next((self._own_entry("study", row) for row in rows), None)
 
-    def _may_take_back(self, table: Table, account: str) -> ColumnElement[bool]:
-        own = table.c.recorded_by == account
-        if table is talks:
-            return own
-        if table is trainings:  # a workbook is undone as a whole
-            return own & table.c.message_id.is_not(None)
-        his = table.c.member_id == self._work.people.member_id(account)
-        if table is study_entries:  # a make-up that was told of him
-            return own | (his & table.c.make_up_for.is_not(None) & table.c.message_id.is_not(None))
-        return own | his
-
-    def _own_entry(self, kind: str, row: RowMapping) -> OwnRecord:
+    def _own_entry(self, kind: str, row: Row) -> OwnRecord:
         return OwnRecord(
             kind,
             row["id"],
@@ -240,7 +253,7 @@ class Studies:
             trainings=self._trained_with(row) if kind == "training" else (),
         )
 
-    def _trained_with(self, row: RowMapping) -> tuple[Training, ...]:
+    def _trained_with(self, row: Row) -> tuple[Training, ...]:
         alike = (trainings.c[name] == row[name] for name in ("recorded_by", "recorded_at", "on_day"))
         found = select(trainings).where(trainings.c.state != REVOKED, *alike).order_by(trainings.c.id)
         return tuple(map(self._training, self._rows(found)))
@@ -303,10 +316,10 @@ class Studies:
             table.c.member_id == self._work.people.member_id(account), table.c.state != REVOKED
         )
 
-    def _account(self, row: RowMapping) -> str:
+    def _account(self, row: Row) -> str:
         return self._work.people.member(row["member_id"])[0]
 
-    def _entry(self, row: RowMapping) -> StudyEntry:
+    def _entry(self, row: Row) -> StudyEntry:
         return StudyEntry(
             self._account(row),
             row["on_day"],
@@ -316,7 +329,7 @@ class Studies:
             row["id"],
         )
 
-    def _leave(self, row: RowMapping) -> Leave:
+    def _leave(self, row: Row) -> Leave:
         return Leave(
             self._account(row),
             row["start_on"],
@@ -328,11 +341,11 @@ class Studies:
             row["id"],
         )
 
-    def _talk(self, row: RowMapping) -> Talk:
+    def _talk(self, row: Row) -> Talk:
         branch = self._work.people.branch_name(row["branch_id"])
         return Talk(branch, row["on_day"], tuple(row["speakers"]), tuple(row["partners"]), row["id"])
 
-    def _training(self, row: RowMapping) -> Training:
+    def _training(self, row: Row) -> Training:
         account, title = self._account(row), row["title"] or ""
         return Training(account, row["on_day"], title, row["hours"], row["online"], row["id"])
 

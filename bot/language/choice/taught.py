@@ -17,6 +17,7 @@ from bot.language.intents import NONE_OF_THESE, WRITES, Intent, Reading, Underst
 from bot.language.marking.impersonal import A_NAME, A_NUMBER, SOME_BRANCH, SOME_NUMBER, SOMEBODY, masked
 from bot.language.marking.mood import Mood, denies, supposes
 from bot.language.marking.said import Said
+from bot.language.phrase import phrase
 from bot.language.slots.fills import fill
 from bot.language.weighed.weighing import pieces, shown
 
@@ -27,6 +28,7 @@ _SOME_DAY = datetime(2026, 1, 7, 10, tzinfo=timezone(timedelta(hours=8)))
 """Which day it is makes no difference to the words."""
 _A_NUMBER = "10000000000"
 _LETTERS = {**dict.fromkeys(map(ord, " ，。！、；：~…/")), ord(A_NAME): "N", ord(A_NUMBER): "M"}
+_A_LETTER = phrase("[^\u4e00-\u9fff]")
 _NOT_OURS = frozenset({Intent.REFUSE_SECRET, Intent.CONFIRM, Intent.CANCEL})
 
 Mark = Callable[[str, Person, datetime], Said]
@@ -72,10 +74,24 @@ class Taught:
 
     def concerns(self, text: str, speaker: Person, at: datetime) -> bool:
         """Whether anything like it was taught; where not, nothing changes for it."""
-        if not self._roster.sayings or len(text) > LONGEST:
+        if not self._roster.sayings or len(text) > LONGEST or not self._has_enough_of_one(text):
             return False
         said = self._mark(text, speaker, at)
         return _plainly(said) in self._lessons.by_words or self._nearest(said) is not None
+
+    def _has_enough_of_one(self, text: str) -> bool:
+        """A first look, before it is marked: whatever a lesson has of names, days and numbers is taken to be in it."""
+        found = (one for one in pieces(text.translate(_LETTERS), LONGEST_PIECE) if not _A_LETTER.search(one))
+        common = self._of_marks + sum(self._lessons.rows.get(piece, 0) for piece in found)
+        return any(shared >= ALIKE**2 * lesson.size for shared, lesson in self._of_each(common))
+
+    @cached_property
+    def _of_marks(self) -> int:
+        return sum(lanes for piece, lanes in self._lessons.rows.items() if _A_LETTER.search(piece))
+
+    def _of_each(self, common: int) -> Iterator[tuple[int, _Lesson]]:
+        lessons = self._lessons.by_words.values()
+        return zip(memoryview(common.to_bytes(4 * len(lessons), "little")).cast("I"), lessons, strict=True)
 
     @cached_property
     def _lessons(self) -> _Lessons:
@@ -101,11 +117,8 @@ class Taught:
     def _nearest(self, said: Said) -> _Lesson | None:
         found = pieces(_plainly(said), LONGEST_PIECE)
         lessons = list(self._lessons.by_words.values())
-        common = sum(self._lessons.rows.get(piece, 0) for piece in found).to_bytes(4 * len(lessons), "little")
-        alike = [
-            shared / sqrt(lesson.size * len(found) or 1)
-            for shared, lesson in zip(memoryview(common).cast("I"), lessons, strict=True)
-        ]
+        common = sum(self._lessons.rows.get(piece, 0) for piece in found)
+        alike = [shared / sqrt(lesson.size * len(found) or 1) for shared, lesson in self._of_each(common)]
         best = max(range(len(lessons)), key=alike.__getitem__, default=None)
         if best is None or alike[best] < ALIKE or lessons[best].manner != _manner(said):
             return None

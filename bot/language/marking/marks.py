@@ -89,6 +89,15 @@ class Marks:
         first, last = starts.index(found.start()), starts.index(found.end())
         return text[:first] + self.put(kind, value, found[0]) + text[last:]
 
+    def copy(self) -> "Marks":
+        other = Marks()
+        other._count, other._values, other._surfaces = (
+            self._count[:],
+            dict(self._values),
+            dict(self._surfaces),
+        )
+        return other
+
     def has(self, kind: MarkKind) -> bool:
         return self._count[kind] > 0
 
