@@ -236,6 +236,8 @@ def _of_other_people(message: Message, entry: OwnRecord) -> Reply | Proposal | N
         for his in (entry.mark, entry.leave, *entry.trainings)
         if his and his.account == one.account
     }
+    if whose == {message.sender.name}:  # 撤了吧，张华说必须参加: he names no record of another
+        named = {name for name in named if name in whose or message.particulars.is_of_that_one(name)}
     whose |= set(entry.talk.partners) if entry.talk is not None else set()
     if not named or not whose or whose <= named or (entry.talk is not None and message.sender.name in named):
         return None

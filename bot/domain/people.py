@@ -1,6 +1,6 @@
 """Branches and their people, as they stand on a day [members 1, 2, 3]."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable
 from dataclasses import dataclass, field
 from datetime import date
 from enum import StrEnum
@@ -255,9 +255,9 @@ class Roster:
     def named(self, name: str) -> tuple[Person, ...]:
         return tuple(person for person in self.people if person.name == name)
 
-    def members(self, branch: str, day: date) -> Iterator[Person]:
+    def members(self, branch: str, day: date) -> list[Person]:
         """Everybody who belongs to the branch on a day."""
-        return (person for person in self._at_home.get(branch, ()) if person.branch_on(day) == branch)
+        return [person for person in self._at_home.get(branch, ()) if person.branch_on(day) == branch]
 
     def short_names(self, branch: str) -> frozenset[str]:
         """What people of a branch are called there, roughly: the last two characters of their names."""

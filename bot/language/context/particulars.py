@@ -180,6 +180,10 @@ class Particulars:
         """撤销1月党费"""
         return [kind for kind, words in _RECORDS.items() if words.search(self._words)]
 
+    def is_of_that_one(self, name: str) -> bool:
+        """王芳的撤销, 撤销王芳那条"""
+        return self._words.startswith((f"{name}的", f"{name}那", f"把{name}", f"撤销{name}", f"撤回{name}"))
+
     @property
     def called_by(self) -> str:
         return referring.called_by(self._words)
@@ -219,6 +223,14 @@ class Particulars:
         """同样期限"""
         return re.search(findings.SAME_TERM, self._words) is not None
 
+    @property
+    def is_of_what_he_was_given(self) -> bool:
+        return self.names("我负责", "我名下", "分给我", "交给我", "派给我", "归我") and not self.names("我们")
+
+    @property
+    def says_he_is_through(self) -> bool:
+        return self.names("查完了", "看完了", "检查完毕")
+
     def is_for(self, name: str) -> bool:
         """给张华记一条"""
         return f"给{name}" in self._words
@@ -240,6 +252,10 @@ class Particulars:
         return self.names("多少分", "几分") and not self.names(
             "支部", "都", "别", "第一", "最高", "最低", "平均"
         )
+
+    @property
+    def is_of_lateness(self) -> bool:
+        return self.names("迟到", "来晚")
 
     def took_part(self, name: str) -> bool:
         return self.names(f"{name}参加")
