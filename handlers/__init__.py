@@ -64,6 +64,7 @@ from handlers import (
     turnouts,
     verification,
     visits,
+    year_end,
 )
 
 MATTERS = (
@@ -121,6 +122,7 @@ MATTERS = (
     visits,
     changes,
     comparing,
+    year_end,
     own_reminders,
     consequences,
     customs,

@@ -8,6 +8,7 @@ from bot import wording
 from bot.affairs import activities, lacking
 from bot.chat import Reply
 from bot.conversation.completing import IN_ITS_PLACE, made_before
+from bot.conversation.one_of_them import UNEVEN
 from bot.conversation.router import Audience, Message, Proposal, Question, Router
 from bot.domain import permissions
 from bot.domain.activity import Training
@@ -154,9 +155,8 @@ def _all_have_pledged(work: Work, people: Sequence[Person], on: date) -> bool:
 def _pledging(message: Message, work: Work, on: date, step: PledgeStep) -> Sequence[Person]:
     """其余的也都评了 is of those who still lack it."""
     if PEOPLE in message.slots:
-        return _members(
-            message, message.slots[PEOPLE], message.today
-        )  # it is his, in whichever branch he was then
+        # it is his, in whichever branch he was then
+        return _members(message, message.slots[PEOPLE], message.today)
     by, told = message.sender, message.company
     many = _so_many(message)  # 登记16名党员的践诺, as the points advise it
     if (told.the_rest or many) and permissions.may_keep_books(by, by.branch, message.today):
@@ -219,6 +219,8 @@ def _note(message: Message, entry: activities.LoggedService, told: Service) -> s
     joined = "当天已有这项活动的登记，合并为一次。" if entry.joined else ""
     if told.hours is not None and entry.service.hours not in (None, told.hours):
         joined += f"时长按已登记的{wording.number(entry.service.hours or 0)}小时算，不对的话请支委更正。"
+    if UNEVEN in message.slots:
+        joined += "一次活动只记一个时长，按最长的记；每人都算参加一次。"
     if entry.himself:
         return joined + (
             "只登记您本人，其他同志请本人或支委登记。"

@@ -1,14 +1,14 @@
 """佐证材料: a picture or file that was sent, kept and put to the problem it proves something of [inspection 7]."""
 
-from datetime import timedelta
-
 from bot import wording
 from bot.affairs import evidence, problems
 from bot.chat import NOTHING, Attachment, Reply
 from bot.conversation import which_problem, which_session
-from bot.conversation.router import Audience, Message, Question, Router
+from bot.conversation.router import Audience, Message, Proposal, Question, Router
+from bot.conversation.what_it_proves import SO_MANY, SPOKEN_OF, spoken_of
 from bot.domain.case import Case
 from bot.domain.permissions import may_give_material
+from bot.domain.refusal import RecordedSince
 from bot.language.intents import Intent
 from bot.language.text.secrecy import must_not_enter
 from bot.store.work import Work
@@ -16,12 +16,10 @@ from bot.store.work import Work
 routes = Router()
 
 KEPT = frozenset({"image", "file", "video", "link"})
-SPOKEN_OF = timedelta(hours=1)
-"""A picture that follows on what was said of a problem belongs to it."""
 
 
 @routes.on(Intent.ATTACH, title="发送佐证材料", audience=Audience.BRANCH, in_group=which_problem.IN_PRIVATE)
-def attach(message: Message, work: Work) -> Reply | Question:
+def attach(message: Message, work: Work) -> Reply | Proposal | Question:
     if message.attachment is not None:
         return _received(message, work, message.attachment)
     meant = which_problem.meant(message, work, lambda case: _may_add(message, case), "正在整改的问题")
@@ -30,7 +28,7 @@ def attach(message: Message, work: Work) -> Reply | Question:
     if not _may_add(message, meant.case):
         return Reply(_not_yours())
     count = evidence.put_to(work, message.sender, meant.case, message.at)
-    return Reply(_kept(meant.case, count), done="已归类") if count else Reply(_nothing_sent(meant.case))
+    return Reply(_kept(meant.case, count), done="已归类") if count else _moved(message, work, meant.case)
 
 
 def _received(message: Message, work: Work, attachment: Attachment) -> Reply | Question:
@@ -53,17 +51,28 @@ def _received(message: Message, work: Work, attachment: Attachment) -> Reply | Q
         return which_session.offer(message, work, "文件", {})
     if not candidates:
         return Reply(_nothing_to_prove())
-    case = candidates[0] if len(candidates) == 1 else _spoken_of(message, work)
+    case = candidates[0] if len(candidates) == 1 else spoken_of(message, work, candidates)
     evidence.receive(work, message.sender, message.address.platform, attachment, case, message.at)
     if case is not None:
         return Reply(f"{_kept(case, 1)}{_or_studied() if studied else ''}")
     return which_problem.offer(message, work, candidates, _which())
 
 
-def _spoken_of(message: Message, work: Work) -> Case | None:
-    """The problem that was the last to be spoken of."""
-    touched = work.cases.touched(message.sender.account, message.at - SPOKEN_OF)
-    return next((case for case in touched if _may_add(message, case)), None)
+def _moved(message: Message, work: Work, case: Case) -> Reply | Proposal:
+    """Shown first: he may as well have said what he is going to send."""
+    found = evidence.filed_elsewhere(work, message.sender, case, message.at - SPOKEN_OF, message.today)
+    if found is None:
+        return Reply(_nothing_sent(case))
+    other, pieces = found[0], found[1][-message.slots.get(SO_MANY, 0) :]
+    ids = [one.id for one in pieces]
+    if not message.confirmed:
+        facts = (("原来在", problems.label(other.item)), ("改归", problems.label(case.item)))
+        slots = {**message.slots, "item": {"number": case.item.number}, "pieces": ids}
+        return Proposal(f"刚发的{len(pieces)}件材料", facts, slots, correctable=False)
+    if ids != message.slots.get("pieces"):
+        raise RecordedSince
+    work.evidence.assign(pieces, case.item.id)
+    return Reply(f"{len(pieces)}件材料已改归{problems.label(case.item)}。", done="已归类")
 
 
 def _may_add(message: Message, case: Case) -> bool:

@@ -10,7 +10,7 @@ from bot.conversation import meanwhile, which_problem
 from bot.conversation.router import Audience, Message, Proposal, Question, Router
 from bot.domain import permissions
 from bot.domain.case import Action, Case, due_on
-from bot.domain.people import Person
+from bot.domain.people import Branch, Person
 from bot.domain.rectification import MANNER_NAMES, SEVERITY_NAMES, Item, Manner, Severity, deadline
 from bot.domain.refusal import NotFound
 from bot.language.intents import SAID, Intent
@@ -52,7 +52,17 @@ def add_finding(message: Message, work: Work) -> Reply | Proposal:
         return Proposal("检查问题", _facts(message, item), slots, "".join(remarks))
     case = findings.issue(work, message.house, message.sender, item, message.at)
     keepers = problems.keepers(message.roster, branch.name, message.today)
-    return Reply(_issued(message, case), done="已下达", hint=_told(keepers))
+    return Reply(
+        _issued(message, case), done="已下达", hint=_told(keepers) + _not_done_yet(message, work, branch)
+    )
+
+
+def _not_done_yet(message: Message, work: Work, branch: Branch) -> str:
+    """七支部查完了，记录缺签名: more may follow, so the visit is not closed by that; he is not left to believe it is."""
+    within = work.inspections.covering(branch.name, message.sender.account, message.today)
+    if within is None or within.manner is Manner.SPOT_CHECK or not message.particulars.says_he_is_through:
+        return ""
+    return f"问题和评分都记完后，请单独说一声“{branch.name}查完了”，专职副书记才能签发。"
 
 
 @routes.on(

@@ -161,7 +161,9 @@ def _gone(now: Standing) -> list[str]:
     told = [f"{wording.short(score.indicator.name)}{wording.points(score.lost)}" for score in lost[:GONE]]
     more = f"等{len(lost)}项" if len(lost) > GONE else ""
     is_over = now.year < now.as_of.year
-    head, tail = ("已经扣掉", "去年做过而没有登记的，补登后分数恢复。") if is_over else ("今年已不能得", "")
+    head, tail = (
+        ("已经扣掉", "因为漏登扣的，补登后恢复；检查组扣的不变。") if is_over else ("今年已不能得", "")
+    )
     return [f"{head}：{wording.listed(told)}{more}，共{wording.points(now.lost)}。{tail}"] if lost else []
 
 

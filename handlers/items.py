@@ -80,12 +80,18 @@ def _of_branch(message: Message, work: Work, branch: str, state: str) -> Reply:
     if not cases:
         return Reply(f"{branch}没有检查问题。")
     chosen = _in_state(message, cases, state)
+    his = [case for case in chosen if case.responsible == message.sender.account]
+    if his and message.particulars.is_of_what_he_was_given:
+        which_problem.show(message, work, his)
+        return Reply("\n".join([f"交给您的整改{len(his)}项：", *_lines(message, his)]))
     which_problem.show(message, work, chosen)
     to_verify = bool(message.sender.roles) and all(case.stage is Stage.SUBMITTED for case in chosen)
     in_detail = to_verify or message.says(Cue.HISTORY) or message.slots.get("what") == "handed_in"
     if 0 < len(chosen) <= IN_DETAIL and in_detail:
         return Reply("\n".join(_history(message, work, case) for case in chosen))
     lines = [_summary(message, branch, cases), *_lines(message, chosen)]
+    if chosen and not message.sender.roles and message.particulars.is_of_what_he_was_given:
+        lines.insert(0, "没有单独交给您的整改。")
     if not chosen and state != "all":
         lines.append(f"没有{_STATES[state]}的问题。")
     to_do = [one for one in zip(chosen, _called(chosen), strict=True) if one[0].being_worked_on]

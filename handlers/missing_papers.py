@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterable, Sequence
 from datetime import date
 
 from bot import wording
-from bot.affairs import problems
+from bot.affairs import problems, year_end
 from bot.affairs.applications import year_applied_for
 from bot.affairs.registers import dues_complete, dues_keeper
 from bot.chat import Reply
@@ -15,8 +15,7 @@ from bot.conversation.slots import period_of
 from bot.domain import permissions
 from bot.domain.application import closing_day, opening_day
 from bot.domain.case import Case, Stage
-from bot.domain.inspection import Inspection, VisitProgress
-from bot.domain.ledger import Application
+from bot.domain.inspection import Assignment, Inspection, VisitProgress
 from bot.domain.people import Role
 from bot.domain.refusal import NotAllowed
 from bot.language.intents import Intent
@@ -134,8 +133,7 @@ def not_applied(message: Message, work: Work) -> Reply:
     year = period[0].year if period else year_applied_for(work, message.today)
     standard = message.house.standard
     when = f"{year}年度星级申报（{wording.day(opening_day(standard, year))}至{wording.day(closing_day(standard, year))}）"
-    applied = {one.branch for one in work.ledger.find(Application, year=year)}
-    missing = [name for name in _branches(message, permissions.OVERSEEING) if name not in applied]
+    missing = year_end.without_application(work, _branches(message, permissions.OVERSEEING), year)
     whose = _whose(message, permissions.OVERSEEING)
     if not missing:
         return Reply(f"{when}：{whose}已申报。")
@@ -251,6 +249,8 @@ def _progress(message: Message, inspection: Inspection) -> str:
         )
     if not duties:
         raise NotAllowed("机关党委")
+    if len(duties) > 1 and "done" in message.slots:
+        return _looked_through(inspection, duties)
     if len(duties) == 1:
         begun = "已开始检查" if duties[0].progress is not VisitProgress.ASSIGNED else "还没有检查"
         return f"{inspection.title}：{duties[0].branch}{begun}。"
@@ -262,6 +262,18 @@ def _progress(message: Message, inspection: Inspection) -> str:
     )
     each = _of_each_inspector(message, inspection) if sender.roles & permissions.OVERSEEING else ""
     return f"{inspection.title}：{len(duties)}个支部中还有{len(waiting)}个没有检查：{named}。{each}"
+
+
+def _looked_through(inspection: Inspection, duties: Sequence[Assignment]) -> str:
+    begun = [one.branch for one in duties if one.progress is VisitProgress.IN_PROGRESS]
+    done = [
+        one.branch
+        for one in duties
+        if one.progress not in (VisitProgress.ASSIGNED, VisitProgress.IN_PROGRESS)
+    ]
+    told = f"已查完{len(done)}个：{wording.listed(done)}" if done else "还没有登记查完的"
+    still = f"正在查、还没说查完的：{wording.listed(begun)}。" if begun else ""
+    return f"{inspection.title}：{len(duties)}个支部中{told}。{still}"
 
 
 def _of_each_inspector(message: Message, inspection: Inspection) -> str:

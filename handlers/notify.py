@@ -5,46 +5,30 @@ from dataclasses import replace
 from zlib import crc32
 
 from bot import wording
-from bot.affairs import announcements, nudges, problems
+from bot.affairs import announcements, nudges
 from bot.affairs.nudges import Nudge
 from bot.chat import Reply
 from bot.conversation import which_problem
 from bot.conversation.among import some_of
+from bot.conversation.behind import these
 from bot.conversation.chasing import ONLY
 from bot.conversation.router import Audience, Message, Proposal, Question, Router
-from bot.conversation.slots import day_of, event_of, period_of
-from bot.conversation.spoken_of import naming, shown_last
+from bot.conversation.slots import day_of, event_of, its_season
+from bot.conversation.who_owes import OF_MEMBERS, WHO_OWES, owed_and_by_whom, posts_told, time_owed
 from bot.domain import permissions
 from bot.domain.activity import EVENT_NAMES, Event
 from bot.domain.people import COMMITTEE_OFFICES, OFFICE_NAMES, Office, Person
-from bot.domain.refusal import NotAllowed, Refusal
+from bot.domain.refusal import NotAllowed
 from bot.language.exactly.addressing import INSPECTORS, PASSED_ON, TO
 from bot.language.intents import Intent
 from bot.language.marking.branches import ALL
 from bot.language.marking.cues import Cue
-from bot.language.slots.nudging import BOTH, POST, WORDS, owed_in
+from bot.language.slots.nudging import WORDS
 from bot.store.work import Work
 
 routes = Router()
 
 MOST_NAMES = 8
-_NAMES = {
-    "branches": "没开齐会的支部书记",
-    "leaders": "该开小组会的组长",
-    "inspectors": "还要去查的检查员",
-    "verifiers": "该验收的同志",
-    "check_in": "没签到的",
-    "make_up": "没补学的",
-    "item": "整改没交的",
-    "dues": "没登记党费的支部",
-    "pledge": "先锋创绩没登记的",
-    "talk": "还没谈心谈话的",
-    "hours": "学时不够的",
-    "volunteering": "志愿服务次数不够的",
-}
-_OF_THE_YEAR = ("talk", "hours", "volunteering")
-_OF_MEMBERS = ("check_in", "make_up", "pledge", *_OF_THE_YEAR)
-_OF_PEOPLE = ("check_in", "make_up", "item")
 
 
 @routes.on(Intent.NOTIFY, title="催办", examples=("催一下没签到的",), audience=Audience.BRANCH)
@@ -70,11 +54,11 @@ def notify(message: Message, work: Work) -> Reply | Proposal | Question:
         if "names" in message.slots:
             return _a_word_instead(message, work)
         return Reply("没有发。要给这位同志带话，请这样说：“转告某某：……”，冒号后面的话原样发出。")
-    what, found = _meant(message, work)
+    what, found = owed_and_by_whom(message, work)
     found = _but_the_spared(message, found)
     if what == "event":
         return _of_a_meeting(message, work)
-    if what not in _NAMES:
+    if what not in WHO_OWES:
         return Reply(_only_these())
     if not found and what in ("item", "pledge") and "names" in message.slots and not message.sender.roles:
         return _a_word_instead(message, work)
@@ -92,6 +76,7 @@ def notify(message: Message, work: Work) -> Reply | Proposal | Question:
     names = wording.listed(one.person.name for one in found[:MOST_NAMES])
     more = "等" if len(found) > MOST_NAMES else ""
     facts = (
+        *([("时间", wording.stretch(*days))] if (days := time_owed(message, what)) else []),
         ("通知", f"{len(found)}人"),
         ("名单", f"{names}{more}"),
         *([("期限", f"{wording.day(until)}前")] if until else []),
@@ -99,6 +84,8 @@ def notify(message: Message, work: Work) -> Reply | Proposal | Question:
     slots = {**message.slots, "what": what, "names": [one.person.name for one in found]}
     is_shown = what == "leaders" or (what == "branches" and len(found) == 1)
     words = "\n".join(f"{name}：{text}。" for name, text in _words(found)) if is_shown else ""
+    if not is_shown and (what in ("review", "application") or its_season(message)):
+        words = f"每人收到的，如：{_words(found[:1])[0][1]}。"
     return Proposal(f"提醒{_whom(message, what)}", facts, slots, words, correctable=False)
 
 
@@ -106,19 +93,23 @@ def _nobody(message: Message, what: str, work: Work) -> str:
     ours = work.cases.of_branch(message.sender.branch) if what == "item" and not message.sender.roles else []
     if any(case.being_worked_on for case in ours):
         return "本支部还没提交的整改都在您名下，没有别人可催。要交给别人办，请说“1号交给某某”。"
-    some = some_of(message, message.sender.branch) if what in _OF_MEMBERS else None
-    if some is None and what in _OF_MEMBERS and message.circle.group not in (None, message.sender.group):
+    if what == "branches" and (season := its_season(message)) and message.today < season[0]:
+        return f"没有发：{wording.day(season[0])}起才到召开的时间。要提前打招呼，请说“通知各支部：……”。"
+    if what == "application":
+        return "没有发：各支部都已申报，或者现在不在申报期内。可以问“哪些支部没申报”。"
+    some = some_of(message, message.sender.branch) if what in OF_MEMBERS else None
+    if some is None and what in OF_MEMBERS and message.circle.group not in (None, message.sender.group):
         return "别的小组的同志，由支委或那个组的组长提醒，没有发。"
-    return f"{some.called if some else ''}没有{_NAMES[what]}，不用提醒。"
+    return f"{some.called if some else ''}没有{_whom(message, what)}，不用提醒。"
 
 
 def _whom(message: Message, what: str) -> str:
     """Of the branches: which meeting they owe, and who of them is told."""
     if what != "branches":
-        return _NAMES[what]
+        return WHO_OWES[what]
     event = event_of(message)
     owed = f"没登记{EVENT_NAMES[event]}" if event else "没开齐会"
-    return f"{owed}的支部{_called(_posts(message))}"
+    return f"{owed}的支部{_called(posts_told(message))}"
 
 
 def _is_of_nothing_owed(message: Message) -> bool:
@@ -149,9 +140,10 @@ def _in_own_words(message: Message, work: Work) -> Reply | Proposal:
         meant = nudges.to_members(by, _addressed(message), words, today)
         whom = "本支部同志" if len(meant) > MOST_NAMES else wording.listed(one.person.name for one in meant)
     else:
-        posts = _posts(message)
+        posts = posts_told(message)
         meant, whom = nudges.to_secretaries(work, by, words, today, posts), f"各支部{_called(posts)}"
-        whom = f"{wording.listed(message.slots[ONLY])}的{_called(posts)}" if ONLY in message.slots else whom
+        if only := message.slots.get(ONLY):
+            whom = f"{these(only, message.roster.branches)}的{_called(posts)}"
         remark = "" if Office.SECRETARY in posts else f"\n没有{_called(posts)}的支部发给书记。"
     found = nudges.not_yet_sent(work, message.house, _but_the_spared(message, meant), matter, message.at)
     if not found:
@@ -179,12 +171,6 @@ def _is_the_one(one: Person, named: Sequence[Person], by: Person) -> bool:
     return one.branch == by.branch or sum(other.name == one.name for other in named) == 1
 
 
-def _posts(message: Message) -> list[Office]:
-    """Who of each branch is told."""
-    post = [Office(message.slots[POST])] if POST in message.slots else []
-    return [Office.SECRETARY, *post] if not post or message.slots.get(BOTH) else post
-
-
 def _called(posts: Sequence[Office]) -> str:
     return "和".join(OFFICE_NAMES[one] for one in posts)
 
@@ -198,58 +184,6 @@ def _addressed(message: Message) -> list[Person]:
         if offices is None or one.offices_on(today) & offices
         if slots.get("group") in (None, one.group) and one.name in slots.get("names", [one.name])
     ]
-
-
-def _meant(message: Message, work: Work) -> tuple[str, list[Nudge]]:
-    """What is owed, and by whom: as it is said, else what was shown last, else whatever the named person owes."""
-    what = str(message.slots.get("what", ""))
-    names = message.slots.get("names") or [
-        one.name
-        for one in which_problem.people_named(message)
-        if one.name not in message.slots.get("but", ())
-    ]
-    if not names and message.sender.group and message.says(Cue.OUR_GROUP):
-        members = message.roster.members(message.sender.branch, message.today)
-        names = [one.name for one in members if one.group == message.sender.group]
-    if what == "leaders" and permissions.may_rank(message.sender) and not message.sender.offices:
-        what = "branches"
-    if what in _NAMES:
-        found, circle = _of(names, _found(message, work, what)), message.circle
-        is_of_members = what in _OF_MEMBERS and not names
-        return what, [one for one in found if not is_of_members or circle.holds(one.person, message.today)]
-    if "branch" in message.slots and message.sender.roles:  # of another branch no meeting is announced
-        late = [] if "event" in message.slots else _owed(message, work, "item")
-        return ("item", late) if late else ("branches", _found(message, work, "branches"))
-    if permissions.may_rank(message.sender) and not message.sender.offices and "event" in message.slots:
-        return "branches", _found(message, work, "branches")
-    of_a_meeting = "names" not in message.slots and message.says(Cue.TO_MEET)
-    of_a_meeting = of_a_meeting or (bool(names) and message.says(Cue.TO_LOG))
-    if "event" in message.slots or ("date" in message.slots and not names) or of_a_meeting:
-        return what, []
-    shown = shown_last(message, work)
-    spoken_of = owed_in(shown)
-    if (
-        spoken_of is not None
-        and not names
-        and not ("everybody" in message.slots and message.says(Cue.ANNOUNCES))
-    ):
-        return spoken_of, _found(message, work, spoken_of)
-    spoken_of = spoken_of or next(filter(None, map(owed_in, naming(message, work, names))), None)
-    codes = sorted(_OF_PEOPLE, key=lambda code: code != spoken_of) if names else []
-    owed = ((code, _of(names, _owed(message, work, code))) for code in codes)
-    return next(((code, found) for code, found in owed if found), (what, []))
-
-
-def _owed(message: Message, work: Work, what: str) -> list[Nudge]:
-    """Nothing, where it is not for this person to ask."""
-    try:
-        return _found(message, work, what)
-    except Refusal:
-        return []
-
-
-def _of(names: Sequence[str], found: list[Nudge]) -> list[Nudge]:
-    return [one for one in found if not names or one.person.name in names]
 
 
 def _of_a_meeting(message: Message, work: Work) -> Reply | Proposal | Question:
@@ -317,44 +251,6 @@ def _words(found: Sequence[Nudge]) -> tuple[tuple[str, str], ...]:
         (one.person.name if found[1:] else "内容", one.text.partition("】")[2].replace("\n", "").rstrip("。"))
         for one in found
     )
-
-
-def _found(message: Message, work: Work, what: str) -> list[Nudge]:
-    house, by, today = message.house, message.sender, message.today
-    branches = {*message.slots.get("branches", ()), message.slots.get("branch", ALL)} - {ALL}
-    if what == "branches":
-        over = period if (period := period_of(message)) and period[1] < today else None
-        within = period_of(message, "within") or over
-        return nudges.behind(work, house, by, branches, today, event_of(message), within, _posts(message))
-    if what == "pledge":
-        return nudges.without_pledge(work, house, by, message.particulars.pledges_owed, today)
-    if what == "dues":
-        month = min((period_of(message, "within") or (today,))[-1], today).replace(day=1)
-        return nudges.without_dues(work, by, branches, month, today)
-    if what == "inspectors":
-        return nudges.still_to_visit(work, by, today)
-    if what == "verifiers":
-        return nudges.still_to_verify(work, by, today)
-    if what == "leaders":
-        group = message.slots.get("group", message.circle.group)
-        people = [one for one in message.roster.members(by.branch, today) if group in (None, one.group)]
-        return nudges.owing_meetings(work, house, by, people, None, today)
-    if what == "check_in":
-        return nudges.not_checked_in(work, house, by, today)
-    if what == "make_up":
-        return nudges.owing_study(work, house, by, today, message.circle.day)
-    if what in _OF_THE_YEAR:
-        return nudges.short_of(work, house, by, what, today)
-    branch = str(message.slots.get("branch", ALL if by.roles & problems.LOOKS_EVERYWHERE else by.branch))
-    if branch == ALL:
-        return nudges.with_problems_anywhere(work, house, by, today, overdue=_only_overdue(message))
-    named = message.slots.get("names", ())
-    entrusted = _of(named, nudges.entrusted(work, house, by, branch)) if named else []
-    return entrusted or nudges.with_problems(work, house, by, branch, today)
-
-
-def _only_overdue(message: Message) -> bool:
-    return message.says(Cue.OVERDUE) or "overdue" in message.slots
 
 
 def _only_these() -> str:

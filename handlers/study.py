@@ -11,6 +11,7 @@ from bot.conversation.completing import IN_ITS_PLACE, INSTEAD, made_before
 from bot.conversation.router import Message, Proposal, Question, Router
 from bot.conversation.slots import day_of, event_of
 from bot.domain.activity import Activity, Event, Presence
+from bot.domain.people import Person
 from bot.domain.refusal import NotAllowed, NotFound
 from bot.language.intents import Intent
 from bot.language.marking.cues import Cue
@@ -95,6 +96,8 @@ def _of_somebody_else(message: Message, work: Work) -> Reply | Proposal:
         raise NotFound(leave.member_of_branch(message.slots["name"]))
     who, on, event = wording.comrade(member), day_of(message), event_of(message)
     before = made_before(message, work)
+    if on is not None and event is None and _is_when_he_did_it(message, work, member, on):
+        on = None
     try:
         with work.savepoint(keep=message.confirmed):
             made_up = study.make_up_for(
@@ -127,6 +130,14 @@ def _of_somebody_else(message: Message, work: Work) -> Reply | Proposal:
     }
     note = IN_ITS_PLACE * (before is not None) + late
     return Proposal(f"{member.name}补学", (("补的是", session),), slots, note, correctable=False)
+
+
+def _is_when_he_did_it(message: Message, work: Work, member: Person, on: date) -> bool:
+    """李婧周一补学了: there was no study that day, and she owes a single one from before it."""
+    house = message.house
+    owed = study.owed(work, house, member, message.today)
+    is_later = len(owed) == 1 and owed[0].held_on < on <= message.today
+    return is_later and not work.records.on_day(member.branch, on) and not house.calendar.is_study_friday(on)
 
 
 def _was_told_before(message: Message, work: Work, on: date, minutes: int | None, topic: str) -> bool:

@@ -26,11 +26,11 @@ def verify(message: Message, work: Work) -> Reply | Proposal | Question:
     if isinstance(meant, Question):
         return meant
     case = meant.case
-    if not meant.certain:
-        verification.require_verifier(work, message.sender, case, message.today)
-        return which_problem.propose(message, case, "验收销号", _facts(case))
     note = str(message.slots.get("note", ""))
-    verification.accept(work, message.house, message.sender, case, note, message.at)
+    with work.savepoint(keep=meant.certain):  # what would be refused is not shown first
+        verification.accept(work, message.house, message.sender, case, note, message.at)
+    if not meant.certain:
+        return which_problem.propose(message, case, "验收销号", _facts(case))
     return Reply(f"{problems.label(case.item)}已验收销号，已通知{case.item.branch}。", done="已销号")
 
 
@@ -53,9 +53,10 @@ def send_back(message: Message, work: Work) -> Reply | Proposal | Question:
     reason = str(message.slots.get("note", ""))
     if not reason:
         return Question(f"请说明{problems.label(case.item)}要补什么，例如“要补签到表”。", fills="note")
+    with work.savepoint(keep=meant.certain):
+        verification.send_back(work, message.house, message.sender, case, reason, message.at)
     if not meant.certain:
         return which_problem.propose(message, case, "退回整改", (*_facts(case), ("要补", reason)))
-    verification.send_back(work, message.house, message.sender, case, reason, message.at)
     term = (
         f"期限不变，仍是{wording.day(problems.due(message.house, case))}。"
         if message.says(Cue.BY_A_DAY)

@@ -8,6 +8,7 @@ from bot import wording
 from bot.affairs import leave
 from bot.affairs.house import House
 from bot.affairs.meetings import existing, of_his_group, session_of
+from bot.affairs.problems import on_roster
 from bot.affairs.study import is_study_day, was_there
 from bot.affairs.today import held_for, to_attend
 from bot.domain import permissions
@@ -131,6 +132,7 @@ class Missing:
     turnout: Turnout
     named: tuple[Person, ...]
     others: int
+    late: tuple[Person, ...] = ()  # of those whom he may know of
 
 
 def latest_session(
@@ -181,4 +183,6 @@ def who_is_missing(work: Work, by: Person, session: Activity, today: date) -> Mi
     named = [person for person in missing if permissions.may_read_records(by, person, today)]
     if named == [by] and len(missing) > 1:  # who may read nobody else's record reads the numbers alone
         named = []
-    return Missing(session, everybody, tuple(named), len(missing) - len(named))
+    late = on_roster(roster, *(mark.account for mark in marks if mark.presence is Presence.LATE))
+    known = tuple(one for one in late if permissions.may_read_records(by, one, today))
+    return Missing(session, everybody, tuple(named), len(missing) - len(named), known)

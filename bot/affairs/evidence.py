@@ -2,6 +2,7 @@
 
 from dataclasses import replace
 from datetime import date, datetime, timedelta
+from itertools import takewhile
 
 from bot import wording
 from bot.affairs import problems
@@ -49,6 +50,20 @@ def put_to(work: Work, by: Person, case: Case, at: datetime) -> int:
     pieces = work.evidence.loose(by.account, at - LOOSE)
     work.evidence.assign(pieces, case.item.id)
     return len(pieces)
+
+
+def filed_elsewhere(
+    work: Work, by: Person, case: Case, since: datetime, today: date
+) -> tuple[Case, list[Piece]] | None:
+    """What he sent last, with what came before it for the same other problem, while he may still add to that."""
+    sent = work.evidence.sent(by.account, since)
+    others = (one for one in work.cases.of_branch(case.item.branch) if one.item.id != case.item.id)
+    other = next(
+        (one for one in others if sent and one.item.id == sent[-1].item_id and may_add(by, one, today)), None
+    )
+    if other is None:
+        return None
+    return other, [*takewhile(lambda one: one.item_id == other.item.id, reversed(sent))][::-1]
 
 
 def upload(work: Work, house: House, by: Person, case: Case, name: str, data: bytes, at: datetime) -> None:

@@ -138,11 +138,11 @@ def behind(
             text = _to_catch_up(
                 branch, duties.listed(so_far), quarter.last if last >= quarter.first else None
             )
-            found += [Nudge(one, text) for one in _reached_in(roster, branch, offices, today)]
+            found += [Nudge(one, text) for one in reached_in(roster, branch, offices, today)]
     return found
 
 
-def _reached_in(roster: Roster, branch: str, offices: Collection[Office], today: date) -> list[Person]:
+def reached_in(roster: Roster, branch: str, offices: Collection[Office], today: date) -> list[Person]:
     holders = [one for one in roster.members(branch, today) if not one.offices_on(today).isdisjoint(offices)]
     return holders or list(filter(None, [roster.secretary(branch, today)]))
 
@@ -215,7 +215,7 @@ def to_secretaries(
     """
     permissions.require_overseeing(by)
     roster = work.people.roster()
-    people = [one for branch in roster.branches for one in _reached_in(roster, branch.name, offices, today)]
+    people = [one for branch in roster.branches for one in reached_in(roster, branch.name, offices, today)]
     text = f"【机关党委通知】{words}\n（{wording.comrade(by)}发）"
     return [Nudge(one, text) for one in people if one != by]
 

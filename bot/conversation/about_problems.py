@@ -6,6 +6,7 @@ from bot.conversation.deciding import DECIDES, before_him, may_decide, of_a_deci
 from bot.conversation.last_question import same_document
 from bot.conversation.our_problems import handed_in, of_our_problem
 from bot.conversation.own_record import last_own
+from bot.conversation.problem_named import by_number, open_ones
 from bot.conversation.router import Message
 from bot.conversation.same_branch import (
     at_the_same_branch,
@@ -145,10 +146,9 @@ def _how_it_stands(message: Message, said: Said, work: Work) -> Reading | None:
     if asks_what_this_is(said.words):
         numbers = shown_numbers(message, work)
     elif said.says(Cue.PROOF) and asks_to_see(said.words):
-        numbers = [
-            one.case.item.number
-            for one in before_him(message, work, decisions.of(work, message.sender, message.today))
-        ]
+        named = by_number(said, open_ones(message, work)) if message.sender.roles else []
+        waiting = before_him(message, work, decisions.of(work, message.sender, message.today))
+        numbers = [case.item.number for case in named or (one.case for one in waiting)]
     elif asks_whether_it_passed(said.words):
         numbers = [case.item.number for case in handed_in(message, work)]
     if not numbers:

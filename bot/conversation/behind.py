@@ -5,12 +5,12 @@ from collections.abc import Collection, Mapping, Sequence
 from datetime import date
 
 from bot import wording
-from bot.affairs import duties
+from bot.affairs import duties, year_end
 from bot.chat import Reply
 from bot.conversation.router import Message
 from bot.conversation.slots import event_of, time_due
 from bot.domain import permissions
-from bot.domain.activity import COUNTED, EVENT_NAMES, THERE, Event, State
+from bot.domain.activity import EVENT_NAMES, THERE, Event, State
 from bot.domain.duties import Duty
 from bot.domain.people import Branch
 from bot.language.marking.cues import Cue
@@ -29,7 +29,7 @@ def of_all(message: Message, work: Work) -> Reply:
     if not owed:
         return Reply(_nobody_behind(message, work, what, looked_after))
     if event is not None and message.says(Cue.NOT_ONCE):
-        return Reply(_not_once(message, work, what, looked_after, owed))
+        return Reply(_not_once(message, work, what, event, looked_after, owed))
     head = f"{what}尚未登记的支部{len(owed)}个："
     one_each = all(len(of_branch) == 1 for of_branch in owed.values())
     if event not in (None, Event.GROUP_MEETING) and one_each:
@@ -47,9 +47,7 @@ def _nobody_behind(message: Message, work: Work, what: str, branches: Sequence[B
     event, (first, last) = event_of(message), time_due(message)
     if event is not Event.ORG_LIFE_MEETING and event is not Event.MEMBER_APPRAISAL:
         return f"{what}，各支部都已登记。"
-    held = work.records.of_branches([one.name for one in branches], first, last, COUNTED)
-    done = {one.branch for one in held if one.event is event}
-    without = [one.name for one in branches if one.name not in done]
+    without = year_end.without_meeting(work, [one.name for one in branches], event, first, last)
     since = f"{wording.stretch(first, last)}{EVENT_NAMES[event]}"
     return (
         f"{since}还没有登记的：{these(without, branches)}{'，都还没到期限' * (last >= message.today)}。"
@@ -59,14 +57,10 @@ def _nobody_behind(message: Message, work: Work, what: str, branches: Sequence[B
 
 
 def _not_once(
-    message: Message, work: Work, what: str, branches: Sequence[Branch], behind: Collection[str]
+    message: Message, work: Work, what: str, event: Event, branches: Sequence[Branch], behind: Collection[str]
 ) -> str:
     """一次都没上过的: to be behind is not to have held none."""
-    event, (first, last) = event_of(message), time_due(message)
-    done = {
-        one.branch for one in work.records.of_branches(behind, first, last, COUNTED) if one.event is event
-    }
-    without = [name for name in behind if name not in done]
+    without = year_end.without_meeting(work, list(behind), event, *time_due(message))
     if without:
         return f"{what}一次都没有登记的支部{len(without)}个：{these(without, branches)}。"
     return f"{what}，没有一次都没登记的支部。次数还不够的有{len(behind)}个支部。"

@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from bot.conversation import waiting
+from bot.conversation.one_of_them import with_their_hours
 from bot.conversation.router import Message
 from bot.language.cards.card_changes import with_changes
 from bot.language.cards.card_words import topic_told
@@ -44,6 +45,8 @@ def one_change(message: Message, card: Pending) -> Settled | None:
     said = marked(message.text)
     if more := held_with(said, (shown, *others)):
         return Settled(Settles.AMEND, (shown, *others, *more))
+    if (each := with_their_hours(said, (shown, *others))) and each != (shown, *others):
+        return Settled(Settles.AMEND, each)
     slots = None if others else with_one_change(said, shown, marked)
     return Settled(Settles.AMEND, (Reading(shown.intent, slots),)) if slots and slots != shown.slots else None
 

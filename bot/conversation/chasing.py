@@ -7,15 +7,16 @@ from bot.conversation.push_answered import noted
 from bot.conversation.router import Message
 from bot.conversation.which_problem import people_named, pointed_at
 from bot.domain import permissions
-from bot.domain.activity import Event
 from bot.domain.people import Office, Person
 from bot.language.context import naming, replies
 from bot.language.context.following_up import (
     by_their_place,
     chosen_and_spared,
+    does_more_than_urge,
     points_at_them,
     to_be_done,
 )
+from bot.language.exactly.addressing import INSPECTORS, TO
 from bot.language.exactly.gist_slots import is_office
 from bot.language.exactly.to_a_secretary import wanted_of_him
 from bot.language.intents import Asked, Intent, PartSaid, Reading, Slots, Understanding
@@ -28,12 +29,17 @@ from bot.language.slots.findings import severity_of
 from bot.language.slots.nudging import BOTH, POST, WORDS
 from bot.store.work import Work
 
-_REMINDERS = {"dues": "dues", "signature": "item", "rectification": "item", "inspection": "inspectors"}
+_REMINDERS = {
+    "dues": "dues",
+    "signature": "item",
+    "rectification": "item",
+    "inspection": "inspectors",
+    "review": "review",
+    "application": "application",
+}
 ONLY = "only"
 """The slot of the branches whose people alone are told."""
 _UNNAMED = (None, "event", "notice_all")
-_NOT_DUE_YET = (Event.ORG_LIFE_MEETING, Event.MEMBER_APPRAISAL)
-"""No reminder of ours speaks of them before the year is over."""
 
 
 def chased(message: Message, said: Said, first: Reading, last: Reading, work: Work) -> Understanding | None:
@@ -67,8 +73,12 @@ def chased(message: Message, said: Said, first: Reading, last: Reading, work: Wo
         chosen = [one.item.branch for one in cases if one.being_worked_on and one.item.severity == severity]
         if not chosen:
             return noted("没有这一类还没提交的整改，没有发。")
-    if not owed or said.says(Cue.NAMES_A_PAPER):
+    if last.slots.get("duty") == "scores":
+        words = to_be_done(said.words) or "还有支部没有评完分，请抓紧完成"
+        return Understanding((reading(Intent.NOTIFY, what="event", **{TO: INSPECTORS, WORDS: words}),))
+    if not owed or said.says(Cue.NAMES_A_PAPER) or (not of_inspectors and does_more_than_urge(said.words)):
         return _in_own_words(said, chosen or _on_the_list(message, said, last, spared, work))
+    chosen = chosen or ([] if of_inspectors else _all_named(message, last, work))
     until = first.slots.get("until") or (said.glance(Tense.FUTURE) if said.says(Cue.BY_A_DAY) else None)
     whom = {name: first.slots[name] for name in (POST, BOTH) if name in first.slots}
     whom |= {
@@ -98,7 +108,10 @@ def _is_of_its_own(said: Said, first: Reading, owed: Slots) -> bool:
     )
     has_words = WORDS in first.slots or said.says(Cue.NAMES_A_PAPER)
     is_for_all = has_words and not points_at_them(said.words) and not naming.branches_in(said)
-    names_one = said.event() is not None or (of_another and said.says(Cue.NAMES_WHAT_IS_OWED))
+    of_that_meeting = said.event_code() == owed.get("event") and said.span(Tense.PAST) is None
+    names_one = (said.event() is not None and not of_that_meeting) or (
+        of_another and said.says(Cue.NAMES_WHAT_IS_OWED)
+    )
     return is_for_all or names_one or said.asks or said.says(Cue.OVERDUE)
 
 
@@ -108,6 +121,14 @@ def _on_the_list(message: Message, said: Said, last: Reading, spared: list[str],
     by_place = by_their_place(said.words, _ranked(message, last, work) or listed)
     is_everybody = last.intent is Intent.QUERY_RANKING and len(listed) == len(message.roster.branches)
     return by_place or [one for one in listed if one not in spared and not is_everybody]
+
+
+def _all_named(message: Message, last: Reading, work: Work) -> list[str]:
+    """Those on a list that names every one of them: who was not on it is not chased."""
+    is_whole = last.intent is Intent.QUERY_MISSING and replies.names_each_branch(
+        last_question.its_answer(message, work)
+    )
+    return _listed(message, work) if is_whole else []
 
 
 def _in_own_words(said: Said, branches: list[str]) -> Understanding | None:
@@ -140,7 +161,7 @@ def _owed(last: Reading) -> Slots:
             if last.slots["duty"] in _REMINDERS
             else {}
         )
-    if last.slots.get("what") not in (None, "behind") or last.slots.get("event") in _NOT_DUE_YET:
+    if last.slots.get("what") not in (None, "behind"):
         return {}
     return {"what": "branches", **within, **({"event": last.slots["event"]} if "event" in last.slots else {})}
 
@@ -149,7 +170,9 @@ def _ranked(message: Message, last: Reading, work: Work) -> list[str]:
     """Best first, where their points were asked about."""
     if last.intent is not Intent.QUERY_RANKING:
         return []
-    compared = side_by_side(work, message.house, message.sender, message.today.year, message.today)
+    year = message.today.year
+    year -= replies.ranks(last_question.its_answer(message, work), year - 1)
+    compared = side_by_side(work, message.house, message.sender, year, message.today)
     return [one.branch for one in compared.standings] if isinstance(compared, Running) else []
 
 

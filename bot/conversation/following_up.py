@@ -21,6 +21,7 @@ from bot.language.marking.days import Tense
 from bot.language.marking.said import Said, reading
 from bot.language.slots.findings import severity_of
 from bot.language.text.normalise import clean
+from bot.store.pendings import Pending
 from bot.store.work import Work
 
 _LISTS = (Intent.QUERY_MISSING, Intent.QUERY_ITEMS, Intent.QUERY_RANKING)
@@ -51,6 +52,13 @@ def of_the_list(message: Message, alone: Understanding, work: Work) -> tuple[Mes
         asked = _asked(wanted, said, last)
         found = Understanding((asked,)) if asked is not None else None
     return (message.about(PartSaid(message.text, found)), found) if found is not None else None
+
+
+def has_asked_since(message: Message, pending: Pending, work: Work) -> bool:
+    """A reminder that he has left unsent, and another list after it: what he says now is of that list."""
+    is_a_reminder = all(one["intent"] == Intent.NOTIFY for one in pending.readings)
+    last = last_question.kept(message, work) if is_a_reminder else None
+    return last is not None and last.asked_at > pending.asked_at
 
 
 def of_our_list(message: Message, work: Work) -> tuple[Message, Understanding] | None:

@@ -72,6 +72,14 @@ def not_the_card(
     return in_its_place(message, alone, waits) if turned_down or unchanged else None
 
 
+def is_of_more_problems(alone: Understanding, waits: Waiting) -> bool:
+    """2号3号都弄完了, beside the card of one: a card of its own, without the words that were said of that one."""
+    card, *others = waits.readings
+    named = [one for one in alone.readings if one.intent is card.intent and "item" in one.slots]
+    is_plain = alone.asked is None and len(named) == len(alone.readings) > 1
+    return is_plain and not others and card.intent is Intent.SUBMIT_ITEM
+
+
 def is_a_report_beside(alone: Understanding, waits: Waiting) -> bool:
     """Of a meeting, while a reminder has waited for hours: it changes nothing on that."""
     reports = [one.intent for one in alone.readings] == [Intent.LOG_MEETING] and "event" in alone.readings[

@@ -50,10 +50,19 @@ def where_it_is_meant(message: Message, found: Understanding, work: Work) -> Und
         return found
     is_named = message.particulars.names_the_year_before(message.today.year)
     # to the organ the stars to come are last year's
-    is_being_rated = bool(message.sender.roles) and message.says(Cue.STAR_RATING)
+    has_just_begun = message.today.month == 1 and all(_is_of_others(message, one) for one in found.readings)
+    is_being_rated = bool(message.sender.roles) and (has_just_begun or message.says(Cue.STAR_RATING))
     if not (is_named or ((is_being_rated or _was_spoken_of(message, work)) and is_open(message, work))):
         return found
     return replace(found, readings=tuple(_of_year(one, message.today.year - 1) for one in found.readings))
+
+
+def _is_of_others(message: Message, one: Reading) -> bool:
+    """Of all branches' points, or of another's: in January they all have a hundred."""
+    of_another = one.slots.get("branch", message.sender.branch) != message.sender.branch
+    return one.intent is Intent.QUERY_RANKING or (
+        of_another and one.intent in (Intent.QUERY_STANDING, Intent.QUERY_RULE)
+    )
 
 
 def with_a_pointer(message: Message, found: Understanding, reply: Reply, work: Work) -> Reply:

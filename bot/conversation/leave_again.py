@@ -9,7 +9,7 @@ from bot.conversation.just_said import JUST
 from bot.conversation.own_record import last_meeting, last_own
 from bot.conversation.router import Message
 from bot.language.choice.offering import SAY_YES
-from bot.language.context.just_after import only_tells_its_end, whose_is_withdrawn
+from bot.language.context.just_after import only_tells_its_end
 from bot.language.context.referring import can_come_after_all, days_ahead, days_more, new_days, new_last_day
 from bot.language.intents import Asked, Intent, Reading, Understanding
 from bot.language.marking.cues import Cue
@@ -86,16 +86,6 @@ def with_another_end(message: Message, said: Said, work: Work) -> Understanding 
     days = new_end(said, {"from": str(one.start), "to": str(one.end)})
     told = {"reason": one.reason, "event": one.event, REPLACES: one.id}
     return Understanding((reading(Intent.LEAVE, **days, **told),)) if days else None
-
-
-def not_for_him_after_all(
-    message: Message, alone: Understanding, said: Said, _work: Work
-) -> Understanding | None:
-    """刘洋的不用请了 withdraws no leave of his own."""
-    named = whose_is_withdrawn(said) if [one.intent for one in alone.readings] == [Intent.REVOKE] else None
-    if named is None or named == message.sender or "what" in alone.readings[0].slots:
-        return None
-    return Understanding((reading(Intent.REVOKE, what="his_leave", name=named.name),))
 
 
 def for_another_person(message: Message, said: Said, work: Work) -> Understanding | None:

@@ -57,6 +57,31 @@ def ruled(message: Message, alone: Understanding, said: Said, work: Work) -> Und
     return Understanding(tuple(found)) if found else None
 
 
+def the_other_way(message: Message, said: Said, work: Work) -> Understanding | None:
+    """说反了，张明批，刘洋不批: of several verdicts of his, those that are now said otherwise."""
+    told, swaps = dict(rulings.by_name(said)), rulings.is_the_other_way(said.words)
+    if not message.sender.offices or (len(told) < 2 and not swaps):
+        return None
+    before = leave_verdicts.lately(work, message.sender, message.at)
+    waiting = {one.person for one in leave_requests.waiting(work, message.sender, message.today)}
+    last = {one.person: one for one in reversed(before)}
+    if swaps:
+        shown = shown_before_the_notice(message, work)
+        just = [
+            one for one in before if message.at - one.at <= JUST and rulings.lists(shown, one.person.name)
+        ]
+        told = {one.person: one.leave.state != "approved" for one in just}
+        told = told if len(just) == len(set(told.values())) == 2 else {}
+    if not set(told) <= set(last) - waiting:
+        return None
+    each = tuple(
+        _verdict(last[who], grants=grants, instead=last[who])
+        for who, grants in told.items()
+        if grants != (last[who].leave.state == "approved")
+    )
+    return Understanding(each) if each else None
+
+
 def relents(message: Message, work: Work) -> bool:
     """算了，还是批了吧 is no no to a card, where he has just decided."""
     said = message.reader.marked(message.text, message.sender, message.at)
@@ -74,10 +99,8 @@ def by_their_places(message: Message, said: Said, work: Work) -> Understanding |
     )
     is_plain = len({one.person for one in listed}) == len(listed) and len(dict(told)) == len(told)
     members = message.roster.members(message.sender.branch, message.today)
-    is_plain = is_plain and len(listed) == sum(
-        one.name in shown and one != message.sender for one in members
-    )  # none has gone since
-    if not told or not is_plain or not all(0 < place <= len(listed) for place, _ in told):
+    one_has_gone = len(listed) != sum(one.name in shown and one != message.sender for one in members)
+    if not told or not is_plain or one_has_gone or not all(0 < place <= len(listed) for place, _ in told):
         return None
     return Understanding(tuple(_verdict(listed[place - 1], grants=grants) for place, grants in told))
 

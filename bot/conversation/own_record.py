@@ -9,7 +9,7 @@ from bot.affairs.plans import COMING
 from bot.affairs.records import REVOCABLE
 from bot.conversation.router import Message
 from bot.domain.activity import Activity, Presence, State
-from bot.domain.ledger import Application, Dues, Grade, Pledge, Service
+from bot.domain.ledger import Application, Ballots, Dues, Grade, Pledge, RoomItem, Service
 from bot.language.context import referring, replies
 from bot.language.marking.said import Said
 from bot.store.entry import OwnRecord
@@ -19,6 +19,7 @@ LATEST = 20
 """So many answers are looked at."""
 _BOOKS: dict[type[object], str] = {
     Dues: "党费收缴登记", Service: "志愿服务、共建活动登记", Pledge: "先锋创绩登记", Grade: "检查评分", Application: "星级申报",
+    Ballots: "述职测评登记", RoomItem: "活动室登记",
 }  # fmt: skip
 
 

@@ -8,6 +8,7 @@ from bot.conversation.for_others import shown_first
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import shown_last
 from bot.domain.case import Action, Case, Stage
+from bot.domain.people import Role
 from bot.language.context import pointing
 from bot.language.context.pointing import may_be_problems
 from bot.language.context.replies import numbers_in
@@ -177,6 +178,7 @@ def no_day(message: Message, alone: Understanding, said: Said, work: Work) -> Un
     if said.event() is not None or said.says(Cue.OF_OTHER_DAYS):
         return None
     is_at_hand = said.says(Cue.OF_PROBLEMS) or numbers[0] in numbers_in(shown_last(message, work))
+    is_at_hand = is_at_hand or (Role.INSPECTOR in message.sender.roles and said.says(Cue.PROOF))
     if not is_at_hand or not by_number(said, open_ones(message, work)):
         return None
     found = message.reader.closely(pointing.as_problems(said.words), message.sender, message.at)

@@ -15,6 +15,7 @@ from bot.language.cards.card_changes import as_weighed, with_changes
 from bot.language.cards.company import company
 from bot.language.choice.offering import shall_i
 from bot.language.context import scored_words
+from bot.language.context.one_of_them import only_adds_somebody, tells_who_it_was
 from bot.language.intents import PEOPLE, Asked, Intent, Reading, Settles, Sure, Understanding, Waiting
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
@@ -45,13 +46,23 @@ def put_otherwise(
         own is None
         or before is None
         or (before.intent is Intent.LOG_TALK and names_a_service(said))
-        or (_is_of_something_else(understanding, said) and not _takes_one_off(said, before))
+        or (_is_of_something_else(understanding, said) and not _is_of_its_people(said, before))
     ):
         return None
     now = with_changes(Settles.AMEND, said, Waiting((before,)))
     if now.asked is not None or now.readings == (before,) or "count" in now.readings[0].slots:
         return None
+    if _are_his_hours(said, before, now.readings[0]):
+        return Understanding(now.readings[:1])
     return Understanding((shown_in_its_place(now.readings[0], own),))
+
+
+def _are_his_hours(said: Said, before: Reading, now: Reading) -> bool:
+    """张明只去了半天，改成4学时, of a training of several: his record gives way, and those of the others stay."""
+    if before.slots.get("activity") != "training" or company(said.aside()).left_out or tells_who_it_was(said):
+        return False
+    changed = {name for name in {*before.slots, *now.slots} if before.slots.get(name) != now.slots.get(name)}
+    return changed - {"names"} == {"minutes", PEOPLE} and set(now.slots[PEOPLE]) < set(before.slots[PEOPLE])
 
 
 def _with_names(message: Message, said: Said, work: Work) -> Understanding | None:
@@ -101,11 +112,12 @@ def with_any_change(message: Message, said: Said, own: OwnRecord, work: Work) ->
     return Understanding((instead,), Asked(shall_i(instead)) if before.intent in STUDIES else None)
 
 
-def _takes_one_off(said: Said, before: Reading) -> bool:
-    """没跟张华谈, where he was on it: whatever else the words resemble."""
+def _is_of_its_people(said: Said, before: Reading) -> bool:
+    """没跟张华谈, where he was on it; 刘洋漏了，他也参加了, of a service: whatever else the words resemble."""
     on_it = before.slots.get("names") or before.slots.get(PEOPLE, ())
     plain = not said.asks and said.event() is None and not said.says(Cue.LEAVE)
-    return plain and not set(on_it).isdisjoint(company(said.aside()).left_out)
+    one_more = PEOPLE in before.slots and only_adds_somebody(said)
+    return plain and (one_more or not set(on_it).isdisjoint(company(said.aside()).left_out))
 
 
 def _is_of_something_else(understanding: Understanding, said: Said) -> bool:
@@ -128,7 +140,7 @@ def _as_told(own: OwnRecord, work: Work) -> Reading | None:
         names = [name for talk in work.studies.told_with(own.talk) for name in talk.partners]
         return reading(Intent.LOG_TALK, date=own.talk.on, names=names)
     if own.trainings:
-        return _trained(own.trainings, work)
+        return as_trained(own.trainings, work)
     service = own.books[0] if len(own.books) == 1 else None
     if not isinstance(service, Service) or not service.participants:
         return None
@@ -145,7 +157,7 @@ def _as_told(own: OwnRecord, work: Work) -> Reading | None:
     )
 
 
-def _trained(each: Sequence[Training], work: Work) -> Reading:
+def as_trained(each: Sequence[Training], work: Work) -> Reading:
     people = (work.people.roster().person(one.account) for one in each)
     return reading(
         Intent.LOG_ACTIVITY,

@@ -61,14 +61,14 @@ def of_one_of_several(message: Message, alone: Understanding, said: Said, work: 
     ):
         return None  # a colleague's has its own card
     if not found.is_open:
-        return Understanding((_taking_back(meant),))
+        return Understanding((taking_back(meant),))
     choices = tuple(
-        Choice(in_detail(one, work), readings=(_taking_back([one]),)) for one in meant[-MOST_CHOICES:]
+        Choice(in_detail(one, work), readings=(taking_back([one]),)) for one in meant[-MOST_CHOICES:]
     )
     return Understanding((Reading(Intent.REVOKE),), Asked("请问撤销哪一条？", choices))
 
 
-def _taking_back(meant: list[OwnRecord]) -> Reading:
+def taking_back(meant: list[OwnRecord]) -> Reading:
     return Reading(Intent.REVOKE, {"what": RECORDS, RECORDS: [[one.kind, one.id] for one in meant]})
 
 
@@ -116,13 +116,15 @@ def in_detail(entry: OwnRecord, work: Work) -> str:
 
 def _people(entry: OwnRecord, work: Work) -> tuple[str, ...]:
     talks = work.studies.told_with(entry.talk) if entry.talk is not None else []
-    trained = (
-        one.name for one in on_roster(work.people.roster(), *(each.account for each in entry.trainings))
+    made_up = [entry.study.account] if entry.study and entry.study.make_up_for and entry.mark is None else []
+    others = (
+        one.name
+        for one in on_roster(work.people.roster(), *made_up, *(each.account for each in entry.trainings))
     )
     return (
         *(name for talk in talks for name in talk.partners),
         *(one.name for one in entry.others),
-        *trained,
+        *others,
     )
 
 

@@ -16,17 +16,19 @@ from bot.conversation import (
     last_step,
     leave_listed,
     leave_ruled,
+    one_of_them,
     owed_study,
     own_leave,
     problem_named,
     what_counts,
+    what_it_proves,
 )
 from bot.conversation.about_himself import there_or_not
 from bot.conversation.about_problems import of_problems
 from bot.conversation.as_file import as_file
 from bot.conversation.as_it_was import correction_taken_back
 from bot.conversation.coming_or_not import ON_LEAVE_THEN, coming_or_not
-from bot.conversation.completing import STUDIES, of_the_last_deed
+from bot.conversation.completing import INSTEAD, STUDIES, of_the_last_deed
 from bot.conversation.deciding import DECIDES
 from bot.conversation.draw_over import of_the_draw
 from bot.conversation.for_others import for_others, shown_first
@@ -38,7 +40,6 @@ from bot.conversation.just_planned import after_a_plan, of_a_plan
 from bot.conversation.just_said import JUST, of_the_last, one_more
 from bot.conversation.leave_again import (
     for_another_person,
-    not_for_him_after_all,
     of_the_leave_ahead,
     put_right,
     restored,
@@ -122,7 +123,7 @@ def in_scene(message: Message, understanding: Understanding, work: Work, reader:
     if understanding.readings in _NO_MORE_THAN_THAT:
         return understanding
     found = _with_what_is_known(message, understanding, work, reader)
-    if not any(_is_of_a_plan(one, message.today) for one in found.readings):
+    if not any(_is_of_a_plan(one, message.today) or _is_of_a_service(one) for one in found.readings):
         right = corrected(message, found, work)
         found = of_both(message, right, work) if right is not None else found
     if [one.intent for one in understanding.readings] != [Intent.REVOKE]:
@@ -136,6 +137,11 @@ def in_scene(message: Message, understanding: Understanding, work: Work, reader:
 
 def _is_of_a_plan(one: Reading, today: date) -> bool:
     return one.intent in _OF_PLANS and "event" in one.slots and one.slots.get("date", "") >= str(today)
+
+
+def _is_of_a_service(one: Reading) -> bool:
+    """Of the one that he has just logged: no meeting of that day is put right."""
+    return one.intent is Intent.LOG_ACTIVITY and INSTEAD in one.slots
 
 
 def _not_by_a_question(message: Message, alone: Understanding, found: Understanding) -> Understanding:
@@ -199,11 +205,14 @@ _TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     of_a_planned_one,
     last_step.put_right,
     _however_read(leave_ruled.by_their_places),
+    _however_read(leave_ruled.the_other_way),
     leave_ruled.ruled,
     leave_ruled.why_away,
     _however_read(restored),
     _however_read(with_another_end),
-    not_for_him_after_all,
+    one_of_them.not_for_him_after_all,
+    one_of_them.each_his_own_length,
+    _however_read(one_of_them.not_made_up_after_all),
     there_or_not,
     of_one_of_several,
     at_which_of_the_day,
@@ -212,6 +221,8 @@ _TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     own_leave.stays,
     own_leave.has_he_nodded,
     own_leave.who_decides_it,
+    _however_read(what_it_proves.of_what_he_sent),
+    what_it_proves.made_good,
     problem_named.asked_about,
     problem_named.to_be_handed_in,
     problem_named.to_be_closed,

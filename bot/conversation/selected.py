@@ -9,6 +9,7 @@ from bot.conversation.push_answered import NOTED
 from bot.conversation.router import Message
 from bot.conversation.which_problem import FRESH, Fits, ours
 from bot.domain.case import Case, Stage
+from bot.domain.people import Role
 from bot.language.context import stretches
 from bot.language.context.problem_by_problem import OfProblems, may_name_several, problem_by_problem
 from bot.language.context.some_problems import Picked, all_done_and_how, selection
@@ -114,13 +115,31 @@ def of_each_handed_in(message: Message, alone: Understanding, work: Work) -> tup
     if not _may_be_read_anew(message) or not message.sender.roles or not may_name_several(message.text):
         return ()
     waiting = {
-        one.case.item.number
+        one.case.item.number: one.case.item.branch
         for one in decisions.of(work, message.sender, message.today)
         if one.matter is Matter.VERIFICATION
     }
-    told = problem_by_problem(clean(message.text), waiting)
-    steps = {number: _verdict(message, one, number) for one in told for number in one.numbers}
-    return _as_parts(message, alone, told, steps)
+    if Role.FULL_TIME_DEPUTY in message.sender.roles:  # he is not asked to verify, but may
+        waiting |= {
+            one.item.number: one.item.branch for one in work.cases.open() if one.stage is Stage.SUBMITTED
+        }
+    words = clean(message.text)
+    theirs = {
+        one.item.number
+        for one in work.cases.open()
+        if one.being_worked_on and one.item.branch in waiting.values()
+    }
+    for numbers in (
+        {*waiting, *theirs},
+        waiting,
+    ):  # he may rule on one that is not handed in yet, and is told so
+        told = problem_by_problem(words, numbers)
+        steps = {number: _verdict(message, one, number) for one in told for number in one.numbers}
+        if all(step for number, step in steps.items() if number in theirs) and not waiting.keys().isdisjoint(
+            steps
+        ):
+            return _as_parts(message, alone, told, steps)
+    return ()
 
 
 def _verdict(message: Message, told: OfProblems, number: str) -> Reading | None:
@@ -167,7 +186,12 @@ def _is_as_read(alone: Understanding, steps: Mapping[str, Reading | None]) -> bo
         return one.intent, *(str(one.slots.get(name)) for name in ("item", "name", "until", "days", "due_on"))
 
     strays = any(f"{number}号" in one.slots.get("note", "") for one in alone.readings for number in steps)
-    is_whole = None not in steps.values() and alone.asked is None and not strays
+    notes = {str(one.slots.get("item")) for one in alone.readings if "note" in one.slots}
+    loses_a_reason = any(
+        one is not None and one.intent is Intent.RETURN_ITEM and "note" in one.slots and number not in notes
+        for number, one in steps.items()
+    )
+    is_whole = not loses_a_reason and None not in steps.values() and alone.asked is None and not strays
     return is_whole and list(map(what, alone.readings)) == [what(one) for one in steps.values() if one]
 
 

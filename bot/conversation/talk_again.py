@@ -4,6 +4,7 @@ from datetime import timedelta
 
 from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.router import Message
+from bot.language.context.one_of_them import tells_when_that_was
 from bot.language.intents import Intent, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
@@ -18,7 +19,8 @@ LATELY = timedelta(days=31)
 
 def with_another_day(message: Message, said: Said, work: Work) -> Understanding | None:
     """None unless he names the day on record, or that very talk with somebody, and one other day."""
-    if not said.says(Cue.TALK) or not said.says(Cue.PUTS_RIGHT) or said.asks:
+    puts_right = said.says(Cue.PUTS_RIGHT) or tells_when_that_was(said)
+    if not said.says(Cue.TALK) or not puts_right or said.asks:
         return None
     named = {one.name for one in said.known()} - {message.sender.name}
     if not named and not said.says(Cue.THAT_TALK):

@@ -34,7 +34,7 @@ from bot.conversation.card_or_not import (
     is_of_the_roll,
 )
 from bot.conversation.card_reworded import after_all, as_a_yes, in_other_words, one_change, with_its_topic
-from bot.conversation.following_up import of_our_list, of_the_list
+from bot.conversation.following_up import has_asked_since, of_our_list, of_the_list
 from bot.conversation.handling import as_it_is_read, own_matter, together
 from bot.conversation.hearing import Heard, Listener, MustWrite, Sense
 from bot.conversation.in_a_row import InARow
@@ -137,7 +137,7 @@ class Dialogue:
             return told
         if pending is None and (told := worries.answered(message, understanding, work)):
             return told
-        if pending is None and (
+        if (pending is None or has_asked_since(message, pending, work)) and (
             listed := of_the_list(message, understanding, work) or of_our_list(message, work)
         ):
             last_question.remember(message.address, message.text, listed[1], message.at, work)
@@ -257,6 +257,8 @@ class Dialogue:
             if offered(message.text, waits) is None:
                 return None  # a button of another message
         if not message.text or is_of_the_roll(message, waits):
+            return None
+        if pending.shown and gone_on.is_of_more_problems(understanding, waits):
             return None
         said = message.reader.marked(message.text, message.sender, message.at)
         if pending.shown and (

@@ -4,8 +4,9 @@ from dataclasses import replace
 
 from bot import wording
 from bot.affairs.attendance import Missing
-from bot.chat import Reply
+from bot.chat import NOTHING, Reply
 from bot.conversation.among import Some, some_of
+from bot.conversation.joining import joined
 from bot.conversation.router import Message
 from bot.domain import permissions
 from bot.domain.activity import Event
@@ -23,8 +24,11 @@ def who_came(message: Message, missing: Missing) -> Reply:
     )
     of_all = session.event not in (Event.GROUP_MEETING, Event.COMMITTEE_MEETING)
     some = some_of(message, session.branch) if by_name and of_all else None
+    late = _late(message, missing, some) if message.particulars.is_of_lateness else NOTHING
     missing = _among(missing, some) if some else missing
     reply = _counted(missing, some.called if some else "")
+    if late:
+        return joined([reply, late])
     there = missing.turnout.there
     may_know = all(permissions.may_read_records(message.sender, one, message.today) for one in there)
     if not (message.circle.have_done and there and may_know and session.due is None):
@@ -32,6 +36,16 @@ def who_came(message: Message, missing: Missing) -> Reply:
     counts, *rest = reply.text.split("\n")
     names = f"已签到：{wording.listed(one.name for one in there[:NAMES])}{'等' * (len(there) > NAMES)}。"
     return Reply("\n".join([counts, names, *rest]), aside=f"{counts}名单已私信您。")
+
+
+def _late(message: Message, missing: Missing, some: Some | None) -> Reply:
+    there = missing.turnout.there
+    late = wording.listed(one.name for one in missing.late if some is None or one in some.people)
+    knows_all = all(permissions.may_read_records(message.sender, one, message.today) for one in there)
+    whose = some.called if some else "" if knows_all else "您能查的同志里"
+    if not late:
+        return Reply(f"{whose}没有记为迟到的。")
+    return Reply(f"{whose}记为迟到的：{late}。迟到按到会算，不扣分。", aside=wording.IN_PRIVATE)
 
 
 def _among(missing: Missing, some: Some) -> Missing:

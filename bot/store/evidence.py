@@ -108,6 +108,12 @@ class Evidence:
             _c.sender == sender, _c.item_id.is_(None), _c.received_at >= since, _c.platform != PAGES, ~studied
         )
 
+    def sent(self, sender: str, since: datetime) -> list[Piece]:
+        """All that this person sent in the chat since then to prove something; oldest first."""
+        return self._find(
+            _c.sender == sender, _c.received_at >= since, _c.platform != PAGES, _c.kind != SCENE
+        )
+
     def of_item(self, item_id: int) -> list[Piece]:
         """What proves that it was put right."""
         return self._find(_c.item_id == item_id, _c.kind != SCENE)

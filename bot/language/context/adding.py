@@ -25,6 +25,7 @@ _PLACE = phrase("在[^，。]{2,14}(?:开|上|学|办|搞)的[。！]?$|^地点|
 _TOOK = phrase(f"(?:开|上|学|讲|搞)了{LENGTH}")
 _AWAY = phrase("补个?假|没来|没到|没参加|请假|缺席|迟到|来晚|晚到|出差|开庭")
 _DID_NOT_COME = phrase(f"{NAME}(?:其实|也)+没[来到]")
+_NOT_LATE = phrase(f"{NAME}(?:[、和跟]?{NAME})*(?:同志|其实|[也都并])*(?:没有?|不算)迟到")
 _WRONG = phrase(
     "(?:[，。 啊呀哎呃哦]|刚才|刚刚|好像|那个|那条|这条|上一?条|我)*(?:不对|不是这样|有误|(?:记|写|说|报|搞|弄)?错)(?:了|的|啊|呀|吧|[，。！ ]|不对)*"
 )
@@ -39,7 +40,7 @@ def added(said: Said) -> Reading | None:
     """The new values; None for what is about something else, or names nothing that a record of a meeting has."""
     if said.mood is not Mood.STATEMENT or len(said.words) > SHORT or _is_apart(said):
         return None
-    who = attendance(said).slots if said.has(_AWAY) else {}
+    who = attendance(said.part(_NOT_LATE.sub("", said.text))).slots if said.has(_AWAY) else {}
     slots = {
         **_parts_played(said),
         **{name: who[name] for name in ("leave", "absent", "late") if isinstance(who.get(name), list)},

@@ -117,6 +117,16 @@ def to_be_done(words: str) -> str:
     return found[1].rstrip("。") if found else ""
 
 
+_TELLS_THEM_MORE = phrase(
+    "不要|别|不用|暂|推迟|取消|改到|[0-9一二两三四五六七八九十]点|会议室|办公室|来一?[趟下]"
+)
+
+
+def does_more_than_urge(words: str) -> bool:
+    """通知他们先不要开; …下周三两点到会议室: no reminder of ours says that."""
+    return _TELLS_THEM_MORE.search(to_be_done(words).partition("，")[0]) is not None
+
+
 _DUTIES = {
     "pledge": "[承践评]诺",
     "make_up": "补[学课]",

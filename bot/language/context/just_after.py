@@ -1,15 +1,11 @@
 """Few words that people send right after a check-in, a leave or a verdict, or with it."""
 
-from bot.domain.people import Person
-from bot.language.marking.marks import DAY, LENGTH, NAME, NUMBER, PART
+from bot.language.marking.marks import DAY, LENGTH, NUMBER, PART
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
 _WELL = "(?:不对|说?错了|等等|算了|[哦嗯哎呀，。！ ])*"
 _ITS_END = phrase(f"{_WELL}(?:改[成为]?|延长?|一共|应该|[是要请])*(?:{LENGTH}|到{DAY})[吧啊。]*")
-_NOT_FOR_HIM = phrase(
-    f"{_WELL}把?({NAME})(?:同志)?的?(?:请?假(?:不用|不请|撤|取消)|(?:那[个条])?不(?:用请|请了))[^，。]{{0,3}}。?"
-)
 _IS_HERE = phrase("我?(?:已经?)?(?:到了|来了|签到)[啊哈]?[，。 ]")
 _SLIPPED = phrase(
     f"{_WELL}(?:刚才?)?(?P<what>[签点按搞弄批])错了(?:[，。 ]我?(?:人还?|还)(?:没到|在[^，。]{{1,6}}))?[。！]*"
@@ -24,11 +20,6 @@ _A_PLACE = phrase(f"第?({NUMBER})(?:个|位|条)?的?[ ，]?(不?(?:同意|批�
 def only_tells_its_end(said: Said) -> bool:
     """A length alone may be the answer to anything."""
     return len(said.text.rstrip("。")) > 1 and _ITS_END.fullmatch(said.text) is not None
-
-
-def whose_is_withdrawn(said: Said) -> Person | None:
-    found = _NOT_FOR_HIM.fullmatch(said.text)
-    return next(iter(said.part(found[1]).known()), None) if found else None
 
 
 def is_here(said: Said) -> bool:

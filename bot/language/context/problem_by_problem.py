@@ -13,6 +13,7 @@ _N = f"(?:[0-9]{{1,3}}|[{CHINESE}]{{1,3}})"
 _NUMBER = phrase(f"(?<![0-9月{CHINESE}])(?:问题(?P<behind>[0-9]{{1,3}})号?|(?P<before>{_N})号(?:问题)?)")
 _LEADS_TO_A_DAY = phrase("(?:[到至于在缺是等从]|月|延期|计划|预计|最[迟晚])$")
 _FOLLOWS_A_DAY = phrase("[之以]?前|那天|[上下]午|回来|[到至][0-9]")
+_OF_ALL_AGAIN = phrase("(?<=[，。； ])(?:[两三这][几两]?[个条])?(?:都|全部|均)")
 _JOINS = phrase("[、和跟 ]?")
 _OPENS = phrase("(?:[那好嗯，。： ]|报告一?下?|汇报一?下?|进度|书记|我们|支部|整改|情况)*")
 
@@ -64,16 +65,32 @@ def may_name_several(text: str) -> bool:
 def problem_by_problem(words: str, numbers: Collection[str]) -> list[OfProblems]:
     """Nothing unless it begins with one of these problems and goes on to another."""
     heads = _heads(words, numbers) if len(words) <= LONGEST else []
-    if len(heads) < 2 or not _OPENS.fullmatch(words, 0, heads[0][0].start()):
+    if not heads or not _OPENS.fullmatch(words, 0, heads[0][0].start()):
         return []
     ends = [*(after[0].start() for _, after in pairwise(heads)), len(words)]
-    return [
-        OfProblems(
-            tuple(map(_number, head)),
-            _NUMBER.sub(_as_a_day, words[head[-1].end() : end]).strip("，。；： ").removesuffix("，另外"),
-        )
+    told = [
+        OfProblems(numbers, _NUMBER.sub(_as_a_day, its).strip("，。；： ").removesuffix("，另外"))
         for head, end in zip(heads, ends, strict=True)
+        for numbers, its in _each_with_its_own(tuple(map(_number, head)), words[head[-1].end() : end])
     ]
+    return told if len(told) > 1 else []
+
+
+def _each_with_its_own(numbers: tuple[str, ...], words: str) -> list[tuple[tuple[str, ...], str]]:
+    """2号和3号退回，2号缺11月的，3号看不清: what is said of all, and then of each."""
+    again = [
+        one
+        for one in _NUMBER.finditer(words)
+        if _number(one) in numbers and words[: one.start()].endswith(tuple("，。；： "))
+        if not _FOLLOWS_A_DAY.match(words, one.end())
+    ]
+    if len(numbers) < 2 or not again or len(set(map(_number, again))) < len(again):
+        return [(numbers, words)]
+    of_all = _OF_ALL_AGAIN.search(words, again[-1].end())
+    last = of_all.start() if of_all else len(words)
+    ends = [*(one.start() for one in again[1:]), last]
+    own = {_number(one): words[one.end() : end] for one, end in zip(again, ends, strict=True)}
+    return [((number,), words[: again[0].start()] + own.get(number, "") + words[last:]) for number in numbers]
 
 
 def _heads(words: str, numbers: Collection[str]) -> list[list[re.Match[str]]]:

@@ -188,6 +188,10 @@ def branches_listed(shown: str, branches: Sequence[str]) -> list[str]:
     return [one for one in branches if one not in named] if "全部支部" in shown else named
 
 
+def names_each_branch(shown: str) -> bool:
+    return "大多数支部" not in shown and "全部支部" not in shown
+
+
 def has_kept_no_file(shown: str) -> bool:
     return shown.startswith("收到，没有保存")
 

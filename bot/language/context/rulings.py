@@ -2,6 +2,7 @@
 
 import re
 
+from bot.domain.people import Person
 from bot.language.marking.marks import NAME
 from bot.language.marking.numbers import small
 from bot.language.marking.said import Said
@@ -20,6 +21,8 @@ _BESIDE_NAMES = phrase(
     f"{NAME}|{_LIKEWISE.pattern}|[说摁按点批看弄搞]错了?|不[对是]|应该|我?说?的?是|那[个条]|请?假|[的吧啊哦哈儿和跟、，。 ]"
 )
 _SO_MANY = phrase("([两俩三仨四五])[个条位张]|([俩仨])")
+_OF_HIM = phrase(f"({NAME})(?:同志)?的?(?:请?假)?(?:才?是|应该)?(不?(?:同意|批准?|准)|驳回)了?[，。； ]?")
+_THE_OTHER_WAY = phrase("(?:不对|[哦哎呀，。 ])*(?:两个|俩)?[说批弄搞][反混]了[，。： ]*(?:应该?是)?")
 LEFT = 3
 
 
@@ -54,6 +57,21 @@ def relents(words: str) -> bool:
 def only_names(said: Said) -> bool:
     """Or one that is not marked, of another branch."""
     return len(_BESIDE_NAMES.sub("", said.text)) <= LEFT
+
+
+def by_name(said: Said) -> list[tuple[Person, bool]]:
+    """说反了，张明批，刘洋不批: each person, and whether it is granted; nothing where anything else is said."""
+    text = _THE_OTHER_WAY.sub("", said.text)
+    found = list(_OF_HIM.finditer(text))
+    people = said.part(text).known()
+    if "".join(one[0] for one in found) != text or len(set(people)) != len(found):
+        return []
+    return [(who, one[2][0] not in "不驳") for who, one in zip(people, found, strict=False)]
+
+
+def is_the_other_way(words: str) -> bool:
+    """批反了, and no more."""
+    return _THE_OTHER_WAY.fullmatch(words) is not None
 
 
 def counts(words: str) -> int | None:

@@ -56,6 +56,8 @@ def key(one: Reading) -> Key:
         return one.intent, slots.get("time"), str(slots.get("names")) if WORDS in slots else slots.get("what")
     if one.intent is Intent.ADD_FINDING:
         return one.intent, slots.get("branch"), slots.get("text")
+    if one.intent is Intent.MAKE_UP and "name" in slots:
+        return one.intent, slots["name"]
     if one.intent in _TOLD:
         return one.intent, slots.get("event"), slots.get("date")
     return one.intent, slots.get("branch"), slots.get(GIST) if one.intent is Intent.QUERY_MISSING else None
@@ -235,7 +237,7 @@ def may_be_ruled(things: Sequence[Thing], text: str) -> bool:
 
 
 _DONE_OR_WISHED = phrase(
-    "改|[补交换贴]|完|好了|齐|销|验收|[延缓]|宽限|异议|不[服认对]|申诉|意见|冤|负责|[给归让派办抓]"
+    "改|[补交换贴挂]|更新|上墙|[建修][立订]了|完|好了|齐|销|验收|[延缓]|宽限|异议|不[服认对]|申诉|意见|冤|负责|[给归让派办抓]|来[弄管做]"
 )
 
 
@@ -301,6 +303,10 @@ def belongs(before: Sequence[Reading], readings: Sequence[Reading], first: Snipp
         )
     if one.intent is Intent.NOTIFY and WORDS in one.slots:
         return bool(_intents(before) & _OF_MEETINGS) and "names" not in one.slots
+    if one.intent is Intent.MAKE_UP and all(
+        each.intent is one.intent and "name" in each.slots for each in (*before, one)
+    ):
+        return key(one) in map(key, before)
     if one.intent not in _TOLD:
         alike = [each for each in before if each.intent is one.intent and one.intent in _ASKS_ABOUT]
         return not first.branches and any(_about(each) == _about(one) for each in alike)

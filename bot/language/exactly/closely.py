@@ -6,6 +6,7 @@ from dataclasses import dataclass, replace
 from bot.domain.activity import Event
 from bot.language.choice.offering import shall_i
 from bot.language.exactly.arrived import whether_it_arrived
+from bot.language.exactly.at_year_end import may_be_of_all, of_all_branches
 from bot.language.exactly.beside_a_question import with_its_deed
 from bot.language.exactly.by_its_point import LONGEST, by_its_point
 from bot.language.exactly.closer import closer
@@ -68,7 +69,8 @@ class Closely:
         return replace(self._of_all(plainly.stands, plainly), stands=plainly.stands, turned=plainly.turned)
 
     def _of_all(self, text: str, plainly: Understanding) -> Understanding:
-        point = by_its_point(text, plainly, self.whole) or those_who(text, plainly, self.whole)
+        point = of_all_branches(self.whole(text)) if may_be_of_all(text) else None
+        point = point or by_its_point(text, plainly, self.whole) or those_who(text, plainly, self.whole)
         point = point or whether_it_arrived(text, self.whole) or what_a_word_means(text, plainly)
         if point is not None:
             return point

@@ -8,6 +8,9 @@ from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
 
 _MAY_VOTE = phrase("我(?:能|可以|要|用|有|没)[^，。]{0,4}(?:投票|表决|举手)")
+_WHO_MUST_MAKE_UP = phrase(
+    "(?:现在|目前|我们支部|都|还|有)*(?:谁|哪些人|哪几个人?)还?(?:需?要|得|该)补[学课][啊呀的？]*"
+)
 _APPLIED_FOR = phrase("申报[的了]是?几颗?星")
 _ENDS_TODAY = phrase("过了今天[^，。]{0,4}(?:不了|来不及|不[行能])|今天必须[办做]的")
 _HOW_MANY_VISITED = phrase("(?:检查|督查)[^，。]{0,3}查了(?:几|多少)[个家]")
@@ -34,6 +37,8 @@ def _of_a_branch(said: Said) -> Reading | None:
     is_of_himself = said.speaker.status is Status.PROBATIONARY and said.event() is None
     if is_of_himself and said.puts_a_question and _MAY_VOTE.search(said.words):
         return reading(Intent.QUERY_RULE, what="probationary_rights")
+    if said.speaker.offices and _WHO_MUST_MAKE_UP.fullmatch(said.words):
+        return reading(Intent.QUERY_MISSING, duty="make_up")
     if _APPLIED_FOR.search(said.words) and said.branch_name(default=False) is None:
         return reading(Intent.QUERY_RULE, what="applying")
     return reading(Intent.QUERY_TODO) if _ENDS_TODAY.search(said.words) else None

@@ -280,11 +280,8 @@ def talk(said: Said) -> list[Reading]:
     day = said.today if _is_of_just_now(said) else _done_on(said)
     if not people:
         said.ask(_with_whom())
-    other = (
-        None
-        if "我" in _FOR_ME.sub("", said.text)
-        else _TALKED_TO.search(said.text) or _WAS_TALKED_TO.search(said.text)
-    )
+    his_own = "我" in _FOR_ME.sub("", said.text)
+    other = next((found for one in _BY_ANOTHER if not his_own and (found := one.search(said.text))), None)
     if other is not None and (led := said.who(other[1])) is not None and people and led != said.speaker:
         return [
             reading(
@@ -306,6 +303,8 @@ _TALKED_TO = phrase(
 _WAS_TALKED_TO = phrase(
     f"^(?:{NAME}是(?=.*[谈聊]的)|(?={NAME}(?:说[他她][跟和找]|[跟和][他她]的?{NAME})))({NAME})[^，。]*[谈聊]"
 )
+_IT_WAS_HE = phrase(f"[跟和找与]{NAME}(?:同志)?[谈聊][心话]?的人?是({NAME})")
+_BY_ANOTHER = (_TALKED_TO, _WAS_TALKED_TO, _IT_WAS_HE)
 _FOR_ME = phrase(
     f"(?:[帮给替]|不是)我|我们|我来?(?:[代替帮给](?:[他她忙]|{NAME})?)(?:[录记登报])|[让叫托]我[录记登报]"
 )

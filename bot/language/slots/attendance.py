@@ -4,7 +4,7 @@ import re
 from dataclasses import dataclass, field
 
 from bot.language.intents import Values
-from bot.language.marking.marks import NAME, NUMBER
+from bot.language.marking.marks import EVENT, NAME, NUMBER
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.slots.headcount import EVERYONE, REST, head_count, missing_counts
@@ -44,7 +44,30 @@ def attendance(said: Said) -> WhoCame:
         or (REST.search(said.text) and not _EVERYONE_FIRST.search(said.text))
     ):
         del counts["present"]  # all but the named, or they alone
+    if not named and not missing and "present" not in counts and _all_were_there(said, parts):
+        counts["present"] = "all"
     return who_came(counts, missing, parts)
+
+
+_LEFT_EARLY = phrase(
+    f"{NAME}(?:[、和跟]?{NAME})*(?:同志|有事|中途)*(?:早退|提前[^，。]{{0,6}}[走离]|先走)[^，。]*"
+)
+_THE_REST_CAME = phrase(
+    "(?:其[他它余]|别|剩下)的?(?:人|同志|党员)*(?:都|全部?|均)(?:按时|准时)?(?:到|来|参加)[了齐会]*(?=$|[，。； ])"
+)
+_IS_ACCOUNTED_FOR = phrase(f"{NAME}|{EVENT}|^(?:主题|内容|地点|议题|学的?|研究|讨论)")
+_SOMEBODY_MAY_BE_AWAY = phrase(f"除|没|未|不|假|缺|差|组|{NUMBER}")
+
+
+def _all_were_there(said: Said, parts: PartsPlayed) -> bool:
+    """李强迟到，高翔早退，其余都到了: the rest are the rest of those who came, too."""
+    others = said.part(_LEFT_EARLY.sub("", said.text))
+    some_did = bool(parts.late) or others.text != said.text
+    all_told = set(others.known()) <= {*parts.late, *parts.roles.values()}
+    all_told = all_told and len(others.known()) == len(re.findall(NAME, others.text))
+    before, *the_rest = _THE_REST_CAME.split(others.text)
+    all_told = all_told and all(map(_IS_ACCOUNTED_FOR.search, re.findall("[^，。；]+", before)))
+    return some_did and all_told and bool(the_rest) and not others.has(_SOMEBODY_MAY_BE_AWAY)
 
 
 def who_came(counts: Values, missing: dict[str, int], parts: PartsPlayed) -> WhoCame:

@@ -198,8 +198,14 @@ _IN_BRACKETS = phrase("（(?:一般|较重|严重)）?$")
 _OF_ITS_SECRETARY = phrase("(.{1,5}?)党?支部(?=书记)")
 
 
+_COPIES_ANOTHER = phrase("([^，。]{1,8}?支部)[^，。]{0,14}(?:抄袭?|照搬|复制)[了的自]?[^，。]{1,8}支部")
+"""六支部记录照抄五支部的: the fault is not theirs who wrote it first."""
+
+
 def _finding(said: Said, whole: Said) -> Reading:
     branch = said.branch_name(default=False) or (said.speaker.branch if said.names_own_branch() else None)
+    if copies := _COPIES_ANOTHER.match(said.words):
+        branch = said.part(said.branches.mark(copies[1], said.marks)).first(BRANCH) or branch
     secretary = _OF_ITS_SECRETARY.match(said.words)
     branch = branch or _branch_of_person(said) or (said.branches.called(secretary[1]) if secretary else None)
     if branch is None or branch == ALL:

@@ -48,6 +48,8 @@ def without_term(said: Said) -> str:
         return _APART.sub(lambda found: "，" if _value(said, found) else found[0], said.text)
 
     def is_one(found: re.Match[str]) -> bool:
+        if _is_what_went_wrong(found):
+            return False
         bare = re.fullmatch(LENGTH, found[0]) and not _is_of_the_fault(found)
         return bool(
             re.search(_TERM_WORDS, found[0]) or (bare and not _NAMES_A_PAPER.match(said.text, found.end()))
@@ -140,6 +142,8 @@ def _term(said: Said) -> Values:
             said.text[max(0, found.start() - 1) : found.start()] + said.text[found.end() : found.end() + 1],
         )
         before, inside, behind = around
+        if _is_what_went_wrong(found):
+            continue
         if not (alone or before or re.search(_TERM_WORDS, inside) or _BY_THEN.match(behind)):
             continue
         if found["length"]:
@@ -174,10 +178,15 @@ _OF_THE_FAULT = phrase("(?:缺|断|少|差|[晚迟欠][交缴]?|漏|空|[超逾]
 """缺一周, 断了三个月: how long something was missing is no time to put it right."""
 
 
+def _is_what_went_wrong(term: re.Match[str]) -> bool:
+    """三个月内未交: nobody is given time not to do something."""
+    return term[0].endswith("内") and term.string.startswith(("未", "没", "都没", "都未", "无"), term.end())
+
+
 def _is_of_the_fault(length: re.Match[str]) -> bool:
     """Also 半年没更新."""
     before, behind = length.string[: length.start()], length.string[length.end() :]
-    return bool(_OF_THE_FAULT.search(before) or re.match("[多都也]{0,2}[没未]", behind))
+    return bool(_OF_THE_FAULT.search(before) or re.match("[之以]?内?[多都也]{0,2}[没未]", behind))
 
 
 def any_term(said: Said) -> Values:

@@ -1,0 +1,161 @@
+"""Of a reminder that somebody wants sent: what is owed, and by whom."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+from datetime import date
+
+from bot.affairs import nudges, problems, year_end
+from bot.affairs.nudges import Nudge
+from bot.conversation import which_problem
+from bot.conversation.router import Message
+from bot.conversation.slots import event_of, its_season, period_of
+from bot.conversation.spoken_of import naming, shown_last
+from bot.domain import permissions
+from bot.domain.measures import yearly_meeting
+from bot.domain.measures.outcome import periods
+from bot.domain.people import Office
+from bot.domain.refusal import Refusal
+from bot.language.marking.branches import ALL
+from bot.language.marking.cues import Cue
+from bot.language.slots.nudging import BOTH, POST, owed_in
+from bot.store.work import Work
+
+WHO_OWES = {
+    "branches": "没开齐会的支部书记",
+    "review": "述职测评还没登记的支部书记",
+    "application": "没申报星级的支部书记",
+    "leaders": "该开小组会的组长",
+    "inspectors": "还要去查的检查员",
+    "verifiers": "该验收的同志",
+    "check_in": "没签到的",
+    "make_up": "没补学的",
+    "item": "整改没交的",
+    "dues": "没登记党费的支部",
+    "pledge": "先锋创绩没登记的",
+    "talk": "还没谈心谈话的",
+    "hours": "学时不够的",
+    "volunteering": "志愿服务次数不够的",
+}
+_OF_THE_YEAR = ("talk", "hours", "volunteering")
+OF_MEMBERS = ("check_in", "make_up", "pledge", *_OF_THE_YEAR)
+_OF_PEOPLE = ("check_in", "make_up", "item")
+
+
+def owed_and_by_whom(message: Message, work: Work) -> tuple[str, list[Nudge]]:
+    """What is owed, and by whom: as it is said, else what was shown last, else whatever the named person owes."""
+    what = str(message.slots.get("what", ""))
+    names = message.slots.get("names") or [
+        one.name
+        for one in which_problem.people_named(message)
+        if one.name not in message.slots.get("but", ())
+    ]
+    if not names and message.sender.group and message.says(Cue.OUR_GROUP):
+        members = message.roster.members(message.sender.branch, message.today)
+        names = [one.name for one in members if one.group == message.sender.group]
+    if what == "leaders" and permissions.may_rank(message.sender) and not message.sender.offices:
+        what = "branches"
+    if what in WHO_OWES:
+        found, circle = _of(names, _found(message, work, what)), message.circle
+        is_of_members = what in OF_MEMBERS and not names
+        return what, [one for one in found if not is_of_members or circle.holds(one.person, message.today)]
+    if "branch" in message.slots and message.sender.roles:  # of another branch no meeting is announced
+        late = [] if "event" in message.slots else _owed(message, work, "item")
+        return ("item", late) if late else ("branches", _found(message, work, "branches"))
+    if permissions.may_rank(message.sender) and not message.sender.offices and "event" in message.slots:
+        return "branches", _found(message, work, "branches")
+    of_a_meeting = "names" not in message.slots and message.says(Cue.TO_MEET)
+    of_a_meeting = of_a_meeting or (bool(names) and message.says(Cue.TO_LOG))
+    if "event" in message.slots or ("date" in message.slots and not names) or of_a_meeting:
+        return what, []
+    shown = shown_last(message, work)
+    spoken_of = owed_in(shown)
+    if (
+        spoken_of is not None
+        and not names
+        and not ("everybody" in message.slots and message.says(Cue.ANNOUNCES))
+    ):
+        return spoken_of, _found(message, work, spoken_of)
+    spoken_of = spoken_of or next(filter(None, map(owed_in, naming(message, work, names))), None)
+    codes = sorted(_OF_PEOPLE, key=lambda code: code != spoken_of) if names else []
+    owed = ((code, _of(names, _owed(message, work, code))) for code in codes)
+    return next(((code, found) for code, found in owed if found), (what, []))
+
+
+def _owed(message: Message, work: Work, what: str) -> list[Nudge]:
+    """Nothing, where it is not for this person to ask."""
+    try:
+        return _found(message, work, what)
+    except Refusal:
+        return []
+
+
+def _of(names: Sequence[str], found: list[Nudge]) -> list[Nudge]:
+    return [one for one in found if not names or one.person.name in names]
+
+
+def _found(message: Message, work: Work, what: str) -> list[Nudge]:
+    house, by, today = message.house, message.sender, message.today
+    branches = {*message.slots.get("branches", ()), message.slots.get("branch", ALL)} - {ALL}
+    event, days = event_of(message), time_owed(message, what)
+    if what == "branches" and event and days and yearly_meeting.rule_of(house.standard, event):
+        return _at(branches, year_end.to_meet(work, by, event, days, posts_told(message), today))
+    if what == "branches":
+        return nudges.behind(work, house, by, branches, today, event, days, posts_told(message))
+    if what == "review":
+        return _at(branches, year_end.to_report(work, by, today))
+    if what == "application":
+        return _at(branches, year_end.to_apply(work, house, by, today))
+    if what == "pledge":
+        return nudges.without_pledge(work, house, by, message.particulars.pledges_owed, today)
+    if what == "dues" and days:
+        return nudges.without_dues(work, by, branches, days[0], today)
+    if what == "inspectors":
+        return nudges.still_to_visit(work, by, today)
+    if what == "verifiers":
+        return nudges.still_to_verify(work, by, today)
+    if what == "leaders":
+        group = message.slots.get("group", message.circle.group)
+        people = [one for one in message.roster.members(by.branch, today) if group in (None, one.group)]
+        return nudges.owing_meetings(work, house, by, people, None, today)
+    if what == "check_in":
+        return nudges.not_checked_in(work, house, by, today)
+    if what == "make_up":
+        return nudges.owing_study(work, house, by, today, message.circle.day)
+    if what in _OF_THE_YEAR:
+        return nudges.short_of(work, house, by, what, today)
+    branch = str(message.slots.get("branch", ALL if by.roles & problems.LOOKS_EVERYWHERE else by.branch))
+    if branch == ALL:
+        return nudges.with_problems_anywhere(work, house, by, today, overdue=_only_overdue(message))
+    named = message.slots.get("names", ())
+    entrusted = _of(named, nudges.entrusted(work, house, by, branch)) if named else []
+    return entrusted or nudges.with_problems(work, house, by, branch, today)
+
+
+def _at(branches: set[str], found: list[Nudge]) -> list[Nudge]:
+    return [one for one in found if not branches or one.person.branch in branches]
+
+
+def time_owed(message: Message, what: str) -> tuple[date, date] | None:
+    """Of meetings the time that was named or asked about, else this quarter; of dues one month."""
+    today, within = message.today, period_of(message, "within")
+    if what == "dues":
+        last = min((within or (today,))[-1], today)
+        return next((one.first, one.last) for one in periods(last.year, "month") if last <= one.last)
+    if what != "branches":
+        return None
+    over = period if (period := period_of(message)) and period[1] < today else None
+    quarter = next((one.first, one.last) for one in periods(today.year, "quarter") if today <= one.last)
+    season = its_season(
+        replace(message, slots={name: one for name, one in message.slots.items() if name != "period"})
+    )
+    return season or within or over or quarter
+
+
+def _only_overdue(message: Message) -> bool:
+    return message.says(Cue.OVERDUE) or "overdue" in message.slots
+
+
+def posts_told(message: Message) -> list[Office]:
+    """Who of each branch is told."""
+    post = [Office(message.slots[POST])] if POST in message.slots else []
+    return [Office.SECRETARY, *post] if not post or message.slots.get(BOTH) else post
