@@ -147,4 +147,5 @@ def _counted(one: OfPerson) -> str:
     away = "".join(
         f"，{label}{count}次" for label, count in (("请假", one.leave), ("缺席", one.absent)) if count
     )
-    return f"应到{one.due}次，到{one.came}次{away}"
+    made_up = f"（含补学{one.made_up}次）" if one.made_up else ""
+    return f"应到{one.due}次，到{one.came}次{made_up}{away}"

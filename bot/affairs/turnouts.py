@@ -20,6 +20,7 @@ class OfPerson:
     came: int
     leave: int
     absent: int
+    made_up: int
 
 
 def of_branch(
@@ -46,6 +47,10 @@ def of_branch(
                 sum(person.account in one.took_part for one in mine),
                 sum(person.account in one.leave for one in mine),
                 sum(person.account in one.absent for one in mine),
+                sum(
+                    person.account in one.took_part and person.account in (*one.leave, *one.absent)
+                    for one in mine
+                ),
             )
         )
     return sorted(found, key=lambda one: (one.came - one.due, -one.absent))

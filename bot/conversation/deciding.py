@@ -192,7 +192,8 @@ def _decided(
         meant = [one for one in meant if one in before] or meant
     if not meant or _is_of_leave(message, first, work, named or _alone(message, work, before)):
         return None
-    if not named and said.says(Cue.CLOSES_IT) and all(one.matter is not Matter.VERIFICATION for one in meant):
+    is_of_closing = said.says(Cue.CLOSES_IT) and (not named or said_to_it is Verdict.LATER)
+    if is_of_closing and all(one.matter is not Matter.VERIFICATION for one in meant):
         return None  # nobody closes a request for more time
     if said_to_it is Verdict.LATER:
         return Understanding(

@@ -1,16 +1,21 @@
 """What would be written without a card is held against its words once more [decision 51] [decision 53]."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 
 from bot import wording
 from bot.conversation.completing import INSTEAD
+from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.leave_again import REPLACES
 from bot.conversation.router import Message
 from bot.conversation.which_problem import people_named
 from bot.language.choice.offering import CARDS
 from bot.language.context import among_many, plain_deed, plain_word
+from bot.language.context.not_to_be_done import is_not_to_be_done
 from bot.language.context.some_problems import is_left_out
-from bot.language.context.wavering import LOOKED_AT, Wavers, framed, wavers
+from bot.language.context.verdicts import reason
+from bot.language.context.wavering import LOOKED_AT, Wavers, framed, is_denied, wavers
+from bot.language.exactly.whose_problem import OF_BRANCHES
 from bot.language.intents import WRITES, Intent, Reading
 from bot.language.marking.cues import Cue
 from bot.language.marking.said import Said
@@ -32,7 +37,11 @@ BARE = 3
 
 def doubt(message: Message) -> Wavers | None:
     """None where it is plainly meant. Of several matters it is not known which is taken back."""
-    if message.confirmed or message.tap is not None or message.intent not in _AT_ONCE:
+    if message.confirmed or message.tap is not None:
+        return None
+    if not message.answers and is_not_to_be_done(clean(message.text), message.intent):
+        return Wavers.NOT_WANTED
+    if message.intent not in _AT_ONCE:
         return None
     return _by_its_words(message) or (Wavers.UNSURE if message.turned else None)
 
@@ -58,6 +67,25 @@ def _by_its_words(message: Message) -> Wavers | None:
     found = wavers(said, message.reading) if message.intent in LOOKED_AT else None
     is_plain = _is_plain(message, said) and not (may_turn and turns_back(said, [message.reading]))
     return found or (None if is_plain else Wavers.UNSURE)
+
+
+_THE_OTHER_WAY = {Intent.APPROVE: Intent.REFUSE, Intent.VERIFY_ITEM: Intent.RETURN_ITEM}
+
+
+def as_it_is_meant(message: Message) -> Message:
+    """1号难以通过, read as a yes: the no is shown."""
+    if message.confirmed or message.tap is not None or message.intent not in _THE_OTHER_WAY:
+        return message
+    said = message.reader.marked(message.text, message.sender, message.at)
+    if not is_denied(said, message.reading):
+        return message
+    slots = {
+        name: message.slots[name]
+        for name in ("what", "item", "name", "date", OF_BRANCHES)
+        if name in message.slots
+    }
+    slots |= {"note": why} if "item" in slots and message.alone and (why := reason(said)) else {}
+    return replace(message, intent=_THE_OTHER_WAY[message.intent], slots={**slots, SHOWN_FIRST: True})
 
 
 def granted_and_refused(matters: Sequence[Message]) -> str:

@@ -54,6 +54,8 @@ _OF_NOTHING = {
 _WHAT_CAME_OF_IT = ("veto", "leave_on_paper", "no_absence", "must_he_sign", "must_make_up")
 _IS_EXACT = frozenset({"record", "but"})
 _KIND = (Tone.POLITE, Tone.THANKS)
+A_MESSAGE = 24
+"""More words than these bring their own matter, for whomever they name."""
 A_FEW_WORDS = 8
 """No more than these say too little without what they are about."""
 
@@ -207,7 +209,9 @@ def _passed_on(message: Message, read: Understanding, said: Said, last: Exchange
     whom = named.slots if named is not None else _spoken_of(message, last)
     first = read.readings[0]
     own = str(first.slots.get(WORDS, ""))
-    if len(own) > A_FEW_WORDS:
+    if len(own) > A_FEW_WORDS or (
+        named is None and said.words.count("，") > 1 and len(said.words) > A_MESSAGE
+    ):
         return None
     is_a_reminder = read.asked is None and first.intent is Intent.NOTIFY and "what" in first.slots
     if last.before is Before.LIST:

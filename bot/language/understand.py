@@ -11,6 +11,7 @@ from bot.domain.people import Person, Roster
 from bot.domain.standard import Standard
 from bot.language.choice.beside_a_card import Settling
 from bot.language.choice.carried_over import (
+    all_of_him,
     going_on,
     on_each_day,
     with_its_day,
@@ -198,7 +199,8 @@ class Reader:
         if (meant := one_matter(whole, found)) is not None:
             whole.questions.clear()
             found = list(fill(whole.in_its_mood(), meant))
-        found = without_what_is_still_to_do(whole, without_overruled(on_each_day(whole, found), whole.words))
+        found = without_overruled(all_of_him(whole, on_each_day(whole, found)), whole.words)
+        found = without_what_is_still_to_do(whole, found)
         return _found(
             with_notice(found, whole.words) or [self._small_talk(whole)],
             whole,

@@ -12,11 +12,29 @@ from bot.language.marking.days import Tense
 from bot.language.marking.marks import BRANCH, DAY, NAME
 from bot.language.marking.said import FRIDAY, Said
 from bot.language.phrase import phrase
+from bot.language.slots.whose_leave import speaks_of_himself
 
 
 def going_on(readings: Sequence[Reading], before: Sequence[Reading], questions: list[Asked]) -> list[Reading]:
     return [
         _like(before[-1], one) if before else one for one in _of_the_same_item(readings, before, questions)
+    ]
+
+
+_OF_THE_SAME_ONE = phrase("[他她][^，。]*都")
+
+
+def all_of_him(said: Said, found: Sequence[Reading]) -> list[Reading]:
+    """他明天学习和23号党课都来不了: where the speaker is not spoken of, the second leave is not his own."""
+    leaves = [one for one in found if one.intent is Intent.LEAVE]
+    whose = {one.slots["name"] for one in leaves if "name" in one.slots}
+    if len(leaves) < 2 or len(whose) != 1 or "name" not in leaves[0].slots or speaks_of_himself(said):
+        return list(found)
+    if not _OF_THE_SAME_ONE.search(said.words):
+        return list(found)
+    return [
+        Reading(one.intent, {**one.slots, "name": leaves[0].slots["name"]}) if one in leaves else one
+        for one in found
     ]
 
 

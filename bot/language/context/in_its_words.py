@@ -33,6 +33,7 @@ _DROPS = phrase(
 _LEFT_OUT = phrase("把([^，。 ]{2,8}?)(?:也|给)?[加写]上去?[吧啊。]*$")
 _JUST_SAY = phrase("(?:内容|话)[^，。]{0,4}[改换][^，。]{0,3}[，。 ]?就[说写][：， ]?(.{4,})")
 _ADDS = phrase("(?:后[面头边]儿?|最后|末尾)?再?[加添缀补]上?一句[：， ]*(.{2,60})")
+_TO_BE_SAID_FIRST = phrase("你?[得要][说写]上[：， ]*([^，。 ]{4,40})(?:[，。 ](?:要?不然|省得|免得).*)?")
 
 
 _ALL_ANEW = phrase("(?:(?:把?内容|话)改[成为][：， ]+|[要得]?[说写]清楚：)(.{4,})", re.DOTALL)
@@ -55,6 +56,8 @@ def in_other_words(said: str, words: str) -> str:
         return anew[1].rstrip("。")
     if more := _ADDS.fullmatch(said):
         return f"{words}，{more[1].rstrip('。')}"
+    if first := _TO_BE_SAID_FIRST.fullmatch(said):
+        return f"{first[1]}，{words}"
     if (left_out := _LEFT_OUT.search(said)) and left_out[1] not in words:
         return f"{left_out[1]}：{words}"
     clauses = _CLAUSE.findall(words)

@@ -7,7 +7,7 @@ from datetime import date
 from itertools import pairwise
 
 from bot.language.context.naming import Naming, Sort, Thing
-from bot.language.context.verdicts import Verdict, gives_time, verdict
+from bot.language.context.verdicts import Verdict, gives_time, is_withheld, verdict
 from bot.language.marking.marks import NAME
 from bot.language.marking.numbers import small
 from bot.language.marking.said import Said
@@ -257,7 +257,7 @@ def ruling(said: Said) -> Verdict | None:
         return Verdict.NO
     if gives_time(said):
         return Verdict.YES
-    if _PUT_OFF.search(said.words) and plainly is not Verdict.YES:
+    if (_PUT_OFF.search(said.words) or is_withheld(said.words)) and plainly is not Verdict.YES:
         return Verdict.LATER
     return Verdict.YES if Verdict.YES in (plainly, bluntly) else None
 

@@ -7,7 +7,7 @@ from enum import Enum, auto
 from bot.language.marking.days import Tense
 from bot.language.marking.items import as_days, as_items
 from bot.language.marking.marks import BRANCH, DAY, ITEM, LENGTH
-from bot.language.marking.mood import Mood, mood
+from bot.language.marking.mood import Mood, asks, mood
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.slots.changes import without_old_values
@@ -31,7 +31,16 @@ _RECEIVED = phrase(
 _SIGNS = phrase(
     "(?<![重补代没缺未要来再不别缓])(?<!不[能想给予用])(?<!没法)(?:签收|(?<![人他她记长])签)(?:了|吧|一下|掉)?(?=$|[，。！ ])"
 )
+_GRANTS = "(?:同意|通过|批准|采纳|销号|认可|合格|成立|属实|支持)"
+_WITHHELD = phrase(
+    f"(?:(?:暂时?|先|还)(?:不[予能要宜]?|别)|暂缓|不急着?|不[要用必]|别)(?:给[他她]?们?)?(?:{_GRANTS}|销|验收)"
+)
+"""暂不销号 holds the word of a yes, and is neither that nor a no."""
+_DENIED = phrase(
+    f"(?<![暂先时还能得可好])(?:不予以?|未予|不[宜得应能可便]该?以?|难以|无法|没法|不给|不){_GRANTS}"
+)
 _PLAINLY_NO = phrase(
+    f"{_DENIED.pattern}|"
     "退回|打回|驳回|退给|不(?:同意|批准?|准|成立|合格|予?通过|采纳|给过)|没(?:过关|通过)|过不了|不能(?:通?过|销)|重新?(?:补|交|报|改|弄|写|做)(?![上过来好]*的)"
 )
 _NO = phrase(
@@ -58,6 +67,7 @@ def verdict(said: Said) -> Verdict | None:
         return Verdict.RECEIVED
     for pattern, found in (
         (_PLAINLY_NO, Verdict.NO),
+        (_WITHHELD, Verdict.LATER),
         (_PLAINLY_YES, Verdict.YES),
         (_LATER, Verdict.LATER),
         (_NO, Verdict.NO),
@@ -87,6 +97,18 @@ _HESITATES = phrase("^(?:[哦啊哎呀，。 ]|等[等一下会儿]+|慢着|算�
 def without_hesitation(said: Said) -> Said:
     """等等，不能过 puts nothing off."""
     return said.part(_HESITATES.sub("", said.text))
+
+
+def is_withheld(words: str) -> bool:
+    return _WITHHELD.search(words) is not None and not _is_granted_beside(_WITHHELD, words)
+
+
+def cannot_be_granted(words: str) -> bool:
+    return _DENIED.search(words) is not None and not _is_granted_beside(_DENIED, words) and not asks(words)
+
+
+def _is_granted_beside(denial: re.Pattern[str], words: str) -> bool:
+    return _PLAINLY_YES.search(denial.sub("", words)) is not None
 
 
 def puts_something_off(said: Said) -> bool:
@@ -153,6 +175,7 @@ _SAYS_ONLY_THAT = phrase(
 def reason(said: Said) -> str:
     """What is said beside the verdict: 有一篇没写日期，让他补上再交."""
     clauses = [said.plain(one) for one in re.split("[，。；！？\n]", said.text)]
+    clauses = [one for one in clauses if not _ONLY_DENIES.fullmatch(one)]
     kept = [one for one in clauses if one and not one.endswith("呢") and not _SAYS_ONLY_THAT.fullmatch(one)]
     beside = (_VERDICT.sub("", one) if len(one) <= OF_ITS_OWN else one for one in kept)
     return "，".join(
@@ -162,6 +185,7 @@ def reason(said: Said) -> str:
     )
 
 
+_ONLY_DENIES = phrase(f"(?:.{{1,6}}支部|.{{1,3}}号)?(?:的|异议|延期|申请|问题|整改)*{_DENIED.pattern}")
 _SAYS_WHICH = phrase(".{1,4}的|.{1,6}[那这][个条]")
 """十三支部的, 电视机那个: so short a clause only says which is meant."""
 OF_ITS_OWN = 8

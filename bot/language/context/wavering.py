@@ -4,10 +4,12 @@ Others are told of a decision at once, so the last look before it is written is 
 """
 
 import re
+from collections.abc import Callable
 from enum import Enum, auto
 
 from bot.language.choice.still_to_do import is_still_ahead
 from bot.language.context.stretches import but_first
+from bot.language.context.verdicts import cannot_be_granted, is_withheld
 from bot.language.intents import Intent, Reading
 from bot.language.marking import mood
 from bot.language.marking.marks import BRANCH, DAY, ITEM, NAME, NUMBER
@@ -24,7 +26,7 @@ class Wavers(Enum):
 
 
 _NO = "不(?:同意|批|准|予|给|行|得|让|可以|能|合格|通?过|成立)|别批|驳|退|打回|重[新做交报弄改]"
-_YES = "同意|[批准]|通过|[过销]|可以|合格"
+_YES = "同意|[批准]|通过|[过销]|可以|合格|采纳"
 _ITS_WORD = {
     Intent.APPROVE: phrase(_YES),
     Intent.VERIFY_ITEM: phrase(_YES),
@@ -103,20 +105,39 @@ _MAY_BE_OTHERWISE = phrase(
 )
 
 
+def _its_clauses(said: Said, one: Reading) -> tuple[list[str], list[str]]:
+    """Those that hold the word of its decision, and those that name what it is of."""
+    clauses, its_word = _CLAUSE.findall(said.text), _ITS_WORD[one.intent]
+    holding = [each for each in clauses if its_word.search(said.plain(each))]
+    return holding, [each for each in clauses if _names(said.plain(each), one)]
+
+
+def is_denied(said: Said, grant: Reading) -> bool:
+    """张明的假不宜批准: wherever the word of the yes stands, it stands behind a no."""
+    return _in_each(said, grant, cannot_be_granted)
+
+
+def _in_each(said: Said, grant: Reading, is_so: Callable[[str], bool]) -> bool:
+    """Of a problem its own clause counts; one person may have asked for two leaves."""
+    holding, its_own = _its_clauses(said, grant)
+    deciding = [each for each in holding if each in its_own and "item" in grant.slots] or holding
+    return bool(deciding) and all(is_so(said.plain(each)) for each in deciding)
+
+
 def wavers(said: Said, one: Reading) -> Wavers | None:
     """None where nothing speaks against it."""
     if one.intent in _DEEDS:
         return Wavers.NOT_DONE if is_still_ahead(said, one) else None
-    its_word, clauses = _ITS_WORD[one.intent], _CLAUSE.findall(said.text)
-    holding = [each for each in clauses if its_word.search(said.plain(each))]
+    holding, its_own = _its_clauses(said, one)
     if _GIVES_UP.search(said.words) or (holding and all(_DENIED.search(each) for each in holding)):
         return Wavers.NOT_WANTED
     if one.intent is Intent.SUBMIT_ITEM and _TO_BE_HANDED_IN_LATER.search(said.words):
         return Wavers.UNSURE
     grants = one.intent in (Intent.APPROVE, Intent.VERIFY_ITEM)
-    its_own = [each for each in clauses if _names(said.plain(each), one)]
     deciding = [each for each in holding if each in its_own] or holding
     if grants and said.has(_NOT_NOW) and all(_NOT_NOW.search(each) for each in deciding):
+        return Wavers.NOT_YET
+    if grants and _in_each(said, one, is_withheld):
         return Wavers.NOT_YET
     if one.intent in _ON_LEAVE and said.has(_AS_ANOTHER_HAS):
         return Wavers.NOT_YET

@@ -28,11 +28,12 @@ _OWED = {
     ),
 }
 _LOOKED_THROUGH = phrase(f"{_WHICH}党?支部(?:已经?|都)?检?查[完过]|(?<![没未])查[完过]了?的支部有{_WHICH}")
-_FALLS = phrase(f"{_WHICH}党?支部[^，。不没]{{0,4}}[降掉]星")
+_FALLS = phrase(f"{_WHICH}党?支部[^，。不没]{{0,4}}[降掉]星|(?:有无|有没有)[^，。不没]{{0,2}}[降掉]星的支部")
 _URGED = phrase(
     f"(?:麻烦|请|帮我|再)*(?:催|提醒|督促)(?:一?下|催)?还?{_NOT_YET}(?P<owed>述职|申报|报星)(?:星级?)?的(?:支部)?(?:书记)?们?"
     f"(?:[，。 ]?(?:让他们)?(?:抓紧|尽快|赶紧|(?P<by>{DAY})[之以]?前)(?:述职|申报|报上?来?|完成)?)?[吧啊。]*"
 )
+_THAN_LAST_YEAR = phrase("[与和跟][去上]年相?比，?|比[去上]年")
 _IS_MORE_THAN_A_QUESTION = phrase("[，：]|催|提醒|通知|告诉")
 _MAY_BE = phrase("述职|[打评]完?分|没评|绩效等次|整改|查[完过]|[降掉报]星|申报")
 
@@ -52,7 +53,7 @@ def of_all_branches(said: Said) -> Understanding | None:
         what = "review" if urged["owed"] == "述职" else "application"
         until = said.glance(Tense.FUTURE) if urged["by"] else None
         return Understanding((reading(Intent.NOTIFY, what=what, branch=ALL, until=until),))
-    if _IS_MORE_THAN_A_QUESTION.search(words):
+    if _IS_MORE_THAN_A_QUESTION.search(_THAN_LAST_YEAR.sub("", words)):
         return None
     if duty := next((duty for duty, its_words in _OWED.items() if its_words.search(words)), None):
         return Understanding((reading(Intent.QUERY_MISSING, duty=duty, branch=ALL, year=said.year()),))
@@ -61,5 +62,7 @@ def of_all_branches(said: Said) -> Understanding | None:
         return Understanding(
             (reading(Intent.QUERY_MISSING, duty="inspection", branch=ALL, period=period, done=True),)
         )
-    falls = reading(Intent.QUERY_RANKING, what="falling", year=said.year())
+    falls = reading(
+        Intent.QUERY_RANKING, what="falling", year=None if _THAN_LAST_YEAR.search(words) else said.year()
+    )
     return Understanding((falls,)) if oversees and _FALLS.search(words) else None

@@ -2,7 +2,7 @@
 
 from bot.domain.ledger import PledgeStep
 from bot.language.intents import PEOPLE, SAID, Intent, Reading, Slots, Understanding, Values
-from bot.language.marking.marks import NAME
+from bot.language.marking.marks import NAME, NUMBER
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
 
@@ -45,7 +45,7 @@ def _of_each(said: Said) -> list[Values]:
 
 
 _WHOSE_STEP = phrase(
-    f"(?P<who>(?:{NAME}[、和跟]?)+)[的是也都]*(?P<step>[承践评]诺)(?:[、和跟同与及]?(?P<and>[承践评]诺))?"
+    f"(?P<who>(?:{NAME}[、和跟]?)+)(?:{NUMBER}[个位]人?)?[的是也都]*(?P<step>[承践评]诺)(?:[、和跟同与及]?(?P<and>[承践评]诺))?"
 )
 _OF_THE_REVIEW = phrase("评[了过完]?诺|评议承诺|诺言.{0,4}评")
 _PROGRESS = phrase(
@@ -63,10 +63,14 @@ def step_named(words: str) -> PledgeStep | None:
 
 def new_step(said: Said, card: Slots) -> Values:
     """不是新承诺，是年初那个已经完成了"""
-    step = (
-        step_named(_NOT_THAT_STEP.sub("", said.source)) if card.get("activity") == "pioneer_pledge" else None
-    )
-    return {STEP: step.value} if step is not None and _NOT_THAT_STEP.search(said.source) else {}
+    if card.get("activity") != "pioneer_pledge":
+        return {}
+    rest = _NOT_THAT_STEP.sub("", said.source)
+    if step_named(rest) is None and _IS_PLEDGED.search(rest):
+        return {STEP: PledgeStep.PLEDGED.value}
+    step = step_named(rest) if rest != said.source else None
+    return {STEP: step.value} if step is not None else {}
 
 
+_IS_PLEDGED = phrase("(?:是新?的?|[作做]出了?|改[成为]|登[^，。]{0,5})承诺(?![的书])")
 _NOT_THAT_STEP = phrase("不是新?的?[承践评]诺")

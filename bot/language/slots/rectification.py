@@ -269,7 +269,7 @@ _GRUMBLE = phrase(
 def _is_term(clause: str) -> bool:
     """Not 管钥匙的下周三才回来."""
     return (
-        re.fullmatch(rf"[^，。；]{{0,4}}(?:{DAY}|{LENGTH})(?![^，。；]*回)[^，。；]{{0,3}}", clause)
+        re.fullmatch(rf"[^，。；]{{0,4}}(?:{DAY}|{LENGTH})(?![^，。；]*[回过])[^，。；]{{0,3}}", clause)
         is not None
     )
 

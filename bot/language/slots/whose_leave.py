@@ -142,6 +142,10 @@ def _by_name(said: Said) -> re.Match[str] | None:
     return None if is_a_word else found
 
 
+def speaks_of_himself(said: Said) -> bool:
+    return re.search(_MYSELF, said.text) is not None or "自己" in said.words
+
+
 _HIMSELF = phrase("(?:就?是)?(?:我|俺|本人)(?:自己|本人)?(?:请假?)?[的啊呀。]*")
 
 

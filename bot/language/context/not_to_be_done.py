@@ -1,0 +1,32 @@
+"""支委会暂不取消, 1号不必作废: the word of a deed is there, and stands behind a no wherever it stands."""
+
+from bot.language.intents import Intent
+from bot.language.phrase import phrase
+
+_NO = phrase(
+    "(?<![能得要可用需])(?:[暂先]时?[不别]|不(?:用|必|要|宜|予|再|能|需要?)?|无[需须]|没必要|暂缓|尚未|还没有?|别|甭)(?:再|给[他她]?们?)?$"
+)
+_ITS_WORD = {
+    Intent.ACKNOWLEDGE_ITEM: phrase("签收?|收到|提交"),
+    Intent.SUBMIT_ITEM: phrase("提交"),
+    Intent.RETURN_ITEM: phrase("[退打驳]回"),
+    Intent.CANCEL_ITEM: phrase("作废"),
+    Intent.CANCEL_MEETING: phrase("取消"),
+    Intent.OPEN_INSPECTION: phrase("启动"),
+    Intent.REGRADE_ITEM: phrase("改"),
+    Intent.MOVE_MEETING: phrase("改|推迟|提前|挪"),
+}
+_IN_ONE_CLAUSE = frozenset({Intent.REGRADE_ITEM, Intent.MOVE_MEETING, Intent.RETURN_ITEM})
+"""地点不改，四点开: another clause may tell what is to be done without any word for it."""
+_MAY_TURN_IT = phrase("不行|不成|不可|的话|就|[吗么？]|为[啥什]|怎么|咋")
+LONGEST = 40
+
+
+def is_not_to_be_done(words: str, deed: Intent) -> bool:
+    its_word = _ITS_WORD.get(deed)
+    if its_word is None or len(words) > LONGEST or _MAY_TURN_IT.search(words):
+        return False
+    if deed in _IN_ONE_CLAUSE and any(pause in words.strip("，。") for pause in "，。； "):
+        return False
+    found = list(its_word.finditer(words))
+    return bool(found) and all(_NO.search(words, 0, one.start()) for one in found)
