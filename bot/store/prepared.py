@@ -9,7 +9,7 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from sqlalchemy import Select
+from sqlalchemy import Numeric, Select
 from sqlalchemy.engine import Connection, Dialect
 from sqlalchemy.sql import ClauseElement
 
@@ -103,7 +103,7 @@ def _compile(statement: ClauseElement, dialect: Dialect) -> _Compiled:
     }
     names = tuple(compiled.positiontup if compiled.positional else binds)
     types = _types(statement)
-    processors = [kind.dialect_impl(dialect).result_processor(dialect, None) for kind in types]
+    processors = [_reading(kind, dialect) for kind in types]
     return _Compiled(
         sql=str(compiled),
         positional=compiled.positional,
@@ -115,6 +115,14 @@ def _compile(statement: ClauseElement, dialect: Dialect) -> _Compiled:
         returns=bool(types),
         columns=tuple((index, process) for index, process in enumerate(processors) if process is not None),
     )
+
+
+def _reading(kind: Any, dialect: Dialect) -> Processor | None:
+    """Core learns from the cursor what to make of a number; PostgreSQL's driver gives decimals as they are."""
+    if isinstance(kind, Numeric) and kind.asdecimal and dialect.name == "postgresql":
+        return None
+    found: Processor | None = kind.dialect_impl(dialect).result_processor(dialect, None)
+    return found
 
 
 def _converted(rows: list[Row], columns: tuple[tuple[int, Processor], ...]) -> list[Row]:

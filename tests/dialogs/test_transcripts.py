@@ -253,7 +253,7 @@ async def test_the_conversation_goes_as_written(path: Path, door: str, url: str)
 
 
 @pytest.mark.parametrize("url", ["postgresql"], indirect=True)
-@pytest.mark.parametrize("number", [515, 521, 522, 528])
+@pytest.mark.parametrize("number", [515, 521, 522, 528, 550])
 async def test_earlier_versions_stand_again_on_postgresql_too(number: int, url: str) -> None:
     (path,) = HERE.glob(f"{number}-*.txt")
     await test_the_conversation_goes_as_written(path, "wecom", url)

@@ -14,7 +14,15 @@ from math import sqrt
 from bot.domain.people import Person, Roster
 from bot.language.choice.offering import CARDS, shall_i
 from bot.language.intents import NONE_OF_THESE, WRITES, Intent, Reading, Understanding
-from bot.language.marking.impersonal import A_NAME, A_NUMBER, SOME_BRANCH, SOME_NUMBER, SOMEBODY, masked
+from bot.language.marking.impersonal import (
+    A_NAME,
+    A_NUMBER,
+    SOME_BRANCH,
+    SOME_NUMBER,
+    SOMEBODY,
+    UNWELL,
+    masked,
+)
 from bot.language.marking.mood import Mood, denies, supposes
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
@@ -28,7 +36,7 @@ _SOME_DAY = datetime(2026, 1, 7, 10, tzinfo=timezone(timedelta(hours=8)))
 """Which day it is makes no difference to the words."""
 _A_NUMBER = "10000000000"
 _LETTERS = {**dict.fromkeys(map(ord, " ，。！、；：~…/")), ord(A_NAME): "N", ord(A_NUMBER): "M"}
-_A_LETTER = phrase("[^\u4e00-\u9fff]")
+_A_LETTER = phrase(f"[^\u4e00-\u9fff]|[{UNWELL}]")
 _NOT_OURS = frozenset({Intent.REFUSE_SECRET, Intent.CONFIRM, Intent.CANCEL})
 
 Mark = Callable[[str, Person, datetime], Said]

@@ -4,17 +4,17 @@ from bot.language.intents import Intent
 from bot.language.phrase import phrase
 
 _NO = phrase(
-    "(?<![能得要可用需])(?:[暂先]时?[不别]|不(?:用|必|要|宜|予|再|能|需要?)?|无[需须]|没必要|暂缓|尚未|还没有?|别|甭)(?:再|给[他她]?们?)?$"
+    "(?<![能得要可用需])(?:[暂先]时?[不别]|不(?:用|必|要|宜|予|再|能|需要?)?|无[需须]|没必要|暂缓|尚未|还没有?|(?<![级分区特个类])别|甭)(?:再|给[他她]?们?)?$"
 )
 _ITS_WORD = {
-    Intent.ACKNOWLEDGE_ITEM: phrase("签收?|收到|提交"),
+    Intent.ACKNOWLEDGE_ITEM: phrase("签收?|收到|认领|提交"),
     Intent.SUBMIT_ITEM: phrase("提交"),
     Intent.RETURN_ITEM: phrase("[退打驳]回"),
-    Intent.CANCEL_ITEM: phrase("作废"),
-    Intent.CANCEL_MEETING: phrase("取消"),
-    Intent.OPEN_INSPECTION: phrase("启动"),
-    Intent.REGRADE_ITEM: phrase("改"),
-    Intent.MOVE_MEETING: phrase("改|推迟|提前|挪"),
+    Intent.CANCEL_ITEM: phrase("作废|撤|删|错了"),
+    Intent.CANCEL_MEETING: phrase("取消|撤|停|不[开上办搞学]"),
+    Intent.OPEN_INSPECTION: phrase("启动|开[始展]"),
+    Intent.REGRADE_ITEM: phrase("改[为成]|[升降调]"),
+    Intent.MOVE_MEETING: phrase("改[到成在为]|推迟|提前|[挪换延调放]"),
 }
 _IN_ONE_CLAUSE = frozenset({Intent.REGRADE_ITEM, Intent.MOVE_MEETING, Intent.RETURN_ITEM})
 """地点不改，四点开: another clause may tell what is to be done without any word for it."""

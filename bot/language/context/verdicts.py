@@ -31,16 +31,16 @@ _RECEIVED = phrase(
 _SIGNS = phrase(
     "(?<![重补代没缺未要来再不别缓])(?<!不[能想给予用])(?<!没法)(?:签收|(?<![人他她记长])签)(?:了|吧|一下|掉)?(?=$|[，。！ ])"
 )
-_GRANTS = "(?:同意|通过|批准|采纳|销号|认可|合格|成立|属实|支持)"
+_GRANTS = "(?:同意|通过|批准|采纳|销号|支持)"
 _WITHHELD = phrase(
-    f"(?:(?:暂时?|先|还)(?:不[予能要宜]?|别)|暂缓|不急着?|不[要用必]|别)(?:给[他她]?们?)?(?:{_GRANTS}|销|验收)"
+    f"(?:(?:暂时?|先|还)(?:不[予能要宜]?|别)|暂缓|不急着?|不[要用必]|(?<![级分区特个类])别)(?:给[他她]?们?)?(?:{_GRANTS}|销)"
 )
 """暂不销号 holds the word of a yes, and is neither that nor a no."""
 _DENIED = phrase(
     f"(?<![暂先时还能得可好])(?:不予以?|未予|不[宜得应能可便]该?以?|难以|无法|没法|不给|不){_GRANTS}"
 )
 _PLAINLY_NO = phrase(
-    f"{_DENIED.pattern}|"
+    "异议[^，。]{0,2}不属实|"
     "退回|打回|驳回|退给|不(?:同意|批准?|准|成立|合格|予?通过|采纳|给过)|没(?:过关|通过)|过不了|不能(?:通?过|销)|重新?(?:补|交|报|改|弄|写|做)(?![上过来好]*的)"
 )
 _NO = phrase(
@@ -65,9 +65,11 @@ def verdict(said: Said) -> Verdict | None:
     words = "，".join(one for one in _CLAUSES.findall(said.words) if mood(one)[0] is Mood.STATEMENT)
     if _RECEIVED.fullmatch(words) or (_SIGNS.search(words) and not said.puts_a_question):
         return Verdict.RECEIVED
+    if _PLAINLY_NO.search(words) or cannot_be_granted(words):
+        return Verdict.NO
+    if is_withheld(words):
+        return Verdict.LATER
     for pattern, found in (
-        (_PLAINLY_NO, Verdict.NO),
-        (_WITHHELD, Verdict.LATER),
         (_PLAINLY_YES, Verdict.YES),
         (_LATER, Verdict.LATER),
         (_NO, Verdict.NO),
@@ -108,7 +110,11 @@ def cannot_be_granted(words: str) -> bool:
 
 
 def _is_granted_beside(denial: re.Pattern[str], words: str) -> bool:
-    return _PLAINLY_YES.search(denial.sub("", words)) is not None
+    rest = denial.sub("", words)
+    return any(yes.search(rest) for yes in (_PLAINLY_YES, _YES, _ALL_THE_SAME))
+
+
+_ALL_THE_SAME = phrase("(?<!不)(?:可以|予以)[延缓支批销通]|直接[过销批]")
 
 
 def puts_something_off(said: Said) -> bool:

@@ -72,5 +72,5 @@ def new_step(said: Said, card: Slots) -> Values:
     return {STEP: step.value} if step is not None else {}
 
 
-_IS_PLEDGED = phrase("(?:是新?的?|[作做]出了?|改[成为]|登[^，。]{0,5})承诺(?![的书])")
+_IS_PLEDGED = phrase("(?:是新?的?|[作做]出了?|改[成为]|登[^，。]{0,5})承诺(?=$|[，。！ ]|不是)")
 _NOT_THAT_STEP = phrase("不是新?的?[承践评]诺")

@@ -142,8 +142,11 @@ def _by_name(said: Said) -> re.Match[str] | None:
     return None if is_a_word else found
 
 
+_HE_TOO = phrase(f"(?<![帮给让替叫托喊])[我俺](?![{_OTHERS}])|本人|自己")
+
+
 def speaks_of_himself(said: Said) -> bool:
-    return re.search(_MYSELF, said.text) is not None or "自己" in said.words
+    return _HE_TOO.search(said.words) is not None
 
 
 _HIMSELF = phrase("(?:就?是)?(?:我|俺|本人)(?:自己|本人)?(?:请假?)?[的啊呀。]*")
