@@ -209,9 +209,7 @@ def _passed_on(message: Message, read: Understanding, said: Said, last: Exchange
     whom = named.slots if named is not None else _spoken_of(message, last)
     first = read.readings[0]
     own = str(first.slots.get(WORDS, ""))
-    if len(own) > A_FEW_WORDS or (
-        named is None and said.words.count("，") > 1 and len(said.words) > A_MESSAGE
-    ):
+    if len(own) > A_FEW_WORDS or (named is None and len(said.words) > A_MESSAGE):
         return None
     is_a_reminder = read.asked is None and first.intent is Intent.NOTIFY and "what" in first.slots
     if last.before is Before.LIST:
