@@ -9,6 +9,8 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
+from playwright.sync_api import expect
+
 ROOT = Path(__file__).parents[1]
 CHROMIUM = shutil.which("chromium")
 QUIET = [
@@ -17,6 +19,7 @@ QUIET = [
     "--disable-component-update",
     "--disable-sync",
 ]
+expect.set_options(timeout=30_000)  # what a page shows is tested, not how soon: other tests run beside
 
 
 @contextmanager

@@ -170,8 +170,10 @@ def _ranked(message: Message, last: Reading, work: Work) -> list[str]:
     """Best first, where their points were asked about."""
     if last.intent is not Intent.QUERY_RANKING:
         return []
-    year = message.today.year
-    year -= replies.ranks(last_question.its_answer(message, work), year - 1)
+    last_year = message.today.year - 1
+    year = (
+        last_year if replies.ranks(last_question.its_answer(message, work), last_year) else message.today.year
+    )
     compared = side_by_side(work, message.house, message.sender, year, message.today)
     return [one.branch for one in compared.standings] if isinstance(compared, Running) else []
 

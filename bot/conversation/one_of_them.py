@@ -3,6 +3,7 @@
 from collections.abc import Mapping, Sequence
 
 from bot.affairs import records
+from bot.conversation.completing import INSTEAD
 from bot.conversation.just_said import JUST
 from bot.conversation.put_otherwise import as_trained
 from bot.conversation.record_named import taking_back
@@ -74,7 +75,13 @@ def with_their_hours(said: Said, shown: Sequence[Reading]) -> tuple[Reading, ...
     is_one = len({(one.slots["date"], one.slots.get("topic")) for one in shown}) == 1
     slots = {name: value for name, value in shown[0].slots.items() if name != "names"}
     fits = is_one and len(known) > 1 and set(told.minutes) <= set(known)
-    return _trainings(slots, told.laid_over(known)) if fits else ()
+    first, *others = _trainings(slots, told.laid_over(known))
+    # the record that they take the place of can be taken back only once
+    rest = (
+        Reading(one.intent, {name: its for name, its in one.slots.items() if name != INSTEAD})
+        for one in others
+    )
+    return (first, *rest) if fits else ()
 
 
 def not_for_him_after_all(

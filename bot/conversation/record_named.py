@@ -116,7 +116,8 @@ def in_detail(entry: OwnRecord, work: Work) -> str:
 
 def _people(entry: OwnRecord, work: Work) -> tuple[str, ...]:
     talks = work.studies.told_with(entry.talk) if entry.talk is not None else []
-    made_up = [entry.study.account] if entry.study and entry.study.make_up_for and entry.mark is None else []
+    study = entry.study if entry.mark is None else None  # with a mark it is his own
+    made_up = [study.account] if study and study.make_up_for else []
     others = (
         one.name
         for one in on_roster(work.people.roster(), *made_up, *(each.account for each in entry.trainings))

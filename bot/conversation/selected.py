@@ -114,32 +114,26 @@ def of_each_handed_in(message: Message, alone: Understanding, work: Work) -> tup
     """The same of who verifies: 1号通过2号不通过."""
     if not _may_be_read_anew(message) or not message.sender.roles or not may_name_several(message.text):
         return ()
-    waiting = {
-        one.case.item.number: one.case.item.branch
-        for one in decisions.of(work, message.sender, message.today)
-        if one.matter is Matter.VERIFICATION
+    words, waiting = clean(message.text), _to_verify(message, work)
+    branches = {one.item.branch for one in waiting}
+    handed_in = {one.item.number for one in waiting}
+    not_yet = {
+        one.item.number for one in work.cases.open() if one.being_worked_on and one.item.branch in branches
     }
-    if Role.FULL_TIME_DEPUTY in message.sender.roles:  # he is not asked to verify, but may
-        waiting |= {
-            one.item.number: one.item.branch for one in work.cases.open() if one.stage is Stage.SUBMITTED
-        }
-    words = clean(message.text)
-    theirs = {
-        one.item.number
-        for one in work.cases.open()
-        if one.being_worked_on and one.item.branch in waiting.values()
-    }
-    for numbers in (
-        {*waiting, *theirs},
-        waiting,
-    ):  # he may rule on one that is not handed in yet, and is told so
+    # he may rule on one that is not handed in yet, and is told so; without a verdict its number is a day
+    for numbers in (handed_in | not_yet, handed_in):
         told = problem_by_problem(words, numbers)
         steps = {number: _verdict(message, one, number) for one in told for number in one.numbers}
-        if all(step for number, step in steps.items() if number in theirs) and not waiting.keys().isdisjoint(
-            steps
-        ):
+        if handed_in.intersection(steps) and all(steps[one] for one in not_yet.intersection(steps)):
             return _as_parts(message, alone, told, steps)
     return ()
+
+
+def _to_verify(message: Message, work: Work) -> list[Case]:
+    if Role.FULL_TIME_DEPUTY in message.sender.roles:  # he is not asked to verify, but may
+        return [one for one in work.cases.open() if one.stage is Stage.SUBMITTED]
+    before_him = decisions.of(work, message.sender, message.today)
+    return [one.case for one in before_him if one.matter is Matter.VERIFICATION]
 
 
 def _verdict(message: Message, told: OfProblems, number: str) -> Reading | None:

@@ -53,10 +53,8 @@ def of_what_he_sent(message: Message, said: Said, work: Work) -> Understanding |
 
 def made_good(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
     """11月的补上了, of a problem that was sent back for the lack of that: no study is made up."""
-    is_his_own = [one.intent for one in alone.readings] == [Intent.MAKE_UP] and "name" not in alone.readings[
-        0
-    ].slots
-    if not is_his_own or said.asks or said.says(Cue.STUDY) or said.event() or said.length():
+    his_own = [one.intent is Intent.MAKE_UP and "name" not in one.slots for one in alone.readings]
+    if his_own != [True] or said.asks or said.says(Cue.STUDY) or said.event() or said.length():
         return None
     if said.names_a_day() or is_of_a_lesson(said.words):
         return None

@@ -23,10 +23,10 @@ REPOSITORY = Path(__file__).parents[2]
 MEMBERS, KILLS = 45, 3
 
 
-def configuration(folder: Path, url: str, fake: FakeDingTalk, address: str) -> Path:
+def configuration(folder: Path, url: str, fake: FakeDingTalk, address: str, lease_s: int = 1) -> Path:
     config, section = folder / "config.toml", fake.section(address)
     config.write_text(
-        f'[database]\nurl = "{url}"\n[log]\nlevel = "ERROR"\n[delivery]\nlease_s = 1\n[files]\nfolder = "f"\n'
+        f'[database]\nurl = "{url}"\n[log]\nlevel = "ERROR"\n[delivery]\nlease_s = {lease_s}\n[files]\nfolder = "f"\n'
         f'[dingtalk]\nenabled = true\nclient_id = "{section.client_id}"\n'
         f'client_secret = "{section.client_secret.get_secret_value()}"\n'
         f'api_base = "{address}"\noapi_base = "{address}"\n',
@@ -82,7 +82,8 @@ async def test_a_frozen_process_is_replaced_and_does_nothing_twice_when_it_wakes
     fake = organisation(url)
     gateway = fake.gateway
     async with TestServer(fake.application()) as server:
-        config = configuration(tmp_path, url, fake, f"http://127.0.0.1:{server.port}")
+        # two live at once here: an answer whose lease ends while it is being sent is sent by the other, too
+        config = configuration(tmp_path, url, fake, f"http://127.0.0.1:{server.port}", lease_s=6)
         with workers(config, 1) as (first,):
             await until(lambda: gateway.opened == 1, 60)
             await asyncio.to_thread(freeze, first, url)
