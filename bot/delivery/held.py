@@ -24,11 +24,11 @@ class Leaseholder:
         hold: Callable[[], Awaitable[None]],
         store: Store,
         owner: str,
-        look_every_s: float = LOOK_EVERY_S,
+        look_every_s: float | None = None,
     ) -> None:
         self._lease, self._owner = f"connection:{name}", owner
         self._hold, self._store = hold, store
-        self._rounds = Rounds(self._lease, self._look, look_every_s)
+        self._rounds = Rounds(self._lease, self._look, look_every_s or LOOK_EVERY_S)
         self._holding: asyncio.Task[None] | None = None
         self._sure_until = 0.0
 

@@ -3,8 +3,6 @@
 import asyncio
 import os
 import signal
-import subprocess
-import sys
 import time
 from collections import Counter
 from collections.abc import AsyncIterator, Callable, Iterator
@@ -27,9 +25,9 @@ from bot.store import Store, Work
 from bot.store.engine import make_engine
 from tests import make
 from tests.house.test_killed import sealing_part, until_ready
+from tests.serving import Serving
 
 CORP, AGENT, SECRET = "wwtest", 1000002, "s3cret"
-REPOSITORY = Path(__file__).parents[2]
 KILLS, MESSAGES = 20, 900
 LEASE_S = 2
 
@@ -55,13 +53,12 @@ def configuration(folder: Path, url: str, api_base: str) -> Path:
     return config
 
 
-def start(config: Path, role: str = "worker") -> "subprocess.Popen[bytes]":
-    command = [sys.executable, "-m", "bot", "serve", "--role", role, "--config", str(config)]
-    return subprocess.Popen(command, cwd=REPOSITORY)
+def start(config: Path, role: str = "worker") -> Serving:
+    return Serving(config, role)
 
 
 @contextmanager
-def workers(config: Path, count: int) -> Iterator[list["subprocess.Popen[bytes]"]]:
+def workers(config: Path, count: int) -> Iterator[list[Serving]]:
     running = [start(config) for _ in range(count)]
     try:
         yield running

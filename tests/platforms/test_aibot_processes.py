@@ -3,7 +3,6 @@
 import asyncio
 import os
 import signal
-import subprocess
 from collections import Counter
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
@@ -104,17 +103,13 @@ async def test_a_frozen_process_is_replaced_and_does_not_come_back(url: str, tmp
             with workers(config, 1):
                 await asyncio.sleep(3)
                 assert api.subscribed == 1
-                _send(first, signal.SIGSTOP)
+                first.freeze()
                 await until(lambda: api.subscribed == 2, 30)
                 await check_in(api, 1)
                 await until(lambda: answers(api) == Counter(["m1"]), 20)
-                _send(first, signal.SIGCONT)
+                first.thaw()
                 await check_in(api, 2)
                 await until(lambda: answers(api) == Counter(["m1", "m2"]), 20)
                 await asyncio.sleep(3)
                 assert api.subscribed == 2
     assert stored(url) == Counter(["m1", "m2"])
-
-
-def _send(process: "subprocess.Popen[bytes]", sign: signal.Signals) -> None:
-    os.kill(process.pid, sign)

@@ -3,8 +3,6 @@
 import asyncio
 import os
 import signal
-import subprocess
-import sys
 from collections import Counter
 from pathlib import Path
 
@@ -16,10 +14,10 @@ from bot.lab.dingtalk.platform import FakeDingTalk
 from bot.lab.platform import World
 from bot.store import Store, Work
 from tests import make
-from tests.delivery.test_processes import until, workers
+from tests.delivery.test_processes import start, until, workers
 from tests.platforms.test_aibot_processes import stored
+from tests.serving import Serving
 
-REPOSITORY = Path(__file__).parents[2]
 MEMBERS, KILLS = 45, 3
 
 
@@ -34,11 +32,6 @@ def configuration(folder: Path, url: str, fake: FakeDingTalk, address: str, leas
     )
     config.chmod(0o600)
     return config
-
-
-def start(config: Path) -> "subprocess.Popen[bytes]":
-    command = [sys.executable, "-m", "bot", "serve", "--role", "worker", "--config", str(config)]
-    return subprocess.Popen(command, cwd=REPOSITORY)
 
 
 def organisation(url: str) -> FakeDingTalk:
@@ -90,7 +83,7 @@ async def test_a_frozen_process_is_replaced_and_does_nothing_twice_when_it_wakes
             with workers(config, 1):
                 await check_in(fake, range(5))
                 taken_over = gateway.connections[-1]
-                first.send_signal(signal.SIGCONT)
+                first.thaw()
                 await until(lambda: gateway.connections == [taken_over], 60)
                 await check_in(fake, range(5, 10))
                 await until(lambda: all(answered(fake, n) for n in range(10)), 60)
@@ -99,13 +92,12 @@ async def test_a_frozen_process_is_replaced_and_does_nothing_twice_when_it_wakes
     assert Counter(one.account for one in fake.phones.bubbles if "签到成功" in one.text) == once
 
 
-def freeze(process: "subprocess.Popen[bytes]", url: str) -> None:
+def freeze(process: Serving, url: str) -> None:
     """Between two transactions: who is frozen within one keeps SQLite's only writer, or its lease's row, to himself."""
 
     def holding_both(work: Work) -> None:
         work.connection.execute(text("UPDATE leases SET owner = owner"))
-        process.send_signal(signal.SIGSTOP)
-        os.waitpid(process.pid, os.WUNTRACED)
+        process.freeze()
 
     store = Store.open(url, wall_clock)
     store.run_now(holding_both)

@@ -1,0 +1,20 @@
+"""The whole program, loaded once in a process of its own; each `fivestar serve` of a test is a fork of that one."""
+
+import sys
+from importlib import import_module
+
+from bot.__main__ import main
+from bot.delivery import held
+from bot.language.phrase import compile_all
+from bot.platforms import MAKERS
+
+for module in ("bot.commands.serve", *MAKERS.values()):
+    import_module(module)
+compile_all()
+
+
+def run(words: list[str]) -> None:
+    """Who is frozen loses his connection sooner than in real use, in the same proportion."""
+    held.LEASE_S, held.LOOK_EVERY_S = held.LEASE_S * 0.4, held.LOOK_EVERY_S * 0.4
+    sys.argv = ["fivestar", *words]
+    main()
