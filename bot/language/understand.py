@@ -35,6 +35,7 @@ from bot.language.intents import (
     Understanding,
     Waiting,
 )
+from bot.language.marking.as_words import with_topics_as_words
 from bot.language.marking.branches import BranchNames
 from bot.language.marking.corrections import as_corrected
 from bot.language.marking.counted_days import mark_counted_days
@@ -75,6 +76,7 @@ OF_ONE_TURN = 64
 """In one turn the same words are looked at from many sides: so many of them are remembered, with their moment."""
 
 _SENDS_SOMEBODY = phrase("([一-鿿]{2,3}?)[，, ]?你去(?:催|叫|喊|问|找)")
+_MAY_BE_A_MEETING = phrase("[会课学]|党日|评议")
 _CALLS_UPON = phrase(r"@(\w{2,4})\s[^我@]*(?:你|自己|记得)")
 
 
@@ -215,7 +217,7 @@ class Reader:
         self, text: str, speaker: Person, at: datetime, marks: Marks
     ) -> Understanding | None:
         """A meeting that is reported with what it decided: days, names and meetings in there are no matters of their own."""
-        rest = without_outcome(text, self._names)
+        rest = without_outcome(text, self._names) if _MAY_BE_A_MEETING.search(text) else text
         if rest == text:
             return None
         found = self._read(rest, speaker, at, marks)
@@ -293,7 +295,7 @@ class Reader:
         text = mark_items(mark_counted_days(text, marks), marks)
         text = mark_dates(text, marks)
         text = with_their_labels(self._people.mark_inexact(text, speaker, marks))
-        text = as_corrected(mark_numbers(text, marks), marks)
+        text = with_topics_as_words(as_corrected(mark_numbers(text, marks), marks), marks)
         branch = self._roster.branch(speaker.branch)
         return Said(
             text,

@@ -8,8 +8,10 @@ from bot.language.cards.filling import filled
 from bot.language.intents import Intent, Reading, Waiting
 from bot.language.marking.marks import BRANCH
 from bot.language.marking.numbers import small
-from bot.language.marking.said import Said
+from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
+from bot.language.slots.findings import severity_of
+from bot.language.slots.terms import only_a_term
 from bot.language.text.likeness import likest_of
 
 _PLACE = phrase(
@@ -56,6 +58,10 @@ def with_one_changed(words: str, marked: Callable[[str], Said], waiting: Waiting
 _BY_ITS_MATTER = phrase(
     "([^，。 ]{2,8}?)(?:[那这][条个项](?:问题)?[，。 ]?(?:算|改[成为]|定[成为]|按|是)?|算|改[成为]|定[成为]|(?<!不)是)(一般|较重|严重)"
 )
+_WITH_ITS_TERM = phrase(
+    "(?:不[^，。]{1,4}，)?(?P<matter>[^，。 ]{2,8}?)(?:[那这][条个项](?:问题)?的?|的(?=[期时]限))"
+    "(?:(?:算|改[成为]|定[成为]|按|是)?(?P<how>一般|较重|严重)[， ])?(?P<term>[^，。]{2,14})。?"
+)
 
 
 def _by_its_matter(
@@ -64,14 +70,33 @@ def _by_its_matter(
     """党费那条算较重，收据是一般; 七支部算较重"""
     now = list(cards)
     for matter, how in _BY_ITS_MATTER.findall(words):
-        branch = marked(matter).first(BRANCH)
-        meant = [one.slots.get("branch") == branch for one in cards]
-        if meant.count(True) != 1 or branch is None:
-            meant = likest_of(matter, [one.slots.get("text", "") for one in cards])
-        if meant.count(True) != 1:
+        at = _called(matter, marked, cards)
+        if at is None:
             return ()
-        now[meant.index(True)] = _changed(cards[meant.index(True)], f"算{how}", marked)
+        now[at] = _changed(cards[at], f"算{how}", marked)
     return tuple(now) if now != [*cards] else ()
+
+
+def with_its_term(words: str, marked: Callable[[str], Said], waiting: Waiting) -> tuple[Reading, ...]:
+    """党课那条算较重，月底前补上: of one of several findings, where nothing else is said."""
+    cards = waiting.readings
+    several = cards[1:] and all(one.intent is Intent.ADD_FINDING for one in cards)
+    found = _WITH_ITS_TERM.fullmatch(words) if several and not _PLACE.search(words) else None
+    term = (only_a_term(marked(found["term"])) or only_a_term(marked(f"{found['term']}前"))) if found else {}
+    at = _called(found["matter"], marked, cards) if found and term else None
+    if found is None or at is None:
+        return ()
+    kept = {name: value for name, value in cards[at].slots.items() if name not in ("days", "due_on")}
+    told = reading(Intent.ADD_FINDING, severity=severity_of(found["how"] or ""), **term)
+    return (*cards[:at], Reading(told.intent, {**kept, **told.slots}), *cards[at + 1 :])
+
+
+def _called(matter: str, marked: Callable[[str], Said], cards: Sequence[Reading]) -> int | None:
+    branch = marked(matter).first(BRANCH)
+    meant = [one.slots.get("branch") == branch for one in cards]
+    if meant.count(True) != 1 or branch is None:
+        meant = likest_of(matter, [one.slots.get("text", "") for one in cards])
+    return meant.index(True) if meant.count(True) == 1 else None
 
 
 _ANOTHER_BRANCH = phrase(

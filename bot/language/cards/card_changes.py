@@ -60,6 +60,8 @@ def with_changes(how: Settles, said: Said, waiting: Waiting) -> Settled:
         ]
     if how is Settles.ANSWER and before.intent is Intent.LEAVE and (other := _somebody_else(said)):
         readings[at] = Reading(before.intent, {**readings[at].slots, "name": other})
+    if how is Settles.ANSWER:
+        readings = [on_the_same_days(one, readings[at]) for one in readings]
     if before.intent is Intent.NOTIFY:
         readings[at : at + 1] = _to_the_other_branch(said, before, readings[at])
     if called := _by_its_name(said, before):
@@ -97,6 +99,18 @@ def _to_the_other_branch(said: Said, before: Reading, now: Reading) -> list[Read
         return [now]
     other = Reading(now.intent, {name: one for name, one in now.slots.items() if name != "names"})
     return [before, other] if said.has(_AS_WELL) else [other]
+
+
+def on_the_same_days(one: Reading, answered: Reading) -> Reading:
+    """The day was asked for once, of all who are to have leave."""
+    if {one.intent, answered.intent} != {Intent.LEAVE} or not needed.lacking(one):
+        return one
+    when = {name: answered.slots[name] for name in ("event", "date", "from", "to") if name in answered.slots}
+    return (
+        Reading(one.intent, {**when, **one.slots})
+        if when.get("event") == one.slots.get("event", when.get("event"))
+        else one
+    )
 
 
 def _lacks_its_day(one: Reading) -> bool:

@@ -11,6 +11,7 @@ from dataclasses import dataclass, replace
 from bot.language.marking.marks import EVENT, NAME, NUMBER
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
+from bot.language.slots.only_named import only_who_took_part
 
 _NO_NAME = f"[^{NAME[1:-1]}]"
 _HIMSELF = "(?:(?<![帮替给让叫找])(?<!告诉)(?<!提醒)[我俺](?![们组庭院说讲看想觉记登报写打弄搞填忘漏是问替帮代给]|来[登记报]|的意思|这[边里])(?:自己|本人|自个儿?)?|本人)"
@@ -88,7 +89,7 @@ class Company:
 
 def company_of_a_deed(said: Said) -> Company:
     """Of a service or a pledge: who came to a meeting that is told beside it is another matter."""
-    sentences = re.split("[。；\n]", _NOT_OF_THEM.sub("", said.text))
+    sentences = re.split("[。；\n]", _NOT_OF_THEM.sub("", only_who_took_part(said).text))
     own = [one for one in sentences if not re.search(EVENT, one) or _A_DEED.search(one)]
     found = company(said.part("。".join(own)))
     return replace(found, group=said.group()) if found.everybody else found

@@ -16,6 +16,7 @@ from bot.language.marking import away
 from bot.language.marking.marks import NUMBER
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
+from bot.language.slots.changes import played_a_part
 from bot.language.slots.nudging import POST
 from bot.language.weighed.dictation import with_its_pauses
 from bot.language.weighed.weighing import shipped
@@ -67,6 +68,7 @@ def slots_of(scene: Scene) -> list[str]:
         if isinstance(one, list)
     }
     called = {slot for slot, name in _CALLED.items() if name.search(scene.said.words)}
+    called |= {"chair"} if played_a_part(scene.said) else set()
     return [slot for slot in (*IN_WORDS, *takes) if slot not in listed | called] if takes else []
 
 
@@ -101,6 +103,8 @@ def _with_its_people(scene: Scene) -> Values:
             and not _HE.search(scene.said.words)
         ):
             continue  # where others are named he may give way to them, and no more
+        if part in roll.AWAY and one.value in played_a_part(scene.said):
+            part = roll.THERE
         if part == "names" and one.value == scene.said.speaker.name:
             continue
         why = _why(scene, one, roll.reason_of(scene.rules, one.value)) if part == "leave" else None

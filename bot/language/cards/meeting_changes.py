@@ -17,7 +17,7 @@ from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.slots.asides import without_asides
 from bot.language.slots.attendance import attendance
-from bot.language.slots.changes import by_his_name, came
+from bot.language.slots.changes import by_his_name, came, played_a_part
 from bot.language.slots.headcount import REST
 from bot.language.slots.held import LONGEST
 from bot.language.slots.shares import with_shares
@@ -50,6 +50,8 @@ def changed_meeting(said: Said, before: Slots, wanted: Sequence[str]) -> Values:
     slots |= new_words(said, "topic") if topic is None else {}
     if _AS_ANNOUNCED.search(said.words):  # a report without a topic keeps that of the plan
         slots.pop("topic", None)
+    if "主持" in said.words and (there := played_a_part(said)):
+        slots["chair"] = there[0]
     missing = _missing(said, before, told)
     counts = _counts(said, rest, before, told, wanted, named=bool(missing))
     slots |= missing | counts

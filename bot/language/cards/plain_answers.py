@@ -193,13 +193,15 @@ _ALL_GO = phrase("(?:.[条个])?(?:全部?|都|全都)撤[销回掉]?[了吧。]
 
 
 def several(text: str, waiting: Waiting) -> list[int]:
-    """1 2 3, 都是: the choices that are meant where each is a problem, a group or a meeting of its own; none where one is meant."""
+    """1 2 3, 都是: the choices that are meant where each is a problem, a group, a document or a meeting of its own; none where one is meant."""
     if len(text) > SHORT or len(waiting.choices) < 2:
         return []
     told = [choice.readings[0].slots if choice.readings else choice.slots for choice in waiting.choices]
     are_meetings = waiting.readings[0].intent in _OF_EACH and all("event" in slots for slots in told)
     are_meetings = are_meetings and len(told) <= MOST_AT_ONCE
-    if not are_meetings and any("item" not in slots and set(slots) != {"group"} for slots in told):
+    if not are_meetings and any(
+        "item" not in one and set(one) not in ({"group"}, {"document"}) for one in told
+    ):
         return []
     if _ALL.fullmatch(text) or (waiting.readings[0].intent is Intent.REVOKE and _ALL_GO.fullmatch(text)):
         return list(range(len(waiting.choices)))

@@ -7,7 +7,7 @@ from bot.domain.people import Branch
 from bot.language.cards.and_more import before_a_yes
 from bot.language.cards.answering import meant, together, with_the_rest
 from bot.language.cards.by_place import with_one_changed, without_one
-from bot.language.cards.card_changes import as_weighed, complete, with_changes
+from bot.language.cards.card_changes import as_weighed, complete, on_the_same_days, with_changes
 from bot.language.cards.card_matters import (
     as_signed_in,
     changes_it,
@@ -174,6 +174,7 @@ class Settling:
         if choice.slots:
             first, *others = waiting.readings
             laid_over = Reading(first.intent, {**first.slots, **choice.slots})
+            others = [on_the_same_days(one, laid_over) for one in others]
             return complete(Settles.ANSWER, (laid_over, *others), self.branch)
         return with_changes(Settles.ANSWER, self.marked(choice.label), waiting)
 

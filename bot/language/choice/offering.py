@@ -298,6 +298,9 @@ def _is_lost(question: Asked, readings: Sequence[Reading], said: Said) -> bool:
 # ---------------------------------------------------------------------- the answer
 
 
+_THAT_ONE = phrase("[对是嗯好，的 ]*就[查要是问][这那]个[吧啊。]*")
+
+
 def picked(
     text: str, how: Settles, alone: Understanding, waiting: Waiting, branch: Branch | None
 ) -> Settled | None:
@@ -324,7 +327,7 @@ def picked(
         return taken(waiting.choices[place], branch)
     if place is not None and any("name" in one.slots or one.intent in WRITES for one in alone.readings):
         return Settled(Settles.NEW, alone.readings, alone.asked)
-    if how is Settles.CONFIRM and len(offers) == 1:
+    if (how is Settles.CONFIRM or _THAT_ONE.fullmatch(text)) and len(offers) == 1:
         return taken(offers[0], branch)
     if alone.asked is None and alone.readings and alone.readings[0].intent not in _NEVER:
         return Settled(Settles.NEW, alone.readings)

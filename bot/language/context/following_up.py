@@ -15,6 +15,9 @@ _END = "[呢啊呀吧？。 ]*$"
 _A_BRANCH = f"第?[0-9{CHINESE}]{{1,3}}党?支部"
 
 
+_A_PLACE = f"(?:倒数)?第[0-9{CHINESE}]{{1,3}}名|最后一名"
+
+
 class GoesOn(Enum):
     """Each with the words that show it; the first that fits."""
 
@@ -22,6 +25,7 @@ class GoesOn(Enum):
     FORWARD = "把(?:这[个份张]?|刚才的?|上面的?)?(?:清单|名单|排名|结果|表格?|明细|情况)[发转]给(?!我)"
     CHASE = f"催|给他们[^，。]{{0,3}}发个?消息|提醒(?!我)|^{_SO}(?:通知|让)(?:他们|这[些几]|[前后][0-9{CHINESE}]|排名)"
     OF_ONE = f"^{_SO}{_A_BRANCH}的?(?:[交开做上谈补][齐完]?了[没吗]有?|具体[差缺](?:什么|啥)|都?是(?:谁|哪.个人?)|还?有?谁没.){_END}"
+    OF_THAT_PLACE = f"^{_SO}(?:排?{_A_PLACE})的?(?:支部)?(?![是叫]?(?:谁|哪))[^，。]{{2,12}}{_END}"
     HOW_MANY = f"^{_SO}(?:一共|总共|还差)?(?:几|多少)(?:家|个(?:支部)?){_END}"
     OF_DUES = f"^{_SO}党费(?:方面|这块)?{_END}"
     OF_PROBLEMS = f"^{_SO}整改(?:方面|这块)?呢{_END}"
@@ -31,6 +35,7 @@ class GoesOn(Enum):
     ITS_SHEET = f"^{_SO}把?{_A_BRANCH}的(?:扣分)?明细(?:发我|导出)"
     BY_POINTS = "[0-9]{2}分以[上下]|平均分|^(?:一分也?都?)?没扣分?的"
     OF_THE_SAME = "^还?没交齐?的[是有]哪|其他的?都交了|那边还剩几|有没有[^，。]{0,8}[不没漏]交|查完了[吗没]|查了(?:几|多少)[个家]|^哪个支部(?:最差|差得最多)"
+    THOSE_COUNTED = f"^{_SO}(?:没[开上]|差|欠)?[^，。0-9]{{2,6}}?的?(?:那[0-9{CHINESE}几]{{1,3}}个(?:支部)?)?都?[是有]哪[0-9{CHINESE}几些]{{0,3}}[个家]?(?:支部)?{_END}"
 
 
 _PATTERNS = {one: phrase(one.value) for one in GoesOn}
@@ -104,6 +109,16 @@ def by_their_place(words: str, ranked: Sequence[str]) -> list[str]:
         return []
     many = 1 if found["last"] else small(found["many"]) or 0
     return list(ranked[:many] if found["which"] == "前" else ranked[len(ranked) - many :])
+
+
+def with_its_name(words: str, ranked: Sequence[str]) -> str:
+    """第一名怎么才三星 → 第十二党支部怎么才三星; empty where nobody is in that place."""
+    found = re.search(f"排?(?:{_A_PLACE})的?(?:支部)?", words)
+    place = small(re.sub(f"[^0-9{CHINESE}]", "", found[0])) if found else None
+    if found is None or not place or place > len(ranked):
+        return ""
+    is_from_behind = "倒数" in found[0] or "最后" in found[0]
+    return words.replace(found[0], ranked[-place if is_from_behind else place - 1])
 
 
 _WHAT_THEY_ARE_TO_DO = phrase(

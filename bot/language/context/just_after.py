@@ -3,17 +3,17 @@
 from bot.language.marking.marks import DAY, LENGTH, NUMBER, PART
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
+from bot.language.text.courtesy import ON_SECOND_THOUGHT
 
-_WELL = "(?:不对|说?错了|等等|算了|[哦嗯哎呀，。！ ])*"
-_ITS_END = phrase(f"{_WELL}(?:改[成为]?|延长?|一共|应该|[是要请])*(?:{LENGTH}|到{DAY})[吧啊。]*")
+_ITS_END = phrase(f"{ON_SECOND_THOUGHT}(?:改[成为]?|延长?|一共|应该|[是要请])*(?:{LENGTH}|到{DAY})[吧啊。]*")
 _IS_HERE = phrase("我?(?:已经?)?(?:到了|来了|签到)[啊哈]?[，。 ]")
 _SLIPPED = phrase(
-    f"{_WELL}(?:刚才?)?(?P<what>[签点按搞弄批])错了(?:[，。 ]我?(?:人还?|还)(?:没到|在[^，。]{{1,6}}))?[。！]*"
+    f"{ON_SECOND_THOUGHT}(?:刚才?)?(?P<what>[签点按搞弄批])错了(?:[，。 ]我?(?:人还?|还)(?:没到|在[^，。]{{1,6}}))?[。！]*"
 )
 _WAS_NOT_THERE = phrase(
     "我(?:其实|根本|压根|那天)?没有?(?:去|来|参加|到)(?:成|学习|开会)?[啊的]?(?:[，。 ]|$)"
 )
-_WHEN_HE_DID_IT = phrase(f"{_WELL}我?是?{DAY}{PART}?[补学看]完?的[啊。]*")
+_WHEN_HE_DID_IT = phrase(f"{ON_SECOND_THOUGHT}我?是?{DAY}{PART}?[补学看]完?的[啊。]*")
 _A_PLACE = phrase(f"第?({NUMBER})(?:个|位|条)?的?[ ，]?(不?(?:同意|批准|批|准)|驳回)了?[，。； ]?")
 
 

@@ -8,8 +8,8 @@ from bot.domain.people import Person
 from bot.language.marking.marks import DAY, LENGTH, NAME, NUMBER, PART
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
+from bot.language.text.courtesy import ON_SECOND_THOUGHT
 
-_WELL = "(?:不对|[说记搞弄]?错了|等等|算了|[哦嗯哎呀，。！ ])*"
 _ROW = f"(?:{NAME}|我)(?:同志)?(?:[、和跟]?(?:{NAME}|我)(?:同志)?){{0,11}}"
 _THE_REST = f"其[他余它]的?(?:{NUMBER}|几)?[个位]?(?:人|同志)?"
 _HIS_LENGTH = phrase(
@@ -17,18 +17,20 @@ _HIS_LENGTH = phrase(
 )
 _OF_ITS_KIND = phrase("培训|志愿服务")
 _NOT_FOR_HIM = phrase(
-    f"{_WELL}把?({NAME})(?:同志)?的?(?:请?假(?:不用|不请|撤|取消)|(?:那[个条])?不(?:用请|请了))[^，。]{{0,3}}"
+    f"{ON_SECOND_THOUGHT}把?({NAME})(?:同志)?的?(?:请?假(?:不用|不请|撤|取消)|(?:那[个条])?不(?:用请|请了))[^，。]{{0,3}}"
     f"(?:[，。 ][他她]?{DAY}?(?:[能会]|可以)(?:[来到去]|参加)了?)?。?"
 )
 _HAS_NOT_MADE_UP = phrase(
-    f"{_WELL}({NAME})(?:同志)?的?(?:(?:其实|实际上?|还|根本|好像|[他她说])*没有?补[学课完]*[呢啊]?|补学(?:[记登报]错了|撤[销掉了]+))"
+    f"{ON_SECOND_THOUGHT}({NAME})(?:同志)?的?(?:(?:其实|实际上?|还|根本|好像|[他她说])*没有?补[学课完]*[呢啊]?|补学(?:[记登报]错了|撤[销掉了]+))"
     "(?:[，。 ](?:我?[记说搞弄]错了|帮?我?撤[销掉了吧]+))*。?"
 )
-_WHEN_THAT_WAS = phrase(f"{_WELL}[跟和]?{NAME}(?:同志)?的?那[次回条个](?:谈[心话])?是{DAY}{PART}?谈?的。?")
-_ONE_MORE = phrase(
-    f"{_WELL}还?(?:漏了个?{_ROW}|{_ROW}漏了|再?加上{_ROW})(?:[，。 ][他她我]?们?也(?:参加|去|在)了?)?。?"
+_WHEN_THAT_WAS = phrase(
+    f"{ON_SECOND_THOUGHT}[跟和]?{NAME}(?:同志)?的?那[次回条个](?:谈[心话])?是{DAY}{PART}?谈?的。?"
 )
-_ONLY_LEADS_IN = phrase(f"{_WELL}(?:应该是|是)?")
+_ONE_MORE = phrase(
+    f"{ON_SECOND_THOUGHT}还?(?:漏了个?{_ROW}|{_ROW}漏了|再?加上{_ROW})(?:[，。 ][他她我]?们?也(?:参加|去|在)了?)?。?"
+)
+_ONLY_LEADS_IN = phrase(f"{ON_SECOND_THOUGHT}(?:应该是|是)?")
 _IN_THEIR_STEAD = phrase(f"(?:^|[，。 只])(?:应该)?[是有]{NAME}")
 
 

@@ -31,6 +31,10 @@ from bot.language.weighed.talk import is_polite
 _POST = phrase("副书记|组织委员|宣传委员|纪检委员|(?<!副)书记(?!员)|(?<![织传检])委员(?!会)")
 _YEARS = phrase("任期([一二两三四五六七八九十0-9]{1,2})年")
 _SO_MANY_LAST = phrase("(?:后|倒数|垫底的?|最[差低]的?)([两三四五六七八九十]|[0-9]{1,2})[名个位家]")
+_OWED_THEN = phrase("(?:月份?|季度)(?![底末内前之以])[^，。]{0,8}[没未]")
+_OF_EACH = phrase(
+    "(?:每个?人|每位|各人|大家|所有人|全[体部])[^，。]{0,6}(?:分别|多少|各|列|情况|明细)|每个?人的学时"
+)
 _MISSING = phrase("[缺少差]|没有|不全|无")
 _SELF_SCORE = phrase(r"自评(?:分|得分|总分)?(?:是|为|：|:)?\s*(\d{1,3}(?:\.\d{1,2})?)")
 _BECAUSE = phrase(r"(?:因为?|由于|原因(?:是|：|:)?)(.{2,60}?)(?:，|。|$)")
@@ -80,6 +84,20 @@ class Particulars:
     def speaks_of(self, subjects: Sequence[str]) -> list[bool]:
         """For each, whether it is the one that the words are about."""
         return likest_of(self._words, subjects)
+
+    @property
+    def says_when_it_was_owed(self) -> bool:
+        """12月没开的, and not 12月底前开."""
+        return _OWED_THEN.search(self._words) is not None
+
+    @property
+    def is_of_hours(self) -> bool:
+        return "学时" in self._words
+
+    @property
+    def asks_of_each(self) -> bool:
+        """每个人分别多少"""
+        return _OF_EACH.search(self._words) is not None
 
     @property
     def so_many_last(self) -> int | None:

@@ -10,7 +10,9 @@ from bot.language.phrase import phrase
 
 LONGEST = 120
 _N = f"(?:[0-9]{{1,3}}|[{CHINESE}]{{1,3}})"
-_NUMBER = phrase(f"(?<![0-9月{CHINESE}])(?:问题(?P<behind>[0-9]{{1,3}})号?|(?P<before>{_N})号(?:问题)?)")
+_NUMBER = phrase(
+    f"(?<![0-9月{CHINESE}])(?:问题(?P<behind>[0-9]{{1,3}})号?|(?P<before>{_N})号(?:问题)?|第(?P<place>{_N})条(?:问题)?)"
+)
 _LEADS_TO_A_DAY = phrase("(?:[到至于在缺是等从]|月|延期|计划|预计|最[迟晚])$")
 _FOLLOWS_A_DAY = phrase("[之以]?前|那天|[上下]午|回来|[到至][0-9]")
 _OF_ALL_AGAIN = phrase("(?<=[，。； ])(?:[两三这][几两]?[个条])?(?:都|全部|均)")
@@ -59,7 +61,7 @@ _BY_A_DAY = phrase(
 
 def may_name_several(text: str) -> bool:
     """A first look, before anything is looked up."""
-    return text.count("号") + text.count("问题") > 1
+    return text.count("号") + text.count("问题") + text.count("条") > 1
 
 
 def problem_by_problem(words: str, numbers: Collection[str]) -> list[OfProblems]:
@@ -109,7 +111,7 @@ def _heads(words: str, numbers: Collection[str]) -> list[list[re.Match[str]]]:
 
 
 def _number(found: re.Match[str]) -> str:
-    return str(small(found["behind"] or found["before"]))
+    return str(small(found["behind"] or found["before"] or found["place"]))
 
 
 def _as_a_day(found: re.Match[str]) -> str:

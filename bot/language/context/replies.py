@@ -7,12 +7,18 @@ from bot.language.phrase import phrase
 
 _PROBLEM = phrase(r"(\d+)号[“（]")
 _LISTED = phrase(r"(\d+)号[“（ ]")
+_CODED = phrase(r"编号(20\d\d-[^\s，。）]+)")
 _NUMBERED = phrase(r"\d+号|20\d\d-")
 
 
 def problems_in(shown: str) -> list[str]:
     """Their numbers, once each."""
     return list(dict.fromkeys(_PROBLEM.findall(shown)))
+
+
+def coded_in(shown: str) -> list[str]:
+    """2026-抽-01, as the office's old lists have them."""
+    return _CODED.findall(shown)
 
 
 def numbers_in(shown: str) -> list[str]:

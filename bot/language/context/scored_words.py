@@ -1,5 +1,10 @@
 """Words on which points depend, though they are no slot of what is said [decision 73]."""
 
+import re
+
+from bot.language.marking.dates import mark_dates
+from bot.language.marking.marks import LENGTH, NAME, NUMBER
+from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.slots.topics import PARTY_WORK
 
@@ -61,3 +66,19 @@ def was_in_person(words: str) -> bool:
 
 def draw_is_over(words: str) -> bool:
     return _DRAW_IS_OVER.fullmatch(words) is not None and ("抽查" in words or "随机数" in words)
+
+
+_AS_IT_WAS = phrase(
+    f"[，。； ](?:{NAME}[、和]?)+的?(?:还是|仍是|不变|不动|没错|是对的)[^，。；]*|[，。； ](?:之前|原来|上次|刚才|我)*[登记写报填]成[^，。；]*"
+)
+_SO_MANY_HOURS = phrase(f"学时(?:应该?[是为]|[改更]正?[成为]?|是)({NUMBER})个?")
+_HOW_LONG_HE_STAYED = phrase(f"只[去上学参加]+了{LENGTH}(?=.*{LENGTH})")
+
+
+def only_what_is_new(said: Said) -> Said:
+    """孙涛的学时改成4，之前登成8了，刘洋还是8 → 孙涛的4学时"""
+
+    def hours(found: re.Match[str]) -> str:
+        return mark_dates(f"{said.marks.plain(found[1])}学时", said.marks)
+
+    return said.part(_SO_MANY_HOURS.sub(hours, _HOW_LONG_HE_STAYED.sub("", _AS_IT_WAS.sub("", said.text))))

@@ -2,14 +2,14 @@
 
 from bot.language.marking.numbers import CHINESE, small
 from bot.language.phrase import phrase
+from bot.language.text.courtesy import ON_SECOND_THOUGHT
 from bot.language.text.likeness import telling_pairs
 
 _N = f"第?(?:[0-9]{{1,3}}|[{CHINESE}]{{1,3}})[号条](?:问题)?"
-_WELL = "(?:不对|[发传归放搞弄]?错了|[哦嗯哎呀，。！ ])*"
 _SENT = "把?(?:我?刚才?发?的?|上面的?|最后)?(?:[这那]?(?:[一两三几]?[张份]|些)(?:照片|图片?|文件|材料)?|[这那]?个?(?:照片|图片?|文件|材料))"
 _NOT_THAT = f"(?:不是{_N}的?[，。 ]?)?"
 _BELONGS = phrase(
-    f"{_WELL}{_SENT}[，。 ]?(?:[发传归放]错了[，。 ]?)?{_NOT_THAT}(?:都|其实|应该)*(?:是|属于|[改归放挪移][到在成]?)"
+    f"{ON_SECOND_THOUGHT}{_SENT}[，。 ]?(?:[发传归放]错了[，。 ]?)?{_NOT_THAT}(?:都|其实|应该)*(?:是|属于|[改归放挪移][到在成]?)"
     f"第?(?P<number>[0-9]{{1,3}}|[{CHINESE}]{{1,3}})[号条](?:问题)?的?[，。 ]?{_NOT_THAT}"
 )
 _A_MONTH = phrase(f"[0-9{CHINESE}]{{1,2}}月(?![0-9{CHINESE}])")

@@ -71,3 +71,11 @@ _OF_DOING = phrase(f"{DAY}(?=补了{DAY})")
 def _is_short(first: str, last: str) -> bool:
     """这个月缺的 tells no session from another."""
     return (date.fromisoformat(last) - date.fromisoformat(first)).days < 7
+
+
+_MEANS_TO = phrase("打算|准备|想|今晚|明天|周末")
+
+
+def means_to(words: str) -> bool:
+    """我打算周末把它补了"""
+    return _MEANS_TO.search(words) is not None

@@ -8,9 +8,11 @@ from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
 
 ARRIVED = "word_arrived"
-_WHETHER = "(?:[捎带转送收]到|转告|发[给出]去?[他她]?)了?(?:没有?|吗|冇)[啊呀？?]*$"
+_WHETHER = "(?:[捎带转送收]到|转告|发[给出]去?[他她]?)(?:了?(?:没有?|吗|冇)|了吧)[啊呀？?]*$"
 _MAY_ASK = phrase(_WHETHER)
-_ASKS = phrase(f"(?:{DAY}|{PART}|{NAME}|刚才|我?让你|[我给的那个句条话捎带， ]|转告|提醒|催)+{_WHETHER}")
+_ASKS = phrase(
+    f"(?:{DAY}|{PART}|{NAME}|刚才|我?让你|[我给的那个句条话捎带， ]|[边儿]|转告|提醒|催)+{_WHETHER}"
+)
 
 
 def whether_it_arrived(text: str, whole: Callable[[str], Said]) -> Understanding | None:

@@ -123,7 +123,9 @@ _POINTS = (
     ),
     ItsPoint(phrase("^[^，。谁哪]*补登记?[上了]+[没吗]"), lambda speaker: speaker.roles, _logged_since),
     ItsPoint(
-        phrase("申?报[的了]?.星[^。]{0,5}能(?:不能)?[改换][成报为]?[三四五]星"),
+        phrase(
+            "申?报[的了]?是?.星[^。]{0,5}能(?:不能)?[改换][成报为]?[三四五]星|改报[三四五]星[^，。]{0,2}(?:来得及|可以|行)"
+        ),
         lambda speaker: speaker.offices,
         lambda said: reading(
             Intent.APPLY_STAR,
@@ -216,6 +218,45 @@ _POINTS = (
             indicator=said.indicator(),
         ),
     ),
+    ItsPoint(
+        phrase("(?:只能|最[高多])[评是]?三星.*(?:补救|挽回|救|办法)"),
+        lambda speaker: not speaker.roles,
+        _gist(Intent.QUERY_RULE, "veto"),
+    ),
+    ItsPoint(
+        phrase("学时[^，。]{0,6}(?:从头|重新|清零|归零|[转带累][到计]?[明下])|(?:从头|重新)[算计]学时"),
+        _anybody,
+        _gist(Intent.QUERY_RULE, "which_year"),
+    ),
+    ItsPoint(
+        phrase("(?:培训|学时)[^，。]{0,4}[登记录报写]错了?[^。]{0,3}(?:怎么|咋|如何)(?:改|办|弄|更正)"),
+        _anybody,
+        _gist(Intent.HELP, "wrong_training"),
+    ),
+    ItsPoint(
+        phrase(
+            "^(?!.*(?:分|星|学时|党费|整改|问题))(?=.*(?:导出|[发给]我|[成做出]一?[张个份])).*各支部[^，。]{0,3}(?:欠|[没未]完成)[^，。]{0,10}(?:表|清单)"
+        ),
+        may_rank,
+        lambda said: reading(Intent.EXPORT, document="summary"),
+    ),
+    ItsPoint(
+        phrase(
+            "(?:我还没补[学课]|我(?:打算|准备|想|今晚|明天|周末)[^，。]*补[了上]|^补学?完了?(?=跟))[^。]*(?:截止|来得及|最[晚迟]|跟谁说)"
+            "|^补学[^，。？]{0,2}(?:截止|最[晚迟])[^，。？]{0,6}[，。？ ]+我(?:今晚|明天|周末|马上)"
+        ),
+        _anybody,
+        lambda _said: reading(Intent.QUERY_OWN, what="make_up"),
+    ),
+    ItsPoint(
+        phrase(
+            "^[^，。？假]{0,6}(?:有[^，。？假]{1,4}吗|几点[^，。？假]{0,4})[，。？ ]+[^，。]{0,4}的话我?[就还]?[得要]请个?假[了。]*$"
+        ),
+        _anybody,
+        lambda said: reading(
+            Intent.QUERY_CALENDAR, event=said.event_code(), period=said.aside().span(Tense.FUTURE)
+        ),
+    ),
     ItsPoint(phrase("扣得不对|扣错了.*申诉"), _anybody, _gist(Intent.HELP, "wrong_points")),
     ItsPoint(
         phrase("[请告]假[^。]*对(?:支部|考核)[^。]*(?:影响|妨碍)"),
@@ -296,7 +337,10 @@ _POINTS = (
 def by_its_point(text: str, read: Understanding, whole: Callable[[str], Said]) -> Understanding | None:
     """Never in the place of something to be done, nor of a colleague who is named."""
     fitting = [one for one in _POINTS if one.words.search(text)] if len(text) <= LONGEST else []
-    if not fitting or len(read.readings) != 1 or (read.asked is None and read.readings[0].intent in _AS_READ):
+    matters = [
+        one for one in read.readings[1:] if (one.intent, set(one.slots)) != (Intent.QUERY_RULE, {"topic"})
+    ]
+    if not fitting or matters or (read.asked is None and read.readings[0].intent in _AS_READ):
         return None
     said = whole(text)
     found = next((one for one in fitting if one.may_ask(said.speaker)), None)

@@ -23,7 +23,8 @@ from bot.language.exactly.relaying import passed_on
 from bot.language.exactly.sureness import with_sureness
 from bot.language.exactly.those_who import those_who
 from bot.language.exactly.two_answers import SHORTEST, in_two, may_need_two
-from bot.language.exactly.urged import of_those_listed
+from bot.language.exactly.urged import of_those_listed, urged_there
+from bot.language.exactly.word_of_mouth import only_by_word_of_mouth
 from bot.language.exactly.worded import may_be_worded, worded
 from bot.language.intents import WRITES, Asked, Intent, PartSaid, Reading, Sure, Understanding
 from bot.language.marking.mood import asks, forwarded
@@ -72,6 +73,7 @@ class Closely:
         point = of_all_branches(self.whole(text)) if may_be_of_all(text) else None
         point = point or by_its_point(text, plainly, self.whole) or those_who(text, plainly, self.whole)
         point = point or whether_it_arrived(text, self.whole) or what_a_word_means(text, plainly)
+        point = point or urged_there(text, self.whole) or only_by_word_of_mouth(text, plainly, self.whole)
         if point is not None:
             return point
         if plainly.readings[0].intent not in _AS_READ and (points := self._points(text)) is not None:

@@ -31,7 +31,7 @@ _WHAT_WAS_STUDIED = phrase("学[的了]是?(?:啥|什么)")
 _AT_A_MEETING = phrase("会上|[个次]会|会议")
 _HOW_OFTEN = phrase("[开上搞办]了?过?(?:几|多少)")
 _WHETHER_DOWN = phrase(
-    "签[上过]?到?(?:成功)?了?[吗没啵不么]|签[上到]了吧|签没签|算(?:不算)?(?:我)?[到签]|刚才的签到"
+    "签[上过]?到?(?:成功)?了?[吗没啵不么]|签[上到](?:成功)?了吧|签没签|算(?:不算)?(?:我)?[到签]|刚才的签到"
 )
 _WAS_THERE = phrase(
     "我(?:明明|是|人|确实|可是?)*(?:去了|到了|来了|在场|在的|参加了|去的)[^？]*(?:成了?|[记写算是]的?)(?:缺[席勤]|旷|请假|没[到来去])"
@@ -40,7 +40,8 @@ _NOW = phrase("现在|刚才?|已经开始")
 _OF_A_PROBLEM = phrase("^[^假]*(?:延期|异议|申诉|整改)[^假]*$")
 _WHETHER_I_AM_DOWN = phrase(f"我(?:到底|是否|算)?(?:{_WHETHER_DOWN.pattern})")
 _OF_SERVICE = phrase("^(?!.*(?:学|[考出]勤|党费)).*志愿")
-_STILL_OWES = phrase("欠|没补")
+_STILL_OWES = phrase("欠|没补|补[过了]没|补没补")
+_OF_TODAYS = phrase("(?<![次回天周五])(?:[上下中]午|早上|刚才|刚刚)的?[这那开]?[个场的]?(?:会|党课|学习)")
 _OF_OTHERS = phrase("[那这][两俩几三]个|[他她]们?|的人")
 _THOSE_HE_INSPECTS = phrase("我(?:负责|[要去来]*检?查|分[到的管])|分给我|归我")
 _FAR_AHEAD, _THESE_MONTHS = timedelta(days=180), timedelta(days=92)
@@ -113,6 +114,8 @@ def _own(said: Said, asked: Reading) -> Reading:
         )
     if _WHETHER_DOWN.search(said.words) and (said.event() is None or _NOW.search(said.words)):
         slots = {"period": {"from": str(said.today), "to": str(said.today)}, **slots, "what": "attendance"}
+    if slots["what"] in ("all", "attendance") and "period" not in slots and _OF_TODAYS.search(said.words):
+        slots |= {"period": {"from": str(said.today), "to": str(said.today)}, "what": "attendance"}
     if not HIMSELF.search(said.words) and slots["what"] != "leave":
         when = {"period": slots.get("period"), "event": said.event_code()}
         if somebody is not None and somebody.person not in (None, said.speaker):
@@ -183,6 +186,7 @@ _HIS_OWN = phrase("(?<![要用给帮让])我(?![们组]|要[抄写])|[给帮]我
 _ONLY_TOLD_IT = phrase(f"^听?{NAME}(?:跟我)?[说讲](?!.*(?:[他她]|{NAME}|自己))")
 _WHO_WAS_AWAY = phrase("那[次回天场]是?(?:谁|哪.{1,2}[个位])没")
 _OWES = phrase("欠|补[了没过完上]|差的是?哪")
+_OF_THE_LAST = phrase("(?:上一?[次回]|党课|党员大会)[^，。今]{0,4}(?:[去来到]了(?:多少|几)|谁讲的)")
 _WHETHER_HELD = phrase("[开上搞][过了]")
 _WHO_CANNOT = phrase("[来去到]不[了成]|参加不了|不能[来去参]|[么啥]事由")
 _WHETHER_MADE_UP = phrase(
@@ -227,6 +231,12 @@ def _of_the_branch(said: Said, asked: Reading) -> Reading:
         slots["what"] = "totals" if slots.get("branch") == ALL else "held"
         slots["events"] = list(dict.fromkeys(one.event.value for one in said.values(EVENT) if one.event))
         slots.setdefault("period", {"from": f"{said.today.year}-01-01", "to": f"{said.today.year}-12-31"})
+    if (
+        "event" in slots
+        and not {"name", "duty", "what", "period"} & set(slots)
+        and _OF_THE_LAST.search(said.words)
+    ):
+        slots["what"] = "held" if slots.get("branch") != ALL else "totals"
     if slots.get("what") == "held" and "event" not in slots and said.says(Cue.OF_SERVICES):
         slots["what"] = "served"
     return Reading(asked.intent, slots)

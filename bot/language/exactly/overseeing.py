@@ -159,7 +159,12 @@ def widened(said: Said, understanding: Understanding) -> Understanding | None:
     if not said.speaker.roles & permissions.OVERSEEING:
         return None
     first, *others = understanding.readings
-    if not others and first.slots.get("duty") == "leave" and "name" not in first.slots and is_of_all(said):
+    if (
+        not others
+        and first.slots.get("duty") == "leave"
+        and "name" not in first.slots
+        and (is_of_all(said) or first.slots.get("branch") == ALL)
+    ):
         return Understanding((Reading(first.intent, {**first.slots, "what": "leave_everywhere"}),))
     of_many = (first.intent is Intent.QUERY_ITEMS and "item" not in first.slots) or (
         first.intent is Intent.QUERY_MISSING

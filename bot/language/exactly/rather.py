@@ -291,7 +291,7 @@ def _what_follows(said: Said, understanding: Understanding) -> Understanding | N
     )
 
 
-_FOR_HIM_TOO = phrase(f"(?:给|替|帮)(?:[他她]|{NAME})也?(?:签|记上|打[个卡]|[划报]个?到)")
+_FOR_HIM_TOO = phrase(f"(?:给|替|帮)(?:[他她]|{NAME})也?(?:签|记上|打个?卡|[划报]个?到)")
 
 
 def _for_a_neighbour(said: Said, understanding: Understanding) -> Understanding | None:

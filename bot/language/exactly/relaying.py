@@ -51,6 +51,8 @@ _THIS_TO_HIM = phrase(
 _APOLOGISES = phrase("给(?:大家伙?儿?|同志们)添|给[你您]添麻烦了。")
 _IS_FOR_THE_BOT = phrase("你?[帮给替]我[整写列拟理弄捋汇总统算导]")
 """要给许书记汇报，帮我整一段"""
+_ONLY_FOR_WHOM = phrase(f"[发给]我[^。]*[，。 ][^，。]{{0,5}}(?:给|报|交给?){NAME}(?:看|过目|汇报)?[的。]*$")
+"""汇总一下发我，下午给许书记"""
 _ORDER = phrase(f"[那你]*[让叫喊](?P<who>{NAME})(?P<words>[^，。了]*[前内]把[^了]+)")
 _HAVE_IT_LOGGED = phrase("[帮给替]我[登记][上一]下?[吧啊。]*$")
 _IS_TO_BE_HANDED_IN = phrase("^(?!.*(?:告|说|讲|让|叫)).*整改.*[，。 ](?:报上去|提交验收)吧?。?$")
@@ -62,8 +64,10 @@ _ONLY_ASKS = phrase(
 )
 """Words made of nothing else are the request, and not what is to be passed on."""
 _HAVE_HIM = phrase("(?:^|(?<=[，。 ]))(?:[让叫喊请]|要求?)[他她](?![们俩的])")
-_HAD_A_TALK = phrase(f"(?:^|我)[跟和找同与][^。]{{0,8}}{NAME}[^。]{{0,16}}[聊谈](?:了|过)")
-_IS_TO_BE_TOLD = phrase("告|通知|提醒|[让叫请催]|[说讲问].?[声下]|[带捎].?话")
+_HAD_A_TALK = phrase(
+    f"(?:^|我|{DAY})[跟和找同与][^。]{{0,8}}{NAME}[^。]{{0,16}}(?:[聊谈](?:了|过|心[，。])|说[了过])"
+)
+_IS_TO_BE_TOLD = phrase("告|通知|提醒(?![他她]向)|[让叫请催]|[说讲问].?[声下]|[带捎].?话")
 _ASKS_WHETHER_TO = phrase(
     "^[^，。：]{0,3}(?:要不要|用不用|需不需要|是不是还?[得要])(?:再|另外|当面)*(?:[跟和给向]|告诉)[^，。：]{0,12}$"
 )
@@ -107,6 +111,8 @@ def passed_on(said: Said, read: Understanding, part: Callable[[str], Understandi
     start, end = place.start, place.end
     word = reading(Intent.NOTIFY, **{WORDS: _words(said, place)}, **whom.slots)
     if _IS_FOR_THE_BOT.match(word.slots.get(WORDS, "")) and not _is_unclear(read):
+        return None
+    if said.has(_ONLY_FOR_WHOM) and not _TELLS.search(said.words):
         return None
     if WORDS not in word.slots:  # they are asked for
         is_asked = whom.slots[TO] == PASSED_ON and whom.weight > 0 and read.readings[0].intent is Intent.OTHER

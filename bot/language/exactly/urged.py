@@ -7,9 +7,12 @@ from bot.domain.activity import Event
 from bot.language.exactly.whose_problem import branches_named
 from bot.language.intents import WRITES, Intent, PartSaid, Reading, Understanding
 from bot.language.marking.branches import ALL
+from bot.language.marking.cues import Cue
+from bot.language.marking.marks import BRANCH
 from bot.language.marking.mood import asks
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
+from bot.language.slots.nudging import ONLY
 
 _URGED = frozenset({"make_up", "pledge", "dues", "talk", "hours", "volunteering"})
 _OF_A_MEETING = frozenset({"event", "date", "everybody", "note"})
@@ -65,16 +68,44 @@ _HIS_LEAVE_HURRIED = phrase(
 
 
 _THEIR_SECRETARIES = phrase("整改[^。？]*[，。 ]催(?:催|一下)?[他她]们")
+_WHAT_WAS_SAID_TO_HIM = phrase("[谈聊][^，。]{0,4}[，。 ]我?(?:还|也|并)?提醒了?[他她](?!一?下)")
+"""和孙涛谈心，提醒他向刘洋学习: he was, in that talk."""
+_ONLY_AT_ITS_END = phrase(
+    f"(?:{BRANCH}[、和跟]?)+[^催？{BRANCH[1:-1]}]{{2,40}}?(?:的[也都]?|[，。 ](?:[你就再也都]|麻烦|[帮替给]我)*)(?:催催?|提醒)(?:一?下)?(?:[他她]们)?(?:书记)?[吧呗啊。]*"
+)
+_OF_PROBLEMS = phrase("整改|问题|那[条个项]|签收|[逾超到]期")
+_NOT_OF_THEM = phrase("除了|不用|[别不]催|已经|[交改完好]了|党费|申报|述职|验|通过|退|打回|销|个问题")
 
 
 def _is_a_deed(one: Reading) -> bool:
     return one.intent in WRITES and one.intent is not Intent.NOTIFY
 
 
+def urged_there(text: str, whole: Callable[[str], Said]) -> Understanding | None:
+    """九支部那条明天到期，还没动静，催一下: those that are named, and not all that owe something."""
+    if (
+        ("催" not in text and "提醒" not in text)
+        or not _OF_PROBLEMS.search(text)
+        or _NOT_OF_THEM.search(text)
+    ):
+        return None
+    said = whole(text)
+    named = branches_named(said) if said.speaker.roles and not said.asks and not said.known() else []
+    if not named or not _ONLY_AT_ITS_END.fullmatch(said.text):
+        return None
+    where = {"branch": named[0]} if len(named) == 1 else {"branch": ALL, ONLY: named}
+    return Understanding(
+        (reading(Intent.NOTIFY, what="item", **where, overdue=said.says(Cue.OVERDUE) or None),)
+    )
+
+
 def urged_at_last(said: Said, understanding: Understanding) -> Understanding | None:
     """我的假还没批，催一下: what goes before only says why."""
     if _HIS_LEAVE_HURRIED.search(said.words) and not any(map(_is_a_deed, understanding.readings)):
         return Understanding((reading(Intent.NOTIFY, what="leave"),))
+    told = [one.intent for one in understanding.readings] == [Intent.LOG_TALK, Intent.NOTIFY]
+    if told and _WHAT_WAS_SAID_TO_HIM.search(said.words):
+        return replace(understanding, readings=understanding.readings[:1])
     if said.speaker.roles and said.has(_THEIR_SECRETARIES) and (named := branches_named(said)):
         until = next((one.slots["until"] for one in understanding.readings if "until" in one.slots), None)
         return Understanding(

@@ -27,6 +27,10 @@ _QUESTION = phrase(
     re.VERBOSE,
 )
 
+_ONLY_SPOKEN_OF = phrase(
+    "(?<![怎咋啥么有写])(?:(?:没有?|未)(?:写|说明)[清明]?楚?|看不[出清]楚?来?|[要得请]写[清明]楚?)是?(?:怎么|咋|如何|谁|哪|什么|啥|几|多少|是否)[^，。；？吗呢]{0,10}(?=[，。；]|$)"
+)
+"""没写怎么改的, 看不出是哪天开的: what a paper does not tell is no question to us."""
 _PLEASE = phrase(
     r"""[，、 ]{0,3}(?:行不行|行吗|行不(?![通动在])|可以吧|行吧|成吧|行么|行伐|可以吗|可以不|可以么|可不可以|好吗|好不好|好不(?!容易)|好么|好伐|成吗|成不(?!了)|行得通(?:不|吗|么)|中不中|中不(?!了)
         |能不能|能否|可否|是否可以|要得不|要得吗|得不得行|得行不|没问题吧|没问题吗)(?:啊|呀|呢|嘛|哦)?[？]*""",
@@ -65,6 +69,7 @@ def without_quotes(text: str) -> str:
 def mood(text: str) -> tuple[Mood, str]:
     """The mood, and for a request the sentence without its polite wrapping."""
     bare = without_quotes(text)
+    bare = _ONLY_SPOKEN_OF.sub("，", bare) if "写" in bare or "看不" in bare or "说明" in bare else bare
     if not _QUESTION.search(bare) and not _PLEASE.search(bare):
         return Mood.STATEMENT, text
     unwrapped = _PLEASE.sub("", text)

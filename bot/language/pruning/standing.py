@@ -27,8 +27,10 @@ from bot.language.pruning.left_aside import (
     one_by_name,
     without_what_is_left_aside,
 )
+from bot.language.pruning.occasion import without_its_story, without_what_it_is_for
 from bot.language.pruning.one_by_one import STEPS, each_by_its_own_words
 from bot.language.pruning.only_mentioned import OF_DEEDS, Mentioned, only_agrees, only_mentioned
+from bot.language.pruning.other_meetings import without_other_meetings
 from bot.language.pruning.roll_call import but_one_of_them, each_by_name
 from bot.language.pruning.second_thoughts import decided_anew, on_second_thoughts
 from bot.language.pruning.slips import mended, topic_instead
@@ -90,8 +92,11 @@ def what_stands(said: Said, as_said: Understanding, read: Read) -> Understanding
         or anew
         or decided_anew(said, read)
         or _with_another_topic(said, as_said)
+        or _for_what_it_asks(said, as_said, read)
+        or _of_one_meeting(said, as_said, read)
         or _only_asked(said, as_said, read)
         or _without_its_occasion(said, as_said, read)
+        or _without_its_story(said, as_said, read)
         or _as_they_are_told_apart(said, as_said, read)
         or each_by_its_own_words(said, as_said, read)
         or _for_its_own_sake(said, as_said, read)
@@ -225,6 +230,35 @@ def _without_its_occasion(said: Said, as_said: Understanding, read: Read) -> Und
     return replace(anew, stands=anew.stands or words) if anew and words and is_the_same else None
 
 
+_OF_A_TIME = frozenset({Intent.QUERY_OWN, Intent.QUERY_CALENDAR, Intent.QUERY_MATERIAL})
+
+
+def _without_its_story(said: Said, as_said: Understanding, read: Read) -> Understanding | None:
+    """It remains a question about his own records or what is on, and loses only a time that was not its own."""
+    words = without_its_story(said) if _intents(as_said) <= _OF_A_TIME else None
+    anew = read(words) if words else None
+    if not words or anew is None or anew.asked is not None:
+        return None
+    return replace(anew, stands=anew.stands or words) if _intents(anew) <= _OF_A_TIME else None
+
+
+def _for_what_it_asks(said: Said, as_said: Understanding, read: Read) -> Understanding | None:
+    words = without_what_it_is_for(said)
+    anew = read(words) if words else None
+    is_plain = anew is not None and anew.asked is None and _intents(anew).isdisjoint({*WRITES, Intent.OTHER})
+    return replace(anew, stands=words) if words and anew and is_plain and anew != as_said else None
+
+
+def _of_one_meeting(said: Said, as_said: Understanding, read: Read) -> Understanding | None:
+    """What is left is plainly a report or a plan."""
+    words = without_other_meetings(said) if _intents(as_said) <= _OF_MEETINGS | _RESEMBLE_THEM else None
+    anew = read(words) if words else None
+    is_plain = anew is not None and anew.asked is None and _intents(anew) <= _OF_MEETINGS
+    return replace(anew, stands=anew.stands or words) if words and anew and is_plain else None
+
+
+_OF_MEETINGS = frozenset({Intent.LOG_MEETING, Intent.PLAN_MEETING})
+_RESEMBLE_THEM = frozenset({Intent.OTHER, Intent.QUERY_MISSING, Intent.QUERY_CALENDAR})
 _ONLY_SEEM_DEEDS = frozenset({Intent.APPROVE, Intent.REFUSE, Intent.UNMUTE})
 """不归我批, 明天照常提醒"""
 

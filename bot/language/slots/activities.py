@@ -10,6 +10,7 @@ from bot.language.marking.marks import DAY, LENGTH, NAME, NUMBER, PART, PERIOD, 
 from bot.language.marking.mood import asks
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
+from bot.language.slots.only_named import only_who_took_part
 from bot.language.slots.persons import without_their_talks
 
 # ---------------------------------------------------------------------- activities
@@ -81,7 +82,7 @@ _ORNAMENT = phrase(
 _SAYS_NOTHING = phrase(
     "(?:登|记|上|一下|报|帮忙?|麻烦|谢谢|请|给|完成|结束|了|啦|已经?|都|一共|共|总共|参加|参与|搞|做|开展|进行|活动"
     "|有个?事[儿情]?|先走|晚到|迟到|去|来|到|在|的|吧|啊|人|学|也|哈|呗|呀|下|录|个|一笔|顺便|[您你]好?|辛苦|老师|微党课|就是|一直|忘记|讲|现在|还|伐|这个|能|可以|算|不|吗|[叫让]你|[问说]的是|想起来|当时|没有?"
-    "|全员|全体|党员)*"
+    "|全员|全体|党员|请假)*"
 )
 _LED_IN = phrase("^(?:(?:结对|共建)+的|去|到|赴|在|参加|参与|搞|做|开展|完成|组织|的|是|上|还)+")
 _BEHIND_IT = phrase(
@@ -92,7 +93,7 @@ _BEHIND_IT = phrase(
 
 def activity(said: Said) -> list[Reading]:
     """Which, when, how long, with whom; 志愿服务 where no kind is named."""
-    return [one for part in _each_kind(said) for one in _activity(part)]
+    return [one for part in _each_kind(only_who_took_part(said)) for one in _activity(part)]
 
 
 def _each_kind(said: Said) -> list[Said]:
@@ -272,7 +273,9 @@ _CAME_TO_US = phrase(f"({NAME}(?:同志)?[^，。 我]{{0,4}}[找跟约和与]�
 
 
 def talk(said: Said) -> list[Reading]:
-    said = said.part(_OF_HIS_DAY.sub("", _CAME_TO_US.sub(r"\1", without_their_talks(said).text)))
+    said = said.part(
+        _OF_HIS_DAY.sub("", _CAME_TO_US.sub(r"\1", without_their_talks(only_who_took_part(said)).text))
+    )
     said = said.part(_STILL_TO_COME.sub("", said.text)) if re.search("[了过]", said.text) else said
     people = _names(said.part(_NOT_YET.sub("", _ONLY_WITH.split(_SPOKEN_OF.sub("谈了", said.text))[-1])))
     not_held = {one.name for found in _CAME_TO_NOTHING.findall(said.text) for one in said.named(found)}

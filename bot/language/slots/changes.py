@@ -309,6 +309,10 @@ _CAME = phrase(
 )
 
 
+_PLAYED_A_PART = phrase(
+    f"{NAME}(?:同志)?并?(?:不是|没有?)(?:请假|缺席)[啊呀]?[，。 ]?[^，。没不{NAME[1:-1]}]{{0,5}}[他她](?:还|自己|亲自|做的?)*(?:主持(?!人)|记录|主讲|讲的|领学|发[了的]?言)"
+)
+"""陈立没请假，会就是他主持的"""
 _I_WAS_THERE = phrase("我(?:并?没有?|不是)(?:请假|缺席)[， ]*(?:我|人)?(?:是)?(?:在|到|去|来|参加)[了的场]")
 _NOT_HE = phrase(f"(?:迟到|请假|缺席|没[来到])的人?是{NAME}[， ]?不是({NAME})(?=$|[，。 ])")
 """迟到的是李婷，不是崔晖: he was there as the others were."""
@@ -317,7 +321,11 @@ _NOT_HE = phrase(f"(?:迟到|请假|缺席|没[来到])的人?是{NAME}[， ]?�
 def came(said: Said) -> list[str]:
     """不对，孙涛来了: who was there after all."""
     people = [person for found in _CAME.finditer(said.text) for person in said.part(found[0]).named()]
-    return list(dict.fromkeys(person.name for person in people))
+    return list(dict.fromkeys([*(person.name for person in people), *played_a_part(said)]))
+
+
+def played_a_part(said: Said) -> list[str]:
+    return [one.name for one in said.part("".join(_PLAYED_A_PART.findall(said.text))).known()]
 
 
 def came_alone(said: Said) -> str:

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 
 from bot.language.intents import Intent, Reading
 from bot.language.marking.branches import ALL, OWN
-from bot.language.marking.marks import BRANCH, DAY, ITEM, LENGTH, NUMBER
+from bot.language.marking.marks import BRANCH, DAY, ITEM, LENGTH, NAME, NUMBER
 from bot.language.marking.numbers import small
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
@@ -30,6 +30,10 @@ def each_with_its_own(said: Said, found: Sequence[Found], by_rules: Sequence[Rea
         return tuple(by_rules)
     if len(faults) < len(by_rules) and len({one.slots.get("severity") for one in by_rules}) == len(by_rules):
         return tuple(by_rules)  # each is rated for itself
+    if len(by_rules) == 1 and len(faults) > 1 and _only_explain(said, found):
+        return tuple(by_rules)
+    if len(faults) == len(by_rules) == 1:
+        faults = [_with_its_explanation(said, faults[0], known[0])]
     if len(faults) == len(by_rules):
         return tuple(
             Reading(one.intent, {**one.slots, "text": text})
@@ -50,7 +54,7 @@ def each_with_its_own(said: Said, found: Sequence[Found], by_rules: Sequence[Rea
     )
 
 
-_A_FAULT = f"[^，。；： {BRANCH[1:-1]}{DAY[1:-1]}{LENGTH[1:-1]}问事让叫请]*(?:[没未缺漏少]|不[全齐符够]|差了|雷同|空白|是空的|代签)[^，。； {DAY[1:-1]}{LENGTH[1:-1]}问事改补]*"
+_A_FAULT = f"[^，。；： {BRANCH[1:-1]}{DAY[1:-1]}{LENGTH[1:-1]}问事让叫请]*(?:[没未缺漏少]|不[全齐符够]|差了|雷同|空白|是空的|代签|照抄|抄袭|涂改|[写填记]错|过期|一模一样|对不上|造假)[^，。； {DAY[1:-1]}{LENGTH[1:-1]}问事改补]*"
 _BEFORE_IT = phrase(f"(?:^|(?<=[，： ])|(?<={BRANCH}))(?=[^，]{{4}}){_A_FAULT}，[还又也]?$")
 _BEHIND_IT = phrase(f"，(?=[^，]{{4}}){_A_FAULT}(?=[，。； ]|$)")
 
@@ -66,6 +70,41 @@ def _with_its_neighbours(said: Said, fault: Found, all_found: Sequence[Found]) -
     if (start, end) == (fault.span.start, fault.span.end):
         return fault
     return Found(Span(Free.FAULT, start, end), without_numbers(said.plain(said.text[start:end])))
+
+
+_EXPLAINS = "比如|例如|看不出|连(?!续)|但|却|甚至|导致|只[写有记]|明显"
+_EXPLAINS_IT = phrase(f"，(?:{_EXPLAINS}|[^，。；]{{1,5}}却)")
+_AN_EXAMPLE = phrase("[，：](?:比如|例如)")
+_ANOTHER = phrase("也|还有|另外|[；。].{5}")
+_TELLS_MORE = phrase(f"^(?:{_EXPLAINS}|要求(?!他们|限|尽快|整改))|[^，]{{3}}才[补交写开登]")
+
+
+def _only_explain(said: Said, found: Sequence[Found]) -> bool:
+    """记录过于简单，只写了议题，看不出谁发言: one fault."""
+    later = [one.span.start for one in found[1:]]
+    example = _AN_EXAMPLE.search(said.text, 0, later[0] + len("比如"))
+    has_examples = example is not None and not _ANOTHER.search(said.text, example.end())
+    return has_examples or all(
+        _EXPLAINS_IT.match(said.text, said.text.rfind("，", 0, start)) for start in later
+    )
+
+
+def _with_its_explanation(said: Said, fault: str, by_rules: str) -> str:
+    """Who is named in it, and what is said to have come of it: somebody is held to these words."""
+    clauses, own = by_rules.split("，"), fault.split("，")
+    within = [at for at, one in enumerate(clauses) if any(each in one for each in own)]
+    names = [said.marks.plain(one) for one in re.findall(NAME, said.text)]
+    lost = [
+        at
+        for at, one in enumerate(clauses)
+        if within and at >= within[0] and one not in fault and not _IS_SAID_TO_US.search(one)
+        if _TELLS_MORE.search(one)
+        or any(name in one and name not in fault for name in names if at <= within[-1])
+    ]
+    return "，".join(clauses[within[0] : max(*within, *lost) + 1]) if lost else fault
+
+
+_IS_SAID_TO_US = phrase("[我你]|[让叫给催]|不急|问题不大")
 
 
 def _branch(said: Said, fault: Span) -> str | None:

@@ -34,6 +34,7 @@ from bot.language.slots.asides import without_asides
 from bot.language.slots.deciding import each_verdict
 from bot.language.slots.home_study import at_home_instead
 from bot.language.slots.item_matters import belonging, item_matter, names_an_objection, objection_settled
+from bot.language.slots.leave_story import without_the_days_of_its_reason
 from bot.language.slots.pauses import with_pauses
 from bot.language.slots.persons import his_own_study
 from bot.language.slots.plainly_told import plainly_told
@@ -374,7 +375,7 @@ def fillings(said: Said, intent: Intent) -> Iterator[list[Reading]]:
 def prepared(said: Said, intent: Intent) -> Said:
     """With what its marks mean in this matter."""
     said = said.with_departments() if intent in _OF_BRANCHES else said
-    said = without_the_old_end(said) if intent is Intent.LEAVE else said
+    said = without_the_days_of_its_reason(without_the_old_end(said)) if intent is Intent.LEAVE else said
     said = plainly_told(said) if intent is Intent.LOG_MEETING else said
     said = without_asides(said) if intent in (Intent.LOG_MEETING, Intent.AMEND) else said
     said = as_it_came(said) if intent in _TOLD_AT_LENGTH else said

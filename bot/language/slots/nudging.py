@@ -47,6 +47,8 @@ def to_secretaries(text: str) -> str:
     return found["words"] or found["said"] if found else ""
 
 
+ONLY = "only"
+"""The slot of the branches whose people alone are told."""
 POST = "post"
 """The slot that names who of each branch is told, where it is not its secretary."""
 BOTH = "both"

@@ -7,6 +7,7 @@ from bot.language.marking import away
 from bot.language.marking.marks import DAY, EVENT, NAME, NUMBER, PART
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
+from bot.language.slots.only_named import without_who_only_passes_it_on
 from bot.language.text.surnames import NO_NAME, SURNAMES
 from bot.language.weighed.not_done import KIN, PARTIES
 from bot.language.weighed.reasons import reason
@@ -47,6 +48,7 @@ _LEAVE = phrase(
 
 def without_messengers(said: Said) -> Said:
     """帮我跟书记说一声, 书记已经同意了, 张书记好: taken out, so that nobody of them is put on leave."""
+    said = without_who_only_passes_it_on(said)
     text = _BESIDE_IT.sub("，", said.text)
     first = _FIRST.search(text)
     if first is not None and first["pause"] and _TITLE.search(said.marks.plain(first["who"])):

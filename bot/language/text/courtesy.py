@@ -2,6 +2,8 @@
 
 from bot.language.phrase import phrase
 
+ON_SECOND_THOUGHT = "(?:不对|[说记搞弄发传归放]?错了|等等|算了|[哦嗯哎呀，。！ ])*"
+"""What may stand before the few words that put something right."""
 _PAUSE = "[，,。.！!、~～… \n]"
 _YOU = "小?同志|小?助手"
 _OPENING = (

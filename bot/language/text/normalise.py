@@ -34,6 +34,7 @@ _COLON_IN_TIME = phrase(r"(?<=\d)：(?=\d{2})")
 _BLANKS = phrase(r"[ \u00a0\u2000-\u200a\u2005]+")
 _LINES = phrase(r" *\n[ \n]*")
 _DOTS = phrase(r"\.{2,}|。{2,}|…+")
+_A_RUN_OF_PAUSES = phrase("[，。、；？！]{7,}")
 _REPEATED = phrase(r"([，、；！？~])\1+")
 _LATIN_STOP = phrase(
     r"(?<=[到应实席假]\d)\.(?=[\u4e00-\u9fff])|(?<=[到应实席假]\d\d)\.(?=[\u4e00-\u9fff])|(?<![A-Za-z0-9])\.(?!\d)"
@@ -63,7 +64,7 @@ def without_pictures(text: str) -> str:
 
 def clean(text: str) -> str:
     """NFKC, Chinese punctuation, no pictures, no mentions, single blanks and line breaks."""
-    text = text[: 2 * LONGEST]
+    text = _A_RUN_OF_PAUSES.sub(lambda run: run[0][:3], text[: 2 * LONGEST])
     if _PLAIN.fullmatch(text):
         return text[:LONGEST]
     if _POINT.search(text) and _ANY_POINT.findall(text)[:2] == ["1", "2"]:

@@ -1,0 +1,28 @@
+"""他后来来了; 李娜说他请过假了: on the card of a meeting that one has missed, 他 is that one [decision 79]."""
+
+from bot.language.cards.meeting_changes import names_away
+from bot.language.intents import Intent, Reading
+from bot.language.marking.away import REASON
+from bot.language.marking.marks import NAME
+from bot.language.marking.said import Said
+from bot.language.phrase import phrase
+from bot.language.text.courtesy import ON_SECOND_THOUGHT
+
+_OF_HIM = phrase(
+    f"{ON_SECOND_THOUGHT}(?P<who>是?{NAME}(?:同志)?(?:(?:跟我)?[说讲]|告诉我)的?，?)?[他她](?!们|俩|也|自己)(?P<what>[^他她。？]*)。?"
+)
+
+
+_EXCUSES_HIM = phrase(f"(?:那天|其实)?(?:请过假|其实来|[去在]?{REASON})了?的?")
+"""Anything else the one who is quoted may say of himself."""
+
+
+def with_his_name(said: Said, card: Reading) -> str:
+    """Empty where the card has several, or the words are of somebody else."""
+    away = names_away(card.slots) if card.intent is Intent.LOG_MEETING else []
+    found = _OF_HIM.fullmatch(said.text) if len(away) == 1 and not said.asks else None
+    if found is None or (
+        found["who"] and not ("absent" in card.slots and _EXCUSES_HIM.fullmatch(found["what"]))
+    ):
+        return ""
+    return away[0] + said.marks.plain(found["what"])

@@ -1,0 +1,35 @@
+"""支委会上定的，下周三搞主题党日; …，上次实到13人: a clause about another meeting than the one that is told of [decision 79]."""
+
+import re
+
+from bot.language.marking.marks import DAY, EVENT, LENGTH, NUMBER, PART, PERIOD
+from bot.language.marking.said import Said
+from bot.language.marking.turns import CLAUSE, PAUSE
+from bot.language.phrase import phrase
+
+_WHEN = f"(?:{DAY}|{PART}|{PERIOD})*"
+_IS_OF_ANOTHER = phrase(
+    f"是?{_WHEN}的?{EVENT}上?(?:研究|商量|讨论)?(?:决定|定的|定了|商量好了)"  # where it was decided
+    f"|为了?(?:筹备|准备|开好|迎接){_WHEN}的?{EVENT}|为{_WHEN}的?{EVENT}做准备"  # what for
+    f"|{EVENT}(?:{_WHEN}[也都]?(?:还没|没来得及)|(?:改天|下次|{PERIOD})再)[开上搞]呢?"  # what is still to come
+)
+_IS_OF_LAST_TIME = phrase(
+    f"上一?[次回](?:是{_WHEN}[开上搞讲]?的?)|(?:上一?[次回]|{PERIOD})(?:[才只]?到了?|实到|只来了){NUMBER}个?人?"
+    f"|(?:备课|课件|讲稿|准备)(?:花|用|做|写)了{LENGTH}"
+)
+_WHEN_IT_WAS_FIXED = phrase(f"{DAY}(?:定|布置|通知|安排)的(?={EVENT}{DAY})")
+
+
+def without_other_meetings(said: Said) -> str | None:
+    """None where no meeting would be left."""
+    if re.search("补[登录记报]", said.words):
+        return None  # last time is what he logs
+    clauses = CLAUSE.findall(_WHEN_IT_WAS_FIXED.sub("", said.text))
+    kept = [one for one in clauses if not _is_beside(one.rstrip(PAUSE))]
+    rest = "".join(kept).rstrip(PAUSE)
+    is_shorter = rest != said.text.rstrip(PAUSE)
+    return said.marks.plain(rest) if is_shorter and re.search(EVENT, rest) and re.search(DAY, rest) else None
+
+
+def _is_beside(clause: str) -> bool:
+    return bool(_IS_OF_ANOTHER.fullmatch(clause) or _IS_OF_LAST_TIME.fullmatch(clause))
