@@ -118,7 +118,8 @@ def refuse(message: Message, work: Work) -> Reply | Proposal | Question:
         return meant
     if which_problem.is_guessed(message):
         facts = which_problem.described(message, meant.case)
-        return which_problem.propose(message, meant.case, "不同意延期", facts)
+        why = (("理由", message.slots["note"]),) if message.slots.get("note") else ()
+        return which_problem.propose(message, meant.case, "不同意延期", (*facts, *why))
     note = str(message.slots.get("note", ""))
     case = extensions.refuse(work, message.house, message.sender, meant.case, note, message.at)
     return Reply(_decided(message, case), done="未同意")

@@ -206,7 +206,12 @@ def _ahead(message: Message, work: Work, branch: Branch, first: date, last: date
         f"{wording.day(day)}前：{wording.listed(duties.label(one) for one in due if one.period.last == day)}"
         for day in sorted({one.period.last for one in due})
     ]
-    return "\n".join([f"{branch.name}{wording.stretch(first, last)}除每周五学习以外，要开的：", *lines])
+    return "\n".join(
+        [
+            f"{branch.name}{wording.stretch(first, last)}除每周五学习以外，要开的：",
+            *(lines or ["没有，都已登记。"]),
+        ]
+    )
 
 
 def _how_often(work: Work, branch: str, kinds: Sequence[Event], first: date, last: date) -> str:

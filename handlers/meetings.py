@@ -18,7 +18,7 @@ from bot.domain.minutes import Minutes
 from bot.domain.people import Office, Person
 from bot.domain.refusal import NotYetHeld, NumbersDoNotFit
 from bot.language.cards.card_matters import SIGNED_IN
-from bot.language.cards.meeting_changes import ON_ROSTER
+from bot.language.cards.meeting_changes import ON_ROSTER, names_away
 from bot.language.intents import Intent, Slots
 from bot.language.marking.cues import Cue
 from bot.store.work import Work
@@ -47,7 +47,10 @@ def log_meeting(message: Message, work: Work) -> Reply | Proposal | Question:
     if month := month_without_its_day(message):
         name = wording.event_name(meeting.event, meeting.group)
         return Reply(f"还没有登记：请连日子一起说，如“{month}月15日{name}全到”。")
-    message = message if message.alone or meeting.due else _of_those_due(message, meeting)
+    may_be_others = not message.alone or meeting.event is Event.COMMITTEE_MEETING
+    named = names_away(message.slots)
+    message = _of_those_due(message, meeting) if may_be_others and not meeting.due else message
+    others = [name for name in named if name not in names_away(message.slots)] if message.alone else []
     if message.says(Cue.BUT_FOR_LEAVE) and message.slots.get("present") == "all":
         message = replace(
             message, slots={name: one for name, one in message.slots.items() if name != "present"}
@@ -77,7 +80,10 @@ def log_meeting(message: Message, work: Work) -> Reply | Proposal | Question:
     slots = message.slots if expected == draft.minutes.count.due else {**message.slots, ON_ROSTER: expected}
     if draft.minutes.activity.topic:  # as it was announced, for what is added to it
         slots = {**slots, "topic": draft.minutes.activity.topic}
-    return Proposal(title, _facts(draft.minutes), slots, "".join([*excused, *_remarks(message, draft)]))
+    not_due = [f"{wording.listed(others)}在名册上不是支委，不记请假、缺席。"] * bool(others)
+    return Proposal(
+        title, _facts(draft.minutes), slots, "".join([*excused, *not_due, *_remarks(message, draft)])
+    )
 
 
 def _his_groups(message: Message, work: Work) -> Slots:
@@ -99,7 +105,7 @@ def _his_groups(message: Message, work: Work) -> Slots:
 
 
 def _of_those_due(message: Message, meeting: Activity) -> Message:
-    """支委会和党员大会，张明请假: of several meetings he is away from those at which he is expected."""
+    """支委会和党员大会，张明请假: he is away from those at which he is expected."""
     group = meeting.group if meeting.event is Event.GROUP_MEETING else None
     due = {
         one.name for one in due_people(message.roster, meeting.event, meeting.branch, meeting.held_on, group)

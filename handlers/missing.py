@@ -98,7 +98,7 @@ def on_leave(message: Message, work: Work) -> Reply:
         return asked or _of_person(message, work, first, last)
     branch = str(message.slots.get("branch", message.sender.branch))
     if message.roster.branch(branch) is None:
-        raise NotFound(branch)
+        raise NotFound("这个支部")
     if message.says(Cue.UNDECIDED):
         return _undecided(leave_requests.waiting(work, message.sender, message.today))
     logged = _logged_on(message, work, branch, first) if first == last else []

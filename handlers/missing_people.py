@@ -62,6 +62,12 @@ def who_lacks(message: Message, work: Work) -> Reply:
     some = some_of(message, branch) if may_know else None
     if some is not None:
         branch, found = some.called, [_among(one, some) for one in found]
+    if (
+        message.slots["duty"] == "hours"
+        and message.particulars.asks_of_each
+        and (each := _hours_of_each(message, work, found))
+    ):
+        return Reply(f"{branch}{_when(message)}集中学习的学时：{each}。", aside="名单已私信您。")
     if may_know and (otherwise := _otherwise(message, work, branch, found, some)) is not None:
         return Reply(otherwise, aside="名单已私信您。")
     counts = "\n".join(_counted(message, branch, one) for one in found)
@@ -73,6 +79,23 @@ def who_lacks(message: Message, work: Work) -> Reply:
     return Reply(
         "\n".join(_named(message, work, branch, one) for one in found), aside=f"{counts}\n名单已私信您。"
     )
+
+
+def _hours_of_each(message: Message, work: Work, found: list[Lacking]) -> str:
+    """In the order of the roster: nobody is ranked."""
+    known = {person for one in found for person in (*one.named, *one.done)}
+    year, today = _year(message), message.today
+
+    def of(person: Person) -> str:
+        had, needed = records.study_hours(
+            work, message.house, person, date(year, 1, 1), date(year, 12, 31), today
+        )
+        short = (
+            f"（差{wording.number(rounded(needed - had))}）" if needed is not None and needed > had else ""
+        )
+        return f"{person.name}{wording.number(rounded(had))}{short}"
+
+    return wording.listed(of(one) for one in message.roster.people if one in known) if len(known) > 1 else ""
 
 
 def _among(one: Lacking, some: Some) -> Lacking:
@@ -175,18 +198,28 @@ def _of_person(message: Message, work: Work, found: list[Lacking], name: str) ->
 
 
 def _by_branch(message: Message, work: Work) -> Reply:
-    """Numbers alone, for those who oversee all branches."""
+    """For those who oversee all branches; names where they may know them, and they are few."""
     if not message.sender.roles & permissions.OVERSEEING:
         raise NotAllowed("机关党委")
     found = {branch.name: _found(message, work, branch.name) for branch in message.roster.branches}
-    behind = [
-        f"{name}：{wording.listed(f'{one.lack}的{one.count}人' for one in of_branch if one.count)}"
-        for name, of_branch in found.items()
-        if any(one.count for one in of_branch)
-    ]
+    behind = {
+        name: lacks for name, of_branch in found.items() if (lacks := [one for one in of_branch if one.count])
+    }
     if not behind:
         return Reply(f"{_when(message)}各支部都没有人落下。")
-    return Reply("\n".join([f"{_when(message)}还没有做齐的支部{len(behind)}个：", *behind]))
+
+    def told(names: Callable[[Lacking], str]) -> str:
+        lines = (
+            f"{name}：{wording.listed(f'{one.lack}的{one.count}人{names(one)}' for one in lacks)}"
+            for name, lacks in behind.items()
+        )
+        return "\n".join([f"{_when(message)}还没有做齐的支部{len(behind)}个：", *lines])
+
+    counts, named = told(lambda _one: ""), sum(len(one.named) for lacks in behind.values() for one in lacks)
+    if not 0 < named <= NAMES:
+        return Reply(counts + "\n要看名单，请说出是哪个支部。" * bool(named))
+    by_name = told(lambda one: f"（{wording.listed(each.name for each in one.named)}）" * bool(one.named))
+    return Reply(by_name, aside=f"{counts}\n名单已私信您。")
 
 
 def _year(message: Message) -> int:

@@ -11,7 +11,6 @@ from bot.chat import Reply
 from bot.conversation import which_problem
 from bot.conversation.among import some_of
 from bot.conversation.behind import these
-from bot.conversation.chasing import ONLY
 from bot.conversation.router import Audience, Message, Proposal, Question, Router
 from bot.conversation.slots import day_of, event_of, its_season
 from bot.conversation.who_owes import OF_MEMBERS, WHO_OWES, owed_and_by_whom, posts_told, time_owed
@@ -23,7 +22,7 @@ from bot.language.exactly.addressing import INSPECTORS, PASSED_ON, TO
 from bot.language.intents import Intent
 from bot.language.marking.branches import ALL
 from bot.language.marking.cues import Cue
-from bot.language.slots.nudging import WORDS
+from bot.language.slots.nudging import ONLY, WORDS
 from bot.store.work import Work
 
 routes = Router()

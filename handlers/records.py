@@ -57,6 +57,8 @@ def own_records(message: Message, work: Work) -> Reply:
     if first == last and what == "attendance":
         told = "；".join(_line(activity, mark) for activity, mark in mine)
         return Reply(f"{wording.comrade(message.sender)}，{told}。", aside=wording.OWN_IN_PRIVATE)
+    if what == "attendance" and mine and "period" not in message.slots and message.says(Cue.THE_LAST_ONE):
+        return Reply(f"最近一次有您登记的是{_line(*mine[-1])}。", aside=wording.OWN_IN_PRIVATE)
     span = _span(message, first, last)
     lines = [f"{wording.comrade(message.sender)}，{span}："]
     if what in ("all", "attendance"):

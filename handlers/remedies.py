@@ -105,6 +105,14 @@ def wrong_points(message: Message, work: Work) -> Reply:
     )
 
 
+@routes.on(Intent.HELP, title="培训登错了怎么改", reads=True, about="wrong_training")
+def wrong_training(message: Message, work: Work) -> Reply:
+    del work
+    if not permissions.may_keep_books(message.sender, message.sender.branch, message.today):
+        return Reply(f"培训由支部登记和更正，请找{whom.to_ask(message)}。")
+    return Reply("说清是谁、哪天的培训、应该几学时就行，如“某某3月10日的培训应该是4学时”，确认后只改这一条。")
+
+
 @routes.on(Intent.QUERY_RULE, title="要留哪些材料", reads=True, about="what_to_keep")
 def what_to_keep(message: Message, work: Work) -> Reply:
     del work
@@ -143,6 +151,7 @@ def which_year(message: Message, work: Work) -> Reply:
     if grace := standard.meetings.month_grace_days:
         later.append(f"每月要开的会，下月{grace}日前开的也可以算上月的。")
     lines = (
+        "学时每年从1月1日重新算，多出来的不转到下一年。" * message.particulars.is_of_hours,
         "会议、学习、谈话、志愿服务都按做的那天算：1月才做的算新的一年，补不了上一年的。",
         "".join(later),
         f"做过而没有登记的，评定之前都可以补登，说清几月几日就行；会议晚{standard.meetings.late_after_days}天以上登记的标为补登。",

@@ -86,9 +86,11 @@ def _when(owed: Sequence[Duty], kind: Event) -> str:
 
 
 def to_come(work: Work, house: House, branch: Branch, first: date, last: date) -> list[Duty]:
-    """Of a time that has not begun: the meetings whose periods touch it."""
+    """Of a time that has not begun: the meetings whose periods touch it, but for those that have been held already."""
     due = duties.duties(house.standard, house.calendar, branch, work.people.roster(), first, last)
-    return [one for one in due if one.event is not Event.FRIDAY_STUDY]
+    meetings = [one for one in due if one.event is not Event.FRIDAY_STUDY]
+    begin = min((one.period.first for one in meetings), default=first)
+    return duties.unlogged(meetings, work.records.find(branch.name, begin, last))
 
 
 def looked_after(work: Work, by: Person, today: date) -> list[Branch]:

@@ -71,9 +71,7 @@ def as_known(
         return Settled(Settles.NEW)
     if some := _only_some(said, waits):
         return Settled(Settles.AMEND, some)
-    if any(
-        own(understanding, said, waits) for own in (_is_none_of_its_words, _is_said_anew, _is_another_meeting)
-    ):
+    if any(own(understanding, said, waits) for own in (_is_none_of_its_words, _is_said_anew)):
         return Settled(Settles.NEW)
     named = card_of_a_step.settled(message, understanding, said, waits, work)
     named = named or _by_its_name(message, said, waits) or _its_branch(said, waits)
@@ -238,17 +236,6 @@ def _is_none_of_its_words(alone: Understanding, said: Said, waits: Waiting) -> b
     is_to_log = first.intent in _NEVER_IN_PASSING and _is_no_chat(alone, said) and said.says(Cue.TO_LOG)
     dictates = said.says(Cue.DICTATES) and said.says(Cue.DICTATED)
     return (is_planned or is_whole or is_to_log) and WORDS in card.slots and not dictates
-
-
-def _is_another_meeting(alone: Understanding, said: Said, waits: Waiting) -> bool:
-    """A 党课 with its own day and hour is not the topic of the 支委会 that is being moved."""
-    told = alone.readings[0] if alone.readings else Reading(Intent.OTHER)
-    is_planned = told.intent is Intent.PLAN_MEETING and {"event", "date", "time"} <= set(told.slots)
-    of_another = all(
-        one.intent is Intent.MOVE_MEETING and one.slots.get("event") != told.slots.get("event")
-        for one in waits.readings
-    )
-    return is_planned and of_another and not said.says(Cue.SLIPPED)
 
 
 def _is_said_anew(alone: Understanding, said: Said, waits: Waiting) -> bool:

@@ -6,6 +6,7 @@ from dataclasses import replace
 from bot.conversation import waiting
 from bot.conversation.one_of_them import with_their_hours
 from bot.conversation.router import Message
+from bot.language.cards.by_place import with_its_term
 from bot.language.cards.card_changes import with_changes
 from bot.language.cards.card_words import topic_told
 from bot.language.cards.company import company
@@ -14,6 +15,7 @@ from bot.language.cards.one_more_meeting import held_with
 from bot.language.cards.plain_yes import ends_in_a_yes
 from bot.language.cards.reworded import only_fills, reworded
 from bot.language.cards.staying import but_what_stays
+from bot.language.cards.the_one_away import with_his_name
 from bot.language.context.adding import held_on
 from bot.language.context.of_that_meeting import days_as_said
 from bot.language.intents import (
@@ -45,6 +47,12 @@ def one_change(message: Message, card: Pending) -> Settled | None:
     said = marked(message.text)
     if more := held_with(said, (shown, *others)):
         return Settled(Settles.AMEND, (shown, *others, *more))
+    if not said.asks and (one := with_its_term(said.words, marked, waiting.waits(card))):
+        return Settled(Settles.AMEND, one)
+    if not others and (by_name := with_his_name(said, shown)):
+        told = message.reader.settle(by_name, message.sender, message.at, waiting.waits(card))
+        if told.how is Settles.AMEND and told.readings != (shown,):
+            return told
     if (each := with_their_hours(said, (shown, *others))) and each != (shown, *others):
         return Settled(Settles.AMEND, each)
     slots = None if others else with_one_change(said, shown, marked)

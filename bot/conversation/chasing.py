@@ -23,10 +23,10 @@ from bot.language.intents import Asked, Intent, PartSaid, Reading, Slots, Unders
 from bot.language.marking.branches import ALL
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
-from bot.language.marking.marks import ITEM, NAME
+from bot.language.marking.marks import ITEM, NAME, NUMBER, PERIOD
 from bot.language.marking.said import Said, reading
 from bot.language.slots.findings import severity_of
-from bot.language.slots.nudging import BOTH, POST, WORDS
+from bot.language.slots.nudging import BOTH, ONLY, POST, WORDS
 from bot.store.work import Work
 
 _REMINDERS = {
@@ -37,8 +37,6 @@ _REMINDERS = {
     "review": "review",
     "application": "application",
 }
-ONLY = "only"
-"""The slot of the branches whose people alone are told."""
 _UNNAMED = (None, "event", "notice_all")
 
 
@@ -78,7 +76,7 @@ def chased(message: Message, said: Said, first: Reading, last: Reading, work: Wo
         return Understanding((reading(Intent.NOTIFY, what="event", **{TO: INSPECTORS, WORDS: words}),))
     if not owed or said.says(Cue.NAMES_A_PAPER) or (not of_inspectors and does_more_than_urge(said.words)):
         return _in_own_words(said, chosen or _on_the_list(message, said, last, spared, work))
-    chosen = chosen or ([] if of_inspectors else _all_named(message, last, work))
+    chosen = chosen or ([] if of_inspectors else _all_named(message, said, last, work))
     until = first.slots.get("until") or (said.glance(Tense.FUTURE) if said.says(Cue.BY_A_DAY) else None)
     whom = {name: first.slots[name] for name in (POST, BOTH) if name in first.slots}
     whom |= {
@@ -108,7 +106,7 @@ def _is_of_its_own(said: Said, first: Reading, owed: Slots) -> bool:
     )
     has_words = WORDS in first.slots or said.says(Cue.NAMES_A_PAPER)
     is_for_all = has_words and not points_at_them(said.words) and not naming.branches_in(said)
-    of_that_meeting = said.event_code() == owed.get("event") and said.span(Tense.PAST) is None
+    of_that_meeting = said.event_code() == owed.get("event") and said.first(PERIOD) is None
     names_one = (said.event() is not None and not of_that_meeting) or (
         of_another and said.says(Cue.NAMES_WHAT_IS_OWED)
     )
@@ -118,17 +116,19 @@ def _is_of_its_own(said: Said, first: Reading, owed: Slots) -> bool:
 def _on_the_list(message: Message, said: Said, last: Reading, spared: list[str], work: Work) -> list[str]:
     """Nobody of the ranking of all, where no place is named."""
     listed = _listed(message, work)
-    by_place = by_their_place(said.words, _ranked(message, last, work) or listed)
+    by_place = by_their_place(said.words, ranked(message, last, work) or listed)
     is_everybody = last.intent is Intent.QUERY_RANKING and len(listed) == len(message.roster.branches)
     return by_place or [one for one in listed if one not in spared and not is_everybody]
 
 
-def _all_named(message: Message, last: Reading, work: Work) -> list[str]:
+def _all_named(message: Message, said: Said, last: Reading, work: Work) -> list[str]:
     """Those on a list that names every one of them: who was not on it is not chased."""
     is_whole = last.intent is Intent.QUERY_MISSING and replies.names_each_branch(
         last_question.its_answer(message, work)
     )
-    return _listed(message, work) if is_whole else []
+    listed = _listed(message, work)
+    are_so_many = said.says(Cue.THOSE_SO_MANY) and len(listed) in said.values(NUMBER)
+    return listed if is_whole or are_so_many else []
 
 
 def _in_own_words(said: Said, branches: list[str]) -> Understanding | None:
@@ -166,7 +166,7 @@ def _owed(last: Reading) -> Slots:
     return {"what": "branches", **within, **({"event": last.slots["event"]} if "event" in last.slots else {})}
 
 
-def _ranked(message: Message, last: Reading, work: Work) -> list[str]:
+def ranked(message: Message, last: Reading, work: Work) -> list[str]:
     """Best first, where their points were asked about."""
     if last.intent is not Intent.QUERY_RANKING:
         return []

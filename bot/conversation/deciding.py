@@ -17,7 +17,7 @@ from bot.conversation.which_problem import likest, people_named, pointed_at, sho
 from bot.domain.people import Role
 from bot.language.choice.labels import label
 from bot.language.context.referring import days_ahead
-from bot.language.context.replies import problems_in
+from bot.language.context.replies import coded_in, problems_in
 from bot.language.context.verdicts import (
     Verdict,
     gives_time,
@@ -93,6 +93,8 @@ def of_a_decision(
     is_of_another = case is not None and case.item.branch not in (branches_named(said) or [case.item.branch])
     if again is not None and not is_of_another:
         return Understanding((again,))
+    if _would_move_a_term(message, first, said):
+        first = Reading(Intent.APPROVE, {"what": "extension"})
     if _is_not_his_to_grant(message, first):
         return Understanding((first,))  # whose it is, is said at once
     waiting, said = decisions.of(work, message.sender, message.today), without_what_is_put_off(said)
@@ -119,6 +121,12 @@ def of_a_decision(
 def _may_be_one(message: Message, first: Reading, understanding: Understanding) -> bool:
     elsewhere = "event" in first.slots or message.says(Cue.LEAVE)
     return first.intent in _MAY_DECIDE and not elsewhere and not _is_complete(first, understanding)
+
+
+def _would_move_a_term(message: Message, first: Reading, said: Said) -> bool:
+    """14号都过了，期限放到23号, of an inspector: the day has passed, and no problem."""
+    is_misread = first.intent is Intent.VERIFY_ITEM and said.says(Cue.TERM) and gives_time(said)
+    return is_misread and Role.FULL_TIME_DEPUTY not in message.sender.roles and verdict(said) is None
 
 
 def _is_not_his_to_grant(message: Message, first: Reading) -> bool:
@@ -354,7 +362,7 @@ def before_him(
     else:
         text = before_his_eyes(message, work)
     numbers = problems_in(text)
-    return [one for one in waiting if one.case.item.number in numbers]
+    return [one for one in waiting if one.case.item.number in [*numbers, *coded_in(text)]]
 
 
 def shown_numbers(message: Message, work: Work) -> list[str]:

@@ -1,10 +1,11 @@
 """What the organ committee says after a list of branches is of that list's matter, and of those on it [decision 67]."""
 
 from bot.conversation import last_question
-from bot.conversation.chasing import chased
+from bot.conversation.chasing import chased, ranked
 from bot.conversation.push_answered import noted
 from bot.conversation.router import Message
 from bot.domain import permissions
+from bot.domain.measures.outcome import periods
 from bot.language.context.following_up import (
     GoesOn,
     another_duty,
@@ -12,6 +13,7 @@ from bot.language.context.following_up import (
     is_of_that_duty,
     may_be_of_our_list,
     only_a_group,
+    with_its_name,
     within_points,
 )
 from bot.language.intents import Intent, PartSaid, Reading, Sure, Understanding
@@ -48,10 +50,18 @@ def of_the_list(message: Message, alone: Understanding, work: Work) -> tuple[Mes
         found: Understanding | None = noted(_NOT_PASSED_ON)
     elif wanted in (GoesOn.CHASE, GoesOn.EACH_HIS_OWN):
         found = None if _is_of_reminders(alone) else chased(message, said, alone.readings[0], last, work)
+    elif wanted is GoesOn.OF_THAT_PLACE:
+        return _of_that_place(message, with_its_name(said.words, ranked(message, last, work)))
     else:
         asked = _asked(wanted, said, last)
         found = Understanding((asked,)) if asked is not None else None
     return (message.about(PartSaid(message.text, found)), found) if found is not None else None
+
+
+def _of_that_place(message: Message, words: str) -> tuple[Message, Understanding] | None:
+    found = message.reader.closely(words, message.sender, message.at) if words else None
+    is_plain = found is not None and found.asked is None and all(map(last_question.is_one, found.readings))
+    return (message.about(PartSaid(words, found)), found) if found is not None and is_plain else None
 
 
 def has_asked_since(message: Message, pending: Pending, work: Work) -> bool:
@@ -98,6 +108,10 @@ def _asked(wanted: GoesOn, said: Said, last: Reading) -> Reading | None:
         case GoesOn.OF_ONE if of_duties:
             slots = {name: value for name, value in last.slots.items() if name not in ("what", "gist")}
             return Reading(last.intent, {**slots, "branch": said.branch_name()})
+        case GoesOn.THOSE_COUNTED if last.slots.get("what") == "summary" and said.event_code():
+            month = periods(said.today.year, "month")[said.today.month - 1]
+            period = last.slots.get("period") or {"from": str(month.first), "to": str(month.last)}
+            return reading(last.intent, branch=ALL, event=said.event_code(), period=period)
         case GoesOn.HOW_MANY if of_duties:
             return last
         case GoesOn.OF_DUES:

@@ -80,14 +80,6 @@ def is_of_more_problems(alone: Understanding, waits: Waiting) -> bool:
     return is_plain and not others and card.intent is Intent.SUBMIT_ITEM
 
 
-def is_a_report_beside(alone: Understanding, waits: Waiting) -> bool:
-    """Of a meeting, while a reminder has waited for hours: it changes nothing on that."""
-    reports = [one.intent for one in alone.readings] == [Intent.LOG_MEETING] and "event" in alone.readings[
-        0
-    ].slots
-    return reports and waits.readings[0].intent is Intent.NOTIFY
-
-
 def stands_alone(understanding: Understanding) -> bool:
     """A whole sentence of its own: it need not be about what was asked yesterday."""
     return (

@@ -24,6 +24,7 @@ from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.handed_out import handed_out
 from bot.conversation.hearing import MustWrite
 from bot.conversation.joining import joined
+from bot.conversation.leave_recalled import only_the_question
 from bot.conversation.missed import keep_as_missed
 from bot.conversation.problem_named import by_the_list
 from bot.conversation.router import Message, Proposal, Question, Route
@@ -31,6 +32,7 @@ from bot.conversation.scene import in_scene
 from bot.conversation.selected import of_each_handed_in, of_each_problem, of_those_selected
 from bot.conversation.this_one import and_another
 from bot.conversation.undone import left_undone
+from bot.conversation.with_its_words import step_with_its_words
 from bot.domain.refusal import NothingPending, NotOpenHere, Refusal
 from bot.language.cards import needed
 from bot.language.choice.labels import named
@@ -58,10 +60,19 @@ def own_matter(
     message: Message, understanding: Understanding, work: Work, *, may_write: bool = True
 ) -> Reply:
     """What is said for its own sake: asked about where something is missing, else given to its handlers."""
-    if understanding.stands and not swapped(message.reader.whole(message.text, message.sender, message.at)):
+    with_words = () if understanding.turned else step_with_its_words(message, understanding, work)
+    if understanding.stands and message.says(Cue.PLEADS_FOR_TIME) and not understanding.turned:
+        with_words = with_words or of_each_problem(message, understanding, work)  # that one is not left aside
+    if (
+        understanding.stands
+        and not with_words
+        and not swapped(message.reader.whole(message.text, message.sender, message.at))
+    ):
         message = replace(message, text=understanding.stands, turned=understanding.turned)
     parts = (
-        by_his_name(message, understanding)
+        with_words
+        or only_the_question(message, understanding, work)
+        or by_his_name(message, understanding)
         or handed_out(message, work)
         or of_those_selected(message, work)
         or of_each_problem(message, understanding, work)

@@ -11,8 +11,8 @@ from bot.conversation.router import Message
 from bot.domain import permissions
 from bot.domain.activity import Event
 from bot.domain.people import Person
-from bot.language.context.which_missed import made_up, may_tell_which
-from bot.language.intents import Asked, Choice, Intent, Sure, Understanding
+from bot.language.context.which_missed import made_up, may_tell_which, means_to
+from bot.language.intents import Asked, Choice, Intent, Reading, Sure, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.said import Said, reading
 from bot.store.work import Work
@@ -29,6 +29,12 @@ def which_were_made_up(
     is_clear = alone.asked is None and alone.sure is Sure.QUITE
     if not may_tell_which(message.text) or (
         is_clear and not {one.intent for one in alone.readings} <= _TAKEN_FOR
+    ):
+        return None
+    if (
+        said.asks
+        and alone.readings == (Reading(Intent.QUERY_OWN, {"what": "make_up"}),)
+        and means_to(said.words)
     ):
         return None
     if said.branch_name(default=False) or any(one.intent is Intent.RETURN_ITEM for one in alone.readings):

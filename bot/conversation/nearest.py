@@ -11,12 +11,13 @@ from bot.language.context.plainly import CLAUSE
 from bot.language.context.worries import has_a_pause, may_be_of_his_matter
 from bot.language.exactly.gists import has_gist
 from bot.language.intents import WRITES, Intent, Reading, Sure, Understanding
+from bot.language.marking import mood
 from bot.language.marking.cues import Cue
 from bot.language.marking.said import Said
 from bot.language.text.normalise import clean
 from bot.store.work import Work
 
-MOST = 2
+MOST, MOST_CLAUSES = 2, 8
 
 
 def things(message: Message, alone: Understanding, work: Work) -> list[Reading]:
@@ -32,13 +33,16 @@ def things(message: Message, alone: Understanding, work: Work) -> list[Reading]:
 
 
 def by_a_clause(message: Message) -> tuple[Reading, ...]:
-    """我问张明了，今晚看看报纸，算不算补: where the whole finds no answer, the last clause that plainly asks for one."""
+    """十一支部还差啥，我打电话跟他说: where the whole finds no answer, the last clause that plainly asks for one."""
     clauses = CLAUSE.findall(clean(message.text))
-    if len(clauses) < 2 or message.tap is not None or not _said(message).asks:
+    if not 2 <= len(clauses) <= MOST_CLAUSES or message.tap is not None or not _said(message).asks:
         return ()
-    last = message.reader.closely(clauses[-1], message.sender, message.at)
-    is_plain = last.asked is None and last.sure is Sure.QUITE and has_gist(last) and only_asks(last)
-    return last.readings if is_plain else ()
+    asking = [one for one in clauses[:-1] if mood.asks(one)]
+    for words in (clauses[-1], *(asking if len(asking) == 1 and not mood.asks(clauses[-1]) else ())):
+        read = message.reader.closely(words, message.sender, message.at)
+        if read.asked is None and read.sure is Sure.QUITE and has_gist(read) and only_asks(read):
+            return tuple(one for at, one in enumerate(read.readings) if one not in read.readings[:at])
+    return ()
 
 
 ONLY_THIS = "这句我没有把握，先说说您眼下的情况："

@@ -4,6 +4,7 @@ from datetime import datetime
 
 from bot.conversation import waiting
 from bot.conversation.router import Message
+from bot.language.cards.whole_matter import is_whole_by_itself
 from bot.language.intents import Intent, Understanding, Waiting
 from bot.language.marking.cues import Cue
 from bot.language.marking.said import Said
@@ -14,7 +15,8 @@ def is_of_something_else(
     message: Message, alone: Understanding, said: Said, waits: Waiting, shown_at: datetime
 ) -> bool:
     return (
-        _is_another_hand_in(alone, said, waits)
+        all(is_whole_by_itself(said, alone, card) for card in waits.readings)
+        or _is_another_hand_in(alone, said, waits)
         or _is_of_a_measure(said, waits)
         or _is_of_no_message(message, said, waits, shown_at)
     )

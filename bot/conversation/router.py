@@ -18,7 +18,7 @@ from bot.language.marking.cues import Cue
 from bot.language.understand import Reader
 from bot.store.work import Work
 
-_TEXTS = frozenset({"主题", "要点", "决议", "内容", "整改情况", "要补", "措施", "情况"})
+_TEXTS = frozenset({"主题", "要点", "决议", "内容", "整改情况", "要补", "措施", "情况", "理由"})
 """Facts in people's own words, which may begin with a day."""
 
 

@@ -4,6 +4,7 @@ Nothing is written by it: a question is answered, a card is shown once more.
 """
 
 from bot.conversation import last_question, problem_named
+from bot.conversation.branch_in_hand import has_turned_to_another
 from bot.conversation.last_exchange import AT_ONCE
 from bot.conversation.router import Message
 from bot.conversation.scene import in_scene
@@ -46,6 +47,8 @@ def asked_anew(
         return message.about(PartSaid(f"{last.question}，{message.text}", again)), again
     named, were = _branches(message, said), _branches(message, before)
     branch = were[0].branch if len(were) == 1 and not named else ""
+    if branch and has_turned_to_another(message, work):
+        return None
     usual = in_scene(message, alone, work, message.reader)
     is_a_slip = (
         [one.intent for one in usual.readings] in _SLIPS

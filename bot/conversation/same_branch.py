@@ -3,7 +3,7 @@
 from dataclasses import replace
 from datetime import timedelta
 
-from bot.conversation.last_question import asked_last, asked_since
+from bot.conversation.branch_in_hand import WITHIN, in_hand
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import FRESH, LAST_FEW, shown_last
 from bot.conversation.which_problem import people_named
@@ -20,30 +20,34 @@ from bot.language.marking.said import Said, reading
 from bot.language.slots.nudging import WORDS
 from bot.store.work import Work
 
-WITHIN = timedelta(hours=2)
-"""So long an inspector is likely to be at the same place."""
 LATELY = timedelta(days=7)
-"""And so long he may speak of a problem as 那条."""
+"""So long an inspector may speak of a problem as 那条."""
 _MAY_BE_MOVED = frozenset({Intent.OTHER, Intent.AMEND, Intent.CANCEL_ITEM, Intent.REVOKE})
 
 
 def at_the_same_branch(message: Message, understanding: Understanding, work: Work) -> Understanding | None:
-    """The finding with the branch, and 同样期限, that it leaves out; the card shows it before anything is written."""
+    """The findings with the branch, and 同样期限, that they leave out; the card shows it before anything is written."""
     (first, *others) = understanding.readings or (Reading(Intent.OTHER),)
-    if first.intent is Intent.GRADE and "branch" not in first.slots and (named := _shown(message, work)):
+    if (
+        first.intent is Intent.GRADE
+        and "branch" not in first.slots
+        and (named := _being_graded(message, work))
+    ):
         return Understanding(
             tuple(Reading(one.intent, {"branch": named, **one.slots}) for one in (first, *others))
         )
-    if first.intent is not Intent.ADD_FINDING or others:
+    if any(one.intent is not Intent.ADD_FINDING or "branch" in one.slots for one in others):
+        return None
+    if first.intent is not Intent.ADD_FINDING:
         return None
     last = _found_last(message, work)
-    branch = first.slots.get("branch") or _of_person(message) or _asked_about(message, work)
+    branch = first.slots.get("branch") or _of_person(message) or in_hand(message, work)
     slots = {**first.slots, "branch": branch or (last.branch if last else "")}
     if last is not None and message.particulars.same_term:
         slots["due_on"] = last.due_on.isoformat()
-    return (
-        Understanding((Reading(first.intent, slots),)) if slots["branch"] and slots != first.slots else None
-    )
+    rest = (Reading(one.intent, {**one.slots, "branch": slots["branch"]}) for one in others)
+    is_new = slots["branch"] and slots != first.slots
+    return Understanding((Reading(first.intent, slots), *rest)) if is_new else None
 
 
 def one_more_fault(
@@ -150,6 +154,11 @@ def _shown(message: Message, work: Work) -> str:
     return named[0] if len(named) == 1 else ""
 
 
+def _being_graded(message: Message, work: Work) -> str:
+    inspects = Role.INSPECTOR in message.sender.roles
+    return _shown(message, work) or (in_hand(message, work) if inspects else "")
+
+
 def _of_person(message: Message) -> str:
     """给张华记一条: his branch's."""
     return next((one.branch for one in people_named(message) if message.particulars.is_for(one.name)), "")
@@ -164,16 +173,6 @@ def _issued_last(message: Message, work: Work, within: timedelta = WITHIN) -> Ca
     touched = work.cases.touched(message.sender.account, message.at - within)
     issued = (case for case in touched if case.steps[0].action is Action.ISSUE)
     return next((case for case in issued if case.inspector == message.sender.account), None)
-
-
-def _asked_about(message: Message, work: Work) -> str:
-    """Unless he has issued a problem since."""
-    issued = _issued_last(message, work)
-    if issued is not None and not asked_since(message, issued.steps[0].at, work):
-        return ""
-    last = asked_last(message, work)
-    branch = str(last.slots.get("branch", "")) if last is not None else ""
-    return branch if branch not in (ALL, message.sender.branch) else ""
 
 
 def of_somebody_there(

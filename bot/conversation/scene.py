@@ -27,6 +27,7 @@ from bot.conversation.about_himself import there_or_not
 from bot.conversation.about_problems import of_problems
 from bot.conversation.as_file import as_file
 from bot.conversation.as_it_was import correction_taken_back
+from bot.conversation.branch_in_hand import asked_of_it
 from bot.conversation.coming_or_not import ON_LEAVE_THEN, coming_or_not
 from bot.conversation.completing import INSTEAD, STUDIES, of_the_last_deed
 from bot.conversation.deciding import DECIDES
@@ -52,6 +53,7 @@ from bot.conversation.logged_before import chair_to_come, corrected, of_a_logged
 from bot.conversation.made_up import which_were_made_up
 from bot.conversation.meeting_shown import of_the_meeting_shown
 from bot.conversation.outcomes import of_a_record
+from bot.conversation.over_a_problem import as_its_stage_tells
 from bot.conversation.own_leave import SOON
 from bot.conversation.own_record import last_own
 from bot.conversation.plan_named import (
@@ -179,6 +181,8 @@ def _however_read(way: Callable[[Message, Said, Work], Understanding | None]) ->
 
 
 _TOLD_BY_THE_SCENE: tuple[Way, ...] = (
+    as_its_stage_tells,
+    asked_of_it,
     _however_read(its_stages.asked_about),
     its_stages.afterwards,
     what_counts.its_length,

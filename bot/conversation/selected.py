@@ -11,14 +11,16 @@ from bot.conversation.which_problem import FRESH, Fits, ours
 from bot.domain.case import Case, Stage
 from bot.domain.people import Role
 from bot.language.context import stretches
+from bot.language.context.over_a_problem import what_has_been_done
 from bot.language.context.problem_by_problem import OfProblems, may_name_several, problem_by_problem
 from bot.language.context.some_problems import Picked, all_done_and_how, selection
 from bot.language.context.standing_apart import only_whether
 from bot.language.context.verdicts import Verdict
+from bot.language.context.with_a_step import its_own_words
 from bot.language.intents import Intent, PartSaid, Reading, Understanding
 from bot.language.marking import mood
 from bot.language.marking.mood import forwarded
-from bot.language.marking.said import reading
+from bot.language.marking.said import Said, reading
 from bot.language.text.normalise import clean
 from bot.store.work import Work
 
@@ -34,7 +36,7 @@ def of_those_selected(message: Message, work: Work) -> tuple[PartSaid, ...]:
     step = _read(message, picked, "1") if picked is not None else None
     if picked is None or step is None:
         return ()
-    cases = _before_him(message, work, picked, _fits(message, step))
+    cases = _before_him(message, work, picked, may_be_taken(message, step))
     numbers = picked.among([(one.item.number, one.item.problem) for one in cases])
     each = [_read(message, picked, number) for number in numbers[: MOST + 1]]
     if not each or len(each) > MOST or any(one is None or one.intent is not step.intent for one in each):
@@ -71,11 +73,12 @@ def _read(message: Message, picked: Picked, number: str) -> Reading | None:
 
 _OF_OURS = frozenset({Intent.PLAN_ITEM, Intent.SUBMIT_ITEM, Intent.EXTEND_ITEM, Intent.OBJECT_ITEM})
 _OF_HANDED_IN = frozenset({Intent.VERIFY_ITEM, Intent.RETURN_ITEM})
+_WITH_WORDS = frozenset({Intent.RETURN_ITEM, Intent.SUBMIT_ITEM})
 _OF_REQUESTS = frozenset({Intent.APPROVE, Intent.REFUSE})
 _STEPS = _OF_OURS | _OF_HANDED_IN | _OF_REQUESTS | {Intent.ACKNOWLEDGE_ITEM, Intent.CANCEL_ITEM}
 
 
-def _fits(message: Message, step: Reading) -> Fits:
+def may_be_taken(message: Message, step: Reading) -> Fits:
     if step.intent is Intent.ACKNOWLEDGE_ITEM:
         return lambda case: case.stage is Stage.ISSUED and case.item.branch == message.sender.branch
     if step.intent in _OF_HANDED_IN:
@@ -137,7 +140,7 @@ def _to_verify(message: Message, work: Work) -> list[Case]:
 
 
 def _verdict(message: Message, told: OfProblems, number: str) -> Reading | None:
-    said = message.reader.marked(told.words, message.sender, message.at)
+    said = _marked(message, told.words)
     ruled = None if told.is_put_off else stretches.ruling(said)
     if ruled is Verdict.YES and not told.only_tells_how_far and not told.has_a_but:
         return Reading(Intent.VERIFY_ITEM, {"item": int(number)})
@@ -165,11 +168,17 @@ def _as_parts(
 def _step(message: Message, told: OfProblems, number: str) -> Reading | None:
     found = message.reader.closely(told.as_if_alone(number), message.sender, message.at)
     first, *others = found.readings
+    if first.intent is Intent.PLAN_ITEM and (note := what_has_been_done(_marked(message, told.words))):
+        return reading(Intent.SUBMIT_ITEM, item=int(number), note=note)
     is_ours = first.intent in _OF_OURS | {Intent.ACKNOWLEDGE_ITEM} and str(first.slots.get("item")) == number
     if others or not is_ours or (found.asked is not None and not only_whether(found)):
         return None
-    if first.intent is Intent.SUBMIT_ITEM and told.is_unfinished:
-        return None
+    if first.intent is Intent.SUBMIT_ITEM:
+        return (
+            None
+            if told.is_unfinished
+            else reading(first.intent, item=int(number), note=its_own_words(told.words) or None)
+        )
     is_asked_for = first.intent is not Intent.EXTEND_ITEM or {"until", "days"} & set(first.slots)
     names_nobody = first.intent is Intent.PLAN_ITEM and "name" not in first.slots
     return first if is_asked_for and not names_nobody else None
@@ -182,7 +191,7 @@ def _is_as_read(alone: Understanding, steps: Mapping[str, Reading | None]) -> bo
     strays = any(f"{number}号" in one.slots.get("note", "") for one in alone.readings for number in steps)
     notes = {str(one.slots.get("item")) for one in alone.readings if "note" in one.slots}
     loses_a_reason = any(
-        one is not None and one.intent is Intent.RETURN_ITEM and "note" in one.slots and number not in notes
+        one is not None and one.intent in _WITH_WORDS and "note" in one.slots and number not in notes
         for number, one in steps.items()
     )
     is_whole = not loses_a_reason and None not in steps.values() and alone.asked is None and not strays
@@ -199,3 +208,7 @@ def _shown_or_left(told: OfProblems, number: str, step: Reading | None) -> Readi
         else f"{number}号那句没听明白，没有登记，请单独再说一遍。"
     )
     return Reading(Intent.OTHER, {"kind": NOTED, "says": says})
+
+
+def _marked(message: Message, words: str) -> Said:
+    return message.reader.marked(words, message.sender, message.at)

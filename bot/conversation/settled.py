@@ -14,10 +14,11 @@ from bot.domain.refusal import Refusal
 from bot.language.cards import needed
 from bot.language.cards.choosing import offered
 from bot.language.cards.plain_choice import is_a_plain_choice
-from bot.language.cards.plain_yes import has_second_thoughts
+from bot.language.cards.plain_yes import has_second_thoughts, only_acknowledges
 from bot.language.choice.offering import none_of_these
 from bot.language.intents import SAID, Intent, Reading, Settled, Settles, Understanding
 from bot.language.marking.cues import Cue
+from bot.language.text.courtesy import without_courtesy
 from bot.language.weighed.talk import is_polite
 from bot.store.pendings import Pending
 from bot.store.work import Work
@@ -36,7 +37,8 @@ def what_comes_of_it(
         work.pending.drop(pending.address)
         return joined([Reply(waiting.GIVEN_UP), own_matter(message, understanding, work)])
     if settled.how is Settles.ASIDE:
-        takes_leave = bool(pending.shown) and len(message.text) > PLAIN_NO  # he may think that it is done
+        may_think_so = len(message.text) > PLAIN_NO or only_acknowledges(without_courtesy(message.text))
+        takes_leave = bool(pending.shown) and may_think_so  # that it is done
         return (
             NOTHING if is_polite(message.text) and not takes_leave else Reply(waiting.keeps_waiting(pending))
         )

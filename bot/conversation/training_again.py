@@ -25,6 +25,7 @@ def with_other_hours(message: Message, alone: Understanding, said: Said, work: W
         or not scored_words.is_of_a_training(said.words)
     ):
         return None
+    said = scored_words.only_what_is_new(said)
     whose, *others = said.known() or [message.sender]
     if others or whose.branch != message.sender.branch:
         return None

@@ -4,8 +4,6 @@ There is no dialogue state machine: between two messages at most one thing is ke
 (bot/conversation/waiting.py). What a message is to it is decided once, by the language (Reader.settle).
 """
 
-from datetime import timedelta
-
 from bot import refusals
 from bot.affairs.house import House
 from bot.chat import ENTERED, NOTHING, Incoming, Reply
@@ -26,6 +24,7 @@ from bot.conversation import (
     worries,
 )
 from bot.conversation.as_typed import or_as_typed
+from bot.conversation.branch_in_hand import has_turned_to_another
 from bot.conversation.calling_back import called_back
 from bot.conversation.card_or_not import (
     afresh,
@@ -165,7 +164,7 @@ class Dialogue:
             and not (takes_back(message, work) or relents(message, work))
         ):
             raise NothingPending
-        new = sense.goes_on and not _is_offered(message, pending)
+        new = sense.goes_on and not _is_offered(message, pending) and not has_turned_to_another(message, work)
         goes_on = last_question.continued(message, pending, work, reader) if new else None
         if goes_on is not None:
             message, understanding, pending = goes_on, Understanding((goes_on.reading,)), None
@@ -289,12 +288,6 @@ class Dialogue:
             return None
         changes = settled.how in (Settles.AMEND, Settles.ANSWER)
         of_another_day = pending.asked_at.date() != message.today
-        if (
-            changes
-            and message.at - pending.asked_at > LONG_AGO
-            and gone_on.is_a_report_beside(understanding, waits)
-        ):
-            return None
         return None if changes and of_another_day and gone_on.stands_alone(understanding) else settled
 
     def _message(self, heard: Heard, speaker: Person) -> Message:
@@ -325,7 +318,6 @@ class Dialogue:
         )
 
 
-LONG_AGO = timedelta(minutes=30)
 _YES_OR_NO = frozenset({Intent.CONFIRM, Intent.CANCEL})
 
 

@@ -143,7 +143,11 @@ def time_owed(message: Message, what: str) -> tuple[date, date] | None:
         return next((one.first, one.last) for one in periods(last.year, "month") if last <= one.last)
     if what != "branches":
         return None
-    over = period if (period := period_of(message)) and period[1] < today else None
+    period = period_of(message)
+    has_begun = (
+        period and period[0] < period[1] and period[0] <= today and message.particulars.says_when_it_was_owed
+    )
+    over = period if period and (period[1] < today or has_begun) else None
     quarter = next((one.first, one.last) for one in periods(today.year, "quarter") if today <= one.last)
     season = its_season(
         replace(message, slots={name: one for name, one in message.slots.items() if name != "period"})

@@ -26,6 +26,7 @@ from bot.language.context.worries import Worry, has_a_pause, worry
 from bot.language.intents import WRITES, Intent, Reading, Understanding
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import BRANCH
+from bot.language.pruning.occasion import of_its_own_day
 from bot.language.text.normalise import clean
 from bot.store.work import Work
 
@@ -51,7 +52,7 @@ def answered(message: Message, alone: Understanding, work: Work) -> Reply | None
     ]
     if others or (said.first(BRANCH) is not None and not said.names_own_branch()):
         return None
-    it = on_his_mind(message, said, work)
+    it = on_his_mind(message, of_its_own_day(said), work)
     if it is None:
         return None
     if asked is Worry.ENOUGH:

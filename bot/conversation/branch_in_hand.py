@@ -1,0 +1,62 @@
+"""Who inspects a branch names it once: it stays the subject until an answer is of another, or of many [decision 79]."""
+
+from datetime import timedelta
+
+from bot.conversation import last_question
+from bot.conversation.router import Message
+from bot.domain.people import Office, Role
+from bot.language.context import of_that_branch, replies
+from bot.language.intents import WRITES, Intent, Reading, Sure, Understanding
+from bot.language.marking.branches import ALL
+from bot.language.marking.cues import Cue
+from bot.language.marking.said import Said, reading
+from bot.store.work import Work
+
+WITHIN = timedelta(hours=2)
+"""So long an inspector is likely to be at the same place."""
+LAST_FEW = 8
+_LEADING = frozenset({Office.SECRETARY, Office.DEPUTY_SECRETARY})
+
+
+def in_hand(message: Message, work: Work, *, or_pushed: bool = False) -> str:
+    """The one branch that the newest answer about any is of; empty where that is his own, or of several."""
+    since = message.at - WITHIN
+    shown = work.inbox.answers(str(message.address), since, LAST_FEW)
+    pushed = work.promises.last_to(message.address.private, since) if or_pushed else None
+    for reply, _ in sorted([*shown, *filter(None, [pushed])], key=lambda one: one[1], reverse=True):
+        words = replies.without_examples(reply.text)
+        if named := [one.name for one in message.roster.branches if one.name in words]:
+            return named[0] if len(named) == 1 and named[0] != message.sender.branch else ""
+    return ""
+
+
+def has_turned_to_another(message: Message, work: Work) -> bool:
+    """Since his last question, which was about one branch: nothing goes on with that."""
+    last = last_question.asked_last(message, work) if message.sender.roles else None
+    asked = last.slots.get("branch") if last is not None else None
+    return asked not in (None, ALL, message.sender.branch) and in_hand(message, work) not in ("", asked)
+
+
+def asked_of_it(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
+    """Who leads a branch of his own, or looks after all of them, has to point at it: 他们, 这个支部."""
+    only_inspects = message.sender.roles == {Role.INSPECTOR} and message.sender.offices.isdisjoint(_LEADING)
+    may_be = only_inspects or (message.sender.roles and of_that_branch.points_at_it(said.words))
+    is_a_deed = alone.asked is None and any(one.intent in WRITES for one in alone.readings)
+    if not may_be or is_a_deed or message.tap is not None or not of_that_branch.asked_of(said, ""):
+        return None
+    branch = in_hand(message, work, or_pushed=of_that_branch.points_at_it(said.words))
+    branch = branch or in_hand(message, work, or_pushed=True)
+    found = (
+        message.reader.closely(of_that_branch.asked_of(said, branch), message.sender, message.at)
+        if branch
+        else None
+    )
+    if branch and alone.readings == (Reading(Intent.OTHER, {"kind": "human"}),) and message.says(Cue.WHO):
+        return Understanding((reading(Intent.WHOAMI, what="officers", branch=branch),))
+    if found is None or found.asked is not None or found.sure is Sure.HARDLY:
+        return None
+    is_of_it = all(
+        last_question.is_one(one) and one.intent is not Intent.EXPORT and one.slots.get("branch") == branch
+        for one in found.readings
+    )
+    return Understanding(found.readings) if is_of_it else None
