@@ -104,7 +104,7 @@ def _decide(work: Work, house: House, case: Case, action: Action, instruction: I
     roster = work.people.roster()
     problems.tell(
         work, instruction.actor, [after],
-        lambda one: problems.working_on(roster, one, instruction.at.date()),
+        lambda one: [*problems.working_on(roster, one, instruction.at.date()), *_who_asked(roster, one)],
         lambda cases, _person: Reply("\n".join(decision(house, one) for one in cases)),
     )  # fmt: skip
     return after
@@ -143,3 +143,9 @@ def _asked(house: House, case: Case) -> str:
     why = f"，理由：{request.note}" if request and request.note else ""
     due = wording.day(problems.due(house, case))
     return f"{case.item.branch}{problems.label(case.item)}，{due}到期，申请延期至{until}{why}"
+
+
+def _who_asked(roster: Roster, case: Case) -> list[Person]:
+    """He was promised the answer, also where he only stands in for the secretary."""
+    asked = [step.by for step in case.steps if step.action is Action.ASK_EXTENSION]
+    return [one for one in map(roster.person, asked[-1:]) if one is not None]

@@ -257,6 +257,11 @@ _POINTS = (
             Intent.QUERY_CALENDAR, event=said.event_code(), period=said.aside().span(Tense.FUTURE)
         ),
     ),
+    ItsPoint(
+        phrase("^(?!.*(?:[要应该得]|至少|规定)).*(?:每个?人|每位|大家)都?(?:分别|各)[^，。]{0,3}学时"),
+        lambda speaker: speaker.offices and not speaker.roles,
+        lambda said: reading(Intent.QUERY_MISSING, duty="hours", branch=said.branch_name()),
+    ),
     ItsPoint(phrase("扣得不对|扣错了.*申诉"), _anybody, _gist(Intent.HELP, "wrong_points")),
     ItsPoint(
         phrase("[请告]假[^。]*对(?:支部|考核)[^。]*(?:影响|妨碍)"),
