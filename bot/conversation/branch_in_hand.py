@@ -4,6 +4,7 @@ from datetime import timedelta
 
 from bot.conversation import last_question
 from bot.conversation.router import Message
+from bot.conversation.spoken_of import last_pushed
 from bot.domain.people import Office, Role
 from bot.language.context import of_that_branch, replies
 from bot.language.intents import WRITES, Intent, Reading, Sure, Understanding
@@ -22,7 +23,7 @@ def in_hand(message: Message, work: Work, *, or_pushed: bool = False) -> str:
     """The one branch that the newest answer about any is of; empty where that is his own, or of several."""
     since = message.at - WITHIN
     shown = work.inbox.answers(str(message.address), since, LAST_FEW)
-    pushed = work.promises.last_to(message.address.private, since) if or_pushed else None
+    pushed = last_pushed(message, work, since) if or_pushed else None
     for reply, _ in sorted([*shown, *filter(None, [pushed])], key=lambda one: one[1], reverse=True):
         words = replies.without_examples(reply.text)
         if named := [one.name for one in message.roster.branches if one.name in words]:

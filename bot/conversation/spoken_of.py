@@ -7,6 +7,7 @@ from collections.abc import Sequence
 from datetime import datetime, time, timedelta
 
 from bot import wording
+from bot.chat import Reply
 from bot.conversation.in_private import privacy_notice
 from bot.conversation.router import Message
 from bot.language.context import replies
@@ -91,13 +92,18 @@ def before_his_eyes(message: Message, work: Work) -> str:
     )
 
 
+def last_pushed(message: Message, work: Work, since: datetime) -> tuple[Reply, datetime] | None:
+    """None in a group: what he was told in private, such as the branch drawn for a spot check, is no subject there."""
+    return None if message.address.chat else work.promises.last_to(message.address, since)
+
+
 def shown_last(message: Message, work: Work) -> str:
     """The text of the newest answer or push in this chat, if it is still fresh; or the one that is quoted."""
     if message.quoted:
         return message.quoted
     midnight = datetime.combine(message.today, time(0), message.at.tzinfo)
     answer = work.inbox.last_answer(str(message.address), max(midnight, message.at - FRESH))
-    pushed = work.promises.last_to(message.address.private, midnight)
+    pushed = last_pushed(message, work, midnight)
     newest = max((one for one in (answer, pushed) if one is not None), key=lambda one: one[1], default=None)
     return newest[0].text if newest is not None and len(newest[0].text) <= LONGEST else ""
 
