@@ -50,7 +50,8 @@ def check_in(message: Message, work: Work) -> Reply | Proposal | Question:
     arrival = attendance.check_in(
         work, message.house, message.sender, message.at, event=event_of(message), on=day_of(message), now=now
     )
-    return Reply(_checked_in(message, arrival.session) + ("当天的请假已撤回。" if arrival.leave_gone else ""))
+    done = _checked_in(message, arrival.session)
+    return Reply(f"{done}当天的请假已撤回。", aside=done) if arrival.leave_gone else Reply(done)
 
 
 def _planned_for_later(message: Message, work: Work) -> Activity | None:

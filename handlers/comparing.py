@@ -21,7 +21,7 @@ from bot.domain.rectification import SEVERITY_NAMES
 from bot.domain.scoring import Standing
 from bot.domain.standard import Standard
 from bot.language.intents import Intent
-from bot.language.marking.cues import Cue
+from bot.language.marking.problem_cues import ProblemCue
 from bot.store.work import Work
 
 routes = Router()
@@ -102,7 +102,9 @@ def who_lost(message: Message, work: Work) -> Reply:
     lost = sorted((one for one in known if one[1].lost), key=lambda one: -one[1].lost)
     name = wording.short(known[0][1].indicator.name) if known else "这一项"
     if not lost:
-        return Reply(f"{name}：各支部目前都没有扣分。")
+        to_do = [branch for branch, score in known if score.steps]
+        still = f"还没做齐、期限也还没到的有{len(to_do)}个支部：{_some(to_do)}。" if to_do else ""
+        return Reply(f"{name}：各支部目前都没有扣分。{still}")
     lines = [
         f"{branch}扣{wording.points(score.lost)}：{score.losses[0].text}{'等' * (len(score.losses) > 1)}"
         for branch, score in lost
@@ -116,7 +118,7 @@ def problem_figures(message: Message, work: Work) -> Reply:
     """By the day on which they were found."""
     year = work.ratings.being_rated(message.today)
     first, last = period_of(message) or (date(year, 1, 1), message.today)
-    named, his = message.slots.get("branches"), message.says(Cue.FOUND_BY_HIM)
+    named, his = message.slots.get("branches"), message.says(ProblemCue.FOUND_BY_HIM)
     cases = [
         case
         for case in problems.visible(work, message.sender)

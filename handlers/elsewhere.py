@@ -134,7 +134,7 @@ def beyond(message: Message, work: Work) -> Reply:
     keep_as_missed(message, work)
     return Reply(
         f"这件事我这里查不到，也办不了，可以问{whom.to_ask(message)}。",
-        aside="这件事我查不到，可以问谁已私信您。",
+        aside="这件事我查不到，联系人已私信给您。",
     )
 
 

@@ -14,13 +14,14 @@ from bot.domain.people import Branch, Person
 from bot.domain.rectification import MANNER_NAMES, SEVERITY_NAMES, Item, Manner, Severity, deadline
 from bot.domain.refusal import NotFound
 from bot.language.intents import SAID, Intent
-from bot.language.marking.cues import Cue
+from bot.language.marking.problem_cues import ProblemCue
 from bot.language.slots.terms import AT_ONCE
 from bot.store.work import Work
 
 routes = Router()
 
 JUST = timedelta(minutes=10)
+_LESS_THAN_MINOR = ("轻微", "较轻")
 SAID_ON = "said_on"
 """The day from which 一周 counts, however late the yes comes."""
 
@@ -129,11 +130,13 @@ def _item(message: Message, branch: str) -> tuple[Item, list[str]]:
     severity = Severity(slots.get("severity", Severity.MINOR))
     if "severity" not in slots:
         remarks.append(_severity_assumed())
+    elif severity is Severity.MINOR and any(map(message.particulars.names, _LESS_THAN_MINOR)):
+        remarks.append("程度最轻的一档是“一般”，下达就要扣分；只想口头提醒的，请回复“取消”。")
     if "due_on" in slots:
         until = date.fromisoformat(str(slots["due_on"]))
     elif "days" in slots:
         until = found_on + timedelta(days=int(slots["days"]))
-    elif AT_ONCE in slots or message.says(Cue.AT_ONCE):
+    elif AT_ONCE in slots or message.says(ProblemCue.AT_ONCE):
         until = calendar.add_workdays(found_on, rules.immediate_working_days)
     else:
         until = due_on(severity, found_on, rules)

@@ -15,14 +15,20 @@ from bot.domain.measures.outcome import rounded
 from bot.domain.refusal import NotFound
 from bot.domain.standard import Indicator, Part
 from bot.language.intents import Choice, Intent
-from bot.language.marking.cues import Cue
+from bot.language.marking.problem_cues import ProblemCue
 from bot.language.slots.restating import OFF
 from bot.store.work import Work
 
 routes = Router()
 
 
-@routes.on(Intent.GRADE, title="检查评分", examples=("三支部C04微党课给1分",), audience=Audience.INSPECTION)
+@routes.on(
+    Intent.GRADE,
+    title="检查评分",
+    examples=("三支部C04微党课给1分",),
+    audience=Audience.INSPECTION,
+    in_group=wording.IN_PRIVATE,
+)
 def grade(message: Message, work: Work) -> Reply | Proposal | Question:
     branch = message.roster.branch(str(message.slots["branch"]))
     indicator = message.house.standard.indicator(str(message.slots.get("indicator", "")))
@@ -82,7 +88,7 @@ def how_to_grade(message: Message, work: Work) -> Reply:
     graded = [one for one in message.house.standard.indicators if one.graded]
     if not graded:
         return Reply("今年的标准全部按登记计分，没有要检查组评的。")
-    branch = message.circle.branch if message.says(Cue.NOT_SCORED_YET) else None
+    branch = message.circle.branch if message.says(ProblemCue.NOT_SCORED_YET) else None
     done = registers.scored(work, message.sender, branch, message.today) if branch else {}
     lines = [
         f"{one.id} {wording.listed(f'{part.name}{wording.points(part.most)}' for part in parts)}"

@@ -171,7 +171,12 @@ def _beside_meetings(message: Message, work: Work, branch: Branch) -> list[str]:
         work, message.house, message.sender, branch, message.today, only_meetings=of_meetings
     ).items()
     told = "；".join(f"{wording.by(day, message.today)}{wording.listed(steps)}" for day, steps in each)
-    return [f"另外还要：{told}。"] if told else []
+    talks = (
+        ""
+        if of_meetings
+        else at_stake.talks_lacking(work, message.house, message.sender, branch.name, message.today)
+    )
+    return [f"另外还要：{told}。"] * bool(told) + [f"{talks}。"] * bool(talks)
 
 
 @routes.on(Intent.QUERY_MISSING, title="党课是谁讲的", reads=True, about="lectured")

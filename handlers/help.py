@@ -37,7 +37,7 @@ def show_help(message: Message, work: Work) -> Reply:
     if quoted is None and message.tap is None and not message.says(Cue.OF_THE_BOT):
         return Reply(
             f"这个我不知道，可以问{whom.to_ask(message)}。想知道我能办什么，请说“帮助”。",
-            aside="这个我不知道，可以问谁已私信您。",
+            aside="这个我不知道，联系人已私信给您。",
         )
     return quoted or Reply(
         "\n".join(

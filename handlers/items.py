@@ -18,6 +18,7 @@ from bot.language.exactly.whose_problem import OF_BRANCHES
 from bot.language.intents import Intent
 from bot.language.marking.branches import ALL
 from bot.language.marking.cues import Cue
+from bot.language.marking.problem_cues import ProblemCue
 from bot.store.work import Work
 
 routes = Router()
@@ -40,14 +41,14 @@ def query_items(message: Message, work: Work) -> Reply | Question:
         if isinstance(meant, Question):
             return meant
         which_problem.speak_of(message, work, meant.case)
-        if message.says(Cue.PROOF):
+        if message.says(ProblemCue.PROOF):
             return _proof(message, work, meant.case)
         return Reply(_history(message, work, meant.case))
     branch = str(message.slots.get("branch", message.sender.branch))
     state = str(message.slots.get("state", "open"))
-    if "state" not in message.slots and message.says(Cue.WHICH_ASK_FOR_TIME):
+    if "state" not in message.slots and message.says(ProblemCue.WHICH_ASK_FOR_TIME):
         state = "extension"
-    if state == "open" and message.says(Cue.THOSE_TO_VERIFY):
+    if state == "open" and message.says(ProblemCue.THOSE_TO_VERIFY):
         state = "submitted"
     if len(several := message.slots.get(OF_BRANCHES, ())) > 1:
         return _everywhere(message, work, state, several)
@@ -59,7 +60,7 @@ def query_items(message: Message, work: Work) -> Reply | Question:
 
 def _says_own(message: Message) -> bool:
     keeps = permissions.may_answer(message.sender, message.sender.branch, message.today)
-    if keeps and message.says(Cue.HIS_PROBLEMS):
+    if keeps and message.says(ProblemCue.HIS_PROBLEMS):
         return True
     is_ours = message.says(Cue.OURS) and not message.says(Cue.WAITS_FOR_US)
     return is_ours or message.particulars.names(message.branch.name, message.branch.short_name)
@@ -70,7 +71,7 @@ def _proof(message: Message, work: Work, case: Case) -> Reply:
     to = message.address.private
     shown = evidence.show(work, message.house, message.sender, case, to, message.at)
     if not shown:
-        what_was_said = f"\n{_history(message, work, case)}" if message.says(Cue.HISTORY) else ""
+        what_was_said = f"\n{_history(message, work, case)}" if message.says(ProblemCue.HISTORY) else ""
         return Reply(_no_proof(case, len(work.evidence.of_item(case.item.id))) + what_was_said)
     return Reply(f"{problems.label(case.item)}的佐证材料{shown}件，随后发给您。")
 
@@ -86,7 +87,7 @@ def _of_branch(message: Message, work: Work, branch: str, state: str) -> Reply:
         return Reply("\n".join([f"交给您的整改{len(his)}项：", *_lines(message, his)]))
     which_problem.show(message, work, chosen)
     to_verify = bool(message.sender.roles) and all(case.stage is Stage.SUBMITTED for case in chosen)
-    in_detail = to_verify or message.says(Cue.HISTORY) or message.slots.get("what") == "handed_in"
+    in_detail = to_verify or message.says(ProblemCue.HISTORY) or message.slots.get("what") == "handed_in"
     if 0 < len(chosen) <= IN_DETAIL and in_detail:
         return Reply("\n".join(_history(message, work, case) for case in chosen))
     lines = [_summary(message, branch, cases), *_lines(message, chosen)]
@@ -105,7 +106,7 @@ def _everywhere(message: Message, work: Work, state: str, named: Sequence[str] =
     whose = wording.listed(named) or "各支部"
     cases = [case for branch in named for case in problems.of_branch(work, message.sender, branch)]
     cases = cases if named else problems.of_all(work, message.sender)
-    latest = work.inspections.lately(message.today)[-1:] if message.says(Cue.THIS_INSPECTION) else []
+    latest = work.inspections.lately(message.today)[-1:] if message.says(ProblemCue.THIS_INSPECTION) else []
     cases = [case for case in cases if not latest or _is_of(case, latest[0])]
     chosen = _in_state(message, cases, state)
     if not chosen:
@@ -115,7 +116,7 @@ def _everywhere(message: Message, work: Work, state: str, named: Sequence[str] =
     chosen.sort(key=lambda case: (order.get(case.item.branch, len(order)), problems.due(message.house, case)))
     shown = chosen[:LONGEST]
     which_problem.show(message, work, shown)
-    if len(chosen) <= TOLD_IN_FULL and message.says(Cue.HISTORY):
+    if len(chosen) <= TOLD_IN_FULL and message.says(ProblemCue.HISTORY):
         return Reply("\n".join(_history(message, work, case) for case in chosen))
     lines = [_summary(message, whose, cases)]
     branch = ""
@@ -260,13 +261,13 @@ def _history(message: Message, work: Work, case: Case) -> str:
         )
     if officer and case.responsible and case.open:
         lines.append(f"责任人：{problems.name_of(message.roster, case.responsible)}。")
-    elif officer and case.open and message.says(Cue.WHO_ANSWERS_FOR_IT):
+    elif officer and case.open and message.says(ProblemCue.WHO_ANSWERS_FOR_IT):
         lines.append("没有登记责任人，由支部书记负责。")
-    if message.says(Cue.EXTENSION) and not case.extensions and case.request is None:
+    if message.says(ProblemCue.EXTENSION) and not case.extensions and case.request is None:
         lines.append("没有批准过延期。")
     if officer and case.request is not None:
         lines.append(_decided_by(message, case))
-    asks_who = message.says(Cue.WHO_IS_MEANT) and not message.says(Cue.WHO_ANSWERS_FOR_IT)
+    asks_who = message.says(ProblemCue.WHO_IS_MEANT) and not message.says(ProblemCue.WHO_ANSWERS_FOR_IT)
     if asks_who and not any(one.name in item.problem for one in message.roster.people):
         lines.append(_names_nobody(message, case))
     if officer and case.stage is Stage.SUBMITTED:

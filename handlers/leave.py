@@ -80,6 +80,8 @@ def ask_for_leave(message: Message, work: Work) -> Reply | Proposal:
         request = leave.ask(work, message.house, message.sender, wanted, message.at)
     is_unseen = before is not None and not message.confirmed and before.start != wanted.start
     gone = f"刚才请的{wording.days(before.start, before.end)}已撤回。" if before and is_unseen else ""
+    if request.person.is_exempt(wanted.start) and request.person.is_exempt(wanted.end):
+        gone += "名册上是经批准免于参加，不请假也不记缺席。"
     if request.approver is None:
         granted = _granted(message, request, work) + _record_stays(message, request, work)
         return Reply(granted + gone, aside=_in_private())

@@ -31,7 +31,7 @@ def find(message: Message, work: Work) -> Reply:
         return _lectures(message, work)
     lesson = _wanted(message, work)
     if lesson is None or not lesson.materials:
-        return Reply(_none(message, lesson), aside="还没有材料，可以问谁已私信您。")
+        return Reply(_none(message, lesson), aside="还没有材料，联系人已私信给您。")
     return Reply(_lines(message, lesson), document=_file(message, work, lesson.materials))
 
 

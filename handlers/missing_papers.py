@@ -6,6 +6,8 @@ from datetime import date
 from bot import wording
 from bot.affairs import problems, year_end
 from bot.affairs.applications import year_applied_for
+from bot.affairs.inspection_plans import window
+from bot.affairs.inspections import own_branches
 from bot.affairs.registers import dues_complete, dues_keeper
 from bot.chat import Reply
 from bot.conversation import which_problem, whom
@@ -17,10 +19,12 @@ from bot.domain.application import closing_day, opening_day
 from bot.domain.case import Case, Stage
 from bot.domain.inspection import Assignment, Inspection, VisitProgress
 from bot.domain.people import Role
+from bot.domain.rectification import Manner
 from bot.domain.refusal import NotAllowed
 from bot.language.intents import Intent
 from bot.language.marking.branches import ALL
 from bot.language.marking.cues import Cue
+from bot.language.marking.problem_cues import ProblemCue
 from bot.store.work import Work
 
 routes = Router()
@@ -82,8 +86,16 @@ def not_inspected(message: Message, work: Work) -> Reply:
 
 @routes.on(Intent.QUERY_MISSING, title="谁去检查", reads=True, about="inspectors", in_group="分工已私信您。")
 def who_inspects(message: Message, work: Work) -> Reply:
-    """Of the latest inspection; spot checks are told to nobody."""
-    if message.says(Cue.SPOT_CHECK):
+    """Of the latest inspection; a spot check is told to its inspector alone."""
+    by = message.sender
+    drawn = [
+        f"{one.title}（{window(one)}），请您检查{own_branches(one, by, message.roster)}。检查前请保密。"
+        for one in work.inspections.of_inspector(by.account, message.today)
+        if one.kind is Manner.SPOT_CHECK
+    ]
+    if drawn and (message.says(ProblemCue.SPOT_CHECK) or not work.inspections.lately(message.today)):
+        return Reply("\n".join(drawn))
+    if message.says(ProblemCue.SPOT_CHECK):
         return Reply("抽查抽到哪些支部，检查前保密，只私信抽签的专职副书记和去查的检查员；检查后公布。")
     known = work.inspections.lately(message.today)
     if not known:
@@ -91,7 +103,7 @@ def who_inspects(message: Message, work: Work) -> Reply:
         return Reply(
             f"今年还没有启动检查，分工在启动时排定。{f'检查员有{inspectors}' if inspectors else '名册里还没有检查员'}。"
         )
-    inspection, named, by = known[-1], message.slots.get("branches"), message.sender
+    inspection, named = known[-1], message.slots.get("branches")
     if "to_swap" in message.slots:
         page = f"换人请到：{message.house.address}/board/inspection"
         may = permissions.allows(permissions.require_opening, by)
@@ -281,7 +293,7 @@ def _of_each_inspector(message: Message, inspection: Inspection) -> str:
     named = [
         one.account for one in message.roster.holders(Role.INSPECTOR) if message.particulars.names(one.name)
     ]
-    if not named and not message.says(Cue.INSPECTORS):
+    if not named and not message.says(ProblemCue.INSPECTORS):
         return ""
     accounts = dict.fromkeys(named or (one for duty in inspection.duties for one in duty.inspectors))
     lines = (

@@ -218,7 +218,12 @@ def _by_branch(message: Message, work: Work) -> Reply:
     counts, named = told(lambda _one: ""), sum(len(one.named) for lacks in behind.values() for one in lacks)
     if not 0 < named <= NAMES:
         return Reply(counts + "\n要看名单，请说出是哪个支部。" * bool(named))
-    by_name = told(lambda one: f"（{wording.listed(each.name for each in one.named)}）" * bool(one.named))
+
+    def each_of(one: Lacking) -> str:
+        each = (person.name + _what_of_it(message, work, person).strip("（）") for person in one.named)
+        return f"（{wording.listed(each)}）" * bool(one.named)
+
+    by_name = told(each_of)
     return Reply(by_name, aside=f"{counts}\n名单已私信您。")
 
 

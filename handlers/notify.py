@@ -2,7 +2,6 @@
 
 from collections.abc import Sequence
 from dataclasses import replace
-from zlib import crc32
 
 from bot import wording
 from bot.affairs import announcements, nudges
@@ -10,31 +9,28 @@ from bot.affairs.nudges import Nudge
 from bot.chat import Reply
 from bot.conversation import which_problem
 from bot.conversation.among import some_of
-from bot.conversation.behind import these
+from bot.conversation.own_words import MOST_NAMES, announced, at_once, but_the_spared, called, in_own_words
 from bot.conversation.router import Audience, Message, Proposal, Question, Router
 from bot.conversation.slots import day_of, event_of, its_season
 from bot.conversation.who_owes import OF_MEMBERS, WHO_OWES, owed_and_by_whom, posts_told, time_owed
 from bot.domain import permissions
 from bot.domain.activity import EVENT_NAMES, Event
-from bot.domain.people import COMMITTEE_OFFICES, OFFICE_NAMES, Office, Person
 from bot.domain.refusal import NotAllowed
-from bot.language.exactly.addressing import INSPECTORS, PASSED_ON, TO
+from bot.language.exactly.addressing import PASSED_ON, TO
 from bot.language.intents import Intent
 from bot.language.marking.branches import ALL
 from bot.language.marking.cues import Cue
-from bot.language.slots.nudging import ONLY, WORDS
+from bot.language.slots.nudging import WORDS
 from bot.store.work import Work
 
 routes = Router()
-
-MOST_NAMES = 8
 
 
 @routes.on(Intent.NOTIFY, title="催办", examples=("催一下没签到的",), audience=Audience.BRANCH)
 def notify(message: Message, work: Work) -> Reply | Proposal | Question:
     if WORDS in message.slots:
         to_them = "names" in message.slots and TO not in message.slots
-        return _in_own_words(
+        return in_own_words(
             replace(message, slots={**message.slots, TO: PASSED_ON}) if to_them else message, work
         )
     if message.slots.get(TO) == PASSED_ON:
@@ -54,7 +50,7 @@ def notify(message: Message, work: Work) -> Reply | Proposal | Question:
             return _a_word_instead(message, work)
         return Reply("没有发。要给这位同志带话，请这样说：“转告某某：……”，冒号后面的话原样发出。")
     what, found = owed_and_by_whom(message, work)
-    found = _but_the_spared(message, found)
+    found = but_the_spared(message, found)
     if what == "event":
         return _of_a_meeting(message, work)
     if what not in WHO_OWES:
@@ -108,7 +104,7 @@ def _whom(message: Message, what: str) -> str:
         return WHO_OWES[what]
     event = event_of(message)
     owed = f"没登记{EVENT_NAMES[event]}" if event else "没开齐会"
-    return f"{owed}的支部{_called(posts_told(message))}"
+    return f"{owed}的支部{called(posts_told(message))}"
 
 
 def _is_of_nothing_owed(message: Message) -> bool:
@@ -123,66 +119,6 @@ def _is_a_word_to_somebody(message: Message) -> bool:
     others = [one for one in which_problem.people_named(message) if one.branch != message.sender.branch]
     unnamed = message.slots.get("what") == "event" and "event" not in message.slots
     return bool(others) and unnamed and message.says(Cue.ANNOUNCES)
-
-
-def _in_own_words(message: Message, work: Work) -> Reply | Proposal:
-    """发个通知给各支部书记：…: shown word for word, and the same words once a day."""
-    words, by, today = message.slots[WORDS], message.sender, message.today
-    matter, remark = f"notice:{crc32(words.encode())}", ""
-    if message.slots.get(TO) == INSPECTORS:
-        meant, whom = nudges.to_inspectors(work, by, words), "各位检查员"
-    elif message.slots.get(TO) == PASSED_ON:
-        named = [one for name in message.slots.get("names", ()) for one in message.roster.named(name)]
-        meant = nudges.passed_on(by, [one for one in named if _is_the_one(one, named, by)], words)
-        whom = wording.listed(one.person.name for one in meant)
-    elif TO in message.slots:
-        meant = nudges.to_members(by, _addressed(message), words, today)
-        whom = "本支部同志" if len(meant) > MOST_NAMES else wording.listed(one.person.name for one in meant)
-    else:
-        posts = posts_told(message)
-        meant, whom = nudges.to_secretaries(work, by, words, today, posts), f"各支部{_called(posts)}"
-        if only := message.slots.get(ONLY):
-            whom = f"{these(only, message.roster.branches)}的{_called(posts)}"
-        remark = "" if Office.SECRETARY in posts else f"\n没有{_called(posts)}的支部发给书记。"
-    found = nudges.not_yet_sent(work, message.house, _but_the_spared(message, meant), matter, message.at)
-    if not found:
-        return Reply(
-            "这条通知今天已经发过，没有重复发。" if meant else "这几位不归您通知，没有发。请直接和本人说。"
-        )
-    if message.confirmed:
-        many = nudges.send(work, message.house, found, matter, message.at)
-        if message.slots.get(TO) == PASSED_ON:
-            return Reply(f"{'正在' if _at_once(message) else '上班时间再'}转告{whom}同志。", done="已转告")
-        return Reply(_announced(message, whom, many), done="已通知")
-    if message.slots.get(TO) == PASSED_ON:
-        return Proposal(f"转告{whom}", (("内容", words),), message.slots)
-    return Proposal(f"通知{whom}", (("通知", f"{len(found)}人"),), message.slots, f"内容：{words}{remark}")
-
-
-def _but_the_spared(message: Message, meant: Sequence[Nudge]) -> list[Nudge]:
-    spared, only = message.slots.get("but", ()), message.slots.get(ONLY)
-    meant = [one for one in meant if not only or one.person.branch in only]
-    return [one for one in meant if {one.person.name, one.person.branch}.isdisjoint(spared)]
-
-
-def _is_the_one(one: Person, named: Sequence[Person], by: Person) -> bool:
-    """Of several of one name only he of the speaker's branch."""
-    return one.branch == by.branch or sum(other.name == one.name for other in named) == 1
-
-
-def _called(posts: Sequence[Office]) -> str:
-    return "和".join(OFFICE_NAMES[one] for one in posts)
-
-
-def _addressed(message: Message) -> list[Person]:
-    slots, today = message.slots, message.today
-    offices = {"committee": COMMITTEE_OFFICES, "leaders": {Office.GROUP_LEADER}}.get(slots[TO])
-    return [
-        one
-        for one in message.roster.members(message.sender.branch, today)
-        if offices is None or one.offices_on(today) & offices
-        if slots.get("group") in (None, one.group) and one.name in slots.get("names", [one.name])
-    ]
 
 
 def _of_a_meeting(message: Message, work: Work) -> Reply | Proposal | Question:
@@ -210,7 +146,7 @@ def _of_a_meeting(message: Message, work: Work) -> Reply | Proposal | Question:
     if message.confirmed:
         text = announcements.with_note(announcements.invitation(meeting), message.slots.get("note", ""))
         many = announcements.announce(work, message.house, by, reached, text, at)
-        return Reply(_announced(message, name, many), done="已通知")
+        return Reply(announced(message, name, many), done="已通知")
     slots = {**message.slots, "event": meeting.event.value, "date": meeting.held_on.isoformat()}
     before = announcements.told(work, meeting)
     note = f"已经通知过{before}人，确认后再发一次。" if before else ""
@@ -269,7 +205,7 @@ def _a_word_instead(message: Message, work: Work, why: str = "") -> Reply | Prop
     if message.slots.get("what") == "dues" and len(words) <= len("把党费交了吗"):
         words = f"请交{message.today.month}月党费"
     if words:
-        return _in_own_words(
+        return in_own_words(
             replace(message, slots={"names": message.slots["names"], TO: PASSED_ON, WORDS: words}), work
         )
     who = f"{wording.listed(message.slots['names'])}同志"
@@ -278,15 +214,7 @@ def _a_word_instead(message: Message, work: Work, why: str = "") -> Reply | Prop
     )
 
 
-def _announced(message: Message, name: str, many: int) -> str:
-    return f"{'正在通知' if _at_once(message) else '上班时间再通知'}{many}人：{name}。"
-
-
 def _told(message: Message, many: int) -> str:
     if not many:
         return "今天已经提醒过，没有重复发。"
-    return f"{'正在提醒' if _at_once(message) else '上班时间再提醒'}{many}人。"
-
-
-def _at_once(message: Message) -> bool:
-    return message.house.window.allows(message.at, message.house.calendar)
+    return f"{'正在提醒' if at_once(message) else '上班时间再提醒'}{many}人。"

@@ -45,6 +45,8 @@ def _signing(message: Message, case: Case | None) -> str:
 
 
 def _unsigned(message: Message, case: Case | None) -> str:
+    if case is not None and case.stage is not Stage.ISSUED:
+        return f"{problems.label(case.item)}已经签收，不用再签。"
     days = message.house.standard.rectifying.acknowledge_working_days
     due = wording.day_of_week(problems.due(message.house, case)) if case is not None else ""
     return f"清单请在{days}个工作日内签收。不签，整改期限{due}也照算，到时会提醒。签收只表示收到了，不认可的可以提异议。"

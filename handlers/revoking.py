@@ -10,6 +10,7 @@ from bot.chat import Reply
 from bot.conversation import less_leave, which_problem
 from bot.conversation.completing import LATELY
 from bot.conversation.for_others import SHOWN_FIRST
+from bot.conversation.in_a_group import last_was_done_elsewhere
 from bot.conversation.more_than_meant import to_be_shown
 from bot.conversation.own_record import described, done_since, what_is_left
 from bot.conversation.record_named import RECORDS, in_detail
@@ -65,9 +66,8 @@ def revoke(message: Message, work: Work) -> Reply | Proposal | Question:
     ):
         if not message.confirmed and (which := _which_step(work, case)) is not None:
             return which
-        is_older = done_since(message, work, case.steps[-1].at) or (
-            entry and entry.recorded_at >= case.steps[-1].at
-        )
+        is_older = done_since(message, work, case.steps[-1].at) or last_was_done_elsewhere(message, work)
+        is_older = is_older or (entry is not None and entry.recorded_at >= case.steps[-1].at)
         if (is_older and not message.confirmed) or names_one:
             return Proposal(
                 f"撤销{problems.last_done(case)}", (("支部", case.item.branch),), {}, correctable=False

@@ -42,7 +42,7 @@ def rule(message: Message, work: Work) -> Reply:
         )
     told = in_force or _indicator(standard, asked.indicator)
     if not told:
-        return Reply(_not_known(message), aside="这个我不知道，可以问谁已私信您。")
+        return Reply(_not_known(message), aside="这个我不知道，联系人已私信给您。")
     return Reply(f"{told}\n以上按{standard.year}年度标准，以机关党委解释为准。")
 
 

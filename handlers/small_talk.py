@@ -21,6 +21,7 @@ from bot.domain.activity import COUNTED, THERE, Activity, Event, due_people
 from bot.language.choice.still_to_do import NO_LEAVE_NEEDED, NOT_YET
 from bot.language.context.following import OF_WHAT
 from bot.language.context.particulars import Tone
+from bot.language.exactly.which_branches import NOT_COUNTED
 from bot.language.exactly.word_of_mouth import BY_WORD_OF_MOUTH
 from bot.language.intents import SAID, Intent
 from bot.language.marking.cues import Cue
@@ -28,6 +29,8 @@ from bot.language.pruning.standing import GIVEN_UP, MENTIONED, NOT_HIS_STUDY
 from bot.store.work import Work
 
 routes = Router()
+
+_WHOM_TO_ASK = "联系人已私信给您。"
 
 
 @routes.on(Intent.OTHER, title="其他")
@@ -97,8 +100,8 @@ def _name_people(message: Message, work: Work) -> Reply:
         return Reply(f"我这里没有电话号码，{wording.comrade(named[0])}在通讯录里能找到。")
     people = f"可以直接找{whom.to_ask(message)}，通讯录里都有。"
     if message.says(Cue.IS_IT_HUMAN):
-        return Reply(f"不是真人，我是自动回复的助手。{people}", aside="可以找谁已私信您。")
-    return Reply(f"{people}我是自动回复的助手。", aside="可以找谁已私信您。")
+        return Reply(f"不是真人，我是自动回复的助手。{people}", aside=_WHOM_TO_ASK)
+    return Reply(f"{people}我是自动回复的助手。", aside=_WHOM_TO_ASK)
 
 
 def _only_a_remark(message: Message, work: Work) -> Reply:
@@ -143,7 +146,7 @@ def _bear(message: Message, work: Work) -> Reply:
     del work
     return Reply(
         f"给您添麻烦了。不想收提醒，说“今天别再提醒我”，日常提醒就不发了。有意见可以直接找人说：{whom.to_ask(message)}。",
-        aside="给您添麻烦了，可以找谁反映已私信您。",
+        aside="给您添麻烦了，联系人已私信给您。",
     )
 
 
@@ -302,6 +305,9 @@ _ANSWERS: dict[str, Callable[[Message, Work], Reply | Proposal]] = {
     ),
     "who logs a talk": _nothing_more(
         "一般由找人谈的一方登记，一次谈话登记一次就行，如“我和张明谈了话”。只记对象和时间，不记内容。"
+    ),
+    NOT_COUNTED: _nothing_more(
+        "这个我没有按支部统计。能按支部查的有：开会和学习、党费、学时、整改、各项得分。"
     ),
     "who stands in": _nothing_more(
         "批假不用转交：本支部同志的假，书记和副书记本来都能批，说“批准某某请假”就行。您自己不在的日子，请另外请假。"

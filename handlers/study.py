@@ -10,7 +10,8 @@ from bot.chat import Reply
 from bot.conversation.completing import IN_ITS_PLACE, INSTEAD, made_before
 from bot.conversation.router import Message, Proposal, Question, Router
 from bot.conversation.slots import day_of, event_of
-from bot.domain.activity import Activity, Event, Presence
+from bot.domain.activity import COUNTED, Activity, Event, Presence
+from bot.domain.measures.study_hours import credit
 from bot.domain.people import Person
 from bot.domain.refusal import NotAllowed, NotFound
 from bot.language.intents import Intent
@@ -81,12 +82,13 @@ def _own_make_up(message: Message, work: Work) -> Reply | Question:
     if made_up is None:
         return Question(_which_day())
     if made_up.there is not None:
-        return Reply(_was_there(made_up.session, made_up.there))
+        return Reply(_was_there(made_up.session, made_up.there), aside=wording.OWN_IN_PRIVATE)
     late = "" if made_up.in_time else _too_late(message.house.standard.study.makeup_within_days)
     unnamed = day_of(message) is None and message.alone
     others = study.owed(work, message.house, message.sender, message.today) if unnamed else []
     still = f"还要补：{wording.listed(map(wording.what_and_when, others))}。" if others else ""
-    return Reply(_made_up(message, made_up.session, _about(minutes, topic)) + late + still)
+    credited = _credited(message, made_up.session, minutes) if made_up.in_time else ""
+    return Reply(_made_up(message, made_up.session, _about(minutes, topic)) + credited + late + still)
 
 
 def _of_somebody_else(message: Message, work: Work) -> Reply | Proposal:
@@ -215,6 +217,17 @@ def _by_himself(message: Message, on: date, about: str) -> str:
 
 def _made_up(message: Message, session: Activity, about: str) -> str:
     return f"{wording.comrade(message.sender)}，已登记补学：{wording.what_and_when(session)}{about}。"
+
+
+def _credited(message: Message, session: Activity, minutes: int | None) -> str:
+    """Who says how long he took would expect that in his hours."""
+    rules = message.house.standard.study
+    if not minutes or session.state not in COUNTED or session.event not in rules.credited:
+        return ""
+    hours = credit(session, rules)
+    return (
+        "" if hours * rules.minutes_per_hour == minutes else f"学时按那一次的{wording.number(hours)}学时计。"
+    )
 
 
 def _too_late(within: int) -> str:

@@ -162,14 +162,8 @@ def _of_the_branch(message: Message, work: Work, found: Todo) -> Iterator[Task]:
         pledges = lacking.of_branch(work, house, by, "pledge", by.branch, today.year, today)
         if steps := [f"{one.what}还差{one.count}人" for one in pledges if one.count]:
             yield end, f"先锋创绩：{'，'.join(steps)}，{wording.day(end)}前"
-    if end - today <= YEARS_END and permissions.may_read_talks(by, by.branch, today):
-        for one in lacking.of_branch(work, house, by, "talk", by.branch, today.year, today):
-            if one.count:
-                names = wording.listed(person.name for person in one.named[:LONGEST])
-                yield (
-                    end,
-                    f"谈心谈话：还差{one.count}人（{names}{'等' * (one.count > LONGEST)}），{wording.day(end)}前",
-                )
+    if talks := at_stake.talks_lacking(work, house, by, by.branch, today):
+        yield end, talks
 
 
 def _of_his_year(message: Message, work: Work) -> Iterator[Task]:

@@ -119,6 +119,10 @@ def of_a_colleague(message: Message, work: Work) -> Reply:
         hours, needed = records.study_hours(work, message.house, person, first, last, today)
         short = needed - hours if needed is not None and first == date(today.year, 1, 1) else 0
         rest = f"，还差{wording.number(rounded(Fraction(short)))}学时" if short > 0 else ""
+        if person.is_exempt(today):
+            rest = "。名册上是经批准免于参加，不算应到，不考核学时"
+        elif person.is_mobile(today):
+            rest += "。名册上是流动在外，不算应到"
         lines.append(
             f"{wording.comrade(person)}{wording.stretch(first, last)}：{counted}；集中学习{wording.number(rounded(hours))}学时{rest}。"
         )

@@ -27,7 +27,12 @@ def not_reviewed(message: Message, work: Work) -> Reply:
 
 
 @routes.on(
-    Intent.QUERY_MISSING, title="哪些支部没评分", reads=True, audience=Audience.INSPECTION, about="scores"
+    Intent.QUERY_MISSING,
+    title="哪些支部没评分",
+    reads=True,
+    audience=Audience.INSPECTION,
+    about="scores",
+    in_group=wording.IN_PRIVATE,
 )
 def not_scored(message: Message, work: Work) -> Reply:
     year = _year(message, work)

@@ -2,6 +2,8 @@
 
 from datetime import date, timedelta
 
+from bot import wording
+from bot.affairs import lacking
 from bot.affairs.house import House
 from bot.affairs.standings import is_still_to_be_rated, year_of
 from bot.domain import permissions
@@ -16,6 +18,7 @@ from bot.domain.scoring import standing
 from bot.domain.standard import Measure
 from bot.store.work import Work
 
+NAMES = 10
 SOON, IN_ITS_SEASON = timedelta(days=31), timedelta(days=121)
 """So long before its last day a thing is named; the year's meetings from December on."""
 
@@ -34,6 +37,19 @@ def due_soon(
             if step := next((one for one in score.steps if today <= one.by < today + ahead), None):
                 days.setdefault(step.by, []).append(step.text + f"（{year}年度）" * (year != today.year))
     return dict(sorted(days.items()))
+
+
+def talks_lacking(work: Work, house: House, by: Person, branch: str, today: date) -> str:
+    """As the year ends, for who may know with whom; else empty."""
+    end = date(today.year, 12, 31)
+    if end - today > SOON or not permissions.may_read_talks(by, branch, today):
+        return ""
+    return "".join(
+        f"谈心谈话：还差{one.count}人（{wording.listed(each.name for each in one.named[:NAMES])}"
+        f"{'等' * (one.count > NAMES)}），{wording.day(end)}前"
+        for one in lacking.of_branch(work, house, by, "talk", branch, today.year, today)
+        if one.count
+    )
 
 
 def _ahead(given: Measure, *, only_meetings: bool) -> timedelta:

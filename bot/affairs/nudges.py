@@ -170,18 +170,18 @@ def without_pledge(
     return [one for one in found.values() if one.person != by]
 
 
-def short_of(work: Work, house: House, by: Person, duty: str, today: date) -> list[Nudge]:
-    """Who of his branch has not had his talk, his hours or his days of service this year.
+def short_of(work: Work, house: House, by: Person, duty: str, branch: str, today: date) -> list[Nudge]:
+    """Who of the branch has not had his talk, his hours or his days of service this year.
 
     Raises:
         NotAllowed
     """
     _require_knowing_who(work, by, today)
-    if duty == "talk" and not permissions.may_read_talks(by, by.branch, today):
+    if duty == "talk" and not permissions.may_read_talks(by, branch, today):
         raise NotAllowed("支部书记")
     return [
         Nudge(person, f"【{one.what}提醒】{wording.comrade(by)}提醒您：您今年{one.lack}。")
-        for one in lacking.of_branch(work, house, by, duty, by.branch, today.year, today)
+        for one in lacking.of_branch(work, house, by, duty, branch, today.year, today)
         for person in one.named
         if person != by
     ]
@@ -203,54 +203,6 @@ def without_dues(work: Work, by: Person, branches: Collection[str], month: date,
         if not registers.dues_complete(work, name, month)
     )
     return [Nudge(one, text) for one in keepers if one is not None and one != by]
-
-
-def to_secretaries(
-    work: Work, by: Person, words: str, today: date, offices: Collection[Office] = ()
-) -> list[Nudge]:
-    """A notice of the organ committee in its own words, to every branch: to who holds the `offices`, else to its secretary.
-
-    Raises:
-        NotAllowed
-    """
-    permissions.require_overseeing(by)
-    roster = work.people.roster()
-    people = [one for branch in roster.branches for one in reached_in(roster, branch.name, offices, today)]
-    text = f"【机关党委通知】{words}\n（{wording.comrade(by)}发）"
-    return [Nudge(one, text) for one in people if one != by]
-
-
-def to_members(by: Person, people: Iterable[Person], words: str, today: date) -> list[Nudge]:
-    """An officer's own words; a group's leader reaches his group.
-
-    Raises:
-        NotAllowed
-    """
-    offices = by.offices_on(today)
-    if not offices:
-        raise NotAllowed("支部书记、支委或党小组长")
-    text = f"【支部通知】{words}\n（{wording.comrade(by)}发）"
-    reached = (one for one in people if offices & permissions.RECORDING or one.group == by.group)
-    return [Nudge(one, text) for one in reached if one != by and one.branch == by.branch]
-
-
-def passed_on(by: Person, people: Iterable[Person], words: str) -> list[Nudge]:
-    """Anybody's words to somebody of his branch; between the organ committee and anybody."""
-    text = f"{wording.comrade(by)}让我转告：{words}"
-    return [
-        Nudge(one, text) for one in people if one != by and (one.branch == by.branch or by.roles or one.roles)
-    ]
-
-
-def to_inspectors(work: Work, by: Person, words: str) -> list[Nudge]:
-    """The own words of who leads the inspections.
-
-    Raises:
-        NotAllowed
-    """
-    permissions.require_opening(by)
-    text = f"【检查通知】{words}\n（{wording.comrade(by)}发）"
-    return [Nudge(one, text) for one in work.people.roster().holders(Role.INSPECTOR) if one != by]
 
 
 def still_to_visit(work: Work, by: Person, today: date) -> list[Nudge]:

@@ -29,6 +29,7 @@ from bot.language.marking.branches import ALL, OWN
 from bot.language.marking.cues import Cue
 from bot.language.marking.items import as_items, numbered
 from bot.language.marking.marks import BRANCH
+from bot.language.marking.problem_cues import ProblemCue
 from bot.language.marking.said import Said
 from bot.store.work import Work
 
@@ -38,11 +39,11 @@ def of_problems(
 ) -> Understanding | None:
     """The first that fits; None where it is about none."""
     named = [one for one in said.values(BRANCH) if one not in (ALL, OWN)]
-    if named and said.says(Cue.WHO_VERIFIES) and message.sender.roles:  # of theirs, not as a rule
+    if named and said.says(ProblemCue.WHO_VERIFIES) and message.sender.roles:  # of theirs, not as a rule
         return Understanding(
             tuple(Reading(Intent.QUERY_ITEMS, {"branch": one, "state": "submitted"}) for one in named)
         )
-    if message.sender.roles and said.says(Cue.CLOSED_BY_MISTAKE):
+    if message.sender.roles and said.says(ProblemCue.CLOSED_BY_MISTAKE):
         return Understanding((Reading(Intent.OTHER, {"kind": _of_a_closing(message, said, work)}),))
     if (
         understanding.asked is None
@@ -72,9 +73,11 @@ def of_problems(
 
 def _of_their_requests(message: Message, said: Said, named: list[str], work: Work) -> tuple[Reading, ...]:
     """二支部和十三支部申请延期是什么理由, 谁申请延期了: each request that waits, with all that was written."""
-    if not message.sender.roles & problems.LOOKS_EVERYWHERE or not said.says(Cue.ASKS_FOR_THEIR_REQUESTS):
+    if not message.sender.roles & problems.LOOKS_EVERYWHERE or not said.says(
+        ProblemCue.ASKS_FOR_THEIR_REQUESTS
+    ):
         return ()
-    if may_be_problems(said.words) or (not named and not said.says(Cue.WHICH_BRANCHES_ASK)):
+    if may_be_problems(said.words) or (not named and not said.says(ProblemCue.WHICH_BRANCHES_ASK)):
         return ()
     return tuple(
         Reading(Intent.QUERY_ITEMS, {"item": {"number": case.item.number}})
@@ -114,15 +117,15 @@ def _upheld(understanding: Understanding, said: Said) -> Reading | None:
     if intents not in ([Intent.APPROVE, Intent.CANCEL_ITEM], [Intent.CANCEL_ITEM]):
         return None
     *before, cancelled = (one.slots for one in understanding.readings)
-    upheld = before[0] if before else {"what": "objection"} if said.says(Cue.UPHELD) else {}
+    upheld = before[0] if before else {"what": "objection"} if said.says(ProblemCue.UPHELD) else {}
     which = {name: cancelled[name] for name in ("item", "branch") if name in cancelled}
     return Reading(Intent.APPROVE, {**which, **upheld}) if upheld.get("what") == "objection" else None
 
 
 def _in_detail(message: Message, said: Said, work: Work) -> Reading | None:
     """三支部提的异议是什么情况: of the one problem of that branch that fits, all that was written."""
-    objected, submitted = said.says(Cue.OBJECTION), said.says(Cue.HANDED_IN)
-    if not (objected or submitted or said.says(Cue.WAS_EXTENDED)):
+    objected, submitted = said.says(ProblemCue.OBJECTION), said.says(ProblemCue.HANDED_IN)
+    if not (objected or submitted or said.says(ProblemCue.WAS_EXTENDED)):
         return None
     if not message.sender.roles & problems.LOOKS_EVERYWHERE or message.intent is not Intent.QUERY_ITEMS:
         return None
@@ -145,7 +148,7 @@ def _how_it_stands(message: Message, said: Said, work: Work) -> Reading | None:
     numbers: list[str] = []
     if asks_what_this_is(said.words):
         numbers = shown_numbers(message, work)
-    elif said.says(Cue.PROOF) and asks_to_see(said.words):
+    elif said.says(ProblemCue.PROOF) and asks_to_see(said.words):
         named = by_number(said, open_ones(message, work)) if message.sender.roles else []
         waiting = before_him(message, work, decisions.of(work, message.sender, message.today))
         numbers = [case.item.number for case in named or (one.case for one in waiting)]

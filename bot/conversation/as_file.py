@@ -2,8 +2,10 @@
 
 from bot.conversation.last_question import asked_last
 from bot.conversation.router import Message
+from bot.domain import permissions
 from bot.language.intents import Intent, Reading, Understanding
 from bot.language.marking.cues import Cue
+from bot.language.marking.problem_cues import ProblemCue
 from bot.store.work import Work
 
 _OF = {
@@ -13,7 +15,7 @@ _OF = {
     Intent.QUERY_GAP: "stars",
     Intent.QUERY_ITEMS: "rectification",
 }
-_NAMED = {"stars": Cue.STAR_RATING, "rectification": Cue.RECTIFYING, "duties": Cue.WHAT_IS_OWED}
+_NAMED = {"stars": Cue.STAR_RATING, "rectification": ProblemCue.RECTIFYING, "duties": Cue.WHAT_IS_OWED}
 
 
 def _is_of_meetings(asked: Reading) -> bool:
@@ -23,6 +25,11 @@ def _is_of_meetings(asked: Reading) -> bool:
 def as_file(message: Message, understanding: Understanding, work: Work) -> Understanding:
     """The same, with the document that the words or the last question speak of, where none was named."""
     reading, asked = understanding.readings[0], understanding.asked
+    may_export = permissions.may_export(message.sender, message.sender.branch, message.today)
+    if reading.intent is Intent.EXPORT and not may_export and message.says(Cue.THAT_RECORD):
+        return Understanding(
+            (Reading(Intent.QUERY_OWN, {"what": "recorded"}),)
+        )  # he may see what he has logged
     if reading.intent is not Intent.EXPORT or asked is None or "document" in reading.slots:
         return understanding
     named = next((code for code, cue in _NAMED.items() if message.says(cue)), None)
@@ -30,6 +37,8 @@ def as_file(message: Message, understanding: Understanding, work: Work) -> Under
     document = named or (
         _OF.get(last.intent) if last is not None and not message.says(Cue.A_FORM_BY_NAME) else None
     )
+    if not named and last is not None and last.slots.get("what") == "duty_report":
+        document = "duty_report"  # its draft was offered
     if document == "duties" and not named and last is not None and not _is_of_meetings(last):
         return understanding  # the table of meetings would be another answer
     if document is None:

@@ -10,6 +10,7 @@ from bot.language.context.pointing import denied, only_a_number
 from bot.language.intents import WRITES, Intent, Reading, Settled, Settles, Understanding, Waiting
 from bot.language.marking import mood
 from bot.language.marking.cues import Cue
+from bot.language.marking.problem_cues import ProblemCue
 from bot.language.marking.said import Said
 from bot.language.slots.fills import OF_ITEMS
 from bot.store.work import Work
@@ -79,7 +80,7 @@ def _of_another(
     if (
         not (said.says(Cue.SLIPPED) or number_on(card) in denied(said.words))
         or deeds
-        or said.says(Cue.EXTENSION)
+        or said.says(ProblemCue.EXTENSION)
     ):
         return None
     shown = work.cases.get(number_on(card))

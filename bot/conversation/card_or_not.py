@@ -43,6 +43,7 @@ from bot.language.marking.branches import ALL
 from bot.language.marking.cues import Cue
 from bot.language.marking.marks import NAME
 from bot.language.marking.mood import told_to_somebody
+from bot.language.marking.problem_cues import ProblemCue
 from bot.language.marking.said import Said
 from bot.language.slots.changes import came, came_alone
 from bot.language.slots.inspection import INSPECTORS, time_of_it, who_inspects
@@ -103,7 +104,7 @@ def as_known(
         return with_changes(Settles.AMEND, said, waits)
     if _decides_on_leave(message, work) or _decides_anew(message, said, waits):
         return Settled(Settles.NEW)
-    decides = verdict(said) is not None or gives_time(said) or said.says(Cue.NO_MORE_TIME)
+    decides = verdict(said) is not None or gives_time(said) or said.says(ProblemCue.NO_MORE_TIME)
     if message.intent in (Intent.CONFIRM, Intent.CANCEL) or not decides:
         return None
     return Settled(Settles.NEW) if _is_of_another(message, said, waits, asked_at, work) else None
@@ -143,7 +144,7 @@ def _spared(message: Message, said: Said, waits: Waiting) -> tuple[Reading, ...]
 def _only_the_overdue(said: Said, waits: Waiting) -> tuple[Reading, ...]:
     (card, *others) = waits.readings
     of_problems = not others and card.intent is Intent.NOTIFY and card.slots.get("what") == "item"
-    if not of_problems or not said.says(Cue.ONLY_THE_OVERDUE) or "overdue" in card.slots:
+    if not of_problems or not said.says(ProblemCue.ONLY_THE_OVERDUE) or "overdue" in card.slots:
         return ()
     return (Reading(card.intent, {**card.slots, "overdue": True}),)
 
@@ -333,7 +334,7 @@ def _by_its_name(message: Message, said: Said, waits: Waiting) -> Settled | None
     points = (
         named
         or said.says(Cue.THAT_IS_FINE)
-        or (said.says(Cue.THAT_FINDING) and said.event() is None and not said.names_a_day())
+        or (said.says(ProblemCue.THAT_FINDING) and said.event() is None and not said.names_a_day())
     )
     on_it = {number_on(one) for one in waits.readings} | {
         name

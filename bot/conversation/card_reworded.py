@@ -18,6 +18,7 @@ from bot.language.cards.staying import but_what_stays
 from bot.language.cards.the_one_away import with_his_name
 from bot.language.context.adding import held_on
 from bot.language.context.of_that_meeting import days_as_said
+from bot.language.context.readdressing import MAY_READDRESS, readdressed
 from bot.language.intents import (
     PEOPLE,
     Asked,
@@ -57,6 +58,15 @@ def one_change(message: Message, card: Pending) -> Settled | None:
         return Settled(Settles.AMEND, each)
     slots = None if others else with_one_change(said, shown, marked)
     return Settled(Settles.AMEND, (Reading(shown.intent, slots),)) if slots and slots != shown.slots else None
+
+
+def for_other_people(message: Message, card: Pending) -> Settled | None:
+    """Of a notice in his own words, whatever the words would be by themselves."""
+    if not card.shown or message.tap or len(card.readings) != 1 or not MAY_READDRESS.search(message.text):
+        return None
+    said = message.reader.marked(message.text, message.sender, message.at)
+    notice = readdressed(said, waiting.waits(card).readings[0])
+    return Settled(Settles.AMEND, (notice,)) if notice is not None else None
 
 
 def as_a_yes(message: Message, card: Pending) -> Settled | None:

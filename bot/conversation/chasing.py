@@ -1,11 +1,14 @@
 """催一下七支部, 通知这几个支部…: those on the list that the organ committee has just asked for are chased [decision 67]."""
 
+from dataclasses import replace
+
 from bot.affairs import problems
 from bot.affairs.ranking import Running, side_by_side
 from bot.conversation import last_question
 from bot.conversation.push_answered import noted
 from bot.conversation.router import Message
 from bot.conversation.which_problem import people_named, pointed_at
+from bot.conversation.who_owes import owed_and_by_whom
 from bot.domain import permissions
 from bot.domain.people import Office, Person
 from bot.language.context import naming, replies
@@ -15,6 +18,7 @@ from bot.language.context.following_up import (
     does_more_than_urge,
     points_at_them,
     to_be_done,
+    to_the_members_themselves,
 )
 from bot.language.exactly.addressing import INSPECTORS, TO
 from bot.language.exactly.gist_slots import is_office
@@ -37,6 +41,8 @@ _REMINDERS = {
     "review": "review",
     "application": "application",
 }
+_OF_EACH_MEMBER = ("hours", "volunteering")
+"""The list named people, and only they can do it."""
 _UNNAMED = (None, "event", "notice_all")
 
 
@@ -47,6 +53,8 @@ def chased(message: Message, said: Said, first: Reading, last: Reading, work: Wo
         first: what the words are by themselves.
     """
     owed, people = _owed(last), _people(message, said)
+    if last.slots.get("duty") in _OF_EACH_MEMBER and to_the_members_themselves(said.words):
+        owed = {"what": last.slots["duty"], "branch": ALL}
     of_inspectors = owed.get("what") == "inspectors"
     of_secretaries = all(Office.SECRETARY in one.offices for one in people)
     if _is_of_its_own(said, first, owed) or not (of_inspectors or of_secretaries):
@@ -85,6 +93,14 @@ def chased(message: Message, said: Said, first: Reading, last: Reading, work: Wo
         "names": [one.name for one in people if of_inspectors] or None,
     }
     return Understanding((reading(Intent.NOTIFY, **owed, **whom, until=until),))
+
+
+def those_that_owe(message: Message, last: Reading, work: Work) -> list[str]:
+    """The branches that would be reminded of what he has asked about."""
+    owed = _owed(last)
+    is_of_branches = owed.get("what") in ("branches", "dues", "review", "application")
+    found = owed_and_by_whom(replace(message, text="", slots=owed), work)[1] if is_of_branches else []
+    return list(dict.fromkeys(one.person.branch for one in found))
 
 
 def by_his_name(message: Message, alone: Understanding) -> tuple[PartSaid, ...]:

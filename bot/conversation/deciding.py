@@ -35,6 +35,7 @@ from bot.language.exactly.whose_problem import branches_named
 from bot.language.intents import Asked, Choice, Intent, Reading, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.items import numbered
+from bot.language.marking.problem_cues import ProblemCue
 from bot.language.marking.said import Said
 from bot.store.work import Work
 
@@ -52,9 +53,9 @@ _SAYS = {
 }  # fmt: skip
 """不延: where no known word tells it, the matter does."""
 _NAMED_MATTER = {
-    Matter.OBJECTION: Cue.OF_AN_OBJECTION,
-    Matter.EXTENSION: Cue.OF_MORE_TIME,
-    Matter.VERIFICATION: Cue.OF_VERIFYING,
+    Matter.OBJECTION: ProblemCue.OF_AN_OBJECTION,
+    Matter.EXTENSION: ProblemCue.OF_MORE_TIME,
+    Matter.VERIFICATION: ProblemCue.OF_VERIFYING,
 }
 MOST = 6
 JUST = timedelta(minutes=30)
@@ -125,7 +126,7 @@ def _may_be_one(message: Message, first: Reading, understanding: Understanding) 
 
 def _would_move_a_term(message: Message, first: Reading, said: Said) -> bool:
     """14号都过了，期限放到23号, of an inspector: the day has passed, and no problem."""
-    is_misread = first.intent is Intent.VERIFY_ITEM and said.says(Cue.TERM) and gives_time(said)
+    is_misread = first.intent is Intent.VERIFY_ITEM and said.says(ProblemCue.TERM) and gives_time(said)
     return is_misread and Role.FULL_TIME_DEPUTY not in message.sender.roles and verdict(said) is None
 
 
@@ -200,7 +201,7 @@ def _decided(
         meant = [one for one in meant if one in before] or meant
     if not meant or _is_of_leave(message, first, work, named or _alone(message, work, before)):
         return None
-    is_of_closing = said.says(Cue.CLOSES_IT) and (not named or said_to_it is Verdict.LATER)
+    is_of_closing = said.says(ProblemCue.CLOSES_IT) and (not named or said_to_it is Verdict.LATER)
     if is_of_closing and all(one.matter is not Matter.VERIFICATION for one in meant):
         return None  # nobody closes a request for more time
     if said_to_it is Verdict.LATER:
@@ -294,7 +295,7 @@ def _put_right(message: Message, first: Reading, said: Said, work: Work) -> Read
     granted = last is not None and extensions.may_put_right(last, message.sender)
     if not numbers and last is not None and granted and first.intent in _PUTS_RIGHT:
         numbers = [last.item.number]
-    elif not said.says(Cue.TERM) and not _granted_today(message, numbers, work):
+    elif not said.says(ProblemCue.TERM) and not _granted_today(message, numbers, work):
         return None
     theirs = [
         one.item.number

@@ -4,6 +4,7 @@ from bot.conversation.router import Message
 from bot.domain.people import Role
 from bot.language.context import scored_words
 from bot.language.intents import Intent, Reading, Understanding
+from bot.language.marking.problem_cues import ProblemCue
 from bot.language.marking.said import Said
 from bot.store.work import Work
 
@@ -11,6 +12,8 @@ DRAW_OVER = "draw_over"
 
 
 def of_the_draw(message: Message, said: Said, _work: Work) -> Understanding | None:
+    if said.says(ProblemCue.WHO_WAS_DRAWN) and message.sender.roles:  # asking draws nothing
+        return Understanding((Reading(Intent.QUERY_MISSING, {"what": "inspectors"}),))
     is_meant = Role.FULL_TIME_DEPUTY in message.sender.roles and scored_words.draw_is_over(said.words)
     return (
         Understanding((Reading(Intent.OPEN_INSPECTION, {"what": DRAW_OVER}),))

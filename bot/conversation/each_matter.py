@@ -27,6 +27,7 @@ from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import BRANCH
 from bot.language.marking.mood import forwarded
+from bot.language.marking.problem_cues import ProblemCue
 from bot.language.marking.said import Said, reading
 from bot.store.work import Work
 
@@ -70,7 +71,7 @@ def _parts(
     message: Message, things: Sequence[Thing], as_usual: Callable[[], Sequence[Understanding]]
 ) -> tuple[PartSaid, ...]:
     said = message.reader.marked(message.text, message.sender, message.at)
-    if said.says(Cue.WITHIN_ONE_BRANCH) and len(set(said.values(BRANCH))) == 1:
+    if said.says(ProblemCue.WITHIN_ONE_BRANCH) and len(set(said.values(BRANCH))) == 1:
         things = [one for one in things if one.branch == said.first(BRANCH)] or things
     turned = stretches.but_first(said)
     but_first = message.reader.marked(turned, message.sender, message.at) if turned else said

@@ -1,7 +1,7 @@
 """What the organ committee says after a list of branches is of that list's matter, and of those on it [decision 67]."""
 
 from bot.conversation import last_question
-from bot.conversation.chasing import chased, ranked
+from bot.conversation.chasing import chased, ranked, those_that_owe
 from bot.conversation.push_answered import noted
 from bot.conversation.router import Message
 from bot.domain import permissions
@@ -16,12 +16,14 @@ from bot.language.context.following_up import (
     with_its_name,
     within_points,
 )
+from bot.language.exactly.addressees import is_to_nobody_yet
 from bot.language.intents import Intent, PartSaid, Reading, Sure, Understanding
 from bot.language.marking.branches import ALL
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
 from bot.language.marking.said import Said, reading
 from bot.language.slots.findings import severity_of
+from bot.language.slots.nudging import ONLY, WORDS
 from bot.language.text.normalise import clean
 from bot.store.pendings import Pending
 from bot.store.work import Work
@@ -35,6 +37,8 @@ _NOT_PASSED_ON = (
 
 def of_the_list(message: Message, alone: Understanding, work: Work) -> tuple[Message, Understanding] | None:
     """None where no list of all branches has just been asked for, or the words name a matter of their own."""
+    if (dictated := _dictated_to_them(message, alone, work)) is not None:
+        return message.about(PartSaid(message.text, dictated)), dictated
     wanted = (
         follow_up(clean(message.text))
         if message.tap is None and permissions.may_rank(message.sender)
@@ -56,6 +60,23 @@ def of_the_list(message: Message, alone: Understanding, work: Work) -> tuple[Mes
         asked = _asked(wanted, said, last)
         found = Understanding((asked,)) if asked is not None else None
     return (message.about(PartSaid(message.text, found)), found) if found is not None else None
+
+
+def _dictated_to_them(message: Message, alone: Understanding, work: Work) -> Understanding | None:
+    """提醒他们：…, to all that owe it: a long list does not name each of them."""
+    is_to_them = len(alone.readings) == 1 and is_to_nobody_yet(alone.readings[0].slots)
+    last = (
+        last_question.asked_last(message, work)
+        if is_to_them and permissions.may_rank(message.sender)
+        else None
+    )
+    if (
+        last is None
+        or last.slots.get("branch") != ALL
+        or not (branches := those_that_owe(message, last, work))
+    ):
+        return None
+    return Understanding((reading(Intent.NOTIFY, **{ONLY: branches, WORDS: alone.readings[0].slots[WORDS]}),))
 
 
 def _of_that_place(message: Message, words: str) -> tuple[Message, Understanding] | None:

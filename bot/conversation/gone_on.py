@@ -1,5 +1,7 @@
 """Whether somebody has gone on from the card or the question that waits, so that his words are not about it."""
 
+from collections.abc import Sequence
+
 from bot.conversation import (
     not_of_it,
     waiting,
@@ -12,6 +14,7 @@ from bot.conversation.settled import is_as_before
 from bot.language.cards.afresh import instead_of_that
 from bot.language.context import rulings
 from bot.language.context.verdicts import gives_time
+from bot.language.exactly.telling_a_row import is_a_whole_notice
 from bot.language.intents import (
     WRITES,
     Intent,
@@ -22,6 +25,7 @@ from bot.language.intents import (
     Waiting,
 )
 from bot.language.marking.cues import Cue
+from bot.language.slots.nudging import WORDS
 from bot.language.text.normalise import clean
 from bot.store.pendings import Pending
 from bot.store.work import Work
@@ -87,3 +91,21 @@ def stands_alone(understanding: Understanding) -> bool:
         and understanding.readings != ()
         and understanding.readings[0].intent not in (Intent.OTHER, Intent.AMEND)
     )
+
+
+def asks_for_other_days(alone: Understanding, waits: Waiting) -> bool:
+    """不是明天，是8号和15号请假 does not choose the leave that was guessed at."""
+
+    def days(readings: Sequence[Reading]) -> set[str]:
+        leaves = (one.slots for one in readings if one.intent is Intent.LEAVE)
+        return {day for one in leaves if (day := one.get("date") or one.get("from"))}
+
+    guessed = days([one for choice in waits.choices for one in choice.readings])
+    said = days(alone.readings) if alone.asked is None else set()
+    return bool(guessed and said) and said.isdisjoint(guessed)
+
+
+def is_another_notice(message: Message, alone: Understanding, card: Pending) -> bool:
+    if not card.shown or message.tap is not None or WORDS not in card.readings[0]["slots"]:
+        return False
+    return is_a_whole_notice(message.reader.marked(message.text, message.sender, message.at), alone)

@@ -7,6 +7,7 @@ from dataclasses import replace
 from bot import wording
 from bot.chat import NOTHING, Reply
 from bot.conversation import (
+    in_a_group,
     in_doubt,
     last_look,
     last_step,
@@ -53,6 +54,7 @@ from bot.language.intents import (
 )
 from bot.language.marking import mood
 from bot.language.marking.cues import Cue
+from bot.language.marking.problem_cues import ProblemCue
 from bot.store.work import Work
 
 
@@ -61,7 +63,7 @@ def own_matter(
 ) -> Reply:
     """What is said for its own sake: asked about where something is missing, else given to its handlers."""
     with_words = () if understanding.turned else step_with_its_words(message, understanding, work)
-    if understanding.stands and message.says(Cue.PLEADS_FOR_TIME) and not understanding.turned:
+    if understanding.stands and message.says(ProblemCue.PLEADS_FOR_TIME) and not understanding.turned:
         with_words = with_words or of_each_problem(message, understanding, work)  # that one is not left aside
     if (
         understanding.stands
@@ -135,6 +137,8 @@ def _one_matter(message: Message, understanding: Understanding, work: Work, *, m
     readings = tuple(
         _told_in(message.text, one) if one.intent is Intent.LOG_TERM else one for one in readings
     )
+    if asked is not None and last_look.is_put_off(message, readings):
+        asked = None  # he need not be asked whether he wants it
     if not may_write and (asked is not None or not all(_route(message, one).reads for one in readings)):
         raise MustWrite
     if asked is None:
@@ -236,12 +240,14 @@ def _handled(message: Message, work: Work) -> Reply | Proposal | Question:
     if len(days) == 1:  # of the one meeting of that kind that is planned
         message = replace(message, slots={**message.slots, "date": days[0].isoformat()})
         missing = needed.lacking(message.reading)
-    if missing is not None:
+    if missing is not None and not last_look.is_put_off(message, (reading,)):
         return Question(missing)
     doubt = last_look.doubt(message)
     if doubt in last_look.LEFT_AS_IT_IS:
         return Reply(last_look.LEFT_AS_IT_IS[doubt])
-    if doubt is Wavers.UNSURE:
+    if doubt is Wavers.UNSURE or (
+        INSTEAD in message.slots and in_a_group.last_was_done_elsewhere(message, work)
+    ):
         message = replace(message, slots={**message.slots, SHOWN_FIRST: True})
     shown_first = SHOWN_FIRST in message.slots and not message.confirmed
     if last_step.INSTEAD_OF in message.slots:
@@ -250,6 +256,8 @@ def _handled(message: Message, work: Work) -> Reply | Proposal | Question:
         answer = _on_trial(route, message, work) if shown_first else route.handler(message, work)
     if isinstance(answer, Reply):
         repeating.remember(message, work)
+    if message.intent is Intent.REVOKE and message.confirmed and isinstance(answer, Reply):
+        return in_a_group.for_him_alone(message, answer)
     if route.in_group and isinstance(answer, Reply) and answer and not answer.aside:
         return replace(answer, aside=route.in_group)
     return answer

@@ -19,6 +19,7 @@ from bot.language.context.among_many import apart_from_its_quote, own_line
 from bot.language.context.anew import may_stay_with_a_branch
 from bot.language.context.following import names_only
 from bot.language.context.following_up import follow_up, may_be_of_our_list
+from bot.language.context.readdressing import may_readdress
 from bot.language.context.recalling import may_call_back
 from bot.language.context.repeating import likewise
 from bot.language.context.short_way import speaks_for_itself
@@ -27,6 +28,7 @@ from bot.language.exactly.gists import has_gist
 from bot.language.intents import Intent, Sure, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.marks import NAME
+from bot.language.marking.problem_cues import ProblemCue
 from bot.language.marking.said import Said
 from bot.language.slots.changes import came
 from bot.language.text.commands import binding
@@ -134,6 +136,7 @@ class Listener:
             may_call_back(text := clean(incoming.text))
             or pronouns.may_have_one(text)
             or yes_first(text)
+            or may_readdress(text)
             or follows(text)
             or worry(text)
             or (not speaker.offices and may_be_of_his_matter(text))
@@ -187,7 +190,7 @@ def _may_be_more(said: Said, understanding: Understanding) -> bool:
         (tells_of_somebody, tells_who_was_there, tells_of_oneself) if asks_who or said.says(Cue.LEAVE) else ()
     )
     known = (may_decide, names_only, may_drop_one, likewise, *tells)
-    labelled = Cue.LABEL_OF_A_PROBLEM.is_in(said.source)
+    labelled = ProblemCue.LABEL_OF_A_PROBLEM.is_in(said.source)
     return labelled or gives_topic(said.words) or any(one(said) for one in known)
 
 

@@ -5,11 +5,12 @@ What would have changed its card changes the thing itself, on a new card.
 
 from bot.affairs import own_reminders
 from bot.conversation.just_planned import changed, last_plan
-from bot.conversation.last_exchange import last_exchange
+from bot.conversation.last_exchange import FRESH, LAST_FEW, last_exchange
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import shown_before_the_notice
 from bot.language.cards.one_change import with_one_change
 from bot.language.context import replies
+from bot.language.context.readdressing import to_them_too
 from bot.language.exactly.reminding import own_reminder
 from bot.language.intents import Intent, Reading, Understanding, Values
 from bot.language.marking.cues import Cue
@@ -75,6 +76,10 @@ def _of_the_plan(message: Message, said: Said, work: Work) -> Understanding | No
 
 def _of_the_notice(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
     """撤回 is not of whatever he recorded before it."""
+    lately = work.inbox.answers(str(message.address), message.at - FRESH, LAST_FEW)
+    words = next((replies.words_on(one.text) for one, _ in lately if one.text.startswith(replies.A_CARD)), "")
+    if words and (again := to_them_too(said, words)):
+        return Understanding((again,))
     corrects = said.says(Cue.PUTS_THE_NOTICE_RIGHT) and said.event() is None
     last = last_exchange(message, work) if corrects or alone.readings in _UNDOING else None
     is_out = last is not None and last.before is Before.SENT

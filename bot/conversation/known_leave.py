@@ -5,9 +5,10 @@ from datetime import date
 
 from bot import wording
 from bot.conversation.router import Message
-from bot.domain.activity import THERE, Event, Leave
+from bot.domain.activity import THERE, Event, Leave, due_people
 from bot.domain.people import Person
 from bot.language.intents import Slots
+from bot.language.marking.cues import Cue
 from bot.store.work import Work
 
 EXCUSED = "excused"
@@ -24,7 +25,9 @@ def with_known_leave(
     """
     slots = message.slots
     absent, shown = slots.get("absent", []), slots.get(EXCUSED, [])
-    if message.confirmed or not isinstance(absent, list) or isinstance(slots.get("leave"), int):
+    if not message.confirmed and isinstance(slots.get("leave"), int) and isinstance(absent, list):
+        return _so_many_by_name(message, work, branch, event, on)
+    if message.confirmed or not isinstance(absent, list):
         return slots, []
     asked: dict[str, Leave] = {}
     came = signed_in(message, work, branch, event, on) if silent else ()
@@ -39,6 +42,26 @@ def with_known_leave(
     rest = [name for name in absent if name not in asked]
     moved = {**slots, "leave": on_leave, "absent": rest, EXCUSED: [*shown, *asked]}
     return {name: value for name, value in moved.items() if value != []}, _remarks(asked)
+
+
+def _so_many_by_name(
+    message: Message, work: Work, branch: str, event: Event, on: date
+) -> tuple[Slots, list[str]]:
+    """除了请假那两个: those two, where just so many of those who are due have asked for it."""
+    slots, came = message.slots, signed_in(message, work, branch, event, on)
+    due = (
+        due_people(message.roster, event, branch, on, slots.get("group"))
+        if message.says(Cue.BUT_FOR_LEAVE)
+        else ()
+    )
+    asked = {
+        one.name: leave
+        for one in due
+        if one.name not in (*came, *slots.get("absent", ())) and (leave := _leave_of(work, one, event, on))
+    }
+    if not asked or len(asked) != slots["leave"]:
+        return slots, []
+    return {**slots, "leave": [*map(_entry, asked, asked.values())], EXCUSED: list(asked)}, _remarks(asked)
 
 
 def signed_in(message: Message, work: Work, branch: str, event: Event, on: date) -> set[str]:

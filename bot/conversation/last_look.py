@@ -10,6 +10,7 @@ from bot.conversation.leave_again import REPLACES
 from bot.conversation.router import Message
 from bot.conversation.which_problem import people_named
 from bot.language.choice.offering import CARDS
+from bot.language.choice.undecided import Decided, how_far
 from bot.language.context import among_many, plain_deed, plain_word
 from bot.language.context.not_to_be_done import is_not_to_be_done
 from bot.language.context.some_problems import is_left_out
@@ -27,6 +28,7 @@ LEFT_AS_IT_IS = {
     Wavers.NOT_WANTED: "好的，没有办，还是原来那样。",
     Wavers.UNCLEAR: "没有办：没听明白是哪几条。请直接说编号，如“1号、2号……”。",
     Wavers.NOT_DONE: wording.NOT_DONE_YET,
+    Wavers.LATER: "好的，现在不登记。到时候再告诉我。",
     Wavers.NOT_YET: "好的，先不办，它还在待办里。定下来再告诉我。",
 }
 _AT_ONCE = (WRITES - CARDS) | plain_word.MUST_BE_PLAIN
@@ -43,7 +45,9 @@ def doubt(message: Message) -> Wavers | None:
         return Wavers.NOT_WANTED
     if message.intent not in _AT_ONCE:
         return None
-    return _by_its_words(message) or (Wavers.UNSURE if message.turned else None)
+    if (left_open := _left_open(message)) in LEFT_AS_IT_IS:
+        return left_open
+    return _by_its_words(message) or left_open or (Wavers.UNSURE if message.turned else None)
 
 
 def _by_its_words(message: Message) -> Wavers | None:
@@ -67,6 +71,23 @@ def _by_its_words(message: Message) -> Wavers | None:
     found = wavers(said, message.reading) if message.intent in LOOKED_AT else None
     is_plain = _is_plain(message, said) and not (may_turn and turns_back(said, [message.reading]))
     return found or (None if is_plain else Wavers.UNSURE)
+
+
+def is_put_off(message: Message, readings: Sequence[Reading]) -> bool:
+    """Of one deed, by its words alone."""
+    if len(readings) != 1 or readings[0].intent not in _AT_ONCE or message.tap is not None:
+        return False
+    return _left_open(replace(message, intent=readings[0].intent)) in LEFT_AS_IT_IS
+
+
+def _left_open(message: Message) -> Wavers | None:
+    """Of several matters it is not known which is put off."""
+    if len(message.text) <= BARE or message.answers or message.confirmed:
+        return None
+    decided = how_far(message.reader.marked(message.text, message.sender, message.at), message.intent)
+    if decided is Decided.NOT_YET and message.alone:
+        return Wavers.NOT_YET if message.intent in plain_word.MUST_BE_PLAIN else Wavers.LATER
+    return None if decided is Decided.FULLY else Wavers.UNSURE
 
 
 _THE_OTHER_WAY = {Intent.APPROVE: Intent.REFUSE, Intent.VERIFY_ITEM: Intent.RETURN_ITEM}

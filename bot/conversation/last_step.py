@@ -21,6 +21,7 @@ from bot.language.context.pointing import to_take_back, withdraws_an_objection
 from bot.language.context.verdicts import Verdict, last_day_named, reason, verdict, without_hesitation
 from bot.language.intents import Intent, Reading, Understanding
 from bot.language.marking.cues import Cue
+from bot.language.marking.problem_cues import ProblemCue
 from bot.language.marking.said import Said, reading
 from bot.store.work import Work
 
@@ -57,7 +58,7 @@ def put_right(message: Message, alone: Understanding, said: Said, work: Work) ->
         or not (message.sender.offices or message.sender.roles)
     ):
         return None
-    if said.says(Cue.NO_MORE_TIME) and (withdrawn := _no_more_time(message, said, work)):
+    if said.says(ProblemCue.NO_MORE_TIME) and (withdrawn := _no_more_time(message, said, work)):
         return withdrawn
     if withdraws_an_objection(said.words) and (objection := _his_objection(message, said, work)):
         return Understanding((objection,))
@@ -136,7 +137,7 @@ def _no_more_time(message: Message, said: Said, work: Work) -> Understanding | N
     ):
         return None
     item = {"number": named[0].item.number} if len(named) == 1 else None
-    if item is not None and said.says(Cue.HANDS_IT_IN):
+    if item is not None and said.says(ProblemCue.HANDS_IT_IN):
         return Understanding((reading(Intent.SUBMIT_ITEM, item={**item, "guessed": True}),))
     return Understanding((reading(Intent.REVOKE, what="extension", item=item),))
 
@@ -172,7 +173,7 @@ def _of_another(
     intents = {one.intent for one in alone.readings} - {_DEEDS[step.action][0]}
     of_time = step.action in (Action.ASK_EXTENSION, Action.GRANT_EXTENSION, Action.REFUSE_EXTENSION)
     if (not intents <= _SAY_NOTHING_ELSE and alone.asked is None) or (
-        said.says(Cue.EXTENSION) and not of_time
+        said.says(ProblemCue.EXTENSION) and not of_time
     ):
         return None
     return _instead(case, step.action, others[0], **_as_it_was(message, case))

@@ -21,6 +21,7 @@ from bot.language.intents import Intent, Reading, Sure, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import NAME
+from bot.language.marking.problem_cues import ProblemCue
 from bot.language.marking.said import Said, reading
 from bot.store.work import Work
 
@@ -47,7 +48,7 @@ def ruled(message: Message, alone: Understanding, said: Said, work: Work) -> Und
         grants, takes_back = None, True
         message = replace(message, intent=Intent.REVOKE, slots={})
     goes_on = said.says(Cue.SLIPPED) or rulings.is_likewise(said.words)
-    if (grants is None and not goes_on and not takes_back) or said.says(Cue.OF_PROBLEMS):
+    if (grants is None and not goes_on and not takes_back) or said.says(ProblemCue.OF_PROBLEMS):
         return None
     before = leave_verdicts.lately(work, message.sender, message.at)
     waiting = leave_requests.waiting(work, message.sender, message.today)
@@ -111,6 +112,11 @@ def why_away(message: Message, alone: Understanding, said: Said, work: Work) -> 
     of_him = first.intent is Intent.WHOAMI or first.slots.get("what") == "colleague_year"
     to_see = first.intent is Intent.REVOKE and said.says(Cue.ONLY_TO_SEE) and not said.says(Cue.DROPS)
     of_a_day = first.intent is Intent.QUERY_MISSING and "duty" not in first.slots and said.says(Cue.WHY_AWAY)
+    if said.says(Cue.WHY_HE_ASKS):
+        told = shown_before_the_notice(message, work)
+        asking = [one.person.name for one in leave_requests.waiting(work, message.sender, message.today)]
+        if pushed := [name for name in dict.fromkeys(asking) if name in told]:
+            return Understanding((reading(Intent.QUERY_MISSING, duty="leave", waiting=pushed),))
     may_be = first.intent is Intent.QUERY_OWN or of_him or to_see or of_a_day
     if not may_be or said.first(NAME) is None or said.says(Cue.OF_THE_YEAR):
         return None

@@ -23,6 +23,7 @@ from bot.language.intents import Intent, Reading, Slots, Sure, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import EVENT, NAME, NUMBER
+from bot.language.marking.problem_cues import ProblemCue
 from bot.language.marking.said import Said, reading
 from bot.language.slots.nudging import WORDS
 from bot.language.weighed.free_words import is_weighed
@@ -69,7 +70,7 @@ def corrected(
         or message.tap is not None
         or not read.readings
         or message.says(Cue.ASKS_LEST_ABSENT)
-        or message.says(Cue.ABOUT_THE_MEASURES)
+        or message.says(ProblemCue.ABOUT_THE_MEASURES)
         or _is_read_well(message, read)
     ):
         return None
@@ -85,7 +86,7 @@ def corrected(
         return None
     if said.event() is None and (
         said.says(Cue.TALK)
-        or said.says(Cue.RECTIFYING)
+        or said.says(ProblemCue.RECTIFYING)
         or _hands_in(read, said)
         or "moves" in read.readings[0].slots
     ):
@@ -177,7 +178,7 @@ def _is_read_well(message: Message, read: Understanding) -> bool:
 
 def _hands_in(read: Understanding, said: Said) -> bool:
     """缺的是邵鑫、吕霞，补签了，再报上去"""
-    return read.readings[0].intent is Intent.SUBMIT_ITEM and said.says(Cue.HANDS_IT_IN)
+    return read.readings[0].intent is Intent.SUBMIT_ITEM and said.says(ProblemCue.HANDS_IT_IN)
 
 
 def _is_another_meeting(said: Said, read: Understanding, record: Logged, slots: Slots) -> bool:

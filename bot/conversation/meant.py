@@ -15,13 +15,14 @@ from bot.language.context.pronouns import Pronoun
 from bot.language.context.replies import awaits_approval, is_no_answer, untold
 from bot.language.intents import WRITES, Intent, Reading, Sure, Understanding
 from bot.language.marking.cues import Cue
+from bot.language.slots.nudging import ONLY
 from bot.language.text.normalise import clean
 from bot.store.work import Work
 
 ANSWERS = 3
 """So many answers back a pronoun reaches."""
 _SHOWN_FIRST = frozenset({Intent.NOTIFY, Intent.MAKE_UP, Intent.LEAVE, Intent.LOG_TALK, Intent.LOG_ACTIVITY})
-_WHO = ("name", "names", "branch", "branches")
+_WHO = ("name", "names", "branch", "branches", ONLY)
 
 
 def by_name(message: Message, alone: Understanding, work: Work) -> tuple[Message, Understanding] | None:

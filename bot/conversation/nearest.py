@@ -13,6 +13,7 @@ from bot.language.exactly.gists import has_gist
 from bot.language.intents import WRITES, Intent, Reading, Sure, Understanding
 from bot.language.marking import mood
 from bot.language.marking.cues import Cue
+from bot.language.marking.problem_cues import ProblemCue
 from bot.language.marking.said import Said
 from bot.language.text.normalise import clean
 from bot.store.work import Work
@@ -88,11 +89,11 @@ def _of_leave(message: Message, said: Said, work: Work) -> list[Reading]:
 def _of_problems(message: Message, said: Said, work: Work) -> list[Reading]:
     cases = problem_named.named(message, said, work)
     of_a_session = said.says(Cue.LEAVE) or said.says(Cue.OF_HIS_STUDY)
-    if of_a_session and not said.says(Cue.OF_PROBLEMS):
+    if of_a_session and not said.says(ProblemCue.OF_PROBLEMS):
         return []
     if not cases and said.says(Cue.OVERDUE) and message.sender.roles:
         return [Reading(Intent.QUERY_ITEMS, {"state": "overdue"})]
-    if not cases and said.says(Cue.EXTENSION) and not said.says(Cue.IS_IT_POSSIBLE):
+    if not cases and said.says(ProblemCue.EXTENSION) and not said.says(Cue.IS_IT_POSSIBLE):
         branch = said.branch_name(default=False)
         asked = [one for one in problem_named.open_ones(message, work) if one.request is not None]
         cases = [one for one in asked if one.item.branch == branch] or asked

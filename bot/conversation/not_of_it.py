@@ -72,9 +72,10 @@ def is_to_another_answer(message: Message, card: Pending, work: Work) -> bool:
     return bool(shown) and not replies.is_a_card(shown)
 
 
-def is_to_the_group(message: Message, card: Pending) -> bool:
+def is_to_the_group(message: Message, waits: Pending | None, work: Work) -> bool:
     """@李娜 好的; 可以, in a group that has not seen his card: he answers a colleague [decision 58]."""
-    if not message.address.chat or message.tap is not None or not card.shown:
+    card = waits or work.pending.get(str(message.address.private))
+    if card is None or message.tap is not None or (waits is not None and not card.shown):
         return False
     is_unseen = card.address != str(message.address) and is_a_soft_yes(clean(message.text))
     return is_unseen or (to_a_colleague(message) and message.intent in (Intent.CONFIRM, Intent.OTHER))

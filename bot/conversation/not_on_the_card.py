@@ -7,6 +7,7 @@ from bot.conversation.router import Message
 from bot.language.cards.whole_matter import is_whole_by_itself
 from bot.language.intents import Intent, Understanding, Waiting
 from bot.language.marking.cues import Cue
+from bot.language.marking.problem_cues import ProblemCue
 from bot.language.marking.said import Said
 from bot.language.slots.nudging import WORDS
 
@@ -36,7 +37,7 @@ def _is_another_hand_in(alone: Understanding, said: Said, waits: Waiting) -> boo
 
 def _is_of_a_measure(said: Said, waits: Waiting) -> bool:
     """措施改成…: no meeting has any."""
-    return said.says(Cue.ABOUT_THE_MEASURES) and waits.readings[0].intent in (
+    return said.says(ProblemCue.ABOUT_THE_MEASURES) and waits.readings[0].intent in (
         Intent.PLAN_MEETING,
         Intent.LOG_MEETING,
     )

@@ -9,9 +9,9 @@ from bot.domain import permissions
 from bot.domain.case import Case, Stage
 from bot.language.choice.labels import label
 from bot.language.intents import NONE_OF_THESE, Asked, Choice, Intent, Reading, Understanding
-from bot.language.marking.cues import Cue
 from bot.language.marking.items import as_items, numbered
 from bot.language.marking.marks import PERIOD
+from bot.language.marking.problem_cues import ProblemCue
 from bot.language.marking.said import Said
 from bot.store.work import Work
 
@@ -20,7 +20,7 @@ _ALSO_REPORTS = frozenset({Intent.LOG_DUES, Intent.OTHER})
 """What the reason for a deed is easily taken for."""
 _UNCLEAR = frozenset({Intent.OTHER, Intent.AMEND})
 _MAY_SPEAK_OF_ONE = _DEEDS | _UNCLEAR | {Intent.LOG_DUES}
-_SAYS = {Intent.EXTEND_ITEM: Cue.PLEADS_FOR_TIME, Intent.OBJECT_ITEM: Cue.DISPUTES}
+_SAYS = {Intent.EXTEND_ITEM: ProblemCue.PLEADS_FOR_TIME, Intent.OBJECT_ITEM: ProblemCue.DISPUTES}
 
 
 def of_our_problem(

@@ -71,6 +71,9 @@ def urged(message: Message, understanding: Understanding, work: Work) -> Underst
 def hurried(message: Message, alone: Understanding, work: Work) -> Understanding | None:
     """催催许立新, who has to decide on his leave, and owes him nothing else."""
     (told, *others) = alone.readings or (Reading(Intent.OTHER),)
+    is_lost = told.intent is Intent.QUERY_RULE and set(told.slots) == {"topic"}
+    if is_lost and not others and message.says(Cue.FOR_HIM_TO_BE_URGED) and waits(message, work):
+        return Understanding((Reading(Intent.NOTIFY, {"what": "leave"}),))
     if others or told.intent is not Intent.NOTIFY or told.slots.get("what") not in (None, "event", "leave"):
         return None
     only_urges = message.says(Cue.ONLY_URGES)  # 催下许书记，明天就要用了: that is no word for him

@@ -11,13 +11,14 @@ from bot.domain.case import Action, Case, Stage
 from bot.domain.people import Role
 from bot.language.context import pointing
 from bot.language.context.pointing import may_be_problems
-from bot.language.context.replies import numbers_in
+from bot.language.context.replies import numbers_in, problems_in
 from bot.language.context.standing_apart import only_whether
 from bot.language.context.verdicts import Verdict, puts_something_off, verdict
 from bot.language.intents import WRITES, Intent, PartSaid, Reading, Understanding
 from bot.language.marking.branches import ALL
 from bot.language.marking.cues import Cue
 from bot.language.marking.items import numbered
+from bot.language.marking.problem_cues import ProblemCue
 from bot.language.marking.said import Said
 from bot.language.slots.fills import OF_ITEMS
 from bot.language.text.likeness import telling_pairs
@@ -101,8 +102,8 @@ def asked_about(message: Message, alone: Understanding, said: Said, work: Work) 
     asks = (
         said.asks
         or said.says(Cue.ONLY_TO_SEE)
-        or said.says(Cue.WHETHER_PUT_RIGHT)
-        or said.says(Cue.WHO_IS_MEANT)
+        or said.says(ProblemCue.WHETHER_PUT_RIGHT)
+        or said.says(ProblemCue.WHO_IS_MEANT)
     )
     of_papers = (
         said.says(Cue.PAPERS)
@@ -113,13 +114,17 @@ def asked_about(message: Message, alone: Understanding, said: Said, work: Work) 
     is_of_problems = any(one.intent is Intent.QUERY_ITEMS for one in alone.readings)
     is_that_one = of_papers or (said.says(Cue.SAYS_THAT_ONE) and is_of_problems)
     is_named = numbered(said) or (branch and message.sender.roles) or is_that_one
-    may_be = first.intent in _MAY_RESEMBLE or (first == Reading(Intent.OTHER) and said.says(Cue.WHO_IS_MEANT))
+    may_be = first.intent in _MAY_RESEMBLE or (
+        first == Reading(Intent.OTHER) and said.says(ProblemCue.WHO_IS_MEANT)
+    )
     if not asks or not may_be or not is_named:
         return None
     cases = open_ones(message, work)
     theirs = [case for case in cases if case.item.branch == branch]
-    least = 1 if said.says(Cue.WHETHER_PUT_RIGHT) else SEVERAL
-    says_which = said.says(Cue.SAYS_PROBLEM) or (said.says(Cue.WHETHER_PUT_RIGHT) and bool(numbered(said)))
+    least = 1 if said.says(ProblemCue.WHETHER_PUT_RIGHT) else SEVERAL
+    says_which = said.says(ProblemCue.SAYS_PROBLEM) or (
+        said.says(ProblemCue.WHETHER_PUT_RIGHT) and bool(numbered(said))
+    )
     meant = by_number(said, cases) if says_which else by_words(said.words, theirs, least)
     if not meant and is_that_one:
         alike = by_words(said.words, theirs or cases)
@@ -129,7 +134,7 @@ def asked_about(message: Message, alone: Understanding, said: Said, work: Work) 
 
 def why_sent_back(message: Message, _alone: Understanding, said: Said, work: Work) -> Understanding | None:
     """咋给我打回来了: of those of his branch that have just been."""
-    if not said.says(Cue.WHY_SENT_BACK) or said.says(Cue.LEAVE) or said.says(Cue.HANDS_IT_IN):
+    if not said.says(ProblemCue.WHY_SENT_BACK) or said.says(Cue.LEAVE) or said.says(ProblemCue.HANDS_IT_IN):
         return None
     ours = work.cases.of_branch(message.sender.branch) if message.sender.offices else []
     back = [case for case in ours if case.steps and case.steps[-1].action is Action.RETURN]
@@ -140,10 +145,12 @@ def why_sent_back(message: Message, _alone: Understanding, said: Said, work: Wor
 def to_be_handed_in(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
     """公开栏看过了没问题，报上去吧: the one of ours whose matter is named; shown first."""
     only_shows = [one.intent for one in alone.readings] in ([Intent.QUERY_ITEMS], [Intent.OTHER])
-    if not only_shows or not said.says(Cue.SEND_IT_UP) or not message.sender.offices:
+    if not only_shows or not said.says(ProblemCue.SEND_IT_UP) or not message.sender.offices:
         return None
     ours = [case for case in work.cases.of_branch(message.sender.branch) if case.being_worked_on]
+    shown = problems_in(shown_last(message, work))
     meant = by_number(said, ours) or by_words(said.words, ours)
+    meant = meant or [case for case in ours if case.item.number in shown]
     item = {"number": meant[0].item.number, "guessed": True} if len(meant) == 1 else None
     return Understanding((Reading(Intent.SUBMIT_ITEM, {"item": item}),)) if item else None
 
@@ -154,7 +161,7 @@ def to_be_closed(message: Message, alone: Understanding, said: Said, work: Work)
     if (
         not unclear
         or not message.sender.roles
-        or not said.says(Cue.CLOSES_IT)
+        or not said.says(ProblemCue.CLOSES_IT)
         or verdict(said) is not Verdict.YES
     ):
         return None
@@ -171,14 +178,14 @@ def no_day(message: Message, alone: Understanding, said: Said, work: Work) -> Un
     numbers = pointing.may_be_problems(said.words)
     if len(numbers) > 1 and [one.intent for one in alone.readings] == [Intent.QUERY_ITEMS]:
         return _each_of_them(message, said, work) if "item" in alone.readings[0].slots else None
-    if len(numbers) > 1 and said.says(Cue.WHETHER_SIGNED_FOR) and message.sender.roles:
+    if len(numbers) > 1 and said.says(ProblemCue.WHETHER_SIGNED_FOR) and message.sender.roles:
         return _each_of_them(message, said, work)
     if len(numbers) != 1 or len(alone.readings) != 1 or not _has_for_a_day(alone.readings[0], numbers[0]):
         return None
     if said.event() is not None or said.says(Cue.OF_OTHER_DAYS):
         return None
-    is_at_hand = said.says(Cue.OF_PROBLEMS) or numbers[0] in numbers_in(shown_last(message, work))
-    is_at_hand = is_at_hand or (Role.INSPECTOR in message.sender.roles and said.says(Cue.PROOF))
+    is_at_hand = said.says(ProblemCue.OF_PROBLEMS) or numbers[0] in numbers_in(shown_last(message, work))
+    is_at_hand = is_at_hand or (Role.INSPECTOR in message.sender.roles and said.says(ProblemCue.PROOF))
     if not is_at_hand or not by_number(said, open_ones(message, work)):
         return None
     found = message.reader.closely(pointing.as_problems(said.words), message.sender, message.at)
@@ -214,7 +221,7 @@ def a_day_after_all(message: Message, alone: Understanding, said: Said, work: Wo
     if (
         not isinstance(number, int)
         or {"until", "days"} & set(first.slots)
-        or not said.says(Cue.NOT_BY_THAT_DAY)
+        or not said.says(ProblemCue.NOT_BY_THAT_DAY)
     ):
         return None
     cases = work.cases.of_branch(message.sender.branch)

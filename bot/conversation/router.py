@@ -14,7 +14,7 @@ from bot.language.context.circle import Circle, circle_of
 from bot.language.context.particulars import Particulars
 from bot.language.exactly.relaying import to_pass_on
 from bot.language.intents import SAID, Choice, Intent, PartSaid, Reading, Slots
-from bot.language.marking.cues import Cue
+from bot.language.marking.cues import Shade
 from bot.language.understand import Reader
 from bot.store.work import Work
 
@@ -98,7 +98,7 @@ class Message:
         first = (*part.understanding.readings, self.reading)[0]
         return replace(self, text=part.text, intent=first.intent, slots=first.slots)
 
-    def says(self, cue: Cue) -> bool:
+    def says(self, cue: Shade) -> bool:
         return cue.is_in(self.said)
 
 

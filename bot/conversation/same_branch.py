@@ -16,6 +16,7 @@ from bot.language.marking.branches import ALL, OWN
 from bot.language.marking.cues import Cue
 from bot.language.marking.items import as_items, numbered
 from bot.language.marking.marks import BRANCH
+from bot.language.marking.problem_cues import ProblemCue
 from bot.language.marking.said import Said, reading
 from bot.language.slots.nudging import WORDS
 from bot.store.work import Work
@@ -55,7 +56,7 @@ def one_more_fault(
 ) -> Understanding | None:
     """还有个，11月党员大会记录没写人数: of who has just issued one it asks nothing about meetings."""
     asks_nothing = not said.asks and [one.intent for one in understanding.readings] == [Intent.QUERY_MISSING]
-    last = _found_last(message, work) if asks_nothing and said.says(Cue.ONE_MORE_FAULT) else None
+    last = _found_last(message, work) if asks_nothing and said.says(ProblemCue.ONE_MORE_FAULT) else None
     if last is None or said.first(BRANCH) is not None:
         return None
     sentence = f"{last.branch}检查发现问题：{said.words.partition('，')[2]}"
@@ -66,7 +67,7 @@ def at_the_wrong_branch(
     message: Message, understanding: Understanding, said: Said, work: Work
 ) -> Understanding | None:
     """刚才那条是十八支部的: the problem that he issued last is withdrawn, and issued where it belongs, on one card."""
-    if said.asks or not said.says(Cue.OF_ANOTHER_BRANCH) or not said.says(Cue.THAT_FINDING):
+    if said.asks or not said.says(ProblemCue.OF_ANOTHER_BRANCH) or not said.says(ProblemCue.THAT_FINDING):
         return None
     if understanding.asked is None and any(one.intent not in _MAY_BE_MOVED for one in understanding.readings):
         return None
@@ -79,7 +80,7 @@ def at_the_wrong_branch(
 
 def in_other_words(message: Message, said: Said, work: Work) -> Understanding | None:
     """刚才那条描述改成…: what has been issued is never rewritten; it is withdrawn and issued anew, on one card."""
-    if not message.sender.roles or not said.says(Cue.THAT_FINDING):
+    if not message.sender.roles or not said.says(ProblemCue.THAT_FINDING):
         return None
     numbers = numbered(as_items(said.part(said.text.partition("“")[0])))
     case = work.cases.get(str(numbers[0])) if numbers else _issued_last(message, work, LATELY)
@@ -141,7 +142,7 @@ def _urged_there(message: Message, understanding: Understanding, work: Work) -> 
     for shown, _ in work.inbox.answers(str(message.address), message.at - FRESH, LAST_FEW):
         named = [one.name for one in message.roster.branches if one.name in shown.text]
         if named:
-            is_of_problems = len(named) == 1 and Cue.RECTIFYING.is_in(shown.text)
+            is_of_problems = len(named) == 1 and ProblemCue.RECTIFYING.is_in(shown.text)
             urged = reading(Intent.NOTIFY, what="item", branch=named[0], until=told.slots.get("until"))
             return Understanding((urged,)) if is_of_problems else None
     return None

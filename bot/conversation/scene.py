@@ -71,7 +71,7 @@ from bot.conversation.repeating import for_the_next
 from bot.conversation.router import Message
 from bot.conversation.same_branch import of_his_own_branch, of_somebody_there, of_their_branch
 from bot.conversation.sequels import of_the_exchange
-from bot.conversation.signed_for import by_proxy, himself_at_least, who_are_there
+from bot.conversation.signed_for import all_the_rest, by_proxy, himself_at_least, who_are_there
 from bot.conversation.spoken_of import of_the_last_answer, of_what_was_shown
 from bot.conversation.studied_otherwise import studied_otherwise
 from bot.conversation.talk_again import with_another_day
@@ -95,6 +95,7 @@ from bot.language.context.referring import may_point_back, of_this_day
 from bot.language.context.short_way import speaks_for_itself
 from bot.language.exactly.doubts import about_leave, misses_oneself, of_his_own_mark
 from bot.language.exactly.gists import has_gist
+from bot.language.exactly.our_words import MEANING
 from bot.language.intents import Asked, Choice, Intent, Reading, Understanding
 from bot.language.marking import mood
 from bot.language.marking.cues import Cue
@@ -122,7 +123,10 @@ def in_scene(message: Message, understanding: Understanding, work: Work, reader:
     """What was said, completed by what is known of this day and this person; as it was where that tells nothing."""
     if speaks_for_itself(message.text, understanding, message.roster, message.sender.branch):
         return understanding
-    if understanding.readings in _NO_MORE_THAN_THAT:
+    asks_for_a_word = [one.slots.get("what") for one in understanding.readings] == [MEANING]
+    if understanding.readings in _NO_MORE_THAN_THAT or (
+        asks_for_a_word and message.particulars.names("应到")
+    ):
         return understanding
     found = _with_what_is_known(message, understanding, work, reader)
     if not any(_is_of_a_plan(one, message.today) or _is_of_a_service(one) for one in found.readings):
@@ -196,6 +200,7 @@ _TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     _however_read(it_was_held),
     _however_read(dues_are_in),
     _however_read(as_they_signed_in),
+    _however_read(all_the_rest),
     _however_read(as_he_was_asked_to),
     as_it_was_planned,
     correction_taken_back,

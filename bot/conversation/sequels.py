@@ -21,6 +21,7 @@ from bot.language.exactly.reminding import once_more
 from bot.language.intents import WRITES, Intent, Reading, Slots, Sure, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.marks import NAME
+from bot.language.marking.problem_cues import ProblemCue
 from bot.language.marking.said import Said, reading
 from bot.language.slots.fills import fill
 from bot.language.slots.nudging import WORDS, owed_in
@@ -115,7 +116,7 @@ def _needed(message: Message, read: Understanding) -> float | None:
         and not message.says(Cue.LOGGED)
     ):
         return None  # 这下志愿够数了吧
-    if first.intent is Intent.QUERY_ITEMS and message.says(Cue.HISTORY):
+    if first.intent is Intent.QUERY_ITEMS and message.says(ProblemCue.HISTORY):
         return None  # 这是谁提的
     if first.intent is Intent.QUERY_OWN and (
         message.says(Cue.MARKED_ABSENT) or message.says(Cue.WHETHER_SIGNED_IN)
@@ -123,7 +124,7 @@ def _needed(message: Message, read: Understanding) -> float | None:
         return None
     if first.intent is Intent.QUERY_REMINDERS and message.says(Cue.JUST_SENT):
         return AT_A_LOSS
-    if first.intent is Intent.PLAN_ITEM and "note" in first.slots and message.says(Cue.MEASURES):
+    if first.intent is Intent.PLAN_ITEM and "note" in first.slots and message.says(ProblemCue.MEASURES):
         return None  # 措施是…, of the problem that he has just handed out
     if first.slots.get(GIST) in _WHAT_CAME_OF_IT and read.asked is None and read.sure is not Sure.HARDLY:
         return None  # 这回否决没了吧 asks what came of the entry, not whether it stands

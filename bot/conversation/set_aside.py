@@ -9,6 +9,7 @@ from datetime import timedelta
 from typing import Any
 
 from bot.chat import Reply
+from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.joining import joined
 from bot.conversation.router import Message
 from bot.language.choice.offering import CARDS
@@ -21,6 +22,7 @@ from bot.store.work import Work
 
 KEPT = timedelta(days=3)
 HOW = f"还要的话，请回复“{GO_ON}”。"
+_TOLD_OF_HIMSELF = (Intent.LOG_TALK, Intent.LOG_STUDY, Intent.MAKE_UP)
 _WHICH = ("event", "group", "name", "branch", "item", "what", "activity", "indicator")
 """Slots that tell one matter from another of its kind."""
 
@@ -78,6 +80,8 @@ def _is_shown_again(kept: Mapping[str, Any], *, lapsed: bool) -> bool:
     intent = Intent(kept["intent"])
     if intent in (Intent.LEAVE, Intent.REVOKE):
         return lapsed
+    if intent in _TOLD_OF_HIMSELF and SHOWN_FIRST in kept["slots"]:
+        return True
     return intent in CARDS - {Intent.PLAN_ITEM} or (intent is Intent.MAKE_UP and "name" in kept["slots"])
 
 

@@ -3,7 +3,7 @@
 from dataclasses import replace
 
 from bot.chat import NOTHING, Reply
-from bot.conversation import set_aside, waiting, whom
+from bot.conversation import in_a_group, set_aside, waiting, whom
 from bot.conversation.for_others import shown_first
 from bot.conversation.handling import own_matter, together
 from bot.conversation.joining import joined
@@ -39,11 +39,12 @@ def what_comes_of_it(
     if settled.how is Settles.ASIDE:
         may_think_so = len(message.text) > PLAIN_NO or only_acknowledges(without_courtesy(message.text))
         takes_leave = bool(pending.shown) and may_think_so  # that it is done
+        is_silent = is_polite(message.text) and not takes_leave
         return (
-            NOTHING if is_polite(message.text) and not takes_leave else Reply(waiting.keeps_waiting(pending))
+            NOTHING if is_silent else _where_it_waits(message, pending, Reply(waiting.keeps_waiting(pending)))
         )
     if is_as_before(settled, pending):
-        return _as_it_stands(message, pending, work)
+        return _where_it_waits(message, pending, _as_it_stands(message, pending, work))
     work.pending.drop(pending.address)
     unmet = none_of_these(message.text, waiting.waits(pending)) if settled.how is Settles.CANCEL else None
     if unmet is not None:
@@ -70,6 +71,13 @@ def what_comes_of_it(
             return together(answer, [_seen_first(one, pending) for one in readings], work)
     except Refusal as refused:  # it has been answered: to go on asking would swallow what is said next
         return whom.refusal(message, refused)
+
+
+def _where_it_waits(message: Message, pending: Pending, reply: Reply) -> Reply:
+    """What was asked in private is not repeated to a group."""
+    if pending.address == str(message.address):
+        return reply
+    return in_a_group.for_him_alone(message, replace(reply, aside=""))
 
 
 def _is_in_doubt(message: Message, question: Pending, answer: Settled) -> bool:

@@ -5,9 +5,10 @@ from bot.affairs.today import on_now
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import shown_last
 from bot.language.exactly.signing import is_for_the_one_named, may_sign_in_others, signed_in, signs_himself_in
-from bot.language.intents import Intent, Reading, Understanding
+from bot.language.intents import SAID, Intent, Reading, Understanding
+from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
-from bot.language.marking.said import Said
+from bot.language.marking.said import Said, reading
 from bot.store.work import Work
 
 _CHECK_IN = Understanding((Reading(Intent.CHECK_IN),))
@@ -20,20 +21,20 @@ def who_are_there(
     message: Message, understanding: Understanding, said: Said, work: Work
 ) -> Understanding | None:
     """李娜 李强都到了，给他们签上: signed in; where the meeting has been logged, put right there."""
-    reading = understanding.readings[0]
-    may_be = reading.intent in _OF_BEING_THERE or reading.slots.get("what") == "check_in"
+    first = understanding.readings[0]
+    may_be = first.intent in _OF_BEING_THERE or first.slots.get("what") == "check_in"
     if not may_be or not may_sign_in_others(message.text):
         return None
-    if {"leave", "absent"} & set(reading.slots) or isinstance(reading.slots.get("present"), int):
+    if {"leave", "absent"} & set(first.slots) or isinstance(first.slots.get("present"), int):
         return None
     names, event = signed_in(said) or _just_named(message, said, work), said.event_code()
     if not names:
         return None
     if (day := said.glance(Tense.PAST)) not in (None, message.today):  # never the speaker's own, of that day
-        told = {**reading.slots, "names": names, "date": str(day)}
+        told = {**first.slots, "names": names, "date": str(day)}
         is_logged = any(one.due is not None for one in work.records.on_day(message.sender.branch, day))
         theirs = Reading(Intent.AMEND if is_logged else Intent.CHECK_IN, told)
-        return Understanding((theirs,)) if reading.intent is Intent.CHECK_IN else None
+        return Understanding((theirs,)) if first.intent is Intent.CHECK_IN else None
     now = [
         one for one in on_now(work, message.house, message.sender, message.at) if event in (None, one.event)
     ]
@@ -42,6 +43,18 @@ def who_are_there(
     slots = {"names": names, "event": now[0].event.value, "date": message.today.isoformat()}
     intent = Intent.CHECK_IN if now[0].due is None else Intent.AMEND
     return Understanding((Reading(intent, slots),))
+
+
+def all_the_rest(message: Message, said: Said, work: Work) -> Understanding | None:
+    """没签的都在现场，帮他们补上: that is the whole attendance, and nobody is to be reminded."""
+    is_meant = (
+        message.sender.offices and said.says(Cue.THE_REST_ARE_THERE) and not said.known() and not said.asks
+    )
+    now = on_now(work, message.house, message.sender, message.at) if is_meant else []
+    if len(now) != 1 or now[0].due is not None or said.glance(Tense.PAST) not in (None, message.today):
+        return None
+    which = {"event": now[0].event.value, "date": message.today, "group": now[0].group}
+    return Understanding((reading(Intent.LOG_MEETING, **which, present="all", **{SAID: "除了请假的都到了"}),))
 
 
 def _just_named(message: Message, said: Said, work: Work) -> list[str]:

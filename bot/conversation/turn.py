@@ -10,6 +10,7 @@ from bot.chat import ENTERED, NOTHING, Incoming, Reply
 from bot.conversation import (
     binding,
     gone_on,
+    in_a_group,
     last_exchange,
     last_question,
     last_year,
@@ -32,7 +33,14 @@ from bot.conversation.card_or_not import (
     is_a_matter,
     is_of_the_roll,
 )
-from bot.conversation.card_reworded import after_all, as_a_yes, in_other_words, one_change, with_its_topic
+from bot.conversation.card_reworded import (
+    after_all,
+    as_a_yes,
+    for_other_people,
+    in_other_words,
+    one_change,
+    with_its_topic,
+)
 from bot.conversation.following_up import has_asked_since, of_our_list, of_the_list
 from bot.conversation.handling import as_it_is_read, own_matter, together
 from bot.conversation.hearing import Heard, Listener, MustWrite, Sense
@@ -113,7 +121,8 @@ class Dialogue:
             if heard.sense.only_reads and not _is_a_choice(message, work, may_write=may_write):
                 reply = own_matter(message, heard.sense.understanding, work, may_write=may_write)
                 return inviting(reply, message, work) if incoming.event == ENTERED else reply
-            reply = discreetly(message, self._in_context(message, heard.sense, work), work)
+            reply = self._in_context(message, heard.sense, work)
+            reply = discreetly(message, in_a_group.not_of_other_branches(message, reply, work), work)
         except Refusal as refused:
             reply = whom.refusal(message, refused)
         if may_write:
@@ -130,8 +139,10 @@ class Dialogue:
         """
         pending, reader = self._pending(message, work), message.reader
         understanding = sense.understanding
-        if pending is not None and (yes := as_a_yes(message, pending)):
-            return what_comes_of_it(message, understanding, pending, yes, work)
+        if pending is not None and (
+            plain := as_a_yes(message, pending) or for_other_people(message, pending)
+        ):
+            return what_comes_of_it(message, understanding, pending, plain, work)
         if told := what_follows.answered(message, understanding, pending, work):
             return told
         if pending is None and (told := worries.answered(message, understanding, work)):
@@ -142,7 +153,7 @@ class Dialogue:
             last_question.remember(message.address, message.text, listed[1], message.at, work)
             with work.savepoint():
                 return as_it_is_read(*listed, work)
-        if pending is not None and not_of_it.is_to_the_group(message, pending):
+        if message.address.chat and not_of_it.is_to_the_group(message, pending, work):
             return NOTHING
         if pending is not None and not_of_it.is_to_another_answer(message, pending, work):
             return Reply(waiting.keeps_waiting(pending))
@@ -210,6 +221,8 @@ class Dialogue:
     def _answer(
         self, message: Message, understanding: Understanding, pending: Pending | None, work: Work
     ) -> Reply:
+        if pending is not None and gone_on.is_another_notice(message, understanding, pending):
+            return own_matter(message, understanding, work)
         if pending is not None and (changed := one_change(message, pending)) is not None:
             return what_comes_of_it(message, understanding, pending, changed, work)
         instead = afresh(message, message.reader) if pending is not None else None
@@ -258,6 +271,8 @@ class Dialogue:
         if not message.text or is_of_the_roll(message, waits):
             return None
         if pending.shown and gone_on.is_of_more_problems(understanding, waits):
+            return None
+        if gone_on.asks_for_other_days(understanding, waits):
             return None
         said = message.reader.marked(message.text, message.sender, message.at)
         if pending.shown and (

@@ -10,7 +10,7 @@ from datetime import datetime, time, timedelta
 from zlib import crc32
 
 from bot.chat import Button, Card, Reply
-from bot.conversation import set_aside
+from bot.conversation import in_a_group, set_aside
 from bot.conversation.router import Message, Proposal
 from bot.language.choice.offering import SAY_YES
 from bot.language.context.replies import has_a_number
@@ -52,7 +52,7 @@ def propose(message: Message, work: Work, proposed: Sequence[tuple[Reading, Prop
             note="；".join(remarks).replace("。；", "。"),
             buttons=_yes_and_no(token),
         ),
-        aside=f"收到{_for_all_to_read(message, title)}，内容已私信您，请在与我的单聊里确认。",
+        aside=f"收到{'' if takes_back else _for_all_to_read(message, title)}，内容已私信您，请在与我的单聊里确认。",
     )
 
 
@@ -104,7 +104,10 @@ def current(message: Message, work: Work) -> Pending | None:
     In a group the names are shown, and the answer awaited, where nobody else reads them.
     """
     here = work.pending.get(str(message.address))
-    return work.pending.get(str(message.address.private)) if here is None and message.address.chat else here
+    if here is not None or not message.address.chat:
+        return here
+    private = work.pending.get(str(message.address.private))
+    return private if private is not None and in_a_group.reaches(message, private, work) else None
 
 
 def times_asked(message: Message, pending: Pending, work: Work) -> int:
@@ -166,13 +169,14 @@ def _keep(
     replaced = work.pending.put(pending)
     set_aside.make_room(message, work, pending, replaced)
     lost = replaced is not None and replaced.shown and replaced.expires_at > message.at
-    return pending.token, [_replaced(replaced.shown)] if replaced is not None and lost else []
+    return pending.token, [_replaced(replaced)] if replaced is not None and lost else []
 
 
 def _names_others(message: Message, asked: Asked) -> bool:
-    """Whether a question says who is meant, or might be: not for a whole group to read."""
+    """Whether a question says who or which problem is meant, or might be: not for a whole group to read."""
     words = "\n".join([asked.text, *(choice.label for choice in asked.choices)])
-    return any(person.name in words and person != message.sender for person in message.roster.people)
+    of_problems = any(has_a_number(choice.label) for choice in asked.choices)
+    return of_problems or any(one.name in words and one != message.sender for one in message.roster.people)
 
 
 # ---------------------------------------------------------------------- the sentences
@@ -243,5 +247,5 @@ def _how(proposed: Sequence[Proposal]) -> str:
     return f"确认请回复“确认”，有误请直接说正确的内容{'，如“不对，是4个人”' if counts_heads else ''}。"
 
 
-def _replaced(shown: str) -> str:
-    return f"上一条待确认的“{shown}”没有登记，已由本条代替。"
+def _replaced(card: Pending) -> str:
+    return f"上一条待确认的“{card.shown}”{_not_done(card)}，已由本条代替。"

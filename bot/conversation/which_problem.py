@@ -23,7 +23,7 @@ from bot.language.context import pointing
 from bot.language.context.replies import problems_in
 from bot.language.exactly.whose_problem import OF_BRANCHES
 from bot.language.intents import Choice, Intent
-from bot.language.marking.cues import Cue
+from bot.language.marking.problem_cues import ProblemCue
 from bot.language.text.likeness import likest_of, share_in
 from bot.store.work import Work
 
@@ -102,7 +102,7 @@ def meant(message: Message, work: Work, fits: Fits, none: str) -> Meant | Questi
 
 def coded(message: Message, work: Work) -> str:
     """The number that is named as the office's old lists have it."""
-    seen = problems.visible(work, message.sender) if message.says(Cue.CODED_NUMBER) else []
+    seen = problems.visible(work, message.sender) if message.says(ProblemCue.CODED_NUMBER) else []
     numbers = (case.item.number for case in seen if not case.item.number.isdecimal())
     return next((one for one in numbers if message.particulars.names(one)), "")
 

@@ -54,6 +54,13 @@ def owed_and_by_whom(message: Message, work: Work) -> tuple[str, list[Nudge]]:
         names = [one.name for one in members if one.group == message.sender.group]
     if what == "leaders" and permissions.may_rank(message.sender) and not message.sender.offices:
         what = "branches"
+    if (
+        what == "make_up"
+        and names
+        and not message.says(Cue.STUDY)
+        and not _of(names, _owed(message, work, what))
+    ):
+        return "event", []  # 让他今天补上: it is something else that he owes
     if what in WHO_OWES:
         found, circle = _of(names, _found(message, work, what)), message.circle
         is_of_members = what in OF_MEMBERS and not names
@@ -122,7 +129,9 @@ def _found(message: Message, work: Work, what: str) -> list[Nudge]:
     if what == "make_up":
         return nudges.owing_study(work, house, by, today, message.circle.day)
     if what in _OF_THE_YEAR:
-        return nudges.short_of(work, house, by, what, today)
+        of_all = message.slots.get("branch") == ALL and not branches
+        where = [one.name for one in message.roster.branches] if of_all else sorted(branches) or [by.branch]
+        return [one for branch in where for one in nudges.short_of(work, house, by, what, branch, today)]
     branch = str(message.slots.get("branch", ALL if by.roles & problems.LOOKS_EVERYWHERE else by.branch))
     if branch == ALL:
         return nudges.with_problems_anywhere(work, house, by, today, overdue=_only_overdue(message))

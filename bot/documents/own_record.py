@@ -72,7 +72,7 @@ def _sessions(work: Work, house: House, wanted: WantedDocument) -> Iterator[list
                 one.activity.topic,
                 _presence(one, by, mark),
                 mark.made_up_on if mark is not None else None,
-                credit(one, study) if gives else None,
+                credit(one.activity, study) if gives else None,
             ]
 
 

@@ -24,7 +24,7 @@ from bot.language.choice.manners import however_it_is_said, is_a_matter, says_mo
 from bot.language.choice.may_i import without_what_is_only_asked
 from bot.language.choice.offering import guesses, is_remark
 from bot.language.choice.one_matter import each_once, one_matter, without_an_arrival
-from bot.language.choice.still_to_do import without_what_is_still_to_do
+from bot.language.choice.still_to_do import without_what_is_still_to_do, without_what_stays
 from bot.language.choice.taught import Taught
 from bot.language.exactly.closely import Closely
 from bot.language.intents import (
@@ -202,7 +202,7 @@ class Reader:
             whole.questions.clear()
             found = list(fill(whole.in_its_mood(), meant))
         found = without_overruled(all_of_him(whole, on_each_day(whole, found)), whole.words)
-        found = without_what_is_still_to_do(whole, found)
+        found = without_what_stays(whole, without_what_is_still_to_do(whole, found))
         return _found(
             with_notice(found, whole.words) or [self._small_talk(whole)],
             whole,

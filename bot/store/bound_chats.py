@@ -8,6 +8,7 @@ from bot.chat import Address
 from bot.store.chat_tables import bound_chats
 from bot.store.dialects import put
 from bot.store.prepared import Prepared
+from bot.store.tables import branches
 
 if TYPE_CHECKING:
     from bot.store.work import Work
@@ -15,6 +16,11 @@ if TYPE_CHECKING:
 _c = bound_chats.c
 _put = put(bound_chats, ("branch_id", "platform"), ("chat", "bound_by", "bound_at"))
 _find = Prepared(select(_c.chat).where(_c.branch_id == bindparam("b"), _c.platform == bindparam("p")))
+_whose = Prepared(
+    select(branches.c.name)
+    .join(bound_chats, _c.branch_id == branches.c.id)
+    .where(_c.platform == bindparam("p"), _c.chat == bindparam("chat"))
+)
 _leave = Prepared(delete(bound_chats).where(_c.platform == bindparam("p"), _c.chat == bindparam("chat")))
 
 
@@ -45,3 +51,8 @@ class BoundChats:
         """The branch's conversation on that platform."""
         rows = _find(self._work.connection, b=self._work.people.branch_id(branch), p=platform)
         return Address(platform, "", rows[0][0]) if rows else None
+
+    def whose(self, conversation: Address) -> str | None:
+        """The branch that it is bound to."""
+        rows = _whose(self._work.connection, p=conversation.platform, chat=conversation.chat)
+        return rows[0][0] if rows else None

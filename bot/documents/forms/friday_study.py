@@ -40,7 +40,7 @@ def _row(one: Minute, standard: Standard) -> list[Cell]:
     session, activity = one.session, one.activity
     made_up = [f"{name}（{wording.day(on)}）" if on else name for name, on in one.made_up]
     return [
-        _week(session.on), session.on, activity.topic, wording.listed(activity.lecturers), credit(session, standard.study),
+        _week(session.on), session.on, activity.topic, wording.listed(activity.lecturers), credit(activity, standard.study),
         session.due, session.present, wording.listed(one.on_leave), wording.listed(made_up), _remark(one),
     ]  # fmt: skip
 

@@ -7,7 +7,7 @@ from datetime import date
 from decimal import Decimal
 from fractions import Fraction
 
-from bot.domain.activity import Training
+from bot.domain.activity import Activity, Training
 from bot.domain.facts import BranchYear, Session, Sitting
 from bot.domain.measures.coverage import assessed_members, by_share
 from bot.domain.measures.kind import Kind, OfMembers
@@ -97,9 +97,9 @@ def hours_of(
     return _collective(sessions, study)[account] + _trained(own, study, required)
 
 
-def credit(session: Session, study: Study) -> Decimal:
+def credit(session: Activity, study: Study) -> Decimal:
     """Hours of one session: its length rounded down to the step; without a length it counts as the usual one."""
-    minutes = session.activity.minutes
+    minutes = session.minutes
     if minutes is None:
         return study.session_hours
     return minutes // (study.minutes_per_hour * study.credit_step) * study.credit_step
@@ -107,7 +107,9 @@ def credit(session: Session, study: Study) -> Decimal:
 
 def _collective(sessions: Iterable[Session], study: Study) -> Mapping[str, Fraction]:
     """Everybody's hours of collective study: the largest credit of each session somebody was at or made up."""
-    credited = [(credit(session, study), session) for session in sessions if session.event in study.credited]
+    credited = [
+        (credit(session.activity, study), session) for session in sessions if session.event in study.credited
+    ]
     sittings: dict[Sitting, dict[str, Decimal]] = defaultdict(dict)
     for hours, session in sorted(credited, key=lambda pair: pair[0]):  # the largest comes last, and stays
         sittings[session.sitting] |= dict.fromkeys(session.took_part, hours)

@@ -1,5 +1,6 @@
 """volunteer: how often the branch went out, and how many of its members [scoring 19]."""
 
+import math
 from collections import Counter
 from dataclasses import dataclass
 from decimal import Decimal
@@ -42,8 +43,9 @@ def measure(facts: BranchYear, indicator: Indicator, given: Volunteering) -> Out
     losses, steps = [], []
     if branch_part < for_branch:
         losses.append(Loss(f"组织志愿服务{held}次，应有{_plain(need)}次", for_branch - branch_part))
-        once_more = for_branch * min(Fraction(1), (held + 1) / need)
-        steps.append(Advice(f"{'再' * bool(held)}组织1次志愿服务", once_more - branch_part, facts.last_day))
+        more = math.ceil(need - held)
+        step = f"{'再' * bool(held)}组织{more}次志愿服务"
+        steps.append(Advice(step, for_branch - branch_part, facts.last_day, more))
     if rest:
         each = given.member_per_year
         losses.append(Loss(f"{rest}名党员参加志愿服务不足{each}次", for_members - member_part))

@@ -139,7 +139,15 @@ def has_second_thoughts(said: Said, deed: Intent) -> bool:
 
 def is_a_soft_yes(words: str) -> bool:
     """可以, 好的: not 确认."""
-    return _ENDS_WITH_A_YES.fullmatch(words.strip("。！ ")) is not None
+    return _ENDS_WITH_A_YES.fullmatch(words.strip("。！ ")) is not None or words.strip("。！ ") in _TO_ANYBODY
+
+
+_TO_ANYBODY = ("1", "没问题", "同意", "没意见")
+_OUTRIGHT = phrase(r"\s*(?:确认|取消)[吧。！!\s]*")
+
+
+def is_in_so_many_words(text: str) -> bool:
+    return _OUTRIGHT.fullmatch(text) is not None
 
 
 def only_acknowledges(words: str) -> bool:

@@ -5,7 +5,7 @@ from enum import Enum
 from bot.language.cards.and_more import yes_first
 from bot.language.phrase import phrase
 
-LONGEST = 24
+LONGEST = 32
 _FIELD = "主持人?|记录人?|议题|主题|题目|地点|时间|时长|内容|原因|理由|事由"
 _OR_NOT = "(?:[吗么嘛不没]|不[行要用]|[？?])"
 
@@ -29,6 +29,7 @@ class Follows(Enum):
     IN_TIME = f"[登报记][^，。]{{0,2}}(?:来得及|算晚|晚不晚|晚了){_OR_NOT}?"
     WHO_IS_ON_IT = (
         "[应实]到[^，。]{0,5}(?:[是有]谁|哪[些几个0-9一二两三四五六七八九十]|名单)|(?<![没未不迟晚])[来到]了的[都是有]+[谁哪]"
+        "|(?:咋|怎么|为[啥什]么?)[^，。]{0,4}[不没]算[在进]?应到"
         "|^(?:都有?)?谁[来到]了|^(?:那|先|你|把|给我|看|[我咱]们?|支部|的)*名单(?![改里上])|(?:咋|怎么|为[啥什]么?)[是才只有]+[0-9十一二三四五六七八九]+个?人?[啊呀呢]?(?:$|[，？ ])"
     )
     PHOTOS = f"[要用得](?:不[要用])?[传发交拍]?(?:照片|签到表){_OR_NOT}?$"
@@ -36,7 +37,7 @@ class Follows(Enum):
 
 _PATTERNS = {one: phrase(one.value) for one in Follows}
 _MAY_BE = phrase("|".join(one.value for one in Follows))
-_SAYS_MORE = phrase("[，。；][^，。；]{5,}[，。；]|改[成为到]|不对|不是[^还]")
+_SAYS_MORE = phrase("[，。；][^，。；？]{5,}[，。；]|改[成为到]|不对|不是[^还]")
 
 
 def follows(words: str) -> Follows | None:

@@ -6,6 +6,7 @@ mention of it stands in such a frame: that costs a tap where it was meant after 
 
 from collections.abc import Mapping
 
+from bot.language.choice.undecided import Decided, how_far, is_of_several
 from bot.language.intents import Intent
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
@@ -47,7 +48,10 @@ _SAYS_NO_ITSELF = frozenset({Intent.REFUSE, Intent.RETURN_ITEM})
 
 def is_framed(said: Said, intent: Intent) -> bool:
     named = list(_DEEDS[intent].finditer(said.words)) if intent in _DEEDS else []
-    return bool(named) and all(_is_in_a_frame(said.words, one.start(), one.end(), intent) for one in named)
+    each = (_is_in_a_frame(said.words, one.start(), one.end(), intent) for one in named)
+    return (bool(named) and all(each)) or (
+        how_far(said, intent) is not Decided.FULLY and not is_of_several(said)
+    )
 
 
 def _is_in_a_frame(words: str, start: int, end: int, intent: Intent) -> bool:

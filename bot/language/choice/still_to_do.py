@@ -87,6 +87,20 @@ def without_what_is_still_to_do(said: Said, found: list[Reading]) -> list[Readin
     return [Reading(Intent.OTHER, {"kind": NOT_YET})]
 
 
+_STAYS = phrase(f"({EVENT})(?:就|先|还是?|暂时)*(?:不用?取消|别取消|照[常旧]|不[变动改]|[还要]开)")
+
+
+def without_what_stays(said: Said, found: list[Reading]) -> list[Reading]:
+    """支委会不开了，主题党日不取消: of several meetings, not the one that is to be held as it was planned."""
+    staying = {said.marks.value(one).event for one in _STAYS.findall(said.text)} if len(found) > 1 else set()
+    rest = [
+        one
+        for one in found
+        if one.intent is not Intent.CANCEL_MEETING or one.slots.get("event") not in staying
+    ]
+    return rest or found
+
+
 def _is_away_before_it(said: Said) -> bool:
     """明天上午请假去医院，下午学习能来: that leave is from his work."""
     return said.has(_COMES) and len(re.findall(EVENT, said.text)) < 2 and len(re.findall(DAY, said.text)) < 2

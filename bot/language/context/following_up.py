@@ -23,7 +23,7 @@ class GoesOn(Enum):
 
     EACH_HIS_OWN = "把(?:各自|他们|各支部|每个支部)[缺差欠][的了]"
     FORWARD = "把(?:这[个份张]?|刚才的?|上面的?)?(?:清单|名单|排名|结果|表格?|明细|情况)[发转]给(?!我)"
-    CHASE = f"催|给他们[^，。]{{0,3}}发个?消息|提醒(?!我)|^{_SO}(?:通知|让)(?:他们|这[些几]|[前后][0-9{CHINESE}]|排名)"
+    CHASE = f"催|给他们[^，。]{{0,3}}发个?消息|提醒(?!我)|^{_SO}(?:通知|让|告诉)(?:他们|这[些几]|[前后][0-9{CHINESE}]|排名)"
     OF_ONE = f"^{_SO}{_A_BRANCH}的?(?:[交开做上谈补][齐完]?了[没吗]有?|具体[差缺](?:什么|啥)|都?是(?:谁|哪.个人?)|还?有?谁没.){_END}"
     OF_THAT_PLACE = f"^{_SO}(?:排?{_A_PLACE})的?(?:支部)?(?![是叫]?(?:谁|哪))[^，。]{{2,12}}{_END}"
     HOW_MANY = f"^{_SO}(?:一共|总共|还差)?(?:几|多少)(?:家|个(?:支部)?){_END}"
@@ -122,7 +122,7 @@ def with_its_name(words: str, ranked: Sequence[str]) -> str:
 
 
 _WHAT_THEY_ARE_TO_DO = phrase(
-    f"(?:通知|让|提醒)(?:他们|这[些几][个家]?|[前后][0-9{CHINESE}]{{1,2}}名|{_A_BRANCH})的?(?:支部)?的?(?:书记)?[， ]?([^，。]{{3,}}.*)"
+    f"(?:通知|让|提醒|告诉)(?:他们|这[些几][个家]?|[前后][0-9{CHINESE}]{{1,2}}名|{_A_BRANCH})的?(?:支部)?的?(?:书记)?[， ]?([^，。]{{3,}}.*)"
 )
 
 
@@ -137,9 +137,13 @@ _TELLS_THEM_MORE = phrase(
 )
 
 
+_WANTS_MORE = phrase("[发交报送给]给?我|拍照|情况说明")
+
+
 def does_more_than_urge(words: str) -> bool:
     """通知他们先不要开; …下周三两点到会议室: no reminder of ours says that."""
-    return _TELLS_THEM_MORE.search(to_be_done(words).partition("，")[0]) is not None
+    first, _, more = to_be_done(words).partition("，")
+    return bool(_TELLS_THEM_MORE.search(first) or _WANTS_MORE.search(more))
 
 
 _DUTIES = {
@@ -167,3 +171,8 @@ def may_be_of_our_list(words: str) -> bool:
 
 def only_a_group(words: str) -> bool:
     return _ONE_GROUP.fullmatch(words) is not None
+
+
+def to_the_members_themselves(words: str) -> bool:
+    """After a list of people by their branches, whose secretaries are told otherwise."""
+    return re.search("本人|党员|这.{1,2}(?:位|个人)(?!书记)", words) is not None

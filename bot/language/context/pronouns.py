@@ -15,6 +15,7 @@ _PRONOUN = phrase(
     "|个(?=$|[，。？ 催都也还补的是欠交有谁呢啥什怎咋你帮给]))"
     "|(?<![其吉])(?<![讲谈聊]了)(?:(?P<they>[他她]们)|(?P<he>[他她])(?![人妈]))"
 )
+_IS_TOLD = phrase("(?:[那就请你您再， ]|麻烦|[帮替]我){0,6}(?:通知|告诉|转告|提醒)一?下?")
 LONGEST = 60
 
 
@@ -39,7 +40,12 @@ def may_have_one(text: str) -> bool:
 def pronoun(said: Said) -> Pronoun | None:
     """None where the message itself names somebody whom it may stand for."""
     found = _PRONOUN.search(said.words)
-    if found is None or re.search(NAME, said.text) or said.branch_name(default=False):
+    if found is None:
+        return None
+    is_told = _IS_TOLD.fullmatch(
+        said.words, 0, found.start()
+    )  # whoever else is named is in the words for them
+    if not is_told and (re.search(NAME, said.text) or said.branch_name(default=False)):
         return None
     many = (
         1

@@ -288,3 +288,16 @@ def month_without_dues(shown: str) -> str:
 
 def says_they_are_in(words: str) -> bool:
     return _ARE_IN.fullmatch(words) is not None
+
+
+A_CARD = "【请确认】"
+_ITS_WORDS = phrase(
+    f"{A_CARD}(?:转告|通知)[^\n]*?\n?内容：(.+?)。?\n(?:不发：|没有.{{2,6}}的支部|上一条待确认|确认请回复)",
+    re.DOTALL,
+)
+
+
+def words_on(card: str) -> str:
+    """Of a notice in somebody's own words; empty of any other card."""
+    found = _ITS_WORDS.match(card)
+    return found[1] if found else ""

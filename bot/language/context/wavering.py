@@ -22,6 +22,7 @@ class Wavers(Enum):
     NOT_WANTED = auto()
     NOT_YET = auto()
     NOT_DONE = auto()
+    LATER = auto()
     UNCLEAR = auto()
 
 

@@ -50,6 +50,7 @@ LONGEST = 60
 A_MONTH = timedelta(days=30)
 _STARS = {"三": 3, "四": 4, "五": 5}
 _AS_READ = WRITES | {Intent.REFUSE_SECRET}
+_ONLY_NAMES_A_NOTICE = phrase("[^，。]{0,3}通知[上里]")
 _OF_A_KIND = "党员大会|支委会|党?小组会|党课|主题党日|周五学习日?|组织生活会|民主评议(?:党员)?"
 _POINTS = (
     ItsPoint(
@@ -262,6 +263,23 @@ _POINTS = (
         lambda speaker: speaker.offices and not speaker.roles,
         lambda said: reading(Intent.QUERY_MISSING, duty="hours", branch=said.branch_name()),
     ),
+    ItsPoint(
+        phrase(
+            "(?:什么|啥|哪些)情[况形]下?[会要]?被?降星|(?:会不会|怎么会?)被?降星|降星的(?:情形|条件|规定)"
+        ),
+        _anybody,
+        _gist(Intent.QUERY_RULE, "veto"),
+    ),
+    ItsPoint(
+        phrase("各个?支部(?:目前|现在)?都?还[缺差欠](?:哪些|什么|啥)(?:工作|任务|事项?)?[。？?]?$"),
+        may_rank,
+        lambda _said: reading(Intent.QUERY_MISSING, branch=ALL, what="behind", **{GIST: "behind"}),
+    ),
+    ItsPoint(
+        phrase("^(?:刚才的?|那个?)?通知[上里][^，。]{0,3}没[写说有](?:几点|时间|在哪|地点)"),
+        _anybody,
+        lambda said: reading(Intent.QUERY_CALENDAR, event=said.event_code()),
+    ),
     ItsPoint(phrase("扣得不对|扣错了.*申诉"), _anybody, _gist(Intent.HELP, "wrong_points")),
     ItsPoint(
         phrase("[请告]假[^。]*对(?:支部|考核)[^。]*(?:影响|妨碍)"),
@@ -345,7 +363,10 @@ def by_its_point(text: str, read: Understanding, whole: Callable[[str], Said]) -
     matters = [
         one for one in read.readings[1:] if (one.intent, set(one.slots)) != (Intent.QUERY_RULE, {"topic"})
     ]
-    if not fitting or matters or (read.asked is None and read.readings[0].intent in _AS_READ):
+    is_a_deed = (
+        read.asked is None and read.readings[0].intent in _AS_READ and not _ONLY_NAMES_A_NOTICE.match(text)
+    )
+    if not fitting or matters or is_a_deed:
         return None
     said = whole(text)
     found = next((one for one in fitting if one.may_ask(said.speaker)), None)

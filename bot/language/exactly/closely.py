@@ -21,6 +21,7 @@ from bot.language.exactly.our_words import what_a_word_means
 from bot.language.exactly.points_given import MAY_GIVE_POINTS, points_given
 from bot.language.exactly.relaying import passed_on
 from bot.language.exactly.sureness import with_sureness
+from bot.language.exactly.telling_a_row import MAY_TELL, told_to_a_row
 from bot.language.exactly.those_who import those_who
 from bot.language.exactly.two_answers import SHORTEST, in_two, may_need_two
 from bot.language.exactly.urged import of_those_listed, urged_there
@@ -57,6 +58,7 @@ class Closely:
         """Of the words that stand; but a word for somebody goes out as it was said."""
         plainly = self.plainly(text)
         found = of_no_such_branch(text, self._of_all(text, plainly), self.marked)
+        found = (told_to_a_row(self.marked(text), found) if MAY_TELL.search(text) else None) or found
         if any(WORDS in one.slots for one in found.readings):
             return replace(found, stands="", turned=False)
         if _WHETHER_IT_COUNTS.search(text) and any(one.intent is Intent.LOG_TALK for one in found.readings):

@@ -86,6 +86,7 @@ def _events(said: Said) -> Slots:
     """Without one of which he says that it is not meant."""
     meant = said.part(_NOT_THAT_ONE.sub("", said.text))
     events = list(dict.fromkeys(one.event.value for one in meant.values(EVENT) if one.event))
+    events = [] if "和开会" in said.words else events
     return {"events": events or None, **({"event": events[0]} if len(events) == 1 else {})}
 
 

@@ -53,16 +53,25 @@ _ASKS = phrase(
     f"|(?:怎么|咋)理解|有{_WHAT}(?:区别|不同|不一样)|我?(?:看不懂|没看懂|不明白|不懂))"
 )
 _EACH = {one: phrase(one.value) for one in Word}
+_WANTS_HIM_EXEMPT = phrase(
+    "^[^0-9会课]*(?:长期|以后|今后)[^。0-9会课]*(?:不|别)要?[计算][入进]?[他她]?应到[了吧。]*$"
+)
 _MORE_THAN_A_QUESTION = phrase("[，。； ].")
 
 
 def what_a_word_means(text: str, read: Understanding) -> Understanding | None:
     """Also where it is quoted from a notice; never in the place of something else that is to be done."""
     found = _ASKS.search(text) if len(text) <= LONGEST else None
+    if found is None and _WANTS_HIM_EXEMPT.search(text):
+        return _meanings([Word.EXEMPT.name])  # it says who can do that
     if found is None:
         return None
     is_a_deed = read.asked is None and any(one.intent in WRITES for one in read.readings)
     if (is_a_deed and _MORE_THAN_A_QUESTION.search(text)) or read.readings[0].intent is Intent.REFUSE_SECRET:
         return None
     words = [one.name for one, written in _EACH.items() if written.search(found["behind"] or found["before"])]
+    return _meanings(words)
+
+
+def _meanings(words: list[str]) -> Understanding:
     return Understanding((reading(Intent.QUERY_RULE, what=MEANING, **{GIST: MEANING, WORDS_MEANT: words}),))

@@ -9,6 +9,7 @@ from bot.language.exactly.of_what_time import of_what_time
 from bot.language.exactly.outright import asked_outright
 from bot.language.exactly.reminding import REMIND_ME, moved_reminder, own_reminder
 from bot.language.exactly.urged import urged_at_last
+from bot.language.exactly.which_branches import of_something_else
 from bot.language.exactly.whose_problem import branches_named
 from bot.language.intents import WRITES, Intent, Reading, Sure, Understanding
 from bot.language.marking.branches import ALL
@@ -62,6 +63,7 @@ def rather(said: Said, understanding: Understanding) -> Understanding | None:
         _served_if_it_counts,
         _whether_he_is_down,
         _of_the_whole_organ,
+        of_something_else,
     )
     return next(filter(None, (way(said, understanding) for way in ways)), None)
 

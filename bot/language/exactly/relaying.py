@@ -147,10 +147,10 @@ def to_pass_on(said: Said) -> str:
 def _words(said: Said, place: Stretch) -> str:
     words = _BESIDE.sub("", _WHY_NOT_HIMSELF.sub("", said.plain(said.text[place.start : place.end])))
     words = words.removesuffix("吗") if _CAN_YOU.match(said.words) else words
-    return _to_him(words) if len(words) >= ENOUGH - 1 and len(_ONLY_ASKS.sub("", words)) > 1 else ""
+    return to_him(words) if len(words) >= ENOUGH - 1 and len(_ONLY_ASKS.sub("", words)) > 1 else ""
 
 
-def _to_him(words: str) -> str:
+def to_him(words: str) -> str:
     """He is spoken to, and not of."""
     return _HAVE_HIM.sub("请您", without_numbers(words))
 
@@ -167,9 +167,7 @@ def _dictated(said: Said) -> Reading | None:
     ):
         return None
     words = said.plain(found["words"] or "")
-    return reading(
-        Intent.NOTIFY, **{WORDS: _to_him(words), TO: PASSED_ON}, names=[one.name for one in people]
-    )
+    return reading(Intent.NOTIFY, **{WORDS: to_him(words), TO: PASSED_ON}, names=[one.name for one in people])
 
 
 def _unmistakable(said: Said) -> Reading | None:
@@ -184,7 +182,7 @@ def _unmistakable(said: Said) -> Reading | None:
     people = said.part(found.groupdict().get("who") or found["words"]).known() if found else []
     if not found or len(people) != 1 or said.speaker in people:
         return None
-    words = "请您" * bool(order) + _to_him(said.plain(found["words"]))
+    words = "请您" * bool(order) + to_him(said.plain(found["words"]))
     return reading(Intent.NOTIFY, **{WORDS: words, TO: PASSED_ON}, names=[people[0].name])
 
 

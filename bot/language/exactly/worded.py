@@ -5,8 +5,8 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 
 from bot.language.intents import Intent, Reading, Understanding, Values
-from bot.language.marking.cues import Cue
 from bot.language.marking.marks import EVENT
+from bot.language.marking.problem_cues import ProblemCue
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.slots.faults import each_with_its_own
@@ -139,7 +139,9 @@ def _of_a_visit(said: Said, visits: Readings) -> Readings:
     by_rules = fill(said.aside(), Intent.ADD_FINDING)
     faults = [one for one in free_words(said, Told.FINDING, by_rules) if one.span.weight > A_FAULT]
     findings = (
-        each_with_its_own(said, faults, by_rules) if faults and not said.says(Cue.FOUND_NOTHING) else ()
+        each_with_its_own(said, faults, by_rules)
+        if faults and not said.says(ProblemCue.FOUND_NOTHING)
+        else ()
     )
     return (*(one for one in findings if "branch" in one.slots), *visits)
 

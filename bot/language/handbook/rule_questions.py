@@ -51,6 +51,7 @@ _HOW_OFTEN = phrase(
 """What the words of an indicator tell; whether somebody may do a thing in another way they do not."""
 _COUNTED = phrase(
     "(?:怎么|咋个?|如何|怎样)(?:个)?(?:算|计|折)|(?:算|计|折|是|有)(?:成)?(?:几|多少)个?(?:学时|小时|$|[？?呀啊呢])|一次(?:几|多少)"
+    "|(?:几|多少)分钟"
 )
 _OF_STUDY = (
     (OfStudy.HOURS, (phrase("学时"), _COUNTED)),

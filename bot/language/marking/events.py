@@ -53,7 +53,11 @@ _NAMES: tuple[tuple[str, Event | None], ...] = (
         Event.FRIDAY_STUDY,
     ),
 )
-_EVENT = phrase("|".join(f"(?P<n{i}>{names})" for i, (names, _) in enumerate(_NAMES)))
+_NO_ROOM = "(?!议?[室厅])"
+"""法官会议室 is where ours are held."""
+_EVENT = phrase(
+    "|".join(f"(?P<n{i}>{names}){'' if event else _NO_ROOM}" for i, (names, event) in enumerate(_NAMES))
+)
 
 _FRIDAY_BEFORE = phrase(rf"(?<![上下本这个每日号\d])((?:周|星期|礼拜)五(?:的|下午|下午的)?)({EVENT})")
 """周五 before 学习 is part of the name, unless a week is named with it."""

@@ -135,7 +135,8 @@ class Directory:
         if not own and BOUNDARY.search(text[:at]) and _IS_SOMEBODY.match(text, at + len(words)):
             return True
         last_of_them = before == "、" and text.startswith("：", at + len(words))
-        if not own and (_WHOM_TO_TELL.search(text, 0, at) or last_of_them):
+        in_a_row = before == "、" and at > 2 and self.covers(text, at - 2, at - 1)
+        if not own and (_WHOM_TO_TELL.search(text, 0, at) or last_of_them or in_a_row):
             return True
         return own or (
             len(words) > 2 and (words[0] not in _NOT_A_NAME or BOUNDARY.search(text[:at]) is not None)

@@ -12,7 +12,7 @@ from bot.domain.people import Branch, Person
 from bot.language.intents import BLANK, Asked, Choice, Intent, Reading
 from bot.language.marking.branches import ALL, OWN, BranchNames
 from bot.language.marking.colleagues import NameSaid
-from bot.language.marking.cues import Cue
+from bot.language.marking.cues import Shade
 from bot.language.marking.days import Day, DaySpan, Tense, nearest_weekday
 from bot.language.marking.events import EventSaid
 from bot.language.marking.marks import BRANCH, DAY, EVENT, LENGTH, NAME, NUMBER, PART, PERIOD, TIME, Marks
@@ -123,7 +123,7 @@ class Said:
                 return self.part(clause[0] if names_a_time else self.text[: clause.end()])
         return self
 
-    def says(self, cue: Cue) -> bool:
+    def says(self, cue: Shade) -> bool:
         return cue.is_in(self.words)
 
     def has(self, pattern: re.Pattern[str]) -> bool:

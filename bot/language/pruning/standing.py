@@ -246,7 +246,7 @@ def _for_what_it_asks(said: Said, as_said: Understanding, read: Read) -> Underst
     words = without_what_it_is_for(said)
     anew = read(words) if words else None
     is_plain = anew is not None and anew.asked is None and _intents(anew).isdisjoint({*WRITES, Intent.OTHER})
-    return replace(anew, stands=words) if words and anew and is_plain and anew != as_said else None
+    return replace(anew, stands=words) if words and anew and is_plain else None
 
 
 def _of_one_meeting(said: Said, as_said: Understanding, read: Read) -> Understanding | None:

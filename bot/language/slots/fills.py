@@ -34,6 +34,7 @@ from bot.language.slots.asides import without_asides
 from bot.language.slots.deciding import each_verdict
 from bot.language.slots.home_study import at_home_instead
 from bot.language.slots.item_matters import belonging, item_matter, names_an_objection, objection_settled
+from bot.language.slots.leave_days import goes_and_returns
 from bot.language.slots.leave_story import without_the_days_of_its_reason
 from bot.language.slots.pauses import with_pauses
 from bot.language.slots.persons import his_own_study
@@ -354,8 +355,11 @@ def fillings(said: Said, intent: Intent) -> Iterator[list[Reading]]:
     said, asked_before = prepared(said, intent), len(said.questions)
     found = list(FILLS[intent](said))
     of_another = intent is Intent.LOG_TALK and any("by" in one.slots for one in found)  # he is no stray name
+    is_a_journey = intent is Intent.LEAVE and goes_and_returns(said) and len(list(said.values(DAY))) == 2
     likeliest, other = (
-        (said, None) if of_another or _names_each_once(said) else sifting.sifted(said, intent, found)
+        (said, None)
+        if of_another or is_a_journey or _names_each_once(said)
+        else sifting.sifted(said, intent, found)
     )
     held = _HELD_AND_DISCUSSED.search(said.text) if intent is Intent.LOG_MEETING else None
     held = held or (_STUDIED_THEN.match(said.text) if intent is Intent.LOG_STUDY else None)

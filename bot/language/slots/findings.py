@@ -4,9 +4,9 @@ import re
 
 from bot.language.intents import Intent, Reading
 from bot.language.marking.branches import ALL
-from bot.language.marking.cues import Cue
 from bot.language.marking.marks import BRANCH, DAY, EVENT, ITEM, LENGTH, NAME, NUMBER, PART, PERIOD
 from bot.language.marking.numbers import CHINESE, small
+from bot.language.marking.problem_cues import ProblemCue
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
 from bot.language.slots.terms import AT_ONCE, any_term, has_term, term_apart, term_named, without_term
@@ -211,7 +211,7 @@ def _finding(said: Said, whole: Said) -> Reading:
     if branch is None or branch == ALL:
         branch = None
         whole.ask(which_branch())
-    at_once = {AT_ONCE: True} if whole is not said and said.says(Cue.AT_ONCE) else {}
+    at_once = {AT_ONCE: True} if whole is not said and said.says(ProblemCue.AT_ONCE) else {}
     term = term_named(said) or at_once or (term_named(whole) if whole is not said else {}) or any_term(said)
     rated = "".join(_RATED.findall(said.text)[-1:])  # 台账严重滞后，一般
     severity = severity_of(rated or said.plain(said.text)) or (

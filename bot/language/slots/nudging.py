@@ -178,7 +178,7 @@ def _without_their_offices(said: Said) -> Said:
 def _what(said: Said) -> str:
     if _TO_LOG.search(said.words):
         return "event"
-    return next((code for code, words in _WHAT if words.search(said.words)), "event")
+    return next((code for code, words in _WHAT if words.search(said.words.replace("不是补学", ""))), "event")
 
 
 _TO_LOG = phrase("^(?!.*(?:整改|问题|补学|党费|假)).*组会.*补[上登]")

@@ -5,10 +5,10 @@ from datetime import date, timedelta
 from math import ceil
 
 from bot.language.intents import Values
-from bot.language.marking.cues import Cue
 from bot.language.marking.days import DaySpan, Tense
 from bot.language.marking.marks import DAY, LENGTH, NUMBER, PART, PERIOD
 from bot.language.marking.numbers import CHINESE, small
+from bot.language.marking.problem_cues import ProblemCue
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.slots.eves import HOLIDAY, eve
@@ -39,7 +39,7 @@ def term_named(said: Said) -> Values:
 
 
 def has_term(said: Said, text: str) -> bool:
-    return bool(term_apart(said.part(text)) or _term(said.part(text)) or Cue.AT_ONCE.is_in(text))
+    return bool(term_apart(said.part(text)) or _term(said.part(text)) or ProblemCue.AT_ONCE.is_in(text))
 
 
 def without_term(said: Said) -> str:

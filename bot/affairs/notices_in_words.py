@@ -1,0 +1,76 @@
+"""Somebody's own words to those whom he may address [decision 44]."""
+
+from collections.abc import Collection, Iterable
+from datetime import date
+
+from bot import wording
+from bot.affairs.nudges import Nudge, reached_in
+from bot.domain import permissions
+from bot.domain.people import Office, Person, Role
+from bot.domain.refusal import NotAllowed
+from bot.store.work import Work
+
+
+def to_secretaries(
+    work: Work, by: Person, words: str, today: date, offices: Collection[Office] = ()
+) -> list[Nudge]:
+    """A notice of the organ committee in its own words, to every branch: to who holds the `offices`, else to its secretary.
+
+    Raises:
+        NotAllowed
+    """
+    permissions.require_overseeing(by)
+    roster = work.people.roster()
+    people = [one for branch in roster.branches for one in reached_in(roster, branch.name, offices, today)]
+    return _of_the_organ(by, people, words)
+
+
+def to_all_members(work: Work, by: Person, words: str, today: date) -> list[Nudge]:
+    """The same to everybody.
+
+    Raises:
+        NotAllowed
+    """
+    permissions.require_overseeing(by)
+    roster = work.people.roster()
+    return _of_the_organ(
+        by, (one for branch in roster.branches for one in roster.members(branch.name, today)), words
+    )
+
+
+def _of_the_organ(by: Person, people: Iterable[Person], words: str) -> list[Nudge]:
+    text = f"【机关党委通知】{words}\n（{wording.comrade(by)}发）"
+    return [Nudge(one, text) for one in people if one != by]
+
+
+def to_members(by: Person, people: Iterable[Person], words: str, today: date) -> list[Nudge]:
+    """An officer's own words; a group's leader reaches his group.
+
+    Raises:
+        NotAllowed
+    """
+    offices = by.offices_on(today)
+    if not offices:
+        raise NotAllowed("支部书记、支委或党小组长")
+    text = f"【支部通知】{words}\n（{wording.comrade(by)}发）"
+    reached = (one for one in people if offices & permissions.RECORDING or one.group == by.group)
+    return [Nudge(one, text) for one in reached if one != by and one.branch == by.branch]
+
+
+def passed_on(by: Person, people: Iterable[Person], words: str) -> list[Nudge]:
+    """Anybody's words to somebody of his branch; between the organ committee and anybody."""
+    text = f"{wording.comrade(by)}让我转告：{words}"
+    return [
+        Nudge(one, text) for one in people if one != by and (one.branch == by.branch or by.roles or one.roles)
+    ]
+
+
+def to_inspectors(work: Work, by: Person, words: str) -> list[Nudge]:
+    """The own words of who leads the inspections.
+
+    Raises:
+        NotAllowed
+    """
+    permissions.require_opening(by)
+    text = f"【检查通知】{words}\n（{wording.comrade(by)}发）"
+    return [Nudge(one, text) for one in work.people.roster().holders(Role.INSPECTOR) if one != by]

@@ -1,0 +1,132 @@
+"""通知支委和孙涛：…: somebody's own words are shown word for word with who gets them, and go to each once a day [decision 80]."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+from zlib import crc32
+
+from bot import wording
+from bot.affairs import notices_in_words, nudges
+from bot.affairs.nudges import Nudge
+from bot.chat import Reply
+from bot.conversation.behind import these
+from bot.conversation.router import Message, Proposal
+from bot.conversation.who_owes import posts_told
+from bot.domain.people import COMMITTEE_OFFICES, OFFICE_NAMES, Office, Person
+from bot.language.exactly.addressees import BUT, MEMBERS, circles_of, is_to_nobody_yet
+from bot.language.exactly.addressing import INSPECTORS, PASSED_ON, TO
+from bot.language.intents import Slots
+from bot.language.slots.nudging import ONLY, WORDS
+from bot.store.work import Work
+
+MOST_NAMES = 8
+
+
+def in_own_words(message: Message, work: Work) -> Reply | Proposal:
+    words, circles = message.slots[WORDS], circles_of(message.slots)
+    if is_to_nobody_yet(message.slots):
+        return Reply("没有发：不知道“他们”是哪几位。请带上名字再说一遍，如“通知某某、某某：……”。")
+    meant, called_so = _all_who_get_it(message, work, circles)
+    matter, whom = f"notice:{crc32(words.encode())}", "和".join(called_so)
+    found = nudges.not_yet_sent(work, message.house, meant, matter, message.at)
+    if not found:
+        nobody = (
+            "这样就没有人要通知了，没有发。"
+            if BUT in message.slots
+            else "这几位不归您通知，没有发。请直接和本人说。"
+        )
+        return Reply("这条通知今天已经发过，没有重复发。" if meant else nobody)
+    is_passed_on = [one.get(TO) for one in circles] == [PASSED_ON]
+    if message.confirmed:
+        many = nudges.send(work, message.house, found, matter, message.at)
+        if is_passed_on:
+            return Reply(f"{'正在' if at_once(message) else '上班时间再'}转告{whom}同志。", done="已转告")
+        return Reply(announced(message, whom, many), done="已通知")
+    if is_passed_on:
+        return Proposal(f"转告{whom}", (("内容", words),), message.slots)
+    note = "\n".join([f"内容：{words}", *_remarks(message, circles)])
+    return Proposal(f"通知{whom}", (("通知", f"{len(found)}人"),), message.slots, note)
+
+
+def _all_who_get_it(message: Message, work: Work, circles: Sequence[Slots]) -> tuple[list[Nudge], list[str]]:
+    """Each once, and what the circles that bring somebody are called."""
+    meant: dict[Person, Nudge] = {}
+    called_so = []
+    for circle in sorted(circles, key=lambda one: one.get(TO) == PASSED_ON):
+        spared = () if circle.get(TO) == PASSED_ON and len(circles) > 1 else message.slots.get(BUT, ())
+        of_it = replace(message, slots={**circle, WORDS: message.slots[WORDS], BUT: spared})
+        more = {
+            one.person: one for one in but_the_spared(of_it, _nudges(of_it, work)) if one.person not in meant
+        }
+        called_so += [_name_of(of_it, list(more))] if more else []
+        meant |= more
+    return list(meant.values()), called_so
+
+
+def _nudges(circle: Message, work: Work) -> list[Nudge]:
+    words, by, to = circle.slots[WORDS], circle.sender, circle.slots.get(TO)
+    if to == INSPECTORS:
+        return notices_in_words.to_inspectors(work, by, words)
+    if to == PASSED_ON:
+        named = [one for name in circle.slots.get("names", ()) for one in circle.roster.named(name)]
+        return notices_in_words.passed_on(by, [one for one in named if _is_the_one(one, named, by)], words)
+    if to == MEMBERS:
+        return notices_in_words.to_all_members(work, by, words, circle.today)
+    if to is not None:
+        return notices_in_words.to_members(by, _addressed(circle), words, circle.today)
+    return notices_in_words.to_secretaries(work, by, words, circle.today, posts_told(circle))
+
+
+def _name_of(circle: Message, people: Sequence[Person]) -> str:
+    to, only = circle.slots.get(TO), circle.slots.get(ONLY)
+    if to == INSPECTORS:
+        return "各位检查员"
+    if to in (None, MEMBERS):
+        branches = f"{these(only, circle.roster.branches)}的" if only else "各支部"
+        return branches + ("全体党员" if to == MEMBERS else called(posts_told(circle)))
+    if to == PASSED_ON or len(people) <= MOST_NAMES:
+        return wording.listed(one.name for one in people)
+    group = circle.slots.get("group")
+    return f"{wording.group_name(group)}的同志" if group else "本支部同志"
+
+
+def _remarks(message: Message, circles: Sequence[Slots]) -> list[str]:
+    posts = [posts_told(replace(message, slots=one)) for one in circles if TO not in one]
+    spared = message.slots.get(BUT, ())
+    return [
+        *([f"不发：{wording.listed(spared)}。"] if spared else []),
+        *dict.fromkeys(f"没有{called(one)}的支部发给书记。" for one in posts if Office.SECRETARY not in one),
+    ]
+
+
+def but_the_spared(message: Message, meant: Sequence[Nudge]) -> list[Nudge]:
+    spared, only = message.slots.get(BUT, ()), message.slots.get(ONLY)
+    meant = [one for one in meant if not only or one.person.branch in only]
+    return [one for one in meant if {one.person.name, one.person.branch}.isdisjoint(spared)]
+
+
+def _is_the_one(one: Person, named: Sequence[Person], by: Person) -> bool:
+    """Of several of one name only he of the speaker's branch."""
+    return one.branch == by.branch or sum(other.name == one.name for other in named) == 1
+
+
+def _addressed(circle: Message) -> list[Person]:
+    slots, today = circle.slots, circle.today
+    offices = {"committee": COMMITTEE_OFFICES, "leaders": {Office.GROUP_LEADER}}.get(slots[TO])
+    return [
+        one
+        for one in circle.roster.members(circle.sender.branch, today)
+        if offices is None or one.offices_on(today) & offices
+        if slots.get("group") in (None, one.group) and one.name in slots.get("names", [one.name])
+    ]
+
+
+def called(posts: Sequence[Office]) -> str:
+    return "和".join(OFFICE_NAMES[one] for one in posts)
+
+
+def announced(message: Message, name: str, many: int) -> str:
+    return f"{'正在通知' if at_once(message) else '上班时间再通知'}{many}人：{name}。"
+
+
+def at_once(message: Message) -> bool:
+    return message.house.window.allows(message.at, message.house.calendar)

@@ -1,0 +1,90 @@
+"""我核实一下再签收; 1号明天销号; 请假，还不确定: the few words by which any deed is put off, or made to depend on something [decision 80].
+
+They are the same for every deed, and are looked for beside the last word of it.
+"""
+
+from enum import Enum, auto
+
+from bot.language.intents import Intent
+from bot.language.marking.marks import DAY, LENGTH, NAME, PART
+from bot.language.marking.said import Said
+from bot.language.phrase import phrase
+
+
+class Decided(Enum):
+    FULLY = auto()
+    ON_A_CONDITION = auto()  # he may still want it written
+    NOT_YET = auto()
+
+
+_ON_LEAVE, _ON_A_PROBLEM = "不?同意|不?批准?|不?准|驳回", "不?通过|销号|退回"
+_ITS_WORD = {
+    intent: phrase(words)
+    for intent, words in {
+        Intent.CHECK_IN: "签个?到|打个?卡",
+        Intent.LOG_STUDY: "登记",
+        Intent.MAKE_UP: "补[学课]",
+        Intent.LEAVE: "请个?假",
+        Intent.LOG_TALK: "谈[心话]+|登记",
+        Intent.MUTE: "关闭?|静音",
+        Intent.APPROVE: _ON_LEAVE,
+        Intent.REFUSE: _ON_LEAVE,
+        Intent.ACKNOWLEDGE_ITEM: "签收",
+        Intent.SUBMIT_ITEM: "提交|上报",
+        Intent.VERIFY_ITEM: _ON_A_PROBLEM,
+        Intent.RETURN_ITEM: "不通过|退回",
+    }.items()
+}
+_ONLY_THEN = phrase(
+    "(?:暂缓|(?:一下|[完好齐到][了]?|了|核实|商量|请示|确定|问问|看看|检查|遍)[^，。 了]{0,3}(?<!请)再"
+    "|(?:核实|商量|请示|确认|研究)[^，。 ]{0,3}[之以]?后"
+    f"|(?:[好完齐]了|不行我?|^我?到[^，。 了]{{2,5}})就|{LENGTH}[之以]?后)(?:来|去|给[他她]们?)?$"
+)
+_ON_A_DAY = phrase(f"(?:^|[^的到至])({DAY}){PART}?(?:我|再|就|才)*$")
+_HAS_BEEN_DONE = phrase("[^，。 ]{0,2}[了过完]")
+_NOT_BEFORE = phrase("(?:的事|这事)?(?:之?前[^，。 ]{0,3}先|[就先还]*(?:缓一?缓|暂缓|放一放))")
+_EITHER_WAY = phrase(
+    "(?P<it>同意|通过|批|准|退|签|请)不(?P=it)[^。]*(?:没[想定考]|再[说定想看]|不好说|拿不准)"
+)
+_HAS_A_CONDITION = phrase(
+    "(?:^|[，。 ])(?:不过|但是?|这个?|我|还|也|现在)*(?:不太?确定|不一定|没定|没想好|说不[准好]|(?:时间|日子)待定)[呢啊吧。]*$"
+    f"|(?:{DAY}|{PART}|到时候?|回头)再定[吧。]*$|前提是|原则上|等(?:{NAME}|领导)[来再]?定"
+    "|[，。 ](?:如果|要是)[^，。]{2,14}的话。?$"
+)
+_ASKS_FIRST = phrase("想[^，。]{0,8}请个?假[，。 ]+想?先(?:问|了解|打听)")
+_WILL_TELL = phrase("[完好齐]了就(?:跟你说|告诉你)[一声吧啊。]*$")
+_A_NUMBER = phrase("[0-9一二三四五六七八九十]号")
+_IS_NO = (Intent.REFUSE, Intent.RETURN_ITEM)
+"""Their reasons say what is to be done first."""
+
+
+def how_far(said: Said, deed: Intent) -> Decided:
+    if deed not in _ITS_WORD:
+        return Decided.FULLY
+    if _EITHER_WAY.search(said.words):
+        return Decided.ON_A_CONDITION if is_of_several(said) else Decided.NOT_YET
+    if deed in _IS_NO:
+        return Decided.FULLY
+    named = list(_ITS_WORD[deed].finditer(said.text))
+    if _WILL_TELL.search(said.words) or (
+        named and all(_is_put_off(said, deed, *one.span()) for one in named)
+    ):
+        return Decided.NOT_YET
+    is_open = said.has(_HAS_A_CONDITION) or (deed is Intent.LEAVE and said.has(_ASKS_FIRST))
+    return Decided.ON_A_CONDITION if is_open else Decided.FULLY
+
+
+def is_of_several(said: Said) -> bool:
+    """People or problems, so that what is left open may be of another."""
+    return len(said.known()) > 1 or len(_A_NUMBER.findall(said.words)) > 1
+
+
+def _is_put_off(said: Said, deed: Intent, start: int, end: int) -> bool:
+    before = said.text[:start]
+    if _NOT_BEFORE.match(said.marks.plain(said.text[end:])):
+        return True
+    if _HAS_BEEN_DONE.match(said.text, end):
+        return False
+    day = _ON_A_DAY.search(before) if deed is not Intent.LEAVE else None
+    is_ahead = day is not None and said.marks.plain(day[1]).startswith(("明", "后", "下"))
+    return is_ahead or bool(_ONLY_THEN.search(before) or _ONLY_THEN.search(said.marks.plain(before)))

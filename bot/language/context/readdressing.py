@@ -1,0 +1,152 @@
+"""孙涛去掉，加上于到; 不是书记，是组织委员; 只发给第三支部: who gets the words on a card is put right [decision 80].
+
+Every clause has to be one of these, of nothing but a row of addressees; the words themselves are never touched by it.
+"""
+
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+
+from bot.language.exactly.addressees import (
+    BUT,
+    circles_of,
+    joined_up,
+    named_in,
+    to_these,
+    whole_row,
+)
+from bot.language.exactly.addressing import PASSED_ON, TO
+from bot.language.intents import Intent, Reading, Slots, Values
+from bot.language.marking.mood import asks
+from bot.language.marking.said import Said
+from bot.language.phrase import phrase
+from bot.language.slots.nudging import BOTH, ONLY, POST, WORDS
+
+LONGEST = 60
+MAY_READDRESS = phrase("发|通知|去掉|删|加|还有|漏|不用|不要|除|不是|[改换][成为]")
+_TO = "(?:发给?|通知|给|告诉|提醒)"
+_ONE = "([^，。；]{1,30}?)"
+_OFF = f"(?:不[用要必]|别|不)(?:再)?{_TO}"
+_CHANGES = tuple(
+    (how, phrase(f"(?:不对|错了|哦|对了|那|另外|[，。； ])*(?:{words})[了吧啊哈]*(?:[，。； ]+|$)"))
+    for how, words in (
+        ("swap", f"不是{_TO}?{_ONE}[， ]?而?是{_TO}?{_ONE}"),
+        ("swap", f"把?{_ONE}[改换][成为]{_ONE}"),
+        ("only", f"(?:[只就光改]|应该){_TO}{_ONE}(?:就[行好])?"),
+        ("off", f"(?:去掉|删掉|除了|{_OFF}){_ONE}"),
+        ("off", f"把?{_ONE}(?:已经[^，。]{{1,6}}，?)?[就先也]?(?:去掉|删掉|除外|{_OFF}|不用)"),
+        ("on", f"(?:[再还也]要?{_TO}一?下?|再?加[上个]?|还有|漏了){_ONE}"),
+        ("on", f"把?{_ONE}(?:(?:也|还是)[要得]?(?:{_TO}一?[下份]?|加上)|加上)"),
+    )
+)
+_IN_ITS_PLACE = phrase("(?:不对，?)?(?:改[成为]|换成|应该是)：([\\s\\S]{2,300})")
+_ONE_MORE = phrase("(?:再|后面|最后|末尾)*[加补]上?一句话?[：， ]([\\s\\S]{2,100})")
+
+
+@dataclass(frozen=True, slots=True)
+class _Whom:
+    circles: Sequence[Slots]
+    but: Sequence[str]
+
+
+def may_readdress(text: str) -> bool:
+    """A first look, before it is known whether a notice waits."""
+    return len(text) <= LONGEST and any(one.match(text) for _, one in _CHANGES) and not asks(text)
+
+
+def readdressed(said: Said, card: Reading) -> Reading | None:
+    """None where it is no notice in somebody's words, or anything else is said."""
+    if card.intent is not Intent.NOTIFY or WORDS not in card.slots:
+        return None
+    if (words := _reworded(said.words, card.slots[WORDS])) is not None:
+        return Reading(card.intent, {**card.slots, WORDS: words})
+    if said.asks or len(said.words) > LONGEST:
+        return None
+    whom: _Whom | None = _Whom(circles_of(card.slots), card.slots.get(BUT, ()))
+    at = 0
+    while whom is not None and at < len(said.words):
+        whom, at = _next_change(said, at, whom)
+    if whom is None or not whom.circles or not at:
+        return None
+    return Reading(card.intent, to_these(card.slots, whom.circles, whom.but))
+
+
+def _reworded(text: str, words: str) -> str | None:
+    if found := _IN_ITS_PLACE.fullmatch(text):
+        return found[1]
+    more = _ONE_MORE.fullmatch(text)
+    return f"{words.rstrip('。')}，{more[1].rstrip('。')}" if more else None
+
+
+def _next_change(said: Said, at: int, whom: _Whom) -> tuple[_Whom | None, int]:
+    for how, pattern in _CHANGES:
+        found = pattern.match(said.words, at)
+        rows = [whole_row(one, said) for one in found.groups()] if found else []
+        if found is not None and all(rows):
+            return _changed(how, whom, rows), found.end()
+    return None, at
+
+
+def _changed(how: str, whom: _Whom, rows: list[list[Values]]) -> _Whom | None:
+    if how == "only":
+        return _Whom([_with_its_post(one, whom) for one in rows[0]], ())
+    if how == "on":
+        return _with(whom, rows[0])
+    if how == "off":
+        return _without(whom, rows[0])
+    old, new = rows
+    if _are_posts(old + new):  # of the same branches
+        posts = (_for_another_post(one, new[0]) if TO not in one else one for one in whom.circles)
+        return replace(whom, circles=list(posts))
+    is_on_it = all(
+        one in whom.circles or set(named_in([one]) or [""]) <= set(named_in(whom.circles)) for one in old
+    )
+    rest = _without(whom, old) if is_on_it else None
+    return _with(rest, [_with_its_post(one, whom) for one in new]) if rest is not None else None
+
+
+def _are_posts(circles: Sequence[Slots]) -> bool:
+    return all(set(one) <= {POST, BOTH} for one in circles)
+
+
+def _for_another_post(circle: Slots, post: Slots) -> Values:
+    return {**{name: value for name, value in circle.items() if name == ONLY}, **post}
+
+
+def _with_its_post(circle: Slots, whom: _Whom) -> Slots:
+    """只发给第三支部, of a notice to the 组织委员."""
+    before = next((one for one in whom.circles if TO not in one), {})
+    posts = {name: before[name] for name in (POST, BOTH) if name in before}
+    return {**posts, **circle} if set(circle) == {ONLY} else circle
+
+
+def _with(whom: _Whom, more: Sequence[Slots]) -> _Whom:
+    back = named_in(more)
+    circles = joined_up([*whom.circles, *(_with_its_post(one, whom) for one in more)])
+    return _Whom(circles, [one for one in whom.but if one not in back])
+
+
+def _without(whom: _Whom, less: Sequence[Slots]) -> _Whom | None:
+    """None where a circle is to go that is not on it."""
+    gone = named_in(less)
+    if any(not named_in([one]) and one not in whom.circles for one in less):
+        return None
+    left = []
+    for circle in whom.circles:
+        each = "names" if circle.get(TO) == PASSED_ON else ONLY
+        rest = [one for one in circle.get(each, ()) if one not in gone]
+        if circle not in less and (rest or each not in circle):
+            left.append({**circle, each: rest} if rest else circle)
+    unnamed = [one for one in gone if one not in named_in(whom.circles)]
+    return _Whom(left, list(dict.fromkeys([*whom.but, *unnamed])))
+
+
+_TO_HIM_TOO = phrase(
+    f"(?:(?:把?(?:刚才|上面)?的?[这那]?[条个]?(?:通知|消息|话)?|同样的话)[也再]|[也再]){_TO}一?[下份]?{_ONE}一?[下份声]?[吧。]*"
+)
+
+
+def to_them_too(said: Said, words: str) -> Reading | None:
+    """刚才那条也发给孙涛, where these words have just gone out."""
+    found = _TO_HIM_TOO.fullmatch(said.words)
+    circles = whole_row(found[1], said) if found else []
+    return Reading(Intent.NOTIFY, to_these({WORDS: words}, circles, ())) if circles else None

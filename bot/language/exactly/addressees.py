@@ -1,0 +1,145 @@
+"""支委和党小组长, 第三、第五支部书记, 刘洋，张明，孙涛: a row of those who are to be told, read one by one [decision 80].
+
+Each of them is a *circle*: the slots by which the handler finds its people. A notice has its first circle in its own
+slots, and any others `BESIDE` it.
+"""
+
+import re
+from collections.abc import Sequence
+
+from bot.domain.people import OFFICE_NAMES, Office
+from bot.domain.permissions import RECORDING
+from bot.language.exactly.addressing import INSPECTORS, PASSED_ON, TO, all_named
+from bot.language.intents import Slots, Values
+from bot.language.marking.branches import ALL, OWN
+from bot.language.marking.marks import BRANCH, NAME
+from bot.language.marking.numbers import CHINESE, small
+from bot.language.marking.said import Said
+from bot.language.phrase import phrase
+from bot.language.slots.nudging import BOTH, ONLY, POST
+
+BESIDE, BUT = "beside", "but"
+MEMBERS = "members"
+"""To all of the branches that are named, and not to their secretaries alone."""
+OF_A_CIRCLE = (TO, "names", "group", ONLY, POST, BOTH)
+
+LONGEST = 12
+"""So many characters name a circle at most."""
+
+_POSTS = "组织委员|宣传委员|纪检委员|党务干部"
+_WHO_OF_THEM = f"(?P<secretary>(?:支部)?书记(?!员))?(?:[和、跟及]?(?P<post>{_POSTS}))?们?"
+_BRANCHES = phrase(
+    f"(?P<which>[^：。]{{1,60}}?支部(?:[、和跟与及， ]?第?[0-9{CHINESE}]{{1,3}}党?支部)*)的?(?:(?P<members>(?:全体|所有)(?:党员|同志|人)|党员们?|同志们)|{_WHO_OF_THEM})"
+)
+_A_POST = phrase(f"(?:各位?|所有|全体)?{_WHO_OF_THEM}")
+_LEADERS = phrase("党?小?组长")
+_THE_OTHERS = phrase("(?:其[他它余]|别)的?(?:人|同志|党员)?")
+_INSPECTORS = phrase("(?:各位?|全体|所有)?检查员们?")
+_AND = phrase("(?:同志)?们?(?:还有|以及|[、和跟与及， ])*")
+_ONLY_JOINS = phrase(f"(?:{BRANCH}|[、和跟与及， ])+")
+
+
+def row_at(words: str, said: Said) -> tuple[list[Values], int]:
+    """The circles with which the words begin, and where the last one ends. `said` is the message that they are of."""
+    people = {one.words: one.person.name for one in said.values(NAME) if one.person is not None}
+    people |= {name: name for name in people.values()}
+    circles: list[Values] = []
+    end = at = 0
+    while found := _circle(words, at, said, people):
+        circles.append(found[0])
+        end = found[1]
+        joint = _AND.match(words, end)
+        at = joint.end() if joint else end
+    return joined_up(circles), end
+
+
+def whole_row(words: str, said: Said) -> list[Values]:
+    """Nothing where the words are anything more than a row."""
+    circles, end = row_at(words, said)
+    return circles if _AND.fullmatch(words, end) else []
+
+
+def _circle(words: str, at: int, said: Said, people: dict[str, str]) -> tuple[Values, int] | None:
+    speaker = said.speaker
+    if speaker.roles and (found := _of_the_organ(words, at, said)):
+        return found
+    several = all_named(said.part(words[at : at + LONGEST])) if speaker.offices else []
+    if several and several[0].place.start == 0:
+        to, end = several[0].to, at + several[0].place.end
+        return (
+            {TO: to, "group": _number(words[at:end]) or speaker.group} if to == "group" else {TO: to}
+        ), end
+    if speaker.offices & RECORDING and (leaders := _LEADERS.match(words, at)):
+        return {TO: "leaders"}, leaders.end()
+    if speaker.offices and (others := _THE_OTHERS.match(words, at)):
+        return {TO: ALL}, others.end()
+    called = max((one for one in people if words.startswith(one, at)), key=len, default="")
+    return ({TO: PASSED_ON, "names": [people[called]]}, at + len(called)) if called else None
+
+
+def _of_the_organ(words: str, at: int, said: Said) -> tuple[Values, int] | None:
+    if found := _INSPECTORS.match(words, at):
+        return {TO: INSPECTORS}, found.end()
+    found = _BRANCHES.match(words, at)
+    named = _branches(found["which"], said) if found else None
+    if found is not None and named is not None:
+        which: Values = {} if ALL in named else {ONLY: named}
+        return {**which, **({TO: MEMBERS} if found["members"] else _post(found))}, found.end()
+    found = _A_POST.match(words, at) if not said.speaker.offices else None
+    return (_post(found), found.end()) if found is not None and found.end() > at + 1 else None
+
+
+def _branches(words: str, said: Said) -> list[str] | None:
+    """None where the words are more than their names."""
+    marked = said.branches.mark(re.sub("^(?:其[他它余]|别)的?", "各", words).replace("，", "、"), said.marks)
+    if not _ONLY_JOINS.fullmatch(marked):
+        return None
+    named = map(said.marks.value, re.findall(BRANCH, marked))
+    return list(dict.fromkeys(said.speaker.branch if one == OWN else one for one in named))
+
+
+def _post(found: re.Match[str]) -> Values:
+    post = next((one for one in Office if OFFICE_NAMES[one] == found["post"]), None)
+    return {} if post is None else {POST: post.value, **({BOTH: True} if found["secretary"] else {})}
+
+
+def _number(words: str) -> int | None:
+    found = re.search("[一二三四五1-5]", words)
+    return small(found[0]) if found else None
+
+
+def joined_up(circles: Sequence[Slots]) -> list[Values]:
+    """All who are named are one circle, and so are the like officers of several branches."""
+    whole: list[Values] = []
+    for circle in circles:
+        each = "names" if circle.get(TO) == PASSED_ON else ONLY if ONLY in circle else ""
+        alike = next(
+            (one for one in whole if set(one) == set(circle) and {**one, each: 0} == {**circle, each: 0}),
+            None,
+        )
+        if alike is None:
+            whole.append(dict(circle))
+        elif each:
+            alike[each] = list(dict.fromkeys([*alike.get(each, ()), *circle[each]]))
+    return whole
+
+
+def circles_of(notice: Slots) -> list[Values]:
+    return [{name: notice[name] for name in OF_A_CIRCLE if name in notice}, *notice.get(BESIDE, ())]
+
+
+def to_these(notice: Slots, circles: Sequence[Slots], but: Sequence[str]) -> Values:
+    """The same words for other people."""
+    first, *others = circles
+    words = {name: value for name, value in notice.items() if name not in (*OF_A_CIRCLE, BESIDE, BUT)}
+    return {**words, **first, **({BESIDE: others} if others else {}), **({BUT: list(but)} if but else {})}
+
+
+def named_in(circles: Sequence[Slots]) -> list[str]:
+    """People and branches."""
+    return [name for one in circles for name in (*one.get("names", ()), *one.get(ONLY, ()))]
+
+
+def is_to_nobody_yet(notice: Slots) -> bool:
+    """通知他们：…, until it is known who they are."""
+    return circles_of(notice) == [{TO: PASSED_ON, "names": []}]
