@@ -65,6 +65,8 @@ def notify(message: Message, work: Work) -> Reply | Proposal | Question:
         return Reply(_told(message, 0))
     until = day_of(message, "until")
     found = [nudges.sooner(one, message.sender, until) if until else one for one in found]
+    note = message.slots.get("note")
+    found = [Nudge(one.person, announcements.with_note(one.text, note or "")) for one in found]
     if message.confirmed:
         many = nudges.send(work, message.house, found, matter, message.at)
         return Reply(_told(message, many), done="已提醒")
@@ -75,6 +77,7 @@ def notify(message: Message, work: Work) -> Reply | Proposal | Question:
         ("通知", f"{len(found)}人"),
         ("名单", f"{names}{more}"),
         *([("期限", f"{wording.day(until)}前")] if until else []),
+        *([("附言", note)] if note else []),
     )
     slots = {**message.slots, "what": what, "names": [one.person.name for one in found]}
     is_shown = what == "leaders" or (what == "branches" and len(found) == 1)
@@ -92,6 +95,8 @@ def _nobody(message: Message, what: str, work: Work) -> str:
         return f"没有发：{wording.day(season[0])}起才到召开的时间。要提前打招呼，请说“通知各支部：……”。"
     if what == "application":
         return "没有发：各支部都已申报，或者现在不在申报期内。可以问“哪些支部没申报”。"
+    if what in OF_MEMBERS and (names := message.slots.get("names")):
+        return f"{wording.listed(names)}不在{_whom(message, what)}名单里，不用提醒。"
     some = some_of(message, message.sender.branch) if what in OF_MEMBERS else None
     if some is None and what in OF_MEMBERS and message.circle.group not in (None, message.sender.group):
         return "别的小组的同志，由支委或那个组的组长提醒，没有发。"

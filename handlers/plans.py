@@ -10,18 +10,23 @@ from bot.affairs.meetings import existing
 from bot.affairs.notices import opening
 from bot.chat import Reply
 from bot.conversation import meanwhile, what_counts
+from bot.conversation.card_reworded import ALL_ARE_INVITED
 from bot.conversation.plan_named import BACK
 from bot.conversation.router import Audience, Message, Proposal, Router
 from bot.conversation.slots import day_of, event_of
 from bot.domain import permissions
 from bot.domain.activity import Activity, Event, State
 from bot.domain.people import Office
+from bot.domain.permissions import GROUP_EVENTS
 from bot.domain.refusal import NotFound
 from bot.language.intents import Intent
+from bot.language.marking.cues import Cue
 from bot.language.slots.gathering import with_gathering
 from bot.store.work import Work
 
 routes = Router()
+
+_ALL_ARE_INVITED = "会议通知发给全部应到的同志，不能增减。要另外告诉谁，确认后请说“转告某某：……”。"
 
 FAR_AHEAD = timedelta(days=150)
 """A day so far ahead may be meant of this year."""
@@ -66,6 +71,7 @@ def plan(message: Message, work: Work) -> Reply | Proposal:
     note = f"这是{meeting.held_on.year}年的日子。要登记开过的会，请连到会情况一起说。" * is_far
     note += f"确认后代替原来的预告：{wording.line_of(before)}。" if differs and before else ""
     note += _beside_another(work, meeting, message.today) if before is None and message.alone else ""
+    note += _ALL_ARE_INVITED * (ALL_ARE_INVITED in message.slots or _picks_people(message))
     facts = (*_facts(meeting), *_to_tell(message, work, meeting))
     return Proposal(f"预告{_name(meeting)}", facts, message.slots, note)
 
@@ -234,7 +240,7 @@ def _meeting(message: Message) -> Activity:
         branch=slots.get("branch", message.sender.branch),
         event=Event(slots["event"]),
         held_on=date.fromisoformat(slots["date"]),
-        group=slots.get("group") or _own_group(message),
+        group=(slots.get("group") or _own_group(message)) if slots["event"] in GROUP_EVENTS else None,
         starts_at=slots.get("time"),
         place=slots.get("place", ""),
         topic=slots.get("topic", ""),
@@ -264,6 +270,10 @@ def _tell_those_on_leave(message: Message, work: Work, was: Activity) -> str:
             )
             told.append(person)
     return f"另告诉请了假的{len(told)}人。" if told else ""
+
+
+def _picks_people(message: Message) -> bool:
+    return message.says(Cue.PICKS_WHO_IS_INVITED) or message.particulars.names("列席")
 
 
 def _to_tell(message: Message, work: Work, meeting: Activity) -> tuple[tuple[str, str], ...]:

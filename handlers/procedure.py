@@ -45,7 +45,7 @@ def _signing(message: Message, case: Case | None) -> str:
 
 
 def _unsigned(message: Message, case: Case | None) -> str:
-    if case is not None and case.stage is not Stage.ISSUED:
+    if case is not None and case.stage is not Stage.ISSUED and not message.particulars.names("不签", "没签"):
         return f"{problems.label(case.item)}已经签收，不用再签。"
     days = message.house.standard.rectifying.acknowledge_working_days
     due = wording.day_of_week(problems.due(message.house, case)) if case is not None else ""

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import replace
 
-from bot.conversation import waiting
+from bot.conversation import reminder_changed, waiting
 from bot.conversation.one_of_them import with_their_hours
 from bot.conversation.router import Message
 from bot.language.cards.by_place import with_its_term
@@ -35,6 +35,9 @@ from bot.language.marking.mood import Mood
 from bot.language.marking.said import Said
 from bot.store.pendings import Pending
 
+ALL_ARE_INVITED = "all_are_invited"
+"""The slot of a plan whose author wanted to choose who hears of it."""
+
 
 def one_change(message: Message, card: Pending) -> Settled | None:
     """Of a card that was shown just now, one value or one more meeting; whatever the words would be by themselves."""
@@ -61,12 +64,20 @@ def one_change(message: Message, card: Pending) -> Settled | None:
 
 
 def for_other_people(message: Message, card: Pending) -> Settled | None:
-    """Of a notice in his own words, whatever the words would be by themselves."""
-    if not card.shown or message.tap or len(card.readings) != 1 or not MAY_READDRESS.search(message.text):
+    """Of a notice, a reminder or an invitation, whatever the words would be by themselves."""
+    if not card.shown or message.tap or not MAY_READDRESS.search(message.text):
         return None
     said = message.reader.marked(message.text, message.sender, message.at)
-    notice = readdressed(said, waiting.waits(card).readings[0])
-    return Settled(Settles.AMEND, (notice,)) if notice is not None else None
+    shown = waiting.waits(card).readings
+    notice = readdressed(said, shown[0]) if len(shown) == 1 else None
+    now = (notice,) if notice is not None else reminder_changed.changed(message, said, shown)
+    if (
+        not now
+        and said.says(Cue.PICKS_WHO_IS_INVITED)
+        and all(one.intent is Intent.PLAN_MEETING for one in shown)
+    ):
+        now = tuple(Reading(one.intent, {**one.slots, ALL_ARE_INVITED: True}) for one in shown)
+    return Settled(Settles.AMEND, now) if now else None
 
 
 def as_a_yes(message: Message, card: Pending) -> Settled | None:

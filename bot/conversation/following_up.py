@@ -70,11 +70,10 @@ def _dictated_to_them(message: Message, alone: Understanding, work: Work) -> Und
         if is_to_them and permissions.may_rank(message.sender)
         else None
     )
-    if (
-        last is None
-        or last.slots.get("branch") != ALL
-        or not (branches := those_that_owe(message, last, work))
-    ):
+    branch = last.slots.get("branch") if last is not None else None
+    if last is None or branch in (None, message.sender.branch):
+        return None
+    if not (branches := those_that_owe(message, last, work) if branch == ALL else [branch]):
         return None
     return Understanding((reading(Intent.NOTIFY, **{ONLY: branches, WORDS: alone.readings[0].slots[WORDS]}),))
 

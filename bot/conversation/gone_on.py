@@ -9,8 +9,10 @@ from bot.conversation import (
 from bot.conversation.card_or_not import (
     in_its_place,
 )
+from bot.conversation.reminder_changed import is_a_reminder
 from bot.conversation.router import Message
 from bot.conversation.settled import is_as_before
+from bot.conversation.who_owes import WHO_OWES
 from bot.language.cards.afresh import instead_of_that
 from bot.language.context import rulings
 from bot.language.context.verdicts import gives_time
@@ -106,6 +108,17 @@ def asks_for_other_days(alone: Understanding, waits: Waiting) -> bool:
 
 
 def is_another_notice(message: Message, alone: Understanding, card: Pending) -> bool:
-    if not card.shown or message.tap is not None or WORDS not in card.readings[0]["slots"]:
+    """催整改, while another reminder waits, is no yes to that."""
+    if not card.shown or message.tap is not None:
+        return False
+    shown = waiting.waits(card).readings[0]
+    if is_a_reminder(shown):
+        owed = [one.slots.get("what") for one in alone.readings if one.intent is Intent.NOTIFY]
+        of_a_meeting = owed == ["event"] and message.says(Cue.TO_MEET) and shown.slots["what"] == "item"
+        is_another = of_a_meeting or (
+            len(owed) == 1 and owed[0] in WHO_OWES and owed[0] != shown.slots["what"]
+        )
+        return is_another and message.says(Cue.URGES_ONE_THING)
+    if WORDS not in shown.slots:
         return False
     return is_a_whole_notice(message.reader.marked(message.text, message.sender, message.at), alone)

@@ -161,9 +161,10 @@ _COUNTED = frozenset({"due", "observers", "yes", "no", "abstain", "count", "poin
 def _is_read_well(message: Message, read: Understanding) -> bool:
     """Numbers are put right by their labels; and who tells who all came logs the meeting anew."""
     first = read.readings[0]
+    is_his_own = "name" not in first.slots and message.says(Cue.LEAVE) and not message.says(Cue.PUTS_RIGHT)
     if (
         first.intent is Intent.LEAVE
-        and SHOWN_FIRST in first.slots
+        and (SHOWN_FIRST in first.slots or (is_his_own and not _marked(message, message.text).known()))
         and first.slots.get("date", "") > str(message.today)
     ):
         return True

@@ -75,7 +75,12 @@ def is_to_another_answer(message: Message, card: Pending, work: Work) -> bool:
 def is_to_the_group(message: Message, waits: Pending | None, work: Work) -> bool:
     """@李娜 好的; 可以, in a group that has not seen his card: he answers a colleague [decision 58]."""
     card = waits or work.pending.get(str(message.address.private))
-    if card is None or message.tap is not None or (waits is not None and not card.shown):
+    if (
+        card is None
+        or card.expires_at <= message.at
+        or message.tap is not None
+        or (waits is not None and not card.shown)
+    ):
         return False
     is_unseen = card.address != str(message.address) and is_a_soft_yes(clean(message.text))
     return is_unseen or (to_a_colleague(message) and message.intent in (Intent.CONFIRM, Intent.OTHER))
@@ -118,3 +123,12 @@ def as_its_own(
 def _has_gone_on(message: Message, card: Pending, work: Work) -> bool:
     own = last_own(message, work, message.at - card.asked_at)
     return own is not None and own.at > card.asked_at
+
+
+def waits_in_private(message: Message, work: Work) -> Reply | None:
+    """不对，是昨天, in a group: it may be of his card, so no record is put right, and the card is named to him."""
+    may_be = message.address.chat and message.intent in (Intent.CONFIRM, Intent.CANCEL, Intent.AMEND)
+    card = work.pending.get(str(message.address.private)) if may_be else None
+    if card is None or not card.shown or card.expires_at <= message.at:
+        return None
+    return Reply(f"群里那句没有办。{waiting.keeps_waiting(card)}", aside="没有办，请在与我的单聊里说。")

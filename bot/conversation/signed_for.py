@@ -4,6 +4,7 @@ from bot.affairs.meetings import expected
 from bot.affairs.today import on_now
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import shown_last
+from bot.domain import permissions
 from bot.language.exactly.signing import is_for_the_one_named, may_sign_in_others, signed_in, signs_himself_in
 from bot.language.intents import SAID, Intent, Reading, Understanding
 from bot.language.marking.cues import Cue
@@ -53,6 +54,8 @@ def all_the_rest(message: Message, said: Said, work: Work) -> Understanding | No
     now = on_now(work, message.house, message.sender, message.at) if is_meant else []
     if len(now) != 1 or now[0].due is not None or said.glance(Tense.PAST) not in (None, message.today):
         return None
+    if now[0].group is None and not message.sender.offices & permissions.RECORDING:
+        return None  # a group's leader speaks of his own
     which = {"event": now[0].event.value, "date": message.today, "group": now[0].group}
     return Understanding((reading(Intent.LOG_MEETING, **which, present="all", **{SAID: "除了请假的都到了"}),))
 

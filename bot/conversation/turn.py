@@ -155,6 +155,8 @@ class Dialogue:
                 return as_it_is_read(*listed, work)
         if message.address.chat and not_of_it.is_to_the_group(message, pending, work):
             return NOTHING
+        if pending is None and (elsewhere := not_of_it.waits_in_private(message, work)):
+            return elsewhere
         if pending is not None and not_of_it.is_to_another_answer(message, pending, work):
             return Reply(waiting.keeps_waiting(pending))
         if pending is not None and (rather := second_thought(message, understanding, pending, work)):

@@ -47,7 +47,7 @@ def owed_and_by_whom(message: Message, work: Work) -> tuple[str, list[Nudge]]:
     names = message.slots.get("names") or [
         one.name
         for one in which_problem.people_named(message)
-        if one.name not in message.slots.get("but", ())
+        if one.name not in message.slots.get("but", ()) and one.name not in message.slots.get("note", "")
     ]
     if not names and message.sender.group and message.says(Cue.OUR_GROUP):
         members = message.roster.members(message.sender.branch, message.today)

@@ -24,7 +24,7 @@ from bot.language.choice.manners import however_it_is_said, is_a_matter, says_mo
 from bot.language.choice.may_i import without_what_is_only_asked
 from bot.language.choice.offering import guesses, is_remark
 from bot.language.choice.one_matter import each_once, one_matter, without_an_arrival
-from bot.language.choice.still_to_do import without_what_is_still_to_do, without_what_stays
+from bot.language.choice.still_to_do import as_one_leave, without_what_is_still_to_do, without_what_stays
 from bot.language.choice.taught import Taught
 from bot.language.exactly.closely import Closely
 from bot.language.intents import (
@@ -68,7 +68,7 @@ from bot.language.text.tables import as_sentences
 from bot.language.weighed.dictation import as_dictated, with_its_pauses
 from bot.language.weighed.matters import Weigh, matters
 from bot.language.weighed.talk import settled
-from bot.language.weighed.which import likely
+from bot.language.weighed.which import LONGEST, likely
 
 REFRAIN, REFRAINS = 20, 2_000
 """So many characters may be said by many alike, and so many readings of them are remembered."""
@@ -202,7 +202,7 @@ class Reader:
             whole.questions.clear()
             found = list(fill(whole.in_its_mood(), meant))
         found = without_overruled(all_of_him(whole, on_each_day(whole, found)), whole.words)
-        found = without_what_stays(whole, without_what_is_still_to_do(whole, found))
+        found = without_what_stays(whole, without_what_is_still_to_do(whole, as_one_leave(whole, found)))
         return _found(
             with_notice(found, whole.words) or [self._small_talk(whole)],
             whole,
@@ -217,7 +217,7 @@ class Reader:
         self, text: str, speaker: Person, at: datetime, marks: Marks
     ) -> Understanding | None:
         """A meeting that is reported with what it decided: days, names and meetings in there are no matters of their own."""
-        rest = without_outcome(text, self._names) if _MAY_BE_A_MEETING.search(text) else text
+        rest = without_outcome(text, self._names) if _MAY_BE_A_MEETING.search(text, 0, LONGEST) else text
         if rest == text:
             return None
         found = self._read(rest, speaker, at, marks)

@@ -143,7 +143,7 @@ def is_a_soft_yes(words: str) -> bool:
 
 
 _TO_ANYBODY = ("1", "没问题", "同意", "没意见")
-_OUTRIGHT = phrase(r"\s*(?:确认|取消)[吧。！!\s]*")
+_OUTRIGHT = phrase(r"\s*(?:确认|取消)(?:登记)?[吧。！!\s]*")
 
 
 def is_in_so_many_words(text: str) -> bool:

@@ -7,6 +7,7 @@ from bot.language.marking.days import Tense
 from bot.language.marking.marks import DAY, EVENT, ITEM, LENGTH, NAME, NUMBER, PART, PERIOD
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
+from bot.language.slots.leave_days import is_one_stretch
 
 NOT_YET, NO_LEAVE_NEEDED = "not yet", "no leave needed"
 _UNFINISHED = "还?没有?(?:[看学补读弄])完|(?:[看学补读]|完成)了?[一大小]半(?![天年])|快[看学补读]完了|还[剩差](?:一半|一点|一些|一截)"
@@ -85,6 +86,14 @@ def without_what_is_still_to_do(said: Said, found: list[Reading]) -> list[Readin
         return found
     said.questions.clear()
     return [Reading(Intent.OTHER, {"kind": NOT_YET})]
+
+
+def as_one_leave(said: Said, found: list[Reading]) -> list[Reading]:
+    """请假到8号，11号回来上班: the day on which he is back is no second end."""
+    begin_alike = (
+        len(found) == 2 and "from" in found[0].slots and found[0].slots["from"] == found[1].slots.get("from")
+    )
+    return found[:1] if begin_alike and is_one_stretch(said) else found
 
 
 _STAYS = phrase(f"({EVENT})(?:就|先|还是?|暂时)*(?:不用?取消|别取消|照[常旧]|不[变动改]|[还要]开)")

@@ -35,14 +35,20 @@ _ITS_WORD = {
         Intent.RETURN_ITEM: "不通过|退回",
     }.items()
 }
+_LATER = phrase(f"(?:暂缓|(?:一下|问问|看看|想想|遍)再|{LENGTH}[之以]?后)(?:来|去|给[他她]们?)?$")
 _ONLY_THEN = phrase(
-    "(?:暂缓|(?:一下|[完好齐到][了]?|了|核实|商量|请示|确定|问问|看看|检查|遍)[^，。 了]{0,3}(?<!请)再"
-    "|(?:核实|商量|请示|确认|研究)[^，。 ]{0,3}[之以]?后"
-    f"|(?:[好完齐]了|不行我?|^我?到[^，。 了]{{2,5}})就|{LENGTH}[之以]?后)(?:来|去|给[他她]们?)?$"
+    "(?:(?:[完好齐到]|了|核实|商量|请示|确定|检查)[^，。 了]{0,3}(?<!请)再|(?:核实|商量|请示|确认|研究)[^，。 ]{0,3}后"
+    "|(?:[好完齐]了|不行我?|^我?到[^，。 了]{2,5})就)(?:来|去|给[他她]们?)?$"
 )
+"""That may have been by now, or be what he asks of us."""
+_IS_BEHIND_HIM = phrase("(?:已|经|麻烦|请(?!示)|今后|以后)[^，。]*$")
 _ON_A_DAY = phrase(f"(?:^|[^的到至])({DAY}){PART}?(?:我|再|就|才)*$")
-_HAS_BEEN_DONE = phrase("[^，。 ]{0,2}[了过完]")
-_NOT_BEFORE = phrase("(?:的事|这事)?(?:之?前[^，。 ]{0,3}先|[就先还]*(?:缓一?缓|暂缓|放一放))")
+_IS_OF_A_DAY = (Intent.LEAVE, Intent.MUTE, Intent.APPROVE)
+"""A day before these is the one that they are about."""
+_HAS_BEEN_DONE = phrase("[^，。 ]{0,2}[了过完]|的。?$")
+_NOT_BEFORE = phrase(
+    "(?:的事|这事)?(?:之?前我?[想要得]?先(?![^，。]*[了过])|[就先还]*(?:缓一?缓|暂缓|放一放))"
+)
 _EITHER_WAY = phrase(
     "(?P<it>同意|通过|批|准|退|签|请)不(?P=it)[^。]*(?:没[想定考]|再[说定想看]|不好说|拿不准)"
 )
@@ -65,12 +71,10 @@ def how_far(said: Said, deed: Intent) -> Decided:
         return Decided.ON_A_CONDITION if is_of_several(said) else Decided.NOT_YET
     if deed in _IS_NO:
         return Decided.FULLY
-    named = list(_ITS_WORD[deed].finditer(said.text))
-    if _WILL_TELL.search(said.words) or (
-        named and all(_is_put_off(said, deed, *one.span()) for one in named)
-    ):
-        return Decided.NOT_YET
-    is_open = said.has(_HAS_A_CONDITION) or (deed is Intent.LEAVE and said.has(_ASKS_FIRST))
+    each = {_at_its_word(said, deed, *one.span()) for one in _ITS_WORD[deed].finditer(said.text)}
+    if each and Decided.FULLY not in each:
+        return each.pop() if len(each) == 1 else Decided.ON_A_CONDITION
+    is_open = said.has(_HAS_A_CONDITION) or said.has(_ASKS_FIRST if deed is Intent.LEAVE else _WILL_TELL)
     return Decided.ON_A_CONDITION if is_open else Decided.FULLY
 
 
@@ -79,12 +83,15 @@ def is_of_several(said: Said) -> bool:
     return len(said.known()) > 1 or len(_A_NUMBER.findall(said.words)) > 1
 
 
-def _is_put_off(said: Said, deed: Intent, start: int, end: int) -> bool:
+def _at_its_word(said: Said, deed: Intent, start: int, end: int) -> Decided:
     before = said.text[:start]
+    words = said.marks.plain(before)
     if _NOT_BEFORE.match(said.marks.plain(said.text[end:])):
-        return True
-    if _HAS_BEEN_DONE.match(said.text, end):
-        return False
-    day = _ON_A_DAY.search(before) if deed is not Intent.LEAVE else None
+        return Decided.NOT_YET
+    if _HAS_BEEN_DONE.match(said.text, end) or _IS_BEHIND_HIM.search(words):
+        return Decided.FULLY
+    day = _ON_A_DAY.search(before) if deed not in _IS_OF_A_DAY else None
     is_ahead = day is not None and said.marks.plain(day[1]).startswith(("明", "后", "下"))
-    return is_ahead or bool(_ONLY_THEN.search(before) or _ONLY_THEN.search(said.marks.plain(before)))
+    if is_ahead or _LATER.search(before) or _LATER.search(words):
+        return Decided.NOT_YET
+    return Decided.ON_A_CONDITION if _ONLY_THEN.search(words) else Decided.FULLY

@@ -175,4 +175,4 @@ def only_a_group(words: str) -> bool:
 
 def to_the_members_themselves(words: str) -> bool:
     """After a list of people by their branches, whose secretaries are told otherwise."""
-    return re.search("本人|党员|这.{1,2}(?:位|个人)(?!书记)", words) is not None
+    return re.search("本人|这.{1,2}(?:位|个人)", words) is not None and not re.search("书记|[不别]", words)

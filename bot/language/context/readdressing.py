@@ -22,8 +22,8 @@ from bot.language.phrase import phrase
 from bot.language.slots.nudging import BOTH, ONLY, POST, WORDS
 
 LONGEST = 60
-MAY_READDRESS = phrase("发|通知|去掉|删|加|还有|漏|不用|不要|除|不是|[改换][成为]")
-_TO = "(?:发给?|通知|给|告诉|提醒)"
+MAY_READDRESS = phrase("发|通知|催|提醒|附言|去掉|删|加|还有|漏|不用|不要|除|不是|[改换][成为]")
+_TO = "(?:发给?|通知|给|告诉|提醒|催)"
 _ONE = "([^，。；]{1,30}?)"
 _OFF = f"(?:不[用要必]|别|不)(?:再)?{_TO}"
 _CHANGES = tuple(
@@ -39,7 +39,7 @@ _CHANGES = tuple(
     )
 )
 _IN_ITS_PLACE = phrase("(?:不对，?)?(?:改[成为]|换成|应该是)：([\\s\\S]{2,300})")
-_ONE_MORE = phrase("(?:再|后面|最后|末尾)*[加补]上?一句话?[：， ]([\\s\\S]{2,100})")
+_ONE_MORE = phrase("(?:(?:再|后面|最后|末尾)*[加补]上?一句话?|附言)[：， ]([\\s\\S]{2,100})")
 
 
 @dataclass(frozen=True, slots=True)
@@ -68,6 +68,20 @@ def readdressed(said: Said, card: Reading) -> Reading | None:
     if whom is None or not whom.circles or not at:
         return None
     return Reading(card.intent, to_these(card.slots, whom.circles, whom.but))
+
+
+def one_more_sentence(words: str) -> str:
+    found = _ONE_MORE.fullmatch(words)
+    return found[1].rstrip("。") if found else ""
+
+
+def narrowed_to(said: Said) -> tuple[list[Values], list[Values]] | None:
+    """只催第五和第七支部; 支委就不用催了: of a reminder of ours, who alone is to get it, or who is not."""
+    for how, pattern in _CHANGES if not said.asks else ():
+        found = pattern.fullmatch(said.words) if how in ("only", "off") else None
+        if found is not None and (row := whole_row(found[1].removesuffix("的"), said)):
+            return (row, []) if how == "only" else ([], row)
+    return None
 
 
 def _reworded(text: str, words: str) -> str | None:
@@ -149,4 +163,5 @@ def to_them_too(said: Said, words: str) -> Reading | None:
     """刚才那条也发给孙涛, where these words have just gone out."""
     found = _TO_HIM_TOO.fullmatch(said.words)
     circles = whole_row(found[1], said) if found else []
-    return Reading(Intent.NOTIFY, to_these({WORDS: words}, circles, ())) if circles else None
+    is_plain = all(one.get(TO) == PASSED_ON for one in circles) or not said.words.startswith(("也", "再"))
+    return Reading(Intent.NOTIFY, to_these({WORDS: words}, circles, ())) if circles and is_plain else None

@@ -8,7 +8,7 @@ import re
 from collections.abc import Sequence
 
 from bot.domain.people import OFFICE_NAMES, Office
-from bot.domain.permissions import RECORDING
+from bot.domain.permissions import OVERSEEING, RECORDING
 from bot.language.exactly.addressing import INSPECTORS, PASSED_ON, TO, all_named
 from bot.language.intents import Slots, Values
 from bot.language.marking.branches import ALL, OWN
@@ -29,39 +29,58 @@ LONGEST = 12
 _POSTS = "组织委员|宣传委员|纪检委员|党务干部"
 _WHO_OF_THEM = f"(?P<secretary>(?:支部)?书记(?!员))?(?:[和、跟及]?(?P<post>{_POSTS}))?们?"
 _BRANCHES = phrase(
-    f"(?P<which>[^：。]{{1,60}}?支部(?:[、和跟与及， ]?第?[0-9{CHINESE}]{{1,3}}党?支部)*)的?(?:(?P<members>(?:全体|所有)(?:党员|同志|人)|党员们?|同志们)|{_WHO_OF_THEM})"
+    f"(?P<which>[^：。，]{{1,60}}?支部(?:[、和跟与及 ]?第?[0-9{CHINESE}]{{1,3}}党?支部)*)"
+    f"(?:的?(?P<members>(?:全体|所有)?(?:党员|同志|人)们?)(?=[，： ]|$)|(?:的(?=书记|{_POSTS}))?{_WHO_OF_THEM})"
 )
-_A_POST = phrase(f"(?:各位?|所有|全体)?{_WHO_OF_THEM}")
+_A_POST = phrase(_WHO_OF_THEM)
 _LEADERS = phrase("党?小?组长")
-_THE_OTHERS = phrase("(?:其[他它余]|别)的?(?:人|同志|党员)?")
 _INSPECTORS = phrase("(?:各位?|全体|所有)?检查员们?")
-_AND = phrase("(?:同志)?们?(?:还有|以及|[、和跟与及， ])*")
+_AND = phrase("(?:同志)?们?(?:还有|以及|[、和跟与及])")
+_PAUSE = phrase("(?:同志)?们?[， ]*")
+_ENDS = phrase("(?:同志)?们?(?:[，： ]|$)")
 _ONLY_JOINS = phrase(f"(?:{BRANCH}|[、和跟与及， ])+")
 
 
 def row_at(words: str, said: Said) -> tuple[list[Values], int]:
-    """The circles with which the words begin, and where the last one ends. `said` is the message that they are of."""
-    people = {one.words: one.person.name for one in said.values(NAME) if one.person is not None}
-    people |= {name: name for name in people.values()}
-    circles: list[Values] = []
-    end = at = 0
-    while found := _circle(words, at, said, people):
-        circles.append(found[0])
-        end = found[1]
-        joint = _AND.match(words, end)
-        at = joint.end() if joint else end
+    """The circles with which the words begin, and where the last one ends. `said` is the message that they are of.
+
+    Who follows a mere pause belongs to the row only where a pause follows him too: in 告诉赵磊，孙涛住院了 he does not.
+    """
+    circles, end = _in_one_breath(words, 0, said)
+    while circles and (pause := _PAUSE.match(words, end)):
+        more, until = _in_one_breath(words, pause.end(), said)
+        if not more or not _ENDS.match(words, until):
+            break
+        circles, end = [*circles, *more], until
     return joined_up(circles), end
 
 
 def whole_row(words: str, said: Said) -> list[Values]:
-    """Nothing where the words are anything more than a row."""
-    circles, end = row_at(words, said)
-    return circles if _AND.fullmatch(words, end) else []
+    """Nothing where the words are anything more than a row. Of a notice to the branches, 组织委员 alone is that of each."""
+    post = _A_POST.fullmatch(words) if words and may_oversee(said) else None
+    circles, end = ([_post(post)], len(words)) if post else row_at(words, said)
+    return circles if _PAUSE.fullmatch(words, end) else []
 
 
-def _circle(words: str, at: int, said: Said, people: dict[str, str]) -> tuple[Values, int] | None:
+def may_oversee(said: Said) -> bool:
+    return not said.speaker.roles.isdisjoint(OVERSEEING)
+
+
+def _in_one_breath(words: str, at: int, said: Said) -> tuple[list[Values], int]:
+    circles: list[Values] = []
+    end = at
+    while found := _circle(words, at, said):
+        circles.append(found[0])
+        end = found[1]
+        if (joint := _AND.match(words, end)) is None:
+            break
+        at = joint.end()
+    return circles, end
+
+
+def _circle(words: str, at: int, said: Said) -> tuple[Values, int] | None:
     speaker = said.speaker
-    if speaker.roles and (found := _of_the_organ(words, at, said)):
+    if may_oversee(said) and (found := _of_the_organ(words, at, said)):
         return found
     several = all_named(said.part(words[at : at + LONGEST])) if speaker.offices else []
     if several and several[0].place.start == 0:
@@ -71,8 +90,8 @@ def _circle(words: str, at: int, said: Said, people: dict[str, str]) -> tuple[Va
         ), end
     if speaker.offices & RECORDING and (leaders := _LEADERS.match(words, at)):
         return {TO: "leaders"}, leaders.end()
-    if speaker.offices and (others := _THE_OTHERS.match(words, at)):
-        return {TO: ALL}, others.end()
+    people = {one.words: one.person.name for one in said.values(NAME) if one.person is not None}
+    people |= {name: name for name in people.values()}
     called = max((one for one in people if words.startswith(one, at)), key=len, default="")
     return ({TO: PASSED_ON, "names": [people[called]]}, at + len(called)) if called else None
 
@@ -82,16 +101,15 @@ def _of_the_organ(words: str, at: int, said: Said) -> tuple[Values, int] | None:
         return {TO: INSPECTORS}, found.end()
     found = _BRANCHES.match(words, at)
     named = _branches(found["which"], said) if found else None
-    if found is not None and named is not None:
-        which: Values = {} if ALL in named else {ONLY: named}
-        return {**which, **({TO: MEMBERS} if found["members"] else _post(found))}, found.end()
-    found = _A_POST.match(words, at) if not said.speaker.offices else None
-    return (_post(found), found.end()) if found is not None and found.end() > at + 1 else None
+    if found is None or named is None:
+        return None
+    which: Values = {} if ALL in named else {ONLY: named}
+    return {**which, **({TO: MEMBERS} if found["members"] else _post(found))}, found.end()
 
 
 def _branches(words: str, said: Said) -> list[str] | None:
     """None where the words are more than their names."""
-    marked = said.branches.mark(re.sub("^(?:其[他它余]|别)的?", "各", words).replace("，", "、"), said.marks)
+    marked = said.branches.mark(words, said.marks)
     if not _ONLY_JOINS.fullmatch(marked):
         return None
     named = map(said.marks.value, re.findall(BRANCH, marked))

@@ -17,6 +17,7 @@ from bot.language.exactly.kernel import by_its_kernel
 from bot.language.exactly.named_at_all import names_its_subject
 from bot.language.exactly.narrowing import may_be_narrowed, narrowed
 from bot.language.exactly.no_such_branch import of_no_such_branch
+from bot.language.exactly.not_kept import may_be_of_nothing_kept, of_nothing_kept
 from bot.language.exactly.our_words import what_a_word_means
 from bot.language.exactly.points_given import MAY_GIVE_POINTS, points_given
 from bot.language.exactly.relaying import passed_on
@@ -58,6 +59,7 @@ class Closely:
         """Of the words that stand; but a word for somebody goes out as it was said."""
         plainly = self.plainly(text)
         found = of_no_such_branch(text, self._of_all(text, plainly), self.marked)
+        found = (of_nothing_kept(self.whole(text), found) if may_be_of_nothing_kept(text) else None) or found
         found = (told_to_a_row(self.marked(text), found) if MAY_TELL.search(text) else None) or found
         if any(WORDS in one.slots for one in found.readings):
             return replace(found, stands="", turned=False)

@@ -136,7 +136,7 @@ def _own(said: Said, asked: Reading) -> Reading:
     if slots["what"] == "all" and _STILL_OWES.search(said.words):
         slots["what"] = "make_up"
     events = [one.event.value for one in said.values(EVENT) if one.event is not None]
-    events = [] if "开会" in said.words else events  # 学习和开会: all of them
+    events = [] if "和开会" in said.words else events  # 学习和开会: all of them
     if events and slots["what"] in ("all", "attendance") and not _AT_A_MEETING.search(said.text):
         slots |= {"what": "attendance", "events": list(dict.fromkeys(events))}
     return Reading(asked.intent, slots)

@@ -9,7 +9,7 @@ from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
 from bot.language.slots.deciding import WAS_TOLD_THEN
 from bot.language.slots.gathering import gathering, only_gathers, with_gathering
-from bot.language.slots.nudging import NOT_LOGGED, more_exactly, spared
+from bot.language.slots.nudging import NOT_LOGGED, WORDS, more_exactly, more_to_say, spared
 from bot.language.slots.parts_played import parts_played
 from bot.language.slots.telling import to_be_said
 from bot.language.slots.topics import place
@@ -71,6 +71,9 @@ def of_a_notice(said: Said, notice: Reading) -> Reading:
         slots |= {"what": "check_in", "names": [one.name for one in said.part(missed[1]).known()] or None}
     if said.speaker.roles and _THEIR_SECRETARIES.search(said.words):
         slots["names"] = None  # not the speaker's own
+    is_of_what_is_owed = {**slots, **more_exactly(said, slots)}.get("what") != "event"
+    if is_of_what_is_owed and WORDS not in slots and (more := more_to_say(said)):
+        slots |= {"note": more, "names": None}
     if NOT_LOGGED.search(said.words):
         slots["within"] = said.aside().part(_BY_THEN.sub("，", said.text)).span(Tense.PAST)
     return reading(

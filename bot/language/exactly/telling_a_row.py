@@ -3,6 +3,8 @@
 Who is named within the words is not told, and who is named in the row is not part of the words.
 """
 
+import re
+
 from bot.language.exactly.addressees import circles_of, named_in, row_at, to_these, whole_row
 from bot.language.exactly.addressing import PASSED_ON, TO
 from bot.language.exactly.relaying import to_him
@@ -20,6 +22,8 @@ _TELL = phrase(
 )
 _WHO_THEY_ARE = phrase("[^：，。]{2,10}的(?=[^：]{2,40}：)")
 """还没交党费的刘洋、张明：…"""
+_THE_OTHERS = phrase("^其[他它余]的?(?:人|同志|党员|(?=(支部)))")
+_CHANGES_IT = phrase("[，： ]*(?:[改换]|就|也|不用|还是|顺便)")
 _THEM = phrase("[他她]们[^，。：]{0,4}：")
 _BETWEEN = phrase("(?:同志)?们?(?:一[下声]|说(?![明一]))?(?P<pause>[，： ]*)")
 _IS_OF_THE_ROW = phrase("[的里中那也都]|[还就]?[没未]")
@@ -42,7 +46,7 @@ def told_to_a_row(said: Said, read: Understanding) -> Understanding | None:
     asked = _TELL.fullmatch(said.words)
     if asked is None or any(one.intent in _HAS_ITS_OWN_WAY for one in read.readings):
         return None
-    rest, first = asked["rest"], read.readings[0]
+    rest, first = _behind_the_verb(asked), read.readings[0]
     if them := _THEM.match(rest):  # whoever knows what was shown puts their names in
         return Understanding(
             (Reading(Intent.NOTIFY, {TO: PASSED_ON, "names": [], WORDS: rest[them.end() :]}),)
@@ -65,11 +69,19 @@ def told_to_a_row(said: Said, read: Understanding) -> Understanding | None:
     return None if is_as_read else Understanding((Reading(Intent.NOTIFY, notice),))
 
 
+def _behind_the_verb(asked: re.Match[str]) -> str:
+    """其他人 are all, where it has been said but whom."""
+    rest = asked["rest"]
+    return _THE_OTHERS.sub(lambda found: "各" if found[1] else "大家", rest) if asked["but"] else rest
+
+
 def is_a_whole_notice(said: Said, read: Understanding) -> bool:
     """It names who is to be told and what, and so changes no other notice that waits."""
     asked = _TELL.fullmatch(said.words) if [WORDS in one.slots for one in read.readings] == [True] else None
-    circles, end = row_at(asked["rest"], said) if asked else ([], 0)
-    return asked is not None and bool(circles) and len(asked["rest"]) - end > ENOUGH
+    rest = _behind_the_verb(asked) if asked else ""
+    circles, end = row_at(rest, said)
+    words = rest[end:] if circles else ""
+    return len(words) > ENOUGH and not _CHANGES_IT.match(words)
 
 
 def _are_his_own(said: Said, words: str, read: Reading, circles: list[Values]) -> bool:

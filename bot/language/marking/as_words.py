@@ -1,11 +1,10 @@
-"""总结了上周的主题党日; 八小时以外: what would be a mark, and is part of what a meeting was about [decision 79]."""
+"""总结了上周的主题党日; 在党校学习; 地点302: what would be a mark, and is part of a topic, a place or a reason [decision 79]."""
 
 import re
 
-from bot.language.marking.marks import DAY, EVENT, LENGTH, NUMBER, PERIOD, Marks
+from bot.language.marking.marks import BRANCH, DAY, EVENT, LENGTH, NAME, NUMBER, PART, PERIOD, TIME, Marks
 from bot.language.phrase import phrase
 
-_MAY_BE = phrase("总结|回顾|点评|商量了|小时[以之]?外|的学习(?:计划|方案)|[中期]间")
 _LOOKED_BACK_ON = phrase(
     f"(?P<before>{EVENT}.*[，。 ](?:会上|还)?(?:总结了?|回顾了?|点评了?|商量了))(?P<words>(?:{DAY}|{PERIOD})的{EVENT})(?=[，。 ]|$)"
 )
@@ -13,17 +12,51 @@ _OFF_DUTY = phrase(f"(?P<before>{EVENT}[^“]*?)(?P<words>{LENGTH})(?=[以之]?�
 _ITS_PLAN = phrase(f"(?P<before>{EVENT}.*(?:议|研究|讨论|商量)[^，。]*)(?P<words>{EVENT})(?=计划|方案)")
 _IN_BETWEEN = phrase(f"(?P<before>{DAY}.*{DAY}.*[中期]间的?那?(?:{NUMBER}|几)个)(?P<words>{DAY})")
 """4号走16号回，中间那两个周五: no third day."""
+_STUDY_ELSEWHERE = phrase(
+    f"(?P<before>{DAY}[到至~-]{DAY}[^，。]{{0,8}}(?:党校|学院|外地|外出))(?P<words>{EVENT})"
+)
+_A_BRANCHS_ROOM = phrase(f"(?P<before>在)(?P<words>{BRANCH})(?=的?(?:党员)?(?:活动室|会议室))")
+_A_ROOMS_NUMBER = phrase(f"(?P<before>地点[是在：]?)(?P<words>{NUMBER})(?=室?(?:[，。 ]|$))")
+_WHERE_THEY_MAY_BE = (
+    (phrase("总结|回顾|点评|商量了"), _LOOKED_BACK_ON),
+    (phrase("小时[以之]?外"), _OFF_DUTY),
+    (phrase("的学习(?:计划|方案)"), _ITS_PLAN),
+    (phrase("[中期]间"), _IN_BETWEEN),
+    (phrase("(?:党校|学院|外地|外出)学习"), _STUDY_ELSEWHERE),
+    (phrase("支部的?(?:党员)?(?:活动室|会议室)"), _A_BRANCHS_ROOM),
+    (phrase("地点[是在：]?[0-9]{3}"), _A_ROOMS_NUMBER),
+)
+"""What the plain words must have, and what is then looked for among the marks."""
+_MAY_BE = phrase("|".join([*(one.pattern for one, _ in _WHERE_THEY_MAY_BE), "[会课日]，学习"]))
+
+_WHAT_IS_STUDIED = phrase(
+    f"(?<=[开了]{EVENT}，)(?P<verb>{EVENT})(?!{DAY}|{PART}|{TIME}|{PERIOD}|{NAME}|[的完是在和跟、])(?P<topic>[^，。；： ]{{4,20}})(?=[，。；]|$)"
+)
+_IS_NO_TOPIC = phrase(
+    "[了也都没改再还就要不《]|(?:假|到|参加|人|开|搞|照常|取消|推迟|进行|结束|小时|分钟|学时)$"
+)
 
 
 def with_topics_as_words(text: str, marks: Marks) -> str:
-    for pattern in (
-        (_LOOKED_BACK_ON, _OFF_DUTY, _ITS_PLAN, _IN_BETWEEN) if _MAY_BE.search(marks.plain(text)) else ()
-    ):
-        text = pattern.sub(lambda found: _as_words(found, marks), text)
-    return text
+    words = marks.plain(text)
+    if not _MAY_BE.search(words):
+        return text
+    for may_be, pattern in _WHERE_THEY_MAY_BE:
+        text = pattern.sub(lambda found: _as_words(found, marks), text) if may_be.search(words) else text
+    return _WHAT_IS_STUDIED.sub(lambda found: _as_its_topic(found, marks), text)
 
 
 def _as_words(found: re.Match[str], marks: Marks) -> str:
     """商量了下周三的主题党日 may well plan it."""
     words = marks.plain(found["words"])
     return found[0] if words.startswith(("下", "明", "后")) else found["before"] + words
+
+
+def _as_its_topic(found: re.Match[str], marks: Marks) -> str:
+    """开支委会，学习请假制度: no second meeting, and no leave."""
+    topic = marks.plain(found["topic"])
+    return (
+        f"主题：{topic}"
+        if marks.plain(found["verb"]) == "学习" and not _IS_NO_TOPIC.search(topic)
+        else found[0]
+    )

@@ -53,7 +53,7 @@ _NAMES: tuple[tuple[str, Event | None], ...] = (
         Event.FRIDAY_STUDY,
     ),
 )
-_NO_ROOM = "(?!议?[室厅])"
+_NO_ROOM = "(?!会?议?[室厅])"
 """法官会议室 is where ours are held."""
 _EVENT = phrase(
     "|".join(f"(?P<n{i}>{names}){'' if event else _NO_ROOM}" for i, (names, event) in enumerate(_NAMES))

@@ -30,6 +30,7 @@ class MarkKind(IntEnum):
 
 _KINDS = tuple(MarkKind)
 _BASE = 0xE000
+_FEW = 24
 _ROOM = 0x200  # marks of one kind in one message; more are left as plain words
 
 
@@ -106,6 +107,9 @@ class Marks:
 
     def plain(self, text: str) -> str:
         """The text with the words that were said in place of their marks."""
-        for mark in ANY_MARK.findall(text):
+        marks = ANY_MARK.findall(text)
+        if len(marks) > _FEW:  # each replacement would go through all of it
+            return ANY_MARK.sub(lambda mark: self._surfaces.get(mark[0], ""), text)
+        for mark in marks:
             text = text.replace(mark, self._surfaces.get(mark, ""))
         return text

@@ -34,7 +34,8 @@ from bot.language.slots.asides import without_asides
 from bot.language.slots.deciding import each_verdict
 from bot.language.slots.home_study import at_home_instead
 from bot.language.slots.item_matters import belonging, item_matter, names_an_objection, objection_settled
-from bot.language.slots.leave_days import goes_and_returns
+from bot.language.slots.leave_counted import each_by_its_date
+from bot.language.slots.leave_days import is_one_stretch
 from bot.language.slots.leave_story import without_the_days_of_its_reason
 from bot.language.slots.pauses import with_pauses
 from bot.language.slots.persons import his_own_study
@@ -355,7 +356,7 @@ def fillings(said: Said, intent: Intent) -> Iterator[list[Reading]]:
     said, asked_before = prepared(said, intent), len(said.questions)
     found = list(FILLS[intent](said))
     of_another = intent is Intent.LOG_TALK and any("by" in one.slots for one in found)  # he is no stray name
-    is_a_journey = intent is Intent.LEAVE and goes_and_returns(said) and len(list(said.values(DAY))) == 2
+    is_a_journey = intent is Intent.LEAVE and is_one_stretch(said)
     likeliest, other = (
         (said, None)
         if of_another or is_a_journey or _names_each_once(said)
@@ -379,7 +380,11 @@ def fillings(said: Said, intent: Intent) -> Iterator[list[Reading]]:
 def prepared(said: Said, intent: Intent) -> Said:
     """With what its marks mean in this matter."""
     said = said.with_departments() if intent in _OF_BRANCHES else said
-    said = without_the_days_of_its_reason(without_the_old_end(said)) if intent is Intent.LEAVE else said
+    said = (
+        without_the_days_of_its_reason(without_the_old_end(each_by_its_date(said)))
+        if intent is Intent.LEAVE
+        else said
+    )
     said = plainly_told(said) if intent is Intent.LOG_MEETING else said
     said = without_asides(said) if intent in (Intent.LOG_MEETING, Intent.AMEND) else said
     said = as_it_came(said) if intent in _TOLD_AT_LENGTH else said

@@ -10,6 +10,8 @@ from bot.language.marking.times import Length
 from bot.language.phrase import phrase
 from bot.language.slots.leave_words import asks_leave
 
+JUST_BEGUN = 7
+"""Days: a stretch that began so lately and is not over is not one of next month."""
 FARTHEST = 180
 """So many days ahead at most leave is asked for."""
 
@@ -22,11 +24,16 @@ _LONG_STRETCH = phrase(
     rf"({DAY})[^。；{DAY[1:-1]}]{{0,16}}(?:住|待|休|出差|一直|养|忙|请假?|[，计概能][要得])到({DAY})"
 )
 _THERE_AND_BACK = phrase(
-    f"({DAY})(?:{PART})?，?[我要得就]*(?:走|去(?!不)|[飞赴]|出发|动身)[^。；假{DAY[1:-1]}]{{0,12}}({DAY})(?:{PART})?[才就]?能?回(?!不)"
+    f"({DAY})(?:{PART})?，?[我要得就]*(?:走|去(?!不)|[飞赴]|出发|动身)[^。；假{DAY[1:-1]}]{{0,12}}({DAY})(?:{PART})?[才就]?能?返?回(?!不)"
 )
 _IN_AND_OUT = phrase(
     f"({DAY})(?:{PART})?[^。；{DAY[1:-1]}]{{0,4}}(?:[住入]院|手术|出差|外出|培训)[^。；{DAY[1:-1]}]{{0,14}}({DAY})(?:{PART})?才?能?(?:出院|回[来院]|结束)"
 )
+_FROM_ITS_START = phrase(f"({DAY})开始[^。；假{DAY[1:-1]}]{{0,6}}?(?:到|(?={DAY}结束))({DAY})")
+_FIRST_TO_LAST = phrase(
+    f"({DAY})(?:{PART})?(?:[住入]院|去|走|出发)[^。；假{DAY[1:-1]}]{{0,8}}{DAY}[^。；假回{DAY[1:-1]}]{{1,8}}({DAY})(?:{PART})?才?(?:出院|返?回(?!不))"
+)
+"""21号住院，23号手术，30号出院"""
 _AS_ON_A_FORM = phrase(f"(?:起|开始)[^\n]{{0,3}}：({DAY})\n(?:止|结束|截止)[^\n]{{0,3}}：({DAY})")
 _UNTIL = phrase(rf"(?<![排改挪定推调约])(?:到|至)({DAY})")
 _FROM = phrase(rf"({DAY})(?:{PART})?(?:开始|起(?!床))")
@@ -42,7 +49,14 @@ _TWO = phrase(rf"({DAY})[和、与跟 ]?({DAY})")
 
 def goes_and_returns(said: Said) -> bool:
     """6号走，12号回来"""
-    return said.has(_THERE_AND_BACK)
+    return any(map(said.has, (_THERE_AND_BACK, _FROM_ITS_START, _FIRST_TO_LAST)))
+
+
+def is_one_stretch(said: Said) -> bool:
+    """Every day that is named belongs to it, so that none is a stray one."""
+    many = len(list(said.values(DAY)))
+    is_told = goes_and_returns(said) or (said.has(_AWAY_UNTIL) and said.has(_IS_BACK))
+    return is_told and many == 2 + said.has(_FIRST_TO_LAST)
 
 
 def _names_the_hour(said: Said) -> bool:
@@ -61,15 +75,25 @@ def when(said: Said, study: bool) -> dict[str, date | None]:
             None,
             (
                 way.search(said.text)
-                for way in (RANGE, _LONG_STRETCH, _THERE_AND_BACK, _IN_AND_OUT, _AS_ON_A_FORM)
+                for way in (
+                    RANGE,
+                    _LONG_STRETCH,
+                    _FIRST_TO_LAST,
+                    _THERE_AND_BACK,
+                    _IN_AND_OUT,
+                    _FROM_ITS_START,
+                    _AS_ON_A_FORM,
+                )
             ),
         ),
         None,
     )
     if found is not None:
-        first = said.resolve(said.marks.value(found[1]), tense)
-        last = _after(said, said.marks.value(found[2]), first)
-        return {"from": first, "to": last}
+        its_first, its_last = said.marks.value(found[1]), said.marks.value(found[2])
+        first = _under_way_since(said, its_first, its_last) or said.resolve(its_first, tense)
+        return {"from": first, "to": _after(said, its_last, first)}
+    if said.has(_UNTIL_ROUGHLY):
+        return {}  # its last day is asked for
     if (away := _until_he_is_back(said) or _only_that_day(said)) is not None:
         return away
     found = _DAYS_OF_A_MONTH.search(said.text)
@@ -124,10 +148,12 @@ def when(said: Said, study: bool) -> dict[str, date | None]:
 _IS_BACK = phrase(
     f"(?:^|[，。 ])(?:[要得]|预计|估计|大概)?({DAY})(?:{PART})?[才就]?能?(?:回(?:来|(?=[，。 ]|$))(上班)?|(上班|返岗|归队|复工)|出院)(?![^，。]*(?:{EVENT}|补))"
 )
-_AWAY_UNTIL = phrase(f"(?:出差|休假?|培训|住院|外地)到({DAY})")
+_AWAY_UNTIL = phrase(f"(?:出差|休假?|请假|培训|住院|外地)到({DAY})")
 _ALL_FROM_NOW = phrase(
     f"^(?:接下来的?{LENGTH}|这{NUMBER}周|{PERIOD}[剩余]下|{DAY}[之以]?前)的?{EVENT}我?(?:都|请假)"
 )
+_UNTIL_ROUGHLY = phrase(f"{DAY}[^，。]{{0,4}}到(?:春节|过年|[年节]后|{PERIOD}的?[上中下]旬)")
+_HAS_BEGUN = phrase(f"{DAY}(?:就[^，。]{{1,6}}了|[^，。]{{1,4}}的，)")
 _ALL_BUT = phrase(f"除了?{DAY}")
 _ONLY_THEN = phrase(f"(?:{PERIOD}|{LENGTH})[，]?我?(?:只|就)请?({DAY})")
 
@@ -147,6 +173,15 @@ def _until_he_is_back(said: Said) -> dict[str, date | None] | None:
     if last is not None and until is None and (back[2] or back[3]):
         last -= timedelta(days=1)
     return {"from": first, "to": last} if first and last and first < last else None
+
+
+def _under_way_since(said: Said, first: Day, last: Day) -> date | None:
+    """15号到25号, said on the 17th, is not of next month."""
+    began = first.on(said.today, Tense.PAST, said.calendar) if first.day and not first.month else None
+    end = _after(said.aside(), last, began)
+    if began is None or end is None or not began < said.today <= end:
+        return None
+    return began if (said.today - began).days <= JUST_BEGUN or said.has(_HAS_BEGUN) else None
 
 
 def _only_that_day(said: Said) -> dict[str, date | None] | None:

@@ -4,6 +4,7 @@ import re
 
 from bot.domain.people import OFFICE_NAMES, Office
 from bot.language.intents import Intent, Reading, Slots, Values
+from bot.language.marking.away import REASON
 from bot.language.marking.branches import ALL
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import BRANCH, DAY, NAME
@@ -13,7 +14,7 @@ from bot.language.slots.apart import each, each_clause
 from bot.language.slots.telling import to_be_said
 
 _WHAT = (
-    ("item", phrase("整改|问题|销号|签收|[逾超]期|超了?.{1,3}天")),
+    ("item", phrase("整改|问题(?!就?[找问])|销号|签收|[逾超]期|超了?.{1,3}天")),
     (
         "make_up",
         phrase(
@@ -117,7 +118,8 @@ def notice(said: Said) -> list[Reading]:
 
 
 _SPARED = phrase(
-    f"{NAME}(?:[、和]?{NAME})*(?:就|先)*(?:不用|不必|不要催|别|除外)|{NAME}(?:已经?|{DAY}就?)?(?:补完?|交|签)了(?![吗没])|(?:除了|不用催|别催|不要催){NAME}(?:[、和]?{NAME})*"
+    f"(?<=[，。 ]){NAME}(?:[、和]?{NAME})*[^，。催{NAME[1:-1]}]{{2,10}}，?(?:就|先)*(?:不[用要必]?|别)(?:催|提醒)"
+    f"|{NAME}(?:[、和]?{NAME})*(?:就|先)*(?:不用|不必|不要催|别|除外)|{NAME}(?:已经?|{DAY}就?)?(?:补完?|交|签)了(?![吗没])|(?:除了|不用催|别催|不要催){NAME}(?:[、和]?{NAME})*"
 )
 
 
@@ -156,14 +158,31 @@ def more_exactly(said: Said, slots: Slots) -> Slots:
 
 def spared(said: Said) -> list[str]:
     """催一下，张华不用催; 除了十四支部"""
-    people = [one.name for found in _SPARED.findall(said.text) for one in said.named(found)]
+    people = [
+        one.name
+        for way in (_SPARED, _IS_AWAY)
+        for found in way.findall(said.text)
+        for one in said.named(found)
+    ]
     return [
         *people,
         *(one for found in _BRANCHES_SPARED.findall(said.text) for one in said.part(found).values(BRANCH)),
     ]
 
 
-_BRANCHES_SPARED = phrase(_SPARED.pattern.replace(NAME, BRANCH))
+_BRANCHES_SPARED = phrase(_SPARED.pattern.replace(NAME[1:-1], BRANCH[1:-1]))
+_IS_AWAY = phrase(f"(?<=的[，。 ]){NAME}(?:[、和]?{NAME})*[在去]?{REASON}了?(?=。?$)")
+"""催一下没签到的，王芳出差了: it is not she who is to be urged."""
+_MORE_TO_SAY = phrase(
+    f"^[^，。]*(?:催|提醒)[^，。{NAME[1:-1]}]*[，。 ]+(?:加一句|附言|告诉他们|让他们)?[：，]?"
+    f"(?P<words>[^。催]*(?:[交发报][给到]|找{NAME}|带上|通报|否则|不然)[^。催]*)。?$"
+)
+
+
+def more_to_say(said: Said) -> str:
+    """催一下没补学的，补完把笔记交给李娜: what goes with our reminder. Whoever it names is not reminded."""
+    found = _MORE_TO_SAY.search(said.text)
+    return said.plain(found["words"]) if found else ""
 
 
 def _without_their_offices(said: Said) -> Said:

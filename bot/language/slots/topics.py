@@ -230,7 +230,7 @@ def place(said: Said) -> str | None:
     for found in PLACE.finditer(_TAKEN.sub("", said.text)):
         words = said.plain(next(value for value in found.groupdict().values() if value))
         words = re.sub(
-            "^(?:在|去|到|了|的是|的|把|于|咱们?|我们|支部|改|换|定)+|(?<=\\d)(?:召?开|召)$|(?<=[室厅楼])由?我$",
+            "^(?:在|去|到|了|的是|的|把|于|咱们?|我们|支部|改|换|定)+|(?<=\\d)(?:召?开了?|召)$|(?<=[室厅楼])由?我$",
             "",
             words,
         )

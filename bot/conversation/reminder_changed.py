@@ -1,0 +1,43 @@
+"""只催第二小组的; 加一句：…: the card of a reminder in our own words keeps its matter [decision 80]."""
+
+from collections.abc import Sequence
+
+from bot.conversation.router import Message
+from bot.conversation.who_owes import WHO_OWES
+from bot.domain.people import COMMITTEE_OFFICES, Office, Person
+from bot.language.context.readdressing import narrowed_to, one_more_sentence
+from bot.language.exactly.addressing import TO
+from bot.language.intents import Intent, Reading, Slots
+from bot.language.marking.said import Said
+from bot.language.slots.nudging import ONLY, WORDS
+
+_OFFICES = {"committee": COMMITTEE_OFFICES, "leaders": {Office.GROUP_LEADER}}
+
+
+def is_a_reminder(card: Reading) -> bool:
+    return card.intent is Intent.NOTIFY and card.slots.get("what") in WHO_OWES and WORDS not in card.slots
+
+
+def changed(message: Message, said: Said, cards: Sequence[Reading]) -> tuple[Reading, ...]:
+    """Nothing where anything else is said, or nobody would be left."""
+    if not all(map(is_a_reminder, cards)):
+        return ()
+    if more := one_more_sentence(said.words):
+        return tuple(Reading(one.intent, {**one.slots, "note": more}) for one in cards)
+    only, off = narrowed_to(said) or ([], [])
+
+    def stays(name: str) -> bool:
+        people = message.roster.named(name)
+        return any(_is_in(one, circle) for one in people for circle in only or off) == bool(only)
+
+    left = ((one, list(filter(stays, one.slots.get("names", ())))) for one in cards if only or off)
+    return tuple(Reading(one.intent, {**one.slots, "names": names}) for one, names in left if names)
+
+
+def _is_in(person: Person, circle: Slots) -> bool:
+    return (
+        person.name in circle.get("names", ())
+        or person.branch in circle.get(ONLY, ())
+        or person.group == circle.get("group", 0)
+        or not person.offices.isdisjoint(_OFFICES.get(circle.get(TO, ""), ()))
+    )

@@ -1,0 +1,75 @@
+"""这两个周五; 18、25日; 这周下周: days of a leave that are counted or run together, each put as it is put alone [decision 80]."""
+
+import re
+from datetime import date, timedelta
+from itertools import islice
+
+from bot.language.marking.days import Day, Tense
+from bot.language.marking.marks import DAY, NUMBER, PERIOD, MarkKind
+from bot.language.marking.said import Said
+from bot.language.phrase import phrase
+
+FRIDAY, MOST = 5, 8
+_SO_MANY_FRIDAYS = phrase(
+    f"(?:(?P<month>{PERIOD})的?(?:[前头]|剩下的)|(?P<new_year>元旦)后的?|这|接下来的?|最近|连[续着])(?P<many>{NUMBER})个(?P<day>{DAY})"
+)
+_RUN_TOGETHER = phrase(f"({DAY})({DAY})(?![到至才回出])")
+_SHARES_ITS_WORD = phrase(f"(?<![^，。 我])({NUMBER})[、 ]({DAY})")
+_TWO_WEEKS = phrase(f"({PERIOD})[和跟、]?({PERIOD})")
+
+
+def each_by_its_date(said: Said) -> Said:
+    text = said.text
+    for pattern, spelt_out in (
+        (_SO_MANY_FRIDAYS, _fridays),
+        (_RUN_TOGETHER, _apart),
+        (_SHARES_ITS_WORD, _both_days),
+        (_TWO_WEEKS, _first_to_last),
+    ):
+        if (found := pattern.search(text)) is not None:
+            text = text.replace(found[0], spelt_out(said, found) or found[0])
+    return said if text == said.text else said.part(text)
+
+
+def _mark(said: Said, day: date) -> str:
+    return said.marks.put(
+        MarkKind.DAY, Day(year=day.year, month=day.month, day=day.day), f"{day.month}月{day.day}日"
+    )
+
+
+def _fridays(said: Said, found: re.Match[str]) -> str:
+    """Those on which there is study."""
+    many, named = said.marks.value(found["many"]), said.marks.value(found["day"])
+    if named != Day(weekday=FRIDAY) or many not in range(2, MOST):
+        return ""
+    first = said.today
+    if found["month"]:
+        first = max(first, said.marks.value(found["month"]).span(said.today, Tense.FUTURE)[0])
+    elif found["new_year"]:
+        first = max(first, date(said.today.year + (said.today.month > 1), 1, 2))
+    days = (first + timedelta(days=ahead) for ahead in range(7 * 2 * MOST))
+    return "、".join(
+        _mark(said, one) for one in islice(filter(said.calendar.is_study_friday, days), int(many))
+    )
+
+
+def _apart(said: Said, found: re.Match[str]) -> str:
+    """Where both are named in the same way."""
+    first, second = said.marks.value(found[1]), said.marks.value(found[2])
+    are_alike = (first.day and second.day) or (first.week is not None and second.week is not None)
+    return f"{found[1]}、{found[2]}" if are_alike and first != second else ""
+
+
+def _both_days(said: Said, found: re.Match[str]) -> str:
+    number, second = said.marks.value(found[1]), said.marks.value(found[2])
+    if second.month or not second.day or number not in range(1, second.day):
+        return ""
+    return f"{said.marks.put(MarkKind.DAY, Day(day=int(number)), f'{number}号')}、{found[2]}"
+
+
+def _first_to_last(said: Said, found: re.Match[str]) -> str:
+    first, second = said.marks.value(found[1]), said.marks.value(found[2])
+    begins, ends = first.span(said.today, Tense.FUTURE), second.span(said.today, Tense.FUTURE)
+    if first.unit != "week" or second.unit != "week" or (ends[0] - begins[1]).days != 1:
+        return ""
+    return f"{_mark(said, max(said.today, begins[0]))}到{_mark(said, ends[1])}"
