@@ -21,7 +21,6 @@ from bot.store.work import Work
 routes = Router()
 
 JUST = timedelta(minutes=10)
-_LESS_THAN_MINOR = ("轻微", "较轻")
 SAID_ON = "said_on"
 """The day from which 一周 counts, however late the yes comes."""
 
@@ -130,7 +129,7 @@ def _item(message: Message, branch: str) -> tuple[Item, list[str]]:
     severity = Severity(slots.get("severity", Severity.MINOR))
     if "severity" not in slots:
         remarks.append(_severity_assumed())
-    elif severity is Severity.MINOR and any(map(message.particulars.names, _LESS_THAN_MINOR)):
+    elif severity is Severity.MINOR and message.says(ProblemCue.LESS_THAN_MINOR):
         remarks.append("程度最轻的一档是“一般”，下达就要扣分；只想口头提醒的，请回复“取消”。")
     if "due_on" in slots:
         until = date.fromisoformat(str(slots["due_on"]))

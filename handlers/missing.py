@@ -229,7 +229,7 @@ def _request(message: Message, work: Work) -> Reply | None:
     approver = permissions.leave_approver(roster, person, today)
     decides = permissions.may_approve_leave(roster, by, person, today)
     if not decides and not permissions.may_read_records(by, person, today):
-        asks_who = approver is not None and message.particulars.names("批")
+        asks_who = approver is not None and message.says(Cue.OF_GRANTING)
         return Reply(_decided_by(person, approver)) if approver and asks_who else None
     coming = leave.to_come(work, person, today, None, None)
     if coming is None:

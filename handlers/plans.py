@@ -71,7 +71,7 @@ def plan(message: Message, work: Work) -> Reply | Proposal:
     note = f"这是{meeting.held_on.year}年的日子。要登记开过的会，请连到会情况一起说。" * is_far
     note += f"确认后代替原来的预告：{wording.line_of(before)}。" if differs and before else ""
     note += _beside_another(work, meeting, message.today) if before is None and message.alone else ""
-    note += _ALL_ARE_INVITED * (ALL_ARE_INVITED in message.slots or _picks_people(message))
+    note += _ALL_ARE_INVITED * (ALL_ARE_INVITED in message.slots or message.says(Cue.PICKS_WHO_IS_INVITED))
     facts = (*_facts(meeting), *_to_tell(message, work, meeting))
     return Proposal(f"预告{_name(meeting)}", facts, message.slots, note)
 
@@ -270,10 +270,6 @@ def _tell_those_on_leave(message: Message, work: Work, was: Activity) -> str:
             )
             told.append(person)
     return f"另告诉请了假的{len(told)}人。" if told else ""
-
-
-def _picks_people(message: Message) -> bool:
-    return message.says(Cue.PICKS_WHO_IS_INVITED) or message.particulars.names("列席")
 
 
 def _to_tell(message: Message, work: Work, meeting: Activity) -> tuple[tuple[str, str], ...]:

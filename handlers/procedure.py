@@ -14,6 +14,7 @@ from bot.domain.people import Role
 from bot.language.context.replies import problems_in
 from bot.language.exactly.procedure import Point
 from bot.language.intents import Intent
+from bot.language.marking.problem_cues import ProblemCue
 from bot.store.work import Work
 
 routes = Router()
@@ -45,7 +46,7 @@ def _signing(message: Message, case: Case | None) -> str:
 
 
 def _unsigned(message: Message, case: Case | None) -> str:
-    if case is not None and case.stage is not Stage.ISSUED and not message.particulars.names("不签", "没签"):
+    if case is not None and case.stage is not Stage.ISSUED and not message.says(ProblemCue.IF_NOT_SIGNED_FOR):
         return f"{problems.label(case.item)}已经签收，不用再签。"
     days = message.house.standard.rectifying.acknowledge_working_days
     due = wording.day_of_week(problems.due(message.house, case)) if case is not None else ""

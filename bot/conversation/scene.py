@@ -124,9 +124,7 @@ def in_scene(message: Message, understanding: Understanding, work: Work, reader:
     if speaks_for_itself(message.text, understanding, message.roster, message.sender.branch):
         return understanding
     asks_for_a_word = [one.slots.get("what") for one in understanding.readings] == [MEANING]
-    if understanding.readings in _NO_MORE_THAN_THAT or (
-        asks_for_a_word and message.particulars.names("应到")
-    ):
+    if understanding.readings in _NO_MORE_THAN_THAT or (asks_for_a_word and message.says(Cue.HEADS)):
         return understanding
     found = _with_what_is_known(message, understanding, work, reader)
     if not any(_is_of_a_plan(one, message.today) or _is_of_a_service(one) for one in found.readings):
