@@ -7,7 +7,7 @@ from bot import wording
 from bot.affairs import problems, year_end
 from bot.affairs.applications import year_applied_for
 from bot.affairs.inspection_plans import window
-from bot.affairs.inspections import own_branches
+from bot.affairs.inspections import found_in, own_branches
 from bot.affairs.registers import dues_complete, dues_keeper
 from bot.chat import Reply
 from bot.conversation import which_problem, whom
@@ -69,7 +69,9 @@ def not_handed_in(message: Message, work: Work) -> Reply:
     Intent.QUERY_MISSING, title="哪些支部没检查", reads=True, audience=Audience.ORGAN, about="inspection"
 )
 def not_inspected(message: Message, work: Work) -> Reply:
-    """Of the inspections that run on the day asked about, else of the latest; spot checks are told to nobody."""
+    """Of the inspections that run on the day asked about, else of the latest; of a spot check only for who has drawn it."""
+    if message.says(ProblemCue.SPOT_CHECK) and (drawn := _drawn_by_him(message, work)):
+        return drawn
     first, last = period_of(message) or (message.today, message.today)
     known = [one for one in work.inspections.of_year(first.year) if one.first <= last]
     if not known and period_of(message) is None:  # in January the last round is still being seen to
@@ -96,7 +98,9 @@ def who_inspects(message: Message, work: Work) -> Reply:
     if drawn and (message.says(ProblemCue.SPOT_CHECK) or not work.inspections.lately(message.today)):
         return Reply("\n".join(drawn))
     if message.says(ProblemCue.SPOT_CHECK):
-        return Reply("抽查抽到哪些支部，检查前保密，只私信抽签的专职副书记和去查的检查员；检查后公布。")
+        return _drawn_by_him(message, work) or Reply(
+            "抽查抽到哪些支部，检查前保密，只私信抽签的专职副书记和去查的检查员；检查后公布。"
+        )
     known = work.inspections.lately(message.today)
     if not known:
         inspectors = wording.listed(one.name for one in message.roster.holders(Role.INSPECTOR))
@@ -248,6 +252,25 @@ def _until(message: Message, case: Case) -> str:
     late = (message.today - due).days
     when = f"已逾期{late}天" if late > 0 else f"{wording.day(due)}到期"
     return f"{problems.label(case.item)}（{when}）"
+
+
+def _drawn_by_him(message: Message, work: Work) -> Reply | None:
+    """The full-time deputy knows what he has drawn; nobody else does before it is published."""
+    is_his = Role.FULL_TIME_DEPUTY in message.sender.roles
+    sealed = [
+        one for one in work.inspections.draws(message.today.year) if is_his and one.published_at is None
+    ]
+    check = work.inspections.get(sealed[-1].inspection_id) if sealed else None
+    if check is None:
+        return None
+    found = found_in(check, problems.of_all(work, message.sender))
+    lines = (
+        f"{one.branch}：{f'记了{len(found[one.branch])}个问题' if found.get(one.branch) else '还没有记问题'}"
+        for one in check.duties
+    )
+    return Reply(
+        "\n".join([f"{check.title}（{window(check)}），还没有公布：", *lines]), aside=wording.IN_PRIVATE
+    )
 
 
 def _progress(message: Message, inspection: Inspection) -> str:

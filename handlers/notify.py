@@ -141,6 +141,8 @@ def _of_a_meeting(message: Message, work: Work) -> Reply | Proposal | Question:
     ):
         return Reply(_only_these())  # who urges wants something done, and no invitation sent
     meeting = announcements.meant(work, message.house, by, at, event, day_of(message))
+    if meeting is None and event is not None and message.says(Cue.NOT_TO_WAIT):  # that day is the notice's
+        meeting = announcements.meant(work, message.house, by, at, event)
     if meeting is None and not (by.offices or by.roles):
         raise NotAllowed("支部书记、支委或党小组长")
     if meeting is None:

@@ -17,7 +17,6 @@ from bot.conversation.slots import day_of, event_of
 from bot.domain import permissions
 from bot.domain.activity import Activity, Event, State
 from bot.domain.people import Office
-from bot.domain.permissions import GROUP_EVENTS
 from bot.domain.refusal import NotFound
 from bot.language.intents import Intent
 from bot.language.marking.cues import Cue
@@ -26,6 +25,7 @@ from bot.store.work import Work
 
 routes = Router()
 
+_OF_THE_WHOLE = (Event.BRANCH_ASSEMBLY, Event.COMMITTEE_MEETING)
 _ALL_ARE_INVITED = "会议通知发给全部应到的同志，不能增减。要另外告诉谁，确认后请说“转告某某：……”。"
 
 FAR_AHEAD = timedelta(days=150)
@@ -240,7 +240,7 @@ def _meeting(message: Message) -> Activity:
         branch=slots.get("branch", message.sender.branch),
         event=Event(slots["event"]),
         held_on=date.fromisoformat(slots["date"]),
-        group=(slots.get("group") or _own_group(message)) if slots["event"] in GROUP_EVENTS else None,
+        group=(slots.get("group") or _own_group(message)) if slots["event"] not in _OF_THE_WHOLE else None,
         starts_at=slots.get("time"),
         place=slots.get("place", ""),
         topic=slots.get("topic", ""),

@@ -18,7 +18,7 @@ from bot.language.cards.staying import but_what_stays
 from bot.language.cards.the_one_away import with_his_name
 from bot.language.context.adding import held_on
 from bot.language.context.of_that_meeting import days_as_said
-from bot.language.context.readdressing import MAY_READDRESS, readdressed
+from bot.language.context.readdressing import MAY_READDRESS, only_picks_who_is_invited, readdressed
 from bot.language.intents import (
     PEOPLE,
     Asked,
@@ -73,7 +73,7 @@ def for_other_people(message: Message, card: Pending) -> Settled | None:
     now = (notice,) if notice is not None else reminder_changed.changed(message, said, shown)
     if (
         not now
-        and said.says(Cue.PICKS_WHO_IS_INVITED)
+        and only_picks_who_is_invited(said)
         and all(one.intent is Intent.PLAN_MEETING for one in shown)
     ):
         now = tuple(Reading(one.intent, {**one.slots, ALL_ARE_INVITED: True}) for one in shown)

@@ -132,6 +132,8 @@ def _is_of_its_own(said: Said, first: Reading, owed: Slots) -> bool:
 def _on_the_list(message: Message, said: Said, last: Reading, spared: list[str], work: Work) -> list[str]:
     """Nobody of the ranking of all, where no place is named."""
     listed = _listed(message, work)
+    if not replies.names_each_branch(last_question.its_answer(message, work)):
+        listed = those_that_owe(message, last, work) or listed
     by_place = by_their_place(said.words, ranked(message, last, work) or listed)
     is_everybody = last.intent is Intent.QUERY_RANKING and len(listed) == len(message.roster.branches)
     return by_place or [one for one in listed if one not in spared and not is_everybody]
@@ -177,7 +179,7 @@ def _owed(last: Reading) -> Slots:
             if last.slots["duty"] in _REMINDERS
             else {}
         )
-    if last.slots.get("what") not in (None, "behind"):
+    if last.slots.get("what") not in (None, "behind", "totals"):
         return {}
     return {"what": "branches", **within, **({"event": last.slots["event"]} if "event" in last.slots else {})}
 

@@ -73,6 +73,8 @@ def _dictated_to_them(message: Message, alone: Understanding, work: Work) -> Und
     branch = last.slots.get("branch") if last is not None else None
     if last is None or branch in (None, message.sender.branch):
         return None
+    if branch != ALL and last.intent is Intent.QUERY_MISSING and last.slots.get("duty") != "dues":
+        return None  # that answer named people
     if not (branches := those_that_owe(message, last, work) if branch == ALL else [branch]):
         return None
     return Understanding((reading(Intent.NOTIFY, **{ONLY: branches, WORDS: alone.readings[0].slots[WORDS]}),))

@@ -95,7 +95,7 @@ def _is_misread(it: Answering, demand: Demand, read: Understanding) -> bool:
     if demand is Demand.TO_HOLD and first.intent is Intent.AMEND:
         return it.said.event() is None and not it.said.says(Cue.PUTS_RIGHT) and not it.said.names_a_day()
     if demand is Demand.VERIFY and first.intent is Intent.QUERY_ITEMS:
-        return it.stance is Stance.AGREES
+        return it.stance is Stance.AGREES and not it.said.says(Cue.ANY_AT_ALL)
     return (
         demand is Demand.VERDICT
         and first.intent is Intent.APPROVE
@@ -253,7 +253,7 @@ def _of_that_meeting(it: Answering, name: str) -> Understanding | None:
 
 
 def _to_what_was_handed_in(it: Answering) -> Understanding | None:
-    numbers = replies.problems_in(it.pushed)
+    numbers = replies.problems_in(it.pushed) if not it.said.says(Cue.ANY_AT_ALL) else []
     intent = {Stance.AGREES: Intent.VERIFY_ITEM, Stance.HOW: Intent.QUERY_ITEMS}.get(it.stance or Stance.WILL)
     return (
         _one(intent, item={"number": numbers[0], "guessed": True}) if intent and len(numbers) == 1 else None

@@ -23,7 +23,8 @@ def changed(message: Message, said: Said, cards: Sequence[Reading]) -> tuple[Rea
     if not all(map(is_a_reminder, cards)):
         return ()
     if more := one_more_sentence(said.words):
-        return tuple(Reading(one.intent, {**one.slots, "note": more}) for one in cards)
+        note = "，".join(filter(None, [cards[0].slots.get("note"), more]))
+        return tuple(Reading(one.intent, {**one.slots, "note": note}) for one in cards)
     only, off = narrowed_to(said) or ([], [])
 
     def stays(name: str) -> bool:

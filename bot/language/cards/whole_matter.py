@@ -29,6 +29,10 @@ def is_whole_by_itself(said: Said, alone: Understanding, card: Reading) -> bool:
         return (
             not _IS_OF_REMINDING.search(said.words) and "呢" not in said.words
         )  # it takes nobody on or off the list
+    if told.intent is card.intent is Intent.GRADE and {"branch", "indicator", "points"} <= set(told.slots):
+        return not asking and not _IS_OF_THE_CARD.search(
+            said.words
+        )  # the next score, with nothing of this one
     if len(said.words) < SHORTEST or asking:
         return False
     if is_a_reminder and _is_of_a_record(said, told):

@@ -35,7 +35,9 @@ _ITS_WORD = {
         Intent.RETURN_ITEM: "不通过|退回",
     }.items()
 }
-_LATER = phrase(f"(?:暂缓|(?:一下|问问|看看|想想|遍)再|{LENGTH}[之以]?后)(?:来|去|给[他她]们?)?$")
+_LATER = phrase(
+    f"(?:暂缓|(?:核实|商量|考虑|请示|确认|了解|检查|[问看想])(?:一[下遍]|[问看想])再|(?<!了){LENGTH}[之以]?后)(?:给[他她]们?)?$"
+)
 _ONLY_THEN = phrase(
     "(?:(?:[完好齐到]|了|核实|商量|请示|确定|检查)[^，。 了]{0,3}(?<!请)再|(?:核实|商量|请示|确认|研究)[^，。 ]{0,3}后"
     "|(?:[好完齐]了|不行我?|^我?到[^，。 了]{2,5})就)(?:来|去|给[他她]们?)?$"
@@ -47,14 +49,14 @@ _IS_OF_A_DAY = (Intent.LEAVE, Intent.MUTE, Intent.APPROVE)
 """A day before these is the one that they are about."""
 _HAS_BEEN_DONE = phrase("[^，。 ]{0,2}[了过完]|的。?$")
 _NOT_BEFORE = phrase(
-    "(?:的事|这事)?(?:之?前我?[想要得]?先(?![^，。]*[了过])|[就先还]*(?:缓一?缓|暂缓|放一放))"
+    "(?:的事|这事)?(?:之?前我?[想要得]?先(?:问|了解|看|核实)(?![^，。]*[了过](?!解))|[就先还]*(?:缓一?缓|暂缓|放一放))"
 )
 _EITHER_WAY = phrase(
     "(?P<it>同意|通过|批|准|退|签|请)不(?P=it)[^。]*(?:没[想定考]|再[说定想看]|不好说|拿不准)"
 )
 _HAS_A_CONDITION = phrase(
     "(?:^|[，。 ])(?:不过|但是?|这个?|我|还|也|现在)*(?:不太?确定|不一定|没定|没想好|说不[准好]|(?:时间|日子)待定)[呢啊吧。]*$"
-    f"|(?:{DAY}|{PART}|到时候?|回头)再定[吧。]*$|前提是|原则上|等(?:{NAME}|领导)[来再]?定"
+    f"|(?:{DAY}|{PART}|到时候?|回头)再定[吧。]*$|前提是|原则上(?:同意|批|通过|可以)|等(?:{NAME}|领导)[来再]?定"
     "|[，。 ](?:如果|要是)[^，。]{2,14}的话。?$"
 )
 _ASKS_FIRST = phrase("想[^，。]{0,8}请个?假[，。 ]+想?先(?:问|了解|打听)")
@@ -68,7 +70,7 @@ def how_far(said: Said, deed: Intent) -> Decided:
     if deed not in _ITS_WORD:
         return Decided.FULLY
     if _EITHER_WAY.search(said.words):
-        return Decided.ON_A_CONDITION if is_of_several(said) else Decided.NOT_YET
+        return Decided.ON_A_CONDITION if is_of_several(said) or "，" in said.words else Decided.NOT_YET
     if deed in _IS_NO:
         return Decided.FULLY
     each = {_at_its_word(said, deed, *one.span()) for one in _ITS_WORD[deed].finditer(said.text)}

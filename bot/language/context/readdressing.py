@@ -14,8 +14,9 @@ from bot.language.exactly.addressees import (
     to_these,
     whole_row,
 )
-from bot.language.exactly.addressing import PASSED_ON, TO
+from bot.language.exactly.addressing import ALL, PASSED_ON, TO
 from bot.language.intents import Intent, Reading, Slots, Values
+from bot.language.marking.marks import NAME
 from bot.language.marking.mood import asks
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
@@ -38,6 +39,7 @@ _CHANGES = tuple(
         ("on", f"把?{_ONE}(?:(?:也|还是)[要得]?(?:{_TO}一?[下份]?|加上)|加上)"),
     )
 )
+_OF_SENDING = phrase(_TO)
 _IN_ITS_PLACE = phrase("(?:不对，?)?(?:改[成为]|换成|应该是)：([\\s\\S]{2,300})")
 _ONE_MORE = phrase("(?:(?:再|后面|最后|末尾)*[加补]上?一句话?|附言)[：， ]([\\s\\S]{2,100})")
 
@@ -64,7 +66,7 @@ def readdressed(said: Said, card: Reading) -> Reading | None:
     whom: _Whom | None = _Whom(circles_of(card.slots), card.slots.get(BUT, ()))
     at = 0
     while whom is not None and at < len(said.words):
-        whom, at = _next_change(said, at, whom)
+        whom, at = _next_change(said, at, whom, card.slots[WORDS])
     if whom is None or not whom.circles or not at:
         return None
     return Reading(card.intent, to_these(card.slots, whom.circles, whom.but))
@@ -80,6 +82,8 @@ def narrowed_to(said: Said) -> tuple[list[Values], list[Values]] | None:
     for how, pattern in _CHANGES if not said.asks else ():
         found = pattern.fullmatch(said.words) if how in ("only", "off") else None
         if found is not None and (row := whole_row(found[1].removesuffix("的"), said)):
+            if any(one.get(TO) in (ALL, None) and ONLY not in one for one in row):
+                return None  # 不用提醒大家了 calls it off
             return (row, []) if how == "only" else ([], row)
     return None
 
@@ -91,11 +95,19 @@ def _reworded(text: str, words: str) -> str | None:
     return f"{words.rstrip('。')}，{more[1].rstrip('。')}" if more else None
 
 
-def _next_change(said: Said, at: int, whom: _Whom) -> tuple[_Whom | None, int]:
+def _next_change(said: Said, at: int, whom: _Whom, words: str) -> tuple[_Whom | None, int]:
     for how, pattern in _CHANGES:
         found = pattern.match(said.words, at)
         rows = [whole_row(one, said) for one in found.groups()] if found else []
         if found is not None and all(rows):
+            is_addressed = set(named_in(rows[0]) or [""]) <= set(named_in(whom.circles))
+            if (
+                how in ("swap", "off")
+                and found[1] in words
+                and not is_addressed
+                and not _OF_SENDING.search(found[0])
+            ):
+                return None, at  # the words are to be changed
             return _changed(how, whom, rows), found.end()
     return None, at
 
@@ -127,9 +139,11 @@ def _for_another_post(circle: Slots, post: Slots) -> Values:
 
 
 def _with_its_post(circle: Slots, whom: _Whom) -> Slots:
-    """只发给第三支部, of a notice to the 组织委员."""
+    """只发给第三支部, of a notice to the 组织委员; and the other way round."""
     before = next((one for one in whom.circles if TO not in one), {})
     posts = {name: before[name] for name in (POST, BOTH) if name in before}
+    if _are_posts([circle]):
+        return _for_another_post(before, circle)
     return {**posts, **circle} if set(circle) == {ONLY} else circle
 
 
@@ -155,7 +169,7 @@ def _without(whom: _Whom, less: Sequence[Slots]) -> _Whom | None:
 
 
 _TO_HIM_TOO = phrase(
-    f"(?:(?:把?(?:刚才|上面)?的?[这那]?[条个]?(?:通知|消息|话)?|同样的话)[也再]|[也再]){_TO}一?[下份]?{_ONE}一?[下份声]?[吧。]*"
+    f"(?:(?:把?(?:刚才|上面)?的?[这那]?[条个]?(?:通知|消息|话)?|同样的话)[也再]|[也再])(?:发给|通知|告诉)一?[下份]?{_ONE}一?[下份声]?[吧。]*"
 )
 
 
@@ -165,3 +179,12 @@ def to_them_too(said: Said, words: str) -> Reading | None:
     circles = whole_row(found[1], said) if found else []
     is_plain = all(one.get(TO) == PASSED_ON for one in circles) or not said.words.startswith(("也", "再"))
     return Reading(Intent.NOTIFY, to_these({WORDS: words}, circles, ())) if circles and is_plain else None
+
+
+_PICKS = phrase(
+    f"(?:{NAME}[^，。]{{0,6}}，就?不[用要]通知[他她]|{NAME}就?不[用要]通知|(?:也通知一?下?|除了|去掉|不[用要]通知){NAME}|只通知正式党员)[了吧。]*"
+)
+
+
+def only_picks_who_is_invited(said: Said) -> bool:
+    return _PICKS.fullmatch(said.text) is not None

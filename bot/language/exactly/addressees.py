@@ -38,6 +38,9 @@ _INSPECTORS = phrase("(?:各位?|全体|所有)?检查员们?")
 _AND = phrase("(?:同志)?们?(?:还有|以及|[、和跟与及])")
 _PAUSE = phrase("(?:同志)?们?[， ]*")
 _ENDS = phrase("(?:同志)?们?(?:[，： ]|$)")
+_ENDS_SURELY = phrase("[^，。：]{0,24}：|$")
+_TELL_WHICH = (None, INSPECTORS)
+"""第三支部李娜, 检查员赵明远: they only say which person it is."""
 _ONLY_JOINS = phrase(f"(?:{BRANCH}|[、和跟与及， ])+")
 
 
@@ -49,7 +52,10 @@ def row_at(words: str, said: Said) -> tuple[list[Values], int]:
     circles, end = _in_one_breath(words, 0, said)
     while circles and (pause := _PAUSE.match(words, end)):
         more, until = _in_one_breath(words, pause.end(), said)
-        if not more or not _ENDS.match(words, until):
+        is_a_list = "通知" in said.words[:LONGEST] and all(
+            one.get(TO) == PASSED_ON for one in (*circles, *more)
+        )
+        if not more or not _ENDS.match(words, until) or not (is_a_list or _ENDS_SURELY.match(words, until)):
             break
         circles, end = [*circles, *more], until
     return joined_up(circles), end
@@ -70,8 +76,13 @@ def _in_one_breath(words: str, at: int, said: Said) -> tuple[list[Values], int]:
     circles: list[Values] = []
     end = at
     while found := _circle(words, at, said):
-        circles.append(found[0])
-        end = found[1]
+        which = (
+            _circle(words, found[1] + words.startswith("的", found[1]), said)
+            if "names" not in found[0]
+            else None
+        )
+        circle, end = which if which and "names" in which[0] and found[0].get(TO) in _TELL_WHICH else found
+        circles.append(circle)
         if (joint := _AND.match(words, end)) is None:
             break
         at = joint.end()

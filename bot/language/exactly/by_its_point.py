@@ -280,6 +280,11 @@ _POINTS = (
         _anybody,
         lambda said: reading(Intent.QUERY_CALENDAR, event=said.event_code()),
     ),
+    ItsPoint(
+        phrase("^(?:今天|现在)?都?有?哪些(?:整改)?交上来了[啊呀？?。]*$"),
+        lambda speaker: speaker.roles,
+        lambda _said: reading(Intent.QUERY_TODO),
+    ),
     ItsPoint(phrase("扣得不对|扣错了.*申诉"), _anybody, _gist(Intent.HELP, "wrong_points")),
     ItsPoint(
         phrase("[请告]假[^。]*对(?:支部|考核)[^。]*(?:影响|妨碍)"),

@@ -7,7 +7,7 @@ from bot.language.exactly.gists import GIST
 from bot.language.exactly.whose_problem import branches_named
 from bot.language.intents import WRITES, Asked, Intent, Understanding
 from bot.language.marking.days import Tense
-from bot.language.marking.marks import BRANCH, DAY, EVENT, NUMBER
+from bot.language.marking.marks import BRANCH, DAY, EVENT, NAME, NUMBER
 from bot.language.marking.mood import asks, is_to_whoever
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
@@ -119,6 +119,7 @@ def _what_one_lacks(said: Said) -> Understanding | None:
     )
 
 
+_HIS_SIDE = phrase(f"{NAME}(?:那边|他们)(?:提?交|报)上?来?了(?:没有?|吗)[啊？。]*")
 _HANDED_IN = phrase(
     f"(?:{DAY}?刚?催[的过]+)?(?:{BRANCH}[、和跟， ]?)+都?(?:提?交|报)上?来?了(?:没有?|吗)[啊？。]*"
 )
@@ -126,6 +127,8 @@ _HANDED_IN = phrase(
 
 def _whether_handed_in(said: Said) -> Understanding | None:
     """十三、十九支部交了没有, asked by who waits for their rectification."""
+    if said.speaker.roles and _HIS_SIDE.fullmatch(said.text) and (his := said.known()):
+        return Understanding((reading(Intent.QUERY_ITEMS, branch=his[0].branch),))
     if not said.speaker.roles or not _HANDED_IN.fullmatch(said.text):
         return None
     return Understanding(tuple(reading(Intent.QUERY_ITEMS, branch=one) for one in branches_named(said)))

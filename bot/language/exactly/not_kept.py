@@ -21,7 +21,9 @@ _LOOKS_UP = frozenset(
 )  # fmt: skip
 _RESEMBLE = ("lateness", "cost_of_absence", "late")
 _ONE_CLAUSE = phrase("[^，。；： ]+[。？]?")
-_IS_BESIDE_OURS = phrase("那天|那次|当天|期间|冲突|因为|的假|请假(?!扣)|算|记上|登记")
+_IS_BESIDE_OURS = phrase(
+    "那天|那次|当天|期间|冲突|因为|的假|请假(?!扣)|算|记上|登记|巡察[组前]|迎接|包括|按工资|志愿"
+)
 _URGES = phrase("(?:催|提醒)一?下?.*没.*的")
 _OF_EACH_BRANCH = phrase("各个?支部的?(党费|学时)(?:收缴|完成)?情况[。？]?")
 

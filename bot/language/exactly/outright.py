@@ -7,7 +7,7 @@ from bot.language.marking.numbers import small
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
 
-_MAY_VOTE = phrase("我(?:能|可以|要|用|有|没)[^，。]{0,4}(?:投票|表决|举手)")
+_MAY_VOTE = phrase("我(?:能|可以|要|用|有|没)[^，。]{0,4}(?:投票|表决|举手)|举手.*我(?:能|可以)举")
 _WHO_MUST_MAKE_UP = phrase(
     "(?:现在|目前|我们支部|都|还|有)*(?:谁|哪些人|哪几个人?)还?(?:需?要|得|该)补[学课][啊呀的？]*"
 )
@@ -35,7 +35,7 @@ def asked_outright(said: Said, understanding: Understanding) -> Understanding | 
 
 def _of_a_branch(said: Said) -> Reading | None:
     is_of_himself = said.speaker.status is Status.PROBATIONARY and said.event() is None
-    if is_of_himself and said.puts_a_question and _MAY_VOTE.search(said.words):
+    if is_of_himself and (said.puts_a_question or "举不" in said.words) and _MAY_VOTE.search(said.words):
         return reading(Intent.QUERY_RULE, what="probationary_rights")
     if said.speaker.offices and _WHO_MUST_MAKE_UP.fullmatch(said.words):
         return reading(Intent.QUERY_MISSING, duty="make_up")

@@ -72,6 +72,7 @@ def of_a_notice(said: Said, notice: Reading) -> Reading:
     if said.speaker.roles and _THEIR_SECRETARIES.search(said.words):
         slots["names"] = None  # not the speaker's own
     is_of_what_is_owed = {**slots, **more_exactly(said, slots)}.get("what") != "event"
+    is_of_what_is_owed = is_of_what_is_owed or bool(said.speaker.roles and "branch" in slots)
     if is_of_what_is_owed and WORDS not in slots and (more := more_to_say(said)):
         slots |= {"note": more, "names": None}
     if NOT_LOGGED.search(said.words):

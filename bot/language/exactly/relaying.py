@@ -286,11 +286,15 @@ def _beside_it(
     return None
 
 
+_THEIR_MEETING = {"committee_meeting": "committee", "group_meeting": "group"}
+
+
 def _with(beside: PartSaid, word: Reading, said: Said) -> Understanding:
     """One thing at most waits: two cards are one."""
     first = beside.understanding
     is_a_plan = [one.intent for one in first.readings] == [Intent.PLAN_MEETING]
-    if is_a_plan and word.slots[TO] in (ALL, "committee", "group"):  # it goes with the invitation
+    invited = _THEIR_MEETING.get(first.readings[0].slots.get("event", ""), ALL)
+    if is_a_plan and word.slots[TO] in (ALL, invited):  # it goes with the invitation
         plan = {SAID: beside.text, **first.readings[0].slots, "notify": True, "note": word.slots[WORDS]}
         return Understanding((Reading(Intent.PLAN_MEETING, plan),), first.asked)
     if first.asked is not None or not CARDS.isdisjoint(one.intent for one in first.readings):

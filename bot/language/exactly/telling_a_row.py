@@ -47,7 +47,12 @@ def told_to_a_row(said: Said, read: Understanding) -> Understanding | None:
     if asked is None or any(one.intent in _HAS_ITS_OWN_WAY for one in read.readings):
         return None
     rest, first = _behind_the_verb(asked), read.readings[0]
-    if them := _THEM.match(rest):  # whoever knows what was shown puts their names in
+    is_ours = (
+        first.slots.get("what") not in _OF_NOTHING_OWED
+        and "names" not in first.slots
+        and not said.speaker.roles
+    )
+    if not is_ours and (them := _THEM.match(rest)):  # whoever knows what was shown puts their names in
         return Understanding(
             (Reading(Intent.NOTIFY, {TO: PASSED_ON, "names": [], WORDS: rest[them.end() :]}),)
         )

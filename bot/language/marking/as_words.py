@@ -22,7 +22,7 @@ _WHERE_THEY_MAY_BE = (
     (phrase("小时[以之]?外"), _OFF_DUTY),
     (phrase("的学习(?:计划|方案)"), _ITS_PLAN),
     (phrase("[中期]间"), _IN_BETWEEN),
-    (phrase("(?:党校|学院|外地|外出)学习"), _STUDY_ELSEWHERE),
+    (phrase("(?:党校|学院|外地|外出)学习.*假|假.*(?:党校|学院|外地|外出)学习"), _STUDY_ELSEWHERE),
     (phrase("支部的?(?:党员)?(?:活动室|会议室)"), _A_BRANCHS_ROOM),
     (phrase("地点[是在：]?[0-9]{3}"), _A_ROOMS_NUMBER),
 )
@@ -30,10 +30,10 @@ _WHERE_THEY_MAY_BE = (
 _MAY_BE = phrase("|".join([*(one.pattern for one, _ in _WHERE_THEY_MAY_BE), "[会课日]，学习"]))
 
 _WHAT_IS_STUDIED = phrase(
-    f"(?<=[开了]{EVENT}，)(?P<verb>{EVENT})(?!{DAY}|{PART}|{TIME}|{PERIOD}|{NAME}|[的完是在和跟、])(?P<topic>[^，。；： ]{{4,20}})(?=[，。；]|$)"
+    f"(?<=[开了]{EVENT}，)(?P<verb>{EVENT})(?![的完是在和跟、]|内容|主题)(?P<topic>(?:(?!{DAY}|{PART}|{TIME}|{NAME})[^，。；： ]){{4,20}})(?=[，。；]|$)"
 )
-_IS_NO_TOPIC = phrase(
-    "[了也都没改再还就要不《]|(?:假|到|参加|人|开|搞|照常|取消|推迟|进行|结束|小时|分钟|学时)$"
+_IS_A_SUBJECT = phrase(
+    "[^了也都没改再还就不《]*(?:案例|制度|标准|建议|经验|教育|双责|解纷|通报|规范|议题|办法|意见|细则|纲要|读本|事迹|知识|文件)"
 )
 
 
@@ -57,6 +57,6 @@ def _as_its_topic(found: re.Match[str], marks: Marks) -> str:
     topic = marks.plain(found["topic"])
     return (
         f"主题：{topic}"
-        if marks.plain(found["verb"]) == "学习" and not _IS_NO_TOPIC.search(topic)
+        if marks.plain(found["verb"]) == "学习" and _IS_A_SUBJECT.fullmatch(topic)
         else found[0]
     )

@@ -8,27 +8,33 @@ from bot.language.marking.days import Day, Tense
 from bot.language.marking.marks import DAY, NUMBER, PERIOD, MarkKind
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
+from bot.language.slots.leave_days import FARTHEST
 
 FRIDAY, MOST = 5, 8
 _SO_MANY_FRIDAYS = phrase(
     f"(?:(?P<month>{PERIOD})的?(?:[前头]|剩下的)|(?P<new_year>元旦)后的?|这|接下来的?|最近|连[续着])(?P<many>{NUMBER})个(?P<day>{DAY})"
 )
 _RUN_TOGETHER = phrase(f"({DAY})({DAY})(?![到至才回出])")
-_SHARES_ITS_WORD = phrase(f"(?<![^，。 我])({NUMBER})[、 ]({DAY})")
-_TWO_WEEKS = phrase(f"({PERIOD})[和跟、]?({PERIOD})")
+_SHARES_ITS_WORD = phrase(f"(?<![^，。 我])({NUMBER})、({DAY})")
+_TWO_WEEKS = phrase(f"({PERIOD})[和跟、]?({PERIOD})(?=[^，。]*假)")
+_HAS_BEEN = phrase("补|没[来去参]|上个?(?:周|星期|礼拜|月)|前面")
+_ANOTHER_TIME = phrase(f"{DAY}|{PERIOD}|春节|元旦|过年|[年节]后")
 
 
 def each_by_its_date(said: Said) -> Said:
-    text = said.text
+    """Only where the message names no other time, which might be where the count begins, and nothing of it has been."""
+    if _HAS_BEEN.search(said.words):
+        return said
     for pattern, spelt_out in (
         (_SO_MANY_FRIDAYS, _fridays),
         (_RUN_TOGETHER, _apart),
         (_SHARES_ITS_WORD, _both_days),
         (_TWO_WEEKS, _first_to_last),
     ):
-        if (found := pattern.search(text)) is not None:
-            text = text.replace(found[0], spelt_out(said, found) or found[0])
-    return said if text == said.text else said.part(text)
+        found = pattern.search(said.text)
+        if found is not None and not _ANOTHER_TIME.search(said.text.replace(found[0], "")):
+            return said.part(said.text.replace(found[0], spelt_out(said, found) or found[0]))
+    return said
 
 
 def _mark(said: Said, day: date) -> str:
@@ -47,6 +53,8 @@ def _fridays(said: Said, found: re.Match[str]) -> str:
         first = max(first, said.marks.value(found["month"]).span(said.today, Tense.FUTURE)[0])
     elif found["new_year"]:
         first = max(first, date(said.today.year + (said.today.month > 1), 1, 2))
+    if (first - said.today).days > FARTHEST:
+        return ""
     days = (first + timedelta(days=ahead) for ahead in range(7 * 2 * MOST))
     return "、".join(
         _mark(said, one) for one in islice(filter(said.calendar.is_study_friday, days), int(many))

@@ -152,8 +152,9 @@ _AWAY_UNTIL = phrase(f"(?:出差|休假?|请假|培训|住院|外地)到({DAY})"
 _ALL_FROM_NOW = phrase(
     f"^(?:接下来的?{LENGTH}|这{NUMBER}周|{PERIOD}[剩余]下|{DAY}[之以]?前)的?{EVENT}我?(?:都|请假)"
 )
-_UNTIL_ROUGHLY = phrase(f"{DAY}[^，。]{{0,4}}到(?:春节|过年|[年节]后|{PERIOD}的?[上中下]旬)")
-_HAS_BEGUN = phrase(f"{DAY}(?:就[^，。]{{1,6}}了|[^，。]{{1,4}}的，)")
+_UNTIL_ROUGHLY = phrase(f"^[^假]*{DAY}[^，。]{{0,4}}到(?:春节|过年|[年节]后|{PERIOD}的?[上中下]旬)")
+_HAS_BEGUN = phrase(f"{DAY}(?:就[^，。要]{{1,6}}了|(?:[住入]院|开始)的)")
+_OF_A_LATER_MONTH = phrase(f"{PERIOD}|元旦|春节|过年|[年节]后")
 _ALL_BUT = phrase(f"除了?{DAY}")
 _ONLY_THEN = phrase(f"(?:{PERIOD}|{LENGTH})[，]?我?(?:只|就)请?({DAY})")
 
@@ -179,7 +180,7 @@ def _under_way_since(said: Said, first: Day, last: Day) -> date | None:
     """15号到25号, said on the 17th, is not of next month."""
     began = first.on(said.today, Tense.PAST, said.calendar) if first.day and not first.month else None
     end = _after(said.aside(), last, began)
-    if began is None or end is None or not began < said.today <= end:
+    if began is None or end is None or said.has(_OF_A_LATER_MONTH) or not began < said.today <= end:
         return None
     return began if (said.today - began).days <= JUST_BEGUN or said.has(_HAS_BEGUN) else None
 

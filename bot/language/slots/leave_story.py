@@ -16,7 +16,7 @@ _ASKS_FOR_MORE = phrase(f"假|也|都|不[了成到]|赶不|一[起并直]|不�
 _NO_SESSION = phrase(
     f"(?:准备|[写听]|筹备|给)(?:{DAY}|{PERIOD})?的?{EVENT}|{EVENT}的?(?:材料|课件|讲稿|踩点)"
 )
-_OF_HIS_WORK = phrase(f"(?<=准备){DAY}(?=的)|{DAY}(?=到期|[^，。的有要开办审]{{1,3}}案|宪法日)")
+_OF_HIS_WORK = phrase(f"(?<=准备){DAY}(?=的)|{DAY}(?=到期|宪法日|(?:毒品|专|[特大]{{1,2}})?案(?!件|子))")
 _TELLS_ITS_END = phrase(f"回|上班|出院|结束|^(?:{DAY}|{PERIOD}|[到至的那次个从起，。 ])+$")
 _OF_OTHERS = phrase("爱人|老[婆公伴]|孩子|儿子|女儿|的庭|连着开庭")
 _A_DAY, _A_DAY_OR_SESSION = phrase(DAY), phrase(f"{DAY}|{EVENT}")

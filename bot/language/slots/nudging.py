@@ -118,7 +118,7 @@ def notice(said: Said) -> list[Reading]:
 
 
 _SPARED = phrase(
-    f"(?<=[，。 ]){NAME}(?:[、和]?{NAME})*[^，。催{NAME[1:-1]}]{{2,10}}，?(?:就|先)*(?:不[用要必]?|别)(?:催|提醒)"
+    f"(?<=[，。 ]){NAME}(?:[、和]?{NAME})*[^，。催{NAME[1:-1]}]{{2,10}}，?(?:就|先)*(?:不[用要必]|别)(?:催|提醒)"
     f"|{NAME}(?:[、和]?{NAME})*(?:就|先)*(?:不用|不必|不要催|别|除外)|{NAME}(?:已经?|{DAY}就?)?(?:补完?|交|签)了(?![吗没])|(?:除了|不用催|别催|不要催){NAME}(?:[、和]?{NAME})*"
 )
 
@@ -174,15 +174,20 @@ _BRANCHES_SPARED = phrase(_SPARED.pattern.replace(NAME[1:-1], BRANCH[1:-1]))
 _IS_AWAY = phrase(f"(?<=的[，。 ]){NAME}(?:[、和]?{NAME})*[在去]?{REASON}了?(?=。?$)")
 """催一下没签到的，王芳出差了: it is not she who is to be urged."""
 _MORE_TO_SAY = phrase(
-    f"^[^，。]*(?:催|提醒)[^，。{NAME[1:-1]}]*[，。 ]+(?:加一句|附言|告诉他们|让他们)?[：，]?"
-    f"(?P<words>[^。催]*(?:[交发报][给到]|找{NAME}|带上|通报|否则|不然)[^。催]*)。?$"
+    f"^[^，。]*(?:催|提醒)[^，。{NAME[1:-1]}]*[，。 ]+(?:加一句|附言|(?:告诉|让)他们(?:书记|{NAME})?)?[：，]?"
+    f"(?P<words>[^。催]*(?:[交发报][给到]|找{NAME}|带上|回话|通报|否则|不然)[^。催]*)。?$"
+    f"|告诉他们(?:书记|{NAME})?[，：](?P<told>[^。催]{{4,}})。?$"
 )
+
+
+_IS_FOR_THE_BOT = phrase("(?:不[要用]|别)[^，]{0,2}通报|我(?:就?没|不好)|名单|顺便")
 
 
 def more_to_say(said: Said) -> str:
     """催一下没补学的，补完把笔记交给李娜: what goes with our reminder. Whoever it names is not reminded."""
     found = _MORE_TO_SAY.search(said.text)
-    return said.plain(found["words"]) if found else ""
+    words = said.plain(found["words"] or found["told"]) if found else ""
+    return "" if _IS_FOR_THE_BOT.search(words) else words
 
 
 def _without_their_offices(said: Said) -> Said:
