@@ -20,9 +20,9 @@ def mute(message: Message, work: Work) -> Reply | Question:
         return Question(_how_long(), _CHOICES)
     if until < message.today:
         return Question(f"{wording.day_of_week(until)}已经过去了。想暂停到哪天？", _CHOICES)
-    return Reply(
-        _quiet(reminders.mute(work, message.sender, until, message.at), message.today), done="已暂停"
-    )
+    last = reminders.mute(work, message.sender, until, message.at)
+    cut = f"一次最多暂停{reminders.LONGEST.days}天。" * (last < until)
+    return Reply(cut + _quiet(last, message.today), done="已暂停")
 
 
 @routes.on(Intent.UNMUTE, title="恢复提醒", examples=("恢复提醒",))

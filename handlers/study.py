@@ -231,7 +231,7 @@ def _credited(message: Message, session: Activity, minutes: int | None) -> str:
 
 
 def _too_late(within: int) -> str:
-    return f"按规定应在{within}天内补学，本次已超过，记录保留但不计入参学率。"
+    return f"按规定应在{within}天内补学，按登记的日子算本次已超过，记录保留但不计入参学率。"
 
 
 def _which_day() -> str:

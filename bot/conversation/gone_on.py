@@ -14,6 +14,8 @@ from bot.conversation.router import Message
 from bot.conversation.settled import is_as_before
 from bot.conversation.who_owes import WHO_OWES
 from bot.language.cards.afresh import instead_of_that
+from bot.language.cards.few_words import is_beside_the_card
+from bot.language.cards.the_next_one import is_the_next_one
 from bot.language.context import rulings
 from bot.language.context.verdicts import gives_time
 from bot.language.exactly.telling_a_row import is_a_whole_notice
@@ -107,11 +109,15 @@ def asks_for_other_days(alone: Understanding, waits: Waiting) -> bool:
     return bool(guessed and said) and said.isdisjoint(guessed)
 
 
-def is_another_notice(message: Message, alone: Understanding, card: Pending) -> bool:
+def is_another_of_its_kind(message: Message, alone: Understanding, card: Pending) -> bool:
     """催整改, while another reminder waits, is no yes to that."""
     if not card.shown or message.tap is not None:
         return False
     shown = waiting.waits(card).readings[0]
+    if len(card.readings) == 1 and is_the_next_one(
+        message.reader.whole(message.text, message.sender, message.at), alone, shown
+    ):
+        return True
     if is_a_reminder(shown):
         owed = [one.slots.get("what") for one in alone.readings if one.intent is Intent.NOTIFY]
         of_a_meeting = owed == ["event"] and message.says(Cue.TO_MEET) and shown.slots["what"] == "item"
@@ -122,3 +128,10 @@ def is_another_notice(message: Message, alone: Understanding, card: Pending) -> 
     if WORDS not in shown.slots:
         return False
     return is_a_whole_notice(message.reader.marked(message.text, message.sender, message.at), alone)
+
+
+def is_only_beside_it(message: Message, card: Pending) -> bool:
+    if not card.shown or message.tap is not None:
+        return False
+    said = message.reader.marked(message.text, message.sender, message.at)
+    return is_beside_the_card(said, waiting.waits(card), card.shown)

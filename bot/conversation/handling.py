@@ -144,6 +144,7 @@ def _one_matter(message: Message, understanding: Understanding, work: Work, *, m
     if asked is None:
         reply = in_doubt.hedged(together(message, readings, work), understanding)
         reply = last_year.with_a_pointer(message, understanding, reply, work)
+        reply = last_year.with_its_year(message, understanding, reply)
         undone = left_undone(message, readings) if reply.card is None else ""
         return joined([reply, Reply(undone)]) if undone else reply
     route = _route(message, message.reading)  # what is not open here need not be asked about

@@ -16,7 +16,17 @@ from bot.domain.activity import Event
 from bot.domain.measures import yearly_meeting
 from bot.language.choice.offering import SAY_YES
 from bot.language.context import replies, which_year
-from bot.language.intents import Asked, Intent, Reading, Settled, Settles, Slots, Understanding, Waiting
+from bot.language.intents import (
+    WRITES,
+    Asked,
+    Intent,
+    Reading,
+    Settled,
+    Settles,
+    Slots,
+    Understanding,
+    Waiting,
+)
 from bot.language.marking.cues import Cue
 from bot.language.marking.said import Said
 from bot.store.ratings import LATEST_MONTH
@@ -44,6 +54,8 @@ def where_it_is_meant(message: Message, found: Understanding, work: Work) -> Und
     if message.today.month > LATEST_MONTH or not found.readings:
         return found
     said = message.reader.marked(message.text, message.sender, message.at)
+    if len(found.readings) == 1 and which_year.is_of_its_last_days(said):
+        return _of_its_last_days(found, message.today.year - 1)
     if found.readings[0].intent in _DEEDS:
         return _done_then(message, found, said, work) if len(found.readings) == 1 else found
     if not any(map(_is_of_a_year, found.readings)) or which_year.names_another_time(said):
@@ -55,6 +67,34 @@ def where_it_is_meant(message: Message, found: Understanding, work: Work) -> Und
     if not (is_named or ((is_being_rated or _was_spoken_of(message, work)) and is_open(message, work))):
         return found
     return replace(found, readings=tuple(_of_year(one, message.today.year - 1) for one in found.readings))
+
+
+def _of_its_last_days(found: Understanding, year: int) -> Understanding:
+    (one,) = found.readings
+    if one.intent in _DEEDS:
+        undated = Reading(one.intent, {name: value for name, value in one.slots.items() if name != "date"})
+        return Understanding((undated,), Asked(WHICH_DAY, lacks="date"))
+    if one.intent not in (Intent.LOG_DUES, Intent.QUERY_MISSING):
+        return found
+    month = 10 if one.slots.get("event") in (Event.PARTY_LECTURE, Event.BRANCH_ASSEMBLY) else 12
+    period = {"from": f"{year}-{month}-01", "to": f"{year}-12-31"}
+    return replace(found, readings=(Reading(one.intent, {**one.slots, "period": period}),))
+
+
+def with_its_year(message: Message, found: Understanding, reply: Reply) -> Reply:
+    """1月, asked about in December, may be the one that is to come."""
+    periods = [
+        one.slots["period"] for one in found.readings if "period" in one.slots and one.intent not in WRITES
+    ]
+    if len(periods) != 1 or reply.card is not None or not reply.text:
+        return reply
+    said = message.reader.marked(message.text, message.sender, message.at)
+    which = which_year.long_ago_or_next(said, periods[0]["from"])
+    return (
+        replace(reply, text=f"{reply.text}\n以上是{which}的。问的是还没到的那个，请带上年份。")
+        if which
+        else reply
+    )
 
 
 def _is_of_others(message: Message, one: Reading) -> bool:

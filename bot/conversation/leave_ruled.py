@@ -228,3 +228,14 @@ def _is_named(message: Message, said: Said, name: str) -> bool:
 def _verdict(of: Request | Ruling, *, grants: bool, instead: Ruling | None = None) -> Reading:
     slots = {SHOWN_FIRST: True, INSTEAD_OF_RULING: instead.leave.id if instead is not None else None}
     return reading(_VERDICTS[grants], what="leave", name=of.person.name, date=of.leave.start, **slots)
+
+
+def is_of_somebody_else(message: Message, alone: Understanding, found: Understanding) -> bool:
+    """同意小李请假, where there are three, decides on nobody who is not called so."""
+    decided = [one.slots for one in found.readings if one.intent in (Intent.APPROVE, Intent.REFUSE)]
+    if alone.asked is None or not decided or found.asked is not None:
+        return False
+    called = list(message.reader.marked(message.text, message.sender, message.at).values(NAME))
+    names = {person.name for one in called for person in one.people}
+    is_unclear = any(len(one.people) > 1 for one in called)
+    return is_unclear and any(one.get("name") not in names and "item" not in one for one in decided)

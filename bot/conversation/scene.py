@@ -136,7 +136,11 @@ def in_scene(message: Message, understanding: Understanding, work: Work, reader:
         return found
     pushed = None if asks_which_of_today(found, message.today) else of_the_push(message, found, work)
     found = pushed or of_the_exchange(message, found, work) or found
-    return _not_by_a_question(message, understanding, found)
+    return (
+        understanding
+        if leave_ruled.is_of_somebody_else(message, understanding, found)
+        else _not_by_a_question(message, understanding, found)
+    )
 
 
 def _is_of_a_plan(one: Reading, today: date) -> bool:

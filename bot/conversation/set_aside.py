@@ -16,6 +16,7 @@ from bot.language.choice.offering import CARDS
 from bot.language.context.recalling import GO_ON
 from bot.language.intents import Intent
 from bot.language.marking import mood
+from bot.language.marking.cues import Cue
 from bot.language.text.likeness import are_alike
 from bot.store.pendings import Pending
 from bot.store.work import Work
@@ -23,7 +24,7 @@ from bot.store.work import Work
 KEPT = timedelta(days=3)
 HOW = f"还要的话，请回复“{GO_ON}”。"
 _TOLD_OF_HIMSELF = (Intent.LOG_TALK, Intent.LOG_STUDY, Intent.MAKE_UP)
-_WHICH = ("event", "group", "name", "branch", "item", "what", "activity", "indicator")
+_WHICH = ("event", "group", "name", "branch", "item", "what", "activity", "indicator", "part")
 """Slots that tell one matter from another of its kind."""
 
 
@@ -52,7 +53,8 @@ def make_room(message: Message, work: Work, new: Pending, replaced: Pending | No
     aside = card(message, work)
     if aside is not None and new.shown and _is_the_same(new, aside):
         work.pending.drop(aside.address)
-    if replaced is not None and not (new.shown and _is_the_same(new, replaced)):
+    is_one_more = message.says(Cue.ONE_MORE_OF_ITS_KIND) and not message.says(Cue.PUTS_RIGHT)
+    if replaced is not None and (is_one_more or not (new.shown and _is_the_same(new, replaced))):
         keep(message, work, replaced, pushed=replaced.expires_at > message.at)
 
 

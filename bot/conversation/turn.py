@@ -55,6 +55,7 @@ from bot.conversation.settled import is_as_before, what_comes_of_it
 from bot.domain.people import Person, Roster
 from bot.domain.refusal import ConfirmationExpired, ConfirmationLate, NothingPending, NotOnRoster, Refusal
 from bot.language.cards.choosing import offered
+from bot.language.cards.few_words import is_a_command
 from bot.language.cards.in_its_word import leaves_it_to_us
 from bot.language.choice.offering import CARDS, only_asks
 from bot.language.context.other_way import against_the_question, on_other_terms, other_way
@@ -223,7 +224,14 @@ class Dialogue:
     def _answer(
         self, message: Message, understanding: Understanding, pending: Pending | None, work: Work
     ) -> Reply:
-        if pending is not None and gone_on.is_another_notice(message, understanding, pending):
+        if pending is not None and gone_on.is_only_beside_it(message, pending):
+            is_its_own = is_a_command(understanding)
+            return (
+                own_matter(message, understanding, work)
+                if is_its_own
+                else Reply(waiting.keeps_waiting(pending))
+            )
+        if pending is not None and gone_on.is_another_of_its_kind(message, understanding, pending):
             return own_matter(message, understanding, work)
         if pending is not None and (changed := one_change(message, pending)) is not None:
             return what_comes_of_it(message, understanding, pending, changed, work)

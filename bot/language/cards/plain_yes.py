@@ -76,8 +76,21 @@ def is_a_plain_yes(said: Said, waiting: Waiting) -> bool:
         return True
     if any(map(_IS_DONE_OTHERWISE.search, clauses)) or said.has(_NOT_NOW) or said.has(_GOES_BACK):
         return False
+    if len(said.words) <= FEW and not _ANY_YES.search(said.words) and not _has_its_deed(said.words, deed):
+        return False
     soft = _BEGINS_SOFTLY.match(said.text)
     return soft is None or _says_no_more(said.part(said.text[soft.end() :]), waiting)
+
+
+FEW = 5
+_ANY_YES = phrase(
+    "[对是好行嗯恩中成妥昂哎诶欸得可阔确雀准正齐就照冲六管系啱么啊过批]|毛病|同意|没[错得问毛差意啥有]|[冇莫木无]|不[错差少落]|需?要$|要[得的]|必须|作数|彳亍|[^一-鿿，。]"
+)
+"""In so few characters there has to be some word for it, in whatever dialect."""
+
+
+def _has_its_deed(words: str, deed: Intent) -> bool:
+    return re.search(f"{_ITS_OWN_WORD.get(deed, _DEED)}|{_DEED}|抽|核实|点头", words) is not None
 
 
 _DEED_AND_MORE = phrase(

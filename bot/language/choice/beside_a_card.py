@@ -19,6 +19,7 @@ from bot.language.cards.card_matters import (
     still_wanted,
 )
 from bot.language.cards.choosing import chosen, offered, wanted
+from bot.language.cards.few_words import is_a_command, is_beside_the_card
 from bot.language.cards.plain_answers import is_for_an_outsider, nods, several
 from bot.language.cards.settling import tells_who_came
 from bot.language.choice.offering import picked, taken
@@ -105,6 +106,13 @@ class Settling:
         whole = self.marked(text).in_its_mood()
         if is_for_an_outsider(whole):
             return Settled(Settles.ASIDE)
+        if is_beside_the_card(self.marked(text), waiting):
+            alone = self.read(text)
+            return (
+                Settled(Settles.NEW, alone.readings, alone.asked)
+                if is_a_command(alone)
+                else Settled(Settles.ASIDE)
+            )
         if on_leave := excused(whole, waiting):
             return complete(Settles.AMEND, on_leave, whole.branch)
         who_came = tells_who_came(whole, waiting) or _why_they_were_away(whole, waiting)

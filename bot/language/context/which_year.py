@@ -2,11 +2,12 @@
 
 import re
 
-from bot.language.marking.days import Day
+from bot.language.marking.days import Day, Tense
 from bot.language.marking.marks import DAY, PERIOD
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
+SOON = 31
 _OF_NOW = phrase(
     "今年|本年|新年|新的一年|现在|目前|眼下|接下来|下一步|[以往]后|后面|元旦|[过跨]了?年|年后|要开"
 )
@@ -87,3 +88,27 @@ _JUST_NOW = phrase("刚(?![刚才]?(?:想|发现|记|看|查|知道))(?<!刚刚)
 
 def is_of_just_now(said: Said) -> bool:
     return _JUST_NOW.search(said.words) is not None
+
+
+_AT_ITS_END = phrase("(?:^|[，。 我们]|是在?)(?:年[底末]|年前|元旦之?前)(?![之以]?前|的?(?:总结|考核|工作))")
+_HAS_BEEN = phrase("[了过]|没")
+
+
+def is_of_its_last_days(said: Said) -> bool:
+    """年前和他谈了心, said in January; and no other time is named."""
+    times = {said.marks.plain(one) for one in re.findall(f"{DAY}|{PERIOD}", said.text)} - {"年底", "年末"}
+    is_told = _AT_ITS_END.search(said.words) and _HAS_BEEN.search(said.words)
+    return said.today.month == 1 and bool(is_told) and not times and "今年" not in said.words
+
+
+def long_ago_or_next(said: Said, first: str) -> str:
+    """1月, said in December and read as the one that began on `first`: its name; empty where nobody would doubt."""
+    bare = [one for one in re.findall(PERIOD, said.text) if said.marks.value(one).number]
+    span = said.marks.value(bare[0]) if len(bare) == 1 else None
+    if span is None or span.calendar_year(said.today) is not None:
+        return ""
+    was, comes = span.span(said.today, Tense.PAST)[0], span.span(said.today, Tense.FUTURE)[0]
+    is_near = was < said.today < comes and (comes - said.today).days <= SOON
+    return (
+        f"{was.year}年{said.marks.plain(bare[0]).removesuffix('的')}" if is_near and str(was) == first else ""
+    )

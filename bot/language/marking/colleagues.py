@@ -36,10 +36,11 @@ _POSITION = phrase(
 _ON_THE_WAY = phrase(rf"(?:要|在|去|因|得)[^，。；、\n]{{0,6}}?{STATUS}")
 """慧敏要在家照顾老人: the status comes a few words later."""
 
-_BEFORE_A_GIVEN = phrase(f"{BOUNDARY.pattern}|(?:找|剩|还有|提醒|[催喊叫个了的])$")
+_BEFORE_A_GIVEN = phrase(f"{BOUNDARY.pattern}|(?:找|剩|还有|提醒|转告|告诉|[催喊叫个了的])$")
 _DOES = phrase(
     "[明今昨后][天儿]|[和跟，姐哥弄]|同志|[今明昨]日|还有|分别|一[个人]|各?谈|[打来]电话|请?的假|做?的?记录|还?没交|负责|[那这][个条份]|的?[准批]了"
     f"|{EVENT}|[下本这]?周[一二三四五]|(?:补个?)?签个?到|也(?:是|帮|给)|[到来]了|的不?(?:批|同意)|去社区"
+    "|都[到来在]了|[以之]?外，?都|补[学课]|休[年产婚病]?假|其实|：|[说讲]一[声下]"
 )
 _DOUBLED_WORDS = "明天刚好常慢年人看说谈多高远早纷渐往每仅偏万通统家处时想试问学谢太妈爸哥姐平等一大小长深重满团平稳隐默悄星"
 """Twice, these are no pet name."""
@@ -198,7 +199,8 @@ class Colleagues:
                 MarkKind.NAME, NameSaid(words, self.holders(found["title"], found["titled"], speaker)), words
             )
         guest = found.string.endswith(("党校", "党校的", "大学", "大学的"), 0, found.start())
-        people = [] if guest else self._by_surname.get(found["styled"], [])
+        is_a_word = found["style"] == "庭" and not BOUNDARY.search(found.string, 0, found.start())  # 上周庭多
+        people = [] if guest or is_a_word else self._by_surname.get(found["styled"], [])
         return marks.put(MarkKind.NAME, NameSaid(words, tuple(people)), words) if people else words
 
     def holders(self, title: str, surname: str | None, speaker: Person) -> tuple[Person, ...]:

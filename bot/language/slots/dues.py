@@ -27,6 +27,7 @@ _HAS_PAID = phrase(
 )
 
 
+_AHEAD = phrase("提前[收交缴]|预[收交缴]")
 _SENDS_WORD = phrase(f"{NAME}[让托叫]我|[跟和找]{NAME}(?=[^，。没未欠差]*(?:对|核|确认|问)[过了])")
 
 
@@ -37,7 +38,9 @@ def have_paid(said: Said) -> set[str]:
 
 def dues(said: Said) -> list[Reading]:
     """Which month, and who has not paid."""
-    slots: Values = {"period": said.span(Tense.PAST) or _this_month(said)}
+    slots: Values = {
+        "period": said.span(Tense.FUTURE if _AHEAD.search(said.words) else Tense.PAST) or _this_month(said)
+    }
     excepted = _UNPAID.search(said.text) or _NAMED_WITHOUT.search(said.text)
     asked = len(said.questions)
     names = (
