@@ -19,12 +19,12 @@ from bot.domain.application import closing_day, opening_day
 from bot.domain.case import Case, Stage
 from bot.domain.inspection import Assignment, Inspection, VisitProgress
 from bot.domain.people import Role
-from bot.domain.rectification import Manner
 from bot.domain.refusal import NotAllowed
 from bot.language.intents import Intent
 from bot.language.marking.branches import ALL
 from bot.language.marking.cues import Cue
 from bot.language.marking.problem_cues import ProblemCue
+from bot.store.inspections import Draw
 from bot.store.work import Work
 
 routes = Router()
@@ -70,7 +70,8 @@ def not_handed_in(message: Message, work: Work) -> Reply:
 )
 def not_inspected(message: Message, work: Work) -> Reply:
     """Of the inspections that run on the day asked about, else of the latest; of a spot check only for who has drawn it."""
-    if message.says(ProblemCue.SPOT_CHECK) and (drawn := _drawn_by_him(message, work)):
+    of_the_draw = message.says(ProblemCue.SPOT_CHECK) and not message.says(ProblemCue.NOT_THE_SPOT_CHECK)
+    if of_the_draw and (drawn := _drawn_by_him(message, work)):
         return drawn
     first, last = period_of(message) or (message.today, message.today)
     known = [one for one in work.inspections.of_year(first.year) if one.first <= last]
@@ -93,7 +94,7 @@ def who_inspects(message: Message, work: Work) -> Reply:
     drawn = [
         f"{one.title}（{window(one)}），请您检查{own_branches(one, by, message.roster)}。检查前请保密。"
         for one in work.inspections.of_inspector(by.account, message.today)
-        if one.kind is Manner.SPOT_CHECK
+        if one.id in {draw.inspection_id for draw in _sealed(message, work)}
     ]
     if drawn and (message.says(ProblemCue.SPOT_CHECK) or not work.inspections.lately(message.today)):
         return Reply("\n".join(drawn))
@@ -254,12 +255,16 @@ def _until(message: Message, case: Case) -> str:
     return f"{problems.label(case.item)}（{when}）"
 
 
+def _sealed(message: Message, work: Work) -> list[Draw]:
+    """One of December may be published in January."""
+    years = (message.today.year - 1, message.today.year)
+    return [one for year in years for one in work.inspections.draws(year) if one.published_at is None]
+
+
 def _drawn_by_him(message: Message, work: Work) -> Reply | None:
     """The full-time deputy knows what he has drawn; nobody else does before it is published."""
     is_his = Role.FULL_TIME_DEPUTY in message.sender.roles
-    sealed = [
-        one for one in work.inspections.draws(message.today.year) if is_his and one.published_at is None
-    ]
+    sealed = _sealed(message, work) if is_his else []
     check = work.inspections.get(sealed[-1].inspection_id) if sealed else None
     if check is None:
         return None

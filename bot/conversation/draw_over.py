@@ -12,7 +12,8 @@ DRAW_OVER = "draw_over"
 
 
 def of_the_draw(message: Message, said: Said, _work: Work) -> Understanding | None:
-    if said.says(ProblemCue.WHO_WAS_DRAWN) and message.sender.roles:  # asking draws nothing
+    is_his = Role.FULL_TIME_DEPUTY in message.sender.roles and said.says(ProblemCue.HOW_THE_DRAW_STANDS)
+    if is_his or (said.says(ProblemCue.WHO_WAS_DRAWN) and message.sender.roles):  # asking draws nothing
         return Understanding((Reading(Intent.QUERY_MISSING, {"what": "inspectors"}),))
     is_meant = Role.FULL_TIME_DEPUTY in message.sender.roles and scored_words.draw_is_over(said.words)
     return (

@@ -54,8 +54,9 @@ def where_it_is_meant(message: Message, found: Understanding, work: Work) -> Und
     if message.today.month > LATEST_MONTH or not found.readings:
         return found
     said = message.reader.marked(message.text, message.sender, message.at)
-    if len(found.readings) == 1 and which_year.is_of_its_last_days(said):
-        return _of_its_last_days(found, message.today.year - 1)
+    is_of_december = len(found.readings) == 1 and which_year.is_of_its_last_days(said)
+    if is_of_december and (then := _of_its_last_days(found, message.today.year - 1)):
+        return then
     if found.readings[0].intent in _DEEDS:
         return _done_then(message, found, said, work) if len(found.readings) == 1 else found
     if not any(map(_is_of_a_year, found.readings)) or which_year.names_another_time(said):
@@ -69,13 +70,14 @@ def where_it_is_meant(message: Message, found: Understanding, work: Work) -> Und
     return replace(found, readings=tuple(_of_year(one, message.today.year - 1) for one in found.readings))
 
 
-def _of_its_last_days(found: Understanding, year: int) -> Understanding:
+def _of_its_last_days(found: Understanding, year: int) -> Understanding | None:
     (one,) = found.readings
     if one.intent in _DEEDS:
         undated = Reading(one.intent, {name: value for name, value in one.slots.items() if name != "date"})
         return Understanding((undated,), Asked(WHICH_DAY, lacks="date"))
-    if one.intent not in (Intent.LOG_DUES, Intent.QUERY_MISSING):
-        return found
+    has_its_season = one.slots.get("event") in (Event.ORG_LIFE_MEETING, Event.MEMBER_APPRAISAL)
+    if has_its_season or one.intent not in (Intent.LOG_DUES, Intent.QUERY_MISSING):
+        return None
     month = 10 if one.slots.get("event") in (Event.PARTY_LECTURE, Event.BRANCH_ASSEMBLY) else 12
     period = {"from": f"{year}-{month}-01", "to": f"{year}-12-31"}
     return replace(found, readings=(Reading(one.intent, {**one.slots, "period": period}),))

@@ -236,6 +236,9 @@ def is_of_somebody_else(message: Message, alone: Understanding, found: Understan
     if alone.asked is None or not decided or found.asked is not None:
         return False
     called = list(message.reader.marked(message.text, message.sender, message.at).values(NAME))
+    whose = [
+        f"{one.words}{leave}" for one in called if len(one.people) > 1 for leave in ("请", "的假", "的请假")
+    ]
     names = {person.name for one in called for person in one.people}
-    is_unclear = any(len(one.people) > 1 for one in called)
+    is_unclear = message.particulars.names(*whose)
     return is_unclear and any(one.get("name") not in names and "item" not in one for one in decided)

@@ -21,7 +21,7 @@ from bot.conversation.router import Message
 from bot.conversation.scene import in_scene
 from bot.conversation.spoken_of import shown_before_the_notice
 from bot.domain.refusal import Refusal
-from bot.language.cards.plain_yes import is_a_soft_yes, only_acknowledges
+from bot.language.cards.plain_yes import is_a_soft_yes, is_said_to_anybody, only_acknowledges
 from bot.language.context import replies
 from bot.language.intents import NONE_OF_THESE, Intent, Reading, Settles, Understanding
 from bot.language.marking import mood
@@ -82,6 +82,8 @@ def is_to_the_group(message: Message, waits: Pending | None, work: Work) -> bool
         or (waits is not None and not card.shown)
     ):
         return False
+    if waits is None and is_said_to_anybody(clean(message.text)):
+        return True  # his card was not begun here
     is_unseen = card.address != str(message.address) and is_a_soft_yes(clean(message.text))
     return is_unseen or (to_a_colleague(message) and message.intent in (Intent.CONFIRM, Intent.OTHER))
 

@@ -7,6 +7,7 @@ from bot.language.intents import Intent, Reading, Understanding, Waiting
 from bot.language.marking.marks import BRANCH, DAY, ITEM, NAME, NUMBER, PERIOD
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
+from bot.language.slots.nudging import WORDS
 
 SHORT = 8
 _OF_SOMETHING_ELSE = phrase(
@@ -19,15 +20,17 @@ _A_COMMAND = phrase(
     "(?:补?登记|提交|上报|确认|取消|撤[销回]|删除|[催发交]|不用|别)(?P<what>党费|整改|请假|谈[心话]|补学|志愿|材料|总结|签到|台账|文件|照片|名单|提醒|会议)了?[。！]?"
 )
 _ITS_CARDS = {
-    "党费": (Intent.LOG_DUES,), "整改": (Intent.SUBMIT_ITEM, Intent.PLAN_ITEM), "材料": (Intent.SUBMIT_ITEM,),
+    "党费": (Intent.LOG_DUES,), "整改": (Intent.SUBMIT_ITEM, Intent.PLAN_ITEM, Intent.ADD_FINDING), "材料": (Intent.SUBMIT_ITEM,),
     "请假": (Intent.LEAVE, Intent.APPROVE, Intent.REFUSE), "谈心": (Intent.LOG_TALK,), "谈话": (Intent.LOG_TALK,),
     "补学": (Intent.MAKE_UP,), "志愿": (Intent.LOG_ACTIVITY,), "签到": (Intent.CHECK_IN,), "提醒": (Intent.NOTIFY,),
     "会议": (Intent.LOG_MEETING, Intent.PLAN_MEETING, Intent.CANCEL_MEETING, Intent.MOVE_MEETING, Intent.AMEND),
 }  # fmt: skip
+_OWED = {"党费": "dues", "整改": "item", "补学": "make_up", "签到": "check_in", "请假": "leave"}
 _FOR_SOMEBODY = phrase(f"(?:催|[发转]给?){NAME}[。！]?|{NAME}交了[。！]?")
 _NO_MESSAGE = phrase("(?:不用|别)(?:催|通知|发群里)了?[。！]?")
 _KEEP_IT = phrase("(?:保留|留着|不取消|暂存)[。！]?")
 _NO_COMMAND = (Intent.OTHER, Intent.CONFIRM, Intent.CANCEL, Intent.AMEND)
+_WITH_A_TERM = (Intent.ADD_FINDING, Intent.EXTEND_ITEM, Intent.PLAN_ITEM, Intent.NOTIFY)
 _UNDO = (Intent.REVOKE, Intent.CANCEL_MEETING, Intent.CANCEL_ITEM)
 _IS_LOGGED_FOR_OTHERS = (Intent.LOG_DUES, Intent.LOG_ACTIVITY)
 
@@ -60,12 +63,17 @@ def is_a_command(alone: Understanding) -> bool:
 def _is_its_own(what: str, card: Reading, title: str) -> bool:
     if card.intent is Intent.REVOKE:
         return not title or what in title
-    return card.intent in _ITS_CARDS.get(what, ()) or what in title
+    return card.intent in _ITS_CARDS.get(what, ()) or card.slots.get("what") == _OWED.get(what, "")
 
 
 def _may_be_its_matter(said: Said, card: Reading) -> bool:
     """交了, of dues or of what is handed in; 1号通过, where it is to be closed."""
-    is_handed_in = "交了" in said.words and card.intent in (Intent.LOG_DUES, Intent.SUBMIT_ITEM)
+    is_handed_in = said.words.startswith(("交了", "已交")) and card.intent in (
+        Intent.LOG_DUES,
+        Intent.SUBMIT_ITEM,
+    )
     is_a_step = "item" in card.slots and "号" in said.words
-    is_of_another_day = "发" in said.words and said.names_a_day() and card.slots.get("what") == "remind_me"
+    has_a_term = card.intent in _WITH_A_TERM and WORDS not in card.slots
+    is_its_verb = "交" in said.words or ("发" in said.words and card.slots.get("what") == "remind_me")
+    is_of_another_day = has_a_term and is_its_verb and said.first(DAY) is not None
     return is_handed_in or is_a_step or is_of_another_day

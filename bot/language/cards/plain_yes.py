@@ -84,13 +84,18 @@ def is_a_plain_yes(said: Said, waiting: Waiting) -> bool:
 
 FEW = 5
 _ANY_YES = phrase(
-    "[对是好行嗯恩中成妥昂哎诶欸得可阔确雀准正齐就照冲六管系啱么啊过批]|毛病|同意|没[错得问毛差意啥有]|[冇莫木无]|不[错差少落]|需?要$|要[得的]|必须|作数|彳亍|[^一-鿿，。]"
+    "[对是好行嗯恩中成妥昂哎诶欸得可阔确雀准正齐就照冲六管系啱么啊过批]|毛病|当然|一样|符合|同意|没[错得问毛差意啥有]|[冇莫木无]|不[错差少落]|需?要$|要[得的]|必须|作数|彳亍|[^一-鿿，。]"
 )
 """In so few characters there has to be some word for it, in whatever dialect."""
 
 
 def _has_its_deed(words: str, deed: Intent) -> bool:
-    return re.search(f"{_ITS_OWN_WORD.get(deed, _DEED)}|{_DEED}|抽|核实|点头", words) is not None
+    return (
+        re.search(
+            f"{_ITS_OWN_WORD.get(deed, _DEED)}|{_DEED}|[抽填传换延推喊下派收]|变更|告诉|核实|点头", words
+        )
+        is not None
+    )
 
 
 _DEED_AND_MORE = phrase(
@@ -152,7 +157,12 @@ def has_second_thoughts(said: Said, deed: Intent) -> bool:
 
 def is_a_soft_yes(words: str) -> bool:
     """可以, 好的: not 确认."""
-    return _ENDS_WITH_A_YES.fullmatch(words.strip("。！ ")) is not None or words.strip("。！ ") in _TO_ANYBODY
+    return _ENDS_WITH_A_YES.fullmatch(words.strip("。！ ")) is not None
+
+
+def is_said_to_anybody(words: str) -> bool:
+    """A yes to a card, and to a colleague's 能来的回复1."""
+    return words.strip("。！ ") in _TO_ANYBODY
 
 
 _TO_ANYBODY = ("1", "没问题", "同意", "没意见")

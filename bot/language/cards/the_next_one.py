@@ -4,10 +4,12 @@ from bot.language.intents import Intent, Reading, Understanding
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
-_PUTS_IT_RIGHT = phrase("不对|不是|错|改[成为到]|换[成到]|应该|其实|[漏落]了|加上|补充|一样|同上|也有|也是")
-_ONE_MORE = phrase("[也又][要再]?[开上搞去办]|还[开上搞]了|也参加了")
+_PUTS_IT_RIGHT = phrase(
+    "不对|不是|错|改[成为到]|换[成到]|应该|其实|[漏落]了|加上|补充|一样|同上|也有|也是|再加|^还有(?!一[个条]问题)|^是|一共|说反|^确认|[提推]前点|[早晚]点"
+)
+_ONE_MORE = phrase("[也又][要再]?[开上搞办](?![庭展始班])|还[开上搞]了")
 _ANOTHER_FAULT = phrase("^(?:还有|另外?|下)一[个条]|支部(?:的|存在的|，)问题[是：]")
-_ONE_MORE_REMINDER = phrase("^(?:再|还有，?|另外，?)[^，。]{0,6}提醒我")
+_ONE_MORE_REMINDER = phrase("^(?:再|另外，?)提醒我")
 
 
 def is_the_next_one(said: Said, alone: Understanding, card: Reading) -> bool:
@@ -24,12 +26,11 @@ def is_the_next_one(said: Said, alone: Understanding, card: Reading) -> bool:
     on_another_day = said.names_a_day() and differs("date")
     match card.intent:
         case Intent.ADD_FINDING:
-            return differs("text") and _ANOTHER_FAULT.search(said.words) is not None
+            is_of_the_same = "支部" in said.words and not differs("branch")
+            return differs("text") and not is_of_the_same and _ANOTHER_FAULT.search(said.words) is not None
         case Intent.LOG_MEETING | Intent.PLAN_MEETING:
             is_one_more = _ONE_MORE.search(said.words) is not None
-            return (is_one_more and on_another_day) or (
-                differs("group") and (is_one_more or said.names_a_day())
-            )
+            return (is_one_more and on_another_day) or (differs("group") and (is_one_more or on_another_day))
         case Intent.LOG_ACTIVITY:
             are_others = differs("names") and set(told["names"]).isdisjoint(shown["names"])
             return are_others and (on_another_day or differs("minutes"))

@@ -30,8 +30,9 @@ def is_whole_by_itself(said: Said, alone: Understanding, card: Reading) -> bool:
             not _IS_OF_REMINDING.search(said.words) and "呢" not in said.words
         )  # it takes nobody on or off the list
     if told.intent is card.intent is Intent.GRADE and {"branch", "indicator", "points"} <= set(told.slots):
-        return not asking and not _IS_OF_THE_CARD.search(
-            said.words
+        is_the_same = said.words.startswith("还是") and told.slots["branch"] == card.slots.get("branch")
+        return (
+            not is_the_same and not asking and not _IS_OF_THE_CARD.search(said.words)
         )  # the next score, with nothing of this one
     if len(said.words) < SHORTEST or asking:
         return False

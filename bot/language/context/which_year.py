@@ -90,22 +90,26 @@ def is_of_just_now(said: Said) -> bool:
     return _JUST_NOW.search(said.words) is not None
 
 
-_AT_ITS_END = phrase("(?:^|[，。 我们]|是在?)(?:年[底末]|年前|元旦之?前)(?![之以]?前|的?(?:总结|考核|工作))")
-_HAS_BEEN = phrase("[了过]|没")
+_AT_ITS_END = phrase(
+    "(?:我们?)?(?:年[底末]|年前|元旦之?前)(?![之以]?前|的?(?:总结|考核|工作))[^，。]*[了过没]"
+)
+_OF_THIS_YEAR = phrase("今年|春节|过年|刚|不用|补[开做谈讲]|来得及")
+MID_JANUARY = 20
+"""From then on 年前 is before the Spring Festival."""
 
 
 def is_of_its_last_days(said: Said) -> bool:
     """年前和他谈了心, said in January; and no other time is named."""
     times = {said.marks.plain(one) for one in re.findall(f"{DAY}|{PERIOD}", said.text)} - {"年底", "年末"}
-    is_told = _AT_ITS_END.search(said.words) and _HAS_BEEN.search(said.words)
-    return said.today.month == 1 and bool(is_told) and not times and "今年" not in said.words
+    is_told = _AT_ITS_END.match(said.words) and not _OF_THIS_YEAR.search(said.words)
+    return said.today.month == 1 and said.today.day < MID_JANUARY and bool(is_told) and not times
 
 
 def long_ago_or_next(said: Said, first: str) -> str:
     """1月, said in December and read as the one that began on `first`: its name; empty where nobody would doubt."""
     bare = [one for one in re.findall(PERIOD, said.text) if said.marks.value(one).number]
     span = said.marks.value(bare[0]) if len(bare) == 1 else None
-    if span is None or span.calendar_year(said.today) is not None:
+    if span is None or span.unit == "half" or span.calendar_year(said.today) is not None:
         return ""
     was, comes = span.span(said.today, Tense.PAST)[0], span.span(said.today, Tense.FUTURE)[0]
     is_near = was < said.today < comes and (comes - said.today).days <= SOON

@@ -5,7 +5,7 @@ from collections import defaultdict
 from collections.abc import Iterable
 from dataclasses import dataclass
 
-from bot.domain.people import Office, Person
+from bot.domain.people import COMMITTEE_OFFICES, Office, Person
 from bot.language.marking.away import STATUS
 from bot.language.marking.marks import EVENT, NAME, MarkKind, Marks
 from bot.language.marking.numbers import small
@@ -29,6 +29,8 @@ class NameSaid:
 CJK = "\u4e00-\u9fff"
 LISTING = "和跟与及同给帮替让请由"
 BOUNDARY = phrase(rf"(?:^|[^{CJK}]|[{LISTING}是缺差除]|除[了去]|刨[掉去])$")
+_BEGINS_A_NAME = phrase(f"(?:^|[^{CJK}]|[和跟与给]|除了)$")
+"""Not 上周庭多, 由于委员出差."""
 _POSITION = phrase(
     rf"(?:同志)?(?:[也都又还要说因]|因为|今天|昨天)?[ ]?(?:{STATUS}|请个假|[、（]|[，。 ）]?$|{NAME})"
 )
@@ -199,8 +201,11 @@ class Colleagues:
                 MarkKind.NAME, NameSaid(words, self.holders(found["title"], found["titled"], speaker)), words
             )
         guest = found.string.endswith(("党校", "党校的", "大学", "大学的"), 0, found.start())
-        is_a_word = found["style"] == "庭" and not BOUNDARY.search(found.string, 0, found.start())  # 上周庭多
+        is_a_word = found["style"] in ("庭", "委员") and not _BEGINS_A_NAME.search(
+            found.string, 0, found.start()
+        )
         people = [] if guest or is_a_word else self._by_surname.get(found["styled"], [])
+        people = [one for one in people if found["style"] != "委员" or one.offices & COMMITTEE_OFFICES]
         return marks.put(MarkKind.NAME, NameSaid(words, tuple(people)), words) if people else words
 
     def holders(self, title: str, surname: str | None, speaker: Person) -> tuple[Person, ...]:

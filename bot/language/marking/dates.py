@@ -7,7 +7,7 @@ from typing import Any
 
 from bot.language.marking import times
 from bot.language.marking.days import LAST, WEEKDAYS, Counted, Day, DaySpan
-from bot.language.marking.marks import DAY, EVENT, MarkKind, Marks
+from bot.language.marking.marks import DAY, EVENT, NAME, MarkKind, Marks
 from bot.language.marking.numbers import small
 from bot.language.phrase import phrase
 
@@ -69,8 +69,8 @@ _DATES = phrase(
   | (?P<month>(?:{_YEAR.format("my")})?(?:(?P<mn>{_N})月份?(?!底|末)|(?P<pr>上上|上|本|这|当|下)(?:一?个)?月份?))
   | (?P<length>{times.LENGTH})
   | (?P<year>{_YEAR.format("yy")}度?|(?P<this_year>本年度|全年|今年度|年内))
-  | (?P<monthday>(?<![第\d编])(?!(?<=[路街巷])\d+号(?![上下早晚\d]))(?P<bn>{_N})(?:号|日)(?!内|之内|以内|楼|安检|[门口窗岗车机院厅案文令线桌位]|会议室|调解室|法庭|审判庭|{_ITEM_AHEAD}))
-  | (?P<festival>(?:(?:宪法日|圣诞节?|双十一)(?=那天|当天)|七一|建党节|五四|八一|元旦|国庆|五一)(?:节|青年节)?(?:当天|那[天日]|这天|(?=[上下中早晚]|前[一几]天|的{EVENT}))|(?<=[延缓给假号日][到至])(?:元旦|国庆|五一)(?![节以之前后过假])|元旦(?=[到至][0-9一十]|参加了|组织了|去了|提醒我|[和跟](?!春)))
+  | (?P<monthday>(?<![第\d编])(?!(?<=[路街巷])\d+号(?:送达|执行|保全|调[查解]|勘|查封|取证))(?P<bn>{_N})(?:号|日)(?!内|之内|以内|楼|安检|[门口窗岗车机院厅案文令线桌位]|会议室|调解室|法庭|审判庭|{_ITEM_AHEAD}))
+  | (?P<festival>(?:(?:宪法日|圣诞节?|双十一)(?=那天|当天)|七一|建党节|五四|八一|元旦|国庆|五一)(?:节|青年节)?(?:当天|那[天日]|这天|(?=[上下中早晚]|前[一几]天|的{EVENT}))|(?<=[延缓给假号日][到至])(?:元旦|国庆|五一)(?![节以之前后过假])|元旦(?=[到至][0-9一十])|(?<![^，。\ 我])元旦(?=参加了|组织了|提醒我|[和跟]{NAME}))
   | (?P<part>凌晨|清早|清晨|早上|早晨|上午|中午|午后|下午|傍晚|晚上|夜里|[早晚](?=\d|上))
     )""",
     re.VERBOSE,

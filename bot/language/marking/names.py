@@ -24,14 +24,14 @@ _SURNAME = f"(?:{'|'.join(COMPOUND_SURNAMES)}|[{''.join(sorted(SURNAMES))}])"
 _ONE_SURNAME = f"[{''.join(sorted(SURNAMES))}]"
 _COURTESY = (
     "庭长|副庭长|局长|院长|主任|处长|科长|队长|法官|老师|大姐|大哥|大爷|大妈|阿姨|师傅|[姐哥叔姨工]"
-    "|助理|书记员|委员(?!会)|庭(?![审前后上外室院里内务领多少比很太特])"
+    "|委员(?![会们都])|庭(?![审前后上下外室院里内务领多少比很太特])"
     f"|老(?!师|同|人|[伴婆公家爸妈母父]|{_SURNAME})"
 )
 _SPOKEN = phrase(
-    f"(?P<nick>[老小阿](?P<by>{_SURNAME}))(?:同志)?|(?P<titled>{_SURNAME})?(?P<title>{_TITLE}|(?<={_ONE_SURNAME})书记(?=培训))"
+    f"(?P<nick>[老小阿](?P<by>{_SURNAME}))(?:同志)?|(?P<titled>{_SURNAME})?(?P<title>{_TITLE}|(?<={_ONE_SURNAME})书记(?=培训(?:没来|不来|请假)))"
     f"|(?P<styled>{_SURNAME})(?P<style>{_COURTESY})"
 )
-_SPOKEN_HINT = phrase("[老小阿]|书记|支书|委员|组长|[长任官姐哥叔姨工爷妈傅庭]|老师|助理")
+_SPOKEN_HINT = phrase("[老小阿]|书记|支书|委员|组长|[长任官姐哥叔姨工爷妈傅庭]|老师")
 _OF_A_BRANCH = phrase(f"([{CHINESE}\\d]+)党?(支部的)?$")
 _OF_A_MARKED_BRANCH = phrase(f"({BRANCH})的$")
 _OF_SEVERAL = phrase("(?:[这那哪]些|[这那哪]几个|各个?|每个|所有)(?:支部的)?$")
@@ -52,6 +52,7 @@ _WHERE_OR_WHAT_FOR = phrase(f"^(?!.*{NAME}).*(?:出差|[去到] ?)[ ]?$")
 """出差 万州 送达: where nobody else is named, what follows a journey is no stranger."""
 _BEGINS_A_LEAVE = phrase("(?:[今明后]天|[下本这]?周[一二三四五])[^，。]{0,8}请个?假")
 _WHOM_TO_TELL = phrase("(?:通知|告诉|转告|让|提醒(?:一下)?|[催问]一?下?)$")
+_TELLS = phrase(".{0,4}(?:通知|告诉|转告|提醒)")
 _IS_SOMEBODY = phrase(
     "同志|[说讲]一?[下声]|[带捎留][个句]|书记(?!员)|谈[心话了过]|[， ]?[一二三四五六七八九十0-9]{1,3}支部的"
 )
@@ -138,6 +139,7 @@ class Directory:
             return True
         last_of_them = before == "、" and text.startswith("：", at + len(words))
         in_a_row = before == "、" and at > 2 and self.covers(text, at - 2, at - 1)
+        in_a_row = in_a_row and _TELLS.match(text) is not None
         if not own and (_WHOM_TO_TELL.search(text, 0, at) or last_of_them or in_a_row):
             return True
         return own or (

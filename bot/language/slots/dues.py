@@ -1,6 +1,7 @@
 """党费 of a month: complete, or all but some [talk 10]."""
 
 import re
+from datetime import timedelta
 
 from bot.language.intents import Intent, Reading, Values
 from bot.language.marking.days import DaySpan, Tense
@@ -27,6 +28,7 @@ _HAS_PAID = phrase(
 )
 
 
+SOON = timedelta(days=62)
 _AHEAD = phrase("提前[收交缴]|预[收交缴]")
 _SENDS_WORD = phrase(f"{NAME}[让托叫]我|[跟和找]{NAME}(?=[^，。没未欠差]*(?:对|核|确认|问)[过了])")
 
@@ -38,9 +40,7 @@ def have_paid(said: Said) -> set[str]:
 
 def dues(said: Said) -> list[Reading]:
     """Which month, and who has not paid."""
-    slots: Values = {
-        "period": said.span(Tense.FUTURE if _AHEAD.search(said.words) else Tense.PAST) or _this_month(said)
-    }
+    slots: Values = {"period": _paid_ahead(said) or said.span(Tense.PAST) or _this_month(said)}
     excepted = _UNPAID.search(said.text) or _NAMED_WITHOUT.search(said.text)
     asked = len(said.questions)
     names = (
@@ -59,6 +59,12 @@ def dues(said: Said) -> list[Reading]:
     else:
         slots["present"] = "all"
     return [reading(Intent.LOG_DUES, **slots)]
+
+
+def _paid_ahead(said: Said) -> dict[str, str] | None:
+    """1月的提前收了, said in December, is not of last January."""
+    coming = said.aside().span(Tense.FUTURE) if _AHEAD.search(said.words) else None
+    return coming if coming is not None and coming["from"] <= str(said.today + SOON) else None
 
 
 def _somebody_owes(said: Said) -> bool:
