@@ -43,6 +43,8 @@ def amend(message: Message, work: Work) -> Reply | Proposal:
         return Reply(
             f"什么也没有改。自学登记后{LATELY.days}天内可以更正，如“7号的自学改成6号”“那条自学是两小时”。自学不计分，更早的不改也没有影响。"
         )
+    if message.says(Cue.THAT_TRAINING) and not {"event", "record"} & set(message.slots):
+        return Reply(_OF_A_TRAINING)
     if other:
         return Reply(_say_it_anew(other))
     record = _meant(message, work)
@@ -182,6 +184,7 @@ _OF_A_SERVICE = (
     "什么也没有改。早先的志愿服务，改时长、加人的，请支委连日期再说一遍，如“12月8日张明志愿服务1小时”；"
     "其他的请机关党委办公室改台账后导入。"
 )
+_OF_A_TRAINING = "什么也没有改。培训可以改学时，如“某某3月10日的培训应该是4学时”。多登了人的，一天之内可以说“撤销”再重登，更早的请问机关党委办公室。"
 _OF_A_TALK = "什么也没有改。谈心谈话请登记的同志自己更正，如“跟李婧那次谈话不是9号，是8号”。"
 _LABELS = {
     "due": "应到", "present": "实到", "observers": "列席", "minutes": "时长", "place": "地点", "topic": "主题",

@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from bot.conversation import reminder_changed, waiting
+from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.one_of_them import with_their_hours
 from bot.conversation.router import Message
 from bot.language.cards.by_place import with_its_term
@@ -18,7 +19,12 @@ from bot.language.cards.staying import but_what_stays
 from bot.language.cards.the_one_away import with_his_name
 from bot.language.context.adding import held_on
 from bot.language.context.of_that_meeting import days_as_said
-from bot.language.context.readdressing import MAY_READDRESS, only_picks_who_is_invited, readdressed
+from bot.language.context.readdressing import (
+    MAY_READDRESS,
+    and_he_too,
+    only_picks_who_is_invited,
+    readdressed,
+)
 from bot.language.intents import (
     PEOPLE,
     Asked,
@@ -59,6 +65,13 @@ def one_change(message: Message, card: Pending) -> Settled | None:
             return told
     if (each := with_their_hours(said, (shown, *others))) and each != (shown, *others):
         return Settled(Settles.AMEND, each)
+    if (
+        shown.intent in (Intent.APPROVE, Intent.REFUSE)
+        and "name" in shown.slots
+        and (he_too := and_he_too(said))
+    ):
+        alike = {name: value for name, value in shown.slots.items() if name in ("what", SHOWN_FIRST)}
+        return Settled(Settles.AMEND, (shown, *others, Reading(shown.intent, {**alike, "name": he_too})))
     slots = None if others else with_one_change(said, shown, marked)
     return Settled(Settles.AMEND, (Reading(shown.intent, slots),)) if slots and slots != shown.slots else None
 

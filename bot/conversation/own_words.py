@@ -44,7 +44,8 @@ def in_own_words(message: Message, work: Work) -> Reply | Proposal:
     if is_passed_on:
         return Proposal(f"转告{whom}", (("内容", words),), message.slots)
     note = "\n".join([f"内容：{words}", *_remarks(message, circles)])
-    return Proposal(f"通知{whom}", (("通知", f"{len(found)}人"),), message.slots, note)
+    spared = [("不发", wording.listed(message.slots[BUT]))] if BUT in message.slots else []
+    return Proposal(f"通知{whom}", (("通知", f"{len(found)}人"), *spared), message.slots, note)
 
 
 def _all_who_get_it(message: Message, work: Work, circles: Sequence[Slots]) -> tuple[list[Nudge], list[str]]:
@@ -91,10 +92,8 @@ def _name_of(circle: Message, people: Sequence[Person]) -> str:
 
 def _remarks(message: Message, circles: Sequence[Slots]) -> list[str]:
     posts = [posts_told(replace(message, slots=one)) for one in circles if TO not in one]
-    spared = message.slots.get(BUT, ())
     return [
-        *([f"不发：{wording.listed(spared)}。"] if spared else []),
-        *dict.fromkeys(f"没有{called(one)}的支部发给书记。" for one in posts if Office.SECRETARY not in one),
+        *dict.fromkeys(f"没有{called(one)}的支部发给书记。" for one in posts if Office.SECRETARY not in one)
     ]
 
 

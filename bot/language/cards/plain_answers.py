@@ -68,6 +68,7 @@ _PLAINLY_YES = phrase(
 )
 _SAY_SO = "“确认”。"
 _GLADLY = phrase("要{2,4}[啊呀！。]*|(?:这[回下次]对了)?[，。 ]?确认[，。 ]?(?:谢谢[你您]?)?。?")
+_ONLY_A_NAME = phrase(f"就?是?{NAME}[啊呀嘛啦。]*")
 _IT_IS_I = phrase("就?是?我(?:自己|本人)?[啊呀。]*")
 
 
@@ -84,6 +85,8 @@ def plainly(how: Settles, said: Said, waiting: Waiting) -> Settles:
     if how is Settles.ASIDE and waiting.question.endswith(_SAY_SO) and _GLADLY.fullmatch(said.words):
         return Settles.CONFIRM
     if how is Settles.ASIDE and waiting.name_into and _IT_IS_I.fullmatch(said.words):
+        return Settles.ANSWER
+    if waiting.name_into and _ONLY_A_NAME.fullmatch(said.text):
         return Settles.ANSWER
     if said.words == NONE_OF_THESE.label and not waiting.question:
         return Settles.ASIDE  # a button of something else

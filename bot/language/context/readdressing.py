@@ -188,3 +188,11 @@ _PICKS = phrase(
 
 def only_picks_who_is_invited(said: Said) -> bool:
     return _PICKS.fullmatch(said.text) is not None
+
+
+_AND_HE = phrase(f"还有{NAME}的?[啊呀呢。]*")
+
+
+def and_he_too(said: Said) -> str:
+    """还有祁佳啊: her name."""
+    return "".join(one.name for one in said.known()) if _AND_HE.fullmatch(said.text) and not said.asks else ""

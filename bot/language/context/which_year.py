@@ -2,6 +2,7 @@
 
 import re
 
+from bot.language.marking.cues import Cue
 from bot.language.marking.days import Day, Tense
 from bot.language.marking.marks import DAY, PERIOD
 from bot.language.marking.said import Said
@@ -73,7 +74,7 @@ _OTHER_BOOKS = phrase("[承践评]诺|谈过?了?[心话]|志愿|党费|微党�
 
 def is_of_other_books(said: Said) -> bool:
     """祁佳去年就承诺了，漏登了 is of no meeting."""
-    return (
+    return said.says(Cue.THAT_TRAINING) or (
         said.event() is None
         and _OTHER_BOOKS.search(said.words) is not None
         and not _OF_A_MEETING.search(said.words)

@@ -285,6 +285,16 @@ _POINTS = (
         lambda speaker: speaker.roles,
         lambda _said: reading(Intent.QUERY_TODO),
     ),
+    ItsPoint(
+        phrase("^党费[^，。]{0,3}[交收缴]齐?了(?:几|多少)(?:家|个支部)"),
+        may_rank,
+        lambda _said: reading(Intent.QUERY_MISSING, branch=ALL, duty="dues"),
+    ),
+    ItsPoint(
+        phrase("^[逾超]期的?那[^，。]{1,2}[个条项]都?是哪"),
+        may_rank,
+        lambda _said: reading(Intent.QUERY_ITEMS, branch=ALL, state="overdue"),
+    ),
     ItsPoint(phrase("扣得不对|扣错了.*申诉"), _anybody, _gist(Intent.HELP, "wrong_points")),
     ItsPoint(
         phrase("[请告]假[^。]*对(?:支部|考核)[^。]*(?:影响|妨碍)"),

@@ -128,6 +128,7 @@ class Directory:
             before
             and (len(words) < 3 or words[1] in "一二三四五六日天末")
             and before in _NOT_A_NAME.get(words[0], "")
+            and not text.endswith("不对", 0, at)
         ):
             return False
         if before and before in "老小" and words[-1] in "明今昨后" and text.startswith("天", at + len(words)):

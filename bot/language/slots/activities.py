@@ -76,6 +76,7 @@ _HELPED = phrase(
     f"(?P<t>(?:[帮给为]|教(?![育室]))(?![我忙他她你])[\u4e00-\u9fff]{{3,14}}?)(?=做了|了|{LENGTH}|[，。 ]|$)"
 )
 _BEFORE_THE_KIND = phrase(r"(?P<t>[\u4e00-\u9fff]{2,16}?)(?:的|做|搞|参加|当|开展|进行)?(?:志愿|义务)")
+_WAS_TRAINED = phrase("(?:听|参加)了[^，。]{0,14}培训(?:[，。 ]|$)")
 _ORNAMENT = phrase(
     f"(?:{DAY}|{PART}|{TIME}|{LENGTH}|(?<!老){NUMBER}(?![项路]|个规定|站式|广场|法庭|[中小]学)[个名位]?(?:老?同志|党员|人)?|[上下]了?班|带[着起上]|带(?=[去到])|帮我?[记登]一?[个下]?|了|我们?|咱们?|俺|今天|支部|{NAME}|[、跟]|和(?![平谐睦]))+"
 )
@@ -116,7 +117,7 @@ def _activity(said: Said) -> list[Reading]:
     return [
         reading(
             Intent.LOG_ACTIVITY,
-            activity=kind or "volunteering",
+            activity=kind or ("training" if _WAS_TRAINED.search(said.words) else "volunteering"),
             date=_done_on(said.part(_PROMISED_BY.sub("", said.text)) if kind == "pioneer_pledge" else said),
             minutes=said.minutes(),
             count=_count(said),
