@@ -9,6 +9,7 @@ from bot.language.intents import Intent
 from bot.language.marking.marks import DAY, LENGTH, NAME, PART
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
+from bot.language.weighed.which import LONGEST
 
 
 class Decided(Enum):
@@ -67,7 +68,7 @@ _IS_NO = (Intent.REFUSE, Intent.RETURN_ITEM)
 
 
 def how_far(said: Said, deed: Intent) -> Decided:
-    if deed not in _ITS_WORD:
+    if deed not in _ITS_WORD or len(said.text) > LONGEST:
         return Decided.FULLY
     if _EITHER_WAY.search(said.words):
         return Decided.ON_A_CONDITION if is_of_several(said) or "，" in said.words else Decided.NOT_YET

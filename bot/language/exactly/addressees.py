@@ -23,8 +23,8 @@ MEMBERS = "members"
 """To all of the branches that are named, and not to their secretaries alone."""
 OF_A_CIRCLE = (TO, "names", "group", ONLY, POST, BOTH)
 
-LONGEST = 12
-"""So many characters name a circle at most."""
+LONGEST, LONGEST_ROW = 12, 200
+"""So many characters name a circle at most, and all of them."""
 
 _POSTS = "组织委员|宣传委员|纪检委员|党务干部"
 _WHO_OF_THEM = f"(?P<secretary>(?:支部)?书记(?!员))?(?:[和、跟及]?(?P<post>{_POSTS}))?们?"
@@ -38,7 +38,7 @@ _INSPECTORS = phrase("(?:各位?|全体|所有)?检查员们?")
 _AND = phrase("(?:同志)?们?(?:还有|以及|[、和跟与及])")
 _PAUSE = phrase("(?:同志)?们?[， ]*")
 _ENDS = phrase("(?:同志)?们?(?:[，： ]|$)")
-_ENDS_SURELY = phrase("[^，。：]{0,24}：|$")
+_ENDS_SURELY = phrase("(?:[， ][^，。： ]{2,3}){0,12}(?:同志)?们?：|$")
 _TELL_WHICH = (None, INSPECTORS)
 """第三支部李娜, 检查员赵明远: they only say which person it is."""
 _ONLY_JOINS = phrase(f"(?:{BRANCH}|[、和跟与及， ])+")
@@ -47,8 +47,9 @@ _ONLY_JOINS = phrase(f"(?:{BRANCH}|[、和跟与及， ])+")
 def row_at(words: str, said: Said) -> tuple[list[Values], int]:
     """The circles with which the words begin, and where the last one ends. `said` is the message that they are of.
 
-    Who follows a mere pause belongs to the row only where a pause follows him too: in 告诉赵磊，孙涛住院了 he does not.
+    Who follows a mere pause belongs to it only in a list behind 通知, or before a colon: not in 告诉赵磊，孙涛住院了.
     """
+    words = words[:LONGEST_ROW]
     circles, end = _in_one_breath(words, 0, said)
     while circles and (pause := _PAUSE.match(words, end)):
         more, until = _in_one_breath(words, pause.end(), said)

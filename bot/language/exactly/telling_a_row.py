@@ -4,6 +4,7 @@ Who is named within the words is not told, and who is named in the row is not pa
 """
 
 import re
+from itertools import accumulate
 
 from bot.language.exactly.addressees import circles_of, named_in, row_at, to_these, whole_row
 from bot.language.exactly.addressing import PASSED_ON, TO
@@ -17,7 +18,7 @@ from bot.language.slots.nudging import WORDS
 
 MAY_TELL = phrase("通知|告诉|转告|提醒")
 _TELL = phrase(
-    "(?:除了(?P<but>[^：。]{2,40}?)[以之]?外?，)?(?:[那就请你您再， ]|麻烦|[帮替]我|帮忙){0,6}(?:通知|告诉|转告|(?P<reminds>提醒))一?下?"
+    "(?:除了(?P<but>[^：。]{2,40}?)[以之]?外?，)?(?:[那就请你您再， ]|麻烦|[帮替]我|帮忙){0,6}(?:通知|告诉|转告|提醒)一?下?"
     "(?P<rest>[\\s\\S]+)"
 )
 _WHO_THEY_ARE = phrase("[^：，。]{2,10}的(?=[^：]{2,40}：)")
@@ -109,14 +110,8 @@ def _are_his_own(said: Said, words: str, read: Reading, circles: list[Values]) -
         or said.puts_a_question
     ):
         return False
-    tail = next(
-        (
-            said.text[at:]
-            for at in range(len(said.text))
-            if len(said.marks.plain(said.text[at:])) <= len(words)
-        ),
-        "",
-    )
+    from_the_end = accumulate(len(said.marks.plain(one)) for one in reversed(said.text))
+    tail = said.text[len(said.text) - sum(size <= len(words) for size in from_the_end) :]
     has_a_meeting = said.event() is not None or "会" in words
     is_a_remark_to_it = has_a_meeting and not named_in(circles)  # it goes with the invitation
     return not is_a_remark_to_it and len(_SAID_BY_OURS.sub("", tail)) >= 2

@@ -5,6 +5,9 @@ import re
 from bot.language.marking.marks import BRANCH, DAY, EVENT, LENGTH, NAME, NUMBER, PART, PERIOD, TIME, Marks
 from bot.language.phrase import phrase
 
+LONGEST = 200
+"""These patterns look from each mark to the end: in pasted minutes that would take long."""
+
 _LOOKED_BACK_ON = phrase(
     f"(?P<before>{EVENT}.*[，。 ](?:会上|还)?(?:总结了?|回顾了?|点评了?|商量了))(?P<words>(?:{DAY}|{PERIOD})的{EVENT})(?=[，。 ]|$)"
 )
@@ -38,7 +41,7 @@ _IS_A_SUBJECT = phrase(
 
 
 def with_topics_as_words(text: str, marks: Marks) -> str:
-    words = marks.plain(text)
+    words = marks.plain(text) if len(text) <= LONGEST else ""
     if not _MAY_BE.search(words):
         return text
     for may_be, pattern in _WHERE_THEY_MAY_BE:
