@@ -115,7 +115,7 @@ def why_away(message: Message, alone: Understanding, said: Said, work: Work) -> 
     if said.says(Cue.WHY_HE_ASKS):
         told = shown_before_the_notice(message, work)
         asking = [one.person.name for one in leave_requests.waiting(work, message.sender, message.today)]
-        if pushed := [name for name in dict.fromkeys(asking) if name in told]:
+        if pushed := [name for name in dict.fromkeys(asking) if name in told or len(set(asking)) == 1]:
             return Understanding((reading(Intent.QUERY_MISSING, duty="leave", waiting=pushed),))
     may_be = first.intent is Intent.QUERY_OWN or of_him or to_see or of_a_day
     if not may_be or said.first(NAME) is None or said.says(Cue.OF_THE_YEAR):
