@@ -66,6 +66,8 @@ def ask_for_leave(message: Message, work: Work) -> Reply | Proposal:
             remark = wording.ILLNESS_UNSAID if wanted.reason is Reason.ILLNESS else ""
             title = f"更改{_who(message).name}的请假{'事由' * (wanted.reason != before.reason)}"
             return Proposal(title, told, message.slots, remark, correctable=False)
+        with work.savepoint(keep=False):  # what would be refused is not offered
+            leave_changes.change(work, message.house, message.sender, before, wanted, message.at)
         facts = (("原来", wording.leave(before)), ("改到", now))
         stays = leave_changes.stays_granted(message.sender, before, wanted)
         more = "，多出的几天另外报批" * (wanted.end > before.end)

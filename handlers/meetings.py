@@ -9,6 +9,7 @@ from bot.affairs import leave, meetings
 from bot.affairs.meetings import MeetingDraft
 from bot.chat import Reply
 from bot.conversation import its_stages, meanwhile, outcomes, what_counts
+from bot.conversation.by_who_came import UNNAMED
 from bot.conversation.his_plans import IN_PLACE_OF
 from bot.conversation.known_leave import signed_in, with_known_leave
 from bot.conversation.router import Audience, Message, Proposal, Question, Router
@@ -224,6 +225,8 @@ def _remarks(message: Message, draft: MeetingDraft) -> Iterable[str]:
             else f"原来记的是{wording.PRESENCE_NAMES[mark.presence]}"
         )
         yield f"{mark.name}{was}，本条按{'没到' if mark.presence is Presence.PRESENT else '到会'}记。"
+    if unnamed := [one.name for one in minutes.away.absent if one.name in message.slots.get(UNNAMED, ())]:
+        yield f"没有提到{wording.listed(unnamed)}，先按缺席记；请了假或也到了，请直接说。"
     silent = _not_mentioned(message, minutes.activity)
     if silent:
         yield f"没有提到{wording.listed(silent)}，按到会计算，没来的请直接说。"
@@ -282,7 +285,7 @@ def _not_mentioned(message: Message, meeting: Activity, listed: int = LISTED) ->
     """
     slots = message.slots
     of_all = message.says(Cue.ALL_OTHERS) and (listed or not message.says(Cue.BUT_FOR_LEAVE))
-    if {"present", "due"} & set(slots) or of_all:
+    if {"present", "due", UNNAMED} & set(slots) or of_all:
         return []
     due = due_people(message.roster, meeting.event, meeting.branch, meeting.held_on, meeting.group)
     away = away_of(message, meeting.branch, meeting.held_on).accounts

@@ -16,7 +16,7 @@ from bot.language.cards.one_more_meeting import held_with
 from bot.language.cards.plain_yes import ends_in_a_yes
 from bot.language.cards.reworded import only_fills, reworded
 from bot.language.cards.staying import but_what_stays
-from bot.language.cards.the_one_away import with_his_name
+from bot.language.cards.the_one_away import with_his_name, with_their_names
 from bot.language.context.adding import held_on
 from bot.language.context.of_that_meeting import days_as_said
 from bot.language.context.readdressing import (
@@ -59,7 +59,7 @@ def one_change(message: Message, card: Pending) -> Settled | None:
         return Settled(Settles.AMEND, (shown, *others, *more))
     if not said.asks and (one := with_its_term(said.words, marked, waiting.waits(card))):
         return Settled(Settles.AMEND, one)
-    if not others and (by_name := with_his_name(said, shown)):
+    if not others and (by_name := with_his_name(said, shown) or with_their_names(said, shown)):
         told = message.reader.settle(by_name, message.sender, message.at, waiting.waits(card))
         if told.how is Settles.AMEND and told.readings != (shown,):
             return told

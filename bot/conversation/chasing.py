@@ -46,6 +46,10 @@ _OF_EACH_MEMBER = ("hours", "volunteering")
 _UNNAMED = (None, "event", "notice_all")
 
 
+_NO_REMINDERS = frozenset({Intent.MUTE, Intent.UNMUTE, Intent.REGRADE_ITEM, Intent.DRAW_SPOT_CHECK})
+"""Deeds of their own, though 提醒 or 催 may stand in them."""
+
+
 def chased(message: Message, said: Said, first: Reading, last: Reading, work: Work) -> Understanding | None:
     """With a reminder of what was asked about, where there is one; else in the speaker's words.
 
@@ -116,6 +120,8 @@ def by_his_name(message: Message, alone: Understanding) -> tuple[PartSaid, ...]:
 
 def _is_of_its_own(said: Said, first: Reading, owed: Slots) -> bool:
     """It names another matter, or has words for all."""
+    if first.intent in _NO_REMINDERS:
+        return True
     of_another = first.intent is Intent.NOTIFY and first.slots.get("what") not in (
         *_UNNAMED,
         owed.get("what"),

@@ -30,7 +30,7 @@ from bot.store.entry import OwnRecord
 from bot.store.work import Work
 
 JUST, LATELY = timedelta(minutes=10), timedelta(days=3)
-SHORT, ONLY_A_DAY = 50, 16
+SHORT, ONLY_A_DAY, ONLY_A_VALUE = 50, 16, 9
 INSTEAD = "instead"
 """The slot that says so: the newest own record makes room for this one. On a card it names that record."""
 IN_ITS_PLACE = "确认后代替刚才的登记。"
@@ -64,7 +64,7 @@ def of_the_last_deed(
     if own is not None and own.talk is not None:
         return _talked_on(work.studies.told_with(own.talk), said)
     before = as_said(own, message) if own is not None else None
-    if before is None or said.says(Cue.ANOTHER_KIND_OF_RECORD):
+    if before is None or said.says(Cue.ANOTHER_KIND_OF_RECORD) or is_of_a_meeting(said, before):
         return None
     if said.says(Cue.STUDIED_ALONE) and own is not None and own.mark is not None:
         return None  # it is not of the session at which he has signed in since
@@ -82,15 +82,31 @@ def of_the_last_deed(
     if changed and not said.says(Cue.PUTS_RIGHT):
         return None
     whole = Reading(now.intent, {**now.slots, INSTEAD: True})
-    if own is not None and changed and _may_be_of_another(message, said, work):
+    is_far_off = own is not None and own.leave is not None and changed and not _keeps_to_it(said, changed)
+    if own is not None and changed and (is_far_off or _may_be_of_another(message, said, work)):
         whole = shown_in_its_place(now, own)
     of_somebody = "date" in changed and any(one != message.sender for one in said.known())
     return None if of_somebody else Understanding((whole,))
 
 
+def is_of_a_meeting(said: Said, own: Reading) -> bool:
+    """党课应到改成20, 10号的支委会是9号开的: nothing of the leave or the study that he has just told of."""
+    is_another = said.event_code() not in (None, own.slots.get("event"), Event.FRIDAY_STUDY)
+    if own.intent is Intent.LEAVE:
+        of_a_record = said.says(Cue.OF_ANY_RECORD) and (is_another or said.minutes() is not None)
+        return not said.says(Cue.LEAVE) and (of_a_record or said.says(Cue.OF_A_MEETINGS_RECORD))
+    is_what_he_studied = said.says(Cue.WHAT_WAS_STUDIED) or said.says(Cue.TOPIC_OF_NO_MEETING)
+    return is_another and not is_what_he_studied
+
+
 def shown_in_its_place(now: Reading, own: OwnRecord) -> Reading:
     instead = {REPLACES: own.leave.id} if own.leave else {INSTEAD: [own.kind, own.id], SHOWN_FIRST: True}
     return Reading(now.intent, {**now.slots, **instead})
+
+
+def _keeps_to_it(said: Said, changed: set[str]) -> bool:
+    """Leave from another meeting goes to whoever grants it at once only where he speaks of leave, or says little else."""
+    return "event" not in changed or said.says(Cue.LEAVE) or len(said.text) <= ONLY_A_VALUE
 
 
 def _may_be_of_another(message: Message, said: Said, work: Work) -> bool:

@@ -22,6 +22,7 @@ from bot.language.context.naming import Sort, Thing
 from bot.language.context.standing_apart import key
 from bot.language.context.stretches import Snippet
 from bot.language.context.verdicts import Verdict, gives_time, until
+from bot.language.exactly.gists import has_gist
 from bot.language.intents import WRITES, Intent, PartSaid, Reading, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
@@ -56,6 +57,8 @@ def each_matter(message: Message, whole: Understanding, work: Work) -> tuple[Par
         return ()
     if [one.intent for one in whole.readings] == [Intent.QUERY_MISSING] and message.says(Cue.WHO_WAS_AWAY):
         return ()  # its figures are no report
+    if has_gist(whole) and len(whole.readings) == 1 and message.says(Cue.WHAT_HE_ASKED):
+        return ()  # 不是学时，我问的是志愿服务
     if any("part" in one.slots for one in whole.readings if one.intent is Intent.GRADE):
         return ()  # why points are taken off is no problem of its own
     if [one.intent for one in whole.readings] == [Intent.LEAVE] and message.says(Cue.HAD_LEAVE_BEFORE):

@@ -3,10 +3,13 @@
 from collections.abc import Sequence
 from datetime import date
 
+from bot import wording
 from bot.affairs.plans import COMING
+from bot.conversation import last_question
 from bot.conversation.just_said import JUST
 from bot.conversation.own_record import last_meeting
 from bot.conversation.router import Message
+from bot.conversation.spoken_of import shown_last
 from bot.domain import permissions
 from bot.domain.activity import Activity, State
 from bot.language.cards.card_matters import gives_topic, moves, who_is_to_lecture
@@ -92,13 +95,28 @@ def _shifted(message: Message, reading: Reading, said: Said, work: Work) -> Unde
 
 
 def _moved(message: Message, reading: Reading, said: Said, work: Work) -> Understanding | None:
-    planned = last_plan(message, work) if "date" not in reading.slots and moves(said) else None
+    may_move = "date" not in reading.slots and moves(said)
+    planned = (last_plan(message, work) or _asked_about(message, work)) if may_move else None
     if planned is None or said.event_code() not in (None, planned.event.value):
         return None
     time, target = said.time(), said.first(DAY)
     day = in_that_week(said, target, planned.held_on, said.day(Tense.FUTURE)) if target is not None else None
     new = said_of(Intent.MOVE_MEETING, to=day, time=time.at if time else None, place=place(said))
     return changed([planned], new.slots)
+
+
+def _asked_about(message: Message, work: Work) -> Activity | None:
+    """党课是哪天 — 改成23号: the one of that kind that is planned."""
+    asked = last_question.asked_last(message, work)
+    if asked is None or asked.intent is not Intent.QUERY_CALENDAR or "event" not in asked.slots:
+        return None
+    by, today = message.sender, message.today
+    coming = work.records.find(by.branch, today, today + COMING, states=[State.PLANNED])
+    meant = [
+        one for one in coming if one.event == asked.slots["event"] and permissions.may_log(by, one, today)
+    ]
+    is_last = meant and wording.day(meant[0].held_on) in shown_last(message, work)
+    return meant[0] if len(meant) == 1 and is_last else None
 
 
 def _put_right(message: Message, reading: Reading, said: Said, work: Work) -> Understanding | None:

@@ -42,6 +42,13 @@ def of_the_last(message: Message, understanding: Understanding, said: Said, work
         return Understanding((decided,))
     record, new = last_of_its_kind(message, said, work, JUST), added(without_asides(said))
     record = record and (named_by_its_day(message, said, work) or record)
+    if (
+        new is not None
+        and "to" in new.slots
+        and said.says(Cue.ALL_OTHERS_CAME)
+        and not said.says(Cue.PUTS_RIGHT)
+    ):
+        return understanding  # who tells who came on another day logs another meeting
     if record is None or new is None or ("lecturer" in new.slots and record.event not in _LECTURED):
         return understanding
     return Understanding((Reading(Intent.AMEND, {**new.slots, "record": record.id}),))

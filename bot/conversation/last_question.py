@@ -41,6 +41,14 @@ QUESTIONS = frozenset(
     intent for intent in Intent if intent.value.startswith("query_") or intent is Intent.EXPORT
 )
 _OF_POINTS = frozenset({Intent.QUERY_STANDING, Intent.QUERY_GAP, Intent.QUERY_WHAT_IF})
+_HIS_OWN = {
+    "hours": "hours",
+    "make_up": "make_up",
+    "leave": "leave",
+    "attendance": "attendance",
+    "volunteering": "own_service",
+}
+"""What is asked of a branch's people, and the same of oneself."""
 _SAYS = {More.WHY: "为什么扣分", More.DETAIL: "扣分明细", More.REST: "扣分明细", More.PICTURE: "发张图"}
 """What is wanted beside the points, in the words that their answer goes by."""
 
@@ -80,7 +88,12 @@ def asks_only_details(asked: Reading) -> bool:
 def may_go_on(text: str, speaker: Person, at: datetime, reader: Reader) -> bool:
     """Whether a message has no sense without the question before it, or may have another one with it."""
     text = clean(text)
-    if only_points(text) or wanted_more(text) is not None or meant_instead(text):
+    if (
+        only_points(text)
+        or Cue.AND_HE_HIMSELF.is_in(text)
+        or wanted_more(text) is not None
+        or meant_instead(text)
+    ):
         return True
     return leans(text) and names_only(_marked(text, speaker, at, reader))
 
@@ -108,6 +121,8 @@ def continued(message: Message, waits: Pending | None, work: Work, reader: Reade
     number = and_that_one(text)
     if number is not None and problems_in(shown_last(message, work)) and work.cases.get(number) is not None:
         return replace(message, text=text, intent=Intent.QUERY_ITEMS, slots={"item": int(number)})
+    if before is not None and Cue.AND_HE_HIMSELF.is_in(text) and before.slots.get("duty") in _HIS_OWN:
+        return replace(message, intent=Intent.QUERY_OWN, slots={"what": _HIS_OWN[before.slots["duty"]]})
     if instead := meant_instead(text):
         if last is None or before is None or work.own.last(message.sender.account, last.asked_at) is not None:
             return None  # it may be of what he recorded since

@@ -16,6 +16,7 @@ from bot.domain.activity import THERE, Activity, Event, Presence, State, due_peo
 from bot.language.cards import on_record, roll
 from bot.language.cards.on_record import Logged
 from bot.language.cards.one_more_meeting import held_with
+from bot.language.context import referring
 from bot.language.context.about_a_plan import has_been
 from bot.language.context.referring import is_only_a_day, is_only_a_limit, of_this_day
 from bot.language.context.which_year import is_of_other_books
@@ -25,7 +26,9 @@ from bot.language.marking.days import Tense
 from bot.language.marking.marks import EVENT, NAME, NUMBER
 from bot.language.marking.problem_cues import ProblemCue
 from bot.language.marking.said import Said, reading
+from bot.language.slots.changes import came
 from bot.language.slots.nudging import WORDS
+from bot.language.slots.those_there import those_there
 from bot.language.weighed.free_words import is_weighed
 from bot.language.weighed.reasons import reason
 from bot.store.work import Work
@@ -101,6 +104,8 @@ def corrected(
         slots = {name: one for name, one in slots.items() if name != "topic"}
     if record is None or not slots or _is_another_meeting(said, read, record, slots):
         return None
+    if _is_too_far_fetched(said, read, record, slots):
+        return None
     if _is_of_another_kind(said, record) or _may_be_of_a_plan(message, said, record, slots, work):
         return None
     is_of_none = (said.event() is None or of_this_day(said)) and not said.names_a_day()
@@ -119,6 +124,23 @@ def corrected(
     return Understanding(
         (reading(Intent.AMEND, **slots, record=record.id, **{EXCUSED: not_excused or None}),)
     )
+
+
+def _is_too_far_fetched(said: Said, read: Understanding, record: Logged, slots: Slots) -> bool:
+    """Nothing in the words leads to this record, or they name another one."""
+    named, told = referring.day_and_kind(said), read.readings[0]
+    if named is not None and named[0] != record.day and slots.keys() - {"to"}:
+        return True  # 7月1日党课的主讲人登错了
+    if said.says(Cue.PUTS_RIGHT):
+        return False
+    is_another_kind = said.event_code() not in (None, record.card.slots["event"])
+    if told.intent is Intent.LOG_MEETING and told.slots.get("event") == said.event_code() and is_another_kind:
+        return True  # 16号开的支委会，赵磊也去了
+    if said.event() is not None or said.names_a_day():
+        return False
+    is_a_service = told.intent is Intent.LOG_ACTIVITY and "activity" in told.slots
+    only_sits_there = told.intent is Intent.CHECK_IN and not those_there(said).people and not came(said)
+    return not record.just and (is_a_service or (only_sits_there and not said.says(Cue.OF_THE_PAST)))
 
 
 def _is_of_another_kind(said: Said, record: Logged) -> bool:
@@ -196,6 +218,8 @@ def _is_another_meeting(said: Said, read: Understanding, record: Logged, slots: 
     if str(on) > str(said.today):
         return True  # what has been held is never moved to a day to come
     puts_right = said.says(Cue.PUTS_RIGHT) and "to" in slots
+    if said.says(Cue.ALL_OTHERS_CAME) and not puts_right:
+        return True
     return not puts_right and not (record.just and set(slots) == {"to"})
 
 

@@ -13,9 +13,11 @@ from bot.language.context import replies
 from bot.language.context.referring import can_come_after_all, takes_part
 from bot.language.exactly.addressing import TO
 from bot.language.intents import WRITES, Intent, Reading, Understanding
+from bot.language.marking import mood
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
 from bot.language.marking.said import Said
+from bot.language.slots.fills import OF_ITEMS
 from bot.language.slots.nudging import WORDS
 from bot.store.work import Work
 
@@ -26,7 +28,7 @@ SOON = timedelta(days=10)
 def needless(message: Message, understanding: Understanding, said: Said, work: Work) -> Understanding | None:
     """Who can come after all takes back the leave that stands; it is shown before it is done."""
     unclear = understanding.asked is not None or understanding.readings[0].intent in _NOT_COMING
-    if not unclear or not can_come_after_all(said):
+    if not unclear or not can_come_after_all(said) or _is_of_others(understanding, said):
         return None
     named = said.glance(Tense.FUTURE)
     standing = leave.standing(
@@ -45,6 +47,14 @@ def needless(message: Message, understanding: Understanding, said: Said, work: W
     return Understanding((Reading(Intent.OTHER, {"kind": kind, "date": on.isoformat()}),))
 
 
+def _is_of_others(alone: Understanding, said: Said) -> bool:
+    """这个不能批，会还是要参加; 如果材料明天能到: it is not he who will come."""
+    decides = alone.readings[0].intent in OF_ITEMS | {Intent.APPROVE, Intent.REFUSE} and not said.says(
+        Cue.SPEAKER
+    )
+    return decides or mood.supposes(said.words)
+
+
 _NOT_COMING = frozenset({Intent.OTHER, Intent.LEAVE})
 
 
@@ -56,6 +66,8 @@ def urged(message: Message, understanding: Understanding, work: Work) -> Underst
     ]
     if intents[0] is not Intent.NOTIFY or {WORDS, TO} & set(understanding.readings[0].slots):
         return None
+    if not _may_be_his_approver(message, understanding.readings[0]):
+        return None
     has_others = message.sender.offices_on(message.today) or message.sender.roles
     if has_others and not (
         "him" in understanding.readings[0].slots and replies.awaits_approval(shown_last(message, work))
@@ -66,6 +78,14 @@ def urged(message: Message, understanding: Understanding, work: Work) -> Underst
         return Understanding((Reading(Intent.NOTIFY, {"what": "leave"}),))
     decided = any(one.state in wording.LEAVE_STATES for one in asked)
     return Understanding((Reading(Intent.QUERY_OWN, {"what": "leave"}),)) if decided else None
+
+
+def _may_be_his_approver(message: Message, told: Reading) -> bool:
+    """提醒一下李超，他还没补学 is nothing to whoever grants the speaker's leave."""
+    approver = permissions.leave_approver(message.roster, message.sender, message.today)
+    named = message.reader.marked(message.text, message.sender, message.at).known()
+    is_of_his_leave = message.says(Cue.LEAVE) or told.slots.get("what") not in ("make_up", "check_in", "dues")
+    return is_of_his_leave and (not named or approver in named or any(one.offices for one in named))
 
 
 def hurried(message: Message, alone: Understanding, work: Work) -> Understanding | None:

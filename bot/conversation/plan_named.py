@@ -22,10 +22,12 @@ from bot.language.context.which_plan import (
     what_he_has_not_said,
     what_is_new,
 )
+from bot.language.exactly.addressing import PASSED_ON, TO
 from bot.language.intents import Asked, Choice, Intent, Reading, Sure, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
 from bot.language.marking.said import MOST_CHOICES, Said, reading
+from bot.language.slots.nudging import WORDS
 from bot.language.slots.telling import with_notice
 from bot.store.work import Work
 
@@ -47,7 +49,7 @@ def of_a_planned_one(message: Message, alone: Understanding, said: Said, work: W
     is_clear = alone.asked is None and alone.sure is Sure.QUITE
     if not message.sender.offices or not may_change_one(message.text) or said.asks:
         return None
-    taken_for = _TAKEN_FOR | ({Intent.NOTIFY} if tells_them_too(said) else set())
+    taken_for = _TAKEN_FOR | ({Intent.NOTIFY} if tells_them_too(said) or _is_for_all(alone) else set())
     if is_clear and not {one.intent for one in alone.readings} <= taken_for:
         return None
     coming = to_come(message, work)
@@ -135,6 +137,11 @@ def first_planned(message: Message, alone: Understanding, said: Said, work: Work
         return None
     plan = Reading(Intent.PLAN_MEETING, {"date": slots.pop("to"), **slots})
     return Understanding((plan,))
+
+
+def _is_for_all(alone: Understanding) -> bool:
+    """A notice that a meeting is moved must not leave the calendar behind."""
+    return all(WORDS in one.slots and one.slots.get(TO) not in (None, PASSED_ON) for one in alone.readings)
 
 
 def of_a_held_one(message: Message, alone: Understanding, _said: Said, work: Work) -> Understanding | None:

@@ -31,6 +31,8 @@ from bot.store.work import Work
 NOTED = "noted"
 """The kind of talk that is answered with its slot `says`."""
 UNANSWERED, LAST_FEW = timedelta(hours=24), 4
+A_WORD = 7
+"""So few characters have no subject of their own."""
 A_MONTH = timedelta(days=31)
 _SAYS_LITTLE = frozenset({None, "remark", "simpler", "more what", "will come", "human"})
 _RESEMBLE = frozenset({None, "paid", "paying", "will_come", "hand_in", "forms"})
@@ -71,6 +73,10 @@ def of_the_push(message: Message, read: Understanding, work: Work) -> Understand
     leads_nowhere = _leads_nowhere(read) or (
         first.intent is Intent.QUERY_RULE and message.says(Cue.MUST_HE_COME)
     )
+    asks_why = (
+        first.intent is Intent.QUERY_MISSING and set(first.slots) <= {"branch"} and message.says(Cue.WHY_AWAY)
+    )
+    leads_nowhere = leads_nowhere or asks_why
     pushed = unanswered(message, work) if leads_nowhere or first.intent in _MAY_BE_OF_IT else ""
     if (demand := pushes.demand(pushed)) is None:
         return None
@@ -84,7 +90,19 @@ def of_the_push(message: Message, read: Understanding, work: Work) -> Understand
         return _to_its_sender(it) or _shown(read)
     if demand is Demand.MAKE_UP and first.intent is Intent.LOG_STUDY and not said.says(Cue.STUDIED_ALONE):
         return _made_up_instead(it, first) if said.event() is None and read.asked is None else None
+    if demand is Demand.VERDICT and _has_its_own_subject(it, first):
+        return None
     return _ANSWERS[demand](it) if leads_nowhere or _is_misread(it, demand, read) else None
+
+
+def _has_its_own_subject(it: Answering, read: Reading) -> bool:
+    """怎么撤回, 叫个活人来, 志愿服务证在哪儿领: a request that waits does not make everything an answer to it."""
+    if it.stance is Stance.AGREES or pushes.may_be_of_a_request(it.said):
+        return False
+    is_read = (
+        read.intent not in (Intent.OTHER, Intent.APPROVE, Intent.REFUSE) or read.slots.get("kind") == "human"
+    )
+    return len(it.said.words) > (A_WORD if is_read or it.stance is not Stance.WILL else pushes.LONGEST)
 
 
 def _is_misread(it: Answering, demand: Demand, read: Understanding) -> bool:

@@ -67,6 +67,8 @@ def asked_anew(
             _of_branch(message, said.words, branch) if _is_a_question(alone) and of_his_own else said.words
         )
         return _read(message, [sentence]) if sentence != said.words else None
+    if _is_several_matters(alone) and not anew.puts_right(said.words):
+        return None
     found = _at_its_end(message, said, branch) or _with_others(message, said, before)
     if found is None and is_a_slip:
         what = Understanding((Reading(Intent.OTHER, {"kind": "more what"}),))
@@ -76,6 +78,11 @@ def asked_anew(
 
 _SLIPS = ([Intent.CHECK_IN], [Intent.REVOKE])
 """嘴瓢了，想问的是党课 has come to none, and 今天，打错了 takes nothing back."""
+
+
+def _is_several_matters(alone: Understanding) -> bool:
+    """26号通过，看看二支部几分: the question at its end is not all that he wants."""
+    return bool(alone.parts) and all(_is_clear(one.understanding) for one in alone.parts)
 
 
 def _of_the_same_branch(
@@ -242,6 +249,8 @@ def with_its_words(message: Message, said: Said, waits: Waiting) -> tuple[Readin
 def in_its_stead(message: Message, waits: Waiting) -> tuple[Message, Understanding] | None:
     """这条不记了，直接给他们标个查完: the card is not wanted, and what is stands at the end."""
     words, card = _marked(message, message.text).words, waits.readings[0]
+    if card.intent is Intent.AMEND and (another := _no_correction(message, card)) is not None:
+        return another
     if not anew.drops_it(words) or len(words) > anew.LONGEST or message.intent is Intent.REFUSE_SECRET:
         return None
     branch = str(card.slots.get("branch", "")) if _is_at_a_branch(card) else ""
@@ -259,6 +268,16 @@ def in_its_stead(message: Message, waits: Waiting) -> tuple[Message, Understandi
         ):
             return message.about(PartSaid(sentence, read)), read
     return None
+
+
+def _no_correction(message: Message, card: Reading) -> tuple[Message, Understanding] | None:
+    """不是，说的是周五学习: what was taken for a correction reports something else, and is read again as that."""
+    kind, told = anew.what_it_was_of(_marked(message, message.text)), str(card.slots.get(SAID, ""))
+    if not kind or not told or _marked(message, told).event() is not None:
+        return None
+    read = _closely(message, f"{kind}，{told}")
+    is_a_report = [one.intent for one in read.readings] in ([Intent.LOG_MEETING], [Intent.LOG_ACTIVITY])
+    return (message.about(PartSaid(f"{kind}，{told}", read)), read) if is_a_report else None
 
 
 def of_other_meetings(message: Message, said: Said, waits: Waiting) -> tuple[Reading, ...]:

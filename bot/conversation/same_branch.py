@@ -139,6 +139,8 @@ def _urged_there(message: Message, understanding: Understanding, work: Work) -> 
     (told, *others) = understanding.readings or (Reading(Intent.OTHER),)
     if others or told.intent is not Intent.NOTIFY or {"branch", "branches", "event", WORDS} & set(told.slots):
         return None
+    if message.says(Cue.MANY_OF_THEM):
+        return None
     for shown, _ in work.inbox.answers(str(message.address), message.at - FRESH, LAST_FEW):
         named = [one.name for one in message.roster.branches if one.name in shown.text]
         if named:
@@ -181,6 +183,9 @@ def of_somebody_there(
 ) -> Understanding | None:
     """方浩今年出勤情况, asked by who looks after all: of that man, and not of the asker's own branch."""
     (first, *others) = alone.readings or (Reading(Intent.OTHER),)
+    theirs = {one.branch for one in people_named(message) if one.offices and not one.roles}
+    if not others and first == Reading(Intent.QUERY_ITEMS, {"branch": ALL}) and len(theirs) == 1:
+        return Understanding((Reading(first.intent, {"branch": theirs.pop()}),))  # 潘斌那个整改
     if others or first.intent is not Intent.QUERY_MISSING or first.slots.get("duty") != "attendance":
         return None
     names = [one.name for one in people_named(message) if one.branch != message.sender.branch]

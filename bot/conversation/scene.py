@@ -9,6 +9,7 @@ from bot.affairs import leave
 from bot.affairs.plans import agenda
 from bot.affairs.today import is_for
 from bot.conversation import (
+    by_who_came,
     card_of_a_step,
     coming_late,
     his_plans,
@@ -135,7 +136,7 @@ def in_scene(message: Message, understanding: Understanding, work: Work, reader:
     if found.asked is not None and found.asked.text == his_plans.WHICH_ONE:
         return found
     pushed = None if asks_which_of_today(found, message.today) else of_the_push(message, found, work)
-    found = pushed or of_the_exchange(message, found, work) or found
+    found = by_who_came.as_reported(message, pushed or of_the_exchange(message, found, work) or found)
     return (
         understanding
         if leave_ruled.is_of_somebody_else(message, understanding, found)

@@ -3,7 +3,7 @@
 from dataclasses import replace
 
 from bot.chat import NOTHING, Reply
-from bot.conversation import in_a_group, set_aside, waiting, whom
+from bot.conversation import by_who_came, in_a_group, set_aside, waiting, whom
 from bot.conversation.for_others import shown_first
 from bot.conversation.handling import own_matter, together
 from bot.conversation.joining import joined
@@ -33,6 +33,7 @@ def what_comes_of_it(
     message: Message, understanding: Understanding, pending: Pending, settled: Settled, work: Work
 ) -> Reply:
     """A card that is put right is shown again, whatever its handler would write at once."""
+    settled = by_who_came.as_answered(message, settled, waiting.waits(pending))
     if not pending.shown and _is_in_vain(message, settled, pending, work):
         work.pending.drop(pending.address)
         return joined([Reply(waiting.GIVEN_UP), own_matter(message, understanding, work)])

@@ -74,6 +74,10 @@ def its_season(message: Message) -> tuple[date, date] | None:
     ):
         return None
     last_years = yearly_meeting.window(rule, today.year - 1)
+    if message.says(Cue.EARLY_THIS_YEAR) or (
+        period is None and message.particulars.names_the_year_before(today.year)
+    ):
+        return last_years
     if period is None or period[0].year == today.year:
         return last_years if today <= last_years[1] else yearly_meeting.window(rule, today.year)
     return yearly_meeting.window(rule, period[0].year)

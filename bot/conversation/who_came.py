@@ -1,6 +1,7 @@
 """Who came to a session and who did not, in words; of all, or of those who are asked about."""
 
 from dataclasses import replace
+from datetime import date
 
 from bot import wording
 from bot.affairs.attendance import Missing
@@ -26,7 +27,7 @@ def who_came(message: Message, missing: Missing) -> Reply:
     some = some_of(message, session.branch) if by_name and of_all else None
     late = _late(message, missing, some) if message.particulars.is_of_lateness else NOTHING
     missing = _among(missing, some) if some else missing
-    reply = _counted(missing, some.called if some else "")
+    reply = _counted(missing, some.called if some else "", message.today)
     if late:
         return joined([reply, late])
     there = missing.turnout.there
@@ -60,13 +61,15 @@ def _among(missing: Missing, some: Some) -> Missing:
     return Missing(session, turnout, named, 0)
 
 
-def _counted(missing: Missing, whose: str) -> Reply:
+def _counted(missing: Missing, whose: str, today: date) -> Reply:
     session, turnout = missing.session, missing.turnout
     what = wording.what_and_when(session) + (f"，{whose}" if whose else "")
     if session.due is not None and session.present is not None:
         return _away(
             missing, f"{what}{'' if whose else '已登记'}：应到{session.due}人，实到{session.present}人。"
         )
+    if not turnout.there and session.held_on < today:
+        return Reply(f"{what}还没有登记，也没有人签到。如已召开，请连出席情况一起补登记。")
     leave = f"，请假{len(turnout.on_leave)}人" if turnout.on_leave else ""
     there = f"应到{turnout.due}人，已签到{len(turnout.there)}人{leave}"
     counts = f"{what}：{there}，未签到{len(turnout.silent)}人。"

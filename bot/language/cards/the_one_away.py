@@ -3,7 +3,7 @@
 from bot.language.cards.meeting_changes import names_away
 from bot.language.intents import Intent, Reading
 from bot.language.marking.away import REASON
-from bot.language.marking.marks import NAME
+from bot.language.marking.marks import NAME, NUMBER
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.text.courtesy import ON_SECOND_THOUGHT
@@ -15,6 +15,22 @@ _OF_HIM = phrase(
 
 _EXCUSES_HIM = phrase(f"(?:那天|其实)?(?:请过假|其实来|[去在]?{REASON})了?的?")
 """Anything else the one who is quoted may say of himself."""
+
+
+_OF_THEM_ALL = phrase(
+    f"{ON_SECOND_THOUGHT}(?:(?:[他她]们|[他她这那]俩|[他她]们?俩|(?:[他她]们|[这那])?(?:{NUMBER}|几)[个位人]+)[都也]?|都)是?"
+    f"(?P<what>请[了过]?假了?的?(?:[， ][去在]?{REASON}了?)?|[去在]?{REASON}去?了?|[到来]了)。?"
+)
+"""都出差了, 他俩请假了"""
+
+
+def with_their_names(said: Said, card: Reading) -> str:
+    """Of several who are down as absent; empty for other words."""
+    absent = card.slots.get("absent") if card.intent is Intent.LOG_MEETING else None
+    found = _OF_THEM_ALL.fullmatch(said.text) if isinstance(absent, list) and absent[1:] else None
+    if found is None or absent is None or any(one != len(absent) for one in said.values(NUMBER)):
+        return ""
+    return "，".join(name + said.marks.plain(found["what"]) for name in absent)
 
 
 def with_his_name(said: Said, card: Reading) -> str:

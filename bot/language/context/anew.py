@@ -151,3 +151,12 @@ def may_stay_with_a_branch(said: Said, alone: Understanding) -> bool:
         return False
     goes_on = len(said.text) <= IN_PASSING or _POINTS_BACK.search(said.words) is not None
     return goes_on and said.has(_OF_ITS_LIFE) and _ASKS_OF_IT.search(said.words) is not None
+
+
+_IT_WAS_OF = phrase(f"不[是对].*[，。！ ]我?(?:[说报登]的)?是(?:{DAY}的?)?({EVENT}|志愿服务)[的啊呀！。]*$")
+
+
+def what_it_was_of(said: Said) -> str:
+    """不是不是，是今天的志愿服务"""
+    found = _IT_WAS_OF.search(said.text)
+    return said.marks.plain(found[1]) if found else ""

@@ -30,6 +30,13 @@ _CLAUSE = phrase("[^，。；]+")
 _DROPS = phrase(
     "(?:(?P<last>后半句|最后那?一?句|后[面头]那句)|(?P<first>前半句|第一句)|(?P<words>[^，。 ]{2,6}?)那半?句)[^，。]{0,5}(?:不要|拿掉|去掉|删)"
 )
+_STRUCK_OUT = phrase(
+    "(?:把|^|[，。 ])“?([^，。 把“”]{2,12}?)”?(?:[那这]?[两三四五几俩]个?字|[那这]个词)?[给就]?(?:去掉|删掉|删了|拿掉)"
+)
+_ANOTHER_ROOM = phrase(
+    "(?:地点|地方|会议室|会场)[改换][成到在为]?([^，。 ]{1,12}[室厅庭堂馆心])(?=$|[，。 吧])"
+)
+_ROOM = phrase("(?<=在)[^，。 在]{1,12}?[室厅庭堂馆](?=召?开|举行|集合|上|[，。 ]|$)")
 _LEFT_OUT = phrase("把([^，。 ]{2,8}?)(?:也|给)?[加写]上去?[吧啊。]*$")
 _JUST_SAY = phrase("(?:内容|话)[^，。]{0,4}[改换][^，。]{0,3}[，。 ]?就[说写][：， ]?(.{4,})")
 _ADDS = phrase("(?:后[面头边]儿?|最后|末尾)?再?[加添缀补]上?一句[：， ]*(.{2,60})")
@@ -60,6 +67,10 @@ def in_other_words(said: str, words: str) -> str:
         return f"{first[1]}，{words}"
     if (left_out := _LEFT_OUT.search(said)) and left_out[1] not in words:
         return f"{left_out[1]}：{words}"
+    if (out := _STRUCK_OUT.search(said)) and out[1] in words and len(words) > len(out[1]) + 1:
+        return re.sub("[，、 ]+(?=[，。 ]|$)|^[，、 ]+", "", words.replace(out[1], ""))
+    if (room := _ANOTHER_ROOM.search(said)) and len(rooms := _ROOM.findall(words)) == 1:
+        return words.replace(rooms[0], room[1], 1)
     clauses = _CLAUSE.findall(words)
     if (drop := _DROPS.search(said)) and len(clauses) > 1:
         gone = clauses[-1] if drop["last"] else clauses[0] if drop["first"] else drop["words"]

@@ -3,7 +3,7 @@
 from enum import Enum
 
 from bot.language.marking import mood
-from bot.language.marking.marks import DAY, NUMBER, PART, TIME
+from bot.language.marking.marks import DAY, NAME, NUMBER, PART, TIME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
@@ -118,3 +118,12 @@ def only_sets_a_limit(said: Said) -> bool:
 
 def names_a_problem(words: str) -> bool:
     return _NAMES_ITS_MATTER.search(words) is not None
+
+
+_OF_A_REQUEST = phrase(
+    "假|[批准]|同意|(?<!其)[他她]|理由|原因|事由|为[啥什]|这[个条事]|那[个条]|哪天|几天|多久|咋[办弄回]|怎么[办弄回]|考虑|再说"
+)
+
+
+def may_be_of_a_request(said: Said) -> bool:
+    return _OF_A_REQUEST.search(said.words) is not None or said.first(NAME) is not None

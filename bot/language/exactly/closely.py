@@ -31,6 +31,7 @@ from bot.language.exactly.worded import may_be_worded, worded
 from bot.language.intents import WRITES, Asked, Intent, PartSaid, Reading, Sure, Understanding
 from bot.language.marking.mood import asks, forwarded
 from bot.language.marking.said import Said
+from bot.language.marking.turns import TAKES_BACK
 from bot.language.phrase import phrase
 from bot.language.slots.nudging import WORDS
 from bot.language.slots.stages import stages
@@ -94,9 +95,8 @@ class Closely:
         if found.readings[0].slots.get("kind") == WHO_LOGS:
             return found  # he has asked whether, and nothing of it is logged
         both = in_two(with_its_pauses(self.marked(text)), found, plainly, self._part)
-        found = (
-            found if self._only_supposes(both) or _cuts_a_note(text, both) or _cuts_its_stages(both) else both
-        )
+        is_one = self._only_supposes(both) or _cuts_a_note(text, both) or _cuts_its_stages(both)
+        found = found if is_one or _cuts_a_turn(found, both) or _cuts_a_row(found, both) else both
         found = self._of_him(text, each_question(self.marked(text), found, self._part))
         found = of_those_listed(clean(text), self._with_its_leave(text, found, plainly), self._part)
         kernel = by_its_kernel(self.whole(text), found, lambda part: (self._part(part), self.whole(part)))
@@ -198,6 +198,27 @@ def _cuts_a_note(text: str, found: Understanding) -> bool:
         or _WANTS_ITS_OBJECT.search(step.text) is not None
     )
     return is_a_note and is_a_guess and (only_names_a_file or step.text[-1:] + rest.text[:1] in text)
+
+
+def _cuts_a_turn(whole: Understanding, cut: Understanding) -> bool:
+    """9号通过 ‖ 刚才眼花，9号退回: what he has taken back is no deed of its own."""
+    if len(cut.parts) != 2 or len(whole.readings) != 1 or whole.readings[0].intent not in WRITES:
+        return False
+    first, second = (one.understanding.readings[0] for one in cut.parts)
+    contradict = {first.intent, second.intent} in _YES_AND_NO
+    is_of_one = all(second.slots.get(name) in (None, first.slots.get(name)) for name in ("item", "name"))
+    turns = TAKES_BACK.search(f"{cut.parts[0].text[-3:]}，{cut.parts[1].text[:6]}") is not None
+    return first.intent in WRITES and (turns or (contradict and is_of_one))
+
+
+_YES_AND_NO = ({Intent.APPROVE, Intent.REFUSE}, {Intent.VERIFY_ITEM, Intent.RETURN_ITEM})
+
+
+def _cuts_a_row(whole: Understanding, cut: Understanding) -> bool:
+    """下周四两点 ‖ 支部大会跟党课合并开: several meetings that were read in full stay so."""
+    kinds = {one.intent for one in whole.readings}
+    are_meetings = kinds in ({Intent.LOG_MEETING}, {Intent.PLAN_MEETING}) and whole.asked is None
+    return are_meetings and sum(one.intent in kinds for one in cut.readings) < len(whole.readings) > 1
 
 
 def _cuts_its_stages(found: Understanding) -> bool:

@@ -4,6 +4,7 @@ A leave and a lateness of one's own have their own way; there the one who is to 
 So have the notice of a meeting and the reminder of what is owed, unless more is to be said than these say.
 """
 
+import re
 from collections.abc import Callable
 
 from bot.language.choice.offering import CARDS
@@ -51,7 +52,9 @@ _THIS_TO_HIM = phrase(
 _APOLOGISES = phrase("给(?:大家伙?儿?|同志们)添|给[你您]添麻烦了。")
 _IS_FOR_THE_BOT = phrase("你?[帮给替]我[整写列拟理弄捋汇总统算导]")
 """要给许书记汇报，帮我整一段"""
-_ONLY_FOR_WHOM = phrase(f"[发给]我[^。]*[，。 ][^，。]{{0,5}}(?:给|报|交给?){NAME}(?:看|过目|汇报)?[的。]*$")
+_ONLY_FOR_WHOM = phrase(
+    f"[发给]我[^。]*[，。 ][^，。]{{0,5}}(?:给|报|交给?|我[再好]?[发转]给?){NAME}(?:看|过目|汇报)?[的。]*$"
+)
 """汇总一下发我，下午给许书记"""
 _ORDER = phrase(f"[那你]*[让叫喊](?P<who>{NAME})(?P<words>[^，。了]*[前内]把[^了]+)")
 _HAVE_IT_LOGGED = phrase("[帮给替]我[登记][上一]下?[吧啊。]*$")
@@ -121,7 +124,21 @@ def passed_on(said: Said, read: Understanding, part: Callable[[str], Understandi
     if beside is not None:
         return _with(beside, word, said)
     has_its_way = _is_his_own(said, read) or _says_no_more(said.part(said.text[start:end]), whom, read)
-    return None if has_its_way else Understanding((word,))
+    return None if has_its_way else Understanding((_with_its_occasion(said, whom, place, word),))
+
+
+_ITS_OCCASION = phrase(
+    f"(?:还有|另外|对了|，)*(?P<what>(?=[^我]*$).*(?:{DAY}|{TIME}).*?)[，。 ]+(?:麻烦|请|你|[帮替]我|帮忙)*(?:问{{1,2}}|问.下|通知.?下?|告诉)"
+)
+
+
+def _with_its_occasion(said: Said, whom: Addressed, place: Stretch, word: Reading) -> Reading:
+    """周六九点去社区普法，帮我问问大家谁能去: without the first half nobody would know what he is asked."""
+    head = said.text[: whom.place.start]
+    found = _ITS_OCCASION.fullmatch(head.replace("帮我", "帮忙")) if whom.place.start < place.start else None
+    if found is None or whom.slots[TO] == PASSED_ON or re.search(DAY, said.text[place.start : place.end]):
+        return word
+    return Reading(word.intent, {**word.slots, WORDS: f"{said.plain(found['what'])}，{word.slots[WORDS]}"})
 
 
 def _to_its_end(

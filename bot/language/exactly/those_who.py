@@ -8,6 +8,7 @@ from collections.abc import Callable
 from bot.language.intents import WRITES, Intent, Reading, Understanding
 from bot.language.marking.branches import ALL
 from bot.language.marking.days import Tense
+from bot.language.marking.marks import BRANCH
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
 
@@ -19,6 +20,7 @@ _DUTIES = {
     "pledge": phrase("[承践评]诺"),
     "dues": phrase("交党费"),
 }
+_OF_THE_YEAR = ("volunteering", "hours", "talk")
 _URGED = phrase(
     "(?:[请你]|帮我|麻烦)*(?:提醒|催)一?[下催]?(?!我(?![们组]))(?=[^，。：]*(?:[没未]|不[够满足]|[逾超过]期))[^，。：]{2,18}的(?:同志|人|党员)?们?[吧。]*"
 )
@@ -48,6 +50,9 @@ def those_who(text: str, read: Understanding, whole: Callable[[str], Said]) -> U
     duty = next((code for code, words in _DUTIES.items() if words.search(text)), None)
     if duty not in (None, "pledge") and _URGED.fullmatch(text):
         said = whole(text)
+        if said.speaker.roles and duty in _OF_THE_YEAR and not said.known() and (where := said.first(BRANCH)):
+            named = [one for one in said.values(BRANCH) if one != ALL]
+            return Understanding((reading(Intent.NOTIFY, what=duty, branch=where, branches=named or None),))
         is_plain = (
             said.speaker.offices
             and not said.speaker.roles

@@ -78,6 +78,10 @@ _DATES = phrase(
 
 _TWO_DAYS = phrase(rf"({DAY})[ ]?([（(]?)[ ]?({DAY})([）)]?)")
 _THAT_DAY = phrase(f"({DAY})([^{DAY[1:-1]}]*)({DAY})")
+_HELD_INSTEAD = phrase(
+    f"({DAY})([^{DAY[1:-1]}]{{0,24}}(?:实际上?|其实|[挪改推延调]到|提前到)是?)({DAY})(?=[^，。 ]{{0,2}}[学开上搞]的)"
+)
+A_FORTNIGHT = 14
 _ITS_EVE = phrase(f"({DAY})的?([前后])一天")
 
 
@@ -93,6 +97,7 @@ def mark_dates(text: str, marks: Marks) -> str:
         return marked
     marked = _TWO_DAYS.sub(lambda found: _merge(found, marks), marked)
     marked = _THAT_DAY.sub(lambda found: _as_named(found, marks), marked) if "当天" in text else marked
+    marked = _HELD_INSTEAD.sub(lambda found: _of_that_month(found, marks), marked)
     return _ITS_EVE.sub(lambda found: _beside(found, marks), marked)
 
 
@@ -101,6 +106,16 @@ def _as_named(found: re.Match[str], marks: Marks) -> str:
     if marks.plain(found[3]) != "当天":
         return found[0]
     return found[1] + found[2] + marks.put(MarkKind.DAY, marks.value(found[1]), "当天")
+
+
+def _of_that_month(found: re.Match[str], marks: Marks) -> str:
+    """10月23日的学习，实际26号学的"""
+    due, held = marks.value(found[1]), marks.value(found[3])
+    is_bare = held.day and held.month is None and held.month_shift is None
+    if not (is_bare and due.month and due.day and abs(held.day - due.day) <= A_FORTNIGHT):
+        return found[0]
+    then = replace(held, year=due.year, year_shift=due.year_shift, month=due.month)
+    return found[1] + found[2] + marks.put(MarkKind.DAY, then, marks.plain(found[3]))
 
 
 def _beside(found: re.Match[str], marks: Marks) -> str:

@@ -1,0 +1,92 @@
+"""A meeting that is told by who came: none of them is away, and the others are shown as such [decision 81]."""
+
+from dataclasses import replace
+from datetime import date
+
+from bot.conversation.router import Message
+from bot.domain.activity import Event, due_people
+from bot.language.cards import roll
+from bot.language.intents import (
+    Asked,
+    Intent,
+    Reading,
+    Settled,
+    Settles,
+    Slots,
+    Understanding,
+    Waiting,
+)
+from bot.language.marking.marks import NUMBER
+from bot.language.marking.said import Said
+from bot.language.slots.reports import what_lacks
+from bot.language.slots.those_there import ThoseThere, those_there
+
+UNNAMED = "unnamed"
+"""The slot of those who are down as absent only because they were not listed."""
+_ATTENDANCE = ("present", "leave", "absent")
+_PARTS = ("chair", "recorder", "lecturer")
+
+
+def as_reported(message: Message, found: Understanding) -> Understanding:
+    """Of a report, or a correction, that stands by itself."""
+    readings, asked = _as_they_came(message, found.readings, found.asked, is_open=True)
+    return replace(found, readings=readings, asked=asked)
+
+
+def as_answered(message: Message, settled: Settled, waiting: Waiting) -> Settled:
+    """Of what is said to a card, or to the question who came."""
+    if settled.how not in (Settles.AMEND, Settles.ANSWER) or message.tap is not None:
+        return settled
+    is_open = bool(waiting.question) and waiting.readings[0].slots.keys().isdisjoint(_ATTENDANCE)
+    return Settled(settled.how, *_as_they_came(message, settled.readings, settled.asked, is_open=is_open))
+
+
+def _as_they_came(
+    message: Message, readings: tuple[Reading, ...], asked: Asked | None, *, is_open: bool
+) -> tuple[tuple[Reading, ...], Asked | None]:
+    """`is_open`: nothing was known of who came before these words."""
+    if len(readings) != 1 or readings[0].intent not in (Intent.LOG_MEETING, Intent.AMEND):
+        return readings, asked
+    (told,), said = readings, message.reader.whole(message.text, message.sender, message.at)
+    there = those_there(said)
+    if not there.people:
+        return readings, asked
+    asks_no_more = asked is None or asked.text == getattr(what_lacks(told, message.branch), "text", "")
+    if told.intent is Intent.LOG_MEETING and is_open and there.is_all_that_is_told and asks_no_more:
+        whole = _with_the_others(message, told.slots, there)
+        if whole is not None:
+            return (Reading(told.intent, whole),), None
+    return (_none_of_them_away(told, there, said),), asked
+
+
+def _none_of_them_away(told: Reading, there: ThoseThere, said: Said) -> Reading:
+    wrong = [one.name for one in there.people if roll.part_of(told.slots, one.name) in roll.AWAY]
+    if not wrong:
+        return told
+    slots, present = told.slots, told.slots.get("present")
+    for name in wrong:
+        slots = roll.put(slots, name, "names" if told.intent is Intent.AMEND else roll.THERE)
+    if isinstance(present, int) and present not in said.values(NUMBER):
+        slots = {**slots, "present": present + len(wrong)}
+    if told.intent is Intent.LOG_MEETING and slots.keys().isdisjoint(_ATTENDANCE):
+        slots = {**slots, "present": "all"}
+    return Reading(told.intent, slots)
+
+
+def _with_the_others(message: Message, told: Slots, there: ThoseThere) -> Slots | None:
+    """None where it is not known who was due, or too few are named to be all who came."""
+    slots = {name: one for name, one in told.items() if name not in _ATTENDANCE}
+    if "event" not in slots or "date" not in slots or "due" in slots:
+        return None
+    event, on, branch = Event(slots["event"]), date.fromisoformat(slots["date"]), message.sender.branch
+    groups = {one.group for one in there.people}
+    if event is Event.GROUP_MEETING and "group" not in slots and len(groups) == 1 and None not in groups:
+        slots["group"] = groups.pop()
+    if slots.get("branch", branch) != branch or (event is Event.GROUP_MEETING and "group" not in slots):
+        return None
+    due = [one.name for one in due_people(message.roster, event, branch, on, slots.get("group"))]
+    came = {message.sender.name, *(one.name for one in there.people), *map(slots.get, _PARTS)}
+    others = [name for name in due if name not in (*came, *slots.get("late", ()))]
+    if not due or 2 * len(others) > len(due):
+        return None
+    return {**slots, "absent": others, UNNAMED: others} if others else {**slots, "present": "all"}

@@ -1,0 +1,68 @@
+"""赵磊、李娜和我都到了; 参会人员：…; 我和赵磊开了个支委会: a meeting told by who came to it, and not by who did not [decision 81]."""
+
+import re
+from dataclasses import dataclass
+
+from bot.domain.people import Person
+from bot.language.marking import away
+from bot.language.marking.marks import DAY, EVENT, NAME, NUMBER, PART, TIME
+from bot.language.marking.said import Said
+from bot.language.phrase import phrase
+from bot.language.slots.headcount import EVERYONE, REST
+
+_ONE = f"(?:{NAME}(?:同志)?|我(?![们的组])(?:自己|本人)?)"
+_LIST = f"(?P<who>{_ONE}(?:(?:[、和跟与及同 ]|，?还有|以及|，?加上?)?{_ONE}){{0,40}})"
+_AFTER_ITS_LABEL = _LIST.replace("[、", "[，、")
+"""Commas do not end it there."""
+_SO_MANY = f"(?:[我他她]们|这|共)?(?:{NUMBER}|几)?[个位名]?(?:人|同志|支委)?"
+_WHEN = f"(?:{DAY}|{PART}|{TIME}|那天|当时|这次)*"
+_BEGINS, _ENDS = "(?:^|(?<=[，。；：！ \n]))", "[啊呀哈的]?(?=$|[，。；！ \n])"
+_CAME = "(?:[到来去]了|在场?|到[会场]了?|参[加会]了?|出席了?|到)"
+_WAYS = (
+    phrase(
+        f"(?:{_BEGINS}|(?<={EVENT})){_WHEN}(?:就|只有|是|有)?{_LIST}{_SO_MANY}{_WHEN}(?P<too>也)?(?:都|全|均|其实|是)*{_CAME}{_ENDS}"
+    ),
+    phrase(
+        f"(?<![没未不应该])(?<!没有)(?:参[加会]|到[会场]|出席|与会|[到来去]了?(?=的))(?:的?(?:人员?|同志|党员)|的)?[有是：]+ ?{_AFTER_ITS_LABEL}{_SO_MANY}{_ENDS}"
+    ),
+    phrase(f"{_BEGINS}{_WHEN}{_LIST}{_SO_MANY}{_WHEN}(?:一[起块]儿?)?(?:开了?|碰头开了)个?(?={EVENT})"),
+)
+_GOES_ON_OF_HIM = phrase(f"[，。； ][^，。；{NAME[1:-1]}]*(?:{away.LEAVE}|{away.LATE}|{away.ABSENT}|[走离])")
+"""李强来了，又请假走了"""
+_OF_ANYBODY_AWAY = phrase(f"{away.LEAVE}|{away.ABSENT}|[缺差]|应到|实到|{NUMBER}[个位名]?人")
+
+
+@dataclass(frozen=True, slots=True)
+class ThoseThere:
+    """`is_all_that_is_told`: they are listed as who came, and there is no word of anybody else."""
+
+    people: tuple[Person, ...] = ()
+    is_all_that_is_told: bool = False
+
+
+def those_there(said: Said) -> ThoseThere:
+    """Who is said to have come in so many words, and of whom nothing else is said."""
+    if said.asks or not re.search(NAME, said.text):
+        return ThoseThere()
+    rest, lists = said.text, list[re.Match[str]]()
+    for way in _WAYS:
+        found = [one for one in way.finditer(rest) if not _is_half_of_it(one)]
+        for one in found:
+            rest = rest.replace(one[0], "，", 1)
+        lists += found
+    named = "".join(one["who"] for one in lists)
+    people = [*said.part(named).known(), *([said.speaker] if "我" in named else [])]
+    others = said.part(rest)
+    spoken_of = others.known() if _OF_ANYBODY_AWAY.search(rest) or away.reason(others.words) else []
+    only_more = all(one.groupdict().get("too") for one in lists)
+    tells_more = any(others.has(words) for words in (_OF_ANYBODY_AWAY, EVERYONE, REST))
+    are_known = len(said.part(named).known()) == len(re.findall(NAME, named))
+    return ThoseThere(
+        tuple(dict.fromkeys(one for one in people if one not in spoken_of)),
+        are_known and not (only_more or tells_more or spoken_of),
+    )
+
+
+def _is_half_of_it(came: re.Match[str]) -> bool:
+    more = _GOES_ON_OF_HIM.match(came.string, came.end())
+    return more is not None and not re.search("其[余他它]|别|剩|[没无]有?人", more[0])
