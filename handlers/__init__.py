@@ -64,6 +64,8 @@ from handlers import (
     turnouts,
     verification,
     visits,
+    voiding,
+    what_to_do,
     year_end,
 )
 
@@ -83,6 +85,7 @@ MATTERS = (
     dues,
     records,
     revoking,
+    voiding,
     standing,
     gap,
     items,
@@ -127,6 +130,7 @@ MATTERS = (
     consequences,
     customs,
     remedies,
+    what_to_do,
     elsewhere,
     help,
     sequels,

@@ -93,6 +93,8 @@ def _nobody(message: Message, what: str, work: Work) -> str:
         return "本支部还没提交的整改都在您名下，没有别人可催。要交给别人办，请说“1号交给某某”。"
     if what == "branches" and (season := its_season(message)) and message.today < season[0]:
         return f"没有发：{wording.day(season[0])}起才到召开的时间。要提前打招呼，请说“通知各支部：……”。"
+    if what == "branches":
+        return "没有发：该开的都已登记，不用提醒。"
     if what == "application":
         return "没有发：各支部都已申报，或者现在不在申报期内。可以问“哪些支部没申报”。"
     if what in OF_MEMBERS and (names := message.slots.get("names")):

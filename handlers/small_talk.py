@@ -17,7 +17,7 @@ from bot.conversation.push_answered import NOTED
 from bot.conversation.router import Message, Proposal, Router
 from bot.conversation.slots import day_of, event_of
 from bot.conversation.useful import useful_now
-from bot.domain.activity import COUNTED, THERE, Activity, Event, due_people
+from bot.domain.activity import COUNTED, EVENT_NAMES, THERE, Activity, Event, due_people
 from bot.language.choice.still_to_do import NO_LEAVE_NEEDED, NOT_YET
 from bot.language.context.following import OF_WHAT
 from bot.language.context.particulars import Tone
@@ -247,7 +247,9 @@ def _not_held(message: Message, work: Work) -> Reply:
     on, event = date.fromisoformat(message.slots["date"]), Event(message.slots["event"])
     what = wording.session(event, on)
     if any(one.due is not None for one in work.records.on_day(message.sender.branch, on, event)):
-        return Reply(f"{what}有登记，没有改动。登错了的，请登记的同志撤销，或找{whom.office(message)}。")
+        return Reply(
+            f"{what}有登记，没有改动。登错了的，请书记说“撤销{wording.day(on)}的{EVENT_NAMES[event]}”。"
+        )
     return Reply(
         f"知道了。{what}没有开，就不用登记；少了次数的按标准计分。有正当理由的，请向{whom.office(message)}说明。"
     )

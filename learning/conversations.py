@@ -32,8 +32,10 @@ def reader() -> Reader:
     return Reader(house.roster(house.SAMPLE), load_calendar(), shipped_standard())
 
 
-def of_one_matter(file: Path = house.SAMPLE / "one.tsv") -> Iterator[Saying]:
-    for intent, gist, who, at, text in house.rows(file):
+def of_one_matter(*files: Path) -> Iterator[Saying]:
+    """Of the house's own, where no file is given: amid a conversation, and at its beginning."""
+    files = files or (house.SAMPLE / "one.tsv", house.SAMPLE / "first.tsv")
+    for intent, gist, who, at, text in (row for file in files for row in house.rows(file)):
         yield Saying(
             Intent(intent), gist, _person(who), datetime.fromisoformat(at).replace(tzinfo=ZONE), text
         )

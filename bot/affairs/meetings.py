@@ -10,7 +10,7 @@ from bot.domain import permissions
 from bot.domain.activity import AWAY, THERE, Activity, Attendance, Event, Leave, Presence, State, due_people
 from bot.domain.minutes import Away, Correction, Minutes, completed, correction
 from bot.domain.people import Person
-from bot.domain.refusal import LoggedForAll, NotFound, NotYetHeld, TooLateToChange
+from bot.domain.refusal import LoggedForAll, NotAllowed, NotFound, NotYetHeld, TooLateToChange
 from bot.store.work import Work
 
 NEARBY = timedelta(days=6)
@@ -276,6 +276,20 @@ def amend(work: Work, house: House, by: Person, wanted: Activity, away: Away, at
     for mark in change.returned:
         work.records.unmark(mark)
     return change
+
+
+def void(work: Work, house: House, by: Person, record: Activity, at: datetime) -> None:
+    """Take a logged meeting out of the count, whoever logged it and when; it is kept.
+
+    Raises:
+        NotAllowed, TooLateToChange
+    """
+    if not permissions.may_void(by, record, at.date()):
+        raise NotAllowed("支部书记或副书记")
+    days = house.standard.meetings.lock_after_days
+    if record.state is State.LOCKED or (at - (record.recorded_at or at)).days > days:
+        raise TooLateToChange(wording.what_and_when(record), days)
+    work.records.void(record)
 
 
 def in_its_way(work: Work, wanted: Activity) -> Activity | None:

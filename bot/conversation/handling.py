@@ -112,7 +112,7 @@ def _or_the_nearest(message: Message, understanding: Understanding, work: Work, 
         rather = nearest.things(message, understanding, work) if is_at_a_loss(reply.text) else []
         his_own = nearest.own_matter(message, reply, work) if may_write and not rather else ""
         is_lost = not rather and not his_own and reply.card is None and is_at_a_loss(reply.text)
-        clause = nearest.by_a_clause(message) if is_lost else ()
+        clause = (nearest.by_a_clause(message) or nearest.by_its_gist(message, reply)) if is_lost else ()
         if not rather and not his_own and not clause:
             return reply
         raise Unwanted if may_write else MustWrite

@@ -4,6 +4,7 @@ from datetime import date, timedelta
 from math import inf
 
 from bot.affairs.meetings import existing
+from bot.affairs.records import REVOCABLE
 from bot.affairs.today import on_now, to_report
 from bot.conversation import his_plans
 from bot.conversation.for_others import SHOWN_FIRST
@@ -55,6 +56,31 @@ def of_a_logged_one(
     if more := _planned_with(message, said, work) or _on_leave_from_it(message, understanding, work):
         return Understanding(more)
     return _excused(message, understanding, said, work) or _more_of_it(message, understanding, said, work)
+
+
+def to_be_voided(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
+    """撤销12月2日的支委会, where that is not what he has just logged himself, nor his own mark at it."""
+    if [one.intent for one in alone.readings] not in (
+        [Intent.REVOKE],
+        [Intent.CANCEL_MEETING],
+        [Intent.OTHER],
+    ):
+        return None
+    if not message.sender.offices or said.asks or said.known() or not said.says(Cue.STRIKES_OUT):
+        return None
+    if message.particulars.records or said.says(Cue.LEAVE) or said.says(Cue.HIS_OWN_ONE):
+        return None
+    named = referring.day_and_kind(said)
+    held = work.records.on_day(message.sender.branch, *named) if named is not None else []
+    meant = [one for one in held if one.due is not None and said.group() in (None, one.group)]
+    own = work.own.last(message.sender.account, message.at - REVOCABLE)
+    if len(meant) != 1 or (own is not None and own.activity is not None and own.activity.id == meant[0].id):
+        return None
+    if alone.readings[0].slots.get("date", "") > str(message.today):
+        return None
+    return Understanding(
+        (reading(Intent.REVOKE, what="meeting", record=meant[0].id, revision=meant[0].revision),)
+    )
 
 
 def chair_to_come(message: Message, _alone: Understanding, said: Said, _work: Work) -> Understanding | None:

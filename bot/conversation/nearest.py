@@ -9,6 +9,7 @@ from bot.language.choice.offering import only_asks
 from bot.language.context import replies
 from bot.language.context.plainly import CLAUSE
 from bot.language.context.worries import has_a_pause, may_be_of_his_matter
+from bot.language.exactly import gists
 from bot.language.exactly.gists import has_gist
 from bot.language.intents import WRITES, Intent, Reading, Sure, Understanding
 from bot.language.marking import mood
@@ -44,6 +45,18 @@ def by_a_clause(message: Message) -> tuple[Reading, ...]:
         if read.asked is None and read.sure is Sure.QUITE and has_gist(read) and only_asks(read):
             return tuple(one for at, one in enumerate(read.readings) if one not in read.readings[:at])
     return ()
+
+
+A_LITTLE = -0.6
+"""So much must speak for a gist where the other answer would be that nothing is known."""
+
+
+def by_its_gist(message: Message, reply: Reply) -> tuple[Reading, ...]:
+    """产假期间的学习怎么算: no rule has these words, and what is known of the matter is better than nothing."""
+    if not replies.does_not_know(reply.text) or message.tap is not None or len(message.text) > gists.LONGEST:
+        return ()
+    found = gists.rather_than_nothing(_said(message), A_LITTLE)
+    return (found,) if found is not None else ()
 
 
 ONLY_THIS = "这句我没有把握，先说说您眼下的情况："

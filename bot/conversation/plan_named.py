@@ -26,6 +26,7 @@ from bot.language.exactly.addressing import PASSED_ON, TO
 from bot.language.intents import Asked, Choice, Intent, Reading, Sure, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
+from bot.language.marking.marks import DAY
 from bot.language.marking.said import MOST_CHOICES, Said, reading
 from bot.language.slots.nudging import WORDS
 from bot.language.slots.telling import with_notice
@@ -53,6 +54,8 @@ def of_a_planned_one(message: Message, alone: Understanding, said: Said, work: W
     if is_clear and not {one.intent for one in alone.readings} <= taken_for:
         return None
     coming = to_come(message, work)
+    if is_clear and _names_its_day(alone, said, coming):
+        return None
     if len(clauses := each_change(said)) > 1:
         return _of_each(alone, clauses, coming)
     found = replanned(said, coming)
@@ -137,6 +140,18 @@ def first_planned(message: Message, alone: Understanding, said: Said, work: Work
         return None
     plan = Reading(Intent.PLAN_MEETING, {"date": slots.pop("to"), **slots})
     return Understanding((plan,))
+
+
+def _names_its_day(alone: Understanding, said: Said, coming: Sequence[Activity]) -> bool:
+    """下周五全庭开庭，学习挪到周四: the one of that day, and not the next one."""
+    (told, *others), days = alone.readings, list(said.values(DAY))
+    if others or told.intent is not Intent.MOVE_MEETING or len(days) != 2 or "to" not in told.slots:
+        return False
+    first = days[0].on(said.today, Tense.FUTURE, said.calendar)
+    its_own = [one for one in coming if one.held_on == first and one.event == told.slots.get("event")]
+    return (
+        len(its_own) == 1 and its_own[0].event is Event.FRIDAY_STUDY and told.slots.get("date") == str(first)
+    )
 
 
 def _is_for_all(alone: Understanding) -> bool:

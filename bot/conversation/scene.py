@@ -1,6 +1,5 @@
 """What is on today, as evidence: a report that names no meeting is of the one that was planned or has just been held."""
 
-from collections.abc import Callable
 from dataclasses import replace
 from datetime import date
 
@@ -11,82 +10,43 @@ from bot.affairs.today import is_for
 from bot.conversation import (
     by_who_came,
     card_of_a_step,
-    coming_late,
     his_plans,
-    its_stages,
-    last_step,
-    leave_listed,
     leave_ruled,
-    one_of_them,
-    owed_study,
     own_leave,
-    problem_named,
-    what_counts,
-    what_it_proves,
 )
-from bot.conversation.about_himself import there_or_not
 from bot.conversation.about_problems import of_problems
 from bot.conversation.as_file import as_file
-from bot.conversation.as_it_was import correction_taken_back
-from bot.conversation.branch_in_hand import asked_of_it
 from bot.conversation.coming_or_not import ON_LEAVE_THEN, coming_or_not
 from bot.conversation.completing import INSTEAD, STUDIES, of_the_last_deed
 from bot.conversation.deciding import DECIDES
-from bot.conversation.draw_over import of_the_draw
-from bot.conversation.for_others import for_others, shown_first
+from bot.conversation.for_others import shown_first
 from bot.conversation.going_on import of_the_last_question
-from bot.conversation.held_after_all import dues_are_in, it_was_held
 from bot.conversation.held_together import of_both, of_them_all
-from bot.conversation.just_confirmed import of_what_was_confirmed
 from bot.conversation.just_planned import after_a_plan, of_a_plan
 from bot.conversation.just_said import JUST, of_the_last, one_more
 from bot.conversation.leave_again import (
-    for_another_person,
     of_the_leave_ahead,
     put_right,
-    restored,
-    with_another_end,
-    with_another_reason,
     with_other_days,
 )
-from bot.conversation.leave_swapped import one_for_another
-from bot.conversation.logged_before import chair_to_come, corrected, of_a_logged_one
-from bot.conversation.made_up import which_were_made_up
-from bot.conversation.meeting_shown import of_the_meeting_shown
+from bot.conversation.logged_before import corrected
 from bot.conversation.outcomes import of_a_record
-from bot.conversation.over_a_problem import as_its_stage_tells
 from bot.conversation.own_leave import SOON
 from bot.conversation.own_record import last_own
-from bot.conversation.plan_named import (
-    as_it_was_planned,
-    first_planned,
-    notice_taken_back,
-    of_a_held_one,
-    of_a_planned_one,
-)
 from bot.conversation.push_answered import of_the_push
-from bot.conversation.put_otherwise import put_otherwise
 from bot.conversation.quoting import before_guessing
-from bot.conversation.record_named import of_one_of_several
-from bot.conversation.repeating import for_the_next
 from bot.conversation.router import Message
-from bot.conversation.same_branch import of_his_own_branch, of_somebody_there, of_their_branch
+from bot.conversation.same_branch import of_his_own_branch, of_their_branch
 from bot.conversation.sequels import of_the_exchange
-from bot.conversation.signed_for import all_the_rest, by_proxy, himself_at_least, who_are_there
-from bot.conversation.spoken_of import of_the_last_answer, of_what_was_shown
-from bot.conversation.studied_otherwise import studied_otherwise
-from bot.conversation.talk_again import with_another_day
+from bot.conversation.signed_for import by_proxy, who_are_there
+from bot.conversation.spoken_of import of_what_was_shown
 from bot.conversation.todays_meeting import (
-    as_he_was_asked_to,
-    as_they_signed_in,
     asks_which_of_today,
     of_today,
     slots_of,
 )
-from bot.conversation.training_again import with_other_hours
-from bot.conversation.two_in_a_day import at_which_of_the_day
-from bot.conversation.urged_before import of_those_urged
 from bot.conversation.verdicts import on_requests
+from bot.conversation.ways import TOLD_BY_THE_SCENE
 from bot.domain.activity import State
 from bot.language.cards.card_matters import gives_topic
 from bot.language.cards.settling import tells_of_somebody, tells_who_was_there
@@ -169,7 +129,7 @@ def _with_what_is_known(
     message: Message, understanding: Understanding, work: Work, reader: Reader
 ) -> Understanding:
     said = reader.whole(message.text, message.sender, message.at)
-    told = next(filter(None, (way(message, understanding, said, work) for way in _TOLD_BY_THE_SCENE)), None)
+    told = next(filter(None, (way(message, understanding, said, work) for way in TOLD_BY_THE_SCENE)), None)
     if told is not None:
         return told
     understanding = of_their_branch(message, of_his_own_branch(message, understanding), work)
@@ -178,85 +138,6 @@ def _with_what_is_known(
         return by_proxy(message, understanding, said, work) or understanding
     completed = of_them_all(message, _completed(message, understanding, said, work, reader), work)
     return before_guessing(message, card_of_a_step.instead_of_a_guess(completed), work)
-
-
-Way = Callable[[Message, Understanding, Said, Work], Understanding | None]
-
-
-def _however_read(way: Callable[[Message, Said, Work], Understanding | None]) -> Way:
-    return lambda message, _alone, said, work: way(message, said, work)
-
-
-_TOLD_BY_THE_SCENE: tuple[Way, ...] = (
-    as_its_stage_tells,
-    asked_of_it,
-    _however_read(its_stages.asked_about),
-    its_stages.afterwards,
-    what_counts.its_length,
-    _however_read(what_counts.no_party_work),
-    with_other_hours,
-    himself_at_least,
-    _however_read(of_the_draw),
-    _however_read(of_the_meeting_shown),
-    _however_read(of_those_urged),
-    _however_read(one_for_another),
-    _however_read(it_was_held),
-    _however_read(dues_are_in),
-    _however_read(as_they_signed_in),
-    _however_read(all_the_rest),
-    _however_read(as_he_was_asked_to),
-    as_it_was_planned,
-    correction_taken_back,
-    of_a_held_one,
-    his_plans.in_other_words,
-    first_planned,
-    notice_taken_back,
-    problem_named.to_be_urged,
-    leave_listed.of_its_day,
-    of_what_was_confirmed,
-    of_a_planned_one,
-    last_step.put_right,
-    _however_read(leave_ruled.by_their_places),
-    _however_read(leave_ruled.the_other_way),
-    leave_ruled.ruled,
-    leave_ruled.why_away,
-    _however_read(restored),
-    _however_read(with_another_end),
-    one_of_them.not_for_him_after_all,
-    one_of_them.each_his_own_length,
-    _however_read(one_of_them.not_made_up_after_all),
-    there_or_not,
-    of_one_of_several,
-    at_which_of_the_day,
-    lambda message, alone, _said, work: own_leave.hurried(message, alone, work),
-    own_leave.as_it_was_shown,
-    own_leave.stays,
-    own_leave.has_he_nodded,
-    own_leave.who_decides_it,
-    _however_read(what_it_proves.of_what_he_sent),
-    what_it_proves.made_good,
-    problem_named.asked_about,
-    problem_named.to_be_handed_in,
-    problem_named.to_be_closed,
-    problem_named.why_sent_back,
-    problem_named.no_day,
-    problem_named.a_day_after_all,
-    lambda message, alone, said, work: for_the_next(message, alone, said, work) if alone.readings else None,
-    which_were_made_up,
-    for_others,
-    _however_read(for_another_person),
-    _however_read(with_another_reason),
-    _however_read(with_another_day),
-    studied_otherwise,
-    of_somebody_there,
-    chair_to_come,
-    put_otherwise,
-    of_a_logged_one,
-    owed_study.by_its_topic,
-    _however_read(coming_late.passed_on),
-    lambda message, _alone, _said, work: of_the_last_answer(message, work),
-)
-"""The first that has something to say settles what is meant."""
 
 
 def _completed(

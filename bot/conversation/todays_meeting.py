@@ -5,14 +5,19 @@ from datetime import date
 
 from bot import wording
 from bot.affairs.today import to_report
+from bot.conversation.for_others import shown_first
+from bot.conversation.just_said import JUST
+from bot.conversation.own_record import last_meeting
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import before_his_eyes
 from bot.domain.activity import Activity
 from bot.language.cards.card_matters import SIGNED_IN, only_as_signed_in
 from bot.language.context import replies
 from bot.language.context.of_that_meeting import only_tells_who_was_on_leave
+from bot.language.context.referring import of_this_day
 from bot.language.intents import Choice, Intent, Reading, Slots, Understanding
 from bot.language.marking.cues import Cue
+from bot.language.marking.days import Tense
 from bot.language.marking.said import Said
 from bot.language.slots.reports import read_report, what_lacks
 from bot.store.work import Work
@@ -65,6 +70,34 @@ def as_they_signed_in(message: Message, said: Said, work: Work) -> Understanding
     return Understanding(
         (Reading(Intent.LOG_MEETING, {**slots_of(held[0]), "present": "all", SIGNED_IN: True}),)
     )
+
+
+def of_one_still_open(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
+    """今天学习郑一帆其实来了; 张明下午是去开庭了: while today's is not logged, no record of another day is put right."""
+    if [one.intent for one in alone.readings] != [Intent.AMEND] or not message.sender.offices:
+        return None
+    told, today = alone.readings[0].slots, message.today
+    is_of_today = said.glance(Tense.PAST) == today if said.names_a_day() else of_this_day(said)
+    if not is_of_today or any(
+        one.due is not None for one in work.records.on_day(message.sender.branch, today)
+    ):
+        return None
+    held = [
+        one
+        for one in to_report(work, message.house, message.sender, message.at, None)
+        if one.held_on == today
+    ]
+    meant = [one for one in held if said.event_code() in (None, one.event)]
+    if len(meant) != 1 or last_meeting(message, work, JUST) is not None:
+        return None
+    session, rest = {"event": meant[0].event.value, "date": str(today)}, told.keys() - {"event", "date"}
+    if rest == {"names"}:
+        return Understanding((Reading(Intent.CHECK_IN, {**session, "names": told["names"]}),))
+    if rest == {"leave"} and isinstance(told["leave"], list):
+        return Understanding(
+            tuple(shown_first(Reading(Intent.LEAVE, {**session, **one})) for one in told["leave"])
+        )
+    return None
 
 
 def as_he_was_asked_to(message: Message, said: Said, work: Work) -> Understanding | None:

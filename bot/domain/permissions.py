@@ -51,6 +51,11 @@ def may_see_to(person: Person, member: Person, session: Activity, today: date) -
     return member.branch == session.branch and may_log(person, session, today)
 
 
+def may_void(person: Person, activity: Activity, today: date) -> bool:
+    """Take back a meeting that is not one's own entry of the last day: the branch's secretary and deputy."""
+    return person.branch_on(today) == activity.branch and bool(person.offices_on(today) & LEADING)
+
+
 def require_logging(person: Person, activity: Activity, today: date) -> None:
     """Raises NotAllowed unless the person may record this meeting."""
     if not may_log(person, activity, today):

@@ -316,6 +316,12 @@ class Records:
         else:
             self._revoke(activities, "activity", activity.id)
 
+    def void(self, activity: Activity) -> None:
+        """A meeting that was not held as it is logged, with whatever anybody has said of being there."""
+        its_marks = update(attendance).where(_m.activity_id == activity.id)
+        self._work.connection.execute(its_marks.values(state=State.REVOKED.value))
+        self._revoke(activities, "activity", activity.id)
+
     def _revoke(self, table: Table, kind: str, id_: int) -> None:
         self._work.connection.execute(
             update(table).where(table.c.id == id_).values(state=State.REVOKED.value)

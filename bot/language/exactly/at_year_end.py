@@ -5,7 +5,7 @@ from bot.domain.people import Role
 from bot.language.intents import Intent, Understanding
 from bot.language.marking.branches import ALL
 from bot.language.marking.days import Tense
-from bot.language.marking.marks import BRANCH, DAY
+from bot.language.marking.marks import BRANCH, DAY, NUMBER
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
 
@@ -30,7 +30,8 @@ _OWED = {
 _LOOKED_THROUGH = phrase(f"{_WHICH}党?支部(?:已经?|都)?检?查[完过]|(?<![没未])查[完过]了?的支部有{_WHICH}")
 _FALLS = phrase(f"{_WHICH}党?支部[^，。不没]{{0,4}}[降掉]星|(?:有无|有没有)[^，。不没]{{0,2}}[降掉]星的支部")
 _URGED = phrase(
-    f"(?:麻烦|请|帮我|再)*(?:催|提醒|督促)(?:一?下|催)?还?{_NOT_YET}(?P<owed>述职|申报|报星)(?:星级?)?的(?:支部)?(?:书记)?们?"
+    f"(?:麻烦|请|帮我|再|把)*(?=.*(?:催|提醒|督促))(?:(?:催|提醒|督促)(?:一?下|催)?)?还?{_NOT_YET}(?P<owed>述职|申报|报星)(?:星级?)?的(?:支部)?(?:书记)?们?"
+    f"(?:，?[都再]*(?:催|提醒)(?:{NUMBER}|一)?[下次遍催]?)?"
     f"(?:[，。 ]?(?:让他们)?(?:抓紧|尽快|赶紧|(?P<by>{DAY})[之以]?前)(?:述职|申报|报上?来?|完成)?)?[吧啊。]*"
 )
 _THAN_LAST_YEAR = phrase("[与和跟][去上]年相?比，?|比[去上]年")

@@ -146,6 +146,12 @@ def _so_far(said: Said) -> Slots:
     return {"period": None} if period and period["from"] > str(said.today) else {}
 
 
+def _not_to_come(said: Said) -> Slots:
+    """下周一要汇报，给我个总体情况"""
+    period = time_looked_back_on(said)
+    return {"period": None} if period and period["from"] > str(said.today) else {}
+
+
 A_MONTH = timedelta(days=31)
 _LATELY = phrase("[近这](?:(?P<months>[一两二三四五六1-6])个月|(?P<half>半年))")
 
@@ -157,11 +163,11 @@ _MORE: Mapping[str, Callable[[Said], Slots]] = {
     "often_away": _side_by_side,
     **dict.fromkeys(("colleague_year", "short_of_hours"), _so_far),
     "held": _events,
-    "totals": _events,
+    "totals": lambda said: {**_events(said), **_not_to_come(said)},
     "urge_leaders": lambda said: {"group": None} if len(_A_GROUP.findall(said.text)) > 1 else {},
     "inspected": _by_their_numbers,
     **dict.fromkeys(
-        ("frequency", "what_counts", "what_to_keep", "wrong_points", "one_indicator"),
+        ("frequency", "what_counts", "what_to_keep", "wrong_points", "one_indicator", "what_it_is"),
         lambda said: {"indicator": said.indicator()},
     ),
     "indicators": lambda said: {"aspect": said.aspect()},

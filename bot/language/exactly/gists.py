@@ -36,13 +36,15 @@ GISTS: Mapping[str, tuple[Intent, Slots]] = {
     **{gist: (Intent.QUERY_RULE, {"what": gist}) for gist in (
         "must_make_up", "cost_of_absence", "cost_of_problem", "veto", "applying", "standard", "logging_late", "lateness", "asking_leave",
         "three_meetings", "merging", "probationary_rights", "counting", "what_counts", "rectifying", "results", "indicators",
-        "more_hours", "frequency", "what_to_keep", "duty_report", "pledging",
+        "more_hours", "frequency", "what_to_keep", "duty_report", "pledging", "missed_it", "cannot_attend", "long_absence", "for_himself",
+        "no_absence", "leave_on_paper", "signing_in", "taking_back", "hours_from", "too_few_came", "logging_when", "dues_late", "what_it_is",
+        "who_may_talk", "holding_late", "which_year",
     )},
     **{gist: (Intent.HELP, {"what": gist}) for gist in (
         "paying", "by_proxy", "drafting", "transfer", "hand_in", "relay", "photos", "paid", "will_come", "forms", "beyond",
         "wrong_points", "contact", "grading",
     )},
-    **{gist: (Intent.QUERY_RANKING, {"what": gist}) for gist in ("star_counts", "applications", "worst", "weak_everywhere")},
+    **{gist: (Intent.QUERY_RANKING, {"what": gist}) for gist in ("star_counts", "applications", "worst", "weak_everywhere", "falling")},
     **{gist: (Intent.QUERY_STANDING, {"what": gist}) for gist in ("weak_spots", "score_change", "overview", "one_indicator", "few_stars")},
     "notice_sent": (Intent.QUERY_REMINDERS, {}),
     "to_prepare": (Intent.QUERY_CALENDAR, {}),
@@ -92,9 +94,11 @@ _OF_THE_ORGAN = frozenset(
         "sign_off",
         "inspection_days",
         "grading",
+        "falling",
     }
 )
-_FIGURES = phrase("多少|几次|率|次数|统计")
+_FIGURES = phrase("多少|几次|率|次数|统计|都[开上搞]|的党员")
+_OURS = phrase("[我咱]们|支部")
 _FOR_HIM = phrase("[帮给替代][他她]也?签")
 _WHAT_IT_COUNTS_AS = phrase("[算是].{1,6}还是|[要用需]不[要用需]|还?[要用][补请].{0,2}[吗不么]")
 _LOOK_UP = frozenset({Intent.QUERY_OWN, Intent.QUERY_MISSING})
@@ -134,6 +138,8 @@ def refined(said: Said, read: Understanding) -> Understanding:
         gist = _OF_ALL_BRANCHES.get(gist, gist)
     elif not said.speaker.roles:
         gist = _OF_ONES_BRANCH.get(gist, gist)
+    if gist == "own_service" and said.speaker.offices and _OURS.search(said.words):
+        gist = "one_indicator"
     named = named_beside(gist, said)
     gist = "colleague_year" if gist == "short_of_hours" and named["names"] else gist
     intent, slots = GISTS[gist]
@@ -155,16 +161,30 @@ def refined(said: Said, read: Understanding) -> Understanding:
     return replace(read, readings=(*read.readings, found)) if graded else Understanding((found,))
 
 
+def rather_than_nothing(said: Said, least: float) -> Reading | None:
+    """What is explained of the likeliest gist, where the words have found no answer and so much speaks for it."""
+    gist, weight = likeliest(said)
+    intent, slots = GISTS[gist]
+    explains = intent in (Intent.QUERY_RULE, Intent.HELP) and gist not in _EXPLAIN_NOTHING
+    if (
+        weight < least
+        or not explains
+        or not _may_be_meant(gist, said)
+        or not own_words(gist).at_all.search(said.words)
+    ):
+        return None
+    return reading(intent, **named_beside(gist, said), **slots, **{GIST: gist})
+
+
+_EXPLAIN_NOTHING = frozenset({"beyond", "relay", "will_come", "paid", "contact", "drafting", "what_counts"})
+
+
 def _counts_for_all(gist: str, said: Said) -> bool:
     """全年开了多少次, asked in the committee's office, is not of the branch in which one happens to be a member."""
     of_the_organ = said.speaker.roles & OVERSEEING and not said.speaker.offices
     whose = said.first(BRANCH) is not None or said.first(NAME) is not None or "我们" in said.words
-    return (
-        bool(of_the_organ)
-        and gist in ("held", "often_away")
-        and not whose
-        and _FIGURES.search(said.words) is not None
-    )
+    of_many = gist == "owed" or (gist in ("held", "often_away") and _FIGURES.search(said.words) is not None)
+    return bool(of_the_organ) and of_many and not whose
 
 
 def _is_filled(one: Reading) -> bool:

@@ -25,7 +25,7 @@ _HAS_IT_BEEN_GRANTED = phrase("假[^，。]{0,2}[准批]了[吧吗没]")
 
 def in_so_many_words(said: Said, read: Understanding) -> Understanding | None:
     if len(read.readings) != 1:
-        return None
+        return _whether_he_must_ask_again(said, read) if _only_asks_about_leave(said, read) else None
     found = _on_paper_too(said) or _whether_he_must_go(said, read) or _whether_granted(said, read)
     return (
         found
@@ -159,10 +159,17 @@ def _taken_back(said: Said, read: Understanding) -> Understanding | None:
 _ASK_AGAIN = phrase("(?:还[要用得]|要不要|用不用|需不需要)(?:另外?|再|单独|重新|专门)+请一?[个次]?假")
 
 
+def _only_asks_about_leave(said: Said, read: Understanding) -> bool:
+    """下周休年假，学习还要另外请假吗: its one 请假 stands in the question."""
+    intents = [one.intent for one in read.readings]
+    return intents == [Intent.LEAVE, Intent.QUERY_RULE] and said.words.count("请") == 1
+
+
 def _whether_he_must_ask_again(said: Said, read: Understanding) -> Understanding | None:
     """明天党员大会我还要另外请假不: he has leave, and wants to know how far it goes."""
     is_asked = said.has(_ASK_AGAIN) and (asks(said.words) or said.words.endswith("不"))
-    if not is_asked or said.known() or (read.asked is None and read.readings[0].intent in WRITES):
+    is_a_deed = read.asked is None and read.readings[0].intent in WRITES
+    if not is_asked or said.known() or (is_a_deed and not _only_asks_about_leave(said, read)):
         return None
     return Understanding((reading(Intent.QUERY_OWN, what="leave", period=said.aside().span(Tense.FUTURE)),))
 

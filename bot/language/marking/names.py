@@ -19,7 +19,7 @@ _NOT_A_NAME = {
 }  # fmt: skip
 """Characters that stand before a name's first character in ordinary words: 上周到 is no 周到."""
 
-_TITLE = rf"(?<!总)(?<!党委)(?<!党组)(?<!当)(?:{'|'.join(TITLES)})(?!员|抓|培训|述职|处|是谁|办)"
+_TITLE = rf"(?<!总)(?<!党委)(?<!党组)(?<!当)(?<!他们)(?<!他们的)(?:{'|'.join(TITLES)})(?!员|抓|培训|述职|处|是谁|办)"
 _SURNAME = f"(?:{'|'.join(COMPOUND_SURNAMES)}|[{''.join(sorted(SURNAMES))}])"
 _ONE_SURNAME = f"[{''.join(sorted(SURNAMES))}]"
 _COURTESY = (
@@ -28,7 +28,7 @@ _COURTESY = (
     f"|老(?!师|同|人|[伴婆公家爸妈母父]|{_SURNAME})"
 )
 _SPOKEN = phrase(
-    f"(?P<nick>[老小阿](?P<by>{_SURNAME}))(?:同志)?|(?P<titled>{_SURNAME})?(?P<title>{_TITLE}|(?<={_ONE_SURNAME})书记(?=培训(?:没来|不来|请假)))"
+    f"(?P<nick>[老小阿](?P<by>{_SURNAME}))(?:同志)?|(?P<titled>(?!(?<=[{CHINESE}\\d])党支部){_SURNAME})?(?P<title>{_TITLE}|(?<={_ONE_SURNAME})书记(?=培训(?:没来|不来|请假)))"
     f"|(?P<styled>{_SURNAME})(?P<style>{_COURTESY})"
 )
 _SPOKEN_HINT = phrase("[老小阿]|书记|支书|委员|组长|[长任官姐哥叔姨工爷妈傅庭]|老师|助理")

@@ -205,7 +205,7 @@ def _what(said: Said) -> str:
     return next((code for code, words in _WHAT if words.search(said.words.replace("不是补学", ""))), "event")
 
 
-_TO_LOG = phrase("^(?!.*(?:整改|问题|补学|党费|假)).*组会.*补[上登]")
+_TO_LOG = phrase("^(?!.*(?:整改|问题|补学|党费|假)).*(?:组会|没登记的).*补[上登]")
 """小组会开了就赶紧补上: the meeting is owed, and no study."""
 
 

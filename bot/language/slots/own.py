@@ -31,7 +31,8 @@ def own_state(words: str) -> str | None:
     return next((what for what, pattern in _STATES if pattern.search(words)), None)
 
 
-_STATES = (("attendance", _NOT_THERE), ("leave", _LEAVE), ("make_up", _OWED))
+_MADE_UP_FOR_IT = phrase("假[^，。？]{0,4}我?补[了过完][吗没]")
+_STATES = (("attendance", _NOT_THERE), ("make_up", _MADE_UP_FOR_IT), ("leave", _LEAVE), ("make_up", _OWED))
 
 
 def own(said: Said) -> list[Reading]:
