@@ -10,7 +10,7 @@ Lines whose plain sentences lead nowhere tell nothing, and are left out.
 import re
 import sys
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from enum import StrEnum
@@ -23,6 +23,7 @@ from benchmarks.reading import UNSEEN
 from bot.affairs.house import House
 from bot.chat import Address, Incoming, Reply
 from bot.conversation.turn import Dialogue
+from bot.domain.people import Person
 from bot.ground.almanac import load_calendar
 from bot.ground.clock import ZONE
 from bot.lab.courts import COURTS
@@ -90,14 +91,32 @@ class Outcome:
         return Mark.SAYS_SO if self.is_open else Mark.SILENT
 
 
+class Chat:
+    """The whole program within one transaction."""
+
+    def __init__(self, work: Work) -> None:
+        self.house = House(shipped_standard(), load_calendar())
+        self._work, self._dialogue = work, Dialogue(all_routes(), self.house)
+
+    def says(self, who: Person, text: str) -> Reply:
+        work, address = self._work, Address(COURT.home, who.account)
+        work.at += BETWEEN
+        heard = self._dialogue.hear(Incoming(f"{work.at:%X}", address, work.at, text), work.people.roster())
+        if heard.sense.only_reads:
+            self._dialogue.remember(heard, work)
+        reply = self._dialogue.turn(heard, work)
+        work.inbox.first_time(heard.incoming.id, reply, str(address))
+        return reply
+
+
 class Court:
     """The sample court in one transaction, so that whatever is said there can be unsaid."""
 
     def __init__(self, work: Work) -> None:
-        house = House(shipped_standard(), load_calendar())
+        self._work, self._chat = work, Chat(work)
+        house = self._chat.house
         furnish(work, work.today, house.calendar, house.standard, COURT.tables)
         let_wait(work, work.today, house.calendar)
-        self._work, self._dialogue = work, Dialogue(all_routes(), house)
         for line in (IN_SCENE / "scene.txt").read_text(encoding="utf-8").splitlines():
             self._says(*line.split("：", 1))
         work.at += timedelta(hours=3)
@@ -124,16 +143,7 @@ class Court:
         return Outcome(rows - self._before, at_once, answers, told)
 
     def _says(self, name: str, text: str) -> Reply:
-        work = self._work
-        work.at += BETWEEN
-        roster = work.people.roster()
-        address = Address(COURT.home, roster.named(name)[0].account)
-        heard = self._dialogue.hear(Incoming(f"{work.at:%X}", address, work.at, text), roster)
-        if heard.sense.only_reads:
-            self._dialogue.remember(heard, work)
-        reply = self._dialogue.turn(heard, work)
-        work.inbox.first_time(heard.incoming.id, reply, str(address))
-        return reply
+        return self._chat.says(self._work.people.roster().named(name)[0], text)
 
     def _rows(self) -> Rows:
         return Counter(
@@ -172,6 +182,11 @@ def main(arguments: Sequence[str]) -> None:
         for one in collections:
             print("\n".join(measured(court, one, misses="--misses" in arguments)), flush=True)
 
+    in_a_court(run)
+
+
+def in_a_court(run: Callable[[Work], None]) -> None:
+    """On a data base that is empty, and gone afterwards."""
     with TemporaryDirectory() as folder:
         upgrade(url := f"sqlite:///{folder}/fivestar.db")
         store = Store.open(url, lambda: MORNING, COURT.home)

@@ -21,7 +21,7 @@ def sentence(reason: why.Refusal) -> str:
 _PLAIN: dict[type[why.Refusal], str] = {
     why.TooLateToChange: "“{what}”登记已超过{days}天并锁定，更改须由书记向专职副书记说明原因，批准后由机关党委办公室改台账导入。",
     why.LoggedForAll: "{session}已经按全支部登记过，小组不用再登，没有改动。本组有谁记错了，直接说就行，如“那次学习孙涛是请假”。",
-    why.NothingToRevoke: "24小时内没有您本人登记的记录可以撤销。更早的记录请书记更正；整场会登错了，书记可以说“撤销某月某日的支委会”。",
+    why.NothingToRevoke: "24小时内没有您本人登记的记录可以撤销。更早的记录请书记更正。",
     why.ChangedSince: "“{file}”写入的内容，后来有{records}处又登记或更改过，不能整批撤销，一条也没有动。请直接更正有错的记录，或者改好表格再导入一次。",
     why.NotUndoable: "没有可以撤销的导入：已经撤销过，或者超过了24小时。有错的记录请直接更正，或者改好表格再导入一次。",
     why.RecordedSince: "您后来又办了别的事，这一条没有更正，原来的登记还在。请找书记或机关党委办公室更正。",

@@ -70,7 +70,7 @@ def signing_in(message: Message, work: Work) -> Reply:
 def who_may_talk(message: Message, work: Work) -> Reply:
     del message, work
     return Reply(
-        "不必是书记。委员、组长找党员谈，党员之间互相谈，都算，谈的两位各记一次。谈完说一声“我和张明谈了话”就行。"
+        "不必是书记。委员、组长找党员谈，党员之间互相谈，都算，谈的两位各记一次。谈完说一声“我和张明谈了话”就行，只记对象和时间，不记内容。"
     )
 
 

@@ -63,7 +63,7 @@ FACTS = {
 """The tables in the order in which they are made, and what a fact counts in each."""
 FAINT = {"intents": 0.093, "gists": 0.113, "rivals": 0.04, "pauses": 0.3, "words": 0.32}
 """Smaller weights of the large tables are left out."""
-MOST = {"intents": 357_000, "gists": 178_000, "pauses": 74_000}
+MOST = {"intents": 350_000, "gists": 174_000, "pauses": 74_000}
 ONLY = {"pauses": dictation.PAUSE, "seams": matters.CUT, "rivals": sifting.STRAY}
 
 FOLDER = Path(weights.__file__).parent

@@ -47,7 +47,7 @@ def by_a_clause(message: Message) -> tuple[Reading, ...]:
     return ()
 
 
-A_LITTLE = -0.6
+A_LITTLE = -0.5
 """So much must speak for a gist where the other answer would be that nothing is known."""
 
 

@@ -11,8 +11,8 @@ from learning import gists
 from learning.examples import WAITING, lines, names
 from tests.dialogs.test_transcripts import Stage
 
-EVERY = 73
-"""One of so many messages of the corpora is said by each."""
+EACH = 300
+"""So many messages, from all over the corpora, are said by each: the test does not grow with them."""
 SORRY = "处理时出了问题"
 
 
@@ -28,7 +28,7 @@ async def test_every_message_and_a_yes_to_it_are_answered(first: int, who: str, 
     try:
         broken = [
             text
-            for text in texts[first::EVERY]
+            for text in texts[first :: len(texts) // EACH]
             if SORRY in await stage.says(who, text) or SORRY in await stage.says(who, "确认")
         ]
     finally:

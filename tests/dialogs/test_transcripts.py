@@ -219,7 +219,7 @@ async def play(stage: Stage, script: list[str]) -> None:
             answer = await stage.says(speaker, words)
 
 
-OF_A_DOOR = ("按“", "（群）", "引用“", "发来：", "转来：", "打开聊天", "文件：", "推送给", "重启")
+OF_A_DOOR = ("按“", "（群）", "引用“", "发来：", "转来：", "打开聊天", "文件：", "重启")
 """What each door does in a way of its own."""
 
 

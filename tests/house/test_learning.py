@@ -4,6 +4,7 @@ import json
 from collections.abc import Iterator
 from dataclasses import replace
 from datetime import date, datetime
+from itertools import islice
 from pathlib import Path
 
 import pytest
@@ -25,6 +26,7 @@ from bot.store.sayings import KeptSaying
 from bot.store.schema import upgrade
 from handlers import all_routes
 from learning import house as sentences
+from learning.shipped import examples
 from tests import make
 from tests.conftest import StandingClock
 from tests.documents.sheets import written
@@ -125,6 +127,10 @@ async def test_nothing_is_used_that_makes_shipped_examples_worse(store: Store) -
 # ---------------------------------------------------------------------- at the desk
 
 
+OF_THE_HOUSE = 8_000
+"""The first so many shipped examples have one that the lesson spoils."""
+
+
 class Desk:
     def __init__(self, folder: Path) -> None:
         self._url, self._config = f"sqlite:///{folder / 'x.db'}", folder / "config.toml"
@@ -173,7 +179,10 @@ def test_meanings_are_given_in_plain_words_and_learnt_on_the_spot(desk: Desk) ->
     assert desk.learn("--misses").output == "没有听不懂的话。\n"
 
 
-def test_a_lesson_that_spoils_others_is_named_and_used_only_when_forced(desk: Desk) -> None:
+def test_a_lesson_that_spoils_others_is_named_and_used_only_when_forced(
+    desk: Desk, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("bot.commands.learn.examples", lambda: islice(examples(), OF_THE_HOUSE))
     desk.misses("今天党课我参加了")
 
     refused = desk.learn("1=请假")

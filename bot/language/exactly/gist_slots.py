@@ -107,6 +107,12 @@ def _by_their_numbers(said: Said) -> Slots:
     return {"branches": named} if len(named) > 1 else {}
 
 
+def _of_his_branch(said: Said) -> Slots:
+    """八支部书记讲党课了吗"""
+    theirs = {one.branch for one in said.known()} - {said.speaker.branch}
+    return {"branch": theirs.pop()} if len(theirs) == 1 else {}
+
+
 def _who_talked(said: Said) -> Slots:
     """Also who is called by his office, and he himself."""
     people = [*[said.speaker] * said.has(_HE_TALKED), *said.known()]
@@ -160,6 +166,7 @@ _A_GROUP = phrase(f"{NUMBER}党?小?组")
 _MORE: Mapping[str, Callable[[Said], Slots]] = {
     "merging": _events,
     "talked": _who_talked,
+    "lectured": _of_his_branch,
     "often_away": _side_by_side,
     **dict.fromkeys(("colleague_year", "short_of_hours"), _so_far),
     "held": _events,

@@ -25,6 +25,8 @@ LONGEST, LONGEST_PIECE = 90, 2
 CLEARLY, AT_A_LOSS = -0.4, -0.6
 """So much must speak for a gist, and so much where a question was not understood otherwise."""
 AGAINST = 0.45
+OF_A_RULE = -0.25
+"""However clear it is that some rule is asked for, that says nothing against a gist [decision 82]."""
 WHO_LOGS = "who logs a talk"
 UNNAMED = 0.3
 """So much must speak for what is to be done, where none of its own words is said."""
@@ -225,7 +227,9 @@ def _needed(said: Said, read: Understanding) -> float:
     offered = read.asked is not None and NONE_OF_THESE in read.asked.choices
     if (offered or read.readings == (Reading(Intent.OTHER),)) and said.puts_a_question:
         return AT_A_LOSS
-    return CLEARLY + AGAINST * min(1.0, max(0.0, *likely(said).values()))
+    against = CLEARLY + AGAINST * min(1.0, max(0.0, *likely(said).values()))
+    is_any_rule = [(one.intent, *one.slots) for one in read.readings] == [(Intent.QUERY_RULE, "topic")]
+    return min(against, OF_A_RULE) if is_any_rule else against
 
 
 def has_gist(understanding: Understanding) -> bool:

@@ -23,7 +23,7 @@ _TITLE = rf"(?<!总)(?<!党委)(?<!党组)(?<!当)(?<!他们)(?<!他们的)(?:{'
 _SURNAME = f"(?:{'|'.join(COMPOUND_SURNAMES)}|[{''.join(sorted(SURNAMES))}])"
 _ONE_SURNAME = f"[{''.join(sorted(SURNAMES))}]"
 _COURTESY = (
-    "庭长|副庭长|局长|院长|主任|处长|科长|队长|法官|助理|老师|大姐|大哥|大爷|大妈|阿姨|师傅|[姐哥叔姨工]"
+    "庭长|副庭长|局长|院长|主任|处长|科长|队长|法官|老师|大姐|大哥|大爷|大妈|阿姨|师傅|[姐哥叔姨工]"
     "|委员(?![会们都])|庭(?![审前后上下外室院里内务领多少比很太特])"
     f"|老(?!师|同|人|[伴婆公家爸妈母父]|{_SURNAME})"
 )
@@ -31,7 +31,7 @@ _SPOKEN = phrase(
     f"(?P<nick>[老小阿](?P<by>{_SURNAME}))(?:同志)?|(?P<titled>(?!(?<=[{CHINESE}\\d])党支部){_SURNAME})?(?P<title>{_TITLE}|(?<={_ONE_SURNAME})书记(?=培训(?:没来|不来|请假)))"
     f"|(?P<styled>{_SURNAME})(?P<style>{_COURTESY})"
 )
-_SPOKEN_HINT = phrase("[老小阿]|书记|支书|委员|组长|[长任官姐哥叔姨工爷妈傅庭]|老师|助理")
+_SPOKEN_HINT = phrase("[老小阿]|书记|支书|委员|组长|[长任官姐哥叔姨工爷妈傅庭]|老师")
 _OF_A_BRANCH = phrase(f"([{CHINESE}\\d]+)党?(支部的)?$")
 _OF_A_MARKED_BRANCH = phrase(f"({BRANCH})的$")
 _OF_SEVERAL = phrase("(?:[这那哪]些|[这那哪]几个|各个?|每个|所有)(?:支部的)?$")

@@ -29,6 +29,9 @@ _WAYS = (
 )
 _GOES_ON_OF_HIM = phrase(f"[，。； ][^，。；{NAME[1:-1]}]*(?:{away.LEAVE}|{away.LATE}|{away.ABSENT}|[走离])")
 """李强来了，又请假走了"""
+_A_LIST_OF_THOSE_AWAY = phrase(
+    f"(?:除[了去开]?|[缺差少]了?|(?:(?<![^，。； ])请假|缺席|没[来到去])的?[是有]?)[： ]?(?:{_ONE}[、，和跟 ]*)*$"
+)
 _OF_ANYBODY_AWAY = phrase(f"{away.LEAVE}|{away.ABSENT}|[缺差]|应到|实到|{NUMBER}[个位名]?人")
 
 
@@ -46,7 +49,7 @@ def those_there(said: Said) -> ThoseThere:
         return ThoseThere()
     rest, lists = said.text, list[re.Match[str]]()
     for way in _WAYS:
-        found = [one for one in way.finditer(rest) if not _is_half_of_it(one)]
+        found = [one for one in way.finditer(rest) if not _is_half_of_it(one) and not _is_excepted(one)]
         for one in found:
             rest = rest.replace(one[0], "，", 1)
         lists += found
@@ -61,6 +64,11 @@ def those_there(said: Said) -> ThoseThere:
         tuple(dict.fromkeys(one for one in people if one not in spoken_of)),
         are_known and not (only_more or tells_more or spoken_of),
     )
+
+
+def _is_excepted(came: re.Match[str]) -> bool:
+    """除了刘洋 张明都来了: he stands in the list of those who did not."""
+    return _A_LIST_OF_THOSE_AWAY.search(came.string, 0, came.start("who")) is not None
 
 
 def _is_half_of_it(came: re.Match[str]) -> bool:
