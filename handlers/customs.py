@@ -27,7 +27,7 @@ THREE_AND_ONE = (Event.BRANCH_ASSEMBLY, Event.COMMITTEE_MEETING, Event.GROUP_MEE
 @routes.on(Intent.QUERY_RULE, title="迟到早退怎么算", reads=True, about="lateness")
 def lateness(message: Message, work: Work) -> Reply:
     sentence = "迟到、早退都按到会登记，不扣分，不用请假，也不用补学；到了说“签到”就行。整场来不了的才请假。"
-    return _with_the_units_rule(message, work, sentence, "迟到", "早退")
+    return quoting.or_else(message, work, sentence, "迟到", "早退")
 
 
 @routes.on(
@@ -46,13 +46,13 @@ def asking_leave(message: Message, work: Work) -> Reply:
         f"请假跟我说一声就行，如“明天的学习请假，要开庭”；事后也能补，时间长的说起止日期。{decides}{others}\n"
         "标准没有规定提前多久、一年几次。事由分公务、病假、家事、其他，计分上没有区别。"
     )
-    return _with_the_units_rule(message, work, sentence, "请假")
+    return quoting.or_else(message, work, sentence, "请假")
 
 
 @routes.on(Intent.QUERY_RULE, title="要不要交假条", reads=True, about="leave_on_paper")
 def leave_on_paper(message: Message, work: Work) -> Reply:
     sentence = "组织生活的假跟我说了就会转给批假的同志，这里不用另交假条。工作上的假按单位的规定另请。"
-    return _with_the_units_rule(message, work, sentence, "假条")
+    return quoting.or_else(message, work, sentence, "假条")
 
 
 @routes.on(Intent.QUERY_RULE, title="怎么签到", reads=True, about="signing_in")
@@ -142,7 +142,7 @@ def merging(message: Message, work: Work) -> Reply:
 @routes.on(Intent.QUERY_RULE, title="预备党员的权利", reads=True, about="probationary_rights")
 def probationary_rights(message: Message, work: Work) -> Reply:
     sentence = "预备党员和正式党员一样参加组织生活和学习、交党费，计入应到；但没有表决权、选举权和被选举权。"
-    return _with_the_units_rule(message, work, sentence, "预备党员参加")
+    return quoting.or_else(message, work, sentence, "预备党员参加")
 
 
 @routes.on(Intent.QUERY_RULE, title="到会率怎么算", reads=True, about="counting")
@@ -207,7 +207,7 @@ def pledging(message: Message, work: Work) -> Reply:
         else "您自己的登记，可以问“我的先锋创绩”。"
     )
     sentence = f"{wording.PLEDGING}\n开会评还是逐个评，标准里没有规定，由支部定。书记、支委、党务干部都可以登记。{how}"
-    return _with_the_units_rule(message, work, sentence, "评诺")
+    return quoting.or_else(message, work, sentence, "评诺")
 
 
 @routes.on(Intent.QUERY_RULE, title="整改的步骤", reads=True, about="rectifying")
@@ -268,10 +268,3 @@ def how_it_is_earned(message: Message, work: Work) -> Reply:
 
 def _required(indicator: Indicator) -> str:
     return f"{wording.short(indicator.name)}：{wording.punctuated(indicator.requirement)}。"
-
-
-def _with_the_units_rule(message: Message, work: Work, sentence: str, *words: str) -> Reply:
-    """A passage of the handbook comes first, where it has the very words."""
-    quoted = quoting.quoted(message, work)
-    fits = quoted is not None and quoted.card is None and any(word in quoted.text for word in words)
-    return quoted if quoted is not None and fits else Reply(sentence)

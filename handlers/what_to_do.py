@@ -4,7 +4,7 @@ from bot import wording
 from bot.affairs import leave, study
 from bot.affairs.records import REVOCABLE
 from bot.chat import Reply
-from bot.conversation import owed_study, whom
+from bot.conversation import owed_study, quoting, whom
 from bot.conversation.router import Message, Router
 from bot.conversation.slots import event_of
 from bot.domain import permissions
@@ -32,12 +32,14 @@ def missed_it(message: Message, work: Work) -> Reply:
     Intent.QUERY_RULE, title="去不了怎么办", reads=True, about="cannot_attend", in_group=wording.IN_PRIVATE
 )
 def cannot_attend(message: Message, work: Work) -> Reply:
-    del work
     approver = permissions.leave_approver(message.roster, message.sender, message.today)
     decides = f"，由{wording.comrade(approver)}批" if approver else ""
-    return Reply(
+    return quoting.or_else(
+        message,
+        work,
         f"应到的同志都要参加，去不了就请假{decides}。现在还没有替您请，要请的话说哪天、为什么，如“明天的{_session(message)}请假，要开庭”。\n"
-        f"{_making_up(message)}"
+        f"{_making_up(message)}",
+        "请假",
     )
 
 
@@ -55,19 +57,31 @@ def _making_up(message: Message) -> str:
 
 @routes.on(Intent.QUERY_RULE, title="长期不在怎么算", reads=True, about="long_absence")
 def long_absence(message: Message, work: Work) -> Reply:
-    del work
-    return Reply(
+    return quoting.or_else(
+        message,
+        work,
         "时间长的假，说一次起止日期就行，如“1月5日到2月26日请假”；请假期间仍算应到。\n"
-        f"名册上记为免于参加或流动在外的不算应到。能不能这样记，请问{whom.to_ask(message)}。"
+        f"名册上记为免于参加或流动在外的不算应到。能不能这样记，请问{whom.to_ask(message)}。",
+        "产假",
+        "借调",
+        "长期",
+        "流动",
+        "年老",
     )
 
 
 @routes.on(Intent.QUERY_RULE, title="对个人有什么影响", reads=True, about="for_himself")
 def for_himself(message: Message, work: Work) -> Reply:
-    del work
-    return Reply(
+    return quoting.or_else(
+        message,
+        work,
         "标准评的是支部：出勤、学时、承诺的情况计入支部得分，这里不给个人打分、排名。\n"
-        f"会不会通报，影响不影响评优、转正，标准里没有规定，请问{whom.to_ask(message)}。"
+        f"会不会通报，影响不影响评优、转正，标准里没有规定，请问{whom.to_ask(message)}。",
+        "评优",
+        "通报",
+        "转正",
+        "处分",
+        "处理",
     )
 
 
@@ -84,31 +98,40 @@ def hours_from(message: Message, work: Work) -> Reply:
 
 @routes.on(Intent.QUERY_RULE, title="党费晚交了怎么办", reads=True, about="dues_late")
 def dues_late(message: Message, work: Work) -> Reply:
-    del work
     asked = [one for one in message.house.standard.indicators if isinstance(one.measure, DuesMonths)]
     rule = "".join(
         f"{wording.punctuated(one.requirement)}；支部{wording.punctuated(one.deduction)}。" for one in asked
     )
-    return Reply(f"{rule}每个人交没交我这里不记。怎么补交、欠久了怎么处理，请问{whom.to_ask(message)}。")
+    return quoting.or_else(
+        message,
+        work,
+        f"{rule}每个人交没交我这里不记。怎么补交、欠久了怎么处理，请问{whom.to_ask(message)}。",
+        "党费",
+    )
 
 
 @routes.on(Intent.QUERY_RULE, title="人不够怎么办", reads=True, about="too_few_came")
 def too_few_came(message: Message, work: Work) -> Reply:
-    del work
-    return Reply(
+    return quoting.or_else(
+        message,
+        work,
         f"实到不足应到的{message.house.standard.meetings.min_attendance}，这一次照样可以登记，但不计次，要在本期内再组织一次。\n"
-        "要表决、选举的另有人数要求，可以问“党员大会表决要到几个人”。"
+        "要表决、选举的另有人数要求，可以问“党员大会表决要到几个人”。",
+        "到会",
     )
 
 
 @routes.on(Intent.QUERY_RULE, title="会由谁登记、几天内登记", reads=True, about="logging_when")
 def logging_when(message: Message, work: Work) -> Reply:
-    del work
     rules = message.house.standard.meetings
-    return Reply(
+    return quoting.or_else(
+        message,
+        work,
         "书记、支委、党务干部都能登记；党小组长登记本组的会和周五学习。谁主持不限，照实说就行。\n"
         "说清哪天、什么会、谁没到就够了，如“今天支委会，李强出差，其他都到”；主题、时长、主持人可以一起说。\n"
-        f"过了{rules.late_after_days}天才登记的照样算分，只是标为补登。"
+        f"过了{rules.late_after_days}天才登记的照样算分，只是标为补登。",
+        "记录",
+        "主持",
     )
 
 

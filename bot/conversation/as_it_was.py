@@ -3,9 +3,11 @@
 from bot.affairs import leave_verdicts
 from bot.affairs.records import REVOCABLE
 from bot.conversation.own_record import last_own
+from bot.conversation.push_answered import NOTED
 from bot.conversation.router import Message
 from bot.language.intents import Intent, Reading, Slots, Understanding
 from bot.language.marking.cues import Cue
+from bot.language.marking.days import Tense
 from bot.language.marking.said import Said
 from bot.store.pendings import Pending
 from bot.store.work import Work
@@ -25,12 +27,25 @@ def correction_taken_back(
     message: Message, alone: Understanding, said: Said, work: Work
 ) -> Understanding | None:
     """None where he names what is to go, or has done something else since."""
-    if (
-        alone.readings != (Reading(Intent.REVOKE),)
-        or not message.sender.offices
-        or said.says(Cue.THE_WHOLE_RECORD)
-    ):
+    of_a_correction = [one.intent for one in alone.readings] == [Intent.REVOKE] and said.says(
+        Cue.THE_CORRECTION
+    )
+    is_bare = alone.readings == (Reading(Intent.REVOKE),) and not said.says(Cue.THE_WHOLE_RECORD)
+    if not message.sender.offices or not (is_bare or of_a_correction):
         return None
+    back = _way_back(message, work)
+    if is_bare or (back is not None and _is_of_that_day(back, said, work)):
+        return back
+    says = "没有撤销：只有刚做的更正能撤销。要改回去，请直接说原来的内容。"
+    return Understanding((Reading(Intent.OTHER, {"kind": NOTED, "says": says}),))
+
+
+def _is_of_that_day(back: Understanding, said: Said, work: Work) -> bool:
+    records = (work.records.get(one.slots["record"]) for one in back.readings)
+    return any(one is not None and said.glance(Tense.PAST) in (None, one.held_on) for one in records)
+
+
+def _way_back(message: Message, work: Work) -> Understanding | None:
     kept = work.pending.get(_place(message))
     if kept is None or kept.expires_at <= message.at or message.particulars.records:
         return None

@@ -37,8 +37,19 @@ def as_answered(message: Message, settled: Settled, waiting: Waiting) -> Settled
     """Of what is said to a card, or to the question who came."""
     if settled.how not in (Settles.AMEND, Settles.ANSWER) or message.tap is not None:
         return settled
+    if settled.readings and _is_of_another_meeting(settled.readings[0].slots, waiting.readings[0].slots):
+        (now, *_) = settled.readings
+        rest = Reading(
+            now.intent, {name: one for name, one in now.slots.items() if name not in (*_ATTENDANCE, UNNAMED)}
+        )
+        return Settled(settled.how, (rest,), what_lacks(rest, message.branch))
     is_open = bool(waiting.question) and waiting.readings[0].slots.keys().isdisjoint(_ATTENDANCE)
     return Settled(settled.how, *_as_they_came(message, settled.readings, settled.asked, is_open=is_open))
+
+
+def _is_of_another_meeting(now: Slots, before: Slots) -> bool:
+    """Who was not listed at one kind of meeting says nothing of another, to which others were due."""
+    return UNNAMED in before and any(now.get(name) != before.get(name) for name in ("event", "group"))
 
 
 def _as_they_came(
@@ -52,7 +63,7 @@ def _as_they_came(
     if not there.people:
         return readings, asked
     asks_no_more = asked is None or asked.text == getattr(what_lacks(told, message.branch), "text", "")
-    if told.intent is Intent.LOG_MEETING and is_open and there.is_all_that_is_told and asks_no_more:
+    if told.intent is Intent.LOG_MEETING and is_open and there.is_a_roll and asks_no_more:
         whole = _with_the_others(message, told.slots, there)
         if whole is not None:
             return (Reading(told.intent, whole),), None
@@ -85,8 +96,10 @@ def _with_the_others(message: Message, told: Slots, there: ThoseThere) -> Slots 
     if slots.get("branch", branch) != branch or (event is Event.GROUP_MEETING and "group" not in slots):
         return None
     due = [one.name for one in due_people(message.roster, event, branch, on, slots.get("group"))]
-    came = {message.sender.name, *(one.name for one in there.people), *map(slots.get, _PARTS)}
-    others = [name for name in due if name not in (*came, *slots.get("late", ()))]
+    came = {*(one.name for one in there.people), *map(slots.get, _PARTS), *slots.get("late", ())}
+    if any(one.name in due and one.name not in came for one in there.beside):
+        return None  # something else is said of him, which may be that he came, or why not
+    others = [name for name in due if name not in came and (there.is_complete or name != message.sender.name)]
     if not due or 2 * len(others) > len(due):
         return None
     return {**slots, "absent": others, UNNAMED: others} if others else {**slots, "present": "all"}

@@ -92,11 +92,12 @@ def of_the_last_deed(
 def is_of_a_meeting(said: Said, own: Reading) -> bool:
     """党课应到改成20, 10号的支委会是9号开的: nothing of the leave or the study that he has just told of."""
     is_another = said.event_code() not in (None, own.slots.get("event"), Event.FRIDAY_STUDY)
+    if said.says(Cue.LEAVE) or (said.glance(Tense.PAST) or said.today) > said.today:
+        return False
     if own.intent is Intent.LEAVE:
         of_a_record = said.says(Cue.OF_ANY_RECORD) and (is_another or said.minutes() is not None)
-        return not said.says(Cue.LEAVE) and (of_a_record or said.says(Cue.OF_A_MEETINGS_RECORD))
-    is_what_he_studied = said.says(Cue.WHAT_WAS_STUDIED) or said.says(Cue.TOPIC_OF_NO_MEETING)
-    return is_another and not is_what_he_studied
+        return of_a_record or said.says(Cue.OF_A_MEETINGS_RECORD)
+    return is_another and (said.names_a_day() or said.says(Cue.OF_A_MEETINGS_RECORD))
 
 
 def shown_in_its_place(now: Reading, own: OwnRecord) -> Reading:

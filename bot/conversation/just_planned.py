@@ -107,7 +107,7 @@ def _moved(message: Message, reading: Reading, said: Said, work: Work) -> Unders
 
 def _asked_about(message: Message, work: Work) -> Activity | None:
     """党课是哪天 — 改成23号: the one of that kind that is planned."""
-    asked = last_question.asked_last(message, work)
+    asked = last_question.asked_last(message, work) if message.says(Cue.NOTHING_BUT_A_MOVE) else None
     if asked is None or asked.intent is not Intent.QUERY_CALENDAR or "event" not in asked.slots:
         return None
     by, today = message.sender, message.today

@@ -45,7 +45,7 @@ def of_the_last(message: Message, understanding: Understanding, said: Said, work
     if (
         new is not None
         and "to" in new.slots
-        and said.says(Cue.ALL_OTHERS_CAME)
+        and said.says(Cue.COUNTS_WHO_CAME)
         and not said.says(Cue.PUTS_RIGHT)
     ):
         return understanding  # who tells who came on another day logs another meeting

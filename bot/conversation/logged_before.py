@@ -4,7 +4,6 @@ from datetime import date, timedelta
 from math import inf
 
 from bot.affairs.meetings import existing
-from bot.affairs.records import REVOCABLE
 from bot.affairs.today import on_now, to_report
 from bot.conversation import his_plans
 from bot.conversation.for_others import SHOWN_FIRST
@@ -56,31 +55,6 @@ def of_a_logged_one(
     if more := _planned_with(message, said, work) or _on_leave_from_it(message, understanding, work):
         return Understanding(more)
     return _excused(message, understanding, said, work) or _more_of_it(message, understanding, said, work)
-
-
-def to_be_voided(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
-    """撤销12月2日的支委会, where that is not what he has just logged himself, nor his own mark at it."""
-    if [one.intent for one in alone.readings] not in (
-        [Intent.REVOKE],
-        [Intent.CANCEL_MEETING],
-        [Intent.OTHER],
-    ):
-        return None
-    if not message.sender.offices or said.asks or said.known() or not said.says(Cue.STRIKES_OUT):
-        return None
-    if message.particulars.records or said.says(Cue.LEAVE) or said.says(Cue.HIS_OWN_ONE):
-        return None
-    named = referring.day_and_kind(said)
-    held = work.records.on_day(message.sender.branch, *named) if named is not None else []
-    meant = [one for one in held if one.due is not None and said.group() in (None, one.group)]
-    own = work.own.last(message.sender.account, message.at - REVOCABLE)
-    if len(meant) != 1 or (own is not None and own.activity is not None and own.activity.id == meant[0].id):
-        return None
-    if alone.readings[0].slots.get("date", "") > str(message.today):
-        return None
-    return Understanding(
-        (reading(Intent.REVOKE, what="meeting", record=meant[0].id, revision=meant[0].revision),)
-    )
 
 
 def chair_to_come(message: Message, _alone: Understanding, said: Said, _work: Work) -> Understanding | None:
@@ -155,7 +129,7 @@ def corrected(
 def _is_too_far_fetched(said: Said, read: Understanding, record: Logged, slots: Slots) -> bool:
     """Nothing in the words leads to this record, or they name another one."""
     named, told = referring.day_and_kind(said), read.readings[0]
-    if named is not None and named[0] != record.day and slots.keys() - {"to"}:
+    if named is not None and abs(named[0] - record.day) > A_WEEK and slots.keys() - {"to"}:
         return True  # 7月1日党课的主讲人登错了
     if said.says(Cue.PUTS_RIGHT):
         return False
@@ -200,7 +174,7 @@ def _marked(message: Message, words: str) -> Said:
 
 AT_A_LOSS, CLEARLY = -0.7, 0.0
 """So much must speak for a correction where nothing else was understood, and so much where something was."""
-RECENT = timedelta(days=31)
+RECENT, A_WEEK = timedelta(days=31), timedelta(days=7)
 _FOUND_ALREADY = {Intent.AMEND: "record", Intent.CHECK_IN: "names", Intent.MAKE_UP: "name"}
 """With these slots the context has told which record is meant, or whose deed it is."""
 _COUNTED = frozenset({"due", "observers", "yes", "no", "abstain", "count", "points", "resolutions", "branch"})
@@ -244,7 +218,7 @@ def _is_another_meeting(said: Said, read: Understanding, record: Logged, slots: 
     if str(on) > str(said.today):
         return True  # what has been held is never moved to a day to come
     puts_right = said.says(Cue.PUTS_RIGHT) and "to" in slots
-    if said.says(Cue.ALL_OTHERS_CAME) and not puts_right:
+    if said.says(Cue.COUNTS_WHO_CAME) and not puts_right:
         return True
     return not puts_right and not (record.just and set(slots) == {"to"})
 

@@ -52,7 +52,7 @@ def _is_of_others(alone: Understanding, said: Said) -> bool:
     decides = alone.readings[0].intent in OF_ITEMS | {Intent.APPROVE, Intent.REFUSE} and not said.says(
         Cue.SPEAKER
     )
-    return decides or mood.supposes(said.words)
+    return decides or (mood.supposes(said.words) and not said.says(Cue.LEAVE))
 
 
 _NOT_COMING = frozenset({Intent.OTHER, Intent.LEAVE})
@@ -84,8 +84,10 @@ def _may_be_his_approver(message: Message, told: Reading) -> bool:
     """提醒一下李超，他还没补学 is nothing to whoever grants the speaker's leave."""
     approver = permissions.leave_approver(message.roster, message.sender, message.today)
     named = message.reader.marked(message.text, message.sender, message.at).known()
+    if approver in named or message.says(Cue.NOT_YET_GRANTED):
+        return True
     is_of_his_leave = message.says(Cue.LEAVE) or told.slots.get("what") not in ("make_up", "check_in", "dues")
-    return is_of_his_leave and (not named or approver in named or any(one.offices for one in named))
+    return is_of_his_leave and (not named or any(one.offices for one in named))
 
 
 def hurried(message: Message, alone: Understanding, work: Work) -> Understanding | None:

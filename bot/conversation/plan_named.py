@@ -26,7 +26,7 @@ from bot.language.exactly.addressing import PASSED_ON, TO
 from bot.language.intents import Asked, Choice, Intent, Reading, Sure, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
-from bot.language.marking.marks import DAY
+from bot.language.marking.marks import DAY, PERIOD
 from bot.language.marking.said import MOST_CHOICES, Said, reading
 from bot.language.slots.nudging import WORDS
 from bot.language.slots.telling import with_notice
@@ -50,7 +50,9 @@ def of_a_planned_one(message: Message, alone: Understanding, said: Said, work: W
     is_clear = alone.asked is None and alone.sure is Sure.QUITE
     if not message.sender.offices or not may_change_one(message.text) or said.asks:
         return None
-    taken_for = _TAKEN_FOR | ({Intent.NOTIFY} if tells_them_too(said) or _is_for_all(alone) else set())
+    taken_for = _TAKEN_FOR | (
+        {Intent.NOTIFY} if tells_them_too(said) or _moves_it_for_all(alone, said) else set()
+    )
     if is_clear and not {one.intent for one in alone.readings} <= taken_for:
         return None
     coming = to_come(message, work)
@@ -145,7 +147,13 @@ def first_planned(message: Message, alone: Understanding, said: Said, work: Work
 def _names_its_day(alone: Understanding, said: Said, coming: Sequence[Activity]) -> bool:
     """下周五全庭开庭，学习挪到周四: the one of that day, and not the next one."""
     (told, *others), days = alone.readings, list(said.values(DAY))
-    if others or told.intent is not Intent.MOVE_MEETING or len(days) != 2 or "to" not in told.slots:
+    if (
+        others
+        or told.intent is not Intent.MOVE_MEETING
+        or len(days) != 2
+        or "to" not in told.slots
+        or said.first(PERIOD)
+    ):
         return False
     first = days[0].on(said.today, Tense.FUTURE, said.calendar)
     its_own = [one for one in coming if one.held_on == first and one.event == told.slots.get("event")]
@@ -154,9 +162,11 @@ def _names_its_day(alone: Understanding, said: Said, coming: Sequence[Activity])
     )
 
 
-def _is_for_all(alone: Understanding) -> bool:
+def _moves_it_for_all(alone: Understanding, said: Said) -> bool:
     """A notice that a meeting is moved must not leave the calendar behind."""
-    return all(WORDS in one.slots and one.slots.get(TO) not in (None, PASSED_ON) for one in alone.readings)
+    return said.says(Cue.PLAINLY_MOVED) and all(
+        WORDS in one.slots and one.slots.get(TO) not in (None, PASSED_ON) for one in alone.readings
+    )
 
 
 def of_a_held_one(message: Message, alone: Understanding, _said: Said, work: Work) -> Understanding | None:

@@ -99,10 +99,9 @@ def _has_its_own_subject(it: Answering, read: Reading) -> bool:
     """怎么撤回, 叫个活人来, 志愿服务证在哪儿领: a request that waits does not make everything an answer to it."""
     if it.stance is Stance.AGREES or pushes.may_be_of_a_request(it.said):
         return False
-    is_read = (
-        read.intent not in (Intent.OTHER, Intent.APPROVE, Intent.REFUSE) or read.slots.get("kind") == "human"
-    )
-    return len(it.said.words) > (A_WORD if is_read or it.stance is not Stance.WILL else pushes.LONGEST)
+    is_read = read.intent not in (Intent.OTHER, Intent.APPROVE, Intent.REFUSE, Intent.LEAVE)
+    is_its_own = is_read or it.stance is Stance.HOW or read.slots.get("kind") == "human"
+    return is_its_own and len(it.said.words) > A_WORD
 
 
 def _is_misread(it: Answering, demand: Demand, read: Understanding) -> bool:

@@ -20,6 +20,13 @@ def quoted(message: Message, work: Work, question: str = "") -> Reply | None:
     return Reply(_passage(message, found[0])) if found else None
 
 
+def or_else(message: Message, work: Work, sentence: str, *words: str) -> Reply:
+    """A passage of the handbook comes first, where it has the very words."""
+    found = quoted(message, work)
+    fits = found is not None and found.card is None and any(word in found.text for word in words)
+    return found if found is not None and fits else Reply(sentence)
+
+
 def if_asked(message: Message, work: Work) -> Reply | None:
     """The same for words that were taken for nothing in particular: only where they ask."""
     return quoted(message, work) if mood(message.text)[0] is not Mood.STATEMENT else None

@@ -11,6 +11,7 @@ from bot.domain.case import Action, Case
 from bot.domain.people import Role
 from bot.domain.rectification import Item
 from bot.language.cards.card_words import reworded, with_the_right_words
+from bot.language.exactly.gist_slots import is_of_all
 from bot.language.intents import WRITES, Intent, Reading, Understanding
 from bot.language.marking.branches import ALL, OWN
 from bot.language.marking.cues import Cue
@@ -179,12 +180,17 @@ def _issued_last(message: Message, work: Work, within: timedelta = WITHIN) -> Ca
 
 
 def of_somebody_there(
-    message: Message, alone: Understanding, _said: Said, _work: Work
+    message: Message, alone: Understanding, said: Said, _work: Work
 ) -> Understanding | None:
     """方浩今年出勤情况, asked by who looks after all: of that man, and not of the asker's own branch."""
     (first, *others) = alone.readings or (Reading(Intent.OTHER),)
     theirs = {one.branch for one in people_named(message) if one.offices and not one.roles}
-    if not others and first == Reading(Intent.QUERY_ITEMS, {"branch": ALL}) and len(theirs) == 1:
+    if (
+        not others
+        and first == Reading(Intent.QUERY_ITEMS, {"branch": ALL})
+        and len(theirs) == 1
+        and not is_of_all(said)
+    ):
         return Understanding((Reading(first.intent, {"branch": theirs.pop()}),))  # 潘斌那个整改
     if others or first.intent is not Intent.QUERY_MISSING or first.slots.get("duty") != "attendance":
         return None

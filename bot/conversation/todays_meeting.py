@@ -78,6 +78,7 @@ def of_one_still_open(message: Message, alone: Understanding, said: Said, work: 
         return None
     told, today = alone.readings[0].slots, message.today
     is_of_today = said.glance(Tense.PAST) == today if said.names_a_day() else of_this_day(said)
+    is_of_today = is_of_today and not said.says(Cue.THE_ONE_BEFORE)
     if not is_of_today or any(
         one.due is not None for one in work.records.on_day(message.sender.branch, today)
     ):

@@ -30,7 +30,7 @@ from bot.conversation.leave_again import (
     with_another_reason,
 )
 from bot.conversation.leave_swapped import one_for_another
-from bot.conversation.logged_before import chair_to_come, of_a_logged_one, to_be_voided
+from bot.conversation.logged_before import chair_to_come, of_a_logged_one
 from bot.conversation.made_up import which_were_made_up
 from bot.conversation.meeting_shown import of_the_meeting_shown
 from bot.conversation.over_a_problem import as_its_stage_tells
@@ -48,6 +48,7 @@ from bot.conversation.router import Message
 from bot.conversation.same_branch import of_somebody_there
 from bot.conversation.signed_for import all_the_rest, himself_at_least
 from bot.conversation.spoken_of import of_the_last_answer
+from bot.conversation.struck_out import to_be_voided
 from bot.conversation.studied_otherwise import studied_otherwise
 from bot.conversation.talk_again import with_another_day
 from bot.conversation.todays_meeting import (

@@ -90,7 +90,7 @@ def its_length(message: Message, alone: Understanding, said: Said, work: Work) -
     record = named_by_its_day(message, said, work) or last
     if record is None or record.recorded_by != message.sender.account:
         return None
-    if said.event_code() not in (None, record.event) and not said.says(Cue.PUTS_RIGHT):
+    if (named := said.event()) and named.on_friday and named.event is not record.event:
         return None
     return Understanding((Reading(Intent.AMEND, {"minutes": told.slots["minutes"], "record": record.id}),))
 

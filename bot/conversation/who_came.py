@@ -68,7 +68,7 @@ def _counted(missing: Missing, whose: str, today: date) -> Reply:
         return _away(
             missing, f"{what}{'' if whose else '已登记'}：应到{session.due}人，实到{session.present}人。"
         )
-    if not turnout.there and session.held_on < today:
+    if not turnout.there and not turnout.on_leave and session.held_on < today:
         return Reply(f"{what}：还没有登记，{turnout.due}人都未签到。如已召开，请连出席情况一起补登记。")
     leave = f"，请假{len(turnout.on_leave)}人" if turnout.on_leave else ""
     there = f"应到{turnout.due}人，已签到{len(turnout.there)}人{leave}"

@@ -128,7 +128,7 @@ def passed_on(said: Said, read: Understanding, part: Callable[[str], Understandi
 
 
 _ITS_OCCASION = phrase(
-    f"(?:还有|另外|对了|，)*(?P<what>(?=[^我]*$).*(?:{DAY}|{TIME}).*?)[，。 ]+(?:麻烦|请|你|[帮替]我|帮忙)*(?:问{{1,2}}|问.下|通知.?下?|告诉)"
+    f"(?:还有|另外|对了|，)*(?P<what>(?=[^我不没]*$).*(?:{DAY}|{TIME}).*?)[，。 ]+(?:麻烦|请|你|[帮替]我|帮忙)*(?:问{{1,2}}|问.下|通知.?下?|告诉)"
 )
 
 

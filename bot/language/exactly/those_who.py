@@ -5,8 +5,9 @@ The question is no deed of the speaker's, and the condition no text to be sent.
 
 from collections.abc import Callable
 
+from bot.domain.permissions import OVERSEEING
 from bot.language.intents import WRITES, Intent, Reading, Understanding
-from bot.language.marking.branches import ALL
+from bot.language.marking.branches import ALL, OWN
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import BRANCH
 from bot.language.marking.said import Said, reading
@@ -20,6 +21,7 @@ _DUTIES = {
     "pledge": phrase("[承践评]诺"),
     "dues": phrase("交党费"),
 }
+_ALL_BUT = phrase("除|[以之]外")
 _OF_THE_YEAR = ("volunteering", "hours", "talk")
 _URGED = phrase(
     "(?:[请你]|帮我|麻烦)*(?:提醒|催)一?[下催]?(?!我(?![们组]))(?=[^，。：]*(?:[没未]|不[够满足]|[逾超过]期))[^，。：]{2,18}的(?:同志|人|党员)?们?[吧。]*"
@@ -50,8 +52,9 @@ def those_who(text: str, read: Understanding, whole: Callable[[str], Said]) -> U
     duty = next((code for code, words in _DUTIES.items() if words.search(text)), None)
     if duty not in (None, "pledge") and _URGED.fullmatch(text):
         said = whole(text)
-        if said.speaker.roles and duty in _OF_THE_YEAR and not said.known() and (where := said.first(BRANCH)):
-            named = [one for one in said.values(BRANCH) if one != ALL]
+        oversees = said.speaker.roles & OVERSEEING and not said.known() and not _ALL_BUT.search(text)
+        if oversees and duty in _OF_THE_YEAR and (where := said.first(BRANCH)) not in (None, OWN):
+            named = [one for one in said.values(BRANCH) if one not in (ALL, OWN)]
             return Understanding((reading(Intent.NOTIFY, what=duty, branch=where, branches=named or None),))
         is_plain = (
             said.speaker.offices

@@ -69,7 +69,7 @@ _DATES = phrase(
   | (?P<month>(?:{_YEAR.format("my")})?(?:(?P<mn>{_N})月份?(?!底|末)|(?P<pr>上上|上|本|这|当|下)(?:一?个)?月份?))
   | (?P<length>{times.LENGTH})
   | (?P<year>{_YEAR.format("yy")}度?|(?P<this_year>本年度|全年|今年度|年内))
-  | (?P<monthday>(?<![第\d编])(?!(?<=[路街巷])\d+号(?:送达|执行|保全|调[查解]|勘|查封|取证))(?P<bn>{_N})(?:号|日)(?!内|之内|以内|楼|安检|[门口窗岗车机院厅案令线桌位]|文(?![明化体艺])|会议室|调解室|法庭|审判庭|{_ITEM_AHEAD}))
+  | (?P<monthday>(?<![第\d编])(?!(?<=[路街巷])\d+号(?:送达|执行|保全|调[查解]|勘|查封|取证))(?P<bn>{_N})(?:号|日)(?!内|之内|以内|楼|安检|[门口窗岗车机院厅案令线桌位]|文(?!明)|会议室|调解室|法庭|审判庭|{_ITEM_AHEAD}))
   | (?P<festival>(?:(?:宪法日|圣诞节?|双十一)(?=那天|当天)|七一|建党节|五四|八一|元旦|国庆|五一)(?:节|青年节)?(?:当天|那[天日]|那个(?=周五|星期五)|这天|(?=[上下中早晚]|前[一几]天|的{EVENT}))|(?<=[延缓给假号日][到至])(?:元旦|国庆|五一)(?![节以之前后过假])|元旦(?=[到至][0-9一十])|(?<![^，。\ 我])元旦(?=参加了|组织了|提醒我|[和跟]{NAME}))
   | (?P<part>凌晨|清早|清晨|早上|早晨|上午|中午|午后|下午|傍晚|晚上|夜里|[早晚](?=\d|上))
     )""",
@@ -114,6 +114,8 @@ def _of_that_month(found: re.Match[str], marks: Marks) -> str:
     is_bare = held.day and held.month is None and held.month_shift is None
     if not (is_bare and due.month and due.day and abs(held.day - due.day) <= A_FORTNIGHT):
         return found[0]
+    if held.day < due.day and not found[2].endswith(("提前到", "实际", "实际是")):
+        return found[0]  # it may have been put off to the next month
     then = replace(held, year=due.year, year_shift=due.year_shift, month=due.month)
     return found[1] + found[2] + marks.put(MarkKind.DAY, then, marks.plain(found[3]))
 

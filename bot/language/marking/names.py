@@ -19,7 +19,7 @@ _NOT_A_NAME = {
 }  # fmt: skip
 """Characters that stand before a name's first character in ordinary words: 上周到 is no 周到."""
 
-_TITLE = rf"(?<!总)(?<!党委)(?<!党组)(?<!当)(?<!他们)(?<!他们的)(?:{'|'.join(TITLES)})(?!员|抓|培训|述职|处|是谁|办)"
+_TITLE = rf"(?<!总)(?<!党委)(?<!党组)(?<!当)(?<!我[给找跟]他们)(?:{'|'.join(TITLES)})(?!员|抓|培训|述职|处|是谁|办)"
 _SURNAME = f"(?:{'|'.join(COMPOUND_SURNAMES)}|[{''.join(sorted(SURNAMES))}])"
 _ONE_SURNAME = f"[{''.join(sorted(SURNAMES))}]"
 _COURTESY = (

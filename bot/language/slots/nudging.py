@@ -118,7 +118,7 @@ def notice(said: Said) -> list[Reading]:
 
 
 _SPARED = phrase(
-    f"(?<=[，。 ]){NAME}(?:[、和]?{NAME})*[^，。催{NAME[1:-1]}]{{2,10}}，?(?:就|先)*(?:不[用要必]|别)(?:催|提醒|发(?=[了，。]|$))"
+    f"(?<=[，。 ]){NAME}(?:[、和]?{NAME})*[^，。催{NAME[1:-1]}]{{2,10}}，?(?:就|先)*(?:不[用要必]|别)(?:催|提醒)"
     f"|{NAME}(?:[、和]?{NAME})*(?:就|先)*(?:不用|不必|不要催|别|除外)|{NAME}(?:已经?|{DAY}就?)?(?:补完?|交|签)了(?![吗没])|(?:除了|不用催|别催|不要催){NAME}(?:[、和]?{NAME})*"
 )
 
@@ -170,7 +170,7 @@ def spared(said: Said) -> list[str]:
     ]
 
 
-_BRANCHES_SPARED = phrase(_SPARED.pattern.replace(NAME[1:-1], BRANCH[1:-1]))
+_BRANCHES_SPARED = phrase(_SPARED.pattern.replace(NAME[1:-1], BRANCH[1:-1]).replace("催|提醒", "催|提醒|发"))
 _IS_AWAY = phrase(f"(?<=的[，。 ]){NAME}(?:[、和]?{NAME})*[在去]?{REASON}了?(?=。?$)")
 """催一下没签到的，王芳出差了: it is not she who is to be urged."""
 _MORE_TO_SAY = phrase(
@@ -200,12 +200,15 @@ def _without_their_offices(said: Said) -> Said:
 
 
 def _what(said: Said) -> str:
-    if _TO_LOG.search(said.words):
+    of_branches = (
+        said.speaker.roles and not said.speaker.offices and said.event() and NOT_LOGGED.search(said.words)
+    )
+    if _TO_LOG.search(said.words) or (of_branches and "补上" in said.words):
         return "event"
     return next((code for code, words in _WHAT if words.search(said.words.replace("不是补学", ""))), "event")
 
 
-_TO_LOG = phrase("^(?!.*(?:整改|问题|补学|党费|假)).*(?:组会|没登记的).*补[上登]")
+_TO_LOG = phrase("^(?!.*(?:整改|问题|补学|党费|假)).*组会.*补[上登]")
 """小组会开了就赶紧补上: the meeting is owed, and no study."""
 
 

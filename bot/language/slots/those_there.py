@@ -17,30 +17,38 @@ _AFTER_ITS_LABEL = _LIST.replace("[、", "[，、")
 _SO_MANY = f"(?:[我他她]们|这|共)?(?:{NUMBER}|几)?[个位名]?(?:人|同志|支委)?"
 _WHEN = f"(?:{DAY}|{PART}|{TIME}|那天|当时|这次)*"
 _BEGINS, _ENDS = "(?:^|(?<=[，。；：！ \n]))", "[啊呀哈的]?(?=$|[，。；！ \n])"
-_CAME = "(?:[到来去]了|在场?|到[会场]了?|参[加会]了?|出席了?|到)"
+_CAME = "(?:[到来]了|(?:去了|在)(?! )|在场|到[会场]了?|参[加会]了?|出席了?|到)"
 _WAYS = (
     phrase(
         f"(?:{_BEGINS}|(?<={EVENT})){_WHEN}(?:就|只有|是|有)?{_LIST}{_SO_MANY}{_WHEN}(?P<too>也)?(?:都|全|均|其实|是)*{_CAME}{_ENDS}"
     ),
     phrase(
-        f"(?<![没未不应该])(?<!没有)(?:参[加会]|到[会场]|出席|与会|[到来去]了?(?=的))(?:的?(?:人员?|同志|党员)|的)?[有是：]+ ?{_AFTER_ITS_LABEL}{_SO_MANY}{_ENDS}"
+        f"(?:{_BEGINS}|(?<={EVENT}))(?:{DAY}|这次|实际)?(?:参[加会]|到[会场]|出席|与会|[到来]了?(?=的))(?:的?(?:人员?|同志|党员)|的)?[有是：]+ ?{_AFTER_ITS_LABEL}{_SO_MANY}{_ENDS}"
     ),
     phrase(f"{_BEGINS}{_WHEN}{_LIST}{_SO_MANY}{_WHEN}(?:一[起块]儿?)?(?:开了?|碰头开了)个?(?={EVENT})"),
 )
-_GOES_ON_OF_HIM = phrase(f"[，。； ][^，。；{NAME[1:-1]}]*(?:{away.LEAVE}|{away.LATE}|{away.ABSENT}|[走离])")
+_GOES_ON_OF_HIM = phrase(
+    f"[，。； ][^，。；{NAME[1:-1]}]*(?:{away.LEAVE}|{away.LATE}|{away.ABSENT}|{away.REASON}|[走离])"
+)
 """李强来了，又请假走了"""
 _A_LIST_OF_THOSE_AWAY = phrase(
     f"(?:除[了去开]?|[缺差少]了?|(?:(?<![^，。； ])请假|缺席|没[来到去])的?[是有]?)[： ]?(?:{_ONE}[、，和跟 ]*)*$"
 )
+_HIMSELF = phrase("(?<![帮给替])我(?!们)")
 _OF_ANYBODY_AWAY = phrase(f"{away.LEAVE}|{away.ABSENT}|[缺差]|应到|实到|{NUMBER}[个位名]?人")
 
 
 @dataclass(frozen=True, slots=True)
 class ThoseThere:
-    """`is_all_that_is_told`: they are listed as who came, and there is no word of anybody else."""
+    """`is_a_roll`: they are listed as who came, and there is no word of anybody's being away. `beside`: who is named otherwise.
+
+    `is_complete`: under a label, where whoever writes it would have listed himself.
+    """
 
     people: tuple[Person, ...] = ()
-    is_all_that_is_told: bool = False
+    is_a_roll: bool = False
+    is_complete: bool = False
+    beside: tuple[Person, ...] = ()
 
 
 def those_there(said: Said) -> ThoseThere:
@@ -63,6 +71,8 @@ def those_there(said: Said) -> ThoseThere:
     return ThoseThere(
         tuple(dict.fromkeys(one for one in people if one not in spoken_of)),
         are_known and not (only_more or tells_more or spoken_of),
+        any(one.re.pattern == _WAYS[1].pattern for one in lists),
+        (*others.known(), *[said.speaker] * others.has(_HIMSELF)),
     )
 
 

@@ -1,0 +1,39 @@
+"""A meeting that was logged, and is to count no more [decision 81]."""
+
+from datetime import date
+
+from bot.affairs import records
+from bot.conversation.router import Message
+from bot.domain.activity import State
+from bot.language.context import referring
+from bot.language.context.striking_out import strikes_out_a_meeting
+from bot.language.intents import Intent, Understanding
+from bot.language.marking.days import Tense
+from bot.language.marking.said import Said, reading
+from bot.store.entry import OwnRecord
+from bot.store.work import Work
+
+
+def to_be_voided(message: Message, _alone: Understanding, said: Said, work: Work) -> Understanding | None:
+    """撤销12月2日的支委会, where that is neither an entry of his own of the last day, nor a meeting that is planned."""
+    by = message.sender
+    named = referring.day_and_kind(said) if by.offices and strikes_out_a_meeting(said) else None
+    if named is None or all(one.due is None for one in work.records.on_day(by.branch, *named)):
+        return None
+    (on, event), ahead = named, said.glance(Tense.FUTURE)
+    if (
+        ahead
+        and ahead != on
+        and any(one.state is State.PLANNED for one in work.records.on_day(by.branch, ahead, event))
+    ):
+        return None
+    if any(_is_of_that_day(one, on) for one in records.of_his_own(work, by, message.at)):
+        return None
+    return Understanding(
+        (reading(Intent.REVOKE, what="meeting", event=event.value, date=on, group=said.group()),)
+    )
+
+
+def _is_of_that_day(own: OwnRecord, on: date) -> bool:
+    days = (own.activity and own.activity.held_on, own.study and own.study.on, own.leave and own.leave.start)
+    return on in days
