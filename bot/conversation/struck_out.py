@@ -4,8 +4,7 @@ from datetime import date
 
 from bot.affairs import records
 from bot.conversation.router import Message
-from bot.domain.activity import State
-from bot.language.context import referring
+from bot.domain.activity import Event, State
 from bot.language.context.striking_out import strikes_out_a_meeting
 from bot.language.intents import Intent, Understanding
 from bot.language.marking.days import Tense
@@ -17,10 +16,14 @@ from bot.store.work import Work
 def to_be_voided(message: Message, _alone: Understanding, said: Said, work: Work) -> Understanding | None:
     """撤销12月2日的支委会, where that is neither an entry of his own of the last day, nor a meeting that is planned."""
     by = message.sender
-    named = referring.day_and_kind(said) if by.offices and strikes_out_a_meeting(said) else None
-    if named is None or all(one.due is None for one in work.records.on_day(by.branch, *named)):
+    if not by.offices or not strikes_out_a_meeting(said):
         return None
-    (on, event), ahead = named, said.glance(Tense.FUTURE)
+    on, ahead, code = said.glance(Tense.PAST), said.glance(Tense.FUTURE), said.event_code()
+    if on is None or code is None:
+        return None
+    event = Event(code)
+    if all(one.due is None for one in work.records.on_day(by.branch, on, event)):
+        return None
     if (
         ahead
         and ahead != on
