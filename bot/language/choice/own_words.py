@@ -98,6 +98,11 @@ OWN_WORDS: Mapping[str, OwnWords] = {
     "for_himself": OwnWords(phrase("^(?!.*(?:支部.{0,3}分|扣.{0,3}分|星))")),
     "leave_on_paper": OwnWords(phrase("条|证明|说明|纸|书面|材料|单|手续")),
     "signing_in": OwnWords(phrase("签|码|卡")),
+    "what_it_is": OwnWords(
+        phrase(
+            "^(?!.*还[缺差]).*(?:什么|啥|怎|咋|如何|流程|程序|步骤|环节|区别|一回事|意思|哪些|么样|么事|啷个|介绍)"
+        )
+    ),
     "taking_back": OwnWords(phrase("撤|删|改|错|重|两[遍次条]|更正|取消")),
     "hours_from": OwnWords(phrase("学时|课时|时长|小时|学分")),
     "dues_late": OwnWords(phrase("费")),
