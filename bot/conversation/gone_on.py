@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 
 from bot.conversation import (
+    last_question,
     not_of_it,
     waiting,
 )
@@ -17,6 +18,7 @@ from bot.language.cards.afresh import instead_of_that
 from bot.language.cards.few_words import is_beside_the_card
 from bot.language.cards.the_next_one import is_the_next_one
 from bot.language.context import rulings
+from bot.language.context.replies import coded_in, problems_in
 from bot.language.context.verdicts import gives_time
 from bot.language.exactly.telling_a_row import is_a_whole_notice
 from bot.language.intents import (
@@ -135,3 +137,14 @@ def is_only_beside_it(message: Message, card: Pending) -> bool:
         return False
     said = message.reader.marked(message.text, message.sender, message.at)
     return is_beside_the_card(said, waiting.waits(card), card.shown)
+
+
+def decides_another(message: Message, alone: Understanding, card: Pending, work: Work) -> bool:
+    """退回去, of the problem that he has looked at since: not of the one on the card that he left."""
+    on_it = {str(one["slots"]["item"]) for one in card.readings if "item" in one["slots"]}
+    is_a_verdict = [one.intent for one in alone.readings] in ([Intent.VERIFY_ITEM], [Intent.RETURN_ITEM])
+    if not (on_it and is_a_verdict and last_question.asked_since(message, card.asked_at, work)):
+        return False
+    answer = last_question.its_answer(message, work)
+    shown = problems_in(answer) or coded_in(answer)
+    return len(shown) == 1 and shown[0] not in on_it

@@ -46,6 +46,11 @@ _NEVER_OF_A_CARD = (
 )
 
 
+def _says_he_is_through(meant: Understanding) -> bool:
+    """确认。其他项不变，检查完毕: that is never of the card before it."""
+    return [one.slots.get("what") for one in meant.readings] == ["inspected"]
+
+
 def _follows_a_mild_yes(rest: str, meant: Understanding) -> bool:
     """好，4号通过; and not 行，线上开 [decision 54]."""
     return mood.asks(rest) or all(
@@ -94,7 +99,7 @@ class InARow:
         is_another = self._is_another(meant) and (meant.asked is None or yes.turns)
         if not (yes.firm or yes.turns or _follows_a_mild_yes(yes.rest, meant)) or self._is_on_it(meant):
             return Rest.OF_THE_CARD
-        if yes.turns and is_another:
+        if (yes.turns and is_another) or (yes.firm and _says_he_is_through(meant)):
             return Rest.A_MATTER
         if to_card is not None and self._is_of_the_card(to_card, is_another=is_another):
             return Rest.OF_THE_CARD

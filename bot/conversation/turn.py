@@ -282,7 +282,9 @@ class Dialogue:
             return None
         if pending.shown and gone_on.is_of_more_problems(understanding, waits):
             return None
-        if gone_on.asks_for_other_days(understanding, waits):
+        if gone_on.asks_for_other_days(understanding, waits) or gone_on.decides_another(
+            message, understanding, pending, work
+        ):
             return None
         said = message.reader.marked(message.text, message.sender, message.at)
         if pending.shown and (

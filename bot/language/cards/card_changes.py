@@ -22,6 +22,7 @@ from bot.language.intents import (
     Values,
     Waiting,
 )
+from bot.language.marking.branches import ALL, OWN
 from bot.language.marking.marks import ANY_MARK, BRANCH, DAY, LENGTH, NUMBER, PART, TIME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
@@ -95,10 +96,17 @@ _AS_WELL = phrase("也|还有|加上|再加|一[起块并]")
 
 def _to_the_other_branch(said: Said, before: Reading, now: Reading) -> list[Reading]:
     """十三支部也一起; 不对，是十三支部: those who were to be reminded in the first are not of this one."""
-    if before.slots.get("branch") in (None, now.slots.get("branch")) or said.known():
+    somebody_new = any(one.name not in before.slots.get("names", ()) for one in said.known())
+    if before.slots.get("branch") in (None, now.slots.get("branch")) or somebody_new:
         return [now]
     other = Reading(now.intent, {name: one for name, one in now.slots.items() if name != "names"})
-    return [before, other] if said.has(_AS_WELL) else [other]
+    rest = (
+        one
+        for one in dict.fromkeys(said.values(BRANCH))
+        if one not in (ALL, OWN, before.slots["branch"], now.slots["branch"])
+    )
+    others = [other, *(Reading(other.intent, {**other.slots, "branch": one}) for one in rest)]
+    return [before, *others] if said.has(_AS_WELL) else others
 
 
 def on_the_same_days(one: Reading, answered: Reading) -> Reading:

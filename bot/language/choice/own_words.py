@@ -110,7 +110,8 @@ OWN_WORDS: Mapping[str, OwnWords] = {
     "logging_late": OwnWords(unless_clear=phrase("补|来得及|[晚迟]|还[能可]")),
     "photos": OwnWords(phrase("^(?!.*[看瞧]).*(?:照|图|拍|相片)")),
     "remind_me": OwnWords(
-        unless_clear=phrase("(?:提醒|提示|[叫喊催]|通知|告诉).{0,2}[我俺]|[定设].{0,12}(?:提醒|闹钟)")
+        phrase("^(?!.*(?:会不会|是不是会)提醒)"),
+        unless_clear=phrase("(?:提醒|提示|[叫喊催]|通知|告诉).{0,2}[我俺]|[定设].{0,12}(?:提醒|闹钟)"),
     ),
     "forget_reminder": OwnWords(
         phrase("^(?!.*(?<![不别没])(?:要的|还要|留着|照旧)[。！啊哈]*$)"),

@@ -13,6 +13,7 @@ from bot.language.exactly.closer import closer
 from bot.language.exactly.detours import Read
 from bot.language.exactly.each_question import each_question
 from bot.language.exactly.gists import WHO_LOGS, has_gist, may_have_one, refined
+from bot.language.exactly.in_the_first import without_what_is_in_it
 from bot.language.exactly.kernel import by_its_kernel
 from bot.language.exactly.named_at_all import names_its_subject
 from bot.language.exactly.narrowing import may_be_narrowed, narrowed
@@ -59,7 +60,7 @@ class Closely:
     def read(self, text: str) -> Understanding:
         """Of the words that stand; but a word for somebody goes out as it was said."""
         plainly = self.plainly(text)
-        found = of_no_such_branch(text, self._of_all(text, plainly), self.marked)
+        found = of_no_such_branch(text, without_what_is_in_it(text, self._of_all(text, plainly)), self.marked)
         found = (of_nothing_kept(self.whole(text), found) if may_be_of_nothing_kept(text) else None) or found
         found = (told_to_a_row(self.marked(text), found) if MAY_TELL.search(text) else None) or found
         if any(WORDS in one.slots for one in found.readings):

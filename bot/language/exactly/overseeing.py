@@ -99,7 +99,11 @@ def for_a_report(said: Said, understanding: Understanding) -> Understanding | No
             (reading(Intent.QUERY_MISSING, what="totals", each=True, period=period, event=said.event_code()),)
         )
     if _HOW_IT_WENT.search(words) and said.event() is None and not _OF_A_FILE.search(words):
-        period = None if period and period["from"] > str(said.today) else period  # 下周要开会 tells what for
+        is_to_come = period is not None and period["from"] > str(said.today)  # 下周要开会 tells what for
+        year = {"from": f"{said.today.year}-01-01", "to": f"{said.today.year}-12-31"}
+        period = (
+            (year if "今年" in words or "全年" in words else None) if is_to_come or not period else period
+        )
         return Understanding((reading(Intent.QUERY_MISSING, what="summary", period=period),))
     return None
 

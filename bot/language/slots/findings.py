@@ -53,11 +53,25 @@ def without_those_in_order(said: Said) -> Said:
     return said.part(_FOUND_IN_ORDER.sub("", said.text))
 
 
+_RATED_BY_ITS_PLACE = phrase("第([一二三四五六1-6])[个条项]?[算是定按]?(一般|较重|严重)")
+
+
+def _each_as_rated(found: list[Reading], said: Said) -> list[Reading]:
+    """第一个一般，第二个较重"""
+    rated = {small(place): severity_of(how) for place, how in _RATED_BY_ITS_PLACE.findall(said.words)}
+    if len(rated) != len(found):
+        return found
+    return [
+        Reading(one.intent, {**one.slots, "severity": rated[at]}) if at in rated else one
+        for at, one in enumerate(found, 1)
+    ]
+
+
 def findings(said: Said) -> list[Reading]:
     """What is wrong, where, how badly, and by when it has to be put right."""
     said = _with_points(said)
     if len(_LISTED.split(said.text)) > 2 and re.search(BRANCH, said.text):
-        return _findings_of_list(said)
+        return _each_as_rated(_findings_of_list(said), said)
     apart = _AND_ANOTHER.split(said.text)
     if len(apart) > 1 and all(FAULT.search(_fact(said, one)) for one in apart):
         branch = "".join(re.findall(BRANCH, apart[0])[:1])
@@ -66,7 +80,7 @@ def findings(said: Said) -> list[Reading]:
         ]
     counted = _as_many_as_announced(said) or _all_alike(said)
     if counted:
-        return counted
+        return _each_as_rated(counted, said)
     parts = [part for part in _EVENTS_OF_THEIR_OWN.split(said.text) if part.strip(" ，。；")]
     faults = [part for part in parts if _fact(said, part)]
     if len(faults) < 2 or (
