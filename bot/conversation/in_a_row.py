@@ -88,9 +88,12 @@ class InARow:
         if not (yes.firm or yes.turns or replies.proposes(shown_last(self.message, self.work))):
             return Rest.OF_THE_CARD  # 好的 may be to what he was told since
         said = self.message.reader.marked(self.message.text, self.message.sender, self.message.at)
-        if not yes.turns and has_second_thoughts(said, waiting.waits(self.pending).readings[0].intent):
-            return Rest.OF_THE_CARD
         rest, alone = self._alone(yes.rest)
+        deed = waiting.waits(self.pending).readings[0].intent
+        if yes.firm and deed is Intent.GRADE and _says_he_is_through(alone):
+            return Rest.A_MATTER
+        if not yes.turns and has_second_thoughts(said, deed):
+            return Rest.OF_THE_CARD
         if yes.firm and called_back(rest, alone, self.work, rest.reader) is not None:
             return Rest.A_MATTER
         if yes.firm and not yes.turns and rest.says(Cue.ONLY_THIS_ONCE):
@@ -99,7 +102,7 @@ class InARow:
         is_another = self._is_another(meant) and (meant.asked is None or yes.turns)
         if not (yes.firm or yes.turns or _follows_a_mild_yes(yes.rest, meant)) or self._is_on_it(meant):
             return Rest.OF_THE_CARD
-        if (yes.turns and is_another) or (yes.firm and _says_he_is_through(meant)):
+        if yes.turns and is_another:
             return Rest.A_MATTER
         if to_card is not None and self._is_of_the_card(to_card, is_another=is_another):
             return Rest.OF_THE_CARD

@@ -121,13 +121,18 @@ def why_away(message: Message, alone: Understanding, said: Said, work: Work) -> 
     if not may_be or said.first(NAME) is None or said.says(Cue.OF_THE_YEAR):
         return None
     waiting, day = leave_requests.waiting(work, message.sender, message.today), said.glance(Tense.FUTURE)
+    is_his = first.slots.keys() == {"name"}  # 张华什么公务
     if not said.says(Cue.LEAVE) or of_a_day:
         shown = shown_last(message, work) if said.says(Cue.WHY_AWAY) else None
         waiting = [
             one
             for one in waiting
             if shown is not None
-            if (one.leave.start <= day <= one.leave.end if day else rulings.lists(shown, one.person.name))
+            if (
+                one.leave.start <= day <= one.leave.end
+                if day
+                else is_his or rulings.lists(shown, one.person.name)
+            )
         ]
     called = {one.name for name in said.values(NAME) for one in name.people}
     named = [

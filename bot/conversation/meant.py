@@ -8,9 +8,10 @@ from dataclasses import replace
 
 from bot.conversation import last_question
 from bot.conversation.for_others import SHOWN_FIRST
+from bot.conversation.push_answered import unanswered
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import FRESH, shown_last
-from bot.language.context import pronouns
+from bot.language.context import pronouns, pushes
 from bot.language.context.pronouns import Pronoun
 from bot.language.context.replies import awaits_approval, is_no_answer, untold
 from bot.language.intents import WRITES, Intent, Reading, Sure, Understanding
@@ -25,6 +26,11 @@ _SHOWN_FIRST = frozenset({Intent.NOTIFY, Intent.MAKE_UP, Intent.LEAVE, Intent.LO
 _WHO = ("name", "names", "branch", "branches", ONLY)
 
 
+def _asks_why_of_a_request(message: Message, work: Work) -> bool:
+    """她什么理由, of the request that has just come, whoever was spoken of before it."""
+    return message.says(Cue.WHY_AWAY) and pushes.demand(unanswered(message, work)) is pushes.Demand.VERDICT
+
+
 def by_name(message: Message, alone: Understanding, work: Work) -> tuple[Message, Understanding] | None:
     """The message as if it had named them; None where nobody fits, or their names would make no difference to it."""
     if (
@@ -33,6 +39,7 @@ def by_name(message: Message, alone: Understanding, work: Work) -> tuple[Message
         or message.says(Cue.SAYS_WHO)
         or message.says(Cue.IS_A_VERDICT)
         or message.says(Cue.ASKS_WHICH_ONES)
+        or _asks_why_of_a_request(message, work)
     ):
         return None
     said = message.reader.marked(message.text, message.sender, message.at)

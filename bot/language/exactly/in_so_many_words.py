@@ -12,6 +12,7 @@ from bot.language.marking.mood import asks, is_to_whoever
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
 from bot.language.slots.nudging import WORDS
+from bot.language.slots.own import own_state
 
 _GO = "(?:[要用得](?:不[要用])?|需不需要)(?:去|参加)"
 _MUST_GO = phrase(
@@ -35,6 +36,7 @@ def in_so_many_words(said: Said, read: Understanding) -> Understanding | None:
         or _for_somebody_unknown(said, read)
         or _came_after_all(said)
         or _leaves_early(said, read)
+        or _and_whether_made_up(said, read)
         or _to_all(said, read)
         or _who_is_often_away(said)
         or _what_waits_for_him(said, read)
@@ -205,8 +207,18 @@ def _came_after_all(said: Said) -> Understanding | None:
     return Understanding((meant,), Asked(shall_i(meant))) if on is not None and on <= said.today else None
 
 
+def _and_whether_made_up(said: Said, read: Understanding) -> Understanding | None:
+    """请了几回假，有没有没补上的"""
+    first, (before, _, last) = read.readings[0], said.words.rpartition("，")
+    of_leave = first.intent is Intent.QUERY_OWN and first.slots.get("what") == "leave"
+    is_second = of_leave and own_state(before) == "leave" and "没补" in last
+    return Understanding((first, reading(Intent.QUERY_OWN, what="make_up"))) if is_second else None
+
+
 def _leaves_early(said: Said, read: Understanding) -> Understanding | None:
     """我有急事先走了 asks for nothing that is to be done."""
+    if read.readings[0].intent is Intent.CHECK_IN and read.asked is None and leaves_early(said.words):
+        return Understanding((*read.readings, reading(Intent.OTHER, kind="early")))
     is_misread = read.readings[0].intent is Intent.QUERY_TODO and not said.asks and leaves_early(said.words)
     return Understanding((reading(Intent.OTHER, kind="early"),)) if is_misread else None
 
