@@ -1,6 +1,5 @@
 """假请到三月底就行, 假挪到下周: a leave that stands gets other days, and is neither taken back nor doubled."""
 
-import re
 from datetime import timedelta
 
 from bot import wording
@@ -10,14 +9,13 @@ from bot.conversation.just_said import JUST
 from bot.conversation.own_record import last_meeting, last_own
 from bot.conversation.router import Message
 from bot.language.choice.offering import SAY_YES
-from bot.language.context.just_after import only_tells_its_end
+from bot.language.context.just_after import only_tells_its_end, takes_back_a_day
 from bot.language.context.referring import can_come_after_all, days_ahead, days_more, new_days, new_last_day
 from bot.language.intents import Asked, Intent, Reading, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import DAY
 from bot.language.marking.said import Said, reading
-from bot.language.marking.turns import TAKES_BACK
 from bot.language.slots.changes import without_old_values
 from bot.language.slots.leave_days import goes_and_returns, when
 from bot.language.slots.restating import new_end
@@ -42,13 +40,8 @@ def put_right(message: Message, understanding: Understanding, said: Said, work: 
     one = own.leave if own is not None else None
     if one is None or one.account != message.sender.account:
         return None
-    slipped = TAKES_BACK.search(said.text)
-    if (
-        slipped
-        and re.search(DAY, said.text[: slipped.start()])
-        and said.event_code() not in (None, one.event)
-    ):
-        return None  # 我明天，哦弄错了，后天的支委会请假: what he puts right is this very sentence
+    if takes_back_a_day(said) and said.event_code() not in (None, one.event):
+        return None
     length = said.length()
     days = {
         name: told.slots[name]

@@ -2,10 +2,12 @@
 
 from bot.language.marking.marks import DAY, LENGTH, NUMBER, PART
 from bot.language.marking.said import Said
+from bot.language.marking.turns import TAKES_BACK
 from bot.language.phrase import phrase
 from bot.language.text.courtesy import ON_SECOND_THOUGHT
 
 _ITS_END = phrase(f"{ON_SECOND_THOUGHT}(?:改[成为]?|延长?|一共|应该|[是要请])*(?:{LENGTH}|到{DAY})[吧啊。]*")
+_A_DAY = phrase(DAY)
 _IS_HERE = phrase("我?(?:已经?)?(?:到了|来了|签到)[啊哈]?[，。 ]")
 _SLIPPED = phrase(
     f"{ON_SECOND_THOUGHT}(?:刚才?)?(?P<what>[签点按搞弄批])错了(?:[，。 ]我?(?:人还?|还)(?:没到|在[^，。]{{1,6}}))?[。！]*"
@@ -48,3 +50,9 @@ def verdicts_by_place(said: Said) -> list[tuple[int, bool]]:
     if len(found) < 2 or "".join(one[0] for one in found) != said.text:
         return []
     return [(int(said.marks.value(one[1])), one[2][0] not in "不驳") for one in found]
+
+
+def takes_back_a_day(said: Said) -> bool:
+    """我明天，哦弄错了，后天的支委会请假: what he puts right stands in this very sentence."""
+    slipped = TAKES_BACK.search(said.text)
+    return slipped is not None and _A_DAY.search(said.text[: slipped.start()]) is not None

@@ -119,7 +119,7 @@ def _each_changed(said: Said) -> list[Said]:
 
 
 def _each_study(said: Said) -> list[Said]:
-    return [one for part in study.each_session(said) for one in each_dated_length(part)]
+    return [one for part in study.each_session(said) for one in study.each_day_of_it(part)]
 
 
 def _took_part(said: Said) -> Reading:

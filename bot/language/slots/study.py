@@ -8,6 +8,7 @@ from bot.language.marking.days import Tense
 from bot.language.marking.marks import DAY, EVENT, NUMBER, PART, PERIOD
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
+from bot.language.slots.apart import each_dated_length
 from bot.language.slots.home_study import is_no_attendance
 from bot.language.slots.topics import take_topic
 
@@ -91,6 +92,12 @@ def each_session(said: Said) -> list[Said]:
         said.part(f"{said.text[: found.start()]}{one}{said.text[found.end() :]}")
         for one in re.findall(rf"{DAY}(?:{PART})?的?{EVENT}", found[0])
     ]
+
+
+def each_day_of_it(said: Said) -> list[Said]:
+    """周一学了四十分钟，周二一小时; but 前天堵了三个小时 tells of no study."""
+    parts = each_dated_length(said)
+    return [one for one in parts if one.minutes() is not None] or parts
 
 
 def check_in(said: Said) -> Reading:
