@@ -112,6 +112,23 @@ def judged(said: Said, weights: Weights, weigh: Weigh) -> list[Reading]:
 _BOTH = phrase("(?:两[个场次]|俩)会?都请个?假")
 
 
+def _are_within_the_stretch(parted: list[Reading], whole: list[Reading]) -> bool:
+    """5号到15号住院，15号的学习也请假: the second leave adds no day to the first."""
+    if len(whole) != 1 or whole[0].intent is not Intent.LEAVE or whole[0] not in parted:
+        return False
+    stretch = whole[0].slots
+    if "event" in stretch or not {"from", "to"} <= stretch.keys():
+        return False
+    return all(
+        one == whole[0]
+        or (
+            one.slots.get("name") == stretch.get("name")
+            and stretch["from"] <= one.slots.get("date", "") <= stretch["to"]
+        )
+        for one in parted
+    )
+
+
 def _ways_to_read(said: Said, intent: Intent, weigh: Weigh) -> Iterator[list[Reading]]:
     """The likeliest, and another where that is in doubt: of its values (slots/fills.py), or whether it tells of two."""
     asked_before = len(said.questions)
@@ -119,7 +136,7 @@ def _ways_to_read(said: Said, intent: Intent, weigh: Weigh) -> Iterator[list[Rea
     whole = next(ways)
     is_counted = intent is Intent.LEAVE and len(whole) == 2 and _BOTH.search(said.words) is not None
     weight, way = (None if is_counted else twice.twice(said, intent, whole, weigh)) or (twice.PERHAPS, None)
-    if way is None or weight <= twice.PERHAPS:
+    if way is None or weight <= twice.PERHAPS or _are_within_the_stretch(way.readings, whole):
         yield whole
         yield from ways
         return
