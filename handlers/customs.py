@@ -66,6 +66,18 @@ def signing_in(message: Message, work: Work) -> Reply:
     )
 
 
+@routes.on(Intent.QUERY_RULE, title="党课谁来讲", reads=True, about="who_may_lecture")
+def who_may_lecture(message: Message, work: Work) -> Reply:
+    del work
+    counted = next((one for one in message.house.standard.indicators if one.kind == "lecture_count"), None)
+    if counted is None:
+        return Reply(f"今年的标准没有规定党课由谁讲，可以问{whom.office(message)}。")
+    return Reply(
+        f"不是每次都要书记讲，别的同志讲的也算一次党课。标准的要求：{wording.punctuated(counted.requirement)}。\n"
+        "登记时请说明谁主讲，如“今天上了党课，全到，我讲的”。"
+    )
+
+
 @routes.on(Intent.QUERY_RULE, title="谈心谈话谁来谈", reads=True, about="who_may_talk")
 def who_may_talk(message: Message, work: Work) -> Reply:
     del message, work

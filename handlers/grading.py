@@ -12,8 +12,9 @@ from bot.conversation.router import Audience, Message, Proposal, Question, Route
 from bot.domain import permissions
 from bot.domain.measures.grading import highest, points_of
 from bot.domain.measures.outcome import rounded
-from bot.domain.refusal import NotFound
+from bot.domain.refusal import NotFound, ScoreBetweenSteps, ScoreTooHigh
 from bot.domain.standard import Indicator, Part
+from bot.language.exactly.points_given import BUT, OPEN_PARTS
 from bot.language.intents import Choice, Intent
 from bot.language.marking.problem_cues import ProblemCue
 from bot.language.slots.restating import OFF
@@ -60,27 +61,66 @@ def grade(message: Message, work: Work) -> Reply | Proposal | Question:
         return Reply(_one_by_one(indicator, branch.short_name or branch.name)) if named else _which(indicator)
     note, before = str(message.slots.get("note", "")), _given(message, work, branch.name, indicator, scores)
     message = meanwhile.as_it_stands(message, before)
-    with work.savepoint(keep=message.confirmed):
-        year = registers.grade(work, message.sender, branch.name, indicator, scores, note, message.at)
+    try:
+        with work.savepoint(keep=message.confirmed):
+            year = registers.grade(work, message.sender, branch.name, indicator, scores, note, message.at)
+    except (ScoreBetweenSteps, ScoreTooHigh) as misfit:
+        return _another_figure(branch.name, misfit)
     given = {part.name: _scored(part, score) for part, score in scores.items()}
     if message.confirmed:
         each = wording.listed(f"{name}{score}" for name, score in given.items())
         return Reply(f"已评分：{branch.name}{indicator.id}{indicator.name}，{each}。", done="已评分")
-    its_part = {"part": named[0].id} if len(named) == 1 else {}
+    its_part = {"part": next(iter(scores)).id} if len(scores) == 1 else {}
     facts = (
         ("支部", branch.name),
         *((("年度", str(year)),) if year != message.today.year else ()),
         ("指标", f"{indicator.id}{indicator.name}"),
         *given.items(),
+        *((("原来", before),) if before and not message.alone else ()),
+        *((("说明", note),) if note else ()),
     )
     slots = {name: value for name, value in message.slots.items() if name != OFF}
     return Proposal(
         "检查评分",
         facts,
         {**slots, "points": float(points), **its_part},
-        f"已经评过：{before}。确认后以本条为准。" if before else _can_be_corrected(),
+        f"已经评过：{before}。确认后以本条为准。" if before and message.alone else _can_be_corrected(),
         correctable=False,
     )
+
+
+@routes.on(
+    Intent.GRADE,
+    title="检查评分",
+    about=OPEN_PARTS,
+    audience=Audience.INSPECTION,
+    in_group=wording.IN_PRIVATE,
+)
+def full_marks(message: Message, work: Work) -> Reply | Proposal:
+    """For all parts without a score. What has been given stays, and a share that is polled is never assumed."""
+    branch = message.roster.branch(str(message.slots["branch"]))
+    if branch is None:
+        raise NotFound("这个支部")
+    done = registers.scored(work, message.sender, branch.name, message.today)
+    left = [
+        (one, part)
+        for one in message.house.standard.indicators
+        for part in one.graded
+        if (one.id, part.id) not in done and f"{one.id} {part.id}" not in message.slots[BUT]
+    ]
+    polled = wording.listed(part.name for _, part in left if part.target is not None)
+    still = f"{polled}按测评的百分比折分，请另外说。" if polled else ""
+    left = [(one, part) for one, part in left if part.target is None]
+    if not left:
+        others = "其余" if message.slots[BUT] else ""
+        return Reply(f"{branch.name}{others}各项都评过了，没有改动；要改哪一项，请说名称和分数。{still}")
+    each = wording.listed(f"{part.name}{wording.points(part.most)}" for _, part in left)
+    if not message.confirmed:
+        facts = (("支部", branch.name), ("评满分", each))
+        return Proposal("检查评分", facts, message.slots, f"{'已经评过的不变。' * bool(done)}{still}")
+    for one, part in left:
+        registers.grade(work, message.sender, branch.name, one, {part: part.most}, "", message.at)
+    return Reply(f"已评分：{branch.name}{each}。{still}", done="已评分")
 
 
 @routes.on(Intent.HELP, title="怎么评分", reads=True, about="grading", audience=Audience.INSPECTION)
@@ -150,6 +190,11 @@ def _which(indicator: Indicator) -> Question:
     parts = "、".join(f"{part.name}（满分{wording.points(part.most)}）" for part in indicator.graded)
     choices = tuple(Choice(part.name, {"part": part.id}) for part in indicator.graded)
     return Question(f"{indicator.id}{indicator.name}分项评分：{parts}。请问评的是哪一项？", choices)
+
+
+def _another_figure(branch: str, misfit: ScoreBetweenSteps | ScoreTooHigh) -> Question:
+    why = f"最高{misfit.most}" if isinstance(misfit, ScoreTooHigh) else f"按{misfit.step}一档评分"
+    return Question(f"没有登记：{branch}的{misfit.part}{why}。请问打几分？")
 
 
 def _by_its_share(part: Part, branch: str) -> str:

@@ -159,9 +159,10 @@ def move(message: Message, work: Work) -> Reply | Proposal:
             f"更改{_name(moved)}", (*_facts(moved), *_to_tell(message, work, moved)), message.slots, note
         )
     where = (("地点", to.place),) if to.place else ()
+    also = (fact for fact in _facts(moved) if fact[0] in ("主题", "主讲") and fact not in _facts(planned))
     return Proposal(
         f"{_name(moved)}改期",
-        (("原定", was), ("改到", _when(moved)), *where, *_to_tell(message, work, moved)),
+        (("原定", was), ("改到", _when(moved)), *where, *also, *_to_tell(message, work, moved)),
         message.slots,
         _is_of_all(meeting, planned)
         + _week_without(planned, moved)

@@ -2,7 +2,9 @@
 
 from bot.conversation.last_question import asked_last
 from bot.conversation.router import Message
+from bot.conversation.spoken_of import shown_last
 from bot.domain import permissions
+from bot.language.context import replies
 from bot.language.intents import Intent, Reading, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.problem_cues import ProblemCue
@@ -22,6 +24,15 @@ def _is_of_meetings(asked: Reading) -> bool:
     return "duty" not in asked.slots and asked.slots.get("what") in (None, "behind", "totals", "owed", "held")
 
 
+def _suggested(message: Message, work: Work) -> str | None:
+    """导一份吧, where the last answer has said what to ask for."""
+    sentences = replies.exports_suggested(shown_last(message, work))
+    if len(sentences) != 1 or message.says(Cue.A_FORM_BY_NAME) or any(map(message.says, _NAMED.values())):
+        return None
+    meant = message.reader.closely(sentences[0], message.sender, message.at).readings[0]
+    return meant.slots.get("document") if meant.intent is Intent.EXPORT else None
+
+
 def as_file(message: Message, understanding: Understanding, work: Work) -> Understanding:
     """The same, with the document that the words or the last question speak of, where none was named."""
     reading, asked = understanding.readings[0], understanding.asked
@@ -32,7 +43,9 @@ def as_file(message: Message, understanding: Understanding, work: Work) -> Under
         )  # he may see what he has logged
     if reading.intent is not Intent.EXPORT or asked is None or "document" in reading.slots:
         return understanding
-    named = next((code for code, cue in _NAMED.items() if message.says(cue)), None)
+    named = _suggested(message, work) or next(
+        (code for code, cue in _NAMED.items() if message.says(cue)), None
+    )
     last = asked_last(message, work)
     document = named or (
         _OF.get(last.intent) if last is not None and not message.says(Cue.A_FORM_BY_NAME) else None

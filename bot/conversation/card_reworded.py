@@ -19,6 +19,7 @@ from bot.language.cards.staying import but_what_stays
 from bot.language.cards.the_one_away import with_his_name, with_their_names
 from bot.language.context.adding import held_on
 from bot.language.context.of_that_meeting import days_as_said
+from bot.language.context.on_the_sheet import with_these_scores
 from bot.language.context.readdressing import (
     MAY_READDRESS,
     and_he_too,
@@ -55,6 +56,8 @@ def one_change(message: Message, card: Pending) -> Settled | None:
 
     shown, *others = waiting.waits(card).readings
     said = marked(message.text)
+    if scores := with_these_scores(said, (shown, *others)):
+        return Settled(Settles.AMEND, scores)
     if more := held_with(said, (shown, *others)):
         return Settled(Settles.AMEND, (shown, *others, *more))
     if not said.asks and (one := with_its_term(said.words, marked, waiting.waits(card))):
@@ -182,6 +185,23 @@ def after_all(understanding: Understanding, said: Said, waits: Waiting) -> Settl
         for one, new in zip(waits.readings, told, strict=False)
     )
     return Settled(Settles.AMEND, now) if len(now) == len(waits.readings) and now != waits.readings else None
+
+
+def by_the_benefit_of_the_doubt(alone: Understanding, said: Said, waits: Waiting) -> Settled | None:
+    """时间没改啊，周四两点; 不是说了两周嘛: who finds fault with something, and names no record, means the card [decision 85]."""
+    first = alone.readings[0] if alone.readings else Reading(Intent.OTHER)
+    names_nothing = first.slots.keys().isdisjoint(("item", "date", "name"))
+    asks_what = (
+        first.intent in (Intent.AMEND, Intent.REGRADE_ITEM) and alone.asked is not None and names_nothing
+    )
+    if not asks_what and not (said.says(Cue.FINDS_FAULT_WITH_THE_CARD) and _leads_nowhere(alone, said)):
+        return None
+    plainly = replace(said.part(said.text.replace("不是说", "是说")).aside(), mood=Mood.STATEMENT)
+    told = with_changes(Settles.AMEND, plainly, waits)
+    is_of_it = told.readings != waits.readings or (
+        said.time() is not None and "time" in told.readings[0].slots
+    )
+    return told if asks_what or (is_of_it and not said.says(Cue.WANTS_TO_KNOW)) else None
 
 
 _WORDS, _PEOPLE = ("topic", "place"), ("names", PEOPLE)

@@ -41,7 +41,9 @@ def of_a_plan(message: Message, understanding: Understanding, said: Said, work: 
     if (unclear or reading.intent in _MAY_BE) and (lecturer := who_is_to_lecture(said)):
         planned = _meant(message, said, work)
         if planned is not None:
-            return changed([planned], {"lecturer": lecturer})
+            moved = reading.slots if reading.intent is Intent.MOVE_MEETING else {}
+            also = {name: moved[name] for name in ("to", "time", "place") if name in moved}
+            return changed([planned], {**also, "lecturer": lecturer})
         if reading.intent is Intent.LOG_MEETING and not said.names_a_day():
             to_plan = said_of(Intent.PLAN_MEETING, event=said.event_code(), lecturer=lecturer)
             return Understanding((to_plan,), Asked("请问定在哪一天？", lacks="date"))

@@ -6,12 +6,14 @@ from dataclasses import replace
 from bot import wording
 from bot.conversation.completing import INSTEAD
 from bot.conversation.for_others import SHOWN_FIRST
+from bot.conversation.last_step import INSTEAD_OF
 from bot.conversation.leave_again import REPLACES
 from bot.conversation.router import Message
 from bot.conversation.which_problem import people_named
 from bot.language.choice.offering import CARDS
 from bot.language.choice.undecided import Decided, how_far
 from bot.language.context import among_many, plain_deed, plain_word
+from bot.language.context.accounted_for import is_accounted_for
 from bot.language.context.not_to_be_done import is_not_to_be_done
 from bot.language.context.some_problems import is_left_out
 from bot.language.context.verdicts import reason
@@ -33,6 +35,9 @@ LEFT_AS_IT_IS = {
 }
 _AT_ONCE = (WRITES - CARDS) | plain_word.MUST_BE_PLAIN
 _BY_ITS_MARKS = LOOKED_AT | plain_word.MUST_BE_PLAIN | plain_deed.DEEDS
+_PUTS_RIGHT = frozenset({INSTEAD, INSTEAD_OF, REPLACES})
+SHORT = 8
+"""So few characters tell no story beside the deed."""
 BARE = 3
 """签到, 撤销: so few characters hold nothing but the deed."""
 
@@ -70,7 +75,7 @@ def _by_its_words(message: Message) -> Wavers | None:
         return Wavers.NOT_YET
     found = wavers(said, message.reading) if message.intent in LOOKED_AT else None
     is_plain = _is_plain(message, said) and not (may_turn and turns_back(said, [message.reading]))
-    return found or (None if is_plain else Wavers.UNSURE)
+    return found or (None if is_plain and not _says_more(message, said) else Wavers.UNSURE)
 
 
 def is_put_off(message: Message, readings: Sequence[Reading]) -> bool:
@@ -107,6 +112,15 @@ def as_it_is_meant(message: Message) -> Message:
     }
     slots |= {"note": why} if "item" in slots and message.alone and (why := reason(said)) else {}
     return replace(message, intent=_THE_OTHER_WAY[message.intent], slots={**slots, SHOWN_FIRST: True})
+
+
+def _says_more(message: Message, said: Said) -> bool:
+    """Than its readings hold [decision 83]. A correction of what was just written is all about a slip."""
+    if message.answers or len(message.text) <= SHORT or not _PUTS_RIGHT.isdisjoint(message.slots):
+        return False
+    readings = message.reader.read(message.text, message.sender, message.at).readings
+    deeds = [one for one in readings if one.intent in WRITES - CARDS]
+    return any(one.intent is message.intent for one in deeds) and not is_accounted_for(said, readings, deeds)
 
 
 def granted_and_refused(matters: Sequence[Message]) -> str:

@@ -70,8 +70,11 @@ def what_comes_of_it(
             )
             answer = replace(message, answers=True)
             return together(answer, [_seen_first(one, pending) for one in readings], work)
-    except Refusal as refused:  # it has been answered: to go on asking would swallow what is said next
-        return whom.refusal(message, refused)
+    except Refusal as refused:
+        if not pending.shown:  # it has been answered: to go on asking would swallow what is said next
+            return whom.refusal(message, refused)
+        work.pending.put(pending)
+        return joined([whom.refusal(message, refused), Reply(waiting.stays_as_it_was(pending))])
 
 
 def _where_it_waits(message: Message, pending: Pending, reply: Reply) -> Reply:

@@ -36,6 +36,7 @@ from bot.conversation.card_or_not import (
 from bot.conversation.card_reworded import (
     after_all,
     as_a_yes,
+    by_the_benefit_of_the_doubt,
     for_other_people,
     in_other_words,
     one_change,
@@ -299,7 +300,8 @@ class Dialogue:
             settled = last_year.as_answered(said, waits, settled)
         just_shown = bool(pending.shown) and message.at - pending.asked_at <= waiting.JUST
         if just_shown and settled.how in (Settles.NEW, Settles.ASIDE):
-            settled = after_all(understanding, said, waits) or settled
+            to_the_card = after_all(understanding, said, waits)
+            settled = to_the_card or by_the_benefit_of_the_doubt(understanding, said, waits) or settled
         if pending.shown or waits.readings[0].intent is Intent.AMEND:
             settled = in_other_words(understanding, said, waits, settled, just_shown=just_shown)
         if settled.how is Settles.ASIDE and is_a_matter(understanding, said):

@@ -205,6 +205,11 @@ def keeps_waiting(pending: Pending) -> str:
     return f"“{pending.shown}”{undone}，等您确认：没有错请回复“确认”，要改请直接说，不要了请回复“取消”。"
 
 
+def stays_as_it_was(card: Pending) -> str:
+    """A change that cannot be made does not cost the card."""
+    return f"刚才的“{card.shown}”没有改，还在等您确认；不要了请回复“取消”。"
+
+
 def dropped(pending: Pending) -> str:
     if _takes_back(pending):
         return "好的，没有撤销，原来的登记还在。"

@@ -43,7 +43,8 @@ def with_one_changed(words: str, marked: Callable[[str], Said], waiting: Waiting
     )
     starts = [found.start() for found in _PLACE.finditer(words)] if several else []
     if several and not starts:
-        return _by_its_matter(words, marked, cards) or _by_its_branch(marked(words), marked, cards)
+        words_of_it = _FAR_APART.sub(r"\1那条\2", words)
+        return _by_its_matter(words_of_it, marked, cards) or _by_its_branch(marked(words), marked, cards)
     now: list[Reading | None] = [*cards]
     for first, last in pairwise([0, *starts[1:], len(words)]) if starts else ():
         found = place_in(words[first:last].rstrip("，；"), len(cards))
@@ -58,6 +59,10 @@ def with_one_changed(words: str, marked: Callable[[str], Said], waiting: Waiting
 _BY_ITS_MATTER = phrase(
     "([^，。 ]{2,8}?)(?:[那这][条个项](?:问题)?[，。 ]?(?:算|改[成为]|定[成为]|按|是)?|算|改[成为]|定[成为]|(?<!不)是)(一般|较重|严重)"
 )
+_FAR_APART = phrase(
+    "^([^，。 ]{2,8})那[条个](?:(?!那[条个]|一般|较重|严重).)+，((?:算|[改定][成为])(?:一般|较重|严重))"
+)
+"""党课那条说岔了，…，改成一般"""
 _WITH_ITS_TERM = phrase(
     "(?:不[^，。]{1,4}，)?(?P<matter>[^，。 ]{2,8}?)(?:[那这][条个项](?:问题)?的?|的(?=[期时]限))"
     "(?:(?:算|改[成为]|定[成为]|按|是)?(?P<how>一般|较重|严重)[， ])?(?P<term>[^，。]{2,14})。?"

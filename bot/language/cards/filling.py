@@ -257,9 +257,14 @@ def _event(said: Said, _: Slots) -> Values:
     return {} if code is None else {"event": code}
 
 
+_IN_ITS_TOPIC = phrase(
+    f"^[^{EVENT[1:-1]}]*(?:内容|议题|主题|题目)[^{EVENT[1:-1]}]*{EVENT}[^，。 {EVENT[1:-1]}]{{3,}}$"
+)
+
+
 def _kind(said: Said, slots: Slots) -> Values:
     """What a meeting is about is no other kind of meeting."""
-    code = new_event(take_topic(said)[1], slots)
+    code = None if said.has(_IN_ITS_TOPIC) else new_event(take_topic(said)[1], slots)
     return {} if code is None else {"event": code}
 
 

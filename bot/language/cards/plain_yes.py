@@ -31,6 +31,7 @@ _ITS_OWN_WORD = {
     Intent.REFUSE: "不(?:批|准|同意|采纳)|驳回?", Intent.RETURN_ITEM: "[退打]回?去?|不能?通过", Intent.APPROVE: "[批准]|让[他她]们?[去延请]",
     Intent.VERIFY_ITEM: "通?过|销号?", Intent.EXTEND_ITEM: "申请|延期?", Intent.CHECK_IN: "签到?", Intent.NOTIFY: "提醒",
     Intent.LEAVE: "请假?|[去来]不[了成]", Intent.ACKNOWLEDGE_ITEM: "签收?", Intent.LOG_DUES: "收齐",
+    Intent.ADD_FINDING: "下(?=[吧了呗去]|给)",
 }  # fmt: skip
 _ORDERS = {
     intent: phrase(

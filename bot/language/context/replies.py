@@ -301,3 +301,11 @@ def words_on(card: str) -> str:
     """Of a notice in somebody's own words; empty of any other card."""
     found = _ITS_WORDS.match(card)
     return found[1] if found else ""
+
+
+_AN_EXPORT = phrase("“(导出[^”]{2,20})”")
+
+
+def exports_suggested(shown: str) -> list[str]:
+    """要名单请说“导出花名册”"""
+    return list(dict.fromkeys(_AN_EXPORT.findall(shown)))

@@ -21,6 +21,10 @@ _TELL = phrase(
     "(?:除了(?P<but>[^：。]{2,40}?)[以之]?外?，)?(?:[那就请你您再， ]|麻烦|[帮替]我|帮忙){0,6}(?:通知|告诉|转告|提醒)一?下?"
     "(?P<rest>[\\s\\S]+)"
 )
+_SENDS_A_NOTICE = phrase(
+    "^(?:[那就请你您再， ]|麻烦|[帮替]我|帮忙){0,6}[给向]([^，。：]{2,24}?)[发补][一个条]{0,2}通知[，：。 ]+"
+)
+"""给各支部书记发个通知，…: what follows is dictated."""
 _WHO_THEY_ARE = phrase("[^：，。]{2,10}的(?=[^：]{2,40}：)")
 """还没交党费的刘洋、张明：…"""
 _THE_OTHERS = phrase("^其[他它余]的?(?:人|同志|党员|(?=(支部)))")
@@ -44,7 +48,7 @@ ENOUGH = 3
 
 def told_to_a_row(said: Said, read: Understanding) -> Understanding | None:
     """None where it is not put so, or is a plan, a leave, or a reminder in our own words."""
-    asked = _TELL.fullmatch(said.words)
+    asked = _TELL.fullmatch(_SENDS_A_NOTICE.sub(r"通知\1：", said.words))
     if asked is None or any(one.intent in _HAS_ITS_OWN_WAY for one in read.readings):
         return None
     rest, first = _behind_the_verb(asked), read.readings[0]

@@ -4,8 +4,9 @@ import re
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 
+from bot.domain.activity import Event
 from bot.language.intents import Intent, Reading, Understanding, Values
-from bot.language.marking.marks import EVENT
+from bot.language.marking.marks import EVENT, NAME
 from bot.language.marking.problem_cues import ProblemCue
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
@@ -54,7 +55,7 @@ def _of_meetings(said: Said, meetings: Readings) -> Readings:
     if said.has(_WHAT_CAME_OF_IT):  # resolving.py tells topics from points and resolutions
         return meetings
     if len(meetings) == 1:
-        return (_of_a_meeting(meetings[0], found),)
+        return (_with_its_title(said, _of_a_meeting(meetings[0], found)),)
     topics = {one.slots.get("topic") for one in meetings}
     if len(set(events)) < len(events) or (len(topics) == 1 and None not in topics):
         return meetings
@@ -74,6 +75,18 @@ def _event_before(said: Said, words: Found, found: Sequence[Found]) -> str | Non
         if not any(other.span.has(one.start()) for other in found)
     )
     return next(reversed([code for code in named if code]), None)
+
+
+_BEHIND_WHO_LECTURES = phrase(
+    f"(?:{NAME}|我)来?主?讲的?[， ]((?:(?![我你他她们在还都全请让通发别不没人就先再到要]|[室厅楼庭](?:[，。 ]|$))[一-鿿]){{4,16}})(?=[，。 ]|$)"
+)
+
+
+def _with_its_title(said: Said, meeting: Reading) -> Reading:
+    """党课，赵磊讲，廉洁司法: words that can be nothing else, right behind who gives it."""
+    lacks_one = meeting.slots.get("event") == Event.PARTY_LECTURE and "topic" not in meeting.slots
+    title = _BEHIND_WHO_LECTURES.search(said.text) if lacks_one else None
+    return _with(meeting, {"topic": title[1]}) if title and title[1] not in str(meeting.slots) else meeting
 
 
 _ALL_CAME = phrase("(?<=[室厅楼庭])[全都]到?$")

@@ -87,8 +87,12 @@ class Subjects:
         ids = {id_ for length, id_ in found if length == longest}
         return ids.pop() if len(ids) == 1 else None
 
-    def is_a_part(self, words: str) -> bool:
-        return words.strip("，；。 ") in self._parts.values()
+    def names_a_part(self, words: str) -> bool:
+        """In full."""
+        return any(name in words for name in self._parts.values())
+
+    def parts_of(self, indicator: str | None) -> tuple[tuple[str, str], ...]:
+        return tuple(ids for ids in self._parts if ids[0] == indicator)
 
     def part(self, words: str, of: str | None = None) -> tuple[str, str] | None:
         """The indicator, and the part of it that an inspector scores; `of` which indicator, where that is known."""

@@ -27,6 +27,7 @@ from bot.language.pruning.left_aside import (
     one_by_name,
     without_what_is_left_aside,
 )
+from bot.language.pruning.not_this_time import as_it_is_now
 from bot.language.pruning.occasion import without_its_story, without_what_it_is_for
 from bot.language.pruning.one_by_one import STEPS, each_by_its_own_words
 from bot.language.pruning.only_mentioned import OF_DEEDS, Mentioned, only_agrees, only_mentioned
@@ -63,7 +64,7 @@ _ONLY_MENTIONED = {
     Mentioned.FOR_LATER: {"kind": NOT_YET},
     Mentioned.AS_NOT_COUNTING: {"kind": GIVEN_UP},
 }
-_SOMETHING_FOLLOWS = phrase(f"[{PAUSE}].|[不错误]|算了|等[等下会]|慢")
+_SOMETHING_FOLLOWS = phrase(f"[{PAUSE}].|[不错误]|算了|等[等下会]|慢|.这[回次]")
 _THE_OPPOSITE = {Intent.REFUSE: Intent.APPROVE, Intent.RETURN_ITEM: Intent.VERIFY_ITEM}
 _WHICH_RECORD = phrase("[撤删]|那[条个]")
 """…撤销，我记混了，我去的是3号那次 tells why."""
@@ -92,6 +93,7 @@ def what_stands(said: Said, as_said: Understanding, read: Read) -> Understanding
         or anew
         or decided_anew(said, read)
         or _with_another_topic(said, as_said)
+        or as_it_is_now(said, as_said, read)
         or _for_what_it_asks(said, as_said, read)
         or _of_one_meeting(said, as_said, read)
         or _only_asked(said, as_said, read)

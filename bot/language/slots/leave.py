@@ -28,7 +28,9 @@ from bot.language.slots.whose_leave import (
 )
 from bot.language.weighed.reasons import reason
 
-_SEPARATE_DAYS = phrase(rf"{DAY}(?:(?:{PART})?(?:和|跟|与|、|及|还有|，| (?={DAY}的?{EVENT}?都)){DAY})+")
+_SEPARATE_DAYS = phrase(
+    rf"{DAY}(?:(?:{PART})?(?:和|跟|与|、|及|还有|，| (?={DAY}的?{EVENT}?都)){DAY}(?![才就]?(?:归队|返岗|上班|复工|回来)))+"
+)
 
 
 def each_day(said: Said) -> list[Said]:

@@ -47,6 +47,10 @@ _OF_THE_REASON = phrase(
 _TWO = phrase(rf"({DAY})[和、与跟 ]?({DAY})")
 
 
+_ONE_SESSION = phrase(f"({DAY})的?{EVENT}[^，。都也]{{0,4}}请个?假")
+"""周四走，周六回，周五的学习请假"""
+
+
 def goes_and_returns(said: Said) -> bool:
     """6号走，12号回来"""
     return any(map(said.has, (_THERE_AND_BACK, _FROM_ITS_START, _FIRST_TO_LAST)))
@@ -88,6 +92,8 @@ def when(said: Said, study: bool) -> dict[str, date | None]:
         ),
         None,
     )
+    if found is not None and found.re is not RANGE and (alone := _ONE_SESSION.search(said.text, found.end())):
+        return {"date": said.resolve(said.marks.value(alone[1]), tense)}
     if found is not None:
         its_first, its_last = said.marks.value(found[1]), said.marks.value(found[2])
         first = _under_way_since(said, its_first, its_last) or said.resolve(its_first, tense)

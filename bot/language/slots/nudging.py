@@ -205,9 +205,12 @@ def _what(said: Said) -> str:
     )
     if _TO_LOG.search(said.words) or (of_branches and "补上" in said.words):
         return "event"
-    return next((code for code, words in _WHAT if words.search(said.words.replace("不是补学", ""))), "event")
+    told = _NOT_THAT.sub("", said.words)
+    told = told.replace("逾期", "") if said.event() is not None else told  # 党课逾期不上的
+    return next((code for code, words in _WHAT if words.search(told)), "event")
 
 
+_NOT_THAT = phrase("不是(?:补学|整改|党费|签到)")
 _TO_LOG = phrase("^(?!.*(?:整改|问题|补学|党费|假)).*组会.*补[上登]")
 """小组会开了就赶紧补上: the meeting is owed, and no study."""
 

@@ -36,7 +36,7 @@ _MYSELF = rf"(?<![帮给跟让替向和诉知陪找叫对托喊])(?:我|俺|本�
 _MET = "和跟向找陪经给接送见问同与帮替代"
 _SUBJECT = phrase(rf"(?P<me>{_MYSELF})|(?<![{_MET}])(?P<who>{NAME})")
 _ON_BEHALF = phrase(
-    rf"(?:帮|替|代|给|为)(?:一下)?(?:我们组的?)?(?P<who>{NAME})(?:同志)?(?:[^，。；\n]{{0,12}}假|[说讲报登记打]|请(?=[，。 ]|$)|(?=[，。； ]|$))"
+    rf"(?:帮|替|代|(?<![交递发还转留传借丢])给|(?<![因以])为)(?:一下)?(?:我们组的?)?(?P<who>{NAME})(?:同志)?(?:[^，。；\n]{{0,12}}假|[说讲报登记打]|请(?=[，。 ]|$)|(?=[，。； ]|$))"
 )
 _HIS = phrase(
     "(?<![跟向和找听])说[他她](?![让叫要也])[^。我]{0,16}(?:[来去到]|参加)不了|(?<![跟向和找])[他她]请个?假|[替帮代给][他她](?:把|也?[记登报][个一上]?下?)假"
@@ -74,11 +74,14 @@ def without_a_stand_in(said: Said) -> Said:
     return rest if rest.text != said.text and away.reason(rest.words) else said
 
 
+_IT_IS_MINE = phrase(f"假的人?是我(?![{_OTHERS}和跟、]|{KIN})|(?<!不)是我(?:自己|本人)要?请假")
 _IT_IS_HERS = phrase(f"假的(?:人|同志)?是(?P<who>{NAME})")
 
 
 def who_is_away(said: Said) -> str | None:
     """The mark of the person on whose behalf leave is asked; None for the speaker: whoever is named last before it."""
+    if said.has(_IT_IS_MINE):
+        return None
     asked_for = _ON_BEHALF.search(said.text) or _IT_IS_HERS.search(said.text)
     if asked_for is not None:
         return asked_for["who"]
