@@ -118,7 +118,12 @@ def _pledge(message: Message, work: Work, on: date) -> Reply | Proposal:
     meant, name = _pledging(message, work, on, step), PLEDGE_STEP_NAMES[step]
     if not meant and _so_many(message):
         return Reply(f"还没有登记：请说是哪几位，如“张明、李娜{name}了”。")
+    if not meant and message.company.left_out:
+        return Reply(f"知道了，没有登记{name}。登错了的，请说“撤销”，再重新说一遍。")
+    before = made_before(message, work)
     with work.savepoint(keep=message.confirmed):
+        if before is not None:
+            work.own.take_back(before)
         people = activities.log_pledges(work, message.sender, meant, step, on, message.at)
     if message.confirmed:
         whose = people[0].name if len(people) == 1 else f"{len(people)}名党员"
@@ -138,6 +143,7 @@ def _pledge(message: Message, work: Work, on: date) -> Reply | Proposal:
     )
     if message.particulars.names_the_year_before(on.year):
         note = f"按这个日期计入{on.year}年度；是{on.year - 1}年内做的，请说那天的日期。"
+    note = IN_ITS_PLACE if before is not None else note
     return Proposal("先锋创绩", facts, _with(message, names(people)), note)
 
 
@@ -167,7 +173,10 @@ def _pledging(message: Message, work: Work, on: date, step: PledgeStep) -> Seque
         if many and not told.everybody:
             return []
     named = [one.name for one in _members(message, told.named, message.today) if one != by]
-    if told.everybody or (not named and (message.says(Cue.WHOLE_BRANCH) or told.left_out)):
+    all_but = told.left_out and message.particulars.names("除", "就", "只", "都")
+    if not named and told.left_out and not (told.everybody or all_but) and by.name not in told.named:
+        return []  # 张明还没评诺 says nothing of the others
+    if told.everybody or (not named and (message.says(Cue.WHOLE_BRANCH) or all_but)):
         members = (one for one in message.roster.members(by.branch, on) if not one.is_exempt(on))
         return [one for one in members if one.name not in told.left_out and told.group in (None, one.group)]
     himself = not named or (by.name in told.named and message.says(Cue.HIMSELF_TOO))  # not 我收了张明的承诺书

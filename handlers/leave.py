@@ -68,11 +68,22 @@ def ask_for_leave(message: Message, work: Work) -> Reply | Proposal:
             return Proposal(title, told, message.slots, remark, correctable=False)
         with work.savepoint(keep=False):  # what would be refused is not offered
             leave_changes.change(work, message.house, message.sender, before, wanted, message.at)
-        facts = (("原来", wording.leave(before)), ("改到", now))
+        why = (
+            (("事由", wording.REASON_NAMES[wanted.reason]),)
+            if wanted.reason and wanted.reason not in (before.reason, Reason.ILLNESS)
+            else ()
+        )
+        facts = (("原来", wording.leave(before)), ("改到", now), *why)
         stays = leave_changes.stays_granted(message.sender, before, wanted)
         more = "，多出的几天另外报批" * (wanted.end > before.end)
         note = f"已批的不用再批{more}。" if stays else "改后要重新批准。"
-        return Proposal("更改请假", facts, message.slots, note, correctable=False)
+        return Proposal(
+            f"更改{f'{_who(message).name}的' * (_who(message) != message.sender)}请假",
+            facts,
+            message.slots,
+            note,
+            correctable=False,
+        )
     if SHOWN_FIRST in message.slots and not message.confirmed:
         title = f"{_who(message).name}请假"
         return Proposal(title, (("时间", wording.leave_and_why(wanted)),), message.slots, correctable=False)

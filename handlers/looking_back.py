@@ -90,6 +90,20 @@ def served(message: Message, work: Work) -> Reply:
     return Reply("\n".join([head, *lines]), aside=wording.IN_PRIVATE if meant or readable[1:] else "")
 
 
+@routes.on(Intent.QUERY_MISSING, title="讲过哪些微党课", reads=True, about="micro_lectures")
+def micro_lectures(message: Message, work: Work) -> Reply:
+    branch, (first, last), today = branch_of(message).name, _asked_of(message), message.today
+    permissions.require_reading_total(message.sender, branch, today)
+    members = message.roster.members(branch, today)
+    readable = [one for one in members if permissions.may_read_records(message.sender, one, today)]
+    logged = sorted(work.ledger.of_branch(Service, branch), key=lambda one: one.on)
+    found = [one for one in logged if first <= one.on <= last and one.kind is ServiceKind.MICRO_LECTURE]
+    head = f"{branch}{wording.stretch(first, last)}已登记微党课{len(found)}次。"
+    return Reply(
+        "\n".join([head, *(_line(one, readable) for one in found[-LINES:])]), aside=wording.IN_PRIVATE
+    )
+
+
 def _meant(message: Message, members: Sequence[Person]) -> list[Person]:
     """Nobody, where it is asked of the branch."""
     names, group = message.slots.get("names"), message.slots.get("group")

@@ -2,11 +2,13 @@
 
 from dataclasses import replace
 
+from bot import wording
 from bot.affairs.ranking import Running, answer, last_ones, mean_of, place_of, side_by_side, those_with
 from bot.chat import Reply
 from bot.conversation.router import Audience, Message, Router
 from bot.domain import permissions
 from bot.domain.scoring import Standing
+from bot.language.exactly.of_the_registers import BELOW_STAR
 from bot.language.intents import Intent, Reading
 from bot.language.marking.cues import Cue
 from bot.store.work import Work
@@ -45,6 +47,9 @@ def ranking(message: Message, work: Work) -> Reply:
 def _within_points(message: Message, compared: Running) -> tuple[str, list[Standing]] | None:
     """95分以下的有几个: what they are called, and which they are."""
     slots, everybody = message.slots, compared.standings
+    if BELOW_STAR in slots:
+        short = [one for one in everybody if one.star_attainable < slots[BELOW_STAR]]
+        return f"照现在评不上{wording.star(slots[BELOW_STAR])}", short
     if "below" in slots:
         return f"最高可达不到{slots['below']}分", [
             one for one in everybody if one.final_attainable < slots["below"]

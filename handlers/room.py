@@ -7,9 +7,12 @@ from bot.affairs import registers
 from bot.chat import Reply
 from bot.conversation.router import Audience, Message, Proposal, Router
 from bot.domain import permissions
+from bot.domain.ledger import RoomItem
 from bot.domain.refusal import NotFound
 from bot.domain.standard import Part
+from bot.language.context.particulars import Particulars
 from bot.language.intents import Intent
+from bot.language.slots.room import SAID_SINCE
 from bot.store.work import Work
 
 routes = Router()
@@ -26,9 +29,8 @@ def log_room(message: Message, work: Work) -> Reply | Proposal:
     if branch is None:
         raise NotFound("这个支部")
     items = message.house.standard.room
-    named = message.particulars.missing([_called(item) for item in items])
-    missing = [item for item in items if _called(item) in (named or ())]
-    if named is not None and not missing:  # whoever may not log it is not asked for more
+    missing = _missing(message, work, branch.name)
+    if missing is None:  # whoever may not log it is not asked for more
         permissions.require_grading(message.sender, branch.name, message.today)
         return Reply(_which(items, branch.short_name or branch.name))
     with work.savepoint(keep=message.confirmed):
@@ -44,6 +46,22 @@ def log_room(message: Message, work: Work) -> Reply | Proposal:
         ("缺", _listed(missing) or "无"),
     )
     return Proposal("八有检查", facts, message.slots, correctable=False)
+
+
+def _missing(message: Message, work: Work, branch: str) -> list[Part] | None:
+    """None where it is not known what. What is made good leaves the other lacks as they were found."""
+    items = message.house.standard.room
+    each = [message.particulars, *map(Particulars, message.slots.get(SAID_SINCE, ()))]
+    told = [one.room([_called(item) for item in items]) for one in each]
+    if any(one.unknown for one in told):
+        return None
+    year = work.ratings.being_rated(message.today)
+    found = work.ledger.of_branch(RoomItem, branch) if told[0].made_good and told[0].there else []
+    lacked = {one.item for one in found if one.year == year and not one.met}
+    missing = {_called(item) for item in items if item.id in lacked}
+    for one in told:
+        missing = (missing - one.there) | one.missing
+    return [item for item in items if _called(item) in missing]
 
 
 def _called(item: Part) -> str:

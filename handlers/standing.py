@@ -42,6 +42,8 @@ ROOM = 1700
 
 @routes.on(Intent.QUERY_STANDING, title="我们几分", examples=("我们几分", "制度执行扣了多少"), reads=True)
 def our_standing(message: Message, work: Work) -> Reply:
+    if (by_roster := earlier_years.only_its_star(message, work)) is not None:
+        return Reply(by_roster)
     told = _standing(message, work)
     told = replace(told, text=f"{earlier_years.of_a_part(message, work)}{told.text}")
     told = replace(told, text=f"{told.text}{earlier_years.last_year_too(message, work)}")
@@ -151,9 +153,13 @@ def _lines(lines: Sequence[str]) -> str:
 
 
 def _beside_others(now: Standing) -> str:
-    """One of several that are compared, in two lines."""
+    """One of several that are compared, with what keeps it from more stars."""
     head = f"{now.branch}：已扣{wording.points(now.lost)}，最高可得{wording.points(now.attainable)}，{_best(now)}。"
-    return _lines([head, *_worst(now)])
+    if now.not_applied:
+        return _lines([head, *_worst(now)])
+    is_capped = now.star_attainable != now.star_without_veto
+    why = [_veto(now, in_detail=True)] if now.vetoes else [_as_applied(now).lstrip("：") + "。"] * is_capped
+    return _lines([head, *why, *_worst(now)])
 
 
 def _best(now: Standing) -> str:
@@ -292,9 +298,12 @@ def _daily(now: Standing) -> str:
 def _stars(now: Standing) -> str:
     if now.not_applied:
         return "申报已截止，本支部没有申报，按规定列为后进党支部。"
+    return f"照现在，最高能评{wording.star(now.star_attainable)}{_as_applied(now)}。"
+
+
+def _as_applied(now: Standing) -> str:
     best, enough_for = wording.star(now.star_attainable), wording.star(now.star_without_veto)
-    applied = f"：分数够{enough_for}，但申报的是{best}，评定不高于申报" if best != enough_for else ""
-    return f"照现在，最高能评{best}{applied}。"
+    return f"：分数够{enough_for}，但申报的是{best}，评定不高于申报" if best != enough_for else ""
 
 
 def _worst(now: Standing) -> list[str]:

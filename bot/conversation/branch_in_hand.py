@@ -3,10 +3,11 @@
 from datetime import timedelta
 
 from bot.conversation import last_question
+from bot.conversation.push_answered import noted
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import last_pushed
 from bot.domain.people import Office, Role
-from bot.language.context import of_that_branch, replies
+from bot.language.context import of_that_branch, on_site, replies
 from bot.language.intents import WRITES, Intent, Reading, Sure, Understanding
 from bot.language.marking.branches import ALL
 from bot.language.marking.cues import Cue
@@ -61,3 +62,22 @@ def asked_of_it(message: Message, alone: Understanding, said: Said, work: Work) 
         for one in found.readings
     )
     return Understanding(found.readings) if is_of_it else None
+
+
+def on_his_round(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
+    """Of an inspector a fault that is stated is a finding, to be shown; and where he goes next is no order to inspect."""
+    if Role.INSPECTOR not in message.sender.roles or message.tap is not None or not alone.readings:
+        return None
+    named, first = said.branch_name(default=False), alone.readings[0]
+    if named and on_site.goes_to_a_branch(said) and first.intent is Intent.OPEN_INSPECTION:
+        return noted(f"好的，{named}。查到问题或要评分，直接说就行。")
+    if first.intent in WRITES or not on_site.tells_a_fault(said) or said.names_own_branch():
+        return None
+    branch = named or in_hand(message, work)
+    fault = said.words.partition("支部")[2] if named else said.words
+    told = (
+        message.reader.closely(f"{branch}检查发现问题：{fault}", message.sender, message.at)
+        if branch
+        else None
+    )
+    return told if told and fault and [one.intent for one in told.readings] == [Intent.ADD_FINDING] else None

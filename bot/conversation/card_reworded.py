@@ -3,7 +3,8 @@
 from collections.abc import Sequence
 from dataclasses import replace
 
-from bot.conversation import reminder_changed, waiting
+from bot.conversation import every_change, reminder_changed, waiting
+from bot.conversation.card_of_rows import with_its_rows_changed
 from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.one_of_them import with_their_hours
 from bot.conversation.router import Message
@@ -40,6 +41,7 @@ from bot.language.intents import (
 from bot.language.marking.cues import Cue
 from bot.language.marking.mood import Mood
 from bot.language.marking.said import Said
+from bot.language.slots.registers import with_other_votes
 from bot.store.pendings import Pending
 
 ALL_ARE_INVITED = "all_are_invited"
@@ -56,8 +58,15 @@ def one_change(message: Message, card: Pending) -> Settled | None:
 
     shown, *others = waiting.waits(card).readings
     said = marked(message.text)
-    if scores := with_these_scores(said, (shown, *others)):
-        return Settled(Settles.AMEND, scores)
+    if rows := with_these_scores(said, (shown, *others)) or with_its_rows_changed(
+        message, said, (shown, *others)
+    ):
+        return Settled(Settles.AMEND, rows)
+    if votes := with_other_votes(said, (shown, *others)):
+        return Settled(Settles.AMEND, votes, Asked("") if votes == (shown, *others) else None)
+    for way in (every_change.of_each_on_the_card, every_change.with_one_more_leave):
+        if each := way(message, said, (shown, *others)):
+            return Settled(Settles.AMEND, each)
     if more := held_with(said, (shown, *others)):
         return Settled(Settles.AMEND, (shown, *others, *more))
     if not said.asks and (one := with_its_term(said.words, marked, waiting.waits(card))):

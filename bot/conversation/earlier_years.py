@@ -21,10 +21,20 @@ def last_year_too(message: Message, work: Work) -> str:
 
 def of_a_part(message: Message, work: Work) -> str:
     """Of a past year in whose course the branch began to log, the points tell little."""
-    year, branch = (
-        int(message.slots.get("year", message.today.year)),
-        message.slots.get("branch", message.sender.branch),
-    )
+    begun = _begun_late(message, work)
+    return f"{begun}，之前的都按没做算，下面不是当年的评定结果。\n" if begun else ""
+
+
+def only_its_star(message: Message, work: Work) -> str | None:
+    """Where that year has been rated without us, such points would only alarm."""
+    begun, branch = _begun_late(message, work), str(message.slots.get("branch", message.sender.branch))
+    star = star_by_roster(message, work, branch, int(message.slots["year"])) if begun else ""
+    return f"{branch}{begun}，算不出当年的得分。{star}" if star else None
+
+
+def _begun_late(message: Message, work: Work) -> str:
+    year = int(message.slots.get("year", message.today.year))
+    branch = message.slots.get("branch", message.sender.branch)
     if year >= message.today.year or work.ratings.published(year) is not None:
         return ""
     first = min(
@@ -32,7 +42,7 @@ def of_a_part(message: Message, work: Work) -> str:
     )
     if first is None or first < date(year, 4, 1) or message.says(Cue.STAR_RATING):
         return ""
-    return f"{year}年的登记从{wording.day(first)}才有，之前的都按没做算，下面不是当年的评定结果。\n"
+    return f"{year}年的登记从{wording.day(first)}才有"
 
 
 def before_our_time(message: Message, work: Work, name: str, year: int) -> str:

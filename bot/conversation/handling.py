@@ -21,6 +21,7 @@ from bot.conversation import (
 from bot.conversation.chasing import by_his_name
 from bot.conversation.completing import INSTEAD
 from bot.conversation.each_matter import each_matter
+from bot.conversation.each_meeting import each_meeting_changed
 from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.handed_out import handed_out
 from bot.conversation.hearing import MustWrite
@@ -80,6 +81,7 @@ def own_matter(
         or of_each_problem(message, understanding, work)
         or and_another(message, work)
         or of_each_handed_in(message, understanding, work)
+        or each_meeting_changed(message, work)
         or each_matter(message, understanding, work)
     )
     if not parts and (step := by_the_list(message, understanding, work)):
@@ -304,6 +306,7 @@ _GO_BY_WORDS = frozenset(
         Intent.LOG_ACTIVITY,
         Intent.LOG_MEETING,
         Intent.LOG_TERM,
+        Intent.LOG_ROOM,
         Intent.NOTIFY,
     }
 )

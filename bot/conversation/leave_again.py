@@ -1,5 +1,6 @@
 """假请到三月底就行, 假挪到下周: a leave that stands gets other days, and is neither taken back nor doubled."""
 
+from collections.abc import Mapping
 from datetime import timedelta
 
 from bot import wording
@@ -8,6 +9,8 @@ from bot.conversation.for_others import shown_first
 from bot.conversation.just_said import JUST
 from bot.conversation.own_record import last_meeting, last_own
 from bot.conversation.router import Message
+from bot.domain.activity import Leave
+from bot.language.cards.filling import filled
 from bot.language.choice.offering import SAY_YES
 from bot.language.context.just_after import only_tells_its_end, takes_back_a_day
 from bot.language.context.referring import can_come_after_all, days_ahead, days_more, new_days, new_last_day
@@ -122,8 +125,11 @@ def with_another_reason(message: Message, said: Said, work: Work) -> Understandi
     if why is None or len(asked) != 1 or len(named) > 1:
         return None
     (one,) = asked
-    days = {"date": one.start} if one.start == one.end else {"from": one.start, "to": one.end}
+    days: Mapping[str, object] = _its_days(one)
     name = whose.name if whose != message.sender else None
+    instead = new_days(said)
+    moved = when(instead, study=False) if instead is not None else {}
+    days = moved if any(moved.values()) else days
     slots = {**days, "event": one.event, "reason": why, "name": name, REPLACES: one.id}
     return Understanding((reading(Intent.LEAVE, **slots),))
 
@@ -190,3 +196,20 @@ def _longer(message: Message, days: int, work: Work) -> Understanding | None:
     (one,) = meant
     slots = {"from": one.start, "to": one.end + timedelta(days=days), "reason": one.reason, REPLACES: one.id}
     return Understanding((reading(Intent.LEAVE, **slots),))
+
+
+def _its_days(one: Leave) -> dict[str, object]:
+    return {"date": one.start} if one.start == one.end else {"from": one.start, "to": one.end}
+
+
+def of_a_colleague(message: Message, said: Said, work: Work) -> Understanding | None:
+    """改到25号，事由改成病假: of the leave that he has just asked for somebody else."""
+    may_be = said.says(Cue.CHANGES_A_LEAVE) and not said.asks and said.event() is None
+    own = work.own.last(message.sender.account, message.at - JUST) if may_be else None
+    one = own.leave if own is not None else None
+    whose = message.roster.person(one.account) if one is not None else None
+    if one is None or whose is None or whose == message.sender or any(each != whose for each in said.known()):
+        return None
+    before = reading(Intent.LEAVE, **_its_days(one), event=one.event, reason=one.reason, name=whose.name)
+    now = filled(said.aside(), before)
+    return Understanding((Reading(now.intent, {**now.slots, REPLACES: one.id}),)) if now != before else None

@@ -14,6 +14,7 @@ from bot.conversation.router import Message
 from bot.domain import permissions
 from bot.domain.activity import THERE, Activity, Event, Presence, State, due_people
 from bot.language.cards import on_record, roll
+from bot.language.cards.labelled import those_on_leave, with_its_topic_as_words
 from bot.language.cards.on_record import Logged
 from bot.language.cards.one_more_meeting import held_with
 from bot.language.context import referring
@@ -97,8 +98,11 @@ def corrected(
     own = work.own.last(message.sender.account, message.at - JUST)
     if own is not None and own.kind != "activity" and said.event() is None and said.first(NAME) is None:
         return None  # it is of what he has just written
-    record = on_record.meant(said, _recent(message, said, work))
+    of_it = with_its_topic_as_words(said)
+    record = on_record.meant(of_it, _recent(message, of_it, work))
     slots = on_record.changes(said, record) if record is not None else {}
+    for clause in those_on_leave(said) if record is not None and slots and "leave" not in slots else ():
+        slots = {**on_record.changes(_marked(message, clause), record), **slots} if record else slots
     # 主题党日日期错了，是19号 gives it no topic
     if "to" in slots and is_only_a_day(_marked(message, str(slots.get("topic", "")))):
         slots = {name: one for name, one in slots.items() if name != "topic"}

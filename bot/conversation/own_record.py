@@ -142,6 +142,11 @@ def what_is_left(gone: OwnRecord, work: Work) -> str:
             each for each in work.studies.trainings(one.account, one.on, one.on) if each.title == one.title
         ]
         return f"原来登记的{wording.number(left[0].hours)}学时恢复。" if left else ""
+    if applied := next((one for one in gone.books if isinstance(one, Application)), None):
+        earlier = next(iter(work.ledger.find(Application, id=applied.id)), None)
+        return (
+            f"在这之前申报的{wording.star(earlier.star)}恢复，也不要的话请再说一次“撤销”。" if earlier else ""
+        )
     service = next((one for one in gone.books if isinstance(one, Service)), None)
     if service is None or not service.participants:
         return ""

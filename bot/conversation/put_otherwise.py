@@ -10,18 +10,20 @@ from bot.conversation.completing import STUDIES, as_said, shown_in_its_place
 from bot.conversation.just_said import JUST
 from bot.conversation.router import Message
 from bot.domain.activity import Training
-from bot.domain.ledger import Service
+from bot.domain.ledger import Pledge, PledgeStep, Service
 from bot.language.cards.card_changes import as_weighed, with_changes
 from bot.language.cards.company import company
 from bot.language.choice.offering import shall_i
 from bot.language.context import scored_words
 from bot.language.context.one_of_them import only_adds_somebody, tells_who_it_was
+from bot.language.context.scored_words import with_another_partner
 from bot.language.intents import PEOPLE, Asked, Intent, Reading, Settles, Sure, Understanding, Waiting
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import NAME
 from bot.language.marking.said import Said, reading
-from bot.language.slots.activities import names_a_service
+from bot.language.slots.activities import kind_named, names_a_service
+from bot.language.slots.pledging import STEP, step_named
 from bot.store.entry import OwnRecord
 from bot.store.work import Work
 
@@ -36,6 +38,8 @@ def put_otherwise(
     """None where the message is of something else, or changes nothing."""
     if scored_words.tells_who_took_part(said.words) and (named := _with_names(message, said, work)):
         return named
+    if (same := _of_the_same_kind(message, understanding, said, work)) is not None:
+        return same
     if not said.says(Cue.PUTS_RIGHT) and not said.says(Cue.ONE_MORE_OF_THEM):
         return None
     own = _named(message, said, work) or work.own.last(message.sender.account, message.at - JUST)
@@ -55,6 +59,44 @@ def put_otherwise(
     if _are_his_hours(said, before, now.readings[0]):
         return Understanding(now.readings[:1])
     return Understanding((shown_in_its_place(now.readings[0], own),))
+
+
+def _of_the_same_kind(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
+    """结对共建李强也去了; 张明还没评诺: what has just been logged is called by its kind, and is no second one."""
+    kind = kind_named(said) if said.event() is None and not said.asks else None
+    own = work.own.last(message.sender.account, message.at - JUST) if kind else None
+    before = _as_told(own, work) if own is not None else None
+    if own is None or before is None or before.slots.get("activity") != kind or kind == "training":
+        return None
+    if (
+        str(said.glance(Tense.PAST) or before.slots["date"]) != before.slots["date"]
+        or len(alone.readings) > 1
+    ):
+        return None
+    told, on_it = company(said.aside()), before.slots[PEOPLE]
+    if kind == "pioneer_pledge" and (step_named(said.words) or PledgeStep.PLEDGED) != before.slots[STEP]:
+        return None
+    changed: dict[str, object] = {}
+    if set(told.left_out) & set(on_it) or (
+        told.beside and kind != "pioneer_pledge" and said.length() is None
+    ):
+        changed[PEOPLE] = told.laid_over(on_it)
+    if topic := with_another_partner(said.words, before.slots.get("topic", "")):
+        changed["topic"] = topic
+    now = Reading(before.intent, {**before.slots, **changed})
+    return Understanding((shown_in_its_place(now, own),)) if now != before and now.slots[PEOPLE] else None
+
+
+def _as_pledged(own: OwnRecord, work: Work) -> Reading | None:
+    """The step and the day that it has added."""
+    pledges = [one for one in own.books if isinstance(one, Pledge)]
+    earlier = work.ledger.earlier(pledges[0]) or Pledge(pledges[0].account)
+    added = [(step, day) for step in PledgeStep for day in getattr(pledges[0], step) - getattr(earlier, step)]
+    people = (work.people.roster().person(one.account) for one in pledges)
+    if len(added) != 1:
+        return None
+    told = {STEP: added[0][0].value, PEOPLE: [one.name for one in people if one is not None]}
+    return reading(Intent.LOG_ACTIVITY, activity="pioneer_pledge", date=added[0][1], **told)
 
 
 def _are_his_hours(said: Said, before: Reading, now: Reading) -> bool:
@@ -141,6 +183,8 @@ def _as_told(own: OwnRecord, work: Work) -> Reading | None:
         return reading(Intent.LOG_TALK, date=own.talk.on, names=names)
     if own.trainings:
         return as_trained(own.trainings, work)
+    if any(isinstance(one, Pledge) for one in own.books):
+        return _as_pledged(own, work)
     service = own.books[0] if len(own.books) == 1 else None
     if not isinstance(service, Service) or not service.participants:
         return None

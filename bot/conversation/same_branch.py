@@ -192,6 +192,9 @@ def of_somebody_there(
         and not is_of_all(said)
     ):
         return Understanding((Reading(first.intent, {"branch": theirs.pop()}),))  # 潘斌那个整改
+    is_of_a_report = first.intent is Intent.QUERY_STANDING and message.particulars.names("述职")
+    if not others and is_of_a_report and len(theirs) == 1 and said.first(BRANCH) is None:
+        return Understanding((Reading(first.intent, {**first.slots, "branch": theirs.pop()}),))
     if others or first.intent is not Intent.QUERY_MISSING or first.slots.get("duty") != "attendance":
         return None
     names = [one.name for one in people_named(message) if one.branch != message.sender.branch]

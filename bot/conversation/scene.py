@@ -10,6 +10,7 @@ from bot.affairs.today import is_for
 from bot.conversation import (
     by_who_came,
     card_of_a_step,
+    every_change,
     his_plans,
     leave_ruled,
     own_leave,
@@ -33,7 +34,7 @@ from bot.conversation.logged_before import corrected
 from bot.conversation.outcomes import of_a_record
 from bot.conversation.own_leave import SOON
 from bot.conversation.own_record import last_own
-from bot.conversation.push_answered import of_the_push
+from bot.conversation.push_answered import NOTED, of_the_push
 from bot.conversation.quoting import before_guessing
 from bot.conversation.router import Message
 from bot.conversation.same_branch import of_his_own_branch, of_their_branch
@@ -88,7 +89,10 @@ def in_scene(message: Message, understanding: Understanding, work: Work, reader:
     if understanding.readings in _NO_MORE_THAN_THAT or (asks_for_a_word and message.says(Cue.HEADS)):
         return understanding
     found = _with_what_is_known(message, understanding, work, reader)
-    if not any(_is_of_a_plan(one, message.today) or _is_of_a_service(one) for one in found.readings):
+    is_told = [one.slots.get("kind") for one in found.readings] == [NOTED]
+    if not is_told and not any(
+        _is_of_a_plan(one, message.today) or _is_of_a_service(one) for one in found.readings
+    ):
         right = corrected(message, found, work)
         found = of_both(message, right, work) if right is not None else found
     if [one.intent for one in understanding.readings] != [Intent.REVOKE]:
@@ -97,6 +101,7 @@ def in_scene(message: Message, understanding: Understanding, work: Work, reader:
         return found
     pushed = None if asks_which_of_today(found, message.today) else of_the_push(message, found, work)
     found = by_who_came.as_reported(message, pushed or of_the_exchange(message, found, work) or found)
+    found = every_change.onto_the_plan(message, found)
     return (
         understanding
         if leave_ruled.is_of_somebody_else(message, understanding, found)

@@ -2,9 +2,14 @@
 
 from datetime import date
 
+from bot import wording
 from bot.affairs import records
+from bot.conversation.just_said import JUST
+from bot.conversation.own_record import last_meeting
+from bot.conversation.push_answered import noted
 from bot.conversation.router import Message
 from bot.domain.activity import Event, State
+from bot.language.cards.labelled import of_another_kind
 from bot.language.context.striking_out import strikes_out_a_meeting
 from bot.language.intents import Intent, Understanding
 from bot.language.marking.days import Tense
@@ -40,3 +45,14 @@ def to_be_voided(message: Message, _alone: Understanding, said: Said, work: Work
 def _is_of_that_day(own: OwnRecord, on: date) -> bool:
     days = (own.activity and own.activity.held_on, own.study and own.study.on, own.leave and own.leave.start)
     return on in days
+
+
+def under_another_kind(message: Message, said: Said, work: Work) -> Understanding | None:
+    """Who is due depends on the kind, so no correction can change it; and nothing else of it is changed meanwhile."""
+    old, new = of_another_kind(said)
+    last = last_meeting(message, work, JUST) if old and new and old != new else None
+    if last is None or last.due is None or last.event != old or new is None:
+        return None
+    return noted(
+        f"没有改：会议类别不能更正。请先回复“撤销”，撤掉刚才的{wording.what_and_when(last)}，再按{wording.event_name(Event(new), None)}重新说一遍。"
+    )

@@ -4,7 +4,7 @@ from datetime import timedelta
 
 from bot.conversation.router import Message
 from bot.language.context import scored_words
-from bot.language.intents import PEOPLE, Intent, Sure, Understanding
+from bot.language.intents import PEOPLE, WRITES, Intent, Sure, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
 from bot.language.marking.said import Said, reading
@@ -18,6 +18,9 @@ _MAY_BE = frozenset({Intent.AMEND, Intent.OTHER})
 def with_other_hours(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
     """Of one person: that of the day which is named, else the last. None where nothing is said to be otherwise."""
     corrects = {one.intent for one in alone.readings} <= _MAY_BE or alone.sure is Sure.HARDLY
+    corrects = corrects or (
+        said.says(Cue.PUTS_RIGHT) and WRITES.isdisjoint(one.intent for one in alone.readings)
+    )
     if (
         not message.sender.offices
         or not corrects

@@ -9,6 +9,7 @@ from bot.affairs.house import House
 from bot.chat import ENTERED, NOTHING, Incoming, Reply
 from bot.conversation import (
     binding,
+    every_change,
     gone_on,
     in_a_group,
     last_exchange,
@@ -53,6 +54,7 @@ from bot.conversation.no_answer import second_thought
 from bot.conversation.router import Message, Router
 from bot.conversation.scene import takes_back
 from bot.conversation.settled import is_as_before, what_comes_of_it
+from bot.conversation.those_shown import of_those_shown
 from bot.domain.people import Person, Roster
 from bot.domain.refusal import ConfirmationExpired, ConfirmationLate, NothingPending, NotOnRoster, Refusal
 from bot.language.cards.choosing import offered
@@ -63,6 +65,7 @@ from bot.language.context.other_way import against_the_question, on_other_terms,
 from bot.language.exactly.gists import has_gist
 from bot.language.intents import (
     Intent,
+    PartSaid,
     Reading,
     Settled,
     Settles,
@@ -155,6 +158,9 @@ class Dialogue:
             last_question.remember(message.address, message.text, listed[1], message.at, work)
             with work.savepoint():
                 return as_it_is_read(*listed, work)
+        if pending is None and (of_them := of_those_shown(message, work)):
+            with work.savepoint():
+                return as_it_is_read(message.about(PartSaid(message.text, of_them)), of_them, work)
         if message.address.chat and not_of_it.is_to_the_group(message, pending, work):
             return NOTHING
         if pending is None and (elsewhere := not_of_it.waits_in_private(message, work)):
@@ -304,6 +310,8 @@ class Dialogue:
             settled = to_the_card or by_the_benefit_of_the_doubt(understanding, said, waits) or settled
         if pending.shown or waits.readings[0].intent is Intent.AMEND:
             settled = in_other_words(understanding, said, waits, settled, just_shown=just_shown)
+        if just_shown:
+            settled = every_change.onto_its_card(message, said, waits.readings, settled)
         if settled.how is Settles.ASIDE and is_a_matter(understanding, said):
             return None
         dictates = waits.fills == WORDS and settled.how is Settles.ANSWER and not said.asks

@@ -18,13 +18,14 @@ from bot.conversation import (
 )
 from bot.conversation.about_himself import there_or_not
 from bot.conversation.as_it_was import correction_taken_back
-from bot.conversation.branch_in_hand import asked_of_it
+from bot.conversation.branch_in_hand import asked_of_it, on_his_round
 from bot.conversation.draw_over import of_the_draw
 from bot.conversation.for_others import for_others
 from bot.conversation.held_after_all import dues_are_in, it_was_held
 from bot.conversation.just_confirmed import of_what_was_confirmed
 from bot.conversation.leave_again import (
     for_another_person,
+    of_a_colleague,
     restored,
     with_another_end,
     with_another_reason,
@@ -48,9 +49,10 @@ from bot.conversation.router import Message
 from bot.conversation.same_branch import of_somebody_there
 from bot.conversation.signed_for import all_the_rest, himself_at_least
 from bot.conversation.spoken_of import of_the_last_answer
-from bot.conversation.struck_out import to_be_voided
+from bot.conversation.struck_out import to_be_voided, under_another_kind
 from bot.conversation.studied_otherwise import studied_otherwise
 from bot.conversation.talk_again import with_another_day
+from bot.conversation.those_shown import of_those_shown
 from bot.conversation.todays_meeting import (
     as_he_was_asked_to,
     as_they_signed_in,
@@ -71,7 +73,9 @@ def _however_read(way: Callable[[Message, Said, Work], Understanding | None]) ->
 
 
 TOLD_BY_THE_SCENE: tuple[Way, ...] = (
+    lambda message, _alone, _said, work: of_those_shown(message, work),
     as_its_stage_tells,
+    on_his_round,
     asked_of_it,
     _however_read(its_stages.asked_about),
     its_stages.afterwards,
@@ -91,6 +95,7 @@ TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     as_it_was_planned,
     correction_taken_back,
     to_be_voided,
+    _however_read(under_another_kind),
     of_one_still_open,
     of_a_held_one,
     his_plans.in_other_words,
@@ -129,6 +134,7 @@ TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     lambda message, alone, said, work: for_the_next(message, alone, said, work) if alone.readings else None,
     which_were_made_up,
     for_others,
+    _however_read(of_a_colleague),
     _however_read(for_another_person),
     _however_read(with_another_reason),
     _however_read(with_another_day),

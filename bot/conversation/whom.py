@@ -4,24 +4,24 @@ from bot import refusals
 from bot.chat import Reply
 from bot.conversation.router import Message
 from bot.domain import permissions
-from bot.domain.people import ROLE_NAMES, Office, Role
+from bot.domain.people import ROLE_NAMES, Office, Person, Role
 from bot.domain.refusal import NotAllowed, Refusal
 
 
 def secretary(message: Message) -> str:
     """The name of the secretary of the sender's branch, or of the one named; empty when it is the sender, or nobody."""
+    branch = str(message.slots.get("branch", message.sender.branch_on(message.today)))
+    return next((one.name for one in _secretaries(message, branch) if one != message.sender), "")
+
+
+def secretary_of(message: Message, branch: str) -> str:
+    return next((one.name for one in _secretaries(message, branch)), "")
+
+
+def _secretaries(message: Message, branch: str) -> list[Person]:
     today = message.today
-    branch = message.slots.get("branch", message.sender.branch_on(today))
-    return next(
-        (
-            person.name
-            for person in message.roster.people
-            if person.branch_on(today) == branch
-            and Office.SECRETARY in person.offices_on(today)
-            and person != message.sender
-        ),
-        "",
-    )
+    its_people = (one for one in message.roster.people if one.branch_on(today) == branch)
+    return [one for one in its_people if Office.SECRETARY in one.offices_on(today)]
 
 
 def to_ask(message: Message) -> str:

@@ -138,6 +138,10 @@ def _day(slot: str, tense: Tense = Tense.FUTURE) -> Take:
     return take
 
 
+def _day_of_a_term(said: Said, slots: Slots) -> Values:
+    return _day("date", Tense.FUTURE if slots.get("what") == "extended" else Tense.PAST)(said, slots)
+
+
 _TO_ANOTHER_DAY = phrase(f"[改挪推换][到成为在]?(?={DAY})")
 """A day before it tells why."""
 
@@ -381,7 +385,8 @@ _TAKES: Mapping[Intent, tuple[Take, ...]] = {
     Intent.EXPORT: (_document, _month),
     Intent.MUTE: (_silence,),
     Intent.NOTIFY: (new_names.whom, _branch, _day_of_notice),
-    Intent.LOG_TERM: (_day("date"),),
+    Intent.LOG_TERM: (_day_of_a_term,),
+    Intent.LOG_ROOM: (_branch,),
     Intent.LOG_BALLOTS: (new_names.person,),
     Intent.DRAW_SPOT_CHECK: (_last_number("count", 1),),
     Intent.APPLY_STAR: (_last_number("star", 1, 5),),

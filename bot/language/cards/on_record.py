@@ -7,7 +7,7 @@ have been (editing.py). The weights are made by learning/records.py.
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
-from datetime import date
+from datetime import date, timedelta
 
 from bot.language.cards import roll
 from bot.language.cards.card_changes import with_changes
@@ -141,6 +141,16 @@ _LABELS = {
 }  # fmt: skip
 
 
+def _in_its_week(said: Said, held: str) -> str:
+    """上周五的学习其实是周四开的: a bare weekday is one of the week of the meeting."""
+    *_, last = said.values(DAY) if said.first(DAY) else (None,)
+    if last is None or last.weekday is None or last.week is not None:
+        return ""
+    on = date.fromisoformat(held)
+    day = on + timedelta(days=last.weekday - on.isoweekday())
+    return str(day) if on != day <= said.today else ""
+
+
 def changes(said: Said, record: Logged) -> Slots:
     """As the slots of a correction; nothing where the words change nothing."""
     waiting = Waiting((record.card,))
@@ -150,10 +160,12 @@ def changes(said: Said, record: Logged) -> Slots:
     new: Values = {
         name: now.slots[name] for name in _VALUES if now.slots.get(name, before.get(name)) != before.get(name)
     }
+    if "place" in new and new.get("topic") == new["place"]:  # 主题党日的地点改成…
+        del new["topic"]
     if said.first(NAME) is not None:  # where he was, and what he did there, is nothing of the meeting
         new = {name: one for name, one in new.items() if name not in _LABELS or said.has(_LABELS[name])}
     if now.intent is Intent.LOG_MEETING and now.slots.get("date", before["date"]) != before["date"]:
-        new["to"] = now.slots["date"]
+        new["to"] = _in_its_week(said, before["date"]) or now.slots["date"]
     for name in dict.fromkeys([*roll.names_on(before), *roll.names_on(now.slots)]):
         part, why = roll.part_of(now.slots, name), roll.reason_of(now.slots, name)
         if name in new.values() and part != roll.THERE and not said.has(_AS_IT_IS[part]):

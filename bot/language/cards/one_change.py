@@ -15,6 +15,7 @@ from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
 from bot.language.slots.findings import NOT_GRAVE, severity_of
 from bot.language.slots.nudging import BOTH, POST, WORDS, post_named
+from bot.language.slots.room import SAID_SINCE, may_change_it
 from bot.language.slots.terms import AT_ONCE, only_a_term
 from bot.language.text.secrecy import without_numbers
 
@@ -27,7 +28,17 @@ def with_one_change(said: Said, card: Reading, marked: Marked) -> Values | None:
     """Its slots as they then are; None where the words are none of these."""
     if said.asks:
         return None
-    ways = (_shifted, _reminder, _fault, _its_term, _topics, _not_signed_in, _to_whom, _room)
+    ways = (
+        _shifted,
+        _reminder,
+        _fault,
+        _its_term,
+        _topics,
+        _not_signed_in,
+        _to_whom,
+        _room,
+        _what_a_room_has,
+    )
     told = next(filter(None, (way(said, card) for way in ways)), None) or _in_its_words(said, card, marked)
     return (
         {name: value for name, value in {**card.slots, **told}.items() if value is not None} if told else None
@@ -135,6 +146,13 @@ def _its_term(said: Said, card: Reading) -> Values:
         **term,
     )
     return {"days": None, "due_on": None, **told.slots} if term else {}
+
+
+def _what_a_room_has(said: Said, card: Reading) -> Values:
+    if card.intent is not Intent.LOG_ROOM or not may_change_it(said.words) or said.first(BRANCH) is not None:
+        return {}
+    is_a_yes = re.search("没(?:有?问题|错|毛病)|确认|取消", said.words)
+    return {} if is_a_yes else {SAID_SINCE: [*card.slots.get(SAID_SINCE, ()), said.words]}
 
 
 # ---------------------------------------------------------------------- a meeting

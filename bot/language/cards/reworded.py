@@ -5,11 +5,12 @@ from functools import reduce
 
 from bot.language.cards.meeting_changes import with_topic
 from bot.language.intents import Intent, Reading, Values
+from bot.language.marking.marks import BRANCH
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.slots.free import Found, free_words, from_first_to_last, words_of
 from bot.language.slots.nudging import WORDS
-from bot.language.text.likeness import likest_of
+from bot.language.text.likeness import likest_of, telling_pairs
 from bot.language.text.secrecy import without_numbers
 from bot.language.weighed.free_words import Free, Told, is_weighed
 
@@ -108,6 +109,8 @@ def _of_findings(said: Said, shown: Readings, card: Readings) -> Readings:
     found = _plain(said, Told.TO_A_FINDING, shown[0], card[0])
     faults, known = words_of(found, Free.FAULT), _texts(card)
     anew = tuple(Reading(Intent.ADD_FINDING, {**card[-1].slots, "text": one}) for one in faults)
+    if faults and _is_another_fault(said, faults, shown):
+        return (*shown, *(Reading(Intent.ADD_FINDING, {**shown[-1].slots, "text": one}) for one in faults))
     if not faults or set(faults) <= set(known):
         return card
     if _IN_ADDITION.search(said.text, 0, found[0].span.start):
@@ -121,6 +124,18 @@ def _of_findings(said: Said, shown: Readings, card: Readings) -> Readings:
         Reading(one.intent, {**one.slots, "text": faults[0]}) if it else one
         for one, it in zip(card, alike, strict=True)
     )
+
+
+_IS_OF_THE_CARD = phrase("[是改写换错条项]|不对|应该|其实|问题|描述|内容")
+
+
+def _is_another_fault(said: Said, faults: Sequence[str], shown: Readings) -> bool:
+    """活动室没有党旗: nothing but a fault, and none that the card has in other words."""
+    is_all = sum(map(len, faults)) >= MOST_OF_IT * len(said.words) and said.first(BRANCH) is None
+    is_like_one = any(
+        telling_pairs(fault, []) & telling_pairs(one, []) for fault in faults for one in _texts(shown)
+    )
+    return is_all and not is_like_one and not _IS_OF_THE_CARD.search(said.words)
 
 
 _ALL_ONE = phrase("合[成为并]|[算记并]成?一[条个]|(?<!不)是一[个件回]事|别分")

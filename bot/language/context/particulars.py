@@ -24,6 +24,7 @@ from bot.language.phrase import phrase
 from bot.language.slots import deciding, findings
 from bot.language.slots.inspection import time_of_it, who_inspects
 from bot.language.slots.pledging import step_named
+from bot.language.slots.room import Room, room_told
 from bot.language.slots.study import praises
 from bot.language.text.likeness import likest_of
 from bot.language.weighed.talk import is_polite
@@ -35,7 +36,6 @@ _OWED_THEN = phrase("(?:月份?|季度)(?![底末内前之以])[^，。]{0,8}[�
 _OF_EACH = phrase(
     "(?:每个?人|每位|各人|大家|所有人|全[体部])[^，。]{0,6}(?:分别|多少|各|列|情况|明细)|每个?人的学时"
 )
-_MISSING = phrase("[缺少差]|没有|不全|无")
 _SELF_SCORE = phrase(r"自评(?:分|得分|总分)?(?:是|为|：|:)?\s*(\d{1,3}(?:\.\d{1,2})?)")
 _BECAUSE = phrase(r"(?:因为?|由于|原因(?:是|：|:)?)(.{2,60}?)(?:，|。|$)")
 _THANKS = phrase("^[^学课会]{0,20}(?:谢谢|多谢|感谢|辛苦|麻烦[你您]了|添麻烦了)[^学课会]{0,4}$")
@@ -170,10 +170,8 @@ class Particulars:
         years = _YEARS.search(self._words)
         return small(years[1]) if years is not None else None
 
-    def missing(self, names: Sequence[str]) -> list[str] | None:
-        """Those that are named from 缺 on; None where nothing is said to be missing."""
-        found = _MISSING.search(self._words)
-        return None if found is None else [name for name in names if name in self._words[found.start() :]]
+    def room(self, names: Sequence[str]) -> Room:
+        return room_told(self._words, names)
 
     @property
     def self_score(self) -> Decimal | None:

@@ -71,7 +71,7 @@ def draw_is_over(words: str) -> bool:
 _AS_IT_WAS = phrase(
     f"[，。； ](?:{NAME}[、和]?)+的?(?:还是|仍是|不变|不动|没错|是对的)[^，。；]*|[，。； ](?:之前|原来|上次|刚才|我)*[登记写报填]成[^，。；]*"
 )
-_SO_MANY_HOURS = phrase(f"学时(?:应该?[是为]|[改更]正?[成为]?|是)({NUMBER})个?")
+_SO_MANY_HOURS = phrase(f"学时(?:[登记写报]错了，?)?(?:应该?[是为]|[改更]正?[成为]?|是)({NUMBER})个?")
 _HOW_LONG_HE_STAYED = phrase(f"只[去上学参加]+了{LENGTH}(?=.*{LENGTH})")
 
 
@@ -82,3 +82,19 @@ def only_what_is_new(said: Said) -> Said:
         return mark_dates(f"{said.marks.plain(found[1])}学时", said.marks)
 
     return said.part(_SO_MANY_HOURS.sub(hours, _HOW_LONG_HE_STAYED.sub("", _AS_IT_WAS.sub("", said.text))))
+
+
+_THIS_AND_NOT_THAT = phrase(
+    "(?<!不)是[和跟与在去]?(?P<new>[^，。 是]{2,12}?)[， ]?不是[和跟与在去]?(?P<old>[^，。 ]{2,12})"
+    "|不是[和跟与在去]?(?P<not_that>[^，。 是]{2,12})[， ]?而?是[和跟与在去]?(?P<but>[^，。 ]{2,12})"
+)
+_A_PARTNER = phrase(".*(?:社区|村|街道|学校|[小中大]学|公司|院|所|局|队)$")
+
+
+def with_another_partner(words: str, topic: str) -> str:
+    """是和江边社区，不是红星社区: the topic as it then is; empty where no such thing is said."""
+    found = _THIS_AND_NOT_THAT.search(words)
+    old, new = (found["old"] or found["not_that"], found["new"] or found["but"]) if found else ("", "")
+    if old and old in topic:
+        return topic.replace(old, new)
+    return new if not topic and _A_PARTNER.match(new) else ""

@@ -6,6 +6,7 @@ from datetime import timedelta
 
 from bot.domain.people import Status
 from bot.domain.permissions import may_rank
+from bot.language.exactly import of_the_registers
 from bot.language.exactly.gists import GIST
 from bot.language.exactly.its_point import ItsPoint, anybody, by_gist
 from bot.language.intents import WRITES, Intent, Reading, Understanding
@@ -14,11 +15,6 @@ from bot.language.marking.days import Tense
 from bot.language.marking.marks import EVENT
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
-
-
-def _who_lost(said: Said) -> Reading | None:
-    indicator = said.indicator()
-    return reading(Intent.QUERY_RANKING, what="who_lost", indicator=indicator) if indicator else None
 
 
 def _logged_since(said: Said) -> Reading | None:
@@ -40,6 +36,7 @@ _WHO_MAY_LECTURE = (
 )
 _OF_A_KIND = "党员大会|支委会|党?小组会|党课|主题党日|周五学习日?|组织生活会|民主评议(?:党员)?"
 _POINTS = (
+    *of_the_registers.POINTS,
     ItsPoint(phrase(_WHO_MAY_LECTURE), anybody, by_gist(Intent.QUERY_RULE, "who_may_lecture")),
     ItsPoint(
         phrase(
@@ -120,7 +117,7 @@ _POINTS = (
             "哪[些几个家0-9十一二三四五六七八九]+支部.*[扣丢失]了?分|[扣丢失]了?分的[^，。]{0,4}(?:哪[^，。]{0,4}支部|支部[^，。]{0,2}哪)"
         ),
         lambda speaker: speaker.roles,
-        _who_lost,
+        of_the_registers.who_lost,
     ),
     ItsPoint(phrase("^[^，。谁哪]*补登记?[上了]+[没吗]"), lambda speaker: speaker.roles, _logged_since),
     ItsPoint(

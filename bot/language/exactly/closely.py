@@ -105,7 +105,7 @@ class Closely:
         return narrowed(self.whole(text), kernel) if of_a_clause else kernel  # the other clauses say of whom
 
     def _points(self, text: str) -> Understanding | None:
-        return points_given(self.whole(text)) if MAY_GIVE_POINTS.search(text[:LONGEST]) else None
+        return points_given(self.whole(text), self._part) if MAY_GIVE_POINTS.search(text[:LONGEST]) else None
 
     def _only_supposes(self, found: Understanding) -> bool:
         """要是不批，会怎么样: the first half is the condition of the question, and nothing to be done."""

@@ -5,6 +5,7 @@ What is said behind a figure, and names no part, is a remark on it.
 """
 
 import re
+from collections.abc import Callable
 from dataclasses import dataclass, replace
 
 from bot.language.intents import Asked, Intent, Reading, Understanding
@@ -33,6 +34,7 @@ _ALL_OTHERS = phrase("(?:其[他它余]|剩下|别的|[各每]一?项|所有|全
 _ANOTHER_MATTER = phrase(
     f"{BRANCH}|{DAY}|另外|对了|顺便|还有|整改|[催退]|通[知过]|提醒|导出|查完|完毕|[帮替]我"
 )
+_BEFORE_A_FAULT = phrase("(?<=分)[，。； ]+(?:另外?|还)[^，。]{0,4}(?:发现|问题)")
 _HALF = 0.5
 
 Ids = tuple[str, str]
@@ -49,7 +51,7 @@ class Row:
     note: str = ""
 
 
-def points_given(said: Said) -> Understanding | None:
+def points_given(said: Said, read: Callable[[str], Understanding]) -> Understanding | None:
     """Only where every figure has its part; what a card shows is still to be confirmed."""
     first = _GIVEN.search(said.text)
     if not said.speaker.roles or first is None or said.asks or _ONLY_TOLD.search(said.words):
@@ -66,11 +68,27 @@ def points_given(said: Said) -> Understanding | None:
     last = rows[-1]
     if len(last.branches) == 1 and last.note and (term := term_apart(rest)):
         found.append(reading(Intent.ADD_FINDING, branch=last.branches[0], text=last.note, **term))
+    elif len(last.branches) == 1 and (faults := _faults(rest, last.branches[0], read)):
+        found += faults
     elif len(remark := said.plain(rest.text)) > 2:
         if rest.has(_ANOTHER_MATTER) or term_apart(rest) or rest.text[0] not in "，。； ":
             return None
         found = readings_of([*rows[:-1], _remarked(last, remark)])
     return Understanding(tuple(found), None if rows[0].branches else Asked(which_branch()))
+
+
+_ALSO_FOUND = phrase(
+    "[，。； ]+(?:另外?|还|再就是)[，]?(?:还?(?:发现|查出)了?(?:一?个?问题)?|还?有一?[个条]问题|一个问题)[，：是]*"
+)
+
+
+def _faults(rest: Said, branch: str, read: Callable[[str], Understanding]) -> tuple[Reading, ...]:
+    """…，另外发现9月党小组会没记录; …，会议记录缺页，一周内整改"""
+    also = _ALSO_FOUND.match(rest.words)
+    if (also is None and not term_apart(rest)) or rest.first(BRANCH) is not None:
+        return ()
+    told = read(f"{branch}检查发现问题：{rest.words[also.end() if also else 0 :].lstrip('，。； ')}")
+    return told.readings if all(one.intent is Intent.ADD_FINDING for one in told.readings) else ()
 
 
 def _is_plainly_a_score(said: Said, first: re.Match[str]) -> bool:
@@ -86,7 +104,7 @@ def sheet(said: Said, before: tuple[Ids, ...] = ()) -> tuple[list[Row], Said]:
     """
     rows: list[Row] = []
     done, of, is_a_share = 0, None, False
-    for given in _GIVEN.finditer(said.text):
+    for given in _GIVEN.finditer(_BEFORE_A_FAULT.split(said.text)[0]):
         clauses = [said.part(one) for one in _CLAUSE.findall(said.text[done : given.start()])]
         words = [said.marks.plain(re.sub(BRANCH, "", one.text)) for one in clauses]
         done, of = given.end(), said.subjects.by_id("，".join(words)) or of

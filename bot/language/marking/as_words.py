@@ -20,7 +20,9 @@ _STUDY_ELSEWHERE = phrase(
 )
 _A_BRANCHS_ROOM = phrase(f"(?P<before>在)(?P<words>{BRANCH})(?=的?(?:党员)?(?:活动室|会议室))")
 _A_ROOMS_NUMBER = phrase(f"(?P<before>地点[是在：]?)(?P<words>{NUMBER})(?=室?(?:[，。 ]|$))")
+_ITS_NEW_TOPIC = phrase(f"(?P<before>(?:主题|题目|议题|内容)[改换][成为])(?P<words>{EVENT})(?=[^，。； ])")
 _WHERE_THEY_MAY_BE = (
+    (phrase("[题容][改换][成为]学习"), _ITS_NEW_TOPIC),
     (phrase("总结|回顾|点评|商量了"), _LOOKED_BACK_ON),
     (phrase("小时[以之]?外"), _OFF_DUTY),
     (phrase("的学习(?:计划|方案)"), _ITS_PLAN),

@@ -98,6 +98,7 @@ def mark_dates(text: str, marks: Marks) -> str:
     marked = _TWO_DAYS.sub(lambda found: _merge(found, marks), marked)
     marked = _THAT_DAY.sub(lambda found: _as_named(found, marks), marked) if "当天" in text else marked
     marked = _HELD_INSTEAD.sub(lambda found: _of_that_month(found, marks), marked)
+    marked = _SIDE_BY_SIDE.sub(lambda found: _of_that_month(found, marks), marked)
     return _ITS_EVE.sub(lambda found: _beside(found, marks), marked)
 
 
@@ -106,6 +107,10 @@ def _as_named(found: re.Match[str], marks: Marks) -> str:
     if marks.plain(found[3]) != "当天":
         return found[0]
     return found[1] + found[2] + marks.put(MarkKind.DAY, marks.value(found[1]), "当天")
+
+
+_SIDE_BY_SIDE = phrase(f"({DAY})([和、跟与及])({DAY})")
+"""12月4日和11日"""
 
 
 def _of_that_month(found: re.Match[str], marks: Marks) -> str:

@@ -112,6 +112,17 @@ def _each_kind(said: Said) -> list[Said]:
     return [said.part(piece if re.search(DAY, piece) else f"{day}{piece}") for piece in pieces]
 
 
+_EACH_DAY = phrase(f"每天({LENGTH})")
+
+
+def _on_all_its_days(said: Said) -> int | None:
+    """培训3天，每天8学时"""
+    each = _EACH_DAY.search(said.text)
+    minutes = said.marks.value(each[1]).minutes if each else None
+    days = next((one.days for one in said.values(LENGTH) if one.days and one.days > 1), None)
+    return minutes * days if minutes and days and not re.search("[一总]?共|合计", said.words) else None
+
+
 def _activity(said: Said) -> list[Reading]:
     kind, words = _kind(said)
     return [
@@ -119,7 +130,7 @@ def _activity(said: Said) -> list[Reading]:
             Intent.LOG_ACTIVITY,
             activity=kind or ("training" if _WAS_TRAINED.search(said.words) else "volunteering"),
             date=_done_on(said.part(_PROMISED_BY.sub("", said.text)) if kind == "pioneer_pledge" else said),
-            minutes=said.minutes(),
+            minutes=_on_all_its_days(said) or said.minutes(),
             count=_count(said),
             names=_names(said),
             topic=_aim(said, kind, words),

@@ -50,6 +50,8 @@ def dues(said: Said) -> list[Reading]:
     )
     if names:
         slots["unpaid"] = list(dict.fromkeys(names))
+    elif (short := _short_by(said)) is not None:
+        slots |= {"unpaid": short} if short else {"present": "all"}
     elif excepted and (number := _unpaid_count(said)) is not None:
         slots["unpaid"] = number
     elif len(said.questions) > asked:
@@ -79,7 +81,21 @@ def _somebody_owes(said: Said) -> bool:
     )
 
 
-_ONLY_SOME = phrase(f"收了{NUMBER}个?人的。?$|^[^，。]*{NUMBER}组的?收齐了。?$")
+_ONLY_SOME = phrase(
+    f"^(?!.*[都全齐]).*收[了到]{NUMBER}个?人的?。?$|^[^，。和、]*{NUMBER}(?:党?小)?组的?[收交]齐了。?$|(?:基本上?|差不多|大部分|快要?)都?[收交缴]?[齐完]了?。?$"
+)
+_OF_SO_MANY = phrase(
+    f"(?:应[交缴收]({NUMBER})[个名]?人[， ]?实[交缴收]|({NUMBER})个?人[里中，]?[只才]?[交缴收]了)({NUMBER})(?:[个名]人?|人)"
+)
+
+
+def _short_by(said: Said) -> int | None:
+    """应交18人，实交16人"""
+    found = _OF_SO_MANY.search(said.text)
+    short = said.marks.value(found[1] or found[2]) - said.marks.value(found[3]) if found else -1
+    return int(short) if short >= 0 else None
+
+
 _NOBODY = phrase(
     "无(?:人)?欠|没有?(?:人)?(?:欠|漏|拖欠|不交|没交|未交)|一个(?:都)?(?:没|不)[落少差缺欠]|一分不[少差]"
 )

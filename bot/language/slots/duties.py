@@ -63,11 +63,18 @@ def time_of(said: Said, duty: str | None) -> dict[str, str] | None:
     return _about_now(said) if duty == "leave" else _until_now(said)
 
 
+A_WEEK, A_FORTNIGHT = 7, 14
+
+
 def _about_now(said: Said) -> dict[str, str] | None:
-    """周五请假的有谁: the Friday that comes, where it is near; else the last one."""
+    """周五请假的有谁: the one that comes, where it is near; else the last one."""
     coming = said.span(Tense.FUTURE)
-    near = coming is not None and 0 <= (date.fromisoformat(coming["from"]) - said.today).days < 7
-    return coming if near else said.span(Tense.PAST)
+    last = said.aside().span(Tense.PAST)
+    if coming is None or last is None:
+        return said.span(Tense.PAST)
+    ahead, back = ((date.fromisoformat(one["from"]) - said.today).days for one in (coming, last))
+    is_nearer = coming["from"] == coming["to"] and ahead < min(-back, A_FORTNIGHT)
+    return coming if ahead >= 0 and (ahead < A_WEEK or is_nearer) else last
 
 
 def _until_now(said: Said) -> dict[str, str] | None:

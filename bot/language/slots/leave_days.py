@@ -92,7 +92,7 @@ def when(said: Said, study: bool) -> dict[str, date | None]:
         ),
         None,
     )
-    if found is not None and found.re is not RANGE and (alone := _ONE_SESSION.search(said.text, found.end())):
+    if found is not None and not said.has(RANGE) and (alone := _ONE_SESSION.search(said.text, found.end())):
         return {"date": said.resolve(said.marks.value(alone[1]), tense)}
     if found is not None:
         its_first, its_last = said.marks.value(found[1]), said.marks.value(found[2])

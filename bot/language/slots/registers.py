@@ -1,9 +1,11 @@
 """What is written into a register beside meetings: 八有 of an activity room, ballots of a duty report, elections and vacancies."""
 
 import re
+from collections.abc import Sequence
 
 from bot.language.intents import Intent, Reading
 from bot.language.marking.days import Tense
+from bot.language.marking.numbers import CHINESE, small
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
 
@@ -23,35 +25,57 @@ _GROUPS = (
     ("party_leading_group", phrase("党组")),
     ("member_delegates", phrase("党员代表")),
 )
+_IS = f"(?:的|应该|[是为有：:]|改[成为])*([0-9]+|[{CHINESE}]+(?=[票人个张]))"
 _GRADES = (
-    ("fair", phrase(r"较好[：:]?(?:的)?(\d+)")),
-    ("good", phrase(r"(?<!较)好[：:]?(?:的)?(\d+)")),
-    ("average", phrase(r"一般[：:]?(?:的)?(\d+)")),
-    ("poor", phrase(r"差[：:]?(?:的)?(\d+)")),
+    ("fair", phrase(f"较好{_IS}")),
+    ("good", phrase(f"(?<!较)好{_IS}")),
+    ("average", phrase(f"一般{_IS}")),
+    ("poor", phrase(f"差{_IS}")),
 )
 _LEVEL = phrase("L[123]", re.IGNORECASE)
 
 
 def _votes(words: str) -> dict[str, int]:
-    return {grade: int(found[1]) for grade, pattern in _GRADES if (found := pattern.search(words))}
+    said = {grade: found[1] for grade, pattern in _GRADES if (found := pattern.search(words))}
+    return {grade: int(many) if many.isdigit() else small(many) or 0 for grade, many in said.items()}
+
+
+def _tallies(words: str) -> list[tuple[str | None, dict[str, int]]]:
+    """Each group with the votes that follow it; those of a single one may stand anywhere."""
+    named = sorted((found.start(), code) for code, group in _GROUPS for found in group.finditer(words))
+    ends = [*(start for start, _ in named[1:]), len(words)]
+    each = [(code, _votes(words[start:end])) for (start, code), end in zip(named, ends, strict=False)]
+    counted: list[tuple[str | None, dict[str, int]]] = [one for one in each if one[1]]
+    return counted if len(counted) > 1 else [((counted or each or [(None, {})])[0][0], _votes(words))]
 
 
 def ballots(said: Said) -> list[Reading]:
-    """Whose report, which group judged it, and how many votes each grade had."""
+    """Whose report, which groups judged it, and how many votes each grade had."""
     reporter = _reporter(said)
     if reporter is None:
         said.ask(_whose())
-    group = next((code for code, words in _GROUPS if words.search(said.words)), None)
     level = _LEVEL.search(said.words)
     return [
-        reading(
-            Intent.LOG_BALLOTS,
-            name=reporter,
-            group=group,
-            level=level[0].upper() if level else None,
-            **_votes(said.words),
-        )
+        reading(Intent.LOG_BALLOTS, name=reporter, group=group, level=level and level[0].upper(), **votes)
+        for group, votes in _tallies(said.words)
     ]
+
+
+def with_other_votes(said: Said, card: Sequence[Reading]) -> tuple[Reading, ...]:
+    """好14、较好3 is no yes. The card as it was where it is not known which group's they are; nothing where none are said."""
+    is_of_it = all(one.intent is Intent.LOG_BALLOTS for one in card) and _reporter(said) in (
+        None,
+        card[0].slots.get("name"),
+    )
+    tallies = [one for one in _tallies(said.words) if one[1]] if is_of_it and not said.asks else []
+    now = {one.slots.get("group"): one.slots for one in card}
+    for group, votes in tallies:
+        if group is None and len(card) > 1:
+            return tuple(card)
+        its = group or card[0].slots.get("group")
+        of_whom = {name: value for name, value in card[0].slots.items() if name not in dict(_GRADES)}
+        now[its] = {**now.get(its, of_whom), "group": its, **votes}
+    return tuple(Reading(Intent.LOG_BALLOTS, one) for one in now.values()) if tallies else ()
 
 
 _REPORTS = phrase(

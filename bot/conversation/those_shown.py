@@ -1,0 +1,68 @@
+"""What is asked without a subject after a list is of those on it, and of its matter [decision 86]."""
+
+from collections.abc import Sequence
+
+from bot import wording
+from bot.conversation import last_question, whom
+from bot.conversation.push_answered import noted
+from bot.conversation.router import Message
+from bot.conversation.spoken_of import shown_last
+from bot.domain import permissions
+from bot.language.context import replies
+from bot.language.context.of_those_shown import Asks, asked_of_them
+from bot.language.intents import Intent, Reading, Understanding
+from bot.language.marking.branches import ALL
+from bot.language.marking.said import reading
+from bot.language.text.normalise import clean
+from bot.store.work import Work
+
+MOST_BRANCHES = 8
+"""Of so many, one message has room for a few lines each."""
+_OF_PEOPLE = ("make_up", "talk", "pledge", "hours", "volunteering")
+_LAPSED = "过了补学期限的不再列在补学名单里。要看哪一次谁没到，可以问那一天，如“上周五学习谁没到”。"
+
+
+def of_those_shown(message: Message, work: Work) -> Understanding | None:
+    """None where nothing of the kind has just been asked for."""
+    asks = asked_of_them(clean(message.text)) if message.tap is None else None
+    last = last_question.asked_last(message, work) if asks is not None else None
+    if asks is None or last is None:
+        return None
+    shown, duty = replies.without_examples(shown_last(message, work)), last.slots.get("duty")
+    named = [one.name for one in message.roster.branches if one.name in shown]
+    is_of_many = last.slots.get("branch", ALL) == ALL and permissions.may_rank(message.sender)
+    branches = sorted(named, key=shown.index) if is_of_many else []
+    is_of_problems = duty == "rectification" or (
+        last.intent is Intent.QUERY_ITEMS and "item" not in last.slots
+    )
+    found: tuple[Reading, ...] = ()
+    match asks:
+        case Asks.THEIR_POINTS if len(branches) > MOST_BRANCHES:
+            found = (Reading(Intent.QUERY_RANKING),)
+        case Asks.THEIR_POINTS if len(branches) > 1 and (duty is None or message.particulars.names("分")):
+            found = tuple(reading(Intent.QUERY_STANDING, branch=one) for one in branches)
+        case Asks.THEIR_SECRETARIES if 0 < len(branches) <= MOST_BRANCHES:
+            return noted(f"{_secretaries(message, branches)}。")
+        case Asks.WHO_IS_IN_CHARGE if is_of_problems and 0 < len(named) <= MOST_BRANCHES:
+            return noted(
+                f"整改找各自的书记：{_secretaries(message, named)}。某一条交给了谁，请带上是第几条再问。"
+            )
+        case Asks.OF_OUR_OWN if is_of_many:
+            found = (_of_his_branch(last, message.sender.branch),)
+        case Asks.HOW_MANY_PEOPLE if duty in _OF_PEOPLE:
+            found = (last,)
+        case Asks.WHO_IS_TOO_LATE if duty == "make_up":
+            return noted(_LAPSED)
+    return Understanding(found) if found else None
+
+
+def _of_his_branch(last: Reading, branch: str) -> Reading:
+    if last.intent not in (Intent.QUERY_MISSING, Intent.QUERY_ITEMS):
+        return reading(Intent.QUERY_STANDING, branch=branch, year=last.slots.get("year"))
+    slots = {name: value for name, value in last.slots.items() if name not in ("what", "gist")}
+    return Reading(last.intent, {**slots, "branch": branch})
+
+
+def _secretaries(message: Message, branches: Sequence[str]) -> str:
+    each = ((one, whom.secretary_of(message, one)) for one in branches)
+    return wording.listed(f"{branch}书记{name}" if name else f"{branch}书记空缺" for branch, name in each)

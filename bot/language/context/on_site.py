@@ -1,0 +1,23 @@
+"""三支部9月党小组会没记录; 现在开始查七支部: what an inspector says on his round [decision 85]."""
+
+from bot.language.marking.marks import BRANCH
+from bot.language.marking.said import Said
+from bot.language.phrase import phrase
+
+_A_FAULT = phrase(
+    "[^，。？ ]{2,20}(?:(?:没有?|未|无)(?:记录|签[字名到]表?|照片|张贴|公示|上墙|更新|归档|装订|盖章|写[^，。？ ]{1,6})"
+    "|(?<![还都])缺少?(?![勤席])[^，。？ ]{1,8}|不(?:全|齐全?|完整|规范|及时))。?"
+)
+_ASKS_OR_IS_HIS_OWN = phrase("[哪谁啥吗呢我咱]|什么|多少|几[个次条]|是不是|有没有|查|看|的$|的。")
+_GOES_THERE = phrase(
+    f"(?:好的?|那|我们?|[，。 ])*(?:(?:现在|下面|接下来|接着)(?:开始|[去到来在])?(?:检?查)?|开始检?查|下一[个家]是?，?){BRANCH}了?[吧。]*"
+)
+
+
+def tells_a_fault(said: Said) -> bool:
+    """One clause, which states what is wrong with something and asks nothing."""
+    return _A_FAULT.fullmatch(said.words) is not None and not _ASKS_OR_IS_HIS_OWN.search(said.words)
+
+
+def goes_to_a_branch(said: Said) -> bool:
+    return _GOES_THERE.fullmatch(said.text) is not None

@@ -1,0 +1,69 @@
+"""哪些支部八有不齐; 哪些支部到不了四星: points of questions about what is seldom asked for (by_its_point.py)."""
+
+import re
+
+from bot.domain.activity import Event
+from bot.domain.permissions import may_rank
+from bot.language.exactly.its_point import ItsPoint
+from bot.language.intents import Intent, Reading
+from bot.language.marking.days import Tense
+from bot.language.marking.numbers import small
+from bot.language.marking.said import Said, reading
+from bot.language.phrase import phrase
+
+BELOW_STAR = "below_star"
+_SHORT_OF = "(?:不是|评不[上了到]|[到达够]不[了到上]|不到|不够)([三四五345])星"
+
+
+def who_lost(said: Said) -> Reading | None:
+    indicator = said.subjects.indicator(said.words.replace("支部", "，"), _event(said))
+    return reading(Intent.QUERY_RANKING, what="who_lost", indicator=indicator) if indicator else None
+
+
+def _event(said: Said) -> Event | None:
+    named = said.event()
+    return named.event if named is not None else None
+
+
+def _short_of_a_star(said: Said) -> Reading | None:
+    found = re.search(_SHORT_OF, said.words)
+    return reading(Intent.QUERY_RANKING, **{BELOW_STAR: small(found[1])}) if found else None
+
+
+def _elected(said: Said) -> Reading | None:
+    day = said.glance(Tense.PAST)
+    is_told = day is not None and day <= said.today and not said.puts_a_question
+    return reading(Intent.LOG_TERM, what="elected", date=day) if is_told else None
+
+
+POINTS = (
+    ItsPoint(
+        phrase(
+            "哪[些几]?个?支部的?(?:活动室)?八有还?(?:不[齐全]|没[齐有]|有?缺)|八有(?:不[齐全]|有?缺)全?的[^，。]{0,3}哪"
+        ),
+        may_rank,
+        who_lost,
+    ),
+    ItsPoint(
+        phrase(f"(?:哪[些几]?个?|多少个?|几个)支部还?{_SHORT_OF}|{_SHORT_OF}的[^，。]{{0,4}}[哪几]"),
+        may_rank,
+        _short_of_a_star,
+    ),
+    ItsPoint(
+        phrase("^[^，。要该]{2,18}(?:换届(?:选举)?(?:完成)?了|完成了?换届(?:选举)?了?)。?$"),
+        lambda speaker: speaker.offices,
+        _elected,
+    ),
+    ItsPoint(
+        phrase(
+            "微党课[^，。]{0,2}[讲上开搞][了过](?:几|多少)|谁[讲上][了过]微党课|[讲上][了过](?:几|多少)[次堂场]微党课"
+        ),
+        lambda speaker: speaker.offices,
+        lambda said: reading(
+            Intent.QUERY_MISSING,
+            what="micro_lectures",
+            branch=said.branch_name(),
+            period=said.aside().span(Tense.PAST),
+        ),
+    ),
+)
