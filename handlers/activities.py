@@ -173,7 +173,7 @@ def _pledging(message: Message, work: Work, on: date, step: PledgeStep) -> Seque
         if many and not told.everybody:
             return []
     named = [one.name for one in _members(message, told.named, message.today) if one != by]
-    all_but = told.left_out and message.particulars.names("除", "就", "只", "都")
+    all_but = told.left_out and not message.particulars.is_only_of_who_has_not
     if not named and told.left_out and not (told.everybody or all_but) and by.name not in told.named:
         return []  # 张明还没评诺 says nothing of the others
     if told.everybody or (not named and (message.says(Cue.WHOLE_BRANCH) or all_but)):
@@ -189,7 +189,8 @@ def _training(message: Message, work: Work, on: date) -> Reply | Proposal | Ques
         permissions.require_bookkeeping(message.sender, message.sender.branch, message.today)
         return Question("请问这次培训是几个学时？例如“8个小时”。")
     people = _participants(message, on) or [message.sender]
-    online = bool(message.slots.get(ONLINE, message.says(Cue.ONLINE)))
+    said_so = message.says(Cue.ONLINE) if message.alone else Cue.ONLINE.is_in(_topic(message))
+    online = bool(message.slots.get(ONLINE, said_so))
     told = Training(message.sender.account, on, _topic(message), hours, online)
     before = made_before(message, work)
     with work.savepoint(keep=message.confirmed):
@@ -200,7 +201,7 @@ def _training(message: Message, work: Work, on: date) -> Reply | Proposal | Ques
     if message.confirmed:
         return Reply(_trained(people, told), done="已登记", aside="培训已登记，详情已私信您。")
     note = IN_ITS_PLACE * (before is not None) + _of_that_day(known, told)
-    slots = {**_with(message, names(people)), **({ONLINE: True} if online else {})}
+    slots = {**_with(message, names(people)), **({ONLINE: online} if online or not message.alone else {})}
     return Proposal("培训", _training_facts(people, told), slots, note)
 
 

@@ -53,12 +53,20 @@ def open_inspection(message: Message, work: Work) -> Reply | Proposal | Question
 
 
 @routes.on(Intent.DRAW_SPOT_CHECK, title="随机抽查", examples=("抽三个支部下周查",), audience=Audience.DEPUTY)
-def draw_spot_check(message: Message, work: Work) -> Reply | Question:
+def draw_spot_check(message: Message, work: Work) -> Reply | Proposal | Question:
     count = message.slots.get("count")
     asked = int(count) if count is not None else None
     if asked is not None and asked < 1:
         permissions.require_deputy(message.sender)  # as above
         return Question("请问抽几个支部？")
+    if not message.confirmed and not message.answers and not message.particulars.is_a_plain_draw:
+        permissions.require_deputy(message.sender)
+        facts = (
+            ("数量", f"{asked}个支部" if asked else "按规定的比例"),
+            ("范围", "全部支部"),
+            ("检查时间", "从今天起"),
+        )
+        return Proposal("随机抽查", facts, message.slots, "抽取后不能撤销，也不能重抽。", correctable=False)
     checked, sealed = draw_branches(work, message.house, message.sender, asked, message.at)
     return Reply(_drawn(checked, sealed, message.roster), aside="抽查已抽取，结果已私信您。", done="已抽取")
 
@@ -70,14 +78,18 @@ def _wanted(message: Message) -> Wanted | None:
     branches = tuple(slots.get("branches", one))
     period = slots.get("period")
     first = date.fromisoformat(period["from"]) if period else None
-    if slots["kind"] == Manner.CAMPAIGN.value:
-        last = date.fromisoformat(period["to"]) if period else None
-        topic = str(slots.get("topic") or "")
-        return Wanted(topic=topic, branches=branches, first=first, last=last) if topic else None
     days = {**message.particulars.days_of_inspection(today, message.house.calendar), **slots}
     begins, ends = (
         date.fromisoformat(str(days[name])) if name in days else None for name in ("first", "last")
     )
+    if slots["kind"] == Manner.CAMPAIGN.value:
+        last = date.fromisoformat(period["to"]) if period else None
+        topic = str(slots.get("topic") or "")
+        return (
+            Wanted(topic=topic, branches=branches, first=begins or first, last=ends or last)
+            if topic
+            else None
+        )
     quarter, year = (
         ((first.month + 2) // 3, first.year)
         if first is not None

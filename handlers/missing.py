@@ -15,7 +15,7 @@ from bot.conversation.among import some_of
 from bot.conversation.behind import of_all
 from bot.conversation.router import Audience, Message, Router
 from bot.conversation.slots import event_of, period_of, time_due
-from bot.conversation.who_came import who_came
+from bot.conversation.who_came import who_came, with_those_who_made_up
 from bot.domain import permissions
 from bot.domain.activity import AWAY, EVENT_NAMES, THERE, Activity, Attendance, Event, Leave, Presence, State
 from bot.domain.duties import Duty
@@ -90,7 +90,8 @@ def on_leave(message: Message, work: Work) -> Reply:
 
     Of meetings that are logged, what was logged.
     """
-    first, last = _of_the_next(message, work) or (message.today, message.today + AHEAD)
+    so_far = (date(message.today.year, 1, 1), message.today) if message.says(Cue.EVER_ON_LEAVE) else None
+    first, last = _of_the_next(message, work) or so_far or (message.today, message.today + AHEAD)
     if asked_of_him := _asked_why(message, work):
         return _undecided(asked_of_him, wording.leave_and_whether_why)
     if "name" in message.slots:
@@ -113,7 +114,8 @@ def on_leave(message: Message, work: Work) -> Reply:
     if leads and group is not None and group == message.sender.group:  # he knows of every request in it
         named = [one for one in found[0] if one.person.group == group]
         return _who_is_on_leave(message, wording.group_name(group), wording.stretch(first, last), named, 0)
-    return _who_is_on_leave(message, branch, wording.stretch(first, last), *found)
+    told = _who_is_on_leave(message, branch, wording.stretch(first, last), *found)
+    return with_those_who_made_up(message, work, told, branch, (first, last))
 
 
 routes.on(Intent.QUERY_MISSING, title="哪些支部落后", reads=True, audience=Audience.ORGAN, about="behind")(

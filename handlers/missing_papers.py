@@ -18,6 +18,7 @@ from bot.domain import permissions
 from bot.domain.application import closing_day, opening_day
 from bot.domain.case import Case, Stage
 from bot.domain.inspection import Assignment, Inspection, VisitProgress
+from bot.domain.ledger import Application
 from bot.domain.people import Role
 from bot.domain.refusal import NotAllowed
 from bot.language.intents import Intent
@@ -153,10 +154,19 @@ def not_applied(message: Message, work: Work) -> Reply:
     missing = year_end.without_application(work, _branches(message, permissions.OVERSEEING), year)
     whose = _whose(message, permissions.OVERSEEING)
     if not missing:
-        return Reply(f"{when}：{whose}已申报。")
+        return Reply(
+            f"{when}：{whose}已申报{_star_applied_for(message, work, year) if whose != _EVERYBODY else ''}。"
+        )
     if whose != _EVERYBODY:
         return Reply(f"{when}：{whose}还没有申报。")
     return Reply(f"{when}还没有申报的支部{len(missing)}个：{wording.listed(missing)}。")
+
+
+def _star_applied_for(message: Message, work: Work, year: int) -> str:
+    branch = str(message.slots.get("branch", message.sender.branch))
+    return "".join(
+        wording.star(one.star) for one in work.ledger.of_branch(Application, branch) if one.year == year
+    )
 
 
 @routes.on(Intent.QUERY_MISSING, title="党费收齐了没有", reads=True, audience=Audience.BRANCH, about="dues")

@@ -12,7 +12,7 @@ from bot.conversation.completing import LATELY
 from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.in_a_group import last_was_done_elsewhere
 from bot.conversation.more_than_meant import to_be_shown
-from bot.conversation.own_record import described, done_since, what_is_left
+from bot.conversation.own_record import described, done_since, in_full, what_is_left
 from bot.conversation.record_named import RECORDS, in_detail
 from bot.conversation.router import Message, Proposal, Question, Router
 from bot.conversation.slots import day_of, event_of
@@ -98,7 +98,9 @@ def revoke(message: Message, work: Work) -> Reply | Proposal | Question:
     ):
         return card
     gone = records.take_back(work, message.sender, message.at, event=event, on=on)
-    return Reply(f"已撤销：{_in_full(gone)}。{what_is_left(gone, work)}{_leave_again(message, work, gone)}")
+    return Reply(
+        f"已撤销：{in_full(message, gone)}。{what_is_left(gone, work)}{_leave_again(message, work, gone)}"
+    )
 
 
 @routes.on(Intent.REVOKE, title="撤销指名的登记", about=RECORDS, in_group=wording.IN_PRIVATE)
@@ -246,13 +248,6 @@ def _of_other_people(message: Message, entry: OwnRecord) -> Reply | Proposal | N
     remark = "能撤销的是您最近登记的这一条，上面的人会一起撤销。不是这个意思请取消。"
     return Proposal(
         f"撤销{described(entry)}", (("涉及", wording.listed(sorted(whose))),), {}, remark, correctable=False
-    )
-
-
-def _in_full(entry: OwnRecord) -> str:
-    """Of two leaves of one day it must be plain which is gone."""
-    return (
-        described(entry) if entry.leave is None or entry.leave.event is None else wording.leave(entry.leave)
     )
 
 

@@ -13,6 +13,7 @@ from bot.domain.people import Branch
 from bot.domain.refusal import NotAllowed, NotFound
 from bot.domain.term import Term, ends_on
 from bot.language.intents import Intent
+from bot.language.marking.cues import Cue
 from bot.store.work import Work
 
 routes = Router()
@@ -24,6 +25,8 @@ def term(message: Message, work: Work) -> Reply:
     if wanted == "all":
         if not message.sender.roles & permissions.OVERSEEING:
             raise NotAllowed("机关党委")
+        if message.says(Cue.TERM_ENDS_SOON):
+            return Reply(_ending_soon(message, work))
         return Reply("\n".join(_line(branch, message, work) for branch in message.roster.branches))
     if not permissions.may_read_total(message.sender, wanted, message.today):
         raise NotAllowed("机关党委")
@@ -89,6 +92,18 @@ def _line(branch: Branch, message: Message, work: Work) -> str:
     return (
         f"{branch.name}本届任期{wording.full_day(now.starts_on)}至{wording.full_day(end)}{extended}，"
         f"{_time_left((end - message.today).days)}。{_vacancies(known)}"
+    )
+
+
+def _ending_soon(message: Message, work: Work) -> str:
+    """By the end of next year, the soonest first."""
+    most, year = message.house.standard.terms.extension_max_days, message.today.year + 1
+    known = {one: terms.terms_of(work, message.house, one, message.today) for one in message.roster.branches}
+    ends = {one: ends_on(each[-1], most) for one, each in known.items() if each}
+    soon = sorted((one for one in ends if ends[one].year <= year), key=ends.__getitem__)
+    head = f"任期已满或在{year}年底前届满的支部{len(soon)}个{'：' if soon else '。'}"
+    return "\n".join(
+        [head, *(_line(one, message, work) for one in (*soon, *(one for one in known if not known[one])))]
     )
 
 

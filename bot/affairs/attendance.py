@@ -1,6 +1,6 @@
 """签到, and who is there [talk 21]."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 
@@ -12,7 +12,7 @@ from bot.affairs.problems import on_roster
 from bot.affairs.study import is_study_day, was_there
 from bot.affairs.today import held_for, to_attend
 from bot.domain import permissions
-from bot.domain.activity import AWAY, THERE, Activity, Event, Presence, State
+from bot.domain.activity import AWAY, THERE, Activity, Attendance, Event, Presence, State
 from bot.domain.people import Office, Person
 from bot.domain.refusal import AlreadyCheckedIn, NothingToCheckIn, TooEarly
 from bot.domain.turnout import Turnout, turnout
@@ -133,6 +133,7 @@ class Missing:
     named: tuple[Person, ...]
     others: int
     late: tuple[Person, ...] = ()  # of those whom he may know of
+    made_up: tuple[Person, ...] = ()  # likewise: they were away, and owe nothing any more
 
 
 def latest_session(
@@ -185,4 +186,13 @@ def who_is_missing(work: Work, by: Person, session: Activity, today: date) -> Mi
         named = []
     late = on_roster(roster, *(mark.account for mark in marks if mark.presence is Presence.LATE))
     known = tuple(one for one in late if permissions.may_read_records(by, one, today))
-    return Missing(session, everybody, tuple(named), len(missing) - len(named), known)
+    return Missing(
+        session, everybody, tuple(named), len(missing) - len(named), known, made_up(work, by, marks, today)
+    )
+
+
+def made_up(work: Work, by: Person, marks: Iterable[Attendance], today: date) -> tuple[Person, ...]:
+    """Who was away and has made up for it, as far as the reader may know."""
+    accounts = dict.fromkeys(mark.account for mark in marks if mark.presence is Presence.MADE_UP)
+    people = on_roster(work.people.roster(), *accounts)
+    return tuple(one for one in people if permissions.may_read_records(by, one, today))

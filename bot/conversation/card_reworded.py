@@ -3,11 +3,12 @@
 from collections.abc import Sequence
 from dataclasses import replace
 
-from bot.conversation import every_change, reminder_changed, waiting
+from bot.conversation import every_change, of_the_office, reminder_changed, waiting
 from bot.conversation.card_of_rows import with_its_rows_changed
 from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.one_of_them import with_their_hours
 from bot.conversation.router import Message
+from bot.conversation.spoken_of import shown_last
 from bot.language.cards.by_place import with_its_term
 from bot.language.cards.card_changes import with_changes
 from bot.language.cards.card_words import topic_told
@@ -18,6 +19,7 @@ from bot.language.cards.plain_yes import ends_in_a_yes
 from bot.language.cards.reworded import only_fills, reworded
 from bot.language.cards.staying import but_what_stays
 from bot.language.cards.the_one_away import with_his_name, with_their_names
+from bot.language.context import replies
 from bot.language.context.adding import held_on
 from bot.language.context.of_that_meeting import days_as_said
 from bot.language.context.on_the_sheet import with_these_scores
@@ -43,6 +45,7 @@ from bot.language.marking.mood import Mood
 from bot.language.marking.said import Said
 from bot.language.slots.registers import with_other_votes
 from bot.store.pendings import Pending
+from bot.store.work import Work
 
 ALL_ARE_INVITED = "all_are_invited"
 """The slot of a plan whose author wanted to choose who hears of it."""
@@ -58,13 +61,19 @@ def one_change(message: Message, card: Pending) -> Settled | None:
 
     shown, *others = waiting.waits(card).readings
     said = marked(message.text)
+    if (each := with_their_hours(said, (shown, *others))) and each != (shown, *others):
+        return Settled(Settles.AMEND, each)
     if rows := with_these_scores(said, (shown, *others)) or with_its_rows_changed(
         message, said, (shown, *others)
     ):
-        return Settled(Settles.AMEND, rows)
+        return Settled(Settles.AMEND, rows, Asked("") if rows == (shown, *others) else None)
     if votes := with_other_votes(said, (shown, *others)):
         return Settled(Settles.AMEND, votes, Asked("") if votes == (shown, *others) else None)
-    for way in (every_change.of_each_on_the_card, every_change.with_one_more_leave):
+    for way in (
+        every_change.of_each_on_the_card,
+        every_change.with_one_more_leave,
+        of_the_office.for_other_branches,
+    ):
         if each := way(message, said, (shown, *others)):
             return Settled(Settles.AMEND, each)
     if more := held_with(said, (shown, *others)):
@@ -75,8 +84,6 @@ def one_change(message: Message, card: Pending) -> Settled | None:
         told = message.reader.settle(by_name, message.sender, message.at, waiting.waits(card))
         if told.how is Settles.AMEND and told.readings != (shown,):
             return told
-    if (each := with_their_hours(said, (shown, *others))) and each != (shown, *others):
-        return Settled(Settles.AMEND, each)
     if (
         shown.intent in (Intent.APPROVE, Intent.REFUSE)
         and "name" in shown.slots
@@ -111,6 +118,16 @@ def as_a_yes(message: Message, card: Pending) -> Settled | None:
         return None
     said, waits = message.reader.marked(message.text, message.sender, message.at), waiting.waits(card)
     return Settled(Settles.CONFIRM, waits.readings) if ends_in_a_yes(said, waits) else None
+
+
+def to_another_star(message: Message, card: Pending, work: Work) -> Settled | None:
+    """是, where the card has asked 是否改报三星: it is the answer to that, and no yes to five."""
+    if not card.shown or message.tap or [one["intent"] for one in card.readings] != [Intent.APPLY_STAR]:
+        return None
+    star, (shown,) = replies.star_suggested(shown_last(message, work)), waiting.waits(card).readings
+    if star is None or not message.says(Cue.YES_CHANGE_IT):
+        return None
+    return Settled(Settles.AMEND, (Reading(shown.intent, {**shown.slots, "star": star}),))
 
 
 def in_other_words(

@@ -208,6 +208,8 @@ def _decided(
         return Understanding(
             (Reading(Intent.OTHER, {"kind": "left open", "item": meant[0].case.item.number}),)
         )
+    if said.says(ProblemCue.THE_PROBLEM_STANDS) and all(one.case.objection is not None for one in meant):
+        said_to_it = Verdict.NO
     # two characters that a problem has in common with the message do not make it certain
     certain = bool(named) and bool(_by_number(said, named) or _branches(message, said) or named == before)
     certain = certain and not (said_to_it is Verdict.YES and puts_something_off(said))

@@ -22,6 +22,7 @@ from bot.language.context.naming import Sort, Thing
 from bot.language.context.standing_apart import key
 from bot.language.context.stretches import Snippet
 from bot.language.context.verdicts import Verdict, gives_time, until
+from bot.language.exactly import reminding
 from bot.language.exactly.gists import has_gist
 from bot.language.intents import WRITES, Intent, PartSaid, Reading, Understanding
 from bot.language.marking.cues import Cue
@@ -63,11 +64,23 @@ def each_matter(message: Message, whole: Understanding, work: Work) -> tuple[Par
         return ()  # why points are taken off is no problem of its own
     if [one.intent for one in whole.readings] == [Intent.LEAVE] and message.says(Cue.HAD_LEAVE_BEFORE):
         return ()
+    if whole.asked is None and whole.readings[1:] and all("present" in one.slots for one in whole.readings):
+        return ()  # several meetings that were held, each with who came
+    if reminders := _each_reminder(message):
+        return reminders
     are_leaves = len(whole.readings) > 1 and all(one.intent is Intent.LEAVE for one in whole.readings)
     if are_leaves and message.says(Cue.ALL_OF_THEM):
         return ()  # 两个都请假: the reason is of both
     things = list(_before_him(message, work))
     return _parts(message, things, lambda: _as_usual(message, whole, work))
+
+
+def _each_reminder(message: Message) -> tuple[PartSaid, ...]:
+    """明天9点提醒我交材料，周一提醒我收党费"""
+    each = reminding.each_reminder(message.text)
+    parts = tuple(PartSaid(one, message.reader.closely(one, message.sender, message.at)) for one in each)
+    told = [one.slots for part in parts for one in part.understanding.readings]
+    return parts if all(one.get("what") == "remind_me" and "note" in one for one in told) else ()
 
 
 def _parts(

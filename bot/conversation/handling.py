@@ -33,6 +33,7 @@ from bot.conversation.router import Message, Proposal, Question, Route
 from bot.conversation.scene import in_scene
 from bot.conversation.selected import of_each_handed_in, of_each_problem, of_those_selected
 from bot.conversation.this_one import and_another
+from bot.conversation.those_shown import with_the_others
 from bot.conversation.undone import left_undone
 from bot.conversation.with_its_words import step_with_its_words
 from bot.domain.refusal import NothingPending, NotOpenHere, Refusal
@@ -145,7 +146,7 @@ def _one_matter(message: Message, understanding: Understanding, work: Work, *, m
         raise MustWrite
     if asked is None:
         reply = in_doubt.hedged(together(message, readings, work), understanding)
-        reply = last_year.with_a_pointer(message, understanding, reply, work)
+        reply = last_year.with_a_pointer(message, understanding, with_the_others(message, reply), work)
         reply = last_year.with_its_year(message, understanding, reply)
         undone = left_undone(message, readings) if reply.card is None else ""
         return joined([reply, Reply(undone)]) if undone else reply

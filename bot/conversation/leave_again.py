@@ -206,9 +206,14 @@ def of_a_colleague(message: Message, said: Said, work: Work) -> Understanding | 
     """改到25号，事由改成病假: of the leave that he has just asked for somebody else."""
     may_be = said.says(Cue.CHANGES_A_LEAVE) and not said.asks and said.event() is None
     own = work.own.last(message.sender.account, message.at - JUST) if may_be else None
-    one = own.leave if own is not None else None
-    whose = message.roster.person(one.account) if one is not None else None
-    if one is None or whose is None or whose == message.sender or any(each != whose for each in said.known()):
+    if own is None or own.leave is None or len(said.known()) > 1:
+        return None
+    whose = next(iter(said.known()), None) or message.roster.person(own.leave.account)
+    if whose is None or whose == message.sender:
+        return None
+    his = leave.standing(work, whose, own.leave.start, own.leave.end)
+    one = next((each for each in his if each.asked_by == message.sender.account), None)
+    if one is None:
         return None
     before = reading(Intent.LEAVE, **_its_days(one), event=one.event, reason=one.reason, name=whose.name)
     now = filled(said.aside(), before)

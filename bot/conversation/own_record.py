@@ -169,3 +169,12 @@ def _still_called_off(held: Activity, work: Work) -> str:
         if off and held.due
         else ""
     )
+
+
+def in_full(message: Message, entry: OwnRecord) -> str:
+    """Of two leaves of one day, or of several people's, it must be plain which is gone."""
+    if entry.leave is None:
+        return described(entry)
+    whose = message.roster.person(entry.leave.account)
+    his = f"{whose.name}的" if whose is not None and whose != message.sender else ""
+    return his + (described(entry) if entry.leave.event is None else wording.leave(entry.leave))

@@ -53,6 +53,8 @@ def put_otherwise(
         or (_is_of_something_else(understanding, said) and not _is_of_its_people(said, before))
     ):
         return None
+    if _is_of_another_talk(said, before):
+        return None
     now = with_changes(Settles.AMEND, said, Waiting((before,)))
     if now.asked is not None or now.readings == (before,) or "count" in now.readings[0].slots:
         return None
@@ -63,7 +65,7 @@ def put_otherwise(
 
 def _of_the_same_kind(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
     """结对共建李强也去了; 张明还没评诺: what has just been logged is called by its kind, and is no second one."""
-    kind = kind_named(said) if said.event() is None and not said.asks else None
+    kind = kind_named(said) if scored_words.may_be_of_the_last(said) else None
     own = work.own.last(message.sender.account, message.at - JUST) if kind else None
     before = _as_told(own, work) if own is not None else None
     if own is None or before is None or before.slots.get("activity") != kind or kind == "training":
@@ -97,6 +99,12 @@ def _as_pledged(own: OwnRecord, work: Work) -> Reading | None:
         return None
     told = {STEP: added[0][0].value, PEOPLE: [one.name for one in people if one is not None]}
     return reading(Intent.LOG_ACTIVITY, activity="pioneer_pledge", date=added[0][1], **told)
+
+
+def _is_of_another_talk(said: Said, before: Reading) -> bool:
+    """不是刘洋，是张明, where the last one was with neither."""
+    left_out = set(company(said.aside()).left_out) - {said.speaker.name}
+    return before.intent is Intent.LOG_TALK and not left_out <= set(before.slots["names"])
 
 
 def _are_his_hours(said: Said, before: Reading, now: Reading) -> bool:
@@ -144,6 +152,8 @@ def with_any_change(message: Message, said: Said, own: OwnRecord, work: Work) ->
     """The same of a leave and a study, too, where the words are known to change it; None where they change nothing."""
     before = _as_told(own, work) or as_said(own, message)
     if before is None or (said.says(Cue.OF_SERVICES) and not own.books):
+        return None
+    if _is_of_another_talk(said, before):
         return None
     waiting = Waiting((before,))
     now = as_weighed(with_changes(Settles.AMEND, said.aside(), waiting), said, waiting)

@@ -3,8 +3,9 @@
 from datetime import timedelta
 
 from bot.conversation.for_others import SHOWN_FIRST
+from bot.conversation.just_said import JUST
 from bot.conversation.router import Message
-from bot.language.context.one_of_them import tells_when_that_was
+from bot.language.context.one_of_them import is_his_day, tells_when_that_was
 from bot.language.intents import Intent, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
@@ -38,3 +39,19 @@ def with_another_day(message: Message, said: Said, work: Work) -> Understanding 
     names = [name for one in talks if one.on in old for name in one.partners]
     slots = {"date": new.pop(), "names": names, WAS_ON: old.pop(), SHOWN_FIRST: True}
     return Understanding((reading(Intent.LOG_TALK, **slots),))
+
+
+def of_one_of_them(message: Message, said: Said, work: Work) -> Understanding | None:
+    """孙涛是今天, of the talks that he has just told of: the others stay as they are."""
+    own = work.own.last(message.sender.account, message.at - JUST) if is_his_day(said) else None
+    day, named = said.glance(Tense.PAST), [one.name for one in said.known()]
+    if own is None or own.talk is None or day is None:
+        return None
+    lately = work.studies.talks(message.sender.branch, message.today - LATELY, message.today)
+    his = [one for one in lately if message.sender.name in one.speakers and set(named) & set(one.partners)]
+    was = max(his, key=lambda one: one.id).on if his else None
+    if was is None or was == day:
+        return None
+    return Understanding(
+        (reading(Intent.LOG_TALK, date=day, names=named, **{WAS_ON: was, SHOWN_FIRST: True}),)
+    )

@@ -1,8 +1,10 @@
 """What is asked without a subject after a list is of those on it, and of its matter [decision 86]."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 
 from bot import wording
+from bot.chat import Reply
 from bot.conversation import last_question, whom
 from bot.conversation.push_answered import noted
 from bot.conversation.router import Message
@@ -10,6 +12,7 @@ from bot.conversation.spoken_of import shown_last
 from bot.domain import permissions
 from bot.language.context import replies
 from bot.language.context.of_those_shown import Asks, asked_of_them
+from bot.language.exactly.the_others import asks_for_the_other_branches
 from bot.language.intents import Intent, Reading, Understanding
 from bot.language.marking.branches import ALL
 from bot.language.marking.said import reading
@@ -66,3 +69,15 @@ def _of_his_branch(last: Reading, branch: str) -> Reading:
 def _secretaries(message: Message, branches: Sequence[str]) -> str:
     each = ((one, whom.secretary_of(message, one)) for one in branches)
     return wording.listed(f"{branch}书记{name}" if name else f"{branch}书记空缺" for branch, name in each)
+
+
+def with_the_others(message: Message, reply: Reply) -> Reply:
+    """哪些支部没有一票否决: the answer names those that have one, and the rest are what was asked for."""
+    may_be = reply.card is None and permissions.may_rank(message.sender)
+    if not may_be or not asks_for_the_other_branches(message.text) or "等" in reply.text:
+        return reply
+    others = [one.name for one in message.roster.branches if one.name not in reply.text]
+    if not 0 < len(others) < len(message.roster.branches):
+        return reply
+    rest = f"您问的是其余{len(others)}个：{wording.listed(others)}。"
+    return replace(reply, text=f"{reply.text}\n{rest}", aside=reply.aside or wording.IN_PRIVATE)

@@ -41,6 +41,7 @@ from bot.conversation.card_reworded import (
     for_other_people,
     in_other_words,
     one_change,
+    to_another_star,
     with_its_topic,
 )
 from bot.conversation.following_up import has_asked_since, of_our_list, of_the_list
@@ -145,7 +146,9 @@ class Dialogue:
         pending, reader = self._pending(message, work), message.reader
         understanding = sense.understanding
         if pending is not None and (
-            plain := as_a_yes(message, pending) or for_other_people(message, pending)
+            plain := to_another_star(message, pending, work)
+            or as_a_yes(message, pending)
+            or for_other_people(message, pending)
         ):
             return what_comes_of_it(message, understanding, pending, plain, work)
         if told := what_follows.answered(message, understanding, pending, work):

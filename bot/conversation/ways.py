@@ -9,10 +9,12 @@ from bot.conversation import (
     last_step,
     leave_listed,
     leave_ruled,
+    of_the_office,
     one_of_them,
     owed_study,
     own_leave,
     problem_named,
+    talk_again,
     what_counts,
     what_it_proves,
 )
@@ -51,7 +53,6 @@ from bot.conversation.signed_for import all_the_rest, himself_at_least
 from bot.conversation.spoken_of import of_the_last_answer
 from bot.conversation.struck_out import to_be_voided, under_another_kind
 from bot.conversation.studied_otherwise import studied_otherwise
-from bot.conversation.talk_again import with_another_day
 from bot.conversation.those_shown import of_those_shown
 from bot.conversation.todays_meeting import (
     as_he_was_asked_to,
@@ -75,6 +76,7 @@ def _however_read(way: Callable[[Message, Said, Work], Understanding | None]) ->
 TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     lambda message, _alone, _said, work: of_those_shown(message, work),
     as_its_stage_tells,
+    of_the_office.as_it_is_meant,
     on_his_round,
     asked_of_it,
     _however_read(its_stages.asked_about),
@@ -137,7 +139,8 @@ TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     _however_read(of_a_colleague),
     _however_read(for_another_person),
     _however_read(with_another_reason),
-    _however_read(with_another_day),
+    _however_read(talk_again.with_another_day),
+    _however_read(talk_again.of_one_of_them),
     studied_otherwise,
     of_somebody_there,
     chair_to_come,

@@ -4,14 +4,17 @@ from dataclasses import replace
 from datetime import date
 
 from bot import wording
+from bot.affairs import attendance
 from bot.affairs.attendance import Missing
 from bot.chat import NOTHING, Reply
 from bot.conversation.among import Some, some_of
 from bot.conversation.joining import joined
 from bot.conversation.router import Message
+from bot.conversation.slots import event_of
 from bot.domain import permissions
 from bot.domain.activity import Event
 from bot.domain.turnout import Turnout
+from bot.store.work import Work
 
 NAMES = 30
 
@@ -58,7 +61,9 @@ def _among(missing: Missing, some: Some) -> Missing:
     turnout, session = Turnout(there, on_leave, silent), missing.session
     if session.due is not None:
         session = replace(session, due=turnout.due, present=turnout.due - len(named))
-    return Missing(session, turnout, named, 0)
+    return Missing(
+        session, turnout, named, 0, made_up=tuple(one for one in missing.made_up if one in some.people)
+    )
 
 
 def _counted(missing: Missing, whose: str, today: date) -> Reply:
@@ -87,7 +92,7 @@ def _away(missing: Missing, counts: str) -> Reply:
     absent = [person for person in missing.named if person not in on_leave]
     told = [
         f"{label}：{wording.listed(person.name for person in people[:NAMES])}"
-        for label, people in (("请假", on_leave), ("缺席", absent))
+        for label, people in (("请假", on_leave), ("缺席", absent), ("没到、已补学", missing.made_up))
         if people
     ]
     if not told:
@@ -96,3 +101,20 @@ def _away(missing: Missing, counts: str) -> Reply:
         return Reply(counts + "没到的没有登记姓名。" * unnamed + elsewhere)
     others = f"，其他小组{missing.others}人" if missing.others else ""
     return Reply(f"{counts}\n{'；'.join(told)}{others}。", aside=f"{counts}名单已私信您。")
+
+
+def with_those_who_made_up(
+    message: Message, work: Work, on_leave: Reply, branch: str, days: tuple[date, date]
+) -> Reply:
+    """Once it is made up for, the record of a session no longer tells whether he had leave."""
+    held = work.records.find(branch, days[0], min(days[1], message.today), event=event_of(message))
+    marks = (mark for one in held for mark in work.records.attendance(one.id))
+    people = attendance.made_up(work, message.sender, marks, message.today)
+    names = wording.listed(one.name for one in people if one.name not in on_leave.text)
+    if not names:
+        return on_leave
+    return replace(
+        on_leave,
+        text=f"{on_leave.text}\n另有没到、已经补学的：{names}。",
+        aside=on_leave.aside or wording.IN_PRIVATE,
+    )

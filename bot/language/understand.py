@@ -55,6 +55,7 @@ from bot.language.marking.said import Said, reading
 from bot.language.marking.subjects import Subjects
 from bot.language.phrase import phrase
 from bot.language.pruning.standing import what_stands
+from bot.language.slots.desk import documents
 from bot.language.slots.fills import fill
 from bot.language.slots.findings import findings, lists_findings, rates_a_fault
 from bot.language.slots.materials import cited, link_in, names_material, of_material
@@ -76,6 +77,8 @@ OF_ONE_TURN = 64
 """In one turn the same words are looked at from many sides: so many of them are remembered, with their moment."""
 
 _SENDS_SOMEBODY = phrase("([一-鿿]{2,3}?)[，, ]?你去(?:催|叫|喊|问|找)")
+_ONLY_EXPORTS = phrase("导出[^，。；？ ]{2,20}登记。?")
+"""The title of a register, whatever deed it resembles."""
 _MAY_BE_A_MEETING = phrase("[会课学]|党日|评议")
 _CALLS_UPON = phrase(r"@(\w{2,4})\s[^我@]*(?:你|自己|记得)")
 
@@ -188,6 +191,8 @@ class Reader:
         studied = of_material(whole.aside().in_its_mood()) if names_material(plain) else None
         if studied is not None:
             return _found([studied], whole)
+        if _ONLY_EXPORTS.fullmatch(plain) and (wanted := documents(whole.aside().in_its_mood())):
+            return _found(wanted, whole)
         if lists_findings(whole) or rates_a_fault(whole.in_its_mood()):
             return _found(findings(whole), whole)
         weigh = weigher(whole)

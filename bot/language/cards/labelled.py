@@ -4,6 +4,7 @@ import re
 from itertools import pairwise
 
 from bot.language.intents import Values
+from bot.language.marking.days import Tense
 from bot.language.marking.marks import DAY, EVENT, NAME, PART
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
@@ -11,7 +12,7 @@ from bot.language.text.secrecy import without_numbers
 
 CLAUSE = phrase("[^，。；！\n]+")
 _ITS = f"(?:{DAY}|{EVENT}|的)*"
-_TO = "(?:[改换][成为到]?|[是：]|定[为在])"
+_TO = "(?:[改换][成为到]|是(?!不是)|：|定[为在])"
 _WHO = f"(?P<who>{NAME}|我)(?:同志)?"
 _LECTURES = phrase(
     f"{_ITS}(?:(?:[改换][成为]?|改?由|[让请])?{_WHO}来?主?讲(?:党?课)?|主讲人?{_TO}(?P<he>{NAME}|我))[吧了]?"
@@ -34,7 +35,9 @@ def labelled(said: Said) -> Values:
     return told | ({"lecturer": name} if instead and (name := _called(said, instead["who"])) else {})
 
 
-_IS_NO_VALUE = phrase(f"^(?:对|错|这|那|啥|什么|待定|一样|原来|老地方)|不变|地点|主[持讲]|时间| |{NAME}")
+_IS_NO_VALUE = phrase(
+    f"^(?:对|错|这|啥|什么|待定|一样|原来|老地方|之前|上次|同一|不)|那[个间里]|[吗么的]$|不变|地点|主[持讲]|时间| |{NAME}"
+)
 
 
 def _called(said: Said, who: str) -> str:
@@ -110,6 +113,9 @@ _ANOTHER_KIND = phrase(
 
 def of_another_kind(said: Said) -> tuple[str | None, str | None]:
     """不是党员大会，是党课: the kind that it is not, and the one that it is."""
-    found = _ANOTHER_KIND.search(said.text) if not said.asks else None
+    is_to_come = (said.glance(Tense.PAST) or said.today) > said.today or re.search(
+        "下个?(?:周|星期|礼拜|月)|[明后]天", said.words
+    )
+    found = _ANOTHER_KIND.search(said.text) if not said.asks and not is_to_come else None
     old, new = (found["old"] or found["not_that"], found["new"] or found["but"]) if found else ("", "")
     return said.part(old).event_code(), said.part(new).event_code()

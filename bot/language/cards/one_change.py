@@ -15,7 +15,7 @@ from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
 from bot.language.slots.findings import NOT_GRAVE, severity_of
 from bot.language.slots.nudging import BOTH, POST, WORDS, post_named
-from bot.language.slots.room import SAID_SINCE, may_change_it
+from bot.language.slots.room import SAID_SINCE, is_of_its_items
 from bot.language.slots.terms import AT_ONCE, only_a_term
 from bot.language.text.secrecy import without_numbers
 
@@ -149,10 +149,10 @@ def _its_term(said: Said, card: Reading) -> Values:
 
 
 def _what_a_room_has(said: Said, card: Reading) -> Values:
-    if card.intent is not Intent.LOG_ROOM or not may_change_it(said.words) or said.first(BRANCH) is not None:
+    is_of_it = card.intent is Intent.LOG_ROOM and said.first(BRANCH) is None
+    if not is_of_it or not is_of_its_items(said.words, said.subjects.room):
         return {}
-    is_a_yes = re.search("没(?:有?问题|错|毛病)|确认|取消", said.words)
-    return {} if is_a_yes else {SAID_SINCE: [*card.slots.get(SAID_SINCE, ()), said.words]}
+    return {SAID_SINCE: [*card.slots.get(SAID_SINCE, ()), said.words]}
 
 
 # ---------------------------------------------------------------------- a meeting

@@ -8,6 +8,7 @@ import re
 
 from bot.language.intents import Intent, Waiting
 from bot.language.marking import away
+from bot.language.marking.branches import ALL, OWN
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import ANY_MARK, BRANCH, DAY, ITEM, LENGTH, NAME, NUMBER, PART, PERIOD, TIME
 from bot.language.marking.said import Said
@@ -67,6 +68,9 @@ def is_a_plain_yes(said: Said, waiting: Waiting) -> bool:
     clauses, deed = _CLAUSE.findall(said.text), waiting.readings[0].intent
     if _is_against_it(said, deed) or (deed in _GRANTS and not _is_on_the_card(said, waiting)):
         return False
+    on_it = str([one.slots for one in waiting.readings])
+    if "党支部" in on_it and any(one not in (ALL, OWN) and one not in on_it for one in said.values(BRANCH)):
+        return False  # it is of another branch
     if _A_ROOM.fullmatch(said.words) or _is_the_deed_otherwise(said, waiting):
         return False
     firm = [at for at, one in enumerate(clauses) if _is_firm(said.marks.plain(one), deed)]

@@ -23,11 +23,19 @@ _BY_PLACE = phrase(
 )
 _BY_MATTER = phrase("(?:^|(?<=[，。 把]))(?P<matter>[^，。 把]{2,8}?)的?[那这]一?[条个项](?:问题)?")
 _WELL = "(?:[好行嗯哦，。 ]|不对|那|还是|把|就|先|都|也|给我|暂时)*"
-_GOES = "不要|去掉|删[掉了除]?|划掉|[不别]用?[记写评下发算]|不用整改|作废|撤[销掉了]|算了"
-_DROPPED = phrase(f"(?:^|[，。 ]){_WELL}(?:{_GOES})[了吧啊]*(?:$|[，。 ])")
-_DROPS_A_PART = phrase(f"{_WELL}(?:{_GOES})?(?P<part>[^，。 ]{{2,10}}?){_WELL}(?:{_GOES})?[了吧啊。]*")
-_KEPT = phrase(f"{_WELL}[只就][留要记](?:就[行好可]以?)?[了吧。]*")
+_GOES = "不要|不用(?=了?$)|不安排|不请|去掉|删[掉了除]?|划掉|[不别]用?[记写评下发算]|不用整改|作废|撤[销掉了]|算了"
+_OFF = f"{_WELL}(?:{_GOES})[了吧啊。]*"
+_DROPPED = phrase(
+    f"(?:[^，。]{{0,4}}(?:当场|已经)[^，。]{{1,6}}，)?{_OFF}(?:，(?![^，。]*(?:[改换是]|一般|较重|严重|其[他它余]|别的))[^，。]{{2,12}}。?)?"
+)
+_DROPS_A_PART = phrase(
+    f"{_WELL}(?:去掉|删[掉除]|不要)(?P<first>[^，。 ]{{2,8}}?)[了吧。]*|{_WELL}(?P<part>[^，。 除按别]{{2,8}}?){_OFF}"
+)
+_KEPT = phrase(
+    f"{_WELL}(?:[只就][留要记](?:就[行好可]以?)?|除了|保留|留着)[了吧。]*(?:[，以之外]*(?:其[他它余]|别|剩下)?的?{_OFF})?"
+)
 _AS_ONE = phrase(f"{_WELL}(?:合[成为并]+|[算记并]成?)(?:一[条个])?[了吧。]*")
+_LEADS_TO_IT = phrase(f"{_WELL}(?:{_GOES}|[只就][留要记]|除了)?{_WELL}")
 _GRADE = "(?:一般|较重|严重)(?:问题)?"
 _ONLY_VALUES = phrase(
     f"(?:{BRANCH}|{DAY}|{LENGTH}|{_GRADE}|立行立改|期限|时间|程度|整改|之?前|[以之]?内|全部|一律|统一|应该|[改换定][成为到]|不对|[都全是给算按的了吧啊，。 ])+"
@@ -48,19 +56,32 @@ class Meant:
 def rows_meant(said: Said, card: Sequence[Reading]) -> Meant | None:
     """Of a card of several; all of them where the message has nothing but a branch, a term or a severity."""
     words, many = said.words, len(card)
-    named = list(_BY_PLACE.finditer(words)) or list(_BY_MATTER.finditer(words))
-    if len(named) == 1:
-        (found,) = named
-        rows = _at(found, many) if "places" in found.groupdict() else _about(found["matter"], said, card)
-        return Meant(rows, (words[: found.start()] + words[found.end() :]).strip("，。 的")) if rows else None
-    if named:
-        return None
+    if _BY_PLACE.search(words):
+        return by_their_places(words, many)
+    if named := list(_BY_MATTER.finditer(words)):
+        return _meant(words, named, _about(named[0]["matter"], said, card))
     dropped = _DROPS_A_PART.fullmatch(words) if re.search(_GOES, words) else None
-    if dropped and card[0].intent is Intent.GRADE and (rows := _about(dropped["part"], said, card)):
+    if (
+        dropped
+        and card[0].intent is Intent.GRADE
+        and (rows := _about(dropped["first"] or dropped["part"], said, card))
+    ):
         return Meant(rows, "不要")
     is_of_one_branch = len({one.slots.get("branch") for one in card}) == 1
     is_of_all = _ONLY_VALUES.fullmatch(said.text) and (is_of_one_branch or said.first(BRANCH) is None)
     return Meant(frozenset(range(many)), words.replace("都", "")) if is_of_all else None
+
+
+def by_their_places(words: str, many: int) -> Meant | None:
+    named = list(_BY_PLACE.finditer(words))
+    return _meant(words, named, _at(named[0], many)) if named else None
+
+
+def _meant(words: str, named: Sequence[re.Match[str]], rows: frozenset[int]) -> Meant | None:
+    """Named once, and at the beginning: 再加一条：没有落实第一项议题 is of no row."""
+    before, behind = words[: named[0].start()], words[named[0].end() :]
+    is_plain = rows and len(named) == 1 and _LEADS_TO_IT.fullmatch(before)
+    return Meant(rows, (before + behind).strip("，。 的")) if is_plain else None
 
 
 def _at(found: re.Match[str], many: int) -> frozenset[int]:
@@ -85,7 +106,7 @@ def with_fewer_rows(meant: Meant, card: Sequence[Reading]) -> tuple[Reading, ...
     those = [one for at, one in enumerate(card) if at in meant.rows]
     if _KEPT.fullmatch(meant.words):
         return tuple(those)
-    if _DROPPED.search(meant.words):
+    if _DROPPED.fullmatch(meant.words):
         return tuple(one for one in card if one not in those)
     if not _AS_ONE.fullmatch(meant.words) or card[0].intent is not Intent.ADD_FINDING:
         return ()
@@ -105,14 +126,14 @@ def at_further_branches(said: Said, card: Sequence[Reading]) -> tuple[Reading, .
 
 
 _ONE_FOR_ANOTHER = phrase(
-    f"{_WELL}“?(?P<old>[^，。 “”]{{1,12}}?)”?(?:[改换][成为]|应该?是)“?(?P<new>[^，。 “”]{{1,16}}?)”?[吧。]*"
+    f"{_WELL}“?(?P<old>[^，。 “”]{{1,12}}?)”?[改换][成为]“?(?P<new>[^，。 “”]{{1,16}}?)”?[吧。]*"
     f"|{_WELL}不是(?P<not_that>[^，。 ]{{1,12}})[， ]?而?是(?P<but>[^，。 ]{{1,16}}?)[吧。]*"
 )
 _ONE_MORE_WORD = phrase(
-    f"{_WELL}(?:后面)?(?:补充(?:一下)?|再?[加补添]上?(?:一句)?|[写注][清明]楚?)[，： ]*是?“?(?P<words>[^“”。]{{2,30}})”?。?"
+    f"{_WELL}(?:后面)?(?:补充(?:一下)?|再?[加补添]上?(?:一句)?|写清楚|[写注]明)[，： ]*是?“?(?P<words>(?![点个]|一?条)[^“”。]{{2,30}})”?。?"
 )
-_ALL_ANEW = phrase("(?:改[成为]|写成)((?=.*[不没未缺无])[^，。 “”：]{5,30})。?")
-_IS_NO_WORDING = phrase(f"{_GRADE}|期限|支部$")
+_ALL_ANEW = phrase("(?:改[成为]|写成)(?P<words>(?=.*[不没未缺无])[^，。 “”：]{5,30})。?")
+_IS_NO_WORDING = phrase(f"{_GRADE}|期限|立行立改|支部的?$|(?:天|周|月底|[号日一二三四五])[之以]?[前内]?$")
 
 
 def in_other_words(words: str, row: Reading, *, is_named: bool) -> str:
@@ -120,11 +141,10 @@ def in_other_words(words: str, row: Reading, *, is_named: bool) -> str:
     text = str(row.slots.get("text", ""))
     if swap := _ONE_FOR_ANOTHER.fullmatch(words):
         old, new = swap["old"] or swap["not_that"], swap["new"] or swap["but"]
-        is_in_it = len(re.findall(f"(?<![0-9十]){re.escape(old)}", text)) == 1 and not _IS_NO_WORDING.search(
-            new
-        )
-        return text.replace(old, new) if is_in_it else ""
-    if is_named and text and (anew := _ALL_ANEW.fullmatch(words)):
-        return anew[1]
-    more = _ONE_MORE_WORD.fullmatch(words) if is_named and text else None
-    return f"{text}，{more['words']}" if more else ""
+        is_in_it = len(re.findall(f"(?<![0-9十]){re.escape(old)}", text)) == 1
+        is_wording = not _IS_NO_WORDING.search(new) or old[-1] == new[-1]  # 15日改成16日
+        return text.replace(old, new) if is_in_it and is_wording else ""
+    found = (_ALL_ANEW.fullmatch(words) or _ONE_MORE_WORD.fullmatch(words)) if is_named and text else None
+    if found is None or _IS_NO_WORDING.search(found["words"]):
+        return ""
+    return found["words"] if _ALL_ANEW.fullmatch(words) else f"{text}，{found['words']}"

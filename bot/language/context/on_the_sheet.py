@@ -9,7 +9,7 @@ from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
 _NOT_THAT = phrase(
-    "^(?:不对|错了|[，。 ])*不是[^，。 ]{2,10}?[，。 ]?而?是|^(?:不对|[说弄搞]?错了)[，。 ]*(?:应该)?是"
+    "^(?:不对|错了|[，。 ])*不是[^，。 ]{2,10}?[，。 ]?而?是|^(?:不对|[说弄搞]?错了)[，。 ]*(?:应该)?是|^(?:改[成为]|应该是)"
 )
 """不是台账，是党务公开1分: in the place of the one score on the card."""
 _TAKES_BACK = phrase("不是|不要|不[评打记给]了|先不|别|去掉|算了|取消|确认")

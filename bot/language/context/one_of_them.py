@@ -102,3 +102,11 @@ def tells_who_it_was(said: Said) -> bool:
 def _named_by(words: re.Pattern[str], said: Said) -> Person | None:
     found = words.fullmatch(said.text)
     return next(iter(said.part(found[1]).known()), None) if found else None
+
+
+_HIS_DAY = phrase(f"(?:不对，?)?[跟和]?{NAME}的?(?:是|改[成到]){DAY}(?:谈的|的)?。?")
+
+
+def is_his_day(said: Said) -> bool:
+    """孙涛是今天"""
+    return _HIS_DAY.fullmatch(said.text) is not None

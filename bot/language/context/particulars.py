@@ -35,6 +35,10 @@ _SO_MANY_LAST = phrase("(?:后|倒数|垫底的?|最[差低]的?)([两三四五�
 _OWED_THEN = phrase("(?:月份?|季度)(?![底末内前之以])[^，。]{0,8}[没未]")
 _OF_EACH = phrase(
     "(?:每个?人|每位|各人|大家|所有人|全[体部])[^，。]{0,6}(?:分别|多少|各|列|情况|明细)|每个?人的学时"
+    "|最[多少高低]|(?:不到|超过|[少多低高]于)[0-9]|[0-9]个?(?:学时)?以[上下]"
+)
+_A_PLAIN_DRAW = phrase(
+    "(?:[请你再就那好，。 ]|麻烦|[帮给]我|现在|开始|随机|今年|这次)*抽[查取选签]?(?:一下)?[，。 ]?抽?(?:[0-9一二两三四五六七八九十]+[个家])?党?(?:支部)?[，]?(?:下周)?(?:出来|[检抽]?查)?(?:一下)?[吧。！]*"
 )
 _SELF_SCORE = phrase(r"自评(?:分|得分|总分)?(?:是|为|：|:)?\s*(\d{1,3}(?:\.\d{1,2})?)")
 _BECAUSE = phrase(r"(?:因为?|由于|原因(?:是|：|:)?)(.{2,60}?)(?:，|。|$)")
@@ -169,6 +173,19 @@ class Particulars:
         """任期三年"""
         years = _YEARS.search(self._words)
         return small(years[1]) if years is not None else None
+
+    @property
+    def is_only_of_who_has_not(self) -> bool:
+        """张明还没评诺"""
+        return (
+            re.fullmatch("[^，。除就只都]{2,12}[没未][^，。]{0,3}诺[了呢]?(?:，[^诺都]*)?。?", self._words)
+            is not None
+        )
+
+    @property
+    def is_a_plain_draw(self) -> bool:
+        """It cannot be undone: a question, a plan, or a wish that would not be met is shown first."""
+        return _A_PLAIN_DRAW.fullmatch(self._words) is not None
 
     def room(self, names: Sequence[str]) -> Room:
         return room_told(self._words, names)

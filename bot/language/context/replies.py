@@ -309,3 +309,11 @@ _AN_EXPORT = phrase("“(导出[^”]{2,20})”")
 def exports_suggested(shown: str) -> list[str]:
     """要名单请说“导出花名册”"""
     return list(dict.fromkeys(_AN_EXPORT.findall(shown)))
+
+
+_ANOTHER_STAR = phrase("是否改报([一二三四])星")
+
+
+def star_suggested(shown: str) -> int | None:
+    found = _ANOTHER_STAR.search(shown)
+    return "一二三四".index(found[1]) + 1 if found else None

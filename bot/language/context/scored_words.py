@@ -3,7 +3,7 @@
 import re
 
 from bot.language.marking.dates import mark_dates
-from bot.language.marking.marks import LENGTH, NAME, NUMBER
+from bot.language.marking.marks import BRANCH, LENGTH, NAME, NUMBER, PERIOD
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.slots.topics import PARTY_WORK
@@ -98,3 +98,11 @@ def with_another_partner(words: str, topic: str) -> str:
     if old and old in topic:
         return topic.replace(old, new)
     return new if not topic and _A_PARTNER.match(new) else ""
+
+
+_ANOTHER_OCCASION = phrase(f"[上下][次回]|{PERIOD}|{BRANCH}|[还又再][和跟与去搞做]|另一")
+
+
+def may_be_of_the_last(said: Said) -> bool:
+    """Nothing tells of another occasion than the service that has just been logged."""
+    return said.event() is None and not said.asks and not said.has(_ANOTHER_OCCASION)

@@ -24,6 +24,7 @@ from bot.language.exactly.points_given import MAY_GIVE_POINTS, points_given
 from bot.language.exactly.relaying import passed_on
 from bot.language.exactly.sureness import with_sureness
 from bot.language.exactly.telling_a_row import MAY_TELL, told_to_a_row
+from bot.language.exactly.the_others import of_all_as_well
 from bot.language.exactly.those_who import those_who
 from bot.language.exactly.two_answers import SHORTEST, in_two, may_need_two
 from bot.language.exactly.urged import of_those_listed, urged_there
@@ -80,6 +81,7 @@ class Closely:
         point = point or by_its_point(text, plainly, self.whole) or those_who(text, plainly, self.whole)
         point = point or whether_it_arrived(text, self.whole) or what_a_word_means(text, plainly)
         point = point or urged_there(text, self.whole) or only_by_word_of_mouth(text, plainly, self.whole)
+        point = point or of_all_as_well(text, plainly, self._part)
         if point is not None:
             return point
         if plainly.readings[0].intent not in _AS_READ and (points := self._points(text)) is not None:

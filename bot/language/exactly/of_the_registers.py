@@ -7,12 +7,13 @@ from bot.domain.permissions import may_rank
 from bot.language.exactly.its_point import ItsPoint
 from bot.language.intents import Intent, Reading
 from bot.language.marking.days import Tense
+from bot.language.marking.marks import PERIOD
 from bot.language.marking.numbers import small
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
 
 BELOW_STAR = "below_star"
-_SHORT_OF = "(?:不是|评不[上了到]|[到达够]不[了到上]|不到|不够)([三四五345])星"
+_SHORT_OF = "(?:不是(?=[五5])|评不[上了到]|[到达够]不[了到上]|不到|不够)([三四五345])星"
 
 
 def who_lost(said: Said) -> Reading | None:
@@ -26,7 +27,7 @@ def _event(said: Said) -> Event | None:
 
 
 def _short_of_a_star(said: Said) -> Reading | None:
-    found = re.search(_SHORT_OF, said.words)
+    found = re.search(_SHORT_OF, said.words) if said.year() in (None, said.today.year) else None
     return reading(Intent.QUERY_RANKING, **{BELOW_STAR: small(found[1])}) if found else None
 
 
@@ -36,7 +37,38 @@ def _elected(said: Said) -> Reading | None:
     return reading(Intent.LOG_TERM, what="elected", date=day) if is_told else None
 
 
+def _over_a_time(said: Said) -> Reading | None:
+    """Of no one meeting."""
+    period = said.aside().span(Tense.PAST)
+    is_of_all = said.event() is None and any(one.unit != "week" for one in said.values(PERIOD))
+    asked = reading(
+        Intent.QUERY_MISSING, branch=said.branch_name(), duty="attendance", period=period, group=said.group()
+    )
+    return asked if is_of_all else None
+
+
+def _who_served(said: Said) -> Reading:
+    return reading(
+        Intent.QUERY_MISSING, what="served", branch=said.branch_name(), period=said.aside().span(Tense.PAST)
+    )
+
+
 POINTS = (
+    ItsPoint(
+        phrase("^[^，。]{2,10}谁(?:没来过?(?:开会)?|没有?全勤)[啊呀？?]*$"),
+        lambda speaker: speaker.offices,
+        _over_a_time,
+    ),
+    ItsPoint(
+        phrase("谁参加[了过]志愿服务|志愿服务都?有?谁(?:参加|去)[了过]"),
+        lambda speaker: speaker.offices,
+        _who_served,
+    ),
+    ItsPoint(
+        phrase("^(?:我们|咱们?)(?:支部)?申?报[的了]是?几星"),
+        lambda speaker: speaker.offices,
+        lambda said: reading(Intent.QUERY_MISSING, branch=said.speaker.branch, duty="application"),
+    ),
     ItsPoint(
         phrase(
             "哪[些几]?个?支部的?(?:活动室)?八有还?(?:不[齐全]|没[齐有]|有?缺)|八有(?:不[齐全]|有?缺)全?的[^，。]{0,3}哪"

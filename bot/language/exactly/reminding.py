@@ -101,3 +101,13 @@ def once_more(said: Said) -> Slots:
 
 
 _SAME_HOUR = phrase("这个?(?:点|时[候间])|同一时间")
+
+
+_BEFORE_THE_NEXT = phrase("[，。；,;](?=[^，。；,;]*提醒我)")
+_PUTS_IT_RIGHT = phrase("不对|不是|错|算了|改|还是")
+
+
+def each_reminder(words: str) -> list[str]:
+    """The words of each, where several are asked for."""
+    each = [one for one in _BEFORE_THE_NEXT.split(words) if "提醒我" in one]
+    return each if each[1:] and not _PUTS_IT_RIGHT.search(words) else []

@@ -60,6 +60,7 @@ class Subjects:
         self._aspects = {aspect.name: aspect.id for aspect in standard.aspects}
         self._pieces = _pieces({indicator.id: indicator.name for indicator in standard.indicators})
         self._parts = {(one.id, part.id): part.name for one in standard.indicators for part in one.graded}
+        self.room = tuple(one.name.removeprefix("有") for one in standard.room)
         self._part_pieces = _pieces({" ".join(ids): name for ids, name in self._parts.items()})
         self._events = {
             event: indicator.id for indicator in standard.indicators for event in _measured_alone(indicator)

@@ -4,7 +4,7 @@ import re
 from collections.abc import Callable
 
 from bot.language.intents import Intent, Reading, Understanding
-from bot.language.marking.marks import DAY, NAME, PERIOD
+from bot.language.marking.marks import DAY, EVENT, NAME, PERIOD
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
@@ -15,13 +15,14 @@ _IS_NOT_SO_NOW = phrase(
     f"|^{NAME}[替帮代]我"
 )
 _OF_THESE = frozenset({Intent.LEAVE, Intent.LOG_STUDY})
+_HE_HIMSELF = phrase("轮到我|是我(?![们帮替代给])|[派叫]我去|我[来去]不了")
 _WHEN = ("date", "from", "to")
 
 
 def as_it_is_now(
     said: Said, as_said: Understanding, read: Callable[[str], Understanding]
 ) -> Understanding | None:
-    """What the other clauses say goes first. What they leave out, but for whose it is, stays as it was read."""
+    """What the other clauses say goes first. What they leave out stays as it was read."""
     first, *others = as_said.readings
     if others or first.intent not in _OF_THESE or not re.search("[，。；！ ]|这[回次]", said.text):
         return None
@@ -32,13 +33,13 @@ def as_it_is_now(
     anew = read(said.marks.plain("".join(rest)))
     if [one.intent for one in anew.readings] != [first.intent]:
         return None
-    now = dict(anew.readings[0].slots)
-    if not re.search(f"{DAY}|{PERIOD}", "".join(rest)) and said.names_a_day():
-        now.pop("date", None)  # it would be today's, or that of the next session
+    now, told = dict(anew.readings[0].slots), "".join(rest)
     is_over = first.intent is Intent.LEAVE and first.slots.get("date", "~") < str(said.today)
+    names_the_session = re.search(EVENT, told) or not re.search(EVENT, said.text)
+    if not is_over and said.names_a_day() and not (re.search(f"{DAY}|{PERIOD}", told) and names_the_session):
+        now = {name: value for name, value in now.items() if name not in _WHEN}  # today's, or the reason's
     has_its_days = is_over or not now.keys().isdisjoint(_WHEN)
-    is_of_him = re.search("[他她]", "".join(rest)) is not None and "是我" not in said.text
-    gone = (*(_WHEN if has_its_days else ()), *(() if is_of_him else ("name",)))
+    gone = (*(_WHEN if has_its_days else ()), *(("name",) if _HE_HIMSELF.search(told) else ()))
     slots = {**{name: value for name, value in first.slots.items() if name not in gone}, **now}
     lacks_its_days = slots.keys().isdisjoint(_WHEN)
     if slots == first.slots:

@@ -120,7 +120,9 @@ def _on_all_its_days(said: Said) -> int | None:
     each = _EACH_DAY.search(said.text)
     minutes = said.marks.value(each[1]).minutes if each else None
     days = next((one.days for one in said.values(LENGTH) if one.days and one.days > 1), None)
-    return minutes * days if minutes and days and not re.search("[一总]?共|合计", said.words) else None
+    return (
+        minutes * days if minutes and days and not re.search("[一总]?共|合计|[算按记]", said.words) else None
+    )
 
 
 def _activity(said: Said) -> list[Reading]:

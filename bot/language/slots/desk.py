@@ -178,6 +178,10 @@ def _of_what_time(said: Said) -> dict[str, str] | None:
     return period if period is not None and period["from"] <= said.today.isoformat() else None
 
 
+_A_REGISTER = phrase("(?<=收缴|谈话|干部|共建|服务|学时|换届|习日)登记(?=$|[。和、])")
+"""Their own titles have no 表."""
+
+
 def documents(said: Said) -> list[Reading]:
     """Which documents, of which time and branch; none where none is named."""
     words = _NOT_WANTED.sub("", said.words)
@@ -185,6 +189,7 @@ def documents(said: Said) -> list[Reading]:
     if _DOCUMENTS[-1][1].search(words):
         return [reading(Intent.EXPORT, document="pack", period=period, branch=branch)]
     found = []
+    words = _A_REGISTER.sub("登记表", words)
     if _CODE.search(words):
         return [_checkin_code(said)]
     for code, pattern in _DOCUMENTS[:-1]:

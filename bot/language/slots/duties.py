@@ -73,7 +73,11 @@ def _about_now(said: Said) -> dict[str, str] | None:
     if coming is None or last is None:
         return said.span(Tense.PAST)
     ahead, back = ((date.fromisoformat(one["from"]) - said.today).days for one in (coming, last))
-    is_nearer = coming["from"] == coming["to"] and ahead < min(-back, A_FORTNIGHT)
+    is_nearer = (
+        coming["from"] == coming["to"]
+        and said.calendar.is_workday(date.fromisoformat(coming["to"]))
+        and ahead < min(-back, A_FORTNIGHT)
+    )
     return coming if ahead >= 0 and (ahead < A_WEEK or is_nearer) else last
 
 

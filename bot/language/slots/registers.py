@@ -28,9 +28,9 @@ _GROUPS = (
 _IS = f"(?:的|应该|[是为有：:]|改[成为])*([0-9]+|[{CHINESE}]+(?=[票人个张]))"
 _GRADES = (
     ("fair", phrase(f"较好{_IS}")),
-    ("good", phrase(f"(?<!较)好{_IS}")),
+    ("good", phrase(f"(?<![较正刚恰])好{_IS}")),
     ("average", phrase(f"一般{_IS}")),
-    ("poor", phrase(f"差{_IS}")),
+    ("poor", phrase(f"(?<![还就只才])差{_IS}(?![票人个张]+(?:人|没|未))")),
 )
 _LEVEL = phrase("L[123]", re.IGNORECASE)
 

@@ -9,9 +9,12 @@ from bot.language.phrase import phrase
 SAID_SINCE = "said_since"
 """The slot of a card with what has been said to it, the oldest first."""
 
-_CLAUSE = phrase("[，。；,;]|(?=其[他它余]|别的)|(?<=[^不])(?=但是?|就是|只是)")
-_LACKS = phrase("(?<![不没])[缺少差]|没有?(?!问题|[缺少])|不[全齐够]|无(?!缺)|除了?|坏")
-_IS_THERE_NOW = phrase("补[齐上好全]|配[齐上好]|[修挂]好|[挂换]上|有了|不缺")
+_CLAUSE = phrase(
+    "[，。；,;]|(?=其[他它余]|别的)|(?<=[^不])(?=但是?|就是|只是)|(?<=[有在齐全]) |(?=(?<![不没是])缺)"
+)
+_NOTHING_LACKS = phrase("没有?(?:什么|啥|任何)?(?:问题|毛病|[缺少])|不缺|无缺|不是缺")
+_LACKS = phrase("[缺少差]|没有?|不[全齐够]|无(?!误)|除了?|坏|[待需要应]补|限期")
+_IS_THERE_NOW = phrase("(?:[补配][齐上好全]|[修挂]好|[挂换]上|有)了|已经?(?:[补配][齐上好全]|[修挂]好)")
 _ONLY_SUMS_UP = phrase("八有(?:检查)?不[全齐]全?$")
 _A_WORD = 2
 
@@ -33,8 +36,8 @@ def room_told(words: str, names: Sequence[str]) -> Room:
     lacks = unknown = False
     for clause in filter(None, _CLAUSE.split(words)):
         named = {name for name in names if any(one in clause for one in _words_for(name))}
-        is_bare = bool(named) and not re.search("[有齐全在好]", clause.replace("八有", ""))
-        if _LACKS.search(clause) and not _IS_THERE_NOW.search(clause):
+        is_bare = bool(named) and not _without(clause, names).strip("、和跟与 也还")
+        if _LACKS.search(_NOTHING_LACKS.sub("", clause)) and not _is_made_good(clause):
             lacks, unknown = True, unknown or not (named | waiting or _ONLY_SUMS_UP.search(clause))
         elif not is_bare:
             lacks = False
@@ -44,7 +47,9 @@ def room_told(words: str, names: Sequence[str]) -> Room:
         (missing if lacks else there).update(named | waiting)
         waiting = set()
     unknown = unknown or (not missing and _ONLY_SUMS_UP.search(words) is not None)
-    return Room(frozenset(missing), frozenset(there - missing), bool(_IS_THERE_NOW.search(words)), unknown)
+    return Room(
+        frozenset(missing), frozenset(there - missing), any(map(_is_made_good, _CLAUSE.split(words))), unknown
+    )
 
 
 def _words_for(name: str) -> list[str]:
@@ -52,6 +57,15 @@ def _words_for(name: str) -> list[str]:
     return [name[:_A_WORD], name[-_A_WORD:]]
 
 
-def may_change_it(words: str) -> bool:
+def _without(clause: str, names: Sequence[str]) -> str:
+    return re.sub("|".join(one for name in names for one in _words_for(name)), "", clause)
+
+
+def _is_made_good(clause: str) -> bool:
+    return _IS_THERE_NOW.search(clause) is not None and not re.search("[没未]", clause)
+
+
+def is_of_its_items(words: str, names: Sequence[str]) -> bool:
     """还缺制度, 书报是有的: said to its card."""
-    return _LACKS.search(words) is not None or re.search("有的|有了|不缺|补[齐上]", words) is not None
+    told = room_told(words, names)
+    return bool(told.missing or told.there) and not told.unknown and "问题" not in words
