@@ -14,6 +14,7 @@ from bot.domain import permissions
 from bot.domain.activity import Training
 from bot.domain.ledger import PLEDGE_STEP_NAMES, SERVICE_NAMES, Pledge, PledgeStep, Service, ServiceKind
 from bot.domain.people import Person, names
+from bot.language.cards.one_change import EVERYBODY
 from bot.language.intents import PEOPLE, Intent, Slots
 from bot.language.marking.cues import Cue
 from bot.language.slots.pledging import STEP
@@ -77,7 +78,7 @@ def _participants(message: Message, on: date) -> Sequence[Person]:
     if PEOPLE in message.slots:
         return _members(message, message.slots[PEOPLE], on)
     told, speaker = message.company, message.sender.name
-    if told.everybody:
+    if told.everybody or EVERYBODY in message.slots:
         due = message.roster.due(message.sender.branch, on)
         return [one for one in due if one.name not in told.left_out and told.group in (None, one.group)]
     took_part = [name for name in told.named if name != speaker and message.particulars.took_part(name)]

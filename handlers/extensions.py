@@ -1,6 +1,6 @@
 """延期: more time for a problem, asked for before it is due, granted by the full-time deputy [inspection 6]."""
 
-from datetime import date
+from datetime import date, timedelta
 
 from bot import wording
 from bot.affairs import extensions, problems
@@ -44,7 +44,7 @@ def extend(message: Message, work: Work) -> Reply | Proposal | Question:
     )
     if until is None or is_its_term:
         with work.savepoint(keep=False):  # what would be refused however short is not asked about
-            shortest = extensions.later(message.house, case, 1)
+            shortest = problems.due(message.house, case) + timedelta(days=1)
             extensions.ask(work, message.house, message.sender, case, shortest, "", message.at)
         return Question(_how_long(case))
     before = case.request

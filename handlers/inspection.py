@@ -10,6 +10,7 @@ from bot.affairs import inspection_plans, inspections
 from bot.affairs.draws import draw_branches
 from bot.affairs.inspection_plans import Wanted
 from bot.chat import Reply
+from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.router import Audience, Message, Proposal, Question, Router
 from bot.domain import permissions
 from bot.domain.inspection import Inspection
@@ -59,7 +60,8 @@ def draw_spot_check(message: Message, work: Work) -> Reply | Proposal | Question
     if asked is not None and asked < 1:
         permissions.require_deputy(message.sender)  # as above
         return Question("请问抽几个支部？")
-    if not message.confirmed and not message.answers and not message.particulars.is_a_plain_draw:
+    is_plain = SHOWN_FIRST not in message.slots and (message.answers or message.particulars.is_a_plain_draw)
+    if not message.confirmed and not is_plain:
         permissions.require_deputy(message.sender)
         facts = (
             ("数量", f"{asked}个支部" if asked else "按规定的比例"),
@@ -85,6 +87,8 @@ def _wanted(message: Message) -> Wanted | None:
     if slots["kind"] == Manner.CAMPAIGN.value:
         last = date.fromisoformat(period["to"]) if period else None
         topic = str(slots.get("topic") or "")
+        if ends is not None and ends < today:  # the time that is looked into
+            begins = ends = None
         return (
             Wanted(topic=topic, branches=branches, first=begins or first, last=ends or last)
             if topic

@@ -19,7 +19,7 @@ from bot.domain.minutes import Minutes
 from bot.domain.people import Office, Person
 from bot.domain.refusal import NotYetHeld, NumbersDoNotFit
 from bot.language.cards.card_matters import SIGNED_IN
-from bot.language.cards.meeting_changes import ON_ROSTER, names_away
+from bot.language.cards.meeting_changes import ADDED_UP, ON_ROSTER, names_away
 from bot.language.intents import Intent, Slots
 from bot.language.marking.cues import Cue
 from bot.store.work import Work
@@ -72,7 +72,7 @@ def log_meeting(message: Message, work: Work) -> Reply | Proposal | Question:
     except NumbersDoNotFit as problem:
         whole = len(away.accounts) + int(meeting.present or 0)
         if meeting.due is None and meeting.present and not message.confirmed and away.accounts:
-            return log_meeting(replace(message, slots={**message.slots, "due": whole}), work)
+            return log_meeting(replace(message, slots={**message.slots, "due": whole, ADDED_UP: True}), work)
         return Question(_does_not_fit(message, problem))
     except NotYetHeld as problem:
         return Question(refusals.sentence(problem))

@@ -12,7 +12,7 @@ from bot.conversation.completing import LATELY
 from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.in_a_group import last_was_done_elsewhere
 from bot.conversation.more_than_meant import to_be_shown
-from bot.conversation.own_record import described, done_since, in_full, what_is_left
+from bot.conversation.own_record import described, done_since, in_full, of_the_same_message, what_is_left
 from bot.conversation.record_named import RECORDS, in_detail
 from bot.conversation.router import Message, Proposal, Question, Router
 from bot.conversation.slots import day_of, event_of
@@ -98,9 +98,8 @@ def revoke(message: Message, work: Work) -> Reply | Proposal | Question:
     ):
         return card
     gone = records.take_back(work, message.sender, message.at, event=event, on=on)
-    return Reply(
-        f"已撤销：{in_full(message, gone)}。{what_is_left(gone, work)}{_leave_again(message, work, gone)}"
-    )
+    left = what_is_left(gone, work) + of_the_same_message(message, gone, work)
+    return Reply(f"已撤销：{in_full(message, gone)}。{left}{_leave_again(message, work, gone)}")
 
 
 @routes.on(Intent.REVOKE, title="撤销指名的登记", about=RECORDS, in_group=wording.IN_PRIVATE)

@@ -53,7 +53,7 @@ def _missing(message: Message, work: Work, branch: str) -> list[Part] | None:
     items = message.house.standard.room
     each = [message.particulars, *map(Particulars, message.slots.get(SAID_SINCE, ()))]
     told = [one.room([_called(item) for item in items]) for one in each]
-    if any(one.unknown for one in told):
+    if any(one.unknown for one in told) or message.particulars.only_names_the_room:
         return None
     year = work.ratings.being_rated(message.today)
     found = work.ledger.of_branch(RoomItem, branch) if told[0].made_good and told[0].there else []

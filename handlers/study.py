@@ -7,7 +7,8 @@ from itertools import compress
 from bot import wording
 from bot.affairs import attendance, leave, records, study
 from bot.chat import Reply
-from bot.conversation.completing import IN_ITS_PLACE, INSTEAD, made_before
+from bot.conversation.completing import INSTEAD, made_before
+from bot.conversation.one_breath import in_its_place
 from bot.conversation.router import Message, Proposal, Question, Router
 from bot.conversation.slots import day_of, event_of
 from bot.domain.activity import COUNTED, Activity, Event, Presence
@@ -130,7 +131,7 @@ def _of_somebody_else(message: Message, work: Work) -> Reply | Proposal:
         "event": made_up.session.event.value,
         **({INSTEAD: message.slots[INSTEAD]} if before is not None else {}),
     }
-    note = IN_ITS_PLACE * (before is not None) + late
+    note = in_its_place(before, work, message.sender.account) + late
     return Proposal(f"{member.name}补学", (("补的是", session),), slots, note, correctable=False)
 
 

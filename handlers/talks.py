@@ -6,8 +6,9 @@ from datetime import date
 from bot import wording
 from bot.affairs import activities
 from bot.chat import Reply
-from bot.conversation.completing import IN_ITS_PLACE, made_before
+from bot.conversation.completing import made_before
 from bot.conversation.for_others import SHOWN_FIRST
+from bot.conversation.one_breath import in_its_place
 from bot.conversation.own_record import described
 from bot.conversation.router import Message, Proposal, Router
 from bot.conversation.slots import day_of
@@ -26,12 +27,18 @@ def log_talk(message: Message, work: Work) -> Reply | Proposal:
     before, was_on = made_before(message, work), day_of(message, WAS_ON)
     if SHOWN_FIRST in message.slots and not message.confirmed:
         facts = (("时间", wording.day_of_week(on)), ("谈话对象", wording.listed(partners)))
-        note = f"确认后代替{wording.day(was_on)}的登记。" if was_on else IN_ITS_PLACE * (before is not None)
+        note = (
+            f"确认后代替{wording.day(was_on)}的登记。"
+            if was_on
+            else in_its_place(before, work, message.sender.account)
+        )
         return Proposal("谈心谈话", facts, message.slots, note)
     if before is not None:
         work.own.take_back(before)
     new = activities.log_talks(work, message.sender, partners, on, message.at, was_on)
-    gone = described(before) if before is not None else f"{wording.day(was_on)}的登记" if was_on else ""
+    gone = (
+        described(before) if before is not None else f"原来记在{wording.day(was_on)}的这次" if was_on else ""
+    )
     known = [name for name in partners if name not in new]
     lines = (
         f"{gone}已撤销。" if gone else "",

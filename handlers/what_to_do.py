@@ -140,7 +140,7 @@ def taking_back(message: Message, work: Work) -> Reply:
     del work
     own = f"自己刚登记的，{REVOCABLE.total_seconds() / 3600:.0f}小时内说“撤销”就行；还没到日子的假，说“撤回请假”。"
     if not message.sender.offices_on(message.today):
-        return Reply(f"{own}更早的请找{whom.to_ask(message)}更正。现在什么也没有改。")
+        return Reply(f"{own}更早的请找支部书记{whom.secretary(message)}更正。现在什么也没有改。")
     return Reply(
         f"{own}\n会记错了一处，直接说对的，如“12月2日的支委会实到是4人”。整场登错、登重了，由书记或副书记说“撤销12月2日的支委会”。\n"
         "现在什么也没有改。"

@@ -7,6 +7,7 @@ from bot.conversation.router import Message
 from bot.domain.activity import Event, due_people
 from bot.language.cards import row_named, rows
 from bot.language.cards.card_words import with_the_right_words
+from bot.language.cards.labelled import only_tells_who_was_away
 from bot.language.cards.one_change import with_one_change
 from bot.language.intents import Intent, Reading, Settles, Waiting
 from bot.language.marking.said import Said
@@ -49,7 +50,10 @@ def with_its_rows_changed(message: Message, said: Said, card: Sequence[Reading])
 
 def _takes_the_others_along(meant: rows.Meant, row: Reading, now: Reading) -> bool:
     """张明是周日去的, where 刘洋 is in his row."""
-    is_of_one_of_them = any(meant.words.startswith(name) for name in row_named.people_of(row))
+    people = row_named.people_of(row)
+    is_of_one_of_them = meant.words.startswith(tuple(people)) and not all(
+        one in meant.words for one in people
+    )
     return is_of_one_of_them and any(
         now.slots.get(name) != row.slots.get(name) for name in ("date", "minutes")
     )
@@ -75,7 +79,11 @@ def _one_more(message: Message, said: Said, card: Sequence[Reading]) -> tuple[Re
 
 def _where_he_is_due(message: Message, said: Said, card: Sequence[Reading]) -> rows.Meant | None:
     """张明也请假了, who is not of the committee: of the one meeting that he should have been at."""
-    if card[0].intent is not Intent.LOG_MEETING or said.event() is not None or not said.known():
+    if (
+        card[0].intent is not Intent.LOG_MEETING
+        or said.event() is not None
+        or not only_tells_who_was_away(said)
+    ):
         return None
 
     def is_his(row: Reading) -> bool:

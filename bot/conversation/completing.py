@@ -9,6 +9,7 @@ from datetime import date, timedelta
 from bot.affairs import records
 from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.leave_again import REPLACES
+from bot.conversation.own_record import made_with
 from bot.conversation.router import Message
 from bot.domain.activity import Event, Presence, Talk
 from bot.domain.refusal import RecordedSince
@@ -83,7 +84,7 @@ def of_the_last_deed(
         return None
     whole = Reading(now.intent, {**now.slots, INSTEAD: True})
     is_far_off = own is not None and own.leave is not None and changed and not _keeps_to_it(said, changed)
-    if own is not None and changed and (is_far_off or _may_be_of_another(message, said, work)):
+    if own is not None and changed and (is_far_off or _may_be_of_another(message, said, own, work)):
         whole = shown_in_its_place(now, own)
     of_somebody = "date" in changed and any(one != message.sender for one in said.known())
     return None if of_somebody else Understanding((whole,))
@@ -110,7 +111,9 @@ def _keeps_to_it(said: Said, changed: set[str]) -> bool:
     return "event" not in changed or said.says(Cue.LEAVE) or len(said.text) <= ONLY_A_VALUE
 
 
-def _may_be_of_another(message: Message, said: Said, work: Work) -> bool:
+def _may_be_of_another(message: Message, said: Said, own: OwnRecord, work: Work) -> bool:
+    if made_with(own, message.sender.account, work)[1:]:
+        return True
     return calls_it_something(said) and len(records.of_his_own(work, message.sender, message.at)) > 1
 
 

@@ -80,7 +80,10 @@ def _each_reminder(message: Message) -> tuple[PartSaid, ...]:
     each = reminding.each_reminder(message.text)
     parts = tuple(PartSaid(one, message.reader.closely(one, message.sender, message.at)) for one in each)
     told = [one.slots for part in parts for one in part.understanding.readings]
-    return parts if all(one.get("what") == "remind_me" and "note" in one for one in told) else ()
+    if not all(one.get("what") == "remind_me" and "note" in one for one in told):
+        return ()
+    dated = (message.reader.marked(one, message.sender, message.at).names_a_day() for one in each)
+    return parts if all(dated) else ()
 
 
 def _parts(

@@ -99,6 +99,16 @@ def stands_alone(understanding: Understanding) -> bool:
     )
 
 
+def is_said_in_full(alone: Understanding, question: Pending) -> bool:
+    """A whole sentence of the kind that was guessed at does not choose the guess, where it names another day."""
+    if alone.asked is not None or len(alone.readings) != 1 or not not_of_it.is_a_guess(question):
+        return False
+    told = alone.readings[0]
+    offered = (one for choice in waiting.waits(question).choices for one in choice.readings)
+    days = {one.slots.get("date") for one in offered if one.intent is told.intent} - {None}
+    return told.intent in WRITES and bool(days) and told.slots.get("date") not in {None, *days}
+
+
 def asks_for_other_days(alone: Understanding, waits: Waiting) -> bool:
     """不是明天，是8号和15号请假 does not choose the leave that was guessed at."""
 

@@ -1,6 +1,6 @@
 """What the bot did for this person last, which the next message may speak of without naming it [decision 43].
 
-Nearly all of it is known from the answers and the records. His own words are kept only where the answer sent him to somebody.
+Nearly all of it is known from the answers and the records. His own words are kept only where the answer sent him to somebody, or asked back.
 """
 
 from dataclasses import dataclass
@@ -21,6 +21,10 @@ from bot.store.work import Work
 
 FRESH, AN_ALARM = timedelta(minutes=15), timedelta(hours=2)
 LAST_FEW = 4
+COMPLETED = frozenset(
+    {Intent.LOG_MEETING, Intent.PLAN_MEETING, Intent.LOG_TALK, Intent.LEAVE, Intent.ADD_FINDING}
+)
+"""Matters whose first words are read once more with the answer to our question."""
 AT_ONCE = timedelta(seconds=30)
 """The platform's clock and ours may differ by so much about one message."""
 
@@ -40,8 +44,22 @@ def remember(message: Message, reply: Reply, work: Work) -> None:
     """Not what is secret, and not a sequel: that leaves the matter what it was."""
     if message.intent is Intent.REFUSE_SECRET or replies.is_about_the_last(reply.text):
         return
-    if replies.refers_to_somebody(reply.text):
+    if replies.refers_to_somebody(reply.text) or _has_asked_back(message, work):
         keep(message.address, message.text, message.at, work)
+
+
+def _has_asked_back(message: Message, work: Work) -> bool:
+    """About a matter that has just been begun."""
+    asked = (
+        waiting.current(message, work) if message.intent in COMPLETED and not message.address.chat else None
+    )
+    return asked is not None and not asked.shown and asked.asked_at == message.at
+
+
+def words_at(message: Message, at: datetime, work: Work) -> str:
+    """What he said at that moment, where it has been kept."""
+    kept = work.pending.get(_place(message.address))
+    return kept.question if kept is not None and kept.asked_at == at and kept.expires_at > message.at else ""
 
 
 def keep(address: Address, words: str, at: datetime, work: Work) -> None:

@@ -17,7 +17,7 @@ from bot.domain import permissions
 from bot.domain.case import TAKEN_BACK_WITHIN, Action, Case
 from bot.domain.refusal import RecordedSince
 from bot.language.cards import notes
-from bot.language.context.pointing import to_take_back, withdraws_an_objection
+from bot.language.context.pointing import denied, may_be_problems, to_take_back, withdraws_an_objection
 from bot.language.context.verdicts import Verdict, last_day_named, reason, verdict, without_hesitation
 from bot.language.intents import Intent, Reading, Understanding
 from bot.language.marking.cues import Cue
@@ -65,10 +65,19 @@ def put_right(message: Message, alone: Understanding, said: Said, work: Work) ->
     if said.says(Cue.TAKES_BACK) and (undone := _by_its_number(message, said, work)):
         return Understanding((undone,))
     may_be = said.says(Cue.SLIPPED) or said.says(Cue.ON_SECOND_THOUGHTS) or notes.dictated(said, "")
-    case = (_just_taken(message, work) or _handed_in_today(message, said, work)) if may_be else None
+    sends_back = alone.readings[0].intent is Intent.RETURN_ITEM and len(alone.readings) == 1
+    case = _just_taken(message, work) if may_be or sends_back else None
+    case = case or (_handed_in_today(message, said, work) if may_be else None)
     if case is None or (said.says(Cue.ONLY_TO_SEE) and not notes.dictated(said, "")):
         return None
-    others = [one for one in problem_named.named(message, said, work) if one.item != case.item]
+    named = problem_named.named(message, said, work)
+    case = _of_the_same_message(case, said, work)
+    named = named or problem_named.by_number(said, [case])
+    others = [one for one in named if one.item != case.item]
+    if not may_be:  # 2号不通过, of one that he has just passed, is no relapse
+        is_of_it = [one.item for one in named] == [case.item] and case.steps[-1].action is Action.CLOSE
+        meant = _the_other_way(said, case, others) if is_of_it else None
+        return Understanding((meant,)) if meant is not None else None
     meant = (
         _of_another(message, alone, said, case, others)
         or _with_another_day(alone, said, case, others)
@@ -76,6 +85,18 @@ def put_right(message: Message, alone: Understanding, said: Said, work: Work) ->
         or _the_other_way(said, case, others)
     )
     return Understanding((meant,)) if meant is not None else None
+
+
+def _of_the_same_message(last: Case, said: Said, work: Work) -> Case:
+    """Of the problems that one message has dealt with, the one that is named; 不是1号 names it too."""
+    step = last.steps[-1]
+    numbered = (work.cases.get(one) for one in denied(said.words) or may_be_problems(said.words))
+    with_it = [
+        one
+        for one in numbered
+        if one and one.steps and (one.steps[-1].at, one.steps[-1].by) == (step.at, step.by)
+    ]
+    return with_it[0] if len(with_it) == 1 else last
 
 
 def in_its_place(

@@ -18,12 +18,17 @@ def as_it_is_meant(message: Message, alone: Understanding, said: Said, work: Wor
     if not message.sender.roles or not alone.readings or said.asks:
         return None
     first = alone.readings[0]
-    if _opens_one(first) and of_the_office.spares_some(said):
-        rest = of_the_office.scope(said, _all(message), ())
+    if _opens_one(first) and (spared := of_the_office.spared(said)):
+        rest = [one for one in _all(message) if one not in spared]
         return Understanding((_for(first, rest),)) if rest else None
     if first.intent is Intent.ADD_FINDING and of_the_office.has_not_come_back(said):
         return noted("好的，没有反弹的不用登记，原来的销号不变。")
-    if first.intent is Intent.ADD_FINDING and (words := of_the_office.of_one_that_is_known(said)):
+    called, words = (
+        of_the_office.of_one_that_is_known(said) if first.intent is Intent.ADD_FINDING else ("", "")
+    )
+    if called and any(
+        called in one.item.problem for one in work.cases.of_branch(first.slots.get("branch", ""))
+    ):
         return message.reader.closely(words, message.sender, message.at)
     return _upheld_in_part(message, first, said, work)
 
@@ -32,7 +37,11 @@ def _upheld_in_part(message: Message, first: Reading, said: Said, work: Work) ->
     """To uphold the objection would void the problem."""
     how = of_the_office.upheld_in_part(said.words)
     waiting = decisions.of(work, message.sender, message.today) if how else []
-    disputed = [one.case.item.number for one in waiting if one.case.objection is not None]
+    disputed = [
+        one.case.item.number
+        for one in waiting
+        if one.case.objection is not None and said.first(BRANCH) in (None, one.case.item.branch)
+    ]
     meant = [one for one in disputed if str(first.slots.get("item", one)) == one]
     if len(meant) != 1:
         return None
@@ -51,10 +60,13 @@ def for_other_branches(message: Message, said: Said, card: Sequence[Reading]) ->
     known = slots.get("branches") or [
         one for one in _all(message) if slots.get("branch", "all") in (one, "all")
     ]
-    told = message.reader.closely(f"启动检查，{said.words}", message.sender, message.at).readings[0]
-    now = of_the_office.scope(said, known, told.slots.get("branches") or [*said.values(BRANCH)])
-    is_all = not said.names_a_day() and not said.known()
-    return (_for(card[0], now),) if now and now != known and is_all else ()
+
+    def named() -> Sequence[str]:
+        told = message.reader.closely(f"启动检查，{said.words}", message.sender, message.at).readings[0]
+        return told.slots.get("branches") or [*said.values(BRANCH)]
+
+    now = of_the_office.scope(said, known, named)
+    return (_for(card[0], now),) if now and now != known else ()
 
 
 def _opens_one(one: Reading) -> bool:

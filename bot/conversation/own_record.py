@@ -173,8 +173,27 @@ def _still_called_off(held: Activity, work: Work) -> str:
 
 def in_full(message: Message, entry: OwnRecord) -> str:
     """Of two leaves of one day, or of several people's, it must be plain which is gone."""
-    if entry.leave is None:
-        return described(entry)
-    whose = message.roster.person(entry.leave.account)
-    his = f"{whose.name}的" if whose is not None and whose != message.sender else ""
-    return his + (described(entry) if entry.leave.event is None else wording.leave(entry.leave))
+    its = entry.leave or entry.study
+    whose = message.roster.person(its.account) if its is not None else None
+    his = f"{whose.name}同志" if whose is not None and whose != message.sender else ""
+    return his + (wording.leave(entry.leave) if entry.leave and entry.leave.event else described(entry))
+
+
+def made_with(entry: OwnRecord, account: str, work: Work) -> list[OwnRecord]:
+    """All that stands of what the same message has recorded."""
+    return [
+        one for one in work.own.lately(account, entry.recorded_at) if one.recorded_at == entry.recorded_at
+    ]
+
+
+def of_the_same_message(message: Message, gone: OwnRecord, work: Work) -> str:
+    """What 撤销 has left of it; meetings are told of by `what_is_left`."""
+    left = [
+        one
+        for one in made_with(gone, message.sender.account, work)
+        if one.kind != "activity" or gone.kind != "activity"
+    ]
+    names = wording.listed(
+        dict.fromkeys(in_full(message, one) for one in left if not one.books and not one.trainings)
+    )
+    return f"一起登记的{names}还在，也不要的话请再说一次“撤销”。" if names else ""

@@ -68,6 +68,17 @@ def of_one_of_several(message: Message, alone: Understanding, said: Said, work: 
     return Understanding((Reading(Intent.REVOKE),), Asked("请问撤销哪一条？", choices))
 
 
+def of_those_named(message: Message, said: Said, row: list[OwnRecord], work: Work) -> Understanding | None:
+    """Of these records, and whether or not it is the newest."""
+    found = pointed_at(said, [_known(one, message, work) for one in row])
+    if found is None or found.is_open:
+        return None
+    meant = [row[at] for at in found.meant]
+    return (
+        _changed(message, said, found, meant, work) if found.change else Understanding((taking_back(meant),))
+    )
+
+
 def taking_back(meant: list[OwnRecord]) -> Reading:
     return Reading(Intent.REVOKE, {"what": RECORDS, RECORDS: [[one.kind, one.id] for one in meant]})
 

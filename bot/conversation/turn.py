@@ -56,6 +56,7 @@ from bot.conversation.router import Message, Router
 from bot.conversation.scene import takes_back
 from bot.conversation.settled import is_as_before, what_comes_of_it
 from bot.conversation.those_shown import of_those_shown
+from bot.conversation.with_its_answer import as_one_message
 from bot.domain.people import Person, Roster
 from bot.domain.refusal import ConfirmationExpired, ConfirmationLate, NothingPending, NotOnRoster, Refusal
 from bot.language.cards.choosing import offered
@@ -288,7 +289,11 @@ class Dialogue:
                 return Settled(Settles(kind), waits.readings)
             if offered(message.text, waits) is None:
                 return None  # a button of another message
-        if not message.text or is_of_the_roll(message, waits):
+        if (
+            not message.text
+            or is_of_the_roll(message, waits)
+            or gone_on.is_said_in_full(understanding, pending)
+        ):
             return None
         if pending.shown and gone_on.is_of_more_problems(understanding, waits):
             return None
@@ -307,6 +312,7 @@ class Dialogue:
         if not pending.shown and offered(message.text, waits) is None:
             settled = with_its_topic(said, against_the_question(said, waits, settled))
             settled = last_year.as_answered(said, waits, settled)
+            settled = as_one_message(message, said, pending, waits, settled, work)
         just_shown = bool(pending.shown) and message.at - pending.asked_at <= waiting.JUST
         if just_shown and settled.how in (Settles.NEW, Settles.ASIDE):
             to_the_card = after_all(understanding, said, waits)
@@ -317,7 +323,7 @@ class Dialogue:
             settled = every_change.onto_its_card(message, said, waits.readings, settled)
         if settled.how is Settles.ASIDE and is_a_matter(understanding, said):
             return None
-        dictates = waits.fills == WORDS and settled.how is Settles.ANSWER and not said.asks
+        dictates = waits.fills in (WORDS, "note") and settled.how is Settles.ANSWER and not said.asks
         if (
             has_gist(understanding)
             and not dictates

@@ -36,6 +36,7 @@ from bot.conversation.leave_swapped import one_for_another
 from bot.conversation.logged_before import chair_to_come, of_a_logged_one
 from bot.conversation.made_up import which_were_made_up
 from bot.conversation.meeting_shown import of_the_meeting_shown
+from bot.conversation.one_breath import of_its_records
 from bot.conversation.over_a_problem import as_its_stage_tells
 from bot.conversation.plan_named import (
     as_it_was_planned,
@@ -76,6 +77,7 @@ def _however_read(way: Callable[[Message, Said, Work], Understanding | None]) ->
 TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     lambda message, _alone, _said, work: of_those_shown(message, work),
     as_its_stage_tells,
+    _however_read(of_its_records),
     of_the_office.as_it_is_meant,
     on_his_round,
     asked_of_it,

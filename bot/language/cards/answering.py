@@ -132,3 +132,12 @@ def together(readings: Sequence[Reading]) -> tuple[Reading, ...]:
         return tuple(readings)
     names = dict.fromkeys(name for one in readings for name in one.slots.get("names", ()))
     return (Reading(first.intent, {**first.slots, "names": list(names)}),)
+
+
+_A_NUMBER_AND_MORE = phrase("[1-6][，。 ]+(?![0-9])(.{2,})")
+
+
+def beside_its_number(said: Said) -> Said | None:
+    """1，开庭: what is said behind the number of a choice, where it names nobody."""
+    found = _A_NUMBER_AND_MORE.fullmatch(said.words) if not said.known() else None
+    return said.part(said.text[1:].lstrip("，。 ")) if found else None

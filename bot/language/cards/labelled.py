@@ -36,7 +36,7 @@ def labelled(said: Said) -> Values:
 
 
 _IS_NO_VALUE = phrase(
-    f"^(?:对|错|这|啥|什么|待定|一样|原来|老地方|之前|上次|同一|不)|那[个间里]|[吗么的]$|不变|地点|主[持讲]|时间| |{NAME}"
+    f"^(?:对|错|这|啥|什么|待定|一样|原来|老地方|之前|上次|同一|不[是了对])|那[个间里]|[吗么的]$|不变|地点|主[持讲]|时间| |{NAME}"
 )
 
 
@@ -74,6 +74,13 @@ def each_meeting(said: Said) -> list[Said]:
 _IS_OFF = phrase(f"{_ITS}(?:就|先)?(?:不[开上搞要]了?|取消|去掉)[了吧]?")
 _CHANGES = phrase("[改换挪]|推迟|提前|不[开上搞]了|取消")
 _IS_AWAY = phrase(f"{NAME}(?:[、和]?{NAME})*[^，。没不未{NAME[1:-1]}]{{0,4}}请假了?|我请假了")
+
+
+_WAS_AWAY = phrase(f"(?:还有)?{NAME}(?:[、和]?{NAME})*也?(?:请假|没[来到]|缺席|迟到)了?。?")
+
+
+def only_tells_who_was_away(said: Said) -> bool:
+    return _WAS_AWAY.fullmatch(said.text) is not None
 
 
 def is_called_off(said: Said) -> bool:

@@ -30,12 +30,16 @@ _SWAPPED = phrase("主持.{0,6}记录.{0,4}反|记录.{0,6}主持.{0,4}反")
 ON_ROSTER = "on_roster"
 """The slot for how many the roster expects, where another number was said: 哦那就11个 takes it over."""
 
+ADDED_UP = "added_up"
+"""The slot that says that nobody has told how many were due: it is those who came and those who were named."""
 _WRITE_DOWN = phrase(f"(?<=[人持录讲学])(?:写|填|[改换][成为]?)(?={NAME}|我)")
 _THESE_ARE_THEY = phrase("的是|只有|就是|只|不是|应该是|搞错|说错|改成|换成|不对")
 
 
 def changed_meeting(said: Said, before: Slots, wanted: Sequence[str]) -> Values:
     """The meeting's slots with what was said laid over them."""
+    if ADDED_UP in before:
+        before = {name: value for name, value in before.items() if name not in (ADDED_UP, "due")}
     if _SWAPPED.search(said.text) and {"chair", "recorder"} <= set(before):
         return {**before, "chair": before["recorder"], "recorder": before["chair"]}
     new = what_is_new(_written_out(without_asides(said), wanted), before)

@@ -8,7 +8,8 @@ from collections.abc import Callable
 from datetime import date, timedelta
 
 from bot.language.cards.new_values import new_time
-from bot.language.intents import Intent, Reading, Values
+from bot.language.intents import PEOPLE, Intent, Reading, Values
+from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import BRANCH, DAY, LENGTH, NAME, NUMBER, PART, TIME
 from bot.language.marking.said import Said, reading
@@ -19,6 +20,8 @@ from bot.language.slots.room import SAID_SINCE, is_of_its_items
 from bot.language.slots.terms import AT_ONCE, only_a_term
 from bot.language.text.secrecy import without_numbers
 
+EVERYBODY = "everybody"
+"""The slot of a service that all who were due took part in."""
 Marked = Callable[[str], Said]
 _WELL = "(?:[好行嗯对，。 ]|可以|不对|不是(?=[， ])|那|还是|把)*"
 _END = "(?:就行|好了)?[吧了啊哈。]*"
@@ -38,6 +41,8 @@ def with_one_change(said: Said, card: Reading, marked: Marked) -> Values | None:
         _to_whom,
         _room,
         _what_a_room_has,
+        _of_a_service,
+        _what_was_done,
     )
     told = next(filter(None, (way(said, card) for way in ways)), None) or _in_its_words(said, card, marked)
     return (
@@ -146,6 +151,31 @@ def _its_term(said: Said, card: Reading) -> Values:
         **term,
     )
     return {"days": None, "due_on": None, **told.slots} if term else {}
+
+
+_SERVED = phrase(f"{_WELL}(?:[为给向]群众)?(?:提供了?|做了|有|搞了)[^，。没不]{{2,8}}{_END}")
+_ALL_WENT = phrase(
+    f"{_WELL}(?:参加人是)?(?:全体(?:党员)?|全员|大家|{NUMBER}个?人(?=都))都?(?:参加|去)?{_END}"
+)
+
+
+def _of_a_service(said: Said, card: Reading) -> Values:
+    """为群众提供了法律咨询; 全体参加: as its card invites him to say."""
+    if card.intent is not Intent.LOG_ACTIVITY or card.slots.get("activity") == "pioneer_pledge":
+        return {}
+    if _SERVED.fullmatch(said.words) and said.says(Cue.FOR_THE_PUBLIC):
+        return {"for_public": True}
+    return {PEOPLE: None, EVERYBODY: True} if _ALL_WENT.fullmatch(said.text) else {}
+
+
+_IS_DONE_NOW = phrase("[^，。我你先别不没]{2,20}(?:已经?|都)[^，。不没]{1,12}了。?")
+
+
+def _what_was_done(said: Said, card: Reading) -> Values:
+    """台账已经归档了, where the card of a rectification says nothing of it."""
+    is_bare = card.intent is Intent.SUBMIT_ITEM and card.slots.get("note", "提交").startswith("提交")
+    is_of_it = is_bare and _IS_DONE_NOW.fullmatch(said.words) and not re.search("号|假|确认|提交", said.words)
+    return {"note": _plain(said, said.text)} if is_of_it else {}
 
 
 def _what_a_room_has(said: Said, card: Reading) -> Values:

@@ -26,13 +26,14 @@ _WELL = "(?:[好行嗯哦，。 ]|不对|那|还是|把|就|先|都|也|给我|�
 _GOES = "不要|不用(?=了?$)|不安排|不请|去掉|删[掉了除]?|划掉|[不别]用?[记写评下发算]|不用整改|作废|撤[销掉了]|算了"
 _OFF = f"{_WELL}(?:{_GOES})[了吧啊。]*"
 _DROPPED = phrase(
-    f"(?:[^，。]{{0,4}}(?:当场|已经)[^，。]{{1,6}}，)?{_OFF}(?:，(?![^，。]*(?:[改换是]|一般|较重|严重|其[他它余]|别的))[^，。]{{2,12}}。?)?"
+    f"(?:(?:[^，。]{{0,4}}(?:当场|已经)[^，。]{{1,6}}|[^，。]{{1,2}}错了|不[是算]问题|重复了)，)?{_OFF}(?:，(?![^，。]*(?:[改换][成为到]|是|一般|较重|严重|其[他它余]|别的))[^，。]{{2,12}}。?)?"
 )
 _DROPS_A_PART = phrase(
     f"{_WELL}(?:去掉|删[掉除]|不要)(?P<first>[^，。 ]{{2,8}}?)[了吧。]*|{_WELL}(?P<part>[^，。 除按别]{{2,8}}?){_OFF}"
 )
+_THE_OTHERS_GO = f"[，以之外]*(?:其[他它余]|别|剩下)?的?{_OFF}"
 _KEPT = phrase(
-    f"{_WELL}(?:[只就][留要记](?:就[行好可]以?)?|除了|保留|留着)[了吧。]*(?:[，以之外]*(?:其[他它余]|别|剩下)?的?{_OFF})?"
+    f"{_WELL}(?:[只就][留要记](?:就[行好可]以?)?[了吧。]*(?:{_THE_OTHERS_GO})?|(?:除了|保留|留着){_THE_OTHERS_GO})"
 )
 _AS_ONE = phrase(f"{_WELL}(?:合[成为并]+|[算记并]成?)(?:一[条个])?[了吧。]*")
 _LEADS_TO_IT = phrase(f"{_WELL}(?:{_GOES}|[只就][留要记]|除了)?{_WELL}")
@@ -133,6 +134,7 @@ _ONE_MORE_WORD = phrase(
     f"{_WELL}(?:后面)?(?:补充(?:一下)?|再?[加补添]上?(?:一句)?|写清楚|[写注]明)[，： ]*是?“?(?P<words>(?![点个]|一?条)[^“”。]{{2,30}})”?。?"
 )
 _ALL_ANEW = phrase("(?:改[成为]|写成)(?P<words>(?=.*[不没未缺无])[^，。 “”：]{5,30})。?")
+_A_DATE = phrase("[0-9]{1,2}月[0-9]{1,2}[号日]")
 _IS_NO_WORDING = phrase(f"{_GRADE}|期限|立行立改|支部的?$|(?:天|周|月底|[号日一二三四五])[之以]?[前内]?$")
 
 
@@ -145,6 +147,6 @@ def in_other_words(words: str, row: Reading, *, is_named: bool) -> str:
         is_wording = not _IS_NO_WORDING.search(new) or old[-1] == new[-1]  # 15日改成16日
         return text.replace(old, new) if is_in_it and is_wording else ""
     found = (_ALL_ANEW.fullmatch(words) or _ONE_MORE_WORD.fullmatch(words)) if is_named and text else None
-    if found is None or _IS_NO_WORDING.search(found["words"]):
+    if found is None or (_IS_NO_WORDING.search(found["words"]) and not _A_DATE.fullmatch(found["words"])):
         return ""
     return found["words"] if _ALL_ANEW.fullmatch(words) else f"{text}，{found['words']}"

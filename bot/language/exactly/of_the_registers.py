@@ -13,7 +13,7 @@ from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
 
 BELOW_STAR = "below_star"
-_SHORT_OF = "(?:不是(?=[五5])|评不[上了到]|[到达够]不[了到上]|不到|不够)([三四五345])星"
+_SHORT_OF = "(?:不是(?=[四五45])|评不[上了到]|[到达够]不[了到上]|不到|不够)([三四五345])星"
 
 
 def who_lost(said: Said) -> Reading | None:

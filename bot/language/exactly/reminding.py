@@ -109,5 +109,8 @@ _PUTS_IT_RIGHT = phrase("不对|不是|错|算了|改|还是")
 
 def each_reminder(words: str) -> list[str]:
     """The words of each, where several are asked for."""
-    each = [one for one in _BEFORE_THE_NEXT.split(words) if "提醒我" in one]
-    return each if each[1:] and not _PUTS_IT_RIGHT.search(words) else []
+    each = _BEFORE_THE_NEXT.split(words)
+    are_all_such = all(
+        "提醒我" in one and not re.search("[，。；,;].", one.partition("提醒我")[0]) for one in each
+    )
+    return each if each[1:] and are_all_such and not _PUTS_IT_RIGHT.search(words) else []

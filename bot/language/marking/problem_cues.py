@@ -38,7 +38,7 @@ class ProblemCue(Shade):
     OF_PROBLEMS = "整改|问题|延|交的|[提已经]交|验收|销号|退回|签收|补充|加一句|责任人|佐证"
     LABEL_OF_A_PROBLEM = r"^\d{1,4}号 "
     """As it stands on a button: 2号 主题党日没签到表."""
-    THE_PROBLEM_STANDS = "^(?!.*异议(?:属实|成立)).*(?:问题[是都]?(?:属实|成立)|不能撤销)"
+    THE_PROBLEM_STANDS = "^(?!.*(?:异议(?:属实|成立)|同意|采纳|所提)).*(?:问题[是都]?(?:属实|成立)|不能撤销)"
     CLOSES_IT = "(?<![撤注取])销[了号掉]"
     WHO_VERIFIES = "(?s)验收.*谁|谁.*验收"
     OBJECTION = "异议"

@@ -15,7 +15,7 @@ _IS_NOT_SO_NOW = phrase(
     f"|^{NAME}[替帮代]我"
 )
 _OF_THESE = frozenset({Intent.LEAVE, Intent.LOG_STUDY})
-_HE_HIMSELF = phrase("轮到我|是我(?![们帮替代给])|[派叫]我去|我[来去]不了")
+_HE_HIMSELF = phrase("(?<![帮替给跟让托])我(?![们帮替代给组庭])")
 _WHEN = ("date", "from", "to")
 
 

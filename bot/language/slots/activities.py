@@ -121,7 +121,9 @@ def _on_all_its_days(said: Said) -> int | None:
     minutes = said.marks.value(each[1]).minutes if each else None
     days = next((one.days for one in said.values(LENGTH) if one.days and one.days > 1), None)
     return (
-        minutes * days if minutes and days and not re.search("[一总]?共|合计|[算按记]", said.words) else None
+        minutes * days
+        if minutes and days and not re.search("[一总]?共|合计|[算按记][0-9]", said.words)
+        else None
     )
 
 

@@ -62,6 +62,8 @@ _BEHIND_IT = phrase(f"，(?=[^，]{{4}}){_A_FAULT}(?=[，。； ]|$)")
 def _with_its_neighbours(said: Said, fault: Found, all_found: Sequence[Found]) -> Found:
     """台账不全，还缺照片: a clause that tells of a fault, and is no fault of its own, is never left out."""
     start, end = fault.span.start, fault.span.end
+    if start and said.text.startswith("学习", start - 1):
+        start -= 1  # the word is never cut in two
     before, behind = _BEFORE_IT.search(said.text, 0, start), _BEHIND_IT.match(said.text, end)
     if before and fault is all_found[0]:
         start = before.start()

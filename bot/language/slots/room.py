@@ -10,9 +10,9 @@ SAID_SINCE = "said_since"
 """The slot of a card with what has been said to it, the oldest first."""
 
 _CLAUSE = phrase(
-    "[，。；,;]|(?=其[他它余]|别的)|(?<=[^不])(?=但是?|就是|只是)|(?<=[有在齐全]) |(?=(?<![不没是])缺)"
+    "[，。；,;]|(?=其[他它余]|别的)|(?<=[^不])(?=但是?|就是|只是)|(?<=[有在齐全]) |(?=(?<![不没是都短])缺[^，。；,;])"
 )
-_NOTHING_LACKS = phrase("没有?(?:什么|啥|任何)?(?:问题|毛病|[缺少])|不缺|无缺|不是缺")
+_NOTHING_LACKS = phrase("没有?(?:什么|啥|任何)?(?:问题|毛病|[缺少错])|不[缺少]|无缺|不是缺")
 _LACKS = phrase("[缺少差]|没有?|不[全齐够]|无(?!误)|除了?|坏|[待需要应]补|限期")
 _IS_THERE_NOW = phrase("(?:[补配][齐上好全]|[修挂]好|[挂换]上|有)了|已经?(?:[补配][齐上好全]|[修挂]好)")
 _ONLY_SUMS_UP = phrase("八有(?:检查)?不[全齐]全?$")
@@ -36,7 +36,7 @@ def room_told(words: str, names: Sequence[str]) -> Room:
     lacks = unknown = False
     for clause in filter(None, _CLAUSE.split(words)):
         named = {name for name in names if any(one in clause for one in _words_for(name))}
-        is_bare = bool(named) and not _without(clause, names).strip("、和跟与 也还")
+        is_bare = bool(named) and not _without(clause, names).strip("、和跟与 也还电教")
         if _LACKS.search(_NOTHING_LACKS.sub("", clause)) and not _is_made_good(clause):
             lacks, unknown = True, unknown or not (named | waiting or _ONLY_SUMS_UP.search(clause))
         elif not is_bare:
@@ -68,4 +68,4 @@ def _is_made_good(clause: str) -> bool:
 def is_of_its_items(words: str, names: Sequence[str]) -> bool:
     """还缺制度, 书报是有的: said to its card."""
     told = room_told(words, names)
-    return bool(told.missing or told.there) and not told.unknown and "问题" not in words
+    return bool(told.missing or told.there) and not told.unknown and not re.search("记个?问题|确认", words)
