@@ -47,6 +47,10 @@ def amend(message: Message, work: Work) -> Reply | Proposal:
         return Reply(_OF_A_TRAINING)
     if other:
         return Reply(_say_it_anew(other))
+    if unlogged := _not_logged_yet(message, work):
+        return Reply(
+            f"没有改：{unlogged}还没有登记。登记时一并说上就行；日子说错了的，请带上对的日子再说一遍。"
+        )
     record = _meant(message, work)
     if strangers := _of_other_groups(message, record):
         return Reply(
@@ -95,6 +99,15 @@ def _something_else(message: Message, work: Work) -> str:
         return ""
     last = last_own(message, work, JUST)
     return last.name if last is not None else ""
+
+
+def _not_logged_yet(message: Message, work: Work) -> str:
+    """The meeting of his own branch that is named by its day and kind."""
+    on, event = day_of(message), event_of(message)
+    if on is None or event is None or on > message.today or {"record", "branch"} & set(message.slots):
+        return ""
+    records = work.records.find(message.sender.branch, on, on, event=event)
+    return "" if any(one.state is not State.PLANNED for one in records) else wording.session(event, on)
 
 
 def _meant(message: Message, work: Work) -> Activity:

@@ -87,8 +87,6 @@ def _wanted(message: Message) -> Wanted | None:
     if slots["kind"] == Manner.CAMPAIGN.value:
         last = date.fromisoformat(period["to"]) if period else None
         topic = str(slots.get("topic") or "")
-        if ends is not None and ends < today:  # the time that is looked into
-            begins = ends = None
         return (
             Wanted(topic=topic, branches=branches, first=begins or first, last=ends or last)
             if topic

@@ -107,7 +107,7 @@ def who_inspects(message: Message, work: Work) -> Reply:
     if not known:
         inspectors = wording.listed(one.name for one in message.roster.holders(Role.INSPECTOR))
         return Reply(
-            f"今年还没有启动检查，分工在启动时排定。{f'检查员有{inspectors}' if inspectors else '名册里还没有检查员'}。"
+            f"今年还没有启动检查，由机关党委启动，分工在启动时排定。{f'检查员有{inspectors}' if inspectors else '名册里还没有检查员'}。"
         )
     inspection, named = known[-1], message.slots.get("branches")
     if "to_swap" in message.slots:

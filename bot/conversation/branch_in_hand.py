@@ -71,6 +71,8 @@ def on_his_round(message: Message, alone: Understanding, said: Said, work: Work)
     named, first = said.branch_name(default=False), alone.readings[0]
     if named and on_site.goes_to_a_branch(said) and first.intent is Intent.OPEN_INSPECTION:
         return noted(f"好的，{named}。查到问题或要评分，直接说就行。")
+    if first.intent is Intent.LOG_ROOM and not named and (there := in_hand(message, work)):
+        return Understanding((Reading(first.intent, {**first.slots, "branch": there}),))
     if first.intent in WRITES or not on_site.tells_a_fault(said) or said.names_own_branch():
         return None
     branch = named or in_hand(message, work)

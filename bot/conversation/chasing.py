@@ -103,7 +103,15 @@ def those_that_owe(message: Message, last: Reading, work: Work) -> list[str]:
     """The branches that would be reminded of what he has asked about."""
     owed = _owed(last)
     is_of_branches = owed.get("what") in ("branches", "dues", "review", "application")
-    found = owed_and_by_whom(replace(message, text="", slots=owed), work)[1] if is_of_branches else []
+    return _branches(message, owed, work) if is_of_branches else []
+
+
+def those_overdue(message: Message, work: Work) -> list[str]:
+    return _branches(message, {"what": "item", "branch": ALL, "overdue": True}, work)
+
+
+def _branches(message: Message, owed: Slots, work: Work) -> list[str]:
+    found = owed_and_by_whom(replace(message, text="", slots=owed), work)[1]
     return list(dict.fromkeys(one.person.branch for one in found))
 
 

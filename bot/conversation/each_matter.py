@@ -82,7 +82,7 @@ def _each_reminder(message: Message) -> tuple[PartSaid, ...]:
     told = [one.slots for part in parts for one in part.understanding.readings]
     if not all(one.get("what") == "remind_me" and "note" in one for one in told):
         return ()
-    dated = (message.reader.marked(one, message.sender, message.at).names_a_day() for one in each)
+    dated = (reminding.says_when(message.reader.marked(one, message.sender, message.at)) for one in each)
     return parts if all(dated) else ()
 
 

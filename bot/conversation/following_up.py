@@ -1,7 +1,7 @@
 """What the organ committee says after a list of branches is of that list's matter, and of those on it [decision 67]."""
 
 from bot.conversation import last_question
-from bot.conversation.chasing import chased, ranked, those_that_owe
+from bot.conversation.chasing import chased, ranked, those_overdue, those_that_owe
 from bot.conversation.push_answered import noted
 from bot.conversation.router import Message
 from bot.domain import permissions
@@ -13,6 +13,7 @@ from bot.language.context.following_up import (
     is_of_that_duty,
     may_be_of_our_list,
     only_a_group,
+    to_those_who,
     with_its_name,
     within_points,
 )
@@ -37,7 +38,7 @@ _NOT_PASSED_ON = (
 
 def of_the_list(message: Message, alone: Understanding, work: Work) -> tuple[Message, Understanding] | None:
     """None where no list of all branches has just been asked for, or the words name a matter of their own."""
-    if (dictated := _dictated_to_them(message, alone, work)) is not None:
+    if (dictated := _to_those_who(message, work) or _dictated_to_them(message, alone, work)) is not None:
         return message.about(PartSaid(message.text, dictated)), dictated
     wanted = (
         follow_up(clean(message.text))
@@ -45,6 +46,8 @@ def of_the_list(message: Message, alone: Understanding, work: Work) -> tuple[Mes
         else None
     )
     last = last_question.asked_last(message, work) if wanted is not None else None
+    if wanted is GoesOn.OF_THAT_PLACE and last is None and message.intent is Intent.QUERY_RANKING:
+        last = alone.readings[0]
     if wanted is None or last is None or last.intent not in _LISTS or last.slots.get("branch", ALL) != ALL:
         return None
     if message.intent is Intent.REFUSE_SECRET:
@@ -60,6 +63,21 @@ def of_the_list(message: Message, alone: Understanding, work: Work) -> tuple[Mes
         asked = _asked(wanted, said, last)
         found = Understanding((asked,)) if asked is not None else None
     return (message.about(PartSaid(message.text, found)), found) if found is not None else None
+
+
+def _to_those_who(message: Message, work: Work) -> Understanding | None:
+    """The secretaries of the branches that owe something are not the speaker's own."""
+    may = permissions.may_rank(message.sender) and message.intent is not Intent.REFUSE_SECRET
+    told = to_those_who(clean(message.text)) if may else None
+    if told is None:
+        return None
+    asked = message.reader.closely(told[0], message.sender, message.at).readings[0]
+    is_of_problems = asked.intent is Intent.QUERY_ITEMS or asked.slots.get("duty") == "rectification"
+    are_late = is_of_problems and told[0].endswith("逾期")
+    branches = those_overdue(message, work) if are_late else those_that_owe(message, asked, work)
+    if not branches:
+        return noted(f"还没有发。请先问“{told[0]}”，看过名单再说“通知他们：……”。")
+    return Understanding((reading(Intent.NOTIFY, **{ONLY: branches, WORDS: told[1]}),))
 
 
 def _dictated_to_them(message: Message, alone: Understanding, work: Work) -> Understanding | None:

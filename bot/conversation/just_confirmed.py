@@ -11,7 +11,7 @@ from bot.conversation.spoken_of import shown_before_the_notice
 from bot.language.cards.one_change import with_one_change
 from bot.language.context import replies
 from bot.language.context.readdressing import to_them_too
-from bot.language.exactly.reminding import own_reminder
+from bot.language.exactly.reminding import is_for_others, own_reminder
 from bot.language.intents import Intent, Reading, Understanding, Values
 from bot.language.marking.cues import Cue
 from bot.language.marking.said import Said, reading
@@ -38,7 +38,7 @@ def of_what_was_confirmed(
 
 def _of_the_reminder(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
     last = max(own_reminders.standing(work, message.sender), key=lambda one: one.id, default=None)
-    if last is None:
+    if last is None or (is_for_others(said.words) and alone.readings[0].slots.get("what") == "event"):
         return None
     if alone.readings in _UNDOING or said.says(Cue.NOT_THAT_REMINDER) or said.says(Cue.IS_IT_SET):
         return _FORGET_IT  # without a word for dropping it, it is only shown

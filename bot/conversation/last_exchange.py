@@ -11,6 +11,7 @@ from bot.chat import Address, Reply
 from bot.conversation import last_question, waiting
 from bot.conversation.own_record import Revocable, last_own
 from bot.conversation.router import Message
+from bot.domain.activity import Reason
 from bot.language.context import replies
 from bot.language.intents import Intent
 from bot.language.slots.nudging import owed_in
@@ -21,6 +22,8 @@ from bot.store.work import Work
 
 FRESH, AN_ALARM = timedelta(minutes=15), timedelta(hours=2)
 LAST_FEW = 4
+WHO_AND_WHEN = 12
+"""So many characters tell that there was a talk, and no more."""
 COMPLETED = frozenset(
     {Intent.LOG_MEETING, Intent.PLAN_MEETING, Intent.LOG_TALK, Intent.LEAVE, Intent.ADD_FINDING}
 )
@@ -44,16 +47,23 @@ def remember(message: Message, reply: Reply, work: Work) -> None:
     """Not what is secret, and not a sequel: that leaves the matter what it was."""
     if message.intent is Intent.REFUSE_SECRET or replies.is_about_the_last(reply.text):
         return
-    if replies.refers_to_somebody(reply.text) or _has_asked_back(message, work):
+    asked_back = _has_asked_back(message, work)
+    if asked_back and _is_private(message):
+        return
+    if asked_back or replies.refers_to_somebody(reply.text):
         keep(message.address, message.text, message.at, work)
 
 
 def _has_asked_back(message: Message, work: Work) -> bool:
     """About a matter that has just been begun."""
-    asked = (
-        waiting.current(message, work) if message.intent in COMPLETED and not message.address.chat else None
-    )
+    asked = waiting.current(message, work) if message.intent in COMPLETED else None
     return asked is not None and not asked.shown and asked.asked_at == message.at
+
+
+def _is_private(message: Message) -> bool:
+    """What ails somebody, and what a talk was about."""
+    tells_of_a_talk = message.intent is Intent.LOG_TALK and len(message.text) > WHO_AND_WHEN
+    return tells_of_a_talk or message.slots.get("reason") in (Reason.ILLNESS, Reason.FAMILY)
 
 
 def words_at(message: Message, at: datetime, work: Work) -> str:

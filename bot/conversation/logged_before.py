@@ -135,6 +135,8 @@ def _is_too_far_fetched(said: Said, read: Understanding, record: Logged, slots: 
     named, told = referring.day_and_kind(said), read.readings[0]
     if named is not None and abs(named[0] - record.day) > A_WEEK and slots.keys() - {"to"}:
         return True  # 7月1日党课的主讲人登错了
+    if slots.get("to") == str(record.day + A_WEEK) and slots.keys() - {"to"} and not record.just:
+        return True  # last Friday's, which is not logged yet, is not the one before it
     if said.says(Cue.PUTS_RIGHT):
         return False
     is_another_kind = said.event_code() not in (None, record.card.slots["event"])

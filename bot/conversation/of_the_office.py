@@ -27,7 +27,8 @@ def as_it_is_meant(message: Message, alone: Understanding, said: Said, work: Wor
         of_the_office.of_one_that_is_known(said) if first.intent is Intent.ADD_FINDING else ("", "")
     )
     if called and any(
-        called in one.item.problem for one in work.cases.of_branch(first.slots.get("branch", ""))
+        of_the_office.is_called(called, one.item.problem)
+        for one in work.cases.of_branch(first.slots.get("branch", ""))
     ):
         return message.reader.closely(words, message.sender, message.at)
     return _upheld_in_part(message, first, said, work)

@@ -1,7 +1,7 @@
 """Of the records that one message has made, the one that is named is put right, and not the last [decision 89]."""
 
 from bot.conversation.completing import IN_ITS_PLACE, JUST, shown_in_its_place
-from bot.conversation.own_record import made_with
+from bot.conversation.own_record import done_since, made_with
 from bot.conversation.record_named import in_detail, of_those_named, taking_back
 from bot.conversation.router import Message
 from bot.language.cards.filling import filled
@@ -19,6 +19,8 @@ def of_its_records(message: Message, said: Said, work: Work) -> Understanding | 
     last = work.own.last(message.sender.account, message.at - JUST) if one or of_all or all_go else None
     each = made_with(last, message.sender.account, work) if last is not None else []
     if len(each) < 2 or said.asks or any(entry.kind in ("activity", "signed_in") for entry in each):
+        return None
+    if done_since(message, work, each[0].recorded_at):
         return None
     if all_go:
         return Understanding((taking_back(each),))

@@ -8,7 +8,7 @@ from bot.conversation.router import Message
 from bot.language.cards.answering import beside_its_number
 from bot.language.cards.card_changes import with_changes
 from bot.language.cards.filling import filled
-from bot.language.cards.labelled import only_tells_who_was_away
+from bot.language.cards.labelled import doubts, only_tells_who_was_away
 from bot.language.intents import Intent, Reading, Settled, Settles, Sure, Waiting
 from bot.language.marking.marks import DAY
 from bot.language.marking.said import Said
@@ -36,6 +36,7 @@ def as_one_message(
         asked.intent not in last_exchange.COMPLETED
         or len(said.words) <= SHORT
         or said.asks
+        or doubts(said)
         or waits.name_into
     ):
         return settled
@@ -77,7 +78,9 @@ def _days(readings: tuple[Reading, ...]) -> set[str]:
 
 
 def _with(chosen: Reading, more: Reading) -> Reading:
-    return Reading(chosen.intent, {**more.slots, **chosen.slots})
+    """The day has been chosen."""
+    told = {name: one for name, one in more.slots.items() if name not in ("date", "from", "to")}
+    return Reading(chosen.intent, {**told, **chosen.slots})
 
 
 def _is_that_matter(asked: Reading, told: tuple[Reading, ...]) -> bool:

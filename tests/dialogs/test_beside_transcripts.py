@@ -5,8 +5,10 @@ from dataclasses import replace
 from datetime import date
 
 import pytest
+from sqlalchemy import select
 
 from bot.domain.rectification import Item, Severity
+from bot.store.tables import pendings
 from tests.dialogs.test_nothing_breaks import SORRY
 from tests.dialogs.test_transcripts import Stage
 
@@ -63,3 +65,19 @@ async def test_who_has_leave_hears_that_the_meeting_is_moved_and_nobody_else(sta
 
     assert "已改到11月30日（周一），假不顺延" in stage.pushed_to("孙涛")[-1].text
     assert stage.pushed_to("高翔") == []
+
+
+@pytest.mark.parametrize(
+    ("words", "is_kept"),
+    [("我要请假", True), ("我发烧了，要请假", False), ("我跟人谈心了，他家里最近很困难", False)],
+)
+async def test_the_first_words_wait_for_the_answer_unless_they_are_private(
+    stage: Stage, words: str, is_kept: bool
+) -> None:
+    assert "？" in await stage.says("张华", words)
+
+    kept = stage.store.run_now(
+        lambda work: work.connection.execute(select(pendings.c.question)).scalars().all()
+    )
+
+    assert (words in kept) is is_kept

@@ -76,7 +76,14 @@ _CHANGES = phrase("[改换挪]|推迟|提前|不[开上搞]了|取消")
 _IS_AWAY = phrase(f"{NAME}(?:[、和]?{NAME})*[^，。没不未{NAME[1:-1]}]{{0,4}}请假了?|我请假了")
 
 
-_WAS_AWAY = phrase(f"(?:还有)?{NAME}(?:[、和]?{NAME})*也?(?:请假|没[来到]|缺席|迟到)了?。?")
+_WAS_AWAY = phrase(
+    f"(?:还有)?{NAME}(?:[、和]?{NAME})*也?(?:有事)?(?:请假|没[来到]|缺席|迟到|出差|开庭|生?病|休假)了?。?"
+)
+_DOUBTS = phrase("不是|好像|等一?[下等]|不确定|记不")
+
+
+def doubts(said: Said) -> bool:
+    return _DOUBTS.search(said.words) is not None
 
 
 def only_tells_who_was_away(said: Said) -> bool:

@@ -165,7 +165,8 @@ def _of_a_service(said: Said, card: Reading) -> Values:
         return {}
     if _SERVED.fullmatch(said.words) and said.says(Cue.FOR_THE_PUBLIC):
         return {"for_public": True}
-    return {PEOPLE: None, EVERYBODY: True} if _ALL_WENT.fullmatch(said.text) else {}
+    of_those_named = PEOPLE in card.slots and "全" not in said.words
+    return {PEOPLE: None, EVERYBODY: True} if _ALL_WENT.fullmatch(said.text) and not of_those_named else {}
 
 
 _IS_DONE_NOW = phrase("[^，。我你先别不没]{2,20}(?:已经?|都)[^，。不没]{1,12}了。?")
@@ -194,7 +195,7 @@ _ONE_MORE = phrase(
 )
 _ONE_LESS = phrase(f"{_WELL}(?P<words>[^，。]{{2,20}}?)(?:[那这][个项条])?议题(?:去掉|删掉|不要){_END}")
 _INSTEAD = phrase(
-    f"{_WELL}(?:重复了[，。]|)(?:主题|议题|题目)(?:改[成为]|就?写(?![错得的上漏])成?|是(?!.*(?:{DAY}|{TIME}|{NAME}|我)))(?!.*(?:地点|主持))[： ]?(?P<words>[^，。]{{1,40}}?){_END}"
+    f"{_WELL}(?:重复了[，。]|)(?:主题|议题|题目)(?:改[成为]|就?写(?![错得的上漏])成?|是(?!.*(?:{DAY}|{TIME}|{NAME}|我)))(?!.*(?:地点|主持))[： ]?(?P<words>[^，。]{{1,40}}?)(?:[， ](?:发|确认))?{_END}"
 )
 _ROOM = phrase(
     f"{_WELL}(?:房间号?(?:是|在|改[成为到]?)|[0-9]{{3,4}}[^，。]{{2,5}}[， ][改换][成到]?)(?P<room>[1-9][0-9]{{2,3}}){_END}"

@@ -68,7 +68,7 @@ def _of_somebody(said: Said, card: Sequence[Reading]) -> Meant | None:
     """His name goes where the row is his alone, and stays where it tells what becomes of him."""
     first = next((one.name for one in said.known() if said.words.startswith(one.name)), "")
     rows = [at for at, one in enumerate(card) if first in people_of(one)]
-    if len(rows) != 1 or "也" in said.words:
+    if len(rows) != 1 or re.search("也(?![是不])", said.words):
         return None
     is_his_alone = people_of(card[rows[0]]) == [first] and len(said.known()) == 1
     return Meant(

@@ -176,3 +176,15 @@ def only_a_group(words: str) -> bool:
 def to_the_members_themselves(words: str) -> bool:
     """After a list of people by their branches, whose secretaries are told otherwise."""
     return re.search("本人|这.{1,2}(?:位|个人)", words) is not None and not re.search("书记|[不别]", words)
+
+
+_TO_THOSE_WHO = phrase(
+    "(?:请|麻烦|帮我)*(?:给|通知|提醒|告诉)(?:一?下)?(?P<who>(?:还?[没未][^，。：]{2,10}?|[^，。：]{0,4}逾期))的(?:那?[几些]个?)?党?支部的?书记们?"
+    "(?:发[个条一]*(?:通知|消息))?[，： ]+(?P<words>.{4,})"
+)
+
+
+def to_those_who(words: str) -> tuple[str, str] | None:
+    """给还没上党课的支部书记发个通知：…: the question that lists them, and what they are to be told."""
+    found = _TO_THOSE_WHO.fullmatch(words)
+    return (f"哪些支部{found['who']}", found["words"]) if found else None

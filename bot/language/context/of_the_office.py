@@ -9,38 +9,36 @@ from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
 _SOME = f"(?:{BRANCH}(?:[、和跟到至]?{BRANCH})*)"
-_SPARES = f"(?:除了?|不查|去掉)(?P<but>{_SOME})(?:[以之]?外)?|(?P<spared>{_SOME})(?:除外|[就先]*不用?[查去]了?|删掉|去掉|不要了?)"
-_ALL_BUT = phrase(f"[^{BRANCH[1:-1]}]*?(?:{_SPARES})[^{BRANCH[1:-1]}]*")
-_CHANGE = phrase(
-    f"(?:不对|[，。 ])*(?:{_SPARES}|(?:[再还]?加上?|还有)(?P<more>{_SOME})|(?P<too>{_SOME})也[要查]+|"
-    f"(?P<only>[只就]查.+(?:支部|{BRANCH}))|(?P<old>{BRANCH})[改换]成(?P<new>{BRANCH}))[吧。]*"
+_SPARES = phrase(
+    f"(?:除了?(?!.*[还也])|不查|去掉)(?P<some>{_SOME})|(?P<too>{_SOME})(?:除外|[就先]*不用?[查去]|删掉|去掉|不要)"
 )
+_ADDS = phrase(f"(?:加上?|还有|[还也]要?查)(?P<some>{_SOME})(?![的有是])|(?P<too>{_SOME})也(?:要|查|加)")
+_EXCHANGES = phrase(f"(?P<some>{BRANCH})[改换]成(?P<too>{BRANCH})")
+_ONLY_THESE = phrase(f"(?:不对|[，。 ])*(?:[只就]查|是|改[成为])[^，。]*(?:支部|{BRANCH})[吧。]*")
 
 
-def _named(said: Said, found: re.Match[str], *parts: str) -> list[str]:
-    told = said.part("".join(found.groupdict().get(one) or "" for one in parts))
-    return [one for one in told.values(BRANCH) if one not in (ALL, OWN)]
+def _named(said: Said, how: re.Pattern[str], *parts: str) -> list[str]:
+    found = (one[part] or "" for one in how.finditer(said.text) for part in parts or ("some", "too"))
+    return [one for one in said.part("".join(found)).values(BRANCH) if one not in (ALL, OWN)]
 
 
 def spared(said: Said) -> list[str]:
     """启动四季度检查，除了三支部: where no other branch is named."""
-    found = _ALL_BUT.fullmatch(said.text)
-    return _named(said, found, "but", "spared") if found else []
+    gone = _named(said, _SPARES)
+    return gone if set(said.values(BRANCH)) <= {*gone, ALL} else []
 
 
 def scope(said: Said, known: Sequence[str], named: Callable[[], Sequence[str]]) -> list[str]:
     """The branches to be inspected, where `known` were to be; none where the words are no such change."""
-    found = _CHANGE.fullmatch(said.text)
-    if found is None:
-        return []
-    if found["only"]:
+    if _ONLY_THESE.fullmatch(said.text):
         return [*named()]
-    gone = _named(said, found, "but", "spared", "old")
-    kept = (one for one in known if one not in gone)
-    return list(dict.fromkeys([*kept, *_named(said, found, "more", "too", "new")]))
+    gone = [*_named(said, _SPARES), *_named(said, _EXCHANGES, "some")]
+    more = [*_named(said, _ADDS), *_named(said, _EXCHANGES, "too")]
+    return list(dict.fromkeys(one for one in (*known, *more) if one not in gone)) if gone or more else []
 
 
 _ITS_PROBLEM = f"(?P<which>{BRANCH}[^，。]{{2,12}}?)的?问题"
+_TELLING = 4
 _GRADE = "(?:一般|较重|严重)"
 _AGAIN = phrase(f"{_ITS_PROBLEM}(?:回头看)?又?(?:反弹|回潮|犯)了。?")
 _NOT_AGAIN = phrase("^[^，。；：]*(?:回头看|复查)[^，。]{0,4}，?没有?(?:反弹|回潮|再犯)。?$")
@@ -55,6 +53,11 @@ def of_one_that_is_known(said: Said) -> tuple[str, str]:
         return "", ""
     told = f"改为{regraded['how']}" if regraded else "回头看又反弹了"
     return said.marks.plain(found["which"][1:]), said.marks.plain(f"{found['which']}那条{told}")
+
+
+def is_called(called: str, problem: str) -> bool:
+    """流动党员那个, of 流动党员未按期联系."""
+    return called[:_TELLING] in problem or called[-_TELLING:] in problem
 
 
 def has_not_come_back(said: Said) -> bool:

@@ -190,7 +190,7 @@ class Particulars:
     @property
     def only_names_the_room(self) -> bool:
         """登记八有检查 says nothing of what is there."""
-        return re.fullmatch("(?:登记)?[^，。有]{0,8}八有(?:检查)?(?:登记)?。?", self._words) is not None
+        return re.fullmatch("(?:登记)?[^，。有过合]{0,8}八有(?:检查)?(?:登记)?。?", self._words) is not None
 
     def room(self, names: Sequence[str]) -> Room:
         return room_told(self._words, names)

@@ -8,7 +8,7 @@ from bot.language.marking.numbers import small
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
-_NO = phrase("不(?:同意|批|准(?![时备确])|给假?|让[他她]去|能[请批准])|(?<!行)不行(?!不)|别批|驳回")
+_NO = phrase("不(?:同意|批|准(?![时备确])|给假?|让[他她]去|能再?[请批准])|(?<!行)不行(?!不)|别批|驳回")
 _YES = phrase(
     "(?<![没未待不别])(?:同意(?!不了)|批[了准掉吧](?!不了)|[准给]假|准了|准[他她])|给[他她]们?批|批给[他她]|让[他她]们?(?:去|请|歇)(?:吧|嘛|呗|好了|$|[，。 ])"
 )

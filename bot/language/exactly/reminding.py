@@ -110,7 +110,18 @@ _PUTS_IT_RIGHT = phrase("不对|不是|错|算了|改|还是")
 def each_reminder(words: str) -> list[str]:
     """The words of each, where several are asked for."""
     each = _BEFORE_THE_NEXT.split(words)
-    are_all_such = all(
-        "提醒我" in one and not re.search("[，。；,;].", one.partition("提醒我")[0]) for one in each
-    )
-    return each if each[1:] and are_all_such and not _PUTS_IT_RIGHT.search(words) else []
+    if "提醒我" not in each[0]:  # 明天有学习，8点提醒我…
+        each[:2] = ["，".join(each[:2])]
+    return each if each[1:] and not _PUTS_IT_RIGHT.search(words) else []
+
+
+def says_when(said: Said) -> bool:
+    return said.names_a_day() or re.search(f"{TIME}|{LENGTH}后", said.text) is not None
+
+
+_FOR_OTHERS = phrase("不是提醒我|^(?!.*(?:提醒|内容|改|加|写))(?:.*(?:通知|发给)大家|现在就?发)")
+
+
+def is_for_others(words: str) -> bool:
+    """通知大家, 现在就发: no yes to a reminder for oneself, and no change of it."""
+    return _FOR_OTHERS.search(words) is not None

@@ -47,7 +47,7 @@ def asks_of_branches(words: str) -> bool:
     return _BRANCHES.search(words) is not None
 
 
-_BY_THEN = phrase(f"(?<!{DAY}){DAY}[之以]?前")
+_BY_THEN = phrase(f"(?<!{DAY}){DAY}[之以]?前|最[迟晚]{DAY}")
 
 
 def time_looked_back_on(said: Said) -> dict[str, str] | None:

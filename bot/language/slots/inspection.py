@@ -104,9 +104,7 @@ def time_of_it(text: str, today: date, calendar: WorkCalendar) -> dict[str, str]
     return {name: value.isoformat() for name, value in (("first", first), ("last", last)) if value}
 
 
-_WHEN_IT_BEGINS = phrase(
-    f"^(?:{DAY}|{PERIOD}|对?{BRANCH}|准备|打算|再|[和、])+(?:开展|启动|搞)(?:一?{NUMBER}?[次个])?(?=..)"
-)
+_WHEN_IT_BEGINS = phrase(f"^.*(?:开展|启动|搞)(?!情况|[不得])(?:一?{NUMBER}?[次个])?(?=..)")
 """12月开展灯下黑"""
 
 
@@ -117,7 +115,7 @@ def _campaign_title(said: Said) -> str | None:
             continue
         words = said.plain(_WHEN_IT_BEGINS.sub("", found["t"]))
         words = re.sub(
-            "^(?:请|从|今天|现在|起|在|全院|各支部|启动|开展|开始|组织|部署|发起|布置|进行|搞|一次|个|安排|正式|我们"
+            "^(?:请|从|今天|现在|起|在|全院|各支部|启动|开展|开始|组织(?!生活)|部署|发起|布置|进行|搞|一次|个|安排|正式|我们"
             "|新建|建)+",
             "",
             words,

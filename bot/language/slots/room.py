@@ -68,4 +68,5 @@ def _is_made_good(clause: str) -> bool:
 def is_of_its_items(words: str, names: Sequence[str]) -> bool:
     """还缺制度, 书报是有的: said to its card."""
     told = room_told(words, names)
-    return bool(told.missing or told.there) and not told.unknown and not re.search("记个?问题|确认", words)
+    says_more = told.missing or (told.there and "确认" not in words)
+    return bool(says_more) and not told.unknown and not re.search("记个?问题", words)
