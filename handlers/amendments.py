@@ -11,7 +11,7 @@ from bot.conversation import as_it_was, its_stages, what_counts
 from bot.conversation.completing import LATELY
 from bot.conversation.just_said import JUST
 from bot.conversation.known_leave import with_known_leave
-from bot.conversation.own_record import last_meeting, last_own
+from bot.conversation.own_record import last_meeting, last_own, record_shown
 from bot.conversation.router import Audience, Message, Proposal, Router
 from bot.conversation.slots import away_of, day_of, event_of
 from bot.domain import permissions
@@ -120,7 +120,8 @@ def _meant(message: Message, work: Work) -> Activity:
     if pinned is not None:
         return pinned
     on = day_of(message)
-    just = last_meeting(message, work) if not {"date", "event", "branch"} & set(message.slots) else None
+    names_none = not {"date", "event", "branch"} & set(message.slots)
+    just = (record_shown(message, work, JUST) or last_meeting(message, work)) if names_none else None
     if just is not None:
         return just
     first, last = (on, on) if on is not None else (message.today - RECENT, message.today)

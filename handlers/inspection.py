@@ -3,7 +3,7 @@
 from collections import Counter
 from contextlib import suppress
 from dataclasses import replace
-from datetime import date
+from datetime import date, timedelta
 
 from bot import wording
 from bot.affairs import inspection_plans, inspections
@@ -23,6 +23,7 @@ from bot.store.inspections import Draw
 from bot.store.work import Work
 
 routes = Router()
+SOON = timedelta(days=92)
 
 FEW = 4
 """So many branches are named on the card with their inspectors."""
@@ -87,6 +88,8 @@ def _wanted(message: Message) -> Wanted | None:
     if slots["kind"] == Manner.CAMPAIGN.value:
         last = date.fromisoformat(period["to"]) if period else None
         topic = str(slots.get("topic") or "")
+        if (ends or today) < today or (begins or today) > today + SOON:  # the time that is looked into
+            begins = ends = None
         return (
             Wanted(topic=topic, branches=branches, first=begins or first, last=ends or last)
             if topic

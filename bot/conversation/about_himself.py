@@ -28,6 +28,8 @@ def there_or_not(message: Message, alone: Understanding, said: Said, work: Work)
     if goes_early and on_now(work, message.house, message.sender, message.at):
         return Understanding((Reading(Intent.CHECK_IN), reading(Intent.OTHER, kind="early")))
     slipped = just_after.what_slipped(said)
+    if slipped == "签" and first.intent is Intent.CHECK_IN and alone.asked is None:
+        return Understanding((reading(Intent.OTHER, kind="mistake"),))
     is_lost = alone.asked is not None or first == Reading(Intent.OTHER)
     if slipped not in ("", "批") and is_lost and last_own(message, work, JUST) is not None:
         return Understanding((reading(Intent.OTHER, kind="wrong" if slipped in "搞弄" else "mistake"),))

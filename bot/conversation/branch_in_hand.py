@@ -11,6 +11,7 @@ from bot.language.context import of_that_branch, on_site, replies
 from bot.language.intents import WRITES, Intent, Reading, Sure, Understanding
 from bot.language.marking.branches import ALL
 from bot.language.marking.cues import Cue
+from bot.language.marking.marks import BRANCH
 from bot.language.marking.said import Said, reading
 from bot.store.work import Work
 
@@ -71,7 +72,8 @@ def on_his_round(message: Message, alone: Understanding, said: Said, work: Work)
     named, first = said.branch_name(default=False), alone.readings[0]
     if named and on_site.goes_to_a_branch(said) and first.intent is Intent.OPEN_INSPECTION:
         return noted(f"好的，{named}。查到问题或要评分，直接说就行。")
-    if first.intent is Intent.LOG_ROOM and not named and (there := in_hand(message, work)):
+    is_of_none = said.first(BRANCH) is None and not said.names_own_branch()
+    if first.intent is Intent.LOG_ROOM and is_of_none and (there := in_hand(message, work)):
         return Understanding((Reading(first.intent, {**first.slots, "branch": there}),))
     if first.intent in WRITES or not on_site.tells_a_fault(said) or said.names_own_branch():
         return None

@@ -13,7 +13,7 @@ from bot.language.cards.by_place import with_its_term
 from bot.language.cards.card_changes import with_changes
 from bot.language.cards.card_words import topic_told
 from bot.language.cards.company import company
-from bot.language.cards.one_change import with_one_change
+from bot.language.cards.one_change import only_to_their_secretaries, with_one_change
 from bot.language.cards.one_more_meeting import held_with
 from bot.language.cards.plain_yes import ends_in_a_yes
 from bot.language.cards.reworded import only_fills, reworded
@@ -91,6 +91,8 @@ def one_change(message: Message, card: Pending) -> Settled | None:
     ):
         alike = {name: value for name, value in shown.slots.items() if name in ("what", SHOWN_FIRST)}
         return Settled(Settles.AMEND, (shown, *others, Reading(shown.intent, {**alike, "name": he_too})))
+    if not others and (theirs := only_to_their_secretaries(said, shown)):
+        return Settled(Settles.AMEND, (theirs,))
     slots = None if others else with_one_change(said, shown, marked)
     return Settled(Settles.AMEND, (Reading(shown.intent, slots),)) if slots and slots != shown.slots else None
 

@@ -138,8 +138,12 @@ def _is_not_his_to_grant(message: Message, first: Reading) -> bool:
 
 
 def _names_another(message: Message, said: Said, work: Work, waiting: Sequence[ToDecide]) -> bool:
-    """A problem that is named by its number is never taken for one that happens to wait."""
-    named = problem_named.by_number(said, problem_named.open_ones(message, work))
+    """A problem that is named by its number, or in its own words, is never taken for one that happens to wait."""
+    cases, item = problem_named.open_ones(message, work), message.slots.get("item")
+    called = item.get("text") if isinstance(item, dict) else None
+    named = problem_named.by_number(said, cases) or [
+        one for one in cases if called and called in one.item.problem
+    ]
     return bool(named) and not any(one.case.item == case.item for one in waiting for case in named)
 
 

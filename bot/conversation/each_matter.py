@@ -82,8 +82,8 @@ def _each_reminder(message: Message) -> tuple[PartSaid, ...]:
     told = [one.slots for part in parts for one in part.understanding.readings]
     if not all(one.get("what") == "remind_me" and "note" in one for one in told):
         return ()
-    dated = (reminding.says_when(message.reader.marked(one, message.sender, message.at)) for one in each)
-    return parts if all(dated) else ()
+    said = [message.reader.marked(one, message.sender, message.at) for one in each]
+    return parts if reminding.each_says_when(said) else ()
 
 
 def _parts(

@@ -38,7 +38,9 @@ _NOT_PASSED_ON = (
 
 def of_the_list(message: Message, alone: Understanding, work: Work) -> tuple[Message, Understanding] | None:
     """None where no list of all branches has just been asked for, or the words name a matter of their own."""
-    if (dictated := _to_those_who(message, work) or _dictated_to_them(message, alone, work)) is not None:
+    if (
+        dictated := _to_those_who(message, alone, work) or _dictated_to_them(message, alone, work)
+    ) is not None:
         return message.about(PartSaid(message.text, dictated)), dictated
     wanted = (
         follow_up(clean(message.text))
@@ -65,9 +67,10 @@ def of_the_list(message: Message, alone: Understanding, work: Work) -> tuple[Mes
     return (message.about(PartSaid(message.text, found)), found) if found is not None else None
 
 
-def _to_those_who(message: Message, work: Work) -> Understanding | None:
+def _to_those_who(message: Message, alone: Understanding, work: Work) -> Understanding | None:
     """The secretaries of the branches that owe something are not the speaker's own."""
-    may = permissions.may_rank(message.sender) and message.intent is not Intent.REFUSE_SECRET
+    is_to_one = any(one.intent is Intent.NOTIFY and one.slots.get("names") for one in alone.readings)
+    may = is_to_one and permissions.may_rank(message.sender)
     told = to_those_who(clean(message.text)) if may else None
     if told is None:
         return None

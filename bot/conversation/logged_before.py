@@ -9,7 +9,7 @@ from bot.conversation import his_plans
 from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.just_said import JUST
 from bot.conversation.known_leave import EXCUSED
-from bot.conversation.own_record import last_meeting, last_of_its_kind, named_by_its_day
+from bot.conversation.own_record import last_meeting, last_of_its_kind, named_by_its_day, record_shown
 from bot.conversation.router import Message
 from bot.domain import permissions
 from bot.domain.activity import THERE, Activity, Event, Presence, State, due_people
@@ -251,6 +251,8 @@ def _recent(message: Message, said: Said, work: Work) -> list[Logged]:
     """Those that he may correct, the newest last; beside one that is named, no others."""
     by, today, last = message.sender, message.today, last_of_its_kind(message, said, work, JUST)
     named = named_by_its_day(message, said, work)
+    if said.event() is None and not said.names_a_day() and last is None:
+        named = record_shown(message, work, JUST)
     return [
         Logged(
             one.id,

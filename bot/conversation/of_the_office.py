@@ -21,7 +21,7 @@ def as_it_is_meant(message: Message, alone: Understanding, said: Said, work: Wor
     if _opens_one(first) and (spared := of_the_office.spared(said)):
         rest = [one for one in _all(message) if one not in spared]
         return Understanding((_for(first, rest),)) if rest else None
-    if first.intent is Intent.ADD_FINDING and of_the_office.has_not_come_back(said):
+    if first.intent in (Intent.ADD_FINDING, Intent.REOPEN_ITEM) and of_the_office.has_not_come_back(said):
         return noted("好的，没有反弹的不用登记，原来的销号不变。")
     called, words = (
         of_the_office.of_one_that_is_known(said) if first.intent is Intent.ADD_FINDING else ("", "")

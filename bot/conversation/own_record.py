@@ -15,6 +15,7 @@ from bot.language.marking.said import Said
 from bot.store.entry import OwnRecord
 from bot.store.work import Work
 
+A_YEAR = timedelta(days=360)
 LATEST = 20
 """So many answers are looked at."""
 _BOOKS: dict[type[object], str] = {
@@ -96,6 +97,15 @@ def named_by_its_day(message: Message, said: Said, work: Work) -> Activity | Non
     found = work.records.on_day(message.sender.branch, *named) if named is not None else []
     logged = [one for one in found if one.due is not None]
     return logged[0] if len(logged) == 1 else None
+
+
+def record_shown(message: Message, work: Work, within: timedelta) -> Activity | None:
+    """The one record of his branch that the last answer has told him of."""
+    answers = work.inbox.answers(str(message.address), message.at - within, 1)
+    shown = answers[0][0].text if answers and replies.tells_of_a_record(answers[0][0].text) else ""
+    year = work.records.find(message.sender.branch, message.today - A_YEAR, message.today) if shown else []
+    its = [one for one in year if one.due is not None and wording.what_and_when(one) in shown]
+    return its[0] if len(its) == 1 else None
 
 
 def described(entry: OwnRecord) -> str:

@@ -12,6 +12,7 @@ from bot.domain.case import Case, Stage
 from bot.domain.people import Role
 from bot.language.context import stretches
 from bot.language.context.over_a_problem import what_has_been_done
+from bot.language.context.pointing import goes_on_to_another_line
 from bot.language.context.problem_by_problem import OfProblems, may_name_several, problem_by_problem
 from bot.language.context.some_problems import Picked, all_done_and_how, selection
 from bot.language.context.standing_apart import only_whether
@@ -34,7 +35,7 @@ def of_those_selected(message: Message, work: Work) -> tuple[PartSaid, ...]:
     if may_be and picked is None and (all_done := all_done_and_how(clean(message.text))):
         return _all_handed_in(message, work, *all_done)
     step = _read(message, picked, "1") if picked is not None else None
-    if picked is None or step is None:
+    if picked is None or step is None or goes_on_to_another_line(str(step.slots.get("note", ""))):
         return ()
     cases = _before_him(message, work, picked, may_be_taken(message, step))
     numbers = picked.among([(one.item.number, one.item.problem) for one in cases])

@@ -241,7 +241,8 @@ def _passed_on(message: Message, read: Understanding, said: Said, last: Exchange
     may_be_this = ("event", "leave") if replies.untold(last.shown) else ("event",)
     if not whom or (is_a_reminder and first.slots.get("what") not in may_be_this):
         return None
-    is_another_matter = own and last.before is Before.REFERS and not of_the_approver
+    was_for_somebody = any(one.name in last.words for one in message.roster.people)
+    is_another_matter = own and last.before is Before.REFERS and was_for_somebody and not of_the_approver
     words = own if is_another_matter else "，".join(filter(None, (_to_be_told(message, last), own)))
     is_for_some = words or (whom[TO] == PASSED_ON and not is_a_reminder)
     return Understanding((reading(Intent.NOTIFY, **whom, **{WORDS: words}),)) if is_for_some else None

@@ -33,6 +33,7 @@ from bot.conversation.leave_again import (
     with_another_reason,
 )
 from bot.conversation.leave_swapped import one_for_another
+from bot.conversation.line_by_line import by_their_lines
 from bot.conversation.logged_before import chair_to_come, of_a_logged_one
 from bot.conversation.made_up import which_were_made_up
 from bot.conversation.meeting_shown import of_the_meeting_shown
@@ -109,6 +110,7 @@ TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     leave_listed.of_its_day,
     of_what_was_confirmed,
     of_a_planned_one,
+    by_their_lines,
     last_step.put_right,
     _however_read(leave_ruled.by_their_places),
     _however_read(leave_ruled.the_other_way),

@@ -9,6 +9,7 @@ from datetime import date, timedelta
 
 from bot.language.cards.new_values import new_time
 from bot.language.intents import PEOPLE, Intent, Reading, Values
+from bot.language.marking.branches import ALL
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import BRANCH, DAY, LENGTH, NAME, NUMBER, PART, TIME
@@ -245,6 +246,17 @@ _TO_A_POST = phrase(
     f"{_WELL}(?:改?发给(?:各支部的?)?(?:..委员|党务干部)|(?:..委员|党务干部)也(?:通知|发)(?:一下)?){_END}"
 )
 _SPARED = phrase(f"{_WELL}[^，。]{{1,12}}?就?(?:不用|不要|别)(?:发|通知){_END}")
+
+
+_TO_THE_SECRETARIES = phrase(f"{_WELL}[只就光](?:发给?|通知|提醒)(?:各?支部的?)?书记们?{_END}")
+
+
+def only_to_their_secretaries(said: Said, card: Reading) -> Reading | None:
+    """Of a card for many branches: theirs, and not the speaker's own."""
+    of_many = card.slots.get("what") == "branches" or card.slots.get("branch") == ALL
+    if card.intent is not Intent.NOTIFY or not of_many or not _TO_THE_SECRETARIES.fullmatch(said.words):
+        return None
+    return Reading(card.intent, {name: one for name, one in card.slots.items() if name not in (POST, BOTH)})
 
 
 def _to_whom(said: Said, card: Reading) -> Values:

@@ -9,16 +9,22 @@ from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
 _SOME = f"(?:{BRANCH}(?:[、和跟到至]?{BRANCH})*)"
+_BEGINS, _ENDS = "(?:^|(?<=[，。 ]))(?:那|就|再|先|把)*", "[了吧]*(?=[，。 ]|$)"
 _SPARES = phrase(
-    f"(?:除了?(?!.*[还也])|不查|去掉)(?P<some>{_SOME})|(?P<too>{_SOME})(?:除外|[就先]*不用?[查去]|删掉|去掉|不要)"
+    f"除了?(?!.*[还也])(?P<but>{_SOME})|{_BEGINS}(?:不查|去掉)(?P<some>{_SOME}){_ENDS}"
+    f"|(?P<too>{_SOME})(?:除外|[就先]*不用?[查去]|删掉|去掉|不要){_ENDS}"
 )
-_ADDS = phrase(f"(?:加上?|还有|[还也]要?查)(?P<some>{_SOME})(?![的有是])|(?P<too>{_SOME})也(?:要|查|加)")
+_ADDS = phrase(
+    f"{_BEGINS}(?:还?加上?|还有|[还也]要?查)(?P<some>{_SOME}){_ENDS}|(?P<too>{_SOME})也(?:要查?|查|加上?){_ENDS}"
+)
 _EXCHANGES = phrase(f"(?P<some>{BRANCH})[改换]成(?P<too>{BRANCH})")
-_ONLY_THESE = phrase(f"(?:不对|[，。 ])*(?:[只就]查|是|改[成为])[^，。]*(?:支部|{BRANCH})[吧。]*")
+_ONLY_THESE = phrase(
+    f"(?:不对|[，。 ])*(?:[只就]查|(?<=[，。 ])是(?!不)|改[成为])[^，。]*(?:支部|{BRANCH})[吧。]*"
+)
 
 
 def _named(said: Said, how: re.Pattern[str], *parts: str) -> list[str]:
-    found = (one[part] or "" for one in how.finditer(said.text) for part in parts or ("some", "too"))
+    found = (one[part] or "" for one in how.finditer(said.text) for part in parts or how.groupindex)
     return [one for one in said.part("".join(found)).values(BRANCH) if one not in (ALL, OWN)]
 
 

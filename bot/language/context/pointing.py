@@ -154,3 +154,16 @@ _NO_MORE_OBJECTION = phrase(
 
 def withdraws_an_objection(words: str) -> bool:
     return _NO_MORE_OBJECTION.search(words) is not None
+
+
+_THE_NTH = phrase(f"(第(?:[1-9]|[{CHINESE}]))个(?!支部|党|月|问题)")
+
+
+def as_lines(text: str) -> str:
+    """第一个通过，第二个退回: as the lines of a list are called, where several are named."""
+    said, many = _THE_NTH.subn(r"\1条", text)
+    return said if many > 1 else text
+
+
+def goes_on_to_another_line(note: str) -> bool:
+    return _THE_NTH.match(note) is not None

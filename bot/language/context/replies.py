@@ -161,6 +161,10 @@ def refers_to_somebody(shown: str) -> bool:
     return _REFERS.search(shown) is not None
 
 
+def tells_of_a_record(shown: str) -> bool:
+    return "已登记：" in shown and "应到" in shown
+
+
 def has_taken_back(shown: str) -> bool:
     return shown.startswith(("已撤销", "已撤回"))
 

@@ -20,7 +20,7 @@ def speaks_for_itself(text: str, understanding: Understanding, roster: Roster, b
         return False
     if understanding.readings[0].intent is not Intent.CHECK_IN or may_point_back(text):
         return False
-    if forgotten(text) is not None or _OF_AN_HOUR.search(text):
+    if forgotten(text) is not None or _OF_AN_HOUR.search(text) or "错" in text:
         return False
     return not may_sign_in_others(text) or not _names_others(text, roster, branch)
 

@@ -1,6 +1,7 @@
 """下周二早上八点提醒我交笔记: when somebody wants to be reminded, and of what."""
 
 import re
+from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date, timedelta
 
@@ -110,16 +111,19 @@ _PUTS_IT_RIGHT = phrase("不对|不是|错|算了|改|还是")
 def each_reminder(words: str) -> list[str]:
     """The words of each, where several are asked for."""
     each = _BEFORE_THE_NEXT.split(words)
-    if "提醒我" not in each[0]:  # 明天有学习，8点提醒我…
-        each[:2] = ["，".join(each[:2])]
-    return each if each[1:] and not _PUTS_IT_RIGHT.search(words) else []
+    return each if each[1:] and "提醒我" in each[0] and not _PUTS_IT_RIGHT.search(words) else []
 
 
-def says_when(said: Said) -> bool:
-    return said.names_a_day() or re.search(f"{TIME}|{LENGTH}后", said.text) is not None
+def each_says_when(each: Sequence[Said]) -> bool:
+    """An hour alone is of today, unless a day has been named before it."""
+    for at, one in enumerate(each):
+        is_of_today = not any(before.names_a_day() for before in each[:at])
+        if not one.names_a_day() and not (is_of_today and re.search(f"{TIME}|{LENGTH}后", one.text)):
+            return False
+    return True
 
 
-_FOR_OTHERS = phrase("不是提醒我|^(?!.*(?:提醒|内容|改|加|写))(?:.*(?:通知|发给)大家|现在就?发)")
+_FOR_OTHERS = phrase("^不是提醒我[，。 ].*大家|^(?:那|就|帮我|请)*(?:(?:通知|发给)大家吧?。?$|现在就?发)")
 
 
 def is_for_others(words: str) -> bool:

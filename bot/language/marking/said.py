@@ -338,7 +338,7 @@ class Said:
         """The persons named in a text; who is unknown or ambiguous is asked about and left out [talk 8]."""
         return [
             person
-            for found in re.finditer(NAME, text or self.text)
+            for found in re.finditer(NAME, self.text if text is None else text)
             if (person := self.who(found[0])) is not None
         ]
 

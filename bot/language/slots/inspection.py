@@ -104,7 +104,10 @@ def time_of_it(text: str, today: date, calendar: WorkCalendar) -> dict[str, str]
     return {name: value.isoformat() for name, value in (("first", first), ("last", last)) if value}
 
 
-_WHEN_IT_BEGINS = phrase(f"^.*(?:开展|启动|搞)(?!情况|[不得])(?:一?{NUMBER}?[次个])?(?=..)")
+_WHEN_IT_BEGINS = phrase(
+    f"^(?:{DAY}|{PERIOD}|对?{BRANCH}|准备|打算|计划|决定|机关党委|[帮给]?我们?|请|再|[和、至到])+"
+    f"(?:开展|启动|搞)(?:一?{NUMBER}?[次个])?(?=..)"
+)
 """12月开展灯下黑"""
 
 

@@ -108,7 +108,7 @@ def decision(said: Said, intent: Intent) -> list[Reading]:
     )
     numbers: list[int | None] = [item for item in wanted if isinstance(item, int)]
     whose = "".join(_WHOSE.findall(said.text))
-    people = said.named(whose) if whose or (re.search(NAME, said.text) and not numbers) else []
+    people = said.named(whose or None) if whose or (re.search(NAME, said.text) and not numbers) else []
     for_all = said.has(_ALL) and not said.has(_OF_SOMEBODY)
     what = what or ("extension" if numbers else "leave" if people or for_all else None)
     if what == "leave" and not people and not for_all and not said.speaker.roles:

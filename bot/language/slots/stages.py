@@ -138,8 +138,18 @@ def _clauses(words: str) -> Iterator[str]:
 
 
 _THESE_ARE = phrase(
-    f"(?P<who>(?:{NAME}[、和跟]?)+)(?:等?{NUMBER}[人名位])?(?:同志)?(?:被?评[为了上成]?|是)优秀"
+    f"(?P<who>(?:{NAME}[、和跟]?)+)(?:等?{NUMBER}[人名位])?(?:同志)?(?:被?评[为了上成]?|是)?优秀"
 )
+
+
+_AND_THE_REST = phrase(
+    f"(?:{NAME}[、和跟]?)+(?:同志)?(?:被?评[为了上成]?|是)?优秀[，、 ]?其[他它余][^，。]{{0,4}}合格"
+)
+
+
+def without_ratings(text: str) -> str:
+    """The rest, of a 民主评议, are not the rest of those who were away."""
+    return _AND_THE_REST.sub("", text)
 
 
 def who_is_excellent(text: str) -> str:
