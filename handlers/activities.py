@@ -80,6 +80,7 @@ def _participants(message: Message, on: date) -> Sequence[Person]:
     told, speaker = message.company, message.sender.name
     if told.everybody or EVERYBODY in message.slots:
         due = message.roster.due(message.sender.branch, on)
+        due = [one for one in due if one.on_committee(on) or not told.the_committee]
         return [one for one in due if one.name not in told.left_out and told.group in (None, one.group)]
     took_part = [name for name in told.named if name != speaker and message.particulars.took_part(name)]
     named = [name for name in message.slots.get("names", took_part) if name not in told.left_out]

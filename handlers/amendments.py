@@ -6,6 +6,7 @@ from datetime import date, timedelta
 
 from bot import wording
 from bot.affairs import meetings
+from bot.affairs.today import on_now
 from bot.chat import Reply
 from bot.conversation import as_it_was, its_stages, what_counts
 from bot.conversation.completing import LATELY
@@ -18,6 +19,8 @@ from bot.domain import permissions
 from bot.domain.activity import THERE, Activity, Attendance, Event, Presence, Reason, State
 from bot.domain.minutes import Away, Correction
 from bot.domain.refusal import NotFound
+from bot.language.context.referring import month_of_a_meeting
+from bot.language.context.which_year import is_of_other_books
 from bot.language.intents import Intent, Slots
 from bot.language.marking.cues import Cue
 from bot.store.work import Work
@@ -47,6 +50,13 @@ def amend(message: Message, work: Work) -> Reply | Proposal:
         return Reply(_OF_A_TRAINING)
     if other:
         return Reply(_say_it_anew(other))
+    said = message.reader.marked(message.text, message.sender, message.at)
+    if not {"event", "record"} & set(message.slots) and is_of_other_books(said):
+        return Reply(
+            "什么也没有改。党费、承诺践诺刚登错的，请先说“撤销”，再把对的整句说一遍，如“11月党费收齐了”“我6月20日践诺了”。"
+        )
+    if _is_of_a_check_in(message, work):
+        return Reply("没有改：这次还没有登记。签错的请本人回复“撤销”；登记出席时说明谁没来，也以登记为准。")
     if unlogged := _not_logged_yet(message, work):
         return Reply(
             f"没有改：{unlogged}还没有登记。登记时一并说上就行；日子说错了的，请带上对的日子再说一遍。"
@@ -101,6 +111,13 @@ def _something_else(message: Message, work: Work) -> str:
     return last.name if last is not None else ""
 
 
+def _is_of_a_check_in(message: Message, work: Work) -> bool:
+    """At the meeting that is on, and not at the last that was logged."""
+    if "签到" not in message.text or {"date", "event", "record"} & set(message.slots):
+        return False
+    return any(one.due is None for one in on_now(work, message.house, message.sender, message.at))
+
+
 def _not_logged_yet(message: Message, work: Work) -> str:
     """The meeting of his own branch that is named by its day and kind."""
     on, event = day_of(message), event_of(message)
@@ -125,6 +142,10 @@ def _meant(message: Message, work: Work) -> Activity:
     if just is not None:
         return just
     first, last = (on, on) if on is not None else (message.today - RECENT, message.today)
+    month = month_of_a_meeting(message.reader.marked(message.text, message.sender, message.at))
+    if on is None and month is not None and "to" not in message.slots:
+        first = date(message.today.year - (month > message.today.month), month, 1)
+        last = (first + timedelta(days=31)).replace(day=1) - timedelta(days=1)
     branch = message.slots.get("branch", message.sender.branch)
     records = work.records.find(branch, first, last, event=event_of(message))
     logged = [record for record in records if record.state is not State.PLANNED]

@@ -21,6 +21,7 @@ from bot.domain.activity import (
     Leave,
 )
 from bot.domain.case import Case
+from bot.domain.ledger import Pledge
 from bot.domain.refusal import RecordedSince
 from bot.language.intents import SAID, Choice, Intent
 from bot.language.marking.cues import Cue
@@ -230,11 +231,14 @@ def _of_other_people(message: Message, entry: OwnRecord) -> Reply | Proposal | N
     members = message.roster.members(message.sender.branch, message.today)
     named = {one.name for one in members if message.particulars.names(one.name)}
     named |= {message.sender.name} if not named and message.says(Cue.HIS_OWN_ONE) else set()
-    whose = {one.name for one in entry.others}
+    whose, pledges = (
+        {one.name for one in entry.others},
+        [one for one in entry.books if isinstance(one, Pledge)],
+    )
     whose |= {
         one.name
         for one in members
-        for his in (entry.mark, entry.leave, *entry.trainings)
+        for his in (entry.mark, entry.leave, *entry.trainings, *pledges)
         if his and his.account == one.account
     }
     if whose == {message.sender.name}:  # 撤了吧，张华说必须参加: he names no record of another

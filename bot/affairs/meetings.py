@@ -197,6 +197,8 @@ def _with_what_is_known(meeting: Activity, earlier: Activity | None) -> Activity
         place=meeting.place or earlier.place,
         topic=meeting.topic or earlier.topic,
         lecturers=meeting.lecturers or earlier.lecturers,
+        chair=meeting.chair or earlier.chair,
+        recorder=meeting.recorder or earlier.recorder,
         minutes=meeting.minutes or earlier.minutes,
         more_topics=meeting.more_topics or earlier.more_topics,
         points=meeting.points or earlier.points,
@@ -251,8 +253,7 @@ def corrected(work: Work, house: House, by: Person, wanted: Activity, away: Away
     if record is None:
         raise NotFound(no_record())
     permissions.require_logging(by, record, at.date())
-    if record.state is State.LOCKED:
-        raise TooLateToChange(wording.what_and_when(record), house.standard.meetings.lock_after_days)
+    require_unlocked(house, record)
     change = correction(record, wanted, away, work.records.attendance(record.id))
     if change.after == record and not change.people:
         raise NotFound(_no_change())
@@ -311,6 +312,11 @@ def _take_over(work: Work, logged: Activity, plan: Activity) -> None:
             work.records.carry(mark, person, logged)
     gone = replace(plan, state=State.REVOKED, due=logged.due)  # without a count it would pass for called off
     work.records.change(gone, reason="并入登记")
+
+
+def require_unlocked(house: House, record: Activity | None) -> None:
+    if record is not None and record.state is State.LOCKED:
+        raise TooLateToChange(wording.what_and_when(record), house.standard.meetings.lock_after_days)
 
 
 def no_record() -> str:

@@ -96,7 +96,9 @@ def corrected(
     ):
         return None
     own = work.own.last(message.sender.account, message.at - JUST)
-    if own is not None and own.kind != "activity" and said.event() is None and said.first(NAME) is None:
+    may_name_people = own is not None and bool(own.books or own.trainings) and not said.names_a_day()
+    is_of_it = said.event() is None and (said.first(NAME) is None or may_name_people)
+    if own is not None and own.kind != "activity" and is_of_it:
         return None  # it is of what he has just written
     of_it = with_its_topic_as_words(said)
     record = on_record.meant(of_it, _recent(message, of_it, work))
@@ -119,7 +121,8 @@ def corrected(
     is_of_none = is_of_none or (
         said.event() is not None and not said.names_a_day() and _is_on(message, said, work)
     )
-    is_unnamed = not record.just and (is_of_none or is_of_today) and not said.says(Cue.PUTS_RIGHT)
+    is_of_the_past = said.says(Cue.PUTS_RIGHT) and "签到" not in said.words
+    is_unnamed = not record.just and (is_of_none or is_of_today) and not is_of_the_past
     if is_unnamed and _is_on(message, said, work):
         return None  # it is of the one in which he sits
     not_excused = [
@@ -253,6 +256,7 @@ def _recent(message: Message, said: Said, work: Work) -> list[Logged]:
     named = named_by_its_day(message, said, work)
     if said.event() is None and not said.names_a_day() and last is None:
         named = record_shown(message, work, JUST)
+    month = referring.month_of_a_meeting(said)
     return [
         Logged(
             one.id,
@@ -263,7 +267,7 @@ def _recent(message: Message, said: Said, work: Work) -> list[Logged]:
             just=last is not None and last.id == one.id,
         )
         for one in ([named] if named else work.records.find(by.branch, today - RECENT, today))
-        if one.due is not None and permissions.may_log(by, one, today)
+        if one.due is not None and permissions.may_log(by, one, today) and month in (None, one.held_on.month)
     ]
 
 

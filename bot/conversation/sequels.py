@@ -74,6 +74,9 @@ def of_the_exchange(message: Message, read: Understanding, work: Work) -> Unders
         return theirs
     if last.entry is not None and last.entry.talk is not None and said.says(Cue.IS_THAT_ALL):
         return Understanding((reading(Intent.QUERY_MISSING, duty="talk", branch=message.sender.branch),))
+    of_his_leader = read.readings[0].slots.get("what") == "leaders" and not message.sender.offices
+    if of_his_leader and replies.awaits_approval(last.shown):
+        return Understanding((Reading(Intent.NOTIFY, {"what": "leave"}),))  # 催催组长, who is to approve it
     if (served := _counts_after_all(message, said, last)) is not None:
         return served
     moves_it = (

@@ -29,6 +29,8 @@ def as_one_message(
         return replace(
             settled, readings=tuple(_with(one, filled(more.aside(), one)) for one in settled.readings)
         )
+    if asked.intent is Intent.GRADE and (other := _of_another_part(message, asked)):
+        return Settled(Settles.ANSWER, (other,))
     is_taken = settled.how in (Settles.ANSWER, Settles.AMEND)
     if asked.intent is Intent.LOG_MEETING and not is_taken and only_tells_who_was_away(said):
         return with_changes(Settles.ANSWER, said.aside(), waits)
@@ -58,6 +60,19 @@ def as_one_message(
         now = Reading(asked.intent, {**told, **settled.readings[0].slots, **event})
         return Settled(settled.how, (now,), None if now.slots.get("present") == "all" else settled.asked)
     return settled
+
+
+def _of_another_part(message: Message, asked: Reading) -> Reading | None:
+    """请问打几分 — 应知应会0.5分"""
+    told = message.reader.closely(message.text, message.sender, message.at).readings
+    is_whole = [one.intent for one in told] == [Intent.GRADE] and {"part", "points"} <= set(told[0].slots)
+    if (
+        not is_whole
+        or asked.slots.get("part") in (None, told[0].slots["part"])
+        or "branch" not in asked.slots
+    ):
+        return None
+    return Reading(Intent.GRADE, {"branch": asked.slots["branch"], **told[0].slots})
 
 
 def _together(message: Message, question: Pending, asked: Reading, work: Work) -> tuple[Reading, ...]:

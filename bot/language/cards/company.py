@@ -79,6 +79,7 @@ class Company:
     everybody: bool
     the_rest: bool
     group: int | None = None
+    the_committee: bool = False
 
     def laid_over(self, known: Sequence[str]) -> list[str]:
         """Those on a card, after this was said to it."""
@@ -92,7 +93,14 @@ def company_of_a_deed(said: Said) -> Company:
     sentences = re.split("[。；\n]", _NOT_OF_THEM.sub("", only_who_took_part(said).text))
     own = [one for one in sentences if not re.search(EVENT, one) or _A_DEED.search(one)]
     found = company(said.part("。".join(own)))
-    return replace(found, group=said.group()) if found.everybody else found
+    is_a_group = not found.named and _A_WHOLE_GROUP.match(said.words) and said.group() is not None
+    if not found.everybody and not is_a_group:
+        return found
+    return replace(found, everybody=True, group=said.group(), the_committee=said.has(_THE_COMMITTEE))
+
+
+_A_WHOLE_GROUP = phrase("第?[一二三四五1-5]党?小?组(?![长员])(?![^，。]*(?:[几个位名]人|部分|同志|我))")
+_THE_COMMITTEE = phrase("(?<![和跟、])支委们?(?:成员)?[都全]")
 
 
 _NOT_OF_THEM = phrase(

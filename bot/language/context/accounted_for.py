@@ -197,6 +197,14 @@ def _runs_on(told: Account) -> bool:
     return longest > A_BREATH and days > len(told.deeds)
 
 
+_THE_REST = phrase("其[他它余](?:的?人|同志|都|现场)")
+
+
+def _tells_of_everybody(told: Account) -> bool:
+    """Who says how the others took part may be reporting the meeting."""
+    return told.deeds[0].intent is Intent.CHECK_IN and told.said.has(_THE_REST)
+
+
 SIGNS: tuple[Callable[[Account], bool], ...] = (
     _tells_how_it_is_not,
     _leaves_a_rival_out,
@@ -208,4 +216,5 @@ SIGNS: tuple[Callable[[Account], bool], ...] = (
     _may_be_another_ones,
     _may_be_of_other_days,
     _runs_on,
+    _tells_of_everybody,
 )

@@ -5,15 +5,17 @@ from collections.abc import Sequence
 
 from bot.language.intents import Intent, Reading
 from bot.language.marking.days import Tense
+from bot.language.marking.marks import BRANCH
 from bot.language.marking.numbers import CHINESE, small
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
+from bot.language.slots.apart import each
 
 # ---------------------------------------------------------------------- 八有
 
 
 def room(said: Said) -> list[Reading]:
-    return [reading(Intent.LOG_ROOM, branch=said.branch_name())]
+    return [reading(Intent.LOG_ROOM, branch=one.branch_name()) for one in each(said, BRANCH)]
 
 
 # ---------------------------------------------------------------------- ballots of a duty report

@@ -139,11 +139,13 @@ def _clauses(words: str) -> Iterator[str]:
 
 _THESE_ARE = phrase(
     f"(?P<who>(?:{NAME}[、和跟]?)+)(?:等?{NUMBER}[人名位])?(?:同志)?(?:被?评[为了上成]?|是)?优秀"
+    f"|优秀(?:党员|等次)?的?(?:是|有|：)?(?P<they>(?:{NAME}[、和跟]?)+)"
 )
 
 
 _AND_THE_REST = phrase(
     f"(?:{NAME}[、和跟]?)+(?:同志)?(?:被?评[为了上成]?|是)?优秀[，、 ]?其[他它余][^，。]{{0,4}}合格"
+    f"|(?:基本|不)?合格{NUMBER}[人名个位]"
 )
 
 
@@ -155,7 +157,7 @@ def without_ratings(text: str) -> str:
 def who_is_excellent(text: str) -> str:
     """The marks of their names."""
     found = _THESE_ARE.search(text)
-    return found["who"] if found is not None else ""
+    return (found["who"] or found["they"]) if found is not None else ""
 
 
 _WHICH_LACK = phrase(
