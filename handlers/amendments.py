@@ -15,12 +15,11 @@ from bot.conversation.known_leave import with_known_leave
 from bot.conversation.own_record import last_meeting, last_own, record_shown
 from bot.conversation.router import Audience, Message, Proposal, Router
 from bot.conversation.slots import away_of, day_of, event_of
+from bot.conversation.what_is_put_right import is_of_other_books, month_named
 from bot.domain import permissions
 from bot.domain.activity import THERE, Activity, Attendance, Event, Presence, Reason, State
 from bot.domain.minutes import Away, Correction
 from bot.domain.refusal import NotFound
-from bot.language.context.referring import month_of_a_meeting
-from bot.language.context.which_year import is_of_other_books
 from bot.language.intents import Intent, Slots
 from bot.language.marking.cues import Cue
 from bot.store.work import Work
@@ -50,8 +49,7 @@ def amend(message: Message, work: Work) -> Reply | Proposal:
         return Reply(_OF_A_TRAINING)
     if other:
         return Reply(_say_it_anew(other))
-    said = message.reader.marked(message.text, message.sender, message.at)
-    if not {"event", "record"} & set(message.slots) and is_of_other_books(said):
+    if is_of_other_books(message):
         return Reply(
             "什么也没有改。党费、承诺践诺刚登错的，请先说“撤销”，再把对的整句说一遍，如“11月党费收齐了”“我6月20日践诺了”。"
         )
@@ -113,7 +111,7 @@ def _something_else(message: Message, work: Work) -> str:
 
 def _is_of_a_check_in(message: Message, work: Work) -> bool:
     """At the meeting that is on, and not at the last that was logged."""
-    if "签到" not in message.text or {"date", "event", "record"} & set(message.slots):
+    if not message.says(Cue.CHECK_IN) or {"date", "event", "record"} & set(message.slots):
         return False
     return any(one.due is None for one in on_now(work, message.house, message.sender, message.at))
 
@@ -142,10 +140,8 @@ def _meant(message: Message, work: Work) -> Activity:
     if just is not None:
         return just
     first, last = (on, on) if on is not None else (message.today - RECENT, message.today)
-    month = month_of_a_meeting(message.reader.marked(message.text, message.sender, message.at))
-    if on is None and month is not None and "to" not in message.slots:
-        first = date(message.today.year - (month > message.today.month), month, 1)
-        last = (first + timedelta(days=31)).replace(day=1) - timedelta(days=1)
+    if on is None and "to" not in message.slots:
+        first, last = month_named(message) or (first, last)
     branch = message.slots.get("branch", message.sender.branch)
     records = work.records.find(branch, first, last, event=event_of(message))
     logged = [record for record in records if record.state is not State.PLANNED]

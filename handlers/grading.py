@@ -1,6 +1,7 @@
 """检查评分: an inspector's points for what no record can show [scoring 23]."""
 
 from collections.abc import Iterable, Mapping
+from dataclasses import replace
 from decimal import Decimal
 from fractions import Fraction
 
@@ -80,13 +81,15 @@ def grade(message: Message, work: Work) -> Reply | Proposal | Question:
         *((("说明", note),) if note else ()),
     )
     slots = {name: value for name, value in message.slots.items() if name != OFF}
-    return Proposal(
+    whole = Proposal(
         "检查评分",
         facts,
         {**slots, "points": float(points), **its_part},
         f"已经评过：{before}。确认后以本条为准。" if before and message.alone else _can_be_corrected(),
         correctable=False,
     )
+    in_short = replace(whole, facts=tuple(one for one in facts if one[0] not in ("支部", "指标")))
+    return replace(whole, row=(branch.name, in_short.line()))
 
 
 @routes.on(

@@ -48,7 +48,7 @@ def with_its_rows_changed(message: Message, said: Said, card: Sequence[Reading])
     return now if now != tuple(card) else ()
 
 
-def _takes_the_others_along(meant: rows.Meant, row: Reading, now: Reading) -> bool:
+def _takes_the_others_along(meant: rows.RowsMeant, row: Reading, now: Reading) -> bool:
     """张明是周日去的, where 刘洋 is in his row."""
     people = row_named.people_of(row)
     is_of_one_of_them = meant.words.startswith(tuple(people)) and not all(
@@ -77,7 +77,7 @@ def _one_more(message: Message, said: Said, card: Sequence[Reading]) -> tuple[Re
     return (*card, new) if which in new.slots and str(new.slots[which]) not in known else ()
 
 
-def _where_he_is_due(message: Message, said: Said, card: Sequence[Reading]) -> rows.Meant | None:
+def _where_he_is_due(message: Message, said: Said, card: Sequence[Reading]) -> rows.RowsMeant | None:
     """张明也请假了, who is not of the committee: of the one meeting that he should have been at."""
     if (
         card[0].intent is not Intent.LOG_MEETING
@@ -92,7 +92,7 @@ def _where_he_is_due(message: Message, said: Said, card: Sequence[Reading]) -> r
         return set(said.known()) <= set(due)
 
     his = frozenset(at for at, one in enumerate(card) if is_his(one))
-    return rows.Meant(his, said.words) if len(his) == 1 else None
+    return rows.RowsMeant(his, said.words) if len(his) == 1 else None
 
 
 def _reworded(words: str, card: Sequence[Reading]) -> tuple[Reading, ...]:
@@ -103,7 +103,7 @@ def _reworded(words: str, card: Sequence[Reading]) -> tuple[Reading, ...]:
     return tuple(_with(one, text=text) if text else one for one, text in zip(card, texts, strict=True))
 
 
-def _changed(message: Message, meant: rows.Meant, row: Reading) -> Reading:
+def _changed(message: Message, meant: rows.RowsMeant, row: Reading) -> Reading:
     def marked(words: str) -> Said:
         return message.reader.marked(words, message.sender, message.at)
 

@@ -121,7 +121,7 @@ def corrected(
     is_of_none = is_of_none or (
         said.event() is not None and not said.names_a_day() and _is_on(message, said, work)
     )
-    is_of_the_past = said.says(Cue.PUTS_RIGHT) and "签到" not in said.words
+    is_of_the_past = said.says(Cue.PUTS_RIGHT) and not said.says(Cue.CHECK_IN)
     is_unnamed = not record.just and (is_of_none or is_of_today) and not is_of_the_past
     if is_unnamed and _is_on(message, said, work):
         return None  # it is of the one in which he sits

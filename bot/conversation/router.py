@@ -115,6 +115,7 @@ class Proposal:
     note: str = ""
     intent: Intent | None = None  # where the yes means something else than what was said
     correctable: bool = True  # 不对，是4个人 changes it; otherwise it is said once more
+    row: tuple[str, str] | None = None  # on a card of several, where its whole line would be cut
 
     def line(self) -> str:
         """11月23日（周一），应到5人，地点：三楼会议室: numbers follow their name, words stand behind a colon."""

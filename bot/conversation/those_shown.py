@@ -12,6 +12,7 @@ from bot.conversation.spoken_of import shown_last
 from bot.domain import permissions
 from bot.language.context import replies
 from bot.language.context.of_those_shown import Asks, asked_of_them
+from bot.language.context.replies import is_cut_short
 from bot.language.exactly.the_others import asks_for_the_other_branches
 from bot.language.intents import Intent, Reading, Understanding
 from bot.language.marking.branches import ALL
@@ -74,7 +75,7 @@ def _secretaries(message: Message, branches: Sequence[str]) -> str:
 def with_the_others(message: Message, reply: Reply) -> Reply:
     """哪些支部没有一票否决: the answer names those that have one, and the rest are what was asked for."""
     may_be = reply.card is None and permissions.may_rank(message.sender)
-    if not may_be or not asks_for_the_other_branches(message.text) or "等" in reply.text:
+    if not may_be or not asks_for_the_other_branches(message.text) or is_cut_short(reply.text):
         return reply
     others = [one.name for one in message.roster.branches if one.name not in reply.text]
     if not 0 < len(others) < len(message.roster.branches):

@@ -40,7 +40,8 @@ def propose(message: Message, work: Work, proposed: Sequence[tuple[Reading, Prop
     token, replaced = _keep(message, work, readings, message.at + life, shown=title)
     remarks = [remark for remark in dict.fromkeys(proposal.note for _, proposal in proposed) if remark]
     lines = [f"{proposal.title}：{proposal.line()}。" for _, proposal in proposed]
-    facts = proposed[0][1].facts if len(proposed) == 1 else tuple((p.title, p.line()) for _, p in proposed)
+    rows = tuple(one.row or (one.title, one.line()) for _, one in proposed)
+    facts = proposed[0][1].facts if len(proposed) == 1 else rows
     how = _how([proposal for _, proposal in proposed])
     return Reply(
         text="\n".join(["【请确认】" + "\n".join(lines), *remarks, *replaced, how]),

@@ -4,7 +4,7 @@ import re
 from collections.abc import Callable, Sequence
 from datetime import date
 
-from bot.language.cards.rows import Meant, by_their_places
+from bot.language.cards.rows import RowsMeant, by_their_places
 from bot.language.intents import PEOPLE, Reading
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import DAY, EVENT
@@ -22,12 +22,12 @@ _ALL = phrase(f"{_WELL}(?:[两三四几]个会?)?(?:全部?|都)+(?P<rest>(?:往
 _HIS_ROW = "的?(?:那[个次条])?"
 
 
-def rows_named(said: Said, card: Sequence[Reading]) -> Meant | None:
+def rows_named(said: Said, card: Sequence[Reading]) -> RowsMeant | None:
     """By number, place, day, kind, topic, or by somebody who is in one row alone."""
 
-    def those(fits: Callable[[Reading], object], rest: str, *, several: bool = False) -> Meant | None:
+    def those(fits: Callable[[Reading], object], rest: str, *, several: bool = False) -> RowsMeant | None:
         rows = frozenset(at for at, one in enumerate(card) if fits(one))
-        return Meant(rows, rest) if len(rows) == 1 or (rows and several) else None
+        return RowsMeant(rows, rest) if len(rows) == 1 or (rows and several) else None
 
     words, text, plain = said.words, said.text, said.marks.plain
     if all("item" in one.slots for one in card) and (found := _BY_NUMBER.fullmatch(words)):
@@ -64,14 +64,14 @@ def people_of(row: Reading) -> list[str]:
     return [*(row.slots.get(PEOPLE) or row.slots.get("names") or filter(None, [row.slots.get("name")]))]
 
 
-def _of_somebody(said: Said, card: Sequence[Reading]) -> Meant | None:
+def _of_somebody(said: Said, card: Sequence[Reading]) -> RowsMeant | None:
     """His name goes where the row is his alone, and stays where it tells what becomes of him."""
     first = next((one.name for one in said.known() if said.words.startswith(one.name)), "")
     rows = [at for at, one in enumerate(card) if first in people_of(one)]
     if len(rows) != 1 or re.search("也(?![是不])", said.words):
         return None
     is_his_alone = people_of(card[rows[0]]) == [first] and len(said.known()) == 1
-    return Meant(
+    return RowsMeant(
         frozenset(rows), re.sub(f"^{first}{_HIS_ROW}", "", said.words) if is_his_alone else said.words
     )
 

@@ -47,14 +47,14 @@ _AS_WELL = phrase(
 
 
 @dataclass(frozen=True, slots=True)
-class Meant:
+class RowsMeant:
     """Some rows, and the `words` that are said of them."""
 
     rows: frozenset[int]
     words: str
 
 
-def rows_meant(said: Said, card: Sequence[Reading]) -> Meant | None:
+def rows_meant(said: Said, card: Sequence[Reading]) -> RowsMeant | None:
     """Of a card of several; all of them where the message has nothing but a branch, a term or a severity."""
     words, many = said.words, len(card)
     if _BY_PLACE.search(words):
@@ -67,22 +67,22 @@ def rows_meant(said: Said, card: Sequence[Reading]) -> Meant | None:
         and card[0].intent is Intent.GRADE
         and (rows := _about(dropped["first"] or dropped["part"], said, card))
     ):
-        return Meant(rows, "不要")
+        return RowsMeant(rows, "不要")
     is_of_one_branch = len({one.slots.get("branch") for one in card}) == 1
     is_of_all = _ONLY_VALUES.fullmatch(said.text) and (is_of_one_branch or said.first(BRANCH) is None)
-    return Meant(frozenset(range(many)), words.replace("都", "")) if is_of_all else None
+    return RowsMeant(frozenset(range(many)), words.replace("都", "")) if is_of_all else None
 
 
-def by_their_places(words: str, many: int) -> Meant | None:
+def by_their_places(words: str, many: int) -> RowsMeant | None:
     named = list(_BY_PLACE.finditer(words))
     return _meant(words, named, _at(named[0], many)) if named else None
 
 
-def _meant(words: str, named: Sequence[re.Match[str]], rows: frozenset[int]) -> Meant | None:
+def _meant(words: str, named: Sequence[re.Match[str]], rows: frozenset[int]) -> RowsMeant | None:
     """Named once, and at the beginning: 再加一条：没有落实第一项议题 is of no row."""
     before, behind = words[: named[0].start()], words[named[0].end() :]
     is_plain = rows and len(named) == 1 and _LEADS_TO_IT.fullmatch(before)
-    return Meant(rows, (before + behind).strip("，。 的")) if is_plain else None
+    return RowsMeant(rows, (before + behind).strip("，。 的")) if is_plain else None
 
 
 def _at(found: re.Match[str], many: int) -> frozenset[int]:
@@ -102,7 +102,7 @@ def _about(matter: str, said: Said, card: Sequence[Reading]) -> frozenset[int]:
     return frozenset({meant.index(True)}) if meant.count(True) == 1 else frozenset()
 
 
-def with_fewer_rows(meant: Meant, card: Sequence[Reading]) -> tuple[Reading, ...]:
+def with_fewer_rows(meant: RowsMeant, card: Sequence[Reading]) -> tuple[Reading, ...]:
     """Without them, with them alone, or with them as one; nothing where something else is said of them."""
     those = [one for at, one in enumerate(card) if at in meant.rows]
     if _KEPT.fullmatch(meant.words):

@@ -29,7 +29,7 @@ A_BREATH = 24
 
 
 @dataclass(frozen=True, slots=True)
-class Account:
+class Reckoning:
     """All `readings` of a message, the `deeds` among them, and what is `named` of the kinds that those take."""
 
     said: Said
@@ -62,12 +62,12 @@ def is_accounted_for(said: Said, readings: Sequence[Reading], deeds: Sequence[Re
     return not any(sign(told) for sign in SIGNS)
 
 
-def account(said: Said, readings: Sequence[Reading], deeds: Sequence[Reading]) -> Account:
+def account(said: Said, readings: Sequence[Reading], deeds: Sequence[Reading]) -> Reckoning:
     intents = {one.intent for one in deeds}
     said = as_items(said) if not intents.isdisjoint(OF_ITEMS) else said
     said = without_messengers(said) if Intent.LEAVE in intents else said
     kinds = {kind for intent in intents & DEEDS.keys() for kind in DEEDS[intent].kinds}
-    return Account(said, readings, deeds, [one for one in all_named(said) if one.kind in kinds])
+    return Reckoning(said, readings, deeds, [one for one in all_named(said) if one.kind in kinds])
 
 
 _WAS_ONLY_MEANT = phrase("本来|原[来本先定打计]|以为|早就?好")
@@ -77,7 +77,7 @@ _TURNS = phrase(
 )
 
 
-def _tells_how_it_is_not(told: Account) -> bool:
+def _tells_how_it_is_not(told: Reckoning) -> bool:
     """One slip that has been mended is not held against it; of several names or deeds, the wrong one may have been."""
     are_several = len(told.deeds) > 1 or len(told.of(MarkKind.NAME)) > 1
     words = told.said.source if are_several else told.said.words
@@ -89,7 +89,7 @@ def _tells_how_it_is_not(told: Account) -> bool:
 _OF_ONE_DAY = frozenset({Intent.LOG_STUDY, Intent.LOG_TALK, Intent.MUTE, Intent.REVOKE})
 
 
-def _leaves_a_rival_out(told: Account) -> bool:
+def _leaves_a_rival_out(told: Reckoning) -> bool:
     """Of two problems, days or lengths, the one that is named last is in no reading; a length may be a colleague's."""
     kinds = [MarkKind.ITEM, *[MarkKind.DAY] * all(one.intent in _OF_ONE_DAY for one in told.readings)]
     held = [[told.holds(one) for one in told.of(kind)] for kind in kinds]
@@ -98,7 +98,7 @@ def _leaves_a_rival_out(told: Account) -> bool:
     return is_not_the_last or any(any(each) and not each[-1] for each in held)
 
 
-def _names_one_again(told: Account) -> bool:
+def _names_one_again(told: Reckoning) -> bool:
     """Nobody says the same name or problem twice, unless it is to say something else of it."""
     named = [told.said.marks.plain(told.said.text[one.places[0]]) for one in told.of(MarkKind.NAME)]
     named += [str(one.value) for one in told.of(MarkKind.ITEM)]
@@ -108,11 +108,11 @@ def _names_one_again(told: Account) -> bool:
 _A_LOOSE_NUMBER = phrase(f"(?:^|[，。 ]){NUMBER}(?=[，。 ]|$)")
 
 
-def _has_a_loose_number(told: Account) -> bool:
+def _has_a_loose_number(told: Reckoning) -> bool:
     return told.said.has(_A_LOOSE_NUMBER) and not any("item" in one.slots for one in told.deeds)
 
 
-def _does_one_thing_twice(told: Account) -> bool:
+def _does_one_thing_twice(told: Reckoning) -> bool:
     """Two studies of one day, two leaves from the same one."""
     days = [
         (
@@ -127,7 +127,7 @@ def _does_one_thing_twice(told: Account) -> bool:
     return len(days) > len(set(days))
 
 
-def _has_words_between_deeds(told: Account) -> bool:
+def _has_words_between_deeds(told: Reckoning) -> bool:
     """3号通过，慢，拿错卷了，8号通过: a clause that names nothing stands between two deeds of one kind."""
     if len(told.deeds) < 2 or len({one.intent for one in told.deeds}) > 1 or told.leaves:
         return False
@@ -137,7 +137,7 @@ def _has_words_between_deeds(told: Account) -> bool:
     return not may_tell_why and any(not all_named(told.said.part(one)) for one in between)
 
 
-def _gives_two_reasons(told: Account) -> bool:
+def _gives_two_reasons(told: Reckoning) -> bool:
     """上回是开庭，这回是家里漏水. Another's illness is of the family, and one reason."""
     reasons = {away.reason(one) for one in CLAUSE.findall(told.said.words)} - {None}
     of_the_family = reasons == {Reason.FAMILY, Reason.ILLNESS} and not _HE_HIMSELF.search(told.said.words)
@@ -148,7 +148,7 @@ _HE_HIMSELF = phrase("自己|传给|我(?:也|又)?(?:发?烧|病|感冒)")
 _I = phrase("(?<![帮替给跟让叫托和向是])[我俺](?![们帮替代给组庭])")
 
 
-def _may_be_another_ones(told: Account) -> bool:
+def _may_be_another_ones(told: Reckoning) -> bool:
     """A colleague's leave where the speaker speaks of himself; his own where he speaks of 他."""
     whose = {one.slots.get("name") for one in told.leaves}
     if whose == {None}:
@@ -173,7 +173,7 @@ _UNTIL = phrase(f"假到{DAY}|这几天|{NUMBER}天都")
 _AFTERWARDS = phrase("[补没忘误]")
 
 
-def _may_be_of_other_days(told: Account) -> bool:
+def _may_be_of_other_days(told: Reckoning) -> bool:
     """A day that is over, or that nobody named; a stretch where one session is named, or one day where several are."""
     said = told.said
     days = [told.holds(one) for one in told.of(MarkKind.DAY)]
@@ -190,7 +190,7 @@ def _may_be_of_other_days(told: Account) -> bool:
     return False
 
 
-def _runs_on(told: Account) -> bool:
+def _runs_on(told: Reckoning) -> bool:
     """In one breath, with more days than deeds."""
     longest = max(map(len, CLAUSE.findall(told.said.words)), default=0)
     days = len(re.findall(DAY, told.said.text))
@@ -200,12 +200,12 @@ def _runs_on(told: Account) -> bool:
 _THE_REST = phrase("其[他它余](?:的?人|同志|都|现场)")
 
 
-def _tells_of_everybody(told: Account) -> bool:
+def _tells_of_everybody(told: Reckoning) -> bool:
     """Who says how the others took part may be reporting the meeting."""
     return told.deeds[0].intent is Intent.CHECK_IN and told.said.has(_THE_REST)
 
 
-SIGNS: tuple[Callable[[Account], bool], ...] = (
+SIGNS: tuple[Callable[[Reckoning], bool], ...] = (
     _tells_how_it_is_not,
     _leaves_a_rival_out,
     _names_one_again,

@@ -165,6 +165,11 @@ def tells_of_a_record(shown: str) -> bool:
     return "已登记：" in shown and "应到" in shown
 
 
+def is_cut_short(shown: str) -> bool:
+    """It may not name all that it is of."""
+    return "等" in shown
+
+
 def has_taken_back(shown: str) -> bool:
     return shown.startswith(("已撤销", "已撤回"))
 

@@ -44,7 +44,7 @@ Ids = tuple[str, str]
 
 
 @dataclass(frozen=True, slots=True)
-class Row:
+class SheetRow:
     """One figure with what it is for; without `parts`, for all that have no other."""
 
     branches: tuple[str, ...]
@@ -99,12 +99,12 @@ def _is_plainly_a_score(said: Said, first: re.Match[str]) -> bool:
     return said.subjects.names_a_part(said.words) or before.endswith(("给", "打"))
 
 
-def sheet(said: Said, before: tuple[Ids, ...] = ()) -> tuple[list[Row], Said]:
+def sheet(said: Said, before: tuple[Ids, ...] = ()) -> tuple[list[SheetRow], Said]:
     """The rows, and what is said behind the last figure; no rows where a figure is for nothing that is known.
 
     A branch with nothing but a figure gets it for the parts of the row, or of the card, `before`.
     """
-    rows: list[Row] = []
+    rows: list[SheetRow] = []
     done, of, is_a_share = 0, None, False
     for given in _GIVEN.finditer(_BEFORE_A_FAULT.split(said.text)[0]):
         clauses = [said.part(one) for one in _CLAUSE.findall(said.text[done : given.start()])]
@@ -125,7 +125,7 @@ def sheet(said: Said, before: tuple[Ids, ...] = ()) -> tuple[list[Row], Said]:
         if begins and rows:
             rows[-1] = _remarked(rows[-1], "，".join(words[:begins]))
         why = "，".join(words[begins:-1]).strip("，和跟、： ")
-        rows.append(Row(branches or (rows[-1].branches if rows else ()), parts, score, why))
+        rows.append(SheetRow(branches or (rows[-1].branches if rows else ()), parts, score, why))
     return rows, said.part(said.text[done:])
 
 
@@ -143,11 +143,11 @@ def _parts(said: Said, clauses: list[str], of: str | None, *, is_full: bool) -> 
     return max(0, len(clauses) - 1), ()
 
 
-def _remarked(row: Row, remark: str) -> Row:
+def _remarked(row: SheetRow, remark: str) -> SheetRow:
     return replace(row, note="，".join(filter(None, (row.note, remark.strip("吧，和跟、 ")))))
 
 
-def readings_of(rows: list[Row]) -> list[Reading]:
+def readings_of(rows: list[SheetRow]) -> list[Reading]:
     """One for each branch and part."""
     found: list[Reading] = []
     for row in rows:

@@ -17,6 +17,7 @@ from bot.language.slots.attendance import WhoCame
 from bot.language.slots.held import began, held_on, lasted
 from bot.language.slots.several import Gathering, sessions
 from bot.language.slots.shares import with_shares
+from bot.language.slots.stages import without_ratings
 from bot.language.slots.tallying import tallied
 from bot.language.slots.topics import Topic, place, take_topic
 
@@ -83,7 +84,7 @@ def _report(session: Gathering, whole: Said, surely: bool) -> Reading | None:
     topic, said = take_topic(session.said)
     event = session.event
     code = event.event.value if event is not None and event.event is not None else None
-    come = tallied(said)
+    come = tallied(said.part(without_ratings(said.text)) if "优秀" in said.text else said)
     if _too_many_votes(come.slots):
         said.ask("票数比实到的人还多，请核对。")
     if not come.is_said:

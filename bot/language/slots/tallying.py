@@ -17,7 +17,6 @@ from bot.language.phrase import phrase
 from bot.language.slots.attendance import WhoCame, attendance, only_named_came, who_came
 from bot.language.slots.by_rules import by_rules, reason_by_rules
 from bot.language.slots.parts_played import PartsPlayed
-from bot.language.slots.stages import without_ratings
 from bot.language.weighed.weighing import Noticed, pieces, shipped, shown
 
 NOTHING = "-"
@@ -81,7 +80,6 @@ def tally(said: Said) -> Tally:
 
 def tallied(said: Said) -> WhoCame:
     """Slots as a reading has them, and what does not fit. Where the numbers add up by the rules, nothing is weighed."""
-    said = said.part(without_ratings(said.text)) if "优秀" in said.text else said
     asked = len(said.questions)
     rules = attendance(said)
     if rules.unknown or adds_up(rules.slots) or said.has(_A_LONG_LIST):
