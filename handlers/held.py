@@ -11,7 +11,7 @@ from bot.affairs.standings import is_still_to_be_rated, year_of
 from bot.chat import Reply
 from bot.conversation import whom
 from bot.conversation.router import Message, Router
-from bot.conversation.slots import branch_of, event_of, period_of, time_due
+from bot.conversation.slots import branch_of, event_of, its_season, period_of, time_due
 from bot.domain import permissions
 from bot.domain.activity import COUNTED, EVENT_NAMES, Activity, Event, State, by_its_secretary
 from bot.domain.people import Branch
@@ -78,7 +78,8 @@ def _held(message: Message, work: Work) -> Reply:
     if announced:
         return Reply(_only_announced(message, announced))
     if not found:
-        return Reply(f"{branch}{when}没有{EVENT_NAMES[event] if event else '会议和学习'}的登记。")
+        before = _the_one_before(message, work, branch, first)
+        return Reply(f"{branch}{when}没有{EVENT_NAMES[event] if event else '会议和学习'}的登记。{before}")
     if len(found) == 1 and (event or first == last) and permissions.may_log(message.sender, found[0], today):
         away = _who_was_away(message, work, found[0])
         return Reply(wording.record(found[0]) + away, aside=wording.IN_PRIVATE if away else "")
@@ -93,6 +94,14 @@ def _held(message: Message, work: Work) -> Reply:
     group = message.slots.get("group") if event is Event.GROUP_MEETING else None
     head = f"{wording.group_name(group) if group else branch}{when}已登记{counted}。{_lacking(message, work, first, last)}"
     return Reply("\n".join([head + latest, *_lines(message, meetings[-most:])]))
+
+
+def _the_one_before(message: Message, work: Work, branch: str, first: date) -> str:
+    """今年的组织生活会 may as well be the one of last January."""
+    if its_season(message) is None:
+        return ""
+    earlier = work.records.find(branch, first - LATELY, first, event=event_of(message), states=COUNTED)
+    return f"上一次是{earlier[-1].held_on.year}年{wording.day(earlier[-1].held_on)}。" if earlier else ""
 
 
 def _lacking(message: Message, work: Work, first: date, last: date) -> str:

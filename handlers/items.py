@@ -50,6 +50,8 @@ def query_items(message: Message, work: Work) -> Reply | Question:
         state = "extension"
     if state == "open" and message.says(ProblemCue.THOSE_TO_VERIFY):
         state = "submitted"
+    if "severity" not in message.slots and (severity := message.particulars.severity_asked_for):
+        message = replace(message, slots={**message.slots, "severity": severity})
     if len(several := message.slots.get(OF_BRANCHES, ())) > 1:
         return _everywhere(message, work, state, several)
     looks_everywhere = bool(message.sender.roles & problems.LOOKS_EVERYWHERE)
@@ -94,7 +96,7 @@ def _of_branch(message: Message, work: Work, branch: str, state: str) -> Reply:
     if chosen and not message.sender.roles and message.particulars.is_of_what_he_was_given:
         lines.insert(0, "没有单独交给您的整改。")
     if not chosen and state != "all":
-        lines.append(f"没有{_STATES[state]}的问题。")
+        lines.append(f"没有{'这样' if 'severity' in message.slots else _STATES[state]}的问题。")
     to_do = [one for one in zip(chosen, _called(chosen), strict=True) if one[0].being_worked_on]
     if to_do and permissions.may_answer(message.sender, branch, message.today):
         lines.append(_how(message, *to_do[0]))

@@ -43,7 +43,7 @@ def log_meeting(message: Message, work: Work) -> Reply | Proposal | Question:
         return _as_signed_in(message, work)
     meeting = _meeting(message)
     known = meetings.existing(work, meeting.branch, meeting.event, meeting.held_on, meeting.group)
-    meetings.require_unlocked(message.house, known)
+    meetings.require_unlocked(message.house, known, message.at)
     message = replace(message, slots=what_counts.with_what_is_known(message, known))
     meeting = _meeting(message)
     if month := month_without_its_day(message):

@@ -4,7 +4,7 @@ from dataclasses import replace
 from datetime import date
 
 from bot import wording
-from bot.affairs import nudges, records
+from bot.affairs import meetings, nudges, records
 from bot.affairs.nudges import Nudge
 from bot.chat import Reply
 from bot.conversation import whom
@@ -12,7 +12,7 @@ from bot.conversation.last_question import asked_last
 from bot.conversation.router import Message, Proposal, Router
 from bot.conversation.slots import event_of, period_of
 from bot.domain import permissions
-from bot.domain.activity import EVENT_NAMES, THERE, Activity, Attendance, Event, State
+from bot.domain.activity import EVENT_NAMES, THERE, Activity, Attendance, Event
 from bot.domain.case import OBJECTION_WORKING_DAYS
 from bot.domain.measures import yearly_meeting
 from bot.domain.measures.duty_review import DutyReview
@@ -51,7 +51,7 @@ def wrong_record(message: Message, work: Work) -> Reply | Proposal:
         )
         return Reply(f"{told}要更正，请找{who}。")
     session, mark = away
-    if session.state is State.LOCKED:
+    if meetings.is_locked(message.house, session, message.at):
         return Reply(
             f"{_as_logged(*away)}。这条记录已经锁定，要改须由{who}说明原因、专职副书记批准，请直接找他。"
         )

@@ -253,7 +253,7 @@ def corrected(work: Work, house: House, by: Person, wanted: Activity, away: Away
     if record is None:
         raise NotFound(no_record())
     permissions.require_logging(by, record, at.date())
-    require_unlocked(house, record)
+    require_unlocked(house, record, at)
     change = correction(record, wanted, away, work.records.attendance(record.id))
     if change.after == record and not change.people:
         raise NotFound(_no_change())
@@ -287,9 +287,7 @@ def void(work: Work, house: House, by: Person, record: Activity, at: datetime) -
     """
     if not permissions.may_void(by, record, at.date()):
         raise NotAllowed("支部书记或副书记")
-    days = house.standard.meetings.lock_after_days
-    if record.state is State.LOCKED or (at - (record.recorded_at or at)).days > days:
-        raise TooLateToChange(wording.what_and_when(record), days)
+    require_unlocked(house, record, at)
     work.records.void(record)
 
 
@@ -314,8 +312,14 @@ def _take_over(work: Work, logged: Activity, plan: Activity) -> None:
     work.records.change(gone, reason="并入登记")
 
 
-def require_unlocked(house: House, record: Activity | None) -> None:
-    if record is not None and record.state is State.LOCKED:
+def is_locked(house: House, record: Activity, at: datetime) -> bool:
+    """Nobody locks a record: it is, once it has stood unchanged for the standard's days."""
+    has_stood = (at - (record.recorded_at or at)).days > house.standard.meetings.lock_after_days
+    return record.state is State.LOCKED or (record.state is State.CONFIRMED and has_stood)
+
+
+def require_unlocked(house: House, record: Activity | None, at: datetime) -> None:
+    if record is not None and is_locked(house, record, at):
         raise TooLateToChange(wording.what_and_when(record), house.standard.meetings.lock_after_days)
 
 

@@ -16,6 +16,7 @@ from bot.language.context.following_up import (
     by_their_place,
     chosen_and_spared,
     does_more_than_urge,
+    names_a_place,
     points_at_them,
     to_be_done,
     to_the_members_themselves,
@@ -44,7 +45,7 @@ _REMINDERS = {
 _OF_EACH_MEMBER = ("hours", "volunteering")
 """The list named people, and only they can do it."""
 _UNNAMED = (None, "event", "notice_all")
-
+NO_SUCH_PLACE = "没有发：没听明白是名单上的哪一个。请直接说支部或名字。"
 
 _NO_REMINDERS = frozenset({Intent.MUTE, Intent.UNMUTE, Intent.REGRADE_ITEM, Intent.DRAW_SPOT_CHECK})
 """Deeds of their own, though 提醒 or 催 may stand in them."""
@@ -70,7 +71,10 @@ def chased(message: Message, said: Said, first: Reading, last: Reading, work: Wo
         (spared if said.says(Cue.SPARES) else chosen).extend(one.branch for one in people)
     if of_inspectors and said.says(Cue.SPARES):
         spared, people = [one.name for one in people], []
-    if said.first(ITEM) is not None:
+    if owed and not of_inspectors and not chosen and names_a_place(said.words):
+        if not (chosen := by_their_place(said.words, _in_their_order(message, last, work))):
+            return noted(NO_SUCH_PLACE)
+    elif said.first(ITEM) is not None:
         cases = (
             pointed_at(message, work, problems.of_all(work, message.sender))
             if owed.get("what") == "item"
@@ -151,6 +155,15 @@ def _on_the_list(message: Message, said: Said, last: Reading, spared: list[str],
     by_place = by_their_place(said.words, ranked(message, last, work) or listed)
     is_everybody = last.intent is Intent.QUERY_RANKING and len(listed) == len(message.roster.branches)
     return by_place or [one for one in listed if one not in spared and not is_everybody]
+
+
+def _in_their_order(message: Message, last: Reading, work: Work) -> list[str]:
+    """The branch of each line of the list; none where it does not name them one by one."""
+    if last.intent is Intent.QUERY_ITEMS:
+        shown = map(work.cases.get, work.cases.shown(str(message.address)))
+        return [case.item.branch for case in shown if case is not None]
+    is_whole = replies.names_each_branch(last_question.its_answer(message, work))
+    return _listed(message, work) if is_whole else []
 
 
 def _all_named(message: Message, said: Said, last: Reading, work: Work) -> list[str]:

@@ -50,7 +50,8 @@ def of_the_list(message: Message, alone: Understanding, work: Work) -> tuple[Mes
     last = last_question.asked_last(message, work) if wanted is not None else None
     if wanted is GoesOn.OF_THAT_PLACE and last is None and message.intent is Intent.QUERY_RANKING:
         last = alone.readings[0]
-    if wanted is None or last is None or last.intent not in _LISTS or last.slots.get("branch", ALL) != ALL:
+    lists = (*_LISTS, Intent.QUERY_TERM) if wanted is GoesOn.CHASE else _LISTS
+    if wanted is None or last is None or last.intent not in lists or last.slots.get("branch", ALL) != ALL:
         return None
     if message.intent is Intent.REFUSE_SECRET:
         return None

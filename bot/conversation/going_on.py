@@ -1,11 +1,14 @@
 """几点？在哪？, 催一下: what leaves out its subject is of what was asked a moment ago."""
 
 from bot.conversation.card_of_a_step import number_on
-from bot.conversation.last_question import asked_last, asks_only_details, meeting_asked_about
+from bot.conversation.chasing import NO_SUCH_PLACE
+from bot.conversation.last_question import asked_last, asks_only_details, its_answer, meeting_asked_about
+from bot.conversation.push_answered import noted
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import shown_last
 from bot.domain.activity import Event
 from bot.language.context import replies
+from bot.language.context.following_up import by_their_place, names_a_place
 from bot.language.intents import Intent, Reading, Slots, Understanding
 from bot.language.marking.branches import ALL
 from bot.language.marking.cues import Cue
@@ -57,7 +60,28 @@ def of_the_last_question(message: Message, understanding: Understanding, work: W
     if last is not None and last.intent is Intent.QUERY_ITEMS and "item" in last.slots:
         case = work.cases.get(number_on(last))
         last = Reading(last.intent, {**last.slots, "branch": case.item.branch}) if case else last
-    return understanding if last is None else Understanding((going_on_with(message, last, now),))
+    if last is None:
+        return understanding
+    whole = going_on_with(message, last, now)
+    return _those_in_that_place(message, whole, work) or Understanding((whole,))
+
+
+def _those_in_that_place(message: Message, whole: Reading, work: Work) -> Understanding | None:
+    """第一个催一下, after a list of people."""
+    if (
+        whole.intent is not Intent.NOTIFY
+        or whole.slots.get("what") == "item"
+        or not names_a_place(message.text)
+    ):
+        return None
+    shown = its_answer(message, work)
+    listed = sorted({one.name for one in message.roster.people if one.name in shown}, key=shown.index)
+    names = by_their_place(message.text, listed)
+    return (
+        Understanding((Reading(whole.intent, {**whole.slots, "names": names}),))
+        if names
+        else noted(NO_SUCH_PLACE)
+    )
 
 
 def _of_the_ranking(message: Message, now: Reading, work: Work) -> Slots:

@@ -39,6 +39,7 @@ def in_other_words(message: Message, alone: Understanding, said: Said, work: Wor
         or _with_its_topic(message, said, work)
         or _of_another_kind(message, said, work)
         or _put_off(message, said, work)
+        or _to_another_time(message, said, work)
         or _held_sooner(message, alone, said, work)
     )
 
@@ -92,6 +93,16 @@ def _put_off(message: Message, said: Said, work: Work) -> Understanding | None:
     if not each:
         return None
     return Understanding(tuple(each)) if _are_held_as_one(meant) else _which(meant, each)
+
+
+def _to_another_time(message: Message, said: Said, work: Work) -> Understanding | None:
+    just = _just_planned(message, work) if about_a_plan.only_another_time(said) else []
+    if len(just) != 1:
+        return None
+    (one,) = just
+    return Understanding(
+        (reading(Intent.MOVE_MEETING, event=one.event.value, date=one.held_on, group=one.group),)
+    )
 
 
 def _held_sooner(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:

@@ -48,6 +48,8 @@ _WITH_SOMEBODY = phrase(f"{NAME}.*[谈聊]")
 _WAS_NOT_HELD = phrase("(?!.*[补我自])[^，。]*没有?[学开搞]成?[，。 ].*(?:冲掉|冲了|取消|放假|停).*")
 _DONE_ALL_THE_SAME = phrase("(?<![快没有])[看学补读]完了|[补看学]完[，。 ]|补[上好齐]了|[登记]")
 _ONLY_MEANT_TO = phrase("本来(?:想|打算|准备)请个?假.*[，。 ]我?就?不请了[哈啊。]*$")
+_FROM_THAT_DAYS_MEETING = phrase(f"{DAY}{PART}?(?:的|那个)会[^，。]{{0,4}}请个?假")
+"""周三的会请假，周五学习能来: the session that is named is the one that he comes to."""
 _COMES = phrase(
     f"假[，。 ]{PART}就?回?来。?$|[，。 ](?:{PART})?(?:(?:回来|照常|正常|能|可以)(?:参加|来){EVENT}|的?{EVENT}(?:不影响|不耽误|误不了|能来|照常|能参加))[^，。不]*。?$"
 )
@@ -61,6 +63,8 @@ def without_what_is_still_to_do(said: Said, found: list[Reading]) -> list[Readin
     if not found or any(one != found[0] for one in found):
         return found
     one = found[0]
+    if one.intent is Intent.LEAVE and _is_away_before_it(said) and said.has(_FROM_THAT_DAYS_MEETING):
+        return [Reading(one.intent, {name: value for name, value in one.slots.items() if name != "event"})]
     if one.intent is Intent.LEAVE and (_is_away_before_it(said) or _ONLY_MEANT_TO.search(said.words)):
         said.questions.clear()
         return [Reading(Intent.OTHER, {"kind": NO_LEAVE_NEEDED})]

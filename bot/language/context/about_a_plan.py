@@ -85,6 +85,16 @@ def put_off(said: Said) -> Said | None:
     return said.part(found["called"]) if found else None
 
 
+_ANOTHER_TIME = phrase(
+    f"{_WELL}我?[要想得]?(?:改期|推迟|延期|提前|[改换](?:个|一?下)?(?:时间|日子|日期))(?:一下)?[吧啊哈。]*"
+)
+
+
+def only_another_time(said: Said) -> bool:
+    """改期, 换个时间: neither of what, nor to when."""
+    return _ANOTHER_TIME.fullmatch(said.words) is not None
+
+
 _OF_ALL = phrase(f"都(?=[改挪推换放定在是不取提往])|(?<!第){NUMBER}个会|一[起块]")
 
 

@@ -97,18 +97,37 @@ def chosen_and_spared(words: str, named: Sequence[Naming]) -> tuple[list[str], l
     return [one.branch for one in named if one.branch not in spared], spared
 
 
+_COUNT = f"(?:[0-9]{{1,2}}|[{CHINESE}]{{1,3}})"
 _BY_PLACE = phrase(
-    f"(?P<which>前|后|倒数)(?P<many>[0-9]{{1,2}}|[{CHINESE}]{{1,2}})[名个家位]|(?P<last>最后一[名个家])"
+    f"(?:(?P<which>前|后|倒数)面?(?P<many>{_COUNT})|(?P<last>最后那?一?)|(?P<back>倒数)?第(?P<nth>{_COUNT}(?:[、和]第?{_COUNT})*))"
+    "[名个家位条](?!月|季度|星期|礼拜|工作日|小时|钟头)"
 )
 
 
-def by_their_place(words: str, ranked: Sequence[str]) -> list[str]:
-    """前五名, 后三名, 最后一名; nobody where no place is named."""
-    found = _BY_PLACE.search(words)
-    if found is None:
-        return []
+def by_their_place(words: str, listed: Sequence[str]) -> list[str]:
+    """前五名, 最后一个, 第一个和第三个; nobody where no place is named. Of 第一个不用 the others."""
+    named = [
+        (one, bool(_SPARES.search(clause)))
+        for clause in re.findall("[^，。；]+", words)
+        for found in _BY_PLACE.finditer(clause)
+        for one in _in_that_place(found, listed)
+    ]
+    spared = {one for one, is_spared in named if is_spared}
+    chosen = [one for one, is_spared in named if not is_spared] or (listed if spared else [])
+    return [one for one in dict.fromkeys(chosen) if one not in spared]
+
+
+def names_a_place(words: str) -> bool:
+    return _BY_PLACE.search(words) is not None
+
+
+def _in_that_place(found: re.Match[str], listed: Sequence[str]) -> Sequence[str]:
+    if found["nth"]:
+        places = [small(one) for one in re.findall(_COUNT, found["nth"])]
+        at = [len(listed) - one if found["back"] else one - 1 for one in places]
+        return [listed[one] for one in at if 0 <= one < len(listed)]
     many = 1 if found["last"] else small(found["many"]) or 0
-    return list(ranked[:many] if found["which"] == "前" else ranked[len(ranked) - many :])
+    return listed[:many] if found["which"] == "前" else listed[max(0, len(listed) - many) :]
 
 
 def with_its_name(words: str, ranked: Sequence[str]) -> str:

@@ -22,6 +22,7 @@ from bot.language.marking import mood
 from bot.language.marking.numbers import small
 from bot.language.phrase import phrase
 from bot.language.slots import deciding, findings
+from bot.language.slots.findings import severity_of
 from bot.language.slots.inspection import time_of_it, who_inspects
 from bot.language.slots.pledging import step_named
 from bot.language.slots.room import Room, room_told
@@ -41,6 +42,7 @@ _A_PLAIN_DRAW = phrase(
     "(?:[请你再就那好，。 ]|麻烦|[帮给]我|现在|开始|随机|今年|这次)*抽[查取选签]?(?:一下)?[，。 ]?抽?(?:[0-9一二两三四五六七八九十]+[个家])?党?(?:支部)?[，]?(?:下周)?(?:出来|[检抽]?查)?(?:一下)?[吧。！]*"
 )
 _SELF_SCORE = phrase(r"自评(?:分|得分|总分)?(?:是|为|：|:)?\s*(\d{1,3}(?:\.\d{1,2})?)")
+_OF_A_SEVERITY = phrase("(?<![不最和、或])(?<!比较)(?<!除了)(一般|较重|严重)(?=的|问题)")
 _BECAUSE = phrase(r"(?:因为?|由于|原因(?:是|：|:)?)(.{2,60}?)(?:，|。|$)")
 _THANKS = phrase("^[^学课会]{0,20}(?:谢谢|多谢|感谢|辛苦|麻烦[你您]了|添麻烦了)[^学课会]{0,4}$")
 _RECORDS = {
@@ -206,6 +208,12 @@ class Particulars:
         """因书记住院迟交 → 书记住院迟交"""
         reason = _BECAUSE.search(self._words)
         return reason[1] if reason is not None else ""
+
+    @property
+    def severity_asked_for(self) -> str | None:
+        """较重的问题有哪些; not 严重不严重, nor 较重以上."""
+        found = _OF_A_SEVERITY.findall(self._words)
+        return severity_of(found[0]) if len(found) == 1 else None
 
     def topic(self, known: str, new: str) -> str:
         """The new one, or both where it is said to be one more."""
