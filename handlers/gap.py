@@ -1,16 +1,18 @@
 """离五星还差多少, 改完能到几分: the way to a star, cheapest first, and what would be if [scoring 28]."""
 
-from datetime import timedelta
+from datetime import date, timedelta
 
 from bot import wording
+from bot.affairs import duties
 from bot.affairs.standings import as_read_by, is_still_to_be_rated, year_of
 from bot.chat import Reply
 from bot.conversation.router import Message, Router
 from bot.conversation.slots import year_meant
+from bot.conversation.what_is_put_right import month_named
 from bot.domain import permissions
 from bot.domain.activity import EVENT_NAMES, Event
 from bot.domain.facts import BranchYear
-from bot.domain.forecast import Outlook, annual_needed, cheapest, if_closed, if_held, open_items
+from bot.domain.forecast import Outlook, annual_needed, cheapest, if_closed, if_held, if_logged, open_items
 from bot.domain.measures.kind import OfRecords
 from bot.domain.measures.meeting_count import MeetingCount
 from bot.domain.measures.outcome import ZERO, Advice, rounded
@@ -54,7 +56,9 @@ def what_if(message: Message, work: Work) -> Reply:
     if not permissions.may_read_detail(message.sender, facts.branch.name, message.today):
         raise NotAllowed("支部书记、支委或党小组长")
     events = [Event(code) for code in message.slots.get("events", ())]
-    lines = _if_meetings(message, facts, events) if events else _if_items(message, facts)
+    lines = _if_caught_up(message, work, facts, events) or (
+        _if_meetings(message, facts, events) if events else _if_items(message, facts)
+    )
     return Reply("\n".join([*lines, COMPUTED]), aside="推算结果已私信您。")
 
 
@@ -236,6 +240,28 @@ def _if_meetings(message: Message, facts: BranchYear, events: list[Event]) -> li
             f"综合最高可达{_from_to(wording.points(before.final_attainable), wording.points(after.final_attainable))}。"
         )
     return lines
+
+
+def _if_caught_up(message: Message, work: Work, facts: BranchYear, events: list[Event]) -> list[str]:
+    """Of meetings whose time is over; nothing where he asks about problems, or none is unlogged."""
+    is_of_meetings = events or not (
+        open_items(facts) or "items" in message.slots or message.particulars.is_of_a_problem
+    )
+    if not is_of_meetings or not message.particulars.is_of_catching_up or message.says(Cue.IF_NOT_HELD):
+        return []
+    year = date(facts.year, 1, 1), date(facts.year, 12, 31)
+    first, last = month_named(message) or year
+    unlogged = duties.unlogged(work, message.house, message.sender, facts.branch, first, last, message.today)
+    missed = [one for one in unlogged if one.is_over(message.today) and (not events or one.event in events)]
+    if not missed:
+        return []
+    before, after = if_logged(facts, [(one.event, one.due_on, one.whose) for one in missed])
+    return [
+        f"推算：{facts.branch.name}补登{duties.listed(missed, when=True)}（全员到会）：",
+        f"已扣{_from_to(wording.points(before.lost), wording.points(after.lost))}，"
+        f"综合最高可达{_from_to(wording.points(before.final_attainable), wording.points(after.final_attainable))}。",
+        "当时确实开过的才能补登；现在补开，不算那一期的。",
+    ]
 
 
 def _if_not_held(facts: BranchYear, event: Event) -> str:

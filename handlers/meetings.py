@@ -20,7 +20,7 @@ from bot.domain.people import Office, Person
 from bot.domain.refusal import NotYetHeld, NumbersDoNotFit
 from bot.language.cards.card_matters import SIGNED_IN
 from bot.language.cards.meeting_changes import ADDED_UP, ON_ROSTER, names_away
-from bot.language.intents import Intent, Slots
+from bot.language.intents import SAID, Intent, Slots
 from bot.language.marking.cues import Cue
 from bot.store.work import Work
 
@@ -57,6 +57,9 @@ def log_meeting(message: Message, work: Work) -> Reply | Proposal | Question:
         message = replace(
             message, slots={name: one for name, one in message.slots.items() if name != "present"}
         )
+    if _are_those_who_came(message, meeting):
+        counted = {name: one for name, one in message.slots.items() if name != "due"}
+        return log_meeting(replace(message, slots={**counted, "present": meeting.due}), work)
     silent = _not_mentioned(message, meeting, listed=0)
     slots, excused = with_known_leave(message, work, meeting.branch, meeting.event, meeting.held_on, silent)
     message = replace(message, slots=slots)
@@ -86,6 +89,15 @@ def log_meeting(message: Message, work: Work) -> Reply | Proposal | Question:
     return Proposal(
         title, _facts(draft.minutes), slots, "".join([*excused, *not_due, *_remarks(message, draft)])
     )
+
+
+def _are_those_who_came(message: Message, meeting: Activity) -> bool:
+    """支委会4人，王芳请假, of five: with those who were away the number is the roster's."""
+    is_as_first_said = not message.confirmed and SAID not in message.slots
+    if not is_as_first_said or "present" in message.slots or message.particulars.says_how_many_were_due:
+        return False
+    away = away_of(message, meeting.branch, meeting.held_on).accounts
+    return bool(meeting.due and away) and (meeting.due or 0) + len(away) == len(_due(message, meeting))
 
 
 def _his_groups(message: Message, work: Work) -> Slots:

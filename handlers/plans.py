@@ -141,6 +141,9 @@ def move(message: Message, work: Work) -> Reply | Proposal:
                 return Reply(f"已更改：{wording.line_of(moved)}。{told}", done="已更改")
             return Reply(f"已改期：{wording.line_of(moved)}，原定{was}。{told}", done="已改期")
         planned = plans.planned(work, message.sender, meeting, message.at)
+        if to.topic and not to.topic.startswith(planned.topic):
+            to = replace(to, topic=message.particulars.topic(planned.topic, to.topic))
+            message = replace(message, slots={**message.slots, "topic": to.topic})
         moved = plans.as_it_will_be(work, planned, to, back=back)
         was = _when(planned) if moved.held_on == planned.held_on else was
     except NotFound:

@@ -26,6 +26,8 @@ routes = Router()
 @routes.on(Intent.LOG_STUDY, title="登记学习", examples=("周五学习日已参加", "上周五下午学了两小时民法典"))
 def log_study(message: Message, work: Work) -> Reply | Question:
     on = date.fromisoformat(message.slots["date"])
+    if message.particulars.is_of_several_times and not message.confirmed:
+        return Reply("还没有登记：自学按天记，请连日子一起说，如“周一自学半小时，周二自学1小时”。")
     if _was_on_leave(message, work, on):
         return _own_make_up(message, work)
     if (missed := _only_one_owed(message, work, on)) is not None:

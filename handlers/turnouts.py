@@ -67,7 +67,7 @@ def _of_each(message: Message, span: str, found: Sequence[OfPerson]) -> list[str
         return [f"{span}没请假缺席的：{wording.listed(absent) or '没有'}。", counted]
     missed = [one for one in found if one.came < one.due]
     share = f"（合计{_rate(found)}，含补学）" if message.says(Cue.RATE) else ""
-    rest = len(found) - len(missed)
+    rest = len(always)
     return [
         f"{span}的到会情况{share}：",
         *(f"{one.person.name}：{_counted(one)}" for one in missed[:NAMES]),

@@ -103,6 +103,14 @@ def _one_held(message: Message, work: Work) -> Slots:
     )
 
 
+def on_that_day(message: Message, now: Reading, work: Work) -> Reading:
+    """他请假了吗, after a question about one day."""
+    is_of_a_leave = now.intent is Intent.QUERY_MISSING and now.slots.get("duty") == "leave"
+    if not is_of_a_leave or _of(now, "event", "period"):
+        return now
+    return Reading(now.intent, {**_one_held(message, work), **now.slots})
+
+
 def _the_meeting_asked_about(message: Message, told: Understanding, work: Work) -> Understanding:
     """二组11月的会还能补登吗 — 25号开的，都到了: a report that names no meeting, of a day in the time that was asked about."""
     (now,) = told.readings

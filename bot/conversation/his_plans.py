@@ -12,6 +12,7 @@ from bot.conversation.router import Message
 from bot.conversation.spoken_of import shown_before_the_notice
 from bot.domain import permissions
 from bot.domain.activity import Activity, Event, State
+from bot.language.cards.labelled import labelled
 from bot.language.context import about_a_plan, replies
 from bot.language.context.referring import days_ahead
 from bot.language.context.which_plan import is_called, what_is_new
@@ -75,15 +76,26 @@ def _with_its_topic(message: Message, said: Said, work: Work) -> Understanding |
 
 def _of_another_kind(message: Message, said: Said, work: Work) -> Understanding | None:
     told = about_a_plan.another_kind(said)
-    meant = _named(message, told[0], work) if told is not None else []
+    meant = _named(message, told[0], work) or _study_then(message, told[0], work) if told is not None else []
     if told is None or len(meant) != 1 or meant[0].event == told[1]:
         return None
     (one,) = meant
     permissions.require_logging(message.sender, replace(one, event=Event(told[1]), group=None), message.today)
     instead = reading(
-        Intent.PLAN_MEETING, event=told[1], date=one.held_on, time=one.starts_at, place=one.place
+        Intent.PLAN_MEETING,
+        event=told[1],
+        date=one.held_on,
+        time=one.starts_at,
+        place=one.place,
+        **labelled(said),
     )
     return Understanding((_called_off(one), instead))
+
+
+def _study_then(message: Message, called: Said, work: Work) -> list[Activity]:
+    """明天的学习, which is in the calendar without anybody announcing it."""
+    coming = to_come(message, work) if called.first(DAY) is not None and called.event() else []
+    return [one for one in coming if one.event is Event.FRIDAY_STUDY and is_called(called, one)]
 
 
 def _put_off(message: Message, said: Said, work: Work) -> Understanding | None:

@@ -8,6 +8,7 @@ from dataclasses import replace
 
 from bot.conversation import last_question
 from bot.conversation.for_others import SHOWN_FIRST
+from bot.conversation.going_on import on_that_day
 from bot.conversation.push_answered import unanswered
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import FRESH, shown_last
@@ -58,7 +59,9 @@ def by_name(message: Message, alone: Understanding, work: Work) -> tuple[Message
     if any(one.intent in WRITES - _SHOWN_FIRST for one in found.readings) or found.parts:
         return None
     readings = tuple(
-        Reading(one.intent, {**one.slots, SHOWN_FIRST: True}) if one.intent in WRITES else one
+        Reading(one.intent, {**one.slots, SHOWN_FIRST: True})
+        if one.intent in WRITES
+        else on_that_day(message, one, work)
         for one in found.readings
     )
     first = readings[0]

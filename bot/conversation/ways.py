@@ -6,6 +6,7 @@ from bot.conversation import (
     coming_late,
     his_plans,
     its_stages,
+    just_before,
     last_step,
     leave_listed,
     leave_ruled,
@@ -77,6 +78,12 @@ def _however_read(way: Callable[[Message, Said, Work], Understanding | None]) ->
 
 TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     lambda message, _alone, _said, work: of_those_shown(message, work),
+    just_before.in_the_same_week,
+    just_before.a_day_of_his_leave,
+    just_before.for_the_other_session,
+    _however_read(just_before.on_that_day_then),
+    just_before.on_the_same_day,
+    just_before.a_report_after_all,
     as_its_stage_tells,
     _however_read(of_its_records),
     of_the_office.as_it_is_meant,

@@ -1,6 +1,6 @@
 """What would be: the standing if something were done, or were not. Computed, never stored."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Iterable
 from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from decimal import ROUND_CEILING, Decimal
@@ -70,13 +70,16 @@ def _settled(facts: BranchYear, item: Item, on: date | None) -> Item:
 
 def if_held(facts: BranchYear, event: Event, groups: Collection[int | None]) -> tuple[Standing, Standing]:
     """The standing now, and with one more meeting of this kind held today with everybody there."""
+    return if_logged(facts, [(event, facts.as_of, group) for group in groups])
+
+
+def if_logged(facts: BranchYear, held: Iterable[tuple[Event, date, int | None]]) -> tuple[Standing, Standing]:
+    """The same with these meetings, each of its day and group."""
     highest = max((activity.id for activity in facts.activities), default=0)
     more = []
-    for number, group in enumerate(groups, highest + 1):
-        due = len(due_people(facts.roster, event, facts.branch.name, facts.as_of, group))
-        more.append(
-            Activity(facts.branch.name, event, facts.as_of, group=group, due=due, present=due, id=number)
-        )
+    for number, (event, on, group) in enumerate(held, highest + 1):
+        due = len(due_people(facts.roster, event, facts.branch.name, on, group))
+        more.append(Activity(facts.branch.name, event, on, group=group, due=due, present=due, id=number))
     return standing(facts), standing(replace(facts, activities=[*facts.activities, *more]))
 
 

@@ -4,7 +4,7 @@ import re
 from dataclasses import dataclass
 
 from bot.language.marking.items import as_days
-from bot.language.marking.marks import DAY, EVENT, LENGTH, NUMBER, PART, TIME
+from bot.language.marking.marks import DAY, EVENT, LENGTH, NAME, NUMBER, PART, TIME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.text.secrecy import without_numbers
@@ -62,7 +62,7 @@ def topic_put_right(said: Said) -> tuple[Said, str] | None:
 
 _ANOTHER_KIND = phrase(
     f"{_WELL}(?:把?{_CALLED}(?:(?:不[开上]了|取消)[， ]?(?:改|换)[成为]?[开上]?|(?:改|换)(?:[成为][开上]?|[开上]))"
-    f"|不是(?P<was>{EVENT})[， ]?而?是)(?P<kind>{EVENT}){_END}"
+    f"|不是(?P<was>{EVENT})[， ]?而?是)(?P<kind>{EVENT}){_END}(?:[， ](?:我|{NAME})来?主?讲{_END})?"
 )
 
 

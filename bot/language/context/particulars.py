@@ -43,6 +43,9 @@ _A_PLAIN_DRAW = phrase(
 )
 _SELF_SCORE = phrase(r"自评(?:分|得分|总分)?(?:是|为|：|:)?\s*(\d{1,3}(?:\.\d{1,2})?)")
 _OF_A_SEVERITY = phrase("(?<![不最和、或])(?<!比较)(?<!除了)(一般|较重|严重)(?=的|问题)")
+_DUE = phrase("应|该|除|其中|[里中]有?[^，。]{0,6}[没请缺]")
+_EACH_TIME = phrase("每[天晚次回]都?(?:自?学|看|读)?了?(?:[0-9.一两二三四五六十半]+个?半?(?:小时|钟头|分钟))")
+_CATCHING_UP = phrase("补[上登录了齐开报]")
 _BECAUSE = phrase(r"(?:因为?|由于|原因(?:是|：|:)?)(.{2,60}?)(?:，|。|$)")
 _THANKS = phrase("^[^学课会]{0,20}(?:谢谢|多谢|感谢|辛苦|麻烦[你您]了|添麻烦了)[^学课会]{0,4}$")
 _RECORDS = {
@@ -214,6 +217,21 @@ class Particulars:
         """较重的问题有哪些; not 严重不严重, nor 较重以上."""
         found = _OF_A_SEVERITY.findall(self._words)
         return severity_of(found[0]) if len(found) == 1 else None
+
+    @property
+    def says_how_many_were_due(self) -> bool:
+        """In so many words; 支委会4人 may as well be those who came."""
+        return _DUE.search(self._words) is not None
+
+    @property
+    def is_of_several_times(self) -> bool:
+        """这周每天半小时; 三次，每次一小时"""
+        return _EACH_TIME.search(self._words) is not None
+
+    @property
+    def is_of_catching_up(self) -> bool:
+        """补上能加多少分"""
+        return _CATCHING_UP.search(self._words) is not None
 
     def topic(self, known: str, new: str) -> str:
         """The new one, or both where it is said to be one more."""

@@ -142,6 +142,10 @@ def terms_in(shown: str) -> str:
     return "\n".join(f"{one.strip()}。" for one in _SENTENCE.findall(shown) if _TERM.search(one))
 
 
+def needs_no_leave(shown: str) -> bool:
+    return "支部没有安排，不用请假" in shown
+
+
 def is_a_roll(shown: str) -> bool:
     """Of a session that the branch has not logged."""
     return "未签到" in shown

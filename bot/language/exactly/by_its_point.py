@@ -304,6 +304,17 @@ _POINTS = (
         lambda _said: reading(Intent.QUERY_OWN, what="talks"),
     ),
     ItsPoint(
+        phrase("^我(?:今年)?[跟和找].{2,3}[谈聊][心话]?过[心话]?了?(?:没有?|吗)[啊呀？?]*$"),
+        anybody,
+        lambda _said: reading(Intent.QUERY_OWN, what="talks"),
+        may_name_one=True,
+    ),
+    ItsPoint(
+        phrase("^(?:我们|咱们?)?(?:支部)?(?:现在|目前)还[差缺欠]些?(?:什么|啥)[啊呀？?]*$"),
+        lambda speaker: bool(speaker.offices),
+        by_gist(Intent.QUERY_MISSING, "owed"),
+    ),
+    ItsPoint(
         phrase("我[^。]*转正[^。]*(?:做|准备|办)些?(?:啥|什么)"),
         lambda speaker: speaker.status is Status.PROBATIONARY,
         by_gist(Intent.WHOAMI, "own_joining"),
@@ -382,7 +393,7 @@ def by_its_point(text: str, read: Understanding, whole: Callable[[str], Said]) -
         return None
     said = whole(text)
     found = next((one for one in fitting if one.may_ask(said.speaker)), None)
-    if found is None or any(one.name in text for one in said.known()):
+    if found is None or (not found.may_name_one and any(one.name in text for one in said.known())):
         return None
     meant = found.meant(said)
     return Understanding((meant,)) if meant is not None else None

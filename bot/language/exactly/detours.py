@@ -158,7 +158,10 @@ def _is_a_service_ahead(understanding: Understanding, said: Said) -> bool:
     if day is None or not 0 < (day - said.today).days < SOON or _HAS_BEEN.search(said.words):
         return False
     either_way = said.glance(Tense.PAST) != day
-    told_ahead = _NOT_YET.search(said.words) or (said.time() is not None and not _WAS_DONE.search(said.words))
+    is_nearer = day - said.today <= said.today - (said.glance(Tense.PAST) or said.today)
+    may_be_ahead = is_nearer or said.minutes() is None
+    by_its_hour = may_be_ahead and said.time() is not None and not _WAS_DONE.search(said.words)
+    told_ahead = _NOT_YET.search(said.words) or by_its_hour
     return not either_way or bool(told_ahead)
 
 

@@ -17,6 +17,7 @@ class ItsPoint:
     words: re.Pattern[str]
     may_ask: Callable[[Person], object]
     meant: Callable[[Said], Reading | None]
+    may_name_one: bool = False
 
 
 def anybody(_speaker: Person) -> bool:

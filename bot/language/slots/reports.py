@@ -9,7 +9,7 @@ from bot.language.intents import Asked, Choice, Intent, Reading, Slots
 from bot.language.marking import away
 from bot.language.marking.days import Tense
 from bot.language.marking.events import EventSaid
-from bot.language.marking.marks import DAY, EVENT, NAME, NUMBER, PART
+from bot.language.marking.marks import BRANCH, DAY, EVENT, NAME, NUMBER, PART
 from bot.language.marking.mood import Mood, denies
 from bot.language.marking.said import MOST_CHOICES, Said, reading
 from bot.language.phrase import phrase
@@ -107,7 +107,7 @@ def _report(session: Gathering, whole: Said, surely: bool) -> Reading | None:
         place=place(said),
         topic=topic.text if topic else None,
         group=session.group or _own_group(said, event),
-        branch=said.branch_name(default=False),
+        branch=_whose(said),
         minutes=lasted(said),
         party_work=True if topic and topic.party_work else None,
         **come.slots,
@@ -116,6 +116,14 @@ def _report(session: Gathering, whole: Said, surely: bool) -> Reading | None:
     if lacking is not None:
         said.questions.append(lacking)
     return meeting
+
+
+_WITH_ANOTHER = phrase(f"(?<!{BRANCH})(?:[和跟与同]{BRANCH}(?=联合|一起|一块|共同|合[办搞开])|联合{BRANCH})")
+
+
+def _whose(said: Said) -> str | None:
+    """和五支部联合开展: the speaker's own, and not the partner's."""
+    return said.part(_WITH_ANOTHER.sub("", said.text)).branch_name(default=False)
 
 
 def _too_many_votes(slots: Slots) -> bool:
@@ -205,7 +213,7 @@ def plan(said: Said) -> Reading:
         place=place(rest),
         topic=topic.text if topic else studied and studied[1],
         group=rest.group(),
-        branch=rest.branch_name(default=False),
+        branch=_whose(rest),
     )
 
 

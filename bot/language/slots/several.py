@@ -5,6 +5,7 @@ from collections.abc import Callable
 from dataclasses import dataclass, replace
 
 from bot.domain.activity import Event
+from bot.language.marking.days import Tense
 from bot.language.marking.events import EventSaid
 from bot.language.marking.marks import BRANCH, DAY, EVENT, NUMBER, PART, TIME
 from bot.language.marking.said import MOST_GROUPS, Said
@@ -125,11 +126,22 @@ def _without_mere_study(said: Said) -> Said:
     for found in mentions:
         behind = re.split(EVENT, said.text[found.end() :])[0]
         told, full_stop, _ = behind.partition("。")
-        if found not in named and not (counts_heads(told) or (full_stop and EVERYONE.match(told))):
+        is_over = full_stop or _THEN_ANOTHER.search(told)
+        is_held = counts_heads(told) or (is_over and EVERYONE.match(told)) or _is_held_with_it(said, found)
+        if found not in named and not is_held:
             text = text.replace(found[0], said.marks.plain(found[0]))
     return said if text == said.text else said.part(text)
 
 
+def _is_held_with_it(said: Said, study: re.Match[str]) -> bool:
+    """今天学习和党课一起搞的, on a day of study."""
+    pair = _HELD_TOGETHER.search(said.text)
+    is_in_it = pair is not None and pair.start() <= study.start() < pair.end()
+    return is_in_it and said.calendar.is_study_friday(said.glance(Tense.PAST) or said.today)
+
+
+_THEN_ANOTHER = phrase("[，； ](?:学完|完了|然后|接着|之后|随后|会后|结束后)")
+_HELD_TOGETHER = phrase(f"{EVENT}[和跟与]{EVENT}是?(?:一起|一块儿?|合并|合在一起|连着|一并)")
 _TO_STUDY = ("学习", "组织学习", "集体学习", "政治学习", "理论学习")
 _IN_GROUPS = (Event.GROUP_MEETING, Event.FRIDAY_STUDY)
 

@@ -5,10 +5,10 @@ from datetime import date, timedelta
 
 from bot.language.intents import Intent, Reading
 from bot.language.marking.days import Tense
-from bot.language.marking.marks import DAY, EVENT, NUMBER, PART, PERIOD
+from bot.language.marking.marks import DAY, EVENT, LENGTH, NUMBER, PART, PERIOD
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
-from bot.language.slots.apart import each_dated_length
+from bot.language.slots.apart import each_clause, each_dated_length
 from bot.language.slots.home_study import is_no_attendance
 from bot.language.slots.topics import take_topic
 
@@ -94,10 +94,18 @@ def each_session(said: Said) -> list[Said]:
     ]
 
 
+_STUDIED = f"{PART}[又还再]?(?:自学|{EVENT}|学|看|读)[^，。]{{0,10}}{LENGTH}"
+_TWICE_THAT_DAY = phrase(f"^我?{DAY}?{_STUDIED}，{_STUDIED}。?$")
+"""上午自学1小时，下午自学2小时"""
+
+
 def each_day_of_it(said: Said) -> list[Said]:
     """周一学了四十分钟，周二一小时; but 前天堵了三个小时 tells of no study."""
     parts = each_dated_length(said)
-    return [one for one in parts if one.minutes() is not None] or parts
+    parts = [one for one in parts if one.minutes() is not None] or parts
+    return (
+        each_clause(said, f"{PART}[^，]*{LENGTH}") if len(parts) == 1 and said.has(_TWICE_THAT_DAY) else parts
+    )
 
 
 def check_in(said: Said) -> Reading:

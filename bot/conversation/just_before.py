@@ -1,0 +1,144 @@
+"""What he has just recorded, or asked for, tells which day and which record his next words are of [decision 90]."""
+
+from datetime import date
+
+from bot.affairs import leave
+from bot.affairs.plans import agenda
+from bot.affairs.today import is_for
+from bot.conversation.completing import JUST
+from bot.conversation.for_others import shown_first
+from bot.conversation.leave_again import REPLACES
+from bot.conversation.own_record import last_meeting, record_shown
+from bot.conversation.router import Message
+from bot.conversation.spoken_of import shown_before_the_notice
+from bot.conversation.todays_meeting import of_today
+from bot.domain.activity import Event, State
+from bot.language.context import just_before, replies
+from bot.language.intents import Intent, Reading, Understanding
+from bot.language.marking.said import Said, reading
+from bot.language.slots.reports import what_lacks
+from bot.store.work import Work
+
+_DAYS = ("date", "from", "to")
+
+
+def in_the_same_week(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
+    """周四周五也请, after a leave of next week; it is shown."""
+    if not _are_all(alone, Intent.LEAVE) or not just_before.asks_for_more_days(said):
+        return None
+    own = (
+        work.own.last(message.sender.account, message.at - JUST) if just_before.bare_weekdays(said) else None
+    )
+    if own is None or own.leave is None:
+        return None
+    moved = tuple(_in_that_week(one, own.leave.end) for one in alone.readings)
+    is_ahead = all(
+        one.slots[name] >= str(message.today) for one in moved for name in _DAYS if name in one.slots
+    )
+    return Understanding(tuple(map(shown_first, moved))) if moved != alone.readings and is_ahead else None
+
+
+def _in_that_week(one: Reading, week: date) -> Reading:
+    days = {name: date.fromisoformat(one.slots[name]) for name in _DAYS if name in one.slots}
+    moved = {name: str(just_before.in_the_week_of(week, day.isoweekday())) for name, day in days.items()}
+    return Reading(one.intent, {**one.slots, **moved})
+
+
+def a_day_of_his_leave(
+    message: Message, alone: Understanding, said: Said, work: Work
+) -> Understanding | None:
+    """周五的假取消, where he has leave on one Friday, and not on the next that comes."""
+    weekdays = just_before.bare_weekdays(said) if _is_only(alone, Intent.REVOKE) else set()
+    if len(weekdays) != 1 or "name" in alone.readings[0].slots or not message.particulars.is_of_leave:
+        return None
+    standing = leave.standing(work, message.sender, message.today, message.today + leave.AHEAD)
+    days = [
+        day
+        for one in standing
+        if one.start < one.end
+        for day in map(
+            date.fromordinal, range(max(one.start, message.today).toordinal(), one.end.toordinal() + 1)
+        )
+        if day.isoweekday() in weekdays
+    ]
+    (told,) = alone.readings
+    if len(days) != 1 or any(
+        str(one.start) <= told.slots.get("date", "") <= str(one.end) for one in standing
+    ):
+        return None
+    return Understanding((Reading(told.intent, {**told.slots, "date": str(days[0])}),))
+
+
+def for_the_other_session(
+    message: Message, alone: Understanding, _said: Said, work: Work
+) -> Understanding | None:
+    """学习的假取消, of a whole day's leave: that from the day's other meeting stays, and is shown."""
+    if not _is_only(alone, Intent.REVOKE) or not message.particulars.is_of_leave:
+        return None
+    told, by = alone.readings[0].slots, message.sender
+    standing = leave.standing(work, by, message.today, message.today + leave.AHEAD) if "event" in told else []
+    if "name" in told or len(standing) != 1 or standing[0].event or standing[0].start < standing[0].end:
+        return None
+    (one,) = standing
+    sessions = agenda(work, message.house, by.branch, one.start, one.end)
+    events = {
+        each.event
+        for each in sessions
+        if (each.state is State.PLANNED or not each.id) and is_for(work, each, by)
+    }
+    if told.get("date", str(one.start)) != str(one.start) or told["event"] not in events or len(events) != 2:
+        return None
+    stays = next(event for event in events if event != told["event"])
+    return Understanding(
+        (reading(Intent.LEAVE, date=one.start, event=stays.value, reason=one.reason, **{REPLACES: one.id}),)
+    )
+
+
+def on_that_day_then(message: Message, said: Said, work: Work) -> Understanding | None:
+    """说错了，是明天, after he was told that the day needs no leave."""
+    day = just_before.only_another_day(said)
+    if not day or not replies.needs_no_leave(shown_before_the_notice(message, work)):
+        return None
+    found = message.reader.closely(f"{day}请假", message.sender, message.at)
+    return Understanding(tuple(map(shown_first, found.readings))) if _is_only(found, Intent.LEAVE) else None
+
+
+def on_the_same_day(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
+    """党员大会也开了, after he has logged one of yesterday."""
+    if len(alone.readings) != 1 or alone.readings[0].intent is not Intent.LOG_MEETING:
+        return None
+    last = last_meeting(message, work, JUST) if just_before.tells_of_one_more(said) else None
+    (told,) = alone.readings
+    if (
+        last is None
+        or last.held_on == message.today
+        or told.slots.get("event") in (last.event, Event.FRIDAY_STUDY)
+    ):
+        return None
+    return Understanding((Reading(told.intent, {**told.slots, "date": str(last.held_on)}),), alone.asked)
+
+
+def a_report_after_all(
+    message: Message, alone: Understanding, said: Said, work: Work
+) -> Understanding | None:
+    """地点三楼，主题学党章，全到, where no record has been spoken of: none is put right by it."""
+    if [one.intent for one in alone.readings] != [Intent.AMEND] or not message.sender.offices:
+        return None
+    told = alone.readings[0].slots.keys()
+    is_whole = len(told & {"place", "topic", "time"}) > 1 and not told.isdisjoint(
+        ("present", "leave", "absent")
+    )
+    if not is_whole or "event" in told or said.names_a_day() or just_before.changes_something(said):
+        return None
+    if last_meeting(message, work, JUST) or record_shown(message, work, JUST):
+        return None
+    report = Reading(Intent.LOG_MEETING, {**alone.readings[0].slots, "date": str(message.today)})
+    return of_today(message, Understanding((report,), what_lacks(report, message.branch)), work)
+
+
+def _are_all(alone: Understanding, intent: Intent) -> bool:
+    return alone.asked is None and {one.intent for one in alone.readings} == {intent}
+
+
+def _is_only(alone: Understanding, intent: Intent) -> bool:
+    return len(alone.readings) == 1 and _are_all(alone, intent)
