@@ -204,7 +204,8 @@ def _(reason: why.NotVacant) -> str:
 @sentence.register
 def _(reason: why.NotGraded) -> str:
     how = "由“八有”检查表逐项登记" if reason.source == "room" else "由登记的记录自动计算"
-    return f"{reason.indicator}{how}，不用评分。"
+    ballots = "测评按票数登记，如“张华述职测评，机关党委好4、较好6”。" * ("述职" in reason.indicator)
+    return f"{reason.indicator}{how}，不用评分。{ballots}"
 
 
 @sentence.register

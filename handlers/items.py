@@ -8,6 +8,7 @@ from bot import wording
 from bot.affairs import evidence, problems
 from bot.chat import Reply
 from bot.conversation import which_problem
+from bot.conversation.of_a_known_problem import FOUND
 from bot.conversation.router import Message, Question, Router
 from bot.conversation.slots import period_of
 from bot.domain import permissions
@@ -112,7 +113,7 @@ def _everywhere(message: Message, work: Work, state: str, named: Sequence[str] =
     cases = [case for case in cases if not latest or _is_of(case, latest[0])]
     chosen = _in_state(message, cases, state)
     if not chosen:
-        such = "这样" if {"severity", "due"} & set(message.slots) else _STATES[state]
+        such = "这样" if {"severity", "due", FOUND} & set(message.slots) else _STATES[state]
         return Reply(f"{whose}没有{such}的检查问题。" if cases else f"{whose}没有检查问题。")
     order = {branch.name: place for place, branch in enumerate(message.roster.branches)}
     chosen.sort(key=lambda case: (order.get(case.item.branch, len(order)), problems.due(message.house, case)))
@@ -145,10 +146,12 @@ def _in_state(message: Message, cases: Sequence[Case], state: str) -> list[Case]
         "closed": lambda case: case.stage is Stage.CLOSED,
     }
     fits, due = of_state.get(state, _any), period_of(message, "due")
+    found = period_of(message, FOUND)
     cases = [
         case
         for case in cases
         if message.slots.get("severity", case.item.severity) == case.item.severity
+        if found is None or found[0] <= case.item.found_on <= found[1]
         if due is None or (case.being_worked_on and due[0] <= problems.due(message.house, case) <= due[1])
     ]
     return sorted((case for case in cases if fits(case)), key=lambda case: (case.item.found_on, case.item.id))

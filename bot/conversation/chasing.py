@@ -28,7 +28,7 @@ from bot.language.intents import Asked, Intent, PartSaid, Reading, Slots, Unders
 from bot.language.marking.branches import ALL
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
-from bot.language.marking.marks import ITEM, NAME, NUMBER, PERIOD
+from bot.language.marking.marks import BRANCH, ITEM, NAME, NUMBER, PERIOD
 from bot.language.marking.said import Said, reading
 from bot.language.slots.findings import severity_of
 from bot.language.slots.nudging import BOTH, ONLY, POST, WORDS
@@ -71,7 +71,7 @@ def chased(message: Message, said: Said, first: Reading, last: Reading, work: Wo
         (spared if said.says(Cue.SPARES) else chosen).extend(one.branch for one in people)
     if of_inspectors and said.says(Cue.SPARES):
         spared, people = [one.name for one in people], []
-    if owed and not of_inspectors and not chosen and names_a_place(said.words):
+    if owed and not of_inspectors and said.first(BRANCH) is None and names_a_place(said.words):
         if not (chosen := by_their_place(said.words, _in_their_order(message, last, work))):
             return noted(NO_SUCH_PLACE)
     elif said.first(ITEM) is not None:
@@ -106,7 +106,7 @@ def chased(message: Message, said: Said, first: Reading, last: Reading, work: Wo
 def those_that_owe(message: Message, last: Reading, work: Work) -> list[str]:
     """The branches that would be reminded of what he has asked about."""
     owed = _owed(last)
-    is_of_branches = owed.get("what") in ("branches", "dues", "review", "application")
+    is_of_branches = owed.get("what") in ("branches", "dues", "review", "application", "item")
     return _branches(message, owed, work) if is_of_branches else []
 
 

@@ -55,7 +55,8 @@ def of_the_last_deed(
     unclear = unclear or (reading.intent is Intent.HELP and said.says(Cue.SAID_WRONGLY))
     if not (unclear or more) or said.puts_a_question or len(said.words) > SHORT:
         return None
-    if said.says(Cue.NOT_OF_HIMSELF) or is_a_rate(said):
+    is_for_another = reading.intent is Intent.LEAVE and said.says(Cue.LEAVE_FOR_THEM_TOO) and said.known()
+    if said.says(Cue.NOT_OF_HIMSELF) or is_a_rate(said) or is_for_another:
         return None
     if said.says(Cue.WHAT_HE_ASKED) or reading.intent in OF_ITEMS or _is_of_other_books(said):
         return None

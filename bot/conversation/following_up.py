@@ -15,6 +15,7 @@ from bot.language.context.following_up import (
     only_a_group,
     to_those_who,
     with_its_name,
+    with_places,
     within_points,
 )
 from bot.language.exactly.addressees import is_to_nobody_yet
@@ -55,7 +56,8 @@ def of_the_list(message: Message, alone: Understanding, work: Work) -> tuple[Mes
         return None
     if message.intent is Intent.REFUSE_SECRET:
         return None
-    said = message.reader.marked(message.text, message.sender, message.at)
+    words = with_places(message.text) if last.intent is Intent.QUERY_ITEMS else message.text
+    said = message.reader.marked(words, message.sender, message.at)
     if wanted is GoesOn.FORWARD:
         found: Understanding | None = noted(_NOT_PASSED_ON)
     elif wanted in (GoesOn.CHASE, GoesOn.EACH_HIS_OWN):
@@ -70,7 +72,7 @@ def of_the_list(message: Message, alone: Understanding, work: Work) -> tuple[Mes
 
 def _to_those_who(message: Message, alone: Understanding, work: Work) -> Understanding | None:
     """The secretaries of the branches that owe something are not the speaker's own."""
-    is_to_one = any(one.intent is Intent.NOTIFY and one.slots.get("names") for one in alone.readings)
+    is_to_one = any(one.intent is Intent.NOTIFY for one in alone.readings)
     may = is_to_one and permissions.may_rank(message.sender)
     told = to_those_who(clean(message.text)) if may else None
     if told is None:

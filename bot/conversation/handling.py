@@ -28,6 +28,7 @@ from bot.conversation.hearing import MustWrite
 from bot.conversation.joining import joined
 from bot.conversation.leave_recalled import only_the_question
 from bot.conversation.missed import keep_as_missed
+from bot.conversation.of_a_known_problem import one_problem
 from bot.conversation.problem_named import by_the_list
 from bot.conversation.router import Message, Proposal, Question, Route
 from bot.conversation.scene import in_scene
@@ -77,6 +78,7 @@ def own_matter(
         with_words
         or only_the_question(message, understanding, work)
         or by_his_name(message, understanding)
+        or one_problem(message)
         or handed_out(message, work)
         or of_those_selected(message, work)
         or of_each_problem(message, understanding, work)

@@ -4,19 +4,24 @@ from datetime import date
 
 from bot.affairs import leave
 from bot.affairs.plans import agenda
-from bot.affairs.today import is_for
+from bot.affairs.today import is_for, on_now
 from bot.conversation.completing import JUST
 from bot.conversation.for_others import shown_first
+from bot.conversation.last_question import asked_last
 from bot.conversation.leave_again import REPLACES
 from bot.conversation.own_record import last_meeting, record_shown
 from bot.conversation.router import Message
-from bot.conversation.spoken_of import shown_before_the_notice
+from bot.conversation.spoken_of import before_his_eyes, shown_before_the_notice
 from bot.conversation.todays_meeting import of_today
 from bot.domain.activity import Event, State
+from bot.domain.ledger import Service
 from bot.language.context import just_before, replies
 from bot.language.intents import Intent, Reading, Understanding
+from bot.language.marking.days import Tense
 from bot.language.marking.said import Said, reading
 from bot.language.slots.reports import what_lacks
+from bot.language.weighed.reasons import reason
+from bot.store.entry import OwnRecord
 from bot.store.work import Work
 
 _DAYS = ("date", "from", "to")
@@ -26,9 +31,7 @@ def in_the_same_week(message: Message, alone: Understanding, said: Said, work: W
     """周四周五也请, after a leave of next week; it is shown."""
     if not _are_all(alone, Intent.LEAVE) or not just_before.asks_for_more_days(said):
         return None
-    own = (
-        work.own.last(message.sender.account, message.at - JUST) if just_before.bare_weekdays(said) else None
-    )
+    own = _just(message, work) if just_before.bare_weekdays(said) else None
     if own is None or own.leave is None:
         return None
     moved = tuple(_in_that_week(one, own.leave.end) for one in alone.readings)
@@ -104,18 +107,65 @@ def on_that_day_then(message: Message, said: Said, work: Work) -> Understanding 
 
 
 def on_the_same_day(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
-    """党员大会也开了, after he has logged one of yesterday."""
-    if len(alone.readings) != 1 or alone.readings[0].intent is not Intent.LOG_MEETING:
+    """党员大会也开了, 郑一帆也谈了: after one of yesterday."""
+    own = _just(message, work) if len(alone.readings) == 1 and just_before.tells_of_one_more(said) else None
+    day = _day_of(own).get(alone.readings[0].intent) if own is not None else None
+    if own is None or day in (None, message.today):
         return None
-    last = last_meeting(message, work, JUST) if just_before.tells_of_one_more(said) else None
     (told,) = alone.readings
-    if (
-        last is None
-        or last.held_on == message.today
-        or told.slots.get("event") in (last.event, Event.FRIDAY_STUDY)
-    ):
+    if told.slots.get("event") in (Event.FRIDAY_STUDY, own.activity.event if own.activity else ""):
         return None
-    return Understanding((Reading(told.intent, {**told.slots, "date": str(last.held_on)}),), alone.asked)
+    return Understanding((shown_first(Reading(told.intent, {**told.slots, "date": str(day)})),), alone.asked)
+
+
+def _day_of(own: OwnRecord) -> dict[Intent, date]:
+    """By what would be another one of its kind."""
+    held = own.activity if own.kind == "activity" and own.activity and own.activity.due else None
+    days = {
+        Intent.LOG_MEETING: held and held.held_on,
+        Intent.LOG_TALK: own.talk and own.talk.on,
+        Intent.LOG_STUDY: own.study.on if own.study and own.study.make_up_for is None else None,
+        Intent.LOG_ACTIVITY: next((one.on for one in own.books if isinstance(one, Service)), None),
+    }
+    return {intent: day for intent, day in days.items() if day}
+
+
+def of_the_same_deed(message: Message, said: Said, work: Work) -> Understanding | None:
+    """赵磊也参加了, of a talk; 周日也去了, of a service; 学了一个半小时, of the branch's study."""
+    fits = (just_before.was_there_too, just_before.went_again, just_before.only_how_long_it_took)
+    own = _just(message, work) if any(one(said) for one in fits) else None
+    if own is None:
+        return None
+    service = next((one for one in own.books if isinstance(one, Service)), None)
+    if own.talk is not None and just_before.was_there_too(said) and said.known():
+        told = reading(Intent.LOG_TALK, date=own.talk.on, names=[one.name for one in said.known()])
+    elif service is not None and just_before.went_again(said) and (day := said.glance(Tense.PAST)):
+        kept = {"activity": service.kind.value, "topic": service.topic}
+        told = reading(Intent.LOG_ACTIVITY, **kept, date=day, minutes=said.minutes())
+    elif own.activity and Intent.LOG_MEETING in _day_of(own) and just_before.only_how_long_it_took(said):
+        told = reading(Intent.AMEND, record=own.activity.id, minutes=said.minutes())
+    else:
+        return None
+    return Understanding((shown_first(told),))
+
+
+def away_from_this_one(message: Message, said: Said, work: Work) -> Understanding | None:
+    """于到出差了, while the study is on; 加上张明, after today's leaves: that is his leave, and no report of all."""
+    adds = just_before.adds_one_who_is_away(said)
+    if not message.sender.offices or not (adds or just_before.only_why_one_is_away(said)) or not said.known():
+        return None
+    asked, shown = asked_last(message, work), before_his_eyes(message, work)
+    is_of_leaves = asked is not None and asked.slots.get("duty") == "leave" and not _just(message, work)
+    if replies.suggests_a_report(shown) or (adds and not is_of_leaves):
+        return None
+    now = on_now(work, message.house, message.sender, message.at)
+    days = asked.slots.get("period", {}) if asked is not None and adds else {}
+    if len(now) != 1 or now[0].due is not None or set(days.values()) - {str(message.today)}:
+        return None
+    session = {"event": now[0].event.value, "date": message.today}
+    return Understanding(
+        (shown_first(reading(Intent.LEAVE, name=said.known()[0].name, reason=reason(said), **session)),)
+    )
 
 
 def a_report_after_all(
@@ -134,6 +184,10 @@ def a_report_after_all(
         return None
     report = Reading(Intent.LOG_MEETING, {**alone.readings[0].slots, "date": str(message.today)})
     return of_today(message, Understanding((report,), what_lacks(report, message.branch)), work)
+
+
+def _just(message: Message, work: Work) -> OwnRecord | None:
+    return work.own.last(message.sender.account, message.at - JUST)
 
 
 def _are_all(alone: Understanding, intent: Intent) -> bool:

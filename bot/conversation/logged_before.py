@@ -1,12 +1,13 @@
 """What is said of a meeting that has been logged: more about it, or that another one was held with it."""
 
+from dataclasses import replace
 from datetime import date, timedelta
 from math import inf
 
 from bot.affairs.meetings import existing
 from bot.affairs.today import on_now, to_report
 from bot.conversation import his_plans
-from bot.conversation.for_others import SHOWN_FIRST
+from bot.conversation.for_others import SHOWN_FIRST, shown_first
 from bot.conversation.just_said import JUST
 from bot.conversation.known_leave import EXCUSED
 from bot.conversation.own_record import last_meeting, last_of_its_kind, named_by_its_day, record_shown
@@ -24,7 +25,7 @@ from bot.language.context.which_year import is_of_other_books
 from bot.language.intents import Intent, Reading, Slots, Sure, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
-from bot.language.marking.marks import EVENT, NAME, NUMBER
+from bot.language.marking.marks import DAY, EVENT, NAME, NUMBER, PERIOD
 from bot.language.marking.problem_cues import ProblemCue
 from bot.language.marking.said import Said, reading
 from bot.language.slots.changes import came
@@ -112,6 +113,8 @@ def corrected(
         return None
     if _is_too_far_fetched(said, read, record, slots):
         return None
+    if _is_of_a_later_study(message, said, record):
+        return replace(read, readings=tuple(map(shown_first, read.readings)))
     if _is_of_another_kind(said, record) or _may_be_of_a_plan(message, said, record, slots, work):
         return None
     is_of_none = (said.event() is None or of_this_day(said)) and not said.names_a_day()
@@ -150,6 +153,16 @@ def _is_too_far_fetched(said: Said, read: Understanding, record: Logged, slots: 
     is_a_service = told.intent is Intent.LOG_ACTIVITY and "activity" in told.slots
     only_sits_there = told.intent is Intent.CHECK_IN and not those_there(said).people and not came(said)
     return not record.just and (is_a_service or (only_sits_there and not said.says(Cue.OF_THE_PAST)))
+
+
+def _is_of_a_later_study(message: Message, said: Said, record: Logged) -> bool:
+    """周五学习孙涛请假, and no more, is of the last Friday or of the next: not of one before them."""
+    event = said.event()
+    if record.just or event is None or not event.on_friday or said.first(DAY) or said.first(PERIOD):
+        return False
+    since = (record.day + timedelta(days=ahead) for ahead in range(1, (message.today - record.day).days))
+    looks_back = said.says(Cue.PUTS_RIGHT) or said.says(Cue.THE_ONE_BEFORE) or said.says(Cue.SAYS_THAT_ONE)
+    return not looks_back and any(map(message.house.calendar.is_study_friday, since))
 
 
 def _is_of_another_kind(said: Said, record: Logged) -> bool:
@@ -204,7 +217,8 @@ def _is_read_well(message: Message, read: Understanding) -> bool:
     if read.asked is not None or first.intent not in (Intent.AMEND, Intent.LOG_MEETING):
         return WORDS in first.slots
     if first.intent is Intent.LOG_MEETING:
-        return message.says(Cue.ALL_OTHERS_CAME)
+        is_counted = isinstance(first.slots.get("present"), int) and not message.says(Cue.PUTS_RIGHT)
+        return is_counted or message.says(Cue.ALL_OTHERS_CAME)
     return not _COUNTED.isdisjoint(first.slots) or ("present" in first.slots and message.says(Cue.HEADS))
 
 

@@ -117,6 +117,14 @@ def by_their_place(words: str, listed: Sequence[str]) -> list[str]:
     return [one for one in dict.fromkeys(chosen) if one not in spared]
 
 
+_BARE_PLACES = phrase(f"^(?:催一?下)?({_COUNT}(?:[、和]{_COUNT})+)(?:[都也]?催一?下)?。?$")
+
+
+def with_places(words: str) -> str:
+    """3和4催一下, of a list whose lines have numbers."""
+    return _BARE_PLACES.sub(r"第\1条催一下", words)
+
+
 def names_a_place(words: str) -> bool:
     return _BY_PLACE.search(words) is not None
 
@@ -198,8 +206,8 @@ def to_the_members_themselves(words: str) -> bool:
 
 
 _TO_THOSE_WHO = phrase(
-    "(?:请|麻烦|帮我)*(?:给|通知|提醒|告诉)(?:一?下)?(?P<who>(?:还?[没未][^，。：]{2,10}?|[^，。：]{0,4}逾期))的(?:那?[几些]个?)?党?支部的?书记们?"
-    "(?:发[个条一]*(?:通知|消息))?[，： ]+(?P<words>.{4,})"
+    "(?:请|麻烦|帮我)*(?:给|通知|提醒|告诉)(?:一?下)?(?:有问题)?(?P<who>(?:还?[没未][^，。：]{2,10}?|[^，。：]{0,4}逾期))的(?:那?[几些]个?)?党?支部的?书记们?"
+    "(?:发[个条一]*(?:通知|消息))?(?:[，： ]+|(?=[^，。]{0,8}[来到](?:[^，。]{0,6}(?:开会|一趟|说明|办公室|机关党委))))(?P<words>.{4,})"
 )
 
 

@@ -146,6 +146,10 @@ def needs_no_leave(shown: str) -> bool:
     return "支部没有安排，不用请假" in shown
 
 
+def lists_problems(shown: str) -> bool:
+    return "【问题清单】" in shown or "整改：未销号" in shown
+
+
 def is_a_roll(shown: str) -> bool:
     """Of a session that the branch has not logged."""
     return "未签到" in shown

@@ -18,7 +18,7 @@ def speaks_for_itself(text: str, understanding: Understanding, roster: Roster, b
     """Of somebody of that branch. 签 alone may be of a problem."""
     if understanding.asked is not None or len(text) == 1 or len(understanding.readings) != 1:
         return False
-    if understanding.readings[0].intent is not Intent.CHECK_IN or may_point_back(text):
+    if understanding.readings[0].intent is not Intent.CHECK_IN or may_point_back(text) or "也参加" in text:
         return False
     if forgotten(text) is not None or _OF_AN_HOUR.search(text) or "错" in text:
         return False

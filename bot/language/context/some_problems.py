@@ -24,9 +24,12 @@ _FROM_TO = phrase(f"(?<![0-9月{CHINESE}])(?P<first>{_N})号?[到至~-](?P<last>
 _BY_PLACE = phrase(
     "(?:(?P<end>[前头后])面?(?P<many>[两二三四2-4])[条个项]|(?P<last>最后[那一][条个])|(?P<first>第一个))(?:问题)?都?(?![月星礼小])"
 )
+_EVERY_ONE = phrase(
+    "^(?P<every>都|这(?P<so_many>[两三四五六几])[条个项](?:问题)?都?)(?=交给|[让由].{2,5}负责|申请延期)"
+)
 _BY_ITS_MATTER = phrase("(?P<named>[^，。 ]{2,6}那[条个])(?=先?签)")
 _MAY_BE = phrase(
-    "除|外|就[差剩]|[到至~-].{1,3}号|[前头后]面?.[条个项]|第一个|那[条个]|，.{1,6}号(?:先|再|还没|不)|号先?不"
+    "^都|^这.[条个项]|除|外|就[差剩]|[到至~-].{1,3}号|[前头后]面?.[条个项]|第一个|那[条个]|，.{1,6}号(?:先|再|还没|不)|号先?不"
 )
 
 
@@ -49,6 +52,9 @@ class Picked:
     def among(self, problems: Sequence[tuple[str, str]]) -> list[str]:
         """The numbers that are meant, of numbers with their texts; none where not every word finds its problem."""
         numbers, told = [number for number, _ in problems], self.select.groupdict()
+        if "every" in told:
+            is_so_many = told["so_many"] in (None, "几") or small(told["so_many"]) == len(numbers)
+            return numbers if is_so_many else []
         if self.is_by_place:
             many = small(told["many"]) if told["many"] else 1
             from_the_end = told["last"] or told["end"] == "后"
@@ -71,7 +77,7 @@ def selection(words: str) -> Picked | None:
         return None
     if (behind := _BUT_BEHIND.search(words)) and (all_of := _ALL.search(words, 0, behind.start())):
         return Picked(words[: all_of.start()], words[all_of.end() : behind.start()], behind, but=True)
-    for pattern in (*_BUT, _FROM_TO, _BY_PLACE, _BY_ITS_MATTER):
+    for pattern in (*_BUT, _FROM_TO, _BY_PLACE, _BY_ITS_MATTER, _EVERY_ONE):
         if found := pattern.search(words):
             return Picked(words[: found.start()], words[found.end() :], found, but=pattern in _BUT)
     return None

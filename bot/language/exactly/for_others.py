@@ -102,7 +102,7 @@ _OF_SOMEBODY_ELSE = phrase(
 _HIS_SESSION = phrase(f"({NAME})(?:{DAY}|{PERIOD}|那次)+的?{EVENT}，(?![^。]*我[^，。]*补)")
 """雷涛上周五的学习，在家补过了"""
 _BESIDE_HIM = phrase(
-    f"[跟和同与向找请抄借]了?{NAME}|{NAME}(?:同志)?(?:你好|您好|好|，|：|[发给借转讲让催叫])"
+    f"(?<!{NAME})[跟和同与向找请抄借]了?{NAME}|{NAME}(?:同志)?(?:你好|您好|好|，|：|[发给借转讲让催叫])"
 )
 
 
@@ -133,7 +133,7 @@ def whose_make_up(said: Said, read: Understanding) -> Understanding | None:
     return Understanding(readings, read.asked if len(read.readings) > 1 else None)
 
 
-_HAS_COME = phrase(f"(?P<who>{NAME})(?:同志)?(?:也|已经?|刚才?|人)*[到来]了[^我俺]*")
+_HAS_COME = phrase(f"(?P<who>{NAME})(?:同志)?(?:也|已经?|刚才?|人)*(?:[到来]|参加)了[^我俺]*")
 _FOR_SOMEBODY = phrase("(?:那|就|你|请)*[给帮替][他她][^，。我]{0,6}假[^我]*")
 
 

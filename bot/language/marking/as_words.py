@@ -13,6 +13,9 @@ _LOOKED_BACK_ON = phrase(
 )
 _OFF_DUTY = phrase(f"(?P<before>{EVENT}[^“]*?)(?P<words>{LENGTH})(?=[以之]?外(?![出勤地]))")
 _ITS_PLAN = phrase(f"(?P<before>{EVENT}.*(?:议|研究|讨论|商量)[^，。]*)(?P<words>{EVENT})(?=计划|方案)")
+_ITS_ARRANGEMENTS = phrase(
+    f"(?P<before>{EVENT}.*(?:研究|讨论|商量)了)(?P<words>(?:{PERIOD}的?)?{EVENT})(?=的?安排(?:[，。 ]|$))"
+)
 _IN_BETWEEN = phrase(f"(?P<before>{DAY}.*{DAY}.*[中期]间的?那?(?:{NUMBER}|几)个)(?P<words>{DAY})")
 """4号走16号回，中间那两个周五: no third day."""
 _STUDY_ELSEWHERE = phrase(
@@ -26,6 +29,7 @@ _WHERE_THEY_MAY_BE = (
     (phrase("总结|回顾|点评|商量了"), _LOOKED_BACK_ON),
     (phrase("小时[以之]?外"), _OFF_DUTY),
     (phrase("的学习(?:计划|方案)"), _ITS_PLAN),
+    (phrase("(?:研究|讨论|商量)了.{3,12}安排"), _ITS_ARRANGEMENTS),
     (phrase("[中期]间"), _IN_BETWEEN),
     (phrase("(?:党校|学院|外地|外出)学习.*假|假.*(?:党校|学院|外地|外出)学习"), _STUDY_ELSEWHERE),
     (phrase("支部的?(?:党员)?(?:活动室|会议室)"), _A_BRANCHS_ROOM),

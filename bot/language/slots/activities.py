@@ -78,7 +78,7 @@ _HELPED = phrase(
 _BEFORE_THE_KIND = phrase(r"(?P<t>[\u4e00-\u9fff]{2,16}?)(?:的|做|搞|参加|当|开展|进行)?(?:志愿|义务)")
 _WAS_TRAINED = phrase("(?:(?:听|参加)了[^，。]{0,14}|[登记录报][一个次下]*)培训(?:[，。 ]|$)")
 _ORNAMENT = phrase(
-    f"(?:{DAY}|{PART}|{TIME}|{LENGTH}|(?<!老){NUMBER}(?![项路]|个规定|站式|广场|法庭|[中小]学)[个名位]?(?:老?同志|党员|人)?|[上下]了?班|带[着起上]|带(?=[去到])|帮我?[记登]一?[个下]?|了|我们?|咱们?|俺|今天|支部|{NAME}|[、跟]|和(?![平谐睦]))+"
+    f"(?:{DAY}|{PART}|{TIME}|{LENGTH}|(?<!老){NUMBER}(?![项路]|个规定|站式|广场|法庭|[中小]学)[个名位]?(?:老?同志|党员|人)?|[上下]了?班|带[着起上队]|带(?=[去到])|帮我?[记登]一?[个下]?|了|我们?|咱们?|俺|今天|支部|{NAME}|[、跟]|和(?![平谐睦]))+"
 )
 _SAYS_NOTHING = phrase(
     "(?:登|记|上|一下|报|帮忙?|麻烦|谢谢|请|给|完成|结束|了|啦|已经?|都|一共|共|总共|参加|参与|搞|做|开展|进行|活动"
@@ -95,6 +95,14 @@ _BEHIND_IT = phrase(
 def activity(said: Said) -> list[Reading]:
     """Which, when, how long, with whom; 志愿服务 where no kind is named."""
     return [one for part in _each_kind(only_who_took_part(said)) for one in _activity(part)]
+
+
+_LED_BY = phrase(f"(?<={NAME})带队，还有(?=我|{NAME})")
+
+
+def with_its_leader(said: Said) -> Said:
+    """张华带队，还有李娜: he is one of them."""
+    return said.part(_LED_BY.sub("、", said.text)) if said.has(_LED_BY) else said
 
 
 def _each_kind(said: Said) -> list[Said]:

@@ -40,11 +40,11 @@ from bot.language.slots.leave_story import without_the_days_of_its_reason
 from bot.language.slots.pauses import with_pauses
 from bot.language.slots.persons import his_own_study
 from bot.language.slots.plainly_told import plainly_told
+from bot.language.slots.planned import HELD_WITH_IT, plans
 from bot.language.slots.rectification import decision, item_action
 from bot.language.slots.restating import without_the_old_end
 from bot.language.slots.some_day import without_a_made_up_day
 from bot.language.slots.superseded import as_it_came
-from bot.language.slots.topics import take_topic
 from bot.language.slots.whose_leave import without_messengers
 from bot.language.weighed import sifting
 
@@ -64,47 +64,6 @@ def _apart(kind: str, fill_one: Fill) -> Fill:
 def _by_clause(fill_one: Fill, *marks: str) -> Fill:
     """The same of several that have a clause each."""
     return lambda said: [one for part in each_clause(said, *marks) for one in fill_one(part)]
-
-
-_STUDIED_THERE = phrase("主要是?学习[^，。 ]{2}|[，。 ]学习(?:党章|党规|条例|《|.{0,12}精神)")
-
-
-def _each_meeting(said: Said) -> list[Said]:
-    """What is studied at a meeting (主题是学习党章) is no meeting beside it."""
-    topic, rest = take_topic(said)
-    if _STUDIED_THERE.search(said.words) and len(re.findall(EVENT, said.text)) == 2:
-        return [said]
-    if topic is not None and len({event.event for event in rest.values(EVENT)}) == 1:
-        return [said]
-    return [one for part in study.each_session(said) for one in leave.each_event(part)]
-
-
-_HELD_WITH_IT = phrase(f"[，。 ]{EVENT}(?:也|就|跟着)*(?:一[块起并]儿?|合并)[办开搞]了?吧?(?=$|[，。 ])")
-
-
-_WHO_LECTURES = phrase(f"[， ]{EVENT}(?=由?(?:我|{NAME})[来主]?讲(?:$|[，。 ]))")
-"""主题党日和党课，党课我讲: no third meeting."""
-
-
-def _plans(said: Said) -> list[Reading]:
-    """What follows on the same day is in the same room, unless another is named."""
-    if len(re.findall(EVENT, said.text)) > 2:
-        said = said.part(_WHO_LECTURES.sub("，", said.text))
-    if (beside := _HELD_WITH_IT.search(said.text)) and len(re.findall(EVENT, said.text)) > 1:
-        *_, main = planned = _plans(said.part(said.text.replace(beside[0], "")))
-        shared = {name: value for name, value in main.slots.items() if name in ("date", "time", "place")}
-        return [*planned, reading(Intent.PLAN_MEETING, event=said.part(beside[0]).event_code(), **shared)]
-    first, *others = map(reports.plan, _each_meeting(said))
-    room = {"place": first.slots["place"]} if "place" in first.slots else {}
-    return [
-        first,
-        *(
-            Reading(one.intent, {**room, **one.slots})
-            if one.slots.get("date") == first.slots.get("date")
-            else one
-            for one in others
-        ),
-    ]
 
 
 _STAYS = phrase(
@@ -242,7 +201,7 @@ FILLS: Mapping[Intent, Fill] = {
     ),
     Intent.LEAVE: _leaves,
     Intent.LOG_MEETING: lambda said: reports.read_report(said, surely=True),
-    Intent.PLAN_MEETING: _plans,
+    Intent.PLAN_MEETING: plans,
     Intent.MOVE_MEETING: _each(_each_changed, changes.move),
     Intent.CANCEL_MEETING: _each(_each_changed, changes.called_off),
     Intent.AMEND: _changed,
@@ -364,7 +323,7 @@ def fillings(said: Said, intent: Intent) -> Iterator[list[Reading]]:
     )
     held = _HELD_AND_DISCUSSED.search(said.text) if intent is Intent.LOG_MEETING else None
     held = held or (_STUDIED_THEN.match(said.text) if intent is Intent.LOG_STUDY else None)
-    if (held is not None and held[1] not in likeliest.text) or said.has(_HELD_WITH_IT):
+    if (held is not None and held[1] not in likeliest.text) or said.has(HELD_WITH_IT):
         likeliest, other = said, None
     if likeliest is not said:
         del said.questions[asked_before:]
@@ -387,6 +346,7 @@ def prepared(said: Said, intent: Intent) -> Said:
     )
     said = plainly_told(said) if intent is Intent.LOG_MEETING else said
     said = without_asides(said) if intent in (Intent.LOG_MEETING, Intent.AMEND) else said
+    said = activities.with_its_leader(said) if intent is Intent.LOG_ACTIVITY else said
     said = as_it_came(said) if intent in _TOLD_AT_LENGTH else said
     said = revoking.without_what_stays(said) if intent is Intent.REVOKE else said
     said = his_own_study(said) if intent in (Intent.LOG_STUDY, Intent.MAKE_UP) else said

@@ -1,6 +1,7 @@
 """What is wrong with a branch, as it is found: the fault, how bad it is, and by when it has to be put right."""
 
 import re
+from itertools import takewhile
 
 from bot.language.intents import Intent, Reading
 from bot.language.marking.branches import ALL
@@ -149,9 +150,14 @@ def _all_alike(said: Said) -> list[Reading]:
 
 
 def _rated_behind(fault: str, clauses: list[str]) -> str:
-    """With the severity that follows it as a clause of its own."""
-    behind = "".join(clauses[clauses.index(fault) + 1 :][:1])
-    return f"{fault}，{behind}" if _RATED.match(behind) else fault
+    """With the severity and the days that follow it as clauses of their own."""
+    behind = takewhile(
+        lambda one: _RATED.match(one) or _ITS_DAYS.fullmatch(one), clauses[clauses.index(fault) + 1 :]
+    )
+    return "，".join([fault, *behind])
+
+
+_ITS_DAYS = phrase(f"(?:给|限期?)?(?:{LENGTH}内?|{DAY}之?前)(?:整?改[好完]?|完成)?")
 
 
 _LISTED = phrase(
@@ -226,7 +232,14 @@ def _finding(said: Said, whole: Said) -> Reading:
         branch = None
         whole.ask(which_branch())
     at_once = {AT_ONCE: True} if whole is not said and said.says(ProblemCue.AT_ONCE) else {}
-    term = term_named(said) or at_once or (term_named(whole) if whole is not said else {}) or any_term(said)
+    own_days = any_term(said) if _ITS_DAYS.fullmatch(said.text.rpartition("，")[2]) else {}
+    term = (
+        term_named(said)
+        or own_days
+        or at_once
+        or (term_named(whole) if whole is not said else {})
+        or any_term(said)
+    )
     rated = "".join(_RATED.findall(said.text)[-1:])  # 台账严重滞后，一般
     severity = severity_of(rated or said.plain(said.text)) or (
         severity_of(whole.words) if whole is not said else None

@@ -1,11 +1,12 @@
 """这两个周五; 18、25日; 这周下周: days of a leave that are counted or run together, each put as it is put alone [decision 80]."""
 
 import re
+from dataclasses import replace
 from datetime import date, timedelta
 from itertools import islice
 
 from bot.language.marking.days import Day, Tense
-from bot.language.marking.marks import DAY, NUMBER, PERIOD, MarkKind
+from bot.language.marking.marks import DAY, EVENT, LENGTH, NUMBER, PERIOD, MarkKind
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.slots.leave_days import FARTHEST
@@ -15,7 +16,9 @@ _SO_MANY_FRIDAYS = phrase(
     f"(?:(?P<month>{PERIOD})的?(?:[前头]|剩下的)|(?P<new_year>元旦)后的?|这|接下来的?|最近|连[续着])(?P<many>{NUMBER})个(?P<day>{DAY})"
 )
 _RUN_TOGETHER = phrase(f"({DAY})({DAY})(?![到至才回出])")
-_SHARES_ITS_WORD = phrase(f"(?<![^，。 我])({NUMBER})、({DAY})")
+_SHARES_ITS_WORD = phrase(f"(?<![^，。 我])((?:{NUMBER}、)+)({DAY})")
+_AND_THE_NEXT = phrase(f"({DAY})、?({NUMBER})(?=请|都|{LENGTH}|[，。 ]|出差|的?{EVENT})")
+"""下周四五"""
 _TWO_WEEKS = phrase(f"({PERIOD})[和跟、]?({PERIOD})(?=[^，。]*假)")
 _HAS_BEEN = phrase("补|没[来去参]|上个?(?:周|星期|礼拜|月)|前面")
 _ANOTHER_TIME = phrase(f"{DAY}|{PERIOD}|春节|元旦|过年|[年节]后")
@@ -29,6 +32,7 @@ def each_by_its_date(said: Said) -> Said:
         (_SO_MANY_FRIDAYS, _fridays),
         (_RUN_TOGETHER, _apart),
         (_SHARES_ITS_WORD, _both_days),
+        (_AND_THE_NEXT, _with_the_next),
         (_TWO_WEEKS, _first_to_last),
     ):
         found = pattern.search(said.text)
@@ -69,10 +73,20 @@ def _apart(said: Said, found: re.Match[str]) -> str:
 
 
 def _both_days(said: Said, found: re.Match[str]) -> str:
-    number, second = said.marks.value(found[1]), said.marks.value(found[2])
-    if second.month or not second.day or number not in range(1, second.day):
+    numbers, last = [said.marks.value(one) for one in found[1].split("、")[:-1]], said.marks.value(found[2])
+    if last.month or not last.day or any(one not in range(1, last.day) for one in numbers):
         return ""
-    return f"{said.marks.put(MarkKind.DAY, Day(day=int(number)), f'{number}号')}、{found[2]}"
+    days = [said.marks.put(MarkKind.DAY, Day(day=int(one)), f"{one}号") for one in numbers]
+    are_in_a_row = len(numbers) > 1 and numbers == list(range(last.day - len(numbers), last.day))
+    return f"{days[0]}到{found[2]}" if are_in_a_row else "、".join([*days, found[2]])
+
+
+def _with_the_next(said: Said, found: re.Match[str]) -> str:
+    first = said.marks.value(found[1])
+    if first.weekday is None or said.marks.value(found[2]) != first.weekday + 1:
+        return ""
+    second = replace(first, weekday=first.weekday + 1)
+    return f"{found[1]}到{said.marks.put(MarkKind.DAY, second, f'周{said.marks.plain(found[2])}')}"
 
 
 def _first_to_last(said: Said, found: re.Match[str]) -> str:

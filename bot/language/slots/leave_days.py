@@ -74,6 +74,8 @@ def when(said: Said, study: bool) -> dict[str, date | None]:
     tense = Tense.PAST if said.has(_PAST_MISS) else Tense.FUTURE
     if said.has(_ALL_FROM_NOW) and (ahead := said.aside().span(Tense.FUTURE)) and tense is Tense.FUTURE:
         return {"from": said.today, "to": date.fromisoformat(ahead["to"])}
+    if (until := _ALL_UNTIL.match(said.text)) and tense is Tense.FUTURE:
+        return {"from": said.today, "to": said.resolve(said.marks.value(until[1]), tense)}
     found = next(
         filter(
             None,
@@ -158,6 +160,10 @@ _AWAY_UNTIL = phrase(f"(?:出差|休假?|请假|培训|住院|外地)到({DAY})"
 _ALL_FROM_NOW = phrase(
     f"^(?:接下来的?{LENGTH}|这{NUMBER}周|{PERIOD}[剩余]下|{DAY}[之以]?前)的?{EVENT}我?(?:都|请假)"
 )
+_ALL_UNTIL = phrase(
+    f"我?({DAY})[之以]?前我?(?:都|一直)(?![^，。]*(?:能|可以|没问题))[^{DAY[1:-1]}{PERIOD[1:-1]}]*$"
+)
+"""年底前都在外地"""
 _UNTIL_ROUGHLY = phrase(f"^[^假]*{DAY}[^，。]{{0,4}}到(?:春节|过年|[年节]后|{PERIOD}的?[上中下]旬)")
 _HAS_BEGUN = phrase(f"{DAY}(?:就[^，。要]{{1,6}}了|(?:[住入]院|开始)的)")
 _OF_A_LATER_MONTH = phrase(f"{PERIOD}|元旦|春节|过年|[年节]后")

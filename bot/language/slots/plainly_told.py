@@ -11,6 +11,13 @@ from bot.language.phrase import phrase
 _BEGINS, _ENDS = "(?<=[，。；： ])", "(?=$|[，。； \n])"
 _NAMES = f"{NAME}(?:[、和跟]?{NAME})*"
 _WE = f"(?:我|{NAME})(?:[、和跟]?(?:我|{NAME}))*"
+_AND_THEN = phrase(
+    f"(?<![，。； ])(?:(?:然后|嗯)+(?:那个)?(?=主持人|地点|(?:请假|缺席|没来)的)|(?<={NAME})(?=内容就?是))"
+)
+"""Dictated: where a pause would stand."""
+_AND_THAT_ONE = phrase(f"(?<={NAME})还有那个(?={NAME})")
+_BUT_FOR = phrase(f"(?<![开免排解])除({_NAMES})[之以]?外(?![出地勤派调省])，?")
+_HE_ONLY_SPOKE = phrase(f"我(?=(?:传达|通报|汇报|介绍|宣读)[^。；]*{NAME}主持)")
 _HAD_ASKED = phrase(
     f"({_NAMES})(?:都)?没[来到]，(?:都|事先|提前|已经?|之前|[跟和给]我)*(?:请[过了]假了?|请假了|说[过了]了?|打[过了]招呼了?){_ENDS}"
 )
@@ -18,7 +25,7 @@ _ALL_HAD_ASKED = phrase(f"缺了?({NUMBER})个?人?，?都(?:请了?假了?|在[
 _KEPT_THE_MINUTES = phrase(f"{_BEGINS}(?:({NAME})记的|记录[让是由]({NAME})[写记做]的){_ENDS}")
 _BOTH_PARTS = phrase(f"主持[、和]?记录都是(我|{NAME})")
 _NOT_HELD = phrase(f"{_BEGINS}{EVENT}[也都]?还没有?[开上搞]{_ENDS}")
-_ALL_OTHERS_WENT = phrase(f"(除了{_NAMES}，?(?:其[他余]人?)?)都去了")
+_ALL_OTHERS_WENT = phrase(f"(除了{_NAMES}，?(?:其[他余]人?)?)都(?:去|参加)了")
 _SO_IS_HE = phrase(
     f"(?:{away.LEAVE}|{away.REASON})[^，。；]{{0,4}}(?:，{_NAMES}(?:也是|也一样|同上){_ENDS})+"
 )
@@ -60,6 +67,10 @@ def plainly_told(said: Said) -> Said:
         return number(len(re.findall(f"我|{NAME}", names)))
 
     ways: tuple[tuple[re.Pattern[str], str | Callable[[re.Match[str]], str]], ...] = (
+        (_AND_THEN, "，"),
+        (_AND_THAT_ONE, "、"),
+        (_BUT_FOR, r"除了\1，"),
+        (_HE_ONLY_SPOKE, ""),
         (_HAD_ASKED, r"\1请假"),
         (_BUT_THOSE_ON_LEAVE, r"请假\1人，其他人都"),
         (_ALL_HAD_ASKED, r"请假\1人"),

@@ -4,7 +4,7 @@ import re
 
 from bot.language.intents import BLANK, Choice
 from bot.language.marking import away
-from bot.language.marking.marks import DAY, EVENT, NAME, NUMBER, PART
+from bot.language.marking.marks import BRANCH, DAY, EVENT, NAME, NUMBER, PART
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.slots.only_named import without_who_only_passes_it_on
@@ -24,9 +24,12 @@ _HELPS = rf"(?:让|请|由|叫|托)?{NAME}(?:同志)?(?:能|可以|能否|可否
 _SENDS = rf"{NAME}(?:同志)?(?:让|派|叫|安排|要求|喊)(?=(?:我|俺)(?!帮|替|代|给|说|捎|跟|和|转|带))"
 _STANDS_IN = rf"(?:让|请|由|叫|托|麻烦)?{NAME}(?:同志)?(?:来|先|帮忙?|代我?|替我?)*(?:主持|带着?大家|带学|领学|组织一?下|牵头|顶一?下|盯着?)"
 _GREETED = rf"^[，。 ]*{NAME}(?:同志)?[， ]?(?:你好|您好|好|早上好|上午好|下午好)(?=[，。！ ])"
+_ADDRESSED = (
+    f"^[，。 ]*(?:(?:尊敬|敬爱|亲爱)的|各位)(?:{NAME}|{BRANCH}|各位|领导|党?支部|党组织|同志|们|[、和])+"
+)
 _TAKES_OVER = f"[让由请]{NAME}(?:同志)?(?:代管|代批|代为|代理|盯着|负责)"
 _BESIDE_IT = phrase(
-    "|".join((_SPOKEN_TO, _TOLD, _DECIDES, _HELPS, _SENDS, _STANDS_IN, _TAKES_OVER, _GREETED))
+    "|".join((_SPOKEN_TO, _TOLD, _DECIDES, _HELPS, _SENDS, _STANDS_IN, _TAKES_OVER, _GREETED, _ADDRESSED))
 )
 
 _FIRST = phrase(rf"^[，。 ]*(?P<who>{NAME})(?:同志)?(?P<pause>[，：！ ]*)")

@@ -1,0 +1,73 @@
+"""What only those take for a matter of problems who know which are open, or have just been shown [decision 90]."""
+
+from dataclasses import replace
+
+from bot.affairs import problems
+from bot.conversation.for_others import shown_first
+from bot.conversation.problem_named import by_words, how_it_stands, open_ones
+from bot.conversation.router import Message
+from bot.conversation.spoken_of import shown_before_the_notice
+from bot.conversation.which_problem import ours
+from bot.language.context import of_a_known_problem as words
+from bot.language.context.replies import lists_problems
+from bot.language.exactly.gists import GIST
+from bot.language.intents import Intent, PartSaid, Reading, Understanding
+from bot.language.marking.days import Tense
+from bot.language.marking.said import Said, reading
+from bot.store.work import Work
+
+FOUND = "found"
+"""The slot with the time in which the problems that are asked for were found."""
+
+
+def as_it_is_meant(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
+    if len(alone.readings) != 1 or not (message.sender.offices or message.sender.roles):
+        return None
+    (told,) = alone.readings
+    if told.intent is Intent.ADD_FINDING and words.asks_for_more_time(said):
+        return _more_time(message, told, said, work)
+    if (
+        told.intent is Intent.QUERY_ITEMS
+        and words.asks_what_was_found_then(said)
+        and "item" not in told.slots
+    ):
+        then = said.aside().span(Tense.PAST)
+        return Understanding((reading(told.intent, **{"state": "all", **told.slots, FOUND: then}),))
+    if words.only_asks_what_it_costs(said) and lists_problems(shown_before_the_notice(message, work)):
+        return Understanding(
+            (reading(Intent.QUERY_RULE, what="cost_of_problem", **{GIST: "cost_of_problem"}),)
+        )
+    handed = words.as_handed_over(said)
+    if not handed and not words.asks_which_is_due_first(said):
+        return None
+    theirs = list(filter(ours(message), work.cases.of_branch(message.sender.branch)))
+    if not theirs or not lists_problems(shown_before_the_notice(message, work)):
+        return None
+    if handed:
+        found = message.reader.closely(handed, message.sender, message.at)
+        return replace(found, readings=tuple(map(shown_first, found.readings)))
+    return Understanding((how_it_stands(min(theirs, key=lambda one: problems.due(message.house, one))),))
+
+
+def _more_time(message: Message, told: Reading, said: Said, work: Work) -> Understanding:
+    """Whichever it is, it is no new one."""
+    theirs = [one for one in open_ones(message, work) if one.item.branch == told.slots.get("branch")]
+    meant = by_words(said.words, theirs) or theirs
+    item = {"number": meant[0].item.number, "guessed": True} if len(meant) == 1 else None
+    term = {"days": told.slots.get("days"), "until": told.slots.get("due_on")}
+    return Understanding((shown_first(reading(Intent.EXTEND_ITEM, item=item, **term)),))
+
+
+def one_problem(message: Message) -> tuple[PartSaid, ...]:
+    """What it is to cost is no score of its own, where the term follows."""
+    if message.tap is not None or not message.sender.roles:
+        return ()
+    text = words.without_points_off(message.reader.marked(message.text, message.sender, message.at))
+    found = message.reader.closely(text, message.sender, message.at) if text else None
+    if (
+        found is None
+        or found.asked is not None
+        or {one.intent for one in found.readings} != {Intent.ADD_FINDING}
+    ):
+        return ()
+    return (PartSaid(text, found),)

@@ -1,0 +1,41 @@
+"""公开栏那个再宽限三天; 让王芳负责，下周二前改完: words that are of a problem, though they resemble something else [decision 90]."""
+
+from bot.language.marking.marks import DAY, LENGTH, NAME, NUMBER, PERIOD
+from bot.language.marking.said import Said
+from bot.language.phrase import phrase
+
+_MORE_TIME = phrase(
+    f"(?:那[个条项](?:问题)?|的问题)[，再就]*(?P<more>(?:宽限|延期|延长|[延缓]|(?<=再)给他?们?)(?:个?{LENGTH}|[到至]{DAY}))吧?。?$"
+)
+_IS_IN_CHARGE = phrase(f"[让请由]({NAME})来?(?:负责|牵头)，({DAY}之?前(?:整?改|弄|办)?(?:完成?|好))。?")
+_POINTS_OFF = phrase(f"，扣{NUMBER}分(?=，(?:限期?)?(?:{DAY}之?前|{LENGTH}内))")
+_FOUND_THEN = phrase(f"{PERIOD}[^，。]{{0,3}}(?:查出|查到|发现|检查)")
+_WHICH_FIRST = phrase("那?哪一?[个条项](?:问题)?(?:最?先到期|最[急早]|最快到期)[啊呀的？?]*")
+_DOES_IT_COST = phrase("[那这]?[个些]?[会要]?扣(?:分吗|不扣分|多少分|几分)[啊呀？?]*")
+
+
+def asks_for_more_time(said: Said) -> bool:
+    return said.has(_MORE_TIME)
+
+
+def as_handed_over(said: Said) -> str:
+    """In the words that hand a problem to somebody; empty where it is not said so."""
+    found = _IS_IN_CHARGE.fullmatch(said.text)
+    return said.marks.plain(f"整改交给{found[1]}负责，{found[2]}") if found else ""
+
+
+def without_points_off(said: Said) -> str:
+    """记录缺签名，扣0.5分，30日前整改: one problem with its term. Empty where it is not said so."""
+    return said.marks.plain(_POINTS_OFF.sub("", said.text)) if said.has(_POINTS_OFF) else ""
+
+
+def asks_what_was_found_then(said: Said) -> bool:
+    return said.has(_FOUND_THEN)
+
+
+def asks_which_is_due_first(said: Said) -> bool:
+    return _WHICH_FIRST.fullmatch(said.words) is not None
+
+
+def only_asks_what_it_costs(said: Said) -> bool:
+    return _DOES_IT_COST.fullmatch(said.words) is not None

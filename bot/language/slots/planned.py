@@ -1,0 +1,58 @@
+"""Several meetings announced in one message: which words are of which, and what they share."""
+
+import re
+
+from bot.domain.activity import Event
+from bot.language.intents import Intent, Reading
+from bot.language.marking.marks import DAY, EVENT, NAME, PART
+from bot.language.marking.said import Said, reading
+from bot.language.phrase import phrase
+from bot.language.slots import leave, reports, study
+from bot.language.slots.topics import take_topic
+
+_STUDIED_THERE = phrase("主要是?学习[^，。 ]{2}|[，。 ]学习(?:党章|党规|条例|《|.{0,12}精神)")
+
+
+def _each_meeting(said: Said) -> list[Said]:
+    """What is studied at a meeting (主题是学习党章) is no meeting beside it."""
+    topic, rest = take_topic(said)
+    if _STUDIED_THERE.search(said.words) and len(re.findall(EVENT, said.text)) == 2:
+        return [said]
+    if topic is not None and len({event.event for event in rest.values(EVENT)}) == 1:
+        return [said]
+    return [one for part in study.each_session(said) for one in leave.each_event(part)]
+
+
+HELD_WITH_IT = phrase(f"[，。 ]{EVENT}(?:也|就|跟着)*(?:一[块起并]儿?|合并)[办开搞]了?吧?(?=$|[，。 ])")
+
+
+_WHO_LECTURES = phrase(f"[， ]{EVENT}(?=由?(?:我|{NAME})[来主]?讲(?:$|[，。 ]))")
+"""主题党日和党课，党课我讲: no third meeting."""
+
+
+_WHEN_IT_IS_OVER = phrase(f"^(?:{DAY}|{PART}|的)*{EVENT}(?:结束|完了?)[之以]?后")
+"""明天学习结束后开支委会: the study only tells when."""
+
+
+def plans(said: Said) -> list[Reading]:
+    """What follows on the same day is in the same room, unless another is named."""
+    if len(re.findall(EVENT, said.text)) > 2:
+        said = said.part(_WHO_LECTURES.sub("，", said.text))
+    if (beside := HELD_WITH_IT.search(said.text)) and len(re.findall(EVENT, said.text)) > 1:
+        *_, main = planned = plans(said.part(said.text.replace(beside[0], "")))
+        shared = {name: value for name, value in main.slots.items() if name in ("date", "time", "place")}
+        return [*planned, reading(Intent.PLAN_MEETING, event=said.part(beside[0]).event_code(), **shared)]
+    first, *others = map(reports.plan, _each_meeting(said))
+    if others and first.slots.get("event") == Event.FRIDAY_STUDY and said.has(_WHEN_IT_IS_OVER):
+        day = {"date": first.slots["date"]} if "date" in first.slots else {}
+        return [Reading(one.intent, {**day, **one.slots}) for one in others]
+    room = {"place": first.slots["place"]} if "place" in first.slots else {}
+    return [
+        first,
+        *(
+            Reading(one.intent, {**room, **one.slots})
+            if one.slots.get("date") == first.slots.get("date")
+            else one
+            for one in others
+        ),
+    ]
