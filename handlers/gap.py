@@ -244,8 +244,9 @@ def _if_meetings(message: Message, facts: BranchYear, events: list[Event]) -> li
 
 def _if_caught_up(message: Message, work: Work, facts: BranchYear, events: list[Event]) -> list[str]:
     """Of meetings whose time is over; nothing where he asks about problems, or none is unlogged."""
-    is_of_meetings = events or not (
-        open_items(facts) or "items" in message.slots or message.particulars.is_of_a_problem
+    is_of_meetings = events or (
+        message.particulars.only_supposes_catching_up
+        and not (open_items(facts) or "items" in message.slots or message.particulars.is_of_a_problem)
     )
     if not is_of_meetings or not message.particulars.is_of_catching_up or message.says(Cue.IF_NOT_HELD):
         return []

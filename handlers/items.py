@@ -97,7 +97,7 @@ def _of_branch(message: Message, work: Work, branch: str, state: str) -> Reply:
     if chosen and not message.sender.roles and message.particulars.is_of_what_he_was_given:
         lines.insert(0, "没有单独交给您的整改。")
     if not chosen and state != "all":
-        lines.append(f"没有{'这样' if 'severity' in message.slots else _STATES[state]}的问题。")
+        lines.append(f"没有{_such(message, state)}的问题。")
     to_do = [one for one in zip(chosen, _called(chosen), strict=True) if one[0].being_worked_on]
     if to_do and permissions.may_answer(message.sender, branch, message.today):
         lines.append(_how(message, *to_do[0]))
@@ -113,7 +113,7 @@ def _everywhere(message: Message, work: Work, state: str, named: Sequence[str] =
     cases = [case for case in cases if not latest or _is_of(case, latest[0])]
     chosen = _in_state(message, cases, state)
     if not chosen:
-        such = "这样" if {"severity", "due", FOUND} & set(message.slots) else _STATES[state]
+        such = _such(message, state)
         return Reply(f"{whose}没有{such}的检查问题。" if cases else f"{whose}没有检查问题。")
     order = {branch.name: place for place, branch in enumerate(message.roster.branches)}
     chosen.sort(key=lambda case: (order.get(case.item.branch, len(order)), problems.due(message.house, case)))
@@ -131,6 +131,10 @@ def _everywhere(message: Message, work: Work, state: str, named: Sequence[str] =
     if len(chosen) > len(shown):
         lines.append(f"另有{len(chosen) - len(shown)}项，可以按支部查询，例如“{branch}整改情况”。")
     return Reply("\n".join(lines))
+
+
+def _such(message: Message, state: str) -> str:
+    return "这样" if {"severity", "due", FOUND} & set(message.slots) else _STATES[state]
 
 
 def _is_of(case: Case, inspection: Inspection) -> bool:

@@ -30,6 +30,7 @@ def members(message: Message, work: Work) -> Reply:
     people = [one for one in _members(message) if group in (None, one.group)]
     whose = f"{branch_of(message).name}{wording.group_name(group) if group else ''}"
     known = [one for one in _known(message, people) if message.sender.offices or message.sender.roles]
+    known = [] if known == [message.sender] != people else known  # he would seem to be the whole group
     rest = [f"完整的名单可以问{whom.to_ask(message)}。"] if len(known) < len(people) else []
     return Reply("\n".join([f"{whose}{_counted(people)}。", *_by_group(known), *rest]))
 

@@ -7,13 +7,15 @@ from bot.affairs.plans import agenda
 from bot.affairs.today import is_for, on_now
 from bot.conversation.completing import JUST
 from bot.conversation.for_others import shown_first
+from bot.conversation.last_exchange import words_before
 from bot.conversation.last_question import asked_last
 from bot.conversation.leave_again import REPLACES
 from bot.conversation.own_record import last_meeting, record_shown
+from bot.conversation.push_answered import noted
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import before_his_eyes, shown_before_the_notice
 from bot.conversation.todays_meeting import of_today
-from bot.domain.activity import Event, State
+from bot.domain.activity import THERE, Event, State
 from bot.domain.ledger import Service
 from bot.language.context import just_before, replies
 from bot.language.intents import Intent, Reading, Understanding
@@ -102,8 +104,11 @@ def on_that_day_then(message: Message, said: Said, work: Work) -> Understanding 
     day = just_before.only_another_day(said)
     if not day or not replies.needs_no_leave(shown_before_the_notice(message, work)):
         return None
-    found = message.reader.closely(f"{day}请假", message.sender, message.at)
-    return Understanding(tuple(map(shown_first, found.readings))) if _is_only(found, Intent.LEAVE) else None
+    before = message.reader.closely(words_before(message, work), message.sender, message.at)
+    if not _is_only(before, Intent.LEAVE):
+        return noted("还没有登记。请把请假的话连日子再说一遍。")
+    kept = {name: one for name, one in before.readings[0].slots.items() if name in ("name", "reason")}
+    return Understanding((shown_first(reading(Intent.LEAVE, **kept, date=day)),))
 
 
 def on_the_same_day(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
@@ -113,6 +118,8 @@ def on_the_same_day(message: Message, alone: Understanding, said: Said, work: Wo
     if own is None or day in (None, message.today):
         return None
     (told,) = alone.readings
+    if told.intent is Intent.LOG_STUDY and "minutes" not in told.slots:
+        return None  # it tells more of the one that he has logged
     if told.slots.get("event") in (Event.FRIDAY_STUDY, own.activity.event if own.activity else ""):
         return None
     return Understanding((shown_first(Reading(told.intent, {**told.slots, "date": str(day)})),), alone.asked)
@@ -162,10 +169,13 @@ def away_from_this_one(message: Message, said: Said, work: Work) -> Understandin
     days = asked.slots.get("period", {}) if asked is not None and adds else {}
     if len(now) != 1 or now[0].due is not None or set(days.values()) - {str(message.today)}:
         return None
+    who, marks = said.known()[0], work.records.attendance(now[0].id) if now[0].id else []
+    if who.branch != message.sender.branch or any(
+        one.account == who.account and one.presence in THERE for one in marks
+    ):
+        return None
     session = {"event": now[0].event.value, "date": message.today}
-    return Understanding(
-        (shown_first(reading(Intent.LEAVE, name=said.known()[0].name, reason=reason(said), **session)),)
-    )
+    return Understanding((shown_first(reading(Intent.LEAVE, name=who.name, reason=reason(said), **session)),))
 
 
 def a_report_after_all(

@@ -47,7 +47,7 @@ def remember(message: Message, reply: Reply, work: Work) -> None:
     """Not what is secret, and not a sequel: that leaves the matter what it was."""
     if message.intent is Intent.REFUSE_SECRET or replies.is_about_the_last(reply.text):
         return
-    asked_back = _has_asked_back(message, work)
+    asked_back = _has_asked_back(message, work) or replies.needs_no_leave(reply.text)
     if asked_back and _is_private(message):
         return
     if asked_back or replies.refers_to_somebody(reply.text):
@@ -64,6 +64,12 @@ def _is_private(message: Message) -> bool:
     """What ails somebody, and what a talk was about."""
     tells_of_a_talk = message.intent is Intent.LOG_TALK and len(message.text) > WHO_AND_WHEN
     return tells_of_a_talk or message.slots.get("reason") in (Reason.ILLNESS, Reason.FAMILY)
+
+
+def words_before(message: Message, work: Work) -> str:
+    """What he said to get the last answer, where it has been kept."""
+    last = work.inbox.last_answer(str(message.address), message.at - FRESH)
+    return _words(message, last[1], work) if last is not None else ""
 
 
 def words_at(message: Message, at: datetime, work: Work) -> str:

@@ -113,7 +113,7 @@ def corrected(
         return None
     if _is_too_far_fetched(said, read, record, slots):
         return None
-    if _is_of_a_later_study(message, said, record):
+    if _is_of_a_later_study(message, said, record) and not record_shown(message, work, JUST):
         return replace(read, readings=tuple(map(shown_first, read.readings)))
     if _is_of_another_kind(said, record) or _may_be_of_a_plan(message, said, record, slots, work):
         return None

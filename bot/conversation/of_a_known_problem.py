@@ -49,13 +49,13 @@ def as_it_is_meant(message: Message, alone: Understanding, said: Said, work: Wor
     return Understanding((how_it_stands(min(theirs, key=lambda one: problems.due(message.house, one))),))
 
 
-def _more_time(message: Message, told: Reading, said: Said, work: Work) -> Understanding:
-    """Whichever it is, it is no new one."""
+def _more_time(message: Message, told: Reading, said: Said, work: Work) -> Understanding | None:
+    """None where that branch has none open."""
     theirs = [one for one in open_ones(message, work) if one.item.branch == told.slots.get("branch")]
     meant = by_words(said.words, theirs) or theirs
     item = {"number": meant[0].item.number, "guessed": True} if len(meant) == 1 else None
     term = {"days": told.slots.get("days"), "until": told.slots.get("due_on")}
-    return Understanding((shown_first(reading(Intent.EXTEND_ITEM, item=item, **term)),))
+    return Understanding((shown_first(reading(Intent.EXTEND_ITEM, item=item, **term)),)) if meant else None
 
 
 def one_problem(message: Message) -> tuple[PartSaid, ...]:

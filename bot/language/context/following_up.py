@@ -110,6 +110,7 @@ def by_their_place(words: str, listed: Sequence[str]) -> list[str]:
         (one, bool(_SPARES.search(clause)))
         for clause in re.findall("[^，。；]+", words)
         for found in _BY_PLACE.finditer(clause)
+        if not found["nth"] or _ONLY_PLACES.fullmatch(clause)
         for one in _in_that_place(found, listed)
     ]
     spared = {one for one, is_spared in named if is_spared}
@@ -117,6 +118,10 @@ def by_their_place(words: str, listed: Sequence[str]) -> list[str]:
     return [one for one in dict.fromkeys(chosen) if one not in spared]
 
 
+_ONLY_PLACES = phrase(
+    f"(?:[就只先再把给那]|帮我|[催提醒通知]|一?下|名单上的?)*(?:(?:[前后]面?|倒数第?|第|最后那?){_COUNT}?(?:[、和]{_COUNT})*[名个家位条][、和跟]?)+"
+    "(?:的?支部|的?书记|[也都先就给]|帮我|[催提醒]|一?下|不[用要]|除外|[了吧 ])*"
+)
 _BARE_PLACES = phrase(f"^(?:催一?下)?({_COUNT}(?:[、和]{_COUNT})+)(?:[都也]?催一?下)?。?$")
 
 
@@ -126,7 +131,9 @@ def with_places(words: str) -> str:
 
 
 def names_a_place(words: str) -> bool:
-    return _BY_PLACE.search(words) is not None
+    """In a clause that says nothing else: 最后一个周五前交 names none."""
+    clauses = re.findall("[^，。；]+", words)
+    return any(_BY_PLACE.search(one) and _ONLY_PLACES.fullmatch(one) for one in clauses)
 
 
 def _in_that_place(found: re.Match[str], listed: Sequence[str]) -> Sequence[str]:

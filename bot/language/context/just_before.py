@@ -4,6 +4,7 @@ import re
 from datetime import date, timedelta
 
 from bot.language.marking import away
+from bot.language.marking.days import Tense
 from bot.language.marking.marks import DAY, EVENT, LENGTH, NAME, NUMBER, PART, PERIOD
 from bot.language.marking.said import FRIDAY, Said
 from bot.language.phrase import phrase
@@ -36,7 +37,7 @@ def asks_for_more_days(said: Said) -> bool:
 
 def tells_of_one_more(said: Said) -> bool:
     """Without saying when; or of a part of the day that has not come yet today."""
-    if re.search(f"{DAY}|{PERIOD}", said.text) or "刚" in said.words:
+    if re.search(f"{DAY}|{PERIOD}", said.text) or re.search("刚|[现正]在|在[开上搞]|这会", said.words):
         return False
     later = _LATER_THAT_DAY.match(said.words)
     return said.at.hour < _HOURS[later[1]] if later else said.has(_THAT_ONE_TOO) and said.first(PART) is None
@@ -84,6 +85,7 @@ _ANOTHER_DAY = phrase(
 )
 
 
-def only_another_day(said: Said) -> str:
-    """说错了，是明天 → 明天"""
-    return said.plain(re.findall(DAY, said.text)[-1]) if _ANOTHER_DAY.fullmatch(said.text) else ""
+def only_another_day(said: Said) -> date | None:
+    """说错了，是明天"""
+    is_such = _ANOTHER_DAY.fullmatch(said.text) is not None
+    return said.part(re.findall(DAY, said.text)[-1]).glance(Tense.FUTURE) if is_such else None

@@ -5,13 +5,13 @@ from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
 _MORE_TIME = phrase(
-    f"(?:那[个条项](?:问题)?|的问题)[，再就]*(?P<more>(?:宽限|延期|延长|[延缓]|(?<=再)给他?们?)(?:个?{LENGTH}|[到至]{DAY}))吧?。?$"
+    f"^[^，。：有]*(?:那[个条项](?:问题)?|的问题)[，再就]*(?P<more>(?:宽限|延期|延长|[延缓]|(?<=再)给他?们?)(?:个?{LENGTH}|[到至]{DAY}))吧?。?$"
 )
 _IS_IN_CHARGE = phrase(f"[让请由]({NAME})来?(?:负责|牵头)，({DAY}之?前(?:整?改|弄|办)?(?:完成?|好))。?")
 _POINTS_OFF = phrase(f"，扣{NUMBER}分(?=，(?:限期?)?(?:{DAY}之?前|{LENGTH}内))")
-_FOUND_THEN = phrase(f"{PERIOD}[^，。]{{0,3}}(?:查出|查到|发现|检查)")
+_FOUND_THEN = phrase(f"{PERIOD}(?:[^，。]{{0,3}}(?:查出|查到|发现)|的?检查(?:的问题|有[几多哪]))")
 _WHICH_FIRST = phrase("那?哪一?[个条项](?:问题)?(?:最?先到期|最[急早]|最快到期)[啊呀的？?]*")
-_DOES_IT_COST = phrase("[那这]?[个些]?[会要]?扣(?:分吗|不扣分|多少分|几分)[啊呀？?]*")
+_DOES_IT_COST = phrase("那?[会要]?扣(?:分吗|不扣分)[啊呀？?]*")
 
 
 def asks_for_more_time(said: Said) -> bool:

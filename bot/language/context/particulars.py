@@ -42,10 +42,17 @@ _A_PLAIN_DRAW = phrase(
     "(?:[请你再就那好，。 ]|麻烦|[帮给]我|现在|开始|随机|今年|这次)*抽[查取选签]?(?:一下)?[，。 ]?抽?(?:[0-9一二两三四五六七八九十]+[个家])?党?(?:支部)?[，]?(?:下周)?(?:出来|[检抽]?查)?(?:一下)?[吧。！]*"
 )
 _SELF_SCORE = phrase(r"自评(?:分|得分|总分)?(?:是|为|：|:)?\s*(\d{1,3}(?:\.\d{1,2})?)")
-_OF_A_SEVERITY = phrase("(?<![不最和、或])(?<!比较)(?<!除了)(一般|较重|严重)(?=的|问题)")
-_DUE = phrase("应|该|除|其中|[里中]有?[^，。]{0,6}[没请缺]")
-_EACH_TIME = phrase("每[天晚次回]都?(?:自?学|看|读)?了?(?:[0-9.一两二三四五六十半]+个?半?(?:小时|钟头|分钟))")
+_OF_A_SEVERITY = phrase(
+    "(?:全院|我们|还?有哪[些几][条项个]?是?|有没有|有几[条项个]|[查看一下])*(一般|较重|严重)的?问题[^，。]*"
+)
+_DUE = phrase("应|该|除|共|全体|其中|[里中]有?[^，。]{0,6}[没请缺]")
+_EACH_TIME = phrase(
+    "^[^，。]{0,6}每[天晚次回]都?(?:自?学|看|读)?了?(?:[0-9.一两二三四五六十半]+个?半?(?:小时|钟头|分钟))"
+)
 _CATCHING_UP = phrase("补[上登录了齐开报]")
+_ONLY_CATCHING_UP = phrase(
+    "(?:那|如果|要是|都|全部?|把?[缺漏欠]的会?)*补[上登录了齐开报]{1,2}的?话?[，能可会后]"
+)
 _BECAUSE = phrase(r"(?:因为?|由于|原因(?:是|：|:)?)(.{2,60}?)(?:，|。|$)")
 _THANKS = phrase("^[^学课会]{0,20}(?:谢谢|多谢|感谢|辛苦|麻烦[你您]了|添麻烦了)[^学课会]{0,4}$")
 _RECORDS = {
@@ -215,8 +222,8 @@ class Particulars:
     @property
     def severity_asked_for(self) -> str | None:
         """较重的问题有哪些; not 严重不严重, nor 较重以上."""
-        found = _OF_A_SEVERITY.findall(self._words)
-        return severity_of(found[0]) if len(found) == 1 else None
+        found = _OF_A_SEVERITY.fullmatch(self._words)
+        return severity_of(found[1]) if found else None
 
     @property
     def says_how_many_were_due(self) -> bool:
@@ -232,6 +239,11 @@ class Particulars:
     def is_of_catching_up(self) -> bool:
         """补上能加多少分"""
         return _CATCHING_UP.search(self._words) is not None
+
+    @property
+    def only_supposes_catching_up(self) -> bool:
+        """Without saying with what."""
+        return _ONLY_CATCHING_UP.match(self._words) is not None
 
     def topic(self, known: str, new: str) -> str:
         """The new one, or both where it is said to be one more."""

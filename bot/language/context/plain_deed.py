@@ -103,7 +103,7 @@ _LEAVES_DOUBT = {
         f"结果|没[谈聊]成|不在|没[找见碰]|本来|^(?!.*(?:{DAY}|刚)).*[谈聊]过的|是{NAME}[^，。]*[谈聊]的"
     ),
     Intent.ACKNOWLEDGE_ITEM: phrase(
-        f"{NAME}[^，。]{{0,2}}说|听说|[，。；].*(?:那条|不属实|不认|除外|核实|不是我们)"
+        f"{NAME}[^，。]{{0,2}}说|听说|[，。；].*(?:那条|不属实|不认|除外|核实|不是我们)|{NUMBER}(?:再看|再说|先不)"
     ),
     Intent.CHECK_IN: phrase(
         f"(?:全院|全机关|机关党委|[中高]院|院里|{BRANCH})[^，。]{{0,8}}(?:{EVENT}|培训)|^我到(?!会|现场|场|[了啦咯]|[^，。]*[室场厅楼位])[^，。]{{2,4}}了|先签"
@@ -230,7 +230,7 @@ _OF_A_MEETING_HELD = phrase(f"^{DAY}{EVENT}(?:{EVENT}|学)?[^，。假]*，")
 _HAS_BEEN = phrase("没有?(?:参加|[去来])成")
 _FOR_SOMEBODY = phrase("替(?!我)[^，。 ]{2,3}请")
 _OF_OTHER_DAYS = phrase(
-    f"(?:元旦|春节|冬至|过年|国庆)[^，。]{{0,3}}那|说错了是{PERIOD}|连着{NUMBER}次|以后每|{EVENT}我?照常"
+    f"(?:元旦|春节|冬至|过年|国庆)[^，。]{{0,3}}那|说错了是{PERIOD}|连着{NUMBER}次|连[着续]?请{NUMBER}[次回]|以后每|{EVENT}我?照常"
     f"|不用你?再?登记|{DAY}的我已经到了"
 )
 """The day, or that it is a leave from ours at all, hangs on words that are not read."""

@@ -41,7 +41,11 @@ _A_NUMBER = phrase(
     rf"(?<![\d月到至{CHINESE}])第?(\d{{1,4}}|[{CHINESE}]{{1,3}})(?:号(?![之以]?前|那天)|(?<!这一)(?<!那一)(?<!后一)[条项])"
 )
 _WHAT_LACKS = phrase(WHAT_LACKS)
-_ON_CONDITION = phrase("(?:^|[，。； ])(?:但是?|不过|可是)[^，。]*先|等我|再[核问看查想]|先[问核看查]")
+_ON_CONDITION = phrase(
+    "(?:^|[，。； ])(?:但是?|不过|可是)[^，。]*先|等我|再[核问看查想]|先[问核看查]|说[^，。]*了，申请"
+)
+_PASSES_A_BRANCH = phrase(f"{BRANCH}的?(?:通过|过|可以|OK|ok|销号)了?")
+"""九支部ok 二十一打回"""
 _NOT_THAT_DAY = phrase(f"不(?!对|是)|太|[没别]|{PERIOD}|底")
 _SETS_A_TERM = phrase(
     f"{LENGTH}|{PERIOD}|星期|礼拜|跨年|不[能得许]|减半|一半|太[长久]|只给|最多|[前内](?:必须|要|得|完成|改)"
@@ -70,6 +74,8 @@ def is_plain(said: Said, one: Reading, *, alone: bool) -> bool:
         for clause, named in _with_subjects(said, of_a_problem="item" in one.slots)
         if own is None or not named or (named == {own} if alone else own in named)
     ]
+    if one.intent is Intent.RETURN_ITEM and alone and any(map(_PASSES_A_BRANCH.fullmatch, its_clauses)):
+        return False
     of_any_day = one.intent in _GRANTS and "date" not in one.slots
     if of_any_day and any(_says_only(False, each, one) or "除" in each for each in its_clauses):
         return False

@@ -6,7 +6,7 @@ from datetime import timedelta
 
 from bot.domain.people import Status
 from bot.domain.permissions import may_rank
-from bot.language.exactly import of_the_registers
+from bot.language.exactly import everyday_points, of_the_registers
 from bot.language.exactly.gists import GIST
 from bot.language.exactly.its_point import ItsPoint, anybody, by_gist
 from bot.language.intents import WRITES, Intent, Reading, Understanding
@@ -36,6 +36,7 @@ _WHO_MAY_LECTURE = (
 )
 _OF_A_KIND = "党员大会|支委会|党?小组会|党课|主题党日|周五学习日?|组织生活会|民主评议(?:党员)?"
 _POINTS = (
+    *everyday_points.POINTS,
     *of_the_registers.POINTS,
     ItsPoint(phrase(_WHO_MAY_LECTURE), anybody, by_gist(Intent.QUERY_RULE, "who_may_lecture")),
     ItsPoint(
@@ -302,17 +303,6 @@ _POINTS = (
         phrase("^(?:我?[跟和].{2,3}的?)?那?[个次]?谈[心话]+[记登]{1,2}[上起]?了[没吗][有得]?[啊呀？?]*$"),
         lambda speaker: not speaker.offices,
         lambda _said: reading(Intent.QUERY_OWN, what="talks"),
-    ),
-    ItsPoint(
-        phrase("^我(?:今年)?[跟和找].{2,3}[谈聊][心话]?过[心话]?了?(?:没有?|吗)[啊呀？?]*$"),
-        anybody,
-        lambda _said: reading(Intent.QUERY_OWN, what="talks"),
-        may_name_one=True,
-    ),
-    ItsPoint(
-        phrase("^(?:我们|咱们?)?(?:支部)?(?:现在|目前)还[差缺欠]些?(?:什么|啥)[啊呀？?]*$"),
-        lambda speaker: bool(speaker.offices),
-        by_gist(Intent.QUERY_MISSING, "owed"),
     ),
     ItsPoint(
         phrase("我[^。]*转正[^。]*(?:做|准备|办)些?(?:啥|什么)"),

@@ -21,6 +21,7 @@ _HAS_MADE_UP = phrase(
 )
 _NOT_I_BUT = phrase(f"(?P<first>补[学课]的)?不是我[， ]*是{_WHO}(?(first)|(?:的?|，[他她][^，。]*)补[学课])")
 _FOR_HIM = phrase(f"[给帮替]{_WHO}{_OF_IT}(?:登记|记)(?:一?[下个]|上)?{_OF_IT}补[学课]")
+_HE_TAUGHT_THEM = phrase(f"我给{_WHO}补了{_OF_IT}(?<=课)")
 _NAMED_BEFORE = phrase(f"^({NAME})([^{NAME[1:-1]}]*[给帮替])[他她]")
 _HE_TOO = phrase(f"{NAME}(?=也补[学完上]?了)")
 _CLAUSE = phrase("[^，。；！？\n]+？?")
@@ -37,7 +38,14 @@ def made_up_by_others(said: Said) -> list[Reading]:
     )
     found = next(
         filter(
-            None, (_HAS_MADE_UP.search(one) or _FOR_HIM.search(one) or _NOT_I_BUT.search(one) for one in told)
+            None,
+            (
+                _HAS_MADE_UP.search(one)
+                or _FOR_HIM.search(one)
+                or _HE_TAUGHT_THEM.search(one)
+                or _NOT_I_BUT.search(one)
+                for one in told
+            ),
         ),
         None,
     )
@@ -101,6 +109,7 @@ _OF_SOMEBODY_ELSE = phrase(
 )
 _HIS_SESSION = phrase(f"({NAME})(?:{DAY}|{PERIOD}|那次)+的?{EVENT}，(?![^。]*我[^，。]*补)")
 """雷涛上周五的学习，在家补过了"""
+_MISSED_THEN = phrase(f"(?<!于){DAY}|{DAY}(?!完成)")
 _BESIDE_HIM = phrase(
     f"(?<!{NAME})[跟和同与向找请抄借]了?{NAME}|{NAME}(?:同志)?(?:你好|您好|好|，|：|[发给借转讲让催叫])"
 )
@@ -126,7 +135,7 @@ def whose_make_up(said: Said, read: Understanding) -> Understanding | None:
     in_a_row = len(people) == 1 or re.search(f"{NAME}(?:[、和跟]?{NAME}){{{len(people) - 1}}}", clause)
     if not people or not in_a_row or greeted or _OF_HIMSELF.search(clause) or _BESIDE_HIM.search(clause):
         return None
-    days = [said.part(_unless_just_now(said, one)).glance(Tense.PAST) for one in re.findall(DAY, clause)]
+    days = [said.part(_unless_just_now(said, one)).glance(Tense.PAST) for one in _MISSED_THEN.findall(clause)]
     missed = {"date": min(filter(None, days), default=None), "event": own[0].slots.get("event")}
     theirs = [reading(Intent.MAKE_UP, name=one.name, **missed) for one in people]
     readings = tuple(new for one in read.readings for new in (theirs if one is own[0] else [one]))

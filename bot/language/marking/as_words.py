@@ -16,6 +16,7 @@ _ITS_PLAN = phrase(f"(?P<before>{EVENT}.*(?:议|研究|讨论|商量)[^，。]*)
 _ITS_ARRANGEMENTS = phrase(
     f"(?P<before>{EVENT}.*(?:研究|讨论|商量)了)(?P<words>(?:{PERIOD}的?)?{EVENT})(?=的?安排(?:[，。 ]|$))"
 )
+_WHO_NOTED_A_TALK = phrase(f"(?P<before>^(?!.*{EVENT}).*谈话对象.*记录人[：是]?)(?P<words>{NAME})")
 _IN_BETWEEN = phrase(f"(?P<before>{DAY}.*{DAY}.*[中期]间的?那?(?:{NUMBER}|几)个)(?P<words>{DAY})")
 """4号走16号回，中间那两个周五: no third day."""
 _STUDY_ELSEWHERE = phrase(
@@ -30,6 +31,7 @@ _WHERE_THEY_MAY_BE = (
     (phrase("小时[以之]?外"), _OFF_DUTY),
     (phrase("的学习(?:计划|方案)"), _ITS_PLAN),
     (phrase("(?:研究|讨论|商量)了.{3,12}安排"), _ITS_ARRANGEMENTS),
+    (phrase("谈话对象.*记录人"), _WHO_NOTED_A_TALK),
     (phrase("[中期]间"), _IN_BETWEEN),
     (phrase("(?:党校|学院|外地|外出)学习.*假|假.*(?:党校|学院|外地|外出)学习"), _STUDY_ELSEWHERE),
     (phrase("支部的?(?:党员)?(?:活动室|会议室)"), _A_BRANCHS_ROOM),

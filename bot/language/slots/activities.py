@@ -296,6 +296,18 @@ _CAME_TO_US = phrase(f"({NAME}(?:同志)?[^，。 我]{{0,4}}[找跟约和与]�
 """赵磊找我和张明谈了心: he has not talked with the other."""
 
 
+_ONLY_SAT_IN = phrase(f"(?<=[，。； ]){NAME}(?:同志)?(?:陪同|[做作]?记录)(?=[，。； ]|$)")
+_AS_ON_A_FORM = phrase(
+    f"(?<!被)谈话人：?({NAME})[，； \n]+(?:被谈话人|谈话对象)：?({NAME}(?:[、和]?{NAME})*)"
+)
+
+
+def as_a_sentence(said: Said) -> Said:
+    """谈话人：张华 谈话对象：祁佳 记录人：李娜"""
+    text = _AS_ON_A_FORM.sub(r"，\1和\2谈了话，", _ONLY_SAT_IN.sub("", said.text))
+    return said if text == said.text else said.part(text)
+
+
 def talk(said: Said) -> list[Reading]:
     said = said.part(
         _OF_HIS_DAY.sub("", _CAME_TO_US.sub(r"\1", without_their_talks(only_who_took_part(said)).text))

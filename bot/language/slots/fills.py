@@ -290,7 +290,7 @@ _HELD_AND_DISCUSSED = phrase(f"开了({EVENT})(?!.*不[对是]).*(?:研究|讨�
 """开了支委会，研究了民主评议: whatever the weights say, it is the first that has met."""
 
 
-_STUDIED_THEN = phrase(f"({DAY})自?学了{DAY}")
+_STUDIED_THEN = phrase(f"({DAY})(?:自?学|看|读)了{DAY}")
 """昨天学了12月1日的评论: the second day is of the topic."""
 
 
@@ -347,6 +347,7 @@ def prepared(said: Said, intent: Intent) -> Said:
     said = plainly_told(said) if intent is Intent.LOG_MEETING else said
     said = without_asides(said) if intent in (Intent.LOG_MEETING, Intent.AMEND) else said
     said = activities.with_its_leader(said) if intent is Intent.LOG_ACTIVITY else said
+    said = activities.as_a_sentence(said) if intent is Intent.LOG_TALK else said
     said = as_it_came(said) if intent in _TOLD_AT_LENGTH else said
     said = revoking.without_what_stays(said) if intent is Intent.REVOKE else said
     said = his_own_study(said) if intent in (Intent.LOG_STUDY, Intent.MAKE_UP) else said

@@ -236,8 +236,14 @@ _ALL_THERE_IS = phrase(
 )
 
 
+_IS_BEHIND_HIM = phrase("(?:出差|培训)刚?回来(?![，。 ]|再)")
+"""出差回来感冒了"""
+
+
 def _last_reason(said: Said) -> str | None:
     """出差，不对，是去医院; 开庭是上午，下午是带孩子打疫苗: what he turns to, where that names one."""
+    if (back := _IS_BEHIND_HIM.search(said.text)) and away.reason(said.text[back.end() :]):
+        said = said.part(said.text.replace(back[0], ""))
     turn = TAKES_BACK.search(said.text)
     instead = _INSTEAD.match(said.text, turn.end()) if turn else None
     behind = said.part(instead[1]) if instead else None

@@ -5,10 +5,11 @@ from datetime import date, timedelta
 
 from bot.language.intents import Intent, Reading
 from bot.language.marking.days import Tense
-from bot.language.marking.marks import DAY, EVENT, LENGTH, NUMBER, PART, PERIOD
+from bot.language.marking.marks import DAY, EVENT, LENGTH, NUMBER, PART, PERIOD, TIME
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
 from bot.language.slots.apart import each_clause, each_dated_length
+from bot.language.slots.held import lasted
 from bot.language.slots.home_study import is_no_attendance
 from bot.language.slots.topics import take_topic
 
@@ -64,7 +65,9 @@ _OF_WHAT_WAS_MISSED = phrase(f"(?:{PART})?(?:的|那|这|{EVENT}|缺|没|未|落
 
 _WEEKEND = (6, 7)
 _AFTER_ITS_WEEK = phrase(f"{PERIOD}的?{EVENT}我?{DAY}补")
-_WHEN_DONE = phrase(f"(?:趁着?|利用){DAY}|{DAY}(?:{PART})?(?:在家|抽空|我|就|已经?)*(?=把{DAY})")
+_WHEN_DONE = phrase(
+    f"于{DAY}(?=完成了?补学)|(?:趁着?|利用){DAY}|{DAY}(?:{PART})?(?:在家|抽空|我|就|已经?)*(?=把{DAY})"
+)
 
 
 def _without_day_of_doing(said: Said) -> str:
@@ -125,9 +128,11 @@ def study(said: Said) -> Reading:
     said.check_session(event, day)
     text = topic.text.rstrip("那这") if topic and _may_be_studied(topic.text) else None
     alone = True if event is None and is_no_attendance(said, day) else None
-    return reading(Intent.LOG_STUDY, date=day, minutes=rest.minutes(), topic=text, alone=alone)
+    minutes = rest.minutes() or (lasted(said) if said.has(_FROM_ONE_HOUR_TO_ANOTHER) else None)
+    return reading(Intent.LOG_STUDY, date=day, minutes=minutes, topic=text, alone=alone)
 
 
+_FROM_ONE_HOUR_TO_ANOTHER = phrase(f"{TIME}(?:一直)?[学看读]到{TIME}")
 _IN_THE_EVENING = phrase("^我?(?:晚上|夜里)[^，。]*[了过]")
 NOON = 12
 

@@ -24,12 +24,25 @@ _HELPS = rf"(?:让|请|由|叫|托)?{NAME}(?:同志)?(?:能|可以|能否|可否
 _SENDS = rf"{NAME}(?:同志)?(?:让|派|叫|安排|要求|喊)(?=(?:我|俺)(?!帮|替|代|给|说|捎|跟|和|转|带))"
 _STANDS_IN = rf"(?:让|请|由|叫|托|麻烦)?{NAME}(?:同志)?(?:来|先|帮忙?|代我?|替我?)*(?:主持|带着?大家|带学|领学|组织一?下|牵头|顶一?下|盯着?)"
 _GREETED = rf"^[，。 ]*{NAME}(?:同志)?[， ]?(?:你好|您好|好|早上好|上午好|下午好)(?=[，。！ ])"
-_ADDRESSED = (
-    f"^[，。 ]*(?:(?:尊敬|敬爱|亲爱)的|各位)(?:{NAME}|{BRANCH}|各位|领导|党?支部|党组织|同志|们|[、和])+"
-)
+_ADDRESSED = f"^[，。 ]*(?:(?:尊敬|敬爱|亲爱)的|各位)(?:{NAME}|{BRANCH}|各位|领导|党?支部|党组织|同志|们|[、和])+(?=[，。：！ 我]|[你您]们?好)"
+_SPOKEN_TO_FIRST = f"^[，。 ]*{NAME}(?:同志)?[，：]+(?=(?:我|本人)(?![们，、和跟 ]))(?!.*(?:[他她俩都咱]|两|一[起块并]|我们))"
+"""陈立同志，我明天开庭: no list of two."""
 _TAKES_OVER = f"[让由请]{NAME}(?:同志)?(?:代管|代批|代为|代理|盯着|负责)"
 _BESIDE_IT = phrase(
-    "|".join((_SPOKEN_TO, _TOLD, _DECIDES, _HELPS, _SENDS, _STANDS_IN, _TAKES_OVER, _GREETED, _ADDRESSED))
+    "|".join(
+        (
+            _SPOKEN_TO,
+            _TOLD,
+            _DECIDES,
+            _HELPS,
+            _SENDS,
+            _STANDS_IN,
+            _TAKES_OVER,
+            _GREETED,
+            _ADDRESSED,
+            _SPOKEN_TO_FIRST,
+        )
+    )
 )
 
 _FIRST = phrase(rf"^[，。 ]*(?P<who>{NAME})(?:同志)?(?P<pause>[，：！ ]*)")
@@ -171,9 +184,14 @@ def ask_if_addressed(said: Said, mark: str) -> bool:
     """老周，明天学习去不了; 书记明天学习请个假: is he told, or is he away? Better asked than a false entry."""
     first = _FIRST.search(said.text)
     words = said.marks.plain(mark)
-    if first is None or first["who"] != mark or not ("，" in first["pause"] or _TITLE.search(words)):
-        return False
     person = said.marks.value(mark).person
+    if first is None or first["who"] != mark:
+        return False
+    writes_to_him = (
+        "：" in first["pause"] and person is not None and bool(person.offices) and not said.speaker.offices
+    )
+    if not ("，" in first["pause"] or _TITLE.search(words) or writes_to_him):
+        return False
     if person is None or person.account == said.speaker.account or re.search("[他她]", said.words):
         return False
     _ask_which(said, person.name, BLANK + said.marks.plain(said.text[first.end() :]))

@@ -1,0 +1,108 @@
+"""哪次学习没登记; 怎么取消请假: short everyday questions that resemble another one (by_its_point.py)."""
+
+from bot.domain.activity import Event
+from bot.domain.people import Person
+from bot.domain.permissions import may_rank
+from bot.language.exactly.gists import GIST
+from bot.language.exactly.its_point import ItsPoint, anybody, by_gist
+from bot.language.intents import Intent, Reading
+from bot.language.marking.branches import ALL
+from bot.language.marking.days import Tense
+from bot.language.marking.said import Said, reading
+from bot.language.phrase import phrase
+
+_END = "[啊呀呢？?。]*$"
+_HOW = "^(?:请问)?(?:怎么|咋|如何)"
+
+
+def _in_office(speaker: Person) -> bool:
+    return bool(speaker.offices)
+
+
+def _this_year(said: Said) -> dict[str, str]:
+    return {"from": f"{said.today.year}-01-01", "to": f"{said.today.year}-12-31"}
+
+
+def _unlogged(said: Said, event: Event) -> Reading:
+    return reading(
+        Intent.QUERY_MISSING, branch=said.speaker.branch, event=event.value, period=_this_year(said)
+    )
+
+
+def _how_many_were_due(said: Said) -> Reading | None:
+    which = {"event": said.event_code(), "period": said.aside().span(Tense.PAST)}
+    return reading(Intent.QUERY_MISSING, branch=said.speaker.branch, **which) if any(which.values()) else None
+
+
+POINTS = (
+    ItsPoint(
+        phrase(f"^我(?:今年)?(?:[跟和找].{{2,3}})?[谈聊](?:[心话]?过[心话]?了?|[心话]?了)(?:没有?|吗){_END}"),
+        anybody,
+        lambda _said: reading(Intent.QUERY_OWN, what="talks"),
+        may_name_one=True,
+    ),
+    ItsPoint(
+        phrase(f"^(?:我们|咱们?)?(?:支部)?(?:现在|目前)还[差缺欠]些?(?:什么|啥){_END}"),
+        _in_office,
+        by_gist(Intent.QUERY_MISSING, "owed"),
+    ),
+    ItsPoint(
+        phrase(f"^还?有?哪[几一]?[次周]的?(?:周五)?学习还?没有?登记?{_END}"),
+        _in_office,
+        lambda said: _unlogged(said, Event.FRIDAY_STUDY),
+    ),
+    ItsPoint(
+        phrase(f"^哪个党?小?组还?没有?开(?:小组)?会{_END}"),
+        lambda speaker: speaker.offices and not speaker.roles,
+        lambda said: _unlogged(said, Event.GROUP_MEETING),
+    ),
+    ItsPoint(
+        phrase(f"^谈心(?:谈话)?的?(?:完成)?(?:情况|进度){_END}"),
+        lambda speaker: speaker.offices and not speaker.roles,
+        lambda said: reading(Intent.QUERY_MISSING, branch=said.speaker.branch, duty="talk"),
+    ),
+    ItsPoint(
+        phrase(f"^(?:谁|有人|有没有人)缺[席勤]过吗?{_END}"),
+        _in_office,
+        lambda said: reading(
+            Intent.QUERY_MISSING, duty="attendance", period=_this_year(said), **{GIST: "often_away"}
+        ),
+    ),
+    ItsPoint(
+        phrase(f"^(?:上次|昨天)的?[^，。]{{0,6}}应到是?(?:多少|几个?)人?{_END}"),
+        _in_office,
+        _how_many_were_due,
+    ),
+    ItsPoint(
+        phrase(f"^[今昨前]天都?哪[些几]个?支部开了?会了?{_END}"),
+        may_rank,
+        lambda said: reading(
+            Intent.QUERY_CALENDAR,
+            branch=ALL,
+            period=said.span(Tense.PAST),
+            what="all_calendars",
+            **{GIST: "all_calendars"},
+        ),
+    ),
+    ItsPoint(
+        phrase(f"^有(?:没有)?人?(?:申请延期的|延期的?申请)吗?{_END}"),
+        may_rank,
+        lambda _said: reading(Intent.QUERY_ITEMS, branch=ALL, state="extension"),
+    ),
+    ItsPoint(
+        phrase(f"{_HOW}(?:(?:取消|撤销|撤回)请?假|销假){_END}"),
+        anybody,
+        by_gist(Intent.QUERY_RULE, "taking_back"),
+    ),
+    ItsPoint(phrase(f"{_HOW}补登记?{_END}"), _in_office, by_gist(Intent.QUERY_RULE, "logging_late")),
+    ItsPoint(
+        phrase(f"{_HOW}(?:批假|(?:批准|审批|同意)请假){_END}|^请假怎么(?:审批|批准){_END}"),
+        _in_office,
+        lambda _said: reading(Intent.HELP, topic="批准请假"),
+    ),
+    ItsPoint(
+        phrase(f"{_HOW}(?:不同意|驳回|不批)请?假{_END}"),
+        _in_office,
+        lambda _said: reading(Intent.HELP, topic="不同意请假"),
+    ),
+)
