@@ -20,7 +20,7 @@ from bot.language.choice.carried_over import (
 )
 from bot.language.choice.judging import judged
 from bot.language.choice.kinds import kind
-from bot.language.choice.manners import however_it_is_said, is_a_matter, says_more
+from bot.language.choice.manners import however_it_is_said, is_a_deed, is_a_matter, says_more
 from bot.language.choice.may_i import without_what_is_only_asked
 from bot.language.choice.offering import guesses, is_remark
 from bot.language.choice.one_matter import each_once, one_matter, without_an_arrival
@@ -63,6 +63,7 @@ from bot.language.slots.resolving import without_outcome
 from bot.language.slots.telling import with_notice
 from bot.language.slots.topics import take_topic
 from bot.language.text.courtesy import without_courtesy
+from bot.language.text.letter import its_body
 from bot.language.text.normalise import as_meant, as_restarted, clean, without_pictures
 from bot.language.text.secrecy import must_not_enter
 from bot.language.text.tables import as_sentences
@@ -111,10 +112,19 @@ class Reader:
 
         A few words that name nobody mean the same from everybody in a like position: 签到 is read once, not 300 times.
         """
+        text = self._as_no_letter(text, speaker, at)
         plain = without_courtesy(text)
         if plain != text and is_a_matter(text, found := self._as_typed(plain, speaker, at)):
             return found
         return self._as_typed(text, speaker, at)
+
+    def _as_no_letter(self, text: str, speaker: Person, at: datetime) -> str:
+        """Its body, where that tells plainly of something that is recorded."""
+        body = its_body(text, speaker, lambda: self._roster.members(speaker.branch, at.date()))
+        if body == text or must_not_enter(without_pictures(text)):
+            return text
+        found = self._as_typed(without_courtesy(body), speaker, at)
+        return body if is_a_deed(found, lambda: self._as_typed(text, speaker, at)) else text
 
     def _as_typed(self, text: str, speaker: Person, at: datetime) -> Understanding:
         position = alike(text, speaker, at)
@@ -268,6 +278,7 @@ class Reader:
 
     def to_the_point(self, text: str, speaker: Person, at: datetime) -> str:
         """Without greeting and thanks; with them where they are all that it says, or are meant for others."""
+        text = self._as_no_letter(text, speaker, at)
         plain = without_courtesy(text)
         return plain if plain != text and says_more(text, plain, self.closely(plain, speaker, at)) else text
 

@@ -19,6 +19,25 @@ def is_a_matter(text: str, plain: Understanding) -> bool:
     return any(one.intent not in _POLITE for one in plain.readings) and not _is_for_others(plain)
 
 
+_DEEDS = frozenset(
+    {
+        Intent.CHECK_IN, Intent.LEAVE, Intent.LOG_STUDY, Intent.MAKE_UP, Intent.LOG_TALK, Intent.LOG_MEETING, Intent.LOG_ACTIVITY,
+        Intent.LOG_DUES,
+    }
+)  # fmt: skip
+
+
+def is_a_deed(found: Understanding, as_typed: Callable[[], Understanding]) -> bool:
+    """Of those that one reports to one's secretary; where something is asked, only if the letter was asked about, too, as the same matter."""
+    intents = {one.intent for one in found.readings}
+    if not intents or not intents <= _DEEDS:
+        return False
+    if found.asked is None:
+        return True
+    typed = as_typed()
+    return typed.asked is not None and intents == {one.intent for one in typed.readings}
+
+
 def says_more(text: str, plain: str, found: Understanding) -> bool:
     """Also what only the conversation makes something of: 都到了谢谢."""
     if _needs_its_apology(text, found):

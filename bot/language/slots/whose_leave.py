@@ -20,7 +20,7 @@ _DECIDES = (
     rf"(?:请|让|等|经|麻烦|望|报|待)?{NAME}(?:同志|那边)?(?:已经?|也|都)*(?:知道|知悉|晓得|批准?|同意|准假?(?!时|备)|点头|答应|审批)"
     "(?:了|一?下|就行|就好|即可|过|的|吧)*"
 )
-_HELPS = rf"(?:让|请|由|叫|托)?{NAME}(?:同志)?(?:能|可以|能否|可否)?(?:帮|替|代|给)(?=我|俺)(?!.[说讲打发来])"
+_HELPS = rf"(?:让|请|由|叫|托)?{NAME}(?:同志)?(?:能|可以|能否|可否|会)?(?:帮|替|代|给)(?=我|俺)(?!.[说讲打发来])"
 _SENDS = rf"{NAME}(?:同志)?(?:让|派|叫|安排|要求|喊)(?=(?:我|俺)(?!帮|替|代|给|说|捎|跟|和|转|带))"
 _STANDS_IN = rf"(?:让|请|由|叫|托|麻烦)?{NAME}(?:同志)?(?:来|先|帮忙?|代我?|替我?)*(?:主持|带着?大家|带学|领学|组织一?下|牵头|顶一?下|盯着?)"
 _GREETED = rf"^[，。 ]*{NAME}(?:同志)?[， ]?(?:你好|您好|好|早上好|上午好|下午好)(?=[，。！ ])"
@@ -186,7 +186,7 @@ def ask_if_addressed(said: Said, mark: str) -> bool:
     words = said.marks.plain(mark)
     person = said.marks.value(mark).person
     if first is None or first["who"] != mark:
-        return False
+        return _ask_if_only_named(said, mark)
     writes_to_him = (
         "：" in first["pause"] and person is not None and bool(person.offices) and not said.speaker.offices
     )
@@ -195,6 +195,25 @@ def ask_if_addressed(said: Said, mark: str) -> bool:
     if person is None or person.account == said.speaker.account or re.search("[他她]", said.words):
         return False
     _ask_which(said, person.name, BLANK + said.marks.plain(said.text[first.end() :]))
+    return True
+
+
+_TELLS_OF_HIM = phrase(f"{away.REASON}|{_LEAVE.pattern}|[他她]|[让叫托]我|[帮替代给]{NAME}|是{NAME}")
+_ONLY_NAMES_HIM = phrase(
+    f"(?:{NAME}|{DAY}|{PART}|{EVENT}|{NUMBER}|同志|我们|党?小?组|[的是人个位就还有、和跟：（）啊哈])*"
+)
+
+
+def _ask_if_only_named(said: Said, mark: str) -> bool:
+    """发烧了，明天请假，李娜教我这么说的: behind a leave that is whole, a name with other words may be anybody's."""
+    asks, _, behind = said.text.rpartition("，")
+    person = said.marks.value(mark).person
+    is_whole = _LEAVE.search(asks) and not re.search(f"{NAME}|[他她替代帮]", asks)
+    if not is_whole or mark not in behind or person in (None, said.speaker):
+        return False
+    if _TELLS_OF_HIM.search(behind) or _ONLY_NAMES_HIM.fullmatch(behind.rstrip("。")):
+        return False
+    _ask_which(said, person.name, BLANK + said.marks.plain(asks))
     return True
 
 

@@ -1,0 +1,102 @@
+"""张书记，…; …。张明 12月17日: who writes as in a letter names people and a day that are no part of the matter [decision 91]."""
+
+from collections.abc import Callable, Sequence
+
+from bot.domain.people import Office, Person
+from bot.language.phrase import phrase
+
+WhoElse = Callable[[], Sequence[Person]]
+"""Those of his branch; looked up only where a message may begin with one."""
+LONGEST, _A_CLOSING = 200, 20
+_WORD = "[\u4e00-\u9fff]"
+_SALUTATION = phrase(
+    f"(?P<before>报告|(?:尊敬|敬爱|亲爱)的|各位)?(?P<who>{_WORD}{{0,4}}?)(?P<title>(?:支部)?副?书记|党?小?组长|领导们?|党支部|党?组织)?(?:同志)?"
+    "(?P<greets>[，, ]?[你您]们?好|好)?[，,：:！!\n]+[ \u3000]*"
+)
+_WISH = "(?:周末|元旦|新年|春节|节日|假期|中秋|国庆|端午)(?:愉快|快乐|好)"
+_OPENING = phrase(
+    f"(?:(?:你?在[吗么嘛]|在不在|小助手|汇报一下|刚看到(?:通知|消息)|第一次用(?:这个)?|刚开完庭|{_WISH})[，,。？?！!\n ]+)+"
+)
+_INTRODUCTION = phrase("(?:我是|本人)?(?:(?![^，。]*[假缺到来])[^，,。 ]{1,8}(?:支部|庭|局|室|小?组)的?)?")
+_SOMEBODY = f"(?:{_WORD}{{0,3}}(?:书记|组长|领导|庭长|主任|院长)|(?P<name>{_WORD}{{2,3}}?)(?:同志)?)"
+_TOWARDS_HIM = tuple(
+    phrase(f"[，,。 ]{words}[。！!~ ]*$")
+    for words in (
+        f"(?:非常|十分)?(?:谢谢|多谢|感谢|麻烦|辛苦|有劳){_SOMEBODY}[了啦啊哈]?",
+        f"{_SOMEBODY}(?:辛苦[了啦]|费心了|也?知道的?|可以作证)",
+        f"(?:回头|一会儿?|等下)我?再?[跟和]{_SOMEBODY}说(?:一[声下])?",
+        f"恳?请{_SOMEBODY}(?:予以?)?(?:批准|知悉)",
+    )
+)
+_CLOSING = phrase(
+    f"[，,。 \n](?:恳?请(?:予以?)?(?:批准|知悉)|特此报告|此致，?敬礼|祝?{_WISH}|明天见|记[上好]了告诉我|有事打我?电话[0-9]*)[。！!~ ]*$"
+)
+_WHO_SIGNS = "(?:申请|请假|报告|登记)人[：:]?"
+_SIGNS = phrase(
+    rf"(?:(?:[。！!]|——)\s*(?:{_WHO_SIGNS})?|[，,\s]+{_WHO_SIGNS}|(?P<line>\n)\s*|(?:(?<=[了在齐])|(?<=[全都]到))[ （(])(?:[^，。\s]{{2,8}}支部)?\s*$"
+)
+_ENDS = phrase(r"(?P<day>[，,\s]*(?:20\d\d[年.-])?\d{1,2}[月.-]\d{1,2}[日号]?)?[。）)\s]*")
+_OF_HIM = phrase("[^，,。]{0,3}(?<!其)[他她]")
+_SPEAKS_OF_HIMSELF = phrase(
+    "(?!.*(?:[俩咱]|都请|两个?人|一[起块并]))(?![^，,。]*[让叫托]我)(?:(?:我|本人)(?![，,、 ])|.+[，, ]我)"
+)
+_MAY_BE_HIS_LEAVE = phrase("假|不了|不能|不[来去到]|没法")
+_GRANT_LEAVE = frozenset({Office.SECRETARY, Office.DEPUTY_SECRETARY, Office.GROUP_LEADER})
+
+
+def its_body(text: str, speaker: Person, colleagues: WhoElse) -> str:
+    """Without salutation, his own name before it, and signature; as it is where it has none."""
+    if len(text) > LONGEST:
+        return text
+    opening = _OPENING.match(text)
+    body = _without_salutation(text[opening.end() :] if opening else text, speaker, colleagues)
+    if speaker.name in body:
+        body = _without_signature(_without_his_name(body, speaker, colleagues), speaker)
+    return _without_closing(body, colleagues).strip() or text
+
+
+def _without_salutation(text: str, speaker: Person, colleagues: WhoElse) -> str:
+    found = _SALUTATION.match(text)
+    if found is None or not (found["title"] or found["who"]):
+        return text
+    who, rest = found["who"], text[found.end() :]
+    leaders = (one.name for one in colleagues() if one.offices & _GRANT_LEAVE and one != speaker)
+    if who and not any(who in (name, name[1:]) or (found["title"] and who == name[0]) for name in leaders):
+        return text
+    if found["before"] or found["greets"]:
+        return rest
+    if _OF_HIM.match(rest):
+        return text
+    # a bare name may as well say whose record follows
+    is_his_own = _SPEAKS_OF_HIMSELF.match(rest) or not (speaker.offices or _MAY_BE_HIS_LEAVE.search(rest))
+    return rest if found["title"] or is_his_own else text
+
+
+def _without_his_name(text: str, speaker: Person, colleagues: WhoElse) -> str:
+    """我是民一庭李娜，…; but 李娜，王芳明天请假 may be of both."""
+    before, _, behind = text.partition(speaker.name)
+    introduced, rest = _INTRODUCTION.fullmatch(before), behind[1:]
+    if introduced is None or not behind.startswith(tuple("，,。：: ")):
+        return text
+    is_plain = bool(before) or behind[0] in "：:"
+    return rest if is_plain or not any(rest.startswith(one.name) for one in colleagues()) else text
+
+
+def _without_closing(text: str, colleagues: WhoElse) -> str:
+    """谢谢张书记, 庭长知道: who is thanked or knows of it has no part in it."""
+    text = _CLOSING.sub("", text)
+    found = next(
+        filter(None, (one.search(text, max(0, len(text) - _A_CLOSING)) for one in _TOWARDS_HIM)), None
+    )
+    if found is None:
+        return text
+    is_somebody = not found["name"] or any(found["name"] in (one.name, one.name[1:]) for one in colleagues())
+    return text[: found.start()] if is_somebody else text
+
+
+def _without_signature(text: str, speaker: Person) -> str:
+    """On a line of its own a name may end a list: there the day must follow."""
+    before, _, behind = text.rpartition(speaker.name)
+    signs, ends = _SIGNS.search(before), _ENDS.fullmatch(behind)
+    is_signed = signs is not None and ends is not None and (ends["day"] or not signs["line"])
+    return before[: signs.start()] if signs and is_signed else text
