@@ -20,7 +20,13 @@ from bot.language.choice.carried_over import (
 )
 from bot.language.choice.judging import judged
 from bot.language.choice.kinds import kind
-from bot.language.choice.manners import however_it_is_said, is_a_deed, is_a_matter, says_more
+from bot.language.choice.manners import (
+    however_it_is_said,
+    is_a_matter,
+    is_its_body,
+    is_told_to_one,
+    says_more,
+)
 from bot.language.choice.may_i import without_what_is_only_asked
 from bot.language.choice.offering import guesses, is_remark
 from bot.language.choice.one_matter import each_once, one_matter, without_an_arrival
@@ -63,7 +69,7 @@ from bot.language.slots.resolving import without_outcome
 from bot.language.slots.telling import with_notice
 from bot.language.slots.topics import take_topic
 from bot.language.text.courtesy import without_courtesy
-from bot.language.text.letter import its_body
+from bot.language.text.letter import its_body, without_formulas
 from bot.language.text.normalise import as_meant, as_restarted, clean, without_pictures
 from bot.language.text.secrecy import must_not_enter
 from bot.language.text.tables import as_sentences
@@ -119,12 +125,17 @@ class Reader:
         return self._as_typed(text, speaker, at)
 
     def _as_no_letter(self, text: str, speaker: Person, at: datetime) -> str:
-        """Its body, where that tells plainly of something that is recorded."""
-        body = its_body(text, speaker, lambda: self._roster.members(speaker.branch, at.date()))
+        """Its body, where that is a matter. In a verdict, who is named may be the one that it is of."""
+        impersonal = without_formulas(text)
+        body = its_body(impersonal, speaker, lambda: self._roster.members(speaker.branch, at.date()))
         if body == text or must_not_enter(without_pictures(text)):
             return text
-        found = self._as_typed(without_courtesy(body), speaker, at)
-        return body if is_a_deed(found, lambda: self._as_typed(text, speaker, at)) else text
+        for words in dict.fromkeys((body, impersonal)):
+            found = self._as_typed(without_courtesy(words), speaker, at)
+            may_be = words == impersonal or is_told_to_one(found)
+            if may_be and is_its_body(text, found, lambda: self._as_typed(text, speaker, at)):
+                return words
+        return text
 
     def _as_typed(self, text: str, speaker: Person, at: datetime) -> Understanding:
         position = alike(text, speaker, at)

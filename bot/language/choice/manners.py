@@ -22,20 +22,30 @@ def is_a_matter(text: str, plain: Understanding) -> bool:
 _DEEDS = frozenset(
     {
         Intent.CHECK_IN, Intent.LEAVE, Intent.LOG_STUDY, Intent.MAKE_UP, Intent.LOG_TALK, Intent.LOG_MEETING, Intent.LOG_ACTIVITY,
-        Intent.LOG_DUES,
+        Intent.LOG_DUES, Intent.PLAN_MEETING, Intent.SUBMIT_ITEM, Intent.EXTEND_ITEM,
     }
 )  # fmt: skip
 
 
-def is_a_deed(found: Understanding, as_typed: Callable[[], Understanding]) -> bool:
-    """Of those that one reports to one's secretary; where something is asked, only if the letter was asked about, too, as the same matter."""
-    intents = {one.intent for one in found.readings}
-    if not intents or not intents <= _DEEDS:
-        return False
-    if found.asked is None:
-        return True
+_QUESTIONS = frozenset(one for one in Intent if one.startswith("query_")) - {Intent.QUERY_RULE}
+"""Whatever asks, and is not known, resembles a question about the rules."""
+
+
+def is_told_to_one(found: Understanding) -> bool:
+    """What people report to their secretary, or ask him."""
+    return _intents(found) <= _DEEDS | _QUESTIONS
+
+
+def is_its_body(text: str, found: Understanding, as_typed: Callable[[], Understanding]) -> bool:
+    """Where something is asked, only if the whole letter was asked about, too, as the same matter."""
+    if not is_a_matter(text, found) or found.asked is None:
+        return is_a_matter(text, found)
     typed = as_typed()
-    return typed.asked is not None and intents == {one.intent for one in typed.readings}
+    return typed.asked is not None and _intents(found) == _intents(typed)
+
+
+def _intents(found: Understanding) -> set[Intent]:
+    return {one.intent for one in found.readings}
 
 
 def says_more(text: str, plain: str, found: Understanding) -> bool:

@@ -35,7 +35,7 @@ _FROM_TO = phrase(
     rf"(?<![周期拜{CHINESE}\d])第?([{CHINESE}]{{1,3}}|\d{{1,2}})(?:党?支部)?[到至]第?([{CHINESE}]{{1,3}}|\d{{1,2}})党?支部"
 )
 """一到十二支部"""
-_IN_A_DATE = phrase(r"(?<=\d[./月])\d\d")
+_IN_A_DATE = phrase(r"(?<=\d[./月])\d\d|(?<=\d[./月]\d)\d(?=支部(?:党员)?大会)")
 """7.17支部活动: the day, and no seventeenth branch."""
 _LONGEST = 12
 _NOT_BEFORE_ORDINAL = phrase("(?:[哪每这那另某](?=一)|[第十]|(?:周|星期|礼拜)(?=[一二三四五六])).$")

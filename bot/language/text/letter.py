@@ -7,7 +7,7 @@ from bot.language.phrase import phrase
 
 WhoElse = Callable[[], Sequence[Person]]
 """Those of his branch; looked up only where a message may begin with one."""
-LONGEST, _A_CLOSING = 200, 20
+LONGEST, _A_CLOSING = 200, 24
 _WORD = "[\u4e00-\u9fff]"
 _SALUTATION = phrase(
     f"(?P<before>报告|(?:尊敬|敬爱|亲爱)的|各位)?(?P<who>{_WORD}{{0,4}}?)(?P<title>(?:支部)?副?书记|党?小?组长|领导们?|党支部|党?组织)?(?:同志)?"
@@ -15,7 +15,7 @@ _SALUTATION = phrase(
 )
 _WISH = "(?:周末|元旦|新年|春节|节日|假期|中秋|国庆|端午)(?:愉快|快乐|好)"
 _OPENING = phrase(
-    f"(?:(?:你?在[吗么嘛]|在不在|小助手|汇报一下|刚看到(?:通知|消息)|第一次用(?:这个)?|刚开完庭|{_WISH})[，,。？?！!\n ]+)+"
+    f"(?:(?:你?在[吗么嘛]|在不在|小助手|汇报一下|(?:能不能|可不可以)帮我登?记一下|刚看到(?:通知|消息)|第一次用(?:这个)?|刚开完庭|{_WISH})[，,。？?！!\n ]+)+"
 )
 _INTRODUCTION = phrase("(?:我是|本人)?(?:(?![^，。]*[假缺到来])[^，,。 ]{1,8}(?:支部|庭|局|室|小?组)的?)?")
 _SOMEBODY = f"(?:{_WORD}{{0,3}}(?:书记|组长|领导|庭长|主任|院长)|(?P<name>{_WORD}{{2,3}}?)(?:同志)?)"
@@ -36,7 +36,7 @@ _SIGNS = phrase(
     rf"(?:(?:[。！!]|——)\s*(?:{_WHO_SIGNS})?|[，,\s]+{_WHO_SIGNS}|(?P<line>\n)\s*|(?:(?<=[了在齐])|(?<=[全都]到))[ （(])(?:[^，。\s]{{2,8}}支部)?\s*$"
 )
 _ENDS = phrase(r"(?P<day>[，,\s]*(?:20\d\d[年.-])?\d{1,2}[月.-]\d{1,2}[日号]?)?[。）)\s]*")
-_OF_HIM = phrase("[^，,。]{0,3}(?<!其)[他她]")
+_OF_HIM = phrase("[^，,。]{0,3}(?:(?<!其)[他她]|[你您](?![们好]))")
 _SPEAKS_OF_HIMSELF = phrase(
     "(?!.*(?:[俩咱]|都请|两个?人|一[起块并]))(?![^，,。]*[让叫托]我)(?:(?:我|本人)(?![，,、 ])|.+[，, ]我)"
 )
@@ -44,15 +44,22 @@ _MAY_BE_HIS_LEAVE = phrase("假|不了|不能|不[来去到]|没法")
 _GRANT_LEAVE = frozenset({Office.SECRETARY, Office.DEPUTY_SECRETARY, Office.GROUP_LEADER})
 
 
+def without_formulas(text: str) -> str:
+    """在吗？…，周末愉快: those that name nobody."""
+    opening = _OPENING.match(text) if len(text) <= LONGEST else None
+    rest = text[opening.end() :] if opening else text
+    closing = _CLOSING.search(rest, max(0, len(rest) - _A_CLOSING))
+    return (rest[: closing.start()] if closing else rest) or text
+
+
 def its_body(text: str, speaker: Person, colleagues: WhoElse) -> str:
-    """Without salutation, his own name before it, and signature; as it is where it has none."""
+    """Without salutation, his own name before it, thanks to somebody, and signature; as it is where it has none."""
     if len(text) > LONGEST:
         return text
-    opening = _OPENING.match(text)
-    body = _without_salutation(text[opening.end() :] if opening else text, speaker, colleagues)
+    body = _without_salutation(text, speaker, colleagues)
     if speaker.name in body:
         body = _without_signature(_without_his_name(body, speaker, colleagues), speaker)
-    return _without_closing(body, colleagues).strip() or text
+    return without_formulas(_without_closing(body, colleagues)).strip() or text
 
 
 def _without_salutation(text: str, speaker: Person, colleagues: WhoElse) -> str:
@@ -84,7 +91,6 @@ def _without_his_name(text: str, speaker: Person, colleagues: WhoElse) -> str:
 
 def _without_closing(text: str, colleagues: WhoElse) -> str:
     """谢谢张书记, 庭长知道: who is thanked or knows of it has no part in it."""
-    text = _CLOSING.sub("", text)
     found = next(
         filter(None, (one.search(text, max(0, len(text) - _A_CLOSING)) for one in _TOWARDS_HIM)), None
     )
