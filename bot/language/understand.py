@@ -60,6 +60,7 @@ from bot.language.marking.numbers import mark_numbers
 from bot.language.marking.said import Said, reading
 from bot.language.marking.subjects import Subjects
 from bot.language.phrase import phrase
+from bot.language.pruning.letter import its_body, without_formulas
 from bot.language.pruning.standing import what_stands
 from bot.language.slots.desk import documents
 from bot.language.slots.fills import fill
@@ -69,7 +70,6 @@ from bot.language.slots.resolving import without_outcome
 from bot.language.slots.telling import with_notice
 from bot.language.slots.topics import take_topic
 from bot.language.text.courtesy import without_courtesy
-from bot.language.text.letter import its_body, without_formulas
 from bot.language.text.normalise import as_meant, as_restarted, clean, without_pictures
 from bot.language.text.secrecy import must_not_enter
 from bot.language.text.tables import as_sentences
@@ -127,7 +127,9 @@ class Reader:
     def _as_no_letter(self, text: str, speaker: Person, at: datetime) -> str:
         """Its body, where that is a matter. In a verdict, who is named may be the one that it is of."""
         impersonal = without_formulas(text)
-        body = its_body(impersonal, speaker, lambda: self._roster.members(speaker.branch, at.date()))
+        body = its_body(
+            impersonal, speaker, at.date(), lambda: self._roster.members(speaker.branch, at.date())
+        )
         if body == text or must_not_enter(without_pictures(text)):
             return text
         for words in dict.fromkeys((body, impersonal)):

@@ -4,9 +4,10 @@ from collections.abc import Callable
 
 import pytest
 
+from bot.domain.people import Office
 from bot.language.intents import Intent, Reading, Settles, Waiting
 from bot.language.text.courtesy import without_courtesy
-from learning.examples import comparable, lines, reader
+from learning.examples import Line, comparable, lines, reader, roster
 
 MANNERS: dict[str, Callable[[str], str]] = {
     "thanks": "{}谢谢你".format,
@@ -37,6 +38,40 @@ def test_a_weeks_messages_are_read_alike(manner: str) -> None:
         one.text for at, one in enumerate(BARE) if read(MANNERS[manner](one.text), at) != read(one.text, at)
     ]
     assert others == []
+
+
+LETTERS = {
+    "is anybody there": "在吗？{said}",
+    "salutation": "尊敬的{surname}书记：{said}",
+    "report": "报告书记，{said}",
+    "introduction": "我是{speaker}，{said}",
+    "thanks to the secretary": "{said}，谢谢{surname}书记",
+    "signature": "{said}。{speaker}",
+    "signature and day": "{said}\n{speaker}\n{at.month}月{at.day}日",
+}
+DEEDS = [
+    line
+    for line in BARE
+    if {one.intent for one in line.readings}
+    <= {Intent.LEAVE, Intent.CHECK_IN, Intent.LOG_MEETING, Intent.MAKE_UP}
+    if Office.SECRETARY not in line.speaker.offices and line.speaker.name not in line.text
+    if reader().read(line.text, line.speaker, line.at).asked is None and "书记" not in line.text
+]
+
+
+@pytest.mark.parametrize("letter", LETTERS)
+def test_who_is_greeted_thanked_or_signs_has_no_part_in_it(letter: str) -> None:
+    """[decision 91]"""
+
+    def differs(line: Line) -> bool:
+        secretary = roster().secretary(line.speaker.branch, line.at.date())
+        named = {"speaker": line.speaker.name, "surname": secretary.name[0] if secretary else ""}
+        written = LETTERS[letter].format(said=line.text, at=line.at, **named)
+        plain, framed = (reader().read(one, line.speaker, line.at).readings for one in (line.text, written))
+        return comparable(plain) != comparable(framed)
+
+    assert len(DEEDS) > 40
+    assert [line.text for line in DEEDS if differs(line)] == []
 
 
 @pytest.mark.parametrize(

@@ -38,8 +38,10 @@ def is_told_to_one(found: Understanding) -> bool:
 
 def is_its_body(text: str, found: Understanding, as_typed: Callable[[], Understanding]) -> bool:
     """Where something is asked, only if the whole letter was asked about, too, as the same matter."""
-    if not is_a_matter(text, found) or found.asked is None:
-        return is_a_matter(text, found)
+    if not is_a_matter(text, found) or Intent.NOTIFY in _intents(found):
+        return False
+    if found.asked is None:
+        return True
     typed = as_typed()
     return typed.asked is not None and _intents(found) == _intents(typed)
 

@@ -1,8 +1,10 @@
 """张书记，…; …。张明 12月17日: who writes as in a letter names people and a day that are no part of the matter [decision 91]."""
 
 from collections.abc import Callable, Sequence
+from datetime import date
 
 from bot.domain.people import Office, Person
+from bot.language.marking.away import REASON
 from bot.language.phrase import phrase
 
 WhoElse = Callable[[], Sequence[Person]]
@@ -28,18 +30,21 @@ _TOWARDS_HIM = tuple(
         f"恳?请{_SOMEBODY}(?:予以?)?(?:批准|知悉)",
     )
 )
-_CLOSING = phrase(
-    f"[，,。 \n](?:恳?请(?:予以?)?(?:批准|知悉)|特此报告|此致，?敬礼|祝?{_WISH}|明天见|记[上好]了告诉我|有事打我?电话[0-9]*)[。！!~ ]*$"
-)
-_WHO_SIGNS = "(?:申请|请假|报告|登记)人[：:]?"
+_CLOSING = phrase(f"[，,。 \n](?:请知悉|特此报告|此致，?敬礼|祝?{_WISH}|明天见|记[上好]了告诉我)[。！!~ ]*$")
+_WHO_SIGNS = "(?:申请|报告|登记)人[：:]?"
 _SIGNS = phrase(
-    rf"(?:(?:[。！!]|——)\s*(?:{_WHO_SIGNS})?|[，,\s]+{_WHO_SIGNS}|(?P<line>\n)\s*|(?:(?<=[了在齐])|(?<=[全都]到))[ （(])(?:[^，。\s]{{2,8}}支部)?\s*$"
+    rf"(?:(?:[。！!]|——)\s*(?:{_WHO_SIGNS})?|[，,\s]+{_WHO_SIGNS}|(?P<line>\n)\s*)(?:[^，。\s]{{2,8}}支部)?\s*$"
 )
-_ENDS = phrase(r"(?P<day>[，,\s]*(?:20\d\d[年.-])?\d{1,2}[月.-]\d{1,2}[日号]?)?[。）)\s]*")
+_ENDS = phrase(r"(?P<day>[，,\s]*(?:20\d\d[年.-])?(?P<month>\d{1,2})[月.-](?P<of_it>\d{1,2})[日号]?)?[。\s]*")
 _OF_HIM = phrase("[^，,。]{0,3}(?:(?<!其)[他她]|[你您](?![们好]))")
-_SPEAKS_OF_HIMSELF = phrase(
-    "(?!.*(?:[俩咱]|都请|两个?人|一[起块并]))(?![^，,。]*[让叫托]我)(?:(?:我|本人)(?![，,、 ])|.+[，, ]我)"
+_IS_SAID_OF_HIM = phrase(
+    f"(?:[今昨明]天|[也都]|已经?|刚才?)*(?:[到来]了|没[来到]|请了?假|缺席|迟到|讲[了的]|主持|{REASON}[^，,。我]{{0,4}}(?:$|[，,]?请假了?$))"
 )
+"""张书记，到了: from who keeps the roll, that may be a line of it."""
+_SPEAKS_OF_HIMSELF = phrase(
+    "(?:我|本人)(?![们，,、和跟 给替代帮问记])(?!.*(?:[俩咱]|都请|两个?人|一[起块并]))"
+)
+_PLAYS_A_PART = phrase("^(?:[今昨]天)?(?:讲[了的]|主持|主讲)")
 _MAY_BE_HIS_LEAVE = phrase("假|不了|不能|不[来去到]|没法")
 _GRANT_LEAVE = frozenset({Office.SECRETARY, Office.DEPUTY_SECRETARY, Office.GROUP_LEADER})
 
@@ -52,13 +57,13 @@ def without_formulas(text: str) -> str:
     return (rest[: closing.start()] if closing else rest) or text
 
 
-def its_body(text: str, speaker: Person, colleagues: WhoElse) -> str:
+def its_body(text: str, speaker: Person, today: date, colleagues: WhoElse) -> str:
     """Without salutation, his own name before it, thanks to somebody, and signature; as it is where it has none."""
     if len(text) > LONGEST:
         return text
     body = _without_salutation(text, speaker, colleagues)
     if speaker.name in body:
-        body = _without_signature(_without_his_name(body, speaker, colleagues), speaker)
+        body = _without_signature(_without_his_name(body, speaker), speaker, today)
     return without_formulas(_without_closing(body, colleagues)).strip() or text
 
 
@@ -72,21 +77,23 @@ def _without_salutation(text: str, speaker: Person, colleagues: WhoElse) -> str:
         return text
     if found["before"] or found["greets"]:
         return rest
-    if _OF_HIM.match(rest):
+    if _OF_HIM.match(rest) or (speaker.offices and _IS_SAID_OF_HIM.match(rest)):
         return text
     # a bare name may as well say whose record follows
-    is_his_own = _SPEAKS_OF_HIMSELF.match(rest) or not (speaker.offices or _MAY_BE_HIS_LEAVE.search(rest))
+    is_his_own = _SPEAKS_OF_HIMSELF.match(rest) or (
+        "同志" in found[0] and not (speaker.offices or _MAY_BE_HIS_LEAVE.search(rest))
+    )
     return rest if found["title"] or is_his_own else text
 
 
-def _without_his_name(text: str, speaker: Person, colleagues: WhoElse) -> str:
+def _without_his_name(text: str, speaker: Person) -> str:
     """我是民一庭李娜，…; but 李娜，王芳明天请假 may be of both."""
     before, _, behind = text.partition(speaker.name)
     introduced, rest = _INTRODUCTION.fullmatch(before), behind[1:]
     if introduced is None or not behind.startswith(tuple("，,。：: ")):
         return text
     is_plain = bool(before) or behind[0] in "：:"
-    return rest if is_plain or not any(rest.startswith(one.name) for one in colleagues()) else text
+    return rest if is_plain and not _PLAYS_A_PART.search(rest) else text
 
 
 def _without_closing(text: str, colleagues: WhoElse) -> str:
@@ -97,12 +104,14 @@ def _without_closing(text: str, colleagues: WhoElse) -> str:
     if found is None:
         return text
     is_somebody = not found["name"] or any(found["name"] in (one.name, one.name[1:]) for one in colleagues())
-    return text[: found.start()] if is_somebody else text
+    return text[: found.start()] + "，请批准" * ("批准" in found[0]) if is_somebody else text
 
 
-def _without_signature(text: str, speaker: Person) -> str:
-    """On a line of its own a name may end a list: there the day must follow."""
+def _without_signature(text: str, speaker: Person, today: date) -> str:
+    """On a line of its own a name may end a list: there the day must follow. Another day than this one may be that of the deed."""
     before, _, behind = text.rpartition(speaker.name)
     signs, ends = _SIGNS.search(before), _ENDS.fullmatch(behind)
-    is_signed = signs is not None and ends is not None and (ends["day"] or not signs["line"])
-    return before[: signs.start()] if signs and is_signed else text
+    if signs is None or ends is None:
+        return text
+    is_of_today = ends["day"] and (int(ends["month"]), int(ends["of_it"])) == (today.month, today.day)
+    return before[: signs.start()] if is_of_today or not (ends["day"] or signs["line"]) else text
