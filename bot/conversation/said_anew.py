@@ -35,6 +35,11 @@ def asked_anew(
         return None
     if waits is not None and (waits.shown or waits.asked_at >= last.asked_at):
         return None
+    if (
+        message.slots.get("kind") == "human"
+        and message.slots.get("branch", message.sender.branch) != message.sender.branch
+    ):
+        return None  # 十一支部书记是谁 names its own
     said, before = _marked(message, message.text), _marked(message, last.question)
     if (problems := _other_problems(message, alone, said, last, work)) is not None:
         return problems

@@ -47,7 +47,9 @@ _PROMISED = {
 _WITH_SOMEBODY = phrase(f"{NAME}.*[谈聊]")
 _WAS_NOT_HELD = phrase("(?!.*[补我自])[^，。]*没有?[学开搞]成?[，。 ].*(?:冲掉|冲了|取消|放假|停).*")
 _DONE_ALL_THE_SAME = phrase("(?<![快没有])[看学补读]完了|[补看学]完[，。 ]|补[上好齐]了|[登记]")
-_ONLY_MEANT_TO = phrase("本来(?:想|打算|准备)请个?假.*[，。 ]我?就?不请了[哈啊。]*$")
+_ONLY_MEANT_TO = phrase(
+    "本来(?:想|打算|准备)请个?假.*[，。 ]我?就?不请了[哈啊。]*$|照常参加，不[必用][替给帮]我请假。?$"
+)
 _FROM_THAT_DAYS_MEETING = phrase(f"{DAY}{PART}?(?:的|那个)会[^，。]{{0,4}}请个?假")
 """周三的会请假，周五学习能来: the session that is named is the one that he comes to."""
 _COMES = phrase(

@@ -142,7 +142,9 @@ def whose_make_up(said: Said, read: Understanding) -> Understanding | None:
     return Understanding(readings, read.asked if len(read.readings) > 1 else None)
 
 
-_HAS_COME = phrase(f"(?P<who>{NAME})(?:同志)?(?:也|已经?|刚才?|人)*(?:[到来]|参加)了[^我俺]*")
+_HAS_COME = phrase(
+    f"(?P<who>{NAME})(?:同志)?(?:也|已经?|刚才?|人)*(?:[到来]|参加)了(?:[^我俺]|[坐在]我旁边|[让叫托]我帮)*"
+)
 _FOR_SOMEBODY = phrase("(?:那|就|你|请)*[给帮替][他她][^，。我]{0,6}假[^我]*")
 
 
