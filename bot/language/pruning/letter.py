@@ -44,6 +44,7 @@ _IS_SAID_OF_HIM = phrase(
 _SPEAKS_OF_HIMSELF = phrase(
     "(?:我|本人)(?![们，,、和跟 给替代帮问记])(?!.*(?:[俩咱]|都请|两个?人|一[起块并]))"
 )
+_OF_BOTH = phrase("[俩都均等也]|两|二人|一[起块并]|[他她]们|^.{2,4}[、，,和]")
 _PLAYS_A_PART = phrase("^(?:[今昨]天)?(?:讲[了的]|主持|主讲)")
 _MAY_BE_HIS_LEAVE = phrase("假|不了|不能|不[来去到]|没法")
 _GRANT_LEAVE = frozenset({Office.SECRETARY, Office.DEPUTY_SECRETARY, Office.GROUP_LEADER})
@@ -83,7 +84,15 @@ def _without_salutation(text: str, speaker: Person, colleagues: WhoElse) -> str:
     is_his_own = _SPEAKS_OF_HIMSELF.match(rest) or (
         "同志" in found[0] and not (speaker.offices or _MAY_BE_HIS_LEAVE.search(rest))
     )
-    return rest if found["title"] or is_his_own else text
+    is_of_another = "同志" in found[0] and not _OF_BOTH.search(rest) and _begins_with_one(rest, colleagues)
+    return rest if found["title"] or is_his_own or is_of_another else text
+
+
+def _begins_with_one(text: str, colleagues: WhoElse) -> bool:
+    """张华同志，李娜明天出差…; in a list both would be 同志."""
+    return any(
+        text.startswith(one.name) and not text.startswith("同志", len(one.name)) for one in colleagues()
+    )
 
 
 def _without_his_name(text: str, speaker: Person) -> str:

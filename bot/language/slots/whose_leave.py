@@ -194,10 +194,19 @@ def ask_if_addressed(said: Said, mark: str) -> bool:
     )
     if not ("，" in first["pause"] or _TITLE.search(words) or writes_to_him):
         return False
-    if person is None or person.account == said.speaker.account or re.search("[他她]", said.words):
+    if person is None or person.account == said.speaker.account or _is_he(said, first.end()):
         return False
     _ask_which(said, person.name, BLANK + said.marks.plain(said.text[first.end() :]))
     return True
+
+
+_ONE_OF_THE_FAMILY = phrase(f"(?:{KIN})[^他她]*[带陪送接][他她]")
+
+
+def _is_he(said: Said, behind_his_name: int) -> bool:
+    """老周，他明天来不了; not 老周，孩子病了得带他去医院."""
+    rest = said.text[behind_his_name:]
+    return re.search("[他她]", _ONE_OF_THE_FAMILY.sub("", rest)) is not None
 
 
 _TELLS_OF_HIM = phrase(f"{away.REASON}|{_LEAVE.pattern}|[他她]|[让叫托]我|[帮替代给]{NAME}|是{NAME}")
