@@ -61,7 +61,7 @@ FACTS = {
     "words": 1.0,
 }
 """The tables in the order in which they are made, and what a fact counts in each."""
-FAINT = {"intents": 0.093, "gists": 0.113, "rivals": 0.04, "pauses": 0.3, "words": 0.32}
+FAINT = {"intents": 0.093, "gists": 0.113, "rivals": 0.04, "pauses": 0.3, "words": 0.32, "seams": 0.1}
 """Smaller weights of the large tables are left out."""
 MOST = {"intents": 350_000, "gists": 174_000, "pauses": 74_000}
 ONLY = {"pauses": dictation.PAUSE, "seams": matters.CUT, "rivals": sifting.STRAY}
@@ -305,11 +305,12 @@ def _lessons_of(name: str) -> Iterable[Lesson]:
             marked = {said.text: corpus for corpus, said, _ in messages()}
             return (one for text, corpus in marked.items() for one in pauses.lessons(corpus, text))
         case matters.TABLE:
-            return (
+            as_said = (
                 one
                 for corpus, said, meant in messages()
                 for one in seams.lessons(corpus, dictation.with_its_pauses(said), meant)
             )
+            return (*as_said, *seams.of_pairs(_lines()))
         case sifting.TABLE:
             return _of_rivals()
         case two_answers.TABLE:

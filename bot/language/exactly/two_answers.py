@@ -62,8 +62,8 @@ class Half:
 
 
 def may_need_two(text: str) -> bool:
-    """A first look, before its words are marked."""
-    return SHORTEST <= len(text) <= LONGEST and "\n" not in text
+    """A first look, before its words are marked. Two lines may be two matters; more are a list."""
+    return SHORTEST <= len(text) <= LONGEST and text.count("\n") < 2
 
 
 def in_two(

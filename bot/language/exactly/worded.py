@@ -177,7 +177,9 @@ def _from_a_whole_word(said: Said, one: Reading, note: str) -> str:
         else None
     ):
         return began[0] + note
-    if denied := re.search(f"(?:(?:未|没有?)[写填附交签传]|[光只][说写])(?={re.escape(note)})", said.words):
+    if denied := re.search(
+        f"(?:(?:未|没有?)[写填附交签传]|[光只][说写]|[光只](?=[说写]))(?={re.escape(note)})", said.words
+    ):
         return denied[0] + note  # what lacks is not told by its name alone
     if note.startswith("开栏") and f"公{note}" in said.words:
         return f"公{note}"

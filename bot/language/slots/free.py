@@ -45,6 +45,8 @@ def free_words(said: Said, told: Told, by_rules: Sequence[Reading] = ()) -> list
         ):
             words = _without_who_was_away(said, span)
             found.append(Found(span, without_numbers(said.plain(_EDGES.sub("", words)))))
+    if told is Told.MEETING and not words_of(found, Free.TOPIC):
+        found += [one for one in known if _is_its_topic(said, one)]
     return list({(one.span.what, one.words): one for one in found if len(one.words) > 1}.values())
 
 
@@ -110,7 +112,21 @@ def _joined(found: Sequence[Span]) -> list[Span]:
     return whole
 
 
+_LABELLED_TOPIC = phrase("[，。](?:主题|议题|题目)[是为：]([^，。；、和及 ]{2,12})。?$")
+
+
+def _is_its_topic(said: Said, known: Found) -> bool:
+    """…，议题是研究发展党员: a few words between their label and the end, whatever the weights make of them."""
+    labelled = _LABELLED_TOPIC.search(said.words) if known.span.what is Free.TOPIC else None
+    is_whole = labelled is not None and labelled[1] == known.words
+    return (
+        is_whole and _without_who_was_away(said, known.span) == said.text[known.span.start : known.span.end]
+    )
+
+
 def _is_as_good(said: Said, known: Found, span: Span) -> bool:
+    if known.span.has(span.start) and _is_its_topic(said, known):
+        return True
     if known.span.end == span.end and known.span.start <= span.start:
         return _ITS_VERB.fullmatch(said.marks.plain(said.text[known.span.start : span.start])) is not None
     if known.span.start == span.start and re.fullmatch(NUMBER, said.text[known.span.end : span.end]):

@@ -4,6 +4,7 @@ Every seam of a message is weighed: by what each side would be about on its own,
 The weights come from the corpora (learning/seams.py).
 """
 
+import re
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass
 
@@ -19,6 +20,8 @@ MOST_SEAMS, LONGEST = 8, 120
 """A message with more of them, or longer, is one document."""
 HARDLY, PLAINLY = -0.7, -0.1
 """So much at least must speak for the matter of either side, and so much that somebody was there."""
+NEARLY = -0.8
+"""Where two matters are told apart at a comma, a full stop between the same two for which so much speaks is the place."""
 _WRITTEN_AT_ONCE = frozenset({Intent.CHECK_IN, Intent.LOG_STUDY})
 _WAS_THERE = phrase(f"[签到来在了过已啦咧完]|参加|打卡|出席|{LENGTH}")
 """Not 学习我是真想去."""
@@ -33,6 +36,8 @@ SEAM = phrase(
 )
 """A pause, or where somebody who dictates goes on without one."""
 _SENTENCE = phrase("[。；？！\n]+(?=..)")
+_STOPS = "。；？！\n"
+_TURNS = phrase("另外|顺便|[捎顺]带|再就是|再一个|还有个事|对了")
 _LABELLED = phrase("(?:^|[\n，。；])[\u4e00-\u9fff]{2,5}：")
 _BARE_QUESTION = phrase(
     "[，。 ](?:(?:这样|这个|那|我?看|你看|大家)?(?:行不行|可以吗|可以不|行吗|行不|算数吗|有效吗|有效不|够吗|够不够"
@@ -81,14 +86,31 @@ class Seam:
     def fainter(self) -> float:
         return min(self.before.weight, self.behind.weight)
 
+    @property
+    def parts(self) -> tuple[Intent, Intent]:
+        return self.before.intent, self.behind.intent
+
+    @property
+    def is_wide(self) -> bool:
+        return is_wide(self.before.text, self.behind.text)
+
+
+def is_wide(before: str, behind: str) -> bool:
+    """A sentence ends here, or the speaker says that something else follows."""
+    return before[-1] in _STOPS or _TURNS.match(behind) is not None
+
 
 def matters(text: str, weigh: Weigh) -> list[str]:
     """The texts of the matters that a marked message is about; one when it is about one thing."""
-    weighed = ((shipped(TABLE).weighed(*noticed(seam))[CUT], seam) for seam in seams(text, weigh))
+    weighed = [(shipped(TABLE).weighed(*noticed(seam))[CUT], seam) for seam in seams(text, weigh)]
     cuts = [(weight, seam) for weight, seam in weighed if weight > 0]
     if not cuts:
         return _between_two_alike(text, weigh)
     _, best = max(cuts, key=lambda cut: (cut[1].behind.text.startswith(("另：", "另，", "另外")), cut[0]))
+    wider = [
+        seam for weight, seam in weighed if weight > NEARLY and seam.is_wide and seam.parts == best.parts
+    ]
+    best = wider[0] if len(wider) == 1 else best
     return [*matters(best.before.text, weigh), *matters(best.behind.text, weigh)]
 
 
@@ -111,7 +133,7 @@ def seams(text: str, weigh: Weigh) -> Iterator[Seam]:
     if len(places) > MOST_SEAMS:
         places = [found.end() for found in _SENTENCE.finditer(text)][:MOST_SEAMS]
     for place in places:
-        if _YES_OR_NO.search(text) and not _ASKS_FOR_SOMETHING.search(text, place):
+        if _YES_OR_NO.search(text) and not _is_a_question_of_its_own(text, place):
             return
         if _LEADS_TO_IT.search(text, 0, place) or _is_within_a_report(text, place):
             continue
@@ -119,6 +141,14 @@ def seams(text: str, weigh: Weigh) -> Iterator[Seam]:
         before = _side(text[:place], weigh) if behind is not None else None
         if before is not None and behind is not None and before.intent is not behind.intent:
             yield Seam(before, behind)
+
+
+def _is_a_question_of_its_own(text: str, place: int) -> bool:
+    """…。刘洋请假了没; else it puts in question what went before."""
+    names_another = (
+        text[place - 1] in _STOPS and re.match(NAME, text[place:]) and text[place] not in text[:place]
+    )
+    return bool(names_another or _ASKS_FOR_SOMETHING.search(text, place))
 
 
 def _is_within_a_report(text: str, place: int) -> bool:
@@ -152,9 +182,21 @@ def noticed(seam: Seam) -> tuple[list[str], list[str]]:
         *(f"both above {level}" for level in LEVELS if seam.fainter > level),
         *_of_side("before", seam.before),
         *_of_side("behind", seam.behind),
+        *_of_its_width(seam),
         *(f"each its {kind}" for kind in sorted(_kinds(seam.before) & _kinds(seam.behind))),
     ]
     return list(dict.fromkeys(words)), facts
+
+
+def _of_its_width(seam: Seam) -> Iterator[str]:
+    """党课在哪。发烧了，明天请假: a full stop or 另外 parts more than a comma, and the fever is of the leave."""
+    before, behind = seam.before.text, seam.behind.text
+    here = "turn" if _TURNS.match(behind) else "stop" if before[-1] in _STOPS else "pause"
+    wider = _TURNS.search(before, 1) or _TURNS.search(behind, 1)
+    stops = _SENTENCE.search(before) or _SENTENCE.search(behind)
+    width = f"{here}, elsewhere {'a turn' if wider else 'a stop' if stops else 'none'}"
+    yield width
+    yield from (f"{width}, both above {level}" for level in LEVELS if seam.fainter > level)
 
 
 def _of_side(name: str, side: Side) -> Iterator[str]:
