@@ -10,14 +10,13 @@ from bot.affairs import inspection_plans, inspections
 from bot.affairs.draws import draw_branches
 from bot.affairs.inspection_plans import Wanted
 from bot.chat import Reply
-from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.router import Audience, Message, Proposal, Question, Router
 from bot.domain import permissions
 from bot.domain.inspection import Inspection
 from bot.domain.people import Role, Roster
 from bot.domain.rectification import Manner
 from bot.domain.refused_work import TooFewInspectors
-from bot.language.intents import Intent
+from bot.language.intents import SHOWN_FIRST, Intent
 from bot.language.slots.inspection import INSPECTORS
 from bot.store.inspections import Draw
 from bot.store.work import Work

@@ -9,7 +9,6 @@ from bot.affairs.leave_requests import Request
 from bot.affairs.plans import planned_days
 from bot.chat import Reply
 from bot.conversation.completing import INSTEAD, made_before
-from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.leave_again import REPLACES
 from bot.conversation.leave_listed import leaves_them_out, those_on_it
 from bot.conversation.leave_ruled import INSTEAD_OF_RULING
@@ -21,7 +20,7 @@ from bot.domain import permissions
 from bot.domain.activity import Event, Leave, Presence, Reason
 from bot.domain.people import Person
 from bot.domain.refusal import NoLeaveWaits, NotAllowed, NotFound, NotOpenHere
-from bot.language.intents import Choice, Intent
+from bot.language.intents import SHOWN_FIRST, Choice, Intent
 from bot.language.marking.cues import Cue
 from bot.store.work import Work
 

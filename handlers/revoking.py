@@ -9,7 +9,6 @@ from bot.affairs.records import REVOCABLE
 from bot.chat import Reply
 from bot.conversation import less_leave, which_problem
 from bot.conversation.completing import LATELY
-from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.in_a_group import last_was_done_elsewhere
 from bot.conversation.more_than_meant import to_be_shown
 from bot.conversation.own_record import described, done_since, in_full, of_the_same_message, what_is_left
@@ -23,7 +22,7 @@ from bot.domain.activity import (
 from bot.domain.case import Case
 from bot.domain.ledger import Pledge
 from bot.domain.refusal import RecordedSince
-from bot.language.intents import SAID, Choice, Intent
+from bot.language.intents import SAID, SHOWN_FIRST, Choice, Intent
 from bot.language.marking.cues import Cue
 from bot.store.entry import OwnRecord
 from bot.store.work import Work

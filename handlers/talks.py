@@ -7,13 +7,12 @@ from bot import wording
 from bot.affairs import activities
 from bot.chat import Reply
 from bot.conversation.completing import made_before
-from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.one_breath import in_its_place
 from bot.conversation.own_record import described
 from bot.conversation.router import Message, Proposal, Router
 from bot.conversation.slots import day_of
 from bot.conversation.talk_again import WAS_ON
-from bot.language.intents import Intent
+from bot.language.intents import SHOWN_FIRST, Intent
 from bot.store.work import Work
 
 routes = Router()

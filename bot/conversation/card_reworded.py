@@ -5,7 +5,6 @@ from dataclasses import replace
 
 from bot.conversation import every_change, of_the_office, reminder_changed, waiting
 from bot.conversation.card_of_rows import with_its_rows_changed
-from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.one_of_them import with_their_hours
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import shown_last
@@ -31,6 +30,7 @@ from bot.language.context.readdressing import (
 )
 from bot.language.intents import (
     PEOPLE,
+    SHOWN_FIRST,
     Asked,
     Intent,
     Reading,

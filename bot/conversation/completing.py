@@ -7,7 +7,6 @@ from collections.abc import Mapping, Sequence
 from datetime import date, timedelta
 
 from bot.affairs import records
-from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.leave_again import REPLACES
 from bot.conversation.own_record import made_with
 from bot.conversation.router import Message
@@ -17,7 +16,7 @@ from bot.language.cards.card_changes import with_changes
 from bot.language.context.just_after import tells_when_he_did_it
 from bot.language.context.referring import is_a_rate, names_no_time
 from bot.language.context.which_record import calls_it_something
-from bot.language.intents import Intent, Reading, Settles, Understanding, Waiting
+from bot.language.intents import SHOWN_FIRST, Intent, Reading, Settles, Understanding, Waiting
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import NAME, PERIOD

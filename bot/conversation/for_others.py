@@ -7,13 +7,11 @@ from bot.affairs.today import on_now
 from bot.conversation.router import Message
 from bot.language.choice.offering import shall_i
 from bot.language.exactly.for_others import made_up_by_others, roll_call
-from bot.language.intents import WRITES, Asked, Intent, Reading, Understanding
+from bot.language.intents import SHOWN_FIRST, WRITES, Asked, Intent, Reading, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.said import Said, reading
 from bot.store.work import Work
 
-SHOWN_FIRST = "shown_first"
-"""The slot of a leave, or a talk, that is not written without a yes."""
 _MAY_BE = frozenset(
     {
         Intent.MAKE_UP,

@@ -22,7 +22,6 @@ from bot.conversation.chasing import by_his_name
 from bot.conversation.completing import INSTEAD
 from bot.conversation.each_matter import each_matter
 from bot.conversation.each_meeting import each_meeting_changed
-from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.handed_out import handed_out
 from bot.conversation.hearing import MustWrite
 from bot.conversation.joining import joined
@@ -48,6 +47,7 @@ from bot.language.context.wavering import Wavers
 from bot.language.intents import (
     NONE_OF_THESE,
     SAID,
+    SHOWN_FIRST,
     Asked,
     Choice,
     Intent,

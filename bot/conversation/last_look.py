@@ -5,7 +5,6 @@ from dataclasses import replace
 
 from bot import wording
 from bot.conversation.completing import INSTEAD
-from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.last_step import INSTEAD_OF
 from bot.conversation.leave_again import REPLACES
 from bot.conversation.router import Message
@@ -19,7 +18,7 @@ from bot.language.context.some_problems import is_left_out
 from bot.language.context.verdicts import reason
 from bot.language.context.wavering import LOOKED_AT, Wavers, framed, is_denied, wavers
 from bot.language.exactly.whose_problem import OF_BRANCHES
-from bot.language.intents import WRITES, Intent, Reading
+from bot.language.intents import SHOWN_FIRST, WRITES, Intent, Reading
 from bot.language.marking.cues import Cue
 from bot.language.marking.said import Said
 from bot.language.pruning.disowned import is_given_up

@@ -10,7 +10,6 @@ from datetime import timedelta
 from bot.affairs import problems
 from bot.chat import Reply
 from bot.conversation import problem_named
-from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.own_record import last_own
 from bot.conversation.router import Message, Proposal, Question
 from bot.domain import permissions
@@ -19,7 +18,7 @@ from bot.domain.refusal import RecordedSince
 from bot.language.cards import notes
 from bot.language.context.pointing import denied, may_be_problems, to_take_back, withdraws_an_objection
 from bot.language.context.verdicts import Verdict, last_day_named, reason, verdict, without_hesitation
-from bot.language.intents import Intent, Reading, Understanding
+from bot.language.intents import SHOWN_FIRST, Intent, Reading, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.problem_cues import ProblemCue
 from bot.language.marking.said import Said, reading

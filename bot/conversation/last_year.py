@@ -9,7 +9,6 @@ from datetime import date
 from bot import wording
 from bot.affairs.standings import is_still_to_be_rated
 from bot.chat import Reply
-from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import FRESH
 from bot.domain.activity import Event
@@ -17,6 +16,7 @@ from bot.domain.measures import yearly_meeting
 from bot.language.choice.offering import SAY_YES
 from bot.language.context import replies, which_year
 from bot.language.intents import (
+    SHOWN_FIRST,
     WRITES,
     Asked,
     Intent,

@@ -11,13 +11,12 @@ from bot.affairs import leave_requests, leave_verdicts
 from bot.affairs.leave_requests import Request
 from bot.affairs.leave_verdicts import Ruling
 from bot.affairs.records import REVOCABLE
-from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.own_record import last_own
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import FRESH, shown_before_the_notice, shown_last
 from bot.language.context import rulings
 from bot.language.context.just_after import verdicts_by_place, what_slipped
-from bot.language.intents import Intent, Reading, Sure, Understanding
+from bot.language.intents import SHOWN_FIRST, Intent, Reading, Sure, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import NAME

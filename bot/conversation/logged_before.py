@@ -7,7 +7,7 @@ from math import inf
 from bot.affairs.meetings import existing
 from bot.affairs.today import on_now, to_report
 from bot.conversation import his_plans
-from bot.conversation.for_others import SHOWN_FIRST, shown_first
+from bot.conversation.for_others import shown_first
 from bot.conversation.just_said import JUST
 from bot.conversation.known_leave import EXCUSED
 from bot.conversation.own_record import last_meeting, last_of_its_kind, named_by_its_day, record_shown
@@ -22,7 +22,7 @@ from bot.language.context import referring
 from bot.language.context.about_a_plan import has_been
 from bot.language.context.referring import is_only_a_day, is_only_a_limit, of_this_day
 from bot.language.context.which_year import is_of_other_books
-from bot.language.intents import Intent, Reading, Slots, Sure, Understanding
+from bot.language.intents import SHOWN_FIRST, Intent, Reading, Slots, Sure, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import DAY, EVENT, NAME, NUMBER, PERIOD

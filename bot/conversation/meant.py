@@ -7,7 +7,6 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from bot.conversation import last_question
-from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.going_on import on_that_day
 from bot.conversation.push_answered import unanswered
 from bot.conversation.router import Message
@@ -15,7 +14,7 @@ from bot.conversation.spoken_of import FRESH, shown_last
 from bot.language.context import pronouns, pushes
 from bot.language.context.pronouns import Pronoun
 from bot.language.context.replies import awaits_approval, is_no_answer, untold
-from bot.language.intents import WRITES, Intent, Reading, Sure, Understanding
+from bot.language.intents import SHOWN_FIRST, WRITES, Intent, Reading, Sure, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.slots.nudging import ONLY
 from bot.language.text.normalise import clean

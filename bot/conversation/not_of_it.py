@@ -10,7 +10,6 @@ from bot.chat import Reply
 from bot.conversation import waiting
 from bot.conversation.completing import INSTEAD
 from bot.conversation.deciding import DECIDES
-from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.handling import Unwanted, own_matter
 from bot.conversation.joining import joined
 from bot.conversation.last_look import to_a_colleague
@@ -23,7 +22,7 @@ from bot.conversation.spoken_of import shown_before_the_notice
 from bot.domain.refusal import Refusal
 from bot.language.cards.plain_yes import is_a_soft_yes, is_said_to_anybody, only_acknowledges
 from bot.language.context import replies
-from bot.language.intents import NONE_OF_THESE, Intent, Reading, Settles, Understanding
+from bot.language.intents import NONE_OF_THESE, SHOWN_FIRST, Intent, Reading, Settles, Understanding
 from bot.language.marking import mood
 from bot.language.marking.cues import Cue
 from bot.language.text.normalise import clean

@@ -10,7 +10,7 @@ from bot.conversation.router import Message
 from bot.conversation.spoken_of import shown_last
 from bot.domain import permissions
 from bot.language.context import replies
-from bot.language.context.referring import can_come_after_all, takes_part
+from bot.language.context.referring import can_come_after_all, is_of_a_colleague, takes_part
 from bot.language.exactly.addressing import TO
 from bot.language.intents import WRITES, Intent, Reading, Understanding
 from bot.language.marking import mood
@@ -52,7 +52,8 @@ def _is_of_others(alone: Understanding, said: Said) -> bool:
     decides = alone.readings[0].intent in OF_ITEMS | {Intent.APPROVE, Intent.REFUSE} and not said.says(
         Cue.SPEAKER
     )
-    return decides or (mood.supposes(said.words) and not said.says(Cue.LEAVE))
+    of_a_colleague = is_of_a_colleague(said)
+    return decides or of_a_colleague or (mood.supposes(said.words) and not said.says(Cue.LEAVE))
 
 
 _NOT_COMING = frozenset({Intent.OTHER, Intent.LEAVE})

@@ -7,12 +7,11 @@ from datetime import timedelta
 
 from bot.conversation import last_question
 from bot.conversation.completing import INSTEAD
-from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.leave_again import REPLACES
 from bot.conversation.router import Message
 from bot.language.choice.offering import shall_i
 from bot.language.context.repeating import likewise
-from bot.language.intents import SAID, Asked, Intent, Reading, Understanding
+from bot.language.intents import SAID, SHOWN_FIRST, Asked, Intent, Reading, Understanding
 from bot.language.marking.branches import ALL, OWN
 from bot.language.marking.cues import Cue
 from bot.language.marking.marks import BRANCH

@@ -4,7 +4,6 @@ Whatever comes of it that writes or sends is shown first.
 """
 
 from bot import wording
-from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.last_exchange import Exchange, last_exchange
 from bot.conversation.logged_before import corrected
 from bot.conversation.put_otherwise import with_any_change
@@ -18,7 +17,7 @@ from bot.language.exactly.addressing import PASSED_ON, TO
 from bot.language.exactly.gist_slots import is_office
 from bot.language.exactly.gists import GIST
 from bot.language.exactly.reminding import once_more
-from bot.language.intents import WRITES, Intent, Reading, Slots, Sure, Understanding
+from bot.language.intents import SHOWN_FIRST, WRITES, Intent, Reading, Slots, Sure, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.marks import NAME
 from bot.language.marking.problem_cues import ProblemCue

@@ -9,12 +9,11 @@ from datetime import timedelta
 from typing import Any
 
 from bot.chat import Reply
-from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.joining import joined
 from bot.conversation.router import Message
 from bot.language.choice.offering import CARDS
 from bot.language.context.recalling import GO_ON
-from bot.language.intents import Intent
+from bot.language.intents import SHOWN_FIRST, Intent
 from bot.language.marking import mood
 from bot.language.marking.cues import Cue
 from bot.language.text.likeness import are_alike

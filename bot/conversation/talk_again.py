@@ -2,11 +2,10 @@
 
 from datetime import timedelta
 
-from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.just_said import JUST
 from bot.conversation.router import Message
 from bot.language.context.one_of_them import is_his_day, tells_when_that_was
-from bot.language.intents import Intent, Understanding
+from bot.language.intents import SHOWN_FIRST, Intent, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import DAY

@@ -11,7 +11,6 @@ from itertools import compress
 
 from bot import wording
 from bot.affairs import problems
-from bot.conversation.for_others import SHOWN_FIRST
 from bot.conversation.problem_named import by_words
 from bot.conversation.router import Message, Proposal, Question
 from bot.conversation.spoken_of import shown_last
@@ -22,7 +21,7 @@ from bot.domain.refused_work import NoSuchItem
 from bot.language.context import pointing
 from bot.language.context.replies import problems_in
 from bot.language.exactly.whose_problem import OF_BRANCHES
-from bot.language.intents import Choice, Intent
+from bot.language.intents import SHOWN_FIRST, Choice, Intent
 from bot.language.marking.problem_cues import ProblemCue
 from bot.language.text.likeness import likest_of, share_in
 from bot.store.work import Work

@@ -10,6 +10,9 @@ PEOPLE = "people"
 SAID = "said"
 """The slot that keeps the words of what waits for an answer."""
 
+SHOWN_FIRST = "shown_first"
+"""The slot of a leave, or a talk, that is not written without a yes."""
+
 
 class Intent(StrEnum):
     CHECK_IN = "check_in"

@@ -88,9 +88,17 @@ class Company:
         return [name for name in everybody if name not in self.left_out]
 
 
+_A_TALK = phrase(f"[，。；][^，。；]*我[跟和找与]{NAME}[^，。；]*[谈聊][^，。；]*")
+
+
+def _without_a_talk(said: Said) -> Said:
+    """刘洋做志愿服务3小时，我和孙涛谈了心"""
+    return said.part(_A_TALK.sub("", said.text))
+
+
 def company_of_a_deed(said: Said) -> Company:
     """Of a service or a pledge: who came to a meeting that is told beside it is another matter."""
-    sentences = re.split("[。；\n]", _NOT_OF_THEM.sub("", only_who_took_part(said).text))
+    sentences = re.split("[。；\n]", _NOT_OF_THEM.sub("", only_who_took_part(_without_a_talk(said)).text))
     own = [one for one in sentences if not re.search(EVENT, one) or _A_DEED.search(one)]
     found = company(said.part("。".join(own)))
     is_a_group = not found.named and _A_WHOLE_GROUP.match(said.words) and said.group() is not None

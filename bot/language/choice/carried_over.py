@@ -9,7 +9,7 @@ from bot.domain.activity import Event
 from bot.language.intents import Asked, Intent, Reading
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
-from bot.language.marking.marks import BRANCH, DAY, NAME
+from bot.language.marking.marks import BRANCH, DAY, EVENT, NAME, PART
 from bot.language.marking.said import FRIDAY, Said
 from bot.language.phrase import phrase
 from bot.language.slots.whose_leave import speaks_of_himself
@@ -70,6 +70,8 @@ def _of_the_same_item(
 
 
 _OF_HIM = phrase("[他她](?![们俩家]).*(?:学时|出勤|几次|转正|入党)")
+_HIS_LEAVE = phrase(f"((?:{DAY}|{PART}|{EVENT}|[的，]|另外)*)[他她](?![们俩家])[^我]*请个?假[^我]*$")
+"""昨天跟李娜谈了心，明天学习她请假"""
 
 
 def with_their_branch(text: str, whole: Said) -> str:
@@ -77,6 +79,8 @@ def with_their_branch(text: str, whole: Said) -> str:
     people = re.findall(NAME, whole.text.partition(text)[0]) if _OF_HIM.match(text) else []
     if len(people) == 1:
         return str(people[0]) + text[1:]
+    if (he := _HIS_LEAVE.match(text)) and len(people := re.findall(NAME, whole.text.partition(text)[0])) == 1:
+        return f"{he[1]}{people[0]}{text[he.end(1) + 1 :]}"
     they = next((words for words in ("他们", "他家") if words in text), "")
     named = re.findall(BRANCH, whole.text.partition(text)[0]) if they else []
     return text.replace(they, named[-1], 1) if named else text

@@ -11,6 +11,7 @@ from bot.language.context.other_clauses import are_in_keeping
 from bot.language.context.plainly import CLAUSE, WHAT_LACKS, is_known
 from bot.language.intents import Intent, Reading
 from bot.language.marking import away
+from bot.language.marking.days import Tense
 from bot.language.marking.marks import BRANCH, DAY, EVENT, ITEM, LENGTH, NAME, NUMBER, PART, PERIOD, TIME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
@@ -75,6 +76,14 @@ _WORDINGS = {
         ),
     ),
 }
+_SIGNING = Wording(
+    phrase("签收"),
+    phrase(
+        f"{ITEM}|{NUMBER}[号条项个]?|{DAY}(?:的|检查)|{_THAT_ONE}|[问题清单整改通知检查反馈]|代表|我们|本?支部|[收看]到|看[过完]|收悉|知道|属实|认可?|确认|同意"
+        f"|[无没]有?(?:异议|意见|问题)|其[他余它]|剩下|[全一]部|一[起并块]|所有|以上|予以|现在?|正式|直接|[先把给全条些几和跟、是]|{_LITTLE}"
+    ),
+)
+"""It cannot be taken back: 我下午签收 and 别的支部都签收了 are shown first. 收到 alone has no such turns."""
 _STUDIES = (Intent.LOG_STUDY, Intent.MAKE_UP)
 _IS_OVER = phrase("(?<![下吃])[了过完](?![班饭])|已|补[上齐好咧]|算补|[登记]")
 _WHEN_OR_WHERE = phrase(f"{DAY}|{PART}|{PERIOD}|[在把]|^.{{0,3}}[上路]")
@@ -103,7 +112,7 @@ _LEAVES_DOUBT = {
         f"结果|没[谈聊]成|不在|没[找见碰]|本来|^(?!.*(?:{DAY}|刚)).*[谈聊]过的|是{NAME}[^，。]*[谈聊]的"
     ),
     Intent.ACKNOWLEDGE_ITEM: phrase(
-        f"{NAME}[^，。]{{0,2}}说|听说|[，。；].*(?:那条|不属实|不认|除外|核实|不是我们)|{NUMBER}(?:再看|再说|先不)"
+        f"{NAME}[^，。]{{0,2}}说|听说|[，。；].*(?:那条|不属实|不认|除外|核实|不是我们)|{NUMBER}(?:再看|再说|先不)|再等等|还没看|{BRANCH}[都也]已?经?签收了"
     ),
     Intent.CHECK_IN: phrase(
         f"(?:全院|全机关|机关党委|[中高]院|院里|{BRANCH})[^，。]{{0,8}}(?:{EVENT}|培训)|^我到(?!会|现场|场|[了啦咯]|[^，。]*[室场厅楼位])[^，。]{{2,4}}了|先签"
@@ -134,11 +143,14 @@ def is_plainly_done(said: Said, one: Reading, *, alone: bool) -> bool:
     if one.intent in _OF_A_DAY and any(_MAY_BE_ANOTHER.search(name.words) for name in said.values(NAME)):
         return False
     if one.intent is Intent.LEAVE:
-        has_been = "name" in one.slots and one.slots.get("date", str(said.today)) < str(said.today)
-        return not has_been and (not alone or _is_a_plain_leave(said, clauses, one))
+        last = one.slots.get("date") or one.slots.get("to") or str(said.today)
+        if "name" in one.slots and (last < str(said.today) or said.has(_TELLS_WHY_HE_ASKS)):
+            return False
+        return not alone or _is_a_plain_leave(said, clauses, one)
     if one.intent in _LEAVES_DOUBT and said.has(_LEAVES_DOUBT[one.intent]):
         return False
-    wording = _WORDINGS.get(one.intent)
+    signs = one.intent is Intent.ACKNOWLEDGE_ITEM and "签收" in said.words and said.first(BRANCH) is None
+    wording = _SIGNING if signs else _WORDINGS.get(one.intent)
     if wording is None:
         return True
     is_over = one.intent in _STUDIES and _IS_OVER.search(said.words) is not None
@@ -150,6 +162,10 @@ def is_plainly_done(said: Said, one: Reading, *, alone: bool) -> bool:
     return bool(holding)
 
 
+_TELLS_WHY_HE_ASKS = phrase(
+    f"^[^我]*{NAME}.*(?:没人|人手|[替顶][他她](?!请)).*我[^，。替帮给代俩们都]*请个?假"
+)
+"""孙涛明天休假，庭里没人，我请假: the colleague's may be the reason, and no request."""
 _ONLY_NAMES = _known(NAME, _AT, "[跟和与找同、]|还有|以及|分别|一样|是|对象|谈[心话]*|聊")
 
 
@@ -236,6 +252,11 @@ _OF_OTHER_DAYS = phrase(
 """The day, or that it is a leave from ours at all, hangs on words that are not read."""
 
 
+def _is_of_that_day(asking: Said, one: Reading) -> bool:
+    """今天没去成，下周五也要请假"""
+    return any(str(asking.glance(tense)) == one.slots["date"] for tense in (Tense.FUTURE, Tense.PAST))
+
+
 def _is_a_plain_leave(said: Said, clauses: list[str], one: Reading) -> bool:
     """Nobody else stands before its day, and no day is named that it leaves out."""
     asking = next((each for each in clauses if _ASKS.search(each)), "")
@@ -264,7 +285,7 @@ def _is_a_plain_leave(said: Said, clauses: list[str], one: Reading) -> bool:
     if "from" in one.slots and lasts and re.search(DAY, asking) and len(re.findall(DAY, said.text)) == 1:
         return False  # 明天请假，孩子要打3天针
     if "date" in one.slots and re.search(DAY, asking) and "都" not in asking:
-        return True
+        return "也" not in asking or _is_of_that_day(said.aside().part(asking), one)
     its_words = "".join(each for each in clauses if each == asking or not _OF_ANOTHER_DEED.search(each))
     days = {said.marks.plain(mark) for mark in re.findall(f"{DAY}|{PERIOD}", its_words)}
     return len(days) <= (2 if "from" in one.slots else 1)

@@ -273,3 +273,13 @@ _UNTIL_THEN = phrase(f"{DAY}[之以]?前")
 def is_only_a_limit(said: Said) -> bool:
     """18号之前的请假都转给我: the one day that is named is none of a meeting."""
     return said.has(_UNTIL_THEN) and len(re.findall(DAY, said.text)) == 1 and said.event() is None
+
+
+_A_COLLEAGUE_COMES = phrase(
+    f"^{NAME}(?:同志)?(?:(?:{DAY}|也)*(?:不用?请|能|可以)[^，。我]*。?$|[^我]*，[他她](?:{DAY}|也)*(?:能|可以)[^我]*$)"
+)
+
+
+def is_of_a_colleague(said: Said) -> bool:
+    """张明不请假了 says nothing of the speaker's leave."""
+    return said.has(_A_COLLEAGUE_COMES) and said.speaker not in said.known()

@@ -7,6 +7,7 @@ from bot.domain.activity import Event
 from bot.language.choice.offering import shall_i
 from bot.language.exactly.arrived import whether_it_arrived
 from bot.language.exactly.at_year_end import may_be_of_all, of_all_branches
+from bot.language.exactly.away_from_it import may_have_one_away, with_who_is_away
 from bot.language.exactly.beside_a_question import with_its_deed
 from bot.language.exactly.by_its_point import LONGEST, by_its_point
 from bot.language.exactly.closer import closer
@@ -60,6 +61,8 @@ class Closely:
 
     def read(self, text: str) -> Understanding:
         """Of the words that stand; but a word for somebody goes out as it was said."""
+        if may_have_one_away(text) and (both := with_who_is_away(self.marked(text), self.read)):
+            return both
         plainly = self.plainly(text)
         found = of_no_such_branch(text, without_what_is_in_it(text, self._of_all(text, plainly)), self.marked)
         found = (of_nothing_kept(self.whole(text), found) if may_be_of_nothing_kept(text) else None) or found
@@ -98,6 +101,7 @@ class Closely:
         if found.readings[0].slots.get("kind") == WHO_LOGS:
             return found  # he has asked whether, and nothing of it is logged
         both = in_two(with_its_pauses(self.marked(text)), found, plainly, self._part)
+        both = _with_its_reason(both, plainly)
         is_one = self._only_supposes(both) or _cuts_a_note(text, both) or _cuts_its_stages(both)
         found = found if is_one or _cuts_a_turn(found, both) or _cuts_a_row(found, both) else both
         found = self._of_him(text, each_question(self.marked(text), found, self._part))
@@ -171,6 +175,19 @@ class Closely:
         found = narrowed(said, found) if may_be_narrowed(found) else found
         found = closer(text, said, found, self.plainly, self.names)
         return worded(self.marked(text), found) if may_be_worded(found) else found
+
+
+def _with_its_reason(cut: Understanding, plainly: Understanding) -> Understanding:
+    """党课在哪。发烧了 ‖ 明天请假: the leave keeps the reason that has fallen to the question."""
+    whole = plainly.readings[-1]
+    if len(cut.parts) != 2 or whole.intent is not Intent.LEAVE or len(plainly.readings) != 2:
+        return cut
+    question, leave = cut.parts
+    without = Reading(whole.intent, {name: value for name, value in whole.slots.items() if name != "reason"})
+    if leave.understanding.readings != (without,):
+        return cut
+    leave = replace(leave, understanding=replace(leave.understanding, readings=(whole,)))
+    return replace(cut, readings=(*cut.readings[:-1], whole), parts=(question, leave))
 
 
 def _for_as_long(found: Understanding) -> Understanding:

@@ -40,8 +40,10 @@ TOLD_BY_ITS_NUMBER = frozenset({
 TOLD_APART_BY: Mapping[Intent, tuple[re.Pattern[str], ...]] = {
     **dict.fromkeys(TOLD_BY_ITS_NUMBER, (_A_PROBLEM,)),
     **dict.fromkeys((Intent.APPROVE, Intent.REFUSE), (_A_PROBLEM, A_PERSON)),
-    **dict.fromkeys((Intent.CHECK_IN, Intent.LOG_TALK, Intent.READ_STANDARD), (A_PERSON,)),
-    **dict.fromkeys((Intent.LOG_STUDY, Intent.MAKE_UP, Intent.LEAVE, Intent.REVOKE), (_A_TIME, A_PERSON)),
+    **dict.fromkeys((Intent.CHECK_IN, Intent.READ_STANDARD), (A_PERSON,)),
+    **dict.fromkeys(
+        (Intent.LOG_STUDY, Intent.MAKE_UP, Intent.LOG_TALK, Intent.LEAVE, Intent.REVOKE), (_A_TIME, A_PERSON)
+    ),
     Intent.MUTE: (_A_TIME,),
 }
 """What such a clause begins with. One that begins otherwise gives a reason: 2号申请延期，李娜还没弄完."""

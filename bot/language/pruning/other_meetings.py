@@ -2,7 +2,7 @@
 
 import re
 
-from bot.language.marking.marks import DAY, EVENT, LENGTH, NUMBER, PART, PERIOD
+from bot.language.marking.marks import DAY, EVENT, LENGTH, NUMBER, PART, PERIOD, TIME
 from bot.language.marking.said import Said
 from bot.language.marking.turns import CLAUSE, PAUSE
 from bot.language.phrase import phrase
@@ -12,6 +12,7 @@ _IS_OF_ANOTHER = phrase(
     f"是?{_WHEN}的?{EVENT}上?(?:研究|商量|讨论)?(?:决定|定的|定了|商量好了)"  # where it was decided
     f"|为了?(?:筹备|准备|开好|迎接){_WHEN}的?{EVENT}|为{_WHEN}的?{EVENT}做准备"  # what for
     f"|{EVENT}(?:{_WHEN}[也都]?(?:还没|没来得及)|(?:改天|下次|{PERIOD})再)[开上搞]呢?"  # what is still to come
+    f"|下一?次(?:会议?)?(?:定在|安排在|定|是)?{DAY}(?:{PART}|{TIME})*开?"
 )
 _IS_OF_LAST_TIME = phrase(
     f"上一?[次回](?:是{_WHEN}[开上搞讲]?的?)|(?:上一?[次回]|{PERIOD})(?:[才只]?到了?|实到|只来了){NUMBER}个?人?"

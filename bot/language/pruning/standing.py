@@ -32,6 +32,7 @@ from bot.language.pruning.occasion import without_its_story, without_what_it_is_
 from bot.language.pruning.one_by_one import STEPS, each_by_its_own_words
 from bot.language.pruning.only_mentioned import OF_DEEDS, Mentioned, only_agrees, only_mentioned
 from bot.language.pruning.other_meetings import without_other_meetings
+from bot.language.pruning.outlook import without_its_outlook
 from bot.language.pruning.roll_call import but_one_of_them, each_by_name
 from bot.language.pruning.second_thoughts import decided_anew, on_second_thoughts
 from bot.language.pruning.slips import mended, topic_instead
@@ -95,6 +96,7 @@ def what_stands(said: Said, as_said: Understanding, read: Read) -> Understanding
         or _with_another_topic(said, as_said)
         or as_it_is_now(said, as_said, read)
         or _for_what_it_asks(said, as_said, read)
+        or _without_its_outlook(said, as_said, read)
         or _of_one_meeting(said, as_said, read)
         or _only_asked(said, as_said, read)
         or _without_its_occasion(said, as_said, read)
@@ -242,6 +244,15 @@ def _without_its_story(said: Said, as_said: Understanding, read: Read) -> Unders
     if not words or anew is None or anew.asked is not None:
         return None
     return replace(anew, stands=anew.stands or words) if _intents(anew) <= _OF_A_TIME else None
+
+
+def _without_its_outlook(said: Said, as_said: Understanding, read: Read) -> Understanding | None:
+    """What is left is that deed; it is shown first."""
+    words, deed = without_its_outlook(said) or ("", None)
+    anew = read(words) if words else None
+    if anew is None or _intents(anew) != {deed} or anew.readings == as_said.readings:
+        return None
+    return replace(anew, stands=words, turned=True)
 
 
 def _for_what_it_asks(said: Said, as_said: Understanding, read: Read) -> Understanding | None:

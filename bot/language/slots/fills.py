@@ -7,7 +7,7 @@ from bot.domain.activity import Event
 from bot.language.intents import Choice, Intent, Reading
 from bot.language.marking.days import Tense
 from bot.language.marking.items import as_days
-from bot.language.marking.marks import ANY_MARK, BRANCH, DAY, EVENT, ITEM, NAME, PERIOD, kind_of
+from bot.language.marking.marks import ANY_MARK, BRANCH, DAY, EVENT, ITEM, NAME, PART, PERIOD, kind_of
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
 from bot.language.slots import (
@@ -69,11 +69,15 @@ def _by_clause(fill_one: Fill, *marks: str) -> Fill:
 _STAYS = phrase(
     f"[^，。； ]*{EVENT}(?:还是|还|就|先)?(?:{DAY})?(?:照[旧常开]|不[变动]|正常|如期|按原|保留)[^，。； ]*"
 )
+_TAKES_IT_IN = phrase(
+    f"(?:(?<=取消)|(?<=不[搞开学办]了))，(?:[和跟与](?:{DAY}|{PART}|的)*{EVENT}合并|合?并[到入](?:{DAY}|{PART}|的)*{EVENT})[^，。]*"
+)
+"""学习不搞了，和党员大会合并: that one is held."""
 
 
 def _each_changed(said: Said) -> list[Said]:
     """党员大会照旧，支委会不开了: what stays as it is, is neither moved nor called off."""
-    rest = said.part(_STAYS.sub("", said.text))
+    rest = said.part(_TAKES_IT_IN.sub("", _STAYS.sub("", said.text)))
     return leave.each_event(rest if rest.event() is not None else said)
 
 

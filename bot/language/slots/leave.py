@@ -50,12 +50,14 @@ _SEVERAL_PEOPLE = phrase(
     rf"(?:我|本人|{NAME})(?:同志)?(?:[、，和跟与及]*{NAME}(?:同志)?)+(?:[、，和跟与及]+我)?|{NAME}[、，和跟与及]+我"
     rf"|{NAME}(?:[ ]{NAME})+"
 )
+_CHANGED_PLACES = phrase("(?:对调|[换调]了?个?值?班)(?!.*[都俩])")
+"""我和孙涛换了值班: then he is the one who is free."""
 
 
 def each_person(said: Said) -> list[Said]:
     """田斌、韩玲去赣州执行，一并请假: one part of the message for each person, the same words otherwise."""
     found = _SEVERAL_PEOPLE.search(said.text)
-    if found is None:
+    if found is None or _CHANGED_PLACES.match(said.text, found.end()):
         return [said]
     people = re.findall(f"我|本人|{NAME}", found[0])
     before, behind = said.text[: found.start()], said.text[found.end() :]

@@ -213,7 +213,15 @@ def _where_it_is_asked(said: Said) -> Said:
         return on_friday[0]  # 我妈今天手术，周五的学习来不了了
     clauses = [one for one in each if one.first(DAY) is not None]
     asking = [one for one in clauses if asks_leave(one) and not one.has(_COMES_TO_MIND)]
+    if not asking and len(clauses) == 2 and said.has(_FELL_ILL_BEFORE):
+        return clauses[1]
     return asking[0] if asking and not said.has(_THAT_DAYS_SESSION) else said
+
+
+_FELL_ILL_BEFORE = phrase(
+    f"{DAY}[^，。]*(?:烧|病|摔|[疼痛咳吐伤]|感冒|不舒服|回来)[^，。也都]*，我?{DAY}[^，。也还都]*(?:医院|看病|休息|在家|输液|打针|检查)[^，。]*，我?[想要]?请个?假。?$"
+)
+"""孩子今天发烧，明天带他去医院，请假"""
 
 
 def _study_day_among_others(said: Said, tense: Tense) -> date | None:

@@ -184,7 +184,8 @@ _A_SUBJECT = phrase(
 
 
 def counts_people(text: str) -> bool:
-    """Whether it is told who came."""
+    """Whether it is told who came; 收齐了 is of the dues."""
+    text = re.sub("[收交缴]齐", "", text)
     return EVERYONE.search(text) is not None or PRESENT.search(text) is not None
 
 
