@@ -8,7 +8,7 @@ import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 
-from bot.language.marking.marks import EVENT, NAME, NUMBER
+from bot.language.marking.marks import DAY, EVENT, NAME, NUMBER, PART
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.slots.only_named import only_who_took_part
@@ -88,7 +88,9 @@ class Company:
         return [name for name in everybody if name not in self.left_out]
 
 
-_A_TALK = phrase(f"[，。；][^，。；]*我[跟和找与]{NAME}[^，。；]*[谈聊][^，。；]*")
+_A_TALK = phrase(
+    f"[，。；][^，。；]*我[跟和找与]{NAME}(?:同志|[、和也又]|{NAME}|{DAY}|{PART})*[谈聊][^，。；]*"
+)
 
 
 def _without_a_talk(said: Said) -> Said:

@@ -5,8 +5,9 @@ from calendar import monthrange
 from collections.abc import Sequence
 from datetime import date
 
-from bot.domain.activity import Event
+from bot.domain.activity import Event, Reason
 from bot.language.intents import Asked, Intent, Reading
+from bot.language.marking import away
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import BRANCH, DAY, EVENT, NAME, PART
@@ -70,8 +71,10 @@ def _of_the_same_item(
 
 
 _OF_HIM = phrase("[他她](?![们俩家]).*(?:学时|出勤|几次|转正|入党)")
-_HIS_LEAVE = phrase(f"((?:{DAY}|{PART}|{EVENT}|[的，]|另外)*)[他她](?![们俩家])[^我]*请个?假[^我]*$")
-"""昨天跟李娜谈了心，明天学习她请假"""
+_HIS_LEAVE = phrase(
+    f"((?:{DAY}|{PART}|{EVENT}|[的，]|另外)*)[他她](?:{DAY}|{PART}|{EVENT}|[也要想得去的，]|出差|开庭|有事)*请个?假[^我]*$"
+)
+"""昨天跟李娜谈了心，明天学习她请假; not 他爱人, nor 他自己会."""
 
 
 def with_their_branch(text: str, whole: Said) -> str:
@@ -79,7 +82,9 @@ def with_their_branch(text: str, whole: Said) -> str:
     people = re.findall(NAME, whole.text.partition(text)[0]) if _OF_HIM.match(text) else []
     if len(people) == 1:
         return str(people[0]) + text[1:]
-    if (he := _HIS_LEAVE.match(text)) and len(people := re.findall(NAME, whole.text.partition(text)[0])) == 1:
+    he = _HIS_LEAVE.match(text)
+    before = whole.text.partition(text)[0] if he else ""
+    if he and len(people := re.findall(NAME, before)) == 1 and away.reason(before) is not Reason.FAMILY:
         return f"{he[1]}{people[0]}{text[he.end(1) + 1 :]}"
     they = next((words for words in ("他们", "他家") if words in text), "")
     named = re.findall(BRANCH, whole.text.partition(text)[0]) if they else []

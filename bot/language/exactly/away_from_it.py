@@ -3,18 +3,21 @@
 from collections.abc import Callable
 from datetime import date
 
+from bot.domain.activity import Event
+from bot.domain.permissions import RECORDING
 from bot.language.intents import SHOWN_FIRST, Intent, Reading, Understanding
-from bot.language.marking.marks import DAY, EVENT, NAME, PERIOD
+from bot.language.marking.away import REASON
+from bot.language.marking.marks import EVENT, NAME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
 LONGEST = 80
-_OTHER_WORDS = f"[^，。；假不没已过了{DAY[1:-1]}{PERIOD[1:-1]}{EVENT[1:-1]}{NAME[1:-1]}]"
+_WHY = f"[因要去]?{REASON}"
 _A_LEAVE_BEHIND = phrase(
     f"(?P<plan>.*?(?P<event>{EVENT}).*?)[，。； ](?P<who>(?:{NAME}[、和]?)+|我)(?:同志)?"
-    f"(?P<asks>{_OTHER_WORDS}{{0,6}}请个?假(?:，{_OTHER_WORDS}{{1,10}}假?)?)。?"
+    f"(?P<asks>(?:{_WHY}，?)?[要想也]?请个?假(?:，{_WHY})?)。?"
 )
-_ANNOUNCED = (Intent.PLAN_MEETING, Intent.MOVE_MEETING)
+_IS_TO_BE_HELD = phrase(f"[开上搞行织]个?{EVENT}")
 
 
 def may_have_one_away(text: str) -> bool:
@@ -23,7 +26,7 @@ def may_have_one_away(text: str) -> bool:
 
 
 def with_who_is_away(said: Said, read: Callable[[str], Understanding]) -> Understanding | None:
-    """Of who holds an office. From anybody else the plan is why he asks."""
+    """Of who holds an office. From anybody else, and for himself, the plan is why he asks."""
     found = _A_LEAVE_BEHIND.fullmatch(said.text) if said.speaker.offices else None
     if found is None or said.puts_a_question:
         return None
@@ -31,7 +34,10 @@ def with_who_is_away(said: Said, read: Callable[[str], Understanding]) -> Unders
     plan = read(of_it)
     meeting, *others = plan.readings
     on = meeting.slots.get("to") or meeting.slots.get("date", "")
-    if others or plan.asked is not None or meeting.intent not in _ANNOUNCED or on < str(said.today):
+    if others or plan.asked is not None or on < str(said.today):
+        return None
+    is_announced = who != "我" and _IS_TO_BE_HELD.search(found["plan"]) and _may_plan(said, meeting, on)
+    if not (is_announced or meeting.intent is Intent.MOVE_MEETING):
         return None
     day = date.fromisoformat(on)
     away = read(f"{who}{day.month}月{day.day}日{event}{asks}")
@@ -39,6 +45,14 @@ def with_who_is_away(said: Said, read: Callable[[str], Understanding]) -> Unders
         return None
     leaves = tuple(Reading(one.intent, {**one.slots, SHOWN_FIRST: True}) for one in away.readings)
     return Understanding((meeting, *leaves))
+
+
+def _may_plan(said: Said, meeting: Reading, on: str) -> bool:
+    """The study of a Friday needs no plan, and today's meeting may have been."""
+    event = meeting.slots.get("event")
+    is_his = said.speaker.offices & RECORDING or event == Event.GROUP_MEETING
+    is_new = event != Event.FRIDAY_STUDY and on > str(said.today)
+    return meeting.intent is Intent.PLAN_MEETING and is_new and bool(is_his)
 
 
 def _is_whole(one: Reading, on: str, *, is_his_own: bool) -> bool:

@@ -284,9 +284,8 @@ _SPOKEN_OF = phrase(
     f"[谈聊]了?(?:一下|下|谈|聊)?[^，。 {NAME[1:-1]}]{{0,3}}{NAME}[^，。 ]{{0,4}}的(?:事|矛盾|问题|情况)"
 )
 _WHAT_LED_TO_IT = phrase(
-    f"{NAME}[、和跟]{NAME}(?=[^，。谈聊唠]{{2,}}，[^，。也还又再]*[跟和找与]{NAME}[^，。]*[谈聊][^，。]*。?$)"
+    f"^(?P<both>{NAME}[、和跟]{NAME})[^，。谈聊唠]{{2,}}，[^，。也还又再俩们]*[跟和找与](?P<whom>{NAME})[^，。]*[谈聊][^，。]*。?$"
 )
-"""刘洋和张明闹别扭，今天我跟张明谈了心"""
 _ONLY_WITH = phrase(f"只[跟和找与](?={NAME})")
 
 
@@ -312,11 +311,19 @@ def as_a_sentence(said: Said) -> Said:
     return said if text == said.text else said.part(text)
 
 
+def _without_what_led_to_it(said: Said) -> Said:
+    """刘洋和张明闹别扭，今天我跟张明谈了心: he has talked with one of the two."""
+    found = _WHAT_LED_TO_IT.match(said.text)
+    if found is None or said.who(found["whom"]) not in said.named(found["both"]):
+        return said
+    return said.part(said.text[found.end("both") :])
+
+
 def talk(said: Said) -> list[Reading]:
     said = said.part(
         _OF_HIS_DAY.sub("", _CAME_TO_US.sub(r"\1", without_their_talks(only_who_took_part(said)).text))
     )
-    said = said.part(_WHAT_LED_TO_IT.sub("", said.text))
+    said = _without_what_led_to_it(said)
     said = said.part(_STILL_TO_COME.sub("", said.text)) if re.search("[了过]", said.text) else said
     people = _names(said.part(_NOT_YET.sub("", _ONLY_WITH.split(_SPOKEN_OF.sub("谈了", said.text))[-1])))
     not_held = {one.name for found in _CAME_TO_NOTHING.findall(said.text) for one in said.named(found)}

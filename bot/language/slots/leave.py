@@ -50,7 +50,7 @@ _SEVERAL_PEOPLE = phrase(
     rf"(?:我|本人|{NAME})(?:同志)?(?:[、，和跟与及]*{NAME}(?:同志)?)+(?:[、，和跟与及]+我)?|{NAME}[、，和跟与及]+我"
     rf"|{NAME}(?:[ ]{NAME})+"
 )
-_CHANGED_PLACES = phrase("(?:对调|[换调]了?个?值?班)(?!.*[都俩])")
+_CHANGED_PLACES = phrase("(?:对调|[换调]了?个?值?班)(?!.*(?:[都俩]|一[起并块]|[两二]个?人))")
 """我和孙涛换了值班: then he is the one who is free."""
 
 

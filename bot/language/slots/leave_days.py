@@ -213,7 +213,8 @@ def _where_it_is_asked(said: Said) -> Said:
         return on_friday[0]  # 我妈今天手术，周五的学习来不了了
     clauses = [one for one in each if one.first(DAY) is not None]
     asking = [one for one in clauses if asks_leave(one) and not one.has(_COMES_TO_MIND)]
-    if not asking and len(clauses) == 2 and said.has(_FELL_ILL_BEFORE):
+    has_begun = len(clauses) == 2 and (clauses[0].glance(Tense.PAST) or said.today) <= said.today
+    if not asking and has_begun and said.has(_FELL_ILL_BEFORE):
         return clauses[1]
     return asking[0] if asking and not said.has(_THAT_DAYS_SESSION) else said
 
