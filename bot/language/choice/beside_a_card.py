@@ -58,13 +58,13 @@ def _why_they_were_away(said: Said, waiting: Waiting) -> str | None:
     return said.words if is_of_it and _ON_LEAVE.fullmatch(said.text) else None
 
 
-_LED_UP_TO = phrase("[^“”]{0,6}[，是：为]“([^“”]+)”")
+_LED_UP_TO = phrase("[^“”]{0,6}[，是：为]“([^“”]+)”|(?:还是|仍然?是)([^，。]{4,})")
 
 
 def _as_quoted(one: Reading) -> Reading:
-    """题目写全，是“…”: what leads up to the quotation is no part of the topic."""
+    """题目写全，是“…”; 题目还是…: what leads up to it is no part of the topic."""
     found = _LED_UP_TO.fullmatch(str(one.slots.get("topic", "")))
-    return Reading(one.intent, {**one.slots, "topic": found[1]}) if found else one
+    return Reading(one.intent, {**one.slots, "topic": found[1] or found[2]}) if found else one
 
 
 @dataclass(frozen=True, slots=True)

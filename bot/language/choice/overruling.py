@@ -28,7 +28,7 @@ def what_it_is(text: str, said: Said, whole: Said, alone: Understanding, waiting
     """`whole` is `said` in its mood; `alone` what it would be if nothing waited."""
     if is_another_meeting(said, alone, waiting) or _is_another_fault(said, alone, waiting):
         return Settles.NEW
-    if _is_to_be_put_off(alone, waiting):
+    if _is_to_be_put_off(alone, waiting) or _was_anothers_talk(alone, waiting):
         return Settles.NEW
     if "branch" in wanted(waiting.question) and (_ONLY_BRANCHES.fullmatch(said.text) or by_number(said)[1:]):
         return Settles.ANSWER
@@ -227,3 +227,9 @@ def _says_it_again(said: Said, alone: Understanding, waiting: Waiting) -> bool:
         for before, now in zip(waiting.readings, alone.readings, strict=True)
     )
     return whole and answered != alone.readings
+
+
+def _was_anothers_talk(alone: Understanding, waiting: Waiting) -> bool:
+    """赵磊找郑一帆谈的: the same names as on the card, and no yes to it."""
+    told, shown = alone.readings[0], waiting.readings[0]
+    return told.intent is shown.intent is Intent.LOG_TALK and "by" in told.slots and "by" not in shown.slots

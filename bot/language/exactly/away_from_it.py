@@ -7,17 +7,18 @@ from bot.domain.activity import Event
 from bot.domain.permissions import RECORDING
 from bot.language.intents import SHOWN_FIRST, Intent, Reading, Understanding
 from bot.language.marking.away import REASON
-from bot.language.marking.marks import EVENT, NAME
+from bot.language.marking.marks import EVENT, NAME, PART, TIME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
 LONGEST = 80
-_WHY = f"[因要去]?{REASON}"
+_WHY = f"[他她]?[因要去]?{REASON}(?:生?病|住院|发烧)?[假了]?"
+_OF_THE_PLAN = f"(?:地点[^，。]{{2,10}}|在?[^，。]{{1,8}}[室楼厅]|{PART}?{TIME}(?:开始)?|通知大家)"
 _A_LEAVE_BEHIND = phrase(
     f"(?P<plan>.*?(?P<event>{EVENT}).*?)[，。； ](?P<who>(?:{NAME}[、和]?)+|我)(?:同志)?"
-    f"(?P<asks>(?:{_WHY}，?)?[要想也]?请个?假(?:，{_WHY})?)。?"
+    f"(?P<asks>(?:那天|临时)?(?:{_WHY}，?)?[要想也]?请个?假(?:，(?:{_WHY}|去[^，。]{{2,4}}))?)(?P<more>(?:，{_OF_THE_PLAN})*)。?"
 )
-_IS_TO_BE_HELD = phrase(f"[开上搞行织]个?{EVENT}")
+_IS_TO_BE_HELD = phrase(f"[开上搞行织办排]个?{EVENT}|{TIME}{EVENT}")
 
 
 def may_have_one_away(text: str) -> bool:
@@ -26,17 +27,19 @@ def may_have_one_away(text: str) -> bool:
 
 
 def with_who_is_away(said: Said, read: Callable[[str], Understanding]) -> Understanding | None:
-    """Of who holds an office. From anybody else, and for himself, the plan is why he asks."""
+    """Of who holds an office. From anybody else, and where no hour is set for his own leave, the plan is why he asks."""
     found = _A_LEAVE_BEHIND.fullmatch(said.text) if said.speaker.offices else None
     if found is None or said.puts_a_question:
         return None
     of_it, event, who, asks = (said.marks.plain(found[one]) for one in ("plan", "event", "who", "asks"))
-    plan = read(of_it)
+    plan = read(of_it + said.marks.plain(found["more"]))
     meeting, *others = plan.readings
     on = meeting.slots.get("to") or meeting.slots.get("date", "")
-    if others or plan.asked is not None or on < str(said.today):
+    is_known = plan.asked is None or (plan.asked.lacks == "date" and "to" in meeting.slots)  # by its handler
+    if others or not is_known or on < str(said.today):
         return None
-    is_announced = who != "我" and _IS_TO_BE_HELD.search(found["plan"]) and _may_plan(said, meeting, on)
+    is_told_in_full = _IS_TO_BE_HELD.search(found["plan"]) and (who != "我" or "time" in meeting.slots)
+    is_announced = is_told_in_full and _may_plan(said, meeting, on)
     if not (is_announced or meeting.intent is Intent.MOVE_MEETING):
         return None
     day = date.fromisoformat(on)
@@ -51,7 +54,8 @@ def _may_plan(said: Said, meeting: Reading, on: str) -> bool:
     """The study of a Friday needs no plan, and today's meeting may have been."""
     event = meeting.slots.get("event")
     is_his = said.speaker.offices & RECORDING or event == Event.GROUP_MEETING
-    is_new = event != Event.FRIDAY_STUDY and on > str(said.today)
+    is_ahead = on > str(said.today) or meeting.slots.get("time", "") > f"{said.at:%H:%M}"
+    is_new = event != Event.FRIDAY_STUDY and is_ahead
     return meeting.intent is Intent.PLAN_MEETING and is_new and bool(is_his)
 
 

@@ -25,6 +25,7 @@ from bot.language.exactly.points_given import MAY_GIVE_POINTS, points_given
 from bot.language.exactly.relaying import passed_on
 from bot.language.exactly.sureness import with_sureness
 from bot.language.exactly.telling_a_row import MAY_TELL, told_to_a_row
+from bot.language.exactly.the_other_side import MAY_BE_ASKING, as_it_is_asked
 from bot.language.exactly.the_others import of_all_as_well
 from bot.language.exactly.those_who import those_who
 from bot.language.exactly.two_answers import SHORTEST, in_two, may_need_two
@@ -64,6 +65,10 @@ class Closely:
         if may_have_one_away(text) and (both := with_who_is_away(self.marked(text), self.read)):
             return both
         plainly = self.plainly(text)
+        if plainly.readings[0].intent in MAY_BE_ASKING and (
+            asked := as_it_is_asked(self.marked(text), self._part)
+        ):
+            return asked
         found = of_no_such_branch(text, without_what_is_in_it(text, self._of_all(text, plainly)), self.marked)
         found = (of_nothing_kept(self.whole(text), found) if may_be_of_nothing_kept(text) else None) or found
         found = (told_to_a_row(self.marked(text), found) if MAY_TELL.search(text) else None) or found

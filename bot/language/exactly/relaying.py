@@ -57,7 +57,7 @@ _ONLY_FOR_WHOM = phrase(
 )
 """汇总一下发我，下午给许书记"""
 _ORDER = phrase(f"[那你]*[让叫喊](?P<who>{NAME})(?P<words>[^，。了]*[前内]把[^了]+)")
-_HAVE_IT_LOGGED = phrase("[帮给替]我[登记][上一]下?[吧啊。]*$")
+_HAVE_IT_LOGGED = phrase("(?:[帮给替]我|你给)[登记][上一]下?[吧啊。]*$")
 _IS_TO_BE_HANDED_IN = phrase("^(?!.*(?:告|说|讲|让|叫)).*整改.*[，。 ](?:报上去|提交验收)吧?。?$")
 _TELLS = phrase("告|说|讲|问|通知|提醒|[让叫请]")
 _THEIR_SECRETARIES = phrase(f"的支部[，。 ][^，。]{{0,8}}{NAME}")
