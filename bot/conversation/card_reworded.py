@@ -14,7 +14,7 @@ from bot.language.cards.card_words import topic_told
 from bot.language.cards.company import company
 from bot.language.cards.one_change import only_to_their_secretaries, with_one_change
 from bot.language.cards.one_more_meeting import held_with
-from bot.language.cards.plain_yes import ends_in_a_yes
+from bot.language.cards.plain_yes import ends_in_a_yes, is_a_yes_to_this_card
 from bot.language.cards.reworded import only_fills, reworded
 from bot.language.cards.staying import but_what_stays
 from bot.language.cards.the_one_away import with_his_name, with_their_names
@@ -119,7 +119,8 @@ def as_a_yes(message: Message, card: Pending) -> Settled | None:
     if not card.shown or message.tap:
         return None
     said, waits = message.reader.marked(message.text, message.sender, message.at), waiting.waits(card)
-    return Settled(Settles.CONFIRM, waits.readings) if ends_in_a_yes(said, waits) else None
+    is_a_yes = ends_in_a_yes(said, waits) or is_a_yes_to_this_card(said, waits)
+    return Settled(Settles.CONFIRM, waits.readings) if is_a_yes else None
 
 
 def to_another_star(message: Message, card: Pending, work: Work) -> Settled | None:

@@ -146,7 +146,8 @@ def meant_by(
     """What its first piece names; or the others than those named; or so many as there are, `on` that day."""
     first, words = run[0], "".join(one.words for one in run)
     if first.things:
-        return _of_the_sort(first.words, first.things) if _one_person(first) else first.things
+        of_his = _of_the_sort(words, _of_the_sort(first.words, first.things))
+        return of_his if _one_person(first) else first.things
     named = list(dict.fromkeys(thing for one in whole for thing in one.things))
     alike = [one for one in things if not named or one.sort in {each.sort for each in named}]
     many = _SO_MANY.search(first.words)

@@ -166,7 +166,7 @@ _A_GROUP = phrase(f"{NUMBER}党?小?组")
 _MORE: Mapping[str, Callable[[Said], Slots]] = {
     "merging": _events,
     "talked": _who_talked,
-    "lectured": _of_his_branch,
+    **dict.fromkeys(("lectured", "officers"), _of_his_branch),
     "often_away": _side_by_side,
     **dict.fromkeys(("colleague_year", "short_of_hours"), _so_far),
     "held": _events,

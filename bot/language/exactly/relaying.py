@@ -117,6 +117,8 @@ def passed_on(said: Said, read: Understanding, part: Callable[[str], Understandi
         return None
     if said.has(_ONLY_FOR_WHOM) and not _TELLS.search(said.words):
         return None
+    if word.slots.get(WORDS, "").startswith("了"):
+        return None  # 回话 ‖ 了没有: a word was cut in two
     if WORDS not in word.slots:  # they are asked for
         is_asked = whom.slots[TO] == PASSED_ON and whom.weight > 0 and read.readings[0].intent is Intent.OTHER
         return Understanding((word,)) if is_asked and read.readings[0].slots.get("kind") != "late" else None

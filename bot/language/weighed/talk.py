@@ -3,6 +3,7 @@
 from bot.language.intents import Intent, Reading
 from bot.language.marking.mood import asks
 from bot.language.phrase import phrase
+from bot.language.text.normalise import clean
 
 _END = r"[啊呀呢吧哈哦的嘛喔了啦咯嘞～~。！，、 …👍]*"
 _YES = phrase(
@@ -71,7 +72,7 @@ _PARTS_OR_LAUGHS = phrase(
 
 def is_polite(text: str) -> bool:
     """Words that ask for no answer."""
-    said = text.strip(" 。.，,~～！!👍🙏🌹👌✌️😊❤").lower()
+    said = clean(text).strip(" 。.，,~～！!").lower()
     polite = said in POLITE or not said or _WISHES.search(said) or _PARTS_OR_LAUGHS.match(said)
     return bool(polite) and not said.endswith(("吗", "咩", "不", "没", "？")) and not asks(said)
 
