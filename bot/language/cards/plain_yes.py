@@ -226,7 +226,7 @@ _YES_AT_LAST = phrase(
 )
 
 
-_SEND_IT_SO = phrase(f"(?:{_SOFT}[， ]?)(?:那?[先就]?这[么样][发办定登记]吧?|这[回次]不改了)。?")
+_SEND_IT_SO = phrase(f"{_SOFT}[， ]?那?[先就]?这[么样][发办定登记]吧?。?")
 _AWAY_WITH_IT = phrase(f"(?:{_SOFT}[， ]?(?:取消|删[掉除]?|去掉)|删[掉除]?|去掉)[了吧。]*")
 
 
@@ -236,14 +236,9 @@ def lets_it_pass(said: Said) -> bool:
 
 
 def is_a_yes_to_this_card(said: Said, waiting: Waiting) -> bool:
-    """删, 对，取消吧, where what is shown is that a reminder goes; 不改了, where it is no change."""
+    """删, 对，取消吧, where what is shown is that a reminder goes."""
     drops_a_reminder = all(one.slots.get("what") == "forget_reminder" for one in waiting.readings)
-    changes = any(
-        one.intent in _ITS_OWN_WORD and _ITS_OWN_WORD[one.intent] == _MOVED for one in waiting.readings
-    )
-    if drops_a_reminder:
-        return _AWAY_WITH_IT.fullmatch(said.words) is not None
-    return lets_it_pass(said) and not (changes and "不改" in said.words)
+    return _AWAY_WITH_IT.fullmatch(said.words) is not None if drops_a_reminder else lets_it_pass(said)
 
 
 def ends_in_a_yes(said: Said, waiting: Waiting) -> bool:

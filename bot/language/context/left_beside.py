@@ -58,8 +58,6 @@ _FOR_HIMSELF = phrase("[导发]给?我")
 _FREE = frozenset({WORDS, SAID, SHOWN_FIRST, "note", "text"})
 _IS_BEHIND_HIM = phrase("已经|此前|早就|早已|务必|按月")
 _MAY_NEED_THE_SCENE = phrase("[改推挪提][到成前迟]|取消|不开了|[能以](?:参加|来|去|到)了|不用?请假?了")
-
-
 _CAN_COME = "can come"
 """What the scene makes of 明天可以参加了, from who has leave: it is taken back."""
 
