@@ -142,6 +142,13 @@ class Court:
         self._work.at = began
         return Outcome(rows - self._before, at_once, answers, told)
 
+    def answers(self, name: str, messages: Sequence[str]) -> list[str]:
+        began = self._work.at
+        with self._work.savepoint(keep=False):
+            answers = [self._says(name, one).text for one in messages]
+        self._work.at = began
+        return answers
+
     def _says(self, name: str, text: str) -> Reply:
         return self._chat.says(self._work.people.roster().named(name)[0], text)
 

@@ -12,6 +12,7 @@ from bot.language.cards.by_place import with_its_term
 from bot.language.cards.card_changes import with_changes
 from bot.language.cards.card_words import topic_told
 from bot.language.cards.company import company
+from bot.language.cards.drafting.orders import is_of_a_part
 from bot.language.cards.one_change import only_to_their_secretaries, with_one_change
 from bot.language.cards.one_more_meeting import held_with
 from bot.language.cards.plain_yes import ends_in_a_yes, is_a_yes_to_this_card
@@ -43,6 +44,7 @@ from bot.language.intents import (
 from bot.language.marking.cues import Cue
 from bot.language.marking.mood import Mood
 from bot.language.marking.said import Said
+from bot.language.slots.nudging import WORDS
 from bot.language.slots.registers import with_other_votes
 from bot.store.pendings import Pending
 from bot.store.work import Work
@@ -145,6 +147,12 @@ def in_other_words(
             return settled
         asked = Asked("") if now == shown else None if settled.readings == shown else settled.asked
         return Settled(settled.how, now, asked)
+    if (
+        settled.how is Settles.CANCEL
+        and WORDS in shown[0].slots
+        and is_of_a_part(shown[0].slots[WORDS], said.words)
+    ):
+        return Settled(Settles.AMEND, shown, Asked(""))
     if settled.how is Settles.CANCEL:
         now = reworded(said, shown, shown) if _may_be_of_a_part(said, shown) else shown
     elif settled.how is not Settles.CONFIRM and (just_shown or waits.question):

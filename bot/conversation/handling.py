@@ -168,6 +168,7 @@ def _one_matter(message: Message, understanding: Understanding, work: Work, *, m
     readings = tuple(
         _told_in(message.text, one) if one.intent is Intent.LOG_ACTIVITY else one for one in readings
     )
+    readings = last_look.whoever_it_is(message, readings)
     return waiting.ask(message, work, replace(asked, choices=choices or kept), readings)
 
 

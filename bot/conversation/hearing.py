@@ -12,6 +12,7 @@ from bot.domain.people import Person, Roster
 from bot.language.cards.and_more import yes_first
 from bot.language.cards.card_matters import gives_topic, may_drop_one
 from bot.language.cards.company import company
+from bot.language.cards.drafting.orders import MAY_BE_ONE
 from bot.language.cards.plain_yes import lets_it_pass
 from bot.language.cards.settling import tells_of_oneself, tells_of_somebody, tells_who_was_there
 from bot.language.cards.what_follows import follows
@@ -138,6 +139,7 @@ class Listener:
             or pronouns.may_have_one(text)
             or yes_first(text)
             or may_readdress(text)
+            or MAY_BE_ONE.search(text)
             or follows(text)
             or worry(text)
             or (not speaker.offices and may_be_of_his_matter(text))

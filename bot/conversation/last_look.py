@@ -5,6 +5,7 @@ from dataclasses import replace
 
 from bot import wording
 from bot.conversation.completing import INSTEAD
+from bot.conversation.for_others import shown_first
 from bot.conversation.last_step import INSTEAD_OF
 from bot.conversation.leave_again import REPLACES
 from bot.conversation.router import Message
@@ -23,6 +24,7 @@ from bot.language.marking.cues import Cue
 from bot.language.marking.said import Said
 from bot.language.pruning.disowned import is_given_up
 from bot.language.pruning.standing import turns_back
+from bot.language.slots.whose_leave import speaks_of_himself, without_messengers
 from bot.language.text.normalise import clean
 
 LEFT_AS_IT_IS = {
@@ -75,6 +77,15 @@ def _by_its_words(message: Message) -> Wavers | None:
     found = wavers(said, message.reading) if message.intent in LOOKED_AT else None
     is_plain = _is_plain(message, said) and not (may_turn and turns_back(said, [message.reading]))
     return found or (None if is_plain and not _says_more(message, said) else Wavers.UNSURE)
+
+
+def whoever_it_is(message: Message, asked_about: tuple[Reading, ...]) -> tuple[Reading, ...]:
+    """He has spoken of a colleague and of himself: the answer will not tell whose leave it is, so a card does."""
+    if all(one.intent is not Intent.LEAVE for one in asked_about):
+        return asked_about
+    said = without_messengers(message.reader.marked(message.text, message.sender, message.at))
+    of_both = speaks_of_himself(said) and any(one != message.sender for one in said.known())
+    return tuple(map(shown_first, asked_about)) if of_both else asked_about
 
 
 def is_put_off(message: Message, readings: Sequence[Reading]) -> bool:

@@ -13,6 +13,7 @@ from bot.conversation.scene import may_be_of_a_leave
 from bot.domain.refusal import Refusal
 from bot.language.cards import needed
 from bot.language.cards.choosing import offered
+from bot.language.cards.drafting.orders import may_be_of_its_words
 from bot.language.cards.plain_choice import is_a_plain_choice
 from bot.language.cards.plain_yes import has_second_thoughts, only_acknowledges
 from bot.language.choice.offering import none_of_these
@@ -41,9 +42,8 @@ def what_comes_of_it(
         may_think_so = len(message.text) > PLAIN_NO or only_acknowledges(without_courtesy(message.text))
         takes_leave = bool(pending.shown) and may_think_so  # that it is done
         is_silent = is_polite(message.text) and not takes_leave
-        return (
-            NOTHING if is_silent else _where_it_waits(message, pending, Reply(waiting.keeps_waiting(pending)))
-        )
+        still = Reply(waiting.keeps_waiting(pending, may_reword=may_be_of_its_words(message.text)))
+        return NOTHING if is_silent else _where_it_waits(message, pending, still)
     if is_as_before(settled, pending):
         return _where_it_waits(message, pending, _as_it_stands(message, pending, work))
     work.pending.drop(pending.address)
@@ -125,7 +125,7 @@ def _as_it_stands(message: Message, pending: Pending, work: Work) -> Reply:
     if not is_shown:
         return Reply(waiting.not_understood(pending))
     work.pending.drop(pending.address)
-    lead = waiting.AS_IT_READS if message.says(Cue.ASKS_HOW_IT_IS_DOWN) else waiting.UNCHANGED
+    lead = waiting.AS_IT_READS if message.says(Cue.ASKS_HOW_IT_IS_DOWN) else waiting.unchanged(pending)
     return joined([Reply(lead), together(message, readings, work)])
 
 

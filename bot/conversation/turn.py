@@ -52,6 +52,7 @@ from bot.conversation.in_private import discreetly, inviting
 from bot.conversation.joining import joined
 from bot.conversation.leave_ruled import relents
 from bot.conversation.no_answer import second_thought
+from bot.conversation.redrafting import with_other_words
 from bot.conversation.router import Message, Router
 from bot.conversation.scene import takes_back
 from bot.conversation.settled import is_as_before, what_comes_of_it
@@ -150,6 +151,7 @@ class Dialogue:
             plain := to_another_star(message, pending, work)
             or as_a_yes(message, pending)
             or for_other_people(message, pending)
+            or with_other_words(message, pending)
         ):
             return what_comes_of_it(message, understanding, pending, plain, work)
         if told := what_follows.answered(message, understanding, pending, work):

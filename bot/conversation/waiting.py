@@ -15,6 +15,7 @@ from bot.conversation.router import Message, Proposal
 from bot.language.choice.offering import SAY_YES
 from bot.language.context.replies import has_a_number
 from bot.language.intents import SAID, Asked, Choice, Intent, Reading, Slots, Values, Waiting
+from bot.language.slots.nudging import WORDS
 from bot.store.pendings import Pending
 from bot.store.work import Work
 
@@ -183,7 +184,8 @@ def _names_others(message: Message, asked: Asked) -> bool:
 # ---------------------------------------------------------------------- the sentences
 
 AS_IT_READS = "现在是下面这样写的，还没有登记。"
-UNCHANGED = "没有看出要改哪里，现在是下面这样。还不对的话，请把整句话重新说一遍。"
+_HOW_TO_REWORD = "要改内容，可以说“把……改成……”“再加一句……”，或用“就说：……”整个重说。"
+_UNCHANGED = "没有看出要改哪里，现在是下面这样。还不对的话，请把整句话重新说一遍。"
 GIVEN_UP = "刚才问的那件事没有登记，先放下了。"
 _ASK_IN_PRIVATE = "有一处要与您核对，已私信您，请在与我的单聊里回答。"
 
@@ -198,12 +200,24 @@ def not_understood(pending: Pending) -> str:
     return f"没有看出要改哪里。“{pending.shown}”还在等您确认：没有错请回复“确认”，有误请把整句话重新说一遍，不要了请回复“取消”。"
 
 
-def keeps_waiting(pending: Pending) -> str:
+def keeps_waiting(pending: Pending, *, may_reword: bool = False) -> str:
     """It is beside the matter: what waits is named, so that nobody takes it for done."""
     if not pending.shown:
         return f"刚才的事还没有登记，等您回答：{question(pending)}"
     undone = "还没有办" if _takes_back(pending) else f"还{_not_done(pending)}"
+    if may_reword and _has_words(pending):
+        return (
+            f"“{pending.shown}”{undone}，等您确认：没有错请回复“确认”，不要了请回复“取消”。{_HOW_TO_REWORD}"
+        )
     return f"“{pending.shown}”{undone}，等您确认：没有错请回复“确认”，要改请直接说，不要了请回复“取消”。"
+
+
+def unchanged(pending: Pending) -> str:
+    return f"没有看出要改哪里。{_HOW_TO_REWORD}" if _has_words(pending) else _UNCHANGED
+
+
+def _has_words(pending: Pending) -> bool:
+    return len(pending.readings) == 1 and WORDS in pending.readings[0]["slots"]
 
 
 def stays_as_it_was(card: Pending) -> str:

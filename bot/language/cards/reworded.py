@@ -10,7 +10,7 @@ from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.slots.free import Found, free_words, from_first_to_last, words_of
 from bot.language.slots.nudging import WORDS
-from bot.language.text.likeness import likest_of, telling_pairs
+from bot.language.text.likeness import are_alike, likest_of, telling_pairs
 from bot.language.text.secrecy import without_numbers
 from bot.language.weighed.free_words import Free, Told, is_weighed
 
@@ -170,6 +170,19 @@ def _of_a_note(said: Said, before: Reading, now: Reading) -> Values:
     words, old = from_first_to_last(said, found), str(before.slots.get(slot, ""))
     if not words:
         return {}
-    return {
-        slot: f"{old}，{words}" if old and _IN_ADDITION.search(said.text, 0, found[0].span.start) else words
-    }
+    if old and _IN_ADDITION.search(said.text, 0, found[0].span.start):
+        return {slot: f"{old}，{words}"}
+    return {} if slot == WORDS and _is_only_a_part(said, old, words) else {slot: words}
+
+
+_OF_A_PART = phrase("[前后][面头边半]|末尾|[那这一]句|[写加补]上|进去|“|只发")
+_IS_SAID_TO_THE_CLERK = phrase("写[明反错成]|[改换]成|不是|不对|错了|别都|咋|请把|推迟到")
+
+
+def _is_only_a_part(said: Said, old: str, new: str) -> bool:
+    """All of a notice is never given up for what was to be put somewhere in it, or is said about it."""
+    if "：" in said.words or not old:
+        return False
+    is_little = 2 * len(new) < len(old) and len(new) < MOST_OF_IT * len(said.words)
+    is_placed = _OF_A_PART.search(said.words) is not None and not are_alike(old, new)
+    return is_little or is_placed or any(one not in old for one in _IS_SAID_TO_THE_CLERK.findall(new))

@@ -14,7 +14,7 @@ from bot.language.choice.may_i import gives_an_order
 from bot.language.choice.offering import SAY_YES, only_asks
 from bot.language.intents import WRITES, Intent, Settles, Understanding, Waiting
 from bot.language.marking.cues import Cue
-from bot.language.marking.marks import ANY_MARK, BRANCH, DAY, EVENT, PART, TIME
+from bot.language.marking.marks import ANY_MARK, BRANCH, DAY, EVENT, PART, PERIOD, TIME
 from bot.language.marking.mood import denies
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
@@ -31,6 +31,8 @@ def what_it_is(text: str, said: Said, whole: Said, alone: Understanding, waiting
     if _is_to_be_put_off(alone, waiting) or _was_anothers_talk(alone, waiting):
         return Settles.NEW
     if "branch" in wanted(waiting.question) and (_ONLY_BRANCHES.fullmatch(said.text) or by_number(said)[1:]):
+        return Settles.ANSWER
+    if _only_tells_which(said, waiting):
         return Settles.ANSWER
     if _is_turned_down(whole, waiting):
         return Settles.CANCEL
@@ -73,6 +75,16 @@ def what_it_is(text: str, said: Said, whole: Said, alone: Understanding, waiting
         case Settles.ASIDE if only_asks(alone) and "addressed" not in facts_of(said):
             return Settles.NEW
     return how
+
+
+_ONLY_WHICH = phrase(f"(?:{DAY}|{PERIOD}|{PART}|{EVENT}|[就是的那这个次场回期啊呀哈噻嘛，。 ])+")
+
+
+def _only_tells_which(said: Said, waiting: Waiting) -> bool:
+    """明天下午学习 announces one; asked which he means, he only names it."""
+    asked = waiting.readings[0]
+    is_asked = asked.intent in _OF_HIS_OWN and "date" in wanted(waiting.question)
+    return is_asked and said.names_a_day() and _ONLY_WHICH.fullmatch(said.text) is not None
 
 
 def _urges_something_else(alone: Understanding, waiting: Waiting) -> bool:

@@ -6,6 +6,7 @@ from dataclasses import dataclass, replace
 from bot.domain.activity import Event
 from bot.language.choice.offering import shall_i
 from bot.language.exactly.arrived import whether_it_arrived
+from bot.language.exactly.as_dictated import as_dictated
 from bot.language.exactly.at_year_end import may_be_of_all, of_all_branches
 from bot.language.exactly.away_from_it import may_have_one_away, with_who_is_away
 from bot.language.exactly.beside_a_question import with_its_deed
@@ -19,6 +20,7 @@ from bot.language.exactly.kernel import by_its_kernel
 from bot.language.exactly.named_at_all import names_its_subject
 from bot.language.exactly.narrowing import may_be_narrowed, narrowed
 from bot.language.exactly.no_such_branch import of_no_such_branch
+from bot.language.exactly.not_his_own import MAY_BE_FOR_OTHERS, not_his_own
 from bot.language.exactly.not_kept import may_be_of_nothing_kept, of_nothing_kept
 from bot.language.exactly.our_words import what_a_word_means
 from bot.language.exactly.points_given import MAY_GIVE_POINTS, points_given
@@ -73,7 +75,9 @@ class Closely:
         found = (of_nothing_kept(self.whole(text), found) if may_be_of_nothing_kept(text) else None) or found
         found = (told_to_a_row(self.marked(text), found) if MAY_TELL.search(text) else None) or found
         if any(WORDS in one.slots for one in found.readings):
-            return replace(found, stands="", turned=False)
+            return replace(as_dictated(text, found), stands="", turned=False)
+        if MAY_BE_FOR_OTHERS.search(text) and (theirs := not_his_own(self.whole(text), found)) != found:
+            return theirs
         if _WHETHER_IT_COUNTS.search(text) and any(one.intent is Intent.LOG_TALK for one in found.readings):
             talks = tuple(one for one in found.readings if one.intent is Intent.LOG_TALK)
             return Understanding(talks, found.asked or Asked(shall_i(talks[0])))

@@ -36,7 +36,7 @@ NOT_LOGGED = phrase("(?:没有?|未)登")
 WORDS = "words"
 """The slot of a notice that goes out as it was written."""
 _TO_SECRETARIES = phrase(
-    "(?=[^：:]*通知)[^：:，,]{0,10}(?:各|所有|全体|每)[个位]?党?(?:支部)?(?:书记|支部)[^：:，,]{0,10}[：:]\\s*(?P<words>.{4,300})"
+    "(?:再[发来]一?[个条](?:通知)?[，,。 ])?(?=[^：:]*通知)[^：:，,]{0,10}(?:各|所有|全体|每)[个位]?党?(?:支部)?(?:书记|支部)[^：:，,]{0,10}[：:]\\s*(?P<words>.{4,300})"
     "|(?:请|帮我|麻烦)*通知各(?:党?支部)?(?:书记|支部)[，, ]+(?P<said>(?!.*(?:整改|签收)).{12,300})",
     re.DOTALL,
 )
@@ -54,7 +54,9 @@ POST = "post"
 """The slot that names who of each branch is told, where it is not its secretary."""
 BOTH = "both"
 """The slot that says that its secretary is told too."""
-_TO_A_POST = phrase("^[^：:，,]{0,16}支部的?(?:书记[和、跟及])?(组织委员|宣传委员|纪检委员|党务干部)")
+_TO_A_POST = phrase(
+    "^(?:再.{2,5}[，,。 ])?[^：:，,]{0,16}支部的?(?:书记[和、跟及])?(组织委员|宣传委员|纪检委员|党务干部)"
+)
 
 
 def addressed_post(text: str) -> Office | None:

@@ -7,6 +7,7 @@ from bot.language.marking import away
 from bot.language.marking.marks import BRANCH, DAY, EVENT, NAME, NUMBER, PART
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
+from bot.language.slots.for_whom import for_others, is_for_himself
 from bot.language.slots.only_named import without_who_only_passes_it_on
 from bot.language.text.surnames import NO_NAME, SURNAMES
 from bot.language.weighed.not_done import KIN, PARTIES
@@ -95,13 +96,15 @@ def without_a_stand_in(said: Said) -> Said:
 _IT_IS_MINE = phrase(
     f"^(?!.*[帮替代给]{NAME}).*假的人?是我(?![{_OTHERS}和跟、]|{KIN})|(?<!不)是我(?:自己|本人)要?请假"
 )
-_IT_IS_HERS = phrase(f"假的(?:人|同志)?是(?P<who>{NAME})")
+_IT_IS_HERS = phrase(f"(?:假的(?:人|同志)?|不是我要?请假[，。 ]*而?)是(?P<who>{NAME})")
 
 
 def who_is_away(said: Said) -> str | None:
     """The mark of the person on whose behalf leave is asked; None for the speaker: whoever is named last before it."""
-    if said.has(_IT_IS_MINE):
+    if said.has(_IT_IS_MINE) or (is_for_himself(said) and not said.has(_ON_BEHALF)):
         return None
+    if len(others := for_others(said)) == 1:
+        return others[0]
     asked_for = _ON_BEHALF.search(said.text) or _IT_IS_HERS.search(said.text)
     if asked_for is not None:
         return asked_for["who"]

@@ -1,0 +1,51 @@
+"""盖章那句不要了, 后面加上联系人: the words on a card that are to go out, changed as he asks [decision 94]."""
+
+from bot.conversation import waiting
+from bot.conversation.router import Message
+from bot.language.cards.drafting.orders import redrafted
+from bot.language.intents import WRITES, Intent, Reading, Settled, Settles, Sure
+from bot.language.marking.cues import Cue
+from bot.language.marking.said import Said
+from bot.language.slots.nudging import WORDS
+from bot.language.text.normalise import clean
+from bot.language.text.secrecy import without_numbers
+from bot.store.pendings import Pending
+
+_MAY_BE_A_REMARK = frozenset({Intent.AMEND, Intent.REVOKE, Intent.MOVE_MEETING, Intent.CANCEL_MEETING})
+
+
+def with_other_words(message: Message, card: Pending) -> Settled | None:
+    """Whatever the message would be by itself; all that comes of it is the card once more."""
+    if not card.shown or message.tap or message.intent is Intent.REFUSE_SECRET or len(card.readings) != 1:
+        return None
+
+    def marked(words: str) -> Said:
+        return message.reader.marked(words, message.sender, message.at)
+
+    (shown,) = waiting.waits(card).readings
+    slot = _slot_of_its_words(message, shown)
+    by_values = slot == WORDS and message.at - card.asked_at <= waiting.JUST
+    found = slot and redrafted(
+        str(shown.slots.get(slot, "")), clean(message.text), marked, by_values=by_values
+    )
+    if not found or any(_is_a_matter(message, one) for one in found.remarks):
+        return None
+    return Settled(
+        Settles.AMEND, (Reading(shown.intent, {**shown.slots, slot: without_numbers(found.text)}),)
+    )
+
+
+def _slot_of_its_words(message: Message, shown: Reading) -> str:
+    """The card of a meeting has much else that may be added to or changed: there he has to speak of the words."""
+    if WORDS in shown.slots:
+        return WORDS
+    goes_out = shown.slots.get("notify") or (
+        shown.intent is Intent.NOTIFY and shown.slots.get("what") == "event"
+    )
+    return "note" if goes_out and message.says(Cue.OF_A_SENTENCE) else ""
+
+
+def _is_a_matter(message: Message, remark: str) -> bool:
+    read = message.reader.closely(remark, message.sender, message.at)
+    is_plain = read.asked is None and read.sure is Sure.QUITE
+    return is_plain and any(one.intent in WRITES - _MAY_BE_A_REMARK for one in read.readings)

@@ -1,0 +1,41 @@
+"""…给他补个假; …，我请个假: whoever else is named on the way, the request itself says whom it is for [decision 95]."""
+
+import re
+
+from bot.language.marking.marks import DAY, EVENT, NAME, NUMBER, PART
+from bot.language.marking.said import Said
+from bot.language.phrase import phrase
+
+_OF_IT = f"(?:{DAY}|{PART}|{EVENT}|{NUMBER}|[也都先再就的把个上下这那次]|直接|一下)*"
+_DEED = f"{_OF_IT}(?:[记补请报登签录算]{{1,2}}{_OF_IT}(?:[请病事公]?假|签到?|到|补学|自学)|签上?|登记|[记报录登补](?:上|{NUMBER}下|一下)|请了)"
+_FOR_HIM = phrase(
+    f"(?<![别不能要用该交递发还转留传借丢])[给帮替代](?:[他她](?P<several>们|俩)?)[俩仨]?(?:{NUMBER}个人?)?{_DEED}"
+)
+_FOR_HIMSELF = phrase(
+    f"(?:^|[，。 ]|那|所以|先|麻烦|请|{EVENT})(?:[给帮]我{_DEED}|我(?:也|就|得|想|要|只能|只好|也?得)*(?:请(?:个|{NUMBER}个?)?假|不去了|[去来]不了))[上了吧啊哈。]*$"
+    f"|(?<=[，。 ])麻烦补个假。?$"
+)
+_HIMSELF_TOO = phrase(
+    f"我(?:自己|本人)?{_OF_IT}(?:也|得|要|想|就)*(?:请个?假|[去来]不了|不去|签到|到了|[自补]学|学了)(?![^，。]*[他她])|[给帮]我{_DEED}|我们?(?:俩|两|都)|我也(?!是|不知|刚|才)"
+)
+_HAS_A_REQUEST = phrase(
+    f"{NAME}(?:同志)?(?:{DAY}|{PART}|{EVENT}|[的也都要想得])*(?:请个?假|[去来]不了|不来|没[来到])|[和跟、]我(?![说讲打汇请])|我[和跟、]{NAME}|我也"
+)
+_A_ROW = phrase(f"{NAME}(?:同志)?(?:[、和跟与]?{NAME})+")
+
+
+def for_others(said: Said) -> list[str]:
+    """The marks of those whom 他 or 他们 stands for; none where that is not plain, or he asks for himself as well."""
+    request = _FOR_HIM.search(said.text)
+    if request is None or said.has(_HIMSELF_TOO):
+        return []
+    before = said.text[: request.start()]
+    named = {said.marks.value(one).words: one for one in re.findall(NAME, before)}
+    row = _A_ROW.search(before)
+    is_plain = len(named) == (len(re.findall(NAME, row[0])) if row and request["several"] else 1)
+    return list(named.values()) if is_plain and bool(row) == bool(request["several"]) else []
+
+
+def is_for_himself(said: Said) -> bool:
+    """It ends with a request of his own, and has none for anybody else."""
+    return said.has(_FOR_HIMSELF) and not said.has(_HAS_A_REQUEST) and not said.has(_FOR_HIM)
