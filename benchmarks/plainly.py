@@ -42,7 +42,7 @@ COURT = COURTS[0]
 _WRITTEN = {
     "activities": "branch_id, event, held_on, group_no, starts_at, place, due, present, state",
     "attendance": "member_id, presence, made_up_on, state",
-    "leaves": "member_id, start_on, end_on, event, state",
+    "leaves": "member_id, start_on, end_on, coalesce(event, 'friday_study'), state",
     "item_steps": "CASE action WHEN 'issue' THEN 0 ELSE item_id END, action, until, responsible",
     "rectification_items": "branch_id, severity, due_on, extended_to, state",
     "grades": "branch_id, indicator, score",

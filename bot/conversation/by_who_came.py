@@ -6,6 +6,7 @@ from datetime import date
 from bot.conversation.router import Message
 from bot.domain.activity import Event, due_people
 from bot.language.cards import roll
+from bot.language.cards.roll_words import with_their_leave
 from bot.language.intents import (
     Asked,
     Intent,
@@ -16,6 +17,7 @@ from bot.language.intents import (
     Understanding,
     Waiting,
 )
+from bot.language.marking.cues import Cue
 from bot.language.marking.marks import NUMBER
 from bot.language.marking.said import Said
 from bot.language.slots.reports import what_lacks
@@ -59,7 +61,11 @@ def _as_they_came(
     if len(readings) != 1 or readings[0].intent not in (Intent.LOG_MEETING, Intent.AMEND):
         return readings, asked
     (told,), said = readings, message.reader.whole(message.text, message.sender, message.at)
+    if "absent" in told.slots and not said.asks:
+        readings = (told := with_their_leave(said, told),)
     there = those_there(said)
+    if asked is not None and _tells_only_who_was_late(told, asked, message):
+        return (Reading(told.intent, {**told.slots, "present": "all"}),), None
     if not there.people:
         return readings, asked
     asks_no_more = asked is None or asked.text == getattr(what_lacks(told, message.branch), "text", "")
@@ -68,6 +74,16 @@ def _as_they_came(
         if whole is not None:
             return (Reading(told.intent, whole),), None
     return (_none_of_them_away(told, there, said),), asked
+
+
+def _tells_only_who_was_late(told: Reading, asked: Asked, message: Message) -> bool:
+    """Who names the one that was late would have named one that stayed away; the card shows it."""
+    if told.intent is not Intent.LOG_MEETING or "late" not in told.slots or "due" in told.slots:
+        return False
+    all_came = Reading(told.intent, {**told.slots, "present": "all"})
+    asks_who_came = asked.text == getattr(what_lacks(told, message.branch), "text", "")
+    is_open = told.slots.keys().isdisjoint(_ATTENDANCE) and not message.says(Cue.SOMEBODY_WAS_AWAY)
+    return asks_who_came and is_open and what_lacks(all_came, message.branch) is None
 
 
 def _none_of_them_away(told: Reading, there: ThoseThere, said: Said) -> Reading:

@@ -78,7 +78,11 @@ def _of_another(
 ) -> Settled | None:
     deeds = {one.intent for one in alone.readings} - _NAME_NO_DEED - {card.intent}
     if (
-        not (said.says(Cue.SLIPPED) or number_on(card) in denied(said.words))
+        not (
+            said.says(Cue.SLIPPED)
+            or said.says(Cue.BEGINS_WITH_WHICH)
+            or number_on(card) in denied(said.words)
+        )
         or deeds
         or said.says(ProblemCue.EXTENSION)
     ):

@@ -17,6 +17,7 @@ from bot.language.cards.one_change import only_to_their_secretaries, with_one_ch
 from bot.language.cards.one_more_meeting import held_with
 from bot.language.cards.plain_yes import ends_in_a_yes, is_a_yes_to_this_card
 from bot.language.cards.reworded import only_fills, reworded
+from bot.language.cards.roll_words import by_pointing, in_one_word
 from bot.language.cards.staying import but_what_stays
 from bot.language.cards.the_one_away import with_his_name, with_their_names
 from bot.language.context import replies
@@ -82,6 +83,8 @@ def one_change(message: Message, card: Pending) -> Settled | None:
         return Settled(Settles.AMEND, (shown, *others, *more))
     if not said.asks and (one := with_its_term(said.words, marked, waiting.waits(card))):
         return Settled(Settles.AMEND, one)
+    if not others and (pointed := by_pointing(said, shown)):
+        return Settled(Settles.AMEND, (Reading(shown.intent, pointed),))
     if not others and (by_name := with_his_name(said, shown) or with_their_names(said, shown)):
         told = message.reader.settle(by_name, message.sender, message.at, waiting.waits(card))
         if told.how is Settles.AMEND and told.readings != (shown,):
@@ -160,6 +163,18 @@ def in_other_words(
     else:
         now = shown
     return settled if now == shown else Settled(Settles.ANSWER if waits.question else Settles.AMEND, now)
+
+
+def with_who_was_away(said: Said, waits: Waiting, settled: Settled) -> Settled:
+    """Where nothing else was made of the words."""
+    is_in_vain = settled.how is Settles.ASIDE or (
+        settled.how is Settles.AMEND and settled.readings == waits.readings
+    )
+    (shown, *others) = waits.readings
+    slots = in_one_word(said, shown) if is_in_vain and not others else None
+    return (
+        Settled(Settles.AMEND, (Reading(shown.intent, slots),)) if slots and slots != shown.slots else settled
+    )
 
 
 def _on_its_day(said: Said, shown: tuple[Reading, ...], now: tuple[Reading, ...]) -> tuple[Reading, ...]:

@@ -91,6 +91,12 @@ def is_of_more_problems(alone: Understanding, waits: Waiting) -> bool:
     return is_plain and not others and card.intent is Intent.SUBMIT_ITEM
 
 
+def is_of_the_reminder_shown(alone: Understanding, waits: Waiting, settled: Settled) -> bool:
+    """提醒那个不要了: of the one that waits, and of none that was set before."""
+    is_a_no = settled.how is Settles.CANCEL and alone.readings[0].slots.get("what") == "forget_reminder"
+    return is_a_no and all(one.slots.get("what") == "remind_me" for one in waits.readings)
+
+
 def stands_alone(understanding: Understanding) -> bool:
     """A whole sentence of its own: it need not be about what was asked yesterday."""
     return (

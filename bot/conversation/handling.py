@@ -166,7 +166,8 @@ def _one_matter(message: Message, understanding: Understanding, work: Work, *, m
             return together(message, whole.readings, work)
     kept = tuple(_with_words(one, message.text) for one in asked.choices)
     readings = tuple(
-        _told_in(message.text, one) if one.intent is Intent.LOG_ACTIVITY else one for one in readings
+        _told_in(message.text, one) if one.intent in (Intent.LOG_ACTIVITY, Intent.GRADE) else one
+        for one in readings
     )
     readings = last_look.whoever_it_is(message, readings)
     return waiting.ask(message, work, replace(asked, choices=choices or kept), readings)

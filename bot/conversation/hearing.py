@@ -13,7 +13,7 @@ from bot.language.cards.and_more import yes_first
 from bot.language.cards.card_matters import gives_topic, may_drop_one
 from bot.language.cards.company import company
 from bot.language.cards.drafting.orders import MAY_BE_ONE
-from bot.language.cards.plain_yes import lets_it_pass
+from bot.language.cards.plain_yes import may_agree
 from bot.language.cards.settling import tells_of_oneself, tells_of_somebody, tells_who_was_there
 from bot.language.cards.what_follows import follows
 from bot.language.context import pronouns
@@ -192,7 +192,7 @@ def _may_be_more(said: Said, understanding: Understanding) -> bool:
     tells = (
         (tells_of_somebody, tells_who_was_there, tells_of_oneself) if asks_who or said.says(Cue.LEAVE) else ()
     )
-    known = (may_decide, names_only, may_drop_one, likewise, lets_it_pass, *tells)
+    known = (may_decide, names_only, may_drop_one, likewise, may_agree, *tells)
     labelled = ProblemCue.LABEL_OF_A_PROBLEM.is_in(said.source)
     return labelled or gives_topic(said.words) or any(one(said) for one in known)
 

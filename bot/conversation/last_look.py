@@ -53,7 +53,8 @@ def doubt(message: Message) -> Wavers | None:
         return None
     if (left_open := _left_open(message)) in LEFT_AS_IT_IS:
         return left_open
-    return _by_its_words(message) or left_open or (Wavers.UNSURE if message.turned else None)
+    may_be_later = message.intent is Intent.REFUSE and message.says(Cue.MAY_ONLY_PUT_IT_OFF)
+    return _by_its_words(message) or left_open or (Wavers.UNSURE if message.turned or may_be_later else None)
 
 
 def _by_its_words(message: Message) -> Wavers | None:

@@ -8,6 +8,7 @@ from bot import refusals
 from bot.affairs.house import House
 from bot.chat import ENTERED, NOTHING, Incoming, Reply
 from bot.conversation import (
+    asked_back,
     binding,
     every_change,
     gone_on,
@@ -43,6 +44,7 @@ from bot.conversation.card_reworded import (
     one_change,
     to_another_star,
     with_its_topic,
+    with_who_was_away,
 )
 from bot.conversation.following_up import has_asked_since, of_our_list, of_the_list
 from bot.conversation.handling import as_it_is_read, own_matter, together
@@ -152,6 +154,7 @@ class Dialogue:
             or as_a_yes(message, pending)
             or for_other_people(message, pending)
             or with_other_words(message, pending)
+            or asked_back.answer(message, understanding, pending, work)
         ):
             return what_comes_of_it(message, understanding, pending, plain, work)
         if told := what_follows.answered(message, understanding, pending, work):
@@ -323,6 +326,7 @@ class Dialogue:
             settled = in_other_words(understanding, said, waits, settled, just_shown=just_shown)
         if just_shown:
             settled = every_change.onto_its_card(message, said, waits.readings, settled)
+            settled = with_who_was_away(said, waits, settled)
         if settled.how is Settles.ASIDE and is_a_matter(understanding, said):
             return None
         dictates = waits.fills in (WORDS, "note") and settled.how is Settles.ANSWER and not said.asks
@@ -330,6 +334,7 @@ class Dialogue:
             has_gist(understanding)
             and not dictates
             and settled.how is not Settles.AMEND
+            and not gone_on.is_of_the_reminder_shown(understanding, waits, settled)
             and not leaves_it_to_us(said, waits)
             and offered(message.text, waits) is None
         ):

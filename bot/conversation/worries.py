@@ -24,6 +24,7 @@ from bot.conversation.on_his_mind import (
 from bot.conversation.router import Message
 from bot.language.context.worries import Worry, has_a_pause, worry
 from bot.language.intents import WRITES, Intent, Reading, Understanding
+from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import BRANCH
 from bot.language.pruning.occasion import of_its_own_day
@@ -117,6 +118,11 @@ _OF_A_LEAVE = {
 }
 
 
+def _in_time(it: OnHisMind) -> str:
+    """补学算不算学时 asks for the rule, whatever leave he has."""
+    return "" if it.said.says(Cue.MAKES_UP_FOR_HOURS) else _OF_A_LEAVE[Worry.IN_TIME](it)
+
+
 def _must_go(it: OnHisMind) -> str:
     """Of a day for which he has no leave, what he is expected at."""
     me, day = it.message.sender, it.said.glance(Tense.FUTURE)
@@ -148,7 +154,7 @@ _ANSWERS: dict[Worry, Callable[[OnHisMind], str]] = {
     Worry.TELL_ANYBODY: _tell_anybody,
     Worry.MUST_GO: _must_go,
     Worry.ABSENT: lambda it: _OF_A_LEAVE[Worry.ABSENT](it) or made_up(it),
-    Worry.IN_TIME: lambda it: made_up(it) or _OF_A_LEAVE[Worry.IN_TIME](it),
+    Worry.IN_TIME: lambda it: made_up(it) or _in_time(it),
     Worry.NOT_SIGNED_IN: not_signed_in,
     Worry.WITHDRAWN: withdrawn,
     Worry.HOW_IT_STANDS: lambda it: all_of_it(it) if it.leave is not None else "",

@@ -28,6 +28,7 @@ _NOT_THAT = {
 }
 """Said behind the answer, of the other one. Of a make-up, 没去 tells the very one that is meant."""
 _NAMES = phrase(f"^{NAME}(?:[、和跟]{NAME})+")
+_NOTHING_BUT_NAMES = phrase(f"{NAME}(?:[、和跟， ]?{NAME})+[的吧啊。]*")
 _MY_GROUP = phrase("[我俺咱](?:们|自己|所?在|的|[这那]个?)*党?小?组")
 
 
@@ -35,16 +36,19 @@ def meant(text: str, said: Said, waiting: Waiting, marked: Callable[[str], Said]
     """The places of the choices: 两个都谈了, 后天那场, 二支部的, or as `chosen` has it."""
     labels = [marked(one.label) for one in waiting.choices if one.label != NONE_OF_THESE.label]
     alike = len(labels) > 1 and not any(one.readings or one.sentence for one in waiting.choices)
+    if waiting.readings[0].intent is Intent.LEAVE and _names_more_days(said, labels):
+        return []
     if len(labels) > 1 and (others := _all_but(said, waiting, labels, marked)):
         return others
     if (after_all := AFTER_ALL.fullmatch(clean(text))) is not None:
         return meant(after_all[1], marked(after_all[1]), waiting, marked)
+    named = [at for at, one in enumerate(labels) if one.words in said.words]
+    if len(named) > 1 and _NOTHING_BUT_NAMES.fullmatch(said.text):
+        return named
     if alike or (labels and waiting.name_into):
         if _THE_FIRST_TWO.search(said.words):
             return [0, 1]
-        if len(named := [at for at, one in enumerate(labels) if one.words in said.words]) > 1 and said.has(
-            _NAMES
-        ):
+        if len(named) > 1 and said.has(_NAMES):
             return named
         if _ALL.search(said.words):
             return list(range(len(labels)))
@@ -59,6 +63,16 @@ def meant(text: str, said: Said, waiting: Waiting, marked: Callable[[str], Said]
         return [1 - others[0]]
     place = chosen(text, waiting)
     return [] if place is None else [place]
+
+
+def _names_more_days(said: Said, labels: Sequence[Said]) -> bool:
+    """下周一到周五 does not choose 12月18日周五学习 for its 周五."""
+    offered = {one for label in labels for one in _values(label)}
+    days = [_values(said.part(one)) for one in re.findall(DAY, said.text)]
+    return len(days) > 1 and any(map(offered.isdisjoint, days)) and said.has(_DAYS_TOGETHER)
+
+
+_DAYS_TOGETHER = phrase(f"{DAY}(?:一直)?[到至和跟、~-]?{DAY}|{DAY}(?:走|去){DAY}回")
 
 
 def _all_but(

@@ -6,11 +6,24 @@ card (确认, 没错, 登上吧) confirms with any words, unless a second though
 
 import re
 
+from bot.language.cards.new_values import new_time
 from bot.language.intents import Intent, Waiting
 from bot.language.marking import away
 from bot.language.marking.branches import ALL, OWN
 from bot.language.marking.days import Tense
-from bot.language.marking.marks import ANY_MARK, BRANCH, DAY, ITEM, LENGTH, NAME, NUMBER, PART, PERIOD, TIME
+from bot.language.marking.marks import (
+    ANY_MARK,
+    BRANCH,
+    DAY,
+    EVENT,
+    ITEM,
+    LENGTH,
+    NAME,
+    NUMBER,
+    PART,
+    PERIOD,
+    TIME,
+)
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
@@ -235,10 +248,50 @@ def lets_it_pass(said: Said) -> bool:
     return _SEND_IT_SO.fullmatch(said.words) is not None
 
 
+def may_agree(said: Said) -> bool:
+    """Whatever it is read as by itself."""
+    return lets_it_pass(said) or _THAT_ONE.fullmatch(said.text) is not None
+
+
+_THAT_ONE = phrase(
+    f"(?:哦|{_SOFT}|[，。 ])*把?(?:刚才的?|前面的?|{DAY}|{PART}|{TIME}|{BRANCH})*(?:[这那][个条]|的)?(?P<what>提醒|通知|{EVENT})?(?:[这那][个条])?[， ]?"
+    f"那?就?(?:确认|这么[定办发登记]|[定登记]上|发|下达)[了吧啊哈]*(?:[，。！ ]+(?P<today>{DAY})?(?:(?:辛苦|谢谢|有劳|麻烦)[你您了啦]*)?)?[。！]*"
+)
+
+
+def _names_it_and_agrees(said: Said, waiting: Waiting) -> bool:
+    """两点那个提醒就这么定, 哦好那发: he has asked something else since, and comes back to it."""
+    found, card = _THAT_ONE.fullmatch(said.text), waiting.readings[0]
+    if found is None or len(waiting.readings) > 1 or not re.search("[这那]|刚才|前面", said.text):
+        return False
+    if said.marks.plain(found["today"] or "今天") != "今天":
+        return False  # only 今天辛苦你了 may follow
+    is_a_reminder = card.slots.get("what") == "remind_me"
+    kinds = {"提醒": is_a_reminder, "通知": card.intent is Intent.NOTIFY and not is_a_reminder, None: True}
+    is_its_verb = ("发" not in said.text or kinds["通知"]) and (
+        "下达" not in said.text or card.intent is Intent.ADD_FINDING
+    )
+    hour = new_time(said, card.slots) if said.time() else None
+    is_of_it = hour in (None, card.slots.get("time")) and said.first(BRANCH) in (
+        None,
+        card.slots.get("branch"),
+    )
+    rest = said.part(re.sub(f"{TIME}|{PART}|(?<=[，。！ ]){DAY}(?=辛苦|$)", "", said.text))
+    is_it = kinds.get(found["what"], card.intent in (Intent.LOG_MEETING, Intent.PLAN_MEETING))
+    return is_it and is_its_verb and is_of_it and _is_on_the_card(rest, waiting) and card.intent in _AGREED_TO
+
+
+_AGREED_TO = frozenset({Intent.NOTIFY, Intent.LOG_MEETING, Intent.PLAN_MEETING, Intent.ADD_FINDING})
+
+
 def is_a_yes_to_this_card(said: Said, waiting: Waiting) -> bool:
     """删, 对，取消吧, where what is shown is that a reminder goes."""
     drops_a_reminder = all(one.slots.get("what") == "forget_reminder" for one in waiting.readings)
-    return _AWAY_WITH_IT.fullmatch(said.words) is not None if drops_a_reminder else lets_it_pass(said)
+    return (
+        _AWAY_WITH_IT.fullmatch(said.words) is not None
+        if drops_a_reminder
+        else lets_it_pass(said) or _names_it_and_agrees(said, waiting)
+    )
 
 
 def ends_in_a_yes(said: Said, waiting: Waiting) -> bool:

@@ -32,7 +32,7 @@ def what_it_is(text: str, said: Said, whole: Said, alone: Understanding, waiting
         return Settles.NEW
     if "branch" in wanted(waiting.question) and (_ONLY_BRANCHES.fullmatch(said.text) or by_number(said)[1:]):
         return Settles.ANSWER
-    if _only_tells_which(said, waiting):
+    if _only_tells_which(said, waiting) or (waiting.fills == "note" and said.words.startswith("因为")):
         return Settles.ANSWER
     if _is_turned_down(whole, waiting):
         return Settles.CANCEL
@@ -110,13 +110,18 @@ def _instead_of_a_yes(said: Said, waiting: Waiting) -> Settles:
     return Settles.AMEND if changes and not waiting.question else Settles.ASIDE
 
 
-_HOLD_ON = phrase("(?:(?:等[等下一]+|慢着|哎呀?|[啊哦]不?|不对)[，。！ ]+)+(?P<first>[^，。！ ]+)")
+_HOLD_ON = phrase("(?:(?:等[等下一]+|慢着|哎呀?|[啊哦]不?|不对)[，。！ ]+)*(?P<first>[^，。！ ]+)")
 
 
 def _begins_with_a_value(said: Said, waiting: Waiting) -> bool:
     """等下 2.5h 中间吃饭去了: the rest says why."""
     found = _HOLD_ON.match(said.text)
-    return found is not None and only_new_values(said.part(found["first"]), waiting)
+    if found is None or not only_new_values(said.part(found["first"]), waiting):
+        return False
+    names_an_hour = re.search(TIME, found["first"]) is not None and not said.puts_a_question
+    return found.start("first") > 0 or (
+        names_an_hour and waiting.readings[0].slots.get("what") == "remind_me"
+    )
 
 
 _OBJECTS = phrase("[不没别错改换漏少多加写记算咋怎应]|其实|还有")

@@ -55,6 +55,7 @@ OWN_WORDS: Mapping[str, OwnWords] = {
             "(?:我[要想]?|麻烦|请|帮我)*(?:取消|撤销|撤回)(?:我的)?请假[了吧。]*|(?:我?(?:已经?)?回来了[，。 ]?)?销假[了。]*"
         ),
     ),
+    Intent.LOG_DUES: OwnWords(phrase("[费缴钱]|^(?!.*(?:笔记|心得|材料|整改|问题|台账|总结|照片))")),
     Intent.APPROVE: OwnWords(to_offer=phrase("[同批准可行好过允]|没问题|没意见|[A-Za-z]")),
     Intent.LOG_ACTIVITY: OwnWords(nothing_but=phrase("(?:我的?)?(?:承诺书已?交|承诺已?完成)了?。?")),
     Intent.MUTE: OwnWords(
@@ -172,7 +173,7 @@ OWN_WORDS: Mapping[str, OwnWords] = {
     "pledging": OwnWords(phrase("诺|创绩|先锋")),
     "contact": OwnWords(phrase("电话|手机|号码|联系|[楼屋]|办公|分机|座机|微信|短号|哪儿?找")),
     "few_stars": OwnWords(phrase("星")),
-    "grading": OwnWords(phrase("分|评")),
+    "grading": OwnWords(phrase("^(?!给[^，。]{1,6}支部[^，。怎咋]{2,12}[打评]个?分$).*[分评]")),
     "sign_off": OwnWords(unless_clear=phrase("签")),
     "lectured": OwnWords(phrase("[讲授]|上[过的了].{0,2}课")),
     "more_hours": OwnWords(phrase("学时|课时|小时|钟头|时长|时间")),

@@ -7,7 +7,7 @@ from bot.language.exactly.gists import GIST
 from bot.language.exactly.whose_problem import branches_named
 from bot.language.intents import WRITES, Asked, Intent, Understanding
 from bot.language.marking.days import Tense
-from bot.language.marking.marks import BRANCH, DAY, EVENT, NAME, NUMBER
+from bot.language.marking.marks import BRANCH, DAY, EVENT, NAME, NUMBER, PART
 from bot.language.marking.mood import asks, is_to_whoever
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
@@ -46,7 +46,22 @@ def in_so_many_words(said: Said, read: Understanding) -> Understanding | None:
         or _how_many_can_come(said)
         or _what_one_lacks(said)
         or _whether_handed_in(said)
+        or _studied_for_how_long(said, read)
     )
+
+
+_ONLY_THAT_HE_STUDIED = phrase(
+    f"(?:我|{DAY}|{PART}|在家)+(?:自学了|自己学了)。?|(?:帮我|给我)?(?:登记|记)(?:{NUMBER}?下|个)?(?:{DAY}的?)?自学。?"
+)
+
+
+def _studied_for_how_long(said: Said, read: Understanding) -> Understanding | None:
+    """我昨天自学了: it is plain what he wants, and what lacks."""
+    is_unclear = read.asked is not None or read.readings[0].intent in (Intent.OTHER, Intent.HELP)
+    day = said.glance(Tense.PAST) or said.today
+    if not is_unclear or day > said.today or not _ONLY_THAT_HE_STUDIED.fullmatch(said.text):
+        return None
+    return Understanding((reading(Intent.LOG_STUDY, date=day, alone=True),), Asked("请问学了多长时间？"))
 
 
 def _whether_he_must_go(said: Said, read: Understanding) -> Understanding | None:

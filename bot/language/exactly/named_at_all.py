@@ -18,3 +18,10 @@ def names_its_subject(text: str, read: Understanding) -> bool:
     if one.intent is Intent.WHOAMI and GIST not in one.slots and not _OF_ONESELF.search(text):
         return False
     return own_words(one.slots.get(GIST, one.intent)).at_all.search(text) is not None
+
+
+def without_unnamed_dues(text: str, read: Understanding) -> Understanding:
+    """笔记交来了，三个人都补齐了，3号可以报完成了: beside another matter, too, not all that is handed in is money."""
+    others = tuple(one for one in read.readings if one.intent is not Intent.LOG_DUES)
+    is_named = len(others) in (0, len(read.readings)) or own_words(Intent.LOG_DUES).at_all.search(text)
+    return read if is_named else Understanding(others, read.asked)

@@ -16,6 +16,10 @@ _THANKS = (
     f"|(?<={_PAUSE})(?:(?:麻烦|辛苦)[了啦]|(?:非常|十分|万分)?感谢[你您]?了?)"
 )
 _BEHIND = phrase(f"{_PAUSE}{{0,3}}(?:(?:{_THANKS})[啊哈呀]?(?:{_YOU})?{_PAUSE}{{0,3}}){{1,3}}$")
+_ECHO = phrase(
+    f"(?:哪一?[天个条次]|几[点号分]|多长时间|多久|跟谁)[啊呀]{_PAUSE}+(?![^，。]*[？?吗呢谁哪几])(?=[^？?]{{2,}}$)|我问你{_PAUSE}*(?=.{{4}})(?![的了呢])"
+)
+"""哪天啊，就明天呗: he says the question over before he answers it."""
 _DICTATES = phrase("主题(?!党日)|题目|告诉|转告|[跟和给].{1,4}[说讲]一?[声下].{2,}")
 """Behind these, thanks without a pause before them are part of the words."""
 _MAY_END_SO = phrase("[谢烦苦托劳该]")
@@ -29,7 +33,7 @@ def without_courtesy(text: str) -> str:
     """And without the full stop that dictation puts behind everything; as it is where nothing else is said."""
     if len(text) > LONGEST:
         return text
-    opening = _BEFORE.match(text)
+    opening = _BEFORE.match(text) or _ECHO.match(text)
     rest = text[opening.end() :] if opening else text
     near_the_end = max(len(rest) - _TAIL, 0)
     thanks = _BEHIND.search(rest, near_the_end) if _MAY_END_SO.search(rest, near_the_end) else None

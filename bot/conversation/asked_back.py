@@ -1,0 +1,84 @@
+"""Who has just been asked, and gives what was asked for, answers; whatever his words resemble [decision 96]."""
+
+from dataclasses import replace
+
+from bot.affairs import leave_requests
+from bot.conversation import waiting
+from bot.conversation.for_others import shown_first
+from bot.conversation.router import Message
+from bot.language.cards import what_was_asked
+from bot.language.cards.choosing import offered, wanted
+from bot.language.context.pointing import only_a_number
+from bot.language.exactly.gists import has_gist
+from bot.language.exactly.whose_problem import branches_named
+from bot.language.intents import Intent, Reading, Settled, Settles, Sure, Understanding, Waiting
+from bot.language.marking import mood
+from bot.language.marking.cues import Cue
+from bot.language.marking.days import Tense
+from bot.language.marking.items import as_days
+from bot.language.marking.said import Said
+from bot.store.pendings import Pending
+from bot.store.work import Work
+
+
+def answer(message: Message, alone: Understanding, question: Pending, work: Work) -> Settled | None:
+    """None where it is read well enough without. Whatever is written of it is shown first."""
+    if (
+        question.shown
+        or message.tap
+        or message.at - question.asked_at > waiting.JUST
+        or mood.asks(message.text)
+    ):
+        return None
+    waits = waiting.waits(question)
+    if waits.fills or waits.name_into or offered(message.text, waits) is not None:
+        return None
+    said = message.reader.marked(message.text, message.sender, message.at)
+    if taken_off := what_was_asked.points_taken_off(said, waits):
+        return Settled(Settles.ANSWER, (taken_off,))
+    words = what_was_asked.respelled(said, waits) or _by_what_it_is_of(message, said, waits, work)
+    if not words or words == said.words:
+        usual = _settled(message, message.text, waits)
+        if usual is not None and not has_gist(alone):
+            return None
+        is_a_matter = alone.asked is None and alone.sure is Sure.QUITE and not has_gist(alone)
+        words = "" if is_a_matter and message.intent is not Intent.OTHER else what_was_asked.core(said, waits)
+        words = words or (message.text if usual and _is_all_that_was_asked(usual, waits) else "")
+    found = _settled(message, words, waits) if words else None
+    return found and replace(found, readings=tuple(map(shown_first, _of_each_branch(said, waits, found))))
+
+
+def _settled(message: Message, words: str, waits: Waiting) -> Settled | None:
+    found = message.reader.settle(words, message.sender, message.at, waits)
+    return found if found.how is Settles.ANSWER and found.readings != waits.readings else None
+
+
+def _is_all_that_was_asked(answered: Settled, waits: Waiting) -> bool:
+    """全勤, of who was asked who came."""
+    new = answered.readings[0].slots.keys() - waits.readings[0].slots.keys()
+    return answered.asked is None and new == {"present"}
+
+
+def _of_each_branch(said: Said, waits: Waiting, found: Settled) -> tuple[Reading, ...]:
+    (told, *others), named = found.readings, list(dict.fromkeys(branches_named(said)))
+    if others or told.intent is not Intent.ADD_FINDING or "branch" not in wanted(waits.question):
+        return found.readings
+    return tuple(Reading(told.intent, {**told.slots, "branch": one}) for one in named) or found.readings
+
+
+def _by_what_it_is_of(message: Message, said: Said, waits: Waiting, work: Work) -> str:
+    """九支部那条, 25号那个: the labels of the problem of that branch, or of those who ask leave for that day."""
+    labels = [one.label for one in waits.choices]
+    if said.says(Cue.NOT_THAT_ONE) or said.known():
+        return ""
+    if branches := branches_named(said):
+        cases = {one: work.cases.get(number) for one in labels if (number := only_a_number(one.split()[0]))}
+        theirs = [label for label, case in cases.items() if case and case.item.branch in branches]
+        return theirs[0] if len(theirs) == len(branches) == 1 else ""
+    day = as_days(said).glance(Tense.FUTURE) if waits.readings[0].slots.get("what") == "leave" else None
+    requests = leave_requests.waiting(work, message.sender, message.today) if day else []
+    names = [one.person.name for one in requests if one.person.name in labels]
+    asking = [
+        one.person.name for one in requests if one.leave.start == day and names.count(one.person.name) == 1
+    ]
+    return "和".join(asking) if len(asking) == 1 or said.says(Cue.ALL_OF_THEM) else ""
