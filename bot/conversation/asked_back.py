@@ -69,7 +69,7 @@ def _of_each_branch(said: Said, waits: Waiting, found: Settled) -> tuple[Reading
 def _by_what_it_is_of(message: Message, said: Said, waits: Waiting, work: Work) -> str:
     """九支部那条, 25号那个: the labels of the problem of that branch, or of those who ask leave for that day."""
     labels = [one.label for one in waits.choices]
-    if said.says(Cue.NOT_THAT_ONE) or said.known():
+    if not what_was_asked.only_names_which(said):
         return ""
     if branches := branches_named(said):
         cases = {one: work.cases.get(number) for one in labels if (number := only_a_number(one.split()[0]))}

@@ -46,6 +46,7 @@ from bot.language.marking.cues import Cue
 from bot.language.marking.mood import Mood
 from bot.language.marking.said import Said
 from bot.language.slots.nudging import WORDS
+from bot.language.slots.places import on_another_floor
 from bot.language.slots.registers import with_other_votes
 from bot.store.pendings import Pending
 from bot.store.work import Work
@@ -199,9 +200,11 @@ def _at_its_new_place(
     moved = next(
         (one.slots.get("place") for one in alone.readings if one.intent is Intent.MOVE_MEETING), None
     )
-    if not moved or len(now) != 1 or now[0].slots.get("place", "") != shown[0].slots.get("place"):
+    if len(now) != 1 or not {"place"} <= now[0].slots.keys() & shown[0].slots.keys():
         return now
-    return (Reading(now[0].intent, {**now[0].slots, "place": moved}),)
+    was, place = shown[0].slots["place"], now[0].slots["place"]
+    place = on_another_floor(was, moved or place if place == was else place)
+    return (Reading(now[0].intent, {**now[0].slots, "place": place}),)
 
 
 def _may_be_of_a_part(said: Said, shown: Sequence[Reading]) -> bool:

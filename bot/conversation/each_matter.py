@@ -56,11 +56,11 @@ def each_matter(message: Message, whole: Understanding, work: Work) -> tuple[Par
     are_leaves = len(whole.readings) > 1 and all(one.intent is Intent.LEAVE for one in whole.readings)
     if are_leaves and message.says(Cue.ALL_OF_THEM):
         return ()  # 两个都请假: the reason is of both
-    things, as_usual = list(_before_him(message, work)), cache(lambda: _as_usual(message, whole, work))
+    things, usual = list(_before_him(message, work)), cache(lambda: as_usual(message, whole, work))
     # why points are taken off is no problem of its own
     gives_points = any("part" in one.slots for one in whole.readings if one.intent is Intent.GRADE)
-    parts = () if gives_points else _parts(message, things, as_usual)
-    return parts or (() if whole.turned else one_matter_more(message, things, as_usual, work))
+    parts = () if gives_points else _parts(message, things, usual)
+    return parts or (() if whole.turned else one_matter_more(message, things, usual, work))
 
 
 def _each_reminder(message: Message) -> tuple[PartSaid, ...]:
@@ -75,7 +75,7 @@ def _each_reminder(message: Message) -> tuple[PartSaid, ...]:
 
 
 def _parts(
-    message: Message, things: Sequence[Thing], as_usual: Callable[[], Sequence[Understanding]]
+    message: Message, things: Sequence[Thing], read: Callable[[], Sequence[Understanding]]
 ) -> tuple[PartSaid, ...]:
     said = message.reader.marked(message.text, message.sender, message.at)
     if said.says(ProblemCue.WITHIN_ONE_BRANCH) and len(set(said.values(BRANCH))) == 1:
@@ -94,7 +94,7 @@ def _parts(
     may_be_more = len(found) > 1 or of_things or (found and named)
     if not may_be_more or not all(map(standing_apart.is_whole, found)):
         return ()
-    usual, spoken_of = as_usual(), {thing for one in pieces for thing in one.things}
+    usual, spoken_of = read(), {thing for one in pieces for thing in one.things}
     among_others = len(spoken_of) > 1 or standing_apart.is_unclear(usual)
     is_more = (len(found) > 1 or (of_things and among_others)) and standing_apart.is_more(found, usual)
     if not is_more and not standing_apart.strays(found, usual, named):
@@ -127,7 +127,8 @@ def _only_visited(run: Run) -> bool:
     return any(one.slots.get("what") == "inspected" for one in run.readings)
 
 
-def _as_usual(message: Message, whole: Understanding, work: Work) -> list[Understanding]:
+def as_usual(message: Message, whole: Understanding, work: Work) -> list[Understanding]:
+    """Each of its parts in its scene."""
     parts = whole.parts or (PartSaid(message.text, whole),)
     return [in_scene(message.about(one), one.understanding, work, message.reader) for one in parts]
 

@@ -20,7 +20,8 @@ from bot.conversation import (
 )
 from bot.conversation.chasing import by_his_name
 from bot.conversation.completing import INSTEAD
-from bot.conversation.each_matter import each_matter
+from bot.conversation.down_the_list import of_the_listed
+from bot.conversation.each_matter import as_usual, each_matter
 from bot.conversation.each_meeting import each_meeting_changed
 from bot.conversation.handed_out import handed_out
 from bot.conversation.hearing import MustWrite
@@ -65,6 +66,7 @@ def own_matter(
     message: Message, understanding: Understanding, work: Work, *, may_write: bool = True
 ) -> Reply:
     """What is said for its own sake: asked about where something is missing, else given to its handlers."""
+    as_said = message
     with_words = () if understanding.turned else step_with_its_words(message, understanding, work)
     if understanding.stands and message.says(ProblemCue.PLEADS_FOR_TIME) and not understanding.turned:
         with_words = with_words or of_each_problem(message, understanding, work)  # that one is not left aside
@@ -89,6 +91,7 @@ def own_matter(
     )
     if not parts and (step := by_the_list(message, understanding, work)):
         parts = (step,)
+    parts = of_the_listed(as_said, lambda: _as_usual(message, understanding, parts, work), work) or parts
     matters = [one for part in parts for one in _each(message.about(part), part.understanding.readings)]
     if not may_write and not all(_route(one, one.reading).reads for one in matters):
         raise MustWrite
@@ -97,6 +100,12 @@ def own_matter(
     if understanding.parts:
         return joined([_part(message, one, work, may_write=may_write) for one in understanding.parts])
     return _or_the_nearest(message, understanding, work, may_write=may_write)
+
+
+def _as_usual(
+    message: Message, whole: Understanding, parts: Sequence[PartSaid], work: Work
+) -> list[Understanding]:
+    return [one.understanding for one in parts] or as_usual(message, whole, work)
 
 
 def as_it_is_read(message: Message, understanding: Understanding, work: Work) -> Reply:

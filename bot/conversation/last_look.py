@@ -24,6 +24,7 @@ from bot.language.marking.cues import Cue
 from bot.language.marking.said import Said
 from bot.language.pruning.disowned import is_given_up
 from bot.language.pruning.standing import turns_back
+from bot.language.slots import places
 from bot.language.slots.whose_leave import speaks_of_himself, without_messengers
 from bot.language.text.normalise import clean
 
@@ -110,7 +111,9 @@ _THE_OTHER_WAY = {Intent.APPROVE: Intent.REFUSE, Intent.VERIFY_ITEM: Intent.RETU
 
 
 def as_it_is_meant(message: Message) -> Message:
-    """1号难以通过, read as a yes: the no is shown."""
+    """1号难以通过, read as a yes: the no is shown. And a room goes by its name."""
+    if (place := message.slots.get("place")) and (room := places.by_its_name(place)) != place:
+        return replace(message, slots={**message.slots, "place": room})
     if message.confirmed or message.tap is not None or message.intent not in _THE_OTHER_WAY:
         return message
     said = message.reader.marked(message.text, message.sender, message.at)

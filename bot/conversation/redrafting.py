@@ -2,7 +2,10 @@
 
 from bot.conversation import waiting
 from bot.conversation.router import Message
+from bot.conversation.spoken_of import shown_last
 from bot.language.cards.drafting.orders import redrafted
+from bot.language.choice.offering import is_shown_anyway
+from bot.language.context import replies
 from bot.language.intents import WRITES, Intent, Reading, Settled, Settles, Sure
 from bot.language.marking.cues import Cue
 from bot.language.marking.said import Said
@@ -10,11 +13,12 @@ from bot.language.slots.nudging import WORDS
 from bot.language.text.normalise import clean
 from bot.language.text.secrecy import without_numbers
 from bot.store.pendings import Pending
+from bot.store.work import Work
 
 _MAY_BE_A_REMARK = frozenset({Intent.AMEND, Intent.REVOKE, Intent.MOVE_MEETING, Intent.CANCEL_MEETING})
 
 
-def with_other_words(message: Message, card: Pending) -> Settled | None:
+def with_other_words(message: Message, card: Pending, work: Work) -> Settled | None:
     """Whatever the message would be by itself; all that comes of it is the card once more."""
     if not card.shown or message.tap or message.intent is Intent.REFUSE_SECRET or len(card.readings) != 1:
         return None
@@ -24,7 +28,11 @@ def with_other_words(message: Message, card: Pending) -> Settled | None:
 
     (shown,) = waiting.waits(card).readings
     slot = _slot_of_its_words(message, shown)
-    by_values = slot == WORDS and message.at - card.asked_at <= waiting.JUST
+    by_values = (
+        slot == WORDS
+        and message.at - card.asked_at <= waiting.JUST
+        and replies.is_a_card(shown_last(message, work))
+    )
     found = slot and redrafted(
         str(shown.slots.get(slot, "")), clean(message.text), marked, by_values=by_values
     )
@@ -47,5 +55,9 @@ def _slot_of_its_words(message: Message, shown: Reading) -> str:
 
 def _is_a_matter(message: Message, remark: str) -> bool:
     read = message.reader.closely(remark, message.sender, message.at)
-    is_plain = read.asked is None and read.sure is Sure.QUITE
-    return is_plain and any(one.intent in WRITES - _MAY_BE_A_REMARK for one in read.readings)
+    is_a_guess = read.asked is not None and bool(read.asked.choices) and not is_shown_anyway(read)
+    deeds = [one for one in read.readings if one.intent in WRITES - _MAY_BE_A_REMARK]
+    are_others = (
+        one.intent is not Intent.NOTIFY or "names" in one.slots or "time" in one.slots for one in deeds
+    )
+    return not is_a_guess and read.sure is Sure.QUITE and any(are_others)

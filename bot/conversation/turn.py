@@ -153,7 +153,7 @@ class Dialogue:
             plain := to_another_star(message, pending, work)
             or as_a_yes(message, pending)
             or for_other_people(message, pending)
-            or with_other_words(message, pending)
+            or with_other_words(message, pending, work)
             or asked_back.answer(message, understanding, pending, work)
         ):
             return what_comes_of_it(message, understanding, pending, plain, work)

@@ -34,6 +34,7 @@ def with_one_change(said: Said, card: Reading, marked: Marked) -> Values | None:
         return None
     ways = (
         _shifted,
+        _another_day_of_the_month,
         _reminder,
         _fault,
         _its_term,
@@ -73,6 +74,24 @@ def _shifted(said: Said, card: Reading) -> Values:
         return {slot: day.isoformat()} if (day <= said.today) == (card.intent is Intent.LOG_MEETING) else {}
     longer = card.slots.get("days", 0) + days if slot in ("due_on", "until") else 0
     return {"days": longer} if days and "days" in card.slots and longer > 0 else {}
+
+
+_NOT_THAT_DAY = phrase(f"不是(?P<old>[0-9]{{1,2}})[， ]*是(?P<new>[0-9]{{1,2}}){_END}")
+
+
+def _another_day_of_the_month(said: Said, card: Reading) -> Values:
+    """不是25是28, where 25 is the day of what is planned."""
+    found = _NOT_THAT_DAY.fullmatch(said.words) if card.intent is Intent.PLAN_MEETING else None
+    day = date.fromisoformat(card.slots["date"]) if found and "date" in card.slots else None
+    if (
+        found is None
+        or day is None
+        or day.day != int(found["old"])
+        or f"{day.day:02}:" in card.slots.get("time", "")
+    ):
+        return {}
+    other = day + timedelta(days=int(found["new"]) - day.day)
+    return {"date": other.isoformat()} if other.month == day.month and other >= said.today else {}
 
 
 # ---------------------------------------------------------------------- a reminder for oneself

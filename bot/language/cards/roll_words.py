@@ -13,12 +13,16 @@ _A_PART = phrase("|".join(f"(?P<{part}>{words})" for part, words in _PARTS.items
 _DENIED = phrase("(?:[没未不别莫]|啥|什么|哪是)[^，。 是]{0,6}$|不是$")
 _NO_LEAVE = phrase("[没未][^，。 ]{0,4}请[^，。 ]{0,2}假")
 _TELLS_HOW = phrase(f"{_A_PART.pattern}|[来到在]|假|主[持讲]|记录|讲")
-_TURNED_ROUND = phrase("(?<!没)[说记弄搞写报]?反了|对调|调个[个儿]|互换")
+_TURNED_ROUND = phrase(
+    "^(?!.*(?:主[持讲]|记录|[应实]到|时间|地点|题)).*(?:(?<!没)[说记弄搞写报]?反了|对调|调个[个儿]|互换)"
+)
 _NOT_HIM_BUT = phrase(f"不是(?P<old>{NAME})[啊哈， ]*而?是(?P<new>{NAME})(?=$|[，。 啊哈])")
 _HE_TOO = phrase(f"^(?:[哦对了，。 ]|还有)*(?P<who>{NAME})也(?:是|一样)(?=$|[，。 啊哈])(?P<rest>.*)")
 _ALL_CAME = phrase("(?:其实|结果|^|[，。 ])(?:那天|人)?(?:全|都)+[到来]齐?了。?$")
 _THAT_ROW_GOES = phrase("[那这][条个](?:不要了?|去掉|删[掉了])")
-_EACH_OF_THEM = phrase(f"[他她]们|[他她这那]俩|(?:{NUMBER}|两)[个位]?人?都|一律|都")
+_EACH_OF_THEM = phrase(
+    f"[他她]们|[他她这那]俩|(?:{NUMBER}|两)[个位]?人?都|一律|都(?=[是算记改按]|{_A_PART.pattern})"
+)
 _BY_PLACE = phrase("(?P<first>前[面头]?那|第一|头一)个|后[面头]?那个")
 _THAT_ONE = phrase("[他她]|人家")
 _BESIDES = phrase(f"除了(?P<who>{NAME}|[他她])(?P<more>还有)?")
@@ -50,6 +54,8 @@ def in_one_word(said: Said, card: Reading) -> Slots | None:
         return None
     away, named = roll.names_on(card.slots), [one.name for one in said.known()]
     told = [one for one in _A_PART.finditer(said.words) if not _DENIED.search(said.words[: one.start()])]
+    if not named and any(_THOSE_WHO.match(said.words, one.end()) for one in _A_PART.finditer(said.words)):
+        return None  # it is said of those who are on that list already
     if not named and not told and _ALL_CAME.search(said.words):
         return _put(card.slots, away, roll.THERE)
     if told and _THAT_ROW_GOES.match(said.words, told[0].end()):
@@ -64,7 +70,7 @@ def in_one_word(said: Said, card: Reading) -> Slots | None:
 
 
 _HAD_ASKED = phrase(
-    f"({NAME})(?:同志)?也?没[来到][， ]?[他她]?(?:是|也|事先|提前|跟我)*请(?:[了过]?假了?的?|了)(?=$|[，。 ]|{NAME}|然后)"
+    f"({NAME})(?:同志)?也?没[来到][， ]?[他她]?(?:是|也|事先|提前|跟我)*请(?!假的[ ：])(?:[了过]?假了?的?|了)(?=$|[，。 ]|(?<=[了的]){NAME}|然后)"
 )
 
 
@@ -75,6 +81,9 @@ def with_their_leave(said: Said, report: Reading) -> Reading:
     for name in (one for one in excused if roll.part_of(report.slots, one) == "absent"):
         slots = roll.put(slots, name, "leave")
     return Reading(report.intent, slots)
+
+
+_THOSE_WHO = phrase("的[^，。 ]")
 
 
 def _lists_them(said: Said, card: Reading) -> bool:

@@ -4,7 +4,8 @@ import re
 
 from bot.language.cards.choosing import wanted
 from bot.language.intents import Intent, Reading, Waiting
-from bot.language.marking.marks import BRANCH, DAY, EVENT, LENGTH, NAME, NUMBER, PART, PERIOD, TIME
+from bot.language.marking import away
+from bot.language.marking.marks import BRANCH, DAY, EVENT, ITEM, LENGTH, NAME, NUMBER, PART, PERIOD, TIME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.slots.restating import OFF
@@ -18,7 +19,7 @@ _GIVES = {
     "branch": phrase(f"{_LEAD}(?P<core>{BRANCH}(?:[、和跟]{BRANCH})*)(?P<rest>.*)"),
     "name": phrase(f"{_LEAD}[跟和找]?(?P<core>{NAME}(?:[、和跟]{NAME})*)(?P<rest>[呀啊哈的。]*)"),
 }
-_IS_NO_REMARK = phrase(f"不[行对是用要了]|算了|[别改换]|[吗？]|{DAY}|{BRANCH}|{EVENT}|{NAME}")
+_IS_NO_REMARK = phrase(f"[不没别改换]|算了|提醒|[帮给]我|[吗？]|{DAY}|{BRANCH}|{EVENT}|{NAME}")
 _FIGURES = "[0-9]{1,2}|[二三]?十[一二三四五六七八九]?"
 _A_BARE_DAY = phrase(f"(?<![0-9.:月第十二三周期拜])({_FIGURES})(?=$|[，。 吧啊哈呀]|[到至][0-9十二三])")
 _FROM_THERE_AND_BACK = phrase(
@@ -39,7 +40,7 @@ def respelled(said: Said, waits: Waiting) -> str:
         return ""
     if there := _FROM_THERE_AND_BACK.fullmatch(said.text):
         return said.marks.plain(f"{there[1]}到{there[2]}")
-    if some := _FIRST_DAYS.search(said.words):
+    if (some := _FIRST_DAYS.search(said.words)) and "也" not in said.words:
         many = "两三四".find((some["first"] or some["last"]).replace("二", "两")) + 2
         days = _WORKDAYS[:many] if some["first"] else _WORKDAYS[-many:]
         return said.words.replace(some[0], f"{some[1]}周{days[0]}到{some[1]}周{days[-1]}")
@@ -47,7 +48,8 @@ def respelled(said: Said, waits: Waiting) -> str:
         return waits.choices[0].label if waits.readings[0].intent is Intent.LEAVE else ""
     numbers = list(said.values(NUMBER))
     may_be_days = numbers and all(max(len(waits.choices), 6) < one <= LAST_DAY for one in numbers)
-    return _A_BARE_DAY.sub(r"\1号", said.words) if may_be_days and not said.names_a_day() else ""
+    begins_so = re.match(f"{_LEAD}{NUMBER}", said.text) is not None and not said.names_a_day()
+    return _A_BARE_DAY.sub(r"\1号", said.words) if may_be_days and begins_so else ""
 
 
 def core(said: Said, waits: Waiting) -> str:
@@ -57,9 +59,18 @@ def core(said: Said, waits: Waiting) -> str:
     found = next(filter(None, (way.fullmatch(said.text) for way in ways)), None)
     return (
         said.marks.plain(found["core"]).strip("，")
-        if found and not _IS_NO_REMARK.search(found["rest"])
+        if found and _is_a_remark(said.part(found["rest"]))
         else ""
     )
+
+
+_SETS_IT_APART = phrase(f"[啊呀哈呗吧嘛噻的。]*(?:$|[，。 ])|{LENGTH}?就行|都有")
+
+
+def _is_a_remark(rest: Said) -> bool:
+    """Behind a pause, or a reason; 明天再说 and 明天我参加 are sentences of their own."""
+    is_apart = _SETS_IT_APART.match(rest.text) or away.reason(rest.words)
+    return bool(is_apart) and not rest.has(_IS_NO_REMARK)
 
 
 _TAKES_OFF = phrase(f"(?:那?就)?扣[他她]?们?(?:(?P<points>{NUMBER})分?|半分)[吧啊。]*")
@@ -72,3 +83,13 @@ def points_taken_off(said: Said, waits: Waiting) -> Reading | None:
         return None
     points = float(said.marks.value(found["points"])) if found["points"] else 0.5
     return Reading(Intent.GRADE, {**waits.readings[0].slots, "points": points, OFF: True})
+
+
+_NAMES_WHICH = phrase(
+    f"{_LEAD}(?:{BRANCH}|{DAY}|{ITEM})(?:的|那[条个俩]|那?{NUMBER}[条个])*(?:都[批准]?了?)?[啊哈吧。]*(?:，[补改修][上好]了)?。?"
+)
+
+
+def only_names_which(said: Said) -> bool:
+    """九支部那条, 明天那俩都批; and no 九支部的驳回."""
+    return _NAMES_WHICH.fullmatch(said.text) is not None

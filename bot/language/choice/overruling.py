@@ -2,6 +2,7 @@
 
 import re
 
+from bot.domain.activity import Event
 from bot.language.cards.card_changes import by_number, only_new_values, with_changes, yes_but
 from bot.language.cards.card_matters import is_another_meeting
 from bot.language.cards.choosing import wanted
@@ -84,6 +85,7 @@ def _only_tells_which(said: Said, waiting: Waiting) -> bool:
     """明天下午学习 announces one; asked which he means, he only names it."""
     asked = waiting.readings[0]
     is_asked = asked.intent in _OF_HIS_OWN and "date" in wanted(waiting.question)
+    is_asked = is_asked and said.event_code() in (None, Event.FRIDAY_STUDY)
     return is_asked and said.names_a_day() and _ONLY_WHICH.fullmatch(said.text) is not None
 
 

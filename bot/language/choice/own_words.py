@@ -173,7 +173,7 @@ OWN_WORDS: Mapping[str, OwnWords] = {
     "pledging": OwnWords(phrase("诺|创绩|先锋")),
     "contact": OwnWords(phrase("电话|手机|号码|联系|[楼屋]|办公|分机|座机|微信|短号|哪儿?找")),
     "few_stars": OwnWords(phrase("星")),
-    "grading": OwnWords(phrase("^(?!给[^，。]{1,6}支部[^，。怎咋]{2,12}[打评]个?分$).*[分评]")),
+    "grading": OwnWords(phrase("^(?!给[^，。]{1,6}支部[^，。怎咋季年]{2,12}[打评]个?分$).*[分评]")),
     "sign_off": OwnWords(unless_clear=phrase("签")),
     "lectured": OwnWords(phrase("[讲授]|上[过的了].{0,2}课")),
     "more_hours": OwnWords(phrase("学时|课时|小时|钟头|时长|时间")),

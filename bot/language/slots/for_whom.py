@@ -11,15 +11,18 @@ _DEED = f"{_OF_IT}(?:[记补请报登签录算]{{1,2}}{_OF_IT}(?:[请病事公]?
 _FOR_HIM = phrase(
     f"(?<![别不能要用该交递发还转留传借丢])[给帮替代](?:[他她](?P<several>们|俩)?)[俩仨]?(?:{NUMBER}个人?)?{_DEED}"
 )
-_FOR_HIMSELF = phrase(
-    f"(?:^|[，。 ]|那|所以|先|麻烦|请|{EVENT})(?:[给帮]我{_DEED}|我(?:也|就|得|想|要|只能|只好|也?得)*(?:请(?:个|{NUMBER}个?)?假|不去了|[去来]不了))[上了吧啊哈。]*$"
-    f"|(?<=[，。 ])麻烦补个假。?$"
+_END = "[上了吧啊哈。]*$"
+_IN_SO_MANY_WORDS = phrase(
+    f"(?:^|[，。 ]|那|所以|先)(?:我(?:就|得|想|要|只能|只好)*(?:请(?:个|{NUMBER}个?)?假|不去了|[去来]不了)|给我请个?假){_END}"
 )
+_ASKS_THE_BOT = phrase(f"(?:[给帮]我|麻烦)(?:[补请记]个?假|补(?:上|个?签到?)){_END}")
+_TELLS_OF_HIMSELF = phrase(f"(?<![给帮替跟和让向对])我(?:{DAY}|{PART}|那天|当时)*(?:[在去到要]|出差|开庭)")
 _HIMSELF_TOO = phrase(
-    f"我(?:自己|本人)?{_OF_IT}(?:也|得|要|想|就)*(?:请个?假|[去来]不了|不去|签到|到了|[自补]学|学了)(?![^，。]*[他她])|[给帮]我{_DEED}|我们?(?:俩|两|都)|我也(?!是|不知|刚|才)"
+    f"我(?:自己|本人)?{_OF_IT}(?:也|得|要|想|就)*(?:[去来]不了|不去|签到|到了|自学|[学补][学了完])(?![^，。]*[他她])|我(?![替帮给代])[^，。他她]*假|[给帮]我{_DEED}"
+    f"|我们?(?:俩|两|都)|我也(?!是|不知|刚|才)|[他她]们?也{_DEED}|{NAME}也|(?:我[和跟、]{NAME}|{NAME}[和跟、]我)[^，。]*(?:都|一[起块])|^[^{NAME[1:-1]}]*假"
 )
 _HAS_A_REQUEST = phrase(
-    f"{NAME}(?:同志)?(?:{DAY}|{PART}|{EVENT}|[的也都要想得])*(?:请个?假|[去来]不了|不来|没[来到])|[和跟、]我(?![说讲打汇请])|我[和跟、]{NAME}|我也"
+    f"{NAME}(?!同志?说|说)[^。我]*(?:假|不了|不来|没[来到]|迟到|缺席)|[和跟、]我(?![说讲打汇请])|我[和跟、]{NAME}|我也"
 )
 _A_ROW = phrase(f"{NAME}(?:同志)?(?:[、和跟与]?{NAME})+")
 
@@ -38,4 +41,5 @@ def for_others(said: Said) -> list[str]:
 
 def is_for_himself(said: Said) -> bool:
     """It ends with a request of his own, and has none for anybody else."""
-    return said.has(_FOR_HIMSELF) and not said.has(_HAS_A_REQUEST) and not said.has(_FOR_HIM)
+    asks = said.has(_IN_SO_MANY_WORDS) or (said.has(_ASKS_THE_BOT) and said.has(_TELLS_OF_HIMSELF))
+    return asks and not said.has(_HAS_A_REQUEST) and not said.has(_FOR_HIM)

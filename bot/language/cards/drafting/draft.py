@@ -144,6 +144,8 @@ class Draft:
 
     def replace(self, old: str, new: str, nth: int | None = None) -> bool:
         """What is said again of the words around it is not written twice."""
+        is_its_clause = any(one.rstrip(_PAUSES) == f"{old}了" for one in self.clauses)
+        old += "了" * is_its_clause
         places = [found.start() for found in re.finditer(re.escape(old), self.text)]
         if not places or not new or (nth is not None and not -len(places) <= nth < len(places)):
             return False

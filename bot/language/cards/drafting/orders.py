@@ -38,6 +38,9 @@ _OF_ITS_CLAUSE = phrase("[那这].?[句段条个]|的?事|要求")
 _NAMES_A_PART = phrase(f"{_OF_ITS_CLAUSE.pattern}|句|半[截段]|书名|称呼|括号")
 _EACH_OF_THEM = phrase("^(?:[两俩三几]个|所有的?|两处)(?=..)")
 _DENIES = phrase("(.*?)不(?:用|要|需要)?(.*?)了")
+_OF_ALL_OF_IT = phrase("通知(?![里上中的])|说不[用要]了|(?<!往外)发了?$")
+_OF_SAYING = phrase("[写提说讲]|透露|知道|点名")
+_BY_THE_LETTER = phrase("“|字|[句段]|开头|前[面边头]|[去删拿划砍掐][掉了除去走]|删$")
 _QUOTED = phrase("“([^”]+)”")
 _TO_THE_LETTER = phrase("“|[个俩]字|[去删拿划][掉了除去]")
 _ONLY = phrase("(?:[只就光]保?留|只[要写说]|保?留(?!个))下?(?P<what>.+)")
@@ -65,12 +68,18 @@ _ANEW = phrase(
     "(?:(?:内容|整个|全部?|整句话?)(?:都|就)?(?:[改换写][成为]|是)|重新?[写说](?:一[下遍])?|换[个种]说法|(?:整个|全部?)都?[换改][掉了]|[就那]?(?:这[么样]|改成这样)[说写发]?吧?(?=[，： ])|你?就(?:跟[他她]们?)?[说写]成?|写成|[改换][成为](?=：|.{12})|直接[说写])[，： ]*(?P<new>.{4,})"
 )
 _BESIDE_A_VALUE = phrase(f"{_INTO}|[那就是写还用要的了在于到给放交从起]|之?前|号|[改换]|开始")
-_IS_OF_SOMETHING_ELSE = phrase("^(?:另外|还有[件个]事|顺便问)|[先暂].?[别不].?发|[别不].?发了|取消|撤[销回]")
+_IS_A_NO = phrase(
+    "(?:^|[，。 ])(?:那?就?算了|(?:别|不用?|不要)(?:跟[他她]们?说|转告|通知|发)了?)[吧啊。]*$|通知就?(?:不要|不用)了|[改换]成只?(?:通知|发给)"
+)
+_SPEAKS_OF_WRITING = phrase("[加添写注标]|补[上一个]|句|落款|署|[前后][面边头]")
+_IS_OF_SOMETHING_ELSE = phrase(
+    "^(?:另外|还有[件个]事|顺便问)|[先暂].?[别不].?发|[别不].?发了|取消|撤[销回]|个提醒"
+)
 
 
 @dataclass(slots=True)
 class Redrafted:
-    """`remarks`: the clauses that were taken for no order."""
+    """`remarks`: the clauses that were taken for no order, or only perhaps for one."""
 
     text: str
     remarks: list[str]
@@ -90,6 +99,8 @@ def redrafted(text: str, message: str, marked: Marked, *, by_values: bool) -> Re
     clauses = [one for one in _PAUSE.split(message) if one]
     while clauses:
         clauses = clauses[clerk.does(clauses) :]
+    if _IS_A_NO.search(message):
+        return None
     is_elsewhere = any(_IS_OF_SOMETHING_ELSE.search(one) or mood.asks(one) for one in clerk.remarks)
     return None if clerk.draft.text == text or is_elsewhere else Redrafted(clerk.draft.text, clerk.remarks)
 
@@ -150,7 +161,11 @@ class _Clerk:
         return "：" not in "".join(clauses[:at]) and self._is_an_order(words)
 
     def _adds(self, dictated: str, first: str) -> bool:
-        return not (mood.asks(first) and not MAY_BE_ONE.search(first)) and added(self.draft, dictated)
+        """还有…, 再说一下… may as well lead to another matter."""
+        is_added = not (mood.asks(first) and not MAY_BE_ONE.search(first)) and added(self.draft, dictated)
+        if is_added and not _SPEAKS_OF_WRITING.search(dictated.replace("参加", "")):
+            self.remarks.append(dictated)
+        return is_added
 
     def _writes_anew(self, words: str) -> bool:
         """In the place of what was pointed at, else of it all."""
@@ -208,13 +223,25 @@ class _Clerk:
                 self.draft.quoted(found["what"]) and _TO_THE_LETTER.search(words)
             )
             is_whole = is_it or (_OF_ITS_CLAUSE.search(found["what"]) and not to_the_letter)
-            if meant and (
-                (is_whole and self.draft.strike_its_clause(meant))
-                or self.draft.strike(meant, to_the_letter=to_the_letter)
+            if (
+                meant
+                and not self._is_its_point(meant, words)
+                and (
+                    (is_whole and self.draft.strike_its_clause(meant))
+                    or self.draft.strike(meant, to_the_letter=to_the_letter)
+                )
             ):
                 self.pointed, self.before = meant, before
                 return True
         return False
+
+    def _is_its_point(self, meant: list[str], order: str) -> bool:
+        """总结先不要了, of a notice that asks for one: he may want none of it sent."""
+        first, *rest = self.draft.clauses
+        if _OF_ALL_OF_IT.search(order):
+            return True
+        is_short = len(first) <= len("".join(rest)) + 2 and _OF_SAYING.search(order)
+        return meant[0] in first and not _BY_THE_LETTER.search(order) and not is_short
 
     def _points(self, words: str) -> bool:
         """1500太多了, 不是周五, 纸质的不用交了."""

@@ -1,0 +1,24 @@
+"""那个四楼报告厅吧; 大审判庭因为五楼会议室…: a room by its name, without the words that were said around it."""
+
+from bot.language.phrase import phrase
+
+_A_ROOM = phrase(
+    "(?:的?话|[就那]|那?个|还是|[用放换改](?![映])[到在成]?)*(?P<room>.{2,}?(?:[室厅楼]|法庭|审判庭))(?:[吧啊哈呀]|好了|因为.*)*"
+)
+_A_FLOOR = phrase("[一二三四五六七八九十0-9]{1,2}楼")
+
+
+def by_its_name(place: str) -> str:
+    """As it is, where it is no room."""
+    found = _A_ROOM.fullmatch(place)
+    return found["room"] if found else place
+
+
+def on_another_floor(shown: str, now: str) -> str:
+    """五楼，不是三楼, of 三楼会议室: it is still the meeting room."""
+    floor = _A_FLOOR.match(shown)
+    return (
+        now + shown[floor.end() :]
+        if floor and _A_FLOOR.fullmatch(now) and shown.endswith("楼会议室")
+        else now
+    )
