@@ -7,11 +7,12 @@ from bot.conversation.for_others import shown_first
 from bot.conversation.push_answered import noted
 from bot.conversation.router import Message
 from bot.conversation.which_problem import FRESH, ours
-from bot.language.context.down_the_list import DONE, OfSome, Problem, down_the_list
+from bot.language.context.down_the_list import DONE, ListedProblem, OfSome, down_the_list
 from bot.language.context.with_a_step import its_own_words
 from bot.language.intents import Intent, PartSaid, Reading, Sure, Understanding
 from bot.language.marking.mood import forwarded
 from bot.language.marking.said import Said, reading
+from bot.language.slots.nudging import WORDS
 from bot.language.text.normalise import clean
 from bot.store.work import Work
 
@@ -46,13 +47,17 @@ def of_the_listed(
     unclear = [number for one in told if not one.plain for number in one.numbers]
     if any(one.intent not in _EASILY_TAKEN_FOR for one in plain) or {_what(one) for _, one in steps} <= taken:
         return ()
-    if any(number == item for number in unclear for _, item, _ in taken):
+    items = {item for _, item, _ in taken}
+    if items.intersection(unclear) and items.issuperset(number_on(one) for _, one in steps):
         return ()
+    is_of_one = len(told) == 1 and len(steps) == 1
+    if is_of_one and any(one.intent in (*_STEPS, Intent.AMEND) or WORDS in one.slots for one in plain):
+        return ()  # with its reason and its measures
     left = (PartSaid(message.text, noted(f"{one}号没有登记什么，还是原来那样。")) for one in unclear)
     return (*left, *(PartSaid(words, Understanding((shown_first(one),))) for words, one in steps))
 
 
-def _listed(message: Message, work: Work) -> list[Problem]:
+def _listed(message: Message, work: Work) -> list[ListedProblem]:
     """In the order of the list, where each on it is still his to rectify."""
     if (
         message.tap
@@ -64,7 +69,7 @@ def _listed(message: Message, work: Work) -> list[Problem]:
     shown = work.cases.shown(str(message.address), message.at - FRESH)
     theirs = work.cases.of_branch(message.sender.branch) if shown else []
     texts = {one.item.number: one.item.problem for one in filter(ours(message), theirs)}
-    return [Problem(one, texts[one]) for one in shown] if texts.keys() >= set(shown) else []
+    return [ListedProblem(one, texts[one]) for one in shown] if texts.keys() >= set(shown) else []
 
 
 def _steps(message: Message, told: OfSome) -> Iterator[tuple[str, Reading]]:
@@ -78,7 +83,16 @@ def _steps(message: Message, told: OfSome) -> Iterator[tuple[str, Reading]]:
                     reading(Intent.SUBMIT_ITEM, item=found.slots.get("item"), note=its_own_words(told.words)),
                 )
             elif found.intent in _STEPS:
-                yield words, found
+                yield words, _with_what_follows(message, words, found, told)
+
+
+def _with_what_follows(message: Message, words: str, step: Reading, told: OfSome) -> Reading:
+    """The reason, or the measures, that are said behind it."""
+    if not told.more:
+        return step
+    whole = message.reader.closely(f"{words}，{told.more}", message.sender, message.at).readings
+    is_the_same = len(whole) == 1 and _what(whole[0]) == _what(step)
+    return Reading(step.intent, {**whole[0].slots, **step.slots}) if is_the_same else step
 
 
 def _what(one: Reading) -> tuple[Intent, str, str | None]:

@@ -245,7 +245,9 @@ def _all_of(message: Message, matters: Sequence[Message], work: Work) -> Reply:
 
 
 def _still_to_say(message: Message, question: Question) -> str:
-    return f"还没有办：{named(message.reading)}，请接着单独说一遍。{question.text}"
+    """A bare number would go to the card that waits, so none is asked for."""
+    why = question.text.removesuffix("请问打几分？")
+    return f"还没有办：{named(message.reading)}，请接着单独说一遍。{why}"
 
 
 def _handled(message: Message, work: Work) -> Reply | Proposal | Question:

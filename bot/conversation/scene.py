@@ -63,6 +63,7 @@ from bot.language.marking import mood
 from bot.language.marking.cues import Cue
 from bot.language.marking.said import Said
 from bot.language.pruning.standing import MENTIONED
+from bot.language.slots.for_whom import is_for_himself
 from bot.language.slots.reports import read_report, turnout_alone
 from bot.language.slots.resolving import is_headed
 from bot.language.understand import Reader
@@ -93,7 +94,7 @@ def in_scene(message: Message, understanding: Understanding, work: Work, reader:
     if not is_told and not any(
         _is_of_a_plan(one, message.today) or _is_of_a_service(one) for one in found.readings
     ):
-        right = corrected(message, found, work)
+        right = None if _asks_for_himself(message) else corrected(message, found, work)
         found = of_both(message, right, work) if right is not None else found
     if [one.intent for one in understanding.readings] != [Intent.REVOKE]:
         found = his_plans.with_those_planned_with_it(message, found, work)
@@ -107,6 +108,12 @@ def in_scene(message: Message, understanding: Understanding, work: Work, reader:
         if leave_ruled.is_of_somebody_else(message, understanding, found)
         else _not_by_a_question(message, understanding, found)
     )
+
+
+def _asks_for_himself(message: Message) -> bool:
+    """我那天去了的，跟祁佳坐一排，给我补上 corrects nothing of hers."""
+    said = message.reader.marked(message.text, message.sender, message.at)
+    return any(one != message.sender for one in said.known()) and is_for_himself(said)
 
 
 def _is_of_a_plan(one: Reading, today: date) -> bool:

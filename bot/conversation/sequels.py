@@ -102,11 +102,16 @@ def of_the_exchange(message: Message, read: Understanding, work: Work) -> Unders
             return Understanding((again,))
         case Sequel.STANDS if said.says(Cue.MUST_HE) or _names_another(said, last):
             return None
-        case Sequel.THANKS if _is_answered_kindly(message, read):
+        case Sequel.THANKS if _is_answered_kindly(message, read) or _grants(message, read):
             return None
         case _:
             kind = Sequel.THANKS if meant is Sequel.AGAIN else meant
             return Understanding((Reading(Intent.OTHER, {"what": "sequel", "kind": kind.value}),))
+
+
+def _grants(message: Message, read: Understanding) -> bool:
+    """行，那就批了: a mere 好的 would have him think that it is done."""
+    return read.readings[0].intent is Intent.APPROVE and message.says(Cue.SO_GRANT_IT)
 
 
 def _needed(message: Message, read: Understanding) -> float | None:

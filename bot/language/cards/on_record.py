@@ -20,7 +20,6 @@ from bot.language.marking.days import Tense
 from bot.language.marking.marks import DAY, EVENT, NAME, PART
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
-from bot.language.slots.for_whom import is_for_himself
 from bot.language.weighed.weighing import Noticed, bearings, pieces, shown, speaks_for
 
 TABLE = "records"
@@ -171,8 +170,6 @@ def changes(said: Said, record: Logged) -> Slots:
         part, why = roll.part_of(now.slots, name), roll.reason_of(now.slots, name)
         if name in new.values() and part != roll.THERE and not said.has(_AS_IT_IS[part]):
             continue  # 主持人不对，是王芳
-        if name != said.speaker.name and is_for_himself(said):
-            continue  # 跟祁佳坐一排，忘签到了，给我补上
         if name in record.expected and part != roll.part_of(before, name):
             new = roll.put(new, name, "names" if part == roll.THERE else part, why)
     return new

@@ -17,7 +17,7 @@ from bot.language.phrase import phrase
 
 LONGEST = 90
 _IS_FOR_SOMETHING_ELSE = phrase(
-    "通知|告诉|转告|提醒|说一?[声下]|^催|异议|申诉|签收|撤|措施|照片|附件|要是|如果|不属实"
+    "通知|告诉|转告|提醒|说一?[声下]|^催|异议|申诉|签收|撤|措施|照片|附件|要是|如果|不属实|发.?消息|假|除了|议程|党日|党课|大会|活动|不用延|查一?下|我催|不归|的会(?!议)|(?:安排|买|写|准备)好"
 )
 _COUNTED = "一二三四五六"
 _BY_PLACE = phrase(
@@ -28,6 +28,9 @@ _BY_PLACE = phrase(
 _TELLS_NOTHING = phrase(
     "[没有未不缺的了过于人月还是就也都在和与及或个这那已一0-9]|学习|支委|委会|党员|活动|主题|党日|题党|季度"
 )
+_COMMON = frozenset({"内容", "记录", "更新", "主持", "持人", "材料", "会议"})
+_BEGINS_ONE = phrase("(?:[，。； 了和跟]|那[个份]|会|^会议)$")
+"""Such a word turns to a problem only where a sentence may begin."""
 _JOINS_TWO = phrase("(?:那[个条]|的事|问题)?[、和跟与 ]*")
 _TAKES_IT = phrase("[^，。； ]{2,3}?(?:负责|牵头|[管弄收抓盯把])$")
 _PAUSE = phrase("[，。；！ \n]")
@@ -36,19 +39,23 @@ _WHEN = f"(?:{PERIOD}?{DAY}|{PERIOD})"
 _MORE_TIME = phrase(
     f"(?:[延拖推缓放改]|宽限|放宽|延期)[到至](?P<until>{_WHEN})|(?:顺延|延期?|延长|宽限|多给)个?(?P<by>{LENGTH})|(?:不完|不及|赶不上)[， ]*(?P<rather>{_WHEN})吧"
 )
+_A_DUTY = "(?:负责|牵头|处理|落实|整改|[管弄办收催抓跟盯改换]|跑一趟)"
 _GIVEN_TO = phrase(
-    f"(?:[给让叫请由换派归]|安排|辛苦|麻烦)(?P<to>{NAME})(?![^，。]{{0,8}}[了过](?:$|[，。]))|(?P<he>{NAME})(?:同志)?[去来]?(?:负责|牵头|处理|落实|[管弄办收催抓跟盯]|把.*领)(?![^，。]{{0,3}}[了过完好齐])"
+    f"(?:[给由换派归]|安排|[换改]成)(?P<to>{NAME})(?:同志)?[吧啊]?(?=$|[，。； ]|它)"
+    f"|(?<![是])(?<!是[让叫])(?P<he>{NAME})(?:同志)?(?:[去来]|抓紧|挨个)*(?:{_A_DUTY}|要$|把.*领)(?![^，。]{{0,3}}[了过完好齐的])"
 )
+_SLIPPED = phrase("不对|不是|算了|还是|[换改]成")
+_AN_ORDER = phrase("延|宽限|给|负责|[让叫]")
 _BY_WHEN = phrase(f"({_WHEN}){PART}?之?前")
 _IS_DONE = phrase(
-    "完成|搞定|解决|已落实|落实了|办结|到位|完事|销号|[完好齐上过来新签换改]了|已经?.{0,6}[齐完]|过字了|新的了"
+    "(?:完成|搞定|解决|落实|办结|到位|完事|[完好齐新签换改]|[签补交换]上|[签换改新]过字?|上来|新的)了(?![0-9一二两三四五六七八九十几半])|已经?.{0,6}(?:[齐完]|落实|解决|到位)|办结|整改完成|销号"
 )
 _IS_NOT_DONE = phrase(
-    "[没未](?!问题|交[^，。]{0,3}[的那])|还[差得要在]|不[完了及]|[快才再就]要?[完好改弄]|马上|差不多|一半|争取|正在|等|准备|打算"
+    "[没未](?!问题|交[^，。]{0,3}[的那])|还[差得要在]|不[完了及好]|[快才再就]要?[完好改弄告]|了再|马上|差不多|一半|争取|正在|等|准备|打算|预计|能|无法|下周|进度|换成"
 )
 
 
-class Problem(NamedTuple):
+class ListedProblem(NamedTuple):
     number: str
     text: str
 
@@ -61,6 +68,13 @@ class OfSome:
     words: str
     plain: tuple[str, ...]
 
+    @property
+    def more(self) -> str:
+        """What follows its first clause, where that holds its one order."""
+        first, _, rest = self.words.partition("，")
+        holds_it = len(self.plain) == 1 and _AN_ORDER.search(first) and not _SLIPPED.search(rest)
+        return rest if holds_it else ""
+
 
 class _Turn(NamedTuple):
     start: int
@@ -68,12 +82,14 @@ class _Turn(NamedTuple):
     numbers: tuple[str, ...]
 
 
-def down_the_list(words: str, listed: Sequence[Problem], marked: Callable[[str], Said]) -> list[OfSome]:
+def down_the_list(words: str, listed: Sequence[ListedProblem], marked: Callable[[str], Said]) -> list[OfSome]:
     """Nothing where it names none of them, asks, or wants something else with them."""
     if len(words) > LONGEST or mood.asks(words) or _IS_FOR_SOMETHING_ELSE.search(words):
         return []
     turns = _joined(words, sorted([*_by_place(words, listed), *_by_matter(words, listed)]))
     named = {number for one in turns for number in one.numbers}
+    if not named:
+        return []
     others = tuple(one.number for one in listed if one.number not in named)
     starts = [0, *(_start(words, one, before.end) for before, one in pairwise(turns))]
     stretches = (
@@ -86,7 +102,7 @@ def down_the_list(words: str, listed: Sequence[Problem], marked: Callable[[str],
     ]
 
 
-def _by_place(words: str, listed: Sequence[Problem]) -> Iterator[_Turn]:
+def _by_place(words: str, listed: Sequence[ListedProblem]) -> Iterator[_Turn]:
     """The rest has no numbers yet."""
     numbers = [one.number for one in listed]
     for found in _BY_PLACE.finditer(words):
@@ -105,11 +121,12 @@ def _by_place(words: str, listed: Sequence[Problem]) -> Iterator[_Turn]:
             yield _Turn(*found.span(), tuple(meant))
 
 
-def _by_matter(words: str, listed: Sequence[Problem]) -> Iterator[_Turn]:
+def _by_matter(words: str, listed: Sequence[ListedProblem]) -> Iterator[_Turn]:
     for at in range(len(words) - 1):
         pair = words[at : at + 2]
         theirs = [one.number for one in listed if pair in one.text]
-        if len(theirs) == 1 and pair.isalpha() and not _TELLS_NOTHING.search(pair):
+        is_in_passing = pair in _COMMON and at > 0 and not _BEGINS_ONE.search(words, 0, at)
+        if len(theirs) == 1 and pair.isalpha() and not _TELLS_NOTHING.search(pair) and not is_in_passing:
             yield _Turn(at, at + 2, (theirs[0],))
 
 
@@ -140,21 +157,26 @@ def _start(words: str, turn: _Turn, earliest: int) -> int:
 
 
 def _plainly(said: Said) -> Iterator[str]:
-    later = _MORE_TIME.search(said.text)
-    given = [found["to"] or found["he"] for found in _GIVEN_TO.finditer(said.text)]
-    person = said.marks.value(given[-1]).person if given else None
-    if person is not None:
+    """What is said first counts: whoever is named behind it, or in its reason, takes nothing over."""
+    later, given = _MORE_TIME.search(said.text), list(_GIVEN_TO.finditer(said.text))
+    before = said.part(said.text[: given[0].start()]) if given else said
+    if later is None and _is_over(before):
+        yield DONE
+        return
+    first = given[-1 if said.has(_SLIPPED) else 0] if given else None
+    person = said.marks.value(first["to"] or first["he"]).person if first else None
+    if first and person and not (later and later.start() < first.start()):
         by = _BY_WHEN.search(said.text) if later is None else None
         yield f"交给{person.name}整改" + (f"，{said.marks.plain(by[1])}前完成" if by else "")
     if later is not None:
         until = later["until"] or later["rather"]
         yield "申请延期" + said.marks.plain(f"到{until}" if until else later["by"])
-    is_to_come = any(
-        (day.on(said.today, Tense.PAST, said.calendar) or said.today) > said.today for day in said.values(DAY)
-    )
-    is_over = _IS_DONE.search(said.words) and not _IS_NOT_DONE.search(said.words) and not is_to_come
-    if is_over and not given and later is None and not re.search(f"{DAY}之?前", said.text):
-        yield DONE
+
+
+def _is_over(said: Said) -> bool:
+    days = (day.on(said.today, Tense.PAST, said.calendar) or said.today for day in said.values(DAY))
+    is_to_come = any(day > said.today for day in days) or re.search(f"{DAY}之?前", said.text)
+    return bool(_IS_DONE.search(said.words)) and not _IS_NOT_DONE.search(said.words) and not is_to_come
 
 
 DONE = "整改完成了"

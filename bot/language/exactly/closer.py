@@ -19,7 +19,7 @@ from bot.language.exactly.gists import has_gist
 from bot.language.exactly.in_so_many_words import in_so_many_words
 from bot.language.exactly.looking_back import looked_back_on
 from bot.language.exactly.overseeing import for_a_report, of_the_inspectors, of_those_he_oversees, widened
-from bot.language.exactly.own_notice import of_a_service, to_inspectors
+from bot.language.exactly.own_notice import of_a_service, to_inspectors, with_what_is_new
 from bot.language.exactly.rather import rather
 from bot.language.exactly.whose_problem import branches_named, with_their_branches
 from bot.language.intents import Intent, Reading, Understanding
@@ -58,6 +58,7 @@ def closer(
         in_so_many_words(said, understanding)
         or to_inspectors(said)
         or of_a_service(said, understanding)
+        or with_what_is_new(said, understanding, read)
         or for_a_report(said, understanding)
         or looked_back_on(said, understanding)
         or what_they_owe(said, understanding)

@@ -1,5 +1,7 @@
 """An officer's own words to the inspectors, and to his branch of a service that is to come [reminders 9]."""
 
+from collections.abc import Callable
+
 from bot.language.exactly.addressing import ALL, INSPECTORS, TO
 from bot.language.intents import Intent, Understanding
 from bot.language.marking.days import Tense
@@ -36,3 +38,22 @@ def of_a_service(said: Said, read: Understanding) -> Understanding | None:
     ):
         return None
     return Understanding((reading(Intent.NOTIFY, **{WORDS: words.removeprefix("那就"), TO: ALL}),))
+
+
+_FIRST_THE_ORDER = phrase("(?:请|麻烦|[帮给]我)*发个?通知[，： ]+(?P<what>.{8,})")
+_TOLD_OF_IT = frozenset({"time", "place", "topic", "to"})
+
+
+def with_what_is_new(
+    said: Said, read: Understanding, plainly: Callable[[str], Understanding]
+) -> Understanding | None:
+    """发个通知，明天学习改到3点，五楼会议室: the notice of a meeting says only what is on record, so that is entered with it."""
+    found = _FIRST_THE_ORDER.fullmatch(said.words)
+    if found is None or [one.slots.get("what") for one in read.readings] != ["event"]:
+        return None
+    anew = plainly(f"{found['what']}，通知大家")
+    (told, *others) = anew.readings
+    is_new = told.intent in (Intent.PLAN_MEETING, Intent.MOVE_MEETING) and not _TOLD_OF_IT.isdisjoint(
+        told.slots
+    )
+    return anew if is_new and not others and anew.asked is None and told.slots.get("notify") else None

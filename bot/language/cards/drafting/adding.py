@@ -2,7 +2,7 @@
 
 import re
 
-from bot.language.cards.drafting.draft import Draft
+from bot.language.cards.drafting.draft import NoticeDraft
 from bot.language.cards.drafting.values import A_DAY, A_NAME, AN_HOUR
 from bot.language.phrase import phrase
 from bot.language.text.surnames import SURNAMES
@@ -54,7 +54,7 @@ _IS_ONLY_A_LABEL = phrase(
 _IS_ANOTHER_MATTER = phrase("^(?:提醒我|我|[发给导查帮]|通知|转告|[哪几多谁啥什]|没有?(?:别|其他))")
 
 
-def added(draft: Draft, words: str) -> bool:
+def added(draft: NoticeDraft, words: str) -> bool:
     """All the words are one such order."""
     if (signed := _SIGNS.fullmatch(words)) and not signed["beside"]:
         return draft.sign(signed["words"])
@@ -90,7 +90,7 @@ def _and_where(words: str) -> tuple[str, re.Match[str] | None]:
     return _as_dictated(there["words"] if there else words), there
 
 
-def _put(draft: Draft, new: str, where: re.Match[str]) -> bool:
+def _put(draft: NoticeDraft, new: str, where: re.Match[str]) -> bool:
     if not where["beside"] and _is_somebody(draft, new):
         return False
     if not where["beside"]:
@@ -106,7 +106,7 @@ def _put(draft: Draft, new: str, where: re.Match[str]) -> bool:
     return draft.insert(new, beside[-1], before=bool(where["before"]))
 
 
-def _with_what_was_left_out(draft: Draft, words: str) -> bool:
+def _with_what_was_left_out(draft: NoticeDraft, words: str) -> bool:
     """An hour goes behind the one day that there is."""
     new, days = draft.values(words), [one.words for one in draft.values() if one.kind == A_DAY]
     if [one.kind for one in new] == [AN_HOUR] and len(days) == 1 and words.rstrip("之以前") == new[0].words:
@@ -117,7 +117,7 @@ def _with_what_was_left_out(draft: Draft, words: str) -> bool:
     )
 
 
-def _is_somebody(draft: Draft, words: str) -> bool:
+def _is_somebody(draft: NoticeDraft, words: str) -> bool:
     """加上韦娜: she is to get it."""
     is_a_name = [(one.kind, one.words) for one in draft.values(words)] == [(A_NAME, words)]
     is_a_name = is_a_name or (len(words) <= len("赵明远") and words[:1] in SURNAMES)

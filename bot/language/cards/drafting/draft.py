@@ -4,8 +4,9 @@ import re
 from dataclasses import dataclass
 
 from bot.language.cards.drafting import values
-from bot.language.cards.drafting.values import Marked, Value, in_place_of, like, values_in
+from bot.language.cards.drafting.values import Marked, Particular, in_place_of, like, values_in
 from bot.language.phrase import phrase
+from bot.language.text.normalise import LONGEST
 
 _CLAUSE = phrase("[^，。；！？ \n]+[，。；！？ \n]*")
 _PAUSES = "，。；！？、： \n"
@@ -41,7 +42,7 @@ A_REST = 3
 
 
 @dataclass(slots=True)
-class Draft:
+class NoticeDraft:
     """Each change tells whether it could be made."""
 
     text: str
@@ -51,7 +52,7 @@ class Draft:
     def clauses(self) -> list[str]:
         return _CLAUSE.findall(self.text)
 
-    def values(self, words: str | None = None) -> list[Value]:
+    def values(self, words: str | None = None) -> list[Particular]:
         return values_in(self.text if words is None else words, self.marked)
 
     # ------------------------------------------------------------------ what is meant
@@ -118,7 +119,7 @@ class Draft:
             return ""
         return next((one.words for one in like(now[0], self.values()) if behind.startswith(one.words)), "")
 
-    def called(self, label: str) -> list[Value]:
+    def called(self, label: str) -> list[Particular]:
         """日期, 联系人: the values of that kind."""
         return [one for one in self.values() if one.kind in _BY_KIND and _BY_KIND[one.kind].search(label)]
 
@@ -159,7 +160,7 @@ class Draft:
             )
         return self._becomes(text)
 
-    def exchange(self, new: Value, among: list[Value]) -> bool:
+    def exchange(self, new: Particular, among: list[Particular]) -> bool:
         """For the one of its kind."""
         old = like(new, among)
         return len(old) == 1 and self._becomes(self.text.replace(old[0].words, in_place_of(old[0], new)))
@@ -198,7 +199,7 @@ class Draft:
 
     def _becomes(self, text: str) -> bool:
         text = text.strip("，。；、： \n")
-        if not text or text == self.text.strip("，。；、： \n"):
+        if not 0 < len(text) <= LONGEST or text == self.text.strip("，。；、： \n"):
             return False
         self.text = text
         return True

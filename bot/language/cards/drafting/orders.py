@@ -3,7 +3,7 @@
 from dataclasses import dataclass, field
 
 from bot.language.cards.drafting.adding import added
-from bot.language.cards.drafting.draft import Draft
+from bot.language.cards.drafting.draft import NoticeDraft
 from bot.language.cards.drafting.values import Marked, like
 from bot.language.marking import mood
 from bot.language.phrase import phrase
@@ -13,7 +13,7 @@ MAY_BE_ONE = phrase(
     "[加补添写放]上|[写放加]进|[那这一半两]句|去掉|删|不[要用]了|别[提写说留]|[改换][成为]|重写|落款|就[说写]|[写提标]一下|漏了"
 )
 """Words that are read as a question may be an order all the same."""
-LONGEST = 200
+LONGEST, MOST_CLAUSES = 200, 10
 
 _PAUSE = phrase("(?<=[，。；！… ])(?![^“]*”)(?![，。；！… ])")
 _LEADS_IN = phrase(
@@ -62,10 +62,11 @@ _THIS_NOT_THAT = phrase(
     "(?:应该)?是?(?P<new>[^，。 是]{1,12}?)[，。 ]*不是(?P<what>[^，。 ]{1,12})(?P<rest>[，。 ].*)?"
 )
 _ALL_ANEW = phrase(
-    "重新?[写说](?:一[下遍])?|换[个种]说法|(?:整个|全部?)都?[换改][掉了]|[就那]?(?:这[么样]|改成这样)[说写发]"
+    "重新?[写说](?:一[下遍])?|换[个种]说法|(?:整个|全部?)都?[换改][掉了]|[就那]?(?:这[么样]|改成这样)[说写发](?=吧?(?:$|[，： ]))"
 )
 _ANEW = phrase(
-    "(?:(?:内容|整个|全部?|整句话?)(?:都|就)?(?:[改换写][成为]|是)|重新?[写说](?:一[下遍])?|换[个种]说法|(?:整个|全部?)都?[换改][掉了]|[就那]?(?:这[么样]|改成这样)[说写发]?吧?(?=[，： ])|你?就(?:跟[他她]们?)?[说写]成?|写成|[改换][成为](?=：|.{12})|直接[说写])[，： ]*(?P<new>.{4,})"
+    f"(?:(?:{_ALL_ANEW.pattern})吧?|(?:内容|整个|全部?|整句话?)(?:都|就)?(?:[改换写][成为]|是)|改成这样(?=[，： ])"
+    "|你?就(?:跟[他她]们?)?[说写]成?|写成|[改换][成为](?=：|.{12})|直接[说写])[，： ]*(?P<new>.{4,})"
 )
 _BESIDE_A_VALUE = phrase(f"{_INTO}|[那就是写还用要的了在于到给放交从起]|之?前|号|[改换]|开始")
 _IS_A_NO = phrase(
@@ -91,16 +92,14 @@ def redrafted(text: str, message: str, marked: Marked, *, by_values: bool) -> Re
     Args:
         by_values: a day or a name that is merely said takes the place of the one in the text.
     """
-    if len(message) > LONGEST:
+    if len(message) > LONGEST or len(_PAUSE.findall(message)) > MOST_CLAUSES or _IS_A_NO.search(message):
         return None
-    clerk = _Clerk(Draft(text, marked), by_values)
+    clerk = _Clerk(NoticeDraft(text, marked), by_values)
     if (turned := _THIS_NOT_THAT.fullmatch(_bare(message))) and clerk.draft.quoted(turned["what"]):
         message = f"不是{turned['what']}，是{turned['new']}{turned['rest'] or ''}"
     clauses = [one for one in _PAUSE.split(message) if one]
     while clauses:
         clauses = clauses[clerk.does(clauses) :]
-    if _IS_A_NO.search(message):
-        return None
     is_elsewhere = any(_IS_OF_SOMETHING_ELSE.search(one) or mood.asks(one) for one in clerk.remarks)
     return None if clerk.draft.text == text or is_elsewhere else Redrafted(clerk.draft.text, clerk.remarks)
 
@@ -113,7 +112,7 @@ def _bare(words: str) -> str:
 class _Clerk:
     """`pointed`: what the clause before has found fault with; `before`: the text before that was struck out."""
 
-    draft: Draft
+    draft: NoticeDraft
     by_values: bool
     pointed: list[str] = field(default_factory=list)
     before: str = ""
@@ -144,7 +143,7 @@ class _Clerk:
         )
 
     def _on_trial(self) -> "_Clerk":
-        return _Clerk(Draft(self.draft.text, self.draft.marked), by_values=False)
+        return _Clerk(NoticeDraft(self.draft.text, self.draft.marked), by_values=False)
 
     def _is_an_order(self, words: str) -> bool:
         """To take something out, or to put something in its place."""

@@ -31,7 +31,7 @@ _WRITTEN = {
 _UNIT = phrase(f"^{_FIGURE}")
 
 
-class Value(NamedTuple):
+class Particular(NamedTuple):
     kind: str
     words: str
 
@@ -43,23 +43,23 @@ class Value(NamedTuple):
         )
 
 
-def values_in(text: str, marked: Marked) -> list[Value]:
+def values_in(text: str, marked: Marked) -> list[Particular]:
     """Each once; no two of them share a character."""
-    found = [Value(A_PLACE, one) for one in _PLACES.findall(text)]
+    found = [Particular(A_PLACE, one) for one in _PLACES.findall(text)]
     rest = _PLACES.sub("，", text)
     said = marked(rest)
     for kind, marks in _MARKED.items():
         for words in map(said.marks.plain, re.findall(marks, said.text)):
             if words in rest and not (kind == A_NAME and words.endswith("书记")) and words[0] not in "各每":
-                found.append(Value(kind, words))
+                found.append(Particular(kind, words))
                 rest = rest.replace(words, "，", 1)
     for kind, written in _WRITTEN.items():
-        found += [Value(kind, one.lstrip("：是 ")) for one in written.findall(rest)]
+        found += [Particular(kind, one.lstrip("：是 ")) for one in written.findall(rest)]
         rest = written.sub("，", rest)
     return list(dict.fromkeys(found))
 
 
-def like(new: Value, old: list[Value]) -> list[Value]:
+def like(new: Particular, old: list[Particular]) -> list[Particular]:
     """Those whose place it may take. A bare figure may be an amount, a day of the month or a room."""
     if new.kind == A_COUNT and not new.unit:
         return [one for one in old if re.search("[0-9]", one.words)]
@@ -71,7 +71,7 @@ _WITH_ITS_WEEK = phrase("(下个?)?(?:[本这]个?)?(?:周|星期|礼拜).")
 _WITH_ITS_PART = phrase("([上中下]午|[早晚]上)?.*[点:].*")
 
 
-def in_place_of(old: Value, new: Value) -> str:
+def in_place_of(old: Particular, new: Particular) -> str:
     """800 for 1500字, 30日 for 12月28日, 四点 for 下午三点: what is not said again stays."""
     if new.words.isdigit():
         return (
