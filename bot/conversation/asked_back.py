@@ -31,9 +31,11 @@ def answer(message: Message, alone: Understanding, question: Pending, work: Work
     ):
         return None
     waits = waiting.waits(question)
+    said = message.reader.marked(message.text, message.sender, message.at)
+    if for_them := what_was_asked.whom_to_tell(said, waits):
+        return Settled(Settles.ANSWER, (for_them,))
     if waits.fills or waits.name_into or offered(message.text, waits) is not None:
         return None
-    said = message.reader.marked(message.text, message.sender, message.at)
     if taken_off := what_was_asked.points_taken_off(said, waits):
         return Settled(Settles.ANSWER, (taken_off,))
     words = what_was_asked.respelled(said, waits) or _by_what_it_is_of(message, said, waits, work)

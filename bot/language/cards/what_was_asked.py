@@ -8,6 +8,7 @@ from bot.language.marking import away
 from bot.language.marking.marks import BRANCH, DAY, EVENT, ITEM, LENGTH, NAME, NUMBER, PART, PERIOD, TIME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
+from bot.language.slots.nudging import WORDS
 from bot.language.slots.restating import OFF
 from bot.language.text.normalise import LAST_DAY
 
@@ -17,7 +18,7 @@ _GIVES = {
     "date": phrase(f"{_LEAD}(?P<core>{_WHEN})(?P<rest>.*)"),
     "minutes": phrase(f"{_LEAD}(?:也就|大概|差不多|学了)*(?P<core>{LENGTH})(?P<rest>.*)"),
     "branch": phrase(f"{_LEAD}(?P<core>{BRANCH}(?:[、和跟]{BRANCH})*)(?P<rest>.*)"),
-    "name": phrase(f"{_LEAD}[跟和找]?(?P<core>{NAME}(?:[、和跟]{NAME})*)(?P<rest>[呀啊哈的。]*)"),
+    "name": phrase(f"{_LEAD}[跟和找给]?(?P<core>{NAME}(?:[、和跟]{NAME})*)(?P<rest>[呀啊哈的。]*(?:，.*)?)"),
 }
 _IS_NO_REMARK = phrase(f"[不没别改换]|算了|提醒|[帮给]我|[吗？]|{DAY}|{BRANCH}|{EVENT}|{NAME}")
 _FIGURES = "[0-9]{1,2}|[二三]?十[一二三四五六七八九]?"
@@ -93,3 +94,12 @@ _NAMES_WHICH = phrase(
 def only_names_which(said: Said) -> bool:
     """九支部那条, 明天那俩都批; and no 九支部的驳回."""
     return _NAMES_WHICH.fullmatch(said.text) is not None
+
+
+def whom_to_tell(said: Said, waits: Waiting) -> Reading | None:
+    """The words that wait for a name, with it."""
+    word, people = waits.readings[0], said.known()
+    lacks_one = WORDS in word.slots and bool(waits.name_into) and "names" not in word.slots
+    if not lacks_one or not people or said.speaker in people or not core(said, waits):
+        return None
+    return Reading(word.intent, {**word.slots, "names": [one.name for one in people]})

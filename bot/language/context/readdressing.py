@@ -41,7 +41,9 @@ _CHANGES = tuple(
 )
 _OF_SENDING = phrase(_TO)
 _IN_ITS_PLACE = phrase("(?:不对，?)?(?:改[成为]|换成|应该是)：([\\s\\S]{2,300})")
-_ONE_MORE = phrase("(?:(?:再|后面|最后|末尾)*[加补]上?一句话?|附言)[：， ]([\\s\\S]{2,100})")
+_ONE_MORE = phrase(
+    "(?:(?:再|后面|最后|末尾)*[加补]上?一句话?|附言|把我[那这]句话也?[带加]上)[：， ]([\\s\\S]{2,100})"
+)
 
 
 @dataclass(frozen=True, slots=True)

@@ -101,7 +101,8 @@ def _reminder_moved(said: Said, understanding: Understanding) -> Understanding |
         Intent.OTHER,
         Intent.AMEND,
     )
-    when = moved_reminder(said) if of_his_own or unclear else {}
+    names_no_meeting = understanding.readings[0].intent is Intent.MOVE_MEETING and "个提醒" in said.words
+    when = moved_reminder(said) if of_his_own or unclear or names_no_meeting else {}
     return _only(Intent.NOTIFY, what="remind_me", moves=True, **when, **{GIST: "remind_me"}) if when else None
 
 

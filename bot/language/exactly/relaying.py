@@ -10,7 +10,7 @@ from collections.abc import Callable
 from bot.language.choice.offering import CARDS
 from bot.language.exactly.addressing import ALL, PASSED_ON, TO, Addressed, addressed, lettered
 from bot.language.exactly.signing import signed_in
-from bot.language.intents import SAID, WRITES, Intent, PartSaid, Reading, Sure, Understanding
+from bot.language.intents import BLANK, SAID, WRITES, Asked, Intent, PartSaid, Reading, Sure, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.marks import DAY, EVENT, NAME, NUMBER, PART, TIME
 from bot.language.marking.mood import forwarded
@@ -98,6 +98,8 @@ def passed_on(said: Said, read: Understanding, part: Callable[[str], Understandi
         return None
     if (said.speaker.offices and signed_in(said)) or _IS_TO_BE_HANDED_IN.search(said.words):
         return None
+    if (to_whom := _to_whom(said, read)) is not None:
+        return to_whom
     dictated = _dictated(said) or _unmistakable(said)
     if dictated is not None:
         return None if _is_his_own(said, read) else Understanding((dictated,))
@@ -187,6 +189,21 @@ def _dictated(said: Said) -> Reading | None:
         return None
     words = said.plain(found["words"] or "")
     return reading(Intent.NOTIFY, **{WORDS: to_him(words), TO: PASSED_ON}, names=[one.name for one in people])
+
+
+_TO_SOMEBODY = phrase(
+    "(?:请|麻烦|你|[帮替]我)*(?:给[一-鿿][姐哥叔姨])?[带捎][个句]话[，： ]+(?P<words>.{4,})"
+)
+
+
+def _to_whom(said: Said, read: Understanding) -> Understanding | None:
+    """帮我给芳姐带个话，…: the words are kept while he is asked who that is."""
+    found = _TO_SOMEBODY.fullmatch(said.words) if read.readings[0].slots.get("what") == "relay" else None
+    if found is None or said.first(NAME) is not None:
+        return None
+    word = reading(Intent.NOTIFY, **{WORDS: without_numbers(found["words"]), TO: PASSED_ON})
+    asked = Asked("请问转告给谁？请说名册上的姓名。", name_into=f"转告{BLANK}：{word.slots[WORDS]}")
+    return Understanding((word,), asked)
 
 
 def _unmistakable(said: Said) -> Reading | None:
