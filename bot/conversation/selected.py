@@ -112,7 +112,9 @@ def of_each_problem(message: Message, alone: Understanding, work: Work) -> tuple
     }
     told = problem_by_problem(clean(message.text), open_ones)
     steps = {number: _step(message, one, number) for one in told for number in one.numbers}
-    return _as_parts(message, alone, told, _by_one_day(message, steps))
+    by_one_day = _by_one_day(message, steps)
+    as_read = alone if by_one_day is steps else Understanding(())  # a day that was spread is shown
+    return _as_parts(message, as_read, told, by_one_day)
 
 
 def _by_one_day(message: Message, steps: Mapping[str, Reading | None]) -> Mapping[str, Reading | None]:

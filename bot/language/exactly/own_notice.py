@@ -40,7 +40,9 @@ def of_a_service(said: Said, read: Understanding) -> Understanding | None:
     return Understanding((reading(Intent.NOTIFY, **{WORDS: words.removeprefix("那就"), TO: ALL}),))
 
 
-_FIRST_THE_ORDER = phrase("(?:请|麻烦|[帮给]我)*发个?通知[，： ]+(?P<what>.{8,})")
+_FIRST_THE_ORDER = phrase(
+    "(?:请|麻烦|[帮给]我)*发个?通知[，： ]+(?!.*(?:点半?之?前|[习会课]完|结束|[会课]后))(?P<what>.{8,})"
+)
 _TOLD_OF_IT = frozenset({"time", "place", "topic", "to"})
 
 
