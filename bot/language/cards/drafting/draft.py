@@ -64,7 +64,15 @@ class NoticeDraft:
             *_IN_QUOTES.findall(words)[-1:],
             _AROUND.sub("", words),
         )
-        return next((one for one in (one.strip(_QUOTES) for one in tried) if one and one in self.text), "")
+        return next((one for one in (one.strip(_QUOTES) for one in tried) if one and self._places(one)), "")
+
+    def _places(self, words: str) -> list[int]:
+        """20 does not stand in 1200, nor 一月 in 十一月."""
+        before = (
+            "(?<![0-9])" if words[0].isdigit() else "(?<![十二三])" * (words[0] in "一二三四五六七八九十")
+        )
+        behind = "(?![0-9])" * words[-1].isdigit()
+        return [found.start() for found in re.finditer(before + re.escape(words) + behind, self.text)]
 
     def meant(self, words: str) -> list[str]:
         """The stretches of the text that some words point at."""
@@ -147,7 +155,7 @@ class NoticeDraft:
         """What is said again of the words around it is not written twice."""
         is_its_clause = any(one.rstrip(_PAUSES) == f"{old}了" for one in self.clauses)
         old += "了" * is_its_clause
-        places = [found.start() for found in re.finditer(re.escape(old), self.text)]
+        places = self._places(old) if old else []
         if not places or not new or (nth is not None and not -len(places) <= nth < len(places)):
             return False
         was, now = self.values(old), self.values(new)
@@ -163,7 +171,7 @@ class NoticeDraft:
     def exchange(self, new: Particular, among: list[Particular]) -> bool:
         """For the one of its kind."""
         old = like(new, among)
-        return len(old) == 1 and self._becomes(self.text.replace(old[0].words, in_place_of(old[0], new)))
+        return len(old) == 1 and self.replace(old[0].words, in_place_of(old[0], new))
 
     def grow(self, words: str) -> bool:
         """二楼东侧走廊 for 二楼走廊, 姓名和部门 for 姓名: what stands there, with something more in it or behind it."""
@@ -192,7 +200,9 @@ class NoticeDraft:
         return self._becomes(f"{self.text}（{name}）")
 
     def insert(self, words: str, beside: str, *, before: bool) -> bool:
-        return self._becomes(self.text.replace(beside, words + beside if before else beside + words, 1))
+        places = self._places(beside)
+        at = places[0] + (0 if before else len(beside)) if places else None
+        return at is not None and self._becomes(self.text[:at] + words + self.text[at:])
 
     def write(self, words: str) -> bool:
         return self._becomes(words)
