@@ -51,7 +51,7 @@ _WRITTEN = {
     "study_entries": "member_id, on_day, minutes, make_up_for, state",
     "dues": "branch_id, month, complete",
     "inspection_duties": "branch_id, progress",
-    "promises": "DISTINCT recipient, substr(not_before, 1, 13)",
+    "promises": "DISTINCT recipient, substr(not_before, 1, 13), state",
 }
 _LEFT_OPEN = re.compile("没有?(?:听懂|听明白|把握|登记|另外登记|找到|看出|发出|办)|不知道|请问|只登记了|吗？")
 _FACT = re.compile(r"第.{1,3}党支部|[\d.]+[分项个次人件月]")
@@ -157,7 +157,7 @@ class Court:
             (table, *row)
             for table, columns in _WRITTEN.items()
             for row in self._work.connection.execute(sql(f"SELECT {columns} FROM {table}"))
-            if "revoked" not in row
+            if {"revoked", "expired"}.isdisjoint(row)
         )
 
 

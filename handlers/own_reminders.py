@@ -1,15 +1,15 @@
 """明天两点提醒我去学习: a reminder of one's own, shown first [reminders 8]."""
 
+from collections.abc import Sequence
 from dataclasses import replace
-from datetime import datetime, time, timedelta
+from datetime import datetime, time
 
 from bot import wording
-from bot.affairs import own_reminders, plans
-from bot.affairs.today import is_for
+from bot.affairs import own_reminders
 from bot.chat import Reply
+from bot.conversation.alarms import UNKNOWN, WHICH
 from bot.conversation.router import Message, Proposal, Question, Router
-from bot.conversation.slots import day_of, event_of
-from bot.domain.activity import Activity
+from bot.conversation.slots import day_of
 from bot.language.intents import Intent, Slots
 from bot.language.marking.cues import Cue
 from bot.store.promises import Promise
@@ -29,9 +29,17 @@ UNSAID = "09:00"
 )
 def remind_me(message: Message, work: Work) -> Reply | Proposal | Question:
     moved = _to_be_moved(message, work)
-    if not message.confirmed:
-        message = replace(message, slots={**_as_known(message, work, moved), **message.slots})
+    if moved is not None and not message.confirmed:
+        message = replace(message, slots={**_as_it_stands(message, moved), **message.slots})
     day, words = day_of(message), str(message.slots.get("note", ""))
+    if (
+        UNKNOWN in message.slots
+        and "time" not in message.slots
+        and not message.answers
+        and not message.confirmed
+    ):
+        when = f"几点，请问{wording.day(day)}几点" if day else "哪一天，请问哪一天、几点"
+        return Question(f"我这里查不到那是{when}提醒您？")
     if day is None and "time" not in message.slots:
         return Question("请问哪一天、几点提醒您？会议和学习的前一个工作日下午，我本来就会通知。")
     moment = datetime.combine(
@@ -56,14 +64,14 @@ def remind_me(message: Message, work: Work) -> Reply | Proposal | Question:
 
 @routes.on(Intent.NOTIFY, title="取消我定的提醒", about="forget_reminder", in_group=wording.IN_PRIVATE)
 def forget_reminder(message: Message, work: Work) -> Reply | Proposal:
-    """Of the day that is named; 这个 is the one that was set last."""
+    """Those that are named, or those of a day; 这个 is the one that was set last."""
     every, day = own_reminders.standing(work, message.sender), day_of(message)
-    meant = [one for one in every if _moment(message, one).date() == day] or every
+    meant = _named(message, every) or [one for one in every if _moment(message, one).date() == day] or every
     if not meant:
         return Reply("您没有自己定的提醒。日常的提醒不想收，可以说“今天别再提醒我”。")
     if not message.says(Cue.DROPS) or message.says(Cue.ASKS_WHICH):
         return Reply("\n".join(["您定的提醒：", *("：".join(_fact(message, one)) for one in meant)]))
-    if day is None and not message.says(Cue.ALL_OF_THEM):
+    if day is None and WHICH not in message.slots and not message.says(Cue.ALL_OF_THEM):
         meant = [max(meant, key=lambda one: one.id)]
     if not message.confirmed:
         return Proposal(
@@ -74,35 +82,23 @@ def forget_reminder(message: Message, work: Work) -> Reply | Proposal:
     return Reply(f"已取消{len(meant)}个提醒。", done="已取消")
 
 
+def _named(message: Message, standing: Sequence[Promise]) -> list[Promise]:
+    return [one for one in standing if one.key in message.slots.get(WHICH, ())]
+
+
 def _to_be_moved(message: Message, work: Work) -> Promise | None:
-    """The one that was set last."""
+    """The one that is named, else the one that was set last."""
     standing = own_reminders.standing(work, message.sender) if "moves" in message.slots else []
-    return max(standing, key=lambda one: one.id, default=None)
+    return max(_named(message, standing) or standing, key=lambda one: one.id, default=None)
 
 
-def _as_known(message: Message, work: Work, moved: Promise | None) -> Slots:
-    """What is not said: it stays as in the one that is moved, or follows from the meeting that it is to come before."""
-    if moved is not None:
-        moment, words = _moment(message, moved), _fact(message, moved)[1]
-    elif "sooner" in message.slots and (meeting := _next_meeting(message, work)) is not None:
-        begins = datetime.combine(
-            meeting.held_on, time.fromisoformat(str(meeting.starts_at)), message.at.tzinfo
-        )
-        moment, words = begins - timedelta(minutes=message.slots["sooner"]), wording.what_and_when(meeting)
-    else:
-        return {}
-    return {"date": moment.date().isoformat(), "time": f"{moment:%H:%M}", "note": words}
-
-
-def _next_meeting(message: Message, work: Work) -> Activity | None:
-    """Of his, on the day and of the kind that are named, and with a known hour."""
-    by, on = message.sender, day_of(message, "on")
-    coming = plans.agenda(
-        work, message.house, by.branch, on or message.today, on or message.today + plans.COMING
-    )
-    his = (one for one in coming if event_of(message) in (None, one.event) and is_for(work, one, by))
-    first = next(his, None)
-    return first if first is not None and first.starts_at else None
+def _as_it_stands(message: Message, moved: Promise) -> Slots:
+    moment = _moment(message, moved)
+    return {
+        "date": moment.date().isoformat(),
+        "time": f"{moment:%H:%M}",
+        "note": own_reminders.words_of(moved),
+    }
 
 
 def _moment(message: Message, reminder: Promise) -> datetime:

@@ -3,7 +3,7 @@
 from dataclasses import replace
 
 from bot.affairs import leave_requests
-from bot.conversation import waiting
+from bot.conversation import alarms, waiting
 from bot.conversation.for_others import shown_first
 from bot.conversation.router import Message
 from bot.language.cards import what_was_asked
@@ -34,6 +34,8 @@ def answer(message: Message, alone: Understanding, question: Pending, work: Work
     said = message.reader.marked(message.text, message.sender, message.at)
     if for_them := what_was_asked.whom_to_tell(said, waits):
         return Settled(Settles.ANSWER, (for_them,))
+    if when := alarms.answer(message, said, waits.readings, work):
+        return Settled(Settles.ANSWER, when)
     if waits.fills or waits.name_into or offered(message.text, waits) is not None:
         return None
     if taken_off := what_was_asked.points_taken_off(said, waits):

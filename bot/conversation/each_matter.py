@@ -22,7 +22,6 @@ from bot.domain.people import Role
 from bot.language.context import naming, rulings, standing_apart, stretches
 from bot.language.context.naming import Sort, Thing
 from bot.language.context.verdicts import Verdict
-from bot.language.exactly import reminding
 from bot.language.exactly.gists import has_gist
 from bot.language.intents import Intent, PartSaid, Reading, Understanding
 from bot.language.marking.cues import Cue
@@ -51,8 +50,6 @@ def each_matter(message: Message, whole: Understanding, work: Work) -> tuple[Par
         return ()
     if whole.asked is None and whole.readings[1:] and all("present" in one.slots for one in whole.readings):
         return ()  # several meetings that were held, each with who came
-    if reminders := _each_reminder(message):
-        return reminders
     are_leaves = len(whole.readings) > 1 and all(one.intent is Intent.LEAVE for one in whole.readings)
     if are_leaves and message.says(Cue.ALL_OF_THEM):
         return ()  # 两个都请假: the reason is of both
@@ -61,17 +58,6 @@ def each_matter(message: Message, whole: Understanding, work: Work) -> tuple[Par
     gives_points = any("part" in one.slots for one in whole.readings if one.intent is Intent.GRADE)
     parts = () if gives_points else _parts(message, things, usual)
     return parts or (() if whole.turned else one_matter_more(message, things, usual, work))
-
-
-def _each_reminder(message: Message) -> tuple[PartSaid, ...]:
-    """明天9点提醒我交材料，周一提醒我收党费"""
-    each = reminding.each_reminder(message.text)
-    parts = tuple(PartSaid(one, message.reader.closely(one, message.sender, message.at)) for one in each)
-    told = [one.slots for part in parts for one in part.understanding.readings]
-    if not all(one.get("what") == "remind_me" and "note" in one for one in told):
-        return ()
-    said = [message.reader.marked(one, message.sender, message.at) for one in each]
-    return parts if reminding.each_says_when(said) else ()
 
 
 def _parts(

@@ -18,6 +18,7 @@ from bot.conversation import (
     waiting,
     whom,
 )
+from bot.conversation.alarms import each_reminder
 from bot.conversation.chasing import by_his_name
 from bot.conversation.completing import INSTEAD
 from bot.conversation.down_the_list import of_the_listed
@@ -78,6 +79,7 @@ def own_matter(
         message = replace(message, text=understanding.stands, turned=understanding.turned)
     parts = (
         with_words
+        or each_reminder(message, work)
         or only_the_question(message, understanding, work)
         or by_his_name(message, understanding)
         or one_problem(message)

@@ -4,14 +4,16 @@ What would have changed its card changes the thing itself, on a new card.
 """
 
 from bot.affairs import own_reminders
+from bot.conversation.alarms import after_the_last
 from bot.conversation.just_planned import changed, last_plan
 from bot.conversation.last_exchange import FRESH, LAST_FEW, last_exchange
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import shown_before_the_notice
 from bot.language.cards.one_change import with_one_change
 from bot.language.context import replies
+from bot.language.context.alarms import is_not_wanted
 from bot.language.context.readdressing import to_them_too
-from bot.language.exactly.reminding import is_for_others, own_reminder
+from bot.language.exactly.reminding import is_for_others
 from bot.language.intents import Intent, Reading, Understanding, Values
 from bot.language.marking.cues import Cue
 from bot.language.marking.said import Said, reading
@@ -40,19 +42,21 @@ def _of_the_reminder(message: Message, alone: Understanding, said: Said, work: W
     last = max(own_reminders.standing(work, message.sender), key=lambda one: one.id, default=None)
     if last is None or (is_for_others(said.words) and alone.readings[0].slots.get("what") == "event"):
         return None
-    if alone.readings in _UNDOING or said.says(Cue.NOT_THAT_REMINDER) or said.says(Cue.IS_IT_SET):
+    if (
+        alone.readings in _UNDOING
+        or is_not_wanted(said)
+        or said.says(Cue.NOT_THAT_REMINDER)
+        or said.says(Cue.IS_IT_SET)
+    ):
         return _FORGET_IT  # without a word for dropping it, it is only shown
     moment = last.not_before.astimezone(message.at.tzinfo)
     note = own_reminders.words_of(last)
+    if another := after_the_last(message, said, moment, note):
+        return another
     as_set = reading(Intent.NOTIFY, what="remind_me", date=moment.date(), time=f"{moment:%H:%M}", note=note)
     if now := _with_one_change(message, said, as_set):
         return Understanding((Reading(Intent.NOTIFY, {**now, "moves": True}),))
-    if not said.says(Cue.REMIND_ONCE_MORE) or said.known() or said.event():
-        return None
-    when = own_reminder(said)
-    day = when.get("date") if said.names_a_day() else None
-    told = reading(Intent.NOTIFY, date=day, time=when.get("time")).slots
-    return Understanding((Reading(Intent.NOTIFY, {**as_set.slots, **told}),)) if told else None
+    return None
 
 
 def _of_the_plan(message: Message, said: Said, work: Work) -> Understanding | None:

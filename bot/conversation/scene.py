@@ -40,7 +40,7 @@ from bot.conversation.router import Message
 from bot.conversation.same_branch import of_his_own_branch, of_their_branch
 from bot.conversation.sequels import of_the_exchange
 from bot.conversation.signed_for import by_proxy, who_are_there
-from bot.conversation.spoken_of import of_what_was_shown
+from bot.conversation.spoken_of import of_what_was_shown, shown_before_the_notice
 from bot.conversation.todays_meeting import (
     asks_which_of_today,
     of_today,
@@ -54,6 +54,7 @@ from bot.language.cards.settling import tells_of_somebody, tells_who_was_there
 from bot.language.choice.kinds import is_talk
 from bot.language.choice.offering import SAY_YES, is_shown_anyway
 from bot.language.context.referring import may_point_back, of_this_day
+from bot.language.context.replies import is_own_reminder
 from bot.language.context.short_way import speaks_for_itself
 from bot.language.exactly.doubts import about_leave, misses_oneself, of_his_own_mark
 from bot.language.exactly.gists import has_gist
@@ -280,8 +281,10 @@ def may_be_of_a_leave(message: Message, pending: Pending, work: Work) -> bool:
 
 
 def takes_back(message: Message, work: Work) -> bool:
-    """算了，不登了, where nothing waits any more: it is of what was recorded just now."""
-    return message.intent is Intent.CANCEL and last_own(message, work, JUST) is not None
+    """算了，不登了, where nothing waits any more: it is of what was recorded, or set, just now."""
+    return message.intent is Intent.CANCEL and (
+        last_own(message, work, JUST) is not None or is_own_reminder(shown_before_the_notice(message, work))
+    )
 
 
 def _turnout(said: Said) -> Understanding | None:

@@ -123,6 +123,8 @@ def _needed(message: Message, read: Understanding) -> float | None:
         and not message.says(Cue.LOGGED)
     ):
         return None  # 这下志愿够数了吧
+    if first.slots.get("what") in ("remind_me", "forget_reminder") and GIST not in first.slots:
+        return None  # what lies before him has told it
     if first.slots.get("what") == "forget_reminder" and message.says(Cue.NOT_THAT_REMINDER):
         return None  # 不用提醒了 is no mere no
     if first.intent is Intent.QUERY_ITEMS and message.says(ProblemCue.HISTORY):

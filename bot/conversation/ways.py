@@ -3,6 +3,7 @@
 from collections.abc import Callable
 
 from bot.conversation import (
+    alarms,
     coming_late,
     his_plans,
     its_stages,
@@ -79,6 +80,7 @@ def _however_read(way: Callable[[Message, Said, Work], Understanding | None]) ->
 
 TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     lambda message, _alone, _said, work: of_those_shown(message, work),
+    alarms.as_it_is_meant,
     just_before.in_the_same_week,
     just_before.a_day_of_his_leave,
     just_before.for_the_other_session,

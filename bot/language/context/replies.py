@@ -42,6 +42,14 @@ def is_own_reminder(shown: str) -> bool:
     return shown.startswith("提醒已定好")
 
 
+def lists_own_reminders(shown: str) -> bool:
+    return shown.startswith("您定的提醒：")
+
+
+def is_of_study_owed(shown: str) -> bool:
+    return "学习要补" in shown
+
+
 def ranks(shown: str, year: int) -> bool:
     return shown.startswith((f"{year}年度各支部得分", f"{year}年度排在最后"))
 

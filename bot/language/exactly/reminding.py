@@ -1,13 +1,12 @@
 """下周二早上八点提醒我交笔记: when somebody wants to be reminded, and of what."""
 
 import re
-from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date, timedelta
 
 from bot.language.intents import Slots
 from bot.language.marking.days import Tense
-from bot.language.marking.marks import DAY, EVENT, LENGTH, NUMBER, PART, PERIOD, TIME
+from bot.language.marking.marks import DAY, LENGTH, NUMBER, PART, PERIOD, TIME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
@@ -22,7 +21,7 @@ _HOURS = {
     "晚|夜": "19:00",
 }
 """For a part of the day."""
-_WHEN = f"(?:以后|每天?|个月|周(?:{NUMBER}|[一二三四五六日])|{DAY}|{PERIOD}|{PART}|{TIME}|{LENGTH}[之以]?[后前]|{NUMBER}?[上下]班[之以]?[前后时]?|的时候|左右|那天|到时候?|[的在 ])"
+_WHEN = f"(?:以后|每天?|个月|周(?:{NUMBER}|[一二三四五六日])|{DAY}|{PERIOD}|{PART}|{TIME}|{LENGTH}[之以]?[后前]|{NUMBER}?[上下]班[之以]?[前后时]?|的时候|这个?(?:点|时[候间])|左右|那天|到时候?|[的在 ])"
 _ASKING = phrase(
     f"(?:麻烦|请于?|劳驾|帮忙|你|您|记得|能不能|可以|能|再|也|{_WHEN})*{REMIND_ME}(?:(?:{NUMBER}|一)?[下声遍](?!班))?{_WHEN}*"
 )
@@ -32,29 +31,32 @@ _BESIDE = phrase(
 _EVERY_WEEK = phrase("每(?:个?(?:周|星期|礼拜))([一二三四五六日天])")
 _EVERY_MONTH = phrase("每个?月")
 _IN = phrase(f"({LENGTH})[之以]?后")
-_BEFORE = phrase(f"(?:提前|(?:开会|{EVENT})[之以]?前)({LENGTH})")
 
 
 def own_reminder(said: Said) -> Slots:
     """The time beside 提醒我, else any that is named."""
     asking = _ASKING.search(said.text)
     when = said.part(asking[0]) if asking is not None else said
-    day, hour = _day(when) or _day(said), _hour(when) or _hour(said)
-    later, sooner = _IN.search(when.text), _BEFORE.search(said.text)
+    day, hour = _day(when) or _day(said), hour_of(when) or hour_of(said)
+    later = _IN.search(when.text)
     length = said.marks.value(later[1]) if later is not None else None
     if length is not None and not length.days and length.minutes:
         moment = said.at + timedelta(minutes=length.minutes)
         day, hour = moment.date(), f"{moment:%H:%M}"
     elif length is not None and length.days:
         day = said.today + timedelta(days=length.days)
+    if hour is None and _SAME_HOUR.search(said.words):
+        hour = f"{said.at:%H:%M}"
     if day is None and hour is not None:
         day = said.today + timedelta(days=hour <= f"{said.at:%H:%M}")
-    if sooner is not None:  # when that is, only the plan tells
-        minutes = said.marks.value(sooner[1]).minutes
-        return {"sooner": minutes, "on": said.glance(Tense.FUTURE), "event": said.event_code()}
     rest = said.text.replace(asking[0], "", 1) if asking is not None else said.text
-    note = _BESIDE.sub("", said.marks.plain(rest))[:LONGEST]
-    return {"date": day, "time": hour, "note": note if len(note) > 1 else None}
+    return {"date": day, "time": hour, "note": note_of(said.part(rest)) or None}
+
+
+def note_of(said: Said) -> str:
+    """Without what only leads to it, or away."""
+    note = _BESIDE.sub("", said.words)[:LONGEST]
+    return note if len(note) > 1 else ""
 
 
 def _day(said: Said) -> date | None:
@@ -69,7 +71,8 @@ def _day(said: Said) -> date | None:
     return day or (max(date.fromisoformat(span["from"]), said.today) if span else None)
 
 
-def _hour(said: Said) -> str | None:
+def hour_of(said: Said) -> str | None:
+    """As it is named, or the usual one of a part of the day."""
     time = said.time()
     return time.at if time else next((at for part, at in _HOURS.items() if re.search(part, said.words)), None)
 
@@ -83,7 +86,7 @@ def moved_reminder(said: Said) -> Slots:
     """改下午两点提醒: the new day or hour of one that stands; nothing where none is moved."""
     to = _MOVED.search(said.text) if "提醒" in said.words and said.event() is None else None
     when = said.part(to[1]) if to is not None else None
-    return {"date": _day(when), "time": _hour(when)} if when is not None else {}
+    return {"date": _day(when), "time": hour_of(when)} if when is not None else {}
 
 
 def once_more(said: Said) -> Slots:
@@ -94,7 +97,7 @@ def once_more(said: Said) -> Slots:
         return {"date": moment.date(), "time": f"{moment:%H:%M}"}
     last_named = [said.part(one).glance(Tense.FUTURE) for one in re.findall(DAY, said.text)]
     day, now = max(filter(None, last_named), default=day), f"{said.at:%H:%M}"
-    at = hour.at if hour else now if day and _SAME_HOUR.search(said.words) else _hour(said) if day else None
+    at = hour.at if hour else now if day and _SAME_HOUR.search(said.words) else hour_of(said) if day else None
     if at is None or day not in (None, said.today):
         return {"date": day, "time": at}
     later = next((one for one in (at, f"{int(at[:2]) + 12}{at[2:]}") if now < one < "24"), None)
@@ -102,25 +105,6 @@ def once_more(said: Said) -> Slots:
 
 
 _SAME_HOUR = phrase("这个?(?:点|时[候间])|同一时间")
-
-
-_BEFORE_THE_NEXT = phrase("[，。；,;](?=[^，。；,;]*提醒我)")
-_PUTS_IT_RIGHT = phrase("不对|不是|错|算了|改|还是")
-
-
-def each_reminder(words: str) -> list[str]:
-    """The words of each, where several are asked for."""
-    each = _BEFORE_THE_NEXT.split(words)
-    return each if each[1:] and "提醒我" in each[0] and not _PUTS_IT_RIGHT.search(words) else []
-
-
-def each_says_when(each: Sequence[Said]) -> bool:
-    """An hour alone is of today, unless a day has been named before it."""
-    for at, one in enumerate(each):
-        is_of_today = not any(before.names_a_day() for before in each[:at])
-        if not one.names_a_day() and not (is_of_today and re.search(f"{TIME}|{LENGTH}后", one.text)):
-            return False
-    return True
 
 
 _FOR_OTHERS = phrase("^不是提醒我[，。 ].*大家|^(?:那|就|帮我|请)*(?:(?:通知|发给)大家吧?。?$|现在就?发)")

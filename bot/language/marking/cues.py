@@ -335,7 +335,6 @@ class Cue(Shade):
     A_MEETING_MEANT = "[这那]个会"
     NOT_THAT_REMINDER = "^(?:算了|那)?[， ]?(?:不用|不要|别)提醒我?了[吧。]*$"
     IS_IT_SET = "^(?:提醒)?[定设]好?上?了[吗没吧]"
-    REMIND_ONCE_MORE = "[再也]提醒我?一?[下次遍]?[吧。]*$"
     NOT_TO_BE_HELD = "^(?:算了|那|还是|[，。 ])*先?不[开搞上办]了[吧。]*$"
     PUTS_THE_NOTICE_RIGHT = "^(?:[说写发]错了|不对|补充一[下句]|时间改[成到为])"
     THAT_ONE_IS_MADE_UP = "[这那]个[^，。]{0,6}[， ]?我?(?:已经)?补完[了啦]"

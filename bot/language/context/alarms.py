@@ -1,0 +1,232 @@
+"""支委会前一天下午提醒我; 三点再来一次; 第一个删掉: a reminder of one's own that is told by something else [decision 98]."""
+
+import re
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import datetime, time, timedelta
+from itertools import pairwise
+
+from bot.language.cards.new_values import new_time
+from bot.language.context.following_up import by_their_place
+from bot.language.exactly.reminding import LONGEST, REMIND_ME, hour_of, note_of
+from bot.language.marking import times
+from bot.language.marking.days import Tense
+from bot.language.marking.marks import DAY, LENGTH, NUMBER, PART, PERIOD, TIME
+from bot.language.marking.said import Said
+from bot.language.phrase import phrase
+from bot.language.text.likeness import likest_of
+
+MAY_BE_ONE = phrase("提醒|提示|闹钟|[叫喊催知]一?[下声]?[我俺]")
+
+# ---------------------------------------------------------------------- counted from a meeting or a term
+
+_ME = "(?:提醒|提示|[叫喊催]|通知)(?:一?[下声])?[我俺](?!们)(?:一?[下声](?!班))?"
+_SPAN = r"半个?(?:小时|钟头)|(?:\d{1,3}|[一二两三四五六七八九十俩]{1,3})个?半?(?:小时|钟头|分钟|刻钟|天|周|星期|礼拜)"
+_APART = f"(?:提[前早]个?|[之以]?前|头)(?:{_SPAN})|(?:{_SPAN})[之以]?前|头天|[前头]一?(?=晚)|[当那]天|当(?=晚)|第二天|次日"
+_COUNTED = phrase(
+    f"(?P<of>.*?)的?(?P<apart>(?:{_APART})(?:[和跟、，](?:{_APART}))*)(?P<hour>[^，。]{{0,9}}?)[， ]?(?:的时候|左右|记得|麻烦|[都各再也就你请])*{_ME}(?P<rest>.*)"
+)
+_COUNTED_BEHIND = phrase(
+    f"(?P<of>.*?)(?:记得|麻烦|[你请])*(?P<rest>{_ME}.*?)[， ]?(?P<apart>提[前早]个?(?:{_SPAN}))(?P<hour>[^，。]{{0,9}}?)(?:就行|就好|[吧哈。])*"
+)
+_AN_HOUR = phrase(f"(?:{PART}|{TIME}|{NUMBER}?[上下]班[前时]?|[的晚早一 ])*(?:吧|就行|就好|。)*")
+_A_LENGTH = phrase(times.LENGTH, re.VERBOSE)
+_A_TERM = phrase("到期|截止|期限|限期|最后")
+_A_MEETING = phrase("(?:开会|^会|的会议?)(?:开始)?[， ]?$")
+
+
+@dataclass(frozen=True, slots=True)
+class Counted:
+    """So long before (or after) what the words `of` name; `hour` and `note` are still to be marked."""
+
+    of: str
+    apart: tuple[timedelta, ...]
+    hour: str
+    note: str
+
+    @property
+    def is_of_a_term(self) -> bool:
+        return _A_TERM.search(self.of) is not None
+
+    @property
+    def is_of_a_meeting(self) -> bool:
+        return _A_MEETING.search(self.of) is not None
+
+
+def counted(words: str) -> Counted | None:
+    """Whether `hour` is one, only its marks tell."""
+    if found := _COUNTED.fullmatch(words):
+        rest = found["rest"]
+    elif found := _COUNTED_BEHIND.fullmatch(words):
+        rest = re.sub(_ME, "", found["rest"], count=1)
+    else:
+        return None
+    return Counted(found["of"], tuple(map(_apart, re.findall(_APART, found["apart"]))), found["hour"], rest)
+
+
+def _apart(words: str) -> timedelta:
+    if span := re.search(_SPAN, words.removeprefix("第二天")):
+        return -_length(span[0])
+    return timedelta(days=1 if words in ("第二天", "次日") else 0 if words[0] in "当那" else -1)
+
+
+def _length(words: str) -> timedelta:
+    found = _A_LENGTH.fullmatch(words)
+    length = (times.length(found) if found else None) or times.Length()
+    return timedelta(days=length.days) if length.days else timedelta(minutes=length.minutes or 0)
+
+
+def is_an_hour(said: Said) -> bool:
+    """Or nothing."""
+    return _AN_HOUR.fullmatch(said.text) is not None
+
+
+def hour_and_note(hour: Said, rest: Said) -> tuple[str | None, str]:
+    """提前两天提醒我收笔记，上午九点"""
+    note, _, last = rest.text.rpartition("，")
+    if not hour.text and last and is_an_hour(rest.part(last)):
+        return hour_of(rest.part(last)), note_of(rest.part(note))
+    return hour_of(hour), note_of(rest)
+
+
+# ---------------------------------------------------------------------- several
+
+_WHEN = f"(?:{PERIOD}?(?:{DAY}|{PART}|{TIME}|{LENGTH}[之以]?后)[的晚早 ]?)+"
+_ASKS = phrase(f"(?P<when>{_WHEN}(?:[和跟、]{_WHEN})*)?(?:的时候|左右|[都各再也你])*{REMIND_ME}")
+_SO_MANY = phrase(f"[^，。]{{0,4}}[定设]置?(?:{NUMBER}|几)个(?:提醒|闹钟)[，。： ]*")
+_EACH_CLAUSE = phrase(
+    f"(?:^|(?<=[，。； ]))(?:{NUMBER}个是?)?({_WHEN})(?![^，。； ]*{REMIND_ME})(?=[^，。； ])"
+)
+_ONE_MORE = phrase(f"(?<=[^我][，。； ])(?:还有|另外)，?({_WHEN})(?![^，。； ]*{REMIND_ME})(?=[^，。； ])")
+_PUTS_IT_RIGHT = phrase("不对|不是|错|算了|改[到成]|还是|不[用要]|别")
+_AND = phrase("^(?:[，。； ]|另外|还有|然后|顺便)+|(?:[，。； ]|另外|还有|然后|顺便)+$")
+
+
+def each_reminder(said: Said) -> list[str]:
+    """The words of each, where several are asked for; an hour alone is of the day that was named before it."""
+    text = _ONE_MORE.sub(r"\1提醒我", said.text)
+    if so_many := _SO_MANY.match(text):
+        text = _EACH_CLAUSE.sub(r"\1提醒我", text[so_many.end() :])
+    asks = list(_ASKS.finditer(text))
+    if not asks or _PUTS_IT_RIGHT.search(said.words):
+        return []
+    pauses = [
+        max(text.rfind(pause, before.end(), one.start()) for pause in "，。； ")
+        for before, one in pairwise(asks)
+    ]
+    starts = [0, *(one.start() if pause < 0 else pause for one, pause in zip(asks[1:], pauses, strict=True))]
+    each, day = [], ""
+    for one, start, end in zip(asks, starts, [*starts[1:], len(text)], strict=True):
+        for when in re.split("[和跟、]", one["when"] or ""):
+            words = _AND.sub("", f"{text[start : one.start()]}{when}提醒我{text[one.end() : end]}")
+            is_an_hour_alone = words.startswith(when) and not re.search(f"{DAY}|{PERIOD}|{LENGTH}|^$", when)
+            each.append(day * is_an_hour_alone + words)
+            day = "".join(re.findall(DAY, when)[:1]) or day
+    return [said.marks.plain(one) for one in each] if each[1:] else []
+
+
+_WANTS_ONE = phrase(
+    f"(?:[，。 ]|[帮给]我|我?[想要]|麻烦|请|你|再|能不能|能|可以)*[定设加]置?(?:{NUMBER}?个)?(?:提醒|闹钟)[吧吗呗？。]*"
+)
+
+
+def wants_one(said: Said) -> bool:
+    """帮我设个提醒, and no more."""
+    return _WANTS_ONE.fullmatch(said.text) is not None
+
+
+_WHEN_AND_WHAT = phrase(f"({_WHEN})吧?[，。 ]?(?![^，。]*{REMIND_ME})([^，。 吧啊].{{1,{LONGEST}}})")
+
+
+def in_full(said: Said) -> str:
+    """今晚七点写体会, of who has been asked when."""
+    found = _WHEN_AND_WHAT.fullmatch(said.text)
+    return said.marks.plain(f"{found[1]}提醒我{found[2]}") if found and re.search(TIME, found[1]) else ""
+
+
+# ---------------------------------------------------------------------- by the one that has just been set
+
+_SO = "(?:[，。 ]|好的?|对了|哦|那就?|还是|干脆|要不|帮我|给我|麻烦|你)*"
+_FROM_IT = f"(?P<sooner>提[前早]|早)?(?P<later>隔|过|晚|推[后迟])?个?(?P<by>{LENGTH})[之以]?后?"
+_ANEW = phrase(
+    f"{_SO}(?P<moves>(?:[改换挪推][到成为在]?))?[再也]?(?:{_FROM_IT}|(?P<when>{_WHEN})(?:同(?:一|{NUMBER})个?时间|这个?(?:点|时[候间]))?)(?:的时候|左右)?"
+    f"(?P<again>[再也还]*(?:{REMIND_ME}|提醒|来|要|[定设加])(?:{NUMBER}|一)?[下次遍回个声]?)?[吧啊哈呗]*"
+)
+_IS_WRONG = phrase("太[早晚迟]|[早晚]了|不对|错|不要了|不行|来不及")
+_BESIDE_IT = phrase(f"怕|万一|免得|以防|保险|谢谢|{_IS_WRONG.pattern}")
+_CLAUSE = phrase("[^，。； ]+?(?:太[早晚]了|(?=[，。； ]|$))|太[早晚]了")
+
+
+def anew(said: Said, was: datetime) -> tuple[datetime, bool] | None:
+    """When else, and whether that is instead. What he does not say stays as it was."""
+    clauses = _CLAUSE.findall(said.text.replace("太早了", "太早了，").replace("太晚了", "太晚了，"))
+    found = next(filter(None, map(_ANEW.fullmatch, clauses)), None)
+    if found is None or said.asks:
+        return None
+    others = [said.marks.plain(one) for one in clauses if one != found[0]]
+    if not all(map(_BESIDE_IT.search, others)) or (found["by"] and not (found["sooner"] or found["later"])):
+        return None
+    instead = bool(found["moves"] or any(map(_IS_WRONG.search, others)) or "还是" in found[0])
+    if not instead and not re.search("[再也还]", found[0]):
+        return None
+    if found["by"]:
+        by = _length(said.marks.plain(found["by"]))
+        return was - by if found["sooner"] else was + by, instead
+    when = said.part(found["when"])
+    hour = new_time(when, {"time": f"{was:%H:%M}"}) or hour_of(when)
+    day = when.glance(Tense.FUTURE) or was.date()
+    return datetime.combine(day, time.fromisoformat(hour) if hour else was.time(), was.tzinfo), instead
+
+
+_ONE_MORE_TO_SET = phrase(f"{_SO}再{_SO}[定设加来]{NUMBER}?个(?:提醒|闹钟)?[，。： ]+")
+
+
+def one_more(said: Said) -> str:
+    """再帮我定一个，周一九点交材料: as it is said in full."""
+    found = _ONE_MORE_TO_SET.match(said.text)
+    return in_full(said.part(said.text[found.end() :])) if found else ""
+
+
+_NOT_WANTED = phrase(
+    "(?:算了|还是|那就|帮我|给我|把|刚才的?|刚定的|[这那][个条]|[^，。 ]{0,8}(?:提醒|闹钟)|也)*(?:删|取消|撤|去掉|关|不[用要](?:提醒我?|叫我)?)[掉除销了吧]+"
+    "|取消"
+)
+_WHY_NOT = phrase("了$|记得住|自己记|算了|谢谢")
+
+
+def is_not_wanted(said: Said) -> bool:
+    """已经交了，不用提醒了; 刚才那个删了吧"""
+    *others, last = re.findall("[^，。； ]+", said.words) or [""]
+    is_of_more = said.asks or said.event() is not None or "假" in said.words or bool(said.known())
+    return not is_of_more and bool(_NOT_WANTED.fullmatch(last)) and all(map(_WHY_NOT.search, others))
+
+
+# ---------------------------------------------------------------------- which of those that stand
+
+_DROPS_SOME = phrase(
+    "(?:[，。 、和把那这都全部也就帮给我的]|第?[0-9一二两三四五]+[个条]?|最后|[前后]面?|[个条些])+(?:删|取消|撤|去掉|不要|不用|关)[掉除销了吧。]*"
+    "|(?:删[掉除了]?|取消|撤[掉销]|去掉)(?:[、和那这]|第?[0-9一二两三四五]+[个条]?|最后|[个条]|全部)+[吧。]*"
+)
+_VERB = phrase("删[掉除了]?|取消|撤[掉销]?|去掉|不[要用]|关|[把了吧。]")
+_MOVED_TO = phrase("[改挪推换][到成为]")
+
+
+def only_drops(words: str) -> bool:
+    """Said to the list of them."""
+    return _DROPS_SOME.fullmatch(words) is not None
+
+
+def by_place(words: str, listed: Sequence[str]) -> list[str]:
+    return by_their_place(_VERB.sub("", words), listed)
+
+
+def by_what_it_is(said: Said, standing: Sequence[tuple[datetime, str]]) -> list[bool]:
+    """For each, whether it is named by its words, or by its day and hour."""
+    named = said.part(_MOVED_TO.split(said.text)[0])
+    by_words = likest_of(named.words.replace("提醒", "，"), [words for _, words in standing])
+    day, hour = named.glance(Tense.FUTURE), named.time()
+    fits = [
+        day in (None, at.date()) and (hour is None or f"{at:%I:%M}" == f"{time.fromisoformat(hour.at):%I:%M}")
+        for at, _ in standing
+    ]
+    return by_words if any(by_words) else [one and bool(day or hour) for one in fits]
