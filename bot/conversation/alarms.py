@@ -122,8 +122,8 @@ def _counted(message: Message, words: str, work: Work) -> tuple[Reading, ...]:
     if counted is None or not alarms.is_an_hour(at := _marked(message, counted.hour)):
         return ()
     of = _marked(message, counted.of)
-    if counted.apart == (timedelta(),) and of.names_a_day():
-        return ()  # 25号那天
+    if counted.apart == (timedelta(),) and _marked(message, f"{counted.of}那天").names_a_day():
+        return ()  # 25号那天, 元旦那天
     hour, note = alarms.hour_and_note(at, _marked(message, counted.note))
     occasion = _occasion(message, counted, of, work)
     if occasion is None:
@@ -225,7 +225,7 @@ def _meeting(
         one
         for one in plans.agenda(work, message.house, message.sender.branch, first, last)
         if asked.get("event") in (None, one.event) and (one.state is State.PLANNED or not one.id)
-        if is_for(work, one, message.sender)
+        if is_for(work, one, message.sender) or (asked.get("event") and not one.group)
     ]
     meeting = min(his, key=lambda one: timed_first and not one.starts_at, default=None)
     return Occasion(meeting.held_on, meeting.starts_at, wording.what_and_when(meeting)) if meeting else None

@@ -166,6 +166,8 @@ def _asked(wanted: GoesOn, said: Said, last: Reading) -> Reading | None:
             return reading(Intent.QUERY_ITEMS, branch=ALL)
         case GoesOn.OF_MEETINGS:
             return reading(Intent.QUERY_MISSING, branch=ALL)
+        case GoesOn.THE_OVERDUE if last.intent is Intent.QUERY_ITEMS:
+            return reading(last.intent, branch=ALL, state="overdue")
         case GoesOn.SOME_PROBLEMS if last.intent is Intent.QUERY_ITEMS:
             return reading(
                 last.intent, branch=ALL, severity=severity_of(said.words), due=said.span(Tense.FUTURE)

@@ -21,6 +21,7 @@ from bot.language.context.among_many import apart_from_its_quote, own_line
 from bot.language.context.anew import may_stay_with_a_branch
 from bot.language.context.following import names_only
 from bot.language.context.following_up import follow_up, may_be_of_our_list
+from bot.language.context.its_subject import may_lean
 from bot.language.context.readdressing import may_readdress
 from bot.language.context.recalling import may_call_back
 from bot.language.context.repeating import likewise
@@ -176,6 +177,7 @@ def _may_be_more(said: Said, understanding: Understanding) -> bool:
         or said.says(Cue.WHO_DECIDES_THIS)
         or said.says(Cue.ASKS_HOW_IT_IS_DOWN)
         or said.says(Cue.IS_THAT_ALL)
+        or may_lean(said)
         or said.says(Cue.AS_IT_WAS_SHOWN)
         or (said.first(NAME) and _tells_who(said.aside()))
     ):

@@ -75,7 +75,9 @@ def remember(address: Address, text: str, understanding: Understanding, at: date
 def is_one(reading: Reading) -> bool:
     """Also who the secretary of a branch is."""
     of_people = reading.intent is Intent.WHOAMI or reading.slots.get("kind") == "human"
-    return reading.intent in QUESTIONS or (of_people and "branch" in reading.slots)
+    return reading.intent in QUESTIONS or (
+        of_people and not {"branch", "name", "what"}.isdisjoint(reading.slots)
+    )
 
 
 def asks_only_details(asked: Reading) -> bool:
@@ -161,7 +163,7 @@ def _asked_again(message: Message, said: Said, last: str, before: Reading, reade
         return None
     meant = reader.closely(question, message.sender, message.at)
     now = meant.readings[0]
-    if meant.asked is not None or now.intent not in QUESTIONS:
+    if meant.asked is not None or not is_one(now):
         return None
     if (
         named not in (*now.slots.values(), *now.slots.get("names", ()))

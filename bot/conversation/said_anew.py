@@ -3,6 +3,8 @@
 Nothing is written by it: a question is answered, a card is shown once more.
 """
 
+from dataclasses import replace
+
 from bot.conversation import last_question, problem_named
 from bot.conversation.branch_in_hand import has_turned_to_another
 from bot.conversation.last_exchange import AT_ONCE
@@ -11,7 +13,7 @@ from bot.conversation.scene import in_scene
 from bot.conversation.spoken_of import shown_last
 from bot.conversation.which_problem import people_named
 from bot.language.choice.offering import CARDS
-from bot.language.context import anew, in_its_words, naming, standing_apart
+from bot.language.context import anew, in_its_words, its_subject, naming, standing_apart
 from bot.language.context.pointing import bare_numbers, may_be_problems, only_a_number
 from bot.language.context.replies import problems_in
 from bot.language.context.verdicts import verdict
@@ -64,6 +66,16 @@ def asked_anew(
     stays_at = last.readings[0]["slots"].get("branch", "") if of_a_person else branch
     if not is_a_slip and (same := _of_the_same_branch(message, alone, said, stays_at)):
         return same
+    if its_subject.may_lean(said) and (whole := _with_its_subject(message, said, before, last)):
+        return whole
+    if (
+        message.sender.roles
+        and stays_at
+        and (theirs := its_subject.of_their_branch(said, stays_at))
+        and _is_a_question(alone)
+        and (whole := _read(message, [theirs]))
+    ):
+        return whole
     if _is_clear(usual) and not alone.parts and not is_a_slip:
         of_his_own = all(one.slots.get("branch") != ALL for one in alone.readings) or message.says(
             Cue.OF_THEM
@@ -75,6 +87,12 @@ def asked_anew(
     if _is_several_matters(alone) and not anew.puts_right(said.words):
         return None
     found = _at_its_end(message, said, branch) or _with_others(message, said, before)
+    if (
+        found is None
+        and not is_a_slip
+        and (alone.asked or WRITES.isdisjoint(one.intent for one in usual.readings))
+    ):
+        found = _with_its_subject(message, said, before, last)
     if found is None and is_a_slip:
         what = Understanding((Reading(Intent.OTHER, {"kind": "more what"}),))
         return message.about(PartSaid(message.text, what)), what
@@ -99,6 +117,21 @@ def _of_the_same_branch(
     found = _read(message, [standing_apart.of_branch(said.words, branch)])
     is_of_it = found is not None and all(one.slots.get("branch") == branch for one in found[1].readings)
     return found if is_of_it else None
+
+
+def _with_its_subject(
+    message: Message, said: Said, before: Said, last: Pending
+) -> tuple[Message, Understanding] | None:
+    """All that is known of one problem stands in the answer about it."""
+    asked = Reading(Intent(last.readings[0]["intent"]), last.readings[0]["slots"])
+    words = its_subject.in_full(said, before, asked)
+    found = _read(message, [words]) if words else None
+    if found is not None and (found[1].sure is Sure.QUITE or found[1].readings[0].intent is asked.intent):
+        return found[0], replace(found[1], sure=Sure.QUITE)
+    if words and asked.intent is Intent.QUERY_ITEMS and "item" in asked.slots:
+        again = Understanding((asked,))
+        return message.about(PartSaid(last.question, again)), again
+    return None
 
 
 def _other_problems(

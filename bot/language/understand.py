@@ -66,6 +66,7 @@ from bot.language.slots.desk import documents
 from bot.language.slots.fills import fill
 from bot.language.slots.findings import findings, lists_findings, rates_a_fault
 from bot.language.slots.materials import cited, link_in, names_material, of_material
+from bot.language.slots.occasions import each_occasion
 from bot.language.slots.resolving import without_outcome
 from bot.language.slots.telling import with_notice
 from bot.language.slots.topics import take_topic
@@ -206,8 +207,9 @@ class Reader:
         if forwarded(plain) or self._is_for_a_colleague(text):
             return Understanding((Reading(Intent.OTHER),))
         whole = with_its_pauses(self._marked(plain, speaker, at, marks))
-        return what_stands(
-            whole, self._as_said(whole, plain), lambda part: self._read(part, speaker, at, marks)
+        as_said = self._as_said(whole, plain)
+        return each_occasion(whole, as_said) or what_stands(
+            whole, as_said, lambda part: self._read(part, speaker, at, marks)
         )
 
     def _as_said(self, whole: Said, plain: str) -> Understanding:

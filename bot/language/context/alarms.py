@@ -9,7 +9,7 @@ from itertools import pairwise
 from bot.language.cards.new_values import new_time
 from bot.language.context.following_up import by_their_place
 from bot.language.exactly.reminding import LONGEST, REMIND_ME, hour_of, note_of
-from bot.language.marking import times
+from bot.language.marking import away, times
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import DAY, LENGTH, NUMBER, PART, PERIOD, TIME
 from bot.language.marking.said import Said
@@ -22,14 +22,14 @@ MAY_BE_ONE = phrase("提醒|提示|闹钟|[叫喊催知]一?[下声]?[我俺]")
 
 _ME = "(?:提醒|提示|[叫喊催]|通知)(?:一?[下声])?[我俺](?!们)(?:一?[下声](?!班))?"
 _SPAN = r"半个?(?:小时|钟头)|(?:\d{1,3}|[一二两三四五六七八九十俩]{1,3})个?半?(?:小时|钟头|分钟|刻钟|天|周|星期|礼拜)"
-_APART = f"(?:提[前早]个?|[之以]?前|头)(?:{_SPAN})|(?:{_SPAN})[之以]?前|头天|[前头]一?(?=晚)|[当那]天|当(?=晚)|第二天|次日"
+_APART = f"(?:提[前早]个?|[之以]?前|头)(?:{_SPAN})|(?:{_SPAN})[之以]?前|头天|[前头]一?(?=晚)|还[有剩差](?:{_SPAN})|[当那]天|当(?=晚)|第二天|次日"
 _COUNTED = phrase(
     f"(?P<of>.*?)的?(?P<apart>(?:{_APART})(?:[和跟、，](?:{_APART}))*)(?P<hour>[^，。]{{0,9}}?)[， ]?(?:的时候|左右|记得|麻烦|[都各再也就你请])*{_ME}(?P<rest>.*)"
 )
 _COUNTED_BEHIND = phrase(
     f"(?P<of>.*?)(?:记得|麻烦|[你请])*(?P<rest>{_ME}.*?)[， ]?(?P<apart>提[前早]个?(?:{_SPAN}))(?P<hour>[^，。]{{0,9}}?)(?:就行|就好|[吧哈。])*"
 )
-_AN_HOUR = phrase(f"(?:{PART}|{TIME}|{NUMBER}?[上下]班[前时]?|[的晚早一 ])*(?:吧|就行|就好|。)*")
+_AN_HOUR = phrase(f"(?:{PART}|{TIME}|{NUMBER}?[上下]班[前时]?|时候|[的晚早一 ])*(?:吧|就行|就好|。)*")
 _A_LENGTH = phrase(times.LENGTH, re.VERBOSE)
 _A_TERM = phrase("到期|截止|期限|限期|最后")
 _A_MEETING = phrase("(?:开会|^会|的会议?)(?:开始)?[， ]?$")
@@ -61,7 +61,8 @@ def counted(words: str) -> Counted | None:
         rest = re.sub(_ME, "", found["rest"], count=1)
     else:
         return None
-    return Counted(found["of"], tuple(map(_apart, re.findall(_APART, found["apart"]))), found["hour"], rest)
+    each = re.split("[和跟、，]", found["apart"])
+    return Counted(found["of"], tuple(map(_apart, each)), found["hour"], rest)
 
 
 def _apart(words: str) -> timedelta:
@@ -117,12 +118,22 @@ def each_reminder(said: Said) -> list[str]:
     starts = [0, *(one.start() if pause < 0 else pause for one, pause in zip(asks[1:], pauses, strict=True))]
     each, day = [], ""
     for one, start, end in zip(asks, starts, [*starts[1:], len(text)], strict=True):
-        for when in re.split("[和跟、]", one["when"] or ""):
+        for when in _each_when(one["when"] or ""):
             words = _AND.sub("", f"{text[start : one.start()]}{when}提醒我{text[one.end() : end]}")
             is_an_hour_alone = words.startswith(when) and not re.search(f"{DAY}|{PERIOD}|{LENGTH}|^$", when)
             each.append(day * is_an_hour_alone + words)
             day = "".join(re.findall(DAY, when)[:1]) or day
     return [said.marks.plain(one) for one in each] if each[1:] else []
+
+
+_BETWEEN_TWO = phrase(f"[和跟、]|(?<={DAY}|{TIME})(?={DAY})")
+
+
+def _each_when(text: str) -> list[str]:
+    """周一周二早上九点: the hour at the end is of both days."""
+    *first, last = _BETWEEN_TWO.split(text)
+    hour = re.sub(f"{DAY}|{PERIOD}", "", last)
+    return [*(one + hour if re.fullmatch(DAY, one) else one for one in first), last]
 
 
 _WANTS_ONE = phrase(
@@ -147,27 +158,34 @@ def in_full(said: Said) -> str:
 # ---------------------------------------------------------------------- by the one that has just been set
 
 _SO = "(?:[，。 ]|好的?|对了|哦|那就?|还是|干脆|要不|帮我|给我|麻烦|你)*"
-_FROM_IT = f"(?P<sooner>提[前早]|早)?(?P<later>隔|过|晚|推[后迟])?个?(?P<by>{LENGTH})[之以]?后?"
+_FROM_IT = f"(?:(?P<sooner>提[前早]|早|往前[提挪推调]?)|隔|过|晚|[推延][后迟]?|往后[推延挪调]?)个?(?P<by>{LENGTH})[之以]?后?"
 _ANEW = phrase(
-    f"{_SO}(?P<moves>(?:[改换挪推][到成为在]?))?[再也]?(?:{_FROM_IT}|(?P<when>{_WHEN})(?:同(?:一|{NUMBER})个?时间|这个?(?:点|时[候间]))?)(?:的时候|左右)?"
-    f"(?P<again>[再也还]*(?:{REMIND_ME}|提醒|来|要|[定设加])(?:{NUMBER}|一)?[下次遍回个声]?)?[吧啊哈呗]*"
+    f"{_SO}(?:时间|日期|提醒)?{_SO}(?P<moves>[改换挪推调][到成为在]?)?[再也]?(?:{_FROM_IT}|(?P<when>{_WHEN})(?:同(?:一|{NUMBER})个?时间|这个?(?:点|时[候间]))?)(?:的时候|左右)?"
+    f"(?P<again>[再也还]*(?:{REMIND_ME}|提醒|来|要|是|一样|[定设加])(?:{NUMBER}|一)?[下次遍回个声]?)?[吧啊哈呗]*"
 )
+_ONCE_MORE = phrase("再(?![往推延提晚早])|再提醒|也|还(?!是)")
 _IS_WRONG = phrase("太[早晚迟]|[早晚]了|不对|错|不要了|不行|来不及")
-_BESIDE_IT = phrase(f"怕|万一|免得|以防|保险|谢谢|{_IS_WRONG.pattern}")
-_CLAUSE = phrase("[^，。； ]+?(?:太[早晚]了|(?=[，。； ]|$))|太[早晚]了")
+_BESIDE_IT = phrase(f"怕|万一|免得|以防|保险|谢谢|不变|{away.REASON}|{_IS_WRONG.pattern}")
+_CLAUSE = phrase("太[早晚]了|(?:(?!太[早晚]了)[^，。； ])+")
 
 
 def anew(said: Said, was: datetime) -> tuple[datetime, bool] | None:
     """When else, and whether that is instead. What he does not say stays as it was."""
-    clauses = _CLAUSE.findall(said.text.replace("太早了", "太早了，").replace("太晚了", "太晚了，"))
+    clauses = _CLAUSE.findall(said.text)
     found = next(filter(None, map(_ANEW.fullmatch, clauses)), None)
-    if found is None or said.asks:
+    if found is None or said.asks or _names_more(said):
         return None
     others = [said.marks.plain(one) for one in clauses if one != found[0]]
-    if not all(map(_BESIDE_IT.search, others)) or (found["by"] and not (found["sooner"] or found["later"])):
+    if not all(map(_BESIDE_IT.search, others)):
         return None
-    instead = bool(found["moves"] or any(map(_IS_WRONG.search, others)) or "还是" in found[0])
-    if not instead and not re.search("[再也还]", found[0]):
+    once_more = _ONCE_MORE.search(found[0]) is not None
+    instead = bool(
+        found["moves"]
+        or any(map(_IS_WRONG.search, others))
+        or "还是" in found[0]
+        or (found["by"] and not once_more)
+    )
+    if not instead and not once_more:
         return None
     if found["by"]:
         by = _length(said.marks.plain(found["by"]))
@@ -178,7 +196,7 @@ def anew(said: Said, was: datetime) -> tuple[datetime, bool] | None:
     return datetime.combine(day, time.fromisoformat(hour) if hour else was.time(), was.tzinfo), instead
 
 
-_ONE_MORE_TO_SET = phrase(f"{_SO}再{_SO}[定设加来]{NUMBER}?个(?:提醒|闹钟)?[，。： ]+")
+_ONE_MORE_TO_SET = phrase(f"{_SO}再{_SO}[定设加来记]{NUMBER}?个(?:提醒|闹钟)?[，。： ]+")
 
 
 def one_more(said: Said) -> str:
@@ -188,7 +206,7 @@ def one_more(said: Said) -> str:
 
 
 _NOT_WANTED = phrase(
-    "(?:算了|还是|那就|帮我|给我|把|刚才的?|刚定的|[这那][个条]|[^，。 ]{0,8}(?:提醒|闹钟)|也)*(?:删|取消|撤|去掉|关|不[用要](?:提醒我?|叫我)?)[掉除销了吧]+"
+    "(?:算了|还是|那就|帮我|给我|把|刚才的?|刚定的|[这那][个条]|[^，。 ]{0,8}(?:提醒|闹钟)|也)*(?:删|取?消|撤|去掉|关|用不着|(?:不[用要]|别)(?:提醒我?|叫我)?)[掉除销了吧]+"
     "|取消"
 )
 _WHY_NOT = phrase("了$|记得住|自己记|算了|谢谢")
@@ -197,8 +215,12 @@ _WHY_NOT = phrase("了$|记得住|自己记|算了|谢谢")
 def is_not_wanted(said: Said) -> bool:
     """已经交了，不用提醒了; 刚才那个删了吧"""
     *others, last = re.findall("[^，。； ]+", said.words) or [""]
-    is_of_more = said.asks or said.event() is not None or "假" in said.words or bool(said.known())
-    return not is_of_more and bool(_NOT_WANTED.fullmatch(last)) and all(map(_WHY_NOT.search, others))
+    is_of_it = not said.asks and not _names_more(said)
+    return is_of_it and bool(_NOT_WANTED.fullmatch(last)) and all(map(_WHY_NOT.search, others))
+
+
+def _names_more(said: Said) -> bool:
+    return said.event() is not None or "假" in said.words or bool(said.known())
 
 
 # ---------------------------------------------------------------------- which of those that stand

@@ -6,16 +6,23 @@ The weights cut where the halves look unlike; two questions of one kind they tak
 from collections.abc import Callable
 
 from bot.language.intents import WRITES, Intent, PartSaid, Reading, Sure, Understanding
-from bot.language.marking.marks import BRANCH, DAY, EVENT, NAME
+from bot.language.marking.marks import BRANCH, DAY, EVENT, ITEM, NAME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
 MOST = 3
 _PAUSE = phrase("(?<=[？?])[，。 ]*|[，。； ]+")
+_ONE_ENDS = phrase(
+    "(^.{2,}?(?:[了过]没有?|了?吗|[差是有]谁|哪.?[天年位]|几分了?|多少分?|(?=另外|顺便|再看看|还有[谁哪])))(?![有呢啊呀的了])(?=.{4})"
+)
+"""Where a question that is dictated without a pause may have come to its end."""
 _AND = phrase("^(?:另外|顺便|还有(?![几多哪啥什谁没])|对了|再就是)")
-_ASKS = phrase("谁|几|多少|多久|哪|啥|什么|[了过够完齐](?:没有?|吗|吧)[？?]?$|吗[？?]?$|(.)[不没]\\1")
+_ASKS = phrase(
+    "谁|几|多少|多久|哪|啥|什么|进度$|^(?:麻烦|帮我|再)*(?:[查看]看?.?下|看看)|[了过够完齐](?:没有?|吗|吧)[？?]?$|吗[？?]?$|(.)[不没]\\1"
+)
 _SUBJECT = phrase(
     f"{EVENT}|假|补学|签到|党费|志愿|学时|组长|书记|党龄|整改|逾期|没检查|缺席|迟到|谈[心话]|[么啥些]会|多少(?:人|党员)|申报|延期|验收"
+    f"|几分|多少分|分最高|几个党员|入党|检查进|要我批|待办|党?小组|{ITEM}|三会一课"
 )
 _LEANS_ON_THE_FIRST = phrase(
     "^(?:那|这[个条次]|[他她它]|都|各|分别|其中|里面|是|还是|或者|有没有我|要不)|不是|的话"
@@ -27,7 +34,10 @@ _TELLS_APART = ("what", "duty", "event", "state", "topic", "kind", "item", "indi
 
 def each_question(said: Said, whole: Understanding, read: Callable[[str], Understanding]) -> Understanding:
     """As the `whole` was read, unless that leaves one of them out."""
-    clauses = [_AND.sub("", one) for one in _PAUSE.split(said.text) if one]
+    text = (
+        said.text if _PAUSE.search(said.text.rstrip("？?。")) else _ONE_ENDS.sub(r"\1，", said.text, count=1)
+    )
+    clauses = [_AND.sub("", one) for one in _PAUSE.split(text) if one]
     if whole.parts or len(whole.readings) != 1 or not _is_a_question(whole) or not 1 < len(clauses) <= MOST:
         return whole
     if not all(_ASKS.search(one) and _SUBJECT.search(one) for one in clauses):

@@ -11,7 +11,7 @@ from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
 LONGEST = 60
-REMIND_ME = f"(?:提醒|提示|[叫喊催]|通知)(?:(?:{NUMBER}|一)?[下声])?[我俺](?!们)"
+REMIND_ME = f"(?:(?:提醒|提示|[叫喊催]|通知)(?:(?:{NUMBER}|一)?[下声])?[我俺](?!们)|给[我俺]提个醒)"
 _HOURS = {
     "[早晨]|上班": "08:30",
     "上午": "09:00",
@@ -21,16 +21,16 @@ _HOURS = {
     "晚|夜": "19:00",
 }
 """For a part of the day."""
-_WHEN = f"(?:以后|每天?|个月|周(?:{NUMBER}|[一二三四五六日])|{DAY}|{PERIOD}|{PART}|{TIME}|{LENGTH}[之以]?[后前]|{NUMBER}?[上下]班[之以]?[前后时]?|的时候|这个?(?:点|时[候间])|左右|那天|到时候?|[的在 ])"
+_WHEN = f"(?:以后|每天?|个月|周(?:{NUMBER}|[一二三四五六日])|{DAY}|{PERIOD}|{PART}|{TIME}|[过等]{LENGTH}[之以]?后?|{LENGTH}[之以]?[后前]|{NUMBER}?[上下]班[之以]?[前后时]?|的时候|这个?(?:点|时[候间])|左右|那天|到时候?|[的在 ])"
 _ASKING = phrase(
-    f"(?:麻烦|请于?|劳驾|帮忙|你|您|记得|能不能|可以|能|再|也|{_WHEN})*{REMIND_ME}(?:(?:{NUMBER}|一)?[下声遍](?!班))?{_WHEN}*"
+    f"(?:麻烦|请于?|劳驾|帮忙|你|您|记得|能不能|可以|能|再|也|都|{_WHEN})*{REMIND_ME}(?:(?:{NUMBER}|一)?[下声遍](?!班))?{_WHEN}*"
 )
 _BESIDE = phrase(
     "^(?:[，。 ]|晕(?![车船])|唉|哎呀?|哦|嗯|啊？|那?(?:再|重新)[设定]一[下个]|对了|那就|好了|我说的是提醒|不是[^，。]{1,6}[，。 ]+是?)+|(?:[，。？！ 吧呗啊哈呀]|行[不吗]行?|好[不吗]好?|可以[不吗]|谢谢|我?(?:怕|别)(?:我|到时候)?忙?忘[了记]+|我记性不好)+$"
 )
 _EVERY_WEEK = phrase("每(?:个?(?:周|星期|礼拜))([一二三四五六日天])")
 _EVERY_MONTH = phrase("每个?月")
-_IN = phrase(f"({LENGTH})[之以]?后")
+_IN = phrase(f"({LENGTH})[之以]?后|[过等]({LENGTH})")
 
 
 def own_reminder(said: Said) -> Slots:
@@ -39,7 +39,7 @@ def own_reminder(said: Said) -> Slots:
     when = said.part(asking[0]) if asking is not None else said
     day, hour = _day(when) or _day(said), hour_of(when) or hour_of(said)
     later = _IN.search(when.text)
-    length = said.marks.value(later[1]) if later is not None else None
+    length = said.marks.value(later[1] or later[2]) if later is not None else None
     if length is not None and not length.days and length.minutes:
         moment = said.at + timedelta(minutes=length.minutes)
         day, hour = moment.date(), f"{moment:%H:%M}"

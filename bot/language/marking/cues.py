@@ -164,7 +164,7 @@ class Cue(Shade):
     DOES_WITHOUT = "不想?用"
     TELEPHONE = "手机|电话"
     AGAIN_AND_AGAIN = "每[天个周月次回逢]|以后|天天"
-    DROPS = "取消|撤|删|去掉|关|不[用要必]|别|算了|作废"
+    DROPS = "取消|消[了掉]|撤|删|去掉|关|不[用要必]|用不着|别|算了|作废"
     STUDIED_AGAIN = "又|再|另外|[还也]自?学|接着"
     HAD_LEAVE_BEFORE = "^上(?:周|礼拜|星期|[次回]).?我?请(?:假了|[过了]假)"
     MARKED_ABSENT = "[记算]我?缺[席勤]"

@@ -5,6 +5,7 @@ from dataclasses import replace
 from datetime import date, timedelta
 from itertools import islice
 
+from bot.domain.activity import Event
 from bot.language.marking.days import Day, Tense
 from bot.language.marking.marks import DAY, EVENT, LENGTH, NUMBER, PERIOD, MarkKind
 from bot.language.marking.said import Said
@@ -13,7 +14,7 @@ from bot.language.slots.leave_days import FARTHEST
 
 FRIDAY, MOST = 5, 8
 _SO_MANY_FRIDAYS = phrase(
-    f"(?:(?P<month>{PERIOD})的?(?:[前头]|剩下的)|(?P<new_year>元旦)后的?|这|接下来的?|最近|连[续着])(?P<many>{NUMBER})个(?P<day>{DAY})"
+    f"(?:(?P<month>{PERIOD})的?(?:[前头]|剩下的)|(?P<new_year>元旦)后的?|这|接下来的?|最近|连[续着])(?P<many>{NUMBER})[个次](?:(?P<day>{DAY})|(?={EVENT}))"
 )
 _RUN_TOGETHER = phrase(f"({DAY})({DAY})(?![到至才回出])")
 _SHARES_ITS_WORD = phrase(f"(?<![^，。 我])((?:{NUMBER}、)+)({DAY})")
@@ -49,8 +50,9 @@ def _mark(said: Said, day: date) -> str:
 
 def _fridays(said: Said, found: re.Match[str]) -> str:
     """Those on which there is study."""
-    many, named = said.marks.value(found["many"]), said.marks.value(found["day"])
-    if named != Day(weekday=FRIDAY) or many not in range(2, MOST):
+    many, named = said.marks.value(found["many"]), said.marks.value(found["day"] or said.text[found.end()])
+    is_of_fridays = named == Day(weekday=FRIDAY) if found["day"] else named.event is Event.FRIDAY_STUDY
+    if not is_of_fridays or many not in range(2, MOST):
         return ""
     first = said.today
     if found["month"]:

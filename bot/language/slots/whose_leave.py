@@ -204,7 +204,7 @@ def ask_if_addressed(said: Said, mark: str) -> bool:
     return True
 
 
-_ONE_OF_THE_FAMILY = phrase(f"(?:{KIN})[^他她]*[带陪送接][他她]")
+_ONE_OF_THE_FAMILY = phrase(f"(?:{KIN})[^他她]*[带陪送接][他她]|^[，。 ]*(?:我家?)?(?:{KIN})[^他她]*[他她]")
 
 
 def _is_he(said: Said, behind_his_name: int) -> bool:

@@ -1,0 +1,94 @@
+"""还差谁, 谁讲的, 出勤呢, 跟十六支部比呢: a question that leaves out what it is about has the subject of the one before [decision 100]."""
+
+import re
+
+from bot.language.intents import Intent, Reading
+from bot.language.marking.marks import BRANCH, DAY, EVENT, ITEM, NAME, NUMBER, PERIOD
+from bot.language.marking.said import Said
+from bot.language.phrase import phrase
+
+LONGEST = 12
+_WHOSE = phrase(f"(?:{BRANCH}|{NAME}|{NUMBER}党?小?组|(?:我们|咱们?)(?:党?小?组)?|[我俺](?![想要]?问))+")
+_WHEN = phrase(f"(?:{DAY}|{PERIOD}|[上下]{NUMBER}?[次回])+")
+_OFFICE = "副?书记|(?:组织|宣传|纪检)委员|小?组长"
+_WHAT = phrase(
+    f"{EVENT}|{ITEM}|谈[心话]+|志愿(?:服务)?|请?假|学时|[出考]勤|补学|党费|整改|检查|入党|[承践评]诺|{_OFFICE}"
+)
+_NAMED = {
+    "talk": "谈心谈话", "talked": "谈心谈话", "inspection": "检查", "leave": "请假", "own_service": "志愿服务",
+    "make_up": "补学", "dues": "党费",
+}  # fmt: skip
+_SO = "(?:[，。 ]|那么?|哦|嗯|好的?)*"
+_END = "[的呢啊呀来着？。 ]*"
+_ONLY_WHICH = phrase(
+    f"{_SO}(?:[还都]|分别|具体)*(?:[差剩缺是有]?(?:谁|哪(?:些|几|{NUMBER})[个位次人天]?|哪天)|[差剩缺](?:几|多少)[次个人]?|下[次回](?:啥时候|什么时候|是?哪天|是?几号)){_END}"
+)
+_ASKS = phrase("谁|哪|几|多少|啥|什么|[吗没呢]？?$")
+_ANOTHER_MATTER = phrase(f"{_SO}(?P<what>{_WHAT.pattern})的?(?:方面|这块|情况)?[呢嘞咧喃][？。]*")
+_ANOTHER_ONE = phrase(
+    f"{_SO}(?:光|单|只看)?(?P<whose>{NAME}|{BRANCH})(?:同志)?的?(?:[呢嘞咧喃]|也(?:帮我)?[查看]{NUMBER}?[下查看])[？。]*"
+)
+_COMPARES = phrase(
+    f"{_SO}[跟和同与]({BRANCH})(?:比(?:较|{NUMBER}?下|比)?(?:怎么样|咋样|如何)?|(?:哪个|谁)的?分?[高好多]){_END}"
+)
+_OF_THEM = phrase("[他她]们(?:支部)?|[那这]个支部")
+_THE_OTHER_GROUP = phrase(f"{_SO}另外?{NUMBER}个?党?小?组{_END}")
+
+
+def only_asks_which(said: Said) -> bool:
+    """It says nothing of its own, whatever it resembles."""
+    return _ONLY_WHICH.fullmatch(said.text) is not None
+
+
+def may_lean(said: Said) -> bool:
+    return only_asks_which(said) or any(one.fullmatch(said.text) for one in (_ANOTHER_MATTER, _COMPARES))
+
+
+def in_full(said: Said, before: Said, asked: Reading) -> str:
+    """The question with what it leaves out; empty where it is none, or leaves out nothing."""
+    whose, when, what = (_first(one, before) for one in (_WHOSE, _WHEN, _WHAT))
+    what = (
+        _NAMED.get(asked.slots.get("duty") or asked.slots.get("what", ""), what)
+        if not before.event()
+        else what
+    )
+    if other := _COMPARES.fullmatch(said.text):
+        is_of_points = asked.intent in (Intent.QUERY_STANDING, Intent.QUERY_RANKING) and whose
+        return f"{whose}和{said.marks.plain(other[1])}对比" if is_of_points else ""
+    if other := _ANOTHER_MATTER.fullmatch(said.text):
+        matter = said.marks.plain(other["what"])
+        if re.fullmatch(_OFFICE, matter):
+            return f"{asked.slots.get('branch', '')}{matter}是谁"
+        return (
+            f"{whose or '我'}的{matter}呢"
+            if asked.intent in (Intent.QUERY_OWN, Intent.QUERY_TODO) or before.known()
+            else ""
+        )
+    if other := _ANOTHER_ONE.fullmatch(said.text):
+        named = said.marks.plain(other["whose"])
+        return before.words.replace(whose, named, 1) if whose else ""
+    if (
+        _THE_OTHER_GROUP.fullmatch(said.text)
+        and before.group() in (1, 2)
+        and said.branch
+        and said.branch.groups == 2
+    ):
+        return before.words.replace(whose, f"第{'二' if before.group() == 1 else '一'}小组", 1)
+    if len(said.text) > LONGEST or not _ASKS.search(said.words) or said.has(_WHOSE) or said.has(_WHAT):
+        return ""
+    is_of_a_matter = what or whose.endswith("组")
+    return (
+        f"{whose}{'' if said.has(_WHEN) else when}{what}{said.words.lstrip('那， ')}"
+        if is_of_a_matter
+        else ""
+    )
+
+
+def of_their_branch(said: Said, branch: str) -> str:
+    """他们支部多少人; empty where nobody is pointed at."""
+    return _OF_THEM.sub(branch, said.words, count=1) if _OF_THEM.match(said.words) else ""
+
+
+def _first(pattern: re.Pattern[str], said: Said) -> str:
+    found = pattern.search(said.text)
+    return said.marks.plain(found[0]) if found else ""
