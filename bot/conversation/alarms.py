@@ -19,7 +19,7 @@ from bot.domain.case import Case
 from bot.language.context import alarms, replies
 from bot.language.context.alarms import Counted
 from bot.language.exactly.reminding import note_of, own_reminder
-from bot.language.intents import Intent, PartSaid, Reading, Slots, Understanding
+from bot.language.intents import Intent, PartSaid, Reading, Slots, Sure, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import DAY
@@ -51,8 +51,11 @@ def each_reminder(message: Message, work: Work) -> tuple[PartSaid, ...]:
         or not alarms.MAY_BE_ONE.search(message.text)
     ):
         return ()
+    said = _marked(message, message.text)
+    if both := _beside_a_question(message, said):
+        return both
     parts, note = list[PartSaid](), dict[str, object]()
-    for words in alarms.each_reminder(_marked(message, message.text)):
+    for words in alarms.each_reminder(said):
         alone = message.reader.closely(words, message.sender, message.at)
         found = _counted(message, words, work) or alone.readings
         if not all(one.slots.get("what") == SET and {"date", "time"} & set(one.slots) for one in found):
@@ -62,6 +65,18 @@ def each_reminder(message: Message, work: Work) -> tuple[PartSaid, ...]:
             PartSaid(words, Understanding(tuple(Reading(one.intent, {**note, **one.slots}) for one in found)))
         )
     return tuple(parts)
+
+
+def _beside_a_question(message: Message, said: Said) -> tuple[PartSaid, ...]:
+    parts = tuple(
+        PartSaid(one, message.reader.closely(one, message.sender, message.at))
+        for one in alarms.apart_from_a_question(said) or ()
+    )
+    if not parts or any(one.understanding.asked for one in parts):
+        return ()
+    (asked, *more), (wish, *others) = (one.understanding.readings for one in parts)
+    is_plain = parts[0].understanding.sure is Sure.QUITE and last_question.is_one(asked) and not more
+    return parts if is_plain and wish.slots.get("what") == SET and "note" in wish.slots and not others else ()
 
 
 def as_it_is_meant(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:

@@ -57,7 +57,7 @@ def chased(message: Message, said: Said, first: Reading, last: Reading, work: Wo
     Args:
         first: what the words are by themselves.
     """
-    owed, people = _owed(last), _people(message, said)
+    owed, people = reminder_of(last), _people(message, said)
     if last.slots.get("duty") in _OF_EACH_MEMBER and to_the_members_themselves(said.words):
         owed = {"what": last.slots["duty"], "branch": ALL}
     of_inspectors = owed.get("what") == "inspectors"
@@ -105,7 +105,7 @@ def chased(message: Message, said: Said, first: Reading, last: Reading, work: Wo
 
 def those_that_owe(message: Message, last: Reading, work: Work) -> list[str]:
     """The branches that would be reminded of what he has asked about."""
-    owed = _owed(last)
+    owed = reminder_of(last)
     is_of_branches = owed.get("what") in ("branches", "dues", "review", "application", "item")
     return _branches(message, owed, work) if is_of_branches else []
 
@@ -189,7 +189,7 @@ def _people(message: Message, said: Said) -> list[Person]:
     return list(dict.fromkeys([*people_named(message), *called]))
 
 
-def _owed(last: Reading) -> Slots:
+def reminder_of(last: Reading) -> Slots:
     """The reminder that says what was asked about; nothing where there is none of ours."""
     within = {"within": last.slots["period"]} if "period" in last.slots else {}
     if last.intent is Intent.QUERY_ITEMS:

@@ -4,6 +4,7 @@ from bot.conversation import last_question
 from bot.conversation.chasing import chased, ranked, those_overdue, those_that_owe
 from bot.conversation.push_answered import noted
 from bot.conversation.router import Message
+from bot.conversation.some_on_the_list import those_picked
 from bot.domain import permissions
 from bot.domain.measures.outcome import periods
 from bot.language.context.following_up import (
@@ -39,6 +40,8 @@ _NOT_PASSED_ON = (
 
 def of_the_list(message: Message, alone: Understanding, work: Work) -> tuple[Message, Understanding] | None:
     """None where no list of all branches has just been asked for, or the words name a matter of their own."""
+    if some := those_picked(message, work):
+        return message.about(PartSaid("", some)), some  # its words name those who are spared, too
     if (
         dictated := _to_those_who(message, alone, work) or _dictated_to_them(message, alone, work)
     ) is not None:

@@ -21,6 +21,7 @@ from bot.language.marking.items import numbered
 from bot.language.marking.problem_cues import ProblemCue
 from bot.language.marking.said import Said
 from bot.language.slots.fills import OF_ITEMS
+from bot.language.slots.nudging import WORDS
 from bot.language.text.likeness import telling_pairs
 from bot.store.work import Work
 
@@ -238,11 +239,14 @@ def to_be_urged(message: Message, alone: Understanding, said: Said, work: Work) 
     """4号催一下, of who looks after other branches: the branch of that problem, and no meeting of the 4th."""
     urges = (
         [one.intent for one in alone.readings] == [Intent.NOTIFY]
-        and said.says(Cue.URGES)
+        and WORDS not in alone.readings[0].slots
+        and (said.says(Cue.URGES) or alone.readings[0].slots.get("what") == "item")
         and message.sender.roles
     )
     numbers = (
-        may_be_problems(said.words) if urges and said.event() is None and not said.says(Cue.BY_A_DAY) else []
+        [*may_be_problems(said.words), *map(str, numbered(said))]
+        if urges and said.event() is None and not said.says(Cue.BY_A_DAY)
+        else []
     )
     branches = (
         dict.fromkeys(one.item.branch for one in open_ones(message, work) if one.item.number in numbers)

@@ -87,10 +87,14 @@ def asked_anew(
     if _is_several_matters(alone) and not anew.puts_right(said.words):
         return None
     found = _at_its_end(message, said, branch) or _with_others(message, said, before)
+    is_answered = usual.asked is None and any(
+        one.intent in WRITES or "item" in one.slots for one in usual.readings
+    )
     if (
         found is None
         and not is_a_slip
-        and (alone.asked or WRITES.isdisjoint(one.intent for one in usual.readings))
+        and not is_answered
+        and (usual.sure is not Sure.QUITE or usual.asked or "what" not in usual.readings[0].slots)
     ):
         found = _with_its_subject(message, said, before, last)
     if found is None and is_a_slip:
@@ -128,7 +132,7 @@ def _with_its_subject(
     found = _read(message, [words]) if words else None
     if found is not None and (found[1].sure is Sure.QUITE or found[1].readings[0].intent is asked.intent):
         return found[0], replace(found[1], sure=Sure.QUITE)
-    if words and asked.intent is Intent.QUERY_ITEMS and "item" in asked.slots:
+    if asked.intent is Intent.QUERY_ITEMS and "item" in asked.slots and its_subject.names_nothing(said):
         again = Understanding((asked,))
         return message.about(PartSaid(last.question, again)), again
     return None

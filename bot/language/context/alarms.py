@@ -136,6 +136,16 @@ def _each_when(text: str) -> list[str]:
     return [*(one + hour if re.fullmatch(DAY, one) else one for one in first), last]
 
 
+def apart_from_a_question(said: Said) -> tuple[str, str] | None:
+    """谈话还剩谁，周一九点提醒我整理台账: what may be a question, and the reminder behind it."""
+    found = _ASKS.search(said.text)
+    before = _AND.sub("", said.text[: found.start()]) if found and found["when"] else ""
+    if found is None or not _A_QUESTION.search(before):
+        return None
+    return said.marks.plain(before), said.marks.plain(said.text[found.start() :])
+
+
+_A_QUESTION = phrase("谁|哪|几[分个]|多少|[吗没？]$")
 _WANTS_ONE = phrase(
     f"(?:[，。 ]|[帮给]我|我?[想要]|麻烦|请|你|再|能不能|能|可以)*[定设加]置?(?:{NUMBER}?个)?(?:提醒|闹钟)[吧吗呗？。]*"
 )

@@ -15,7 +15,7 @@ _END = "[呢啊呀吧？。 ]*$"
 _A_BRANCH = f"第?[0-9{CHINESE}]{{1,3}}党?支部"
 
 
-_A_PLACE = f"(?:倒数)?第[0-9{CHINESE}]{{1,3}}名|最后一名"
+_A_PLACE = f"(?:倒数)?第[0-9{CHINESE}]{{1,3}}名|倒数第[0-9{CHINESE}]{{1,3}}(?:那个|的)|最后一名"
 
 
 class GoesOn(Enum):

@@ -8,11 +8,11 @@ from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
 LONGEST = 12
-_WHOSE = phrase(f"(?:{BRANCH}|{NAME}|{NUMBER}党?小?组|(?:我们|咱们?)(?:党?小?组)?|[我俺](?![想要]?问))+")
+_WHOSE = phrase(f"(?:{BRANCH}|{NAME}|全院|{NUMBER}党?小?组|(?:我们|咱们?)(?:党?小?组)?|[我俺](?![想要]?问))+")
 _WHEN = phrase(f"(?:{DAY}|{PERIOD}|[上下]{NUMBER}?[次回])+")
 _OFFICE = "副?书记|(?:组织|宣传|纪检)委员|小?组长"
 _WHAT = phrase(
-    f"{EVENT}|{ITEM}|谈[心话]+|志愿(?:服务)?|请?假|学时|[出考]勤|补学|党费|整改|检查|入党|[承践评]诺|{_OFFICE}"
+    f"{EVENT}|{ITEM}|谈[心话]+|志愿(?:服务)?|请?假|学时|[出考]勤|缺席|补学|党费|整改|检查|入党|[承践评]诺|{_OFFICE}"
 )
 _NAMED = {
     "talk": "谈心谈话", "talked": "谈心谈话", "inspection": "检查", "leave": "请假", "own_service": "志愿服务",
@@ -21,16 +21,23 @@ _NAMED = {
 _SO = "(?:[，。 ]|那么?|哦|嗯|好的?)*"
 _END = "[的呢啊呀来着？。 ]*"
 _ONLY_WHICH = phrase(
-    f"{_SO}(?:[还都]|分别|具体)*(?:[差剩缺是有]?(?:谁|哪(?:些|几|{NUMBER})[个位次人天]?|哪天)|[差剩缺](?:几|多少)[次个人]?|下[次回](?:啥时候|什么时候|是?哪天|是?几号)){_END}"
+    f"{_SO}(?:[还都]|分别|具体)*(?:[差剩缺是有]?(?:谁|哪(?:些|几|{NUMBER})[个位次人天]?|哪天|哪{NUMBER}?次)(?:[开上]的)?|(?:请假|没来|缺席)的都?[是有](?:谁|哪.[个位]人?)|谁[^，。没未不还]{{1,2}}(?=的)|[差剩缺](?:几|多少)[次个人]?){_END}"
 )
-_ASKS = phrase("谁|哪|几|多少|啥|什么|[吗没呢]？?$")
+_ANOTHER_TIME = phrase(
+    f"{_SO}(?:(?P<last>上|最近)|下)(?:一|{NUMBER})?[次回](?:呢|是?(?:啥时候|什么时候|哪天|几号)(?:[开上]的?)?){_END}"
+)
+_ASKS = phrase("谁|哪|几|多少|啥|什么|[吗没呢么]？?$")
 _ANOTHER_MATTER = phrase(f"{_SO}(?P<what>{_WHAT.pattern})的?(?:方面|这块|情况)?[呢嘞咧喃][？。]*")
+_ANOTHER_OFFICE = phrase(f"{_SO}({_OFFICE})呢[？。]*")
 _ANOTHER_ONE = phrase(
-    f"{_SO}(?:光|单|只看)?(?P<whose>{NAME}|{BRANCH})(?:同志)?的?(?:[呢嘞咧喃]|也(?:帮我)?[查看]{NUMBER}?[下查看])[？。]*"
+    f"{_SO}(?:光|单|只看)?(?P<whose>{NAME}|{BRANCH})(?:同志)?的?(?:[呢嘞咧喃]|也(?:帮我)?[查看].?[下查看])[？。]*"
 )
 _COMPARES = phrase(
     f"{_SO}[跟和同与]({BRANCH})(?:比(?:较|{NUMBER}?下|比)?(?:怎么样|咋样|如何)?|(?:哪个|谁)的?分?[高好多]){_END}"
 )
+_AN_EVENT = phrase(EVENT)
+_OF_POINTS = (Intent.QUERY_STANDING, Intent.QUERY_RANKING)
+_OF_HIS_OWN = (Intent.QUERY_OWN, Intent.QUERY_TODO)
 _OF_THEM = phrase("[他她]们(?:支部)?|[那这]个支部")
 _THE_OTHER_GROUP = phrase(f"{_SO}另外?{NUMBER}个?党?小?组{_END}")
 
@@ -41,47 +48,50 @@ def only_asks_which(said: Said) -> bool:
 
 
 def may_lean(said: Said) -> bool:
-    return only_asks_which(said) or any(one.fullmatch(said.text) for one in (_ANOTHER_MATTER, _COMPARES))
+    return only_asks_which(said) or any(
+        one.fullmatch(said.text) for one in (_ANOTHER_MATTER, _ANOTHER_TIME, _COMPARES)
+    )
 
 
 def in_full(said: Said, before: Said, asked: Reading) -> str:
     """The question with what it leaves out; empty where it is none, or leaves out nothing."""
-    whose, when, what = (_first(one, before) for one in (_WHOSE, _WHEN, _WHAT))
-    what = (
-        _NAMED.get(asked.slots.get("duty") or asked.slots.get("what", ""), what)
-        if not before.event()
-        else what
-    )
-    if other := _COMPARES.fullmatch(said.text):
-        is_of_points = asked.intent in (Intent.QUERY_STANDING, Intent.QUERY_RANKING) and whose
-        return f"{whose}和{said.marks.plain(other[1])}对比" if is_of_points else ""
-    if other := _ANOTHER_MATTER.fullmatch(said.text):
-        matter = said.marks.plain(other["what"])
-        if re.fullmatch(_OFFICE, matter):
-            return f"{asked.slots.get('branch', '')}{matter}是谁"
-        return (
-            f"{whose or '我'}的{matter}呢"
-            if asked.intent in (Intent.QUERY_OWN, Intent.QUERY_TODO) or before.known()
-            else ""
-        )
-    if other := _ANOTHER_ONE.fullmatch(said.text):
-        named = said.marks.plain(other["whose"])
-        return before.words.replace(whose, named, 1) if whose else ""
-    if (
-        _THE_OTHER_GROUP.fullmatch(said.text)
-        and before.group() in (1, 2)
-        and said.branch
-        and said.branch.groups == 2
-    ):
+    whose = _first(_WHOSE, before)
+    return _of_something_else(said, before, asked, whose) or _of_the_same(said, before, asked, whose)
+
+
+def _of_something_else(said: Said, before: Said, asked: Reading, whose: str) -> str:
+    """It names one thing, and asks of it what was asked before."""
+    plain = said.marks.plain
+    if (other := _COMPARES.fullmatch(said.text)) and asked.intent in _OF_POINTS and whose:
+        return f"{whose}和{plain(other[1])}对比"
+    if (other := _ANOTHER_OFFICE.fullmatch(said.words)) and asked.intent in (Intent.WHOAMI, Intent.OTHER):
+        return f"{asked.slots.get('branch', '')}{other[1]}是谁"
+    if (other := _ANOTHER_MATTER.fullmatch(said.text)) and (asked.intent in _OF_HIS_OWN or before.known()):
+        return f"{whose or '我'}的{plain(other['what'])}呢"
+    if (other := _ANOTHER_ONE.fullmatch(said.text)) and whose:
+        return before.words.replace(whose, plain(other["whose"]), 1)
+    if (other := _ANOTHER_TIME.fullmatch(said.text)) and (event := _first(_AN_EVENT, before)):
+        return f"{whose}上次{event}什么时候开的" if other["last"] else f"{whose}{event}什么时候开"
+    is_one_of_two = before.group() in (1, 2) and said.branch is not None and said.branch.groups == 2
+    if _THE_OTHER_GROUP.fullmatch(said.text) and is_one_of_two:
         return before.words.replace(whose, f"第{'二' if before.group() == 1 else '一'}小组", 1)
-    if len(said.text) > LONGEST or not _ASKS.search(said.words) or said.has(_WHOSE) or said.has(_WHAT):
+    return ""
+
+
+def _of_the_same(said: Said, before: Said, asked: Reading, whose: str) -> str:
+    """Who asks 谁 asks of others than him."""
+    if len(said.text) > LONGEST or not _ASKS.search(said.words) or said.first(NAME):
         return ""
-    is_of_a_matter = what or whose.endswith("组")
-    return (
-        f"{whose}{'' if said.has(_WHEN) else when}{what}{said.words.lstrip('那， ')}"
-        if is_of_a_matter
-        else ""
+    what = _first(_WHAT, before)
+    what = (
+        what if before.event() else _NAMED.get(asked.slots.get("duty") or asked.slots.get("what", ""), what)
     )
+    names_its_own = said.has(_WHAT) and not (only_asks_which(said) and before.event())
+    if names_its_own or not (what or whose.endswith("组")):
+        return ""
+    whose = "" if said.has(_WHOSE) or ("谁" in said.words and before.known()) else whose
+    when = "" if said.has(_WHEN) else _first(_WHEN, before)
+    return f"{whose}{when}{what}{said.words.lstrip('那， ')}"
 
 
 def of_their_branch(said: Said, branch: str) -> str:
@@ -92,3 +102,9 @@ def of_their_branch(said: Said, branch: str) -> str:
 def _first(pattern: re.Pattern[str], said: Said) -> str:
     found = pattern.search(said.text)
     return said.marks.plain(found[0]) if found else ""
+
+
+def names_nothing(said: Said) -> bool:
+    """在谁手上: a short question, of nobody and nothing."""
+    is_of_something = said.has(_WHOSE) or said.has(_WHAT) or said.has(_WHEN)
+    return len(said.text) <= LONGEST and _ASKS.search(said.words) is not None and not is_of_something

@@ -3,7 +3,7 @@
 The weights cut where the halves look unlike; two questions of one kind they take for one, and half an answer passes for the whole.
 """
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 
 from bot.language.intents import WRITES, Intent, PartSaid, Reading, Sure, Understanding
 from bot.language.marking.marks import BRANCH, DAY, EVENT, ITEM, NAME
@@ -13,49 +13,59 @@ from bot.language.phrase import phrase
 MOST = 3
 _PAUSE = phrase("(?<=[？?])[，。 ]*|[，。； ]+")
 _ONE_ENDS = phrase(
-    "(^.{2,}?(?:[了过]没有?|了?吗|[差是有]谁|哪.?[天年位]|几分了?|多少分?|(?=另外|顺便|再看看|还有[谁哪])))(?![有呢啊呀的了])(?=.{4})"
+    "(?<=..)(?:[了过]没有?|了?吗|[差是有剩]谁|哪.?[天年位]|几分了?|多少(?:分|学时|人)?|(?:时候|几点|哪天)开|入党的|(?=另外|顺便|再看看|还有[^几多]))[啊阿呀呢]?(?![有的了])(?=.{4})"
 )
 """Where a question that is dictated without a pause may have come to its end."""
 _AND = phrase("^(?:另外|顺便|还有(?![几多哪啥什谁没])|对了|再就是)")
 _ASKS = phrase(
-    "谁|几|多少|多久|哪|啥|什么|进度$|^(?:麻烦|帮我|再)*(?:[查看]看?.?下|看看)|[了过够完齐](?:没有?|吗|吧)[？?]?$|吗[？?]?$|(.)[不没]\\1"
+    "谁|几|多少|多久|哪|啥|什么|如何|咋样|怎么样|进度$|^(?:麻烦|帮我|再)*(?:[查看]看?.?下|看看)|[了过够完齐](?:没有?|吗|吧)[？?]?$|吗[？?]?$|(.)[不没]\\1"
 )
 _SUBJECT = phrase(
     f"{EVENT}|假|补学|签到|党费|志愿|学时|组长|书记|党龄|整改|逾期|没检查|缺席|迟到|谈[心话]|[么啥些]会|多少(?:人|党员)|申报|延期|验收"
-    f"|几分|多少分|分最高|几个党员|入党|检查进|要我批|待办|党?小组|{ITEM}|三会一课"
+    f"|几分|多少分|分最高|几个党员|入党|检查|得分|谈过[心话]|党员总|要我批|待办|党?小组|{ITEM}|三会一课"
 )
 _LEANS_ON_THE_FIRST = phrase(
     "^(?:那|这[个条次]|[他她它]|都|各|分别|其中|里面|是|还是|或者|有没有我|要不)|不是|的话"
 )
 _OF_SOMEBODY = phrase(f"{NAME}|{BRANCH}")
+_OF_OTHERS = phrase("[我咱]|哪[些几家]|^有?几[个家]")
 _OF_A_SESSION = phrase(f"{DAY}|{EVENT}")
-_TELLS_APART = ("what", "duty", "event", "state", "topic", "kind", "item", "indicator")
+_TELLS_APART = ("what", "duty", "event", "state", "topic", "kind", "item", "indicator", "name", "names")
 
 
 def each_question(said: Said, whole: Understanding, read: Callable[[str], Understanding]) -> Understanding:
     """As the `whole` was read, unless that leaves one of them out."""
-    text = (
-        said.text if _PAUSE.search(said.text.rstrip("？?。")) else _ONE_ENDS.sub(r"\1，", said.text, count=1)
-    )
-    clauses = [_AND.sub("", one) for one in _PAUSE.split(text) if one]
-    if whole.parts or len(whole.readings) != 1 or not _is_a_question(whole) or not 1 < len(clauses) <= MOST:
+    if whole.parts or len(whole.readings) != 1 or not _is_a_question(whole):
         return whole
-    if not all(_ASKS.search(one) and _SUBJECT.search(one) for one in clauses):
-        return whole
-    if any(_LEANS_ON_THE_FIRST.search(one) for one in clauses[1:]):
-        return whole
+    each = (_answered(said, clauses, read) for clauses in _ways_to_cut(said.text))
+    return next(filter(None, each), whole)
+
+
+def _ways_to_cut(text: str) -> Iterator[list[str]]:
+    """At its pauses; without any, wherever one question may have come to its end."""
+    is_dictated = not _PAUSE.search(text.rstrip("？?。"))
+    ends = [one.end() for one in _ONE_ENDS.finditer(text)][:MOST] if is_dictated else []
+    for cut in [[text[:end], text[end:]] for end in ends] or [_PAUSE.split(text)]:
+        clauses = [_AND.sub("", one) for one in cut if one]
+        are_questions = 1 < len(clauses) <= MOST and all(
+            _ASKS.search(one) and _SUBJECT.search(one) for one in clauses
+        )
+        if are_questions and not any(_LEANS_ON_THE_FIRST.search(one) for one in clauses[1:]):
+            yield clauses
+
+
+def _answered(said: Said, clauses: list[str], read: Callable[[str], Understanding]) -> Understanding | None:
     parts = tuple(
         PartSaid(words, read(words)) for words in (said.marks.plain(one) for one in _of_whom(clauses))
     )
     meant = [one.understanding for one in parts]
-    if not all(one.asked is None and one.sure is Sure.QUITE and _is_a_question(one) for one in meant):
-        return whole
+    if not all(one.asked is None and one.sure is not Sure.HARDLY and _is_a_question(one) for one in meant):
+        return None
     readings = [one.readings[0] for one in meant]
-    return (
-        Understanding(tuple(readings), None, parts)
-        if len(set(map(_about, readings))) == len(parts)
-        else whole
+    are_several = len(set(map(_about, readings))) == len(parts) and any(
+        one.sure is Sure.QUITE for one in meant
     )
+    return Understanding(tuple(readings), None, parts) if are_several else None
 
 
 def _of_whom(clauses: list[str]) -> list[str]:
@@ -68,7 +78,10 @@ def _of_whom(clauses: list[str]) -> list[str]:
         session + one if one.startswith(("谁", "有")) and not _OF_A_SESSION.search(one) else one
         for one in others
     ]
-    return [first, *(one if _OF_SOMEBODY.search(one) or "我" in one else whom + one for one in others)]
+    return [
+        first,
+        *(one if _OF_SOMEBODY.search(one) or _OF_OTHERS.search(one) else whom + one for one in others),
+    ]
 
 
 def _is_a_question(read: Understanding) -> bool:
@@ -79,4 +92,4 @@ def _is_a_question(read: Understanding) -> bool:
 
 
 def _about(one: Reading) -> tuple[object, ...]:
-    return one.intent, *(one.slots.get(name) for name in _TELLS_APART)
+    return one.intent, *(str(one.slots.get(name)) for name in _TELLS_APART)

@@ -52,7 +52,7 @@ POINTS = (
         lambda said: _unlogged(said, Event.FRIDAY_STUDY),
     ),
     ItsPoint(
-        phrase(f"^哪个党?小?组还?没有?开(?:小组)?会{_END}"),
+        phrase(f"^(?:哪个|有没有)党?小?组还?(?:没有?|漏)开(?:小组)?会[的了]?{_END}"),
         lambda speaker: speaker.offices and not speaker.roles,
         lambda said: _unlogged(said, Event.GROUP_MEETING),
     ),

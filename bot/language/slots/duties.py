@@ -15,7 +15,7 @@ DUTIES: tuple[tuple[str, re.Pattern[str]], ...] = (
     ("dues", phrase("党费")),
     ("volunteering", phrase("志愿")),
     ("pledge", phrase("承诺|践诺|评诺|先锋创绩")),
-    ("rectification", phrase("整改[^，。？]*(?:交|逾期|上来|报)|(?:交|报|逾期)[^，。？]*整改")),
+    ("rectification", phrase("整改[^，。？]*(?:交|[逾超过]期|上来|报)|(?:交|报|[逾超过]期)[^，。？]*整改")),
     ("training", phrase("培训")),
     (
         "make_up",

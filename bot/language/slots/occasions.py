@@ -45,6 +45,8 @@ _FOR_ALL = phrase(
     f"[都均全](?:给我|帮我|[要得想])*[请告]|[都均全][^，。]{{0,6}}(?:[来去加]不[了成]|不能?参加|不在)|一[起块并]儿?请"
     f"|(?:请|这){NUMBER}[次回个天]|{NUMBER}[次回个](?:{EVENT})?(?:假|都|帮我|请)|^请个?假[，： ]"
 )
+_CANNOT = phrase("[来去加到回]不[了成来]|[走脱]不开|不(?:能?参加|在|舒服|好意思|光|[来去]了)|没法|赶不")
+_DENIES = phrase("[不没别]|算了|可能|也许|看情况")
 _ONLY_ONE = phrase("[只就]请|[我，]就.请")
 _PAUSES = "，。； \n"
 
@@ -71,6 +73,10 @@ def each_occasion(said: Said, as_read: Understanding) -> Understanding | None:
         return None
     told = _with_their_words(said, occasions)
     not_there = [(one, words) for one, words in told if not words.has(_HE_COMES)]
+    if _are_too_close(occasions) or any(
+        _DENIES.search(_CANNOT.sub("", words.text)) for _, words in not_there
+    ):
+        return None
     is_for_all = said.has(_FOR_ALL)
     # a reason that stands with one day only may be that of the other
     each_says_why = all(away.reason(words.words) for _, words in not_there)
@@ -144,6 +150,12 @@ def _day(said: Said, named: Day, last: date | None) -> date | None:
 
 def _is_ahead(said: Said, one: _Occasion) -> bool:
     return 0 <= (one.day - said.today).days <= FARTHEST if one.day else one.event is not None
+
+
+def _are_too_close(occasions: Sequence[_Occasion]) -> bool:
+    """A day that is named twice is put right, and days in a row are a stretch."""
+    days = sorted(one.day for one in occasions if one.day)
+    return any((later - sooner).days <= 1 for sooner, later in pairwise(days))
 
 
 def _with_their_words(said: Said, occasions: Sequence[_Occasion]) -> list[tuple[_Occasion, Said]]:
