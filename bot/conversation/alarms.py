@@ -22,7 +22,7 @@ from bot.language.exactly.reminding import note_of, own_reminder
 from bot.language.intents import Intent, PartSaid, Reading, Slots, Sure, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
-from bot.language.marking.marks import DAY
+from bot.language.marking.marks import DAY, PERIOD
 from bot.language.marking.problem_cues import ProblemCue
 from bot.language.marking.said import Said, reading
 from bot.store.work import Work
@@ -64,7 +64,8 @@ def each_reminder(message: Message, work: Work) -> tuple[PartSaid, ...]:
         parts.append(
             PartSaid(words, Understanding(tuple(Reading(one.intent, {**note, **one.slots}) for one in found)))
         )
-    return tuple(parts)
+    moments = {str(one.understanding.readings) for one in parts}
+    return tuple(parts) if len(moments) == len(parts) else ()  # 明天周五 is one day
 
 
 def _beside_a_question(message: Message, said: Said) -> tuple[PartSaid, ...]:
@@ -113,10 +114,17 @@ def after_the_last(message: Message, said: Said, was: datetime, note: str) -> Un
         return message.reader.closely(another, message.sender, message.at)
     moment, instead = alarms.anew(said, was) or (None, False)
     if moment is None:
-        return None
+        return _once_more(said, was, note) if alarms.is_once_more(said) else None
     return Understanding(
         (_to_be_set(date=moment.date(), time=f"{moment:%H:%M}", note=note, moves=instead or None),)
     )
+
+
+def _once_more(said: Said, was: datetime, note: str) -> Understanding | None:
+    when = own_reminder(said)
+    day = when["date"] if said.names_a_day() or said.length() else was.date()
+    told = _to_be_set(date=day, time=when["time"] or f"{was:%H:%M}", note=note)
+    return Understanding((told,)) if when["date"] else None
 
 
 def _of_those_named(message: Message, read: Reading, said: Said, work: Work) -> Reading | None:
@@ -137,8 +145,11 @@ def _counted(message: Message, words: str, work: Work) -> tuple[Reading, ...]:
     if counted is None or not alarms.is_an_hour(at := _marked(message, counted.hour)):
         return ()
     of = _marked(message, counted.of)
-    if counted.apart == (timedelta(),) and _marked(message, f"{counted.of}那天").names_a_day():
-        return ()  # 25号那天, 元旦那天
+    is_a_day = _marked(message, f"{counted.of}那天").names_a_day()
+    if is_a_day and (counted.apart == (timedelta(),) or not of.names_a_day()):
+        return ()  # 25号那天, 元旦前一天
+    if of.first(PERIOD) is not None and of.event() is None and not counted.is_of_a_meeting:
+        return ()  # 下个月第二天
     hour, note = alarms.hour_and_note(at, _marked(message, counted.note))
     occasion = _occasion(message, counted, of, work)
     if occasion is None:
@@ -159,7 +170,7 @@ def _counted(message: Message, words: str, work: Work) -> tuple[Reading, ...]:
 def _occasion(message: Message, counted: Counted, of: Said, work: Work) -> Occasion | None:
     """What is named with it; else what he was told last; else his next meeting, for what is a matter of minutes."""
     day, hour = of.glance(Tense.FUTURE), of.time()
-    if hour is not None:
+    if hour is not None and (day or of.event() is None):
         return Occasion(day or message.today, hour.at, note_of(of))
     if counted.is_of_a_term and day is None:
         return _term(message, of, work) or _shown(message, work)
@@ -169,7 +180,8 @@ def _occasion(message: Message, counted: Counted, of: Said, work: Work) -> Occas
         return meeting if meeting and (event or counted.is_of_a_meeting) else Occasion(day, None, note_of(of))
     if event is not None:
         span = of.span(Tense.FUTURE)
-        return _next(message, {"event": event, "period": span}, work)
+        named = Occasion(message.today, hour.at, note_of(of)) if hour else None
+        return _next(message, {"event": event, "period": span}, work) or named
     is_of_minutes = all(one % A_DAY for one in counted.apart)
     return _shown(message, work) or (
         _next(message, {}, work) if is_of_minutes or counted.is_of_a_meeting else None

@@ -18,6 +18,7 @@ from bot.language.intents import WRITES, Intent, PartSaid, Reading, Understandin
 from bot.language.marking.branches import ALL
 from bot.language.marking.cues import Cue
 from bot.language.marking.items import numbered
+from bot.language.marking.marks import BRANCH
 from bot.language.marking.problem_cues import ProblemCue
 from bot.language.marking.said import Said
 from bot.language.slots.fills import OF_ITEMS
@@ -240,6 +241,7 @@ def to_be_urged(message: Message, alone: Understanding, said: Said, work: Work) 
     urges = (
         [one.intent for one in alone.readings] == [Intent.NOTIFY]
         and WORDS not in alone.readings[0].slots
+        and said.first(BRANCH) != ALL
         and (said.says(Cue.URGES) or alone.readings[0].slots.get("what") == "item")
         and message.sender.roles
     )

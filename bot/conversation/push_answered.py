@@ -99,6 +99,8 @@ def _has_its_own_subject(it: Answering, read: Reading) -> bool:
     """怎么撤回, 叫个活人来, 志愿服务证在哪儿领: a request that waits does not make everything an answer to it."""
     if read.intent is Intent.LEAVE and it.said.says(Cue.ASKS_FOR_HIS_LEAVE) and not it.said.known():
         return True
+    if read.slots.get("kind") == "human" and "branch" in read.slots:
+        return True  # 七支部书记是谁
     if it.stance is Stance.AGREES or pushes.may_be_of_a_request(it.said):
         return False
     is_read = read.intent not in (Intent.OTHER, Intent.APPROVE, Intent.REFUSE, Intent.LEAVE)

@@ -132,7 +132,7 @@ def _with_its_subject(
     found = _read(message, [words]) if words else None
     if found is not None and (found[1].sure is Sure.QUITE or found[1].readings[0].intent is asked.intent):
         return found[0], replace(found[1], sure=Sure.QUITE)
-    if asked.intent is Intent.QUERY_ITEMS and "item" in asked.slots and its_subject.names_nothing(said):
+    if asked.intent is Intent.QUERY_ITEMS and "item" in asked.slots and its_subject.asks_of_its_way(said):
         again = Understanding((asked,))
         return message.about(PartSaid(last.question, again)), again
     return None

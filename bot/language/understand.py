@@ -4,7 +4,7 @@ import re
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime
-from functools import cache, lru_cache
+from functools import cache, lru_cache, partial
 
 from bot.domain.calendar import WorkCalendar
 from bot.domain.people import Person, Roster
@@ -49,7 +49,7 @@ from bot.language.marking.dates import mark_dates
 from bot.language.marking.events import mark_events
 from bot.language.marking.headed import with_their_labels
 from bot.language.marking.items import mark_items
-from bot.language.marking.marks import BRANCH, MarkKind, Marks
+from bot.language.marking.marks import BRANCH, DAY, MarkKind, Marks
 from bot.language.marking.mood import (
     Mood,
     forwarded,
@@ -60,8 +60,10 @@ from bot.language.marking.numbers import mark_numbers
 from bot.language.marking.said import Said, reading
 from bot.language.marking.subjects import Subjects
 from bot.language.phrase import phrase
+from bot.language.pruning.day_by_day import day_by_day
 from bot.language.pruning.letter import its_body, without_formulas
-from bot.language.pruning.standing import what_stands
+from bot.language.pruning.standing import Read, what_stands
+from bot.language.pruning.two_meetings import of_one_day_and_room, with_the_next_one
 from bot.language.slots.desk import documents
 from bot.language.slots.fills import fill
 from bot.language.slots.findings import findings, lists_findings, rates_a_fault
@@ -186,7 +188,9 @@ class Reader:
         """Whether the same was read of somebody `alike`, and is read no more."""
         return said_by_many in self._refrains
 
-    def _read(self, text: str, speaker: Person, at: datetime, marks: Marks) -> Understanding:
+    def _read(
+        self, text: str, speaker: Person, at: datetime, marks: Marks, *, is_part: bool = False
+    ) -> Understanding:
         if must_not_enter(without_pictures(text)):
             return Understanding((Reading(Intent.REFUSE_SECRET),))
         place = cited(text)
@@ -207,10 +211,8 @@ class Reader:
         if forwarded(plain) or self._is_for_a_colleague(text):
             return Understanding((Reading(Intent.OTHER),))
         whole = with_its_pauses(self._marked(plain, speaker, at, marks))
-        as_said = self._as_said(whole, plain)
-        return each_occasion(whole, as_said) or what_stands(
-            whole, as_said, lambda part: self._read(part, speaker, at, marks)
-        )
+        again = partial(self._read, speaker=speaker, at=at, marks=marks, is_part=True)
+        return (what_stands if is_part else _in_the_end)(whole, self._as_said(whole, plain), again)
 
     def _as_said(self, whole: Said, plain: str) -> Understanding:
         studied = of_material(whole.aside().in_its_mood()) if names_material(plain) else None
@@ -341,6 +343,19 @@ class Reader:
             source,
             marks.plain(text),
         )
+
+
+def _in_the_end(whole: Said, as_said: Understanding, read: Read) -> Understanding:
+    """Without what does not stand; and day by day, where it tells of several."""
+    found = each_occasion(whole, as_said) or what_stands(whole, as_said, read)
+    if whole.first(DAY) is None:
+        return found
+    return (
+        day_by_day(whole, found, read)
+        or with_the_next_one(whole, found, read)
+        or of_one_day_and_room(whole, found)
+        or found
+    )
 
 
 def weigher(whole: Said) -> Weigh:

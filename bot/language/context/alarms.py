@@ -57,7 +57,7 @@ def counted(words: str) -> Counted | None:
     """Whether `hour` is one, only its marks tell."""
     if found := _COUNTED.fullmatch(words):
         rest = found["rest"]
-    elif found := _COUNTED_BEHIND.fullmatch(words):
+    elif (found := _COUNTED_BEHIND.fullmatch(words)) and not re.search("点半?$", found["of"]):
         rest = re.sub(_ME, "", found["rest"], count=1)
     else:
         return None
@@ -98,18 +98,17 @@ _SO_MANY = phrase(f"[^，。]{{0,4}}[定设]置?(?:{NUMBER}|几)个(?:提醒|闹
 _EACH_CLAUSE = phrase(
     f"(?:^|(?<=[，。； ]))(?:{NUMBER}个是?)?({_WHEN})(?![^，。； ]*{REMIND_ME})(?=[^，。； ])"
 )
-_ONE_MORE = phrase(f"(?<=[^我][，。； ])(?:还有|另外)，?({_WHEN})(?![^，。； ]*{REMIND_ME})(?=[^，。； ])")
 _PUTS_IT_RIGHT = phrase("不对|不是|错|算了|改[到成]|还是|不[用要]|别")
 _AND = phrase("^(?:[，。； ]|另外|还有|然后|顺便)+|(?:[，。； ]|另外|还有|然后|顺便)+$")
 
 
 def each_reminder(said: Said) -> list[str]:
     """The words of each, where several are asked for; an hour alone is of the day that was named before it."""
-    text = _ONE_MORE.sub(r"\1提醒我", said.text)
+    text = said.text
     if so_many := _SO_MANY.match(text):
         text = _EACH_CLAUSE.sub(r"\1提醒我", text[so_many.end() :])
     asks = list(_ASKS.finditer(text))
-    if not asks or _PUTS_IT_RIGHT.search(said.words):
+    if not asks or _PUTS_IT_RIGHT.search(said.words) or any(map(_is_said_of_somebody, asks[1:])):
         return []
     pauses = [
         max(text.rfind(pause, before.end(), one.start()) for pause in "，。； ")
@@ -124,6 +123,11 @@ def each_reminder(said: Said) -> list[str]:
             each.append(day * is_an_hour_alone + words)
             day = "".join(re.findall(DAY, when)[:1]) or day
     return [said.marks.plain(one) for one in each] if each[1:] else []
+
+
+def _is_said_of_somebody(asks: re.Match[str]) -> bool:
+    """领导下午叫我去"""
+    return "提醒" not in asks[0] and asks.string[asks.start() - 1] not in "，。； "
 
 
 _BETWEEN_TWO = phrase(f"[和跟、]|(?<={DAY}|{TIME})(?={DAY})")
@@ -145,7 +149,7 @@ def apart_from_a_question(said: Said) -> tuple[str, str] | None:
     return said.marks.plain(before), said.marks.plain(said.text[found.start() :])
 
 
-_A_QUESTION = phrase("谁|哪|几[分个]|多少|[吗没？]$")
+_A_QUESTION = phrase("谁|哪|几[分个]|多少|[了过][吗没]？?$")
 _WANTS_ONE = phrase(
     f"(?:[，。 ]|[帮给]我|我?[想要]|麻烦|请|你|再|能不能|能|可以)*[定设加]置?(?:{NUMBER}?个)?(?:提醒|闹钟)[吧吗呗？。]*"
 )
@@ -156,13 +160,16 @@ def wants_one(said: Said) -> bool:
     return _WANTS_ONE.fullmatch(said.text) is not None
 
 
+_IS_NO_NOTE = phrase("假|通知|^就[行好可]|^左右|[吗？]|^[行好]")
 _WHEN_AND_WHAT = phrase(f"({_WHEN})吧?[，。 ]?(?![^，。]*{REMIND_ME})([^，。 吧啊].{{1,{LONGEST}}})")
 
 
 def in_full(said: Said) -> str:
     """今晚七点写体会, of who has been asked when."""
     found = _WHEN_AND_WHAT.fullmatch(said.text)
-    return said.marks.plain(f"{found[1]}提醒我{found[2]}") if found and re.search(TIME, found[1]) else ""
+    if found is None or not re.search(TIME, found[1]) or _IS_NO_NOTE.search(found[2]):
+        return ""
+    return said.marks.plain(f"{found[1]}提醒我{found[2]}")
 
 
 # ---------------------------------------------------------------------- by the one that has just been set
@@ -201,9 +208,19 @@ def anew(said: Said, was: datetime) -> tuple[datetime, bool] | None:
         by = _length(said.marks.plain(found["by"]))
         return was - by if found["sooner"] else was + by, instead
     when = said.part(found["when"])
+    if when.length() is not None:
+        return None  # 一小时后 is counted from now
     hour = new_time(when, {"time": f"{was:%H:%M}"}) or hour_of(when)
     day = when.glance(Tense.FUTURE) or was.date()
     return datetime.combine(day, time.fromisoformat(hour) if hour else was.time(), was.tzinfo), instead
+
+
+_ONCE_AGAIN = phrase("[再也]提醒我?一?[下次遍]?[吧。]*$")
+
+
+def is_once_more(said: Said) -> bool:
+    """我记性不好，下班前再提醒一次"""
+    return _ONCE_AGAIN.search(said.words) is not None and not _names_more(said)
 
 
 _ONE_MORE_TO_SET = phrase(f"{_SO}再{_SO}[定设加来记]{NUMBER}?个(?:提醒|闹钟)?[，。： ]+")
@@ -217,7 +234,7 @@ def one_more(said: Said) -> str:
 
 _NOT_WANTED = phrase(
     "(?:算了|还是|那就|帮我|给我|把|刚才的?|刚定的|[这那][个条]|[^，。 ]{0,8}(?:提醒|闹钟)|也)*(?:删|取?消|撤|去掉|关|用不着|(?:不[用要]|别)(?:提醒我?|叫我)?)[掉除销了吧]+"
-    "|取消"
+    "|取消|算了"
 )
 _WHY_NOT = phrase("了$|记得住|自己记|算了|谢谢")
 
@@ -240,7 +257,7 @@ _DROPS_SOME = phrase(
     "|(?:删[掉除了]?|取消|撤[掉销]|去掉)(?:[、和那这]|第?[0-9一二两三四五]+[个条]?|最后|[个条]|全部)+[吧。]*"
 )
 _VERB = phrase("删[掉除了]?|取消|撤[掉销]?|去掉|不[要用]|关|[把了吧。]")
-_MOVED_TO = phrase("[改挪推换][到成为]")
+_MOVED_TO = phrase("[挪推换][到成为]|(?<!整)改")
 
 
 def only_drops(words: str) -> bool:

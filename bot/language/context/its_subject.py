@@ -35,6 +35,9 @@ _ANOTHER_ONE = phrase(
 _COMPARES = phrase(
     f"{_SO}[跟和同与]({BRANCH})(?:比(?:较|{NUMBER}?下|比)?(?:怎么样|咋样|如何)?|(?:哪个|谁)的?分?[高好多]){_END}"
 )
+_OF_ITS_WAY = phrase(
+    f"{_SO}(?:现在)?(?:[在到]谁(?:手[上里]|那[儿里]?)了?|是?(?:谁|哪天|什么时候)(?:签收?|提交?|交|下达)的){_END}"
+)
 _AN_EVENT = phrase(EVENT)
 _OF_POINTS = (Intent.QUERY_STANDING, Intent.QUERY_RANKING)
 _OF_HIS_OWN = (Intent.QUERY_OWN, Intent.QUERY_TODO)
@@ -68,7 +71,7 @@ def _of_something_else(said: Said, before: Said, asked: Reading, whose: str) -> 
         return f"{asked.slots.get('branch', '')}{other[1]}是谁"
     if (other := _ANOTHER_MATTER.fullmatch(said.text)) and (asked.intent in _OF_HIS_OWN or before.known()):
         return f"{whose or '我'}的{plain(other['what'])}呢"
-    if (other := _ANOTHER_ONE.fullmatch(said.text)) and whose:
+    if (other := _ANOTHER_ONE.fullmatch(said.text)) and _are_of_a_kind(said, before):
         return before.words.replace(whose, plain(other["whose"]), 1)
     if (other := _ANOTHER_TIME.fullmatch(said.text)) and (event := _first(_AN_EVENT, before)):
         return f"{whose}上次{event}什么时候开的" if other["last"] else f"{whose}{event}什么时候开"
@@ -78,9 +81,24 @@ def _of_something_else(said: Said, before: Said, asked: Reading, whose: str) -> 
     return ""
 
 
+def _are_of_a_kind(said: Said, before: Said) -> bool:
+    """Two people or two branches; an office is neither."""
+    if re.search(_OFFICE, said.words + before.words):
+        return False
+    return (
+        bool(before.first(NAME)) if said.first(NAME) else bool(before.first(BRANCH)) or "全院" in before.words
+    )
+
+
 def _of_the_same(said: Said, before: Said, asked: Reading, whose: str) -> str:
     """Who asks 谁 asks of others than him."""
     if len(said.text) > LONGEST or not _ASKS.search(said.words) or said.first(NAME):
+        return ""
+    if (
+        _ANOTHER_TIME.fullmatch(said.text)
+        or before.first(ITEM)
+        or (before.event() and re.search("还[差缺剩有]", said.words))
+    ):
         return ""
     what = _first(_WHAT, before)
     what = (
@@ -104,7 +122,6 @@ def _first(pattern: re.Pattern[str], said: Said) -> str:
     return said.marks.plain(found[0]) if found else ""
 
 
-def names_nothing(said: Said) -> bool:
-    """在谁手上: a short question, of nobody and nothing."""
-    is_of_something = said.has(_WHOSE) or said.has(_WHAT) or said.has(_WHEN)
-    return len(said.text) <= LONGEST and _ASKS.search(said.words) is not None and not is_of_something
+def asks_of_its_way(said: Said) -> bool:
+    """在谁手上, 谁签收的: of a problem."""
+    return _OF_ITS_WAY.fullmatch(said.words) is not None

@@ -142,6 +142,8 @@ def is_plainly_done(said: Said, one: Reading, *, alone: bool) -> bool:
         return False
     if one.intent in _OF_A_DAY and any(_MAY_BE_ANOTHER.search(name.words) for name in said.values(NAME)):
         return False
+    if one.intent is Intent.MAKE_UP and alone and said.has(_AND_STUDIED_AT_HOME):
+        return False
     if one.intent is Intent.LEAVE:
         last = one.slots.get("date") or one.slots.get("to") or str(said.today)
         if "name" in one.slots and (last < str(said.today) or said.has(_TELLS_WHY_HE_ASKS)):
@@ -162,6 +164,7 @@ def is_plainly_done(said: Said, one: Reading, *, alone: bool) -> bool:
     return bool(holding)
 
 
+_AND_STUDIED_AT_HOME = phrase(f"{DAY}.*补.*[，。 ]{DAY}[^，。补]*自学[^补]*{LENGTH}[^补]*$")
 _TELLS_WHY_HE_ASKS = phrase(
     f"^[^我]*{NAME}.*(?:没人|人手|[替顶][他她](?!请)).*我[^，。替帮给代俩们都]*请个?假"
 )

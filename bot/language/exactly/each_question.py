@@ -13,7 +13,7 @@ from bot.language.phrase import phrase
 MOST = 3
 _PAUSE = phrase("(?<=[？?])[，。 ]*|[，。； ]+")
 _ONE_ENDS = phrase(
-    "(?<=..)(?:[了过]没有?|了?吗|[差是有剩]谁|哪.?[天年位]|几分了?|多少(?:分|学时|人)?|(?:时候|几点|哪天)开|入党的|(?=另外|顺便|再看看|还有[^几多]))[啊阿呀呢]?(?![有的了])(?=.{4})"
+    "(?<=..)(?:[了过]没有?|了?吗|[差是有剩]谁|哪.?[天年位]|几分了?|多少(?:分|学时|人)?|(?:时候|几点|哪天)开|入党的(?=现在|我)|(?=另外|顺便|再看看|还有[^几多]))[啊阿呀呢]?(?![有的了])(?=.{4})"
 )
 """Where a question that is dictated without a pause may have come to its end."""
 _AND = phrase("^(?:另外|顺便|还有(?![几多哪啥什谁没])|对了|再就是)")
@@ -28,7 +28,8 @@ _LEANS_ON_THE_FIRST = phrase(
     "^(?:那|这[个条次]|[他她它]|都|各|分别|其中|里面|是|还是|或者|有没有我|要不)|不是|的话"
 )
 _OF_SOMEBODY = phrase(f"{NAME}|{BRANCH}")
-_OF_OTHERS = phrase("[我咱]|哪[些几家]|^有?几[个家]")
+_OF_OTHERS = phrase("[我咱]|[哪几]家")
+_A_SECRETARY = phrase("(第?[0-9一二三四五六七八九十]{1,3}党?支部)的?书记")
 _OF_A_SESSION = phrase(f"{DAY}|{EVENT}")
 _TELLS_APART = ("what", "duty", "event", "state", "topic", "kind", "item", "indicator", "name", "names")
 
@@ -46,7 +47,7 @@ def _ways_to_cut(text: str) -> Iterator[list[str]]:
     is_dictated = not _PAUSE.search(text.rstrip("？?。"))
     ends = [one.end() for one in _ONE_ENDS.finditer(text)][:MOST] if is_dictated else []
     for cut in [[text[:end], text[end:]] for end in ends] or [_PAUSE.split(text)]:
-        clauses = [_AND.sub("", one) for one in cut if one]
+        clauses = [_AND.sub("", one).removeprefix("他们支部") for one in cut if one]
         are_questions = 1 < len(clauses) <= MOST and all(
             _ASKS.search(one) and _SUBJECT.search(one) for one in clauses
         )
@@ -56,7 +57,7 @@ def _ways_to_cut(text: str) -> Iterator[list[str]]:
 
 def _answered(said: Said, clauses: list[str], read: Callable[[str], Understanding]) -> Understanding | None:
     parts = tuple(
-        PartSaid(words, read(words)) for words in (said.marks.plain(one) for one in _of_whom(clauses))
+        PartSaid(words, read(words)) for words in (said.marks.plain(one) for one in _of_whom(said, clauses))
     )
     meant = [one.understanding for one in parts]
     if not all(one.asked is None and one.sure is not Sure.HARDLY and _is_a_question(one) for one in meant):
@@ -68,11 +69,13 @@ def _answered(said: Said, clauses: list[str], read: Callable[[str], Understandin
     return Understanding(tuple(readings), None, parts) if are_several else None
 
 
-def _of_whom(clauses: list[str]) -> list[str]:
+def _of_whom(said: Said, clauses: list[str]) -> list[str]:
     """Whom and which session the first is about, the others are too, unless they say otherwise."""
     first, *others = clauses
     named = _OF_SOMEBODY.search(first)
     whom = named[0] if named else "我" if first.startswith("我") and not first.startswith("我们") else ""
+    if secretary := _A_SECRETARY.match(said.marks.plain(first)):
+        whom = secretary[1]
     session = "".join(_OF_A_SESSION.findall(first))
     others = [
         session + one if one.startswith(("谁", "有")) and not _OF_A_SESSION.search(one) else one

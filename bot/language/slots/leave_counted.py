@@ -21,7 +21,7 @@ _SHARES_ITS_WORD = phrase(f"(?<![^，。 我])((?:{NUMBER}、)+)({DAY})")
 _AND_THE_NEXT = phrase(f"({DAY})、?({NUMBER})(?=请|都|{LENGTH}|[，。 ]|出差|的?{EVENT})")
 """下周四五"""
 _TWO_WEEKS = phrase(f"({PERIOD})[和跟、]?({PERIOD})(?=[^，。]*假)")
-_HAS_BEEN = phrase("补|没[来去参]|上个?(?:周|星期|礼拜|月)|前面")
+_HAS_BEEN = phrase("补|[都也]请假了|没[来去参]|上个?(?:周|星期|礼拜|月)|前面")
 _ANOTHER_TIME = phrase(f"{DAY}|{PERIOD}|春节|元旦|过年|[年节]后")
 
 

@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from datetime import date
 from itertools import pairwise
 
-from bot.domain.activity import Event
+from bot.domain.activity import Event, Reason
 from bot.language.intents import Intent, Reading, Understanding
 from bot.language.marking import away
 from bot.language.marking.days import Day, Tense, nearest_weekday
@@ -27,6 +27,8 @@ LONGEST, MOST = 90, 6
 _IS_OF_MORE = phrase(
     f"{NAME}|{DAY}(?:{PART}|{TIME})*(?:[到至~—-](?![^，。]{{0,3}}[院庭所])|起|开始|[之以]?[前后](?!往))|[到至从]{DAY}|{DAY}[^，。]{{0,4}}(?:回来|回院|[才就]回|出院|上班|结束)"
     "|[改挪调推][到成]|取消|撤|销假|已经|批|同意|提醒|不是|或者?|还是(?=.*[？吗])|[给替帮][他她]|[他她]们?也?请|我们|补个?假|补请"
+    "|返[程回]|期间|这段|同事|原定|本来|延期|应该是|估计|大概|等通知|请[好过]|假了|上[次回]|个原因|收到"
+    f"|{EVENT}是{DAY}"
 )
 """A stretch, a change, a colleague's leave or one that has been: those are read elsewhere."""
 _AN_OCCASION = phrase(
@@ -38,15 +40,19 @@ _A_BARE_DAY = phrase(
     f"({DAY})([、和跟 ])({NUMBER})(?=[、和跟 ，的]|请|都|{NUMBER}?[天次]|{EVENT}|[\ue000-\uf8ff]|$)"
 )
 _HE_COMES = phrase(
-    "照常|正常|[能可会以定]我?[来去到参]|得了|没问题|没事|不耽误|不影响|不用?请|不需要|不知道|再[说看]|补[学上交]|我[来到去](?=$|[，。的 ])|我参加(?!不)"
+    f"{DAY}见|照常|正常|[能可会以定]我?[来去到参]|得了|没问题|没事|不耽误|不影响|不用?请|不需要|不知道|按时|准时|有空|待定|照旧|再[说看]|补[学上交]|我[来到去](?=$|[，。的 ])|我参加(?!不)"
 )
-_ASKS_HERE = phrase("[也再先还]要?得?请(?!问)|请.?下假|也是|也一样")
-_FOR_ALL = phrase(
-    f"[都均全](?:给我|帮我|[要得想])*[请告]|[都均全][^，。]{{0,6}}(?:[来去加]不[了成]|不能?参加|不在)|一[起块并]儿?请"
-    f"|(?:请|这){NUMBER}[次回个天]|{NUMBER}[次回个](?:{EVENT})?(?:假|都|帮我|请)|^请个?假[，： ]"
+_ASKS_HERE = phrase(
+    f"[也再先还]要?得?请(?=$|[，。； 假个一了吧]|{NUMBER}|{DAY})|请.?下假|也(?:是|一样)(?=$|[，。； ])"
 )
+_FOR_ALL = phrase("(?<![成午保])[都均全](?:给我|帮我|[要得想])*[请告]|一[起块并]儿?请")
+_IS_APART = phrase(
+    f"{EVENT}(?:也|那天|[，。 ]?(?:我?不用?请|我?照常))|{NUMBER}[次个]|{PERIOD}的?{EVENT}|[在开]完?{EVENT}"
+)
+_SO_MANY = phrase(f"({NUMBER})[次回个天]")
 _CANNOT = phrase("[来去加到回]不[了成来]|[走脱]不开|不(?:能?参加|在|舒服|好意思|光|[来去]了)|没法|赶不")
 _DENIES = phrase("[不没别]|算了|可能|也许|看情况")
+_PUTS_RIGHT = phrase("不对|改一?下")
 _ONLY_ONE = phrase("[只就]请|[我，]就.请")
 _PAUSES = "，。； \n"
 
@@ -60,37 +66,47 @@ class _Occasion:
 
 
 def each_occasion(said: Said, as_read: Understanding) -> Understanding | None:
-    """None where it has been read well enough. What is only implied is shown before it is written."""
+    """None where it has been read well enough. What it comes to is shown before it is written."""
     if {one.intent for one in as_read.readings} != {Intent.LEAVE} or len(said.text) > LONGEST:
         return None
     said = _with_bare_days(each_by_its_date(said.aside()))
-    if said.has(_IS_OF_MORE) or said.has(_ONLY_ONE) or said.has(TAKES_BACK) or supposes(said.words):
+    if (
+        said.has(_IS_OF_MORE)
+        or said.has(_ONLY_ONE)
+        or _PUTS_RIGHT.search(said.source)
+        or said.has(TAKES_BACK)
+        or supposes(said.words)
+    ):
         return None
     if any("name" in one.slots for one in as_read.readings) or said.in_its_mood().asks:
         return None
     occasions = list(_occasions(said))
     if not 1 < len(occasions) <= MOST or not all(_is_ahead(said, one) for one in occasions):
         return None
+    if any(one.day is None for one in occasions[1:]) and not said.has(_IS_APART):
+        return None  # a meeting without a day may be of the day before it
     told = _with_their_words(said, occasions)
     not_there = [(one, words) for one, words in told if not words.has(_HE_COMES)]
     if _are_too_close(occasions) or any(
         _DENIES.search(_CANNOT.sub("", words.text)) for _, words in not_there
     ):
         return None
-    is_for_all = said.has(_FOR_ALL)
-    # a reason that stands with one day only may be that of the other
-    each_says_why = all(away.reason(words.words) for _, words in not_there)
-    asked = [
-        (one, words)
-        for one, words in not_there
-        if _asks(words) or (_is_a_session(said, one) and (is_for_all or each_says_why))
-    ]
+    asked = _those_asked(said, not_there)
     leaves = tuple(dict.fromkeys(_leave(said, one, words, asked) for one, words in asked))
     readings = tuple(reading(Intent.LEAVE, event=event, date=day, reason=why) for day, event, why in leaves)
     if not readings or not _tells_better(readings, as_read):
         return None
-    is_plain = is_for_all or all(_asks(words) for _, words in asked)
-    return Understanding(readings) if is_plain else Understanding(readings, stands=said.words, turned=True)
+    return Understanding(readings, stands=said.words, turned=True)
+
+
+def _those_asked(said: Said, not_there: Sequence[tuple[_Occasion, Said]]) -> list[tuple[_Occasion, Said]]:
+    """In their own words, or all at once. A reason that stands with one day only may be that of the other."""
+    counts_them = any(said.marks.value(one) == len(not_there) > 1 for one in _SO_MANY.findall(said.text))
+    each_says_why = all(away.reason(words.words) not in (None, Reason.FAMILY) for _, words in not_there)
+    is_for_all = counts_them or each_says_why or said.has(_FOR_ALL)
+    return [
+        (one, words) for one, words in not_there if _asks(words) or (is_for_all and _is_a_session(said, one))
+    ]
 
 
 def _with_bare_days(said: Said) -> Said:
