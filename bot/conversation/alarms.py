@@ -17,7 +17,7 @@ from bot.conversation.spoken_of import shown_before_the_notice
 from bot.domain.activity import State
 from bot.domain.case import Case
 from bot.language.context import alarms, replies
-from bot.language.context.alarms import Counted
+from bot.language.context.alarms import CountedFrom
 from bot.language.exactly.reminding import note_of, own_reminder
 from bot.language.intents import Intent, PartSaid, Reading, Slots, Sure, Understanding
 from bot.language.marking.cues import Cue
@@ -50,6 +50,8 @@ def each_reminder(message: Message, work: Work) -> tuple[PartSaid, ...]:
         or message.intent is Intent.REFUSE_SECRET
         or not alarms.MAY_BE_ONE.search(message.text)
     ):
+        return ()
+    if len(message.text) > alarms.A_MESSAGE:
         return ()
     said = _marked(message, message.text)
     if both := _beside_a_question(message, said):
@@ -92,9 +94,14 @@ def as_it_is_meant(message: Message, alone: Understanding, said: Said, work: Wor
         found = _of_those_named(message, alone.readings[0], said, work)
         return Understanding((found,)) if found else None
     if alarms.only_drops(said.words) and replies.lists_own_reminders(shown_before_the_notice(message, work)):
-        dropped = reading(Intent.NOTIFY, what=FORGET)
-        return Understanding((_of_those_named(message, dropped, said, work) or dropped,))
+        return to_be_dropped(message, said, work)
     return None
+
+
+def to_be_dropped(message: Message, said: Said, work: Work) -> Understanding:
+    """Those that he names, else the last. Without a word for dropping it, it is only shown."""
+    dropped = reading(Intent.NOTIFY, what=FORGET)
+    return Understanding((_of_those_named(message, dropped, said, work) or dropped,))
 
 
 def answer(message: Message, said: Said, waiting: Sequence[Reading], work: Work) -> tuple[Reading, ...]:
@@ -167,7 +174,7 @@ def _counted(message: Message, words: str, work: Work) -> tuple[Reading, ...]:
     )
 
 
-def _occasion(message: Message, counted: Counted, of: Said, work: Work) -> Occasion | None:
+def _occasion(message: Message, counted: CountedFrom, of: Said, work: Work) -> Occasion | None:
     """What is named with it; else what he was told last; else his next meeting, for what is a matter of minutes."""
     day, hour = of.glance(Tense.FUTURE), of.time()
     if hour is not None and (day or of.event() is None):

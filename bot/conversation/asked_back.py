@@ -6,6 +6,7 @@ from bot.affairs import leave_requests
 from bot.conversation import alarms, waiting
 from bot.conversation.for_others import shown_first
 from bot.conversation.router import Message
+from bot.conversation.todays_meeting import by_who_signed_in
 from bot.language.cards import what_was_asked
 from bot.language.cards.choosing import offered, wanted
 from bot.language.context.pointing import only_a_number
@@ -34,8 +35,9 @@ def answer(message: Message, alone: Understanding, question: Pending, work: Work
     said = message.reader.marked(message.text, message.sender, message.at)
     if for_them := what_was_asked.whom_to_tell(said, waits):
         return Settled(Settles.ANSWER, (for_them,))
-    if when := alarms.answer(message, said, waits.readings, work):
-        return Settled(Settles.ANSWER, when)
+    for way in (alarms.answer, by_who_signed_in):
+        if whole := way(message, said, waits.readings, work):
+            return Settled(Settles.ANSWER, whole)
     if waits.fills or waits.name_into or offered(message.text, waits) is not None:
         return None
     if taken_off := what_was_asked.points_taken_off(said, waits):

@@ -4,7 +4,7 @@ What would have changed its card changes the thing itself, on a new card.
 """
 
 from bot.affairs import own_reminders
-from bot.conversation.alarms import after_the_last
+from bot.conversation.alarms import after_the_last, to_be_dropped
 from bot.conversation.just_planned import changed, last_plan
 from bot.conversation.last_exchange import FRESH, LAST_FEW, last_exchange
 from bot.conversation.router import Message
@@ -22,7 +22,6 @@ from bot.store.work import Work
 
 IS_OUT = "the notice is out"
 _UNDOING = ((Reading(Intent.REVOKE),), (Reading(Intent.OTHER, {"kind": "mistake"}),))
-_FORGET_IT = Understanding((Reading(Intent.NOTIFY, {"what": "forget_reminder"}),))
 A_FEW_WORDS = 24
 
 
@@ -48,7 +47,7 @@ def _of_the_reminder(message: Message, alone: Understanding, said: Said, work: W
         or said.says(Cue.NOT_THAT_REMINDER)
         or said.says(Cue.IS_IT_SET)
     ):
-        return _FORGET_IT  # without a word for dropping it, it is only shown
+        return to_be_dropped(message, said, work)
     moment = last.not_before.astimezone(message.at.tzinfo)
     note = own_reminders.words_of(last)
     if another := after_the_last(message, said, moment, note):

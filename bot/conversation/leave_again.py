@@ -182,6 +182,8 @@ def with_other_days(message: Message, said: Said, work: Work) -> Understanding |
     if len(fitting) != 1:
         return None
     (one,) = fitting
+    if (day := days.get("date")) and one.start < day < one.end:
+        last = day  # 改到24号, of a stretch that holds it
     days = days if last is None else {"from": one.start, "to": last}
     slots = {**days, "reason": one.reason, "event": one.event, REPLACES: one.id}
     return Understanding((reading(Intent.LEAVE, **slots),))

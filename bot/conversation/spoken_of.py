@@ -47,6 +47,10 @@ def of_what_was_shown(
     ):
         return _which_day(understanding, said) if points_back(said) else None
     found = reader.closely(with_session(said, session), message.sender, message.at)
+    if found.readings[0].intent is Intent.CANCEL_MEETING and message.particulars.names(
+        "不批", "不准", "不同意"
+    ):
+        return None  # 这次不批 is of a leave
     offers = found.asked is not None and any(choice.readings for choice in found.asked.choices)
     clear = found.asked is None and found.readings[0].intent is not Intent.OTHER
     return found if clear or offers else None

@@ -1,5 +1,6 @@
 """全到, 三个都开了: a report that names no meeting is of those that are on today."""
 
+from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date
 
@@ -19,6 +20,7 @@ from bot.language.intents import Choice, Intent, Reading, Slots, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
 from bot.language.marking.said import Said
+from bot.language.marking.turns import CLAUSE
 from bot.language.slots.reports import read_report, what_lacks
 from bot.store.work import Work
 
@@ -70,6 +72,25 @@ def as_they_signed_in(message: Message, said: Said, work: Work) -> Understanding
     return Understanding(
         (Reading(Intent.LOG_MEETING, {**slots_of(held[0]), "present": "all", SIGNED_IN: True}),)
     )
+
+
+def by_who_signed_in(
+    message: Message, said: Said, asked: Sequence[Reading], work: Work
+) -> tuple[Reading, ...]:
+    """不是都签了到的嘛，就按签到的算: of who is asked who came to the one meeting that is on."""
+    if [one.intent for one in asked] != [Intent.LOG_MEETING] or "present" in asked[0].slots or said.known():
+        return ()
+    told = asked[0].slots
+    held = next(
+        filter(
+            None, (as_they_signed_in(message, one, work) for one in map(said.part, CLAUSE.findall(said.text)))
+        ),
+        None,
+    )
+    is_that_one = held is not None and all(
+        told.get(name) in (None, held.readings[0].slots.get(name)) for name in ("date", "event")
+    )
+    return (Reading(Intent.LOG_MEETING, {**held.readings[0].slots, **told}),) if held and is_that_one else ()
 
 
 def of_one_still_open(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:

@@ -71,7 +71,7 @@ def test_every_rule_has_one_number_and_a_source(file: Path) -> None:
         ("what inspections found [scoring 99]", ["[scoring 99]"]),
         ("attendance [meetings 8, 99]", ["[meetings 8, 99]"]),
         ("a slip of the pen [scorring 1]", ["[scorring 1]"]),
-        ("a page that nobody wrote [decision 99]", ["[decision 99]"]),
+        ("a page that nobody wrote [decision 999]", ["[decision 999]"]),
         ("half up (§6.4)", ["§"]),
         ("a paper that is not here (domain.md)", ["domain.md"]),
         ("another of them (platforms/wecom.md)", ["platforms/wecom.md"]),

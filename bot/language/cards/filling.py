@@ -337,7 +337,11 @@ def _like_its_day(said: Said, slots: Slots) -> Values:
 
 def _day_of_notice(said: Said, slots: Slots) -> Values:
     if slots.get("what") == "remind_me":
-        return {**_day("date")(said, slots), **_time(said, slots)}
+        hour = slots.get("time", "12")
+        at_night = (
+            {"time": f"{int(hour[:2]) + 12}{hour[2:]}"} if "晚" in said.words and "06" < hour < "12" else {}
+        )
+        return {**_day("date")(said, slots), **at_night, **_time(said, slots)}
     limit = _BEFORE.search(said.text)
     if limit is not None and (slots.get("what") != "event" or "names" in slots):
         return _day("until")(said.part(limit[1]), {})

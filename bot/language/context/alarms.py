@@ -16,6 +16,8 @@ from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.text.likeness import likest_of
 
+A_MESSAGE = 120
+"""More characters are a document, whatever it reminds of."""
 MAY_BE_ONE = phrase("提醒|提示|闹钟|[叫喊催知]一?[下声]?[我俺]")
 
 # ---------------------------------------------------------------------- counted from a meeting or a term
@@ -36,7 +38,7 @@ _A_MEETING = phrase("(?:开会|^会|的会议?)(?:开始)?[， ]?$")
 
 
 @dataclass(frozen=True, slots=True)
-class Counted:
+class CountedFrom:
     """So long before (or after) what the words `of` name; `hour` and `note` are still to be marked."""
 
     of: str
@@ -53,8 +55,10 @@ class Counted:
         return _A_MEETING.search(self.of) is not None
 
 
-def counted(words: str) -> Counted | None:
+def counted(words: str) -> CountedFrom | None:
     """Whether `hour` is one, only its marks tell."""
+    if len(words) > A_MESSAGE:
+        return None
     if found := _COUNTED.fullmatch(words):
         rest = found["rest"]
     elif (found := _COUNTED_BEHIND.fullmatch(words)) and not re.search("点半?$", found["of"]):
@@ -62,7 +66,7 @@ def counted(words: str) -> Counted | None:
     else:
         return None
     each = re.split("[和跟、，]", found["apart"])
-    return Counted(found["of"], tuple(map(_apart, each)), found["hour"], rest)
+    return CountedFrom(found["of"], tuple(map(_apart, each)), found["hour"], rest)
 
 
 def _apart(words: str) -> timedelta:
@@ -233,7 +237,7 @@ def one_more(said: Said) -> str:
 
 
 _NOT_WANTED = phrase(
-    "(?:算了|还是|那就|帮我|给我|把|刚才的?|刚定的|[这那][个条]|[^，。 ]{0,8}(?:提醒|闹钟)|也)*(?:删|取?消|撤|去掉|关|用不着|(?:不[用要]|别)(?:提醒我?|叫我)?)[掉除销了吧]+"
+    "(?:算了|还是|那就|帮我|给我|把|刚才的?|刚定的|[这那][个条])*(?:[^，。 ]{0,10}(?:提醒|闹钟))?也?(?:删|取?消|撤|去掉|关|用不着|(?:不[用要]|别)(?:提醒我?|叫我)?)[掉除销了吧]+"
     "|取消|算了"
 )
 _WHY_NOT = phrase("了$|记得住|自己记|算了|谢谢")
@@ -253,8 +257,8 @@ def _names_more(said: Said) -> bool:
 # ---------------------------------------------------------------------- which of those that stand
 
 _DROPS_SOME = phrase(
-    "(?:[，。 、和把那这都全部也就帮给我的]|第?[0-9一二两三四五]+[个条]?|最后|[前后]面?|[个条些])+(?:删|取消|撤|去掉|不要|不用|关)[掉除销了吧。]*"
-    "|(?:删[掉除了]?|取消|撤[掉销]|去掉)(?:[、和那这]|第?[0-9一二两三四五]+[个条]?|最后|[个条]|全部)+[吧。]*"
+    "[，。 、和把那这都全部也就帮给我的第0-9一二两三四五个条些最前后面]+(?:删|取消|撤|去掉|不要|不用|关)[掉除销了吧。]*"
+    "|(?:删[掉除了]?|取消|撤[掉销]|去掉)[、和那这第0-9一二两三四五个条最后全部]+[吧。]*"
 )
 _VERB = phrase("删[掉除了]?|取消|撤[掉销]?|去掉|不[要用]|关|[把了吧。]")
 _MOVED_TO = phrase("[挪推换][到成为]|(?<!整)改")

@@ -60,8 +60,10 @@ def picked(words: str, listed: Sequence[Listed]) -> list[str]:
             spared, urges = spared + named, urges or bool(but["urges"])
         elif _SPARES_HIM.fullmatch(rest):
             spared += named
-        elif _URGES_HIM.fullmatch(rest) or _URGES_THE_REST.fullmatch(rest):
+        elif _URGES_HIM.fullmatch(rest):
             chosen, urges = chosen + named, True
+        elif _URGES_THE_REST.fullmatch(rest):
+            chosen, urges = [one.name for one in listed], True
         else:
             return []
     names = [one.name for one in listed if one.name not in spared and (one.name in chosen or not chosen)]

@@ -42,7 +42,9 @@ POINTS = (
         may_name_one=True,
     ),
     ItsPoint(
-        phrase(f"^(?:我们|咱们?)?(?:支部)?(?:现在|目前)还[差缺欠]些?(?:什么|啥){_END}"),
+        phrase(
+            f"^(?:(?:我们|咱们?)?(?:支部)?(?:现在|目前)|[快都]?年底了[， ]?(?:我们|咱们?)支部)还[差缺欠]些?(?:什么|啥){_END}"
+        ),
         _in_office,
         by_gist(Intent.QUERY_MISSING, "owed"),
     ),

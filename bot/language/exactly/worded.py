@@ -166,6 +166,8 @@ def _note(said: Said, readings: Readings) -> Readings:
     if others or (one.intent is Intent.NOTIFY and (not reminds or "date" not in one.slots)):
         return readings
     note = from_first_to_last(said, free_words(said, Told.REMINDER if reminds else Told.ITEM, readings))
+    if reminds and note.endswith(("还有", "和", "跟", "以及")):
+        return readings
     return (_with(one, {"note": _from_a_whole_word(said, one, note)}),) if note else readings
 
 

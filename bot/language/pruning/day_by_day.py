@@ -11,7 +11,7 @@ from itertools import pairwise
 
 from bot.language.intents import Intent, Reading, Understanding
 from bot.language.marking.days import Tense
-from bot.language.marking.marks import DAY, EVENT, LENGTH, NAME, NUMBER, PART
+from bot.language.marking.marks import DAY, EVENT, LENGTH, NAME, NUMBER, PART, PERIOD
 from bot.language.marking.mood import supposes
 from bot.language.marking.said import Said
 from bot.language.marking.turns import TAKES_BACK
@@ -25,19 +25,27 @@ _DEEDS = {
     Intent.LOG_STUDY: phrase("自学"),
 }
 _IS_OF_MORE = phrase(
-    f"{EVENT}|假|补[学完课好]|[改挪推拖换][到成为]|提前|原定|其实|不是|应该|撤|删|错|已经?[登记报]|[登记报]过|{DAY}[到至~-]{DAY}|每|[一总]共|合计|加起来"
+    f"{EVENT}|假|补[学完课好]|[改挪推拖换][到成为]|提前|原定|其实|不是|应该|撤|删|错|已经?[登记报]|[登记报]过|{DAY}[到至~-]{DAY}|每|[一总]共|合计|加起来|差"
 )
 _NEXT_DAY = f"隔天|次日|第{NUMBER}天"
 _ON_A_DAY = phrase(
     f"(?:{DAY}|^刚才?(?=[跟和找])|(?<=[，。；])(?:{_NEXT_DAY}))(?:{PART}?[、和跟]{DAY}|{DAY}(?=分别|都))*"
 )
-_NOT_DONE = phrase("没(?:[去搞学谈空人]|来得及|顾)|看不成|取消|想|准备|计划|打算|拟|约了|争取|安排|要去")
-_WHO_TALKS = phrase(f"({NAME})(?:同志|{DAY}|{PART}|[也又还])*[跟和与找同](?={NAME})")
-_WITH_HIM = phrase(f"[跟和与找同我]{NAME}(?:同志)?[跟和与找同]{NAME}")
+_NOT_DONE = phrase(
+    "没(?:[去搞学谈空人]|来得及|顾)|看不成|取消|(?<![思理感])想(?!法)|准备|(?<!按)计划(?=[再去找搞做学谈跟和])|打算|拟|约了|争取|安排的是|要去"
+)
+_IS_DONE = phrase("[谈学做干]了|了[话心]")
+_MAY_BE_TO_COME = phrase("^[^了过的完]*谈[，。；]*$")
+_WHO_TALKS = phrase(
+    f"[，。； ]*(?:{PART})?({NAME})(?:同志|{PART}|[也又还])*(?:[跟与找同]{NAME}|和{NAME}(?:同志)?也?谈)"
+)
+_ARE_TALKED_TO = phrase(
+    f"[^{NAME[1:-1]}]*(?:[跟和与找同把是]了?|^[，。； ]*(?={NAME}[^跟和与找同]*$))(?:{NAME}(?:同志)?[、和]?)+[^{NAME[1:-1]}]*"
+)
 _FOR_ALL = phrase(f"[，。 ](?:都是?|各|均为?)({LENGTH})。?$")
 _PLAIN = phrase(
-    f"(?:{NAME}|{PART}|{LENGTH}|{NUMBER}[次回]?|[，。；：、\n ~]|[我和跟与同找带是的了过完也又还都各就去做干花]|谈[心话]?|心|话|聊|自?学|志愿(?:服务|者)?|参加|同志|已|一起"
-    "|另外|然后|还有|[帮给]我|麻烦|辛苦|请|先|把|那[次个]|登记?|记[上下录]?|一?下)*"
+    f"(?>{NAME}|{PART}|{LENGTH}|{NUMBER}[次回]?|还有|[，。；：、\n ~]|[我和跟与同找带是的了过完也又还都各就去做干花]|谈[心话]?|心|话|聊|自?学|志愿(?:服务|者)?|参加|同志|已|一起"
+    "|另外|然后|[帮给]我|麻烦|辛苦|请|先|把|那[次个]|登记?|记[上下录]?|一?下)*"
 )
 _SO_MANY = phrase(f"{NUMBER}[次回]")
 _HE_TOO = phrase("(?<![帮给])我")
@@ -67,6 +75,13 @@ def day_by_day(said: Said, as_read: Understanding, read: Read) -> Understanding 
         return None
     each = list(_each_day(said))
     if not 1 < len(each) <= MOST or any(one.person is None for one in said.values(NAME)):
+        return None
+    days = {one.slots.get("date") for one in as_read.readings}
+    if (
+        as_read.asked is None
+        and days == {str(one.day) for one in each if not one.is_listed}
+        and not said.has(_NOT_DONE)
+    ):
         return None
     sentences = _sentences(said, deeds[0], each)
     found = [read(one) for one in sentences]
@@ -127,7 +142,7 @@ def _sentences(said: Said, deed: Intent, each: Sequence[_OfADay]) -> list[str]:
     """Nothing where any day's words say more, or less, than who it was with and how long."""
     heading = said.text[: _its_clause(said.text, _ON_A_DAY.search(said.text))]
     names, shared = "、".join(re.findall(NAME, heading)), _FOR_ALL.search(said.text)
-    if re.search(LENGTH, heading) or (
+    if re.search(f"{LENGTH}|{PERIOD}|安排|{_NOT_DONE.pattern}", heading) or (
         names and (any(re.search(NAME, one.text) for one in each) or not _SO_MANY.search(heading))
     ):
         return []
@@ -141,7 +156,9 @@ def _sentences(said: Said, deed: Intent, each: Sequence[_OfADay]) -> list[str]:
     days = [one.day for one in told if one.day]
     if len(set(days)) < len(days) or not all(one.day and _is_plain(deed, one.text) for one in done):
         return []
-    if any(len(_CLAUSE.findall(one.text)) > 1 for one in told if one not in done):
+    if any(
+        len(_CLAUSE.findall(one.text)) > 1 or _IS_DONE.search(one.text) for one in told if one not in done
+    ):
         return []
     words = [_in_full(said, deed, one.text + names + (shared[1] if shared else "")) for one in done]
     return [f"{one.day:%m月%d日}{its}" for one, its in zip(done, words, strict=True)] if all(words) else []
@@ -161,9 +178,11 @@ def _in_full(said: Said, deed: Intent, text: str) -> str:
         own = _IN_ITS_WORDS.search(text)
         return "" if names or not length else plain(own[0]) if own else f"自学了{length}"
     if deed is Intent.LOG_ACTIVITY:
-        who = [*["我"] * (not names or _HE_TOO.search(text) is not None), *map(plain, names)]
-        return f"{'、'.join(who)}参加志愿服务{length}" if length else ""
-    by = _WHO_TALKS.search(text) if not _WITH_HIM.search(text) else None
+        who = [*["我"] * (not said.known() or _HE_TOO.search(text) is not None), *map(plain, names)]
+        return f"{'、'.join(who)}参加志愿服务{length}" if length and who else ""
+    by = _WHO_TALKS.match(text)
+    if _MAY_BE_TO_COME.search(text) or not (by or _ARE_TALKED_TO.fullmatch(text)):
+        return ""
     partners = [plain(one) for one in names if by is None or one != by[1]]
     return f"{plain(by[1]) if by else '我'}和{'、'.join(partners)}谈了话" if partners else ""
 

@@ -6,17 +6,18 @@ from datetime import date, timedelta
 
 from bot.domain.activity import EVENT_NAMES, Event
 from bot.language.intents import Intent, Reading, Understanding
-from bot.language.marking.marks import DAY, EVENT, NUMBER, PERIOD
+from bot.language.marking.marks import DAY, EVENT, NUMBER, PART, PERIOD, TIME
 from bot.language.marking.said import Said
 from bot.language.marking.turns import TAKES_BACK
 from bot.language.phrase import phrase
 
 Read = Callable[[str], Understanding]
 _THE_NEXT_ONE = phrase(
-    f"[，。； \n]*(?:下(?:一|{NUMBER})?[次回堂]的?(?:会议?)?|(?<=[，。； ]){PERIOD}的)(?:就?[定放排][在到于]?|是|安排在)?(?P<when>{DAY}(?!.*{EVENT}).*)"
+    f"[，。； \n]*(?:下(?:一|{NUMBER})?[次回堂]的?(?:会议?)?|(?<=[，。； ]){PERIOD}的)(?:就?[定放排][在到于]?|是|安排在)?"
+    f"(?P<when>{DAY}(?:{PART}|{TIME}|[开上吧， ])*(?:[^，。{EVENT[1:-1]}]{{1,12}}[室厅庭楼][开上]?)?)。?$"
 )
 _IS_OPEN = phrase("[吗？]|再[说定议]|待定|可能|大概|左右|或|假|不|没|前")
-_THE_DAY_AFTER = phrase("第二天|次日|隔天")
+_THE_DAY_AFTER = phrase(f"(?:第{NUMBER}天|次日|隔天)(?:{PART}|{TIME}|[再开上搞])*{EVENT}")
 _THE_DAY_COMES_FIRST = phrase(f"{DAY}.*[，。； ].*{EVENT}")
 _FOR_BOTH = phrase("[，。 ](?:地[点方])?(?:都[在是]|在|：)?([^，。 ]{2,12})。?$")
 
@@ -57,7 +58,7 @@ def of_one_day_and_room(said: Said, as_read: Understanding) -> Understanding | N
         and said.has(_THE_DAY_COMES_FIRST)
         and said.first(PERIOD) is None
     ):
-        later = timedelta(days=_THE_DAY_AFTER.search(said.words) is not None)
+        later = timedelta(days=said.has(_THE_DAY_AFTER))
         second["date"] = str(date.fromisoformat(first["date"]) + later)
     if (room := _FOR_BOTH.search(said.words)) and room[1] == second.get("place"):
         first.setdefault("place", room[1])

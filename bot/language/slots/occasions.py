@@ -51,7 +51,7 @@ _IS_APART = phrase(
 )
 _SO_MANY = phrase(f"({NUMBER})[次回个天]")
 _CANNOT = phrase("[来去加到回]不[了成来]|[走脱]不开|不(?:能?参加|在|舒服|好意思|光|[来去]了)|没法|赶不")
-_DENIES = phrase("[不没别]|算了|可能|也许|看情况")
+_DENIES = phrase("[不没别]|算了|但|到时|可能|也许|看情况")
 _PUTS_RIGHT = phrase("不对|改一?下")
 _ONLY_ONE = phrase("[只就]请|[我，]就.请")
 _PAUSES = "，。； \n"
