@@ -8,6 +8,7 @@ from bot.conversation.card_of_rows import with_its_rows_changed
 from bot.conversation.one_of_them import with_their_hours
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import shown_last
+from bot.language.cards import pointed_at
 from bot.language.cards.by_place import with_its_term
 from bot.language.cards.card_changes import with_changes
 from bot.language.cards.card_words import topic_told
@@ -127,6 +128,31 @@ def as_a_yes(message: Message, card: Pending) -> Settled | None:
     said, waits = message.reader.marked(message.text, message.sender, message.at), waiting.waits(card)
     is_a_yes = ends_in_a_yes(said, waits) or is_a_yes_to_this_card(said, waits)
     return Settled(Settles.CONFIRM, waits.readings) if is_a_yes else None
+
+
+def come_back_to(message: Message, card: Pending) -> Settled | None:
+    """A yes, a no or a change, to the card that he names, whatever he has been told since."""
+    if not card.shown or message.tap:
+        return None
+    said, waits = message.reader.marked(message.text, message.sender, message.at), waiting.waits(card)
+    if not (rest := pointed_at.rest_of(said, card.shown)):
+        return None
+    if pointed_at.is_a_yes(rest):
+        return Settled(Settles.CONFIRM, waits.readings)
+    if pointed_at.is_a_no(rest):
+        return Settled(Settles.CANCEL, ())
+    if message.at - card.asked_at > waiting.JUST or len(waits.readings) > 1:
+        return None
+    changed = one_change(replace(message, text=rest), card) or message.reader.settle(
+        rest, message.sender, message.at, waits
+    )
+    is_a_change = (
+        changed.how is Settles.AMEND and changed.asked is None and changed.readings != waits.readings
+    )
+    is_that_meeting = is_a_change and changed.readings[0].slots.get("event") == waits.readings[0].slots.get(
+        "event"
+    )
+    return changed if is_that_meeting else None
 
 
 def to_another_star(message: Message, card: Pending, work: Work) -> Settled | None:

@@ -13,8 +13,10 @@ from bot.domain.activity import Leave
 from bot.language.cards.filling import filled
 from bot.language.choice.offering import SAY_YES
 from bot.language.context.just_after import only_tells_its_end, takes_back_a_day
+from bot.language.context.leave_changed import Becomes, what_becomes
 from bot.language.context.referring import can_come_after_all, days_ahead, days_more, new_days, new_last_day
-from bot.language.intents import Asked, Intent, Reading, Understanding
+from bot.language.intents import Asked, Intent, Reading, Sure, Understanding
+from bot.language.marking import away
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import DAY
@@ -27,6 +29,12 @@ from bot.store import Work
 
 REPLACES = "replaces"
 """The slot with the number of the leave that makes room for this one."""
+
+
+BARE = 4
+_MAY_BE_OF_IT = frozenset(
+    {Intent.LEAVE, Intent.REVOKE, Intent.AMEND, Intent.OTHER, Intent.MOVE_MEETING, Intent.EXTEND_ITEM}
+)
 
 
 def put_right(message: Message, understanding: Understanding, said: Said, work: Work) -> Understanding | None:
@@ -91,6 +99,33 @@ def with_another_end(message: Message, said: Said, work: Work) -> Understanding 
     days = new_end(said, {"from": str(one.start), "to": str(one.end)})
     told = {"reason": one.reason, "event": one.event, REPLACES: one.id}
     return Understanding((reading(Intent.LEAVE, **days, **told),)) if days else None
+
+
+def as_it_has_become(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
+    """Of his own that he has just asked for, with nothing recorded since. It is shown first."""
+    plainly = (
+        {one.intent for one in alone.readings} if alone.asked is None and alone.sure is Sure.QUITE else set()
+    )
+    own = work.own.last(message.sender.account, message.at - JUST) if plainly <= _MAY_BE_OF_IT else None
+    one = own.leave if own is not None else None
+    if one is None or one.account != message.sender.account:
+        return None
+    becomes, (first, last) = what_becomes(said, (one.start, one.end)) or (None, (one.start, one.end))
+    if len(said.text) <= BARE and one.start == one.end and Intent.AMEND is alone.readings[0].intent:
+        return None  # 改成下周五 needs no card
+    if becomes is None or (becomes is Becomes.ONE_MORE and Intent.LEAVE in plainly):
+        return None
+    if becomes is Becomes.NOTHING:
+        is_read = Intent.REVOKE in plainly or (alone.asked is not None and not alone.asked.choices)
+        return None if is_read else Understanding((shown_first(Reading(Intent.REVOKE)),))
+    days = {"date": first} if first == last else {"from": first, "to": last}
+    is_instead = becomes is Becomes.OTHER_DAYS
+    why = one.reason if is_instead else away.reason(said.words) or one.reason
+    event = one.event if first == last and first.weekday() == one.start.weekday() else None
+    told = reading(
+        Intent.LEAVE, **days, event=event, reason=why, **{REPLACES: one.id if is_instead else None}
+    )
+    return Understanding((shown_first(told),))
 
 
 def for_another_person(message: Message, said: Said, work: Work) -> Understanding | None:

@@ -39,6 +39,7 @@ from bot.conversation.card_reworded import (
     after_all,
     as_a_yes,
     by_the_benefit_of_the_doubt,
+    come_back_to,
     for_other_people,
     in_other_words,
     one_change,
@@ -152,6 +153,7 @@ class Dialogue:
         if pending is not None and (
             plain := to_another_star(message, pending, work)
             or as_a_yes(message, pending)
+            or come_back_to(message, pending)
             or for_other_people(message, pending)
             or with_other_words(message, pending, work)
             or asked_back.answer(message, understanding, pending, work)

@@ -29,6 +29,7 @@ from bot.conversation.for_others import for_others
 from bot.conversation.held_after_all import dues_are_in, it_was_held
 from bot.conversation.just_confirmed import of_what_was_confirmed
 from bot.conversation.leave_again import (
+    as_it_has_become,
     for_another_person,
     of_a_colleague,
     restored,
@@ -130,6 +131,7 @@ TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     leave_ruled.ruled,
     leave_ruled.why_away,
     _however_read(restored),
+    as_it_has_become,
     _however_read(with_another_end),
     one_of_them.not_for_him_after_all,
     one_of_them.each_his_own_length,

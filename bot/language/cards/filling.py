@@ -10,7 +10,7 @@ from bot.language.cards.card_matters import who_is_to_lecture
 from bot.language.cards.card_words import in_words, new_words
 from bot.language.cards.correction_changes import changed_correction
 from bot.language.cards.meeting_changes import changed_meeting, with_topic
-from bot.language.cards.new_values import new_event, new_place, new_time, what_is_new
+from bot.language.cards.new_values import at_night, new_event, new_place, new_time, what_is_new
 from bot.language.intents import Intent, Reading, Slots, Values
 from bot.language.marking import away
 from bot.language.marking.branches import ALL
@@ -337,11 +337,7 @@ def _like_its_day(said: Said, slots: Slots) -> Values:
 
 def _day_of_notice(said: Said, slots: Slots) -> Values:
     if slots.get("what") == "remind_me":
-        hour = slots.get("time", "12")
-        at_night = (
-            {"time": f"{int(hour[:2]) + 12}{hour[2:]}"} if "晚" in said.words and "06" < hour < "12" else {}
-        )
-        return {**_day("date")(said, slots), **at_night, **_time(said, slots)}
+        return {**_day("date")(said, slots), **at_night(said, slots), **_time(said, slots)}
     limit = _BEFORE.search(said.text)
     if limit is not None and (slots.get("what") != "event" or "names" in slots):
         return _day("until")(said.part(limit[1]), {})

@@ -101,6 +101,13 @@ def _in_its_half(said: Said, card: Slots) -> str | None:
     return f"{int(time.at[:2]) + 12}{time.at[2:]}"
 
 
+def at_night(said: Said, card: Slots) -> dict[str, str]:
+    """是今晚, said to a card of ten in the morning."""
+    hour = card.get("time", "12")
+    is_meant = "06" < hour < "12" and re.search("[今明]晚|晚上", said.words)
+    return {"time": f"{int(hour[:2]) + 12}{hour[2:]}"} if is_meant else {}
+
+
 def new_time(said: Said, card: Slots) -> str | None:
     """The hour that is said, or that of the card 推后半小时."""
     time, shifted = said.time(), SHIFTED.search(said.text)

@@ -1,0 +1,111 @@
+"""培训提前结束了，请到25号就行; 往后推一周; 假收回: what becomes of a leave that has just been asked for [decision 101].
+
+One clause says it, and the others tell why.
+"""
+
+from datetime import date, timedelta
+from enum import Enum, auto
+
+from bot.language.marking.days import Tense
+from bot.language.marking.marks import DAY, EVENT, LENGTH, NAME, NUMBER, PART
+from bot.language.marking.mood import supposes
+from bot.language.marking.said import Said
+from bot.language.marking.turns import CLAUSE
+from bot.language.phrase import phrase
+
+LONGEST, FARTHEST = 45, timedelta(days=120)
+Days = tuple[date, date]
+
+_A_DAY = phrase(DAY)
+_FROM_TO = phrase(f"({DAY})(?:{PART}|一直|请)*[到至]({DAY})")
+_FROM_THEN = phrase(f"({DAY})(?:起算?|算起|[就才]?开始|[才就]走)")
+_UNTIL = phrase(f"(?:[到至]|(?:结束|截止)(?:日期|时间)[^，。]{{0,6}}?[成为是])({DAY})|把({DAY})也连上")
+_LASTS = phrase(f"(?:[请休住借待续直]|延[长常]?)[到至]{DAY}|连上")
+_MOVED = phrase(f"(?:[改挪移换调推]|延期|提前|变成)[整成到为至请]{{0,2}}({DAY})|[就只]请({DAY}){LENGTH}")
+_BY_SO_MUCH = phrase(
+    f"(?:(?P<less>少请)|(?P<more>多请|往后延|延长)|(?P<sooner>往前[提挪]|提前)|往后[推挪]|顺延|推迟)(?P<by>{LENGTH})"
+)
+_GOES_ALONG = phrase("假(?:也|跟着)?[改挪]过去")
+_AS_WELL = phrase(
+    f"(?:还有|再[加请]个?{LENGTH}?)({DAY})|({DAY})的?我?(?:也|同样|还要)(?![^，。]*(?:能|可以|照常|参加(?!不)|[来去到](?!不)))"
+)
+_NOT_AT_ALL = phrase(
+    "(?:整个|[把那我这个的])*假(?:都|全部)?(?:不[要用请]|收回|取消|[撤消销]|[甭别]给?我?记)[掉了吧]*|取消请假[了吧]*|就?当我没请过?[哈吧]?"
+)
+_IS_DENIED = phrase("不[请用要变休]|能来|还在|照[常旧]|没")
+_SAYS_THEY_ARE_OTHERS = phrase("[改换变]|压缩|提前|推迟")
+_IS_OF_MORE = phrase(
+    f"{NAME}|{EVENT}|提醒|通知(?:大家|他)|整改|问题|补学|自学|会议|志愿|谈[心话]|党费|开会|另一|[他她]|同事(?!换)|可能|也许|不一定|看情况|再说|到时|别[改动]|不用改|不改|不是{DAY}|{NUMBER}[到至]{DAY}"
+)
+
+
+class Becomes(Enum):
+    OTHER_DAYS = auto()
+    ONE_MORE = auto()
+    NOTHING = auto()
+
+
+def what_becomes(said: Said, was: Days) -> tuple[Becomes, Days] | None:
+    """None where no clause says it, two say it differently, or something else is spoken of."""
+    if len(said.words) > LONGEST or said.has(_IS_OF_MORE) or said.in_its_mood().asks or supposes(said.words):
+        return None
+    clauses = CLAUSE.findall(said.text)
+    if any(map(_NOT_AT_ALL.fullmatch, clauses)):
+        named = [_day(said, one, was[0]) for one in _A_DAY.findall(said.text)]
+        return (Becomes.NOTHING, was) if all(was == (one, one) for one in named) else None
+    meant = [one for one in clauses if not _IS_DENIED.search(one)]
+    days = {found for one in meant if (found := _other_days(said, one, was))}
+    days = days or {found for one in meant if (found := _by_so_much(said, one, was))}
+    more = {_day(said, "".join(found), said.today) for one in meant for found in _AS_WELL.findall(one)}
+    if len(days) == 1:
+        first, last = days.pop()
+        is_possible = first and last and min(was[0], said.today) <= first <= last <= said.today + FARTHEST
+        is_new = (first, last) != was and last is not None and last >= said.today
+        return (Becomes.OTHER_DAYS, (first, last)) if first and last and is_possible and is_new else None
+    day = more.pop() if len(more) == 1 and not days else None
+    is_one_more = (
+        day is not None
+        and said.calendar.is_study_friday(day)
+        and said.today <= day
+        and not was[0] <= day <= was[1]
+    )
+    return (Becomes.ONE_MORE, (day, day)) if day and is_one_more else None
+
+
+def _other_days(said: Said, clause: str, was: Days) -> tuple[date | None, date | None] | None:
+    """Of a stretch 改到25号 is its end; of one day, the day."""
+    start, end = was
+    in_its_month = start.replace(day=1)
+    if (found := _FROM_TO.search(clause)) and not _MOVED.search(clause, found.start()):
+        first = _day(said, found[1], in_its_month)
+        last = first and _day(said, found[2], first)
+        overlaps = first is not None and last is not None and first <= end and start <= last
+        return (first, last) if (overlaps and "从" in clause) or said.has(_SAYS_THEY_ARE_OTHERS) else None
+    if (found := _FROM_THEN.search(clause)) and start < end:
+        return _day(said, found[1], in_its_month), end
+    if (found := _UNTIL.search(clause)) and (start < end or _LASTS.search(clause)):
+        return start, _day(said, found[1] or found[2], start)
+    if found := _MOVED.search(clause):
+        return (_day(said, found[1] or found[2], in_its_month),) * 2
+    if _GOES_ALONG.search(clause) and start == end and len(named := _A_DAY.findall(said.text)) == 1:
+        return (_day(said, named[0], in_its_month),) * 2
+    return None
+
+
+def _by_so_much(said: Said, clause: str, was: Days) -> tuple[date | None, date | None] | None:
+    found, (start, end) = _BY_SO_MUCH.search(clause), was
+    if found is None or not (days := said.marks.value(found["by"]).days):
+        return None
+    by = timedelta(days=-days if found["less"] or found["sooner"] else days)
+    if found["less"] or found["more"]:
+        return start, end + by
+    return (start + by, end + by) if start == end else None
+
+
+def _day(said: Said, mark: str, since: date) -> date | None:
+    """A bare 25号 is the first that is not before `since`."""
+    named = said.marks.value(mark)
+    day: date | None = named.on(
+        max(since, said.today) if named.day and not named.month else said.today, Tense.FUTURE, said.calendar
+    )
+    return day
