@@ -190,9 +190,10 @@ def _occasion(message: Message, counted: CountedFrom, of: Said, work: Work) -> O
         named = Occasion(message.today, hour.at, note_of(of)) if hour else None
         return _next(message, {"event": event, "period": span}, work) or named
     is_of_minutes = all(one % A_DAY for one in counted.apart)
-    return _shown(message, work) or (
-        _next(message, {}, work) if is_of_minutes or counted.is_of_a_meeting else None
-    )
+    shown = _shown(message, work)
+    if not (is_of_minutes or counted.is_of_a_meeting) or (shown is not None and shown.hour is not None):
+        return shown
+    return _next(message, {}, work, timed_first=counted.is_of_a_meeting) or shown
 
 
 def _shown(message: Message, work: Work) -> Occasion | None:

@@ -49,6 +49,7 @@ from bot.language.marking.said import Said
 from bot.language.slots.nudging import WORDS
 from bot.language.slots.places import on_another_floor
 from bot.language.slots.registers import with_other_votes
+from bot.language.text.normalise import clean
 from bot.store.pendings import Pending
 from bot.store.work import Work
 
@@ -131,28 +132,13 @@ def as_a_yes(message: Message, card: Pending) -> Settled | None:
 
 
 def come_back_to(message: Message, card: Pending) -> Settled | None:
-    """A yes, a no or a change, to the card that he names, whatever he has been told since."""
-    if not card.shown or message.tap:
-        return None
-    said, waits = message.reader.marked(message.text, message.sender, message.at), waiting.waits(card)
-    if not (rest := pointed_at.rest_of(said, card.shown)):
+    """A yes or a change, to the reminder that he names, whatever he has been told since."""
+    rest = pointed_at.rest_of(clean(message.text)) if card.shown and not message.tap else ""
+    if not rest or [one["slots"].get("what") for one in card.readings] != ["remind_me"]:
         return None
     if pointed_at.is_a_yes(rest):
-        return Settled(Settles.CONFIRM, waits.readings)
-    if pointed_at.is_a_no(rest):
-        return Settled(Settles.CANCEL, ())
-    if message.at - card.asked_at > waiting.JUST or len(waits.readings) > 1:
-        return None
-    changed = one_change(replace(message, text=rest), card) or message.reader.settle(
-        rest, message.sender, message.at, waits
-    )
-    is_a_change = (
-        changed.how is Settles.AMEND and changed.asked is None and changed.readings != waits.readings
-    )
-    is_that_meeting = is_a_change and changed.readings[0].slots.get("event") == waits.readings[0].slots.get(
-        "event"
-    )
-    return changed if is_that_meeting else None
+        return Settled(Settles.CONFIRM, waiting.waits(card).readings)
+    return one_change(replace(message, text=rest), card)
 
 
 def to_another_star(message: Message, card: Pending, work: Work) -> Settled | None:

@@ -9,11 +9,13 @@ from bot.conversation.for_others import shown_first
 from bot.conversation.just_said import JUST
 from bot.conversation.own_record import last_meeting, last_own
 from bot.conversation.router import Message
+from bot.conversation.spoken_of import shown_before_the_notice
 from bot.domain.activity import Leave
 from bot.language.cards.filling import filled
 from bot.language.choice.offering import SAY_YES
+from bot.language.context import replies
 from bot.language.context.just_after import only_tells_its_end, takes_back_a_day
-from bot.language.context.leave_changed import Becomes, what_becomes
+from bot.language.context.leave_changed import Becomes, another_reason, names_the_leave, what_becomes
 from bot.language.context.referring import can_come_after_all, days_ahead, days_more, new_days, new_last_day
 from bot.language.intents import Asked, Intent, Reading, Sure, Understanding
 from bot.language.marking import away
@@ -111,16 +113,15 @@ def as_it_has_become(message: Message, alone: Understanding, said: Said, work: W
     if one is None or one.account != message.sender.account:
         return None
     becomes, (first, last) = what_becomes(said, (one.start, one.end)) or (None, (one.start, one.end))
+    if not names_the_leave(said) and not replies.is_of_his_leave(shown_before_the_notice(message, work)):
+        return None  # he has asked about something else since
     if len(said.text) <= BARE and one.start == one.end and Intent.AMEND is alone.readings[0].intent:
         return None  # 改成下周五 needs no card
     if becomes is None or (becomes is Becomes.ONE_MORE and Intent.LEAVE in plainly):
         return None
-    if becomes is Becomes.NOTHING:
-        is_read = Intent.REVOKE in plainly or (alone.asked is not None and not alone.asked.choices)
-        return None if is_read else Understanding((shown_first(Reading(Intent.REVOKE)),))
     days = {"date": first} if first == last else {"from": first, "to": last}
     is_instead = becomes is Becomes.OTHER_DAYS
-    why = one.reason if is_instead else away.reason(said.words) or one.reason
+    why = (another_reason(said) if is_instead else away.reason(said.words)) or one.reason
     event = one.event if first == last and first.weekday() == one.start.weekday() else None
     told = reading(
         Intent.LEAVE, **days, event=event, reason=why, **{REPLACES: one.id if is_instead else None}

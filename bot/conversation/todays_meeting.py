@@ -80,6 +80,8 @@ def by_who_signed_in(
     """不是都签了到的嘛，就按签到的算: of who is asked who came to the one meeting that is on."""
     if [one.intent for one in asked] != [Intent.LOG_MEETING] or "present" in asked[0].slots or said.known():
         return ()
+    if message.particulars.names("主题", "内容", "学的", "不对"):
+        return ()
     told = asked[0].slots
     held = next(
         filter(

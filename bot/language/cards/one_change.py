@@ -98,7 +98,7 @@ def _another_day_of_the_month(said: Said, card: Reading) -> Values:
 
 _WHEN = phrase(f"{_WELL}(?:改[成为到]?|换[成到]?|是)?(?P<when>(?:{DAY}|{PART})*(?:{TIME}|{DAY})){_END}")
 _OF_WHAT = phrase(
-    f"{_WELL}(?:(?:提醒的?)?内容(?:改[成为]|还?是|应该是|写)|内容(?:不对|[写记]?错了)[， ]?(?:应该)?是|(?:刚才)?(?:那个)?提醒写清楚一?点，|改[成为]|不是[^，。]{{2,12}}[， ]是)：?(?P<words>.{{2,40}}?){_END}"
+    f"{_WELL}(?:(?:提醒的?)?内容(?:改[成为]|还?是|应该是|写)|内容(?:不对|[写记]?错了)[， ]?(?:应该)?是|(?:刚才)?(?:那个)?提醒写清楚一?点，|打错了[， ]?是|改[成为](?![提推早晚每通下上一半这请开{LENGTH[1:-1]}])|不是[^，。]{{2,12}}[， ]是)[： ]?(?P<words>.{{2,40}}?){_END}"
 )
 _AND_THIS = phrase(f"{_WELL}(?:还有|再加上?|顺便提醒我|也提醒我)(?P<words>.{{2,40}}?){_END}")
 
@@ -111,7 +111,7 @@ def _reminder(said: Said, card: Reading) -> Values:
         time = new_time(said, card.slots) or card.slots.get("time")
         return {"time": time, **({"date": day.isoformat()} if day else {})}
     found = _OF_WHAT.fullmatch(said.text) or _AND_THIS.fullmatch(said.text)
-    if found is None or re.search(f"{DAY}|{TIME}|{PART}", said.text):
+    if found is None or ("内容" not in said.words and re.search(f"{DAY}|{TIME}|{PART}", said.text)):
         return {}
     before = [card.slots["note"]] if _AND_THIS.fullmatch(said.text) and "note" in card.slots else []
     return {"note": "、".join([*before, _plain(said, found["words"])])}

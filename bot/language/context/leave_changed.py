@@ -1,4 +1,4 @@
-"""培训提前结束了，请到25号就行; 往后推一周; 假收回: what becomes of a leave that has just been asked for [decision 101].
+"""培训提前结束了，请到25号就行; 往后推一周; 15号也是: what becomes of a leave that has just been asked for [decision 101].
 
 One clause says it, and the others tell why.
 """
@@ -6,43 +6,45 @@ One clause says it, and the others tell why.
 from datetime import date, timedelta
 from enum import Enum, auto
 
+from bot.domain.activity import Reason
+from bot.language.marking import away
 from bot.language.marking.days import Tense
-from bot.language.marking.marks import DAY, EVENT, LENGTH, NAME, NUMBER, PART
+from bot.language.marking.marks import DAY, EVENT, ITEM, LENGTH, NAME, NUMBER, PART
 from bot.language.marking.mood import supposes
 from bot.language.marking.said import Said
 from bot.language.marking.turns import CLAUSE
 from bot.language.phrase import phrase
 
-LONGEST, FARTHEST = 45, timedelta(days=120)
+LONGEST, A_REASON, FARTHEST = 45, 5, timedelta(days=120)
 Days = tuple[date, date]
 
 _A_DAY = phrase(DAY)
 _FROM_TO = phrase(f"({DAY})(?:{PART}|一直|请)*[到至]({DAY})")
 _FROM_THEN = phrase(f"({DAY})(?:起算?|算起|[就才]?开始|[才就]走)")
-_UNTIL = phrase(f"(?:[到至]|(?:结束|截止)(?:日期|时间)[^，。]{{0,6}}?[成为是])({DAY})|把({DAY})也连上")
+_UNTIL = phrase(
+    f"(?:(?:^|[请休住借待续直假批就]|延[长常]?|缩短|截止|(?:^|假|我|就)改)[到至]|(?:结束|截止)(?:日期|时间)[^，。]{{0,6}}?[成为是])({DAY})"
+    f"(?:为止|才?结束)?(?:就.{{1,2}})?[了吧嘛啊哈]*$|把({DAY})也连上"
+)
 _LASTS = phrase(f"(?:[请休住借待续直]|延[长常]?)[到至]{DAY}|连上")
 _MOVED = phrase(f"(?:[改挪移换调推]|延期|提前|变成)[整成到为至请]{{0,2}}({DAY})|[就只]请({DAY}){LENGTH}")
 _BY_SO_MUCH = phrase(
-    f"(?:(?P<less>少请)|(?P<more>多请|往后延|延长)|(?P<sooner>往前[提挪]|提前)|往后[推挪]|顺延|推迟)(?P<by>{LENGTH})"
+    f"(?:(?P<less>少请)|(?P<more>多请|往后延|延长)|(?P<sooner>往前[提挪]|提前)|往后[推挪]|顺延|推迟)(?P<by>{LENGTH})(?:假也顺延)?[了吧啊]*$"
 )
+_OF_THE_LEAVE = phrase("[假请]")
 _GOES_ALONG = phrase("假(?:也|跟着)?[改挪]过去")
 _AS_WELL = phrase(
-    f"(?:还有|再[加请]个?{LENGTH}?)({DAY})|({DAY})的?我?(?:也|同样|还要)(?![^，。]*(?:能|可以|照常|参加(?!不)|[来去到](?!不)))"
-)
-_NOT_AT_ALL = phrase(
-    "(?:整个|[把那我这个的])*假(?:都|全部)?(?:不[要用请]|收回|取消|[撤消销]|[甭别]给?我?记)[掉了吧]*|取消请假[了吧]*|就?当我没请过?[哈吧]?"
+    f"(?:还有|再[加请]个?{LENGTH}?)({DAY})|({DAY})的?我?(?:也|同样|还要)(?![^，。]*(?:能|可以|照常|在|同意|批|参加(?!不)|[来去到](?!不)))"
 )
 _IS_DENIED = phrase("不[请用要变休]|能来|还在|照[常旧]|没")
 _SAYS_THEY_ARE_OTHERS = phrase("[改换变]|压缩|提前|推迟")
 _IS_OF_MORE = phrase(
-    f"{NAME}|{EVENT}|提醒|通知(?:大家|他)|整改|问题|补学|自学|会议|志愿|谈[心话]|党费|开会|另一|[他她]|同事(?!换)|可能|也许|不一定|看情况|再说|到时|别[改动]|不用改|不改|不是{DAY}|{NUMBER}[到至]{DAY}"
+    f"{NAME}|{EVENT}|提醒|通知(?:大家|他)|整改|问题|补学|自学|会议|志愿|谈[心话]|党费|开会|另一|[他她]|同事(?!换)|可能|也许|不一定|看情况|再说|到时|别[改动]|不用改|不[改动]|算了|{ITEM}|^[^假]*延期[^假]*$|不是{DAY}|{NUMBER}[到至]{DAY}"
 )
 
 
 class Becomes(Enum):
     OTHER_DAYS = auto()
     ONE_MORE = auto()
-    NOTHING = auto()
 
 
 def what_becomes(said: Said, was: Days) -> tuple[Becomes, Days] | None:
@@ -50,9 +52,6 @@ def what_becomes(said: Said, was: Days) -> tuple[Becomes, Days] | None:
     if len(said.words) > LONGEST or said.has(_IS_OF_MORE) or said.in_its_mood().asks or supposes(said.words):
         return None
     clauses = CLAUSE.findall(said.text)
-    if any(map(_NOT_AT_ALL.fullmatch, clauses)):
-        named = [_day(said, one, was[0]) for one in _A_DAY.findall(said.text)]
-        return (Becomes.NOTHING, was) if all(was == (one, one) for one in named) else None
     meant = [one for one in clauses if not _IS_DENIED.search(one)]
     days = {found for one in meant if (found := _other_days(said, one, was))}
     days = days or {found for one in meant if (found := _by_so_much(said, one, was))}
@@ -85,7 +84,11 @@ def _other_days(said: Said, clause: str, was: Days) -> tuple[date | None, date |
         return _day(said, found[1], in_its_month), end
     if (found := _UNTIL.search(clause)) and (start < end or _LASTS.search(clause)):
         return start, _day(said, found[1] or found[2], start)
-    if found := _MOVED.search(clause):
+    if (
+        (found := _MOVED.search(clause))
+        and (found[2] or start == end or "到" not in found[0])
+        and (not found.start() or said.has(_OF_THE_LEAVE))
+    ):
         return (_day(said, found[1] or found[2], in_its_month),) * 2
     if _GOES_ALONG.search(clause) and start == end and len(named := _A_DAY.findall(said.text)) == 1:
         return (_day(said, named[0], in_its_month),) * 2
@@ -109,3 +112,13 @@ def _day(said: Said, mark: str, since: date) -> date | None:
         max(since, said.today) if named.day and not named.month else said.today, Tense.FUTURE, said.calendar
     )
     return day
+
+
+def names_the_leave(said: Said) -> bool:
+    return said.has(_OF_THE_LEAVE)
+
+
+def another_reason(said: Said) -> Reason | None:
+    """改成下周五，去看病: in a last clause that says no more."""
+    *others, last = CLAUSE.findall(said.text)
+    return away.reason(last) if others and len(last) <= A_REASON and not _A_DAY.search(last) else None

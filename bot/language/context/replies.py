@@ -38,6 +38,11 @@ def is_of_leave(shown: str) -> bool:
     return "请假" in shown
 
 
+def is_of_his_leave(shown: str) -> bool:
+    """The receipt of one."""
+    return "请假" in shown and "结果会通知本人" in shown
+
+
 def is_own_reminder(shown: str) -> bool:
     return shown.startswith("提醒已定好")
 

@@ -12,7 +12,7 @@ from bot.language.phrase import phrase
 
 LONGEST, EVENING = 60, 18
 _A_PART_OF_THE_DAY = phrase("[早晨午]|上班")
-REMIND_ME = f"(?:(?:提醒|提示|[叫喊催]|通知)(?:(?:{NUMBER}|一)?[下声])?[我俺](?!们)|给[我俺]提个醒)"
+REMIND_ME = f"(?:(?:提醒|提示|招呼|[叫喊催]|通知)(?:(?:{NUMBER}|一)?[下声])?[我俺](?!们)|给[我俺]提个醒)"
 _HOURS = {
     "[早晨]|上班": "08:30",
     "上午": "09:00",
@@ -24,10 +24,10 @@ _HOURS = {
 """For a part of the day."""
 _WHEN = f"(?:以后|每天?|个月|周(?:{NUMBER}|[一二三四五六日])|{DAY}|{PERIOD}|{PART}|{TIME}|[过等]{LENGTH}[之以]?后?(?=再?[提叫喊])|{LENGTH}[之以]?[后前]|{NUMBER}?[上下]班[之以]?[前后时]?|的时候|这个?(?:点|时[候间])|左右|那天|到时候?|[的在 ])"
 _ASKING = phrase(
-    f"(?:麻烦|请于?|劳驾|帮忙|你|您|记得|能不能|可以|能|再|也|都|{_WHEN})*{REMIND_ME}(?:(?:{NUMBER}|一)?[下声遍次](?!班))?{_WHEN}*"
+    f"(?:麻烦|请于?|劳驾|帮忙|你|您|记得|能不能|可以|能|再|也|都|{_WHEN})*{REMIND_ME}(?:(?:{NUMBER}|一)?[下声遍](?!班)|(?<=再提醒我){NUMBER}次(?!性))?{_WHEN}*"
 )
 _BESIDE = phrase(
-    "^(?:[，。 ]|晕(?![车船])|唉|哎呀?|哦|嗯|啊？|那?(?:再|重新)[设定]一[下个]|对了|那就|好了|我说的是提醒|不是[^，。]{1,6}[，。 ]+是?)+|(?:[，。？！ 吧呗啊哈呀]|行[不吗]行?|好[不吗]好?|可以[不吗]|谢谢|我?(?:怕|别)(?:我|到时候)?忙?忘[了记]+|我记性不好)+$"
+    "^(?:[，。 ]|晕(?![车船])|唉|哎呀?|哦|嗯|啊？|那?(?:再|重新)[设定]一[下个]|对了|那就|好了|我说的是提醒|不是[^，。]{1,6}[，。 ]+是?)+|(?:[，。？！ 吧呗啊哈呀]|行[不吗]行?|好[不吗]好?|可以[不吗]|谢谢|我?(?:怕|别)(?:我|到时候|又)?忙?忘[了记]+|我记性不好)+$"
 )
 _EVERY_WEEK = phrase("每(?:个?(?:周|星期|礼拜))([一二三四五六日天])")
 _EVERY_MONTH = phrase("每个?月")
@@ -46,9 +46,9 @@ def own_reminder(said: Said) -> Slots:
         day, hour = moment.date(), f"{moment:%H:%M}"
     elif length is not None and length.days:
         day = said.today + timedelta(days=length.days)
-    if hour is None and _SAME_HOUR.search(said.words):
+    if hour is None and _SAME_HOUR.search(when.words.partition("提醒")[0]):
         hour = f"{said.at:%H:%M}"
-    if day is None and hour is not None and not _A_PART_OF_THE_DAY.search(said.words):
+    if day is None and hour is not None and "再" in when.words and not _A_PART_OF_THE_DAY.search(said.words):
         hour = _this_evening(said, hour)
     if day is None and hour is not None:
         day = said.today + timedelta(days=hour <= f"{said.at:%H:%M}")
@@ -57,7 +57,7 @@ def own_reminder(said: Said) -> Slots:
 
 
 def _this_evening(said: Said, hour: str) -> str:
-    """10点半, said at nine in the evening."""
+    """10点半再提醒我, said at nine in the evening."""
     later = f"{int(hour[:2]) + 12}{hour[2:]}"
     return later if said.at.hour >= EVENING and f"{said.at:%H:%M}" < later < "24" else hour
 

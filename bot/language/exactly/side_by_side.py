@@ -41,7 +41,10 @@ def _time_and_place(plans: Sequence[Reading]) -> dict[str, str]:
 def of_each_named(said: Said, asked: Reading) -> tuple[Reading, ...]:
     """汪丽雷涛补了没, 党员大会和党课哪些支部没开: half an answer would pass for the whole."""
     slots = asked.slots
-    if slots.get("what") in ("owed", "held") and len(branches := slots.get("branches", ())[:MOST]) > 1:
+    if (
+        slots.get("what") in ("owed", "held", "veto")
+        and len(branches := slots.get("branches", ())[:MOST]) > 1
+    ):
         return tuple(Reading(asked.intent, {**slots, "branch": one, "branches": [one]}) for one in branches)
     if (
         asked.intent is not Intent.QUERY_MISSING

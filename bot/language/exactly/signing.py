@@ -39,7 +39,10 @@ def signed_in(said: Said) -> list[str]:
         return []
     said = said.part(_IS_STILL_TO_COME.sub("", said.text))
     if said.has(_IN_HIS_STEAD):
-        return list(dict.fromkeys(one.name for one in said.known() if one != said.speaker))
+        are_there = [one for one in re.split("[；。]", said.text) if not re.search(f"{ABSENT}|{LEAVE}", one)]
+        there = said.part("".join(are_there)).known() or said.known()
+        himself = [said.speaker.name] * bool(re.match(f"我(?:本人)?[和跟、]{NAME}", said.text))
+        return list(dict.fromkeys([*himself, *(one.name for one in there if one != said.speaker)]))
     is_plain = said.mood is Mood.STATEMENT and (_SIGNS_IN.fullmatch(said.text) or said.has(_FOR_THEM))
     if not is_plain or re.search(f"{ABSENT}|{LEAVE}", said.words):
         return []
