@@ -97,7 +97,7 @@ def paid(message: Message, work: Work) -> Reply:
         return Reply(
             f"知道了。个人的党费不逐笔登记；全支部收齐以后，说一声“{message.today.month}月党费收齐了”就行。"
         )
-    untold = "这句话没有转告，要转告请连名字一起说，如“转告书记：……”。" if message.says(Cue.TELL_HIM) else ""
+    untold = "这句话没有转告，要转告请连名字一起说，如“转告书记：……”。" * message.says(Cue.YOU_TELL_HIM)
     return Reply(f"知道了。个人的党费不用在这里登记，{_keeper(message)}收齐以后统一登记。{untold}")
 
 
