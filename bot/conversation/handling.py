@@ -292,16 +292,8 @@ def _on_trial(route: Route, message: Message, work: Work) -> Reply | Proposal | 
     if not wrote or not isinstance(answer, Reply):
         return answer
     done = what_was_done(answer.text)
-    facts = (
-        (
-            "更正为"
-            if INSTEAD in message.slots
-            else "时间"
-            if "，内容：" in done or "自学" in done
-            else "内容",
-            done,
-        ),
-    )
+    begins_with_its_day = "，内容：" in done or "自学" in done
+    facts = (("更正为" if INSTEAD in message.slots else "时间" if begins_with_its_day else "内容", done),)
     return Proposal(named(message.reading), facts, message.slots, correctable=False)
 
 

@@ -112,13 +112,14 @@ def as_it_has_become(message: Message, alone: Understanding, said: Said, work: W
     one = own.leave if own is not None else None
     if one is None or one.account != message.sender.account:
         return None
-    becomes, (first, last) = what_becomes(said, (one.start, one.end)) or (None, (one.start, one.end))
+    found = what_becomes(said, (one.start, one.end))
+    if found is None or (found[0] is Becomes.ONE_MORE and Intent.LEAVE in plainly):
+        return None
     if not names_the_leave(said) and not replies.is_of_his_leave(shown_before_the_notice(message, work)):
         return None  # he has asked about something else since
-    if len(said.text) <= BARE and one.start == one.end and Intent.AMEND is alone.readings[0].intent:
+    if len(said.text) <= BARE and one.start == one.end and message.intent is Intent.AMEND:
         return None  # 改成下周五 needs no card
-    if becomes is None or (becomes is Becomes.ONE_MORE and Intent.LEAVE in plainly):
-        return None
+    becomes, (first, last) = found
     days = {"date": first} if first == last else {"from": first, "to": last}
     is_instead = becomes is Becomes.OTHER_DAYS
     why = (another_reason(said) if is_instead else away.reason(said.words)) or one.reason

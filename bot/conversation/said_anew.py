@@ -87,15 +87,7 @@ def asked_anew(
     if _is_several_matters(alone) and not anew.puts_right(said.words):
         return None
     found = _at_its_end(message, said, branch) or _with_others(message, said, before)
-    is_answered = usual.asked is None and any(
-        one.intent in WRITES or "item" in one.slots for one in usual.readings
-    )
-    if (
-        found is None
-        and not is_a_slip
-        and not is_answered
-        and (usual.sure is not Sure.QUITE or usual.asked or "what" not in usual.readings[0].slots)
-    ):
+    if found is None and not is_a_slip and not _is_answered(usual):
         found = _with_its_subject(message, said, before, last)
     if found is None and is_a_slip:
         what = Understanding((Reading(Intent.OTHER, {"kind": "more what"}),))
@@ -219,6 +211,14 @@ def _is_clear(read: Understanding) -> bool:
     )
     is_whole = first.intent is Intent.QUERY_CALENDAR and {"event", "period", "details"} <= set(first.slots)
     return read.asked is None and (read.sure is Sure.QUITE or is_whole) and not is_nothing
+
+
+def _is_answered(read: Understanding) -> bool:
+    """As a deed, of a problem, or surely as one of the particular questions."""
+    return read.asked is None and any(
+        one.intent in WRITES or "item" in one.slots or (read.sure is Sure.QUITE and "what" in one.slots)
+        for one in read.readings
+    )
 
 
 def _is_a_question(read: Understanding) -> bool:

@@ -105,7 +105,7 @@ def at_night(said: Said, card: Slots) -> dict[str, str]:
     """是今晚, said to a card of ten in the morning."""
     hour = card.get("time", "12")
     is_meant = "06" < hour < "12" and re.search(
-        "(?:^|[是到成])(?:[今明]晚|[今明]天晚上|晚上)[啊哈吧哥。]*$", said.words
+        "(?:^|[是到成])(?:[今明]晚|[今明]天晚上|晚上)[啊哈吧。]*.?$", said.words
     )
     return {"time": f"{int(hour[:2]) + 12}{hour[2:]}"} if is_meant else {}
 
