@@ -3,9 +3,12 @@
 import gc
 import logging
 import os
+import secrets
 import shutil
+import socket
 import tempfile
 from collections.abc import Callable, Iterator
+from contextlib import suppress
 from ctypes.util import find_library
 from datetime import datetime, timedelta
 from pathlib import Path
@@ -176,3 +179,21 @@ def store(url: str, clock: StandingClock) -> Iterator[Store]:
     opened.run_now(lambda work: work.people.save(make.roster()))
     yield opened
     opened.close()
+
+
+@pytest.fixture(scope="session")
+def unused_tcp_port_factory() -> Callable[[], int]:
+    """Below those that the system gives to connections: of these, one may be taken before a process has started on it."""
+
+    def free() -> int:
+        while True:
+            with socket.socket() as probe, suppress(OSError):
+                probe.bind(("127.0.0.1", port := 20_000 + secrets.randbelow(12_000)))
+                return port
+
+    return free
+
+
+@pytest.fixture
+def unused_tcp_port(unused_tcp_port_factory: Callable[[], int]) -> int:
+    return unused_tcp_port_factory()
