@@ -18,11 +18,11 @@ from bot.language.text.likeness import likest_of
 
 A_MESSAGE = 120
 """More characters are a document, whatever it reminds of."""
-MAY_BE_ONE = phrase("提醒|提示|闹钟|[叫喊催知]一?[下声]?[我俺]")
+MAY_BE_ONE = phrase(f"提醒|闹钟|{REMIND_ME}")
 
 # ---------------------------------------------------------------------- counted from a meeting or a term
 
-_ME = "(?:提醒|提示|[叫喊催]|通知)(?:一?[下声])?[我俺](?!们)(?:一?[下声](?!班))?"
+_ME = f"{REMIND_ME}(?:一?[下声](?!班))?"
 _SPAN = r"半个?(?:小时|钟头)|(?:\d{1,3}|[一二两三四五六七八九十俩]{1,3})个?半?(?:小时|钟头|分钟|刻钟|天|周|星期|礼拜)"
 _APART = f"(?:提[前早]个?|[之以]?前|头)(?:{_SPAN})|(?:{_SPAN})[之以]?前|头天|[前头]一?(?=晚)|还[有剩差](?:{_SPAN})|[当那]天|当(?=晚)|第二天|次日"
 _COUNTED = phrase(
@@ -70,7 +70,7 @@ def counted(words: str) -> CountedFrom | None:
 
 
 def _apart(words: str) -> timedelta:
-    if span := re.search(_SPAN, words.removeprefix("第二天")):
+    if span := re.search(_SPAN, words):
         return -_length(span[0])
     return timedelta(days=1 if words in ("第二天", "次日") else 0 if words[0] in "当那" else -1)
 

@@ -47,7 +47,7 @@ def _ways_to_cut(text: str) -> Iterator[list[str]]:
     is_dictated = not _PAUSE.search(text.rstrip("？?。"))
     ends = [one.end() for one in _ONE_ENDS.finditer(text)][:MOST] if is_dictated else []
     for cut in [[text[:end], text[end:]] for end in ends] or [_PAUSE.split(text)]:
-        clauses = [_AND.sub("", one).removeprefix("他们支部") for one in cut if one]
+        clauses = [_AND.sub("", one) for one in cut if one]
         are_questions = 1 < len(clauses) <= MOST and all(
             _ASKS.search(one) and _SUBJECT.search(one) for one in clauses
         )

@@ -4,7 +4,7 @@ Each day is read with its own words alone. What is only planned, or did not take
 """
 
 import re
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
 from itertools import pairwise
@@ -16,8 +16,8 @@ from bot.language.marking.mood import supposes
 from bot.language.marking.said import Said
 from bot.language.marking.turns import TAKES_BACK
 from bot.language.phrase import phrase
+from bot.language.pruning.standing import Read
 
-Read = Callable[[str], Understanding]
 LONGEST, MOST, LATELY = 100, 6, timedelta(days=120)
 _DEEDS = {
     Intent.LOG_TALK: phrase("谈"),

@@ -1,6 +1,5 @@
 """今天支委会全到，下次定在1月12日; 30号上午党员大会，下午组织生活会: the second meeting leans on the first [decision 99]."""
 
-from collections.abc import Callable
 from dataclasses import replace
 from datetime import date, timedelta
 
@@ -10,14 +9,14 @@ from bot.language.marking.marks import DAY, EVENT, NUMBER, PART, PERIOD, TIME
 from bot.language.marking.said import Said
 from bot.language.marking.turns import TAKES_BACK
 from bot.language.phrase import phrase
+from bot.language.pruning.standing import Read
 
-Read = Callable[[str], Understanding]
 _THE_NEXT_ONE = phrase(
     f"[，。； \n]*(?:下(?:一|{NUMBER})?[次回堂]的?(?:会议?)?|(?<=[，。； ]){PERIOD}的)(?:就?[定放排][在到于]?|是|安排在)?"
     f"(?P<when>{DAY}(?:{PART}|{TIME}|[开上吧， ])*(?:[^，。{EVENT[1:-1]}]{{1,12}}[室厅庭楼][开上]?)?)。?$"
 )
 _IS_OPEN = phrase("[吗？]|再[说定议]|待定|可能|大概|左右|或|假|不|没|前")
-_THE_DAY_AFTER = phrase(f"(?:第{NUMBER}天|次日|隔天)(?:{PART}|{TIME}|[再开上搞])*{EVENT}")
+_THE_DAY_AFTER = phrase(f"(?:第({NUMBER})天|次日|隔天)(?:{PART}|{TIME}|[再开上搞])*{EVENT}")
 _THE_DAY_COMES_FIRST = phrase(f"{DAY}.*[，。； ].*{EVENT}")
 _FOR_BOTH = phrase("[，。 ](?:地[点方])?(?:都[在是]|在|：)?([^，。 ]{2,12})。?$")
 
@@ -58,7 +57,11 @@ def of_one_day_and_room(said: Said, as_read: Understanding) -> Understanding | N
         and said.has(_THE_DAY_COMES_FIRST)
         and said.first(PERIOD) is None
     ):
-        later = timedelta(days=said.has(_THE_DAY_AFTER))
+        after = _THE_DAY_AFTER.search(said.text)
+        nth = (said.marks.value(after[1]) if after[1] else 2) if after else 1
+        if nth not in range(1, 8):
+            return None
+        later = timedelta(days=nth - 1)
         second["date"] = str(date.fromisoformat(first["date"]) + later)
     if (room := _FOR_BOTH.search(said.words)) and room[1] == second.get("place"):
         first.setdefault("place", room[1])
