@@ -1,6 +1,6 @@
 """The grammar of ordered patterns that read messages before the weights did, taken from the repository's history.
 
-It runs in a process of its own, where `bot` is the program of that day: this file uses only what both have.
+It, or any other revision, runs in a process of its own, where `bot` is the program of that day: this file uses only what both have.
 """
 
 import io
@@ -31,8 +31,8 @@ Timed = tuple[list[Understanding], list[float]]
 """The readings, and the seconds that each took."""
 
 
-def timed(roster: Path, said: Sequence[Spoken]) -> Timed:
-    """As this process reads them."""
+def timed(roster: Path, said: Sequence[Spoken], *, warm: bool = True) -> Timed:
+    """As this process reads them; twice if `warm`, since patterns are compiled when they are first used."""
     people, calendar, standard = read_roster(roster).roster, load_calendar(), shipped_standard()
     by_account = {person.account: person for person in people.people}
 
@@ -44,15 +44,21 @@ def timed(roster: Path, said: Sequence[Spoken]) -> Timed:
             seconds.append(process_time() - began)
         return found, seconds
 
-    read(said)  # patterns are compiled when they are first used
+    if warm:
+        read(said)
     return read(said)
 
 
-@contextmanager
-def unpacked() -> Iterator[Path | None]:
-    """A folder with the program as it was before the first weights; None in a copy without history."""
+def its_last_day() -> str:
+    """The revision before the first weights; empty in a copy without history."""
     added = _git("log", "--diff-filter=A", "--format=%H", "--", FIRST_WEIGHED).split()
-    archive = _git("archive", f"{added[-1].decode()}~", "bot") if added else b""
+    return f"{added[-1].decode()}~" if added else ""
+
+
+@contextmanager
+def unpacked(revision: str) -> Iterator[Path | None]:
+    """A folder with the program as it was then; None where there is no such revision."""
+    archive = _git("archive", revision, "bot") if revision else b""
     with TemporaryDirectory() as folder:
         if archive:
             with tarfile.open(fileobj=io.BytesIO(archive)) as files:
@@ -60,10 +66,10 @@ def unpacked() -> Iterator[Path | None]:
         yield Path(folder) if archive else None
 
 
-def by_the_grammar(program: Path, roster: Path, said: Sequence[Spoken]) -> Timed:
+def by_the_program(program: Path, roster: Path, said: Sequence[Spoken], *, warm: bool = True) -> Timed:
     """Like `timed`. Its questions offer no readings."""
     answered = subprocess.run(
-        [sys.executable, "-P", __file__, str(roster)],
+        [sys.executable, "-P", __file__, str(roster), *["warm"] * warm],
         input=json.dumps([(text, account, at.isoformat()) for text, account, at in said]).encode(),
         env={**os.environ, "PYTHONPATH": str(program)},
         stdout=subprocess.PIPE,
@@ -90,7 +96,7 @@ def _git(*words: str) -> bytes:
 
 def main() -> None:
     said = [(text, account, datetime.fromisoformat(at)) for text, account, at in json.load(sys.stdin)]
-    found, each = timed(Path(sys.argv[1]), said)
+    found, each = timed(Path(sys.argv[1]), said, warm="warm" in sys.argv[2:])
     told = [([(one.intent, dict(one.slots)) for one in read.readings], read.question) for read in found]
     json.dump([told, each], sys.stdout)
 

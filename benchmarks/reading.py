@@ -34,12 +34,11 @@ def main() -> None:
     parser.add_argument("names", nargs="*")
     parser.add_argument("--unseen", action="store_true")
     arguments = parser.parse_args()
-    unseen = [path.stem for path in sorted(UNSEEN.glob("*.jsonl")) if WAITING not in path.stem]
-    corpora = [name for name in names() if not name.startswith(WAITING)]
+    unseen, corpora = collections()
     if unknown := set(arguments.names) - {*unseen, *corpora}:
         parser.error(f"no such collection: {', '.join(sorted(unknown))}")
     wanted = arguments.names or (unseen if arguments.unseen else [*unseen, *corpora])
-    with grammar.unpacked() as old:
+    with grammar.unpacked(grammar.its_last_day()) as old:
         print(
             LEGEND, HEAD if old else f"This copy has no history: the grammar is left out.\n{HEAD}", sep="\n"
         )
@@ -55,24 +54,30 @@ def main() -> None:
                 print(f"{name:18}{len(said):8}  {row}", flush=True)
 
 
+def collections() -> tuple[list[str], list[str]]:
+    """Those that are never learnt from, and the corpora; of messages that are said while nothing waits."""
+    unseen = [path.stem for path in sorted(UNSEEN.glob("*.jsonl")) if WAITING not in path.stem]
+    return unseen, [name for name in names() if not name.startswith(WAITING)]
+
+
 def rows(said: Sequence[Line], old: Path | None) -> Iterator[str]:
     spoken = [(line.text, line.speaker.account, line.at) for line in said]
     yield f"weights{_measured(said, *grammar.timed(ROSTER, spoken))}"
     if old is not None:
-        yield f"grammar{_measured(said, *grammar.by_the_grammar(old, ROSTER, spoken))}"
+        yield f"grammar{_measured(said, *grammar.by_the_program(old, ROSTER, spoken))}"
 
 
 def _measured(said: Sequence[Line], read: Sequence[Understanding], seconds: Sequence[float]) -> str:
     pairs = list(zip(said, read, strict=True))
-    exact = sum(_same(line, one.readings) for line, one in pairs)
-    one_tap = sum(_same(line, one.readings) or _is_offered(line, one) for line, one in pairs)
+    exact = sum(is_exact(line, one.readings) for line, one in pairs)
+    one_tap = sum(is_exact(line, one.readings) or _is_offered(line, one) for line, one in pairs)
     needlessly = sum(one.asked is not None and not line.unclear for line, one in pairs)
-    unmeant, in_detail = map(sum, zip(*(_written(line, one) for line, one in pairs), strict=True))
+    unmeant, in_detail = map(sum, zip(*(written_wrongly(line, one) for line, one in pairs), strict=True))
     shares = f"{exact / len(said):8.1%}{one_tap / len(said):9.1%}{needlessly / len(said):10.1%}"
     return f"{shares}{unmeant:9}{in_detail:11}{median(seconds) * 1e6:11.0f}{quantiles(seconds, n=100)[-1] * 1e6:7.0f}"
 
 
-def _same(line: Line, readings: Sequence[Reading]) -> bool:
+def is_exact(line: Line, readings: Sequence[Reading]) -> bool:
     return comparable(line.readings) == comparable(readings)
 
 
@@ -80,10 +85,10 @@ def _is_offered(line: Line, one: Understanding) -> bool:
     """One of the first three buttons is exactly what was meant; who wants nothing has 都不是."""
     offers = [choice.readings for choice in one.asked.choices if choice.readings] if one.asked else []
     wants_nothing = all(reading.intent is Intent.OTHER for reading in line.readings)
-    return any(_same(line, readings) for readings in offers[:3]) or (wants_nothing and bool(offers))
+    return any(is_exact(line, readings) for readings in offers[:3]) or (wants_nothing and bool(offers))
 
 
-def _written(line: Line, one: Understanding) -> tuple[bool, bool]:
+def written_wrongly(line: Line, one: Understanding) -> tuple[bool, bool]:
     """Without question or card: a deed that was not meant; one that was, with a wrong day, name or reason."""
     deeds = [] if one.asked else [found for found in one.readings if found.intent in WRITES - CARDS]
     unmeant = not {found.intent for found in deeds} <= {meant.intent for meant in line.readings}
