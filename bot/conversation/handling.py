@@ -27,6 +27,7 @@ from bot.conversation.each_meeting import each_meeting_changed
 from bot.conversation.handed_out import handed_out
 from bot.conversation.hearing import MustWrite
 from bot.conversation.joining import joined
+from bot.conversation.leave_given_back import for_another_day
 from bot.conversation.leave_recalled import only_the_question
 from bot.conversation.missed import keep_as_missed
 from bot.conversation.of_a_known_problem import one_problem
@@ -79,6 +80,7 @@ def own_matter(
         message = replace(message, text=understanding.stands, turned=understanding.turned)
     parts = (
         with_words
+        or for_another_day(as_said, understanding, work)
         or each_reminder(message, work)
         or only_the_question(message, understanding, work)
         or by_his_name(message, understanding)

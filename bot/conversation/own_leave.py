@@ -10,6 +10,7 @@ from bot.conversation.router import Message
 from bot.conversation.spoken_of import shown_last
 from bot.domain import permissions
 from bot.language.context import replies
+from bot.language.context.given_back import can_only_come
 from bot.language.context.referring import can_come_after_all, is_of_a_colleague, takes_part
 from bot.language.exactly.addressing import TO
 from bot.language.intents import WRITES, Intent, Reading, Understanding
@@ -38,7 +39,11 @@ def needless(message: Message, understanding: Understanding, said: Said, work: W
     if not meant:
         nothing_else = understanding.readings == (Reading(Intent.OTHER),) and takes_part(said)
         return Understanding((Reading(Intent.OTHER, {"kind": "will come"}),)) if nothing_else else None
-    if named is not None and said.event() and not any(one.start <= named <= one.end for one in meant):
+    if (
+        named is not None
+        and (said.event() or can_only_come(said))
+        and not any(one.start <= named <= one.end for one in meant)
+    ):
         return Understanding((Reading(Intent.OTHER, {"kind": "will come then"}),))
     of_it = [one for one in meant if one.event is None or said.event_code() in (None, one.event)]
     kind = "can come" if of_it else "not on leave"

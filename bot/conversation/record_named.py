@@ -35,7 +35,7 @@ def of_one_of_several(message: Message, alone: Understanding, said: Said, work: 
     if (is_sure and not intents <= _TAKEN_FOR | _IF_IT_CHANGES) or message.particulars.is_of_a_problem:
         return None
     row = records.of_his_own(work, message.sender, message.at, LATELY)
-    found = pointed_at(said, [_known(one, message, work) for one in row]) if row else None
+    found = pointed_at(said, [traits(one, message, work) for one in row]) if row else None
     if found is None or (len(row) == 1 and not (found.change and found.only_by_kind)):
         return None
     meant = [row[at] for at in found.meant]
@@ -70,7 +70,7 @@ def of_one_of_several(message: Message, alone: Understanding, said: Said, work: 
 
 def of_those_named(message: Message, said: Said, row: list[OwnRecord], work: Work) -> Understanding | None:
     """Of these records, and whether or not it is the newest."""
-    found = pointed_at(said, [_known(one, message, work) for one in row])
+    found = pointed_at(said, [traits(one, message, work) for one in row])
     if found is None or found.is_open:
         return None
     meant = [row[at] for at in found.meant]
@@ -140,7 +140,7 @@ def _people(entry: OwnRecord, work: Work) -> tuple[str, ...]:
     )
 
 
-def _known(entry: OwnRecord, message: Message, work: Work) -> Traits:
+def traits(entry: OwnRecord, message: Message, work: Work) -> Traits:
     entered, session, study, leave = entry.recorded_at.date(), entry.activity, entry.study, entry.leave
     if leave is not None:
         whose = message.roster.person(leave.account)

@@ -36,6 +36,7 @@ from bot.conversation.leave_again import (
     with_another_end,
     with_another_reason,
 )
+from bot.conversation.leave_given_back import needed_no_more
 from bot.conversation.leave_swapped import one_for_another
 from bot.conversation.line_by_line import by_their_lines
 from bot.conversation.logged_before import chair_to_come, of_a_logged_one
@@ -106,6 +107,7 @@ TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     _however_read(of_the_meeting_shown),
     _however_read(of_those_urged),
     _however_read(one_for_another),
+    needed_no_more,
     _however_read(it_was_held),
     _however_read(dues_are_in),
     _however_read(as_they_signed_in),

@@ -67,14 +67,12 @@ class Pointed:
 LONGEST = 60
 _ASKS_NO_MORE = phrase("(?:不(?:用|需要)?|先?别)请(?=假?了)")
 _GOES = f"撤[销回掉]?|删[除掉]?|作废|去掉|划掉|销掉|不要了|不算了|{_ASKS_NO_MORE.pattern}"
-_STAYS = (
-    "照旧|照常|不用?[动变改]|保留|留[着下]|没错|是对的|没问题|还[要请]|(?:别|不要|不用|不)[撤删动][销回掉]?"
-)
-_MAY_BE = phrase(f"{_GOES}|{_STAYS}|取消|[那这]一?[条个次笔张]|[改错]|不对|的(?:应该)?是")
+STAYS = "照旧|照常|不用?[动变改]|保留|留[着下]|没错|是对的|没问题|还[要请]|(?:别|不要|不用|不)(?:给我)?(?:[撤删动][销回掉]?|取消)"
+_MAY_BE = phrase(f"{_GOES}|{STAYS}|取消|[那这]一?[条个次笔张]|[改错]|不对|的(?:应该)?是")
 _GO, _CALLED_OFF = phrase(_GOES), phrase("取消")
-_STAY = phrase(f"{_STAYS}|^除了|^不是(?:要|让你)?[撤删][销回掉]?")
+_STAY = phrase(f"{STAYS}|^除了|^不是(?:要|让你)?[撤删][销回掉]?")
 _UNPAUSED = phrase(
-    f"({_STAYS})(?=[^了的吧啊哈，。 ]..)|^(除了[^，。都]{{1,12}}?)(?=其[他余它]|别的|剩下|都|全)"
+    f"({STAYS})(?=[^了的吧啊哈，。 ]..)|^(除了[^，。都]{{1,12}}?)(?=其[他余它]|别的|剩下|都|全)"
 )
 _IS_OTHERWISE = phrase(
     "(?:的?(?:日期|日子|时间|时长|内容|理由|事由|原因))?(?:[写说记登填报搞弄]?错了?|不对|改一?下|(?:应该|其实|实际)?(?:不是|是)|改[成为到]|[挪换调推][成到])"
@@ -93,6 +91,7 @@ _REASON = phrase(away.REASON)
 _KINDS = {kind: phrase(kind.value) for kind in Entered}
 _STUDIED = frozenset({Entered.ALONE, Entered.MAKE_UP, Entered.CHECK_IN})
 _ENTERED = phrase(f"{DAY}(?:{PART})?我?[登报录填记]")
+_AFTER = phrase(f"(?:{DAY}|{PERIOD})[以之]?后(?:那|的)")
 _WORDLESS = phrase(
     f"[那这]一?[条个次笔张天]|登记|记录|[写说记登填报搞弄点发]错?|错|麻烦|帮我|给我|一下|同志|自己|学习?|[我请把的了吧啊哈呀就也先还是要得和跟与、：给]|{PART}"
 )
@@ -215,9 +214,15 @@ def _fitting(
     fits = [
         at for at in fits if not row[at].names or row[at].kind is not Entered.LEAVE
     ] or fits  # his own first
+    place = 1 if "中间" in called and len(fits) == 3 else place
     if place is not None and len(fits) > 1:
         fits = [fits[place]] if place < len(fits) else []
     return [at for at in fits if among is None or at in among]
+
+
+def fitting_leaves(said: Said, called: str, leaves: Sequence[Traits]) -> list[int]:
+    """Of a row of nothing but leaves: all of them where the words name none."""
+    return _fitting(said, f"假{called}", leaves) or []
 
 
 def _shares_a_word(words: str, topic: str) -> bool:
@@ -229,6 +234,8 @@ def _is_of_that_time(part: Said, one: Traits) -> bool:
         return True
     first, last = (one.entered_on,) * 2 if one.days is None or part.has(_ENTERED) else one.days
     spans = (part.aside().span(tense) for tense in (Tense.PAST, Tense.FUTURE))
+    if part.has(_AFTER):
+        return any(span and span["to"] < str(last) for span in [part.aside().span(Tense.FUTURE)])
     return any(span and span["from"] <= str(last) and str(first) <= span["to"] for span in spans)
 
 
