@@ -117,8 +117,9 @@ def _tell_keepers(work: Work, by: Person, case: Case, today: date) -> None:
 def _entrusted(house: House, case: Case) -> str:
     step = case.steps[-1]
     measures = f"，措施：{step.note}" if step.note else ""
+    due = problems.due(house, case)
     return (
-        f"【整改任务】{problems.label(case.item)}由您负责整改{measures}，{wording.day_of_week(problems.due(house, case))}前完成。"
+        f"【整改任务】{problems.label(case.item)}由您负责整改{measures}，{wording.day_of_week(min(step.until or due, due))}前完成。"
         f"改好后可以说“{wording.item_number(case.item.number)}整改完成了”，照片和文件可以直接发来。"
     )
 

@@ -24,7 +24,6 @@ from bot.conversation.completing import INSTEAD
 from bot.conversation.down_the_list import of_the_listed
 from bot.conversation.each_matter import as_usual, each_matter
 from bot.conversation.each_meeting import each_meeting_changed
-from bot.conversation.handed_out import handed_out
 from bot.conversation.hearing import MustWrite
 from bot.conversation.joining import joined
 from bot.conversation.leave_given_back import for_another_day
@@ -85,7 +84,6 @@ def own_matter(
         or only_the_question(message, understanding, work)
         or by_his_name(message, understanding)
         or one_problem(message)
-        or handed_out(message, work)
         or of_those_selected(message, work)
         or of_each_problem(message, understanding, work)
         or and_another(message, work)

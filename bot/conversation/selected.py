@@ -20,7 +20,6 @@ from bot.language.context.verdicts import Verdict
 from bot.language.context.with_a_step import its_own_words
 from bot.language.intents import Intent, PartSaid, Reading, Understanding
 from bot.language.marking import mood
-from bot.language.marking.cues import Cue
 from bot.language.marking.mood import forwarded
 from bot.language.marking.said import Said, reading
 from bot.language.text.normalise import clean
@@ -112,26 +111,7 @@ def of_each_problem(message: Message, alone: Understanding, work: Work) -> tuple
     }
     told = problem_by_problem(clean(message.text), open_ones)
     steps = {number: _step(message, one, number) for one in told for number in one.numbers}
-    by_one_day = _by_one_day(message, steps)
-    as_read = alone if by_one_day is steps else Understanding(())  # a day that was spread is shown
-    return _as_parts(message, as_read, told, by_one_day)
-
-
-def _by_one_day(message: Message, steps: Mapping[str, Reading | None]) -> Mapping[str, Reading | None]:
-    """1号给李娜，2号李强，下周二前弄完: a day that stands by itself at the end is of them all."""
-    *others, last = steps.values() or (None,)
-    are_handed_out = all(
-        one and one.intent is Intent.PLAN_ITEM and "due_on" not in one.slots for one in others
-    )
-    if (
-        last is None
-        or "due_on" not in last.slots
-        or not are_handed_out
-        or not message.says(Cue.ENDS_WITH_A_TERM)
-    ):
-        return steps
-    due = {"due_on": last.slots["due_on"]}
-    return {number: one and Reading(one.intent, {**one.slots, **due}) for number, one in steps.items()}
+    return _as_parts(message, alone, told, steps)
 
 
 def of_each_handed_in(message: Message, alone: Understanding, work: Work) -> tuple[PartSaid, ...]:

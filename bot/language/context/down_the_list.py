@@ -1,182 +1,192 @@
-"""第一个签好了公开栏让李强弄笔记延到月底: who has his problems before him goes down the list [decision 97].
+"""第一个签好了公开栏让李强弄笔记延到月底: who answers for his branch's problems goes down the list [decision 97, 103].
 
 There are few problems and three things to say of one, so it is enough to find where he turns to each, and which of the three follows.
 """
 
 import re
 from collections.abc import Callable, Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field, replace
 from itertools import pairwise
-from typing import NamedTuple
 
+from bot.language.context.arranged import IT, SOMEBODY, Arranged, arranged
+from bot.language.context.plainly import CLAUSE
+from bot.language.context.problem_turns import ListedProblem, Turn, problem_turns
 from bot.language.marking import mood
 from bot.language.marking.days import Tense
-from bot.language.marking.marks import DAY, LENGTH, NAME, PART, PERIOD
+from bot.language.marking.items import as_days
+from bot.language.marking.marks import DAY, LENGTH, PERIOD
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
-LONGEST = 90
+Marked = Callable[[str], Said]
+LONGEST = 120
 _IS_FOR_SOMETHING_ELSE = phrase(
-    "通知|告诉|转告|提醒|说一?[声下]|^催|异议|申诉|签收|撤|措施|照片|附件|要是|如果|不属实|发.?消息|假|除了|议程|党日|党课|大会|活动|不用延|查一?下|我催|不归|的会(?!议)|(?:安排|买|写|准备)好"
+    "通知|告诉|转告|提醒|(?<!跟你)说一?[声下]|^催|异议|申诉|签收|撤|措施|照片|附件|要是|如果|不属实|发.?消息|假|议程|党日|党课|大会|活动|不用延|查一?下|我催|不归|的会(?!议)|(?:安排|买|写|准备)好"
 )
-_COUNTED = "一二三四五六"
-_BY_PLACE = phrase(
-    f"(?P<back>倒数)?第(?P<nth>[{_COUNTED}1-6])[个条项]|(?P<first>头一?[个条])|(?P<last>(?:最后|末)[那一]*[个条])|(?P<middle>中间[那一]*[个条])"
-    "|(?P<rest>(?:剩下|另外|其[他余])的?(?:[那这]?[两俩三几][个条]|的))|(?P<all>(?<![那这有差])[两三四五][个条项](?:问题)?(?=都|全|统一|一[起块]))"
-    "|(?<![到至月0-9差有])(?P<number>[0-9]{1,3})(?:号|(?=[、和都已给]))"
+_CALLS_THEM_PROBLEMS = phrase("(?<!没)(?<!没有)问题|整改")
+_PAUSES = " ，；。！\n"
+"""The slightest first."""
+_PAUSE = phrase(f"[{_PAUSES}]")
+_OF_ALL = phrase("都|均|全部|统一")
+_A_TERM_FOR_ALL = phrase(f"(?<![{IT}{_PAUSES}限间])(?=[都均]是?{DAY})")
+_EACH_HIS = phrase(
+    f"(?:分别|依次|按顺序)[^{_PAUSES}]{{0,3}}?(?P<row>{SOMEBODY}(?:(?:同志)?[、和 ，]?{SOMEBODY})+)"
 )
-_TELLS_NOTHING = phrase(
-    "[没有未不缺的了过于人月还是就也都在和与及或个这那已一0-9]|学习|支委|委会|党员|活动|主题|党日|题党|季度"
-)
-_COMMON = frozenset({"内容", "记录", "更新", "主持", "持人", "材料", "会议"})
-_BEGINS_ONE = phrase("(?:[，。； 了和跟]|那[个份]|会|^会议)$")
-"""Such a word turns to a problem only where a sentence may begin."""
-_JOINS_TWO = phrase("(?:那[个条]|的事|问题)?[、和跟与 ]*")
-_TAKES_IT = phrase("[^，。； ]{2,3}?(?:负责|牵头|[管弄收抓盯把])$")
-_PAUSE = phrase("[，。；！ \n]")
 
 _WHEN = f"(?:{PERIOD}?{DAY}|{PERIOD})"
 _MORE_TIME = phrase(
-    f"(?:[延拖推缓放改]|宽限|放宽|延期)[到至](?P<until>{_WHEN})|(?:顺延|延期?|延长|宽限|多给)个?(?P<by>{LENGTH})|(?:不完|不及|赶不上)[， ]*(?P<rather>{_WHEN})吧"
+    f"(?:[延拖推缓放改]|宽限|放宽|延期|延长)[到至](?P<until>{_WHEN})|(?:顺延|延期?|延长|宽限|多给|后推)个?(?P<by>{LENGTH})"
+    f"|(?:(?:不完|不及|赶不上)[， ]*(?={_WHEN}吧)|[得要]到(?=.*延))(?P<rather>{_WHEN})"
 )
-_A_DUTY = "(?:负责|牵头|处理|落实|整改|[管弄办收催抓跟盯改换]|跑一趟)"
-_GIVEN_TO = phrase(
-    f"(?:[给由换派归]|安排|[换改]成)(?P<to>{NAME})(?:同志)?[吧啊]?(?=$|[，。； ]|它)"
-    f"|(?<![是])(?<!是[让叫])(?P<he>{NAME})(?:同志)?(?:[去来]|抓紧|挨个)*(?:{_A_DUTY}|要$|把.*领)(?![^，。]{{0,3}}[了过完好齐的])"
-)
-_SLIPPED = phrase("不对|不是|算了|还是|[换改]成")
-_AN_ORDER = phrase("延|宽限|给|负责|[让叫]")
-_BY_WHEN = phrase(f"({_WHEN}){PART}?之?前")
+_AN_ORDER = phrase("延|宽限")
 _IS_DONE = phrase(
-    "(?:完成|搞定|解决|落实|办结|到位|完事|[完好齐新签换改]|[签补交换]上|[签换改新]过字?|上来|新的)了(?![0-9一二两三四五六七八九十几半])|已经?.{0,6}(?:[齐完]|落实|解决|到位)|办结|整改完成|销号"
+    "(?:完成|搞定|解决|落实|办结|到位|完事|利索|[完好齐新签换改]|[签补交换]上|[签换改新]过字?|上来|新的)[了啦](?![0-9一二两三四五六七八九十几半])"
+    "|已经?.{0,6}(?:[齐完]|落实|解决|到位|补签|更新)|已改|办结|整改完[成毕]|销号|[0-9号](?:完成|搞定)$"
 )
 _IS_NOT_DONE = phrase(
-    "[没未](?!问题|交[^，。]{0,3}[的那])|还[差得要在]|不[完了及好]|[快才再就]要?[完好改弄告]|了再|马上|差不多|一半|争取|正在|等|准备|打算|预计|能|无法|下周|进度|换成"
+    "[没未](?!问题|[交有签][^，。]{0,6}[的那])|还[差得要在]|不[完了及好]|[快才再就]要?[完好改弄告]|了再|马上|差不多|一半|争取|正在|等|准备|打算|预计|能|无法|下周|进度|换成|基本"
 )
-
-
-class ListedProblem(NamedTuple):
-    number: str
-    text: str
 
 
 @dataclass(frozen=True, slots=True)
-class OfSome:
-    """What is said of some problems. `plain` are its orders in the words that follow 1号, none where it is not understood."""
+class OfOne:
+    """What the `words` say of a problem: that it `is_done`, who takes it, or the plain sentence that asks for more time."""
 
-    numbers: tuple[str, ...]
+    number: str
     words: str
-    plain: tuple[str, ...]
+    is_done: bool = False
+    plan: Arranged = field(default_factory=Arranged)
+    later: str = ""
 
     @property
-    def more(self) -> str:
-        """What follows its first clause, where that holds its one order."""
+    def is_clear(self) -> bool:
+        return self.is_done or self.plan.who is not None or bool(self.later)
+
+    @property
+    def why_later(self) -> str:
+        """What follows the first clause, where that asks for it."""
         first, _, rest = self.words.partition("，")
-        holds_it = len(self.plain) == 1 and _AN_ORDER.search(first) and not _SLIPPED.search(rest)
-        return rest if holds_it else ""
+        return rest if _AN_ORDER.search(first) and self.plan.who is None else ""
 
 
-class _Turn(NamedTuple):
-    start: int
-    end: int
-    numbers: tuple[str, ...]
+def calls_them_problems(words: str) -> bool:
+    return _CALLS_THEM_PROBLEMS.search(words) is not None
 
 
-def down_the_list(words: str, listed: Sequence[ListedProblem], marked: Callable[[str], Said]) -> list[OfSome]:
+def down_the_list(
+    words: str, listed: Sequence[ListedProblem], marked: Marked, *, in_view: bool
+) -> list[OfOne]:
     """Nothing where it names none of them, asks, or wants something else with them."""
     if len(words) > LONGEST or mood.asks(words) or _IS_FOR_SOMETHING_ELSE.search(words):
         return []
-    turns = _joined(words, sorted([*_by_place(words, listed), *_by_matter(words, listed)]))
-    named = {number for one in turns for number in one.numbers}
-    if not named:
+    found = problem_turns(words, listed, in_view=in_view)
+    turns = [one for one in found if one.numbers]
+    said = without_their_names(words, found, marked) if turns else None
+    if said is None or said.text.count(IT) != len(turns):
         return []
-    others = tuple(one.number for one in listed if one.number not in named)
-    starts = [0, *(_start(words, one, before.end) for before, one in pairwise(turns))]
-    stretches = (
-        words[start:end].strip("，。；！ \n")
-        for start, end in zip(starts, [*starts[1:], len(words)], strict=True)
-    )
-    return [
-        OfSome(one.numbers or others, told, tuple(_plainly(marked(_BY_PLACE.sub("它", told)))))
-        for one, told in zip(turns, stretches, strict=False)
-    ]
+    stretches, of_all = _stretches(_A_TERM_FOR_ALL.sub("，", said.text))
+    shared = _of_one(said.part(of_all), "")
+    told: dict[str, OfOne] = {}
+    for turn, stretch in zip(turns, stretches, strict=True):
+        for one in _of_each(said.part(stretch), turn, words[turn.start : turn.end]):
+            if one.is_clear or one.number not in told:
+                told[one.number] = _with(one, shared)
+    return list(told.values())
 
 
-def _by_place(words: str, listed: Sequence[ListedProblem]) -> Iterator[_Turn]:
-    """The rest has no numbers yet."""
-    numbers = [one.number for one in listed]
-    for found in _BY_PLACE.finditer(words):
-        nth = found["nth"] and (
-            int(found["nth"]) if found["nth"].isdigit() else _COUNTED.index(found["nth"]) + 1
+def without_their_names(words: str, turns: Sequence[Turn], marked: Marked) -> Said:
+    """Every number that is left is a day."""
+    words = words.replace(IT, "其")
+    for one in reversed(turns):
+        words = words[: one.start] + (IT if one.numbers else "都") + words[one.end :]
+    return as_days(marked(words))
+
+
+def _stretches(text: str) -> tuple[list[str], str]:
+    """One for each `IT`; and what is said of them all, before the first or behind the last."""
+    places = [found.start() for found in re.finditer(IT, text)]
+    if len(places) == 1:
+        return [text], ""
+    starts = [_clause_start(text, 0, places[0])]
+    for before, at in pairwise(places):
+        starts.append(_start(text, starts[-1], before, at))
+    between = max(_PAUSES.find(text[at - 1]) for at in starts[1:])
+    has_days = re.search(DAY, text[starts[0] : starts[-1]])
+    of_all = (
+        found.start()
+        for found in CLAUSE.finditer(text, places[-1])
+        if found.start() > places[-1]
+        and (
+            _OF_ALL.search(found[0])
+            or (
+                re.match(f"请?[于在]?{DAY}", found[0])
+                and not has_days
+                and _PAUSES.find(text[found.start() - 1]) >= between
+            )
         )
-        meant = {
-            "nth": (numbers[::-1] if found["back"] else numbers)[nth - 1 : nth] if nth else [],
-            "first": numbers[:1],
-            "last": numbers[-1:],
-            "middle": numbers[1:-1] * (len(numbers) == len("上中下")),
-            "all": numbers * (_COUNTED.find(found[0][0].replace("两", "二")) + 1 == len(numbers)),
-            "number": [one for one in numbers if one == found["number"]],
-        }.get(found.lastgroup or "", [])
-        if meant or found["rest"]:
-            yield _Turn(*found.span(), tuple(meant))
+    )
+    end = next(of_all, len(text))
+    return [text[start:stop] for start, stop in pairwise([*starts, end])], text[: starts[0]] + text[end:]
 
 
-def _by_matter(words: str, listed: Sequence[ListedProblem]) -> Iterator[_Turn]:
-    for at in range(len(words) - 1):
-        pair = words[at : at + 2]
-        theirs = [one.number for one in listed if pair in one.text]
-        is_in_passing = pair in _COMMON and at > 0 and not _BEGINS_ONE.search(words, 0, at)
-        if len(theirs) == 1 and pair.isalpha() and not _TELLS_NOTHING.search(pair) and not is_in_passing:
-            yield _Turn(at, at + 2, (theirs[0],))
+def _clause_start(text: str, earliest: int, at: int) -> int:
+    return max([earliest, *(found.end() for found in _PAUSE.finditer(text, earliest, at))])
 
 
-def _joined(words: str, turns: Sequence[_Turn]) -> list[_Turn]:
-    """One for a problem that is named again, and for several in a row."""
-    joined: list[_Turn] = []
-    for one in turns:
-        last = joined[-1] if joined else None
-        if last and one.numbers and set(one.numbers) <= set(last.numbers):
-            joined[-1] = last._replace(end=one.end)
-        elif (
-            last
-            and one.numbers
-            and words[last.end : one.start].strip()
-            and _JOINS_TWO.fullmatch(words, last.end, one.start)
-        ):
-            joined[-1] = _Turn(last.start, one.end, (*last.numbers, *one.numbers))
+def _start(text: str, begun: int, before: int, at: int) -> int:
+    """With its clause; without a pause, with whoever takes it, where that is how the one `before` it began."""
+    if (start := _clause_start(text, before, at)) > before:
+        return start
+    takers = [*re.compile(f"[请由让]?{SOMEBODY}").finditer(text, before, at)]
+    return (
+        takers[-1].start()
+        if takers and re.search(SOMEBODY, text[_clause_start(text, begun, before) : before])
+        else at
+    )
+
+
+def _of_each(said: Said, turn: Turn, called: str) -> Iterator[OfOne]:
+    row = _EACH_HIS.search(said.text)
+    each = re.findall(SOMEBODY, row["row"]) if row else []
+    for at, number in enumerate(turn.numbers):
+        if row is None:
+            one = _of_one(said, called)
+        elif len(each) == len(turn.numbers):
+            one = _of_one(said.part(f"{IT}给{each[at]}{said.text[row.end() :]}"), called)
         else:
-            joined.append(one)
-    return joined
+            one = OfOne("", "")
+        measures = one.plan.measures.replace(IT, called if turn.by_matter else "")
+        yield replace(one, number=number, plan=replace(one.plan, measures=measures))
 
 
-def _start(words: str, turn: _Turn, earliest: int) -> int:
-    """With its clause; without a pause, with whoever takes it."""
-    pauses = [found.end() for found in _PAUSE.finditer(words, earliest, turn.start)]
-    takes = _TAKES_IT.search(words, max(earliest, turn.start - len("周建平负责")), turn.start)
-    return pauses[-1] if pauses else takes.start() if takes and takes.start() > earliest else turn.start
-
-
-def _plainly(said: Said) -> Iterator[str]:
-    """What is said first counts: whoever is named behind it, or in its reason, takes nothing over."""
-    later, given = _MORE_TIME.search(said.text), list(_GIVEN_TO.finditer(said.text))
-    before = said.part(said.text[: given[0].start()]) if given else said
-    if later is None and _is_over(before):
-        yield DONE
-        return
-    first = given[-1 if said.has(_SLIPPED) else 0] if given else None
-    person = said.marks.value(first["to"] or first["he"]).person if first else None
-    if first and person and not (later and later.start() < first.start()):
-        by = _BY_WHEN.search(said.text) if later is None else None
-        yield f"交给{person.name}整改" + (f"，{said.marks.plain(by[1])}前完成" if by else "")
+def _of_one(said: Said, called: str) -> OfOne:
+    """What is said first counts: whoever is named in the reason for more time takes nothing over."""
+    words = said.marks.plain(said.text).replace(IT, called).strip(_PAUSES)
+    later = _MORE_TIME.search(said.text)
+    plan = arranged(said.part(said.text[: later.end()]) if later else said)
     if later is not None:
         until = later["until"] or later["rather"]
-        yield "申请延期" + said.marks.plain(f"到{until}" if until else later["by"])
+        asks_for = "申请延期" + said.marks.plain(f"到{until}" if until else later["by"])
+        return OfOne(
+            "", words, plan=replace(plan, measures="") if plan.is_an_order else Arranged(), later=asks_for
+        )
+    somebody = re.search(SOMEBODY, said.text) if plan.who is not None else None
+    if _is_over(said.part(said.text[: somebody.start()]) if somebody else said, called):
+        return OfOne("", words, is_done=True)
+    return OfOne("", words, plan=plan)
 
 
-def _is_over(said: Said) -> bool:
+def _with(one: OfOne, shared: OfOne) -> OfOne:
+    """What is said of all stands where nothing else is said of one."""
+    if one.plan.who is not None:
+        return replace(one, plan=replace(one.plan, by=one.plan.by or shared.plan.by))
+    is_only_named = not one.is_clear and not _IS_NOT_DONE.search(one.words)
+    is_too_slow = not one.is_clear and bool(shared.later)
+    return replace(shared, number=one.number) if shared.is_clear and (is_only_named or is_too_slow) else one
+
+
+def _is_over(said: Said, called: str) -> bool:
     days = (day.on(said.today, Tense.PAST, said.calendar) or said.today for day in said.values(DAY))
-    is_to_come = any(day > said.today for day in days) or re.search(f"{DAY}之?前", said.text)
-    return bool(_IS_DONE.search(said.words)) and not _IS_NOT_DONE.search(said.words) and not is_to_come
-
-
-DONE = "整改完成了"
+    is_to_come = any(day > said.today for day in days) or re.search(f"{DAY}[之以]?前", said.text)
+    words = said.marks.plain(said.text).replace(IT, called).strip(_PAUSES)
+    return bool(_IS_DONE.search(words)) and not _IS_NOT_DONE.search(words) and not is_to_come
