@@ -15,6 +15,7 @@ from bot.language.exactly.addressees import (
     whole_row,
 )
 from bot.language.exactly.addressing import ALL, PASSED_ON, TO
+from bot.language.exactly.who_is_told import told_as_well
 from bot.language.intents import Intent, Reading, Slots, Values
 from bot.language.marking.marks import NAME
 from bot.language.marking.mood import asks
@@ -170,17 +171,10 @@ def _without(whom: _Whom, less: Sequence[Slots]) -> _Whom | None:
     return _Whom(left, list(dict.fromkeys([*whom.but, *unnamed])))
 
 
-_TO_HIM_TOO = phrase(
-    f"(?:(?:把?(?:刚才|上面)?的?[这那]?[条个]?(?:通知|消息|话)?|同样的话)[也再]|[也再])(?:发给|通知|告诉)一?[下份]?{_ONE}一?[下份声]?[吧。]*"
-)
-
-
 def to_them_too(said: Said, words: str) -> Reading | None:
     """刚才那条也发给孙涛, where these words have just gone out."""
-    found = _TO_HIM_TOO.fullmatch(said.words)
-    circles = whole_row(found[1], said) if found else []
-    is_plain = all(one.get(TO) == PASSED_ON for one in circles) or not said.words.startswith(("也", "再"))
-    return Reading(Intent.NOTIFY, to_these({WORDS: words}, circles, ())) if circles and is_plain else None
+    circles = told_as_well(said)
+    return Reading(Intent.NOTIFY, to_these({WORDS: words}, circles, ())) if circles else None
 
 
 _PICKS = phrase(

@@ -33,7 +33,11 @@ _BRANCHES = phrase(
     f"(?:的?(?P<members>(?:全体|所有)?(?:党员|同志|人)们?)(?=[，： ]|$)|(?:的(?=书记|{_POSTS}))?{_WHO_OF_THEM})"
 )
 _A_POST = phrase(_WHO_OF_THEM)
+_OF_EVERY_BRANCH = phrase(
+    f"(?:[0-9]{{2,3}}个党?支部的?|(?=(?:书记|{_POSTS})们))(?=书记|{_POSTS}){_WHO_OF_THEM}"
+)
 _LEADERS = phrase("党?小?组长")
+_EVERYBODY = phrase("(?:[两三]个|各个?)党?小?组(?![长会织])|其[他余]的?(?:党员|同志)")
 _INSPECTORS = phrase("(?:各位?|全体|所有)?检查员们?")
 _AND = phrase("(?:同志)?们?(?:还有|以及|[、和跟与及])")
 _PAUSE = phrase("(?:同志)?们?[， ]*")
@@ -41,7 +45,8 @@ _ENDS = phrase("(?:同志)?们?(?:[，： ]|$)")
 _ENDS_SURELY = phrase("(?:[， ][^，。： ]{2,3}){0,12}(?:同志)?们?：|$")
 _TELL_WHICH = (None, INSPECTORS)
 """第三支部李娜, 检查员赵明远: they only say which person it is."""
-_ONLY_JOINS = phrase(f"(?:{BRANCH}|[、和跟与及， ])+")
+_ONLY_JOINS = phrase(f"(?:{BRANCH}|[、和跟与及， ]|还有)+")
+_SO_MANY = phrase("[两三四五]个(?=党?支部)")
 
 
 def row_at(words: str, said: Said) -> tuple[list[Values], int]:
@@ -76,9 +81,9 @@ def may_oversee(said: Said) -> bool:
 def _in_one_breath(words: str, at: int, said: Said) -> tuple[list[Values], int]:
     circles: list[Values] = []
     end = at
-    while found := _circle(words, at, said):
+    while found := circle_at(words, at, said):
         which = (
-            _circle(words, found[1] + words.startswith("的", found[1]), said)
+            circle_at(words, found[1] + words.startswith("的", found[1]), said)
             if "names" not in found[0]
             else None
         )
@@ -90,8 +95,11 @@ def _in_one_breath(words: str, at: int, said: Said) -> tuple[list[Values], int]:
     return circles, end
 
 
-def _circle(words: str, at: int, said: Said) -> tuple[Values, int] | None:
+def circle_at(words: str, at: int, said: Said) -> tuple[Values, int] | None:
+    """The one that begins there, and where it ends."""
     speaker = said.speaker
+    if speaker.offices and (every := _EVERYBODY.match(words, at)):
+        return {TO: "all"}, every.end()
     if may_oversee(said) and (found := _of_the_organ(words, at, said)):
         return found
     several = all_named(said.part(words[at : at + LONGEST])) if speaker.offices else []
@@ -100,7 +108,8 @@ def _circle(words: str, at: int, said: Said) -> tuple[Values, int] | None:
         return (
             {TO: to, "group": _number(words[at:end]) or speaker.group} if to == "group" else {TO: to}
         ), end
-    if speaker.offices & RECORDING and (leaders := _LEADERS.match(words, at)):
+    is_his_own = words.endswith(("我", "们", "咱"), 0, at)
+    if speaker.offices & RECORDING and not is_his_own and (leaders := _LEADERS.match(words, at)):
         return {TO: "leaders"}, leaders.end()
     people = {one.words: one.person.name for one in said.values(NAME) if one.person is not None}
     people |= {name: name for name in people.values()}
@@ -111,6 +120,8 @@ def _circle(words: str, at: int, said: Said) -> tuple[Values, int] | None:
 def _of_the_organ(words: str, at: int, said: Said) -> tuple[Values, int] | None:
     if found := _INSPECTORS.match(words, at):
         return {TO: INSPECTORS}, found.end()
+    if found := _OF_EVERY_BRANCH.match(words, at):
+        return _post(found), found.end()
     found = _BRANCHES.match(words, at)
     named = _branches(found["which"], said) if found else None
     if found is None or named is None:
@@ -121,7 +132,7 @@ def _of_the_organ(words: str, at: int, said: Said) -> tuple[Values, int] | None:
 
 def _branches(words: str, said: Said) -> list[str] | None:
     """None where the words are more than their names."""
-    marked = said.branches.mark(words, said.marks)
+    marked = said.branches.mark(_SO_MANY.sub("", words), said.marks)
     if not _ONLY_JOINS.fullmatch(marked):
         return None
     named = map(said.marks.value, re.findall(BRANCH, marked))

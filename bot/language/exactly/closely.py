@@ -32,6 +32,7 @@ from bot.language.exactly.the_others import of_all_as_well
 from bot.language.exactly.those_who import those_who
 from bot.language.exactly.two_answers import SHORTEST, in_two, may_need_two
 from bot.language.exactly.urged import of_those_listed, urged_there
+from bot.language.exactly.who_is_told import MAY_NAME_THEM, told_anywhere
 from bot.language.exactly.word_of_mouth import only_by_word_of_mouth
 from bot.language.exactly.worded import may_be_worded, worded
 from bot.language.intents import WRITES, Asked, Intent, PartSaid, Reading, Sure, Understanding
@@ -74,6 +75,7 @@ class Closely:
         found = of_no_such_branch(text, without_what_is_in_it(text, self._of_all(text, plainly)), self.marked)
         found = (of_nothing_kept(self.whole(text), found) if may_be_of_nothing_kept(text) else None) or found
         found = (told_to_a_row(self.marked(text), found) if MAY_TELL.search(text) else None) or found
+        found = (told_anywhere(self.marked(text), found) if MAY_NAME_THEM.search(text) else None) or found
         if any(WORDS in one.slots for one in found.readings):
             return replace(as_dictated(text, found), stands="", turned=False)
         if MAY_BE_FOR_OTHERS.search(text) and (theirs := not_his_own(self.whole(text), found)) != found:

@@ -52,7 +52,8 @@ _WHERE_OR_WHAT_FOR = phrase(f"^(?!.*{NAME}).*(?:出差|[去到] ?)[ ]?$")
 """出差 万州 送达: where nobody else is named, what follows a journey is no stranger."""
 _BEGINS_A_LEAVE = phrase("(?:[今明后]天|[下本这]?周[一二三四五])[^，。]{0,8}请个?假")
 _WHOM_TO_TELL = phrase("(?:通知|告诉|转告|让|提醒(?:一下)?|[催问]一?下?)$")
-_TELLS = phrase(".{0,4}(?:通知|告诉|转告|提醒)")
+_TELLS = phrase(".{0,4}(?:通知|告[诉知]|转告|提醒|[跟给][^，。]{4,16}说)")
+_AND = ("、", "和", "跟")
 _IS_SOMEBODY = phrase(
     "同志|[说讲]一?[下声]|[带捎留][个句]|书记(?!员)|谈[心话了过]|[， ]?[一二三四五六七八九十0-9]{1,3}支部的"
 )
@@ -139,12 +140,18 @@ class Directory:
         if not own and BOUNDARY.search(text[:at]) and _IS_SOMEBODY.match(text, at + len(words)):
             return True
         last_of_them = before == "、" and text.startswith("：", at + len(words))
-        in_a_row = before == "、" and at > 2 and self.covers(text, at - 2, at - 1)
-        in_a_row = in_a_row and _TELLS.match(text) is not None
+        in_a_row = _TELLS.match(text) is not None and self._is_beside_another(text, at, at + len(words))
         if not own and (_WHOM_TO_TELL.search(text, 0, at) or last_of_them or in_a_row):
             return True
         return own or (
             len(words) > 2 and (words[0] not in _NOT_A_NAME or BOUNDARY.search(text[:at]) is not None)
+        )
+
+    def _is_beside_another(self, text: str, start: int, end: int) -> bool:
+        before, behind = start - text.endswith(_AND, 0, start), end + text.startswith(_AND, end)
+        return any(
+            text[max(0, before - size) : before] in self._exact or text[behind : behind + size] in self._exact
+            for size in (2, 3, 4)
         )
 
     def mark_spoken(self, text: str, speaker: Person, marks: Marks) -> str:

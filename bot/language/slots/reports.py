@@ -19,6 +19,7 @@ from bot.language.slots.several import Gathering, sessions
 from bot.language.slots.shares import with_shares
 from bot.language.slots.stages import without_ratings
 from bot.language.slots.tallying import tallied
+from bot.language.slots.there_after_all import as_it_turned_out
 from bot.language.slots.topics import Topic, place, take_topic
 
 CHINESE_DIGITS = "零一二三四五六七八九十"
@@ -84,7 +85,7 @@ def _report(session: Gathering, whole: Said, surely: bool) -> Reading | None:
     topic, said = take_topic(session.said)
     event = session.event
     code = event.event.value if event is not None and event.event is not None else None
-    come = tallied(said.part(without_ratings(said.text)) if "优秀" in said.text else said)
+    come = tallied(as_it_turned_out(said.part(without_ratings(said.text)) if "优秀" in said.text else said))
     if _too_many_votes(come.slots):
         said.ask("票数比实到的人还多，请核对。")
     if not come.is_said:
@@ -106,7 +107,7 @@ def _report(session: Gathering, whole: Said, surely: bool) -> Reading | None:
         time=time.at if time else None,
         place=place(said),
         topic=topic.text if topic else None,
-        group=session.group or _own_group(said, event),
+        group=None if _counts_by_groups(said, code) else session.group or _own_group(said, event),
         branch=_whose(said),
         minutes=lasted(said),
         party_work=True if topic and topic.party_work else None,
@@ -124,6 +125,15 @@ _WITH_ANOTHER = phrase(f"(?<!{BRANCH})(?:[和跟与同]{BRANCH}(?=联合|一起|
 def _whose(said: Said) -> str | None:
     """和五支部联合开展: the speaker's own, and not the partner's."""
     return said.part(_WITH_ANOTHER.sub("", said.text)).branch_name(default=False)
+
+
+_A_GROUP = phrase(f"({NUMBER})党?小?组")
+
+
+def _counts_by_groups(said: Said, event: str | None) -> bool:
+    """今天党课，一组全到，二组差一个: it was the whole branch's."""
+    groups = {said.marks.value(one) for one in _A_GROUP.findall(said.text)}
+    return len(groups) > 1 and event not in (None, Event.GROUP_MEETING)
 
 
 def _too_many_votes(slots: Slots) -> bool:
