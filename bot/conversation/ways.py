@@ -60,6 +60,7 @@ from bot.conversation.signed_for import all_the_rest, himself_at_least
 from bot.conversation.spoken_of import of_the_last_answer
 from bot.conversation.struck_out import to_be_voided, under_another_kind
 from bot.conversation.studied_otherwise import studied_otherwise
+from bot.conversation.those_absent import not_absent_after_all
 from bot.conversation.those_shown import of_those_shown
 from bot.conversation.todays_meeting import (
     as_he_was_asked_to,
@@ -102,6 +103,7 @@ TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     what_counts.its_length,
     _however_read(what_counts.no_party_work),
     with_other_hours,
+    not_absent_after_all,
     himself_at_least,
     _however_read(of_the_draw),
     _however_read(of_the_meeting_shown),

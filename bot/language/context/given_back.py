@@ -30,7 +30,7 @@ _NEEDS_NONE = phrase(
     f"{_OF_A_LEAVE}(?:[^不没别]{{0,8}}(?:{_GOES})|去了)|(?:{_GOES})[^假]{{0,10}}{_OF_A_LEAVE}|不(?:用|需要)?请假?了|不用给我[算记]请?假了"
 )
 _THAT_ONE_GOES = phrase(
-    f"(?:[那这前后][一两]?[个条张次]|{DAY}|请的|剩下的|其[他余]的)[^不没别]{{0,6}}(?:{_GOES}|去了吧|当我没[说请])"
+    f"(?:[那这前后][一两]?[个条张次]|{DAY}|请的|剩下的|其[他余]的?|别的|{PERIOD}的)[^不没别]{{0,6}}(?:{_GOES}|去了吧|当我没[说请])"
 )
 _IS_NOT_SURE = phrase(
     "可能|也许|估计|应该|大概|争取|尽量|要是|如果|假如|万一|的话|不一定|说不[定准好]|再说|到时|为啥|为什么|怎么|咋|谁|[被已]经?[撤取删]|错|恢复"
@@ -45,12 +45,12 @@ _IS_MOVED = phrase("假.{0,2}[改挪换]|[改挪换]成")
 _MOVED_TO = phrase(f"(?:[改挪推调延换]|提前)[期迟后]?[到成在至]?(?:{DAY}|{PERIOD}|{PART})+")
 _ALL = phrase("都|全|统统|通通|所有|一[起块并]|[两俩仨三几23][个条张次周]|[俩仨]|[那这]些")
 _FIRST_OR_LAST_TWO = phrase("(?<!前)([前后])面?[两俩]")
-_VERBS = phrase(f"{_GOES}|{STAYS}")
+_STAYS = phrase(f"{STAYS}|只留|留下|^除了|还是?[要得]请|还请假")
+_VERBS = phrase(f"{_GOES}|{_STAYS.pattern}")
 _NAMES_NONE = phrase("刚才?|这[两几](?:个?星期|周|个?礼拜)")
 """Beside a word for all of them."""
 _OF_A_TIME = phrase(f"刚|{PERIOD}")
-_AND = phrase("(?<=.)[和跟、](?=.)")
-_STAYS = phrase(f"{STAYS}|只留|^除了")
+_AND = phrase(f"(?<=.)[和跟、](?=.)|(?<={DAY})(?={DAY})")
 
 
 @dataclass(frozen=True, slots=True)
@@ -78,10 +78,11 @@ def given_back(said: Said, leaves: Sequence[Traits], *, just_asked: bool = False
     if [] in named:
         return None
     meant = [at for at in free if not named or any(at in fits for fits in named)]
-    of_all = any(_ALL.search(said.marks.plain(one)) for one in giving)
+    of_all = any(_ALL.search(said.marks.plain(one)) for one in giving) or bool(staying and not named)
     for story in (one for one in clauses if one not in (*giving, *staying) and len(named) < 2 and not of_all):
         meant = [at for at in meant if at in _called(said, story, leaves)] or meant
-    is_open = len(meant) > max(len(named), 1) and not of_all
+    so_many = sum(len(_AND.split(one)) for one in giving) if named else 1
+    is_open = (len(meant) > so_many and not of_all) or everyone in spared
     by_name = of_all or meant != everyone or (is_open and len(clauses) > 1)
     return GivenBack(tuple(meant), is_open, by_name, said.part(giving[0])) if meant else None
 

@@ -13,7 +13,7 @@ from bot.language.exactly.relaying import to_him
 from bot.language.intents import Intent, Reading, Understanding, Values
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
-from bot.language.slots.nudging import WORDS
+from bot.language.slots.nudging import BOTH, WORDS
 
 LONGEST, ENOUGH, A_FEW_WORDS = 160, 3, 30
 MAY_NAME_THEM = phrase(
@@ -53,7 +53,7 @@ _SPARES = tuple(
 )
 _MAY_SPARE = phrase("除|不[用必含包]")
 _SAYS_IT_OURSELVES = phrase(
-    "签到|打卡|补学|补课|整改|签收|[0-9]号|登记|承诺|践诺|申报|[开到参][^，。]{0,8}会|会议|党[课日]|[大委组活]会|学习(?![资材笔])|[请的准批]假|不对|[说打]错"
+    "签到|打卡|补学|补课|整改|签收|[0-9]号|登记|承诺|践诺|申报|[开到参][^，。]{0,8}会|会议|民主评议|党[课日]|[大委组活]会|学习(?![资材笔])|[请的准批]假|不对|[说打]错"
 )
 """Our own reminders and notices say that, or it is a matter of its own."""
 _MAY_BE_TAKEN_FOR = frozenset({Intent.NOTIFY, Intent.OTHER, Intent.HELP})
@@ -84,7 +84,11 @@ def told_anywhere(said: Said, read: Understanding) -> Understanding | None:
     orders = list(_orders(words, said))
     told = _with_their_words(words, orders)
     is_in_words = all(WORDS in one.slots for one in read.readings)
-    if not told or (not is_in_words and not _is_of_nothing_else(read, told)):
+    if (
+        not told
+        or (not spared and _is_to_one(orders))
+        or (not is_in_words and not _is_of_nothing_else(read, told))
+    ):
         return None
     notices = tuple(
         Reading(
@@ -97,6 +101,11 @@ def told_anywhere(said: Said, read: Understanding) -> Understanding | None:
     )
     is_as_read = [_whom(one) for one in notices] == [_whom(one) for one in read.readings]
     return None if is_in_words and (is_as_read or _reaches_more(read, notices)) else Understanding(notices)
+
+
+def _is_to_one(orders: Sequence[_Order]) -> bool:
+    circles = [circle for one in orders for circle in one.circles]
+    return len(circles) == 1 and len(named_in(circles)) == 1 and BOTH not in circles[0]
 
 
 def _is_of_nothing_else(read: Understanding, told: Sequence[str]) -> bool:
@@ -176,6 +185,8 @@ def _rows(words: str, at: int, said: Said) -> Iterator[_Row]:
     circles: list[Values] = []
     is_plain, has_a_pause = True, False
     while found := circle_at(words, at, said) or circle_at(words, _behind(_OURS, words, at), said):
+        if "names" in found[0] and words.endswith(("支部", "支部的", "检查员"), 0, at):
+            circles = circles[:-1]  # it only says which person it is
         circles.append(found[0])
         end = _behind(_LABEL, words, found[1])
         end = (
