@@ -30,5 +30,7 @@ def not_absent_after_all(
     if found is None:
         return None
     names, presence = found
-    change = {"leave": [{"name": one} for one in names]} if presence is Presence.LEAVE else {"names": names}
+    change = (
+        {"leave": [{"name": one} for one in names]} if presence is Presence.ON_LEAVE else {"names": names}
+    )
     return Understanding((reading(Intent.AMEND, record=last.id, **change),))

@@ -24,4 +24,4 @@ def as_it_turns_out(said: Said, absent: list[str]) -> tuple[list[str], Presence]
     many = they.first(NUMBER) or (len(absent) if "们" in found["they"] else 1)
     meant = named or absent * (many == len(absent))
     fits = meant and set(meant) <= set(absent)
-    return (meant, Presence.LEAVE if found["leave"] else Presence.PRESENT) if fits else None
+    return (meant, Presence.ON_LEAVE if found["leave"] else Presence.PRESENT) if fits else None

@@ -56,7 +56,7 @@ _SAYS_IT_OURSELVES = phrase(
     "签到|打卡|补学|补课|整改|签收|[0-9]号|登记|承诺|践诺|申报|[开到参][^，。]{0,8}会|会议|民主评议|党[课日]|[大委组活]会|学习(?![资材笔])|[请的准批]假|不对|[说打]错"
 )
 """Our own reminders and notices say that, or it is a matter of its own."""
-_MAY_BE_TAKEN_FOR = frozenset({Intent.NOTIFY, Intent.OTHER, Intent.HELP})
+_MAY_BE_TAKEN_FOR = frozenset({Intent.NOTIFY, Intent.OTHER, Intent.HELP, Intent.WHOAMI})
 
 
 @dataclass(frozen=True, slots=True)

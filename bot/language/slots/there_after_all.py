@@ -1,10 +1,10 @@
 """于到没签到但是人在; 俩人没来都请假了: a word of absence that the next words take back, in the report of a meeting."""
 
-from bot.language.marking.marks import NAME
+from bot.language.marking.marks import NAME, NUMBER
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
-_WHO = f"(?P<who>{NAME}(?:(?:同志)?[、和跟]?{NAME}){{0,8}})(?:同志)?(?:[俩仨]人?|.[个位]人?)?"
+_WHO = f"(?P<who>{NAME}(?:(?:同志)?[、和跟]?{NAME}){{0,8}})(?:同志)?(?:{NUMBER}[个位]?人?)?"
 _UNSIGNED = "(?:搞?忘[了记]?了?|[没未]有?|漏)(?:签[到字名上成]?|打卡|扫码)了?"
 _CAME = "(?:其实)?人?都?(?:是?[来到]了的?|是?在[场的]?|到[会场]了?|参加了)[哈啊呀]?"
 _BUT = "[， ]?(?:但是?|不过|只是|就是|可是?)?"
