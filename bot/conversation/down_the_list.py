@@ -3,18 +3,21 @@
 from collections.abc import Callable, Iterator, Sequence
 from functools import partial
 
+from bot.affairs import problems
 from bot.conversation.card_of_a_step import number_on
 from bot.conversation.deciding import JUST
 from bot.conversation.for_others import shown_first
 from bot.conversation.last_step import EXCHANGES
 from bot.conversation.push_answered import noted
 from bot.conversation.router import Message
+from bot.conversation.spoken_of import shown_last
 from bot.conversation.which_problem import FRESH, ours
 from bot.domain.case import Action, Case
 from bot.language.context.arranged import Arranged, are_swapped, rearranged
 from bot.language.context.down_the_list import OfOne, calls_them_problems, down_the_list, without_their_names
-from bot.language.context.problem_turns import ListedProblem, problem_turns
+from bot.language.context.problem_turns import ListedProblem, problem_turns, spelled_out
 from bot.language.context.replies import problems_in
+from bot.language.context.verdicts import verdict
 from bot.language.context.with_a_step import its_own_words
 from bot.language.intents import Intent, PartSaid, Reading, Sure, Understanding
 from bot.language.marking.mood import forwarded
@@ -47,19 +50,37 @@ def of_the_listed(message: Message, as_usual: AsUsual, work: Work) -> tuple[Part
     if not cases:
         return ()
     words, shown = clean(message.text), work.cases.shown(str(message.address), message.at - FRESH)
-    has_the_list = bool(shown) and cases.keys() >= set(shown)
+    has_the_list = (
+        bool(shown)
+        and cases.keys() >= set(shown)
+        and not (message.sender.roles and verdict(_marked(message, words)))
+    )
     listed = [ListedProblem(one, cases[one].item.problem) for one in (shown if has_the_list else cases)]
     in_view = has_the_list or (calls_them_problems(words) and not message.sender.roles)
     if changed := _changed(message, words, listed, cases, work):
         plain = _plain(as_usual)
         is_read = [_what(one)[:3] for one in plain] == [_what(one)[:3] for one in changed]
         return _as_parts(changed) if _is_of_nothing_else(plain, Intent.REVOKE) and not is_read else ()
-    told = down_the_list(words, listed, partial(_marked, message), in_view=in_view)
+    spelled = _spelled_out(message, words, work)
+    told = down_the_list(spelled, listed, partial(_marked, message), in_view=in_view)
     steps = [step for one in told for step in _steps(message, one)]
-    if not steps or not _does_more(told, steps, _plain(as_usual), has_the_list=has_the_list):
+    if not steps or not _does_more(
+        told, steps, _plain(as_usual), is_before_him=has_the_list or spelled != words
+    ):
         return ()
     left = (noted(f"{one.number}号没有登记什么，还是原来那样。") for one in told if not one.is_clear)
     return (*(PartSaid(message.text, one) for one in left), *_as_parts(steps))
+
+
+def _spelled_out(message: Message, words: str, work: Work) -> str:
+    if spelled_out(words, "1", "某") == words:
+        return words
+    shown, last = (
+        problems_in(shown_last(message, work)),
+        problems.last_step(work, message.sender, message.at - JUST),
+    )
+    he = message.roster.person(last.responsible) if last is not None and last.responsible else None
+    return spelled_out(words, shown[0] if len(shown) == 1 else "", he.name if he else "")
 
 
 def _marked(message: Message, words: str) -> Said:
@@ -81,12 +102,17 @@ def _is_of_nothing_else(plain: Sequence[Reading], *but: Intent) -> bool:
 
 
 def _does_more(
-    told: Sequence[OfOne], steps: Sequence[Reading], plain: Sequence[Reading], *, has_the_list: bool
+    told: Sequence[OfOne], steps: Sequence[Reading], plain: Sequence[Reading], *, is_before_him: bool
 ) -> bool:
     """Several plans are always shown; one, where the usual reading has lost who or when, or takes him for a measure."""
     taken = [one for one in plain if one.intent in _STEPS]
     plans = [one for one in steps if one.intent is Intent.PLAN_ITEM]
-    if not _is_of_nothing_else(plain) or (
+    others = [
+        one
+        for one in plain
+        if one.intent is not Intent.OBJECT_ITEM or number_on(one) not in map(number_on, plans)
+    ]
+    if not _is_of_nothing_else(others) or (
         set(map(_what, steps)) <= set(map(_what, taken)) and len(plans) < 2
     ):
         return False
@@ -102,7 +128,7 @@ def _does_more(
         )
     if len(told) == 1 and any(one.intent in (*_STEPS, Intent.AMEND) or WORDS in one.slots for one in plain):
         return False  # with its reason and its measures
-    return has_the_list or any(one.plan.is_an_order for one in told)
+    return is_before_him or any(one.plan.is_an_order for one in told)
 
 
 def _steps(message: Message, told: OfOne) -> Iterator[Reading]:
@@ -151,7 +177,11 @@ def _changed(
     if not plans or len(turns) > 1:
         return []
     said = without_their_names(words, turns, partial(_marked, message))
-    if are_swapped(said) and len(plans) == len("甲乙"):
+    if (
+        are_swapped(said)
+        and len(plans) == len("甲乙")
+        and {one.who for one in plans.values()} >= set(said.known())
+    ):
         pairs = zip(plans.items(), reversed(plans.values()), strict=True)
         return [_planned(number, Arranged(other.who, one.by, one.measures)) for (number, one), other in pairs]
     his = [number for number, one in plans.items() if one.who in said.known()]
@@ -167,5 +197,7 @@ def _changed(
             or (new.who and not (turns or his or are_alike))
         ):
             return []
+        if new.by is not None and new.by > problems.due(message.house, cases[number]):
+            return []  # that is more time, and has to be asked for
         changed.append(_planned(number, Arranged(new.who or now.who, new.by or now.by, now.measures)))
     return changed

@@ -14,14 +14,14 @@ from bot.language.context.problem_turns import ListedProblem, Turn, problem_turn
 from bot.language.marking import mood
 from bot.language.marking.days import Tense
 from bot.language.marking.items import as_days
-from bot.language.marking.marks import DAY, LENGTH, PERIOD
+from bot.language.marking.marks import DAY, LENGTH, NAME, PERIOD
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
 Marked = Callable[[str], Said]
 LONGEST = 120
 _IS_FOR_SOMETHING_ELSE = phrase(
-    "通知|告诉|转告|提醒|(?<!跟你)说一?[声下]|^催|异议|申诉|签收|撤|措施|照片|附件|要是|如果|不属实|发.?消息|假|议程|党日|党课|大会|活动|不用延|查一?下|我催|不归|的会(?!议)|(?:安排|买|写|准备)好"
+    "通知|告诉|转告|提醒|(?<!跟你)说一?[声下]|^催|异议|申诉|签收|撤|措施|照片|附件|要是|如果|不属实|发.?消息|假|大家|值班|一直|(?<![号日天一二三四五底])以前|了就行|(?:不要|不能|别)[再]?[拖延]|周五学习|主持人?[换改是]|支委会(?![^，。]{0,4}[记签])|小组会|议程|党日|党课|大会|活动|不用延|查一?下|我催|不归|的会(?!议)|(?:安排|买|写|准备)好"
 )
 _CALLS_THEM_PROBLEMS = phrase("(?<!没)(?<!没有)问题|整改")
 _PAUSES = " ，；。！\n"
@@ -29,6 +29,8 @@ _PAUSES = " ，；。！\n"
 _PAUSE = phrase(f"[{_PAUSES}]")
 _OF_ALL = phrase("都|均|全部|统一")
 _A_TERM_FOR_ALL = phrase(f"(?<![{IT}{_PAUSES}限间])(?=[都均]是?{DAY})")
+_HE_AND_IT = phrase(f"{NAME} ?{IT}")
+_WHO_FIRST = phrase(f"(?:{NAME} ?{IT}[，；。 ]?)+")
 _EACH_HIS = phrase(
     f"(?:分别|依次|按顺序)[^{_PAUSES}]{{0,3}}?(?P<row>{SOMEBODY}(?:(?:同志)?[、和 ，]?{SOMEBODY})+)"
 )
@@ -107,6 +109,8 @@ def _stretches(text: str) -> tuple[list[str], str]:
     places = [found.start() for found in re.finditer(IT, text)]
     if len(places) == 1:
         return [text], ""
+    if _WHO_FIRST.fullmatch(text):
+        return _HE_AND_IT.findall(text), ""
     starts = [_clause_start(text, 0, places[0])]
     for before, at in pairwise(places):
         starts.append(_start(text, starts[-1], before, at))
@@ -126,7 +130,9 @@ def _stretches(text: str) -> tuple[list[str], str]:
         )
     )
     end = next(of_all, len(text))
-    return [text[start:stop] for start, stop in pairwise([*starts, end])], text[: starts[0]] + text[end:]
+    return [text[start:stop].rstrip("、") for start, stop in pairwise([*starts, end])], text[
+        : starts[0]
+    ] + text[end:]
 
 
 def _clause_start(text: str, earliest: int, at: int) -> int:
@@ -161,7 +167,7 @@ def _of_each(said: Said, turn: Turn, called: str) -> Iterator[OfOne]:
 
 def _of_one(said: Said, called: str) -> OfOne:
     """What is said first counts: whoever is named in the reason for more time takes nothing over."""
-    words = said.marks.plain(said.text).replace(IT, called).strip(_PAUSES)
+    words = said.marks.plain(said.text).replace(IT, "" if called.startswith("除") else called).strip(_PAUSES)
     later = _MORE_TIME.search(said.text)
     plan = arranged(said.part(said.text[: later.end()]) if later else said)
     if later is not None:

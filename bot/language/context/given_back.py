@@ -16,7 +16,7 @@ from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
 LONGEST = 60
-_WHICH = f"{DAY}|{PERIOD}|{PART}|{EVENT}|这{LENGTH}|元旦|[以之]后|[这那][两俩几三]?[个次天回周]|学习|[的我俺人那会和跟、]"
+_WHICH = f"{DAY}|{PERIOD}|{PART}|{EVENT}|这{LENGTH}|[这那][两俩几三]?[个次天回周]|学习|[的我俺人那会和跟、]"
 _CAN = (
     "(?:能|可以)(?:正常|按时|准时)?(?:[来去到]场?|参加|赶[上到]|赶回来)|赶得(?:[上及]|回来)|[来去]得[了成到]"
 )
@@ -27,17 +27,17 @@ _COMES = phrase(f"(?:.{{0,8}}了)?{_BEFORE}(?:{_CAN}|{_WILL}){_BEHIND}")
 _GOES = "撤[销消回掉]?|收回|[销消][了掉]|删[除掉]?|[作做]废|[去划退]掉|抹[了掉]|取消|不(?:需?要|用|算数?|作数|留)了|用不[上着]了"
 _OF_A_LEAVE = "(?<![作造虚放寒暑休年])假(?![期日的如])"
 _NEEDS_NONE = phrase(
-    f"{_OF_A_LEAVE}(?:[^不没别]{{0,8}}(?:{_GOES})|去了)|(?:{_GOES})[^假]{{0,10}}{_OF_A_LEAVE}|不(?:用|需要)?请假?了|不用给我[算记]请?假了"
+    f"{_OF_A_LEAVE}(?:[^不没别]{{0,8}}(?:{_GOES})|(?<!请假)去了)|(?:{_GOES})[^假]{{0,10}}{_OF_A_LEAVE}|不(?:用|需要)?请假?了|不用给我[算记]请?假了"
 )
 _THAT_ONE_GOES = phrase(
-    f"(?:[那这前后][一两]?[个条张次]|{DAY}|请的|剩下的|其[他余]的?|别的|{PERIOD}的)[^不没别]{{0,6}}(?:{_GOES}|去了吧|当我没[说请])"
+    f"(?:[那这前后][一两]?[个条张次]|{DAY}|请的|剩下的|其[他余]的?|别的|{PERIOD}的)(?:{_WHICH}|[就也都先给帮吧请]){{0,6}}(?:{_GOES}|去了吧|当我没[说请])"
 )
 _IS_NOT_SURE = phrase(
     "可能|也许|估计|应该|大概|争取|尽量|要是|如果|假如|万一|的话|不一定|说不[定准好]|再说|到时|为啥|为什么|怎么|咋|谁|[被已]经?[撤取删]|错|恢复"
-    "|(?<!推)[晚迟]|早[走退]|提前[走离]|半[天场程]|线上|补学|提醒|通知|问题|整改|问一?下|不$|以后还?能"
+    "|(?:不想|不是要?|没有?)[撤取删销]|[理事]由|原因|[以之]后的|名单|(?<!推)[晚迟]|早[走退]|提前[走离]|半[天场程]|线上|补学|提醒|通知|问题|整改|问一?下|不$|以后还?能"
 )
 _IS_AWAY = phrase(
-    "[来去到]不[了成]|参加不了|不行了|赶不|不能|没法|(?<!不需)[要得想再]请|(?<![不用要])请[个一假下](?!.{0,6}了)|给我请|改请"
+    "[来去到]不[了成]|参加不了|不行了|不在|赶不|不能|没法|(?<!不需)[要得想再]请|(?<![不用要])请[个一假下](?!.{0,6}了)|给我请|改请"
 )
 _DO_IT = phrase("(?<!已)(?<!已经)[撤销删]掉?了吧$")
 """It sounds like a question, too."""
@@ -49,13 +49,16 @@ _STAYS = phrase(f"{STAYS}|只留|留下|^除了|还是?[要得]请|还请假")
 _VERBS = phrase(f"{_GOES}|{_STAYS.pattern}")
 _NAMES_NONE = phrase("刚才?|这[两几](?:个?星期|周|个?礼拜)")
 """Beside a word for all of them."""
+_WHEN = phrase(f"{DAY}|{PERIOD}"), phrase(EVENT)
+_ONLY_WHICH = phrase(f"(?:{_WHICH})+")
+_KEEPS_HIM_NO_LONGER = phrase("取消|[改延推调]|[好完黄]了|不.{1,3}了|结束|回来|有空|没事|撤诉|换")
 _OF_A_TIME = phrase(f"刚|{PERIOD}")
 _AND = phrase(f"(?<=.)[和跟、](?=.)|(?<={DAY})(?={DAY})")
 
 
 @dataclass(frozen=True, slots=True)
 class GivenBack:
-    """`meant` are places among his leaves: all of them, or one of them where it `is_open`. `by_name` where words try to tell which."""
+    """`clause` is the one that names the day, if any does. `meant` are places among his leaves: all of them, or one of them where it `is_open`. `by_name` where words try to tell which."""
 
     meant: tuple[int, ...]
     is_open: bool
@@ -71,6 +74,12 @@ def given_back(said: Said, leaves: Sequence[Traits], *, just_asked: bool = False
     wants_one = any(_IS_AWAY.search(one) for one in clauses if one not in (*giving, *staying))
     if not giving or wants_one or (len(leaves) == 1 and staying):
         return None
+    stories = [one for one in clauses if one not in (*giving, *staying)]
+    dated = next(
+        (one for when in _WHEN for one in (*giving, *stories) if when.search(_MOVED_TO.sub("", one))), None
+    )
+    if not _is_of_a_leave(said, giving, stories, dated, leaves):
+        return None
     everyone = list(range(len(leaves)))
     spared = [_called(said, one, leaves) for one in staying]
     free = [at for at in everyone if not any(at in fits and fits != everyone for fits in spared)]
@@ -79,12 +88,26 @@ def given_back(said: Said, leaves: Sequence[Traits], *, just_asked: bool = False
         return None
     meant = [at for at in free if not named or any(at in fits for fits in named)]
     of_all = any(_ALL.search(said.marks.plain(one)) for one in giving) or bool(staying and not named)
-    for story in (one for one in clauses if one not in (*giving, *staying) and len(named) < 2 and not of_all):
+    for story in stories if len(named) < 2 and not of_all else ():
         meant = [at for at in meant if at in _called(said, story, leaves)] or meant
     so_many = sum(len(_AND.split(one)) for one in giving) if named else 1
     is_open = (len(meant) > so_many and not of_all) or everyone in spared
     by_name = of_all or meant != everyone or (is_open and len(clauses) > 1)
-    return GivenBack(tuple(meant), is_open, by_name, said.part(giving[0])) if meant else None
+    return GivenBack(tuple(meant), is_open, by_name, said.part(dated or giving[0])) if meant else None
+
+
+def _is_of_a_leave(
+    said: Said, giving: Sequence[str], stories: Sequence[str], dated: str | None, leaves: Sequence[Traits]
+) -> bool:
+    """收到，准时参加 is of none: who only says that he comes names the day, or what keeps him no longer."""
+    if dated in giving or not all(map(_COMES.fullmatch, giving)):
+        return True
+    is_free_again = any(
+        _KEEPS_HIM_NO_LONGER.search(one) or _CAN_COME.fullmatch(one) for one in (*giving, *stories)
+    )
+    if dated is None:
+        return is_free_again
+    return bool(_called(said, dated, leaves) and (is_free_again or _ONLY_WHICH.fullmatch(dated)))
 
 
 def given_and_wanted(said: Said) -> Iterator[tuple[Said, Said]]:

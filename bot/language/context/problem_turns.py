@@ -8,13 +8,13 @@ from bot.language.marking.numbers import CHINESE, small
 from bot.language.phrase import phrase
 
 _N = f"[0-9]{{1,3}}|[{CHINESE}]{{1,3}}"
-_NO_DAY = "(?<![到至月于在差有缺0-9])"
+_NO_DAY = "(?<![至月于在差有缺0-9])(?<!(?<!于)到)"
 _BY_NUMBER = phrase(
     f"{_NO_DAY}(?<![{CHINESE}])(?:问题(?P<behind>{_N})号?(?![{CHINESE}0-9个条项人起块直定样下并])"
     f"|第?(?P<before>{_N})号(?![之以]?前|[上下]午|回来|[到至][0-9])|第(?P<nth>{_N})条)"
 )
 _BARE = phrase(
-    f"{_NO_DAY}(?<![第周期拜延.:：])[0-9]{{1,3}}(?![0-9号日月点个条项人位名份本天次年%:小分楼]|周(?:$|[，。 内吧后时])|[.：][0-9])"
+    f"{_NO_DAY}(?<![第周期拜延.:：])[0-9]{{1,3}}(?![0-9号日月点个条项人位名份本天次年%:小分楼组支]|党[小支]|周(?:$|[，。 内吧后时])|[.：][0-9])"
 )
 _IN_A_ROW = phrase("(?:[、和][0-9]{1,3})+号")
 _SO_MANY = "(?:(?P<many>[两二三四五六2-6几])[个条项]|(?P<short>[俩仨]))(?![人月星礼小多同党]|工作)"
@@ -37,6 +37,7 @@ _COMMON = frozenset({"内容", "记录", "更新", "主持", "持人", "材料",
 _ALSO_CALLED = {"补签": "签字", "签名": "签字"}
 _BEGINS_ONE = phrase("(?:[，。； 了和跟管]|那[个份]|会|^会议)$")
 """Such a word turns to a problem only where a sentence may begin."""
+_IS_SPOKEN_OF = phrase("[给让交归由延那]|的[事问]|问题")
 _IN_ITS_NAME = phrase("(?:会议|没有?|缺少?|未|的)")
 _CALLED = phrase(
     "(?:[的那这]{0,2}[个条项块]?的?(?:问题|事[儿情]?)|一事|[那这][个条项块]儿?)(?:的?整改(?=[由给交让请我]))?"
@@ -65,7 +66,12 @@ def problem_turns(words: str, listed: Sequence[ListedProblem], *, in_view: bool)
     numbers = tuple(one.number for one in listed)
     placed = [*_by_place(words, numbers)] if in_view else []
     counted = _apart([*placed, *_by_number(words, numbers, in_view=in_view)])
-    single = _apart([*counted, *_by_matter(words, listed)])
+    single = _apart(
+        [
+            *counted,
+            *(one for one in _by_matter(words, listed, in_view=in_view) if _stands_out(words, one, counted)),
+        ]
+    )
     named = _joined(words, [_with_its_label(words, one) for one in single])
     others = tuple(one for one in numbers if not any(one in turn.numbers for turn in named))
     rest = [Turn(*found.span(), others) for found in _THE_REST.finditer(words) if named and others][:1]
@@ -118,6 +124,7 @@ def _every_one(
             in_view and not named and _how_many(found) in (0, len(numbers)) and _IS_OF_PROBLEMS.search(words)
         ):
             yield Turn(*found.span(), numbers)
+        if not named:
             return
     if in_view and not named and not _EVERY_ONE.search(words) and (begins := _ALL_OF_THEM.match(words)):
         yield Turn(begins.end(), begins.end(), numbers)
@@ -135,11 +142,18 @@ def _all_but(words: str, named: Sequence[Turn], rest: Sequence[Turn], others: tu
     return []
 
 
-def _by_matter(words: str, listed: Sequence[ListedProblem]) -> Iterator[Turn]:
+def _stands_out(words: str, matter: Turn, counted: Sequence[Turn]) -> bool:
+    """3号整改完成了，已由我签字: behind a number, a word of another problem tells how."""
+    before = [one for one in counted if one.start < matter.start and one.numbers != matter.numbers]
+    begins = _BEGINS_ONE.search(words, 0, matter.start) or _IS_SPOKEN_OF.match(words, matter.end)
+    return not before or (begins is not None and words[matter.start : matter.end] not in _COMMON)
+
+
+def _by_matter(words: str, listed: Sequence[ListedProblem], *, in_view: bool) -> Iterator[Turn]:
     for at in range(len(words) - 1):
         pair = words[at : at + 2]
         theirs = [one for one in listed if _ALSO_CALLED.get(pair, pair) in one.text]
-        is_in_passing = pair in _COMMON and at > 0 and not _BEGINS_ONE.search(words, 0, at)
+        is_in_passing = pair in _COMMON and not _begins_one(words, at, in_view=in_view)
         if len(theirs) == 1 and pair.isalpha() and not _TELLS_NOTHING.search(pair) and not is_in_passing:
             start, end = at, at + 2
             while start > 0 and words[start - 1 : start + 1] in theirs[0].text:
@@ -148,6 +162,10 @@ def _by_matter(words: str, listed: Sequence[ListedProblem]) -> Iterator[Turn]:
             while (further := _further(words, end, theirs[0].text)) > end:
                 end = further
             yield Turn(start, end, (theirs[0].number,), by_matter=True)
+
+
+def _begins_one(words: str, at: int, *, in_view: bool) -> bool:
+    return (at == 0 or bool(_BEGINS_ONE.search(words, 0, at))) and (in_view or words.startswith("记录", at))
 
 
 def _further(words: str, end: int, text: str) -> int:
@@ -197,3 +215,15 @@ def _joined(words: str, turns: Sequence[Turn]) -> list[Turn]:
         elif not (last and one.by_matter and set(one.numbers) <= set(last.numbers)):
             joined.append(one)
     return joined
+
+
+_THIS_ONE = phrase(
+    "(?:^|(?<=[，。 ]))[这那][个条](?=[给交由让归我])|(?:(?<=好的，)|(?<=收到，)|(?<=知道了，))(?=交?给|我来|由)"
+)
+_TO_HIM = phrase("(?:(?<=[给由让])|(?<=也是))[他她](?=$|[，。 ]|负责)")
+
+
+def spelled_out(words: str, this_one: str, he: str) -> str:
+    """这个给他, where one problem has just been shown, or somebody has just been given one."""
+    words = _THIS_ONE.sub(f"{this_one}号", words, count=1) if this_one else words
+    return _TO_HIM.sub(he, words) if he else words

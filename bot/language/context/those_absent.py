@@ -8,16 +8,15 @@ from bot.language.phrase import phrase
 
 _THEY = f"(?:[他她]们?(?:{NUMBER}个?)?|[这那]?{NUMBER}[个位]?人?|{NAME}(?:[、和跟]?{NAME}){{0,8}})(?:同志)?"
 _TURNS_OUT = phrase(
-    f"(?:[^，。]{{2,4}}，)?(?P<they>{_THEY})(?:其实|[都均是])*"
-    f"(?:(?P<leave>{away.LEAVE}|有假)|在场?|[来到]了)[了的啦呀啊哈]*(?:[，。 ](?P<why>[^他她我{NAME[1:-1]}]{{0,14}}))?"
+    f"(?:(?:核实|[查问]过?|[搞记弄]错|对)了，)?(?P<they>{_THEY})(?:其实|[都均是])*"
+    f"(?:(?P<leave>{away.LEAVE}|有假)|在场?|[来到]了)[了的啦呀啊哈]*(?:，(?:[^，。{NAME[1:-1]}]{{0,6}}[忘没漏].?[签打][^，。]{{0,3}}|[改算]成?(?:请假|到会?)吧?))?。?"
 )
-_TELLS_OTHERWISE = phrase("[明后]天|下[周次]|吗|不|缺|开庭|走")
 
 
 def as_it_turns_out(said: Said, absent: list[str]) -> tuple[list[str], Presence] | None:
     """Who of the `absent` was there, or had leave."""
     found = _TURNS_OUT.fullmatch(said.text) if not said.asks else None
-    if found is None or _TELLS_OTHERWISE.search(said.marks.plain(found["why"] or "")):
+    if found is None:
         return None
     they = said.part(found["they"])
     named = [one.name for one in they.known()]

@@ -91,7 +91,7 @@ _REASON = phrase(away.REASON)
 _KINDS = {kind: phrase(kind.value) for kind in Entered}
 _STUDIED = frozenset({Entered.ALONE, Entered.MAKE_UP, Entered.CHECK_IN})
 _ENTERED = phrase(f"{DAY}(?:{PART})?我?[登报录填记]")
-_AFTER = phrase(f"(?:{DAY}|{PERIOD})[以之]?后(?:那|的)")
+_AFTER = phrase(f"(?:{DAY}|{PERIOD})[以之]?后那")
 _WORDLESS = phrase(
     f"[那这]一?[条个次笔张天]|登记|记录|[写说记登填报搞弄点发]错?|错|麻烦|帮我|给我|一下|同志|自己|学习?|[我请把的了吧啊哈呀就也先还是要得和跟与、：给]|{PART}"
 )

@@ -37,7 +37,7 @@ _OF_EVERY_BRANCH = phrase(
     f"(?:[0-9]{{2,3}}个党?支部的?|(?=(?:书记|{_POSTS})们))(?=书记|{_POSTS}){_WHO_OF_THEM}"
 )
 _LEADERS = phrase("党?小?组长")
-_EVERYBODY = phrase("(?:[两三]个|各个?)党?小?组(?![长会织])|其[他余]的?(?:党员|同志)")
+_EVERYBODY = phrase("(?:[两三]个|各个?)党?小?组(?![长会织]|的?(?:组长|负责人))|其[他余]的?(?:党员|同志)")
 _INSPECTORS = phrase("(?:各位?|全体|所有)?检查员们?")
 _AND = phrase("(?:同志)?们?(?:还有|以及|[、和跟与及])")
 _PAUSE = phrase("(?:同志)?们?[， ]*")
@@ -108,7 +108,7 @@ def circle_at(words: str, at: int, said: Said) -> tuple[Values, int] | None:
         return (
             {TO: to, "group": _number(words[at:end]) or speaker.group} if to == "group" else {TO: to}
         ), end
-    is_his_own = words.endswith(("我", "们", "咱"), 0, at)
+    is_his_own = words.endswith(("我", "们", "咱", "书记和", "书记跟"), 0, at)
     if speaker.offices & RECORDING and not is_his_own and (leaders := _LEADERS.match(words, at)):
         return {TO: "leaders"}, leaders.end()
     people = {one.words: one.person.name for one in said.values(NAME) if one.person is not None}

@@ -26,34 +26,42 @@ _THESE_WORDS = "(?:把?(?:以上|上面)?的?(?:内容|这句?话|这条?(?:消�
 _BEFORE = phrase(
     f"{_PLEASE}{_THESE_WORDS}{_PLEASE}(?:(?P<tell>发通知。?对象|通知|告[诉知]|转告|[发带]给){_ONCE}：?|[跟和给向])"
 )
-_SAYS = f"(?:[说讲](?![过了的好明不])|转达|报告|带个话|发[一个条]{{0,2}}(?:通知|消息)){_ONCE}"
+_SAYS = (
+    f"(?:说(?![过了的好明不]|一下午)|讲(?=一?[下声])|转达|报告|带个话|发[一个条]{{0,2}}(?:通知|消息)){_ONCE}"
+)
 _SAYS_TO_THEM = phrase(f"都?{_SAYS}")
 _BEHIND = phrase(
-    f"[， ]?(?:[都也请你]|麻烦|[帮替]我){{0,4}}(?:(?:通知|告诉|转告)(?:一?[下声]儿?|到|{_THEM}|(?=[，：。]))|跟{_THEM}{_SAYS}|叫{_THEM}|[说发]一?[下声]儿?|发个?通知)[哈呀啊吧]?"
+    f"[， ]?(?:[都也请你]|麻烦|[帮替]我){{0,4}}(?:(?:通知|告诉|转告)(?:一?[下声]儿?|到|{_THEM}|(?=[，：。]))|跟{_THEM}{_SAYS}|叫{_THEM}|[说发]一?[下声]儿?|发个?通知)(?![了过午])[哈呀啊吧]?"
 )
+_TELLS_ANOTHER = phrase(f"{_PLEASE}(?:告诉|转告|跟)")
 _JOINT = phrase("(?P<plainly>，?(?:还有|以及|加上|抄送)|[、和跟与及+/])|(?P<pause>[， ])?")
 _OURS = phrase("(?:[我咱]们?(?:支部)?|(?:机关党委|支部)的?|其[他余]的?|别的)?")
 _LABEL = phrase(
-    "的?(?:[两三四五六七八][个位](?:人|同志|书记)?|[俩仨]人?|各位同志|全体(?:同志)?|同志们?|们|的人|大伙儿?)?(?:的(?=都|还有|也|$))?"
+    "的?(?:[两三四五六七八][个位](?:人|同志|书记)?|[俩仨]人?|(?:各位|其[他余]的?)同志|全体(?:同志)?|同志们?|们|的人|大伙儿?)?(?:的(?=都|还有|也|$))?"
 )
-_IS_FOR_THEM = phrase("(?:[今明后]天|[上下]午|下?周.)*(?:来(?![不了过])|[把带]|交(?![了过])|抓紧)")
-_ENDS_THE_ROW = phrase("[：。]|$")
+_IS_FOR_THEM = phrase("(?:[今明后]天|[上下]午|下?周.)*(?:来(?![不找])|带|抓紧)(?![^，。]*[了过])")
+_TELLS_WHICH = ("支部", "支部的", "检查员")
+_ENDS_THE_ROW = phrase("：|。(?:内容|事项)|。?$")
 _IS_OF_THE_ROW = phrase("[的里中那也都是]|[还就]?[没未]|[说讲][过了]|[了过]")
 _CLAUSE_BEGINS = phrase("^|(?<=[，。；！： ])|(?=再告诉|这句?话)")
+_NO_NEED = "(?:已经?[^，。]{1,5}，)?就?不[用必]"
+_TO_TELL_HIM = "再?(?:通知|告诉|[发说])给?[他她]?们?"
+_AND_WHY = "[了哈啦]*(?:，[他她]们?[^，。]{1,6}了)?"
 _SPARES = tuple(
-    (phrase(before), phrase(behind))
-    for before, behind in (
-        ("除了?|[，（]不(?:含|包括)", "[以之]?外，?|）|，(?=其|别|请)|(?=都|其|别|：)"),
-        ("[，（]", "除外）?(?:，|(?=[：。]|$))|除外）"),
-        (
-            "[，。； ]|(?=.)",
-            "(?:已经?[^，。]{1,5}，)?就?不[用必](?:再?(?:通知|告诉|[发说])给?[他她]?们?)?[了哈啦]*(?:，[他她]们?[^，。]{1,6}了)?(?=[，。]|$)",
-        ),
+    (phrase(before), phrase(behind), how_late)
+    for before, behind, how_late in (
+        ("除了?", "[以之]?外，?|，(?=其|别|请)|(?=都|其|别|：)", -1),
+        ("[，（]不(?:含|包括)", "）|(?=[，：])", 0),
+        ("[，（]", "除外）?(?:，|(?=[：。]|$))|除外）", 0),
+        ("[，。； ]", f"{_NO_NEED}(?:{_TO_TELL_HIM})?{_AND_WHY}(?=，)", 0),
+        ("[，。； ]", f"{_NO_NEED}(?:{_TO_TELL_HIM})?{_AND_WHY}。?$", LONGEST),
+        ("(?=.)", f"{_NO_NEED}{_TO_TELL_HIM}{_AND_WHY}。?$", LONGEST),
     )
 )
+"""What stands before and behind them, and how far behind the order that may be: further on it is part of the words."""
 _MAY_SPARE = phrase("除|不[用必含包]")
 _SAYS_IT_OURSELVES = phrase(
-    "签到|打卡|补学|补课|整改|签收|[0-9]号|登记|承诺|践诺|申报|[开到参][^，。]{0,8}会|会议|民主评议|党[课日]|[大委组活]会|学习(?![资材笔])|[请的准批]假|不对|[说打]错"
+    "签到|打卡|补学|补课|整改|签收|[0-9]号|登记|承诺|践诺|申报|[开到参][^，。]{0,8}会|会议|民主评议|党[课日]|[大委组活]会|学习(?![资材笔])|[请的准批]假|晚[到点]|迟到|不对|[说打]错"
 )
 """Our own reminders and notices say that, or it is a matter of its own."""
 _MAY_BE_TAKEN_FOR = frozenset({Intent.NOTIFY, Intent.OTHER, Intent.HELP, Intent.WHOAMI})
@@ -144,17 +152,22 @@ def _with_their_words(words: str, orders: Sequence[_Order]) -> list[str]:
 
 
 _ITS_HEAD = phrase("^[，。： ]*(?:(?:内容|事项)：|就?说(?![明一]))?[，： ]*")
-_THANKS = phrase("谢谢[你您哈啦]?|辛苦了?|[，。！ ]")
+_THANKS = phrase(
+    "谢谢[你您哈啦]?|(?:麻烦你|拜托你?|还?有)一?[个件]事儿?|帮我?个忙|不好意思|辛苦了?|[，。！ ]"
+)
 
 
 def _orders(words: str, said: Said) -> Iterator[_Order]:
-    """What stands behind a colon is dictated, and holds no further order."""
+    """Only words for people by name are followed by words for others; what stands behind a colon is dictated."""
     earliest = 0
     for begins in _CLAUSE_BEGINS.finditer(words):
         one = _order_at(words, begins.start(), said) if begins.start() >= earliest else None
-        if one is not None and (not earliest or _BEFORE.match(words, one.start)):
+        if one is not None and (
+            not earliest or (_TELLS_ANOTHER.match(words, one.start) and _are_named(one.circles))
+        ):
             yield one
-            earliest = len(words) + 1 if words.startswith("：", one.end) else one.end + ENOUGH
+            is_the_last = words.startswith("：", one.end) or not _are_named(one.circles)
+            earliest = len(words) + 1 if is_the_last else one.end + ENOUGH
 
 
 def _order_at(words: str, at: int, said: Said) -> _Order | None:
@@ -183,9 +196,12 @@ def _ends_there(words: str, row: _Row) -> bool:
 def _rows(words: str, at: int, said: Said) -> Iterator[_Row]:
     """Each that begins there, the shortest first."""
     circles: list[Values] = []
-    is_plain, has_a_pause = True, False
+    is_plain, has_a_pause, is_joined = True, False, False
     while found := circle_at(words, at, said) or circle_at(words, _behind(_OURS, words, at), said):
-        if "names" in found[0] and words.endswith(("支部", "支部的", "检查员"), 0, at):
+        runs_together = circles and not is_joined and circles[-1].get(TO) != found[0].get(TO)
+        if words.startswith("发", at) or (runs_together and not words.endswith(_TELLS_WHICH, 0, at)):
+            return
+        if "names" in found[0] and words.endswith(_TELLS_WHICH, 0, at):
             circles = circles[:-1]  # it only says which person it is
         circles.append(found[0])
         end = _behind(_LABEL, words, found[1])
@@ -199,6 +215,7 @@ def _rows(words: str, at: int, said: Said) -> Iterator[_Row]:
         if joint is None:
             return
         has_a_pause = has_a_pause or bool(joint["pause"])
+        is_joined = bool(joint[0])
         at, is_plain = joint.end(), bool(joint["plainly"]) and not has_a_pause
 
 
@@ -208,21 +225,29 @@ def _behind(pattern: re.Pattern[str], words: str, at: int) -> int:
 
 
 def _without_the_spared(said: Said) -> tuple[str, list[str]]:
-    """Behind a colon nobody is spared."""
+    """Only of a circle that is not named one by one, and never behind a colon."""
     words = said.words
     head = words.partition("：")[0] if _MAY_SPARE.search(words) else ""
-    for before, behind in _SPARES:
+    for before, behind, how_late in _SPARES:
         for begins in before.finditer(head):
-            for row in reversed([*_rows(words, begins.end(), said)]):
+            for row in reversed([one for one in _rows(words, begins.end(), said) if not one.has_a_pause]):
                 ends, named = behind.match(words, row.end), named_in(row.circles)
-                if ends and named and not _BEFORE.fullmatch(words, 0, begins.start()):
-                    rest = words[ends.end() :]
-                    pause = "，" * (ends[0].endswith("，") and begins.start() > 0)
-                    return words[: begins.start()] + pause + rest, named
+                if ends is None or not named:
+                    continue
+                pause = "，" * (ends[0].endswith("，") and begins.start() > 0)
+                rest = words[: begins.start()] + pause + words[ends.end() :]
+                order = next(_orders(rest, said), None)
+                if order and begins.start() <= order.end + how_late and not _are_named(order.circles):
+                    return rest, named
     return words, []
 
 
-_AS_WELL = phrase("也|还有|再|加|补发|抄送|漏|捎上|一并")
+def _are_named(circles: Sequence[Values]) -> bool:
+    return all("names" in one for one in circles)
+
+
+_AS_WELL = phrase("也|还有|加|补发|抄送|漏|捎上|一并|(?:刚才|这条|那条|同样).*再|^再发给")
+_IS_A_NEW_ONE = phrase("[个条](?:通知|消息|话|事)(?![也再])|有话|也谢")
 _SAYS_NO_MORE = phrase(
     "不好意思|抱歉|谢谢|麻烦|[遗]?漏了?|[追再]?加[上一个]*|还有|补发|抄送|捎上|一并|照此|同样|一样|通知|消息|告[诉知]|转告|发送|刚才|上面|那[儿边]|一?[下声份]儿?"
     "|[也再把跟给发说叫要是的话请另这那条个他她们哦对哎呀哈嘛吧啊，。： ]"
@@ -235,5 +260,11 @@ def told_as_well(said: Said) -> list[Values]:
     for at in range(len(words)) if len(words) <= A_FEW_WORDS and not said.asks else ():
         for row in [*_rows(words, at, said)][-1:]:
             rest = f"{words[:at]}，{words[row.end :]}"
-            return row.circles if _AS_WELL.search(rest) and not _SAYS_NO_MORE.sub("", rest) else []
+            return (
+                row.circles
+                if _AS_WELL.search(rest)
+                and not _IS_A_NEW_ONE.search(rest)
+                and not _SAYS_NO_MORE.sub("", rest)
+                else []
+            )
     return []
