@@ -126,7 +126,22 @@ def _not_known(message: Message, work: Work, held: Sequence[Activity]) -> list[s
         "时长": all(one.minutes for one in held),
     }
     asked = [what for what in message.slots.get("details", ()) if not known.get(what)]
-    return [f"{'、'.join(asked)}还没有登记{_ask_him(message)}。"] if asked else []
+    before = _began_last_time(message, work, held) if "时间" in asked else ""
+    return [f"{'、'.join(asked)}还没有登记{_ask_him(message)}。{before}"] if asked else []
+
+
+def _began_last_time(message: Message, work: Work, held: Sequence[Activity]) -> str:
+    """Of the study, which nobody announces."""
+    if any(one.event is not Event.FRIDAY_STUDY for one in held) or event_of(message) not in (
+        None,
+        Event.FRIDAY_STUDY,
+    ):
+        return ""
+    lately = work.records.find(
+        message.sender.branch, message.today - SOON, message.today, event=Event.FRIDAY_STUDY
+    )
+    began = [one.starts_at for one in lately if one.starts_at and one.present is not None]
+    return f"上一次周五学习是{began[-1]}开始的。" if began else ""
 
 
 def _ask_him(message: Message) -> str:

@@ -28,6 +28,7 @@ from bot.language.context.on_the_sheet import with_these_scores
 from bot.language.context.readdressing import (
     MAY_READDRESS,
     and_he_too,
+    another_note,
     only_picks_who_is_invited,
     readdressed,
 )
@@ -113,6 +114,8 @@ def for_other_people(message: Message, card: Pending) -> Settled | None:
     shown = waiting.waits(card).readings
     notice = readdressed(said, shown[0]) if len(shown) == 1 else None
     now = (notice,) if notice is not None else reminder_changed.changed(message, said, shown)
+    if not now and len(shown) == 1 and shown[0].slots.get("notify") and (note := another_note(said.words)):
+        now = (Reading(shown[0].intent, {**shown[0].slots, "note": note}),)
     if (
         not now
         and only_picks_who_is_invited(said)

@@ -7,6 +7,7 @@ from bot.conversation.who_owes import WHO_OWES
 from bot.domain.people import COMMITTEE_OFFICES, Office, Person
 from bot.language.context.readdressing import narrowed_to, one_more_sentence
 from bot.language.exactly.addressing import TO
+from bot.language.exactly.signing import MAY_SIGN, is_for_the_one_named, signed_in
 from bot.language.intents import Intent, Reading, Slots
 from bot.language.marking.said import Said
 from bot.language.slots.nudging import ONLY, WORDS
@@ -22,6 +23,8 @@ def changed(message: Message, said: Said, cards: Sequence[Reading]) -> tuple[Rea
     """Nothing where anything else is said, or nobody would be left."""
     if not all(map(is_a_reminder, cards)):
         return ()
+    if there := _to_be_signed_in(said, cards[0]):
+        return (Reading(Intent.CHECK_IN, {"names": there}),)
     if more := one_more_sentence(said.words):
         note = "，".join(filter(None, [cards[0].slots.get("note"), more]))
         return tuple(Reading(one.intent, {**one.slots, "note": note}) for one in cards)
@@ -33,6 +36,13 @@ def changed(message: Message, said: Said, cards: Sequence[Reading]) -> tuple[Rea
 
     left = ((one, list(filter(stays, one.slots.get("names", ())))) for one in cards if only or off)
     return tuple(Reading(one.intent, {**one.slots, "names": names}) for one, names in left if names)
+
+
+def _to_be_signed_in(said: Said, card: Reading) -> list[str]:
+    """党建国到了，给他签上 wants nobody reminded."""
+    names = card.slots.get("names", [])
+    only_one = names if len(names) == 1 and is_for_the_one_named(said) else []
+    return (signed_in(said) or only_one) if card.slots["what"] == "check_in" and said.has(MAY_SIGN) else []
 
 
 def _is_in(person: Person, circle: Slots) -> bool:

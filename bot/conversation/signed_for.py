@@ -35,7 +35,11 @@ def who_are_there(
         told = {**first.slots, "names": names, "date": str(day)}
         is_logged = any(one.due is not None for one in work.records.on_day(message.sender.branch, day))
         theirs = Reading(Intent.AMEND if is_logged else Intent.CHECK_IN, told)
-        return Understanding((theirs,)) if first.intent is Intent.CHECK_IN else None
+        return (
+            Understanding((theirs,))
+            if first.intent is Intent.CHECK_IN or first == Reading(Intent.AMEND)
+            else None
+        )
     now = [
         one for one in on_now(work, message.house, message.sender, message.at) if event in (None, one.event)
     ]

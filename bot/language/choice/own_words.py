@@ -76,7 +76,7 @@ OWN_WORDS: Mapping[str, OwnWords] = {
         unless_clear=phrase("星|标准|细则|办法|检查|查[什啥哪些]|考[核评]|满分|名额|规则|方面|百分|打分")
     ),
     "urge_inspectors": OwnWords(phrase("[催提醒通知告诉说叫让喊紧快促戳滴]|要求|cue")),
-    "urge_branches": OwnWords(phrase("^(?!.*[逾超]期)")),
+    "urge_branches": OwnWords(phrase("^(?!.*[逾超]期|.*催过?的.*了[吗没])")),
     "beyond": OwnWords(phrase("^(?!.*(?:党课|[委员组]会|大会|学习|党日)的?通知[^，。]{0,4}发)")),
     "notice_all": OwnWords(
         phrase(

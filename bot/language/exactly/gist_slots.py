@@ -16,7 +16,7 @@ from bot.language.slots.duties import time_looked_back_on
 from bot.language.slots.nudging import POST, WORDS, addressed_post, as_a_notice
 
 DETAILS = {
-    "时间": phrase("几点|几时|什么时候开始|啥时候开始|时间"),
+    "时间": phrase("几点|还是.{1,2}点|几时|什么时候开始|啥时候开始|时间"),
     "地点": phrase("在哪|何处|哪里|哪儿|哪个屋|地点|会议室|地方|几楼"),
     "内容": phrase("学(?:的)?(?:习)?(?:的)?(?:什么|啥|么|哪)|内容|讲(?:的)?(?:什么|啥|么)|主题(?!党日)"),
     "主讲人": phrase("[谁哪][位个]?来?[讲上领]|主讲|讲课的"),

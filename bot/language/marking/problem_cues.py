@@ -53,7 +53,7 @@ class ProblemCue(Shade):
     WAS_EXTENDED = "延过期"
     TERM = "期限|延期|放宽|宽限|延到|延至"
     SAYS_PROBLEM = "号的?(?:问题|整改)"
-    WHETHER_PUT_RIGHT = "[补改](?:[上好齐完]了?|了)[没吗]"
+    WHETHER_PUT_RIGHT = "[补改](?:[上好齐完]了?|了)[没吗]|[弄改搞办][得的](?:怎么|咋)样"
     WHETHER_SIGNED_FOR = "号都?(?:签收?|交|改|验)了[没吗]"
     OF_AN_OBJECTION = "异议|成立"
     OF_MORE_TIME = "延期|宽限|延到|缓到|期限(?!不变|照旧|还是|仍)"
