@@ -14,7 +14,12 @@ from bot.conversation.spoken_of import shown_last
 from bot.conversation.which_problem import FRESH, ours
 from bot.domain.case import Action, Case
 from bot.language.context.arranged import Arranged, are_swapped, rearranged
-from bot.language.context.down_the_list import OfOne, calls_them_problems, down_the_list, without_their_names
+from bot.language.context.down_the_list import (
+    OfAProblem,
+    calls_them_problems,
+    down_the_list,
+    without_their_names,
+)
 from bot.language.context.problem_turns import ListedProblem, problem_turns, spelled_out
 from bot.language.context.replies import problems_in
 from bot.language.context.verdicts import verdict
@@ -102,7 +107,7 @@ def _is_of_nothing_else(plain: Sequence[Reading], *but: Intent) -> bool:
 
 
 def _does_more(
-    told: Sequence[OfOne], steps: Sequence[Reading], plain: Sequence[Reading], *, is_before_him: bool
+    told: Sequence[OfAProblem], steps: Sequence[Reading], plain: Sequence[Reading], *, is_before_him: bool
 ) -> bool:
     """Several plans are always shown; one, where the usual reading has lost who or when, or takes him for a measure."""
     taken = [one for one in plain if one.intent in _STEPS]
@@ -131,7 +136,7 @@ def _does_more(
     return is_before_him or any(one.plan.is_an_order for one in told)
 
 
-def _steps(message: Message, told: OfOne) -> Iterator[Reading]:
+def _steps(message: Message, told: OfAProblem) -> Iterator[Reading]:
     if told.is_done:
         yield reading(Intent.SUBMIT_ITEM, item=_item(told.number), note=its_own_words(told.words) or None)
     if told.plan.who is not None:

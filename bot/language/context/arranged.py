@@ -22,6 +22,7 @@ _A_DUTY = "负责|牵头|处理|办理|落实|整改|跟进|接手|跑一趟|[�
 _TAKES_IT = phrase(
     f"(?P<gives>{_GIVES})?(?P<who>{SOMEBODY})(?:同志)?(?:[去来]|具体|一[并起块]|抓紧)*(?P<duty>{_A_DUTY}|上$)?(?:一下|着)?"
 )
+_ANSWERS_FOR_IT = phrase(f"[责负][任责]人[是为：]?{SOMEBODY}|{SOMEBODY}(?:同志)?来?(?:负责|牵头|跟进)")
 _GOES_AT_IT = phrase("[去来]?(?:挨个|逐|[收催换补把要])")
 _AND_HE = phrase(f"(?:[、和跟]{NAME}){{1,4}}")
 _SEVERAL_TAKE_IT = phrase(f"{NAME}[、和跟]{NAME}(?:一起|共同)?(?:{_A_DUTY})")
@@ -36,12 +37,13 @@ _SAYS_NOTHING = phrase(
     f"|[{IT}的就也都均全是在于把将并须要请除外那嗯哦啊呀吧嘛哈啦呗儿：、—-]"
 )
 _IS_A_REPORT = phrase("[了过没未]|已|说|问|在[外忙]|不|别|出差|开庭|忙|看[看一]|的$")
+_HAS_DONE_IT = phrase("已经?[由请找].{0,3}$")
 _IS_REFUSED = phrase("(?:[别不没]|不[用要是能])$")
 _IS_A_MEASURE = phrase(
     "[补收催贴换核建查写找填录订改装修拍印归放学盖发]|更新|完善|整理|加强|组织|开展|督促|规范|定期|每[月周]|举一反三|[签审制]|重[新做排]"
 )
 _IS_NO_MEASURE = phrase(
-    "了[吧啊哈]?$|[分记催弄办发]一?下$|分工|[他她]们?[说讲]|[跟和给催喊让叫][他她]|^[他她]|没空|不在|不[过了完及]|是.*的$|反馈的|^收到$|还在|[谢忙熟]|辛苦|出差|开庭"
+    "了[吧啊哈]?$|[分记催弄办发]一?下$|分工|[他她]们?[说讲]|[跟和给催喊让叫][他她]|^[他她]|没空|不在|不[过了完及]|是.*的$|反馈的|^收到$|^别|还在|[谢忙熟]|辛苦|出差|开庭"
 )
 _EDGE = phrase(
     f"^(?:[的就也都并请再要：、-]|措施[是为：]?|{IT}(?![^，]*把))+|(?:[吧嘛哈啦呗啊]|就行|就?是?{IT}$)+$"
@@ -68,7 +70,10 @@ def arranged(said: Said) -> Arranged:
         rest, day = _without_its_day(
             said, _AND_HE.sub("", clause) if _SEVERAL_TAKE_IT.search(clause) else clause
         )
-        taken = _taken(said, rest) if not takers or said.has(SLIPPED) else None
+        may_take = (not takers or said.has(SLIPPED)) and (
+            _ANSWERS_FOR_IT.search(clause) or not said.has(_ANSWERS_FOR_IT)
+        )
+        taken = _taken(said, rest) if may_take else None
         if taken is not None:
             found, who = taken
             rest = rest[found.end() :]
@@ -91,6 +96,7 @@ def _taken(said: Said, clause: str) -> tuple[re.Match[str], Person] | None:
         is_so = is_bare or (
             is_told_to and not is_for_him and not _IS_A_REPORT.search(_SAYS_NOTHING.sub("", behind))
         )
+        is_so = is_so and not _HAS_DONE_IT.search(clause, 0, found.start("who"))
         if is_so and not _IS_REFUSED.search(before) and not behind.startswith(("的", "了", "、", "和", "跟")):
             return (found, who) if (who := _person(said, found["who"])) else None
     return None
@@ -157,7 +163,10 @@ def _is_all_of_its_clause(said: Said, now: Arranged) -> bool:
     why = f"[他她{''.join(he)}][^，。 换改给让{NAME[1:-1]}]{{0,8}}"
     changing = [one for one in CLAUSE.findall(said.text) if _NOW_HE.search(one) or _NOW_BY.search(one)]
     rest = (_NOW_BY.sub("", _NOW_HE.sub("", _NOT_THAT.sub("，", one))).replace("，", "") for one in changing)
-    return all(_is_empty(_BESIDE_A_CHANGE.sub("", re.sub(why, "", one))) for one in rest)
+    has_a_measure = any(_as_a_measure(said, one) for one in CLAUSE.findall(said.text) if one not in changing)
+    return not has_a_measure and all(
+        _is_empty(_BESIDE_A_CHANGE.sub("", re.sub(why, "", one))) for one in rest
+    )
 
 
 def rearranged(said: Said, now: Arranged) -> Arranged | None:

@@ -14,7 +14,7 @@ from bot.language.context.problem_turns import ListedProblem, Turn, problem_turn
 from bot.language.marking import mood
 from bot.language.marking.days import Tense
 from bot.language.marking.items import as_days
-from bot.language.marking.marks import DAY, LENGTH, NAME, PERIOD
+from bot.language.marking.marks import DAY, EVENT, LENGTH, NAME, PERIOD
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
@@ -23,6 +23,10 @@ LONGEST = 120
 _IS_FOR_SOMETHING_ELSE = phrase(
     "通知|告诉|转告|提醒|(?<!跟你)说一?[声下]|^催|异议|申诉|签收|撤|措施|照片|附件|要是|如果|不属实|发.?消息|假|大家|值班|一直|(?<![号日天一二三四五底])以前|了就行|(?:不要|(?<!能)不能|别)再?[拖延]|周五学习|主持人?[换改是]|支委会(?![^，。]{0,4}[记签])|小组会|议程|党日|党课|大会|活动|不用延|查一?下|我催|不归|的会(?!议)|(?:安排|买|写|准备)好"
 )
+_HAS_ANOTHER_MATTER = phrase(
+    f"{EVENT}(?![{IT}的]|记录|笔记)|谈[心话了]|[得几]分|党费(?!情况|收缴)|开个?会|学时|志愿|自学|[来去]不了|清单"
+)
+"""Beside the words that name the problems."""
 _CALLS_THEM_PROBLEMS = phrase("(?<!没)(?<!没有)问题|整改")
 _PAUSES = " ，；。！\n"
 """The slightest first."""
@@ -46,12 +50,12 @@ _IS_DONE = phrase(
     "|已经?.{0,6}(?:[齐完]|落实|解决|到位|补签|更新)|已改|办结|整改完[成毕]|销号|[0-9号](?:完成|搞定)$"
 )
 _IS_NOT_DONE = phrase(
-    "[没未](?!问题|[交有签][^，。]{0,6}[的那])|还[差得要在]|不[完了及好]|[快才再就]要?[完好改弄告]|了再|马上|差不多|一半|争取|正在|等|准备|打算|预计|能|无法|下周|进度|换成|基本"
+    "[没未](?!问题|[交有签][^，。]{0,6}[的那])|还[差得要在]|不[完了及好]|[快才再就]要?[完好改弄告]|了再|马上|差不多|一半|争取|正在|等|准备|打算|预计|能|无法|下周|进度|换成|基本|责任人|安排"
 )
 
 
 @dataclass(frozen=True, slots=True)
-class OfOne:
+class OfAProblem:
     """What the `words` say of a problem: that it `is_done`, who takes it, or the plain sentence that asks for more time."""
 
     number: str
@@ -66,9 +70,9 @@ class OfOne:
 
     @property
     def why_later(self) -> str:
-        """What follows the first clause, where that asks for it."""
-        first, _, rest = self.words.partition("，")
-        return rest if _AN_ORDER.search(first) and self.plan.who is None else ""
+        """The clauses beside the one that asks for it."""
+        beside = [one for one in CLAUSE.findall(self.words) if not _AN_ORDER.search(one)]
+        return "，".join(beside) if _AN_ORDER.search(self.words) and self.plan.who is None else ""
 
 
 def calls_them_problems(words: str) -> bool:
@@ -77,18 +81,18 @@ def calls_them_problems(words: str) -> bool:
 
 def down_the_list(
     words: str, listed: Sequence[ListedProblem], marked: Marked, *, in_view: bool
-) -> list[OfOne]:
+) -> list[OfAProblem]:
     """Nothing where it names none of them, asks, or wants something else with them."""
     if len(words) > LONGEST or mood.asks(words) or _IS_FOR_SOMETHING_ELSE.search(words):
         return []
     found = problem_turns(words, listed, in_view=in_view)
     turns = [one for one in found if one.numbers]
     said = without_their_names(words, found, marked) if turns else None
-    if said is None or said.text.count(IT) != len(turns):
+    if said is None or said.text.count(IT) != len(turns) or said.has(_HAS_ANOTHER_MATTER):
         return []
     stretches, of_all = _stretches(_A_TERM_FOR_ALL.sub("，", said.text))
     shared = _of_one(said.part(of_all), "")
-    told: dict[str, OfOne] = {}
+    told: dict[str, OfAProblem] = {}
     for turn, stretch in zip(turns, stretches, strict=True):
         for one in _of_each(said.part(stretch), turn, words[turn.start : turn.end]):
             if one.is_clear or one.number not in told:
@@ -151,7 +155,7 @@ def _start(text: str, begun: int, before: int, at: int) -> int:
     )
 
 
-def _of_each(said: Said, turn: Turn, called: str) -> Iterator[OfOne]:
+def _of_each(said: Said, turn: Turn, called: str) -> Iterator[OfAProblem]:
     row = _EACH_HIS.search(said.text)
     each = re.findall(SOMEBODY, row["row"]) if row else []
     for at, number in enumerate(turn.numbers):
@@ -160,12 +164,12 @@ def _of_each(said: Said, turn: Turn, called: str) -> Iterator[OfOne]:
         elif len(each) == len(turn.numbers):
             one = _of_one(said.part(f"{IT}给{each[at]}{said.text[row.end() :]}"), called)
         else:
-            one = OfOne("", "")
+            one = OfAProblem("", "")
         measures = one.plan.measures.replace(IT, called if turn.by_matter else "")
         yield replace(one, number=number, plan=replace(one.plan, measures=measures))
 
 
-def _of_one(said: Said, called: str) -> OfOne:
+def _of_one(said: Said, called: str) -> OfAProblem:
     """What is said first counts: whoever is named in the reason for more time takes nothing over."""
     words = said.marks.plain(said.text).replace(IT, "" if called.startswith("除") else called).strip(_PAUSES)
     later = _MORE_TIME.search(said.text)
@@ -173,22 +177,28 @@ def _of_one(said: Said, called: str) -> OfOne:
     if later is not None:
         until = later["until"] or later["rather"]
         asks_for = "申请延期" + said.marks.plain(f"到{until}" if until else later["by"])
-        return OfOne(
+        return OfAProblem(
             "", words, plan=replace(plan, measures="") if plan.is_an_order else Arranged(), later=asks_for
         )
     somebody = re.search(SOMEBODY, said.text) if plan.who is not None else None
     if _is_over(said.part(said.text[: somebody.start()]) if somebody else said, called):
-        return OfOne("", words, is_done=True)
-    return OfOne("", words, plan=plan)
+        return OfAProblem("", words, is_done=True)
+    return OfAProblem("", words, plan=plan)
 
 
-def _with(one: OfOne, shared: OfOne) -> OfOne:
+def _with(one: OfAProblem, shared: OfAProblem) -> OfAProblem:
     """What is said of all stands where nothing else is said of one."""
-    if one.plan.who is not None:
+    if one.plan.who is not None and not shared.is_done:
         return replace(one, plan=replace(one.plan, by=one.plan.by or shared.plan.by))
+    if one.plan.who is not None:
+        return replace(one, is_done=True, plan=Arranged())  # he tells who did it
     is_only_named = not one.is_clear and not _IS_NOT_DONE.search(one.words)
     is_too_slow = not one.is_clear and bool(shared.later)
-    return replace(shared, number=one.number) if shared.is_clear and (is_only_named or is_too_slow) else one
+    return (
+        replace(shared, number=one.number, words=f"{one.words}，{shared.words}")
+        if shared.is_clear and (is_only_named or is_too_slow)
+        else one
+    )
 
 
 def _is_over(said: Said, called: str) -> bool:

@@ -25,6 +25,10 @@ _AT_AN_END = phrase(f"(?<![提之目])(?P<end>[前头后])[面边头]?儿?[那�
 _THE_REST = phrase(
     "(?:剩[下余]|另外?|其[他它余])的?[那这]?(?:[一两三几][个条项](?!人)|[俩仨]|问题)|(?:剩下|其[他它余]|别)的(?![人同])|其余(?![人同党])|剩下(?=都)"
 )
+_IS_OF_THAT_ONE = phrase(
+    "[本份人]了?，?(?:剩|其)|(?:其[他它余]|剩[下余])(?:月份)?的?(?:同志|记录|栏目|内容|材料|笔记|部分)"
+)
+"""The rest of one problem, and not the other problems."""
 _EVERY_ONE = phrase(
     f"(?<![有差剩还第他她我你们])(?:以上|上述|[这那])?{_SO_MANY}|(?:以上|上述|所有|全部|[这那]些)的?(?:整改)?问题|(?:整改|问题)(?:的事)?(?=全?都|全部)"
 )
@@ -74,7 +78,11 @@ def problem_turns(words: str, listed: Sequence[ListedProblem], *, in_view: bool)
     )
     named = _joined(words, [_with_its_label(words, one) for one in single])
     others = tuple(one for one in numbers if not any(one in turn.numbers for turn in named))
-    rest = [Turn(*found.span(), others) for found in _THE_REST.finditer(words) if named and others][:1]
+    rest = [
+        Turn(*found.span(), others)
+        for found in _THE_REST.finditer(words)
+        if named and others and not _IS_OF_THAT_ONE.search(words)
+    ][:1]
     if but := _all_but(words, named, rest, others):
         return but
     every = [*_every_one(words, numbers, named, in_view=in_view)]
@@ -85,8 +93,10 @@ def _by_number(words: str, numbers: Sequence[str], *, in_view: bool) -> Iterator
     for found in _BY_NUMBER.finditer(words):
         if (number := str(small(found[found.lastgroup or 0]))) in numbers:
             yield Turn(*found.span(), (number,))
+    first = _BY_NUMBER.search(words)
     for found in _BARE.finditer(words):
-        if found[0] in numbers and (in_view or _IN_A_ROW.match(words, found.end())):
+        is_a_point = first is not None and first.start() < found.start()  # 2号已整改：1.……
+        if found[0] in numbers and ((in_view and not is_a_point) or _IN_A_ROW.match(words, found.end())):
             yield Turn(*found.span(), (found[0],))
 
 

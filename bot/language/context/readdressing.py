@@ -22,6 +22,7 @@ from bot.language.marking.mood import asks
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.slots.nudging import BOTH, ONLY, POST, WORDS
+from bot.language.text.secrecy import without_numbers
 
 LONGEST, MOST_OF_IT = 60, 0.7
 MAY_READDRESS = phrase("签|发|通知|催|提醒|附言|去掉|删|加|还有|漏|不用|不要|除|不是|[改换][成为]")
@@ -34,8 +35,7 @@ _CHANGES = tuple(
         ("swap", f"不是{_TO}?{_ONE}[， ]?而?是{_TO}?{_ONE}"),
         ("swap", f"把?{_ONE}[改换][成为]{_ONE}"),
         ("only", f"(?:[只就光改]|应该){_TO}{_ONE}(?:就[行好])?"),
-        ("only", f"{_ONE}都[要得]{_TO}"),
-        ("on", f"{_ONE}漏了"),
+        ("on", f"{_ONE}(?:漏了|都[要得]{_TO})"),
         ("off", f"(?:去掉|删掉|除了|{_OFF}){_ONE}"),
         ("off", f"把?{_ONE}(?:已经[^，。]{{1,6}}，?)?[就先也]?(?:去掉|删掉|除外|{_OFF}|不用)"),
         ("on", f"(?:[再还也]要?{_TO}一?下?|再?加[上个]?|还有|漏了){_ONE}"),
@@ -82,12 +82,14 @@ def one_more_sentence(words: str) -> str:
     return found[1].rstrip("。") if found else ""
 
 
-_ANOTHER_NOTE = phrase("(?:[^，。]{2,10}，)?把?附言(?:写成?|改[成为]|换成)：?“?([^“”]{2,100}?)”?。?")
+_ANOTHER_NOTE = phrase(
+    "(?:[^，。]{0,6}附言[^，。]{0,4}，)?把?附言(?:写[成上]?+(?![错了啥]|一下|什么)|改[成为]|换成)：?“?(?!.*改[到成])([^“”]{2,100}?)”?。?"
+)
 
 
 def another_note(words: str) -> str:
     found = _ANOTHER_NOTE.fullmatch(words)
-    return found[1] if found else ""
+    return without_numbers(found[1]) if found else ""
 
 
 def narrowed_to(said: Said) -> tuple[list[Values], list[Values]] | None:
@@ -104,7 +106,9 @@ def narrowed_to(said: Said) -> tuple[list[Values], list[Values]] | None:
 def _reworded(text: str, words: str) -> str | None:
     if found := _IN_ITS_PLACE.fullmatch(text):
         return found[1]
-    if (found := _IN_ITS_PLACE.search(text)) and len(found[1]) >= len(words) * MOST_OF_IT:
+    if (found := _IN_ITS_PLACE.fullmatch(text.partition("，")[2])) and len(found[1]) >= len(
+        words
+    ) * MOST_OF_IT:
         return found[1]  # whichever words of it he has found fault with
     more = _ONE_MORE.fullmatch(text)
     return f"{words.rstrip('。')}，{more[1].rstrip('。')}" if more else None

@@ -7,7 +7,7 @@ slots, and any others `BESIDE` it.
 import re
 from collections.abc import Sequence
 
-from bot.domain.people import OFFICE_NAMES, Office
+from bot.domain.people import COMMITTEE_OFFICES, OFFICE_NAMES, Office
 from bot.domain.permissions import OVERSEEING, RECORDING
 from bot.language.exactly.addressing import INSPECTORS, PASSED_ON, TO, all_named
 from bot.language.intents import Slots, Values
@@ -108,7 +108,9 @@ def circle_at(words: str, at: int, said: Said) -> tuple[Values, int] | None:
         return (
             {TO: to, "group": _number(words[at:end]) or speaker.group} if to == "group" else {TO: to}
         ), end
-    is_his_own = words.endswith(("我", "们", "咱", "书记和", "书记跟"), 0, at)
+    is_his_own = words.endswith(("我", "们", "咱", "书记和", "书记跟"), 0, at) or (
+        words.startswith("组长", at) and speaker.offices.isdisjoint(COMMITTEE_OFFICES)
+    )
     if speaker.offices & RECORDING and not is_his_own and (leaders := _LEADERS.match(words, at)):
         return {TO: "leaders"}, leaders.end()
     people = {one.words: one.person.name for one in said.values(NAME) if one.person is not None}

@@ -7,13 +7,22 @@ import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
-from bot.language.exactly.addressees import BUT, circle_at, circles_of, joined_up, named_in, to_these
+from bot.language.exactly.addressees import (
+    BUT,
+    circle_at,
+    circles_of,
+    joined_up,
+    may_oversee,
+    named_in,
+    to_these,
+)
 from bot.language.exactly.addressing import PASSED_ON, TO
 from bot.language.exactly.relaying import to_him
 from bot.language.intents import Intent, Reading, Understanding, Values
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.slots.nudging import BOTH, WORDS
+from bot.language.text.secrecy import without_numbers
 
 LONGEST, ENOUGH, A_FEW_WORDS = 160, 3, 30
 MAY_NAME_THEM = phrase(
@@ -61,14 +70,14 @@ _SPARES = tuple(
 """What stands before and behind them, and how far behind the order that may be: further on it is part of the words."""
 _MAY_SPARE = phrase("除|不[用必含包]")
 _SAYS_IT_OURSELVES = phrase(
-    "签到|打卡|补学|补课|整改|签收|[0-9]号|登记|承诺|践诺|申报|[开到参][^，。]{0,8}会|会议|民主评议|党[课日]|[大委组活]会|学习(?![资材笔])|[请的准批]假|晚[到点]|迟到|不对|[说打]错"
+    "签到|打卡|补学|补课|整改|签收|[0-9]号|登记|承诺|践诺|申报|[开到参][^，。]{0,8}会|会议|民主评议|问题|没开|欠|党[课日]|[大委组活]会|学习(?![资材笔])|[请的准批]假|晚[到点]|迟到|不对|[说打]错"
 )
 """Our own reminders and notices say that, or it is a matter of its own."""
 _MAY_BE_TAKEN_FOR = frozenset({Intent.NOTIFY, Intent.OTHER, Intent.HELP, Intent.WHOAMI})
 
 
 @dataclass(frozen=True, slots=True)
-class _Row:
+class _Addressees:
     """`is_plain` unless names run together or follow a mere pause."""
 
     circles: list[Values]
@@ -90,7 +99,9 @@ def told_anywhere(said: Said, read: Understanding) -> Understanding | None:
         return None
     words, spared = _without_the_spared(said)
     orders = list(_orders(words, said))
-    told = _with_their_words(words, orders)
+    told = [without_numbers(one) for one in _with_their_words(words, orders)]
+    if any(map(_IS_AN_ORDER_ITSELF.match, told)) or any(_by_title_alone(said, words, one) for one in orders):
+        return None
     is_in_words = all(WORDS in one.slots for one in read.readings)
     if (
         not told
@@ -109,6 +120,15 @@ def told_anywhere(said: Said, read: Understanding) -> Understanding | None:
     )
     is_as_read = [_whom(one) for one in notices] == [_whom(one) for one in read.readings]
     return None if is_in_words and (is_as_read or _reaches_more(read, notices)) else Understanding(notices)
+
+
+_IS_AN_ORDER_ITSELF = phrase("提醒|催|请各支部")
+
+
+def _by_title_alone(said: Said, words: str, order: _Order) -> bool:
+    """Who looks after all branches does not mean the 书记 of his own."""
+    names = (name for one in order.circles for name in one.get("names", ()))
+    return may_oversee(said) and any(name not in words for name in names)
 
 
 def _is_to_one(orders: Sequence[_Order]) -> bool:
@@ -183,7 +203,7 @@ def _order_at(words: str, at: int, said: Said) -> _Order | None:
     return None
 
 
-def _ends_there(words: str, row: _Row) -> bool:
+def _ends_there(words: str, row: _Addressees) -> bool:
     """Not so 告诉赵磊，孙涛住院了, nor 通知二组没补学的."""
     if _IS_OF_THE_ROW.match(words, row.end):
         return False
@@ -193,7 +213,7 @@ def _ends_there(words: str, row: _Row) -> bool:
     return bool(row.is_plain or is_one_breath or _ENDS_THE_ROW.match(words, row.end))
 
 
-def _rows(words: str, at: int, said: Said) -> Iterator[_Row]:
+def _rows(words: str, at: int, said: Said) -> Iterator[_Addressees]:
     """Each that begins there, the shortest first."""
     circles: list[Values] = []
     is_plain, has_a_pause, is_joined = True, False, False
@@ -210,7 +230,7 @@ def _rows(words: str, at: int, said: Said) -> Iterator[_Row]:
             if words[found[1] : end] == "的" and not words.startswith(("都", "还有", "也"), end)
             else end
         )
-        yield _Row(joined_up(circles), end, is_plain, has_a_pause)
+        yield _Addressees(joined_up(circles), end, is_plain, has_a_pause)
         joint = _JOINT.match(words, end)
         if joint is None:
             return

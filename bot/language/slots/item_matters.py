@@ -109,7 +109,8 @@ def _measures(said: Said) -> str | None:
     text = re.sub(
         f"(?<={ITEM})的?{NAME}(?:同志)?(?:[来去]?[改办弄做跑收催管]|盯着)?(?=$|[，。； ])", "，", text
     )
-    text = re.sub(f"{ITEM}(?:的)?", "，", re.sub(f"[于在]?{DAY}[之以]?前?{_TO_BE_DONE}", "，", text))
+    by_when = f"(?<![^，。； ])[于在]?{DAY}[之以]?前?{_TO_BE_DONE}|{DAY}[之以]?前?(?:完成|改好|整改到位)?"
+    text = re.sub(f"{ITEM}(?:的)?", "，", re.sub(by_when, "，", text))
     clauses = [
         said.plain(
             re.sub(
