@@ -47,10 +47,9 @@ _EASILY_TAKEN_FOR = _STEPS | {
 
 def of_the_listed(message: Message, as_usual: AsUsual, work: Work) -> tuple[PartSaid, ...]:
     """Ready for their handlers, and for one card; nothing where `as_usual` does all of it, or has another matter."""
-    is_his_own = (
-        message.tap is None and message.intent is not Intent.REFUSE_SECRET and not forwarded(message.text)
+    theirs = (
+        work.cases.of_branch(message.sender.branch) if is_his_own(message) and message.sender.offices else []
     )
-    theirs = work.cases.of_branch(message.sender.branch) if is_his_own and message.sender.offices else []
     cases = {one.item.number: one for one in filter(ours(message), theirs)}
     if not cases:
         return ()
@@ -63,18 +62,23 @@ def of_the_listed(message: Message, as_usual: AsUsual, work: Work) -> tuple[Part
     listed = [ListedProblem(one, cases[one].item.problem) for one in (shown if has_the_list else cases)]
     in_view = has_the_list or (calls_them_problems(words) and not message.sender.roles)
     if changed := _changed(message, words, listed, cases, work):
-        plain = _plain(as_usual)
+        plain = plainly_read(as_usual)
         is_read = [_what(one)[:3] for one in plain] == [_what(one)[:3] for one in changed]
         return _as_parts(changed) if _is_of_nothing_else(plain, Intent.REVOKE) and not is_read else ()
     spelled = _spelled_out(message, words, work)
     told = down_the_list(spelled, listed, partial(_marked, message), in_view=in_view)
     steps = [step for one in told for step in _steps(message, one)]
     if not steps or not _does_more(
-        told, steps, _plain(as_usual), is_before_him=has_the_list or spelled != words
+        told, steps, plainly_read(as_usual), is_before_him=has_the_list or spelled != words
     ):
         return ()
     left = (noted(f"{one.number}号没有登记什么，还是原来那样。") for one in told if not one.is_clear)
     return (*(PartSaid(message.text, one) for one in left), *_as_parts(steps))
+
+
+def is_his_own(message: Message) -> bool:
+    """Nothing of what must not enter, or is only passed on, is read piece by piece."""
+    return message.tap is None and message.intent is not Intent.REFUSE_SECRET and not forwarded(message.text)
 
 
 def _spelled_out(message: Message, words: str, work: Work) -> str:
@@ -96,7 +100,7 @@ def _as_parts(steps: Sequence[Reading]) -> tuple[PartSaid, ...]:
     return tuple(PartSaid(f"{number_on(one)}号", Understanding((shown_first(one),))) for one in steps)
 
 
-def _plain(as_usual: AsUsual) -> list[Reading]:
+def plainly_read(as_usual: AsUsual) -> list[Reading]:
     return [
         one for read in as_usual() if read.asked is None and read.sure is Sure.QUITE for one in read.readings
     ]

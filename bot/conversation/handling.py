@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Sequence
 from contextlib import nullcontext, suppress
 from dataclasses import replace
+from functools import partial
 
 from bot import wording
 from bot.chat import NOTHING, Reply
@@ -22,6 +23,7 @@ from bot.conversation.alarms import each_reminder
 from bot.conversation.chasing import by_his_name
 from bot.conversation.completing import INSTEAD
 from bot.conversation.down_the_list import of_the_listed
+from bot.conversation.each_its_verdict import of_each_request
 from bot.conversation.each_matter import as_usual, each_matter
 from bot.conversation.each_meeting import each_meeting_changed
 from bot.conversation.hearing import MustWrite
@@ -93,7 +95,8 @@ def own_matter(
     )
     if not parts and (step := by_the_list(message, understanding, work)):
         parts = (step,)
-    parts = of_the_listed(as_said, lambda: _as_usual(message, understanding, parts, work), work) or parts
+    usual = partial(_as_usual, message, understanding, parts, work)
+    parts = of_each_request(as_said, usual, work) or of_the_listed(as_said, usual, work) or parts
     matters = [one for part in parts for one in _each(message.about(part), part.understanding.readings)]
     if not may_write and not all(_route(one, one.reading).reads for one in matters):
         raise MustWrite

@@ -4,6 +4,7 @@ from collections.abc import Mapping, Sequence
 
 from bot.affairs import decisions, problems
 from bot.affairs.decisions import Matter
+from bot.conversation.down_the_list import is_his_own
 from bot.conversation.for_others import shown_first
 from bot.conversation.push_answered import NOTED
 from bot.conversation.router import Message
@@ -20,7 +21,6 @@ from bot.language.context.verdicts import Verdict
 from bot.language.context.with_a_step import its_own_words
 from bot.language.intents import Intent, PartSaid, Reading, Understanding
 from bot.language.marking import mood
-from bot.language.marking.mood import forwarded
 from bot.language.marking.said import Said, reading
 from bot.language.text.normalise import clean
 from bot.store.work import Work
@@ -30,7 +30,7 @@ MOST = 8
 
 def of_those_selected(message: Message, work: Work) -> tuple[PartSaid, ...]:
     """Nothing where the words are of no problems, or say more than one thing of them."""
-    may_be = _may_be_read_anew(message) and (message.sender.offices or message.sender.roles)
+    may_be = is_his_own(message) and (message.sender.offices or message.sender.roles)
     picked = selection(clean(message.text)) if may_be else None
     if may_be and picked is None and (all_done := all_done_and_how(clean(message.text))):
         return _all_handed_in(message, work, *all_done)
@@ -58,11 +58,6 @@ def _all_handed_in(message: Message, work: Work, many: int, how: str) -> tuple[P
     )
     fits = many == len(cases) <= MOST and not mood.asks(message.text)
     return tuple(PartSaid(message.text, Understanding((shown_first(one),))) for one in each) if fits else ()
-
-
-def _may_be_read_anew(message: Message) -> bool:
-    """Nothing of what must not enter is kept piece by piece."""
-    return message.tap is None and message.intent is not Intent.REFUSE_SECRET and not forwarded(message.text)
 
 
 def _read(message: Message, picked: Picked, number: str) -> Reading | None:
@@ -103,7 +98,7 @@ def _before_him(message: Message, work: Work, picked: Picked, fits: Fits) -> lis
 
 def of_each_problem(message: Message, alone: Understanding, work: Work) -> tuple[PartSaid, ...]:
     """Of who answers for his branch's problems."""
-    may_be = _may_be_read_anew(message) and message.sender.offices and not message.sender.roles
+    may_be = is_his_own(message) and message.sender.offices and not message.sender.roles
     if not may_be or not may_name_several(message.text):
         return ()
     open_ones = {
@@ -116,7 +111,7 @@ def of_each_problem(message: Message, alone: Understanding, work: Work) -> tuple
 
 def of_each_handed_in(message: Message, alone: Understanding, work: Work) -> tuple[PartSaid, ...]:
     """The same of who verifies: 1号通过2号不通过."""
-    if not _may_be_read_anew(message) or not message.sender.roles or not may_name_several(message.text):
+    if not is_his_own(message) or not message.sender.roles or not may_name_several(message.text):
         return ()
     words, waiting = clean(message.text), _to_verify(message, work)
     branches = {one.item.branch for one in waiting}

@@ -19,7 +19,7 @@ _BARE = phrase(
 _IN_A_ROW = phrase("(?:[、和][0-9]{1,3})+号")
 _SO_MANY = "(?:(?P<many>[两二三四五六2-6几])[个条项]|(?P<short>[俩仨]))(?![人月星礼小多同党]|工作)"
 _BY_PLACE = phrase(
-    "(?P<back>倒数)?第(?P<nth>[一二三四五六1-6])[个条项]|(?P<first>头一?[个条])|(?P<last>(?:最后|末)[那一]*[个条项])|(?P<middle>中间[那一]*[个条])"
+    "(?P<back>倒数)?第(?P<nth>[一二三四五六1-6])[个条项]|(?P<first>头一?[个条])|(?P<last>(?:最后|末)[那一]*[个条项]|后一[个条])|(?P<middle>中间[那一]*[个条])"
 )
 _AT_AN_END = phrase(f"(?<![提之目])(?P<end>[前头后])[面边头]?儿?[那这的]?{_SO_MANY}")
 _THE_REST = phrase(
@@ -68,15 +68,7 @@ class Turn(NamedTuple):
 def problem_turns(words: str, listed: Sequence[ListedProblem], *, in_view: bool) -> list[Turn]:
     """In their order. `in_view`: he has their list before him, or calls them problems."""
     numbers = tuple(one.number for one in listed)
-    placed = [*_by_place(words, numbers)] if in_view else []
-    counted = _apart([*placed, *_by_number(words, numbers, in_view=in_view)])
-    single = _apart(
-        [
-            *counted,
-            *(one for one in _by_matter(words, listed, in_view=in_view) if _stands_out(words, one, counted)),
-        ]
-    )
-    named = _joined(words, [_with_its_label(words, one) for one in single])
+    named = single_turns(words, listed, in_view=in_view)
     others = tuple(one for one in numbers if not any(one in turn.numbers for turn in named))
     rest = [
         Turn(*found.span(), others)
@@ -87,6 +79,20 @@ def problem_turns(words: str, listed: Sequence[ListedProblem], *, in_view: bool)
         return but
     every = [*_every_one(words, numbers, named, in_view=in_view)]
     return [_with_its_label(words, one) for one in _apart([*named, *rest, *every])]
+
+
+def single_turns(words: str, listed: Sequence[ListedProblem], *, in_view: bool) -> list[Turn]:
+    """Those that need no other to be understood."""
+    numbers = tuple(one.number for one in listed)
+    placed = [*_by_place(words, numbers)] if in_view else []
+    counted = _apart([*placed, *_by_number(words, numbers, in_view=in_view)])
+    single = _apart(
+        [
+            *counted,
+            *(one for one in _by_matter(words, listed, in_view=in_view) if _stands_out(words, one, counted)),
+        ]
+    )
+    return _joined(words, [_with_its_label(words, one) for one in single])
 
 
 def _by_number(words: str, numbers: Sequence[str], *, in_view: bool) -> Iterator[Turn]:

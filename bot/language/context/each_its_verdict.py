@@ -1,0 +1,156 @@
+"""孙涛那个不行高翔那个行; 前两个过，第三个再看看: a word on each of the few things that wait for his [decision 105].
+
+The message is cut behind every verdict. What stands before one tells what it is of, and what follows a no tells why.
+"""
+
+import re
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass, replace
+from datetime import date
+
+from bot.domain.activity import Reason
+from bot.language.context.problem_turns import ListedProblem, single_turns
+from bot.language.context.stretches import why
+from bot.language.context.verdicts import Verdict
+from bot.language.marking import away, mood
+from bot.language.marking.days import Tense
+from bot.language.marking.items import as_days
+from bot.language.marking.marks import BRANCH, DAY, NAME, NUMBER
+from bot.language.marking.said import Said
+from bot.language.phrase import phrase
+
+Marked = Callable[[str], Said]
+LONGEST = 90
+LEAVE, EXTENSION, VERIFICATION = "leave", "extension", "verification"
+_GRANTS = "同意|批准|通过|销号|合格|[批准](?![评备时确发])"
+_VERDICT = phrase(
+    f"(?P<LATER>再(?:说|议|看看?|讲)|先[放等缓]|先?别动|还没看|(?:暂时?|先)[不别]予?(?:{_GRANTS}|过))"
+    f"|(?P<NO>(?:不(?:予以?|能|给|要|可以)?|别)(?:{_GRANTS}|给?延(?![到至]))|不(?:行|能?过(?=$|[，。； ]))|[驳退打]回去?)[了哈啊吧]*"
+    f"|(?P<YES>(?<![没未待])(?:{_GRANTS})|(?:(?<=[的个都也给号就假，： ])|(?<=延期)|(?<=支部))(?:行(?![政程动车])|过(?![来去程期于年])|可以|ok|OK)"
+    "|让[他她]们延|给[他她]们?宽限)"
+)
+_IS_FOR_SOMETHING_ELSE = phrase(
+    "[如要]果|要是|的话|通知|告诉|转告|提醒|催|异议|撤|[说批点搞弄][错反]|不对|已经|[没未]有?[批通]|谁|我(?:也|自己|要|想)?请|为什么|怎么|等[我你他]?批|待批|行不行|[准批]不[准批]"
+)
+_KINDS = {LEAVE: phrase("假"), EXTENSION: phrase("延"), VERIFICATION: phrase("验收|交上来")}
+_THE_REST = phrase("其[他它余]|剩[下余]|别的|另[外一两]|那俩")
+_ALL = phrase("都|均|全部|以上")
+_BUT = phrase("除了?(?P<spared>.{1,12}?)(?:[以之]?外|，)?(?:其[他它余]|剩下|别的|都)")
+_FROM_TO = phrase("([0-9]{1,3})号?[-到至~]([0-9]{1,3})号")
+_SO_MANY = phrase(f"({NUMBER})(?:[个位条项]|都)")
+
+
+@dataclass(frozen=True, slots=True)
+class Request:
+    """`text` is the problem's, or the name of who asks for leave. `on` is the day that is asked for."""
+
+    kind: str
+    number: str
+    text: str
+    branch: str
+    on: date | None = None
+    reason: Reason | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class Ruled:
+    of: Request
+    verdict: Verdict
+    why: str = ""
+
+
+def may_rule(words: str) -> bool:
+    """A first look, before anything is looked up."""
+    return len(words) <= LONGEST and _VERDICT.search(words) is not None
+
+
+def has_yes_and_no(words: str) -> bool:
+    return {verdict for _, verdict in _cut(words)} >= {Verdict.YES, Verdict.NO}
+
+
+def each_its_verdict(words: str, waiting: Sequence[Request], marked: Marked, *, in_view: bool) -> list[Ruled]:
+    """Nothing where he asks, contradicts himself, or names one without a word on it. `in_view`: in the order of a list."""
+    if mood.asks(words.replace("吧", "")) or _IS_FOR_SOMETHING_ELSE.search(words):
+        return []
+    ruled: dict[Request, Ruled] = {}
+    last: list[Request] = []
+    for before, verdict in _cut(_FROM_TO.sub(_one_by_one, words)):
+        reason, subject = _apart(before, lambda text: _named(text, waiting, marked, in_view=in_view))
+        for one in last:
+            ruled[one] = replace(ruled[one], why="，".join(filter(None, [ruled[one].why, why(reason)])))
+        meant = _meant(subject, waiting, ruled, marked, in_view=in_view) if subject else []
+        if verdict is None:
+            return [] if meant else list(ruled.values())
+        if not meant and (not last or any(ruled[one].verdict is not verdict for one in last)):
+            return []
+        if any(ruled[one].verdict is not verdict for one in meant if one in ruled):
+            return []
+        ruled |= {one: Ruled(one, verdict) for one in meant if one not in ruled}
+        last = meant or last
+    return []
+
+
+def _one_by_one(found: re.Match[str]) -> str:
+    return "、".join(f"{one}号" for one in range(int(found[1]), int(found[2]) + 1)[:LONGEST])
+
+
+def _cut(words: str) -> Iterator[tuple[str, Verdict | None]]:
+    """The last words have none."""
+    at = 0
+    for found in _VERDICT.finditer(words):
+        yield words[at : found.start()], Verdict[str(found.lastgroup)]
+        at = found.end()
+    yield words[at:], None
+
+
+_BEGINS = phrase("^|(?<=[，。；！ ])|(?=那俩|其[他余]|剩下|别的)")
+
+
+def _apart(text: str, named: Callable[[str], list[Request]]) -> tuple[str, str]:
+    """What is still said of the last, and from where on it is of others."""
+    starts = [found.start() for found in _BEGINS.finditer(text)]
+    for start, end in zip(starts, [*starts[1:], len(text)], strict=True):
+        piece = text[start:end]
+        if named(piece) or any(one.search(piece) for one in (_THE_REST, _ALL, *_KINDS.values())):
+            return text[:start], text[start:]
+    return text, ""
+
+
+def _meant(
+    text: str, waiting: Sequence[Request], ruled: dict[Request, Ruled], marked: Marked, *, in_view: bool
+) -> list[Request]:
+    kinds = {kind for kind, words in _KINDS.items() if words.search(text)} or {one.kind for one in ruled}
+    alike = [one for one in waiting if one.kind in kinds or not kinds]
+    if but := _BUT.search(text):
+        spared = _named(but["spared"], waiting, marked, in_view=in_view)
+        return [one for one in waiting if spared and one not in spared and one.kind == spared[0].kind]
+    if named := _named(text, waiting, marked, in_view=in_view):
+        return named
+    said = marked(text)
+    if re.search(f"{NAME}|{BRANCH}|{DAY}", said.text) or len({one.kind for one in alike}) != 1:
+        return []
+    if ruled and _THE_REST.search(text):
+        alike = [one for one in alike if one not in ruled]
+    elif not _ALL.search(text) or any(one in ruled for one in alike):
+        return []  # behind names, 都 is of those
+    so_many = _SO_MANY.search(said.text)
+    return alike if so_many is None or said.marks.value(so_many[1]) == len(alike) else []
+
+
+def _named(text: str, waiting: Sequence[Request], marked: Marked, *, in_view: bool) -> list[Request]:
+    """By what tells most: a name, a number, a place or a matter; else a branch, a day, a reason."""
+    listed = [ListedProblem(one.number or one.text, one.text * (one.kind != LEAVE)) for one in waiting]
+    numbers = {number for turn in single_turns(text, listed, in_view=in_view) for number in turn.numbers}
+    said = as_days(marked(text))
+    numbers |= {one.name for one in said.known()}
+    days = {one.on(said.today, Tense.FUTURE, said.calendar) for one in said.values(DAY)}
+    alike = [one for one in waiting if one.reason is not None and one.reason is away.reason(text)]
+    return (
+        [
+            one
+            for one in waiting
+            if (one.number or one.text) in numbers or (one.number and one.branch in said.values(BRANCH))
+        ]
+        or ([] if numbers else [one for one in waiting if one.on is not None and one.on in days])
+        or alike * (not numbers and (len(alike) == 1 or "公" in text))
+    )
