@@ -15,6 +15,7 @@ from bot.language.context.each_its_verdict import (
     VERIFICATION,
     Request,
     Ruled,
+    begins_with_one,
     each_its_verdict,
     has_yes_and_no,
     may_rule,
@@ -61,7 +62,13 @@ def of_each_request(message: Message, as_usual: AsUsual, work: Work) -> tuple[Pa
             PartSaid(message.text, Understanding((shown_first(one),))) for one in plain if is_in_doubt
         )
     put_off = {one.of.number or one.of.text for one in ruled if one.verdict is Verdict.LATER}
-    if taken >= set(map(_what, steps)) and put_off.isdisjoint(which for which, _ in taken):
+    is_of_all = len({_what(one)[1] for one in steps}) == 1 and not put_off
+    if is_of_all and any(
+        one.intent is steps[0].intent and {"name", "item"}.isdisjoint(one.slots) for one in plain
+    ):
+        return ()  # 都批了 is of those that he has been told of
+    is_astray = any(begins_with_one(str(one.slots.get("note", ""))) for one in plain)
+    if taken >= set(map(_what, steps)) and put_off.isdisjoint(which for which, _ in taken) and not is_astray:
         return ()
     return tuple(PartSaid(_what(one)[0], Understanding((shown_first(one),))) for one in steps)
 

@@ -20,22 +20,29 @@ from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
 Marked = Callable[[str], Said]
-LONGEST = 90
+SHORTEST, LONGEST = 4, 90
 LEAVE, EXTENSION, VERIFICATION = "leave", "extension", "verification"
 _GRANTS = "同意|批准|通过|销号|合格|[批准](?![评备时确发])"
 _VERDICT = phrase(
     f"(?P<LATER>再(?:说|议|看看?|讲)|先[放等缓]|先?别动|还没看|(?:暂时?|先)[不别]予?(?:{_GRANTS}|过))"
     f"|(?P<NO>(?:不(?:予以?|能|给|要|可以)?|别)(?:{_GRANTS}|给?延(?![到至]))|不(?:行|能?过(?=$|[，。； ]))|[驳退打]回去?)[了哈啊吧]*"
-    f"|(?P<YES>(?<![没未待])(?:{_GRANTS})|(?:(?<=[的个都也给号就假，： ])|(?<=延期)|(?<=支部))(?:行(?![政程动车])|过(?![来去程期于年])|可以|ok|OK)"
+    f"|(?P<YES>(?<![没未待])(?:{_GRANTS})|(?:(?<=[的个都也给号假，： ])|(?<=延期)|(?<=支部))(?:行(?![政程动车])|过(?![来去程期于年]))|可以|ok|OK"
     "|让[他她]们延|给[他她]们?宽限)"
 )
 _IS_FOR_SOMETHING_ELSE = phrase(
     "[如要]果|要是|的话|通知|告诉|转告|提醒|催|异议|撤|[说批点搞弄][错反]|不对|已经|[没未]有?[批通]|谁|我(?:也|自己|要|想)?请|为什么|怎么|等[我你他]?批|待批|行不行|[准批]不[准批]"
 )
+_IS_OF_A_PROBLEM = phrase("合格|销号|整改")
 _KINDS = {LEAVE: phrase("假"), EXTENSION: phrase("延"), VERIFICATION: phrase("验收|交上来")}
 _THE_REST = phrase("其[他它余]|剩[下余]|别的|另[外一两]|那俩")
 _ALL = phrase("都|均|全部|以上")
 _BUT = phrase("除了?(?P<spared>.{1,12}?)(?:[以之]?外|，)?(?:其[他它余]|剩下|别的|都)")
+_SMALL_WORDS = phrase(
+    "请?假|申请|延期|验收|整改|同志|以上|全部|除了?|其[他它余]|剩[下余]|别的|另外|予以?|麻烦|您好|谢谢|辛苦|不好意思|看过|改得.好|事项|稍后|一下|交上来|宽限"
+    "|[我他她们的了那这个位条项俩都均也就给把和跟与先请吧啊哈呢哦嗯行等，。；！：、 ]"
+)
+_WHY_HE_ASKS = phrase("因[^，。]{1,6}(?=请假)|[是系]?因?公务?|(?:孩子|家里)[^，。]{1,3}(?=那|的)")
+_SENT_BACK = phrase(".{0,4}[退驳]回")
 _FROM_TO = phrase("([0-9]{1,3})号?[-到至~]([0-9]{1,3})号")
 _SO_MANY = phrase(f"({NUMBER})(?:[个位条项]|都)")
 
@@ -61,7 +68,11 @@ class Ruled:
 
 def may_rule(words: str) -> bool:
     """A first look, before anything is looked up."""
-    return len(words) <= LONGEST and _VERDICT.search(words) is not None
+    return SHORTEST <= len(words) <= LONGEST and _VERDICT.search(words) is not None
+
+
+def begins_with_one(note: str) -> bool:
+    return _SENT_BACK.match(note) is not None
 
 
 def has_yes_and_no(words: str) -> bool:
@@ -72,11 +83,18 @@ def each_its_verdict(words: str, waiting: Sequence[Request], marked: Marked, *, 
     """Nothing where he asks, contradicts himself, or names one without a word on it. `in_view`: in the order of a list."""
     if mood.asks(words.replace("吧", "")) or _IS_FOR_SOMETHING_ELSE.search(words):
         return []
+    if _IS_OF_A_PROBLEM.search(words):
+        waiting = [one for one in waiting if one.kind != LEAVE]
     ruled: dict[Request, Ruled] = {}
     last: list[Request] = []
     for before, verdict in _cut(_FROM_TO.sub(_one_by_one, words)):
         reason, subject = _apart(before, lambda text: _named(text, waiting, marked, in_view=in_view))
-        for one in last:
+        is_why = bool(last) and ruled[last[0]].verdict is not Verdict.YES
+        if not _only_names(subject, waiting, marked, in_view=in_view) or not (
+            is_why or _says_nothing(reason)
+        ):
+            return []
+        for one in last if is_why else ():
             ruled[one] = replace(ruled[one], why="，".join(filter(None, [ruled[one].why, why(reason)])))
         meant = _meant(subject, waiting, ruled, marked, in_view=in_view) if subject else []
         if verdict is None:
@@ -88,6 +106,24 @@ def each_its_verdict(words: str, waiting: Sequence[Request], marked: Marked, *, 
         ruled |= {one: Ruled(one, verdict) for one in meant if one not in ruled}
         last = meant or last
     return []
+
+
+def _only_names(text: str, waiting: Sequence[Request], marked: Marked, *, in_view: bool) -> bool:
+    """Not so 孙涛的明天再, 高翔的思想汇报, or 5号还差签到表，6号."""
+    for turn in reversed(single_turns(text, _listed(waiting), in_view=in_view)):
+        text = f"{text[: turn.start]}、{text[turn.end :]}"
+    said = as_days(marked(text))
+    rest = re.sub(f"{NAME}|{BRANCH}|(?:延到)?{DAY}(?=的|那)|{NUMBER}", "、", said.text)
+    are_waiting = {one.name for one in said.known()} <= {one.text for one in waiting}
+    return are_waiting and _says_nothing(_WHY_HE_ASKS.sub("", rest))
+
+
+def _says_nothing(text: str) -> bool:
+    return not _SMALL_WORDS.sub("", text)
+
+
+def _listed(waiting: Sequence[Request]) -> list[ListedProblem]:
+    return [ListedProblem(one.number or one.text, one.text * (one.kind != LEAVE)) for one in waiting]
 
 
 def _one_by_one(found: re.Match[str]) -> str:
@@ -127,7 +163,12 @@ def _meant(
     if named := _named(text, waiting, marked, in_view=in_view):
         return named
     said = marked(text)
-    if re.search(f"{NAME}|{BRANCH}|{DAY}", said.text) or len({one.kind for one in alike}) != 1:
+    is_known = in_view or ruled or any(one.search(text) for one in _KINDS.values())
+    if (
+        not is_known
+        or re.search(f"{NAME}|{BRANCH}|{DAY}", said.text)
+        or len({one.kind for one in alike}) != 1
+    ):
         return []
     if ruled and _THE_REST.search(text):
         alike = [one for one in alike if one not in ruled]
@@ -139,8 +180,9 @@ def _meant(
 
 def _named(text: str, waiting: Sequence[Request], marked: Marked, *, in_view: bool) -> list[Request]:
     """By what tells most: a name, a number, a place or a matter; else a branch, a day, a reason."""
-    listed = [ListedProblem(one.number or one.text, one.text * (one.kind != LEAVE)) for one in waiting]
-    numbers = {number for turn in single_turns(text, listed, in_view=in_view) for number in turn.numbers}
+    numbers = {
+        number for turn in single_turns(text, _listed(waiting), in_view=in_view) for number in turn.numbers
+    }
     said = as_days(marked(text))
     numbers |= {one.name for one in said.known()}
     days = {one.on(said.today, Tense.FUTURE, said.calendar) for one in said.values(DAY)}

@@ -25,7 +25,7 @@ from bot.language.slots.nudging import BOTH, ONLY, POST, WORDS
 from bot.language.text.secrecy import without_numbers
 
 LONGEST, MOST_OF_IT = 60, 0.7
-MAY_READDRESS = phrase("签|发|通知|催|提醒|附言|去掉|删|加|还有|漏|不用|不要|除|不是|[改换][成为]")
+MAY_READDRESS = phrase("应该是：|签|发|通知|催|提醒|附言|去掉|删|加|还有|漏|不用|不要|除|不是|[改换][成为]")
 _TO = "(?:发给?|通知|给|告诉|提醒|催)"
 _ONE = "([^，。；]{1,30}?)"
 _OFF = f"(?:不[用要必]|别|不)(?:再)?{_TO}"
@@ -43,7 +43,7 @@ _CHANGES = tuple(
     )
 )
 _OF_SENDING = phrase(_TO)
-_IN_ITS_PLACE = phrase("(?:不对，?)?(?:改[成为]|换成|应该是)：([\\s\\S]{2,300})")
+_IN_ITS_PLACE = phrase("(?:不对，?){0,2}(?:改[成为]|换成|应该是)：([\\s\\S]{2,300})")
 _ONE_MORE = phrase(
     "(?:(?:再|后面|最后|末尾)*[加补]上?一句话?|附言|把我[那这]句话也?[带加]上)[：， ]([\\s\\S]{2,100})"
 )
