@@ -11,7 +11,7 @@ from bot.conversation.router import Message
 from bot.conversation.spoken_of import shown_before_the_notice
 from bot.domain.activity import Leave
 from bot.language.context import replies
-from bot.language.context.given_back import GivenBack, can_only_come, given_and_wanted, given_back
+from bot.language.context.given_back import GivenBack, can_only_come, given_and_wanted, given_back, has_come
 from bot.language.context.which_record import Traits
 from bot.language.intents import Asked, Choice, Intent, PartSaid, Reading, Sure, Understanding
 from bot.language.marking import away
@@ -39,6 +39,8 @@ def needed_no_more(message: Message, alone: Understanding, said: Said, work: Wor
         kind = "will come then" if standing else "will come"
         return Understanding((Reading(Intent.OTHER, {"kind": kind}),)) if is_no_deed else None
     meant = [standing[at] for at in found.meant]
+    if has_come(said) and [one.start for one in meant] == [message.today]:
+        return Understanding((Reading(Intent.CHECK_IN),))  # which withdraws it
     if plainly == {Intent.REVOKE} and (not found.by_name or _is_named_in(alone.readings[0], meant)):
         return None
     if any(one.start < one.end for one in meant) and found.clause.span(Tense.FUTURE):

@@ -121,6 +121,13 @@ def given_and_wanted(said: Said) -> Iterator[tuple[Said, Said]]:
                 yield from [(said.part("，".join(given)), said.part("，".join(wanted)))] * is_wanted
 
 
+_SIGN_ME_IN = phrase("到.*[，。 ][给帮]我签(?:上|一下|个?到)[吧。]*$")
+
+
+def has_come(said: Said) -> bool:
+    return said.has(_SIGN_ME_IN)
+
+
 def can_only_come(said: Said) -> bool:
     """周五的学习我能去了 tells of nothing that has been."""
     of_a_session = [one for one in _clauses(said) if re.search(f"{EVENT}|[学签到参]", one)]

@@ -57,7 +57,9 @@ class _Whom:
 
 def may_readdress(text: str) -> bool:
     """A first look, before it is known whether a notice waits."""
-    return len(text) <= LONGEST and any(one.match(text) for _, one in _CHANGES) and not asks(text)
+    return len(text) <= LONGEST and (
+        bool(_IN_ITS_PLACE.match(text)) or (any(one.match(text) for _, one in _CHANGES) and not asks(text))
+    )
 
 
 def readdressed(said: Said, card: Reading) -> Reading | None:
