@@ -145,9 +145,9 @@ def _steps(message: Message, told: OfAProblem) -> Iterator[Reading]:
         yield reading(Intent.SUBMIT_ITEM, item=_item(told.number), note=its_own_words(told.words) or None)
     if told.plan.who is not None:
         yield _planned(told.number, told.plan)
-    for words in filter(None, [told.later]):
+    if told.later:
         with_why, without = (
-            message.reader.closely(f"{told.number}号{words}{why}", message.sender, message.at).readings
+            message.reader.closely(f"{told.number}号{told.later}{why}", message.sender, message.at).readings
             for why in (f"，{told.why_later}".rstrip("，"), "")
         )
         if without[0].intent is Intent.EXTEND_ITEM:

@@ -8,7 +8,7 @@ SIGNED, LOST = Understanding((Reading(Intent.CHECK_IN),)), Understanding((Readin
 
 
 def test_only_a_worse_reading_of_the_corpora_is_shown() -> None:
-    each = (line for path in sorted(CORPORA.glob("*.jsonl")) for line in lines(path))
+    each = (line for path in sorted(CORPORA.glob("*.jsonl")) for line in lines(path.stem))
     line = next(
         one for one in each if len(one.text) > 4 and Compared(one, SIGNED, SIGNED).exact == (True, True)
     )

@@ -249,7 +249,11 @@ def _without_the_spared(said: Said) -> tuple[str, list[str]]:
     words = said.words
     head = words.partition("：")[0] if _MAY_SPARE.search(words) else ""
     for before, behind, how_late in _SPARES:
-        for begins in before.finditer(head):
+        places = [one.start() for one in behind.finditer(words)] if head else []
+        near = (
+            one for one in before.finditer(head) if any(0 < at - one.end() <= A_FEW_WORDS for at in places)
+        )
+        for begins in near:
             for row in reversed([one for one in _rows(words, begins.end(), said) if not one.has_a_pause]):
                 ends, named = behind.match(words, row.end), named_in(row.circles)
                 if ends is None or not named:
