@@ -13,7 +13,7 @@ from bot.language.context.each_its_verdict import (
     EXTENSION,
     LEAVE,
     VERIFICATION,
-    Request,
+    Awaiting,
     Ruled,
     begins_with_one,
     each_its_verdict,
@@ -73,15 +73,15 @@ def of_each_request(message: Message, as_usual: AsUsual, work: Work) -> tuple[Pa
     return tuple(PartSaid(_what(one)[0], Understanding((shown_first(one),))) for one in steps)
 
 
-def _waiting(message: Message, work: Work) -> Iterator[Request]:
+def _waiting(message: Message, work: Work) -> Iterator[Awaiting]:
     for one in leave_requests.waiting(work, message.sender, message.today):
-        yield Request(LEAVE, "", one.person.name, one.person.branch, one.leave.start, one.leave.reason)
+        yield Awaiting(LEAVE, "", one.person.name, one.person.branch, one.leave.start, one.leave.reason)
     for each in decisions.of(work, message.sender, message.today):
         item, asked = each.case.item, each.case.request
         if each.matter is Matter.VERIFICATION:
-            yield Request(VERIFICATION, item.number, item.problem, item.branch)
+            yield Awaiting(VERIFICATION, item.number, item.problem, item.branch)
         elif each.matter is Matter.EXTENSION and asked is not None:
-            yield Request(EXTENSION, item.number, item.problem, item.branch, asked.until)
+            yield Awaiting(EXTENSION, item.number, item.problem, item.branch, asked.until)
 
 
 def _as_a_reading(ruled: Ruled) -> Reading:

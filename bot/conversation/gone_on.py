@@ -20,6 +20,7 @@ from bot.language.cards.the_next_one import is_the_next_one
 from bot.language.context import rulings
 from bot.language.context.replies import coded_in, problems_in
 from bot.language.context.verdicts import gives_time
+from bot.language.exactly.addressees import BUT
 from bot.language.exactly.reminding import is_for_others
 from bot.language.exactly.telling_a_row import is_a_whole_notice
 from bot.language.intents import (
@@ -137,6 +138,8 @@ def is_another_of_its_kind(message: Message, alone: Understanding, card: Pending
         message.reader.whole(message.text, message.sender, message.at), alone, shown
     ):
         return True
+    if any({WORDS, BUT} <= one.slots.keys() for one in alone.readings):
+        return True  # who is spared a notice has not stayed away from the meeting on the card
     if shown.slots.get("what") == "remind_me":
         return is_for_others(clean(message.text))
     if is_a_reminder(shown):

@@ -48,7 +48,7 @@ _SO_MANY = phrase(f"({NUMBER})(?:[个位条项]|都)")
 
 
 @dataclass(frozen=True, slots=True)
-class Request:
+class Awaiting:
     """`text` is the problem's, or the name of who asks for leave. `on` is the day that is asked for."""
 
     kind: str
@@ -61,7 +61,7 @@ class Request:
 
 @dataclass(frozen=True, slots=True)
 class Ruled:
-    of: Request
+    of: Awaiting
     verdict: Verdict
     why: str = ""
 
@@ -79,14 +79,16 @@ def has_yes_and_no(words: str) -> bool:
     return {verdict for _, verdict in _cut(words)} >= {Verdict.YES, Verdict.NO}
 
 
-def each_its_verdict(words: str, waiting: Sequence[Request], marked: Marked, *, in_view: bool) -> list[Ruled]:
+def each_its_verdict(
+    words: str, waiting: Sequence[Awaiting], marked: Marked, *, in_view: bool
+) -> list[Ruled]:
     """Nothing where he asks, contradicts himself, or names one without a word on it. `in_view`: in the order of a list."""
     if mood.asks(words.replace("吧", "")) or _IS_FOR_SOMETHING_ELSE.search(words):
         return []
     if _IS_OF_A_PROBLEM.search(words):
         waiting = [one for one in waiting if one.kind != LEAVE]
-    ruled: dict[Request, Ruled] = {}
-    last: list[Request] = []
+    ruled: dict[Awaiting, Ruled] = {}
+    last: list[Awaiting] = []
     for before, verdict in _cut(_FROM_TO.sub(_one_by_one, words)):
         reason, subject = _apart(before, lambda text: _named(text, waiting, marked, in_view=in_view))
         is_why = bool(last) and ruled[last[0]].verdict is not Verdict.YES
@@ -108,7 +110,7 @@ def each_its_verdict(words: str, waiting: Sequence[Request], marked: Marked, *, 
     return []
 
 
-def _only_names(text: str, waiting: Sequence[Request], marked: Marked, *, in_view: bool) -> bool:
+def _only_names(text: str, waiting: Sequence[Awaiting], marked: Marked, *, in_view: bool) -> bool:
     """Not so 孙涛的明天再, 高翔的思想汇报, or 5号还差签到表，6号."""
     for turn in reversed(single_turns(text, _listed(waiting), in_view=in_view)):
         text = f"{text[: turn.start]}、{text[turn.end :]}"
@@ -122,7 +124,7 @@ def _says_nothing(text: str) -> bool:
     return not _SMALL_WORDS.sub("", text)
 
 
-def _listed(waiting: Sequence[Request]) -> list[ListedProblem]:
+def _listed(waiting: Sequence[Awaiting]) -> list[ListedProblem]:
     return [ListedProblem(one.number or one.text, one.text * (one.kind != LEAVE)) for one in waiting]
 
 
@@ -142,7 +144,7 @@ def _cut(words: str) -> Iterator[tuple[str, Verdict | None]]:
 _BEGINS = phrase("^|(?<=[，。；！ ])|(?=那俩|其[他余]|剩下|别的)")
 
 
-def _apart(text: str, named: Callable[[str], list[Request]]) -> tuple[str, str]:
+def _apart(text: str, named: Callable[[str], list[Awaiting]]) -> tuple[str, str]:
     """What is still said of the last, and from where on it is of others."""
     starts = [found.start() for found in _BEGINS.finditer(text)]
     for start, end in zip(starts, [*starts[1:], len(text)], strict=True):
@@ -153,8 +155,8 @@ def _apart(text: str, named: Callable[[str], list[Request]]) -> tuple[str, str]:
 
 
 def _meant(
-    text: str, waiting: Sequence[Request], ruled: dict[Request, Ruled], marked: Marked, *, in_view: bool
-) -> list[Request]:
+    text: str, waiting: Sequence[Awaiting], ruled: dict[Awaiting, Ruled], marked: Marked, *, in_view: bool
+) -> list[Awaiting]:
     kinds = {kind for kind, words in _KINDS.items() if words.search(text)} or {one.kind for one in ruled}
     alike = [one for one in waiting if one.kind in kinds or not kinds]
     if but := _BUT.search(text):
@@ -178,7 +180,7 @@ def _meant(
     return alike if so_many is None or said.marks.value(so_many[1]) == len(alike) else []
 
 
-def _named(text: str, waiting: Sequence[Request], marked: Marked, *, in_view: bool) -> list[Request]:
+def _named(text: str, waiting: Sequence[Awaiting], marked: Marked, *, in_view: bool) -> list[Awaiting]:
     """By what tells most: a name, a number, a place or a matter; else a branch, a day, a reason."""
     numbers = {
         number for turn in single_turns(text, _listed(waiting), in_view=in_view) for number in turn.numbers
