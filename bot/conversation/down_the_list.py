@@ -1,6 +1,6 @@
 """What a secretary says of his branch's problems, where it is not read well enough otherwise [decision 97, 103]."""
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from functools import partial
 
 from bot.affairs import problems
@@ -9,6 +9,7 @@ from bot.conversation.deciding import JUST
 from bot.conversation.for_others import shown_first
 from bot.conversation.last_step import EXCHANGES
 from bot.conversation.push_answered import noted
+from bot.conversation.read_anew import AsUsual, is_his_own, plainly_read
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import shown_last
 from bot.conversation.which_problem import FRESH, ours
@@ -24,14 +25,12 @@ from bot.language.context.problem_turns import ListedProblem, problem_turns, spe
 from bot.language.context.replies import problems_in
 from bot.language.context.verdicts import verdict
 from bot.language.context.with_a_step import its_own_words
-from bot.language.intents import Intent, PartSaid, Reading, Sure, Understanding
-from bot.language.marking.mood import forwarded
+from bot.language.intents import Intent, PartSaid, Reading, Understanding
 from bot.language.marking.said import Said, reading
 from bot.language.slots.nudging import WORDS
 from bot.language.text.normalise import clean
 from bot.store.work import Work
 
-AsUsual = Callable[[], Sequence[Understanding]]
 A_NOD = 20
 """An answer no longer than this has not changed the subject."""
 _STEPS = frozenset({Intent.SUBMIT_ITEM, Intent.PLAN_ITEM, Intent.EXTEND_ITEM})
@@ -76,11 +75,6 @@ def of_the_listed(message: Message, as_usual: AsUsual, work: Work) -> tuple[Part
     return (*(PartSaid(message.text, one) for one in left), *_as_parts(steps))
 
 
-def is_his_own(message: Message) -> bool:
-    """Nothing of what must not enter, or is only passed on, is read piece by piece."""
-    return message.tap is None and message.intent is not Intent.REFUSE_SECRET and not forwarded(message.text)
-
-
 def _spelled_out(message: Message, words: str, work: Work) -> str:
     if spelled_out(words, "1", "某") == words:
         return words
@@ -98,12 +92,6 @@ def _marked(message: Message, words: str) -> Said:
 
 def _as_parts(steps: Sequence[Reading]) -> tuple[PartSaid, ...]:
     return tuple(PartSaid(f"{number_on(one)}号", Understanding((shown_first(one),))) for one in steps)
-
-
-def plainly_read(as_usual: AsUsual) -> list[Reading]:
-    return [
-        one for read in as_usual() if read.asked is None and read.sure is Sure.QUITE for one in read.readings
-    ]
 
 
 def _is_of_nothing_else(plain: Sequence[Reading], *but: Intent) -> bool:

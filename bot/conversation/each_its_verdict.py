@@ -5,8 +5,8 @@ from collections.abc import Iterator
 from bot.affairs import decisions, leave_requests
 from bot.affairs.decisions import Matter
 from bot.conversation.card_of_a_step import number_on
-from bot.conversation.down_the_list import AsUsual, is_his_own, plainly_read
 from bot.conversation.for_others import shown_first
+from bot.conversation.read_anew import AsUsual, is_his_own, plainly_read
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import shown_last
 from bot.language.context.each_its_verdict import (
