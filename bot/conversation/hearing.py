@@ -17,6 +17,7 @@ from bot.language.cards.plain_yes import may_agree
 from bot.language.cards.settling import tells_of_oneself, tells_of_somebody, tells_who_was_there
 from bot.language.cards.what_follows import follows
 from bot.language.context import pronouns
+from bot.language.context.among_cards import may_sort
 from bot.language.context.among_many import apart_from_its_quote, own_line
 from bot.language.context.anew import may_stay_with_a_branch
 from bot.language.context.following import names_only
@@ -137,6 +138,7 @@ class Listener:
             return False
         if (
             may_call_back(text := clean(incoming.text))
+            or may_sort(text)
             or pronouns.may_have_one(text)
             or yes_first(text)
             or may_readdress(text)

@@ -1,11 +1,12 @@
-"""The last card that got no yes: pushed aside by another matter, lapsed, or cancelled [talk 28].
+"""The last cards that got no yes: pushed aside by another matter, lapsed, or cancelled [talk 28].
 
-It waits for nothing and no yes reaches it. Whoever wants it back is shown it again, and need not say it all anew.
+They wait for nothing and no yes reaches them. Whoever wants one back is shown it again, and need not say it all anew.
 """
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import timedelta
+from itertools import takewhile
 from typing import Any
 
 from bot.chat import Reply
@@ -20,9 +21,13 @@ from bot.language.text.likeness import are_alike
 from bot.store.pendings import Pending
 from bot.store.work import Work
 
-KEPT = timedelta(days=3)
+KEPT, LATELY = timedelta(days=3), timedelta(hours=1)
+MOST = 3
+_PUSHED = "pushed"
+"""Stands in the `fills` of a card that he did not want gone."""
 HOW = f"还要的话，请回复“{GO_ON}”。"
 _TOLD_OF_HIMSELF = (Intent.LOG_TALK, Intent.LOG_STUDY, Intent.MAKE_UP)
+_STEPS = (Intent.APPROVE, Intent.REFUSE, Intent.VERIFY_ITEM, Intent.RETURN_ITEM, Intent.PLAN_ITEM)
 _WHICH = ("event", "group", "name", "branch", "item", "what", "activity", "indicator", "part")
 """Slots that tell one matter from another of its kind."""
 
@@ -34,10 +39,14 @@ def keep(message: Message, work: Work, card: Pending, *, pushed: bool = False) -
         pushed: he did not want it gone, and hears of it once the other matter is settled.
     """
     lapsed = card.expires_at <= message.at
-    if not card.shown or not all(_is_shown_again(one, lapsed=lapsed) for one in card.readings):
+    is_such = all(
+        _is_shown_again(one, lapsed=lapsed) or (pushed and _is_a_step(one)) for one in card.readings
+    )
+    if not card.shown or not is_such:
         return False
     reminder = f"前面的“{card.shown}”还没有登记。{HOW}" if pushed else ""
-    work.pending.put(replace(card, address=_place(message), question=reminder, asked_at=message.at))
+    kept = replace(card, question=reminder, fills=_PUSHED * pushed, asked_at=message.at)
+    _pile_up(message, work, [kept, *(one for one in cards(message, work) if one.fills == _PUSHED)])
     return True
 
 
@@ -47,19 +56,44 @@ def keep_cancelled(message: Message, work: Work, cancelled: Pending) -> bool:
     return (aside is None or not aside.question) and keep(message, work, cancelled)
 
 
-def make_room(message: Message, work: Work, new: Pending, replaced: Pending | None) -> None:
-    """Something else waits now. What is said anew, or put right, leaves nothing behind."""
-    aside = card(message, work)
-    if aside is not None and new.shown and _is_the_same(new, aside):
-        work.pending.drop(aside.address)
+def make_room(message: Message, work: Work, new: Pending, replaced: Pending | None) -> bool:
+    """Something else waits now. What is said anew, or put right, leaves nothing behind; else True."""
+    if new.shown:
+        forget(message, work, [one for one in cards(message, work) if _is_the_same(new, one)])
+    if replaced is None or all(map(_is_a_step, (*new.readings, *replaced.readings))):
+        return False
     is_one_more = message.says(Cue.ONE_MORE_OF_ITS_KIND) and not message.says(Cue.PUTS_RIGHT)
-    if replaced is not None and (is_one_more or not (new.shown and _is_the_same(new, replaced))):
-        keep(message, work, replaced, pushed=replaced.expires_at > message.at)
+    is_another = is_one_more or not (new.shown and _is_the_same(new, replaced))
+    return is_another and keep(message, work, replaced, pushed=replaced.expires_at > message.at)
+
+
+def cards(message: Message, work: Work) -> list[Pending]:
+    """The last one first."""
+    kept = takewhile(bool, (work.pending.get(_place(message, at)) for at in range(MOST)))
+    return [one for one in kept if one is not None and message.at - one.asked_at <= KEPT]
 
 
 def card(message: Message, work: Work) -> Pending | None:
-    aside = work.pending.get(_place(message))
-    return aside if aside is not None and message.at - aside.asked_at <= KEPT else None
+    return next(iter(cards(message, work)), None)
+
+
+def pushed_lately(message: Message, work: Work) -> list[Pending]:
+    """In the order in which they were shown."""
+    lately = (one for one in cards(message, work) if message.at - one.asked_at <= LATELY)
+    return [one for one in lately if one.fills == _PUSHED][::-1]
+
+
+def forget(message: Message, work: Work, gone: Sequence[Pending]) -> None:
+    if gone:
+        _pile_up(message, work, [one for one in cards(message, work) if one not in gone])
+
+
+def _pile_up(message: Message, work: Work, pile: Sequence[Pending]) -> None:
+    for at in range(MOST):
+        if at < len(pile):
+            work.pending.put(replace(pile[at], address=_place(message, at)))
+        else:
+            work.pending.drop(_place(message, at))
 
 
 def with_reminder(message: Message, reply: Reply, work: Work) -> Reply:
@@ -86,6 +120,11 @@ def _is_shown_again(kept: Mapping[str, Any], *, lapsed: bool) -> bool:
     return intent in CARDS - {Intent.PLAN_ITEM} or (intent is Intent.MAKE_UP and "name" in kept["slots"])
 
 
+def _is_a_step(kept: Mapping[str, Any]) -> bool:
+    """In a problem or a request. One that follows another of them mostly takes its place."""
+    return kept["intent"] in _STEPS
+
+
 def _is_the_same(new: Pending, old: Pending) -> bool:
     return any(_is_one_matter(one, other) for one in new.readings for other in old.readings)
 
@@ -101,6 +140,6 @@ def _is_one_matter(one: Mapping[str, Any], other: Mapping[str, Any]) -> bool:
     return (one["intent"] == other["intent"] or one_meeting) and not differs and alike
 
 
-def _place(message: Message) -> str:
+def _place(message: Message, at: int) -> str:
     """Beside what waits in the chat with him alone."""
-    return f"{message.address.private}!"
+    return f"{message.address.private}!{at or ''}"

@@ -8,6 +8,7 @@ from bot import refusals
 from bot.affairs.house import House
 from bot.chat import ENTERED, NOTHING, Incoming, Reply
 from bot.conversation import (
+    among_cards,
     asked_back,
     binding,
     every_change,
@@ -53,6 +54,7 @@ from bot.conversation.hearing import Heard, Listener, MustWrite, Sense
 from bot.conversation.in_a_row import InARow
 from bot.conversation.in_private import discreetly, inviting
 from bot.conversation.joining import joined
+from bot.conversation.lapsing import YES_OR_NO, not_lapsed
 from bot.conversation.leave_ruled import relents
 from bot.conversation.no_answer import second_thought
 from bot.conversation.redrafting import with_other_words
@@ -62,7 +64,7 @@ from bot.conversation.settled import is_as_before, what_comes_of_it
 from bot.conversation.those_shown import of_those_shown
 from bot.conversation.with_its_answer import as_one_message
 from bot.domain.people import Person, Roster
-from bot.domain.refusal import ConfirmationExpired, ConfirmationLate, NothingPending, NotOnRoster, Refusal
+from bot.domain.refusal import NothingPending, NotOnRoster, Refusal
 from bot.language.cards.choosing import offered
 from bot.language.cards.few_words import is_a_command
 from bot.language.cards.in_its_word import leaves_it_to_us
@@ -148,8 +150,10 @@ class Dialogue:
         Raises:
             NothingPending: a yes or a no, and nothing waits for it.
         """
-        pending, reader = self._pending(message, work), message.reader
+        pending, reader = not_lapsed(message, work), message.reader
         understanding = sense.understanding
+        if sorted_out := among_cards.answered(message, pending, work):
+            return sorted_out
         if pending is not None and (
             plain := to_another_star(message, pending, work)
             or as_a_yes(message, pending)
@@ -192,7 +196,7 @@ class Dialogue:
                 return set_aside.once_more(message, together(*back, work))
         if (
             pending is None
-            and message.intent in _YES_OR_NO
+            and message.intent in YES_OR_NO
             and not (takes_back(message, work) or relents(message, work))
         ):
             raise NothingPending
@@ -217,27 +221,6 @@ class Dialogue:
             return self._in_context(self._message(heard, message.sender), heard.sense, work)
 
         return InARow(message, pending, work, self._settled, goes_on).answered()
-
-    def _pending(self, message: Message, work: Work) -> Pending | None:
-        """What waits for this person. What lapsed is gone; who says yes or no to it all the same is told.
-
-        Raises:
-            ConfirmationExpired: a yes or a no to what waited too long.
-        """
-        pending = waiting.current(message, work)
-        if pending is not None and pending.expires_at <= message.at:
-            work.pending.drop(pending.address)
-            kept = set_aside.keep(message, work, pending)
-            if message.intent in _YES_OR_NO and pending.shown:
-                lapsed = (
-                    ConfirmationExpired if message.at - pending.asked_at >= waiting.LIFE else ConfirmationLate
-                )
-                raise lapsed(pending.shown, *[set_aside.HOW] * kept)
-            return None
-        if pending is not None and pending.shown and not_of_it.is_done(message, pending, work):
-            work.pending.drop(pending.address)
-            return None
-        return pending
 
     def _answer(
         self, message: Message, understanding: Understanding, pending: Pending | None, work: Work
@@ -371,9 +354,6 @@ class Dialogue:
             attachment=incoming.attachment,
             quoted=incoming.quoted,
         )
-
-
-_YES_OR_NO = frozenset({Intent.CONFIRM, Intent.CANCEL})
 
 
 def _unread(incoming: Incoming) -> Reading:

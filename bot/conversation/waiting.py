@@ -169,9 +169,10 @@ def _keep(
         expires_at=until,
     )
     replaced = work.pending.put(pending)
-    set_aside.make_room(message, work, pending, replaced)
+    kept = set_aside.make_room(message, work, pending, replaced)
     lost = replaced is not None and replaced.shown and replaced.expires_at > message.at
-    return pending.token, [_replaced(replaced)] if replaced is not None and lost else []
+    both = _BOTH if kept and shown and not message.address.chat else ""
+    return pending.token, [_replaced(replaced) + both] if replaced is not None and lost else []
 
 
 def _names_others(message: Message, asked: Asked) -> bool:
@@ -186,6 +187,7 @@ def _names_others(message: Message, asked: Asked) -> bool:
 AS_IT_READS = "现在是下面这样写的，还没有登记。"
 _HOW_TO_REWORD = "要改内容，可以说“把……改成……”“再加一句……”，或用“就说：……”整个重说。"
 _UNCHANGED = "没有看出要改哪里，现在是下面这样。还不对的话，请把整句话重新说一遍。"
+_BOTH = "两条都要，请回复“都要”。"
 GIVEN_UP = "刚才问的那件事没有登记，先放下了。"
 _ASK_IN_PRIVATE = "有一处要与您核对，已私信您，请在与我的单聊里回答。"
 
