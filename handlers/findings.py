@@ -8,6 +8,7 @@ from bot.affairs import findings, problems
 from bot.chat import Reply
 from bot.conversation import meanwhile, which_problem
 from bot.conversation.router import Audience, Message, Proposal, Question, Router
+from bot.conversation.same_branch import IN_PLACE_OF
 from bot.domain import permissions
 from bot.domain.case import Action, Case, due_on
 from bot.domain.people import Branch, Person
@@ -38,6 +39,8 @@ def add_finding(message: Message, work: Work) -> Reply | Proposal:
         raise NotFound("这个支部")
     item, remarks = _item(message, branch.name)
     item = replace(item, manner=_manner(message, work, branch.name))
+    if IN_PLACE_OF in message.slots:
+        return _corrected(message, item, work)
     if not message.confirmed:
         permissions.require_finding(message.sender, branch.name, message.today)
         remarks += _said_wrong(message, work)
@@ -55,6 +58,29 @@ def add_finding(message: Message, work: Work) -> Reply | Proposal:
     return Reply(
         _issued(message, case), done="已下达", hint=_told(keepers) + _not_done_yet(message, work, branch)
     )
+
+
+def _corrected(message: Message, item: Item, work: Work) -> Reply | Proposal:
+    """What has been issued is never rewritten: it is withdrawn, and this one issued in its place."""
+    wrong = work.cases.get(str(message.slots[IN_PLACE_OF]))
+    if wrong is None:
+        raise NotFound("这个问题")
+    number = wording.item_number(wrong.item.number)
+    if not wrong.being_worked_on:
+        return Reply(f"{number}已经提交整改、销号或作废，没有更正。")
+    if message.confirmed:
+        case = findings.issue_instead(work, message.house, message.sender, wrong, item, message.at)
+        keepers = problems.keepers(message.roster, item.branch, message.today)
+        return Reply(f"{number}已作废。{_issued(message, case)}", done="已更正", hint=_told(keepers))
+    permissions.require_cancelling(message.sender, wrong.inspector)
+    permissions.require_finding(message.sender, item.branch, message.today)
+    before = dict(_facts(message, replace(wrong.item, manner=item.manner)))
+    facts = tuple(
+        (name, now if before.get(name, now) == now else f"{before[name]}改为{now}")
+        for name, now in _facts(message, item)
+    )
+    slots = {**message.slots, SAID_ON: item.found_on.isoformat()}
+    return Proposal(f"更正{number}", facts, slots, f"确认后{number}作废，不扣分，更正后的另行编号下达。")
 
 
 def _not_done_yet(message: Message, work: Work, branch: Branch) -> str:

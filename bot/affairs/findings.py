@@ -13,6 +13,8 @@ from bot.domain.people import Person
 from bot.domain.rectification import Item, Severity
 from bot.store.work import Work
 
+CORRECTED = "更正后重新下达"
+
 
 def issue(work: Work, house: House, by: Person, item: Item, at: datetime) -> Case:
     """A problem found on the spot; where it was found in the inspection under way, it begins that.
@@ -26,6 +28,17 @@ def issue(work: Work, house: House, by: Person, item: Item, at: datetime) -> Cas
     case = work.cases.issue(item, instruction)
     _hand_over(work, house, by, [case], at.date())
     return case
+
+
+def issue_instead(work: Work, house: House, by: Person, wrong: Case, item: Item, at: datetime) -> Case:
+    """In the place of one that was issued with the wrong branch, words or term.
+
+    Raises:
+        NotAllowed, WrongStage
+    """
+    is_theirs = wrong.item.branch == item.branch
+    withdraw(work, house, by, wrong, CORRECTED if is_theirs else "记错了支部", at)
+    return issue(work, house, by, item, at)
 
 
 def issue_all(
@@ -123,6 +136,8 @@ def corrected(case: Case) -> str:
     if case.steps[-1].action is Action.REGRADE:
         return f"{problems.label(case.item)}的程度更正为{problems.severity(case.item)}。"
     note = case.steps[-1].note
+    if note == CORRECTED:
+        return f"{problems.label(case.item)}登记有误，已作废，以随后下达的为准。"
     return f"{problems.label(case.item)}已作废，不用整改{f'（{note}）' if note else ''}。"
 
 

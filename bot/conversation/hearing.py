@@ -13,6 +13,7 @@ from bot.language.cards.and_more import yes_first
 from bot.language.cards.card_matters import gives_topic, may_drop_one
 from bot.language.cards.company import company
 from bot.language.cards.drafting.orders import MAY_BE_ONE
+from bot.language.cards.fault_changes import may_change_one
 from bot.language.cards.plain_yes import may_agree
 from bot.language.cards.settling import tells_of_oneself, tells_of_somebody, tells_who_was_there
 from bot.language.cards.what_follows import follows
@@ -35,6 +36,7 @@ from bot.language.marking.marks import NAME
 from bot.language.marking.problem_cues import ProblemCue
 from bot.language.marking.said import Said
 from bot.language.slots.changes import came
+from bot.language.slots.fault_sheet import may_be_a_sheet
 from bot.language.text.commands import binding
 from bot.language.text.normalise import clean
 from bot.language.understand import Reader, alike
@@ -147,6 +149,7 @@ class Listener:
             or worry(text)
             or (not speaker.offices and may_be_of_his_matter(text))
             or (speaker.roles and follow_up(text) and not _is_of_the_reminders_sent(understanding))
+            or (speaker.roles and may_change_one(text))
             or (speaker.offices and may_be_of_our_list(text))
         ):
             return False
@@ -186,7 +189,7 @@ def _may_be_more(said: Said, understanding: Understanding) -> bool:
         return True
     if understanding.readings[0].intent is Intent.QUERY_REMINDERS and not said.speaker.roles:
         return True  # 你已经提醒过他们了？
-    if said.speaker.roles and may_stay_with_a_branch(said, understanding):
+    if said.speaker.roles and (may_stay_with_a_branch(said, understanding) or may_be_a_sheet(said)):
         return True
     if has_gist(understanding):
         return not said.puts_a_question

@@ -26,6 +26,9 @@ LATELY = timedelta(days=7)
 """So long an inspector may speak of a problem as 那条."""
 _MAY_BE_MOVED = frozenset({Intent.OTHER, Intent.AMEND, Intent.CANCEL_ITEM, Intent.REVOKE})
 
+IN_PLACE_OF = "in_place_of"
+"""The slot of a finding that names the issued one which it corrects."""
+
 
 def at_the_same_branch(message: Message, understanding: Understanding, work: Work) -> Understanding | None:
     """The findings with the branch, and 同样期限, that they leave out; the card shows it before anything is written."""
@@ -76,7 +79,7 @@ def at_the_wrong_branch(
     others = {one for one in said.values(BRANCH) if last is not None and one not in (ALL, OWN, last.branch)}
     if last is None or len(others) != 1:
         return None
-    return _anew(last, "记错了支部", others.pop(), last.problem)
+    return _anew(last, others.pop(), last.problem)
 
 
 def in_other_words(message: Message, said: Said, work: Work) -> Understanding | None:
@@ -88,17 +91,18 @@ def in_other_words(message: Message, said: Said, work: Work) -> Understanding | 
     if case is None or not case.open or said.branch_name(default=False) not in (None, case.item.branch):
         return None
     words = reworded(said) or with_the_right_words(said, case.item.problem)
-    return _anew(case.item, "描述有误", case.item.branch, words) if words and len(numbers) <= 1 else None
+    return _anew(case.item, case.item.branch, words) if words and len(numbers) <= 1 else None
 
 
-def _anew(last: Item, why: str, branch: str, words: str) -> Understanding:
-    as_before = {"severity": last.severity.value, "due_on": last.due_on, "indicator": last.indicator}
-    return Understanding(
-        (
-            reading(Intent.CANCEL_ITEM, item={"number": last.number}, note=why),
-            reading(Intent.ADD_FINDING, branch=branch, text=words, **as_before),
-        )
-    )
+def _anew(last: Item, branch: str, words: str) -> Understanding:
+    slots = {**as_told(last).slots, "branch": branch, "text": words, IN_PLACE_OF: last.number}
+    return Understanding((Reading(Intent.ADD_FINDING, slots),))
+
+
+def as_told(item: Item) -> Reading:
+    """What would issue it as it is."""
+    told = {"severity": item.severity.value, "due_on": item.due_on, "indicator": item.indicator}
+    return reading(Intent.ADD_FINDING, branch=item.branch, text=item.problem, **told)
 
 
 def of_their_branch(message: Message, understanding: Understanding, work: Work) -> Understanding:

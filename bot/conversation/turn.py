@@ -12,6 +12,7 @@ from bot.conversation import (
     asked_back,
     binding,
     every_change,
+    faults_changed,
     gone_on,
     in_a_group,
     last_exchange,
@@ -152,8 +153,10 @@ class Dialogue:
         """
         pending, reader = not_lapsed(message, work), message.reader
         understanding = sense.understanding
-        if sorted_out := among_cards.answered(message, pending, work):
-            return sorted_out
+        if told := among_cards.answered(message, pending, work) or faults_changed.answered(
+            message, understanding, pending, work
+        ):
+            return told
         if pending is not None and (
             plain := to_another_star(message, pending, work)
             or as_a_yes(message, pending)
@@ -246,6 +249,13 @@ class Dialogue:
             dropped = Reply(waiting.dropped(pending)) if pending.shown else NOTHING
             return joined([dropped, own_matter(*instead, work)])
         settled = self._settled(message, understanding, pending, work) if pending is not None else None
+        is_answered = settled is not None and settled.how in (Settles.CONFIRM, Settles.CANCEL)
+        if (
+            pending is not None
+            and not is_answered
+            and (back := among_cards.come_back_to(message, pending, work))
+        ):
+            return back
         instead = (
             gone_on.not_the_card(message, understanding, pending, settled) if pending is not None else None
         )

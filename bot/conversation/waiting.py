@@ -15,6 +15,7 @@ from bot.conversation.router import Message, Proposal
 from bot.language.choice.offering import SAY_YES
 from bot.language.context.replies import has_a_number
 from bot.language.intents import SAID, Asked, Choice, Intent, Reading, Slots, Values, Waiting
+from bot.language.marking.cues import Cue
 from bot.language.slots.nudging import WORDS
 from bot.store.pendings import Pending
 from bot.store.work import Work
@@ -171,7 +172,7 @@ def _keep(
     replaced = work.pending.put(pending)
     kept = set_aside.make_room(message, work, pending, replaced)
     lost = replaced is not None and replaced.shown and replaced.expires_at > message.at
-    both = _BOTH if kept and shown and not message.address.chat else ""
+    both = _BOTH if kept and shown and not (message.address.chat or message.says(Cue.PUTS_RIGHT)) else ""
     return pending.token, [_replaced(replaced) + both] if replaced is not None and lost else []
 
 

@@ -65,6 +65,7 @@ from bot.language.pruning.letter import its_body, without_formulas
 from bot.language.pruning.standing import Read, what_stands
 from bot.language.pruning.two_meetings import of_one_day_and_room, with_the_next_one
 from bot.language.slots.desk import documents
+from bot.language.slots.fault_sheet import as_a_sheet
 from bot.language.slots.fills import fill
 from bot.language.slots.findings import findings, lists_findings, rates_a_fault
 from bot.language.slots.materials import cited, link_in, names_material, of_material
@@ -165,12 +166,14 @@ class Reader:
         return self._closely(text, speaker, at)
 
     def _closely_anew(self, text: str, speaker: Person, at: datetime) -> Understanding:
-        return Closely(
+        found = Closely(
             lambda part: self.marked(part, speaker, at),
             lambda part: self.whole(part, speaker, at),
             lambda part: self.read(part, speaker, at),
             self._names,
         ).read(text)
+        may_be = speaker.roles and found.readings[0].intent is not Intent.REFUSE_SECRET
+        return as_a_sheet(self.marked(text, speaker, at), found) if may_be and not forwarded(text) else found
 
     def _anywhere(self, text: str, speaker: Person, at: datetime) -> Position:
         """Everything that words take their meaning from where they are about no branch."""
@@ -347,7 +350,7 @@ class Reader:
 
 def _in_the_end(whole: Said, as_said: Understanding, read: Read) -> Understanding:
     """Without what does not stand; and day by day, where it tells of several."""
-    found = each_occasion(whole, as_said) or what_stands(whole, as_said, read)
+    found = as_a_sheet(whole, each_occasion(whole, as_said) or what_stands(whole, as_said, read))
     if whole.first(DAY) is None:
         return found
     return (

@@ -23,18 +23,18 @@ LONGEST, MOST_UNREAD = 60, 14
 _N, _ONE = "[一二三1-3]", "[个条件次项则场张]"
 _DO = "发出?去?|送|登?记|登|下达?|办[理妥]?|排|定|批|存|留|保留|预告|确认|通知|设|弄|搞|报|要"
 _NO = (
-    f"(?:先|暂时?|暂且|就)?(?:不[用要必]?|别|甭)(?:再|给我)?(?:{_DO}|开)(?![错过到上])[了啦]?"
+    f"(?:先|暂时?|暂且|就)?(?:不[用要必]?|别|甭)(?:再|给我)?(?:{_DO}|开)(?![错过到上只落漏])[了啦]?"
     "|不[用要必][了啦]|算了|作[罢废]|免了|取消|删[掉了]|去掉|撤[了掉]|缓一?缓|放一放|先放着|再说|再?核实"
 )
 _YES = (
     f"别(?:漏|忘|落|丢)[了掉下]*|不要(?:落下|漏掉?|只记{_ONE}?后一?{_ONE})|照(?:常|旧|样|发|排|记|开|办)|继续|[Oo][Kk]|可以|没问题|就这么[定办]"
-    f"|(?:没有?|忘了?)(?:确认|点|存|记|发|登记?)[上出]?|还悬着|漏了|补[上发登]|(?<![没未])(?:{_DO})(?![课员费言现午周星个])"
+    f"|(?:没有?|忘了?)(?:确认|点|存|记|发|登记?)[上出]?|还悬着|漏了|补[上发登]|(?<![没未])(?:{_DO})(?![课员费言现午周星个错])|^还有(?=[前上刚先之那])"
 )
 _PLACES = (
-    f"(?P<all>(?:(?P<many>[两二三23])(?:{_ONE}|份)|(?P<two>俩)|(?P<three>仨))(?=[^，。 ]{{0,8}}[，请 ]*(?:都|全|一[起块并]))"
+    f"(?P<all>(?:(?P<many>[两二三23])(?:{_ONE}|份)|(?P<two>俩)|(?P<three>仨))(?:支部)?(?=[^，。 ]{{0,8}}[，请 ]*(?:都|全|一[起块并]))"
     f"|都|全(?![体到员院])部?|统统|(?<=[那这])(?:俩|两{_ONE}))"
     f"|(?P<head>[头前])(?P<few>[两二2]){_ONE}|第(?P<nth>{_N}){_ONE}|(?P<middle>中间|当中)"
-    f"|(?P<first>头一?{_ONE}|最(?:开始|早|先|前面)|一开始|先说的)|(?P<last>最后|后[面头边来]|后一?{_ONE}|后说的|(?:现在)?这一?{_ONE})"
+    f"|(?P<first>头一?{_ONE}|最(?:开始|早|先|前面)|一开始|先说的)|(?P<last>最后|下一次|后[面头边来]|后一?{_ONE}|后说的|(?:现在)?这一?{_ONE})"
     f"|(?P<earlier>[前上](?:[面头边]|一{_ONE})|先前|之前|原来|早先)|(?P<lately>刚才?说?|方才|刚刚|那一?{_ONE})"
 )
 _KINDS = {
@@ -57,12 +57,13 @@ _MANNERS = phrase(
 )
 _CHANGES = phrase(
     "[改换挪][成为到一]|不对|应该|加[上一]|[写说]上|请假|缺席|没[来到]|到[了齐]|全到|较重|严重|一般|怎么|咋|为什么|为啥|[哪谁几]|多少|什么|啥"
-    "|[要用发记]不[要用发记]|如果|要是|的话|撤[回销]|[一样]的|也是|转告|告诉|[：“]"
+    "|[要用发记]不[要用发记]|如果|要是|的话|撤[回销]|[一样]的|也是|转告|告诉|[：“]|^确认[，。 ]|(?:[明后]天|下周.?|回头|[等待]会儿?)再?[发记办]|就批"
 )
-_AS_WELL = phrase("也|都|全|还有|一[起块并]|同时")
+_AS_WELL = phrase("也|都|全|还有|一[起块并]|同时|补")
 _ONLY = phrase("(?<!不要)只|就[留要]")
+_POINTS_BACK = phrase("[前上][面头边]|先前|之前|最开始|刚|方才|那一?[个条则俩两]|还是")
 _MAY_BE = phrase(
-    "都|全[要发下记]|俩|[前上后头][面头边一]|先前|之前|刚|方才|那一?[个条则]|也[要发记给]|照[常发排]|漏了"
+    "都|一[起块并]|全[要发下记]|俩|[前上后头][面头边一]|先前|之前|刚|方才|那一?[个条则]|也[要发记给]|照[常发排]|漏了"
 )
 
 
@@ -112,6 +113,10 @@ def may_sort(words: str) -> bool:
         and bool(_MAY_BE.search(words) and _VERDICT.search(words))
         and not _CHANGES.search(words)
     )
+
+
+def points_back(words: str) -> bool:
+    return _POINTS_BACK.search(words) is not None
 
 
 def sorted_out(said: Said, cards: Sequence[Unconfirmed], *, last_waits: bool) -> Sorted | None:
@@ -169,6 +174,8 @@ def _is_on(card: Unconfirmed, said: Said, mark: str) -> bool:
         case MarkKind.DAY:
             days = (value.on(said.today, tense, said.calendar) for tense in Tense)
             is_its = any(card.has("date", day.isoformat()) for day in days if isinstance(day, date))
+        case MarkKind.ITEM:
+            is_its = said.marks.plain(mark).partition("号")[0] + "号" in card.words
         case _:
             is_its = False
     return is_its or said.marks.plain(mark) in card.words + card.facts
@@ -219,7 +226,7 @@ def _at(place: re.Match[str], cards: Sequence[Unconfirmed], *, last_waits: bool)
         return frozenset(every[-2:-1] if last_waits and count > 1 else every[-1:])
     if place["last"] and place[0].startswith(("这", "现")):
         return frozenset(every[-1:] if last_waits else ())
-    if has_rows:
+    if has_rows and (count > 1 or not place["earlier"]):
         return frozenset(every[:-1] if place[0] in ("先前", "之前") or place[0][-1] in "面头边" else ()) - {
             count - 1
         }
@@ -299,7 +306,10 @@ def _runs(words: str, found: Sequence[_Word]) -> list[list[_Word]]:
 
 
 def _is_beside(words: str, one: _Word, other: _Word) -> bool:
-    return len(_JOINS.sub("", words[one.end : other.start])) <= 2
+    """Two that name different cards stand together only with an 和 between them."""
+    between = words[one.end : other.start]
+    differ = not (one.vague or other.vague) and one.cards.isdisjoint(other.cards)
+    return bool(re.search("[和跟与及、]", between) or not differ) and len(_JOINS.sub("", between)) <= 2
 
 
 def _takes(words: str, verdict: _Word, reference: _Word) -> bool:
