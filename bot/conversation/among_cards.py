@@ -5,6 +5,7 @@ Nothing is written by it. What is wanted is shown once more, on one card.
 
 from collections.abc import Sequence
 from dataclasses import replace
+from itertools import groupby
 
 from bot.chat import Reply
 from bot.conversation import set_aside, waiting
@@ -12,7 +13,10 @@ from bot.conversation.calling_back import to_be_shown
 from bot.conversation.handling import together
 from bot.conversation.joining import joined
 from bot.conversation.router import Message
+from bot.conversation.settled import what_comes_of_it
 from bot.language.context.among_cards import Unconfirmed, points_back, sorted_out
+from bot.language.intents import SAID, Reading, Settled, Settles, Understanding, Waiting
+from bot.language.marking.said import Said
 from bot.language.text.normalise import clean
 from bot.store.pendings import Pending
 from bot.store.work import Work
@@ -22,9 +26,12 @@ def answered(message: Message, pending: Pending | None, work: Work) -> Reply | N
     """None where the words are of no card that has been pushed aside."""
     aside = set_aside.pushed_lately(message, work) if _is_typed_to_us(message) else []
     waits = pending if pending is not None and pending.shown else None
+    aside = [
+        one for one in aside if one.question or waits is None
+    ]  # one that he was reminded of he has let go
     wanted, unwanted = _sorted(message, aside, waits) if aside else ([], [])
     if all(one is waits for one in (*wanted, *unwanted)):
-        return None
+        return _on_one_card(message, waits, work) if waits is not None and _is_typed_to_us(message) else None
     return _sorted_out(message, pending, wanted, unwanted, work)
 
 
@@ -33,6 +40,42 @@ def come_back_to(message: Message, card: Pending, work: Work) -> Reply | None:
     may_be = card.shown and _is_typed_to_us(message) and points_back(clean(message.text))
     wanted, _ = _sorted(message, [], card) if may_be and _has_gone_on(message, card, work) else ([], [])
     return _sorted_out(message, card, wanted, [], work) if wanted else None
+
+
+def _on_one_card(message: Message, card: Pending, work: Work) -> Reply | None:
+    """What several messages have brought onto one card is dropped, or put right, message by message."""
+    parts = [
+        tuple(some) for _, some in groupby(waiting.waits(card).readings, lambda one: one.slots.get(SAID))
+    ]
+    if len({part[0].intent for part in parts}) < 2:
+        return None
+    said = message.reader.marked(message.text, message.sender, message.at)
+    told = sorted_out(said, [Unconfirmed("", part) for part in parts], last_waits=True)
+    if told is not None and told.unwanted:
+        now = [part for at, part in enumerate(parts) if at not in told.unwanted]
+    else:
+        now = _with_one_changed(message, said, parts)
+    if not now:
+        return None
+    settled = Settled(Settles.AMEND, tuple(one for part in now for one in part))
+    return what_comes_of_it(message, Understanding((message.reading,)), card, settled, work)
+
+
+def _with_one_changed(
+    message: Message, said: Said, parts: Sequence[tuple[Reading, ...]]
+) -> list[tuple[Reading, ...]]:
+    """The meeting that is named; else the last that the words change."""
+    named = [
+        at
+        for at, part in enumerate(parts)
+        if said.event_code() and part[0].slots.get("event") == said.event_code()
+    ]
+    for at in named or reversed(range(len(parts))):
+        one = message.reader.settle(message.text, message.sender, message.at, Waiting(parts[at]))
+        is_changed = one.how is Settles.AMEND and one.asked is None and one.readings != parts[at]
+        if is_changed and (named or said.event() is None):
+            return [*parts[:at], one.readings, *parts[at + 1 :]]
+    return []
 
 
 def _is_typed_to_us(message: Message) -> bool:

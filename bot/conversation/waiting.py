@@ -40,7 +40,7 @@ def propose(message: Message, work: Work, proposed: Sequence[tuple[Reading, Prop
     takes_back = all(reading.intent is Intent.REVOKE for reading in readings)
     life = JUST if takes_back else LIFE
     token, replaced = _keep(message, work, readings, message.at + life, shown=title)
-    remarks = [remark for remark in dict.fromkeys(proposal.note for _, proposal in proposed) if remark]
+    remarks = _remarks([proposal for _, proposal in proposed])
     lines = [f"{proposal.title}：{proposal.line()}。" for _, proposal in proposed]
     rows = tuple(one.row or (one.title, one.line()) for _, one in proposed)
     facts = proposed[0][1].facts if len(proposed) == 1 else rows
@@ -57,6 +57,16 @@ def propose(message: Message, work: Work, proposed: Sequence[tuple[Reading, Prop
         ),
         aside=f"收到{'' if takes_back else _for_all_to_read(message, title)}，内容已私信您，请在与我的单聊里确认。",
     )
+
+
+def _remarks(proposed: Sequence[Proposal]) -> list[str]:
+    """Where a notice stands beside something else, its words say whose they are."""
+    differ = len({one.note for one in proposed}) > 1
+    notes = (
+        f"{one.title}的{one.note}" if differ and one.note.startswith("内容：") else one.note
+        for one in proposed
+    )
+    return list(filter(None, dict.fromkeys(notes)))
 
 
 def _for_all_to_read(message: Message, title: str) -> str:

@@ -18,7 +18,7 @@ from bot.language.slots.fault_sheet import faults_of
 from bot.language.slots.fault_words import BY_THEN, DEFECT, GRADE, ROWS, WHEN, rows_at, term_in
 from bot.language.slots.findings import SAME_TERM, severity_of
 from bot.language.slots.terms import AT_ONCE
-from bot.language.text.likeness import likest_of
+from bot.language.text.likeness import likest_of, share_in
 
 LONGEST, MOST_UNREAD = 70, 12
 _TERMS = ("days", "due_on", AT_ONCE)
@@ -26,32 +26,35 @@ _TERMS = ("days", "due_on", AT_ONCE)
 _VALUE = f"(?:{BRANCH}|{NUMBER}|{GRADE}|{WHEN})"
 _TO = "(?:[改换调放推延给定提升降宽缓](?:整|宽|正)?[成为到至]?|更正为?|应该?当?[是为算]|[是算按])"
 _TOKEN = phrase(
-    f"(?P<denied>(?:不是|不能?[算按]|没有?那么){_VALUE}的?|(?:{LENGTH}|{DAY}|时间)太[紧短长急松]了?|(?:期限|时间|程度)还是{_VALUE})"
+    f"(?P<denied>(?:不是|不至于|算不上|不能?[算按]很?|没有?那么){_VALUE}的?|(?:{LENGTH}|{DAY}|时间)太[紧短长急松]了?|(?:期限|时间|程度)还是{_VALUE})"
     f"|(?P<stays>不用?[变动改]|照旧|保留|留着|仍然?有效)"
     "|(?P<drop>不(?:要|用|必)?[记写下发算]了|不[要用]了|[去拿删划撤][掉除]|删了?|撤[销回了]|作废|不属实)"
     f"|(?P<only>只[留要记发下]|就留)|(?P<row>{ROWS})|(?P<every>(?:{NUMBER}[条个项]?)?(?:[都均]|全部))"
-    f"|(?P<also>{BRANCH}(?:[、和跟]{BRANCH})*)(?:也(?:是?一样|是|有|存在)|同上|同样)(?:这个?|同样的?|一样的)?(?:情况|问题|毛病)?"
+    f"|(?P<also>{BRANCH}(?:[、和跟]{BRANCH})*)(?:也(?:是?一样|是|有|存在)|同上|同样)(?:这[个些]?|同样的?|一样的)?(?:情况|问题|毛病)?(?=$|[，。 吧的请]$|[，。 请]|一[起块并]|照样|给他)"
     f"|(?P<branch>{BRANCH})|(?<=[是改为成])(?P<bare>{NUMBER}|[{CHINESE}]{{1,3}})(?=$|[，。 吧的啊])|(?P<grade>{GRADE})|(?P<when>{WHEN})(?P<by>{BY_THEN})?"
 )
 _ONE_MORE = phrase(
     f"(?:[，。 哦]|等等|等下|对了|且慢|稍等|麻烦|同一个支部|同{NUMBER}个(?:支部)?|同{BRANCH}|他们|我)*"
     f"(?:(?:再|另外?|还要?)?(?:加上?|补充?|[+＋]|[漏落]说?了)(?:(?:{NUMBER}|一)?[条个项](?:问题)?)|(?:还|另外还?)有(?:{NUMBER}|一)?[条个项](?:问题)?|补充(?=：{NUMBER}))"
-    "[啊哈，：。 ]*(?P<fault>.{4,}?)"
+    "[啊哈，：。 ]*(?P<fault>(?!支部).{4,}?)"
     f"(?:[，。 ]?(?:也是他们的|也?麻烦记上|(?:{NUMBER}[条个项])?请?一[并起块]儿?(?:下达?|登记|记上?)|(?P<same>{SAME_TERM}|期限[与和跟]上一?条(?:相同|一样))))*[。吧]*"
 )
 _OF_SOMETHING_ELSE = phrase(
     f"{NAME}|申请|延期|验收|销号|通过|退回|异议|签收|催|提醒|通知|告诉|转告|扣|{NUMBER}分|[几哪谁啥]|多少|什么|怎么|为什么|是不是|如果|要是|的话"
-    "|[不别]用?[删撤去拿]|[合分拆][成开并为]|[说写]反|描述|内容|[写记]成|“|立行立改|指标|[A-E][0-9]|查完|[早晚]点"
+    "|(?:别|不[用要能必该]?)再?(?:[改换定提降][成为到]|[删撤去拿划])|[能会]改[完好]|想改|[挺很太]严?重|也有问题|改天|[合分拆][成开并为]|[说写]反|描述|内容|[写记]成|“|立行立改|指标|[A-E][0-9]|查完|[早晚]点"
 )
 _MANNERS = phrase(
-    f"{_TO}|期限|时间|日期|程度|支部|问题|整改|刚[才刚]?|方才|下达?的|这[个条项]?|那[个条项]?|一[下并起条项]|他们|不好意思|对不起|抱歉|不对|[打说发写记弄搞整看下]?错了?"
-    "|麻烦|谢谢|有误|照样|登记|记上|还有|别的|其[他余它中]|[，。；：！？、 的了吧啊呀哈嗯哦哎呢把请给就也还得我你您先来能吗和]"
+    f"{_TO}|期限|时间|日期|程度|太[紧短]|不至于|支部|问题|整改|刚[才刚]?|方才|下达?的|这[个条项]?|那[个条项]?|一[下并起条项]|他们|不好意思|对不起|抱歉|不对|[打说发写记弄搞整看下]?错了?"
+    "|麻烦|谢谢|有误|这种情[况形]|照样|登记|记上|还有|别的|其[他余它中]|[，。；：！？、 的了吧啊呀哈嗯哦哎呢把请给就也还得我你您先来能吗和]"
 )
 _IS_WRONG = phrase("错|不对|不是|有误|应[该当为]|[改换]|更正|岔|嘴快|[条项个]是")
 _PUTS_RIGHT = phrase(
     "错了|[打说发写记弄搞整看下]错|不对|不是|有误|应[该当为]|(?<![整前内涂])改(?![好完正])|更正|岔|[放给推延调宽缓提降][宽整]?[到成为至]|期限"
     "|[撤删]|[去拿划]掉|不[要用记]|只[留要记发下]|作废|不属实|也是|也有|同上|一样|[那这][条个项]|太紧"
 )
+_NAMES_ONE = phrase(f"(?:(?P<branch>{BRANCH})|(?P<matter>[^，。； ]{{2,4}}))的?那一?[条个项]")
+_MOVES_TO = phrase("(?:[是为成到改给]|错了?[，。 ]?|不对[，。 ]?|^)$")
+_ENDS_THERE = phrase("的?[吧啊]?(?:$|[，。 ])")
 _THAT = phrase("的?(?:[那这]一?[条个项]|一项|的(?=[，不留]))")
 _MAY_BE = phrase("错|有误|不是|[改删撤]|期限|[加补]一?[条个项]|也是|也有|同上|不要了|漏")
 
@@ -94,10 +97,14 @@ def changed(said: Said, rows: Sequence[Reading], numbers: Mapping[str, int] | No
     is_a_question = said.words.rstrip("。").endswith(("吗", "？", "么", "没")) and "能" not in said.words
     if is_a_question or _OF_SOMETHING_ELSE.search(said.text):
         return None
+    if _is_of_another_problem(said, rows):
+        return None
     sheet, unread = _Sheet([*rows]), ""
     for between, token in _tokens(said.text):
         unread += between + "，"
         _by_its_matter(said, between, token, rows, sheet)
+        if token is not None and _has_another_subject(said, between, token, rows):
+            return None
         if token is not None and not _take(said, token, rows, numbers or {}, sheet):
             return None
     if sheet.kept:
@@ -152,6 +159,29 @@ def _tells_no_more(said: Said, unread: str, rows: Sequence[Reading], sheet: _She
 # ---------------------------------------------------------------------- which faults
 
 
+def _is_of_another_problem(said: Said, rows: Sequence[Reading]) -> bool:
+    """电视机那条, 七支部那条, where none of these is such."""
+    branches = {one.slots.get("branch") for one in rows}
+    return any(
+        said.marks.value(found["branch"]) not in branches
+        if found["branch"]
+        else _is_foreign(said, found["matter"], rows)
+        for found in _NAMES_ONE.finditer(said.text)
+    )
+
+
+def _has_another_subject(said: Said, before: str, token: re.Match[str], rows: Sequence[Reading]) -> bool:
+    """检查改到下周一"""
+    return bool(token["when"] or token["grade"]) and _is_foreign(
+        said, re.split("[，。； ]", before)[-1], rows
+    )
+
+
+def _is_foreign(said: Said, text: str, rows: Sequence[Reading]) -> bool:
+    words = said.marks.plain(_MANNERS.sub("", text))
+    return len(words) > 1 and not any(share_in(words, str(one.slots.get("text", ""))) for one in rows)
+
+
 def _by_its_matter(
     said: Said, words: str, token: re.Match[str] | None, rows: Sequence[Reading], sheet: _Sheet
 ) -> None:
@@ -190,7 +220,7 @@ def _those(
     if number in numbers and not is_a_day:
         return frozenset({numbers[number]})
     if token["row"]:
-        return frozenset() if numbers and number else rows_at(said, token, len(rows))
+        return frozenset() if number else rows_at(said, token, len(rows))
     if token["every"]:
         return frozenset(range(len(rows)))
     of_it = frozenset(
@@ -273,7 +303,8 @@ def _value(said: Said, token: re.Match[str]) -> Values:
         branch = said.branches.called(said.marks.plain(token[0])) if is_a_branch else None
         return {"branch": branch} if branch else {}
     branch = said.marks.value(token[0])
-    return {} if branch in (ALL, OWN) else {"branch": branch}
+    is_a_value = _MOVES_TO.search(before) and _ENDS_THERE.match(token.string, token.end())
+    return {} if branch in (ALL, OWN) or not is_a_value else {"branch": branch}
 
 
 def _with(row: Reading, told: Values) -> Reading:

@@ -17,28 +17,30 @@ from bot.language.marking.numbers import small
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
-LONGEST, MOST_UNREAD = 60, 14
-"""So many characters may be a reason or manners."""
+LONGEST, MOST_UNREAD, A_REST = 60, 10, 2
+"""So many characters may be a reason, and so many the rest of a word by which a card is named."""
 
 _N, _ONE = "[一二三1-3]", "[个条件次项则场张]"
-_DO = "发出?去?|送|登?记|登|下达?|办[理妥]?|排|定|批|存|留|保留|预告|确认|通知|设|弄|搞|报|要"
+_DO = "发出?去?|送|登?记|登|下达?|办[理妥]?|排|定|批|存|留|保留|预告|确认|通知(?=[了吧，。]|$)|设|弄|搞|报|要"
 _NO = (
     f"(?:先|暂时?|暂且|就)?(?:不[用要必]?|别|甭)(?:再|给我)?(?:{_DO}|开)(?![错过到上只落漏])[了啦]?"
     "|不[用要必][了啦]|算了|作[罢废]|免了|取消|删[掉了]|去掉|撤[了掉]|缓一?缓|放一放|先放着|再说|再?核实"
 )
 _YES = (
     f"别(?:漏|忘|落|丢)[了掉下]*|不要(?:落下|漏掉?|只记{_ONE}?后一?{_ONE})|照(?:常|旧|样|发|排|记|开|办)|继续|[Oo][Kk]|可以|没问题|就这么[定办]"
-    f"|(?:没有?|忘了?)(?:确认|点|存|记|发|登记?)[上出]?|还悬着|漏了|补[上发登]|(?<![没未])(?:{_DO})(?![课员费言现午周星个错])|^还有(?=[前上刚先之那])"
+    f"|(?:没有?|忘了?)(?:确认|点|存|记|发|登记?)[上出]?|还悬着|漏了|补[上发登]|(?<![没未])(?:{_DO})(?![课员费言现午周星个错录给我])|^还有(?=[前上刚先之那])"
 )
 _PLACES = (
     f"(?P<all>(?:(?P<many>[两二三23])(?:{_ONE}|份)|(?P<two>俩)|(?P<three>仨))(?:支部)?(?=[^，。 ]{{0,8}}[，请 ]*(?:都|全|一[起块并]))"
-    f"|都|全(?![体到员院])部?|统统|(?<=[那这])(?:俩|两{_ONE}))"
+    f"|(?<![人员])都|全(?![体到员院]|部党员)部?|统统|(?<=[那这])(?:俩|两{_ONE}))"
     f"|(?P<head>[头前])(?P<few>[两二2]){_ONE}|第(?P<nth>{_N}){_ONE}|(?P<middle>中间|当中)"
     f"|(?P<first>头一?{_ONE}|最(?:开始|早|先|前面)|一开始|先说的)|(?P<last>最后|下一次|后[面头边来]|后一?{_ONE}|后说的|(?:现在)?这一?{_ONE})"
     f"|(?P<earlier>[前上](?:[面头边]|一{_ONE})|先前|之前|原来|早先)|(?P<lately>刚才?说?|方才|刚刚|那一?{_ONE})"
 )
 _KINDS = {
-    "通知|消息": {Intent.NOTIFY},
+    "(?:(?:(?<=[的个条则])|(?<=只发))(?:通知|消息)|通知(?=[的那也不就照先可请发还呢别]))(?![大一全])": {
+        Intent.NOTIFY
+    },
     "问题": {Intent.ADD_FINDING},
     "预告|安排": {Intent.PLAN_MEETING, Intent.PLAN_ITEM},
     "验收": {Intent.VERIFY_ITEM, Intent.RETURN_ITEM},
@@ -53,14 +55,20 @@ _JOINS = phrase("[和跟与及、的那这一个条项则件次给说呢？把�
 _PAUSE = phrase("[，。；！？ ]")
 _MANNERS = phrase(
     "[，。；！？、： 的了吧啊呀呢哈嗯哦好行对那这一个条项则件次给说把也还是就先再请帮我你您得有和跟上下去都起块并只]"
-    "|谢谢|麻烦|劳烦|知道|另外|同时|现在|好像|是不是|差点"
+    "|谢谢|麻烦|劳烦|知道|另外|同时|现在|好像|是不是|差点|不管那些|回到|按我说的|他们|是吧|我看"
 )
 _CHANGES = phrase(
     "[改换挪][成为到一]|不对|应该|加[上一]|[写说]上|请假|缺席|没[来到]|到[了齐]|全到|较重|严重|一般|怎么|咋|为什么|为啥|[哪谁几]|多少|什么|啥"
-    "|[要用发记]不[要用发记]|如果|要是|的话|撤[回销]|[一样]的|也是|转告|告诉|[：“]|^确认[，。 ]|(?:[明后]天|下周.?|回头|[等待]会儿?)再?[发记办]|就批"
+    "|[要用发记]不[要用发记]|如果|要是|的话|撤[回销]|[一样]的|也是|转告|告诉|[：“]|^确认[，。 ]|(?:[明后]天|下周.?|回头|[等待]会儿?)再?[发记办]|就批|[吗么没][，。？]*$|都对|属实|(?<!只)发个?(?:..)?通知|都要通知|没错|再看|[说打]错"
 )
 _AS_WELL = phrase("也|都|全|还有|一[起块并]|同时|补")
 _ONLY = phrase("(?<!不要)只|就[留要]")
+_POINTER = phrase("[^，。 ]{0,5}?(?:那一?[个条则次件]|的事|的(?:通知|问题)?(?:[就也先不呢，。 ]|漏|$))")
+_IS_STILL_DUE = phrase("也|还[有是要得]|[前上][面头]|前头|最开始|先前|漏|忘|没(?:有|确认|存)|补")
+_IS_ANOTHER = phrase("也|还[有是要得]|一[起块并]|漏|忘")
+_SENDS_ALL = phrase("(?<![个条件俩])(?:都|全部?)(?:不?[要用])?发")
+_GO_OUT = (Intent.NOTIFY, Intent.ADD_FINDING)
+_BOTH = phrase(f"(?:[两二2]{_ONE}|俩)?都要[了的吧啊。！]*")
 _POINTS_BACK = phrase("[前上][面头边]|先前|之前|最开始|刚|方才|那一?[个条则俩两]|还是")
 _MAY_BE = phrase(
     "都|一[起块并]|全[要发下记]|俩|[前上后头][面头边一]|先前|之前|刚|方才|那一?[个条则]|也[要发记给]|照[常发排]|漏了"
@@ -73,10 +81,6 @@ class Unconfirmed:
 
     title: str
     readings: Sequence[Reading]
-
-    @cached_property
-    def facts(self) -> str:
-        return self.title + str([one.slots for one in self.readings])
 
     @cached_property
     def words(self) -> str:
@@ -97,13 +101,17 @@ class Sorted:
 
 @dataclass(frozen=True, slots=True)
 class _Word:
-    """A verdict, or a reference to `cards`; one that is `vague` gives way to any other beside it."""
+    """A verdict, or a reference to `cards`; one that is `vague` gives way to any other beside it.
+
+    One that is `loose` only stands somewhere among their words.
+    """
 
     start: int
     end: int
     cards: frozenset[int] = frozenset()
     verdict: bool | None = None
     vague: bool = False
+    loose: bool = False
 
 
 def may_sort(words: str) -> bool:
@@ -128,10 +136,17 @@ def sorted_out(said: Said, cards: Sequence[Unconfirmed], *, last_waits: bool) ->
     found = list(_scanned(words, marked, cards, last_waits=last_waits)) if marked is not None else []
     if not any(one.cards for one in found) or any(one.verdict is None and not one.cards for one in found):
         return None
-    unread = "".join(words[one.end : next_one.start] for one, next_one in _with_the_ends(found, words))
     verdicts = _verdicts(words, found, len(cards) - 1 if last_waits else None)
-    if not verdicts or len(_MANNERS.sub("", unread)) > MOST_UNREAD:
+    if (
+        not verdicts
+        or not _is_all_that_is_said(words, found)
+        or not all(_points(words, one) for one in found)
+    ):
         return None
+    if _SENDS_ALL.search(words) and any(one.readings[0].intent not in _GO_OUT for one in cards):
+        return None  # to all of them, of the one notice
+    if not last_waits and not (all(verdicts.values()) and _names_one(words, found)):
+        return None  # it may be of what he has just confirmed
     wanted = {at for at, is_wanted in verdicts.items() if is_wanted}
     others = set(range(len(cards))) - verdicts.keys()
     if wanted and _ONLY.search(words):
@@ -141,8 +156,35 @@ def sorted_out(said: Said, cards: Sequence[Unconfirmed], *, last_waits: bool) ->
     return Sorted(frozenset(wanted), frozenset(verdicts.keys() - wanted))
 
 
-def _with_the_ends(found: Sequence[_Word], words: str) -> Iterator[tuple[_Word, _Word]]:
-    return zip((_Word(0, 0), *found), (*found, _Word(len(words), len(words))), strict=True)
+def _is_all_that_is_said(words: str, found: Sequence[_Word]) -> bool:
+    """But for a reason, which stands in a clause of its own or behind a verdict that has ended."""
+    unread = 0
+    for one, other in zip((None, *found), (*found, None), strict=True):
+        start, end = one.end if one else 0, other.start if other else len(words)
+        clauses = [_MANNERS.sub("", each) for each in _PAUSE.split(words[start:end])]
+        unread += sum(map(len, clauses))
+        has_ended = (
+            one is not None
+            and one.verdict is not None
+            and re.search("[了吧啊啦]", words[start - 1 : start + 1])
+        )
+        behind = 0 if one is None or one.verdict is not None else A_REST
+        is_a_reason = has_ended and (other is None or other.verdict is None or clauses[1:])
+        if one is not None and not is_a_reason and len(clauses[0]) > behind:
+            return False
+        if other is not None and (one is None or clauses[1:]) and len(clauses[-1]) > A_REST:
+            return False
+    return unread <= MOST_UNREAD
+
+
+def _points(words: str, one: _Word) -> bool:
+    """刘洋不用发 is of a notice, 刘洋那条不用发 of the card that has his name."""
+    return not one.loose or _POINTER.match(words, one.end) is not None
+
+
+def _names_one(words: str, found: Sequence[_Word]) -> bool:
+    is_named = any(one.cards and not one.vague for one in found) and _IS_STILL_DUE.search(words)
+    return bool(is_named or _BOTH.fullmatch(words))
 
 
 # ---------------------------------------------------------------------- which cards
@@ -157,28 +199,32 @@ def _by_their_marks(said: Said, cards: Sequence[Unconfirmed]) -> dict[int, _Word
         start, plain = len(said.marks.plain(said.text[: mark.start()])), said.marks.plain(mark[0])
         if _PLACE.fullmatch(plain):
             continue
-        those = frozenset(at for at, one in enumerate(cards) if _is_on(one, said, mark[0]))
+        those = frozenset(at for at, one in enumerate(cards) if _is_its_own(one, said, mark[0]))
+        is_loose = not those or (
+            kind_of(mark[0]) is MarkKind.BRANCH and cards[-1].readings[0].intent is Intent.NOTIFY
+        )
+        those = those or frozenset(
+            at for at, one in enumerate(cards) if plain.partition("那")[0] in one.words
+        )
         if not those:
             return None
-        found[start] = _Word(start, start + len(plain), those)
+        found[start] = _Word(start, start + len(plain), those, loose=is_loose and "那" not in plain)
     return found
 
 
-def _is_on(card: Unconfirmed, said: Said, mark: str) -> bool:
+def _is_its_own(card: Unconfirmed, said: Said, mark: str) -> bool:
+    """Its branch, its kind of meeting or its day."""
     value = said.marks.value(mark)
     match kind_of(mark):
         case MarkKind.BRANCH:
-            is_its = card.has("branch", value)
+            return card.has("branch", value)
         case MarkKind.EVENT:
-            is_its = value.event is not None and card.has("event", value.event.value)
+            return value.event is not None and card.has("event", value.event.value)
         case MarkKind.DAY:
             days = (value.on(said.today, tense, said.calendar) for tense in Tense)
-            is_its = any(card.has("date", day.isoformat()) for day in days if isinstance(day, date))
-        case MarkKind.ITEM:
-            is_its = said.marks.plain(mark).partition("号")[0] + "号" in card.words
+            return any(card.has("date", day.isoformat()) for day in days if isinstance(day, date))
         case _:
-            is_its = False
-    return is_its or said.marks.plain(mark) in card.words + card.facts
+            return False
 
 
 def _scanned(
@@ -210,7 +256,7 @@ def _word_at(words: str, at: int, cards: Sequence[Unconfirmed], *, last_waits: b
     pair = words[at : at + 2]
     is_a_word = re.fullmatch("[\u4e00-\u9fff]{2}", pair) and not _MANNERS.search(pair) and pair != "支部"
     with_it = those(pair in one.words for one in cards) if is_a_word else frozenset()
-    return _Word(at, at + 2, with_it) if len(with_it) == 1 else None
+    return _Word(at, at + 2, with_it, loose=True) if len(with_it) == 1 else None
 
 
 def _at(place: re.Match[str], cards: Sequence[Unconfirmed], *, last_waits: bool) -> frozenset[int]:
@@ -219,11 +265,12 @@ def _at(place: re.Match[str], cards: Sequence[Unconfirmed], *, last_waits: bool)
     every, has_rows = range(count), last_waits and len(cards[-1].readings) > 1
     if place["all"]:
         many = small(place["many"]) if place["many"] else 2 if place["two"] else 3 if place["three"] else None
-        if has_rows and count > 1:
+        if count > 1 and (has_rows or re.match(".?(?:没问题|可以)", place.string[place.end() :])):
             return frozenset()
         return frozenset(every[-many:] if many and many <= count else every if has_rows or not many else ())
-    if place["lately"]:
-        return frozenset(every[-2:-1] if last_waits and count > 1 else every[-1:])
+    if place["lately"] or place[0] in ("上面", "上边"):
+        is_another = last_waits and count > 1 and _IS_ANOTHER.search(place.string)
+        return frozenset(every[-2:-1] if is_another else every[-1:])
     if place["last"] and place[0].startswith(("这", "现")):
         return frozenset(every[-1:] if last_waits else ())
     if has_rows and (count > 1 or not place["earlier"]):

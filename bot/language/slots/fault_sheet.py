@@ -8,7 +8,7 @@ import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 
-from bot.language.intents import Intent, Reading, Understanding, Values
+from bot.language.intents import WRITES, Intent, Reading, Sure, Understanding, Values
 from bot.language.marking.branches import ALL, OWN
 from bot.language.marking.marks import BRANCH, DAY, EVENT, ITEM, LENGTH, NAME, NUMBER, PART
 from bot.language.marking.said import Said, reading
@@ -33,12 +33,12 @@ _CUT = phrase(
 )
 _WRITE = "(?:[补登]?记录?|登|下达?|[加列挂开]|新增|反馈|处理)"
 _LEADS = (
-    f"{_COUNT}?[条个项处点]?(?:整改|检查)?(?:问题(?!清单|台账)|毛病)|(?:{_COUNT}[条个项处点]?|[个点])(?:事[儿情]?|不足|意见)(?![箱簿])|{_COUNT}[条项处点]|(?:{_WRITE}|查)(?:{_COUNT})?[上下了个条]+|登记|下达|新增|反馈"
+    f"{_COUNT}?[条个项处点]?(?:整改|检查)?(?:问题(?!清单|台账)|毛病)|(?:{_COUNT}[条个项处点]?|[个点])(?:事[儿情]?|不足|意见)(?![箱簿])|{_COUNT}[条项](?![记款目])|(?:{_WRITE}|查)(?:{_COUNT})?[上下了个条]+|(?:登记|下达|新增|反馈)(?=$|问题|{_COUNT}[条个项])"
     f"|(?:检|抽)?查[出到]来?|(?:[检抽核]查|核对)(?=$|时|发现|结果|到|中)|看到|存在|以下|如下|分别为?|内容[为是]|事由是|整改(?:通知)?(?=$)|[我这]有|结果$|该支部|他们|那边|那[个啥]|这[回次]|另外|还有|就是|只是|但是?"
-    f"|有(?!{NUMBER}[名人份本次张])|[嗯哦啊哈呀的是了又再也就都均兹]|时?发现其?|经(?=[检核查])|现(?=反馈)|请(?!假|示)|麻烦[你您]?|帮我|[给向对]$|给(?=[记登下他])|关于|[你您]好"
+    f"|有(?!{NUMBER}[名人份本次张处]|[关的])|[嗯哦啊哈呀的是了又再也都均兹]|就(?![餐业职])|时?发现(?:其(?![中他余]))?|经(?=[检核查])|现(?=反馈)|请(?![假示销])|麻烦[你您]?|帮我|[给向对]$|给(?=[记登下他])|关于|[你您]好"
 )
 _LEAD = phrase(f"(?:{_LEADS})*")
-_TAILS = "(?:的(?:问题|情况)|(?<![没有啥么现出销得个])问题|[啊哈呀吧嘛]|(?:你|请|麻烦)?给?(?:他们)?(?:各|分别|一并)?(?:记|登记|下)(?:上|一?下|[一]?[个条](?:问题|整改)?))+$"
+_TAILS = "(?:(?<!存在)的问题|(?<![没有啥么现出销得个的])问题|[啊哈呀吧嘛]|(?<![未没漏])(?:你|请|麻烦)?给?(?:他们)?(?:各|分别|一并)?(?:记|登记|下)(?:上|一?下|[一]?[个条](?:问题|整改)?))+$"
 _TAIL = phrase(_TAILS)
 _BESIDE = phrase(
     f"(?:的材料|{_LEADS}|{_WRITE}|整改|通知|{_COUNT}个?|{DAY}|{PART}|[我你您他要给向对刚才在到去从来走看了完过下各个事予行这]|出来|进行|[检抽]查|支部|台账|查阅?|谢谢啦?|辛苦|打扰|一[下并眼]|分开|要改|程度|期限|瞅"
@@ -54,16 +54,20 @@ _DUE = phrase(
     f"(?P<when>{WHEN})(?P<by>{BY_THEN})?(?:的?时间)?(?P<done>{_DONE})(?:好吗)?$"
 )
 _OF_SOMETHING_ELSE = phrase(
-    f"{NAME}|{ITEM}|八有|整改|验收|销号|延期|异议|签收|通过|退回|打回|[得扣几打评多]分|{NUMBER}分|星|催|提醒|通知|告诉|[吗么呢嘛谁哪啥]|[我你咱]|问[题提]|没事|几|多少|列[一出]|没改|未[改销]|没销|[逾超]期|[？…]|也没"
+    f"{NAME}|{ITEM}|八有|好像|可能|修好|没人$|收到|分数|的分|结果有|人数有误|的会$|标项|没有?(?:过期|代签|损坏|涂改)|名单|人员$|情况|事项|原因|为何|怎|咋|要不要|看看|的(?:同志|材料)$|[未没]检?查|没去|来得及|异常|违规|不存在|未见|发现|已[更换补改]|改$|记不|[未没]在?$|整改|验收|销号|延期|异议|签收|通过|退回|打回|[得扣几打评多]分|{NUMBER}分|星|催|提醒|通知|告诉|[吗么呢嘛谁哪啥]|[我你咱]|问[题提]|没事|几|多少|列[一出]|没改|未[改销]|没销|[逾超]期|[？…]|也没"
     "|是不是|有没有|没有?$|还[没缺差]|不[对是用]|[查看]完|如果|要是|的话|算不算|因为|听说|据说|他们?说|已经|原来|其实|[那这][条个项]|也[是有]$|错了$"
 )
-_ASKS = phrase("有没有|是不是|是否|[吗呢](?<!好吗)|[没未]有?(?:发现|查出|得|啥|什么)?问[题提]")
+_ASKS = phrase(
+    "(.)[不没]\\1|对吧|再给|退[给回]|是否|[吗呢](?<!好吗)|[没未]有?(?:发现|查出|得|啥|什么)?问[题提]"
+)
 _HAS_A_VALUE = phrase(f"{GRADE}|{WHEN}{BY_THEN}.{{0,2}}[改补]|[给限]{LENGTH}|^{EVENT}?.?$")
+_FORMAL = phrase("[^部还，。 ]{3}未..|[都均](?:没|未)|没[收交]齐")
+_IS_AROUND_IT = phrase("[，：（） ]|支部|[记登]上?一?[条个]|^(?:都是|均?存在|来)|问题$|[内前]整?改|整改$")
 _EXPLAINS = phrase("比如|例如|看不出|连|但|却|甚至|导致|只|明显|也|都|还")
 _WRITTEN_DOWN = phrase(f"问题|毛病|[查发][出到现]|登记|记[上下一个条]|下达|{GRADE}|整改|限")
 _PLAINLY_A_FAULT = phrase(
     "缺[页失少]|不[全齐符规完]|空白|空着|过期|代签|雷同|抄|造假|损坏|坏了|破损|褪色|丢失|遗失|涂改|有误|有错|后补|潦草|杂物"
-    "|[没未]有?(?:制定|[写填]|更新|公示|上墙|[归存]档|签[字名]|装订|留存|盖章|目录|页码)|(?:没有|缺少?|未制定)[^，。 ]{0,5}(?:计划|记录|表|方案|讲稿|照片|课件)|记录[没缺]|未"
+    "|[没未]有?(?:制定|[写填]|更新|公示|上墙|[归存]档|签[字名]|装订|留存|盖章|目录|页码)|(?:没有|缺少?|未制定)[^，。 ]{0,5}(?:计划|记录|表|方案|讲稿|照片|课件)|记录[没缺]"
 )
 
 
@@ -110,15 +114,34 @@ def as_a_sheet(said: Said, usual: Understanding, *, on_his_round: bool = False) 
         if had - has - (_TERMS if has & _TERMS else set()):
             return usual
         is_more = len(found) > len(known) and all(row.is_apart for row in rows[1:])
-        return Understanding(found) if is_lost or is_more or len(found) == len(known) else usual
+        if len(found) == len(known):
+            return Understanding(tuple(map(_in_its_words, found, usual.readings)))
+        return Understanding(found) if is_lost or is_more else usual
+    if usual.asked is None and usual.readings[0].intent in WRITES and not any(row.own for row in rows):
+        return usual
+    is_in_doubt = len(found) > 1 or usual.sure is not Sure.QUITE or _is_unanswered(usual)
     is_meant = (
         on_his_round
-        or len(found) > 1
+        or len(rows) > 1
+        or any(row.own for row in rows)
+        or usual.readings[0].intent is Intent.ADD_FINDING
         or _WRITTEN_DOWN.search(said.words)
         or _PLAINLY_A_FAULT.search(said.words)
+        or (is_in_doubt and _FORMAL.search(said.words))
     )
-    is_offered = usual.readings[0].intent in (Intent.ADD_FINDING, Intent.OTHER)
-    return Understanding(found) if is_meant or is_offered or any(row.own for row in rows) else usual
+    return Understanding(found) if is_meant else usual
+
+
+def _is_unanswered(usual: Understanding) -> bool:
+    first = usual.readings[0]
+    return usual.asked is not None or first.intent is Intent.OTHER or "gist" in first.slots
+
+
+def _in_its_words(found: Reading, usual: Reading) -> Reading:
+    """The weights know better where a fault begins and ends, unless they have taken in what stands around it."""
+    text = str(usual.slots.get("text", ""))
+    is_clean = share_in(found.slots["text"], text) == 1 and not _IS_AROUND_IT.search(text)
+    return Reading(found.intent, {**found.slots, "text": text}) if is_clean else found
 
 
 def faults_of(said: Said, branch: str) -> list[Reading]:
