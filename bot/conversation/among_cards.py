@@ -15,6 +15,7 @@ from bot.conversation.joining import joined
 from bot.conversation.router import Message
 from bot.conversation.settled import what_comes_of_it
 from bot.language.context.among_cards import Unconfirmed, points_back, sorted_out
+from bot.language.context.readdressing import readdressed
 from bot.language.intents import SAID, Reading, Settled, Settles, Understanding, Waiting
 from bot.language.marking.said import Said
 from bot.language.text.normalise import clean
@@ -71,6 +72,8 @@ def _with_one_changed(
         if said.event_code() and part[0].slots.get("event") == said.event_code()
     ]
     for at in named or reversed(range(len(parts))):
+        if len(parts[at]) == 1 and (notice := readdressed(said, parts[at][0])):
+            return [*parts[:at], (notice,), *parts[at + 1 :]]
         one = message.reader.settle(message.text, message.sender, message.at, Waiting(parts[at]))
         is_changed = one.how is Settles.AMEND and one.asked is None and one.readings != parts[at]
         if is_changed and (named or said.event() is None):

@@ -36,6 +36,7 @@ from bot.conversation.problem_named import by_the_list
 from bot.conversation.router import Message, Proposal, Question, Route
 from bot.conversation.scene import in_scene
 from bot.conversation.selected import of_each_handed_in, of_each_problem, of_those_selected
+from bot.conversation.tacked_on import and_what_is_tacked_on
 from bot.conversation.this_one import and_another
 from bot.conversation.those_shown import with_the_others
 from bot.conversation.undone import left_undone
@@ -96,7 +97,12 @@ def own_matter(
     if not parts and (step := by_the_list(message, understanding, work)):
         parts = (step,)
     usual = partial(_as_usual, message, understanding, parts, work)
-    parts = of_each_request(as_said, usual, work) or of_the_listed(as_said, usual, work) or parts
+    parts = (
+        and_what_is_tacked_on(as_said, usual, work)
+        or of_each_request(as_said, usual, work)
+        or of_the_listed(as_said, usual, work)
+        or parts
+    )
     matters = [one for part in parts for one in _each(message.about(part), part.understanding.readings)]
     if not may_write and not all(_route(one, one.reading).reads for one in matters):
         raise MustWrite

@@ -21,13 +21,18 @@ from bot.language.context import pronouns
 from bot.language.context.among_cards import may_sort
 from bot.language.context.among_many import apart_from_its_quote, own_line
 from bot.language.context.anew import may_stay_with_a_branch
+from bot.language.context.dues_stand import may_tell_of_dues
 from bot.language.context.following import names_only
 from bot.language.context.following_up import follow_up, may_be_of_our_list
 from bot.language.context.its_subject import may_lean
+from bot.language.context.made_good import may_tell_of_it
+from bot.language.context.moved_again import may_move_it
 from bot.language.context.readdressing import may_readdress
 from bot.language.context.recalling import may_call_back
 from bot.language.context.repeating import likewise
+from bot.language.context.scored_again import may_have_a_figure
 from bot.language.context.short_way import speaks_for_itself
+from bot.language.context.tacked_on import may_have_an_errand
 from bot.language.context.worries import may_be_of_his_matter, worry
 from bot.language.exactly.gists import has_gist
 from bot.language.intents import Intent, Sure, Understanding
@@ -149,7 +154,10 @@ class Listener:
             or worry(text)
             or (not speaker.offices and may_be_of_his_matter(text))
             or (speaker.roles and follow_up(text) and not _is_of_the_reminders_sent(understanding))
-            or (speaker.roles and may_change_one(text))
+            or (speaker.roles and (may_change_one(text) or may_have_a_figure(text)))
+            or (speaker.offices and (may_tell_of_dues(text) or may_move_it(text)))
+            or may_tell_of_it(text)
+            or may_have_an_errand(text)
             or (speaker.offices and may_be_of_our_list(text))
         ):
             return False

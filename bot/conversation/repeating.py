@@ -44,7 +44,7 @@ def for_the_next(
         told.intent is Intent.LEAVE and "name" in told.slots and not {"date", "from"} & set(told.slots)
     )
     also = lacks_its_day and said.says(Cue.ALSO)
-    last = _last(message, work) if also or likewise(said) else None
+    last = last_deed(message, work) if also or likewise(said) else None
     if last is None:
         return None
     if also:
@@ -71,7 +71,7 @@ def _of_each(last: Reading, said: Said) -> tuple[Reading, ...]:
     return tuple(Reading(last.intent, {**slots, slot: one, SHOWN_FIRST: True}) for one in each)
 
 
-def _last(message: Message, work: Work) -> Reading | None:
+def last_deed(message: Message, work: Work) -> Reading | None:
     """Unless he has asked something since: then the words go on with that."""
     kept = work.pending.get(_place(message))
     if (

@@ -18,6 +18,7 @@ from bot.conversation import (
     last_exchange,
     last_question,
     last_year,
+    matter_in_hand,
     meant,
     not_of_it,
     pages,
@@ -153,8 +154,10 @@ class Dialogue:
         """
         pending, reader = not_lapsed(message, work), message.reader
         understanding = sense.understanding
-        if told := among_cards.answered(message, pending, work) or faults_changed.answered(
-            message, understanding, pending, work
+        if told := (
+            among_cards.answered(message, pending, work)
+            or faults_changed.answered(message, understanding, pending, work)
+            or matter_in_hand.answered(message, understanding, pending, work)
         ):
             return told
         if pending is not None and (

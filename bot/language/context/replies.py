@@ -347,3 +347,22 @@ _ANOTHER_STAR = phrase("是否改报([一二三四])星")
 def star_suggested(shown: str) -> int | None:
     found = _ANOTHER_STAR.search(shown)
     return "一二三四".index(found[1]) + 1 if found else None
+
+
+_MONTH_OF_DUES = phrase("((?:[0-9]{4}年)?[0-9]{1,2}月)党费")
+
+
+def month_of_dues(shown: str) -> str:
+    """Of a short answer about the dues of one month; else empty."""
+    months = set(_MONTH_OF_DUES.findall(shown)) if shown.count("\n") <= 1 else set()
+    return months.pop() if len(months) == 1 else ""
+
+
+def is_of_making_up(shown: str) -> bool:
+    return any(one in shown for one in ("要补的", "学习要补", "前补学", "已补学", "补学："))
+
+
+def tells_of_plans(shown: str) -> bool:
+    return any(
+        one in shown.partition("\n")[0] for one in ("的安排", "已预告", "已改期", "已更改", "定在", "下一次")
+    )

@@ -235,3 +235,12 @@ def who_inspects(words: str, so_far: Sequence[str], everybody: Sequence[str]) ->
         if out or added
         else {}
     )
+
+
+_STILL_TO_COME = phrase("[^，。；完过了]{0,6}(?:再[去查看]|还没|没[去查看]|只[看查]了)")
+
+
+def is_still_to_come(said: Said, branch: object) -> bool:
+    """八支部查完了，十一支部下午再去"""
+    marks = (one for one in re.finditer(BRANCH, said.text) if said.marks.value(one[0]) == branch)
+    return any(_STILL_TO_COME.match(said.text, one.end()) for one in marks)

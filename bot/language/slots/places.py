@@ -11,7 +11,17 @@ _A_FLOOR = phrase("[一二三四五六七八九十0-9]{1,2}楼")
 def by_its_name(place: str) -> str:
     """As it is, where it is no room."""
     found = _A_ROOM.fullmatch(place)
-    return found["room"] if found else place
+    return without_its_verb(found["room"]) if found else place
+
+
+_SAID_BEFORE_IT = phrase(
+    "^(?:[请也都再]|一[并起下]|[调改换挪动移][整动]?[为到至成在]?(?![解革])|个?(?:屋|地[方儿])子?|[还仍]用?|原?来的|去)+(?=.{3,}[室厅庭]$)"
+)
+
+
+def without_its_verb(place: str) -> str:
+    """请一并改到四楼会议室"""
+    return _SAID_BEFORE_IT.sub("", place)
 
 
 def on_another_floor(shown: str, now: str) -> str:

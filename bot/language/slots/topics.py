@@ -9,6 +9,7 @@ from bot.language.marking.marks import DAY, EVENT, LENGTH, NAME, NUMBER, PART, T
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.slots.headcount import EVERYONE, PRESENT
+from bot.language.slots.places import without_its_verb
 from bot.language.text.secrecy import without_numbers
 
 _OF_PEOPLE = (
@@ -236,7 +237,7 @@ def place(said: Said) -> str | None:
             words,
         )
         if len(words) > 1 and not _NO_PLACE.search(words):
-            return re.sub("^我的?(?=办公室)", said.speaker.name, words)
+            return re.sub("^我的?(?=办公室)", said.speaker.name, without_its_verb(words))
     went, meet = _AFTER_WENT.search(said.text), _MEET_AT.search(said.text)
     where = said.plain(went["c"]) if went is not None and not re.search(_DOING, went["c"]) else ""
     where = where or (said.plain(meet["p"]) if meet is not None else "")
@@ -252,6 +253,6 @@ _TAKEN = phrase(
 _ROOM = phrase(r"(?:(?<=[， 在])[1-9][01]\d|(?<=[， ])(?![在到去])[\u4e00-\u9fff]{2,7}[室厅])(?=[，。 ]|$)")
 """…，306，…: a room, by its number or its name alone."""
 _NO_PLACE = phrase(
-    f"(?:{away.REASON})(?!.*[室心楼馆厅处所园])|不了|不成|不开|不[变动改]|^[同跟和]|照[旧常]|一样|同上|[漏错忘][说掉]?[了啦]|没[写填了]|咋|不对|有误|通知|提醒|[跟和给]我|说[过了]|几个字|没有?改|？"
+    f"(?:{away.REASON})(?!.*[室心楼馆厅处所园])|不了|不成|不开|不[变动改]|^[同跟和]|照[旧常]|一样|同上|[漏错忘][说掉]?[了啦]|没[写填了]|咋|不对|有误|通知|提醒|[跟和给]我|说[过了]|几个字|^[动改换调变]整?一?下$|没有?改|？"
 )
 """What somebody is away for: 在窗口值班, 去送达文书, 去不了."""

@@ -1,0 +1,255 @@
+"""Loose words are read in the light of the matter in hand: dues, make-up study, a plan, a score [decision 108].
+
+It is in hand while its card waits, and for a few minutes after its yes or an answer about it. What comes of such
+words is always shown first.
+"""
+
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, replace
+from datetime import date
+
+from bot import wording
+from bot.affairs import study
+from bot.affairs.plans import COMING, agenda
+from bot.chat import Reply
+from bot.conversation import repeating, waiting
+from bot.conversation.for_others import shown_first
+from bot.conversation.handling import together
+from bot.conversation.just_planned import last_plan
+from bot.conversation.read_anew import is_his_own
+from bot.conversation.router import Message
+from bot.conversation.settled import what_comes_of_it
+from bot.conversation.spoken_of import shown_before_the_notice
+from bot.domain import permissions
+from bot.domain.activity import EVENT_NAMES, Activity, State
+from bot.language.context import made_good, moved_again, replies, scored_again
+from bot.language.context.dues_stand import Dues, how_they_stand, may_tell_of_dues, months_in
+from bot.language.intents import WRITES, Intent, Reading, Settled, Settles, Sure, Understanding
+from bot.language.marking.days import Tense
+from bot.language.marking.marks import DAY
+from bot.language.marking.said import Said, reading
+from bot.language.text.likeness import share_in
+from bot.store.pendings import Pending
+from bot.store.work import Work
+
+Readings = tuple[Reading, ...]
+OF_ITS_TOPIC = 0.5
+
+
+@dataclass(frozen=True, slots=True)
+class Turn:
+    """A message, what it would be `alone`, and what stands on the `card` that waits."""
+
+    message: Message
+    alone: Understanding
+    said: Said
+    card: Readings
+    work: Work
+
+    @property
+    def plainly(self) -> Readings:
+        """What it is read as without any doubt."""
+        return self.alone.readings if self.alone.asked is None and self.alone.sure is Sure.QUITE else ()
+
+    @property
+    def shown(self) -> str:
+        return shown_before_the_notice(self.message, self.work)
+
+    def on_the_card(self, intent: Intent) -> Readings:
+        return self.card if all(one.intent is intent for one in self.card) else ()
+
+    def writes_something_but(self, *intents: Intent) -> bool:
+        return any(one.intent in WRITES and one.intent not in intents for one in self.plainly)
+
+
+def answered(message: Message, alone: Understanding, pending: Pending | None, work: Work) -> Reply | None:
+    """None where no such matter is in hand, or the usual reading says the same."""
+    if not message.text or message.address.chat or not is_his_own(message) or alone.parts:
+        return None
+    card = waiting.waits(pending).readings if pending is not None and pending.shown else ()
+    turn = Turn(message, alone, message.reader.marked(message.text, message.sender, message.at), card, work)
+    now = next(filter(None, (matter(turn) for matter in _MATTERS)), ())
+    if not now:
+        return None
+    if pending is not None and turn.on_the_card(now[0].intent):
+        return what_comes_of_it(message, alone, pending, Settled(Settles.AMEND, now), work)
+    with work.savepoint():
+        now = tuple(shown_first(one) if one.intent in WRITES else one for one in now)
+        return together(replace(message, intent=now[0].intent, slots=now[0].slots), now, work)
+
+
+def _dues(turn: Turn) -> Readings:
+    message, said, card = turn.message, turn.said, turn.on_the_card(Intent.LOG_DUES)
+    may_be = may_tell_of_dues(said.words) and permissions.may_keep_books(
+        message.sender, message.sender.branch, message.today
+    )
+    if (
+        not may_be
+        or len(card) > 1
+        or turn.writes_something_but(Intent.LOG_DUES, Intent.AMEND, Intent.SUBMIT_ITEM)
+    ):
+        return ()
+    last_month = replies.month_of_dues(turn.shown)
+    stand = how_they_stand(said) if card or last_month or "党费" in said.words else None
+    if stand is None or (stand is Dues.ONE_PAID and (card or not last_month)):
+        return ()
+    if stand is Dues.ONE_PAID:
+        return (Reading(Intent.HELP, {"what": "paid"}),)
+    months = months_in(said)
+    month = (
+        said.part(months[0])
+        if months
+        else message.reader.marked(last_month or "本月", message.sender, message.at)
+    )
+    period = card[0].slots["period"] if card and not months else month.span(Tense.PAST)
+    is_all = stand is Dues.ALL_IN
+    as_known = [
+        one
+        for one in card or turn.plainly
+        if one.intent is Intent.LOG_DUES and ("present" in one.slots) == is_all
+    ]
+    if (
+        period is None
+        or not period["from"].endswith("-01")
+        or (as_known and (card or months or not last_month))
+    ):
+        return ()
+    return (reading(Intent.LOG_DUES, period=period, present="all" if is_all else None),)
+
+
+def _made_up(turn: Turn) -> Readings:
+    message, said, card = turn.message, turn.said, turn.on_the_card(Intent.MAKE_UP)
+    if (
+        not (card or made_good.may_tell_of_it(said.words))
+        or not made_good.is_plain(said)
+        or (turn.card and not card)
+    ):
+        return ()
+    owing = _who_owes(message, turn.work)
+    if card:
+        shown = [str(one.slots.get("name", "")) for one in card]
+        names = made_good.with_other_people(said, shown, list(owing)) if all(shown) else []
+        return tuple(reading(Intent.MAKE_UP, name=one, date=card[0].slots.get("date")) for one in names)
+    sessions = {one.held_on: one for each in owing.values() for one in each}
+    by_its_topic = any(
+        one.topic and share_in(one.topic, said.words) >= OF_ITS_TOPIC for one in sessions.values()
+    )
+    if not (by_its_topic or made_good.speaks_of_making_up(said) or replies.is_of_making_up(turn.shown)):
+        return ()
+    me = message.sender.name
+    others = made_good.who_has(said, [one for one in owing if one != me], turn.shown)
+    is_of_himself = (
+        me in owing
+        and made_good.is_done(said.words)
+        and not owing.keys() & {one.name for one in said.known()} - {me}
+    )
+    names = others or [me] * is_of_himself
+    as_read = [str(one.slots.get("name", me)) for one in turn.plainly if one.intent is Intent.MAKE_UP]
+    is_another_deed = turn.writes_something_but(
+        Intent.MAKE_UP, Intent.APPROVE, Intent.NOTIFY, Intent.AMEND, Intent.LOG_MEETING
+    )
+    if (
+        set(as_read) >= set(names)
+        or is_another_deed
+        or any(len(owing[one]) > 1 or _is_of_another_day(said, owing[one][0]) for one in names)
+    ):
+        return ()
+    return tuple(
+        reading(Intent.MAKE_UP, name=None if one == me else one, date=owing[one][0].held_on) for one in names
+    )
+
+
+def _who_owes(message: Message, work: Work) -> dict[str, Sequence[Activity]]:
+    """He himself, and those whose records he keeps."""
+    by, today = message.sender, message.today
+    members = message.roster.members(by.branch, today) if by.offices else [by]
+    each = {
+        one.name: study.owed(work, message.house, one, today)
+        for one in members
+        if permissions.may_read_records(by, one, today)
+    }
+    return {name: owed for name, owed in each.items() if owed}
+
+
+def _is_of_another_day(said: Said, missed: Activity) -> bool:
+    """Days since then tell when it was made up for."""
+    days = (one.on(said.today, Tense.PAST, said.calendar) for one in said.values(DAY))
+    return any(one is not None and not missed.held_on <= one <= said.today for one in days)
+
+
+def _moved(turn: Turn) -> Readings:
+    message, said, card = turn.message, turn.said, turn.on_the_card(Intent.MOVE_MEETING)
+    if (
+        not message.sender.offices
+        or not moved_again.may_move_it(said.words)
+        or turn.card != card
+        or len(card) > 1
+    ):
+        return ()
+    plan = None if turn.writes_something_but(*_TAKEN_FOR_A_MOVE) else _plan_in_hand(turn)
+    if plan is None:
+        return ()
+    so_far = card[0].slots if card else {}
+    on = date.fromisoformat(so_far["to"]) if "to" in so_far else plan.held_on
+    now = moved_again.as_it_is_to_be(
+        said, on, so_far.get("time", plan.starts_at or ""), so_far.get("place", plan.place)
+    )
+    which = {"event": plan.event.value, "date": plan.held_on, "group": plan.group}
+    return (reading(Intent.MOVE_MEETING, **{**so_far, **which, **now}),) if now else ()
+
+
+_TAKEN_FOR_A_MOVE = (Intent.MOVE_MEETING, Intent.AMEND, Intent.REOPEN_ITEM, Intent.PLAN_ITEM)
+
+
+def _plan_in_hand(turn: Turn) -> Activity | None:
+    """That of the card; else the one that he has just changed, or been told of."""
+    message, said, today = turn.message, turn.said, turn.message.today
+    day = moved_again.day_named(said)
+    coming = [
+        one
+        for one in agenda(turn.work, message.house, message.sender.branch, today, today + COMING)
+        if one.state is State.PLANNED or not one.id
+        if said.event_code() in (None, one.event)
+        and day in (None, one.held_on)
+        and said.group() in (None, one.group)
+        if permissions.may_log(message.sender, one, today)
+    ]
+    if turn.card:
+        slots = turn.card[0].slots
+        meant = [
+            one
+            for one in coming
+            if (one.event, str(one.held_on), one.group)
+            == (slots.get("event"), slots.get("date"), slots.get("group"))
+        ]
+        return next(iter(meant), None)
+    last, shown = last_plan(message, turn.work), turn.shown
+    told_of = [one for one in coming if wording.day(one.held_on) in shown and EVENT_NAMES[one.event] in shown]
+    is_the_last = last in coming and (last in told_of or said.event() is not None)
+    return (
+        last if is_the_last else told_of[0] if len(told_of) == 1 and replies.tells_of_plans(shown) else None
+    )
+
+
+def _scored(turn: Turn) -> Readings:
+    message, card = turn.message, turn.on_the_card(Intent.GRADE)
+    if not message.sender.roles or turn.card != card or not scored_again.may_have_a_figure(turn.said.words):
+        return ()
+    typed = scored_again.in_figures(turn.said.words)
+    said = message.reader.marked(typed, message.sender, message.at)
+    last = card[0] if len(card) == 1 else None if card else repeating.last_deed(message, turn.work)
+    if last is not None and last.intent is Intent.GRADE and (now := scored_again.after_that_one(said, last)):
+        return (*card, now) if card and now.slots["branch"] != last.slots.get("branch") else (now,)
+    if card or typed == turn.said.words:
+        return ()
+    read = message.reader.closely(typed, message.sender, message.at)
+    scores = [
+        one
+        for one in read.readings
+        if one.intent is Intent.GRADE and {"branch", "part", "points"} <= one.slots.keys()
+    ]
+    as_read = [one for one in turn.plainly if one.intent is Intent.GRADE and "part" in one.slots]
+    return read.readings if read.asked is None and len(read.readings) == len(scores) > len(as_read) else ()
+
+
+_MATTERS: tuple[Callable[[Turn], Readings], ...] = (_dues, _made_up, _moved, _scored)

@@ -1,0 +1,120 @@
+"""李婧的昨天补了，小郑说他要下个礼拜: who, of those who owe a study, is said to have made up for it [decision 108]."""
+
+import re
+from collections.abc import Sequence
+
+from bot.language.marking.marks import BRANCH, DAY, ITEM, NAME, NUMBER
+from bot.language.marking.said import Said
+from bot.language.phrase import phrase
+
+LONGEST = 70
+
+_STUDIED = "(?:自?学|研?读|看|讲|过|抄)(?:完|好|过|了一遍)|自学了|作了自学"
+_DONE = phrase(
+    f"(?<![没未])(?:补(?:学|课)?(?:[完好过齐]|上?[了啦]|[Oo][Kk])|已[^，。没未]{{0,6}}补(?![签登记假交])|{_STUDIED}|[算记为]{{1,2}}[他她]?补学)"
+    "|补学的?(?:心得|笔记)?[^，。没未]{0,3}(?:已交|交来|发给我|[同认][意可])|予以认可|我认可"
+)
+_NOT_YET = phrase(
+    "还?没有?(?:[补学看写交]|$|[，。 ]|先)|尚?未[补学完写交]|还差|一半|要下|[打准][算备]|要补|[再会]补|还得|先别|先去掉|不算|别记"
+)
+_OF_MAKING_UP = phrase(
+    f"补[学课]|自学|落下|缺[的学课]|没[来去]|[没未](?:参加|赶上)|欠|上(?:次|回|周|个?礼拜|星期)|{DAY}的?那?[个次]?(?:学习|课)"
+)
+_OF_SOMETHING_ELSE = phrase(
+    f"{BRANCH}|[吗么谁哪]|多少|怎么[补样办]|是不是|有没有|是否|如果|要是|的话|应该|好像|可能|[没了]没$|？|[转告]告|告诉|提醒我|催|撤|党费|整改|问题[^，。]"
+    "|补[签假登交]|假条|签[到上]|其实[来到去在]|(?<![没后交发送收拿])[来到]了|到会|迟到|[批同][了准]|的假|学时|培训|志愿|谈[心话]|强国|党课|[^学]会[议上]|开了"
+)
+_THOSE = phrase(
+    f"(?:[这那]|[他她]们?)(?P<many>{NUMBER})|(?:欠|缺课|没来|请假)的(?:人|同志|那?(?P<those>{NUMBER})[个位])?(?=[都均全])"
+)
+_TOGETHER = phrase("(?:同志)?(?:[、，和跟与 ]|还有)?")
+_ALL_BUT = phrase(f"除了?({NAME})")
+_WRONG_NAME = phrase("[打说报写记弄搞]错|不对|不是")
+_ONE_MORE = phrase(f"加上|还有|{NAME}(?:同志)?[他她]?也")
+_ONLY = phrase(f"只(?:登?记|留|算)({NAME})")
+
+
+def may_tell_of_it(words: str) -> bool:
+    """A first look."""
+    return len(words) <= LONGEST and _DONE.search(words) is not None and not _OF_SOMETHING_ELSE.search(words)
+
+
+def is_plain(said: Said) -> bool:
+    """It asks nothing, and tells of nothing but study."""
+    return (
+        len(said.words) <= LONGEST
+        and not _OF_SOMETHING_ELSE.search(said.words)
+        and not _OF_SOMETHING_ELSE.search(said.text)
+        and not _names_a_problem(said)
+    )
+
+
+def _names_a_problem(said: Said) -> bool:
+    return any(said.marks.plain(one).endswith(("条", "项", "问题")) for one in re.findall(ITEM, said.text))
+
+
+def speaks_of_making_up(said: Said) -> bool:
+    return bool(_OF_MAKING_UP.search(said.words) or _OF_MAKING_UP.search(said.text))
+
+
+def is_done(words: str) -> bool:
+    """By what is said last: 上周没学，昨天补了."""
+    done = max((one.end() for one in _DONE.finditer(words)), default=-1)
+    return (
+        done >= 0
+        and not _NOT_YET.search(words, done)
+        and not re.search("(?:[想要再会]|[打准][算备]|才)[^，。后]{0,8}$", words[: done - 2])
+    )
+
+
+def who_has(said: Said, owing: Sequence[str], shown: str) -> list[str]:
+    """Nobody where somebody else may be meant as well. 他 is the one whom the answer that was `shown` names."""
+    marks = [one for one in re.finditer(NAME, said.text) if _name(said, one[0]) in owing]
+    if spared := _ALL_BUT.search(said.text):
+        return [one for one in owing if one != _name(said, spared[1])] if is_done(said.words) else []
+    in_view = [one for one in owing if one in shown]
+    if not said.known() and len(in_view) == 1 and re.match("[他她](?![们俩])", said.words):
+        return in_view if is_done(said.words) else []
+    if not marks:
+        those = _THOSE.search(said.text)
+        many = those and (those["many"] or those["those"])
+        are_all = those and not said.known() and (not many or said.marks.value(many) == len(owing))
+        return [*owing] if are_all and is_done(said.words) else []
+    rows = _rows(said, marks)
+    if len({name for names, _ in rows for name in names}) == len(rows[0][0]) or len(rows) == 1:
+        return list(dict.fromkeys(rows[0][0])) if is_done(said.words) else []
+    told: dict[str, bool] = {}
+    for names, words in rows:
+        told |= {one: is_done(words) for one in names if one not in told}
+    return [name for name, has in told.items() if has]
+
+
+def with_other_people(said: Said, shown: Sequence[str], owing: Sequence[str]) -> list[str]:
+    """打错名字了，是郑一帆; 加上李婧: said to the card of those who are `shown`."""
+    named = [one for mark in re.findall(NAME, said.text) if (one := _name(said, mark)) in owing]
+    new = [one for one in dict.fromkeys(named) if one not in shown]
+    if only := _ONLY.search(said.text):
+        return [_name(said, only[1])] if _name(said, only[1]) in shown else []
+    if not new or len(named) < len(said.known()) or _NOT_YET.search(said.words):
+        return []
+    if _WRONG_NAME.search(said.words):
+        return new if len(shown) == 1 else []
+    return [*shown, *new] if _ONE_MORE.search(said.text) else []
+
+
+def _name(said: Said, mark: str) -> str:
+    person = said.marks.value(mark).person
+    return str(person.name) if person is not None else ""
+
+
+def _rows(said: Said, marks: Sequence[re.Match[str]]) -> list[tuple[list[str], str]]:
+    """Names that stand together, and the words up to the next."""
+    rows: list[tuple[list[str], str]] = []
+    names: list[str] = []
+    for mark, end in zip(marks, (*(one.start() for one in marks[1:]), len(said.text)), strict=True):
+        names.append(_name(said, mark[0]))
+        words = said.marks.plain(said.text[mark.end() : end])
+        if end == len(said.text) or not _TOGETHER.fullmatch(words):
+            rows.append((names, words))
+            names = []
+    return rows

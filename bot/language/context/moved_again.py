@@ -1,0 +1,92 @@
+"""五楼有人了，换四楼会议室; 3点不行，3点半: where and when a planned meeting is to be now [decision 108].
+
+Every day, hour and room in the message is either turned down, left as it is, or wanted. One that is none of these ends the reading.
+"""
+
+import re
+from datetime import date
+
+from bot.language.cards.new_values import new_time
+from bot.language.intents import Values
+from bot.language.marking.days import Tense
+from bot.language.marking.marks import BRANCH, DAY, EVENT, ITEM, LENGTH, NAME, NUMBER, PART, TIME
+from bot.language.marking.said import Said
+from bot.language.phrase import phrase
+from bot.language.slots.changes import in_that_week
+from bot.language.slots.places import on_another_floor
+from bot.language.slots.restating import SHIFTED
+
+LONGEST = 50
+
+_ROOM = f"(?:{NUMBER}[楼层]的?)?(?:第?{NUMBER}号?)?[大小]?(?:党员|党建)?(?:会议室|活动室|报告厅|法庭|审判庭|礼堂|教室|接待室|调解室)"
+_VALUE = phrase(f"(?P<place>{_ROOM}|{NUMBER}楼)|(?P<time>{TIME})|(?P<day>{DAY})|(?P<shift>{SHIFTED.pattern})")
+_WANTED = phrase(
+    f"(?:[改换挪移推调放搬](?:整|迟)?[到至成为在回去]?|[回去]|定[了在]|还是|还用|按|提前到|那就)(?:原来的|[， ]|{PART}|吧|{DAY}|{TIME}|在)*$"
+)
+_ALONE = phrase(f"(?:^|[，。 ])(?:{PART}|{DAY}|就|在)*$")
+_ENDS = phrase(f"(?:{PART}|{TIME}|[吧啊开]|好了|开始)*(?:$|[，。 ])")
+_TURNED_DOWN = phrase("[^，。 ]{0,6}?(?:不|没|太|有人|被占|占了|冲突|满了|装修)")
+_IS_ONLY_TOLD = phrase("[^，。 ]{0,2}空")
+_NAMES_THE_MEETING = phrase(f"的?(?:{EVENT}|那一?[场个次]|的会)")
+_OF_SOMETHING_ELSE = phrase(
+    f"{BRANCH}|{ITEM}|通知|告诉|转告|提醒|说[一下声]|[主议]题|内容|主讲|请假|的假|取消|不开|撤|签到|整改|期限|延期|[吗么谁哪几？]|怎么|能不能|行不行|是不是"
+    f"|如果|要是|的话|开[完过]?了|再开|[也还]开|另外|加一|[别不]用?[改换挪]|(?:我|{NAME})[^，。 ]{{0,4}}[去到回走](?![^，。 ]{{0,3}}不)|接|送|交|谈"
+)
+_CHANGES = phrase("[改换挪移推调搬]|放[到回]|还是|还用|不行|变了|定了|再[早晚]|提前")
+
+
+def may_move_it(words: str) -> bool:
+    """A first look."""
+    return (
+        len(words) <= LONGEST and _CHANGES.search(words) is not None and not _OF_SOMETHING_ELSE.search(words)
+    )
+
+
+def day_named(said: Said) -> date | None:
+    """明天那场: the day that tells which meeting is meant."""
+    found = next(
+        (one for one in re.finditer(DAY, said.text) if _NAMES_THE_MEETING.match(said.text, one.end())), None
+    )
+    return said.part(found[0]).glance(Tense.FUTURE) if found else None
+
+
+def as_it_is_to_be(said: Said, on: date, time: str, place: str) -> Values:
+    """`to`, `time` and `place`, as far as they change; nothing where the words may mean anything else."""
+    if not may_move_it(said.words) or _OF_SOMETHING_ELSE.search(said.text):
+        return {}
+    now: Values = {}
+    found = list(_VALUE.finditer(said.text))
+    for one, end in zip(found, (*(each.start() for each in found[1:]), len(said.text)), strict=False):
+        before, behind = said.text[: one.start()], said.text[one.end() : end]
+        is_wanted = (
+            one["shift"]
+            or _WANTED.search(before)
+            or (_ALONE.search(before) and _ENDS.match(said.text, one.end()))
+        )
+        if one["day"] and (
+            _NAMES_THE_MEETING.match(said.text, one.end()) or said.marks.plain(one[0]) == "当天"
+        ):
+            continue
+        if before.endswith(("不是", "从")) or (
+            not is_wanted and (_TURNED_DOWN.match(behind) or _IS_ONLY_TOLD.match(behind))
+        ):
+            continue
+        told = _value(said, one, on, time, place) if is_wanted else {}
+        if not told or told.keys() & now.keys():
+            return {}
+        now |= told
+    as_it_is = {"to": on.isoformat(), "time": time, "place": place}
+    return {name: value for name, value in now.items() if value != as_it_is[name]}
+
+
+def _value(said: Said, found: re.Match[str], on: date, time: str, place: str) -> Values:
+    if found["place"]:
+        room = on_another_floor(place, said.marks.plain(found[0]))
+        return {"place": room} if not re.match("[^，。 吧啊开时好]", found.string[found.end() :]) else {}
+    if found["day"]:
+        day = in_that_week(said, said.marks.value(found[0]), on, said.part(found[0]).glance(Tense.FUTURE))
+        return {"to": day.isoformat()} if day is not None and day >= said.today else {}
+    half = re.findall(f"({PART})[吧， ]*$", found.string[: found.start()])
+    hour = new_time(said.part("".join(half) + found[0]), {"time": time} if time else {})
+    is_of_days = found["shift"] and said.marks.value(re.findall(LENGTH, found[0])[0]).days
+    return {"time": hour} if hour and not is_of_days else {}
