@@ -48,7 +48,7 @@ def _on_one_card(message: Message, card: Pending, work: Work) -> Reply | None:
     parts = [
         tuple(some) for _, some in groupby(waiting.waits(card).readings, lambda one: one.slots.get(SAID))
     ]
-    if len({part[0].intent for part in parts}) < 2:
+    if len({part[0].intent for part in parts}) < 2 or any("item" in part[0].slots for part in parts):
         return None
     said = message.reader.marked(message.text, message.sender, message.at)
     told = sorted_out(said, [Unconfirmed("", part) for part in parts], last_waits=True)

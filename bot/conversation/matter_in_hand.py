@@ -4,7 +4,7 @@ It is in hand while its card waits, and for a few minutes after its yes or an an
 words is always shown first.
 """
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 
@@ -58,8 +58,9 @@ class Turn:
     def on_the_card(self, intent: Intent) -> Readings:
         return self.card if all(one.intent is intent for one in self.card) else ()
 
-    def writes_something_but(self, *intents: Intent) -> bool:
-        return any(one.intent in WRITES and one.intent not in intents for one in self.plainly)
+    def is_plainly_no(self, *intents: Intent) -> bool:
+        """It is read, without any doubt, as a matter that is none of these."""
+        return any(one.intent not in (Intent.OTHER, Intent.HELP, *intents) for one in self.plainly)
 
 
 def answered(message: Message, alone: Understanding, pending: Pending | None, work: Work) -> Reply | None:
@@ -80,83 +81,66 @@ def answered(message: Message, alone: Understanding, pending: Pending | None, wo
 
 def _dues(turn: Turn) -> Readings:
     message, said, card = turn.message, turn.said, turn.on_the_card(Intent.LOG_DUES)
-    may_be = may_tell_of_dues(said.words) and permissions.may_keep_books(
-        message.sender, message.sender.branch, message.today
-    )
-    if (
-        not may_be
-        or len(card) > 1
-        or turn.writes_something_but(Intent.LOG_DUES, Intent.AMEND, Intent.SUBMIT_ITEM)
-    ):
+    keeps_them = permissions.may_keep_books(message.sender, message.sender.branch, message.today)
+    if not keeps_them or not may_tell_of_dues(said.words) or card[1:] or turn.is_plainly_no(Intent.AMEND):
         return ()
     last_month = replies.month_of_dues(turn.shown)
     stand = how_they_stand(said) if card or last_month or "党费" in said.words else None
-    if stand is None or (stand is Dues.ONE_PAID and (card or not last_month)):
-        return ()
-    if stand is Dues.ONE_PAID:
+    if stand is Dues.ONE_PAID and last_month and not card:
         return (Reading(Intent.HELP, {"what": "paid"}),)
-    months = months_in(said)
-    month = (
-        said.part(months[0])
-        if months
-        else message.reader.marked(last_month or "本月", message.sender, message.at)
-    )
-    period = card[0].slots["period"] if card and not months else month.span(Tense.PAST)
     is_all = stand is Dues.ALL_IN
-    as_known = [
-        one
-        for one in card or turn.plainly
-        if one.intent is Intent.LOG_DUES and ("present" in one.slots) == is_all
-    ]
-    if (
-        period is None
-        or not period["from"].endswith("-01")
-        or (as_known and (card or months or not last_month))
-    ):
+    if stand in (None, Dues.ONE_PAID) or (card and ("present" in card[0].slots) == is_all):
         return ()
-    return (reading(Intent.LOG_DUES, period=period, present="all" if is_all else None),)
+    months = [said.marks.plain(one) for one in months_in(said)]
+    month = message.reader.marked(next(iter(months), last_month or "本月"), message.sender, message.at)
+    period = card[0].slots["period"] if card and not months else month.span(Tense.PAST)
+    return (reading(Intent.LOG_DUES, period=period, present="all" if is_all else None),) if period else ()
 
 
 def _made_up(turn: Turn) -> Readings:
-    message, said, card = turn.message, turn.said, turn.on_the_card(Intent.MAKE_UP)
+    said, card = turn.said, turn.on_the_card(Intent.MAKE_UP)
     if (
         not (card or made_good.may_tell_of_it(said.words))
+        or turn.card != card
         or not made_good.is_plain(said)
-        or (turn.card and not card)
     ):
         return ()
-    owing = _who_owes(message, turn.work)
+    owing, me = _who_owes(turn.message, turn.work), turn.message.sender.name
     if card:
         shown = [str(one.slots.get("name", "")) for one in card]
         names = made_good.with_other_people(said, shown, list(owing)) if all(shown) else []
         return tuple(reading(Intent.MAKE_UP, name=one, date=card[0].slots.get("date")) for one in names)
-    sessions = {one.held_on: one for each in owing.values() for one in each}
-    by_its_topic = any(
-        one.topic and share_in(one.topic, said.words) >= OF_ITS_TOPIC for one in sessions.values()
-    )
-    if not (by_its_topic or made_good.speaks_of_making_up(said) or replies.is_of_making_up(turn.shown)):
-        return ()
-    me = message.sender.name
-    others = made_good.who_has(said, [one for one in owing if one != me], turn.shown)
-    is_of_himself = (
-        me in owing
-        and made_good.is_done(said.words)
-        and not owing.keys() & {one.name for one in said.known()} - {me}
-    )
-    names = others or [me] * is_of_himself
-    as_read = [str(one.slots.get("name", me)) for one in turn.plainly if one.intent is Intent.MAKE_UP]
-    is_another_deed = turn.writes_something_but(
-        Intent.MAKE_UP, Intent.APPROVE, Intent.NOTIFY, Intent.AMEND, Intent.LOG_MEETING
-    )
-    if (
-        set(as_read) >= set(names)
-        or is_another_deed
-        or any(len(owing[one]) > 1 or _is_of_another_day(said, owing[one][0]) for one in names)
-    ):
+    names = _who_has_made_up(turn, owing)
+    as_read = {str(one.slots.get("name", me)) for one in turn.plainly if one.intent is Intent.MAKE_UP}
+    is_in_doubt = any(len(owing[one]) > 1 or _is_of_another_day(said, owing[one][0]) for one in names)
+    if as_read >= set(names) or is_in_doubt or turn.is_plainly_no(*_TAKEN_FOR_A_MAKE_UP):
         return ()
     return tuple(
         reading(Intent.MAKE_UP, name=None if one == me else one, date=owing[one][0].held_on) for one in names
     )
+
+
+_TAKEN_FOR_A_MAKE_UP = (
+    Intent.MAKE_UP,
+    Intent.APPROVE,
+    Intent.QUERY_OWN,
+    Intent.QUERY_MISSING,
+    Intent.QUERY_RULE,
+)
+
+
+def _who_has_made_up(turn: Turn, owing: Mapping[str, Sequence[Activity]]) -> list[str]:
+    """Colleagues, or he himself; not both."""
+    said, me = turn.said, turn.message.sender.name
+    topics = {one.topic for each in owing.values() for one in each if one.topic}
+    by_its_topic = any(share_in(one, said.words) >= OF_ITS_TOPIC for one in topics)
+    is_of_it = by_its_topic or made_good.speaks_of_making_up(said) or replies.is_of_making_up(turn.shown)
+    if not is_of_it or made_good.is_of_somebody_else(said, list(owing)):
+        return []
+    if me not in owing:
+        return made_good.who_has(said, list(owing), turn.shown)
+    names_another = any(one.name in owing and one.name != me for one in said.known())
+    return [me] if made_good.is_done(said.words) and not names_another else []
 
 
 def _who_owes(message: Message, work: Work) -> dict[str, Sequence[Activity]]:
@@ -186,7 +170,7 @@ def _moved(turn: Turn) -> Readings:
         or len(card) > 1
     ):
         return ()
-    plan = None if turn.writes_something_but(*_TAKEN_FOR_A_MOVE) else _plan_in_hand(turn)
+    plan = None if turn.is_plainly_no(*_TAKEN_FOR_A_MOVE) else _plan_in_hand(turn)
     if plan is None:
         return ()
     so_far = card[0].slots if card else {}
@@ -225,10 +209,18 @@ def _plan_in_hand(turn: Turn) -> Activity | None:
         return next(iter(meant), None)
     last, shown = last_plan(message, turn.work), turn.shown
     told_of = [one for one in coming if wording.day(one.held_on) in shown and EVENT_NAMES[one.event] in shown]
-    is_the_last = last in coming and (last in told_of or said.event() is not None)
+    is_the_last = last in coming and (
+        last in told_of
+        if said.event() is None or day
+        else len(coming) == 1 or (last in told_of and _was_moved(shown))
+    )
     return (
         last if is_the_last else told_of[0] if len(told_of) == 1 and replies.tells_of_plans(shown) else None
     )
+
+
+def _was_moved(shown: str) -> bool:
+    return shown.startswith(("已改期", "已更改"))
 
 
 def _scored(turn: Turn) -> Readings:
@@ -240,7 +232,7 @@ def _scored(turn: Turn) -> Readings:
     last = card[0] if len(card) == 1 else None if card else repeating.last_deed(message, turn.work)
     if last is not None and last.intent is Intent.GRADE and (now := scored_again.after_that_one(said, last)):
         return (*card, now) if card and now.slots["branch"] != last.slots.get("branch") else (now,)
-    if card or typed == turn.said.words:
+    if card or typed == turn.said.words or "问题" in typed:
         return ()
     read = message.reader.closely(typed, message.sender, message.at)
     scores = [

@@ -8,7 +8,7 @@ from bot.conversation.read_anew import AsUsual, is_his_own
 from bot.conversation.router import Message
 from bot.conversation.scene import in_scene
 from bot.language.context.tacked_on import TackedOn, tacked_on
-from bot.language.intents import WRITES, Intent, PartSaid, Reading, Sure, Understanding
+from bot.language.intents import SAID, SHOWN_FIRST, WRITES, Intent, PartSaid, Reading, Sure, Understanding
 from bot.language.slots.nudging import WORDS
 from bot.language.text.likeness import are_alike
 from bot.language.text.normalise import clean
@@ -28,7 +28,8 @@ def and_what_is_tacked_on(message: Message, as_usual: AsUsual, work: Work) -> tu
         second = _read(message, _with_his_name(message, seam), work) if first else None
         if first is not None and second is not None and _stand_apart(seam, first, second):
             usual = [one for read in as_usual() for one in read.readings]
-            return () if _has_both(usual, first, second) else (first, second)
+            is_better = not _has_both(usual, first, second) and _loses_nothing(usual, first, second)
+            return (first, second) if is_better else ()
     return ()
 
 
@@ -61,9 +62,29 @@ def _stand_apart(seam: TackedOn, first: PartSaid, second: PartSaid) -> bool:
     )
     if more or (other.intent in WRITES and not is_an_errand) or _kind(one) == _kind(other):
         return False
-    if one.intent is Intent.NOTIFY and WORDS in one.slots:
-        return seam.is_for_us
-    return seam.is_set_off or one.intent in _TELL_NOBODY
+    if one.intent is Intent.NOTIFY:
+        return seam.is_for_us or (WORDS not in one.slots and not is_an_errand)
+    return seam.is_set_off or (one.intent in _TELL_NOBODY and is_an_errand)
+
+
+def _loses_nothing(usual: Sequence[Reading], first: PartSaid, second: PartSaid) -> bool:
+    """What the whole would write, the first half writes in the same way; an errand is of the second half's kind."""
+    kept = [_without_its_marks(one) for one in first.understanding.readings]
+    errands = {_kind(one) for part in (first, second) for one in part.understanding.readings}
+    return all(
+        _kind(one) in errands or one.slots.get("what") == "event"
+        if one.intent is Intent.NOTIFY
+        else _without_its_marks(one) in kept
+        for one in usual
+        if one.intent in WRITES
+    )
+
+
+def _without_its_marks(one: Reading) -> Reading:
+    return Reading(
+        one.intent,
+        {name: value for name, value in one.slots.items() if name not in (SAID, SHOWN_FIRST, "group")},
+    )
 
 
 def _has_both(usual: Sequence[Reading], first: PartSaid, second: PartSaid) -> bool:

@@ -60,8 +60,8 @@ def propose(message: Message, work: Work, proposed: Sequence[tuple[Reading, Prop
 
 
 def _remarks(proposed: Sequence[Proposal]) -> list[str]:
-    """Where a notice stands beside something else, its words say whose they are."""
-    differ = len({one.note for one in proposed}) > 1
+    """Where a notice is followed by something else, its words say whose they are."""
+    differ = any(one.note != proposed[-1].note and one.note.startswith("内容：") for one in proposed)
     notes = (
         f"{one.title}的{one.note}" if differ and one.note.startswith("内容：") else one.note
         for one in proposed

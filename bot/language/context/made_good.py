@@ -9,20 +9,23 @@ from bot.language.phrase import phrase
 
 LONGEST = 70
 
-_STUDIED = "(?:自?学|研?读|看|讲|过|抄)(?:完|好|过|了一遍)|自学了|作了自学"
+_STUDIED = "(?:自?学|研?读|看|抄)(?:[完好过]了|完毕)|[学讲过]了一遍|已[^，。没未]{0,8}?自学|作了自学|[仍刚][^，。没未]{0,10}?[读看学]完"
 _DONE = phrase(
-    f"(?<![没未])(?:补(?:学|课)?(?:[完好过齐]|上?[了啦]|[Oo][Kk])|已[^，。没未]{{0,6}}补(?![签登记假交])|{_STUDIED}|[算记为]{{1,2}}[他她]?补学)"
-    "|补学的?(?:心得|笔记)?[^，。没未]{0,3}(?:已交|交来|发给我|[同认][意可])|予以认可|我认可"
+    f"补(?:学|课)?(?:[完好过齐上]?[了啦]|完毕|[Oo][Kk])|已经?(?:由我陪同)?补(?![签登记假交])|{_STUDIED}|[算记为]{{1,2}}[他她]?补学"
+    "|补学的?(?:心得|笔记)?(?:已交|交来了|发给我了|我同意了)|予以认可|我认可"
+)
+_IS_NOT_SO = phrase(
+    "(?:[没未不想要得再会才请让叫别等]|打算|准备|通知|安排|申请|周末|明天|下周|下个)[^，。 后已]{0,5}$"
 )
 _NOT_YET = phrase(
-    "还?没有?(?:[补学看写交]|$|[，。 ]|先)|尚?未[补学完写交]|还差|一半|要下|[打准][算备]|要补|[再会]补|还得|先别|先去掉|不算|别记"
+    "还?没有?(?:[补学看写交]|$|[，。 ]|先)|尚?未[补学完写交]|还差|一半|要下|[打准][算备]|要补|再|还得|先别|先去掉|不[算合行]|别记|^[吧没]|^写"
 )
 _OF_MAKING_UP = phrase(
-    f"补[学课]|自学|落下|缺[的学课]|没[来去]|[没未](?:参加|赶上)|欠|上(?:次|回|周|个?礼拜|星期)|{DAY}的?那?[个次]?(?:学习|课)"
+    f"补[学课]|落下|缺[的学课]|没[来去]|[没未](?:参加|赶上)|欠|(?:上[次回周]|上个?礼拜|上星期|{DAY})[^，。]{{0,4}}(?:学习|学的|课|案例|的补)"
 )
 _OF_SOMETHING_ELSE = phrase(
-    f"{BRANCH}|[吗么谁哪]|多少|怎么[补样办]|是不是|有没有|是否|如果|要是|的话|应该|好像|可能|[没了]没$|？|[转告]告|告诉|提醒我|催|撤|党费|整改|问题[^，。]"
-    "|补[签假登交]|假条|签[到上]|其实[来到去在]|(?<![没后交发送收拿])[来到]了|到会|迟到|[批同][了准]|的假|学时|培训|志愿|谈[心话]|强国|党课|[^学]会[议上]|开了"
+    f"{BRANCH}|[吗么谁哪啥？]|多少|怎么[补样办]|是不是|有没有|是否|算不算|如果|要是|的话|应该|好像|可能|了没|转告|告诉|提醒我|通知|催|撤|党费|整改|问题[^，。]|我问|发我"
+    "|补[签假登交]|假条|签[到上]|其实[来到去在]|(?<![没后交发送收拿])[来到]了|参加了|到会|缺席|迟到|批[了准]|的假|学时|培训|志愿|谈[心话]|强国|党课|[^学]会[议上]|开了|[得要]补|[表账]补|^[好的，]*看过了$"
 )
 _THOSE = phrase(
     f"(?:[这那]|[他她]们?)(?P<many>{NUMBER})|(?:欠|缺课|没来|请假)的(?:人|同志|那?(?P<those>{NUMBER})[个位])?(?=[都均全])"
@@ -30,7 +33,7 @@ _THOSE = phrase(
 _TOGETHER = phrase("(?:同志)?(?:[、，和跟与 ]|还有)?")
 _ALL_BUT = phrase(f"除了?({NAME})")
 _WRONG_NAME = phrase("[打说报写记弄搞]错|不对|不是")
-_ONE_MORE = phrase(f"加上|还有|{NAME}(?:同志)?[他她]?也")
+_ONE_MORE = phrase(f"(?:加上|还有){NAME}(?:同志)?(?:$|[，。 ])|{NAME}(?:同志)?[他她]?也(?:是|补[了过完好])")
 _ONLY = phrase(f"只(?:登?记|留|算)({NAME})")
 
 
@@ -59,11 +62,17 @@ def speaks_of_making_up(said: Said) -> bool:
 
 def is_done(words: str) -> bool:
     """By what is said last: 上周没学，昨天补了."""
-    done = max((one.end() for one in _DONE.finditer(words)), default=-1)
-    return (
-        done >= 0
-        and not _NOT_YET.search(words, done)
-        and not re.search("(?:[想要再会]|[打准][算备]|才)[^，。后]{0,8}$", words[: done - 2])
+    done = list(_DONE.finditer(words))[-1:]
+    return any(
+        not (_IS_NOT_SO.search(words, 0, one.start()) or _NOT_YET.search(words[one.end() :])) for one in done
+    )
+
+
+def is_of_somebody_else(said: Said, owing: Sequence[str]) -> bool:
+    """刘洋补了, of one who owes nothing."""
+    marks = (one for one in re.finditer(NAME, said.text) if _name(said, one[0]) not in owing)
+    return any(
+        re.match("(?:同志|[的也都已经那次])*(?:补|自?学[完过好])", said.text[one.end() :]) for one in marks
     )
 
 
@@ -91,14 +100,14 @@ def who_has(said: Said, owing: Sequence[str], shown: str) -> list[str]:
 
 def with_other_people(said: Said, shown: Sequence[str], owing: Sequence[str]) -> list[str]:
     """打错名字了，是郑一帆; 加上李婧: said to the card of those who are `shown`."""
-    named = [one for mark in re.findall(NAME, said.text) if (one := _name(said, mark)) in owing]
+    named = [one for mark in re.findall(f"(?<!不是){NAME}", said.text) if (one := _name(said, mark)) in owing]
     new = [one for one in dict.fromkeys(named) if one not in shown]
     if only := _ONLY.search(said.text):
         return [_name(said, only[1])] if _name(said, only[1]) in shown else []
-    if not new or len(named) < len(said.known()) or _NOT_YET.search(said.words):
+    if not new or any(one.name not in owing for one in said.known()) or _NOT_YET.search(said.words):
         return []
     if _WRONG_NAME.search(said.words):
-        return new if len(shown) == 1 else []
+        return new if len(shown) == 1 and re.search(f"(?<!不)是{NAME}(?:同志)?[吧啊。]*$", said.text) else []
     return [*shown, *new] if _ONE_MORE.search(said.text) else []
 
 

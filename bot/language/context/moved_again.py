@@ -30,7 +30,16 @@ _IS_ONLY_TOLD = phrase("[^，。 ]{0,2}空")
 _NAMES_THE_MEETING = phrase(f"的?(?:{EVENT}|那一?[场个次]|的会)")
 _OF_SOMETHING_ELSE = phrase(
     f"{BRANCH}|{ITEM}|通知|告诉|转告|提醒|说[一下声]|[主议]题|内容|主讲|请假|的假|取消|不开|撤|签到|整改|期限|延期|[吗么谁哪几？]|怎么|能不能|行不行|是不是"
-    f"|如果|要是|的话|开[完过]?了|再开|[也还]开|另外|加一|[别不]用?[改换挪]|(?:我|{NAME})[^，。 ]{{0,4}}[去到回走](?![^，。 ]{{0,3}}不)|接|送|交|谈"
+    f"|如果|要是|的话|开[完过]?了|再开|[也还]开|另外|加一|[别不]用?[改换挪]|(?:我|{NAME})[^，。 ]{{0,4}}[去到回走](?![^，。 ]{{0,3}}不)|接|送|交|谈|{LENGTH}[到来]"
+)
+_VALUES_ALONE = re.sub(r"\?P<\w+>", "?:", _VALUE.pattern)
+_A_REASON = phrase(
+    "[^，。 改换]{0,6}?(?:不行|不齐|不在(?:院里)?|有人用?|没投影|太[早晚多小]|完不了|还没开完|空出来|被占|冲突)"
+    "|(?:时间|钟点|地点|地方|会议室|其他|别的)(?:不[变动]|就那样|照旧)|老时间|书记意见"
+)
+_MANNERS = phrase(
+    f"{EVENT}|{PART}|{NAME}(?=同志|$)|同志|[改换挪移推调放搬][整迟回]?|时间|地[点方]|变动?|开始?|原来|只好|最后|定了|算了|等一下|方才|刚才|一[并下]|那一?[场个次]|不是"
+    "|[，。；！ 的了吧啊哎嗯哦那就请再也又仍还须是到至成为在回去用按从往]|[\U0001f300-\U0001faff]"
 )
 _CHANGES = phrase("[改换挪移推调搬]|放[到回]|还是|还用|不行|变了|定了|再[早晚]|提前")
 
@@ -55,6 +64,8 @@ def as_it_is_to_be(said: Said, on: date, time: str, place: str) -> Values:
     if not may_move_it(said.words) or _OF_SOMETHING_ELSE.search(said.text):
         return {}
     now: Values = {}
+    if not _says_no_more(said.text) or any(one.event is None for one in said.values(EVENT)):
+        return {}
     found = list(_VALUE.finditer(said.text))
     for one, end in zip(found, (*(each.start() for each in found[1:]), len(said.text)), strict=False):
         before, behind = said.text[: one.start()], said.text[one.end() : end]
@@ -77,6 +88,12 @@ def as_it_is_to_be(said: Said, on: date, time: str, place: str) -> Values:
         now |= told
     as_it_is = {"to": on.isoformat(), "time": time, "place": place}
     return {name: value for name, value in now.items() if value != as_it_is[name]}
+
+
+def _says_no_more(text: str) -> bool:
+    """Between its values stand words for changing, and reasons. A part of the day needs its hour."""
+    rest = (_MANNERS.sub("", _A_REASON.sub("", one)) for one in re.split(_VALUES_ALONE, text))
+    return not any(rest) and (re.search(TIME, text) is not None or re.search(PART, text) is None)
 
 
 def _value(said: Said, found: re.Match[str], on: date, time: str, place: str) -> Values:

@@ -150,7 +150,7 @@ def _of_a_visit(said: Said, visits: Readings) -> Readings:
     """九支部和十二支部都查完了，十二支部记录太简单: what was found there is not lost."""
     if any(one.slots.get("what") != "inspected" for one in visits):
         return visits
-    visits = [one for one in visits if not is_still_to_come(said, one.slots.get("branch"))] or visits
+    visits = tuple(one for one in visits if not is_still_to_come(said, one.slots.get("branch"))) or visits
     by_rules = fill(said.aside(), Intent.ADD_FINDING)
     faults = [one for one in free_words(said, Told.FINDING, by_rules) if one.span.weight > A_FAULT]
     findings = (

@@ -34,7 +34,7 @@ _CUT = phrase(
 _WRITE = "(?:[补登]?记录?|登|下达?|[加列挂开]|新增|反馈|处理)"
 _LEADS = (
     f"{_COUNT}?[条个项处点]?(?:整改|检查)?(?:问题(?!清单|台账)|毛病)|(?:{_COUNT}[条个项处点]?|[个点])(?:事[儿情]?|不足|意见)(?![箱簿])|{_COUNT}[条项](?![记款目])|(?:{_WRITE}|查)(?:{_COUNT})?[上下了个条]+|(?:登记|下达|新增|反馈)(?=$|问题|{_COUNT}[条个项])"
-    f"|(?:检|抽)?查[出到]来?|(?:[检抽核]查|核对)(?=$|时|发现|结果|到|中)|看到|存在|以下|如下|分别为?|内容[为是]|事由是|整改(?:通知)?(?=$)|[我这]有|结果$|该支部|他们|那边|那[个啥]|这[回次]|另外|还有|就是|只是|但是?"
+    f"|(?:检|抽)?查[出到]来?|(?:[检抽核]查|核对)(?=$|时|发现|结果|到|中)|看到|存在|以下|如下|分别为?|内容[为是]|事由是|整改(?:通知)?(?=$)|[我这]有|结果$|该支部|他们|那边|那[个啥]|这[回次]|另外|还有|就是|只是|一样|但是?"
     f"|有(?!{NUMBER}[名人份本次张处]|[关的])|[嗯哦啊哈呀的是了又再也都均兹]|就(?![餐业职])|时?发现(?:其(?![中他余]))?|经(?=[检核查])|现(?=反馈)|请(?![假示销])|麻烦[你您]?|帮我|[给向对]$|给(?=[记登下他])|关于|[你您]好"
 )
 _LEAD = phrase(f"(?:{_LEADS})*")
@@ -244,7 +244,7 @@ class _Sheet:
         ):
             raise _Unreadable
         is_apart = self.is_counted or self.is_open or bool(self.found and self.found[-1].own)
-        self.found.append(_Row(self.branches, words, dict(self.ahead), is_apart))
+        self.found.append(_Row(self.branches, words, dict(self.ahead), is_apart=is_apart))
         self.is_open, self.last_said = False, {}
 
     def _value(self, found: re.Match[str]) -> None:

@@ -9,7 +9,7 @@ from bot.language.intents import Intent, Reading, Values
 from bot.language.marking.branches import ALL
 from bot.language.marking.dates import mark_dates
 from bot.language.marking.days import Tense
-from bot.language.marking.marks import BRANCH, DAY, NUMBER, PERIOD, Marks
+from bot.language.marking.marks import BRANCH, DAY, NUMBER, PART, PERIOD, Marks
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
 from bot.language.slots.findings import which_branch
@@ -237,10 +237,12 @@ def who_inspects(words: str, so_far: Sequence[str], everybody: Sequence[str]) ->
     )
 
 
-_STILL_TO_COME = phrase("[^，。；完过了]{0,6}(?:再[去查看]|还没|没[去查看]|只[看查]了)")
+_STILL_TO_COME = phrase(
+    f"(?:{DAY}|{PART})*(?:再[去查看](?!{BRANCH})|还没[去查看](?=$|[，。；呢 ])|只[看查]了一半)"
+)
 
 
 def is_still_to_come(said: Said, branch: object) -> bool:
     """八支部查完了，十一支部下午再去"""
-    marks = (one for one in re.finditer(BRANCH, said.text) if said.marks.value(one[0]) == branch)
-    return any(_STILL_TO_COME.match(said.text, one.end()) for one in marks)
+    marks = [one for one in re.finditer(BRANCH, said.text) if said.marks.value(one[0]) == branch]
+    return len(marks) == 1 and _STILL_TO_COME.match(said.text, marks[0].end()) is not None
