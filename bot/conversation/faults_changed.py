@@ -14,7 +14,7 @@ from bot.conversation.router import Message
 from bot.conversation.same_branch import IN_PLACE_OF, as_told
 from bot.conversation.settled import what_comes_of_it
 from bot.domain.case import Action, Case, Stage
-from bot.language.cards.fault_changes import Changed, changed
+from bot.language.cards.fault_changes import Changed, changed, is_to_stay
 from bot.language.context.pointing import may_be_problems
 from bot.language.intents import Intent, Reading, Settled, Settles, Understanding
 from bot.language.marking.problem_cues import ProblemCue
@@ -54,6 +54,8 @@ def _on_the_card(
     message: Message, understanding: Understanding, said: Said, card: Pending, work: Work
 ) -> Reply | None:
     rows = waiting.waits(card).readings
+    if is_to_stay(said):
+        return Reply(waiting.stays_as_it_was(card))
     now = changed(said, rows)
     left = (*filter(None, now.rows), *now.more) if now is not None else ()
     if left:

@@ -212,7 +212,8 @@ def _plan_in_hand(turn: Turn) -> Activity | None:
     is_the_last = last in coming and (
         last in told_of
         if said.event() is None or day
-        else len(coming) == 1 or (last in told_of and _was_moved(shown))
+        else (len(coming) == 1 and turn.alone.readings[0].intent is not Intent.MOVE_MEETING)
+        or (last in told_of and _was_moved(shown))
     )
     return (
         last if is_the_last else told_of[0] if len(told_of) == 1 and replies.tells_of_plans(shown) else None

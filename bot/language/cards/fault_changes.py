@@ -55,6 +55,7 @@ _PUTS_RIGHT = phrase(
 _NAMES_ONE = phrase(f"(?:(?P<branch>{BRANCH})|(?P<matter>[^，。； ]{{2,4}}))的?那一?[条个项]")
 _MOVES_TO = phrase("(?:[是为成到改给]|错了?[，。 ]?|不对[，。 ]?|^)$")
 _ENDS_THERE = phrase("的?[吧啊]?(?:$|[，。 ])")
+_IS_TO_STAY = phrase(f"(?:别|不[用要能])再?[改定算][成为]?{GRADE}[了啊吧。]*")
 _THAT = phrase("的?(?:[那这]一?[条个项]|一项|的(?=[，不留]))")
 _MAY_BE = phrase("错|有误|不是|[改删撤]|期限|[加补]一?[条个项]|也是|也有|同上|不要了|漏")
 
@@ -81,6 +82,11 @@ class _Sheet:
 def may_change_one(words: str) -> bool:
     """A first look at what sounds like a question."""
     return len(words) <= LONGEST and _MAY_BE.search(words) is not None
+
+
+def is_to_stay(said: Said) -> bool:
+    """别改成严重"""
+    return _IS_TO_STAY.fullmatch(said.words) is not None
 
 
 def changed(said: Said, rows: Sequence[Reading], numbers: Mapping[str, int] | None = None) -> Changed | None:
