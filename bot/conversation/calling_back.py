@@ -3,12 +3,14 @@
 from collections.abc import Sequence
 from dataclasses import replace
 
+from bot.chat import Reply
 from bot.conversation import set_aside, waiting
 from bot.conversation.for_others import shown_first
 from bot.conversation.router import Message
 from bot.language.choice.offering import CARDS
 from bot.language.context import recalling
-from bot.language.intents import Intent, Reading, Understanding
+from bot.language.intents import Intent, Reading, Slots, Understanding
+from bot.language.slots.nudging import WORDS
 from bot.language.text.normalise import clean
 from bot.language.understand import Reader
 from bot.store.pendings import Pending
@@ -39,6 +41,31 @@ def _if_meant(
             return None
     readings = tuple(map(to_be_shown, readings))
     return (replace(message, intent=readings[0].intent, slots=readings[0].slots), readings) if meant else None
+
+
+def never_confirmed(message: Message, pending: Pending | None, work: Work) -> Reply | None:
+    """He takes a reminder for set, or a notice for sent, whose card has had no yes."""
+    words = clean(message.text)
+    if pending is not None and pending.shown and recalling.asks_after_the_notice(words):
+        has_one = any(WORDS in one.slots for one in waiting.waits(pending).readings)
+        return Reply(waiting.keeps_waiting(pending)) if has_one else None
+    cards = (
+        [*filter(None, [pending]), *set_aside.cards(message, work)]
+        if recalling.misses_a_reminder(words)
+        else []
+    )
+    unset = (one.slots for card in cards if card.shown for one in waiting.waits(card).readings)
+    missed = next((one for one in unset if one.get("what") == "remind_me" and _is_past(one, message)), None)
+    if missed is None:
+        return None
+    what = f"“{missed['note']}”" if missed.get("note") else ""
+    return Reply(
+        f"那条提醒{what}当时没有点确认，所以没有定上。还要的话，请连日期和钟点再说一遍，再回复“确认”。"
+    )
+
+
+def _is_past(reminder: Slots, message: Message) -> bool:
+    return f"{reminder.get('date')} {reminder.get('time', '')}" <= f"{message.at:%Y-%m-%d %H:%M}"
 
 
 def to_be_shown(one: Reading) -> Reading:

@@ -30,7 +30,7 @@ from bot.language.context.moved_again import may_move_it
 from bot.language.context.readdressing import may_readdress
 from bot.language.context.recalling import may_call_back
 from bot.language.context.repeating import likewise
-from bot.language.context.scored_again import may_have_a_figure
+from bot.language.context.scored_again import may_go_on_scoring
 from bot.language.context.short_way import speaks_for_itself
 from bot.language.context.tacked_on import may_have_an_errand
 from bot.language.context.worries import may_be_of_his_matter, worry
@@ -154,7 +154,7 @@ class Listener:
             or worry(text)
             or (not speaker.offices and may_be_of_his_matter(text))
             or (speaker.roles and follow_up(text) and not _is_of_the_reminders_sent(understanding))
-            or (speaker.roles and (may_change_one(text) or may_have_a_figure(text)))
+            or (speaker.roles and (may_change_one(text) or may_go_on_scoring(text)))
             or (speaker.offices and (may_tell_of_dues(text) or may_move_it(text)))
             or may_tell_of_it(text)
             or may_have_an_errand(text)

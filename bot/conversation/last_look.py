@@ -21,6 +21,7 @@ from bot.language.context.wavering import LOOKED_AT, Wavers, framed, is_denied, 
 from bot.language.exactly.whose_problem import OF_BRANCHES
 from bot.language.intents import SHOWN_FIRST, WRITES, Intent, Reading
 from bot.language.marking.cues import Cue
+from bot.language.marking.problem_cues import ProblemCue
 from bot.language.marking.said import Said
 from bot.language.pruning.disowned import is_given_up
 from bot.language.pruning.standing import turns_back
@@ -55,7 +56,16 @@ def doubt(message: Message) -> Wavers | None:
     if (left_open := _left_open(message)) in LEFT_AS_IT_IS:
         return left_open
     may_be_later = message.intent is Intent.REFUSE and message.says(Cue.MAY_ONLY_PUT_IT_OFF)
+    if _is_of_something_else(message):
+        return _by_its_words(message) or Wavers.UNSURE
     return _by_its_words(message) or left_open or (Wavers.UNSURE if message.turned or may_be_later else None)
+
+
+def _is_of_something_else(message: Message) -> bool:
+    """刚才那俩人的假 is not the one leave that is left; and to have talked a problem over is no 谈心谈话."""
+    if message.intent in (Intent.APPROVE, Intent.REFUSE):
+        return message.alone and not message.answers and message.says(Cue.THOSE_TWO_BEFORE)
+    return message.intent is Intent.LOG_TALK and message.says(ProblemCue.A_LATER_DAY)
 
 
 def _by_its_words(message: Message) -> Wavers | None:
@@ -112,6 +122,10 @@ _THE_OTHER_WAY = {Intent.APPROVE: Intent.REFUSE, Intent.VERIFY_ITEM: Intent.RETU
 
 def as_it_is_meant(message: Message) -> Message:
     """1号难以通过, read as a yes: the no is shown. And a room goes by its name."""
+    if message.intent is Intent.MOVE_MEETING and places.is_only_why(
+        str(message.slots.get("place", "")), message.text
+    ):
+        return replace(message, slots={name: one for name, one in message.slots.items() if name != "place"})
     if (place := message.slots.get("place")) and (room := places.by_its_name(place)) != place:
         return replace(message, slots={**message.slots, "place": room})
     if message.confirmed or message.tap is not None or message.intent not in _THE_OTHER_WAY:

@@ -26,7 +26,7 @@ from bot.language.context import made_good, moved_again, replies, scored_again
 from bot.language.context.dues_stand import Dues, how_they_stand, may_tell_of_dues, months_in
 from bot.language.intents import WRITES, Intent, Reading, Settled, Settles, Sure, Understanding
 from bot.language.marking.days import Tense
-from bot.language.marking.marks import DAY
+from bot.language.marking.marks import BRANCH, DAY
 from bot.language.marking.said import Said, reading
 from bot.language.text.likeness import share_in
 from bot.store.pendings import Pending
@@ -163,6 +163,8 @@ def _is_of_another_day(said: Said, missed: Activity) -> bool:
 
 def _moved(turn: Turn) -> Readings:
     message, said, card = turn.message, turn.said, turn.on_the_card(Intent.MOVE_MEETING)
+    if len(card) == 1 and (less := _without_what_stays(said, card[0])):
+        return (less,)
     if (
         not message.sender.offices
         or not moved_again.may_move_it(said.words)
@@ -175,11 +177,23 @@ def _moved(turn: Turn) -> Readings:
         return ()
     so_far = card[0].slots if card else {}
     on = date.fromisoformat(so_far["to"]) if "to" in so_far else plan.held_on
-    now = moved_again.as_it_is_to_be(
-        said, on, so_far.get("time", plan.starts_at or ""), so_far.get("place", plan.place)
-    )
+    time, place = so_far.get("time", plan.starts_at or ""), so_far.get("place", plan.place)
+    any_reason = not card and all(one.intent is Intent.OTHER for one in turn.plainly)
+    now = moved_again.as_it_is_to_be(said, on, time, place, any_reason=any_reason)
     which = {"event": plan.event.value, "date": plan.held_on, "group": plan.group}
     return (reading(Intent.MOVE_MEETING, **{**so_far, **which, **now}),) if now else ()
+
+
+def _without_what_stays(said: Said, card: Reading) -> Reading | None:
+    """Where something else on the card still changes, and the words name no new value."""
+    stays = moved_again.what_stays(said) & card.slots.keys()
+    left = {name: value for name, value in card.slots.items() if name not in stays}
+    has_a_value = said.first(DAY) or said.time()
+    return (
+        Reading(card.intent, left)
+        if stays and not has_a_value and left.keys() & {"to", "time", "place"}
+        else None
+    )
 
 
 _TAKEN_FOR_A_MOVE = (Intent.MOVE_MEETING, Intent.AMEND, Intent.REOPEN_ITEM, Intent.PLAN_ITEM)
@@ -226,22 +240,28 @@ def _was_moved(shown: str) -> bool:
 
 def _scored(turn: Turn) -> Readings:
     message, card = turn.message, turn.on_the_card(Intent.GRADE)
-    if not message.sender.roles or turn.card != card or not scored_again.may_have_a_figure(turn.said.words):
+    if not message.sender.roles or turn.card != card or not scored_again.may_go_on_scoring(turn.said.words):
         return ()
     typed = scored_again.in_figures(turn.said.words)
     said = message.reader.marked(typed, message.sender, message.at)
     last = card[0] if len(card) == 1 else None if card else repeating.last_deed(message, turn.work)
     if last is not None and last.intent is Intent.GRADE and (now := scored_again.after_that_one(said, last)):
         return (*card, now) if card and now.slots["branch"] != last.slots.get("branch") else (now,)
+    if last is not None and last.intent is Intent.GRADE and not card and turn.said.first(BRANCH) is None:
+        typed = scored_again.at_that_branch(typed, str(last.slots["branch"]))
     if card or typed == turn.said.words or "问题" in typed:
         return ()
     read = message.reader.closely(typed, message.sender, message.at)
     scores = [
         one
         for one in read.readings
-        if one.intent is Intent.GRADE and {"branch", "part", "points"} <= one.slots.keys()
+        if {"branch", "part", "points"} <= one.slots.keys() or one.slots.get("what") == "inspected"
     ]
-    as_read = [one for one in turn.plainly if one.intent is Intent.GRADE and "part" in one.slots]
+    as_read = [
+        one
+        for one in turn.plainly
+        if "branch" in one.slots and one.slots.keys() & {"part", "what"} and one.intent in WRITES
+    ]
     return read.readings if read.asked is None and len(read.readings) == len(scores) > len(as_read) else ()
 
 

@@ -60,7 +60,12 @@ def _stand_apart(seam: TackedOn, first: PartSaid, second: PartSaid) -> bool:
     is_an_errand = other.intent is Intent.NOTIFY and (
         WORDS in other.slots or other.slots.get("what") == "remind_me"
     )
-    if more or (other.intent in WRITES and not is_an_errand) or _kind(one) == _kind(other):
+    if (
+        more
+        or (seam.only_means_to and one.intent in (Intent.MAKE_UP, Intent.LOG_STUDY))
+        or (other.intent in WRITES and not is_an_errand)
+        or _kind(one) == _kind(other)
+    ):
         return False
     if one.intent is Intent.NOTIFY:
         return seam.is_for_us or (WORDS not in one.slots and not is_an_errand)

@@ -31,7 +31,7 @@ from bot.conversation import (
 )
 from bot.conversation.as_typed import or_as_typed
 from bot.conversation.branch_in_hand import has_turned_to_another
-from bot.conversation.calling_back import called_back
+from bot.conversation.calling_back import called_back, never_confirmed
 from bot.conversation.card_or_not import (
     afresh,
     as_known,
@@ -155,7 +155,8 @@ class Dialogue:
         pending, reader = not_lapsed(message, work), message.reader
         understanding = sense.understanding
         if told := (
-            among_cards.answered(message, pending, work)
+            never_confirmed(message, pending, work)
+            or among_cards.answered(message, pending, work)
             or faults_changed.answered(message, understanding, pending, work)
             or matter_in_hand.answered(message, understanding, pending, work)
         ):

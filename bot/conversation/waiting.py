@@ -13,6 +13,7 @@ from bot.chat import Button, Card, Reply
 from bot.conversation import in_a_group, set_aside
 from bot.conversation.router import Message, Proposal
 from bot.language.choice.offering import SAY_YES
+from bot.language.context.among_cards import BOTH
 from bot.language.context.replies import has_a_number
 from bot.language.intents import SAID, Asked, Choice, Intent, Reading, Slots, Values, Waiting
 from bot.language.marking.cues import Cue
@@ -198,7 +199,7 @@ def _names_others(message: Message, asked: Asked) -> bool:
 AS_IT_READS = "现在是下面这样写的，还没有登记。"
 _HOW_TO_REWORD = "要改内容，可以说“把……改成……”“再加一句……”，或用“就说：……”整个重说。"
 _UNCHANGED = "没有看出要改哪里，现在是下面这样。还不对的话，请把整句话重新说一遍。"
-_BOTH = "两条都要，请回复“都要”。"
+_BOTH = f"两条都要，请回复“{BOTH}”。"
 GIVEN_UP = "刚才问的那件事没有登记，先放下了。"
 _ASK_IN_PRIVATE = "有一处要与您核对，已私信您，请在与我的单聊里回答。"
 

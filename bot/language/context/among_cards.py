@@ -20,6 +20,8 @@ from bot.language.phrase import phrase
 LONGEST, MOST_UNREAD, A_REST = 60, 10, 2
 """So many characters may be a reason, and so many the rest of a word by which a card is named."""
 
+BOTH = "都要"
+
 _N, _ONE = "[一二三1-3]", "[个条件次项则场张]"
 _DO = "发出?去?|送|登?记|登|下达?|办[理妥]?|排|定|批|存|留|保留|预告|确认|通知(?=[了吧，。]|$)|设|弄|搞|报|要"
 _NO = (
@@ -27,11 +29,11 @@ _NO = (
     "|不[用要必][了啦]|算了|作[罢废]|免了|取消|删[掉了]|去掉|撤[了掉]|缓一?缓|放一放|先放着|再说|再?核实"
 )
 _YES = (
-    f"别(?:漏|忘|落|丢)[了掉下]*|不要(?:落下|漏掉?|只记{_ONE}?后一?{_ONE})|照(?:常|旧|样|发|排|记|开|办)|继续|[Oo][Kk]|可以|没问题|就这么[定办]"
+    f"别(?:漏|忘|落|丢)[了掉下]*|不要(?:落下|漏掉?|只记{_ONE}?后一?{_ONE})|照(?:常|旧|样|发|排|记|开|办|下)|继续|[Oo][Kk]|可以|没问题|就这么[定办]"
     f"|(?:没有?|忘了?)(?:确认|点|存|记|发|登记?)[上出]?|还悬着|漏了|补[上发登]|(?<![没未])(?:{_DO})(?![课员费言现午周星个错录给我])|^还有(?=[前上刚先之那])"
 )
 _PLACES = (
-    f"(?P<all>(?:(?P<many>[两二三23])(?:{_ONE}|份)|(?P<two>俩)|(?P<three>仨))(?:支部)?(?=[^，。 ]{{0,8}}[，请 ]*(?:都|全|一[起块并]))"
+    f"(?P<all>(?:(?P<many>[两二三23])(?:{_ONE}|份)|(?P<two>俩)|(?P<three>仨))(?:支部)?(?=[^，。 ]{{0,8}}[，请 ]*(?:都|均|全|一[起块并]))"
     f"|(?<![人员])都|全(?![体到员院]|部党员)部?|统统|(?<=[那这])(?:俩|两{_ONE}))"
     f"|(?P<head>[头前])(?P<few>[两二2]){_ONE}|第(?P<nth>{_N}){_ONE}|(?P<middle>中间|当中)"
     f"|(?P<first>头一?{_ONE}|最(?:开始|早|先|前面)|一开始|先说的)|(?P<last>最后|下一次|后[面头边来]|后一?{_ONE}|后说的|(?:现在)?这一?{_ONE})"
@@ -55,7 +57,7 @@ _JOINS = phrase("[和跟与及、的那这一个条项则件次给说呢？把�
 _PAUSE = phrase("[，。；！？ ]")
 _MANNERS = phrase(
     "[，。；！？、： 的了吧啊呀呢哈嗯哦好行对那这一个条项则件次给说把也还是就先再请帮我你您得有和跟上下去都起块并只]"
-    "|谢谢|麻烦|劳烦|知道|另外|同时|现在|好像|是不是|差点|不管那些|回到|按我说的|他们|是吧|我看"
+    "|谢谢|麻烦|劳烦|知道|另外|同时|现在|好像|是不是|差点|不管那些|回到|按我说的|他们|是吧|我看|[均俺哦掉连]|事儿?|就中"
 )
 _CHANGES = phrase(
     "[改换挪][成为到一]|不对|应该|加[上一]|[写说]上|请假|缺席|没[来到]|到[了齐]|全到|较重|严重|一般|怎么|咋|为什么|为啥|[哪谁几]|多少|什么|啥"
@@ -63,7 +65,7 @@ _CHANGES = phrase(
 )
 _AS_WELL = phrase("也|都|全|还有|一[起块并]|同时|补")
 _ONLY = phrase("(?<!不要)只|就[留要]")
-_POINTER = phrase("[^，。 ]{0,5}?(?:那一?[个条则次件]|的事|的(?:通知|问题)?(?:[就也先不呢，。 ]|漏|$))")
+_POINTER = phrase("[^，。 ]{0,5}?(?:那一?[个条则次件事]|的事|的(?:通知|问题)?(?:[就也先不呢，。 ]|漏|$))")
 _IS_STILL_DUE = phrase("也|还[有是要得]|[前上][面头]|前头|最开始|先前|漏|忘|没(?:有|确认|存)|补")
 _IS_ANOTHER = phrase("也|还[有是要得]|一[起块并]|漏|忘")
 _SENDS_ALL = phrase("(?<![个条件俩])(?:都|全部?)(?:不?[要用])?发")
@@ -132,16 +134,18 @@ def sorted_out(said: Said, cards: Sequence[Unconfirmed], *, last_waits: bool) ->
     words = said.words
     if len(words) > LONGEST or _CHANGES.search(words) or not _VERDICT.search(words):
         return None
+    if words.rstrip("。！") == BOTH and last_waits:
+        return Sorted(frozenset(range(len(cards))[-2:]), frozenset())  # as he was told to say
     marked = _by_their_marks(said, cards)
     found = list(_scanned(words, marked, cards, last_waits=last_waits)) if marked is not None else []
     if not any(one.cards for one in found) or any(one.verdict is None and not one.cards for one in found):
         return None
     verdicts = _verdicts(words, found, len(cards) - 1 if last_waits else None)
-    if (
-        not verdicts
-        or not _is_all_that_is_said(words, found)
-        or not all(_points(words, one) for one in found)
-    ):
+    is_of_each = len(verdicts) > 1 and len({one.cards for one in found if len(one.cards) == 1}) > 1
+    is_plain = (is_of_each or _is_all_that_is_said(words, found)) and all(
+        _points(words, one) for one in found
+    )
+    if not verdicts or not is_plain:
         return None
     if _SENDS_ALL.search(words) and any(one.readings[0].intent not in _GO_OUT for one in cards):
         return None  # to all of them, of the one notice

@@ -9,9 +9,9 @@ from bot.language.phrase import phrase
 
 LONGEST = 70
 
-_STUDIED = "(?:自?学|研?读|看|抄)(?:[完好过]了|完毕)|[学讲过]了一遍|已[^，。没未]{0,8}?自学|作了自学|[仍刚][^，。没未]{0,10}?[读看学]完"
+_STUDIED = "(?:自?学|研?读|看|抄)(?:[完好过]了|完毕)|[学讲过]了一遍|已[^，。没未]{0,10}?自学|作了自学|[仍刚][^，。没未]{0,10}?[读看学]完"
 _DONE = phrase(
-    f"补(?:学|课)?(?:[完好过齐上]?[了啦]|完毕|[Oo][Kk])|已经?(?:由我陪同)?补(?![签登记假交])|{_STUDIED}|[算记为]{{1,2}}[他她]?补学"
+    f"补(?:学|课)?(?:[完好过齐上起]?[了啦唠咯]|完毕|[Oo][Kk])|已经?(?:由我陪同)?补(?![签登记假交])|{_STUDIED}|[算记为]{{1,2}}[他她]?补学"
     "|补学的?(?:心得|笔记)?(?:已交|交来了|发给我了|我同意了)|予以认可|我认可"
 )
 _IS_NOT_SO = phrase(
@@ -21,18 +21,18 @@ _NOT_YET = phrase(
     "还?没有?(?:[补学看写交]|$|[，。 ]|先)|尚?未[补学完写交]|还差|一半|要下|[打准][算备]|要补|再|还得|先别|先去掉|不[算合行]|别记|^[吧没]|^写"
 )
 _OF_MAKING_UP = phrase(
-    f"补[学课]|落下|缺[的学课]|没[来去]|[没未](?:参加|赶上)|欠|(?:上[次回周]|上个?礼拜|上星期|{DAY})[^，。]{{0,4}}(?:学习|学的|课|案例|的补)"
+    f"补[学课]|落下|缺[的学课]|没[来去]|[没未]能?(?:参加|赶上)|缺席|欠|(?:上[次回周]|上个?礼拜|上星期|{DAY})[^，。]{{0,4}}(?:学习|学的|课|案例|的补)"
 )
 _OF_SOMETHING_ELSE = phrase(
     f"{BRANCH}|[吗么谁哪啥？]|多少|怎么[补样办]|是不是|有没有|是否|算不算|如果|要是|的话|应该|好像|可能|了没|转告|告诉|提醒我|通知|催|撤|党费|整改|问题[^，。]|我问|发我"
-    "|补[签假登交]|假条|签[到上]|其实[来到去在]|(?<![没后交发送收拿])[来到]了|参加了|到会|缺席|迟到|批[了准]|的假|学时|培训|志愿|谈[心话]|强国|党课|[^学]会[议上]|开了|[得要]补|[表账]补|^[好的，]*看过了$"
+    "|补[签假登交]|假条|签[到上]|其实[来到去在]|(?<![没后交发送收拿])[来到]了|参加了|到会|缺席(?!的)|迟到|批[了准]|的假|学时|培训|志愿|谈[心话]|强国|党课|[^学]会[议上]|开了|[得要]补|[表账]补|说一[声下]，|之?前把|莫|^[好的，]*看过了$"
 )
 _THOSE = phrase(
-    f"(?:[这那]|[他她]们?)(?P<many>{NUMBER})|(?:欠|缺课|没来|请假)的(?:人|同志|那?(?P<those>{NUMBER})[个位])?(?=[都均全])"
+    f"(?:[这那]|[他她]们?)(?P<many>{NUMBER})|(?:欠|缺课|没来|请假)的(?:人|同志|那?(?P<those>{NUMBER})[个位])?(?=[都均全])|(?P<count>{NUMBER})[人位](?:同志)?[都均全]|^[都均全]"
 )
 _TOGETHER = phrase("(?:同志)?(?:[、，和跟与 ]|还有)?")
 _ALL_BUT = phrase(f"除了?({NAME})")
-_WRONG_NAME = phrase("[打说报写记弄搞]错|不对|不是")
+_WRONG_NAME = phrase("错|不对|不是")
 _ONE_MORE = phrase(f"(?:加上|还有){NAME}(?:同志)?(?:$|[，。 ])|{NAME}(?:同志)?[他她]?也(?:是|补[了过完好])")
 _ONLY = phrase(f"只(?:登?记|留|算)({NAME})")
 
@@ -82,11 +82,15 @@ def who_has(said: Said, owing: Sequence[str], shown: str) -> list[str]:
     if spared := _ALL_BUT.search(said.text):
         return [one for one in owing if one != _name(said, spared[1])] if is_done(said.words) else []
     in_view = [one for one in owing if one in shown]
-    if not said.known() and len(in_view) == 1 and re.match("[他她](?![们俩])", said.words):
+    if (
+        not said.known()
+        and len(in_view) == 1
+        and re.match("[他她](?![们俩])|已经?补|补[过完]?了", said.words)
+    ):
         return in_view if is_done(said.words) else []
     if not marks:
         those = _THOSE.search(said.text)
-        many = those and (those["many"] or those["those"])
+        many = those and (those["many"] or those["those"] or those["count"])
         are_all = those and not said.known() and (not many or said.marks.value(many) == len(owing))
         return [*owing] if are_all and is_done(said.words) else []
     rows = _rows(said, marks)

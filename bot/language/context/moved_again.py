@@ -18,13 +18,13 @@ from bot.language.slots.restating import SHIFTED
 
 LONGEST = 50
 
-_ROOM = f"(?:{NUMBER}[楼层]的?)?(?:第?{NUMBER}号?)?[大小]?(?:党员|党建)?(?:会议室|活动室|报告厅|法庭|审判庭|礼堂|教室|接待室|调解室)"
+_ROOM = f"(?:{NUMBER}[楼层]的?)?(?:第?{NUMBER}号?)?[大小]?(?:党员|党建)?(?:会议室|活动室|图书室|阅览室|报告厅|法庭|审判庭|礼堂|教室|接待室|调解室)"
 _VALUE = phrase(f"(?P<place>{_ROOM}|{NUMBER}楼)|(?P<time>{TIME})|(?P<day>{DAY})|(?P<shift>{SHIFTED.pattern})")
 _WANTED = phrase(
-    f"(?:[改换挪移推调放搬](?:整|迟)?[到至成为在回去]?|[回去]|定[了在]|还是|还用|按|提前到|那就)(?:原来的|[， ]|{PART}|吧|{DAY}|{TIME}|在)*$"
+    f"(?:[改换挪移推调放搬](?:整|迟)?[到至成为在回去]?|[回去]|定[了在]?|还是|还用|按|提前到|那就)(?:原来的|[， ]|{PART}|吧|{DAY}|{TIME}|在)*$"
 )
 _ALONE = phrase(f"(?:^|[，。 ])(?:{PART}|{DAY}|就|在)*$")
-_ENDS = phrase(f"(?:{PART}|{TIME}|[吧啊开]|好了|开始)*(?:$|[，。 ])")
+_ENDS = phrase(f"(?:{PART}|{TIME}|[吧啊开]|好了|开始|要得)*(?:$|[，。 ])")
 _TURNED_DOWN = phrase("[^，。 ]{0,6}?(?:不|没|太|有人|被占|占了|冲突|满了|装修)")
 _IS_ONLY_TOLD = phrase("[^，。 ]{0,2}空")
 _NAMES_THE_MEETING = phrase(f"的?(?:{EVENT}|那一?[场个次]|的会)")
@@ -35,13 +35,14 @@ _OF_SOMETHING_ELSE = phrase(
 _VALUES_ALONE = re.sub(r"\?P<\w+>", "?:", _VALUE.pattern)
 _A_REASON = phrase(
     "[^，。 改换]{0,6}?(?:不行|不齐|不在(?:院里)?|有人用?|没投影|太[早晚多小]|完不了|还没开完|空出来|被占|冲突)"
-    "|(?:时间|钟点|地点|地方|会议室|其他|别的)(?:不[变动]|就那样|照旧)|老时间|书记意见"
+    "|(?:时间|钟点|日期|地点|地方|会议室|其他|别的)就?(?:不[变动]|就那样|照旧)|老时间|书记意见"
 )
 _MANNERS = phrase(
-    f"{EVENT}|{PART}|{NAME}(?=同志|$)|同志|[改换挪移推调放搬][整迟回]?|时间|地[点方]|变动?|开始?|原来|只好|最后|定了|算了|等一下|方才|刚才|一[并下]|那一?[场个次]|不是"
+    f"{EVENT}|{PART}|{NAME}(?=同志|$)|同志|[改换挪移推调放搬][整迟回]?|时间|地[点方]|变动?|开始?|原来|只好|最后|定了?|算了|要得|就行|好了|[哈嘛咯]|我们|等一下|方才|刚才|一[并下]|那一?[场个次]|不是"
     "|[，。；！ 的了吧啊哎嗯哦那就请再也又仍还须是到至成为在回去用按从往]|[\U0001f300-\U0001faff]"
 )
-_CHANGES = phrase("[改换挪移推调搬]|放[到回]|还是|还用|不行|变了|定了|再[早晚]|提前")
+_STAYS = phrase("(时间|钟点|地点|地方)就?(?:不|别|不用)[变动改换]")
+_CHANGES = phrase("[改换挪移推调搬]|放[到回]|还是|还用|不行|变[了咯]|最后定|定了|仍?回|再[早晚]|提前")
 
 
 def may_move_it(words: str) -> bool:
@@ -59,12 +60,18 @@ def day_named(said: Said) -> date | None:
     return said.part(found[0]).glance(Tense.FUTURE) if found else None
 
 
-def as_it_is_to_be(said: Said, on: date, time: str, place: str) -> Values:
-    """`to`, `time` and `place`, as far as they change; nothing where the words may mean anything else."""
+def as_it_is_to_be(said: Said, on: date, time: str, place: str, *, any_reason: bool) -> Values:
+    """`to`, `time` and `place`, as far as they change; nothing where the words may mean anything else.
+
+    Args:
+        any_reason: nothing else is made of the message, so a clause without a value is taken for a reason.
+    """
     if not may_move_it(said.words) or _OF_SOMETHING_ELSE.search(said.text):
         return {}
     now: Values = {}
-    if not _says_no_more(said.text) or any(one.event is None for one in said.values(EVENT)):
+    if not _says_no_more(_its_changes(said.text) if any_reason else said.text) or any(
+        one.event is None for one in said.values(EVENT)
+    ):
         return {}
     found = list(_VALUE.finditer(said.text))
     for one, end in zip(found, (*(each.start() for each in found[1:]), len(said.text)), strict=False):
@@ -90,6 +97,17 @@ def as_it_is_to_be(said: Said, on: date, time: str, place: str) -> Values:
     return {name: value for name, value in now.items() if value != as_it_is[name]}
 
 
+def _its_changes(text: str) -> str:
+    return "，".join(
+        one for one in re.split("[，。； ]", text) if _VALUE.search(one) and not _TURNED_DOWN.search(one)
+    )
+
+
+def what_stays(said: Said) -> set[str]:
+    """地点不变; 时间别动了，只换屋: the slots that are not to change after all."""
+    return {"time" if one in ("时间", "钟点") else "place" for one in _STAYS.findall(said.words)}
+
+
 def _says_no_more(text: str) -> bool:
     """Between its values stand words for changing, and reasons. A part of the day needs its hour."""
     rest = (_MANNERS.sub("", _A_REASON.sub("", one)) for one in re.split(_VALUES_ALONE, text))
@@ -99,7 +117,7 @@ def _says_no_more(text: str) -> bool:
 def _value(said: Said, found: re.Match[str], on: date, time: str, place: str) -> Values:
     if found["place"]:
         room = on_another_floor(place, said.marks.plain(found[0]))
-        return {"place": room} if not re.match("[^，。 吧啊开时好]", found.string[found.end() :]) else {}
+        return {"place": room} if not re.match("[^，。 吧啊开时好算]", found.string[found.end() :]) else {}
     if found["day"]:
         day = in_that_week(said, said.marks.value(found[0]), on, said.part(found[0]).glance(Tense.FUTURE))
         return {"to": day.isoformat()} if day is not None and day >= said.today else {}

@@ -32,6 +32,19 @@ _POINTS_BACK = phrase(f"{_THAT}|那[条个张]")
 _NOT_WANTED = phrase("不[用要登发记会]|别[登发记]|算了|[撤删]")
 
 
+_NEVER_RANG = phrase("提醒.{0,20}(?:没有?(?:响|动静|反应|提醒|叫|收到)|不响)|[咋怎]么?没有?提醒我")
+_NOTICE_OUT = phrase("(?:那个?|刚才的?)?通知(?:发出去|发)了?[没吗么]有?[啊呀？。]*")
+
+
+def misses_a_reminder(words: str) -> bool:
+    """我叫你八点提醒我，咋没动静"""
+    return _NEVER_RANG.search(words) is not None
+
+
+def asks_after_the_notice(words: str) -> bool:
+    return _NOTICE_OUT.fullmatch(words) is not None
+
+
 def may_call_back(words: str) -> bool:
     """A first look, before it is known whether there is such a card."""
     return len(words) <= LONGEST and any(
@@ -40,6 +53,7 @@ def may_call_back(words: str) -> bool:
             _FORGOTTEN.search(words),
             _STILL_WANTED.search(words),
             _WHETHER_DONE.search(words),
+            misses_a_reminder(words),
         )
     )
 

@@ -38,6 +38,10 @@ class TackedOn:
     is_set_off: bool
     is_for_us: bool
 
+    @property
+    def only_means_to(self) -> bool:
+        return re.search("想|打算|准备", self.first) is not None
+
 
 def may_have_an_errand(words: str) -> bool:
     """A first look at what sounds like a question."""

@@ -5,6 +5,7 @@ from bot.language.phrase import phrase
 _A_ROOM = phrase(
     "(?:的?话|那个|还是|就(?![业诊])|[用放换改](?![映革餐造])[到在成]?){0,3}(?P<room>.{2,}?(?:[室厅楼]|法庭|审判庭))(?:[吧啊哈呀]|好了|因为.*)*"
 )
+_HAS_TO_GO = phrase("(?:书记|同志|我|他|她)(?:[那当明后]天|周.|[上下]午)*[要得]去$")
 _A_FLOOR = phrase("[一二三四五六七八九十0-9]{1,2}楼")
 
 
@@ -15,13 +16,19 @@ def by_its_name(place: str) -> str:
 
 
 _SAID_BEFORE_IT = phrase(
-    "^(?:(?:[请也都再]|一[并起下])*[调改换挪移]整?[为到至成在]|个?(?:屋|地[方儿])子?去|[还仍]用原来的|原?来的|去)(?=.{3,}[室厅庭]$)"
+    "^(?:(?:[请也都再]|一[并起下])*[调改换挪移]整?[为到至成在]|个?(?:屋|地[方儿])子?去|[还仍]用原来的|原?来的|去|.{2,4}讲(?=.楼))(?=.{3,}[室厅庭]$)"
 )
 
 
 def without_its_verb(place: str) -> str:
     """请一并改到四楼会议室"""
     return _SAID_BEFORE_IT.sub("", place)
+
+
+def is_only_why(place: str, words: str) -> bool:
+    """推到周四，张书记那天要去中院"""
+    before, found, behind = words.rpartition(place) if place else ("", "", "")
+    return bool(found) and _HAS_TO_GO.search(before) is not None and not behind.strip("。")
 
 
 def on_another_floor(shown: str, now: str) -> str:

@@ -66,8 +66,9 @@ _ALL_ANEW = phrase(
 )
 _ANEW = phrase(
     f"(?:(?:{_ALL_ANEW.pattern})吧?|(?:内容|整个|全部?|整句话?)(?:都|就)?(?:[改换写][成为]|是)|改成这样(?=[，： ])"
-    "|你?就(?:跟[他她]们?)?[说写]成?|写成|[改换][成为](?=：|.{12})|直接[说写])[，： ]*(?P<new>.{4,})"
+    "|你?就(?:跟[他她]们?)?[说写]成?|写成|你?(?:给我?|帮我)?[改换][成为](?=：|.{12})|直接[说写])[，： ]*(?P<new>.{4,})"
 )
+_WHY_ALL_ANEW = phrase("^这(?:话|样[说写]|么[说写])[^：]{0,24}[，。](?=你?(?:改成|就说|写成)：)")
 _BESIDE_A_VALUE = phrase(f"{_INTO}|[那就是写还用要的了在于到给放交从起]|之?前|号|[改换]|开始")
 _IS_A_NO = phrase(
     "(?:^|[，。 ])(?:那?就?算了|(?:别|不用?|不要)(?:跟[他她]们?说|转告|通知|发)了?)[吧啊。]*$|通知就?(?:不要|不用)了|[改换]成只?(?:通知|发给)"
@@ -94,7 +95,7 @@ def redrafted(text: str, message: str, marked: Marked, *, by_values: bool) -> Re
     """
     if len(message) > LONGEST or len(_PAUSE.findall(message)) > MOST_CLAUSES or _IS_A_NO.search(message):
         return None
-    clerk = _Clerk(NoticeDraft(text, marked), by_values)
+    clerk, message = _Clerk(NoticeDraft(text, marked), by_values), _WHY_ALL_ANEW.sub("", message)
     if (turned := _THIS_NOT_THAT.fullmatch(_bare(message))) and clerk.draft.quoted(turned["what"]):
         message = f"不是{turned['what']}，是{turned['new']}{turned['rest'] or ''}"
     clauses = [one for one in _PAUSE.split(message) if one]
