@@ -16,6 +16,7 @@ from bot.conversation.settled import what_comes_of_it
 from bot.domain.case import Action, Case, Stage
 from bot.language.cards.fault_changes import Changed, changed, is_to_stay
 from bot.language.context.pointing import may_be_problems
+from bot.language.context.replies import problems_in
 from bot.language.intents import Intent, Reading, Settled, Settles, Understanding
 from bot.language.marking.problem_cues import ProblemCue
 from bot.language.marking.said import Said, reading
@@ -91,7 +92,7 @@ def _issued(message: Message, said: Said, work: Work) -> list[Case]:
         return []
     step = last.steps[-1]
     answer = work.inbox.last_answer(str(message.address), step.at)
-    is_his_last_word = answer is not None and f"{last.item.number}号" in answer[0].text
+    is_his_last_word = answer is not None and last.item.number in problems_in(answer[0].text)
     is_his_last_word &= work.promises.last_to(message.address.private, step.at) is None
     is_in_mind = step.action is Action.ISSUE and message.at - step.at <= JUST
     if is_in_mind and (is_his_last_word or said.says(ProblemCue.THAT_FINDING)):

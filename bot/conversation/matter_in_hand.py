@@ -223,19 +223,12 @@ def _plan_in_hand(turn: Turn) -> Activity | None:
         return next(iter(meant), None)
     last, shown = last_plan(message, turn.work), turn.shown
     told_of = [one for one in coming if wording.day(one.held_on) in shown and EVENT_NAMES[one.event] in shown]
-    is_the_last = last in coming and (
-        last in told_of
-        if said.event() is None or day
-        else (len(coming) == 1 and turn.alone.readings[0].intent is not Intent.MOVE_MEETING)
-        or (last in told_of and _was_moved(shown))
-    )
-    return (
-        last if is_the_last else told_of[0] if len(told_of) == 1 and replies.tells_of_plans(shown) else None
-    )
-
-
-def _was_moved(shown: str) -> bool:
-    return shown.startswith(("已改期", "已更改"))
+    if said.event() is not None and day is None and len(coming) > 1:
+        return last if last in told_of and replies.has_moved(shown) else None
+    is_the_only_one = said.event() is not None and turn.alone.readings[0].intent is not Intent.MOVE_MEETING
+    if last in told_of or (last in coming and is_the_only_one):
+        return last
+    return told_of[0] if len(told_of) == 1 and replies.tells_of_plans(shown) else None
 
 
 def _scored(turn: Turn) -> Readings:

@@ -1,6 +1,5 @@
 """A reminder, a word for somebody or a question that is tacked on is not lost, and is no part of the first matter [decision 109]."""
 
-import re
 from collections.abc import Sequence
 
 from bot.conversation.for_others import shown_first
@@ -48,11 +47,7 @@ def _read(message: Message, words: str, work: Work) -> PartSaid | None:
 def _with_his_name(message: Message, seam: TackedOn) -> str:
     """再跟他说一声: the one who has just been named."""
     named = {one.name for one in message.reader.marked(seam.first, message.sender, message.at).known()}
-    return (
-        re.sub("(?<=[跟诉告知醒])[他她](?![们俩])", named.pop(), seam.second, count=1)
-        if len(named) == 1
-        else seam.second
-    )
+    return seam.second_to(named.pop()) if len(named) == 1 else seam.second
 
 
 def _stand_apart(seam: TackedOn, first: PartSaid, second: PartSaid) -> bool:

@@ -366,3 +366,7 @@ def tells_of_plans(shown: str) -> bool:
     return any(
         one in shown.partition("\n")[0] for one in ("的安排", "已预告", "已改期", "已更改", "定在", "下一次")
     )
+
+
+def has_moved(shown: str) -> bool:
+    return shown.startswith(("已改期", "已更改"))

@@ -38,6 +38,9 @@ class TackedOn:
     is_set_off: bool
     is_for_us: bool
 
+    def second_to(self, name: str) -> str:
+        return re.sub("(?<=[跟诉告知醒])[他她](?![们俩])", name, self.second, count=1)
+
     @property
     def only_means_to(self) -> bool:
         return re.search("想|打算|准备", self.first) is not None
