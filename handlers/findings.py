@@ -79,6 +79,8 @@ def _corrected(message: Message, item: Item, work: Work) -> Reply | Proposal:
         (name, now if before.get(name, now) == now else f"{before[name]}改为{now}")
         for name, now in _facts(message, item)
     )
+    if dict(facts) == before:
+        return Reply(f"{problems.label(wrong.item)}就是这样下达的，没有改动。")
     slots = {**message.slots, SAID_ON: item.found_on.isoformat()}
     return Proposal(f"更正{number}", facts, slots, f"确认后{number}作废，不扣分，更正后的另行编号下达。")
 

@@ -23,7 +23,7 @@ from bot.conversation.spoken_of import shown_before_the_notice
 from bot.domain import permissions
 from bot.domain.activity import EVENT_NAMES, Activity, State
 from bot.language.context import made_good, moved_again, replies, scored_again
-from bot.language.context.dues_stand import Dues, how_they_stand, may_tell_of_dues, months_in
+from bot.language.context.dues_stand import DuesStand, how_they_stand, may_tell_of_dues, months_in, names_them
 from bot.language.intents import WRITES, Intent, Reading, Settled, Settles, Sure, Understanding
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import BRANCH, DAY
@@ -37,7 +37,7 @@ OF_ITS_TOPIC = 0.5
 
 
 @dataclass(frozen=True, slots=True)
-class Turn:
+class Utterance:
     """A message, what it would be `alone`, and what stands on the `card` that waits."""
 
     message: Message
@@ -68,7 +68,9 @@ def answered(message: Message, alone: Understanding, pending: Pending | None, wo
     if not message.text or message.address.chat or not is_his_own(message) or alone.parts:
         return None
     card = waiting.waits(pending).readings if pending is not None and pending.shown else ()
-    turn = Turn(message, alone, message.reader.marked(message.text, message.sender, message.at), card, work)
+    turn = Utterance(
+        message, alone, message.reader.marked(message.text, message.sender, message.at), card, work
+    )
     now = next(filter(None, (matter(turn) for matter in _MATTERS)), ())
     if not now:
         return None
@@ -79,17 +81,17 @@ def answered(message: Message, alone: Understanding, pending: Pending | None, wo
         return together(replace(message, intent=now[0].intent, slots=now[0].slots), now, work)
 
 
-def _dues(turn: Turn) -> Readings:
+def _dues(turn: Utterance) -> Readings:
     message, said, card = turn.message, turn.said, turn.on_the_card(Intent.LOG_DUES)
     keeps_them = permissions.may_keep_books(message.sender, message.sender.branch, message.today)
     if not keeps_them or not may_tell_of_dues(said.words) or card[1:] or turn.is_plainly_no(Intent.AMEND):
         return ()
     last_month = replies.month_of_dues(turn.shown)
-    stand = how_they_stand(said) if card or last_month or "党费" in said.words else None
-    if stand is Dues.ONE_PAID and last_month and not card:
+    stand = how_they_stand(said) if card or last_month or names_them(said) else None
+    if stand is DuesStand.ONE_PAID and last_month and not card:
         return (Reading(Intent.HELP, {"what": "paid"}),)
-    is_all = stand is Dues.ALL_IN
-    if stand in (None, Dues.ONE_PAID) or (card and ("present" in card[0].slots) == is_all):
+    is_all = stand is DuesStand.ALL_IN
+    if stand in (None, DuesStand.ONE_PAID) or (card and ("present" in card[0].slots) == is_all):
         return ()
     months = [said.marks.plain(one) for one in months_in(said)]
     month = message.reader.marked(next(iter(months), last_month or "本月"), message.sender, message.at)
@@ -97,7 +99,7 @@ def _dues(turn: Turn) -> Readings:
     return (reading(Intent.LOG_DUES, period=period, present="all" if is_all else None),) if period else ()
 
 
-def _made_up(turn: Turn) -> Readings:
+def _made_up(turn: Utterance) -> Readings:
     said, card = turn.said, turn.on_the_card(Intent.MAKE_UP)
     if (
         not (card or made_good.may_tell_of_it(said.words))
@@ -129,7 +131,7 @@ _TAKEN_FOR_A_MAKE_UP = (
 )
 
 
-def _who_has_made_up(turn: Turn, owing: Mapping[str, Sequence[Activity]]) -> list[str]:
+def _who_has_made_up(turn: Utterance, owing: Mapping[str, Sequence[Activity]]) -> list[str]:
     """Colleagues, or he himself; not both."""
     said, me = turn.said, turn.message.sender.name
     topics = {one.topic for each in owing.values() for one in each if one.topic}
@@ -161,7 +163,7 @@ def _is_of_another_day(said: Said, missed: Activity) -> bool:
     return any(one is not None and not missed.held_on <= one <= said.today for one in days)
 
 
-def _moved(turn: Turn) -> Readings:
+def _moved(turn: Utterance) -> Readings:
     message, said, card = turn.message, turn.said, turn.on_the_card(Intent.MOVE_MEETING)
     if len(card) == 1 and (less := _without_what_stays(said, card[0])):
         return (less,)
@@ -185,21 +187,18 @@ def _moved(turn: Turn) -> Readings:
 
 
 def _without_what_stays(said: Said, card: Reading) -> Reading | None:
-    """Where something else on the card still changes, and the words name no new value."""
-    stays = moved_again.what_stays(said) & card.slots.keys()
-    left = {name: value for name, value in card.slots.items() if name not in stays}
-    has_a_value = said.first(DAY) or said.time()
+    """Where something else on the card still changes."""
+    stays = moved_again.what_stays(said)
+    left = {name: value for name, value in card.slots.items() if name != stays}
     return (
-        Reading(card.intent, left)
-        if stays and not has_a_value and left.keys() & {"to", "time", "place"}
-        else None
+        Reading(card.intent, left) if stays in card.slots and left.keys() & {"to", "time", "place"} else None
     )
 
 
 _TAKEN_FOR_A_MOVE = (Intent.MOVE_MEETING, Intent.AMEND, Intent.REOPEN_ITEM, Intent.PLAN_ITEM)
 
 
-def _plan_in_hand(turn: Turn) -> Activity | None:
+def _plan_in_hand(turn: Utterance) -> Activity | None:
     """That of the card; else the one that he has just changed, or been told of."""
     message, said, today = turn.message, turn.said, turn.message.today
     day = moved_again.day_named(said)
@@ -231,7 +230,7 @@ def _plan_in_hand(turn: Turn) -> Activity | None:
     return told_of[0] if len(told_of) == 1 and replies.tells_of_plans(shown) else None
 
 
-def _scored(turn: Turn) -> Readings:
+def _scored(turn: Utterance) -> Readings:
     message, card = turn.message, turn.on_the_card(Intent.GRADE)
     if not message.sender.roles or turn.card != card or not scored_again.may_go_on_scoring(turn.said.words):
         return ()
@@ -242,7 +241,7 @@ def _scored(turn: Turn) -> Readings:
         return (*card, now) if card and now.slots["branch"] != last.slots.get("branch") else (now,)
     if last is not None and last.intent is Intent.GRADE and not card and turn.said.first(BRANCH) is None:
         typed = scored_again.at_that_branch(typed, str(last.slots["branch"]))
-    if card or typed == turn.said.words or "问题" in typed:
+    if card or typed == turn.said.words or scored_again.tells_of_a_fault(typed):
         return ()
     read = message.reader.closely(typed, message.sender, message.at)
     scores = [
@@ -258,4 +257,4 @@ def _scored(turn: Turn) -> Readings:
     return read.readings if read.asked is None and len(read.readings) == len(scores) > len(as_read) else ()
 
 
-_MATTERS: tuple[Callable[[Turn], Readings], ...] = (_dues, _made_up, _moved, _scored)
+_MATTERS: tuple[Callable[[Utterance], Readings], ...] = (_dues, _made_up, _moved, _scored)

@@ -10,7 +10,7 @@ from dataclasses import dataclass, field
 
 from bot.language.intents import Reading, Values
 from bot.language.marking.branches import ALL, OWN
-from bot.language.marking.marks import BRANCH, DAY, EVENT, LENGTH, NAME, NUMBER
+from bot.language.marking.marks import BRANCH, DAY, EVENT, LENGTH, NAME, NUMBER, PERIOD
 from bot.language.marking.numbers import CHINESE
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
@@ -41,7 +41,7 @@ _ONE_MORE = phrase(
 )
 _OF_SOMETHING_ELSE = phrase(
     f"{NAME}|申请|延期|验收|销号|通过|退回|异议|签收|催|提醒|通知|告诉|转告|扣|{NUMBER}分|[几哪谁啥]|多少|什么|怎么|为什么|是不是|如果|要是|的话"
-    "|(?:别|不[用要能必该]?)再?(?:[改换定提降][成为到]|[删撤去拿划])|[能会]改[完好]|想改|[挺很太]严?重|也有问题|改天|[合分拆][成开并为]|[说写]反|描述|内容|[写记]成|“|立行立改|指标|[A-E][0-9]|查完|[早晚]点"
+    "|(?:别|不[用要能必该]?)再?(?:[改换定提降][成为到]|[删撤去拿划])|[能会]改[完好]|想改|除了|(?:其[他它余]|别的)(?!的?都?(?:不用?[变动改]|照旧))|再去|[上下]午改|[挺很太]严?重|也有问题|改天|[合分拆][成开并为]|[说写]反|描述|内容|[写记]成|“|立行立改|指标|[A-E][0-9]|查完|[早晚]点"
 )
 _MANNERS = phrase(
     f"{_TO}|期限|时间|日期|程度|太[紧短]|不至于|支部|问题|整改|刚[才刚]?|方才|下达?的|这[个条项]?|那[个条项]?|一[下并起条项]|他们|不好意思|对不起|抱歉|不对|[打说发写记弄搞整看下]?错了?"
@@ -69,7 +69,7 @@ class Changed:
 
 
 @dataclass(slots=True)
-class _Sheet:
+class _Changing:
     rows: list[Reading | None]
     more: list[Reading] = field(default_factory=list)
     subject: frozenset[int] = frozenset()
@@ -105,7 +105,7 @@ def changed(said: Said, rows: Sequence[Reading], numbers: Mapping[str, int] | No
         return None
     if _is_of_another_problem(said, rows):
         return None
-    sheet, unread = _Sheet([*rows]), ""
+    sheet, unread = _Changing([*rows]), ""
     for between, token in _tokens(said.text):
         unread += between + "，"
         _by_its_matter(said, between, token, rows, sheet)
@@ -140,7 +140,9 @@ def _tokens(text: str) -> Iterator[tuple[str, re.Match[str] | None]]:
     yield text[at:], None
 
 
-def _tells_no_more(said: Said, unread: str, rows: Sequence[Reading], sheet: _Sheet, *, is_out: bool) -> bool:
+def _tells_no_more(
+    said: Said, unread: str, rows: Sequence[Reading], sheet: _Changing, *, is_out: bool
+) -> bool:
     """A fault that is not on the card is one more, and no reason for a change."""
     told = "，".join(str(one.slots.get("text", "")) for one in rows)
     rest = _MANNERS.sub("", unread)
@@ -189,7 +191,7 @@ def _is_foreign(said: Said, text: str, rows: Sequence[Reading]) -> bool:
 
 
 def _by_its_matter(
-    said: Said, words: str, token: re.Match[str] | None, rows: Sequence[Reading], sheet: _Sheet
+    said: Said, words: str, token: re.Match[str] | None, rows: Sequence[Reading], sheet: _Changing
 ) -> None:
     """党旗那个; 考勤的留着: the last words that tell one fault from the others."""
     texts = [str(one.slots.get("text", "")) for one in rows]
@@ -202,7 +204,7 @@ def _by_its_matter(
             return
 
 
-def _refer(sheet: _Sheet, those: frozenset[int], *, joins: bool) -> None:
+def _refer(sheet: _Changing, those: frozenset[int], *, joins: bool) -> None:
     sheet.subject = those | sheet.subject if joins else those
     sheet.is_used = False
     if sheet.waits == "only" or (joins and sheet.kept):
@@ -242,7 +244,7 @@ def _those(
 
 
 def _take(
-    said: Said, token: re.Match[str], rows: Sequence[Reading], numbers: Mapping[str, int], sheet: _Sheet
+    said: Said, token: re.Match[str], rows: Sequence[Reading], numbers: Mapping[str, int], sheet: _Changing
 ) -> bool:
     """False where it cannot be done."""
     if token["denied"]:
@@ -272,15 +274,15 @@ def _take(
             len({one.slots.get("branch") for one in rows} - {*branches}) == 1
             and rows[0].slots.get("branch") not in branches
         )
-    told = _value(said, token)
-    if not told and token["when"] and sheet.rows != [*rows] and not re.search(DAY, token[0]):
+    told = _value(said, token) if not sheet.more else {}  # it may be of those that have come to them
+    if not told and token["when"] and sheet.rows != [*rows] and re.fullmatch(PERIOD, token[0]):
         return True  # 他们下周都在外面
     sheet.rows = [_with(one, told) if one and at in meant else one for at, one in enumerate(sheet.rows)]
     is_of_one_branch = len({rows[at].slots.get("branch") for at in meant}) == 1
     return bool(told) and ("branch" not in told or is_of_one_branch)
 
 
-def _is_dropped(sheet: _Sheet) -> bool:
+def _is_dropped(sheet: _Changing) -> bool:
     """不属实，请删除 says it twice."""
     return bool(sheet.subject) and all(sheet.rows[at] is None for at in sheet.subject)
 

@@ -28,11 +28,11 @@ _OF_SOME = phrase(
 )
 _OF_SOMETHING_ELSE = phrase(
     f"{EVENT}|{ITEM}|{BRANCH}|告诉|转告|催|提醒|通知|说(?:一[下声]|声|下(?!周|个|礼拜))|撤|笔记|材料|心得|整改|问题|汇报|总结|台账|照片|请假|的假|签[到字]|^确认"
-    f"|[吗么谁哪几啥？]|多少|怎么|咋|是不是|有没有|是否|如果|要是|的话|应该|估计|好像|可能|差不多|基本|别|除|以?后|{NAME}就[齐全]|了没|了吧$|查一?下|季度|返还|[今全去]年"
+    f"|[吗么谁哪几啥？]|多少|怎么|咋|是不是|有没有|是否|如果|要是|的话|应该|估计|好像|可能|差不多|基本|别|除|以?后|{NAME}就[齐全]|了没|了吧$|查一?下|季度|返还|财务|不登记|[今全去]年"
 )
 
 
-class Dues(Enum):
+class DuesStand(Enum):
     ALL_IN = auto()
     NOT_ALL = auto()
     ONE_PAID = auto()
@@ -45,7 +45,7 @@ def may_tell_of_dues(words: str) -> bool:
     )
 
 
-def how_they_stand(said: Said) -> Dues | None:
+def how_they_stand(said: Said) -> DuesStand | None:
     """By what is said last. None where it is asked or hoped for, or where something else is what is in or missing."""
     text, found = said.text, list(_STANDS.finditer(said.text))
     is_of_dues = all(
@@ -59,9 +59,13 @@ def how_they_stand(said: Said) -> Dues | None:
     ):
         return None
     told = list(filter(None, map(_one, found)))
-    if Dues.NOT_ALL in told and told[-1] is not Dues.ALL_IN:
-        return Dues.NOT_ALL
-    return Dues.ALL_IN if Dues.ALL_IN in told else next(iter(told), None)
+    if DuesStand.NOT_ALL in told and told[-1] is not DuesStand.ALL_IN:
+        return DuesStand.NOT_ALL
+    return DuesStand.ALL_IN if DuesStand.ALL_IN in told else next(iter(told), None)
+
+
+def names_them(said: Said) -> bool:
+    return "党费" in said.words
 
 
 def months_in(said: Said) -> list[str]:
@@ -69,14 +73,14 @@ def months_in(said: Said) -> list[str]:
     return [one for one in re.findall(PERIOD, said.text) if "月" in said.marks.plain(one)]
 
 
-def _one(found: re.Match[str]) -> Dues | None:
+def _one(found: re.Match[str]) -> DuesStand | None:
     """其余都交了 leaves open what has become of those who are named."""
     if found["all"]:
-        return Dues.ONE_PAID if _OF_SOME.search(found.string, 0, found.start()) else Dues.ALL_IN
+        return DuesStand.ONE_PAID if _OF_SOME.search(found.string, 0, found.start()) else DuesStand.ALL_IN
     return (
-        Dues.NOT_ALL
+        DuesStand.NOT_ALL
         if found["out"]
-        else Dues.ONE_PAID
+        else DuesStand.ONE_PAID
         if found["one"] and re.search(NAME, found.string)
         else None
     )

@@ -18,18 +18,19 @@ _IS_NOT_SO = phrase(
     "(?:[没未不想要得再会才请让叫别等]|打算|准备|通知|安排|申请|周末|明天|下周|下个)[^，。 后已]{0,5}$"
 )
 _NOT_YET = phrase(
-    "还?没有?(?:[补学看写交]|$|[，。 ]|先)|尚?未[补学完写交]|还差|一半|要下|[打准][算备]|要补|再|还得|先别|先去掉|不[算合行]|别记|^[吧没]|^写"
+    "还?没有?(?:[补学看写交]|$|[，。 ]|先)|尚?未[补学完写交]|还差|一半|要下|[打准][算备]|要补|再|还得|先别|先去掉|不[算合行]|别记|重写|下周|^[吧没]|^写"
 )
 _OF_MAKING_UP = phrase(
     f"补[学课]|落下|缺[的学课]|没[来去]|[没未]能?(?:参加|赶上)|缺席|欠|(?:上[次回周]|上个?礼拜|上星期|{DAY})[^，。]{{0,4}}(?:学习|学的|课|案例|的补)"
 )
 _OF_SOMETHING_ELSE = phrase(
     f"{BRANCH}|[吗么谁哪啥？]|多少|怎么[补样办]|是不是|有没有|是否|算不算|如果|要是|的话|应该|好像|可能|了没|转告|告诉|提醒我|通知|催|撤|党费|整改|问题[^，。]|我问|发我"
-    "|补[签假登交]|假条|签[到上]|其实[来到去在]|(?<![没后交发送收拿])[来到]了|参加了|到会|缺席(?!的)|迟到|批[了准]|的假|学时|培训|志愿|谈[心话]|强国|党课|[^学]会[议上]|开了|[得要]补|[表账]补|说一[声下]，|之?前把|莫|^[好的，]*看过了$"
+    "|补[签假登交]|假条|签[到上]|其实[来到去在]|(?<![没后交发送收拿])[来到]了|参加了|到会|缺席(?!的)|迟到|批[了准]|的假|学时|培训|志愿|谈[心话]|强国|党课|[^学]会[议上]|开了|[得要]补|[表账录]补|补充|说一[声下]，|之?前把|莫|^[好的，]*看过了$"
 )
 _THOSE = phrase(
     f"(?:[这那]|[他她]们?)(?P<many>{NUMBER})|(?:欠|缺课|没来|请假)的(?:人|同志|那?(?P<those>{NUMBER})[个位])?(?=[都均全])|(?P<count>{NUMBER})[人位](?:同志)?[都均全]|^[都均全]"
 )
+_HE_HAS_READ_IT = phrase("我[也都]?看[过完]了")
 _TOGETHER = phrase("(?:同志)?(?:[、，和跟与 ]|还有)?")
 _ALL_BUT = phrase(f"除了?({NAME})")
 _WRONG_NAME = phrase("错|不对|不是")
@@ -78,6 +79,7 @@ def is_of_somebody_else(said: Said, owing: Sequence[str]) -> bool:
 
 def who_has(said: Said, owing: Sequence[str], shown: str) -> list[str]:
     """Nobody where somebody else may be meant as well. 他 is the one whom the answer that was `shown` names."""
+    said = said.part(_HE_HAS_READ_IT.sub("", said.text))
     marks = [one for one in re.finditer(NAME, said.text) if _name(said, one[0]) in owing]
     if spared := _ALL_BUT.search(said.text):
         return [one for one in owing if one != _name(said, spared[1])] if is_done(said.words) else []

@@ -41,7 +41,9 @@ _MANNERS = phrase(
     f"{EVENT}|{PART}|{NAME}(?=同志|$)|同志|[改换挪移推调放搬][整迟回]?|时间|地[点方]|变动?|开始?|原来|只好|最后|定了?|算了|要得|就行|好了|[哈嘛咯]|我们|等一下|方才|刚才|一[并下]|那一?[场个次]|不是"
     "|[，。；！ 的了吧啊哎嗯哦那就请再也又仍还须是到至成为在回去用按从往]|[\U0001f300-\U0001faff]"
 )
-_STAYS = phrase("(时间|钟点|地点|地方)就?(?:不|别|不用)[变动改换]")
+_STAYS = phrase(
+    "(?:不是在[^，。]{1,8}开[，。 ]?)?(时间|钟点|地点|地方)就?(?:不|别|不用)[变动改换]了?(?:[，。 ]只[改换].{1,2})?。?"
+)
 _CHANGES = phrase("[改换挪移推调搬]|放[到回]|还是|还用|不行|变[了咯]|最后定|定了|仍?回|再[早晚]|提前")
 
 
@@ -64,7 +66,7 @@ def as_it_is_to_be(said: Said, on: date, time: str, place: str, *, any_reason: b
     """`to`, `time` and `place`, as far as they change; nothing where the words may mean anything else.
 
     Args:
-        any_reason: nothing else is made of the message, so a clause without a value is taken for a reason.
+        any_reason: nothing else is made of the message, so whatever leads to the change is taken for a reason.
     """
     if not may_move_it(said.words) or _OF_SOMETHING_ELSE.search(said.text):
         return {}
@@ -98,14 +100,16 @@ def as_it_is_to_be(said: Said, on: date, time: str, place: str, *, any_reason: b
 
 
 def _its_changes(text: str) -> str:
-    return "，".join(
-        one for one in re.split("[，。； ]", text) if _VALUE.search(one) and not _TURNED_DOWN.search(one)
-    )
+    """From the first clause that orders a change and names a value: what stands before it is why."""
+    clauses = re.split("[，。； ]", text)
+    first = next((at for at, one in enumerate(clauses) if _VALUE.search(one) and _CHANGES.search(one)), 0)
+    return "，".join(clauses[first:])
 
 
-def what_stays(said: Said) -> set[str]:
-    """地点不变; 时间别动了，只换屋: the slots that are not to change after all."""
-    return {"time" if one in ("时间", "钟点") else "place" for one in _STAYS.findall(said.words)}
+def what_stays(said: Said) -> str:
+    """地点不变; 时间别动了，只换屋: the slot that is not to change after all."""
+    found = _STAYS.fullmatch(said.words)
+    return "" if found is None else "time" if found[1] in ("时间", "钟点") else "place"
 
 
 def _says_no_more(text: str) -> bool:

@@ -25,8 +25,8 @@ _A_FIGURE = phrase(
 _NEW = phrase(
     f"(?P<less>再扣)?(?:(?<=[为成到是给改扣家，。 ])|(?<={BRANCH})|^)(?P<figure>{NUMBER})(?:[分%][吧啊嘛]?|[吧啊嘛]?(?=$|[，。 ])|(?<=[分%]))"
 )
-_THAT_BRANCH = phrase("(?:该|这个)支部")
-_A_PART_ALONE = phrase("[^，。 0-9]{2,10}[0-9.]+分?。?")
+_THAT_BRANCH = phrase("(?:该|这个)支部(?=(?:就查到这儿|已经?|算)?检?查完[了毕]?。?$)")
+_A_PART_ALONE = phrase("[^，。 0-9一庭家部处局队]{2,10}[0-9.]+分?。?")
 _IS_WRONG = phrase(f"不是{NUMBER}[分%]?")
 _PUTS_RIGHT = phrase("改|应该?[为是]|(?<![没不])错|[提降调]到|给[高低多少]了|手滑|串行|再扣|还是给")
 _THE_SAME = phrase("也是[这那]个分|也一样|一样的分|同样的分|分数?一样|同分")
@@ -49,6 +49,10 @@ def in_figures(words: str) -> str:
         return f"{0 if found['whole'] == '零' else small(found['whole'])}.{tenths}分"
 
     return _RUNS_ON.sub(r"\1分，", _SPOKEN.sub(figure, words))
+
+
+def tells_of_a_fault(words: str) -> bool:
+    return "问题" in words
 
 
 def at_that_branch(words: str, branch: str) -> str:

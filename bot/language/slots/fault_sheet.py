@@ -41,8 +41,8 @@ _LEAD = phrase(f"(?:{_LEADS})*")
 _TAILS = "(?:(?<!存在)的问题|(?<![没有啥么现出销得个的])问题|[啊哈呀吧嘛]|(?<![未没漏])(?:你|请|麻烦)?给?(?:他们)?(?:各|分别|一并)?(?:记|登记|下)(?:上|一?下|[一]?[个条](?:问题|整改)?))+$"
 _TAIL = phrase(_TAILS)
 _BESIDE = phrase(
-    f"(?:的材料|{_LEADS}|{_WRITE}|整改|通知|{_COUNT}个?|{DAY}|{PART}|[我你您他要给向对刚才在到去从来走看了完过下各个事予行这]|出来|进行|[检抽]查|支部|台账|查阅?|谢谢啦?|辛苦|打扰|一[下并眼]|分开|要改|程度|期限|瞅"
-    "|(?:别的|其他|总体|整体)(?:情况|上|是)?[都还挺蛮]*(?:好|行|良好|不错|可以|整齐))*"
+    f"(?:的材料|谢谢啦?|出来|一[下并眼]|要改|台账|{_LEADS}|{_WRITE}|整改|通知|{_COUNT}个?|{DAY}|{PART}|[我你您他要给向对刚才在到去从来走看了完过下各个事予行这]|进行|[检抽]查|支部|查阅?|辛苦|打扰|分开|程度|期限|瞅"
+    "|(?:别的|其他|总体|整体)(?:情况|上|是)?[都还挺蛮]*(?:好|行|良好|不错|可以|整齐))*+"
 )
 _THEM = f"(?:(?P<all>(?:以上|[这那]?{_COUNT}[家个条项]?)?请?(?:都|均|各|统统))|(?P<this>这[个条])|{ROWS})?"
 _RATED = phrase(
@@ -54,7 +54,7 @@ _DUE = phrase(
     f"(?P<when>{WHEN})(?P<by>{BY_THEN})?(?:的?时间)?(?P<done>{_DONE})(?:好吗)?$"
 )
 _OF_SOMETHING_ELSE = phrase(
-    f"{NAME}|{ITEM}|八有|好像|可能|修好|没人$|收到|分数|的分|结果有|人数有误|的会$|标项|没有?(?:过期|代签|损坏|涂改)|名单|人员$|情况|事项|原因|为何|怎|咋|要不要|看看|的(?:同志|材料)$|[未没]检?查|没去|来得及|异常|违规|不存在|未见|发现|已[更换补改]|改$|记不|[未没]在?$|整改|验收|销号|延期|异议|签收|通过|退回|打回|[得扣几打评多]分|{NUMBER}分|星|催|提醒|通知|告诉|[吗么呢嘛谁哪啥]|[我你咱]|问[题提]|没事|几|多少|列[一出]|没改|未[改销]|没销|[逾超]期|[？…]|也没"
+    f"{NAME}|{ITEM}|八有|好像|可能|修好|没人(?:$|接|在)|收到|分数|的分|结果有|人数有误|的会$|标项|没有?(?:过期|代签|损坏|涂改)|名单|人员$|情况|事项|原因|为何|怎|咋|要不要|看看|的(?:同志|材料)$|[未没]检?查|没去|来得及|异常|违规|不存在|未见|发现|已[更换补改]|改$|记不|[未没]在?$|整改|验收|销号|延期|异议|签收|通过|退回|打回|[得扣几打评多]分|{NUMBER}分|星|催|提醒|通知|告诉|[吗么呢嘛谁哪啥]|[我你咱]|问[题提]|没事|几|多少|列[一出]|没改|未[改销]|没销|[逾超]期|[？…]|也没"
     "|是不是|有没有|没有?$|还[没缺差]|不[对是用]|[查看]完|如果|要是|的话|算不算|因为|听说|据说|他们?说|已经|原来|其实|[那这][条个项]|也[是有]$|错了$"
 )
 _ASKS = phrase(
@@ -72,7 +72,7 @@ _PLAINLY_A_FAULT = phrase(
 
 
 @dataclass(slots=True)
-class _Row:
+class _FaultRow:
     branches: Sequence[str]
     text: str
     own: Values = field(default_factory=dict)
@@ -154,18 +154,18 @@ def faults_of(said: Said, branch: str) -> list[Reading]:
     ]
 
 
-def _rows(said: Said, branch: str = "") -> list[_Row]:
+def _rows(said: Said, branch: str = "") -> list[_FaultRow]:
     try:
-        return _Sheet(said.aside(), [branch] if branch else []).rows()
+        return _FaultSheet(said.aside(), [branch] if branch else []).rows()
     except _Unreadable:
         return []
 
 
 @dataclass
-class _Sheet:
+class _FaultSheet:
     said: Said
     branches: Sequence[str]
-    found: list[_Row] = field(default_factory=list)
+    found: list[_FaultRow] = field(default_factory=list)
     ahead: Values = field(default_factory=dict)
     """What has been said of the faults to come."""
     last_said: Values = field(default_factory=dict)
@@ -174,7 +174,7 @@ class _Sheet:
     """A branch has been named, and no fault of it yet."""
     is_counted: bool = False
 
-    def rows(self) -> list[_Row]:
+    def rows(self) -> list[_FaultRow]:
         text, at = self.said.text.rstrip("？") if self.said.words.endswith("好吗？") else self.said.text, 0
         for cut in _CUT.finditer(text):
             self._clause(text[at : cut.start()])
@@ -244,7 +244,7 @@ class _Sheet:
         ):
             raise _Unreadable
         is_apart = self.is_counted or self.is_open or bool(self.found and self.found[-1].own)
-        self.found.append(_Row(self.branches, words, dict(self.ahead), is_apart=is_apart))
+        self.found.append(_FaultRow(self.branches, words, dict(self.ahead), is_apart=is_apart))
         self.is_open, self.last_said = False, {}
 
     def _value(self, found: re.Match[str]) -> None:
@@ -286,7 +286,7 @@ class _Sheet:
             row.own |= self.last_said
 
 
-def _has(row: _Row, told: Values) -> bool:
+def _has(row: _FaultRow, told: Values) -> bool:
     return not row.own.keys().isdisjoint(_TERMS if _TERMS & told.keys() else told)
 
 

@@ -28,7 +28,12 @@ def without_its_verb(place: str) -> str:
 def is_only_why(place: str, words: str) -> bool:
     """推到周四，张书记那天要去中院"""
     before, found, behind = words.rpartition(place) if place else ("", "", "")
-    return bool(found) and _HAS_TO_GO.search(before) is not None and not behind.strip("。")
+    return (
+        bool(found)
+        and _HAS_TO_GO.search(before) is not None
+        and not behind.strip("。")
+        and place[-1] not in "室厅"
+    )
 
 
 def on_another_floor(shown: str, now: str) -> str:
