@@ -25,8 +25,8 @@ from bot.store.work import Work
 
 def answered(message: Message, pending: Pending | None, work: Work) -> Reply | None:
     """None where the words are of no card that has been pushed aside."""
-    aside = set_aside.pushed_lately(message, work) if _is_typed_to_us(message) else []
     waits = pending if pending is not None and pending.shown else None
+    aside = set_aside.pushed_lately(message, waits, work) if _is_typed_to_us(message) else []
     aside = [
         one for one in aside if one.question or waits is None
     ]  # one that he was reminded of he has let go

@@ -58,7 +58,7 @@ class Utterance:
     def on_the_card(self, intent: Intent) -> Readings:
         return self.card if all(one.intent is intent for one in self.card) else ()
 
-    def is_plainly_no(self, *intents: Intent) -> bool:
+    def is_plainly_something_but(self, *intents: Intent) -> bool:
         """It is read, without any doubt, as a matter that is none of these."""
         return any(one.intent not in (Intent.OTHER, Intent.HELP, *intents) for one in self.plainly)
 
@@ -84,7 +84,12 @@ def answered(message: Message, alone: Understanding, pending: Pending | None, wo
 def _dues(turn: Utterance) -> Readings:
     message, said, card = turn.message, turn.said, turn.on_the_card(Intent.LOG_DUES)
     keeps_them = permissions.may_keep_books(message.sender, message.sender.branch, message.today)
-    if not keeps_them or not may_tell_of_dues(said.words) or card[1:] or turn.is_plainly_no(Intent.AMEND):
+    if (
+        not keeps_them
+        or not may_tell_of_dues(said.words)
+        or card[1:]
+        or turn.is_plainly_something_but(Intent.AMEND)
+    ):
         return ()
     last_month = replies.month_of_dues(turn.shown)
     stand = how_they_stand(said) if card or last_month or names_them(said) else None
@@ -115,7 +120,7 @@ def _made_up(turn: Utterance) -> Readings:
     names = _who_has_made_up(turn, owing)
     as_read = {str(one.slots.get("name", me)) for one in turn.plainly if one.intent is Intent.MAKE_UP}
     is_in_doubt = any(len(owing[one]) > 1 or _is_of_another_day(said, owing[one][0]) for one in names)
-    if as_read >= set(names) or is_in_doubt or turn.is_plainly_no(*_TAKEN_FOR_A_MAKE_UP):
+    if as_read >= set(names) or is_in_doubt or turn.is_plainly_something_but(*_TAKEN_FOR_A_MAKE_UP):
         return ()
     return tuple(
         reading(Intent.MAKE_UP, name=None if one == me else one, date=owing[one][0].held_on) for one in names
@@ -174,7 +179,7 @@ def _moved(turn: Utterance) -> Readings:
         or len(card) > 1
     ):
         return ()
-    plan = None if turn.is_plainly_no(*_TAKEN_FOR_A_MOVE) else _plan_in_hand(turn)
+    plan = None if turn.is_plainly_something_but(*_TAKEN_FOR_A_MOVE) else _plan_in_hand(turn)
     if plan is None:
         return ()
     so_far = card[0].slots if card else {}

@@ -77,9 +77,10 @@ def card(message: Message, work: Work) -> Pending | None:
     return next(iter(cards(message, work)), None)
 
 
-def pushed_lately(message: Message, work: Work) -> list[Pending]:
-    """In the order in which they were shown."""
-    lately = (one for one in cards(message, work) if message.at - one.asked_at <= LATELY)
+def pushed_lately(message: Message, waits: Pending | None, work: Work) -> list[Pending]:
+    """In the order in which they were shown. What the card that `waits` has pushed aside is so as long as that waits."""
+    since = min(message.at - LATELY, waits.asked_at if waits is not None else message.at)
+    lately = (one for one in cards(message, work) if one.asked_at >= since)
     return [one for one in lately if one.fills == _PUSHED][::-1]
 
 

@@ -274,7 +274,10 @@ def _take(
             len({one.slots.get("branch") for one in rows} - {*branches}) == 1
             and rows[0].slots.get("branch") not in branches
         )
-    told = _value(said, token) if not sheet.more else {}  # it may be of those that have come to them
+    told = _value(said, token)
+    if sheet.more:  # 八支部也是，期限两周
+        sheet.more = [_with(one, told) for one in sheet.more]
+        return bool(told) and "branch" not in told
     if not told and token["when"] and sheet.rows != [*rows] and re.fullmatch(PERIOD, token[0]):
         return True  # 他们下周都在外面
     sheet.rows = [_with(one, told) if one and at in meant else one for at, one in enumerate(sheet.rows)]
