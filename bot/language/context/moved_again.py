@@ -18,15 +18,17 @@ from bot.language.slots.restating import SHIFTED
 
 LONGEST = 50
 
-_ROOM = f"(?:{NUMBER}[楼层]的?)?(?:第?{NUMBER}号?)?[大小]?(?:党员|党建)?(?:会议室|活动室|图书室|阅览室|报告厅|法庭|审判庭|礼堂|教室|接待室|调解室)"
-_VALUE = phrase(f"(?P<place>{_ROOM}|{NUMBER}楼)|(?P<time>{TIME})|(?P<day>{DAY})|(?P<shift>{SHIFTED.pattern})")
+_ROOM = f"(?:{NUMBER}[楼层]的?)?(?:第?{NUMBER}号?|{EVENT}(?=会议室))?[大小]?(?:党员|党建)?(?:会议室|活动室|图书室|阅览室|报告厅|法庭|审判庭|礼堂|教室|接待室|调解室)"
+_VALUE = phrase(
+    f"(?P<place>{_ROOM}|{NUMBER}楼|(?<=[到去换上在]){NUMBER}(?=$|[，。 吧开]))|(?P<time>{TIME})|(?P<day>{DAY})|(?P<shift>{SHIFTED.pattern})"
+)
 _WANTED = phrase(
-    f"(?:[改换挪移推调放搬](?:整|迟)?[到至成为在回去]?|[回去]|定[了在]?|还是|还用|按|提前到|那就)(?:原来的|[， ]|{PART}|吧|{DAY}|{TIME}|在)*$"
+    f"(?:[改换挪移推调放搬](?:整|迟)?[到至成为在回去返]?|[回去搁]|(?<![早晚马加])上|定[了在]?|还是|还用|按|提前到|那就)(?:原来的|[， ]|{PART}|吧|{DAY}|{TIME}|在)*$"
 )
 _ALONE = phrase(f"(?:^|[，。 ])(?:{PART}|{DAY}|就|在)*$")
 _ENDS = phrase(f"(?:{PART}|{TIME}|[吧啊开]|好了|开始|要得)*(?:$|[，。 ])")
-_TURNED_DOWN = phrase("[^，。 ]{0,6}?(?:不|没|太|有人|被占|占了|冲突|满了|装修)")
-_IS_ONLY_TOLD = phrase("[^，。 ]{0,2}空")
+_TURNED_DOWN = phrase("[^，。 ]{0,6}?(?:不|没|太|有人|好?多人|被占|占了|冲突|满了|装修)")
+_IS_ONLY_TOLD = phrase("[^，。 ]{0,2}[空腾]")
 _NAMES_THE_MEETING = phrase(f"的?(?:{EVENT}|那一?[场个次]|的会)")
 _OF_SOMETHING_ELSE = phrase(
     f"{BRANCH}|{ITEM}|通知|告诉|转告|提醒|说[一下声]|[主议]题|内容|主讲|请假|的假|取消|不开|撤|签到|整改|期限|延期|[吗么谁哪几？]|怎么|能不能|行不行|是不是"
@@ -34,17 +36,19 @@ _OF_SOMETHING_ELSE = phrase(
 )
 _VALUES_ALONE = re.sub(r"\?P<\w+>", "?:", _VALUE.pattern)
 _A_REASON = phrase(
-    "[^，。 改换]{0,6}?(?:不行|不齐|不在(?:院里)?|有人用?|没投影|太[早晚多小]|完不了|还没开完|空出来|被占|冲突)"
+    "[^，。 改换]{0,6}?(?:不行|不齐|不在(?:院里)?|有人用?|没投影|太[早晚多小]|完不了|还没开完|[空腾]出来|坐不下|订不到|被占|冲突)"
     "|(?:时间|钟点|日期|地点|地方|会议室|其他|别的)就?(?:不[变动]|就那样|照旧)|老时间|书记意见"
 )
 _MANNERS = phrase(
-    f"{EVENT}|{PART}|{NAME}(?=同志|$)|同志|[改换挪移推调放搬][整迟回]?|时间|地[点方]|变动?|开始?|原来|只好|最后|定了?|算了|要得|就行|好了|[哈嘛咯]|我们|等一下|方才|刚才|一[并下]|那一?[场个次]|不是"
-    "|[，。；！ 的了吧啊哎嗯哦那就请再也又仍还须是到至成为在回去用按从往]|[\U0001f300-\U0001faff]"
+    f"{EVENT}|{PART}|{NAME}(?=同志|$)|同志|[改换挪移推调放搬][整迟回]?|时间|屋|房间|有变|[调动]一?下|还?要|不好意思|帮我|真|地[点方]|变动?|开始?|原来|只好|最后|定了?|算了|要得|就行|好了|[哈嘛咯]|我们|等一下|方才|刚才|一[并下]|那一?[场个次]|不是"
+    "|[，。；！ 的了吧啊哎嗯哦那就请再也又仍还须是到至成为在回去用按从往返搁上喔]|[\U0001f300-\U0001faff]"
 )
 _STAYS = phrase(
-    "(?:不是在[^，。]{1,8}开[，。 ]?)?(时间|钟点|地点|地方)就?(?:不|别|不用)[变动改换]了?(?:[，。 ]只[改换].{1,2})?。?"
+    "(?:不是在[^，。]{1,8}开[，。 ]?)?(时间|钟点|点儿|地点|地方)就?(?:不|别|不用)[变动改换]了?(?:[，。 ][只光][改换].{1,2})?。?"
 )
-_CHANGES = phrase("[改换挪移推调搬]|放[到回]|还是|还用|不行|变[了咯]|最后定|定了|仍?回|再[早晚]|提前")
+_CHANGES = phrase(
+    "[改换挪移推调搬]|放[到回]|还是|还用|不行|变[了咯]|有变|[动去]一?下?(?=[，一二三四五六七八九])|最后定|定了|仍?回|再[早晚]|提前"
+)
 
 
 def may_move_it(words: str) -> bool:
@@ -71,9 +75,7 @@ def as_it_is_to_be(said: Said, on: date, time: str, place: str, *, any_reason: b
     if not may_move_it(said.words) or _OF_SOMETHING_ELSE.search(said.text):
         return {}
     now: Values = {}
-    if not _says_no_more(_its_changes(said.text) if any_reason else said.text) or any(
-        one.event is None for one in said.values(EVENT)
-    ):
+    if not _says_no_more(_its_changes(said.text) if any_reason else said.text) or _names_another(said):
         return {}
     found = list(_VALUE.finditer(said.text))
     for one, end in zip(found, (*(each.start() for each in found[1:]), len(said.text)), strict=False):
@@ -99,6 +101,11 @@ def as_it_is_to_be(said: Said, on: date, time: str, place: str, *, any_reason: b
     return {name: value for name, value in now.items() if value != as_it_is[name]}
 
 
+def _names_another(said: Said) -> bool:
+    """例会改到周四 is no meeting of ours; 审委会会议室 is a room."""
+    return any(said.marks.value(one).event is None for one in re.findall(f"{EVENT}(?!会议室)", said.text))
+
+
 def _its_changes(text: str) -> str:
     """From the first clause that orders a change and names a value: what stands before it is why."""
     clauses = re.split("[，。； ]", text)
@@ -109,7 +116,7 @@ def _its_changes(text: str) -> str:
 def what_stays(said: Said) -> str:
     """地点不变; 时间别动了，只换屋: the slot that is not to change after all."""
     found = _STAYS.fullmatch(said.words)
-    return "" if found is None else "time" if found[1] in ("时间", "钟点") else "place"
+    return "" if found is None else "time" if found[1] in ("时间", "钟点", "点儿") else "place"
 
 
 def _says_no_more(text: str) -> bool:
@@ -121,6 +128,8 @@ def _says_no_more(text: str) -> bool:
 def _value(said: Said, found: re.Match[str], on: date, time: str, place: str) -> Values:
     if found["place"]:
         room = on_another_floor(place, said.marks.plain(found[0]))
+        if room.isdigit() and len(room) != len("302"):
+            return {}
         return {"place": room} if not re.match("[^，。 吧啊开时好算]", found.string[found.end() :]) else {}
     if found["day"]:
         day = in_that_week(said, said.marks.value(found[0]), on, said.part(found[0]).glance(Tense.FUTURE))
