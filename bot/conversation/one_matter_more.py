@@ -30,7 +30,7 @@ def one_matter_more(
         run = runs.run([piece]) or _by_the_scene(message, piece, work)
         if run is None or not left_beside.is_left(run.readings, pieces, at, as_usual()):
             continue
-        rest = _in_scene(message, left_beside.without(pieces, at), work)
+        rest = said_alone(message, left_beside.without(pieces, at), work)
         clause = PartSaid(run.words, Understanding(run.readings))
         if left_beside.says_the_same(rest.understanding, as_usual()):
             return tuple(map(_shown_first, (rest, clause) if at else (clause, rest)))
@@ -44,12 +44,13 @@ def _by_the_scene(message: Message, piece: Snippet, work: Work) -> Run | None:
     words = stretches.joined([piece])
     if not left_beside.may_need_the_scene(words):
         return None
-    found = _in_scene(message, words, work).understanding
+    found = said_alone(message, words, work).understanding
     said = message.reader.marked(words, message.sender, message.at)
     return Run([piece], words, found.readings) if left_beside.is_told_by_the_scene(found, said) else None
 
 
-def _in_scene(message: Message, words: str, work: Work) -> PartSaid:
+def said_alone(message: Message, words: str, work: Work) -> PartSaid:
+    """Some words of a message, in its scene."""
     alone = PartSaid(words, message.reader.closely(words, message.sender, message.at))
     return PartSaid(words, in_scene(message.about(alone), alone.understanding, work, message.reader))
 

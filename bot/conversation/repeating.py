@@ -9,6 +9,7 @@ from bot.conversation import last_question
 from bot.conversation.completing import INSTEAD
 from bot.conversation.leave_again import REPLACES
 from bot.conversation.router import Message
+from bot.conversation.same_branch import IN_PLACE_OF
 from bot.language.choice.offering import shall_i
 from bot.language.context.repeating import likewise
 from bot.language.intents import SAID, SHOWN_FIRST, Asked, Intent, Reading, Understanding
@@ -25,7 +26,7 @@ _WHOM = {
     Intent.OPEN_INSPECTION: "branch", Intent.ADD_FINDING: "branch", Intent.GRADE: "branch",
 }  # fmt: skip
 """The deeds that are done for one after the other, and the slot that says for whom."""
-_OF_THE_FIRST = frozenset({SAID, "branches", INSTEAD, REPLACES, SHOWN_FIRST})
+_OF_THE_FIRST = frozenset({SAID, "branches", INSTEAD, REPLACES, IN_PLACE_OF, SHOWN_FIRST})
 
 
 def remember(message: Message, work: Work) -> None:

@@ -1,5 +1,6 @@
 """还有党费，两个人没交: the next problem is of the branch that the last one was found at, or that was asked about."""
 
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import timedelta
 
@@ -97,6 +98,15 @@ def in_other_words(message: Message, said: Said, work: Work) -> Understanding | 
 def _anew(last: Item, branch: str, words: str) -> Understanding:
     slots = {**as_told(last).slots, "branch": branch, "text": words, IN_PLACE_OF: last.number}
     return Understanding((Reading(Intent.ADD_FINDING, slots),))
+
+
+def one_in_its_place(card: Sequence[Reading]) -> Iterator[Reading]:
+    """十一支部也一样, said to a correction: what is copied from it is a problem of its own."""
+    corrected = set[object]()
+    for one in card:
+        is_a_copy = IN_PLACE_OF in one.slots and one.slots[IN_PLACE_OF] in corrected
+        corrected.add(one.slots.get(IN_PLACE_OF))
+        yield reading(one.intent, **{**one.slots, IN_PLACE_OF: None}) if is_a_copy else one
 
 
 def as_told(item: Item) -> Reading:

@@ -9,6 +9,7 @@ from bot.conversation.handling import own_matter, together
 from bot.conversation.joining import joined
 from bot.conversation.not_of_it import is_a_guess
 from bot.conversation.router import Message
+from bot.conversation.same_branch import one_in_its_place
 from bot.conversation.scene import may_be_of_a_leave
 from bot.domain.refusal import Refusal
 from bot.language.cards import needed
@@ -64,7 +65,7 @@ def what_comes_of_it(
     try:
         with work.savepoint():
             readings = (
-                map(shown_first, settled.readings)
+                map(shown_first, one_in_its_place(settled.readings))
                 if pending.shown or _is_in_doubt(message, pending, settled)
                 else _with_its_term(settled, understanding)
             )

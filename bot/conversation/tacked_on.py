@@ -3,9 +3,9 @@
 from collections.abc import Sequence
 
 from bot.conversation.for_others import shown_first
+from bot.conversation.one_matter_more import said_alone
 from bot.conversation.read_anew import AsUsual, is_his_own
 from bot.conversation.router import Message
-from bot.conversation.scene import in_scene
 from bot.language.context.tacked_on import TackedOn, tacked_on
 from bot.language.intents import SAID, SHOWN_FIRST, WRITES, Intent, PartSaid, Reading, Sure, Understanding
 from bot.language.slots.nudging import WORDS
@@ -33,8 +33,7 @@ def and_what_is_tacked_on(message: Message, as_usual: AsUsual, work: Work) -> tu
 
 
 def _read(message: Message, words: str, work: Work) -> PartSaid | None:
-    alone = PartSaid(words, message.reader.closely(words, message.sender, message.at))
-    found = in_scene(message.about(alone), alone.understanding, work, message.reader)
+    found = said_alone(message, words, work).understanding
     is_plain = found.asked is None and found.sure is Sure.QUITE and not found.parts
     if not is_plain or any(one.intent in _SAY_NOTHING for one in found.readings):
         return None

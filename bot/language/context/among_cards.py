@@ -284,18 +284,16 @@ def _at(place: re.Match[str], cards: Sequence[Unconfirmed], *, last_waits: bool)
     if place["earlier"] or place["first"]:
         earlier = every[:-1] if last_waits and count > 1 else every
         return frozenset(earlier[:1] if place["first"] else earlier[-1:])
-    nth = (
-        small(place["nth"]) or 0
-        if place["nth"]
-        else 2
-        if place["middle"] and count == 3
-        else count * bool(place["last"])
-    )
-    return (
-        frozenset(every[:2] if place["head"] else every[nth - 1 : nth] if nth else ())
-        if count > 1
-        else frozenset()
-    )
+    return frozenset(_counted_off(place, every) if count > 1 else ())
+
+
+def _counted_off(place: re.Match[str], every: range) -> range:
+    if place["head"]:
+        return every[:2]
+    if place["middle"]:
+        return every[1:-1] if len(every) == 3 else range(0)
+    nth = small(place["nth"]) if place["nth"] else len(every)
+    return every[nth - 1 : nth]
 
 
 # ---------------------------------------------------------------------- what becomes of them
@@ -376,9 +374,5 @@ def _meant(run: Sequence[_Word]) -> frozenset[int]:
     """前面那个党课 is the lecture, 一组的通知 one notice, 党课和通知 both."""
     named = [one.cards for one in run if not one.vague]
     if not named:
-        return (
-            max((one.cards for one in run), key=len)
-            if len({one.cards for one in run}) > 1 and any(len(one.cards) > 1 for one in run)
-            else run[0].cards
-        )
+        return max((one.cards for one in run), key=len)
     return frozenset.intersection(*named) or frozenset.union(*named)

@@ -96,7 +96,7 @@ def who_has(said: Said, owing: Sequence[str], shown: str) -> list[str]:
         are_all = those and not said.known() and (not many or said.marks.value(many) == len(owing))
         return [*owing] if are_all and is_done(said.words) else []
     rows = _rows(said, marks)
-    if len({name for names, _ in rows for name in names}) == len(rows[0][0]) or len(rows) == 1:
+    if len({name for names, _ in rows for name in names}) == len(set(rows[0][0])):
         return list(dict.fromkeys(rows[0][0])) if is_done(said.words) else []
     told: dict[str, bool] = {}
     for names, words in rows:

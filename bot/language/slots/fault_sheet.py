@@ -21,6 +21,8 @@ from bot.language.text.secrecy import without_numbers
 LONGEST, SHORTEST_FAULT, LONGEST_FAULT = 160, 4, 24
 TWO_AT_LEAST = 9
 """So many characters with two words of a defect may be two faults that were dictated without a pause."""
+KEPT = 0.7
+"""So much of a fault must stand in the usual reading for it not to be lost."""
 _TERMS = frozenset({"days", "due_on"})
 
 _COUNT = f"(?:{NUMBER}|[一两俩仨])"
@@ -108,7 +110,7 @@ def as_a_sheet(said: Said, usual: Understanding, *, on_his_round: bool = False) 
     )
     if usual.asked is None and {one.intent for one in usual.readings} == {Intent.ADD_FINDING}:
         known = [str(one.slots.get("text", "")) for one in usual.readings]
-        is_lost = any(all(share_in(row.text, one) < 0.7 for one in known) for row in rows)
+        is_lost = any(all(share_in(row.text, one) < KEPT for one in known) for row in rows)
         had = {name for one in usual.readings for name in one.slots} & {"severity", "indicator", *_TERMS}
         has = {name for one in found for name in one.slots}
         if had - has - (_TERMS if has & _TERMS else set()):
