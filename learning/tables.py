@@ -8,7 +8,7 @@ from collections.abc import Mapping, Sequence
 from concurrent.futures import ProcessPoolExecutor
 from dataclasses import dataclass
 from functools import partial
-from itertools import pairwise
+from itertools import pairwise, product
 from math import sqrt
 
 from bot.language.weighed.weighing import STEP, key_of
@@ -95,9 +95,24 @@ def _packed(head: dict[str, object], rows: dict[int, dict[int, int]]) -> bytes:
         bytes(answer for key in keys for answer in rows[key]),
         array("b", (steps for key in keys for steps in rows[key].values())).tobytes(),
     )
-    packer = zlib.compressobj(9, memLevel=9, strategy=zlib.Z_FILTERED)
-    apart = [packer.compress(part) + packer.flush(zlib.Z_FULL_FLUSH) for part in parts]
-    return b"".join([*apart, packer.flush()])
+    return deflated(parts)
+
+
+_HEAD, _LAST_BLOCK = b"\x78\xda", b"\x03\x00"
+_WAYS = tuple(
+    product(range(6, 10), (zlib.Z_DEFAULT_STRATEGY, zlib.Z_FILTERED, zlib.Z_HUFFMAN_ONLY, zlib.Z_RLE))
+)
+
+
+def deflated(parts: Sequence[bytes]) -> bytes:
+    """One zlib stream, in which each part is packed in the way that suits it best."""
+
+    def packed(part: bytes, memory: int, strategy: int) -> bytes:
+        packer = zlib.compressobj(9, wbits=-zlib.MAX_WBITS, memLevel=memory, strategy=strategy)
+        return packer.compress(part) + packer.flush(zlib.Z_FULL_FLUSH)
+
+    blocks = (min((packed(part, *way) for way in _WAYS), key=len) for part in parts)
+    return b"".join([_HEAD, *blocks, _LAST_BLOCK, zlib.adler32(b"".join(parts)).to_bytes(4, "big")])
 
 
 _examples: list[Example] = []
