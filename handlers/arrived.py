@@ -1,13 +1,15 @@
 """给李娜那话捎到没: what became of somebody's own word or reminder for a colleague. Nothing else that he was sent is told."""
 
+from collections import Counter
 from datetime import timedelta
 
 from bot import wording
+from bot.affairs import announcements, notices_in_words
 from bot.chat import Reply
 from bot.conversation import set_aside, waiting
 from bot.conversation.router import Message, Router
 from bot.ground.clock import ZONE
-from bot.language.exactly.arrived import ARRIVED
+from bot.language.exactly.arrived import ARRIVED, FOR_HIM, NOTICE_ARRIVED
 from bot.language.intents import Intent
 from bot.store.promises import Promise
 from bot.store.work import Work
@@ -15,6 +17,7 @@ from bot.store.work import Work
 routes = Router()
 
 LATELY = timedelta(days=7)
+FEW = 3
 _ON_HIS_BEHALF = ("nudge:", "leave:")
 
 
@@ -49,3 +52,49 @@ def _became_of(promise: Promise, whom: str) -> str:
     if promise.state in ("dead", "expired"):
         return f"没能发给{whom}，请直接和本人说。"
     return f"还没有送到{whom}那里，排在{at}发，发不到会再试。"
+
+
+@routes.on(
+    Intent.QUERY_OWN, title="通知送到没有", reads=True, about=NOTICE_ARRIVED, in_group=wording.IN_PRIVATE
+)
+def notice_arrived(message: Message, work: Work) -> Reply:
+    """In numbers: who has read it is not known, and nobody is asked for a receipt."""
+    cards = (waiting.current(message, work), set_aside.card(message, work))
+    unsent = next((one for one in cards if one is not None and one.shown.startswith("通知")), None)
+    if unsent is not None:
+        return Reply(f"“{unsent.shown}”还没有发：您还没有确认。{'' if unsent is cards[0] else set_aside.HOW}")
+    sent = notices_in_words.sent_last(work, message.sender, message.at - LATELY)
+    if sent is None:
+        meeting = announcements.meant(work, message.house, message.sender, message.at, None)
+        none = f"最近{LATELY.days}天您没有让我发过通知。"
+        return Reply(
+            none
+            if meeting is None
+            else announcements.how_it_stands(work, message.house, meeting, message.today)
+        )
+    words, promised = sent
+    states = Counter(_STATES.get(one.state, "正在发送") for one in promised)
+    day = wording.day(promised[0].not_before.astimezone(ZONE).date())
+    return Reply(
+        f"您{day}的通知“{words}”发给{len(promised)}人：{'，'.join(f'{state}{many}人' for state, many in states.items())}。\n"
+        "谁看了、谁回了，我这里不知道。"
+    )
+
+
+_STATES = {"sent": "已送到", "dead": "没能送到", "expired": "没能送到"}
+
+
+@routes.on(Intent.QUERY_OWN, title="给我的通知", reads=True, about=FOR_HIM, in_group=wording.IN_PRIVATE)
+def notices_for_him(message: Message, work: Work) -> Reply:
+    received = notices_in_words.received(work, message.sender, message.at - LATELY)
+    also = "要开的会请问“最近有什么会”。"
+    if not received:
+        return Reply(f"最近{LATELY.days}天没有人通过我给您发通知或带话。{also}")
+    head = (
+        f"最近{LATELY.days}天给您的通知和带话{len(received)}条{f'，最近的{FEW}条' * (len(received) > FEW)}："
+    )
+    lines = (
+        wording.day(one.not_before.astimezone(ZONE).date()) + " " + one.reply.text.replace("\n", "")
+        for one in received[-FEW:]
+    )
+    return Reply("\n".join([head, *lines, also]))

@@ -9,7 +9,6 @@ from bot.chat import Reply
 from bot.conversation.router import Audience, Message, Router
 from bot.conversation.slots import event_of
 from bot.domain import permissions
-from bot.domain.activity import Activity
 from bot.domain.people import Person, names
 from bot.domain.refusal import NotAllowed
 from bot.ground.clock import ZONE
@@ -34,7 +33,7 @@ def query_reminders(message: Message, work: Work) -> Reply:
     if of_a_notice or not counts:
         meeting = announcements.meant(work, message.house, message.sender, message.at, event_of(message))
         if meeting is not None:
-            return Reply(_of_meeting(message, work, meeting))
+            return Reply(announcements.how_it_stands(work, message.house, meeting, message.today))
     if not counts and (of_a_notice or message.says(Cue.WHETHER_URGED)):
         urged = "" if of_a_notice else "别的事，您说“催一下”并确认以后我才提醒。"
         return Reply(
@@ -63,20 +62,6 @@ def _span(message: Message) -> tuple[date, date]:
 
 
 # ---------------------------------------------------------------------- the sentences
-
-
-def _of_meeting(message: Message, work: Work, meeting: Activity) -> str:
-    """大家都收到通知了吗, from whoever planned the meeting."""
-    many, name = announcements.told(work, meeting), wording.what_and_when(meeting)
-    if many:
-        return f"{name}已通知{many}人。流动在外和免于参加的同志不通知。"
-    on = announcements.day_of_notice(message.house, meeting)
-    when = (
-        f"{wording.day(on)}{announcements.ANNOUNCED:%H:%M}自动通知应到的同志"
-        if on >= message.today
-        else "没有再通知"
-    )
-    return f"{name}：{when}。想现在就通知，请说“通知大家”。"
 
 
 def _silent(people: list[Person], address: str) -> str:

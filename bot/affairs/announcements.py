@@ -138,3 +138,13 @@ def moved(meeting: Activity, was: date) -> str:
 def called_off(meeting: Activity) -> str:
     name = wording.event_name(meeting.event, meeting.group)
     return f"【会议取消】{meeting.branch}{wording.day_of_week(meeting.held_on)}的{name}取消。"
+
+
+def how_it_stands(work: Work, house: House, meeting: Activity, today: date) -> str:
+    """大家都收到通知了吗, from whoever planned the meeting."""
+    many, name = told(work, meeting), wording.what_and_when(meeting)
+    if many:
+        return f"{name}已通知{many}人。流动在外和免于参加的同志不通知。"
+    on = day_of_notice(house, meeting)
+    when = f"{wording.day(on)}{ANNOUNCED:%H:%M}自动通知应到的同志" if on >= today else "没有再通知"
+    return f"{name}：{when}。想现在就通知，请说“通知大家”。"

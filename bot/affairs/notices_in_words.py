@@ -1,14 +1,18 @@
 """Somebody's own words to those whom he may address [decision 44]."""
 
 from collections.abc import Collection, Iterable
-from datetime import date
+from datetime import date, datetime
 
 from bot import wording
 from bot.affairs.nudges import Nudge, reached_in
 from bot.domain import permissions
 from bot.domain.people import Office, Person, Role
 from bot.domain.refusal import NotAllowed
+from bot.store.promises import Promise
 from bot.store.work import Work
+
+OWN_WORDS = "nudge:notice:"
+"""What their keys begin with."""
 
 
 def to_secretaries(
@@ -74,3 +78,27 @@ def to_inspectors(work: Work, by: Person, words: str) -> list[Nudge]:
     permissions.require_opening(by)
     text = f"【检查通知】{words}\n（{wording.comrade(by)}发）"
     return [Nudge(one, text) for one in work.people.roster().holders(Role.INSPECTOR) if one != by]
+
+
+def sent_last(work: Work, by: Person, since: datetime) -> tuple[str, list[Promise]] | None:
+    """His newest own words, and what was promised of them to each who is to get them."""
+    signed, passed = f"\n（{wording.comrade(by)}发）", f"{wording.comrade(by)}让我转告："
+    his = [
+        one
+        for one in work.promises.under(OWN_WORDS, since)
+        if one.reply.text.endswith(signed) or one.reply.text.startswith(passed)
+    ]
+    if not his:
+        return None
+    matter = his[-1].key.rpartition(":")[0]
+    text = his[-1].reply.text
+    words = (
+        text.removeprefix(passed) if text.startswith(passed) else text.removesuffix(signed).partition("】")[2]
+    )
+    return words, [one for one in his if one.key.startswith(f"{matter}:")]
+
+
+def received(work: Work, person: Person, since: datetime) -> list[Promise]:
+    """The words of others that have been sent to him, the newest last."""
+    promised = work.promises.of(work.people.reach(person), since, work.at)
+    return [one for one in promised if one.key.startswith(OWN_WORDS) and one.state != "expired"]

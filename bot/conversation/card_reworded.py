@@ -12,6 +12,7 @@ from bot.language.cards import pointed_at
 from bot.language.cards.by_place import with_its_term
 from bot.language.cards.card_changes import with_changes
 from bot.language.cards.card_words import topic_told
+from bot.language.cards.choosing import agrees_to_the_guess
 from bot.language.cards.company import company
 from bot.language.cards.drafting.orders import is_of_a_part
 from bot.language.cards.one_change import only_to_their_secretaries, with_one_change
@@ -127,9 +128,13 @@ def for_other_people(message: Message, card: Pending) -> Settled | None:
 
 def as_a_yes(message: Message, card: Pending) -> Settled | None:
     """Whatever else its first words resemble."""
-    if not card.shown or message.tap:
+    if message.tap:
         return None
-    said, waits = message.reader.marked(message.text, message.sender, message.at), waiting.waits(card)
+    waits = waiting.waits(card)
+    if not card.shown:
+        agrees = not waits.choices and agrees_to_the_guess(message.text, waits)
+        return message.reader.settle("确认", message.sender, message.at, waits) if agrees else None
+    said = message.reader.marked(message.text, message.sender, message.at)
     is_a_yes = ends_in_a_yes(said, waits) or is_a_yes_to_this_card(said, waits)
     return Settled(Settles.CONFIRM, waits.readings) if is_a_yes else None
 

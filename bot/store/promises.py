@@ -179,6 +179,13 @@ class Promises:
         )
         return int(self._work.connection.execute(statement).scalar_one())
 
+    def under(self, beginning: str, since: datetime) -> list[Promise]:
+        """What was promised under keys that begin so, in the order in which it was promised."""
+        statement = select(*_READ_MORE).where(
+            _c.key.startswith(beginning, autoescape=True), _c.promised_at >= since
+        )
+        return [_promise(tuple(row)) for row in self._work.connection.execute(statement.order_by(_c.id))]
+
     def rewrite(
         self,
         key: str,

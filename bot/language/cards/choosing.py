@@ -52,10 +52,25 @@ _YES_TO_LEAVE = phrase(
     "[嗯对是的，, ]*(?:[要请]的?|要请|好的?|请吧|请一?下|(?:估计|应该|可能|确实)?[去来]不了了?)"
 )
 
+_FIRMLY = "[对是]+[的啊呀滴嘞]?(?:就是(?:这个(?:意思)?|这样|它))?|就是(?:这个(?:意思)?|这样|它)|没错|需要的?|要的|嗯[呢哪呐]"
+_POLITELY = (
+    "嗯(?![呢哪呐])|哎|好的?|(?:麻烦|辛苦|有劳)[你您]?[了啦]?|(?:谢谢|多谢)[你您]?[了啦啊]?|[，,。！! ]"
+)
+_NOTHING_BUT_A_YES = phrase(f"(?:{_POLITELY})*+(?:{_FIRMLY})(?:{_FIRMLY}|{_POLITELY})*+")
+
+
+def agrees_to_the_guess(text: str, waiting: Waiting) -> bool:
+    """是的，需要，麻烦你了, where one thing is asked or offered: it is no part of 都不是."""
+    labels = [one.label for one in waiting.choices]
+    is_one = labels[1:] == [NONE_OF_THESE.label] if labels else waiting.question.endswith("请回复“确认”。")
+    return is_one and _NOTHING_BUT_A_YES.fullmatch(text) is not None
+
 
 def offered(text: str, waiting: Waiting) -> int | None:
     """The choice whose label was tapped or typed, word for word."""
     words = text.strip(" 。.，,")
+    if waiting.choices and agrees_to_the_guess(words, waiting):
+        return 0
     if len(waiting.choices) == 1 and waiting.question.endswith("吗？") and _YES.fullmatch(words):
         return 0
     if len(waiting.choices) == 1 and waiting.question.endswith("的假吗？") and _YES_TO_LEAVE.fullmatch(words):

@@ -168,7 +168,9 @@ def is_a_roll(shown: str) -> bool:
     return "未签到" in shown
 
 
-_ABOUT_THE_LAST = phrase("刚才|好的。$|好的，没有告诉|不客气|没有听懂|知道了，这句话没有登记")
+_ABOUT_THE_LAST = phrase(
+    "刚才|好的。$|好的，没有告诉|不客气|没有听懂|知道了，这句话没有登记|目前没有等待您确认"
+)
 _REFERS = phrase("可以[找问]|请[找问]|让我转告|没有告诉|“跟书记说一声”")
 _SENT = phrase("(?:正在|上班时间再)(?:转告|通知|提醒)|已转告|已再次提醒")
 

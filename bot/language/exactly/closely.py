@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 
 from bot.domain.activity import Event
 from bot.language.choice.offering import shall_i
-from bot.language.exactly.arrived import whether_it_arrived
+from bot.language.exactly.arrived import of_notices, whether_it_arrived
 from bot.language.exactly.as_dictated import as_dictated
 from bot.language.exactly.at_year_end import may_be_of_all, of_all_branches
 from bot.language.exactly.away_from_it import may_have_one_away, with_who_is_away
@@ -93,7 +93,8 @@ class Closely:
     def _of_all(self, text: str, plainly: Understanding) -> Understanding:
         point = of_all_branches(self.whole(text)) if may_be_of_all(text) else None
         point = point or by_its_point(text, plainly, self.whole) or those_who(text, plainly, self.whole)
-        point = point or whether_it_arrived(text, self.whole) or what_a_word_means(text, plainly)
+        point = point or whether_it_arrived(text, self.whole) or of_notices(text)
+        point = point or what_a_word_means(text, plainly)
         point = point or urged_there(text, self.whole) or only_by_word_of_mouth(text, plainly, self.whole)
         point = point or of_all_as_well(text, plainly, self._part)
         if point is not None:
