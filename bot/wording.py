@@ -123,6 +123,10 @@ def number(value: Decimal | int) -> str:
     return text.rstrip("0").rstrip(".") if "." in text else text
 
 
+def not_expected(names: Iterable[str]) -> str:
+    return f"{listed(names)}不算应到（免于参加或流动在外），不记请假、缺席。"
+
+
 def listed(words: Iterable[str]) -> str:
     """张明、李娜"""
     return "、".join(words)

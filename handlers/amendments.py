@@ -14,7 +14,7 @@ from bot.conversation.just_said import JUST
 from bot.conversation.known_leave import with_known_leave
 from bot.conversation.own_record import last_meeting, last_own, record_shown
 from bot.conversation.router import Audience, Message, Proposal, Router
-from bot.conversation.slots import away_of, day_of, event_of
+from bot.conversation.slots import away_of, day_of, event_of, not_expected
 from bot.conversation.what_is_put_right import is_of_other_books, month_named
 from bot.domain import permissions
 from bot.domain.activity import THERE, Activity, Attendance, Event, Presence, Reason, State
@@ -87,6 +87,8 @@ def amend(message: Message, work: Work) -> Reply | Proposal:
             change = meetings.corrected(work, message.house, message.sender, wanted, away, message.at)
         except NotFound:
             is_ill = any(why is Reason.ILLNESS for _, why in away.leave)
+            if spared := not_expected(message, record.branch, record.held_on):
+                return Reply(f"没有改：{wording.not_expected(one.name for one in spared)}")
             return Reply(f"{what}的记录已经是这样，不用改。{wording.ILLNESS_UNSAID * is_ill}")
         # the record is pinned: what the person confirms is this one, whatever is logged meanwhile
         note = "".join([*excused, *_reasons(away), *_away_that_day(work, there, record)])

@@ -222,7 +222,7 @@ def _remarks(message: Message, draft: MeetingDraft) -> Iterable[str]:
     if minutes.count.due != minutes.expected:
         yield f"名册应到{minutes.expected}人，请核对。"
     if spared := not_expected(message, minutes.activity.branch, minutes.activity.held_on):
-        yield f"{wording.listed(one.name for one in spared)}不算应到（免于参加或流动在外），不记请假、缺席。"
+        yield wording.not_expected(one.name for one in spared)
     if minutes.count.unexplained:
         yield f"还有{minutes.count.unexplained}人未说明请假或缺席，可补充“×××请假”。"
     if draft.replaced:

@@ -17,7 +17,18 @@ from bot.conversation.router import Audience, Message, Router
 from bot.conversation.slots import event_of, period_of, time_due
 from bot.conversation.who_came import who_came, with_those_who_made_up
 from bot.domain import permissions
-from bot.domain.activity import AWAY, EVENT_NAMES, THERE, Activity, Attendance, Event, Leave, Presence, State
+from bot.domain.activity import (
+    AWAY,
+    COUNTED,
+    EVENT_NAMES,
+    THERE,
+    Activity,
+    Attendance,
+    Event,
+    Leave,
+    Presence,
+    State,
+)
 from bot.domain.duties import Duty
 from bot.domain.people import Branch, Office, Person
 from bot.domain.refusal import NotFound
@@ -31,7 +42,7 @@ NAMES = 30
 LATEST, NEXT = 5, 3
 MOST_DUTIES = 8
 """More than these are counted, and only the latest named."""
-LATELY = timedelta(days=31)
+LATELY, A_YEAR = timedelta(days=31), timedelta(days=366)
 AHEAD = timedelta(days=6)
 """Who is on leave is asked before a session: that of the coming days."""
 
@@ -171,6 +182,11 @@ def _session(message: Message, work: Work, branch: Branch) -> Activity | None:
         ]
         if begun:
             return begun[-1]
+    if first is None and event_of(message) is not None and message.says(Cue.THE_LAST_ONE):
+        held = work.records.find(
+            branch.name, message.today - A_YEAR, message.today, event=event_of(message), states=COUNTED
+        )
+        first = held[-1].held_on if held else None
     return attendance.latest_session(
         work, message.house, branch.name, message.today, on=first, event=event_of(message)
     )

@@ -2,12 +2,14 @@
 
 from bot.conversation.last_question import asked_last
 from bot.conversation.router import Message
-from bot.conversation.spoken_of import shown_last
+from bot.conversation.spoken_of import shown_before_the_notice, shown_last
 from bot.domain import permissions
 from bot.language.context import replies
+from bot.language.exactly.which_file import going_on, spoken_of
 from bot.language.intents import Intent, Reading, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.problem_cues import ProblemCue
+from bot.language.marking.said import Said
 from bot.store.work import Work
 
 _OF = {
@@ -57,3 +59,19 @@ def as_file(message: Message, understanding: Understanding, work: Work) -> Under
     if document is None:
         return understanding
     return Understanding((Reading(Intent.EXPORT, {**reading.slots, "document": document}),))
+
+
+def another_file(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
+    """It goes on from the file that he has just got, or from what he has just asked [decision 110]."""
+    if not (message.sender.offices or message.sender.roles) or not alone.readings or message.tap:
+        return None
+    shown, by = shown_before_the_notice(message, work), message.sender
+    if sent := replies.file_sent(shown):
+        before = message.reader.closely(f"导出{sent}", by, message.at).readings[0]
+    elif shown and alone.readings[0].intent is Intent.EXPORT:
+        before = spoken_of(message.reader.marked(shown.partition("\n")[0], by, message.at))
+        alone = as_file(message, alone, work)
+    else:
+        return None
+    meant = going_on(said, alone, before)
+    return Understanding((meant,)) if meant is not None else None

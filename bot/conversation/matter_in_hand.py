@@ -5,7 +5,7 @@ words is always shown first.
 """
 
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from datetime import date
 
 from bot import wording
@@ -16,15 +16,17 @@ from bot.conversation import repeating, waiting
 from bot.conversation.for_others import shown_first
 from bot.conversation.handling import together
 from bot.conversation.just_planned import last_plan
+from bot.conversation.leave_shifted import with_other_bounds
 from bot.conversation.read_anew import is_his_own
 from bot.conversation.router import Message
 from bot.conversation.settled import what_comes_of_it
-from bot.conversation.spoken_of import shown_before_the_notice
+from bot.conversation.utterance import Readings, Utterance
+from bot.conversation.who_is_concerned import on_its_card
 from bot.domain import permissions
 from bot.domain.activity import EVENT_NAMES, Activity, State
 from bot.language.context import made_good, moved_again, replies, scored_again
 from bot.language.context.dues_stand import DuesStand, how_they_stand, may_tell_of_dues, months_in, names_them
-from bot.language.intents import WRITES, Intent, Reading, Settled, Settles, Sure, Understanding
+from bot.language.intents import WRITES, Intent, Reading, Settled, Settles, Understanding
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import BRANCH, DAY
 from bot.language.marking.said import Said, reading
@@ -32,35 +34,7 @@ from bot.language.text.likeness import share_in
 from bot.store.pendings import Pending
 from bot.store.work import Work
 
-Readings = tuple[Reading, ...]
 OF_ITS_TOPIC = 0.5
-
-
-@dataclass(frozen=True, slots=True)
-class Utterance:
-    """A message, what it would be `alone`, and what stands on the `card` that waits."""
-
-    message: Message
-    alone: Understanding
-    said: Said
-    card: Readings
-    work: Work
-
-    @property
-    def plainly(self) -> Readings:
-        """What it is read as without any doubt."""
-        return self.alone.readings if self.alone.asked is None and self.alone.sure is Sure.QUITE else ()
-
-    @property
-    def shown(self) -> str:
-        return shown_before_the_notice(self.message, self.work)
-
-    def on_the_card(self, intent: Intent) -> Readings:
-        return self.card if all(one.intent is intent for one in self.card) else ()
-
-    def is_plainly_something_but(self, *intents: Intent) -> bool:
-        """It is read, without any doubt, as a matter that is none of these."""
-        return any(one.intent not in (Intent.OTHER, Intent.HELP, *intents) for one in self.plainly)
 
 
 def answered(message: Message, alone: Understanding, pending: Pending | None, work: Work) -> Reply | None:
@@ -262,4 +236,11 @@ def _scored(turn: Utterance) -> Readings:
     return read.readings if read.asked is None and len(read.readings) == len(scores) > len(as_read) else ()
 
 
-_MATTERS: tuple[Callable[[Utterance], Readings], ...] = (_dues, _made_up, _moved, _scored)
+_MATTERS: tuple[Callable[[Utterance], Readings], ...] = (
+    _dues,
+    _made_up,
+    _moved,
+    _scored,
+    on_its_card,
+    with_other_bounds,
+)

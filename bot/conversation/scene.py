@@ -48,6 +48,7 @@ from bot.conversation.todays_meeting import (
 )
 from bot.conversation.verdicts import on_requests
 from bot.conversation.ways import TOLD_BY_THE_SCENE
+from bot.conversation.who_is_concerned import as_it_concerns_them
 from bot.domain.activity import State
 from bot.language.cards.card_matters import gives_topic
 from bot.language.cards.settling import tells_of_somebody, tells_who_was_there
@@ -103,7 +104,7 @@ def in_scene(message: Message, understanding: Understanding, work: Work, reader:
         return found
     pushed = None if asks_which_of_today(found, message.today) else of_the_push(message, found, work)
     found = by_who_came.as_reported(message, pushed or of_the_exchange(message, found, work) or found)
-    found = every_change.onto_the_plan(message, found)
+    found = as_it_concerns_them(message, every_change.onto_the_plan(message, found), work)
     return (
         understanding
         if leave_ruled.is_of_somebody_else(message, understanding, found)

@@ -51,6 +51,8 @@ def of_what_was_shown(
         "不批", "不准", "不同意"
     ):
         return None  # 这次不批 is of a leave
+    if understanding.readings[0].slots.get("document") not in (None, found.readings[0].slots.get("document")):
+        return None  # 这次检查的材料
     offers = found.asked is not None and any(choice.readings for choice in found.asked.choices)
     clear = found.asked is None and found.readings[0].intent is not Intent.OTHER
     return found if clear or offers else None

@@ -22,6 +22,7 @@ from bot.conversation import (
     what_it_proves,
 )
 from bot.conversation.about_himself import there_or_not
+from bot.conversation.as_file import another_file
 from bot.conversation.as_it_was import correction_taken_back
 from bot.conversation.branch_in_hand import asked_of_it, on_his_round
 from bot.conversation.draw_over import of_the_draw
@@ -82,6 +83,7 @@ def _however_read(way: Callable[[Message, Said, Work], Understanding | None]) ->
 
 
 TOLD_BY_THE_SCENE: tuple[Way, ...] = (
+    another_file,
     lambda message, _alone, _said, work: of_those_shown(message, work),
     alarms.as_it_is_meant,
     just_before.in_the_same_week,

@@ -33,6 +33,7 @@ from bot.language.choice.one_matter import each_once, one_matter, without_an_arr
 from bot.language.choice.still_to_do import as_one_leave, without_what_is_still_to_do, without_what_stays
 from bot.language.choice.taught import Taught
 from bot.language.exactly.closely import Closely
+from bot.language.exactly.which_file import as_described
 from bot.language.intents import (
     Choice,
     Intent,
@@ -172,6 +173,7 @@ class Reader:
             lambda part: self.read(part, speaker, at),
             self._names,
         ).read(text)
+        found = as_described(self.marked(text, speaker, at), found)
         may_be = speaker.roles and found.readings[0].intent is not Intent.REFUSE_SECRET
         return as_a_sheet(self.marked(text, speaker, at), found) if may_be and not forwarded(text) else found
 

@@ -372,3 +372,17 @@ def tells_of_plans(shown: str) -> bool:
 
 def has_moved(shown: str) -> bool:
     return shown.startswith(("已改期", "已更改"))
+
+
+_FILE_SENT = phrase("([^，\n]+)，(?:请查收文件|共[0-9]+份，已放进一个压缩包)")
+
+
+def file_sent(shown: str) -> str:
+    """Its branch, time and title."""
+    found = _FILE_SENT.search(shown)
+    return found[1] if found else ""
+
+
+def looks_up_a_record(shown: str) -> bool:
+    """It answers a question, and is no receipt for one that has just been made or put right."""
+    return "已登记：" in shown and "撤销" not in shown

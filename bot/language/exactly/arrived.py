@@ -50,5 +50,12 @@ def whether_it_arrived(text: str, whole: Callable[[str], Said]) -> Understanding
     if len(whom) != 1 or said is None or whom[0] == said.speaker:
         return None
     return Understanding(
-        (reading(Intent.QUERY_OWN, what=ARRIVED, account=whom[0].account, **{GIST: ARRIVED}),)
+        (
+            reading(
+                Intent.QUERY_OWN,
+                what=ARRIVED,
+                account=whom[0].account,
+                **{GIST: ARRIVED if is_of_his_word else None},
+            ),
+        )
     )

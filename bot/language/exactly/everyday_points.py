@@ -34,7 +34,32 @@ def _how_many_were_due(said: Said) -> Reading | None:
     return reading(Intent.QUERY_MISSING, branch=said.speaker.branch, **which) if any(which.values()) else None
 
 
+def _its_record(said: Said) -> Reading | None:
+    day = said.aside().session_day(said.event(), Tense.PAST)
+    if day is None or day > said.today:
+        return None
+    period = {"from": str(day), "to": str(day)}
+    return reading(
+        Intent.QUERY_MISSING, what="held", event=said.event_code(), period=period, **{GIST: "held"}
+    )
+
+
 POINTS = (
+    ItsPoint(
+        phrase(
+            "^(?!.*(?:我的|我那|签到|导|文件|打印))(?:.*那条记录.*(?:调|核对|看)|.*[看查]的是支部.*记录|.*应到实到[^，。0-9]{0,3}(?:报|多少|几))"
+        ),
+        _in_office,
+        _its_record,
+    ),
+    ItsPoint(
+        phrase(
+            "^(?!.*(?:我[还要得的]|[催醒]))(?:(?=.*(?:谁|何人|哪些|的同志|的几个|缺课的|名单))(?=.*(?:补学|补完|补上|得补))"
+            ".*(?:最[晚迟]|何时|期限)|.*(?:缺课|缺了的).*(?:未补者|还差谁))"
+        ),
+        lambda speaker: speaker.offices and not speaker.roles,
+        lambda said: reading(Intent.QUERY_MISSING, duty="make_up", branch=said.speaker.branch),
+    ),
     ItsPoint(
         phrase(f"^我(?:今年)?(?:[跟和找].{{2,3}})?[谈聊](?:[心话]?过[心话]?了?|[心话]?了)(?:没有?|吗){_END}"),
         anybody,

@@ -38,7 +38,7 @@ _FROM_TO = phrase(
 _IN_A_DATE = phrase(r"(?<=\d[./月])\d\d|(?<=\d[./月]\d)\d(?=支部(?:党员)?大会)")
 """7.17支部活动: the day, and no seventeenth branch."""
 _LONGEST = 12
-_NOT_BEFORE_ORDINAL = phrase("(?:[哪每这那另某](?=一)|[第十]|(?:周|星期|礼拜)(?=[一二三四五六])).$")
+_NOT_BEFORE_ORDINAL = phrase("(?:[哪每这那另某同](?=一)|[第十]|(?:周|星期|礼拜)(?=[一二三四五六])).$")
 """With its first character: 那一支部, 周四支部大会."""
 _WITHIN_A_NUMBER = phrase(r"(?<=[二三四五六七八九])(?<![周期拜].)十|(?<=[1-9])(?<![\d.:/月-].)\d")
 """二十八支部 is not the eighteenth, where there is no twenty-eighth."""

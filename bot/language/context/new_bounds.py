@@ -1,0 +1,78 @@
+"""床位紧，24号才住得进去，结束时间不变: with which days a leave is now to begin and end [decision 112]."""
+
+from datetime import date, timedelta
+
+from bot.language.context.leave_changed import FARTHEST, Days
+from bot.language.marking.days import Day, Tense
+from bot.language.marking.marks import EVENT, ITEM, NAME
+from bot.language.marking.mood import forwarded
+from bot.language.marking.said import Said
+from bot.language.phrase import phrase
+from bot.language.weighed import cast
+from bot.language.weighed.cast import Bound
+
+SHORTEST, LEAST = 8, -0.45
+_IS_OF_MORE = phrase(
+    f"{EVENT}|{ITEM}|提醒|整改|补学|自学|志愿|谈[心话]|党费|另外?再?请|再请|也请|可能|也许|不一定|看情况|如果|要是|万一|算了|撤|取消|不[要请]了|销[了掉]|留着|{NAME}[^，。我]{{0,6}}假|{NAME}(?:同志)?[也要的得]?[请休]"
+)
+_ASKS = phrase("[吗么呢？](?:$|[，。？])|是不是|有没有|几[点号]|[怎咋][么办样]|[了过]没有?$|[啥么]时候|谁")
+"""Its mood will not do: 多躺几天 and 到哪天不动 ask nothing."""
+_AT_WORK = phrase("上班|[到返在]岗|销假|回(?:院|单位|庭)")
+_AS_IT_WAS = phrase("(?:由|原[定来先本]的?是?|不是)$")
+_CHANGES = phrase(
+    "[改挪延推换]|提前|变[更了成]|调整|更正|[就才]能?(?:够|行|可以)|[早晚多少][一两几三]|还是|不变|照旧"
+)
+
+
+def may_shift_it(said: Said) -> bool:
+    is_told = not said.has(_ASKS) and not forwarded(said.source) and not said.has(_IS_OF_MORE)
+    return is_told and SHORTEST <= len(said.words) <= cast.LONGEST and bool(cast.days(said))
+
+
+def speaks_of_a_change(said: Said) -> bool:
+    return said.has(_CHANGES)
+
+
+def bounds(said: Said) -> dict[Bound, Day]:
+    """Of several days for one of them, that for which most speaks."""
+    likely = sorted(
+        (weight, bound, at)
+        for at, bound, weight in cast.bounds(said)
+        if not _AS_IT_WAS.search(said.text, 0, at)
+    )
+    found = {
+        bound: said.marks.value(said.text[at])
+        for weight, bound, at in likely
+        if weight > LEAST and bound is not Bound.NONE
+    }
+    if Bound.BACK in found and not said.has(_AT_WORK):  # who comes home on a day is away on it
+        found.setdefault(Bound.LAST, found.pop(Bound.BACK))
+    return {bound: one if isinstance(one, Day) else Day(day=int(one)) for bound, one in found.items()}
+
+
+def shifted(said: Said, was: Days, told: dict[Bound, Day]) -> Days | None:
+    """None where that is no stretch to come, or the same."""
+    first = _nearest(said, told[Bound.FIRST], was[0]) if Bound.FIRST in told else was[0]
+    if first is None:
+        return None
+    last = _not_before(said, told[Bound.LAST], first) if Bound.LAST in told else was[1]
+    if Bound.BACK in told and Bound.LAST not in told and (back := _not_before(said, told[Bound.BACK], first)):
+        last = back - timedelta(days=1)
+    is_possible = (
+        last is not None
+        and min(was[0], said.today) <= first <= last
+        and said.today <= last <= said.today + FARTHEST
+    )
+    return (first, last) if last is not None and is_possible and (first, last) != was else None
+
+
+def _nearest(said: Said, day: Day, start: date) -> date | None:
+    """A bare 周一 is that of the week in which it was to begin."""
+    is_a_weekday = day.weekday is not None and day.week is None
+    since = max(said.today, start - timedelta(days=start.weekday())) if is_a_weekday else said.today
+    return day.on(since, Tense.FUTURE, said.calendar)
+
+
+def _not_before(said: Said, day: Day, first: date) -> date | None:
+    is_bare = day.week is None and day.month is None and day.month_shift is None and (day.day or day.weekday)
+    return day.on(max(first, said.today) if is_bare else said.today, Tense.FUTURE, said.calendar)

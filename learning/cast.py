@@ -1,0 +1,70 @@
+"""What teaches which part a name or a day plays (bot/language/weighed/cast.py).
+
+python -m learning.cast    writes the weights
+"""
+
+from collections.abc import Iterator, Sequence
+from pathlib import Path
+
+from bot.language.marking.said import Said
+from bot.language.weighed import cast
+from bot.language.weighed.cast import Bound, Recorded
+from bot.language.weighed.weighing import YES, Noticed
+from learning import house, stories
+from learning.further import made_from, write, yes_or_no
+from learning.tables import Lesson, learnt
+
+FACT, FAINT = 0.2, {cast.CONCERNED: 0.22, cast.HOW: 0.33, cast.BOUNDS: 0.26}
+RECORDED = dict(zip("假缺迟到不换也", Recorded, strict=True))
+BOUNDS = dict(zip("起止回 ", Bound, strict=True))
+
+
+def _labelled(files: Sequence[Path]) -> Iterator[tuple[Said, dict[int, str]]]:
+    return (stories.labelled(line) for file in files for (line,) in house.rows(file))
+
+
+def of_people(files: Sequence[Path]) -> Iterator[tuple[Said, dict[str, Recorded]]]:
+    """Without those messages in which somebody has a label who was not known for a person."""
+    for said, labels in _labelled(files):
+        at = {place: who for who, places in cast.people(said).items() for place in places}
+        if labels.keys() <= at.keys():
+            yield said, {at[place]: RECORDED[label] for place, label in labels.items()}
+
+
+def of_days(files: Sequence[Path]) -> Iterator[tuple[Said, dict[int, Bound]]]:
+    for said, labels in _labelled(files):
+        if labels.keys() <= set(cast.days(said)):
+            yield said, {at: BOUNDS[labels.get(at, " ")] for at in cast.days(said)}
+
+
+def _lesson(noticed: Noticed, answer: str) -> Lesson:
+    return Lesson("", tuple(noticed[0]), tuple(noticed[1]), answer)
+
+
+def tables(names: Sequence[Path], days: Sequence[Path]) -> Iterator[tuple[str, bytes]]:
+    each = [
+        (said, at, how.get(who)) for said, how in of_people(names) for who, at in cast.people(said).items()
+    ]
+    whether = [yes_or_no(cast.of_one_named(said, at), how is not None) for said, at, how in each]
+    yield cast.CONCERNED, learnt(whether, FACT, fingerprint(), FAINT[cast.CONCERNED], only=YES)
+    stands = [_lesson(cast.of_how_he_stands(said, at), how) for said, at, how in each if how is not None]
+    yield cast.HOW, learnt(stands, FACT, fingerprint(), FAINT[cast.HOW], telling=True)
+    bounds = [
+        _lesson(cast.of_a_day(said, at, last), one)
+        for said, its in of_days(days)
+        for (at, one), last in zip(its.items(), [Bound.NONE, *its.values()], strict=False)
+    ]
+    yield cast.BOUNDS, learnt(bounds, FACT, fingerprint(), FAINT[cast.BOUNDS])
+
+
+def fingerprint() -> str:
+    return made_from([*stories.files("names"), *stories.files("days")], (cast.__file__, __file__))
+
+
+def main() -> None:
+    for table, packed in tables(stories.files("names"), stories.files("days")):
+        write(table, packed)
+
+
+if __name__ == "__main__":
+    main()

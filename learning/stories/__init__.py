@@ -1,0 +1,36 @@
+"""Messages with labels in their midst, by eight hands. They teach small tables only, and so lie beside the corpora.
+
+files-*   the key of a document, and the wish for it
+names-*   behind who is concerned, how he is to stand: 王芳查出来高翔[缺]没到
+days-*    behind a day, that a leave is now to begin or end with it: 买的23号[起]的票
+"""
+
+import re
+from itertools import accumulate
+from pathlib import Path
+
+from bot.language.marking.said import Said
+from learning import conversations, house, ways
+
+HERE = Path(__file__).parent
+_LABEL = re.compile(r"\[(.)\]")
+
+
+def files(kind: str) -> list[Path]:
+    return sorted(HERE.glob(f"{kind}-*.tsv"))
+
+
+def marked(text: str) -> Said:
+    """As the secretary of the sample's third branch says it."""
+    return conversations.reader().marked(text, house.roster(house.SAMPLE).named("张华")[0], ways.WEDNESDAY)
+
+
+def labelled(line: str) -> tuple[Said, dict[int, str]]:
+    """The message, and each label under the place of the mark that it stands behind."""
+    said = marked(_LABEL.sub("", line))
+    ends = list(accumulate(len(said.marks.plain(one)) for one in said.text))
+    labels = {}
+    for found in _LABEL.finditer(line):
+        end = len(marked(_LABEL.sub("", line[: found.start()])).words)
+        labels[next((at for at, one in enumerate(ends) if one >= end), len(ends) - 1)] = found[1]
+    return said, labels
