@@ -9,6 +9,7 @@ from bot.chat import Reply
 from bot.conversation import set_aside, waiting
 from bot.conversation.router import Message, Router
 from bot.ground.clock import ZONE
+from bot.language.context import replies
 from bot.language.exactly.arrived import ARRIVED, FOR_HIM, NOTICE_ARRIVED
 from bot.language.intents import Intent
 from bot.store.promises import Promise
@@ -17,7 +18,7 @@ from bot.store.work import Work
 routes = Router()
 
 LATELY = timedelta(days=7)
-FEW = 3
+FEW, EXCHANGES = 3, 60
 _ON_HIS_BEHALF = ("nudge:", "leave:")
 
 
@@ -64,14 +65,15 @@ def notice_arrived(message: Message, work: Work) -> Reply:
     if unsent is not None:
         return Reply(f"“{unsent.shown}”还没有发：您还没有确认。{'' if unsent is cards[0] else set_aside.HOW}")
     sent = notices_in_words.sent_last(work, message.sender, message.at - LATELY)
+    answers = work.inbox.answers(str(message.address), message.at - LATELY, EXCHANGES)
+    last = next((one.text for one, _ in answers if replies.has_sent(one.text)), "")
+    if replies.has_reminded(last):
+        return Reply(f"您最近发的是提醒：{last.splitlines()[0]}谁看了、谁回了，我这里不知道。")
+    meeting = announcements.meant(work, message.house, message.sender, message.at, None)
+    if meeting is not None and (sent is None or wording.what_and_when(meeting) in last):
+        return Reply(announcements.how_it_stands(work, message.house, meeting, message.today))
     if sent is None:
-        meeting = announcements.meant(work, message.house, message.sender, message.at, None)
-        none = f"最近{LATELY.days}天您没有让我发过通知。"
-        return Reply(
-            none
-            if meeting is None
-            else announcements.how_it_stands(work, message.house, meeting, message.today)
-        )
+        return Reply(f"最近{LATELY.days}天您没有让我发过通知。")
     words, promised = sent
     states = Counter(_STATES.get(one.state, "正在发送") for one in promised)
     day = wording.day(promised[0].not_before.astimezone(ZONE).date())

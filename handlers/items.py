@@ -82,7 +82,10 @@ def _proof(message: Message, work: Work, case: Case) -> Reply:
 def _of_branch(message: Message, work: Work, branch: str, state: str) -> Reply:
     cases = problems.of_branch(work, message.sender, branch)
     if not cases:
-        return Reply(f"{branch}没有检查问题。")
+        points = f"扣分在哪里，请问“{branch}扣分明细”。" * bool(
+            message.sender.roles and message.says(ProblemCue.WEAK_SPOTS)
+        )
+        return Reply(f"{branch}没有检查问题。{points}")
     chosen = _in_state(message, cases, state)
     his = [case for case in chosen if case.responsible == message.sender.account]
     if his and message.particulars.is_of_what_he_was_given:

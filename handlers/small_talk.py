@@ -22,7 +22,7 @@ from bot.language.choice.still_to_do import NO_LEAVE_NEEDED, NOT_YET
 from bot.language.context.following import OF_WHAT
 from bot.language.context.particulars import Tone
 from bot.language.exactly.which_branches import NOT_COUNTED
-from bot.language.exactly.word_of_mouth import BY_WORD_OF_MOUTH
+from bot.language.exactly.word_of_mouth import BY_WORD_OF_MOUTH, PRAISE
 from bot.language.intents import SAID, Intent
 from bot.language.marking.cues import Cue
 from bot.language.pruning.standing import GIVEN_UP, MENTIONED, NOT_HIS_STUDY
@@ -287,6 +287,7 @@ _ANSWERS: dict[str, Callable[[Message, Work], Reply | Proposal]] = {
     NOTED: lambda message, _work: Reply(message.slots["says"]),
     NOT_HIS_STUDY: _nothing_more("没有登记。自学只记本人说的，请这位同志自己跟我说一声。"),
     BY_WORD_OF_MOUTH: _nothing_more("好的，不记问题，也不通知支部。"),
+    PRAISE: _nothing_more("亮点我这里不记，也没有记成问题。要告诉支部，请说“转告某某：……”。"),
     GIVEN_UP: _nothing_more("好的，没有办，还是原来那样。"),
     MENTIONED: _nothing_more("知道了，这句没有登记。要登记的话，请单独说一句，如“补学完了”“周五学习请假”。"),
     NOT_YET: _nothing_more(wording.NOT_DONE_YET),

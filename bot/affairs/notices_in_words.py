@@ -12,6 +12,7 @@ from bot.store.promises import Promise
 from bot.store.work import Work
 
 OWN_WORDS = "nudge:notice:"
+_NOTICES = ("nudge:", "meeting:")
 """What their keys begin with."""
 
 
@@ -81,24 +82,17 @@ def to_inspectors(work: Work, by: Person, words: str) -> list[Nudge]:
 
 
 def sent_last(work: Work, by: Person, since: datetime) -> tuple[str, list[Promise]] | None:
-    """His newest own words, and what was promised of them to each who is to get them."""
-    signed, passed = f"\n（{wording.comrade(by)}发）", f"{wording.comrade(by)}让我转告："
-    his = [
-        one
-        for one in work.promises.under(OWN_WORDS, since)
-        if one.reply.text.endswith(signed) or one.reply.text.startswith(passed)
-    ]
-    if not his:
+    """The words of his newest notice, and what was promised of it to each who is to get it."""
+    promised, signed = work.promises.under(OWN_WORDS, since), f"\n（{wording.comrade(by)}发）"
+    last = next((one for one in reversed(promised) if one.reply.text.endswith(signed)), None)
+    if last is None:
         return None
-    matter = his[-1].key.rpartition(":")[0]
-    text = his[-1].reply.text
-    words = (
-        text.removeprefix(passed) if text.startswith(passed) else text.removesuffix(signed).partition("】")[2]
-    )
-    return words, [one for one in his if one.key.startswith(f"{matter}:")]
+    matter = f"{last.key.rpartition(':')[0]}:"
+    words = last.reply.text.removesuffix(signed).partition("】")[2]
+    return words, [one for one in promised if one.key.startswith(matter) and by.name in one.reply.text]
 
 
 def received(work: Work, person: Person, since: datetime) -> list[Promise]:
-    """The words of others that have been sent to him, the newest last."""
+    """The words of others, their reminders and notices of meetings that have been sent to him, the newest last."""
     promised = work.promises.of(work.people.reach(person), since, work.at)
-    return [one for one in promised if one.key.startswith(OWN_WORDS) and one.state != "expired"]
+    return [one for one in promised if one.key.startswith(_NOTICES) and one.state != "expired"]

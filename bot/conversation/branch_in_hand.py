@@ -70,7 +70,11 @@ def on_his_round(message: Message, alone: Understanding, said: Said, work: Work)
     if Role.INSPECTOR not in message.sender.roles or message.tap is not None or not alone.readings:
         return None
     named, first = said.branch_name(default=False), alone.readings[0]
-    if named and on_site.goes_to_a_branch(said) and first.intent is Intent.OPEN_INSPECTION:
+    if (
+        named
+        and on_site.goes_to_a_branch(said)
+        and first.intent in (Intent.OPEN_INSPECTION, Intent.QUERY_MISSING)
+    ):
         return noted(f"好的，{named}。查到问题或要评分，直接说就行。")
     is_of_none = said.first(BRANCH) is None and not said.names_own_branch()
     if first.intent is Intent.LOG_ROOM and is_of_none and (there := in_hand(message, work)):

@@ -2,23 +2,26 @@
 
 from bot import wording
 from bot.affairs import leave
+from bot.conversation.just_said import JUST
 from bot.conversation.leave_again import REPLACES
 from bot.conversation.utterance import Readings, Utterance
 from bot.domain.activity import Leave
 from bot.language.context import new_bounds, replies
-from bot.language.context.leave_changed import Becomes, names_the_leave, what_becomes
+from bot.language.context.leave_changed import Becomes, Days, names_the_leave, what_becomes
 from bot.language.intents import WRITES, Intent
 from bot.language.marking import away
 from bot.language.marking.said import reading
 
-_TAKEN_FOR_IT = frozenset(
-    {Intent.LEAVE, Intent.REVOKE, Intent.AMEND, Intent.MOVE_MEETING, Intent.EXTEND_ITEM}
-)
+LAST_FEW = 3
+_OF_ANOTHER_TERM = frozenset({Intent.EXTEND_ITEM, Intent.MOVE_MEETING})
+_TAKEN_FOR_IT = frozenset({Intent.LEAVE, Intent.REVOKE, Intent.AMEND})
 
 
 def with_other_bounds(turn: Utterance) -> Readings:
     said = turn.said
     if turn.card or any(one.intent in WRITES - _TAKEN_FOR_IT for one in turn.plainly):
+        return ()
+    if turn.alone.readings[0].intent in _OF_ANOTHER_TERM and not names_the_leave(said):
         return ()
     one = _in_hand(turn) if new_bounds.may_shift_it(said) else None
     if one is None:
@@ -28,7 +31,7 @@ def with_other_bounds(turn: Utterance) -> Readings:
         return ()
     by_rule = what_becomes(said, was) if len(told) < 2 else None
     days = by_rule[1] if by_rule and by_rule[0] is Becomes.OTHER_DAYS else new_bounds.shifted(said, was, told)
-    if days is None or _is_another_leave(turn, one, days[0] > one.end or days[1] < one.start):
+    if days is None or _is_another_leave(turn, one, days):
         return ()
     first, last = days
     when = {"date": first} if first == last else {"from": first, "to": last}
@@ -36,29 +39,29 @@ def with_other_bounds(turn: Utterance) -> Readings:
 
 
 def _in_hand(turn: Utterance) -> Leave | None:
-    """Of several days: the one that he has just asked for, else the only one, where he speaks of it."""
+    """Of several days: the one that he has just asked for, else the only one, where he names it or its reason."""
     by, today, said = turn.message.sender, turn.message.today, turn.said
     stretches = [
         one for one in leave.standing(turn.work, by, today, today + leave.AHEAD) if one.start < one.end
     ]
-    if not stretches:
-        return None
+    is_named, changes = names_the_leave(said), new_bounds.speaks_of_a_change(said)
+    if not stretches or not (is_named or changes):
+        return None  # 这次是去北京，23号开庭 only tells of the days away
     last = max(stretches, key=lambda one: one.id)
-    if replies.is_of_his_leave(turn.shown) and wording.day(last.end) in turn.shown:
-        return last
-    is_named = names_the_leave(said) or (last.reason is not None and away.reason(said.words) == last.reason)
-    return (
-        last
-        if len(stretches) == 1 and is_named and (names_the_leave(said) or new_bounds.speaks_of_a_change(said))
-        else None
+    shown = (
+        one.text
+        for one, _ in turn.work.inbox.answers(str(turn.message.address), turn.message.at - JUST, LAST_FEW)
     )
+    answer = next((one for one in shown if not replies.is_at_a_loss(one)), "")
+    if replies.is_of_his_leave(answer) and wording.day(last.end) in answer:
+        return last
+    by_its_reason = last.reason is not None and away.reason(said.words) == last.reason
+    return last if len(stretches) == 1 and changes and (is_named or by_its_reason) else None
 
 
-def _is_another_leave(turn: Utterance, one: Leave, is_apart: bool) -> bool:
-    """It is plainly asked for, with no word of a change."""
-    asked = [each for each in turn.plainly if each.intent is Intent.LEAVE]
-    why = away.reason(turn.said.words)
-    is_its_own = is_apart or why not in (None, one.reason) or any("date" in each.slots for each in asked)
-    return (
-        (bool(asked) and is_its_own) or (is_apart and why not in (None, one.reason))
-    ) and not new_bounds.speaks_of_a_change(turn.said)
+def _is_another_leave(turn: Utterance, one: Leave, days: Days) -> bool:
+    """With no word of a change: one day, other days, or another reason."""
+    is_apart = days[0] > one.end or days[1] < one.start
+    is_one_day = any(each.intent is Intent.LEAVE and "date" in each.slots for each in turn.plainly)
+    is_its_own = is_apart or is_one_day or away.reason(turn.said.words) not in (None, one.reason)
+    return is_its_own and not new_bounds.speaks_of_a_change(turn.said)

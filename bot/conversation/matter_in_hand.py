@@ -24,6 +24,7 @@ from bot.conversation.utterance import Readings, Utterance
 from bot.conversation.who_is_concerned import on_its_card
 from bot.domain import permissions
 from bot.domain.activity import EVENT_NAMES, Activity, State
+from bot.language.cards.some_of import still_open
 from bot.language.context import made_good, moved_again, replies, scored_again
 from bot.language.context.dues_stand import DuesStand, how_they_stand, may_tell_of_dues, months_in, names_them
 from bot.language.intents import WRITES, Intent, Reading, Settled, Settles, Understanding
@@ -209,6 +210,16 @@ def _plan_in_hand(turn: Utterance) -> Activity | None:
     return told_of[0] if len(told_of) == 1 and replies.tells_of_plans(shown) else None
 
 
+def _left_open(turn: Utterance) -> Readings:
+    card = turn.on_the_card(Intent.PLAN_MEETING)
+    undecided = still_open(turn.said, card[0].slots) if len(card) == 1 else ""
+    less = (
+        Reading(one.intent, {name: value for name, value in one.slots.items() if name != undecided})
+        for one in card
+    )
+    return tuple(less) if undecided else ()
+
+
 def _scored(turn: Utterance) -> Readings:
     message, card = turn.message, turn.on_the_card(Intent.GRADE)
     if not message.sender.roles or turn.card != card or not scored_again.may_go_on_scoring(turn.said.words):
@@ -240,6 +251,7 @@ _MATTERS: tuple[Callable[[Utterance], Readings], ...] = (
     _dues,
     _made_up,
     _moved,
+    _left_open,
     _scored,
     on_its_card,
     with_other_bounds,

@@ -38,6 +38,8 @@ def of_the_meeting_shown(message: Message, said: Said, work: Work) -> Understand
         return None
     alike = [one for one in logged if (one.event, one.group) == (named[0].event, named[0].group)]
     one = _neighbour(alike, named[0], step)
+    if step > 0 and one == named[0]:
+        return None  # the next one is still to come
     if by_its_day:
         on = of_that_meeting.asks_of_another_day(said, one.held_on)
         others = [each for each in alike if each.held_on == on and each != one]

@@ -5,11 +5,19 @@ from bot.affairs.today import on_now
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import shown_last
 from bot.domain import permissions
-from bot.language.exactly.signing import is_for_the_one_named, may_sign_in_others, signed_in, signs_himself_in
+from bot.language.context import replies
+from bot.language.exactly.signing import (
+    is_for_the_one_named,
+    may_sign_in_others,
+    signed_in,
+    signed_in_afterwards,
+    signs_himself_in,
+)
 from bot.language.intents import SAID, Intent, Reading, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
 from bot.language.marking.said import Said, reading
+from bot.language.slots.changes import without_old_values
 from bot.store.work import Work
 
 _CHECK_IN = Understanding((Reading(Intent.CHECK_IN),))
@@ -84,3 +92,24 @@ def himself_at_least(message: Message, alone: Understanding, said: Said, _work: 
     asks = [one.slots.get("what") for one in alone.readings] == ["by_proxy"]
     is_meant = asks and not message.sender.offices and signs_himself_in(said)
     return Understanding((*_CHECK_IN.readings, *alone.readings)) if is_meant else None
+
+
+def after_the_session(message: Message, said: Said, work: Work) -> Understanding | None:
+    """Of the day that he names, else of the roll that he has just seen; signed in where it has not been logged yet."""
+    names = signed_in_afterwards(said) if message.sender.offices_on(message.today) else []
+    shown = shown_last(message, work) if names else ""
+    of_the_roll = (
+        message.reader.marked(shown, message.sender, message.at) if replies.is_a_roll(shown) else None
+    )
+    named = said if said.names_a_day() else of_the_roll
+    day = named.glance(Tense.PAST) if named is not None and names else None
+    if named is None or day is None or day > message.today:
+        return None
+    event = named.part(without_old_values(named.text)).event_code()
+    is_logged = any(
+        one.due is not None and event in (None, one.event)
+        for one in work.records.on_day(message.sender.branch, day)
+    )
+    return (
+        None if is_logged else Understanding((reading(Intent.CHECK_IN, names=names, event=event, date=day),))
+    )

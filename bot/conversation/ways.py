@@ -57,7 +57,7 @@ from bot.conversation.record_named import of_one_of_several
 from bot.conversation.repeating import for_the_next
 from bot.conversation.router import Message
 from bot.conversation.same_branch import of_somebody_there
-from bot.conversation.signed_for import all_the_rest, himself_at_least
+from bot.conversation.signed_for import after_the_session, all_the_rest, himself_at_least
 from bot.conversation.spoken_of import of_the_last_answer
 from bot.conversation.struck_out import to_be_voided, under_another_kind
 from bot.conversation.studied_otherwise import studied_otherwise
@@ -107,6 +107,7 @@ TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     with_other_hours,
     not_absent_after_all,
     himself_at_least,
+    _however_read(after_the_session),
     _however_read(of_the_draw),
     _however_read(of_the_meeting_shown),
     _however_read(of_those_urged),

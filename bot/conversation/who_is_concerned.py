@@ -1,6 +1,6 @@
 """Of those who are named when attendance is put right, only some are to be recorded otherwise [decision 111]."""
 
-from datetime import date
+from datetime import date, timedelta
 
 from bot.conversation.router import Message
 from bot.conversation.utterance import Readings, Utterance
@@ -17,6 +17,9 @@ from bot.store.work import Work
 _TAKEN_FOR_IT = frozenset(
     {Intent.OTHER, Intent.LEAVE, Intent.APPROVE, Intent.LOG_MEETING, Intent.QUERY_OWN, Intent.REVOKE}
 )
+
+
+SOON = timedelta(days=14)
 
 
 def as_it_concerns_them(message: Message, found: Understanding, work: Work) -> Understanding:
@@ -36,8 +39,11 @@ def as_it_concerns_them(message: Message, found: Understanding, work: Work) -> U
     if before is None or not concerned:
         return found
     now = attendance_told.as_told(said, before.slots, concerned)
-    is_as_read = all(now.get(one) == before.slots.get(one) for one in PARTS) and len(said.known()) == 1
-    return found if is_as_read else Understanding((Reading(Intent.AMEND, now),))
+    return (
+        found
+        if (now == before.slots and before is read) or not roll.names_on(now)
+        else Understanding((Reading(Intent.AMEND, now),))
+    )
 
 
 def _of_a_record(message: Message, said: Said, found: Understanding, work: Work) -> Reading | None:
@@ -65,15 +71,17 @@ def _of_a_record(message: Message, said: Said, found: Understanding, work: Work)
     if record is None:
         return None
     which = reading(Intent.AMEND, event=record.event.value, date=record.held_on, group=record.group)
-    return Reading(Intent.AMEND, {**(read.slots if read.intent is Intent.AMEND else {}), **which.slots})
+    listed = {
+        one.value: read.slots[one] for one in PARTS if one in read.slots and read.intent is Intent.LOG_MEETING
+    }
+    return Reading(Intent.AMEND, {**(read.slots if read.intent is Intent.AMEND else listed), **which.slots})
 
 
 def _may_be_to_come(said: Said, past: date) -> bool:
     """周五学习孙涛请假 is rather of the next one; so is 4号, where that is nearer."""
     coming = said.aside().session_day(said.event(), Tense.FUTURE)
-    return past >= said.today or (
-        coming is not None and coming >= said.today and (not said.has(attendance_told.WAS_SO))
-    )
+    is_near = coming is not None and said.today <= coming <= said.today + SOON
+    return past >= said.today or (is_near and not said.has(attendance_told.WAS_SO))
 
 
 def _logged(message: Message, work: Work, on: date, event: str | None, group: int | None) -> Activity | None:
@@ -91,7 +99,7 @@ def on_its_card(turn: Utterance) -> Readings:
     if len(card) != 1 or not roll.names_on(card[0].slots) or not attendance_told.may_tell_it(said):
         return ()
     slots = card[0].slots
-    if (day := attendance_told.of_another_day(said)) is not None:
+    if (day := attendance_told.of_another_day(said)) is not None and not said.known():
         was, on = turn.work.records.get(slots.get("record", 0)), day.on(said.today, Tense.PAST, said.calendar)
         other = (
             _logged(turn.message, turn.work, on, was.event, was.group)

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Sequence
 
+from bot.language.intents import Slots
 from bot.language.marking.mood import asks
 from bot.language.marking.numbers import CHINESE, small
 from bot.language.marking.said import Said
@@ -36,3 +37,14 @@ _ONLY_TO = phrase("[只就光](?:通知|发给?|提醒|告诉)[^，。]{0,6}组"
 def only_group(said: Said) -> int | None:
     found = _ONLY_TO.search(said.text)
     return (said.part(found[0]).group() or said.speaker.group) if found else None
+
+
+_STILL_OPEN = phrase(
+    "(?:(?P<topic>[主议]题|题目)|(?P<place>地点)|(?P<lecturer>主讲人?))(?:还没有?[定想]好?|待定|先空着|先不写|未定)[呢的。]*$"
+)
+
+
+def still_open(said: Said, card: Slots) -> str:
+    """主题还没定: the slot that is to be left out."""
+    found = _STILL_OPEN.search(said.words)
+    return str(found.lastgroup) if found and found.lastgroup in card and said.time() is None else ""

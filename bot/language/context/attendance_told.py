@@ -20,7 +20,7 @@ _OF_ATTENDANCE = phrase(
     "假|缺[席勤课]|[记算]缺|迟到|晚到|来晚|[没未]有?(?:来|到|去|参加|露面|见)|不在|到会|[记算]成?到|旷"
 )
 _OF_SOMETHING_ELSE = phrase(
-    "补[学课]|自学|提醒|催|转告|通知|谈[心话]|党费|志愿|整改|问题|(?:其[他余它]|别的|剩下)的?(?:人|同志)?[都全]|[应实]到|全[到员]|都[到来]了|除了|撤销|取消|如果|要是"
+    "补[学课]|自学|提醒|催|转告|通知|谈[心话]|党费|志愿|整改|问题|(?:其[他余它]|别的|剩下)的?(?:人|同志)?[都全]|[应实]到|全[到员]|都[到来]了|除了|撤销|取消|先别|假.?[去删]掉|^(?:同意|批准)|如果|要是"
 )
 
 
@@ -61,34 +61,81 @@ def how_he_stands(said: Said, who: str, among: Collection[Recorded] = PARTS) -> 
 
 
 def as_told(said: Said, before: Slots, concerned: Collection[str]) -> Values:
-    """Only these are on its lists. How each stands stays as it was read, unless his leave has been overlooked."""
-    now: Values = {name: value for name, value in before.items() if name not in PARTS}
+    """Without those who only come into its story. How the others stand stays as it was read, unless a leave has been overlooked."""
+    concern, in_so_many_words = cast.concern(said), _with_their_standing(said)
+    now: Values = {
+        name: value for name, value in before.items() if name not in _told_in_passing(said, before)
+    }
+    for who in roll.names_on(before) if said.has(_A_STORY) else ():
+        if concern.get(who, 0) < 0 and who not in (*concerned, *in_so_many_words):
+            now = roll.put(now, who, roll.THERE)
+    has_a_part = [now.get(one) for one in _OFFICES]
     for who in concerned:
-        how, weight = how_he_stands(said, who)
-        as_read = _part_of(before, who)
-        why = roll.reason_of(before, who) or (away.reason(said.words) if len(concerned) == 1 else None)
-        was_excused = (as_read, how) == (Recorded.ABSENT, Recorded.LEAVE) and weight > 0
-        now = roll.put(now, who, as_read if as_read and not was_excused else how.value, why)
-    return {name: value for name, value in now.items() if name not in _told_in_passing(said)}
+        (how, weight), as_read = how_he_stands(said, who), _part_of(before, who)
+        was_excused = (
+            (as_read, how) == (Recorded.ABSENT, Recorded.LEAVE) and weight > 0 and said.has(_HAD_LEAVE)
+        )
+        is_overlooked = (
+            not as_read and who not in has_a_part and (concern[who] > SURELY or not roll.names_on(now))
+        )
+        if was_excused or is_overlooked:
+            part = (
+                in_so_many_words.get(who) or _as_the_one_before(said, who, now) or how
+                if is_overlooked
+                else how
+            )
+            now = roll.put(now, who, part.value, away.reason(said.words) if len(concerned) == 1 else None)
+    return now
+
+
+_A_STORY = phrase(
+    "[跟向找托替问说讲查核批准叫接领]|反映|发现|告诉|带话|主持|电话|登记|漏|报告|对[了过]|组长|书记"
+)
+_OFFICES = ("chair", "recorder", "lecturer")
+_HAD_LEAVE = phrase("(?<![没未不])(?<!没有)(?<!不是)(?:请[了过的]?[病事公]?|[准批]了.{0,3})假")
+_HIS_STANDING = phrase(
+    f"(?P<who>{NAME}(?:[、和 ]{NAME}){{0,8}})(?:同志)?(?:其实|也|都|是|改[成为]?|记[成为]?)*+"
+    "(?:(?P<leave>[请病事公]了?假(?![的条]))|(?P<absent>缺[席勤]|没[来到])|(?P<late>迟到)|(?P<names>[来到]了))"
+)
+_TO_WHOM = phrase("[跟向和找给替帮](?:组长|书记)?$")
+
+
+_LIKEWISE_ALONE = phrase(f"{NAME}也(?:是|一样)")
+_LIKEWISE = phrase(f"({NAME})[^{NAME[1:-1]}]*({NAME})也(?:是|一样)")
+
+
+def _as_the_one_before(said: Said, who: str, slots: Slots) -> Recorded | None:
+    """孙涛请假，于到也是"""
+    found = _LIKEWISE.search(said.text)
+    names = [one.name for one in said.part(found[1] + found[2]).known()] if found else []
+    return Recorded(part) if names[1:] == [who] and (part := _part_of(slots, names[0])) else None
+
+
+def _with_their_standing(said: Said) -> dict[str, Recorded]:
+    """孙涛缺席; not 跟陈立请假."""
+    return {
+        one.name: Recorded(str(found.lastgroup))
+        for found in _HIS_STANDING.finditer(said.text)
+        if not _TO_WHOM.search(said.text, 0, found.start())
+        for one in said.part(found["who"]).known()
+    }
 
 
 def _part_of(slots: Slots, who: str) -> str:
     return roll.part_of(slots, who) if who in roll.names_on(slots) else ""
 
 
-_PUT_RIGHT = "[^，。]{0,8}(?:改|错|不是|应该?[是为]|更正)"
-_IN_PASSING = {"chair": phrase(f"主持人?{_PUT_RIGHT}|主持人"), "place": phrase("地[点方]|会议室")}
-
-
-def _told_in_passing(said: Said) -> set[str]:
-    """我主持的，时会军不在 changes no chair."""
-    return {name for name, is_meant in _IN_PASSING.items() if not said.has(is_meant)}
+def _told_in_passing(said: Said, before: Slots) -> set[str]:
+    """我主持的，时会军不在 changes no chair, and 去办公室叫过 no place."""
+    chair = {"chair"} if before.get("chair") == said.speaker.name and "主持人" not in said.words else set()
+    goes_there = any(f"{one.name}去" in before.get("place", "") for one in said.known())
+    return chair | ({"place"} if goes_there else set())
 
 
 def on_the_card(said: Said, card: Slots) -> Values | None:
     """The correction that waits, with other people or another standing; None where the words tell neither."""
     shown = roll.names_on(card)
-    if said.first(NUMBER) is not None and said.has(_COUNTS):
+    if said.has(_COUNTS):
         return None
     otherwise = _ANOTHER_STANDING.search(said.text)
     right = [one.name for one in said.part("".join(_IS_RIGHT.findall(said.text))).known()]
@@ -102,6 +149,7 @@ def on_the_card(said: Said, card: Slots) -> Values | None:
         and not _names_another(said, otherwise.start())
     ):
         return roll.put(card, shown[0], str(otherwise.lastgroup), away.reason(said.words))
+    told = {who: how for who, how in told.items() if how not in _SAID_WITH or said.has(_SAID_WITH[how])}
     told |= _one_for_another(said, shown)
     gone = [who for who, how in told.items() if how is Recorded.OFF]
     if not gone and Recorded.INSTEAD in told.values():
@@ -119,8 +167,17 @@ def on_the_card(said: Said, card: Slots) -> Values | None:
     return now if is_new_to_the_rules and roll.names_on(now) and now != card else None
 
 
-_IS_RIGHT = phrase(f"{NAME}(?:同志)?的?是?(?:没错|对的|不[变动]|没问题)")
-_COUNTS = phrase(f"{NUMBER}[人个名]|{LENGTH}")
+_IS_WRONG = phrase(
+    "不是|不对|并非|[错岔串混反]|换|[去拿删划]掉|删|别[记写算]|应该?[是为]|而是|[才只仅系]|多了|的是|者[为是]|人为|没[他她]"
+)
+_SAID_WITH = {
+    Recorded.OFF: _IS_WRONG,
+    Recorded.INSTEAD: _IS_WRONG,
+    Recorded.TOO: phrase("也|[加添漏]|还有|落下|一[起并块]|同样"),
+}
+"""Nobody goes off a card, or comes onto it, for being mentioned."""
+_IS_RIGHT = phrase(f"{NAME}(?:同志)?的?是?(?:没错|对的|对(?=，)|不[变动]|没问题)")
+_COUNTS = phrase(f"{NUMBER}[人个名]|{LENGTH}|主持|主讲|记录人|只[改留有]|保留")
 _STANDINGS = "(?P<leave>[请公病事]假)|(?P<absent>缺[席勤])|(?P<late>迟到)"
 _ANOTHER_STANDING = phrase(
     f"不是(?:[请公病事]假|缺[席勤]|迟到)[， 啊呀]{{0,2}}(?:而?是|应该?[是记为]|[记算改]成?)(?:{_STANDINGS})"
@@ -144,12 +201,14 @@ def _one_for_another(said: Said, shown: Collection[str]) -> dict[str, Recorded]:
 
 
 def _names_another(said: Said, at: int) -> bool:
-    """Right before the words of another standing."""
-    return said.part(said.text[max(0, at - 2) : at]).first(NAME) is not None
+    """Right before the words of another standing, or as well."""
+    return said.part(said.text[max(0, at - 4) : at]).first(NAME) is not None or said.has(_LIKEWISE_ALONE)
 
 
 def _how_to_a_card(said: Said, who: str, shown: Collection[str]) -> Recorded:
     """Who is on it can only go, and who is not can only come; a standing has to be said."""
+    if who not in shown and (standing := _with_their_standing(said).get(who)):
+        return standing
     his = (Recorded.OFF,) if who in shown else (Recorded.INSTEAD, Recorded.TOO)
     return how_he_stands(said, who, (*his, *(PARTS if speaks_of_attendance(said) else ())))[0]
 
@@ -164,7 +223,5 @@ def of_another_day(said: Said) -> Day | None:
     return day
 
 
-WAS_SO = phrase(
-    "[改漏]|更正|[记登写][成错]|其实|那[天次回]|[没未]有?(?:来|到|去|参加|露面)|缺[席勤]|请过|当时|原登记"
-)
+WAS_SO = phrase("改[成为过一]|漏|更正|[记登写][成错]|其实|[没未]有?(?:来|到|去|参加|露面)|请过|当时|原登记")
 """It is told of a meeting that has been."""

@@ -4,7 +4,7 @@ from datetime import date, timedelta
 
 from bot.language.context.leave_changed import FARTHEST, Days
 from bot.language.marking.days import Day, Tense
-from bot.language.marking.marks import EVENT, ITEM, NAME
+from bot.language.marking.marks import DAY, EVENT, ITEM, LENGTH, NAME, NUMBER
 from bot.language.marking.mood import forwarded
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
@@ -13,14 +13,15 @@ from bot.language.weighed.cast import Bound
 
 SHORTEST, LEAST = 8, -0.45
 _IS_OF_MORE = phrase(
-    f"{EVENT}|{ITEM}|提醒|整改|补学|自学|志愿|谈[心话]|党费|另外?再?请|再请|也请|可能|也许|不一定|看情况|如果|要是|万一|算了|撤|取消|不[要请]了|销[了掉]|留着|{NAME}[^，。我]{{0,6}}假|{NAME}(?:同志)?[也要的得]?[请休]"
+    f"{EVENT}|{ITEM}|提醒|整改|问题|[的个把开]会|[这那].?条|申请延期|也不在|^另外|补学|自学|志愿|谈[心话]|党费|另外?再?请|再请|也请|可能|也许|不一定|看情况|如果|要是|万一|算了|撤|取消|不[要请]了|销[了掉]|留着|{NAME}[^，。我]{{0,6}}假|{NAME}(?:同志)?[也要的得]?[请休]"
 )
 _ASKS = phrase("[吗么呢？](?:$|[，。？])|是不是|有没有|几[点号]|[怎咋][么办样]|[了过]没有?$|[啥么]时候|谁")
 """Its mood will not do: 多躺几天 and 到哪天不动 ask nothing."""
-_AT_WORK = phrase("上班|[到返在]岗|销假|回(?:院|单位|庭)")
+_AT_WORK = phrase("^(?!.*[以之]后).*(?:上班|[到返在]岗|销假|回(?:院|单位|庭))")
+_FROM_TO = phrase(f"({DAY}|{NUMBER})[到至~-]({DAY})")
 _AS_IT_WAS = phrase("(?:由|原[定来先本]的?是?|不是)$")
 _CHANGES = phrase(
-    "[改挪延推换]|提前|变[更了成]|调整|更正|[就才]能?(?:够|行|可以)|[早晚多少][一两几三]|还是|不变|照旧"
+    f"[改挪延推换调缩错]|提前|变[更了成]|更正|[就才只得]|[早晚多少再][一两几三了住待{LENGTH[1:-1]}]|还是|仍|不变|照旧|实际|[请住休歇陪待]到|截[止至]|排到|没[抢买票]|来不及"
 )
 
 
@@ -45,6 +46,12 @@ def bounds(said: Said) -> dict[Bound, Day]:
         for weight, bound, at in likely
         if weight > LEAST and bound is not Bound.NONE
     }
+    if (
+        len(stretches := _FROM_TO.findall(said.text)) == 1
+        and Bound.FIRST in found
+        and said.marks.value(stretches[0][0]) == found[Bound.FIRST]
+    ):
+        found[Bound.LAST] = said.marks.value(stretches[0][1])
     if Bound.BACK in found and not said.has(_AT_WORK):  # who comes home on a day is away on it
         found.setdefault(Bound.LAST, found.pop(Bound.BACK))
     return {bound: one if isinstance(one, Day) else Day(day=int(one)) for bound, one in found.items()}
@@ -58,6 +65,8 @@ def shifted(said: Said, was: Days, told: dict[Bound, Day]) -> Days | None:
     last = _not_before(said, told[Bound.LAST], first) if Bound.LAST in told else was[1]
     if Bound.BACK in told and Bound.LAST not in told and (back := _not_before(said, told[Bound.BACK], first)):
         last = back - timedelta(days=1)
+        if last > was[1] and said.calendar.add_workdays(was[1], 1) >= back:
+            last = was[1]  # only free days lie between
     is_possible = (
         last is not None
         and min(was[0], said.today) <= first <= last

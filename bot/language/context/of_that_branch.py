@@ -11,6 +11,7 @@ _OF_NO_ONE_BRANCH = phrase(
     "支部|家|全[院部]|各|所有|总共|别处|[我咱俺你]|哪些?[^，。]{0,2}没[开搞上登报查]|谁[^，。]{0,2}没[开搞上登报]|几个[没未还]|验收|延期|异议|检查|[没未]查|排[名第]|名额"
     "|[怎咋]么?[算评打办]|规定|要求|标准|扣分吗|[要该应能得][^，。]{0,3}[几多]|\\d号|待办|帮助|假|人工|系统|找谁|[今明后]天|[这本下]周"
 )
+_TO_BE_SHOWN = phrase("把(?P<what>[^，。]{2,14}?)的?记录调出来(?:给?我看看?)?。?|扣分明细。?")
 _IN_FULL = (
     (phrase("那?党费呢？?"), "党费交齐了吗"),
     (phrase(f"那?(副?书记|组织委员|宣传委员|纪检委员|{NAME})(?:呢|是谁来着)？?"), r"\1叫什么"),
@@ -24,6 +25,12 @@ def points_at_it(words: str) -> bool:
 
 def asked_of(said: Said, branch: str) -> str:
     """The question with the branch in it; empty where it is none, or of all branches, the speaker or the rules."""
+    if wanted := _TO_BE_SHOWN.fullmatch(said.words):
+        return (
+            ""
+            if said.first(BRANCH) is not None or "我们" in said.words
+            else branch + (f"{wanted['what']}开了没有" if wanted["what"] else wanted[0])
+        )
     if len(said.words) > LONGEST or not asks(said.words):
         return ""
     whole = next(

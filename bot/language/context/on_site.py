@@ -1,6 +1,6 @@
 """三支部9月党小组会没记录; 现在开始查七支部: what an inspector says on his round [decision 85]."""
 
-from bot.language.marking.marks import BRANCH
+from bot.language.marking.marks import BRANCH, DAY
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
@@ -13,6 +13,7 @@ _ASKS_OR_IS_HIS_OWN = phrase(
 )
 _GOES_THERE = phrase(
     f"(?:好的?|那|我们?|[，。 ])*(?:(?:现在|下面|接下来|接着)(?:开始|[去到来在])?(?:检?查)?|开始检?查|下一[个家]是?，?){BRANCH}了?[吧。]*"
+    f"|我?(?:{DAY}|现在)?我?[到来在去]{BRANCH}(?:督查|检查|看看)了?。?"
 )
 
 

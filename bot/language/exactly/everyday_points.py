@@ -46,15 +46,37 @@ def _its_record(said: Said) -> Reading | None:
 
 POINTS = (
     ItsPoint(
+        phrase(f"(?:谁|哪些人|哪几个)还?欠着?课{_END}"),
+        _in_office,
+        lambda said: reading(
+            Intent.QUERY_MISSING, duty="make_up", branch=said.speaker.branch, group=said.group()
+        ),
+    ),
+    ItsPoint(
+        phrase("请了?[^，。]{0,5}假.*拖[^，。]{0,4}后腿"),
+        anybody,
+        by_gist(Intent.QUERY_RULE, "cost_of_absence"),
+    ),
+    ItsPoint(
+        phrase(f"支部的(?:事|工作)我[^。]*我都?(?:需要|要|该|得)[干做]些?(?:啥|什么){_END}"),
+        _in_office,
+        lambda _said: reading(Intent.QUERY_TODO),
+    ),
+    ItsPoint(
+        phrase("汇报[^，。]{0,2}党建[^。]*(?:整理|准备|弄|写|出)一?[个份]材料"),
+        may_rank,
+        lambda _said: reading(Intent.EXPORT, document="summary"),
+    ),
+    ItsPoint(
         phrase(
-            "^(?!.*(?:我的|我那|签到|导|文件|打印))(?:.*那条记录.*(?:调|核对|看)|.*[看查]的是支部.*记录|.*应到实到[^，。0-9]{0,3}(?:报|多少|几))"
+            "^(?!.*(?:我的|我那|签到|导|文件|打印|怎么|看[了过]))(?:.*那条记录.*(?:调出|核对|看)|.*[看查]的是支部.*记录|.*应到实到[^，。0-9]{0,3}(?:报|多少|几))"
         ),
         _in_office,
         _its_record,
     ),
     ItsPoint(
         phrase(
-            "^(?!.*(?:我[还要得的]|[催醒]))(?:(?=.*(?:谁|何人|哪些|的同志|的几个|缺课的|名单))(?=.*(?:补学|补完|补上|得补))"
+            "^(?!.*(?:我[还要得的]|[催醒]|党费|整改|情况|材料|签字|免|记录))(?:(?=.*(?:谁|何人|哪些|的同志|的几个|缺课的|名单))(?=.*(?:补学|补完|补上|得补))"
             ".*(?:最[晚迟]|何时|期限)|.*(?:缺课|缺了的).*(?:未补者|还差谁))"
         ),
         lambda speaker: speaker.offices and not speaker.roles,

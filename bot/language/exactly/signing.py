@@ -73,3 +73,23 @@ _FOR_HIMSELF = phrase(
 def signs_himself_in(said: Said) -> bool:
     """我到了，给我报个到。老陈也在……"""
     return _FOR_HIMSELF.search(said.source) is not None and not said.names_a_day()
+
+
+_THEM = f"{NAME}(?:[、和跟]{NAME}){{0,8}}"
+_WAS_THERE = phrase(
+    f"(?<![别不用要能没])[给帮替](?P<for>{_THEM})(?:同志)?补个?签"
+    f"|^(?P<he>{_THEM})(?:同志|{DAY}|{PART}|{EVENT}|的|那天|其实|是|都)*+[来到]了的?[，。 ]*(?:只?是?忘[了记]*签|没签上|(?:考勤)?改[成为]到会)"
+)
+
+
+def signed_in_afterwards(said: Said) -> list[str]:
+    """给祁佳补签; 祁佳其实来了，忘记签了: where nothing else is told of anybody."""
+    found = _WAS_THERE.search(said.text)
+    if (
+        found is None
+        or said.mood is Mood.QUESTION
+        or re.search(f"{ABSENT}|{LEAVE}|我也|[和跟给]我", said.words)
+    ):
+        return []
+    people = said.part(found["for"] or found["he"]).known()
+    return [one.name for one in people] if set(people) == set(said.known()) else []

@@ -7,7 +7,7 @@ from bot.language.exactly.not_kept import may_be_of_nothing_kept, of_nothing_kep
 from bot.language.intents import NONE_OF_THESE, WRITES, Asked, Choice, Intent, Reading, Sure, Understanding
 from bot.language.marking.branches import ALL, OWN
 from bot.language.marking.days import Tense
-from bot.language.marking.marks import BRANCH, DAY, EVENT, NAME, PART, PERIOD
+from bot.language.marking.marks import BRANCH, DAY, EVENT, NAME, NUMBER, PART, PERIOD
 from bot.language.marking.mood import forwarded
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
@@ -25,9 +25,16 @@ _NAMES_A_FILE = phrase(
 )
 _AS_A_FILE = phrase("[， ](?:要|发)?(?:文件|表格|电子版|(?i:word|excel))[版的]?。?$")
 _TELLS_OTHERS = phrase(
-    "[：催]|转告|[带捎].?话|提醒我|^(?:请|帮我)?(?:告诉|提醒)|[让叫]他们|发给(?!我|评委|全院)"
+    f"[：催]|转[告达]|闹钟|记得提醒|[带捎].?话|(?:提醒|[叫喊])我|^(?:请|帮我|麻烦)?(?:告诉|提醒|通知)|发{NUMBER}?个?通知|[让叫请问](?:他们|大家|{NAME}|{BRANCH})(?![的])"
+    f"|[跟给和](?:{NAME}|{BRANCH}|大家)[^，。]{{0,2}}[说讲]|发给(?!我|评委|全院)"
 )
-_NO_FILE = phrase("码|图|照片|哪些表|[怎咋如][么何]?(?:导|下载|打开|填)|在?哪[儿里]?(?:下载|找)")
+_NO_FILE = phrase(
+    "码|图|照片|哪些表|[怎咋如][么何]?(?:导|下载|打开|填)|在?哪[儿里]?(?:下载|找)|^[^给发导]*(?:是不是|还是[^，。]{0,4}版|几份|数[据字]?不对)[^给发导]*$"
+)
+_IS_REPORTED = phrase(
+    "^[1-9]号(?!.{0,6}签到)|^(?!.*(?:[给发传]我|导|打印(?![了过])|下载)).*(?:[做贴换补交填挂]了|[收补交]齐了|好了|收到了|打印[了过])|没打印"
+)
+"""做了一份登记表 tells what has been done about a problem."""
 _THIS_ONE = phrase("^(?:那?你?把)?这[个些](?![支月季])")
 _ANY_FILE = Understanding((Reading(Intent.EXPORT),))
 _OF_ONE_DAY = frozenset({"sign_in", "minutes"})
@@ -75,17 +82,18 @@ def _is_wanted(said: Said, usual: Understanding) -> bool:
     intents = {one.intent for one in usual.readings}
     if _NO_FILE.search(said.words) or forwarded(said.source) or Intent.REFUSE_SECRET in intents:
         return False
-    if intents == {Intent.EXPORT}:
+    if intents == {Intent.EXPORT} and not (usual.asked and _IS_REPORTED.search(said.words)):
         return len(usual.readings) == 1 and ("document" in usual.readings[0].slots or not said.has(_THIS_ONE))
     if intents == {Intent.HELP} and may_be_of_nothing_kept(said.source) and of_nothing_kept(said, _ANY_FILE):
         return False
     is_plain = usual.asked is None and usual.sure is Sure.QUITE
-    if is_plain and (
-        len(intents) > 1 and usual.parts and usual.parts[-1].understanding.readings[0].slots.get("document")
-    ):
-        return False  # beside another matter
-    if intents & WRITES and (
-        said.has(_TELLS_OTHERS) or (usual.asked is None and intents & (WRITES - {Intent.NOTIFY}))
+    has_its_own_part = is_plain and any("document" in one.slots for one in usual.readings)
+    is_a_deed = usual.asked is None and intents & (WRITES - {Intent.NOTIFY})
+    if (
+        has_its_own_part
+        or is_a_deed
+        or _IS_REPORTED.search(said.words)
+        or (intents & WRITES and said.has(_TELLS_OTHERS))
     ):
         return False
     if not _NAMES_A_FILE.search(said.words):
@@ -131,7 +139,8 @@ def _period(said: Said, document: str) -> dict[str, str] | None:
         year = said.year()
         return {"from": f"{year}-01-01", "to": f"{year}-12-31"} if year and year <= said.today.year else None
     if document not in _OF_ONE_DAY:
-        return said.span(Tense.PAST) if said.first(PERIOD) is not None else None
+        period = said.span(Tense.PAST) if said.first(PERIOD) is not None else None
+        return period if period is not None and period["from"] <= str(said.today) else None
     said = said.part(_WHEN_IT_IS_NEEDED.sub("", said.text)) if document != "sign_in" else said
     past, coming = said.span(Tense.PAST), said.span(Tense.FUTURE)
     is_soon = (
@@ -145,6 +154,11 @@ def _period(said: Said, document: str) -> dict[str, str] | None:
 _POINTS_BACK = phrase("他们|该支部|同一|[这那][个些天次回]|还是|一并|配套")
 _THE_SAME_TIME = phrase("同一?(?:时间|期)|[这那][天次回]|照此|这[个些]")
 _ALL_AGAIN = phrase("全院|全部|所有")
+_NARROWS = phrase("^(?!.*(?:不用了|再看)).*(?:[也只就再要换是呢]|给我)")
+_BESIDE_WHAT_IS_NAMED = phrase(
+    f"{BRANCH}|{PERIOD}|{DAY}|{NUMBER}|太[多长大]了?|不[是要用对]|[说打]错了|就?(?:行|好|可以|够)了?|即可|麻烦|保留|全院|刚才|哎呀|一[下并]|[那这][个张]?|[我你请把的了呢吧啊也只就再要看给发导来是换成份张个，。 ]"
+)
+LEFT_OVER = 1
 AFTER_A_FILE = 0.35
 """So much less has to speak for a file where one has just been sent."""
 
@@ -166,9 +180,13 @@ def going_on(said: Said, usual: Understanding, before: Reading) -> Reading | Non
         return None
     now, is_the_same = wanted(said, document, read if "document" in read.slots else None), document == last
     keeps_branch = (
-        (is_the_same or said.has(_POINTS_BACK)) and said.first(BRANCH) is None and not said.has(_ALL_AGAIN)
+        (is_the_same or _POINTS_BACK.search(said.words))
+        and said.first(BRANCH) is None
+        and not _ALL_AGAIN.search(said.words)
     )
-    keeps_time = (is_the_same and ("branch" in now.slots or names_none(said))) or said.has(_THE_SAME_TIME)
+    keeps_time = (is_the_same and ("branch" in now.slots or names_none(said))) or _THE_SAME_TIME.search(
+        said.words
+    )
     kept = {
         name: before.slots[name]
         for name, keeps in (("branch", keeps_branch), ("period", keeps_time))
@@ -194,7 +212,11 @@ def _after_a_file(said: Said, usual: Understanding, last: str) -> str | None:
         return None
     is_an_answer = is_plain and intent not in (Intent.OTHER, Intent.EXPORT, Intent.NOTIFY)
     least = BESIDE_A_DEED if is_an_answer else BESIDE_NOTHING - AFTER_A_FILE
-    only_narrows = best == SAME and weight > 0 and not is_an_answer
+    only_narrows = len(_BESIDE_WHAT_IS_NAMED.sub("", said.text)) <= LEFT_OVER and _NARROWS.search(said.words)
+    if _IS_REPORTED.search(said.words) or (
+        best == SAME and not only_narrows and described.wish(said) < BESIDE_A_DEED
+    ):
+        return None
     if intent is not Intent.EXPORT and not only_narrows and described.wish(said) < least:
         return None
     if best not in (SAME, ANOTHER_KIND) and weight > KNOWN:

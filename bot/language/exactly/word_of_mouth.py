@@ -7,7 +7,9 @@ from bot.language.intents import Intent, Understanding
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
 
-BY_WORD_OF_MOUTH = "word of mouth"
+BY_WORD_OF_MOUTH, PRAISE = "word of mouth", "praise"
+_PRAISES = phrase("亮点|表扬|值得(?:推广|肯定|学习)|做得(?:很|挺|真|非常)?(?:不错|好)")
+_BLAMES = phrase("但|不过|就是|只是|[没未缺少差]|不(?!错)|问题|整改|过于|太")
 _NOT_ISSUED = phrase(
     "(?:[，。 ]|口头(?:提醒|指出|说)(?:一?下|过)?了?)(?:这[次个回]|[就先也])*"
     "(?:(?:不[用必再予]?|别|没必要)给?(?:他们)?(?:[下发列开进上]入?(?:问题)?清?单|下达|(?:[记算列][成为入作]?|作为|当)问题(?:登记|下达)?|记(?=了))"
@@ -25,6 +27,8 @@ def only_by_word_of_mouth(
 ) -> Understanding | None:
     """That he has been through the branch still stands."""
     is_a_fault = any(one.intent is Intent.ADD_FINDING for one in read.readings)
+    if is_a_fault and len(read.readings) == 1 and _PRAISES.search(text) and not _BLAMES.search(text):
+        return Understanding((reading(Intent.OTHER, kind=PRAISE),))
     if not is_a_fault or not _NOT_ISSUED.search(text) or _SOME_IS_ISSUED.search(text):
         return None
     branches = branches_named(whole(text))

@@ -168,9 +168,25 @@ def _note(said: Said, readings: Readings) -> Readings:
     if others or (one.intent is Intent.NOTIFY and (not reminds or "date" not in one.slots)):
         return readings
     note = from_first_to_last(said, free_words(said, Told.REMINDER if reminds else Told.ITEM, readings))
+    if _ONLY_TO_BE_REPORTED.fullmatch(note) and (done := said.words.partition(f"，{note}")[0]) != said.words:
+        return (_with(one, {"note": done}),)
+    first, *more = str(one.slots.get("note", "")).split("，")
+    if reminds and more and note and note in "，".join(more) and _follows_the_wish(said, first):
+        return (_with(one, {"note": first.rstrip("哈啊呀吧哦")}),)  # not what is said beside it
     if reminds and note.endswith(("还有", "和", "跟", "以及")):
         return readings
     return (_with(one, {"note": _from_a_whole_word(said, one, note)}),) if note else readings
+
+
+_ONLY_TO_BE_REPORTED = phrase(
+    "[那这][条个项](?:整改|问题)?(?:可以|能|给我|帮我)?(?:报|提交|销号)[^，。]{0,4}"
+)
+
+
+def _follows_the_wish(said: Said, words: str) -> bool:
+    return (
+        len(words) > 1 and f"提醒我{words}" in said.words and not words.startswith(("一", "下", "哈", "啊"))
+    )
 
 
 def _from_a_whole_word(said: Said, one: Reading, note: str) -> str:

@@ -9,6 +9,7 @@ from bot.language.marking.cues import Shade
 class ProblemCue(Shade):
     CLOSED_BY_MISTAKE = "(?:撤[销回]|取消)[^，。]{0,12}的销号|的销号[^，。]{0,3}撤|(?:给|就|怎么)销号了?[^。]{0,6}撤[回销]|销(?:号销)?错|不该销"
     PROOF = "材料|照片|佐证"
+    WEAK_SPOTS = "问题(?:出)?在哪|主要问题|短板|差在哪"
     HISTORY = "谁[提查发验来负]|[由归]谁|怎么(?:[写说改报]|整改)的|责任人|[写说]的(?:什么|啥)|(?:为[啥什]么?|咋|怎么)[^，。]{0,4}(?:退|打回)|理由|延过?期|异议|具体"
     """谁提的, 延过期没有: no line of a list tells that."""
     WHO_ANSWERS_FOR_IT = "责任人|谁负责"
