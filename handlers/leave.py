@@ -15,6 +15,7 @@ from bot.conversation.leave_ruled import INSTEAD_OF_RULING
 from bot.conversation.router import Audience, Message, Proposal, Question, Router
 from bot.conversation.slots import day_of, event_of
 from bot.conversation.spoken_of import shown_last
+from bot.conversation.verdicts import other_requests
 from bot.conversation.which_problem import people_named
 from bot.domain import permissions
 from bot.domain.activity import Event, Leave, Presence, Reason
@@ -110,6 +111,7 @@ def approve(message: Message, work: Work) -> Reply | Proposal | Question:
         return _to_decide(message, meant, "批准请假", undone)
     done = [leave.approve(work, message.house, message.sender, one, message.at) for one in meant]
     stays = "".join(_record_stays(message, one, work) for one in done)
+    stays += other_requests(message, work)
     return Reply(_done(done, _GRANTED, undone) + stays, done="已批准", aside=_decided())
 
 

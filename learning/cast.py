@@ -1,4 +1,4 @@
-"""What teaches which part a name or a day plays (bot/language/weighed/cast.py).
+"""What teaches which part a name, a day, an hour or a room plays (bot/language/weighed/cast.py, replanning.py).
 
 python -m learning.cast    writes the weights
 """
@@ -7,15 +7,17 @@ from collections.abc import Iterator, Sequence
 from pathlib import Path
 
 from bot.language.marking.said import Said
-from bot.language.weighed import cast
+from bot.language.weighed import cast, replanning
 from bot.language.weighed.cast import Bound, Recorded
 from bot.language.weighed.weighing import YES, Noticed
 from learning import house, stories
 from learning.further import made_from, write, yes_or_no
 from learning.tables import Lesson, learnt
 
-FACT, FAINT = 0.2, {cast.CONCERNED: 0.22, cast.HOW: 0.33, cast.BOUNDS: 0.26}
+FACT, FAINT = 0.2, {cast.CONCERNED: 0.22, cast.HOW: 0.33, cast.BOUNDS: 0.26, replanning.TABLE: 0.22}
 RECORDED = dict(zip("假缺迟到不换也", Recorded, strict=True))
+KINDS = ("names", "days", "plans")
+NEW = "新早晚"
 BOUNDS = dict(zip("起止回 ", Bound, strict=True))
 
 
@@ -37,11 +39,19 @@ def of_days(files: Sequence[Path]) -> Iterator[tuple[Said, dict[int, Bound]]]:
             yield said, {at: BOUNDS[labels.get(at, " ")] for at in cast.days(said)}
 
 
+def of_plans(files: Sequence[Path]) -> Iterator[Lesson]:
+    for said, labels in _labelled(files):
+        new = {at for at, label in labels.items() if label in NEW}
+        each = replanning.values(said)
+        if new <= {one.end() - 1 for one in each}:
+            yield from (yes_or_no(replanning.of_a_value(said, one), one.end() - 1 in new) for one in each)
+
+
 def _lesson(noticed: Noticed, answer: str) -> Lesson:
     return Lesson("", tuple(noticed[0]), tuple(noticed[1]), answer)
 
 
-def tables(names: Sequence[Path], days: Sequence[Path]) -> Iterator[tuple[str, bytes]]:
+def tables(names: Sequence[Path], days: Sequence[Path], plans: Sequence[Path]) -> Iterator[tuple[str, bytes]]:
     each = [
         (said, at, how.get(who)) for said, how in of_people(names) for who, at in cast.people(said).items()
     ]
@@ -55,14 +65,19 @@ def tables(names: Sequence[Path], days: Sequence[Path]) -> Iterator[tuple[str, b
         for (at, one), last in zip(its.items(), [Bound.NONE, *its.values()], strict=False)
     ]
     yield cast.BOUNDS, learnt(bounds, FACT, fingerprint(), FAINT[cast.BOUNDS])
+    yield (
+        replanning.TABLE,
+        learnt(list(of_plans(plans)), FACT, fingerprint(), FAINT[replanning.TABLE], only=YES),
+    )
 
 
 def fingerprint() -> str:
-    return made_from([*stories.files("names"), *stories.files("days")], (cast.__file__, __file__))
+    files = [file for kind in KINDS for file in stories.files(kind)]
+    return made_from(files, (cast.__file__, replanning.__file__, __file__))
 
 
 def main() -> None:
-    for table, packed in tables(stories.files("names"), stories.files("days")):
+    for table, packed in tables(*map(stories.files, KINDS)):
         write(table, packed)
 
 

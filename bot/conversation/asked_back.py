@@ -9,10 +9,11 @@ from bot.conversation.router import Message
 from bot.conversation.todays_meeting import by_who_signed_in
 from bot.language.cards import what_was_asked
 from bot.language.cards.choosing import offered, wanted
+from bot.language.context.openers import is_its_topic
 from bot.language.context.pointing import only_a_number
 from bot.language.exactly.gists import has_gist
 from bot.language.exactly.whose_problem import branches_named
-from bot.language.intents import Intent, Reading, Settled, Settles, Sure, Understanding, Waiting
+from bot.language.intents import Asked, Intent, Reading, Settled, Settles, Sure, Understanding, Waiting
 from bot.language.marking import mood
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
@@ -40,6 +41,8 @@ def answer(message: Message, alone: Understanding, question: Pending, work: Work
             return Settled(Settles.ANSWER, whole)
     if waits.fills or waits.name_into or offered(message.text, waits) is not None:
         return None
+    if with_its_topic := _of_the_meeting(alone, said, waits):
+        return with_its_topic
     if taken_off := what_was_asked.points_taken_off(said, waits):
         return Settled(Settles.ANSWER, (taken_off,))
     words = what_was_asked.respelled(said, waits) or _by_what_it_is_of(message, said, waits, work)
@@ -52,6 +55,16 @@ def answer(message: Message, alone: Understanding, question: Pending, work: Work
         words = words or (message.text if usual and _is_all_that_was_asked(usual, waits) else "")
     found = _settled(message, words, waits) if words else None
     return found and replace(found, readings=tuple(map(shown_first, _of_each_branch(said, waits, found))))
+
+
+def _of_the_meeting(alone: Understanding, said: Said, waits: Waiting) -> Settled | None:
+    """What was studied there is told before what was asked for; that is asked once more."""
+    (meeting, *others), told = waits.readings, alone.readings[0]
+    is_a_study = len(alone.readings) == 1 and told.intent is Intent.LOG_STUDY and "topic" in told.slots
+    if others or meeting.intent is not Intent.LOG_MEETING or not is_a_study or not is_its_topic(said):
+        return None
+    more = Reading(meeting.intent, {**meeting.slots, "topic": said.words})
+    return Settled(Settles.ANSWER, (more,), Asked(waits.question, waits.choices))
 
 
 def _settled(message: Message, words: str, waits: Waiting) -> Settled | None:

@@ -1,6 +1,7 @@
 """Who is said not to have come, and had asked for leave, was on leave: 除了张明都来了."""
 
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from datetime import date
 
 from bot import wording
@@ -24,6 +25,9 @@ def with_known_leave(
         silent: of whom nothing was said; they are on leave if they asked for it and did not sign in.
     """
     slots = message.slots
+    if isinstance(slots.get("absent"), int) and "leave" not in slots and message.says(Cue.THOSE_ON_LEAVE):
+        slots = {("leave" if name == "absent" else name): value for name, value in slots.items()}
+        message = replace(message, slots=slots)
     absent, shown = slots.get("absent", []), slots.get(EXCUSED, [])
     if not message.confirmed and isinstance(slots.get("leave"), int) and isinstance(absent, list):
         return _so_many_by_name(message, work, branch, event, on)
@@ -51,7 +55,7 @@ def _so_many_by_name(
     slots, came = message.slots, signed_in(message, work, branch, event, on)
     due = (
         due_people(message.roster, event, branch, on, slots.get("group"))
-        if message.says(Cue.BUT_FOR_LEAVE)
+        if message.says(Cue.BUT_FOR_LEAVE) or message.says(Cue.THOSE_ON_LEAVE)
         else ()
     )
     asked = {

@@ -6,26 +6,22 @@ words is always shown first.
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
-from datetime import date
 
-from bot import wording
 from bot.affairs import study
-from bot.affairs.plans import COMING, agenda
 from bot.chat import Reply
 from bot.conversation import repeating, waiting
 from bot.conversation.for_others import shown_first
 from bot.conversation.handling import together
-from bot.conversation.just_planned import last_plan
 from bot.conversation.leave_shifted import with_other_bounds
+from bot.conversation.plan_in_hand import left_open, moved
 from bot.conversation.read_anew import is_his_own
 from bot.conversation.router import Message
 from bot.conversation.settled import what_comes_of_it
 from bot.conversation.utterance import Readings, Utterance
 from bot.conversation.who_is_concerned import on_its_card
 from bot.domain import permissions
-from bot.domain.activity import EVENT_NAMES, Activity, State
-from bot.language.cards.some_of import still_open
-from bot.language.context import made_good, moved_again, replies, scored_again
+from bot.domain.activity import Activity
+from bot.language.context import made_good, replies, scored_again
 from bot.language.context.dues_stand import DuesStand, how_they_stand, may_tell_of_dues, months_in, names_them
 from bot.language.intents import WRITES, Intent, Reading, Settled, Settles, Understanding
 from bot.language.marking.days import Tense
@@ -143,83 +139,6 @@ def _is_of_another_day(said: Said, missed: Activity) -> bool:
     return any(one is not None and not missed.held_on <= one <= said.today for one in days)
 
 
-def _moved(turn: Utterance) -> Readings:
-    message, said, card = turn.message, turn.said, turn.on_the_card(Intent.MOVE_MEETING)
-    if len(card) == 1 and (less := _without_what_stays(said, card[0])):
-        return (less,)
-    if (
-        not message.sender.offices
-        or not moved_again.may_move_it(said.words)
-        or turn.card != card
-        or len(card) > 1
-    ):
-        return ()
-    plan = None if turn.is_plainly_something_but(*_TAKEN_FOR_A_MOVE) else _plan_in_hand(turn)
-    if plan is None:
-        return ()
-    so_far = card[0].slots if card else {}
-    on = date.fromisoformat(so_far["to"]) if "to" in so_far else plan.held_on
-    time, place = so_far.get("time", plan.starts_at or ""), so_far.get("place", plan.place)
-    any_reason = not card and all(one.intent is Intent.OTHER for one in turn.plainly)
-    now = moved_again.as_it_is_to_be(said, on, time, place, any_reason=any_reason)
-    which = {"event": plan.event.value, "date": plan.held_on, "group": plan.group}
-    return (reading(Intent.MOVE_MEETING, **{**so_far, **which, **now}),) if now else ()
-
-
-def _without_what_stays(said: Said, card: Reading) -> Reading | None:
-    """Where something else on the card still changes."""
-    stays = moved_again.what_stays(said)
-    left = {name: value for name, value in card.slots.items() if name != stays}
-    return (
-        Reading(card.intent, left) if stays in card.slots and left.keys() & {"to", "time", "place"} else None
-    )
-
-
-_TAKEN_FOR_A_MOVE = (Intent.MOVE_MEETING, Intent.AMEND, Intent.REOPEN_ITEM, Intent.PLAN_ITEM)
-
-
-def _plan_in_hand(turn: Utterance) -> Activity | None:
-    """That of the card; else the one that he has just changed, or been told of."""
-    message, said, today = turn.message, turn.said, turn.message.today
-    day = moved_again.day_named(said)
-    coming = [
-        one
-        for one in agenda(turn.work, message.house, message.sender.branch, today, today + COMING)
-        if one.state is State.PLANNED or not one.id
-        if said.event_code() in (None, one.event)
-        and day in (None, one.held_on)
-        and said.group() in (None, one.group)
-        if permissions.may_log(message.sender, one, today)
-    ]
-    if turn.card:
-        slots = turn.card[0].slots
-        meant = [
-            one
-            for one in coming
-            if (one.event, str(one.held_on), one.group)
-            == (slots.get("event"), slots.get("date"), slots.get("group"))
-        ]
-        return next(iter(meant), None)
-    last, shown = last_plan(message, turn.work), turn.shown
-    told_of = [one for one in coming if wording.day(one.held_on) in shown and EVENT_NAMES[one.event] in shown]
-    if said.event() is not None and day is None and len(coming) > 1:
-        return last if last in told_of and replies.has_moved(shown) else None
-    is_the_only_one = said.event() is not None and turn.alone.readings[0].intent is not Intent.MOVE_MEETING
-    if last in told_of or (last in coming and is_the_only_one):
-        return last
-    return told_of[0] if len(told_of) == 1 and replies.tells_of_plans(shown) else None
-
-
-def _left_open(turn: Utterance) -> Readings:
-    card = turn.on_the_card(Intent.PLAN_MEETING)
-    undecided = still_open(turn.said, card[0].slots) if len(card) == 1 else ""
-    less = (
-        Reading(one.intent, {name: value for name, value in one.slots.items() if name != undecided})
-        for one in card
-    )
-    return tuple(less) if undecided else ()
-
-
 def _scored(turn: Utterance) -> Readings:
     message, card = turn.message, turn.on_the_card(Intent.GRADE)
     if not message.sender.roles or turn.card != card or not scored_again.may_go_on_scoring(turn.said.words):
@@ -250,8 +169,8 @@ def _scored(turn: Utterance) -> Readings:
 _MATTERS: tuple[Callable[[Utterance], Readings], ...] = (
     _dues,
     _made_up,
-    _moved,
-    _left_open,
+    moved,
+    left_open,
     _scored,
     on_its_card,
     with_other_bounds,

@@ -37,6 +37,9 @@ A_MONTH = timedelta(days=31)
 _SAYS_LITTLE = frozenset({None, "remark", "simpler", "more what", "will come", "human"})
 _RESEMBLE = frozenset({None, "paid", "paying", "will_come", "hand_in", "forms"})
 _ITS_DEED = {Demand.PLEDGE: Intent.LOG_ACTIVITY, Demand.MAKE_UP: Intent.MAKE_UP, Demand.DUES: Intent.LOG_DUES}
+_TOLD_OF_OTHERS = frozenset(
+    {Intent.LOG_TALK, Intent.LOG_MEETING, Intent.LOG_ACTIVITY, Intent.LOG_DUES, Intent.EXPORT}
+)
 _MAY_BE_OF_IT = OF_ITEMS | {*_ITS_DEED.values(), Intent.AMEND, Intent.APPROVE, Intent.LOG_STUDY}
 
 
@@ -101,6 +104,12 @@ def _has_its_own_subject(it: Answering, read: Reading) -> bool:
         return True
     if read.slots.get("kind") == "human" and "branch" in read.slots:
         return True  # 七支部书记是谁
+    if "item" in read.slots or (
+        (read.intent in _TOLD_OF_OTHERS or read.slots.get("what") == "paid")
+        and len(it.said.words) > A_WORD
+        and not it.said.says(Cue.IS_A_VERDICT)
+    ):
+        return True  # 昨天找高翔聊了聊 is not of his leave
     if it.stance is Stance.AGREES or pushes.may_be_of_a_request(it.said):
         return False
     is_read = read.intent not in (Intent.OTHER, Intent.APPROVE, Intent.REFUSE, Intent.LEAVE)

@@ -1,7 +1,8 @@
 """What somebody says of requests that wait for his word, in his own words: 刘洋的假我替他批了."""
 
 from bot import wording
-from bot.affairs import leave_requests
+from bot.affairs import decisions, leave_requests
+from bot.affairs.decisions import Matter
 from bot.conversation.for_others import shown_first
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import shown_last
@@ -73,3 +74,10 @@ def _all_but(message: Message, said: Said, work: Work) -> Understanding | None:
     readings = tuple(Reading(Intent.APPROVE, {"what": "leave", "name": name}) for name in others)
     question = f"需要批准{wording.listed(others)}的请假，{wording.listed(named)}的先不批吗？{SAY_YES}"
     return Understanding(readings, Asked(question)) if others else None
+
+
+def other_requests(message: Message, work: Work) -> str:
+    """都同意 grants leave, and nothing else that waits for his word."""
+    waiting = decisions.of(work, message.sender, message.today) if message.slots.get("name") == "all" else []
+    many = sum(one.matter is Matter.EXTENSION for one in waiting)
+    return f"另有{many}项延期申请还没有批，要批请说“同意延期”。" if many else ""

@@ -44,6 +44,7 @@ from bot.conversation.logged_before import chair_to_come, of_a_logged_one
 from bot.conversation.made_up import which_were_made_up
 from bot.conversation.meeting_shown import of_the_meeting_shown
 from bot.conversation.one_breath import of_its_records
+from bot.conversation.openers import as_it_is_begun
 from bot.conversation.over_a_problem import as_its_stage_tells
 from bot.conversation.plan_named import (
     as_it_was_planned,
@@ -84,6 +85,8 @@ def _however_read(way: Callable[[Message, Said, Work], Understanding | None]) ->
 
 TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     another_file,
+    as_it_is_begun,
+    talk_again.day_behind_it,
     lambda message, _alone, _said, work: of_those_shown(message, work),
     alarms.as_it_is_meant,
     just_before.in_the_same_week,

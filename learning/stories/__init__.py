@@ -3,6 +3,7 @@
 files-*   the key of a document, and the wish for it
 names-*   behind who is concerned, how he is to stand: 王芳查出来高翔[缺]没到
 days-*    behind a day, that a leave is now to begin or end with it: 买的23号[起]的票
+plans-*   behind a day, hour or room, that a meeting is now to have it: 302坐不下，换大会议室[新]
 """
 
 import re

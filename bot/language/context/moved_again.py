@@ -4,7 +4,7 @@ Every day, hour and room in the message is either turned down, left as it is, or
 """
 
 import re
-from datetime import date
+from datetime import date, timedelta
 
 from bot.language.cards.new_values import new_time
 from bot.language.intents import Values
@@ -15,12 +15,12 @@ from bot.language.phrase import phrase
 from bot.language.slots.changes import in_that_week
 from bot.language.slots.places import on_another_floor
 from bot.language.slots.restating import SHIFTED
+from bot.language.weighed.replanning import ROOM, wanted
 
 LONGEST = 50
 
-_ROOM = f"(?:{NUMBER}[楼层]的?)?(?:第?{NUMBER}号?|{EVENT}(?=会议室))?[大小]?(?:党员|党建)?(?:会议室|活动室|图书室|阅览室|报告厅|法庭|审判庭|礼堂|教室|接待室|调解室)"
 _VALUE = phrase(
-    f"(?P<place>{_ROOM}|{NUMBER}楼|(?<=[到去换上在]){NUMBER}(?=$|[，。 吧开]))|(?P<time>{TIME})|(?P<day>{DAY})|(?P<shift>{SHIFTED.pattern})"
+    f"(?P<place>{ROOM}|{NUMBER}楼|(?<=[到去换上在]){NUMBER}(?=$|[，。 吧开]))|(?P<time>{TIME})|(?P<day>{DAY})|(?P<shift>{SHIFTED.pattern})"
 )
 _WANTED = phrase(
     f"(?:[改换挪移推调放搬](?:整|迟)?[到至成为在回去返]?|[回去搁]|(?<![早晚马加])上|定[了在]?|还是|还用|按|提前到|那就)(?:原来的|[， ]|{PART}|吧|{DAY}|{TIME}|在)*$"
@@ -126,6 +126,8 @@ def _says_no_more(text: str) -> bool:
 
 
 def _value(said: Said, found: re.Match[str], on: date, time: str, place: str) -> Values:
+    if found["place"] and re.match("就?不[变动]", found.string[found.end() :]):
+        return {}
     if found["place"]:
         room = on_another_floor(place, said.marks.plain(found[0]))
         if room.isdigit() and len(room) != len("302"):
@@ -138,3 +140,54 @@ def _value(said: Said, found: re.Match[str], on: date, time: str, place: str) ->
     hour = new_time(said.part("".join(half) + found[0]), {"time": time} if time else {})
     is_of_days = found["shift"] and said.marks.value(re.findall(LENGTH, found[0])[0]).days
     return {"time": hour} if hour and not is_of_days else {}
+
+
+LONGER, NEAR, SURELY = 70, 4, 0.15
+_NO_CHANGE = phrase(
+    f"{BRANCH}|{ITEM}|通知|告诉|转告|提醒|说一声|[主议]题|内容|主讲|请假|的假|(?<!庭)取消|不是[^，。]{{0,2}}{EVENT}|不开了|撤|签到|整改|期限|延期|[吗么谁？]|哪[天个里儿]|几[点号]|能不能|行不行|是不是"
+    "|如果|要是|的话|开[完过]了|再开|[也还]开|另外|加一|也放|也挪|不动的"
+)
+_SOONER = phrase("[早前提]")
+
+
+def may_be_weighed(said: Said) -> bool:
+    return len(said.words) <= LONGER and not said.has(_NO_CHANGE) and not _names_another(said)
+
+
+def as_weighed(said: Said, on: date, time: str, place: str) -> Values:
+    """The same as `as_it_is_to_be`, in whatever words; of each kind the value for which most speaks."""
+    weighed = sorted(wanted(said), key=lambda one: one[1])
+    best = {str(found.lastgroup): found for found, weight in weighed if weight > 0}
+    if not best or weighed[-1][1] < SURELY:
+        return {}
+    now: Values = {}
+    if found := best.get("R"):
+        now["place"] = on_another_floor(place, said.marks.plain(found[0]))
+    if found := best.get("D"):
+        day = in_that_week(said, said.marks.value(found[0]), on, said.part(found[0]).glance(Tense.FUTURE))
+        now["to"] = day.isoformat() if day is not None and day >= said.today else None
+    if found := best.get("T"):
+        half = re.findall(f"({PART})[吧， ]*$", said.text[: found.start()])
+        now["time"] = new_time(said.part("".join(half) + found[0]), {"time": time} if time else {})
+    if found := best.get("L"):
+        now = _by_so_much(said, found, on, time) | now
+    as_it_is = {"to": on.isoformat(), "time": time, "place": place}
+    return {name: one for name, one in now.items() if one != as_it_is[name]} if all(now.values()) else {}
+
+
+def _by_so_much(said: Said, found: re.Match[str], on: date, time: str) -> Values:
+    is_sooner = _SOONER.search(said.text[max(0, found.start() - NEAR) : found.start()]) is not None
+    if days := said.marks.value(found[0]).days:
+        day = on + timedelta(days=-days if is_sooner else days)
+        return {"to": day.isoformat() if day >= said.today else None}
+    return {
+        "time": new_time(
+            said.part(f"{'提前' if is_sooner else '推后'}{found[0]}"), {"time": time} if time else {}
+        )
+    }
+
+
+def day_of_the_meeting(said: Said) -> date | None:
+    """明天四点都在庭上，学习改到五点: a day that is named, and is not the new one."""
+    others = [found[0] for found, weight in wanted(said) if found["D"] and weight <= 0]
+    return day_named(said) or (said.part(others[0]).glance(Tense.FUTURE) if others else None)

@@ -96,7 +96,14 @@ _ALL_DONE = phrase(
 )
 
 
+_TO_BE_SENT_IN = phrase("(?:^|[，。 ])(?:请|[帮给]我|可以|都)*(?:[报交]上去|提交|上报)[吧了。]*$")
+
+
 def all_done_and_how(words: str) -> tuple[int, str] | None:
     """三条都改完了，…: how many, and what was done; None where there is a but."""
     found = _ALL_DONE.fullmatch(words)
-    return (small(found[1].replace("两", "二")), without_numbers(found[2])) if found else None
+    if found is None:
+        return None
+    return small(found[1].replace("两", "二")), _TO_BE_SENT_IN.sub(
+        "", without_numbers(found[2])
+    ) or "已整改完成"

@@ -177,7 +177,7 @@ def what_he_has_not_said(new: Said, told: Values) -> Asked | None:
     """党员大会改下午; 换个地方"""
     if told.get("time", "") is None:
         return Asked("请问改到几点？", lacks="time")
-    if not told and re.fullmatch("[改换]个?(?:地方|地点|会议室)吧?。?", new.words):
+    if not told and re.fullmatch("要?[改换]个?(?:地方|地点|会议室|房间|屋)吧?。?", new.words):
         return Asked("请问改到哪里？", fills="place")
     is_open = not told and re.fullmatch("改(?:一?下|个?时间)吧?。?", new.words)
     return Asked("请问改到哪一天、几点？", lacks="date") if is_open else None

@@ -45,7 +45,7 @@ _HE = phrase("(?<!其)[他她]")
 _CLAUSE_ENDS = phrase("[，。；！？ /]")
 
 
-def _around(before: str, behind: str, kind: str) -> Iterator[str]:
+def around(before: str, behind: str, kind: str) -> Iterator[str]:
     """What stands beside a mark counts by its place; what stands further off, by its side."""
     before, behind = f"^{before}", f"{behind}$"
     its_own = behind.split(kind)[0][:FAR]
@@ -72,7 +72,7 @@ def _beside_him(text: str, places: Sequence[int]) -> list[str]:
     for at in places:
         row = _ROW_BEHIND.match(text, at + 1)
         behind = row[0] if row and not row[0].startswith("跟") else ""
-        words += _around(_ROW_BEFORE.sub("", text[:at]), text[at + 1 + len(behind) :], "N")
+        words += around(_ROW_BEFORE.sub("", text[:at]), text[at + 1 + len(behind) :], "N")
     return words
 
 
@@ -134,7 +134,7 @@ def of_a_day(said: Said, at: int, last: Bound) -> Noticed:
         text[one] = "D"
     before, behind = "".join(text[:at]), "".join(text[at + 1 :])
     words = [
-        *_around(before, behind, "D"),
+        *around(before, behind, "D"),
         *(f"…{one}" for one in pieces(behind.partition("D")[2][:NEAR], 1)),
         *(f"≪{one}" for one in pieces(before[:-NEAR][-FAR:], 1)),
         f"{behind[-2:]}$",

@@ -1,0 +1,56 @@
+"""Who only says what he is about to do is asked for the rest [decision 114]."""
+
+from bot.conversation import whom
+from bot.conversation.just_planned import last_plan
+from bot.conversation.push_answered import noted
+from bot.conversation.router import Message
+from bot.conversation.spoken_of import FRESH
+from bot.domain.permissions import may_rank
+from bot.language.context import openers
+from bot.language.exactly.addressing import ALL, PASSED_ON, TO
+from bot.language.intents import Asked, Intent, Understanding
+from bot.language.marking.said import Said, reading
+from bot.language.slots.nudging import WORDS
+from bot.store.work import Work
+
+
+def as_it_is_begun(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
+    by = message.sender
+    if message.address.chat or any(WORDS in one.slots for one in alone.readings):
+        return None
+    if openers.begins_his_study(said.words):
+        return noted("好的，请说学了什么、多久，如“昨天自学党章一小时”。")
+    if (
+        (words := openers.opinion(said.words)) is not None
+        and not by.roles
+        and (secretary := whom.secretary(message))
+    ):
+        told = reading(
+            Intent.NOTIFY, what="event", names=[secretary], **{TO: PASSED_ON, WORDS: words or None}
+        )
+        asked = Asked(f"请讲。确认后我以您的名义原样转告支部书记{secretary}同志。", fills=WORDS)
+        return Understanding((told,), None if words else asked)
+    if may_rank(by) and (words := openers.for_all_branches(said.words)) and not _is_urged(alone, said):
+        return Understanding((reading(Intent.NOTIFY, **{WORDS: words}),))
+    if (
+        openers.begins_a_notice(said.words)
+        and (by.offices or may_rank(by))
+        and _is_of_nothing_yet(message, work)
+    ):
+        to_whom = "各支部书记" if may_rank(by) else "本支部同志"
+        notice = reading(Intent.NOTIFY, what="event", **{TO: None if may_rank(by) else ALL})
+        return Understanding((notice,), Asked(f"请说通知的内容。确认后原样发给{to_whom}。", fills=WORDS))
+    return None
+
+
+def _is_urged(alone: Understanding, said: Said) -> bool:
+    """What they owe has a reminder of ours."""
+    return alone.readings[0].slots.get("what") not in (None, "event") or openers.tells_what_is_owed(
+        said.words
+    )
+
+
+def _is_of_nothing_yet(message: Message, work: Work) -> bool:
+    """After a plan or a list it is the notice of that."""
+    before = work.inbox.last_answer(str(message.address), message.at - FRESH)
+    return last_plan(message, work) is None and before is None

@@ -1,0 +1,113 @@
+"""Loose words that change the planned meeting in hand, or the one that they name [decision 108, 113]."""
+
+from collections.abc import Callable
+from datetime import date
+from functools import partial
+
+from bot import wording
+from bot.affairs.plans import COMING, agenda
+from bot.conversation.just_planned import last_plan
+from bot.conversation.utterance import Readings, Utterance
+from bot.domain import permissions
+from bot.domain.activity import EVENT_NAMES, Activity, State
+from bot.language.cards.some_of import still_open
+from bot.language.context import moved_again, replies
+from bot.language.intents import Intent, Reading, Values
+from bot.language.marking.said import Said, reading
+
+
+def moved(turn: Utterance) -> Readings:
+    """By the rules, where they account for every word; else by the weights, unless the words are plain as they are."""
+    said, card = turn.said, turn.on_the_card(Intent.MOVE_MEETING)
+    if len(card) == 1 and (less := _without_what_stays(said, card[0])):
+        return (less,)
+    if not turn.message.sender.offices or turn.card != card or len(card) > 1:
+        return ()
+    if turn.is_plainly_something_but(*_TAKEN_FOR_A_MOVE):
+        return ()
+    any_reason = not card and all(one.intent is Intent.OTHER for one in turn.plainly)
+    by_rules = partial(moved_again.as_it_is_to_be, any_reason=any_reason)
+    found = _changed(turn, _plan_in_hand(turn), by_rules) if moved_again.may_move_it(said.words) else ()
+    is_plain = any(one.intent is Intent.MOVE_MEETING and "date" in one.slots for one in turn.plainly)
+    if found or is_plain or not moved_again.may_be_weighed(said):
+        return found
+    return _changed(turn, _plan_in_hand(turn) or _plan_named(turn), moved_again.as_weighed)
+
+
+def _changed(
+    turn: Utterance, plan: Activity | None, how: Callable[[Said, date, str, str], Values]
+) -> Readings:
+    if plan is None:
+        return ()
+    so_far = turn.card[0].slots if turn.card else {}
+    on = date.fromisoformat(so_far["to"]) if "to" in so_far else plan.held_on
+    now = how(turn.said, on, so_far.get("time", plan.starts_at or ""), so_far.get("place", plan.place))
+    which = {"event": plan.event.value, "date": plan.held_on, "group": plan.group}
+    return (reading(Intent.MOVE_MEETING, **{**so_far, **which, **now}),) if now else ()
+
+
+def _coming(turn: Utterance, day: date | None) -> list[Activity]:
+    """Those that he may change, of the kind, group and day that he names."""
+    message, said, today = turn.message, turn.said, turn.message.today
+    return [
+        one
+        for one in agenda(turn.work, message.house, message.sender.branch, today, today + COMING)
+        if one.state is State.PLANNED or not one.id
+        if said.event_code() in (None, one.event)
+        and day in (None, one.held_on)
+        and said.group() in (None, one.group)
+        if permissions.may_log(message.sender, one, today)
+    ]
+
+
+def _plan_named(turn: Utterance) -> Activity | None:
+    """The only one of its kind, or that of the day that is named."""
+    if turn.card or turn.said.event() is None:
+        return None
+    each = (_coming(turn, day) for day in (None, moved_again.day_of_the_meeting(turn.said)))
+    return next((coming[0] for coming in each if len(coming) == 1), None)
+
+
+def _without_what_stays(said: Said, card: Reading) -> Reading | None:
+    """Where something else on the card still changes."""
+    stays = moved_again.what_stays(said)
+    left = {name: value for name, value in card.slots.items() if name != stays}
+    return (
+        Reading(card.intent, left) if stays in card.slots and left.keys() & {"to", "time", "place"} else None
+    )
+
+
+_TAKEN_FOR_A_MOVE = (Intent.MOVE_MEETING, Intent.AMEND, Intent.REOPEN_ITEM, Intent.PLAN_ITEM)
+
+
+def _plan_in_hand(turn: Utterance) -> Activity | None:
+    """That of the card; else the one that he has just changed, or been told of."""
+    message, said, day = turn.message, turn.said, moved_again.day_named(turn.said)
+    coming = _coming(turn, day)
+    if turn.card:
+        slots = turn.card[0].slots
+        meant = [
+            one
+            for one in coming
+            if (one.event, str(one.held_on), one.group)
+            == (slots.get("event"), slots.get("date"), slots.get("group"))
+        ]
+        return next(iter(meant), None)
+    last, shown = last_plan(message, turn.work), turn.shown
+    told_of = [one for one in coming if wording.day(one.held_on) in shown and EVENT_NAMES[one.event] in shown]
+    if said.event() is not None and day is None and len(coming) > 1:
+        return last if last in told_of and replies.has_moved(shown) else None
+    is_the_only_one = said.event() is not None and turn.alone.readings[0].intent is not Intent.MOVE_MEETING
+    if last in told_of or (last in coming and is_the_only_one):
+        return last
+    return told_of[0] if len(told_of) == 1 and replies.tells_of_plans(shown) else None
+
+
+def left_open(turn: Utterance) -> Readings:
+    card = turn.on_the_card(Intent.PLAN_MEETING)
+    undecided = still_open(turn.said, card[0].slots) if len(card) == 1 else ""
+    less = (
+        Reading(one.intent, {name: value for name, value in one.slots.items() if name != undecided})
+        for one in card
+    )
+    return tuple(less) if undecided else ()

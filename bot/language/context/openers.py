@@ -1,0 +1,59 @@
+"""发个通知; 我想提个意见; 我要登记自学: people say what they are about to do, and wait to be asked [decision 114]."""
+
+from bot.language.marking.marks import DAY, EVENT, PART
+from bot.language.marking.said import Said
+from bot.language.phrase import phrase
+
+_WANTS = "(?:[请帮替麻烦你，。 ]|给?我|想|要|先|来)*+"
+_END = "[吧啊呀哈。！]*"
+_A_NOTICE = phrase(f"{_WANTS}(?:给?(?:大家|各支部)?)发一?[个条份下]通知{_END}")
+_AN_OPINION = phrase(
+    f"{_WANTS}(?:[给向跟](?:支部|书记|组织))?(?:提一?[个点条]小?(?:意见|建议)|反映一?[个下点](?:问题|情况|意见))(?:{_END}|[，：。 ]+(?P<words>.{{6,}}))"
+)
+_OWN_STUDY = phrase(f"{_WANTS}(?:(?:登记|记录?)一?[下个次]?自学|自学(?:打卡|登记)){_END}")
+_TO_ALL_BRANCHES = phrase(
+    "(?P<words>.{8,}?)[，。 ]+(?:请|帮我)?(?:通知下去|通知(?:一下)?各个?支部(?:书记)?(?:一下)?)[吧。]*"
+)
+
+
+def begins_a_notice(words: str) -> bool:
+    return _A_NOTICE.fullmatch(words) is not None
+
+
+def opinion(words: str) -> str | None:
+    """His words for the secretary; empty where he has only said that he has some."""
+    found = _AN_OPINION.fullmatch(words)
+    return None if found is None else found["words"] or ""
+
+
+def begins_his_study(words: str) -> bool:
+    return _OWN_STUDY.fullmatch(words) is not None
+
+
+def for_all_branches(words: str) -> str:
+    """…，通知下去"""
+    found = _TO_ALL_BRANCHES.fullmatch(words)
+    return found["words"] if found else ""
+
+
+_OWED = phrase("[没未]有?[开登交签报]")
+
+
+def tells_what_is_owed(words: str) -> bool:
+    return _OWED.search(words) is not None
+
+
+_ITS_DAY = phrase(f"{DAY}{PART}?[，。 ](?!.*(?:假|{EVENT}|学|{DAY}))")
+
+
+def begins_with_its_day(said: Said) -> bool:
+    """As a clause of its own, and no other matter follows."""
+    return _ITS_DAY.match(said.text) is not None
+
+
+_HIS_OWN = phrase("我(?!们)|自学|自己")
+
+
+def is_its_topic(said: Said) -> bool:
+    """学习纪律处分条例, while he is being asked about a meeting: no study of his own."""
+    return not said.has(_HIS_OWN) and not said.names_a_day() and said.minutes() is None
