@@ -150,7 +150,8 @@ def _of_a_meeting(message: Message, work: Work) -> Reply | Proposal | Question:
     if meeting is None:
         return Reply(_nothing_planned())
     name = wording.what_and_when(meeting)
-    group = message.slots.get("group") or (by.group if message.says(Cue.OUR_GROUP) else message.circle.group)
+    group = message.slots.get("group") or (by.group if message.says(Cue.OUR_GROUP) else None)
+    group = group or (message.circle.group if message.says(Cue.TELLS_A_GROUP) else None)
     reached = replace(meeting, group=meeting.group or group)
     if message.confirmed:
         text = announcements.with_note(announcements.invitation(meeting), message.slots.get("note", ""))

@@ -63,6 +63,8 @@ def _of_the_meeting(alone: Understanding, said: Said, waits: Waiting) -> Settled
     is_a_study = len(alone.readings) == 1 and told.intent is Intent.LOG_STUDY and "topic" in told.slots
     if others or meeting.intent is not Intent.LOG_MEETING or not is_a_study or not is_its_topic(said):
         return None
+    if "topic" in meeting.slots:
+        return None
     more = Reading(meeting.intent, {**meeting.slots, "topic": said.words})
     return Settled(Settles.ANSWER, (more,), Asked(waits.question, waits.choices))
 

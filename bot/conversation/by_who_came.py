@@ -45,6 +45,12 @@ def as_answered(message: Message, settled: Settled, waiting: Waiting) -> Settled
             now.intent, {name: one for name, one in now.slots.items() if name not in (*_ATTENDANCE, UNNAMED)}
         )
         return Settled(settled.how, (rest,), what_lacks(rest, message.branch))
+    if (
+        not waiting.question
+        and message.says(Cue.ONLY_THE_REST_CAME)
+        and roll.how_many_away(waiting.readings[0].slots)
+    ):
+        return Settled(settled.how, waiting.readings)  # but for those on the card
     is_open = bool(waiting.question) and waiting.readings[0].slots.keys().isdisjoint(_ATTENDANCE)
     return Settled(settled.how, *_as_they_came(message, settled.readings, settled.asked, is_open=is_open))
 

@@ -53,6 +53,7 @@ from bot.language.intents import (
     NONE_OF_THESE,
     SAID,
     SHOWN_FIRST,
+    WRITES,
     Asked,
     Choice,
     Intent,
@@ -275,8 +276,10 @@ def _handled(message: Message, work: Work) -> Reply | Proposal | Question:
     doubt = last_look.doubt(message)
     if doubt in last_look.LEFT_AS_IT_IS:
         return Reply(last_look.LEFT_AS_IT_IS[doubt])
-    if doubt is Wavers.UNSURE or (
-        INSTEAD in message.slots and in_a_group.last_was_done_elsewhere(message, work)
+    if (
+        doubt is Wavers.UNSURE
+        or (message.is_pieced and message.intent in WRITES)
+        or (INSTEAD in message.slots and in_a_group.last_was_done_elsewhere(message, work))
     ):
         message = replace(message, slots={**message.slots, SHOWN_FIRST: True})
     shown_first = SHOWN_FIRST in message.slots and not message.confirmed

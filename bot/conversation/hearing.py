@@ -35,7 +35,7 @@ from bot.language.context.short_way import speaks_for_itself
 from bot.language.context.tacked_on import may_have_an_errand
 from bot.language.context.worries import may_be_of_his_matter, worry
 from bot.language.exactly.gists import has_gist
-from bot.language.intents import Intent, Sure, Understanding
+from bot.language.intents import Intent, Reading, Sure, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.marks import NAME
 from bot.language.marking.problem_cues import ProblemCue
@@ -224,3 +224,8 @@ def words_of(incoming: Incoming) -> str:
         return incoming.text
     kind, _, rest = incoming.tap.key.partition(":")
     return {waiting.CONFIRM: "确认", waiting.CANCEL: "取消", waiting.SAY: rest}.get(kind, "")
+
+
+def unread(incoming: Incoming) -> Reading:
+    """What came without words: a picture or file belongs to something, the rest is small talk."""
+    return Reading(Intent.OTHER if incoming.attachment is None else Intent.ATTACH)

@@ -13,9 +13,10 @@ from bot.conversation import repeating, waiting
 from bot.conversation.for_others import shown_first
 from bot.conversation.handling import together
 from bot.conversation.leave_shifted import with_other_bounds
-from bot.conversation.plan_in_hand import left_open, moved
+from bot.conversation.plan_in_hand import left_open, moved, moved_in_any_words
 from bot.conversation.read_anew import is_his_own
 from bot.conversation.router import Message
+from bot.conversation.second_try import SecondTry, Tried
 from bot.conversation.settled import what_comes_of_it
 from bot.conversation.utterance import Readings, Utterance
 from bot.conversation.who_is_concerned import on_its_card
@@ -36,17 +37,43 @@ OF_ITS_TOPIC = 0.5
 
 def answered(message: Message, alone: Understanding, pending: Pending | None, work: Work) -> Reply | None:
     """None where no such matter is in hand, or the usual reading says the same."""
+    turn = _utterance(message, alone, pending, work)
+    now = next(filter(None, (matter(turn) for matter in _MATTERS)), ()) if turn else ()
+    return _shown(turn, now, pending) if turn and now else None
+
+
+def as_weighed(message: Message, alone: Understanding, work: Work) -> list[SecondTry]:
+    """A change of the plan in hand, for when little else is made of the words: or a head count, of a room's number."""
+    pending = waiting.current(message, work) if message.sender.offices else None
+    is_open = pending is None or pending.expires_at > message.at
+    turn = _utterance(message, alone, pending, work) if message.sender.offices and is_open else None
+    now = moved_in_any_words(turn) if turn else ()
+    if not turn or not now:
+        return []
+
+    def is_needed(usual: Tried) -> bool:
+        return usual.is_poor or (
+            bool(turn.card) and [one.intent for one in usual.waits] == [Intent.LOG_MEETING]
+        )
+
+    return [SecondTry(is_needed, lambda: _shown(turn, now, pending))]
+
+
+def _utterance(
+    message: Message, alone: Understanding, pending: Pending | None, work: Work
+) -> Utterance | None:
     if not message.text or message.address.chat or not is_his_own(message) or alone.parts:
         return None
     card = waiting.waits(pending).readings if pending is not None and pending.shown else ()
-    turn = Utterance(
+    return Utterance(
         message, alone, message.reader.marked(message.text, message.sender, message.at), card, work
     )
-    now = next(filter(None, (matter(turn) for matter in _MATTERS)), ())
-    if not now:
-        return None
+
+
+def _shown(turn: Utterance, now: Readings, pending: Pending | None) -> Reply:
+    message, work = turn.message, turn.work
     if pending is not None and turn.on_the_card(now[0].intent):
-        return what_comes_of_it(message, alone, pending, Settled(Settles.AMEND, now), work)
+        return what_comes_of_it(message, turn.alone, pending, Settled(Settles.AMEND, now), work)
     with work.savepoint():
         now = tuple(shown_first(one) if one.intent in WRITES else one for one in now)
         return together(replace(message, intent=now[0].intent, slots=now[0].slots), now, work)

@@ -17,21 +17,30 @@ from bot.language.marking.said import Said, reading
 
 
 def moved(turn: Utterance) -> Readings:
-    """By the rules, where they account for every word; else by the weights, unless the words are plain as they are."""
+    """By the rules, which account for every word."""
     said, card = turn.said, turn.on_the_card(Intent.MOVE_MEETING)
     if len(card) == 1 and (less := _without_what_stays(said, card[0])):
         return (less,)
-    if not turn.message.sender.offices or turn.card != card or len(card) > 1:
-        return ()
-    if turn.is_plainly_something_but(*_TAKEN_FOR_A_MOVE):
+    if not _may_be_a_move(turn) or not moved_again.may_move_it(said.words):
         return ()
     any_reason = not card and all(one.intent is Intent.OTHER for one in turn.plainly)
-    by_rules = partial(moved_again.as_it_is_to_be, any_reason=any_reason)
-    found = _changed(turn, _plan_in_hand(turn), by_rules) if moved_again.may_move_it(said.words) else ()
-    is_plain = any(one.intent is Intent.MOVE_MEETING and "date" in one.slots for one in turn.plainly)
-    if found or is_plain or not moved_again.may_be_weighed(said):
-        return found
+    return _changed(turn, _plan_in_hand(turn), partial(moved_again.as_it_is_to_be, any_reason=any_reason))
+
+
+def moved_in_any_words(turn: Utterance) -> Readings:
+    """By the weights."""
+    if not _may_be_a_move(turn) or not moved_again.may_be_weighed(turn.said):
+        return ()
     return _changed(turn, _plan_in_hand(turn) or _plan_named(turn), moved_again.as_weighed)
+
+
+def _may_be_a_move(turn: Utterance) -> bool:
+    is_its_card = turn.card == turn.on_the_card(Intent.MOVE_MEETING) and len(turn.card) < 2
+    return (
+        bool(turn.message.sender.offices)
+        and is_its_card
+        and not turn.is_plainly_something_but(*_TAKEN_FOR_A_MOVE)
+    )
 
 
 def _changed(

@@ -59,6 +59,7 @@ class Message:
     quoted: str = ""  # the words of ours that he pointed at
     answers: bool = False  # it only adds what was asked for to what was said before
     turned: bool = False  # he took something back in it, and `text` is what stands
+    is_pieced: bool = False  # `text` is put together of several messages, so nothing is written of it at once
 
     @property
     def today(self) -> date:

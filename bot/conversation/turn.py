@@ -15,6 +15,7 @@ from bot.conversation import (
     faults_changed,
     gone_on,
     in_a_group,
+    in_pieces,
     last_exchange,
     last_question,
     last_year,
@@ -52,16 +53,18 @@ from bot.conversation.card_reworded import (
 )
 from bot.conversation.following_up import has_asked_since, of_our_list, of_the_list
 from bot.conversation.handling import as_it_is_read, own_matter, together
-from bot.conversation.hearing import Heard, Listener, MustWrite, Sense
+from bot.conversation.hearing import Heard, Listener, Sense, unread
 from bot.conversation.in_a_row import InARow
 from bot.conversation.in_private import discreetly, inviting
 from bot.conversation.joining import joined
 from bot.conversation.lapsing import YES_OR_NO, not_lapsed
 from bot.conversation.leave_ruled import relents
 from bot.conversation.no_answer import second_thought
+from bot.conversation.no_question import is_of_what_waits, is_offered
 from bot.conversation.redrafting import with_other_words
 from bot.conversation.router import Message, Router
 from bot.conversation.scene import takes_back
+from bot.conversation.second_try import or_rather
 from bot.conversation.settled import is_as_before, what_comes_of_it
 from bot.conversation.those_shown import of_those_shown
 from bot.conversation.with_its_answer import as_one_message
@@ -76,7 +79,6 @@ from bot.language.exactly.gists import has_gist
 from bot.language.intents import (
     Intent,
     PartSaid,
-    Reading,
     Settled,
     Settles,
     Understanding,
@@ -133,10 +135,11 @@ class Dialogue:
             link = pages.answered(message, work)
             if link is not None:
                 return discreetly(message, link, work)
-            if heard.sense.only_reads and not _is_a_choice(message, work, may_write=may_write):
+            before = in_pieces.so_far(message, work)
+            if heard.sense.only_reads and not is_of_what_waits(message, before, work, may_write=may_write):
                 reply = own_matter(message, heard.sense.understanding, work, may_write=may_write)
                 return inviting(reply, message, work) if incoming.event == ENTERED else reply
-            reply = self._in_context(message, heard.sense, work)
+            reply = self._at_its_best(message, heard.sense, before, work)
             reply = discreetly(message, in_a_group.not_of_other_branches(message, reply, work), work)
         except Refusal as refused:
             reply = whom.refusal(message, refused)
@@ -145,6 +148,17 @@ class Dialogue:
         return reply
 
     # ------------------------------------------------------------------ what was waiting
+
+    def _at_its_best(self, message: Message, sense: Sense, before: str, work: Work) -> Reply:
+        """As usual; else as a piece of the words `before` it, or as a change of the plan in hand."""
+        alone, noted = sense.understanding, work.audit.noted
+        others = [
+            *in_pieces.as_one_message(message, alone, before, work),
+            *matter_in_hand.as_weighed(message, alone, work),
+        ]
+        reply = or_rather(message, lambda: self._in_context(message, sense, work), others, work)
+        in_pieces.remember(message, before, reply, work, wrote=work.audit.noted > noted)
+        return reply
 
     def _in_context(self, message: Message, sense: Sense, work: Work) -> Reply:
         """Beside what waits, what was set aside, and what was asked last.
@@ -207,7 +221,7 @@ class Dialogue:
             and not (takes_back(message, work) or relents(message, work))
         ):
             raise NothingPending
-        new = sense.goes_on and not _is_offered(message, pending) and not has_turned_to_another(message, work)
+        new = sense.goes_on and not is_offered(message, pending) and not has_turned_to_another(message, work)
         goes_on = last_question.continued(message, pending, work, reader) if new else None
         if goes_on is not None:
             message, understanding, pending = goes_on, Understanding((goes_on.reading,)), None
@@ -345,7 +359,7 @@ class Dialogue:
     def _message(self, heard: Heard, speaker: Person) -> Message:
         incoming = heard.incoming
         first = (
-            heard.sense.understanding.readings[0] if heard.sense.understanding.readings else _unread(incoming)
+            heard.sense.understanding.readings[0] if heard.sense.understanding.readings else unread(incoming)
         )
         branch = heard.roster.branch(speaker.branch)
         if branch is None:
@@ -368,25 +382,3 @@ class Dialogue:
             attachment=incoming.attachment,
             quoted=incoming.quoted,
         )
-
-
-def _unread(incoming: Incoming) -> Reading:
-    """What came without words: a picture or file belongs to something, the rest is small talk."""
-    return Reading(Intent.OTHER if incoming.attachment is None else Intent.ATTACH)
-
-
-def _is_offered(message: Message, pending: Pending | None) -> bool:
-    """The label of a button, typed: on some platforms a tap is nothing else."""
-    return pending is not None and offered(message.text, waiting.waits(pending)) is not None
-
-
-def _is_a_choice(message: Message, work: Work, *, may_write: bool) -> bool:
-    """台账档案 alone asks for a file; where it was offered, it is the answer.
-
-    Raises:
-        MustWrite: it is, and nothing may be written here.
-    """
-    chosen = message.intent is Intent.EXPORT and _is_offered(message, waiting.current(message, work))
-    if chosen and not may_write:
-        raise MustWrite
-    return chosen

@@ -69,6 +69,10 @@ class Pendings:
         _put(self._work.connection, **asdict(pending))
         return replaced
 
+    def undone(self) -> None:
+        """What was dropped may be back."""
+        self._nothing_at = ""
+
     def forget(self, before: datetime) -> int:
         """Drop what lapsed before that moment: its words are not kept longer than they may be."""
         return _forget.changed(self._work.connection, before=before)

@@ -168,5 +168,6 @@ class Savepoint:
         elif self._connection.total_changes != self._changes:
             raise Undone
         self._work.transaction.days.clear()
+        self._work.pending.undone()
         self._work.audit.forget(self._noted)
         self._work.promised = self._promised

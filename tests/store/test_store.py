@@ -161,6 +161,19 @@ def test_one_pending_confirmation_replaces_the_other(store: Store) -> None:
     assert store.read_now(lambda work: work.pending.get("wecom:m5")) is None
 
 
+def test_a_card_is_back_when_its_dropping_is_undone(store: Store) -> None:
+    card = Pending("wecom:m5", "支委会", "", [], "1", make.NOON, make.NOON)
+
+    def drop_on_trial(work: Work) -> Pending | None:
+        work.pending.put(card)
+        with work.savepoint(keep=False):
+            work.pending.drop(card.address)
+            assert work.pending.get(card.address) is None
+        return work.pending.get(card.address)
+
+    assert store.run_now(drop_on_trial) == card
+
+
 def test_what_was_heard_long_ago_is_forgotten(store: Store, clock: StandingClock) -> None:
     lapsed = Pending("wecom:m5", "", "今天支委会", [], "1", clock(), clock() + timedelta(hours=24))
     store.run_now(lambda work: (work.inbox.first_time("old", NOTHING), work.pending.put(lapsed)))

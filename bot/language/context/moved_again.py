@@ -145,13 +145,16 @@ def _value(said: Said, found: re.Match[str], on: date, time: str, place: str) ->
 LONGER, NEAR, SURELY = 70, 4, 0.15
 _NO_CHANGE = phrase(
     f"{BRANCH}|{ITEM}|通知|告诉|转告|提醒|说一声|[主议]题|内容|主讲|请假|的假|(?<!庭)取消|不是[^，。]{{0,2}}{EVENT}|不开了|撤|签到|整改|期限|延期|[吗么谁？]|哪[天个里儿]|几[点号]|能不能|行不行|是不是"
-    "|如果|要是|的话|开[完过]了|再开|[也还]开|另外|加一|也放|也挪|不动的"
+    "|如果|要是|的话|开[完过]了|再开|[也还]开|另外|加一|也放|也挪|不动的|呢|再说|下个?月|上[次回周]|时长|缩短|延长|开到|控制|钥匙|材料|记录|集合|合影"
+    f"|(?:我|大家|{NAME})[^，。 ]{{0,4}}[去到](?!了)|{LENGTH}过?[到来去]|庭审?[调改推挪]"
 )
-_SOONER = phrase("[早前提]")
+_SOONER, _SHIFTS = phrase("[早前提]"), phrase("[早前提推晚迟后延挪]")
+_A_WHOLE_ROOM = phrase("$|[，。； 吧啊哈开上学搞去那就算时好嘛了召举进]")
 
 
 def may_be_weighed(said: Said) -> bool:
-    return len(said.words) <= LONGER and not said.has(_NO_CHANGE) and not _names_another(said)
+    is_of_one = len({one.event for one in said.values(EVENT)}) < 2 and not _names_another(said)
+    return len(said.words) <= LONGER and is_of_one and not said.has(_NO_CHANGE)
 
 
 def as_weighed(said: Said, on: date, time: str, place: str) -> Values:
@@ -162,6 +165,8 @@ def as_weighed(said: Said, on: date, time: str, place: str) -> Values:
         return {}
     now: Values = {}
     if found := best.get("R"):
+        if not _A_WHOLE_ROOM.match(said.text, found.end()):
+            return {}
         now["place"] = on_another_floor(place, said.marks.plain(found[0]))
     if found := best.get("D"):
         day = in_that_week(said, said.marks.value(found[0]), on, said.part(found[0]).glance(Tense.FUTURE))
@@ -169,6 +174,8 @@ def as_weighed(said: Said, on: date, time: str, place: str) -> Values:
     if found := best.get("T"):
         half = re.findall(f"({PART})[吧， ]*$", said.text[: found.start()])
         now["time"] = new_time(said.part("".join(half) + found[0]), {"time": time} if time else {})
+    elif "D" in best and re.match(PART, said.text[best["D"].end() :]):
+        return {}  # its hour has to be asked for
     if found := best.get("L"):
         now = _by_so_much(said, found, on, time) | now
     as_it_is = {"to": on.isoformat(), "time": time, "place": place}
@@ -176,6 +183,8 @@ def as_weighed(said: Said, on: date, time: str, place: str) -> Values:
 
 
 def _by_so_much(said: Said, found: re.Match[str], on: date, time: str) -> Values:
+    if not _SHIFTS.search(said.text[max(0, found.start() - NEAR) : found.start()]):
+        return {"time": None}
     is_sooner = _SOONER.search(said.text[max(0, found.start() - NEAR) : found.start()]) is not None
     if days := said.marks.value(found[0]).days:
         day = on + timedelta(days=-days if is_sooner else days)

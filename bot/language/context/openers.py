@@ -10,6 +10,7 @@ _A_NOTICE = phrase(f"{_WANTS}(?:给?(?:大家|各支部)?)发一?[个条份下]�
 _AN_OPINION = phrase(
     f"{_WANTS}(?:[给向跟](?:支部|书记|组织))?(?:提一?[个点条]小?(?:意见|建议)|反映一?[个下点](?:问题|情况|意见))(?:{_END}|[，：。 ]+(?P<words>.{{6,}}))"
 )
+_IN_CONFIDENCE = phrase("匿名|举报|不想让|别让|保密|[，：。 ].*(?:书记)")
 _OWN_STUDY = phrase(f"{_WANTS}(?:(?:登记|记录?)一?[下个次]?自学|自学(?:打卡|登记)){_END}")
 _TO_ALL_BRANCHES = phrase(
     "(?P<words>.{8,}?)[，。 ]+(?:请|帮我)?(?:通知下去|通知(?:一下)?各个?支部(?:书记)?(?:一下)?)[吧。]*"
@@ -20,10 +21,19 @@ def begins_a_notice(words: str) -> bool:
     return _A_NOTICE.fullmatch(words) is not None
 
 
+_NAMES_WHO_IS_TOLD = phrase(
+    f"{_WANTS}(?:通知(?:一下)?(?:[几各]位)?(?:支委|第?[一二三四五1-5]党?小?组|各支部书记)们?(?:的人|一下)?|跟[^，。我]{{2,3}}说(?:一?下|一声)){_END}"
+)
+
+
+def names_who_is_told(words: str) -> bool:
+    return _NAMES_WHO_IS_TOLD.fullmatch(words) is not None
+
+
 def opinion(words: str) -> str | None:
     """His words for the secretary; empty where he has only said that he has some."""
     found = _AN_OPINION.fullmatch(words)
-    return None if found is None else found["words"] or ""
+    return None if found is None or _IN_CONFIDENCE.search(words) else found["words"] or ""
 
 
 def begins_his_study(words: str) -> bool:
@@ -36,14 +46,16 @@ def for_all_branches(words: str) -> str:
     return found["words"] if found else ""
 
 
-_OWED = phrase("[没未]有?[开登交签报]")
+_OWED = phrase("[没未]有?[开登交签报]|抓紧")
 
 
 def tells_what_is_owed(words: str) -> bool:
     return _OWED.search(words) is not None
 
 
-_ITS_DAY = phrase(f"{DAY}{PART}?[，。 ](?!.*(?:假|{EVENT}|学|{DAY}))")
+_ITS_DAY = phrase(
+    f"{DAY}{PART}?[谈聊]的。?$|{DAY}{PART}?[，。 ](?!.*(?:假|{EVENT}|学|{DAY}|会|整改|谈|还有|另外|我))"
+)
 
 
 def begins_with_its_day(said: Said) -> bool:
@@ -51,7 +63,7 @@ def begins_with_its_day(said: Said) -> bool:
     return _ITS_DAY.match(said.text) is not None
 
 
-_HIS_OWN = phrase("我(?!们)|自学|自己")
+_HIS_OWN = phrase("我(?!们)|自学|自己|在家")
 
 
 def is_its_topic(said: Said) -> bool:

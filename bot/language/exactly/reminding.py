@@ -29,6 +29,7 @@ _ASKING = phrase(
 _BESIDE = phrase(
     "^(?:[，。 ]|晕(?![车船])|唉|哎呀?|哦|嗯|啊？|那?(?:再|重新)[设定]一[下个]|对了|那就|好了|我说的是提醒|不是[^，。]{1,6}[，。 ]+是?)+|(?:[，。？！ 吧呗啊哈呀]|行[不吗]行?|好[不吗]好?|可以[不吗]|谢谢|我?(?:怕|别)(?:我|到时候|又)?忙?忘[了记]+|我记性不好)+$"
 )
+_ONLY_WHEN = phrase(f"(?:{DAY}|{PART}|{TIME}|[，。 ])+")
 _EVERY_WEEK = phrase("每(?:个?(?:周|星期|礼拜))([一二三四五六日天])")
 _EVERY_MONTH = phrase("每个?月")
 _IN = phrase(f"({LENGTH})[之以]?后|[过等]({LENGTH})")
@@ -53,7 +54,8 @@ def own_reminder(said: Said) -> Slots:
     if day is None and hour is not None:
         day = said.today + timedelta(days=hour <= f"{said.at:%H:%M}")
     rest = said.text.replace(asking[0], "", 1) if asking is not None else said.text
-    return {"date": day, "time": hour, "note": note_of(said.part(rest)) or None}
+    note = "" if _ONLY_WHEN.fullmatch(rest) else note_of(said.part(rest))
+    return {"date": day, "time": hour, "note": note or None}
 
 
 def _this_evening(said: Said, hour: str) -> str:

@@ -88,7 +88,7 @@ def signed_in_afterwards(said: Said) -> list[str]:
     if (
         found is None
         or said.mood is Mood.QUESTION
-        or re.search(f"{ABSENT}|{LEAVE}|我也|[和跟给]我", said.words)
+        or re.search(f"{ABSENT}|{LEAVE}|我也|[和跟给]我|提醒|开了|[应实]到|都到", said.words)
     ):
         return []
     people = said.part(found["for"] or found["he"]).known()

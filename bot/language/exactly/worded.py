@@ -183,10 +183,11 @@ _ONLY_TO_BE_REPORTED = phrase(
 )
 
 
+_ONLY_LEADS_IN = phrase("^(?:[一下哈啊]|记得|这个)|(?:事[儿情]?|说|[问讲]一?下)$")
+
+
 def _follows_the_wish(said: Said, words: str) -> bool:
-    return (
-        len(words) > 1 and f"提醒我{words}" in said.words and not words.startswith(("一", "下", "哈", "啊"))
-    )
+    return len(words) > 1 and f"提醒我{words}" in said.words and not _ONLY_LEADS_IN.search(words)
 
 
 def _from_a_whole_word(said: Said, one: Reading, note: str) -> str:

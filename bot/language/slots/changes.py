@@ -318,9 +318,17 @@ _NOT_HE = phrase(f"(?:迟到|请假|缺席|没[来到])的人?是{NAME}[， ]?�
 """迟到的是李婷，不是崔晖: he was there as the others were."""
 
 
+_BUT_FOR = phrase(f"除[了去]?{NAME}(?:[、和跟]?{NAME}){{0,12}}")
+"""除了高翔都来了: he has not."""
+
+
 def came(said: Said) -> list[str]:
     """不对，孙涛来了: who was there after all."""
-    people = [person for found in _CAME.finditer(said.text) for person in said.part(found[0]).named()]
+    people = [
+        person
+        for found in _CAME.finditer(_BUT_FOR.sub("，", said.text))
+        for person in said.part(found[0]).named()
+    ]
     return list(dict.fromkeys([*(person.name for person in people), *played_a_part(said)]))
 
 

@@ -1,0 +1,28 @@
+"""What sounds like a question may be the label of a button, or a piece of a longer message."""
+
+from bot.conversation import waiting
+from bot.conversation.hearing import MustWrite
+from bot.conversation.router import Message
+from bot.language.cards.choosing import offered
+from bot.language.intents import Intent
+from bot.language.marking import mood
+from bot.store.pendings import Pending
+from bot.store.work import Work
+
+
+def is_offered(message: Message, pending: Pending | None) -> bool:
+    """The label of a button, typed: on some platforms a tap is nothing else."""
+    return pending is not None and offered(message.text, waiting.waits(pending)) is not None
+
+
+def is_of_what_waits(message: Message, before: str, work: Work, *, may_write: bool) -> bool:
+    """台账档案 alone asks for a file; where it was offered, it is the answer. 本月党费 may go on with the words `before` it.
+
+    Raises:
+        MustWrite: it is, and nothing may be written here.
+    """
+    chosen = message.intent is Intent.EXPORT and is_offered(message, waiting.current(message, work))
+    is_of_it = chosen or (bool(before) and not mood.asks(message.text))
+    if is_of_it and not may_write:
+        raise MustWrite
+    return is_of_it

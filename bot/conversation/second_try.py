@@ -1,0 +1,68 @@
+"""Another reading of a message is tried only where the usual answer turns out poor [decision 113, 115]."""
+
+from collections.abc import Callable, Sequence
+from contextlib import suppress
+from dataclasses import dataclass
+
+from bot.chat import Reply
+from bot.conversation import waiting, whom
+from bot.conversation.handling import Unwanted
+from bot.conversation.router import Message
+from bot.domain.refusal import Refusal
+from bot.language.context import how_it_went, replies
+from bot.language.intents import Reading
+from bot.store.work import Work
+
+
+@dataclass(frozen=True, slots=True)
+class Tried:
+    """An answer, whether it `wrote` something, and what `waits` after it; `is_refused` where its handler would not."""
+
+    reply: Reply
+    wrote: bool
+    waits: tuple[Reading, ...]
+    is_refused: bool = False
+
+    @property
+    def is_poor(self) -> bool:
+        return not self.wrote and (self.is_refused or how_it_went.has_made_little_of_it(self.reply.text))
+
+    @property
+    def shows_a_card(self) -> bool:
+        return replies.proposes(self.reply.text) and not self.is_poor
+
+
+@dataclass(frozen=True, slots=True)
+class SecondTry:
+    is_needed: Callable[[Tried], bool]
+    answer: Callable[[], Reply]
+
+
+def tried(message: Message, answer: Callable[[], Reply], work: Work) -> Tried:
+    before = work.audit.noted
+    try:
+        with work.savepoint():
+            reply, is_refused = answer(), False
+    except Refusal as refused:
+        reply, is_refused = whom.refusal(message, refused), True
+    pending = waiting.current(message, work)
+    waits = waiting.waits(pending).readings if pending is not None else ()
+    return Tried(reply, work.audit.noted > before, waits, is_refused)
+
+
+def or_rather(message: Message, usual: Callable[[], Reply], others: Sequence[SecondTry], work: Work) -> Reply:
+    """A second try writes nothing: it shows a card or asks for what is missing, or it is undone as well."""
+    if not others:
+        return usual()
+    with suppress(Unwanted), work.savepoint():
+        first = tried(message, usual, work)
+        if not (others := [one for one in others if one.is_needed(first)]):
+            return first.reply
+        raise Unwanted
+    for one in others:
+        with suppress(Unwanted), work.savepoint():
+            second = tried(message, one.answer, work)
+            if second.waits and not second.wrote and not second.is_poor:
+                return second.reply
+            raise Unwanted
+    return usual()

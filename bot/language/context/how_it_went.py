@@ -1,0 +1,21 @@
+"""How a message has fared, as its answer tells [decision 115]."""
+
+from bot.language.context.replies import is_at_a_loss
+from bot.language.phrase import phrase
+
+_LITTLE_OF_IT = phrase(
+    "不知道是不是|这句我没有把握|这句话没有登记|知道了|没有看出要改|刚才|“[^”]+”还没有[^，]{1,3}，等您确认|这件事我这里|稿子我不会|可以导出的|请问(?:是|改到)哪一?[天份条个]"
+)
+
+
+def has_made_little_of_it(shown: str) -> bool:
+    """It guesses, only takes note, says that nothing has changed, or asks what a clear message would have told."""
+    return is_at_a_loss(shown) or _LITTLE_OF_IT.match(shown) is not None
+
+
+def takes_the_place_of_another(shown: str) -> bool:
+    return "已由本条代替" in shown
+
+
+def has_logged_own_study(shown: str) -> bool:
+    return "自学" in shown
