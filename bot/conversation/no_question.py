@@ -9,6 +9,8 @@ from bot.language.marking import mood
 from bot.store.pendings import Pending
 from bot.store.work import Work
 
+_MAY_BE_A_PIECE = frozenset({Intent.HELP, Intent.QUERY_RULE})
+
 
 def is_offered(message: Message, pending: Pending | None) -> bool:
     """The label of a button, typed: on some platforms a tap is nothing else."""
@@ -22,7 +24,7 @@ def is_of_what_waits(message: Message, before: str, work: Work, *, may_write: bo
         MustWrite: it is, and nothing may be written here.
     """
     chosen = message.intent is Intent.EXPORT and is_offered(message, waiting.current(message, work))
-    is_of_it = chosen or (bool(before) and not mood.asks(message.text))
+    is_of_it = chosen or (bool(before) and not mood.asks(message.text) and message.intent in _MAY_BE_A_PIECE)
     if is_of_it and not may_write:
         raise MustWrite
     return is_of_it

@@ -20,7 +20,7 @@ ANY_WORDS = "请带上笔记本"
 
 def as_it_is_begun(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
     by = message.sender
-    if message.address.chat or any(WORDS in one.slots for one in alone.readings):
+    if message.address.chat or not alone.readings or any(WORDS in one.slots for one in alone.readings):
         return None
     if alone.asked is None and alone.readings[0].intent in WRITES - {Intent.NOTIFY}:
         return None

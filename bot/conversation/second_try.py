@@ -9,7 +9,7 @@ from bot.conversation import waiting, whom
 from bot.conversation.handling import Unwanted
 from bot.conversation.router import Message
 from bot.domain.refusal import Refusal
-from bot.language.context import how_it_went, replies
+from bot.language.context import how_it_went
 from bot.language.intents import Reading
 from bot.store.work import Work
 
@@ -26,10 +26,6 @@ class Tried:
     @property
     def is_poor(self) -> bool:
         return not self.wrote and (self.is_refused or how_it_went.has_made_little_of_it(self.reply.text))
-
-    @property
-    def shows_a_card(self) -> bool:
-        return replies.proposes(self.reply.text) and not self.is_poor
 
 
 @dataclass(frozen=True, slots=True)

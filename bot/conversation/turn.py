@@ -152,12 +152,10 @@ class Dialogue:
     def _at_its_best(self, message: Message, sense: Sense, before: str, work: Work) -> Reply:
         """As usual; else as a piece of the words `before` it, or as a change of the plan in hand."""
         alone, noted = sense.understanding, work.audit.noted
-        others = [
-            *in_pieces.as_one_message(message, alone, before, work),
-            *matter_in_hand.as_weighed(message, alone, work),
-        ]
+        pieces = in_pieces.Pieces(message, alone, before, waiting.current(message, work), work)
+        others = [*pieces.second_try(), *matter_in_hand.as_weighed(message, alone, work)]
         reply = or_rather(message, lambda: self._in_context(message, sense, work), others, work)
-        in_pieces.remember(message, before, reply, work, wrote=work.audit.noted > noted)
+        pieces.remember(reply, wrote=work.audit.noted > noted)
         return reply
 
     def _in_context(self, message: Message, sense: Sense, work: Work) -> Reply:

@@ -19,3 +19,11 @@ def takes_the_place_of_another(shown: str) -> bool:
 
 def has_logged_own_study(shown: str) -> bool:
     return "自学" in shown
+
+
+def has_ruled(shown: str) -> bool:
+    return "已验收销号" in shown or "已退回" in shown
+
+
+def asks_back(shown: str) -> bool:
+    return "？" in shown

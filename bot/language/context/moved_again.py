@@ -9,7 +9,7 @@ from datetime import date, timedelta
 from bot.language.cards.new_values import new_time
 from bot.language.intents import Values
 from bot.language.marking.days import Tense
-from bot.language.marking.marks import BRANCH, DAY, EVENT, ITEM, LENGTH, NAME, NUMBER, PART, TIME
+from bot.language.marking.marks import BRANCH, DAY, EVENT, ITEM, LENGTH, NAME, NUMBER, PART, PERIOD, TIME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.slots.changes import in_that_week
@@ -145,7 +145,7 @@ def _value(said: Said, found: re.Match[str], on: date, time: str, place: str) ->
 LONGER, NEAR, SURELY = 70, 4, 0.15
 _NO_CHANGE = phrase(
     f"{BRANCH}|{ITEM}|通知|告诉|转告|提醒|说一声|[主议]题|内容|主讲|请假|的假|(?<!庭)取消|不是[^，。]{{0,2}}{EVENT}|不开了|撤|签到|整改|期限|延期|[吗么谁？]|哪[天个里儿]|几[点号]|能不能|行不行|是不是"
-    "|如果|要是|的话|开[完过]了|再开|[也还]开|另外|加一|也放|也挪|不动的|呢|再说|下个?月|上[次回周]|时长|缩短|延长|开到|控制|钥匙|材料|记录|集合|合影"
+    "|如果|要是|的话|开[完过]了|再开|[也还]开|另外|加一|也放|也挪|不动的|呢|再说|以后|结束后|表放|上[次回]|时长|缩短|延长|开到|控制|钥匙|材料|记录|集合|合影"
     f"|(?:我|大家|{NAME})[^，。 ]{{0,4}}[去到](?!了)|{LENGTH}过?[到来去]|庭审?[调改推挪]"
 )
 _SOONER, _SHIFTS = phrase("[早前提]"), phrase("[早前提推晚迟后延挪]")
@@ -154,6 +154,7 @@ _A_WHOLE_ROOM = phrase("$|[，。； 吧啊哈开上学搞去那就算时好嘛�
 
 def may_be_weighed(said: Said) -> bool:
     is_of_one = len({one.event for one in said.values(EVENT)}) < 2 and not _names_another(said)
+    is_of_one = is_of_one and said.first(PERIOD) is None  # 下个月的 is another meeting
     return len(said.words) <= LONGER and is_of_one and not said.has(_NO_CHANGE)
 
 

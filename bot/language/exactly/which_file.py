@@ -148,7 +148,9 @@ def _period(said: Said, document: str) -> dict[str, str] | None:
         and coming is not None
         and coming["from"] <= str(said.calendar.add_workdays(said.today, FEW))
     )
-    return coming if is_soon and coming and coming["from"] >= str(said.today) else past
+    if is_soon and coming and coming["from"] >= str(said.today):
+        return coming
+    return past if document == "sign_in" or (past and past["from"] <= str(said.today)) else None
 
 
 _POINTS_BACK = phrase("他们|该支部|同一|[这那][个些天次回]|还是|一并|配套")
