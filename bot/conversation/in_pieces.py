@@ -75,7 +75,13 @@ class Pieces:
         if message.address.chat:
             return
         words = self._what_goes_on(piece, reply)
-        is_open = words and not wrote and in_pieces.may_begin(piece) and is_his_own(message)
+        is_open = (
+            words
+            and not wrote
+            and not how_it_went.has_ended_it(reply.text)
+            and in_pieces.may_begin(piece)
+            and is_his_own(message)
+        )
         if is_open and in_pieces.may_be_kept(words):
             self.work.pending.put(
                 Pending(_place(message), "", words, [], "", message.at, message.at + IN_A_ROW)

@@ -52,9 +52,8 @@ def as_weighed(message: Message, alone: Understanding, work: Work) -> list[Secon
         return []
 
     def is_needed(usual: Tried) -> bool:
-        return usual.is_poor or (
-            bool(turn.card) and [one.intent for one in usual.waits] == [Intent.LOG_MEETING]
-        )
+        is_a_report = [one.intent for one in usual.waits] == [Intent.LOG_MEETING]
+        return usual.is_poor or (is_a_report and (bool(turn.card) or not replies.proposes(usual.reply.text)))
 
     return [SecondTry(is_needed, lambda: _shown(turn, now, pending))]
 

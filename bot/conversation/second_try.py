@@ -9,7 +9,7 @@ from bot.conversation import waiting, whom
 from bot.conversation.handling import Unwanted
 from bot.conversation.router import Message
 from bot.domain.refusal import Refusal
-from bot.language.context import how_it_went
+from bot.language.context import how_it_went, replies
 from bot.language.intents import Reading
 from bot.store.work import Work
 
@@ -43,7 +43,7 @@ def tried(message: Message, answer: Callable[[], Reply], work: Work) -> Tried:
         reply, is_refused = whom.refusal(message, refused), True
     pending = waiting.current(message, work)
     waits = waiting.waits(pending).readings if pending is not None else ()
-    return Tried(reply, work.audit.noted > before, waits, is_refused)
+    return Tried(reply, work.audit.noted > before or replies.has_sent(reply.text), waits, is_refused)
 
 
 def or_rather(message: Message, usual: Callable[[], Reply], others: Sequence[SecondTry], work: Work) -> Reply:

@@ -1,6 +1,6 @@
 """How a message has fared, as its answer tells [decision 115]."""
 
-from bot.language.context.replies import is_at_a_loss
+from bot.language.context.replies import has_sent, is_at_a_loss
 from bot.language.phrase import phrase
 
 _LITTLE_OF_IT = phrase(
@@ -27,3 +27,8 @@ def has_ruled(shown: str) -> bool:
 
 def asks_back(shown: str) -> bool:
     return "？" in shown
+
+
+def has_ended_it(shown: str) -> bool:
+    """Though nothing was written."""
+    return has_sent(shown) or shown.startswith(("好的", "已"))
