@@ -218,9 +218,14 @@ def _called(cases: Sequence[Case]) -> list[str]:
 
 def _line(message: Message, case: Case, number: str) -> str:
     item = case.item
-    return (
-        f"{number} {item.problem}（{problems.severity(item)}），{_standing(message, case)}{_asked_for(case)}"
-    )
+    return f"{number} {item.problem}（{problems.severity(item)}），{_standing(message, case)}{_asked_for(case)}{_whose(message, case)}"
+
+
+def _whose(message: Message, case: Case) -> str:
+    if not message.says(ProblemCue.WHO_SEES_TO_IT) or not case.being_worked_on:
+        return ""
+    person = message.roster.person(case.responsible)
+    return f"，责任人{person.name}" if person is not None else "，还没有定责任人"
 
 
 def _asked_for(case: Case) -> str:

@@ -17,7 +17,7 @@ from learning.examples import CORPORA, WAITING, Line, lines, reader
 from learning.further import made_from, write
 from learning.tables import Lesson, learnt
 
-FACT, FAINT = 0.2, 0.072
+FACT, FAINT = 0.2, 0.078
 _OF_THE_CARD = (Settles.AMEND, Settles.ANSWER, Settles.CONFIRM)
 A_CHANGE = 1.5
 """Most of what is named changes nothing; what does counts so much more."""

@@ -20,7 +20,7 @@ from learning.examples import CORPORA, WAITING, comparable, lines, names, reader
 from learning.further import made_from, write
 from learning.tables import Lesson, learnt
 
-FACT, FAINT = 0.2, 0.07
+FACT, FAINT = 0.2, 0.05
 AT_FIRST_SIGHT, A_PARTING = 4, 2
 """Few messages tell of two, and each counts so much more."""
 

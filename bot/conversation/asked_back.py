@@ -3,7 +3,7 @@
 from dataclasses import replace
 
 from bot.affairs import leave_requests
-from bot.conversation import alarms, waiting
+from bot.conversation import alarms, its_stages, waiting
 from bot.conversation.for_others import shown_first
 from bot.conversation.router import Message
 from bot.conversation.todays_meeting import by_who_signed_in
@@ -60,6 +60,8 @@ def answer(message: Message, alone: Understanding, question: Pending, work: Work
 def _of_the_meeting(alone: Understanding, said: Said, waits: Waiting) -> Settled | None:
     """What was studied there is told before what was asked for; that is asked once more."""
     (meeting, *others), told = waits.readings, alone.readings[0]
+    if not others and (rated := its_stages.before_who_came(said, meeting)):
+        return Settled(Settles.ANSWER, (rated,), Asked(waits.question, waits.choices))
     is_a_study = len(alone.readings) == 1 and told.intent is Intent.LOG_STUDY and "topic" in told.slots
     if others or meeting.intent is not Intent.LOG_MEETING or not is_a_study or not is_its_topic(said):
         return None

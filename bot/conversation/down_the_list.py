@@ -14,7 +14,7 @@ from bot.conversation.router import Message
 from bot.conversation.spoken_of import shown_last
 from bot.conversation.which_problem import FRESH, ours
 from bot.domain.case import Action, Case
-from bot.language.context.arranged import Arranged, are_swapped, rearranged
+from bot.language.context.arranged import Arranged, are_swapped, is_no_measure, rearranged
 from bot.language.context.down_the_list import (
     OfAProblem,
     calls_them_problems,
@@ -63,6 +63,7 @@ def of_the_listed(message: Message, as_usual: AsUsual, work: Work) -> tuple[Part
     if changed := _changed(message, words, listed, cases, work):
         plain = plainly_read(as_usual)
         is_read = [_what(one)[:3] for one in plain] == [_what(one)[:3] for one in changed]
+        is_read = is_read and not any(is_no_measure(str(one.slots.get("note"))) for one in plain)
         return _as_parts(changed) if _is_of_nothing_else(plain, Intent.REVOKE) and not is_read else ()
     spelled = _spelled_out(message, words, work)
     told = down_the_list(spelled, listed, partial(_marked, message), in_view=in_view)
@@ -104,6 +105,12 @@ def _does_more(
     """Several plans are always shown; one, where the usual reading has lost who or when, or takes him for a measure."""
     taken = [one for one in plain if one.intent in _STEPS]
     plans = [one for one in steps if one.intent is Intent.PLAN_ITEM]
+    if (
+        len(plans) == len(plain) == 1
+        and "note" not in plans[0].slots
+        and is_no_measure(str(plain[0].slots.get("note")))
+    ):
+        return True
     others = [
         one
         for one in plain

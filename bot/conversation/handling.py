@@ -10,6 +10,7 @@ from bot.chat import NOTHING, Reply
 from bot.conversation import (
     in_a_group,
     in_doubt,
+    its_stages,
     last_look,
     last_step,
     last_year,
@@ -187,7 +188,9 @@ def _one_matter(message: Message, understanding: Understanding, work: Work, *, m
             return together(message, whole.readings, work)
     kept = tuple(_with_words(one, message.text) for one in asked.choices)
     readings = tuple(
-        _told_in(message.text, one) if one.intent in (Intent.LOG_ACTIVITY, Intent.GRADE) else one
+        _told_in(message.text, one)
+        if one.intent in (Intent.LOG_ACTIVITY, Intent.GRADE) or its_stages.has_results(one)
+        else one
         for one in readings
     )
     readings = last_look.whoever_it_is(message, readings)

@@ -10,6 +10,7 @@ from bot.conversation.own_record import last_meeting, logged_with
 from bot.conversation.router import Message
 from bot.domain.activity import EVENT_NAMES, Activity, Event
 from bot.domain.measures.yearly_meeting import STEP_NAMES, Appraisal, YearlyMeeting, rule_of
+from bot.language.cards.settling import tells_who_was_there
 from bot.language.intents import SAID, Intent, Reading, Slots, Understanding
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import EVENT, NAME
@@ -45,6 +46,18 @@ def told(message: Message, known: Sequence[str]) -> Slots:
         return {}
     no_topic = {"topic": "", "more_topics": []} if is_only_of_stages(slots.get("topic", "")) else {}
     return {STEPS: list(known), **_as_said(message, said, event, known), **no_topic}
+
+
+def has_results(one: Reading) -> bool:
+    """They stand in its words, which have to outlast a question."""
+    return one.intent is Intent.LOG_MEETING and one.slots.get("event") == Event.MEMBER_APPRAISAL
+
+
+def before_who_came(said: Said, asked: Reading) -> Reading | None:
+    """优秀的是王芳、孙涛, where he has been asked who came: they were not away."""
+    if not has_results(asked) or not _the_best(said) or tells_who_was_there(said):
+        return None
+    return Reading(asked.intent, {**asked.slots, SAID: f"{asked.slots.get(SAID, '民主评议')}，{said.words}"})
 
 
 def onto_card(message: Message, said: Said, waits: Sequence[Reading]) -> tuple[Reading, ...]:

@@ -10,7 +10,7 @@ from bot.domain.case import Case, Stage
 from bot.language.choice.labels import label
 from bot.language.intents import NONE_OF_THESE, Asked, Choice, Intent, Reading, Understanding
 from bot.language.marking.items import as_items, numbered
-from bot.language.marking.marks import PERIOD
+from bot.language.marking.marks import ITEM, PERIOD
 from bot.language.marking.problem_cues import ProblemCue
 from bot.language.marking.said import Said
 from bot.store.work import Work
@@ -90,4 +90,18 @@ def _dues(
     )
     return Understanding(
         (dues,), Asked(f"您说的是{problems.label(item)}整改好了，还是登记党费收缴？", choices)
+    )
+
+
+def given_to_him(message: Message, said: Said, work: Work) -> Understanding | None:
+    """李强改得怎么样了: the problems that he is to see to."""
+    named = said.known() if message.sender.offices and said.says(ProblemCue.HAS_HE_DONE_IT) else []
+    cases = (
+        work.cases.of_branch(message.sender.branch) if len(named) == 1 and said.first(ITEM) is None else []
+    )
+    his = [one.item.number for one in cases if one.open and one.responsible == named[0].account]
+    return (
+        Understanding(tuple(Reading(Intent.QUERY_ITEMS, {"item": {"number": one}}) for one in his))
+        if his
+        else None
     )

@@ -45,6 +45,7 @@ from bot.conversation.made_up import which_were_made_up
 from bot.conversation.meeting_shown import of_the_meeting_shown
 from bot.conversation.one_breath import of_its_records
 from bot.conversation.openers import as_it_is_begun
+from bot.conversation.our_problems import given_to_him
 from bot.conversation.over_a_problem import as_its_stage_tells
 from bot.conversation.plan_named import (
     as_it_was_planned,
@@ -156,6 +157,7 @@ TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     own_leave.who_decides_it,
     _however_read(what_it_proves.of_what_he_sent),
     what_it_proves.made_good,
+    _however_read(given_to_him),
     problem_named.asked_about,
     problem_named.to_be_handed_in,
     problem_named.to_be_closed,

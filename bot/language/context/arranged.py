@@ -186,3 +186,11 @@ def rearranged(said: Said, now: Arranged) -> Arranged | None:
 
 def are_swapped(said: Said) -> bool:
     return said.has(_SWAPPED) and not said.asks and not said.has(_IS_OF_SOMETHING_ELSE)
+
+
+_ONLY_HANDS_IT_OVER = phrase("(?:[改换][成为由给]?|来?[抓管弄办]|牵头)(?:，|$)")
+
+
+def is_no_measure(note: str) -> bool:
+    """Of 改成王芳负责, 让李娜来抓: what is left beside the name."""
+    return _ONLY_HANDS_IT_OVER.match(note) is not None

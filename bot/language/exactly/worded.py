@@ -165,6 +165,13 @@ def _note(said: Said, readings: Readings) -> Readings:
     """As the rules have it, where the weights find nothing."""
     one, *others = readings
     reminds = one.slots.get("what") == "remind_me"
+    if (
+        not others
+        and "him" in one.slots
+        and "note" not in one.slots
+        and (summons := _SUMMONS.search(said.words))
+    ):
+        return (_with(one, {"note": f"请{summons[1]}"}),)
     if others or (one.intent is Intent.NOTIFY and (not reminds or "date" not in one.slots)):
         return readings
     note = from_first_to_last(said, free_words(said, Told.REMINDER if reminds else Told.ITEM, readings))
@@ -178,6 +185,7 @@ def _note(said: Said, readings: Readings) -> Readings:
     return (_with(one, {"note": _from_a_whole_word(said, one, note)}),) if note else readings
 
 
+_SUMMONS = phrase("催[^。]*，[让叫][他她]([^，。]{0,8}(?:办公室|来一趟|找我|回电话)[^，。]{0,8})")
 _ONLY_TO_BE_REPORTED = phrase(
     "[那这][条个项](?:整改|问题)?(?:可以|能|给我|帮我)?(?:报|提交|销号)[^，。]{0,4}|(?:[报交]上去|提交)[吧了]*"
 )
