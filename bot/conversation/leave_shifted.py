@@ -31,6 +31,7 @@ def with_other_bounds(turn: Utterance) -> Readings:
         return ()
     by_rule = what_becomes(said, was) if len(told) < 2 else None
     days = by_rule[1] if by_rule and by_rule[0] is Becomes.OTHER_DAYS else new_bounds.shifted(said, was, told)
+    days = days or (None if told else new_bounds.by_so_many_days(said, was))
     if days is None or _is_another_leave(turn, one, days):
         return ()
     first, last = days

@@ -11,7 +11,7 @@ from bot.language.phrase import phrase
 from bot.language.weighed import cast
 from bot.language.weighed.cast import Bound
 
-SHORTEST, LEAST = 8, -0.45
+SHORTEST, LEAST = 6, -0.45
 _IS_OF_MORE = phrase(
     f"{EVENT}|{ITEM}|提醒|整改|问题|[的个把开]会|[这那].?条|申请延期|也不在|^另外|补学|自学|志愿|谈[心话]|党费|另外?再?请|再请|也请|可能|也许|不一定|看情况|如果|要是|万一|算了|撤|取消|不[要请]了|销[了掉]|留着|{NAME}[^，。我]{{0,6}}假|{NAME}(?:同志)?[也要的得]?[请休]"
 )
@@ -27,11 +27,32 @@ _CHANGES = phrase(
 
 def may_shift_it(said: Said) -> bool:
     is_told = not said.has(_ASKS) and not forwarded(said.source) and not said.has(_IS_OF_MORE)
-    return is_told and SHORTEST <= len(said.words) <= cast.LONGEST and bool(cast.days(said))
+    return (
+        is_told
+        and SHORTEST <= len(said.words) <= cast.LONGEST
+        and bool(cast.days(said) or said.has(_BY_DAYS))
+    )
 
 
 def speaks_of_a_change(said: Said) -> bool:
     return said.has(_CHANGES)
+
+
+_BY_DAYS = phrase(
+    f"(?:(?P<sooner>提前|早)|晚|推迟)(?P<start>{LENGTH})(?:走|出发|动身)(?=.*(?:不变|照旧))|(?:再[延待住]|多[待住])(?P<end>{LENGTH})[吧啊。]*$"
+)
+
+
+def by_so_many_days(said: Said, was: Days) -> Days | None:
+    """提前一天走，回来不变; 案子没完，再延两天."""
+    found = _BY_DAYS.search(said.text)
+    days = said.marks.value(found["start"] or found["end"]).days if found else None
+    if found is None or not days:
+        return None
+    if found["end"]:
+        return was[0], was[1] + timedelta(days=days)
+    first = was[0] + timedelta(days=-days if found["sooner"] else days)
+    return (first, was[1]) if said.today <= first <= was[1] else None
 
 
 def bounds(said: Said) -> dict[Bound, Day]:

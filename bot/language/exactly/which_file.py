@@ -17,12 +17,13 @@ from bot.language.weighed.described import ANOTHER_KIND, SAME
 
 BESIDE_NOTHING, BESIDE_AN_ANSWER, BESIDE_A_DEED = -0.25, 0.1, 0.4
 """So much has to speak for a file, by what the words are read as otherwise."""
-KNOWN, FAINTLY, RATHER = -0.25, -0.75, 0.6
+KNOWN, FAINTLY, RATHER = -0.25, -0.65, 0.6
 """So much speaks for a document that is sent, for one that is offered, and for one against its title."""
 FEW = 3
 _NAMES_A_FILE = phrase(
     "表(?![态决扬彰示])|[册稿纸票导份]|单子|文[件档]|材料|报告|简报|电子|打[印出]|下载|[台底总水本的][账帐]|那[张篇本]|(?i:word|excel|pdf)"
 )
+_ASKS_FOR_IT = phrase("[给发传]我|[发拿]来|我要|整理|生成|提供")
 _AS_A_FILE = phrase("[， ](?:要|发)?(?:文件|表格|电子版|(?i:word|excel))[版的]?。?$")
 _TELLS_OTHERS = phrase(
     f"[：催]|转[告达]|闹钟|记得提醒|[带捎].?话|(?:提醒|[叫喊])我|^(?:请|帮我|麻烦)?(?:告诉|提醒|通知)|发{NUMBER}?个?通知|[让叫请问](?:他们|大家|{NAME}|{BRANCH})(?![的])"
@@ -82,7 +83,8 @@ def _is_wanted(said: Said, usual: Understanding) -> bool:
     intents = {one.intent for one in usual.readings}
     if _NO_FILE.search(said.words) or forwarded(said.source) or Intent.REFUSE_SECRET in intents:
         return False
-    if intents == {Intent.EXPORT} and not (usual.asked and _IS_REPORTED.search(said.words)):
+    is_a_guess = usual.asked is not None and NONE_OF_THESE in usual.asked.choices
+    if intents == {Intent.EXPORT} and not is_a_guess and _NAMES_A_FILE.search(said.words):
         return len(usual.readings) == 1 and ("document" in usual.readings[0].slots or not said.has(_THIS_ONE))
     if intents == {Intent.HELP} and may_be_of_nothing_kept(said.source) and of_nothing_kept(said, _ANY_FILE):
         return False
@@ -97,7 +99,7 @@ def _is_wanted(said: Said, usual: Understanding) -> bool:
     ):
         return False
     if not _NAMES_A_FILE.search(said.words):
-        return not is_plain and described.wish(said) > BESIDE_A_DEED
+        return not is_plain and said.has(_ASKS_FOR_IT) and described.wish(said) > BESIDE_A_DEED
     is_an_answer = is_plain and not intents <= {Intent.OTHER, Intent.HELP}
     has_words = any(WORDS in one.slots for one in usual.readings)
     return _wish(said) > (
@@ -186,9 +188,8 @@ def going_on(said: Said, usual: Understanding, before: Reading) -> Reading | Non
         and said.first(BRANCH) is None
         and not _ALL_AGAIN.search(said.words)
     )
-    keeps_time = (is_the_same and ("branch" in now.slots or names_none(said))) or _THE_SAME_TIME.search(
-        said.words
-    )
+    only_turns_to_another = is_the_same and ("branch" in now.slots or names_none(said))
+    keeps_time = only_turns_to_another or _THE_SAME_TIME.search(said.words)
     kept = {
         name: before.slots[name]
         for name, keeps in (("branch", keeps_branch), ("period", keeps_time))

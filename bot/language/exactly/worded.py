@@ -14,6 +14,7 @@ from bot.language.slots.faults import each_with_its_own
 from bot.language.slots.fills import fill
 from bot.language.slots.free import Found, free_words, from_first_to_last, words_of
 from bot.language.slots.inspection import is_still_to_come
+from bot.language.slots.nudging import WORDS
 from bot.language.weighed.free_words import Free, Told, is_weighed
 
 Readings = tuple[Reading, ...]
@@ -165,13 +166,9 @@ def _note(said: Said, readings: Readings) -> Readings:
     """As the rules have it, where the weights find nothing."""
     one, *others = readings
     reminds = one.slots.get("what") == "remind_me"
-    if (
-        not others
-        and "him" in one.slots
-        and "note" not in one.slots
-        and (summons := _SUMMONS.search(said.words))
-    ):
-        return (_with(one, {"note": f"请{summons[1]}"}),)
+    is_bare = one.intent is Intent.NOTIFY and not reminds and {"note", WORDS}.isdisjoint(one.slots)
+    if not others and is_bare and (told := _SUMMONS.search(said.words)):
+        return (_with(one, {"note": told["warning"] or f"请{told['summons']}"}),)
     if others or (one.intent is Intent.NOTIFY and (not reminds or "date" not in one.slots)):
         return readings
     note = from_first_to_last(said, free_words(said, Told.REMINDER if reminds else Told.ITEM, readings))
@@ -185,7 +182,9 @@ def _note(said: Said, readings: Readings) -> Readings:
     return (_with(one, {"note": _from_a_whole_word(said, one, note)}),) if note else readings
 
 
-_SUMMONS = phrase("催[^。]*，[让叫][他她]([^，。]{0,8}(?:办公室|来一趟|找我|回电话)[^，。]{0,8})")
+_SUMMONS = phrase(
+    "催[^。]*，(?:[让叫][他她](?P<summons>[^，。]{0,8}(?:办公室|来一趟|找我|回电话)[^，。]{0,8})|告知(?P<warning>[^，。]{6,30}))"
+)
 _ONLY_TO_BE_REPORTED = phrase(
     "[那这][条个项](?:整改|问题)?(?:可以|能|给我|帮我)?(?:报|提交|销号)[^，。]{0,4}|(?:[报交]上去|提交)[吧了]*"
 )
