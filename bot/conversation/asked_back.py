@@ -2,6 +2,7 @@
 
 from dataclasses import replace
 
+from bot import wording
 from bot.affairs import leave_requests
 from bot.conversation import alarms, its_stages, waiting
 from bot.conversation.for_others import shown_first
@@ -92,6 +93,9 @@ def _of_each_branch(said: Said, waits: Waiting, found: Settled) -> tuple[Reading
 def _by_what_it_is_of(message: Message, said: Said, waits: Waiting, work: Work) -> str:
     """九支部那条, 25号那个: the labels of the problem of that branch, or of those who ask leave for that day."""
     labels = [one.label for one in waits.choices]
+    if waits.readings[0].intent is Intent.REVOKE and (on := what_was_asked.only_a_near_day(said)):
+        its = [one for one in labels if one.startswith(wording.day(on))]
+        return its[0] if len(its) == 1 else ""
     if not what_was_asked.only_names_which(said):
         return ""
     if branches := branches_named(said):

@@ -140,9 +140,12 @@ def as_a_yes(message: Message, card: Pending) -> Settled | None:
 
 
 def come_back_to(message: Message, card: Pending) -> Settled | None:
-    """A yes or a change, to the reminder that he names, whatever he has been told since."""
-    rest = pointed_at.rest_of(clean(message.text)) if card.shown and not message.tap else ""
-    if not rest or [one["slots"].get("what") for one in card.readings] != ["remind_me"]:
+    """A yes, a no or a change, to the reminder that he names, whatever he has been told since."""
+    if not card.shown or message.tap or [one["slots"].get("what") for one in card.readings] != ["remind_me"]:
+        return None
+    if pointed_at.wants_no_reminder(clean(message.text)):
+        return Settled(Settles.CANCEL, waiting.waits(card).readings)
+    if not (rest := pointed_at.rest_of(clean(message.text))):
         return None
     if pointed_at.is_a_yes(rest):
         return Settled(Settles.CONFIRM, waiting.waits(card).readings)

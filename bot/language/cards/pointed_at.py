@@ -18,3 +18,11 @@ def rest_of(words: str) -> str:
 
 def is_a_yes(rest: str) -> bool:
     return _SO_BE_IT.fullmatch(rest) is not None
+
+
+_NO_REMINDER = phrase("(?:不[是对][，。 ]?){1,3}不[要用]提醒(?:我)?了[。！]?")
+
+
+def wants_no_reminder(words: str) -> bool:
+    """不是不是，不要提醒了"""
+    return _NO_REMINDER.fullmatch(words) is not None

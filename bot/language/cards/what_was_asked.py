@@ -1,10 +1,12 @@
 """21到23; 明天一天就行了下周我姐过来: the part of an answer that gives what was asked for, in words that are known [decision 96]."""
 
 import re
+from datetime import date
 
 from bot.language.cards.choosing import wanted
 from bot.language.intents import Intent, Reading, Waiting
 from bot.language.marking import away
+from bot.language.marking.days import Tense
 from bot.language.marking.marks import BRANCH, DAY, EVENT, ITEM, LENGTH, NAME, NUMBER, PART, PERIOD, TIME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
@@ -103,3 +105,11 @@ def whom_to_tell(said: Said, waits: Waiting) -> Reading | None:
     if not lacks_one or not people or said.speaker in people or not core(said, waits):
         return None
     return Reading(word.intent, {**word.slots, "names": [one.name for one in people]})
+
+
+_A_NEAR_DAY = phrase("[今明后]天(?:那[个条]|的)。?")
+
+
+def only_a_near_day(said: Said) -> date | None:
+    """今天的, where the choices begin with their dates."""
+    return said.glance(Tense.FUTURE) if _A_NEAR_DAY.fullmatch(said.words) else None

@@ -17,6 +17,8 @@ _IS_OF_MORE = phrase(
 )
 _ASKS = phrase("[吗么呢？](?:$|[，。？])|是不是|有没有|几[点号]|[怎咋][么办样]|[了过]没有?$|[啥么]时候|谁")
 """Its mood will not do: 多躺几天 and 到哪天不动 ask nothing."""
+_CAN_COME = phrase(f"，[^，。]{{0,4}}{EVENT}我?就?(?:能|可以)(?:赶回来|赶上|参加|[来去])了?。?$")
+"""What follows from it, in a last clause."""
 _AT_WORK = phrase("^(?!.*[以之]后).*(?:上班|[到返在]岗|销假|回(?:院|单位|庭))")
 _FROM_TO = phrase(f"({DAY}|{NUMBER})[到至~-]({DAY})")
 _AS_IT_WAS = phrase("(?:由|原[定来先本]的?是?|不是)$")
@@ -26,7 +28,11 @@ _CHANGES = phrase(
 
 
 def may_shift_it(said: Said) -> bool:
-    is_told = not said.has(_ASKS) and not forwarded(said.source) and not said.has(_IS_OF_MORE)
+    is_told = (
+        not said.has(_ASKS)
+        and not forwarded(said.source)
+        and not _IS_OF_MORE.search(_CAN_COME.sub("", said.text))
+    )
     return (
         is_told
         and SHORTEST <= len(said.words) <= cast.LONGEST
