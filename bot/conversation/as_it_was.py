@@ -67,4 +67,4 @@ def _from_now(back: Slots, work: Work) -> Reading:
 
 
 def _place(message: Message) -> str:
-    return f"{message.address.private}<"
+    return f"{message.address.private}^"
