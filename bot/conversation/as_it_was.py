@@ -9,7 +9,7 @@ from bot.language.intents import Intent, Reading, Slots, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
 from bot.language.marking.said import Said
-from bot.store.pendings import Pending
+from bot.store.pendings import Beside, Pending
 from bot.store.work import Work
 
 MORE_PRESENT = "more_present"
@@ -67,4 +67,4 @@ def _from_now(back: Slots, work: Work) -> Reading:
 
 
 def _place(message: Message) -> str:
-    return f"{message.address.private}^"
+    return Beside.WAY_BACK.of(message.address.private)

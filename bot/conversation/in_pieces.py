@@ -21,7 +21,7 @@ from bot.language.marking import mood
 from bot.language.marking.said import Said
 from bot.language.slots.nudging import WORDS
 from bot.language.text.normalise import clean
-from bot.store.pendings import Pending
+from bot.store.pendings import Beside, Pending
 from bot.store.work import Work
 
 IN_A_ROW = timedelta(minutes=2)
@@ -183,4 +183,4 @@ def _is_of(ruling: Reading, reply: Reply) -> bool:
 
 
 def _place(message: Message) -> str:
-    return f"{message.address}&"
+    return Beside.PIECES.of(message.address)

@@ -17,7 +17,7 @@ from bot.language.intents import Intent
 from bot.language.slots.nudging import owed_in
 from bot.language.weighed.sequels import Before
 from bot.store.entry import OwnRecord
-from bot.store.pendings import Pending
+from bot.store.pendings import Beside, Pending
 from bot.store.work import Work
 
 FRESH, AN_ALARM = timedelta(minutes=15), timedelta(hours=2)
@@ -138,4 +138,4 @@ def _words(message: Message, answered: datetime, work: Work) -> str:
 
 
 def _place(address: Address) -> str:
-    return f"{address}<"
+    return Beside.LAST_EXCHANGE.of(address)

@@ -28,7 +28,7 @@ from bot.language.marking.days import Tense
 from bot.language.marking.said import Said
 from bot.language.text.normalise import clean
 from bot.language.understand import Reader
-from bot.store.pendings import Pending
+from bot.store.pendings import Beside, Pending
 from bot.store.work import Work
 
 FRESH = timedelta(minutes=15)
@@ -238,4 +238,4 @@ def _more(message: Message, question: str, before: Reading, more: More) -> Messa
 
 def _place(address: Address) -> str:
     """Where it is kept: beside what waits in the same chat."""
-    return f"{address}?"
+    return Beside.LAST_QUESTION.of(address)

@@ -17,7 +17,7 @@ from bot.language.marking.branches import ALL, OWN
 from bot.language.marking.cues import Cue
 from bot.language.marking.marks import BRANCH
 from bot.language.marking.said import Said
-from bot.store.pendings import Pending
+from bot.store.pendings import Beside, Pending
 from bot.store.work import Work
 
 FRESH = timedelta(minutes=10)
@@ -85,4 +85,4 @@ def last_deed(message: Message, work: Work) -> Reading | None:
 
 
 def _place(message: Message) -> str:
-    return f"{message.address.private}+"
+    return Beside.LAST_DEED.of(message.address.private)

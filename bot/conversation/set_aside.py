@@ -18,7 +18,7 @@ from bot.language.intents import SHOWN_FIRST, Intent
 from bot.language.marking import mood
 from bot.language.marking.cues import Cue
 from bot.language.text.likeness import are_alike
-from bot.store.pendings import Pending
+from bot.store.pendings import Beside, Pending
 from bot.store.work import Work
 
 KEPT, LATELY = timedelta(days=3), timedelta(hours=1)
@@ -143,4 +143,4 @@ def _is_one_matter(one: Mapping[str, Any], other: Mapping[str, Any]) -> bool:
 
 def _place(message: Message, at: int) -> str:
     """Beside what waits in the chat with him alone."""
-    return f"{message.address.private}!{at or ''}"
+    return Beside.SET_ASIDE.of(message.address.private, at)

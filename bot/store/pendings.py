@@ -2,6 +2,7 @@
 
 from dataclasses import asdict, dataclass, field, fields
 from datetime import datetime
+from enum import StrEnum, unique
 from typing import TYPE_CHECKING, Any
 
 from sqlalchemy import bindparam, delete, select
@@ -12,6 +13,22 @@ from bot.store.tables import pendings
 
 if TYPE_CHECKING:
     from bot.store.work import Work
+
+
+@unique
+class Beside(StrEnum):
+    """What else is kept of a chat, each in a row of its own: no two may share one, or they overwrite each other."""
+
+    LAST_QUESTION = "?"
+    LAST_EXCHANGE = "<"
+    LAST_DEED = "+"
+    WAY_BACK = "^"
+    PIECES = "&"
+    SET_ASIDE = "!"
+
+    def of(self, address: object, place: int = 0) -> str:
+        """The key of that row; `place` where there is a pile of them."""
+        return f"{address}{self.value}{place or ''}"
 
 
 @dataclass(frozen=True, slots=True)
