@@ -3,6 +3,7 @@
 from bot.conversation.router import Router
 from handlers import (
     activities,
+    all_that_is_owed,
     amendments,
     arrived,
     attendance,
@@ -112,6 +113,7 @@ MATTERS = (
     own_state,
     being_away,
     missing_people,
+    all_that_is_owed,
     missing_papers,
     turnouts,
     ranking,

@@ -1,13 +1,14 @@
 """给李娜那话捎到没: what became of somebody's own word or reminder for a colleague. Nothing else that he was sent is told."""
 
 from collections import Counter
-from datetime import timedelta
 
 from bot import wording
 from bot.affairs import announcements, notices_in_words
+from bot.affairs.notices_in_words import LATELY
 from bot.chat import Reply
 from bot.conversation import set_aside, waiting
 from bot.conversation.router import Message, Router
+from bot.conversation.spoken_of import receipt_of_the_last_sent
 from bot.ground.clock import ZONE
 from bot.language.context import replies
 from bot.language.exactly.arrived import ARRIVED, FOR_HIM, NOTICE_ARRIVED
@@ -17,8 +18,7 @@ from bot.store.work import Work
 
 routes = Router()
 
-LATELY = timedelta(days=7)
-FEW, EXCHANGES = 3, 60
+FEW = 3
 _ON_HIS_BEHALF = ("nudge:", "leave:")
 
 
@@ -65,8 +65,7 @@ def notice_arrived(message: Message, work: Work) -> Reply:
     if unsent is not None:
         return Reply(f"“{unsent.shown}”还没有发：您还没有确认。{'' if unsent is cards[0] else set_aside.HOW}")
     sent = notices_in_words.sent_last(work, message.sender, message.at - LATELY)
-    answers = work.inbox.answers(str(message.address), message.at - LATELY, EXCHANGES)
-    last = next((one.text for one, _ in answers if replies.has_sent(one.text)), "")
+    last = receipt_of_the_last_sent(message, work)
     if replies.has_reminded(last):
         return Reply(f"您最近发的是提醒：{last.splitlines()[0]}谁看了、谁回了，我这里不知道。")
     meeting = announcements.meant(work, message.house, message.sender, message.at, None)

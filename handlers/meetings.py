@@ -26,6 +26,8 @@ from bot.store.work import Work
 
 routes = Router()
 
+FEW_UNNAMED = 6
+
 _OF_THE_WHOLE_BRANCH = (Event.BRANCH_ASSEMBLY, Event.COMMITTEE_MEETING)
 
 
@@ -239,7 +241,8 @@ def _remarks(message: Message, draft: MeetingDraft) -> Iterable[str]:
         )
         yield f"{mark.name}{was}，本条按{'没到' if mark.presence is Presence.PRESENT else '到会'}记。"
     if unnamed := [one.name for one in minutes.away.absent if one.name in message.slots.get(UNNAMED, ())]:
-        yield f"没有提到{wording.listed(unnamed)}，先按缺席记；请了假或也到了，请直接说。"
+        who = wording.listed(unnamed) if len(unnamed) <= FEW_UNNAMED else f"的{len(unnamed)}人"
+        yield f"没有提到{who}，先按缺席记；请了假或也到了，请直接说。"
     silent = _not_mentioned(message, minutes.activity)
     if silent:
         yield f"没有提到{wording.listed(silent)}，按到会计算，没来的请直接说。"

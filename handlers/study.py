@@ -182,9 +182,10 @@ def _by_its_subject(message: Message, work: Work) -> date | None:
 
 def _last_missed(message: Message, work: Work) -> date | None:
     """补完了, said without a day: of the last study that he has said nothing of, or asked leave for; nothing where he still owes one."""
-    if event_of(message) is not None or study.owed(work, message.house, message.sender, message.today):
+    by, today = message.sender, message.today
+    if event_of(message) is not None or by.is_exempt(today) or study.owed(work, message.house, by, today):
         return None
-    return attendance.last_study(work, message.house, message.sender, message.today)
+    return attendance.last_study(work, message.house, by, today)
 
 
 def _make_room(message: Message, work: Work) -> bool:

@@ -1,7 +1,7 @@
 """Somebody's own words to those whom he may address [decision 44]."""
 
 from collections.abc import Collection, Iterable
-from datetime import date, datetime
+from datetime import date, datetime, timedelta
 
 from bot import wording
 from bot.affairs.nudges import Nudge, reached_in
@@ -14,6 +14,8 @@ from bot.store.work import Work
 OWN_WORDS = "nudge:notice:"
 _NOTICES = ("nudge:", "meeting:")
 """What their keys begin with."""
+LATELY = timedelta(days=7)
+"""So long a notice is spoken of."""
 
 
 def to_secretaries(
@@ -90,6 +92,15 @@ def sent_last(work: Work, by: Person, since: datetime) -> tuple[str, list[Promis
     matter = f"{last.key.rpartition(':')[0]}:"
     words = last.reply.text.removesuffix(signed).partition("】")[2]
     return words, [one for one in promised if one.key.startswith(matter) and by.name in one.reply.text]
+
+
+def to_the_same(work: Work, by: Person, words: str) -> list[Nudge]:
+    """To those whom his last notice was for, as that was sent."""
+    roster, (before, promised) = work.people.roster(), sent_last(work, by, work.at - LATELY) or ("", [])
+    people = ((roster.person(one.key.rpartition(":")[2]), one.reply.text) for one in promised)
+    return [
+        Nudge(one, text.replace(f"】{before}", f"】{words}", 1)) for one, text in people if one is not None
+    ]
 
 
 def received(work: Work, person: Person, since: datetime) -> list[Promise]:

@@ -21,7 +21,7 @@ from bot.language.marking.cues import Cue
 from bot.language.marking.marks import NUMBER
 from bot.language.marking.said import Said
 from bot.language.slots.reports import what_lacks
-from bot.language.slots.those_there import ThoseThere, those_there
+from bot.language.slots.those_there import ThoseThere, is_of_lateness, those_there
 
 UNNAMED = "unnamed"
 """The slot of those who are down as absent only because they were not listed."""
@@ -70,6 +70,8 @@ def _as_they_came(
     if "absent" in told.slots and not said.asks:
         readings = (told := with_their_leave(said, told),)
     there = those_there(said)
+    if there.people and "late" in told.slots and not is_of_lateness(said):
+        readings = (told := Reading(told.intent, {k: one for k, one in told.slots.items() if k != "late"}),)
     if asked is not None and _tells_only_who_was_late(told, asked, message):
         return (Reading(told.intent, {**told.slots, "present": "all"}),), None
     if not there.people:
@@ -122,6 +124,6 @@ def _with_the_others(message: Message, told: Slots, there: ThoseThere) -> Slots 
     if any(one.name in due and one.name not in came for one in there.beside):
         return None  # something else is said of him, which may be that he came, or why not
     others = [name for name in due if name not in came and (there.is_complete or name != message.sender.name)]
-    if not due or 2 * len(others) > len(due):
+    if not due or (2 * len(others) > len(due) and not there.are_all):
         return None
     return {**slots, "absent": others, UNNAMED: others} if others else {**slots, "present": "all"}

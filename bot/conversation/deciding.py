@@ -203,7 +203,7 @@ def _decided(
     meant = [one for one in named or before or waiting if one.matter is matter] or named or before or waiting
     if len(meant) > 1:
         meant = [one for one in meant if one in before] or meant
-    if not meant or _is_of_leave(message, first, work, named or _alone(message, work, before)):
+    if not meant or _is_of_leave(message, first, work, named or _alone(message, first, work, before)):
         return None
     is_of_closing = said.says(ProblemCue.CLOSES_IT) and (not named or said_to_it is Verdict.LATER)
     if is_of_closing and all(one.matter is not Matter.VERIFICATION for one in meant):
@@ -220,16 +220,19 @@ def _decided(
     readings = [_reading(one, said, said_to_it, certain=certain) for one in meant]
     if len(readings) == 1:
         return Understanding((readings[0],))
-    if of_all(said) and said_to_it is Verdict.YES and len(meant) <= MOST:  # one card shows them all
+    refuses_time = all(one.matter is Matter.EXTENSION for one in meant) and "都不" in said.words
+    needs_no_reason = said_to_it is Verdict.YES or refuses_time
+    if of_all(said) and needs_no_reason and len(meant) <= MOST:  # one card shows them all
         return Understanding(tuple(_reading(one, said, said_to_it, certain=False) for one in meant))
     return Understanding(
         (readings[0],), Asked("请问是哪一条？", _choices(meant[:MOST], readings[:MOST], message.today))
     )
 
 
-def _alone(message: Message, work: Work, before: Sequence[ToDecide]) -> Sequence[ToDecide]:
-    """The one problem that was shown last, with no leave beside it."""
-    return before if len(before) == 1 and not Cue.LEAVE.is_in(before_his_eyes(message, work)) else ()
+def _alone(message: Message, first: Reading, work: Work, before: Sequence[ToDecide]) -> Sequence[ToDecide]:
+    """The problems that were shown last, with no leave beside them; several, unless he names somebody."""
+    may_be = len(before) == 1 or first.slots.get("name", "all") == "all"
+    return before if may_be and not Cue.LEAVE.is_in(before_his_eyes(message, work)) else ()
 
 
 def _is_of_leave(message: Message, first: Reading, work: Work, named: Sequence[ToDecide]) -> bool:

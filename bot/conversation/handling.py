@@ -21,6 +21,7 @@ from bot.conversation import (
     whom,
 )
 from bot.conversation.alarms import each_reminder
+from bot.conversation.beside_the_subject import by_its_subject
 from bot.conversation.chasing import by_his_name
 from bot.conversation.completing import INSTEAD
 from bot.conversation.down_the_list import of_the_listed
@@ -268,6 +269,7 @@ def _still_to_say(message: Message, question: Question) -> str:
 def _handled(message: Message, work: Work) -> Reply | Proposal | Question:
     if message.intent is Intent.RETURN_ITEM and is_no_reason(str(message.slots.get("note", ""))):
         message = replace(message, slots={name: one for name, one in message.slots.items() if name != "note"})
+    message = by_its_subject(message, work)
     reading = message.reading
     route, missing = _route(message, reading), needed.lacking(reading)
     days = route.knows(message, work) if missing and route.knows and "date" not in message.slots else ()

@@ -17,7 +17,7 @@ from bot.conversation.scene import in_scene
 from bot.conversation.settled import is_as_before, what_comes_of_it
 from bot.conversation.spoken_of import shown_before_the_notice, shown_last
 from bot.domain.refusal import Refusal
-from bot.language.cards.and_more import AndMore, cuts, yes_first
+from bot.language.cards.and_more import AndMore, cuts, has_more_to_settle, yes_first
 from bot.language.cards.no_yes import holds_back
 from bot.language.cards.plain_yes import has_second_thoughts
 from bot.language.context import replies
@@ -72,6 +72,8 @@ class InARow:
     def answered(self) -> Reply | None:
         """None where it is one message."""
         if self.message.tap is not None or self.message.intent is Intent.REFUSE_SECRET:
+            return None
+        if self.pending.shown and has_more_to_settle(self.message.text):
             return None
         may_be_one = self.pending.shown and not holds_back(
             clean(self.message.text), waiting.waits(self.pending)

@@ -14,6 +14,7 @@ from bot.language.choice.offering import CARDS
 from bot.language.choice.undecided import Decided, how_far
 from bot.language.context import among_many, plain_deed, plain_word
 from bot.language.context.accounted_for import is_accounted_for
+from bot.language.context.daily_work import may_be_of_his_work, withdraws_a_paper
 from bot.language.context.not_to_be_done import is_not_to_be_done
 from bot.language.context.some_problems import is_left_out
 from bot.language.context.verdicts import reason
@@ -51,6 +52,8 @@ def doubt(message: Message) -> Wavers | None:
         return None
     if not message.answers and is_not_to_be_done(clean(message.text), message.intent):
         return Wavers.NOT_WANTED
+    if message.intent is Intent.REVOKE and withdraws_a_paper(clean(message.text)):
+        return Wavers.NOT_WANTED
     if message.intent not in _AT_ONCE:
         return None
     if (left_open := _left_open(message)) in LEFT_AS_IT_IS:
@@ -63,6 +66,10 @@ def doubt(message: Message) -> Wavers | None:
 
 def _is_of_something_else(message: Message) -> bool:
     """刚才那俩人的假 is not the one leave that is left; and to have talked a problem over is no 谈心谈话."""
+    if len(message.text) > BARE and not message.answers:
+        said = message.reader.marked(message.text, message.sender, message.at)
+        if may_be_of_his_work(said, message.intent):
+            return True
     if message.intent in (Intent.APPROVE, Intent.REFUSE):
         return message.alone and not message.answers and message.says(Cue.THOSE_TWO_BEFORE)
     return message.intent is Intent.LOG_TALK and message.says(ProblemCue.A_LATER_DAY)

@@ -28,6 +28,7 @@ from bot.language.intents import WRITES, Intent, Reading, Settled, Settles, Unde
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import BRANCH, DAY
 from bot.language.marking.said import Said, reading
+from bot.language.slots.activities import its_particulars
 from bot.language.text.likeness import share_in
 from bot.store.pendings import Pending
 from bot.store.work import Work
@@ -192,12 +193,24 @@ def _scored(turn: Utterance) -> Readings:
     return read.readings if read.asked is None and len(read.readings) == len(scores) > len(as_read) else ()
 
 
+def _its_particulars(turn: Utterance) -> Readings:
+    """昨天 2小时; 社区扫雪: said to the card of a service, they are what it still lacks."""
+    card, said = turn.on_the_card(Intent.LOG_ACTIVITY), turn.said
+    if len(card) != 1 or card[0].slots["activity"] == "pioneer_pledge":
+        return ()
+    told = reading(Intent.LOG_ACTIVITY, **its_particulars(said.aside())).slots
+    if "topic" in told and "topic" in card[0].slots:
+        return ()
+    return (Reading(Intent.LOG_ACTIVITY, {**card[0].slots, **told}),) if told else ()
+
+
 _MATTERS: tuple[Callable[[Utterance], Readings], ...] = (
     _dues,
     _made_up,
     moved,
     left_open,
     _scored,
+    _its_particulars,
     on_its_card,
     with_other_bounds,
 )

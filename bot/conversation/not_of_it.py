@@ -8,6 +8,7 @@ from contextlib import suppress
 
 from bot.chat import Reply
 from bot.conversation import waiting
+from bot.conversation.beside_the_subject import is_of_what_was_shown_since
 from bot.conversation.completing import INSTEAD
 from bot.conversation.deciding import DECIDES
 from bot.conversation.handling import Unwanted, own_matter
@@ -22,6 +23,7 @@ from bot.conversation.spoken_of import shown_before_the_notice
 from bot.domain.refusal import Refusal
 from bot.language.cards.plain_yes import is_a_soft_yes, is_said_to_anybody, only_acknowledges
 from bot.language.context import replies
+from bot.language.context.beside_the_subject import says_that_one
 from bot.language.intents import NONE_OF_THESE, SHOWN_FIRST, Intent, Reading, Settles, Understanding
 from bot.language.marking import mood
 from bot.language.marking.cues import Cue
@@ -65,9 +67,13 @@ def is_to_another_answer(message: Message, card: Pending, work: Work) -> bool:
     """严重扣几分 — … — 好的: he has been told something else since the card, and takes note of that [decision 54]."""
     if card.fills and message.reading == Reading(Intent.CONFIRM):
         return True  # words were asked for, and a yes is none
-    if not card.shown or message.tap is not None or not only_acknowledges(clean(message.text)):
+    words = clean(message.text)
+    if not card.shown or message.tap is not None or not (only_acknowledges(words) or says_that_one(words)):
         return False
     shown = shown_before_the_notice(message, work)
+    may_be_of_it = only_acknowledges(words) or replies.numbers_in(shown) or replies.is_of_leave(shown)
+    if not may_be_of_it or is_of_what_was_shown_since(message, card, work):
+        return False
     return bool(shown) and not replies.is_a_card(shown)
 
 

@@ -4,18 +4,20 @@ from dataclasses import replace
 
 from bot.affairs import problems
 from bot.conversation.for_others import shown_first
-from bot.conversation.problem_named import by_words, how_it_stands, open_ones
+from bot.conversation.problem_named import by_words, how_it_stands, named, open_ones
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import shown_before_the_notice
 from bot.conversation.which_problem import ours
 from bot.language.context import of_a_known_problem as words
 from bot.language.context.replies import lists_problems
 from bot.language.exactly.gists import GIST
-from bot.language.intents import Intent, PartSaid, Reading, Understanding
+from bot.language.intents import Asked, Choice, Intent, PartSaid, Reading, Understanding
 from bot.language.marking.days import Tense
 from bot.language.marking.said import Said, reading
+from bot.language.slots.fills import OF_ITEMS
 from bot.store.work import Work
 
+FEW = 3
 FOUND = "found"
 """The slot with the time in which the problems that are asked for were found."""
 
@@ -47,6 +49,29 @@ def as_it_is_meant(message: Message, alone: Understanding, said: Said, work: Wor
         found = message.reader.closely(handed, message.sender, message.at)
         return replace(found, readings=tuple(map(shown_first, found.readings)))
     return Understanding((how_it_stands(min(theirs, key=lambda one: problems.due(message.house, one))),))
+
+
+def in_other_words(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
+    """Of who inspects: a problem is withdrawn or is to get more time, by whatever name."""
+    called, step = words.in_plain_words(said) if message.sender.roles else ("", "")
+    is_read = alone.asked is None and all(one.intent in OF_ITEMS for one in alone.readings)
+    if not step or is_read:
+        return None
+    cases = named(message, said, work) or [
+        one for one in open_ones(message, work) if called and called in one.item.problem
+    ]
+    if not 0 < len(cases) <= FEW or any(one.request or one.objection for one in cases):
+        return None
+    found = message.reader.closely(f"1号{step}", message.sender, message.at).readings[0]
+    each = [
+        shown_first(Reading(found.intent, {**found.slots, "item": {"number": one.item.number}}))
+        for one in cases
+    ]
+    choices = tuple(
+        Choice(f"{case.item.branch}那条", readings=(one,)) for case, one in zip(cases, each, strict=True)
+    )
+    is_one = len(each) == 1 or found.intent is Intent.EXTEND_ITEM  # whichever it is, the branch has to ask
+    return Understanding((each[0],), None if is_one else Asked("请问是哪一条？", choices))
 
 
 def _more_time(message: Message, told: Reading, said: Said, work: Work) -> Understanding | None:

@@ -12,7 +12,7 @@ from bot.conversation.behind import these
 from bot.conversation.router import Message, Proposal
 from bot.conversation.who_owes import posts_told
 from bot.domain.people import COMMITTEE_OFFICES, OFFICE_NAMES, Office, Person
-from bot.language.exactly.addressees import BUT, MEMBERS, circles_of, is_to_nobody_yet
+from bot.language.exactly.addressees import BUT, MEMBERS, THE_SAME, circles_of, is_to_nobody_yet
 from bot.language.exactly.addressing import INSPECTORS, PASSED_ON, TO
 from bot.language.intents import Slots
 from bot.language.slots.nudging import ONLY, WORDS
@@ -65,6 +65,8 @@ def _all_who_get_it(message: Message, work: Work, circles: Sequence[Slots]) -> t
 
 def _nudges(circle: Message, work: Work) -> list[Nudge]:
     words, by, to = circle.slots[WORDS], circle.sender, circle.slots.get(TO)
+    if to == THE_SAME:
+        return notices_in_words.to_the_same(work, by, words)
     if to == INSPECTORS:
         return notices_in_words.to_inspectors(work, by, words)
     if to == PASSED_ON:
@@ -81,6 +83,8 @@ def _name_of(circle: Message, people: Sequence[Person]) -> str:
     to, only = circle.slots.get(TO), circle.slots.get(ONLY)
     if to == INSPECTORS:
         return "各位检查员"
+    if to == THE_SAME and len(people) > MOST_NAMES:
+        return "原来那些同志"
     if to in (None, MEMBERS):
         branches = f"{these(only, circle.roster.branches)}的" if only else "各支部"
         return branches + ("全体党员" if to == MEMBERS else called(posts_told(circle)))

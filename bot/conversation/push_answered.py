@@ -10,6 +10,8 @@ from datetime import timedelta
 from bot import wording
 from bot.affairs import decisions, leave_requests
 from bot.affairs.decisions import Matter
+from bot.affairs.plans import agenda
+from bot.conversation import problem_named
 from bot.conversation.for_others import shown_first
 from bot.conversation.in_private import privacy_notice
 from bot.conversation.router import Message
@@ -40,7 +42,7 @@ _ITS_DEED = {Demand.PLEDGE: Intent.LOG_ACTIVITY, Demand.MAKE_UP: Intent.MAKE_UP,
 _TOLD_OF_OTHERS = frozenset(
     {Intent.LOG_TALK, Intent.LOG_MEETING, Intent.LOG_ACTIVITY, Intent.LOG_DUES, Intent.EXPORT}
 )
-_MAY_BE_OF_IT = OF_ITEMS | {*_ITS_DEED.values(), Intent.AMEND, Intent.APPROVE, Intent.LOG_STUDY}
+_MAY_BE_OF_IT = OF_ITEMS | {*_ITS_DEED.values(), Intent.AMEND, Intent.APPROVE, Intent.LOG_STUDY, Intent.LEAVE}
 
 
 @dataclass(frozen=True, slots=True)
@@ -73,14 +75,12 @@ def of_the_push(message: Message, read: Understanding, work: Work) -> Understand
     (first,) = read.readings
     if first.intent is Intent.HELP and any(one.title == first.slots.get("topic") for one in message.routes):
         return None  # 咋签到
-    leads_nowhere = _leads_nowhere(read) or (
-        first.intent is Intent.QUERY_RULE and message.says(Cue.MUST_HE_COME)
-    )
+    is_open = leads_nowhere(read) or (first.intent is Intent.QUERY_RULE and message.says(Cue.MUST_HE_COME))
     asks_why = (
         first.intent is Intent.QUERY_MISSING and set(first.slots) <= {"branch"} and message.says(Cue.WHY_AWAY)
     )
-    leads_nowhere = leads_nowhere or asks_why
-    pushed = unanswered(message, work) if leads_nowhere or first.intent in _MAY_BE_OF_IT else ""
+    is_open = is_open or asks_why
+    pushed = unanswered(message, work) if is_open or first.intent in _MAY_BE_OF_IT else ""
     if (demand := pushes.demand(pushed)) is None:
         return None
     said = message.reader.marked(message.text, message.sender, message.at)
@@ -93,9 +93,13 @@ def of_the_push(message: Message, read: Understanding, work: Work) -> Understand
         return _to_its_sender(it) or _shown(read)
     if demand is Demand.MAKE_UP and first.intent is Intent.LOG_STUDY and not said.says(Cue.STUDIED_ALONE):
         return _made_up_instead(it, first) if said.event() is None and read.asked is None else None
+    if demand is Demand.WORDS and _cannot_come_to_it(it, first):
+        return _passed_back(it)
+    if demand is Demand.VERIFY and pushes.is_of_something_else(said, it.marked):
+        return None
     if demand is Demand.VERDICT and _has_its_own_subject(it, first):
         return None
-    return _ANSWERS[demand](it) if leads_nowhere or _is_misread(it, demand, read) else None
+    return _ANSWERS[demand](it) if is_open or _is_misread(it, demand, read) else None
 
 
 def _has_its_own_subject(it: Answering, read: Reading) -> bool:
@@ -104,6 +108,8 @@ def _has_its_own_subject(it: Answering, read: Reading) -> bool:
         return True
     if read.slots.get("kind") == "human" and "branch" in read.slots:
         return True  # 七支部书记是谁
+    if it.said.branch_name(default=False) and not it.said.says(Cue.IS_A_VERDICT) and it.stance is None:
+        return True
     if "item" in read.slots or (
         (read.intent in _TOLD_OF_OTHERS or read.slots.get("what") == "paid")
         and len(it.said.words) > A_WORD
@@ -144,7 +150,8 @@ def unanswered(message: Message, work: Work) -> str:
     return next((one.text for one in reversed(told) if one != privacy_notice(message.address)[1]), "")
 
 
-def _leads_nowhere(read: Understanding) -> bool:
+def leads_nowhere(read: Understanding) -> bool:
+    """By themselves the words would get a guess, or a question about what they leave out."""
     first, asked = read.readings[0], read.asked
     if first.intent is Intent.NOTIFY and first.slots.get(TO) == PASSED_ON and WORDS not in first.slots:
         return True  # he would be asked for the words
@@ -284,6 +291,8 @@ def _of_that_meeting(it: Answering, name: str) -> Understanding | None:
 
 def _to_what_was_handed_in(it: Answering) -> Understanding | None:
     numbers = replies.problems_in(it.pushed) if not it.said.says(Cue.ANY_AT_ALL) else []
+    named = [one.item.number for one in problem_named.named(it.message, it.said, it.work)]
+    numbers = named if named and set(named).isdisjoint(numbers) and it.stance is Stance.HOW else numbers
     intent = {Stance.AGREES: Intent.VERIFY_ITEM, Stance.HOW: Intent.QUERY_ITEMS}.get(it.stance or Stance.WILL)
     return (
         _one(intent, item={"number": numbers[0], "guessed": True}) if intent and len(numbers) == 1 else None
@@ -305,10 +314,24 @@ def _to_a_problem(it: Answering) -> Understanding | None:
 
 def _to_its_sender(it: Answering) -> Understanding | None:
     """What he says to somebody's words is for that somebody; a mere 收到 is not passed on."""
-    name = pushes.sender(it.pushed)
-    if not name or it.stance is None:
-        return None
-    return _one(Intent.NOTIFY, what="event", names=[name], **{TO: PASSED_ON, WORDS: it.message.text})
+    return _passed_back(it) if it.stance is not None else None
+
+
+def _passed_back(it: Answering) -> Understanding | None:
+    name, slots = pushes.sender(it.pushed), {TO: PASSED_ON, WORDS: it.message.text}
+    return _one(Intent.NOTIFY, what="event", names=[name], **slots) if name else None
+
+
+def _cannot_come_to_it(it: Answering, read: Reading) -> bool:
+    """周三述职会我去不了: what he was called to in somebody's own words is on no calendar here, so no leave is kept of it."""
+    if read.intent is not Intent.LEAVE or {"event", "name", "from"} & set(read.slots) or it.marked.event():
+        return False
+    called_for = it.marked.glance(Tense.FUTURE)
+    if called_for is None or read.slots.get("date") not in (None, called_for.isoformat()):
+        return False
+    if not pushes.cannot_come_to(it.said, it.marked):
+        return False
+    return not agenda(it.work, it.message.house, it.message.sender.branch, called_for, called_for)
 
 
 _ANSWERS: dict[Demand, Callable[[Answering], Understanding | None]] = {

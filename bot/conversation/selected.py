@@ -38,6 +38,7 @@ def of_those_selected(message: Message, work: Work) -> tuple[PartSaid, ...]:
     if picked is None or step is None or goes_on_to_another_line(str(step.slots.get("note", ""))):
         return ()
     cases = _before_him(message, work, picked, may_be_taken(message, step))
+    cases = [one for one in cases if not (picked.is_of_the_rest and one.responsible)]
     numbers = picked.among([(one.item.number, one.item.problem) for one in cases])
     each = [_read(message, picked, number) for number in numbers[: MOST + 1]]
     if not each or len(each) > MOST or any(one is None or one.intent is not step.intent for one in each):
@@ -53,7 +54,7 @@ def _all_handed_in(message: Message, work: Work, many: int, how: str) -> tuple[P
     """Where so many are open; what he tells of them goes with each."""
     cases = list(filter(ours(message), work.cases.of_branch(message.sender.branch)))
     each = (
-        reading(Intent.SUBMIT_ITEM, item={"number": one.item.number, "guessed": True}, note=how)
+        reading(Intent.SUBMIT_ITEM, item={"number": one.item.number, "guessed": True}, note=how or None)
         for one in cases
     )
     fits = many == len(cases) <= MOST and not mood.asks(message.text)

@@ -24,6 +24,7 @@ from bot.language.marking.problem_cues import ProblemCue
 from bot.language.marking.said import Said, reading
 from bot.language.slots.fills import fill
 from bot.language.slots.nudging import WORDS, owed_in
+from bot.language.slots.those_there import only_says_who_took_part
 from bot.language.weighed.free_words import is_weighed
 from bot.language.weighed.reasons import reason
 from bot.language.weighed.sequels import Before, Sequel, sequel
@@ -94,7 +95,8 @@ def of_the_exchange(message: Message, read: Understanding, work: Work) -> Unders
         return None
     match meant:
         case Sequel.TELL:
-            return None if said.says(Cue.IS_A_VERDICT) else _passed_on(message, read, said, last)
+            is_no_errand = said.says(Cue.IS_A_VERDICT) or only_says_who_took_part(said)
+            return None if is_no_errand else _passed_on(message, read, said, last)
         case Sequel.CHANGE:
             return _changed(message, read, said, last, work) if WORDS not in read.readings[0].slots else None
         case Sequel.AGAIN if not said.says(Cue.NO_MORE_REMINDING):

@@ -4,6 +4,7 @@ from dataclasses import replace
 
 from bot.chat import NOTHING, Reply
 from bot.conversation import by_who_came, in_a_group, set_aside, waiting, whom
+from bot.conversation.beside_the_subject import may_mean_a_later_answer
 from bot.conversation.for_others import shown_first
 from bot.conversation.handling import own_matter, together
 from bot.conversation.joining import joined
@@ -18,6 +19,7 @@ from bot.language.cards.drafting.orders import may_be_of_its_words
 from bot.language.cards.plain_choice import is_a_plain_choice
 from bot.language.cards.plain_yes import has_second_thoughts, only_acknowledges
 from bot.language.choice.offering import none_of_these
+from bot.language.context.beside_the_subject import may_not_mean_its_button
 from bot.language.intents import SAID, Intent, Reading, Settled, Settles, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.text.courtesy import without_courtesy
@@ -66,7 +68,7 @@ def what_comes_of_it(
         with work.savepoint():
             readings = (
                 map(shown_first, one_in_its_place(settled.readings))
-                if pending.shown or _is_in_doubt(message, pending, settled)
+                if pending.shown or _is_in_doubt(message, pending, settled, work)
                 else _with_its_term(settled, understanding)
             )
             answer = replace(message, answers=True)
@@ -85,9 +87,13 @@ def _where_it_waits(message: Message, pending: Pending, reply: Reply) -> Reply:
     return in_a_group.for_him_alone(message, replace(reply, aside=""))
 
 
-def _is_in_doubt(message: Message, question: Pending, answer: Settled) -> bool:
-    """More is said than which one is meant."""
+def _is_in_doubt(message: Message, question: Pending, answer: Settled, work: Work) -> bool:
+    """More is said than which one is meant, or he has been told something else since."""
     waits = waiting.waits(question)
+    if may_mean_a_later_answer(message, question, work) or any(
+        may_not_mean_its_button(message.text, one) for one in answer.readings
+    ):
+        return True
     if message.tap is not None or offered(message.text, waits) is not None:
         return False
     said = message.reader.marked(message.text, message.sender, message.at)

@@ -7,6 +7,7 @@ from collections.abc import Sequence
 from datetime import datetime, time, timedelta
 
 from bot import wording
+from bot.affairs.notices_in_words import LATELY
 from bot.chat import Reply
 from bot.conversation.in_private import privacy_notice
 from bot.conversation.router import Message
@@ -127,3 +128,12 @@ def naming(message: Message, work: Work, names: Sequence[str]) -> list[str]:
     """The last few answers that name one of these people, the newest first."""
     lately = work.inbox.answers(str(message.address), message.at - FRESH, LAST_FEW) if names else []
     return [one.text for one, _ in lately if any(name in one.text for name in names)]
+
+
+EXCHANGES = 60
+
+
+def receipt_of_the_last_sent(message: Message, work: Work) -> str:
+    """Of the newest notice, reminder or word that he has had sent lately; empty where there is none."""
+    answers = work.inbox.answers(str(message.address), message.at - LATELY, EXCHANGES)
+    return next((one.text for one, _ in answers if replies.has_sent(one.text)), "")

@@ -4,9 +4,11 @@ from datetime import timedelta
 
 from bot.conversation.just_said import JUST
 from bot.conversation.router import Message
+from bot.conversation.spoken_of import shown_before_the_notice
+from bot.language.context import replies
 from bot.language.context.one_of_them import is_his_day, tells_when_that_was
 from bot.language.context.openers import begins_with_its_day
-from bot.language.intents import SHOWN_FIRST, Intent, Understanding
+from bot.language.intents import SHOWN_FIRST, Intent, Reading, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import DAY
@@ -59,10 +61,15 @@ def of_one_of_them(message: Message, said: Said, work: Work) -> Understanding | 
 
 def day_behind_it(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
     """昨天，家里孩子生病，关心了一下: he goes on telling of the talk that has just been written down for today."""
-    may_be = alone.asked is not None and begins_with_its_day(said) and not said.known()
+    is_open = alone.asked is not None or (
+        alone.readings == (Reading(Intent.OTHER),) and "，" not in said.words
+    )
+    may_be = is_open and begins_with_its_day(said) and not said.known()
     own = work.own.last(message.sender.account, message.at - JUST) if may_be else None
     day = said.glance(Tense.PAST)
     if own is None or own.talk is None or own.talk.on != message.today or day is None or day >= message.today:
         return None
+    if not replies.has_logged(shown_before_the_notice(message, work)) and not said.says(Cue.TALK):
+        return None  # he has asked something since
     slots = {"date": day, "names": list(own.talk.partners), WAS_ON: own.talk.on, SHOWN_FIRST: True}
     return Understanding((reading(Intent.LOG_TALK, **slots),))

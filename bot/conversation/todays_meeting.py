@@ -5,13 +5,15 @@ from dataclasses import replace
 from datetime import date
 
 from bot import wording
+from bot.affairs.meetings import expected
 from bot.affairs.today import to_report
 from bot.conversation.for_others import shown_first
 from bot.conversation.just_said import JUST
 from bot.conversation.own_record import last_meeting
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import before_his_eyes
-from bot.domain.activity import Activity
+from bot.domain import permissions
+from bot.domain.activity import Activity, Event, State
 from bot.language.cards.card_matters import SIGNED_IN, only_as_signed_in
 from bot.language.context import replies
 from bot.language.context.of_that_meeting import only_tells_who_was_on_leave
@@ -31,8 +33,10 @@ def of_today(message: Message, understanding: Understanding, work: Work) -> Unde
     if asked is None or asked.lacks != "event":
         return understanding
     reading = understanding.readings[0]
-    if reading.intent is not Intent.LOG_MEETING or reading.slots.get("date") != message.today.isoformat():
+    if reading.intent is not Intent.LOG_MEETING or "date" not in reading.slots:
         return understanding
+    if (on := date.fromisoformat(reading.slots["date"])) != message.today:
+        return _of_that_day(message, reading, on, work) or understanding
     due = reading.slots.get("due")
     held = to_report(work, message.house, message.sender, message.at, due if isinstance(due, int) else None)
     of_all = message.says(Cue.ALL_MEETINGS) or (len(held) == 2 and message.says(Cue.BOTH_MEETINGS))
@@ -41,6 +45,25 @@ def of_today(message: Message, understanding: Understanding, work: Work) -> Unde
         return Understanding(each, what_lacks(each[0], message.branch))
     offered = tuple(Choice(wording.event_name(one.event, one.group), slots_of(one)) for one in held)
     return Understanding(understanding.readings, replace(asked, choices=offered or asked.choices))
+
+
+def _of_that_day(message: Message, told: Reading, on: date, work: Work) -> Understanding | None:
+    """昨天的会按计划开了: the one that was planned for then, and is not logged yet."""
+    then = work.records.on_day(message.sender.branch, on) if on < message.today else []
+    planned = [one for one in then if one.state is State.PLANNED and one.event is not Event.FRIDAY_STUDY]
+    if (
+        len(planned) != 1
+        or "due" in told.slots
+        or not message.particulars.names("的会", "那个会", "按计划", "如期")
+    ):
+        return None
+    named = message.reader.marked(message.text, message.sender, message.at).known()
+    if not permissions.may_log(message.sender, planned[0], message.today) or set(named).difference(
+        expected(work, planned[0])
+    ):
+        return None
+    whole = Reading(told.intent, {**told.slots, **slots_of(planned[0])})
+    return Understanding((whole,), what_lacks(whole, message.branch))
 
 
 def asks_which_of_today(found: Understanding, today: date) -> bool:

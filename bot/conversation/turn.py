@@ -31,6 +31,7 @@ from bot.conversation import (
     worries,
 )
 from bot.conversation.as_typed import or_as_typed
+from bot.conversation.beside_the_subject import is_of_what_was_shown_since
 from bot.conversation.branch_in_hand import has_turned_to_another
 from bot.conversation.calling_back import called_back, never_confirmed
 from bot.conversation.card_or_not import (
@@ -70,10 +71,12 @@ from bot.conversation.those_shown import of_those_shown
 from bot.conversation.with_its_answer import as_one_message
 from bot.domain.people import Person, Roster
 from bot.domain.refusal import NothingPending, NotOnRoster, Refusal
+from bot.language.cards.and_more import has_more_to_settle
 from bot.language.cards.choosing import offered
 from bot.language.cards.few_words import is_a_command
 from bot.language.cards.in_its_word import leaves_it_to_us
 from bot.language.choice.offering import CARDS, only_asks
+from bot.language.context.beside_the_subject import is_only_a_question
 from bot.language.context.other_way import against_the_question, on_other_terms, other_way
 from bot.language.exactly.gists import has_gist
 from bot.language.intents import (
@@ -313,6 +316,8 @@ class Dialogue:
             return None
         if pending.shown and gone_on.is_of_more_problems(understanding, waits):
             return None
+        if is_of_what_was_shown_since(message, pending, work):
+            return None
         if gone_on.asks_for_other_days(understanding, waits) or gone_on.decides_another(
             message, understanding, pending, work
         ):
@@ -338,6 +343,10 @@ class Dialogue:
         if just_shown:
             settled = every_change.onto_its_card(message, said, waits.readings, settled)
             settled = with_who_was_away(said, waits, settled)
+        if settled.how is Settles.CONFIRM and is_only_a_question(said.words):
+            return None
+        if settled.how in (Settles.CONFIRM, Settles.NEW) and pending.shown and has_more_to_settle(said.words):
+            return Settled(Settles.ASIDE, waits.readings)
         if settled.how is Settles.ASIDE and is_a_matter(understanding, said):
             return None
         dictates = waits.fills in (WORDS, "note") and settled.how is Settles.ANSWER and not said.asks

@@ -5,7 +5,9 @@ from collections.abc import Callable
 from bot.conversation import (
     alarms,
     coming_late,
+    his_notice,
     his_plans,
+    his_problem,
     its_stages,
     just_before,
     last_step,
@@ -22,12 +24,14 @@ from bot.conversation import (
     what_it_proves,
 )
 from bot.conversation.about_himself import there_or_not
+from bot.conversation.all_that_is_owed import of_each_member
 from bot.conversation.as_file import another_file
 from bot.conversation.as_it_was import correction_taken_back
 from bot.conversation.branch_in_hand import asked_of_it, on_his_round
 from bot.conversation.draw_over import of_the_draw
 from bot.conversation.for_others import for_others
 from bot.conversation.held_after_all import dues_are_in, it_was_held
+from bot.conversation.intended import as_an_intention
 from bot.conversation.just_confirmed import of_what_was_confirmed
 from bot.conversation.leave_again import (
     as_it_has_become,
@@ -43,7 +47,9 @@ from bot.conversation.line_by_line import by_their_lines
 from bot.conversation.logged_before import chair_to_come, of_a_logged_one
 from bot.conversation.made_up import which_were_made_up
 from bot.conversation.meeting_shown import of_the_meeting_shown
+from bot.conversation.no_pledge import no_step_of_his
 from bot.conversation.one_breath import of_its_records
+from bot.conversation.one_topic_more import with_one_topic_more
 from bot.conversation.openers import as_it_is_begun
 from bot.conversation.our_problems import given_to_him
 from bot.conversation.over_a_problem import as_its_stage_tells
@@ -88,6 +94,12 @@ TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     another_file,
     as_it_is_begun,
     talk_again.day_behind_it,
+    his_notice.after_his_notice,
+    his_notice.to_all_branches,
+    his_problem.as_it_stands,
+    _however_read(with_one_topic_more),
+    no_step_of_his,
+    _however_read(of_each_member),
     lambda message, _alone, _said, work: of_those_shown(message, work),
     alarms.as_it_is_meant,
     just_before.in_the_same_week,
@@ -99,6 +111,7 @@ TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     _however_read(just_before.away_from_this_one),
     just_before.a_report_after_all,
     of_a_known_problem.as_it_is_meant,
+    of_a_known_problem.in_other_words,
     as_its_stage_tells,
     _however_read(of_its_records),
     of_the_office.as_it_is_meant,
@@ -180,5 +193,6 @@ TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     owed_study.by_its_topic,
     _however_read(coming_late.passed_on),
     lambda message, _alone, _said, work: of_the_last_answer(message, work),
+    as_an_intention,
 )
 """The first that has something to say settles what is meant."""

@@ -49,6 +49,8 @@ def owed_and_by_whom(message: Message, work: Work) -> tuple[str, list[Nudge]]:
         for one in which_problem.people_named(message)
         if one.name not in message.slots.get("but", ()) and one.name not in message.slots.get("note", "")
     ]
+    if not names and what == "branches" and {"branch", "branches", "but"}.isdisjoint(message.slots):
+        names = _secretary_named(message)
     if not names and message.sender.group and message.says(Cue.OUR_GROUP):
         members = message.roster.members(message.sender.branch, message.today)
         names = [one.name for one in members if one.group == message.sender.group]
@@ -172,3 +174,13 @@ def posts_told(message: Message) -> list[Office]:
     """Who of each branch is told."""
     post = [Office(message.slots[POST])] if POST in message.slots else []
     return [Office.SECRETARY, *post] if not post or message.slots.get(BOTH) else post
+
+
+def _secretary_named(message: Message) -> list[str]:
+    """跟五支部书记说一声: he alone, and not those of all branches."""
+    said = message.reader.marked(message.said, message.sender, message.at)
+    return [
+        one.name
+        for one in said.known()
+        if Office.SECRETARY in one.offices and one.branch != said.speaker.branch
+    ]

@@ -6,6 +6,12 @@ from bot.conversation.router import Message
 from bot.domain import permissions
 from bot.domain.people import ROLE_NAMES, Office, Person, Role
 from bot.domain.refusal import NotAllowed, Refusal
+from bot.language.intents import Intent
+
+_WORTH_PASSING_ON = frozenset(
+    {Intent.LOG_ACTIVITY, Intent.LOG_MEETING, Intent.EXTEND_ITEM, Intent.OBJECT_ITEM}
+)
+"""What he knows, and another has to enter."""
 
 
 def secretary(message: Message) -> str:
@@ -43,7 +49,10 @@ def refusal(message: Message, reason: Refusal) -> Reply:
         if ROLE_NAMES[role] in reason.who or reason.who.endswith("机关党委"):
             names += [one.name for one in message.roster.holders(role) if one != message.sender]
     name = next(filter(None, names), "")
-    return Reply(f"这件事由{reason.who}办理，可以找{name}同志。" if name else refusals.sentence(reason))
+    offer = "要我转告，请回复“转告”。" * (message.intent in _WORTH_PASSING_ON)
+    return Reply(
+        f"这件事由{reason.who}办理，可以找{name}同志。{offer}" if name else refusals.sentence(reason)
+    )
 
 
 def office(message: Message) -> str:

@@ -46,6 +46,17 @@ class AndMore(NamedTuple):
     turns: bool
 
 
+_MORE_TO_SETTLE = phrase(
+    "(?:[对是行好嗯]+的?|没错|可以)[，,。 ]+(?:我[再先去来]*(?:问|核|查|确认)[一问下对实]|还有[^，。]{1,3}(?:请假|缺席|没[来到])"
+    "|[多再]给[^，。]{0,4}(?:天|周|时间))"
+)
+
+
+def has_more_to_settle(text: str) -> bool:
+    """可以，多给他们几天; 好的，我问下谁请假: the card is not as it should be yet."""
+    return _MORE_TO_SETTLE.match(text.strip()) is not None
+
+
 def yes_first(text: str) -> AndMore | None:
     """None where there is no yes, nothing behind it, or what is behind it takes it back."""
     found = _YES_FIRST.fullmatch(text.strip())

@@ -35,6 +35,7 @@ _PROMISED = {
     ),
     Intent.MAKE_UP: phrase(
         "(?:就能|(?<![家料到完后来班])马上就?|差一?点儿?就?|再有[^，。]{2,5}就能?|快要)[看学补读]完了?(?:[啊哈。]*$|，还[剩差])|差不多[看学补读]完了，还[剩差有][^，。]{0,3}[页章节集]|"
+        "^那我[就去来]*补学?[吧啊。]*$|"
         f"{_HE_WILL_TELL.pattern}|^[^了过]*(?:下周|回头|改天)再?补上?。?$|^[^了过完已]*(?:准备|打算)(?![^，。补学看]*[交写])[^了过完已]*$"
     ),
     Intent.LOG_STUDY: phrase(
@@ -129,6 +130,7 @@ _HAS_TALKED = phrase(
 )
 _HAS_STUDIED = phrase("[了过完已登记昨]")
 _NOT_TALKED = phrase("约|打算|准备(?![。情工]|$)|要[找跟和]|不在|没在|没(?:找到|见[到着]|谈|碰[到上])")
+_MEANS_TO_TALK = phrase("^[^，。]*(?:谈一?谈|聊一?聊|[谈聊]一下)心?吧?。?$")
 _LATER_TODAY = {"下午": 12, "晚上": 17, "今晚": 17, "下班": 16}
 
 
@@ -141,4 +143,4 @@ def is_still_ahead(said: Said, one: Reading) -> bool:
     is_ahead = is_of_today and any(
         part in said.words and said.at.hour < hour for part, hour in _LATER_TODAY.items()
     )
-    return is_ahead or (is_a_talk and said.has(_NOT_TALKED))
+    return is_ahead or (is_a_talk and (said.has(_NOT_TALKED) or (is_of_today and said.has(_MEANS_TO_TALK))))

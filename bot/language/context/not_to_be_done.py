@@ -19,10 +19,18 @@ _ITS_WORD = {
 _IN_ONE_CLAUSE = frozenset({Intent.REGRADE_ITEM, Intent.MOVE_MEETING, Intent.RETURN_ITEM})
 """地点不改，四点开: another clause may tell what is to be done without any word for it."""
 _MAY_TURN_IT = phrase("不行|不成|不可|的话|就|[吗么？]|为[啥什]|怎么|咋")
+_URGES = "(?:通知|催|提醒)"
+_HE_SEES_TO_IT = phrase(
+    f"(?:[好的嗯我都， ]|已经|刚才?|早就)*(?:{_URGES}过(?:他们)?了|(?<=已经){_URGES}(?:他们)?了"
+    f"|(?:回头|自己|当面|打电话)+[去来再]?{_URGES}(?:一?下|催|他们)*)[吧啊。]*"
+)
+"""催过了; 我回头催一下: nothing is to be sent."""
 LONGEST = 40
 
 
 def is_not_to_be_done(words: str, deed: Intent) -> bool:
+    if deed is Intent.NOTIFY:
+        return _HE_SEES_TO_IT.fullmatch(words) is not None
     its_word = _ITS_WORD.get(deed)
     if its_word is None or len(words) > LONGEST or _MAY_TURN_IT.search(words):
         return False

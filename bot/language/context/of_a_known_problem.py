@@ -39,3 +39,21 @@ def asks_which_is_due_first(said: Said) -> bool:
 
 def only_asks_what_it_costs(said: Said) -> bool:
     return _DOES_IT_COST.fullmatch(said.words) is not None
+
+
+_THAT_PROBLEM = "(?:(?P<called>[^，。]{2,12}?)的?那[条个]|[^，。]{0,8}[0-9]{1,3}号)(?:问题)?的?，?"
+_IN_PLAIN_WORDS = (
+    (phrase(f"{_THAT_PROBLEM}就?(?:撤[了掉销]|删[了掉]|不算了|作废)[了吧]*(?:[，。].*)?"), "作废"),
+    (
+        phrase(f"{_THAT_PROBLEM}再?多?给(?:他们)?(?P<then>[^，。]{{1,3}}(?:周|天|星期))(?:时间)?[吧。]*"),
+        "延期",
+    ),
+)
+
+
+def in_plain_words(said: Said) -> tuple[str, str]:
+    """公开栏那条撤了吧 → 公开栏, 作废: what it is called, and the step as it is said behind a number; empty for anything else."""
+    for way, step in _IN_PLAIN_WORDS if not said.asks and said.event() is None else ():
+        if found := way.fullmatch(said.words):
+            return found["called"] or "", step + found.groupdict().get("then", "")
+    return "", ""

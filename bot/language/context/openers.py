@@ -54,7 +54,7 @@ def tells_what_is_owed(words: str) -> bool:
 
 
 _ITS_DAY = phrase(
-    f"{DAY}{PART}?[谈聊]的。?$|{DAY}{PART}?[，。 ](?!.*(?:假|{EVENT}|学|{DAY}|会|整改|谈|还有|另外|我))"
+    f"是?{DAY}{PART}?(?:[谈聊]?的(?:事[儿情]?)?)?。?$|{DAY}{PART}?[，。 ](?!.*(?:假|{EVENT}|学|{DAY}|会|整改|谈|还有|另外|我))"
 )
 
 

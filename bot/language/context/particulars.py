@@ -301,7 +301,18 @@ class Particulars:
 
     @property
     def is_of_what_he_was_given(self) -> bool:
-        return self.names("我负责", "我名下", "分给我", "交给我", "派给我", "归我") and not self.names("我们")
+        return self.names(
+            "我负责",
+            "我名下",
+            "分给我",
+            "交给我",
+            "派给我",
+            "归我",
+            "让我整改",
+            "让我改",
+            "叫我改",
+            "我要整改",
+        ) and not self.names("我们")
 
     @property
     def says_he_is_through(self) -> bool:

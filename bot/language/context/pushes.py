@@ -2,8 +2,11 @@
 
 from enum import Enum
 
+from bot.language.context.pointing import may_be_problems
+from bot.language.context.replies import problems_in
 from bot.language.marking import mood
-from bot.language.marking.marks import DAY, NAME, NUMBER, PART, TIME
+from bot.language.marking.branches import OWN
+from bot.language.marking.marks import BRANCH, DAY, NAME, NUMBER, PART, TIME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
@@ -127,3 +130,24 @@ _OF_A_REQUEST = phrase(
 
 def may_be_of_a_request(said: Said) -> bool:
     return _OF_A_REQUEST.search(said.words) is not None or said.first(NAME) is not None
+
+
+_OF_THE_INSPECTION = phrase("检查(?![过了完])|要查")
+
+
+def is_of_something_else(said: Said, pushed: Said) -> bool:
+    """It names a branch or a problem that the message to him does not, or the inspection as a whole."""
+    branches = set(said.values(BRANCH)) - {OWN, *pushed.values(BRANCH)}
+    asks = _ASKS.search(said.words) is not None
+    numbers = set(may_be_problems(said.words)) if asks else set()
+    is_of_all = asks and said.has(_OF_THE_INSPECTION) and not _OF_THE_INSPECTION.search(pushed.words)
+    return bool(branches or numbers.difference(problems_in(pushed.words)) or is_of_all)
+
+
+_CALLS_TOGETHER = phrase("会|集合|培训|参加|升旗")
+
+
+def cannot_come_to(said: Said, notice: Said) -> bool:
+    """The notice calls people somewhere, and he says more than that he wants leave."""
+    words = said.words if said.names_a_day() else said.words.replace("假", "")
+    return notice.has(_CALLS_TOGETHER) and not only_sets_a_limit(notice) and _CANNOT.search(words) is not None

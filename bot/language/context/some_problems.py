@@ -25,11 +25,12 @@ _BY_PLACE = phrase(
     "(?:(?P<end>[前头后])面?(?P<many>[两二三四2-4])[条个项]|(?P<last>最后[那一][条个])|(?P<first>第一个))(?:问题)?都?(?![月星礼小])"
 )
 _EVERY_ONE = phrase(
-    "^(?P<every>都|这(?P<so_many>[两三四五六几])[条个项](?:问题)?都?)(?=交给|[让由].{2,5}负责|申请延期)"
+    "^(?P<every>都|这(?P<so_many>[两三四五六几])[条个项](?:问题)?都?|(?P<rest>剩下|其[余他它])的?(?:.[条个项])?(?:问题)?都?(?!申请|.*[批签]))"
+    "(?=交给|[让由].{2,5}负责|申请延期|(?(rest)给|(?!)))"
 )
 _BY_ITS_MATTER = phrase("(?P<named>[^，。 ]{2,6}那[条个])(?=先?签)")
 _MAY_BE = phrase(
-    "^都|^这.[条个项]|除|外|就[差剩]|[到至~-].{1,3}号|[前头后]面?.[条个项]|第一个|那[条个]|，.{1,6}号(?:先|再|还没|不)|号先?不"
+    "^都|^剩下|^其|^这.[条个项]|除|外|就[差剩]|[到至~-].{1,3}号|[前头后]面?.[条个项]|第一个|那[条个]|，.{1,6}号(?:先|再|还没|不)|号先?不"
 )
 
 
@@ -48,6 +49,11 @@ class Picked:
     @property
     def is_by_place(self) -> bool:
         return "end" in self.select.groupdict()
+
+    @property
+    def is_of_the_rest(self) -> bool:
+        """Of those that nobody sees to yet."""
+        return bool(self.select.groupdict().get("rest"))
 
     def among(self, problems: Sequence[tuple[str, str]]) -> list[str]:
         """The numbers that are meant, of numbers with their texts; none where not every word finds its problem."""
@@ -92,7 +98,8 @@ def is_left_out(words: str, item: object) -> bool:
 
 
 _ALL_DONE = phrase(
-    "这?([两三四五六七八2-8])[条个项](?:问题)?全?都(?:已经?)?整?[改弄][好完]成?了[，。 ：](?!.*(?:[没未不差剩]|还[在要]|但|除了|就是))(.+)"
+    "(?=.*(?:[改弄]|问题))这?([两三四五六七八2-8])[条个项](?:问题|整改)?(?:全?都|全部?)(?:已经?)?(?:整?[改弄](?:[好完]成?|到位|完毕)|完成)了?"
+    "(?:[，。 ：]|$)(?!.*(?:[没未不差剩吗]|还[在要]|但|除了|就是))(.*)"
 )
 
 
@@ -104,6 +111,5 @@ def all_done_and_how(words: str) -> tuple[int, str] | None:
     found = _ALL_DONE.fullmatch(words)
     if found is None:
         return None
-    return small(found[1].replace("两", "二")), _TO_BE_SENT_IN.sub(
-        "", without_numbers(found[2])
-    ) or "已整改完成"
+    how = found[2] and (_TO_BE_SENT_IN.sub("", without_numbers(found[2])) or "已整改完成")
+    return small(found[1].replace("两", "二")), how

@@ -21,6 +21,8 @@ from bot.language.slots.nudging import BOTH, ONLY, POST
 BESIDE, BUT = "beside", "but"
 MEMBERS = "members"
 """To all of the branches that are named, and not to their secretaries alone."""
+THE_SAME = "the same"
+"""To those who got his last notice."""
 OF_A_CIRCLE = (TO, "names", "group", ONLY, POST, BOTH)
 
 LONGEST, LONGEST_ROW = 12, 200

@@ -152,6 +152,7 @@ def _is_a_service_ahead(understanding: Understanding, said: Said) -> bool:
         others
         or not (no_meeting or first.intent in (Intent.LOG_ACTIVITY, Intent.OTHER))
         or not names_a_service(said)
+        or first.slots.get("activity") == "pioneer_pledge"
     ):
         return False
     day = said.glance(Tense.FUTURE)

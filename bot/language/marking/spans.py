@@ -104,6 +104,12 @@ class Spans:
         bound = self._of(said["bound"], None if said[0].endswith("后") else Tense.PAST)
         if bound is None:
             return None
+        if (
+            said["bound"].removesuffix("节") in _BEGINS
+            and not said[0].endswith("后")
+            and bound[0] > self.today
+        ):
+            return bound[0].replace(year=bound[0].year - 1), self.today  # 年初以来, said in December
         return bound[0], max(self.today, bound[1]) if bound[0] < self.today else max(
             bound[1], bound[0] + A_MONTH
         )

@@ -4,7 +4,7 @@ import re
 from datetime import date
 from itertools import pairwise
 
-from bot.language.intents import Intent, Reading
+from bot.language.intents import Intent, Reading, Values
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import DAY, LENGTH, NAME, NUMBER, PART, PERIOD, TIME
 from bot.language.marking.mood import asks
@@ -76,7 +76,7 @@ _HELPED = phrase(
     f"(?P<t>(?:[帮给为]|教(?![育室]))(?![我忙他她你])[\u4e00-\u9fff]{{3,14}}?)(?=做了|了|{LENGTH}|[，。 ]|$)"
 )
 _BEFORE_THE_KIND = phrase(r"(?P<t>[\u4e00-\u9fff]{2,16}?)(?:的|做|搞|参加|当|开展|进行)?(?:志愿|义务)")
-_WAS_TRAINED = phrase("(?:(?:听|参加)了[^，。]{0,14}|[登记录报][一个次下]*)培训(?:[，。 ]|$)")
+_WAS_TRAINED = phrase("(?:(?:听|参加)了，?[^，。]{0,14}|[登记录报][一个次下]*)培训(?:[，。 ]|$)")
 _ORNAMENT = phrase(
     f"(?:{DAY}|{PART}|{TIME}|{LENGTH}|(?<!老){NUMBER}(?![项路]|个规定|站式|广场|法庭|[中小]学)[个名位]?(?:老?同志|党员|人)?|[上下]了?班|带[着起上队]|带(?=[去到])|帮我?[记登]一?[个下]?|了|我们?|咱们?|俺|今天|支部|{NAME}|[、跟]|和(?![平谐睦]))+"
 )
@@ -164,6 +164,18 @@ def names_a_service(said: Said) -> bool:
     return (
         kind_named(said) in ("volunteering", "paired_building") or _A_SERVICE.search(said.words) is not None
     )
+
+
+_WHEN_AND_HOW_LONG = phrase(f"{DAY}{PART}?[， ]*{LENGTH}。?")
+_ONLY_WHAT = phrase("(?!.*[不没别改是吗我了查导]|.*记录)[\u4e00-\u9fff]{2,12}")
+
+
+def its_particulars(said: Said) -> Values:
+    """Of words that are nothing but when and how long it was, or what was done."""
+    if _WHEN_AND_HOW_LONG.fullmatch(said.text):
+        return {"date": said.glance(Tense.PAST), "minutes": said.minutes()}
+    is_what = _ONLY_WHAT.fullmatch(said.text) and _A_SERVICE.search(said.words) and not kind_named(said)
+    return {"topic": said.words} if is_what else {}
 
 
 def _kind(said: Said) -> tuple[str, re.Pattern[str]]:

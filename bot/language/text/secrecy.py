@@ -11,6 +11,9 @@ _MARKED = phrase(
     r"|[【\[（(《]\s?(?:绝\s?密|机\s?密|秘\s?密|内部资料|内部文件)"
 )
 _AT_HEAD = phrase(r"^[\s【\[（(★☆]*(?:绝密|机密|秘密|内部资料|内部文件)(?!性|级以|工作|教育|培训|柜|会)")
+_SAID_TO_BE = phrase(
+    r"\s*(?:这个?|以下|下面)(?:内容)?是?一?[份个]?(?:涉密|绝密|机密|秘密)的?(?:文件|材料|件|内容)[，,：:。\s](?!.*(?:不写|不说|怎么|[吗？?]))"
+)
 _NUMBER = phrase(
     r"[\u4e00-\u9fff×xX*○〇]{1,12}\s?[〔\[【（(﹝]\s?20\d\d\s?[〕\]】）)﹞]\s?第?\s?\d{1,4}\s?号"
 )
@@ -23,6 +26,8 @@ def must_not_enter(text: str) -> bool:
     A number inside a sentence (学习了X发〔2026〕7号文件) is a topic, no heading.
     """
     if _MARK.search(text) and (_MARKED.search(text) or _AT_HEAD.match(text)):
+        return True
+    if _SAID_TO_BE.match(text):
         return True
     if "号" not in text and "號" not in text:
         return False

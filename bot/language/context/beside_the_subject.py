@@ -1,0 +1,66 @@
+"""都同意; 补了; 到了; 撤了: a deed in a word that does not say of what [decision 120]."""
+
+import re
+
+from bot.language.intents import Intent, Reading
+from bot.language.phrase import phrase
+
+_AROUND = "(?:[那就也都全先刚才嗯好的， ]|已经?|全部|早就)*(?:{})[了啦吧啊呀的哈。！]*"
+_A_VERDICT = phrase(_AROUND.format("不?(?:同意|批准?|准|行|可以)|驳回?|通过|没问题"))
+_NAMES_NOTHING = {
+    Intent.APPROVE: _A_VERDICT,
+    Intent.REFUSE: _A_VERDICT,
+    Intent.MAKE_UP: phrase(_AROUND.format("补[上完好过]?")),
+    Intent.CHECK_IN: phrase(_AROUND.format("[到来]|给?补?签(?:一下|上)?")),
+    Intent.REVOKE: phrase(_AROUND.format("[撤删]掉?")),
+}
+_OF_HIS_STUDY = phrase("^(?!.*没有[^。]{0,12}要补)(?=.*您).*(?:补学|要补|补完)", re.DOTALL)
+_NO_ANSWER = phrase("[已【好未正]|.{2,4}同志，|知道了|不客气|没有听懂|您是想|目前没有等待|刚才|上班时间")
+_ONLY_ASKS = phrase("(?!.*(?:确认|确定|[对好行是嗯]|可以)).{2,}[呢吗]？?")
+
+
+def may_be_of_anything(words: str, intent: Intent) -> bool:
+    return intent in _NAMES_NOTHING and _NAMES_NOTHING[intent].fullmatch(words) is not None
+
+
+_NAMES_NOBODY = {
+    Intent.MAKE_UP: phrase(_AROUND.format("补[学课][上完好过]?")),
+    Intent.LEAVE: phrase("(?!.*[我俺]).{0,5}请个?假.{0,6}"),
+    Intent.REVOKE: phrase(_AROUND.format("我?不请假?|销假|撤回")),
+}
+
+
+def may_be_of_anybody(words: str, intent: Intent) -> bool:
+    """It says what, and neither of whom nor, perhaps, of which day."""
+    return intent in _NAMES_NOBODY and _NAMES_NOBODY[intent].fullmatch(words) is not None
+
+
+def answers_a_question(shown: str) -> bool:
+    """It tells how something stands: no receipt, card or greeting, and nothing that was said unasked."""
+    return bool(shown) and not _NO_ANSWER.match(shown)
+
+
+def speaks_of_his_study(shown: str) -> bool:
+    return _OF_HIS_STUDY.search(shown) is not None
+
+
+def is_only_a_question(words: str) -> bool:
+    """延期的呢: whatever it resembles, it is no yes."""
+    return _ONLY_ASKS.fullmatch(words) is not None
+
+
+_THAT_ONE = phrase("(?:[对是]+的?[， ]?)+(?:就是?[这那][个条])?[。！]?|可以|没问题")
+_CAN_COME = phrase("(?<![不没])(?:能|可以)(?:去|来|参加|到)")
+_THE_FIRST = phrase("第一|头一?[个条]")
+
+
+def says_that_one(words: str) -> bool:
+    """对，就是这个; 可以: it may be of whatever was shown last."""
+    return _THAT_ONE.fullmatch(words) is not None
+
+
+def may_not_mean_its_button(words: str, meant: Reading) -> bool:
+    """明天能去, asked which leave he wants; 第一个, where the first button is 全部."""
+    if meant.intent is Intent.LEAVE:
+        return _CAN_COME.search(words) is not None
+    return meant.slots.get("name") == "all" and _THE_FIRST.search(words) is not None
