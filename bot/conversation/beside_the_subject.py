@@ -1,22 +1,17 @@
 """A deed in one word is of what was just spoken of. Where that is something else, nothing is written at once [decision 120]."""
 
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import date
 
-from bot.affairs import decisions, leave_requests
+from bot.affairs import decisions, leave, leave_requests, study
 from bot.affairs.decisions import Matter
 from bot.conversation import last_question
 from bot.conversation.router import Message
 from bot.conversation.signed_for import who_are_there
 from bot.conversation.spoken_of import FRESH, before_his_eyes
 from bot.domain.people import Person
+from bot.language.context import beside_the_subject as words_of
 from bot.language.context import replies
-from bot.language.context.beside_the_subject import (
-    answers_a_question,
-    may_be_of_anybody,
-    may_be_of_anything,
-    speaks_of_his_study,
-)
 from bot.language.intents import SHOWN_FIRST, Intent, Reading, Understanding
 from bot.language.marking.days import Tense
 from bot.language.text.normalise import clean
@@ -24,35 +19,42 @@ from bot.store.pendings import Pending
 from bot.store.work import Work
 
 LONGEST = 14
-_HIS_OWN = frozenset({Intent.CHECK_IN, Intent.MAKE_UP, Intent.LEAVE, Intent.REVOKE})
+
+
+@dataclass(frozen=True, slots=True)
+class Subject:
+    """The `day` that he had asked about. `is_of_others`: whether they have done this deed, and which `colleagues`."""
+
+    day: date | None = None
+    is_of_others: bool = False
+    colleagues: tuple[Person, ...] = ()
 
 
 def by_its_subject(message: Message, work: Work) -> Message:
     """The matter that is about to be given to its handler: as it is, or to be shown first."""
     is_typed = message.tap is None and not message.confirmed and not message.answers
     words, deed = clean(message.text) if is_typed and len(message.text) <= LONGEST else "", message.intent
-    names_nothing = may_be_of_anything(words, deed)
-    if not names_nothing and not (may_be_of_anybody(words, deed) and "name" not in message.slots):
+    names_nothing = words_of.may_be_of_anything(words, deed)
+    if not names_nothing and not (words_of.may_be_of_anybody(words, deed) and "name" not in message.slots):
         return message
     shown = _in_view(message, work)
-    if (
-        not (answers_a_question(shown) or (names_nothing and replies.numbers_in(shown)))
-        or f"“{words}”" in shown
-    ):
+    has_a_subject = words_of.answers_a_question(shown) or (names_nothing and replies.numbers_in(shown))
+    if not has_a_subject or f"“{words}”" in shown:
         return message
-    if deed is Intent.MAKE_UP and (day := _day_asked_about(message, work)) and day < message.today:
-        return replace(message, slots={"date": day.isoformat(), **message.slots, SHOWN_FIRST: True})
-    is_of_others = _asked_about(message, work) or _day_asked_about(message, work) not in (None, message.today)
-    is_in_doubt = not _is_of_it(message, shown, work) if names_nothing else False
-    if not is_in_doubt and not (is_of_others and deed in _HIS_OWN and _may_stray(message, work)):
-        return message
-    meant = _of_the_one_asked_about(message, work) or message.reading
-    return replace(message, intent=meant.intent, slots={**meant.slots, SHOWN_FIRST: True})
+    subject = _subject(message, shown, work)
+    if subject.is_of_others:
+        return _shown_first(message, _of_that_colleague(message, subject, work) or message.reading)
+    if deed is Intent.MAKE_UP and _owes_that_day(message, subject.day, work):
+        return replace(message, slots={"date": str(subject.day), **message.slots})
+    is_in_doubt = (names_nothing and not _is_of_it(message, shown, work)) or (
+        deed is Intent.REVOKE and _has_no_leave_then(message, subject.day, work)
+    )
+    return _shown_first(message, message.reading) if is_in_doubt else message
 
 
 def is_of_what_was_shown_since(message: Message, card: Pending, work: Work) -> bool:
     """A card waits, he has had a problem shown that he is to decide on, and now agrees: to that."""
-    if not card.shown or not may_be_of_anything(clean(message.text), Intent.APPROVE):
+    if not card.shown or not words_of.may_be_of_anything(clean(message.text), Intent.APPROVE):
         return False
     shown = _in_view(message, work)
     numbers = replies.numbers_in(shown) if not replies.is_a_card(shown) else []
@@ -60,42 +62,61 @@ def is_of_what_was_shown_since(message: Message, card: Pending, work: Work) -> b
     return any(one.case.item.number in numbers and one.matter is not Matter.SIGNATURE for one in waiting)
 
 
-def may_mean_a_later_answer(message: Message, question: Pending, work: Work) -> bool:
-    """2号, where a menu waits and a list has been shown since."""
+def may_mean_a_later_list(message: Message, question: Pending, work: Work) -> bool:
+    """2号, where a menu waits and problems have been listed since."""
     shown = _in_view(message, work) if question.choices and message.tap is None else ""
-    return answers_a_question(shown) and question.question not in shown and "？" not in shown
+    return replies.lists_problems(shown) and question.question not in shown
 
 
-def _may_stray(message: Message, work: Work) -> bool:
-    """A leave has its own day, or is asked for one."""
-    return message.intent is not Intent.LEAVE or bool(_asked_about(message, work))
+def _subject(message: Message, shown: str, work: Work) -> Subject:
+    asked = last_question.kept(message, work)
+    if asked is None or not words_of.answers_a_question(shown):
+        return Subject()
+    said = message.reader.marked(asked.question, message.sender, message.at)
+    is_that_deed = words_of.asks_about_that_deed(said.words, message.intent)
+    colleagues = tuple(one for one in said.known() if one != message.sender and is_that_deed)
+    is_a_list = asked.readings[0]["intent"] == Intent.QUERY_MISSING and message.intent is not Intent.LEAVE
+    return Subject(said.glance(Tense.PAST), bool(colleagues) or (is_that_deed and is_a_list), colleagues)
+
+
+def _shown_first(message: Message, meant: Reading) -> Message:
+    return replace(message, intent=meant.intent, slots={**meant.slots, SHOWN_FIRST: True})
 
 
 def _is_of_it(message: Message, shown: str, work: Work) -> bool:
-    if message.intent is Intent.MAKE_UP:
-        return speaks_of_his_study(shown)
     if message.intent is Intent.CHECK_IN:
-        asked = last_question.asked_last(message, work)
-        return not (asked and asked.intent is Intent.QUERY_MISSING)
+        return True
+    if message.intent is Intent.MAKE_UP:
+        return words_of.speaks_of_study(shown)
     if message.intent is Intent.REVOKE:
-        return not answers_a_question(shown)
+        return replies.is_of_leave(shown) or not words_of.answers_a_question(shown)
     waiting = leave_requests.waiting(work, message.sender, message.today)
     is_of_leave = message.slots.get("what") == "leave" and bool(waiting)
     return not is_of_leave or any(one.person.name in shown and "假" in shown for one in waiting)
 
 
-def _of_the_one_asked_about(message: Message, work: Work) -> Reading | None:
+def _owes_that_day(message: Message, day: date | None, work: Work) -> bool:
+    owed = study.owed(work, message.house, message.sender, message.today) if day else []
+    return any(one.held_on == day for one in owed)
+
+
+def _has_no_leave_then(message: Message, day: date | None, work: Work) -> bool:
+    """明天学习几点 — 那我不请假了, of who has leave for next week."""
+    return day is not None and day > message.today and not leave.standing(work, message.sender, day, day)
+
+
+def _of_that_colleague(message: Message, subject: Subject, work: Work) -> Reading | None:
     """刘洋签到了吗 — 到了, of an officer: it is he who has come."""
-    others = _asked_about(message, work) if message.sender.offices else []
-    if len(others) != 1:
+    if len(subject.colleagues) != 1 or not message.sender.offices:
         return None
+    name = subject.colleagues[0].name
     if message.intent is Intent.MAKE_UP:
-        return Reading(Intent.MAKE_UP, {"name": others[0].name})
+        return Reading(Intent.MAKE_UP, {"name": name})
     if message.intent is not Intent.CHECK_IN:
         return None
-    words = f"给{others[0].name}签到"
-    said = message.reader.whole(words, message.sender, message.at)
-    found = who_are_there(replace(message, text=words), Understanding((message.reading,)), said, work)
+    for_him = replace(message, text=f"给{name}签到")
+    said = message.reader.whole(for_him.text, message.sender, message.at)
+    found = who_are_there(for_him, Understanding((message.reading,)), said, work)
     return found.readings[0] if found is not None else None
 
 
@@ -103,16 +124,3 @@ def _in_view(message: Message, work: Work) -> str:
     """A long list, too."""
     answer = work.inbox.last_answer(str(message.address), message.at - FRESH)
     return before_his_eyes(message, work) or (answer[0].text if answer is not None else "")
-
-
-def _asked_about(message: Message, work: Work) -> list[Person]:
-    """The colleagues whom his last question names."""
-    asked = last_question.kept(message, work)
-    named = message.reader.marked(asked.question, message.sender, message.at).known() if asked else []
-    return [one for one in named if one != message.sender]
-
-
-def _day_asked_about(message: Message, work: Work) -> date | None:
-    asked = last_question.kept(message, work)
-    said = message.reader.marked(asked.question, message.sender, message.at) if asked else None
-    return said.glance(Tense.PAST) if said is not None else None

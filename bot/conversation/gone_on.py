@@ -21,6 +21,7 @@ from bot.language.context import rulings
 from bot.language.context.replies import coded_in, problems_in
 from bot.language.context.verdicts import gives_time
 from bot.language.exactly.addressees import BUT
+from bot.language.exactly.gists import has_gist
 from bot.language.exactly.reminding import is_for_others
 from bot.language.exactly.telling_a_row import is_a_whole_notice
 from bot.language.intents import (
@@ -32,6 +33,7 @@ from bot.language.intents import (
     Understanding,
     Waiting,
 )
+from bot.language.marking import mood
 from bot.language.marking.cues import Cue
 from bot.language.slots.nudging import WORDS
 from bot.language.text.normalise import clean
@@ -96,6 +98,13 @@ def is_of_the_reminder_shown(alone: Understanding, waits: Waiting, settled: Sett
     """提醒那个不要了: of the one that waits, and of none that was set before."""
     is_a_no = settled.how is Settles.CANCEL and alone.readings[0].slots.get("what") == "forget_reminder"
     return is_a_no and all(one.slots.get("what") == "remind_me" for one in waits.readings)
+
+
+def asks_beside_a_reminder(message: Message, alone: Understanding, waits: Waiting) -> bool:
+    """要是25号前没补上会扣分吗: a question of its own is not what he is to be reminded of, whatever day it names."""
+    is_a_reminder = all(one.slots.get("what") == "remind_me" for one in waits.readings)
+    asks_a_rule = [one.intent for one in alone.readings] == [Intent.QUERY_RULE] and has_gist(alone)
+    return is_a_reminder and asks_a_rule and mood.ends_asking(message.text) and "提醒" not in message.text
 
 
 def stands_alone(understanding: Understanding) -> bool:

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 from bot.chat import NOTHING, Reply
 from bot.conversation import by_who_came, in_a_group, set_aside, waiting, whom
-from bot.conversation.beside_the_subject import may_mean_a_later_answer
+from bot.conversation.beside_the_subject import may_mean_a_later_list
 from bot.conversation.for_others import shown_first
 from bot.conversation.handling import own_matter, together
 from bot.conversation.joining import joined
@@ -90,7 +90,7 @@ def _where_it_waits(message: Message, pending: Pending, reply: Reply) -> Reply:
 def _is_in_doubt(message: Message, question: Pending, answer: Settled, work: Work) -> bool:
     """More is said than which one is meant, or he has been told something else since."""
     waits = waiting.waits(question)
-    if may_mean_a_later_answer(message, question, work) or any(
+    if may_mean_a_later_list(message, question, work) or any(
         may_not_mean_its_button(message.text, one) for one in answer.readings
     ):
         return True

@@ -316,7 +316,9 @@ class Dialogue:
             return None
         if pending.shown and gone_on.is_of_more_problems(understanding, waits):
             return None
-        if is_of_what_was_shown_since(message, pending, work):
+        if is_of_what_was_shown_since(message, pending, work) or gone_on.asks_beside_a_reminder(
+            message, understanding, waits
+        ):
             return None
         if gone_on.asks_for_other_days(understanding, waits) or gone_on.decides_another(
             message, understanding, pending, work

@@ -48,6 +48,7 @@ from bot.conversation.logged_before import chair_to_come, of_a_logged_one
 from bot.conversation.made_up import which_were_made_up
 from bot.conversation.meeting_shown import of_the_meeting_shown
 from bot.conversation.no_pledge import no_step_of_his
+from bot.conversation.of_all_branches import not_of_one_branch
 from bot.conversation.one_breath import of_its_records
 from bot.conversation.one_topic_more import with_one_topic_more
 from bot.conversation.openers import as_it_is_begun
@@ -193,6 +194,7 @@ TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     owed_study.by_its_topic,
     _however_read(coming_late.passed_on),
     lambda message, _alone, _said, work: of_the_last_answer(message, work),
+    not_of_one_branch,
     as_an_intention,
 )
 """The first that has something to say settles what is meant."""

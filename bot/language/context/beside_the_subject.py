@@ -1,7 +1,5 @@
 """都同意; 补了; 到了; 撤了: a deed in a word that does not say of what [decision 120]."""
 
-import re
-
 from bot.language.intents import Intent, Reading
 from bot.language.phrase import phrase
 
@@ -14,9 +12,15 @@ _NAMES_NOTHING = {
     Intent.CHECK_IN: phrase(_AROUND.format("[到来]|给?补?签(?:一下|上)?")),
     Intent.REVOKE: phrase(_AROUND.format("[撤删]掉?")),
 }
-_OF_HIS_STUDY = phrase("^(?!.*没有[^。]{0,12}要补)(?=.*您).*(?:补学|要补|补完)", re.DOTALL)
+_OF_STUDY = phrase("补学|要补|周五学习|学习材料")
+_WHETHER_HE_HAS = {
+    Intent.CHECK_IN: phrase("签|[到来][了没齐]"),
+    Intent.MAKE_UP: phrase("补"),
+    Intent.LEAVE: phrase("(?:请假|来|到)(?:了|没)"),
+    Intent.REVOKE: phrase("假"),
+}
 _NO_ANSWER = phrase("[已【好未正]|.{2,4}同志，|知道了|不客气|没有听懂|您是想|目前没有等待|刚才|上班时间")
-_ONLY_ASKS = phrase("(?!.*(?:确认|确定|[对好行是嗯]|可以)).{2,}[呢吗]？?")
+_ONLY_ASKS = phrase("(?!.*(?:确认|确定|[对好行是嗯]|可以|没(?:错|毛病|问题))).{2,}[呢吗]？?")
 
 
 def may_be_of_anything(words: str, intent: Intent) -> bool:
@@ -40,8 +44,13 @@ def answers_a_question(shown: str) -> bool:
     return bool(shown) and not _NO_ANSWER.match(shown)
 
 
-def speaks_of_his_study(shown: str) -> bool:
-    return _OF_HIS_STUDY.search(shown) is not None
+def speaks_of_study(shown: str) -> bool:
+    return _OF_STUDY.search(shown) is not None
+
+
+def asks_about_that_deed(question: str, deed: Intent) -> bool:
+    """刘洋签到了吗, and not 今天是刘洋领学吗."""
+    return deed in _WHETHER_HE_HAS and _WHETHER_HE_HAS[deed].search(question) is not None
 
 
 def is_only_a_question(words: str) -> bool:

@@ -4,7 +4,7 @@ import re
 from collections.abc import Callable, Sequence
 
 from bot.language.marking.branches import ALL, OWN
-from bot.language.marking.marks import BRANCH
+from bot.language.marking.marks import BRANCH, NAME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
@@ -79,3 +79,16 @@ def upheld_in_part(words: str) -> str:
     """How grave it is then."""
     found = _IN_PART.search(words)
     return found["how"] if found else ""
+
+
+_ALL_INSTEAD = phrase(f"不是(?:只要)?{BRANCH}的?[，。 ].*(?:全部|所有|全院|各)")
+_OF_SOME = phrase(f"{BRANCH}|{NAME}|[我咱他她]|组|批")
+
+
+def wants_all_instead(said: Said) -> bool:
+    return said.has(_ALL_INSTEAD)
+
+
+def is_of_his_own(said: Said) -> bool:
+    """Or of some branch or people in particular."""
+    return said.has(_OF_SOME)

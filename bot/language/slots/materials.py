@@ -1,6 +1,7 @@
 """学习材料: asked for, or handed over; and a passage of the handbook that is asked for by its place."""
 
 import re
+from datetime import timedelta
 
 from bot.language.intents import Intent, Reading
 from bot.language.marking.days import Day, Tense
@@ -97,8 +98,17 @@ def brought(said: Said, link: str = "", title: str = "") -> Reading:
     return reading(Intent.ATTACH, what="material", url=link or None, topic=title or None, **_which(said))
 
 
+FAR = timedelta(days=14)
+"""11号的材料, said on the 17th, is not of next month."""
+
+
 def _which(said: Said) -> dict[str, object]:
     if _LECTURE in said.text:
         return {"activity": "micro_lecture"}
     event = said.event()
-    return {"event": said.event_code(), "date": said.session_day(event, Tense.FUTURE)}
+    ahead, last = said.glance(Tense.FUTURE), said.glance(Tense.PAST)
+    has_been = ahead is not None and last is not None and ahead - said.today > FAR >= said.today - last
+    return {
+        "event": said.event_code(),
+        "date": said.session_day(event, Tense.PAST if has_been else Tense.FUTURE),
+    }
