@@ -16,6 +16,7 @@ from bot.conversation.spoken_of import before_his_eyes
 from bot.conversation.which_problem import likest, people_named, pointed_at, short
 from bot.domain.people import Role
 from bot.language.choice.labels import label
+from bot.language.context.beside_the_subject import refuses_them_all
 from bot.language.context.referring import days_ahead
 from bot.language.context.replies import coded_in, problems_in
 from bot.language.context.verdicts import (
@@ -220,7 +221,7 @@ def _decided(
     readings = [_reading(one, said, said_to_it, certain=certain) for one in meant]
     if len(readings) == 1:
         return Understanding((readings[0],))
-    refuses_time = all(one.matter is Matter.EXTENSION for one in meant) and "都不" in said.words
+    refuses_time = all(one.matter is Matter.EXTENSION for one in meant) and refuses_them_all(said.words)
     needs_no_reason = said_to_it is Verdict.YES or refuses_time
     if of_all(said) and needs_no_reason and len(meant) <= MOST:  # one card shows them all
         return Understanding(tuple(_reading(one, said, said_to_it, certain=False) for one in meant))

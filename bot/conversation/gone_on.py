@@ -18,6 +18,7 @@ from bot.language.cards.afresh import instead_of_that
 from bot.language.cards.few_words import is_beside_the_card
 from bot.language.cards.the_next_one import is_the_next_one
 from bot.language.context import rulings
+from bot.language.context.beside_the_subject import speaks_of_reminding
 from bot.language.context.replies import coded_in, problems_in
 from bot.language.context.verdicts import gives_time
 from bot.language.exactly.addressees import BUT
@@ -103,8 +104,9 @@ def is_of_the_reminder_shown(alone: Understanding, waits: Waiting, settled: Sett
 def asks_beside_a_reminder(message: Message, alone: Understanding, waits: Waiting) -> bool:
     """要是25号前没补上会扣分吗: a question of its own is not what he is to be reminded of, whatever day it names."""
     is_a_reminder = all(one.slots.get("what") == "remind_me" for one in waits.readings)
-    asks_a_rule = [one.intent for one in alone.readings] == [Intent.QUERY_RULE] and has_gist(alone)
-    return is_a_reminder and asks_a_rule and mood.ends_asking(message.text) and "提醒" not in message.text
+    intents = [one.intent for one in alone.readings]
+    is_its_own = intents == [Intent.QUERY_MATERIAL] or (intents == [Intent.QUERY_RULE] and has_gist(alone))
+    return is_a_reminder and is_its_own and mood.asks(message.text) and not speaks_of_reminding(message.text)
 
 
 def stands_alone(understanding: Understanding) -> bool:

@@ -1,6 +1,7 @@
 """Who sees to a problem and does not answer for it tells how it stands: that is for the secretary to hear [decision 118]."""
 
 from bot.affairs import problems
+from bot.conversation.card_of_a_step import number_on
 from bot.conversation.push_answered import leads_nowhere, unanswered
 from bot.conversation.read_anew import is_his_own
 from bot.conversation.router import Message
@@ -39,6 +40,8 @@ def as_it_stands(message: Message, alone: Understanding, said: Said, work: Work)
     )
     if case is None or not (keepers := problems.keepers(message.roster, by.branch, today)):
         return None
+    if first.intent is Intent.EXTEND_ITEM and alone.asked is None and number_on(first) == case.item.number:
+        return None  # he has asked for it in so many words, and hears whose that is
     if not is_open:
         item = {"number": case.item.number, "guessed": True}
         return Understanding((reading(Intent.SUBMIT_ITEM, item=item, note=said.source),))

@@ -12,7 +12,7 @@ from bot.store.work import Work
 def no_step_of_his(message: Message, alone: Understanding, said: Said, _work: Work) -> Understanding | None:
     """None where it is only part of another matter: of a notice, a reminder, a problem."""
     is_a_matter = any(one.intent in WRITES - {Intent.LOG_ACTIVITY} for one in alone.readings)
-    if "承诺" not in said.words or said.event() is not None or (is_a_matter and not leads_nowhere(alone)):
+    if said.event() is not None or (is_a_matter and not leads_nowhere(alone)):
         return None
     if is_the_branchs(said):
         return noted(

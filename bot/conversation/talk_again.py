@@ -8,6 +8,7 @@ from bot.conversation.spoken_of import shown_before_the_notice
 from bot.language.context import replies
 from bot.language.context.one_of_them import is_his_day, tells_when_that_was
 from bot.language.context.openers import begins_with_its_day
+from bot.language.context.worries import has_a_pause
 from bot.language.intents import SHOWN_FIRST, Intent, Reading, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
@@ -62,7 +63,7 @@ def of_one_of_them(message: Message, said: Said, work: Work) -> Understanding | 
 def day_behind_it(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
     """昨天，家里孩子生病，关心了一下: he goes on telling of the talk that has just been written down for today."""
     is_open = alone.asked is not None or (
-        alone.readings == (Reading(Intent.OTHER),) and "，" not in said.words
+        alone.readings == (Reading(Intent.OTHER),) and not has_a_pause(said.words)
     )
     may_be = is_open and begins_with_its_day(said) and not said.known()
     own = work.own.last(message.sender.account, message.at - JUST) if may_be else None

@@ -58,7 +58,7 @@ def is_only_a_question(words: str) -> bool:
     return _ONLY_ASKS.fullmatch(words) is not None
 
 
-_THAT_ONE = phrase("(?:[对是]+的?[， ]?)+(?:就是?[这那][个条])?[。！]?|可以|没问题")
+_THAT_ONE = phrase("(?:[对是]的?[， ]?){1,4}(?:就是?[这那][个条])?[。！]?|可以|没问题")
 _CAN_COME = phrase("(?<![不没])(?:能|可以)(?:去|来|参加|到)")
 _THE_FIRST = phrase("第一|头一?[个条]")
 
@@ -73,3 +73,16 @@ def may_not_mean_its_button(words: str, meant: Reading) -> bool:
     if meant.intent is Intent.LEAVE:
         return _CAN_COME.search(words) is not None
     return meant.slots.get("name") == "all" and _THE_FIRST.search(words) is not None
+
+
+_NONE_OF_THEM = phrase("都不")
+_OF_REMINDING = phrase("提醒")
+
+
+def refuses_them_all(words: str) -> bool:
+    """都不同意, and not 不能都延."""
+    return _NONE_OF_THEM.search(words) is not None
+
+
+def speaks_of_reminding(words: str) -> bool:
+    return _OF_REMINDING.search(words) is not None
