@@ -13,7 +13,6 @@ from bot.domain.people import Person
 from bot.language.context import beside_the_subject as words_of
 from bot.language.context import replies
 from bot.language.intents import SHOWN_FIRST, Intent, Reading, Understanding
-from bot.language.marking.days import Tense
 from bot.language.text.normalise import clean
 from bot.store.pendings import Pending
 from bot.store.work import Work
@@ -28,6 +27,7 @@ class Subject:
     day: date | None = None
     is_of_others: bool = False
     colleagues: tuple[Person, ...] = ()
+    is_of_problems: bool = False
 
 
 def by_its_subject(message: Message, work: Work) -> Message:
@@ -35,20 +35,23 @@ def by_its_subject(message: Message, work: Work) -> Message:
     is_typed = message.tap is None and not message.confirmed and not message.answers
     words, deed = clean(message.text) if is_typed and len(message.text) <= LONGEST else "", message.intent
     names_nothing = words_of.may_be_of_anything(words, deed)
-    if not names_nothing and not (words_of.may_be_of_anybody(words, deed) and "name" not in message.slots):
+    names_nobody = words_of.may_be_of_anybody(words, deed) and {"name", "names"}.isdisjoint(message.slots)
+    if not (names_nothing or names_nobody):
         return message
     shown = _in_view(message, work)
     has_a_subject = words_of.answers_a_question(shown) or (names_nothing and replies.numbers_in(shown))
     if not has_a_subject or f"“{words}”" in shown:
         return message
     subject = _subject(message, shown, work)
-    if subject.is_of_others:
+    if subject.is_of_others and not words_of.names_himself(words):
         return _shown_first(message, _of_that_colleague(message, subject, work) or message.reading)
     if deed is Intent.MAKE_UP and _owes_that_day(message, subject.day, work):
         return replace(message, slots={"date": str(subject.day), **message.slots})
-    is_in_doubt = (names_nothing and not _is_of_it(message, shown, work)) or (
-        deed is Intent.REVOKE and _has_no_leave_then(message, subject.day, work)
-    )
+    if subject.day is not None and _is_a_later_friday(message, subject.day):
+        return _shown_first(message, Reading(deed, {**message.slots, "date": str(subject.day)}))
+    is_astray = subject.is_of_problems and message.slots.get("what") == "leave"
+    is_in_doubt = names_nothing and (is_astray or not _is_of_it(message, shown, work))
+    is_in_doubt = is_in_doubt or _is_of_another_day(message, subject.day, work)
     return _shown_first(message, message.reading) if is_in_doubt else message
 
 
@@ -76,7 +79,27 @@ def _subject(message: Message, shown: str, work: Work) -> Subject:
     is_that_deed = words_of.asks_about_that_deed(said.words, message.intent)
     colleagues = tuple(one for one in said.known() if one != message.sender and is_that_deed)
     is_a_list = asked.readings[0]["intent"] == Intent.QUERY_MISSING and message.intent is not Intent.LEAVE
-    return Subject(said.glance(Tense.PAST), bool(colleagues) or (is_that_deed and is_a_list), colleagues)
+    is_of_others = bool(colleagues) or (is_that_deed and is_a_list)
+    return Subject(
+        words_of.day_asked_about(said), is_of_others, colleagues, words_of.asks_about_problems(said.words)
+    )
+
+
+def _is_of_another_day(message: Message, day: date | None, work: Work) -> bool:
+    """明天学习几点 — 那我不请假了, of who has leave for next week; 上周五我签到了吗 — 我参加了."""
+    if day is None:
+        return False
+    if message.intent is Intent.CHECK_IN:
+        return day < message.today and words_of.tells_of_the_past(message.text)
+    is_a_withdrawal = message.intent is Intent.REVOKE and day > message.today
+    return is_a_withdrawal and not leave.standing(work, message.sender, day, day)
+
+
+def _is_a_later_friday(message: Message, day: date) -> bool:
+    """下周五学习吗 — 周五我请假"""
+    as_read = date.fromisoformat(message.slots.get("date", str(day)))
+    is_later = day > as_read and day.weekday() == as_read.weekday()
+    return message.intent is Intent.LEAVE and is_later and words_of.names_some_friday(message.text)
 
 
 def _shown_first(message: Message, meant: Reading) -> Message:
@@ -98,11 +121,6 @@ def _is_of_it(message: Message, shown: str, work: Work) -> bool:
 def _owes_that_day(message: Message, day: date | None, work: Work) -> bool:
     owed = study.owed(work, message.house, message.sender, message.today) if day else []
     return any(one.held_on == day for one in owed)
-
-
-def _has_no_leave_then(message: Message, day: date | None, work: Work) -> bool:
-    """明天学习几点 — 那我不请假了, of who has leave for next week."""
-    return day is not None and day > message.today and not leave.standing(work, message.sender, day, day)
 
 
 def _of_that_colleague(message: Message, subject: Subject, work: Work) -> Reading | None:

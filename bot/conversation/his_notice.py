@@ -1,6 +1,7 @@
 """What somebody says after his notice has gone out is of that notice, and for those who got it [decision 117]."""
 
 from bot.affairs import notices_in_words
+from bot.conversation.just_confirmed import IS_OUT
 from bot.conversation.push_answered import leads_nowhere
 from bot.conversation.read_anew import is_his_own
 from bot.conversation.router import Message
@@ -43,6 +44,8 @@ def after_his_notice(message: Message, alone: Understanding, said: Said, work: W
     (what, words), before = found, sent[0]
     if what is AfterIt.TO_THE_OTHERS and words and not share_in(words, before):
         return None  # they have handed in something else
+    if what is AfterIt.TAKEN_BACK:
+        return Understanding((reading(Intent.OTHER, kind=IS_OUT),))
     if what is AfterIt.WHETHER_IT_ARRIVED:
         return Understanding((reading(Intent.QUERY_OWN, what=NOTICE_ARRIVED),))
     words = {

@@ -15,10 +15,11 @@ from bot.language.choice.undecided import Decided, how_far
 from bot.language.context import among_many, plain_deed, plain_word
 from bot.language.context.accounted_for import is_accounted_for
 from bot.language.context.daily_work import may_be_of_his_work, withdraws_a_paper
+from bot.language.context.in_one_run import is_easily_mistaken
 from bot.language.context.not_to_be_done import is_not_to_be_done
 from bot.language.context.some_problems import is_left_out
 from bot.language.context.verdicts import reason
-from bot.language.context.wavering import LOOKED_AT, Wavers, framed, is_denied, wavers
+from bot.language.context.wavering import LOOKED_AT, Wavers, framed, is_denied, only_makes_sure, wavers
 from bot.language.exactly.whose_problem import OF_BRANCHES
 from bot.language.intents import SHOWN_FIRST, WRITES, Intent, Reading
 from bot.language.marking.cues import Cue
@@ -68,7 +69,7 @@ def _is_of_something_else(message: Message) -> bool:
     """刚才那俩人的假 is not the one leave that is left; and to have talked a problem over is no 谈心谈话."""
     if len(message.text) > BARE and not message.answers:
         said = message.reader.marked(message.text, message.sender, message.at)
-        if may_be_of_his_work(said, message.intent):
+        if may_be_of_his_work(said, message.intent) or is_easily_mistaken(said, message.reading):
             return True
     if message.intent in (Intent.APPROVE, Intent.REFUSE):
         return message.alone and not message.answers and message.says(Cue.THOSE_TWO_BEFORE)
@@ -135,6 +136,12 @@ def as_it_is_meant(message: Message) -> Message:
         return replace(message, slots={name: one for name, one in message.slots.items() if name != "place"})
     if (place := message.slots.get("place")) and (room := places.by_its_name(place)) != place:
         return replace(message, slots={**message.slots, "place": room})
+    if (
+        message.intent is Intent.PLAN_ITEM
+        and "item" in message.slots
+        and only_makes_sure(clean(message.text))
+    ):
+        return replace(message, intent=Intent.QUERY_ITEMS, slots={"item": message.slots["item"]})
     if message.confirmed or message.tap is not None or message.intent not in _THE_OTHER_WAY:
         return message
     said = message.reader.marked(message.text, message.sender, message.at)

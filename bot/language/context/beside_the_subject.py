@@ -1,8 +1,14 @@
 """都同意; 补了; 到了; 撤了: a deed in a word that does not say of what [decision 120]."""
 
+from datetime import date
+
 from bot.language.intents import Intent, Reading
+from bot.language.marking.days import Day, Tense
+from bot.language.marking.marks import DAY, PERIOD
+from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
+FRIDAY, SOON = 5, 15
 _AROUND = "(?:[那就也都全先刚才嗯好的， ]|已经?|全部|早就)*(?:{})[了啦吧啊呀的哈。！]*"
 _A_VERDICT = phrase(_AROUND.format("不?(?:同意|批准?|准|行|可以)|驳回?|通过|没问题"))
 _NAMES_NOTHING = {
@@ -19,7 +25,9 @@ _WHETHER_HE_HAS = {
     Intent.LEAVE: phrase("(?:请假|来|到)(?:了|没)"),
     Intent.REVOKE: phrase("假"),
 }
-_NO_ANSWER = phrase("[已【好未正]|.{2,4}同志，|知道了|不客气|没有听懂|您是想|目前没有等待|刚才|上班时间")
+_NO_ANSWER = phrase(
+    "[已【好未正]|.{2,4}同志，(?:已|[^。]*(?:签到成功|已转|好。))|知道了|不客气|没有听懂|您是想|目前没有等待|刚才|上班时间"
+)
 _ONLY_ASKS = phrase("(?!.*(?:确认|确定|[对好行是嗯]|可以|没(?:错|毛病|问题))).{2,}[呢吗]？?")
 
 
@@ -28,10 +36,41 @@ def may_be_of_anything(words: str, intent: Intent) -> bool:
 
 
 _NAMES_NOBODY = {
-    Intent.MAKE_UP: phrase(_AROUND.format("补[学课][上完好过]?")),
-    Intent.LEAVE: phrase("(?!.*[我俺]).{0,5}请个?假.{0,6}"),
-    Intent.REVOKE: phrase(_AROUND.format("我?不请假?|销假|撤回")),
+    Intent.CHECK_IN: phrase("(?!签到$|.*[我俺]).+|我(?:参加|去|到)[了过的][啊呀]?"),
+    Intent.MAKE_UP: phrase("(?!.*[我俺0-9]).+"),
+    Intent.LEAVE: phrase("(?!.*[我俺]).{0,5}请个?假.{0,6}|(?:那个?)?(?:周|星期|礼拜)五.+"),
+    Intent.REVOKE: phrase("[那我就]*(?:不请|销假|撤回).{0,8}"),
 }
+_HAS_BEEN = phrase("参加[了过]|去[了过的]|补签")
+_SOME_FRIDAY = phrase("(?:那个?)?(?:周|星期|礼拜)五")
+_OF_PROBLEMS = phrase("延期|异议|验收|整改")
+
+
+def tells_of_the_past(words: str) -> bool:
+    return _HAS_BEEN.search(words) is not None
+
+
+def names_some_friday(words: str) -> bool:
+    """And not of which week."""
+    return _SOME_FRIDAY.match(words) is not None
+
+
+def asks_about_problems(question: str) -> bool:
+    return _OF_PROBLEMS.search(question) is not None
+
+
+def day_asked_about(question: Said) -> date | None:
+    """The Friday, of a week."""
+    week = question.first(PERIOD)
+    if question.first(DAY) is None and week is not None and week.unit == "week":
+        return Day(week=week.shift or 0, weekday=FRIDAY).on(question.today, Tense.PAST, question.calendar)
+    ahead = question.glance(Tense.FUTURE)
+    is_soon = ahead is not None and (ahead - question.today).days < SOON
+    return (
+        ahead
+        if is_soon and all(one.weekday is None for one in question.values(DAY))
+        else question.glance(Tense.PAST)
+    )
 
 
 def may_be_of_anybody(words: str, intent: Intent) -> bool:
@@ -86,3 +125,10 @@ def refuses_them_all(words: str) -> bool:
 
 def speaks_of_reminding(words: str) -> bool:
     return _OF_REMINDING.search(words) is not None
+
+
+def names_himself(words: str) -> bool:
+    return _HIMSELF.search(words) is not None
+
+
+_HIMSELF = phrase("[我俺]")

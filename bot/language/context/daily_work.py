@@ -16,7 +16,7 @@ _OF_SOMETHING_ELSE = {
     Intent.REFUSE: phrase(_A_PAPER),
     Intent.VERIFY_ITEM: _A_STEP,
     Intent.RETURN_ITEM: _A_STEP,
-    Intent.PLAN_ITEM: _A_STEP,
+    Intent.PLAN_ITEM: phrase(f"{_A_STEP.pattern}|^(?:{DAY}|{PART}|的)*{EVENT}[让由交]"),
     Intent.SUBMIT_ITEM: _A_STEP,
     Intent.LOG_TALK: phrase("^(?!.*(?:谈[了过个]?[心话]|思想|压力)).*(?:判决|[个那这]案子|合议|裁定)"),
     Intent.MAKE_UP: phrase("(?:庭审|直播|业务|法官培训)(?![^，。]*(?:耽误|冲突|没|落下))[^，。]*补"),

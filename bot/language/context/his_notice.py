@@ -11,6 +11,7 @@ LONGEST = 60
 
 class AfterIt(Enum):
     WHETHER_IT_ARRIVED = auto()
+    TAKEN_BACK = auto()
     ONCE_MORE = auto()
     TO_THE_OTHERS = auto()
     PUT_RIGHT = auto()
@@ -25,6 +26,7 @@ _WAYS = {
         f"(?:{_THAT_NOTICE}[， ]?)?{_WHO}(?:[收看送]到|送达|回复?|看|已?读)(?:通知)?[了的]?(?:通知)?(?:没有?|吗|么|吧)?[啊呀呢？。]*"
         f"|(?:我|{DAY}|刚才|都)+发[了的过]+是?(?:什么|啥|哪些)通知[啊呀呢来着？。]*"
     ),
+    AfterIt.TAKEN_BACK: phrase(f"{_THAT_NOTICE}先?[不别]用?发了[吧啊。]*"),
     AfterIt.ONCE_MORE: phrase(
         f"(?:请|麻烦|帮我)*(?:{_THAT_NOTICE})?[， ]?(?:帮我|给他们|给大家)*(?:再|重新?)发.?[遍次下]?[吧啊。]*"
     ),

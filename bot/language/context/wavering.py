@@ -102,7 +102,7 @@ _AS_ANOTHER_HAS = phrase(
 )
 """老周同意李娜请假: the word is somebody else's, and his own leave is not spoken of."""
 _MAY_BE_OTHERWISE = phrase(
-    "前提|条件是|点头|争取|玩笑|书记说|[， ][他她](?:自己)?说|[让叫][他她]来|可以来|不[行批同准][^。]*[， ]批了吧?。?$"
+    "不行[啊呀哦][。！]?$|前提|条件是|点头|争取|玩笑|书记说|[， ][他她](?:自己)?说|[让叫][他她]来|可以来|不[行批同准][^。]*[， ]批了吧?。?$"
 )
 
 
@@ -184,3 +184,11 @@ def _names(clause: str, one: Reading) -> bool:
     return bool(
         (name and name in clause) or (number and re.search(rf"(?<!\d){re.escape(str(number))}号", clause))
     )
+
+
+_MAKES_SURE = phrase("负责(?:的?吧？|的?[对是]吧？?|？)$")
+
+
+def only_makes_sure(words: str) -> bool:
+    """2号李强负责对吧: he asks who has it, and gives it to nobody."""
+    return _MAKES_SURE.search(words) is not None
