@@ -3,12 +3,14 @@
 from datetime import date
 
 from bot.language.intents import Intent, Reading
+from bot.language.marking.counted_days import FRIDAY
 from bot.language.marking.days import Day, Tense
 from bot.language.marking.marks import DAY, PERIOD
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
-FRIDAY, SOON = 5, 15
+SOON = 15
+"""Within so many days, 25号 is the one to come."""
 _AROUND = "(?:[那就也都全先刚才嗯好的， ]|已经?|全部|早就)*(?:{})[了啦吧啊呀的哈。！]*"
 _A_VERDICT = phrase(_AROUND.format("不?(?:同意|批准?|准|行|可以)|驳回?|通过|没问题"))
 _NAMES_NOTHING = {
