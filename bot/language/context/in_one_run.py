@@ -14,8 +14,6 @@ _EASILY_MISTAKEN = {
     Intent.CHECK_IN: phrase("医[院务]|[下上]了?(?:火车|飞机|高铁)|不过?[去来]了"),
     Intent.MAKE_UP: phrase(f"通知|{NAME}(?:替我)?(?:把[^，。]{{1,5}})?都?[看补学]完|再[看补学]"),
     Intent.LOG_STUDY: phrase(f"{TIME}.*{LENGTH}"),
-    Intent.APPROVE: phrase(f"{NAME}的意[见思]"),
-    Intent.REFUSE: phrase(f"{NAME}的意[见思]"),
 }
 
 
