@@ -9,11 +9,11 @@ from bot.affairs.study import is_study_day
 from bot.chat import NOTHING, Button, Card, Reply
 from bot.conversation import less_leave, quoting, whom
 from bot.conversation.about_himself import NOT_THERE
+from bot.conversation.by_themselves import NOTED
 from bot.conversation.just_confirmed import IS_OUT
 from bot.conversation.just_said import JUST
 from bot.conversation.missed import keep_as_missed
 from bot.conversation.own_record import Revocable, last_meeting, last_own
-from bot.conversation.push_answered import NOTED
 from bot.conversation.router import Message, Proposal, Router
 from bot.conversation.slots import day_of, event_of
 from bot.conversation.useful import useful_now

@@ -2,8 +2,8 @@
 
 from bot.affairs import leave_verdicts
 from bot.affairs.records import REVOCABLE
+from bot.conversation.by_themselves import noted
 from bot.conversation.own_record import last_own
-from bot.conversation.push_answered import NOTED
 from bot.conversation.router import Message
 from bot.language.intents import Intent, Reading, Slots, Understanding
 from bot.language.marking.cues import Cue
@@ -37,7 +37,7 @@ def correction_taken_back(
     if is_bare or (back is not None and _is_of_that_day(back, said, work)):
         return back
     says = "没有撤销：只有刚做的更正能撤销。要改回去，请直接说原来的内容。"
-    return Understanding((Reading(Intent.OTHER, {"kind": NOTED, "says": says}),))
+    return noted(says)
 
 
 def _is_of_that_day(back: Understanding, said: Said, work: Work) -> bool:

@@ -3,7 +3,7 @@
 from datetime import timedelta
 
 from bot.conversation import last_question
-from bot.conversation.push_answered import noted
+from bot.conversation.by_themselves import noted
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import last_pushed
 from bot.domain.people import Office, Role

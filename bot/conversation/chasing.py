@@ -5,7 +5,7 @@ from dataclasses import replace
 from bot.affairs import problems
 from bot.affairs.ranking import Running, side_by_side
 from bot.conversation import last_question
-from bot.conversation.push_answered import noted
+from bot.conversation.by_themselves import noted
 from bot.conversation.router import Message
 from bot.conversation.which_problem import people_named, pointed_at
 from bot.conversation.who_owes import owed_and_by_whom

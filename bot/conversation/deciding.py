@@ -16,9 +16,9 @@ from bot.conversation.spoken_of import before_his_eyes
 from bot.conversation.which_problem import likest, people_named, pointed_at, short
 from bot.domain.people import Role
 from bot.language.choice.labels import label
-from bot.language.context.beside_the_subject import refuses_them_all
 from bot.language.context.referring import days_ahead
 from bot.language.context.replies import coded_in, problems_in
+from bot.language.context.rulings import refuses_them_all
 from bot.language.context.verdicts import (
     Verdict,
     gives_time,

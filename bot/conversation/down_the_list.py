@@ -4,11 +4,11 @@ from collections.abc import Iterator, Sequence
 from functools import partial
 
 from bot.affairs import problems
+from bot.conversation.by_themselves import noted
 from bot.conversation.card_of_a_step import number_on
 from bot.conversation.deciding import JUST
 from bot.conversation.for_others import shown_first
 from bot.conversation.last_step import EXCHANGES
-from bot.conversation.push_answered import noted
 from bot.conversation.read_anew import AsUsual, is_his_own, plainly_read
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import shown_last

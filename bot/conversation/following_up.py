@@ -1,8 +1,8 @@
 """What the organ committee says after a list of branches is of that list's matter, and of those on it [decision 67]."""
 
 from bot.conversation import last_question
+from bot.conversation.by_themselves import noted
 from bot.conversation.chasing import chased, ranked, those_overdue, those_that_owe
-from bot.conversation.push_answered import noted
 from bot.conversation.router import Message
 from bot.conversation.some_on_the_list import those_picked
 from bot.domain import permissions

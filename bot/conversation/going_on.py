@@ -1,9 +1,9 @@
 """几点？在哪？, 催一下: what leaves out its subject is of what was asked a moment ago."""
 
+from bot.conversation.by_themselves import noted
 from bot.conversation.card_of_a_step import number_on
 from bot.conversation.chasing import NO_SUCH_PLACE
 from bot.conversation.last_question import asked_last, asks_only_details, its_answer, meeting_asked_about
-from bot.conversation.push_answered import noted
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import shown_last
 from bot.domain.activity import Event

@@ -18,7 +18,7 @@ from bot.language.cards.afresh import instead_of_that
 from bot.language.cards.few_words import is_beside_the_card
 from bot.language.cards.the_next_one import is_the_next_one
 from bot.language.context import rulings
-from bot.language.context.beside_the_subject import speaks_of_reminding
+from bot.language.context.alarms import speaks_of_reminding
 from bot.language.context.replies import coded_in, problems_in
 from bot.language.context.verdicts import gives_time
 from bot.language.exactly.addressees import BUT

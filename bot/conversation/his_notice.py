@@ -1,8 +1,8 @@
 """What somebody says after his notice has gone out is of that notice, and for those who got it [decision 117]."""
 
 from bot.affairs import notices_in_words
+from bot.conversation.by_themselves import leads_nowhere
 from bot.conversation.just_confirmed import IS_OUT
-from bot.conversation.push_answered import leads_nowhere
 from bot.conversation.read_anew import is_his_own
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import receipt_of_the_last_sent, shown_before_the_notice

@@ -1,8 +1,9 @@
 """Who sees to a problem and does not answer for it tells how it stands: that is for the secretary to hear [decision 118]."""
 
 from bot.affairs import problems
+from bot.conversation.by_themselves import leads_nowhere
 from bot.conversation.card_of_a_step import number_on
-from bot.conversation.push_answered import leads_nowhere, unanswered
+from bot.conversation.push_answered import unanswered
 from bot.conversation.read_anew import is_his_own
 from bot.conversation.router import Message
 from bot.conversation.which_problem import likest, ours

@@ -2,7 +2,7 @@
 
 from bot import wording
 from bot.affairs import study
-from bot.conversation.push_answered import leads_nowhere, noted
+from bot.conversation.by_themselves import leads_nowhere, noted
 from bot.conversation.router import Message
 from bot.language.context.intentions import Intended, intended
 from bot.language.intents import WRITES, Intent, Understanding

@@ -5,13 +5,13 @@ from datetime import date
 from bot.affairs import leave
 from bot.affairs.plans import agenda
 from bot.affairs.today import is_for, on_now
+from bot.conversation.by_themselves import noted
 from bot.conversation.completing import JUST
 from bot.conversation.for_others import shown_first
 from bot.conversation.last_exchange import words_before
 from bot.conversation.last_question import asked_last
 from bot.conversation.leave_again import REPLACES
 from bot.conversation.own_record import last_meeting, record_shown
-from bot.conversation.push_answered import noted
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import before_his_eyes, shown_before_the_notice
 from bot.conversation.todays_meeting import of_today

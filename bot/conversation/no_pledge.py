@@ -1,7 +1,7 @@
 """What is said of a pledge and is no step of anybody's is not made one: he hears what is kept here."""
 
 from bot.conversation import whom
-from bot.conversation.push_answered import leads_nowhere, noted
+from bot.conversation.by_themselves import leads_nowhere, noted
 from bot.conversation.router import Message
 from bot.language.context.no_pledge import is_the_branchs, will_not_be_kept
 from bot.language.intents import WRITES, Intent, Understanding

@@ -21,9 +21,8 @@ from bot.conversation.router import Message
 from bot.conversation.scene import in_scene
 from bot.conversation.spoken_of import shown_before_the_notice
 from bot.domain.refusal import Refusal
-from bot.language.cards.plain_yes import is_a_soft_yes, is_said_to_anybody, only_acknowledges
+from bot.language.cards.plain_yes import is_a_soft_yes, is_said_to_anybody, only_acknowledges, says_that_one
 from bot.language.context import replies
-from bot.language.context.beside_the_subject import says_that_one
 from bot.language.intents import NONE_OF_THESE, SHOWN_FIRST, Intent, Reading, Settles, Understanding
 from bot.language.marking import mood
 from bot.language.marking.cues import Cue

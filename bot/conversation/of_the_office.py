@@ -3,8 +3,8 @@
 from collections.abc import Sequence
 
 from bot.affairs import decisions
+from bot.conversation.by_themselves import noted
 from bot.conversation.for_others import shown_first
-from bot.conversation.push_answered import noted
 from bot.conversation.router import Message
 from bot.language.context import of_the_office
 from bot.language.intents import Intent, Reading, Understanding

@@ -2,8 +2,8 @@
 
 from bot.affairs import announcements
 from bot.conversation import whom
+from bot.conversation.by_themselves import noted
 from bot.conversation.just_planned import last_plan
-from bot.conversation.push_answered import noted
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import FRESH
 from bot.domain.activity import EVENT_NAMES

@@ -12,6 +12,7 @@ from bot.affairs import decisions, leave_requests
 from bot.affairs.decisions import Matter
 from bot.affairs.plans import agenda
 from bot.conversation import problem_named
+from bot.conversation.by_themselves import leads_nowhere, noted
 from bot.conversation.for_others import shown_first
 from bot.conversation.in_private import privacy_notice
 from bot.conversation.router import Message
@@ -20,7 +21,7 @@ from bot.language.context import pushes, replies
 from bot.language.context.pushes import Demand, Stance
 from bot.language.context.referring import is_only_a_day, names_no_time
 from bot.language.exactly.addressing import PASSED_ON, TO
-from bot.language.intents import NONE_OF_THESE, WRITES, Intent, Reading, Sure, Understanding
+from bot.language.intents import WRITES, Intent, Reading, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import EVENT
@@ -30,14 +31,10 @@ from bot.language.slots.nudging import WORDS
 from bot.language.weighed.reasons import reason
 from bot.store.work import Work
 
-NOTED = "noted"
-"""The kind of talk that is answered with its slot `says`."""
 UNANSWERED, LAST_FEW = timedelta(hours=24), 4
 A_WORD = 7
 """So few characters have no subject of their own."""
 A_MONTH = timedelta(days=31)
-_SAYS_LITTLE = frozenset({None, "remark", "simpler", "more what", "will come", "human"})
-_RESEMBLE = frozenset({None, "paid", "paying", "will_come", "hand_in", "forms"})
 _ITS_DEED = {Demand.PLEDGE: Intent.LOG_ACTIVITY, Demand.MAKE_UP: Intent.MAKE_UP, Demand.DUES: Intent.LOG_DUES}
 _TOLD_OF_OTHERS = frozenset(
     {Intent.LOG_TALK, Intent.LOG_MEETING, Intent.LOG_ACTIVITY, Intent.LOG_DUES, Intent.EXPORT}
@@ -150,27 +147,8 @@ def unanswered(message: Message, work: Work) -> str:
     return next((one.text for one in reversed(told) if one != privacy_notice(message.address)[1]), "")
 
 
-def leads_nowhere(read: Understanding) -> bool:
-    """By themselves the words would get a guess, or a question about what they leave out."""
-    first, asked = read.readings[0], read.asked
-    if first.intent is Intent.NOTIFY and first.slots.get(TO) == PASSED_ON and WORDS not in first.slots:
-        return True  # he would be asked for the words
-    if asked is not None:
-        is_of_no_day = first.intent is Intent.LEAVE and {"date", "from", "name"}.isdisjoint(first.slots)
-        return NONE_OF_THESE in asked.choices or asked.lacks in ("date", "event") or is_of_no_day
-    if first.intent is Intent.OTHER:
-        return first.slots.get("kind") in _SAYS_LITTLE
-    return read.sure is not Sure.QUITE or (
-        first.intent is Intent.HELP and first.slots.get("what") in _RESEMBLE
-    )
-
-
 def _shown(read: Understanding) -> Understanding:
     return Understanding(tuple(map(shown_first, read.readings)), read.asked)
-
-
-def noted(says: str) -> Understanding:
-    return Understanding((reading(Intent.OTHER, kind=NOTED, says=says),))
 
 
 def _one(intent: Intent, **slots: object) -> Understanding:

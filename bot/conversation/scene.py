@@ -17,6 +17,7 @@ from bot.conversation import (
 )
 from bot.conversation.about_problems import of_problems
 from bot.conversation.as_file import as_file
+from bot.conversation.by_themselves import NOTED
 from bot.conversation.coming_or_not import ON_LEAVE_THEN, coming_or_not
 from bot.conversation.completing import INSTEAD, STUDIES, of_the_last_deed
 from bot.conversation.deciding import DECIDES
@@ -34,7 +35,7 @@ from bot.conversation.logged_before import corrected
 from bot.conversation.outcomes import of_a_record
 from bot.conversation.own_leave import SOON
 from bot.conversation.own_record import last_own
-from bot.conversation.push_answered import NOTED, of_the_push
+from bot.conversation.push_answered import of_the_push
 from bot.conversation.quoting import before_guessing
 from bot.conversation.router import Message
 from bot.conversation.same_branch import of_his_own_branch, of_their_branch

@@ -4,8 +4,8 @@ from collections.abc import Mapping, Sequence
 
 from bot.affairs import decisions, problems
 from bot.affairs.decisions import Matter
+from bot.conversation.by_themselves import NOTED
 from bot.conversation.for_others import shown_first
-from bot.conversation.push_answered import NOTED
 from bot.conversation.read_anew import is_his_own
 from bot.conversation.router import Message
 from bot.conversation.which_problem import FRESH, Fits, ours

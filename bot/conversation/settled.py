@@ -16,10 +16,9 @@ from bot.domain.refusal import Refusal
 from bot.language.cards import needed
 from bot.language.cards.choosing import offered
 from bot.language.cards.drafting.orders import may_be_of_its_words
-from bot.language.cards.plain_choice import is_a_plain_choice
+from bot.language.cards.plain_choice import is_a_plain_choice, may_not_mean_its_button
 from bot.language.cards.plain_yes import has_second_thoughts, only_acknowledges
 from bot.language.choice.offering import none_of_these
-from bot.language.context.beside_the_subject import may_not_mean_its_button
 from bot.language.intents import SAID, Intent, Reading, Settled, Settles, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.text.courtesy import without_courtesy

@@ -4,9 +4,9 @@ from datetime import date
 
 from bot import wording
 from bot.affairs import records
+from bot.conversation.by_themselves import noted
 from bot.conversation.just_said import JUST
 from bot.conversation.own_record import last_meeting
-from bot.conversation.push_answered import noted
 from bot.conversation.router import Message
 from bot.domain.activity import Event, State
 from bot.language.cards.labelled import of_another_kind

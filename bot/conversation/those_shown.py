@@ -6,7 +6,7 @@ from dataclasses import replace
 from bot import wording
 from bot.chat import Reply
 from bot.conversation import last_question, whom
-from bot.conversation.push_answered import noted
+from bot.conversation.by_themselves import noted
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import shown_last
 from bot.domain import permissions

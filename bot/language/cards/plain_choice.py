@@ -5,7 +5,7 @@ What is chosen is written at once only where nothing else is said: a number, a n
 
 import re
 
-from bot.language.intents import Intent, Waiting
+from bot.language.intents import Intent, Reading, Waiting
 from bot.language.marking import away
 from bot.language.marking.marks import ANY_MARK, BRANCH, LENGTH
 from bot.language.marking.said import Said
@@ -58,3 +58,14 @@ _OF_ANOTHER = phrase("是齐的|都[有齐]了|已经补|没看见|号也|^\\d�
 """Asked for a day, 2号也要 is a problem; asked what lacks, 材料是齐的 says that nothing does."""
 _NO_OBJECTION = phrase("认了|确实(?:是我|没)|看错|就?按[^，。]*[办改]$|再[写说提]|谁|不是\\d+号|算了")
 _OF_HIS_OWN = frozenset({Intent.LEAVE, Intent.MAKE_UP, Intent.LOG_TALK})
+
+
+_CAN_COME = phrase("(?<![不没])(?:能|可以)(?:去|来|参加|到)")
+_THE_FIRST = phrase("第一|头一?[个条]")
+
+
+def may_not_mean_its_button(words: str, meant: Reading) -> bool:
+    """明天能去, asked which leave he wants; 第一个, where the first button is 全部."""
+    if meant.intent is Intent.LEAVE:
+        return _CAN_COME.search(words) is not None
+    return meant.slots.get("name") == "all" and _THE_FIRST.search(words) is not None

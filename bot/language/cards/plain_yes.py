@@ -298,3 +298,11 @@ def is_a_yes_to_this_card(said: Said, waiting: Waiting) -> bool:
 def ends_in_a_yes(said: Said, waiting: Waiting) -> bool:
     """名单对的，确认登记 asks for no list, and 给韦娜的通知，确认发出 dictates nothing."""
     return _YES_AT_LAST.fullmatch(said.text) is not None and _is_on_the_card(said, waiting)
+
+
+_IT_IS_THAT = phrase("(?:[对是]的?[， ]?){1,4}(?:就是?[这那][个条])?[。！]?|可以|没问题")
+
+
+def says_that_one(words: str) -> bool:
+    """对，就是这个; 可以: it may be of whatever was shown last."""
+    return _IT_IS_THAT.fullmatch(words) is not None

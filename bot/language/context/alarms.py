@@ -283,3 +283,10 @@ def by_what_it_is(said: Said, standing: Sequence[tuple[datetime, str]]) -> list[
         for at, _ in standing
     ]
     return by_words if any(by_words) else [one and bool(day or hour) for one in fits]
+
+
+_OF_REMINDING = phrase("提醒")
+
+
+def speaks_of_reminding(words: str) -> bool:
+    return _OF_REMINDING.search(words) is not None

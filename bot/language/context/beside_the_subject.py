@@ -2,7 +2,7 @@
 
 from datetime import date
 
-from bot.language.intents import Intent, Reading
+from bot.language.intents import Intent
 from bot.language.marking.counted_days import FRIDAY
 from bot.language.marking.days import Day, Tense
 from bot.language.marking.marks import DAY, PERIOD
@@ -99,38 +99,8 @@ def is_only_a_question(words: str) -> bool:
     return _ONLY_ASKS.fullmatch(words) is not None
 
 
-_THAT_ONE = phrase("(?:[对是]的?[， ]?){1,4}(?:就是?[这那][个条])?[。！]?|可以|没问题")
-_CAN_COME = phrase("(?<![不没])(?:能|可以)(?:去|来|参加|到)")
-_THE_FIRST = phrase("第一|头一?[个条]")
-
-
-def says_that_one(words: str) -> bool:
-    """对，就是这个; 可以: it may be of whatever was shown last."""
-    return _THAT_ONE.fullmatch(words) is not None
-
-
-def may_not_mean_its_button(words: str, meant: Reading) -> bool:
-    """明天能去, asked which leave he wants; 第一个, where the first button is 全部."""
-    if meant.intent is Intent.LEAVE:
-        return _CAN_COME.search(words) is not None
-    return meant.slots.get("name") == "all" and _THE_FIRST.search(words) is not None
-
-
-_NONE_OF_THEM = phrase("都不")
-_OF_REMINDING = phrase("提醒")
-
-
-def refuses_them_all(words: str) -> bool:
-    """都不同意, and not 不能都延."""
-    return _NONE_OF_THEM.search(words) is not None
-
-
-def speaks_of_reminding(words: str) -> bool:
-    return _OF_REMINDING.search(words) is not None
+_HIMSELF = phrase("[我俺]")
 
 
 def names_himself(words: str) -> bool:
     return _HIMSELF.search(words) is not None
-
-
-_HIMSELF = phrase("[我俺]")

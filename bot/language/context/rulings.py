@@ -83,3 +83,11 @@ def counts(words: str) -> int | None:
 def lists(shown: str, name: str) -> bool:
     """Whether an answer has a line about this person's leave."""
     return re.search(f"{re.escape(name)}[^\n。]*请假", shown) is not None
+
+
+_NONE_OF_THEM = phrase("都不")
+
+
+def refuses_them_all(words: str) -> bool:
+    """都不同意, and not 不能都延."""
+    return _NONE_OF_THEM.search(words) is not None
