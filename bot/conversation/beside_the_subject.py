@@ -66,9 +66,15 @@ def is_of_what_was_shown_since(message: Message, card: Pending, work: Work) -> b
 
 
 def may_mean_a_later_list(message: Message, question: Pending, work: Work) -> bool:
-    """2号, where a menu waits and problems have been listed since."""
-    shown = _in_view(message, work) if question.choices and message.tap is None else ""
-    return replies.lists_problems(shown) and question.question not in shown
+    """2号, where a menu waits and problems have been listed since; 2 or 对, whatever he has been told since."""
+    shown = _in_view(message, work) if message.tap is None else ""
+    if not shown or question.question in shown:
+        return False
+    if question.choices and replies.lists_problems(shown):
+        return True
+    since = work.inbox.last_answer(str(message.address), question.asked_at)
+    has_gone_on = since is not None and question.question not in since[0].text
+    return has_gone_on and words_of.only_points(clean(message.text))
 
 
 def _subject(message: Message, shown: str, work: Work) -> Subject:

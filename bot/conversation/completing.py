@@ -13,7 +13,8 @@ from bot.conversation.router import Message
 from bot.domain.activity import Event, Presence, Talk
 from bot.domain.refusal import RecordedSince
 from bot.language.cards.card_changes import with_changes
-from bot.language.context.just_after import tells_when_he_did_it
+from bot.language.context.beside_the_subject import names_himself
+from bot.language.context.just_after import begins_with_a_colleague, tells_when_he_did_it
 from bot.language.context.referring import is_a_rate, names_no_time
 from bot.language.context.which_record import calls_it_something
 from bot.language.intents import SHOWN_FIRST, Intent, Reading, Settles, Understanding, Waiting
@@ -86,8 +87,18 @@ def of_the_last_deed(
     is_far_off = own is not None and own.leave is not None and changed and not _keeps_to_it(said, changed)
     if own is not None and changed and (is_far_off or _may_be_of_another(message, said, own, work)):
         whole = shown_in_its_place(now, own)
+    if before.intent is Intent.LEAVE and not changed and _is_of_something_else(said, before):
+        return None
     of_somebody = "date" in changed and any(one != message.sender for one in said.known())
     return None if of_somebody else Understanding((whole,))
+
+
+def _is_of_something_else(said: Said, leave: Reading) -> bool:
+    """我下周要出差, 高翔也要开庭: no reason for his leave of tomorrow."""
+    first, last = (str(leave.slots.get(end) or leave.slots.get("date")) for end in ("from", "to"))
+    span = said.aside().span(Tense.FUTURE) if said.first(PERIOD) is not None else None
+    is_of_other_days = span is not None and (span["to"] < first or span["from"] > last)
+    return is_of_other_days or (begins_with_a_colleague(said) and not names_himself(said.words))
 
 
 def is_of_a_meeting(said: Said, own: Reading) -> bool:

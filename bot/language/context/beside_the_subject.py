@@ -104,3 +104,11 @@ _HIMSELF = phrase("[我俺]")
 
 def names_himself(words: str) -> bool:
     return _HIMSELF.search(words) is not None
+
+
+_ONLY_POINTS = phrase("(?:选|就)?(?:第?[1-9一二三四五六][个条]?|全部|都要?|[对是好行嗯]{1,3})[的吧啊呀。！]*")
+
+
+def only_points(words: str) -> bool:
+    """By its place or with a yes: the words fit any question."""
+    return _ONLY_POINTS.fullmatch(words) is not None

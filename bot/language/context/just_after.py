@@ -1,6 +1,6 @@
 """Few words that people send right after a check-in, a leave or a verdict, or with it."""
 
-from bot.language.marking.marks import DAY, LENGTH, NUMBER, PART
+from bot.language.marking.marks import DAY, LENGTH, NAME, NUMBER, PART
 from bot.language.marking.said import Said
 from bot.language.marking.turns import TAKES_BACK
 from bot.language.phrase import phrase
@@ -56,3 +56,11 @@ def takes_back_a_day(said: Said) -> bool:
     """我明天，哦弄错了，后天的支委会请假: what he puts right stands in this very sentence."""
     slipped = TAKES_BACK.search(said.text)
     return slipped is not None and _A_DAY.search(said.text[: slipped.start()]) is not None
+
+
+_A_COLLEAGUE_TOO = phrase(f"{NAME}(?:同志)?(?:{DAY})?也")
+
+
+def begins_with_a_colleague(said: Said) -> bool:
+    """高翔也要开庭"""
+    return _A_COLLEAGUE_TOO.match(said.text) is not None

@@ -35,6 +35,12 @@ _SOMEBODY_ELSE = f"(?:我们?|俺)?家?的?(?:{KIN}|{PARTIES}|[他她]们?|别�
 _THOSE_WHO = phrase(
     f"的(?:那个|那位|人)?都?是{_SOMEBODY_ELSE}|的(?:一大?[堆片]|不少|有好几|有.{{1,3}}[个位]{_END})"
 )
+_ITS_SUBJECT = phrase(
+    "(?:请假|补学|签到|参加|自学)[了过完]?的(?:人|同志)?[可真挺很太不有点儿比较]{1,4}[多少]|请假的(?:人|同志)?[^，。我]{0,3}跟我说"
+    "|(?:请假|补学|签到)(?:是?会扣|要扣|从严|截止)|补学的?(?:通知|要求|规定|办法|制度)我?[都也已经]{0,3}看"
+    f"|^[^了假]*学[^了假]*{LENGTH}(?:也|是|可|有点)?(?:太[少多短长]|不够|就够)[了的吧啊]*[{PAUSE}]*$"
+)
+_SAYS_HE_HAS_COME = phrase(f"[^我俺]*{NAME}(?:同志)?刚?[说讲](?:[他她]|已经)[^我俺签{PAUSE}]*[{PAUSE}]*")
 _ALL_BUT_ME = phrase(
     f"(?:都|别人|人家|大家).*[{PAUSE}](?:(?:就差?|就剩|只剩|唯独|独独|只有)我(?:一个人?)?(?:还?没[^{PAUSE}]{{0,4}})?|我还欠着){_END}"
 )
@@ -87,6 +93,8 @@ def _ways(said: Said, deed: Reading) -> Iterator[Mentioned]:
     holding = [one for one in CLAUSE.findall(text) if _names_it(said, one, intent)]
     if holding and all(_is_no_report(one, intent) for one in holding):
         yield Mentioned.AT_ALL
+    if intent is _I.CHECK_IN and _SAYS_HE_HAS_COME.fullmatch(text):
+        yield Mentioned.AT_ALL
     if _MAKES_SURE.search(text):
         yield Mentioned.IN_A_QUESTION
     if _NO_SUCH_THING.search(text) or text.rstrip(PAUSE).endswith("才怪"):
@@ -106,7 +114,8 @@ def _names_it(said: Said, clause: str, intent: Intent) -> bool:
 def _is_no_report(clause: str, intent: Intent) -> bool:
     as_a_rule = _AS_A_RULE.search(clause) and intent not in _DECISIONS
     is_open = _WHETHER.search(clause) and intent is not _I.LEAVE  # 请个假不知道批不批
-    return bool(_THOSE_WHO.search(clause) or as_a_rule or is_open or _SCOFFS.search(clause))
+    is_its_subject = _THOSE_WHO.search(clause) or _ITS_SUBJECT.search(clause)
+    return bool(is_its_subject or as_a_rule or is_open or _SCOFFS.search(clause))
 
 
 def _of_his_own(said: Said, holding: list[str]) -> Iterator[Mentioned]:
