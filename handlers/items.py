@@ -120,7 +120,8 @@ def _everywhere(message: Message, work: Work, state: str, named: Sequence[str] =
         return Reply(f"{whose}没有{such}的检查问题。" if cases else f"{whose}没有检查问题。")
     order = {branch.name: place for place, branch in enumerate(message.roster.branches)}
     chosen.sort(key=lambda case: (order.get(case.item.branch, len(order)), problems.due(message.house, case)))
-    shown = chosen[:LONGEST]
+    pressing = sorted(chosen, key=lambda case: (not case.open, not _days_over(message, case)))[:LONGEST]
+    shown = [case for case in chosen if case in pressing]
     which_problem.show(message, work, shown)
     if len(chosen) <= TOLD_IN_FULL and message.says(ProblemCue.HISTORY):
         return Reply("\n".join(_history(message, work, case) for case in chosen))

@@ -80,8 +80,10 @@ def notify(message: Message, work: Work) -> Reply | Proposal | Question:
         *([("附言", note)] if note else []),
     )
     slots = {**message.slots, "what": what, "names": [one.person.name for one in found]}
-    is_shown = what == "leaders" or (what == "branches" and len(found) == 1)
-    words = "\n".join(f"{name}：{text}。" for name, text in _words(found)) if is_shown else ""
+    is_shown = what in ("leaders", "extension", "objection") or (what == "branches" and len(found) == 1)
+    are_alike = what != "leaders" and len({one.text for one in found}) == 1
+    each = _words(found[:1] if are_alike else found) if is_shown else ()
+    words = "\n".join(f"{name}：{text}。" for name, text in each)
     if not is_shown and (what in ("review", "application") or its_season(message)):
         words = f"每人收到的，如：{_words(found[:1])[0][1]}。"
     return Proposal(f"提醒{_whom(message, what)}", facts, slots, words, correctable=False)
@@ -95,6 +97,8 @@ def _nobody(message: Message, what: str, work: Work) -> str:
         return f"没有发：{wording.day(season[0])}起才到召开的时间。要提前打招呼，请说“通知各支部：……”。"
     if what == "branches":
         return "没有发：该开的都已登记，不用提醒。"
+    if what == "signature":
+        return "没有发：问题清单都已签收，不用提醒。"
     if what == "application":
         return "没有发：各支部都已申报，或者现在不在申报期内。可以问“哪些支部没申报”。"
     if what in OF_MEMBERS and (names := message.slots.get("names")):

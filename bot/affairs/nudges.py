@@ -223,20 +223,6 @@ def still_to_visit(work: Work, by: Person, today: date) -> list[Nudge]:
     ]
 
 
-def still_to_verify(work: Work, by: Person, today: date) -> list[Nudge]:
-    """Who has to verify what was handed in: for those who oversee, and for a branch of its own."""
-    waiting: dict[Person, list[str]] = {}
-    for case in problems.visible(work, by):
-        if case.stage is Stage.SUBMITTED and permissions.may_export(by, case.item.branch, today):
-            for person in problems.verifiers(work.people.roster(), case, today):
-                waiting.setdefault(person, []).append(f"{case.item.branch}{problems.label(case.item)}")
-    return [
-        Nudge(person, f"【验收提醒】{'；'.join(cases)}已提交整改，等您验收。")
-        for person, cases in waiting.items()
-        if person != by
-    ]
-
-
 def sooner(nudge: Nudge, by: Person, until: date) -> Nudge:
     """With the day by which whoever reminds wants it done."""
     return Nudge(nudge.person, f"{nudge.text}\n{wording.comrade(by)}希望您{wording.day(until)}前就办完。")

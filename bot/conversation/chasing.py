@@ -8,7 +8,7 @@ from bot.conversation import last_question
 from bot.conversation.by_themselves import noted
 from bot.conversation.router import Message
 from bot.conversation.which_problem import people_named, pointed_at
-from bot.conversation.who_owes import owed_and_by_whom
+from bot.conversation.who_owes import UNSIGNED, owed_and_by_whom
 from bot.domain import permissions
 from bot.domain.people import Office, Person
 from bot.language.context import naming, replies
@@ -36,7 +36,6 @@ from bot.store.work import Work
 
 _REMINDERS = {
     "dues": "dues",
-    "signature": "item",
     "rectification": "item",
     "inspection": "inspectors",
     "review": "review",
@@ -200,6 +199,8 @@ def reminder_of(last: Reading) -> Slots:
         }
     if last.intent is not Intent.QUERY_MISSING:
         return {}
+    if last.slots.get("duty") == "signature":
+        return {"what": "item", "branch": ALL, UNSIGNED: True}
     if "duty" in last.slots:
         return (
             {"what": _REMINDERS[last.slots["duty"]], "branch": ALL, **within}

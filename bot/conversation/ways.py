@@ -28,6 +28,7 @@ from bot.conversation.all_that_is_owed import of_each_member
 from bot.conversation.as_file import another_file
 from bot.conversation.as_it_was import correction_taken_back
 from bot.conversation.branch_in_hand import asked_of_it, on_his_round
+from bot.conversation.decider_urged import to_decide_it
 from bot.conversation.draw_over import of_the_draw
 from bot.conversation.for_others import for_others
 from bot.conversation.held_after_all import dues_are_in, it_was_held
@@ -94,6 +95,7 @@ def _however_read(way: Callable[[Message, Said, Work], Understanding | None]) ->
 TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     another_file,
     as_it_is_begun,
+    to_decide_it,
     talk_again.day_behind_it,
     his_notice.after_his_notice,
     his_notice.to_all_branches,

@@ -4,7 +4,8 @@ from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date
 
-from bot.affairs import nudges, problems, year_end
+from bot.affairs import awaited, nudges, problems, year_end
+from bot.affairs.decisions import Matter
 from bot.affairs.nudges import Nudge
 from bot.conversation import which_problem
 from bot.conversation.router import Message
@@ -17,6 +18,7 @@ from bot.domain.people import Office
 from bot.domain.refusal import Refusal
 from bot.language.marking.branches import ALL
 from bot.language.marking.cues import Cue
+from bot.language.marking.problem_cues import ProblemCue
 from bot.language.slots.nudging import BOTH, POST, owed_in
 from bot.store.work import Work
 
@@ -27,6 +29,9 @@ WHO_OWES = {
     "leaders": "该开小组会的组长",
     "inspectors": "还要去查的检查员",
     "verifiers": "该验收的同志",
+    Matter.SIGNATURE: "问题清单没签收的",
+    Matter.EXTENSION: "该批延期的同志",
+    Matter.OBJECTION: "该复核异议的同志",
     "check_in": "没签到的",
     "make_up": "没补学的",
     "item": "整改没交的",
@@ -36,6 +41,8 @@ WHO_OWES = {
     "hours": "学时不够的",
     "volunteering": "志愿服务次数不够的",
 }
+UNSIGNED = "unsigned"
+"""The slot that leaves out who has signed for his problems."""
 _OF_THE_YEAR = ("talk", "hours", "volunteering")
 OF_MEMBERS = ("check_in", "make_up", "pledge", *_OF_THE_YEAR)
 _OF_PEOPLE = ("check_in", "make_up", "item")
@@ -54,6 +61,9 @@ def owed_and_by_whom(message: Message, work: Work) -> tuple[str, list[Nudge]]:
     if not names and message.sender.group and message.says(Cue.OUR_GROUP):
         members = message.roster.members(message.sender.branch, message.today)
         names = [one.name for one in members if one.group == message.sender.group]
+    is_to_sign = UNSIGNED in message.slots or message.says(ProblemCue.ONLY_NOT_SIGNED_FOR)
+    if what == "item" and message.sender.roles and is_to_sign:
+        what = Matter.SIGNATURE.value
     if what == "leaders" and permissions.may_rank(message.sender) and not message.sender.offices:
         what = "branches"
     if (
@@ -121,7 +131,11 @@ def _found(message: Message, work: Work, what: str) -> list[Nudge]:
     if what == "inspectors":
         return nudges.still_to_visit(work, by, today)
     if what == "verifiers":
-        return nudges.still_to_verify(work, by, today)
+        return awaited.to_verify(work, by, today)
+    if what == Matter.SIGNATURE:
+        return _at(branches, awaited.to_sign(work, by, today))
+    if what in (Matter.EXTENSION, Matter.OBJECTION):
+        return awaited.to_decide(work, by, Matter(what), today)
     if what == "leaders":
         group = message.slots.get("group", message.circle.group)
         people = [one for one in message.roster.members(by.branch, today) if group in (None, one.group)]

@@ -261,6 +261,7 @@ _REMINDERS: Mapping[str, Mapping[str, str | None]] = {
     "没签到的": {"what": None},
     "没补学的": {"duty": "make_up"},
     "整改没交的": {"duty": "rectification"},
+    "问题清单没签收的": {"duty": "signature"},
     "该验收的": {"duty": "rectification"},
     "还要去查的": {"duty": "inspection"},
     "没登记党费的": {"duty": "dues"},

@@ -69,3 +69,4 @@ class ProblemCue(Shade):
     NOT_THE_SPOT_CHECK = "不[算是]抽查|除了抽查|季度"
     IF_NOT_SIGNED_FOR = "(?<![用要])[不没]签"
     LESS_THAN_MINOR = "轻微|较轻"
+    ONLY_NOT_SIGNED_FOR = "^(?!.*(?:[交改]|逾期)).*(?:[没未]有?签收|[催紧快][^，。]{0,6}签收)"

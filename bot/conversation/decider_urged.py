@@ -1,0 +1,54 @@
+"""A request for more time, or an objection, waits, and he wants its decider reminded [decision 124]."""
+
+from bot.affairs import awaited, decisions
+from bot.affairs.decisions import Matter
+from bot.conversation import own_leave
+from bot.conversation.by_themselves import noted
+from bot.conversation.router import Message
+from bot.conversation.spoken_of import shown_before_the_notice
+from bot.language.context import urging
+from bot.language.intents import WRITES, Intent, Understanding
+from bot.language.marking.said import Said, reading
+from bot.store.work import Work
+
+_CALLED = {Matter.EXTENSION: "延期申请", Matter.OBJECTION: "异议"}
+
+
+def to_decide_it(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
+    """None where somebody is named who does not decide it."""
+    if not (message.sender.offices or message.sender.roles) or _does_something_else(alone):
+        return None
+    named = urging.request_urged(said.words)
+    if (kind := named or _in_view(message, said, work)) is None:
+        return None
+    matter = Matter(kind)
+    deciders = {one.person for one in awaited.to_decide(work, message.sender, matter, message.today)}
+    if (
+        any(one.matter is matter for one in decisions.of(work, message.sender, message.today))
+        and not deciders
+    ):
+        return (
+            None if said.known() else noted(f"{_CALLED[matter]}等的是您，没有别人可催。回复“待办”可以查看。")
+        )
+    if deciders and deciders.issuperset(said.known()):
+        return Understanding((reading(Intent.NOTIFY, what=kind),))
+    return noted(f"没有等着答复的{_CALLED[matter]}，不用催。") if named and not said.known() else None
+
+
+def _in_view(message: Message, said: Said, work: Work) -> str | None:
+    """The one that he has just been told of; or that waits for whom he names, where no leave of his does."""
+    if not urging.only_urges(said.words):
+        return None
+    shown = urging.request_shown(shown_before_the_notice(message, work))
+    if shown or not said.known() or own_leave.waits(message, work):
+        return shown
+    his = [one for one in _CALLED if awaited.to_decide(work, message.sender, one, message.today)]
+    return his[0].value if len(his) == 1 else None
+
+
+def _does_something_else(alone: Understanding) -> bool:
+    """同意7号延期，催他们抓紧"""
+    deeds = {one.intent for one in alone.readings} & WRITES - {Intent.NOTIFY}
+    return (bool(deeds) and alone.asked is None) or any(
+        one.slots.get("what") == "remind_me" for one in alone.readings
+    )

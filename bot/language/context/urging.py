@@ -1,0 +1,34 @@
+"""延期还没批啊，催催; 异议催一下: who is urged is the one who has to decide [decision 124]."""
+
+from bot.language.phrase import phrase
+
+_URGES = phrase("(?<![不别甭])(?<!不[用要必])催(?![过了得我]|[什啥])|(?<![别不])提醒(?!我|[过了])")
+_ITS_REQUEST = {"extension": phrase("延期|宽限"), "objection": phrase("异议|申诉")}
+_TO_DO_THE_WORK = phrase("整改(?!延期|的延期)|的支部|抓紧[改交]|延期的[那几]|到期|[^，。]{2}：")
+_TO_DECIDE = phrase("[批审]|答复|复核|回[音复话]|结果|动静|消息")
+_ONLY_URGES = phrase("(?:那|你|再|就|麻烦|[帮替给]我们?)*催[催一下]*(?:[他她]们?|.{0,2}书记)?[吧啊呗呀。！]*")
+
+
+def request_urged(words: str) -> str | None:
+    """The kind of request on which a decision is wanted; None where it is the branch that is to get on."""
+    if not _URGES.search(words) or (_TO_DO_THE_WORK.search(words) and not _TO_DECIDE.search(words)):
+        return None
+    kinds = [kind for kind, named in _ITS_REQUEST.items() if named.search(words)]
+    return kinds[0] if len(kinds) == 1 and "：" not in words else None
+
+
+def only_urges(words: str) -> bool:
+    """帮我催催: it says neither whom nor what."""
+    return _ONLY_URGES.fullmatch(words) is not None
+
+
+def request_shown(answer: str) -> str | None:
+    """The one kind of request of which an answer says that it waits."""
+    kinds = [kind for kind, waits in _WAITS.items() if waits.search(answer)]
+    return kinds[0] if len(kinds) == 1 else None
+
+
+_WAITS = {
+    "extension": phrase("延期待批|延期[^。]{0,40}(?:等[^。]{2,8}批|已转)"),
+    "objection": phrase("异议[^。]{0,30}(?:复核|已转)"),
+}
