@@ -28,6 +28,7 @@ from bot.conversation.down_the_list import of_the_listed
 from bot.conversation.each_its_verdict import of_each_request
 from bot.conversation.each_matter import as_usual, each_matter
 from bot.conversation.each_meeting import each_meeting_changed
+from bot.conversation.errands import with_a_stand_in
 from bot.conversation.hearing import MustWrite
 from bot.conversation.joining import joined
 from bot.conversation.leave_given_back import for_another_day
@@ -85,6 +86,7 @@ def own_matter(
         message = replace(message, text=understanding.stands, turned=understanding.turned)
     parts = (
         with_words
+        or with_a_stand_in(as_said, understanding)
         or for_another_day(as_said, understanding, work)
         or each_reminder(message, work)
         or only_the_question(message, understanding, work)
@@ -311,7 +313,9 @@ def _on_trial(route: Route, message: Message, work: Work) -> Reply | Proposal | 
     done = what_was_done(answer.text)
     begins_with_its_day = "，内容：" in done or "自学" in done
     facts = (("更正为" if INSTEAD in message.slots else "时间" if begins_with_its_day else "内容", done),)
-    return Proposal(named(message.reading), facts, message.slots, correctable=False)
+    takes_back = "撤回请假" if "请假" in done else "撤销登记"
+    title = takes_back if message.intent is Intent.REVOKE else named(message.reading)
+    return Proposal(title, facts, message.slots, correctable=False)
 
 
 def _among_others(message: Message, work: Work) -> Reply | Proposal | Question:

@@ -14,6 +14,7 @@ from bot.language.cards.card_matters import gives_topic, may_drop_one
 from bot.language.cards.company import company
 from bot.language.cards.drafting.orders import MAY_BE_ONE
 from bot.language.cards.fault_changes import may_change_one
+from bot.language.cards.no_first import may_call_off
 from bot.language.cards.plain_yes import may_agree
 from bot.language.cards.settling import tells_of_oneself, tells_of_somebody, tells_who_was_there
 from bot.language.cards.what_follows import follows
@@ -22,6 +23,7 @@ from bot.language.context.among_cards import may_sort
 from bot.language.context.among_many import apart_from_its_quote, own_line
 from bot.language.context.anew import may_stay_with_a_branch
 from bot.language.context.dues_stand import may_tell_of_dues
+from bot.language.context.errands import task_given
 from bot.language.context.following import names_only
 from bot.language.context.following_up import follow_up, may_be_of_our_list
 from bot.language.context.its_subject import may_lean
@@ -148,6 +150,7 @@ class Listener:
             or may_sort(text)
             or pronouns.may_have_one(text)
             or yes_first(text)
+            or may_call_off(text)
             or may_readdress(text)
             or MAY_BE_ONE.search(text)
             or follows(text)
@@ -197,6 +200,8 @@ def _may_be_more(said: Said, understanding: Understanding) -> bool:
         return True
     if understanding.readings[0].intent is Intent.QUERY_REMINDERS and not said.speaker.roles:
         return True  # 你已经提醒过他们了？
+    if said.speaker.offices and task_given(said):
+        return True
     if said.speaker.roles and (may_stay_with_a_branch(said, understanding) or may_be_a_sheet(said)):
         return True
     if has_gist(understanding):

@@ -5,6 +5,7 @@ from dataclasses import replace
 from datetime import timedelta
 
 from bot import wording
+from bot.conversation.by_themselves import leads_nowhere, noted
 from bot.conversation.just_planned import changed, last_plan
 from bot.conversation.own_record import last_meeting, said_with
 from bot.conversation.plan_named import to_come
@@ -28,6 +29,7 @@ IN_PLACE_OF = "in_place_of"
 SOONER = timedelta(days=10)
 NO_DAY_YET = "改期，时间另行通知"
 _CHANGES = frozenset({Intent.MOVE_MEETING, Intent.CANCEL_MEETING})
+_SOUND_LIKE_IT = _CHANGES | {Intent.OTHER, Intent.PLAN_MEETING, Intent.QUERY_CALENDAR, Intent.CANCEL}
 _WHICH = ("event", "date", "group")
 
 
@@ -43,6 +45,16 @@ def in_other_words(message: Message, alone: Understanding, said: Said, work: Wor
         or _to_another_time(message, said, work)
         or _held_sooner(message, alone, said, work)
     )
+
+
+def as_planned(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
+    """支委会照开，不用挪: nothing is changed, and he is told so."""
+    called = about_a_plan.goes_ahead(said) if message.sender.offices and alone.readings else None
+    if called is None or not called.text or not (leads_nowhere(alone) or message.intent in _SOUND_LIKE_IT):
+        return None
+    meant = [one for one in to_come(message, work) if is_called(called, one)]
+    names = wording.listed(map(wording.what_and_when, meant))
+    return noted(f"好的，{names}照常，没有改动。") if meant and _are_held_as_one(meant) else None
 
 
 def _with_a_detail(message: Message, said: Said, work: Work) -> Understanding | None:

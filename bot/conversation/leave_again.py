@@ -11,13 +11,14 @@ from bot.conversation.own_record import last_meeting, last_own
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import shown_before_the_notice
 from bot.domain.activity import Leave
+from bot.domain.people import Person
 from bot.language.cards.filling import filled
 from bot.language.choice.offering import SAY_YES
 from bot.language.context import replies
-from bot.language.context.just_after import only_tells_its_end, takes_back_a_day
+from bot.language.context.just_after import not_for_himself, only_tells_its_end, takes_back_a_day
 from bot.language.context.leave_changed import Becomes, another_reason, names_the_leave, what_becomes
 from bot.language.context.referring import can_come_after_all, days_ahead, days_more, new_days, new_last_day
-from bot.language.intents import Asked, Intent, Reading, Sure, Understanding
+from bot.language.intents import SAID, Asked, Intent, Reading, Sure, Understanding
 from bot.language.marking import away
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
@@ -79,13 +80,14 @@ def put_right(message: Message, understanding: Understanding, said: Said, work: 
         days = {"from": one.start, "to": one.start + timedelta(days=length.days - 1)}
     if not days:
         return None
+    event = told.slots.get("event", one.event if "to" not in days or one.start < one.end else None)
     return Understanding(
         (
             reading(
                 Intent.LEAVE,
                 **days,
                 reason=told.slots.get("reason", one.reason),
-                event=one.event if "to" not in days or one.start < one.end else told.slots.get("event"),
+                event=event,
                 **{REPLACES: one.id},
             ),
         )
@@ -132,6 +134,8 @@ def as_it_has_become(message: Message, alone: Understanding, said: Said, work: W
 
 def for_another_person(message: Message, said: Said, work: Work) -> Understanding | None:
     """不是祁佳，是郑一帆, of the leave that he has just asked for her: one card withdraws it and asks for him."""
+    if (whose := not_for_himself(said)) is not None:
+        return _not_his_own(message, whose, work)
     may_be = len(said.known()) == 2 and said.says(Cue.PUTS_RIGHT) and not said.asks and not said.names_a_day()
     own = work.own.last(message.sender.account, message.at - JUST) if may_be else None
     one = own.leave if own is not None else None
@@ -139,10 +143,22 @@ def for_another_person(message: Message, said: Said, work: Work) -> Understandin
     wrong = next((who for who in said.known() if one is not None and who.account == one.account), None)
     if one is None or wrong is None or len(meant) != 1 or meant == [wrong] or wrong == message.sender:
         return None
-    days = {"date": one.start} if one.start == one.end else {"from": one.start, "to": one.end}
     withdrawn = reading(Intent.REVOKE, what="his_leave", name=wrong.name, **{REPLACES: one.id})
-    asked = reading(Intent.LEAVE, **days, event=one.event, reason=one.reason, name=meant[0].name)
-    return Understanding((withdrawn, shown_first(asked)))
+    return Understanding((withdrawn, _the_same_for(meant[0], one)))
+
+
+def _not_his_own(message: Message, whose: Person, work: Work) -> Understanding | None:
+    """不是我请，是替刘洋请"""
+    own = work.own.last(message.sender.account, message.at - JUST)
+    if own is None or own.leave is None or own.leave.account != message.sender.account:
+        return None
+    withdrawn = reading(Intent.OTHER, kind="mistake", **{SAID: "撤销"})
+    return Understanding((withdrawn, _the_same_for(whose, own.leave)))
+
+
+def _the_same_for(whom: Person, one: Leave) -> Reading:
+    days = {"date": one.start} if one.start == one.end else {"from": one.start, "to": one.end}
+    return shown_first(reading(Intent.LEAVE, **days, event=one.event, reason=one.reason, name=whom.name))
 
 
 def with_another_reason(message: Message, said: Said, work: Work) -> Understanding | None:

@@ -9,8 +9,10 @@ from bot.affairs.plans import COMING
 from bot.affairs.records import REVOCABLE
 from bot.conversation.router import Message
 from bot.domain.activity import Activity, Presence, State
+from bot.domain.case import Action
 from bot.domain.ledger import Application, Ballots, Dues, Grade, Pledge, RoomItem, Service
 from bot.language.context import referring, replies
+from bot.language.intents import Intent
 from bot.language.marking.said import Said
 from bot.store.entry import OwnRecord
 from bot.store.work import Work
@@ -23,15 +25,22 @@ _BOOKS: dict[type[object], str] = {
     Ballots: "述职测评登记", RoomItem: "活动室登记",
 }  # fmt: skip
 
+_STEPS = {
+    Action.SUBMIT: Intent.SUBMIT_ITEM,
+    Action.ASK_EXTENSION: Intent.EXTEND_ITEM,
+    Action.OBJECT: Intent.OBJECT_ITEM,
+}
+
 
 @dataclass(frozen=True, slots=True)
 class Revocable:
-    """What 撤销 would take back now; `event` and `on` where it was a session."""
+    """What 撤销 would take back now; `event` and `on` where it was a session, `deed` where it was written without a card."""
 
     name: str
     at: datetime
     event: str = ""
     on: str = ""
+    deed: Intent | None = None
 
 
 def last_own(message: Message, work: Work, within: timedelta = REVOCABLE) -> Revocable | None:
@@ -40,13 +49,23 @@ def last_own(message: Message, work: Work, within: timedelta = REVOCABLE) -> Rev
     entry = work.own.last(message.sender.account, since)
     case = problems.last_step(work, message.sender, since)
     if case is not None and (entry is None or entry.recorded_at < case.steps[-1].at):
-        return Revocable(problems.last_done(case), case.steps[-1].at)
+        return Revocable(problems.last_done(case), case.steps[-1].at, deed=_STEPS.get(case.steps[-1].action))
     if entry is None:
         return None
     activity = entry.activity
     if activity is None:
-        return Revocable(described(entry), entry.recorded_at)
-    return Revocable(described(entry), entry.recorded_at, activity.event.value, activity.held_on.isoformat())
+        return Revocable(described(entry), entry.recorded_at, deed=_deed(entry))
+    return Revocable(
+        described(entry), entry.recorded_at, activity.event.value, activity.held_on.isoformat(), _deed(entry)
+    )
+
+
+def _deed(entry: OwnRecord) -> Intent | None:
+    if entry.mark is not None:
+        return Intent.MAKE_UP if entry.mark.presence is Presence.MADE_UP else None
+    if entry.study is not None:
+        return Intent.LOG_STUDY if entry.study.make_up_for is None else Intent.MAKE_UP
+    return Intent.LEAVE if entry.leave is not None else Intent.LOG_TALK if entry.talk is not None else None
 
 
 def done_since(message: Message, work: Work, at: datetime) -> str:

@@ -4,6 +4,8 @@ There is no dialogue state machine: between two messages at most one thing is ke
 (bot/conversation/waiting.py). What a message is to it is decided once, by the language (Reader.settle).
 """
 
+from functools import partial
+
 from bot import refusals
 from bot.affairs.house import House
 from bot.chat import ENTERED, NOTHING, Incoming, Reply
@@ -11,6 +13,7 @@ from bot.conversation import (
     among_cards,
     asked_back,
     binding,
+    called_off,
     faults_changed,
     gone_on,
     in_a_group,
@@ -23,6 +26,7 @@ from bot.conversation import (
     pages,
     said_anew,
     set_aside,
+    task_given,
     waiting,
     what_follows,
     whom,
@@ -137,7 +141,12 @@ class Dialogue:
         """As usual; else as a piece of the words `before` it, or as a change of the plan in hand."""
         alone, noted = sense.understanding, work.audit.noted
         pieces = in_pieces.Pieces(message, alone, before, waiting.current(message, work), work)
-        others = [*pieces.second_try(), *matter_in_hand.as_weighed(message, alone, work)]
+        others = [
+            *called_off.the_record(message, work),
+            *pieces.second_try(),
+            *matter_in_hand.as_weighed(message, alone, work),
+            *task_given.to_be_told(message, work),
+        ]
         reply = or_rather(message, lambda: self._in_context(message, sense, work), others, work)
         pieces.remember(reply, wrote=work.audit.noted > noted)
         return reply
@@ -152,6 +161,7 @@ class Dialogue:
         understanding = sense.understanding
         if told := (
             never_confirmed(message, pending, work)
+            or called_off.the_card(message, pending, partial(self._goes_on, message, work), work)
             or among_cards.answered(message, pending, work)
             or faults_changed.answered(message, understanding, pending, work)
             or matter_in_hand.answered(message, understanding, pending, work)
@@ -219,11 +229,14 @@ class Dialogue:
             return set_aside.with_reminder(message, reply, work) if settled else reply
 
     def _in_a_row(self, message: Message, pending: Pending, work: Work) -> Reply | None:
-        def goes_on(words: str) -> Reply:
-            heard = self.hear(Incoming(message.id, message.address, message.at, words), message.roster)
-            return self._in_context(self._message(heard, message.sender), heard.sense, work)
+        return InARow(
+            message, pending, work, what_it_is_to_it, partial(self._goes_on, message, work)
+        ).answered()
 
-        return InARow(message, pending, work, what_it_is_to_it, goes_on).answered()
+    def _goes_on(self, message: Message, work: Work, words: str) -> Reply:
+        """Some of its words, as a message that follows it."""
+        heard = self.hear(Incoming(message.id, message.address, message.at, words), message.roster)
+        return self._in_context(self._message(heard, message.sender), heard.sense, work)
 
     def _answer(
         self, message: Message, understanding: Understanding, pending: Pending | None, work: Work

@@ -30,6 +30,7 @@ from bot.conversation.as_it_was import correction_taken_back
 from bot.conversation.branch_in_hand import asked_of_it, on_his_round
 from bot.conversation.decider_urged import to_decide_it
 from bot.conversation.draw_over import of_the_draw
+from bot.conversation.errands import for_a_third
 from bot.conversation.for_others import for_others
 from bot.conversation.held_after_all import dues_are_in, it_was_held
 from bot.conversation.intended import as_an_intention
@@ -95,7 +96,9 @@ def _however_read(way: Callable[[Message, Said, Work], Understanding | None]) ->
 TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     another_file,
     as_it_is_begun,
+    for_a_third,
     to_decide_it,
+    his_plans.as_planned,
     talk_again.day_behind_it,
     his_notice.after_his_notice,
     his_notice.to_all_branches,

@@ -127,3 +127,20 @@ _SOONER = phrase(
 def was_held_sooner(said: Said) -> bool:
     """Not 王芳提前请假了."""
     return said.has(_SOONER)
+
+
+_GOES_AHEAD = phrase(
+    "照[开办上]|照[常旧](?:召?开|进行)?|按原(?:计划|定的?|来的)|不(?:用|要)?(?:取消|改了|挪|动了)|别(?:给我)?(?:动|取消|改|挪)"
+)
+_SAYS_MORE = phrase(
+    f"(?<![不别用我要])(?:[改推挪换][到成为在]|取消|推迟)|不[开上办]了|通知|[说讲].?[声下]|告诉|提醒|假(?!的)|[去来加]不了|但是?[^，。]*改|{NAME}|[开到]了|应到|实到"
+)
+
+
+def goes_ahead(said: Said) -> Said | None:
+    """22号那个照开，别动: the words that name it; None where anything is to be changed or sent."""
+    found = _GOES_AHEAD.search(said.text)
+    if found is None or said.puts_a_question or said.has(_SAYS_MORE):
+        return None
+    before = said.part(said.text[: found.start()])
+    return said.part("".join(re.findall(f"{DAY}|{EVENT}", before.text)))

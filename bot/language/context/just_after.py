@@ -1,5 +1,6 @@
 """Few words that people send right after a check-in, a leave or a verdict, or with it."""
 
+from bot.domain.people import Person
 from bot.language.marking.marks import DAY, LENGTH, NAME, NUMBER, PART
 from bot.language.marking.said import Said
 from bot.language.marking.turns import TAKES_BACK
@@ -64,3 +65,14 @@ _A_COLLEAGUE_TOO = phrase(f"{NAME}(?:同志)?(?:{DAY})?也")
 def begins_with_a_colleague(said: Said) -> bool:
     """高翔也要开庭"""
     return _A_COLLEAGUE_TOO.match(said.text) is not None
+
+
+_NOT_FOR_HIMSELF = phrase(
+    f"(?:不对|[搞弄说]?错了|[，。 ])*(?:不是(?:给)?我(?:自己)?(?:要?请|的)?假?[，。 ]*(?:我?是|是我)[替帮给代]?{NAME}|我?是[替帮给代]{NAME})(?:要?请)?的?假?[啊呀。]*"
+)
+
+
+def not_for_himself(said: Said) -> Person | None:
+    """不是我，是刘洋: for whom it was meant."""
+    others = [one for one in said.known() if one != said.speaker]
+    return others[0] if others and _NOT_FOR_HIMSELF.fullmatch(said.text) else None

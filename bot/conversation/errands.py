@@ -1,0 +1,60 @@
+"""Words that somebody has sent, a task, a stand-in: the colleague is told, after a card [decision 126]."""
+
+from bot.conversation.for_others import shown_first
+from bot.conversation.router import Message
+from bot.language.context import errands
+from bot.language.context.errands import Errand
+from bot.language.exactly.addressing import ALL, PASSED_ON, TO
+from bot.language.intents import Intent, PartSaid, Reading, Understanding
+from bot.language.marking.said import Said, reading
+from bot.language.slots.nudging import WORDS
+from bot.store.work import Work
+
+
+def for_a_third(message: Message, alone: Understanding, said: Said, _work: Work) -> Understanding | None:
+    """A colleague's leave, make-up or lateness is recorded, and not merely told."""
+    marked = message.reader.marked(message.text, message.sender, message.at)
+    errand = errands.on_behalf(marked)
+    if errand is not None and not any(map(_is_recorded, alone.readings)):
+        return Understanding((told(errand),))
+    is_dues_to_come = (
+        message.intent is Intent.LOG_DUES and message.sender.offices and errands.has_a_term(said)
+    )
+    task = errands.task_given(marked) if is_dues_to_come else None
+    return Understanding((told(task),)) if task is not None else None
+
+
+def _is_recorded(one: Reading) -> bool:
+    return (one.intent in (Intent.LEAVE, Intent.MAKE_UP) and "name" in one.slots) or one.slots.get(
+        "kind"
+    ) == "late"
+
+
+def with_a_stand_in(message: Message, alone: Understanding) -> tuple[PartSaid, ...]:
+    """His leave, shown first where he has not asked for it in so many words; and the word for the other."""
+    may_be = (message.sender.offices or message.sender.roles) and message.tap is None and not message.answers
+    errand = (
+        errands.stand_in(message.reader.marked(message.text, message.sender, message.at)) if may_be else None
+    )
+    if errand is None or any(one.intent in _OF_THEIR_OWN for one in alone.readings if alone.asked is None):
+        return ()
+    word = PartSaid(errand.words, Understanding((told(errand),)))
+    asks = errands.asks_for_leave(errand.rest)
+    words = errand.rest if asks else f"{errand.rest}，请假"
+    read = message.reader.closely(words, message.sender, message.at)
+    if read.asked is not None or [(one.intent, "name" in one.slots) for one in read.readings] != [
+        (Intent.LEAVE, False)
+    ]:
+        return () if asks else (word,)
+    return PartSaid(words, read if asks else Understanding(tuple(map(shown_first, read.readings)))), word
+
+
+_OF_THEIR_OWN = frozenset(
+    {Intent.LOG_MEETING, Intent.PLAN_MEETING, Intent.MOVE_MEETING, Intent.REFUSE_SECRET}
+)
+
+
+def told(errand: Errand) -> Reading:
+    if errand.whom is None:
+        return reading(Intent.NOTIFY, **{WORDS: errand.words, TO: ALL})
+    return reading(Intent.NOTIFY, **{WORDS: errand.words, TO: PASSED_ON}, names=[errand.whom.name])

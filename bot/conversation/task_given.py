@@ -1,0 +1,28 @@
+"""志愿服务让李强去张罗: a task that is none of our records is passed on to him who is to do it [decision 126]."""
+
+from bot.conversation import waiting
+from bot.conversation.errands import told
+from bot.conversation.handling import together
+from bot.conversation.router import Message
+from bot.conversation.second_try import SecondTry, Tried
+from bot.language.context import errands
+from bot.language.intents import Intent
+from bot.store.work import Work
+
+
+def to_be_told(message: Message, work: Work) -> list[SecondTry]:
+    """For when nothing else comes of the words."""
+    may_be = message.sender.offices and message.tap is None and message.intent is not Intent.REFUSE_SECRET
+    task = (
+        errands.task_given(message.reader.marked(message.text, message.sender, message.at))
+        if may_be
+        else None
+    )
+    if task is None or message.address.chat or ((card := waiting.current(message, work)) and card.shown):
+        return []
+
+    def is_needed(usual: Tried) -> bool:
+        is_only_told = not usual.wrote and not usual.waits and usual.reply.document is None
+        return usual.is_poor or is_only_told
+
+    return [SecondTry(is_needed, lambda: together(message, [told(task)], work))]

@@ -1,0 +1,83 @@
+"""不挪了，直接撤了吧; 先别报，还差于到的: he calls off what is in hand, and may go on with something else [decision 125].
+
+Each clause of the no is whole, and has the word of that very deed: 不用通知了 drops a notice, and no meeting.
+"""
+
+from typing import NamedTuple
+
+from bot.language.intents import Intent
+from bot.language.phrase import phrase
+
+LONGEST = 80
+_I = Intent
+_RECORDING = "登记?|记录?|录|报|交|提交|上报"
+_ITS_VERB = {
+    _I.NOTIFY: "发|通知|催|提醒|转告?",
+    _I.MOVE_MEETING: "挪|改期?|动|推迟?",
+    _I.CANCEL_MEETING: "取消|撤",
+    _I.PLAN_MEETING: "排|安排|预告",
+    _I.LEAVE: f"请假?|挪|{_RECORDING}",
+    _I.EXTEND_ITEM: f"申请(?:延期)?|延期?|{_RECORDING}",
+    _I.OBJECT_ITEM: f"提(?:异议)?|{_RECORDING}",
+    _I.ADD_FINDING: f"下达?|算问题|{_RECORDING}",
+    **dict.fromkeys(
+        (_I.SUBMIT_ITEM, _I.LOG_TALK, _I.LOG_STUDY, _I.MAKE_UP, _I.LOG_MEETING, _I.LOG_ACTIVITY, _I.LOG_DUES), _RECORDING
+    ),
+}  # fmt: skip
+_WAS_NOT_SO = {
+    _I.LEAVE: "不是(?:要|来|想)?请假",
+    _I.SUBMIT_ITEM: "还没有?[改弄做签收交补]?[完好齐]",
+    _I.LOG_TALK: "还没有?[谈聊]",
+    _I.MAKE_UP: "还没有?补学?完?",
+    _I.LOG_STUDY: "不是自学",
+}
+_PAUSE = "[，。；！ ]"
+_LEADS = f"(?:(?:算了|不对|不是|不+|等[等下]|哦|哎呀?|[搞弄说]错了){_PAUSE}*){{0,3}}"
+_WHICH = "(?:那|就|先|暂时|还是|其实|我|这[个条]|通知|假|时间){0,4}"
+
+
+def _no(deed: Intent) -> str:
+    verb = _ITS_VERB[deed]
+    return f"别(?:{verb}|弄)了?|不用?(?:{verb}|弄)了|(?<=[先时])不(?:{verb})|(?<=[个条])不要了?|拉倒" + (
+        f"|{_WAS_NOT_SO[deed]}" if deed in _WAS_NOT_SO else ""
+    )
+
+
+_NO_FIRST = {
+    deed: phrase(f"{_LEADS}{_WHICH}(?:{_no(deed)})[吧啊呢哈]?(?:{_PAUSE}+(?P<rest>.*)|$)")
+    for deed in _ITS_VERB
+}
+_GOES_ON = phrase("(?:那|就|还是|直接|干脆|我是(?:想问|要|想|打算)|[， ])*")
+
+
+class NoFirst(NamedTuple):
+    """`rest` is empty where nothing follows. `was_mistaken`: he says that he had meant something else."""
+
+    no: str
+    rest: str
+    was_mistaken: bool = False
+
+    @property
+    def is_of_its_time(self) -> bool:
+        """时间不动了: the meeting may be moved all the same, to another room."""
+        return "时间" in self.no
+
+
+def no_first(words: str, deed: Intent) -> NoFirst | None:
+    found = _NO_FIRST[deed].fullmatch(words) if deed in _NO_FIRST and len(words) <= LONGEST else None
+    if found is None:
+        return None
+    rest = found["rest"] or ""
+    return NoFirst(
+        words.removesuffix(rest).rstrip("，。；！ "),
+        _GOES_ON.sub("", rest, 1),
+        rest.startswith(("我是要", "我是想")),
+    )
+
+
+_MAY_BEGIN_SO = phrase(f"{_LEADS}{_WHICH}(?:别|不|还没|拉倒)")
+
+
+def may_call_off(words: str) -> bool:
+    """A first look, before it is known what is in hand."""
+    return _MAY_BEGIN_SO.match(words) is not None and any(no_first(words, deed) for deed in _NO_FIRST)

@@ -1,0 +1,111 @@
+"""书记让我跟李强说…; 总结交给赵磊起草; 我出差，学习由赵磊主持: somebody else is to hear it, or to do it [decision 126]."""
+
+import re
+from typing import NamedTuple
+
+from bot.domain.people import Person
+from bot.language.context.plainly import CLAUSE
+from bot.language.marking import away
+from bot.language.marking.marks import DAY, EVENT, NAME, NUMBER, PERIOD
+from bot.language.marking.said import Said
+from bot.language.phrase import phrase
+from bot.language.text.secrecy import without_numbers
+
+LONGEST = 90
+_ONCE = f"(?:(?:一|{NUMBER})?[声下])?"
+_WHOM = f"{NAME}|大家|大伙儿?"
+_ON_BEHALF = phrase(
+    f"(?:对了，|刚才?)?(?P<who>{NAME}|[他她])(?:同志)?(?:刚才?|{DAY})?说?(?:[让叫托要请]|交代|嘱咐)我[来去]?"
+    f"(?:[跟给和向](?P<told>{_WHOM})(?:同志)?[说讲]{_ONCE}|(?P<how>告诉|转告|通知|提醒|问问?){_ONCE}(?P<whom>{_WHOM})(?:同志)?{_ONCE})"
+    "[，： ]*(?P<words>.{3,})"
+)
+_IS_OVER = phrase("^[了过的]|我[已忘没还]")
+"""…的事我忘了"""
+
+
+class Errand(NamedTuple):
+    """`whom` is None for the whole branch; `rest` is what he says of himself beside it."""
+
+    whom: Person | None
+    words: str
+    rest: str = ""
+
+
+def on_behalf(said: Said) -> Errand | None:
+    """The words say who has sent them."""
+    found = _ON_BEHALF.fullmatch(said.text) if len(said.words) <= LONGEST else None
+    if found is None or _IS_OVER.search(found["words"]):
+        return None
+    called = found["told"] or found["whom"]
+    whom, who = (next(iter(said.part(one).known()), None) for one in (called, found["who"]))
+    if whom == said.speaker or (whom is None and re.match(NAME, called)):
+        return None
+    how = "问一下" if (found["how"] or "").startswith("问") else "转告"
+    lead = f"{who.name}让我{how}：" if who is not None else ""
+    return Errand(whom, lead + without_numbers(said.plain(found["words"])))
+
+
+_GIVES = phrase(
+    f"(?<![他她没别不申邀转提上理事自])(?P<how>[让请叫由换]|安排|[交派]给)(?P<who>{NAME})(?:同志)?(?![的和跟、]|{NAME})"
+)
+_IN_HIS_PLACE = phrase(
+    f"(?P<how>找?)(?P<who>{NAME})(?:同志)?(?=先|临时|来)?(?=.{{0,2}}(?:[替代]我|代理|代[办管]|接手|负责|主持)|$|批)"
+)
+_FOR_ME = phrase(f"(?P<how>)(?P<who>{NAME})(?:同志)?(?=[先来]?(?:[替代]我(?:主持|[盯管讲领记])|代理))")
+_TELL_HIM = phrase(
+    "[，。 ]*(?:你|麻烦|[帮替]我)*(?:[跟和][他她][说讲].?[下声]?|(?:转[给告]|告诉)[他她].?[下声]?)[吧。]*$"
+)
+_HAS_BEEN = phrase(
+    f"{NAME}[^，。]*(?:[了过](?![解去来])[，。]|[^得][了过]$|的$)|已经|[吗么？]|能不能|是不是|[谁哪]"
+)
+_BY_A_DAY = phrase(f"(?:{DAY}|{PERIOD}|底|下班)[之以]?[前内]")
+
+
+def task_given(said: Said) -> Errand | None:
+    """To one colleague, who is spoken to in its words."""
+    found = (
+        [*_GIVES.finditer(said.text)] or [*_FOR_ME.finditer(said.text)] if len(said.words) <= LONGEST else []
+    )
+    has_a_task = len(found) == 1 and len(said.text) - len(found[0][0]) > len("去一下")
+    return _to_him(said, found[0]) if has_a_task and not said.asks and not said.has(_HAS_BEEN) else None
+
+
+def has_a_term(said: Said) -> bool:
+    """20号之前收齐: it has not been done."""
+    return said.has(_BY_A_DAY)
+
+
+_IS_AWAY = phrase(
+    f"我[^，。]{{0,10}}?(?:{away.REASON}|假|不在|[去来加]不了|外地)|^[^，。]{{0,8}}(?:请假|[去来加]不了)"
+)
+_ASKS_FOR_LEAVE = phrase("请个?假|[去来加]不了")
+_ITS_MATTER = phrase(f"(?:{EVENT}|[^，。了]{{2}}的事|签到|记录|请假都|有事)$")
+_TAKES_OVER = phrase(
+    f"(?:[找换由]|交给){NAME}|{NAME}.{{0,5}}(?:[替代盯讲做管]|主持|负责|接手|领[学着]|记录|牵头|组织)"
+)
+_IS_TO_PASS_IT_ON = phrase("[批准](?:一?下|我)|[说讲].?[声下]|转告|通知|提醒|[替帮代给]我请|替我[去出开值]")
+
+
+def stand_in(said: Said) -> Errand | None:
+    """He is away, and then names the one who sees to things meanwhile."""
+    may_be = len(said.words) <= LONGEST and len(said.known()) == 1 and not said.asks
+    found = (_GIVES.search(said.text) or _IN_HIS_PLACE.search(said.text)) if may_be else None
+    if found is None or said.has(_IS_TO_PASS_IT_ON) or said.has(_HAS_BEEN) or not said.has(_TAKES_OVER):
+        return None
+    before = said.text[: found.start()]
+    *clauses, last = CLAUSE.findall(f"{before}□")
+    his = "，".join(clauses) or _ITS_MATTER.sub("", last.removesuffix("□"))
+    errand = _to_him(said, found) if _IS_AWAY.search(his) else None
+    rest = said.marks.plain(his)
+    return errand._replace(rest=rest) if errand is not None else None
+
+
+def asks_for_leave(words: str) -> bool:
+    return _ASKS_FOR_LEAVE.search(words) is not None
+
+
+def _to_him(said: Said, found: re.Match[str]) -> Errand | None:
+    whom = next(iter(said.part(found["who"]).known()), None)
+    how = found["how"] if found["how"] in ("", "由", "找", "交给", "派给") else "请"
+    words = f"{said.text[: found.start()]}{how}您{_TELL_HIM.sub('', said.text[found.end() :])}"
+    return Errand(whom, without_numbers(said.plain(words))) if whom not in (None, said.speaker) else None
