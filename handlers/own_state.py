@@ -12,7 +12,7 @@ from bot.conversation.own_record import last_meeting, last_own
 from bot.conversation.router import Message, Router
 from bot.conversation.slots import as_one_that_has_been, period_of
 from bot.domain import permissions
-from bot.domain.activity import Leave, Presence
+from bot.domain.activity import Leave, Presence, Reason
 from bot.domain.ledger import Pledge
 from bot.domain.measures.volunteer import Volunteering
 from bot.language.intents import Intent
@@ -68,9 +68,17 @@ def own_leave(message: Message, work: Work) -> Reply:
         count
         + "\n".join([*logged[-LATEST:], *lines, *([_how_to_withdraw()] if to_come else [])])
         + whole_days
+        + (_its_reason(mine[-1]) if message.says(Cue.WHY_AWAY) and not message.says(Cue.WHY) else "")
         + "党员的假由本组组长批，支委和组长的由书记批。" * message.says(Cue.WHY_HE_DECIDES),
         aside=_in_private(),
     )
+
+
+def _its_reason(one: Leave) -> str:
+    """Where the line before does not show it."""
+    if one.reason is None:
+        return "没有登记事由，要补请说“事由改成公务”。"
+    return wording.ILLNESS_UNSAID if one.reason is Reason.ILLNESS else ""
 
 
 def _as_logged(message: Message, work: Work, day: date) -> str:

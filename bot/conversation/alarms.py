@@ -10,8 +10,10 @@ from typing import NamedTuple
 
 from bot import wording
 from bot.affairs import own_reminders, plans, problems, study
+from bot.affairs.announcements import ANNOUNCED
 from bot.affairs.today import is_for
 from bot.conversation import last_question, problem_named
+from bot.conversation.by_themselves import noted
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import shown_before_the_notice
 from bot.domain.activity import State
@@ -85,6 +87,8 @@ def _beside_a_question(message: Message, said: Said) -> tuple[PartSaid, ...]:
 def as_it_is_meant(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
     """None where the words need nothing else, or are of no reminder."""
     kinds = [one.slots.get("what") for one in alone.readings]
+    if alarms.misses_ours(said.words):
+        return noted(_why_none_came(message, work))
     if alarms.wants_one(said):
         return Understanding((_to_be_set(),))
     if kinds.count(SET) == 1 and (counted := _counted(message, message.text, work)):
@@ -96,6 +100,15 @@ def as_it_is_meant(message: Message, alone: Understanding, said: Said, work: Wor
     if alarms.only_drops(said.words) and replies.lists_own_reminders(shown_before_the_notice(message, work)):
         return to_be_dropped(message, said, work)
     return None
+
+
+def _why_none_came(message: Message, work: Work) -> str:
+    if message.sender.account in work.reminded.muted(message.today):
+        return "您的提醒眼下是暂停的，要恢复请说“恢复提醒”。"
+    return (
+        f"您的提醒没有暂停。会议和学习在前一个工作日{ANNOUNCED:%H:%M}通知，支部没有在这里预告的会通知不到。"
+        "想另外提醒，可以说“明天下午三点提醒我去学习”。"
+    )
 
 
 def to_be_dropped(message: Message, said: Said, work: Work) -> Understanding:

@@ -47,9 +47,8 @@ def the_card(
     )
     intents = _intents(of_the_same.understanding) if of_the_same is not None else set()
     is_of_it = bool(intents) and intents <= _OF_A_PLAN - (set() if told.is_of_its_time else {deed.intent})
-    alone = _intents(said_alone(message, told.rest, work).understanding)
-    if not (is_of_it or told.was_mistaken) and (
-        not alone or not alone.isdisjoint({*_NO_MATTER, Intent.REVOKE, deed.intent})
+    if not (
+        is_of_it or told.was_mistaken or _is_another(said_alone(message, told.rest, work).understanding, deed)
     ):
         return None
     no = replace(message, text=told.no)
@@ -61,6 +60,12 @@ def the_card(
         return joined([dropped, goes_on(told.rest)])
     except Refusal as refused:
         return joined([dropped, whom.refusal(message, refused)])
+
+
+def _is_another(rest: Understanding, deed: Reading) -> bool:
+    """直接撤了吧 says once more what the no has said, unless it names what is to go."""
+    says_no_more = Reading(Intent.REVOKE) in rest.readings
+    return bool(_intents(rest)) and _intents(rest).isdisjoint({*_NO_MATTER, deed.intent}) and not says_no_more
 
 
 def _intents(read: Understanding) -> set[Intent]:
@@ -89,7 +94,7 @@ def the_record(message: Message, work: Work) -> list[SecondTry]:
         takes_it_back = any(
             one.intent is Intent.REVOKE or {INSTEAD, REPLACES} & one.slots.keys() for one in usual.waits
         )
-        return not takes_it_back and last_own(message, work, JUST) == own
+        return not takes_it_back and (last_own(message, work, JUST) == own or not usual.reply.done)
 
     return [SecondTry(is_needed, lambda: _taken_back(message, told.rest, work))]
 

@@ -150,6 +150,14 @@ def continued(message: Message, waits: Pending | None, work: Work, reader: Reade
     return replace(message, intent=Intent.OTHER, slots={"kind": "more what"})
 
 
+_OF_A_ROLL = frozenset({"branch", "date"})
+
+
+def _is_one_person(said: Said) -> bool:
+    """高翔呢"""
+    return names_only(said) and len(said.known()) == 1 and not said.names_a_day() and said.event() is None
+
+
 def _asked_again(message: Message, said: Said, last: str, before: Reading, reader: Reader) -> Message | None:
     named = thing(said)
     if before.intent is Intent.QUERY_RANKING and named is not None:  # of all branches, then of one
@@ -158,6 +166,9 @@ def _asked_again(message: Message, said: Said, last: str, before: Reading, reade
         return replace(message, text=f"{year}{named}几分", intent=Intent.QUERY_STANDING, slots=slots)
     if before.slots.get("kind") == "human" and named is not None and not said.known():  # their secretary
         return replace(message, intent=before.intent, slots={**before.slots, "branch": named})
+    if before.intent is Intent.QUERY_MISSING and before.slots.keys() <= _OF_A_ROLL and _is_one_person(said):
+        slots = {name: one for name, one in before.slots.items() if name != "branch"}
+        return replace(message, text=f"{named}签到了吗", intent=before.intent, slots={**slots, "name": named})
     question = asked_again(said, reader.marked(last, message.sender, message.at))
     if question is None:
         return None

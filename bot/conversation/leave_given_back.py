@@ -9,9 +9,16 @@ from bot.conversation.leave_again import REPLACES
 from bot.conversation.record_named import taking_back, traits
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import shown_before_the_notice
-from bot.domain.activity import Leave
+from bot.domain.activity import Leave, Reason
 from bot.language.context import replies
-from bot.language.context.given_back import GivenBack, can_only_come, given_and_wanted, given_back, has_come
+from bot.language.context.given_back import (
+    GivenBack,
+    can_only_come,
+    given_and_wanted,
+    given_back,
+    has_come,
+    only_its_reason_is_gone,
+)
 from bot.language.context.which_record import Traits
 from bot.language.intents import Asked, Choice, Intent, PartSaid, Reading, Sure, Understanding
 from bot.language.marking import away
@@ -35,6 +42,8 @@ def needed_no_more(message: Message, alone: Understanding, said: Said, work: Wor
     if standing:
         just_asked = _has_just_asked(message, standing, work)
         found = given_back(said, _traits(message, standing, work), just_asked=just_asked)
+    if found is None and (needless := _without_its_reason(said, standing)):
+        return Understanding((taking_back(_as_records(message, needless)),))
     if found is None:
         kind = "will come then" if standing else "will come"
         return Understanding((Reading(Intent.OTHER, {"kind": kind}),)) if is_no_deed else None
@@ -52,6 +61,17 @@ def needed_no_more(message: Message, alone: Understanding, said: Said, work: Wor
         for one in meant[:MOST_CHOICES]
     )
     return Understanding((Reading(Intent.REVOKE),), Asked("请问撤销哪一条？", choices))
+
+
+def _without_its_reason(said: Said, standing: Sequence[Leave]) -> list[Leave]:
+    """The one leave for duty, of that day if he names one; it is shown before it goes."""
+    on = said.glance(Tense.FUTURE)
+    meant = [
+        one
+        for one in standing
+        if one.reason is Reason.OFFICIAL_DUTY and (on is None or one.start <= on <= one.end)
+    ]
+    return meant if len(meant) == 1 and only_its_reason_is_gone(said) else []
 
 
 def for_another_day(message: Message, alone: Understanding, work: Work) -> tuple[PartSaid, ...]:

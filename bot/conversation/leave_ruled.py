@@ -37,6 +37,7 @@ _MAY_BE = frozenset(
 def ruled(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
     """None where the words say all that is needed, or are of something else."""
     asks = said.asks and not said.says(Cue.TAKE_IT_BACK) and not said.says(Cue.THEN_GRANT_IT)
+    asks = asks and not rulings.gives_in(said.words)
     if not alone.readings or asks or not (message.sender.offices or message.sender.roles):
         return None
     unclear = alone.asked is not None or alone.sure is not Sure.QUITE or said.says(Cue.THEN_GRANT_IT)

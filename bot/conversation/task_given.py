@@ -1,10 +1,11 @@
 """志愿服务让李强去张罗: a task that is none of our records is passed on to him who is to do it [decision 126]."""
 
-from bot.conversation import waiting
+from bot.conversation import problem_named, waiting
 from bot.conversation.errands import told
 from bot.conversation.handling import together
 from bot.conversation.router import Message
 from bot.conversation.second_try import SecondTry, Tried
+from bot.conversation.which_problem import likest
 from bot.language.context import errands
 from bot.language.intents import Intent
 from bot.store.work import Work
@@ -23,6 +24,15 @@ def to_be_told(message: Message, work: Work) -> list[SecondTry]:
 
     def is_needed(usual: Tried) -> bool:
         is_only_told = not usual.wrote and not usual.waits and usual.reply.document is None
-        return usual.is_poor or is_only_told
+        is_for_a_problem = [one.intent for one in usual.waits] == [Intent.PLAN_ITEM]
+        return usual.is_poor or is_only_told or (is_for_a_problem and _is_of_no_problem(message, work))
 
     return [SecondTry(is_needed, lambda: together(message, [told(task)], work))]
+
+
+def _is_of_no_problem(message: Message, work: Work) -> bool:
+    """The one that he has last spoken of was taken for it."""
+    said = message.reader.marked(message.text, message.sender, message.at)
+    return errands.has_its_own_subject(said) and not likest(
+        said.words, problem_named.open_ones(message, work)
+    )

@@ -33,6 +33,7 @@ from bot.conversation.draw_over import of_the_draw
 from bot.conversation.errands import for_a_third
 from bot.conversation.for_others import for_others
 from bot.conversation.held_after_all import dues_are_in, it_was_held
+from bot.conversation.inspection_over import to_be_ended
 from bot.conversation.intended import as_an_intention
 from bot.conversation.just_confirmed import of_what_was_confirmed
 from bot.conversation.leave_again import (
@@ -132,6 +133,7 @@ TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     himself_at_least,
     _however_read(after_the_session),
     _however_read(of_the_draw),
+    _however_read(to_be_ended),
     _however_read(of_the_meeting_shown),
     _however_read(of_those_urged),
     _however_read(one_for_another),

@@ -142,5 +142,5 @@ def goes_ahead(said: Said) -> Said | None:
     found = _GOES_AHEAD.search(said.text)
     if found is None or said.puts_a_question or said.has(_SAYS_MORE):
         return None
-    before = said.part(said.text[: found.start()])
+    before = as_days(said.part(said.text[: found.start()]))
     return said.part("".join(re.findall(f"{DAY}|{EVENT}", before.text)))

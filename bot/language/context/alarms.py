@@ -290,3 +290,13 @@ _OF_REMINDING = phrase("提醒")
 
 def speaks_of_reminding(words: str) -> bool:
     return _OF_REMINDING.search(words) is not None
+
+
+_NONE_CAME = phrase(
+    "(?:你|我|[今昨]天的?|[这上]次|学习|开会){0,3}(?:(?:为[啥什]么?|[咋怎]么?)(?:又|都)?(?:没有?|不)(?:提醒|通知)我|(?:怎么|咋|一直)?(?:没有?收到|收不到)(?:你的)?提醒|提醒(?:怎么|咋|一直)?(?:收不到|没收到))[了啊呀呢？。！]*"
+)
+
+
+def misses_ours(words: str) -> bool:
+    """咋没提醒我: he wants to know why, and no new one."""
+    return _NONE_CAME.fullmatch(words) is not None

@@ -6,7 +6,7 @@ from typing import NamedTuple
 from bot.domain.people import Person
 from bot.language.context.plainly import CLAUSE
 from bot.language.marking import away
-from bot.language.marking.marks import DAY, EVENT, NAME, NUMBER, PERIOD
+from bot.language.marking.marks import DAY, EVENT, ITEM, NAME, NUMBER, PERIOD
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.text.secrecy import without_numbers
@@ -45,6 +45,9 @@ def on_behalf(said: Said) -> Errand | None:
     return Errand(whom, lead + without_numbers(said.plain(found["words"])))
 
 
+_TELL_HIM_TO = phrase(
+    f"(?:.{{0,8}}你|你?)[跟和](?P<who>{NAME})说(?:{_ONCE})，?[让叫请][他她](?P<words>.{{3,}})"
+)
 _GIVES = phrase(
     f"(?<![他她没别不申邀转提上理事自])(?P<how>[让请叫由换]|安排|[交派]给)(?P<who>{NAME})(?:同志)?(?![的和跟、]|{NAME})"
 )
@@ -63,11 +66,22 @@ _BY_A_DAY = phrase(f"(?:{DAY}|{PERIOD}|底|下班)[之以]?[前内]")
 
 def task_given(said: Said) -> Errand | None:
     """To one colleague, who is spoken to in its words."""
+    if (order := _TELL_HIM_TO.fullmatch(said.text)) and (whom := said.part(order["who"]).known()):
+        return Errand(whom[0], without_numbers(f"请您{said.plain(order['words'])}"))
     found = (
         [*_GIVES.finditer(said.text)] or [*_FOR_ME.finditer(said.text)] if len(said.words) <= LONGEST else []
     )
     has_a_task = len(found) == 1 and len(said.text) - len(found[0][0]) > len("去一下")
     return _to_him(said, found[0]) if has_a_task and not said.asks and not said.has(_HAS_BEEN) else None
+
+
+_OF_A_PROBLEM = phrase(f"^(?:那|就|先|还是|[这那][个条件]|[的事儿，])*$|问题|整改|号|{ITEM}")
+
+
+def has_its_own_subject(said: Said) -> bool:
+    """志愿服务让李强去张罗; and not 这个让李强弄."""
+    found = _GIVES.search(said.text)
+    return found is not None and not _OF_A_PROBLEM.search(said.text[: found.start()])
 
 
 def has_a_term(said: Said) -> bool:

@@ -8,6 +8,7 @@ import re
 from collections.abc import Iterator
 
 from bot.language.context.plainly import CLAUSE, WHAT_LACKS, is_known
+from bot.language.context.rulings import is_only_not_yet
 from bot.language.context.verdicts import gives_time
 from bot.language.intents import Intent, Reading
 from bot.language.marking.cues import Cue
@@ -133,6 +134,8 @@ def is_left_open(said: Said, one: Reading) -> bool:
             if any(who.name == one.slots["name"] for who in said.part(each).known())
         ]
         return all(_NOT_FOR_HIM.search(each) for each in its_clauses) and bool(its_clauses)
+    if one.intent is Intent.REFUSE:
+        return is_only_not_yet(said.words)
     return (
         one.intent is Intent.APPROVE
         and len(CLAUSE.findall(said.text)) == 1

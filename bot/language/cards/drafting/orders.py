@@ -173,12 +173,14 @@ class _Clerk:
         if found is None:
             return False
         new = found["new"].strip("“”")
-        if self.pointed:
+        if self.pointed and not (
+            self.before and self.draft.text in new
+        ):  # else he says all that is left again
             return self._in_its_place(new)
         if self.by_values and self._by_its_values(new):
             return True
         may_be_a_part = bool(self.remarks) and 2 * len(new.split("，")[0]) < len(self.draft.text) + 2
-        return not may_be_a_part and self.draft.write(new)
+        return not may_be_a_part and (new == self.draft.text or self.draft.write(new))
 
     def _changes(self, words: str) -> bool:
         draft = self.draft
