@@ -55,7 +55,7 @@ def make_up(message: Message, work: Work) -> Reply | Proposal | Question:
 
 def _own_make_up(message: Message, work: Work) -> Reply | Question:
     """What it was to take the place of stays, where there is nothing to make up for."""
-    if INSTEAD in message.slots:
+    if INSTEAD in message.slots or message.says(Cue.NO_SELF_STUDY):
         with work.savepoint(keep=False):
             _make_room(message, work)
             found = study.make_up(

@@ -60,10 +60,14 @@ def to_verify(work: Work, by: Person, today: date) -> list[Nudge]:
     ]
 
 
+def may_urge(by: Person, today: date) -> bool:
+    return bool(by.roles & problems.LOOKS_EVERYWHERE) or permissions.may_answer(by, by.branch, today)
+
+
 def _of_his_concern(work: Work, by: Person, today: date) -> list[Case]:
     """All, for those who oversee; for a branch its own."""
-    cases = problems.visible(work, by)
-    return [case for case in cases if case.open and permissions.may_export(by, case.item.branch, today)]
+    cases = problems.visible(work, by) if may_urge(by, today) else []
+    return [case for case in cases if case.open]
 
 
 def _named(case: Case) -> str:

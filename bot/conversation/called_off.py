@@ -94,7 +94,7 @@ def the_record(message: Message, work: Work) -> list[SecondTry]:
         takes_it_back = any(
             one.intent is Intent.REVOKE or {INSTEAD, REPLACES} & one.slots.keys() for one in usual.waits
         )
-        return not takes_it_back and (last_own(message, work, JUST) == own or not usual.reply.done)
+        return not takes_it_back and last_own(message, work, JUST) == own
 
     return [SecondTry(is_needed, lambda: _taken_back(message, told.rest, work))]
 

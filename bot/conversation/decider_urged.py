@@ -16,7 +16,7 @@ _CALLED = {Matter.EXTENSION: "延期申请", Matter.OBJECTION: "异议"}
 
 def to_decide_it(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
     """None where somebody is named who does not decide it."""
-    if not (message.sender.offices or message.sender.roles) or _does_something_else(alone):
+    if not awaited.may_urge(message.sender, message.today) or _does_something_else(alone):
         return None
     named = urging.request_urged(said.words)
     if (kind := named or _in_view(message, said, work)) is None:

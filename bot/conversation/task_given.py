@@ -23,9 +23,9 @@ def to_be_told(message: Message, work: Work) -> list[SecondTry]:
         return []
 
     def is_needed(usual: Tried) -> bool:
-        is_only_told = not usual.wrote and not usual.waits and usual.reply.document is None
-        is_for_a_problem = [one.intent for one in usual.waits] == [Intent.PLAN_ITEM]
-        return usual.is_poor or is_only_told or (is_for_a_problem and _is_of_no_problem(message, work))
+        if Intent.PLAN_ITEM in (message.intent, *(one.intent for one in usual.waits)):
+            return not usual.wrote and _is_of_no_problem(message, work)
+        return usual.is_poor or not (usual.wrote or usual.waits or usual.reply.document)
 
     return [SecondTry(is_needed, lambda: together(message, [told(task)], work))]
 

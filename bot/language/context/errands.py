@@ -6,7 +6,7 @@ from typing import NamedTuple
 from bot.domain.people import Person
 from bot.language.context.plainly import CLAUSE
 from bot.language.marking import away
-from bot.language.marking.marks import DAY, EVENT, ITEM, NAME, NUMBER, PERIOD
+from bot.language.marking.marks import DAY, EVENT, NAME, NUMBER, PERIOD
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.text.secrecy import without_numbers
@@ -56,10 +56,10 @@ _IN_HIS_PLACE = phrase(
 )
 _FOR_ME = phrase(f"(?P<how>)(?P<who>{NAME})(?:同志)?(?=[先来]?(?:[替代]我(?:主持|[盯管讲领记])|代理))")
 _TELL_HIM = phrase(
-    "[，。 ]*(?:你|麻烦|[帮替]我)*(?:[跟和][他她][说讲].?[下声]?|(?:转[给告]|告诉)[他她].?[下声]?)[吧。]*$"
+    "(?:[，。 ]|你|麻烦|[帮替]我)+(?:[跟和][他她][说讲].?[下声]?|(?:转[给告]|告诉)[他她].?[下声]?)[吧。]*$"
 )
 _HAS_BEEN = phrase(
-    f"{NAME}[^，。]*(?:[了过](?![解去来])[，。]|[^得][了过]$|的$)|已经|[吗么？]|能不能|是不是|[谁哪]"
+    f"{NAME}[^，。]*(?:[了过](?![解去来])[，。]|[^得][了过]$|的$)|已经|[吗么？]|(?P<it>.)不(?P=it)|[谁哪]"
 )
 _BY_A_DAY = phrase(f"(?:{DAY}|{PERIOD}|底|下班)[之以]?[前内]")
 
@@ -71,17 +71,22 @@ def task_given(said: Said) -> Errand | None:
     found = (
         [*_GIVES.finditer(said.text)] or [*_FOR_ME.finditer(said.text)] if len(said.words) <= LONGEST else []
     )
-    has_a_task = len(found) == 1 and len(said.text) - len(found[0][0]) > len("去一下")
+    has_a_task = len(found) == 1 and _says_what(said, found[0])
     return _to_him(said, found[0]) if has_a_task and not said.asks and not said.has(_HAS_BEEN) else None
 
 
-_OF_A_PROBLEM = phrase(f"^(?:那|就|先|还是|[这那][个条件]|[的事儿，])*$|问题|整改|号|{ITEM}")
+def _says_what(said: Said, given: re.Match[str]) -> bool:
+    """Behind the name, or before 交给; 主持人换李娜 gives her nothing to do."""
+    return len(said.text) - given.end() > 1 or (given["how"].endswith("给") and given.start() > 1)
+
+
+_OF_A_PROBLEM = phrase("^(?:那|就|先|还是|收到|[好的事儿，])*$|[这那][个条件][^，。]{0,2}$|问题|整改|号")
 
 
 def has_its_own_subject(said: Said) -> bool:
     """志愿服务让李强去张罗; and not 这个让李强弄."""
     found = _GIVES.search(said.text)
-    return found is not None and not _OF_A_PROBLEM.search(said.text[: found.start()])
+    return found is not None and not _OF_A_PROBLEM.search(said.marks.plain(said.text[: found.start()]))
 
 
 def has_a_term(said: Said) -> bool:

@@ -8,7 +8,6 @@ import re
 from collections.abc import Iterator
 
 from bot.language.context.plainly import CLAUSE, WHAT_LACKS, is_known
-from bot.language.context.rulings import is_only_not_yet
 from bot.language.context.verdicts import gives_time
 from bot.language.intents import Intent, Reading
 from bot.language.marking.cues import Cue
@@ -135,7 +134,7 @@ def is_left_open(said: Said, one: Reading) -> bool:
         ]
         return all(_NOT_FOR_HIM.search(each) for each in its_clauses) and bool(its_clauses)
     if one.intent is Intent.REFUSE:
-        return is_only_not_yet(said.words)
+        return "item" in one.slots and said.says(Cue.PUTS_OFF)
     return (
         one.intent is Intent.APPROVE
         and len(CLAUSE.findall(said.text)) == 1

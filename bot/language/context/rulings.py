@@ -94,14 +94,8 @@ def refuses_them_all(words: str) -> bool:
 
 
 _GIVES_IN = phrase("算了[，。 ]*(?:那|就|还是|给[他她])*(?:批|准|同意)了?吧。?")
-_NOT_YET = phrase("(?:先|暂时?)[别不](?:急着|忙着?)?(?:批|定)")
 
 
 def gives_in(words: str) -> bool:
     """算了批了吧 only sounds like a question."""
     return _GIVES_IN.fullmatch(words) is not None
-
-
-def is_only_not_yet(words: str) -> bool:
-    """先别批 is no no."""
-    return _NOT_YET.search(words) is not None and _NO.search(_NOT_YET.sub("", words)) is None
