@@ -39,11 +39,13 @@ def the_card(
     """None unless what follows the no is plainly another matter."""
     readings = waiting.waits(card).readings if card is not None and card.shown and not message.tap else ()
     told = no_first(clean(message.text), readings[0].intent) if len(readings) == 1 else None
-    if card is None or told is None or not told.rest:
+    if card is None or told is None or not told.rest or told.only_holds:
         return None
     (deed,) = readings
     of_the_same = (
-        said_alone(message, f"{_its_subject(deed)}{told.rest}", work) if _its_subject(deed) else None
+        said_alone(message, f"{_its_subject(deed)}{told.rest}", work)
+        if _its_subject(deed) and told.may_be_of_the_same_meeting
+        else None
     )
     intents = _intents(of_the_same.understanding) if of_the_same is not None else set()
     is_of_it = bool(intents) and intents <= _OF_A_PLAN - (set() if told.is_of_its_time else {deed.intent})
@@ -87,7 +89,7 @@ def the_record(message: Message, work: Work) -> list[SecondTry]:
     own = last_own(message, work, JUST) if may_be else None
     told = no_first(words, own.deed) if own is not None and own.deed is not None else None
     answer = work.inbox.last_answer(str(message.address), message.at - JUST) if told else None
-    if own is None or told is None or answer is None or answer[1] > own.at:
+    if own is None or told is None or told.only_puts_it_right or answer is None or answer[1] > own.at:
         return []
 
     def is_needed(usual: Tried) -> bool:

@@ -95,9 +95,9 @@ def of_the_last_deed(
 
 def _is_of_something_else(said: Said, leave: Reading) -> bool:
     """我下周要出差, 高翔也要开庭: no reason for his leave of tomorrow."""
-    first, last = (str(leave.slots.get(end) or leave.slots.get("date")) for end in ("from", "to"))
+    last = str(leave.slots.get("to") or leave.slots.get("date"))
     span = said.aside().span(Tense.FUTURE) if said.first(PERIOD) is not None else None
-    is_of_other_days = span is not None and (span["to"] < first or span["from"] > last)
+    is_of_other_days = span is not None and span["from"] > last
     return is_of_other_days or (begins_with_a_colleague(said) and not names_himself(said.words))
 
 

@@ -32,13 +32,17 @@ def to_decide_it(message: Message, alone: Understanding, said: Said, work: Work)
         )
     if deciders and deciders.issuperset(said.known()):
         return Understanding((reading(Intent.NOTIFY, what=kind),))
-    return noted(f"没有等着答复的{_CALLED[matter]}，不用催。") if named and not said.known() else None
+    return (
+        noted(f"{'' if message.sender.roles else '本支部'}没有等着答复的{_CALLED[matter]}，不用催。")
+        if named and not said.known()
+        else None
+    )
 
 
 def _in_view(message: Message, said: Said, work: Work) -> str | None:
     """The one that he has just been told of; or that waits for whom he names, where no leave of his does."""
-    if not urging.only_urges(said.words):
-        return None
+    if not urging.only_urges(said.words) or (message.sender.roles and not said.known()):
+        return None  # who oversees may as well mean the branch
     shown = urging.request_shown(shown_before_the_notice(message, work))
     if shown or not said.known() or own_leave.waits(message, work):
         return shown

@@ -1,5 +1,6 @@
 """Words that somebody has sent, a task, a stand-in: the colleague is told, after a card [decision 126]."""
 
+from bot.conversation.by_themselves import leads_nowhere
 from bot.conversation.for_others import shown_first
 from bot.conversation.router import Message
 from bot.language.context import errands
@@ -10,12 +11,20 @@ from bot.language.marking.said import Said, reading
 from bot.language.slots.nudging import WORDS
 from bot.store.work import Work
 
+_OF_PLANS = frozenset({Intent.PLAN_MEETING, Intent.MOVE_MEETING, Intent.CANCEL_MEETING})
+_OF_THEIR_OWN = frozenset(
+    {Intent.LOG_MEETING, Intent.PLAN_MEETING, Intent.MOVE_MEETING, Intent.REFUSE_SECRET}
+)
+
 
 def for_a_third(message: Message, alone: Understanding, said: Said, _work: Work) -> Understanding | None:
-    """A colleague's leave, make-up or lateness is recorded, and not merely told."""
+    """A colleague's leave, make-up or lateness, and the plan of a meeting, is recorded, and not merely told."""
     marked = message.reader.marked(message.text, message.sender, message.at)
     errand = errands.on_behalf(marked)
     if errand is not None and not any(map(_is_recorded, alone.readings)):
+        return Understanding((told(errand),))
+    is_misread = leads_nowhere(alone) or message.intent is Intent.REVOKE
+    if is_misread and (errand := errands.to_be_told(marked)):
         return Understanding((told(errand),))
     is_dues_to_come = (
         message.intent is Intent.LOG_DUES and message.sender.offices and errands.has_a_term(said)
@@ -25,9 +34,8 @@ def for_a_third(message: Message, alone: Understanding, said: Said, _work: Work)
 
 
 def _is_recorded(one: Reading) -> bool:
-    return (one.intent in (Intent.LEAVE, Intent.MAKE_UP) and "name" in one.slots) or one.slots.get(
-        "kind"
-    ) == "late"
+    is_a_colleagues = one.intent in (Intent.LEAVE, Intent.MAKE_UP) and "name" in one.slots
+    return is_a_colleagues or one.intent in _OF_PLANS or one.slots.get("kind") == "late"
 
 
 def with_a_stand_in(message: Message, alone: Understanding) -> tuple[PartSaid, ...]:
@@ -40,6 +48,8 @@ def with_a_stand_in(message: Message, alone: Understanding) -> tuple[PartSaid, .
         return ()
     word = PartSaid(errand.words, Understanding((told(errand),)))
     asks = errands.asks_for_leave(errand.rest)
+    if not asks and errands.is_of_a_morning(errand.rest):
+        return (word,)
     words = errand.rest if asks else f"{errand.rest}，请假"
     read = message.reader.closely(words, message.sender, message.at)
     if read.asked is not None or [(one.intent, "name" in one.slots) for one in read.readings] != [
@@ -47,11 +57,6 @@ def with_a_stand_in(message: Message, alone: Understanding) -> tuple[PartSaid, .
     ]:
         return () if asks else (word,)
     return PartSaid(words, read if asks else Understanding(tuple(map(shown_first, read.readings)))), word
-
-
-_OF_THEIR_OWN = frozenset(
-    {Intent.LOG_MEETING, Intent.PLAN_MEETING, Intent.MOVE_MEETING, Intent.REFUSE_SECRET}
-)
 
 
 def told(errand: Errand) -> Reading:

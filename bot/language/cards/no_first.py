@@ -49,6 +49,10 @@ _NO_FIRST = {
 }
 _GOES_ON = phrase("(?:那|就|还是|直接|干脆|我是(?:想问|要|想|打算)|[， ])*")
 
+_FOR_NOW = phrase("(?:先|暂时)[^了]*$")
+_OF_ANOTHER = phrase("^取消|学习|党[课日]|[大组委活]会|评议")
+_PUTS_RIGHT = phrase("[事理]由|原因|[写说]错")
+
 
 class NoFirst(NamedTuple):
     """`rest` is empty where nothing follows. `was_mistaken`: he says that he had meant something else."""
@@ -61,6 +65,21 @@ class NoFirst(NamedTuple):
     def is_of_its_time(self) -> bool:
         """时间不动了: the meeting may be moved all the same, to another room."""
         return "时间" in self.no
+
+    @property
+    def only_holds(self) -> bool:
+        """先别发: a card may still get its yes."""
+        return _FOR_NOW.search(self.no) is not None
+
+    @property
+    def may_be_of_the_same_meeting(self) -> bool:
+        """取消 alone is said to the card once more."""
+        return _OF_ANOTHER.search(self.rest) is None
+
+    @property
+    def only_puts_it_right(self) -> bool:
+        """别记了，事由写错了"""
+        return _PUTS_RIGHT.search(self.rest) is not None or "挪" in self.no
 
 
 def no_first(words: str, deed: Intent) -> NoFirst | None:

@@ -129,18 +129,19 @@ def was_held_sooner(said: Said) -> bool:
     return said.has(_SOONER)
 
 
+ONE_SENTENCE = 40
+_AS_IT_WAS = "照[开办上]|照[常旧](?:召?开|进行)?|按原(?:计划|定的?|来的)(?:召?开|进行)?|不(?:用|要)?(?:取消|改|挪|动|变|停)|别(?:给我)?(?:动|取消|改|挪)"
 _GOES_AHEAD = phrase(
-    "照[开办上]|照[常旧](?:召?开|进行)?|按原(?:计划|定的?|来的)|(?<!得)不(?:用|要)?(?:取消|改了|挪|动了)|别(?:给我)?(?:动|取消|改|挪)"
+    f"(?P<which>.*?)(?<![不得能法])(?:{_AS_IT_WAS})(?:{_AS_IT_WAS}|时间|地点|[都也就了啊呀吧哈的，。！ ])*"
 )
 _SAYS_MORE = phrase(
-    f"(?<![不别用我要])(?:[改推挪换][到成为在]|取消|推迟)|不[开上办]了|通知|[说讲].?[声下]|告诉|提醒|假(?!的)|[去来加]不了|但是?[^，。]*改|{NAME}|[开到]了|应到|实到|[点间][同跟和]"
+    f"[改推挪换][到成为在]|取消|推迟|提前|不[开上办]|通知|告诉|提醒|假(?!的)|[去来加]不了|{NAME}|{TIME}|[开到]了"
 )
 
 
 def goes_ahead(said: Said) -> Said | None:
-    """22号那个照开，别动: the words that name it; None where anything is to be changed or sent."""
-    found = _GOES_AHEAD.search(said.text)
-    if found is None or said.puts_a_question or said.has(_SAYS_MORE):
+    """22号那个照开，别动: the words that name it; None where anything else is said behind them, or is to be changed."""
+    found = _GOES_AHEAD.fullmatch(said.text) if len(said.text) <= ONE_SENTENCE else None
+    if found is None or said.puts_a_question or _SAYS_MORE.search(found["which"]):
         return None
-    before = as_days(said.part(said.text[: found.start()]))
-    return said.part("".join(re.findall(f"{DAY}|{EVENT}", before.text)))
+    return said.part("".join(re.findall(f"{DAY}|{EVENT}", as_days(said.part(found["which"])).text)))

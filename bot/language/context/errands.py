@@ -6,7 +6,7 @@ from typing import NamedTuple
 from bot.domain.people import Person
 from bot.language.context.plainly import CLAUSE
 from bot.language.marking import away
-from bot.language.marking.marks import DAY, EVENT, NAME, NUMBER, PERIOD
+from bot.language.marking.marks import DAY, EVENT, NAME, NUMBER, PART, PERIOD
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.text.secrecy import without_numbers
@@ -19,8 +19,11 @@ _ON_BEHALF = phrase(
     f"(?:[跟给和向](?P<told>{_WHOM})(?:同志)?[说讲]{_ONCE}|(?P<how>告诉|转告|通知|提醒|问问?){_ONCE}(?P<whom>{_WHOM})(?:同志)?{_ONCE})"
     "[，： ]*(?P<words>.{3,})"
 )
-_IS_OVER = phrase("^[了过的]|我[已忘没还]")
-"""…的事我忘了"""
+_IS_MORE = phrase(
+    f"^[了过的说]|[，。](?:我|不用你)|除外|怎么|多少|我[已忘没还]|提醒我|我[^，。]*(?:假|[去来加]不了)|^[和跟、]{NAME}"
+)
+"""…的事我忘了; or there is a matter of his own in it."""
+_WE_KNOW = phrase("补学|签到|请假|学时")
 
 
 class Errand(NamedTuple):
@@ -34,19 +37,21 @@ class Errand(NamedTuple):
 def on_behalf(said: Said) -> Errand | None:
     """The words say who has sent them."""
     found = _ON_BEHALF.fullmatch(said.text) if len(said.words) <= LONGEST else None
-    if found is None or _IS_OVER.search(found["words"]):
+    if found is None or _IS_MORE.search(found["words"]):
         return None
     called = found["told"] or found["whom"]
     whom, who = (next(iter(said.part(one).known()), None) for one in (called, found["who"]))
     if whom == said.speaker or (whom is None and re.match(NAME, called)):
         return None
     how = "问一下" if (found["how"] or "").startswith("问") else "转告"
+    if how != "转告" and _WE_KNOW.search(said.words):
+        return None
     lead = f"{who.name}让我{how}：" if who is not None else ""
     return Errand(whom, lead + without_numbers(said.plain(found["words"])))
 
 
 _TELL_HIM_TO = phrase(
-    f"(?:.{{0,8}}你|你?)[跟和](?P<who>{NAME})说(?:{_ONCE})，?[让叫请][他她](?P<words>.{{3,}})"
+    f"(?:.{{0,8}}你|你?)[跟和](?P<who>{NAME})[说讲](?:{_ONCE})[， ]?[让叫请要][他她](?P<words>.{{3,}})"
 )
 _GIVES = phrase(
     f"(?<![他她没别不申邀转提上理事自])(?P<how>[让请叫由换]|安排|[交派]给)(?P<who>{NAME})(?:同志)?(?![的和跟、]|{NAME})"
@@ -64,10 +69,24 @@ _HAS_BEEN = phrase(
 _BY_A_DAY = phrase(f"(?:{DAY}|{PERIOD}|底|下班)[之以]?[前内]")
 
 
+_GIVES_NONE = phrase(
+    f"(?:不要?|别再?|本来想?|觉得|[查看]一?下)(?:[让请叫由]|安排|交给){NAME}|^(?:回头)?我(?:看就|{DAY})?[让请叫]|一直|要是|如果|上[次回周]|的假由|不合[适理]|算了|再想想|已收|收齐了|[让叫]{NAME}补学$"
+)
+
+
+def to_be_told(said: Said) -> Errand | None:
+    """你跟高翔讲，要他自己把假撤了: whatever deed is named, it is his."""
+    order = _TELL_HIM_TO.fullmatch(said.text) if not said.asks else None
+    whom = said.part(order["who"]).known() if order is not None else []
+    if order is None or whom in ([], [said.speaker]) or re.search("[不别]", said.text[: order.start("who")]):
+        return None
+    return Errand(whom[0], without_numbers(f"请您{said.plain(order['words'])}"))
+
+
 def task_given(said: Said) -> Errand | None:
     """To one colleague, who is spoken to in its words."""
-    if (order := _TELL_HIM_TO.fullmatch(said.text)) and (whom := said.part(order["who"]).known()):
-        return Errand(whom[0], without_numbers(f"请您{said.plain(order['words'])}"))
+    if said.has(_GIVES_NONE):
+        return None
     found = (
         [*_GIVES.finditer(said.text)] or [*_FOR_ME.finditer(said.text)] if len(said.words) <= LONGEST else []
     )
@@ -80,7 +99,9 @@ def _says_what(said: Said, given: re.Match[str]) -> bool:
     return len(said.text) - given.end() > 1 or (given["how"].endswith("给") and given.start() > 1)
 
 
-_OF_A_PROBLEM = phrase("^(?:那|就|先|还是|收到|[好的事儿，])*$|[这那][个条件][^，。]{0,2}$|问题|整改|号")
+_OF_A_PROBLEM = phrase(
+    "^(?:那|就|先|还是|收到|知道了|具体|[好嗯行的事儿，])*$|[这那一二三][个条件][^，。]{0,2}$|问题|整改|号"
+)
 
 
 def has_its_own_subject(said: Said) -> bool:
@@ -105,26 +126,40 @@ _TAKES_OVER = phrase(
 _IS_TO_PASS_IT_ON = phrase("[批准](?:一?下|我)|[说讲].?[声下]|转告|通知|提醒|[替帮代给]我请|替我[去出开值]")
 
 
+_GOES_ON = phrase("[，。； ].*(?:我|假)")
+_IS_NO_ABSENCE = phrase(
+    "[晚迟]点?[到来]|晚[一点]|上[周个次回]|[昨前]天|号的?(?:问题|整改)|不(?:出差|请假|休)|如果|要是|可能|的假由"
+)
+_WHEN = phrase(f"(?:{DAY}|{PERIOD})(?:[到至]?(?:{DAY}|{PART}))?")
+
+
 def stand_in(said: Said) -> Errand | None:
-    """He is away, and then names the one who sees to things meanwhile."""
+    """He is away, and then names the one who sees to things meanwhile. Why he is away is not passed on."""
     may_be = len(said.words) <= LONGEST and len(said.known()) == 1 and not said.asks
     found = (_GIVES.search(said.text) or _IN_HIS_PLACE.search(said.text)) if may_be else None
     if found is None or said.has(_IS_TO_PASS_IT_ON) or said.has(_HAS_BEEN) or not said.has(_TAKES_OVER):
         return None
-    before = said.text[: found.start()]
-    *clauses, last = CLAUSE.findall(f"{before}□")
+    *clauses, last = CLAUSE.findall(f"{said.text[: found.start()]}□")
     his = "，".join(clauses) or _ITS_MATTER.sub("", last.removesuffix("□"))
-    errand = _to_him(said, found) if _IS_AWAY.search(his) else None
-    rest = said.marks.plain(his)
-    return errand._replace(rest=rest) if errand is not None else None
+    errand = _to_him(said, found, since=len(his)) if _IS_AWAY.search(his) else None
+    if errand is None or _GOES_ON.search(said.text, found.end()) or _IS_NO_ABSENCE.search(said.words):
+        return None
+    when = _WHEN.search(his)
+    return Errand(
+        errand.whom, f"我{said.plain(when[0]) if when else ''}不在，{errand.words}", said.marks.plain(his)
+    )
+
+
+def is_of_a_morning(words: str) -> bool:
+    return "上午" in words
 
 
 def asks_for_leave(words: str) -> bool:
     return _ASKS_FOR_LEAVE.search(words) is not None
 
 
-def _to_him(said: Said, found: re.Match[str]) -> Errand | None:
+def _to_him(said: Said, found: re.Match[str], since: int = 0) -> Errand | None:
     whom = next(iter(said.part(found["who"]).known()), None)
     how = found["how"] if found["how"] in ("", "由", "找", "交给", "派给") else "请"
-    words = f"{said.text[: found.start()]}{how}您{_TELL_HIM.sub('', said.text[found.end() :])}"
+    words = f"{said.text[since : found.start()]}{how}您{_TELL_HIM.sub('', said.text[found.end() :])}"
     return Errand(whom, without_numbers(said.plain(words))) if whom not in (None, said.speaker) else None

@@ -12,7 +12,7 @@ from bot.language.context.plainly import CLAUSE
 from bot.language.context.which_record import STAYS, Traits, fitting_leaves
 from bot.language.marking import away
 from bot.language.marking.items import as_days
-from bot.language.marking.marks import DAY, EVENT, LENGTH, NAME, NUMBER, PART, PERIOD
+from bot.language.marking.marks import DAY, EVENT, LENGTH, NUMBER, PART, PERIOD
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
@@ -168,9 +168,9 @@ def _called(said: Said, clause: str, leaves: Sequence[Traits]) -> list[int]:
     return sorted(fits)
 
 
-_KEPT_HIM = f"(?:{away.REASON}|庭|案子|调解|[那个的]会|差)"
+_KEPT_HIM = f"(?:{away.REASON}|庭|案子|调解|会|差)"
 _IS_OFF = phrase(
-    f"[^不没别{EVENT[1:-1]}{NAME[1:-1]}]{{0,8}}?(?:{_KEPT_HIM}[又也被临时]{{0,2}}(?:取消|改期|延期|推迟|不开|不用去|不去|黄)|不用?(?:去|出)?{_KEPT_HIM})[了啦][哈啊呀哦！。 ]*"
+    f"(?:{DAY}|{PART}|家人们|那个|刚才?|通知|[我的哈，。！ ]){{0,8}}(?:{_KEPT_HIM}[又也被临时]{{0,2}}(?:取消|改期|延期|推迟|不开|不用去|不去|黄)|不用?(?:去|出)?{_KEPT_HIM})[了啦][哈啊呀哦！。 ]*"
 )
 
 

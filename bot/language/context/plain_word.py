@@ -123,6 +123,8 @@ _NOT_YET_GRANTED = phrase(
     "|(?:同意|批)了?的话|上[次回][^，。]*批"
 )
 
+_LIES_A_WHILE = phrase("[搁放等]|再[说看定]")
+
 
 def is_left_open(said: Said, one: Reading) -> bool:
     """1号别让李娜负责了; 孙涛的等书记同意: it is spoken of, and nothing is to be shown for a yes."""
@@ -134,7 +136,9 @@ def is_left_open(said: Said, one: Reading) -> bool:
         ]
         return all(_NOT_FOR_HIM.search(each) for each in its_clauses) and bool(its_clauses)
     if one.intent is Intent.REFUSE:
-        return "item" in one.slots and said.says(Cue.PUTS_OFF)
+        return (
+            "item" in one.slots and said.says(Cue.PUTS_OFF) and _LIES_A_WHILE.search(said.words) is not None
+        )
     return (
         one.intent is Intent.APPROVE
         and len(CLAUSE.findall(said.text)) == 1

@@ -4,17 +4,23 @@ from bot.language.phrase import phrase
 
 _URGES = phrase("(?<![不别甭])(?<!不[用要必])催(?![过了得我]|[什啥])|(?<![别不])提醒(?!我|[过了])")
 _ITS_REQUEST = {"extension": phrase("延期|宽限"), "objection": phrase("异议|申诉")}
-_TO_DO_THE_WORK = phrase("整改(?!延期|的延期)|的支部|抓紧[改交]|延期的[那几]|到期|[^，。]{2}：")
-_TO_DECIDE = phrase("[批审]|答复|复核|回[音复话]|结果|动静|消息")
+_IS_A_NOTICE = phrase("大家|支部(?!的)|支委|党员|批下来|除外|：|不[许得准]")
+_BESIDE_IT = phrase(
+    "延期|宽限|异议|申诉|申请|整改|催|一?下|不是请假|[那这]个?|[0-9一二三四五六七八九十]+号|我们?|你|麻烦|[帮给的事是吧啊呗，。！ ]|机关党委|办公室"
+)
+A_NAME = 3
+_TO_DECIDE = phrase("[批审]|[他她]定|处理|答复|复核|回[音复话]|结果|动静|消息")
 _ONLY_URGES = phrase("(?:那|你|再|就|麻烦|[帮替给]我们?)*催[催一下]*(?:[他她]们?|.{0,2}书记)?[吧啊呗呀。！]*")
 
 
 def request_urged(words: str) -> str | None:
     """The kind of request on which a decision is wanted; None where it is the branch that is to get on."""
-    if not _URGES.search(words) or (_TO_DO_THE_WORK.search(words) and not _TO_DECIDE.search(words)):
+    if not _URGES.search(words) or _IS_A_NOTICE.search(words):
+        return None
+    if not _TO_DECIDE.search(words) and len(_BESIDE_IT.sub("", words)) > A_NAME:
         return None
     kinds = [kind for kind, named in _ITS_REQUEST.items() if named.search(words)]
-    return kinds[0] if len(kinds) == 1 and "：" not in words else None
+    return kinds[0] if len(kinds) == 1 else None
 
 
 def only_urges(words: str) -> bool:
