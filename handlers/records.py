@@ -146,7 +146,8 @@ def _talks(message: Message, work: Work, first: date, last: date) -> str:
 def _is_own(work: Work, entry: StudyEntry) -> bool:
     """Studied by himself, and not with the others or for a session that was missed."""
     there = work.records.attended(entry.account, entry.on, entry.on)
-    return entry.make_up_for is None and not any(one.event is Event.FRIDAY_STUDY for one, _ in there)
+    is_of_a_session = not entry.alone and any(one.event is Event.FRIDAY_STUDY for one, _ in there)
+    return entry.make_up_for is None and not is_of_a_session
 
 
 def _requests(message: Message, work: Work) -> list[str]:

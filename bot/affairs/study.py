@@ -84,7 +84,7 @@ def log(
         TooEarly: that day, or its session, is still to come.
         LoggedAbsent
     """
-    entry = StudyEntry(by.account, on, minutes, topic)
+    entry = StudyEntry(by.account, on, minutes, topic, alone=alone)
     require_begun(Activity(by.branch, Event.FRIDAY_STUDY, on), at)
     if alone or not is_study_day(work, house.calendar, by.branch, on):
         work.studies.log(entry)

@@ -89,6 +89,9 @@ def as_it_is_meant(message: Message, alone: Understanding, said: Said, work: Wor
     kinds = [one.slots.get("what") for one in alone.readings]
     if alarms.misses_ours(said.words):
         return noted(_why_none_came(message, work))
+    if alone.asked is not None and SET not in kinds and (words := alarms.when_it_is_time(said)):
+        meant = message.reader.closely(words, message.sender, message.at)
+        return meant if [one.slots.get("what") for one in meant.readings] == [SET] else None
     if alarms.wants_one(said):
         return Understanding((_to_be_set(),))
     if kinds.count(SET) == 1 and (counted := _counted(message, message.text, work)):

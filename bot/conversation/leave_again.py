@@ -17,7 +17,14 @@ from bot.language.choice.offering import SAY_YES
 from bot.language.context import replies
 from bot.language.context.just_after import not_for_himself, only_tells_its_end, takes_back_a_day
 from bot.language.context.leave_changed import Becomes, another_reason, names_the_leave, what_becomes
-from bot.language.context.referring import can_come_after_all, days_ahead, days_more, new_days, new_last_day
+from bot.language.context.referring import (
+    can_come_after_all,
+    days_ahead,
+    days_more,
+    moved_from_a_day,
+    new_days,
+    new_last_day,
+)
 from bot.language.intents import SAID, Asked, Intent, Reading, Sure, Understanding
 from bot.language.marking import away
 from bot.language.marking.cues import Cue
@@ -238,7 +245,27 @@ def with_other_days(message: Message, said: Said, work: Work) -> Understanding |
     if (day := days.get("date")) and one.start < day < one.end:
         last = day  # 改到24号, of a stretch that holds it
     days = days if last is None else {"from": one.start, "to": last}
-    slots = {**days, "reason": one.reason, "event": one.event, REPLACES: one.id}
+    why = away.reason(instead.words) if instead is not None else None
+    slots = {**days, "reason": why or one.reason, "event": one.event, REPLACES: one.id}
+    return Understanding((reading(Intent.LEAVE, **slots),))
+
+
+def from_the_day_named(message: Message, said: Said, work: Work) -> Understanding | None:
+    """Of however many: his own, or one that he has asked for a colleague."""
+    moved = moved_from_a_day(said)
+    days = {name: day for name, day in when(moved.to, study=False).items() if day} if moved else {}
+    if moved is None or not days:
+        return None
+    whose = next(iter(said.known()), message.sender)
+    his = leave.standing(work, whose, moved.was_on, moved.was_on)
+    fitting = [
+        one for one in his if one.start == one.end and message.sender.account in (one.account, one.asked_by)
+    ]
+    if len(fitting) != 1:
+        return None
+    (one,) = fitting
+    name = whose.name if whose != message.sender else None
+    slots = {**days, "reason": moved.reason or one.reason, "event": one.event, "name": name, REPLACES: one.id}
     return Understanding((reading(Intent.LEAVE, **slots),))
 
 

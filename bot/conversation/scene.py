@@ -27,6 +27,7 @@ from bot.conversation.held_together import of_both, of_them_all
 from bot.conversation.just_planned import after_a_plan, of_a_plan
 from bot.conversation.just_said import JUST, of_the_last, one_more
 from bot.conversation.leave_again import (
+    from_the_day_named,
     of_the_leave_ahead,
     put_right,
     with_other_days,
@@ -162,7 +163,8 @@ def _completed(
     if decided is not None:
         return Understanding((decided,))
     if understanding.readings:
-        meant = with_other_days(message, said, work) or put_right(message, understanding, said, work)
+        meant = with_other_days(message, said, work) or from_the_day_named(message, said, work)
+        meant = meant or put_right(message, understanding, said, work)
         meant = meant or of_the_leave_ahead(message, understanding, said, work)
         if meant is not None:
             return meant

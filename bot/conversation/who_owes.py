@@ -152,8 +152,13 @@ def _found(message: Message, work: Work, what: str) -> list[Nudge]:
     if branch == ALL:
         return nudges.with_problems_anywhere(work, house, by, today, overdue=_only_overdue(message))
     named = message.slots.get("names", ())
-    entrusted = _of(named, nudges.entrusted(work, house, by, branch)) if named else []
-    return entrusted or nudges.with_problems(work, house, by, branch, today)
+    entrusted = _of(named, nudges.entrusted(work, house, by, branch)) if named or not by.roles else []
+    keepers = nudges.with_problems(work, house, by, branch, today)
+    is_all_given = all(one.responsible for one in problems.of_branch(work, by, branch) if one.being_worked_on)
+    told = {one.person for one in entrusted}
+    return entrusted + [
+        one for one in keepers if (named or not told or not is_all_given) and one.person not in told
+    ]
 
 
 def _at(branches: set[str], found: list[Nudge]) -> list[Nudge]:

@@ -136,7 +136,10 @@ class Attendance:
 
 @dataclass(frozen=True, slots=True)
 class StudyEntry:
-    """What a member says to have studied. `minutes` where said; `make_up_for` is the day of the missed session."""
+    """What a member says to have studied. `minutes` where said; `make_up_for` is the day of the missed session.
+
+    `alone` where he said that it was by himself.
+    """
 
     account: str
     on: date
@@ -144,6 +147,7 @@ class StudyEntry:
     topic: str = ""
     make_up_for: date | None = None
     id: int = 0
+    alone: bool = False
 
 
 @dataclass(frozen=True, slots=True)

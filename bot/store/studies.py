@@ -70,6 +70,7 @@ class Studies:
             minutes=entry.minutes,
             topic=entry.topic or None,
             make_up_for=entry.make_up_for,
+            alone=entry.alone,
         )
         return replace(entry, id=id_)
 
@@ -327,6 +328,7 @@ class Studies:
             row["topic"] or "",
             row["make_up_for"],
             row["id"],
+            alone=bool(row["alone"]),
         )
 
     def _leave(self, row: Row) -> Leave:

@@ -171,6 +171,7 @@ study_entries = Table(
     Column("minutes", Integer),
     Column("topic", Text),
     Column("make_up_for", Date),
+    Column("alone", Boolean),  # not known of older entries
     *recorded(),
     Index(None, "member_id", "on_day"),
 )

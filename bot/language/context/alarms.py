@@ -300,3 +300,16 @@ _NONE_CAME = phrase(
 def misses_ours(words: str) -> bool:
     """咋没提醒我: he wants to know why, and no new one."""
     return _NONE_CAME.fullmatch(words) is not None
+
+
+_WHEN_IT_IS_TIME = phrase(
+    f"(?P<what>[^？]*?(?P<when>{DAY}(?:{PART})?(?:{TIME})?)[^？]*?)[，。 ]+到时候?你?(?:记得)?提醒我(?:一下|{NUMBER}下)?[吧啊。]*"
+)
+
+
+def when_it_is_time(said: Said) -> str:
+    """我下周一找他谈，到时候提醒我: the same with its day first; empty for anything else."""
+    found = _WHEN_IT_IS_TIME.fullmatch(said.text) if len(re.findall(DAY, said.text)) == 1 else None
+    return (
+        said.marks.plain(f"{found['when']}提醒我{found['what'].replace(found['when'], '')}") if found else ""
+    )

@@ -2,9 +2,11 @@
 
 import re
 from datetime import date
+from typing import NamedTuple
 
-from bot.domain.activity import EVENT_NAMES, Event
+from bot.domain.activity import EVENT_NAMES, Event, Reason
 from bot.language.intents import Intent, Understanding
+from bot.language.marking import away
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import DAY, EVENT, LENGTH, NAME, NUMBER, PART, PERIOD, TIME
 from bot.language.marking.said import Said
@@ -152,6 +154,28 @@ def new_days(said: Said) -> Said | None:
     """假给我挪到下礼拜一到礼拜四: what is said of the days that one's own leave is to be of instead."""
     found = _OTHER_DAYS.search(said.text) if said.first(NAME) is None and not said.asks else None
     return said.part(found[1]) if found else None
+
+
+class Moved(NamedTuple):
+    """The day of a leave, the words for its new days, and the reason if one is said behind them."""
+
+    was_on: date
+    to: Said
+    reason: Reason | None
+
+
+_FROM_ONE_DAY = phrase(
+    f"(?:不是[^，。]{{1,4}}，是)?(?:麻烦|请|帮我)*把?(?:我|{NAME})?的?(?P<was>{DAY})(?:{EVENT})?的?(?:那个)?请?假[挪改换推调][到成至为](?P<to>[^，。 ]+)(?P<why>[，。 ].{{0,12}})?"
+)
+
+
+def moved_from_a_day(said: Said) -> Moved | None:
+    """把于到25号的假改到1月8号，那天开庭"""
+    found = _FROM_ONE_DAY.fullmatch(said.text) if not said.asks else None
+    was_on = said.part(found["was"]).glance(Tense.FUTURE) if found else None
+    if found is None or was_on is None:
+        return None
+    return Moved(was_on, said.part(found["to"]), away.reason(said.marks.plain(found["why"] or "")))
 
 
 _DAYS_MORE = phrase(f"假[^，。]{{0,3}}(?:再?[加添续]|多请|延长?)({LENGTH})|(?:续假|[再多]请)({LENGTH})")

@@ -51,6 +51,8 @@ _WANTS_ITS_OBJECT = phrase("[换贴挂加写]上了$")
 _HE_AGAIN = phrase("[他她](?![们俩家])")
 _WANTS_A_FILE = phrase("[导发要给下打]|[来份]|生成")
 _WHETHER_IT_COUNTS = phrase("算(?:不算)?[是个一次]*(?:谈[心话]){1,2}[吗不么嘛啊？?]*$")
+_ITS_REASON = phrase("(?:理由|原因)[：是]")
+_HAVE_REASONS = frozenset({Intent.RETURN_ITEM, Intent.REFUSE, Intent.OBJECT_ITEM, Intent.EXTEND_ITEM})
 _AS_READ = frozenset({Intent.REFUSE_SECRET, Intent.CONFIRM, Intent.CANCEL})
 
 
@@ -219,6 +221,8 @@ def _cuts_a_note(text: str, found: Understanding) -> bool:
     if len(found.parts) != 2:
         return False
     step, rest = found.parts
+    if _ITS_REASON.match(rest.text):
+        return all(one.intent in _HAVE_REASONS for one in step.understanding.readings)
     is_a_note = all(
         one.intent is Intent.SUBMIT_ITEM and "note" in one.slots for one in step.understanding.readings
     )

@@ -8,6 +8,7 @@ from bot.language.exactly.reminding import own_reminder
 from bot.language.intents import Slots
 from bot.language.marking.branches import ALL, OWN
 from bot.language.marking.days import Tense
+from bot.language.marking.items import numbered
 from bot.language.marking.marks import BRANCH, DAY, EVENT, NAME, NUMBER, PERIOD
 from bot.language.marking.numbers import small
 from bot.language.marking.said import Said
@@ -179,6 +180,7 @@ _MORE: Mapping[str, Callable[[Said], Slots]] = {
     ),
     "indicators": lambda said: {"aspect": said.aspect()},
     "score_change": since,
+    "handed_in": lambda said: {"item": named[0] if len(named := numbered(said)) == 1 else None},
     "all_calendars": lambda said: {"period": said.span(Tense.FUTURE)},
     "to_prepare": lambda said: {
         "period": said.span(Tense.FUTURE),

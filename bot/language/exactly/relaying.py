@@ -136,9 +136,15 @@ _ITS_OCCASION = phrase(
 )
 
 
+_ITS_QUESTION = phrase(f"(?P<what>[^你？]{{4,}}？) ?你?[帮替]我问(?:问|(?:一|{NUMBER})?下)")
+"""二组开没开？你帮我问一下陈立，让他回话"""
+
+
 def _with_its_occasion(said: Said, whom: Addressed, place: Stretch, word: Reading) -> Reading:
     """周六九点去社区普法，帮我问问大家谁能去: without the first half nobody would know what he is asked."""
     head = said.text[: whom.place.start]
+    if whom.place.start < place.start and (asked := _ITS_QUESTION.fullmatch(head)):
+        return Reading(word.intent, {**word.slots, WORDS: f"{said.plain(asked['what'])}{word.slots[WORDS]}"})
     found = _ITS_OCCASION.fullmatch(head.replace("帮我", "帮忙")) if whom.place.start < place.start else None
     if found is None or whom.slots[TO] == PASSED_ON or re.search(DAY, said.text[place.start : place.end]):
         return word
