@@ -23,8 +23,8 @@ def for_a_third(message: Message, alone: Understanding, said: Said, _work: Work)
     errand = errands.on_behalf(marked)
     if errand is not None and not any(map(_is_recorded, alone.readings)):
         return Understanding((told(errand),))
-    is_misread = leads_nowhere(alone) or message.intent is Intent.REVOKE
-    if is_misread and (errand := errands.to_be_told(marked)):
+    errand = errands.to_be_told(marked)
+    if errand is not None and (leads_nowhere(alone) or message.intent is Intent.REVOKE):
         return Understanding((told(errand),))
     is_dues_to_come = (
         message.intent is Intent.LOG_DUES and message.sender.offices and errands.has_a_term(said)

@@ -23,7 +23,7 @@ def to_be_told(message: Message, work: Work) -> list[SecondTry]:
         return []
 
     def is_needed(usual: Tried) -> bool:
-        if Intent.PLAN_ITEM in (message.intent, *(one.intent for one in usual.waits)):
+        if Intent.PLAN_ITEM in ([one.intent for one in usual.waits] or [message.intent]):
             return not usual.wrote and _is_of_no_problem(message, work)
         return usual.is_poor or not (usual.wrote or usual.waits or usual.reply.document)
 
