@@ -15,6 +15,7 @@ from bot.domain.refusal import RecordedSince
 from bot.language.cards.card_changes import with_changes
 from bot.language.context.beside_the_subject import names_himself
 from bot.language.context.just_after import begins_with_a_colleague, tells_when_he_did_it
+from bot.language.context.plainly import CLAUSE
 from bot.language.context.referring import is_a_rate, names_no_time
 from bot.language.context.which_record import calls_it_something
 from bot.language.intents import SHOWN_FIRST, Intent, Reading, Settles, Understanding, Waiting
@@ -97,7 +98,7 @@ def _is_of_something_else(said: Said, leave: Reading) -> bool:
     """我下周要出差, 高翔也要开庭: no reason for his leave of tomorrow."""
     last = str(leave.slots.get("to") or leave.slots.get("date"))
     span = said.aside().span(Tense.FUTURE) if said.first(PERIOD) is not None else None
-    is_of_other_days = span is not None and span["from"] > last
+    is_of_other_days = span is not None and span["from"] > last and len(CLAUSE.findall(said.text)) == 1
     return is_of_other_days or (begins_with_a_colleague(said) and not names_himself(said.words))
 
 

@@ -2,7 +2,9 @@
 
 from bot.conversation.by_themselves import leads_nowhere
 from bot.conversation.for_others import shown_first
+from bot.conversation.problem_named import open_ones
 from bot.conversation.router import Message
+from bot.conversation.which_problem import likest
 from bot.language.context import errands
 from bot.language.context.errands import Errand
 from bot.language.exactly.addressing import ALL, PASSED_ON, TO
@@ -38,13 +40,17 @@ def _is_recorded(one: Reading) -> bool:
     return is_a_colleagues or one.intent in _OF_PLANS or one.slots.get("kind") == "late"
 
 
-def with_a_stand_in(message: Message, alone: Understanding) -> tuple[PartSaid, ...]:
+def with_a_stand_in(message: Message, alone: Understanding, work: Work) -> tuple[PartSaid, ...]:
     """His leave, shown first where he has not asked for it in so many words; and the word for the other."""
     may_be = (message.sender.offices or message.sender.roles) and message.tap is None and not message.answers
     errand = (
         errands.stand_in(message.reader.marked(message.text, message.sender, message.at)) if may_be else None
     )
     if errand is None or any(one.intent in _OF_THEIR_OWN for one in alone.readings if alone.asked is None):
+        return ()
+    if message.intent is Intent.PLAN_ITEM and (
+        "item" in message.slots or likest(errand.words, open_ones(message, work))
+    ):
         return ()
     word = PartSaid(errand.words, Understanding((told(errand),)))
     asks = errands.asks_for_leave(errand.rest)

@@ -86,7 +86,7 @@ def own_matter(
         message = replace(message, text=understanding.stands, turned=understanding.turned)
     parts = (
         with_words
-        or with_a_stand_in(as_said, understanding)
+        or with_a_stand_in(as_said, understanding, work)
         or for_another_day(as_said, understanding, work)
         or each_reminder(message, work)
         or only_the_question(message, understanding, work)

@@ -14,7 +14,7 @@ from bot.conversation.spoken_of import shown_before_the_notice
 from bot.domain import permissions
 from bot.domain.activity import Activity, Event, State
 from bot.language.cards.labelled import labelled
-from bot.language.context import about_a_plan, replies
+from bot.language.context import about_a_plan, how_it_went, replies
 from bot.language.context.referring import days_ahead
 from bot.language.context.which_plan import is_called, what_is_new
 from bot.language.intents import Asked, Choice, Intent, Reading, Slots, Understanding
@@ -52,6 +52,8 @@ def as_planned(message: Message, alone: Understanding, said: Said, work: Work) -
     called = about_a_plan.goes_ahead(said) if message.sender.offices and alone.readings else None
     if called is None or not called.text or not (leads_nowhere(alone) or message.intent in _SOUND_LIKE_IT):
         return None
+    if how_it_went.is_of_a_changed_plan(shown_before_the_notice(message, work)):
+        return None  # then he may want it as it was before
     meant = [one for one in to_come(message, work) if is_called(called, one)]
     names = wording.listed(map(wording.what_and_when, meant))
     return noted(f"好的，{names}照常，没有改动。") if meant and _are_held_as_one(meant) else None

@@ -18,7 +18,7 @@ from bot.language.context.daily_work import may_be_of_his_work, withdraws_a_pape
 from bot.language.context.in_one_run import is_easily_mistaken
 from bot.language.context.not_to_be_done import is_not_to_be_done
 from bot.language.context.some_problems import is_left_out
-from bot.language.context.talked_about import may_be_talked_about
+from bot.language.context.talked_about import may_be_talked_about, may_not_be_his
 from bot.language.context.verdicts import reason
 from bot.language.context.wavering import LOOKED_AT, Wavers, framed, is_denied, only_makes_sure, wavers
 from bot.language.exactly.whose_problem import OF_BRANCHES
@@ -72,7 +72,9 @@ def _is_of_something_else(message: Message) -> bool:
         said = message.reader.marked(message.text, message.sender, message.at)
         if may_be_of_his_work(said, message.intent) or is_easily_mistaken(said, message.reading):
             return True
-        if message.alone and may_be_talked_about(said, message.intent):
+        if message.alone and (
+            may_be_talked_about(said, message.intent) or may_not_be_his(said, message.reading)
+        ):
             return True
     if message.intent in (Intent.APPROVE, Intent.REFUSE):
         return message.alone and not message.answers and message.says(Cue.THOSE_TWO_BEFORE)

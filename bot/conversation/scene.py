@@ -293,7 +293,7 @@ def takes_back(message: Message, work: Work) -> bool:
 
 def _turnout(said: Said) -> Understanding | None:
     """全到齐, which is about nothing in particular where nothing is on."""
-    if not turnout_alone(said):
+    if not turnout_alone(said) or said.words.isdecimal():
         return None
     found = read_report(said)
     asked = said.questions[0] if said.questions else None

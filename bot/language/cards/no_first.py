@@ -78,8 +78,9 @@ class NoFirst(NamedTuple):
 
     @property
     def only_puts_it_right(self) -> bool:
-        """别记了，事由写错了"""
-        return _PUTS_RIGHT.search(self.rest) is not None or "挪" in self.no
+        """别记了，事由写错了; or 还没弄好，3号还差一个人, which tells of another."""
+        is_of_another = "还没" in self.no and bool(self.rest) and not self.was_mistaken
+        return _PUTS_RIGHT.search(self.rest) is not None or "挪" in self.no or is_of_another
 
 
 def no_first(words: str, deed: Intent) -> NoFirst | None:
@@ -90,7 +91,7 @@ def no_first(words: str, deed: Intent) -> NoFirst | None:
     return NoFirst(
         words.removesuffix(rest).rstrip("，。；！ "),
         _GOES_ON.sub("", rest, 1),
-        rest.startswith(("我是要", "我是想")),
+        rest.startswith(("我是要", "我是想", "我是打算")),
     )
 
 

@@ -4,7 +4,7 @@ import re
 from dataclasses import dataclass
 
 from bot.language.marking.items import as_days
-from bot.language.marking.marks import DAY, EVENT, LENGTH, NAME, NUMBER, PART, TIME
+from bot.language.marking.marks import DAY, EVENT, ITEM, LENGTH, NAME, NUMBER, PART, TIME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.text.secrecy import without_numbers
@@ -134,14 +134,15 @@ _AS_IT_WAS = "照[开办上]|照[常旧](?:召?开|进行)?|按原(?:计划|定�
 _GOES_AHEAD = phrase(
     f"(?P<which>.*?)(?<![不得能法])(?:{_AS_IT_WAS})(?:{_AS_IT_WAS}|时间|地点|[都也就了啊呀吧哈的，。！ ])*"
 )
-_SAYS_MORE = phrase(
-    f"[改推挪换][到成为在]|取消|推迟|提前|不[开上办]|通知|告诉|提醒|假(?!的)|[去来加]不了|{NAME}|{TIME}|[开到]了"
+_ONLY_NAMES_IT = phrase(
+    f"(?:(?!.*算了)[^{EVENT[1:-1]}会]*(?:不过|但是?|，))?(?P<called>(?:{DAY}|{EVENT}|{ITEM}|{PART}|那个|还是|[的会就])+)"
 )
 
 
 def goes_ahead(said: Said) -> Said | None:
-    """22号那个照开，别动: the words that name it; None where anything else is said behind them, or is to be changed."""
+    """22号那个照开，别动: the words that name it; None where anything else is said of a meeting."""
     found = _GOES_AHEAD.fullmatch(said.text) if len(said.text) <= ONE_SENTENCE else None
-    if found is None or said.puts_a_question or _SAYS_MORE.search(found["which"]):
+    named = _ONLY_NAMES_IT.fullmatch(found["which"]) if found and not said.puts_a_question else None
+    if named is None or said.known():
         return None
-    return said.part("".join(re.findall(f"{DAY}|{EVENT}", as_days(said.part(found["which"])).text)))
+    return said.part("".join(re.findall(f"{DAY}|{EVENT}", as_days(said.part(named["called"])).text)))

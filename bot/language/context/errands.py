@@ -20,7 +20,7 @@ _ON_BEHALF = phrase(
     "[，： ]*(?P<words>.{3,})"
 )
 _IS_MORE = phrase(
-    f"^[了过的说]|[，。](?:我|不用你)|除外|怎么|多少|我[已忘没还]|提醒我|我[^，。]*(?:假|[去来加]不了)|^[和跟、]{NAME}"
+    f"^[了过的说]|[，。](?:我|不用你)|。.|除外|怎么|咋|忘了|多少|我[已忘没还]|提醒我|我[^，。]*(?:假|[去来加]不了)|^[和跟、]{NAME}"
 )
 """…的事我忘了; or there is a matter of his own in it."""
 _WE_KNOW = phrase("补学|签到|请假|学时")
@@ -70,7 +70,7 @@ _BY_A_DAY = phrase(f"(?:{DAY}|{PERIOD}|底|下班)[之以]?[前内]")
 
 
 _GIVES_NONE = phrase(
-    f"(?:不要?|别再?|本来想?|觉得|[查看]一?下)(?:[让请叫由]|安排|交给){NAME}|^(?:回头)?我(?:看就|{DAY})?[让请叫]|一直|要是|如果|上[次回周]|的假由|不合[适理]|算了|再想想|已收|收齐了|[让叫]{NAME}补学$"
+    f"(?:不要?|别再?|本来想?|觉得|[查看]一?下)(?:[让请叫由]|安排|交给){NAME}|^(?:回头)?我(?:看就|{DAY})?[让请叫]|一直|要是|如果|上[次回周]|的假由|不合[适理]|算了|再想想|已收|收齐了|[让叫]{NAME}(?:赶紧)?(?:补学|请假|去吧)|我想让|建议|元"
 )
 
 
@@ -78,7 +78,12 @@ def to_be_told(said: Said) -> Errand | None:
     """你跟高翔讲，要他自己把假撤了: whatever deed is named, it is his."""
     order = _TELL_HIM_TO.fullmatch(said.text) if not said.asks else None
     whom = said.part(order["who"]).known() if order is not None else []
-    if order is None or whom in ([], [said.speaker]) or re.search("[不别]", said.text[: order.start("who")]):
+    if (
+        order is None
+        or whom in ([], [said.speaker])
+        or re.search("[不别]", said.text[: order.start("who")])
+        or _IS_MORE.search(order["words"])
+    ):
         return None
     return Errand(whom[0], without_numbers(f"请您{said.plain(order['words'])}"))
 
@@ -126,9 +131,9 @@ _TAKES_OVER = phrase(
 _IS_TO_PASS_IT_ON = phrase("[批准](?:一?下|我)|[说讲].?[声下]|转告|通知|提醒|[替帮代给]我请|替我[去出开值]")
 
 
-_GOES_ON = phrase("[，。； ].*(?:我|假)")
+_GOES_ON = phrase("[，。； ].|^(?:主持|负责)的")
 _IS_NO_ABSENCE = phrase(
-    "[晚迟]点?[到来]|晚[一点]|上[周个次回]|[昨前]天|号的?(?:问题|整改)|不(?:出差|请假|休)|如果|要是|可能|的假由"
+    "[晚迟]点?[到来]|晚[一点]|上[周个次回]|[昨前]天|号的?(?:问题|整改)|不(?:出差|请假|休)|如果|要是|可能|的假由|请假的|回来了|结束|不用|已"
 )
 _WHEN = phrase(f"(?:{DAY}|{PERIOD})(?:[到至]?(?:{DAY}|{PART}))?")
 
@@ -142,7 +147,7 @@ def stand_in(said: Said) -> Errand | None:
     *clauses, last = CLAUSE.findall(f"{said.text[: found.start()]}□")
     his = "，".join(clauses) or _ITS_MATTER.sub("", last.removesuffix("□"))
     errand = _to_him(said, found, since=len(his)) if _IS_AWAY.search(his) else None
-    if errand is None or _GOES_ON.search(said.text, found.end()) or _IS_NO_ABSENCE.search(said.words):
+    if errand is None or _GOES_ON.search(said.text[found.end() :]) or _IS_NO_ABSENCE.search(said.words):
         return None
     when = _WHEN.search(his)
     return Errand(

@@ -32,3 +32,10 @@ def asks_back(shown: str) -> bool:
 def has_ended_it(shown: str) -> bool:
     """Though nothing was written."""
     return has_sent(shown) or shown.startswith(("好的", "已"))
+
+
+_A_CHANGED_PLAN = phrase("【请确认】(?:取消|更改|[^：]{2,8}改期)|已(?:改期|更改|取消)：")
+
+
+def is_of_a_changed_plan(shown: str) -> bool:
+    return _A_CHANGED_PLAN.match(shown) is not None

@@ -123,7 +123,7 @@ _NOT_YET_GRANTED = phrase(
     "|(?:同意|批)了?的话|上[次回][^，。]*批"
 )
 
-_LIES_A_WHILE = phrase("[搁放等]|再[说看定]")
+_LIES_A_WHILE = phrase("搁|放[一放着两几]")
 
 
 def is_left_open(said: Said, one: Reading) -> bool:

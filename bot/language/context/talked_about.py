@@ -3,18 +3,18 @@
 What can be said about a deed is past counting. What stands right behind its word where it is told is not.
 """
 
-from bot.language.intents import Intent
+from bot.language.intents import Intent, Reading
 from bot.language.marking import away
-from bot.language.marking.marks import ANY_MARK
+from bot.language.marking.marks import ANY_MARK, DAY, NAME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
 _NOTHING_MORE = (
-    f"$|{ANY_MARK.pattern}|[^一-鿿]|[了啦咯喽哒啊呀哈吧哦噢呗哇咧嘛呢噶吼]|先|一下|的(?:是|事|$|[^一-鿿])"
+    f"$|{ANY_MARK.pattern}|[^一-鿿]|[了啦咯喽哒啊呀哈吧哦噢呗哇咧嘛呢噶吼]|先|一下|的(?:是|事|$|[，。]|{DAY})"
 )
 _ITS_WORD = {
     Intent.LEAVE: phrase("请[^，。 ]{0,3}?假"),
-    Intent.MAKE_UP: phrase("补[学课]"),
+    Intent.MAKE_UP: phrase("(?<!已)补[学课]"),
 }
 _GOES_ON_SO = {
     Intent.LEAVE: phrase(
@@ -22,10 +22,45 @@ _GOES_ON_SO = {
         f"|[要得]?[去回陪带送接]|照顾|处理|有(?:个|点|事|会)|不?[来参]|[^，。 的]{{0,5}}{away.REASON}"
     ),
     Intent.MAKE_UP: phrase(
-        f"{_NOTHING_MORE}|[我现]?(?:[完好毕过](?!的[^是])|[已补搞做弄看学]|结束|交差)|给?我?[登记]|报告?|打卡|用[了时]|[上那][次回]|日期"
+        f"{_NOTHING_MORE}|[我现都也]?(?:[完好毕过](?!的[^是]|了?(?:才|要[写交]|[得还]要?[写交]))|[已补搞做弄看学]|结束|交差)|给?我?[登记]|报告?|打卡|用[了时]|[上那][次回]|日期"
         "|的?(?:材料|资料|视频|内容|课件|回放|文章|笔记|任务|已|补)"
     ),
 }
+
+_FROM_ANOTHER = phrase(f"[，。 ](?:这?是)?{NAME}(?:同志)?(?:[说讲发]的|的意[见思])[。]?$|[，。 ]说的是{NAME}")
+_CALLS_ONE = phrase(f"({NAME})(?:同志)?[，：]")
+_STUDIES = "[学看读]"
+_IS_NOT_IT = {
+    Intent.CHECK_IN: phrase(
+        "^[^我俺]*(?:大家[^，。]{0,4}签|[到来]了?的(?:同志|人)?[都请快]*签|^都签一?.?下)"
+    ),
+    Intent.LEAVE: phrase(f"^[^我俺]*(?:{away.REASON}|不了)的(?:同志|人)?[都可以]*请假"),
+    Intent.REVOKE: phrase("[挺很太真](?:麻烦|方便|费劲|简单)"),
+    Intent.LOG_TALK: phrase("[，。 ](?:[他她](?:没[来在]|不在|[^，。]{2}去了)|是[^，。我]{2,4}找的)"),
+    Intent.LOG_STUDY: phrase(f"[，。 ](?:结果)?没{_STUDIES}成"),
+    Intent.VERIFY_ITEM: phrase("再定|[，。 ][得要]先"),
+    Intent.RETURN_ITEM: phrase("我[^，。]{0,3}没(?:空|时间|顾上)"),
+}
+_IS_BY_HIS_WORD = (Intent.APPROVE, Intent.REFUSE, Intent.LOG_TALK)
+_THIS_AFTERNOON = phrase("(?:今天)?下午[^了过完的]*$")
+NOON = 13
+
+
+def may_not_be_his(said: Said, deed: Reading) -> bool:
+    """It is an order to others, somebody else's word, taken back by the next clause, or still to come today."""
+    if said.has(_FROM_ANOTHER) or (deed.intent in _IS_NOT_IT and said.has(_IS_NOT_IT[deed.intent])):
+        return True
+    if (
+        deed.intent in (Intent.LOG_TALK, Intent.LOG_STUDY)
+        and said.at.hour < NOON
+        and _THIS_AFTERNOON.match(said.words)
+    ):
+        return True
+    called = _CALLS_ONE.match(said.text) if deed.intent in _IS_BY_HIS_WORD else None
+    others = set(said.known()) - set(said.part(called[1]).known()) if called else set()
+    return bool(others) and (
+        deed.intent is Intent.LOG_TALK or deed.slots.get("name") in {one.name for one in others}
+    )
 
 
 def may_be_talked_about(said: Said, deed: Intent) -> bool:

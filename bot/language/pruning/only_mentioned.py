@@ -9,7 +9,7 @@ from enum import Enum, auto
 
 from bot.language.intents import Intent, Reading
 from bot.language.marking.days import Tense
-from bot.language.marking.marks import DAY, ITEM, LENGTH, NAME, PART, PERIOD, TIME
+from bot.language.marking.marks import DAY, EVENT, ITEM, LENGTH, NAME, PART, PERIOD, TIME
 from bot.language.marking.said import Said
 from bot.language.marking.turns import CLAUSE, PAUSE
 from bot.language.phrase import phrase
@@ -37,10 +37,10 @@ _THOSE_WHO = phrase(
 )
 _ITS_SUBJECT = phrase(
     "(?:请假|补学|签到|参加|自学)[了过完]?的(?:人|同志)?[可真挺很太不有点儿比较]{1,4}[多少]|请假的(?:人|同志)?[^，。我]{0,3}跟我说"
-    "|(?:请假|补学|签到)(?:是?[会要]扣(?!分?[就也])|从严|截止)|补学的?(?:通知|要求|规定|办法|制度)我?[都也已经]{0,3}看"
+    "|(?:请假|补学|签到)(?:是?[会要]扣(?!分?[就也])|从严|截止)|^补学的?(?:通知|要求|规定|办法|制度)我?[都也已经]{0,3}看[完过了]"
     f"|^[^了假]*学[^了假]*{LENGTH}(?:也|是|可|有点)?(?:太[少多短长]|不够)[了的吧啊]*[{PAUSE}]*$"
 )
-_SAYS_HE_HAS_COME = phrase(f"[^我俺]*{NAME}(?:同志)?刚?[说讲](?:[他她]|已经)[^我俺签{PAUSE}]*[{PAUSE}]*")
+_SAYS_HE_HAS_COME = phrase(f"(?:刚才)?{NAME}(?:同志)?刚?[说讲](?:[他她]|已经)[^我俺签{PAUSE}]*[{PAUSE}]*")
 _ALL_BUT_ME = phrase(
     f"(?:都|别人|人家|大家).*[{PAUSE}](?:(?:就差?|就剩|只剩|唯独|独独|只有)我(?:一个人?)?(?:还?没[^{PAUSE}]{{0,4}})?|我还欠着){_END}"
 )
@@ -65,6 +65,9 @@ _EXPLAINS = phrase(f"(?:^|[{PAUSE}])({_IN})请假(?:那|就)?，?是(?!.*(?:不�
 _OF_THE_PAST = phrase("^我?上[次回]|那次|去年")
 _WAS_REFUSED = phrase(
     "请假?没请下来|想[^，。]*请个?假，[^，。]{0,4}(?:没同意|不让|不同意|没批|不批)[了啊。]*$"
+)
+_HAS_TO_GO = phrase(
+    f"^[^假{PAUSE}]*{EVENT}我?(?:不(?:去|来|参加)不(?:行|合适|好)|不能不(?:去|来|参加)){_END}"
 )
 _AGREES_WITH = phrase(
     f"同意{NAME}(?:同志)?(?:说的|讲的|的(?:意见|判断|看法|观点|建议|提议|说法|方案))|{NAME}(?:同志)?的(?:意见|看法|观点|建议|提议)我?也?同意"
@@ -139,4 +142,4 @@ def _is_no_request(said: Said) -> bool:
         else before.aside().span(Tense.FUTURE)
     )
     is_over = before.has(_OF_THE_PAST) or (span is not None and span["to"] < str(said.today))
-    return is_over or said.has(_WAS_REFUSED) or said.has(_ALL_BUT_ME)
+    return is_over or said.has(_HAS_TO_GO) or said.has(_WAS_REFUSED) or said.has(_ALL_BUT_ME)

@@ -329,7 +329,16 @@ def _of_the_others(said: Said, as_said: Understanding, read: Read) -> Understand
         return None
     kinds = [TOLD_APART_BY.get(intent, ()) for intent in _intents(anew)]
     are_its_like = all(any(kind.match(one) for kind in each) for each in kinds for one in aside)
-    return replace(anew, stands=anew.stands or words) if are_its_like else None
+    may_be_of_it = Intent.VERIFY_ITEM in _intents(anew) and any(map(_HE_WILL_LOOK.match, aside))
+    return (
+        replace(anew, stands=anew.stands or words, turned=anew.turned or may_be_of_it)
+        if are_its_like
+        else None
+    )
+
+
+_HE_WILL_LOOK = phrase("我")
+"""4号可以了，我明天去现场看看再定 names no other problem."""
 
 
 def _unless_taken_back(said: Said, as_said: Understanding) -> Understanding:
