@@ -131,7 +131,7 @@ _HAS_TALKED = phrase(
 _HAS_STUDIED = phrase("[了过完已登记昨]")
 _NOT_TALKED = phrase("约|打算|准备(?![。情工]|$)|要[找跟和]|不在|没在|没(?:找到|见[到着]|谈|碰[到上])")
 _MEANS_TO_TALK = phrase("^[^，。]*(?:谈一?谈|聊一?聊|[谈聊]一下)心?吧?。?$")
-_LATER_TODAY = {"下午": 12, "晚上": 17, "今晚": 17, "下班": 16}
+_LATER_TODAY = {"下午": 13, "晚上": 17, "今晚": 17, "下班": 16}
 
 
 def is_still_ahead(said: Said, one: Reading) -> bool:

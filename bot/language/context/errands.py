@@ -104,15 +104,13 @@ def _says_what(said: Said, given: re.Match[str]) -> bool:
     return len(said.text) - given.end() > 1 or (given["how"].endswith("给") and given.start() > 1)
 
 
-_OF_A_PROBLEM = phrase(
-    "^(?:那|就|先|还是|收到|知道了|具体|[好嗯行的事儿，])*$|[这那一二三两几][个条件]|剩下|其[他余][^，。]{0,2}$|问题|整改|号"
-)
+_OTHER_WORK = phrase(f"志愿|总结|方案|讲稿|议题|领学|共建|{EVENT}")
 
 
 def has_its_own_subject(said: Said) -> bool:
-    """志愿服务让李强去张罗; and not 这个让李强弄."""
+    """志愿服务让李强去张罗. The ways to point at a problem are past counting, so other work has to be named."""
     found = _GIVES.search(said.text)
-    return found is not None and not _OF_A_PROBLEM.search(said.marks.plain(said.text[: found.start()]))
+    return found is not None and _OTHER_WORK.search(said.text, 0, found.start()) is not None
 
 
 def has_a_term(said: Said) -> bool:

@@ -42,19 +42,11 @@ _IS_NOT_IT = {
     Intent.RETURN_ITEM: phrase("我[^，。]{0,3}没(?:空|时间|顾上)"),
 }
 _IS_BY_HIS_WORD = (Intent.APPROVE, Intent.REFUSE, Intent.LOG_TALK)
-_THIS_AFTERNOON = phrase("(?:今天)?下午[^了过完的]*$")
-NOON = 13
 
 
 def may_not_be_his(said: Said, deed: Reading) -> bool:
-    """It is an order to others, somebody else's word, taken back by the next clause, or still to come today."""
+    """It is an order to others, somebody else's word, or taken back by the next clause."""
     if said.has(_FROM_ANOTHER) or (deed.intent in _IS_NOT_IT and said.has(_IS_NOT_IT[deed.intent])):
-        return True
-    if (
-        deed.intent in (Intent.LOG_TALK, Intent.LOG_STUDY)
-        and said.at.hour < NOON
-        and _THIS_AFTERNOON.match(said.words)
-    ):
         return True
     called = _CALLS_ONE.match(said.text) if deed.intent in _IS_BY_HIS_WORD else None
     others = set(said.known()) - set(said.part(called[1]).known()) if called else set()
