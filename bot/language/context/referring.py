@@ -156,7 +156,7 @@ def new_days(said: Said) -> Said | None:
     return said.part(found[1]) if found else None
 
 
-class Moved(NamedTuple):
+class LeaveMoved(NamedTuple):
     """The day of a leave, the words for its new days, and the reason if one is said behind them."""
 
     was_on: date
@@ -169,13 +169,13 @@ _FROM_ONE_DAY = phrase(
 )
 
 
-def moved_from_a_day(said: Said) -> Moved | None:
+def moved_from_a_day(said: Said) -> LeaveMoved | None:
     """把于到25号的假改到1月8号，那天开庭"""
     found = _FROM_ONE_DAY.fullmatch(said.text) if not said.asks else None
     was_on = said.part(found["was"]).glance(Tense.FUTURE) if found else None
     if found is None or was_on is None:
         return None
-    return Moved(was_on, said.part(found["to"]), away.reason(said.marks.plain(found["why"] or "")))
+    return LeaveMoved(was_on, said.part(found["to"]), away.reason(said.marks.plain(found["why"] or "")))
 
 
 _DAYS_MORE = phrase(f"假[^，。]{{0,3}}(?:再?[加添续]|多请|延长?)({LENGTH})|(?:续假|[再多]请)({LENGTH})")
