@@ -74,7 +74,7 @@ def may_mean_a_later_list(message: Message, question: Pending, work: Work) -> bo
         return True
     since = work.inbox.last_answer(str(message.address), question.asked_at)
     has_gone_on = since is not None and question.question not in since[0].text
-    return has_gone_on and words_of.only_points(clean(message.text))
+    return has_gone_on and words_of.fits_any_question(clean(message.text))
 
 
 def _subject(message: Message, shown: str, work: Work) -> Subject:

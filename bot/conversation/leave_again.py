@@ -164,8 +164,9 @@ def _not_his_own(message: Message, whose: Person, work: Work) -> Understanding |
 
 
 def _the_same_for(whom: Person, one: Leave) -> Reading:
-    days = {"date": one.start} if one.start == one.end else {"from": one.start, "to": one.end}
-    return shown_first(reading(Intent.LEAVE, **days, event=one.event, reason=one.reason, name=whom.name))
+    return shown_first(
+        reading(Intent.LEAVE, **_its_days(one), event=one.event, reason=one.reason, name=whom.name)
+    )
 
 
 def with_another_reason(message: Message, said: Said, work: Work) -> Understanding | None:

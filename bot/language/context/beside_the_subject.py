@@ -109,6 +109,6 @@ def names_himself(words: str) -> bool:
 _ONLY_POINTS = phrase("(?:选|就)?(?:第?[1-9一二三四五六][个条]?|全部|都要?|[对是好行嗯]{1,3})[的吧啊呀。！]*")
 
 
-def only_points(words: str) -> bool:
-    """By its place or with a yes: the words fit any question."""
+def fits_any_question(words: str) -> bool:
+    """A place, or a yes."""
     return _ONLY_POINTS.fullmatch(words) is not None

@@ -29,7 +29,6 @@ _GOES_ON_SO = {
 
 _FROM_ANOTHER = phrase(f"[，。 ](?:这?是)?{NAME}(?:同志)?(?:[说讲发]的|的意[见思])[。]?$|[，。 ]说的是{NAME}")
 _CALLS_ONE = phrase(f"({NAME})(?:同志)?[，：]")
-_STUDIES = "[学看读]"
 _IS_NOT_IT = {
     Intent.CHECK_IN: phrase(
         "^[^我俺]*(?:大家[^，。]{0,4}签|[到来]了?的(?:同志|人)?[都请快]*签|^都签一?.?下)"
@@ -37,7 +36,7 @@ _IS_NOT_IT = {
     Intent.LEAVE: phrase(f"^[^我俺]*(?:{away.REASON}|不了)的(?:同志|人)?[都可以]*请假"),
     Intent.REVOKE: phrase("[挺很太真](?:麻烦|方便|费劲|简单)"),
     Intent.LOG_TALK: phrase("[，。 ](?:[他她](?:没[来在]|不在|[^，。]{2}去了)|是[^，。我]{2,4}找的)"),
-    Intent.LOG_STUDY: phrase(f"[，。 ](?:结果)?没{_STUDIES}成"),
+    Intent.LOG_STUDY: phrase("[，。 ](?:结果)?没[学看读]成"),
     Intent.VERIFY_ITEM: phrase("再定|[，。 ][得要]先"),
     Intent.RETURN_ITEM: phrase("我[^，。]{0,3}没(?:空|时间|顾上)"),
 }
