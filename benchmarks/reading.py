@@ -5,7 +5,7 @@ python -m benchmarks.reading --unseen      what is never learnt from, by the shi
 python -m benchmarks.reading NAME …        one of those; or a corpus, by weights that are made without it: minutes each
 
 The grammar knows none of the later intents. The rules that fill the slots were written with the corpora at hand:
-to leave one out of the weights does not make its people strangers to those.
+to leave one out of the weights does not make its people strangers to those, nor to the tables that are made later.
 """
 
 import argparse
@@ -18,10 +18,12 @@ from bot.language.choice.offering import CARDS
 from bot.language.exactly import gists, two_answers
 from bot.language.intents import WRITES, Intent, Reading, Understanding
 from bot.language.weighed import dictation, free_words
-from learning.examples import CORPORA, ROSTER, WAITING, Line, comparable, lines, names
+from learning import stories
+from learning.examples import ROSTER, WAITING, Line, comparable, lines, names, reader
 from learning.reader import tables
 
 UNSEEN = Path(__file__).parent / "unseen"
+WORDY = "wordy-blind"
 HEAD = "collection        messages  read by   exact  one tap  needless  unmeant  in detail  µs median    p99"
 LEGEND = """one tap: exact, or one of three buttons is.  needless: asked, where a person would not.
 unmeant, in detail: written without question or card, and not meant at all, or with a wrong slot."""
@@ -49,7 +51,7 @@ def main() -> None:
                         without=name, but=(dictation.TABLE, gists.TABLE, two_answers.TABLE, free_words.TABLE)
                     )
                 )
-            said = list(lines(name, CORPORA if name in corpora else UNSEEN))
+            said = list(lines(name) if name in corpora else never_learnt(name))
             for row in rows(said, old):
                 print(f"{name:18}{len(said):8}  {row}", flush=True)
 
@@ -57,7 +59,11 @@ def main() -> None:
 def collections() -> tuple[list[str], list[str]]:
     """Those that are never learnt from, and the corpora; of messages that are said while nothing waits."""
     unseen = [path.stem for path in sorted(UNSEEN.glob("*.jsonl")) if WAITING not in path.stem]
-    return unseen, [name for name in names() if not name.startswith(WAITING)]
+    return [*unseen, WORDY], [name for name in names() if not name.startswith(WAITING)]
+
+
+def never_learnt(name: str) -> Iterator[Line]:
+    return stories.wordy(UNSEEN / f"{name}.tsv", reader()) if name == WORDY else lines(name, UNSEEN)
 
 
 def rows(said: Sequence[Line], old: Path | None) -> Iterator[str]:

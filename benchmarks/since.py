@@ -13,7 +13,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from benchmarks import grammar
-from benchmarks.reading import UNSEEN, collections, is_exact, written_wrongly
+from benchmarks.reading import collections, is_exact, never_learnt, written_wrongly
 from bot.language.intents import Reading, Understanding
 from learning.examples import CORPORA, ROSTER, Line, lines
 
@@ -86,7 +86,7 @@ def main() -> int:
     if unknown := set(wanted) - {*unseen, *corpora}:
         parser.error(f"no such collection: {', '.join(sorted(unknown))}")
     learnt = [line for name in corpora if name in wanted for line in lines(name, CORPORA)]
-    never = [line for name in unseen if name in wanted for line in lines(name, UNSEEN)]
+    never = [line for name in unseen if name in wanted for line in never_learnt(name)]
     with grammar.unpacked(arguments.revision) as program:
         if program is None:
             parser.error(f"no such revision: {arguments.revision}")

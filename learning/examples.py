@@ -13,7 +13,7 @@ from bot.documents.roster import read_roster
 from bot.domain.people import Person, Roster
 from bot.ground.almanac import load_calendar
 from bot.ground.clock import ZONE
-from bot.language.intents import Choice, Intent, Reading, Waiting
+from bot.language.intents import SOFT, Choice, Intent, Reading, Waiting
 from bot.language.understand import Reader
 from bot.standards import shipped_standard
 
@@ -81,15 +81,9 @@ def _reading(given: Mapping[str, Any]) -> Reading:
     return Reading(Intent(given["intent"]), given["slots"])
 
 
-NOT_COMPARED = frozenset({"topic", "place", "text", "note", "kind", "detail", "notify", "alone"})
-"""Words as they were said, and what only makes a reply fit."""
-
-
 def comparable(readings: Sequence[Reading]) -> list[str]:
     return sorted(
-        json.dumps(
-            [one.intent, {k: _plain(v) for k, v in sorted(one.slots.items()) if k not in NOT_COMPARED}]
-        )
+        json.dumps([one.intent, {k: _plain(v) for k, v in sorted(one.slots.items()) if k not in SOFT}])
         for one in readings
     )
 

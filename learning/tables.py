@@ -17,6 +17,8 @@ from learning.separating import Example, by_how_they_tell, separated
 SELDOM = 1
 """A feature seen no more often than this teaches nothing."""
 HIGHEST = 127
+SPARSE = 1000
+"""One unknown feature in so many is taken for a known one, and counts as little as any one does: small tables need shorter keys."""
 
 
 @dataclass(frozen=True)
@@ -71,13 +73,16 @@ def packed_weights(
     fact: float,
     faint: float,
 ) -> bytes:
-    """Of each feature, one weight for each answer."""
+    """Of each feature, one weight for each answer. Of two with the same key the stronger stays."""
     rows = {
-        key_of(feature): row
+        feature: row
         for feature, each in weights.items()
         if (row := {answer: _steps(one) for answer, one in enumerate(each) if abs(one) > faint})
     }
-    return _packed({"made_from": made_from, "fact": fact, "answers": answers, "bias": bias}, rows)
+    room = SPARSE * max(len(rows), SPARSE)
+    strongest_last = sorted(rows, key=lambda feature: sum(map(abs, rows[feature].values())))
+    head = {"made_from": made_from, "fact": fact, "answers": answers, "bias": bias, "room": room}
+    return _packed(head, {key_of(feature, room): rows[feature] for feature in strongest_last})
 
 
 def _packed(head: dict[str, object], rows: dict[int, dict[int, int]]) -> bytes:

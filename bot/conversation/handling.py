@@ -115,7 +115,15 @@ def own_matter(
         return _all_of(message, matters, work)
     if understanding.parts:
         return joined([_part(message, one, work, may_write=may_write) for one in understanding.parts])
-    return _or_the_nearest(message, understanding, work, may_write=may_write)
+    reply = _or_the_nearest(message, understanding, work, may_write=may_write)
+    if not understanding.left_out:
+        return reply
+    note = _not_entered(understanding.left_out)
+    return joined([note, reply] if reply.card else [reply, note])
+
+
+def _not_entered(words: str) -> Reply:
+    return Reply(f"“{words}”这半句没有另外登记。")
 
 
 def _as_usual(
@@ -208,7 +216,7 @@ def _without_a_yes(readings: tuple[Reading, ...]) -> tuple[Reading, ...]:
 def _part(whole: Message, part: PartSaid, work: Work, *, may_write: bool) -> Reply:
     """As if it had been said alone; what is refused does not keep the other from being answered."""
     if part.understanding == Understanding((Reading(Intent.OTHER),)) and not mood.asks(part.text):
-        return NOTHING if Cue.LEADS_IN.is_in(part.text) else Reply(f"“{part.text}”这半句没有另外登记。")
+        return NOTHING if Cue.LEADS_IN.is_in(part.text) else _not_entered(part.text)
     message = whole.about(part)
     try:
         with work.savepoint() if may_write else nullcontext():

@@ -18,7 +18,7 @@ from bot.language.context.daily_work import may_be_of_his_work, withdraws_a_pape
 from bot.language.context.in_one_run import is_easily_mistaken
 from bot.language.context.not_to_be_done import is_not_to_be_done
 from bot.language.context.some_problems import is_left_out
-from bot.language.context.talked_about import may_be_talked_about, may_not_be_his
+from bot.language.context.talked_about import is_of_an_earlier_one, may_be_talked_about, may_not_be_his
 from bot.language.context.verdicts import reason
 from bot.language.context.wavering import LOOKED_AT, Wavers, framed, is_denied, only_makes_sure, wavers
 from bot.language.exactly.whose_problem import OF_BRANCHES
@@ -68,6 +68,8 @@ def doubt(message: Message) -> Wavers | None:
 
 def _is_of_something_else(message: Message) -> bool:
     """刚才那俩人的假 is not the one leave that is left; and to have talked a problem over is no 谈心谈话."""
+    if INSTEAD in message.slots and is_of_an_earlier_one(message.text):
+        return True
     if len(message.text) > BARE and not message.answers:
         said = message.reader.marked(message.text, message.sender, message.at)
         if may_be_of_his_work(said, message.intent) or is_easily_mistaken(said, message.reading):
@@ -162,12 +164,14 @@ def as_it_is_meant(message: Message) -> Message:
 
 
 def _says_more(message: Message, said: Said) -> bool:
-    """Than its readings hold [decision 83]. A correction of what was just written is all about a slip."""
+    """Than its readings hold [decision 83] [decision 127]. A correction of what was just written is all about a slip."""
     if message.answers or len(message.text) <= SHORT or not _PUTS_RIGHT.isdisjoint(message.slots):
         return False
-    readings = message.reader.read(message.text, message.sender, message.at).readings
-    deeds = [one for one in readings if one.intent in WRITES - CARDS]
-    return any(one.intent is message.intent for one in deeds) and not is_accounted_for(said, readings, deeds)
+    read = message.reader.read(message.text, message.sender, message.at)
+    deeds = [one for one in read.readings if one.intent in WRITES - CARDS]
+    if all(one.intent is not message.intent for one in deeds):
+        return False
+    return read.doubtful or read.turned or not is_accounted_for(said, read.readings, deeds)
 
 
 def granted_and_refused(matters: Sequence[Message]) -> str:

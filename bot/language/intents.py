@@ -10,6 +10,8 @@ PEOPLE = "people"
 SAID = "said"
 """The slot that keeps the words of what waits for an answer."""
 
+SOFT = frozenset({"topic", "place", "text", "note", "kind", "detail", "notify", "alone"})
+"""Slots with words as they were said, and with what only makes a reply fit."""
 SHOWN_FIRST = "shown_first"
 """The slot of a leave, or a talk, that is not written without a yes."""
 
@@ -153,6 +155,8 @@ class Understanding:
 
     `parts`: the same matter by matter, where each gets an answer of its own.
     `stands`: the words that were read, where others were taken back (`turned`), only recalled or left for later.
+    `left_out`: words that looked like a deed and were taken for none; the answer says so.
+    `doubtful`: nothing is lacking; it is `asked` only because such messages are often misread.
     """
 
     readings: tuple[Reading, ...]
@@ -161,6 +165,8 @@ class Understanding:
     sure: Sure = Sure.QUITE
     stands: str = field(default="", compare=False)
     turned: bool = field(default=False, compare=False)
+    left_out: str = field(default="", compare=False)
+    doubtful: bool = field(default=False, compare=False)
 
     @property
     def question(self) -> str | None:

@@ -26,6 +26,10 @@ class _Pattern:
         self._source, self._flags = source, flags
         _ALL.add(self)
 
+    def __reduce__(self) -> tuple[type, tuple[str, int]]:
+        """Those who learn hand marked messages from one process to another."""
+        return _Pattern, (self._source, self._flags)
+
     def __getattr__(self, name: str) -> Any:
         """Whatever is not there yet, or never is."""
         if name == "pattern":  # to build another one from it

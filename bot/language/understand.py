@@ -1,7 +1,7 @@
 """From a message to what it says: marked, cut into its matters, each judged; and what it is to what waits for an answer."""
 
 import re
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 from datetime import datetime
 from functools import cache, lru_cache, partial
@@ -33,6 +33,7 @@ from bot.language.choice.one_matter import each_once, one_matter, without_an_arr
 from bot.language.choice.still_to_do import as_one_leave, without_what_is_still_to_do, without_what_stays
 from bot.language.choice.taught import Taught
 from bot.language.exactly.closely import Closely
+from bot.language.exactly.own_file import MAY_WANT_ONE, own_file
 from bot.language.exactly.which_file import as_described
 from bot.language.intents import (
     Choice,
@@ -61,6 +62,7 @@ from bot.language.marking.numbers import mark_numbers
 from bot.language.marking.said import Said, reading
 from bot.language.marking.subjects import Subjects
 from bot.language.phrase import phrase
+from bot.language.pruning.abridging import abridged, for_a_card
 from bot.language.pruning.day_by_day import day_by_day
 from bot.language.pruning.letter import its_body, without_formulas
 from bot.language.pruning.standing import Read, what_stands
@@ -95,6 +97,7 @@ _MAY_BE_A_MEETING = phrase("[会课学]|党日|评议")
 _CALLS_UPON = phrase(r"@(\w{2,4})\s[^我@]*(?:你|自己|记得)")
 
 
+Abridge = Callable[[Said, Understanding, Read], Understanding]
 Position = tuple[object, ...]
 
 
@@ -106,7 +109,11 @@ def alike(text: str, speaker: Person, at: datetime) -> Position:
 class Reader:
     """Reads messages of the people of one roster, by the names of one standard."""
 
-    def __init__(self, roster: Roster, calendar: WorkCalendar, standard: Standard) -> None:
+    def __init__(
+        self, roster: Roster, calendar: WorkCalendar, standard: Standard, abridge: Abridge = abridged
+    ) -> None:
+        """Who learns how to `abridge` brings his own way."""
+        self._abridge = abridge
         self._roster = roster
         self._calendar = calendar
         self._branches = BranchNames(roster)
@@ -167,10 +174,14 @@ class Reader:
         return self._closely(text, speaker, at)
 
     def _closely_anew(self, text: str, speaker: Person, at: datetime) -> Understanding:
+        if MAY_WANT_ONE.search(text) and (
+            his := own_file(self.marked(text, speaker, at), self.read(text, speaker, at))
+        ):
+            return his
         found = Closely(
             lambda part: self.marked(part, speaker, at),
             lambda part: self.whole(part, speaker, at),
-            lambda part: self.read(part, speaker, at),
+            lambda part: for_a_card(self.read(part, speaker, at)),
             self._names,
         ).read(text)
         found = as_described(self.marked(text, speaker, at), found)
@@ -194,7 +205,14 @@ class Reader:
         return said_by_many in self._refrains
 
     def _read(
-        self, text: str, speaker: Person, at: datetime, marks: Marks, *, is_part: bool = False
+        self,
+        text: str,
+        speaker: Person,
+        at: datetime,
+        marks: Marks,
+        *,
+        is_part: bool = False,
+        is_abridged: bool = False,
     ) -> Understanding:
         if must_not_enter(without_pictures(text)):
             return Understanding((Reading(Intent.REFUSE_SECRET),))
@@ -217,7 +235,12 @@ class Reader:
             return Understanding((Reading(Intent.OTHER),))
         whole = with_its_pauses(self._marked(plain, speaker, at, marks))
         again = partial(self._read, speaker=speaker, at=at, marks=marks, is_part=True)
-        return (what_stands if is_part else _in_the_end)(whole, self._as_said(whole, plain), again)
+        found = (what_stands if is_part else _in_the_end)(whole, self._as_said(whole, plain), again)
+        if is_part or is_abridged:
+            return found
+        return self._abridge(
+            whole, found, lambda words: self._read(words, speaker, at, Marks(), is_abridged=True)
+        )
 
     def _as_said(self, whole: Said, plain: str) -> Understanding:
         studied = of_material(whole.aside().in_its_mood()) if names_material(plain) else None

@@ -4,7 +4,7 @@ import importlib.util
 from pathlib import Path
 
 from bot.language.weighed.weighing import Table, shipped
-from learning import edits, records, relays, sequels, twice
+from learning import abridging, edits, records, relays, sequels, twice
 from learning.reader import FACTS, FOLDER, fingerprint
 from learning.tables import Lesson, learnt
 
@@ -16,6 +16,7 @@ def test_the_weights_belong_to_the_corpora() -> None:
     assert {shipped(name).made_from for name in FACTS} == {fingerprint()}
     for further in (twice, edits, relays, records, sequels):
         assert shipped(further.__name__.removeprefix("learning.")).made_from == further.fingerprint()
+    assert {shipped(name).made_from for name in abridging.MOST} == {abridging.fingerprint()}
 
 
 def test_they_are_small_and_only_who_learns_needs_the_corpora() -> None:

@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from functools import cache
 from operator import add
 
-from bot.language.intents import WRITES, Asked, Intent, Reading
+from bot.language.intents import SOFT, WRITES, Asked, Intent, Reading
 from bot.language.marking.mood import denies
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
@@ -28,7 +28,6 @@ SHORTEST, HARDLY = 7, -1.1
 """So many characters tell something twice at least; so much must speak for the matter in each part."""
 OPEN, PERHAPS, LIKELY, SURELY = -0.7, -0.1, 0.1, 0.45
 """So much speaks for it at first sight; and after that: to be offered, to be taken, and to be written without a card."""
-_IN_WORDS = frozenset({"topic", "place", "text", "note", "kind", "detail", "notify", "alone"})
 _AGAIN = phrase("也|又|再|还有|另|都|均|各|分别|一[起并块]|[两俩仨][个次回条场项件]?|一个是")
 _PARTED_BY_RULES = frozenset({Intent.LOG_MEETING, Intent.ADD_FINDING})
 """Where their own rules have found several, those stand."""
@@ -106,9 +105,7 @@ def _has_each_person(way: Way, whole: Sequence[Reading]) -> bool:
 
 
 def _hard(reading: Reading) -> Reading:
-    return Reading(
-        reading.intent, {name: one for name, one in reading.slots.items() if name not in _IN_WORDS}
-    )
+    return Reading(reading.intent, {name: one for name, one in reading.slots.items() if name not in SOFT})
 
 
 def may_be_twice(said: Said, intent: Intent) -> bool:
@@ -213,11 +210,11 @@ def _of_what_is_held(said: Said, whole: Sequence[Reading], parted: Sequence[Read
 def _of_the_difference(first: Reading, last: Reading) -> Iterator[str]:
     one, other = first.slots, last.slots
     differ = [slot for slot in one if slot in other and one[slot] != other[slot]]
-    yield f"differ in {min(2, len(set(differ) - _IN_WORDS))}"
+    yield f"differ in {min(2, len(set(differ) - SOFT))}"
     yield from (f"differ in {slot}" for slot in differ)
     yield from (f"only the first has {slot}" for slot in one if slot not in other)
     yield from (f"only the last has {slot}" for slot in other if slot not in one)
-    yield f"same slots {set(one) - _IN_WORDS == set(other) - _IN_WORDS}"
+    yield f"same slots {set(one) - SOFT == set(other) - SOFT}"
 
 
 def _of_part(name: str, part: Portion, intent: Intent) -> Iterator[str]:
@@ -227,4 +224,4 @@ def _of_part(name: str, part: Portion, intent: Intent) -> Iterator[str]:
     yield f"{name} lacks {bool(said.questions)}"
     yield f"{name} {said.mood.value} {denies(said.words)}"
     yield f"{name} own words {intent not in DEEDS or bool(DEEDS[intent].words.search(said.text))}"
-    yield f"{name} slots {min(3, len(set(part.readings[0].slots) - _IN_WORDS))}"
+    yield f"{name} slots {min(3, len(set(part.readings[0].slots) - SOFT))}"

@@ -8,6 +8,7 @@ from bot.language.marking import away
 from bot.language.marking.marks import ANY_MARK, DAY, NAME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
+from bot.language.weighed.not_done import KIN
 
 _NOTHING_MORE = (
     f"$|{ANY_MARK.pattern}|[^一-鿿]|[了啦咯喽哒啊呀哈吧哦噢呗哇咧嘛呢噶吼]|先|一下|的(?:是|事|$|[，。]|{DAY})"
@@ -37,16 +38,37 @@ _IS_NOT_IT = {
     Intent.REVOKE: phrase("[挺很太真](?:麻烦|方便|费劲|简单)"),
     Intent.LOG_TALK: phrase("[，。 ](?:[他她](?:没[来在]|不在|[^，。]{2}去了)|是[^，。我]{2,4}找的)"),
     Intent.LOG_STUDY: phrase("[，。 ](?:结果)?没[学看读]成"),
-    Intent.VERIFY_ITEM: phrase("再定|[，。 ][得要]先"),
+    Intent.VERIFY_ITEM: phrase("再定|[，。 ][得要]先|我还?没(?:去|来得及)?[看查验](?![出到见])"),
     Intent.RETURN_ITEM: phrase("我[^，。]{0,3}没(?:空|时间|顾上)"),
 }
 _IS_BY_HIS_WORD = (Intent.APPROVE, Intent.REFUSE, Intent.LOG_TALK)
+_HIS_OWN = (Intent.CHECK_IN, Intent.LOG_STUDY, Intent.MAKE_UP, Intent.LEAVE)
+_HEADED_BY_ANOTHER = phrase(
+    f"(?:(?P<colleague>{NAME})(?:同志)?+(?![，：！ 好您你])|[我俺]?家?(?:{KIN}))(?P<rest>[^，。 ]+[，。 ].+)"
+)
+_HE_HIMSELF = phrase("(?:[我俺]|本人|自己)(?![旁边身这跟])")
+
+
+def _is_of_who_heads_it(said: Said, deed: Reading) -> bool:
+    """党建国不会扫码，人已经到了，签个到: a subject holds until another is named. Of a leave, kin are the reason."""
+    found = _HEADED_BY_ANOTHER.fullmatch(said.text)
+    if found is None or _HE_HIMSELF.search(found["rest"]):
+        return False
+    return said.speaker not in said.known() if found["colleague"] else deed.intent is not Intent.LEAVE
 
 
 def may_not_be_his(said: Said, deed: Reading) -> bool:
     """It is an order to others, somebody else's word, or taken back by the next clause."""
     if said.has(_FROM_ANOTHER) or (deed.intent in _IS_NOT_IT and said.has(_IS_NOT_IT[deed.intent])):
         return True
+    if (
+        deed.intent in _HIS_OWN
+        and {"name", "names"}.isdisjoint(deed.slots)
+        and _is_of_who_heads_it(said, deed)
+    ):
+        return True
+    if "item" in deed.slots and "name" not in deed.slots and _CALLS_ONE.match(said.text):
+        return True  # 李强，2号整改完成了
     called = _CALLS_ONE.match(said.text) if deed.intent in _IS_BY_HIS_WORD else None
     others = set(said.known()) - set(said.part(called[1]).known()) if called else set()
     return bool(others) and (
@@ -58,3 +80,11 @@ def may_be_talked_about(said: Said, deed: Intent) -> bool:
     """Its word is there, and nowhere goes on as it does where the deed is told."""
     ends = [one.end() for one in _ITS_WORD[deed].finditer(said.text)] if deed in _ITS_WORD else []
     return bool(ends) and not any(_GOES_ON_SO[deed].match(said.text, end) for end in ends)
+
+
+_EARLIER = phrase("上[回次]|之前|前[两几]天|(?<!刚才|刚刚)(?<=[一-鿿]{2})那[个条]")
+
+
+def is_of_an_earlier_one(correction: str) -> bool:
+    """上回巡逻那个我记岔了: it need not be the entry that he has just made."""
+    return _EARLIER.search(correction) is not None

@@ -22,6 +22,7 @@ from bot.language.exactly.narrowing import may_be_narrowed, narrowed
 from bot.language.exactly.no_such_branch import of_no_such_branch
 from bot.language.exactly.not_his_own import MAY_BE_FOR_OTHERS, not_his_own
 from bot.language.exactly.not_kept import may_be_of_nothing_kept, of_nothing_kept
+from bot.language.exactly.one_duty import of_one_duty
 from bot.language.exactly.our_words import what_a_word_means
 from bot.language.exactly.points_given import MAY_GIVE_POINTS, points_given
 from bot.language.exactly.relaying import passed_on
@@ -79,7 +80,7 @@ class Closely:
         found = (told_to_a_row(self.marked(text), found) if MAY_TELL.search(text) else None) or found
         found = (told_anywhere(self.marked(text), found) if MAY_NAME_THEM.search(text) else None) or found
         if any(WORDS in one.slots for one in found.readings):
-            return replace(as_dictated(text, found), stands="", turned=False)
+            return replace(as_dictated(text, found), stands="", turned=False, left_out="")
         if MAY_BE_FOR_OTHERS.search(text) and (theirs := not_his_own(self.whole(text), found)) != found:
             return theirs
         if _WHETHER_IT_COUNTS.search(text) and any(one.intent is Intent.LOG_TALK for one in found.readings):
@@ -90,13 +91,14 @@ class Closely:
         is_shown = plainly.readings[0].intent in WRITES and plainly.question == shall_i(plainly.readings[0])
         is_shown = is_shown and not self.whole(text).puts_a_question
         plainly = replace(plainly, asked=None) if is_shown else plainly  # a card asks that, and tells more
-        return replace(self._of_all(plainly.stands, plainly), stands=plainly.stands, turned=plainly.turned)
+        found = self._of_all(plainly.stands, plainly)
+        return replace(found, stands=plainly.stands, turned=plainly.turned, left_out=plainly.left_out)
 
     def _of_all(self, text: str, plainly: Understanding) -> Understanding:
         point = of_all_branches(self.whole(text)) if may_be_of_all(text) else None
         point = point or by_its_point(text, plainly, self.whole) or those_who(text, plainly, self.whole)
         point = point or whether_it_arrived(text, self.whole) or of_notices(text)
-        point = point or what_a_word_means(text, plainly)
+        point = point or what_a_word_means(text, plainly) or of_one_duty(text, self.whole)
         point = point or urged_there(text, self.whole) or only_by_word_of_mouth(text, plainly, self.whole)
         point = point or of_all_as_well(text, plainly, self._part)
         if point is not None:

@@ -1,6 +1,6 @@
 """The days, lengths, people, meetings and items that a sentence names, and whether a reading holds them (sifting.py)."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date
 from typing import Any
@@ -71,12 +71,16 @@ def _same(said: Said, mark: str, deed: Deed) -> object:
 
 def is_in(readings: Sequence[Reading], one: Rival, said: Said) -> bool:
     """Whether a slot holds it."""
+    return bool(those_in(readings, [one], said))
+
+
+def those_in(readings: Sequence[Reading], named: Iterable[Rival], said: Said) -> list[Rival]:
     held = {value for reading in readings for value in _held(reading)}
-    return not held.isdisjoint(_forms(one, said))
+    return [one for one in named if not held.isdisjoint(_forms(one, said))]
 
 
 def is_in_slot(slot: str, readings: Sequence[Reading], one: Rival, said: Said) -> bool:
-    return any(reading.slots.get(slot) in _forms(one, said) for reading in readings)
+    return any(reading.slots[slot] in _forms(one, said) for reading in readings if slot in reading.slots)
 
 
 def _held(reading: Reading) -> Iterator[object]:

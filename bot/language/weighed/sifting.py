@@ -13,7 +13,7 @@ from bot.language.marking.marks import MarkKind
 from bot.language.marking.said import FRIDAY, Said
 from bot.language.phrase import phrase
 from bot.language.weighed.deeds import DEEDS, Deed
-from bot.language.weighed.rivals import NEEDED, Rival, is_in, is_in_slot, rivals
+from bot.language.weighed.rivals import NEEDED, Rival, is_in_slot, rivals, those_in
 from bot.language.weighed.weighing import Noticed, pieces, shipped, shown
 
 TABLE, BELONGS, STRAY = "rivals", "belongs", "stray"
@@ -42,7 +42,7 @@ def sifted(said: Said, intent: Intent, found: Sequence[Reading]) -> tuple[Said, 
     if not kinds or _is_a_list(kinds, found, said):
         return said, None
     everyone = [one for among in kinds for one in among]
-    taken = {one for one in everyone if is_in(found, one, said)}
+    taken = set(those_in(found, everyone, said))
     if not taken:
         return said, None
     weights = {
@@ -110,9 +110,10 @@ def noticed(
     text = shown(said)
     letter = text[one.places[0]]
     around = [word for at in one.places for word in _around(text, at)]
+    taken = those_in(found, among, said)
     facts = [
-        f"taken {is_in(found, one, said)} {len(among) > 1}",
-        f"all taken {all(is_in(found, other, said) for other in among)} {len(found) > 1}",
+        f"taken {one in taken} {len(among) > 1}",
+        f"all taken {len(taken) == len(among)} {len(found) > 1}",
         *(f"taken for {slot}" for slot in ("from", "to") if is_in_slot(slot, found, one, said)),
         *_place_among(text, one, among),
         *_place_to_the_deed(text, one, among, DEEDS[intent]),

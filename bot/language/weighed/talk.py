@@ -66,14 +66,19 @@ _WISHES = phrase(
 
 _PARTS_OR_LAUGHS = phrase(
     "^(?:(?:好[的嘞滴哒]?|行|成|嗯|哦|那|就|先这样|这样吧|放心|知道了|明白了|晓得了|(?:麻烦|辛苦|有劳)[你您]++|[多谢]谢[你您了啊哈]*+|早点?(?:休息|歇)[到着]?|回头(?:说|聊)"
-    "|我?(?:先|要|得|也)?(?:去)?(?:出车|开庭|忙|下班|吃饭|上庭|走)(?:去)?+|[哈啊呀哟啦了吧]|，| )+"
+    "|我?(?:先|要|得|也)?(?:去)?(?:出车|开庭|忙|下班|吃饭|上庭|走)(?:去)?+|没[啥有]?事儿?[了咧]|[哈啊呀哟啦了吧咧]|，| )+"
     "|(?:好的?|行|嗯|那|我们|咱们|，| )*(?:[明后]天|待会儿?|回头|到时候?|周[一二三四五])见|[哈嘿呵嘻]{2,})$"
 )
 
 
 def is_polite(text: str) -> bool:
     """Words that ask for no answer."""
-    said = clean(text).strip(" 。.，,~～！!").lower()
+    return are_polite(clean(text))
+
+
+def are_polite(words: str) -> bool:
+    """The same of words that are clean already."""
+    said = words.strip(" 。.，,~～！!").lower()
     polite = said in POLITE or not said or _WISHES.search(said) or _PARTS_OR_LAUGHS.match(said)
     return bool(polite) and not said.endswith(("吗", "咩", "不", "没", "？")) and not asks(said)
 

@@ -5,6 +5,7 @@ import zlib
 from array import array
 from bisect import bisect_left
 from collections.abc import Callable, Iterable, Sequence
+from functools import lru_cache
 from importlib.resources import files
 from itertools import accumulate
 from math import sqrt
@@ -28,11 +29,8 @@ _LETTERED = {
     **str.maketrans(f"{ascii_uppercase}\n", f"{ascii_lowercase}/"),
     **{code: ord(letter) for kind, letter in _LETTERS.items() for code in codes_of(kind)},
 }
-_BITS, _SHELF = 27, 15
-"""So many bits of a checksum are kept, and those that differ in so many last bits only stand on one shelf.
-
-One unknown feature in a thousand is taken for a known one, and counts as little as any one does; the tables are a seventh smaller for it.
-"""
+_SHELF = 15
+"""Keys that differ in so many last bits only stand on one shelf."""
 
 Noticed = tuple[list[str], list[str]]
 """Words and facts, as a table weighs them."""
@@ -61,6 +59,7 @@ class Table:
         self.fact: float = known["fact"]  # what a fact counts; all words together count one
         self.answers: tuple[str, ...] = tuple(known["answers"])
         self.bias: tuple[float, ...] = tuple(known["bias"])
+        self._room: int = known["room"]
         many = known["features"]
         gaps = bytearray(4 * many)
         for place in range(4):
@@ -71,7 +70,7 @@ class Table:
         self._steps = array("b", body[5 * many + self._starts[-1] :])
         self._nothing = sum(ZERO << 32 * at for at in range(len(self.answers)))
         self._shelves = array(
-            "I", (bisect_left(self._keys, at) for at in range(0, 1 + (1 << _BITS), 1 << _SHELF))
+            "I", (bisect_left(self._keys, at) for at in range(0, self._room + (1 << _SHELF), 1 << _SHELF))
         )
         self._word = _AtHand(self._looked_up).__getitem__
         self._fact = _AtHand(lambda fact: self._looked_up(f" {fact}")).__getitem__
@@ -97,12 +96,14 @@ class Table:
         return self._word(word) != 0
 
     def _sum(self, rows: Iterable[int]) -> list[int]:
-        lanes = sum(rows, self._nothing) ^ self._nothing
+        if len(self.answers) == 1:
+            return [sum(rows)]
+        lanes = sum(filter(None, rows), self._nothing) ^ self._nothing
         return memoryview(lanes.to_bytes(4 * len(self.answers), "little")).cast("i").tolist()
 
     def _looked_up(self, feature: str) -> int:
         """The weights of all answers in one long number, so that one addition adds them all."""
-        key = key_of(feature)
+        key = key_of(feature, self._room)
         end = self._shelves[(key >> _SHELF) + 1]
         at = bisect_left(self._keys, key, self._shelves[key >> _SHELF], end)
         if at == end or self._keys[at] != key:
@@ -113,8 +114,9 @@ class Table:
         return row
 
 
-def key_of(feature: str) -> int:
-    return zlib.crc32(feature.encode(errors="replace")) >> (32 - _BITS)
+def key_of(feature: str, room: int) -> int:
+    """Its checksum, as a number below `room`."""
+    return zlib.crc32(feature.encode("utf-8", "replace")) * room >> 32
 
 
 IN_USE: dict[str, Table] = {}
@@ -153,6 +155,7 @@ def shown(said: Said) -> str:
     )
 
 
+@lru_cache(64)
 def lettered(text: str) -> str:
     """The same of a marked text alone. A new line is a stroke."""
     return text.translate(_LETTERED)

@@ -23,7 +23,7 @@ from bot.language.marking.mood import (
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.weighed.not_done import KIN, PARTIES
-from bot.language.weighed.talk import is_polite
+from bot.language.weighed.talk import are_polite
 from bot.language.weighed.weighing import Table, bearings, pieces, shipped, shown
 
 TABLE = "intents"
@@ -42,7 +42,7 @@ _MANNERS = (
 )  # fmt: skip
 _JUDGED = (
     ("supposes", supposes), ("denies", denies), ("forwarded", forwarded), ("held back", held_back),
-    ("other business", of_other_business), ("polite", is_polite),
+    ("other business", of_other_business), ("polite", are_polite),
 )  # fmt: skip
 
 

@@ -1,0 +1,28 @@
+"""导出我的学习记录; 把我这一年的记录弄个表: everybody may have his own record as a file, and that is no branch's minutes."""
+
+from bot.language.intents import WRITES, Intent, Understanding
+from bot.language.marking.marks import BRANCH, NAME
+from bot.language.marking.said import Said, reading
+from bot.language.phrase import phrase
+
+OWN_FILE = "own_file"
+MAY_WANT_ONE = phrase("导|打印|打出|下载|[个张份成]表|表格|[个成]文件|电子版|(?i:excel)")
+_HIS_RECORD = phrase(
+    "(?:(?<![给帮替发])我|本人)(?:自己|个人|[今去全]年|这一?年来?|[0-9]{4}年|参加|所有|全部|的)*"
+    "(?:(?:学习|活动|组织生活|[出考]勤|请假|签到|志愿服务|培训)?的?(?:记录|明细)|学时|[出考]勤)"
+)
+_AS_A_FILE = phrase(
+    "(?<![不别])(?<!不[用要])(?:导(?:出|一?[下份]|给)|打印|打出来|下载|[弄做出整列发]成?[一个张份]+(?:表|文件|电子版|(?i:excel)))"
+)
+_WHO_MAY = phrase("谁|别人|领导|他们")
+
+
+def own_file(said: Said, read: Understanding) -> Understanding | None:
+    """None where anybody else is named, or something is to be done besides."""
+    intents = {one.intent for one in read.readings}
+    is_more = Intent.REFUSE_SECRET in intents or (read.asked is None and not WRITES.isdisjoint(intents))
+    of_others = said.first(NAME) or said.first(BRANCH) or _WHO_MAY.search(said.words)
+    if is_more or of_others or len(intents) > 1:
+        return None
+    is_wanted = _HIS_RECORD.search(said.words) and _AS_A_FILE.search(said.words)
+    return Understanding((reading(Intent.QUERY_OWN, what=OWN_FILE, year=said.year()),)) if is_wanted else None
