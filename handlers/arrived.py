@@ -8,7 +8,7 @@ from bot.affairs.notices_in_words import LATELY
 from bot.chat import Reply
 from bot.conversation import set_aside, waiting
 from bot.conversation.router import Message, Router
-from bot.conversation.spoken_of import receipt_of_the_last_sent
+from bot.conversation.spoken_of import receipt_of_the_last_sent, shown_before_the_notice
 from bot.ground.clock import ZONE
 from bot.language.context import replies
 from bot.language.exactly.arrived import ARRIVED, FOR_HIM, NOTICE_ARRIVED
@@ -69,7 +69,8 @@ def notice_arrived(message: Message, work: Work) -> Reply:
     if replies.has_reminded(last):
         return Reply(f"您最近发的是提醒：{last.splitlines()[0]}谁看了、谁回了，我这里不知道。")
     meeting = announcements.meant(work, message.house, message.sender, message.at, None)
-    if meeting is not None and (sent is None or wording.what_and_when(meeting) in last):
+    is_newer = replies.has_planned(shown_before_the_notice(message, work))
+    if meeting is not None and (sent is None or is_newer or wording.what_and_when(meeting) in last):
         return Reply(announcements.how_it_stands(work, message.house, meeting, message.today))
     if sent is None:
         return Reply(f"最近{LATELY.days}天您没有让我发过通知。")

@@ -14,6 +14,7 @@ from bot.documents.exports import WHOLE, as_one, export
 from bot.documents.forms import FORMS
 from bot.domain.people import Role
 from bot.domain.refusal import NotAllowed
+from bot.language.exactly.own_file import OWN_FILE
 from bot.language.intents import Intent
 from bot.store.work import Work
 
@@ -48,6 +49,16 @@ def send_document(message: Message, work: Work) -> Reply:
     what = f"{wanted.time}{FORMS[name].title}"
     whose = documents[0].name.partition("_")[0] if len(documents) == 1 else WHOLE
     return Reply(_sent(f"{whose}{what}", documents), document=as_one(documents, f"{whose}{what}"))
+
+
+@routes.on(Intent.QUERY_OWN, title="导出我的记录", reads=True, about=OWN_FILE, in_group="表格已私信您。")
+def send_own_record(message: Message, work: Work) -> Reply:
+    """The same file as on his own page."""
+    from bot.documents import own_record  # brings xlsxwriter along, which a start can do without
+
+    year = min(int(message.slots.get("year", message.today.year)), message.today.year)
+    made = own_record.make(work, message.house, message.sender, year, message.today)
+    return Reply(_sent(f"您{year}年全年的个人记录", [made]), document=made)
 
 
 def _code(message: Message, work: Work) -> Reply:

@@ -104,7 +104,7 @@ def on_leave(message: Message, work: Work) -> Reply:
     so_far = (date(message.today.year, 1, 1), message.today) if message.says(Cue.EVER_ON_LEAVE) else None
     first, last = _of_the_next(message, work) or so_far or (message.today, message.today + AHEAD)
     if asked_of_him := _asked_why(message, work):
-        return _undecided(asked_of_him, wording.leave_and_whether_why)
+        return _undecided(asked_of_him, wording.leave_and_whether_why, are_all=message.alone)
     if "name" in message.slots:
         asked = _request(message, work) if period_of(message) is None else None
         return asked or _of_person(message, work, first, last)
@@ -361,13 +361,15 @@ def _joined(replies: Sequence[Reply]) -> Reply:
     return Reply("\n".join(reply.text for reply in replies), aside=aside)
 
 
-def _undecided(waiting: Sequence[Request], told: Callable[[Leave], str] = wording.leave) -> Reply:
+def _undecided(
+    waiting: Sequence[Request], told: Callable[[Leave], str] = wording.leave, *, are_all: bool = True
+) -> Reply:
     """有谁请假还没批的: what waits for the one who asks."""
     if not waiting:
         return Reply("没有等您批准的请假。")
     lines = [f"{one.person.name}：{told(one.leave)}" for one in waiting[:NAMES]]
     how = f"同意请回复“批准{waiting[0].person.name}请假”。"
-    counts = f"还没批的请假{len(waiting)}条"
+    counts = f"还没批的请假{len(waiting)}条" if are_all else "还没批的请假"
     return Reply("\n".join([f"{counts}：", *lines, how]), aside=f"{counts}，名单已私信您。")
 
 

@@ -31,6 +31,7 @@ def there_or_not(message: Message, alone: Understanding, said: Said, work: Work)
     if slipped == "签" and first.intent is Intent.CHECK_IN and alone.asked is None:
         return Understanding((reading(Intent.OTHER, kind="mistake"),))
     is_lost = alone.asked is not None or first == Reading(Intent.OTHER)
+    is_lost = is_lost or (slipped == "搞" and first.slots.get("kind") == "mistake")
     if slipped not in ("", "批") and is_lost and last_own(message, work, JUST) is not None:
         return Understanding((reading(Intent.OTHER, kind="wrong" if slipped in "搞弄" else "mistake"),))
     return _after_all_not(message, said, work) if first == Reading(Intent.OTHER) else None

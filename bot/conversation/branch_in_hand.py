@@ -73,7 +73,7 @@ def on_his_round(message: Message, alone: Understanding, said: Said, work: Work)
     if (
         named
         and on_site.goes_to_a_branch(said)
-        and first.intent in (Intent.OPEN_INSPECTION, Intent.QUERY_MISSING)
+        and first.intent in (Intent.OPEN_INSPECTION, Intent.QUERY_MISSING, Intent.CHECK_IN, Intent.OTHER)
     ):
         return noted(f"好的，{named}。查到问题或要评分，直接说就行。")
     is_of_none = said.first(BRANCH) is None and not said.names_own_branch()

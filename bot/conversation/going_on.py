@@ -9,6 +9,7 @@ from bot.conversation.spoken_of import shown_last
 from bot.domain.activity import Event
 from bot.language.context import replies
 from bot.language.context.following_up import by_their_place, names_a_place
+from bot.language.exactly.addressing import TO
 from bot.language.intents import Intent, Reading, Slots, Understanding
 from bot.language.marking.branches import ALL
 from bot.language.marking.cues import Cue
@@ -145,7 +146,7 @@ def going_on_with(message: Message, last: Reading, now: Reading) -> Reading:
 
 def _leaves_out_its_subject(message: Message, now: Reading) -> bool:
     if now.intent is Intent.NOTIFY:
-        named = {"names", "branch", "event", "date", "everybody"} & set(now.slots)
+        named = {"names", "branch", "event", "date", "everybody", TO} & set(now.slots)
         if message.says(Cue.URGES_THEM_ALL) or message.says(Cue.THOSE_SO_MANY):  # a day is then the term
             named -= {"everybody", "date"}
         return not named and not message.says(Cue.BRANCHES_THAT) and not _of_other_problems(message)

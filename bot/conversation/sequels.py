@@ -104,7 +104,7 @@ def of_the_exchange(message: Message, read: Understanding, work: Work) -> Unders
             return Understanding((again,))
         case Sequel.STANDS if said.says(Cue.MUST_HE) or _names_another(said, last):
             return None
-        case Sequel.THANKS if _is_answered_kindly(message, read) or _grants(message, read):
+        case Sequel.THANKS if _is_answered_kindly(message, read) or _grants(message, read) or said.time():
             return None
         case _:
             kind = Sequel.THANKS if meant is Sequel.AGAIN else meant

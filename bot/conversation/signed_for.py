@@ -1,7 +1,9 @@
 """Somebody says that others are there."""
 
+from bot.affairs import nudges
 from bot.affairs.meetings import expected
 from bot.affairs.today import on_now
+from bot.conversation.by_themselves import noted
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import shown_last
 from bot.domain import permissions
@@ -12,6 +14,7 @@ from bot.language.exactly.signing import (
     signed_in,
     signed_in_afterwards,
     signs_himself_in,
+    signs_in_all_but_these,
 )
 from bot.language.intents import SAID, Intent, Reading, Understanding
 from bot.language.marking.cues import Cue
@@ -70,6 +73,22 @@ def all_the_rest(message: Message, said: Said, work: Work) -> Understanding | No
         return None  # a group's leader speaks of his own
     which = {"event": now[0].event.value, "date": message.today, "group": now[0].group}
     return Understanding((reading(Intent.LOG_MEETING, **which, present="all", **{SAID: "除了请假的都到了"}),))
+
+
+def all_but_some(message: Message, said: Said, work: Work) -> Understanding | None:
+    """Those who would be reminded to sign in, without who is named or has asked for leave; a card shows them."""
+    by = message.sender
+    now = on_now(work, message.house, by, message.at) if by.offices and signs_in_all_but_these(said) else []
+    if len(now) != 1 or now[0].due is not None:
+        return None
+    missing = (one.person for one in nudges.not_checked_in(work, message.house, by, message.today))
+    away = {one.account for one in work.studies.pending_leaves(message.today, message.today, by.branch)}
+    names = [one.name for one in missing if one not in said.known() and one.account not in away]
+    if not names:
+        return noted("其他同志都已签到或请假，没有要补签的。")
+    return Understanding(
+        (reading(Intent.CHECK_IN, names=names, event=now[0].event.value, date=message.today),)
+    )
 
 
 def _just_named(message: Message, said: Said, work: Work) -> list[str]:

@@ -69,7 +69,7 @@ from bot.conversation.record_named import of_one_of_several
 from bot.conversation.repeating import for_the_next
 from bot.conversation.router import Message
 from bot.conversation.same_branch import of_somebody_there
-from bot.conversation.signed_for import after_the_session, all_the_rest, himself_at_least
+from bot.conversation.signed_for import after_the_session, all_but_some, all_the_rest, himself_at_least
 from bot.conversation.spoken_of import of_the_last_answer
 from bot.conversation.struck_out import to_be_voided, under_another_kind
 from bot.conversation.studied_otherwise import studied_otherwise
@@ -142,6 +142,7 @@ TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     _however_read(dues_are_in),
     _however_read(as_they_signed_in),
     _however_read(all_the_rest),
+    _however_read(all_but_some),
     _however_read(as_he_was_asked_to),
     as_it_was_planned,
     correction_taken_back,

@@ -25,6 +25,7 @@ class OwnWords:
 
 
 _LIST = "(?:检查|问题|整改)+(?:清单|通知)"
+_MAY_BE_DUES = phrase("[费缴钱]|^(?!.*(?:笔记|心得|材料|整改|问题|台账|总结|照片))")
 
 OWN_WORDS: Mapping[str, OwnWords] = {
     Intent.CHECK_IN: OwnWords(
@@ -43,7 +44,11 @@ OWN_WORDS: Mapping[str, OwnWords] = {
         to_write=(phrase("[补还顶]|[没冇缺落欠漏误假]|错过|回放|那[天周次]|上[周次]|[周期拜]五"),)
     ),
     Intent.OTHER: OwnWords(nothing_but=phrase(f"(?:{DAY}的?)?{EVENT}的事[儿情]?")),
-    Intent.LOG_MEETING: OwnWords(nothing_but=phrase("人都?[到来]?齐[了啦][哈啊。]*")),
+    Intent.LOG_MEETING: OwnWords(
+        nothing_but=phrase(
+            "人都?[到来]?齐[了啦][哈啊。]*|(?:(?:地点|主题)[^，。改换错不]{2,16}，){2}(?:全到|都到了)。?"
+        )
+    ),
     Intent.PLAN_MEETING: OwnWords(
         nothing_but=phrase(
             f"{DAY}的?{EVENT}(?:照[旧常])?[， ]?(?:老时间[、， ]?老地方|时间[、和]?地点都?(?:不变|照旧|[同跟和](?:{PERIOD}|上[次回])(?:一样)?))。?"
@@ -53,9 +58,10 @@ OWN_WORDS: Mapping[str, OwnWords] = {
         to_offer=phrase("[撤删消销错不没别掉回算废退]"),
         nothing_but=phrase(
             "(?:我[要想]?|麻烦|请|帮我)*(?:取消|撤销|撤回)(?:我的)?请假[了吧。]*|(?:我?(?:已经?)?回来了[，。 ]?)?销假[了。]*"
+            "|签到[点按]错了[， ]?撤[了销回掉]吧?。?"
         ),
     ),
-    Intent.LOG_DUES: OwnWords(phrase("[费缴钱]|^(?!.*(?:笔记|心得|材料|整改|问题|台账|总结|照片))")),
+    Intent.LOG_DUES: OwnWords(_MAY_BE_DUES),
     Intent.APPROVE: OwnWords(to_offer=phrase("[同批准可行好过允]|没问题|没意见|[A-Za-z]")),
     Intent.LOG_ACTIVITY: OwnWords(nothing_but=phrase("(?:我的?)?(?:承诺书已?交|承诺已?完成)了?。?")),
     Intent.MUTE: OwnWords(
@@ -120,7 +126,7 @@ OWN_WORDS: Mapping[str, OwnWords] = {
         phrase("^(?!.*(?<![不别没])(?:要的|还要|留着|照旧)[。！啊哈]*$)"),
         unless_clear=phrase("提醒|闹钟|[叫喊]我"),
     ),
-    "paid": OwnWords(unless_clear=phrase("费|废|钱|[块元]")),
+    "paid": OwnWords(_MAY_BE_DUES, unless_clear=phrase("费|废|钱|[块元]")),
     "own_pledge": OwnWords(
         phrase(
             "^(?!.*(?:大家|汇总|帮我[想写]|点评|(?:(?:完成|交)了|有了?新?进展了?)。?$|哪个来评|谁来评)).*(?:诺|创绩|先锋)"

@@ -3,7 +3,10 @@
 from bot.language.phrase import phrase
 
 _URGES = phrase("(?<![不别甭])(?<!不[用要必])催(?![过了得我]|[什啥])|(?<![别不])提醒(?!我|[过了])")
-_ITS_REQUEST = {"extension": phrase("延期|宽限"), "objection": phrase("异议|申诉")}
+_ITS_REQUEST = {
+    "extension": phrase("延期|宽限|^[^假异诉]*批(?:一?下)?(?:[0-9]+号[、和]?)+[吧。]*$"),
+    "objection": phrase("异议|申诉"),
+}
 _IS_A_NOTICE = phrase(
     "大家|支部(?!的)|支委|党员|批下来|除外|抓紧整改|下整改$|会提醒|比较急|下班前|：|不[许得准]"
 )

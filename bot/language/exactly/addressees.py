@@ -34,6 +34,7 @@ _BRANCHES = phrase(
     f"(?P<which>[^：。，]{{1,60}}?支部(?:[、和跟与及 ]?第?[0-9{CHINESE}]{{1,3}}党?支部)*)"
     f"(?:的?(?P<members>(?:全体|所有)?(?:党员|同志|人)们?)(?=[，： ]|$)|(?:的(?=书记|{_POSTS}))?{_WHO_OF_THEM})"
 )
+_ALL_BUT_THESE = phrase(f"[以之]外的(?:其[他余]|各|所有)?(?:党?支部的?)?{_WHO_OF_THEM}")
 _A_POST = phrase(_WHO_OF_THEM)
 _OF_EVERY_BRANCH = phrase(
     f"(?:[0-9]{{2,3}}个党?支部的?|(?=(?:书记|{_POSTS})们))(?=书记|{_POSTS}){_WHO_OF_THEM}"
@@ -130,6 +131,9 @@ def _of_the_organ(words: str, at: int, said: Said) -> tuple[Values, int] | None:
     named = _branches(found["which"], said) if found else None
     if found is None or named is None:
         return None
+    if others := _ALL_BUT_THESE.match(words, found.end()):
+        rest = said.branches.all_but(named)
+        return ({ONLY: rest, **_post(others)}, others.end()) if rest else None
     which: Values = {} if ALL in named else {ONLY: named}
     return {**which, **({TO: MEMBERS} if found["members"] else _post(found))}, found.end()
 

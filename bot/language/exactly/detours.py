@@ -7,6 +7,7 @@ from bot.language.choice.kinds import leaves_early
 from bot.language.choice.offering import shall_i
 from bot.language.exactly.doubts import not_held, why_away
 from bot.language.exactly.narrowing import narrowed
+from bot.language.exactly.side_by_side import of_each_named
 from bot.language.intents import WRITES, Asked, Intent, Reading, Understanding
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import NAME
@@ -41,7 +42,7 @@ def without_detour(said: Said, understanding: Understanding, read: Read) -> Unde
     """What is meant by it; None where that is what was read."""
     asked_about = why_away(said) or not_held(said)
     if asked_about is not None:
-        return Understanding((asked_about,))
+        return Understanding(of_each_named(said, asked_about))
     if _RESTORE.search(said.words):
         return Understanding((Reading(Intent.OTHER, {"kind": "restore"}),))
     if _is_a_service_ahead(understanding, said):

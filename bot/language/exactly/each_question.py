@@ -6,6 +6,7 @@ The weights cut where the halves look unlike; two questions of one kind they tak
 from collections.abc import Callable, Iterator
 
 from bot.language.intents import WRITES, Intent, PartSaid, Reading, Sure, Understanding
+from bot.language.marking.branches import A_SECRETARY
 from bot.language.marking.marks import BRANCH, DAY, EVENT, ITEM, NAME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
@@ -29,7 +30,6 @@ _LEANS_ON_THE_FIRST = phrase(
 )
 _OF_SOMEBODY = phrase(f"{NAME}|{BRANCH}")
 _OF_OTHERS = phrase("[我咱]|[哪几]家")
-_A_SECRETARY = phrase("(第?[0-9一二三四五六七八九十]{1,3}党?支部)的?书记")
 _OF_A_SESSION = phrase(f"{DAY}|{EVENT}")
 _TELLS_APART = ("what", "duty", "event", "state", "topic", "kind", "item", "indicator", "name", "names")
 
@@ -74,7 +74,7 @@ def _of_whom(said: Said, clauses: list[str]) -> list[str]:
     first, *others = clauses
     named = _OF_SOMEBODY.search(first)
     whom = named[0] if named else "我" if first.startswith("我") and not first.startswith("我们") else ""
-    if secretary := _A_SECRETARY.match(said.marks.plain(first)):
+    if secretary := A_SECRETARY.match(said.marks.plain(first)):
         whom = secretary[1]
     session = "".join(_OF_A_SESSION.findall(first))
     others = [

@@ -6,7 +6,7 @@ An answer that leaves out what was named is the answer to another question [talk
 import re
 from collections.abc import Callable, Mapping
 from dataclasses import replace
-from datetime import timedelta
+from datetime import date, timedelta
 
 from bot.domain.activity import Event
 from bot.domain.people import Office, Role
@@ -308,8 +308,15 @@ _STILL_TO_HOLD = phrase(f"{PERIOD}[^，。]{{0,8}}还(?:得|要|需要?|用)再?
 _CLOSED_ONES_TOO = phrase("销了?号的也|包括已?销|以前|之前查|老问题|历[次史]|查出过|出过")
 
 
+_DUE_THEN = phrase(f"({DAY}|{PERIOD})(?P<by>[之以]?前)?[内要就会将快]*(?:到期|截止)(?![吗了])")
+
+
 def _of_problems(said: Said, asked: Reading) -> Reading:
-    """销了号的也算"""
+    """销了号的也算; 今天到期的 are not overdue yet."""
+    then = None if "item" in asked.slots or said.says(Cue.OVERDUE) else _DUE_THEN.search(said.text)
+    if then and (due := said.aside().part(then[1]).span(Tense.FUTURE)):
+        due |= {"from": str(date.min)} if then["by"] or said.plain(then[1]).endswith(("底", "末")) else {}
+        return reading(asked.intent, **{**asked.slots, "state": "open", "due": due})
     ever = _CLOSED_ONES_TOO.search(said.words) and not {"state", "item"} & set(asked.slots)
     return reading(asked.intent, **asked.slots, state="all") if ever else asked
 

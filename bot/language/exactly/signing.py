@@ -9,7 +9,7 @@ from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
 LONGEST = 80
-_THERE = f"签{NUMBER}个|坐(?:在?这[儿里]?|在?我(?:旁边|边上)|一起|着|下)|在(?:这[儿里]?|现?场|会场|我(?:跟前|旁边|边上|身边)|[呢咯])|到(?:了|场|位|齐)|来了?|进来|签(?:上|到|一下|了|一?个到?)|到会|补签到?|打卡|报个?到|说[他她]去了"
+_THERE = f"[也都]在(?=[，。 ].*[给帮替][他她])|签{NUMBER}个|坐(?:在?这[儿里]?|在?我(?:旁边|边上)|一起|着|下)|在(?:这[儿里]?|现?场|会场|我(?:跟前|旁边|边上|身边)|[呢咯])|到(?:了|场|位|齐)|来了?|进来|签(?:上|到|一下|了|一?个到?)|到会|补签到?|打卡|报个?到|说[他她]去了"
 _MAY_BE = phrase(f"(?=.*(?:[到来在坐签卡]|记上)).{{4,{LONGEST}}}", re.DOTALL)
 _SIGNS_IN = phrase(
     f"(?>{NAME}|{DAY}|{PART}|{EVENT}|{_THERE}|(?:我们)?{NUMBER}(?:个|位|名)?(?:人|同志)?|[，。、！~ ]|同志|[和跟与]|还有|今天|刚刚?|现在|已经?|[都也全就]"
@@ -17,7 +17,7 @@ _SIGNS_IN = phrase(
 )
 _FOR_THEM = phrase(
     f"(?:(?<![别不用要能没])[给帮替][他她]们?(?:[俩仨]|{NUMBER}[个位]?人?)?|[，。 ]一[起块]儿?|[他她](?:们|{NUMBER})[^我别不没]{{0,10}}给)也?(?:都|补个?)?签(?:上|一?下|个?到|了|{NUMBER}[个下])?[子吧啊哈呗嗷。]*$"
-    f"|(?:[到来]了|说[他她]去了|在[这场我]|坐[着这]).*(?<![别不用要能没])[给帮替][他她]们?(?:[俩仨]|{NUMBER}[个位]?人?)?(?:登记|[记登报])(?:上|一?下|个?到|{NUMBER}下)[吧啊哈呗。]*$"
+    f"|(?:[到来]了|说[他她]去了|在[这场我]|[也都]在(?=[，。 ])|坐[着这]).*(?<![别不用要能没])[给帮替][他她]们?(?:[俩仨]|{NUMBER}[个位]?人?)?(?:登记|[记登报])(?:上|一?下|个?到|{NUMBER}下)[吧啊哈呗。]*$"
 )
 _IN_HIS_STEAD = phrase(
     f"(?<![别不能])(?:(?:代为|[代为替帮给]其)(?:补个?)?签|[替帮][他她]报个到|[给帮替]{NAME}也(?:补个?)?签(?:上|一?[下个]))"
@@ -93,3 +93,13 @@ def signed_in_afterwards(said: Said) -> list[str]:
         return []
     people = said.part(found["for"] or found["he"]).known()
     return [one.name for one in people] if set(people) == set(said.known()) else []
+
+
+_BUT_THEM = f"除了?{_THEM}(?:同志)?[以之]?外?[， ]?"
+_ALL_THE_OTHERS = "(?:剩下的?|其[他余]的?|还?没签到?的){1,2}(?:人|同志)?(?:你|[都全]|[帮给替](?:他们|我|忙)?){1,3}补?签(?:上|一下|到)吧?"
+_ALL_BUT = phrase(f"(?:{_BUT_THEM}{_ALL_THE_OTHERS}|{_ALL_THE_OTHERS}[， ](?:{_BUT_THEM}|{_THEM}除外))。?")
+
+
+def signs_in_all_but_these(said: Said) -> bool:
+    """除了高翔，没签到的都帮他们签上: where each of them is known."""
+    return _ALL_BUT.fullmatch(said.text) is not None and all(one.person for one in said.values(NAME))

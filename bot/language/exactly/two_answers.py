@@ -13,6 +13,7 @@ from bot.language.choice.offering import CARDS, shall_i
 from bot.language.exactly import gists
 from bot.language.exactly.addressing import TO
 from bot.language.intents import NONE_OF_THESE, WRITES, Asked, Intent, PartSaid, Reading, Sure, Understanding
+from bot.language.marking.branches import A_SECRETARY
 from bot.language.marking.marks import ANY_MARK, BRANCH, NAME, kind_of
 from bot.language.marking.mood import Mood, mood
 from bot.language.marking.said import Said
@@ -83,7 +84,7 @@ def in_two(
     if urges and _ONLY_URGES.match(halves[1].said.words):
         return whole  # 我的假还没批？催一下
     first, second = (half.said for half in halves)
-    texts = (first.words, said.marks.plain(_with_its_subject(second.text, first.text)))
+    texts = (first.words, said.marks.plain(_with_its_subject(second.text, first)))
     meant = [_not_unasked(read(text), plainly) for text in texts]
     meant[1] = replace(meant[1], readings=tuple(going_on(meant[1].readings, meant[0].readings, [])))
     parts = tuple(map(PartSaid, texts, meant))
@@ -208,11 +209,14 @@ def _of_half(name: str, half: Half) -> Iterator[str]:
     )
 
 
-def _with_its_subject(second: str, first: str) -> str:
+def _with_its_subject(second: str, before: Said) -> str:
     """三支部整改交了没，书记是谁"""
-    second = _GOES_ON.sub("", second)
-    if re.search(f"{BRANCH}|{NAME}|我", second) or re.search(NAME, first):
+    first, second = before.text, _GOES_ON.sub("", second)
+    if re.search(f"{BRANCH}|{NAME}|我", second):
         return second
+    if re.search(NAME, first):
+        secretary = A_SECRETARY.match(before.words) if before.asks else None
+        return secretary[1] + second if secretary else second
     branch = re.search(BRANCH, first)
     return (
         branch[0] if branch else "我" if _OF_ONESELF.match(first) and mood(second)[0] is Mood.QUESTION else ""

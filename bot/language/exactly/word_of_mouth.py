@@ -29,7 +29,8 @@ def only_by_word_of_mouth(
     is_a_fault = any(one.intent is Intent.ADD_FINDING for one in read.readings)
     if is_a_fault and len(read.readings) == 1 and _PRAISES.search(text) and not _BLAMES.search(text):
         return Understanding((reading(Intent.OTHER, kind=PRAISE),))
-    if not is_a_fault or not _NOT_ISSUED.search(text) or _SOME_IS_ISSUED.search(text):
+    may_be_one = is_a_fault or ("口头" in text and read.readings[0].intent is Intent.OTHER and "问题" in text)
+    if not may_be_one or not _NOT_ISSUED.search(text) or _SOME_IS_ISSUED.search(text):
         return None
     branches = branches_named(whole(text))
     if len(branches) > 1:

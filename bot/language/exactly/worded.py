@@ -175,7 +175,8 @@ def _note(said: Said, readings: Readings) -> Readings:
     if _ONLY_TO_BE_REPORTED.fullmatch(note) and (done := said.words.partition(f"，{note}")[0]) != said.words:
         return (_with(one, {"note": done}),)
     first, *more = str(one.slots.get("note", "")).split("，")
-    if reminds and more and note and note in "，".join(more) and _follows_the_wish(said, first):
+    ends_there = (note and note in "，".join(more)) or _THEN_A_REMARK.fullmatch(note)
+    if reminds and more and ends_there and _follows_the_wish(said, first):
         return (_with(one, {"note": first.rstrip("哈啊呀吧哦")}),)  # not what is said beside it
     if reminds and note.endswith(("还有", "和", "跟", "以及")):
         return readings
@@ -190,6 +191,7 @@ _ONLY_TO_BE_REPORTED = phrase(
 )
 
 
+_THEN_A_REMARK = phrase("[^，]+[哈啊呀吧哦]，[^，还也再把别]+了")
 _ONLY_LEADS_IN = phrase("^(?:[一下哈啊]|记得|这个)|(?:事[儿情]?|说|[问讲]一?下)$")
 
 

@@ -2,6 +2,7 @@
 
 import re
 from collections import Counter
+from collections.abc import Container
 
 from bot.domain.people import Roster
 from bot.language.marking.marks import MarkKind, Marks
@@ -18,9 +19,11 @@ _BRANCH = phrase(
 _EVERY = phrase(
     "(?:全院|全机关)?(?:的)?(?P<which>还有(?:几|多少)个|哪些个?|哪几个|哪几家|哪个|几个|多少个?)?(?(which)"
     "|(?:各个?|所有的?|全部的?|全体|每个|每一个))党?支部"
-    rf"|全院(?:支部)?(?=[排得都的哪几谁])|全院党?支部|(?<![{CHINESE}\d庭局室队处心休干党])党?支部(?=(?:都|还)?(?:有|是)(?:哪(?![位]|[个些]人)|几个(?!人)))"
+    rf"|全院(?:支部)?(?=[排得都的哪几谁]|党费|补学|谈[心话])|全院党?支部|(?<![{CHINESE}\d庭局室队处心休干党])党?支部(?=(?:都|还)?(?:有|是)(?:哪(?![位]|[个些]人)|几个(?!人)))"
 )
 """哪些支部 keeps its question word, or the sentence would no longer be seen to ask."""
+A_SECRETARY = phrase("(第?[0-9一二三四五六七八九十]{1,3}党?支部)的?书记")
+"""One mark, of a person; what is asked next is of his branch."""
 _OWN = phrase("(?:我们|咱们|咱|俺们?|我|本|自己)(?:的|这个|这)?党?支部")
 _A_NUMBER = phrase(f"[0-9]{{1,2}}|[{CHINESE}]{{1,3}}")
 _BARE = phrase(
@@ -29,6 +32,7 @@ _BARE = phrase(
 )
 _IN_A_ROW = phrase(
     f"(?<![周期拜{CHINESE}])[{CHINESE}]{{1,3}}(?=(?:[、和跟]第?[{CHINESE}]{{1,3}}){{1,6}}党?支部)"
+    "|(?<![0-9.月])[0-9]{1,2}(?=(?:、[0-9]{1,2}){1,8}支部和[0-9])"
 )
 """第十三、第十九党支部: the word is said once for all."""
 _FROM_TO = phrase(
@@ -106,6 +110,9 @@ class BranchNames:
             )
 
         return text if marks.has(MarkKind.BRANCH) else _BARE.sub(each, text)
+
+    def all_but(self, named: Container[str]) -> list[str]:
+        return [one for one in dict.fromkeys(self._by_stem.values()) if one not in named]
 
     def called(self, stem: str) -> str | None:
         """十一, without 支部."""

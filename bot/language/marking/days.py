@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import date, timedelta
 from enum import Enum
+from functools import lru_cache
 from itertools import islice
 
 from bot.domain.calendar import WorkCalendar
@@ -79,9 +80,9 @@ class Day:
             return monday(today) + timedelta(days=7 * self.week + self.weekday - 1)
         if self.weekday is not None:
             return nearest_weekday(today, self.weekday, tense)
-        return self._of_calendar(today, tense)
+        return _of_calendar(self, today, tense)
 
-    def _of_calendar(self, today: date, tense: Tense) -> date | None:
+    def of_calendar(self, today: date, tense: Tense) -> date | None:
         day = self.day if self.day is not None else LAST
         if self.month_shift is not None:
             year, month = shifted_month(today, self.month_shift)
@@ -97,6 +98,10 @@ class Day:
         candidates = [_date(year, month, day) for year, month in months]
         fitting = [one for one in candidates if one is not None and one.isoweekday() == self.checked]
         return _nearest(iter(fitting), today, tense) or _nearest(iter(candidates), today, tense)
+
+
+_of_calendar = lru_cache(256)(Day.of_calendar)
+"""The same day of a message is looked at dozens of times."""
 
 
 def _nearest(candidates: Iterator[date | None], today: date, tense: Tense, ahead: int = 0) -> date | None:

@@ -79,7 +79,8 @@ def day_by_day(said: Said, as_read: Understanding, read: Read) -> Understanding 
     days = {one.slots.get("date") for one in as_read.readings}
     if (
         as_read.asked is None
-        and days == {str(one.day) for one in each if not one.is_listed}
+        and days == {str(one.day) for one in each}
+        and not any(one.is_listed for one in each)
         and not said.has(_NOT_DONE)
     ):
         return None

@@ -49,6 +49,8 @@ TOLD_APART_BY: Mapping[Intent, tuple[re.Pattern[str], ...]] = {
 """What such a clause begins with. One that begins otherwise gives a reason: 2号申请延期，李娜还没弄完."""
 _MORE_TIME_FOR_IT = phrase(f"[{PAUSE}](?:想|要|只好|只能)?申请延")
 """2号还差孙涛的，16号来不及，申请延期: that it is not done is the reason."""
+_HEAD_IT = phrase(f"{NAME}(?:[、和跟]?{NAME})*")
+_ANYBODY = phrase(f"{NAME}|[我俺]|本人|自己|{_THE_REST}")
 _ANOTHER_SESSION = phrase(f"({DAY}|{PERIOD})(?:的|那[次回场个])(?![假补])")
 
 
@@ -71,6 +73,12 @@ def without_what_is_left_aside(said: Said) -> tuple[str, list[str]] | None:
         if re.search(f"(?<![\\d上下]){re.escape(who)}", words):
             return None
     return words, aside
+
+
+def still_of_them(said: Said, aside: list[str]) -> str:
+    """孙涛这周照常，下周五请假: who heads the words that go, where those that are left name nobody."""
+    heads = _HEAD_IT.match(said.text) if said.text.startswith(aside[0]) else None
+    return said.marks.plain(heads[0]) if heads and not _ANYBODY.search(said.text, heads.end()) else ""
 
 
 def _subject(text: str) -> re.Match[str] | None:

@@ -25,6 +25,7 @@ from bot.language.pruning.left_aside import (
     TOLD_APART_BY,
     TOLD_BY_ITS_NUMBER,
     one_by_name,
+    still_of_them,
     without_what_is_left_aside,
 )
 from bot.language.pruning.not_this_time import as_it_is_now
@@ -305,6 +306,8 @@ def _of_the_others(said: Said, as_said: Understanding, read: Read) -> Understand
         return None
     words, aside = found
     anew = read(words)
+    if _intents(anew) <= _ONES_OWN and (whose := still_of_them(said, aside)):
+        return replace(read(whose + words), stands=whose + words, turned=True)
     if _is_of_all(anew, words) and len(aside) == 1 and (excepted := one_by_name(said, aside[0])):
         return replace(
             anew,
@@ -337,6 +340,7 @@ def _of_the_others(said: Said, as_said: Understanding, read: Read) -> Understand
     )
 
 
+_ONES_OWN = frozenset({Intent.LEAVE, Intent.MAKE_UP, Intent.LOG_STUDY, Intent.CHECK_IN, Intent.REVOKE})
 _HE_WILL_LOOK = phrase("我")
 """4号可以了，我明天去现场看看再定 names no other problem."""
 

@@ -19,7 +19,10 @@ DUTIES: tuple[tuple[str, re.Pattern[str]], ...] = (
     ("training", phrase("培训")),
     (
         "make_up",
-        phrase("补学|补课|补的?课|没补(?!登|录|记|签)|欠着?课|(?:课|学习)[^，。]{0,5}补(?:了[没吗]|没补)"),
+        phrase(
+            "补学|补课|补的?课|没补(?!登|录|记|签)|欠着?课|(?:课|学习)[^，。]{0,5}补(?:了[没吗]|没补)"
+            "|^[^，。登录记签会号条料日]{1,12}补了(?:没有?|吗)？?$"
+        ),
     ),
     ("leave", phrase("请(?:了|过|的)?假|休假|病假|事假|的假(?![期日的])|假条|的批了?[没吗]")),
     ("inspection", phrase("检查(?!组|出|发现|[快就马上]*要开始)|没被?查(?:[到过]|$)")),
@@ -35,10 +38,12 @@ OF_SESSIONS = frozenset({"leave", "make_up"})
 _BRANCHES = phrase(
     "(?:哪|几)(?:些|几|个|家)?(?:个|家)?支部|哪几家|各(?:个)?支部|(?:没|未|剩|差|逾期)[^，。？]{0,10}(?<![我本咱们])支部(?!的|谁|还|都|里)"
 )
+_BUT_THOSE_ON_LEAVE = phrase("(?<=，)请[了过]?假的(?:人|同志)?就?(?:不用?算|别算|除外)")
 
 
 def duty_named(words: str) -> str | None:
     """The duty that the words name, by its code; None where they name none."""
+    words = _BUT_THOSE_ON_LEAVE.sub("", words)
     return next((code for code, pattern in DUTIES if pattern.search(words)), None)
 
 

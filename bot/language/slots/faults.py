@@ -24,6 +24,7 @@ _OF_THEM_ALL = phrase("[都均全][^，。；]*")
 def each_with_its_own(said: Said, found: Sequence[Found], by_rules: Sequence[Reading]) -> tuple[Reading, ...]:
     """As the rules have them, in other words, where both count alike; and where they have told apart what the weights take for one."""
     found = [_with_its_neighbours(said, one, found) for one in found]
+    found = [each for one in found for each in _of_each_thing(said, one)]
     faults = words_of(found, Free.FAULT)
     known = [one.slots.get("text", "") for one in by_rules]
     if not faults or any(sum(bool(one) and one in fault for one in known) > 1 for fault in faults):
@@ -72,6 +73,20 @@ def _with_its_neighbours(said: Said, fault: Found, all_found: Sequence[Found]) -
     if (start, end) == (fault.span.start, fault.span.end):
         return fault
     return Found(Span(Free.FAULT, start, end), without_numbers(said.plain(said.text[start:end])))
+
+
+_A_THING_AT_FAULT = (
+    "[^，。还也都且又]{2,6}(?:记录|笔记|台账|材料|表|栏)(?:不规范|不[齐完]?[全整]|缺失|未更新)"
+)
+_TWO_THINGS = phrase(f"({_A_THING_AT_FAULT})，({_A_THING_AT_FAULT})")
+
+
+def _of_each_thing(said: Said, fault: Found) -> list[Found]:
+    """会议记录不规范，学习笔记缺失: each is put right by itself."""
+    both = _TWO_THINGS.fullmatch(said.text, fault.span.start, fault.span.end)
+    return (
+        [Found(Span(Free.FAULT, *both.span(at)), said.plain(both[at])) for at in (1, 2)] if both else [fault]
+    )
 
 
 _EXPLAINS = "比如|例如|看不出|连(?!续)|但|却|甚至|导致|只[写有记]|明显"

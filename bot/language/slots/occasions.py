@@ -80,7 +80,7 @@ def each_occasion(said: Said, as_read: Understanding) -> Understanding | None:
         return None
     if any("name" in one.slots for one in as_read.readings) or said.in_its_mood().asks:
         return None
-    occasions = list(_occasions(said))
+    occasions = _without_their_heading(said, list(_occasions(said)))
     if not 1 < len(occasions) <= MOST or not all(_is_ahead(said, one) for one in occasions):
         return None
     if any(one.day is None for one in occasions[1:]) and not said.has(_IS_APART):
@@ -145,6 +145,15 @@ def _occasions(said: Said) -> Iterator[_Occasion]:
             day = None
         last = day or last
         yield _Occasion(day, event, found.start(), found.end())
+
+
+def _without_their_heading(said: Said, occasions: list[_Occasion]) -> list[_Occasion]:
+    """8号和15号都请假，8号开庭，15号看病: first listed, then told one by one."""
+    half = len(occasions) // 2
+    listed, told = occasions[:half], occasions[half:]
+    is_a_row = half > 1 and all(_AND.fullmatch(said.text, a.end, b.start) for a, b in pairwise(listed))
+    are_the_same = all(one.day for one in listed) and {one.day for one in listed} == {one.day for one in told}
+    return told if is_a_row and are_the_same else occasions
 
 
 def _friday(said: Said, week: int | None) -> date | None:
@@ -219,7 +228,9 @@ def _leave(
 def _tells_better(readings: Sequence[Reading], as_read: Understanding) -> bool:
     """Of a single one only the meeting is put right, which was taken from another clause."""
     if len(readings) > 1:
-        return as_read.asked is not None or _of_what(readings) != _of_what(as_read.readings)
+        now, then = ({one.slots.get("reason") for one in each} for each in (readings, as_read.readings))
+        are_others = _of_what(readings) != _of_what(as_read.readings)
+        return as_read.asked is not None or are_others or len(now - {None}) > len(then)
     (one,), (before, *more) = readings, as_read.readings
     is_of_that_day = not more and "date" in one.slots and one.slots["date"] == before.slots.get("date")
     return is_of_that_day and before.slots.get("event") not in (
