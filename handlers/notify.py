@@ -181,7 +181,8 @@ def _to_hold(message: Message, work: Work, event: Event | None) -> Reply | Propo
         work, message.house, by, [one for one in people if one is not None], event, today
     )
     if not found:
-        return _a_word_instead(message, work, "没有欠着的签到、补学、整改和小组会。")
+        is_known = all(one and permissions.may_read_records(by, one, today) for one in people)
+        return _a_word_instead(message, work, "没有欠着的签到、补学、整改和小组会。" if is_known else "")
     found = nudges.not_yet_sent(work, message.house, found, "meeting", message.at)
     if not found:
         return Reply(_told(message, 0))

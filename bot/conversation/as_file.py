@@ -5,11 +5,12 @@ from bot.conversation.router import Message
 from bot.conversation.spoken_of import shown_before_the_notice, shown_last
 from bot.domain import permissions
 from bot.language.context import replies
+from bot.language.exactly.own_file import OWN_FILE, only_wants_a_file
 from bot.language.exactly.which_file import going_on, spoken_of
 from bot.language.intents import Intent, Reading, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.problem_cues import ProblemCue
-from bot.language.marking.said import Said
+from bot.language.marking.said import Said, reading
 from bot.store.work import Work
 
 _OF = {
@@ -63,6 +64,9 @@ def as_file(message: Message, understanding: Understanding, work: Work) -> Under
 
 def another_file(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
     """It goes on from the file that he has just got, or from what he has just asked [decision 110]."""
+    if only_wants_a_file(said) and (last := asked_last(message, work)) and last.intent is Intent.QUERY_OWN:
+        since = last.slots.get("period", {}).get("from")
+        return Understanding((reading(Intent.QUERY_OWN, what=OWN_FILE, year=since and int(since[:4])),))
     if not (message.sender.offices or message.sender.roles) or not alone.readings or message.tap:
         return None
     shown, by = shown_before_the_notice(message, work), message.sender

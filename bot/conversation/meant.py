@@ -22,6 +22,8 @@ from bot.store.work import Work
 
 ANSWERS = 3
 """So many answers back a pronoun reaches."""
+MANY = 4
+"""A list of more branches hides the answers before it."""
 _SHOWN_FIRST = frozenset({Intent.NOTIFY, Intent.MAKE_UP, Intent.LEAVE, Intent.LOG_TALK, Intent.LOG_ACTIVITY})
 _WHO = ("name", "names", "branch", "branches", ONLY)
 
@@ -89,6 +91,8 @@ def _spoken_of(message: Message, word: Pronoun, work: Work) -> Iterator[list[str
         branches = _in(text, [one.name for one in message.roster.branches])
         if word.may_be_branches and message.sender.roles and len(branches) > 1:
             yield branches
+            if len(branches) > MANY:
+                return
         people = (
             one
             for one in message.roster.people

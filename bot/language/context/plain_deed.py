@@ -250,7 +250,7 @@ _HAS_BEEN = phrase("没有?(?:参加|[去来])成")
 _FOR_SOMEBODY = phrase("替(?!我)[^，。 ]{2,3}请")
 _OF_OTHER_DAYS = phrase(
     f"(?:元旦|春节|冬至|过年|国庆)[^，。]{{0,3}}那|说错了是{PERIOD}|连着{NUMBER}次|连[着续]?请{NUMBER}[次回]|以后每|{EVENT}我?照常"
-    f"|不用你?再?登记|{DAY}的我已经到了"
+    f"|不用你?再?登记|{DAY}的我已经到了|除外"
 )
 """The day, or that it is a leave from ours at all, hangs on words that are not read."""
 

@@ -163,6 +163,8 @@ def _is_wanted(one: Reading, sure: Sure, said: Said) -> bool:
         return False
     if one.intent is Intent.ADD_FINDING:
         return tells_a_fault(one)
+    if one.intent is Intent.LEAVE and "name" not in one.slots and said.text.startswith(("他", "她")):
+        return False
     if one.intent in _OF_A_DAY and (not said.names_a_day() or not {"date", "from"} & set(one.slots)):
         return False
     if one.intent is Intent.NOTIFY and _OF_THE_MATTER.search(said.words) and WORDS not in one.slots:

@@ -23,6 +23,7 @@ _NOT_I_BUT = phrase(f"(?P<first>补[学课]的)?不是我[， ]*是{_WHO}(?(firs
 _FOR_HIM = phrase(f"[给帮替]{_WHO}{_OF_IT}(?:登记|记)(?:一?[下个]|上)?{_OF_IT}补[学课]")
 _HE_TAUGHT_THEM = phrase(f"我给{_WHO}补了{_OF_IT}(?<=课)")
 _NAMED_BEFORE = phrase(f"^({NAME})([^{NAME[1:-1]}]*[给帮替])[他她]")
+_OF_THAT_DAY = phrase(f"{DAY}(?=(?:的|那次的?)补学)")
 _HE_TOO = phrase(f"{NAME}(?=也补[学完上]?了)")
 _CLAUSE = phrase("[^，。；！？\n]+？?")
 
@@ -53,11 +54,15 @@ def made_up_by_others(said: Said) -> list[Reading]:
     found = found or put_right
     if found is None:
         return []
-    of_it = said.text if put_right else found[0]
+    of_it = (
+        said.text
+        if put_right
+        else found[0] + "".join(_OF_THAT_DAY.findall(said.text)[:1] if len(said.known()) == 1 else ())
+    )
     missed = said.part(re.sub(DAY, lambda day: _unless_just_now(said, day[0]), of_it))
     on = missed.session_day(missed.event(), Tense.PAST)
     people = said.part(found["who"] + "".join(_HE_TOO.findall(said.text))).known()
-    others = [one for one in people if one != said.speaker]
+    others = [one for one in dict.fromkeys(people) if one != said.speaker]
     return [reading(Intent.MAKE_UP, name=one.name, date=on, event=missed.event_code()) for one in others]
 
 

@@ -26,3 +26,13 @@ def own_file(said: Said, read: Understanding) -> Understanding | None:
         return None
     is_wanted = _HIS_RECORD.search(said.words) and _AS_A_FILE.search(said.words)
     return Understanding((reading(Intent.QUERY_OWN, what=OWN_FILE, year=said.year()),)) if is_wanted else None
+
+
+_ONLY_THAT = phrase(
+    "(?:这个|能不能|能|可以|[给帮发]我|有没有|有|[弄做导发来]|[成个份出])*(?:(?i:excel)|表格?|电子版|文件|导出)(?:给我|一下|[版的吗么不吧来？。])*"
+)
+
+
+def only_wants_a_file(said: Said) -> bool:
+    """有excel吗: of whatever he has just seen."""
+    return _ONLY_THAT.fullmatch(said.words) is not None

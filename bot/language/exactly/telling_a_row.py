@@ -25,6 +25,7 @@ _SENDS_A_NOTICE = phrase(
     "^(?:[那就请你您再， ]|麻烦|[帮替]我|帮忙){0,6}[给向]([^，。：]{2,24}?)[发补][一个条]{0,2}通知[，：。 ]+"
 )
 """给各支部书记发个通知，…: what follows is dictated."""
+_ASKS_OF_ALL = phrase("发[一个条]{0,2}通知，?[让叫请](?=大家)")
 _WHO_THEY_ARE = phrase("[^：，。]{2,10}的(?=[^：]{2,40}：)|[^：，。、和]{1,5}支部(?=[^：部]{2,12}：)")
 """还没交党费的刘洋、张明：…; 三支部张华：…"""
 _THE_OTHERS = phrase("^其[他它余]的?(?:人|同志|党员|(?=(支部)))")
@@ -48,7 +49,7 @@ ENOUGH = 3
 
 def told_to_a_row(said: Said, read: Understanding) -> Understanding | None:
     """None where it is not put so, or is a plan, a leave, or a reminder in our own words."""
-    asked = _TELL.fullmatch(_SENDS_A_NOTICE.sub(r"通知\1：", said.words))
+    asked = _TELL.fullmatch(_SENDS_A_NOTICE.sub(r"通知\1：", _ASKS_OF_ALL.sub("通知", said.words)))
     if asked is None or any(one.intent in _HAS_ITS_OWN_WAY for one in read.readings):
         return None
     rest, first = _behind_the_verb(asked), read.readings[0]

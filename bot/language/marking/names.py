@@ -161,7 +161,7 @@ class Directory:
         text = branch.mark_leaders(text, marks) if "组长" in text or "正副" in text else text
         text = branch.mark_groups(text, marks) if "组的" in text else text
         if marks.has(MarkKind.NAME):
-            text = _TITLE_BESIDE.sub(lambda found: found[1] or found[2], text)
+            text = _TITLE_BESIDE.sub(lambda found: _without_his_title(found, marks), text)
         if _SPOKEN_HINT.search(text):
             text = _SPOKEN.sub(lambda found: self._spoken(found, speaker, marks), text)
         return text
@@ -219,3 +219,11 @@ class Directory:
         if name not in self._branches:
             self._branches[name] = Colleagues(self._members[name])
         return self._branches[name]
+
+
+def _without_his_title(found: re.Match[str], marks: Marks) -> str:
+    """告诉组长何晓燕晚点来: who holds no office is not the one who is to be told."""
+    person = marks.value(found[2]).person if found[2] else None
+    is_told = found.string.endswith(("告诉", "转告"), 0, found.start())
+    is_another = is_told and person is not None and not (person.offices or person.roles)
+    return found[0] if is_another else found[1] or found[2]

@@ -161,6 +161,7 @@ def _by_clause(said: Said, events: Sequence[re.Match[str]]) -> list[Said]:
 _WILL_COME = phrase(
     f"(?:^|(?<=[，。； ]))[^，。； 不没假]*(?:{DAY}|{EVENT}|(?<![开庭])会)[^，。； 不没假]{{0,3}}(?:(?:照常|正常|能|可以|会|我)(?:来|去|到|参加)|没问题)的?(?:[，。； ]|$)"
     f"|(?<=[，。； ]){EVENT}我?能赶得?(?:上|回来?)。?$"
+    f"|^{DAY}的?我?(?:到|来|参加)了[，。； ](?={DAY}|{PERIOD})"
 )
 """这周的学习我照常来，下周的请假"""
 
@@ -258,8 +259,15 @@ _INSTEAD = phrase(
 )
 
 
+_ALL_BUT_ONE = phrase(f"除了(?:{DAY}的?)?{EVENT}[^也还假]*都[^，。]*(?:假|不了)")
+"""除了支委会，下周的都请假: the one meeting that it names is the one that he comes to."""
+
+
 def leave(said: Said) -> Reading:
     """Whose, when, of what and why."""
+    if said.has(_ALL_BUT_ONE):
+        said.ask("请问是哪一天、什么活动请假？要参加的不用说。")
+        return reading(Intent.LEAVE, name=_who(said)[0], reason=_last_reason(said))
     event = said.event()
     slots = when(said, event is not None and event.event is Event.FRIDAY_STUDY)
     who, unknown = _who(said)

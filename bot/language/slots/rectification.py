@@ -41,7 +41,7 @@ _DONE = phrase(
     "|了(?=$|[，。；]))|(?:已经?|都|全部?|也|均|刚|今天|昨天)?(?:改|弄|补|做|办|搞|处理|解决|落实|修|装|贴|挂|钉|买"
     "|配|完善|纠正|整|换|签|开|上|填|建|交|归档|重做|整理|补签|补录|补齐|理)(?:[好完齐上正掉]|到位|妥当?|完毕|清楚"
     "|完成|过来)了?(?!整改)"
-    "|已(?:经)?(?:全部|全都|都|均|基本)?(?:更换|换|购置|添置|购买|安装|张贴|悬挂|修复|修好|整理|归档|整改|补|改|落实"
+    "|已(?:经)?(?:全部|全都|都|均|基本)?(?:更换|换|购置|添置|购买|安装|张贴|悬挂|修复|修好|整理|归档|整改|补[签登录交]?|改|落实"
     "|解决|处理|完善|纠正|更新|公示|上墙)|完成(?:了|整改)?|搞定"
     "|(?:请|申请|麻烦|等|可以|可|求|提请|报请|来).{0,6}(?:验收|销号|复查|核查|查验)|报验收?"
     "|(?:材料|照片|记录|佐证|情况|说明).{0,6}(?:交|传|发|报|送|提交|上传)|提交|[补改弄交][了啦](?= |$|[，。；])|上传了"
@@ -181,16 +181,19 @@ def _readings(
         said.ask(_which_item(intent), lacks="item")
     slots = more(said)
     note = _note(said, found, told=intent is Intent.SUBMIT_ITEM)
-    lacks = _WHAT_LACKS.search(said.text) if intent is Intent.RETURN_ITEM else None
+    lacks = _WHAT_LACKS.search(_RIGHT_BEHIND.sub("，", said.text)) if intent is Intent.RETURN_ITEM else None
     if lacks is not None and said.plain(lacks[1]) not in (note or ""):
         note = "，".join(filter(None, [said.plain(lacks[1]), note]))
     return [reading(intent, item=item, **slots, note=note) for item in wanted or [None]]
 
 
 _WHAT_LACKS = phrase(
-    f"{ITEM}的?((?![^，。；]*(?:退|打回|通过))[^，。；\n]{{0,10}}[差缺少没漏][^，。；\n]{{2,20}})"
+    f"{ITEM}(?:[、和]?{ITEM})*[的都也]?((?![^，。；]*(?:退|打回|通过))[^，。；\n]{{0,10}}[差缺少没漏][^，。；\n]{{2,20}})"
 )
 """2号台账上还差两个人签名，先不过: the reason stands in the clause of the number."""
+
+
+_RIGHT_BEHIND = phrase("先?(?=[退打]回)")
 
 
 def _nothing(_said: Said) -> Values:
