@@ -18,6 +18,7 @@ _TABLES = frozenset(
         Intent.PLAN_MEETING,
         Intent.LOG_MEETING,
         Intent.LOG_ACTIVITY,
+        Intent.LOG_TALK,
         Intent.MAKE_UP,
         Intent.LEAVE,
     }

@@ -29,7 +29,9 @@ from bot.conversation.each_its_verdict import of_each_request
 from bot.conversation.each_matter import as_usual, each_matter
 from bot.conversation.each_meeting import each_meeting_changed
 from bot.conversation.errands import with_a_stand_in
+from bot.conversation.for_others import shown_first
 from bot.conversation.hearing import MustWrite
+from bot.conversation.in_full import sentence_by_sentence
 from bot.conversation.joining import joined
 from bot.conversation.leave_given_back import for_another_day
 from bot.conversation.leave_recalled import only_the_question
@@ -107,6 +109,9 @@ def own_matter(
         or of_each_request(as_said, usual, work)
         or of_the_listed(as_said, usual, work)
         or parts
+    )
+    parts = (
+        sentence_by_sentence(as_said, partial(_as_usual, message, understanding, parts, work), work) or parts
     )
     matters = [one for part in parts for one in _each(message.about(part), part.understanding.readings)]
     if not may_write and not all(_route(one, one.reading).reads for one in matters):
@@ -197,6 +202,8 @@ def _one_matter(message: Message, understanding: Understanding, work: Work, *, m
         whole = message.reader.read(choices[0].sentence, message.sender, message.at)
         if whole.asked is None or is_shown_anyway(whole):
             return together(message, whole.readings, work)
+        if whole.asked.lacks == "date":  # another clause has taken the day
+            return together(message, tuple(map(shown_first, readings)), work)
     kept = tuple(_with_words(one, message.text) for one in asked.choices)
     readings = tuple(
         _told_in(message.text, one)
@@ -297,11 +304,11 @@ def _handled(message: Message, work: Work) -> Reply | Proposal | Question:
         or (INSTEAD in message.slots and in_a_group.last_was_done_elsewhere(message, work))
     ):
         message = replace(message, slots={**message.slots, SHOWN_FIRST: True})
-    shown_first = SHOWN_FIRST in message.slots and not message.confirmed
+    is_shown = SHOWN_FIRST in message.slots and not message.confirmed
     if last_step.INSTEAD_OF in message.slots:
         answer = last_step.in_its_place(message, work, route.handler)
     else:
-        answer = _on_trial(route, message, work) if shown_first else route.handler(message, work)
+        answer = _on_trial(route, message, work) if is_shown else route.handler(message, work)
     if isinstance(answer, Reply):
         repeating.remember(message, work)
     if message.intent is Intent.REVOKE and message.confirmed and isinstance(answer, Reply):

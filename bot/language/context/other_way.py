@@ -3,8 +3,10 @@
 from bot.language.cards.plain_choice import is_a_plain_choice
 from bot.language.context import stretches, verdicts
 from bot.language.context.pointing import may_be_problems
+from bot.language.context.standing_apart import key
 from bot.language.context.verdicts import Verdict
 from bot.language.intents import Intent, Reading, Settled, Settles, Waiting
+from bot.language.marking.days import Tense
 from bot.language.marking.items import as_items
 from bot.language.marking.marks import ANY_MARK, BRANCH, ITEM, NAME
 from bot.language.marking.said import Said
@@ -56,6 +58,8 @@ def on_other_terms(said: Said, waiting: Waiting) -> Settled | None:
     cards = waiting.readings
     if said.asks or any("item" not in one.slots or one.intent not in _DECISIONS for one in cards):
         return None
+    if cards[1:] and (changed := _with_one_changed(said, cards)):
+        return Settled(Settles.AMEND, changed)
     plainly = verdicts.plainly(said)
     if len(cards) > 1 and (plainly.first(ITEM) or said.first(BRANCH)):
         return Settled(Settles.NEW) if not said.words.startswith("确认") else Settled(Settles.ASIDE)
@@ -67,6 +71,28 @@ def on_other_terms(said: Said, waiting: Waiting) -> Settled | None:
         return None
     kept = ({name: value for name, value in one.slots.items() if name not in _TERM} for one in cards)
     return Settled(Settles.AMEND, tuple(Reading(Intent.APPROVE, {**slots, **term}) for slots in kept))
+
+
+_OF_ONE = phrase(r"(?:不对，)?(?P<number>\d+)号的?(?:应该)?(?:是|改[成为到]|延?到)(?P<rest>[^，。]+?)吧?。?")
+_WHAT_LACKS = phrase("[缺少]|没(?!问题|毛病|错|事)|要补")
+
+
+def _with_one_changed(said: Said, cards: tuple[Reading, ...]) -> tuple[Reading, ...]:
+    """8号改成29号; 5号是缺签字: the other rows stay."""
+    found = _OF_ONE.fullmatch(said.words)
+    row = next((one for one in cards if found and key(one)[1] == found["number"]), None)
+    if found is None or row is None:
+        return ()
+    last = said.part(said.text.rstrip("吧。")[-1:])
+    day = last.glance(Tense.FUTURE) if last.words == found["rest"] else None
+    if day and row.intent is Intent.APPROVE and row.slots.get("what") == "extension":
+        new = {"until": day.isoformat()}
+    elif row.intent is Intent.RETURN_ITEM and _WHAT_LACKS.match(found["rest"]):
+        new = {"note": found["rest"]}
+    else:
+        return ()
+    kept = {name: value for name, value in row.slots.items() if name not in _TERM}
+    return tuple(Reading(one.intent, kept | new) if one is row else one for one in cards)
 
 
 def against_the_question(said: Said, waiting: Waiting, answer: Settled) -> Settled:
