@@ -293,6 +293,8 @@ def _handled(message: Message, work: Work) -> Reply | Proposal | Question:
     if len(days) == 1:  # of the one meeting of that kind that is planned
         message = replace(message, slots={**message.slots, "date": days[0].isoformat()})
         missing = needed.lacking(message.reading)
+    if message.intent is Intent.LEAVE and route.knows and not (message.alone or message.confirmed):
+        message = last_look.on_its_own_day(message, route.knows(message, work))
     if missing is not None and not last_look.is_put_off(message, (reading,)):
         return Question(missing)
     doubt = last_look.doubt(message)

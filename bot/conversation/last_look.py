@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import replace
+from datetime import date
 
 from bot import wording
 from bot.conversation.completing import INSTEAD
@@ -10,6 +11,7 @@ from bot.conversation.last_step import INSTEAD_OF
 from bot.conversation.leave_again import REPLACES
 from bot.conversation.router import Message
 from bot.conversation.which_problem import people_named
+from bot.domain.activity import Event
 from bot.language.choice.offering import CARDS
 from bot.language.choice.undecided import Decided, how_far
 from bot.language.context import among_many, plain_deed, plain_word
@@ -19,11 +21,12 @@ from bot.language.context.in_one_run import is_easily_mistaken
 from bot.language.context.not_to_be_done import is_not_to_be_done
 from bot.language.context.some_problems import is_left_out
 from bot.language.context.talked_about import is_of_an_earlier_one, may_be_talked_about, may_not_be_his
-from bot.language.context.verdicts import reason
+from bot.language.context.verdicts import reason, term_granted
 from bot.language.context.wavering import LOOKED_AT, Wavers, framed, is_denied, only_makes_sure, wavers
 from bot.language.exactly.whose_problem import OF_BRANCHES
 from bot.language.intents import SHOWN_FIRST, WRITES, Intent, Reading
 from bot.language.marking.cues import Cue
+from bot.language.marking.marks import DAY
 from bot.language.marking.problem_cues import ProblemCue
 from bot.language.marking.said import Said
 from bot.language.pruning.disowned import is_given_up
@@ -153,7 +156,7 @@ def as_it_is_meant(message: Message) -> Message:
         return message
     said = message.reader.marked(message.text, message.sender, message.at)
     if not is_denied(said, message.reading):
-        return message
+        return _with_its_term(message, said)
     slots = {
         name: message.slots[name]
         for name in ("what", "item", "name", "date", OF_BRANCHES)
@@ -161,6 +164,33 @@ def as_it_is_meant(message: Message) -> Message:
     }
     slots |= {"note": why} if "item" in slots and message.alone and (why := reason(said)) else {}
     return replace(message, intent=_THE_OTHER_WAY[message.intent], slots={**slots, SHOWN_FIRST: True})
+
+
+def _with_its_term(message: Message, said: Said) -> Message:
+    """More time is not granted as it was asked for where he names another day."""
+    has_none = message.slots.keys().isdisjoint(("until", "days", "workdays"))
+    term = (
+        term_granted(said) if has_none and message.alone and message.slots.get("what") == "extension" else {}
+    )
+    return replace(message, slots={**message.slots, **term, SHOWN_FIRST: True}) if term else message
+
+
+def on_its_own_day(leave: Message, planned: Sequence[date]) -> Message:
+    """明天的学习和支委会都请假, where the one 支委会 that is planned is on a later day."""
+    day = leave.slots.get("date")
+    if (
+        len(planned) != 1
+        or (day or "~") >= str(planned[0])
+        or leave.slots.get("event") in (None, Event.FRIDAY_STUDY)
+    ):
+        return leave
+    said = leave.reader.marked(leave.text, leave.sender, leave.at)
+    is_lent = len(list(said.values(DAY))) == 1 and said.event_code() != leave.slots["event"]
+    return (
+        replace(leave, slots={**leave.slots, "date": str(planned[0]), SHOWN_FIRST: True})
+        if is_lent
+        else leave
+    )
 
 
 def _says_more(message: Message, said: Said) -> bool:

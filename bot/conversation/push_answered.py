@@ -72,6 +72,8 @@ def of_the_push(message: Message, read: Understanding, work: Work) -> Understand
     (first,) = read.readings
     if first.intent is Intent.HELP and any(one.title == first.slots.get("topic") for one in message.routes):
         return None  # 咋签到
+    if first.slots.get("kind") == "human" and "branch" in first.slots:
+        return None  # 十一支部书记是谁
     is_open = leads_nowhere(read) or (first.intent is Intent.QUERY_RULE and message.says(Cue.MUST_HE_COME))
     asks_why = (
         first.intent is Intent.QUERY_MISSING and set(first.slots) <= {"branch"} and message.says(Cue.WHY_AWAY)

@@ -63,7 +63,7 @@ def _of_a_record(message: Message, said: Said, found: Understanding, work: Work)
             work,
             on,
             said.event_code(),
-            said.group() if said.event_code() != Event.FRIDAY_STUDY else None,
+            (said.group() or _his_own_group(said, read)) if said.event_code() != Event.FRIDAY_STUDY else None,
         )
         if on and not _may_be_to_come(said, on)
         else None
@@ -75,6 +75,12 @@ def _of_a_record(message: Message, said: Said, found: Understanding, work: Work)
         one.value: read.slots[one] for one in PARTS if one in read.slots and read.intent is Intent.LOG_MEETING
     }
     return Reading(Intent.AMEND, {**(read.slots if read.intent is Intent.AMEND else listed), **which.slots})
+
+
+def _his_own_group(said: Said, read: Reading) -> int | None:
+    """Where all whom he names are of it: another group may have met on the same day."""
+    group: int | None = read.slots.get("group")
+    return group if all(one.group == group for one in said.known()) else None
 
 
 def _may_be_to_come(said: Said, past: date) -> bool:

@@ -6,7 +6,7 @@ from bot.conversation.router import Message
 from bot.conversation.selected import may_be_taken
 from bot.domain.case import Case
 from bot.language.context.standing_apart import is_a_matter, only_whether
-from bot.language.context.verdicts import gives_time, until
+from bot.language.context.verdicts import gives_time
 from bot.language.context.with_a_step import WithAStep, at_its_head, names_another
 from bot.language.intents import WRITES, Intent, PartSaid, Reading, Understanding
 from bot.language.marking.cues import Cue
@@ -63,9 +63,6 @@ def _step(message: Message, told: WithAStep, case: Case) -> Reading | None:
     head = message.reader.closely(told.head, message.sender, message.at)
     step, *others = head.readings
     is_plain = not others and (head.asked is None or only_whether(head)) and step.intent in _WITH_WORDS
-    said = message.reader.marked(told.head, message.sender, message.at)
-    if step.intent is Intent.APPROVE and gives_time(said):
-        step = reading(step.intent, **{**step.slots, "until": until(said)})
     if told.says_only_the_step and is_plain and str(step.slots.get("item")) == told.number:
         return step
     if told.says_no and message.sender.roles and case.request is None:

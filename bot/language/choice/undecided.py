@@ -63,6 +63,20 @@ _HAS_A_CONDITION = phrase(
 )
 _ASKS_FIRST = phrase("想[^，。]{0,8}请个?假[，。 ]+想?先(?:问|了解|打听)")
 _WILL_TELL = phrase("[完好齐]了就(?:跟你说|告诉你)[一声吧啊。]*$")
+_NEARLY = "(?<![很挺尽赶加飞真的])快要?(?:[补做改弄学看]|更新|整改)[完好]了。?$"
+_IS_AHEAD = {
+    Intent.CHECK_IN: phrase("^我?先[^，。了]{2,8}，?再(?:过?[来去])?签个?到。?$"),
+    Intent.MAKE_UP: phrase(f"{_NEARLY}|(?:晚上|明天|周末|回头|回来)再把[^，。]*补[了上]。?$"),
+    Intent.SUBMIT_ITEM: phrase(
+        f"{_NEARLY}|才能[补改弄交][^，。]?。?$|本来[^，。]*能[改弄做][完好]，(?:结果|可是?|但)"
+    ),
+    Intent.VERIFY_ITEM: phrase(
+        "先[^，。了]{2,6}再(?:销号|通过)。?$|补[一个张份上齐][^，。了]{1,5}[就才]能?(?:通过|销号)。?$"
+    ),
+    Intent.REFUSE: phrase("不是不能?(?:[批准延]|同意)，(?:等|得先|先)"),
+}
+"""快…了, 先…再, …才能: by their form alone."""
+_IS_SETTLED = phrase("已|[完好齐补]了|完成|通过|销号|驳回|不[批准同]")
 _A_NUMBER = phrase("[0-9一二三四五六七八九十]号")
 _IS_NO = (Intent.REFUSE, Intent.RETURN_ITEM)
 """Their reasons say what is to be done first."""
@@ -71,6 +85,9 @@ _IS_NO = (Intent.REFUSE, Intent.RETURN_ITEM)
 def how_far(said: Said, deed: Intent) -> Decided:
     if deed not in _ITS_WORD or len(said.text) > LONGEST:
         return Decided.FULLY
+    ahead = _IS_AHEAD[deed].search(said.words) if deed in _IS_AHEAD and not is_of_several(said) else None
+    if ahead and not _IS_SETTLED.search(said.words.replace(ahead[0], "")):
+        return Decided.NOT_YET
     if _EITHER_WAY.search(said.words):
         return Decided.ON_A_CONDITION if is_of_several(said) or "，" in said.words else Decided.NOT_YET
     if deed in _IS_NO:

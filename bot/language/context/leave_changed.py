@@ -26,6 +26,7 @@ _UNTIL = phrase(
     f"(?:为止|才?结束)?(?:就.{{1,2}})?[了吧嘛啊哈]*$|把({DAY})也连上"
 )
 _LASTS = phrase(f"(?:[请休住借待续直]|延[长常]?)[到至]{DAY}|连上")
+_BACK_LATER = phrase(f"(?:归期|返程|回程)[推延改]迟?[到至]({DAY})")
 _MOVED = phrase(f"(?:[改挪移换调推]|延期|提前|变成)[整成到为至请]{{0,2}}({DAY})|[就只]请({DAY}){LENGTH}")
 _BY_SO_MUCH = phrase(
     f"(?:(?P<less>少请)|(?P<more>多请|往后延|延长)|(?P<sooner>往前[提挪]|提前)|往后[推挪]|顺延|推迟)(?P<by>{LENGTH})(?:假也顺延)?[了吧啊]*$"
@@ -82,11 +83,13 @@ def _other_days(said: Said, clause: str, was: Days) -> tuple[date | None, date |
         return (first, last) if (overlaps and "从" in clause) or said.has(_SAYS_THEY_ARE_OTHERS) else None
     if (found := _FROM_THEN.search(clause)) and start < end:
         return _day(said, found[1], in_its_month), end
+    if (found := _BACK_LATER.search(clause)) and start < end:
+        return start, _day(said, found[1], start)
     if (found := _UNTIL.search(clause)) and (start < end or _LASTS.search(clause)):
         return start, _day(said, found[1] or found[2], start)
     if (
         (found := _MOVED.search(clause))
-        and (found[2] or start == end or "到" not in found[0])
+        and (found[2] or start == end or {"到", "至"}.isdisjoint(found[0]))
         and (not found.start() or said.has(_OF_THE_LEAVE))
     ):
         return (_day(said, found[1] or found[2], in_its_month),) * 2

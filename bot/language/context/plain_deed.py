@@ -105,9 +105,9 @@ _LEAVES_DOUBT = {
         f"没(?!问题|毛病|错)|(?<![了，])不(?![少错])|还[是差]|[等压]|先|[^再]{{4}}再[报交](?!一|{NUMBER})|一[块起]儿?[报交]|结果|才怪"
     ),
     Intent.LOG_STUDY: phrase(
-        f"{LENGTH}[以之]外|{LENGTH}.*{LENGTH}留|学[^，]*{LENGTH}，?{DAY}[^，。]{{0,4}}{LENGTH}|^(?!.*{DAY}).*{PERIOD}|{LENGTH}多{LENGTH}|{DAY}.*{LENGTH}.*{PART}又|说错了|(?:陪|辅导|教|带)着?(?:孩子|娃|儿子|女儿|孙)|以为"
+        f"{DAY}{NUMBER}[^，。]*都|{LENGTH}[以之]外|{LENGTH}.*{LENGTH}留|学[^，]*{LENGTH}，?{DAY}[^，。]{{0,4}}{LENGTH}|^(?!.*{DAY}).*{PERIOD}|{LENGTH}多{LENGTH}|{DAY}.*{LENGTH}.*{PART}又|说错了|(?:陪|辅导|教|带)着?(?:孩子|娃|儿子|女儿|孙)|以为"
     ),
-    Intent.MAKE_UP: phrase(f"分之|差[个一]|一半|以为|别人|他们|^{NAME}补[^我]*$|还自学"),
+    Intent.MAKE_UP: phrase(f"分之|差[个一]|一半|以为|别人|他们|^{NAME}补[^我]*$|[还又]自学"),
     Intent.LOG_TALK: phrase(
         f"结果|没[谈聊]成|不在|没[找见碰]|本来|^(?!.*(?:{DAY}|刚)).*[谈聊]过的|是{NAME}[^，。]*[谈聊]的"
     ),
@@ -250,7 +250,7 @@ _HAS_BEEN = phrase("没有?(?:参加|[去来])成")
 _FOR_SOMEBODY = phrase("替(?!我)[^，。 ]{2,3}请")
 _OF_OTHER_DAYS = phrase(
     f"(?:元旦|春节|冬至|过年|国庆)[^，。]{{0,3}}那|说错了是{PERIOD}|连着{NUMBER}次|连[着续]?请{NUMBER}[次回]|以后每|{EVENT}我?照常"
-    f"|不用你?再?登记|{DAY}的我已经到了|除外"
+    f"|不用你?再?登记|{DAY}的我已经到了|除外|隔周|{LENGTH}再[^，。]{{2}}{LENGTH}"
 )
 """The day, or that it is a leave from ours at all, hangs on words that are not read."""
 

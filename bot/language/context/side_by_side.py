@@ -31,11 +31,11 @@ _TO_US = "^(?:请你?|麻烦你?|帮我|替我|你)*"
 _TELLS = f"{_TO_US}(?:(?:转告|告诉|通知|提醒)一?下?{_WHOM}|[跟和给]?{_WHOM}(?:那边说|带个话|捎)|[跟和给]{_WHOM}[说讲]|发个通知)"
 _HAS_IT_DONE = phrase(f"{_TO_US}[叫让请]{_WHOM}")
 _REMINDS = f"^(?:{DAY}|{PART}|{TIME})+提醒我"
-_ASKS = "(?<![好这前过])几|[哪啥谁吗]|多少|什么|怎么?样|咋样|[看查报列]一?下|够不够|[了够]没有?$"
+_ASKS = f"(?<![好这前过])几|[哪啥谁吗]|多少|什么|[怎么咋]样|发我$|查个|[看查报列拉](?:一|{NUMBER})?下|够不够|[了够]没有?$"
 _ITS_WORDS: Mapping[Intent, re.Pattern[str]] = {
     Intent.CHECK_IN: _with(f"^签个?到$|(?:我|{NAME})[也都已经]*(?:到了|签个?到)|^{DAY}到了"),
     Intent.LEAVE: _with("请.{0,8}假(?![了过的])|[来去]不了", f"{DAY}|{PERIOD}|{EVENT}"),
-    Intent.MAKE_UP: _with(f"补[过了完]?(?:学|{EVENT})|{EVENT}.{{0,3}}补|也补了", "[了完已]"),
+    Intent.MAKE_UP: _with(f"补[过了完]?(?:学|{EVENT})|{EVENT}.{{0,3}}补|也补了|补[了完]{DAY}", "[了完已]"),
     Intent.LOG_STUDY: _with("自学", f"{LENGTH}|自学了"),
     Intent.LOG_TALK: _with("谈.{0,3}[心话了]", NAME, f"[了过]|{DAY}"),
     Intent.LOG_DUES: _with("党费", "齐"),
@@ -136,13 +136,16 @@ def _ends_the_words(first: Said, one: Reading, second: Said, other: Reading) -> 
             return False  # 告诉陈立明天检查，提醒大家带党徽: all would hear half of it
         if "names" not in one.slots and second.has(_HAS_IT_DONE):
             return False
+        if other.slots.get("what") == "make_up" and "names" in other.slots:
+            return not is_for_himself and second.text.startswith("催")
         if is_for_himself:
             return re.match(_TELLS, second.text) is not None and _has_words(other)
         return _has_words(other) and any(
             "names" in each.slots or "time" in each.slots for each in (one, other)
         )
     if other.intent not in WRITES:
-        return other.intent not in (Intent.QUERY_MISSING, Intent.QUERY_CALENDAR) and "你" not in second.text
+        is_for_us = is_for_himself or (re.search("[我咱几？]|多少", second.text) and "你" not in second.text)
+        return bool(is_for_us) and other.intent not in (Intent.QUERY_MISSING, Intent.QUERY_CALENDAR)
     return other.intent in _VERDICTS or second.has(_TO_BE_ENTERED) or other.intent is Intent.LOG_STUDY
 
 
@@ -167,6 +170,10 @@ def _is_of_the_same(first: Said, one: Reading, second: Said, other: Reading) -> 
     if len(both) == 1:
         is_beside_him = not first.known() and one.intent in _ONES_OWN and not first.speaker.offices
         return not (re.match(f"{NAME}也", second.text) and (is_beside_him or one.intent is Intent.LOG_TALK))
+    if both == {Intent.MAKE_UP, Intent.LOG_STUDY}:
+        return not re.search(
+            f"(?<![跟和对])我(?:{DAY}|{PART}|也)*自学" if first.known() else "^我?[又还]自学", second.text
+        )
     if other.intent is Intent.LEAVE and both & (_WITH_A_NOTE - {Intent.SUBMIT_ITEM}):
         return True
     if one.intent in _WITH_A_NOTE and other.intent not in _VERDICTS | {Intent.MOVE_MEETING, Intent.LEAVE}:
@@ -178,7 +185,7 @@ def _is_of_the_same(first: Said, one: Reading, second: Said, other: Reading) -> 
     if other.intent in _OF_A_DAY and first.names_a_day() and not second.names_a_day():
         return True
     may_be_his = other.intent in _ONES_OWN and first.known() and not re.search(f"{NAME}|我", second.text)
-    return bool(may_be_his) or both <= _OF_PLANS or both == {Intent.MAKE_UP, Intent.LOG_STUDY}
+    return bool(may_be_his) or both <= _OF_PLANS
 
 
 _OF_A_DAY = frozenset({Intent.LOG_STUDY, Intent.LOG_TALK, Intent.LOG_ACTIVITY})

@@ -7,6 +7,7 @@ import re
 from collections.abc import Iterator, Sequence
 from datetime import timedelta
 
+from bot.language.context.straightened import straightened, with_its_second_day
 from bot.language.marking import away, mood
 from bot.language.marking.corrections import MAY_BE_WRONG
 from bot.language.marking.days import Tense
@@ -35,7 +36,7 @@ _CLAUSE = phrase(f"[^{_PAUSES}]+")
 _MARK = ANY_MARK.pattern
 _COUNTED = phrase(f"(?<![^{_PAUSES}]){NUMBER}号(?![楼线法会])")
 _IS_A_FAULT = phrase(f"{MAY_BE_WRONG}不对")
-_MAY_BE = phrase(f"[{_PAUSES}：].|[也都]|分别|依次|前者|一个|每[天晚]")
+_MAY_BE = phrase(f"[{_PAUSES}：].|[也都]|而是|分别|依次|前者|一个|每[天晚]")
 
 
 def may_spare_words(words: str) -> bool:
@@ -48,6 +49,8 @@ def spelled_out(said: Said) -> Iterator[list[str]]:
     if SLIPS.search(_IS_A_FAULT.sub("", said.source)) or mood.supposes(said.words) or said.in_its_mood().asks:
         return
     said = item_by_item(said)
+    yield from ([said.marks.plain(one)] for one in straightened(said))
+    said = with_its_second_day(said)
     for way in (_respectively, _in_their_order, _under_a_heading, _every_day, _each_by_himself, _gapped):
         for sentences in way(said):
             plain = [said.marks.plain(one).strip(_PAUSES) for one in sentences]
@@ -166,22 +169,27 @@ def _each_by_himself(said: Said) -> Iterator[list[str]]:
 
 # ---------------------------------------------------------------------- gaps
 
-_LIKEWISE = phrase("也?(?:是?一样|同样|同上|这么|这样|如此)|也是(?=$|[的啊哈])|^还有(?=.的$)|也")
+_LIKEWISE = phrase(
+    "也?(?:是?一样|同样(?:的话发)?|同[上理]|照此办理|这么|这样|如此)|也是(?=$|[的啊哈])|^还有(?=.的$)|^连(?=.的?一起$)|[也又]"
+)
 _ADDS_NOTHING = phrase(
-    f"^(?:还有|另外|然后)|同志|那[个条次]|{NUMBER}[次下声]|一?下|[的了吧啊哈上再办给]|{_LIKEWISE.pattern}"
+    f"^(?:还有|另外|然后)|同志|一起$|同(?:一|{NUMBER})个?时间|那[个条次]|{NUMBER}[次下声]|一?下|[的了吧啊哈上再办给]|{_LIKEWISE.pattern}"
 )
 _SAYS_NO = phrase("不(?:[批准行请用]|同意|通过)|[驳退打]回")
 _ONLY_THE_VERB = phrase(
     "请假?|提醒我?|转告|告诉|通知|[跟和找][说讲谈]?[心话]?|谈[心话]?|自?学|补学?|延?[到至]"
 )
 _NUMBERED = phrase(r"\d+号")
+_OF_BOTH = phrase(f"都.+|{away.REASON}")
 _RUNS_ON = phrase(f"(?<=[一-鿿])(?<![跟和给替找与有把])(?=(?:{NAME}|{ITEM}|{DAY})的?也(?:是|一样)$)")
 
 
 def _gapped(said: Said) -> Iterator[list[str]]:
     """A clause that has other values and no words of its own is said as the first one was."""
     clauses = _CLAUSE.findall(_RUNS_ON.sub("，", said.text))
-    for_all = f"，{clauses.pop()[1:].removeprefix('是')}" if clauses[2:] and clauses[-1][0] == "都" else ""
+    for_all = (
+        f"，{re.sub('^都是?', '', clauses.pop())}" if clauses[2:] and _OF_BOTH.fullmatch(clauses[-1]) else ""
+    )
     for at in range(1, len(clauses)):
         model = "，".join(clauses[:at])
         each = [_after(said, model, one) for one in clauses[at:]]

@@ -82,7 +82,7 @@ def may_be_talked_about(said: Said, deed: Intent) -> bool:
     return bool(ends) and not any(_GOES_ON_SO[deed].match(said.text, end) for end in ends)
 
 
-_EARLIER = phrase("上[回次]|之前|前[两几]天|(?<!刚才|刚刚)(?<=[一-鿿]{2})那[个条]")
+_EARLIER = phrase("上[回次]|之前|前[两几]天|(?<!刚才|刚刚|今天|昨天)(?<=[一-鿿]{2})那[个条]")
 
 
 def is_of_an_earlier_one(correction: str) -> bool:

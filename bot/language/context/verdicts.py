@@ -6,7 +6,7 @@ from enum import Enum, auto
 
 from bot.language.marking.days import Tense
 from bot.language.marking.items import as_days, as_items
-from bot.language.marking.marks import BRANCH, DAY, ITEM, LENGTH
+from bot.language.marking.marks import BRANCH, DAY, EVENT, ITEM, LENGTH
 from bot.language.marking.mood import Mood, asks, mood
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
@@ -212,3 +212,16 @@ def why_not(words: str) -> str:
     """4号问题丁一的笔记不是缺，是放家里了: the reason said in one breath with the number; empty where there is none."""
     rest = _ITEM_FIRST.sub("", words).strip("，。 ")
     return "" if rest == words.strip("，。 ") or _ONLY_OBJECTS.fullmatch(rest) else rest
+
+
+_OF_ANOTHER_TIME = phrase("(?:[以今]后|[上下][次回]|原[来先定]|本来|之前)[^，。]*")
+_GRANTS_UNTIL = phrase(f"(?<![申想要不能])(?<!申请)(?:延期?|宽限|[给批])[他们]*[到至]({DAY})(?!不|太)")
+
+
+def term_granted(said: Said) -> dict[str, object]:
+    """同意延到28号; 同意，但只给三天: wherever it stands in the message, if it is the only one."""
+    said = said.part(_OF_ANOTHER_TIME.sub("", said.text))
+    days = _GRANTS_UNTIL.findall(said.text)
+    if len(days) == 1 and not re.search(f"{EVENT}[^，。]*{days[0]}", said.text):
+        return {"until": day.isoformat()} if (day := said.part(days[0]).glance(Tense.FUTURE)) else {}
+    return {**how_long(said)} if not days and re.search("只|最多", said.words) else {}

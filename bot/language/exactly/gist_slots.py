@@ -99,13 +99,17 @@ _BARE_NUMBERS = phrase(
 )
 
 
+_GOES_ON_TO = phrase("[，。](?:下.[家个站]|接下来|现在去|接着[去查])(?!了|.*[完好过查]了)")
+
+
 def _by_their_numbers(said: Said) -> Slots:
     """十六和二十一都查完了"""
     found = _BARE_NUMBERS.search(said.words)
     stems = re.split("[、，和跟 ]", found[1]) if found else []
-    marked = [one for one in said.values(BRANCH) if one not in (ALL, OWN)]
+    behind_him = said.part(_GOES_ON_TO.split(said.text)[0])
+    marked = [one for one in behind_him.values(BRANCH) if one not in (ALL, OWN)]
     named = [*marked, *filter(None, map(said.branches.called, stems))]
-    return {"branches": named} if len(named) > 1 else {}
+    return {"branches": named} if len(named) > 1 or (named and said.has(_GOES_ON_TO)) else {}
 
 
 def _of_his_branch(said: Said) -> Slots:

@@ -113,7 +113,7 @@ def passed_on(said: Said, read: Understanding, part: Callable[[str], Understandi
         or (_HAVE_IT_LOGGED.search(said.words) and not _TELLS.search(said.words))
     ):
         return None
-    place = _to_its_end(said, whom, place, read, part)
+    place = _to_its_end(said, whom, _from_its_start(said, place), read, part)
     start, end = place.start, place.end
     word = reading(Intent.NOTIFY, **{WORDS: _words(said, place)}, **whom.slots)
     if _IS_FOR_THE_BOT.match(word.slots.get(WORDS, "")) and not _is_unclear(read):
@@ -150,6 +150,15 @@ def _with_its_occasion(said: Said, whom: Addressed, place: Stretch, word: Readin
     if found is None or whom.slots[TO] == PASSED_ON or re.search(DAY, said.text[place.start : place.end]):
         return word
     return Reading(word.intent, {**word.slots, WORDS: f"{said.plain(found['what'])}，{word.slots[WORDS]}"})
+
+
+_RIGHT_BEHIND_HIM = phrase(f"(?:告诉|转告){NAME}(?!同志)([一-鿿]+)，")
+
+
+def _from_its_start(said: Said, place: Stretch) -> Stretch:
+    """告诉李娜这事别声张，…: the first clause is for her, too."""
+    found = _RIGHT_BEHIND_HIM.fullmatch(said.text, 0, place.start)
+    return Stretch(found.start(1), place.end) if found and len(_ONLY_ASKS.sub("", found[1])) > 2 else place
 
 
 def _to_its_end(

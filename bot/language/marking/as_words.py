@@ -11,6 +11,9 @@ LONGEST = 200
 _LOOKED_BACK_ON = phrase(
     f"(?P<before>{EVENT}.*[，。 ](?:会上|还)?(?:总结了?|回顾了?|点评了?|商量了))(?P<words>(?:{DAY}|{PERIOD})的{EVENT})(?=[，。 ]|$)"
 )
+_HOW_IT_HAS_GONE = phrase(
+    f"(?P<before>{EVENT}.*[，。 ](?:总结|回顾|点评)了?)(?P<words>(?:{PERIOD}的?)?{EVENT})(?=情况|工作|成效)"
+)
 _OFF_DUTY = phrase(f"(?P<before>{EVENT}[^“]*?)(?P<words>{LENGTH})(?=[以之]?外(?![出勤地]))")
 _ITS_PLAN = phrase(f"(?P<before>{EVENT}.*(?:议|研究|讨论|商量)[^，。]*)(?P<words>{EVENT})(?=计划|方案)")
 _ITS_ARRANGEMENTS = phrase(
@@ -28,6 +31,7 @@ _ITS_NEW_TOPIC = phrase(f"(?P<before>(?:主题|题目|议题|内容)[改换][成
 _WHERE_THEY_MAY_BE = (
     (phrase("[题容][改换][成为]学习"), _ITS_NEW_TOPIC),
     (phrase("总结|回顾|点评|商量了"), _LOOKED_BACK_ON),
+    (phrase("总结|回顾|点评"), _HOW_IT_HAS_GONE),
     (phrase("小时[以之]?外"), _OFF_DUTY),
     (phrase("的学习(?:计划|方案)"), _ITS_PLAN),
     (phrase("(?:研究|讨论|商量)了.{3,12}安排"), _ITS_ARRANGEMENTS),

@@ -303,6 +303,7 @@ _ONLY_WITH = phrase(f"只[跟和找与](?={NAME})")
 
 _STILL_TO_COME = phrase(
     f"(?<=[，。； ])(?:[还剩]+下?)?(?:(?:{DAY}|{PERIOD}|{PART})+再[跟和找与]?{NAME}|{NAME}(?:同志|的)?(?:{DAY}|{PERIOD}|{PART}|回头)+再)[谈聊][吧心话]*(?=$|[，。； ])"
+    f"|(?<=[，。； ]){DAY}再找{NAME}。?$"
     f"|(?<=[，。； ])(?:(?:{NAME})?(?:[让叫请]|安排){NAME}(?:同志|{DAY}|[再去也])*(?:[跟和找与]{NAME})?[谈聊][^，。； 了的过]{{0,2}})(?=$|[，。； ])"
 )
 """…，郑一帆明天再谈: neither he nor that day is of the talk that has been."""

@@ -290,7 +290,9 @@ def fill(said: Said, intent: Intent) -> list[Reading]:
     return next(fillings(said, intent))
 
 
-_HELD_AND_DISCUSSED = phrase(f"开了({EVENT})(?!.*不[对是]).*(?:研究|讨论|商量|部署)[^，。]*{EVENT}")
+_HELD_AND_DISCUSSED = phrase(
+    f"(?:[开上展]了|开的|召开)({EVENT})(?!.*(?:不[对是]|错了)).*(?:(?:研究|讨论|商量|部署)[^，。]*{EVENT}|，(?:传达)?{EVENT}(?:了[^，。]{{2}}|[^，。]{{2,}}精神))"
+)
 """开了支委会，研究了民主评议: whatever the weights say, it is the first that has met."""
 
 

@@ -66,7 +66,7 @@ _FILLER = phrase(
     "^(?:请|麻烦|烦请|望|恳请|希望|谢谢|感谢|辛苦|多谢|拜托|您好|你好|领导|书记|同志|报告|老师|各位|检查组|大家|批准"
     "|同意|予以|审批|审核|审阅|知悉|查收|验收|复核|申请|复查|销号|一下|可以|来|看|了|啦|哈|吧|啊|呢|哦|的|我们?"
     "|咱们?|支部|这边|行吗?|好吗?|能否|能不能|可否|帮忙|给|过|准|核实|再|今天|现在|已|都|也|通过|整改|完成|到位"
-    "|没问题|不是|不对|可|就|把|对|给人|[报交]上去|帮我|替我|登?记|报|按时|提交|退回|去|先|不过|异议|有|延期|宽限|，|。|、| |？)*$"
+    "|没问题|不是|不对|可|就|把|对|给人|[报交]上去|帮我|替我|登?记|报|按时|提交|退回|去|先|只好|不得不|不过|异议|有|延期|宽限|，|。|、| |？)*$"
 )
 _WHAT = (
     ("extension", phrase("延|宽限|缓|展期|按期(?:完成|整改)|期限")),
@@ -84,6 +84,8 @@ _HIS_DAY = phrase(f"^{NAME}(?:{DAY}|{ITEM})")
 """孙涛25号那个: a problem is not called by a person and a number."""
 _OF_MORE_TIME = phrase("^[^假]*延[^假]*$")
 _OF_LEAVE = phrase("假")
+_WHY_MORE_TIME = phrase("^[^批准意]*假了?，[^假]*号[^假，]*同意延")
+"""书记请了病假，7号同意延期"""
 _ON_CONDITION = phrase(
     "(?<=[准意批了])[，。 ](?:[让叫请][他她]|[过事]后|.{0,3}记得|回[来头]|顺便|提醒[他她]).*"
 )
@@ -95,9 +97,8 @@ _OF_SOMEBODY = phrase(
 
 def decision(said: Said, intent: Intent) -> list[Reading]:
     """Whose request, and for what: a name alone is for leave, a number alone for more time."""
-    of_it = _ON_CONDITION.sub(
-        "", said.up_to(_OF_LEAVE).words
-    )  # 假同意了，回来补学: what follows is a condition
+    told = said if _WHY_MORE_TIME.search(said.words) else said.up_to(_OF_LEAVE)
+    of_it = _ON_CONDITION.sub("", told.words)  # 假同意了，回来补学: what follows is a condition
     what = next((code for code, words in _WHAT if words.search(of_it)), None)
     if what is None and said.has(_HIS_DAY):
         what, said = "leave", as_days(said)
@@ -188,7 +189,7 @@ def _readings(
 
 
 _WHAT_LACKS = phrase(
-    f"{ITEM}(?:[、和]?{ITEM})*[的都也]?((?![^，。；]*(?:退|打回|通过))[^，。；\n]{{0,10}}[差缺少没漏][^，。；\n]{{2,20}})"
+    f"{ITEM}(?:[、和]?{ITEM})*[的都也]?((?![^，。；]*(?:退|打回|通过))[^，。；\n]{{0,10}}(?:[差缺少没漏][^，。；\n]{{2,20}}|不[全齐][^，。；\n]{{0,20}}))"
 )
 """2号台账上还差两个人签名，先不过: the reason stands in the clause of the number."""
 
