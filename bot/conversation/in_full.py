@@ -22,7 +22,7 @@ def sentence_by_sentence(message: Message, as_usual: AsUsual, work: Work) -> tup
     for sentences in spelled_out(_marked(message, message.text)):
         parts = _each_alone(message, sentences, work)
         found = _readings(parts)
-        if parts and len(found) == len(parts) and side_by_side.are_several_deeds(found):
+        if parts and len(found) == len(parts) and side_by_side.are_distinct_deeds(found):
             return parts if side_by_side.is_better(found, plainly_read(as_usual), ("reason", "note")) else ()
     for sentences in side_by_side.halves(_marked(message, message.text)):
         parts = _each_alone(message, sentences, work)

@@ -27,7 +27,7 @@ def _with(*all_of: str) -> re.Pattern[str]:
 
 _WHICH = f"{NAME}|{ITEM}|^{DAY}|{BRANCH}"
 _WHOM = f"(?:{NAME}|{BRANCH}|大家|所有人|全体|支委|书记|组长)"
-_TO_US = "^(?:请你?|麻烦你?|帮我|替我|你)*"
+_TO_US = "^(?:请|麻烦|[帮替]我|你){0,4}"
 _TELLS = f"{_TO_US}(?:(?:转告|告诉|通知|提醒)一?下?{_WHOM}|[跟和给]?{_WHOM}(?:那边说|带个话|捎)|[跟和给]{_WHOM}[说讲]|发个通知)"
 _HAS_IT_DONE = phrase(f"{_TO_US}[叫让请]{_WHOM}")
 _REMINDS = f"^(?:{DAY}|{PART}|{TIME})+提醒我"
@@ -203,8 +203,8 @@ def is_better(found: Sequence[Reading], usual: Sequence[Reading], free: Sequence
     return len(before) > len(facts) or not all(any(_agree(one, other) for other in before) for one in facts)
 
 
-def are_several_deeds(found: Sequence[Reading]) -> bool:
-    """And not one, with other words beside it."""
+def are_distinct_deeds(found: Sequence[Reading]) -> bool:
+    """And not the same one twice, with other words beside it."""
     facts = [str(_facts(one, ("event", "branch"))) for one in found]
     return len(set(facts)) == len(facts) and all(one.intent in WRITES for one in found)
 
@@ -224,7 +224,8 @@ def _facts(one: Reading, free: Sequence[str]) -> list[dict[str, str]]:
 
 def _agree(one: Mapping[str, str], other: Mapping[str, str]) -> bool:
     """The scene may have added a day to either."""
-    return all(other.get(name, value * (name == "date")) == value for name, value in one.items())
+    compared = (name for name in one if name != "date" or name in other)
+    return all(other.get(name, "") == one[name] for name in compared)
 
 
 def loses_a_deed(found: Sequence[Reading], usual: Sequence[Reading]) -> bool:
