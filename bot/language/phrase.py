@@ -4,6 +4,8 @@ import re
 from typing import Any, cast
 from weakref import WeakSet
 
+from bot.language.openings import ANYTHING, openings
+
 
 class _Pattern:
     """Keeps the compiled pattern's own methods, so that from the second time on nothing is in the way."""
@@ -34,10 +36,22 @@ class _Pattern:
         """Whatever is not there yet, or never is."""
         if name == "pattern":  # to build another one from it
             return self._source
-        compiled = re.compile(self._source, self._flags)
-        for slot in self.__slots__[3:]:
+        compiled = self._compiled()
+        for slot in _Pattern.__slots__[3:]:
             setattr(self, slot, getattr(compiled, slot))
         return getattr(compiled, name)
+
+    def _compiled(self) -> re.Pattern[str]:
+        return re.compile(self._source, self._flags)
+
+
+class _OfManyWays(_Pattern):
+    __slots__ = ()
+
+    def _compiled(self) -> re.Pattern[str]:
+        opening = openings(self._source, self._flags)
+        source = self._source if opening == ANYTHING else f"(?=[{opening}])(?:{self._source})"
+        return re.compile(source, self._flags)
 
 
 _ALL: WeakSet[_Pattern] = WeakSet()
@@ -53,3 +67,8 @@ def compile_all() -> None:
 def phrase(source: str, flags: int = 0) -> re.Pattern[str]:
     """As `re.compile`, later."""
     return cast(re.Pattern[str], _Pattern(source, flags))
+
+
+def many_ways(source: str, flags: int = 0) -> re.Pattern[str]:
+    """The same of a long one that every message is searched for: it is tried only where it can begin."""
+    return cast(re.Pattern[str], _OfManyWays(source, flags))

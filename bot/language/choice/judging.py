@@ -52,15 +52,12 @@ _YES_OR_NO = frozenset({Intent.CONFIRM, Intent.CANCEL})
 """What says yes or no says it plainly."""
 CLEARLY = 1.0
 """So much speaks for a deed that is said in its own words and nothing else."""
+_NOTHING_BUT = [(Intent(one), words.nothing_but) for one, words in OWN_WORDS.items() if words.nothing_but]
 
 
 def judged(said: Said, weights: Weights, weigh: Weigh) -> list[Reading]:
     """What a sentence says, nothing where it is about no matter; what is not clearly meant is asked about."""
-    named = {
-        Intent(one): CLEARLY
-        for one, words in OWN_WORDS.items()
-        if words.nothing_but and words.nothing_but.fullmatch(said.text)
-    }
+    named = {intent: CLEARLY for intent, words in _NOTHING_BUT if words.fullmatch(said.text)}
     if named and (Intent.QUERY_ITEMS in named or not said.puts_a_question):
         weights = {**weights, **named}
     if is_not_there(said.words):

@@ -3,7 +3,7 @@
 import re
 
 from bot.language.marking.marks import BRANCH, DAY, EVENT, LENGTH, NAME, NUMBER, PART, PERIOD, TIME, Marks
-from bot.language.phrase import phrase
+from bot.language.phrase import many_ways, phrase
 
 LONGEST = 200
 """These patterns look from each mark to the end: in pasted minutes that would take long."""
@@ -42,7 +42,7 @@ _WHERE_THEY_MAY_BE = (
     (phrase("地点[是在：]?[0-9]{3}"), _A_ROOMS_NUMBER),
 )
 """What the plain words must have, and what is then looked for among the marks."""
-_MAY_BE = phrase("|".join([*(one.pattern for one, _ in _WHERE_THEY_MAY_BE), "[会课日]，学习"]))
+_MAY_BE = many_ways("|".join([*(one.pattern for one, _ in _WHERE_THEY_MAY_BE), "[会课日]，学习"]))
 
 _WHAT_IS_STUDIED = phrase(
     f"(?<=[开了]{EVENT}，)(?P<verb>{EVENT})(?![的完是在和跟、]|内容|主题)(?P<topic>(?:(?!{DAY}|{PART}|{TIME}|{NAME})[^，。；： ]){{4,20}})(?=[，。；]|$)"

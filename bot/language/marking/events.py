@@ -5,7 +5,7 @@ from dataclasses import dataclass
 
 from bot.domain.activity import Event
 from bot.language.marking.marks import EVENT, MarkKind, Marks
-from bot.language.phrase import phrase
+from bot.language.phrase import many_ways, phrase
 
 
 @dataclass(frozen=True, slots=True)
@@ -55,7 +55,7 @@ _NAMES: tuple[tuple[str, Event | None], ...] = (
 )
 _NO_ROOM = "(?!会?议?[室厅])"
 """法官会议室 is where ours are held."""
-_EVENT = phrase(
+_EVENT = many_ways(
     "|".join(f"(?P<n{i}>{names}){'' if event else _NO_ROOM}" for i, (names, event) in enumerate(_NAMES))
 )
 

@@ -7,7 +7,7 @@ from bot.language.marking.days import Day
 from bot.language.marking.marks import BRANCH, DAY, EVENT, ITEM, NAME, NUMBER, PART, PERIOD, MarkKind, Marks
 from bot.language.marking.numbers import CHINESE, small
 from bot.language.marking.said import Said
-from bot.language.phrase import phrase
+from bot.language.phrase import many_ways, phrase
 
 _N = rf"(?:\d{{1,4}}|[{CHINESE}]{{1,3}})"
 _AND = "(?:[、，]|和|跟|与|及|以及|还有)"
@@ -21,7 +21,7 @@ _ACTED_ON = (
     "|(?:已经?)(?:改|弄|整改|完成|签收|处理|落实|解决)|能[不否]能?(?:延|缓|宽|晚)|不行|没改|不予"
     "|(?:的)?(?:佐证)?(?:材料|照片)(?=给|发|看|呢|让|有|拿|传)|(?:还)?能不能|可不可以|可否|(?:又)?反弹|回头看|程度|责任人|由[\ue000-\uf8ff](?:同志)?(?:负责|牵头)|(?:整改)?措施|(?:登|记|写|定)错|作废|(?:应该?|改)(?:为|是|成)(?:一般|较重|严重)"
 )
-_ITEM = phrase(
+_ITEM = many_ways(
     rf"""
     (?:第|整改|^(?=\d\d?号?到\d\d?号(?:整改|问题|都?(?:{_ACTED_ON}))))(?P<from>{_N})[条项号]?(?:到|至|[-~])第?(?P<to>{_N})(?:条|项|个问题|号问题|号(?=都?(?:{_ACTED_ON})))
   | 第(?P<nth>{_N}{_MORE})(?:条|项(?!议[题程])|个(?:问题|整改)|号(?:问题|整改))(?:{_MATTER})?

@@ -107,6 +107,8 @@ class Marks:
 
     def plain(self, text: str) -> str:
         """The text with the words that were said in place of their marks."""
+        if len(text) == 1 and text in self._surfaces:
+            return self._surfaces[text]
         marks = ANY_MARK.findall(text)
         if len(marks) > _FEW:  # each replacement would go through all of it
             return ANY_MARK.sub(lambda mark: self._surfaces.get(mark[0], ""), text)

@@ -10,7 +10,7 @@ from bot.language.marking.branches import BranchNames
 from bot.language.marking.colleagues import BOUNDARY, CJK, LISTING, TITLES, Colleagues, NameSaid
 from bot.language.marking.marks import BRANCH, DAY, EVENT, NAME, MarkKind, Marks
 from bot.language.marking.numbers import CHINESE
-from bot.language.phrase import phrase
+from bot.language.phrase import many_ways, phrase
 from bot.language.text.surnames import COMPOUND_SURNAMES, SURNAMES
 
 _NOT_A_NAME = {
@@ -27,7 +27,7 @@ _COURTESY = (
     "|委员(?![会们都])|庭(?![审前后上下外室院里内务领多少比很太特])"
     f"|老(?!师|同|人|[伴婆公家爸妈母父]|{_SURNAME})"
 )
-_SPOKEN = phrase(
+_SPOKEN = many_ways(
     f"(?P<nick>[老小阿](?P<by>{_SURNAME}))(?:同志)?|(?P<titled>(?!(?<=[{CHINESE}\\d])党支部){_SURNAME})?(?P<title>{_TITLE}|(?<={_ONE_SURNAME})书记(?=培训(?:没来|不来|请假)))"
     f"|(?P<styled>{_SURNAME})(?P<style>{_COURTESY})"
 )
@@ -47,7 +47,7 @@ _INEXACT = phrase(
     rf"|(?:去|在|要|到)[\u4e00-\u9fff]{{0,3}}|封闭)?[ （]?{STATUS}|请[^，。]{{1,8}}假|(?<=^...){DAY}的?{EVENT}请假|、{NAME}|(?:各|分别)?谈[心话了])"
     rf"|(?P<pre2>{_LABEL}|{NAME}[、和跟])(?P<name2>[{CJK}]{{2,4}}?)(?=[、，。；（） \n]|$|[{LISTING}]{NAME})"
 )
-_INEXACT_HINT = phrase(rf"{LEAVE}|{STATUS}|请.{{1,8}}假|谈[心话了]")
+_INEXACT_HINT = many_ways(rf"{LEAVE}|{STATUS}|请.{{1,8}}假|谈[心话了]")
 _WHERE_OR_WHAT_FOR = phrase(f"^(?!.*{NAME}).*(?:出差|[去到] ?)[ ]?$")
 """出差 万州 送达: where nobody else is named, what follows a journey is no stranger."""
 _BEGINS_A_LEAVE = phrase("(?:[今明后]天|[下本这]?周[一二三四五])[^，。]{0,8}请个?假")
@@ -208,7 +208,8 @@ class Directory:
                 return found[0]
             return found[0] if said is None else pre + marks.put(MarkKind.NAME, said, words)
 
-        return _INEXACT.sub(replace, _INEXACT.sub(replace, text))
+        marked = _INEXACT.sub(replace, text)
+        return text if marked == text else _INEXACT.sub(replace, marked)
 
     def _said(self, words: str, branches: Sequence[str]) -> NameSaid:
         people = self._exact[words]

@@ -3,7 +3,7 @@
 import re
 
 from bot.language.marking.marks import MarkKind, Marks
-from bot.language.phrase import phrase
+from bot.language.phrase import many_ways
 
 _DIGITS = {
     char: value
@@ -18,7 +18,7 @@ _SHORT_TENS = {"廿": 20, "卅": 30}
 CHINESE = "零〇一二两三四五六七八九十百千廿卅壹贰叁肆伍陆柒捌玖拾佰俩仨"
 """The characters Chinese numbers are written with."""
 
-_NUMBER = phrase(
+_NUMBER = many_ways(
     rf"""(?<![A-Za-z0-9.])\d{{1,6}}(?:\.\d{{1,3}})?(?![A-Za-z])
     | (?<![万统唯单]) (?!(?<=上)一[条个次回]) [{CHINESE}]{{1,9}} (?:点[{CHINESE}]{{1,2}}(?=分|[，。]|$))?
       (?<!三会一) (?<!三会) (?![起般直些样旦律切致并块线向视带岗双路肩]|下(?!午)|定(?!了)|共(?!产)|方面|(?<!届.)中全会)""",

@@ -3,7 +3,7 @@
 import re
 
 from bot.language.marking.said import Said
-from bot.language.phrase import phrase
+from bot.language.phrase import many_ways, phrase
 
 PAUSE = "，。；！？…~\n —"
 OH = "哦噢喔啊呃嗯哎唉嗐嗨呀哟诶欸"
@@ -17,7 +17,7 @@ SLIPS = phrase(
     f"{_SLIPPED}|{_HOLD_ON}|不对(?![外劲头])|我是说|(?<![^{PAUSE}])改一下|[漏多少][按打写]?了一?个|叫混|冤枉|[*]",
     re.IGNORECASE,
 )
-TURNS = phrase(
+TURNS = many_ways(
     f"{SLIPS.pattern}|不是|不行|不止|不光|不够|不该?算|不用那么|没那么|哪来|太[长短久紧]|[紧长短]了点|去掉|脑子|记性"
     f"|(?<![^{PAUSE}{OH}])(?:不|别+|晕)(?=[{PAUSE}])|(?<=[哦噢啊])不",
     re.IGNORECASE,

@@ -7,14 +7,14 @@ from bot.language.marking.marks import ANY_MARK, BRANCH, DAY, EVENT, ITEM, NAME,
 from bot.language.marking.mood import asks
 from bot.language.marking.said import Said
 from bot.language.marking.turns import CLAUSE, PAUSE
-from bot.language.phrase import phrase
+from bot.language.phrase import many_ways, phrase
 
 _EARLIER = f"早就?|[之此先]前|前面|前[两几]天|上[回次]|月初|节前|当天|当时|一早|(?:{DAY}|{PERIOD})(?!{PART}?[那这的]|{PART}?{EVENT})|{PART}.{{0,2}}就"
 _ENTERED = "(?<![记笔])录(?![像音])|登记?|(?<![书笔忘日])记(?![录得错忘])|(?<![汇申通日])报(?![告名到])|填|排|打(?=[完过])|操作"
 """Nothing is called so but what is done here."""
 _DEALT_WITH = "(?<!党费)提?交(?![齐流心])|签收?|批准?|同意|(?<!标)准|撤[销回]?|销号?|删|申请|申报|请|通知|验收|退回?|通过|处理|点|发|催|启动|你这.?改"
 _OVER = f"[^{PAUSE}没]{{0,4}}?(?:过|[了的](?![^{PAUSE}])|[完好掉上]了)"
-_RECALLS = phrase(
+_RECALLS = many_ways(
     f"(?:{_EARLIER}|已经?|都|刚)[^{PAUSE}没]{{0,8}}?(?:{_ENTERED}){_OVER}|(?:{_ENTERED}|{_DEALT_WITH})过(?![关来去])|登记早"
     f"|(?:{_EARLIER})[^{PAUSE}没]{{0,8}}?(?:{_DEALT_WITH}){_OVER}|已经?(?:[撤销删]掉|报(?![^{PAUSE}]))"
 )

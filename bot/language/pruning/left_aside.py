@@ -8,7 +8,7 @@ from bot.language.marking.marks import ANY_MARK, BRANCH, DAY, EVENT, ITEM, NAME,
 from bot.language.marking.mood import asks
 from bot.language.marking.said import Said
 from bot.language.marking.turns import CLAUSE, PAUSE
-from bot.language.phrase import phrase
+from bot.language.phrase import many_ways, phrase
 
 _END = f"[的了呢吧啊哈]*(?=[{PAUSE}]|$)"
 _LATER = (
@@ -24,7 +24,7 @@ _AS_USUAL = (
     f"照[常旧]|正常[参来去]|(?:[我都也]|本来就)(?:在|会?[来去到]|参加)的?(?=[{PAUSE}]|$)|(?<!不)能(?:[来去到]|参加){_END}"
     f"|该提醒|稍后到|自己[签请报说]|[没冒][谈聊]成?{_END}|那[次回]我?没有?(?:参加|去){_END}"
 )
-_DOES_NOT_HOLD = phrase(f"{_LATER}|{_NOT_YET}|{_NOT_NEEDED}|{_AS_USUAL}")
+_DOES_NOT_HOLD = many_ways(f"{_LATER}|{_NOT_YET}|{_NOT_NEEDED}|{_AS_USUAL}")
 _IS_A_MATTER = phrase(
     f"催|提醒[他她一下]|通知|告诉|转告|[帮替给][我他她]|登记|[登记]一下|撤|退回|不[批准同]|但是?|所以|只能|只好|负责|重新|的假不|^{DAY}.*我的"
 )

@@ -8,8 +8,10 @@ from bot.language.intents import WRITES, Intent, Reading, Understanding
 from bot.language.marking.marks import DAY, ITEM, NAME
 from bot.language.marking.said import Said
 from bot.language.marking.turns import OH, PAUSE, TURNS
-from bot.language.phrase import phrase
+from bot.language.phrase import many_ways, phrase
 
+LONGEST = 120
+"""Of a longer message what stands before each slip would be read again and again."""
 _TAKEN_BACK = phrase(
     "[，。…  ]+[哦噢啊呃哎呀]*(?:不对|(?<=[哦噢啊])不|呸|等下|等等|(?:[说打看搞弄]错了?){1,2}|错了|按错键了|不是\\d{1,3}号)[，。… ]+(?=.{3,40}$)"
 )
@@ -28,6 +30,8 @@ _SAID_ONCE = ("item", "what", "name", "period")
 
 def on_second_thoughts(plain: str, read: Callable[[str], Understanding]) -> Understanding | None:
     """What is said last; None where nothing is taken back, or what follows is no deed in its place."""
+    if len(plain) > LONGEST:
+        return None
     if (anew := _the_other_way_round(plain, read)) is not None:
         return anew
     found = _TAKEN_BACK.search(plain)
@@ -53,7 +57,7 @@ def on_second_thoughts(plain: str, read: Callable[[str], Understanding]) -> Unde
     return Understanding((Reading(last.intent, {**last.slots, **kept}),), asked)
 
 
-_MIXED_UP = phrase(
+_MIXED_UP = many_ways(
     f"(?:(?:[说弄搞]|(?<=[{PAUSE}{OH}了]))反[了啦]|全?[说弄搞]拧了)+[，。…！： ]*(?=.{{4,40}}$)"
 )
 

@@ -6,8 +6,10 @@ Voice confusions [talk 19] are applied only when the result is a known term and 
 import re
 import unicodedata
 from collections.abc import Callable
+from functools import lru_cache
 
-from bot.language.phrase import phrase
+from bot.language.phrase import many_ways, phrase
+from bot.language.text.replacing import Replacements
 
 LONGEST = 700
 """Characters that are read; pasted minutes are shorter, and a reading must take bounded time."""
@@ -64,6 +66,7 @@ def without_pictures(text: str) -> str:
     return _PICTURE.sub("", unicodedata.normalize("NFKC", text[: 2 * LONGEST].replace("\r\n", "\n")))
 
 
+@lru_cache(64)
 def clean(text: str) -> str:
     """NFKC, Chinese punctuation, no pictures, no mentions, single blanks and line breaks."""
     text = _A_RUN_OF_PAUSES.sub(lambda run: run[0][:3], text[: 2 * LONGEST])
@@ -94,7 +97,7 @@ def clean(text: str) -> str:
     return text.strip(" \n~")[:LONGEST]
 
 
-_RESTART = phrase(
+_RESTART = many_ways(
     "(?:算了|不对|错了|打错了?|说错了?|发错了?|等等|等下|哎呀?|额|呃)?[，。…、 ]{0,4}(?:重新?说|重来|重报|从头说"
     "|再说一遍|我重说|重新报|重新来|重发)[一遍下次个吧]*[，。：… ]+"
 )
@@ -345,9 +348,7 @@ _TEN_FOR_REAL = phrase(
     "((?:应|英|因|硬|迎)到[ ：]?[二三四五六七八九]?十[一二三四五六七八九])十到(?=[ ：]?[0-9一二两三四五六七八九十廿])"
 )
 """应到十三十到十二: after a whole number 十到 is 实到."""
-_VOICE = phrase("|".join(heard for heard, _ in _CONFUSIONS))
-_EACH = tuple((phrase(heard), meant) for heard, meant in _CONFUSIONS)
-"""Asked only where one was found: with a group for each, the search takes three times as long."""
+_VOICE = Replacements(_CONFUSIONS)
 
 
 _NOT_THAT_DAY = phrase(
@@ -366,7 +367,7 @@ _LEFT_OUT = phrase(
 
 
 LAST_DAY = 31
-_BARE_DAYS = phrase(
+_BARE_DAYS = many_ways(
     r"(?:^|(?<=我)|(?<=[，。请])|(?<=[^\d] ))(?<!到 )(\d\d?)[ 、](\d\d?)(?=(?:两天)?[， ]?(?:出差|请假)|两天)"
 )
 """24 25出差"""
@@ -382,10 +383,4 @@ def as_meant(text: str, is_name: Callable[[str, int, int], bool]) -> str:
     text = _LETTERS.sub(lambda found: _SPELLED.get(found[0], found[0]), text)
     text = _BARE_DAYS.sub(_as_days, _NOT_THAT_DAY.sub("是", _LEFT_OUT.sub("主题：", text)))
     text = _WHAT_DO_YOU_MEAN.sub("不对，是", text)
-
-    def replace(found: re.Match[str]) -> str:
-        if is_name(text, found.start(), found.end()):
-            return found[0]
-        return next(meant for heard, meant in _EACH if heard.match(found.string, found.start()))
-
-    return _VOICE.sub(replace, _TEN_FOR_REAL.sub(r"\1实到", text))
+    return _VOICE.made(_TEN_FOR_REAL.sub(r"\1实到", text) if "十到" in text else text, is_name)
