@@ -14,6 +14,7 @@ from types import FrameType, ModuleType
 import pytest
 
 import bot.language
+from bot.language.text import normalise
 
 REPETITIONS, FOR_EVER = 60, 20
 _REPEATS_A_GROUP = re.compile(r"\)(?:[*+]|\{\d*,)")
@@ -71,3 +72,8 @@ def test_no_repetition_makes_the_bot_stand_still(name: str) -> None:
         if f"\n{called}" in source and not comes_to_an_end(one, whole=is_matched_whole(called))
     ]
     assert endless == []
+
+
+def test_nor_does_one_in_a_slip_of_dictation() -> None:
+    slips = [re.compile(heard) for heard, _ in normalise._CONFUSIONS if _REPEATS_A_GROUP.search(heard)]
+    assert [one.pattern for one in slips if not comes_to_an_end(one, whole=False)] == []

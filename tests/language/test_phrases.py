@@ -23,7 +23,7 @@ def test_every_phrase_can_be_looked_for() -> None:
     for module in pkgutil.walk_packages(bot.language.__path__, "bot.language."):
         for name, value in vars(import_module(module.name)).items():
             for one in _within(value):
-                if type(one) is kind:
+                if isinstance(one, kind):
                     found += 1
                     assert re.compile(one.pattern).groups >= 0, (module.name, name)
     assert found > 500

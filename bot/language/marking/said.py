@@ -4,7 +4,6 @@ import re
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from datetime import date, datetime
-from functools import cache
 from typing import Any
 
 from bot.domain.activity import Event
@@ -51,7 +50,6 @@ _GROUP_OF = phrase(
     f"({NAME})(?:同志)?说?(?:[他她]们|带的|那个?|的|当)+(?:(?:党)?(?:小)?组(?!织|长(?!的))|(?P<meeting>{EVENT}))"
 )
 """老周他们组"""
-_of_a_class = cache(re.compile)
 
 
 @dataclass
@@ -153,7 +151,7 @@ class Said:
 
     def values(self, marks_of: str) -> Iterator[Any]:
         """The values of all marks of one class, in order: `said.values(NUMBER)`."""
-        return map(self.marks.value, _of_a_class(marks_of).findall(self.text))
+        return map(self.marks.value, re.findall(marks_of, self.text))
 
     def first(self, marks_of: str) -> Any | None:
         return next(self.values(marks_of), None)
