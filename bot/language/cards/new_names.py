@@ -84,6 +84,8 @@ def person(said: Said, slots: Slots) -> Values:
 
 
 def unpaid(said: Said, slots: Slots) -> Values:
+    if "诺" in said.words and "费" not in said.words:
+        return {}  # of another line of the card
     if re.search(
         "(?<![没不])(?<![没不].)齐|都交|全交|全部|没有?了|没人[欠没]|一[分个]不[差少]", said.words
     ) and not re.search(f"[差剩除]了?{NAME}|{NAME}还?没", said.text):

@@ -28,17 +28,17 @@ _WAS_NOT_SO = {
     _I.LEAVE: "不是(?:要|来|想)?请假",
     _I.SUBMIT_ITEM: "还没有?[改弄做签收交补]?[完好齐]",
     _I.LOG_TALK: "还没有?[谈聊]",
-    _I.MAKE_UP: "还没有?补学?完?",
+    _I.MAKE_UP: "还没有?(?:补学?完?|[看学]完)",
     _I.LOG_STUDY: "不是自学",
 }
 _PAUSE = "[，。；！ ]"
 _LEADS = f"(?:(?:算了|不对|不是|不+|等[等下]|哦|哎呀?|[搞弄说]错了){_PAUSE}*){{0,3}}"
-_WHICH = "(?:那|就|先|暂时|还是|其实|我|这[个条]|通知|假|时间){0,4}"
+_WHICH = "(?:那|就|先|暂时?|还是|其实|我|这[个条]|通知|假|时间){0,4}"
 
 
 def _no(deed: Intent) -> str:
     verb = _ITS_VERB[deed]
-    return f"别(?:{verb}|弄)了?|不用?(?:{verb}|弄)了|(?<=[先时])不(?:{verb})|(?<=[个条])不要了?|拉倒" + (
+    return f"别(?:{verb}|弄)了?|不用?(?:{verb}|弄)了|(?<=[先时暂])不(?:{verb})|(?<=[个条])不要了?|拉倒" + (
         f"|{_WAS_NOT_SO[deed]}" if deed in _WAS_NOT_SO else ""
     )
 
@@ -49,7 +49,7 @@ _NO_FIRST = {
 }
 _GOES_ON = phrase("(?:那|就|还是|直接|干脆|我是(?:想问|要|想|打算)|[， ])*")
 
-_FOR_NOW = phrase("(?:先|暂时)[^了]*$")
+_FOR_NOW = phrase("(?:先|暂)[^了]*$")
 _OF_ANOTHER = phrase("^取消|学习|党[课日]|[大组委活]会|评议")
 _PUTS_RIGHT = phrase("[事理]由|原因|[写说]错")
 
@@ -69,7 +69,7 @@ class NoFirst(NamedTuple):
     @property
     def only_holds(self) -> bool:
         """先别发: a card may still get its yes."""
-        return _FOR_NOW.search(self.no) is not None
+        return _FOR_NOW.search(self.no) is not None and not self.was_mistaken
 
     @property
     def may_be_of_the_same_meeting(self) -> bool:

@@ -33,6 +33,19 @@ def with_their_names(said: Said, card: Reading) -> str:
     return "，".join(name + said.marks.plain(found["what"]) for name in absent)
 
 
+_WHO_HAS_LEAVE = phrase("([^。\n]+)已批准请假，如没有到会")
+_THEY_DID_NOT_COME = phrase(
+    f"{ON_SECOND_THOUGHT}(?:[他她]们|[他她这那]们?(?:{NUMBER}|几)[个位人]*)[都是]*"
+    "(?:请[了过]?假|没[来到])[了的啊呀嘛呢。]*"
+)
+
+
+def with_those_on_leave(said: Said, shown: str) -> str:
+    """他俩请假了啊, where the card has said who has leave and is counted as there; empty for other words."""
+    theirs = _WHO_HAS_LEAVE.search(shown) if _THEY_DID_NOT_COME.fullmatch(said.text) else None
+    return f"{theirs[1].strip()}请假" if theirs is not None and "、" in theirs[1] else ""
+
+
 def with_his_name(said: Said, card: Reading) -> str:
     """Empty where the card has several, or the words are of somebody else."""
     away = names_away(card.slots) if card.intent is Intent.LOG_MEETING else []

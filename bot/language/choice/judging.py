@@ -45,8 +45,15 @@ _WHO_DID_NOT = phrase(f"(?<![跟和向找]){NAME}(?:出差|开庭|公务)?(?:请
 _FOR_THEM = phrase(f"[代替帮给]{NAME}[^，。：]{{0,10}}请个?假")
 """Of a day to come it is leave, however many are named."""
 _HOW_THE_DUES_STAND = phrase("^[^，。：齐完了]{0,14}党费的?[收缴交纳]{0,2}情况。?$")
+_WANTS_TO_SEE = phrase(
+    "(?:请|麻烦|[帮给]我)*(?:提供|汇总|列出|统计|查[看询]|告知我)(?!.*(?:[催发]|提醒|通知|告[诉知]|[让叫请]各|前[报交])).+"
+)
+"""请提供各支部整改进展 is asked of us, and not of them."""
 _TELLS_WHY_AWAY = phrase(f"^{NAME}(?:[、和跟]?{NAME})*都?请假了?[， ]?都?{away.REASON}了?。?$")
 _WHETHER_DONE = phrase(f"{ITEM}(?:整改)?(?:完成|[改弄做][好完]|提?交)了(?:吗|没有?)[啊呀？]*")
+_IS_TO_BE_STRUCK = phrase(
+    f"{ITEM}(?![^。]*(?:验收|销号|退回|延期|异议))[^。]*[，。 ](?:请予?|予以|现予)撤销。?"
+)
 _I_STUDIED = phrase(f"我学了{LENGTH}")
 _YES_OR_NO = frozenset({Intent.CONFIRM, Intent.CANCEL})
 """What says yes or no says it plainly."""
@@ -58,7 +65,7 @@ _NOTHING_BUT = [(Intent(one), words.nothing_but) for one, words in OWN_WORDS.ite
 def judged(said: Said, weights: Weights, weigh: Weigh) -> list[Reading]:
     """What a sentence says, nothing where it is about no matter; what is not clearly meant is asked about."""
     named = {intent: CLEARLY for intent, words in _NOTHING_BUT if words.fullmatch(said.text)}
-    if named and (Intent.QUERY_ITEMS in named or not said.puts_a_question):
+    if named and ((WRITES.isdisjoint(named) and Intent.OTHER not in named) or not said.puts_a_question):
         weights = {**weights, **named}
     if is_not_there(said.words):
         weights = _without(Intent.CHECK_IN, weights)
@@ -66,10 +73,14 @@ def judged(said: Said, weights: Weights, weigh: Weigh) -> list[Reading]:
         weights = _as_one(Intent.LOG_MEETING, Intent.MAKE_UP, weights)
     if _HOW_THE_DUES_STAND.search(said.words):
         weights = _as_one(Intent.QUERY_MISSING, Intent.LOG_DUES, weights)
+    if _WANTS_TO_SEE.fullmatch(said.words):
+        weights = _without(Intent.NOTIFY, weights)
     if not said.puts_a_question and said.has(_TELLS_WHY_AWAY):
         weights = _as_one(Intent.LEAVE, Intent.QUERY_MISSING, weights)
     if _WHETHER_DONE.fullmatch(said.text):
         weights = _as_one(Intent.QUERY_ITEMS, Intent.SUBMIT_ITEM, weights)
+    if said.speaker.roles and _IS_TO_BE_STRUCK.fullmatch(said.text):
+        weights = _as_one(Intent.CANCEL_ITEM, Intent.REVOKE, weights)
     if is_to_whoever(said.text):
         weights = _without(Intent.LOG_STUDY, _without(Intent.LEAVE, weights))
     if said.time() is not None and wants_all_told(said.words):

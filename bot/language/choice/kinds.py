@@ -10,6 +10,7 @@ from bot.language.weighed.talk import is_polite
 
 SHORT = 24
 """Longer messages tell of something: a greeting or a groan within them is not what they are about."""
+A_STORY = 60
 
 _BESIDE = phrase(r"[\W_]+|[啊呀呢吧哈哦哟喔噢啦嘛哎唉诶额呃]+(?=$|\W)")
 """Signs, emoji and the little words at the end of a clause say nothing here."""
@@ -71,7 +72,9 @@ _SOMEWHERE: Mapping[str, re.Pattern[str]] = {
 def kind(words: str) -> str | None:
     """greeting, thanks, mistake, human, simpler, late, complaint, wish; None for anything else, as for what a case is about."""
     said = _BESIDE.sub("", words.lower())
-    if not said or len(said) > SHORT:
+    if len(said) > SHORT:
+        return "late" if len(said) <= A_STORY and _will_be_late(words) else None
+    if not said:
         return None
     if of_other_business(words):  # 晚到一刻钟，当事人拉着我: what keeps somebody is his business
         return "late" if _SOMEWHERE["late"].search(said) else None
@@ -79,6 +82,17 @@ def kind(words: str) -> str | None:
         if made_of.fullmatch(said) and _ONE_OF[name].search(said):
             return name
     return next((name for name, pattern in _SOMEWHERE.items() if pattern.search(said)), None)
+
+
+_HE_WILL_BE_LATE = phrase(
+    "(?:^|[，。！ ]|[我俺])(?:估计|可能|恐怕|大概|怕是?|[要得会])+(?:[晚迟](?:到|来)?个?(?:一?[点会些]儿?|半个?(?:小时|钟头)|.{1,3}分钟|一刻钟)|迟到)"
+)
+_OF_ANOTHER_OR_ASKED = phrase("[他她吗？]|(?:当事人|律师|[原被]告|证人|快递)[^，。]{0,6}[晚迟]")
+
+
+def _will_be_late(words: str) -> bool:
+    """Amid a story of what keeps him."""
+    return _HE_WILL_BE_LATE.search(words) is not None and not _OF_ANOTHER_OR_ASKED.search(words)
 
 
 def leaves_early(words: str) -> bool:

@@ -25,6 +25,11 @@ class OwnWords:
 
 
 _LIST = "(?:检查|问题|整改)+(?:清单|通知)"
+_NOT_OF_A_PART = phrase(
+    "^(?![^，。]*(?:取消[^，。的了]{0,4}(?:议[题程]|环节)|(?:议[题程]|环节)[就先也]?(?:取消|不[搞上]))了?。?$)"
+)
+"""取消第二个议题: the meeting is held all the same."""
+_WANTS_QUIET = phrase("^(?![^，。]*(?:别|不要|不能)(?:[漏忘停关断]|提醒(?:错|大家|他们))[^，。]*。?$)")
 _MAY_BE_DUES = phrase("[费缴钱]|^(?!.*(?:笔记|心得|材料|整改|问题|台账|总结|照片))")
 
 OWN_WORDS: Mapping[str, OwnWords] = {
@@ -64,8 +69,11 @@ OWN_WORDS: Mapping[str, OwnWords] = {
     Intent.LOG_DUES: OwnWords(_MAY_BE_DUES),
     Intent.APPROVE: OwnWords(to_offer=phrase("[同批准可行好过允]|没问题|没意见|[A-Za-z]")),
     Intent.LOG_ACTIVITY: OwnWords(nothing_but=phrase("(?:我的?)?(?:承诺书已?交|承诺已?完成)了?。?")),
+    Intent.CANCEL_MEETING: OwnWords(_NOT_OF_A_PART, to_offer=_NOT_OF_A_PART),
     Intent.MUTE: OwnWords(
-        nothing_but=phrase("(?:帮我|给我|请)*(?:开启?|打开|设置?)(?:消息)?[免勿]打?扰(?:模式)?。?")
+        _WANTS_QUIET,
+        to_offer=_WANTS_QUIET,
+        nothing_but=phrase("(?:帮我|给我|请)*(?:开启?|打开|设置?)(?:消息)?[免勿]打?扰(?:模式)?。?"),
     ),
     Intent.UNMUTE: OwnWords(to_offer=phrase("提醒|通知|消息|恢复|[催发开]")),
     Intent.DRAW_SPOT_CHECK: OwnWords(to_offer=phrase("[抽摇挑选查]|随机")),
@@ -119,7 +127,9 @@ OWN_WORDS: Mapping[str, OwnWords] = {
     "logging_late": OwnWords(unless_clear=phrase("补|来得及|[晚迟]|还[能可]")),
     "photos": OwnWords(phrase("^(?!.*[看瞧]).*(?:照|图|拍|相片)")),
     "remind_me": OwnWords(
-        phrase("^(?!.*(?:会不会|是不是会)提醒)"),
+        phrase(
+            "^(?!.*(?:会不会|是不是会)提醒|.*会提醒我(?:[吗么]|不[？。]?$)|[^醒]*(?:不[用要必]|别)再?提醒[^醒叫喊]*$)"
+        ),
         unless_clear=phrase("(?:提醒|提示|[叫喊催]|通知|告诉).{0,2}[我俺]|[定设].{0,12}(?:提醒|闹钟)"),
     ),
     "forget_reminder": OwnWords(
@@ -142,7 +152,11 @@ OWN_WORDS: Mapping[str, OwnWords] = {
     "applications": OwnWords(unless_clear=phrase("[报申]")),
     "star_counts": OwnWords(unless_clear=phrase("星")),
     "short_of_hours": OwnWords(unless_clear=phrase("学时|小时|课时|钟头|时长|时间|学[够满得]|32|56")),
-    "own_service": OwnWords(phrase("^(?!.*(?:下一?[次回]|我们组|大家|改一下|填[少多错]))")),
+    "own_service": OwnWords(
+        phrase(
+            "^(?!.*(?:[给帮][我俺].?记上(?!了?[吗没])|(?:^|[， ])登记志愿服务(?![^，。 ])|下一?[次回]|我们组|大家|改一下|填[少多错]))"
+        )
+    ),
     "own_year": OwnWords(phrase("^(?!.*(?:转告|捎|告诉.{2,4}书记))")),
     "expected": OwnWords(phrase("^(?!.*实到(?:多少|几))")),
     "will_come": OwnWords(
@@ -154,15 +168,19 @@ OWN_WORDS: Mapping[str, OwnWords] = {
     Intent.QUERY_ITEMS: OwnWords(
         nothing_but=phrase(
             f"(?:早|[你您]好)?，?(?:现在|目前)?{BRANCH}的?整改(?:情况|进度|得)?(?:怎么样|咋样|如何)了?[啊？。]*"
+            f"|请?(?:提供|汇总|查看?)一?下?{BRANCH}的?(?:问题)?整改的?(?:情况|进[度展])+。?"
         ),
         unless_clear=phrase(
             "[题改条号销验查退延限账帐单]|[逾超到]期|毛病|异议|申诉|意见|反馈|[弄办做搞][完好]|通过|过了|材料|[第几那这].?[项个]|责任|负责"
         ),
     ),
     Intent.QUERY_STANDING: OwnWords(
+        nothing_but=phrase(
+            "那?[A-Ea-e][0-9]{2}是?(?:怎么回事|咋回事|怎么了|咋了|(?:为什么|为啥|怎么|咋)[扣丢]的?了?分?)[啊呀？。]*"
+        ),
         unless_clear=phrase(
             "[分星扣图绩排名评项指数]|怎么?样|咋样|如何|情况|状况|水平|多少|好不好|行不行|[A-Ea-e]"
-        )
+        ),
     ),
     Intent.QUERY_WHAT_IF: OwnWords(unless_clear=phrase("[分星扣涨加]|影响|后果|怎么?样|咋样|多少|够")),
     Intent.QUERY_GAP: OwnWords(unless_clear=phrase("[分星差缺补冲保评]|否决|希望|努力|有戏|提[高升]")),
@@ -178,6 +196,7 @@ OWN_WORDS: Mapping[str, OwnWords] = {
     "frequency": OwnWords(phrase("[几多每隔]|一[年月季次回]|截止|期限|之?前|什么时候|啥时|频|必须|好久")),
     "pledging": OwnWords(phrase("诺|创绩|先锋")),
     "contact": OwnWords(phrase("电话|手机|号码|联系|[楼屋]|办公|分机|座机|微信|短号|哪儿?找")),
+    "overview": OwnWords(phrase("^(?!.*(?:党费|谈心|志愿|学时|补学)[^，。和、]{0,4}情况)")),
     "few_stars": OwnWords(phrase("星")),
     "grading": OwnWords(phrase("^(?!给[^，。]{1,6}支部[^，。怎咋季年]{2,12}[打评]个?分$).*[分评]")),
     "sign_off": OwnWords(unless_clear=phrase("签")),

@@ -10,7 +10,11 @@ from bot.language.phrase import phrase
 from bot.language.slots.leave_days import is_one_stretch
 
 NOT_YET, NO_LEAVE_NEEDED = "not yet", "no leave needed"
-_UNFINISHED = "还?没有?(?:[看学补读弄])完|(?:[看学补读]|完成)了?[一大小]半(?![天年])|快[看学补读]完了|还[剩差](?:一半|一点|一些|一截)"
+_UNFINISHED = "还?没有?(?:[看学补读弄])完|(?:[看学补读]|完成)了?[一大小]半(?![天年])|快[看学补读]?完了|还[剩差](?:一半|一点|一些|一截)"
+_BEGUN = "[看学补读]了一?[小大]?部分。?$|[看学补读]了第[一二1][篇章节集讲]，还[有剩差]|开始补[学课]?了。?$"
+_TOLD_TO_MAKE_UP = (
+    f"^(?!.*[完好]了)(?:我?[又还也]?[该要得]|[^，。你]*(?:[让叫催]|通知|提醒)(?:我|{NAME}))补[学课]?了。?$"
+)
 _ONLY_FETCHED = "(?:材料|视频|课件|链接)我?(?:已经?|刚)?(?:下载|收到|拿到|领|打印)[好完]?了。?$"
 _SOON = f"(?:{DAY}|{PART}|{PERIOD}|马上|一会儿?|很快)就(?:能|可以)?(?:整改|改|弄|补)[好完]"
 _THEN = "[好完齐]了?(?:[之以]?后)?[，]?我?(?:再(?:[报交]|提交|[跟和给告]|说)|就?告诉你|就?[跟和]你[说讲])"
@@ -20,7 +24,7 @@ _IS_DUE = f"安排人|谈[心话]+就辛苦|^我?(?:还?[该得]|想|还欠)[^�
 _SEEN = f"(?:看[到见]|听[说见到]|撞见){NAME}[跟和与找同]{NAME}"
 _SHARED_OUT = f"^(?!.*[了过完的]).*(?:我来[谈聊]|^先[跟和找][^，。]*[谈聊].?吧|(?:^|[，。 {NAME[1:-1]}])[让请叫]{NAME}[^，。]*[谈聊])"
 _NOT_DONE = {
-    Intent.MAKE_UP: phrase(f"{_UNFINISHED}|{_ONLY_FETCHED}"),
+    Intent.MAKE_UP: phrase(f"{_UNFINISHED}|{_BEGUN}|{_TOLD_TO_MAKE_UP}|{_ONLY_FETCHED}"),
     Intent.SUBMIT_ITEM: phrase(f"^[^，。]*(?:{_SOON}|{_THEN}|{_UNDER_WAY})[^{ITEM[1:-1]}]*$"),
     Intent.LOG_TALK: phrase(f"^[^了过]*(?:{_TOLD_TO})|{_SEEN}[^我]*$|{_IS_DUE}|{_SHARED_OUT}"),
 }
@@ -134,13 +138,15 @@ _MEANS_TO_TALK = phrase("^[^，。]*(?:谈一?谈|聊一?聊|[谈聊]一下)心?
 _LATER_TODAY = {"下午": 13, "晚上": 17, "今晚": 17, "下班": 16}
 
 
+def is_later_today(said: Said, words: str) -> bool:
+    return any(part in words and said.at.hour < hour for part, hour in _LATER_TODAY.items())
+
+
 def is_still_ahead(said: Said, one: Reading) -> bool:
     """下午找肖浩然谈心, said in the morning; 昨天找他谈话他不在."""
     is_a_talk = one.intent is Intent.LOG_TALK
     if said.has(_HAS_TALKED) if is_a_talk else _HAS_STUDIED.search(said.source):
         return False
     is_of_today = said.glance(Tense.PAST) in (None, said.today) or "今晚" in said.words
-    is_ahead = is_of_today and any(
-        part in said.words and said.at.hour < hour for part, hour in _LATER_TODAY.items()
-    )
+    is_ahead = is_of_today and is_later_today(said, said.words)
     return is_ahead or (is_a_talk and (said.has(_NOT_TALKED) or (is_of_today and said.has(_MEANS_TO_TALK))))

@@ -5,6 +5,7 @@ They are the same for every deed, and are looked for beside the last word of it.
 
 from enum import Enum, auto
 
+from bot.language.choice.still_to_do import is_later_today
 from bot.language.intents import Intent
 from bot.language.marking.marks import DAY, LENGTH, NAME, PART
 from bot.language.marking.said import Said
@@ -46,9 +47,12 @@ _ONLY_THEN = phrase(
 )
 """That may have been by now, or be what he asks of us."""
 _IS_BEHIND_HIM = phrase("(?:已|经|麻烦|请(?!示)|今后|以后)[^，。]*$")
-_ON_A_DAY = phrase(f"(?:^|[^的到至])({DAY}){PART}?(?:我|再|就|才)*$")
+_ON_THE_WAY_TO_IT = "(?:我|再|就|才|去|验收|(?:整?改|[弄补做])[完好]后?)*$"
+_ON_A_DAY = phrase(f"(?:^|[^的到至])({DAY}){PART}?{_ON_THE_WAY_TO_IT}")
+_LATER_TODAY = phrase(f"(?:^|[^的到至])({PART}){_ON_THE_WAY_TO_IT}")
 _IS_OF_A_DAY = (Intent.LEAVE, Intent.MUTE, Intent.APPROVE)
 """A day before these is the one that they are about."""
+_OF_A_PROBLEM = (Intent.SUBMIT_ITEM, Intent.VERIFY_ITEM)
 _HAS_BEEN_DONE = phrase("[^，。 ]{0,2}[了过完]|的。?$")
 _NOT_BEFORE = phrase(
     "(?:的事|这事)?(?:之?前我?[想要得]?先(?:问|了解|看|核实)(?![^，。]*[了过](?!解))|[就先还]*(?:缓一?缓|暂缓|放一放))"
@@ -115,4 +119,7 @@ def _at_its_word(said: Said, deed: Intent, start: int, end: int) -> Decided:
     is_ahead = day is not None and said.marks.plain(day[1]).startswith(("明", "后", "下"))
     if is_ahead or _LATER.search(before) or _LATER.search(words):
         return Decided.NOT_YET
-    return Decided.ON_A_CONDITION if _ONLY_THEN.search(words) else Decided.FULLY
+    part = _LATER_TODAY.search(before) if deed in _OF_A_PROBLEM else None
+    may_be_later = part is not None and is_later_today(said, said.marks.plain(part[1]))
+    may_be_later |= bool(day and deed in _OF_A_PROBLEM and said.marks.value(day[1]).weekday)
+    return Decided.ON_A_CONDITION if may_be_later or _ONLY_THEN.search(words) else Decided.FULLY

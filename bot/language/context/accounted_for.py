@@ -7,14 +7,16 @@ Whatever is written at once has to account for the whole message: any one of the
 import re
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
+from datetime import timedelta
 
-from bot.domain.activity import Reason
+from bot.domain.activity import Event, Reason
 from bot.language.context.plainly import CLAUSE
 from bot.language.intents import Intent, Reading
 from bot.language.marking import away
+from bot.language.marking.days import Tense, nearest_weekday
 from bot.language.marking.items import as_items
-from bot.language.marking.marks import DAY, EVENT, NAME, NUMBER, MarkKind
-from bot.language.marking.said import Said
+from bot.language.marking.marks import DAY, EVENT, NAME, NUMBER, PERIOD, MarkKind
+from bot.language.marking.said import FRIDAY, Said
 from bot.language.phrase import phrase
 from bot.language.slots.fills import OF_ITEMS
 from bot.language.slots.whose_leave import without_messengers
@@ -190,6 +192,29 @@ def _may_be_of_other_days(told: Reckoning) -> bool:
     return False
 
 
+_ASKS_FIRST = phrase(
+    f"[^{DAY[1:-1]}{PERIOD[1:-1]}]*{EVENT}[^{DAY[1:-1]}{PERIOD[1:-1]}，。]*假[，。 ](?!(?:时间：?)?{DAY}(?:[，。 ]|$)).*{DAY}"
+)
+
+
+def _passes_over_a_study(told: Reckoning) -> bool:
+    """学习请假，25号要考试: the day is of the reason, and the next study is before it."""
+    said, days = told.said, [one.slots.get("date") for one in told.leaves if "event" in one.slots]
+    coming = nearest_weekday(said.today + timedelta(days=1), FRIDAY, Tense.FUTURE)
+    is_of_study = said.event_code() == Event.FRIDAY_STUDY and _ASKS_FIRST.match(said.text) is not None
+    return is_of_study and bool(days) and all(day and day > str(coming) for day in days)
+
+
+def _has_a_length_worked_out(told: Reckoning) -> bool:
+    """党章和准则各一小时: the minutes that would be written were not said."""
+    lengths = told.of(MarkKind.LENGTH)
+    return (
+        any("minutes" in one.slots for one in told.deeds)
+        and bool(lengths)
+        and not any(map(told.holds, lengths))
+    )
+
+
 def _runs_on(told: Reckoning) -> bool:
     """In one breath, with more days than deeds."""
     longest = max(map(len, CLAUSE.findall(told.said.words)), default=0)
@@ -215,6 +240,8 @@ SIGNS: tuple[Callable[[Reckoning], bool], ...] = (
     _gives_two_reasons,
     _may_be_another_ones,
     _may_be_of_other_days,
+    _passes_over_a_study,
+    _has_a_length_worked_out,
     _runs_on,
     _tells_of_everybody,
 )

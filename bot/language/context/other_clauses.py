@@ -30,7 +30,7 @@ _IS_NOT_ALL = phrase(f"{PERIOD}[^，。]*[一总]共|[原本]计划{LENGTH}|还�
 _IS_DONE = phrase("[了过完毕已咧啦咯哒咗]|补[上好齐]|[登记报]|打卡")
 _ASKS_OR_PLANS = phrase("发我|给我|材料|链接|安排|打算|准备|怎么|要")
 _IS_ELSEWHERE = phrase(
-    f"(?:^|[，。 ])我?还?在(?:家里?|法庭|外[地面]|医院|看守所|{away.REASON})[，。 ]|[，。 ]{DAY}?我?[去来到]不了"
+    f"(?:^|[，。 ])我?还?在(?:家里?|法庭|外[地面]|医院|看守所|{away.REASON}){{1,2}}[呢啊]?(?:[，。 ]|$)|[，。 ]{DAY}?我?[去来到]不了"
 )
 _FOR_A_COLLEAGUE = phrase(f"[帮替给代]{NAME}请")
 

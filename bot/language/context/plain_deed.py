@@ -15,6 +15,7 @@ from bot.language.marking.days import Tense
 from bot.language.marking.marks import BRANCH, DAY, EVENT, ITEM, LENGTH, NAME, NUMBER, PART, PERIOD, TIME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
+from bot.language.pruning.step_words import IN_PART
 from bot.language.slots.persons import by_person
 
 _WHEN = f"[早晚夜][上里]?|{DAY}|{PART}|{TIME}|{LENGTH}|{EVENT}|{NUMBER}[个次回场]?"
@@ -103,11 +104,14 @@ _NOBODY_ELSE = _known(
 _LEAVES_DOUBT = {
     Intent.SUBMIT_ITEM: phrase(
         f"没(?!问题|毛病|错)|(?<![了，])不(?![少错])|还[是差]|[等压]|先|[^再]{{4}}再[报交](?!一|{NUMBER})|一[块起]儿?[报交]|结果|才怪"
+        f"|{IN_PART}|(?:另外(?:{NUMBER}|的)|其[余他]|剩)[^，。]*(?:{DAY}|{PERIOD})|{DAY}(?:整?改|弄|补)[好完]，|，只?[交收]了{NUMBER}[本个份人]。?$"
     ),
     Intent.LOG_STUDY: phrase(
         f"{DAY}{NUMBER}[^，。]*都|{LENGTH}[以之]外|{LENGTH}.*{LENGTH}留|学[^，]*{LENGTH}，?{DAY}[^，。]{{0,4}}{LENGTH}|^(?!.*{DAY}).*{PERIOD}|{LENGTH}多{LENGTH}|{DAY}.*{LENGTH}.*{PART}又|说错了|(?:陪|辅导|教|带)着?(?:孩子|娃|儿子|女儿|孙)|以为"
     ),
-    Intent.MAKE_UP: phrase(f"分之|差[个一]|一半|以为|别人|他们|^{NAME}补[^我]*$|[还又]自学"),
+    Intent.MAKE_UP: phrase(
+        f"分之|差[个一]|一半|一[小大]?部分|还没写|以为|别人|他们|^{NAME}补[^我]*$|[还又]自学"
+    ),
     Intent.LOG_TALK: phrase(
         f"结果|没[谈聊]成|不在|没[找见碰]|本来|^(?!.*(?:{DAY}|刚)).*[谈聊]过的|是{NAME}[^，。]*[谈聊]的"
     ),
@@ -116,20 +120,22 @@ _LEAVES_DOUBT = {
     ),
     Intent.CHECK_IN: phrase(
         f"(?:全院|全机关|机关党委|[中高]院|院里|{BRANCH})[^，。]{{0,8}}(?:{EVENT}|培训)|^我到(?!会|现场|场|[了啦咯]|[^，。]*[室场厅楼位])[^，。]{{2,4}}了|先签"
-        f"|(?:上[次回]|前{NUMBER}次).*补签|不签到?了|[过来去]不[去了来].*签|马上就到|正往|志愿服务|业务(?:培训|学习)"
+        f"|(?:上[次回]|前{NUMBER}次).*(?:补签|(?:[忘漏][了记]*签到?|没签[到上])了?(?:，[^，。]{{0,4}}补|。?$))|不签到?了|[过来去]不[去了来].*签|马上就到|正往|志愿服务|业务(?:培训|学习)"
         f"|{PERIOD}|[给帮替][他她]|帮忙补|^[^我俺，。 ]*{NAME}(?:同志)?[也都已经刚]*[到来]了。?$"
         f"|^[^我俺]*{NAME}[^，。我俺]*[到来][^，。我俺]*[，。 ]*[我俺](?:还在|没|不|在{away.REASON})[^到签]*$"
     ),
 }
 _OF_A_DAY = frozenset({Intent.LOG_STUDY, Intent.LOG_TALK, Intent.LEAVE})
 _ROUGHLY = phrase(
-    "(?<![到至])(?<![到至][本这下年])(?<![到至][这下]个)月[底末](?![前了那])|[大小]半[天个]|(?<![一两二三四俩0-9])个半(?:小时|钟)"
+    "(?<![到至])(?<![到至][本这下年])(?<![到至][这下]个)月[底末](?![前了那])|[大小]半[天个]|(?<![一两二三四俩0-9])个半(?:小时|钟)|[二三四五][三四五六]十来?分"
+    "|(?<![周期拜十])(?:(?:一两|两三|三四)个?(?:小时|钟)|一整?个?(?:晚上|[上下]午))"
 )
 """A day or a length is made of it by convention."""
 _ON_EACH_DAY = phrase(f"{DAY}[、和到至]?(?:{DAY}|{NUMBER})[^，。假]*(?:各|每[天晚])")
 _MAY_BE_ANOTHER = phrase("^.(?:院长|局长|大爷|大妈|阿姨)$")
 """Than the one member of that surname."""
-A_WHOLE_DAY = 480
+A_WHOLE_DAY, A_GLANCE = 480, 15
+"""In minutes."""
 DEEDS = frozenset({*_WORDINGS, *_LEAVES_DOUBT, Intent.LEAVE})
 
 
@@ -141,6 +147,10 @@ def is_plainly_done(said: Said, one: Reading, *, alone: bool) -> bool:
     if one.intent in _OF_A_DAY and (_ROUGHLY.search(said.words) or (alone and said.has(_ON_EACH_DAY))):
         return False
     if one.intent in _OF_A_DAY and any(_MAY_BE_ANOTHER.search(name.words) for name in said.values(NAME)):
+        return False
+    if one.intent in (Intent.LOG_TALK, Intent.LOG_STUDY) and alone and _may_lie_ahead(said):
+        return False
+    if one.intent is Intent.MAKE_UP and one.slots.get("minutes", A_WHOLE_DAY) < A_GLANCE:
         return False
     if one.intent is Intent.MAKE_UP and alone and said.has(_AND_STUDIED_AT_HOME):
         return False
@@ -162,6 +172,19 @@ def is_plainly_done(said: Said, one: Reading, *, alone: bool) -> bool:
     if one.intent is Intent.LOG_TALK and holding:
         return all(_is_of_a_talk(said, each, one) for each in clauses[clauses.index(holding[0]) + 1 :])
     return bool(holding)
+
+
+_MAY_HAVE_BEEN = phrase("[了过完已的登记补上]")
+
+
+def _may_lie_ahead(said: Said) -> bool:
+    """周五和张明谈心, said on a Thursday: nothing tells that it has been, and the day to come is the nearer."""
+    if _MAY_HAVE_BEEN.search(said.words) or said.first(LENGTH) is not None:
+        return False
+    past, ahead = said.glance(Tense.PAST), said.glance(Tense.FUTURE)
+    if past is None or ahead is None:
+        return said.words.startswith("找")
+    return past < said.today < ahead and ahead - said.today < said.today - past
 
 
 _AND_STUDIED_AT_HOME = phrase(f"{DAY}.*补.*[，。 ]{DAY}[^，。补]*自学[^补]*{LENGTH}[^补]*$")

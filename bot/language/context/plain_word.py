@@ -48,7 +48,7 @@ _PASSES_A_BRANCH = phrase(f"{BRANCH}的?(?:通过|过|可以|OK|ok|销号)了?")
 """九支部ok 二十一打回"""
 _NOT_THAT_DAY = phrase(f"不(?!对|是)|太|[没别]|{PERIOD}|底")
 _SETS_A_TERM = phrase(
-    f"{LENGTH}|{PERIOD}|星期|礼拜|跨年|不[能得许]|减半|一半|太[长久]|只给|最多|[前内](?:必须|要|得|完成|改)"
+    f"{LENGTH}|{PERIOD}|星期|礼拜|跨年|不[能得许]|减半|一半|太[长久晚迟]|只给|最多|[前内](?:必须|要|得|完成|改)"
 )
 _GRANTS = frozenset({Intent.APPROVE, Intent.VERIFY_ITEM})
 _STEPS = {Intent.PLAN_ITEM: phrase(f"{NAME}|给[他她]"), Intent.EXTEND_ITEM: phrase("[延缓推]|宽限")}

@@ -95,6 +95,14 @@ def takes_note(shown: str) -> bool:
     return shown.startswith(("知道了", "好的"))
 
 
+def has_recorded_nothing(shown: str) -> bool:
+    """Of something that he told."""
+    return _RECORDS_NOTHING.match(shown) is not None
+
+
+_RECORDS_NOTHING = phrase("(?:知道了|好的)[^\n]*(?:没有|不用?(?:在这里)?)(?:登记|报名)")
+
+
 def is_no_answer(shown: str) -> bool:
     """Whom it names is somebody to ask, and not who is spoken of."""
     return shown.startswith(("这个我不知道", "这件事", "没有听懂", "没听明白", "没有把握", "您是想"))
@@ -217,7 +225,8 @@ def counts_some(shown: str) -> bool:
 def what_was_done(receipt: str) -> str:
     """李婧同志，已登记补学：12月11日周五学习。 → 12月11日周五学习"""
     sentence = receipt.partition("。")[0].partition("，已通知")[0]
-    return sentence.partition("：")[2] or sentence.replace("已", "")
+    head, _, what = sentence.partition("：")
+    return "".join(re.findall("[0-9]+月[0-9]+日(?=签到成功)", head)) + what or sentence.replace("已", "")
 
 
 def branches_listed(shown: str, branches: Sequence[str]) -> list[str]:

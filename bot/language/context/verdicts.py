@@ -44,7 +44,7 @@ _DENIED = phrase(
 )
 _PLAINLY_NO = phrase(
     "异议[^，。]{0,2}不属实|"
-    "退回|打回|驳回|退给|不(?:同意|批准?|准|成立|合格|予?通过|采纳|给过)|没(?:过关|通过)|过不了|不能(?:通?过|销)|重新?(?:补|交|报|改|弄|写|做)(?![上过来好]*的)"
+    "退回|打回|驳回|退给|(?<!不能)(?<!不得)不(?:[太大](?=同意))?(?:同意|批准?|准|成立|合格|予?通过|采纳|给过)|没(?:过关|通过)|过不了|不能(?:通?过|销)|重新?(?:补|交|报|改|弄|写|做)(?![上过来好]*的)"
 )
 _NO = phrase(
     "不(?:行(?!不)|算(?!了)|够)|看不清|[没不]齐|补[上齐好]?(?:了|完)?(?:再|以后|之后)|再(?:补|交|报|改)|还(?:差|缺|少)(?!不多)|(?:让|叫|要)[^，。]{1,4}(?:补|改|重)"
@@ -168,7 +168,7 @@ def gives_time(said: Said) -> bool:
     return len(said.words) <= SHORT and _GIVES.search(said.text) is not None
 
 
-_OF_ALL = phrase("都|全|一起|[两俩仨三四五六七八九十几\\d][个条项份]")
+_OF_ALL = phrase("都|全|一起|(?<!第)[两俩仨三四五六七八九十几\\d][个条项份]")
 
 
 def of_all(said: Said) -> bool:
@@ -215,13 +215,27 @@ def why_not(words: str) -> str:
 
 
 _OF_ANOTHER_TIME = phrase("(?:[以今]后|[上下][次回]|原[来先定]|本来|之前)[^，。]*")
-_GRANTS_UNTIL = phrase(f"(?<![申想要不能])(?<!申请)(?:延期?|宽限|[给批])[他们]*[到至]({DAY})(?!不|太)")
+_GRANTS_UNTIL = phrase(
+    f"(?:(?<![申想要不能])(?<!申请)(?:延期?|宽限|[给批])[他们]*|最[多晚迟]|只能延?)[到至]({DAY})(?!不|太)"
+    f"|(?<!原则)({DAY})之?前(?:必须|务必|要|得)?(?:完成(?:整改)?|整?改完)(?=[，。]|$)"
+)
+_NOT_THAT_LONG = phrase("不(?:同意|批准?|能|给)[^，。；]*[，。； ]*(?:但是?|不过)?")
+_GIVES_LESS = phrase(
+    f"(?:(?:只能?|可以|就|最[晚迟])?(?:最多|延期?|宽限|[给批]|他们))+[到至]?个?(?:{DAY}|{LENGTH})[吧啊哈。]*"
+)
 
 
 def term_granted(said: Said) -> dict[str, object]:
     """同意延到28号; 同意，但只给三天: wherever it stands in the message, if it is the only one."""
     said = said.part(_OF_ANOTHER_TIME.sub("", said.text))
-    days = _GRANTS_UNTIL.findall(said.text)
+    days = [one or other for one, other in _GRANTS_UNTIL.findall(said.text)]
     if len(days) == 1 and not re.search(f"{EVENT}[^，。]*{days[0]}", said.text):
         return {"until": day.isoformat()} if (day := said.part(days[0]).glance(Tense.FUTURE)) else {}
-    return {**how_long(said)} if not days and re.search("只|最多", said.words) else {}
+    return {**how_long(said)} if not days and re.search("只|最多|^给", said.words) else {}
+
+
+def term_instead(said: Said) -> dict[str, object]:
+    """不同意延到1月，最多到28号: the no is to its length, and a shorter one is granted behind it."""
+    no = _NOT_THAT_LONG.search(said.text)
+    rest = said.part(said.text[no.end() :] if no else "")
+    return term_granted(rest) if _GIVES_LESS.fullmatch(rest.text) else {}

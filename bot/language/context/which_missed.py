@@ -6,7 +6,7 @@ from datetime import date
 
 from bot.language.marking.days import Tense
 from bot.language.marking.items import as_days
-from bot.language.marking.marks import DAY, NUMBER, PERIOD
+from bot.language.marking.marks import DAY, EVENT, NUMBER, PERIOD
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
@@ -25,11 +25,20 @@ _PLACES = (
     (phrase("中间|第[二2][次个回]"), slice(1, 2)),
     (phrase("最[后近新]一?[次个回]|后一[次个回]|后面"), slice(-1, None)),
 )
+_OF_THAT_DAY = phrase(f"{DAY}(?:的{EVENT}|那[次回])(?![是算])")
+"""12月11日的学习: no day on which he did it."""
 
 
 def may_tell_which(text: str) -> bool:
     """A first look, before its words are marked."""
     return len(text) <= LONGEST and _DONE.search(text) is not None and not _OTHER_MATTERS.search(text)
+
+
+_IT_WAS = phrase(f"我补的是{DAY}")
+
+
+def tells_which_it_was(said: Said) -> bool:
+    return said.has(_IT_WAS) and not said.asks
 
 
 def made_up(said: Said, missed: Sequence[date]) -> list[date] | None:
@@ -45,7 +54,8 @@ def made_up(said: Said, missed: Sequence[date]) -> list[date] | None:
         else:
             done |= named
             of_all = of_all or (not named and _ALL.search(clause.words) is not None)
-    if not done and (of_all or (len(missed) == 1 and said.first(DAY) is not None)):
+    tells_when = said.first(DAY) is not None and not said.has(_OF_THAT_DAY)
+    if not done and (of_all or (len(missed) == 1 and tells_when)):
         done = set(missed)
     return sorted(done - left) or None
 

@@ -15,6 +15,7 @@ from bot.language.exactly.closer import closer
 from bot.language.exactly.detours import Read
 from bot.language.exactly.each_question import each_question
 from bot.language.exactly.gists import WHO_LOGS, has_gist, may_have_one, refined
+from bot.language.exactly.in_order import without_praise
 from bot.language.exactly.in_the_first import without_what_is_in_it
 from bot.language.exactly.kernel import by_its_kernel
 from bot.language.exactly.named_at_all import names_its_subject, without_unnamed_dues
@@ -191,7 +192,7 @@ class Closely:
         found = with_sureness(said, found)
         found = narrowed(said, found) if may_be_narrowed(found) else found
         found = closer(text, said, found, self.plainly, self.names)
-        return worded(self.marked(text), found) if may_be_worded(found) else found
+        return without_praise(worded(self.marked(text), found)) if may_be_worded(found) else found
 
 
 def _with_its_reason(cut: Understanding, plainly: Understanding) -> Understanding:

@@ -5,6 +5,7 @@ All of it goes by the words and by who says them. What needs the store is the sc
 
 from collections.abc import Sequence
 
+from bot.domain.people import Role
 from bot.language.cards.card_matters import by_its_sign_ins
 from bot.language.exactly.colleagues import (
     how_often_each_came,
@@ -15,7 +16,7 @@ from bot.language.exactly.colleagues import (
 from bot.language.exactly.detours import Read, without_detour
 from bot.language.exactly.doubts import forgotten
 from bot.language.exactly.for_others import never_his_own, whose_make_up
-from bot.language.exactly.gists import has_gist
+from bot.language.exactly.gists import GIST, has_gist
 from bot.language.exactly.in_so_many_words import in_so_many_words
 from bot.language.exactly.looking_back import looked_back_on
 from bot.language.exactly.overseeing import for_a_report, of_the_inspectors, of_those_he_oversees, widened
@@ -32,6 +33,7 @@ from bot.language.slots.telling import to_be_said, wants_it_sent
 
 _OF_AN_INSPECTION = frozenset({Intent.OPEN_INSPECTION, Intent.QUERY_STANDING})
 _BUT = phrase("除|不查|不用|重点|先查|几分")
+_OF_ALL_BRANCHES = {"branch": "all", GIST: "overview"}
 
 
 def closer(
@@ -68,6 +70,8 @@ def closer(
     )
     if meant is not None:
         return meant
+    if said.speaker.roles == {Role.INSPECTOR} and understanding.readings[-1].slots == _OF_ALL_BRANCHES:
+        return Understanding(understanding.readings[-1:])  # their points and meetings are not his to see
     if has_gist(understanding):
         if of_the_inspectors(said):
             return of_those_he_oversees(said, understanding) or understanding

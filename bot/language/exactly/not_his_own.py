@@ -2,6 +2,7 @@
 
 from dataclasses import replace
 
+from bot.language.choice.offering import shall_i
 from bot.language.intents import SHOWN_FIRST, Intent, Reading, Understanding
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
@@ -31,4 +32,7 @@ def not_his_own(said: Said, read: Understanding) -> Understanding:
         whose = [{"names": names}] if own[0].intent is Intent.CHECK_IN else [{"name": one} for one in names]
         theirs += [Reading(own[0].intent, {**own[0].slots, **one, SHOWN_FIRST: True}) for one in whose]
     is_a_guess = read.asked is not None and any(one.readings for one in read.asked.choices)
-    return replace(read, readings=tuple(theirs), parts=(), asked=None if is_a_guess else read.asked)
+    is_of_his_own = read.asked is not None and read.asked.text == shall_i(own[0])  # the card names them
+    return replace(
+        read, readings=tuple(theirs), parts=(), asked=None if is_a_guess or is_of_his_own else read.asked
+    )

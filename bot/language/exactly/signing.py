@@ -23,6 +23,7 @@ _IN_HIS_STEAD = phrase(
     f"(?<![别不能])(?:(?:代为|[代为替帮给]其)(?:补个?)?签|[替帮][他她]报个到|[给帮替]{NAME}也(?:补个?)?签(?:上|一?[下个]))"
     f"|^那?把{NAME}(?:{DAY}|{EVENT}|的)*签到补上(?![了的])|^[给帮替](?:{NAME}[、和跟]?)+(?:补个?)?签个?到吧?。?$"
     f"|^{NAME}(?![^。]*(?:{NAME}|[不没][到来在]|别|平时|要是|还没|我也))[^，。]{{2}}[^。]*[坐在]我(?:旁边|边上|身边)呢?[，。 ](?:帮忙|麻烦)签(?:个?到|上|一下)[吧啊]?。?$"
+    f"|{NAME}(?:同志)?[坐在]我(?:旁边|边上|身边)(?![^。]*(?:{NAME}|[别不]))[^。]*(?:一并|一起|一块儿?)给?[他她]?签(?:上|个?到|一下)吧?。?$"
     f"|^{NAME}(?![^。]*(?:{NAME}|[别不等]|要是|还没|我也))[^。]*把[他她]也?(?:签上|签一下)[吧啊]?。?$"
 )
 _IS_STILL_TO_COME = phrase(f"(?<=[到来]了)[，。 ](?:就差)?{NAME}还?没[到来]呢?。?$")
@@ -45,7 +46,9 @@ def signed_in(said: Said) -> list[str]:
     if said.has(_IN_HIS_STEAD):
         are_there = [one for one in re.split("[；。]", said.text) if not re.search(f"{ABSENT}|{LEAVE}", one)]
         there = said.part("".join(are_there)).known() or said.known()
-        himself = [said.speaker.name] * bool(re.match(f"我(?:本人)?[和跟、]{NAME}", said.text))
+        himself = [said.speaker.name] * bool(
+            re.match(f"我(?:本人)?[和跟、]{NAME}|[^。]*(?<![用别必])[帮给]我签(?![了过])", said.text)
+        )
         return list(dict.fromkeys([*himself, *(one.name for one in there if one != said.speaker)]))
     is_plain = said.mood is Mood.STATEMENT and (_SIGNS_IN.fullmatch(said.text) or said.has(_FOR_THEM))
     if not is_plain or re.search(f"{ABSENT}|{LEAVE}", said.words):

@@ -26,10 +26,13 @@ def with_sureness(said: Said, read: Understanding) -> Understanding:
     matter = one.slots.get(GIST, one.intent)
     if others or read.asked is not None or one.intent in WRITES or matter in _SAY_SO_THEMSELVES:
         return read
-    if own_words(matter).plainly.fullmatch(said.words):
+    its_own = own_words(matter)
+    if its_own.plainly.fullmatch(said.words) or (
+        its_own.nothing_but and its_own.nothing_but.fullmatch(said.text)
+    ):
         return read
     weight = gists.likeliest(said)[1] if GIST in one.slots else _of_intent(said, one.intent)
-    named = own_words(matter).unless_clear.search(said.words)
+    named = its_own.unless_clear.search(said.words)
     if weight < CLEAR and named is None:
         return replace(read, sure=Sure.HARDLY)
     weight += NAMED * (bool(named and named[0]) or len(said.words) <= A_WORD)

@@ -44,7 +44,7 @@ class Length:
 # ---------------------------------------------------------------- lengths
 
 LENGTH = rf"""
-    (?P<half_of>半)个?(?P<half_unit>小时|钟头|钟(?![点声表])|学时|课时|天|日|个?月|年)
+    (?P<half_of>半)(?:个[多来]?)?(?P<half_unit>小时|钟头|钟(?![点声表])|学时|课时|天|日|个?月|年)
   | (?:(?<![后前第])|(?<=[推延往提][后前])) (?P<whole>一整?个?(?:上午|下午|晚上|天(?![前后半]|到[晚黑]|.遍)))
   | (?<!第) (?P<n>{_N}) 个? (?:(?P<and_half>半)|(?<=个)[多来把])? (?P<unit>小时|钟头|(?<=[个半])钟(?![点声表])|学时|课时|h(?![a-z])|hours?)
         (?: (?P<extra>[零又]?\d{{1,2}}|[零又]?[{CHINESE}]{{1,3}})分钟?(?!钟?[也都]?[没不][少落差快]) | (?P<unsaid>[1-5]\d|[二三四五]?十五?)(?=$|[，。； ]) | (?P<half_more>半) | [零又]?(?P<quarters_more>[一三])刻钟? )?
@@ -58,6 +58,8 @@ LENGTH = rf"""
   | (?P<months>{_N})个(?P<half_a_month>半)?月(?!前|后|底)
 """
 """Pattern of a length, to be compiled with re.VERBOSE."""
+_OR_THE_NEXT = phrase("(?<=^二)三(?=十)|(?<=^三)四(?=十)|(?<=^四)五(?=十)|(?<=^五)六(?=十)")
+"""四五十分钟 are forty at least."""
 
 
 def length(found: re.Match[str]) -> Length | None:
@@ -82,7 +84,8 @@ def length(found: re.Match[str]) -> Length | None:
     if group["credits"]:
         return Length(round(float(group["credits"]) * 60))
     if group["minutes"]:
-        return Length(round(parse(group["minutes"]) or 0)) if parse(group["minutes"]) else None
+        at_least = parse(_OR_THE_NEXT.sub("", group["minutes"]))
+        return Length(round(at_least)) if at_least else None
     if group["quarters"]:
         return Length(15 * small(group["quarters"]))
     if group["workdays"]:

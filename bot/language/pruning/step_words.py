@@ -15,6 +15,9 @@ _MORE_TIME = "延期?|顺延|宽限"
 _DECIDES = "同意|(?<![拿说]不)[批准](?![备评确])|驳回?|通过|(?<![不错经难])过(?![期两几来去会年节])|销号?|合格|退回?|打回|验收?"
 _TAKES_A_STEP = f"签收|认领|提交|(?<![移转])[交报](?![给代告表]|{NAME})|异议|申诉|{_MORE_TIME}"
 _IS_DONE = "完成|到位|[改弄做办补][完好齐]|搞定|已整?改"
+IN_PART = f"(?<=[了成完])(?:一|{NUMBER})(?:成(?!员)|[大小]?半)|[了成]一?大?部分|不算完|{NUMBER}[人个本份]?中的?{NUMBER}"
+"""完成了八成, 3人中2人已交"""
+_IS_IN_PART = phrase(IN_PART)
 A_STEP = phrase(f"{_DECIDES}|{_TAKES_A_STEP}|{_IS_DONE}")
 _ITS_MATTER = phrase(
     "(?<=的)(?:延期|异议|申诉)(?:申请)?|(?:延期|异议)(?:申请)?(?=[，。 ]?[我也先就]?不?(?:同意|[批准驳压挂搁]|与否|上次|尚))"
@@ -64,7 +67,7 @@ def is_no_step(said: Said, clause: str, of: OfOne) -> bool:
     is_a_day = dated is not None and not BARE_NUMBER.fullmatch(said.marks.plain(dated[1]))
     day = (said.part(dated[1]).glance(Tense.PAST) if dated and is_a_day else None) or said.today
     if re.search(_IS_DONE, clause):
-        return day > said.today
+        return day > said.today or _IS_IN_PART.search(clause) is not None
     is_earlier = any(_is_right_before(clause, frame, step) for frame in _BEFORE.finditer(clause))
     has_been = _HAS_BEEN.search(clause) is not None and not IS_OF_NOW.search(clause)
     is_of_another_day = day != said.today and not re.search(_MORE_TIME, step[0])

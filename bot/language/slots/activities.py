@@ -288,6 +288,7 @@ _ITS_NUMBERS = phrase(
 
 _NOT_YET = phrase(
     f"{NAME}(?:同志|那[里边儿])?(?:(?:还|都|倒)*[没未]|放到|改天|下次)|(?:就?剩下?|还剩|还差|下{NUMBER}个是?)(?:{NAME}[、和跟]?)+|(?<=，){NAME}{NAME}(?:去|来|包了)|除了(?:{NAME}[、和]?)+(?![^。]*[还也])"
+    f"|(?:{NAME}[、和]?)+除外|{NAME}的(?:爱人|家属|妻子|丈夫|父[母亲]|母亲)"
 )
 _CAME_TO_NOTHING = phrase(f"{NAME}(?=没[谈聊]成)")
 _OF_HIS_DAY = phrase(f"，(?:聊|说|谈|问)[的了]?是?[他她]{DAY}[^，。]*")
@@ -303,7 +304,7 @@ _ONLY_WITH = phrase(f"只[跟和找与](?={NAME})")
 
 _STILL_TO_COME = phrase(
     f"(?<=[，。； ])(?:[还剩]+下?)?(?:(?:{DAY}|{PERIOD}|{PART})+再[跟和找与]?{NAME}|{NAME}(?:同志|的)?(?:{DAY}|{PERIOD}|{PART}|回头)+再)[谈聊][吧心话]*(?=$|[，。； ])"
-    f"|(?<=[，。； ]){DAY}再找{NAME}。?$"
+    f"|(?<=[，。； ]){DAY}再找{NAME}。?$|(?<=[，。； ]){NAME}(?:{DAY}|{PERIOD})谈。?$"
     f"|(?<=[，。； ])(?:(?:{NAME})?(?:[让叫请]|安排){NAME}(?:同志|{DAY}|[再去也])*(?:[跟和找与]{NAME})?[谈聊][^，。； 了的过]{{0,2}})(?=$|[，。； ])"
 )
 """…，郑一帆明天再谈: neither he nor that day is of the talk that has been."""
@@ -313,7 +314,9 @@ _CAME_TO_US = phrase(f"({NAME}(?:同志)?[^，。 我]{{0,4}}[找跟约和与]�
 """赵磊找我和张明谈了心: he has not talked with the other."""
 
 
-_ONLY_SAT_IN = phrase(f"(?<=[，。； ]){NAME}(?:同志)?(?:陪同|[做作]?记录)(?=[，。； ]|$)")
+_ONLY_SAT_IN = phrase(
+    f"(?<=[，。； ]){NAME}(?:同志)?(?:陪同|[做作]?记录)(?=[，。； ]|$)|(?<=我)[和跟]{NAME}一[起块]儿?(?=[找跟和与]{NAME})"
+)
 _AS_ON_A_FORM = phrase(
     f"(?<!被)谈话人：?({NAME})[，； \n]+(?:被谈话人|(?:谈话)?对象)：?({NAME}(?:[、和]?{NAME})*)"
 )

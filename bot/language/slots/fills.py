@@ -105,10 +105,12 @@ def is_study_attended(said: Said) -> bool:
 
 _ARRIVES = phrase("[签到来]|(?<!忘)(?<!忘了)打卡|在")
 _OF_SOMEBODY = phrase(f"({NAME})(?:同志)?[^，。？ ]{{0,5}}(?:假|学时|补)")
+_ASKS_FOR_HER = phrase("[让叫托]我(?:[帮替][他她])?(?:问|查|看)[问查看一下]*[，]?[他她]")
 
 
 def _ones_own(said: Said) -> Sequence[Reading]:
     """刘洋的假批了没: of him, whoever asks."""
+    said = said.part(_ASKS_FOR_HER.sub("", said.text))
     whose = _OF_SOMEBODY.search(said.text)
     person = said.marks.value(whose[1]).person if whose is not None else None
     if person in (None, said.speaker) or "我" in said.words:

@@ -13,7 +13,7 @@ from bot.language.phrase import phrase
 
 _LIMIT = phrase("之?前|以前")
 _HELD = phrase(
-    rf"(?:{PART}|{TIME}|才|又|补|[ 的])*(?:(?<=才)把|开的|开了|补开|召开|搞的|搞了|上的|学的|办的)"
+    rf"(?:{PART}|{TIME}|才|又|补|[ 的])*(?:(?<=才)把|开的|开了|补开|召开|搞的|搞了|上的|上了(?!班)|学的|办的)"
 )
 _IS_THE_END = phrase("(?:多|左右|才|就|时|准时|[ ，])*(?:散|结束|完|收场|下课)")
 _UNTIL = phrase("(?:到|至)[了 ]?$")

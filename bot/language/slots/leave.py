@@ -242,10 +242,16 @@ _ALL_THERE_IS = phrase(
 
 _IS_BEHIND_HIM = phrase("(?:出差|培训)刚?回来(?![，。 ]|再)")
 """出差回来感冒了"""
+_IS_SEEN_TO = phrase(
+    f"[，。； ](?:(?:{DAY}|{PERIOD}|{EVENT}|[的我就都能再]|以后|之后)*(?:正常|照常)(?:参加|上班|[来去到]|{EVENT})*[的啊哈]?"
+    "|[^，。； ]{0,4}(?:(?:案子|案件|工作)[我都也]*已经?(?:交接好?|安排好)|庭已经?[调换]开)了?)(?=$|[，。； ])"
+)
+"""下周正常上班, 案子已交接: said to set minds at rest, and no reason."""
 
 
 def _last_reason(said: Said) -> str | None:
     """出差，不对，是去医院; 开庭是上午，下午是带孩子打疫苗: what he turns to, where that names one."""
+    said = said.part(_IS_SEEN_TO.sub("", said.text))
     if (back := _IS_BEHIND_HIM.search(said.text)) and away.reason(said.text[back.end() :]):
         said = said.part(said.text.replace(back[0], ""))
     turn = TAKES_BACK.search(said.text)

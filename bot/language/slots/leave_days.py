@@ -3,12 +3,13 @@
 import re
 from datetime import date, timedelta
 
-from bot.language.marking.days import Day, Tense, nearest_weekday
+from bot.language.marking.days import Day, Tense, monday, nearest_weekday
 from bot.language.marking.marks import DAY, EVENT, LENGTH, NUMBER, PART, PERIOD
 from bot.language.marking.said import FRIDAY, Said
 from bot.language.marking.times import Length
 from bot.language.phrase import phrase
 from bot.language.slots.leave_words import asks_leave
+from bot.language.slots.lengths import HAS_LASTED
 
 JUST_BEGUN = 7
 """Days: a stretch that began so lately and is not over is not one of next month."""
@@ -39,8 +40,6 @@ _UNTIL = phrase(rf"(?<![排改挪定推调约])(?:到|至)({DAY})")
 _FROM = phrase(rf"({DAY})(?:{PART})?(?:开始|起(?!床))")
 _DAYS_OF_A_MONTH = phrase(rf"({NUMBER})号?(?:到|至|[-~—])({DAY})")
 _THAT_DAYS_SESSION = phrase(f"(?:{DAY}|{PART})(?:{PART}|的|那[个次场天]?)*(?:{EVENT}|会|活动)")
-_HAS_LASTED = phrase(f"(?<![请休批])了(?:快|都|有)?{LENGTH}|{LENGTH}多?(?:了|没|[以之]?前)")
-"""等了一个月了, 半个月前挂的号: how long something has been is not how long the leave is."""
 _OF_THE_REASON = phrase(
     f"(?:孕|满|剩|孩子|宝宝|审限|术后)[下有]?{LENGTH}|{LENGTH}(?:都[要得有]|岁|产检|复查|大|的(?![病事年婚产]?假))"
 )
@@ -99,7 +98,9 @@ def when(said: Said, study: bool) -> dict[str, date | None]:
     if found is not None:
         its_first, its_last = said.marks.value(found[1]), said.marks.value(found[2])
         first = _under_way_since(said, its_first, its_last) or said.resolve(its_first, tense)
-        return {"from": first, "to": _after(said, its_last, first)}
+        last = _after(said, its_last, first)
+        friday = _friday_behind(said, first, last) if said.has(_FRIDAY_APART) else None
+        return {"date": friday} if friday else {"from": first, "to": last}
     if said.has(_UNTIL_ROUGHLY):
         return {}  # its last day is asked for
     if (away := _until_he_is_back(said) or _only_that_day(said)) is not None:
@@ -124,14 +125,13 @@ def when(said: Said, study: bool) -> dict[str, date | None]:
     length: Length | None = next(
         (
             n
-            for n in said.part(_OF_THE_REASON.sub("", _HAS_LASTED.sub("", said.text))).values(LENGTH)
+            for n in said.part(_OF_THE_REASON.sub("", HAS_LASTED.sub("", said.text))).values(LENGTH)
             if n.is_several_days
         ),
         None,
     )
     if length is not None and not said.has(_THAT_DAYS_SESSION):
-        ahead = said.aside().span(tense) if said.first(PERIOD) is not None else None
-        first = said.day(tense) or max(said.today, date.fromisoformat(ahead["from"]) if ahead else said.today)
+        first = said.day(tense) or _first_of_so_many(said, tense)
         return {"from": first, "to": length.last_day(first, said.calendar)}
     day = _where_it_is_asked(said).session_day(said.event(), tense)
     if day is None and said.first(DAY) is None and said.event() is not None and _names_the_hour(said):
@@ -151,6 +151,30 @@ def when(said: Said, study: bool) -> dict[str, date | None]:
     if period is not None and not (study and named is not None and named.unit == "week"):
         return {"from": date.fromisoformat(period["from"]), "to": date.fromisoformat(period["to"])}
     return {}
+
+
+_FRIDAY_APART = phrase(f"{DAY}[^，。假]*[，。 ]我?{EVENT}[^，。都也]{{0,2}}请个?假")
+
+
+def _friday_behind(said: Said, first: date | None, last: date | None) -> date | None:
+    """下周一到周四出差，周五学习请假: the stretch has no Friday, and tells why."""
+    event = said.event()
+    if first is None or last is None or event is None or not event.on_friday:
+        return None
+    friday = nearest_weekday(first, FRIDAY, Tense.FUTURE)
+    return friday if friday > last else None
+
+
+_OF_NEXT_WEEK = phrase(f"(?<![接剩余一说请记登息歇养])下{LENGTH}")
+
+
+def _first_of_so_many(said: Said, tense: Tense) -> date:
+    """下两周 begin on Monday."""
+    ahead = said.aside().span(tense) if said.first(PERIOD) is not None else None
+    weeks = _OF_NEXT_WEEK.search(said.text)
+    if weeks is not None and said.marks.plain(weeks[0]).endswith(("周", "星期", "礼拜")):
+        return monday(said.today) + timedelta(days=7)
+    return max(said.today, date.fromisoformat(ahead["from"]) if ahead else said.today)
 
 
 _IS_BACK = phrase(

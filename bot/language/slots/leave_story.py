@@ -3,6 +3,7 @@
 import re
 from datetime import date
 
+from bot.domain.activity import Event
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import DAY, EVENT, NAME, PART, PERIOD
 from bot.language.marking.said import Said
@@ -17,6 +18,10 @@ _NO_SESSION = phrase(
     f"(?:准备|[写听]|筹备|给)(?:{DAY}|{PERIOD})?的?{EVENT}|{EVENT}的?(?:材料|课件|讲稿|踩点)"
 )
 _OF_HIS_WORK = phrase(f"(?<=准备){DAY}(?=的)|{DAY}(?=到期|宪法日|(?:毒品|专|[特大]{{1,2}})?案(?!件|子))")
+_OF_A_THING = phrase(
+    f"{DAY}(?=(?:[要得]|之?前[要得]?)交(?![接班警]|[^，。]*去)|(?:开庭|[做动])的(?:案|手术))"
+)
+"""下周五要交报告, 25号开庭的案子: something is due or was done then, and he is away before or after it."""
 _TELLS_ITS_END = phrase(f"回|上班|出院|结束|^(?:{DAY}|{PERIOD}|[到至的那次个从起，。 ])+$")
 _OF_OTHERS = phrase("爱人|老[婆公伴]|孩子|儿子|女儿|的庭|连着开庭")
 _A_DAY, _A_DAY_OR_SESSION = phrase(DAY), phrase(f"{DAY}|{EVENT}")
@@ -30,8 +35,8 @@ def without_the_days_of_its_reason(said: Said) -> Said:
         return said
     (request,) = asking
     others = [one for one in clauses if one != request[0]]
-    is_of_friday = bool(request["alone"] and said.marks.value(request["alone"]).on_friday)
-    if any(map(_ASKS_FOR_MORE.search, others)) or not (request["day"] or is_of_friday):
+    is_of_study = request["alone"] and said.marks.value(request["alone"]).event is Event.FRIDAY_STUDY
+    if any(map(_ASKS_FOR_MORE.search, others)) or not (request["day"] or is_of_study):
         return said
     return said.part(
         "".join(one if one == request[0] else _as_a_reason(said, one, request) for one in clauses)
@@ -55,4 +60,4 @@ def _as_a_reason(said: Said, clause: str, request: re.Match[str]) -> str:
     )
     if is_over or is_elsewhere:
         return _A_DAY_OR_SESSION.sub(as_words, clause)
-    return _NO_SESSION.sub(as_words, _OF_HIS_WORK.sub(as_words, clause))
+    return _NO_SESSION.sub(as_words, _OF_HIS_WORK.sub(as_words, _OF_A_THING.sub(as_words, clause)))

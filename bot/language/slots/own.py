@@ -38,6 +38,7 @@ _STATES = (("attendance", _NOT_THERE), ("make_up", _MADE_UP_FOR_IT), ("leave", _
 def own(said: Said) -> list[Reading]:
     """Which of one's records, and of what time: leave may still be to come, everything else is past."""
     what = "all" if _wants_all(said.words) else own_state(said.words) or _record(said.words)
+    what = "hours" if what == "make_up" and "学时" in said.words and "补" not in said.words else what
     what = "attendance" if what == "make_up" and _HOW_OFTEN_THERE.search(said.words) else what
     coming = what == "leave" and not re.search("几|请过", said.words)
     asked = said.part(_HANDED_IN.sub("", said.text)).up_to(_ASKED_FOR.get(what, _ANY_RECORD))

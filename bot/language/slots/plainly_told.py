@@ -24,6 +24,10 @@ _HAD_ASKED = phrase(
 _ALL_HAD_ASKED = phrase(f"缺了?({NUMBER})个?人?，?都(?:请了?假了?|在[^，。]{{0,4}}{away.REASON}.?){_ENDS}")
 _KEPT_THE_MINUTES = phrase(f"{_BEGINS}(?:({NAME})记的|记录[让是由]({NAME})[写记做]的){_ENDS}")
 _BOTH_PARTS = phrase(f"主持[、和]?记录都是(我|{NAME})")
+_IN_ANOTHERS_PLACE = phrase(f"(?<=[我{NAME[1:-1]}])[替代]{NAME}(?=[做作]?记录|主持)")
+_WAS_TO_HAVE = phrase(
+    f"{_BEGINS}(?:本来|原定)[是由该]*(?:我|{NAME})(?:主持|[做作]?记录)的?，(?:后来|结果|实际)[是由]?"
+)
 _NOT_HELD = phrase(f"{_BEGINS}{EVENT}[也都]?还没有?[开上搞]{_ENDS}")
 _ALL_OTHERS_WENT = phrase(f"(除了{_NAMES}，?(?:其[他余]人?)?)都(?:去|参加)了")
 _SO_IS_HE = phrase(
@@ -32,9 +36,10 @@ _SO_IS_HE = phrase(
 _ALIKE = phrase("也是|也一样|同上")
 _FROM_AFAR = "线上|视频|电话|腾讯会议|远程"
 _WAS_THERE = phrase(
-    f"{_BEGINS}{_NAMES}(?:[^，。；没不{NAME[1:-1]}]{{0,8}}(?:(?:{_FROM_AFAR})(?:参[加会]的?|接入|听的)|带病参[加会]|坚持参[加会]"
+    f"(?:{_BEGINS}|(?<={EVENT})){_NAMES}(?:[^，。；没不{NAME[1:-1]}]{{0,8}}(?:(?:{_FROM_AFAR})(?:参[加会]的?|接入|听的)|带病参[加会]|坚持参[加会]"
     f"|(?:中途|提前|一半)[^，。；{NAME[1:-1]}]{{0,4}}(?:走了?|离开了?|离场|去{away.REASON}了))|线上|没有?迟到"
-    f"|没请假，按时参加了|请假[^，。；]{{0,4}}，后来[到来]了|汇报了[^，。；]{{1,8}}){_ENDS}"
+    f"|没请假，按时参加了|请假[^，。；]{{0,4}}，后来[到来]了|汇报了[^，。；]{{1,8}}"
+    f"|(?:分别)?(?:[作做]了?)?(?:交流|重点|表态)?发[了]?言了?|(?:出差|休假|培训)回来了){_ENDS}"
 )
 _THE_OTHERS_TOO = phrase(f"{_BEGINS}其[余他]人?都?(?:在?现场|全程参加){_ENDS}")
 _GUESTS = phrase(f"{_BEGINS}列席[：:]?({_NAMES}){_ENDS}")
@@ -54,6 +59,13 @@ _OF_THEM_AFAR = phrase(f"，其中(?:{_FROM_AFAR}){NUMBER}人(?:（[^）]*）)?"
 _ONLY_THESE = phrase(
     f"{_BEGINS}(?:(?:就|只有)(?=[^，。]*我)({_WE}){NUMBER}个?人(?:参加|在|[到来]了?)?|只有({_WE})(?:{NUMBER}个?人)?(?:参加了?|[到来]了)|只[到来]了({_WE})){_ENDS}"
 )
+_ONLY_NEARLY = phrase(
+    f"{_BEGINS}{_NAMES}(?:差一?点儿?|险些)就?(?:没[来到赶][成上]?|迟到|[来到]不了)了?{_ENDS}"
+)
+_EACH_FOR_ITS_REASON = phrase(
+    f"(?<!实到{NUMBER}，)(?<!实到{NUMBER}人，){_BEGINS}({NUMBER})个?人(?P<why>请假|病假|事假|出差)[，、]({NUMBER})个?人(?!(?P=why))(?:请假|病假|事假|出差){_ENDS}(?!.{NUMBER})"
+)
+"""3人请假，1人出差"""
 _COUNTED_AND_NAMED = phrase(f"{NUMBER}[名人位](?:因公)?请假（({_NAMES})）")
 
 
@@ -76,6 +88,8 @@ def plainly_told(said: Said) -> Said:
         (_ALL_HAD_ASKED, r"请假\1人"),
         (_KEPT_THE_MINUTES, lambda found: f"记录人{found[1] or found[2]}"),
         (_BOTH_PARTS, r"\1主持，\1记录"),
+        (_IN_ANOTHERS_PLACE, ""),
+        (_WAS_TO_HAVE, ""),
         (_NOT_HELD, ""),
         (_ALL_OTHERS_WENT, r"\1都到了"),
         (_SO_IS_HE, lambda found: _ALIKE.sub(_why(found[0]), found[0])),
@@ -90,11 +104,16 @@ def plainly_told(said: Said) -> Said:
         (_ONE_AND_THE_OTHER, r"\1\g<his>，\2\g<hers>"),
         (_EACH_FOR_HIS, _each_with_his_reason),
         (_ELECTED, ""),
+        (_ONLY_NEARLY, ""),
+        (
+            _EACH_FOR_ITS_REASON,
+            lambda found: f"请假{number(sum(map(said.marks.value, found.group(1, 3))))}人",
+        ),
         (_ONLY_THESE, lambda found: f"实到{so_many(found[1] or found[2] or found[3])}人"),
         (_COUNTED_AND_NAMED, lambda found: f"{found[1]}{'因公' * ('因公' in found[0])}请假"),
     )
     text = said.text
-    for pattern, instead in ways if re.search(f"{NAME}|现场|请了?假|都[在是]|还没", text) else ():
+    for pattern, instead in ways if re.search(f"{NAME}|现场|请了?假|都[在是]|还没|[病事]假", text) else ():
         text = pattern.sub(instead, text)
     return said if text == said.text else said.part(text)
 

@@ -14,8 +14,10 @@ _REVIEWED = phrase(
 def with_its_pledges(said: Said, read: Understanding) -> Understanding | None:
     """None where they were only talked about."""
     report, *others = read.readings
-    if not others and report.slots.get("activity") == "pioneer_pledge" and (steps := _of_each(said)):
-        return Understanding(tuple(Reading(report.intent, {**report.slots, **one}) for one in steps))
+    told = [one for one in read.readings if one.slots.get("activity") == "pioneer_pledge"]
+    if told and (not others or (read.asked is None and not read.parts)) and (steps := _of_each(said)):
+        each = (Reading(told[0].intent, {**told[0].slots, **one}) for one in steps)
+        return Understanding((*(one for one in read.readings if one not in told), *each))
     if others or said.asks or not _REVIEWED.search(said.words):
         return None
     pledges = reading(

@@ -11,6 +11,7 @@ from bot.language.marking.marks import DAY, ITEM, LENGTH, NAME, NUMBER, PERIOD
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
 from bot.language.slots.eves import eve
+from bot.language.slots.lengths import HAS_LASTED
 from bot.language.slots.whose_leave import ask_whose_request
 
 _OBJECTS = phrase(
@@ -201,6 +202,9 @@ def _nothing(_said: Said) -> Values:
     return {}
 
 
+_STILL_NEEDED = phrase(f"[要需得]{LENGTH}了")
+
+
 def new_term(said: Said) -> Values:
     """How long, or until when; working days are counted from today."""
     found = max(_UNTIL.finditer(said.text), key=lambda one: (one[1] is not None, one.start()), default=None)
@@ -209,8 +213,9 @@ def new_term(said: Said) -> Values:
         mark: Day = said.marks.value(found[1] or found[2] or found[3])
         return {"until": said.resolve(mark, Tense.FUTURE)}
     asked_for = said.part("".join(_MORE_TIME.findall(said.text))).length()
+    ahead = said if said.has(_STILL_NEEDED) else said.part(HAS_LASTED.sub("", said.text))
     length = asked_for or next(
-        (one for one in said.values(LENGTH) if one.days or one.workdays or one.minutes), None
+        (one for one in ahead.values(LENGTH) if one.days or one.workdays or one.minutes), None
     )
     if length is not None and length.days:
         return {"days": length.days}

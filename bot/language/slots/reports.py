@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Sequence
+from dataclasses import replace
 
 from bot.domain.activity import EVENT_NAMES, Event
 from bot.domain.people import Branch, Office
@@ -86,6 +87,8 @@ def _report(session: Gathering, whole: Said, surely: bool) -> Reading | None:
     event = session.event
     code = event.event.value if event is not None and event.event is not None else None
     come = tallied(as_it_turned_out(said.part(without_ratings(said.text)) if "优秀" in said.text else said))
+    if come.slots.get("present") == "all" and said.has(_NEARLY_ALL):
+        come = replace(come, slots={name: one for name, one in come.slots.items() if name != "present"})
     if _too_many_votes(come.slots):
         said.ask("票数比实到的人还多，请核对。")
     if not come.is_said:
@@ -119,6 +122,10 @@ def _report(session: Gathering, whole: Said, surely: bool) -> Reading | None:
     return meeting
 
 
+_NEARLY_ALL = phrase(
+    "^(?!.*(?<![多本上乎分数人])全[到员])(?s:.*)(?:差不多|基本上?|几乎|大部分|大多数?)人?(?:全?都|全)(?:[到来]齐?|在|参加)了?(?:[，。； ]|$)"
+)
+"""Then who came is asked."""
 _WITH_ANOTHER = phrase(f"(?<!{BRANCH})(?:[和跟与同]{BRANCH}(?=联合|一起|一块|共同|合[办搞开])|联合{BRANCH})")
 
 

@@ -81,13 +81,18 @@ def _without_heading(said: Said) -> Said:
 
 
 _PUT_BEFORE = phrase(
-    f"(?:提交|提请|报请?|交由?){EVENT}(?=讨论|审议|表决|研究|通过)|(?<=.)(?:研究|讨论|商量|部署|筹备)了?(?:一?下)?{EVENT}(?=的?(?:准备|筹备|方案|安排|事|怎么|咋))"
+    f"(?:提交|提请|报请?|交由?){EVENT}(?=讨论|审议|表决|研究|通过)|(?<=.)筹备{EVENT}|(?<=.)(?:研究|讨论|商量|部署|筹备)了?(?:一?下)?{EVENT}(?=的?(?:准备|筹备|方案|安排|事|怎么|咋))"
 )
+_ON_THE_AGENDA = phrase(f"(?s:{EVENT}.*)\n议[题程]：(?P<items>[^\n]+)")
+"""A line of minutes."""
 
 
 def _without_next_body(said: Said) -> Said:
     """同意转正，提交党员大会讨论; 研究了组织生活会准备: that one has not met."""
     text = _PUT_BEFORE.sub(lambda found: said.marks.plain(found[0]), said.text)
+    if agenda := _ON_THE_AGENDA.search(text):
+        items = re.sub(EVENT, lambda found: said.marks.plain(found[0]), agenda["items"])
+        text = text[: agenda.start("items")] + items + text[agenda.end() :]
     return said if text == said.text else said.part(text)
 
 

@@ -3,14 +3,16 @@
 import re
 from datetime import date, timedelta
 
+from bot.domain.activity import Event
 from bot.language.intents import Intent, Reading
-from bot.language.marking.days import Tense
+from bot.language.marking.days import Tense, nearest_weekday
 from bot.language.marking.marks import DAY, EVENT, LENGTH, NUMBER, PART, PERIOD, TIME
-from bot.language.marking.said import Said, reading
+from bot.language.marking.said import FRIDAY, Said, reading
 from bot.language.phrase import phrase
 from bot.language.slots.apart import each_clause, each_dated_length
 from bot.language.slots.held import lasted
 from bot.language.slots.home_study import is_no_attendance
+from bot.language.slots.lengths import in_all
 from bot.language.slots.topics import take_topic
 
 _FEELING = phrase(
@@ -111,8 +113,22 @@ def each_day_of_it(said: Said) -> list[Said]:
     )
 
 
+_FORGOT_THE_LAST = phrase(
+    "^我?上(?:[次回]|个?(?P<week>周|星期|礼拜))[^，。]*(?:，[^，。]*)?(?:[忘漏][了记]*签到?|没签[到上])了?(?:，[^，。]{0,4}补[^，。]*)?。?$"
+)
+"""上次学习忘签到了: not today's."""
+
+
+def _that_he_forgot(said: Said) -> date | None:
+    found = _FORGOT_THE_LAST.match(said.words)
+    if found is None or said.event_code() not in (None, Event.FRIDAY_STUDY):
+        return None
+    monday = said.today - timedelta(days=said.today.weekday())
+    return nearest_weekday((monday if found["week"] else said.today) - timedelta(days=1), FRIDAY, Tense.PAST)
+
+
 def check_in(said: Said) -> Reading:
-    day = said.day(Tense.PAST)
+    day = said.day(Tense.PAST) or _that_he_forgot(said)
     said.check_not_future(day)
     return reading(Intent.CHECK_IN, event=said.event_code(), date=day)
 
@@ -126,12 +142,15 @@ def study(said: Said) -> Reading:
     )
     said.check_not_future(day)
     said.check_session(event, day)
-    text = topic.text.rstrip("那这") if topic and _may_be_studied(topic.text) else None
+    text = _LEFT_OF_A_LENGTH.sub("", topic.text) if topic and _may_be_studied(topic.text) else None
     alone = True if event is None and is_no_attendance(said, day) else None
-    minutes = rest.minutes() or (lasted(said) if said.has(_FROM_ONE_HOUR_TO_ANOTHER) else None)
+    minutes = (
+        in_all(said) or rest.minutes() or (lasted(said) if said.has(_FROM_ONE_HOUR_TO_ANOTHER) else None)
+    )
     return reading(Intent.LOG_STUDY, date=day, minutes=minutes, topic=text, alone=alone)
 
 
+_LEFT_OF_A_LENGTH = phrase("(?<=..)(?:[那这]+|将近|接近|差不多|大[约概]|各|[两三][次回遍])$")
 _FROM_ONE_HOUR_TO_ANOTHER = phrase(f"{TIME}(?:一直)?[学看读]到{TIME}")
 _IN_THE_EVENING = phrase("^我?(?:晚上|夜里)[^，。]*[了过]")
 NOON = 12

@@ -105,11 +105,16 @@ _RESTART = many_ways(
 
 _COMES_TO_MIND = phrase("^[^，。]{1,8}[？！]+[哦啊对了， ]*我?想起来了[，。：！ ]+(?=.{6})")
 """还差一次？想起来了，…: the first words are said to the last answer."""
+_ONE_BY_ONE = phrase(
+    "(?:^|[，。？ ])(?:算了，?)?(?:都|全部?)取消[吧了]?，我(?:还是)?(?:一[件个条]一?[件个条]|分开|重新)[说报来]吧?。?$"
+)
 
 
 def as_restarted(text: str) -> str:
     """算了重说，支委会11月18日开的: what was said before is dropped [talk 17]."""
     text = _COMES_TO_MIND.sub("", text)
+    if _ONE_BY_ONE.search(text):
+        return "取消"
     restarts = list(_RESTART.finditer(text))
     rest = text[restarts[-1].end() :] if restarts else ""
     if restarts and re.search("撤|删|作废", text[: restarts[-1].start()]):
@@ -118,14 +123,16 @@ def as_restarted(text: str) -> str:
 
 
 _IN_ENGLISH = {
-    "approved?": "批", "volunteer(?:ing)?": "志愿服务", "remind": "提醒", "late": "迟到", "materials?": "材料", "topic": "主题",
-    "rank": "排名", "ddl|deadline": "截止", "weekend": "周末",
+    "approved?": "批", "volunteer(?:ing)?": "志愿服务", "remind me": "提醒我", "remind": "提醒", "late": "迟到", "materials?": "材料", "topic": "主题",
+    "rank": "排名", "ddl|deadline": "截止", "weekend": "周末", "cancel": "取消",
 }  # fmt: skip
 """What the young mix in."""
 _SPELLED = {
     "qiandao": "签到", "qingjia": "请假", "buxue": "补学", "zixue": "自学", "xuexi": "学习", "xiaoshi": "小时", "dangfei": "党费",
     "dangke": "党课", "zhenggai": "整改", "yanqi": "延期", "qianshou": "签收", "tongyi": "同意", "queren": "确认", "quxiao": "取消",
     "chexiao": "撤销", "bangzhu": "帮助", "shoudao": "收到", "xiexie": "谢谢", "haode": "好的", "zhuanzheng": "转正",
+    "kaiting": "开庭", "chuchai": "出差", "zhiban": "值班", "chuqin": "出勤", "xueshi": "学时", "zhiyuan": "志愿", "tanxin": "谈心",
+    "zhiweihui": "支委会", "tijiao": "提交", "tongguo": "通过", "tuihui": "退回", "tixing": "提醒", "pizhun": "批准",
     "hao": "好", "xing": "行", "dui": "对", "cui": "催", "qian": "签",
 }  # fmt: skip
 """Sent before the keyboard has made characters of it."""
@@ -247,7 +254,10 @@ _CONFUSIONS: tuple[tuple[str, str], ...] = (
     ("志原(?=服务|者)", "志愿"),
     ("(?<=[扣得有了差])好多(?=分|个?学时)|几多(?=[分次个天人学]|$)", "多少"),
     ("俺", "我"),
+    ("^嗯[那哪](?=$|[，。！])", "嗯嗯"),
     ("冇(?=[谈交缴签补学参请批来到开改去查]|得那么)|(?<=[了信])[冇冒](?=$|[，。？ ])", "没"),
+    ("有冇(?=[^，。？ ])", "有没有"),
+    ("(?<!不[想会])(?<=[学习会课想要得能])鸽(?=$|[了啊吗不掉，。？ ])", "请假"),
     ("(?<=[有子个的啥好久哪里])喃(?=$|[，。？ ])", "呢"),
     ("(?<=[批补登签交记])起(?=没)", "了"),
     ("(?<=[来到对完好批交])哒(?=$|[，。？ ])", "了"),

@@ -1,0 +1,65 @@
+"""党章和准则各一小时; 7点到9点，中间休息了半小时: a length that has to be worked out, or is not the matter's [decision 130]."""
+
+import re
+
+from bot.language.marking import away
+from bot.language.marking.marks import DAY, LENGTH, NAME, NUMBER, PART, PERIOD, TIME
+from bot.language.marking.said import Said
+from bot.language.marking.turns import CLAUSE, TURNS
+from bot.language.phrase import phrase
+
+HAS_LASTED = phrase(f"(?<![请休批])了(?:快|都|有)?{LENGTH}|{LENGTH}多?(?:了|没|[以之]?前)")
+"""等了一个月了, 半个月前挂的号: how long something has been is not how long is asked for."""
+
+_EACH = phrase(f"(?P<all>[^，。；]+?)，?各(?:自?学习?|[看读])?了?(?P<length>{LENGTH})")
+_OF_SOME = phrase(f"{NAME}|{DAY}.*{DAY}|{PERIOD}|我们|[他她]|俩|两天")
+"""Of several people or days each has an entry of his own."""
+_AND = phrase("、?(?:和(?![谐平国])|跟|以?及|与)|、")
+_EACH_TIME = phrase(f"(?P<many>{NUMBER})[次回遍]，?每[次回遍](?:都是|学了?)?(?P<length>{LENGTH})")
+_A_BREAK = phrase(f"中[间途](?:休息|歇|停|吃饭[用花去]?)了?(?P<length>{LENGTH})")
+_ONE_MORE = phrase(f"(?:{PART}|然后|接着|后来)*[又还再](?:自?学|[看读听])了?[^，。]*{LENGTH}(?!的?[车琴歌])")
+_WHAT = phrase("条例|党章|准则|[法典]|精神|讲话|报告|党史|》")
+_ONLY_WHAT = phrase(f"[^，。是写]{{0,10}}(?:{_WHAT.pattern})(?:自?学了|[看读]了)?{LENGTH}")
+_IN_ALL = phrase("[一总]共|合计|加起来|其中|算")
+
+
+def in_all(said: Said) -> int | None:
+    """The minutes of one day's study where they are not said in one number; else None."""
+    if (times := _EACH_TIME.search(said.text)) and not said.has(_OF_SOME):
+        return int(said.marks.value(times["many"])) * _minutes(said, times["length"]) or None
+    if len(re.findall(DAY, said.text)) > 1 or said.has(_IN_ALL) or TURNS.search(said.text):
+        return None
+    if (each := _EACH.search(said.text)) and not said.has(_OF_SOME):
+        return _how_many(said.part(each["all"])) * _minutes(said, each["length"]) or None
+    if (pause := _A_BREAK.search(said.text)) and re.search(TIME, said.text):
+        if others := re.findall(LENGTH, said.text.replace(pause[0], "")):
+            return _minutes(said, others[-1]) or None  # he has worked it out himself
+        whole = said.part(said.text.replace(pause[0], "")).minutes() or 0
+        return max(whole - _minutes(said, pause["length"]), 0) or None
+    return _added_up(said)
+
+
+def _how_many(said: Said) -> int:
+    """上午下午, 早晚, 党章和准则; none where it cannot be told."""
+    parts = max(len(re.findall(PART, said.text)), 2 * ("早晚" in said.words))
+    things = len(_AND.findall(re.sub("《[^》]*》", "", said.words))) + 1
+    return parts if parts > 1 else things if things > 1 else 0
+
+
+def _added_up(said: Said) -> int | None:
+    """党章1小时，条例半小时; 上午半小时，中午又看了20分钟"""
+    timed = [one.strip("，。； ") for one in CLAUSE.findall(said.text) if re.search(LENGTH, one)]
+    lengths = re.findall(LENGTH, said.text)
+    if len(timed) < 2 or len(timed) != len(lengths) or said.has(_OF_SOME) or away.reason("，".join(timed)):
+        return None
+    first, *others = (_minutes(said, one) for one in lengths)
+    is_a_part = _WHAT.search(timed[0]) is not None
+    if not is_a_part and others[1:] and first == sum(others):
+        return first or None  # the whole, and its parts
+    go_on = all(_ONE_MORE.match(one) or (is_a_part and _ONLY_WHAT.fullmatch(one)) for one in timed[1:])
+    return first + sum(others) or None if go_on else None
+
+
+def _minutes(said: Said, mark: str) -> int:
+    length = said.marks.value(mark)
+    return 0 if length.days else length.minutes or 0
