@@ -7,7 +7,7 @@ from bot import wording
 from bot.affairs import attendance
 from bot.affairs.attendance import SignedIn
 from bot.affairs.study import is_study_day
-from bot.affairs.today import is_for, on_now, to_attend
+from bot.affairs.today import held_for, hours, is_for, on_now, to_attend
 from bot.chat import Reply
 from bot.conversation.router import Message, Proposal, Question, Router
 from bot.conversation.slots import day_of, event_of
@@ -34,11 +34,15 @@ def check_in(message: Message, work: Work) -> Reply | Proposal | Question:
     now = to_attend(work, message.house, message.sender, message.at) if unnamed else []
     if len({one.event for one in now}) > 1:
         return _which(now)
+    if unnamed and not now and (later := _later_today(message, work)) is not None:
+        return Reply(f"{wording.what_and_when(later)}还没有开始，没有签到。到了再说“签到”就行。")
     of_study = event_of(message) is Event.FRIDAY_STUDY and day_of(message) is None
     if of_study and not is_study_day(work, message.house.calendar, message.sender.branch, message.today):
         on = attendance.last_study(work, message.house, message.sender, message.today)
         if on is not None and on != message.today:
             return _of_that_day(on)
+    if _is_not_of_the_committee(message, work):
+        return Reply("支委会只记支委的到会，没有签到。列席不用签到，支部登记这次会时说一声就行。")
     if (later := _planned_for_later(message, work)) is not None:
         return Reply(
             f"今天没有{EVENT_NAMES[later.event]}，没有签到。已安排的是{wording.what_and_when(later)}，到时说“签到”就行。"
@@ -46,12 +50,22 @@ def check_in(message: Message, work: Work) -> Reply | Proposal | Question:
     if (called_off := _called_off(message, work)) is not None:
         return Reply(f"{wording.what_and_when(called_off)}已经取消，没有签到。确实开了的话，请支部登记。")
     if (held := _held_just_now(message, work)) is not None:
-        return _that_one_or_another(held, message.today)
+        return _that_one_or_another(held, day_of(message) or message.today, message.today)
     arrival = attendance.check_in(
         work, message.house, message.sender, message.at, event=event_of(message), on=day_of(message), now=now
     )
     done = _checked_in(message, arrival.session)
     return Reply(f"{done}当天的请假已撤回。", aside=done) if arrival.leave_gone else Reply(done)
+
+
+def _later_today(message: Message, work: Work) -> Activity | None:
+    held = held_for(work, message.sender, message.today)
+    return next((one for one in held if message.at < hours(one, message.at)[0]), None)
+
+
+def _is_not_of_the_committee(message: Message, work: Work) -> bool:
+    meeting = Activity(message.sender.branch, Event.COMMITTEE_MEETING, day_of(message) or message.today)
+    return event_of(message) is meeting.event and not is_for(work, meeting, message.sender)
 
 
 def _planned_for_later(message: Message, work: Work) -> Activity | None:
@@ -74,24 +88,23 @@ def _called_off(message: Message, work: Work) -> Activity | None:
 
 
 def _held_just_now(message: Message, work: Work) -> Activity | None:
-    """党课我到了的, the day after it: no second one is made up for today."""
-    event, today, by = event_of(message), message.today, message.sender
-    if event in (None, Event.FRIDAY_STUDY) or day_of(message) is not None:
+    """党课我到了的, the day after it; 昨天的党日, where it was the day before: no second one is made up."""
+    event, on, by = event_of(message), day_of(message) or message.today, message.sender
+    if event in (None, Event.FRIDAY_STUDY) or (day_of(message) and (on == message.today or message.answers)):
         return None
+    last = min(on + LATELY, message.today)
     held = [
-        one
-        for one in work.records.find(by.branch, today - LATELY, today, event=event)
-        if is_for(work, one, by)
+        one for one in work.records.find(by.branch, on - LATELY, last, event=event) if is_for(work, one, by)
     ]
-    last = max(held, key=lambda one: one.held_on, default=None)
-    return last if last is not None and last.held_on < today else None
+    nearest = min(held, key=lambda one: abs(one.held_on - on), default=None)
+    return nearest if nearest is not None and nearest.held_on != on else None
 
 
-def _that_one_or_another(held: Activity, today: date) -> Question:
-    days = {wording.day(held.held_on): held.held_on, "今天": today}
-    name = EVENT_NAMES[held.event]
+def _that_one_or_another(held: Activity, said: date, today: date) -> Question:
+    called, name = "今天" if said == today else wording.day(said), EVENT_NAMES[held.event]
+    days = {wording.day(held.held_on): held.held_on, called: said}
     return Question(
-        f"今天没有预告{name}。您参加的是哪一次？",
+        f"{called}没有预告{name}。您参加的是哪一次？",
         tuple(Choice(f"{words}的{name}", {"date": on.isoformat()}) for words, on in days.items()),
     )
 

@@ -42,13 +42,13 @@ def must_make_up(message: Message, work: Work) -> Reply:
         rule = f"要不要写心得、交笔记，标准里没有规定，由支部定。{rule}"
     if message.says(Cue.AT_HOME):
         rule = f"自己找时间学，在哪里学都可以登记补学。{rule}"
-    owed = [
-        f"您要补的：{owed_study.line(message, work, one)}"
-        for one in study.owed(work, house, message.sender, message.today)
-    ] + owed_study.to_come(message, work)
+    missed = study.owed(work, house, message.sender, message.today)
+    owed = [f"您要补的：{owed_study.line(message, work, one)}" for one in missed]
+    owed += owed_study.to_come(message, work)
     of_himself = message.says(Cue.SPEAKER) or (message.says(Cue.STILL_OWED) and not message.sender.offices)
-    if not owed and of_himself and not message.address.chat:
-        return Reply(f"您现在没有要补的周五学习。\n{rule}")
+    is_clear = not owed or (not missed and message.says(Cue.STILL_OWED))
+    if is_clear and of_himself and not message.address.chat:
+        return Reply("\n".join(["您现在没有要补的周五学习。", rule, *owed]))
     return Reply("\n".join([rule, *owed]), aside=rule if owed else "")
 
 

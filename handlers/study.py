@@ -85,13 +85,17 @@ def _own_make_up(message: Message, work: Work) -> Reply | Question:
     if made_up is None:
         return Question(_which_day())
     if made_up.there is not None:
-        return Reply(_was_there(made_up.session, made_up.there), aside=wording.OWN_IN_PRIVATE)
+        said = _was_there(made_up.session, made_up.there) + _still_owed(message, work)
+        return Reply(said, aside=wording.OWN_IN_PRIVATE)
     late = "" if made_up.in_time else _too_late(message.house.standard.study.makeup_within_days)
-    unnamed = day_of(message) is None and message.alone
-    others = study.owed(work, message.house, message.sender, message.today) if unnamed else []
-    still = f"还要补：{wording.listed(map(wording.what_and_when, others))}。" if others else ""
+    still = _still_owed(message, work) if day_of(message) is None and message.alone else ""
     credited = _credited(message, made_up.session, minutes) if made_up.in_time else ""
     return Reply(_made_up(message, made_up.session, _about(minutes, topic)) + credited + late + still)
+
+
+def _still_owed(message: Message, work: Work) -> str:
+    others = study.owed(work, message.house, message.sender, message.today)
+    return f"还要补：{wording.listed(map(wording.what_and_when, others))}。" if others else ""
 
 
 def _of_somebody_else(message: Message, work: Work) -> Reply | Proposal:

@@ -10,6 +10,7 @@ from bot.conversation.slots import event_of
 from bot.domain import permissions
 from bot.domain.activity import EVENT_NAMES, Event
 from bot.domain.measures.dues import DuesMonths
+from bot.domain.people import COMMITTEE_OFFICES
 from bot.language.intents import Intent
 from bot.store.work import Work
 
@@ -32,6 +33,11 @@ def missed_it(message: Message, work: Work) -> Reply:
     Intent.QUERY_RULE, title="去不了怎么办", reads=True, about="cannot_attend", in_group=wording.IN_PRIVATE
 )
 def cannot_attend(message: Message, work: Work) -> Reply:
+    is_on_it = message.sender.offices_on(message.today) & COMMITTEE_OFFICES
+    if event_of(message) is Event.COMMITTEE_MEETING and not is_on_it:
+        return Reply(
+            "支委会由书记、副书记和支部委员参加。您不在应到之列，不用去，也不用请假；支部请您列席的除外。"
+        )
     approver = permissions.leave_approver(message.roster, message.sender, message.today)
     decides = f"，由{wording.comrade(approver)}批" if approver else ""
     return quoting.or_else(

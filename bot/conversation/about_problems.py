@@ -3,6 +3,7 @@
 from bot.affairs import decisions, problems
 from bot.affairs.records import REVOCABLE
 from bot.conversation.deciding import DECIDES, before_him, may_decide, of_a_decision, shown_numbers
+from bot.conversation.for_others import shown_first
 from bot.conversation.last_question import same_document
 from bot.conversation.our_problems import handed_in, of_our_problem
 from bot.conversation.own_record import last_own
@@ -56,7 +57,7 @@ def of_problems(
     asked = asked_about(said) or _how_it_stands(message, said, work) or _in_detail(message, said, work)
     asked = asked or _upheld(understanding, said)
     if asked is not None:
-        return Understanding((asked,))
+        return Understanding((asked, *_applied_for_all_the_same(understanding, said)))
     if [one.intent for one in understanding.readings] == [Intent.ACKNOWLEDGE_ITEM, Intent.PLAN_ITEM]:
         return None  # 签收，2号交周建平 leaves nothing open
     decides = may_decide(said) or any(one.intent in DECIDES for one in understanding.readings)
@@ -69,6 +70,16 @@ def of_problems(
         or same_document(message, understanding, work)
         or of_our_problem(message, understanding, said, work)
     )
+
+
+def _applied_for_all_the_same(alone: Understanding, said: Said) -> list[Reading]:
+    """3号申请延期一周，会扣分吗: the question does not take the place of the application."""
+    applied = [one for one in alone.readings if one.intent is Intent.EXTEND_ITEM and "item" in one.slots]
+    return [
+        shown_first(Reading(one.intent, {name: told for name, told in one.slots.items() if name != "note"}))
+        for one in applied
+        if said.says(ProblemCue.APPLIES_AND_ASKS) and {"days", "until"} & one.slots.keys()
+    ]
 
 
 def _of_their_requests(message: Message, said: Said, named: list[str], work: Work) -> tuple[Reading, ...]:

@@ -6,12 +6,15 @@ from datetime import date
 from bot.affairs import decisions, leave, leave_requests, study
 from bot.affairs.decisions import Matter
 from bot.conversation import last_question
+from bot.conversation.problem_named import by_words, open_ones
 from bot.conversation.router import Message
+from bot.conversation.selected import may_be_taken
 from bot.conversation.signed_for import who_are_there
 from bot.conversation.spoken_of import FRESH, before_his_eyes
 from bot.domain.people import Person
 from bot.language.context import beside_the_subject as words_of
 from bot.language.context import replies
+from bot.language.context.pointing import numbers_with_words
 from bot.language.intents import SHOWN_FIRST, Intent, Reading, Understanding
 from bot.language.text.normalise import clean
 from bot.store.pendings import Pending
@@ -53,6 +56,24 @@ def by_its_subject(message: Message, work: Work) -> Message:
     is_in_doubt = names_nothing and (is_astray or not _is_of_it(message, shown, work))
     is_in_doubt = is_in_doubt or _is_of_another_day(message, subject.day, work)
     return _shown_first(message, message.reading) if is_in_doubt else message
+
+
+def by_what_it_tells(message: Message, work: Work) -> Message:
+    """2号已整改，笔记都收齐了, where the notes are 3号: the number may be the slip, so its problem is shown."""
+    number = message.slots.get("item")
+    is_typed = message.tap is None and not message.confirmed and not message.answers and message.alone
+    if (
+        not is_typed
+        or message.intent not in (Intent.SUBMIT_ITEM, Intent.VERIFY_ITEM)
+        or not isinstance(number, int)
+    ):
+        return message
+    cases = list(filter(may_be_taken(message, message.reading), open_ones(message, work)))
+    told = {one.item.number for one in by_words(str(message.slots.get("note", "")), cases)}
+    is_of_another = (
+        bool(told) and str(number) not in told and told.isdisjoint(dict(numbers_with_words(message.text)))
+    )
+    return _shown_first(message, message.reading) if is_of_another else message
 
 
 def is_of_what_was_shown_since(message: Message, card: Pending, work: Work) -> bool:

@@ -21,7 +21,7 @@ from bot.language.cards.plain_yes import ends_in_a_yes, is_a_yes_to_this_card
 from bot.language.cards.reworded import only_fills, reworded
 from bot.language.cards.roll_words import by_pointing, in_one_word
 from bot.language.cards.staying import but_what_stays
-from bot.language.cards.the_one_away import with_his_name, with_their_names
+from bot.language.cards.the_one_away import with_his_name, with_their_names, with_those_on_leave
 from bot.language.context import replies
 from bot.language.context.adding import held_on
 from bot.language.context.of_that_meeting import days_as_said
@@ -105,6 +105,18 @@ def one_change(message: Message, card: Pending) -> Settled | None:
         return Settled(Settles.AMEND, (theirs,))
     slots = None if others else with_one_change(said, shown, marked)
     return Settled(Settles.AMEND, (Reading(shown.intent, slots),)) if slots and slots != shown.slots else None
+
+
+def of_those_on_leave(message: Message, card: Pending, work: Work) -> Settled | None:
+    """Not of those who are down as absent."""
+    if not card.shown or message.tap or [one["intent"] for one in card.readings] != [Intent.LOG_MEETING]:
+        return None
+    said = message.reader.marked(message.text, message.sender, message.at)
+    by_name = with_those_on_leave(said, shown_last(message, work))
+    told = (
+        message.reader.settle(by_name, message.sender, message.at, waiting.waits(card)) if by_name else None
+    )
+    return told if told is not None and told.how is Settles.AMEND else None
 
 
 def for_other_people(message: Message, card: Pending) -> Settled | None:

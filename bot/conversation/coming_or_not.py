@@ -25,7 +25,10 @@ def _has_come_after_all(message: Message, understanding: Understanding, said: Sa
     """我已经到会议室了，假不请了: a check-in takes the day's leave back."""
     intents = {one.intent for one in understanding.readings} - {Intent.CHECK_IN}
     revokes = intents == {Intent.REVOKE} and said.says(Cue.LEAVE)
-    if not revokes or not said.says(Cue.IS_THERE_NOW) or said.glance(Tense.FUTURE) not in (None, said.today):
+    signs = understanding.asked is not None and message.intent is Intent.CHECK_IN and not intents
+    signs = signs and said.says(Cue.HAS_COME_AFTER_ALL) and not said.puts_a_question
+    is_there = signs or (revokes and said.says(Cue.IS_THERE_NOW))
+    if not is_there or said.glance(Tense.FUTURE) not in (None, said.today):
         return False
     return bool(on_now(work, message.house, message.sender, message.at))
 

@@ -21,7 +21,7 @@ from bot.conversation import (
     whom,
 )
 from bot.conversation.alarms import each_reminder
-from bot.conversation.beside_the_subject import by_its_subject
+from bot.conversation.beside_the_subject import by_its_subject, by_what_it_tells
 from bot.conversation.chasing import by_his_name
 from bot.conversation.completing import INSTEAD
 from bot.conversation.down_the_list import of_the_listed
@@ -52,7 +52,6 @@ from bot.language.choice.labels import named
 from bot.language.choice.offering import is_shown_anyway
 from bot.language.context.another_number import is_no_reason
 from bot.language.context.replies import is_at_a_loss, what_was_done
-from bot.language.context.swapping import swapped
 from bot.language.context.wavering import Wavers
 from bot.language.intents import (
     NONE_OF_THESE,
@@ -80,11 +79,7 @@ def own_matter(
     with_words = () if understanding.turned else step_with_its_words(message, understanding, work)
     if understanding.stands and message.says(ProblemCue.PLEADS_FOR_TIME) and not understanding.turned:
         with_words = with_words or of_each_problem(message, understanding, work)  # that one is not left aside
-    if (
-        understanding.stands
-        and not with_words
-        and not swapped(message.reader.whole(message.text, message.sender, message.at))
-    ):
+    if understanding.stands and not with_words and not last_look.needs_all_its_words(message):
         message = replace(message, text=understanding.stands, turned=understanding.turned)
     parts = (
         with_words
@@ -286,7 +281,7 @@ def _still_to_say(message: Message, question: Question) -> str:
 def _handled(message: Message, work: Work) -> Reply | Proposal | Question:
     if message.intent is Intent.RETURN_ITEM and is_no_reason(str(message.slots.get("note", ""))):
         message = replace(message, slots={name: one for name, one in message.slots.items() if name != "note"})
-    message = by_its_subject(message, work)
+    message = by_what_it_tells(by_its_subject(message, work), work)
     reading = message.reading
     route, missing = _route(message, reading), needed.lacking(reading)
     days = route.knows(message, work) if missing and route.knows and "date" not in message.slots else ()

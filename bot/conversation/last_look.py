@@ -20,8 +20,9 @@ from bot.language.context.daily_work import may_be_of_his_work, withdraws_a_pape
 from bot.language.context.in_one_run import is_easily_mistaken
 from bot.language.context.not_to_be_done import is_not_to_be_done
 from bot.language.context.some_problems import is_left_out
+from bot.language.context.swapping import swapped
 from bot.language.context.talked_about import is_of_an_earlier_one, may_be_talked_about, may_not_be_his
-from bot.language.context.verdicts import reason, term_granted
+from bot.language.context.verdicts import reason, term_granted, term_instead
 from bot.language.context.wavering import LOOKED_AT, Wavers, framed, is_denied, only_makes_sure, wavers
 from bot.language.exactly.whose_problem import OF_BRANCHES
 from bot.language.intents import SHOWN_FIRST, WRITES, Intent, Reading
@@ -152,7 +153,11 @@ def as_it_is_meant(message: Message) -> Message:
         and only_makes_sure(clean(message.text))
     ):
         return replace(message, intent=Intent.QUERY_ITEMS, slots={"item": message.slots["item"]})
-    if message.confirmed or message.tap is not None or message.intent not in _THE_OTHER_WAY:
+    if message.confirmed or message.tap is not None:
+        return message
+    if message.intent is Intent.REFUSE and message.alone and message.slots.get("what") == "extension":
+        return _for_less_time(message)
+    if message.intent not in _THE_OTHER_WAY:
         return message
     said = message.reader.marked(message.text, message.sender, message.at)
     if not is_denied(said, message.reading):
@@ -164,6 +169,22 @@ def as_it_is_meant(message: Message) -> Message:
     }
     slots |= {"note": why} if "item" in slots and message.alone and (why := reason(said)) else {}
     return replace(message, intent=_THE_OTHER_WAY[message.intent], slots={**slots, SHOWN_FIRST: True})
+
+
+def needs_all_its_words(message: Message) -> bool:
+    """Also those that the reader has left out: who takes whose place, or the shorter term behind a no."""
+    said = message.reader.whole(message.text, message.sender, message.at)
+    return bool(swapped(said) or term_instead(said))
+
+
+def _for_less_time(refusal: Message) -> Message:
+    term = term_instead(refusal.reader.marked(refusal.text, refusal.sender, refusal.at))
+    slots = {name: one for name, one in refusal.slots.items() if name != "note"}
+    return (
+        replace(refusal, intent=Intent.APPROVE, slots={**slots, **term, SHOWN_FIRST: True})
+        if term
+        else refusal
+    )
 
 
 def _with_its_term(message: Message, said: Said) -> Message:

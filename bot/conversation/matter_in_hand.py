@@ -22,6 +22,7 @@ from bot.conversation.utterance import Readings, Utterance
 from bot.conversation.who_is_concerned import on_its_card
 from bot.domain import permissions
 from bot.domain.activity import Activity
+from bot.language.choice.still_to_do import NOT_YET
 from bot.language.context import made_good, replies, scored_again
 from bot.language.context.dues_stand import DuesStand, how_they_stand, may_tell_of_dues, months_in, names_them
 from bot.language.intents import WRITES, Intent, Reading, Settled, Settles, Understanding
@@ -115,6 +116,8 @@ def _made_up(turn: Utterance) -> Readings:
         shown = [str(one.slots.get("name", "")) for one in card]
         names = made_good.with_other_people(said, shown, list(owing)) if all(shown) else []
         return tuple(reading(Intent.MAKE_UP, name=one, date=card[0].slots.get("date")) for one in names)
+    if any(one.slots.get("kind") == NOT_YET for one in turn.plainly):
+        return ()
     names = _who_has_made_up(turn, owing)
     as_read = {str(one.slots.get("name", me)) for one in turn.plainly if one.intent is Intent.MAKE_UP}
     is_in_doubt = any(len(owing[one]) > 1 or _is_of_another_day(said, owing[one][0]) for one in names)

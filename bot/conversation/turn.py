@@ -42,6 +42,7 @@ from bot.conversation.card_reworded import (
     as_a_yes,
     come_back_to,
     for_other_people,
+    of_those_on_leave,
     one_change,
     to_another_star,
 )
@@ -172,6 +173,7 @@ class Dialogue:
             or as_a_yes(message, pending)
             or come_back_to(message, pending)
             or for_other_people(message, pending)
+            or of_those_on_leave(message, pending, work)
             or with_other_words(message, pending, work)
             or asked_back.answer(message, understanding, pending, work)
         ):
