@@ -25,8 +25,7 @@ routes = Router()
     in_group=wording.IN_PRIVATE,
 )
 def looked_through(message: Message, work: Work) -> Reply | Proposal | Question:
-    named = message.slots.get("branch") or next(iter(message.slots.get("branches", ())), "")
-    branch = message.roster.branch(str(named))
+    branch = message.roster.branch(str(message.slots.get("branch", "")))
     if branch is None:
         return Question("请问是哪个支部？")
     within = _within(message, work, branch.name)

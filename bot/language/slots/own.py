@@ -38,7 +38,7 @@ _STATES = (("attendance", _NOT_THERE), ("make_up", _MADE_UP_FOR_IT), ("leave", _
 def own(said: Said) -> list[Reading]:
     """Which of one's records, and of what time: leave may still be to come, everything else is past."""
     what = "all" if _wants_all(said.words) else own_state(said.words) or _record(said.words)
-    what = "hours" if what == "make_up" and "学时" in said.words and "补" not in said.words else what
+    what = "hours" if what == "make_up" and _OF_HOURS_TOO.match(said.words) else what
     what = "attendance" if what == "make_up" and _HOW_OFTEN_THERE.search(said.words) else what
     coming = what == "leave" and not re.search("几|请过", said.words)
     asked = said.part(_HANDED_IN.sub("", said.text)).up_to(_ASKED_FOR.get(what, _ANY_RECORD))
@@ -49,6 +49,7 @@ _HANDED_IN = phrase(
     f"(?:{DAY}|{PERIOD})(?=[递交提]的|交给你|就报上|不是记|(?:{PART}|{TIME}|多)*报的)|都{DAY}了"
 )
 """When it was asked for, and how late it is, are not what is asked about."""
+_OF_HOURS_TOO = phrase("(?!.*(?:补|不是学时)).*学时")
 _HOW_OFTEN_THERE = phrase("(?:缺|参加|到)了(?:几|多少)[次回]会?(?!补|[没要]补)")
 _EVERYTHING = phrase("(?:所有|全部|各种|什么)的?[^，。？]{0,4}记录|啥都")
 
