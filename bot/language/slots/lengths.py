@@ -57,7 +57,8 @@ def _added_up(said: Said) -> int | None:
     if not is_a_part and others[1:] and first == sum(others):
         return first or None  # the whole, and its parts
     go_on = all(_ONE_MORE.match(one) or (is_a_part and _ONLY_WHAT.fullmatch(one)) for one in timed[1:])
-    return first + sum(others) or None if go_on else None
+    total = first + sum(others)
+    return total if go_on and total else None
 
 
 def _minutes(said: Said, mark: str) -> int:

@@ -5,7 +5,7 @@ from datetime import date, timedelta
 
 from bot.domain.activity import Event
 from bot.language.intents import Intent, Reading
-from bot.language.marking.days import Tense, nearest_weekday
+from bot.language.marking.days import Tense, monday, nearest_weekday
 from bot.language.marking.marks import DAY, EVENT, LENGTH, NUMBER, PART, PERIOD, TIME
 from bot.language.marking.said import FRIDAY, Said, reading
 from bot.language.phrase import phrase
@@ -123,8 +123,8 @@ def _that_he_forgot(said: Said) -> date | None:
     found = _FORGOT_THE_LAST.match(said.words)
     if found is None or said.event_code() not in (None, Event.FRIDAY_STUDY):
         return None
-    monday = said.today - timedelta(days=said.today.weekday())
-    return nearest_weekday((monday if found["week"] else said.today) - timedelta(days=1), FRIDAY, Tense.PAST)
+    before = monday(said.today) if found["week"] else said.today
+    return nearest_weekday(before - timedelta(days=1), FRIDAY, Tense.PAST)
 
 
 def check_in(said: Said) -> Reading:
