@@ -37,6 +37,11 @@ NEEDS: dict[str, tuple[str, Callable[[], object]]] = {
 """Marks of tests that need more than wheels: Debian's packages, and whether the machine has them."""
 
 
+def pytest_xdist_auto_num_workers() -> int:
+    """One more than there are processors: many tests wait for a browser, a lease or the disk."""
+    return len(os.sched_getaffinity(0)) + 1
+
+
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     """Where CI runs every test runs; elsewhere the summary says which packages would let the others run."""
     for mark, (package, there) in NEEDS.items():

@@ -1,8 +1,6 @@
 """`fivestar demo` as a process of its own, for tests that meet it in a browser."""
 
 import shutil
-import subprocess
-import sys
 import time
 import urllib.request
 from collections.abc import Iterator
@@ -10,6 +8,8 @@ from contextlib import contextmanager
 from pathlib import Path
 
 from playwright.sync_api import expect
+
+from tests.serving import Running
 
 ROOT = Path(__file__).parents[1]
 CHROMIUM = shutil.which("chromium")
@@ -28,10 +28,7 @@ def demo(folder: Path, port: int, at: str = "2026-12-09T10:00") -> Iterator[str]
 
     In a folder that was used before, its people go on from there at another time.
     """
-    options = ["--at", at, "--port", str(port), "--dir", str(folder)]
-    process = subprocess.Popen(
-        [sys.executable, "-m", "bot", "demo", *options], cwd=ROOT, stdout=subprocess.DEVNULL
-    )
+    process = Running("demo", "--at", at, "--port", str(port), "--dir", str(folder))
     address = f"http://127.0.0.1:{port}/lab"
     try:
         for _ in range(600):

@@ -1,16 +1,20 @@
-"""The whole program, loaded once in a process of its own; each `fivestar serve` of a test is a fork of that one."""
+"""The whole program, loaded once in a process of its own; each `fivestar serve` or `fivestar demo` of a test is a fork of that one."""
 
+import gc
 import sys
 from importlib import import_module
 
 from bot.__main__ import main
 from bot.delivery import held
 from bot.language.phrase import compile_all
+from bot.language.weighed.weighing import load_all
 from bot.platforms import MAKERS
 
-for module in ("bot.commands.serve", *MAKERS.values()):
+for module in ("bot.commands.serve", "bot.commands.demo", *MAKERS.values()):
     import_module(module)
 compile_all()
+load_all()
+gc.freeze()
 
 
 def run(words: list[str]) -> None:

@@ -1,4 +1,4 @@
-"""`fivestar serve` as a real process that can be killed and frozen, without seconds of loading for each of a hundred starts."""
+"""`fivestar` as a real process that can be killed and frozen, without seconds of loading for each of a hundred starts."""
 
 import multiprocessing
 import os
@@ -16,11 +16,9 @@ def _run(words: list[str]) -> None:
     run(words)
 
 
-class Serving:
-    def __init__(self, config: Path, role: str) -> None:
-        self._process = _FORKS.Process(
-            target=_run, args=(["serve", "--role", role, "--config", str(config)],)
-        )
+class Running:
+    def __init__(self, *words: str) -> None:
+        self._process = _FORKS.Process(target=_run, args=(list(words),))
         self._process.start()
         assert self._process.pid is not None
         self.pid = self._process.pid
@@ -45,3 +43,8 @@ class Serving:
 
     def thaw(self) -> None:
         os.kill(self.pid, signal.SIGCONT)
+
+
+class Serving(Running):
+    def __init__(self, config: Path, role: str) -> None:
+        super().__init__("serve", "--role", role, "--config", str(config))

@@ -10,7 +10,7 @@ from datetime import datetime, timedelta
 from functools import cache
 from typing import TYPE_CHECKING, Any
 
-from sqlalchemy import Select, and_, bindparam, delete, func, null, or_, select, update
+from sqlalchemy import and_, bindparam, delete, func, null, or_, select, update
 from sqlalchemy.sql.dml import ReturningUpdate
 
 from bot.chat import NOTHING, Address, Receipt, Reply
@@ -113,6 +113,14 @@ _done = Prepared(
 )
 _kept = Prepared(delete(promises).where(_c.key == bindparam("k"), _c.state == "due", _c.attempts == 0))
 _known = Prepared(select(_c.id).where(_c.key == bindparam("k")))
+_unasked = select(_c.reply, _c.not_before).where(
+    _c.recipient == bindparam("to"),
+    _c.not_before.between(bindparam("since"), bindparam("now")),
+    or_(_c.state == "due", _c.state == "sending", _c.state == "sent"),
+    ~_c.key.startswith(ANSWER),
+)
+_all_unasked = Prepared(_unasked.order_by(_c.not_before, _c.id))
+_last_unasked = Prepared(_unasked.order_by(_c.not_before.desc(), _c.id.desc()).limit(1))
 
 
 @dataclass(frozen=True, slots=True)
@@ -337,21 +345,13 @@ class Promises:
 
     def last_to(self, to: Address, since: datetime) -> tuple[Reply, datetime] | None:
         """What was said unasked to somebody last since then, and when."""
-        newest = self._unasked(to, since).order_by(_c.not_before.desc(), _c.id.desc()).limit(1)
-        row = self._work.connection.execute(newest).first()
-        return (reply_from_json(row[0]), row[1]) if row is not None else None
+        rows = _last_unasked(self._work.connection, to=str(to), since=since, now=self._work.at)
+        return (reply_from_json(rows[0][0]), rows[0][1]) if rows else None
 
     def told_since(self, to: Address, since: datetime) -> list[Reply]:
         """All that was said unasked to somebody since then, the newest last."""
-        in_order = self._unasked(to, since).order_by(_c.not_before, _c.id)
-        return [reply_from_json(row[0]) for row in self._work.connection.execute(in_order)]
-
-    def _unasked(self, to: Address, since: datetime) -> Select[Any]:
-        return (
-            select(_c.reply, _c.not_before)
-            .where(_c.recipient == str(to), _c.not_before.between(since, self._work.at))
-            .where(_c.state.in_(["due", "sending", "sent"]), ~_c.key.startswith(ANSWER))
-        )
+        rows = _all_unasked(self._work.connection, to=str(to), since=since, now=self._work.at)
+        return [reply_from_json(row[0]) for row in rows]
 
     def counts(self) -> dict[str, int]:
         """How many are in which state."""

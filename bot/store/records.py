@@ -4,9 +4,10 @@ import json
 from collections.abc import Collection, Iterator, Mapping
 from dataclasses import fields, replace
 from datetime import date, datetime
+from functools import cache
 from typing import TYPE_CHECKING, Any
 
-from sqlalchemy import Table, Text, bindparam, cast, insert, select, update
+from sqlalchemy import Table, Text, bindparam, cast, false, insert, or_, select, update
 
 from bot.domain.activity import Activity, Attendance, Event, Presence, Reason, State
 from bot.domain.people import Person
@@ -82,6 +83,18 @@ _change_mark = Prepared(
 )
 
 
+@cache
+def _between(states: frozenset[State], event: Event | None) -> Prepared:
+    """A turn of a conversation asks this many times."""
+    return Prepared(
+        select(*_activity_columns)
+        .where(_a.branch_id == bindparam("branch"), _a.held_on.between(bindparam("first"), bindparam("last")))
+        .where(or_(false(), *(_a.state == one.value for one in sorted(states))))
+        .where(*([_a.event == event.value] if event is not None else []))
+        .order_by(_a.held_on, _a.starts_at, _a.id)
+    )
+
+
 class Records:
     def __init__(self, work: "Work") -> None:
         self._work = work
@@ -106,15 +119,9 @@ class Records:
         states: Collection[State] = STANDING,
     ) -> list[Activity]:
         """The activities of a branch from `first` to `last`, both included, by day and beginning."""
-        statement = (
-            select(*_activity_columns)
-            .where(_a.branch_id == self._work.people.branch_id(branch), _a.held_on.between(first, last))
-            .where(_a.state.in_([state.value for state in states]))
-            .order_by(_a.held_on, _a.starts_at, _a.id)
-        )
-        if event is not None:
-            statement = statement.where(_a.event == event.value)
-        return [self._activity(tuple(row)) for row in self._work.connection.execute(statement)]
+        statement, its_id = _between(frozenset(states), event), self._work.people.branch_id(branch)
+        rows = statement(self._work.connection, branch=its_id, first=first, last=last)
+        return [self._activity(row) for row in rows]
 
     def of_branches(
         self, branches: Collection[str], first: date, last: date, states: Collection[State]

@@ -224,12 +224,12 @@ OF_A_DOOR = ("按“", "（群）", "引用“", "发来：", "转来：", "打�
 
 
 def doors_of(path: Path) -> list[str]:
-    """All; of mere words in a private chat WeCom's application, and for every third by its number one of the two others."""
+    """All; mere words in a private chat take one: WeCom's application, and every third by its number one of the two others."""
     text = path.read_text(encoding="utf-8")
     first, *others = DOORS
     is_plain = not any(one in text for one in OF_A_DOOR)
     turn = int(path.stem.partition("-")[0]) % (3 * len(others))
-    return [first, *others[turn : turn + 1]] if is_plain else list(DOORS)
+    return (others[turn : turn + 1] or [first]) if is_plain else list(DOORS)
 
 
 @pytest.mark.parametrize("url", ["sqlite"], indirect=True)

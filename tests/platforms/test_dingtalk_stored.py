@@ -34,7 +34,7 @@ async def broken(gateway: Gateway) -> None:
 
 
 async def half_open(gateway: Gateway) -> None:
-    """Nothing of ours arrives any more, no acknowledgement and no heartbeat."""
+    """Nothing arrives any more: no acknowledgement, no heartbeat, and no message that would pass for one."""
     gateway.unheard.extend(gateway.connections)
 
 

@@ -32,7 +32,7 @@ class Gateway:
     deaf: bool = False  # connections are alive and hear nothing
     frozen: bool = False  # connections are open with nobody at this end
     connections: list[web.WebSocketResponse] = field(default_factory=list)
-    unheard: list[web.WebSocketResponse] = field(default_factory=list)  # half-open: nothing comes from these
+    unheard: list[web.WebSocketResponse] = field(default_factory=list)  # half-open: these carry nothing
     opened: int = 0
     _wire: asyncio.Transport | None = None
     _tickets: dict[str, float] = field(default_factory=dict)
@@ -106,7 +106,8 @@ class Gateway:
         number = frame["headers"]["messageId"]
         self._waiting[number] = asyncio.get_running_loop().create_future()
         try:
-            await socket.send_str(json.dumps(frame, ensure_ascii=False))
+            if socket not in self.unheard:
+                await socket.send_str(json.dumps(frame, ensure_ascii=False))
             return await asyncio.wait_for(self._waiting[number], self.patience_s)
         except (TimeoutError, ConnectionError):
             return None
