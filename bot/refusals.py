@@ -134,10 +134,7 @@ def _(reason: why.FaultyTemplate) -> str:
 @sentence.register
 def _(reason: why.NothingThatDay) -> str:
     free = f"{wording.day_of_week(reason.on)}支部没有安排，不用请假。"
-    if reason.next_study is not None:
-        study = wording.day(reason.next_study)
-        return f"{free}最近的学习是{study}，要请那天的假，请说“{study}学习请假”。"
-    return f"{free}如果是某个会，请说会名，如“支委会请假”。"
+    return free + wording.instead_of_that_day(reason.leave_stands, reason.next_study)
 
 
 @sentence.register

@@ -278,3 +278,12 @@ def punctuated(text: str) -> str:
     """Half-width punctuation of the standard's file as people read it."""
     text = re.sub(r"(?<=[\u4e00-\u9fff]) (?=\d)|(?<=[\u4e00-\u9fff\d]) (?=[\u4e00-\u9fff])", "", text)
     return text.replace("; ", "；").replace(";", "；").replace(", ", "，").replace(",", "，")
+
+
+def instead_of_that_day(stands: date | None, next_study: date | None) -> str:
+    """Behind the sentence that no leave is needed on a day."""
+    if stands is not None:
+        return f"{day(stands)}的假还在；那天能来的话，请说“{day(stands)}的假不请了”。"
+    if next_study is not None:
+        return f"最近的学习是{day(next_study)}，要请那天的假，请说“{day(next_study)}学习请假”。"
+    return "如果是某个会，请说会名，如“支委会请假”。"

@@ -22,6 +22,7 @@ from bot.domain.scoring import Standing
 from bot.domain.standard import Standard
 from bot.language.intents import Intent
 from bot.language.marking.cues import Cue
+from bot.language.marking.score_cues import ScoreCue
 from bot.store.work import Work
 
 routes = Router()
@@ -131,7 +132,9 @@ def cost_of_problem(message: Message, work: Work) -> Reply:
 
 @routes.on(Intent.QUERY_RULE, title="一票否决", reads=True, about="veto")
 def veto(message: Message, work: Work) -> Reply:
-    if permissions.may_rank(message.sender) and (message.says(Cue.WHICH_BRANCHES) or _of_any_branch(message)):
+    if permissions.may_rank(message.sender) and (
+        message.says(ScoreCue.WHICH_BRANCHES) or _of_any_branch(message)
+    ):
         return _vetoed(message, work)
     by, today, branch = message.sender, message.today, branch_of(message).name
     rule = _vetoes(message.house.standard) or "今年的标准没有一票否决。"

@@ -21,7 +21,7 @@ from bot.domain.refusal import NotAllowed, OneBranchOnly
 from bot.domain.scoring import Standing, standing
 from bot.domain.standard import Indicator
 from bot.language.intents import Intent
-from bot.language.marking.cues import Cue
+from bot.language.marking.score_cues import ScoreCue
 from bot.store.work import Work
 
 routes = Router()
@@ -221,7 +221,7 @@ def _from_to(before: str, after: str) -> str:
 def _if_meetings(message: Message, facts: BranchYear, events: list[Event]) -> list[str]:
     lines = []
     for event in events:
-        if message.says(Cue.IF_NOT_HELD):
+        if message.says(ScoreCue.IF_NOT_HELD):
             lines.append(_if_not_held(facts, event))
             continue
         groups = range(1, facts.branch.groups + 1) if event is Event.GROUP_MEETING else (None,)
@@ -248,7 +248,7 @@ def _if_caught_up(message: Message, work: Work, facts: BranchYear, events: list[
         message.particulars.only_supposes_catching_up
         and not (open_items(facts) or "items" in message.slots or message.particulars.is_of_a_problem)
     )
-    if not is_of_meetings or not message.particulars.is_of_catching_up or message.says(Cue.IF_NOT_HELD):
+    if not is_of_meetings or not message.particulars.is_of_catching_up or message.says(ScoreCue.IF_NOT_HELD):
         return []
     year = date(facts.year, 1, 1), date(facts.year, 12, 31)
     first, last = month_named(message) or year

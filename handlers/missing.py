@@ -34,6 +34,7 @@ from bot.domain.people import Branch, Office, Person
 from bot.domain.refusal import NotFound
 from bot.language.intents import Intent
 from bot.language.marking.cues import Cue
+from bot.language.marking.score_cues import ScoreCue
 from bot.store.work import Work
 
 routes = Router()
@@ -290,7 +291,7 @@ def _duties(message: Message, work: Work, branch: Branch) -> list[str]:
 
 def _not_kept(message: Message) -> str:
     """What nobody writes down here is no reason to tell of something else: only whom to ask."""
-    collects = message.says(Cue.WHICH_BRANCHES) or not (message.sender.offices or message.says(Cue.OURS))
+    collects = message.says(ScoreCue.WHICH_BRANCHES) or not (message.sender.offices or message.says(Cue.OURS))
     if permissions.may_rank(message.sender) and collects:
         return "谁交了、谁没交，我这里没有登记。要催，可以说“通知各支部书记：……”。"
     secretary = message.roster.secretary(message.sender.branch, message.today)

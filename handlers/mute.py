@@ -5,21 +5,24 @@ from datetime import date
 from bot import wording
 from bot.affairs import reminders
 from bot.chat import Reply
-from bot.conversation.router import Message, Question, Router
+from bot.conversation.router import Message, Proposal, Question, Router
 from bot.conversation.slots import day_of
-from bot.language.intents import Choice, Intent
+from bot.language.intents import SHOWN_FIRST, Choice, Intent
+from bot.language.marking.cues import Cue
 from bot.store.work import Work
 
 routes = Router()
 
 
 @routes.on(Intent.MUTE, title="暂停提醒", examples=("今天别再提醒我了",))
-def mute(message: Message, work: Work) -> Reply | Question:
+def mute(message: Message, work: Work) -> Reply | Proposal | Question:
     until = day_of(message, "until")
     if until is None:
         return Question(_how_long(), _CHOICES)
     if until < message.today:
         return Question(f"{wording.day_of_week(until)}已经过去了。想暂停到哪天？", _CHOICES)
+    if not message.confirmed and (SHOWN_FIRST in message.slots or message.says(Cue.ONE_MATTER_MUTED)):
+        return _shown(message, until)
     last = reminders.mute(work, message.sender, until, message.at)
     cut = f"一次最多暂停{reminders.LONGEST.days}天。" * (last < until)
     return Reply(cut + _quiet(last, message.today), done="已暂停")
@@ -36,6 +39,15 @@ _CHOICES = (
     Choice("这周", sentence="这周不要给我推送了"),
     Choice("这个月", sentence="这个月不要给我推送了"),
 )
+
+
+def _shown(message: Message, until: date) -> Proposal:
+    last = min(until, message.today + reminders.LONGEST)
+    of_all = "不能只关一件事的提醒：这段时间的一般提醒都会停，期限提醒照常。"
+    facts = (("暂停到", wording.day_of_week(last)),)
+    return Proposal(
+        "暂停提醒", facts, message.slots, of_all * message.says(Cue.ONE_MATTER_MUTED), correctable=False
+    )
 
 
 def _how_long() -> str:

@@ -38,6 +38,8 @@ def notify(message: Message, work: Work) -> Reply | Proposal | Question:
     if message.slots.get("what") == "dues" and not permissions.may_rank(message.sender):
         if "names" in message.slots:
             return _a_word_instead(message, work)
+        if message.says(Cue.DUES_OF_ALL):
+            return in_own_words(replace(message, slots={WORDS: _dues_are_due(message), TO: "all"}), work)
         return Reply("谁没交党费我这里不记。要带话可以说“转告某某：……”，确认后原样发出。")
     if message.slots.get("what") in ("check_in", "make_up") and message.says(Cue.TO_WHO_HAS_DONE):
         return Reply("没有发：我只能提醒还没办的同志。要发给大家，请说“通知大家：……”，冒号后面的话原样发出。")
@@ -170,6 +172,11 @@ def _of_a_meeting(message: Message, work: Work) -> Reply | Proposal | Question:
         *([("附言", slots["note"])] if "note" in slots else []),
     )
     return Proposal(f"通知{name}", facts, slots, note, correctable=False)
+
+
+def _dues_are_due(message: Message) -> str:
+    until = day_of(message, "until")
+    return f"请{f'在{wording.day_of_week(until)}前' if until else '及时'}交纳党费，已经交了的不用理会。"
 
 
 def _to_hold(message: Message, work: Work, event: Event | None) -> Reply | Proposal | Question:

@@ -10,6 +10,7 @@ from bot.chat import Reply
 from bot.conversation.alarms import UNKNOWN, WHICH
 from bot.conversation.router import Message, Proposal, Question, Router
 from bot.conversation.slots import day_of
+from bot.language.exactly.reminding import OR_ELSE_OF
 from bot.language.intents import Intent, Slots
 from bot.language.marking.cues import Cue
 from bot.store.promises import Promise
@@ -31,6 +32,8 @@ def remind_me(message: Message, work: Work) -> Reply | Proposal | Question:
     moved = _to_be_moved(message, work)
     if moved is not None and not message.confirmed:
         message = replace(message, slots={**_as_it_stands(message, moved), **message.slots})
+    elif moved is None and OR_ELSE_OF in message.slots:
+        message = replace(message, slots={"note": message.slots[OR_ELSE_OF], **message.slots})
     day, words = day_of(message), str(message.slots.get("note", ""))
     if (
         UNKNOWN in message.slots

@@ -17,6 +17,7 @@ from bot.domain.ledger import Pledge
 from bot.domain.measures.volunteer import Volunteering
 from bot.language.intents import Intent
 from bot.language.marking.cues import Cue
+from bot.language.marking.score_cues import ScoreCue
 from bot.store.work import Work
 
 routes = Router()
@@ -68,7 +69,7 @@ def own_leave(message: Message, work: Work) -> Reply:
         count
         + "\n".join([*logged[-LATEST:], *lines, *([_how_to_withdraw()] if to_come else [])])
         + whole_days
-        + (_its_reason(mine[-1]) if message.says(Cue.WHY_AWAY) and not message.says(Cue.WHY) else "")
+        + (_its_reason(mine[-1]) if message.says(Cue.WHY_AWAY) and not message.says(ScoreCue.WHY) else "")
         + "党员的假由本组组长批，支委和组长的由书记批。" * message.says(Cue.WHY_HE_DECIDES),
         aside=_in_private(),
     )

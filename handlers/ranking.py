@@ -11,6 +11,7 @@ from bot.domain.scoring import Standing
 from bot.language.exactly.of_the_registers import BELOW_STAR
 from bot.language.intents import Intent, Reading
 from bot.language.marking.cues import Cue
+from bot.language.marking.score_cues import ScoreCue
 from bot.store.work import Work
 
 routes = Router()
@@ -27,7 +28,8 @@ def ranking(message: Message, work: Work) -> Reply:
     if not permissions.may_rank(message.sender):
         return (
             _own_instead(message, work)
-            if (message.says(Cue.STARS) and message.says(Cue.OURS)) or message.particulars.asks_for_points
+            if (message.says(ScoreCue.STARS) and message.says(Cue.OURS))
+            or message.particulars.asks_for_points
             else Reply(_not_yet_known())
         )
     year = int(message.slots.get("year", message.today.year))
@@ -38,8 +40,8 @@ def ranking(message: Message, work: Work) -> Reply:
         return mean_of(compared)
     if isinstance(compared, Running) and (such := _within_points(message, compared)) is not None:
         return those_with(compared, *such)
-    last = message.says(Cue.LAST_ONES) or message.slots.get("what") == "worst"
-    if isinstance(compared, Running) and last and not message.says(Cue.FIRST_ONES):
+    last = message.says(ScoreCue.LAST_ONES) or message.slots.get("what") == "worst"
+    if isinstance(compared, Running) and last and not message.says(ScoreCue.FIRST_ONES):
         return last_ones(compared, message.particulars.so_many_last)
     return answer(compared, message.slots.get("star"))
 
@@ -64,7 +66,7 @@ def _within_points(message: Message, compared: Running) -> tuple[str, list[Stand
 def _asked_about(message: Message, compared: Running) -> str:
     """我们一支部排第几"""
     ours = message.sender.branch if message.says(Cue.OURS) else None
-    meant = message.slots.get("branch", ours) if message.says(Cue.WHICH_PLACE) else None
+    meant = message.slots.get("branch", ours) if message.says(ScoreCue.WHICH_PLACE) else None
     return next((one.branch for one in compared.standings if one.branch == meant), "")
 
 

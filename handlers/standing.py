@@ -23,6 +23,7 @@ from bot.domain.standard import Indicator
 from bot.ground.fonts import ChineseFont
 from bot.language.intents import Intent
 from bot.language.marking.cues import Cue
+from bot.language.marking.score_cues import ScoreCue
 from bot.store.work import Work
 
 routes = Router()
@@ -47,7 +48,7 @@ def our_standing(message: Message, work: Work) -> Reply:
     told = _standing(message, work)
     told = replace(told, text=f"{earlier_years.of_a_part(message, work)}{told.text}")
     told = replace(told, text=f"{told.text}{earlier_years.last_year_too(message, work)}")
-    kept_back = message.says(Cue.RANK) and not permissions.may_rank(message.sender)
+    kept_back = message.says(ScoreCue.RANK) and not permissions.may_rank(message.sender)
     return replace(told, text=f"{told.text}\n各支部的名次只有机关党委能查。") if kept_back else told
 
 
@@ -56,7 +57,7 @@ def _standing(message: Message, work: Work) -> Reply:
     if (
         branch == "all"
         and message.says(Cue.OURS)
-        and message.says(Cue.RANK)
+        and message.says(ScoreCue.RANK)
         and not permissions.may_rank(message.sender)
     ):
         branch = message.sender.branch  # 咱们多少分，全院排第几
@@ -70,7 +71,7 @@ def _standing(message: Message, work: Work) -> Reply:
     published = work.ratings.published(year)
     result = published.of(branch) if published is not None else None
     # what was published is for everybody to read; what it was made of is not
-    if result is not None and not asks_detail and not message.says(Cue.WHY):
+    if result is not None and not asks_detail and not message.says(ScoreCue.WHY):
         return Reply(_published(result, year, house))
     if (
         year < today.year
@@ -93,7 +94,7 @@ def _standing(message: Message, work: Work) -> Reply:
     if not in_detail:
         hidden = (
             ["扣在哪里，只有书记、支委和组长能查。"]
-            if (weakest or message.says(Cue.WHY)) and not may_detail
+            if (weakest or message.says(ScoreCue.WHY)) and not may_detail
             else []
         )
         return Reply(_lines([*hidden, *_summary(now, in_detail=False)]))
@@ -102,7 +103,7 @@ def _standing(message: Message, work: Work) -> Reply:
     if asks_detail:
         score = now.score(indicator) if indicator is not None else None
         return Reply(_lines(_aspect(now, str(aspect)) if score is None else _one(now, score)))
-    if message.says(Cue.PICTURE):
+    if message.says(ScoreCue.PICTURE):
         return _picture(now, house.font)
     if not message.alone:
         return Reply(_beside_others(now))
@@ -113,17 +114,17 @@ def _standing(message: Message, work: Work) -> Reply:
         else []
     )
     first, *rest = _told(message, now)
-    return Reply(_lines([first, *([] if message.says(Cue.WHY) else ranked), *rest]))
+    return Reply(_lines([first, *([] if message.says(ScoreCue.WHY) else ranked), *rest]))
 
 
 def _told(message: Message, now: Standing) -> list[str]:
-    if not message.says(Cue.WHY) and message.slots.get("what") != "one_indicator":
+    if not message.says(ScoreCue.WHY) and message.slots.get("what") != "one_indicator":
         return _summary(now, in_detail=True)
-    if message.says(Cue.STARS) and not now.vetoes and not now.lost:  # 没扣分为啥才三星
+    if message.says(ScoreCue.STARS) and not now.vetoes and not now.lost:  # 没扣分为啥才三星
         return _summary(now, in_detail=True)
-    head, *why = _why_in_short(now) if message.says(Cue.IN_SHORT) else _why(now)
+    head, *why = _why_in_short(now) if message.says(ScoreCue.IN_SHORT) else _why(now)
     stars = _veto(now, in_detail=True) if now.vetoes else _stars(now)
-    return [head, *[stars] * message.says(Cue.STARS), *why]
+    return [head, *[stars] * message.says(ScoreCue.STARS), *why]
 
 
 def _of_all(message: Message, work: Work) -> Reply:

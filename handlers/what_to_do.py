@@ -4,7 +4,7 @@ from bot import wording
 from bot.affairs import leave, study
 from bot.affairs.records import REVOCABLE
 from bot.chat import Reply
-from bot.conversation import owed_study, quoting, whom
+from bot.conversation import owed_study, quoting, what_counts, whom
 from bot.conversation.router import Message, Router
 from bot.conversation.slots import event_of
 from bot.domain import permissions
@@ -118,10 +118,12 @@ def dues_late(message: Message, work: Work) -> Reply:
 
 @routes.on(Intent.QUERY_RULE, title="人不够怎么办", reads=True, about="too_few_came")
 def too_few_came(message: Message, work: Work) -> Reply:
+    if enough := what_counts.have_enough_come(message, work):
+        return Reply(enough)
     return quoting.or_else(
         message,
         work,
-        f"实到不足应到的{message.house.standard.meetings.min_attendance}，这一次照样可以登记，但不计次，要在本期内再组织一次。\n"
+        f"实到不足应到的{message.house.standard.meetings.min_attendance}的话，这一次照样可以登记，但不计次，要在本期内再组织一次。\n"
         "要表决、选举的另有人数要求，可以问“党员大会表决要到几个人”。",
         "到会",
     )

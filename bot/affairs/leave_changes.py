@@ -12,6 +12,7 @@ from bot.affairs.today import is_for
 from bot.domain import permissions
 from bot.domain.activity import Leave
 from bot.domain.people import Person
+from bot.domain.refusal import NothingThatDay
 from bot.store.work import Work
 
 
@@ -27,7 +28,10 @@ def change(work: Work, house: House, by: Person, before: Leave, now: Leave, at: 
         return _on_the_granted_one(work, house, by, before, now, at)
     if (before.start, before.end, before.event) != (now.start, now.end, now.event):
         withdraw(work, by, before)
-        return ask(work, house, by, now, at)
+        try:
+            return ask(work, house, by, now, at)
+        except NothingThatDay as free:  # the refusal undoes all of it, so the first leave stands
+            raise replace(free, leave_stands=before.start if before.start == before.end else None) from None
     work.studies.explain_leave(before.id, now.reason)
     roster, waits = work.people.roster(), before.state == "pending"
     person = roster.person(before.account) or by

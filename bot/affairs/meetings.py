@@ -102,7 +102,7 @@ def draft(work: Work, by: Person, meeting: Activity, away: Away, at: datetime) -
     earlier = existing(work, meeting.branch, meeting.event, meeting.held_on, meeting.group)
     if earlier is not None and earlier.state is not State.PLANNED and _is_a_part_of(meeting, earlier):
         raise LoggedForAll(wording.what_and_when(earlier))
-    minutes = replace(minutes, activity=_with_what_is_known(minutes.activity, earlier))
+    minutes = replace(minutes, activity=_with_what_is_known(minutes.activity, earlier, away))
     known = [earlier, *_other_groups(work, meeting, earlier)] if earlier is not None else []
     excused = tuple(person for one in known for person in _excused(work, minutes, one))
     replaced = tuple(one for one in known if one.state is not State.PLANNED)
@@ -187,10 +187,17 @@ def _write(work: Work, meeting: Activity, earlier: Activity | None) -> Activity:
     return work.records.change(replace(meeting, id=earlier.id), reason="登记")
 
 
-def _with_what_is_known(meeting: Activity, earlier: Activity | None) -> Activity:
-    """What was announced or logged of it stays, unless it is said anew."""
+def _with_what_is_known(meeting: Activity, earlier: Activity | None, away: Away) -> Activity:
+    """What was announced or logged of it stays, unless it is said anew; but who was to speak and did not come has not."""
     if earlier is None:
         return meeting
+    if earlier.state is State.PLANNED:
+        gone = {person.name for person, presence, _ in away.marks if presence not in THERE}
+        earlier = replace(
+            earlier,
+            lecturers=tuple(one for one in earlier.lecturers if one not in gone),
+            chair="" if earlier.chair in gone else earlier.chair,
+        )
     return replace(
         meeting,
         starts_at=meeting.starts_at or earlier.starts_at,

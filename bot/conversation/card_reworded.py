@@ -33,6 +33,7 @@ from bot.language.context.readdressing import (
     only_picks_who_is_invited,
     readdressed,
 )
+from bot.language.context.replies import counted_despite_leave
 from bot.language.intents import (
     PEOPLE,
     SHOWN_FIRST,
@@ -112,7 +113,7 @@ def of_those_on_leave(message: Message, card: Pending, work: Work) -> Settled | 
     if not card.shown or message.tap or [one["intent"] for one in card.readings] != [Intent.LOG_MEETING]:
         return None
     said = message.reader.marked(message.text, message.sender, message.at)
-    by_name = with_those_on_leave(said, shown_last(message, work))
+    by_name = with_those_on_leave(said, counted_despite_leave(shown_last(message, work)))
     told = (
         message.reader.settle(by_name, message.sender, message.at, waiting.waits(card)) if by_name else None
     )

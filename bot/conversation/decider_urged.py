@@ -1,4 +1,4 @@
-"""A request for more time, or an objection, waits, and he wants its decider reminded [decision 124]."""
+"""A request for more time, an objection or what was handed in waits, and he wants its decider reminded [decision 124]."""
 
 from bot.affairs import awaited, decisions
 from bot.affairs.decisions import Matter
@@ -6,9 +6,12 @@ from bot.conversation import own_leave
 from bot.conversation.by_themselves import noted
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import shown_before_the_notice
+from bot.conversation.which_problem import people_named
 from bot.language.context import urging
-from bot.language.intents import WRITES, Intent, Understanding
+from bot.language.intents import WRITES, Intent, PartSaid, Reading, Understanding
 from bot.language.marking.said import Said, reading
+from bot.language.slots.nudging import WORDS
+from bot.language.text.normalise import clean
 from bot.store.work import Work
 
 _CALLED = {Matter.EXTENSION: "延期申请", Matter.OBJECTION: "异议"}
@@ -37,6 +40,22 @@ def to_decide_it(message: Message, alone: Understanding, said: Said, work: Work)
         if named and not said.known()
         else None
     )
+
+
+def to_verify_it(message: Message, alone: Understanding, work: Work) -> tuple[PartSaid, ...]:
+    """Where he names who has to, and has no words of his own for him."""
+    is_urged = urging.urges_to_verify(clean(message.text)) and not _does_something_else(alone)
+    named = people_named(message) if is_urged and not any(map(_says_more, alone.readings)) else []
+    if not named or {one.person for one in awaited.to_verify(work, message.sender, message.today)}.isdisjoint(
+        named
+    ):
+        return ()
+    reminder = reading(Intent.NOTIFY, what="verifiers", names=[one.name for one in named])
+    return (PartSaid(message.text, Understanding((reminder,))),)
+
+
+def _says_more(one: Reading) -> bool:
+    return one.slots.get("what") == "verifiers" or not one.slots.keys().isdisjoint((WORDS, "until"))
 
 
 def _in_view(message: Message, said: Said, work: Work) -> str | None:

@@ -83,13 +83,22 @@ def _parts(
     usual, spoken_of = read(), {thing for one in pieces for thing in one.things}
     among_others = len(spoken_of) > 1 or standing_apart.is_unclear(usual)
     is_more = (len(found) > 1 or (of_things and among_others)) and standing_apart.is_more(found, usual)
-    if not is_more and not standing_apart.strays(found, usual, named):
+    if not is_more and not standing_apart.strays(found, usual, named) and not _is_in_a_note(runs, usual):
         return ()
     return tuple(
         PartSaid(run.words, Understanding(tuple(map(shown_first, run.readings))))
         for run in sorted(runs, key=_only_visited)
         if run.readings
     )
+
+
+def _is_in_a_note(runs: Sequence[Run], usual: Sequence[Understanding]) -> bool:
+    """1号已补签，剩下两个下周交: what he promises of the others would go to the verifier as what was done."""
+    notes = "，".join(one.slots.get("note", "") for read in usual for one in read.readings)
+    promised = (
+        run.pieces[0].words.strip("，。； ") for run in runs if run.things and not (run.readings or run.ruled)
+    )
+    return any(one and one in notes for one in promised)
 
 
 def _all_but(said: Said, things: Sequence[Thing]) -> list[Reading] | None:

@@ -187,7 +187,7 @@ def _to_remind(message: Message, last: Reading, now: Reading) -> Slots:
         return {"what": "leaders"}
     return {
         **({"what": what} if what else {}),
-        **(_within(last) if what == "dues" else {}),
+        **(_within(last) if what in ("dues", "make_up") else {}),
         **({"overdue": True} if last.slots.get("state") == "overdue" else {}),
         **({"names": [last.slots["name"]]} if "name" in last.slots else {}),
         **({"branch": branch} if branch not in (ALL, message.sender.branch) else {}),

@@ -24,6 +24,7 @@ from bot.conversation.alarms import each_reminder
 from bot.conversation.beside_the_subject import by_its_subject, by_what_it_tells
 from bot.conversation.chasing import by_his_name
 from bot.conversation.completing import INSTEAD
+from bot.conversation.decider_urged import to_verify_it
 from bot.conversation.down_the_list import of_the_listed
 from bot.conversation.each_its_verdict import of_each_request
 from bot.conversation.each_matter import as_usual, each_matter
@@ -34,6 +35,7 @@ from bot.conversation.hearing import MustWrite
 from bot.conversation.in_full import sentence_by_sentence
 from bot.conversation.joining import joined
 from bot.conversation.leave_given_back import for_another_day
+from bot.conversation.leave_of_others import told_by_their_leader
 from bot.conversation.leave_recalled import only_the_question
 from bot.conversation.missed import keep_as_missed
 from bot.conversation.of_a_known_problem import one_problem
@@ -44,7 +46,7 @@ from bot.conversation.selected import of_each_handed_in, of_each_problem, of_tho
 from bot.conversation.tacked_on import and_what_is_tacked_on
 from bot.conversation.this_one import and_another
 from bot.conversation.those_shown import with_the_others
-from bot.conversation.undone import left_undone
+from bot.conversation.undone import left_undone, meetings_left_out
 from bot.conversation.with_its_words import step_with_its_words
 from bot.domain.refusal import NothingPending, NotOpenHere, Refusal
 from bot.language.cards import needed
@@ -83,10 +85,12 @@ def own_matter(
         message = replace(message, text=understanding.stands, turned=understanding.turned)
     parts = (
         with_words
+        or told_by_their_leader(as_said, understanding, work)
         or with_a_stand_in(as_said, understanding, work)
         or for_another_day(as_said, understanding, work)
         or each_reminder(message, work)
         or only_the_question(message, understanding, work)
+        or to_verify_it(message, understanding, work)
         or by_his_name(message, understanding)
         or one_problem(message)
         or of_those_selected(message, work)
@@ -183,6 +187,8 @@ def _one_matter(message: Message, understanding: Understanding, work: Work, *, m
         reply = in_doubt.hedged(together(message, readings, work), understanding)
         reply = last_year.with_a_pointer(message, understanding, with_the_others(message, reply), work)
         reply = last_year.with_its_year(message, understanding, reply)
+        if reply.card is not None and (left_out := meetings_left_out(message, readings, work)):
+            return joined([Reply(left_out), reply])
         undone = left_undone(message, readings) if reply.card is None else ""
         return joined([reply, Reply(undone)]) if undone else reply
     route = _route(message, message.reading)  # what is not open here need not be asked about
@@ -222,9 +228,12 @@ def _part(whole: Message, part: PartSaid, work: Work, *, may_write: bool) -> Rep
     message = whole.about(part)
     try:
         with work.savepoint() if may_write else nullcontext():
-            return _one_matter(message, part.understanding, work, may_write=may_write)
+            reply = _one_matter(message, part.understanding, work, may_write=may_write)
     except Refusal as refused:
         return whom.refusal(message, refused)
+    # 还差哪两位？我好当面提醒一下: he has asked for no notice, so he is not told that none was sent
+    sees_to_it = message.intent is Intent.NOTIFY and reply.text == last_look.LEFT_AS_IT_IS[Wavers.NOT_WANTED]
+    return NOTHING if sees_to_it else reply
 
 
 def together(message: Message, readings: Sequence[Reading], work: Work, *, confirmed: bool = False) -> Reply:

@@ -3,7 +3,7 @@
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import shown_before_the_notice, shown_last
 from bot.domain.activity import EVENT_NAMES
-from bot.language.context import replies
+from bot.language.context import dues_shown, replies
 from bot.language.intents import Intent, Reading, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
@@ -38,10 +38,10 @@ def it_was_held(message: Message, said: Said, work: Work) -> Understanding | Non
 
 def dues_are_in(message: Message, said: Said, work: Work) -> Understanding | None:
     """12月党费还没有登记收齐 — 已经收齐了"""
-    if not message.sender.offices or said.puts_a_question or not replies.says_they_are_in(said.words):
+    if not message.sender.offices or said.puts_a_question or not dues_shown.says_they_are_in(said.words):
         return None
     shown = shown_before_the_notice(message, work)
-    month = replies.month_without_dues(shown) if shown.startswith(message.sender.branch) else ""
+    month = dues_shown.month_without_dues(shown) if shown.startswith(message.sender.branch) else ""
     period = message.reader.marked(month, message.sender, message.at).span(Tense.PAST) if month else None
     return (
         Understanding((Reading(Intent.LOG_DUES, {"period": period, "present": "all"}),)) if period else None

@@ -7,6 +7,7 @@ from bot.conversation.last_look import BARE
 from bot.conversation.one_matter_more import said_alone
 from bot.conversation.read_anew import AsUsual, is_his_own, plainly_read
 from bot.conversation.router import Message
+from bot.language.choice.carried_over import in_the_same_week
 from bot.language.context import side_by_side
 from bot.language.context.spelled_out import may_spare_words, spelled_out
 from bot.language.context.standing_apart import only_whether
@@ -21,13 +22,13 @@ def sentence_by_sentence(message: Message, as_usual: AsUsual, work: Work) -> tup
         return ()
     for sentences in spelled_out(_marked(message, message.text)):
         parts = _each_alone(message, sentences, work)
-        found = _readings(parts)
+        found = _readings(message, parts)
         if parts and len(found) == len(parts) and side_by_side.are_distinct_deeds(found):
             return parts if side_by_side.is_better(found, plainly_read(as_usual), ("reason", "note")) else ()
     for sentences in side_by_side.halves(_marked(message, message.text)):
         parts = _each_alone(message, sentences, work)
         if parts and _stand_apart(message, *parts):
-            found, usual = _readings(parts), plainly_read(as_usual)
+            found, usual = _readings(message, parts), plainly_read(as_usual)
             is_better = side_by_side.is_better(found, usual) and not side_by_side.loses_a_deed(found, usual)
             return parts if is_better else ()
     return ()
@@ -63,8 +64,10 @@ def _stand_apart(message: Message, first: PartSaid, second: PartSaid) -> bool:
     return side_by_side.stand_apart(_marked(message, first.text), one, _marked(message, second.text), other)
 
 
-def _readings(parts: Sequence[PartSaid]) -> list[Reading]:
-    return [one for part in parts for one in part.understanding.readings]
+def _readings(message: Message, parts: Sequence[PartSaid]) -> list[Reading]:
+    """A sentence by itself is no better for having lost the week that was named before it."""
+    each = tuple(one for part in parts for one in part.understanding.readings)
+    return list(in_the_same_week(_marked(message, message.text), each))
 
 
 def _marked(message: Message, words: str) -> Said:

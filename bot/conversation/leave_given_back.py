@@ -22,6 +22,7 @@ from bot.language.context.given_back import (
 from bot.language.context.which_record import Traits
 from bot.language.intents import Asked, Choice, Intent, PartSaid, Reading, Sure, Understanding
 from bot.language.marking import away
+from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
 from bot.language.marking.said import MOST_CHOICES, Said, reading
 from bot.store.entry import OwnRecord
@@ -42,7 +43,9 @@ def needed_no_more(message: Message, alone: Understanding, said: Said, work: Wor
     if standing:
         just_asked = _has_just_asked(message, standing, work)
         found = given_back(said, _traits(message, standing, work), just_asked=just_asked)
-    if found is None and (needless := _without_its_reason(said, standing)):
+    if found is None and (
+        needless := _without_its_reason(said, standing) or _not_begun(alone, said, standing)
+    ):
         return Understanding((taking_back(_as_records(message, needless)),))
     if found is None:
         kind = "will come then" if standing else "will come"
@@ -72,6 +75,15 @@ def _without_its_reason(said: Said, standing: Sequence[Leave]) -> list[Leave]:
         if one.reason is Reason.OFFICIAL_DUTY and (on is None or one.start <= on <= one.end)
     ]
     return meant if len(meant) == 1 and only_its_reason_is_gone(said) else []
+
+
+def _not_begun(alone: Understanding, said: Said, standing: Sequence[Leave]) -> list[Leave]:
+    """销假, of the one leave that still lies ahead: he cannot be back from it."""
+    is_back = [one.slots.get("kind") for one in alone.readings] == ["back from leave"]
+    on = said.glance(Tense.FUTURE)
+    meant = [one for one in standing if on is None or one.start <= on <= one.end]
+    is_ahead = len(meant) == 1 and meant[0].start > said.today
+    return meant if is_back and is_ahead and not said.says(Cue.HAS_RETURNED) else []
 
 
 def for_another_day(message: Message, alone: Understanding, work: Work) -> tuple[PartSaid, ...]:

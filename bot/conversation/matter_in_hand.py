@@ -23,7 +23,7 @@ from bot.conversation.who_is_concerned import on_its_card
 from bot.domain import permissions
 from bot.domain.activity import Activity
 from bot.language.choice.still_to_do import NOT_YET
-from bot.language.context import made_good, replies, scored_again
+from bot.language.context import dues_shown, made_good, replies, scored_again
 from bot.language.context.dues_stand import DuesStand, how_they_stand, may_tell_of_dues, months_in, names_them
 from bot.language.intents import WRITES, Intent, Reading, Settled, Settles, Understanding
 from bot.language.marking.days import Tense
@@ -90,7 +90,7 @@ def _dues(turn: Utterance) -> Readings:
         or turn.is_plainly_something_but(Intent.AMEND)
     ):
         return ()
-    last_month = replies.month_of_dues(turn.shown)
+    last_month = dues_shown.month_of_dues(turn.shown)
     stand = how_they_stand(said) if card or last_month or names_them(said) else None
     if stand is DuesStand.ONE_PAID and last_month and not card:
         return (Reading(Intent.HELP, {"what": "paid"}),)

@@ -8,6 +8,7 @@ from bot.conversation.problem_named import by_words, how_it_stands, named, open_
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import shown_before_the_notice
 from bot.conversation.which_problem import ours
+from bot.domain.case import Stage
 from bot.language.context import of_a_known_problem as words
 from bot.language.context.replies import lists_problems
 from bot.language.exactly.gists import GIST
@@ -28,6 +29,8 @@ def as_it_is_meant(message: Message, alone: Understanding, said: Said, work: Wor
     (told,) = alone.readings
     if told.intent is Intent.ADD_FINDING and words.asks_for_more_time(said):
         return _more_time(message, told, said, work)
+    if told.intent is Intent.ADD_FINDING and (sent_back := _not_put_right(message, told, said, work)):
+        return sent_back
     if (
         told.intent is Intent.QUERY_ITEMS
         and words.asks_what_was_found_then(said)
@@ -72,6 +75,16 @@ def in_other_words(message: Message, alone: Understanding, said: Said, work: Wor
     )
     is_one = len(each) == 1 or found.intent is Intent.EXTEND_ITEM  # whichever it is, the branch has to ask
     return Understanding((each[0],), None if is_one else Asked("请问是哪一条？", choices))
+
+
+def _not_put_right(message: Message, told: Reading, said: Said, work: Work) -> Understanding | None:
+    """公开栏还是没更新, of the one that has been handed in as done: it goes back, and no second one is made."""
+    theirs = [one for one in open_ones(message, work) if one.item.branch == told.slots.get("branch")]
+    meant = by_words(said.words, theirs) if words.is_as_it_was(said) else []
+    if len(meant) != 1 or meant[0].stage is not Stage.SUBMITTED:
+        return None
+    item = {"number": meant[0].item.number, "guessed": True}
+    return Understanding((shown_first(reading(Intent.RETURN_ITEM, item=item, note=told.slots.get("text"))),))
 
 
 def _more_time(message: Message, told: Reading, said: Said, work: Work) -> Understanding | None:

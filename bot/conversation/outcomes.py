@@ -32,12 +32,21 @@ def told(message: Message) -> Slots:
         return {}
     found, topic = outcome_of(message), str(message.slots.get("topic", ""))
     points = () if message.slots.get("event") in OF_CRITICISM else found.points
-    more = [one for one in found.topics if one not in topic and topic not in one]
+    first = _first_of_an_agenda(topic, found.topics)
+    more = [one for one in found.topics if one not in first and first not in one]
     slots = {"more_topics": more, "points": list(points), "resolutions": list(found.resolutions)}
     new: dict[str, object] = {
         name: texts for name, texts in slots.items() if texts and name not in message.slots
     }
-    return {**new, "topic": ""} if topic and topic in found.resolutions else new
+    if topic and topic in found.resolutions:
+        return {**new, "topic": ""}
+    return {**new, "topic": first} if first != topic and "more_topics" not in message.slots else new
+
+
+def _first_of_an_agenda(topic: str, agenda: Sequence[str]) -> str:
+    """In the order in which it was told, where the reader has taken none of it or a later one."""
+    is_a_later_one = any(one.endswith(topic) for one in agenda[1:]) and not (topic and topic in agenda[0])
+    return agenda[0] if is_a_later_one else topic
 
 
 def onto_card(

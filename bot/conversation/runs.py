@@ -5,6 +5,7 @@ from dataclasses import dataclass, replace
 
 from bot.conversation.going_on import going_on_with
 from bot.conversation.router import Message
+from bot.language.choice.still_to_do import is_only_promised
 from bot.language.context import standing_apart, stretches
 from bot.language.context.naming import Sort, Thing
 from bot.language.context.standing_apart import key
@@ -126,13 +127,16 @@ class Runs:
 
     def _step(self, pieces: Sequence[Snippet], things: Sequence[Thing]) -> Run | None:
         """公开栏派给李强 is read with a number in the place of its words."""
-        words = standing_apart.numbered(pieces[0].bare("\0")) + "".join(one.words for one in pieces[1:])
+        first = stretches.without_the_rest(pieces[0].bare("\0"))
+        words = standing_apart.numbered(first) + "".join(one.words for one in pieces[1:])
         read = self._read(words) if things and standing_apart.may_be_a_step(words) else None
         if read is None or len(read.readings) > 1 or read.readings[0].intent not in _STEPS:
             return None
         (step,) = read.readings
         if read.asked is not None and not standing_apart.only_whether(read):
             return None
+        if step.intent is Intent.SUBMIT_ITEM and is_only_promised(self._said(words)):
+            return Run(pieces, "", (), things)
         told = self._read(standing_apart.numbered("，" + "".join(one.words for one in pieces))).readings[0]
         in_full = (
             {"note": told.slots["note"]}

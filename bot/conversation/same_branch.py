@@ -20,6 +20,7 @@ from bot.language.marking.items import as_items, numbered
 from bot.language.marking.marks import BRANCH
 from bot.language.marking.problem_cues import ProblemCue
 from bot.language.marking.said import Said, reading
+from bot.language.marking.score_cues import ScoreCue
 from bot.language.slots.nudging import WORDS
 from bot.store.work import Work
 
@@ -136,7 +137,7 @@ def of_their_branch(message: Message, understanding: Understanding, work: Work) 
 def of_his_own_branch(message: Message, understanding: Understanding) -> Understanding:
     """两个小组都开了吗, of a secretary who is an inspector as well: of others he asks in so many words."""
     both = message.sender.roles == {Role.INSPECTOR} and message.sender.offices
-    if not both or message.says(Cue.OF_OTHER_BRANCHES):
+    if not both or message.says(ScoreCue.OF_OTHER_BRANCHES):
         return understanding
     readings = tuple(
         Reading(one.intent, {**one.slots, "branch": message.sender.branch})

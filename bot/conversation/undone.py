@@ -2,11 +2,15 @@
 
 from collections.abc import Sequence
 
+from bot import wording
 from bot.conversation.router import Message
+from bot.domain.activity import EVENT_NAMES, State
 from bot.domain.people import Person
+from bot.language.context.also_held import also_held
 from bot.language.exactly import for_others
 from bot.language.intents import Intent, Reading
 from bot.language.slots.persons import studied_beside_him, talked_beside_him
+from bot.store.work import Work
 
 _OF_HIMSELF = frozenset({Intent.LEAVE, Intent.CHECK_IN, Intent.LOG_STUDY, Intent.MAKE_UP})
 _MAY_BE_SHARED = frozenset({Intent.LOG_STUDY, Intent.LOG_TALK})
@@ -31,6 +35,23 @@ def left_undone(message: Message, readings: Sequence[Reading]) -> str:
         return f"没有告诉{asked.name}同志。要我带话，请说“转告{asked.name}：……”。"
     beside = for_others.with_him(said) if readings[0].intent is not Intent.LEAVE else []
     return _only_his(beside)
+
+
+def meetings_left_out(message: Message, readings: Sequence[Reading], work: Work) -> str:
+    """He has told of one more than is on the card, and it has not been logged before."""
+    if not readings or any(one.intent is not Intent.LOG_MEETING or "branch" in one.slots for one in readings):
+        return ""
+    said, on_it = (
+        message.reader.marked(message.text, message.sender, message.at),
+        {one.slots.get("event") for one in readings},
+    )
+    left = dict.fromkeys(
+        EVENT_NAMES[event]
+        for event, on in also_held(said)
+        if event not in on_it
+        and all(one.state is State.PLANNED for one in work.records.on_day(message.sender.branch, on, event))
+    )
+    return f"下面这条不含{wording.listed(left)}；也要登记的话，请确认后单独说一遍。" if left else ""
 
 
 def _theirs(message: Message) -> str:

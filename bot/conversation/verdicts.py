@@ -46,6 +46,8 @@ def on_requests(
     found = verdicts(reader.marked(message.text, message.sender, message.at), waiting)
     found = [one for at, one in enumerate(found) if one not in found[:at]]  # 我同意，给她批了
     decides = any(one.intent in (Intent.APPROVE, Intent.REFUSE) for one in understanding.readings)
+    # a verdict on somebody who has not asked is never one on whoever has
+    decides = decides and all(one.slots.get("name") in (None, *waiting) for one in understanding.readings)
     if (
         decides
         and understanding.asked is not None

@@ -73,6 +73,7 @@ from bot.conversation.signed_for import after_the_session, all_but_some, all_the
 from bot.conversation.spoken_of import of_the_last_answer
 from bot.conversation.struck_out import to_be_voided, under_another_kind
 from bot.conversation.studied_otherwise import studied_otherwise
+from bot.conversation.study_to_come import with_something_else
 from bot.conversation.those_absent import not_absent_after_all
 from bot.conversation.those_shown import of_those_shown
 from bot.conversation.todays_meeting import (
@@ -99,6 +100,7 @@ TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     as_it_is_begun,
     for_a_third,
     to_decide_it,
+    _however_read(with_something_else),
     his_plans.as_planned,
     talk_again.day_behind_it,
     his_notice.after_his_notice,

@@ -3,10 +3,12 @@
 from collections.abc import Iterator, Sequence
 
 from bot import wording
+from bot.affairs.meetings import expected
 from bot.conversation import its_stages
 from bot.conversation.just_said import JUST
 from bot.conversation.own_record import last_meeting, named_by_its_day
 from bot.conversation.router import Message
+from bot.conversation.slots import event_of
 from bot.domain.activity import Activity, Event
 from bot.domain.measures.meeting_count import MeetingCount
 from bot.language.context import scored_words
@@ -15,6 +17,7 @@ from bot.language.intents import Intent, Reading, Slots, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.marks import NAME
 from bot.language.marking.said import Said
+from bot.language.slots.headcount import head_count
 from bot.store.work import Work
 
 PARTY_WORK, SELF_SCORE = "party_work", "self_score"
@@ -108,6 +111,29 @@ def counts_as(message: Message, meeting: Activity) -> str:
         for one in measures
     )
     return "记为专题研究党建工作。" * (counts and meeting.party_work)
+
+
+def have_enough_come(message: Message, work: Work) -> str:
+    """支委会只来了3个人，算数吗; empty where too few have, or it is not said how many."""
+    said = message.reader.marked(message.text, message.sender, message.at)
+    counts, event = head_count(said.text, said.marks), event_of(message)
+    present, least = counts.get("present"), message.house.standard.meetings.min_attendance
+    is_of_his_own = not message.sender.roles and said.branch_name(default=False) in (
+        None,
+        message.sender.branch,
+    )
+    if event is None or not is_of_his_own or not isinstance(present, int) or message.says(Cue.OF_A_VOTE):
+        return ""
+    group = message.slots.get("group", message.sender.group) if event is Event.GROUP_MEETING else None
+    due = counts.get("due") or len(
+        expected(work, Activity(message.sender.branch, event, message.today, group))
+    )
+    if not isinstance(due, int) or not due * least <= present <= due:
+        return ""
+    return (
+        f"应到{due}人、实到{present}人，达到了{least}，可以计次；要表决、选举的另有人数要求。\n"
+        "这句话没有登记。要登记，请说哪天、什么会、谁没到。"
+    )
 
 
 def warnings(message: Message, meeting: Activity) -> Iterator[str]:

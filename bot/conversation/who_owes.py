@@ -143,7 +143,11 @@ def _found(message: Message, work: Work, what: str) -> list[Nudge]:
     if what == "check_in":
         return nudges.not_checked_in(work, house, by, today)
     if what == "make_up":
-        return nudges.owing_study(work, house, by, today, message.circle.day)
+        asked = period_of(message, "within")
+        that_day = (
+            asked[0] if asked and asked[0] == asked[1] and house.calendar.is_study_friday(asked[0]) else None
+        )
+        return nudges.owing_study(work, house, by, today, message.circle.day or that_day)
     if what in _OF_THE_YEAR:
         of_all = message.slots.get("branch") == ALL and not branches
         where = [one.name for one in message.roster.branches] if of_all else sorted(branches) or [by.branch]

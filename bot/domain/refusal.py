@@ -128,6 +128,7 @@ class NothingThatDay(Refusal):
 
     on: date
     next_study: date | None = None
+    leave_stands: date | None = None  # the day of the leave in whose place it was asked for
 
 
 @dataclass(eq=False)

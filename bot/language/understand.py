@@ -13,6 +13,7 @@ from bot.language.choice.beside_a_card import Settling
 from bot.language.choice.carried_over import (
     all_of_him,
     going_on,
+    in_the_same_week,
     on_each_day,
     with_its_day,
     with_their_branch,
@@ -263,10 +264,7 @@ class Reader:
             found = list(fill(whole.in_its_mood(), meant))
         found = without_overruled(all_of_him(whole, on_each_day(whole, found)), whole.words)
         found = without_what_stays(whole, without_what_is_still_to_do(whole, as_one_leave(whole, found)))
-        return _found(
-            with_notice(found, whole.words) or [self._small_talk(whole)],
-            whole,
-        )
+        return _found(with_notice(found, whole.words) or [self._small_talk(whole)], whole)
 
     def _is_for_a_colleague(self, text: str) -> bool:
         """@高翔 到了自己签; 夏雨你去催催他"""
@@ -378,12 +376,9 @@ def _in_the_end(whole: Said, as_said: Understanding, read: Read) -> Understandin
     found = as_a_sheet(whole, each_occasion(whole, as_said) or what_stands(whole, as_said, read))
     if whole.first(DAY) is None:
         return found
-    return (
-        day_by_day(whole, found, read)
-        or with_the_next_one(whole, found, read)
-        or of_one_day_and_room(whole, found)
-        or found
-    )
+    several = day_by_day(whole, found, read) or with_the_next_one(whole, found, read)
+    found = several or of_one_day_and_room(whole, found) or found
+    return replace(found, readings=in_the_same_week(whole, found.readings))
 
 
 def weigher(whole: Said) -> Weigh:

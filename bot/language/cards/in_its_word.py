@@ -33,6 +33,19 @@ def turns_it_down(said: Said, waiting: Waiting) -> bool:
     return deeds != {Intent.NOTIFY} or not named or named == to_whom
 
 
+_UNDO = frozenset({Intent.REVOKE, Intent.CANCEL_MEETING, Intent.CANCEL_ITEM})
+_TO_BE_SAID_ANEW = phrase(
+    "(?:那么?|算了，?|[就请先都]|还是|全部?|暂时|[这那]一?[条个张些]){0,4}取消[掉了吧]*[，。 ]+"
+    "(?:我|还是|等?一?[会下]儿?|回头|稍后|[再来]){0,4}(?:分开|重新?|从头|一[条件个]一?[条件个])[再来地]*[说报发讲来][一下遍次吧。]*$"
+)
+
+
+def is_to_be_said_anew(said: Said, waiting: Waiting) -> bool:
+    """这一条先取消，我分开来说"""
+    undoes = any(one.intent in _UNDO for one in waiting.readings)
+    return not undoes and _TO_BE_SAID_ANEW.fullmatch(said.words) is not None
+
+
 _AFTER_ALL = "(?:[好行嗯哦，。 ]|[的吧]|算了|还是|那|就|已经|群里)*"
 _STAYS = "照[常旧]开?|维持(?:原样|不变)?|保留|留着|不(?:动|变)|[按照]原[定来]的?(?:时间|计划)?|按之前的"
 _AS_IT_WAS = {

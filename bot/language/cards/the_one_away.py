@@ -1,5 +1,7 @@
 """他后来来了; 李娜说他请过假了: on the card of a meeting that one has missed, 他 is that one [decision 79]."""
 
+from collections.abc import Sequence
+
 from bot.language.cards.meeting_changes import names_away
 from bot.language.intents import Intent, Reading
 from bot.language.marking.away import REASON
@@ -17,11 +19,14 @@ _EXCUSES_HIM = phrase(f"(?:那天|其实)?(?:请过假|其实来|[去在]?{REASO
 """Anything else the one who is quoted may say of himself."""
 
 
+_THEY = f"[他她]们|[他她这那]们?俩|(?:[他她]们?|[这那])?(?:{NUMBER}|几)[个位人]+"
 _OF_THEM_ALL = phrase(
-    f"{ON_SECOND_THOUGHT}(?:(?:[他她]们|[他她这那]俩|[他她]们?俩|(?:[他她]们|[这那])?(?:{NUMBER}|几)[个位人]+)[都也]?|都)是?"
-    f"(?P<what>请[了过]?假了?的?(?:[， ][去在]?{REASON}了?)?|[去在]?{REASON}去?了?)。?"
+    f"{ON_SECOND_THOUGHT}(?:(?:{_THEY})[都也]?|都)是?(?P<what>请[了过]?假了?的?(?:[， ][去在]?{REASON}了?)?|[去在]?{REASON}去?了?)。?"
 )
 """都出差了, 他俩请假了"""
+_THEY_DID_NOT_COME = phrase(
+    f"{ON_SECOND_THOUGHT}(?:{_THEY}|[他她这那]们?{NUMBER})[都是]*(?:请[了过]?假|没[来到])[了的啊呀嘛呢。]*"
+)
 
 
 def with_their_names(said: Said, card: Reading) -> str:
@@ -33,17 +38,9 @@ def with_their_names(said: Said, card: Reading) -> str:
     return "，".join(name + said.marks.plain(found["what"]) for name in absent)
 
 
-_WHO_HAS_LEAVE = phrase("([^。\n]+)已批准请假，如没有到会")
-_THEY_DID_NOT_COME = phrase(
-    f"{ON_SECOND_THOUGHT}(?:[他她]们|[他她这那]们?(?:{NUMBER}|几)[个位人]*)[都是]*"
-    "(?:请[了过]?假|没[来到])[了的啊呀嘛呢。]*"
-)
-
-
-def with_those_on_leave(said: Said, shown: str) -> str:
+def with_those_on_leave(said: Said, theirs: Sequence[str]) -> str:
     """他俩请假了啊, where the card has said who has leave and is counted as there; empty for other words."""
-    theirs = _WHO_HAS_LEAVE.search(shown) if _THEY_DID_NOT_COME.fullmatch(said.text) else None
-    return f"{theirs[1].strip()}请假" if theirs is not None and "、" in theirs[1] else ""
+    return f"{'、'.join(theirs)}请假" if theirs[1:] and _THEY_DID_NOT_COME.fullmatch(said.text) else ""
 
 
 def with_his_name(said: Said, card: Reading) -> str:

@@ -39,7 +39,7 @@ from bot.language.marking import away
 from bot.language.marking.marks import NAME, NUMBER
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
-from bot.language.slots.telling import asks_for_notice, with_notice
+from bot.language.slots.telling import asks_for_notice, is_of_that_plan, to_be_told, with_notice
 from bot.language.slots.whose_leave import is_himself
 from bot.language.text.normalise import clean
 
@@ -62,9 +62,10 @@ _LED_UP_TO = phrase("[^“”]{0,6}[，是：为]“([^“”]+)”|(?:还是|�
 
 
 def _as_quoted(one: Reading) -> Reading:
-    """题目写全，是“…”; 题目还是…: what leads up to it is no part of the topic."""
-    found = _LED_UP_TO.fullmatch(str(one.slots.get("topic", "")))
-    return Reading(one.intent, {**one.slots, "topic": found[1] or found[2]}) if found else one
+    """题目写全，是“…”; 地点还是…: what leads up to it is no part of the topic or the place."""
+    led_up_to = {name: _LED_UP_TO.fullmatch(str(one.slots.get(name, ""))) for name in ("topic", "place")}
+    bare = {name: found[1] or found[2] for name, found in led_up_to.items() if found}
+    return Reading(one.intent, {**one.slots, **bare}) if bare else one
 
 
 @dataclass(frozen=True, slots=True)
@@ -139,6 +140,13 @@ class Settling:
         to_an_offer = picked(text, how, alone, waiting, said.branch)
         if to_an_offer is not None:
             return to_an_offer
+        if (
+            how is Settles.NEW
+            and not waiting.question
+            and is_of_that_plan(said.words, alone.readings, waiting.readings)
+        ):
+            told = to_be_told(waiting.readings)
+            return Settled(Settles.AMEND, tuple(told))  # and never a notice of the time that it had before
         if how is Settles.NEW:
             return Settled(Settles.NEW, alone.readings, alone.asked)
         if how is Settles.CONFIRM:

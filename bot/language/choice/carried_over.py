@@ -3,14 +3,14 @@
 import re
 from calendar import monthrange
 from collections.abc import Sequence
-from datetime import date
+from datetime import date, timedelta
 
 from bot.domain.activity import Event, Reason
 from bot.language.intents import Asked, Intent, Reading
 from bot.language.marking import away
 from bot.language.marking.cues import Cue
-from bot.language.marking.days import Tense
-from bot.language.marking.marks import BRANCH, DAY, EVENT, NAME, PART
+from bot.language.marking.days import Day, DaySpan, Tense, monday
+from bot.language.marking.marks import BRANCH, DAY, EVENT, NAME, PART, PERIOD
 from bot.language.marking.said import FRIDAY, Said
 from bot.language.phrase import phrase
 from bot.language.slots.whose_leave import speaks_of_himself
@@ -171,3 +171,35 @@ def _days_listed(said: Said) -> list[date]:
             day = days[-1].replace(day=day.day)
         days.append(day)
     return sorted(set(days))
+
+
+def in_the_same_week(said: Said, found: tuple[Reading, ...]) -> tuple[Reading, ...]:
+    """下周三开党员大会，周五上党课: the week that is named first holds for the plans behind it."""
+    first, *later = [said.marks.value(one) for one in re.findall(f"{DAY}|{PERIOD}", said.text)] or [None]
+    of_a_week = isinstance(first, DaySpan) and first.unit == "week"
+    weeks = first.shift if of_a_week else first.week if isinstance(first, Day) else None
+    is_bare = all(isinstance(one, Day) and one.weekday and one.week in (None, weeks) for one in later)
+    if not weeks or weeks < 1 or not later or not is_bare:
+        return found
+    begins = monday(said.today) + timedelta(weeks=weeks)
+    plans = [one.slots.get("date", "") for one in found if one.intent is Intent.PLAN_MEETING]
+    is_headed = said.has(_OF_THAT_WEEK) or (bool(plans) and plans[0] >= str(begins))
+    if not is_headed or said.has(_BEFORE_IT):
+        return found
+
+    def moved(one: Reading) -> Reading:
+        on = (
+            date.fromisoformat(one.slots["date"])
+            if one.intent is Intent.PLAN_MEETING and "date" in one.slots
+            else None
+        )
+        if on is None or on >= begins:
+            return one
+        return Reading(one.intent, {**one.slots, "date": str(begins + timedelta(days=on.weekday()))})
+
+    return tuple(map(moved, found))
+
+
+_OF_THAT_WEEK = phrase(f"^{PERIOD}的?(?:安排|计划|有.个会)[：，]")
+_BEFORE_IT = phrase("先|[之会]前|提前|筹备|准备|议程|商量")
+"""下周三开大会，周五先开个支委会"""

@@ -27,6 +27,7 @@ from bot.language.marking.mood import (
 )
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
+from bot.language.slots.cannot_be import makes_up_a_study
 from bot.language.slots.fills import OF_ITEMS, fillings
 from bot.language.slots.telling import wants_all_told
 from bot.language.weighed.matters import Weigh
@@ -144,7 +145,7 @@ def _ways_to_read(said: Said, intent: Intent, weigh: Weigh) -> Iterator[list[Rea
     whole = next(ways)
     is_counted = intent is Intent.LEAVE and len(whole) == 2 and _BOTH.search(said.words) is not None
     weight, way = (None if is_counted else twice.twice(said, intent, whole, weigh)) or (twice.PERHAPS, None)
-    if way is None or weight <= twice.PERHAPS or _are_within_the_stretch(way.readings, whole):
+    if way is None or weight <= twice.PERHAPS or _cannot_be(said, way.readings, whole):
         yield whole
         yield from ways
         return
@@ -159,6 +160,10 @@ def _ways_to_read(said: Said, intent: Intent, weigh: Weigh) -> Iterator[list[Rea
     yield parted
     if weight <= twice.SURELY and is_complete:
         yield whole
+
+
+def _cannot_be(said: Said, parted: list[Reading], whole: list[Reading]) -> bool:
+    return _are_within_the_stretch(parted, whole) or makes_up_a_study(said, parted)
 
 
 def _tells_who_came(said: Said) -> bool:

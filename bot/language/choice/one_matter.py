@@ -68,6 +68,7 @@ _HAS_COME = phrase(
 
 def each_once(readings: Sequence[Reading]) -> list[Reading]:
     """Also a plan that only says less than one before it."""
+    readings = _without_plans_of_what_was_held(readings)
 
     def repeats(one: Reading, before: Reading) -> bool:
         is_a_plan = one.intent is before.intent is Intent.PLAN_MEETING and "date" in one.slots
@@ -77,4 +78,17 @@ def each_once(readings: Sequence[Reading]) -> list[Reading]:
 
     return [
         one for at, one in enumerate(readings) if not any(repeats(one, before) for before in readings[:at])
+    ]
+
+
+def _without_plans_of_what_was_held(found: Sequence[Reading]) -> list[Reading]:
+    """今日召开党员大会和支委会。党员大会…请假: the first sentence only leads to the report."""
+    held = [
+        (one.slots.get("event"), one.slots.get("date")) for one in found if one.intent is Intent.LOG_MEETING
+    ]
+    return [
+        one
+        for one in found
+        if one.intent is not Intent.PLAN_MEETING
+        or (one.slots.get("event"), one.slots.get("date", "~")) not in held
     ]

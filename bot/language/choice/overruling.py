@@ -6,7 +6,7 @@ from bot.domain.activity import Event
 from bot.language.cards.card_changes import by_number, only_new_values, with_changes, yes_but
 from bot.language.cards.card_matters import is_another_meeting
 from bot.language.cards.choosing import wanted
-from bot.language.cards.in_its_word import leaves_it_to_us, turns_it_down
+from bot.language.cards.in_its_word import is_to_be_said_anew, leaves_it_to_us, turns_it_down
 from bot.language.cards.no_yes import holds_back, is_no_yes
 from bot.language.cards.plain_answers import plainly, wants_time
 from bot.language.cards.plain_yes import is_a_plain_yes
@@ -35,7 +35,7 @@ def what_it_is(text: str, said: Said, whole: Said, alone: Understanding, waiting
         return Settles.ANSWER
     if _only_tells_which(said, waiting) or (waiting.fills == "note" and said.words.startswith("因为")):
         return Settles.ANSWER
-    if _is_turned_down(whole, waiting):
+    if _is_turned_down(whole, waiting) or is_to_be_said_anew(said, waiting):
         return Settles.CANCEL
     how = plainly(settles(text, said, alone, waiting), said, waiting)
     if waiting.fills == WORDS and how is not Settles.CANCEL:

@@ -1,9 +1,10 @@
 """补学看了一半; 2号改好了我再报; 书记让我找高翔谈谈: the deed is named, and has not been done [decision 53]."""
 
 import re
+from datetime import timedelta
 
 from bot.language.intents import Intent, Reading
-from bot.language.marking.days import Tense
+from bot.language.marking.days import Tense, monday
 from bot.language.marking.marks import DAY, EVENT, ITEM, LENGTH, NAME, NUMBER, PART, PERIOD
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
@@ -33,7 +34,9 @@ _HE_WILL_TELL = phrase(
 )
 _PROMISED = {
     Intent.CHECK_IN: phrase("^[^签]*到了?[^，。签]{0,4}再(?:[跟和给]你[说讲]|找你)?签到?[啊哈吧。]*$"),
-    Intent.LOG_DUES: phrase(f"^[^差没欠]*(?:{_HE_WILL_TELL.pattern}|快收[齐完]|[能会该]收[齐完]|开始收)"),
+    Intent.LOG_DUES: phrase(
+        f"^[^差没欠]*(?:{_HE_WILL_TELL.pattern}|快收[齐完]|[能会该]收[齐完]|该[交收]了|开始收)"
+    ),
     Intent.LOG_ACTIVITY: phrase(
         "^(?!.*(?:参加了|去了|做了|[改换][成为去]|小时|钟头)).*(?:推迟了|取消了|改期了?|报名的有|商量了?一?下|课件)[^，。]*。?$|^[^，。了]*还没有?[承践评]诺。?$"
     ),
@@ -52,6 +55,8 @@ _PROMISED = {
         "^[^，。了已]*(?:[明后]天|下个?(?:周|星期|礼拜).?|月底)(?:之?前|就|能|可以|一定|保证)*(?:整改|改|弄|补)?(?:完成|完毕|完|好|到位)。?$"
     ),
 }
+_GOES_TO_DO = phrase(f"^我?们?{DAY}{PART}?我?们?要?[去到][^，。 ]*[做当搞参][^，。 ]*。?$")
+"""周六去社区做志愿者"""
 _WITH_SOMEBODY = phrase(f"{NAME}.*[谈聊]")
 _WAS_NOT_HELD = phrase("(?!.*[补我自])[^，。]*没有?[学开搞]成?[，。 ].*(?:冲掉|冲了|取消|放假|停).*")
 _DONE_ALL_THE_SAME = phrase("(?<![快没有])[看学补读]完了|[补看学]完[，。 ]|补[上好齐]了|[登记]")
@@ -88,7 +93,8 @@ def without_what_is_still_to_do(said: Said, found: list[Reading]) -> list[Readin
         return [
             Reading(Intent.OTHER, {"kind": "not held", "date": one.slots["date"], "event": "friday_study"})
         ]
-    if one.intent in _PROMISED and _PROMISED[one.intent].search(said.words):
+    is_promised = one.intent in _PROMISED and _PROMISED[one.intent].search(said.words)
+    if is_promised or (one.intent is Intent.LOG_ACTIVITY and _goes_there_soon(said)):
         said.questions.clear()
         return [Reading(Intent.OTHER, {"kind": NOT_YET})]
     undone = _NOT_DONE.get(one.intent)
@@ -100,6 +106,11 @@ def without_what_is_still_to_do(said: Said, found: list[Reading]) -> list[Readin
         return found
     said.questions.clear()
     return [Reading(Intent.OTHER, {"kind": NOT_YET})]
+
+
+def _goes_there_soon(said: Said) -> bool:
+    """By its weekday alone: a date of last spring is entered late."""
+    return said.has(_GOES_TO_DO) and all(one.weekday for one in said.values(DAY)) and may_lie_ahead(said)
 
 
 def as_one_leave(said: Said, found: list[Reading]) -> list[Reading]:
@@ -150,3 +161,34 @@ def is_still_ahead(said: Said, one: Reading) -> bool:
     is_of_today = said.glance(Tense.PAST) in (None, said.today) or "今晚" in said.words
     is_ahead = is_of_today and is_later_today(said, said.words)
     return is_ahead or (is_a_talk and (said.has(_NOT_TALKED) or (is_of_today and said.has(_MEANS_TO_TALK))))
+
+
+_HAS_BEEN_DONE = phrase("(?<![不为除])了|已|过(?![几两一])|[好换改新交]的|完毕|全部")
+_HANDS_IN = phrase("[交报][吧。，]*$")
+"""That is what he is doing now with the others, so of this one it is still to come."""
+_A_TIME = phrase(f"{DAY}|{PERIOD}")
+WITHIN_SIGHT = timedelta(days=45)
+
+
+def is_only_promised(said: Said) -> bool:
+    """剩下两个下周交; 公开栏周一更新: of a time to come, and no word tells that it has been."""
+    if not said.has(_A_TIME) or _HAS_BEEN_DONE.search(said.words):
+        return False
+    if (day := said.glance(Tense.FUTURE)) is not None:
+        past = said.glance(Tense.PAST) or day
+        is_earlier_this_week = monday(said.today) <= past <= said.today and not _HANDS_IN.search(said.words)
+        return said.today < day <= said.today + WITHIN_SIGHT and not is_earlier_this_week
+    return any(one.shift is not None and one.shift > 0 for one in said.values(PERIOD))
+
+
+_MAY_HAVE_BEEN = phrase("[了过完已的登记补上]")
+
+
+def may_lie_ahead(said: Said) -> bool:
+    """周五和张明谈心, said on a Thursday: nothing tells that it has been, and the day to come is the nearer."""
+    if _MAY_HAVE_BEEN.search(said.words) or said.first(LENGTH) is not None:
+        return False
+    past, ahead = said.glance(Tense.PAST), said.glance(Tense.FUTURE)
+    if past is None or ahead is None:
+        return said.words.startswith("找")
+    return past < said.today < ahead and ahead - said.today < said.today - past

@@ -19,7 +19,7 @@ from bot.language.marking.marks import DAY, EVENT, NAME, NUMBER, PERIOD, MarkKin
 from bot.language.marking.said import FRIDAY, Said
 from bot.language.phrase import phrase
 from bot.language.slots.fills import OF_ITEMS
-from bot.language.slots.whose_leave import without_messengers
+from bot.language.slots.whose_leave import A_SURNAME, BY_POST, without_messengers
 from bot.language.weighed.deeds import DEEDS
 from bot.language.weighed.rivals import Rival, all_named, is_in
 
@@ -166,7 +166,7 @@ def _may_be_another_ones(told: Reckoning) -> bool:
 
 _PASSES_IT_ON = phrase(f"{NAME}[让叫托说]")
 _FOR_HIM = phrase(f"[帮替给代](?:[他她]|{NAME})(?:[请补]|说一下)")
-_BY_HIS_POST = phrase("^[一-鿿](?<![我俺])(?:助理|法官|庭长|主任|警官|队长|书记员)[^我俺]*$")
+_BY_HIS_POST = phrase(f"^{A_SURNAME}(?<![向和])(?!领导)(?:{BY_POST}|警官)[^我俺]*$")
 _HE = phrase("(?<![替帮代顶])[他她]")
 _ONE_SESSION = phrase(f"{DAY}的?{EVENT}(?!.*[都也])")
 _UNTIL = phrase(f"假到{DAY}|这几天|{NUMBER}天都")

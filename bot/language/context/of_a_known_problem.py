@@ -57,3 +57,12 @@ def in_plain_words(said: Said) -> tuple[str, str]:
         if found := way.fullmatch(said.words):
             return found["called"] or "", step + found.groupdict().get("then", "")
     return "", ""
+
+
+_AS_IT_WAS = phrase("还是|仍然?[未没是]|依[然旧]|看[过了]+，还没|只[^，。]{1,3}一半|[继重][续新]整改")
+_A_NEW_ONE = phrase("新的?问题|另外|再[记加]|记.{0,2}问题|发现|严重|较重|一般|[0-9一二三四五六七八九十]月")
+
+
+def is_as_it_was(said: Said) -> bool:
+    """Of something that he has looked at again."""
+    return _AS_IT_WAS.search(said.words) is not None and not _A_NEW_ONE.search(said.words)

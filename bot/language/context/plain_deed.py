@@ -7,6 +7,7 @@ Behind it come topics and reasons, in any words.
 import re
 from dataclasses import dataclass
 
+from bot.language.choice.still_to_do import may_lie_ahead
 from bot.language.context.other_clauses import are_in_keeping
 from bot.language.context.plainly import CLAUSE, WHAT_LACKS, is_known
 from bot.language.intents import Intent, Reading
@@ -148,7 +149,7 @@ def is_plainly_done(said: Said, one: Reading, *, alone: bool) -> bool:
         return False
     if one.intent in _OF_A_DAY and any(_MAY_BE_ANOTHER.search(name.words) for name in said.values(NAME)):
         return False
-    if one.intent in (Intent.LOG_TALK, Intent.LOG_STUDY) and alone and _may_lie_ahead(said):
+    if one.intent in (Intent.LOG_TALK, Intent.LOG_STUDY) and alone and may_lie_ahead(said):
         return False
     if one.intent is Intent.MAKE_UP and one.slots.get("minutes", A_WHOLE_DAY) < A_GLANCE:
         return False
@@ -172,19 +173,6 @@ def is_plainly_done(said: Said, one: Reading, *, alone: bool) -> bool:
     if one.intent is Intent.LOG_TALK and holding:
         return all(_is_of_a_talk(said, each, one) for each in clauses[clauses.index(holding[0]) + 1 :])
     return bool(holding)
-
-
-_MAY_HAVE_BEEN = phrase("[了过完已的登记补上]")
-
-
-def _may_lie_ahead(said: Said) -> bool:
-    """周五和张明谈心, said on a Thursday: nothing tells that it has been, and the day to come is the nearer."""
-    if _MAY_HAVE_BEEN.search(said.words) or said.first(LENGTH) is not None:
-        return False
-    past, ahead = said.glance(Tense.PAST), said.glance(Tense.FUTURE)
-    if past is None or ahead is None:
-        return said.words.startswith("找")
-    return past < said.today < ahead and ahead - said.today < said.today - past
 
 
 _AND_STUDIED_AT_HOME = phrase(f"{DAY}.*补.*[，。 ]{DAY}[^，。补]*自学[^补]*{LENGTH}[^补]*$")
@@ -273,7 +261,7 @@ _HAS_BEEN = phrase("没有?(?:参加|[去来])成")
 _FOR_SOMEBODY = phrase("替(?!我)[^，。 ]{2,3}请")
 _OF_OTHER_DAYS = phrase(
     f"(?:元旦|春节|冬至|过年|国庆)[^，。]{{0,3}}那|说错了是{PERIOD}|连着{NUMBER}次|连[着续]?请{NUMBER}[次回]|以后每|{EVENT}我?照常"
-    f"|不用你?再?登记|{DAY}的我已经到了|除外|隔周|{LENGTH}再[^，。]{{2}}{LENGTH}"
+    f"|(?:不了|参加|有事)的(?:同志|人)?[^，。我]{{0,8}}前请假|不用你?再?登记|{DAY}的我已经到了|除外|隔周|{LENGTH}再[^，。]{{2}}{LENGTH}"
 )
 """The day, or that it is a leave from ours at all, hangs on words that are not read."""
 

@@ -2,7 +2,7 @@
 
 import re
 
-from bot.language.marking.items import LAST_OF_A_MONTH
+from bot.language.marking.items import LAST_OF_A_MONTH, NO_PLACE
 from bot.language.marking.numbers import CHINESE, small
 from bot.language.phrase import phrase
 
@@ -53,7 +53,7 @@ def only_a_number(text: str) -> str | None:
 
 
 _MAY_BE_ONE = phrase(
-    rf"(?<![\d月.到至{CHINESE}])(?<!不是)(?P<nth>\d{{1,3}}|[{CHINESE}]{{1,3}})号(?![之以]?[前后]|楼|法庭|会议室|那天|[上中下]午|晚上|才|就|再)"
+    rf"(?<![\d月.到至{CHINESE}])(?<!不是)(?P<nth>\d{{1,3}}|[{CHINESE}]{{1,3}})号{NO_PLACE}(?![之以]?[前后]|那天|[上中下]午|晚上|才|就|再)"
 )
 
 
@@ -101,7 +101,7 @@ def and_that_one(text: str) -> str | None:
     return number[1] if number else None
 
 
-_A_NUMBER = phrase(rf"(?<![\d月.{CHINESE}])(?P<nth>\d{{1,3}}|[{CHINESE}]{{1,3}})号(?!楼|法庭|会议室)")
+_A_NUMBER = phrase(rf"(?<![\d月.{CHINESE}])(?P<nth>\d{{1,3}}|[{CHINESE}]{{1,3}})号{NO_PLACE}")
 _CLAUSE = phrase("[^，。；！？\n ]*")
 _NOT_THAT_ONE = phrase(rf"不是第?(?:\d{{1,3}}|[{CHINESE}]{{1,3}})号[^，。；]*[，。；]")
 _NOT_YET = phrase(

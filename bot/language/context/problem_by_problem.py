@@ -5,13 +5,14 @@ from collections.abc import Collection
 from dataclasses import dataclass
 from itertools import pairwise
 
+from bot.language.marking.items import NO_PLACE
 from bot.language.marking.numbers import CHINESE, small
 from bot.language.phrase import phrase
 
 LONGEST = 120
 _N = f"(?:[0-9]{{1,3}}|[{CHINESE}]{{1,3}})"
 _NUMBER = phrase(
-    f"(?<![0-9月{CHINESE}])(?:问题(?P<behind>[0-9]{{1,3}})号?|(?P<before>{_N})号(?:问题)?|第(?P<place>{_N})条(?:问题)?)"
+    f"(?<![0-9月{CHINESE}])(?:问题(?P<behind>[0-9]{{1,3}})号?|(?P<before>{_N})号{NO_PLACE}(?:问题)?|第(?P<place>{_N})条(?:问题)?)"
 )
 _LEADS_TO_A_DAY = phrase("(?:[到至于在缺是等从]|月|延期|计划|预计|最[迟晚])$")
 _FOLLOWS_A_DAY = phrase("[之以]?前|那天|[上下]午|回来|[到至][0-9]")

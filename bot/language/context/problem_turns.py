@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
+from bot.language.marking.items import NO_PLACE
 from bot.language.marking.numbers import CHINESE, small
 from bot.language.phrase import phrase
 
@@ -11,7 +12,7 @@ _N = f"[0-9]{{1,3}}|[{CHINESE}]{{1,3}}"
 _NO_DAY = "(?<![至月于在差有缺0-9])(?<![延拖推缓放改得要等宽限期长提前干做弄号日]到)"
 _BY_NUMBER = phrase(
     f"{_NO_DAY}(?<![{CHINESE}])(?:问题(?P<behind>{_N})号?(?![{CHINESE}0-9个条项人起块直定样下并])"
-    f"|第?(?P<before>{_N})号(?![之以]?前|[上下]午|回来|[到至][0-9])|第(?P<nth>{_N})条)"
+    f"|第?(?P<before>{_N})号{NO_PLACE}(?![之以]?前|[上下]午|回来|[到至][0-9])|第(?P<nth>{_N})条)"
 )
 _BARE = phrase(
     f"{_NO_DAY}(?<![第周期拜延.:：])[0-9]{{1,3}}(?![0-9号日月点个条项人位名份本天次年%:小分楼组支]|党[小支]|周(?:$|[，。 内吧后时])|[.：][0-9])"

@@ -103,6 +103,12 @@ def has_recorded_nothing(shown: str) -> bool:
 _RECORDS_NOTHING = phrase("(?:知道了|好的)[^\n]*(?:没有|不用?(?:在这里)?)(?:登记|报名)")
 
 
+def counted_despite_leave(shown: str) -> list[str]:
+    """Of whom the card of a meeting says that they have leave, and are counted as there."""
+    found = re.search("([^。\n]+)已批准请假，如没有到会", shown)
+    return found[1].strip().split("、") if found else []
+
+
 def is_no_answer(shown: str) -> bool:
     """Whom it names is somebody to ask, and not who is spoken of."""
     return shown.startswith(("这个我不知道", "这件事", "没有听懂", "没听明白", "没有把握", "您是想"))
@@ -317,21 +323,6 @@ def suggests_a_report(shown: str) -> bool:
     return "【登记提醒】今日" in shown
 
 
-_NO_DUES = phrase("部((?:[0-9]{4}年)?[0-9]{1,2}月)党费还没有登记收齐")
-_ARE_IN = phrase(
-    "(?:[哦嗯，。 ]|其实|早就?|已经|都|全)*[收交缴]?[齐完]了[啊呀的，。 ]*(?:忘了?[登记]+了?[，。 ]*)?(?:(?:[帮给]我|麻烦|你|请)*(?:登记?|记|补登?)(?:一下|上)吧?)?。?"
-)
-
-
-def month_without_dues(shown: str) -> str:
-    found = _NO_DUES.search(shown) if "\n" not in shown else None
-    return found[1] if found else ""
-
-
-def says_they_are_in(words: str) -> bool:
-    return _ARE_IN.fullmatch(words) is not None
-
-
 A_CARD = "【请确认】"
 _ITS_WORDS = phrase(
     f"{A_CARD}(?:转告|通知)[^\n]*?\n?内容：(.+?)。?\n(?:没有.{{2,6}}的支部|上一条待确认|确认请回复)",
@@ -359,15 +350,6 @@ _ANOTHER_STAR = phrase("是否改报([一二三四])星")
 def star_suggested(shown: str) -> int | None:
     found = _ANOTHER_STAR.search(shown)
     return "一二三四".index(found[1]) + 1 if found else None
-
-
-_MONTH_OF_DUES = phrase("((?:[0-9]{4}年)?[0-9]{1,2}月)党费")
-
-
-def month_of_dues(shown: str) -> str:
-    """Of a short answer about the dues of one month; else empty."""
-    months = set(_MONTH_OF_DUES.findall(shown)) if shown.count("\n") <= 1 else set()
-    return months.pop() if len(months) == 1 else ""
 
 
 def is_of_making_up(shown: str) -> bool:

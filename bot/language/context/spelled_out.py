@@ -11,7 +11,7 @@ from bot.language.context.straightened import straightened, with_its_second_day
 from bot.language.marking import away, mood
 from bot.language.marking.corrections import MAY_BE_WRONG
 from bot.language.marking.days import Tense
-from bot.language.marking.items import as_items
+from bot.language.marking.items import NO_PLACE, as_items
 from bot.language.marking.marks import (
     ANY_MARK,
     BRANCH,
@@ -34,7 +34,7 @@ SHORTEST, LONGEST, MOST = 8, 70, 7
 _PAUSES = "，。； "
 _CLAUSE = phrase(f"[^{_PAUSES}]+")
 _MARK = ANY_MARK.pattern
-_COUNTED = phrase(f"(?<![^{_PAUSES}]){NUMBER}号(?![楼线法会])")
+_COUNTED = phrase(f"(?<![^{_PAUSES}]){NUMBER}号{NO_PLACE}")
 _IS_A_FAULT = phrase(f"{MAY_BE_WRONG}不对")
 _MAY_BE = phrase(f"[{_PAUSES}：].|[也都]|而是|分别|依次|前者|一个|每[天晚]")
 
@@ -209,6 +209,8 @@ def _after(said: Said, model: str, clause: str) -> str:
     is_parallel = len(marks) > 1 and model == head and "：" not in model and not clause.endswith("吧")
     if not marks or not (is_parallel or _LIKEWISE.search(clause)) or _is_of_another_time(said, model, clause):
         return ""
+    if _has_turned_to_another(said, model, marks[0]):
+        return ""
     if words and not _only_repeats(said.part(model), words, bare):
         return ""
     places: dict[str, str] = {}
@@ -220,6 +222,13 @@ def _after(said: Said, model: str, clause: str) -> str:
             return ""
         places[old[0]] = mark
     return "".join(places.get(one, one) for one in model)
+
+
+def _has_turned_to_another(said: Said, model: str, mark: str) -> bool:
+    """4号通过，5号再看看，6号也是: like the nearer one, and not like the first."""
+    subjects = {said.marks.plain(one[0]) for one in _CLAUSE.findall(model)}
+    is_numbered = _NUMBERED.fullmatch(said.marks.plain(mark)) is not None
+    return is_numbered and len(list(filter(_NUMBERED.fullmatch, subjects))) > 1
 
 
 def _only_repeats(model: Said, words: str, clause: str) -> bool:

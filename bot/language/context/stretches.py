@@ -140,6 +140,14 @@ _ALIKE = phrase("都|一律|统统|通通|全部?|一起|一块|一并|统一|�
 _SORTS = {Sort.LEAVE: phrase("假"), Sort.EXTENSION: phrase("延|宽限"), Sort.OBJECTION: phrase("异议|申诉")}
 
 
+_ONLY_THE_REST = phrase("^(?:其[余他它]|剩[下余]|余下|别)的(?:问题)?")
+
+
+def without_the_rest(words: str) -> str:
+    """其余的月底前完成: these words tell which are meant, and are no measure."""
+    return _ONLY_THE_REST.sub("", words)
+
+
 def meant_by(
     run: Sequence[Snippet], whole: Sequence[Snippet], things: Sequence[Thing], on: date | None
 ) -> list[Thing]:

@@ -1,5 +1,7 @@
 """延期还没批啊，催催; 异议催一下: who is urged is the one who has to decide [decision 124]."""
 
+from bot.language.context.plainly import CLAUSE
+from bot.language.marking import mood
 from bot.language.phrase import phrase
 
 _URGES = phrase("(?<![不别甭])(?<!不[用要必])催(?![过了得我]|[什啥])|(?<![别不])提醒(?!我|[过了])")
@@ -26,6 +28,16 @@ def request_urged(words: str) -> str | None:
         return None
     kinds = [kind for kind, named in _ITS_REQUEST.items() if named.search(words)]
     return kinds[0] if len(kinds) == 1 else None
+
+
+_TO_VERIFY = phrase("(?<![交请报])验收(?!的?事?先?不)")
+_OF_THE_BRANCH = phrase("(?:催|提醒)[^，。]{0,8}(?:支部(?!的)|书记|整改|[改交报])")
+
+
+def urges_to_verify(words: str) -> bool:
+    """还有几个没验收，提醒他一下; not 催他们改完报验收."""
+    urges = any(_URGES.search(one) and not mood.asks(one) for one in CLAUSE.findall(words))
+    return urges and bool(_TO_VERIFY.search(words)) and not _OF_THE_BRANCH.search(words)
 
 
 def only_urges(words: str) -> bool:

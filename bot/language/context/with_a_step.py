@@ -6,6 +6,7 @@ It names meetings, days, people and leave, and is nonetheless no matter of its o
 from collections.abc import Collection
 from dataclasses import dataclass
 
+from bot.language.marking.items import NO_PLACE
 from bot.language.marking.mood import asks
 from bot.language.marking.numbers import CHINESE, small
 from bot.language.phrase import phrase
@@ -13,7 +14,7 @@ from bot.language.phrase import phrase
 LONGEST = 200
 _N = f"[0-9]{{1,3}}|[{CHINESE}]{{1,3}}"
 _AT_ITS_HEAD = phrase(
-    f"(?:[好嗯，。： ]|好的|[报汇][告报]一?下?)*(?:第(?P<place>{_N})条|(?P<number>{_N})号)(?:问题)?的?[，： ]?(?P<first>[^，。；： ]+)(?P<rest>.*)"
+    f"(?:[好嗯，。： ]|好的|[报汇][告报]一?下?)*(?:第(?P<place>{_N})条|(?P<number>{_N})号{NO_PLACE})(?:问题)?的?[，： ]?(?P<first>[^，。；： ]+)(?P<rest>.*)"
 )
 _CLAUSE = phrase("[^，。；]+?(?:？|(?=[，。；]|$))")
 _SAYS_ONLY_THAT = phrase(
@@ -32,7 +33,7 @@ _TURNS_AWAY = phrase(
     f"|其[他余](?:的|[两三几][条个项]|问题)?[都也]?(?:通过|没问题|同意|可以|销|退|不|延|还|[改弄]|已)|第?[0-9{CHINESE}]{{1,3}}党?支部|先别)"
     f"|第[0-9{CHINESE}]{{1,3}}条(?!规定)|[帮替给]我[催查看导记登请签]|[催提]醒?我|催一?下|转告|导出|发错|开玩笑"
 )
-_ANOTHER = phrase(f"(?<![0-9月{CHINESE}到至])({_N})号(?![前之那当上下晚])")
+_ANOTHER = phrase(f"(?<![0-9月{CHINESE}到至])({_N})号{NO_PLACE}(?![前之那当上下晚])")
 _GRUMBLES = phrase(
     "(?:咋|怎么|为啥|凭啥|凭什么).{0,5}(?:退|打回)|(?:啥|什么)意思|.{0,4}不好意思.{0,2}|.{0,4}(?:谢谢|辛苦).{0,3}"
 )

@@ -8,6 +8,7 @@ from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import DAY, EVENT, LENGTH, NUMBER
 from bot.language.marking.said import Said, reading
+from bot.language.marking.score_cues import ScoreCue
 from bot.language.phrase import phrase
 from bot.language.slots.fills import fill
 
@@ -40,7 +41,7 @@ def _of_his_own(said: Said, first: Reading) -> Reading | None:
 
 
 def _of_the_organ(said: Said, first: Reading) -> Reading | None:
-    if first.intent is Intent.QUERY_RANKING and said.says(Cue.WHICH_PLACE):
+    if first.intent is Intent.QUERY_RANKING and said.says(ScoreCue.WHICH_PLACE):
         named = said.branch_name(default=False)
         return Reading(first.intent, {**first.slots, "branch": named}) if named else None
     asks = said.speaker.roles and first.intent is Intent.QUERY_MISSING and _NOT_VISITED.search(said.words)

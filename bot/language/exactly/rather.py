@@ -7,7 +7,11 @@ from bot.language.exactly.gists import GIST, WHO_LOGS
 from bot.language.exactly.in_passing import in_passing
 from bot.language.exactly.of_what_time import of_what_time
 from bot.language.exactly.outright import asked_outright
-from bot.language.exactly.reminding import REMIND_ME, moved_reminder, own_reminder
+from bot.language.exactly.reminding import (
+    REMIND_ME,
+    moved_reminder,
+    own_reminder,
+)
 from bot.language.exactly.urged import urged_at_last
 from bot.language.exactly.which_branches import of_something_else
 from bot.language.exactly.whose_problem import branches_named
@@ -102,7 +106,8 @@ def _reminder_moved(said: Said, understanding: Understanding) -> Understanding |
         Intent.AMEND,
     )
     names_no_meeting = understanding.readings[0].intent is Intent.MOVE_MEETING and "个提醒" in said.words
-    when = moved_reminder(said) if of_his_own or unclear or names_no_meeting else {}
+    words = str(understanding.readings[0].slots.get("note", "")) * of_his_own
+    when = moved_reminder(said, words) if of_his_own or unclear or names_no_meeting else {}
     return _only(Intent.NOTIFY, what="remind_me", moves=True, **when, **{GIST: "remind_me"}) if when else None
 
 

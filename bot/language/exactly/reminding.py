@@ -27,7 +27,7 @@ _ASKING = phrase(
     f"(?:麻烦|请于?|劳驾|帮忙|你|您|记得|能不能|可以|能|再|也|都|{_WHEN})*{REMIND_ME}(?:(?:{NUMBER}|一)?[下声遍](?!班)|(?<=再提醒我){NUMBER}次(?!性))?{_WHEN}*"
 )
 _BESIDE = phrase(
-    "^(?:[，。 ]|晕(?![车船])|唉|哎呀?|哦|嗯|啊？|那?(?:再|重新)[设定]一[下个]|对了|那就|好了|我说的是提醒|不是[^，。]{1,6}[，。 ]+是?)+|(?:[，。？！ 吧呗啊哈呀]|行[不吗]行?|好[不吗]好?|可以[不吗]|谢谢|我?(?:怕|别)(?:我|到时候|又)?忙?忘[了记]+|我记性不好)+$"
+    "^(?:[，。 ]|晕(?![车船])|唉|哎呀?|哦|嗯|(?:好[吧的嘞滴]|行吧)[，。 ]+(?:那(?=[补交去学开]))?|啊？|那?(?:再|重新)[设定]一[下个]|对了|那就|好了|我说的是提醒|不是[^，。]{1,6}[，。 ]+是?)+|(?:[，。？！ 吧呗啊哈呀]|行[不吗]行?|好[不吗]好?|可以[不吗]|谢谢|我?(?:怕|别)(?:我|到时候|又)?忙?忘[了记]+|我记性不好)+$"
 )
 _ONLY_WHEN = phrase(f"(?:{DAY}|{PART}|{TIME}|[，。 ])+")
 _EVERY_WEEK = phrase("每(?:个?(?:周|星期|礼拜))([一二三四五六日天])")
@@ -88,16 +88,20 @@ def hour_of(said: Said) -> str | None:
     return time.at if time else next((at for part, at in _HOURS.items() if re.search(part, said.words)), None)
 
 
+OR_ELSE_OF = "or_else_of"
+"""The slot with what he is to be reminded of, where no reminder stands that could be moved."""
 _MOVED = phrase(
     f"(?:改[到成在为]?|(?<=提醒)[挪推换][到成]|提醒不要了[，。 ]*|提醒的?(?:时间|日期|日子)?(?:不对|[定设说写弄]?错了)[，。 ]*(?:应该)?是)((?:{DAY}|{PART}|{TIME})+)"
 )
 
 
-def moved_reminder(said: Said) -> Slots:
+def moved_reminder(said: Said, words: str = "") -> Slots:
     """改下午两点提醒: the new day or hour of one that stands; nothing where none is moved."""
     to = _MOVED.search(said.text) if "提醒" in said.words and said.event() is None else None
-    when = said.part(to[1]) if to is not None else None
-    return {"date": _day(when), "time": hour_of(when)} if when is not None else {}
+    is_what_it_is_of = to is not None and re.search("提醒我把", said.text[: to.start()])
+    when = said.part(to[1]) if to is not None and not is_what_it_is_of else None
+    or_else_of = re.sub("[，。 ]*改[到成在为]?$", "", words) or None  # 今天查不了改到
+    return {"date": _day(when), "time": hour_of(when), OR_ELSE_OF: or_else_of} if when is not None else {}
 
 
 def once_more(said: Said) -> Slots:

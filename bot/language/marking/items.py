@@ -9,6 +9,8 @@ from bot.language.marking.numbers import CHINESE, small
 from bot.language.marking.said import Said
 from bot.language.phrase import many_ways, phrase
 
+NO_PLACE = "(?!楼|线(?![上下])|法庭|审判庭|会议室|调解室)"
+"""Behind 号: 1号楼 and 3号法庭 are no problems."""
 _N = rf"(?:\d{{1,4}}|[{CHINESE}]{{1,3}})"
 _AND = "(?:[、，]|和|跟|与|及|以及|还有)"
 _MORE = rf"(?:{_AND}第?{_N}(?:[号条项])?(?![个天月日点周次名人位年分]))*"
@@ -63,7 +65,7 @@ def mark_items(text: str, marks: Marks) -> str:
 
 
 _NUMBER = phrase(f"第?({_N})号")
-_COUNTED = phrase(f"{NUMBER}[号#](?!楼|线|法庭|会议室)")
+_COUNTED = phrase(f"{NUMBER}[号#]{NO_PLACE}")
 _FROM_TO = phrase(f"{NUMBER}(?:到|至|[-~—]){NUMBER}[条项号]")
 _TO_A_DAY = phrase(f"(?<!第)({NUMBER})(?:到|至|[-~—])({DAY})")
 _LISTED = phrase(f"{NUMBER}(?=(?:[、和跟]{NUMBER})*[、和跟]{ITEM})")

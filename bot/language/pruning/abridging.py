@@ -8,6 +8,7 @@ from bot.language.choice.offering import CARDS, shall_i
 from bot.language.intents import WRITES, Asked, Intent, Understanding
 from bot.language.marking.said import Said
 from bot.language.pruning.standing import Read
+from bot.language.slots.lengths import in_all
 from bot.language.weighed import cutting
 from bot.language.weighed.cuts import Cut, Wordy
 from bot.language.weighed.weighing import shipped, speaks_for
@@ -35,6 +36,8 @@ def abridged(said: Said, as_said: Understanding, read: Read) -> Understanding:
     message = Wordy(said, as_said)
     if not message.may_be_cut or speaks_for(cutting.WORDY, cutting.of_the_whole(message)) < MAY_GAIN:
         return as_said
+    if _deeds(as_said) == [Intent.LOG_STUDY] and in_all(said) is not None:
+        return as_said  # its lengths add up, so none of them is a slip
     table = shipped(cutting.CLAUSES)
     parts = [table.weighed(*cutting.of_a_clause(message, at)) for at in range(len(message.clauses))]
     best = max(_tried(message, parts, read), key=lambda one: one.weight, default=None)

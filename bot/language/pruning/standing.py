@@ -30,9 +30,9 @@ from bot.language.pruning.left_aside import (
 )
 from bot.language.pruning.not_this_time import as_it_is_now
 from bot.language.pruning.occasion import without_its_story, without_what_it_is_for
+from bot.language.pruning.of_one_meeting import of_one_meeting
 from bot.language.pruning.one_by_one import STEPS, each_by_its_own_words
 from bot.language.pruning.only_mentioned import OF_DEEDS, Mentioned, only_agrees, only_mentioned
-from bot.language.pruning.other_meetings import without_other_meetings
 from bot.language.pruning.outlook import without_its_outlook
 from bot.language.pruning.roll_call import but_one_of_them, each_by_name
 from bot.language.pruning.second_thoughts import decided_anew, on_second_thoughts
@@ -98,7 +98,7 @@ def what_stands(said: Said, as_said: Understanding, read: Read) -> Understanding
         or as_it_is_now(said, as_said, read)
         or _for_what_it_asks(said, as_said, read)
         or _without_its_outlook(said, as_said, read)
-        or _of_one_meeting(said, as_said, read)
+        or of_one_meeting(said, as_said, read)
         or _only_asked(said, as_said, read)
         or _without_its_occasion(said, as_said, read)
         or _without_its_story(said, as_said, read)
@@ -263,16 +263,6 @@ def _for_what_it_asks(said: Said, as_said: Understanding, read: Read) -> Underst
     return replace(anew, stands=words) if words and anew and is_plain else None
 
 
-def _of_one_meeting(said: Said, as_said: Understanding, read: Read) -> Understanding | None:
-    """What is left is plainly a report or a plan."""
-    words = without_other_meetings(said) if _intents(as_said) <= _OF_MEETINGS | _RESEMBLE_THEM else None
-    anew = read(words) if words else None
-    is_plain = anew is not None and anew.asked is None and _intents(anew) <= _OF_MEETINGS
-    return replace(anew, stands=anew.stands or words) if words and anew and is_plain else None
-
-
-_OF_MEETINGS = frozenset({Intent.LOG_MEETING, Intent.PLAN_MEETING})
-_RESEMBLE_THEM = frozenset({Intent.OTHER, Intent.QUERY_MISSING, Intent.QUERY_CALENDAR})
 _ONLY_SEEM_DEEDS = frozenset({Intent.APPROVE, Intent.REFUSE, Intent.UNMUTE})
 """不归我批, 明天照常提醒"""
 

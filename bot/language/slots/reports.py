@@ -15,7 +15,9 @@ from bot.language.marking.mood import Mood, denies
 from bot.language.marking.said import MOST_CHOICES, Said, reading
 from bot.language.phrase import phrase
 from bot.language.slots.attendance import WhoCame
+from bot.language.slots.cannot_be import without_what_cannot_be
 from bot.language.slots.held import began, held_on, lasted
+from bot.language.slots.one_heading import under_one_heading
 from bot.language.slots.several import Gathering, sessions
 from bot.language.slots.shares import with_shares
 from bot.language.slots.stages import without_ratings
@@ -50,6 +52,8 @@ def read_report(said: Said, *, surely: bool = False) -> list[Reading]:
         surely: it is known to be a report, and only what it says is wanted.
     """
     said = with_shares(said)
+    if in_a_row := under_one_heading(said):
+        return _told_once([one for each in in_a_row if (one := _report(each, said, surely)) is not None])
     topic, without_topic = take_topic(said)
     found = sessions(without_topic)
     if len(found) == 1:
@@ -60,6 +64,19 @@ def read_report(said: Said, *, surely: bool = False) -> list[Reading]:
     merged = len({session.said.text for session in found}) == 1
     readings = [_report(session, said, surely) for session in found]
     return [_of_its_own(one, found, topic) if merged else one for one in readings if one is not None]
+
+
+def _told_once(readings: Sequence[Reading]) -> list[Reading]:
+    """A title, a lecturer or a length that was said of several is the lecture's, else the first one's."""
+    lectures = (one for one in readings if one.slots.get("event") == Event.PARTY_LECTURE)
+    its_own = next(lectures, None) or next(iter(readings), None)
+    taken = [(name, its_own.slots.get(name)) for name in ("topic", "lecturer", "minutes")] if its_own else []
+    return [
+        one
+        if one is its_own
+        else Reading(one.intent, dict(each for each in one.slots.items() if each not in taken))
+        for one in readings
+    ]
 
 
 def _unnamed(said: Said, without_topic: Said) -> EventSaid | None:
@@ -87,6 +104,7 @@ def _report(session: Gathering, whole: Said, surely: bool) -> Reading | None:
     event = session.event
     code = event.event.value if event is not None and event.event is not None else None
     come = tallied(as_it_turned_out(said.part(without_ratings(said.text)) if "优秀" in said.text else said))
+    come = without_what_cannot_be(said, come)
     if come.slots.get("present") == "all" and said.has(_NEARLY_ALL):
         come = replace(come, slots={name: one for name, one in come.slots.items() if name != "present"})
     if _too_many_votes(come.slots):

@@ -49,6 +49,7 @@ _HEADING = phrase(r"[\u4e00-\u9fff]{2,6}(?:[：:]|\s|$)")
 _ITEM = phrase(
     rf"(?:^|(?<=[，。；：\s]))(?:一个(?:是)?(?!月|季度|人|小时)|[（(]?\d{{1,2}}[）)、.](?!\d)|[（(]{_DIGITS}{{1,2}}[）)]|第?{_DIGITS}是|{_DIGITS}{{1,2}}、)\s*"
 )
+_ONLY_ONE = phrase("一个(?!是)")
 _CLAUSES = phrase(r"[，,]|\s+(?=都?(?:同意|通过|没意见)了?$)")
 _HOW_MANY = phrase(rf"(?:了|以下|[两几]|{_DIGITS})*[点条项个]?(?:要求|意见|事项|工作|事情?)?[：:]?")
 
@@ -216,6 +217,9 @@ def _of_clause(clause: str) -> tuple[str, str, str]:
 
 def _going_on(kind: str, clauses: Iterable[str]) -> Iterator[str]:
     for clause in clauses:
-        if kind == TOPIC or _ELSE.match(clause) or not _GOES_ON.search(clause) or _of_clause(clause)[0]:
+        goes_on = (
+            _ITEM.match(clause) and not _ONLY_ONE.match(clause) if kind == TOPIC else _GOES_ON.search(clause)
+        )
+        if not goes_on or _ELSE.match(clause) or _of_clause(clause)[0]:
             return
         yield clause

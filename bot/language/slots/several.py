@@ -5,13 +5,15 @@ from collections.abc import Callable
 from dataclasses import dataclass, replace
 
 from bot.domain.activity import Event
+from bot.language.marking import away
 from bot.language.marking.days import Tense
 from bot.language.marking.events import EventSaid
-from bot.language.marking.marks import BRANCH, DAY, EVENT, NUMBER, PART, TIME
+from bot.language.marking.marks import BRANCH, DAY, EVENT, NAME, NUMBER, PART, TIME, MarkKind
 from bot.language.marking.said import MOST_GROUPS, Said
 from bot.language.phrase import phrase
 from bot.language.slots.headcount import EVERYONE, counts_heads
 
+BOTH = 2
 _CLAUSE = phrase(r"[^，。；\n ]*[，。；\n ]*")
 _MERGED = phrase(
     "合并|一起(?:开|办|搞|上)|连着(?:开|办)|一块儿?(?:开|办|搞|上)|套着|同时(?:开|召开|进行)|一并|接着(?:开|上)的|结合|合在一起|套开|合开|顺[便带][讲上]了|人都?一样|同一[批拨]人"
@@ -37,7 +39,9 @@ class Gathering:
 
 def sessions(said: Said) -> list[Gathering]:
     """One session for each event, or for each group of one event; the words after a mention belong to it."""
-    said = _without_heading(_without_mere_study(_without_count_of_groups(_without_next_body(said))))
+    said = _with_each_group(said)
+    said = _without_mere_study(_without_count_of_groups(_without_next_body(said)))
+    said = _without_heading(with_a_pause_before_each(said))
     mentions = [said.marks.value(found[0]) for found in re.finditer(EVENT, said.text)]
     own = [mention for mention in mentions if mention.event is not None]
     events = list(dict.fromkeys(mention.event for mention in own))
@@ -49,7 +53,7 @@ def sessions(said: Said) -> list[Gathering]:
             Gathering(first[event], said.group() if event in _IN_GROUPS else None, said) for event in events
         ]
     if len(events) > 1:
-        apart = _split(said, lambda clause: _event_in(said, clause))
+        apart = _those_held(_split(said, lambda clause: _event_in(said, clause)))
         return [one for session in apart for one in (_each_group(session) or [session])]
     if len(events) == 1 and len(set(_ON_A_DAY.findall(said.text))) > 1 and (days := _split(said, _day_in)):
         return [replace(session, event=own[0]) for session in days]
@@ -57,10 +61,10 @@ def sessions(said: Said) -> list[Gathering]:
     rest = said.part(said.text[both.end() :]) if both else None
     if rest is not None and len(days := _split(rest, _day_first)) > 1:
         return [replace(session, event=own[0]) for session in days]
-    if len(groups) > 1 and len(events) == 1 and events[0] in _IN_GROUPS and _met_together(said):
-        return [Gathering(own[0], group, said) for group in groups]
     if len(groups) > 1 and (not events or events[0] in _IN_GROUPS):
         event = own[0] if own else EventSaid(Event.GROUP_MEETING) if "开" in said.text else None
+        if (own or said.has(_SIDE_BY_SIDE)) and _met_together(said):
+            return [Gathering(event, group, said) for group in groups]
         return [
             replace(session, event=event)
             for session in _split(said, lambda clause: _group_in(said, clause))
@@ -69,6 +73,34 @@ def sessions(said: Said) -> list[Gathering]:
     return [Gathering(own[0] if own else None, said.group(), said)]
 
 
+def has_a_roll(words: str) -> bool:
+    """Whether they tell who came, or who did not."""
+    return counts_heads(words) or bool(EVERYONE.search(words) or _IS_AWAY.search(words))
+
+
+def with_a_pause_before_each(said: Said) -> Said:
+    """学习全到支委会李强请假: once it is said who came to one, the name of another begins anew."""
+    text = _RUNS_ON.sub(lambda found: f"{found[0]}，" if has_a_roll(found[0]) else found[0], said.text)
+    return said if text == said.text else said.part(text)
+
+
+_RUNS_ON = phrase(
+    f"{EVENT}[^，。； \n{EVENT[1:-1]}]{{2,30}}?(?<![和跟与、的讲])(?<!讲了)(?=(?:{DAY}|{PART}|还有|再说|[的开了])*{EVENT}(?!{away.LEAVE}|[也都]?没[来到参]|一[起并块]))"
+)
+
+
+def _those_held(apart: list[Gathering]) -> list[Gathering]:
+    """学习全到，党课没上成: beside one that was held, one that was not is no second report."""
+    held = [one for one in apart if has_a_roll(one.said.text) or not one.said.has(_WAS_NOT_HELD)]
+    return held if any(has_a_roll(one.said.text) for one in held) else apart
+
+
+_IS_AWAY = phrase(
+    f"{NAME}.*(?:{away.LEAVE}|{away.ABSENT}|{away.REASON})|(?:除了?|[缺少差]了?个?|请假的?[是有：]?){NAME}"
+)
+_WAS_NOT_HELD = phrase(
+    f"没有?(?:组织|召?开|[上搞办])成?(?:{EVENT}|[，。； ]|$)|没得{EVENT}|^原定.*取消|{EVENT}(?:打算|准备|[^，。了]*再开)|^等|要[讲开上搞]{EVENT}|(?:通知|预告|宣布)了[^，。]*{EVENT}"
+)
 _HEADING = phrase(
     f"([^，。；]*?){EVENT}[和跟与、]{EVENT}[^，。；]*[，。；：](?={EVENT}[^，。；]+[，。；]{EVENT})"
 )
@@ -81,7 +113,7 @@ def _without_heading(said: Said) -> Said:
 
 
 _PUT_BEFORE = phrase(
-    f"(?:提交|提请|报请?|交由?){EVENT}(?=讨论|审议|表决|研究|通过)|(?<=.)筹备{EVENT}|(?<=.)(?:研究|讨论|商量|部署|筹备)了?(?:一?下)?{EVENT}(?=的?(?:准备|筹备|方案|安排|事|怎么|咋))"
+    f"(?:提交|提请|报请?|交由?){EVENT}(?=讨论|审议|表决|研究|通过)|(?<=.)筹备{EVENT}|(?<=.)(?:研究|讨论|商量|部署|筹备)了?(?:一?下)?{EVENT}(?=的?(?:准备|筹备|方案|安排|事|怎么|咋|啥时候|什么时候))"
 )
 _ON_THE_AGENDA = phrase(f"(?s:{EVENT}.*)\n议[题程]：(?P<items>[^\n]+)")
 """A line of minutes."""
@@ -97,14 +129,36 @@ def _without_next_body(said: Said) -> Said:
 
 
 _SIDE_BY_SIDE = phrase(
-    f"^(?:{DAY}|{PART})*第?{NUMBER}党?小?组[、和跟]?第?{NUMBER}党?小?组[^，。]*都[开搞学].*(?:都|全)[到齐来]"
+    f"^(?:{DAY}|{PART})*第?{NUMBER}党?小?组[、和跟]?第?{NUMBER}党?小?组[^，。]*(?:都[开搞学]|召开|都召开)"
 )
 
 
 def _met_together(said: Said) -> bool:
     """一并报了，一组应到9…二组应到8: counted apart, the groups were."""
     behind = _GROUP.split(said.text)[2::2]
-    return (said.has(_MERGED) or said.has(_SIDE_BY_SIDE)) and sum(map(counts_heads, behind)) < 2
+    is_of_both = said.has(_SIDE_BY_SIDE) and len(behind) == BOTH and has_a_roll(behind[-1])
+    return (said.has(_MERGED) or is_of_both) and sum(map(counts_heads, behind)) < 2
+
+
+_THE_FIRST_OF_TWO = phrase(f"(第{NUMBER})[、和](?=第{NUMBER}党?小?组)")
+_BOTH_GROUPS = phrase(f"^((?:{DAY}|{PART})*)({NUMBER})个党?小?组的?(?={EVENT}?都(?:召?开|搞))")
+
+
+def _with_each_group(said: Said) -> Said:
+    """两个小组都开了，全到, in a branch of two: each is named, unless he goes on to do so himself."""
+    said = said.part(_THE_FIRST_OF_TWO.sub(r"\1组", said.text)) if said.has(_THE_FIRST_OF_TWO) else said
+    found = _BOTH_GROUPS.match(said.text)
+    is_of_two = said.branch is not None and said.branch.groups == BOTH
+    if (
+        found is None
+        or not is_of_two
+        or said.marks.value(found[2]) != BOTH
+        or _GROUP.search(said.text, found.end())
+        or said.event_code() not in (None, *_IN_GROUPS)
+    ):
+        return said
+    each = "".join(said.marks.put(MarkKind.NUMBER, one, str(one)) + "组" for one in (1, 2))
+    return said.part(found[1] + each + said.text[found.end() :])
 
 
 def _without_count_of_groups(said: Said) -> Said:
@@ -133,6 +187,7 @@ def _without_mere_study(said: Said) -> Said:
         told, full_stop, _ = behind.partition("。")
         is_over = full_stop or _THEN_ANOTHER.search(told)
         is_held = counts_heads(told) or (is_over and EVERYONE.match(told)) or _is_held_with_it(said, found)
+        is_held = is_held or _is_told_of(said, found)
         if found not in named and not is_held:
             text = text.replace(found[0], said.marks.plain(found[0]))
     return said if text == said.text else said.part(text)
@@ -145,6 +200,33 @@ def _is_held_with_it(said: Said, study: re.Match[str]) -> bool:
     return is_in_it and said.calendar.is_study_friday(said.glance(Tense.PAST) or said.today)
 
 
+def _is_told_of(said: Said, study: re.Match[str]) -> bool:
+    """下午学习，全到; 学习缺刘洋: on a day of study it has no object, and a roll of its own."""
+    before, behind = said.text[: study.start()], said.text[study.end() :]
+    its_words = re.split(EVENT, behind)[0]
+    of_others = _EACH_WITH_ITS_WORDS.findall(f"{before}，{behind.removeprefix(its_words)}")
+    is_another_told = any(has_a_roll(one) or _WAS_NOT_HELD.search(one) for one in of_others)
+    is_named_alone = is_another_told and not _GOES_ELSEWHERE.search(before) and not _THE_REST.match(its_words)
+    if not is_named_alone or not _NO_OBJECT.match(behind) or not has_a_roll(its_words):
+        return False
+    days = re.findall(DAY, before)
+    return said.calendar.is_study_friday(said.part("".join(days[-1:])).glance(Tense.PAST) or said.today)
+
+
+def has_no_object(behind: str) -> bool:
+    """Of the words behind 学习: it is the name of a meeting, and no verb."""
+    return not behind or bool(_NO_OBJECT.match(behind) or _IN_A_ROW.match(behind))
+
+
+_EACH_WITH_ITS_WORDS = phrase(f"[^，。；{EVENT[1:-1]}]{{0,4}}{EVENT}[^{EVENT[1:-1]}]*")
+_GOES_ELSEWHERE = phrase("(?:[外去校在真]|外出|出去|省里|市里|脱产)[^，。]{0,2}$")
+_THE_REST = phrase("[， ]*其[他它余]")
+"""孙涛外出学习，其余都到: that is why he is away from the other one."""
+_IN_A_ROW = phrase(f"[。；]|[和跟、]{EVENT}|全?都?[整搞弄开]完?了")
+_NO_OBJECT = phrase(
+    f"{DAY}|{PART}|{TIME}|[，： （嘛啊呢就也都除缺差]|没|已|[开搞]的|学的|是在|的?时候?(?![事代政])|大[家伙]|人(?![民大工事])|全[到勤员体部]|{away.LEAVE}"
+    f"|{NAME}(?!(?:同志)?的)|{NUMBER}[个名]?人?[全都到应]|[应实]到"
+)
 _THEN_ANOTHER = phrase("[，； ](?:学完|完了|然后|接着|之后|随后|会后|结束后)")
 _HELD_TOGETHER = phrase(f"{EVENT}[和跟与]{EVENT}是?(?:一起|一块儿?|合并|合在一起|连着|一并)")
 _TO_STUDY = ("学习", "组织学习", "集体学习", "政治学习", "理论学习")

@@ -149,9 +149,12 @@ _AND_THE_REST = phrase(
 )
 
 
+_RATED = phrase(f"(?:(?:{NAME}[、和跟]?)+|其[他它余]的?(?:同志|人)?)(?:都|均)?是?(?:评为)?(?:基本|不)?合格")
+
+
 def without_ratings(text: str) -> str:
     """The rest, of a 民主评议, are not the rest of those who were away."""
-    return _AND_THE_REST.sub("", text)
+    return _RATED.sub("", _THESE_ARE.sub("", _AND_THE_REST.sub("", text)))
 
 
 def who_is_excellent(text: str) -> str:

@@ -2,10 +2,10 @@
 
 from bot.language.intents import Intent, Reading
 from bot.language.marking.branches import ALL
-from bot.language.marking.cues import Cue
 from bot.language.marking.items import numbered
 from bot.language.marking.marks import EVENT, NUMBER
 from bot.language.marking.said import Said, reading
+from bot.language.marking.score_cues import ScoreCue
 from bot.language.phrase import phrase
 
 _WHICH_STAR = phrase(rf"(?<!再上)(?<![再上头]升)(?<!再加)(?<!上够)(?<![多涨])({NUMBER})颗?星(?![得积评]分)")
@@ -45,13 +45,17 @@ def standing(said: Said) -> list[Reading]:
             branch=said.branch_name(),
             year=said.year(),
             aspect=(aspect := said.aspect()),
-            indicator=said.indicator() if aspect is None else None,
+            indicator=said.indicator() if aspect is None and not _ALL_AND_WHETHER.match(said.text) else None,
             detail=next((detail for detail, cue in _DETAILS.items() if said.says(cue)), None),
         )
     ]
 
 
-_DETAILS = {"picture": Cue.PICTURE, "change": Cue.CHANGE, "lost": Cue.WHY}
+_ALL_AND_WHETHER = phrase(
+    f"[^，。？{EVENT[1:-1]}]*(?:总分|得分|[少几]分)[^，。？]*[，？](?:主要|都)?扣在哪[^，。？]*[，？](?:有没有|是不是)"
+)
+"""得分是多少？扣在哪，有没有我们组的: what is named behind that is among the reasons, and no reason to leave out the rest."""
+_DETAILS = {"picture": ScoreCue.PICTURE, "change": ScoreCue.CHANGE, "lost": ScoreCue.WHY}
 
 
 # ---------------------------------------------------------------------- the gap, and what if

@@ -5,14 +5,15 @@ from collections.abc import Sequence
 from bot.language.intents import Intent, Reading
 from bot.language.phrase import many_ways, phrase
 
-_EVERYBODY = "(?:大家|大伙儿?|全体|各位|所有人|党员|同志们?|组员|支委|委员|他们|每个人|我?们?组[里的]*人|人)"
+_EVERYBODY = "(?:[那这]?几[个位]|其他|另外)?(?:大家|大伙儿?|全体|各位|所有人|党员|同志们?|组员|支委|委员|他们|每个人|我?们?组[里的]*人|人)"
 _TELLS = many_ways(
     f"通知(?:一?下|到|给|好)*(?:本?支部|全体|各位|组里|小组|我们组)*的?{_EVERYBODY}|通知(?:一?下)?(?:我们)?组里|(?:都|也|再|帮(?:我|忙)|麻烦|顺便|记得|请)通知(?:一?[下声]|到|$|[，。])"
     "|支委会.*[跟给和]那?几[个位](?:支委|委员)[说讲]"
-    f"|(?:跟|给|和|向){_EVERYBODY}(?:都)?(?:说|讲|发|提个?醒|通知)|(?:告诉|告知|提醒|(?:(?<=帮我)|(?<=帮忙)|(?<=麻烦)|(?<=你))(?:约|召集))(?:一?下)?{_EVERYBODY}|喊(?:一?下)?(?:组里|大家)|群发|发个?(?:会议|开会)?通知|通知一[下声]|(?<=[，。 ])通知下[吧哈啊。]*$|^通知(?:[，。]?$|(?=[今明后]天|下?周))"
+    f"|(?:跟|给|和|向){_EVERYBODY}们?(?:都)?(?:说|讲|发|提个?醒|通知)|(?:告诉|告知|提醒|(?:(?<=帮我)|(?<=帮忙)|(?<=麻烦)|(?<=你))(?:约|召集))(?:一?下)?{_EVERYBODY}|喊(?:一?下)?(?:组里|大家)|群发|发个?(?:会议|开会)?通知|通知一[下声]|(?<=[，。 ])通知下[吧哈啊。]*$|^通知(?:[，。]?$|(?=[今明后]天|下?周))"
 )
 _NOT = phrase(
-    "(?:不用|不必|别|先不|不要|无需|没|还没|我来|我会|我去|我自己|已经?|都已)(?:再|去)?(?:通知|告诉|跟大家|群发)(?!到)|通知(?:过|完)?了"
+    f"(?:不用|不必|别|先不|暂时?不|不要|无需|没|还没|我来|我会|我去|我自己|负责|已经?|都已)(?:再|去)?(?:通知|告诉|[跟给和向]{_EVERYBODY}|群发)(?!到)"
+    f"|通知(?:过|完)?了|我[跟给和]{_EVERYBODY}们?都?[说讲]过?了"
 )
 _ANNOUNCED = frozenset({Intent.PLAN_MEETING, Intent.MOVE_MEETING, Intent.CANCEL_MEETING})
 
@@ -56,6 +57,25 @@ def _is_bare(notice: Reading) -> bool:
     return notice.slots.get("what") == "event" and set(notice.slots) <= {"what", "note"}
 
 
+def is_of_that_plan(words: str, said: Sequence[Reading], shown: Sequence[Reading]) -> bool:
+    """A notice that names no meeting, beside the card of one that is planned, moved or called off."""
+    is_bare = list(said) == [Reading(Intent.NOTIFY, {"what": "event"})] and _NO_WORDS_OF_ITS_OWN.fullmatch(
+        words
+    )
+    return bool(is_bare) and any(one.intent in _ANNOUNCED for one in shown)
+
+
+_NO_WORDS_OF_ITS_OWN = phrase("(?:[^，。：通]{1,4}[，。 ])?[^，。： 组]{2,12}。?")
+
+
+def to_be_told(readings: Sequence[Reading], note: str = "") -> list[Reading]:
+    more = {"note": note} if note else {}
+    return [
+        Reading(one.intent, {**one.slots, "notify": True, **more}) if one.intent in _ANNOUNCED else one
+        for one in readings
+    ]
+
+
 def with_notice(readings: Sequence[Reading], words: str) -> list[Reading]:
     """The same readings; what concerns a coming meeting says whether people are to be told."""
     if any(
@@ -64,8 +84,4 @@ def with_notice(readings: Sequence[Reading], words: str) -> list[Reading]:
         readings = [one for one in readings if one.intent is not Intent.NOTIFY or not _is_bare(one)]
     if not wants_all_told(words) and not (to_be_said(words) and "通知里" in words):
         return list(readings)
-    more = {"note": note} if (note := to_be_said(words)) else {}
-    return [
-        Reading(one.intent, {**one.slots, "notify": True, **more}) if one.intent in _ANNOUNCED else one
-        for one in readings
-    ]
+    return to_be_told(readings, to_be_said(words))

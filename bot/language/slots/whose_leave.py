@@ -120,11 +120,11 @@ def who_is_away(said: Said) -> str | None:
     return None if any(found["me"] for found in subjects) else next((one["who"] for one in subjects), None)
 
 
-_SURNAME = f"[{''.join(sorted(SURNAMES))}]"
+A_SURNAME = f"[{''.join(sorted(SURNAMES))}]"
 _WHEN = f"(?:[也要想的]|{DAY}|{PART}|{EVENT})"
-_BY_POST = "副?(?:庭长|院长|局长|主任|队长)|领导|法官|书记员|助理"
-_STRANGER = f"[他她]们?|(?:我们?[庭组室科队]?的?)?(?:{_BY_POST}|同事|.{{0,3}}同志|新来的|别人|人家|师傅|徒弟|[老小]{_SURNAME})"
-_UNKNOWN = f"(?!{KIN}|{PARTIES}|[那这全大自单]){_SURNAME}[\\u4e00-\\u9fff]{{1,2}}?"
+BY_POST = "副?(?:庭长|院长|局长|主任|队长)|领导|法官|书记员|助理"
+_STRANGER = f"[他她]们?|(?:我们?[庭组室科队]?的?)?(?:{BY_POST}|同事|.{{0,3}}同志|新来的|别人|人家|师傅|徒弟|[老小]{A_SURNAME})"
+_UNKNOWN = f"(?!{KIN}|{PARTIES}|[那这全大自单]){A_SURNAME}[\\u4e00-\\u9fff]{{1,2}}?"
 """Sounds like a name, and is nobody's in this branch."""
 _FOR_A_STRANGER = (
     phrase(f"[替帮代]({_STRANGER}|个?人){_WHEN}*请个?假"),
@@ -134,14 +134,14 @@ _FOR_A_STRANGER = (
     phrase("[给替帮]([他她]们?)也?[记登报请][个一上]?下?假"),
     phrase(f"^(我们?[庭组室科队屋]?的?(?:同事|徒弟|师傅|书记员|助理|新来的)|书记员){_WHEN}*请个?假"),
     phrase(
-        f"(?:给(?=.{{0,4}}(?:书记员|助理))|^(?=我们))((?:我们?[庭组室科队]?的?)?(?:{_BY_POST})){_WHEN}*请个?假(?=.*(?<!其)[他她])"
+        f"(?:给(?=.{{0,4}}(?:书记员|助理))|^(?=我们))((?:我们?[庭组室科队]?的?)?(?:{BY_POST})){_WHEN}*请个?假(?=.*(?<!其)[他她])"
     ),
     phrase(f"[给替帮代]({_UNKNOWN}){_WHEN}*请个?假"),
     phrase(
         f"(?:^|[，。 ])({_UNKNOWN})(?:同志)?(?:说[他她]|(?:来电话?|打来?电话)了?[，。 ](?=.*(?:[他她]|代为|托我)))"
     ),
 )
-_BY_NAME = phrase(f"([老小]{_SURNAME}|{_SURNAME}[\\u4e00-\\u9fff]{{2}}){_WHEN}+请假[。了]?")
+_BY_NAME = phrase(f"([老小]{A_SURNAME}|{A_SURNAME}[\\u4e00-\\u9fff]{{2}}){_WHEN}+请假[。了]?")
 _NO_STRANGER = phrase("[我俺了的在是有到要去]|[天日周号点事病班差会庭习]$")
 
 
