@@ -84,7 +84,10 @@ def served(message: Message, work: Work) -> Reply:
     counted = [_only(one, meant) if meant else one for one in found if one.kind is ServiceKind.VOLUNTEERING]
     group = message.slots.get("group")
     whose = wording.listed(message.slots.get("names", ())) or (wording.group_name(group) if group else branch)
-    head = f"{whose}{wording.stretch(first, last)}已登记{wording.services(counted)}。"
+    so_many = f"已登记{wording.services(counted)}" if counted else "没有志愿服务的登记"
+    head = f"{whose}{wording.stretch(first, last)}{so_many}。"
+    if found and not counted:
+        head = f"{whose}{wording.stretch(first, last)}没有志愿服务的登记，另有："
     latest = {one.kind: one for one in found}
     lines = [_line(one, readable if one is latest[one.kind] and not meant else ()) for one in found[-LINES:]]
     return Reply("\n".join([head, *lines]), aside=wording.IN_PRIVATE if meant or readable[1:] else "")

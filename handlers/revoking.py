@@ -10,7 +10,7 @@ from bot.chat import Reply
 from bot.conversation import less_leave, which_problem
 from bot.conversation.completing import LATELY
 from bot.conversation.in_a_group import last_was_done_elsewhere
-from bot.conversation.more_than_meant import to_be_shown
+from bot.conversation.more_than_meant import is_of_another_time, not_restored, to_be_shown
 from bot.conversation.own_record import described, done_since, in_full, of_the_same_message, what_is_left
 from bot.conversation.record_named import RECORDS, in_detail
 from bot.conversation.router import Message, Proposal, Question, Router
@@ -78,6 +78,8 @@ def revoke(message: Message, work: Work) -> Reply | Proposal | Question:
     other = _leave_meant(message, work, on) if entry is None or entry.leave is not None else None
     if other is not None:
         return other
+    if entry is not None and not message.confirmed and is_of_another_time(message, entry):
+        return Reply(f"什么也没有撤销：您最近登记的是{in_detail(entry, work)}，不是那个时间的。")
     called = "" if names_one or message.confirmed else message.particulars.called_by
     if entry is not None and not message.confirmed and (of_others := _of_other_people(message, entry)):
         return of_others
@@ -99,6 +101,7 @@ def revoke(message: Message, work: Work) -> Reply | Proposal | Question:
         return card
     gone = records.take_back(work, message.sender, message.at, event=event, on=on)
     left = what_is_left(gone, work) + of_the_same_message(message, gone, work)
+    left = left or not_restored(message, gone, work) * (not names_one)
     return Reply(f"已撤销：{in_full(message, gone)}。{left}{_leave_again(message, work, gone)}")
 
 
@@ -328,7 +331,7 @@ def _part_of_a_leave(message: Message, work: Work, entry: OwnRecord | None) -> R
     on, last = day_of(message), day_of(message, "until")
     of_leave = last is not None if message.confirmed else _is_of_leave(message, entry)
     one = _standing_leave(message, work, on) if of_leave else None
-    if one is None or on is None:
+    if one is None or (on := on or less_leave.back_early(message, one, entry)) is None:
         return None
     if last is None or not message.confirmed:
         return less_leave.shown(message, one, on)

@@ -54,9 +54,9 @@ def what_to_do(message: Message, work: Work) -> Reply:
             "\n".join([f"眼下没有要您办的事。{_to_attend(message, work)}", *watched]),
             aside=wording.IN_PRIVATE,
         )
-    lines = [text for _, text in tasks[:LONGEST]]
-    if len(tasks) > LONGEST:
-        lines.append(f"另有{len(tasks) - LONGEST}件，办完这些可以再问。")
+    lines = [text for _, text in tasks[: LONGEST * (2 if message.says(Cue.THE_REST_OF_THEM) else 1)]]
+    if len(tasks) > len(lines):
+        lines.append(f"另有{len(tasks) - len(lines)}件，办完这些可以再问。")
     return Reply(
         "\n".join([_head(message, len(tasks), len(decisions)), *lines, *watched]),
         aside="您要办的事已私信您。",

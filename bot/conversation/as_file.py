@@ -4,7 +4,7 @@ from bot.conversation.last_question import asked_last
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import shown_before_the_notice, shown_last
 from bot.domain import permissions
-from bot.language.context import replies
+from bot.language.context import replies, suggested
 from bot.language.exactly.own_file import OWN_FILE, only_wants_a_file
 from bot.language.exactly.which_file import going_on, spoken_of
 from bot.language.intents import Intent, Reading, Understanding
@@ -29,7 +29,7 @@ def _is_of_meetings(asked: Reading) -> bool:
 
 def _suggested(message: Message, work: Work) -> str | None:
     """导一份吧, where the last answer has said what to ask for."""
-    sentences = replies.exports_suggested(shown_last(message, work))
+    sentences = suggested.exports_suggested(shown_last(message, work))
     if len(sentences) != 1 or message.says(Cue.A_FORM_BY_NAME) or any(map(message.says, _NAMED.values())):
         return None
     meant = message.reader.closely(sentences[0], message.sender, message.at).readings[0]

@@ -2,27 +2,31 @@
 
 from collections import Counter
 from collections.abc import Collection, Mapping, Sequence
-from datetime import date
+from datetime import date, timedelta
 
 from bot import wording
 from bot.affairs import duties, year_end
 from bot.chat import Reply
 from bot.conversation.router import Message
-from bot.conversation.slots import event_of, time_due
+from bot.conversation.slots import event_of, period_of, time_due
 from bot.domain import permissions
 from bot.domain.activity import EVENT_NAMES, THERE, Event, State
+from bot.domain.calendar import days
 from bot.domain.duties import Duty
 from bot.domain.people import Branch
 from bot.language.marking.cues import Cue
 from bot.store.work import Work
 
 MANY, MOST_NAMED = 5, 30
+WEEK, WEEKS_BACK = timedelta(weeks=1), 4
 
 
 def of_all(message: Message, work: Work) -> Reply:
     """这季度哪些支部没开支委会: of all for who oversees them, for an inspector of his."""
-    event, (first, last) = event_of(message), time_due(message)
+    event, (first, last) = event_of(message), _time_meant(message)
     owed = duties.branches_behind(work, message.house, message.sender, first, last, message.today, event)
+    if event is Event.FRIDAY_STUDY and not _has_had_a_study(message, first, last):
+        return Reply(f"{wording.stretch(first, last)}还没有过学习日，没有该登记的周五学习。")
     looked_after = duties.looked_after(work, message.sender, message.today)
     his = "" if permissions.may_rank(message.sender) else f"您检查的{len(looked_after)}个支部里，"
     what = f"{his}{_asked_about(event, first, last)}"
@@ -40,6 +44,19 @@ def of_all(message: Message, work: Work) -> Reply:
     lines = [f"其中大多数支部都差{wording.listed(common)}，另外："] if common else []
     lines += [_of_branch(name, missed, event) for name, missed in rest.items() if missed]
     return Reply("\n".join([head, *lines]))
+
+
+def _time_meant(message: Message) -> tuple[date, date]:
+    """Before this week's study, who names no time asks about the last."""
+    first, last = time_due(message)
+    if event_of(message) is not Event.FRIDAY_STUDY or period_of(message) is not None:
+        return first, last
+    weeks = ((first - WEEK * back, last - WEEK * back) for back in range(WEEKS_BACK))
+    return next((one for one in weeks if _has_had_a_study(message, *one)), (first, last))
+
+
+def _has_had_a_study(message: Message, first: date, last: date) -> bool:
+    return any(map(message.house.calendar.is_study_friday, days(first, min(last, message.today))))
 
 
 def _nobody_behind(message: Message, work: Work, what: str, branches: Sequence[Branch]) -> str:
@@ -60,7 +77,7 @@ def _not_once(
     message: Message, work: Work, what: str, event: Event, branches: Sequence[Branch], behind: Collection[str]
 ) -> str:
     """一次都没上过的: to be behind is not to have held none."""
-    without = year_end.without_meeting(work, list(behind), event, *time_due(message))
+    without = year_end.without_meeting(work, list(behind), event, *_time_meant(message))
     if without:
         return f"{what}一次都没有登记的支部{len(without)}个：{these(without, branches)}。"
     return f"{what}，没有一次都没登记的支部。次数还不够的有{len(behind)}个支部。"

@@ -22,7 +22,7 @@ from bot.language.cards.reworded import only_fills, reworded
 from bot.language.cards.roll_words import by_pointing, in_one_word
 from bot.language.cards.staying import but_what_stays
 from bot.language.cards.the_one_away import with_his_name, with_their_names, with_those_on_leave
-from bot.language.context import replies
+from bot.language.context import suggested
 from bot.language.context.adding import held_on
 from bot.language.context.of_that_meeting import days_as_said
 from bot.language.context.on_the_sheet import with_these_scores
@@ -169,7 +169,7 @@ def to_another_star(message: Message, card: Pending, work: Work) -> Settled | No
     """是, where the card has asked 是否改报三星: it is the answer to that, and no yes to five."""
     if not card.shown or message.tap or [one["intent"] for one in card.readings] != [Intent.APPLY_STAR]:
         return None
-    star, (shown,) = replies.star_suggested(shown_last(message, work)), waiting.waits(card).readings
+    star, (shown,) = suggested.star_suggested(shown_last(message, work)), waiting.waits(card).readings
     if star is None or not message.says(Cue.YES_CHANGE_IT):
         return None
     return Settled(Settles.AMEND, (Reading(shown.intent, {**shown.slots, "star": star}),))

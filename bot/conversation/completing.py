@@ -7,14 +7,16 @@ from collections.abc import Mapping, Sequence
 from datetime import date, timedelta
 
 from bot.affairs import records
+from bot.conversation import last_question
 from bot.conversation.leave_again import REPLACES
-from bot.conversation.own_record import made_with
+from bot.conversation.own_record import done_since, made_with
 from bot.conversation.router import Message
 from bot.domain.activity import Event, Presence, Talk
 from bot.domain.refusal import RecordedSince
 from bot.language.cards.card_changes import with_changes
 from bot.language.context.beside_the_subject import names_himself
 from bot.language.context.just_after import begins_with_a_colleague, tells_when_he_did_it
+from bot.language.context.of_another_record import is_of_another
 from bot.language.context.plainly import CLAUSE
 from bot.language.context.referring import is_a_rate, names_no_time
 from bot.language.context.which_record import calls_it_something
@@ -65,11 +67,16 @@ def of_the_last_deed(
     if own is not None and own.study is None and own.leave is None and said.says(Cue.STUDIED_ALONE):
         return None  # it is not of what he has recorded since
     if own is not None and own.talk is not None:
-        return _talked_on(work.studies.told_with(own.talk), said)
+        moved = _talked_on(work.studies.told_with(own.talk), said)
+        if moved is not None and _has_spoken_since(message, own, work):
+            moved = shown_in_its_place(moved, own)
+        return Understanding((moved,)) if moved is not None else None
     before = as_said(own, message) if own is not None else None
     if before is None or said.says(Cue.ANOTHER_KIND_OF_RECORD) or is_of_a_meeting(said, before):
         return None
-    if said.says(Cue.STUDIED_ALONE) and own is not None and own.mark is not None:
+    if own is None or is_of_another(said, before, own.recorded_at.date()):
+        return None
+    if said.says(Cue.STUDIED_ALONE) and own.mark is not None:
         return None  # it is not of the session at which he has signed in since
     if more and not unclear:
         return _more_of_it(before, reading, in_truth=said.says(Cue.IN_TRUTH))
@@ -84,14 +91,36 @@ def of_the_last_deed(
     changed = {slot for slot, value in before.slots.items() if now.slots.get(slot) != value}
     if changed and not said.says(Cue.PUTS_RIGHT):
         return None
+    if own.mark is not None and "date" in changed and not _is_a_study_day(message, now):
+        return None  # 那次是12号: nothing of the session at which he has signed in
     whole = Reading(now.intent, {**now.slots, INSTEAD: True})
-    is_far_off = own is not None and own.leave is not None and changed and not _keeps_to_it(said, changed)
-    if own is not None and changed and (is_far_off or _may_be_of_another(message, said, own, work)):
+    is_far_off = own.leave is not None and not _keeps_to_it(said, changed)
+    if changed and (is_far_off or _loses_much(before, now) or _may_be_of_another(message, said, own, work)):
         whole = shown_in_its_place(now, own)
     if before.intent is Intent.LEAVE and not changed and _is_of_something_else(said, before):
         return None
     of_somebody = "date" in changed and any(one != message.sender for one in said.known())
     return None if of_somebody else Understanding((whole,))
+
+
+def _is_a_study_day(message: Message, now: Reading) -> bool:
+    return "date" in now.slots and message.house.calendar.is_study_friday(
+        date.fromisoformat(now.slots["date"])
+    )
+
+
+def _loses_much(before: Reading, now: Reading) -> bool:
+    """Of a stretch of leave one day is left, or the leave is put back to a day before it."""
+    is_cut = "from" in before.slots and "from" not in now.slots
+    has_another_reason = now.slots.get("reason") != before.slots.get("reason")
+    return is_cut or (has_another_reason and now.slots.get("date") != before.slots.get("date"))
+
+
+def _has_spoken_since(message: Message, own: OwnRecord, work: Work) -> bool:
+    """下周五学什么 ‖ 说错了，是1月8号: it may be the question that he puts right."""
+    return last_question.asked_since(message, own.recorded_at, work) or bool(
+        done_since(message, work, own.recorded_at)
+    )
 
 
 def _is_of_something_else(said: Said, leave: Reading) -> bool:
@@ -124,7 +153,7 @@ def _keeps_to_it(said: Said, changed: set[str]) -> bool:
 
 
 def _may_be_of_another(message: Message, said: Said, own: OwnRecord, work: Work) -> bool:
-    if made_with(own, message.sender.account, work)[1:]:
+    if made_with(own, message.sender.account, work)[1:] or _has_spoken_since(message, own, work):
         return True
     return calls_it_something(said) and len(records.of_his_own(work, message.sender, message.at)) > 1
 
@@ -136,7 +165,7 @@ def _is_of_other_books(said: Said) -> bool:
     )
 
 
-def _talked_on(talks: Sequence[Talk], said: Said) -> Understanding | None:
+def _talked_on(talks: Sequence[Talk], said: Said) -> Reading | None:
     """记错了，是今天谈的，不是昨天: the same talks on another day."""
     day = said.part(without_old_values(said.text)).glance(Tense.PAST)
     of_another = said.event() or said.first(NAME) or said.says(Cue.NOT_OF_A_TALK)
@@ -145,7 +174,9 @@ def _talked_on(talks: Sequence[Talk], said: Said) -> Understanding | None:
     if len(said.words) > ONLY_A_DAY and not said.says(Cue.OF_A_TALK):
         return None
     names = [name for talk in talks for name in talk.partners]
-    return Understanding((said_of(Intent.LOG_TALK, date=day, names=names, **{INSTEAD: True}),))
+    if is_of_another(said, said_of(Intent.LOG_TALK, date=talks[0].on), said.today):
+        return None
+    return said_of(Intent.LOG_TALK, date=day, names=names, **{INSTEAD: True})
 
 
 def _more_of_it(before: Reading, reading: Reading, *, in_truth: bool) -> Understanding | None:

@@ -21,6 +21,7 @@ from bot.domain.case import Stage
 from bot.domain.people import Role
 from bot.language.context import naming, rulings, standing_apart, stretches
 from bot.language.context.naming import Sort, Thing
+from bot.language.context.of_a_known_problem import in_plain_words
 from bot.language.context.verdicts import Verdict
 from bot.language.exactly.gists import has_gist
 from bot.language.intents import Intent, PartSaid, Reading, Understanding
@@ -50,6 +51,12 @@ def each_matter(message: Message, whole: Understanding, work: Work) -> tuple[Par
         return ()
     if whole.asked is None and whole.readings[1:] and all("present" in one.slots for one in whole.readings):
         return ()  # several meetings that were held, each with who came
+    if (
+        message.sender.roles
+        and [one.intent for one in whole.readings] == [Intent.EXTEND_ITEM]
+        and _gives_time(message)
+    ):
+        return ()  # why it needs more time is no problem of its own
     are_leaves = len(whole.readings) > 1 and all(one.intent is Intent.LEAVE for one in whole.readings)
     if are_leaves and message.says(Cue.ALL_OF_THEM):
         return ()  # 两个都请假: the reason is of both
@@ -58,6 +65,10 @@ def each_matter(message: Message, whole: Understanding, work: Work) -> tuple[Par
     gives_points = any("part" in one.slots for one in whole.readings if one.intent is Intent.GRADE)
     parts = () if gives_points else _parts(message, things, usual)
     return parts or (() if whole.turned else one_matter_more(message, things, usual, work))
+
+
+def _gives_time(message: Message) -> bool:
+    return bool(in_plain_words(message.reader.whole(message.text, message.sender, message.at))[1])
 
 
 def _parts(

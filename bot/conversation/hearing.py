@@ -22,12 +22,14 @@ from bot.language.context import pronouns
 from bot.language.context.among_cards import may_sort
 from bot.language.context.among_many import apart_from_its_quote, own_line
 from bot.language.context.anew import may_stay_with_a_branch
+from bot.language.context.asked_along import Halves, halves
 from bot.language.context.dues_stand import may_tell_of_dues
 from bot.language.context.errands import task_given
 from bot.language.context.following import names_only
 from bot.language.context.following_up import follow_up, may_be_of_our_list
 from bot.language.context.its_subject import may_lean
 from bot.language.context.made_good import may_tell_of_it
+from bot.language.context.misunderstood import SetStraight, meant
 from bot.language.context.moved_again import may_move_it
 from bot.language.context.readdressing import may_readdress
 from bot.language.context.recalling import may_call_back
@@ -35,9 +37,10 @@ from bot.language.context.repeating import likewise
 from bot.language.context.scored_again import may_go_on_scoring
 from bot.language.context.short_way import speaks_for_itself
 from bot.language.context.tacked_on import may_have_an_errand
+from bot.language.context.verdicts import verdict
 from bot.language.context.worries import may_be_of_his_matter, worry
 from bot.language.exactly.gists import has_gist
-from bot.language.intents import Intent, Reading, Sure, Understanding
+from bot.language.intents import WRITES, Intent, Reading, Sure, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.marks import NAME
 from bot.language.marking.problem_cues import ProblemCue
@@ -55,14 +58,22 @@ _SOUND_LIKE_A_TOPIC = frozenset({Intent.QUERY_RULE, Intent.QUERY_CALENDAR})
 class Sense:
     """What words mean, whoever of many alike says them.
 
-    `goes_on`: perhaps with what was asked before. `only_reads`: nothing that was said writes, and it may be answered
-    from a reader connection. `plain`: a check-in in a private chat, which takes the short way unless something waits.
+    `goes_on`: perhaps with what was asked before. `only_asks`: as it is read, nothing of it writes.
+    `plain`: a check-in in a private chat, which takes the short way unless something waits.
+    `halves`: it tells of a deed, and asks something. `meant`: he says what he had meant.
     """
 
     understanding: Understanding
     goes_on: bool = False
-    only_reads: bool = False
+    only_asks: bool = False
     plain: bool = False
+    halves: Halves | None = None
+    meant: SetStraight | None = None
+
+    @property
+    def only_reads(self) -> bool:
+        """It may be answered from a reader connection."""
+        return self.only_asks and self.halves is None and self.meant is None
 
 
 class Heard(NamedTuple):
@@ -129,12 +140,17 @@ class Listener:
 
     def _sense(self, incoming: Incoming, speaker: Person, text: str, reader: Reader) -> Sense:
         understanding = (reader.closely if incoming.tap is None else reader.read)(text, speaker, incoming.at)
-        if incoming.tap is None and last_question.may_go_on(text, speaker, incoming.at, reader):
-            return Sense(understanding, goes_on=True)
-        only_reads = self._only_reads(incoming, speaker, understanding) and not _may_be_more(
+        is_secret = any(one.intent is Intent.REFUSE_SECRET for one in understanding.readings)
+        is_his_own = incoming.tap is None and not incoming.address.chat and not is_secret
+        told = meant(clean(text)) if is_his_own else None
+        goes_on = incoming.tap is None and last_question.may_go_on(text, speaker, incoming.at, reader)
+        if goes_on:
+            return Sense(understanding, goes_on=True, meant=told)
+        both = _deed_and_question(incoming, speaker, text, reader) if is_his_own and told is None else None
+        only_asks = self._only_reads(incoming, speaker, understanding) and not _may_be_more(
             reader.whole(text, speaker, incoming.at), understanding
         )
-        return Sense(understanding, only_reads=only_reads)
+        return Sense(understanding, only_asks=only_asks, halves=both, meant=told)
 
     def _only_reads(self, incoming: Incoming, speaker: Person, understanding: Understanding) -> bool:
         """In a group even a question may write: what others must not read is promised to the asker."""
@@ -166,6 +182,15 @@ class Listener:
             return False
         routes = [self._router.get(reading) for reading in understanding.readings]
         return bool(routes) and all(route is not None and route.reads for route in routes)
+
+
+def _deed_and_question(incoming: Incoming, speaker: Person, text: str, reader: Reader) -> Halves | None:
+    for one in halves(reader.marked(text, speaker, incoming.at)):
+        if reader.closely(one.told, speaker, incoming.at).readings[0].intent in WRITES:
+            return one
+        if (speaker.offices or speaker.roles) and verdict(reader.marked(one.told, speaker, incoming.at)):
+            return one
+    return None
 
 
 def _may_be_of_another_branch(understanding: Understanding, speaker: Person) -> bool:

@@ -1,5 +1,7 @@
 """What somebody says after his notice has gone out is of that notice, and for those who got it [decision 117]."""
 
+from datetime import date, timedelta
+
 from bot.affairs import notices_in_words
 from bot.conversation.by_themselves import leads_nowhere
 from bot.conversation.just_confirmed import IS_OUT
@@ -7,24 +9,30 @@ from bot.conversation.read_anew import is_his_own
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import receipt_of_the_last_sent, shown_before_the_notice
 from bot.domain import permissions
+from bot.domain.activity import Event
 from bot.language.context.his_notice import (
     AfterIt,
     after_it,
     as_a_notice_to_all,
+    for_one_branch,
     is_of_his_own_words,
+    is_to_be_held,
     names_a_notice,
     names_some_people,
 )
 from bot.language.exactly.addressees import BUT, THE_SAME
-from bot.language.exactly.addressing import TO
+from bot.language.exactly.addressing import PASSED_ON, TO
 from bot.language.exactly.arrived import NOTICE_ARRIVED
-from bot.language.intents import WRITES, Intent, Understanding
+from bot.language.intents import WRITES, Intent, Reading, Understanding
 from bot.language.marking.marks import BRANCH
 from bot.language.marking.said import Said, reading
+from bot.language.slots import reports
 from bot.language.slots.nudging import WORDS
+from bot.language.slots.telling import to_be_told
 from bot.language.text.likeness import share_in
 from bot.store.work import Work
 
+SOON = timedelta(days=7)
 _OF_A_PLAN = frozenset({Intent.PLAN_MEETING, Intent.MOVE_MEETING, Intent.CANCEL_MEETING})
 
 
@@ -80,3 +88,31 @@ def to_all_branches(message: Message, alone: Understanding, said: Said, _work: W
     words = as_a_notice_to_all(said) if may_be else ""
     found = message.reader.closely(words, by, message.at) if words else None
     return found if found is not None and WORDS in found.readings[0].slots else None
+
+
+def of_no_plan_yet(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
+    """通知大家下周三开党员大会: who announces a meeting has planned it."""
+    told = alone.readings[0] if len(alone.readings) == 1 and alone.asked is None else Reading(Intent.OTHER)
+    is_of_a_day = told.intent is Intent.NOTIFY and told.slots.get("what") == "event" and "date" in told.slots
+    if not is_of_a_day or "event" not in told.slots or "names" in told.slots or not is_to_be_held(said):
+        return None
+    event, on = Event(told.slots["event"]), date.fromisoformat(told.slots["date"])
+    coming = work.records.find(
+        message.sender.branch, message.today, max(on, message.today) + SOON, event=event
+    )
+    if not message.sender.offices or event is Event.FRIDAY_STUDY or on < message.today or coming:
+        return None
+    plan = reports.plan(said.aside())
+    return Understanding(tuple(to_be_told([plan], told.slots.get("note", ""))))
+
+
+def to_its_secretary(message: Message, alone: Understanding, said: Said, _work: Work) -> Understanding | None:
+    """通知八支部，我明天九点过去: an inspector sends no notices, but he may have a word with whom he visits."""
+    by = message.sender
+    words = for_one_branch(said) if by.roles and not permissions.may_rank(by) and is_his_own(message) else ""
+    is_only_that = all(one.intent is Intent.NOTIFY for one in alone.readings)
+    branch = said.branch_name(default=False) if words and is_only_that else None
+    secretary = message.roster.secretary(branch, message.today) if branch and branch != by.branch else None
+    if secretary is None:
+        return None
+    return Understanding((reading(Intent.NOTIFY, **{WORDS: words, TO: PASSED_ON}, names=[secretary.name]),))

@@ -10,7 +10,7 @@ from bot.conversation.last_exchange import FRESH, LAST_FEW, last_exchange
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import shown_before_the_notice
 from bot.language.cards.one_change import with_one_change
-from bot.language.context import replies
+from bot.language.context import replies, suggested
 from bot.language.context.alarms import is_not_wanted
 from bot.language.context.readdressing import to_them_too
 from bot.language.exactly.reminding import is_for_others
@@ -80,7 +80,9 @@ def _of_the_plan(message: Message, said: Said, work: Work) -> Understanding | No
 def _of_the_notice(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
     """撤回 is not of whatever he recorded before it."""
     lately = work.inbox.answers(str(message.address), message.at - FRESH, LAST_FEW)
-    words = next((replies.words_on(one.text) for one, _ in lately if one.text.startswith(replies.A_CARD)), "")
+    words = next(
+        (suggested.words_on(one.text) for one, _ in lately if one.text.startswith(suggested.A_CARD)), ""
+    )
     if words and (again := to_them_too(said, words)):
         return Understanding((again,))
     corrects = said.says(Cue.PUTS_THE_NOTICE_RIGHT) and said.event() is None

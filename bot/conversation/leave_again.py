@@ -142,7 +142,7 @@ def as_it_has_become(message: Message, alone: Understanding, said: Said, work: W
 def for_another_person(message: Message, said: Said, work: Work) -> Understanding | None:
     """不是祁佳，是郑一帆, of the leave that he has just asked for her: one card withdraws it and asks for him."""
     if (whose := not_for_himself(said)) is not None:
-        return _not_his_own(message, whose, work)
+        return _not_his_own(message, whose, away.reason(said.words), work)
     may_be = len(said.known()) == 2 and said.says(Cue.PUTS_RIGHT) and not said.asks and not said.names_a_day()
     own = work.own.last(message.sender.account, message.at - JUST) if may_be else None
     one = own.leave if own is not None else None
@@ -154,13 +154,14 @@ def for_another_person(message: Message, said: Said, work: Work) -> Understandin
     return Understanding((withdrawn, _the_same_for(meant[0], one)))
 
 
-def _not_his_own(message: Message, whose: Person, work: Work) -> Understanding | None:
+def _not_his_own(message: Message, whose: Person, why: str | None, work: Work) -> Understanding | None:
     """不是我请，是替刘洋请"""
     own = work.own.last(message.sender.account, message.at - JUST)
     if own is None or own.leave is None or own.leave.account != message.sender.account:
         return None
     withdrawn = reading(Intent.OTHER, kind="mistake", **{SAID: "撤销"})
-    return Understanding((withdrawn, _the_same_for(whose, own.leave)))
+    his = _the_same_for(whose, own.leave)
+    return Understanding((withdrawn, Reading(his.intent, {**his.slots, "reason": why}) if why else his))
 
 
 def _the_same_for(whom: Person, one: Leave) -> Reading:

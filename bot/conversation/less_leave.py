@@ -8,6 +8,8 @@ from bot.conversation.router import Message, Proposal
 from bot.domain.activity import Leave
 from bot.language.intents import Intent
 from bot.language.marking.cues import Cue
+from bot.language.marking.days import Tense
+from bot.store.entry import OwnRecord
 
 
 def shown(message: Message, one: Leave, on: date) -> Proposal | None:
@@ -17,7 +19,7 @@ def shown(message: Message, one: Leave, on: date) -> Proposal | None:
         return whole(one, on)
     if not one.start <= on <= one.end:
         return None
-    last = one.end if message.says(Cue.FROM_THEN_ON) else on
+    last = _last_day(message, one, on)
     if not (rest := left(one, on, last)):
         return None
     return Proposal(
@@ -28,6 +30,22 @@ def shown(message: Message, one: Leave, on: date) -> Proposal | None:
         intent=Intent.REVOKE,
         correctable=False,
     )
+
+
+def back_early(message: Message, one: Leave, last: OwnRecord | None) -> date | None:
+    """A request that has begun undecided is given back from today, as a granted one is. One that is fresh may go whole."""
+    is_fresh = last is not None and last.leave is not None and not message.says(Cue.BACK_FROM_LEAVE)
+    return message.today if one.start < message.today and one.state == "pending" and not is_fresh else None
+
+
+def _last_day(message: Message, one: Leave, on: date) -> date:
+    is_back = "date" not in message.slots or (
+        one.start < on == message.today and message.says(Cue.BACK_FROM_LEAVE)
+    )
+    if is_back or message.says(Cue.FROM_THEN_ON):
+        return one.end
+    span = message.reader.marked(message.said, message.sender, message.at).aside().span(Tense.FUTURE)
+    return min(date.fromisoformat(span["to"]), one.end) if span and span["from"] == str(on) else on
 
 
 def whole(one: Leave, on: date) -> Proposal:

@@ -1,12 +1,21 @@
 """撤销 alone is shown first where it would take more, or something else, than what was just done [decision 72]."""
 
+from datetime import date
+
 from bot import wording
 from bot.conversation.in_a_group import last_was_done_elsewhere
+from bot.conversation.just_said import JUST
+from bot.conversation.last_exchange import AT_ONCE
 from bot.conversation.own_record import described, done_since
 from bot.conversation.router import Message, Proposal
+from bot.domain.ledger import Dues, Pledge, Service
 from bot.language.context import replies
+from bot.language.context.of_another_record import time_to_revoke
+from bot.language.marking.cues import Cue
 from bot.store.entry import OwnRecord
 from bot.store.work import Work
+
+CARD_AND_RECEIPT = 2
 
 
 def to_be_shown(message: Message, entry: OwnRecord, work: Work) -> Proposal | None:
@@ -16,7 +25,9 @@ def to_be_shown(message: Message, entry: OwnRecord, work: Work) -> Proposal | No
         facts = (("现在", f"应到{meeting.due}人，实到{meeting.present}人"),)
         remark = "撤销的是整条记录，不只是刚才的改动。只想改回去的，请取消，再说正确的内容。"
         return Proposal(f"撤销{described(entry)}", facts, {}, remark, correctable=False)
-    if done_since(message, work, entry.recorded_at):
+    if message.says(Cue.THE_CHANGE):
+        remark = "撤销的是整条登记，改之前的不会恢复。只想改回去的，请取消，再说正确的内容。"
+    elif done_since(message, work, entry.recorded_at):
         remark = "您最后办的那件事不能用“撤销”收回，这是在它之前的一条。不是要撤这条的，请取消。"
     elif _has_told_something_since(message, entry, work):
         remark = "您上一句话没有登记什么，这是在它之前的一条。不是要撤这条的，请取消。"
@@ -32,3 +43,34 @@ def _has_told_something_since(message: Message, entry: OwnRecord, work: Work) ->
     """党费交了 ‖ 撤销: he takes back words that were not recorded."""
     last = work.inbox.answers(str(message.address), entry.recorded_at, 1)
     return any(replies.has_recorded_nothing(one.text) and not one.done for one, _ in last)
+
+
+def is_of_another_time(message: Message, entry: OwnRecord) -> bool:
+    """撤销11月的党费, where December's was recorded last. A day may also be the one on which he recorded it."""
+    days = _days(entry)
+    said = message.reader.marked(message.text, message.sender, message.at)
+    span = time_to_revoke(said) if days else None
+    if span is None:
+        return False
+    if span["from"] == span["to"]:
+        days.append(entry.recorded_at.date())
+    return not any(span["from"] <= str(one) <= span["to"] for one in days)
+
+
+def _days(entry: OwnRecord) -> list[date]:
+    """None of a session or a leave: those are looked for by their day."""
+    done = (entry.study if entry.mark is None else None, entry.talk, *entry.trainings)
+    days = [one.on for one in done if one is not None]
+    days += [entry.study.make_up_for] if days and entry.study and entry.study.make_up_for else []
+    for one in entry.books:
+        days += [one.on] if isinstance(one, Service) else [one.month] if isinstance(one, Dues) else []
+        days += [entry.recorded_at.date()] if isinstance(one, Pledge) else []
+    return days
+
+
+def not_restored(message: Message, gone: OwnRecord, work: Work) -> str:
+    """Who takes back a correction may expect what was there before it."""
+    answers = work.inbox.answers(str(message.address), gone.recorded_at - JUST, CARD_AND_RECEIPT)
+    is_its_receipt = bool(answers) and answers[0][1] - gone.recorded_at <= AT_ONCE and gone.mark is None
+    has_replaced = is_its_receipt and replies.has_replaced(*(one.text for one, _ in answers))
+    return "改之前的那条没有恢复，还要的话请重新说一遍。" * has_replaced

@@ -31,6 +31,8 @@ def as_it_is_meant(message: Message, alone: Understanding, said: Said, work: Wor
         return _more_time(message, told, said, work)
     if told.intent is Intent.ADD_FINDING and (sent_back := _not_put_right(message, told, said, work)):
         return sent_back
+    if put_right := _is_put_right(message, told, said, work):
+        return put_right
     if (
         told.intent is Intent.QUERY_ITEMS
         and words.asks_what_was_found_then(said)
@@ -85,6 +87,19 @@ def _not_put_right(message: Message, told: Reading, said: Said, work: Work) -> U
         return None
     item = {"number": meant[0].item.number, "guessed": True}
     return Understanding((shown_first(reading(Intent.RETURN_ITEM, item=item, note=told.slots.get("text"))),))
+
+
+def _is_put_right(message: Message, told: Reading, said: Said, work: Work) -> Understanding | None:
+    """登记簿补上了, of the one that has been handed in as done: he is asked whether it is closed, and no second one is made."""
+    may_be = told.intent in (Intent.ADD_FINDING, Intent.OTHER) or told.slots.get("what") == "inspected"
+    branch = said.branch_name(default=False) if may_be and message.sender.roles else None
+    if branch is None or not words.has_been_done(said):
+        return None
+    meant = by_words(said.words, [one for one in open_ones(message, work) if one.item.branch == branch], 2)
+    if len(meant) != 1 or meant[0].stage is not Stage.SUBMITTED:
+        return None
+    item = {"number": meant[0].item.number, "guessed": True}
+    return Understanding((shown_first(reading(Intent.VERIFY_ITEM, item=item)),))
 
 
 def _more_time(message: Message, told: Reading, said: Said, work: Work) -> Understanding | None:

@@ -1,7 +1,7 @@
 """What somebody recorded last himself, and how it is named to him."""
 
 from dataclasses import dataclass
-from datetime import datetime, timedelta
+from datetime import date, datetime, timedelta
 
 from bot import wording
 from bot.affairs import problems
@@ -29,6 +29,10 @@ _STEPS = {
     Action.SUBMIT: Intent.SUBMIT_ITEM,
     Action.ASK_EXTENSION: Intent.EXTEND_ITEM,
     Action.OBJECT: Intent.OBJECT_ITEM,
+    Action.CLOSE: Intent.VERIFY_ITEM,
+    Action.RETURN: Intent.RETURN_ITEM,
+    Action.GRANT_EXTENSION: Intent.APPROVE,
+    Action.REFUSE_EXTENSION: Intent.REFUSE,
 }
 
 
@@ -41,6 +45,7 @@ class Revocable:
     event: str = ""
     on: str = ""
     deed: Intent | None = None
+    done_on: date | None = None  # of a study or a talk
 
 
 def last_own(message: Message, work: Work, within: timedelta = REVOCABLE) -> Revocable | None:
@@ -54,7 +59,10 @@ def last_own(message: Message, work: Work, within: timedelta = REVOCABLE) -> Rev
         return None
     activity = entry.activity
     if activity is None:
-        return Revocable(described(entry), entry.recorded_at, deed=_deed(entry))
+        done = entry.study or entry.talk
+        return Revocable(
+            described(entry), entry.recorded_at, deed=_deed(entry), done_on=done.on if done else None
+        )
     return Revocable(
         described(entry), entry.recorded_at, activity.event.value, activity.held_on.isoformat(), _deed(entry)
     )
@@ -220,7 +228,8 @@ def of_the_same_message(message: Message, gone: OwnRecord, work: Work) -> str:
     left = [
         one
         for one in made_with(gone, message.sender.account, work)
-        if one.kind != "activity" or gone.kind != "activity"
+        if (one.kind != "activity" or gone.kind != "activity")
+        and not (one.leave and gone.leave and one.leave.start == gone.leave.start < message.today)
     ]
     names = wording.listed(
         dict.fromkeys(in_full(message, one) for one in left if not one.books and not one.trainings)

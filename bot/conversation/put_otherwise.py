@@ -5,19 +5,33 @@ It is changed as its card would have been, and shown; with the yes it takes the 
 
 from collections.abc import Sequence
 
+from bot import wording
 from bot.affairs import records
+from bot.conversation.by_themselves import noted
 from bot.conversation.completing import STUDIES, as_said, shown_in_its_place
 from bot.conversation.just_said import JUST
 from bot.conversation.router import Message
+from bot.conversation.talk_again import WAS_ON
 from bot.domain.activity import Training
 from bot.domain.ledger import Pledge, PledgeStep, Service
 from bot.language.cards.card_changes import as_weighed, with_changes
 from bot.language.cards.company import company
 from bot.language.choice.offering import shall_i
 from bot.language.context import scored_words
+from bot.language.context.of_another_record import is_of_another, others_concerned
 from bot.language.context.one_of_them import only_adds_somebody, tells_who_it_was
 from bot.language.context.scored_words import with_another_partner
-from bot.language.intents import PEOPLE, Asked, Intent, Reading, Settles, Sure, Understanding, Waiting
+from bot.language.intents import (
+    PEOPLE,
+    SHOWN_FIRST,
+    Asked,
+    Intent,
+    Reading,
+    Settles,
+    Sure,
+    Understanding,
+    Waiting,
+)
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import NAME
@@ -53,14 +67,29 @@ def put_otherwise(
         or (_is_of_something_else(understanding, said) and not _is_of_its_people(said, before))
     ):
         return None
-    if _is_of_another_talk(said, before):
+    if _is_of_another_talk(said, before) or is_of_another(said, before, own.recorded_at.date()):
         return None
     now = with_changes(Settles.AMEND, said, Waiting((before,)))
     if now.asked is not None or now.readings == (before,) or "count" in now.readings[0].slots:
         return None
-    if _are_his_hours(said, before, now.readings[0]):
-        return Understanding(now.readings[:1])
-    return Understanding((shown_in_its_place(now.readings[0], own),))
+    return _for_some_of_them(said, before, now.readings[0]) or Understanding(
+        (shown_in_its_place(now.readings[0], own),)
+    )
+
+
+def _for_some_of_them(said: Said, before: Reading, now: Reading) -> Understanding | None:
+    """What is said of one of several takes nothing from the others. None where it is of the whole record."""
+    if _are_his_hours(said, before, now):
+        return Understanding((now,))
+    others = others_concerned(said, before, now) if not company(said.aside()).left_out else []
+    if not others:
+        return None
+    if before.intent is Intent.LOG_TALK and set(now.slots["names"]) < set(before.slots["names"]):
+        moved = {**now.slots, WAS_ON: before.slots["date"], SHOWN_FIRST: True}
+        return Understanding((Reading(Intent.LOG_TALK, moved),))
+    him = said.known()[0].name
+    how = f"先说“不对，没有{him}”，再" if him in (before.slots.get(PEOPLE) or before.slots["names"]) else ""
+    return noted(f"没有改：这一条里还有{wording.listed(others)}。{him}的日子或时长不一样，请{how}单独登记。")
 
 
 def _of_the_same_kind(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
@@ -153,13 +182,15 @@ def with_any_change(message: Message, said: Said, own: OwnRecord, work: Work) ->
     before = _as_told(own, work) or as_said(own, message)
     if before is None or (said.says(Cue.OF_SERVICES) and not own.books):
         return None
-    if _is_of_another_talk(said, before):
+    if _is_of_another_talk(said, before) or is_of_another(said, before, own.recorded_at.date()):
         return None
     waiting = Waiting((before,))
     now = as_weighed(with_changes(Settles.AMEND, said.aside(), waiting), said, waiting)
     (changed, *_) = now.readings
     if now.asked is not None or changed == before or {"count", "name"} & set(changed.slots):
         return None
+    if (of_some := _for_some_of_them(said, before, changed)) is not None:
+        return of_some
     instead = shown_in_its_place(changed, own)
     return Understanding((instead,), Asked(shall_i(instead)) if before.intent in STUDIES else None)
 

@@ -32,12 +32,12 @@ from bot.conversation.leave_again import (
     put_right,
     with_other_days,
 )
-from bot.conversation.logged_before import corrected
 from bot.conversation.outcomes import of_a_record
 from bot.conversation.own_leave import SOON
 from bot.conversation.own_record import last_own
 from bot.conversation.push_answered import of_the_push
 from bot.conversation.quoting import before_guessing
+from bot.conversation.record_put_right import corrected
 from bot.conversation.router import Message
 from bot.conversation.same_branch import of_his_own_branch, of_their_branch
 from bot.conversation.sequels import of_the_exchange

@@ -5,8 +5,8 @@ Whatever comes of it that writes or sends is shown first.
 
 from bot import wording
 from bot.conversation.last_exchange import Exchange, last_exchange
-from bot.conversation.logged_before import corrected
 from bot.conversation.put_otherwise import with_any_change
+from bot.conversation.record_put_right import corrected
 from bot.conversation.router import Message
 from bot.domain.activity import Reason, State
 from bot.language.context import replies

@@ -14,6 +14,7 @@ from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import DAY
 from bot.language.marking.said import Said, reading
+from bot.language.slots.changes import without_old_values
 from bot.store.work import Work
 
 WAS_ON = "was_on"
@@ -47,7 +48,10 @@ def with_another_day(message: Message, said: Said, work: Work) -> Understanding 
 def of_one_of_them(message: Message, said: Said, work: Work) -> Understanding | None:
     """孙涛是今天, of the talks that he has just told of: the others stay as they are."""
     own = work.own.last(message.sender.account, message.at - JUST) if is_his_day(said) else None
-    day, named = said.glance(Tense.PAST), [one.name for one in said.known()]
+    day, named = (
+        said.part(without_old_values(said.text)).glance(Tense.PAST),
+        [one.name for one in said.known()],
+    )
     if own is None or own.talk is None or day is None:
         return None
     lately = work.studies.talks(message.sender.branch, message.today - LATELY, message.today)

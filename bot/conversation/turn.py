@@ -4,6 +4,7 @@ There is no dialogue state machine: between two messages at most one thing is ke
 (bot/conversation/waiting.py). What a message is to it is decided once, by the language (Reader.settle).
 """
 
+from dataclasses import replace
 from functools import partial
 
 from bot import refusals
@@ -11,6 +12,7 @@ from bot.affairs.house import House
 from bot.chat import ENTERED, NOTHING, Incoming, Reply
 from bot.conversation import (
     among_cards,
+    asked_along,
     asked_back,
     binding,
     called_off,
@@ -54,6 +56,7 @@ from bot.conversation.in_private import discreetly, inviting
 from bot.conversation.joining import joined
 from bot.conversation.lapsing import YES_OR_NO, not_lapsed
 from bot.conversation.leave_ruled import relents
+from bot.conversation.misunderstood import Misunderstood
 from bot.conversation.no_answer import second_thought
 from bot.conversation.no_question import is_of_what_waits, is_offered
 from bot.conversation.redrafting import with_other_words
@@ -141,16 +144,29 @@ class Dialogue:
     def _at_its_best(self, message: Message, sense: Sense, before: str, work: Work) -> Reply:
         """As usual; else as a piece of the words `before` it, or as a change of the plan in hand."""
         alone, noted = sense.understanding, work.audit.noted
-        pieces = in_pieces.Pieces(message, alone, before, waiting.current(message, work), work)
+        waits, goes_on = waiting.current(message, work), partial(self._goes_on, message, work)
+        pieces = in_pieces.Pieces(message, alone, before, waits, work)
         others = [
             *called_off.the_record(message, work),
             *pieces.second_try(),
             *matter_in_hand.as_weighed(message, alone, work),
             *task_given.to_be_told(message, work),
         ]
-        reply = or_rather(message, lambda: self._in_context(message, sense, work), others, work)
+        usual = partial(or_rather, message, lambda: self._in_context(message, sense, work), others, work)
+        if sense.only_asks and not is_of_what_waits(message, before, work, may_write=True):
+            usual = partial(self._as_a_question, message, alone, work)
+        if sense.meant is not None:
+            reply = Misunderstood(message, sense.meant, waits, goes_on, work).answered(usual)
+        elif sense.halves is not None and waits is None:
+            reply = asked_along.AskedAlong(message, alone, sense.halves, goes_on, work).answered(usual)
+        else:
+            reply = asked_along.after_the_yes(message, waits, usual, goes_on, work)
         pieces.remember(reply, wrote=work.audit.noted > noted)
         return reply
+
+    def _as_a_question(self, message: Message, understanding: Understanding, work: Work) -> Reply:
+        last_question.remember(message.address, message.text, understanding, message.at, work)
+        return own_matter(message, understanding, work)
 
     def _in_context(self, message: Message, sense: Sense, work: Work) -> Reply:
         """Beside what waits, what was set aside, and what was asked last.
@@ -163,6 +179,7 @@ class Dialogue:
         if told := (
             never_confirmed(message, pending, work)
             or called_off.the_card(message, pending, partial(self._goes_on, message, work), work)
+            or called_off.the_other_meeting(message, pending, work)
             or among_cards.answered(message, pending, work)
             or faults_changed.answered(message, understanding, pending, work)
             or matter_in_hand.answered(message, understanding, pending, work)
@@ -235,10 +252,11 @@ class Dialogue:
             message, pending, work, what_it_is_to_it, partial(self._goes_on, message, work)
         ).answered()
 
-    def _goes_on(self, message: Message, work: Work, words: str) -> Reply:
+    def _goes_on(self, message: Message, work: Work, words: str, *, is_pieced: bool = False) -> Reply:
         """Some of its words, as a message that follows it."""
         heard = self.hear(Incoming(message.id, message.address, message.at, words), message.roster)
-        return self._in_context(self._message(heard, message.sender), heard.sense, work)
+        part = replace(self._message(heard, message.sender), is_pieced=is_pieced)
+        return self._in_context(part, heard.sense, work)
 
     def _answer(
         self, message: Message, understanding: Understanding, pending: Pending | None, work: Work

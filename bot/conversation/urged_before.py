@@ -5,7 +5,7 @@ from datetime import timedelta
 
 from bot.conversation.router import Message
 from bot.domain import permissions
-from bot.language.context import replies
+from bot.language.context import replies, suggested
 from bot.language.intents import Intent, Understanding
 from bot.language.marking.branches import ALL
 from bot.language.marking.cues import Cue
@@ -32,7 +32,7 @@ def of_those_urged(message: Message, said: Said, work: Work) -> Understanding | 
     ]
     so_many = [card for card in cards if any(f"通知{many}人" in card for many in said.values(NUMBER))]
     card = next(iter(so_many or cards), "")
-    slots = replies.reminds_of(card)
+    slots = suggested.reminds_of(card)
     if not slots:
         return None
     branch = ALL if permissions.may_rank(message.sender) else message.sender.branch
@@ -45,4 +45,4 @@ def of_those_urged(message: Message, said: Said, work: Work) -> Understanding | 
 
 def _card_of(answers: Sequence[str]) -> str:
     """The newest that is the card of a reminder."""
-    return next(filter(replies.reminds_of, answers), "")
+    return next(filter(suggested.reminds_of, answers), "")

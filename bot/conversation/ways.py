@@ -47,7 +47,7 @@ from bot.conversation.leave_again import (
 from bot.conversation.leave_given_back import needed_no_more
 from bot.conversation.leave_swapped import one_for_another
 from bot.conversation.line_by_line import by_their_lines
-from bot.conversation.logged_before import chair_to_come, of_a_logged_one
+from bot.conversation.logged_before import of_a_logged_one
 from bot.conversation.made_up import which_were_made_up
 from bot.conversation.meeting_shown import of_the_meeting_shown
 from bot.conversation.no_pledge import no_step_of_his
@@ -66,6 +66,7 @@ from bot.conversation.plan_named import (
 )
 from bot.conversation.put_otherwise import put_otherwise
 from bot.conversation.record_named import of_one_of_several
+from bot.conversation.record_put_right import chair_to_come
 from bot.conversation.repeating import for_the_next
 from bot.conversation.router import Message
 from bot.conversation.same_branch import of_somebody_there
@@ -105,6 +106,8 @@ TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     talk_again.day_behind_it,
     his_notice.after_his_notice,
     his_notice.to_all_branches,
+    his_notice.of_no_plan_yet,
+    his_notice.to_its_secretary,
     his_problem.as_it_stands,
     _however_read(with_one_topic_more),
     no_step_of_his,

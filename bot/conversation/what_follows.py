@@ -14,6 +14,7 @@ from bot.domain.activity import State
 from bot.domain.rectification import SEVERITY_NAMES
 from bot.language.cards.what_follows import Follows, follows
 from bot.language.intents import Intent, Reading, Understanding
+from bot.language.marking.cues import Cue
 from bot.language.slots.nudging import WORDS
 from bot.language.text.normalise import clean
 from bot.store.pendings import Pending
@@ -34,7 +35,8 @@ def answered(message: Message, alone: Understanding, card: Pending | None, work:
             told = "" if first.slots.get("what") == "remind_me" else told or _signed(first, asked)
         return Reply(f"{told}\n{waiting.keeps_waiting(card)}") if told else None
     done = _just_done(message, work) if card is None and not _is_of_something_named(alone) else None
-    told = _told(message, done, asked) if done is not None else ""
+    is_of_a_talk = message.says(Cue.TALK) and done is not Intent.LOG_TALK
+    told = _told(message, done, asked) if done is not None and not is_of_a_talk else ""
     return Reply(told) if told else None
 
 

@@ -11,7 +11,7 @@ from bot.language.phrase import phrase
 LONGEST = 80
 _I = Intent
 _RECORDING = "登记?|记录?|录|报|交|提交|上报"
-_ITS_VERB = {
+ITS_VERB = {
     _I.NOTIFY: "发|通知|催|提醒|转告?",
     _I.MOVE_MEETING: "挪|改期?|动|推迟?",
     _I.CANCEL_MEETING: "取消|撤",
@@ -37,7 +37,7 @@ _WHICH = "(?:那|就|先|暂时?|还是|其实|我|这[个条]|通知|假|时间
 
 
 def _no(deed: Intent) -> str:
-    verb = _ITS_VERB[deed]
+    verb = ITS_VERB[deed]
     return f"别(?:{verb}|弄)了?|不用?(?:{verb}|弄)了|(?<=[先时暂])不(?:{verb})|(?<=[个条])不要了?|拉倒" + (
         f"|{_WAS_NOT_SO[deed]}" if deed in _WAS_NOT_SO else ""
     )
@@ -45,7 +45,7 @@ def _no(deed: Intent) -> str:
 
 _NO_FIRST = {
     deed: phrase(f"{_LEADS}{_WHICH}(?:{_no(deed)})[吧啊呢哈]?(?:{_PAUSE}+(?P<rest>.*)|$)")
-    for deed in _ITS_VERB
+    for deed in ITS_VERB
 }
 _GOES_ON = phrase("(?:那|就|还是|直接|干脆|我是(?:想问|要|想|打算)|[， ])*")
 

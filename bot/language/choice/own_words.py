@@ -80,7 +80,9 @@ OWN_WORDS: Mapping[str, OwnWords] = {
     Intent.ACKNOWLEDGE_ITEM: OwnWords(nothing_but=phrase(f"(?:已?收到{_LIST}|{_LIST}(?:已经?)?收到)[了。]*")),
     "must_make_up": OwnWords(phrase("补|落下|错过|没去|自学|在家")),
     "cost_of_absence": OwnWords(
-        phrase("^(?!谈[心话]|志愿).*(?:[假缺少旷忘会迟晚]|[没不冇][去来到参学]|[来去到]不|出[勤差])")
+        phrase(
+            "^(?!谈[心话]|志愿|(?!.*[假缺补学]).*(?:整改|[延逾超]期)).*(?:[假缺少旷忘会迟晚]|[没不冇][去来到参学]|[来去到]不|出[勤差])"
+        )
     ),
     "cost_of_problem": OwnWords(
         phrase("^(?!.*(?:多少|几)[个条项]?问题(?!.*[扣分]))(?:.*(?:问题|整改|[查号条销挑]|指出|[超逾]期))")

@@ -2,7 +2,7 @@
 
 from enum import Enum, auto
 
-from bot.language.marking.marks import BRANCH, DAY, NAME, PART
+from bot.language.marking.marks import BRANCH, DAY, EVENT, NAME, PART
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
@@ -95,3 +95,22 @@ _OF_HIS_WORDS = phrase("(?:正在|上班时间再)通知[0-9]+人：(?![0-9]+月
 def is_of_his_own_words(shown: str) -> bool:
     """An answer that tells of a notice that has gone out, and not of that of a meeting."""
     return _OF_HIS_WORDS.match(shown) is not None
+
+
+_IS_TO_BE_HELD = phrase(f"(?:召?开|[上搞]|举行|组织|开展){EVENT}(?![的了])")
+_NOT_AFTER_ALL = phrase(
+    f"(?:[不没别甭莫勿停]|无[需法]|暂缓|可能|也许)[^，。]*{EVENT}|取消|推迟|延[期后]|改|另行|待定|预备|积极分子|支委(?!会)|不[开上搞]"
+)
+
+
+def is_to_be_held(said: Said) -> bool:
+    return said.has(_IS_TO_BE_HELD) and not said.asks and not said.has(_NOT_AFTER_ALL)
+
+
+_FOR_ONE_BRANCH = phrase(f"(?:请|麻烦|[帮替]我)*(?:通知|告诉)(?:一下)?{BRANCH}[，： ]+(?P<words>.{{5,}})")
+
+
+def for_one_branch(said: Said) -> str:
+    """The words behind its name; empty where it is not said so."""
+    found = _FOR_ONE_BRANCH.fullmatch(said.text)
+    return said.plain(found["words"]) if found and len(list(said.values(BRANCH))) == 1 else ""

@@ -48,6 +48,13 @@ _IN_PLAIN_WORDS = (
         phrase(f"{_THAT_PROBLEM}再?多?给(?:他们)?(?P<then>[^，。]{{1,3}}(?:周|天|星期))(?:时间)?[吧。]*"),
         "延期",
     ),
+    (
+        phrase(
+            "(?:不是新的?问题，是)?把?(?:(?P<called>[^，。]{2,14}?)的?那[条个]|[^，。]{0,4}支部的?那[条个][^，。：]{2,12}?了)"
+            "[，就再]*(?:宽限|延期)(?P<then>[^，。]{1,3}(?:周|天|星期))[吧。]*"
+        ),
+        "延期",
+    ),
 )
 
 
@@ -66,3 +73,14 @@ _A_NEW_ONE = phrase("新的?问题|另外|再[记加]|记.{0,2}问题|发现|严
 def is_as_it_was(said: Said) -> bool:
     """Of something that he has looked at again."""
     return _AS_IT_WAS.search(said.words) is not None and not _A_NEW_ONE.search(said.words)
+
+
+_HAS_BEEN_DONE = phrase(
+    "[^，。不没未缺少错涂代被只才还问]{2,24}?(?:看[过了]+，)?(?:确实|已经?|都){0,2}(?:[换补改修][上好齐]了|换了|更新了|归档了|[找看]到了(?=，))"
+    "(?:，(?:没问题|可以|挺好|合格|齐全))?[了。]*"
+)
+
+
+def has_been_done(said: Said) -> bool:
+    """And not a word more."""
+    return _HAS_BEEN_DONE.fullmatch(said.words) is not None

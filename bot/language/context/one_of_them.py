@@ -104,7 +104,7 @@ def _named_by(words: re.Pattern[str], said: Said) -> Person | None:
     return next(iter(said.part(found[1]).known()), None) if found else None
 
 
-_HIS_DAY = phrase(f"(?:不对，?)?[跟和]?{NAME}的?(?:是|改[成到]){DAY}(?:谈的|的)?。?")
+_HIS_DAY = phrase(f"(?:不对，?)?[跟和]?{NAME}的?(?:是|改[成到]){DAY}(?:谈的|的)?(?:，?不是{DAY})?。?")
 
 
 def is_his_day(said: Said) -> bool:

@@ -258,7 +258,17 @@ class Particulars:
 
     def is_of_that_one(self, name: str) -> bool:
         """王芳的撤销, 撤销王芳那条"""
-        return self._words.startswith((f"{name}的", f"{name}那", f"把{name}", f"撤销{name}", f"撤回{name}"))
+        return self._words.startswith(
+            (
+                f"{name}的",
+                f"{name}那",
+                f"{name}不请",
+                f"{name}不用",
+                f"把{name}",
+                f"撤销{name}",
+                f"撤回{name}",
+            )
+        )
 
     @property
     def called_by(self) -> str:

@@ -1,7 +1,7 @@
 """What the bot's own words speak of: whoever answers them refers to that."""
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 
 from bot.language.phrase import phrase
 
@@ -141,6 +141,44 @@ def proposes(shown: str) -> bool:
     return "【请确认】" in shown
 
 
+def proposes_something_new(shown: str) -> bool:
+    """And not to replace what is on record."""
+    return proposes(shown) and not _IS_ON_RECORD.search(shown)
+
+
+_IS_ON_RECORD = phrase("已有一条|【请确认】(?:撤|更正|更改请假)")
+
+
+def answers(shown: str) -> bool:
+    """If only with a word of doubt, or by saying that it is not known."""
+    return tells_something(shown.removeprefix("不知道是不是您要问的：\n")) or shown.startswith("这个我不知道")
+
+
+def tells_how_to_undo(shown: str) -> bool:
+    return "“撤" in shown
+
+
+def has_replaced(receipt: str, before_it: str = "") -> bool:
+    """At once, or by the card before it."""
+    by_a_card = proposes(before_it) and _REPLACES.search(before_it) is not None
+    return by_a_card or _HAS_REPLACED.search(receipt) is not None
+
+
+_REPLACES, _HAS_REPLACED = phrase("确认后代替|更改请假"), phrase("代替了刚才那条|刚才请的[^。]+已撤回")
+
+
+def is_sure(shown: str) -> bool:
+    return tells_something(shown) and not holds_a_doubt(shown)
+
+
+def holds_a_doubt(shown: str) -> bool:
+    """In any of its lines."""
+    return _A_DOUBT.search(shown) is not None
+
+
+_A_DOUBT = phrase("不知道是不是|这个我不知道|没有把握|没有找到")
+
+
 def is_a_card(shown: str) -> bool:
     return "确认" in shown
 
@@ -272,30 +310,10 @@ def names_session(text: str, what_and_when: str) -> bool:
 
 
 _HAS_REMINDED = phrase(r"(?:正在提醒|上班时间再提醒)\d+人")
-_REMINDERS: Mapping[str, Mapping[str, str | None]] = {
-    "没签到的": {"what": None},
-    "没补学的": {"duty": "make_up"},
-    "整改没交的": {"duty": "rectification"},
-    "问题清单没签收的": {"duty": "signature"},
-    "该验收的": {"duty": "rectification"},
-    "还要去查的": {"duty": "inspection"},
-    "没登记党费的": {"duty": "dues"},
-    "先锋创绩没登记的": {"duty": "pledge"},
-    "还没谈心谈话的": {"duty": "talk"},
-    "学时不够的": {"duty": "hours"},
-    "志愿服务次数不够的": {"duty": "volunteering"},
-    "该开小组会的": {"event": "group_meeting"},
-    "没开齐会的": {"what": "behind"},
-}
 
 
 def has_reminded(shown: str) -> bool:
     return _HAS_REMINDED.search(shown) is not None
-
-
-def reminds_of(shown: str) -> Mapping[str, str | None]:
-    """Of the card of a reminder, the slots of the question who still owes that."""
-    return next((slots for whom, slots in _REMINDERS.items() if f"【请确认】提醒{whom}" in shown), {})
 
 
 _AN_EXAMPLE = phrase("如(?:“[^”]*”)+")
@@ -321,35 +339,6 @@ def only_undoes(shown: str) -> bool:
 
 def suggests_a_report(shown: str) -> bool:
     return "【登记提醒】今日" in shown
-
-
-A_CARD = "【请确认】"
-_ITS_WORDS = phrase(
-    f"{A_CARD}(?:转告|通知)[^\n]*?\n?内容：(.+?)。?\n(?:没有.{{2,6}}的支部|上一条待确认|确认请回复)",
-    re.DOTALL,
-)
-
-
-def words_on(card: str) -> str:
-    """Of a notice in somebody's own words; empty of any other card."""
-    found = _ITS_WORDS.match(card)
-    return found[1] if found else ""
-
-
-_AN_EXPORT = phrase("“(导出[^”]{2,20})”")
-
-
-def exports_suggested(shown: str) -> list[str]:
-    """要名单请说“导出花名册”"""
-    return list(dict.fromkeys(_AN_EXPORT.findall(shown)))
-
-
-_ANOTHER_STAR = phrase("是否改报([一二三四])星")
-
-
-def star_suggested(shown: str) -> int | None:
-    found = _ANOTHER_STAR.search(shown)
-    return "一二三四".index(found[1]) + 1 if found else None
 
 
 def is_of_making_up(shown: str) -> bool:

@@ -6,7 +6,7 @@ from datetime import timedelta
 
 from bot.domain.people import Status
 from bot.domain.permissions import may_rank
-from bot.language.exactly import everyday_points, of_the_registers
+from bot.language.exactly import everyday_points, of_the_registers, whether_entered
 from bot.language.exactly.gists import GIST
 from bot.language.exactly.its_point import ItsPoint, anybody, by_gist
 from bot.language.intents import WRITES, Intent, Reading, Understanding
@@ -31,13 +31,14 @@ _STARS = {"三": 3, "四": 4, "五": 5}
 _AS_READ = WRITES | {Intent.REFUSE_SECRET}
 _ONLY_NAMES_A_NOTICE = phrase("[^，。]{0,3}通知[上里]")
 _WHO_MAY_LECTURE = (
-    "^(?=.*(?<!微)党课)(?!.*(?:[周期拜][一二三四五]|[明后]天|[0-9][号日点]))(?:.*(?:谁[来去]?讲都(?:行|可以)|谁都?(?:能|可以)讲|(?:必须|一定要?|非得|非要|只能)[是由]?书记(?:本人|亲自|来)*讲)"
+    "^(?=.*(?<!微)党课)(?!.*(?:[周期拜][一二三四五]|[明后]天|[0-9][号日点]))(?:.*(?:谁[来去]?讲都(?:行|可以)|谁都?(?:能|可以)讲|(?:必须|一定[要得]?|非得|非要|只能)[是由]?书记(?:本人|亲自|来)*讲)"
     "|.*(?:委员|副书记|党员|组长|我|外面的?(?:老师|人))[来去]?(?:讲(?:党课)?(?:行|可以|算)[不吗么]|(?:能|可以)(?:不能|不可以)?讲党课[吗么不]))"
 )
 _OF_A_KIND = "党员大会|支委会|党?小组会|党课|主题党日|周五学习日?|组织生活会|民主评议(?:党员)?"
 _POINTS = (
     *everyday_points.POINTS,
     *of_the_registers.POINTS,
+    *whether_entered.POINTS,
     ItsPoint(phrase(_WHO_MAY_LECTURE), anybody, by_gist(Intent.QUERY_RULE, "who_may_lecture")),
     ItsPoint(
         phrase(

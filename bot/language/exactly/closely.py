@@ -27,6 +27,7 @@ from bot.language.exactly.one_duty import of_one_duty
 from bot.language.exactly.our_words import what_a_word_means
 from bot.language.exactly.points_given import MAY_GIVE_POINTS, points_given
 from bot.language.exactly.relaying import passed_on
+from bot.language.exactly.side_by_side import with_its_lecturer
 from bot.language.exactly.sureness import with_sureness
 from bot.language.exactly.telling_a_row import MAY_TELL, told_to_a_row
 from bot.language.exactly.the_other_side import MAY_BE_ASKING, as_it_is_asked
@@ -191,6 +192,7 @@ class Closely:
         said = self.whole(text)
         found = with_sureness(said, found)
         found = narrowed(said, found) if may_be_narrowed(found) else found
+        found = with_its_lecturer(said, found) if found.readings[1:] else found
         found = closer(text, said, found, self.plainly, self.names)
         return without_praise(worded(self.marked(text), found)) if may_be_worded(found) else found
 

@@ -34,6 +34,11 @@ def _how_many_were_due(said: Said) -> Reading | None:
     return reading(Intent.QUERY_MISSING, branch=said.speaker.branch, **which) if any(which.values()) else None
 
 
+def _what_was_studied(said: Said) -> Reading | None:
+    found = _its_record(said) if said.names_a_day() and said.branch_name(default=False) is None else None
+    return found and Reading(found.intent, {"event": Event.FRIDAY_STUDY.value, **found.slots})
+
+
 def _its_record(said: Said) -> Reading | None:
     day = said.aside().session_day(said.event(), Tense.PAST)
     if day is None or day > said.today:
@@ -45,6 +50,45 @@ def _its_record(said: Said) -> Reading | None:
 
 
 POINTS = (
+    ItsPoint(
+        phrase(
+            "(?:组织生活会|民主评议)[^，。]{0,3}明年[^。]{0,8}开[^。]{0,4}(?:影响|算)(?:不影响|不算)?今年"
+        ),
+        anybody,
+        by_gist(Intent.QUERY_RULE, "which_year"),
+    ),
+    ItsPoint(
+        phrase(
+            f"^(?:[这本下]个?(?:周|礼拜|星期|月)|[今明后]天)还?有(?:哪些|什么|啥)(?:会议?|活动|学习|或者?|[和、])+(?:需?要)我?(?:参加|去)的?{_END}"
+        ),
+        anybody,
+        lambda said: reading(Intent.QUERY_CALENDAR, period=said.aside().span(Tense.FUTURE)),
+    ),
+    ItsPoint(
+        phrase(
+            f"^(?!.*(?:[谁哪组院]|支部|帮我|怎么|去年|[0-9]))[^。]*学时？[^，。]{{0,3}}(?:我(?!们)|本人)[^，。]{{0,8}}(?:达到(?:要求|标准)|达标|够)[了没吗否]*{_END}"
+        ),
+        anybody,
+        lambda _said: reading(Intent.QUERY_OWN, what="hours"),
+    ),
+    ItsPoint(
+        phrase("那[天次]学的是?(?:什么|啥)|我?问的是[^，。]{2,9}的学习内容"), anybody, _what_was_studied
+    ),
+    ItsPoint(
+        phrase(f"^(?!.*(?:问题|整改)).*哪些已?经?查[完过]了?[^。]{{0,4}}哪些还?没有?[去查]{_END}"),
+        lambda speaker: speaker.roles,
+        lambda _said: reading(Intent.QUERY_MISSING, duty="inspection"),
+    ),
+    ItsPoint(
+        phrase(f"^(?:我们?|咱们?|本)(?:小?组|支部)志愿服务(?:还?没有?(?:完成|参加|做)|不够|不达标)的{_END}"),
+        _in_office,
+        lambda said: reading(
+            Intent.QUERY_MISSING,
+            duty="volunteering",
+            branch=said.speaker.branch,
+            group=said.speaker.group if "组" in said.words else None,
+        ),
+    ),
     ItsPoint(
         phrase(f"(?:谁|哪些人|哪几个)还?欠着?课{_END}"),
         _in_office,

@@ -4,7 +4,7 @@ from bot.language.exactly.gists import GIST
 from bot.language.exactly.left_over import left_over
 from bot.language.intents import Reading
 from bot.language.marking.days import Tense
-from bot.language.marking.marks import DAY, NAME, PART, PERIOD, TIME
+from bot.language.marking.marks import DAY, EVENT, NAME, PART, PERIOD, TIME
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
 from bot.language.slots.deciding import WAS_TOLD_THEN
@@ -20,7 +20,9 @@ def of_a_plan(said: Said, plan: Reading) -> Reading:
     lecturer = parts_played(said.aside()).roles.get("lecturer")
     who = _HE_LECTURES.search(said.text)
     lecturer = lecturer or (said.marks.value(who[1]).person if who else None)
-    lecturer = lecturer or (said.speaker if _I_LECTURE.search(said.words) else None)
+    lecturer = lecturer or (
+        said.speaker if _I_LECTURE.search(said.words) or said.has(_THEN_I_LECTURE) else None
+    )
     slots = {
         name: value for name, value in plan.slots.items() if name != "place" or not _AS_ALWAYS.search(value)
     }
@@ -45,6 +47,7 @@ def of_a_plan(said: Said, plan: Reading) -> Reading:
 
 _ASKED_OF_ALL = phrase("[请让叫](?:大家|各位|同志们)")
 _I_LECTURE = phrase("(?<![跟和听给])我(?:自己|亲自|来)*主?讲(?![啊一两几])")
+_THEN_I_LECTURE = phrase(f"(?<![跟和听给])我(?:{DAY}|{PART}|{TIME})+(?:来|主)*讲{EVENT}")
 _HE_LECTURES = phrase(f"(?<![跟和听给])({NAME})(?:同志)?来?讲(?=$|[，。 ])")
 _AS_ALWAYS = phrase("老地方|原来的?地方|地[点方](?:都|也)?(?:不变|照旧|[同跟和]上[周次回])")
 _SAME_HOUR = phrase("老时间|时间[、和]?(?:地[点方])?(?:都|也)?(?:不变|照旧|[同跟和]上[周次回])")

@@ -1,16 +1,18 @@
 """党课跟主题党日一起搞，我来讲: what is said once of several plans, or of several reminders, and holds for each."""
 
 from collections.abc import Callable, Sequence
+from dataclasses import replace
 
 from bot.domain.activity import Event
-from bot.language.intents import Intent, Reading
+from bot.language.intents import Intent, Reading, Understanding
 from bot.language.marking.marks import EVENT, NAME
-from bot.language.marking.said import Said
+from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
 from bot.language.slots.apart import each
 
 MOST = 4
 _AS_ONE = phrase("一[起块并]|合并|合在")
+_IN_A_ROW = phrase("接着|连着|随后")
 
 
 def for_each(
@@ -18,6 +20,9 @@ def for_each(
 ) -> tuple[Reading, ...]:
     """Of what each would have alone: who lectures is said of the lecture, a term of all who are reminded."""
     shared = _time_and_place(several) if _AS_ONE.search(said.words) else {}
+    rooms = {one.slots["place"] for one in several if "place" in one.slots}
+    if len(rooms) == 1 and _IN_A_ROW.search(said.words) and _time_and_place(several):
+        shared.setdefault("place", rooms.pop())
     found = []
     for one in several:
         lecture = one.slots.get("event") == Event.PARTY_LECTURE
@@ -25,6 +30,20 @@ def for_each(
         more = {name: value for name, value in narrowed(said, one).slots.items() if name in kept}
         found.append(Reading(one.intent, {**shared, **one.slots, **more}))
     return tuple(found)
+
+
+_LECTURES = phrase(f"(?<![跟和听给是])(?:(?P<he>{NAME})|我)(?:自己|亲自|来)*主?讲(?P<it>{EVENT})")
+
+
+def with_its_lecturer(said: Said, read: Understanding) -> Understanding:
+    """今天支委会全到，下周一我讲党课: of the one lecture, which is planned."""
+    lectures = [one for one in read.readings if one.slots.get("event") == Event.PARTY_LECTURE]
+    found = _LECTURES.search(said.text) if [one.intent for one in lectures] == [Intent.PLAN_MEETING] else None
+    if found is None or said.marks.value(found["it"]).event is not Event.PARTY_LECTURE:
+        return read
+    who = said.marks.value(found["he"]).person if found["he"] else said.speaker
+    plan = reading(Intent.PLAN_MEETING, **{"lecturer": who and who.name, **lectures[0].slots})
+    return replace(read, readings=tuple(plan if one is lectures[0] else one for one in read.readings))
 
 
 def _time_and_place(plans: Sequence[Reading]) -> dict[str, str]:

@@ -7,7 +7,7 @@ from typing import Any
 
 from bot.language.marking import times
 from bot.language.marking.days import LAST, WEEKDAYS, Counted, Day, DaySpan
-from bot.language.marking.marks import DAY, EVENT, NAME, MarkKind, Marks
+from bot.language.marking.marks import DAY, EVENT, NAME, PERIOD, MarkKind, Marks
 from bot.language.marking.numbers import small
 from bot.language.phrase import phrase
 
@@ -97,9 +97,21 @@ def mark_dates(text: str, marks: Marks) -> str:
         return marked
     marked = _TWO_DAYS.sub(lambda found: _merge(found, marks), marked)
     marked = _THAT_DAY.sub(lambda found: _as_named(found, marks), marked) if "当天" in text else marked
+    marked = _ITS_WEEK_FIRST.sub(lambda found: _of_that_week(found, marks), marked)
     marked = _HELD_INSTEAD.sub(lambda found: _of_that_month(found, marks), marked)
     marked = _SIDE_BY_SIDE.sub(lambda found: _of_that_month(found, marks), marked)
     return _ITS_EVE.sub(lambda found: _beside(found, marks), marked)
+
+
+_ITS_WEEK_FIRST = phrase(f"^({PERIOD})([^{DAY[1:-1]}。]+，是?)({DAY})(?=$|[，。])")
+
+
+def _of_that_week(found: re.Match[str], marks: Marks) -> str:
+    """上周跟刘洋谈过心了，周三"""
+    week, day = marks.value(found[1]), marks.value(found[3])
+    if week.unit != "week" or not week.shift or day != Day(weekday=day.weekday):
+        return found[0]
+    return found[1] + found[2] + marks.put(MarkKind.DAY, replace(day, week=week.shift), marks.plain(found[3]))
 
 
 def _as_named(found: re.Match[str], marks: Marks) -> str:

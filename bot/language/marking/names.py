@@ -15,7 +15,7 @@ from bot.language.text.surnames import COMPOUND_SURNAMES, SURNAMES
 
 _NOT_A_NAME = {
     "周": "上下本这两每一几单双", "于": "由关对等位处终至利", "万": "千百十几", "时": "到按准及随同小", "党": "入建爱全",
-    "应": "相", "和": "总", "向": "方", "任": "责", "成": "完", "方": "地对双官", "金": "资奖", "田": "农",
+    "应": "相", "和": "总", "向": "方", "任": "责前现历卸", "成": "完", "方": "地对双官", "金": "资奖", "田": "农",
 }  # fmt: skip
 """Characters that stand before a name's first character in ordinary words: 上周到 is no 周到."""
 

@@ -47,6 +47,7 @@ _WORDS_OF_ANYTHING = frozenset(
         "档案",
         "公开",
         "评议",
+        "规范",
     }
 )
 """Too common to name an indicator by themselves."""

@@ -37,6 +37,7 @@ from bot.language.slots.item_matters import belonging, item_matter, names_an_obj
 from bot.language.slots.leave_counted import each_by_its_date
 from bot.language.slots.leave_days import is_one_stretch
 from bot.language.slots.leave_story import without_the_days_of_its_reason
+from bot.language.slots.one_heading import under_one_heading
 from bot.language.slots.pauses import with_pauses
 from bot.language.slots.persons import his_own_study
 from bot.language.slots.plainly_told import plainly_told
@@ -333,6 +334,8 @@ def fillings(said: Said, intent: Intent) -> Iterator[list[Reading]]:
     held = held or (_STUDIED_THEN.match(said.text) if intent is Intent.LOG_STUDY else None)
     if (held is not None and held[1] not in likeliest.text) or said.has(HELD_WITH_IT):
         likeliest, other = said, None
+    if likeliest is not said and intent is Intent.LOG_MEETING and _loses_one_of_a_row(said, likeliest):
+        likeliest, other = said, None
     if likeliest is not said:
         del said.questions[asked_before:]
         found = list(FILLS[intent](likeliest))
@@ -342,6 +345,11 @@ def fillings(said: Said, intent: Intent) -> Iterator[list[Reading]]:
         otherwise = list(FILLS[intent](aside))
         if not aside.questions:
             yield otherwise
+
+
+def _loses_one_of_a_row(said: Said, sifted: Said) -> bool:
+    """开了组织生活会并进行了民主评议"""
+    return len(under_one_heading(said)) > len(set(sifted.values(EVENT))) > 0
 
 
 def prepared(said: Said, intent: Intent) -> Said:

@@ -98,6 +98,7 @@ def brought(said: Said, link: str = "", title: str = "") -> Reading:
     return reading(Intent.ATTACH, what="material", url=link or None, topic=title or None, **_which(said))
 
 
+WEDNESDAY = 2
 FAR = timedelta(days=14)
 """11号的材料, said on the 17th, is not of next month."""
 
@@ -108,6 +109,7 @@ def _which(said: Said) -> dict[str, object]:
     event = said.event()
     ahead, last = said.glance(Tense.FUTURE), said.glance(Tense.PAST)
     has_been = ahead is not None and last is not None and ahead - said.today > FAR >= said.today - last
+    has_been = has_been or ("周五学的" in said.words and said.today.weekday() < WEDNESDAY)
     return {
         "event": said.event_code(),
         "date": said.session_day(event, Tense.PAST if has_been else Tense.FUTURE),

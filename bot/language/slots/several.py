@@ -39,7 +39,7 @@ class Gathering:
 
 def sessions(said: Said) -> list[Gathering]:
     """One session for each event, or for each group of one event; the words after a mention belong to it."""
-    said = _with_each_group(said)
+    said = _with_each_group(_with_the_same_people(_each_on_its_day(said)))
     said = _without_mere_study(_without_count_of_groups(_without_next_body(said)))
     said = _without_heading(with_a_pause_before_each(said))
     mentions = [said.marks.value(found[0]) for found in re.finditer(EVENT, said.text)]
@@ -142,6 +142,31 @@ def _met_together(said: Said) -> bool:
 
 _THE_FIRST_OF_TWO = phrase(f"(第{NUMBER})[、和](?=第{NUMBER}党?小?组)")
 _BOTH_GROUPS = phrase(f"^((?:{DAY}|{PART})*)({NUMBER})个党?小?组的?(?={EVENT}?都(?:召?开|搞))")
+
+
+_EACH_ON_ITS_DAY = phrase(
+    f"({NUMBER}党?小?组{DAY}{PART}?)[、，和 ]({NUMBER}党?小?组{DAY}{PART}?)(?:分别|都)?召?开[了的]({EVENT})"
+)
+_THE_SAME_PEOPLE = phrase(
+    f"(?P<first>{EVENT})[^，。；]*[，。； ](?P<roll>[^{EVENT[1:-1]}]+?)[，。； ][^，。；]*(?P<second>{EVENT})[^，。； ]*[， ]"
+    "(?P<same>(?:到会|出席|参加)?(?:人员|情况|人)(?:也是?|都)?(?:同上|一样|相同|不变))。?$"
+)
+
+
+def _each_on_its_day(said: Said) -> Said:
+    """一组周一、二组周二开了小组会"""
+    text = _EACH_ON_ITS_DAY.sub(r"\1开的\3，\2开的", said.text)
+    return said if text == said.text else said.part(text)
+
+
+def _with_the_same_people(said: Said) -> Said:
+    """…孙涛请假，下午上了党课，人员同上: of two meetings that the whole branch attends."""
+    found = _THE_SAME_PEOPLE.search(said.text) if len(re.findall(EVENT, said.text)) == BOTH else None
+    events = {said.marks.value(found[one]).event for one in ("first", "second")} if found else set()
+    if found is None or events & {Event.COMMITTEE_MEETING, Event.GROUP_MEETING, None}:
+        return said
+    roll = "，".join(one.rstrip("，。； ") for one in _CLAUSE.findall(found["roll"]) if has_a_roll(one))
+    return said.part(said.text[: found.start("same")] + roll + said.text[found.end() :]) if roll else said
 
 
 def _with_each_group(said: Said) -> Said:

@@ -1,0 +1,171 @@
+"""今天开了支委会，全到，这个月还差什么: the words that tell of a deed, and those that ask something [decision 135]."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from typing import NamedTuple
+
+from bot.domain.activity import EVENT_NAMES, Event
+from bot.language.intents import Intent, Reading
+from bot.language.marking import mood
+from bot.language.marking.marks import BRANCH, EVENT, ITEM
+from bot.language.marking.said import Said
+from bot.language.marking.turns import TAKES_BACK
+from bot.language.phrase import phrase
+from bot.language.pruning.background import stands_alone
+from bot.language.weighed.dictation import with_its_pauses
+
+SHORTEST, LONGEST = 10, 120
+
+_CLAUSE = phrase("[^，。；？！ \n]+[，。；？！ \n]*")
+_JOINT = phrase("(?:另外?|还有件事|顺[便带道]|再问一?[下句]|此外|对了|然后)，?")
+_LEADS_IN = phrase(f"(?:{_JOINT.pattern}|请问|请教一?下|我?想?问一?[下句声]|我想(?:知道|了解一?下)|[，：])*")
+_WISH = phrase(
+    "(?:[帮给替]我|顺[便手]|麻烦你?|^请?)(?:[查看算列](?:一?下|[查看算列询])|[写拟起整]草?理?一?[个篇份下]|生成|导)|导出|告知|发给?我|发一份"
+    "|(?:给我|跟我)(?:说说|讲讲|列列|看看|一份)|告诉我"
+)
+_ASKS_FOR_NOTHING = phrase(
+    "(?:[对是行好成]吧|对不对|是不是|没错吧|行不行?|[行好]吗|可以[吗不吧]|你说[^，。]{0,6}|[^，。]{0,4}有(?:什么|啥)(?:办法|法子?)|谁让.*|听[懂明].*|收到.*"
+    "|(?:你看)?[能可][^，。]{0,5}[记登报请批签][^，。]{0,3}[吗不么])[啊呀呢。？！ ]*$"
+)
+_ONLY_SOUNDS_SO = "那个?啥[，。 ]|没得?[哪啥谁]|不知道|不晓得|[了到][^，。]{0,2}几(?:分钟|句|个字)|为什么[能行好活]|(啥|什么)时候.{1,2}\\1时候"
+_IS_NOT_PUT_TO_US = "[他她]问|问[书他她了]|查了|^有?哪[几些]个?[？。]*$|[让叫喊]我|大家|要不要去"
+_TELLS_ALL_THE_SAME = "不是[^，。]*[吗嘛]|没问题[^吗？]*$|(?<![够算])了吧[^？]*$"
+_IS_NO_QUESTION = phrase(f"{_ONLY_SOUNDS_SO}|{_IS_NOT_PUT_TO_US}|{_TELLS_ALL_THE_SAME}")
+_IS_RECALLED = phrase(
+    "请[了过][^，。]{0,3}假|请假了|(?:[登记报录批签]|提交|登记|申请)[了过]|已经?(?:登记|报|提交|申请|请)|不是|明明|错了|今年|一共|总共|累计"
+)
+_WHY = phrase(
+    "算不算|算[^，。]{0,6}[吗不么]|[要用][^，。]{0,5}(?:登记?|记|请假)|查不到|理由|原因|为[啥什何]|怎么回事|咋回事|[怎咋]么?[还没不又]|真的|谁[报登记说]的|^[我都已经 ]*(?:登记?|[录记报批]|通知|同意)[上进去到过了]*(?:吗|没|吧)"
+)
+_WANTS_TO_KNOW = phrase(
+    "(?=.{5}).*(?:[吗呢？]|(?:多少|多久|多长|[哪几谁]|(?:啥|什么)时候)[^，。]{0,3})[。？]?$"
+)
+_OF_THE_ENTRY = phrase(
+    "[记登报签录请批][上好到了]|收到|[行好][吗不]|可以|哪[有能敢来]|谁[让叫知]|[不没].{0,6}吗"
+)
+_IS_THE_TOPIC = phrase(
+    ".{0,5}(?:讨论|研究|围绕|商量|分析|交流|部署|强调|[议谈讲说聊]了(?![吗没])|[主议]题[是：为“]|题目[是：为叫“]|[讲学]的是|学习?了)|[“《]|如何|怎样|为什么要|看看"
+)
+_TELLS = phrase("[了过完假到齐好改开定记报批退]|参加|同意|取消|问题|发现|申请")
+_IN_SO_MANY_WORDS = {
+    Intent.NOTIFY: phrase("^(?!.*(?:不用|[催醒知]过)).{0,7}(?:转告|通知|提醒|催|[跟和].{2,5}说一?声)"),
+    Intent.OBJECT_ITEM: phrase("异议|复核"),
+    Intent.LEAVE: phrase("请[^，。]{0,3}假|请一?下"),
+    Intent.LOG_TALK: phrase("^(?!.*找我)"),
+    Intent.PLAN_MEETING: phrase("[点:]|预告|[安排定]"),
+    Intent.ADD_FINDING: phrase("问题|[记录]上|记一?[下个]|录入|发现|查出"),
+}
+_THEY = phrase("[他她]们(?:支部)?")
+_OF_POINTS = phrase("(?<!扣)[几得]分|(?<!扣)多少分")
+_OF_MANY = phrase("全院|各|哪些|哪[几个]|还有|[我咱]|排名|导|待办")
+_HE = phrase("(?<![其吉])[他她](?![们俩家人])")
+_NAMES_ITS_OWN = phrase(
+    f"{EVENT}|{ITEM}|谈[心话]|志愿|假|学时|补学|党费|整改|延期|验收|销号|退回|得分|[星排]|[差缺欠](?:什么|啥|哪)"
+)
+_OF_ITS_WAY, _OF_OTHERS = (
+    phrase("谁.{0,2}(?:验收|批)|到期|期限|得分|扣"),
+    phrase(f"{ITEM}|号|还有|哪些|几[个条]|剩|其[他余]|[那另]"),
+)
+_THE_NEXT_ONE = phrase("下一?[次回][^，。学]*$")
+_THIS = phrase("^这[个次条种样回]?的?(?:会(?![扣不算])|问题)?")
+
+
+class Halves(NamedTuple):
+    """`is_set_off`: by a word like 另外, so that the question is no part of the other's own words."""
+
+    told: str
+    asked: str
+    is_set_off: bool
+
+    @property
+    def plainly_asks(self) -> bool:
+        """Of something else than whether it has been taken down."""
+        return _WANTS_TO_KNOW.search(self.asked) is not None and not _OF_THE_ENTRY.search(self.asked)
+
+    def may_mean(self, deed: Reading) -> bool:
+        """下周休年假 and 下午开支委会 may be no more than the occasion of his question."""
+        own = _IN_SO_MANY_WORDS.get(deed.intent)
+        return own is None or own.search(self.told) is not None
+
+    @property
+    def only_recalls(self) -> bool:
+        """我请过假了，还要补吗; 7号申请延期，什么理由: he takes it for known."""
+        only_names_it = _TELLS.search(self.told) is None
+        return only_names_it or any((_IS_RECALLED.search(self.told), _WHY.search(self.asked)))
+
+
+def halves(said: Said) -> Iterator[Halves]:
+    """The question with what leads up to it, then without."""
+    if not SHORTEST <= len(said.words) <= LONGEST or said.has(TAKES_BACK) or mood.forwarded(said.words):
+        return
+    if "问题：" in said.words and not _JOINT.search(said.words):
+        return  # whatever follows is part of it
+    clauses = _CLAUSE.findall(said.marks.plain(with_its_pauses(said).text))
+    asking = [at for at, one in enumerate(clauses) if _asks(one)]
+    if not asking or len(asking) > 2 or asking[-1] - asking[0] > 1:
+        return
+    for first in dict.fromkeys((_its_beginning(clauses, asking[0]), asking[0])):
+        asked = "".join(clauses[first : asking[-1] + 1])
+        told = _without_a_joint("".join(clauses[:first]) + "".join(clauses[asking[-1] + 1 :]))
+        if told and not mood.supposes(told) and not _IS_THE_TOPIC.match(asked):
+            is_set_off = _JOINT.match(asked) is not None
+            yield Halves(told, _LEADS_IN.sub("", asked, 1).rstrip("，。； \n"), is_set_off)
+
+
+def _asks(clause: str) -> bool:
+    is_one = (mood.asks(clause) and _IS_NO_QUESTION.search(clause) is None) or _WISH.search(
+        clause
+    ) is not None
+    return is_one and not _ASKS_FOR_NOTHING.match(clause)
+
+
+def _its_beginning(clauses: Sequence[str], at: int) -> int:
+    """…。要是不批，怎么办"""
+    before = clauses[at - 1] if at > 1 else ""
+    begins = before.endswith("，") and (
+        _JOINT.match(before) or mood.supposes(before) or clauses[at - 2].endswith(("。", "；"))
+    )
+    return at - 1 if begins else at
+
+
+def _without_a_joint(words: str) -> str:
+    return _LEADS_IN.sub("", words, 1).strip("，。； \n")
+
+
+def in_full(asked: Said, told: Said, deed: Reading) -> list[str]:
+    """With whom and what he has told of, where it leans on that; else, and then, without."""
+    names = {one.name for one in told.known() if one != told.speaker}
+    words = _HE.sub(names.pop(), asked.words, 1) if len(names) == 1 else asked.words
+    if told.speaker.roles and asked.first(BRANCH) is None and (asked.has(_THEY) or asked.has(_OF_POINTS)):
+        return _of_that_branch(asked, told)
+    leans = (not stands_alone(asked.words) or _THE_NEXT_ONE.match(asked.words) is not None) and not asked.has(
+        _NAMES_ITS_OWN
+    )
+    is_of_it = "item" in deed.slots and asked.has(_OF_ITS_WAY) and not asked.has(_OF_OTHERS)
+    subject = its_subject(deed) if leans or is_of_it else ""
+    if subject and deed.intent is Intent.CANCEL_MEETING and "扣" in words:
+        return [f"不开{subject}扣几分"]
+    return [subject + _THIS.sub("", words), words] if subject else [words]
+
+
+def _of_that_branch(asked: Said, told: Said) -> list[str]:
+    """他们现在几分, of who looks after several; nothing where he has not named one."""
+    branch = told.branch_name(default=False)
+    if asked.has(_OF_MANY):
+        return [asked.words]
+    return [branch + _THEY.sub("", asked.words)] if branch and len(set(told.values(BRANCH))) == 1 else []
+
+
+def its_subject(deed: Reading) -> str:
+    """What it is called in a question; empty where it has no name."""
+    item = deed.slots.get("item")
+    number = item.get("number") if isinstance(item, dict) else item
+    if number:
+        return f"{number}号{'整改延期' * (deed.intent is Intent.EXTEND_ITEM)}"
+    event = EVENT_NAMES[Event(deed.slots["event"])] if "event" in deed.slots else ""
+    return event or _CALLED.get(deed.slots.get("activity", deed.intent), "")
+
+
+_CALLED: Mapping[str, str] = {
+    Intent.LEAVE: "请假", Intent.MAKE_UP: "补学", Intent.LOG_STUDY: "自学", Intent.LOG_TALK: "谈心谈话", Intent.LOG_DUES: "党费",
+    Intent.ADD_FINDING: "检查问题", "volunteering": "志愿服务", "training": "培训", "paired_building": "结对共建",
+}  # fmt: skip
