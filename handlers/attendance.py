@@ -1,25 +1,27 @@
 """签到: a member says he is there [talk 21]."""
 
 from collections.abc import Iterable, Iterator, Sequence
-from datetime import date, timedelta
+from datetime import date, datetime, time, timedelta
 
 from bot import wording
 from bot.affairs import attendance
 from bot.affairs.attendance import SignedIn
 from bot.affairs.study import is_study_day
-from bot.affairs.today import held_for, hours, is_for, on_now, to_attend
+from bot.affairs.today import began_last_time, held_for, hours, is_for, on_now, to_attend
 from bot.chat import Reply
 from bot.conversation.router import Message, Proposal, Question, Router
 from bot.conversation.slots import day_of, event_of
-from bot.domain.activity import EVENT_NAMES, Activity, Event, State
+from bot.domain.activity import EVENT_NAMES, THERE, Activity, Event, State
 from bot.domain.people import Person
 from bot.domain.refusal import NothingToCheckIn
 from bot.language.intents import Choice, Intent
+from bot.language.marking.cues import Cue
 from bot.store.work import Work
 
 routes = Router()
 
 SOON, LATELY = timedelta(days=14), timedelta(days=3)
+HOURS_AWAY = timedelta(hours=3)
 
 
 @routes.on(Intent.CHECK_IN, title="签到", examples=("签到", "我参加了今天的党课"))
@@ -30,6 +32,8 @@ def check_in(message: Message, work: Work) -> Reply | Proposal | Question:
         )
     if "names" in message.slots:
         return _several(message, work)
+    if (card := _at_an_odd_hour(message, work)) is not None:
+        return card
     unnamed = not {"event", "date"} & set(message.slots)
     now = to_attend(work, message.house, message.sender, message.at) if unnamed else []
     if len({one.event for one in now}) > 1:
@@ -56,6 +60,28 @@ def check_in(message: Message, work: Work) -> Reply | Proposal | Question:
     )
     done = _checked_in(message, arrival.session)
     return Reply(f"{done}当天的请假已撤回。", aside=done) if arrival.leave_gone else Reply(done)
+
+
+def _at_an_odd_hour(message: Message, work: Work) -> Proposal | None:
+    """到了, 打卡, hours away from when his branch studies, may be of his day's work. 签到 is taken at its word."""
+    if message.confirmed or message.answers or message.tap or not message.says(Cue.ONLY_ARRIVES):
+        return None
+    now = on_now(work, message.house, message.sender, message.at)
+    if [(one.event, bool(one.starts_at)) for one in now] != [(Event.FRIDAY_STUDY, False)]:
+        return None
+    usually = began_last_time(work, message.sender.branch, message.today)
+    begins = datetime.combine(message.today, time.fromisoformat(usually or "00:00"), message.at.tzinfo)
+    if not usually or abs(begins - message.at) < HOURS_AWAY or _others_have_just_come(message, work, now[0]):
+        return None
+    remark = f"上一次是{usually}开始的。不是到了学习现场的，请取消。"
+    return Proposal(
+        "签到", (("内容", wording.what_and_when(now[0])),), message.slots, remark, correctable=False
+    )
+
+
+def _others_have_just_come(message: Message, work: Work, session: Activity) -> bool:
+    marks = work.records.attendance(session.id) if session.id else []
+    return any(one.presence in THERE and one.at and message.at - one.at < HOURS_AWAY for one in marks)
 
 
 def _later_today(message: Message, work: Work) -> Activity | None:

@@ -7,7 +7,7 @@ from bot import wording
 from bot.affairs import plans
 from bot.affairs.materials import address, quoted
 from bot.affairs.study import is_study_day
-from bot.affairs.today import is_for
+from bot.affairs.today import began_last_time, is_for
 from bot.chat import Reply
 from bot.conversation import whom
 from bot.conversation.router import Message, Router
@@ -137,11 +137,8 @@ def _began_last_time(message: Message, work: Work, held: Sequence[Activity]) -> 
         Event.FRIDAY_STUDY,
     ):
         return ""
-    lately = work.records.find(
-        message.sender.branch, message.today - SOON, message.today, event=Event.FRIDAY_STUDY
-    )
-    began = [one.starts_at for one in lately if one.starts_at and one.present is not None]
-    return f"上一次周五学习是{began[-1]}开始的。" if began else ""
+    began = began_last_time(work, message.sender.branch, message.today)
+    return f"上一次周五学习是{began}开始的。" if began else ""
 
 
 def _ask_him(message: Message) -> str:

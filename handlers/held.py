@@ -8,6 +8,7 @@ from datetime import date, timedelta
 from bot import wording
 from bot.affairs import at_stake, attendance, duties, lacking, registers
 from bot.affairs.standings import is_still_to_be_rated, year_of
+from bot.affairs.study import is_study_day
 from bot.chat import Reply
 from bot.conversation import whom
 from bot.conversation.router import Message, Router
@@ -75,6 +76,9 @@ def _held(message: Message, work: Work) -> Reply:
     found = found[-1:] if event and period is None and message.says(Cue.THE_LAST_ONE) else found
     when = wording.stretch(first, last) if period else "最近"
     announced = work.records.on_day(branch, first, event) if first == last and not found else []
+    if first == last >= today and event is Event.FRIDAY_STUDY and not found and not announced:
+        is_held = is_study_day(work, message.house.calendar, branch, first)
+        announced = [Activity(branch, event, first, state=State.PLANNED)] * is_held
     if announced:
         return Reply(_only_announced(message, announced))
     if not found:

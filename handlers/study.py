@@ -15,7 +15,7 @@ from bot.domain.activity import COUNTED, Activity, Event, Presence
 from bot.domain.measures.study_hours import credit
 from bot.domain.people import Person
 from bot.domain.refusal import NotAllowed, NotFound
-from bot.language.intents import Intent
+from bot.language.intents import Choice, Intent
 from bot.language.marking.cues import Cue
 from bot.language.slots.home_study import what_was_studied
 from bot.store.work import Work
@@ -34,6 +34,9 @@ def log_study(message: Message, work: Work) -> Reply | Question:
         return _own_make_up(replace(message, slots={**message.slots, "date": missed.isoformat()}), work)
     instead = _make_room(message, work)
     minutes, topic = message.slots.get("minutes"), what_was_studied(message.slots.get("topic", ""))
+    if _is_on_leave_today(message, work, on):
+        choices = (Choice("自己学的", {"alone": True}), Choice("去参加了", {"alone": False}))
+        return Question("今天的学习您请了假。请问是自己学的，还是参加了？", choices)
     alone = bool(message.slots.get("alone"))
     if not instead and _was_told_before(message, work, on, minutes, topic):
         return Reply(
@@ -162,6 +165,17 @@ def _was_on_leave(message: Message, work: Work, on: date) -> bool:
         return False
     marks = work.records.attended(message.sender.account, on, on)
     return any(one.event is Event.FRIDAY_STUDY and mark.presence is Presence.ON_LEAVE for one, mark in marks)
+
+
+def _is_on_leave_today(message: Message, work: Work, on: date) -> bool:
+    """今天学了1小时 does not say that he came after all."""
+    is_open = on == message.today and "minutes" in message.slots and "alone" not in message.slots
+    if not is_open or message.confirmed or INSTEAD in message.slots or message.says(Cue.TOOK_PART):
+        return False
+    if message.says(Cue.WITH_OTHERS):
+        return False
+    his = leave.standing(work, message.sender, on, on) if message.house.calendar.is_study_friday(on) else []
+    return any(leave.concerns(one, Event.FRIDAY_STUDY, on) for one in his)
 
 
 def _only_one_owed(message: Message, work: Work, on: date) -> date | None:

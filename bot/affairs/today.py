@@ -46,6 +46,12 @@ def _is_behind_him(work: Work, meeting: Activity, person: Person, at: datetime) 
     return mark is not None and mark.at is not None and at - mark.at >= A_WHILE
 
 
+def began_last_time(work: Work, branch: str, today: date) -> str:
+    """The hour of its last study of the past fortnight; empty where none was logged with one."""
+    lately = work.records.find(branch, today - timedelta(weeks=2), today, event=Event.FRIDAY_STUDY)
+    return next((one.starts_at for one in reversed(lately) if one.starts_at and one.present is not None), "")
+
+
 def held_for(work: Work, person: Person, on: date, event: Event | None = None) -> list[Activity]:
     """What is written down of that day and meant for this person: another group's meeting is not."""
     return [one for one in work.records.on_day(person.branch, on, event) if is_for(work, one, person)]

@@ -22,6 +22,7 @@ from bot.language.exactly.procedure import (
     asks_how_it_stands,
     asks_to_see,
     asks_what_this_is,
+    asks_whether_granted,
     asks_whether_it_passed,
 )
 from bot.language.exactly.whose_problem import branches_named
@@ -163,6 +164,12 @@ def _how_it_stands(message: Message, said: Said, work: Work) -> Reading | None:
         named = by_number(said, open_ones(message, work)) if message.sender.roles else []
         waiting = before_him(message, work, decisions.of(work, message.sender, message.today))
         numbers = [case.item.number for case in named or (one.case for one in waiting)]
+    elif asks_whether_granted(said) and (shown := shown_numbers(message, work)):
+        numbers = [
+            case.item.number
+            for case in handed_in(message, work)
+            if case.request and case.item.number in shown
+        ]
     elif asks_whether_it_passed(said.words):
         numbers = [case.item.number for case in handed_in(message, work)]
     if not numbers:

@@ -15,7 +15,7 @@ from bot.domain.activity import Event, Presence, Talk
 from bot.domain.refusal import RecordedSince
 from bot.language.cards.card_changes import with_changes
 from bot.language.context.beside_the_subject import names_himself
-from bot.language.context.just_after import begins_with_a_colleague, tells_when_he_did_it
+from bot.language.context.just_after import begins_with_a_colleague, tells_of_that_study, tells_when_he_did_it
 from bot.language.context.of_another_record import is_of_another
 from bot.language.context.plainly import CLAUSE
 from bot.language.context.referring import is_a_rate, names_no_time
@@ -28,6 +28,7 @@ from bot.language.marking.said import Said
 from bot.language.marking.said import reading as said_of
 from bot.language.slots.changes import without_old_values
 from bot.language.slots.fills import OF_ITEMS
+from bot.language.slots.near_it import near
 from bot.language.understand import Reader
 from bot.language.weighed.sequels import Sequel
 from bot.store.entry import OwnRecord
@@ -79,7 +80,7 @@ def of_the_last_deed(
     if said.says(Cue.STUDIED_ALONE) and own.mark is not None:
         return None  # it is not of the session at which he has signed in since
     if more and not unclear:
-        return _more_of_it(before, reading, in_truth=said.says(Cue.IN_TRUTH))
+        return _more_of_it(before, reading, said)
     if before.intent is Intent.MAKE_UP and tells_when_he_did_it(said):
         return Understanding((said_of(Intent.OTHER, what="sequel", kind=Sequel.STANDS.value),))
     settled = reader.settle(message.text, message.sender, message.at, _as_if_asked(before, said))
@@ -169,20 +170,28 @@ def _talked_on(talks: Sequence[Talk], said: Said) -> Reading | None:
     """记错了，是今天谈的，不是昨天: the same talks on another day."""
     day = said.part(without_old_values(said.text)).glance(Tense.PAST)
     of_another = said.event() or said.first(NAME) or said.says(Cue.NOT_OF_A_TALK)
-    if not said.says(Cue.PUTS_RIGHT) or of_another or day in (None, talks[0].on):
+    if not said.says(Cue.PUTS_RIGHT) or of_another or day is None or day == talks[0].on:
         return None
     if len(said.words) > ONLY_A_DAY and not said.says(Cue.OF_A_TALK):
         return None
     names = [name for talk in talks for name in talk.partners]
     if is_of_another(said, said_of(Intent.LOG_TALK, date=talks[0].on), said.today):
         return None
-    return said_of(Intent.LOG_TALK, date=day, names=names, **{INSTEAD: True})
+    return said_of(Intent.LOG_TALK, date=near(said, day, talks[0].on), names=names, **{INSTEAD: True})
 
 
-def _more_of_it(before: Reading, reading: Reading, *, in_truth: bool) -> Understanding | None:
+def _more_of_it(before: Reading, reading: Reading, said: Said) -> Understanding | None:
     """学的是民法典, of the study that was logged without saying what, or 其实学了两小时: no other one of today."""
+    in_truth, of_it = said.says(Cue.IN_TRUTH), tells_of_that_study(said)
     new = {slot: reading.slots[slot] for slot in ("minutes", "topic") if slot in reading.slots}
-    if before.intent not in STUDIES or not new or (set(new) & set(before.slots) and not in_truth):
+    adds = set(new) - set(before.slots) and all(
+        before.slots.get(slot, one) == one for slot, one in new.items()
+    )
+    if (
+        before.intent not in STUDIES
+        or not new
+        or not (in_truth or (adds and (of_it or set(new).isdisjoint(before.slots))))
+    ):
         return None
     return Understanding((Reading(before.intent, {**before.slots, **new, INSTEAD: True}),))
 

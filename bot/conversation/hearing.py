@@ -47,6 +47,7 @@ from bot.language.marking.problem_cues import ProblemCue
 from bot.language.marking.said import Said
 from bot.language.slots.changes import came
 from bot.language.slots.fault_sheet import may_be_a_sheet
+from bot.language.slots.whose_leave import is_himself
 from bot.language.text.commands import binding
 from bot.language.text.normalise import clean
 from bot.language.understand import Reader, alike
@@ -164,6 +165,7 @@ class Listener:
         if (
             may_call_back(text := clean(incoming.text))
             or may_sort(text)
+            or is_himself(text)
             or pronouns.may_have_one(text)
             or yes_first(text)
             or may_call_off(text)

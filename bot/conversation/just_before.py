@@ -139,7 +139,12 @@ def _day_of(own: OwnRecord) -> dict[Intent, date]:
 
 def of_the_same_deed(message: Message, said: Said, work: Work) -> Understanding | None:
     """赵磊也参加了, of a talk; 周日也去了, of a service; 学了一个半小时, of the branch's study."""
-    fits = (just_before.was_there_too, just_before.went_again, just_before.only_how_long_it_took)
+    fits = (
+        just_before.was_there_too,
+        just_before.went_again,
+        just_before.only_how_long_it_took,
+        just_before.adds_a_day,
+    )
     own = _just(message, work) if any(one(said) for one in fits) else None
     if own is None:
         return None
@@ -149,6 +154,10 @@ def of_the_same_deed(message: Message, said: Said, work: Work) -> Understanding 
     elif service is not None and just_before.went_again(said) and (day := said.glance(Tense.PAST)):
         kept = {"activity": service.kind.value, "topic": service.topic}
         told = reading(Intent.LOG_ACTIVITY, **kept, date=day, minutes=said.minutes())
+    elif Intent.LOG_STUDY in _day_of(own) and just_before.adds_a_day(said):
+        day = said.glance(Tense.PAST)
+        alone = (day is not None and said.calendar.is_study_friday(day)) or None
+        told = reading(Intent.LOG_STUDY, date=day, minutes=said.minutes(), alone=alone)
     elif own.activity and Intent.LOG_MEETING in _day_of(own) and just_before.only_how_long_it_took(said):
         told = reading(Intent.AMEND, record=own.activity.id, minutes=said.minutes())
     else:

@@ -29,7 +29,7 @@ from bot.language.intents import SHOWN_FIRST, WRITES, Intent, Reading
 from bot.language.marking.cues import Cue
 from bot.language.marking.marks import DAY
 from bot.language.marking.problem_cues import ProblemCue
-from bot.language.marking.said import Said
+from bot.language.marking.said import Said, reading
 from bot.language.pruning.disowned import is_given_up
 from bot.language.pruning.standing import turns_back
 from bot.language.slots import places
@@ -136,6 +136,8 @@ def _left_open(message: Message) -> Wavers | None:
     return None if decided is Decided.FULLY else Wavers.UNSURE
 
 
+_MORE_TIME = ("延期", "申请延期", "要延期", "延一下")
+"""These are no measures."""
 _THE_OTHER_WAY = {Intent.APPROVE: Intent.REFUSE, Intent.VERIFY_ITEM: Intent.RETURN_ITEM}
 
 
@@ -155,6 +157,13 @@ def as_it_is_meant(message: Message) -> Message:
         return replace(message, intent=Intent.QUERY_ITEMS, slots={"item": message.slots["item"]})
     if message.confirmed or message.tap is not None:
         return message
+    if (
+        message.intent is Intent.PLAN_ITEM
+        and message.slots.get("note") in _MORE_TIME
+        and "due_on" in message.slots
+    ):
+        asked = {"item": message.slots.get("item"), "until": message.slots["due_on"], SHOWN_FIRST: True}
+        return replace(message, intent=Intent.EXTEND_ITEM, slots=reading(Intent.EXTEND_ITEM, **asked).slots)
     if message.intent is Intent.REFUSE and message.alone and message.slots.get("what") == "extension":
         return _for_less_time(message)
     if message.intent not in _THE_OTHER_WAY:

@@ -1,6 +1,6 @@
 """撤销 alone is shown first where it would take more, or something else, than what was just done [decision 72]."""
 
-from datetime import date
+from datetime import date, timedelta
 
 from bot import wording
 from bot.conversation.in_a_group import last_was_done_elsewhere
@@ -16,6 +16,7 @@ from bot.store.entry import OwnRecord
 from bot.store.work import Work
 
 CARD_AND_RECEIPT = 2
+TWICE_WITHIN = timedelta(days=1)
 
 
 def to_be_shown(message: Message, entry: OwnRecord, work: Work) -> Proposal | None:
@@ -25,7 +26,9 @@ def to_be_shown(message: Message, entry: OwnRecord, work: Work) -> Proposal | No
         facts = (("现在", f"应到{meeting.due}人，实到{meeting.present}人"),)
         remark = "撤销的是整条记录，不只是刚才的改动。只想改回去的，请取消，再说正确的内容。"
         return Proposal(f"撤销{described(entry)}", facts, {}, remark, correctable=False)
-    if message.says(Cue.THE_CHANGE):
+    if message.says(Cue.SENT_TWICE) and not _has_a_twin(message, entry, work):
+        remark = "这一条只登记了一次，重复发的没有另记。撤了就没有了，要留着请取消。"
+    elif message.says(Cue.THE_CHANGE):
         remark = "撤销的是整条登记，改之前的不会恢复。只想改回去的，请取消，再说正确的内容。"
     elif done_since(message, work, entry.recorded_at):
         remark = "您最后办的那件事不能用“撤销”收回，这是在它之前的一条。不是要撤这条的，请取消。"
@@ -37,6 +40,11 @@ def to_be_shown(message: Message, entry: OwnRecord, work: Work) -> Proposal | No
         return None
     facts = (("登记于", wording.day(entry.recorded_at.date())),)
     return Proposal(f"撤销{described(entry)}", facts, {}, remark, correctable=False)
+
+
+def _has_a_twin(message: Message, entry: OwnRecord, work: Work) -> bool:
+    lately = work.own.lately(message.sender.account, entry.recorded_at - TWICE_WITHIN)
+    return sum(described(one) == described(entry) for one in lately) > 1
 
 
 def _has_told_something_since(message: Message, entry: OwnRecord, work: Work) -> bool:

@@ -257,7 +257,11 @@ def _which_leave(message: Message, understanding: Understanding, said: Said, wor
     reading, asked = understanding.readings[0], understanding.asked
     if reading.intent is not Intent.LEAVE or asked is None or {"event", "from"} & set(reading.slots):
         return understanding
-    if asked.name_into or asked.text.endswith(SAY_YES) or any(choice.readings for choice in asked.choices):
+    if (
+        asked.name_into
+        or asked.text.endswith(SAY_YES)
+        or any(one.readings or one.sentence for one in asked.choices)
+    ):
         return understanding  # whose it is, or whether it is meant, is asked: a session alone on a button would not say so
     on = date.fromisoformat(str(reading.slots["date"])) if "date" in reading.slots else None
     on = on or (message.today if of_this_day(said) else None)

@@ -4,6 +4,7 @@ from collections.abc import Callable
 
 from bot.conversation import (
     alarms,
+    as_before,
     coming_late,
     his_notice,
     his_plans,
@@ -119,6 +120,8 @@ TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     just_before.for_the_other_session,
     _however_read(just_before.on_that_day_then),
     just_before.on_the_same_day,
+    as_before.on_which_day,
+    as_before.for_which_of_them,
     _however_read(just_before.of_the_same_deed),
     _however_read(just_before.away_from_this_one),
     just_before.a_report_after_all,

@@ -5,6 +5,7 @@ plainly is not what the rules made of it, it takes their place. The card is show
 """
 
 from collections.abc import Iterator, Sequence
+from datetime import date
 from typing import Any
 
 from bot.language.cards import edits, roll
@@ -17,6 +18,7 @@ from bot.language.marking.marks import NUMBER
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.slots.changes import played_a_part
+from bot.language.slots.near_it import near
 from bot.language.slots.nudging import POST
 from bot.language.weighed.dictation import with_its_pauses
 from bot.language.weighed.weighing import shipped
@@ -80,9 +82,17 @@ def _edited(scene: Scene) -> Values:
         old, options = scene.shown.slots.get(slot), edits.values(scene, slot, now)
         if options and not isinstance(now.get(slot), list):
             value = _best([*options, Alternative(old, ([], []))], scene.rules.get(slot))
+            value = _as_it_leans(scene, value) if slot == "date" else value
             said |= {slot} if value != old else set()
             now = _set(now, slot, value) if value != now.get(slot) else now
     return _agreeing(scene, now, said)
+
+
+def _as_it_leans(scene: Scene, day: Any) -> Any:
+    """The same weekday or number that the rules have read, in the week or month of the card."""
+    shown, ruled = scene.shown.slots.get("date"), scene.rules.get("date")
+    leans = day and shown and str(near(scene.said, *map(date.fromisoformat, (day, shown)))) == ruled
+    return ruled if leans else day
 
 
 def _with_its_people(scene: Scene) -> Values:

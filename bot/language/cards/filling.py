@@ -27,6 +27,7 @@ from bot.language.slots.findings import fault_instead, severity_of
 from bot.language.slots.gathering import gathering, with_gathering
 from bot.language.slots.inspection import of_all_branches
 from bot.language.slots.leave_days import when
+from bot.language.slots.near_it import day_it_was
 from bot.language.slots.pledging import new_step
 from bot.language.slots.restating import (
     new_end,
@@ -73,7 +74,7 @@ def filled(said: Said, reading: Reading, wanted: Iterable[str] = ()) -> Reading:
         return Reading(reading.intent, changed_meeting(said, reading.slots, asked_for))
     if reading.intent is Intent.AMEND:
         if other := _ANOTHER_RECORD.search(what_is_new(said, reading.slots).text):
-            return Reading(reading.intent, {**reading.slots, **_PAST(said.part(other[0]), {})})
+            return Reading(reading.intent, {**reading.slots, **day_it_was(said.part(other[0]), {})})
         return Reading(reading.intent, changed_correction(said, reading.slots))
     said = said.with_departments() if _branch in _TAKES.get(reading.intent, ()) else said
     new = what_is_new(_with_items(said, reading), reading.slots)
@@ -360,18 +361,17 @@ def _until(said: Said, slots: Slots) -> Values:
     return _day("until")(said, {}) if slots.get("what") == "extension" else {}
 
 
-_PAST = _day("date", Tense.PAST)
 _TAKES: Mapping[Intent, tuple[Take, ...]] = {
     Intent.PLAN_MEETING: (_kind, _planned_for, _time, _place, _topic, _group, _lecturer),
     Intent.MOVE_MEETING: (_kind, _new_day, _time, _place, _topic, _lecturer),
     Intent.CANCEL_MEETING: (_kind, _day("date"), _group),
     Intent.LEAVE: (_days_off, _event, _reason),
-    Intent.LOG_STUDY: (_PAST, new_minutes, _topic),
-    Intent.MAKE_UP: (_PAST, _event, new_minutes, _topic),
-    Intent.LOG_TALK: (_PAST, new_names.people("names")),
-    Intent.LOG_ACTIVITY: (_PAST, new_minutes, new_names.who_took_part, _heads, _topic, _activity, new_step),
+    Intent.LOG_STUDY: (day_it_was, new_minutes, _topic),
+    Intent.MAKE_UP: (day_it_was, _event, new_minutes, _topic),
+    Intent.LOG_TALK: (day_it_was, new_names.people("names")),
+    Intent.LOG_ACTIVITY: (day_it_was, new_minutes, new_names.who_took_part, _heads, _topic, _activity, new_step),
     Intent.LOG_DUES: (_month, new_names.unpaid),
-    Intent.CHECK_IN: (_PAST, _event, new_names.who_is_there),
+    Intent.CHECK_IN: (day_it_was, _event, new_names.who_is_there),
     Intent.REVOKE: (_like_its_day, _event),
     Intent.APPROVE: (new_names.person, _whose_request, _until),
     Intent.REFUSE: (new_names.person, _whose_request),

@@ -40,7 +40,7 @@ from bot.language.marking.marks import NAME, NUMBER
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.slots.telling import asks_for_notice, is_of_that_plan, to_be_told, with_notice
-from bot.language.slots.whose_leave import is_himself
+from bot.language.slots.whose_leave import is_himself, is_rather_his_own
 from bot.language.text.normalise import clean
 
 _WHAT_STAYS = (still_wanted, only_these, one_fault, each_fault, one_more_fault, without_one)
@@ -102,9 +102,13 @@ class Settling:
         if places:
             each = (self._chosen(waiting.choices[place]) for place in places)
             return Settled(Settles.ANSWER, tuple(one.readings[0] for one in each))
+        if his_own := self._as_his_own(text):
+            return Settled(Settles.AMEND, (his_own,))
         if nods(text, waiting):
             return Settled(Settles.CONFIRM, waiting.readings)
         whole = self.marked(text).in_its_mood()
+        if waiting.name_into and waiting.readings[0].intent is Intent.LEAVE and is_himself(whole.words):
+            return self._meant(waiting.name_into.replace(BLANK, "我"))
         if is_for_an_outsider(whole):
             return Settled(Settles.ASIDE)
         if is_beside_the_card(self.marked(text), waiting):
@@ -155,6 +159,13 @@ class Settling:
             return with_changes(how, said, waiting)
         return self._answered(text, said) if how is Settles.ANSWER else Settled(how)
 
+    def _as_his_own(self, text: str) -> Reading | None:
+        card, *others = self.waiting.readings or (Reading(Intent.OTHER),)
+        is_a_colleagues = card.intent is Intent.LEAVE and "name" in card.slots and not self.waiting.question
+        if others or not is_a_colleagues or not is_rather_his_own(self.marked(text)):
+            return None
+        return Reading(card.intent, {slot: one for slot, one in card.slots.items() if slot != "name"})
+
     def _answered(self, text: str, said: Said) -> Settled:
         waiting = self.waiting
         if "branch" in wanted(waiting.question) and not waiting.choices and _A_NUMBER.fullmatch(said.text):
@@ -170,8 +181,6 @@ class Settling:
         if (
             waiting.name_into and waiting.readings[0].intent is Intent.LEAVE
         ):  # never his own for want of a name
-            if is_himself(said):
-                return self._meant(waiting.name_into.replace(BLANK, "我"))
             return Settled(
                 Settles.ANSWER, waiting.readings, Asked(waiting.question, name_into=waiting.name_into)
             )

@@ -76,3 +76,11 @@ def not_for_himself(said: Said) -> Person | None:
     """不是我，是刘洋: for whom it was meant."""
     others = [one for one in said.known() if one != said.speaker]
     return others[0] if others and _NOT_FOR_HIMSELF.fullmatch(said.text) else None
+
+
+_OF_THAT_STUDY = phrase("^(?:[学看读]的|内容)")
+
+
+def tells_of_that_study(said: Said) -> bool:
+    """学的是党章，1小时: its length may be said again."""
+    return said.has(_OF_THAT_STUDY)

@@ -43,6 +43,22 @@ def tells_of_one_more(said: Said) -> bool:
     return said.at.hour < _HOURS[later[1]] if later else said.has(_THAT_ONE_TOO) and said.first(PART) is None
 
 
+_IN_ANOTHER_PART = phrase(f"^(?!.*(?:{DAY}|{PERIOD}|刚))(?:[哦嗯，。 ]|对了|还有)*{PART}[又再还].*{LENGTH}")
+
+
+_ONE_THAT_IS_LACKING = phrase(f"(?:不对|[哦嗯，。 ]|对了)*(?:还有|还?漏了){DAY}的?{LENGTH}。?")
+
+
+def adds_a_day(said: Said) -> bool:
+    """不对，还有前天的半小时"""
+    return _ONE_THAT_IS_LACKING.fullmatch(said.text) is not None
+
+
+def goes_on_with_that_day(said: Said) -> bool:
+    """下午又学了40分钟, whether or not today has had an afternoon."""
+    return said.has(_IN_ANOTHER_PART)
+
+
 _HE_WAS_THERE_TOO = phrase(f"{NAME}(?:[、和跟]?{NAME})*也(?:参加了?|在场?)。?")
 _ON_THAT_DAY_TOO = phrase(f"{DAY}{PART}?[也又]去了(?:[， ]?{LENGTH})?。?")
 _IT_TOOK = phrase(f"(?:一共|总共)?学了{LENGTH}。?")

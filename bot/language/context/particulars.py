@@ -67,6 +67,9 @@ BRIEF = 6
 """莫记, 别登了: so short it can only be about what was just done."""
 
 
+_TAKES_HIS_LEAVE = phrase("^(?:[行好]了?，?)?没(?:别的|其[他它]的?)事儿?了|^[^，。 ]{0,3}[， ]?(?i:栓q|3q)$")
+
+
 class Tone(Enum):
     """Of words that want nothing done."""
 
@@ -130,6 +133,8 @@ class Particulars:
             return Tone.POLITE
         if mood.forwarded(words):
             return Tone.FORWARDED
+        if _TAKES_HIS_LEAVE.search(words):
+            return Tone.THANKS
         if mood.asks(words) and not self.is_brief:
             return Tone.ASKS
         if mood.supposes(words):

@@ -109,6 +109,8 @@ _LEAVES_DOUBT = {
     ),
     Intent.LOG_STUDY: phrase(
         f"{DAY}{NUMBER}[^，。]*都|{LENGTH}[以之]外|{LENGTH}.*{LENGTH}留|学[^，]*{LENGTH}，?{DAY}[^，。]{{0,4}}{LENGTH}|^(?!.*{DAY}).*{PERIOD}|{LENGTH}多{LENGTH}|{DAY}.*{LENGTH}.*{PART}又|说错了|(?:陪|辅导|教|带)着?(?:孩子|娃|儿子|女儿|孙)|以为"
+        f"|学了?{LENGTH}?的?(?:开?车|游泳|[英日外]语|法考|司考|钢?琴|做[饭菜]|画画|[跳街]舞|瑜伽)(?:$|[，。 ]|{LENGTH})"
+        f"|^(?!.*{LENGTH}).*强国[^，。]*{NUMBER}分"
     ),
     Intent.MAKE_UP: phrase(
         f"分之|差[个一]|一半|一[小大]?部分|还没写|以为|别人|他们|^{NAME}补[^我]*$|[还又]自学"
@@ -121,6 +123,7 @@ _LEAVES_DOUBT = {
     ),
     Intent.CHECK_IN: phrase(
         f"(?:全院|全机关|机关党委|[中高]院|院里|{BRANCH})[^，。]{{0,8}}(?:{EVENT}|培训)|^我到(?!会|现场|场|[了啦咯]|[^，。]*[室场厅楼位])[^，。]{{2,4}}了|先签"
+        "|^我?到(?:社区|党校|敬老院|看守所|单位)了|^(?:青年理论|中心组)|^好的?[， ]我?到。?$|^[来到]了?(?:好|很|挺|不)[多少]"
         f"|(?:上[次回]|前{NUMBER}次).*(?:补签|(?:[忘漏][了记]*签到?|没签[到上])了?(?:，[^，。]{{0,4}}补|。?$))|不签到?了|[过来去]不[去了来].*签|马上就到|正往|志愿服务|业务(?:培训|学习)"
         f"|{PERIOD}|[给帮替][他她]|帮忙补|^[^我俺，。 ]*{NAME}(?:同志)?[也都已经刚]*[到来]了。?$"
         f"|^[^我俺]*{NAME}[^，。我俺]*[到来][^，。我俺]*[，。 ]*[我俺](?:还在|没|不|在{away.REASON})[^到签]*$"
@@ -159,6 +162,8 @@ def is_plainly_done(said: Said, one: Reading, *, alone: bool) -> bool:
         last = one.slots.get("date") or one.slots.get("to") or str(said.today)
         if "name" in one.slots and (last < str(said.today) or said.has(_TELLS_WHY_HE_ASKS)):
             return False
+        if "name" in one.slots and not said.speaker.offices and said.has(_MAY_ONLY_BE_NAMED):
+            return False
         return not alone or _is_a_plain_leave(said, clauses, one)
     if one.intent in _LEAVES_DOUBT and said.has(_LEAVES_DOUBT[one.intent]):
         return False
@@ -180,6 +185,12 @@ _TELLS_WHY_HE_ASKS = phrase(
     f"^[^我]*{NAME}.*(?:没人|人手|[替顶][他她](?!请)).*我[^，。替帮给代俩们都]*请个?假"
 )
 """孙涛明天休假，庭里没人，我请假: the colleague's may be the reason, and no request."""
+_MAY_ONLY_BE_NAMED = phrase(
+    f"^(?!.*(?:[他她]|[帮替代给]{NAME})).*{NAME}(?:同志)?(?:(?:让|叫|派|安排|喊|要求)(?![我俺]|[^，。]{{0,3}}(?:[帮替代捎转说]|请个?假))"
+    "|的(?:庭|案|婚礼|葬礼|合议)|主审|承办|路(?!上)|街|[^，。假]*[，。 ][^，。]*[得要去][顶替代]班)"
+    f"|^[^我]*{NAME}[^，。我]*请假了(?:啊。?$|，[^，。]*我[替帮顶代][他她](?![请登记报说补录跟]|个?假))"
+)
+"""赵磊安排明天出差，请假; 李婧明天请假了，我替她开庭: from who has no office it need not be a request for the colleague."""
 _ONLY_NAMES = _known(NAME, _AT, "[跟和与找同、]|还有|以及|分别|一样|是|对象|谈[心话]*|聊")
 
 

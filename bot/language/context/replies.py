@@ -100,7 +100,7 @@ def has_recorded_nothing(shown: str) -> bool:
     return _RECORDS_NOTHING.match(shown) is not None
 
 
-_RECORDS_NOTHING = phrase("(?:知道了|好的)[^\n]*(?:没有|不用?(?:在这里)?)(?:登记|报名)")
+_RECORDS_NOTHING = phrase("(?:知道了|好的)[^\n]*(?:没有|不用?(?:在这里)?)(?:登记|报名)|没有登记。|不能代签")
 
 
 def counted_despite_leave(shown: str) -> list[str]:

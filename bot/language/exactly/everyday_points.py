@@ -52,6 +52,29 @@ def _its_record(said: Said) -> Reading | None:
 POINTS = (
     ItsPoint(
         phrase(
+            "(?:组织生活会|民主评议)[^，。]{0,2}最[迟晚][^，。]{0,3}(?:何时|[啥么]时候|哪天|几月|几号)前?召?开"
+        ),
+        anybody,
+        by_gist(Intent.QUERY_RULE, "which_year"),
+    ),
+    ItsPoint(
+        phrase(
+            f"^(?:请问)?(?:党员|支委|书记)?(?:每年|一年|年度)的?(?:集中)?(?:学习|培训)*的?学时(?:要求|标准)(?:是多少|是什么)?{_END}"
+        ),
+        anybody,
+        lambda said: reading(
+            Intent.QUERY_RULE, what="indicator", indicator=said.subjects.indicator("培训学时", None)
+        ),
+    ),
+    ItsPoint(
+        phrase(
+            f"^请?(?:统计|列出|查询?)?(?:一下)?全院[尚还]?[未没]有?(?:完成)?补学的(?:人员?|同志|党员)(?:名单)?{_END}"
+        ),
+        may_rank,
+        lambda _said: reading(Intent.QUERY_MISSING, branch=ALL, duty="make_up"),
+    ),
+    ItsPoint(
+        phrase(
             "(?:组织生活会|民主评议)[^，。]{0,3}明年[^。]{0,8}开[^。]{0,4}(?:影响|算)(?:不影响|不算)?今年"
         ),
         anybody,

@@ -32,6 +32,9 @@ _ANOTHER_END = phrase(f"(?:检查|督[查察]).{{0,20}}(?:顺?延长?|改|推迟
 _ANOTHER_INSPECTOR = phrase(
     f"(?:检查人?员|检查任务|{BRANCH}的任务)[^。]{{0,14}}(?:换[为成个人]|改由|(?:调整|更换|变更|改)[为成]{NAME})|{BRANCH}[^。]*去不了[^。]*换{NAME}|{BRANCH}[^。]{{0,6}}(?:换成?|改由){NAME}去?(?:检?查|[。 ]*$)"
 )
+_WANTS_TO_SEE_THEM = phrase(
+    "^请?(?:提供|查询|查看)(?!.*(?:提醒|催|通知))[^，。报前]*整改的?(?:进展|进度|情况)。?$"
+)
 _REQUESTS = phrase("(?:有没有|有人|有谁|哪些|谁)[^，。？]{0,6}(?:申请延期|延期申请|异议)")
 _NOT_SO = phrase("整改|签收|签到|补学|问题清单|[逾超]期|党费")
 
@@ -59,7 +62,7 @@ _HOW_IT_WENT = phrase(
 _RATE_OF_STUDY = phrase("^(?!.*(?:[怎咋]么?[算计]|如何|要求|达标|扣)).*参学率")
 """How high it is; how it is worked out is a rule."""
 _WHO_DROPS_OUT = phrase("(?:哪|谁)[^，。]{0,6}(?:落选|刷下|挤[下掉]|[超排]出名额|名额[之以]?外)")
-_HEADS_OF_ALL = phrase("全院.*[应实]到(?:多少|几)")
+_HEADS_OF_ALL = phrase("全院.*[应实]到(?:多少|几)|^(?!.*(?:支部|谁|哪)).*全院的?(?:出勤|考勤)情况")
 _OF_A_FILE = phrase("导|表|文件|通报|报告|[Ee]xcel|[Ww]ord")
 
 
@@ -120,6 +123,12 @@ def of_those_he_oversees(said: Said, understanding: Understanding) -> Understand
     if _FROM_ONE_TO_ANOTHER.search(words) and understanding.readings[0].intent in _OF_SOME:
         every = (Reading(one.intent, {**one.slots, "branch": ALL}) for one in understanding.readings)
         return Understanding(tuple(every), understanding.asked)  # all, and never the last alone
+    if (
+        not branches
+        and _WANTS_TO_SEE_THEM.search(words)
+        and understanding.readings[0].intent is Intent.NOTIFY
+    ):
+        return Understanding((Reading(Intent.QUERY_ITEMS, {"branch": ALL}),))
     if said.has(_ANOTHER_INSPECTOR):
         return Understanding((Reading(Intent.QUERY_MISSING, {"what": "inspectors", "to_swap": True}),))
     if _LEFT_TO_VISIT.search(words) and understanding.readings[0].intent is not Intent.EXTEND_ITEM:

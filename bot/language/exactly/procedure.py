@@ -5,7 +5,7 @@ from enum import StrEnum
 from bot.language.intents import Intent, Reading
 from bot.language.marking.branches import ALL
 from bot.language.marking.items import as_items, numbered
-from bot.language.marking.marks import BRANCH
+from bot.language.marking.marks import BRANCH, NAME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
@@ -131,6 +131,14 @@ _WHETHER_IT_PASSED = phrase(
 def asks_whether_it_passed(words: str) -> bool:
     """我那个过了没有: of what was handed in, if anything was."""
     return _WHETHER_IT_PASSED.fullmatch(words) is not None
+
+
+_WHETHER_GRANTED = phrase(f"(?:{NAME}|.书记|他|领导)?(?:批|同意)(?:下来)?了?(?:没[有得]?|吗)[啊呀呢？]*")
+
+
+def asks_whether_granted(said: Said) -> bool:
+    """许书记批了没, of whatever has just been spoken of."""
+    return _WHETHER_GRANTED.fullmatch(said.text) is not None
 
 
 _WHAT_IS_THIS = phrase(

@@ -63,6 +63,12 @@ def verdicts(said: Said, asked_for_leave: Collection[str]) -> list[Reading]:
 
     A name that was said before holds for what follows.
     """
+    first = said.part(next(iter(_CLAUSE.findall(said.text)), ""))
+    unclear = [one for one in first.values(NAME) if one.person is None and one.people]
+    if not said.known() and any(
+        all(each.name not in asked_for_leave for each in one.people) for one in unclear
+    ):
+        return []  # 同意小张, where none of that name has asked
     found: list[Reading] = []
     names: list[str] = []
     day: date | None = None

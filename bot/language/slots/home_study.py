@@ -2,6 +2,7 @@
 
 from datetime import date
 
+from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import EVENT, LENGTH, NUMBER
 from bot.language.marking.said import Said
@@ -23,6 +24,27 @@ def at_home_instead(said: Said) -> bool:
 def is_no_attendance(said: Said, day: date | None) -> bool:
     """在家自学了两小时, on a day of study: his own study, and not the session of that day."""
     return day is not None and said.calendar.is_study_friday(day) and said.has(_BY_HIMSELF)
+
+
+_OUT_OF_HOURS = phrase(
+    "^[^，。]{0,7}?(?:[早晚]上|[今昨]儿?[早晚]|[早清]晨|中午|午休时?|夜里|睡前|下了?班[以之]?后?|[早晚]饭后)(?:我|[又还再]|抽空)*[学看读听]"
+)
+_JUST_NOW = phrase("我?刚[刚才]?又?[看读听]了")
+EVENING = 19
+
+
+def is_out_of_hours(said: Said, day: date | None) -> bool:
+    """昨晚看了半小时党章, of a day of study: he names no session, and an hour at which people read by themselves."""
+    if day is None or not said.calendar.is_study_friday(day) or said.has(_SESSION):
+        return False
+    is_just_now = said.at.hour >= EVENING and _JUST_NOW.match(said.words) is not None
+    is_then = is_just_now or _OUT_OF_HOURS.search(said.words) is not None
+    return is_then and not said.says(Cue.WITH_OTHERS)
+
+
+def is_by_himself(said: Said, day: date | None) -> bool:
+    """在家学习了1小时 names no session either."""
+    return (is_no_attendance(said, day) and not said.has(_SESSION)) or is_out_of_hours(said, day)
 
 
 _TO_THE_BOT = phrase("[ ，](?:帮|给|请|麻烦|谢|[A-Za-z]).*")

@@ -20,6 +20,7 @@ _PAST_MISS = phrase(
     "没(?:去|来|到|参加)(?:成)?.{0,12}补(?:请)?(?:个|一个)?假|没来得及请假|补上?个?假条|补请|补(?:个|一个|请|办)?(?:了)?(?:病|事|公)?假"
     "|^(?!.*(?:不了|差点|[要得别])).*忘[了记]*请假"
 )
+_FORGOT_TO_ASK, _SOON_AFTER_FRIDAY = phrase("^(?!.*(?:不了|差点|[要得别])).*假忘[了记]*请"), (6, 7, 1)
 RANGE = phrase(rf"({DAY})(?:{PART})?(?:开始|起|往后)?(?:，)?(?:到|至|-|~|—)(?:{PART})?({DAY})")
 _LONG_STRETCH = phrase(
     rf"({DAY})[^。；{DAY[1:-1]}]{{0,16}}(?:住|待|休|出差|一直|养|忙|请假?|[，计概能][要得])到({DAY})"
@@ -70,7 +71,8 @@ def _names_the_hour(said: Said) -> bool:
 def when(said: Said, study: bool) -> dict[str, date | None]:
     if said.has(_ALL_BUT):
         return {}  # it is asked for which days, and not filed for the one on which he comes
-    tense = Tense.PAST if said.has(_PAST_MISS) else Tense.FUTURE
+    has_just_been = said.today.isoweekday() in _SOON_AFTER_FRIDAY and said.has(_FORGOT_TO_ASK)
+    tense = Tense.PAST if has_just_been or said.has(_PAST_MISS) else Tense.FUTURE
     if said.has(_ALL_FROM_NOW) and (ahead := said.aside().span(Tense.FUTURE)) and tense is Tense.FUTURE:
         return {"from": said.today, "to": date.fromisoformat(ahead["to"])}
     if (until := _ALL_UNTIL.match(said.text)) and tense is Tense.FUTURE:
@@ -136,6 +138,8 @@ def when(said: Said, study: bool) -> dict[str, date | None]:
     day = _where_it_is_asked(said).session_day(said.event(), tense)
     if day is None and said.first(DAY) is None and said.event() is not None and _names_the_hour(said):
         day = said.today  # 我下午要开庭，学习请个假
+    if day == said.today and tense is Tense.FUTURE and _is_of_the_next_friday(said):
+        day += timedelta(days=7)
     if day is not None and (day - said.today).days > FARTHEST:
         day = said.session_day(
             said.event(), Tense.PAST
@@ -151,6 +155,20 @@ def when(said: Said, study: bool) -> dict[str, date | None]:
     if period is not None and not (study and named is not None and named.unit == "week"):
         return {"from": date.fromisoformat(period["from"]), "to": date.fromisoformat(period["to"])}
     return {}
+
+
+_THE_NEXT_ONE = phrase("^我?下一?[次回]的?(?:周五|学习)")
+_IS_TO_COME = phrase("(?:^|[，。 我五])要(?:出差|开庭|去|培训)")
+_OF_TODAY = phrase("今|[这本](?:个|次|周|礼拜|星期)|刚|[上下]午|晚|现在|[0-9][号日点]|[没忘补]")
+AFTERNOON, EVENING = 15, 17
+
+
+def _is_of_the_next_friday(said: Said) -> bool:
+    """周五要出差, said on a Friday evening; 下次周五学习, once today's may have begun."""
+    if said.today.isoweekday() != FRIDAY or _OF_TODAY.search(said.words):
+        return False
+    is_to_come = said.at.hour >= EVENING and _IS_TO_COME.search(said.words) is not None
+    return is_to_come or (said.at.hour >= AFTERNOON and _THE_NEXT_ONE.search(said.words) is not None)
 
 
 _FRIDAY_APART = phrase(f"{DAY}[^，。假]*[，。 ]我?{EVENT}[^，。都也]{{0,2}}请个?假")

@@ -15,6 +15,8 @@ _MORE_OR_LESS = (
 )
 _BY_NUMBER = phrase(f"{_MORE_OR_LESS}(?P<by>{NUMBER}|半(?=分))")
 _BY_LENGTH = phrase(f"{_MORE_OR_LESS}(?P<by>{LENGTH})")
+_OFF_BY = phrase(f"(?:(?P<less>多[报写记算说填登])|[少漏][报写记算说填登])了(?P<by>{LENGTH})")
+"""多报了20分钟 tells of the slip, and so of the other way."""
 _TWICE = phrase(f"翻(?:{NUMBER}|个)?[倍番]|加倍")
 _SAID_FOR_ITSELF = phrase(
     f"(?<![说打写敲了]个)(?<![还只]有)({NUMBER})(?=[个家位名人分颗星吧就啊呀哈嘛啦呗了好足够级意的，。！； ]|$)|有({NUMBER})"
@@ -60,7 +62,7 @@ _HOURS_LEFT_OUT = phrase(f"({NUMBER})个(?:(半)|(?=[，。吧啊 ]|$))")
 
 def new_minutes(said: Said, card: Slots) -> Values:
     """扣掉半小时; 没有两个钟头，一个半."""
-    by, bare = _BY_LENGTH.search(said.text), _HOURS_LEFT_OUT.search(said.text)
+    by, bare = _OFF_BY.search(said.text) or _BY_LENGTH.search(said.text), _HOURS_LEFT_OUT.search(said.text)
     minutes = said.part(said.text[by.end() :] if by else said.text).minutes()
     if by and minutes is None:
         step = said.part(by["by"]).minutes() or 0

@@ -11,7 +11,7 @@ from bot.language.marking.said import FRIDAY, Said, reading
 from bot.language.phrase import phrase
 from bot.language.slots.apart import each_clause, each_dated_length
 from bot.language.slots.held import lasted
-from bot.language.slots.home_study import is_no_attendance
+from bot.language.slots.home_study import is_by_himself, is_no_attendance
 from bot.language.slots.lengths import in_all
 from bot.language.slots.topics import take_topic
 
@@ -104,13 +104,26 @@ _TWICE_THAT_DAY = phrase(f"^我?{DAY}?{_STUDIED}，{_STUDIED}。?$")
 """上午自学1小时，下午自学2小时"""
 
 
+_TWICE_ALIKE = phrase(f"^我?{DAY}?{PART}(自学了?|[学看读]了){LENGTH}，{PART}[又还再]?\\1{LENGTH}。?$")
+
+
+def _twice_as_long(said: Said) -> int | None:
+    """Two that are alike would be taken for one said twice: they are one entry."""
+    lengths = [one.minutes for one in said.values(LENGTH)] if said.has(_TWICE_ALIKE) else []
+    return sum(lengths) if len(lengths) == 2 and lengths[0] and lengths[0] == lengths[1] else None
+
+
 def each_day_of_it(said: Said) -> list[Said]:
     """周一学了四十分钟，周二一小时; but 前天堵了三个小时 tells of no study."""
     parts = each_dated_length(said)
     parts = [one for one in parts if one.minutes() is not None] or parts
-    return (
-        each_clause(said, f"{PART}[^，]*{LENGTH}") if len(parts) == 1 and said.has(_TWICE_THAT_DAY) else parts
-    )
+    if len(parts) > 1 or not said.has(_TWICE_THAT_DAY) or _twice_as_long(said):
+        return parts
+    day = "".join(re.findall(DAY, said.text)[:1])
+    return [
+        one if one.first(DAY) else one.part(day + one.text)
+        for one in each_clause(said, f"{PART}[^，]*{LENGTH}")
+    ]
 
 
 _FORGOT_THE_LAST = phrase(
@@ -140,20 +153,37 @@ def study(said: Said) -> Reading:
     day = rest.session_day(event, Tense.PAST) or (
         _unless_last_night(rest) if rest.first(DAY) is None else None
     )
+    if day == said.today and said.at.hour < DAWN and _TONIGHT.search(said.words):
+        day -= timedelta(days=1)
     said.check_not_future(day)
     said.check_session(event, day)
     text = _LEFT_OF_A_LENGTH.sub("", topic.text) if topic and _may_be_studied(topic.text) else None
-    alone = True if event is None and is_no_attendance(said, day) else None
+    alone = (event is None and is_no_attendance(said, day)) or is_by_himself(said, day) or None
     minutes = (
         in_all(said) or rest.minutes() or (lasted(said) if said.has(_FROM_ONE_HOUR_TO_ANOTHER) else None)
     )
+    minutes = _twice_as_long(said) or minutes or _so_many_minutes(said)
     return reading(Intent.LOG_STUDY, date=day, minutes=minutes, topic=text, alone=alone)
+
+
+_SO_MANY = phrase(f"(?:自学|[学看读]了|{EVENT}了?)({NUMBER})分(?:[，。 ]|$)")
+
+
+_OF_POINTS, _LIKE_MINUTES = phrase("强国|积分|平台|[考答]"), range(10, 91)
+
+
+def _so_many_minutes(said: Said) -> int | None:
+    """自学40分; of 学习强国 it may be points."""
+    found = _SO_MANY.search(said.text) if not _OF_POINTS.search(said.words) else None
+    many = said.marks.value(found[1]) if found else 0
+    return int(many) if many in _LIKE_MINUTES else None
 
 
 _LEFT_OF_A_LENGTH = phrase("(?<=..)(?:[那这]+|将近|接近|差不多|大[约概]|各|[两三][次回遍])$")
 _FROM_ONE_HOUR_TO_ANOTHER = phrase(f"{TIME}(?:一直)?[学看读]到{TIME}")
 _IN_THE_EVENING = phrase("^我?(?:晚上|夜里)[^，。]*[了过]")
-NOON = 12
+_TONIGHT = phrase("今天?晚")
+DAWN, NOON = 5, 12
 
 
 def _unless_last_night(said: Said) -> date:

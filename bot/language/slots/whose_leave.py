@@ -50,6 +50,7 @@ _BESIDE_IT = phrase(
 
 _FIRST = phrase(rf"^[，。 ]*(?P<who>{NAME})(?:同志)?(?P<pause>[，：！ ]*)")
 _TITLE = phrase("(?:书记|支书|委员|组长)$")
+_AS_HE_IS_CALLED = phrase("[^，。 ]{1,3}(?:[哥姐叔姨]|老师|书记|庭长|主任) ")
 _OTHERS = "们组庭科室院支这同"
 _MYSELF = rf"(?<![帮给跟让替向和诉知陪找叫对托喊])(?:我|俺|本人)(?![{_OTHERS}]|(?:来|也|就|先)?(?:帮|替|代|给|刚知))"
 _MET = "和跟向找陪经给接送见问同与帮替代"
@@ -183,9 +184,19 @@ def speaks_of_himself(said: Said) -> bool:
 _HIMSELF = phrase("(?:就?是)?(?:我|俺|本人)(?:自己|本人)?(?:请假?)?[的啊呀。]*")
 
 
-def is_himself(said: Said) -> bool:
+def is_himself(words: str) -> bool:
     """The answer to 是谁请假."""
-    return _HIMSELF.fullmatch(said.words) is not None
+    return _HIMSELF.fullmatch(words) is not None
+
+
+_RATHER_HIMSELF = phrase(
+    f"(?:不对|错了|不是(?:[他她]|{NAME})?(?:请假?)?|[，。 ])*(?:是我(?:自己|本人)?(?:要?请个?假?的?)?|我(?:自己|本人)?要?请个?假)[啊呀。]*"
+)
+
+
+def is_rather_his_own(said: Said) -> bool:
+    """是我请假, beside the card of a colleague's leave: that is no yes."""
+    return _RATHER_HIMSELF.fullmatch(said.text) is not None
 
 
 def ask_if_addressed(said: Said, mark: str) -> bool:
@@ -198,7 +209,8 @@ def ask_if_addressed(said: Said, mark: str) -> bool:
     writes_to_him = (
         "：" in first["pause"] and person is not None and bool(person.offices) and not said.speaker.offices
     )
-    if not ("，" in first["pause"] or _TITLE.search(words) or writes_to_him):
+    calls_him = first["pause"] and _AS_HE_IS_CALLED.match(said.source)
+    if not ("，" in first["pause"] or _TITLE.search(words) or writes_to_him or calls_him):
         return False
     if person is None or person.account == said.speaker.account or _is_he(said, first.end()):
         return False
@@ -256,4 +268,4 @@ def ask_which_of_them(said: Said) -> bool:
 
 def _ask_which(said: Said, name: str, with_a_blank: str) -> None:
     choices = [Choice(f"{one}请假", sentence=with_a_blank.replace(BLANK, one)) for one in ("我", name)]
-    said.ask(f"请问是您请假，还是{name}同志请假？", choices)
+    said.ask(f"请问是您请假，还是{name}同志请假？", choices, name_into=with_a_blank)
