@@ -16,6 +16,7 @@ from bot.language.cards.drafting.orders import MAY_BE_ONE
 from bot.language.cards.fault_changes import may_change_one
 from bot.language.cards.no_first import may_call_off
 from bot.language.cards.plain_yes import may_agree
+from bot.language.cards.reservations import tells_what_lacks
 from bot.language.cards.settling import tells_of_oneself, tells_of_somebody, tells_who_was_there
 from bot.language.cards.what_follows import follows
 from bot.language.context import pronouns
@@ -166,6 +167,7 @@ class Listener:
             may_call_back(text := clean(incoming.text))
             or may_sort(text)
             or is_himself(text)
+            or tells_what_lacks(text)
             or pronouns.may_have_one(text)
             or yes_first(text)
             or may_call_off(text)

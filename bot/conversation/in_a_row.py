@@ -20,6 +20,7 @@ from bot.domain.refusal import Refusal
 from bot.language.cards.and_more import AndMore, cuts, has_more_to_settle, yes_first
 from bot.language.cards.no_yes import holds_back
 from bot.language.cards.plain_yes import has_second_thoughts
+from bot.language.cards.reservations import has_a_reservation
 from bot.language.context import replies
 from bot.language.context.standing_apart import is_a_matter
 from bot.language.intents import WRITES, Intent, PartSaid, Settled, Settles, Sure, Understanding
@@ -94,7 +95,9 @@ class InARow:
         deed = waiting.waits(self.pending).readings[0].intent
         if yes.firm and deed is Intent.GRADE and _says_he_is_through(alone):
             return Rest.A_MATTER
-        if not yes.turns and has_second_thoughts(said, deed):
+        if not yes.turns and (
+            has_second_thoughts(said, deed) or has_a_reservation(said, waiting.waits(self.pending))
+        ):
             return Rest.OF_THE_CARD
         if yes.firm and called_back(rest, alone, self.work, rest.reader) is not None:
             return Rest.A_MATTER

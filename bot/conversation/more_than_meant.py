@@ -55,6 +55,9 @@ def _has_told_something_since(message: Message, entry: OwnRecord, work: Work) ->
 
 def is_of_another_time(message: Message, entry: OwnRecord) -> bool:
     """撤销11月的党费, where December's was recorded last. A day may also be the one on which he recorded it."""
+    plan = entry.activity if entry.kind == "activity" else None
+    if plan is not None and plan.held_on > message.today and message.says(Cue.THE_RECORD_BEFORE):
+        return True
     days = _days(entry)
     said = message.reader.marked(message.text, message.sender, message.at)
     span = time_to_revoke(said) if days else None

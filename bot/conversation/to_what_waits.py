@@ -25,6 +25,7 @@ from bot.domain.refusal import NothingPending
 from bot.language.cards.and_more import has_more_to_settle
 from bot.language.cards.choosing import offered
 from bot.language.cards.in_its_word import leaves_it_to_us
+from bot.language.cards.reservations import is_no_answer
 from bot.language.context.beside_the_subject import is_only_a_question
 from bot.language.context.other_way import against_the_question, on_other_terms, other_way
 from bot.language.exactly.gists import has_gist
@@ -64,6 +65,8 @@ def what_it_is_to_it(
         message, understanding, pending, work
     ):
         return None
+    if not pending.shown and message.tap is None and is_no_answer(message.text.strip(), waits):
+        return Settled(Settles.ASIDE, waits.readings)
     said = message.reader.marked(message.text, message.sender, message.at)
     if pending.shown and (
         known := other_way(said, waits)

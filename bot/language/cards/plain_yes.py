@@ -7,6 +7,7 @@ card (确认, 没错, 登上吧) confirms with any words, unless a second though
 import re
 
 from bot.language.cards.new_values import new_time
+from bot.language.cards.reservations import has_a_reservation
 from bot.language.intents import Intent, Waiting
 from bot.language.marking import away
 from bot.language.marking.branches import ALL, OWN
@@ -80,6 +81,8 @@ def is_a_plain_yes(said: Said, waiting: Waiting) -> bool:
     """Of words that were weighed as a yes."""
     clauses, deed = _CLAUSE.findall(said.text), waiting.readings[0].intent
     if _is_against_it(said, deed) or (deed in _GRANTS and not _is_on_the_card(said, waiting)):
+        return False
+    if has_a_reservation(said, waiting):
         return False
     on_it = str([one.slots for one in waiting.readings])
     if "党支部" in on_it and any(one not in (ALL, OWN) and one not in on_it for one in said.values(BRANCH)):

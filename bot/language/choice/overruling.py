@@ -10,6 +10,7 @@ from bot.language.cards.in_its_word import is_to_be_said_anew, leaves_it_to_us, 
 from bot.language.cards.no_yes import holds_back, is_no_yes
 from bot.language.cards.plain_answers import plainly, wants_time
 from bot.language.cards.plain_yes import is_a_plain_yes
+from bot.language.cards.reservations import tells_what_lacks
 from bot.language.cards.settling import settles
 from bot.language.choice.may_i import gives_an_order
 from bot.language.choice.offering import SAY_YES, only_asks
@@ -229,6 +230,8 @@ def _studied(said: Said) -> str:
 def _stands_alone(said: Said, alone: Understanding) -> bool:
     """Not 要补签到表, where a reason was asked for."""
     named = ANY_MARK.search(said.text) is not None or len(said.words) < 4
+    if tells_what_lacks(said.words):
+        return False
     return alone.asked is None and (named or all(one.intent not in WRITES for one in alone.readings))
 
 

@@ -1,7 +1,7 @@
 """哪次学习没登记; 怎么取消请假: short everyday questions that resemble another one (by_its_point.py)."""
 
 from bot.domain.activity import Event
-from bot.domain.people import Person
+from bot.domain.people import Person, Role
 from bot.domain.permissions import may_rank
 from bot.language.exactly.gists import GIST
 from bot.language.exactly.its_point import ItsPoint, anybody, by_gist
@@ -50,6 +50,11 @@ def _its_record(said: Said) -> Reading | None:
 
 
 POINTS = (
+    ItsPoint(
+        phrase(f"^我?(?:下一[家个](?:支部)?|接下来)[该要]?[去查]哪[家个儿里]?{_END}"),
+        lambda speaker: Role.INSPECTOR in speaker.roles,
+        lambda _said: reading(Intent.QUERY_MISSING, duty="inspection"),
+    ),
     ItsPoint(
         phrase(
             "(?:组织生活会|民主评议)[^，。]{0,2}最[迟晚][^，。]{0,3}(?:何时|[啥么]时候|哪天|几月|几号)前?召?开"

@@ -1,0 +1,84 @@
+"""确认，三支部除外; 4号？; 是2号: words with a yes or a choice in them, on which nothing may be written yet [decision 139]."""
+
+from bot.language.intents import PEOPLE, SAID, Intent, Reading, Waiting
+from bot.language.marking.marks import BRANCH, DAY, NAME, NUMBER, PART, TIME
+from bot.language.marking.said import Said
+from bot.language.phrase import phrase
+
+_END = "[吧啊的了。]*$"
+_ON_ITS_CARD = {
+    Intent.NOTIFY: phrase(f"除外{_END}|^发群里|，(?:{DAY}|{PART}|{TIME})+再?[发催]{_END}"),
+    Intent.LOG_DUES: phrase(f"，还?差{NUMBER}[个位]?人?(?:没交)?{_END}|^是我自?己?交了"),
+    Intent.ADD_FINDING: phrase(f"，不扣分{_END}|(?:^是|，不过)(?:他们)?(?:已经?|当场)*(?:整?改好?|补上)了"),
+    Intent.PLAN_MEETING: phrase(f"，改成?线上{_END}|^是(?:补登|已经开了|开过了)"),
+    Intent.CANCEL_ITEM: phrase("^(?:是|确认)销号"),
+    Intent.CANCEL_MEETING: phrase(f"^是我?请假{_END}"),
+    Intent.LEAVE: phrase(f"^是(?:代请|批准|销假){_END}"),
+    Intent.SUBMIT_ITEM: phrase(f"^(?:快|基本)(?:改好|好|完成){_END}|^是异议"),
+}
+_ONLY_ONE = phrase(f"就(?:{NAME}|{BRANCH}){_END}")
+_OF_A_SEVERITY = phrase(f"，(?:按|算)(?:严重|较重)(?:问题)?(?:算|记|处理)?{_END}")
+_OTHERWISE_AWAY = {"absent": phrase(f"是请假{_END}"), "leave": phrase(f"是(?:没来|缺席){_END}")}
+_ALL_OF_THEM = phrase("(?:对，)?全?都(?:是|提交|(?:整?改)?(?:好|完成)了)。?")
+_NAMES_NONE = phrase("(?:整改|问题)+(?:改?好|完成)了。?")
+
+
+def has_a_reservation(said: Said, waiting: Waiting) -> bool:
+    """Of what sounds like a yes to a card."""
+    card = waiting.readings[0]
+    own = _ON_ITS_CARD.get(card.intent)
+    is_for_now = card.intent is Intent.NOTIFY and "今" in said.words and said.time() is None
+    return (own is not None and said.has(own) and not is_for_now) or _is_not_on_it(said, card)
+
+
+def _is_not_on_it(said: Said, card: Reading) -> bool:
+    slots = card.slots
+    match card.intent:
+        case Intent.NOTIFY:
+            names = slots.get("names", ())
+            is_one = _ONLY_ONE.match(said.text) or any(said.words.startswith(f"就{name}") for name in names)
+            return bool(is_one) and len(names) != 1
+        case Intent.LOG_ACTIVITY:
+            return said.words.rstrip("。") == "就我" and slots.get(PEOPLE, []) not in (
+                [],
+                [said.speaker.name],
+            )
+        case Intent.ADD_FINDING:
+            return said.has(_OF_A_SEVERITY) and "severity" not in slots
+        case Intent.LOG_MEETING:
+            return any(slots.get(part) and words.match(said.words) for part, words in _OTHERWISE_AWAY.items())
+        case Intent.SUBMIT_ITEM:
+            return bool(_ALL_OF_THEM.fullmatch(said.words) and _NAMES_NONE.fullmatch(slots.get(SAID, "")))
+        case _:
+            return False
+
+
+_DECIDED = frozenset({Intent.APPROVE, Intent.REFUSE, Intent.VERIFY_ITEM, Intent.RETURN_ITEM})
+_ASKS_BACK = phrase("^.{1,4}(?:[？?]|的呢[？?]?|是[^，。]+那个吧[？?]?)$")
+_COUNTS = phrase("[2-9两三四五六][个条项]。?")
+_NOT_THAT_ONE = phrase("号[都是]?没(?:有|问题|意见|异议)[。]?$")
+_NO_REASON = phrase(
+    "是[0-9]{1,3}号(?:。?$|，)|是[^，。]{2,6}那个。?$|不是这个。?$|没有了。?$|没(?:什么|啥)要补"
+)
+_ANOTHER_THEN_ITS_TERM = phrase("是[0-9]号，.")
+
+
+def is_no_answer(text: str, waiting: Waiting) -> bool:
+    """Asked which problem or whose request, or why: he asks back, counts them, or names another."""
+    deed = waiting.readings[0].intent
+    if waiting.choices:
+        is_in_doubt = deed in _DECIDED and (_ASKS_BACK.search(text) or _COUNTS.fullmatch(text))
+        return bool(is_in_doubt or (deed is Intent.OBJECT_ITEM and _NOT_THAT_ONE.search(text)))
+    if "item" not in waiting.readings[0].slots:
+        return False
+    if deed is Intent.EXTEND_ITEM:
+        return _ANOTHER_THEN_ITS_TERM.match(text) is not None
+    return deed in (Intent.OBJECT_ITEM, Intent.RETURN_ITEM) and _NO_REASON.match(text) is not None
+
+
+_A_PAPER_LACKS = phrase("(?:没有|缺少?|少了?)[^，。吗？]{0,4}(?:签到表|记录|台账|照片)。?")
+
+
+def tells_what_lacks(words: str) -> bool:
+    """没有签到表 asks for no file where a reason was asked for."""
+    return _A_PAPER_LACKS.fullmatch(words) is not None
