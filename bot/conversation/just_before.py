@@ -19,7 +19,7 @@ from bot.domain.activity import THERE, Event, State
 from bot.domain.ledger import Service
 from bot.language.context import just_before, replies
 from bot.language.intents import Intent, Reading, Understanding
-from bot.language.marking.days import Tense
+from bot.language.marking.days import Tense, in_the_week_of
 from bot.language.marking.said import Said, reading
 from bot.language.slots.reports import what_lacks
 from bot.language.weighed.reasons import reason
@@ -45,7 +45,7 @@ def in_the_same_week(message: Message, alone: Understanding, said: Said, work: W
 
 def _in_that_week(one: Reading, week: date) -> Reading:
     days = {name: date.fromisoformat(one.slots[name]) for name in _DAYS if name in one.slots}
-    moved = {name: str(just_before.in_the_week_of(week, day.isoweekday())) for name, day in days.items()}
+    moved = {name: str(in_the_week_of(week, day.isoweekday())) for name, day in days.items()}
     return Reading(one.intent, {**one.slots, **moved})
 
 

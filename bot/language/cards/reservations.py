@@ -7,7 +7,7 @@ from bot.language.phrase import phrase
 
 _END = "[吧啊的了。]*$"
 _ON_ITS_CARD = {
-    Intent.NOTIFY: phrase(f"除外{_END}|^发群里|，(?:{DAY}|{PART}|{TIME})+再?[发催]{_END}"),
+    Intent.NOTIFY: phrase(f"除外{_END}|^发群里"),
     Intent.LOG_DUES: phrase(f"，还?差{NUMBER}[个位]?人?(?:没交)?{_END}|^是我自?己?交了"),
     Intent.ADD_FINDING: phrase(f"，不扣分{_END}|(?:^是|，不过)(?:他们)?(?:已经?|当场)*(?:整?改好?|补上)了"),
     Intent.PLAN_MEETING: phrase(f"，改成?线上{_END}|^是(?:补登|已经开了|开过了)"),
@@ -16,6 +16,7 @@ _ON_ITS_CARD = {
     Intent.LEAVE: phrase(f"^是(?:代请|批准|销假){_END}"),
     Intent.SUBMIT_ITEM: phrase(f"^(?:快|基本)(?:改好|好|完成){_END}|^是异议"),
 }
+_AT_A_TIME = phrase(f"，(?:{DAY}|{PART}|{TIME})+再?[发催]{_END}")
 _ONLY_ONE = phrase(f"就(?:{NAME}|{BRANCH}){_END}")
 _OF_A_SEVERITY = phrase(f"，(?:按|算)(?:严重|较重)(?:问题)?(?:算|记|处理)?{_END}")
 _OTHERWISE_AWAY = {"absent": phrase(f"是请假{_END}"), "leave": phrase(f"是(?:没来|缺席){_END}")}
@@ -27,8 +28,7 @@ def has_a_reservation(said: Said, waiting: Waiting) -> bool:
     """Of what sounds like a yes to a card."""
     card = waiting.readings[0]
     own = _ON_ITS_CARD.get(card.intent)
-    is_for_now = card.intent is Intent.NOTIFY and "今" in said.words and said.time() is None
-    return (own is not None and said.has(own) and not is_for_now) or _is_not_on_it(said, card)
+    return (own is not None and said.has(own)) or _is_not_on_it(said, card)
 
 
 def _is_not_on_it(said: Said, card: Reading) -> bool:
@@ -37,7 +37,8 @@ def _is_not_on_it(said: Said, card: Reading) -> bool:
         case Intent.NOTIFY:
             names = slots.get("names", ())
             is_one = _ONLY_ONE.match(said.text) or any(said.words.startswith(f"就{name}") for name in names)
-            return bool(is_one) and len(names) != 1
+            is_put_off = said.has(_AT_A_TIME) and ("今" not in said.words or said.time() is not None)
+            return is_put_off or (bool(is_one) and len(names) != 1)
         case Intent.LOG_ACTIVITY:
             return said.words.rstrip("。") == "就我" and slots.get(PEOPLE, []) not in (
                 [],

@@ -1,7 +1,7 @@
 """周四也请; 党员大会也开了; 周五的假取消: a day that is left out, or named by its weekday alone, is that of what went before [decision 90]."""
 
 import re
-from datetime import date, timedelta
+from datetime import date
 
 from bot.language.marking import away
 from bot.language.marking.days import Tense
@@ -17,10 +17,6 @@ def bare_weekdays(said: Said) -> set[int]:
         return {FRIDAY}
     are_bare = all(one.weekday is not None and one.week is None and one.day is None for one in days)
     return {one.weekday for one in days} if are_bare and said.first(PERIOD) is None else set()
-
-
-def in_the_week_of(day: date, weekday: int) -> date:
-    return day + timedelta(days=weekday - day.isoweekday())
 
 
 _THOSE_DAYS_TOO = phrase(f"(?:{DAY}|{EVENT})[^，。]{{0,6}}也|(?:还有|再加上?|加上){DAY}")

@@ -155,6 +155,11 @@ class DaySpan:
         return self.year if self.year_shift is None else today.year + self.year_shift
 
 
+def in_the_week_of(day: date, weekday: int) -> date:
+    """1 is Monday."""
+    return day + timedelta(days=weekday - day.isoweekday())
+
+
 def monday(day: date) -> date:
     """The first day of the ISO week."""
     return day - timedelta(days=day.weekday())

@@ -5,7 +5,7 @@ from datetime import date, timedelta
 
 from bot.domain.activity import Event
 from bot.language.intents import Intent, Reading
-from bot.language.marking.days import Day, Tense, nearest_weekday
+from bot.language.marking.days import Day, Tense, in_the_week_of, nearest_weekday
 from bot.language.marking.marks import DAY, LENGTH, NAME, NUMBER, PART, TIME
 from bot.language.marking.said import FRIDAY, Said, reading
 from bot.language.marking.times import Length, Time
@@ -67,7 +67,7 @@ def in_that_week(said: Said, target: Day, planned: date, to: date | None) -> dat
     """下周五放假，提前到周四: a bare weekday is one of the week of the meeting."""
     if target.weekday is None or target.week is not None:
         return to
-    day = planned + timedelta(days=target.weekday - planned.isoweekday())
+    day = in_the_week_of(planned, target.weekday)
     return day if day > said.today else to
 
 

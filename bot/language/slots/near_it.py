@@ -1,10 +1,10 @@
 """不对，是周二, of a day of last week: a weekday or a number alone may lean on the day that was spoken of [decision 138]."""
 
 from contextlib import suppress
-from datetime import date, timedelta
+from datetime import date
 
 from bot.language.intents import Slots, Values
-from bot.language.marking.days import Day, Tense, monday
+from bot.language.marking.days import Day, Tense, in_the_week_of
 from bot.language.marking.marks import DAY, PERIOD
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
@@ -19,9 +19,7 @@ def near(said: Said, day: date, before: date) -> date:
         return day
     there = day
     with suppress(ValueError):  # that month has no 31st
-        there = (
-            before.replace(day=day.day) if named[0].day else monday(before) + timedelta(days=day.weekday())
-        )
+        there = before.replace(day=day.day) if named[0].day else in_the_week_of(before, day.isoweekday())
     return (
         there if there <= said.today and there != before and abs(there - before) < abs(day - before) else day
     )
