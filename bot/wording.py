@@ -100,6 +100,11 @@ def clock_time(value: datetime) -> str:
     return f"{value.hour:02}:{value.minute:02}"
 
 
+def moment(value: datetime) -> str:
+    """11月27日（周五）15:02"""
+    return f"{day_of_week(value.date())}{clock_time(value)}"
+
+
 def duration(minutes: int) -> str:
     """45分钟, 1小时, 1.5小时, 1小时40分钟"""
     hours, rest = divmod(minutes, 60)

@@ -75,6 +75,9 @@ def notice_arrived(message: Message, work: Work) -> Reply:
     if sent is None:
         return Reply(f"最近{LATELY.days}天您没有让我发过通知。")
     words, promised = sent
+    if any(one.words == words for one in notices_in_words.not_out_yet(work, message.sender)):
+        goes = wording.moment(promised[0].not_before.astimezone(ZONE))
+        return Reply(f"通知“{words}”还没有发，定在{goes}发给{len(promised)}人。")
     states = Counter(_STATES.get(one.state, "正在发送") for one in promised)
     day = wording.day(promised[0].not_before.astimezone(ZONE).date())
     return Reply(

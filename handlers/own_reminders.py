@@ -50,7 +50,7 @@ def remind_me(message: Message, work: Work) -> Reply | Proposal | Question:
     )
     if not message.at < moment <= message.at + own_reminders.FARTHEST:
         return Reply(
-            f"{_when(moment)}{'已经过了' if moment <= message.at else '太远了'}，没有定提醒。请连日期和钟点再说一遍。"
+            f"{wording.moment(moment)}{'已经过了' if moment <= message.at else '太远了'}，没有定提醒。请连日期和钟点再说一遍。"
         )
     if len(own_reminders.standing(work, message.sender)) >= own_reminders.MOST:
         return Reply(f"您已经定了{own_reminders.MOST}个提醒，这个没有定。不要的可以说“取消我定的提醒”。")
@@ -58,10 +58,10 @@ def remind_me(message: Message, work: Work) -> Reply | Proposal | Question:
         if moved is not None:
             own_reminders.drop(work, moved)
         own_reminders.set_for(work, message.sender, moment, words)
-        return Reply(f"提醒已定好：{_when(moment)}。不要了请说“取消这个提醒”。", done="已定好")
-    facts = (("时间", _when(moment)), *([("内容", words)] if words else []))
+        return Reply(f"提醒已定好：{wording.moment(moment)}。不要了请说“取消这个提醒”。", done="已定好")
+    facts = (("时间", wording.moment(moment)), *([("内容", words)] if words else []))
     once = "只提醒这一次，不能定成重复的。" if message.says(Cue.AGAIN_AND_AGAIN) else ""
-    instead = f"确认后代替原来{_when(_moment(message, moved))}的提醒。" if moved is not None else ""
+    instead = f"确认后代替原来{wording.moment(_moment(message, moved))}的提醒。" if moved is not None else ""
     return Proposal("提醒您", facts, {**message.slots, "date": moment.date().isoformat()}, instead + once)
 
 
@@ -109,8 +109,4 @@ def _moment(message: Message, reminder: Promise) -> datetime:
 
 
 def _fact(message: Message, reminder: Promise) -> tuple[str, str]:
-    return _when(_moment(message, reminder)), own_reminders.words_of(reminder)
-
-
-def _when(moment: datetime) -> str:
-    return f"{wording.day_of_week(moment.date())}{wording.clock_time(moment)}"
+    return wording.moment(_moment(message, reminder)), own_reminders.words_of(reminder)

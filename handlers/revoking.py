@@ -1,13 +1,12 @@
 """撤销: taking back what one has recorded oneself; never another record than the one that is named."""
 
 from dataclasses import replace
-from datetime import date, timedelta
 
 from bot import wording
 from bot.affairs import leave, problems, records
 from bot.affairs.records import REVOCABLE
 from bot.chat import Reply
-from bot.conversation import less_leave, which_problem
+from bot.conversation import which_problem, withdrawing
 from bot.conversation.completing import LATELY
 from bot.conversation.in_a_group import last_was_done_elsewhere
 from bot.conversation.more_than_meant import is_of_another_time, not_restored, to_be_shown
@@ -17,7 +16,6 @@ from bot.conversation.router import Message, Proposal, Question, Router
 from bot.conversation.slots import day_of, event_of
 from bot.domain.activity import (
     THERE,
-    Leave,
 )
 from bot.domain.case import Case
 from bot.domain.ledger import Pledge
@@ -29,8 +27,6 @@ from bot.store.work import Work
 
 routes = Router()
 
-AHEAD = timedelta(days=180)
-
 
 @routes.on(Intent.REVOKE, title="撤销", examples=("刚才那条撤销",))
 def revoke(message: Message, work: Work) -> Reply | Proposal | Question:
@@ -40,19 +36,23 @@ def revoke(message: Message, work: Work) -> Reply | Proposal | Question:
     since = message.at - REVOCABLE
     entry = work.own.last(message.sender.account, since)
     case = problems.last_step(work, message.sender, since)
-    several = _all_leaves(message, work, entry) or _one_of_several(message, work, entry)
-    several = several or _part_of_a_leave(message, work, entry)
+    several = withdrawing.all_leaves(message, work, entry) or withdrawing.one_of_several(message, work, entry)
+    several = several or withdrawing.part_of_a_leave(message, work, entry)
     several = several or _some_of_those_signed_in(message, work, entry) or _some_talks(message, work, entry)
     if several is not None:
         return several
     names_one = bool(message.slots.keys() - {SAID}) or _names(message, entry)
     # 撤了，我去了: the leave, never the check-in; but of a meeting that he logged, the leave is another's
     may_be = entry is None or entry.mark is not None or (entry.activity is None and entry.leave is None)
-    can_come = may_be and message.particulars.is_of_leave and _standing_leave(message, work, None) is not None
+    can_come = (
+        may_be
+        and message.particulars.is_of_leave
+        and withdrawing.standing_leave(message, work, None) is not None
+    )
     of_leave = message.says(Cue.LEAVE_TAKEN_BACK) and (entry is None or entry.leave is None)
     spares_a_mark = entry is not None and entry.mark is not None and message.says(Cue.NOT_OF_A_CHECK_IN)
     if can_come or of_leave or spares_a_mark:
-        return _leave_alone(message, work)
+        return withdrawing.leave_alone(message, work)
     another = _named_another(message, entry, case)
     if another:
         return Reply(another)
@@ -75,7 +75,7 @@ def revoke(message: Message, work: Work) -> Reply | Proposal | Question:
         problems.take_back(work, message.house, message.sender, case, message.at)
         return Reply(f"已撤销：{problems.last_done(case)}。")
     event, on = event_of(message), day_of(message)
-    other = _leave_meant(message, work, on) if entry is None or entry.leave is not None else None
+    other = withdrawing.leave_meant(message, work, on) if entry is None or entry.leave is not None else None
     if other is not None:
         return other
     if entry is not None and not message.confirmed and is_of_another_time(message, entry):
@@ -99,6 +99,8 @@ def revoke(message: Message, work: Work) -> Reply | Proposal | Question:
         and (card := to_be_shown(message, entry, work))
     ):
         return card
+    if entry is None and not names_one and (older := withdrawing.older_leave(message, work)):
+        return older
     gone = records.take_back(work, message.sender, message.at, event=event, on=on)
     left = what_is_left(gone, work) + of_the_same_message(message, gone, work)
     left = left or not_restored(message, gone, work) * (not names_one)
@@ -259,128 +261,13 @@ def _of_other_people(message: Message, entry: OwnRecord) -> Reply | Proposal | N
 def _leave_again(message: Message, work: Work, undone: OwnRecord) -> str:
     """The leave that a check-in had withdrawn; and that to withdraw today's is no check-in."""
     if undone.leave is not None:
-        return _then_sign_in(message, undone.leave)
+        return withdrawing.then_sign_in(message, undone.leave)
     if undone.mark is None or undone.activity is None or undone.mark.presence not in THERE:
         return ""
     again = leave.after_all_not(
         work, message.house, message.sender, undone.activity.held_on, undone.recorded_at
     )
     return "".join(f"{wording.leave(one)}恢复，{wording.LEAVE_STATES[one.state]}。" for one in again)
-
-
-def _then_sign_in(message: Message, gone: Leave) -> str:
-    if (taken := leave.already_taken(gone, message.today)) is not None:
-        return f"已经过去的{wording.days(taken.start, taken.end)}仍算请假。"
-    return "到了请说“签到”。" * (
-        gone.account == message.sender.account and gone.start == gone.end == message.today
-    )
-
-
-def _all_leaves(message: Message, work: Work, entry: OwnRecord | None) -> Reply | Proposal | None:
-    """这两张都撤回: shown first; None where no more than one stands, or something else is meant."""
-    of_leave = message.particulars.is_of_leave or (entry is not None and entry.leave is not None)
-    if not of_leave or not message.says(Cue.ALL_OF_THEM) or message.slots.keys() - {SAID}:
-        return None
-    standing = leave.standing(work, message.sender, message.today, message.today + AHEAD)
-    if len(standing) < 2:
-        return None
-    if not message.confirmed:
-        facts = tuple((wording.leave(one), wording.LEAVE_STATES[one.state]) for one in standing)
-        return Proposal(f"撤回{len(standing)}条请假", facts, {}, correctable=False)
-    for one in standing:
-        leave.withdraw(work, message.sender, one)
-    return Reply(f"已撤回：{wording.listed(map(wording.leave, standing))}。", done="已撤回")
-
-
-def _is_of_leave(message: Message, last: OwnRecord | None) -> bool:
-    """By its words, or because that is what he recorded last."""
-    return (
-        message.particulars.is_of_leave
-        or message.says(Cue.LEAVE)
-        or (last is not None and last.leave is not None)
-    )
-
-
-def _one_of_several(message: Message, work: Work, entry: OwnRecord | None) -> Reply | Question | None:
-    """Where several leaves stand on the days that are named, it is asked which."""
-    standing = leave.standing(work, message.sender, message.today, message.today + AHEAD)
-    chosen = next((one for one in standing if one.id == message.slots.get("leave")), None)
-    if chosen is not None:
-        leave.withdraw(work, message.sender, chosen)
-        return Reply(f"已撤回：{wording.leave(chosen)}。")
-    if "leave" in message.slots:
-        return Reply("这条请假已经变了，什么也没有撤销。可以问“我请假批了没”。")
-    on, of_leave = day_of(message), _is_of_leave(message, entry)
-    fitting = [one for one in standing if on is not None and leave.concerns(one, event_of(message), on)]
-    if (
-        of_leave
-        and len(standing) > 1
-        and (message.says(Cue.TWO_DAYS) or (on is None and message.says(Cue.AN_EARLIER_ONE)))
-        and not message.confirmed
-        and len(fitting) < 2
-    ):
-        fitting = standing  # 15号不用请了，8号的照旧: which of the two goes is not guessed
-    if not of_leave or len(fitting) < 2:
-        return None
-    return Question(
-        "请问撤回哪一条？", tuple(Choice(wording.leave(one), {"leave": one.id}) for one in fitting)
-    )
-
-
-def _part_of_a_leave(message: Message, work: Work, entry: OwnRecord | None) -> Reply | Proposal | None:
-    on, last = day_of(message), day_of(message, "until")
-    of_leave = last is not None if message.confirmed else _is_of_leave(message, entry)
-    one = _standing_leave(message, work, on) if of_leave else None
-    if one is None or (on := on or less_leave.back_early(message, one, entry)) is None:
-        return None
-    if last is None or not message.confirmed:
-        return less_leave.shown(message, one, on)
-    if not one.start <= on <= one.end:
-        return Reply("这条请假已经变了，什么也没有撤销。可以问“我请假批了没”。")
-    leave.shorten(work, message.house, message.sender, one, (on, last), message.at)
-    rest = f"{less_leave.left(one, on, last)}仍然请假，{wording.LEAVE_STATES[one.state]}"
-    return Reply(f"已撤回{wording.days(on, last)}的请假；{rest}。", done="已撤回")
-
-
-def _leave_alone(message: Message, work: Work) -> Reply:
-    """Who names a leave loses nothing else."""
-    asked = _standing_leave(message, work, day_of(message))
-    if asked is None:
-        there = [
-            one
-            for one, mark in work.records.attended(message.sender.account, message.today, message.today)
-            if mark.presence in THERE
-        ]
-        if message.says(Cue.BACK_FROM_LEAVE) and not there:
-            return Reply("好的。假到期就自动结束，不用销假。落下的学习可以问“我要补哪些”。")
-        counted = f"{wording.what_and_when(there[-1])}您已签到，按到会算。" if there else ""
-        return Reply(f"没有找到您可以撤回的请假，什么也没有撤销。{counted}")
-    on = day_of(message)
-    if on is not None and on > message.today and not leave.concerns(asked, None, on):
-        return Reply(f"{wording.day(on)}您没有请假，什么也没有撤销。{wording.leave(asked)}照旧。")
-    leave.withdraw(work, message.sender, asked)
-    return Reply(f"已撤回：{wording.leave(asked)}。{_then_sign_in(message, asked)}")
-
-
-def _standing_leave(message: Message, work: Work, on: date | None) -> Leave | None:
-    """One's own that is not over; of several the one of the day that was named, else the next."""
-    standing = leave.standing(work, message.sender, message.today, message.today + AHEAD)
-    standing = [one for one in standing if leave.concerns(one, event_of(message), None)]
-    named = [one for one in standing if on is not None and one.start <= on <= one.end]
-    return next(iter(named or standing), None)
-
-
-def _leave_meant(message: Message, work: Work, on: date | None) -> Reply | Proposal | None:
-    """庭改到周一了，假不用请了: the day that was named is not that of the leave, and there is one alone."""
-    if on is None:
-        return None
-    standing = leave.standing(work, message.sender, message.today, message.today + AHEAD)
-    if len(standing) != 1 or standing[0].start <= on <= standing[0].end:
-        return None
-    (one,) = standing
-    if message.says(Cue.CAN_COME):
-        return Reply(f"{wording.day(on)}您没有请假，照常参加就行。")
-    return less_leave.whole(one, one.start)
 
 
 def _names(message: Message, entry: OwnRecord | None) -> bool:

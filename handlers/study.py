@@ -34,14 +34,19 @@ def log_study(message: Message, work: Work) -> Reply | Question:
         return _own_make_up(replace(message, slots={**message.slots, "date": missed.isoformat()}), work)
     instead = _make_room(message, work)
     minutes, topic = message.slots.get("minutes"), what_was_studied(message.slots.get("topic", ""))
-    if _is_on_leave_today(message, work, on):
+    if _has_asked_for_leave(message, work, on):
         choices = (Choice("自己学的", {"alone": True}), Choice("去参加了", {"alone": False}))
-        return Question("今天的学习您请了假。请问是自己学的，还是参加了？", choices)
+        return Question(
+            f"{'今天' if on == message.today else wording.day(on)}的学习您请了假。请问是自己学的，还是参加了？",
+            choices,
+        )
     alone = bool(message.slots.get("alone"))
     if not instead and _was_told_before(message, work, on, minutes, topic):
         return Reply(
             f"{wording.day(on)}已经登记过一样的学习{_about(minutes, topic)}，没有重复登记。另外还学了的话，请说“又学了……”。"
         )
+    if not instead and minutes and (before := _logged_that_day(message, work, on)):
+        return _up_to_the_total(message, work, on, before, minutes, topic)
     studied = study.log(
         work, message.house, message.sender, on, message.at, minutes=minutes, topic=topic, alone=alone
     )
@@ -159,6 +164,26 @@ def _was_told_before(message: Message, work: Work, on: date, minutes: int | None
     return is_there and not message.says(Cue.STUDIED_AGAIN)
 
 
+def _logged_that_day(message: Message, work: Work, on: date) -> int:
+    """今天一共自学了两小时: the minutes that he has told of before, where he now tells the day's sum."""
+    is_a_sum = message.particulars.is_the_days_sum and not message.says(Cue.STUDIED_AGAIN)
+    known = work.studies.entries(message.sender.account, on, on) if is_a_sum else []
+    return sum(one.minutes or 0 for one in known if one.make_up_for is None)
+
+
+def _up_to_the_total(message: Message, work: Work, on: date, before: int, total: int, topic: str) -> Reply:
+    stands = f"{wording.day(on)}已经登记了{wording.duration(before)}"
+    if total <= before:
+        return Reply(f"{stands}，没有再记。记多了的话，请说“撤销”，再说一遍。")
+    study.log(
+        work, message.house, message.sender, on, message.at, minutes=total - before, topic=topic, alone=True
+    )
+    more, in_all = wording.duration(total - before), wording.duration(total)
+    return Reply(
+        f"{wording.comrade(message.sender)}，已登记：{wording.day_of_week(on)}自学，{more}。加上先前登记的，这天共{in_all}。"
+    )
+
+
 def _was_on_leave(message: Message, work: Work, on: date) -> bool:
     """上周五的党章我也学完了, of a study that he had leave from: he has made up for it, unless he says that he came."""
     if on >= message.today or message.says(Cue.TOOK_PART):
@@ -167,9 +192,9 @@ def _was_on_leave(message: Message, work: Work, on: date) -> bool:
     return any(one.event is Event.FRIDAY_STUDY and mark.presence is Presence.ON_LEAVE for one, mark in marks)
 
 
-def _is_on_leave_today(message: Message, work: Work, on: date) -> bool:
+def _has_asked_for_leave(message: Message, work: Work, on: date) -> bool:
     """今天学了1小时 does not say that he came after all."""
-    is_open = on == message.today and "minutes" in message.slots and "alone" not in message.slots
+    is_open = on <= message.today and "minutes" in message.slots and "alone" not in message.slots
     if not is_open or message.confirmed or INSTEAD in message.slots or message.says(Cue.TOOK_PART):
         return False
     if message.says(Cue.WITH_OTHERS):

@@ -1,9 +1,13 @@
 """Somebody's own words to those whom he may address [decision 44]."""
 
 from collections.abc import Collection, Iterable
+from dataclasses import dataclass
 from datetime import date, datetime, timedelta
+from zlib import crc32
 
 from bot import wording
+from bot.affairs import nudges
+from bot.affairs.house import House
 from bot.affairs.nudges import Nudge, reached_in
 from bot.domain import permissions
 from bot.domain.people import Office, Person, Role
@@ -16,6 +20,18 @@ _NOTICES = ("nudge:", "meeting:")
 """What their keys begin with."""
 LATELY = timedelta(days=7)
 """So long a notice is spoken of."""
+FARTHEST = timedelta(days=31)
+"""So long it can be put off."""
+
+
+@dataclass(frozen=True, slots=True)
+class NotOut:
+    """A notice of which nobody has got anything yet."""
+
+    matter: str
+    words: str
+    goes: datetime
+    promised: tuple[Promise, ...]
 
 
 def to_secretaries(
@@ -92,6 +108,46 @@ def sent_last(work: Work, by: Person, since: datetime) -> tuple[str, list[Promis
     matter = f"{last.key.rpartition(':')[0]}:"
     words = last.reply.text.removesuffix(signed).partition("】")[2]
     return words, [one for one in promised if one.key.startswith(matter) and by.name in one.reply.text]
+
+
+def not_out_yet(work: Work, by: Person) -> list[NotOut]:
+    """His own, the newest last."""
+    signed, told = f"\n（{wording.comrade(by)}发）", f"{wording.comrade(by)}让我转告："
+    his: dict[str, list[Promise]] = {}
+    for one in work.promises.under(OWN_WORDS, work.at - FARTHEST - LATELY):
+        if one.reply.text.endswith(signed) or one.reply.text.startswith(told):
+            his.setdefault(one.key.rpartition(":")[0], []).append(one)
+
+    def words(text: str) -> str:
+        return (
+            text.removeprefix(told) if text.startswith(told) else text.removesuffix(signed).partition("】")[2]
+        )
+
+    return [
+        NotOut(matter, words(each[0].reply.text), each[0].not_before.astimezone(work.at.tzinfo), tuple(each))
+        for matter, each in his.items()
+        if all(one.state == "due" and not one.attempts and one.not_before > work.at for one in each)
+    ]
+
+
+def call_off(work: Work, notice: NotOut) -> None:
+    """As if it had never been promised, so that the same words can be sent after all."""
+    for one in notice.promised:
+        work.promises.kept(one.key)
+
+
+def move(work: Work, house: House, notice: NotOut, to: datetime) -> int:
+    """To the same people. Returns how many."""
+    call_off(work, notice)
+    roster = work.people.roster()
+    people = ((roster.person(one.key.rpartition(":")[2]), one.reply.text) for one in notice.promised)
+    again = [Nudge(person, text) for person, text in people if person is not None]
+    return nudges.send(work, house, again, matter_of(notice.words), to)
+
+
+def matter_of(words: str) -> str:
+    """The same words go to somebody once a day."""
+    return f"notice:{crc32(words.encode())}"
 
 
 def to_the_same(work: Work, by: Person, words: str) -> list[Nudge]:

@@ -303,6 +303,8 @@ def _put_right(message: Message, first: Reading, said: Said, work: Work) -> Read
     day, numbers = until(said), [str(number) for number in numbered(plainly(said))]
     last = problems.last_step(work, message.sender, message.at - JUST)
     granted = last is not None and extensions.may_put_right(last, message.sender)
+    if not numbers and said.says(ProblemCue.THE_OTHER_ONE):
+        return None
     if not numbers and last is not None and granted and first.intent in _PUTS_RIGHT:
         numbers = [last.item.number]
     elif not said.says(ProblemCue.TERM) and not _granted_today(message, numbers, work):

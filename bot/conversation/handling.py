@@ -16,6 +16,7 @@ from bot.conversation import (
     last_year,
     meanwhile,
     nearest,
+    own_leave,
     repeating,
     waiting,
     whom,
@@ -306,6 +307,7 @@ def _handled(message: Message, work: Work) -> Reply | Proposal | Question:
         return Reply(last_look.LEFT_AS_IT_IS[doubt])
     if (
         doubt is Wavers.UNSURE
+        or own_leave.may_plead_for_it(message, work)
         or (message.is_pieced and message.intent in WRITES)
         or (INSTEAD in message.slots and in_a_group.last_was_done_elsewhere(message, work))
     ):

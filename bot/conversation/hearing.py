@@ -40,6 +40,7 @@ from bot.language.context.short_way import speaks_for_itself
 from bot.language.context.tacked_on import may_have_an_errand
 from bot.language.context.verdicts import verdict
 from bot.language.context.worries import may_be_of_his_matter, worry
+from bot.language.exactly import put_off
 from bot.language.exactly.gists import has_gist
 from bot.language.intents import WRITES, Intent, Reading, Sure, Understanding
 from bot.language.marking.cues import Cue
@@ -172,6 +173,7 @@ class Listener:
             or yes_first(text)
             or may_call_off(text)
             or may_readdress(text)
+            or put_off.may_be_of_one(text)
             or MAY_BE_ONE.search(text)
             or follows(text)
             or worry(text)

@@ -2,14 +2,16 @@
 
 from collections.abc import Callable
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from enum import Enum, auto
 
+from bot.affairs import leave_requests
 from bot.chat import Reply
 from bot.conversation import waiting, whom
 from bot.conversation.calling_back import called_back
 from bot.conversation.card_of_a_step import number_on
 from bot.conversation.deciding import DECIDES
+from bot.conversation.for_others import shown_first
 from bot.conversation.handling import Unwanted, own_matter, together
 from bot.conversation.joining import joined
 from bot.conversation.router import Message
@@ -23,7 +25,7 @@ from bot.language.cards.plain_yes import has_second_thoughts
 from bot.language.cards.reservations import has_a_reservation
 from bot.language.context import replies
 from bot.language.context.standing_apart import is_a_matter
-from bot.language.intents import WRITES, Intent, PartSaid, Settled, Settles, Sure, Understanding
+from bot.language.intents import WRITES, Intent, PartSaid, Reading, Settled, Settles, Sure, Understanding
 from bot.language.marking import mood
 from bot.language.marking.cues import Cue
 from bot.language.slots.fills import OF_ITEMS
@@ -80,12 +82,37 @@ class InARow:
             clean(self.message.text), waiting.waits(self.pending)
         )
         yes = yes_first(self.message.text) if may_be_one else None
+        if yes is not None and yes.firm and (but_one := self._all_but_one(yes.rest)):
+            return but_one
         follows = self._behind(yes) if yes is not None else Rest.OF_THE_CARD
         if yes is not None and follows is not Rest.OF_THE_CARD:
             return self._confirmed(yes.rest if follows is Rest.A_MATTER else "")
         return next(filter(None, map(self._changed, cuts(self.message.text))), None)
 
     # ------------------------------------------------------------------ a yes
+
+    def _all_but_one(self, rest: str) -> Reply | None:
+        """确认，孙涛的不同意, to a card that grants several leaves."""
+        card = waiting.waits(self.pending).readings
+        if any(one.intent is not Intent.APPROVE or "item" in one.slots for one in card):
+            return None
+        words, alone = self._alone(rest)
+        if [one.intent for one in alone.readings] != [Intent.REFUSE] or mood.asks(rest):
+            return None
+        asking = leave_requests.waiting(self.work, words.sender, words.today)
+        shown = shown_before_the_notice(self.message, self.work)
+        on_it = list(dict.fromkeys(one.person.name for one in asking if one.person.name in shown))
+        refused = [name for name in on_it if words.particulars.names(name)]
+        if not refused:
+            return None
+        self.work.pending.drop(self.pending.address)
+        verdicts = [
+            shown_first(
+                Reading(Intent.REFUSE if name in refused else Intent.APPROVE, {"what": "leave", "name": name})
+            )
+            for name in on_it
+        ]
+        return together(replace(self.message, text="", answers=True), verdicts, self.work)
 
     def _behind(self, yes: AndMore) -> Rest:
         if not (yes.firm or yes.turns or replies.proposes(shown_last(self.message, self.work))):
@@ -107,6 +134,8 @@ class InARow:
         is_another = self._is_another(meant) and (meant.asked is None or yes.turns)
         if not (yes.firm or yes.turns or _follows_a_mild_yes(yes.rest, meant)) or self._is_on_it(meant):
             return Rest.OF_THE_CARD
+        if not (yes.firm or yes.turns) and self._says_it_otherwise(meant):
+            return Rest.OF_THE_CARD
         if yes.turns and is_another:
             return Rest.A_MATTER
         if to_card is not None and self._is_of_the_card(to_card, is_another=is_another):
@@ -122,9 +151,27 @@ class InARow:
         return Rest.A_MATTER if asks or (is_new and not self._names_one_on_it(yes.rest)) else Rest.TALK
 
     def _is_on_it(self, meant: Understanding) -> bool:
-        """好，8号只给到月底: one problem is not decided twice."""
-        on_it = {number_on(one) for one in waiting.waits(self.pending).readings if "item" in one.slots}
-        return any(one.intent in DECIDES and number_on(one) in on_it for one in meant.readings)
+        """好，8号只给到月底; 确认，孙涛的不同意: one problem or request is not dealt with twice."""
+        card = waiting.waits(self.pending).readings
+        on_it = {number_on(one) for one in card if "item" in one.slots}
+        whose = {one.slots.get("name") for one in card if one.intent in DECIDES} - {None}
+        return any(
+            (one.intent in DECIDES | {Intent.EXTEND_ITEM} and number_on(one) in on_it)
+            or (
+                one.intent in DECIDES
+                and "name" in one.slots
+                and not whose.isdisjoint(("all", one.slots["name"]))
+            )
+            for one in meant.readings
+        )
+
+    def _says_it_otherwise(self, meant: Understanding) -> bool:
+        """对，2号改好了, to a card that hands in 1号; 是的，高翔的假不批了, to one that takes back something else."""
+        deeds = {one.intent for one in waiting.waits(self.pending).readings}
+        told = {one.intent for one in meant.readings}
+        return (deeds == told == {Intent.SUBMIT_ITEM} and not self.message.says(Cue.ALSO)) or (
+            Intent.REVOKE in deeds and not told.isdisjoint(DECIDES)
+        )
 
     def _is_of_the_card(self, to_card: Settled, *, is_another: bool) -> bool:
         if to_card.how is Settles.AMEND:

@@ -17,8 +17,10 @@ from bot.language.choice.undecided import Decided, how_far
 from bot.language.context import among_many, plain_deed, plain_word
 from bot.language.context.accounted_for import is_accounted_for
 from bot.language.context.daily_work import may_be_of_his_work, withdraws_a_paper
+from bot.language.context.in_known_words import is_in_known_words
 from bot.language.context.in_one_run import is_easily_mistaken
 from bot.language.context.not_to_be_done import is_not_to_be_done
+from bot.language.context.of_last_week import day_meant
 from bot.language.context.some_problems import is_left_out
 from bot.language.context.swapping import swapped
 from bot.language.context.talked_about import is_of_an_earlier_one, may_be_talked_about, may_not_be_his
@@ -79,7 +81,9 @@ def _is_of_something_else(message: Message) -> bool:
         if may_be_of_his_work(said, message.intent) or is_easily_mistaken(said, message.reading):
             return True
         if message.alone and (
-            may_be_talked_about(said, message.intent) or may_not_be_his(said, message.reading)
+            may_be_talked_about(said, message.intent)
+            or may_not_be_his(said, message.reading)
+            or not is_in_known_words(said, message.reading)
         ):
             return True
     if message.intent in (Intent.APPROVE, Intent.REFUSE):
@@ -164,6 +168,8 @@ def as_it_is_meant(message: Message) -> Message:
     ):
         asked = {"item": message.slots.get("item"), "until": message.slots["due_on"], SHOWN_FIRST: True}
         return replace(message, intent=Intent.EXTEND_ITEM, slots=reading(Intent.EXTEND_ITEM, **asked).slots)
+    if message.intent in (Intent.LEAVE, Intent.MAKE_UP) and message.alone and not message.answers:
+        return _of_its_week(message)
     if message.intent is Intent.REFUSE and message.alone and message.slots.get("what") == "extension":
         return _for_less_time(message)
     if message.intent not in _THE_OTHER_WAY:
@@ -178,6 +184,15 @@ def as_it_is_meant(message: Message) -> Message:
     }
     slots |= {"note": why} if "item" in slots and message.alone and (why := reason(said)) else {}
     return replace(message, intent=_THE_OTHER_WAY[message.intent], slots={**slots, SHOWN_FIRST: True})
+
+
+def _of_its_week(message: Message) -> Message:
+    """A leave that is moved back is shown first."""
+    day = day_meant(message.reader.marked(message.text, message.sender, message.at), message.reading)
+    if day is None:
+        return message
+    is_shown = {SHOWN_FIRST: True} if message.intent is Intent.LEAVE else {}
+    return replace(message, slots={**message.slots, "date": str(day), **is_shown})
 
 
 def needs_all_its_words(message: Message) -> bool:

@@ -1,8 +1,9 @@
 """撤销 alone is shown first where it would take more, or something else, than what was just done [decision 72]."""
 
-from datetime import date, timedelta
+from datetime import date, datetime, timedelta
 
 from bot import wording
+from bot.conversation import last_question
 from bot.conversation.in_a_group import last_was_done_elsewhere
 from bot.conversation.just_said import JUST
 from bot.conversation.last_exchange import AT_ONCE
@@ -28,10 +29,14 @@ def to_be_shown(message: Message, entry: OwnRecord, work: Work) -> Proposal | No
         return Proposal(f"撤销{described(entry)}", facts, {}, remark, correctable=False)
     if message.says(Cue.SENT_TWICE) and not _has_a_twin(message, entry, work):
         remark = "这一条只登记了一次，重复发的没有另记。撤了就没有了，要留着请取消。"
+    elif entry.leave and entry.leave.start > message.today and _is_back(message, entry):
+        remark = "这条假还没有开始。以前的假到期就结束，不用销；不是要撤这条的，请取消。"
     elif message.says(Cue.THE_CHANGE):
         remark = "撤销的是整条登记，改之前的不会恢复。只想改回去的，请取消，再说正确的内容。"
     elif done_since(message, work, entry.recorded_at):
         remark = "您最后办的那件事不能用“撤销”收回，这是在它之前的一条。不是要撤这条的，请取消。"
+    elif has_undone_since(message, entry.recorded_at, work):
+        remark = "刚才那条已经撤销了，这是在它之前的另一条。不是要撤这条的，请取消。"
     elif _has_told_something_since(message, entry, work):
         remark = "您上一句话没有登记什么，这是在它之前的一条。不是要撤这条的，请取消。"
     elif last_was_done_elsewhere(message, work):
@@ -42,6 +47,10 @@ def to_be_shown(message: Message, entry: OwnRecord, work: Work) -> Proposal | No
     return Proposal(f"撤销{described(entry)}", facts, {}, remark, correctable=False)
 
 
+def _is_back(message: Message, entry: OwnRecord) -> bool:
+    return message.says(Cue.BACK_FROM_LEAVE) and message.at - entry.recorded_at > JUST
+
+
 def _has_a_twin(message: Message, entry: OwnRecord, work: Work) -> bool:
     lately = work.own.lately(message.sender.account, entry.recorded_at - TWICE_WITHIN)
     return sum(described(one) == described(entry) for one in lately) > 1
@@ -49,8 +58,19 @@ def _has_a_twin(message: Message, entry: OwnRecord, work: Work) -> bool:
 
 def _has_told_something_since(message: Message, entry: OwnRecord, work: Work) -> bool:
     """党费交了 ‖ 撤销: he takes back words that were not recorded."""
-    last = work.inbox.answers(str(message.address), entry.recorded_at, 1)
-    return any(replies.has_recorded_nothing(one.text) and not one.done for one, _ in last)
+    last = work.inbox.last_answer(str(message.address), entry.recorded_at)
+    if last is None or last[0].done:
+        return False
+    answer, asked = last[0].text, last_question.kept(message, work)
+    if replies.has_recorded_nothing(answer) or replies.is_at_a_loss(answer):
+        return True
+    is_its_receipt = last[1] - entry.recorded_at <= AT_ONCE or replies.keeps_to_the_record(answer)
+    return not is_its_receipt and not (asked is not None and abs(asked.asked_at - last[1]) <= AT_ONCE)
+
+
+def has_undone_since(message: Message, since: datetime, work: Work) -> bool:
+    last = work.inbox.last_answer(str(message.address), since)
+    return last is not None and replies.has_taken_back(last[0].text)
 
 
 def is_of_another_time(message: Message, entry: OwnRecord) -> bool:

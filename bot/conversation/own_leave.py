@@ -6,6 +6,7 @@ from bot import wording
 from bot.affairs import leave
 from bot.affairs.records import REVOCABLE
 from bot.conversation.for_others import shown_first
+from bot.conversation.just_said import JUST
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import shown_last
 from bot.domain import permissions
@@ -118,6 +119,14 @@ def hurried(message: Message, alone: Understanding, work: Work) -> Understanding
         if urges and waits(message, work)
         else None
     )
+
+
+def may_plead_for_it(message: Message, work: Work) -> bool:
+    """请批准, right after his own request: a leader need not mean the one that waits for him."""
+    if message.intent is not Intent.APPROVE or {"name", "item"} & set(message.slots) or message.confirmed:
+        return False
+    last = work.own.last(message.sender.account, message.at - JUST)
+    return last is not None and last.leave is not None and last.leave.account == message.sender.account
 
 
 def has_he_nodded(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:

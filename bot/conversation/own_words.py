@@ -2,12 +2,12 @@
 
 from collections.abc import Sequence
 from dataclasses import replace
-from zlib import crc32
 
 from bot import wording
 from bot.affairs import notices_in_words, nudges
 from bot.affairs.nudges import Nudge
 from bot.chat import Reply
+from bot.conversation import put_off
 from bot.conversation.behind import these
 from bot.conversation.router import Message, Proposal
 from bot.conversation.who_owes import posts_told
@@ -19,6 +19,7 @@ from bot.language.slots.nudging import ONLY, WORDS
 from bot.store.work import Work
 
 MOST_NAMES = 8
+TOO_FAR = f"通知只能定在{notices_in_words.FARTHEST.days}天以内，没有定。可以先给自己定个提醒，如“3月1日提醒我发通知”。"
 
 
 def in_own_words(message: Message, work: Work) -> Reply | Proposal:
@@ -26,26 +27,42 @@ def in_own_words(message: Message, work: Work) -> Reply | Proposal:
     if is_to_nobody_yet(message.slots):
         return Reply("没有发：不知道“他们”是哪几位。请带上名字再说一遍，如“通知某某、某某：……”。")
     meant, called_so = _all_who_get_it(message, work, circles)
-    matter, whom = f"notice:{crc32(words.encode())}", "和".join(called_so)
-    found = nudges.not_yet_sent(work, message.house, meant, matter, message.at)
+    matter, whom, at = notices_in_words.matter_of(words), "和".join(called_so), put_off.wanted_at(message)
+    if at > message.at + notices_in_words.FARTHEST:
+        return Reply(TOO_FAR)
+    found = nudges.not_yet_sent(work, message.house, meant, matter, at)
     if not found:
         nobody = (
             "这样就没有人要通知了，没有发。"
             if BUT in message.slots
             else "这几位不归您通知，没有发。请直接和本人说。"
         )
-        return Reply("这条通知今天已经发过，没有重复发。" if meant else nobody)
+        twice = (
+            "这条通知那天已经定好了，没有重复定。"
+            if at > message.at
+            else "这条通知今天已经发过，没有重复发。"
+        )
+        return Reply(twice if meant else nobody)
     is_passed_on = [one.get(TO) for one in circles] == [PASSED_ON]
     if message.confirmed:
-        many = nudges.send(work, message.house, found, matter, message.at)
+        many = nudges.send(work, message.house, found, matter, at)
+        if at > message.at:
+            return put_off_until(message, f"转告{whom}同志" if is_passed_on else f"通知{many}人：{whom}")
         if is_passed_on:
             return Reply(f"{'正在' if at_once(message) else '上班时间再'}转告{whom}同志。", done="已转告")
         return Reply(announced(message, whom, many), done="已通知")
+    later = [("发送时间", wording.moment(put_off.goes_at(message)))] if at > message.at else []
+    remarks = put_off.remarks(message, words)
     if is_passed_on:
-        return Proposal(f"转告{whom}", (("内容", words),), message.slots)
-    note = "\n".join([f"内容：{words}", *_remarks(message, circles)])
+        return Proposal(f"转告{whom}", (*later, ("内容", words)), message.slots, "\n".join(remarks))
+    note = "\n".join([f"内容：{words}", *_remarks(message, circles), *remarks])
     spared = [("不发", wording.listed(message.slots[BUT]))] if BUT in message.slots else []
-    return Proposal(f"通知{whom}", (("通知", f"{len(found)}人"), *spared), message.slots, note)
+    return Proposal(f"通知{whom}", (("通知", f"{len(found)}人"), *spared, *later), message.slots, note)
+
+
+def put_off_until(message: Message, deed: str) -> Reply:
+    when = wording.moment(put_off.goes_at(message))
+    return Reply(f"到时再{deed}。发送时间：{when}。不发了请说“取消这条通知”。", done="已定好")
 
 
 def _all_who_get_it(message: Message, work: Work, circles: Sequence[Slots]) -> tuple[list[Nudge], list[str]]:

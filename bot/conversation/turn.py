@@ -59,6 +59,7 @@ from bot.conversation.leave_ruled import relents
 from bot.conversation.misunderstood import Misunderstood
 from bot.conversation.no_answer import second_thought
 from bot.conversation.no_question import is_of_what_waits, is_offered
+from bot.conversation.put_off import at_another_moment, not_out_yet
 from bot.conversation.redrafting import with_other_words
 from bot.conversation.router import Message, Router
 from bot.conversation.scene import takes_back
@@ -176,6 +177,8 @@ class Dialogue:
         """
         pending, reader = not_lapsed(message, work), message.reader
         understanding = sense.understanding
+        if notice := not_out_yet(message, pending, work):
+            return together(message, [notice], work)
         if told := (
             never_confirmed(message, pending, work)
             or called_off.the_card(message, pending, partial(self._goes_on, message, work), work)
@@ -187,6 +190,7 @@ class Dialogue:
             return told
         if pending is not None and (
             plain := to_another_star(message, pending, work)
+            or at_another_moment(message, pending)
             or as_a_yes(message, pending)
             or come_back_to(message, pending)
             or for_other_people(message, pending)

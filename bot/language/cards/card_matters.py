@@ -150,7 +150,9 @@ def one_more_fault(said: Said, waiting: Waiting) -> tuple[Reading, ...]:
 
 
 _OF_ANOTHER = phrase("那[个条]")
-_EXCUSED = phrase("(?<![别不莫])(?:算|记|写|改)(?:成|为|作)?[他她]?(?:是)?请假|[他她]?是?请[了过]假的?$")
+_EXCUSED = phrase(
+    "(?<![别不莫])(?:算|记|写|改)(?:成|为|作)?[他她]?(?:是)?请假|[他她]?是?请[了过]假的?$|^是请假[的啊吧。]*$"
+)
 
 
 def excused(said: Said, waiting: Waiting) -> tuple[Reading, ...]:

@@ -1,9 +1,11 @@
 """确认，三支部除外; 4号？; 是2号: words with a yes or a choice in them, on which nothing may be written yet [decision 139]."""
 
+from bot.language.exactly.put_off import SEND_AT
 from bot.language.intents import PEOPLE, SAID, Intent, Reading, Waiting
 from bot.language.marking.marks import BRANCH, DAY, NAME, NUMBER, PART, TIME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
+from bot.language.slots.nudging import WORDS
 
 _END = "[吧啊的了。]*$"
 _ON_ITS_CARD = {
@@ -38,7 +40,10 @@ def _is_not_on_it(said: Said, card: Reading) -> bool:
             names = slots.get("names", ())
             is_one = _ONLY_ONE.match(said.text) or any(said.words.startswith(f"就{name}") for name in names)
             is_put_off = said.has(_AT_A_TIME) and ("今" not in said.words or said.time() is not None)
-            return is_put_off or (bool(is_one) and len(names) != 1)
+            cannot_wait = (
+                SEND_AT in slots and WORDS not in slots and said.names_a_day() and "今" not in said.words
+            )
+            return is_put_off or cannot_wait or (bool(is_one) and len(names) != 1)
         case Intent.LOG_ACTIVITY:
             return said.words.rstrip("。") == "就我" and slots.get(PEOPLE, []) not in (
                 [],

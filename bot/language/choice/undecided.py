@@ -80,6 +80,7 @@ _IS_AHEAD = {
     Intent.REFUSE: phrase("不是不能?(?:[批准延]|同意)，(?:等|得先|先)"),
 }
 """快…了, 先…再, …才能: by their form alone."""
+_HELD_BACK = phrase("[^，。]{2,14}了[，。 ]?(?:但是?|不过)?(?:先|暂时)[别不](?:提?交|上?报)[吧啊。]*")
 _IS_SETTLED = phrase("已|[完好齐补]了|完成|通过|销号|驳回|不[批准同]")
 _A_NUMBER = phrase("[0-9一二三四五六七八九十]号")
 _IS_NO = (Intent.REFUSE, Intent.RETURN_ITEM)
@@ -91,6 +92,8 @@ def how_far(said: Said, deed: Intent) -> Decided:
         return Decided.FULLY
     ahead = _IS_AHEAD[deed].search(said.words) if deed in _IS_AHEAD and not is_of_several(said) else None
     if ahead and not _IS_SETTLED.search(said.words.replace(ahead[0], "")):
+        return Decided.NOT_YET
+    if deed is Intent.SUBMIT_ITEM and _HELD_BACK.fullmatch(said.words):
         return Decided.NOT_YET
     if _EITHER_WAY.search(said.words):
         return Decided.ON_A_CONDITION if is_of_several(said) or "，" in said.words else Decided.NOT_YET

@@ -89,7 +89,7 @@ def as_a_notice_to_all(said: Said) -> str:
     return f"通知各支部：{said.source}" if _ASKS_IT_OF_ALL.search(said.source) else ""
 
 
-_OF_HIS_WORDS = phrase("(?:正在|上班时间再)通知[0-9]+人：(?![0-9]+月)|您[0-9月日]+的通知“")
+_OF_HIS_WORDS = phrase("(?:正在|上班时间再|到时再)通知[0-9]+人：(?![0-9]+月)|您[0-9月日]+的通知“")
 
 
 def is_of_his_own_words(shown: str) -> bool:

@@ -123,6 +123,9 @@ _NOT_YET_GRANTED = phrase(
     "|(?:同意|批)了?的话|上[次回][^，。]*批"
 )
 
+_IS_CONTENT = phrase(
+    f"{_YES}|到位|不错|[关清结]|规范|像样|巴适|妥|满意|落实|符合|达标|完成|改了|[换补]上|👍|👌"
+)
 _LIES_A_WHILE = phrase("搁|放[一放着两几]")
 
 
@@ -135,6 +138,8 @@ def is_left_open(said: Said, one: Reading) -> bool:
             if any(who.name == one.slots["name"] for who in said.part(each).known())
         ]
         return all(_NOT_FOR_HIM.search(each) for each in its_clauses) and bool(its_clauses)
+    if one.intent is Intent.VERIFY_ITEM:
+        return said.has(_ONLY_LOOKED) and not _IS_CONTENT.search(_ONLY_LOOKED.sub("", said.words))
     if one.intent is Intent.REFUSE:
         return (
             "item" in one.slots and said.says(Cue.PUTS_OFF) and _LIES_A_WHILE.search(said.words) is not None
@@ -176,12 +181,14 @@ def _with_subjects(said: Said, *, of_a_problem: bool) -> Iterator[tuple[str, set
         yield clause, named
 
 
+_ONLY_LOOKED = phrase("[看瞅查]过")
 _YES_TO_SOMEBODY = phrase(f"(?:同意|批准){NAME}|{NAME}的?(?:同意|批准|批了)")
 
 
 def _says_only(grants: bool, clause: str, one: Reading) -> bool:
     """Behind a no comes what lacks, in any words."""
     known = _OF_A_PROBLEM if "item" in one.slots else _OF_A_LEAVE
+    clause = _ONLY_LOOKED.sub("", clause) if grants else clause
     found = _SAYS[grants].search(clause)
     if found is None:
         return False

@@ -25,13 +25,20 @@ from bot.language.slots.nudging import BOTH, ONLY, POST, WORDS
 from bot.language.text.secrecy import without_numbers
 
 LONGEST, MOST_OF_IT = 60, 0.7
-MAY_READDRESS = phrase("应该是：|签|发|通知|催|提醒|附言|去掉|删|加|还有|漏|不用|不要|除|不是|[改换][成为]")
+MAY_READDRESS = phrase(
+    "^[就只]|应该是：|签|发|通知|催|提醒|附言|去掉|删|加|还有|漏|不用|不要|除|不是|[改换][成为]"
+)
 _TO = "(?:发给?|通知|给|告诉|提醒|催)"
 _ONE = "([^，。；]{1,30}?)"
 _OFF = f"(?:不[用要必]|别|不)(?:再)?{_TO}"
 _NOT_TO_ALL = f"(?:不用|别|不要?)(?:群发|{_TO}(?:大家|所有人|全体))了?"
 _CHANGES = tuple(
-    (how, phrase(f"(?:不对|错了|哦|对了|那|另外|[，。； ])*(?:{words})[了吧啊哈]*(?:[，。； ]+|$)"))
+    (
+        how,
+        phrase(
+            f"(?:不对|错了|哦|对了|那|另外|确认|可以|好的|不过|但是?|今天发|[，。； ])*(?:{words})[了吧啊哈]*(?:[，。； ]+|$)"
+        ),
+    )
     for how, words in (
         ("swap", f"不是{_TO}?{_ONE}[， ]?而?是{_TO}?{_ONE}"),
         ("swap", f"把?{_ONE}[改换][成为]{_ONE}"),
@@ -40,6 +47,7 @@ _CHANGES = tuple(
             "only",
             f"(?:{_NOT_TO_ALL}[，。 ]*)?[只就光](?:[跟和给]|{_TO}){_ONE}(?:一个人?|本人)?(?:[说讲]一?[声下]?)?(?:就[行好])?",
         ),
+        ("only", f"[就只]{_ONE}(?:就[行好])?"),
         ("on", f"{_ONE}(?:漏了|都[要得]{_TO})"),
         ("off", f"(?:去掉|删掉|除了|{_OFF}){_ONE}"),
         ("off", f"把?{_ONE}(?:已经[^，。]{{1,6}}，?)?[就先也]?(?:去掉|删掉|除外|{_OFF}|不用)"),

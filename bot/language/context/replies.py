@@ -224,7 +224,8 @@ _ABOUT_THE_LAST = phrase(
     "刚才|好的。$|好的，没有告诉|不客气|没有听懂|知道了，这句话没有登记|目前没有等待您确认"
 )
 _REFERS = phrase("可以[找问]|请[找问]|让我转告|没有告诉|“跟书记说一声”")
-_SENT = phrase("(?:正在|上班时间再)(?:转告|通知|提醒)|已转告|已再次提醒")
+_SENT = phrase("(?:正在|上班时间再|到时再)(?:转告|通知|提醒)|已转告|已再次提醒")
+_PUT_OFF = phrase("(?:上班时间|到时)再(?:转告|通知[0-9]+人：(?![0-9]+月))")
 
 
 def is_about_the_last(shown: str) -> bool:
@@ -245,12 +246,25 @@ def is_cut_short(shown: str) -> bool:
     return "等" in shown
 
 
+_KEEPS_TO_THE_RECORD = phrase("^.{0,8}$|撤销|撤回|已经?(?:登记|签到|转|批准)|重复|请过")
+
+
+def keeps_to_the_record(shown: str) -> bool:
+    """A courtesy, or an answer that tells what stands or how to take it back."""
+    return is_about_the_last(shown) or _KEEPS_TO_THE_RECORD.search(shown) is not None
+
+
 def has_taken_back(shown: str) -> bool:
     return shown.startswith(("已撤销", "已撤回"))
 
 
 def has_sent(shown: str) -> bool:
     return _SENT.match(shown) is not None
+
+
+def has_put_off(shown: str) -> bool:
+    """Somebody's own words, which go out later."""
+    return _PUT_OFF.match(shown) is not None
 
 
 def is_a_notice(shown: str) -> bool:

@@ -35,6 +35,7 @@ _BRANCHES = phrase(
     f"(?:的?(?P<members>(?:全体|所有)?(?:党员|同志|人)们?)(?=[，： ]|$)|(?:的(?=书记|{_POSTS}))?{_WHO_OF_THEM})"
 )
 _ALL_BUT_THESE = phrase(f"[以之]外的(?:其[他余]|各|所有)?(?:党?支部的?)?{_WHO_OF_THEM}")
+_EXCEPT = phrase("^除了?")
 _A_POST = phrase(_WHO_OF_THEM)
 _OF_EVERY_BRANCH = phrase(
     f"(?:[0-9]{{2,3}}个党?支部的?|(?=(?:书记|{_POSTS})们))(?=书记|{_POSTS}){_WHO_OF_THEM}"
@@ -128,10 +129,11 @@ def _of_the_organ(words: str, at: int, said: Said) -> tuple[Values, int] | None:
     if found := _OF_EVERY_BRANCH.match(words, at):
         return _post(found), found.end()
     found = _BRANCHES.match(words, at)
-    named = _branches(found["which"], said) if found else None
+    others = _ALL_BUT_THESE.match(words, found.end()) if found else None
+    named = _branches(_EXCEPT.sub("", found["which"]) if others else found["which"], said) if found else None
     if found is None or named is None:
         return None
-    if others := _ALL_BUT_THESE.match(words, found.end()):
+    if others:
         rest = said.branches.all_but(named)
         return ({ONLY: rest, **_post(others)}, others.end()) if rest else None
     which: Values = {} if ALL in named else {ONLY: named}

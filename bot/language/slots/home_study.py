@@ -30,15 +30,17 @@ _OUT_OF_HOURS = phrase(
     "^[^，。]{0,7}?(?:[早晚]上|[今昨]儿?[早晚]|[早清]晨|中午|午休时?|夜里|睡前|下了?班[以之]?后?|[早晚]饭后)(?:我|[又还再]|抽空)*[学看读听]"
 )
 _JUST_NOW = phrase("我?刚[刚才]?又?[看读听]了")
-EVENING = 19
+_ONLY_READ = phrase(f"^[^，。学]{{0,6}}[看读抄刷]了{LENGTH}")
+MORNING, EVENING = 10, 19
 
 
 def is_out_of_hours(said: Said, day: date | None) -> bool:
-    """昨晚看了半小时党章, of a day of study: he names no session, and an hour at which people read by themselves."""
+    """昨晚看了半小时党章, of a day of study: he names no session, and has only read, or at an hour at which people do so by themselves."""
     if day is None or not said.calendar.is_study_friday(day) or said.has(_SESSION):
         return False
     is_just_now = said.at.hour >= EVENING and _JUST_NOW.match(said.words) is not None
-    is_then = is_just_now or _OUT_OF_HOURS.search(said.words) is not None
+    is_early = day == said.today and said.at.hour < MORNING and said.first(LENGTH) is not None
+    is_then = is_just_now or is_early or said.has(_ONLY_READ) or _OUT_OF_HOURS.search(said.words) is not None
     return is_then and not said.says(Cue.WITH_OTHERS)
 
 

@@ -46,8 +46,15 @@ def _how_many(said: Said) -> int:
     return parts if parts > 1 else things if things > 1 else 0
 
 
+_ONE_AND_ANOTHER = phrase(
+    f"[^，。]*[学看读]了{LENGTH}[^，。、和]{{2,12}}(?:[、和]{LENGTH}[^，。、和]{{2,12}})+。?"
+)
+
+
 def _added_up(said: Said) -> int | None:
     """党章1小时，条例半小时; 上午半小时，中午又看了20分钟"""
+    if _ONE_AND_ANOTHER.fullmatch(said.text):
+        return sum(_minutes(said, one) for one in re.findall(LENGTH, said.text)) or None
     timed = [one.strip("，。； ") for one in CLAUSE.findall(said.text) if re.search(LENGTH, one)]
     lengths = re.findall(LENGTH, said.text)
     if len(timed) < 2 or len(timed) != len(lengths) or said.has(_OF_SOME) or away.reason("，".join(timed)):

@@ -1,0 +1,195 @@
+"""明天保姆请假; 快来签到; 李婧的总结我看了，可以: the word of the deed is plain, and what leads up to it is not ours [decision 141].
+
+Whom or what else people speak of is past counting. The words that may stand before a deed, or beside the name of whom
+a verdict is for, are not: with any other it is shown first.
+"""
+
+import re
+from collections.abc import Callable, Mapping
+
+from bot.language.context.plainly import CLAUSE, is_known
+from bot.language.intents import Intent, Reading
+from bot.language.marking import away
+from bot.language.marking.marks import (
+    ANY_MARK,
+    BRANCH,
+    DAY,
+    EVENT,
+    ITEM,
+    LENGTH,
+    NAME,
+    NUMBER,
+    PART,
+    PERIOD,
+    TIME,
+)
+from bot.language.marking.said import Said
+from bot.language.phrase import phrase
+from bot.language.weighed.not_done import KIN
+
+_LITTLE = f"{ANY_MARK.pattern}|[我俺咱额偶]|本人|自己|同志|这边|[这那][个次回场天周]?|[的了啊呀哈吧呢嘛啦咯哦噢嗯哒咗儿就也都还又是给帮个]|麻烦|请|[你您]"
+
+
+def is_in_known_words(said: Said, deed: Reading) -> bool:
+    return _KNOWN.get(deed.intent, lambda *_: True)(said, deed)
+
+
+# ---------------------------------------------------------------------- leave
+
+_STAYS_AWAY = phrase(
+    f"{away.LEAVE}|请[^，。 ]{{0,8}}假|(?:参加|出席|[来去到学赶上])不|(?:不能|[没冇]办?法|无法|不)(?:参加|出席|[来去到])"
+)
+_SINCE_ITS_DAY = phrase(f"(?:.*(?:{DAY}|{PERIOD}|{PART}|{TIME}|{EVENT}))?(?P<words>.*)")
+_HOW_SURELY = "可能|估计|恐[怕难]|怕是?|应该|[肯指铁确]定|多半|大概|八成|只[能好得]|不得不|实在|确实|真的?(?!想)|(?<!真)想|需?[要得]|需|能不能|可以|能|够呛|倒"
+_HOW_POLITELY = "申请|打算|准备|所以|因此|[特谨]此|不好意思|含泪|顺便|代[为其]|[恕容]|组织|书记|组长|领导|大家|各位|[拟特故现并向跟和替代让叫托说]"
+_HOW_LONG = "[这那]?一?(?:几天|段时间|段|程子|阵子?|向)|[期其此中]间|临时|暂时|照旧|继续|一[直起并下]|统统|全部|提前|开始|忘[了记]*|[先再补全整起前后内到至号日]"
+_FROM_WHAT = "支部|党?小组|集中|理论|政治|会议?|课|活动|学习|(?<=的)事|那边"
+_BEFORE_A_LEAVE = phrase(
+    f"{_HOW_LONG}|{_HOW_POLITELY}|{_HOW_SURELY}|{_FROM_WHAT}|[登记算挂过]|[他她伊]们?|俩|两个?|{_LITTLE}"
+)
+_TELLS_WHY = phrase(f"{away.REASON}|[要得去有在因陪送接带办赶回跑]|不(?:在|舒服)|走不开|冲突|撞")
+_ONLY_KIN = phrase(f"[我俺]?[家的]?(?:{KIN})(?:也|要|得)?")
+_OF_SOME_HOURS = phrase("^[^，。]*(?:今早|中午|早晨|[十九八]点前)[^，。]{0,3}假|[中上]午前?就?能?回")
+_TELLS_WHO_OR_WHEN = phrase(f"{DAY}|{PERIOD}|{EVENT}|{NAME}|[我俺他她]")
+_OF_ALL = phrase("^[^我俺]*不[来去到](?:的话?)?[要得需就]要?请假")
+HALF_A_DAY = 240
+"""In minutes."""
+
+
+def _of_a_leave(said: Said, leave: Reading) -> bool:
+    clauses = [one for one in CLAUSE.findall(said.text) if _STAYS_AWAY.search(one)]
+    clauses = [one for one in clauses if _TELLS_WHO_OR_WHEN.search(one)] or clauses
+    return not said.has(_OF_ALL) and (not clauses or any(_asks_for_it(said, one, leave) for one in clauses))
+
+
+def _asks_for_it(said: Said, asking: str, leave: Reading) -> bool:
+    deed = _STAYS_AWAY.search(asking)
+    is_of_other_hours = said.event() is None and _OF_SOME_HOURS.search(said.words) is not None
+    if is_of_other_hours or _is_for_some_hours(said, asking):
+        return False
+    if "name" in leave.slots and not _is_asked_for_him(said, asking):
+        return False
+    since = _SINCE_ITS_DAY.fullmatch(asking[: deed.start() if deed else 0])
+    words = since["words"] if since is not None else ""
+    tells_why = _TELLS_WHY.search(words) is not None and not _ONLY_KIN.fullmatch(words)
+    return tells_why or is_known(words, _BEFORE_A_LEAVE)
+
+
+def _is_for_some_hours(said: Said, words: str) -> bool:
+    lengths = map(said.marks.value, re.findall(f"(?<=[假请]){LENGTH}", words))
+    return any(not one.days and 0 < (one.minutes or 0) < HALF_A_DAY for one in lengths)
+
+
+_FOR_HIM = phrase(f"[帮替给代](?:{NAME}|[他她])|[让叫托喊]我|[帮代][忙请为其]|说|[他她]请假")
+_BY_HIS_SURNAME = phrase("[小老].")
+_OF_HIS_WORK = phrase("[给由]我了?。?$|我[来去]?[开顶替代办]|[他她]的(?:庭|案|活|班)")
+
+
+def _is_asked_for_him(said: Said, asking: str) -> bool:
+    """He says so, or names the colleague beyond doubt and tells nothing of who does his work."""
+    called = [one for one in said.values(NAME) if one.person and one.words not in one.person.aliases]
+    is_a_guess = any(_BY_HIS_SURNAME.fullmatch(one.words) for one in called) and not away.reason(said.words)
+    rest = said.text.partition(asking)[2]
+    return said.has(_FOR_HIM) or not (is_a_guess or _OF_HIS_WORK.search(rest))
+
+
+# ---------------------------------------------------------------------- being there
+
+_SIGNS_IN = phrase("签个?到|打个?卡|报个?到")
+_BEFORE_SIGNING_IN = phrase(
+    "[^，。 ]{0,8}(?:[室厅楼场堂馆]|法庭)|[^，。 ]{0,6}[到来]了|已经?|刚刚?|现在|[前过]?来|到达?|参加|在|补|忘[了记]*|扫码|准时|正常|线上|远程|视频|[会课]议?|学习|活动|党员|支部|小组|主题"
+    f"|[先再想要替代把]|需要|申请|进行|完成|书记|组长|一下|大家好|你好|[A-Za-z]|{_LITTLE}"
+)
+_IS_THERE = phrase(f"{EVENT}|[到来去]了|到[会哉]|已|[坐进在拢抵给帮]|顺[便手]|前来|[这搁]儿")
+_IS_NOT_THERE = phrase(
+    f"(?:^|[，。 ])(?:马上|稍等|等我|等一?下)[啊哈呀。]*(?:$|[，。 ])|[到来]了[，就]?又走|^{NAME}说[^，。我]*签到"
+)
+
+
+def _of_a_check_in(said: Said, _deed: Reading) -> bool:
+    clauses = CLAUSE.findall(said.text)
+    before = [one[: found.start()] for one in clauses if (found := _SIGNS_IN.search(one))]
+    is_told = not before or said.has(_IS_THERE) or any(is_known(one, _BEFORE_SIGNING_IN) for one in before)
+    return is_told and not said.has(_IS_NOT_THERE)
+
+
+# ---------------------------------------------------------------------- study
+
+_OF_STUDY = phrase(f"{EVENT}|[学课读看听]|笔记|心得|视频|回放|党|《")
+_BEFORE_MAKING_UP = phrase(
+    f"{away.REASON}|{away.LEAVE}|[落缺欠漏误拉]下?|耽误|没[去来到上]成?|[早晚]|上[次回]|已经?|刚刚?|在家里?|抽空|终于|全部?|[把因请]|内容|那节|{_LITTLE}"
+)
+_IS_TO_COME = phrase("[^了过]*补学一下[吧。]*")
+_GOES_TO_STUDY = phrase("^[^，。了过]*我去自?学[^了过]*$|^[^了过]*就开始[吧。]*$")
+
+
+def _of_making_up(said: Said, _deed: Reading) -> bool:
+    if _IS_TO_COME.fullmatch(said.text):
+        return False
+    before = [one.partition("补")[0] for one in CLAUSE.findall(said.text) if "补" in one]
+    return not before or said.has(_OF_STUDY) or any(is_known(one, _BEFORE_MAKING_UP) for one in before)
+
+
+def _of_study(said: Said, _deed: Reading) -> bool:
+    return not said.has(_GOES_TO_STUDY)
+
+
+# ---------------------------------------------------------------------- verdicts and steps
+
+_MAKES_SURE = phrase("^(?!.*(?:[就那给]|还是|算了))[^，。]*(?:已经[^，。]*|过|[好完]|完成|同意)了吧。?$")
+_OF_A_REQUEST = phrase(
+    f"{away.REASON}|{away.ABSENT}|假|补[学课的]|申请|[延缓]|宽限|异议|[来去到加]不[了成]|不能?(?:来|去|参加)|走不开|情况|理由|事由|原因|不容易|请的|[提报交]的|说的"
+)
+_VERDICT = "同意|批准?|[照准]准?|通?过|可以|行|好|中|成|要得|没问题|没意见|不能?|予以?|驳回?|OK|ok"
+_BESIDE_HIS_NAME = phrase(
+    f"{_VERDICT}|[和跟、与及条张份号]|看[过到]?|收到|知道|已阅|全部|一[起并块]|[他她]们?|俩|至于|关于|让|去|先|{_LITTLE}"
+)
+_CANNOT_MAKE_IT = phrase(f"{NAME}(?:{DAY}|{PART}|{TIME}|{NUMBER}号?|{ITEM}|同志)*不行")
+_OF_THAT_WEEK = phrase(f"[^，。]{{0,3}}(?:{NAME}(?:同志)?{PERIOD}|{PERIOD}{NAME})的?{EVENT}?的?请?假(?!了)")
+_OF_THE_PROBLEM_ITSELF = phrase("^(?!.*异议).*(?:问题(?:确实|并)?不(?:成立|存在|属实)|说得(?:对|有道理))")
+_OF_AN_OPINION = phrase(
+    f"{NAME}的(?:意见|看法|建议|说法|安排)|{NAME}的(?:{ITEM}|{DAY}|{NUMBER}号)(?:同意|通过|可以)|^(?:[让叫派]|安排){NAME}(?!去?[，。 ]|[歇休])"
+)
+
+
+def _of_a_verdict(said: Said, verdict: Reading) -> bool:
+    """On somebody's request. Each clause with a name holds no more than the verdict, unless the request is spoken of."""
+    if said.has(_MAKES_SURE):
+        return False
+    if _OF_THE_PROBLEM_ITSELF.search(said.words) and verdict.intent is Intent.REFUSE:
+        return False
+    is_of_leave = "item" not in verdict.slots and verdict.slots.get("what") in (None, "leave")
+    is_undated = "date" not in verdict.slots and _OF_THAT_WEEK.match(said.text) is not None
+    is_of_a_part = verdict.intent is Intent.APPROVE and _is_for_some_hours(said, said.text)
+    if is_of_leave and (is_undated or is_of_a_part or _CANNOT_MAKE_IT.match(said.text)):
+        return False
+    if ("item" in verdict.slots and re.search(ITEM, said.text)) or "假" in said.words:
+        return True
+    named = [one for one in CLAUSE.findall(said.text) if re.search(NAME, one)]
+    is_of_it = said.has(_OF_A_REQUEST) or all(is_known(one, _BESIDE_HIS_NAME) for one in named)
+    return is_of_it and not said.has(_OF_AN_OPINION)
+
+
+_IN_PART = phrase("(?:搞定|补[齐好]|[改弄][好完]|完成)了?(?:一|两|俩|[12])[个本份处]了?。?$")
+_NOT_FILED = phrase(
+    "^[^，。]+[，。 ](?:但是?|不过|可是)?(?:暂时|先|就|还是)+(?:不(?:提|申[请诉]|报|争)|[按照]?[^，。]{0,2}改吧)"
+)
+
+
+def _of_a_pass(said: Said, _deed: Reading) -> bool:
+    return not said.has(_MAKES_SURE) and not (said.first(BRANCH) and _OF_ONE_THING.match(said.text))
+
+
+_OF_ONE_THING = phrase(f"{BRANCH}的?(?!整改|问题|材料|佐证|那|[提报交我现])[一-鿿]{{2,6}}?我?看[过了]")
+
+_KNOWN: Mapping[Intent, Callable[[Said, Reading], bool]] = {
+    Intent.LEAVE: _of_a_leave,
+    Intent.CHECK_IN: _of_a_check_in,
+    Intent.MAKE_UP: _of_making_up,
+    Intent.LOG_STUDY: _of_study,
+    Intent.APPROVE: _of_a_verdict,
+    Intent.REFUSE: _of_a_verdict,
+    Intent.VERIFY_ITEM: _of_a_pass,
+    Intent.SUBMIT_ITEM: lambda said, _: not said.has(_MAKES_SURE) and not _IN_PART.search(said.words),
+    Intent.OBJECT_ITEM: lambda said, _: not said.has(_NOT_FILED),
+}

@@ -1,0 +1,39 @@
+"""周五那天我在开庭，请假, said on Monday; 上周的补完了: the study that is meant is told by its week [decision 141]."""
+
+import re
+from datetime import date, timedelta
+
+from bot.language.intents import Intent, Reading
+from bot.language.marking.days import Tense
+from bot.language.marking.marks import DAY, EVENT, PERIOD
+from bot.language.marking.said import FRIDAY, Said
+from bot.language.phrase import phrase
+
+A_WEEK, FROM_MONDAY = 7, 4
+_FRIDAY = phrase("(?:周|星期|礼拜)五")
+_LOOKS_BACK = phrase(
+    f"^(?:{DAY}|{EVENT}|的)+(?:那[天次回](?:{EVENT})?我?(?:在|.{{0,4}}了[，。])|我?(?:发烧|感冒|病)了)|当时"
+)
+_OF_THAT_WEEK = phrase(f"我?把?({PERIOD})的(?:我|已经?|都|也)*补")
+
+
+def day_meant(said: Said, deed: Reading) -> date | None:
+    """None where it is as it was read."""
+    if deed.intent is Intent.LEAVE and "date" in deed.slots:
+        return _the_friday_before(said, date.fromisoformat(deed.slots["date"]))
+    week = (
+        _OF_THAT_WEEK.match(said.text) if deed.intent is Intent.MAKE_UP and "date" not in deed.slots else None
+    )
+    span = said.part(week[1]).span(Tense.PAST) if week else None
+    if span is None:
+        return None
+    first, last = date.fromisoformat(span["from"]), date.fromisoformat(span["to"])
+    friday = first + timedelta(days=FROM_MONDAY)
+    return friday if (last - first).days == A_WEEK - 1 and friday <= said.today else None
+
+
+def _the_friday_before(said: Said, coming: date) -> date | None:
+    """No more than 周五 is said of the day, that is nearer behind than ahead, and the words look back."""
+    is_bare = _FRIDAY.match(said.words) is not None and len(re.findall(DAY, said.text)) <= 1
+    is_far = coming.isoweekday() == FRIDAY and FROM_MONDAY <= (coming - said.today).days < A_WEEK
+    return coming - timedelta(days=A_WEEK) if is_bare and is_far and said.has(_LOOKS_BACK) else None
