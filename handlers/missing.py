@@ -11,6 +11,7 @@ from bot.affairs.leave import OnLeave
 from bot.affairs.leave_requests import Request
 from bot.affairs.today import on_now
 from bot.chat import Reply
+from bot.conversation import which_problem
 from bot.conversation.among import some_of
 from bot.conversation.behind import of_all
 from bot.conversation.router import Audience, Message, Router
@@ -242,8 +243,7 @@ def _of_person(message: Message, work: Work, first: date, last: date) -> Reply:
 def _request(message: Message, work: Work) -> Reply | None:
     """李婧的假我能批吗: her next leave, how it stands, and who decides; who may not know of it hears only that."""
     roster, today, by = message.roster, message.today, message.sender
-    person = roster.member_named(by.branch, str(message.slots["name"]), today)
-    if person is None:
+    if (person := which_problem.person_called(message, str(message.slots["name"]))) is None:
         return None
     approver = permissions.leave_approver(roster, person, today)
     decides = permissions.may_approve_leave(roster, by, person, today)

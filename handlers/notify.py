@@ -4,20 +4,18 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from bot import wording
-from bot.affairs import announcements, notices_in_words, nudges
+from bot.affairs import announcements, nudges
 from bot.affairs.nudges import Nudge
 from bot.chat import Reply
 from bot.conversation import put_off, which_problem
 from bot.conversation.among import some_of
 from bot.conversation.own_words import (
     MOST_NAMES,
-    TOO_FAR,
     announced,
     at_once,
     but_the_spared,
     called,
     in_own_words,
-    put_off_until,
 )
 from bot.conversation.router import Audience, Message, Proposal, Question, Router
 from bot.conversation.slots import day_of, event_of, its_season
@@ -44,36 +42,6 @@ def notify(message: Message, work: Work) -> Reply | Proposal | Question:
         now = f"这类提醒不能定时，确认就发。想到时候再发，请取消，说“{day}提醒我发提醒”。"
         return replace(answer, note="\n".join(filter(None, [answer.note, now])))
     return answer
-
-
-@routes.on(Intent.NOTIFY, title="还没发的通知", about=put_off.NOT_OUT, in_group=wording.IN_PRIVATE)
-def not_out_yet(message: Message, work: Work) -> Reply | Proposal:
-    """Called off, or moved."""
-    his = notices_in_words.not_out_yet(work, message.sender)
-    notice = next((one for one in his if one.matter == message.slots["matter"]), None)
-    if notice is None:
-        return Reply("这条通知已经发出，撤不回了。要更正，请把新的话再发一次。")
-    at, moves = put_off.wanted_at(message), put_off.MOVES in message.slots
-    if at > message.at + notices_in_words.FARTHEST:
-        return Reply(TOO_FAR)
-    if message.confirmed and not moves:
-        notices_in_words.call_off(work, notice)
-        return Reply(f"已取消，这条通知不发了：{notice.words}", done="已取消")
-    if message.confirmed:
-        many = notices_in_words.move(work, message.house, notice, at)
-        if at > message.at:
-            return put_off_until(message, f"通知{many}人：原来那些同志")
-        return Reply(announced(message, "原来那些同志", many), done="已通知")
-    goes = put_off.goes_at(message)
-    facts = (
-        ("通知", f"{len(notice.promised)}人"),
-        ("原定", wording.moment(notice.goes)),
-        *([("改为", "现在发" if goes == message.at else wording.moment(goes))] if moves else []),
-    )
-    note = "\n".join([f"内容：{notice.words}", *put_off.remarks(message, notice.words)])
-    return Proposal(
-        "改通知的发送时间" if moves else "不发这条通知", facts, message.slots, note, correctable=False
-    )
 
 
 def _notify(message: Message, work: Work) -> Reply | Proposal | Question:

@@ -18,6 +18,7 @@ from bot.domain.measures import yearly_meeting
 from bot.domain.measures.duty_review import DutyReview
 from bot.domain.measures.outcome import rounded
 from bot.domain.standard import Indicator
+from bot.language.exactly.plain_questions import MINUTES
 from bot.language.intents import Intent
 from bot.store.work import Work
 
@@ -129,6 +130,19 @@ def what_to_keep(message: Message, work: Work) -> Reply:
         "\n".join(
             filter(None, ["标准要求留存的材料：" if lines else "标准没有要求留存材料。", *lines, rest, made])
         )
+    )
+
+
+@routes.on(Intent.QUERY_RULE, title="会议记录写什么", reads=True, about=MINUTES)
+def what_minutes_hold(message: Message, work: Work) -> Reply:
+    del work
+    may = permissions.may_export(message.sender, message.sender.branch, message.today)
+    return Reply(
+        "会议记录一般要写：\n"
+        "会议名称、时间、地点、主持人、记录人；\n"
+        "应到、实到，请假和缺席人的姓名、事由，列席人员；\n"
+        "议题、发言要点、表决情况、决议和分工；\n"
+        "主持人、记录人签字。" + "\n在这里登记过的会，说“导出会议记录”，人数和名单会先填好。" * may
     )
 
 

@@ -45,7 +45,7 @@ def log_study(message: Message, work: Work) -> Reply | Question:
         return Reply(
             f"{wording.day(on)}已经登记过一样的学习{_about(minutes, topic)}，没有重复登记。另外还学了的话，请说“又学了……”。"
         )
-    if not instead and minutes and (before := _logged_that_day(message, work, on)):
+    if minutes and (before := _logged_that_day(message, work, on)):
         return _up_to_the_total(message, work, on, before, minutes, topic)
     studied = study.log(
         work, message.house, message.sender, on, message.at, minutes=minutes, topic=topic, alone=alone
@@ -167,6 +167,7 @@ def _was_told_before(message: Message, work: Work, on: date, minutes: int | None
 def _logged_that_day(message: Message, work: Work, on: date) -> int:
     """今天一共自学了两小时: the minutes that he has told of before, where he now tells the day's sum."""
     is_a_sum = message.particulars.is_the_days_sum and not message.says(Cue.STUDIED_AGAIN)
+    is_a_sum = is_a_sum and not study.is_study_day(work, message.house.calendar, message.sender.branch, on)
     known = work.studies.entries(message.sender.account, on, on) if is_a_sum else []
     return sum(one.minutes or 0 for one in known if one.make_up_for is None)
 

@@ -77,7 +77,10 @@ def on_his_round(message: Message, alone: Understanding, said: Said, work: Work)
     ):
         return noted(f"好的，{named}。查到问题或要评分，直接说就行。")
     is_of_none = said.first(BRANCH) is None and not said.names_own_branch()
-    if first.intent is Intent.LOG_ROOM and is_of_none and (there := in_hand(message, work)):
+    is_through = (
+        first.slots.get("what") == "inspected" and "branch" not in first.slots and len(alone.readings) == 1
+    )
+    if (first.intent is Intent.LOG_ROOM or is_through) and is_of_none and (there := in_hand(message, work)):
         return Understanding((Reading(first.intent, {**first.slots, "branch": there}),))
     if first.intent in WRITES or not on_site.tells_a_fault(said) or said.names_own_branch():
         return None

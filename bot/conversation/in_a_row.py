@@ -22,7 +22,7 @@ from bot.domain.refusal import Refusal
 from bot.language.cards.and_more import AndMore, cuts, has_more_to_settle, yes_first
 from bot.language.cards.no_yes import holds_back
 from bot.language.cards.plain_yes import has_second_thoughts
-from bot.language.cards.reservations import has_a_reservation
+from bot.language.cards.reservations import goes_against_a_yes, has_a_reservation, only_refused
 from bot.language.context import replies
 from bot.language.context.standing_apart import is_a_matter
 from bot.language.intents import WRITES, Intent, PartSaid, Reading, Settled, Settles, Sure, Understanding
@@ -96,15 +96,12 @@ class InARow:
         card = waiting.waits(self.pending).readings
         if any(one.intent is not Intent.APPROVE or "item" in one.slots for one in card):
             return None
-        words, alone = self._alone(rest)
-        if [one.intent for one in alone.readings] != [Intent.REFUSE] or mood.asks(rest):
-            return None
-        asking = leave_requests.waiting(self.work, words.sender, words.today)
+        asking = leave_requests.waiting(self.work, self.message.sender, self.message.today)
         shown = shown_before_the_notice(self.message, self.work)
         on_it = list(dict.fromkeys(one.person.name for one in asking if one.person.name in shown))
-        refused = [name for name in on_it if words.particulars.names(name)]
+        refused = only_refused(rest, on_it)
         if not refused:
-            return None
+            return self._before_the_yes(rest) if any(one in rest for one in on_it) else None
         self.work.pending.drop(self.pending.address)
         verdicts = [
             shown_first(
@@ -113,6 +110,15 @@ class InARow:
             for name in on_it
         ]
         return together(replace(self.message, text="", answers=True), verdicts, self.work)
+
+    def _before_the_yes(self, rest: str) -> Reply | None:
+        """确认，孙涛不批，高翔批: what he says of each is dealt with first, and the card waits for the others."""
+        if mood.asks(rest) or not goes_against_a_yes(rest):
+            return None
+        first = self.goes_on(rest)
+        still = waiting.current(self.message, self.work) == self.pending
+        asking = leave_requests.waiting(self.work, self.message.sender, self.message.today)
+        return joined([first, Reply(waiting.keeps_waiting(self.pending))]) if still and asking else first
 
     def _behind(self, yes: AndMore) -> Rest:
         if not (yes.firm or yes.turns or replies.proposes(shown_last(self.message, self.work))):

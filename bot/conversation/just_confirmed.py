@@ -87,7 +87,7 @@ def _of_the_notice(message: Message, alone: Understanding, said: Said, work: Wor
         return Understanding((again,))
     corrects = said.says(Cue.PUTS_THE_NOTICE_RIGHT) and said.event() is None
     last = last_exchange(message, work) if corrects or alone.readings in _UNDOING else None
-    is_out = last is not None and last.before is Before.SENT
+    is_out = last is not None and last.before is Before.SENT and not said.says(Cue.LEAVE_TAKEN_BACK)
     return Understanding((Reading(Intent.OTHER, {"kind": IS_OUT}),)) if is_out else None
 
 

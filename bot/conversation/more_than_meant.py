@@ -35,7 +35,7 @@ def to_be_shown(message: Message, entry: OwnRecord, work: Work) -> Proposal | No
         remark = "撤销的是整条登记，改之前的不会恢复。只想改回去的，请取消，再说正确的内容。"
     elif done_since(message, work, entry.recorded_at):
         remark = "您最后办的那件事不能用“撤销”收回，这是在它之前的一条。不是要撤这条的，请取消。"
-    elif has_undone_since(message, entry.recorded_at, work):
+    elif has_undone_since(message, entry.recorded_at, work) and not message.says(Cue.ALSO):
         remark = "刚才那条已经撤销了，这是在它之前的另一条。不是要撤这条的，请取消。"
     elif _has_told_something_since(message, entry, work):
         remark = "您上一句话没有登记什么，这是在它之前的一条。不是要撤这条的，请取消。"

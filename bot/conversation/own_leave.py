@@ -5,6 +5,7 @@ from datetime import timedelta
 from bot import wording
 from bot.affairs import leave
 from bot.affairs.records import REVOCABLE
+from bot.conversation import which_problem
 from bot.conversation.for_others import shown_first
 from bot.conversation.just_said import JUST
 from bot.conversation.router import Message
@@ -127,6 +128,20 @@ def may_plead_for_it(message: Message, work: Work) -> bool:
         return False
     last = work.own.last(message.sender.account, message.at - JUST)
     return last is not None and last.leave is not None and last.leave.account == message.sender.account
+
+
+def is_of_another(message: Message, alone: Understanding, said: Said, _work: Work) -> Understanding | None:
+    """方浩的假批了没, of somebody of another branch, is never answered with his own."""
+    whats = [one.slots.get("what") for one in alone.readings]
+    named = which_problem.people_named(message) if whats in (["leave"], ["asking_leave"]) else []
+    if len(named) != 1 or not said.asks or not said.words.startswith(named[0].name) or said.says(Cue.SPEAKER):
+        return None
+    is_his = said.says(Cue.LEAVE) and message.particulars.is_of_that_one(named[0].name)
+    return (
+        Understanding((Reading(Intent.QUERY_MISSING, {"duty": "leave", "name": named[0].name}),))
+        if is_his
+        else None
+    )
 
 
 def has_he_nodded(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:

@@ -5,22 +5,27 @@ from datetime import datetime
 from bot import wording
 from bot.affairs import notices_in_words
 from bot.affairs.notices import opening
+from bot.affairs.notices_in_words import NotOut
 from bot.conversation import waiting
 from bot.conversation.just_confirmed import IS_OUT
+from bot.conversation.last_exchange import FRESH, LAST_FEW
 from bot.conversation.read_anew import is_his_own
 from bot.conversation.router import Message
-from bot.conversation.spoken_of import receipt_of_the_last_sent, shown_before_the_notice
+from bot.conversation.spoken_of import receipt_of_the_last_sent
 from bot.language.cards.and_more import yes_first
 from bot.language.context import replies
-from bot.language.context.his_notice import names_a_notice
 from bot.language.exactly import put_off
-from bot.language.exactly.put_off import SEND_AT, another_moment, sent_at
-from bot.language.intents import Intent, Reading, Settled, Settles
+from bot.language.exactly.put_off import NOW, SEND_AT, another_moment, sent_at
+from bot.language.intents import Intent, Reading, Settled, Settles, Understanding
+from bot.language.marking.cues import Cue
+from bot.language.marking.said import Said
 from bot.language.slots.nudging import WORDS
 from bot.store.pendings import Pending
 from bot.store.work import Work
 
-NOT_OUT, MOVES = "not_out", "moves"
+NOT_OUT = "not_out"
+MATTERS, MOVES, DROPS = "matters", "moves", "drops"
+"""Its slots: which notices may be meant, and what is to become of the one that is."""
 _OF_HIS_OWN_REMINDER = ("remind_me", "forget_reminder")
 
 
@@ -57,18 +62,21 @@ def at_another_moment(message: Message, card: Pending) -> Settled | None:
         one.intent is not Intent.NOTIFY or one.slots.get("what") in _OF_HIS_OWN_REMINDER for one in shown
     ):
         return None
-    moment = another_moment(message.reader.marked(message.text, message.sender, message.at))
-    is_as_shown = all(one.slots.get(SEND_AT, put_off.NOW) == moment for one in shown)
+    said, was = (
+        message.reader.marked(message.text, message.sender, message.at),
+        shown[0].slots.get(SEND_AT, NOW),
+    )
+    moment = another_moment(said, was, shown[0].slots.get(WORDS, ""))
     can_wait = any(WORDS in one.slots or MOVES in one.slots for one in shown)
-    if moment is None or not (can_wait or (moment and yes_first(message.text))):
+    if moment is None or not (can_wait or (moment and moment != was and yes_first(message.text))):
         return None
-    if is_as_shown:
+    if moment == was:
         return Settled(Settles.CONFIRM, shown) if moment else None
     return Settled(Settles.AMEND, tuple(sent_at(one, moment) for one in shown))
 
 
-def not_out_yet(message: Message, card: Pending | None, work: Work) -> Reading | None:
-    """取消这条通知; 改成周二发: of one that still waits for its hour."""
+def not_out_yet(message: Message, alone: Understanding, card: Pending | None, work: Work) -> Reading | None:
+    """取消这条通知; 改成周二发; 不对，是交笔记: of one that still waits for its hour."""
     if (
         (card is not None and card.shown)
         or not put_off.may_be_of_one(message.text)
@@ -76,22 +84,54 @@ def not_out_yet(message: Message, card: Pending | None, work: Work) -> Reading |
     ):
         return None
     said = message.reader.marked(message.text, message.sender, message.at)
-    by_its_name, moment = put_off.calls_a_notice_off(said), another_moment(said)
-    if not (by_its_name or moment is not None or put_off.calls_it_off(said)):
-        return None
     his = notices_in_words.not_out_yet(work, message.sender)
+    is_the_last = replies.has_put_off(receipt_of_the_last_sent(message, work))
     if not his:
-        sent = notices_in_words.sent_last(work, message.sender, message.at - notices_in_words.LATELY)
-        has_gone = (
-            by_its_name and sent is not None and replies.has_put_off(receipt_of_the_last_sent(message, work))
+        is_wanted_back = is_the_last and put_off.names_one(said) and put_off.calls_it_off(said)
+        return (
+            Reading(Intent.OTHER, {"kind": IS_OUT}) if is_wanted_back and _has_gone(message, work) else None
         )
-        return Reading(Intent.OTHER, {"kind": IS_OUT}) if has_gone else None
-    shown = shown_before_the_notice(message, work)
-    is_named = (by_its_name or names_a_notice(said)) and not replies.has_sent(shown)
-    if not (is_named or replies.has_put_off(shown)):
+    meant = _those_meant(message, said, his, work, is_the_last=is_the_last)
+    if not meant:
         return None
-    of_that_day = [one for one in his if moment is None and one.goes.date() == put_off.day_named(said)]
-    slots = {"what": NOT_OUT, "matter": (of_that_day or his)[-1].matter}
-    if moment is None:
-        return Reading(Intent.NOTIFY, slots)
-    return sent_at(Reading(Intent.NOTIFY, {**slots, MOVES: True}), moment)
+    slots = {"what": NOT_OUT, MATTERS: [one.matter for one in meant]}
+    if put_off.calls_it_off(said):
+        return Reading(Intent.NOTIFY, {**slots, DROPS: True})
+    moment = another_moment(said, f"{meant[-1].goes:%Y-%m-%d %H:%M}", meant[-1].words)
+    if moment is not None:
+        return sent_at(Reading(Intent.NOTIFY, {**slots, MOVES: True}), moment)
+    return Reading(Intent.NOTIFY, slots) if _is_no_other_matter(alone, said) else None
+
+
+def _has_gone(message: Message, work: Work) -> bool:
+    return notices_in_words.sent_last(work, message.sender, message.at - notices_in_words.LATELY) is not None
+
+
+def _those_meant(
+    message: Message, said: Said, his: list[NotOut], work: Work, *, is_the_last: bool
+) -> list[NotOut]:
+    """Those of the day that he names; else the one that he has just been told of; else all, where he speaks of a notice."""
+    if (day := put_off.its_day(said)) is not None:
+        return [one for one in his if one.goes.date() == day]
+    lately = (one.text for one, _ in work.inbox.answers(str(message.address), message.at - FRESH, LAST_FEW))
+    shown = next((one for one in lately if replies.tells_something(one)), "")
+    if replies.has_put_off(shown) or (
+        is_the_last and put_off.names_the_last(said) and put_off.names_one(said)
+    ):
+        return his[-1:]
+    is_of_another = put_off.names_the_last(said) or replies.has_sent(shown) or replies.has_planned(shown)
+    return his if put_off.names_one(said) and not is_of_another else []
+
+
+_MAY_BE_OF_IT = frozenset(
+    {Intent.OTHER, Intent.AMEND, Intent.CANCEL, Intent.REVOKE, Intent.MOVE_MEETING, Intent.QUERY_REMINDERS}
+)
+
+
+def _is_no_other_matter(alone: Understanding, said: Said) -> bool:
+    names_another = said.event() is not None or said.says(Cue.LEAVE_TAKEN_BACK) or said.says(Cue.LEAVE)
+    may_be = said.says(Cue.PUTS_THE_NOTICE_RIGHT) or all(
+        one.intent in _MAY_BE_OF_IT for one in alone.readings
+    )
+    is_lost = put_off.names_one(said) and alone.readings[0].intent is Intent.HELP
+    return not names_another and (may_be or is_lost)

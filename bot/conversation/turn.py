@@ -177,7 +177,7 @@ class Dialogue:
         """
         pending, reader = not_lapsed(message, work), message.reader
         understanding = sense.understanding
-        if notice := not_out_yet(message, pending, work):
+        if notice := not_out_yet(message, understanding, pending, work):
             return together(message, [notice], work)
         if told := (
             never_confirmed(message, pending, work)

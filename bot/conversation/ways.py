@@ -181,6 +181,7 @@ TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     of_one_of_several,
     at_which_of_the_day,
     lambda message, alone, _said, work: own_leave.hurried(message, alone, work),
+    own_leave.is_of_another,
     own_leave.as_it_was_shown,
     own_leave.stays,
     own_leave.has_he_nodded,

@@ -181,6 +181,13 @@ def people_named(message: Message) -> list[Person]:
     ]
 
 
+def person_called(message: Message, name: str) -> Person | None:
+    """Of his own branch; for who has to do with all branches, the only one of that name."""
+    elsewhere = message.roster.named(name) if message.sender.roles else []
+    ours = message.roster.member_named(message.sender.branch, name, message.today)
+    return ours or (elsewhere[0] if len(elsewhere) == 1 else None)
+
+
 def pointed_at(message: Message, work: Work, cases: Sequence[Case]) -> list[Case]:
     """What 最后一条, 第一条 or 这条 may mean of what this chat saw a moment ago; or what is quoted."""
     if quoted := [case for case in cases if _says_number(message.quoted, case.item.number)]:

@@ -1,5 +1,8 @@
 """确认，三支部除外; 4号？; 是2号: words with a yes or a choice in them, on which nothing may be written yet [decision 139]."""
 
+import re
+from collections.abc import Sequence
+
 from bot.language.exactly.put_off import SEND_AT
 from bot.language.intents import PEOPLE, SAID, Intent, Reading, Waiting
 from bot.language.marking.marks import BRANCH, DAY, NAME, NUMBER, PART, TIME
@@ -57,6 +60,26 @@ def _is_not_on_it(said: Said, card: Reading) -> bool:
             return bool(_ALL_OF_THEM.fullmatch(said.words) and _NAMES_NONE.fullmatch(slots.get(SAID, "")))
         case _:
             return False
+
+
+_ARE_REFUSED = phrase(
+    "(?:但是?|不过|就是?)?(?:@[、和跟]?)+(?:同志)?(?:的假?|那个)?不(?:同意|批准?|准)[了啊。]*"
+)
+
+
+_AGAINST = phrase("不(?:同意|批|准|行)")
+
+
+def goes_against_a_yes(words: str) -> bool:
+    return _AGAINST.search(words) is not None
+
+
+def only_refused(words: str, names: Sequence[str]) -> list[str]:
+    """孙涛的不同意: those of them of whom that is said, and nothing else."""
+    named = [one for one in names if one in words]
+    return (
+        named if named and _ARE_REFUSED.fullmatch(re.sub("|".join(map(re.escape, named)), "@", words)) else []
+    )
 
 
 _DECIDED = frozenset({Intent.APPROVE, Intent.REFUSE, Intent.VERIFY_ITEM, Intent.RETURN_ITEM})

@@ -12,7 +12,6 @@ from bot.language.intents import Intent, Reading
 from bot.language.marking import away
 from bot.language.marking.marks import (
     ANY_MARK,
-    BRANCH,
     DAY,
     EVENT,
     ITEM,
@@ -40,19 +39,21 @@ _STAYS_AWAY = phrase(
     f"{away.LEAVE}|请[^，。 ]{{0,8}}假|(?:参加|出席|[来去到学赶上])不|(?:不能|[没冇]办?法|无法|不)(?:参加|出席|[来去到])"
 )
 _SINCE_ITS_DAY = phrase(f"(?:.*(?:{DAY}|{PERIOD}|{PART}|{TIME}|{EVENT}))?(?P<words>.*)")
-_HOW_SURELY = "可能|估计|恐[怕难]|怕是?|应该|[肯指铁确]定|多半|大概|八成|只[能好得]|不得不|实在|确实|真的?(?!想)|(?<!真)想|需?[要得]|需|能不能|可以|能|够呛|倒"
-_HOW_POLITELY = "申请|打算|准备|所以|因此|[特谨]此|不好意思|含泪|顺便|代[为其]|[恕容]|组织|书记|组长|领导|大家|各位|[拟特故现并向跟和替代让叫托说]"
-_HOW_LONG = "[这那]?一?(?:几天|段时间|段|程子|阵子?|向)|[期其此中]间|临时|暂时|照旧|继续|一[直起并下]|统统|全部|提前|开始|忘[了记]*|[先再补全整起前后内到至号日]"
-_FROM_WHAT = "支部|党?小组|集中|理论|政治|会议?|课|活动|学习|(?<=的)事|那边"
+_HOW_SURELY = "可能|估计|恐[怕难]|怕是?|应该|[肯指铁确]定|多半|大概|八成|只[能好得]|不得不|实在|确实|真的?(?!想)|(?<!真)想|需?[要得]|需|能不能|可以|能|够呛|倒|必须|希望|再次|依然|仍然?|还得"
+_HOW_POLITELY = "申请|打算|准备|所以|因此|[特谨]此|不好意思|抱歉|遗憾|帮忙|[您你]好|含泪|顺便|代[为其]|[恕容]|组织|书记|组长|领导|大家|各位|[拟特故现并向跟和替代让叫托说]"
+_HOW_LONG = "[这那]?一?(?:几天|段时间|段|程子|阵子?|向)|[期其此中]间|临时|暂时?|照旧|继续|一[直起并下]|统统|全部|提前|开始|忘[了记]*|[先再补全整起前后内到至号日]"
+_FROM_WHAT = "支部|党?小组|集中|理论|政治|会议?|课|活动|学习|(?<=的)事|那边|线上|现场"
 _BEFORE_A_LEAVE = phrase(
     f"{_HOW_LONG}|{_HOW_POLITELY}|{_HOW_SURELY}|{_FROM_WHAT}|[登记算挂过]|[他她伊]们?|俩|两个?|{_LITTLE}"
 )
-_TELLS_WHY = phrase(f"{away.REASON}|[要得去有在因陪送接带办赶回跑]|不(?:在|舒服)|走不开|冲突|撞")
+_TELLS_WHY = phrase(
+    f"{away.REASON}|[要得去有在因陪送接带办赶回跑]|不(?:在|舒服)|走不开|冲突|撞|忙|没(?:时间|空)|调解|[加排]庭|外地"
+)
 _ONLY_KIN = phrase(f"[我俺]?[家的]?(?:{KIN})(?:也|要|得)?")
-_OF_SOME_HOURS = phrase("^[^，。]*(?:今早|中午|早晨|[十九八]点前)[^，。]{0,3}假|[中上]午前?就?能?回")
+_OF_SOME_HOURS = phrase("^[^，。]*(?:今早|中午|早晨|[十九八]点前)[^，。]{0,3}假|[中上]午前?就?能?回(?!不)")
 _TELLS_WHO_OR_WHEN = phrase(f"{DAY}|{PERIOD}|{EVENT}|{NAME}|[我俺他她]")
-_OF_ALL = phrase("^[^我俺]*不[来去到](?:的话?)?[要得需就]要?请假")
-HALF_A_DAY = 240
+_OF_ALL = phrase("^[^我俺]*不[来去到](?:的话?)?[要得需就]要?请假[哦啊哈。]*$")
+AN_HOUR, HALF_A_DAY = 60, 240
 """In minutes."""
 
 
@@ -65,7 +66,7 @@ def _of_a_leave(said: Said, leave: Reading) -> bool:
 def _asks_for_it(said: Said, asking: str, leave: Reading) -> bool:
     deed = _STAYS_AWAY.search(asking)
     is_of_other_hours = said.event() is None and _OF_SOME_HOURS.search(said.words) is not None
-    if is_of_other_hours or _is_for_some_hours(said, asking):
+    if is_of_other_hours or _is_for_less_than(said, asking, AN_HOUR if said.event() else HALF_A_DAY):
         return False
     if "name" in leave.slots and not _is_asked_for_him(said, asking):
         return False
@@ -75,14 +76,14 @@ def _asks_for_it(said: Said, asking: str, leave: Reading) -> bool:
     return tells_why or is_known(words, _BEFORE_A_LEAVE)
 
 
-def _is_for_some_hours(said: Said, words: str) -> bool:
+def _is_for_less_than(said: Said, words: str, minutes: int) -> bool:
     lengths = map(said.marks.value, re.findall(f"(?<=[假请]){LENGTH}", words))
-    return any(not one.days and 0 < (one.minutes or 0) < HALF_A_DAY for one in lengths)
+    return any(not one.days and 0 < (one.minutes or 0) < minutes for one in lengths)
 
 
 _FOR_HIM = phrase(f"[帮替给代](?:{NAME}|[他她])|[让叫托喊]我|[帮代][忙请为其]|说|[他她]请假")
 _BY_HIS_SURNAME = phrase("[小老].")
-_OF_HIS_WORK = phrase("[给由]我了?。?$|我[来去]?[开顶替代办]|[他她]的(?:庭|案|活|班)")
+_OF_HIS_WORK = phrase("[给由]我了?。?$|我[来去]?[开顶替代办]")
 
 
 def _is_asked_for_him(said: Said, asking: str) -> bool:
@@ -95,22 +96,10 @@ def _is_asked_for_him(said: Said, asking: str) -> bool:
 
 # ---------------------------------------------------------------------- being there
 
-_SIGNS_IN = phrase("签个?到|打个?卡|报个?到")
-_BEFORE_SIGNING_IN = phrase(
-    "[^，。 ]{0,8}(?:[室厅楼场堂馆]|法庭)|[^，。 ]{0,6}[到来]了|已经?|刚刚?|现在|[前过]?来|到达?|参加|在|补|忘[了记]*|扫码|准时|正常|线上|远程|视频|[会课]议?|学习|活动|党员|支部|小组|主题"
-    f"|[先再想要替代把]|需要|申请|进行|完成|书记|组长|一下|大家好|你好|[A-Za-z]|{_LITTLE}"
-)
-_IS_THERE = phrase(f"{EVENT}|[到来去]了|到[会哉]|已|[坐进在拢抵给帮]|顺[便手]|前来|[这搁]儿")
 _IS_NOT_THERE = phrase(
-    f"(?:^|[，。 ])(?:马上|稍等|等我|等一?下)[啊哈呀。]*(?:$|[，。 ])|[到来]了[，就]?又走|^{NAME}说[^，。我]*签到"
+    f"[到来]了[，。 ](?:马上|稍等|等我)[啊哈呀。]*$|[到来]了[，就]?又走|^{NAME}说[^，。我]*签到"
+    "|(?:[快就]|赶紧|完[^，。了]{0,3}[再过])来签到(?!了)"
 )
-
-
-def _of_a_check_in(said: Said, _deed: Reading) -> bool:
-    clauses = CLAUSE.findall(said.text)
-    before = [one[: found.start()] for one in clauses if (found := _SIGNS_IN.search(one))]
-    is_told = not before or said.has(_IS_THERE) or any(is_known(one, _BEFORE_SIGNING_IN) for one in before)
-    return is_told and not said.has(_IS_NOT_THERE)
 
 
 # ---------------------------------------------------------------------- study
@@ -120,7 +109,7 @@ _BEFORE_MAKING_UP = phrase(
     f"{away.REASON}|{away.LEAVE}|[落缺欠漏误拉]下?|耽误|没[去来到上]成?|[早晚]|上[次回]|已经?|刚刚?|在家里?|抽空|终于|全部?|[把因请]|内容|那节|{_LITTLE}"
 )
 _IS_TO_COME = phrase("[^了过]*补学一下[吧。]*")
-_GOES_TO_STUDY = phrase("^[^，。了过]*我去自?学[^了过]*$|^[^了过]*就开始[吧。]*$")
+_GOES_TO_STUDY = phrase("^我去自?学[^了过]*$|^[^了过]*就开始[吧。]*$")
 
 
 def _of_making_up(said: Said, _deed: Reading) -> bool:
@@ -160,7 +149,7 @@ def _of_a_verdict(said: Said, verdict: Reading) -> bool:
         return False
     is_of_leave = "item" not in verdict.slots and verdict.slots.get("what") in (None, "leave")
     is_undated = "date" not in verdict.slots and _OF_THAT_WEEK.match(said.text) is not None
-    is_of_a_part = verdict.intent is Intent.APPROVE and _is_for_some_hours(said, said.text)
+    is_of_a_part = verdict.intent is Intent.APPROVE and _is_for_less_than(said, said.text, AN_HOUR)
     if is_of_leave and (is_undated or is_of_a_part or _CANNOT_MAKE_IT.match(said.text)):
         return False
     if ("item" in verdict.slots and re.search(ITEM, said.text)) or "假" in said.words:
@@ -170,26 +159,20 @@ def _of_a_verdict(said: Said, verdict: Reading) -> bool:
     return is_of_it and not said.has(_OF_AN_OPINION)
 
 
-_IN_PART = phrase("(?:搞定|补[齐好]|[改弄][好完]|完成)了?(?:一|两|俩|[12])[个本份处]了?。?$")
+_IN_PART = phrase("^[^，。]*(?:搞定|补[齐好]|[改弄][好完]|完成)了?(?:一|两|俩|[12])[个本份处]了?。?$")
 _NOT_FILED = phrase(
     "^[^，。]+[，。 ](?:但是?|不过|可是)?(?:暂时|先|就|还是)+(?:不(?:提|申[请诉]|报|争)|[按照]?[^，。]{0,2}改吧)"
 )
 
 
-def _of_a_pass(said: Said, _deed: Reading) -> bool:
-    return not said.has(_MAKES_SURE) and not (said.first(BRANCH) and _OF_ONE_THING.match(said.text))
-
-
-_OF_ONE_THING = phrase(f"{BRANCH}的?(?!整改|问题|材料|佐证|那|[提报交我现])[一-鿿]{{2,6}}?我?看[过了]")
-
 _KNOWN: Mapping[Intent, Callable[[Said, Reading], bool]] = {
     Intent.LEAVE: _of_a_leave,
-    Intent.CHECK_IN: _of_a_check_in,
+    Intent.CHECK_IN: lambda said, _: not said.has(_IS_NOT_THERE),
     Intent.MAKE_UP: _of_making_up,
     Intent.LOG_STUDY: _of_study,
     Intent.APPROVE: _of_a_verdict,
     Intent.REFUSE: _of_a_verdict,
-    Intent.VERIFY_ITEM: _of_a_pass,
+    Intent.VERIFY_ITEM: lambda said, _: not said.has(_MAKES_SURE),
     Intent.SUBMIT_ITEM: lambda said, _: not said.has(_MAKES_SURE) and not _IN_PART.search(said.words),
     Intent.OBJECT_ITEM: lambda said, _: not said.has(_NOT_FILED),
 }

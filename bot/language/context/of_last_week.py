@@ -1,4 +1,4 @@
-"""周五那天我在开庭，请假, said on Monday; 上周的补完了: the study that is meant is told by its week [decision 141]."""
+"""周五学习算请假吧，当时在开庭, said on Monday; 上周的补完了: the study that is meant is told by its week [decision 141]."""
 
 import re
 from datetime import date, timedelta
@@ -11,9 +11,7 @@ from bot.language.phrase import phrase
 
 A_WEEK, FROM_MONDAY = 7, 4
 _FRIDAY = phrase("(?:周|星期|礼拜)五")
-_LOOKS_BACK = phrase(
-    f"^(?:{DAY}|{EVENT}|的)+(?:那[天次回](?:{EVENT})?我?(?:在|.{{0,4}}了[，。])|我?(?:发烧|感冒|病)了)|当时"
-)
+_LOOKS_BACK = phrase(f"^(?:{DAY}|{EVENT}|的|那[天次回])+(?:我|孩子|娃)?(?:发烧|感冒|生?病)了|当时我?正?在")
 _OF_THAT_WEEK = phrase(f"我?把?({PERIOD})的(?:我|已经?|都|也)*补")
 
 

@@ -30,7 +30,9 @@ from bot.language.slots.study import praises
 from bot.language.text.likeness import likest_of
 from bot.language.weighed.talk import is_polite
 
-_THE_DAYS_SUM = phrase("[今昨前][天日儿]我?(?:一共|总共|合计|加起来)")
+_THE_DAYS_SUM = phrase(
+    "^[^，。]{0,6}[今昨前][天日儿]我?(?:一共|总共|合计|加起来)自?学[^，。]*(?:小时|分钟|钟头)。?$|^(?:不对|错了)，(?:一共|总共)是"
+)
 _POST = phrase("副书记|组织委员|宣传委员|纪检委员|(?<!副)书记(?!员)|(?<![织传检])委员(?!会)")
 _YEARS = phrase("任期([一二两三四五六七八九十0-9]{1,2})年")
 _SO_MANY_LAST = phrase("(?:后|倒数|垫底的?|最[差低]的?)([两三四五六七八九十]|[0-9]{1,2})[名个位家]")

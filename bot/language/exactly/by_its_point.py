@@ -6,7 +6,7 @@ from datetime import timedelta
 
 from bot.domain.people import Status
 from bot.domain.permissions import may_rank
-from bot.language.exactly import everyday_points, of_the_registers, whether_entered
+from bot.language.exactly import everyday_points, of_the_registers, plain_questions, whether_entered
 from bot.language.exactly.gists import GIST
 from bot.language.exactly.its_point import ItsPoint, anybody, by_gist
 from bot.language.intents import WRITES, Intent, Reading, Understanding
@@ -29,7 +29,7 @@ LONGEST = 60
 A_MONTH = timedelta(days=30)
 _STARS = {"三": 3, "四": 4, "五": 5}
 _AS_READ = WRITES | {Intent.REFUSE_SECRET}
-_ONLY_NAMES_A_NOTICE = phrase("[^，。]{0,3}通知[上里]")
+_IS_NO_DEED = phrase("[^，。]{0,3}通知[上里]|把[^，。撤删消销错]+记录调出来。?$")
 _WHO_MAY_LECTURE = (
     "^(?=.*(?<!微)党课)(?!.*(?:[周期拜][一二三四五]|[明后]天|[0-9][号日点]))(?:.*(?:谁[来去]?讲都(?:行|可以)|谁都?(?:能|可以)讲|(?:必须|一定[要得]?|非得|非要|只能)[是由]?书记(?:本人|亲自|来)*讲)"
     "|.*(?:委员|副书记|党员|组长|我|外面的?(?:老师|人))[来去]?(?:讲(?:党课)?(?:行|可以|算)[不吗么]|(?:能|可以)(?:不能|不可以)?讲党课[吗么不]))"
@@ -38,6 +38,7 @@ _OF_A_KIND = "党员大会|支委会|党?小组会|党课|主题党日|周五学
 _POINTS = (
     *everyday_points.POINTS,
     *of_the_registers.POINTS,
+    *plain_questions.POINTS,
     *whether_entered.POINTS,
     ItsPoint(phrase(_WHO_MAY_LECTURE), anybody, by_gist(Intent.QUERY_RULE, "who_may_lecture")),
     ItsPoint(
@@ -377,9 +378,7 @@ def by_its_point(text: str, read: Understanding, whole: Callable[[str], Said]) -
     matters = [
         one for one in read.readings[1:] if (one.intent, set(one.slots)) != (Intent.QUERY_RULE, {"topic"})
     ]
-    is_a_deed = (
-        read.asked is None and read.readings[0].intent in _AS_READ and not _ONLY_NAMES_A_NOTICE.match(text)
-    )
+    is_a_deed = read.asked is None and read.readings[0].intent in _AS_READ and not _IS_NO_DEED.match(text)
     if not fitting or matters or is_a_deed:
         return None
     said = whole(text)

@@ -26,7 +26,7 @@ from bot.language.exactly.not_kept import may_be_of_nothing_kept, of_nothing_kep
 from bot.language.exactly.one_duty import of_one_duty
 from bot.language.exactly.our_words import what_a_word_means
 from bot.language.exactly.points_given import MAY_GIVE_POINTS, points_given
-from bot.language.exactly.put_off import MAY_BE_PUT_OFF, to_go_later, with_its_moment
+from bot.language.exactly.put_off import MAY_BE_PUT_OFF, with_its_moment
 from bot.language.exactly.relaying import passed_on
 from bot.language.exactly.side_by_side import with_its_lecturer
 from bot.language.exactly.sureness import with_sureness
@@ -70,10 +70,8 @@ class Closely:
     names: Sequence[str]
 
     def read(self, text: str) -> Understanding:
-        if not MAY_BE_PUT_OFF.search(text):
-            return self._read(text)
-        said = self.marked(text)
-        return to_go_later(said, self._read) or with_its_moment(said, self._read(text))
+        usual = self._read(text)
+        return with_its_moment(self.marked(text), usual, self._read) if MAY_BE_PUT_OFF.search(text) else usual
 
     def _read(self, text: str) -> Understanding:
         """Of the words that stand; but a word for somebody goes out as it was said."""

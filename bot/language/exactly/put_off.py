@@ -1,13 +1,14 @@
 """下周一通知各支部交总结; 确认，明早八点发: when a notice is to go out is no part of its words [decision 140]."""
 
+import re
 from dataclasses import replace
 from datetime import date, timedelta
 
 from bot.language.exactly.detours import Read
 from bot.language.exactly.reminding import hour_of
-from bot.language.intents import Intent, Reading, Understanding
+from bot.language.intents import WRITES, Intent, Reading, Understanding
 from bot.language.marking.days import Tense
-from bot.language.marking.marks import BRANCH, DAY, LENGTH, NAME, PART, TIME
+from bot.language.marking.marks import BRANCH, DAY, EVENT, LENGTH, NAME, PART, TIME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.slots.nudging import WORDS
@@ -23,28 +24,24 @@ _TELLS = f"(?:发个?)?(?:通知|提醒|催|告诉|转告)(?!一?[下声]?[我�
 _BEFORE_IT = phrase(f"{_POLITELY}{_WHEN}，?{_POLITELY}(?P<rest>(?:{_TELLS}).+)")
 _SENDS = "(?:再|才|定时|准时)?(?:发(?:出去?|送)?|通知|催)"
 _BEHIND_IT = phrase(
-    f"(?P<rest>.*(?:通知|告诉|转告)[^：]+|.*：.+(?=[，。 ]这[条个]))[，。 ](?:这条|这个?通知)?{_POLITELY}{_WHEN}{_SENDS}[吧啊。]*"
+    f"(?P<rest>.*(?:通知|告诉|转告).+)[，。 ](?:这条|这个?通知|定时){_POLITELY}{_WHEN}{_SENDS}[吧啊。]*"
 )
-"""Behind a colon it may be of the words themselves."""
+"""Without 这条 it may be of whatever the words speak of: 徽章到了，明天发."""
 
 
-def to_go_later(said: Said, read: Read) -> Understanding | None:
-    """None where no moment to come is named for it, or it is no notice in somebody's words."""
+def with_its_moment(said: Said, usual: Understanding, read: Read) -> Understanding:
+    """Somebody's own words wait for it; a reminder of ours cannot, and its card says so. A deed stays a deed."""
     found = _BEFORE_IT.fullmatch(said.text) or _BEHIND_IT.fullmatch(said.text)
-    if found is None or said.asks or not (moment := _moment(said.part(found["when"]))):
-        return None
-    rest = read(said.plain(found["rest"]))
-    return at_that_time(rest, moment) if all(WORDS in one.slots for one in rest.readings) else None
-
-
-def with_its_moment(said: Said, read: Understanding) -> Understanding:
-    """明天催一下没补学的: a reminder of ours cannot wait, and its card says so."""
-    found = _BEFORE_IT.fullmatch(said.text)
+    is_a_deed = usual.asked is None and any(one.intent in WRITES - {Intent.NOTIFY} for one in usual.readings)
+    if found is None or said.asks or is_a_deed or not (moment := _moment(said.part(found["when"]))):
+        return usual
+    rest = usual if re.search(EVENT, found["rest"]) else read(said.plain(found["rest"]))
+    if all(WORDS in one.slots for one in rest.readings):
+        return at_that_time(rest, moment)
     is_ours = all(
-        one.intent is Intent.NOTIFY and one.slots.get("what") != "remind_me" for one in read.readings
+        one.intent is Intent.NOTIFY and one.slots.get("what") != "remind_me" for one in usual.readings
     )
-    moment = _moment(said.part(found["when"])) if found and is_ours else NOW
-    return at_that_time(read, moment) if moment else read
+    return at_that_time(usual, moment) if is_ours else usual
 
 
 def at_that_time(read: Understanding, moment: str) -> Understanding:
@@ -56,33 +53,39 @@ def sent_at(notice: Reading, moment: str) -> Reading:
     return Reading(notice.intent, {**slots, SEND_AT: moment} if moment else slots)
 
 
-_YES = "(?:(?:确认|确定|可以|好的?|行|对的?|嗯+|内容没问题|没问题|不急|先?[别不]发|现在[别不]发|不过|但是?|那个?通知|这条|通知)[，。！ ]*){0,4}"
+_YES = "(?:(?:确认|确定|可以|好的?|行|对的?|嗯+|内容没问题|没问题|不急|先?[别不]发|现在[别不]发|不过|但是?|不对|说错了)[，。！ ]*){0,4}"
+_THAT_NOTICE = f"(?:(?:刚才|刚刚|之前|定时|定好?|(?P<day>{DAY})|{PART}|要?发|[我那这个条份的]){{0,8}}(?:通知|转告)|这条|这个提醒)"
 _TO_ANOTHER = phrase(
-    f"{_YES}{_POLITELY}(?:(?:发送时间)?改[成到为]?|定[在到]|放到)?{_WHEN}{_POLITELY}{_SENDS}(?:就行|就好|也行)?[吧啊。]*"
+    f"{_YES}把?{_THAT_NOTICE}?，?{_POLITELY}(?:(?:发送时间)?改[成到为]?|[定放][在到]|(?:推迟|提前|挪)到|是)?{_WHEN}{_POLITELY}(?P<sends>{_SENDS})?(?:就行|就好|也行)?[吧啊。]*"
 )
 _AT_ONCE = phrase(
     f"{_YES}(?:不用等了?，?|别等了，?|还是|那|就|改成)*(?:现在|马上|立即|立刻|今天)就?{_SENDS}了?[吧啊。]*"
 )
 
 
-def another_moment(said: Said) -> str | None:
-    """Said of a notice that is not out yet; None where more than that is said."""
+def another_moment(said: Said, was: str, words: str) -> str | None:
+    """Said of a notice in these `words` that `was` to go at some moment, or NOW. None where more is said, or it may be of its words."""
     if _AT_ONCE.fullmatch(said.words):
         return NOW
     found = _TO_ANOTHER.fullmatch(said.text)
-    return (_moment(said.part(found["when"])) or None) if found else None
+    if found is None or (_HAS_A_TIME.search(words) and (not found["sends"] or "发" in words)):
+        return None
+    return (_moment(said.part(found["when"]), was) or None) if found["sends"] or was else None
 
 
-_THAT_NOTICE = f"(?:刚才|刚刚|之前|定时|定好?|{DAY}|{PART}|要?发|[我那这个条份的]){{0,8}}(?:通知|转告)"
-_NOT_TO_GO = "(?:先|就)?(?:[不别]用?|不要)发(?:出去)?了?|取消[了掉]?|撤[回销了掉]+|删[了掉除]+|不要了"
-_CALLED_OFF = phrase(
-    f"(?:算了|那|请|麻烦|帮我|把|[，。 ])*(?:(?:取消|撤[回销掉]|删[掉除]){_THAT_NOTICE}|{_THAT_NOTICE}，?(?:{_NOT_TO_GO}))[吧啊了。]*"
+_HAS_A_TIME = phrase("[今明后]天|[周期拜][一二三四五六日]|[0-9一二三四五六七八九十两][号日点:]|[上下]午")
+_NOT_TO_GO = "(?:先|就)?(?:[不别]用?|不要)(?:发(?:出去)?|(?:通知|告诉|转告|提醒)(?:[他她]们?|大家)?)了|别发|取消[了掉]?|撤[回销了掉]+|删[了掉除]+|不要了"
+_LEADS_IN = "(?:算了|那|请|麻烦|帮我|把|[，。 ])*"
+_CALLED_OFF = tuple(
+    phrase(f"{_LEADS_IN}(?:{words})[吧啊了。]*")
+    for words in (
+        f"(?:取消|撤[回销掉]|删[掉除]){_THAT_NOTICE}",
+        f"{_THAT_NOTICE}，?(?:{_NOT_TO_GO})",
+        f"{_NOT_TO_GO}|算了",
+    )
 )
-_NOT_THAT = phrase(f"(?:算了|那|[，。 ])*(?:{_NOT_TO_GO}|算了)[吧啊。]*")
-
-
 _MAY_BE_OF_ONE = phrase(
-    "^.{0,20}(?:发(?:出去?|送)?(?:就[行好])?|取消|撤[回销掉]|删[掉除]?|算了|不要了|通知|转告)[吧啊了掉。]*$"
+    "^(?=.{0,24}$).*(?:发|取消|撤|删|算了|不要了|不对|错了|改|[通告转提][知诉告醒]|加一句)"
 )
 
 
@@ -91,17 +94,27 @@ def may_be_of_one(text: str) -> bool:
     return _MAY_BE_OF_ONE.match(text) is not None
 
 
-def calls_a_notice_off(said: Said) -> bool:
-    return _CALLED_OFF.fullmatch(said.text) is not None
-
-
-def day_named(said: Said) -> date | None:
-    return said.glance(Tense.FUTURE)
-
-
 def calls_it_off(said: Said) -> bool:
-    """Whatever he has just been told of."""
-    return _NOT_THAT.fullmatch(said.words) is not None
+    return any(one.fullmatch(said.text) for one in _CALLED_OFF)
+
+
+_BY_ITS_DAY = phrase(f"({DAY})(?:{PART}|发|[的那个条])+通知")
+_OF_THE_LAST = phrase("刚")
+_NAMED = phrase("(?:[的个条]|^|取消|撤[回销])通知(?!.{0,2}(?:他们|大家|各))")
+
+
+def names_one(said: Said) -> bool:
+    return said.has(_NAMED)
+
+
+def names_the_last(said: Said) -> bool:
+    return said.has(_OF_THE_LAST)
+
+
+def its_day(said: Said) -> date | None:
+    """周一的通知"""
+    found = _BY_ITS_DAY.search(said.text)
+    return said.part(found[1]).glance(Tense.FUTURE) if found else None
 
 
 _BY_THE_DAY, _BY_THE_WEEK = phrase("[今明后]天|[今明][早晚]"), phrase("[本这下](?:周|星期)")
@@ -116,11 +129,13 @@ def misread_then(words: str, today: date, then: date) -> str:
     return found[0] if found else ""
 
 
-def _moment(when: Said) -> str:
-    """NOW where it is not to come."""
+def _moment(when: Said, was: str = NOW) -> str:
+    """NOW where it is not to come. A day or an hour that is not said stays as it `was`."""
     length, day, hour = when.length(), when.glance(Tense.FUTURE), hour_of(when)
     if length is not None and length.minutes and not length.days:
         return f"{when.at + timedelta(minutes=length.minutes):%Y-%m-%d %H:%M}"
-    day = day or when.today + timedelta(days=(length.days or 0) if length else 0)
-    moment = f"{day} {hour or UNSAID}"
-    return moment if moment > f"{when.at:%Y-%m-%d %H:%M}" and (hour or day > when.today) else NOW
+    if length is not None and length.days:
+        day = when.today + timedelta(days=length.days)
+    its_own_day, _, its_own_hour = was.partition(" ")
+    moment = f"{day or its_own_day or when.today} {hour or its_own_hour or UNSAID}"
+    return moment if moment > f"{when.at:%Y-%m-%d %H:%M}" and (hour or was or day != when.today) else NOW

@@ -30,8 +30,8 @@ _OUT_OF_HOURS = phrase(
     "^[^，。]{0,7}?(?:[早晚]上|[今昨]儿?[早晚]|[早清]晨|中午|午休时?|夜里|睡前|下了?班[以之]?后?|[早晚]饭后)(?:我|[又还再]|抽空)*[学看读听]"
 )
 _JUST_NOW = phrase("我?刚[刚才]?又?[看读听]了")
-_ONLY_READ = phrase(f"^[^，。学]{{0,6}}[看读抄刷]了{LENGTH}")
-MORNING, EVENING = 10, 19
+_ONLY_READ = phrase(f"^[^，。学]{{0,6}}[看读抄刷]了{LENGTH}(?!.*片)")
+MORNING, AFTERNOON, EVENING = 10, 15, 19
 
 
 def is_out_of_hours(said: Said, day: date | None) -> bool:
@@ -40,7 +40,13 @@ def is_out_of_hours(said: Said, day: date | None) -> bool:
         return False
     is_just_now = said.at.hour >= EVENING and _JUST_NOW.match(said.words) is not None
     is_early = day == said.today and said.at.hour < MORNING and said.first(LENGTH) is not None
-    is_then = is_just_now or is_early or said.has(_ONLY_READ) or _OUT_OF_HOURS.search(said.words) is not None
+    is_its_hour = day == said.today and AFTERNOON <= said.at.hour < EVENING
+    is_then = (
+        is_just_now
+        or is_early
+        or (said.has(_ONLY_READ) and not is_its_hour)
+        or _OUT_OF_HOURS.search(said.words) is not None
+    )
     return is_then and not said.says(Cue.WITH_OTHERS)
 
 
