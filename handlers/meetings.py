@@ -243,6 +243,9 @@ def _remarks(message: Message, draft: MeetingDraft) -> Iterable[str]:
     if unnamed := [one.name for one in minutes.away.absent if one.name in message.slots.get(UNNAMED, ())]:
         who = wording.listed(unnamed) if len(unnamed) <= FEW_UNNAMED else f"的{len(unnamed)}人"
         yield f"没有提到{who}，先按缺席记；请了假或也到了，请直接说。"
+    away = {one.name for one in (*minutes.away.absent, *(person for person, _ in minutes.away.leave))}
+    if partly := [name for name in message.partly_there if name not in away]:
+        yield f"{wording.listed(partly)}按到会记；不算到会的话，请说“{partly[0]}请假”。"
     silent = _not_mentioned(message, minutes.activity)
     if silent:
         yield f"没有提到{wording.listed(silent)}，按到会计算，没来的请直接说。"

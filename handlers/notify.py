@@ -9,6 +9,7 @@ from bot.affairs.nudges import Nudge
 from bot.chat import Reply
 from bot.conversation import put_off, which_problem
 from bot.conversation.among import some_of
+from bot.conversation.just_planned import last_plan
 from bot.conversation.own_words import (
     MOST_NAMES,
     announced,
@@ -165,7 +166,8 @@ def _of_a_meeting(message: Message, work: Work) -> Reply | Proposal | Question:
         and not message.says(Cue.TO_MEET)
     ):
         return Reply(_only_these())  # who urges wants something done, and no invitation sent
-    meeting = announcements.meant(work, message.house, by, at, event, day_of(message))
+    just_planned = last_plan(message, work) if event is None and day_of(message) is None else None
+    meeting = just_planned or announcements.meant(work, message.house, by, at, event, day_of(message))
     if meeting is None and event is not None and message.says(Cue.NOT_TO_WAIT):  # that day is the notice's
         meeting = announcements.meant(work, message.house, by, at, event)
     if meeting is None and not (by.offices or by.roles):

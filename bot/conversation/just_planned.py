@@ -1,7 +1,7 @@
 """A meeting that is planned, with what is said of it now: 哎不对，改成四点; 15号小组会的主题是学党章."""
 
 from collections.abc import Sequence
-from datetime import date
+from datetime import date, timedelta
 
 from bot import wording
 from bot.affairs.plans import COMING
@@ -11,7 +11,7 @@ from bot.conversation.own_record import last_meeting
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import shown_last
 from bot.domain import permissions
-from bot.domain.activity import Activity, State
+from bot.domain.activity import Activity, Event, State
 from bot.language.cards.card_matters import gives_topic, moves, who_is_to_lecture
 from bot.language.cards.new_values import new_time
 from bot.language.context.which_plan import is_of_one_held
@@ -194,7 +194,16 @@ def changed(planned: Sequence[Activity], new: Slots) -> Understanding | None:
 
 
 def last_plan(message: Message, work: Work) -> Activity | None:
-    last = work.own.last_meeting(message.sender.account, message.at - JUST)
+    by, since = message.sender, message.at - JUST
+    last = work.own.last_meeting(by.account, since)
     meeting = last.activity if last is not None else None
+    ahead = work.records.find(by.branch, message.today + timedelta(days=1), message.today + COMING)
+    without_an_hour = [
+        (one.recorded_at, one.id, one)
+        for one in ahead
+        if one.event is not Event.FRIDAY_STUDY and one.starts_at is None and one.recorded_by == by.account
+        if one.recorded_at is not None and one.recorded_at > (last.recorded_at if last else since)
+    ]
+    meeting = max(without_an_hour)[2] if without_an_hour else meeting
     coming = meeting is not None and meeting.state is State.PLANNED and meeting.held_on >= message.today
     return meeting if coming else None

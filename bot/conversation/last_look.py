@@ -23,6 +23,7 @@ from bot.language.context.not_to_be_done import is_not_to_be_done
 from bot.language.context.of_last_week import day_meant
 from bot.language.context.some_problems import is_left_out
 from bot.language.context.swapping import swapped
+from bot.language.context.talk_of_others import as_it_was_held
 from bot.language.context.talked_about import is_of_an_earlier_one, may_be_talked_about, may_not_be_his
 from bot.language.context.verdicts import reason, term_granted, term_instead
 from bot.language.context.wavering import LOOKED_AT, Wavers, framed, is_denied, only_makes_sure, wavers
@@ -168,6 +169,9 @@ def as_it_is_meant(message: Message) -> Message:
     ):
         asked = {"item": message.slots.get("item"), "until": message.slots["due_on"], SHOWN_FIRST: True}
         return replace(message, intent=Intent.EXTEND_ITEM, slots=reading(Intent.EXTEND_ITEM, **asked).slots)
+    if message.intent is Intent.LOG_TALK and message.alone:
+        said = message.reader.marked(message.text, message.sender, message.at)
+        return replace(message, slots=as_it_was_held(said, message.reading).slots)
     if message.intent in (Intent.LEAVE, Intent.MAKE_UP) and message.alone and not message.answers:
         return _of_its_week(message)
     if message.intent is Intent.REFUSE and message.alone and message.slots.get("what") == "extension":

@@ -15,6 +15,7 @@ from bot.language.context.particulars import Particulars
 from bot.language.exactly.relaying import to_pass_on
 from bot.language.intents import SAID, Choice, Intent, PartSaid, Reading, Slots
 from bot.language.marking.cues import Shade
+from bot.language.slots.cannot_be import not_there_throughout
 from bot.language.understand import Reader
 from bot.store.work import Work
 
@@ -83,6 +84,11 @@ class Message:
     def company(self) -> Company:
         """Who is said to belong to it, and who not."""
         return company_of_a_deed(self.reader.marked(self.said, self.sender, self.at))
+
+    @property
+    def partly_there(self) -> list[str]:
+        """Who is said to have left a meeting early."""
+        return not_there_throughout(self.reader.marked(self.said, self.sender, self.at))
 
     @property
     def circle(self) -> Circle:

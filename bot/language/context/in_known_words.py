@@ -102,6 +102,13 @@ _IS_NOT_THERE = phrase(
 )
 
 
+_FOR_A_COLLEAGUE = phrase(f"^(?!.*(?:也|自己|我[到来签])).*[帮替代给]{NAME}签")
+
+
+def _of_a_check_in(said: Said, deed: Reading) -> bool:
+    return not said.has(_IS_NOT_THERE) and ("names" in deed.slots or not said.has(_FOR_A_COLLEAGUE))
+
+
 # ---------------------------------------------------------------------- study
 
 _OF_STUDY = phrase(f"{EVENT}|[学课读看听]|笔记|心得|视频|回放|党|《")
@@ -136,6 +143,9 @@ _BESIDE_HIS_NAME = phrase(
 _CANNOT_MAKE_IT = phrase(f"{NAME}(?:{DAY}|{PART}|{TIME}|{NUMBER}号?|{ITEM}|同志)*不行")
 _OF_THAT_WEEK = phrase(f"[^，。]{{0,3}}(?:{NAME}(?:同志)?{PERIOD}|{PERIOD}{NAME})的?{EVENT}?的?请?假(?!了)")
 _OF_THE_PROBLEM_ITSELF = phrase("^(?!.*异议).*(?:问题(?:确实|并)?不(?:成立|存在|属实)|说得(?:对|有道理))")
+_ANOTHER_TERM = phrase(
+    f"[，。 ][^，。]{{0,6}}(?:(?:{DAY}|元旦|[年节]前)[^，。]{{0,4}}(?:交|搞定)|(?:一两|两三|三五|几)天吧|(?:只能|最多)(?:延?到)?(?:{DAY}|{PERIOD}|{NUMBER}|{ITEM}))"
+)
 _OF_AN_OPINION = phrase(
     f"{NAME}的(?:意见|看法|建议|说法|安排)|{NAME}的(?:{ITEM}|{DAY}|{NUMBER}号)(?:同意|通过|可以)|^(?:[让叫派]|安排){NAME}(?!去?[，。 ]|[歇休])"
 )
@@ -146,6 +156,12 @@ def _of_a_verdict(said: Said, verdict: Reading) -> bool:
     if said.has(_MAKES_SURE):
         return False
     if _OF_THE_PROBLEM_ITSELF.search(said.words) and verdict.intent is Intent.REFUSE:
+        return False
+    if (
+        "item" in verdict.slots
+        and verdict.slots.keys().isdisjoint(("until", "days"))
+        and said.has(_ANOTHER_TERM)
+    ):
         return False
     is_of_leave = "item" not in verdict.slots and verdict.slots.get("what") in (None, "leave")
     is_undated = "date" not in verdict.slots and _OF_THAT_WEEK.match(said.text) is not None
@@ -167,7 +183,7 @@ _NOT_FILED = phrase(
 
 _KNOWN: Mapping[Intent, Callable[[Said, Reading], bool]] = {
     Intent.LEAVE: _of_a_leave,
-    Intent.CHECK_IN: lambda said, _: not said.has(_IS_NOT_THERE),
+    Intent.CHECK_IN: _of_a_check_in,
     Intent.MAKE_UP: _of_making_up,
     Intent.LOG_STUDY: _of_study,
     Intent.APPROVE: _of_a_verdict,

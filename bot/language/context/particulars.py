@@ -30,6 +30,7 @@ from bot.language.slots.study import praises
 from bot.language.text.likeness import likest_of
 from bot.language.weighed.talk import is_polite
 
+_ANOTHER_PART = phrase("[上中]午|[早晚]上|[今明][早晚]")
 _THE_DAYS_SUM = phrase(
     "^[^，。]{0,6}[今昨前][天日儿]我?(?:一共|总共|合计|加起来)自?学[^，。]*(?:小时|分钟|钟头)。?$|^(?:不对|错了)，(?:一共|总共)是"
 )
@@ -281,6 +282,11 @@ class Particulars:
     @property
     def called_by(self) -> str:
         return referring.called_by(self._words)
+
+    @property
+    def names_a_part_of_the_day(self) -> bool:
+        """Other than the afternoon, in which meetings usually are."""
+        return _ANOTHER_PART.search(self._words) is not None
 
     @property
     def is_the_days_sum(self) -> bool:

@@ -6,7 +6,7 @@ from enum import Enum, auto
 
 from bot.language.marking.days import Tense
 from bot.language.marking.items import as_days, as_items
-from bot.language.marking.marks import BRANCH, DAY, EVENT, ITEM, LENGTH
+from bot.language.marking.marks import BRANCH, DAY, EVENT, ITEM, LENGTH, PERIOD
 from bot.language.marking.mood import Mood, asks, mood
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
@@ -217,9 +217,10 @@ def why_not(words: str) -> str:
 _OF_ANOTHER_TIME = phrase("(?:[以今]后|[上下][次回]|原[来先定]|本来|之前)[^，。]*")
 _GRANTS_UNTIL = phrase(
     f"(?:(?<![申想要不能])(?<!申请)(?:延期?|宽限|[给批])[他们]*|最[多晚迟]|只能延?)[到至]({DAY})(?!不|太)"
-    f"|(?<!原则)({DAY})之?前(?:必须|务必|要|得)?(?:完成(?:整改)?|整?改完)(?=[，。]|$)"
+    f"|(?<!原则)(?<!他们)({DAY})(?:之?前(?:必须|务必|要|得)?(?:完成(?:整改)?|整?改完|提?交|搞定)|(?<=[，。 ].)(?:必须|务必)?(?:提?交|完成))(?=[，。]|$)"
 )
 _NOT_THAT_LONG = phrase("不(?:同意|批准?|能|给)[^，。；]*[，。； ]*(?:但是?|不过)?")
+_AT_MOST = phrase(f"^(?:只能到|最多(?={DAY}))")
 _GIVES_LESS = phrase(
     f"(?:(?:只能?|可以|就|最[晚迟])?(?:最多|延期?|宽限|[给批]|他们))+[到至]?个?(?:{DAY}|{LENGTH})[吧啊哈。]*"
 )
@@ -231,11 +232,30 @@ def term_granted(said: Said) -> dict[str, object]:
     days = [one or other for one, other in _GRANTS_UNTIL.findall(said.text)]
     if len(days) == 1 and not re.search(f"{EVENT}[^，。]*{days[0]}", said.text):
         return {"until": day.isoformat()} if (day := said.part(days[0]).glance(Tense.FUTURE)) else {}
+    if not days and (last := _within(said)) is not None:
+        return {"until": last}
     return {**how_long(said)} if not days and re.search("只|最多|^给", said.words) else {}
+
+
+_WITHIN = phrase(
+    f"[，。 ](?:但是?|不过)?(?:({PERIOD})[之以]?内(?:必须|务必|要|得)?(?:完成|改完|提?交|搞定)。?$)"
+)
+_THIS_YEAR = phrase(
+    "[，。 ](?:但是?|不过)?(?:不[能得许要]跨年|(?:元旦之?前|年内)(?:必须|务必|要|得)?(?:完成|改完|提?交|搞定))。?$"
+)
+
+
+def _within(said: Said) -> str | None:
+    """下周内完成; 不能跨年: the last day of that."""
+    if _THIS_YEAR.search(said.words):
+        return f"{said.today.year}-12-31"
+    found = _WITHIN.search(said.text)
+    span = said.part(found[1]).span(Tense.FUTURE) if found else None
+    return span["to"] if span else None
 
 
 def term_instead(said: Said) -> dict[str, object]:
     """不同意延到1月，最多到28号: the no is to its length, and a shorter one is granted behind it."""
     no = _NOT_THAT_LONG.search(said.text)
-    rest = said.part(said.text[no.end() :] if no else "")
+    rest = said.part(_AT_MOST.sub("最多到", said.text[no.end() :]) if no else "")
     return term_granted(rest) if _GIVES_LESS.fullmatch(rest.text) else {}

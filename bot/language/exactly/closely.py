@@ -37,6 +37,7 @@ from bot.language.exactly.those_who import those_who
 from bot.language.exactly.two_answers import SHORTEST, in_two, may_need_two
 from bot.language.exactly.urged import of_those_listed, urged_there
 from bot.language.exactly.who_is_told import MAY_NAME_THEM, told_anywhere
+from bot.language.exactly.whole_notice import MAY_TELL_ALL, with_all_that_is_told
 from bot.language.exactly.word_of_mouth import only_by_word_of_mouth
 from bot.language.exactly.worded import may_be_worded, worded
 from bot.language.intents import WRITES, Asked, Intent, PartSaid, Reading, Sure, Understanding
@@ -71,6 +72,8 @@ class Closely:
 
     def read(self, text: str) -> Understanding:
         usual = self._read(text)
+        if MAY_TELL_ALL.search(text):
+            usual = with_all_that_is_told(self.marked(text), usual, self.plainly)
         return with_its_moment(self.marked(text), usual, self._read) if MAY_BE_PUT_OFF.search(text) else usual
 
     def _read(self, text: str) -> Understanding:

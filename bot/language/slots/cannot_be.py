@@ -22,6 +22,7 @@ _IN_HIS_STEAD = {
 
 def without_what_cannot_be(said: Said, come: WhoCame) -> WhoCame:
     slots = _with_who_stood_in(said, _with_the_whole_row(said, _without_borrowed_reasons(said, come.slots)))
+    slots = _with_who_gave_no_word(said, _as_they_are_labelled(said, slots))
     return come if slots is come.slots else replace(come, slots=slots)
 
 
@@ -86,3 +87,59 @@ def _with_the_whole_row(said: Said, slots: Values) -> Values:
 
 
 _A_ROW_ON_LEAVE = phrase(f"((?:{NAME}、?){{3,}})请假")
+
+
+_GAVE_NO_WORD = phrase(
+    f"(?:^|[，。； ])((?:{NAME}[、和]?)+)(?:同志)?(?:给?忘了|没打招呼|联系不上|没消息|没影儿?|不知道?(?:去哪儿?了|什么情况|咋回事)|不见人)(?=$|[，。； ])"
+)
+_LABEL_FIRST = phrase(f"(请假|缺席|迟到)((?:{NAME}、?)+)(?=$|[，。； ])")
+_LABELLED = {"请假": "leave", "缺席": "absent", "迟到": "late"}
+
+
+def _with_who_gave_no_word(said: Said, slots: Values) -> Values:
+    """孙涛忘了; 孙涛联系不上: he was not there, and has no share in the reason of the one before him."""
+    names = [one.name for row in _GAVE_NO_WORD.findall(said.text) for one in said.part(row).known()]
+    return _put(slots, "absent", names) if names and {"leave", "absent"} & set(slots) else slots
+
+
+def _as_they_are_labelled(said: Said, slots: Values) -> Values:
+    """请假张明，缺席孙涛: of two such lists or more, the names are behind their word."""
+    lists = _LABEL_FIRST.findall(said.text)
+    if len(lists) < 2 or sum(len(re.findall(NAME, row)) for _, row in lists) != len(
+        re.findall(NAME, said.text)
+    ):
+        return slots
+    for label, row in lists:
+        slots = _put(slots, _LABELLED[label], [one.name for one in said.part(row).known()])
+    return slots
+
+
+def _put(slots: Values, part: str, names: Sequence[str]) -> Values:
+    """Into that part and out of the others; as it was where a part is only counted."""
+    if any(isinstance(slots.get(one), int) for one in _LABELLED.values()):
+        return slots
+    parts = {
+        one: [
+            each
+            for each, name in zip(slots.get(one, []), _names(slots.get(one)), strict=True)
+            if one == part or name not in names
+        ]
+        for one in _LABELLED.values()
+    }
+    parts[part] += [
+        {"name": name} if part == "leave" else name for name in names if name not in _names(parts[part])
+    ]
+    told = {name: value for name, value in {**slots, **parts}.items() if value != []}
+    return {
+        name: value for name, value in told.items() if (name, value) != ("present", "all") or part == "late"
+    }
+
+
+_IN_DOUBT = phrase(
+    f"(?:^|[，。； ])((?:{NAME}[、和]?)+)(?:同志)?[^，。； ]{{0,6}}(?:早退|(?<!出)走[了的]|先走|一半|在?接待|不在)[^，。； ]{{0,6}}"
+)
+
+
+def not_there_throughout(said: Said) -> list[str]:
+    """孙涛早退; 张明听了一半去开庭了: there is no mark for that."""
+    return [one.name for row in _IN_DOUBT.findall(said.text) for one in said.part(row).known()]

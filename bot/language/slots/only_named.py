@@ -82,7 +82,7 @@ def without_who_is_only_named(said: Said) -> Said:
 _OF_BEING_AWAY = phrase(f"{away.LEAVE}|{away.LATE}|{away.REASON}")
 _NOT_OF_THE_PARTY = phrase(
     f"^{NAME}(?:同志)?(?:跟我|告诉我)?[说讲](?=(?:{DAY}|{PART})*{NAME})|{_BEGINS}是?{NAME}(?:通知|叫|喊|安排|派)我们?(?:去|来|参加)?的(?=[，。 ]|$)"
-    f"|(?<=我)[替代顶]{NAME}(?=去|参加)|^(?P<day>{DAY}?){NAME}[^，。我]{{1,6}}，(?=我[替代顶][他她])"
+    f"|(?:(?<=我)|(?<={NAME}))(?:[代顶]替|[替代顶]){NAME}(?=去|参加)|(?<=[望问]老党员){NAME}|^(?P<day>{DAY}?){NAME}[^，。我]{{1,6}}，(?=我[替代顶][他她])"
     f"|我(?:委托|让|请|安排)(?={NAME}[跟和找]{NAME}[^，。]*[谈聊])|[，。 ]来了{NUMBER}个?人?(?:听|咨询|看)(?=[，。 ]|$)"
 )
 _STAYED_BEHIND = phrase(

@@ -32,7 +32,7 @@ _WAYS = (
         f"(?:{_BEGINS}|(?<={EVENT})){_WHEN}(?P<only>就|只)?[来到]了(?={_ONE}.?{_ONE}){_LIST}{_SO_MANY}{_ENDS}"
     ),
     phrase(
-        f"^(?:[^，。：假缺没]*{EVENT}了?[，。 ])?(?P<only>就|只有)?(?={_WITH_HIM}){_LIST}(?:(?:我们|这|共)?{NUMBER}[个位名]?人?)?。?$"
+        f"^(?:[^，。：假缺没]*{EVENT}了?(?:[，。 ]|(?=就|只有)))?(?P<only>就|只有)?(?={_WITH_HIM}){_LIST}(?:(?:我们|这|共)?{NUMBER}[个位名]?人?)?。?$"
     ),
 )
 _GOES_ON_OF_HIM = phrase(
