@@ -70,7 +70,9 @@ def _has_told_something_since(message: Message, entry: OwnRecord, work: Work) ->
 
 def has_undone_since(message: Message, since: datetime, work: Work) -> bool:
     last = work.inbox.last_answer(str(message.address), since)
-    return last is not None and replies.has_taken_back(last[0].text)
+    return (
+        last is not None and replies.has_taken_back(last[0].text) and not replies.offers_to_undo(last[0].text)
+    )
 
 
 def is_of_another_time(message: Message, entry: OwnRecord) -> bool:

@@ -89,7 +89,7 @@ def one_of_several(message: Message, work: Work, entry: OwnRecord | None) -> Rep
     chosen = next((one for one in standing if one.id == message.slots.get("leave")), None)
     if chosen is not None:
         leave.withdraw(work, message.sender, chosen)
-        return Reply(f"已撤回：{wording.leave(chosen)}。")
+        return Reply(f"已撤回：{wording.leave(chosen)}。{then_sign_in(message, chosen)}")
     if "leave" in message.slots:
         return Reply("这条请假已经变了，什么也没有撤销。可以问“我请假批了没”。")
     on, of_leave = day_of(message), _is_of_leave(message, entry)

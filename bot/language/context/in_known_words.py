@@ -6,6 +6,7 @@ a verdict is for, are not: with any other it is shown first.
 
 import re
 from collections.abc import Callable, Mapping
+from itertools import takewhile
 
 from bot.language.context.plainly import CLAUSE, is_known
 from bot.language.intents import Intent, Reading
@@ -40,7 +41,7 @@ _STAYS_AWAY = phrase(
 )
 _SINCE_ITS_DAY = phrase(f"(?:.*(?:{DAY}|{PERIOD}|{PART}|{TIME}|{EVENT}))?(?P<words>.*)")
 _HOW_SURELY = "可能|估计|恐[怕难]|怕是?|应该|[肯指铁确]定|多半|大概|八成|只[能好得]|不得不|实在|确实|真的?(?!想)|(?<!真)想|需?[要得]|需|能不能|可以|能|够呛|倒|必须|希望|再次|依然|仍然?|还得"
-_HOW_POLITELY = "申请|打算|准备|所以|因此|[特谨]此|不好意思|抱歉|遗憾|帮忙|[您你]好|含泪|顺便|代[为其]|[恕容]|组织|书记|组长|领导|大家|各位|[拟特故现并向跟和替代让叫托说]"
+_HOW_POLITELY = "申请?|打算|准备|所以|因此|[特谨]此|不好意思|抱歉|遗憾|帮忙|[您你]好|含泪|顺便|代[为其]|[恕容]|组织|书记|组长|领导|大家|各位|[拟特故现并向跟和替代让叫托说]"
 _HOW_LONG = "[这那]?一?(?:几天|段时间|段|程子|阵子?|向)|[期其此中]间|临时|暂时?|照旧|继续|一[直起并下]|统统|全部|提前|开始|忘[了记]*|[先再补全整起前后内到至号日]"
 _FROM_WHAT = "支部|党?小组|集中|理论|政治|会议?|课|活动|学习|(?<=的)事|那边|线上|现场"
 _BEFORE_A_LEAVE = phrase(
@@ -113,7 +114,7 @@ def _of_a_check_in(said: Said, deed: Reading) -> bool:
 
 _OF_STUDY = phrase(f"{EVENT}|[学课读看听]|笔记|心得|视频|回放|党|《")
 _BEFORE_MAKING_UP = phrase(
-    f"{away.REASON}|{away.LEAVE}|[落缺欠漏误拉]下?|耽误|没[去来到上]成?|[早晚]|上[次回]|已经?|刚刚?|在家里?|抽空|终于|全部?|[把因请]|内容|那节|{_LITTLE}"
+    f"{away.REASON}|{away.LEAVE}|[落缺欠漏误拉]下?|耽误|没[去来到上]成?|^.{{2,8}}那[次个回]|[早晚]|上[次回]|已经?|刚刚?|在家里?|抽空|终于|全部?|[把因请]|内容|那节|{_LITTLE}"
 )
 _IS_TO_COME = phrase("[^了过]*补学一下[吧。]*")
 _GOES_TO_STUDY = phrase("^我去自?学[^了过]*$|^[^了过]*就开始[吧。]*$")
@@ -140,6 +141,7 @@ _VERDICT = "同意|批准?|[照准]准?|通?过|可以|行|好|中|成|要得|�
 _BESIDE_HIS_NAME = phrase(
     f"{_VERDICT}|[和跟、与及条张份号]|看[过到]?|收到|知道|已阅|全部|一[起并块]|[他她]们?|俩|至于|关于|让|去|先|{_LITTLE}"
 )
+_HAS_A_VERDICT = phrase("同意|[批准驳]|通过|可以|成立|不[得行]|没(?:问题|意见)|[行好中成][的吧啊]?$")
 _CANNOT_MAKE_IT = phrase(f"{NAME}(?:{DAY}|{PART}|{TIME}|{NUMBER}号?|{ITEM}|同志)*不行")
 _OF_THAT_WEEK = phrase(f"[^，。]{{0,3}}(?:{NAME}(?:同志)?{PERIOD}|{PERIOD}{NAME})的?{EVENT}?的?请?假(?!了)")
 _OF_THE_PROBLEM_ITSELF = phrase("^(?!.*异议).*(?:问题(?:确实|并)?不(?:成立|存在|属实)|说得(?:对|有道理))")
@@ -152,7 +154,7 @@ _OF_AN_OPINION = phrase(
 
 
 def _of_a_verdict(said: Said, verdict: Reading) -> bool:
-    """On somebody's request. Each clause with a name holds no more than the verdict, unless the request is spoken of."""
+    """On somebody's request. A clause before it holds no more than his name, unless the request is spoken of."""
     if said.has(_MAKES_SURE):
         return False
     if _OF_THE_PROBLEM_ITSELF.search(said.words) and verdict.intent is Intent.REFUSE:
@@ -170,7 +172,8 @@ def _of_a_verdict(said: Said, verdict: Reading) -> bool:
         return False
     if ("item" in verdict.slots and re.search(ITEM, said.text)) or "假" in said.words:
         return True
-    named = [one for one in CLAUSE.findall(said.text) if re.search(NAME, one)]
+    before = takewhile(lambda one: not _HAS_A_VERDICT.search(one), CLAUSE.findall(said.text))
+    named = [one for one in before if re.search(NAME, one)]
     is_of_it = said.has(_OF_A_REQUEST) or all(is_known(one, _BESIDE_HIS_NAME) for one in named)
     return is_of_it and not said.has(_OF_AN_OPINION)
 

@@ -15,6 +15,7 @@ from bot.language.exactly.addressees import (
     whole_row,
 )
 from bot.language.exactly.addressing import ALL, PASSED_ON, TO
+from bot.language.exactly.put_off import NOW, sent_at
 from bot.language.exactly.who_is_told import told_as_well
 from bot.language.intents import Intent, Reading, Slots, Values
 from bot.language.marking.marks import NAME
@@ -89,7 +90,8 @@ def readdressed(said: Said, card: Reading) -> Reading | None:
         whom, at = _next_change(said, at, whom, card.slots[WORDS])
     if whom is None or not whom.circles or not at:
         return None
-    return Reading(card.intent, to_these(card.slots, whom.circles, whom.but))
+    notice = Reading(card.intent, to_these(card.slots, whom.circles, whom.but))
+    return sent_at(notice, NOW) if "今天发" in said.words else notice
 
 
 def one_more_sentence(words: str) -> str:
