@@ -49,6 +49,8 @@ def query_items(message: Message, work: Work) -> Reply | Question:
     state = str(message.slots.get("state", "open"))
     if "state" not in message.slots and message.says(ProblemCue.WHICH_ASK_FOR_TIME):
         state = "extension"
+    if state == "open" and message.says(ProblemCue.THOSE_DISPUTED):
+        state = "objection"
     if state == "open" and message.says(ProblemCue.THOSE_TO_VERIFY):
         state = "submitted"
     if "severity" not in message.slots and (severity := message.particulars.severity_asked_for):
@@ -151,6 +153,7 @@ def _in_state(message: Message, cases: Sequence[Case], state: str) -> list[Case]
         "overdue": lambda case: _days_over(message, case) > 0,
         "submitted": lambda case: case.stage is Stage.SUBMITTED,
         "extension": lambda case: case.request is not None,
+        "objection": lambda case: case.objection is not None,
         "closed": lambda case: case.stage is Stage.CLOSED,
     }
     fits, due = of_state.get(state, _any), period_of(message, "due")
@@ -180,6 +183,7 @@ _STATES = {
     "overdue": "逾期",
     "submitted": "待验收",
     "extension": "延期待批",
+    "objection": "异议待复核",
     "closed": "已销号",
     "all": "",
 }

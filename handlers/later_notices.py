@@ -5,8 +5,9 @@ from bot.affairs import notices_in_words
 from bot.affairs.notices_in_words import NotOut
 from bot.chat import Reply
 from bot.conversation import put_off
-from bot.conversation.own_words import TOO_FAR, announced, put_off_until
+from bot.conversation.own_words import MOST_NAMES, TOO_FAR, announced, put_off_until
 from bot.conversation.router import Message, Proposal, Question, Router
+from bot.language.exactly.put_off import NOT_OUT
 from bot.language.intents import Choice, Intent
 from bot.store.work import Work
 
@@ -15,7 +16,7 @@ routes = Router()
 CHOICES, A_GLIMPSE = 4, 8
 
 
-@routes.on(Intent.NOTIFY, title="还没发的通知", about=put_off.NOT_OUT, in_group=wording.IN_PRIVATE)
+@routes.on(Intent.NOTIFY, title="还没发的通知", about=NOT_OUT, in_group=wording.IN_PRIVATE)
 def not_out_yet(message: Message, work: Work) -> Reply | Proposal | Question:
     """It is called off at once: a card for that would take 不发了 for a no."""
     his = notices_in_words.not_out_yet(work, message.sender)
@@ -23,8 +24,8 @@ def not_out_yet(message: Message, work: Work) -> Reply | Proposal | Question:
     if not meant:
         return Reply("这条通知已经发出，撤不回了。要更正，请把新的话再发一次。")
     if message.slots.keys().isdisjoint((put_off.MOVES, put_off.DROPS)):
-        how = "要改时间，请说“改成周二发”；要改内容或人，请先说“取消这条通知”，再重新说一遍。"
-        return Reply("\n".join([*(f"这条通知还没有发，没有改动：{_line(one)}" for one in meant), how]))
+        how = "不发了请说“取消这条通知”，改时间请说“改成周二发”；要改内容或人，请先取消，再重新说一遍。"
+        return Reply("\n".join(["还没有发的通知，没有改动，到时照发：", *map(_line, meant), how]))
     if len(meant) > 1:
         choices = (
             Choice(f"{wording.day(one.goes.date())}{one.words[:A_GLIMPSE]}", {put_off.MATTERS: [one.matter]})
@@ -41,6 +42,12 @@ def _moved(message: Message, work: Work, notice: NotOut) -> Reply | Proposal:
     at, goes = put_off.wanted_at(message), put_off.goes_at(message)
     if at > message.at + notices_in_words.FARTHEST:
         return Reply(TOO_FAR)
+    if goes == notice.goes:
+        return Reply(
+            f"没有改：上班时间以外不发消息。这一条照旧：{_line(notice)}"
+            if at != goes
+            else f"已经是这个时间了：{_line(notice)}"
+        )
     with work.savepoint(keep=False):
         many = notices_in_words.move(work, message.house, notice, at)
     if not many:
@@ -55,9 +62,11 @@ def _moved(message: Message, work: Work, notice: NotOut) -> Reply | Proposal:
         note = "\n".join([f"内容：{notice.words}", *put_off.remarks(message, notice.words)])
         return Proposal("改通知的发送时间", facts, message.slots, note, correctable=False)
     notices_in_words.move(work, message.house, notice, at)
+    people = notices_in_words.those_of(work, notice)
+    whom = wording.listed(one.name for one in people) if len(people) <= MOST_NAMES else "原来那些同志"
     if at > message.at:
-        return put_off_until(message, f"通知{many}人：原来那些同志")
-    return Reply(announced(message, "原来那些同志", many), done="已通知")
+        return put_off_until(message, f"通知{many}人：{whom}")
+    return Reply(announced(message, whom, many), done="已通知")
 
 
 def _line(notice: NotOut) -> str:

@@ -67,7 +67,8 @@ def own_records(message: Message, work: Work) -> Reply:
     if what in ("all", "hours"):
         lines.append(_hours(message, work, first, last) + _not_counted_yet(mine, message))
     if what == "hours" and (first == last or message.says(Cue.BY_HIMSELF)):
-        lines.append(_studied_alone(message, work, first, last))
+        none = "这段时间没有登记自学。" * message.says(Cue.STUDIED_ALONE)
+        lines.append(_studied_alone(message, work, first, last) or none)
     if what == "attendance":  # of a month each one, of a year those that were missed
         told_of = [pair for pair in mine if last - first <= A_MONTH or pair[1].presence not in THERE]
         if message.says(Cue.ABSENCES):

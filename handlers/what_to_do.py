@@ -40,10 +40,16 @@ def cannot_attend(message: Message, work: Work) -> Reply:
         )
     approver = permissions.leave_approver(message.roster, message.sender, message.today)
     decides = f"，由{wording.comrade(approver)}批" if approver else ""
+    asked = leave.standing(work, message.sender, message.today, message.today + leave.AHEAD)
+    his = (
+        f"您已经请了：{wording.listed(map(wording.leave, asked))}。别的日子"
+        if asked
+        else "现在还没有替您请，"
+    )
     return quoting.or_else(
         message,
         work,
-        f"应到的同志都要参加，去不了就请假{decides}。现在还没有替您请，要请的话说哪天、为什么，如“明天的{_session(message)}请假，要开庭”。\n"
+        f"应到的同志都要参加，去不了就请假{decides}。{his}要请的话说哪天、为什么，如“明天的{_session(message)}请假，要开庭”。\n"
         f"{_making_up(message)}",
         "请假",
     )

@@ -139,10 +139,17 @@ def call_off(work: Work, notice: NotOut) -> None:
 def move(work: Work, house: House, notice: NotOut, to: datetime) -> int:
     """To the same people. Returns how many."""
     call_off(work, notice)
+    return nudges.send(work, house, _as_promised(work, notice.promised), matter_of(notice.words), to)
+
+
+def those_of(work: Work, notice: NotOut) -> list[Person]:
+    return [one.person for one in _as_promised(work, notice.promised)]
+
+
+def _as_promised(work: Work, promised: Iterable[Promise]) -> list[Nudge]:
     roster = work.people.roster()
-    people = ((roster.person(one.key.rpartition(":")[2]), one.reply.text) for one in notice.promised)
-    again = [Nudge(person, text) for person, text in people if person is not None]
-    return nudges.send(work, house, again, matter_of(notice.words), to)
+    people = ((roster.person(one.key.rpartition(":")[2]), one.reply.text) for one in promised)
+    return [Nudge(person, text) for person, text in people if person is not None]
 
 
 def matter_of(words: str) -> str:
@@ -152,10 +159,10 @@ def matter_of(words: str) -> str:
 
 def to_the_same(work: Work, by: Person, words: str) -> list[Nudge]:
     """To those whom his last notice was for, as that was sent."""
-    roster, (before, promised) = work.people.roster(), sent_last(work, by, work.at - LATELY) or ("", [])
-    people = ((roster.person(one.key.rpartition(":")[2]), one.reply.text) for one in promised)
+    before, promised = sent_last(work, by, work.at - LATELY) or ("", [])
     return [
-        Nudge(one, text.replace(f"】{before}", f"】{words}", 1)) for one, text in people if one is not None
+        Nudge(one.person, one.text.replace(f"】{before}", f"】{words}", 1))
+        for one in _as_promised(work, promised)
     ]
 
 

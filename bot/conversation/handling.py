@@ -42,6 +42,7 @@ from bot.conversation.missed import keep_as_missed
 from bot.conversation.of_a_known_problem import one_problem
 from bot.conversation.problem_named import by_the_list
 from bot.conversation.router import Message, Proposal, Question, Route
+from bot.conversation.said_once_more import in_place_of_the_last
 from bot.conversation.scene import in_scene
 from bot.conversation.selected import of_each_handed_in, of_each_problem, of_those_selected
 from bot.conversation.tacked_on import and_what_is_tacked_on
@@ -86,6 +87,7 @@ def own_matter(
         message = replace(message, text=understanding.stands, turned=understanding.turned)
     parts = (
         with_words
+        or in_place_of_the_last(as_said, understanding, work)
         or told_by_their_leader(as_said, understanding, work)
         or with_a_stand_in(as_said, understanding, work)
         or for_another_day(as_said, understanding, work)

@@ -52,6 +52,7 @@ from bot.language.slots.fault_sheet import may_be_a_sheet
 from bot.language.slots.whose_leave import is_himself
 from bot.language.text.commands import binding
 from bot.language.text.normalise import clean
+from bot.language.text.same_question import as_it_is_known, may_go_on
 from bot.language.understand import Reader, alike
 
 _SOUND_LIKE_A_TOPIC = frozenset({Intent.QUERY_RULE, Intent.QUERY_CALENDAR})
@@ -87,7 +88,7 @@ class Heard(NamedTuple):
     speaker: Person | None
     text: str
     sense: Sense
-    typed: str = ""  # where `text` is without its greeting and thanks
+    typed: str = ""  # where `text` is without its greeting and thanks, or in plainer words
 
 
 NO_SENSE = Sense(Understanding(()))
@@ -121,6 +122,7 @@ class Listener:
         reader = self.reader(roster)
         text = text if speaker.offices else own_line(text, speaker.name)  # an officer reports the whole list
         point = text if incoming.tap else reader.to_the_point(text, speaker, incoming.at)
+        point = point if incoming.tap else as_it_is_known(point, speaker)
         typed, text = text * (point != text), point
         if incoming.tap is not None or incoming.address.chat:
             return Heard(incoming, roster, speaker, text, self._sense(incoming, speaker, text, reader), typed)
@@ -174,6 +176,7 @@ class Listener:
             or may_call_off(text)
             or may_readdress(text)
             or put_off.may_be_of_one(text)
+            or may_go_on(text)
             or MAY_BE_ONE.search(text)
             or follows(text)
             or worry(text)

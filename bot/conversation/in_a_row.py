@@ -101,7 +101,7 @@ class InARow:
         on_it = list(dict.fromkeys(one.person.name for one in asking if one.person.name in shown))
         refused = only_refused(rest, on_it)
         if not refused:
-            return self._before_the_yes(rest) if any(one in rest for one in on_it) else None
+            return self._before_the_yes(rest) if goes_against_a_yes(rest, on_it) else None
         self.work.pending.drop(self.pending.address)
         verdicts = [
             shown_first(
@@ -113,8 +113,6 @@ class InARow:
 
     def _before_the_yes(self, rest: str) -> Reply | None:
         """确认，孙涛不批，高翔批: what he says of each is dealt with first, and the card waits for the others."""
-        if mood.asks(rest) or not goes_against_a_yes(rest):
-            return None
         first = self.goes_on(rest)
         still = waiting.current(self.message, self.work) == self.pending
         asking = leave_requests.waiting(self.work, self.message.sender, self.message.today)
@@ -157,18 +155,10 @@ class InARow:
         return Rest.A_MATTER if asks or (is_new and not self._names_one_on_it(yes.rest)) else Rest.TALK
 
     def _is_on_it(self, meant: Understanding) -> bool:
-        """好，8号只给到月底; 确认，孙涛的不同意: one problem or request is not dealt with twice."""
-        card = waiting.waits(self.pending).readings
-        on_it = {number_on(one) for one in card if "item" in one.slots}
-        whose = {one.slots.get("name") for one in card if one.intent in DECIDES} - {None}
+        """好，8号只给到月底: one problem is not dealt with twice."""
+        on_it = {number_on(one) for one in waiting.waits(self.pending).readings if "item" in one.slots}
         return any(
-            (one.intent in DECIDES | {Intent.EXTEND_ITEM} and number_on(one) in on_it)
-            or (
-                one.intent in DECIDES
-                and "name" in one.slots
-                and not whose.isdisjoint(("all", one.slots["name"]))
-            )
-            for one in meant.readings
+            one.intent in DECIDES | {Intent.EXTEND_ITEM} and number_on(one) in on_it for one in meant.readings
         )
 
     def _says_it_otherwise(self, meant: Understanding) -> bool:

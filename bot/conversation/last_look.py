@@ -27,6 +27,7 @@ from bot.language.context.talk_of_others import as_it_was_held
 from bot.language.context.talked_about import is_of_an_earlier_one, may_be_talked_about, may_not_be_his
 from bot.language.context.verdicts import reason, term_granted, term_instead
 from bot.language.context.wavering import LOOKED_AT, Wavers, framed, is_denied, only_makes_sure, wavers
+from bot.language.exactly.put_off import NOT_OUT
 from bot.language.exactly.whose_problem import OF_BRANCHES
 from bot.language.intents import SHOWN_FIRST, WRITES, Intent, Reading
 from bot.language.marking.cues import Cue
@@ -57,7 +58,7 @@ BARE = 3
 
 def doubt(message: Message) -> Wavers | None:
     """None where it is plainly meant. Of several matters it is not known which is taken back."""
-    if message.confirmed or message.tap is not None:
+    if message.confirmed or message.tap is not None or message.slots.get("what") == NOT_OUT:
         return None
     if not message.answers and is_not_to_be_done(clean(message.text), message.intent):
         return Wavers.NOT_WANTED

@@ -26,6 +26,7 @@ from bot.language.marking.branches import ALL
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
 from bot.language.marking.said import Said
+from bot.language.text import same_question
 from bot.language.text.normalise import clean
 from bot.language.understand import Reader
 from bot.store.pendings import Beside, Pending
@@ -204,6 +205,14 @@ def asked_last(message: Message, work: Work) -> Reading | None:
     """What was asked a moment ago."""
     last = kept(message, work)
     return None if last is None else Reading(Intent(last.readings[0]["intent"]), last.readings[0]["slots"])
+
+
+def in_full(message: Message, work: Work) -> str:
+    """A few words that go on with the question just before them, as a whole one; else empty."""
+    last = kept(message, work) if same_question.may_go_on(message.text) and not message.address.chat else None
+    answer = work.inbox.last_answer(str(message.address), last.asked_at) if last is not None else None
+    is_just_before = last is not None and answer is not None and answer[0].text == its_answer(message, work)
+    return same_question.in_full(message.text, last.question) if last is not None and is_just_before else ""
 
 
 def its_answer(message: Message, work: Work) -> str:

@@ -11,6 +11,7 @@ from bot.conversation.own_record import described, done_since
 from bot.conversation.router import Message, Proposal
 from bot.domain.ledger import Dues, Pledge, Service
 from bot.language.context import replies
+from bot.language.context.in_known_words import is_said_of_anything
 from bot.language.context.of_another_record import time_to_revoke
 from bot.language.marking.cues import Cue
 from bot.store.entry import OwnRecord
@@ -39,6 +40,8 @@ def to_be_shown(message: Message, entry: OwnRecord, work: Work) -> Proposal | No
         remark = "刚才那条已经撤销了，这是在它之前的另一条。不是要撤这条的，请取消。"
     elif _has_told_something_since(message, entry, work):
         remark = "您上一句话没有登记什么，这是在它之前的一条。不是要撤这条的，请取消。"
+    elif message.at - entry.recorded_at > JUST and is_said_of_anything(message.text):
+        remark = "这是您最近登记的一条。不是要撤这条的，请取消。"
     elif last_was_done_elsewhere(message, work):
         remark = "这一条不是在那个群里登记的。不是要撤这条的，请取消。"
     else:

@@ -83,6 +83,8 @@ def of_the_push(message: Message, read: Understanding, work: Work) -> Understand
     if (demand := pushes.demand(pushed)) is None:
         return None
     said = message.reader.marked(message.text, message.sender, message.at)
+    if pushes.asks_of_another_matter(said, pushed):
+        return None
     it = Answering(message, said, pushed, pushes.stance(said, demand), work)
     if (
         demand is Demand.WORDS

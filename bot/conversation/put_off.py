@@ -15,7 +15,7 @@ from bot.conversation.spoken_of import receipt_of_the_last_sent
 from bot.language.cards.and_more import yes_first
 from bot.language.context import replies
 from bot.language.exactly import put_off
-from bot.language.exactly.put_off import NOW, SEND_AT, another_moment, sent_at
+from bot.language.exactly.put_off import NOT_OUT, NOW, SEND_AT, another_moment, sent_at
 from bot.language.intents import Intent, Reading, Settled, Settles, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.said import Said
@@ -23,7 +23,6 @@ from bot.language.slots.nudging import WORDS
 from bot.store.pendings import Pending
 from bot.store.work import Work
 
-NOT_OUT = "not_out"
 MATTERS, MOVES, DROPS = "matters", "moves", "drops"
 """Its slots: which notices may be meant, and what is to become of the one that is."""
 _OF_HIS_OWN_REMINDER = ("remind_me", "forget_reminder")
@@ -76,62 +75,81 @@ def at_another_moment(message: Message, card: Pending) -> Settled | None:
 
 
 def not_out_yet(message: Message, alone: Understanding, card: Pending | None, work: Work) -> Reading | None:
-    """取消这条通知; 改成周二发; 不对，是交笔记: of one that still waits for its hour."""
-    if (
-        (card is not None and card.shown)
-        or not put_off.may_be_of_one(message.text)
-        or not is_his_own(message)
-    ):
+    """取消这条通知; 改成周二发; 不对，是交笔记: of one that still waits for its hour.
+
+    Where it is not beyond doubt that one is meant, and which, he is only told that they wait.
+    """
+    is_its_card = card is not None and all(one["slots"].get("what") == NOT_OUT for one in card.readings)
+    if (card is not None and card.shown and not is_its_card) or not put_off.may_be_of_one(message.text):
         return None
     said = message.reader.marked(message.text, message.sender, message.at)
-    his = notices_in_words.not_out_yet(work, message.sender)
-    is_the_last = replies.has_put_off(receipt_of_the_last_sent(message, work))
+    his = notices_in_words.not_out_yet(work, message.sender) if is_his_own(message) else []
     if not his:
-        is_wanted_back = is_the_last and put_off.names_one(said) and put_off.calls_it_off(said)
-        return (
-            Reading(Intent.OTHER, {"kind": IS_OUT}) if is_wanted_back and _has_gone(message, work) else None
+        return _too_late(message, said, work)
+    if card is not None and card.shown:
+        if not put_off.calls_it_off(said) or not put_off.speaks_of_sending(said):
+            return None
+        work.pending.drop(card.address)
+        return Reading(
+            Intent.NOTIFY, {"what": NOT_OUT, MATTERS: card.readings[0]["slots"][MATTERS], DROPS: True}
         )
-    meant = _those_meant(message, said, his, work, is_the_last=is_the_last)
-    if not meant:
-        return None
-    slots = {"what": NOT_OUT, MATTERS: [one.matter for one in meant]}
-    if put_off.calls_it_off(said):
+    meant = _those_meant(message, said, his, work)
+    slots = {"what": NOT_OUT, MATTERS: [one.matter for one in meant or his]}
+    if meant and put_off.calls_it_off(said):
         return Reading(Intent.NOTIFY, {**slots, DROPS: True})
-    moment = another_moment(said, f"{meant[-1].goes:%Y-%m-%d %H:%M}", meant[-1].words)
+    moment = another_moment(said, f"{meant[-1].goes:%Y-%m-%d %H:%M}", meant[-1].words) if meant else None
     if moment is not None:
         return sent_at(Reading(Intent.NOTIFY, {**slots, MOVES: True}), moment)
-    return Reading(Intent.NOTIFY, slots) if _is_no_other_matter(alone, said) else None
+    is_of_another = replies.has_sent(_shown(message, work)) and put_off.calls_it_off(said)
+    is_new = any(WORDS in one.slots for one in alone.readings)
+    speaks_of_one = put_off.speaks_of_sending(said) and not is_new and (bool(meant) or not is_of_another)
+    return (
+        Reading(Intent.NOTIFY, slots)
+        if speaks_of_one or (meant and _is_no_other_matter(alone, said))
+        else None
+    )
 
 
-def _has_gone(message: Message, work: Work) -> bool:
-    return notices_in_words.sent_last(work, message.sender, message.at - notices_in_words.LATELY) is not None
+def _too_late(message: Message, said: Said, work: Work) -> Reading | None:
+    if not (put_off.names_one(said) and put_off.calls_it_off(said)):
+        return None
+    sent = notices_in_words.sent_last(work, message.sender, message.at - notices_in_words.LATELY)
+    has_gone = sent is not None and replies.has_put_off(receipt_of_the_last_sent(message, work))
+    return Reading(Intent.OTHER, {"kind": IS_OUT}) if has_gone else None
 
 
-def _those_meant(
-    message: Message, said: Said, his: list[NotOut], work: Work, *, is_the_last: bool
-) -> list[NotOut]:
-    """Those of the day that he names; else the one that he has just been told of; else all, where he speaks of a notice."""
+def _shown(message: Message, work: Work) -> str:
+    lately = (one.text for one, _ in work.inbox.answers(str(message.address), message.at - FRESH, LAST_FEW))
+    return next((one for one in lately if replies.tells_something(one) or replies.has_put_off(one)), "")
+
+
+def _those_meant(message: Message, said: Said, his: list[NotOut], work: Work) -> list[NotOut]:
+    """Those of the day that he names; else those that he has just been told of."""
     if (day := put_off.its_day(said)) is not None:
         return [one for one in his if one.goes.date() == day]
-    lately = (one.text for one, _ in work.inbox.answers(str(message.address), message.at - FRESH, LAST_FEW))
-    shown = next((one for one in lately if replies.tells_something(one)), "")
-    if replies.has_put_off(shown) or (
-        is_the_last and put_off.names_the_last(said) and put_off.names_one(said)
-    ):
-        return his[-1:]
-    is_of_another = put_off.names_the_last(said) or replies.has_sent(shown) or replies.has_planned(shown)
-    return his if put_off.names_one(said) and not is_of_another else []
+    shown = _shown(message, work)
+    quoted = [one for one in his if f"“{one.words}”" in shown and wording.moment(one.goes) in shown]
+    if quoted or not replies.has_put_off(shown):
+        return quoted
+    return his[-1:] if replies.has_sent(shown) else his
 
 
 _MAY_BE_OF_IT = frozenset(
-    {Intent.OTHER, Intent.AMEND, Intent.CANCEL, Intent.REVOKE, Intent.MOVE_MEETING, Intent.QUERY_REMINDERS}
+    {
+        Intent.OTHER,
+        Intent.AMEND,
+        Intent.CANCEL,
+        Intent.REVOKE,
+        Intent.MOVE_MEETING,
+        Intent.QUERY_REMINDERS,
+        Intent.MUTE,
+    }
 )
 
 
 def _is_no_other_matter(alone: Understanding, said: Said) -> bool:
-    names_another = said.event() is not None or said.says(Cue.LEAVE_TAKEN_BACK) or said.says(Cue.LEAVE)
+    names_another = put_off.names_a_meeting(said) or said.says(Cue.LEAVE_TAKEN_BACK) or said.says(Cue.LEAVE)
     may_be = said.says(Cue.PUTS_THE_NOTICE_RIGHT) or all(
         one.intent in _MAY_BE_OF_IT for one in alone.readings
     )
-    is_lost = put_off.names_one(said) and alone.readings[0].intent is Intent.HELP
-    return not names_another and (may_be or is_lost)
+    return may_be and not names_another

@@ -177,6 +177,8 @@ class Dialogue:
         """
         pending, reader = not_lapsed(message, work), message.reader
         understanding = sense.understanding
+        if pending is None and (plainly := last_question.in_full(message, work)):
+            return self._goes_on(message, work, plainly)
         if notice := not_out_yet(message, understanding, pending, work):
             return together(message, [notice], work)
         if told := (

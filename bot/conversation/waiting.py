@@ -15,6 +15,7 @@ from bot.conversation.router import Message, Proposal
 from bot.language.choice.offering import SAY_YES
 from bot.language.context.among_cards import BOTH
 from bot.language.context.replies import has_a_number
+from bot.language.exactly.put_off import NOT_OUT
 from bot.language.intents import SAID, Asked, Choice, Intent, Reading, Slots, Values, Waiting
 from bot.language.marking.cues import Cue
 from bot.language.slots.nudging import WORDS
@@ -246,6 +247,8 @@ def dropped(pending: Pending) -> str:
         return "好的，没有取消，原来的安排不变。"
     if pending.shown and all(kept["slots"].get("what") == "forget_reminder" for kept in pending.readings):
         return "好的，提醒还在。"
+    if pending.readings and all(kept["slots"].get("what") == NOT_OUT for kept in pending.readings):
+        return "好的，通知没有改动，到时照发。不发了请说“取消这条通知”。"
     return f"已取消，“{pending.shown}”{_not_done(pending)}。" if pending.shown else "好的，没有登记。"
 
 

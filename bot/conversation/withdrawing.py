@@ -18,6 +18,7 @@ from bot.store.entry import OwnRecord
 from bot.store.work import Work
 
 AHEAD = timedelta(days=180)
+AFTER_THE_SESSION = 17
 
 
 def _standing(message: Message, work: Work) -> list[Leave]:
@@ -33,13 +34,18 @@ def _may_be_another(message: Message, one: Leave, work: Work) -> bool:
     on = day_of(message)
     if on is not None:
         return on < one.start
-    if message.says(Cue.BACK_FROM_LEAVE) and one.start > message.today:
+    if message.says(Cue.BACK_FROM_LEAVE) and (one.start > message.today or _is_all_but_over(message, one)):
         return True
     last = work.inbox.answers(str(message.address), message.at - JUST, 1)
     is_of_another = any(wording.day(one.start) not in answer.text for answer, _ in last)
     return has_undone_since(message, message.at - JUST, work) or (
         is_of_another and not message.says(Cue.LEAVE)
     )
+
+
+def _is_all_but_over(message: Message, one: Leave) -> bool:
+    """Taken back then, it would leave him absent."""
+    return one.end == message.today and message.at.hour >= AFTER_THE_SESSION
 
 
 def older_leave(message: Message, work: Work) -> Proposal | None:

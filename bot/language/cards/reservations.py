@@ -1,7 +1,7 @@
 """确认，三支部除外; 4号？; 是2号: words with a yes or a choice in them, on which nothing may be written yet [decision 139]."""
 
-import re
 from collections.abc import Sequence
+from functools import reduce
 
 from bot.language.exactly.put_off import SEND_AT
 from bot.language.intents import PEOPLE, SAID, Intent, Reading, Waiting
@@ -67,19 +67,23 @@ _ARE_REFUSED = phrase(
 )
 
 
-_AGAINST = phrase("不(?:同意|批|准|行)")
+_EACH_HIS_VERDICT = phrase(
+    "(?=.*不)(?:(?:但是?|不过|除了)?(?:@[、和跟]?)+(?:同志)?(?:的假?|那个)?都?(?:先|暂时?)?不?(?:同意|批准?|准|行|可以)[了啊，。 ]*)+"
+)
 
 
-def goes_against_a_yes(words: str) -> bool:
-    return _AGAINST.search(words) is not None
+def goes_against_a_yes(words: str, names: Sequence[str]) -> bool:
+    """孙涛不批，高翔批: nothing but verdicts on some of them, and a no among these."""
+    return _EACH_HIS_VERDICT.fullmatch(_without(words, names)) is not None
 
 
 def only_refused(words: str, names: Sequence[str]) -> list[str]:
     """孙涛的不同意: those of them of whom that is said, and nothing else."""
-    named = [one for one in names if one in words]
-    return (
-        named if named and _ARE_REFUSED.fullmatch(re.sub("|".join(map(re.escape, named)), "@", words)) else []
-    )
+    return [one for one in names if one in words] if _ARE_REFUSED.fullmatch(_without(words, names)) else []
+
+
+def _without(words: str, names: Sequence[str]) -> str:
+    return reduce(lambda left, name: left.replace(name, "@"), names, words)
 
 
 _DECIDED = frozenset({Intent.APPROVE, Intent.REFUSE, Intent.VERIFY_ITEM, Intent.RETURN_ITEM})

@@ -31,7 +31,7 @@ _LITTLE = f"{ANY_MARK.pattern}|[我俺咱额偶]|本人|自己|同志|这边|[�
 
 
 def is_in_known_words(said: Said, deed: Reading) -> bool:
-    return _KNOWN.get(deed.intent, lambda *_: True)(said, deed)
+    return deed.intent not in _KNOWN or _KNOWN[deed.intent](said, deed)
 
 
 # ---------------------------------------------------------------------- leave
@@ -40,7 +40,7 @@ _STAYS_AWAY = phrase(
     f"{away.LEAVE}|请[^，。 ]{{0,8}}假|(?:参加|出席|[来去到学赶上])不|(?:不能|[没冇]办?法|无法|不)(?:参加|出席|[来去到])"
 )
 _SINCE_ITS_DAY = phrase(f"(?:.*(?:{DAY}|{PERIOD}|{PART}|{TIME}|{EVENT}))?(?P<words>.*)")
-_HOW_SURELY = "可能|估计|恐[怕难]|怕是?|应该|[肯指铁确]定|多半|大概|八成|只[能好得]|不得不|实在|确实|真的?(?!想)|(?<!真)想|需?[要得]|需|能不能|可以|能|够呛|倒|必须|希望|再次|依然|仍然?|还得"
+_HOW_SURELY = "可能|估计|恐[怕难]|怕是?|应该|[肯指铁确]定|大概率?|真心|只[能好得]|不得不|实在|确实|真的?(?!想)|(?<!真)想|需?[要得]|需|能不能|可以|能|够呛|倒|必须|希望|再次|依然|仍然?|还得"
 _HOW_POLITELY = "申请?|打算|准备|所以|因此|[特谨]此|不好意思|抱歉|遗憾|帮忙|[您你]好|含泪|顺便|代[为其]|[恕容]|组织|书记|组长|领导|大家|各位|[拟特故现并向跟和替代让叫托说]"
 _HOW_LONG = "[这那]?一?(?:几天|段时间|段|程子|阵子?|向)|[期其此中]间|临时|暂时?|照旧|继续|一[直起并下]|统统|全部|提前|开始|忘[了记]*|[先再补全整起前后内到至号日]"
 _FROM_WHAT = "支部|党?小组|集中|理论|政治|会议?|课|活动|学习|(?<=的)事|那边|线上|现场"
@@ -48,7 +48,7 @@ _BEFORE_A_LEAVE = phrase(
     f"{_HOW_LONG}|{_HOW_POLITELY}|{_HOW_SURELY}|{_FROM_WHAT}|[登记算挂过]|[他她伊]们?|俩|两个?|{_LITTLE}"
 )
 _TELLS_WHY = phrase(
-    f"{away.REASON}|[要得去有在因陪送接带办赶回跑]|不(?:在|舒服)|走不开|冲突|撞|忙|没(?:时间|空)|调解|[加排]庭|外地"
+    f"{away.REASON}|[要得去有在因陪送接带办赶回跑]|不(?:在|舒服)|走不开|冲突|撞|忙|没(?:时间|空)|调解|评查|[加排]庭|外地"
 )
 _ONLY_KIN = phrase(f"[我俺]?[家的]?(?:{KIN})(?:也|要|得)?")
 _OF_SOME_HOURS = phrase("^[^，。]*(?:今早|中午|早晨|[十九八]点前)[^，。]{0,3}假|[中上]午前?就?能?回(?!不)")
@@ -61,7 +61,26 @@ AN_HOUR, HALF_A_DAY = 60, 240
 def _of_a_leave(said: Said, leave: Reading) -> bool:
     clauses = [one for one in CLAUSE.findall(said.text) if _STAYS_AWAY.search(one)]
     clauses = [one for one in clauses if _TELLS_WHO_OR_WHEN.search(one)] or clauses
+    if (
+        _goes_to_it_instead(said, clauses)
+        or said.has(_IS_NOT_OF_ALL_OF_IT)
+        or _IS_NOT_SURE.search(said.words)
+    ):
+        return False
     return not said.has(_OF_ALL) and (not clauses or any(_asks_for_it(said, one, leave) for one in clauses))
+
+
+_IS_NOT_OF_ALL_OF_IT = phrase(
+    f"中[间途][^，。]{{0,2}}出去|不上开头|前{LENGTH}|(?:[党驾夜]校)的?{EVENT}|^(?:爸|妈|哥|姐|老师|老[婆公])[，。 ]|{EVENT}我?会[来去]"
+)
+"""Or not of ours, or not said to us."""
+_IS_NOT_SURE = phrase("一会儿?假|(?:搞不好|八成|多半|十有八九)[要得]请")
+_IS_WHY = phrase(f"[，。 ](?:我们?|{PART}|[要有得]|参加|支部|政治)+{EVENT}。?$")
+
+
+def _goes_to_it_instead(said: Said, clauses: list[str]) -> bool:
+    """明天的培训去不了，要学习"""
+    return "假" not in said.words and said.has(_IS_WHY) and not any(re.search(EVENT, one) for one in clauses)
 
 
 def _asks_for_it(said: Said, asking: str, leave: Reading) -> bool:
@@ -83,8 +102,9 @@ def _is_for_less_than(said: Said, words: str, minutes: int) -> bool:
 
 
 _FOR_HIM = phrase(f"[帮替给代](?:{NAME}|[他她])|[让叫托喊]我|[帮代][忙请为其]|说|[他她]请假")
+_IS_HIS_REASON = phrase(f"{NAME}[^，。]+，我们?(?:[替顶代]他|[替顶代]她|[去要得])(?![请说报])")
 _BY_HIS_SURNAME = phrase("[小老].")
-_OF_HIS_WORK = phrase("[给由]我了?。?$|我[来去]?[开顶替代办]")
+_OF_HIS_WORK = phrase("[转交]给我了?。?$|我[来去]?[开顶替代办]")
 
 
 def _is_asked_for_him(said: Said, asking: str) -> bool:
@@ -92,21 +112,35 @@ def _is_asked_for_him(said: Said, asking: str) -> bool:
     called = [one for one in said.values(NAME) if one.person and one.words not in one.person.aliases]
     is_a_guess = any(_BY_HIS_SURNAME.fullmatch(one.words) for one in called) and not away.reason(said.words)
     rest = said.text.partition(asking)[2]
+    if not re.search(f"{NAME}|[他她]", asking) and _IS_HIS_REASON.match(said.text):
+        return False
     return said.has(_FOR_HIM) or not (is_a_guess or _OF_HIS_WORK.search(rest))
 
 
 # ---------------------------------------------------------------------- being there
 
 _IS_NOT_THERE = phrase(
-    f"[到来]了[，。 ](?:马上|稍等|等我)[啊哈呀。]*$|[到来]了[，就]?又走|^{NAME}说[^，。我]*签到"
-    "|(?:[快就]|赶紧|完[^，。了]{0,3}[再过])来签到(?!了)"
+    f"[到来]了[，。 ](?:马上|稍等|等我)[啊哈呀。]*$|[到来]了[，就]?又走|^(?:{DAY}|{PART})+的?{EVENT}我到。?$|[，。 ]人?在(?:外地|[^，。]{{0,2}}(?:党校|高院|中院))。?$|^{NAME}说[^，。我]*签到"
+    "|^(?!刚).*(?:[快就]|赶紧|完[^，。了]{0,3}再)来签到(?!了)"
 )
 
 
+_SAYS_WHERE = phrase(
+    f"{EVENT}|签|打个?卡|报个?到|[室厅排座位坐会课]|[登记算]|[A-Za-z]|点名|参加|出席|楼[了啦]|[报報][道到]|勾|{NAME}|假|提醒|整改|已阅|[几？]"
+)
+_BESIDE_BEING_THERE = phrase(
+    "[到来在拢]|已经?|刚刚?|人|现场|场|齐|准时|按时|终于|总算|可算|赶[上到来]|差点|迟|晚了?一?点|不好意思|抱歉|谢谢?|报告|书记|组长|各位|大家|好|进[来门]"
+    f"|堵车|开完?庭|下庭|[咧喽嘞哉哇噻撒哟]|{_LITTLE}"
+)
+"""到了，刚下高铁; 到了叫我: where neither a session nor signing is named, nothing else may be."""
 _FOR_A_COLLEAGUE = phrase(f"^(?!.*(?:也|自己|我[到来签])).*[帮替代给]{NAME}签")
 
 
 def _of_a_check_in(said: Said, deed: Reading) -> bool:
+    if not said.has(_SAYS_WHERE) and not all(
+        is_known(one, _BESIDE_BEING_THERE) for one in CLAUSE.findall(said.text)
+    ):
+        return False
     return not said.has(_IS_NOT_THERE) and ("names" in deed.slots or not said.has(_FOR_A_COLLEAGUE))
 
 
@@ -116,8 +150,10 @@ _OF_STUDY = phrase(f"{EVENT}|[学课读看听]|笔记|心得|视频|回放|党|�
 _BEFORE_MAKING_UP = phrase(
     f"{away.REASON}|{away.LEAVE}|[落缺欠漏误拉]下?|耽误|没[去来到上]成?|^.{{2,8}}那[次个回]|[早晚]|上[次回]|已经?|刚刚?|在家里?|抽空|终于|全部?|[把因请]|内容|那节|{_LITTLE}"
 )
-_IS_TO_COME = phrase("[^了过]*补学一下[吧。]*")
-_GOES_TO_STUDY = phrase("^我去自?学[^了过]*$|^[^了过]*就开始[吧。]*$")
+_IS_TO_COME = phrase(f"[^了过]*补学一下[吧。]*|[^了过已]*(?:的|{EVENT})(?:{DAY}|{PART})+补学?。?|补学的?内容")
+_GOES_TO_STUDY = phrase(
+    "(?:登?记过|记上|重复)了。?$|不用记|目标|^.{0,3}任务|^我去自?学[^了过]*$|^[^了过]*就开始[吧。]*$"
+)
 
 
 def _of_making_up(said: Said, _deed: Reading) -> bool:
@@ -135,7 +171,7 @@ def _of_study(said: Said, _deed: Reading) -> bool:
 
 _MAKES_SURE = phrase("^(?!.*(?:[就那给]|还是|算了))[^，。]*(?:已经[^，。]*|过|[好完]|完成|同意)了吧。?$")
 _OF_A_REQUEST = phrase(
-    f"{away.REASON}|{away.ABSENT}|假|补[学课的]|申请|[延缓]|宽限|异议|[来去到加]不[了成]|不能?(?:来|去|参加)|走不开|情况|理由|事由|原因|不容易|请的|[提报交]的|说的"
+    f"{away.REASON}|{away.ABSENT}|假|补[学课的]|申请|[延缓]|宽限|异议|[来去到加]不[了成]|不能?(?:来|去|参加)|走不开|情况|理由|事由|原因|不容易|说过|打过招呼|请的|[提报交]的|说的"
 )
 _VERDICT = "同意|批准?|[照准]准?|通?过|可以|行|好|中|成|要得|没问题|没意见|不能?|予以?|驳回?|OK|ok"
 _BESIDE_HIS_NAME = phrase(
@@ -178,6 +214,9 @@ def _of_a_verdict(said: Said, verdict: Reading) -> bool:
     return is_of_it and not said.has(_OF_AN_OPINION)
 
 
+_ONLY_A_PART = phrase(
+    "(?:删[掉除]?|去掉)[^，。]{0,3}(?:理由|原因|事由)|(?:理由|原因|事由)[^，。]{0,2}(?:删|去掉)"
+)
 _IN_PART = phrase("^[^，。]*(?:搞定|补[齐好]|[改弄][好完]|完成)了?(?:一|两|俩|[12])[个本份处]了?。?$")
 _NOT_FILED = phrase(
     "^[^，。]+[，。 ](?:但是?|不过|可是)?(?:暂时|先|就|还是)+(?:不(?:提|申[请诉]|报|争)|[按照]?[^，。]{0,2}改吧)"
@@ -193,5 +232,17 @@ _KNOWN: Mapping[Intent, Callable[[Said, Reading], bool]] = {
     Intent.REFUSE: _of_a_verdict,
     Intent.VERIFY_ITEM: lambda said, _: not said.has(_MAKES_SURE),
     Intent.SUBMIT_ITEM: lambda said, _: not said.has(_MAKES_SURE) and not _IN_PART.search(said.words),
+    Intent.REVOKE: lambda said, _: not _ONLY_A_PART.search(said.words),
     Intent.OBJECT_ITEM: lambda said, _: not said.has(_NOT_FILED),
 }
+
+
+_OF_A_RECORD = phrase("假|签|学|谈|[登记]|那[条个]|刚才|[庭差会]|能?[来去]|参加|错")
+_UNDOES = phrase(
+    "(?:算了|那|就|[，。 ]|帮我|给我|麻烦|请)*(?:撤[销回掉]?|取消|删[掉除]?|不请|不用请)[一下了吧啊。！]*"
+)
+
+
+def is_said_of_anything(words: str) -> bool:
+    """我先撤了; 不请了，太贵了: more than the word for undoing, and none for what is undone."""
+    return not _OF_A_RECORD.search(words) and not _UNDOES.fullmatch(words)

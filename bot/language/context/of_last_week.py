@@ -5,13 +5,16 @@ from datetime import date, timedelta
 
 from bot.language.intents import Intent, Reading
 from bot.language.marking.days import Tense
-from bot.language.marking.marks import DAY, EVENT, PERIOD
+from bot.language.marking.marks import DAY, EVENT, PART, PERIOD
 from bot.language.marking.said import FRIDAY, Said
 from bot.language.phrase import phrase
 
 A_WEEK, FROM_MONDAY = 7, 4
 _FRIDAY = phrase("(?:周|星期|礼拜)五")
-_LOOKS_BACK = phrase(f"^(?:{DAY}|{EVENT}|的|那[天次回])+(?:我|孩子|娃)?(?:发烧|感冒|生?病)了|当时我?正?在")
+_LOOKS_BACK = phrase(
+    f"^(?:{DAY}|{PART}|{EVENT}|的|那[天次回])+(?:(?:我|孩子|娃)?(?:发烧|感冒|生?病)了(?![，。 ]?[要得])|我?(?:没(?:来|去|赶上|参加)|缺席了)[，。 ])"
+    "|当时我?正?在"
+)
 _OF_THAT_WEEK = phrase(f"我?把?({PERIOD})的(?:我|已经?|都|也)*补")
 
 

@@ -151,3 +151,19 @@ def cannot_come_to(said: Said, notice: Said) -> bool:
     """The notice calls people somewhere, and he says more than that he wants leave."""
     words = said.words if said.names_a_day() else said.words.replace("假", "")
     return notice.has(_CALLS_TOGETHER) and not only_sets_a_limit(notice) and _CANNOT.search(words) is not None
+
+
+_A_MATTER = phrase(
+    "整改|[督检]查|异议|延期|出勤|党费|志愿|谈心|评星|星级|承诺|转正|思想汇报|登记问题|问题怎么登记"
+)
+_HOW_IT_IS_DONE = phrase(
+    "(?:请问)?(?:(?:怎么|如何|咋)(?:验收|销号)|验收(?:通过)?(?:怎么|如何|咋)(?:操作|说|弄))[啊呀？。]*"
+)
+
+
+def asks_of_another_matter(said: Said, pushed: str) -> bool:
+    """A question that names one of which nothing was said to him, or how such things are done at all."""
+    named = _A_MATTER.findall(said.words) if said.asks or said.puts_a_question else []
+    return (bool(named) and not any(one in pushed for one in named)) or bool(
+        _HOW_IT_IS_DONE.fullmatch(said.words)
+    )

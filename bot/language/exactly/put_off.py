@@ -16,6 +16,8 @@ from bot.language.slots.nudging import WORDS
 SEND_AT, NOW = "send_at", ""
 """The slot, as 2026-12-21 08:30, and what it holds where the notice is to go at once after all."""
 UNSAID = "08:30"
+NOT_OUT = "not_out"
+"""The matter of a notice that waits for its hour."""
 
 MAY_BE_PUT_OFF = phrase("^.{2,16}?(?:通知|提醒|催|告诉|转告|说)|发(?:出去?|送)?[吧啊。]*$")
 _WHEN = f"(?P<when>(?:{DAY}|{PART}|{TIME}|一早|一?上班后?|{LENGTH}[之以]?后){{1,3}})(?:的时候|左右)?"
@@ -32,6 +34,8 @@ _BEHIND_IT = phrase(
 def with_its_moment(said: Said, usual: Understanding, read: Read) -> Understanding:
     """Somebody's own words wait for it; a reminder of ours cannot, and its card says so. A deed stays a deed."""
     found = _BEFORE_IT.fullmatch(said.text) or _BEHIND_IT.fullmatch(said.text)
+    if found and (words := _of_another_time(said, found)) and (moment := _moment(said.part(found["when"]))):
+        return at_that_time(read(words), moment)
     is_a_deed = usual.asked is None and any(one.intent in WRITES - {Intent.NOTIFY} for one in usual.readings)
     if found is None or said.asks or is_a_deed or not (moment := _moment(said.part(found["when"]))):
         return usual
@@ -44,6 +48,17 @@ def with_its_moment(said: Said, usual: Understanding, read: Read) -> Understandi
     return at_that_time(usual, moment) if is_ours else usual
 
 
+_TO_WHOM = phrase(
+    f"(?P<whom>通知(?:大家|支委(?!会)|全体党员))，?(?P<words>(?:{DAY}|{PART})[^：]*{EVENT}[^：]*)"
+)
+
+
+def _of_another_time(said: Said, found: re.Match[str]) -> str:
+    """明天早上8点通知大家下午学习带笔记本: the hour is not that of the meeting, and the words go as they are."""
+    told = _TO_WHOM.fullmatch(found["rest"]) if re.search(TIME, found["when"]) and not said.asks else None
+    return said.marks.plain(f"{told['whom']}：{told['words']}") if told and said.speaker.offices else ""
+
+
 def at_that_time(read: Understanding, moment: str) -> Understanding:
     return replace(read, readings=tuple(sent_at(one, moment) for one in read.readings))
 
@@ -54,7 +69,7 @@ def sent_at(notice: Reading, moment: str) -> Reading:
 
 
 _YES = "(?:(?:确认|确定|可以|好的?|行|对的?|嗯+|内容没问题|没问题|不急|先?[别不]发|现在[别不]发|不过|但是?|不对|说错了)[，。！ ]*){0,4}"
-_THAT_NOTICE = f"(?:(?:刚才|刚刚|之前|定时|定好?|(?P<day>{DAY})|{PART}|要?发|[我那这个条份的]){{0,8}}(?:通知|转告)|这条|这个提醒)"
+_THAT_NOTICE = f"(?:(?:刚才|刚刚|之前|定时|定好?|(?P<day>{DAY})|{PART}|要?发|[我那这个条份的]){{0,8}}(?:通知|转告)|这条|这个提醒|{DAY}的(?=不))"
 _TO_ANOTHER = phrase(
     f"{_YES}把?{_THAT_NOTICE}?，?{_POLITELY}(?:(?:发送时间)?改[成到为]?|[定放][在到]|(?:推迟|提前|挪)到|是)?{_WHEN}{_POLITELY}(?P<sends>{_SENDS})?(?:就行|就好|也行)?[吧啊。]*"
 )
@@ -68,24 +83,25 @@ def another_moment(said: Said, was: str, words: str) -> str | None:
     if _AT_ONCE.fullmatch(said.words):
         return NOW
     found = _TO_ANOTHER.fullmatch(said.text)
-    if found is None or (_HAS_A_TIME.search(words) and (not found["sends"] or "发" in words)):
+    if found is None or (_HAS_A_TIME.search(words) and (not found["sends"] or _IS_HANDED_OUT.search(words))):
         return None
     return (_moment(said.part(found["when"]), was) or None) if found["sends"] or was else None
 
 
+_IS_HANDED_OUT = phrase("发[放出]?(?:$|[，。 ])")
 _HAS_A_TIME = phrase("[今明后]天|[周期拜][一二三四五六日]|[0-9一二三四五六七八九十两][号日点:]|[上下]午")
-_NOT_TO_GO = "(?:先|就)?(?:[不别]用?|不要)(?:发(?:出去)?|(?:通知|告诉|转告|提醒)(?:[他她]们?|大家)?)了|别发|取消[了掉]?|撤[回销了掉]+|删[了掉除]+|不要了"
+_NOT_TO_GO = "(?:先|就)?(?:[不别]用?|不要)(?:发(?:出去)?|(?:通知|告诉|转告)(?:[他她]们?|大家)?|提醒(?:[他她]们?|大家))了|别发|取消[了掉]?|撤[回销了掉]+|删[了掉除]+|不要了"
 _LEADS_IN = "(?:算了|那|请|麻烦|帮我|把|[，。 ])*"
 _CALLED_OFF = tuple(
     phrase(f"{_LEADS_IN}(?:{words})[吧啊了。]*")
     for words in (
         f"(?:取消|撤[回销掉]|删[掉除]){_THAT_NOTICE}",
         f"{_THAT_NOTICE}，?(?:{_NOT_TO_GO})",
-        f"{_NOT_TO_GO}|算了",
+        _NOT_TO_GO,
     )
 )
 _MAY_BE_OF_ONE = phrase(
-    "^(?=.{0,24}$).*(?:发|取消|撤|删|算了|不要了|不对|错了|改|[通告转提][知诉告醒]|加一句)"
+    "^(?=.{0,24}$).*(?:发|取消|撤|删|算了|更正|补充|不用了|不要了|不对|错了|改|[通告转提][知诉告醒]|加一句)"
 )
 
 
@@ -98,8 +114,7 @@ def calls_it_off(said: Said) -> bool:
     return any(one.fullmatch(said.text) for one in _CALLED_OFF)
 
 
-_BY_ITS_DAY = phrase(f"({DAY})(?:{PART}|发|[的那个条])+通知")
-_OF_THE_LAST = phrase("刚")
+_BY_ITS_DAY = phrase(f"({DAY})(?:{PART}|发|[的那个条])+(?:通知|不用?发)")
 _NAMED = phrase("(?:[的个条]|^|取消|撤[回销])通知(?!.{0,2}(?:他们|大家|各))")
 
 
@@ -107,8 +122,17 @@ def names_one(said: Said) -> bool:
     return said.has(_NAMED)
 
 
-def names_the_last(said: Said) -> bool:
-    return said.has(_OF_THE_LAST)
+_OF_SENDING = phrase(f"(?:[不别]用?|不要)(?:发|通知)了|^改[成到](?:{DAY}|{PART}|{TIME})+发")
+_A_MEETING = phrase(f"{EVENT}|会(?![儿不])")
+
+
+def speaks_of_sending(said: Said) -> bool:
+    """Whatever else it says; not where a meeting is named."""
+    return (names_one(said) or said.has(_OF_SENDING)) and not names_a_meeting(said)
+
+
+def names_a_meeting(said: Said) -> bool:
+    return said.has(_A_MEETING)
 
 
 def its_day(said: Said) -> date | None:

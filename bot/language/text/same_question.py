@@ -1,0 +1,154 @@
+"""整改进展怎么样 is 整改怎么样了: a short question is put in the words in which it is known [decision 142].
+
+Only whole messages are. Who asks decides what is meant where no branch is named.
+"""
+
+import re
+from collections.abc import Callable
+from dataclasses import dataclass
+
+from bot.domain.people import Person, Role
+from bot.domain.permissions import may_rank
+from bot.language.phrase import phrase
+
+LONGEST = 22
+
+
+@dataclass(frozen=True, slots=True)
+class SameQuestion:
+    """`plainly` may hold the groups of its `words`."""
+
+    asked_by: Callable[[Person], object]
+    words: re.Pattern[str]
+    plainly: str
+
+
+def _anybody(_speaker: Person) -> bool:
+    return True
+
+
+def _a_member(speaker: Person) -> bool:
+    return not speaker.offices and not speaker.roles
+
+
+def _an_officer(speaker: Person) -> bool:
+    return bool(speaker.offices) and not speaker.roles
+
+
+def _of_the_organ(speaker: Person) -> bool:
+    return bool(speaker.roles)
+
+
+def _an_inspector(speaker: Person) -> bool:
+    return Role.INSPECTOR in speaker.roles
+
+
+def _same(asked_by: Callable[[Person], object], words: str, plainly: str) -> SameQuestion:
+    return SameQuestion(asked_by, phrase(f"(?:请问|那)?(?:{words})[啊呀呢？?。]*"), plainly)
+
+
+_HOW_FAR = "(?:的?(?:进展|进度|情况)+(?:怎么样|咋样|如何)?|得(?:怎么样|咋样))了?"
+_INSPECTION = "(?:这次|本次|[一二三四]季度)?的?[督检]查"
+_HOW_MANY = "(?:多少|几)[个名位]?"
+_NOT_THERE = "(?:没(?:来|到|参加|去)|缺[席勤]了?)"
+_OURS = "(?P<ours>我们(?:小?组|支部))?"
+
+_QUESTIONS = (
+    # problems and inspections
+    _same(_an_officer, f"(?:我们的?)?整改{_HOW_FAR}", "我们的整改怎么样了"),
+    _same(_of_the_organ, f"整改{_HOW_FAR}", "各支部整改情况怎么样"),
+    _same(_of_the_organ, f"{_INSPECTION}{_HOW_FAR}", "哪些支部还没检查"),
+    _same(_an_officer, f"{_INSPECTION}的?结果(?:怎么样|如何|出来了[吗没])", "这次检查查出什么问题"),
+    _same(_anybody, f"{_INSPECTION}(?:都|主要)?(?:查什么|查啥|的重点是什么|要看哪些材料)", "这次检查查什么"),
+    _same(_an_officer, "(?:[督检]查|迎检)要准备(?:什么|啥|哪些材料)", "要留存哪些材料"),
+    _same(_an_inspector, "我?(?:已经)?查了(?:几个|哪几个|哪些|多少)支部了?", "哪些支部查过了"),
+    _same(_of_the_organ, "(?P<which>.{1,4}支部)查过?了[吗没]", r"\g<which>检查过了吗"),
+    _same(_of_the_organ, "谁交了整改|哪些(?:整改|问题)已经?提?交了", "待验收的有哪些"),
+    _same(_of_the_organ, "已经?销号了?(?:几|多少)[个条项]?了?", "销号了多少"),
+    _same(
+        _an_inspector,
+        "(?:怎么|如何|咋)(?:登?记|录入)问题|问题(?:怎么|如何|咋)(?:登?记|录入)",
+        "检查问题怎么登记",
+    ),
+    _same(_an_inspector, "(?:怎么|如何|咋)(?:验收|销号)|验收通过怎么说", "验收怎么操作"),
+    _same(
+        _of_the_organ,
+        "有异议要处理吗|哪个支部提了异议|异议有几[条个]|有(?:没有|哪些)异议",
+        "各支部整改有异议的",
+    ),
+    # who came
+    _same(
+        _an_officer,
+        f"{_OURS}(?P<week>[上这本]周)的?(?:学习都?(?:谁|哪些人){_NOT_THERE}|(?:谁|哪些人){_NOT_THERE}(?:学习)?)",
+        r"\g<ours>\g<week>五学习谁没来",
+    ),
+    _same(may_rank, "全院的?(?:出勤|到会)(?:情况)?(?:怎么样|如何)", "全院到会率多少"),
+    _same(_an_officer, f"补学{_HOW_FAR}", "谁还没补学"),
+    _same(
+        lambda one: one.offices or may_rank(one), "我有没?有?(?:请?假要批|要批的请?假)的?吗?", "有哪些假要批"
+    ),
+    _same(_an_officer, "今年谈了几个人了?", "今年谈心谈话几次了"),
+    _same(_an_officer, "我们小?组(?P<when>这个月|本月)还(?:要|用|需要)开会吗", r"我们小组\g<when>开会了吗"),
+    # all branches
+    _same(
+        may_rank,
+        f"(?:现在|一共|总共)*有{_HOW_MANY}(?:党员|支部)|党员总数是?多少|全院有{_HOW_MANY}支部",
+        "全院有多少党员",
+    ),
+    _same(may_rank, f"(?:现在|一共)*有{_HOW_MANY}预备党员|预备党员有?{_HOW_MANY}人?", "全院有几个预备党员"),
+    _same(may_rank, "书记们?都讲过?党课了[吗没]", "哪些书记没讲党课"),
+    _same(may_rank, "最近的?情况(?:怎么样|如何)", "各支部情况怎么样"),
+    _same(may_rank, "哪[个些]支部(?:扣分|扣的分|扣得)最多", "哪个支部最差"),
+    # points
+    _same(_an_officer, "怎么(?:才能)?[提加涨]分|还有哪些分(?:能|可以)拿", "还能加几分"),
+    _same(
+        _anybody, "(?:组织生活会)(?:什么时候|哪天)(?:之?前)?(?:要|得|必须)开完?", "组织生活会最晚什么时候开"
+    ),
+    # one's own
+    _same(_a_member, "我还有(?:什么|啥|哪些)没(?:完成|做)的?", "我今年还有什么任务"),
+    _same(_anybody, "我请[了过]+(?:几|多少)次假了?", "我今年请了几次假"),
+    _same(_anybody, "我的?补学(?:什么时候|哪天)(?:到期|截止)", "补学最晚到哪天"),
+    _same(_anybody, "(?:几点|什么时候)(?:开始|可以|能)签到", "怎么签到"),
+    _same(_a_member, "(?:书记|组长|支部)(?:找|跟|和)我谈过[话心]了?[吗没]", "我谈过话了吗"),
+    _same(_anybody, "(?:迟到|晚到)了?算不?算?缺[席勤]吗?", "迟到算不算到会"),
+    _same(_a_member, "(?:学习)?笔记(?:交给谁|交到哪[儿里]?|什么时候交)", "心得交给谁"),
+    _same(_anybody, "(?P<when>明天|[这本下]周五?)的?(?:学习)?谁来?主持", r"\g<when>谁领学"),
+)
+_ANY = phrase("|".join(re.sub(r"\(\?P<\w+>", "(?:", one.words.pattern) for one in _QUESTIONS))
+
+
+def as_it_is_known(text: str, speaker: Person) -> str:
+    """As it was, where it is none of these."""
+    if len(text) > LONGEST or not _ANY.fullmatch(text):
+        return text
+    fitting = ((one, one.words.fullmatch(text)) for one in _QUESTIONS if one.asked_by(speaker))
+    return next((found.expand(one.plainly) for one, found in fitting if found), text)
+
+
+_WHY = "(?:都?是?(?:什么|啥)(?:原因|理由)|为(?:什么|啥)(?:请假)?)"
+_AFTER_IT = tuple(
+    (phrase(before), phrase(f"那?(?:{words})[啊呀呢？?。]*"), plainly)
+    for before, words, plainly in (
+        ("(?:谁|哪些人)请假了?", _WHY, "有哪些假要批"),
+        ("^(?![今明昨]天)(?P<who>[^我谁哪]{2,3})请假了[吗没]", _WHY, r"\g<who>为什么请假"),
+        ("谁申请延期|延期的?申请", _WHY, "谁申请延期了"),
+        ("^我.{0,3}补学", "学(?:什么|啥)|(?:什么|啥)内容", "补学学什么"),
+        ("^我们.{0,2}扣了", "怎么补救|还能补(?:回来)?吗", "还能加几分"),
+        ("^(?P<which>[^我咱各哪]{1,4}支部)(?:多少|几)分", "整改呢", r"\g<which>整改怎么样了"),
+        ("^(?P<which>[^我咱各哪]{1,4}支部)(?:多少|几)分", "出勤呢", r"\g<which>出勤怎么样"),
+    )
+)
+
+
+def may_go_on(text: str) -> bool:
+    return len(text) <= LONGEST and any(words.fullmatch(text) for _, words, _ in _AFTER_IT)
+
+
+def in_full(text: str, asked_before: str) -> str:
+    """什么原因, after 高翔请假了吗; empty where it does not go on with that."""
+    fitting = (
+        (before.search(asked_before), plainly)
+        for before, words, plainly in _AFTER_IT
+        if words.fullmatch(text)
+    )
+    return next((found.expand(plainly) for found, plainly in fitting if found), "")
