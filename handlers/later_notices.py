@@ -25,7 +25,10 @@ def not_out_yet(message: Message, work: Work) -> Reply | Proposal | Question:
         return Reply("这条通知已经发出，撤不回了。要更正，请把新的话再发一次。")
     if message.slots.keys().isdisjoint((put_off.MOVES, put_off.DROPS)):
         how = "不发了请说“取消这条通知”，改时间请说“改成周二发”；要改内容或人，请先取消，再重新说一遍。"
-        return Reply("\n".join(["还没有发的通知，没有改动，到时照发：", *map(_line, meant), how]))
+        last = notices_in_words.sent_last(work, message.sender, message.at - notices_in_words.LATELY)
+        is_out = last is not None and all(one.words != last[0] for one in his)
+        gone = [f"“{last[0]}”已经发出，撤不回，也改不了。"] if last is not None and is_out else []
+        return Reply("\n".join([*gone, "还没有发的通知，没有改动，到时照发：", *map(_line, meant), how]))
     if len(meant) > 1:
         choices = (
             Choice(f"{wording.day(one.goes.date())}{one.words[:A_GLIMPSE]}", {put_off.MATTERS: [one.matter]})

@@ -322,6 +322,9 @@ _ANSWERS: dict[str, Callable[[Message, Work], Reply | Proposal]] = {
         "已经发出的撤不回，也改不了。要更正或补充，请把新的话再发一次，如“通知大家：更正，改为下周一交”。"
     ),
     "restore": _nothing_more("撤销了的不能直接恢复，请把那件事再说一遍，我重新登记。"),
+    "more why of leave": _nothing_more(
+        "事由请带上名字问，如“某某为什么请假”。只登记公务、病假、家事、其他四类。"
+    ),
     "more rest": _nothing_more("刚才问的，登记的就是这些。"),
     "more detail": _nothing_more("刚才问的，登记的就是这些，没有更详细的了。"),
     "more what": _nothing_more(OF_WHAT),

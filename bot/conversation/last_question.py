@@ -250,7 +250,8 @@ def _more(message: Message, question: str, before: Reading, more: More) -> Messa
     if before.intent is Intent.QUERY_OWN and more is More.DETAIL and before.slots.get("what") != "all":
         return replace(message, text=question, intent=Intent.QUERY_OWN, slots={**before.slots, "what": "all"})
     if before.intent not in _OF_POINTS:
-        return replace(message, intent=Intent.OTHER, slots={"kind": f"more {more.value}"})
+        of_leave = " of leave" * (more is More.WHY and before.slots.get("duty") == "leave")
+        return replace(message, intent=Intent.OTHER, slots={"kind": f"more {more.value}{of_leave}"})
     whole = before.intent is not Intent.QUERY_STANDING or more is More.PICTURE
     slots = {name: value for name, value in before.slots.items() if not whole or name in ("branch", "year")}
     return replace(message, text=f"{question}，{_SAYS[more]}", intent=Intent.QUERY_STANDING, slots=slots)

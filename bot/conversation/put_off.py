@@ -94,18 +94,19 @@ def not_out_yet(message: Message, alone: Understanding, card: Pending | None, wo
             Intent.NOTIFY, {"what": NOT_OUT, MATTERS: card.readings[0]["slots"][MATTERS], DROPS: True}
         )
     meant = _those_meant(message, said, his, work)
-    slots = {"what": NOT_OUT, MATTERS: [one.matter for one in meant or his]}
-    if meant and put_off.calls_it_off(said):
+    slots = {"what": NOT_OUT, MATTERS: [one.matter for one in meant]}
+    shown, speaks_of_it = _shown(message, work), put_off.speaks_of_sending(said)
+    if meant and put_off.calls_it_off(said) and (speaks_of_it or replies.has_sent(shown)):
         return Reading(Intent.NOTIFY, {**slots, DROPS: True})
     moment = another_moment(said, f"{meant[-1].goes:%Y-%m-%d %H:%M}", meant[-1].words) if meant else None
     if moment is not None:
         return sent_at(Reading(Intent.NOTIFY, {**slots, MOVES: True}), moment)
-    is_of_another = replies.has_sent(_shown(message, work)) and put_off.calls_it_off(said)
-    is_new = any(WORDS in one.slots for one in alone.readings)
-    speaks_of_one = put_off.speaks_of_sending(said) and not is_new and (bool(meant) or not is_of_another)
+    is_of_another = replies.has_sent(shown) and put_off.calls_it_off(said)
+    is_a_deed = any(WORDS in one.slots or one.intent in _NEVER_OF_IT for one in alone.readings)
+    may_be = (speaks_of_it and not is_of_another) or (meant and _is_no_other_matter(alone, said))
     return (
-        Reading(Intent.NOTIFY, slots)
-        if speaks_of_one or (meant and _is_no_other_matter(alone, said))
+        Reading(Intent.NOTIFY, {**slots, MATTERS: [one.matter for one in his]})
+        if may_be and not is_a_deed
         else None
     )
 
@@ -124,16 +125,18 @@ def _shown(message: Message, work: Work) -> str:
 
 
 def _those_meant(message: Message, said: Said, his: list[NotOut], work: Work) -> list[NotOut]:
-    """Those of the day that he names; else those that he has just been told of."""
+    """Those of the day that he names; else those that he has just been told of; else his last notice, if it waits."""
     if (day := put_off.its_day(said)) is not None:
         return [one for one in his if one.goes.date() == day]
     shown = _shown(message, work)
     quoted = [one for one in his if f"“{one.words}”" in shown and wording.moment(one.goes) in shown]
-    if quoted or not replies.has_put_off(shown):
-        return quoted
-    return his[-1:] if replies.has_sent(shown) else his
+    if quoted or replies.has_put_off(shown):
+        return quoted or (his[-1:] if replies.has_sent(shown) else his)
+    is_the_last = replies.has_put_off(receipt_of_the_last_sent(message, work)) and not shown
+    return his if is_the_last and put_off.speaks_of_sending(said) else []
 
 
+_NEVER_OF_IT = frozenset({Intent.LEAVE, Intent.APPROVE, Intent.REFUSE, Intent.SUBMIT_ITEM, Intent.LOG_STUDY})
 _MAY_BE_OF_IT = frozenset(
     {
         Intent.OTHER,

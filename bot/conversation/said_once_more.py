@@ -1,5 +1,6 @@
 """不对，今天自学党章两小时; 更正：25号学习请假: the whole entry said once more takes the place of the last [decision 141]."""
 
+from bot.conversation import waiting
 from bot.conversation.completing import as_said, shown_in_its_place
 from bot.conversation.just_said import JUST
 from bot.conversation.router import Message
@@ -20,7 +21,7 @@ def in_place_of_the_last(message: Message, alone: Understanding, work: Work) -> 
         else None
     )
     before = as_said(own, message) if own is not None and own.mark is None else None
-    if own is None or before is None or before.intent is not told.intent:
+    if own is None or before is None or before.intent is not told.intent or waiting.current(message, work):
         return ()
     kept = {name: before.slots[name] for name in ("topic", "reason") if name in before.slots}
     is_undated = told.intent is Intent.LOG_STUDY and not said.names_a_day()

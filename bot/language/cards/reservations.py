@@ -67,14 +67,13 @@ _ARE_REFUSED = phrase(
 )
 
 
-_EACH_HIS_VERDICT = phrase(
-    "(?=.*不)(?:(?:但是?|不过|除了)?(?:@[、和跟]?)+(?:同志)?(?:的假?|那个)?都?(?:先|暂时?)?不?(?:同意|批准?|准|行|可以)[了啊，。 ]*)+"
-)
+_A_NO = phrase("^(?!.*(?:下次|下回|以后|今后|再[请不]|跟@说)).*(?:不能?(?:同意|批|准|行)|驳回)")
 
 
 def goes_against_a_yes(words: str, names: Sequence[str]) -> bool:
-    """孙涛不批，高翔批: nothing but verdicts on some of them, and a no among these."""
-    return _EACH_HIS_VERDICT.fullmatch(_without(words, names)) is not None
+    """孙涛不批，其他同意: a no where one of them is named, and not of another time."""
+    left = _without(words, names)
+    return left != words and _A_NO.match(left) is not None
 
 
 def only_refused(words: str, names: Sequence[str]) -> list[str]:

@@ -35,7 +35,8 @@ def with_its_moment(said: Said, usual: Understanding, read: Read) -> Understandi
     """Somebody's own words wait for it; a reminder of ours cannot, and its card says so. A deed stays a deed."""
     found = _BEFORE_IT.fullmatch(said.text) or _BEHIND_IT.fullmatch(said.text)
     if found and (words := _of_another_time(said, found)) and (moment := _moment(said.part(found["when"]))):
-        return at_that_time(read(words), moment)
+        as_they_are = read(words)
+        return at_that_time(as_they_are, moment) if WORDS in as_they_are.readings[0].slots else usual
     is_a_deed = usual.asked is None and any(one.intent in WRITES - {Intent.NOTIFY} for one in usual.readings)
     if found is None or said.asks or is_a_deed or not (moment := _moment(said.part(found["when"]))):
         return usual
@@ -49,7 +50,7 @@ def with_its_moment(said: Said, usual: Understanding, read: Read) -> Understandi
 
 
 _TO_WHOM = phrase(
-    f"(?P<whom>通知(?:大家|支委(?!会)|全体党员))，?(?P<words>(?:{DAY}|{PART})[^：]*{EVENT}[^：]*)"
+    f"(?P<whom>通知(?:大家|支委(?!会)|全体党员))，?(?P<words>(?!.*(?:取消|[改挪推]|不[开学上]))(?:{DAY}|{PART})[^：]*{EVENT}[^：]*)"
 )
 
 
@@ -122,13 +123,15 @@ def names_one(said: Said) -> bool:
     return said.has(_NAMED)
 
 
-_OF_SENDING = phrase(f"(?:[不别]用?|不要)(?:发|通知)了|^改[成到](?:{DAY}|{PART}|{TIME})+发")
+_OF_SENDING = phrase(
+    f"(?:[不别]用?|不要)(?:发|通知)了|^改[成到](?:{DAY}|{PART}|{TIME})+发|(?:取消|撤[回销]|删[掉除])[^，。]{{0,8}}通知|通知(?:取消|撤|改[成到]|发了[吗没])"
+)
 _A_MEETING = phrase(f"{EVENT}|会(?![儿不])")
 
 
 def speaks_of_sending(said: Said) -> bool:
     """Whatever else it says; not where a meeting is named."""
-    return (names_one(said) or said.has(_OF_SENDING)) and not names_a_meeting(said)
+    return said.has(_OF_SENDING) and not names_a_meeting(said)
 
 
 def names_a_meeting(said: Said) -> bool:

@@ -57,7 +57,9 @@ _PART_BY_PART = phrase(f"{_WORDS}{PART}(?:自?学习?了?)?{LENGTH}(?:，?{PART}
 
 def _added_up(said: Said) -> int | None:
     """党章1小时，条例半小时; 上午半小时，中午又看了20分钟"""
-    if _ONE_AND_ANOTHER.fullmatch(said.text) or _PART_BY_PART.fullmatch(said.text):
+    if _ONE_AND_ANOTHER.fullmatch(said.text) or (
+        _PART_BY_PART.fullmatch(said.text) and not away.reason(said.words)
+    ):
         return sum(_minutes(said, one) for one in re.findall(LENGTH, said.text)) or None
     timed = [one.strip("，。； ") for one in CLAUSE.findall(said.text) if re.search(LENGTH, one)]
     lengths = re.findall(LENGTH, said.text)
