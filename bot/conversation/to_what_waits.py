@@ -30,6 +30,7 @@ from bot.language.context.beside_the_subject import is_only_a_question
 from bot.language.context.other_way import against_the_question, on_other_terms, other_way
 from bot.language.exactly.gists import has_gist
 from bot.language.intents import (
+    SAID,
     Intent,
     Settled,
     Settles,
@@ -53,6 +54,10 @@ def what_it_is_to_it(
             return Settled(Settles(kind), waits.readings)
         if offered(message.text, waits) is None:
             return None  # a button of another message
+    if pending.shown and all(
+        WORDS in one.slots and one.slots.get(SAID) == message.text for one in waits.readings
+    ):
+        return Settled(Settles.ASIDE, waits.readings)  # it was sent twice
     if not message.text or is_of_the_roll(message, waits) or gone_on.is_said_in_full(understanding, pending):
         return None
     if pending.shown and gone_on.is_of_more_problems(understanding, waits):
