@@ -22,7 +22,12 @@ from bot.domain.refusal import Refusal
 from bot.language.cards.and_more import AndMore, cuts, has_more_to_settle, yes_first
 from bot.language.cards.no_yes import holds_back
 from bot.language.cards.plain_yes import has_second_thoughts
-from bot.language.cards.reservations import goes_against_a_yes, has_a_reservation, only_refused
+from bot.language.cards.reservations import (
+    goes_against_a_yes,
+    has_a_reservation,
+    only_refused,
+    wants_something_first,
+)
 from bot.language.context import replies
 from bot.language.context.standing_apart import is_a_matter
 from bot.language.intents import WRITES, Intent, PartSaid, Reading, Settled, Settles, Sure, Understanding
@@ -84,12 +89,17 @@ class InARow:
         yes = yes_first(self.message.text) if may_be_one else None
         if yes is not None and yes.firm and (but_one := self._all_but_one(yes.rest)):
             return but_one
+        if yes is not None and not yes.firm and self._decides() and wants_something_first(yes.rest):
+            return self._before_the_yes(yes.rest)
         follows = self._behind(yes) if yes is not None else Rest.OF_THE_CARD
         if yes is not None and follows is not Rest.OF_THE_CARD:
             return self._confirmed(yes.rest if follows is Rest.A_MATTER else "")
         return next(filter(None, map(self._changed, cuts(self.message.text))), None)
 
     # ------------------------------------------------------------------ a yes
+
+    def _decides(self) -> bool:
+        return all(one.intent in DECIDES for one in waiting.waits(self.pending).readings)
 
     def _all_but_one(self, rest: str) -> Reply | None:
         """确认，孙涛的不同意, to a card that grants several leaves."""
@@ -115,8 +125,7 @@ class InARow:
         """确认，孙涛不批，高翔批: what he says of each is dealt with first, and the card waits for the others."""
         first = self.goes_on(rest)
         still = waiting.current(self.message, self.work) == self.pending
-        asking = leave_requests.waiting(self.work, self.message.sender, self.message.today)
-        return joined([first, Reply(waiting.keeps_waiting(self.pending))]) if still and asking else first
+        return joined([first, Reply(waiting.keeps_waiting(self.pending))]) if still else first
 
     def _behind(self, yes: AndMore) -> Rest:
         if not (yes.firm or yes.turns or replies.proposes(shown_last(self.message, self.work))):

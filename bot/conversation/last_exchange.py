@@ -13,6 +13,7 @@ from bot.conversation.own_record import Revocable, last_own
 from bot.conversation.router import Message
 from bot.domain.activity import Reason
 from bot.language.context import replies
+from bot.language.context.of_last_week import its_stretch
 from bot.language.intents import Intent
 from bot.language.slots.nudging import owed_in
 from bot.language.weighed.sequels import Before
@@ -49,6 +50,9 @@ def remember(message: Message, reply: Reply, work: Work) -> None:
         return
     asked_back = _has_asked_back(message, work) or replies.needs_no_leave(reply.text)
     if asked_back and _is_private(message):
+        said = message.reader.marked(message.text, message.sender, message.at)
+        if message.intent is Intent.LOG_TALK and (stretch := its_stretch(said)):
+            keep(message.address, stretch, message.at, work)  # no more of it than 上周
         return
     if asked_back or replies.refers_to_somebody(reply.text):
         keep(message.address, message.text, message.at, work)

@@ -1,6 +1,7 @@
 """An answer may tell more than was asked. It is read once more behind the message that it completes [decision 89]."""
 
 from dataclasses import replace
+from datetime import date
 
 from bot.conversation import last_exchange
 from bot.conversation.for_others import shown_first
@@ -9,6 +10,7 @@ from bot.language.cards.answering import beside_its_number
 from bot.language.cards.card_changes import with_changes
 from bot.language.cards.filling import filled
 from bot.language.cards.labelled import doubts, only_tells_who_was_away
+from bot.language.context.of_last_week import day_within
 from bot.language.intents import Intent, Reading, Settled, Settles, Sure, Waiting
 from bot.language.marking.marks import DAY
 from bot.language.marking.said import Said
@@ -17,6 +19,7 @@ from bot.store.work import Work
 
 SHORT = 5
 _TOLD_BESIDE = ("topic", "more_topics", "party_work", "minutes", "lecturer", "place")
+_HAVE_BEEN = frozenset({Intent.LOG_MEETING, Intent.LOG_TALK})
 _MEETINGS = frozenset({Intent.LOG_MEETING, Intent.PLAN_MEETING})
 
 
@@ -32,6 +35,11 @@ def as_one_message(
     if asked.intent is Intent.GRADE and (other := _of_another_part(message, asked)):
         return Settled(Settles.ANSWER, (other,))
     is_taken = settled.how in (Settles.ANSWER, Settles.AMEND)
+    if is_taken and asked.intent in _HAVE_BEEN and (day := _in_its_stretch(message, said, question, work)):
+        return replace(
+            settled,
+            readings=tuple(Reading(one.intent, {**one.slots, "date": str(day)}) for one in settled.readings),
+        )
     if asked.intent is Intent.LOG_MEETING and not is_taken and only_tells_who_was_away(said):
         return with_changes(Settles.ANSWER, said.aside(), waits)
     if (
@@ -60,6 +68,11 @@ def as_one_message(
         now = Reading(asked.intent, {**told, **settled.readings[0].slots, **event})
         return Settled(settled.how, (now,), None if now.slots.get("present") == "all" else settled.asked)
     return settled
+
+
+def _in_its_stretch(message: Message, said: Said, question: Pending, work: Work) -> date | None:
+    first = last_exchange.words_at(message, question.asked_at, work)
+    return day_within(message.reader.marked(first, message.sender, message.at), said.words) if first else None
 
 
 def _of_another_part(message: Message, asked: Reading) -> Reading | None:

@@ -76,6 +76,14 @@ def goes_against_a_yes(words: str, names: Sequence[str]) -> bool:
     return left != words and _A_NO.match(left) is not None
 
 
+_FIRST = phrase("先(?:批|同意|通过|销)[^，。了吧]|[^，。]{1,10}(?:发我|给我)看[看下]")
+
+
+def wants_something_first(words: str) -> bool:
+    """好，先批高翔的; 好，6号的材料发我看看"""
+    return _FIRST.match(words) is not None
+
+
 def only_refused(words: str, names: Sequence[str]) -> list[str]:
     """孙涛的不同意: those of them of whom that is said, and nothing else."""
     return [one for one in names if one in words] if _ARE_REFUSED.fullmatch(_without(words, names)) else []
@@ -90,7 +98,7 @@ _ASKS_BACK = phrase("^.{1,4}(?:[？?]|的呢[？?]?|是[^，。]+那个吧[？?]
 _COUNTS = phrase("[2-9两三四五六][个条项]。?")
 _NOT_THAT_ONE = phrase("号[都是]?没(?:有|问题|意见|异议)[。]?$")
 _NO_REASON = phrase(
-    "是[0-9]{1,3}号(?:。?$|，)|是[^，。]{2,6}那个。?$|不是这个。?$|没有了。?$|没(?:什么|啥)要补"
+    "是[0-9]{1,3}号(?:。?$|，)|是[^，。]{2,6}那个。?$|不是这个。?$|(?:不对，?)+。?$|我?看错了|没有了。?$|没(?:什么|啥)要补"
 )
 _ANOTHER_THEN_ITS_TERM = phrase("是[0-9]号，.")
 

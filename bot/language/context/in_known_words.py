@@ -167,7 +167,35 @@ def _of_study(said: Said, _deed: Reading) -> bool:
     return not said.has(_GOES_TO_STUDY)
 
 
+# ---------------------------------------------------------------------- talks
+
+_HAS_TALKED = phrase("[谈聊唠心话天流通][了过完]|[了过完][^，。]{0,3}[谈聊心话]|已|[登记补]")
+_ONLY_ABOUT_IT = phrase(f"[跟和与找同谈聊心话]|对象|时间|内容|地点|办公室|一?下|[登记]|{_LITTLE}")
+_OF_ANOTHERS_TALK = phrase(
+    f"^[替给帮]{NAME}[报补登记]|^{NAME}(?:{DAY}|{PART})*[跟和与]{NAME}|^{NAME}{NAME}(?:{DAY})*谈|谈话人：?{NAME}"
+    "|^[^，。]{2,8}[谈聊]过了，(?![^，。]*(?:[登记补]|思想|谈[心话]))"
+)
+"""Or of one that only leads to something else."""
+_AGREES_TO_IT = phrase("^(?:那|[好行][的吧]?，)我")
+
+
+def _of_a_talk(said: Said, talk: Reading) -> bool:
+    """With no word that it has been, whatever else is said may tell why it was not, or when it will be."""
+    if "by" not in talk.slots and said.speaker not in said.known() and said.has(_OF_ANOTHERS_TALK):
+        return False
+    if said.has(_HAS_TALKED) or talk.slots.get("date", "~") < str(said.today):
+        return True
+    others = CLAUSE.findall(said.text)[1:]
+    is_known_to_be_over = all(is_known(one, _ONLY_ABOUT_IT) and not re.search(TIME, one) for one in others)
+    return is_known_to_be_over and not said.has(_AGREES_TO_IT)
+
+
 # ---------------------------------------------------------------------- verdicts and steps
+
+_WAITS_FOR_MORE = phrase(
+    f"[，。 ](?:等(?:[他她]们?|{NAME}|.书记)[^，。]+|(?:现场|原件|材料)还没[^，。]{{1,3}})。?$"
+)
+_IS_TO_BE_CHECKED = phrase(f"完成时[间限]：?{DAY}|[，。 ]待[^，。]{{1,8}}后(?:提交|上报)|[，。 ]{NAME}你")
 
 _MAKES_SURE = phrase("^(?!.*(?:[就那给]|还是|算了))[^，。]*(?:已经[^，。]*|过|[好完]|完成|同意)了吧。?$")
 _OF_A_REQUEST = phrase(
@@ -191,7 +219,7 @@ _OF_AN_OPINION = phrase(
 
 def _of_a_verdict(said: Said, verdict: Reading) -> bool:
     """On somebody's request. A clause before it holds no more than his name, unless the request is spoken of."""
-    if said.has(_MAKES_SURE):
+    if said.has(_MAKES_SURE) or (verdict.intent is Intent.APPROVE and said.has(_WAITS_FOR_MORE)):
         return False
     if _OF_THE_PROBLEM_ITSELF.search(said.words) and verdict.intent is Intent.REFUSE:
         return False
@@ -223,6 +251,10 @@ _NOT_FILED = phrase(
 )
 
 
+def _of_handing_in(said: Said, _deed: Reading) -> bool:
+    return not (said.has(_MAKES_SURE) or _IN_PART.search(said.words) or said.has(_IS_TO_BE_CHECKED))
+
+
 _KNOWN: Mapping[Intent, Callable[[Said, Reading], bool]] = {
     Intent.LEAVE: _of_a_leave,
     Intent.CHECK_IN: _of_a_check_in,
@@ -230,8 +262,9 @@ _KNOWN: Mapping[Intent, Callable[[Said, Reading], bool]] = {
     Intent.LOG_STUDY: _of_study,
     Intent.APPROVE: _of_a_verdict,
     Intent.REFUSE: _of_a_verdict,
-    Intent.VERIFY_ITEM: lambda said, _: not said.has(_MAKES_SURE),
-    Intent.SUBMIT_ITEM: lambda said, _: not said.has(_MAKES_SURE) and not _IN_PART.search(said.words),
+    Intent.LOG_TALK: _of_a_talk,
+    Intent.VERIFY_ITEM: lambda said, _: not said.has(_MAKES_SURE) and not said.has(_WAITS_FOR_MORE),
+    Intent.SUBMIT_ITEM: _of_handing_in,
     Intent.REVOKE: lambda said, _: not _ONLY_A_PART.search(said.words),
     Intent.OBJECT_ITEM: lambda said, _: not said.has(_NOT_FILED),
 }

@@ -38,3 +38,35 @@ def _the_friday_before(said: Said, coming: date) -> date | None:
     is_bare = _FRIDAY.match(said.words) is not None and len(re.findall(DAY, said.text)) <= 1
     is_far = coming.isoweekday() == FRIDAY and FROM_MONDAY <= (coming - said.today).days < A_WEEK
     return coming - timedelta(days=A_WEEK) if is_bare and is_far and said.has(_LOOKS_BACK) else None
+
+
+_ONLY_A_DAY = phrase(
+    "是?(?:(?:周|星期|礼拜)(?P<weekday>[一二三四五六日天])|(?P<day>[0-9]{1,2})[号日])(?:[上下]午|晚上)?的?[吧啊。]*"
+)
+_WEEKDAYS = "一二三四五六日"
+
+
+def its_stretch(first: Said) -> str:
+    """The words for the one week or month that is named; empty where a day is, or several."""
+    named = re.findall(PERIOD, first.text)
+    return first.marks.plain(named[0]) if len(named) == 1 and not first.names_a_day() else ""
+
+
+def day_within(first: Said, answer: str) -> date | None:
+    """上周和张明谈了心 ‖ 周三: the day that is asked for is one of the week or month that he had named."""
+    found = _ONLY_A_DAY.fullmatch(answer)
+    span = first.span(Tense.PAST) if found and its_stretch(first) else None
+    if found is None or span is None:
+        return None
+    begins, ends = date.fromisoformat(span["from"]), date.fromisoformat(span["to"])
+    days = [begins + timedelta(days=more) for more in range((ends - begins).days + 1)]
+    fitting = [
+        one
+        for one in days
+        if (
+            _WEEKDAYS[one.weekday()] == found["weekday"].replace("天", "日")
+            if found["weekday"]
+            else one.day == int(found["day"])
+        )
+    ]
+    return fitting[0] if len(fitting) == 1 and fitting[0] <= first.today else None

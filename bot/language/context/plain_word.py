@@ -126,6 +126,7 @@ _NOT_YET_GRANTED = phrase(
 _IS_CONTENT = phrase(
     f"{_YES}|到位|不错|[关清结]|规范|像样|巴适|妥|满意|落实|符合|达标|完成|改了|整改|验收|要求|[换补]上|👍|👌"
 )
+_IS_FOR_ANOTHER = phrase("我不批了?，(?:[让请找由上][^，。他她]{1,8}(?:[批定]|提意见)|找书记)。?$")
 _LIES_A_WHILE = phrase("搁|放[一放着两几]")
 
 
@@ -141,7 +142,7 @@ def is_left_open(said: Said, one: Reading) -> bool:
     if one.intent is Intent.VERIFY_ITEM:
         return said.has(_ONLY_LOOKED) and not _IS_CONTENT.search(_ONLY_LOOKED.sub("", said.words))
     if one.intent is Intent.REFUSE:
-        return (
+        return _IS_FOR_ANOTHER.search(said.words) is not None or (
             "item" in one.slots and said.says(Cue.PUTS_OFF) and _LIES_A_WHILE.search(said.words) is not None
         )
     return (
