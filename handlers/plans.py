@@ -72,7 +72,7 @@ def plan(message: Message, work: Work) -> Reply | Proposal:
     note += f"确认后代替原来的预告：{wording.line_of(before)}。" if differs and before else ""
     note += _beside_another(work, meeting, message.today) if before is None and message.alone else ""
     note += _ALL_ARE_INVITED * (ALL_ARE_INVITED in message.slots or message.says(Cue.PICKS_WHO_IS_INVITED))
-    if not meeting.starts_at and message.particulars.names_a_part_of_the_day:
+    if message.alone and not meeting.starts_at and message.particulars.names_a_part_of_the_day:
         note += "只记了日期；要写上钟点请直接说，如“九点”。"
     facts = (*_facts(meeting), *_to_tell(message, work, meeting))
     return Proposal(f"预告{_name(meeting)}", facts, message.slots, note)

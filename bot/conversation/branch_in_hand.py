@@ -80,6 +80,7 @@ def on_his_round(message: Message, alone: Understanding, said: Said, work: Work)
     is_through = (
         first.slots.get("what") == "inspected" and "branch" not in first.slots and len(alone.readings) == 1
     )
+    is_through = is_through and on_site.is_of_this_one(said)
     if (first.intent is Intent.LOG_ROOM or is_through) and is_of_none and (there := in_hand(message, work)):
         return Understanding((Reading(first.intent, {**first.slots, "branch": there}),))
     if first.intent in WRITES or not on_site.tells_a_fault(said) or said.names_own_branch():

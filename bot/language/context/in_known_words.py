@@ -126,10 +126,10 @@ _IS_NOT_THERE = phrase(
 
 
 _SAYS_WHERE = phrase(
-    f"{EVENT}|签|打个?卡|报个?到|[室厅排座位坐会课]|[登记算]|[A-Za-z]|点名|参加|出席|楼[了啦]|[报報][道到]|勾|{NAME}|假|提醒|整改|已阅|[几？]"
+    f"{EVENT}|签|打个?卡|报个?到|[室厅排座位坐会课]|[登记算]|[A-Za-z]|点名|参加|出席|楼[了啦]|[报報][道到]|勾|{NAME}|假|提醒|整改|已阅|[先早]走|[几？]"
 )
 _BESIDE_BEING_THERE = phrase(
-    "到达|忙完|刚才|忘了说|[前后里]面|楼|电梯|太慢|[到来在拢]|已经?|刚刚?|人|现场|场|齐|准时|按时|终于|总算|可算|赶[上到来]|差点|迟|晚了?一?点|不好意思|抱歉|谢谢?|报告|书记|组长|各位|大家|好|进[来门]"
+    "到达|忙完|刚才|忘了说|[前后里]面|楼|电梯|太慢|[到来在拢]|已经?|刚刚?|人|现场|场|齐|准时|按时|终于|总算|可算|赶[上到来]|差点|迟|晚了?一?点|不好意思|抱歉|谢谢?|报告|书记|组长|各位|大家|家人们|同志们|好|进[来门]"
     f"|堵车|开完?庭|下庭|[咧喽嘞哉哇噻撒哟]|{_LITTLE}"
 )
 """到了，刚下高铁; 到了叫我: where neither a session nor signing is named, nothing else may be."""
@@ -169,19 +169,27 @@ def _of_study(said: Said, _deed: Reading) -> bool:
 
 # ---------------------------------------------------------------------- talks
 
-_HAS_TALKED = phrase("[谈聊唠心话天流通][了过完]|[了过完][^，。]{0,3}[谈聊心话]|已|[登记补]")
+_HAS_TALKED = phrase(
+    f"[谈聊唠心话天流通][了过完]|[了过完][^，。]{{0,3}}[谈聊心话]|已|[登记补]|刚|[心话]{NUMBER}次"
+)
 _ONLY_ABOUT_IT = phrase(f"[跟和与找同谈聊心话]|对象|时间|内容|地点|办公室|一?下|[登记]|{_LITTLE}")
 _OF_ANOTHERS_TALK = phrase(
     f"^[替给帮]{NAME}[报补登记]|^{NAME}(?:{DAY}|{PART})*[跟和与]{NAME}|^{NAME}{NAME}(?:{DAY})*谈|谈话人：?{NAME}"
     "|^[^，。]{2,8}[谈聊]过了，(?![^，。]*(?:[登记补]|思想|谈[心话]))"
 )
 """Or of one that only leads to something else."""
+_WITH_EACH = phrase("都|各|分别")
 _AGREES_TO_IT = phrase("^(?:那|[好行][的吧]?，)我")
 
 
 def _of_a_talk(said: Said, talk: Reading) -> bool:
     """With no word that it has been, whatever else is said may tell why it was not, or when it will be."""
-    if "by" not in talk.slots and said.speaker not in said.known() and said.has(_OF_ANOTHERS_TALK):
+    if (
+        "by" not in talk.slots
+        and said.speaker not in said.known()
+        and said.has(_OF_ANOTHERS_TALK)
+        and not said.has(_WITH_EACH)
+    ):
         return False
     if said.has(_HAS_TALKED) or talk.slots.get("date", "~") < str(said.today):
         return True

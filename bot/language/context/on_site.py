@@ -24,3 +24,10 @@ def tells_a_fault(said: Said) -> bool:
 
 def goes_to_a_branch(said: Said) -> bool:
     return _GOES_THERE.fullmatch(said.text) is not None
+
+
+_THIS_ONE = phrase("这(?:家|个支部|边)")
+
+
+def is_of_this_one(said: Said) -> bool:
+    return said.has(_THIS_ONE)
