@@ -25,11 +25,10 @@ from bot.domain import permissions
 from bot.domain.activity import EVENT_NAMES, Event
 from bot.domain.refusal import NotAllowed
 from bot.language.exactly.addressing import PASSED_ON, TO
-from bot.language.exactly.put_off import SEND_AT
 from bot.language.intents import Intent
 from bot.language.marking.branches import ALL
 from bot.language.marking.cues import Cue
-from bot.language.slots.nudging import WORDS
+from bot.language.slots.nudging import SEND_AT, WORDS
 from bot.store.work import Work
 
 routes = Router()

@@ -17,8 +17,8 @@ from bot.language.choice.undecided import Decided, how_far
 from bot.language.context import among_many, plain_deed, plain_word
 from bot.language.context.accounted_for import is_accounted_for
 from bot.language.context.daily_work import may_be_of_his_work, withdraws_a_paper
-from bot.language.context.in_known_words import is_in_known_words
 from bot.language.context.in_one_run import is_easily_mistaken
+from bot.language.context.known_words import is_in_known_words
 from bot.language.context.not_to_be_done import is_not_to_be_done
 from bot.language.context.of_last_week import day_meant
 from bot.language.context.some_problems import is_left_out

@@ -11,7 +11,7 @@ from bot.conversation.own_record import described, done_since
 from bot.conversation.router import Message, Proposal
 from bot.domain.ledger import Dues, Pledge, Service
 from bot.language.context import replies
-from bot.language.context.in_known_words import is_said_of_anything
+from bot.language.context.known_words.undoing import is_said_of_anything
 from bot.language.context.of_another_record import time_to_revoke
 from bot.language.marking.cues import Cue
 from bot.store.entry import OwnRecord

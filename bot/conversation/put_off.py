@@ -15,11 +15,11 @@ from bot.conversation.spoken_of import receipt_of_the_last_sent
 from bot.language.cards.and_more import yes_first
 from bot.language.context import replies
 from bot.language.exactly import put_off
-from bot.language.exactly.put_off import NOT_OUT, NOW, SEND_AT, another_moment, sent_at
+from bot.language.exactly.put_off import NOT_OUT, NOW, another_moment, sent_at
 from bot.language.intents import Intent, Reading, Settled, Settles, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.said import Said
-from bot.language.slots.nudging import WORDS
+from bot.language.slots.nudging import SEND_AT, WORDS
 from bot.store.pendings import Pending
 from bot.store.work import Work
 
@@ -61,10 +61,8 @@ def at_another_moment(message: Message, card: Pending) -> Settled | None:
         one.intent is not Intent.NOTIFY or one.slots.get("what") in _OF_HIS_OWN_REMINDER for one in shown
     ):
         return None
-    said, was = (
-        message.reader.marked(message.text, message.sender, message.at),
-        shown[0].slots.get(SEND_AT, NOW),
-    )
+    said = message.reader.marked(message.text, message.sender, message.at)
+    was = shown[0].slots.get(SEND_AT, NOW)
     moment = another_moment(said, was, shown[0].slots.get(WORDS, ""))
     can_wait = any(WORDS in one.slots or MOVES in one.slots for one in shown)
     if moment is None or not (can_wait or (moment and moment != was and yes_first(message.text))):

@@ -3,12 +3,11 @@
 from collections.abc import Sequence
 from functools import reduce
 
-from bot.language.exactly.put_off import SEND_AT
 from bot.language.intents import PEOPLE, SAID, Intent, Reading, Waiting
 from bot.language.marking.marks import BRANCH, DAY, NAME, NUMBER, PART, TIME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
-from bot.language.slots.nudging import WORDS
+from bot.language.slots.nudging import SEND_AT, WORDS
 
 _END = "[吧啊的了。]*$"
 _ON_ITS_CARD = {

@@ -11,10 +11,10 @@ from bot.language.marking.days import Tense
 from bot.language.marking.marks import BRANCH, DAY, EVENT, LENGTH, NAME, PART, TIME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
-from bot.language.slots.nudging import WORDS
+from bot.language.slots.nudging import SEND_AT, WORDS
 
-SEND_AT, NOW = "send_at", ""
-"""The slot, as 2026-12-21 08:30, and what it holds where the notice is to go at once after all."""
+NOW = ""
+"""The moment of a notice that is to go at once."""
 UNSAID = "08:30"
 NOT_OUT = "not_out"
 """The matter of a notice that waits for its hour."""

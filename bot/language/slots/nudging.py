@@ -35,6 +35,8 @@ _WHAT = (
 NOT_LOGGED = phrase("(?:没有?|未)登")
 WORDS = "words"
 """The slot of a notice that goes out as it was written."""
+SEND_AT = "send_at"
+"""When a notice is to go out, as 2026-12-21 08:30."""
 _TO_SECRETARIES = phrase(
     "(?:再[发来]一?[个条](?:通知)?[，,。 ])?(?=[^：:]*通知)[^：:，,]{0,10}(?:各|所有|全体|每)[个位]?党?(?:支部)?(?:书记|支部)[^：:，,]{0,10}[：:]\\s*(?P<words>.{4,300})"
     "|(?:请|帮我|麻烦)*通知各(?:党?支部)?(?:书记|支部)[，, ]+(?P<said>(?!.*(?:整改|签收)).{12,300})",

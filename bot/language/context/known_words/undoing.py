@@ -1,0 +1,22 @@
+"""我先撤了; 删掉那个理由: whether a whole record is to go [decision 141]."""
+
+from bot.language.intents import Reading
+from bot.language.marking.said import Said
+from bot.language.phrase import phrase
+
+_ONLY_A_PART = phrase(
+    "(?:删[掉除]?|去掉)[^，。]{0,3}(?:理由|原因|事由)|(?:理由|原因|事由)[^，。]{0,2}(?:删|去掉)"
+)
+_OF_A_RECORD = phrase("假|签|学|谈|[登记]|[那一][条个]|刚|[庭差会]|能?[来去]|参加|错")
+_UNDOES = phrase(
+    "(?:算了|那|就|[，。 ]|帮我|给我|麻烦|请)*(?:撤[销回掉]?|取消|删[掉除]?|不请|不用请)[一下了吧啊。！]*"
+)
+
+
+def is_said_of_anything(words: str) -> bool:
+    """我先撤了; 不请了，太贵了: more than the word for undoing, and none for what is undone."""
+    return not _OF_A_RECORD.search(words) and not _UNDOES.fullmatch(words)
+
+
+def is_of_all_of_it(said: Said, _deed: Reading) -> bool:
+    return not _ONLY_A_PART.search(said.words)
