@@ -1,6 +1,6 @@
 """A notice goes out when it is wanted; until then it can be moved or called off [decision 140]."""
 
-from datetime import datetime
+from datetime import datetime, timedelta
 
 from bot import wording
 from bot.affairs import notices_in_words
@@ -25,17 +25,18 @@ from bot.store.work import Work
 
 MATTERS, MOVES, DROPS = "matters", "moves", "drops"
 """Its slots: which notices may be meant, and what is to become of the one that is."""
+TO_GET_OUT = timedelta(minutes=10)
+"""What is not out when the hours end lapses, so nothing is put off until their very end."""
 _OF_HIS_OWN_REMINDER = ("remind_me", "forget_reminder")
 
 
 def wanted_at(message: Message) -> datetime:
     """Now, where he has named no moment, or it has passed while the card waited."""
-    named = message.slots.get(SEND_AT)
-    return (
-        max(datetime.fromisoformat(named).replace(tzinfo=message.at.tzinfo), message.at)
-        if named
-        else message.at
-    )
+    if SEND_AT not in message.slots:
+        return message.at
+    named = datetime.fromisoformat(message.slots[SEND_AT]).replace(tzinfo=message.at.tzinfo)
+    closes = datetime.combine(named.date(), message.house.window.closes, named.tzinfo)
+    return max(closes - TO_GET_OUT if closes - TO_GET_OUT < named <= closes else named, message.at)
 
 
 def goes_at(message: Message) -> datetime:

@@ -8,6 +8,7 @@ import pytest
 from sqlalchemy import select
 
 from bot.domain.rectification import Item, Severity
+from bot.ground.clock import ZONE
 from bot.store.tables import pendings
 from tests.dialogs.test_nothing_breaks import SORRY
 from tests.dialogs.test_transcripts import Stage
@@ -81,3 +82,29 @@ async def test_the_first_words_wait_for_the_answer_unless_they_are_private(
     )
 
     assert (words in kept) is is_kept
+
+
+def _due(stage: Stage) -> set[str]:
+    promised = stage.store.run_now(lambda work: work.promises.of())
+    return {
+        f"{one.not_before.astimezone(ZONE):%m-%d %H:%M}" for one in promised if "交心得" in one.reply.text
+    }
+
+
+@pytest.mark.parametrize(
+    ("words", "due"),
+    [
+        ((), {"11-25 08:30"}),
+        (("改成周四下午六点发", "确认"), {"11-26 17:50"}),
+        (("改成周六发", "确认"), {"11-30 08:30"}),
+        (("现在就发", "确认"), {"11-23 09:00"}),
+        (("取消这条通知",), set()),
+    ],
+)
+async def test_a_notice_is_due_when_it_is_wanted_and_at_no_other_time(
+    stage: Stage, words: tuple[str, ...], due: set[str]
+) -> None:
+    for one in ("周三通知大家交心得", "确认", *words):
+        await stage.says("张华", one)
+
+    assert _due(stage) == due
