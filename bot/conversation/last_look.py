@@ -85,12 +85,19 @@ def _is_of_something_else(message: Message) -> bool:
         if message.alone and (
             may_be_talked_about(said, message.intent)
             or may_not_be_his(said, message.reading)
-            or not is_in_known_words(said, message.reading)
+            or not _has_known_words(message, said)
         ):
             return True
     if message.intent in (Intent.APPROVE, Intent.REFUSE):
         return message.alone and not message.answers and message.says(Cue.THOSE_TWO_BEFORE)
     return message.intent is Intent.LOG_TALK and message.says(ProblemCue.A_LATER_DAY)
+
+
+def _has_known_words(message: Message, said: Said) -> bool:
+    """Those that the unit has taught are."""
+    return is_in_known_words(said, message.reading) or message.reader.was_taught(
+        message.text, message.sender, message.at
+    )
 
 
 def _by_its_words(message: Message) -> Wavers | None:

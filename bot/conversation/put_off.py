@@ -128,7 +128,7 @@ def _those_meant(message: Message, said: Said, his: list[NotOut], work: Work) ->
     if (day := put_off.its_day(said)) is not None:
         return [one for one in his if one.goes.date() == day]
     shown = _shown(message, work)
-    quoted = [one for one in his if f"“{one.words}”" in shown and wording.moment(one.goes) in shown]
+    quoted = [one for one in his if replies.quotes(shown, one.words) and wording.moment(one.goes) in shown]
     if quoted or replies.has_put_off(shown):
         return quoted or (his[-1:] if replies.has_sent(shown) else his)
     is_the_last = replies.has_put_off(receipt_of_the_last_sent(message, work)) and not shown

@@ -325,6 +325,9 @@ class Reader:
         plain = without_courtesy(text)
         return plain if plain != text and says_more(text, plain, self.closely(plain, speaker, at)) else text
 
+    def was_taught(self, text: str, speaker: Person, at: datetime) -> bool:
+        return self._taught.concerns(text, speaker, at)
+
     def whole(self, text: str, speaker: Person, at: datetime) -> Said:
         """The same, in the mood in which it is said."""
         return self.marked(text, speaker, at).in_its_mood()

@@ -254,6 +254,10 @@ def keeps_to_the_record(shown: str) -> bool:
     return is_about_the_last(shown) or _KEEPS_TO_THE_RECORD.search(shown) is not None
 
 
+def quotes(shown: str, words: str) -> bool:
+    return f"“{words}”" in shown
+
+
 def offers_to_undo(shown: str) -> bool:
     return "“撤销”" in shown
 
