@@ -310,6 +310,7 @@ def _handled(message: Message, work: Work) -> Reply | Proposal | Question:
     if (
         doubt is Wavers.UNSURE
         or own_leave.may_plead_for_it(message, work)
+        or own_leave.may_be_of_somebody_else(message, work)
         or (message.is_pieced and message.intent in WRITES)
         or (INSTEAD in message.slots and in_a_group.last_was_done_elsewhere(message, work))
     ):

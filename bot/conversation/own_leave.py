@@ -3,7 +3,7 @@
 from datetime import timedelta
 
 from bot import wording
-from bot.affairs import leave
+from bot.affairs import leave, leave_requests
 from bot.affairs.records import REVOCABLE
 from bot.conversation import which_problem
 from bot.conversation.for_others import shown_first
@@ -11,7 +11,7 @@ from bot.conversation.just_said import JUST
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import shown_last
 from bot.domain import permissions
-from bot.language.context import replies
+from bot.language.context import pronouns, replies
 from bot.language.context.given_back import can_only_come
 from bot.language.context.referring import can_come_after_all, is_of_a_colleague, takes_part
 from bot.language.exactly.addressing import TO
@@ -130,13 +130,25 @@ def may_plead_for_it(message: Message, work: Work) -> bool:
     return last is not None and last.leave is not None and last.leave.account == message.sender.account
 
 
+def may_be_of_somebody_else(message: Message, work: Work) -> bool:
+    """给他批了吧, where the last answer did not name whose request waits."""
+    if message.intent not in (Intent.APPROVE, Intent.REFUSE) or {"name", "item"} & set(message.slots):
+        return False
+    if message.confirmed or not pronouns.may_have_one(message.text):
+        return False
+    shown, asking = shown_last(message, work), leave_requests.waiting(work, message.sender, message.today)
+    return not any(one.person.name in shown for one in asking)
+
+
 def is_of_another(message: Message, alone: Understanding, said: Said, _work: Work) -> Understanding | None:
     """方浩的假批了没, of somebody of another branch, is never answered with his own."""
     whats = [one.slots.get("what") for one in alone.readings]
     named = which_problem.people_named(message) if whats in (["leave"], ["asking_leave"]) else []
     if len(named) != 1 or not said.asks or not said.words.startswith(named[0].name) or said.says(Cue.SPEAKER):
         return None
-    is_his = said.says(Cue.LEAVE) and message.particulars.is_of_that_one(named[0].name)
+    is_his = said.says(Cue.LEAVE) and (
+        message.particulars.is_of_that_one(named[0].name) or said.names_a_day()
+    )
     return (
         Understanding((Reading(Intent.QUERY_MISSING, {"duty": "leave", "name": named[0].name}),))
         if is_his
