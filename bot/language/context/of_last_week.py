@@ -4,7 +4,8 @@ import re
 from datetime import date, timedelta
 
 from bot.language.intents import Intent, Reading
-from bot.language.marking.days import Tense
+from bot.language.marking.dates import weekday_of
+from bot.language.marking.days import Tense, in_the_week_of
 from bot.language.marking.marks import DAY, EVENT, PART, PERIOD
 from bot.language.marking.said import FRIDAY, Said
 from bot.language.phrase import phrase
@@ -29,7 +30,7 @@ def day_meant(said: Said, deed: Reading) -> date | None:
     if span is None:
         return None
     first, last = date.fromisoformat(span["from"]), date.fromisoformat(span["to"])
-    friday = first + timedelta(days=FROM_MONDAY)
+    friday = in_the_week_of(first, FRIDAY)
     return friday if (last - first).days == A_WEEK - 1 and friday <= said.today else None
 
 
@@ -43,7 +44,6 @@ def _the_friday_before(said: Said, coming: date) -> date | None:
 _ONLY_A_DAY = phrase(
     "是?(?:(?:周|星期|礼拜)(?P<weekday>[一二三四五六日天])|(?P<day>[0-9]{1,2})[号日])(?:[上下]午|晚上)?的?[吧啊。]*"
 )
-_WEEKDAYS = "一二三四五六日"
 
 
 def its_stretch(first: Said) -> str:
@@ -64,7 +64,7 @@ def day_within(first: Said, answer: str) -> date | None:
         one
         for one in days
         if (
-            _WEEKDAYS[one.weekday()] == found["weekday"].replace("天", "日")
+            one.isoweekday() == weekday_of(found["weekday"])
             if found["weekday"]
             else one.day == int(found["day"])
         )
