@@ -208,9 +208,9 @@ def _of_its_week(message: Message) -> Message:
 
 
 def needs_all_its_words(message: Message) -> bool:
-    """Also those that the reader has left out: who takes whose place, or the shorter term behind a no."""
+    """Also those that the reader has left out: who takes whose place; behind a no, the shorter term or who is to decide."""
     said = message.reader.whole(message.text, message.sender, message.at)
-    return bool(swapped(said) or term_instead(said))
+    return bool(swapped(said) or term_instead(said) or plain_word.is_for_another(said))
 
 
 def _for_less_time(refusal: Message) -> Message:

@@ -114,7 +114,8 @@ def _too_late(message: Message, said: Said, work: Work) -> Reading | None:
     if not (put_off.names_one(said) and put_off.calls_it_off(said)):
         return None
     sent = notices_in_words.sent_last(work, message.sender, message.at - notices_in_words.LATELY)
-    has_gone = sent is not None and replies.has_put_off(receipt_of_the_last_sent(message, work))
+    was_put_off = sent is not None and replies.has_put_off(receipt_of_the_last_sent(message, work))
+    has_gone = was_put_off or replies.has_sent(_shown(message, work))
     return Reading(Intent.OTHER, {"kind": IS_OUT}) if has_gone else None
 
 

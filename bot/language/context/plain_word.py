@@ -130,6 +130,11 @@ _IS_FOR_ANOTHER = phrase("我不批了?，(?:[让请找由上][^，。他她]{1,
 _LIES_A_WHILE = phrase("搁|放[一放着两几]")
 
 
+def is_for_another(said: Said) -> bool:
+    """我不批，让书记批 is no refusal."""
+    return _IS_FOR_ANOTHER.search(said.words) is not None
+
+
 def is_left_open(said: Said, one: Reading) -> bool:
     """1号别让李娜负责了; 孙涛的等书记同意: it is spoken of, and nothing is to be shown for a yes."""
     if one.intent is Intent.PLAN_ITEM and "name" in one.slots:
@@ -142,7 +147,7 @@ def is_left_open(said: Said, one: Reading) -> bool:
     if one.intent is Intent.VERIFY_ITEM:
         return said.has(_ONLY_LOOKED) and not _IS_CONTENT.search(_ONLY_LOOKED.sub("", said.words))
     if one.intent is Intent.REFUSE:
-        return _IS_FOR_ANOTHER.search(said.words) is not None or (
+        return is_for_another(said) or (
             "item" in one.slots and said.says(Cue.PUTS_OFF) and _LIES_A_WHILE.search(said.words) is not None
         )
     return (

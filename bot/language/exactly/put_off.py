@@ -74,6 +74,7 @@ _THAT_NOTICE = f"(?:(?:刚才|刚刚|之前|定时|定好?|{DAY}|{PART}|要?发|
 _TO_ANOTHER = phrase(
     f"{_YES}把?{_THAT_NOTICE}?，?{_POLITELY}(?:(?:发送时间)?改[成到为]?|[定放][在到]|(?:推迟|提前|挪)到|是)?{_WHEN}{_POLITELY}(?P<sends>{_SENDS})?(?:就行|就好|也行)?[吧啊。]*"
 )
+_NAMED_FIRST = phrase(f"^把?{_THAT_NOTICE}，?")
 _AT_ONCE = phrase(
     f"{_YES}(?:不用等了?，?|别等了，?|还是|那|就|改成)*(?:现在|马上|立即|立刻|今天)就?{_SENDS}了?[吧啊。]*"
 )
@@ -81,7 +82,7 @@ _AT_ONCE = phrase(
 
 def another_moment(said: Said, was: str, words: str) -> str | None:
     """Said of a notice in these `words` that `was` to go at some moment, or NOW. None where more is said, or it may be of its words."""
-    if _AT_ONCE.fullmatch(said.words):
+    if _AT_ONCE.fullmatch(said.marks.plain(_NAMED_FIRST.sub("", said.text))):
         return NOW
     found = _TO_ANOTHER.fullmatch(said.text)
     if found is None or (_HAS_A_TIME.search(words) and (not found["sends"] or _IS_HANDED_OUT.search(words))):
