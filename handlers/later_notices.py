@@ -7,14 +7,13 @@ from bot.chat import Reply
 from bot.conversation import put_off
 from bot.conversation.own_words import MOST_NAMES, TOO_FAR, announced, put_off_until
 from bot.conversation.router import Message, Proposal, Question, Router
-from bot.language.exactly.put_off import NOT_OUT
+from bot.language.exactly.put_off import CALLS_OFF, NOT_OUT
 from bot.language.intents import Choice, Intent
 from bot.store.work import Work
 
 routes = Router()
 
 CHOICES, A_GLIMPSE = 4, 8
-CALLS_OFF = "取消这条通知"
 
 
 @routes.on(Intent.NOTIFY, title="还没发的通知", about=NOT_OUT, in_group=wording.IN_PRIVATE)
@@ -25,7 +24,7 @@ def not_out_yet(message: Message, work: Work) -> Reply | Proposal | Question:
     if not meant:
         return Reply("这条通知已经发出，撤不回了。要更正，请把新的话再发一次。")
     if message.slots.keys().isdisjoint((put_off.MOVES, put_off.DROPS)):
-        say = "请再说一次" if CALLS_OFF in message.text else "请说"
+        say = "请再说一次" if message.slots.get(put_off.ONCE_MORE) else "请说"
         how = f"不发了{say}“{CALLS_OFF}”，改时间请说“改成周二发”；要改内容或人，请先取消，再重新说一遍。"
         last = notices_in_words.sent_last(work, message.sender, message.at - notices_in_words.LATELY)
         is_out = last is not None and all(one.words != last[0] for one in his)

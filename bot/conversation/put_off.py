@@ -23,8 +23,8 @@ from bot.language.slots.nudging import SEND_AT, WORDS
 from bot.store.pendings import Pending
 from bot.store.work import Work
 
-MATTERS, MOVES, DROPS = "matters", "moves", "drops"
-"""Its slots: which notices may be meant, and what is to become of the one that is."""
+MATTERS, MOVES, DROPS, ONCE_MORE = "matters", "moves", "drops", "once_more"
+"""Its slots: which notices may be meant, what is to become of the one that is, and whether he is to repeat his words."""
 TO_GET_OUT = timedelta(minutes=10)
 """What is not out when the hours end lapses, so nothing is put off until their very end."""
 _OF_HIS_OWN_REMINDER = ("remind_me", "forget_reminder")
@@ -103,11 +103,8 @@ def not_out_yet(message: Message, alone: Understanding, card: Pending | None, wo
     is_of_another = replies.has_sent(shown) and put_off.calls_it_off(said)
     is_a_deed = any(WORDS in one.slots or one.intent in _NEVER_OF_IT for one in alone.readings)
     may_be = (speaks_of_it and not is_of_another) or (meant and _is_no_other_matter(alone, said))
-    return (
-        Reading(Intent.NOTIFY, {**slots, MATTERS: [one.matter for one in his]})
-        if may_be and not is_a_deed
-        else None
-    )
+    of_all = {**slots, MATTERS: [one.matter for one in his], ONCE_MORE: put_off.is_as_he_was_told(said)}
+    return Reading(Intent.NOTIFY, of_all) if may_be and not is_a_deed else None
 
 
 def _too_late(message: Message, said: Said, work: Work) -> Reading | None:

@@ -18,6 +18,8 @@ NOW = ""
 UNSAID = "08:30"
 NOT_OUT = "not_out"
 """The matter of a notice that waits for its hour."""
+CALLS_OFF = "取消这条通知"
+"""What he is told to say."""
 
 MAY_BE_PUT_OFF = phrase("^.{2,16}?(?:通知|提醒|催|告诉|转告|说)|发(?:出去?|送)?[吧啊。]*$")
 _WHEN = f"(?P<when>(?:{DAY}|{PART}|{TIME}|一早|一?上班后?|{LENGTH}[之以]?后){{1,3}})(?:的时候|左右)?"
@@ -114,6 +116,10 @@ def may_be_of_one(text: str) -> bool:
 
 def calls_it_off(said: Said) -> bool:
     return any(one.fullmatch(said.text) for one in _CALLED_OFF)
+
+
+def is_as_he_was_told(said: Said) -> bool:
+    return CALLS_OFF in said.words
 
 
 _BY_ITS_DAY = phrase(f"({DAY})(?:{PART}|发|[的那个条])+(?:通知|不用?发)")
