@@ -24,6 +24,8 @@ from bot.conversation.who_owes import OF_MEMBERS, WHO_OWES, owed_and_by_whom, po
 from bot.domain import permissions
 from bot.domain.activity import EVENT_NAMES, Event
 from bot.domain.refusal import NotAllowed
+from bot.language.context.readdressing import ON_LEAVE
+from bot.language.exactly.addressees import BUT
 from bot.language.exactly.addressing import PASSED_ON, TO
 from bot.language.intents import Intent
 from bot.language.marking.branches import ALL
@@ -74,7 +76,8 @@ def _notify(message: Message, work: Work) -> Reply | Proposal | Question:
         return _of_a_meeting(message, work)
     if what not in WHO_OWES:
         return Reply(_only_these())
-    if not found and what in ("item", "pledge") and "names" in message.slots and not message.sender.roles:
+    is_a_word = what in ("item", "pledge") or (what == "make_up" and message.says(Cue.NOT_TO_FORGET))
+    if not found and is_a_word and "names" in message.slots and not message.sender.roles:
         return _a_word_instead(message, work)
     if not found:
         return Reply(_nobody(message, what, work))
@@ -177,16 +180,20 @@ def _of_a_meeting(message: Message, work: Work) -> Reply | Proposal | Question:
     group = message.slots.get("group") or (by.group if message.says(Cue.OUR_GROUP) else None)
     group = group or (message.circle.group if message.says(Cue.TELLS_A_GROUP) else None)
     reached = replace(meeting, group=meeting.group or group)
+    but = message.slots.get(BUT, ())
+    spared = {one.account for one in message.roster.members(by.branch, message.today) if one.name in but}
+    spared |= announcements.on_leave(work, meeting, "pending") if ON_LEAVE in but else set()
     if message.confirmed:
         text = announcements.with_note(announcements.invitation(meeting), message.slots.get("note", ""))
-        many = announcements.announce(work, message.house, by, reached, text, at)
+        many = announcements.announce(work, message.house, by, reached, text, at, spared)
         return Reply(announced(message, name, many), done="已通知")
     slots = {**message.slots, "event": meeting.event.value, "date": meeting.held_on.isoformat()}
     before = announcements.told(work, meeting)
     note = f"已经通知过{before}人，确认后再发一次。" if before else ""
     facts = (
         *([("范围", wording.group_name(group))] if group and reached != meeting else []),
-        ("通知", announcements.how_many(work, by, reached, message.today)),
+        ("通知", announcements.how_many(work, by, reached, message.today, spared)),
+        *([("不发", wording.listed(but))] if but else []),
         *([("附言", slots["note"])] if "note" in slots else []),
     )
     return Proposal(f"通知{name}", facts, slots, note, correctable=False)

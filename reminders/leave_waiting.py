@@ -2,7 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Iterable
-from datetime import date, time, timedelta
+from datetime import date, timedelta
 
 from bot import wording
 from bot.affairs.house import House
@@ -12,7 +12,6 @@ from bot.domain.people import Person
 from bot.store.work import Work
 from reminders.kind import Notice, Reminder, at
 
-DAY_ENDS = time(18, 0)
 FREE_DAYS = timedelta(days=10)
 """Leave that begins on a free day is decided on the working day before it; no holiday is longer."""
 
@@ -33,7 +32,7 @@ def due(work: Work, day: date, house: House) -> Iterable[Notice]:
     for account, requests in waiting.items():
         yield Notice(
             f"leave_waiting:{day}", account, _text(requests), at(day), "请假当天仍未批复",
-            deadline=True, until=at(day, DAY_ENDS),
+            deadline=True, until=at(day, house.window.closes),
         )  # fmt: skip
 
 

@@ -1,5 +1,6 @@
 """通知大家一声: those who are expected at a coming meeting hear that it is planned, moved or called off [reminders 2]."""
 
+from collections.abc import Collection
 from datetime import date, datetime, time, timedelta
 
 from bot import wording
@@ -30,13 +31,18 @@ def begins(session: Activity) -> time:
     return STUDY_BEGINS if session.event is Event.FRIDAY_STUDY else DAY_ENDS
 
 
-def expected(work: Work, meeting: Activity) -> list[Person]:
-    """Who is to come: not who is on leave from it already."""
-    excused = {
+def on_leave(work: Work, meeting: Activity, *states: str) -> set[str]:
+    """The accounts of those whose leave from it is in one of these states."""
+    return {
         leave.account
         for leave in work.studies.leaves_of_branch(meeting.branch, meeting.held_on, meeting.held_on)
-        if leave.state == "approved" and leave.event in (None, meeting.event)
+        if leave.state in states and leave.event in (None, meeting.event)
     }
+
+
+def expected(work: Work, meeting: Activity) -> list[Person]:
+    """Who is to come: not who is on leave from it already."""
+    excused = on_leave(work, meeting, "approved")
     committee = meeting.event is Event.COMMITTEE_MEETING
     everybody = work.people.roster().due(
         meeting.branch, meeting.held_on, group=meeting.group, committee=committee
@@ -44,15 +50,17 @@ def expected(work: Work, meeting: Activity) -> list[Person]:
     return [person for person in everybody if person.account not in excused]
 
 
-def to_be_told(work: Work, by: Person, meeting: Activity, today: date) -> list[Person]:
-    """Those expected, but not who announces it nor who wants to be left alone."""
-    muted = work.reminded.muted(today)
-    return [one for one in expected(work, meeting) if one != by and one.account not in muted]
+def to_be_told(
+    work: Work, by: Person, meeting: Activity, today: date, spared: Collection[str] = ()
+) -> list[Person]:
+    """Those expected, but not who announces it, who wants to be left alone, or whose account is `spared`."""
+    not_told = {by.account, *work.reminded.muted(today), *spared}
+    return [one for one in expected(work, meeting) if one.account not in not_told]
 
 
-def how_many(work: Work, by: Person, meeting: Activity, today: date) -> str:
+def how_many(work: Work, by: Person, meeting: Activity, today: date, spared: Collection[str] = ()) -> str:
     """For a card: with why it is fewer than the branch has."""
-    many, roster = len(to_be_told(work, by, meeting, today)), work.people.roster()
+    many, roster = len(to_be_told(work, by, meeting, today, spared)), work.people.roster()
     members = [one for one in roster.members(meeting.branch, today) if meeting.group in (None, one.group)]
     exempt = sum(one.is_exempt(meeting.held_on) for one in members if one != by) * (
         meeting.event is not Event.COMMITTEE_MEETING
@@ -60,16 +68,24 @@ def how_many(work: Work, by: Person, meeting: Activity, today: date) -> str:
     return f"{many}人（不含您和免于参加的{exempt}人）" if exempt else f"{many}人"
 
 
-def announce(work: Work, house: House, by: Person, meeting: Activity, text: str, at: datetime) -> int:
+def announce(
+    work: Work,
+    house: House,
+    by: Person,
+    meeting: Activity,
+    text: str,
+    at: datetime,
+    spared: Collection[str] = (),
+) -> int:
     """Tell everybody at the next hour at which anything is said unasked. Returns how many are told."""
-    people = to_be_told(work, by, meeting, at.date())
+    people = to_be_told(work, by, meeting, at.date(), spared)
     for person in people:
         work.promises.add(
             f"meeting:{meeting.branch}:{meeting.event}:{meeting.held_on}:{at:%Y-%m-%dT%H:%M:%S}:{person.account}",
             work.people.reach(person),
             Reply(text),
             not_before=opening(house, at),
-            expires=datetime.combine(meeting.held_on, DAY_ENDS, at.tzinfo),
+            expires=datetime.combine(meeting.held_on, house.window.closes, at.tzinfo),
             in_hours=True,
         )
     return len(people)

@@ -2,7 +2,7 @@
 
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass
-from datetime import date, datetime, time, timedelta
+from datetime import date, datetime, timedelta
 
 from bot import wording
 from bot.affairs import duties, lacking, problems, registers, study
@@ -22,8 +22,6 @@ from bot.domain.people import Office, Person, Role, Roster
 from bot.domain.refusal import NotAllowed, NothingToCheckIn
 from bot.domain.turnout import turnout
 from bot.store.work import Work
-
-DAY_ENDS = time(18, 0)
 
 
 @dataclass(frozen=True, slots=True)
@@ -302,7 +300,7 @@ def send(work: Work, house: House, nudges: Iterable[Nudge], what: str, at: datet
             work.people.reach(one.person),
             Reply(one.text),
             not_before=moment,
-            expires=datetime.combine(moment.date(), DAY_ENDS, at.tzinfo),
+            expires=datetime.combine(moment.date(), house.window.closes, at.tzinfo),
             in_hours=True,
         )
         for one in nudges

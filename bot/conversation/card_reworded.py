@@ -32,6 +32,7 @@ from bot.language.context.readdressing import (
     another_note,
     only_picks_who_is_invited,
     readdressed,
+    spared_its_notice,
 )
 from bot.language.context.replies import counted_despite_leave
 from bot.language.intents import (
@@ -126,7 +127,7 @@ def for_other_people(message: Message, card: Pending) -> Settled | None:
         return None
     said = message.reader.marked(message.text, message.sender, message.at)
     shown = waiting.waits(card).readings
-    notice = readdressed(said, shown[0]) if len(shown) == 1 else None
+    notice = (readdressed(said, shown[0]) or spared_its_notice(said, shown[0])) if len(shown) == 1 else None
     now = (notice,) if notice is not None else reminder_changed.changed(message, said, shown)
     if not now and len(shown) == 1 and shown[0].slots.get("notify") and (note := another_note(said.words)):
         now = (Reading(shown[0].intent, {**shown[0].slots, "note": note}),)

@@ -1,13 +1,15 @@
 """A notice goes out when it is wanted; until then it can be moved or called off [decision 140]."""
 
-from datetime import datetime, timedelta
+from datetime import datetime, time, timedelta
 
 from bot import wording
 from bot.affairs import notices_in_words
 from bot.affairs.notices import opening
 from bot.affairs.notices_in_words import NotOut
 from bot.conversation import waiting
+from bot.conversation.by_themselves import noted
 from bot.conversation.just_confirmed import IS_OUT
+from bot.conversation.just_planned import last_plan
 from bot.conversation.last_exchange import FRESH, LAST_FEW
 from bot.conversation.read_anew import is_his_own
 from bot.conversation.router import Message
@@ -100,7 +102,7 @@ def not_out_yet(message: Message, alone: Understanding, card: Pending | None, wo
     moment = another_moment(said, f"{meant[-1].goes:%Y-%m-%d %H:%M}", meant[-1].words) if meant else None
     if moment is not None:
         return sent_at(Reading(Intent.NOTIFY, {**slots, MOVES: True}), moment)
-    is_of_another = replies.has_sent(shown) and put_off.calls_it_off(said)
+    is_of_another = replies.has_sent(shown) and not replies.has_put_off(shown) and put_off.calls_it_off(said)
     is_a_deed = any(WORDS in one.slots or one.intent in _NEVER_OF_IT for one in alone.readings)
     may_be = (speaks_of_it and not is_of_another) or (meant and _is_no_other_matter(alone, said))
     of_all = {**slots, MATTERS: [one.matter for one in his], ONCE_MORE: put_off.is_as_he_was_told(said)}
@@ -110,6 +112,11 @@ def not_out_yet(message: Message, alone: Understanding, card: Pending | None, wo
 def _too_late(message: Message, said: Said, work: Work) -> Reading | None:
     if not (put_off.names_one(said) and put_off.calls_it_off(said)):
         return None
+    if replies.has_planned(_shown(message, work)) and (plan := last_plan(message, work)):
+        its = f"{wording.day(plan.held_on)}的{wording.event_name(plan.event, plan.group)}"
+        return noted(
+            f"没有改动：会议通知不能单独撤回。会不开了请说“{its}取消”，改时间请说“{its}改到……”，接到过通知的同志会得到更正。"
+        ).readings[0]
     sent = notices_in_words.sent_last(work, message.sender, message.at - notices_in_words.LATELY)
     was_put_off = sent is not None and replies.has_put_off(receipt_of_the_last_sent(message, work))
     has_gone = was_put_off or replies.has_sent(_shown(message, work))
@@ -122,9 +129,10 @@ def _shown(message: Message, work: Work) -> str:
 
 
 def _those_meant(message: Message, said: Said, his: list[NotOut], work: Work) -> list[NotOut]:
-    """Those of the day that he names; else those that he has just been told of; else his last notice, if it waits."""
+    """Those of the day that he names, or put off from it; else those that he has just been told of; else his last notice, if it waits."""
     if (day := put_off.its_day(said)) is not None:
-        return [one for one in his if one.goes.date() == day]
+        days = (day, opening(message.house, datetime.combine(day, time.min, message.at.tzinfo)).date())
+        return [one for one in his if one.goes.date() in days]
     shown = _shown(message, work)
     quoted = [one for one in his if replies.quotes(shown, one.words) and wording.moment(one.goes) in shown]
     if quoted or replies.has_put_off(shown):

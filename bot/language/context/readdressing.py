@@ -120,6 +120,26 @@ def narrowed_to(said: Said) -> tuple[list[Values], list[Values]] | None:
     return None
 
 
+ON_LEAVE = "请假的"
+_NOT_THOSE_ON_LEAVE = phrase(
+    f"(?:除了|去掉)请了?假的(?:同志|人)?。?|请了?假的(?:同志|人)?就?(?:{_OFF}|去掉|除外)[了吧啊。]*"
+)
+_TO_ALL_AFTER_ALL = phrase("(?:算了，?|那|还是|就)*(?:[都全]部?|全都)(?:发|通知)[吧啊。]*")
+
+
+def spared_its_notice(said: Said, card: Reading) -> Reading | None:
+    """高翔不用发; 请假的就别通知了: of the notice of a meeting that is planned."""
+    if card.intent is not Intent.NOTIFY or card.slots.get("what") != "event" or WORDS in card.slots:
+        return None
+    if BUT in card.slots and _TO_ALL_AFTER_ALL.fullmatch(said.words):
+        return Reading(card.intent, {name: one for name, one in card.slots.items() if name != BUT})
+    _, off = narrowed_to(said) or ([], [])
+    spared = [ON_LEAVE] if _NOT_THOSE_ON_LEAVE.fullmatch(said.words) else named_in(off)
+    if not spared or "names" in card.slots:
+        return None
+    return Reading(card.intent, {**card.slots, BUT: [*card.slots.get(BUT, ()), *spared]})
+
+
 def _reworded(text: str, words: str) -> str | None:
     if found := _IN_ITS_PLACE.fullmatch(text):
         return found[1]
