@@ -13,6 +13,7 @@ from bot.conversation.own_record import done_since, made_with
 from bot.conversation.router import Message
 from bot.domain.activity import Event, Presence, Talk
 from bot.domain.refusal import RecordedSince
+from bot.language.cards import bare_number
 from bot.language.cards.card_changes import with_changes
 from bot.language.context.beside_the_subject import names_himself
 from bot.language.context.just_after import begins_with_a_colleague, tells_of_that_study, tells_when_he_did_it
@@ -86,6 +87,8 @@ def of_the_last_deed(
     settled = reader.settle(message.text, message.sender, message.at, _as_if_asked(before, said))
     if settled.how is Settles.ASIDE and before.intent is Intent.LEAVE and said.says(Cue.ANOTHER_REASON):
         settled = with_changes(Settles.AMEND, said, Waiting((before,)))
+    if longer := bare_number.in_its_place(said, before.slots, "") if before.intent in STUDIES else {}:
+        return Understanding((shown_in_its_place(Reading(before.intent, {**before.slots, **longer}), own),))
     (now, *_) = settled.readings or (before,)
     if now.intent is not before.intent or now == before or settled.asked is not None:
         return None

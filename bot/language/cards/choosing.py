@@ -95,7 +95,9 @@ def chosen(words: str, waiting: Waiting) -> int | None:
             "另" in bare or (denied[0] == bare and "哪一位" in waiting.question)
         )
         return 1 - wrong if right is None and wrong is not None and is_the_other else right
-    fitting = [at for at, label in enumerate(labels) if label in bare or (len(bare) > 1 and bare in label)]
+    fitting = [
+        at for at, label in enumerate(labels) if _stands_in(label, bare) or (len(bare) > 1 and bare in label)
+    ]
     if len(fitting) == 1:
         return fitting[0]
     if fitting and (
@@ -150,12 +152,22 @@ _DAY_OF_MONTH, _DAY_OF_A_LABEL = phrase("([0-9]{1,2})[日号]"), phrase("月([0-
 _ANOTHER_DAY = phrase("(?:上上?|下下?|这|本)个?(?:周|星期|礼拜)[一二三四五六日天]?|[今明昨前后]天")
 
 
+_A_TERM = phrase("(?:[0-9]{1,2}月|[到至])[0-9]{1,2}[号日]|[0-9]{1,2}[号日][之以]?前")
+
+
+def _stands_in(piece: str, words: str) -> bool:
+    """1号 does not stand in 31号."""
+    return re.search("(?<![0-9])" * piece[:1].isdigit() + re.escape(piece), words) is not None
+
+
 def _by_its_own_words(words: str, labels: Sequence[str]) -> int | None:
     """谈话那个: the one label that shares two characters, or a name's one, with what was said.
 
     上周五 is a day, and none of 周五学习.
     """
     words = _ANOTHER_DAY.sub("", words)
+    if any(map(_A_PROBLEM.match, labels)):
+        words = _A_TERM.sub("", words)
     days = set(_DAY_OF_MONTH.findall(words))
     labels = [
         "" if days and (its := _DAY_OF_A_LABEL.findall(label)) and days.isdisjoint(its) else label
@@ -167,7 +179,7 @@ def _by_its_own_words(words: str, labels: Sequence[str]) -> int | None:
                 size
                 for size in (3, 2)
                 for at in range(len(label) - size + 1)
-                if label[at : at + size] in words
+                if _stands_in(label[at : at + size], words)
             ),
             default=0,
         )

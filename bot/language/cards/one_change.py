@@ -7,6 +7,7 @@ import re
 from collections.abc import Callable
 from datetime import date, timedelta
 
+from bot.language.cards import bare_number
 from bot.language.cards.new_values import new_time
 from bot.language.intents import PEOPLE, Intent, Reading, Values
 from bot.language.marking.branches import ALL
@@ -35,6 +36,7 @@ def with_one_change(said: Said, card: Reading, marked: Marked) -> Values | None:
     ways = (
         _shifted,
         _another_day_of_the_month,
+        _by_a_number,
         _reminder,
         _fault,
         _its_term,
@@ -74,6 +76,26 @@ def _shifted(said: Said, card: Reading) -> Values:
         return {slot: day.isoformat()} if (day <= said.today) == (card.intent is Intent.LOG_MEETING) else {}
     longer = card.slots.get("days", 0) + days if slot in ("due_on", "until") else 0
     return {"days": longer} if days and "days" in card.slots and longer > 0 else {}
+
+
+_WITHOUT_COUNTS = frozenset(
+    {
+        Intent.PLAN_MEETING,
+        Intent.MOVE_MEETING,
+        Intent.NOTIFY,
+        Intent.EXTEND_ITEM,
+        Intent.LOG_ACTIVITY,
+        Intent.LOG_STUDY,
+        Intent.MAKE_UP,
+    }
+)
+"""Of a report a number counts heads, of a fault it may name a branch."""
+
+
+def _by_a_number(said: Said, card: Reading) -> Values:
+    if card.intent not in _WITHOUT_COUNTS or "count" in card.slots or WORDS in card.slots:
+        return {}
+    return bare_number.in_its_place(said, card.slots, _ITS_DAY.get(card.intent, ""))
 
 
 _NOT_THAT_DAY = phrase(f"不是(?P<old>[0-9]{{1,2}})[， ]*是(?P<new>[0-9]{{1,2}}){_END}")

@@ -6,6 +6,7 @@ card (确认, 没错, 登上吧) confirms with any words, unless a second though
 
 import re
 
+from bot.language.cards.bare_number import is_not_on_it
 from bot.language.cards.new_values import new_time
 from bot.language.cards.reservations import has_a_reservation
 from bot.language.intents import Intent, Waiting
@@ -82,7 +83,7 @@ def is_a_plain_yes(said: Said, waiting: Waiting) -> bool:
     clauses, deed = _CLAUSE.findall(said.text), waiting.readings[0].intent
     if _is_against_it(said, deed) or (deed in _GRANTS and not _is_on_the_card(said, waiting)):
         return False
-    if has_a_reservation(said, waiting):
+    if has_a_reservation(said, waiting) or is_not_on_it(said, waiting):
         return False
     on_it = str([one.slots for one in waiting.readings])
     if "党支部" in on_it and any(one not in (ALL, OWN) and one not in on_it for one in said.values(BRANCH)):

@@ -6,7 +6,7 @@ from bot.language.cards.plain_yes import only_acknowledges
 from bot.language.choice.kinds import is_talk, kind
 from bot.language.intents import NONE_OF_THESE, WRITES, Intent, Settled, Settles, Understanding, Waiting
 from bot.language.slots.nudging import WORDS
-from bot.language.text.courtesy import apologises, trails_off, without_courtesy, without_fillers
+from bot.language.text.courtesy import apologises, hums, trails_off, without_courtesy, without_fillers
 
 _POLITE = frozenset({Intent.OTHER, Intent.CANCEL})
 """不用了谢谢 takes nothing back."""
@@ -76,6 +76,8 @@ def however_it_is_said(text: str, waiting: Waiting, settle: Callable[[str], Sett
     plain = without_courtesy(text)
     plain = text if waiting.fills or only_acknowledges(plain) else plain
     settled = settle(plain)
+    if settled.how is Settles.CONFIRM and hums(text):
+        return Settled(Settles.ASIDE, waiting.readings)
     if settled.how is Settles.ASIDE and plain != text and (typed := settle(text)).how is not Settles.CONFIRM:
         settled = typed
     if settled.how is not Settles.ASIDE or (bare := without_fillers(plain)) == plain:

@@ -15,7 +15,9 @@ _MORE_OR_LESS = (
 )
 _BY_NUMBER = phrase(f"{_MORE_OR_LESS}(?P<by>{NUMBER}|半(?=分))")
 _BY_LENGTH = phrase(f"{_MORE_OR_LESS}(?P<by>{LENGTH})")
-_OFF_BY = phrase(f"(?:(?P<less>(?<!差不)多[报写记算说填登]?)|[少漏][报写记算说填登]?)了(?P<by>{LENGTH})")
+_OFF_BY = phrase(
+    f"(?:(?P<less>(?<!差不)多[报写记算说填登]?)了|[少漏][报写记算说填登]?了|还[差少]了?|差了)(?P<by>{LENGTH})"
+)
 """多报了20分钟 tells of the slip, and so of the other way."""
 _TWICE = phrase(f"翻(?:{NUMBER}|个)?[倍番]|加倍")
 _SAID_FOR_ITSELF = phrase(

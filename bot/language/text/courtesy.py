@@ -69,6 +69,11 @@ def trails_off(text: str) -> bool:
     return _DOTS.search(text.strip()) is not None and text.rstrip(_STOPS + ".，,") not in ("确认", "确认了")
 
 
+def hums(text: str) -> bool:
+    """嗯 is a yes; who says 嗯…… is still thinking."""
+    return trails_off(text) and _DOTS.sub("", text.strip()) in ("嗯", "恩")
+
+
 def apologises(text: str) -> bool:
     return _SORRY.match(text) is not None
 
