@@ -36,6 +36,7 @@ from bot.language.context.readdressing import may_readdress
 from bot.language.context.recalling import may_call_back
 from bot.language.context.repeating import likewise
 from bot.language.context.scored_again import may_go_on_scoring
+from bot.language.context.short_questions import whole
 from bot.language.context.short_way import speaks_for_itself
 from bot.language.context.tacked_on import may_have_an_errand
 from bot.language.context.verdicts import verdict
@@ -65,6 +66,7 @@ class Sense:
     `goes_on`: perhaps with what was asked before. `only_asks`: as it is read, nothing of it writes.
     `plain`: a check-in in a private chat, which takes the short way unless something waits.
     `halves`: it tells of a deed, and asks something. `meant`: he says what he had meant.
+    `is_short`: a question of a few words, whose matter may be left out.
     """
 
     understanding: Understanding
@@ -73,11 +75,12 @@ class Sense:
     plain: bool = False
     halves: Halves | None = None
     meant: SetStraight | None = None
+    is_short: bool = False
 
     @property
     def only_reads(self) -> bool:
         """It may be answered from a reader connection."""
-        return self.only_asks and self.halves is None and self.meant is None
+        return self.only_asks and self.halves is None and self.meant is None and not self.is_short
 
 
 class Heard(NamedTuple):
@@ -149,13 +152,14 @@ class Listener:
         is_his_own = incoming.tap is None and not incoming.address.chat and not is_secret
         told = meant(clean(text)) if is_his_own else None
         goes_on = incoming.tap is None and last_question.may_go_on(text, speaker, incoming.at, reader)
+        is_short = is_his_own and whole.may_need_its_matter(clean(text))
         if goes_on:
-            return Sense(understanding, goes_on=True, meant=told)
+            return Sense(understanding, goes_on=True, meant=told, is_short=is_short)
         both = _deed_and_question(incoming, speaker, text, reader) if is_his_own and told is None else None
         only_asks = self._only_reads(incoming, speaker, understanding) and not _may_be_more(
             reader.whole(text, speaker, incoming.at), understanding
         )
-        return Sense(understanding, only_asks=only_asks, halves=both, meant=told)
+        return Sense(understanding, only_asks=only_asks, halves=both, meant=told, is_short=is_short)
 
     def _only_reads(self, incoming: Incoming, speaker: Person, understanding: Understanding) -> bool:
         """In a group even a question may write: what others must not read is promised to the asker."""

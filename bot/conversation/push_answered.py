@@ -20,6 +20,7 @@ from bot.domain.activity import EVENT_NAMES, Event
 from bot.language.context import pushes, replies
 from bot.language.context.pushes import Demand, Stance
 from bot.language.context.referring import is_only_a_day, names_no_time
+from bot.language.context.short_questions.whole import is_far_from_leave
 from bot.language.exactly.addressing import PASSED_ON, TO
 from bot.language.intents import WRITES, Intent, Reading, Understanding
 from bot.language.marking.cues import Cue
@@ -106,6 +107,8 @@ def of_the_push(message: Message, read: Understanding, work: Work) -> Understand
 def _has_its_own_subject(it: Answering, read: Reading) -> bool:
     """怎么撤回, 叫个活人来, 志愿服务证在哪儿领: a request that waits does not make everything an answer to it."""
     if read.intent is Intent.LEAVE and it.said.says(Cue.ASKS_FOR_HIS_LEAVE) and not it.said.known():
+        return True
+    if pushes.is_away_himself(it.said) or is_far_from_leave(it.said):
         return True
     if read.slots.get("kind") == "human" and "branch" in read.slots:
         return True  # 七支部书记是谁

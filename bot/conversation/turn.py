@@ -28,6 +28,7 @@ from bot.conversation import (
     pages,
     said_anew,
     set_aside,
+    short_question,
     task_given,
     waiting,
     what_follows,
@@ -160,6 +161,8 @@ class Dialogue:
             reply = Misunderstood(message, sense.meant, waits, goes_on, work).answered(usual)
         elif sense.halves is not None and waits is None:
             reply = asked_along.AskedAlong(message, alone, sense.halves, goes_on, work).answered(usual)
+        elif sense.is_short and (waits is None or not_of_it.is_a_guess(waits)):
+            reply = short_question.answered(message, usual, goes_on, work)
         else:
             reply = asked_along.after_the_yes(message, waits, usual, goes_on, work)
         pieces.remember(reply, wrote=work.audit.noted > noted)

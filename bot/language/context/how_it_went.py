@@ -1,6 +1,6 @@
 """How a message has fared, as its answer tells [decision 115]."""
 
-from bot.language.context.replies import has_sent, is_at_a_loss
+from bot.language.context.replies import has_sent, is_at_a_loss, without_examples
 from bot.language.phrase import phrase
 
 _LITTLE_OF_IT = phrase(
@@ -11,6 +11,28 @@ _LITTLE_OF_IT = phrase(
 def has_made_little_of_it(shown: str) -> bool:
     """It guesses, only takes note, says that nothing has changed, or asks what a clear message would have told."""
     return is_at_a_loss(shown) or _LITTLE_OF_IT.match(shown) is not None
+
+
+_NO_ANSWER = phrase(
+    "不知道是不是|这句我没有把握|这件事我这里|您问的是哪件事|刚才只是回答|好的，没有登记|知道了，|[^，]{2,6}，直接说就行，不用记|这样算不算"
+)
+
+
+def has_no_answer(shown: str) -> bool:
+    """To a question: it guesses, or says something that would do for any."""
+    return is_at_a_loss(shown) or _NO_ANSWER.match(shown) is not None
+
+
+_UNDERSTOOD_NOTHING = phrase("这个我不知道|(?:这句我?)?没有(?:听懂|把握)|没听明白|您是想|您问的是哪件事")
+
+
+def has_understood_nothing(shown: str) -> bool:
+    return _UNDERSTOOD_NOTHING.match(shown) is not None
+
+
+def its_head(shown: str) -> str:
+    """What an answer is of stands in its first two lines."""
+    return "\n".join(without_examples(shown).splitlines()[:2])
 
 
 def takes_the_place_of_another(shown: str) -> bool:

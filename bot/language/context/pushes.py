@@ -128,6 +128,13 @@ _OF_A_REQUEST = phrase(
 )
 
 
+_IS_AWAY_HIMSELF = phrase("^(?!.*(?:[他她批准]|同意|知道))[^。]*我[^。]*(?:[来去]|参加)不了")
+
+
+def is_away_himself(said: Said) -> bool:
+    return said.has(_IS_AWAY_HIMSELF) and not said.known()
+
+
 def may_be_of_a_request(said: Said) -> bool:
     return _OF_A_REQUEST.search(said.words) is not None or said.first(NAME) is not None
 
