@@ -8,7 +8,7 @@ from bot.conversation import card_of_a_step, its_stages, several_meetings, what_
 from bot.conversation.card_of_a_step import number_on
 from bot.conversation.completing import INSTEAD
 from bot.conversation.deciding import before_him, named_by
-from bot.conversation.just_planned import in_place_of_a_record
+from bot.conversation.just_planned import in_place_of_a_record, moved_after_all
 from bot.conversation.not_on_the_card import is_of_something_else
 from bot.conversation.outcomes import onto_card
 from bot.conversation.router import Message
@@ -88,6 +88,7 @@ def as_known(
         or _with_other_words(message, said, waits)
         or with_its_words(message, said, waits)
         or in_place_of_a_record(message, said, waits, work)
+        or moved_after_all(message, said, waits)
         or _inspected_otherwise(message, said, waits)
         or _spared(message, said, waits)
         or _only_the_overdue(said, waits)

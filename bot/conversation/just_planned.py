@@ -11,7 +11,7 @@ from bot.conversation.own_record import last_meeting
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import shown_last
 from bot.domain import permissions
-from bot.domain.activity import Activity, Event, State
+from bot.domain.activity import EVENT_NAMES, Activity, Event, State
 from bot.language.cards.card_matters import gives_topic, moves, who_is_to_lecture
 from bot.language.cards.new_values import new_time
 from bot.language.context.which_plan import is_of_one_held
@@ -183,6 +183,23 @@ def in_place_of_a_record(message: Message, said: Said, waits: Waiting, work: Wor
     ]
     found = changed(planned, new) if len(planned) == 1 else None
     return found.readings if found is not None else ()
+
+
+def moved_after_all(message: Message, said: Said, waits: Waiting) -> tuple[Reading, ...]:
+    """挪到周四吧, said to the card that calls it off."""
+    card, *others = waits.readings
+    if others or card.intent is not Intent.CANCEL_MEETING or not {"event", "date"} <= card.slots.keys():
+        return ()
+    if not said.says(Cue.NOTHING_BUT_A_MOVE):
+        return ()
+    its_day, name = date.fromisoformat(card.slots["date"]), EVENT_NAMES[Event(card.slots["event"])]
+    read = message.reader.closely(f"{wording.day(its_day)}的{name}{said.words}", message.sender, message.at)
+    which = {slot: card.slots[slot] for slot in _WHICH if slot in card.slots}
+    return tuple(
+        Reading(one.intent, {**one.slots, **which})
+        for one in read.readings
+        if one.intent is Intent.MOVE_MEETING and "to" in one.slots
+    )
 
 
 def changed(planned: Sequence[Activity], new: Slots) -> Understanding | None:

@@ -78,6 +78,7 @@ from bot.conversation.studied_otherwise import studied_otherwise
 from bot.conversation.study_to_come import with_something_else
 from bot.conversation.those_absent import not_absent_after_all
 from bot.conversation.those_shown import of_those_shown
+from bot.conversation.to_that_meeting import once_it_is_settled, settles_it
 from bot.conversation.todays_meeting import (
     as_he_was_asked_to,
     as_they_signed_in,
@@ -103,6 +104,8 @@ TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     for_a_third,
     to_decide_it,
     _however_read(with_something_else),
+    _however_read(settles_it),
+    _however_read(once_it_is_settled),
     his_plans.as_planned,
     talk_again.day_behind_it,
     his_notice.after_his_notice,

@@ -1,0 +1,74 @@
+"""Who has just heard that a meeting is lacking, or what is on, and settles its day or its topic, means that one [decision 144]."""
+
+from bot import wording
+from bot.affairs.announcements import ANNOUNCED
+from bot.affairs.plans import COMING, agenda
+from bot.conversation import last_question
+from bot.conversation.by_themselves import noted
+from bot.conversation.just_planned import changed
+from bot.conversation.router import Message
+from bot.conversation.spoken_of import shown_before_the_notice
+from bot.domain import permissions
+from bot.domain.activity import EVENT_NAMES, Activity, Event, State
+from bot.language.context import replies
+from bot.language.context.after_an_answer import wants_to_hear_of_it
+from bot.language.context.to_that_meeting import its_topic, to_be_held
+from bot.language.intents import Intent, Understanding
+from bot.language.marking.days import Tense
+from bot.language.marking.marks import DAY
+from bot.language.marking.said import Said, reading
+from bot.store.work import Work
+
+
+def settles_it(message: Message, said: Said, work: Work) -> Understanding | None:
+    """Only right behind the answer. What comes of it is a card."""
+    asked = last_question.asked_last(message, work) if message.sender.offices else None
+    shown = shown_before_the_notice(message, work) if asked is not None else ""
+    if asked is None or not shown or shown != last_question.its_answer(message, work):
+        return None
+    if replies.says_it_is_lacking(shown) and "event" in asked.slots:
+        return _planned(
+            message, said, wording.event_name(Event(asked.slots["event"]), asked.slots.get("group"))
+        )
+    coming = _to_come(message, shown, work) if asked.intent is Intent.QUERY_CALENDAR else None
+    if coming is None or not (
+        topic := its_topic(said, coming.topic, is_a_study=coming.event is Event.FRIDAY_STUDY)
+    ):
+        return None
+    if coming.id and (coming.starts_at or coming.event is not Event.FRIDAY_STUDY):
+        return changed([coming], {"topic": topic})
+    return Understanding(
+        (reading(Intent.PLAN_MEETING, event=coming.event.value, date=coming.held_on, topic=topic),)
+    )
+
+
+def once_it_is_settled(message: Message, said: Said, work: Work) -> Understanding | None:
+    """定了告诉我: nothing is promised but the notice that everybody gets."""
+    asked = last_question.asked_last(message, work) if wants_to_hear_of_it(said) else None
+    if asked is None or asked.intent is not Intent.QUERY_CALENDAR:
+        return None
+    return noted(
+        f"定下来时我不会单独告诉您。会前一个工作日{ANNOUNCED:%H:%M}我给应到的同志发通知，支部那时登记了的时间、地点都在里面；也可以随时再问我。"
+    )
+
+
+def _planned(message: Message, said: Said, meeting: str) -> Understanding | None:
+    words = to_be_held(said, meeting)
+    read = message.reader.closely(words, message.sender, message.at) if words else None
+    return read if read and [one.intent for one in read.readings] == [Intent.PLAN_MEETING] else None
+
+
+def _to_come(message: Message, shown: str, work: Work) -> Activity | None:
+    """The one meeting of the one day that the answer names."""
+    answer = message.reader.marked(shown, message.sender, message.at)
+    days = {one.on(message.today, Tense.FUTURE, answer.calendar) for one in answer.values(DAY)}
+    (day,) = days if len(days) == 1 else (None,)
+    if day is None or not message.today <= day <= message.today + COMING:
+        return None
+    his = [
+        one
+        for one in agenda(work, message.house, message.sender.branch, day, day)
+        if (one.state is State.PLANNED or not one.id) and EVENT_NAMES[one.event] in shown
+        if permissions.may_log(message.sender, one, message.today)
+    ]
+    return his[0] if len(his) == 1 else None

@@ -1,0 +1,54 @@
+"""那就25号下午三点吧; 学监察法; 加个议题：…: what an officer settles of the meeting that he has just asked about [decision 144]."""
+
+from bot.language.marking.days import Tense
+from bot.language.marking.marks import DAY, LENGTH, NAME, PART, PERIOD, TIME
+from bot.language.marking.said import Said
+from bot.language.phrase import phrase
+
+_WELL = "(?:[那就好行，。 ]|我们|咱们?)*"
+_WHEN = f"(?:{DAY}|{PERIOD})(?:{DAY}|{PART}|{TIME})*"
+_ITS_TIME = phrase(
+    f"{_WELL}(?:(?:安排|[定放排])[在到]?|我|{NAME})?(?P<when>{_WHEN})(?:[开上搞]|举行|(?:我|{NAME})?来?讲)?吧?"
+    f"(?:[， ](?P<rest>(?:在?[^，。]{{1,8}}[室厅]|(?:我|{NAME})来?主?讲)吧?))?。?"
+)
+_I_LECTURE = phrase("我[^，。]*讲")
+_A_TOPIC = f"(?P<topic>(?:(?!{DAY}|{TIME}|{LENGTH}|[请没不]).){{2,30}}?)吧?。?"
+_ITS_TOPIC = phrase(
+    f"{_WELL}(?:主题|内容|议题|题目)就?(?:[是：]|定(?![了好下])[为成]?|[改换][成为]){_A_TOPIC}"
+)
+_WHAT_IS_STUDIED = phrase(f"{_WELL}学(?![习了过完的时啥什不]){_A_TOPIC}")
+_ONE_MORE = phrase(
+    f"{_WELL}(?:再?加上?.?[个项条](?:议题[，： ]?|(?=讨论|研究|学习|传达))|议题再?加上?(?:.?[个项条])?[，： ]?)(?P<topic>[^，。]{{4,30}}?)吧?。?"
+)
+_MAY_BE_A_PROBLEM = phrase("[0-9]{1,2}号。?")
+
+
+def to_be_held(said: Said, meeting: str) -> str:
+    """The sentence that plans the `meeting`; empty where more is said than when, where and who is to lecture."""
+    found = None if said.asks or _MAY_BE_A_PROBLEM.fullmatch(said.words) else _ITS_TIME.fullmatch(said.text)
+    day = said.aside().part(found["when"]).glance(Tense.FUTURE) if found else None
+    if found is None or (day and day <= said.today) or (day and not _is_ahead(said)):
+        return ""
+    lecturer = said.speaker if _I_LECTURE.search(said.words) else next(iter(said.known()), None)
+    room = said.plain(found["rest"] or "") if "讲" not in (found["rest"] or "") else ""
+    told = (f"计划{said.plain(found['when'])}开{meeting}", room, f"{lecturer.name}主讲" if lecturer else "")
+    return "，".join(filter(None, told))
+
+
+NEAR = 45
+
+
+def _is_ahead(said: Said) -> bool:
+    """15号, said on the 17th, tells when it was held."""
+    past, coming = (said.glance(tense) or said.today for tense in (Tense.PAST, Tense.FUTURE))
+    return past == coming or (coming - said.today).days <= min(NEAR, (said.today - past).days)
+
+
+def its_topic(said: Said, known: str, *, is_a_study: bool) -> str:
+    """As it is to be from now on; empty where nothing is said of it."""
+    if said.asks:
+        return ""
+    if more := _ONE_MORE.fullmatch(said.text):
+        return "、".join(filter(None, (known, said.plain(more["topic"]))))
+    found = _ITS_TOPIC.fullmatch(said.text) or (_WHAT_IS_STUDIED.fullmatch(said.text) if is_a_study else None)
+    return said.plain(found["topic"]) if found else ""
