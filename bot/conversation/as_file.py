@@ -1,10 +1,12 @@
 """这个能弄成excel不: what was shown last, as a file."""
 
+from bot.conversation.by_themselves import noted
 from bot.conversation.last_question import asked_last
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import shown_before_the_notice, shown_last
 from bot.domain import permissions
 from bot.language.context import replies, suggested
+from bot.language.context.after_an_answer import is_to_be_passed_on
 from bot.language.exactly.own_file import OWN_FILE, only_wants_a_file
 from bot.language.exactly.which_file import going_on, spoken_of
 from bot.language.intents import Intent, Reading, Understanding
@@ -70,7 +72,9 @@ def another_file(message: Message, alone: Understanding, said: Said, work: Work)
     if not (message.sender.offices or message.sender.roles) or not alone.readings or message.tap:
         return None
     shown, by = shown_before_the_notice(message, work), message.sender
-    if sent := replies.file_sent(shown):
+    if (sent := replies.file_sent(shown)) and is_to_be_passed_on(said):
+        return noted("文件我不能转给别人，没有发。请在聊天里长按文件转发；有权限的同志也可以自己跟我要。")
+    if sent:
         before = message.reader.closely(f"导出{sent}", by, message.at).readings[0]
     elif shown and alone.readings[0].intent is Intent.EXPORT:
         before = spoken_of(message.reader.marked(shown.partition("\n")[0], by, message.at))

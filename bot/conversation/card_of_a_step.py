@@ -34,6 +34,8 @@ def settled(message: Message, alone: Understanding, said: Said, waits: Waiting, 
         return Settled(Settles.NEW)  # 逾期那两个是哪家的 names no 2号
     if mood.asks(message.text):
         return None
+    if as_well := _as_well(alone, said, card):
+        return Settled(Settles.AMEND, (card, *as_well))
     if _is_said_in_full(alone, card):
         return Settled(Settles.AMEND, (Reading(card.intent, {**card.slots, **alone.readings[0].slots}),))
     if number_on(card) in denied(said.words) and (other := _of_another(message, alone, said, card, work)):
@@ -60,6 +62,14 @@ def instead_of_a_guess(read: Understanding) -> Understanding:
 def number_on(card: Reading) -> str:
     item = card.slots.get("item")
     return str(item["number"]) if isinstance(item, dict) and "number" in item else str(item)
+
+
+def _as_well(alone: Understanding, said: Said, card: Reading) -> list[Reading]:
+    """6号也过: the one on the card stays."""
+    more = [one for one in alone.readings if one.intent is card.intent and "item" in one.slots]
+    is_plain = alone.asked is None and len(more) == len(alone.readings) and not said.says(Cue.SLIPPED)
+    are_others = all(number_on(one) != number_on(card) for one in more)
+    return [*map(shown_first, more)] if is_plain and are_others and said.says(ProblemCue.THAT_ONE_TOO) else []
 
 
 def _is_said_in_full(alone: Understanding, card: Reading) -> bool:

@@ -5,6 +5,7 @@ from bot.conversation.for_others import shown_first
 from bot.conversation.problem_named import open_ones
 from bot.conversation.router import Message
 from bot.conversation.which_problem import likest
+from bot.domain.people import Role
 from bot.language.context import errands
 from bot.language.context.errands import Errand
 from bot.language.exactly.addressing import ALL, PASSED_ON, TO
@@ -25,6 +26,8 @@ def for_a_third(message: Message, alone: Understanding, said: Said, _work: Work)
     errand = errands.on_behalf(marked)
     if errand is not None and not any(map(_is_recorded, alone.readings)):
         return Understanding((told(errand),))
+    if errand := errands.wants_a_word(marked) or _to_its_secretary(message, marked):
+        return Understanding((told(errand),))
     errand = errands.to_be_told(marked)
     if errand is not None and (leads_nowhere(alone) or message.intent is Intent.REVOKE):
         return Understanding((told(errand),))
@@ -33,6 +36,20 @@ def for_a_third(message: Message, alone: Understanding, said: Said, _work: Work)
     )
     task = errands.task_given(marked) if is_dues_to_come else None
     return Understanding((told(task),)) if task is not None else None
+
+
+def _to_its_secretary(message: Message, said: Said) -> Errand | None:
+    """An inspector sends no notices to a branch, and reminds it of nothing; he may tell its secretary."""
+    only_inspects = (
+        message.sender.roles == {Role.INSPECTOR}
+        and message.intent is Intent.NOTIFY
+        and message.slots.get("what") != "item"
+    )
+    branch, words = (errands.to_a_branch(said) if only_inspects else None) or ("", "")
+    whom = (
+        message.roster.secretary(branch, message.today) if branch not in ("", message.sender.branch) else None
+    )
+    return Errand(whom, words) if whom is not None else None
 
 
 def _is_recorded(one: Reading) -> bool:

@@ -247,6 +247,8 @@ def _more(message: Message, question: str, before: Reading, more: More) -> Messa
     """Of points, problems and one's own records there is more to tell; of anything else it is said that there is not."""
     if before.intent is Intent.QUERY_ITEMS and more is More.DETAIL:
         return replace(message, text="这条", intent=Intent.QUERY_ITEMS, slots={})
+    if before.intent is Intent.QUERY_TODO and more is More.REST:
+        return replace(message, text="全部列出来", intent=before.intent, slots=before.slots)
     if before.intent is Intent.QUERY_OWN and more is More.DETAIL and before.slots.get("what") != "all":
         return replace(message, text=question, intent=Intent.QUERY_OWN, slots={**before.slots, "what": "all"})
     if before.intent not in _OF_POINTS:

@@ -11,8 +11,8 @@ from bot.conversation.leave_again import REPLACES
 from bot.conversation.router import Message
 from bot.conversation.same_branch import IN_PLACE_OF
 from bot.language.choice.offering import shall_i
-from bot.language.context.repeating import likewise
-from bot.language.intents import SAID, SHOWN_FIRST, Asked, Intent, Reading, Understanding
+from bot.language.context.repeating import likewise, problems_likewise
+from bot.language.intents import SAID, SHOWN_FIRST, WRITES, Asked, Intent, Reading, Understanding
 from bot.language.marking.branches import ALL, OWN
 from bot.language.marking.cues import Cue
 from bot.language.marking.marks import BRANCH
@@ -26,20 +26,27 @@ _WHOM = {
     Intent.OPEN_INSPECTION: "branch", Intent.ADD_FINDING: "branch", Intent.GRADE: "branch",
 }  # fmt: skip
 """The deeds that are done for one after the other, and the slot that says for whom."""
+_OF_A_PROBLEM = frozenset({Intent.APPROVE, Intent.REFUSE, Intent.VERIFY_ITEM, Intent.EXTEND_ITEM})
+_ITS_TERMS = ("what", "until", "days", "workdays")
+"""What is said of the next problem too; the reason is not."""
 _OF_THE_FIRST = frozenset({SAID, "branches", INSTEAD, REPLACES, IN_PLACE_OF, SHOWN_FIRST})
 
 
 def remember(message: Message, work: Work) -> None:
-    """A deed for somebody that has been answered."""
-    if _WHOM.get(message.intent) in message.slots:
+    """A deed for somebody, or in a problem, that has been answered."""
+    is_a_step = message.intent in WRITES and "item" in message.slots
+    if is_a_step or _WHOM.get(message.intent) in message.slots:
         deed = {"intent": message.intent.value, "slots": dict(message.slots)}
-        work.pending.put(Pending(_place(message), "", "", [deed], "", message.at, message.at + FRESH))
+        place = _place(message, of_a_problem=is_a_step)
+        work.pending.put(Pending(place, "", "", [deed], "", message.at, message.at + FRESH))
 
 
 def for_the_next(
     message: Message, understanding: Understanding, said: Said, work: Work
 ) -> Understanding | None:
     """None where the message stands for itself."""
+    if numbers := problems_likewise(said):
+        return _for_those_problems(message, numbers, work)
     told = understanding.readings[0]
     lacks_its_day = (
         told.intent is Intent.LEAVE and "name" in told.slots and not {"date", "from"} & set(told.slots)
@@ -58,6 +65,17 @@ def for_the_next(
     return Understanding(readings, Asked(shall_i(readings[0])) if last.intent is Intent.APPROVE else None)
 
 
+def _for_those_problems(message: Message, numbers: list[int], work: Work) -> Understanding | None:
+    """Of his last step, if it is one that needs no words of its own."""
+    last = last_deed(message, work, of_a_problem=True)
+    if last is None or last.intent not in _OF_A_PROBLEM:
+        return None
+    terms = {name: last.slots[name] for name in _ITS_TERMS if name in last.slots}
+    return Understanding(
+        tuple(Reading(last.intent, {**terms, "item": one, SHOWN_FIRST: True}) for one in numbers)
+    )
+
+
 def _of_each(last: Reading, said: Said) -> tuple[Reading, ...]:
     slot, names = _WHOM[last.intent], [one.name for one in said.known()]
     branches = [one for one in said.values(BRANCH) if one not in (ALL, OWN)]
@@ -72,9 +90,9 @@ def _of_each(last: Reading, said: Said) -> tuple[Reading, ...]:
     return tuple(Reading(last.intent, {**slots, slot: one, SHOWN_FIRST: True}) for one in each)
 
 
-def last_deed(message: Message, work: Work) -> Reading | None:
+def last_deed(message: Message, work: Work, *, of_a_problem: bool = False) -> Reading | None:
     """Unless he has asked something since: then the words go on with that."""
-    kept = work.pending.get(_place(message))
+    kept = work.pending.get(_place(message, of_a_problem=of_a_problem))
     if (
         kept is None
         or kept.expires_at <= message.at
@@ -84,5 +102,5 @@ def last_deed(message: Message, work: Work) -> Reading | None:
     return Reading(Intent(kept.readings[0]["intent"]), kept.readings[0]["slots"])
 
 
-def _place(message: Message) -> str:
-    return Beside.LAST_DEED.of(message.address.private)
+def _place(message: Message, *, of_a_problem: bool) -> str:
+    return Beside.LAST_DEED.of(message.address.private, int(of_a_problem))

@@ -96,6 +96,7 @@ def of_the_exchange(message: Message, read: Understanding, work: Work) -> Unders
     match meant:
         case Sequel.TELL:
             is_no_errand = said.says(Cue.IS_A_VERDICT) or only_says_who_took_part(said)
+            is_no_errand = is_no_errand or read.readings[0].slots.get("what") == "by_proxy"
             return None if is_no_errand else _passed_on(message, read, said, last)
         case Sequel.CHANGE:
             return _changed(message, read, said, last, work) if WORDS not in read.readings[0].slots else None

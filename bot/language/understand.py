@@ -72,6 +72,7 @@ from bot.language.slots.desk import documents
 from bot.language.slots.fault_sheet import as_a_sheet
 from bot.language.slots.fills import fill
 from bot.language.slots.findings import findings, lists_findings, rates_a_fault
+from bot.language.slots.in_parts import added_up
 from bot.language.slots.materials import cited, link_in, names_material, of_material
 from bot.language.slots.occasions import each_occasion
 from bot.language.slots.resolving import without_outcome
@@ -234,7 +235,7 @@ class Reader:
             return Understanding((done,))
         if forwarded(plain) or self._is_for_a_colleague(text):
             return Understanding((Reading(Intent.OTHER),))
-        whole = with_its_pauses(self._marked(plain, speaker, at, marks))
+        whole = added_up(with_its_pauses(self._marked(plain, speaker, at, marks)))
         again = partial(self._read, speaker=speaker, at=at, marks=marks, is_part=True)
         found = (what_stands if is_part else _in_the_end)(whole, self._as_said(whole, plain), again)
         if is_part or is_abridged:

@@ -55,6 +55,7 @@ _WHETHER_DONE = phrase(f"{ITEM}(?:整改)?(?:完成|[改弄做][好完]|提?交)
 _IS_TO_BE_STRUCK = phrase(
     f"{ITEM}(?![^。]*(?:验收|销号|退回|延期|异议))[^。]*[，。 ](?:请予?|予以|现予)撤销。?"
 )
+_THE_SAME_PEOPLE = phrase(f"{EVENT}.*(?:(?:参加的?人员?|[，。 ]人)[都是也]*(?:一样|相同|不变)|同一[批拨]人)")
 _I_STUDIED = phrase(f"我学了{LENGTH}")
 _YES_OR_NO = frozenset({Intent.CONFIRM, Intent.CANCEL})
 """What says yes or no says it plainly."""
@@ -101,6 +102,8 @@ def judged(said: Said, weights: Weights, weigh: Weigh) -> list[Reading]:
         weights = _as_one(Intent.LOG_MEETING, Intent.LOG_STUDY, weights)
     if said.has(_FOR_THEM) and (said.glance(Tense.FUTURE) or said.today) > said.today:
         weights = _as_one(Intent.LEAVE, Intent.LOG_MEETING, weights)
+    if said.speaker.offices and said.has(_THE_SAME_PEOPLE):
+        weights = _as_one(Intent.LOG_MEETING, Intent.CHECK_IN, weights)
     if not said.speaker.offices and said.has(_I_STUDIED) and not said.has(_WHO_CAME):
         weights = _as_one(Intent.LOG_STUDY, Intent.LOG_MEETING, weights)
     likeliest = max(weights, key=weights.__getitem__)

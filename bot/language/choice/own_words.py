@@ -36,7 +36,7 @@ OWN_WORDS: Mapping[str, OwnWords] = {
     Intent.CHECK_IN: OwnWords(
         to_offer=phrase("[到来签在卡去参坐进达场听]|[A-Za-z]"),
         nothing_but=phrase(
-            f"(?:{DAY}|{PART}|的)*(?:会|{EVENT})我已?[到来]了。?|扫码签到了?。?|(?:刚|我)*(?:到了?|进门|进来)[， ]+签到(?:[， ]+(?:不好意思|抱歉|谢谢))?。?"
+            f"(?:{DAY}|{PART}|的)*(?:会|{EVENT})我已?[到来]了。?|扫码签到了?。?|(?:{DAY}|下午|{EVENT}|[的我]|刚才)*忘记?了?签了。?|(?:刚|我)*(?:到了?|进门|进来)[， ]+签到(?:[， ]+(?:不好意思|抱歉|谢谢))?。?"
         ),
     ),
     Intent.LEAVE: OwnWords(  # that somebody stays away, and from what
@@ -101,7 +101,11 @@ OWN_WORDS: Mapping[str, OwnWords] = {
     ),
     "open_check_in": OwnWords(phrase("[签码到扫]|打卡|考勤|点名")),
     "relay": OwnWords(phrase("^(?!.*[批准]了)")),
-    "inspected": OwnWords(phrase("^(?!.*(?:几个|几家|多少|哪[些几个]))(?![^完束毕]*检查发现[^完束毕]*$)")),
+    "inspected": OwnWords(
+        phrase(
+            "^(?!.*(?:几个|几家|多少|哪[些几个]))(?![^完束毕]*检查发现[^完束毕]*$)(?![^完束毕了过]*(?:约|打算|准备|[明后]天|下周)[^完束毕了过]*$)"
+        )
+    ),
     "inspectors": OwnWords(
         phrase("^(?!.*(?:异议|查出))"),
         plainly=phrase("那?(?:[我咱]们的?)?检查员(?:是|都?有)(?:谁|哪[个位些])[啊呀？]*"),

@@ -6,7 +6,7 @@ from typing import NamedTuple
 from bot.domain.people import Person
 from bot.language.context.plainly import CLAUSE
 from bot.language.marking import away
-from bot.language.marking.marks import DAY, EVENT, NAME, NUMBER, PART, PERIOD
+from bot.language.marking.marks import BRANCH, DAY, EVENT, ITEM, NAME, NUMBER, PART, PERIOD
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.text.secrecy import without_numbers
@@ -72,6 +72,38 @@ _BY_A_DAY = phrase(f"(?:{DAY}|{PERIOD}|底|下班)[之以]?[前内]")
 _GIVES_NONE = phrase(
     f"(?:不要?|别再?|本来想?|觉得|[查看]一?下)(?:[让请叫由]|安排|交给){NAME}|^(?:回头)?我(?:看就|{DAY})?[让请叫]|我(?:回头|改天|自己)再?去?[让请叫]|一直|要是|如果|上[次回周]|的假由|不合[适理]|算了|再想想|已收|收齐了|[让叫]{NAME}(?:赶紧)?(?:补学|请假|去吧)|我想让|建议|元"
 )
+
+
+_WANTS_A_WORD = phrase(
+    f"我?还?想[找跟和约](?P<wish>{NAME})(?:同志)?(?:[谈聊]+[心话]?|汇报|沟通)(?:一|{NUMBER})?[下哈]?(?:思想)?(?:，[他她][^，。]{{2,6}}有空)?[。？]?"
+    f"|(?:麻烦|请|你)*[帮替给]我约(?:一|{NUMBER})?下?(?P<order>{NAME})(?:同志)?(?:[谈聊]+[心话]?)?吧?。?"
+)
+
+
+def wants_a_word(said: Said) -> Errand | None:
+    """我想找书记谈谈心, of who holds no office: about what is not passed on, and the two settle the hour."""
+    found = _WANTS_A_WORD.fullmatch(said.text)
+    whom = said.known() if found is not None else []
+    if (
+        found is None
+        or whom in ([], [said.speaker])
+        or (found["wish"] and (said.speaker.offices or not whom[0].offices))
+    ):
+        return None
+    return Errand(whom[0], "想找您谈一谈，请问您什么时候方便")
+
+
+_TO_A_BRANCH = phrase(
+    f"(?:[跟和给](?P<spoken>{BRANCH})[说讲]{_ONCE}|(?:通知|告诉){_ONCE}(?P<told>{BRANCH}){_ONCE})[，： ]*(?P<words>(?!{NAME}|书记|[和跟、声下]|一|{NUMBER}[声下])(?!.*(?:{ITEM}|问题|退回|通过)).{{4,60}})"
+)
+
+
+def to_a_branch(said: Said) -> tuple[str, str] | None:
+    """跟一支部说一声我明天过去: the branch, and the words."""
+    found = _TO_A_BRANCH.fullmatch(said.text) if not said.asks else None
+    if found is None:
+        return None
+    return said.marks.value(found["spoken"] or found["told"]), without_numbers(said.plain(found["words"]))
 
 
 def to_be_told(said: Said) -> Errand | None:

@@ -23,6 +23,11 @@ _SAYS_NO, _SAYS_YES = phrase(_NO), phrase(f"(?<![没未再才能])(?:{_YES})")
 _NEXT_TIME = phrase("(?:下[次回]|以后|再有|不然|否则|先(?=不))[^，。]*")
 _AGREES = phrase("我?同意[了的啊吧。！]*")
 """To a refusal's card: with the card, or with what was asked for?"""
+_OF_LEAVE = phrase(
+    "^[^，。]*(?:的假|请假|^假)[^，。]{0,5}(?:同意|[批准])[^，。]{0,2}。?$|^不?(?:同意|批准?)[^，。]*假。?$"
+)
+_OF_A_PROBLEM = phrase("^[^，。]*(?:延期|异议)[^，。]*。?$")
+"""As what is decided, and not as the reason."""
 _TERM = ("until", "days", "workdays")
 _DECISIONS = frozenset({*_GRANTED_INSTEAD, *_REFUSED_INSTEAD})
 
@@ -40,6 +45,8 @@ def other_way(said: Said, waiting: Waiting) -> Settled | None:
         return None
     if _AGREES.fullmatch(said.words):
         return Settled(Settles.ASIDE) if card.intent is Intent.REFUSE else None
+    if meant.has(_OF_LEAVE if "item" in card.slots else _OF_A_PROBLEM):
+        return Settled(Settles.NEW)
     if may_be_problems(meant.words) or meant.first(NAME) or meant.first(BRANCH):
         return None if others else Settled(Settles.NEW)  # of several, some may be meant to stay
     if verdicts.gives_time(meant) or verdicts.how_long(meant):

@@ -8,7 +8,7 @@ from bot.language.exactly.reminding import own_reminder
 from bot.language.intents import Slots
 from bot.language.marking.branches import ALL, OWN
 from bot.language.marking.days import Tense
-from bot.language.marking.items import numbered
+from bot.language.marking.items import as_items, numbered
 from bot.language.marking.marks import BRANCH, DAY, EVENT, NAME, NUMBER, PERIOD
 from bot.language.marking.numbers import small
 from bot.language.marking.said import Said
@@ -163,6 +163,14 @@ def _not_to_come(said: Said) -> Slots:
     return {"period": None} if period and period["from"] > str(said.today) else {}
 
 
+def _the_problem(said: Said) -> Slots:
+    """5号他们怎么改的 is of no day."""
+    if said.has(_BEGINS_WITH_IT) and len(named := numbered(as_items(said))) == 1:
+        return {"item": named[0], "period": None}
+    return {"item": named[0] if len(named := numbered(said)) == 1 else None}
+
+
+_BEGINS_WITH_IT = phrase(f"^(?:[看下]|{NUMBER}){{0,4}}{DAY}(?=[^，。]*(?:怎么|咋)[改弄整做])")
 A_MONTH = timedelta(days=31)
 _LATELY = phrase("[近这](?:(?P<months>[一两二三四五六1-6])个月|(?P<half>半年))")
 
@@ -184,7 +192,7 @@ _MORE: Mapping[str, Callable[[Said], Slots]] = {
     ),
     "indicators": lambda said: {"aspect": said.aspect()},
     "score_change": since,
-    "handed_in": lambda said: {"item": named[0] if len(named := numbered(said)) == 1 else None},
+    "handed_in": _the_problem,
     "all_calendars": lambda said: {"period": said.span(Tense.FUTURE)},
     "to_prepare": lambda said: {
         "period": said.span(Tense.FUTURE),

@@ -98,6 +98,7 @@ class Subjects:
 
     def part(self, words: str, of: str | None = None) -> tuple[str, str] | None:
         """The indicator, and the part of it that an inspector scores; `of` which indicator, where that is known."""
+        words = words.replace("公开栏", "党务公开")
         found = [(len(piece), ids) for piece, ids in self._part_pieces.items() if piece in words]
         named = {tuple(ids.split()) for length, ids in found if length == max(found)[0]}
         near = {ids for ids, name in self._parts.items() if ids[0] == of and name[-2:] in words}

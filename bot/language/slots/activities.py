@@ -10,6 +10,7 @@ from bot.language.marking.marks import DAY, LENGTH, NAME, NUMBER, PART, PERIOD, 
 from bot.language.marking.mood import asks
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
+from bot.language.slots.lengths import part_by_part
 from bot.language.slots.only_named import only_who_took_part
 from bot.language.slots.persons import without_their_talks
 
@@ -142,7 +143,7 @@ def _activity(said: Said) -> list[Reading]:
             Intent.LOG_ACTIVITY,
             activity=kind or ("training" if _WAS_TRAINED.search(said.words) else "volunteering"),
             date=_done_on(said.part(_PROMISED_BY.sub("", said.text)) if kind == "pioneer_pledge" else said),
-            minutes=_on_all_its_days(said) or said.minutes(),
+            minutes=_on_all_its_days(said) or part_by_part(said) or said.minutes(),
             count=_count(said),
             names=_names(said),
             topic=_aim(said, kind, words),

@@ -55,6 +55,19 @@ _WORDS = f"[^，。没不{LENGTH[1:-1]}{PART[1:-1]}]{{0,8}}"
 _PART_BY_PART = phrase(f"{_WORDS}{PART}(?:自?学习?了?)?{LENGTH}(?:，?{PART}{LENGTH})+{_WORDS}。?")
 
 
+_OF_A_PART = phrase(f"({PART})[又还再]?(?:[做干搞]|服务)?了?({LENGTH})")
+_NOT_OF_ONE = phrase(f"{DAY}.*{DAY}|组(?!织)|原定|实际|{NAME}{PART}")
+
+
+def part_by_part(said: Said) -> int | None:
+    """上午两小时，下午三小时: of one day, and of the same people."""
+    parts = _OF_A_PART.findall(said.text)
+    each_once = len({said.marks.plain(part) for part, _ in parts}) == len(re.findall(LENGTH, said.text)) > 1
+    if not each_once or said.has(_NOT_OF_ONE) or TURNS.search(said.text):
+        return None
+    return sum(_minutes(said, length) for _, length in parts) or None
+
+
 def _added_up(said: Said) -> int | None:
     """党章1小时，条例半小时; 上午半小时，中午又看了20分钟"""
     if _ONE_AND_ANOTHER.fullmatch(said.text) or (
