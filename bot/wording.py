@@ -5,6 +5,7 @@ date, a number, a list. An illness is never repeated.
 """
 
 import re
+from calendar import FRIDAY
 from collections import Counter
 from collections.abc import Iterable, Sequence
 from datetime import date, datetime
@@ -16,7 +17,6 @@ from bot.domain.measures.outcome import Advice, periods
 from bot.domain.people import Person
 
 _WEEKDAYS = "一二三四五六日"
-_FRIDAY = 4
 _MANY, _FEW = 8, 3
 _DIGITS = "零一二三四五六七八九十"
 
@@ -173,14 +173,14 @@ def what_and_when(activity: Activity) -> str:
 def held(event: Event, on: date, group: int | None = None) -> str:
     """The event's name on its day: study moved to a Thursday is no 周五学习."""
     name = event_name(event, group)
-    moved = event is Event.FRIDAY_STUDY and on.weekday() != _FRIDAY
+    moved = event is Event.FRIDAY_STUDY and on.weekday() != FRIDAY
     return name.replace(EVENT_NAMES[event], "集中学习") if moved else name
 
 
 def session(event: Event, on: date, group: int | None = None, starts_at: str | None = None) -> str:
     """11月25日（周三）15:00支委会; 11月27日周五学习, which says its weekday itself."""
     name = held(event, on, group)
-    when = day(on) if event is Event.FRIDAY_STUDY and on.weekday() == _FRIDAY else day_of_week(on)
+    when = day(on) if event is Event.FRIDAY_STUDY and on.weekday() == FRIDAY else day_of_week(on)
     return f"{when}{starts_at or ''}{name}"
 
 

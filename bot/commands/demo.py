@@ -3,6 +3,7 @@
 import asyncio
 import shutil
 import socket
+from calendar import FRIDAY
 from collections.abc import Mapping, Sequence
 from contextlib import AsyncExitStack
 from dataclasses import dataclass
@@ -44,7 +45,6 @@ from bot.store.schema import upgrade
 from bot.store.work import Work
 from handlers import all_routes
 
-FRIDAY = 4
 STEP = timedelta(minutes=30)
 SPREAD = timedelta(minutes=3)
 """The messages of one moment go out over a few minutes."""

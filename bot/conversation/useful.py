@@ -1,5 +1,6 @@
 """What would help this person at this moment: sentences that work now, and the reason for each."""
 
+from calendar import FRIDAY
 from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import date, timedelta
@@ -17,7 +18,6 @@ from bot.store.work import Work
 
 ORGAN_ROLES = frozenset({Role.FULL_TIME_DEPUTY, Role.ORGAN_SECRETARY, Role.ORGAN_OFFICE})
 HINTS = 3
-FRIDAY = 4
 RECENT = timedelta(days=14)
 
 

@@ -1,5 +1,6 @@
 """周五学习日登记表: every study day of the year, with what was studied, or that nothing was recorded."""
 
+from calendar import FRIDAY
 from datetime import date
 from itertools import chain
 
@@ -15,7 +16,6 @@ from bot.domain.measures.study_hours import credit
 from bot.domain.standard import Standard
 from bot.store.work import Work
 
-FRIDAY = 4
 COLUMNS = (
     Column("周次", 5), Column("日期", 15), Column("内容", 28, left=True), Column("主讲", 9), Column("学时", 6.5), Column("应学", 5.5),
     Column("实学", 5.5), Column("请假", 17), Column("补学", 27), Column("备注", 17),

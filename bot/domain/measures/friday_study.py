@@ -1,5 +1,6 @@
 """friday_study: weeks held of weeks expected, and how many came [scoring 12]."""
 
+from calendar import FRIDAY
 from collections import defaultdict
 from collections.abc import Mapping, Sequence, Set
 from dataclasses import dataclass
@@ -17,7 +18,6 @@ from bot.domain.measures.outcome import NOT_APPLICABLE, Advice, Loss, Outcome, m
 from bot.domain.standard import Indicator, Measure, Standard, values
 from bot.domain.standard.parameters import named
 
-_FRIDAY = 4
 _WEEK = timedelta(days=7)
 
 
@@ -72,7 +72,7 @@ def expected_fridays(facts: BranchYear) -> list[date]:
 
 @cache
 def _fridays(year: int) -> tuple[date, ...]:
-    return tuple(day for day in days(date(year, 1, 1), date(year, 12, 31)) if day.weekday() == _FRIDAY)
+    return tuple(day for day in days(date(year, 1, 1), date(year, 12, 31)) if day.weekday() == FRIDAY)
 
 
 def _is_expected(facts: BranchYear, friday: date) -> bool:
@@ -90,7 +90,7 @@ def _groups_by_friday(facts: BranchYear, sessions: Sequence[Session]) -> Mapping
     moves = facts.standard.study.move_within_week
     for session in sessions:
         if session.counts and (not moves or facts.calendar.is_workday(session.on)):
-            to_friday = _FRIDAY - session.on.weekday() if moves else 0
+            to_friday = FRIDAY - session.on.weekday() if moves else 0
             found[session.on + timedelta(days=to_friday)].add(session.activity.group)
     return found
 

@@ -1,5 +1,6 @@
 """下午学习谁没到, 哪几个月没开支委会: a time that is told without a day or a month."""
 
+from calendar import FRIDAY
 from datetime import date
 
 from bot.domain.activity import Event
@@ -7,8 +8,6 @@ from bot.language.intents import Intent, Reading, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.marks import DAY, PART, PERIOD
 from bot.language.marking.said import Said, reading
-
-FRIDAY = 4
 
 
 def of_what_time(said: Said, understanding: Understanding) -> Understanding | None:
