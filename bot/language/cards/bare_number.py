@@ -4,7 +4,7 @@ from datetime import date, timedelta
 
 from bot.language.intents import Slots, Values, Waiting
 from bot.language.marking.items import LAST_OF_A_MONTH
-from bot.language.marking.marks import NUMBER
+from bot.language.marking.marks import LENGTH, NUMBER, PART, PERIOD, TIME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
@@ -12,6 +12,10 @@ _BARE = phrase(
     f"(?:[好行哦那，。 ]|不对|(?:[说打写记])?错了|还是|应该|[改换][成为到]?|是)*({NUMBER})(?:就行|好了)?[吧啊。]*"
 )
 _A_DATE = phrase("[0-9]{4}-[0-9]{2}-[0-9]{2}")
+_ONLY_A_VALUE = phrase(
+    f"(?:那|就|还是)?(?:{PERIOD}|{PART}|{TIME}|{LENGTH}|{NUMBER}[个人位名次条项分星月]?){{1,3}}[的吧呢呀啊。]{{0,3}}"
+)
+"""下周吧, 3人吧: what it would change may not be known, but it is no yes."""
 _A_NOD = phrase("(?:1+|6{2,}|100)。?")
 A_WEEK, A_FEW_HOURS, A_DAYS_WORK, AN_HOUR = 7, 3, 8, 60
 
@@ -24,6 +28,8 @@ def bare_number(said: Said) -> float | None:
 def is_not_on_it(said: Said, waiting: Waiting) -> bool:
     """To repeat a number that a card shows, such as how many came, is a way to say yes."""
     number = bare_number(said)
+    if number is None and _ONLY_A_VALUE.fullmatch(said.text) and not _A_NOD.fullmatch(said.words):
+        return True
     shown = [value for one in waiting.readings for value in one.slots.values()]
     days = [int(one[-2:]) for one in shown if isinstance(one, str) and _A_DATE.fullmatch(one)]
     return number is not None and number not in (*shown, *days)

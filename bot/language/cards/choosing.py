@@ -152,6 +152,7 @@ _DAY_OF_MONTH, _DAY_OF_A_LABEL = phrase("([0-9]{1,2})[日号]"), phrase("月([0-
 _ANOTHER_DAY = phrase("(?:上上?|下下?|这|本)个?(?:周|星期|礼拜)[一二三四五六日天]?|[今明昨前后]天")
 
 
+_A_BRANCH = phrase("[0-9一二三四五六七八九十]党?支部(?!党员|大会|委员)")
 _A_TERM = phrase("(?:[0-9]{1,2}月|[到至])[0-9]{1,2}[号日]|[0-9]{1,2}[号日][之以]?前")
 
 
@@ -166,6 +167,8 @@ def _by_its_own_words(words: str, labels: Sequence[str]) -> int | None:
     上周五 is a day, and none of 周五学习.
     """
     words = _ANOTHER_DAY.sub("", words)
+    if not any("党支部" in label for label in labels):
+        words = _A_BRANCH.sub("", words)
     if any(map(_A_PROBLEM.match, labels)):
         words = _A_TERM.sub("", words)
     days = set(_DAY_OF_MONTH.findall(words))

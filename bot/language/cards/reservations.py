@@ -93,8 +93,13 @@ def _without(words: str, names: Sequence[str]) -> str:
 
 
 _DECIDED = frozenset({Intent.APPROVE, Intent.REFUSE, Intent.VERIFY_ITEM, Intent.RETURN_ITEM})
-_ASKS_BACK = phrase("^.{1,4}(?:[？?]|的呢[？?]?|是[^，。]+那个吧[？?]?)$")
-_COUNTS = phrase("[2-9两三四五六][个条项]。?")
+_ASKS_BACK = phrase(
+    "^.{1,4}(?:[？?]|的呢[？?]?|是[^，。]+那个吧[？?]?)$|^.{1,6}呢[？?。]?$|^[今明后]天[的吧。]?$"
+)
+_COUNTS = phrase("[1-9一两三四五六][个条项]吧?。?")
+_ONLY_A_DATE = phrase("(?:[0-9]{1,2}[./月][0-9]{1,2}[号日]?|[0-9一二三四五六七八九十]{1,2}月份?)[吧呢。]*")
+_MAY_BE_A_DATE = phrase("[1-9]\\.[1-9]吧?")
+_AFTER_A_DAY = phrase("(?:元旦|春节|国庆|过年|节)[之以]?后吧?。?")
 _NOT_THAT_ONE = phrase("号[都是]?没(?:有|问题|意见|异议)[。]?$")
 _NO_REASON = phrase(
     "是[0-9]{1,3}号(?:。?$|，)|是[^，。]{2,6}那个。?$|不是这个。?$|(?:不对，?)+。?$|我?看错了|没有了。?$|没(?:什么|啥)要补"
@@ -105,13 +110,21 @@ _ANOTHER_THEN_ITS_TERM = phrase("是[0-9]号，.")
 def is_no_answer(text: str, waiting: Waiting) -> bool:
     """Asked which problem or whose request, or why: he asks back, counts them, or names another."""
     deed = waiting.readings[0].intent
+    if deed is Intent.LEAVE and _AFTER_A_DAY.fullmatch(text):
+        return True
     if waiting.choices:
-        is_in_doubt = deed in _DECIDED and (_ASKS_BACK.search(text) or _COUNTS.fullmatch(text))
+        of_problems = all(one.label[0].isdigit() and "号" in one.label[:5] for one in waiting.choices)
+        counts = _COUNTS.fullmatch(text) and not any("个" in one.label for one in waiting.choices)
+        is_in_doubt = (
+            (deed in _DECIDED and _ASKS_BACK.search(text))
+            or (counts and (of_problems or deed in _DECIDED or deed is Intent.LEAVE))
+            or (of_problems and (_ONLY_A_DATE.fullmatch(text) or text.endswith("呢")))
+        )
         return bool(is_in_doubt or (deed is Intent.OBJECT_ITEM and _NOT_THAT_ONE.search(text)))
     if "item" not in waiting.readings[0].slots:
         return False
     if deed is Intent.EXTEND_ITEM:
-        return _ANOTHER_THEN_ITS_TERM.match(text) is not None
+        return bool(_ANOTHER_THEN_ITS_TERM.match(text) or _MAY_BE_A_DATE.fullmatch(text))
     return deed in (Intent.OBJECT_ITEM, Intent.RETURN_ITEM) and _NO_REASON.match(text) is not None
 
 
