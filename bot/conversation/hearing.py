@@ -152,7 +152,7 @@ class Listener:
         is_his_own = incoming.tap is None and not incoming.address.chat and not is_secret
         told = meant(clean(text)) if is_his_own else None
         goes_on = incoming.tap is None and last_question.may_go_on(text, speaker, incoming.at, reader)
-        is_short = is_his_own and whole.may_need_its_matter(clean(text))
+        is_short = is_his_own and whole.may_need_its_matter(clean(text), understanding)
         if goes_on:
             return Sense(understanding, goes_on=True, meant=told, is_short=is_short)
         both = _deed_and_question(incoming, speaker, text, reader) if is_his_own and told is None else None

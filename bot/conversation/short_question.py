@@ -18,8 +18,6 @@ from bot.language.intents import Intent
 from bot.language.marking.said import Said
 from bot.store.work import Work
 
-_WHOLE = frozenset({Intent.WHOAMI, Intent.QUERY_TODO, Intent.QUERY_TERM, Intent.PRIVACY})
-"""Questions that need no matter."""
 A_VERB = 1
 """So many characters that are not known are no subject of their own; still, the answer then doubts itself."""
 
@@ -64,13 +62,9 @@ def _to_be_tried(
         return []
     if not is_all_known:
         return list(filter(None, (known, loosely))) if how_it_went.has_understood_nothing(shown) else []
-    is_of_it = _is_of_it(first, of)
+    is_of_it = of.is_in(shown) if whole.names_its_own(said.words) else _is_of_it(first, of)
     is_lost = how_it_went.has_no_answer(shown) and not (is_of_it and replies.is_hedged(shown))
-    stands = (
-        is_of_it
-        or message.intent in _WHOLE
-        or last_question.may_go_on(message.text, message.sender, message.at, message.reader)
-    )
+    stands = is_of_it or last_question.may_go_on(message.text, message.sender, message.at, message.reader)
     if is_lost or (not stands and message.intent is Intent.QUERY_RULE):
         return list(filter(None, (known, loosely)))
     return [known] if known and not stands else []

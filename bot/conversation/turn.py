@@ -51,7 +51,7 @@ from bot.conversation.card_reworded import (
 )
 from bot.conversation.following_up import has_asked_since, of_our_list, of_the_list
 from bot.conversation.handling import as_it_is_read, own_matter, together
-from bot.conversation.hearing import Heard, Listener, Sense, unread
+from bot.conversation.hearing import Heard, Listener, MustWrite, Sense, unread
 from bot.conversation.in_a_row import InARow
 from bot.conversation.in_private import discreetly, inviting
 from bot.conversation.joining import joined
@@ -133,6 +133,8 @@ class Dialogue:
             if heard.sense.only_reads and not is_of_what_waits(message, before, work, may_write=may_write):
                 reply = own_matter(message, heard.sense.understanding, work, may_write=may_write)
                 return inviting(reply, message, work) if incoming.event == ENTERED else reply
+            if not may_write:
+                raise MustWrite
             reply = self._at_its_best(message, heard.sense, before, work)
             reply = discreetly(message, in_a_group.not_of_other_branches(message, reply, work), work)
         except Refusal as refused:

@@ -5,7 +5,7 @@ from datetime import datetime
 import pytest
 
 from bot.ground.clock import ZONE
-from bot.language.context.short_questions.matters import A_PROBLEM, MATTERS, Matter
+from bot.language.context.short_questions.matters import A_PROBLEM, MATTERS, MatterAsked
 from bot.language.intents import WRITES, Intent
 from learning import house
 from learning.conversations import reader
@@ -15,7 +15,7 @@ THURSDAY = datetime(2026, 12, 17, 12, tzinfo=ZONE)
 
 @pytest.mark.parametrize("matter", MATTERS, ids=lambda one: one.name)
 @pytest.mark.parametrize(("who", "where"), [("我", ""), ("高翔", "我们小组")])
-def test_the_questions_of_a_matter_are_known(matter: Matter, who: str, where: str) -> None:
+def test_the_questions_of_a_matter_are_known(matter: MatterAsked, who: str, where: str) -> None:
     (secretary, *_) = house.roster(house.SAMPLE).named("张华")
     for question in matter.questions.values():
         words = question.format(it="2号" if matter is A_PROBLEM else "党课", who=who, where=where, all="")

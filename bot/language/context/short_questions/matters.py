@@ -9,28 +9,30 @@ import re
 from collections.abc import Mapping
 from dataclasses import dataclass
 
-from bot.language.context.short_questions.points import Point
+from bot.language.context.short_questions.points import PointAsked
 from bot.language.phrase import phrase
 
 
 @dataclass(frozen=True, slots=True)
-class Matter:
+class MatterAsked:
     """Its `name`, the `words` that tell that a message or an answer is of it, and its `questions`."""
 
     name: str
     words: re.Pattern[str]
-    questions: Mapping[Point, str]
+    questions: Mapping[PointAsked, str]
 
 
-def _matter(name: str, words: str, **questions: str) -> Matter:
-    return Matter(name, phrase(words), {Point[point.upper()]: one for point, one in questions.items()})
+def _matter(name: str, words: str, **questions: str) -> MatterAsked:
+    return MatterAsked(
+        name, phrase(words), {PointAsked[point.upper()]: one for point, one in questions.items()}
+    )
 
 
 _HOURS_COUNTED = "哪些学习计学时"
 _A_MEETING = "支委会|党小组会|小组会|(?:支部)?党员大会|党课|主题党日|组织生活会|民主评议"
 A_PROBLEM = _matter(
     "{it}问题", "(?<![月0-9])[0-9]{1,3}号(?=[“ 问整延申通退])",
-    by_when="{it}问题什么时候到期", who_decides="{it}问题怎么样了", why="{it}问题怎么样了", more_time="{it}问题最多能延期几次",
+    by_when="{it}问题什么时候到期", who_decides="{it}问题怎么样了", why="{it}问题怎么样了", is_decided="{it}问题怎么样了", more_time="{it}问题最多能延期几次",
     points="一般问题扣几分", if_not="整改逾期扣分吗", who_lacks="{all}整改还有哪几条没弄完",
 )  # fmt: skip
 MATTERS = (
@@ -83,8 +85,9 @@ MATTERS = (
         way_out="{where}一票否决怎么补救", if_not="一票否决是什么意思", how_it_stands="{where}有一票否决吗",
     ),
     _matter("八有", "八有", points="八有怎么计分", required="八有怎么计分"),
+    _matter("延期", "延期", is_decided="谁申请延期了", who_decides="延期由谁批", more_time="延期由谁批", required="延期由谁批"),
     _matter(
-        "整改", "整改|问题清单|延期",
+        "整改", "整改|问题清单",
         points="整改逾期扣分吗", if_not="整改逾期扣分吗", more_time="延期由谁批", by_when="{where}整改什么时候到期",
         who_lacks="{where}整改还有哪几条没弄完", way_out="整改验收没通过怎么办",
     ),

@@ -9,13 +9,14 @@ _HOW_MANY = "(?:几|多少)"
 _TIMES = "[次回]"
 
 
-class Point(Enum):
+class PointAsked(Enum):
     """Each with the words that show it; the first that fits."""
 
     COUNTS_AS_HOURS = "(?:[算计记抵折给]|进不进|^有)[^够]{0,5}学时[吗么不没得啊？]*$"
-    POINTS = f"(?<!谁)扣(?![了的得哪在])|[占加]{_HOW_MANY}?分(?!钟)|[计算]分|影响.{{0,4}}分|(?<![才有])满分|[这那]一?项是?{_HOW_MANY}分"
+    POINTS = f"(?<!谁)扣(?![了的得哪在]|分了)|[占加]{_HOW_MANY}?分(?!钟)|[计算]分|影响.{{0,4}}分|(?<![才有])满分|[这那]一?项是?{_HOW_MANY}分"
     BY_WHEN = f"最[晚迟]|截[止至]|到期|期限|几号之?前|还[有剩]{_HOW_MANY}天|到(?:哪天|几号|啥时候|什么时候)|给(?:多久|{_HOW_MANY}天)|来得及"
     WHO_DECIDES = "[等归由在][谁哪]|(?:谁|哪个)[来能]?(?:批|验|管|负责|说了算|评|收)|[给找跟](?:谁|哪个)"
+    IS_DECIDED = "^那?都?批(?:下来)?了?[吗没]"
     WHO_LACKS = "(?:还|都)[有剩差缺欠]+着?(?:谁|哪个|哪些人|别的|几个人|几个(?=等|没|$))|[谁人].{0,2}(?:没|不够|欠)|[漏欠]的|不够的|齐[了没不]"
     QUORUM = f"(?:[至最]少|[要得]).{{0,2}}{_HOW_MANY}个?人"
     REQUIRED = (
@@ -34,7 +35,7 @@ class Point(Enum):
     MORE_TIME = "能再?延|可以再?延|延期?过|第几次延"
 
 
-_PATTERNS = {one: phrase(one.value) for one in Point}
+_PATTERNS = {one: phrase(one.value) for one in PointAsked}
 _ASKS = phrase("(?:[吗么呢不没？]|没[有得])[啊呀。]*$|几|多[少久]|啥|什么|谁|哪|怎|咋|(.)不\\1|有没有|如何")
 _A_WISH = phrase("[帮给替]我|麻烦|提醒|催|通知|告诉|转告|导出|撤|取消|帮助|你|人工|谢|[，。].")
 
@@ -58,5 +59,5 @@ def what_else(words: str) -> str:
     return _OF_ANY_MATTER.sub("", words)
 
 
-def point_of(words: str) -> Point | None:
+def point_of(words: str) -> PointAsked | None:
     return next((one for one, pattern in _PATTERNS.items() if pattern.search(words)), None)

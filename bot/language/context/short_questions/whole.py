@@ -4,8 +4,9 @@ import re
 from dataclasses import dataclass
 
 from bot.domain.people import Office
-from bot.language.context.short_questions.matters import A_PROBLEM, MATTERS, Matter
-from bot.language.context.short_questions.points import Point, is_a_short_question, point_of, what_else
+from bot.language.context.short_questions.matters import A_PROBLEM, MATTERS, MatterAsked
+from bot.language.context.short_questions.points import PointAsked, is_a_short_question, point_of, what_else
+from bot.language.intents import Intent, Sure, Understanding
 from bot.language.marking.branches import ALL, OWN
 from bot.language.marking.marks import BRANCH, DAY, EVENT, ITEM, NAME, PERIOD
 from bot.language.marking.said import Said
@@ -14,6 +15,8 @@ from bot.language.phrase import phrase
 _HIMSELF, _THE_BRANCH = phrase("[我俺](?!们|[组支])"), phrase("支部|[我咱]们|咱|组里|[我本]组")
 _A_GROUP = phrase("组里|[我本]组|(?:我们|咱们?)党?小?组")
 _SO = phrase("^(?:[那哦，]|这[个项]?(?![次回周月]|个月))+")
+_NEED_NONE = frozenset({Intent.WHOAMI, Intent.QUERY_TODO, Intent.QUERY_TERM, Intent.PRIVACY})
+_NOTHING_IS_OWED, _WHAT_IS_OWED = ("请假", "出勤"), phrase("还差|够|达标|满了")
 _THIS_YEAR, _ANY_YEAR = "今年", phrase("今年|一年|每年|全年")
 
 
@@ -21,7 +24,7 @@ _THIS_YEAR, _ANY_YEAR = "今年", phrase("今年|一年|每年|全年")
 class SpokenOf:
     """A matter, which problem or meeting `it` is, and of `who` or `where` it was asked, if that was said."""
 
-    matter: Matter
+    matter: MatterAsked
     it: str = ""
     who: str = ""
     where: str = ""
@@ -47,19 +50,25 @@ def _where(said: Said) -> str:
     return "" if len(named) != 1 else "全院" if ALL in named else str(named.pop())
 
 
-def may_need_its_matter(words: str) -> bool:
+def may_need_its_matter(words: str, alone: Understanding) -> bool:
     """A first look: it names none, or its point is one that is known."""
+    if (
+        alone.asked is None
+        and alone.sure is Sure.QUITE
+        and any(one.intent in _NEED_NONE for one in alone.readings)
+    ):
+        return False
     return is_a_short_question(words) and (point_of(words) is not None or not names_its_own(words))
 
 
-def names_its_own(words: str) -> list[Matter]:
+def names_its_own(words: str) -> list[MatterAsked]:
     """算学时吗 and 占几分 are asked of another matter."""
     point = point_of(words)
     beside = {
-        Point.COUNTS_AS_HOURS: "学时",
-        Point.POINTS: "星级",
-        Point.PROOF: "请假",
-        Point.MORE_TIME: "整改",
+        PointAsked.COUNTS_AS_HOURS: "学时",
+        PointAsked.POINTS: "星级",
+        PointAsked.PROOF: "请假",
+        PointAsked.MORE_TIME: "延期",
     }
     return [
         one for one in MATTERS if one.words.search(words) and (point is None or one.name != beside.get(point))
@@ -84,7 +93,7 @@ def by_its_point(said: Said, of: SpokenOf) -> str:
     who = "我" if _HIMSELF.search(said.words) else of.who or "我"
     if "{who}" in question and who == "我" and re.search("[他她]", said.words):
         return ""
-    only_leads_a_group = said.speaker.offices == {Office.GROUP_LEADER} and point is Point.WHO_LACKS
+    only_leads_a_group = said.speaker.offices == {Office.GROUP_LEADER} and point is PointAsked.WHO_LACKS
     where = _where(said) or of.where or "我们小组" * (only_leads_a_group and "支部" not in said.words)
     question = question.replace(_THIS_YEAR, times[0]) if times else question
     return question.format(it=of.it, who=who, where=where, all="各支部" * bool(said.speaker.roles))
@@ -99,17 +108,31 @@ def what_else_it_names(said: Said, of: SpokenOf) -> str:
     return what_else(of.matter.words.sub("", words.replace(of.matter.name, "")))
 
 
-def _point(said: Said, of: SpokenOf) -> Point | None:
+def _point(said: Said, of: SpokenOf) -> PointAsked | None:
     """How a branch stands is who of it lacks; and who answers for nobody else asks what he lacks himself."""
     point, by = point_of(said.words), said.speaker
     is_of_himself = _HIMSELF.search(said.words) is not None
-    if point is Point.HOW_IT_STANDS and "人" in said.words:
+    if point is PointAsked.HOW_IT_STANDS and "人" in said.words:
         return None  # heads are counted
+    if (
+        point is PointAsked.HOW_IT_STANDS
+        and of.matter.name in _NOTHING_IS_OWED
+        and _WHAT_IS_OWED.search(said.words)
+    ):
+        return None
     is_of_many = not is_of_himself and not of.who and bool(of.where or _THE_BRANCH.search(said.words))
-    if point is Point.HOW_IT_STANDS and is_of_many and "{where}" not in of.matter.questions.get(point, ""):
-        return Point.WHO_LACKS
+    if (
+        point is PointAsked.HOW_IT_STANDS
+        and is_of_many
+        and "{where}" not in of.matter.questions.get(point, "")
+    ):
+        return PointAsked.WHO_LACKS
     is_for_none = not (by.offices or by.roles or is_of_many or "谁" in said.words)
-    return Point.HOW_IT_STANDS if point is Point.WHO_LACKS and (is_of_himself or is_for_none) else point
+    return (
+        PointAsked.HOW_IT_STANDS
+        if point is PointAsked.WHO_LACKS and (is_of_himself or is_for_none)
+        else point
+    )
 
 
 def with_its_name(said: Said, of: SpokenOf) -> str:
