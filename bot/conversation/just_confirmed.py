@@ -17,6 +17,7 @@ from bot.language.exactly.reminding import is_for_others
 from bot.language.intents import Intent, Reading, Understanding, Values
 from bot.language.marking.cues import Cue
 from bot.language.marking.said import Said, reading
+from bot.language.slots.telling import tells_his_group
 from bot.language.weighed.sequels import Before
 from bot.store.work import Work
 
@@ -65,6 +66,10 @@ def _of_the_plan(message: Message, said: Said, work: Work) -> Understanding | No
     if said.says(Cue.NOT_TO_BE_HELD):
         which = {"event": planned.event.value, "date": planned.held_on, "group": planned.group}
         return Understanding((reading(Intent.CANCEL_MEETING, **which),))
+    if planned.group is not None and tells_his_group(said.words):
+        return Understanding(
+            (reading(Intent.NOTIFY, what="event", event=planned.event.value, date=planned.held_on),)
+        )
     as_planned = reading(
         Intent.PLAN_MEETING,
         date=planned.held_on,

@@ -250,6 +250,8 @@ def _coming(said: Said, asked: Reading) -> Reading:
     if said.says(Cue.VOLUNTEERING) and _WHICH_DAY_IT_WAS.search(said.words):
         return reading(Intent.QUERY_OWN, what="own_service")
     slots |= _not_next_year(said, slots)
+    if (another := said.branch_name(default=False)) not in (None, ALL, said.speaker.branch):
+        return reading(asked.intent, **slots, what="all_calendars", branches=[another])
     if _WHETHER_STUDY.search(said.words):  # 上午上了党课，下午还学不学
         slots["event"] = Event.FRIDAY_STUDY.value
     return reading(asked.intent, **{**slots, "details": details(said) or None})

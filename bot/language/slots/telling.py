@@ -38,6 +38,17 @@ def asks_for_notice(text: str) -> bool:
     return wants_it_sent(text) or bool(_ALONE.fullmatch(text) and _TELLS.search(text))
 
 
+_HIS_GROUP = "(?:我们?|咱们?|本)?(?:组员们?|小?组里?的?(?:人|同志们?)?)"
+_TO_HIS_GROUP = phrase(
+    f"(?:[那再你请]|麻烦|帮我)*(?:[跟给和]{_HIS_GROUP}(?:说|讲|发个?通知)|(?:通知|告诉)(?:一?下)?{_HIS_GROUP})(?:一?[下声])?吧?。?"
+)
+
+
+def tells_his_group(words: str) -> bool:
+    """跟组里人说一声, and not what."""
+    return _TO_HIS_GROUP.fullmatch(words) is not None
+
+
 def wants_all_told(words: str) -> bool:
     return bool(_TELLS.search(words) or wants_it_sent(words)) and not _NOT.search(words)
 
