@@ -62,6 +62,8 @@ def _to_be_tried(
         return []
     if not is_all_known:
         return list(filter(None, (known, loosely))) if how_it_went.has_understood_nothing(shown) else []
+    if known and not whole.names_its_own(said.words) and how_it_went.quotes_the_handbook(shown):
+        return [known]  # the passage was found without the matter
     is_of_it = of.is_in(shown) if whole.names_its_own(said.words) else _is_of_it(first, of)
     is_lost = how_it_went.has_no_answer(shown) and not (is_of_it and replies.is_hedged(shown))
     stands = is_of_it or last_question.may_go_on(message.text, message.sender, message.at, message.reader)

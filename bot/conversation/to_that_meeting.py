@@ -12,7 +12,7 @@ from bot.domain import permissions
 from bot.domain.activity import EVENT_NAMES, Activity, Event, State
 from bot.language.context import replies
 from bot.language.context.after_an_answer import wants_to_hear_of_it
-from bot.language.context.to_that_meeting import its_topic, to_be_held
+from bot.language.context.to_that_meeting import its_topic, says_what_to_study, to_be_held
 from bot.language.intents import Intent, Understanding
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import DAY
@@ -31,6 +31,10 @@ def settles_it(message: Message, said: Said, work: Work) -> Understanding | None
             message, said, wording.event_name(Event(asked.slots["event"]), asked.slots.get("group"))
         )
     coming = _to_come(message, shown, work) if asked.intent is Intent.QUERY_CALENDAR else None
+    if coming is None and asked.intent is Intent.QUERY_CALENDAR and says_what_to_study(said):
+        return noted(
+            "没有登记。要定集中学习的内容，请带上日子，如“下周五学习改成学党章”；是您自己学的，请说“今天自学了……”。"
+        )
     if coming is None or not (
         topic := its_topic(said, coming.topic, is_a_study=coming.event is Event.FRIDAY_STUDY)
     ):

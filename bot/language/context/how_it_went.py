@@ -30,6 +30,10 @@ def has_understood_nothing(shown: str) -> bool:
     return _UNDERSTOOD_NOTHING.match(shown) is not None
 
 
+def quotes_the_handbook(shown: str) -> bool:
+    return shown.startswith("《") and "原文" in shown.partition("\n")[0]
+
+
 def its_head(shown: str) -> str:
     """What an answer is of stands in its first two lines."""
     return "\n".join(without_examples(shown).splitlines()[:2])

@@ -36,12 +36,19 @@ def to_be_held(said: Said, meeting: str) -> str:
 
 
 NEAR = 45
+_SETTLES = phrase("那就|安排|[定放排][在到]|来讲")
 
 
 def _is_ahead(said: Said) -> bool:
-    """15号, said on the 17th, tells when it was held."""
+    """15号, said on the 17th, tells when it was held; 那就15号 does not."""
+    if _SETTLES.search(said.words):
+        return True
     past, coming = (said.glance(tense) or said.today for tense in (Tense.PAST, Tense.FUTURE))
     return past == coming or (coming - said.today).days <= min(NEAR, (said.today - past).days)
+
+
+def says_what_to_study(said: Said) -> bool:
+    return not said.asks and _WHAT_IS_STUDIED.fullmatch(said.text) is not None and "了" not in said.words
 
 
 def its_topic(said: Said, known: str, *, is_a_study: bool) -> str:

@@ -55,7 +55,7 @@ MATTERS = (
     _matter("迟到", "迟到|早退", points="迟到扣分吗", if_not="迟到扣分吗"),
     _matter(
         "谈心谈话", "谈[心话]|谈了",
-        points="谈心谈话怎么计分", if_not="谈心谈话怎么计分", required="谈心谈话一年要几次", by_when="谈心谈话一年要几次",
+        points="谈心谈话怎么计分", if_not="谈心谈话怎么计分", required="谈心谈话怎么计分", by_when="谈心谈话怎么计分",
         who_decides="谈心谈话应该找谁谈", how_to_tell="谈心谈话怎么登记", how_it_stands="{who}今年谈心谈话了吗",
         who_lacks="{where}还有谁没谈心谈话",
     ),

@@ -112,27 +112,17 @@ def _point(said: Said, of: SpokenOf) -> PointAsked | None:
     """How a branch stands is who of it lacks; and who answers for nobody else asks what he lacks himself."""
     point, by = point_of(said.words), said.speaker
     is_of_himself = _HIMSELF.search(said.words) is not None
-    if point is PointAsked.HOW_IT_STANDS and "人" in said.words:
-        return None  # heads are counted
-    if (
-        point is PointAsked.HOW_IT_STANDS
-        and of.matter.name in _NOTHING_IS_OWED
-        and _WHAT_IS_OWED.search(said.words)
-    ):
-        return None
     is_of_many = not is_of_himself and not of.who and bool(of.where or _THE_BRANCH.search(said.words))
-    if (
-        point is PointAsked.HOW_IT_STANDS
-        and is_of_many
-        and "{where}" not in of.matter.questions.get(point, "")
-    ):
-        return PointAsked.WHO_LACKS
-    is_for_none = not (by.offices or by.roles or is_of_many or "谁" in said.words)
-    return (
-        PointAsked.HOW_IT_STANDS
-        if point is PointAsked.WHO_LACKS and (is_of_himself or is_for_none)
-        else point
-    )
+    if point is PointAsked.WHO_LACKS:
+        is_for_none = not (by.offices or by.roles or is_of_many or "谁" in said.words)
+        return PointAsked.HOW_IT_STANDS if is_of_himself or is_for_none else point
+    if point is not PointAsked.HOW_IT_STANDS:
+        return point
+    counts_heads, wants_what_is_owed = "人" in said.words, _WHAT_IS_OWED.search(said.words)
+    if counts_heads or (wants_what_is_owed and of.matter.name in _NOTHING_IS_OWED):
+        return None
+    knows_of_many = "{where}" in of.matter.questions.get(point, "")
+    return PointAsked.WHO_LACKS if is_of_many and not knows_of_many else point
 
 
 def with_its_name(said: Said, of: SpokenOf) -> str:
