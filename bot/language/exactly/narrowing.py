@@ -250,13 +250,16 @@ def _coming(said: Said, asked: Reading) -> Reading:
     if said.says(Cue.VOLUNTEERING) and _WHICH_DAY_IT_WAS.search(said.words):
         return reading(Intent.QUERY_OWN, what="own_service")
     slots |= _not_next_year(said, slots)
-    if (another := said.branch_name(default=False)) not in (None, ALL, said.speaker.branch):
+    another = None if _HELD_JOINTLY.search(said.words) else said.branch_name(default=False)
+    if another not in (None, ALL, said.speaker.branch):
         return reading(asked.intent, **slots, what="all_calendars", branches=[another])
     if _WHETHER_STUDY.search(said.words):  # 上午上了党课，下午还学不学
         slots["event"] = Event.FRIDAY_STUDY.value
     return reading(asked.intent, **{**slots, "details": details(said) or None})
 
 
+_HELD_JOINTLY = phrase("联合|一[起块]|共[同建]|合[办搞开]")
+"""和五支部联合的主题党日 is on his own calendar."""
 _WHICH_DAY_IT_WAS = phrase("(?:另|上|那|第)一?[次回]是(?:哪天|几号)")
 _OUR_GROUP = phrase("(?:我们?|咱们?)[那这]个?党?小?组")
 _BOTH_GROUPS = phrase("(?:两个|俩|各个?)党?小?组(?![织长])")
