@@ -6,7 +6,7 @@ a verdict is for, are not: with any other it is shown first.
 
 from collections.abc import Callable, Mapping
 
-from bot.language.context.known_words import leave, presence, study, talks, undoing, verdicts
+from bot.language.context.known_words import his_verdict, leave, presence, study, talks, undoing, verdicts
 from bot.language.intents import Intent, Reading
 from bot.language.marking.said import Said
 
@@ -19,6 +19,8 @@ _KNOWN: Mapping[Intent, Callable[[Said, Reading], bool]] = {
     Intent.APPROVE: verdicts.is_on_his_request,
     Intent.REFUSE: verdicts.is_on_his_request,
     Intent.VERIFY_ITEM: verdicts.is_passed,
+    Intent.RETURN_ITEM: his_verdict.is_his_verdict,
+    Intent.EXTEND_ITEM: verdicts.is_asked_for_now,
     Intent.SUBMIT_ITEM: verdicts.is_handed_in,
     Intent.OBJECT_ITEM: verdicts.is_filed,
     Intent.REVOKE: undoing.is_of_all_of_it,

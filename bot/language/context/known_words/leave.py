@@ -48,6 +48,8 @@ def is_his_leave(said: Said, leave: Reading) -> bool:
         _goes_to_it_instead(said, clauses)
         or said.has(_IS_NOT_OF_ALL_OF_IT)
         or _IS_NOT_SURE.search(said.words)
+        or _stays_away_from_something_else(said)
+        or (said.has(_IS_A_GUESS) and "name" in leave.slots)
     ):
         return False
     return not said.has(_OF_ALL) and (not clauses or any(_asks_for_it(said, one, leave) for one in clauses))
@@ -57,13 +59,33 @@ _IS_NOT_OF_ALL_OF_IT = phrase(
     f"中[间途][^，。]{{0,2}}出去|不上开头|(?<!提)前{LENGTH}|[党驾夜]校的?{EVENT}我?请|^(?:爸|妈|哥|姐|老师|老[婆公])[，。 ]|(?<!下次){EVENT}我?会[来去]"
 )
 """Or not of ours, or not said to us."""
-_IS_NOT_SURE = phrase("一会儿?假|(?:搞不好|八成|多半|十有八九)[要得]请")
+_IS_NOT_SURE = phrase(
+    "一会儿?假|(?:搞不好|八成|多半|十有八九|好像|似乎)[要得]请|假吧[，。 ]+我再[看想][看想]"
+)
+_IS_A_GUESS = phrase("(?:好像|似乎|估计|大概|恐怕)[要得是会]?(?:请个?假|[来去到]不了|参加不了)")
 _IS_WHY = phrase(f"[，。 ](?:我们?|{PART}|[要有得]|参加|支部|政治)+{EVENT}。?$")
 
 
 def _goes_to_it_instead(said: Said, clauses: list[str]) -> bool:
     """明天的培训去不了，要学习"""
     return "假" not in said.words and said.has(_IS_WHY) and not any(re.search(EVENT, one) for one in clauses)
+
+
+_NAMES_OURS = phrase("请[^，。 ]{0,8}假|[告病事公]假|学习|支部|活动")
+_NOT_TO = phrase("(?:去不了|不去)(?P<where>[^，。 ]*)")
+_NO_PLACE = phrase(f"[会课来去上哦哟咧喽嘞哈噻撒]|单位|院里|现场$|参加|开|听|{LITTLE}")
+_ANOTHER_OCCASION = phrase(
+    f"(?<![开有加去]){EVENT}我?(?:参加|[去来])不了|(?:出差|培训|体检)(?:去不|不去)了|值班我[来去]不了|(?:{KIN}|爸妈|学校|幼儿园)[放休]假。?$"
+)
+
+
+def _stays_away_from_something_else(said: Said) -> bool:
+    """明天去不了看守所了; 明天的庭务会我参加不了: neither a leave nor a session of ours is named."""
+    if _NAMES_OURS.search(said.words) or any(one.event is not None for one in said.values(EVENT)):
+        return False
+    places = (one["where"] for one in _NOT_TO.finditer(said.text))
+    is_elsewhere = any("了" in one[1:] and not is_known(one, _NO_PLACE) for one in places)
+    return is_elsewhere or said.has(_ANOTHER_OCCASION)
 
 
 def _asks_for_it(said: Said, asking: str, leave: Reading) -> bool:

@@ -3,6 +3,7 @@
 from bot.language.context.known_words.little import LITTLE
 from bot.language.context.plainly import CLAUSE, is_known
 from bot.language.intents import Reading
+from bot.language.marking import away
 from bot.language.marking.marks import (
     DAY,
     EVENT,
@@ -14,7 +15,8 @@ from bot.language.phrase import phrase
 
 _IS_NOT_THERE = phrase(
     f"[到来]了[，。 ](?:马上|稍等|等我)[啊哈呀。]*$|[到来]了[，就]?又走|^(?:{DAY}|{PART})+的?{EVENT}我到。?$|[，。 ]人?在(?:外地|[^，。]{{0,2}}(?:党校|高院|中院))。?$|^{NAME}说[^，。我]*签到"
-    "|^(?!刚).*(?:[快就]|赶紧|完[^，。了]{0,3}再)来签到(?!了)"
+    "|^(?!刚).*(?:[快就]|赶紧|马上|完[^，。了]{0,3}再?|[散下休]了?庭再?)过?来签到(?!了)|^我(?:以为|记得)我?签|^签个?到[真好太]"
+    f"|[，。 (（]人?(?:在(?:家|医院|法庭|[高动火飞汽][铁车机]上)|{away.REASON}中)[)）。]*$|[到在][^，。]{{0,2}}(?:[高中]院的会场|(?:隔壁|别的|其他)支部)|^我?已?经?到单位了"
 )
 
 
@@ -29,7 +31,24 @@ _BESIDE_BEING_THERE = phrase(
 _FOR_A_COLLEAGUE = phrase(f"^(?!.*(?:也|自己|我[到来签])).*[帮替代给]{NAME}签")
 
 
+_WENT_TO = phrase(f"{EVENT}我?(?:参加|到)了(?P<what>[^，。 学说发坐]{{1,7}})。?$")
+_OF_THE_SESSION = phrase(
+    f"会议室?|[课会场全程完整部集中体次现支线上楼哦咧喽嘞哇噻撒哟]|活动|小组|.*(?:签|[登记])|{LITTLE}"
+)
+
+
+def was_elsewhere(said: Said) -> bool:
+    """上周五学习日我参加了庭审: the session only tells when."""
+    went = _WENT_TO.search(said.text)
+    if went is None:
+        return False
+    is_foreign = any(one.event is None for one in said.part(went["what"]).values(EVENT))
+    return is_foreign or not is_known(went["what"], _OF_THE_SESSION)
+
+
 def is_there(said: Said, deed: Reading) -> bool:
+    if was_elsewhere(said):
+        return False
     if not said.has(_SAYS_WHERE) and not all(
         is_known(one, _BESIDE_BEING_THERE) for one in CLAUSE.findall(said.text)
     ):

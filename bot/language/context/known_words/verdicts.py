@@ -3,6 +3,7 @@
 import re
 from itertools import takewhile
 
+from bot.language.context.known_words.his_verdict import is_his_verdict, may_be_of_a_day
 from bot.language.context.known_words.little import AN_HOUR, LITTLE, is_for_less_than
 from bot.language.context.plainly import CLAUSE, is_known
 from bot.language.intents import Intent, Reading
@@ -47,6 +48,8 @@ _OF_AN_OPINION = phrase(
 
 def is_on_his_request(said: Said, verdict: Reading) -> bool:
     """On somebody's request. A clause before it holds no more than his name, unless the request is spoken of."""
+    if not is_his_verdict(said, verdict):
+        return False
     if said.has(_MAKES_SURE) or (verdict.intent is Intent.APPROVE and said.has(_WAITS_FOR_MORE)):
         return False
     if _OF_THE_PROBLEM_ITSELF.search(said.words) and verdict.intent is Intent.REFUSE:
@@ -76,13 +79,27 @@ _NOT_FILED = phrase(
 )
 
 
+_BY_THEN = f"(?:{DAY}|{PART}|{PERIOD}|{TIME})"
+_WILL_BE_DONE = phrase(
+    f"^[^了已于，]*{_BY_THEN}[晚早]?(?:[改弄补做][完好]|完成)。?$|[，。 ]这是(?:目标|计划)"
+)
+_WILL_ASK = phrase(f"我(?:{DAY}|{PERIOD})+再?申请延")
+_IS_ANOTHERS = phrase(f"有异议的是{NAME}|[，。 ]我没有?(?:意见|异议)")
+
+
 def is_handed_in(said: Said, _deed: Reading) -> bool:
+    if said.has(_WILL_BE_DONE) or may_be_of_a_day(said):
+        return False
     return not (said.has(_MAKES_SURE) or _IN_PART.search(said.words) or said.has(_IS_TO_BE_CHECKED))
 
 
-def is_passed(said: Said, _deed: Reading) -> bool:
-    return not said.has(_MAKES_SURE) and not said.has(_WAITS_FOR_MORE)
+def is_passed(said: Said, verdict: Reading) -> bool:
+    return not said.has(_MAKES_SURE) and not said.has(_WAITS_FOR_MORE) and is_his_verdict(said, verdict)
+
+
+def is_asked_for_now(said: Said, _more_time: Reading) -> bool:
+    return not said.has(_WILL_ASK)
 
 
 def is_filed(said: Said, _objection: Reading) -> bool:
-    return not said.has(_NOT_FILED)
+    return not said.has(_NOT_FILED) and not said.has(_IS_ANOTHERS)
