@@ -31,6 +31,7 @@ from bot.lab.sample import furnish
 from bot.lab.sample.waiting import let_wait
 from bot.standards import shipped_standard
 from bot.store import Store, Work
+from bot.store.audit import write_chain
 from bot.store.schema import upgrade
 from handlers import all_routes
 
@@ -106,6 +107,8 @@ class Chat:
             self._dialogue.remember(heard, work)
         reply = self._dialogue.turn(heard, work)
         work.inbox.first_time(heard.incoming.id, reply, str(address))
+        work.audit.write()  # as a commit would: a verdict is found again by its note
+        write_chain(work.transaction)
         return reply
 
 

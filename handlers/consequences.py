@@ -3,11 +3,12 @@
 from datetime import date
 
 from bot import wording
-from bot.affairs import kept, standings, study
+from bot.affairs import duties, kept, standings, study
 from bot.affairs.applications import year_applied_for
 from bot.affairs.ranking import LISTED
 from bot.chat import Reply
 from bot.conversation import owed_study, whom
+from bot.conversation.behind import among_his
 from bot.conversation.just_said import JUST
 from bot.conversation.own_record import last_meeting
 from bot.conversation.router import Message, Router
@@ -20,7 +21,10 @@ from bot.domain.ledger import Application
 from bot.domain.rectification import SEVERITY_NAMES
 from bot.domain.scoring import Standing
 from bot.domain.standard import Standard
+from bot.language.context.study_to_come import is_of_a_cancelled_one
+from bot.language.exactly.his_branches import only_inspects
 from bot.language.intents import Intent
+from bot.language.marking.branches import ALL
 from bot.language.marking.cues import Cue
 from bot.language.marking.score_cues import ScoreCue
 from bot.store.work import Work
@@ -31,6 +35,10 @@ routes = Router()
 @routes.on(Intent.QUERY_RULE, title="用不用补学", reads=True, about="must_make_up")
 def must_make_up(message: Message, work: Work) -> Reply:
     house, event = message.house, event_of(message) or _spoken_of(message, work)
+    if is_of_a_cancelled_one(message.text, shown_last(message, work)):
+        return Reply(
+            "整场取消的学习，个人不用请假，也不用补学。少组织一次算在支部的开展率里；同一周换一天学的，请说“学习改到周四”。"
+        )
     if of_that_day := _was_there(message, work) or _is_too_late(message, work):
         return Reply(of_that_day, aside=wording.OWN_IN_PRIVATE)
     rule = (
@@ -132,8 +140,10 @@ def cost_of_problem(message: Message, work: Work) -> Reply:
 
 @routes.on(Intent.QUERY_RULE, title="一票否决", reads=True, about="veto")
 def veto(message: Message, work: Work) -> Reply:
-    if permissions.may_rank(message.sender) and (
-        message.says(ScoreCue.WHICH_BRANCHES) or _of_any_branch(message)
+    of_his = only_inspects(message.sender) and message.slots.get("branch") == ALL
+    if of_his or (
+        permissions.may_rank(message.sender)
+        and (message.says(ScoreCue.WHICH_BRANCHES) or _of_any_branch(message))
     ):
         return _vetoed(message, work)
     by, today, branch = message.sender, message.today, branch_of(message).name
@@ -172,13 +182,21 @@ def _of_any_branch(message: Message) -> bool:
 
 
 def _vetoed(message: Message, work: Work) -> Reply:
-    """Of all branches, each with its first cause."""
-    year = year_meant(message)
-    found = [now for now in kept.standings(work, message.house, year, message.today) if now.vetoes]
+    """Of all branches that he looks after, each with its first cause."""
+    year, his = (
+        year_meant(message),
+        {one.name for one in duties.looked_after(work, message.sender, message.today)},
+    )
+    found = [
+        now
+        for now in kept.standings(work, message.house, year, message.today)
+        if now.vetoes and now.branch in his
+    ]
     lines = [f"{now.branch}：{wording.listed(_causes(now))}" for now in found[:LISTED]]
     more = [f"只列前{LISTED}个。"] if len(found) > LISTED else []
     head = f"目前触及一票否决的支部{len(found)}个：" if found else "目前没有支部触及一票否决。"
     head = head if year == message.today.year else head.replace("目前", f"{year}年度")
+    head = among_his(message, len(his)) + head
     return Reply("\n".join([head, *lines, *more, wording.DISCLAIMER]), aside=wording.IN_PRIVATE)
 
 

@@ -15,6 +15,7 @@ from bot.domain.measures.meeting_count import MeetingCount
 from bot.domain.people import Role
 from bot.domain.rectification import SEVERITY_NAMES
 from bot.domain.standard import Indicator
+from bot.language.exactly.at_a_meeting import FROM_AFAR, UP_TO_THE_BRANCH
 from bot.language.intents import Intent
 from bot.language.marking.cues import Cue
 from bot.store.work import Work
@@ -28,6 +29,22 @@ THREE_AND_ONE = (Event.BRANCH_ASSEMBLY, Event.COMMITTEE_MEETING, Event.GROUP_MEE
 def lateness(message: Message, work: Work) -> Reply:
     sentence = "迟到、早退都按到会登记，不扣分，不用请假，也不用补学；到了说“签到”就行。整场来不了的才请假。"
     return quoting.or_else(message, work, sentence, "迟到", "早退")
+
+
+@routes.on(
+    Intent.QUERY_RULE, title="能不能带人", reads=True, about=UP_TO_THE_BRANCH, in_group=wording.IN_PRIVATE
+)
+def up_to_the_branch(message: Message, work: Work) -> Reply:
+    del work
+    return Reply(f"标准里没有规定，由支部定，请问{whom.to_ask(message)}。")
+
+
+@routes.on(
+    Intent.QUERY_RULE, title="能不能线上参加", reads=True, about=FROM_AFAR, in_group=wording.IN_PRIVATE
+)
+def from_afar(message: Message, work: Work) -> Reply:
+    sentence = f"视频参加的按到会登记。这一次能不能视频参加由支部定，请问{whom.to_ask(message)}。"
+    return quoting.or_else(message, work, sentence, "线上", "视频")
 
 
 @routes.on(

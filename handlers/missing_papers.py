@@ -4,14 +4,14 @@ from collections.abc import Callable, Iterable, Sequence
 from datetime import date
 
 from bot import wording
-from bot.affairs import problems, year_end
+from bot.affairs import duties, problems, year_end
 from bot.affairs.applications import year_applied_for
 from bot.affairs.inspection_plans import window
 from bot.affairs.inspections import found_in, own_branches
 from bot.affairs.registers import dues_complete, dues_keeper
 from bot.chat import Reply
 from bot.conversation import which_problem, whom
-from bot.conversation.behind import these
+from bot.conversation.behind import among_his, these
 from bot.conversation.router import Audience, Message, Router
 from bot.conversation.slots import period_of
 from bot.domain import permissions
@@ -21,6 +21,7 @@ from bot.domain.inspection import Assignment, Inspection, VisitProgress
 from bot.domain.ledger import Application
 from bot.domain.people import Role
 from bot.domain.refusal import NotAllowed
+from bot.language.exactly.his_branches import only_inspects
 from bot.language.intents import Intent
 from bot.language.marking.branches import ALL
 from bot.language.marking.cues import Cue
@@ -175,7 +176,10 @@ def _star_applied_for(message: Message, work: Work, year: int) -> str:
 def dues_missing(message: Message, work: Work) -> Reply:
     """Whether a month is complete. Who has not paid is not kept [privacy 3], so whom to ask is said."""
     months = _months(message)
-    branches = _branches(message, permissions.OVERSEEING)
+    branches, his = _branches(message, permissions.OVERSEEING), ""
+    if message.slots.get("branch") == ALL and only_inspects(message.sender):
+        branches = [one.name for one in duties.looked_after(work, message.sender, message.today)]
+        his = among_his(message, len(branches))
     for branch in branches:
         permissions.require_reading_total(message.sender, branch, message.today)
     lacking = {branch: _incomplete(work, branch, months) for branch in branches}
@@ -189,15 +193,19 @@ def dues_missing(message: Message, work: Work) -> Reply:
         lines = [f"{month}：{these(its, message.roster.branches)}" for month, its in each.items() if its]
         return Reply(
             "\n".join(
-                ["党费还没有登记收齐的：", *lines, *["其余月份各支部都已收齐。"] * (len(lines) < len(months))]
+                [
+                    f"{his}党费还没有登记收齐的：",
+                    *lines,
+                    *["其余月份各支部都已收齐。"] * (len(lines) < len(months)),
+                ]
             )
         )
     if len(branches) > 1:
-        head = f"{when}党费还没有登记收齐的支部{len(behind)}个"
+        head = f"{his}{when}党费还没有登记收齐的支部{len(behind)}个"
         return Reply(
             f"{head}：{these(behind, message.roster.branches)}。"
             if behind
-            else f"{when}党费，各支部都已登记收齐。"
+            else f"{his}{when}党费，各支部都已登记收齐。"
         )
     (branch,) = branches
     if not behind:

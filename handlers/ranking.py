@@ -3,11 +3,14 @@
 from dataclasses import replace
 
 from bot import wording
+from bot.affairs import kept
 from bot.affairs.ranking import Running, answer, last_ones, mean_of, place_of, side_by_side, those_with
 from bot.chat import Reply
 from bot.conversation.router import Audience, Message, Router
 from bot.domain import permissions
+from bot.domain.people import Role
 from bot.domain.scoring import Standing
+from bot.language.exactly.his_branches import HIS_POINTS
 from bot.language.exactly.of_the_registers import BELOW_STAR
 from bot.language.intents import Intent, Reading
 from bot.language.marking.cues import Cue
@@ -30,7 +33,9 @@ def ranking(message: Message, work: Work) -> Reply:
             _own_instead(message, work)
             if (message.says(ScoreCue.STARS) and message.says(Cue.OURS))
             or message.particulars.asks_for_points
-            else Reply(_not_yet_known())
+            else Reply(
+                _not_yet_known() + "也可以问“我检查的支部几分”。" * (Role.INSPECTOR in message.sender.roles)
+            )
         )
     year = int(message.slots.get("year", message.today.year))
     compared = side_by_side(work, message.house, message.sender, year, message.today)
@@ -44,6 +49,32 @@ def ranking(message: Message, work: Work) -> Reply:
     if isinstance(compared, Running) and last and not message.says(ScoreCue.FIRST_ONES):
         return last_ones(compared, message.particulars.so_many_last)
     return answer(compared, message.slots.get("star"))
+
+
+@routes.on(
+    Intent.QUERY_RANKING,
+    title="我检查的支部得分",
+    reads=True,
+    audience=Audience.INSPECTION,
+    about=HIS_POINTS,
+    in_group=wording.IN_PRIVATE,
+)
+def of_his_branches(message: Message, work: Work) -> Reply:
+    """Only of those that he is to inspect now, and without their places among all [privacy 1]."""
+    by, today = message.sender, message.today
+    his = {
+        duty.branch
+        for one in work.inspections.of_inspector(by.account, today)
+        for duty in one.of_inspector(by.account)
+    }
+    if not his:
+        return Reply("眼下没有分给您检查的支部。要看哪个支部，可以问“三支部几分”。")
+    found = [now for now in kept.standings(work, message.house, today.year, today) if now.branch in his]
+    lines = (
+        f"{now.branch}：已扣{wording.points(now.lost)}{'，触及一票否决' * bool(now.vetoes)}"
+        for now in sorted(found, key=lambda now: -now.lost)
+    )
+    return Reply("\n".join([f"您检查的{len(found)}个支部，扣分多的在前：", *lines, wording.DISCLAIMER]))
 
 
 def _within_points(message: Message, compared: Running) -> tuple[str, list[Standing]] | None:

@@ -34,7 +34,7 @@ def rule(message: Message, work: Work) -> Reply:
     asked = message.particulars.of_the_rules(str(message.slots.get("topic", "")), standard)
     in_force = _quorum(message, asked.decision) or _study(standard, asked.study)
     quoted = None if in_force or asked.of_points else quoting.quoted(message, work, asked.topic)
-    if quoted is not None:
+    if quoted is not None and not _is_of_something_else(quoted, message, asked.indicator):
         return quoted
     if not in_force and asked.of_long_leave:
         return Reply(
@@ -44,6 +44,13 @@ def rule(message: Message, work: Work) -> Reply:
     if not told:
         return Reply(_not_known(message), aside="这个我不知道，联系人已私信给您。")
     return Reply(f"{told}\n以上按{standard.year}年度标准，以机关党委解释为准。")
+
+
+def _is_of_something_else(quoted: Reply, message: Message, id_: str | None) -> bool:
+    """He names an indicator, and the passage does not: the standard answers him better."""
+    indicator = message.house.standard.indicator(id_ or "")
+    name = wording.short(indicator.name) if indicator is not None and indicator.requirement else ""
+    return bool(name) and quoted.card is None and message.particulars.names(name) and name not in quoted.text
 
 
 def _not_known(message: Message) -> str:

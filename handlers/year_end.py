@@ -3,7 +3,7 @@
 from bot import wording
 from bot.affairs import kept, year_end
 from bot.chat import Reply
-from bot.conversation.behind import these
+from bot.conversation.behind import among_his, these
 from bot.conversation.router import Audience, Message, Router
 from bot.domain import permissions
 from bot.language.intents import Intent
@@ -37,8 +37,7 @@ def not_reviewed(message: Message, work: Work) -> Reply:
 def not_scored(message: Message, work: Work) -> Reply:
     year = _year(message, work)
     each = year_end.unscored(work, message.house, message.sender, year, message.today)
-    whose = "" if permissions.may_rank(message.sender) else f"您检查的{len(each)}个支部里，"
-    what = f"{whose}{year}年度要检查组评的项"
+    what = f"{among_his(message, len(each))}{year}年度要检查组评的项"
     lacking = {name: many for name, many in each.items() if many}
     if not lacking:
         return Reply(f"{what}都评过了。")

@@ -167,9 +167,11 @@ def _how_it_stands(message: Message, said: Said, work: Work) -> Reading | None:
     elif asks_whether_granted(said) and (shown := shown_numbers(message, work)):
         numbers = [
             case.item.number
-            for case in handed_in(message, work)
+            for case in (open_ones if message.sender.roles else handed_in)(message, work)
             if case.request and case.item.number in shown
         ]
+        if numbers[1:] and message.sender.roles:
+            return Reading(Intent.QUERY_ITEMS, {"branch": ALL, "state": "extension"})
     elif asks_whether_it_passed(said.words):
         numbers = [case.item.number for case in handed_in(message, work)]
     if not numbers:

@@ -28,8 +28,7 @@ def of_all(message: Message, work: Work) -> Reply:
     if event is Event.FRIDAY_STUDY and not _has_had_a_study(message, first, last):
         return Reply(f"{wording.stretch(first, last)}还没有过学习日，没有该登记的周五学习。")
     looked_after = duties.looked_after(work, message.sender, message.today)
-    his = "" if permissions.may_rank(message.sender) else f"您检查的{len(looked_after)}个支部里，"
-    what = f"{his}{_asked_about(event, first, last)}"
+    what = f"{among_his(message, len(looked_after))}{_asked_about(event, first, last)}"
     if not owed:
         return Reply(_nobody_behind(message, work, what, looked_after))
     if event is not None and message.says(Cue.NOT_ONCE):
@@ -44,6 +43,11 @@ def of_all(message: Message, work: Work) -> Reply:
     lines = [f"其中大多数支部都差{wording.listed(common)}，另外："] if common else []
     lines += [_of_branch(name, missed, event) for name, missed in rest.items() if missed]
     return Reply("\n".join([head, *lines]))
+
+
+def among_his(message: Message, many: int) -> str:
+    """An inspector is not told of all branches, and must know that."""
+    return "" if permissions.may_rank(message.sender) else f"您检查的{many}个支部里，"
 
 
 def _time_meant(message: Message) -> tuple[date, date]:

@@ -218,7 +218,8 @@ def last_plan(message: Message, work: Work) -> Activity | None:
     without_an_hour = [
         (one.recorded_at, one.id, one)
         for one in ahead
-        if one.event is not Event.FRIDAY_STUDY and one.starts_at is None and one.recorded_by == by.account
+        if one.starts_at is None and one.recorded_by == by.account
+        if one.event is not Event.FRIDAY_STUDY or one.place or one.topic
         if one.recorded_at is not None and one.recorded_at > (last.recorded_at if last else since)
     ]
     meeting = max(without_an_hour)[2] if without_an_hour else meeting

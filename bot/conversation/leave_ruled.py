@@ -41,6 +41,7 @@ def ruled(message: Message, alone: Understanding, said: Said, work: Work) -> Und
     if not alone.readings or asks or not (message.sender.offices or message.sender.roles):
         return None
     unclear = alone.asked is not None or alone.sure is not Sure.QUITE or said.says(Cue.THEN_GRANT_IT)
+    unclear = unclear or rulings.gives_in(said.words)
     if not (unclear or _MAY_BE.issuperset(one.intent for one in alone.readings)):
         return None
     grants, takes_back = rulings.grants(said.words), message.intent is Intent.REVOKE

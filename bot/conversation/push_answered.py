@@ -112,7 +112,8 @@ def _has_its_own_subject(it: Answering, read: Reading) -> bool:
         return True
     if read.slots.get("kind") == "human" and "branch" in read.slots:
         return True  # 七支部书记是谁
-    if it.said.branch_name(default=False) and not it.said.says(Cue.IS_A_VERDICT) and it.stance is None:
+    is_of_a_branch = it.said.branch_name(default=False) and not it.said.says(Cue.IS_A_VERDICT)
+    if is_of_a_branch and (it.stance is None or (it.stance is Stance.HOW and not it.said.says(Cue.LEAVE))):
         return True
     if "item" in read.slots or (
         (read.intent in _TOLD_OF_OTHERS or read.slots.get("what") == "paid")

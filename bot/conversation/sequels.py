@@ -96,7 +96,7 @@ def of_the_exchange(message: Message, read: Understanding, work: Work) -> Unders
     match meant:
         case Sequel.TELL:
             is_no_errand = said.says(Cue.IS_A_VERDICT) or only_says_who_took_part(said)
-            is_no_errand = is_no_errand or read.readings[0].slots.get("what") == "by_proxy"
+            is_no_errand = is_no_errand or read.readings[0].slots.get("what") in ("by_proxy", "paid")
             return None if is_no_errand else _passed_on(message, read, said, last)
         case Sequel.CHANGE:
             return _changed(message, read, said, last, work) if WORDS not in read.readings[0].slots else None
@@ -178,10 +178,11 @@ def _counts_after_all(message: Message, said: Said, last: Exchange) -> Understan
     if not last.words or not said.says(Cue.THEN_LOG_IT) or said.names_a_day():
         return None
     told = message.reader.marked(last.words, message.sender, message.at)
-    return (
-        Understanding(tuple(fill(told, Intent.LOG_ACTIVITY)))
-        if told.says(Cue.OF_SERVICES) and told.names_a_day()
-        else None
+    if not told.says(Cue.OF_SERVICES) or not told.names_a_day():
+        return None
+    long = {"minutes": said.minutes()} if said.minutes() else {}
+    return Understanding(
+        tuple(Reading(one.intent, {**one.slots, **long}) for one in fill(told, Intent.LOG_ACTIVITY))
     )
 
 

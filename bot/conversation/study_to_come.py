@@ -5,7 +5,7 @@ from bot.conversation.by_themselves import noted
 from bot.conversation.just_planned import changed
 from bot.conversation.router import Message
 from bot.domain.activity import Event, State
-from bot.language.context.study_to_come import study_changed
+from bot.language.context.study_to_come import study_changed, without_its_chair
 from bot.language.intents import Intent, Understanding
 from bot.language.marking.said import Said, reading
 from bot.store.work import Work
@@ -23,3 +23,12 @@ def with_something_else(message: Message, said: Said, work: Work) -> Understandi
     planned = [one for one in known if one.state is State.PLANNED and one.starts_at]
     anew = reading(Intent.PLAN_MEETING, event=Event.FRIDAY_STUDY.value, date=told.on, **told.slots)
     return changed(planned, told.slots) or Understanding((anew,))
+
+
+def with_its_chair(message: Message, said: Said, _work: Work) -> Understanding | None:
+    """Who is to chair it is not kept beforehand; its room and its topic are."""
+    words = without_its_chair(said) if message.sender.offices else None
+    if not words:
+        return None if words is None else Understanding((reading(Intent.OTHER, kind="chair to come"),))
+    read = message.reader.closely(words, message.sender, message.at)
+    return read if [one.intent for one in read.readings] == [Intent.PLAN_MEETING] else None

@@ -12,7 +12,7 @@ from bot.domain import permissions
 from bot.domain.activity import EVENT_NAMES, Activity, Event, State
 from bot.language.context import replies
 from bot.language.context.after_an_answer import wants_to_hear_of_it
-from bot.language.context.to_that_meeting import its_topic, says_what_to_study, to_be_held
+from bot.language.context.to_that_meeting import is_one_more, its_topic, says_what_to_study, to_be_held
 from bot.language.intents import Intent, Understanding
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import DAY
@@ -26,7 +26,7 @@ def settles_it(message: Message, said: Said, work: Work) -> Understanding | None
     shown = shown_before_the_notice(message, work) if asked is not None else ""
     if asked is None or not shown or shown != last_question.its_answer(message, work):
         return None
-    if replies.says_it_is_lacking(shown) and "event" in asked.slots:
+    if "event" in asked.slots and (replies.says_it_is_lacking(shown) or is_one_more(said)):
         return _planned(
             message, said, wording.event_name(Event(asked.slots["event"]), asked.slots.get("group"))
         )

@@ -34,6 +34,7 @@ from bot.conversation.draw_over import of_the_draw
 from bot.conversation.errands import for_a_third
 from bot.conversation.for_others import for_others
 from bot.conversation.held_after_all import dues_are_in, it_was_held
+from bot.conversation.his_mark import objected_to
 from bot.conversation.inspection_over import to_be_ended
 from bot.conversation.intended import as_an_intention
 from bot.conversation.just_confirmed import of_what_was_confirmed
@@ -75,7 +76,8 @@ from bot.conversation.signed_for import after_the_session, all_but_some, all_the
 from bot.conversation.spoken_of import of_the_last_answer
 from bot.conversation.struck_out import to_be_voided, under_another_kind
 from bot.conversation.studied_otherwise import studied_otherwise
-from bot.conversation.study_to_come import with_something_else
+from bot.conversation.study_to_come import with_its_chair, with_something_else
+from bot.conversation.talk_to_come import only_arranged
 from bot.conversation.those_absent import not_absent_after_all
 from bot.conversation.those_shown import of_those_shown
 from bot.conversation.to_that_meeting import once_it_is_settled, settles_it
@@ -87,6 +89,7 @@ from bot.conversation.todays_meeting import (
 from bot.conversation.training_again import with_other_hours
 from bot.conversation.two_in_a_day import at_which_of_the_day
 from bot.conversation.urged_before import of_those_urged
+from bot.conversation.why_he_cannot import asks_for_leave
 from bot.language.intents import Understanding
 from bot.language.marking.said import Said
 from bot.store.work import Work
@@ -104,6 +107,10 @@ TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     for_a_third,
     to_decide_it,
     _however_read(with_something_else),
+    _however_read(with_its_chair),
+    _however_read(objected_to),
+    _however_read(asks_for_leave),
+    only_arranged,
     _however_read(settles_it),
     _however_read(once_it_is_settled),
     his_plans.as_planned,

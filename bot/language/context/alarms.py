@@ -23,8 +23,10 @@ MAY_BE_ONE = phrase(f"提醒|闹钟|{REMIND_ME}")
 # ---------------------------------------------------------------------- counted from a meeting or a term
 
 _ME = f"{REMIND_ME}(?:一?[下声](?!班))?"
-_SPAN = r"半个?(?:小时|钟头)|(?:\d{1,3}|[一二两三四五六七八九十俩]{1,3})个?半?(?:小时|钟头|分钟|刻钟|天|周|星期|礼拜)"
-_APART = f"(?:提[前早]个?|[之以]?前|头)(?:{_SPAN})|(?:{_SPAN})[之以]?前|头天|[前头]一?(?=晚)|还[有剩差](?:{_SPAN})|[当那]天|当(?=晚)|第二天|次日"
+_SPAN = r"半个?(?:小时|钟头)|(?:\d{1,3}|[一二两三四五六七八九十俩]{1,3})个?半?(?:小时|钟头|分钟|min|刻钟|天|周|星期|礼拜)"
+_JUST_BEFORE = f"(?:(?<=学习)|(?<=开始)|(?<=[会课]))之?前(?={REMIND_ME})"
+SHORTLY = timedelta(minutes=30)
+_APART = f"(?:提[前早]个?|[之以]?前|头)(?:{_SPAN})|(?:{_SPAN})[之以]?前|头天|[前头]一?(?=晚)|还[有剩差](?:{_SPAN})|[当那]天|当(?=晚)|第二天|次日|{_JUST_BEFORE}"
 _COUNTED = phrase(
     f"(?P<of>.*?)的?(?P<apart>(?:{_APART})(?:[和跟、，](?:{_APART}))*)(?P<hour>[^，。]{{0,9}}?)[， ]?(?:的时候|左右|记得|麻烦|[都各再也就你请])*{_ME}(?P<rest>.*)"
 )
@@ -71,7 +73,9 @@ def counted(words: str) -> CountedFrom | None:
 
 def _apart(words: str) -> timedelta:
     if span := re.search(_SPAN, words):
-        return -_length(span[0])
+        return -_length(span[0].replace("min", "分钟"))
+    if words in ("前", "之前"):
+        return -SHORTLY
     return timedelta(days=1 if words in ("第二天", "次日") else 0 if words[0] in "当那" else -1)
 
 

@@ -93,7 +93,7 @@ def refuses_them_all(words: str) -> bool:
     return _NONE_OF_THEM.search(words) is not None
 
 
-_GIVES_IN = phrase("算了[，。 ]*(?:那|就|还是|给[他她])*(?:批|准|同意)了?吧。?")
+_GIVES_IN = phrase("(?:算了[，。 ]*|那?还是)(?:那|就|还是|给[他她])*(?:批|准|同意)了?吧。?")
 
 
 def gives_in(words: str) -> bool:

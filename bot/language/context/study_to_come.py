@@ -48,6 +48,20 @@ def study_changed(said: Said) -> StudyToCome | None:
     return StudyToCome(on, slots) if on and slots is not None and _is_to_come(which, on) else None
 
 
+_ITS_CHAIR = phrase(
+    f"(?P<which>(?:{DAY}|{PERIOD}|{PART}|的)+{EVENT})[， ]?由?(?:我|{NAME})来?主持(?:[， ](?P<rest>[^假]{{2,40}}))?。?"
+)
+
+
+def without_its_chair(said: Said) -> str | None:
+    """明天学习我主持，五楼会议室: the sentence that plans the rest; empty where there is none, None where it is of something else."""
+    found = _ITS_CHAIR.fullmatch(said.text) if not said.asks else None
+    day = said.aside().part(found["which"]).glance(Tense.FUTURE) if found else None
+    if found is None or day is None or day <= said.today or said.glance(Tense.PAST) != day:
+        return None
+    return said.plain(f"计划{found['which']}，{found['rest']}") if found["rest"] else ""
+
+
 def _is_to_come(which: Said, on: date) -> bool:
     """11号学习内容改成…, a week after the 11th, puts that one right."""
     return which.today < on <= which.today + FARTHEST and which.calendar.is_study_friday(on)
@@ -67,3 +81,13 @@ def _what_is_new(said: Said, new: str, *, is_a_topic: bool) -> Values | None:
     if studied is None:
         return {"topic": words} if is_a_topic else None
     return {"topic": studied["topic"] or studied["form"]}
+
+
+_IS_CANCELLED = phrase("学习(?:取消|不搞|停)了?[^假]*补|取消的学习")
+_WAS_CANCELLED = phrase("(?:【请确认】取消|已取消：[^。]*)周五学习")
+_ONLY_WHETHER = phrase("那?还?(?:[要用]不[要用]补|[要用]补.{0,2}[吗不么])[啊呀？]*")
+
+
+def is_of_a_cancelled_one(text: str, shown: str) -> bool:
+    """周五学习取消了要不要补; 那要不要补, of the one that he has just called off."""
+    return bool(_IS_CANCELLED.search(text) or (_ONLY_WHETHER.fullmatch(text) and _WAS_CANCELLED.match(shown)))

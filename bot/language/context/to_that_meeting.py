@@ -1,14 +1,14 @@
 """那就25号下午三点吧; 学监察法; 加个议题：…: what an officer settles of the meeting that he has just asked about [decision 144]."""
 
 from bot.language.marking.days import Tense
-from bot.language.marking.marks import DAY, LENGTH, NAME, PART, PERIOD, TIME
+from bot.language.marking.marks import DAY, LENGTH, NAME, NUMBER, PART, PERIOD, TIME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
 _WELL = "(?:[那就好行，。 ]|我们|咱们?)*"
 _WHEN = f"(?:{DAY}|{PERIOD})(?:{DAY}|{PART}|{TIME})*"
 _ITS_TIME = phrase(
-    f"{_WELL}(?:(?:安排|[定放排])[在到]?|我|{NAME})?(?P<when>{_WHEN})(?:[开上搞]|举行|(?:我|{NAME})?来?讲)?吧?"
+    f"{_WELL}(?:(?:安排|[定放排])[在到]?|我|{NAME})?(?P<when>{_WHEN})(?P<room>在[^，。]{{1,8}}[室厅])?(?:再?[开上搞](?:{NUMBER}[次个])?|举行|(?:我|{NAME})?来?讲)?吧?"
     f"(?:[， ](?P<rest>(?:在?[^，。]{{1,8}}[室厅]|(?:我|{NAME})来?主?讲)吧?))?。?"
 )
 _I_LECTURE = phrase("我[^，。]*讲")
@@ -30,9 +30,14 @@ def to_be_held(said: Said, meeting: str) -> str:
     if found is None or (day and day <= said.today) or (day and not _is_ahead(said)):
         return ""
     lecturer = said.speaker if _I_LECTURE.search(said.words) else next(iter(said.known()), None)
-    room = said.plain(found["rest"] or "") if "讲" not in (found["rest"] or "") else ""
+    room = said.plain(found["room"] or found["rest"] or "") if "讲" not in (found["rest"] or "") else ""
     told = (f"计划{said.plain(found['when'])}开{meeting}", room, f"{lecturer.name}主讲" if lecturer else "")
     return "，".join(filter(None, told))
+
+
+def is_one_more(said: Said) -> bool:
+    """那下周一再开一次, though none is lacking."""
+    return "开" in said.words and said.words.startswith("那") and _ITS_TIME.fullmatch(said.text) is not None
 
 
 NEAR = 45

@@ -6,7 +6,14 @@ from datetime import timedelta
 
 from bot.domain.people import Status
 from bot.domain.permissions import may_rank
-from bot.language.exactly import everyday_points, of_the_registers, plain_questions, whether_entered
+from bot.language.exactly import (
+    at_a_meeting,
+    everyday_points,
+    his_branches,
+    of_the_registers,
+    plain_questions,
+    whether_entered,
+)
 from bot.language.exactly.gists import GIST
 from bot.language.exactly.its_point import ItsPoint, anybody, by_gist
 from bot.language.intents import WRITES, Intent, Reading, Understanding
@@ -36,7 +43,9 @@ _WHO_MAY_LECTURE = (
 )
 _OF_A_KIND = "党员大会|支委会|党?小组会|党课|主题党日|周五学习日?|组织生活会|民主评议(?:党员)?"
 _POINTS = (
+    *at_a_meeting.POINTS,
     *everyday_points.POINTS,
+    *his_branches.POINTS,
     *of_the_registers.POINTS,
     *plain_questions.POINTS,
     *whether_entered.POINTS,

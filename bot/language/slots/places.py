@@ -5,7 +5,8 @@ from bot.language.phrase import phrase
 _A_ROOM = phrase(
     "(?:的?话|那个|还是|就(?![业诊])|[用放换改](?![映革餐造])[到在成]?){0,3}(?P<room>.{2,}?(?:[室厅楼]|法庭|审判庭))(?:[吧啊哈呀]|好了|因为.*)*"
 )
-_HAS_TO_GO = phrase("(?:书记|同志|我|他|她)(?:[那当明后]天|周.|[上下]午)*[要得]去$")
+_HAS_TO_GO = phrase("(?:书记|同志|我|他|她|^)(?:[那当明后]天|下?周.|[上下]午)*[要得]去$")
+_THEN_IT_IS_MOVED = phrase("。?$|(?:出差|办案|开[会庭])?[， ][^，。]*(?:[推延][迟后]|往后|顺延|改)")
 _A_FLOOR = phrase("[一二三四五六七八九十0-9]{1,2}楼")
 
 
@@ -31,7 +32,7 @@ def is_only_why(place: str, words: str) -> bool:
     return (
         bool(found)
         and _HAS_TO_GO.search(before) is not None
-        and not behind.strip("。")
+        and _THEN_IT_IS_MOVED.match(behind) is not None
         and place[-1] not in "室厅"
     )
 

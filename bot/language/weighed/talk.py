@@ -78,9 +78,13 @@ _PARTS_OR_LAUGHS = phrase(
 )
 
 
+_ONLY_A_REASON = phrase("我?[要得]?(?:开庭|出车)。?")
+"""我去开庭了 takes leave of us; this tells why he cannot come."""
+
+
 def is_polite(text: str) -> bool:
     """Words that ask for no answer."""
-    return are_polite(clean(text))
+    return are_polite(clean(text)) and not _ONLY_A_REASON.fullmatch(text)
 
 
 def are_polite(words: str) -> bool:

@@ -13,7 +13,7 @@ class PointAsked(Enum):
     """Each with the words that show it; the first that fits."""
 
     COUNTS_AS_HOURS = "(?:[算计记抵折给]|进不进|^有)[^够]{0,5}学时[吗么不没得啊？]*$"
-    POINTS = f"(?<!谁)扣(?![了的得哪在]|分了)|[占加]{_HOW_MANY}?分(?!钟)|[计算]分|影响.{{0,4}}分|(?<![才有])满分|[这那]一?项是?{_HOW_MANY}分"
+    POINTS = f"(?<!谁)扣(?![了的得哪在]|分了)|影响.{0, 4}评星|[占加]{_HOW_MANY}?分(?!钟)|[计算]分|影响.{{0,4}}分|(?<![才有])满分|[这那]一?项是?{_HOW_MANY}分"
     BY_WHEN = f"最[晚迟]|截[止至]|到期|期限|几号之?前|还[有剩]{_HOW_MANY}天|到(?:哪天|几号|啥时候|什么时候)|给(?:多久|{_HOW_MANY}天)|来得及"
     WHO_DECIDES = "[等归由在][谁哪]|(?:谁|哪个)[来能]?(?:批|验|管|负责|说了算|评|收)|[给找跟](?:谁|哪个)"
     IS_DECIDED = "^那?都?批(?:下来)?了?[吗没]"
@@ -37,20 +37,23 @@ class PointAsked(Enum):
 
 _PATTERNS = {one: phrase(one.value) for one in PointAsked}
 _ASKS = phrase("(?:[吗么呢不没？]|没[有得])[啊呀。]*$|几|多[少久]|啥|什么|谁|哪|怎|咋|(.)不\\1|有没有|如何")
+_MAKES_SURE = phrase("了吧$|不(?:会?扣|影响).*[吧哇]$")
 _A_WISH = phrase("[帮给替]我|麻烦|提醒|催|通知|告诉|转告|导出|撤|取消|帮助|你|人工|谢|[，。].")
 
 
 def is_a_short_question(words: str) -> bool:
     if not 1 < len(words) <= LONGEST or _A_WISH.search(words):
         return False
-    return _ASKS.search(words) is not None or (words.endswith("了吧") and point_of(words) is not None)
+    return _ASKS.search(words) is not None or (
+        _MAKES_SURE.search(words) is not None and point_of(words) is not None
+    )
 
 
 _OF_ANY_MATTER = phrase(
     "最[晚迟少多后]|至少|截[止至]|到期|期限|要求|标准|规定|上限|一共|总共|累计|达标|理由|原因|事由|后果|影响|办法|补救|证明|照片|假条|(?<=[交要传么啥])材料|(?<=[么咋])报|[还就]差|差(?=[几多哪谁])|必须|非得|学时"
     "|来[得不]及|时候|[什怎]么|如何|负责|说了算|支部|组里|全年|每[年人月次]|钟头|小时|要紧|[以之][前后]|别的(?!支部)|为止|一般|那[里边]|出来|可以|需要|到底|现在|月份|会(?=扣|[怎咋]|影响)|(?<=个|少|些)人|哪一?步"
     "|[这那哪谁啥咋为几多少久个次回项分天号月年今我咱俺们他她还都就才也再又是有没不要得能用了的着过吗么呢吧啊呀嘛哈扣占加算计记登交给找跟归由等在到来"
-    "儿忘拖该好谈开学补写讲看说发去改过定缺欠剩漏够满齐上下前晚样一两第攒批验管收评延做搞弄办整请抵进各卡完数0-9，。？ ]"
+    "哇儿忘拖该好谈开学补写讲看说发去改过定缺欠剩漏够满齐上下前晚样一两第攒批验管收评延做搞弄办整请抵进各卡完数0-9，。？ ]"
 )
 
 
