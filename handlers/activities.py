@@ -215,7 +215,7 @@ def _facts(service: Service) -> tuple[tuple[str, str], ...]:
         ("时间", wording.day_of_week(service.on)),
         ("支部", service.branch),
         ("参加人", wording.people(service.participants) or "没有写名字"),
-        *((("小时", wording.number(service.hours)),) if service.hours is not None else ()),
+        *((("时长", f"{wording.number(service.hours)}小时"),) if service.hours is not None else ()),
         *((("主题", service.topic),) if service.topic else ()),
         *((("服务群众", "是"),) if service.for_public else ()),
     )
