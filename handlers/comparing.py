@@ -8,7 +8,7 @@ from decimal import Decimal
 from bot import wording
 from bot.affairs import kept, problems
 from bot.affairs.applications import year_applied_for
-from bot.affairs.ranking import LISTED
+from bot.affairs.ranking import LISTED, answer, side_by_side
 from bot.chat import Reply
 from bot.conversation.router import Audience, Handler, Message, Router
 from bot.conversation.slots import event_of, period_of
@@ -39,6 +39,10 @@ def _of_all(intent: Intent, about: str, title: str, handler: Handler) -> None:
 
 
 def star_counts(message: Message, work: Work) -> Reply:
+    period = period_of(message)
+    if period is not None and period[1].year < message.today.year:
+        permissions.require_overseeing(message.sender)
+        return answer(side_by_side(work, message.house, message.sender, period[1].year, message.today), None)
     now, standard = _standings(message, work), message.house.standard
     quota, year = standard.quota, f"{message.slots['year']}年度" if "year" in message.slots else ""
     many = Counter(one.star_attainable for one in now if not one.not_applied)

@@ -15,6 +15,7 @@ from bot.domain import permissions
 from bot.domain.activity import Leave, Presence, Reason
 from bot.domain.ledger import Pledge
 from bot.domain.measures.volunteer import Volunteering
+from bot.language.choice.offering import SAY_YES
 from bot.language.intents import Intent
 from bot.language.marking.cues import Cue
 from bot.language.marking.score_cues import ScoreCue
@@ -30,6 +31,8 @@ _NOT_MADE_UP = (Presence.ON_LEAVE, Presence.ABSENT)
 @routes.on(Intent.QUERY_OWN, title="请假批了没有", examples=("我请假批了没",), reads=True, about="leave")
 def own_leave(message: Message, work: Work) -> Reply:
     """The requests of the time named; else what is still to come, or the last one that was."""
+    if unsent := _still_asked_about(message, work):
+        return Reply(unsent, aside=_in_private())
     this_year = (date(message.today.year, 1, 1), date(message.today.year, 12, 31))
     asked = period_of(message) or (this_year if message.says(Cue.WHICH_TIMES) else None)
     first, last = asked or (message.today - LATELY, message.today + AHEAD)
@@ -73,6 +76,15 @@ def own_leave(message: Message, work: Work) -> Reply:
         + "党员的假由本组组长批，支委和组长的由书记批。" * message.says(Cue.WHY_HE_DECIDES),
         aside=_in_private(),
     )
+
+
+def _still_asked_about(message: Message, work: Work) -> str:
+    """批了吗, where we have asked whether he wants it: an earlier leave that was granted would pass for this one."""
+    waits = waiting.current(message, work) if period_of(message) is None else None
+    if waits is None or waits.shown or waits.expires_at <= message.at or not waits.question.endswith(SAY_YES):
+        return ""
+    is_his = [(one["intent"], "name" in one["slots"]) for one in waits.readings] == [(Intent.LEAVE, False)]
+    return waiting.keeps_waiting(waits) if is_his and not message.says(Cue.WHICH_TIMES) else ""
 
 
 def _its_reason(one: Leave) -> str:

@@ -61,6 +61,8 @@ def _by_its_tone(message: Message, work: Work) -> Reply | Proposal:
             return Reply(_NOT_LOGGED[tone])
         # 没有登记 would be understood of that
         return _take_back(message, work) if message.particulars.is_brief else Reply(_noted(own))
+    if tone is Tone.EXCUSES:
+        return Reply("知道了，这句话没有登记。要请假，请说上哪一天，如“周五的学习请假，要开庭”。")
     keep_as_missed(message, work)
     if tone is Tone.ASKS and not message.address.chat:
         return Reply(f"这个我不知道，可以问{whom.to_ask(message)}。")

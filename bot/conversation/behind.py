@@ -47,7 +47,8 @@ def of_all(message: Message, work: Work) -> Reply:
 
 def among_his(message: Message, many: int) -> str:
     """An inspector is not told of all branches, and must know that."""
-    return "" if permissions.may_rank(message.sender) else f"您检查的{many}个支部里，"
+    whose = "本支部以外" if many == len(message.roster.branches) - 1 else "您检查"
+    return "" if permissions.may_rank(message.sender) else f"{whose}的{many}个支部里，"
 
 
 def _time_meant(message: Message) -> tuple[date, date]:

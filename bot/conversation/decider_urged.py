@@ -1,13 +1,17 @@
 """A request for more time, an objection or what was handed in waits, and he wants its decider reminded [decision 124]."""
 
-from bot.affairs import awaited, decisions
+from bot import wording
+from bot.affairs import awaited, decisions, leave_requests
 from bot.affairs.decisions import Matter
 from bot.conversation import own_leave
 from bot.conversation.by_themselves import noted
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import shown_before_the_notice
 from bot.conversation.which_problem import people_named
+from bot.domain import permissions
+from bot.domain.people import Office
 from bot.language.context import urging
+from bot.language.exactly.addressing import PASSED_ON, TO
 from bot.language.intents import WRITES, Intent, PartSaid, Reading, Understanding
 from bot.language.marking.said import Said, reading
 from bot.language.slots.nudging import WORDS
@@ -40,6 +44,25 @@ def to_decide_it(message: Message, alone: Understanding, said: Said, work: Work)
         if named and not said.known()
         else None
     )
+
+
+def to_grant_leave(message: Message, said: Said, work: Work) -> Understanding | None:
+    """Who keeps the branch's records, and has no leave of his own waiting, means those of the others."""
+    by, today = message.sender, message.today
+    if not urging.urges_to_grant_leave(said.words) or not permissions.may_keep_books(by, by.branch, today):
+        return None
+    members = message.roster.members(by.branch, today)
+    leaders = [one for one in members if Office.GROUP_LEADER in one.offices_on(today)]
+    meant = (
+        leaders if urging.is_to_the_leaders(said.words) else [one for one in said.known() if one in members]
+    )
+    if not meant or own_leave.waits(message, work):
+        return None
+    names = [one.name for one in meant if one != by and leave_requests.waiting(work, one, today)]
+    if not names:
+        return noted(f"没有等{wording.listed(one.name for one in meant)}批的请假，不用催。")
+    words = "有同志的请假等您批，请抽空处理"
+    return Understanding((reading(Intent.NOTIFY, names=names, **{TO: PASSED_ON, WORDS: words}),))
 
 
 def to_verify_it(message: Message, alone: Understanding, work: Work) -> tuple[PartSaid, ...]:

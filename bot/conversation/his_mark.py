@@ -7,7 +7,7 @@ from bot.conversation.for_others import shown_first
 from bot.conversation.router import Message
 from bot.domain import permissions
 from bot.domain.activity import AWAY, Activity, Attendance, Presence
-from bot.language.context.his_mark import HeWas, what_he_claims
+from bot.language.context.his_mark import HeWas, may_be_to_come, what_he_claims
 from bot.language.intents import Intent, Understanding
 from bot.language.marking.days import Tense
 from bot.language.marking.said import Said, reading
@@ -39,6 +39,8 @@ def objected_to(message: Message, said: Said, work: Work) -> Understanding | Non
 def _meant(message: Message, said: Said, work: Work) -> tuple[Activity, Attendance] | None:
     """That of the day that he names; else the only one of this year at which he is down as absent."""
     day = said.glance(Tense.PAST)
+    if may_be_to_come(said):
+        return None
     first, last = (day, day) if day else (message.today.replace(month=1, day=1), message.today)
     marks = [
         (session, mark)

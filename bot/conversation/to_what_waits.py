@@ -20,7 +20,7 @@ from bot.conversation.card_reworded import (
     with_who_was_away,
 )
 from bot.conversation.router import Message
-from bot.conversation.why_he_cannot import to_whether_he_wants_it
+from bot.conversation.why_he_cannot import of_those_offered, to_whether_he_wants_it
 from bot.conversation.with_its_answer import as_one_message
 from bot.domain.refusal import NothingPending
 from bot.language.cards.and_more import has_more_to_settle
@@ -80,8 +80,8 @@ def what_it_is_to_it(
         or on_other_terms(said, waits)
     ):
         return known
-    if with_its_reason := to_whether_he_wants_it(said, waits):
-        return with_its_reason
+    if leave := to_whether_he_wants_it(said, waits) or of_those_offered(understanding, waits):
+        return leave
     settled = message.reader.settle(message.text, message.sender, message.at, waits)
     if not pending.shown and offered(message.text, waits) is None:
         settled = with_its_topic(said, against_the_question(said, waits, settled))

@@ -49,7 +49,7 @@ from bot.conversation.card_reworded import (
     one_change,
     to_another_star,
 )
-from bot.conversation.following_up import has_asked_since, of_our_list, of_the_list
+from bot.conversation.following_up import has_asked_since, is_for_those_listed_since, of_our_list, of_the_list
 from bot.conversation.handling import as_it_is_read, own_matter, together
 from bot.conversation.hearing import Heard, Listener, MustWrite, Sense, unread
 from bot.conversation.in_a_row import InARow
@@ -182,6 +182,8 @@ class Dialogue:
         """
         pending, reader = not_lapsed(message, work), message.reader
         understanding = sense.understanding
+        if pending is not None and is_for_those_listed_since(message, pending, work):
+            pending = None
         if pending is None and (plainly := last_question.in_full(message, work)):
             return self._goes_on(message, work, plainly)
         if notice := not_out_yet(message, understanding, pending, work):

@@ -28,8 +28,9 @@ from bot.conversation.about_himself import there_or_not
 from bot.conversation.all_that_is_owed import of_each_member
 from bot.conversation.as_file import another_file
 from bot.conversation.as_it_was import correction_taken_back
+from bot.conversation.away_today import on_leave_from_it
 from bot.conversation.branch_in_hand import asked_of_it, on_his_round
-from bot.conversation.decider_urged import to_decide_it
+from bot.conversation.decider_urged import to_decide_it, to_grant_leave
 from bot.conversation.draw_over import of_the_draw
 from bot.conversation.errands import for_a_third
 from bot.conversation.for_others import for_others
@@ -106,6 +107,8 @@ TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     as_it_is_begun,
     for_a_third,
     to_decide_it,
+    _however_read(to_grant_leave),
+    on_leave_from_it,
     _however_read(with_something_else),
     _however_read(with_its_chair),
     _however_read(objected_to),

@@ -15,7 +15,7 @@ from bot.store.work import Work
 def asks_for_leave(message: Message, said: Said, work: Work) -> Understanding | None:
     """Of the one day that he asked about, on a card."""
     asked = last_question.asked_last(message, work) if only_tells_why(said) else None
-    if asked is None or asked.slots.get("what") != "cannot_attend":
+    if asked is None or asked.slots.get("what") != "cannot_attend" or "names" in asked.slots:
         return None
     days = set(asked.slots.get("period", {}).values())
     if len(days) != 1 or shown_before_the_notice(message, work) != last_question.its_answer(message, work):
@@ -35,3 +35,13 @@ def to_whether_he_wants_it(said: Said, waits: Waiting) -> Settled | None:
         if why
         else None
     )
+
+
+def of_those_offered(alone: Understanding, waits: Waiting) -> Settled | None:
+    """那帮我请一下吧, where one of the guesses at what he meant is a leave."""
+    leaves = [
+        one.readings for one in waits.choices if [each.intent for each in one.readings] == [Intent.LEAVE]
+    ]
+    if len(leaves) != 1 or alone.readings != (Reading(Intent.LEAVE),):
+        return None
+    return Settled(Settles.ANSWER, tuple(map(shown_first, leaves[0])))

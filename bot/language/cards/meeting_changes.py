@@ -275,7 +275,7 @@ _MYSELF = phrase("^[就是]*我(?:自己|本人|亲自|来|$)|[是写]我(?!们)
 _WHY = phrase("理由|原因|事由|(?<!其)[他她](?!们)|人家")
 _OF_A_PART = (
     ("chair", phrase("主持")),
-    ("recorder", phrase(f"[记纪]录|{NAME}记的")),
+    ("recorder", phrase(f"[记纪]录|{NAME}记的。?$")),
     ("lecturer", phrase("主讲|[讲授]课|讲的")),
 )
 

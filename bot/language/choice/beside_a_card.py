@@ -20,6 +20,7 @@ from bot.language.cards.card_matters import (
 )
 from bot.language.cards.choosing import chosen, offered, wanted
 from bot.language.cards.few_words import is_a_command, is_beside_the_card
+from bot.language.cards.part_played import with_a_part_there
 from bot.language.cards.plain_answers import is_for_an_outsider, nods, several
 from bot.language.cards.settling import tells_who_came
 from bot.language.choice.offering import picked, taken
@@ -87,6 +88,7 @@ class Settling:
         if settled.how in (Settles.AMEND, Settles.ANSWER) and chosen(text, waiting) is None:
             settled = as_weighed(settled, self.marked(text), waiting)
             settled = replace(settled, readings=tuple(map(_as_quoted, settled.readings)))
+            settled = replace(settled, readings=with_a_part_there(settled.readings, waiting.readings))
         if settled.how not in (Settles.CONFIRM, Settles.AMEND):
             return settled
         readings = tuple(with_notice(settled.readings, text))  # 好的，通知大家一下

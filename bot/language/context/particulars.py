@@ -28,7 +28,7 @@ from bot.language.slots.pledging import step_named
 from bot.language.slots.room import Room, room_told
 from bot.language.slots.study import praises
 from bot.language.text.likeness import likest_of
-from bot.language.weighed.talk import is_polite
+from bot.language.weighed.talk import is_only_in_court, is_polite
 
 _ANOTHER_PART = phrase("[上中]午|[早晚]上|[今明][早晚]")
 _THE_DAYS_SUM = phrase(
@@ -78,6 +78,7 @@ class Tone(Enum):
     """Of words that want nothing done."""
 
     POLITE = auto()
+    EXCUSES = auto()
     THANKS = auto()
     DENIES = auto()
     FORWARDED = auto()
@@ -135,6 +136,8 @@ class Particulars:
         words = self._words
         if is_polite(words):
             return Tone.POLITE
+        if is_only_in_court(words):
+            return Tone.EXCUSES
         if mood.forwarded(words):
             return Tone.FORWARDED
         if _TAKES_HIS_LEAVE.search(words):

@@ -37,7 +37,7 @@ def to_be_held(said: Said, meeting: str) -> str:
 
 def is_one_more(said: Said) -> bool:
     """那下周一再开一次, though none is lacking."""
-    return "开" in said.words and said.words.startswith("那") and _ITS_TIME.fullmatch(said.text) is not None
+    return "再开" in said.words and _ITS_TIME.fullmatch(said.text) is not None
 
 
 NEAR = 45

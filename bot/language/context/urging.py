@@ -55,3 +55,22 @@ _WAITS = {
     "extension": phrase("延期待批|延期[^。]{0,40}(?:等[^。]{2,8}批|已转)"),
     "objection": phrase("异议[^。]{0,30}(?:复核|已转)"),
 }
+
+
+_TO_THEM = phrase("(?:提醒|催|通知).{0,2}(?:[他她][们俩]|[这那][两俩几])")
+_TO_GRANT_LEAVE = phrase(
+    "[^，。]*(?:催|提醒)[^，。]{1,10}?(?:赶紧|抓紧|尽快|快点)?(?:把假批了|批一?下?请?假|(?<=[紧快点])批)[吧啊。]*"
+)
+
+
+def is_to_them(text: str) -> bool:
+    return _TO_THEM.search(text) is not None
+
+
+def urges_to_grant_leave(words: str) -> bool:
+    """催陈立赶紧批假; whose, he does not say."""
+    return _TO_GRANT_LEAVE.fullmatch(words) is not None and "我的" not in words and "延" not in words
+
+
+def is_to_the_leaders(words: str) -> bool:
+    return "组长" in words

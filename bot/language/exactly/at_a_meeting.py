@@ -10,7 +10,7 @@ from bot.language.phrase import phrase
 UP_TO_THE_BRANCH, FROM_AFAR = "up to the branch", "from afar"
 _ASKED = "(?:[吗么不嘛]|行[吗不]行?|可以[吗不])[啊呀？?。]*$"
 _MAY = "(?:能|可以|能不能|可不可以)"
-_LEAVE = "^(?!.*(?:假|告诉|转告|说一声))"
+_LEAVE = "^(?!.*(?:假|告诉|转告|说一声|表决|选举|培训|(?<!能)不能|只能))"
 
 POINTS = (
     ItsPoint(

@@ -79,12 +79,16 @@ _PARTS_OR_LAUGHS = phrase(
 
 
 _ONLY_A_REASON = phrase("我?[要得]?(?:开庭|出车)。?")
-"""我去开庭了 takes leave of us; this tells why he cannot come."""
+
+
+def is_only_in_court(text: str) -> bool:
+    """我去开庭了 takes leave of us; 要开庭 tells why he cannot come, and waits for an answer."""
+    return _ONLY_A_REASON.fullmatch(text) is not None
 
 
 def is_polite(text: str) -> bool:
     """Words that ask for no answer."""
-    return are_polite(clean(text)) and not _ONLY_A_REASON.fullmatch(text)
+    return are_polite(clean(text)) and not is_only_in_court(text)
 
 
 def are_polite(words: str) -> bool:

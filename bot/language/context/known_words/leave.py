@@ -73,9 +73,10 @@ def _goes_to_it_instead(said: Said, clauses: list[str]) -> bool:
 
 _NAMES_OURS = phrase("请[^，。 ]{0,8}假|[告病事公]假|学习|支部|活动")
 _NOT_TO = phrase("(?:去不了|不去)(?P<where>[^，。 ]*)")
+_TELLS_WHAT_KEEPS_HIM = phrase(f"^[了要得有在]|{KIN}|[发病疼痛烧]|家里|我")
 _NO_PLACE = phrase(f"[会课来去上哦哟咧喽嘞哈噻撒]|单位|院里|现场$|参加|开|听|{LITTLE}")
 _ANOTHER_OCCASION = phrase(
-    f"(?<![开有加去]){EVENT}我?(?:参加|[去来])不了|(?:出差|培训|体检)(?:去不|不去)了|值班我[来去]不了|(?:{KIN}|爸妈|学校|幼儿园)[放休]假。?$"
+    f"(?<![开有加去]){EVENT}我?(?:参加|[去来])不了|(?:出差|培训|体检)不去了|(?:{KIN}|爸妈|学校|幼儿园)[放休]假。?$"
 )
 
 
@@ -84,7 +85,10 @@ def _stays_away_from_something_else(said: Said) -> bool:
     if _NAMES_OURS.search(said.words) or any(one.event is not None for one in said.values(EVENT)):
         return False
     places = (one["where"] for one in _NOT_TO.finditer(said.text))
-    is_elsewhere = any("了" in one[1:] and not is_known(one, _NO_PLACE) for one in places)
+    is_elsewhere = any(
+        "了" in one[1:] and not is_known(one, _NO_PLACE) and not _TELLS_WHAT_KEEPS_HIM.search(one)
+        for one in places
+    )
     return is_elsewhere or said.has(_ANOTHER_OCCASION)
 
 

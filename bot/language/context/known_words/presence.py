@@ -31,9 +31,9 @@ _BESIDE_BEING_THERE = phrase(
 _FOR_A_COLLEAGUE = phrase(f"^(?!.*(?:也|自己|我[到来签])).*[帮替代给]{NAME}签")
 
 
-_WENT_TO = phrase(f"{EVENT}我?(?:参加|到)了(?P<what>[^，。 学说发坐]{{1,7}})。?$")
+_WENT_TO = phrase(f"{EVENT}我?(?:参加|到)了(?P<what>[^，。 学说发坐我不错呢吧]{{1,7}})。?$")
 _OF_THE_SESSION = phrase(
-    f"会议室?|[课会场全程完整部集中体次现支线上楼哦咧喽嘞哇噻撒哟]|活动|小组|.*(?:签|[登记])|{LITTLE}"
+    f"会议室?|.*室|[课会场全程完整部集中体次现支线上楼哦咧喽嘞哇噻撒哟]|活动|小组|.*(?:签|[登记])|{LITTLE}"
 )
 
 

@@ -21,7 +21,7 @@ _HAS_TALKED = phrase(
 _ONLY_ABOUT_IT = phrase(f"[跟和与找同谈聊心话]|对象|时间|内容|地点|办公室|一?下|[登记]|{LITTLE}")
 _OF_ANOTHERS_TALK = phrase(
     f"^[替给帮]{NAME}[报补登记]|^{NAME}(?:{DAY}|{PART})*[跟和与]{NAME}|^{NAME}{NAME}(?:{DAY})*谈|谈话人：?{NAME}"
-    "|^(?!.*(?:谈[心话]|思想)).*[谈聊]了，.*(?:案子|调解|宣判|当事人)"
+    "|^(?!.*(?:谈[心话]|思想)).*[谈聊]了，.*(?:案子(?![多太压])|调解|宣判|当事人)"
     "|^[^，。]{2,8}[谈聊]过了，(?![^，。]*(?:[登记补]|思想|谈[心话]))"
 )
 """Or of one that only leads to something else."""

@@ -83,12 +83,13 @@ _BY_THEN = f"(?:{DAY}|{PART}|{PERIOD}|{TIME})"
 _WILL_BE_DONE = phrase(
     f"^[^了已于，]*{_BY_THEN}[晚早]?(?:[改弄补做][完好]|完成)。?$|[，。 ]这是(?:目标|计划)"
 )
+_WAS = phrase("[昨前]天|昨|上个?(?:周|礼拜|星期|月)")
 _WILL_ASK = phrase(f"我(?:{DAY}|{PERIOD})+再?申请延")
 _IS_ANOTHERS = phrase(f"有异议的是{NAME}|[，。 ]我没有?(?:意见|异议)")
 
 
 def is_handed_in(said: Said, _deed: Reading) -> bool:
-    if said.has(_WILL_BE_DONE) or may_be_of_a_day(said):
+    if (said.has(_WILL_BE_DONE) and not _WAS.search(said.words)) or may_be_of_a_day(said):
         return False
     return not (said.has(_MAKES_SURE) or _IN_PART.search(said.words) or said.has(_IS_TO_BE_CHECKED))
 
