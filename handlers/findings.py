@@ -132,7 +132,7 @@ def cancel(message: Message, work: Work) -> Reply | Proposal | Question:
     case = meant.case
     if not message.confirmed:
         permissions.require_cancelling(message.sender, case.inspector)
-        facts = (("支部", case.item.branch), ("问题", f"“{case.item.problem}”"))
+        facts = (("支部", case.item.branch), ("问题", problems.label(case.item)))
         return which_problem.propose(
             message, case, "问题作废", facts, "作废后不再扣分，编号不再使用，记录保留。"
         )

@@ -19,7 +19,6 @@ from bot.language.context.following_up import (
     with_places,
     within_points,
 )
-from bot.language.context.urging import is_to_them
 from bot.language.exactly.addressees import is_to_nobody_yet
 from bot.language.intents import Intent, PartSaid, Reading, Sure, Understanding
 from bot.language.marking.branches import ALL
@@ -119,12 +118,6 @@ def has_asked_since(message: Message, pending: Pending, work: Work) -> bool:
     is_a_reminder = all(one["intent"] == Intent.NOTIFY for one in pending.readings)
     last = last_question.kept(message, work) if is_a_reminder else None
     return last is not None and last.asked_at > pending.asked_at
-
-
-def is_for_those_listed_since(message: Message, pending: Pending, work: Work) -> bool:
-    """提醒他俩 is no yes to that reminder."""
-    is_a_wish = message.intent is Intent.NOTIFY and message.tap is None and is_to_them(message.text)
-    return is_a_wish and has_asked_since(message, pending, work)
 
 
 def of_our_list(message: Message, work: Work) -> tuple[Message, Understanding] | None:

@@ -9,11 +9,14 @@ from bot.conversation.just_said import JUST
 from bot.conversation.last_exchange import AT_ONCE
 from bot.conversation.own_record import described, done_since
 from bot.conversation.router import Message, Proposal
+from bot.conversation.waiting import LAST_FEW
 from bot.domain.ledger import Dues, Pledge, Service
 from bot.language.context import replies
-from bot.language.context.known_words.undoing import is_said_of_anything
+from bot.language.context.how_it_went import is_a_receipt
+from bot.language.context.known_words.undoing import is_said_of_anything, says_more_than_undo
 from bot.language.context.of_another_record import time_to_revoke
 from bot.language.marking.cues import Cue
+from bot.language.text.normalise import clean
 from bot.store.entry import OwnRecord
 from bot.store.work import Work
 
@@ -42,12 +45,22 @@ def to_be_shown(message: Message, entry: OwnRecord, work: Work) -> Proposal | No
         remark = "您上一句话没有登记什么，这是在它之前的一条。不是要撤这条的，请取消。"
     elif message.at - entry.recorded_at > JUST and is_said_of_anything(message.text):
         remark = "这是您最近登记的一条。不是要撤这条的，请取消。"
+    elif _may_be_of_the_one_before(message, work):
+        remark = "您刚才办了不止一件事，这是最后一件。不是要撤这条的，请取消，再说是哪件事，如“撤销请假”。"
     elif last_was_done_elsewhere(message, work):
         remark = "这一条不是在那个群里登记的。不是要撤这条的，请取消。"
     else:
         return None
     facts = (("登记于", wording.day(entry.recorded_at.date())),)
     return Proposal(f"撤销{described(entry)}", facts, {}, remark, correctable=False)
+
+
+def _may_be_of_the_one_before(message: Message, work: Work) -> bool:
+    """He names no kind of record and no day, and says more than that it was a slip."""
+    if message.slots or message.particulars.records or not says_more_than_undo(clean(message.text)):
+        return False
+    lately = work.inbox.answers(str(message.address), message.at - JUST, LAST_FEW)
+    return len({one.text for one, _ in lately if is_a_receipt(one.text)}) > 1
 
 
 def _is_back(message: Message, entry: OwnRecord) -> bool:

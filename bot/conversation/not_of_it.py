@@ -41,17 +41,18 @@ def is_a_guess(pending: Pending) -> bool:
 
 def is_behind_him(message: Message, alone: Understanding, card: Pending, how: Settles, work: Work) -> bool:
     """不对，是昨天 puts right what he has recorded since, where it can; and of yesterday's card he is not reminded."""
-    if how is Settles.ASIDE and message.intent is Intent.REVOKE and _has_gone_on(message, card, work):
+    takes_back = message.intent is Intent.REVOKE and how in (Settles.ASIDE, Settles.CANCEL)
+    if takes_back and has_gone_on(message, card, work):
         return True
     if how is Settles.ASIDE:
         return card.asked_at.date() != message.today and not is_polite(message.text)
     if how is Settles.AMEND and _has_nothing_to_change(message, card):
         return True
-    if how is not Settles.AMEND or not _has_gone_on(message, card, work):
+    if how is not Settles.AMEND or not has_gone_on(message, card, work):
         return False
     meant = in_scene(message, alone, work, message.reader)
-    takes_back = all(kept["intent"] == Intent.REVOKE for kept in card.readings)
-    return takes_back or any(not _PUT_RIGHT.isdisjoint(one.slots) for one in meant.readings)
+    is_an_undo = all(kept["intent"] == Intent.REVOKE for kept in card.readings)
+    return is_an_undo or any(not _PUT_RIGHT.isdisjoint(one.slots) for one in meant.readings)
 
 
 def _has_nothing_to_change(message: Message, card: Pending) -> bool:
@@ -112,7 +113,7 @@ def as_its_own(
     asks = (how is Settles.ASIDE and mood.asks(message.text)) or (
         not pending.shown and message.says(Cue.WANTS_TO_KNOW)
     )
-    may_give_way = not pending.shown or _has_gone_on(message, pending, work)
+    may_give_way = not pending.shown or has_gone_on(message, pending, work)
     if message.intent in (Intent.CONFIRM, Intent.CANCEL) or not (asks or may_give_way):
         return None
     before = work.audit.noted
@@ -126,7 +127,7 @@ def as_its_own(
     return None
 
 
-def _has_gone_on(message: Message, card: Pending, work: Work) -> bool:
+def has_gone_on(message: Message, card: Pending, work: Work) -> bool:
     own = last_own(message, work, message.at - card.asked_at)
     return own is not None and own.at > card.asked_at
 

@@ -9,6 +9,7 @@ from bot.conversation.for_others import shown_first
 from bot.conversation.handling import own_matter, together
 from bot.conversation.joining import joined
 from bot.conversation.not_of_it import is_a_guess
+from bot.conversation.out_of_sight import is_no_yes_to_it
 from bot.conversation.router import Message
 from bot.conversation.same_branch import one_in_its_place
 from bot.conversation.scene import may_be_of_a_leave
@@ -37,6 +38,8 @@ def what_comes_of_it(
 ) -> Reply:
     """A card that is put right is shown again, whatever its handler would write at once."""
     settled = by_who_came.as_answered(message, settled, waiting.waits(pending))
+    if is_no_yes_to_it(message, pending, settled, work):
+        return Reply(waiting.keeps_waiting(pending))
     if not pending.shown and _is_in_vain(message, settled, pending, work):
         work.pending.drop(pending.address)
         return joined([Reply(waiting.GIVEN_UP), own_matter(message, understanding, work)])

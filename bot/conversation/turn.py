@@ -25,6 +25,7 @@ from bot.conversation import (
     matter_in_hand,
     meant,
     not_of_it,
+    out_of_sight,
     pages,
     said_anew,
     set_aside,
@@ -49,7 +50,7 @@ from bot.conversation.card_reworded import (
     one_change,
     to_another_star,
 )
-from bot.conversation.following_up import has_asked_since, is_for_those_listed_since, of_our_list, of_the_list
+from bot.conversation.following_up import has_asked_since, of_our_list, of_the_list
 from bot.conversation.handling import as_it_is_read, own_matter, together
 from bot.conversation.hearing import Heard, Listener, MustWrite, Sense, unread
 from bot.conversation.in_a_row import InARow
@@ -182,8 +183,10 @@ class Dialogue:
         """
         pending, reader = not_lapsed(message, work), message.reader
         understanding = sense.understanding
-        if pending is not None and is_for_those_listed_since(message, pending, work):
+        if pending is not None and out_of_sight.is_for_those_listed_since(message, pending, work):
             pending = None
+        if pending is not None and (other := out_of_sight.problem_asked_about(message, pending)):
+            return as_it_is_read(message, other, work)
         if pending is None and (plainly := last_question.in_full(message, work)):
             return self._goes_on(message, work, plainly)
         if notice := not_out_yet(message, understanding, pending, work):
@@ -316,6 +319,9 @@ class Dialogue:
                 work.pending.drop(pending.address)
             return own_matter(message, understanding, work)
         finds_nothing = settled.how is Settles.ASIDE or is_as_before(settled, pending)
+        finds_nothing = finds_nothing or out_of_sight.may_put_right_a_later_deed(
+            message, pending, settled, work
+        )
         if finds_nothing and (
             own := not_of_it.as_its_own(message, understanding, pending, settled.how, work)
         ):

@@ -6,7 +6,7 @@ from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
 _TELLS_WHY = phrase(
-    f"(?:因为|是|我|俺|那天|[要得有去在个])*(?:{away.REASON}|[跟排]庭|庭|生病|有事)+[了啊呀呢。]*"
+    f"(?:因为|是|我|俺|那天|[要得有去在个]){{0,6}}(?:{away.REASON}|[跟排]庭|庭|生病|有事){{1,3}}[了啊呀呢。]*"
 )
 
 

@@ -65,3 +65,12 @@ _A_CHANGED_PLAN = phrase("【请确认】(?:取消|更改|[^：]{2,8}改期)|已
 
 def is_of_a_changed_plan(shown: str) -> bool:
     return _A_CHANGED_PLAN.match(shown) is not None
+
+
+_A_RECEIPT = phrase(
+    "[^。]*(?:已登记|已转[^。]*(?:批准|验收)|已批准|已同意|未予批准：|已验收销号|已退回|已提交|签到成功)"
+)
+
+
+def is_a_receipt(shown: str) -> bool:
+    return _A_RECEIPT.match(shown) is not None

@@ -61,6 +61,7 @@ _TO_THEM = phrase("(?:提醒|催|通知).{0,2}(?:[他她][们俩]|[这那][两�
 _TO_GRANT_LEAVE = phrase(
     "[^，。]*(?:催|提醒)[^，。]{1,10}?(?:赶紧|抓紧|尽快|快点)?(?:把假批了|批一?下?请?假|(?<=[紧快点])批)[吧啊。]*"
 )
+_IS_HIS_OWN = phrase("我的|[催醒]我|延")
 
 
 def is_to_them(text: str) -> bool:
@@ -69,7 +70,7 @@ def is_to_them(text: str) -> bool:
 
 def urges_to_grant_leave(words: str) -> bool:
     """催陈立赶紧批假; whose, he does not say."""
-    return _TO_GRANT_LEAVE.fullmatch(words) is not None and "我的" not in words and "延" not in words
+    return _TO_GRANT_LEAVE.fullmatch(words) is not None and not _IS_HIS_OWN.search(words)
 
 
 def is_to_the_leaders(words: str) -> bool:

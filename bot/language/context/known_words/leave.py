@@ -56,7 +56,7 @@ def is_his_leave(said: Said, leave: Reading) -> bool:
 
 
 _IS_NOT_OF_ALL_OF_IT = phrase(
-    f"中[间途][^，。]{{0,2}}出去|不上开头|(?<!提)前{LENGTH}|[党驾夜]校的?{EVENT}我?请|^(?:爸|妈|哥|姐|老师|老[婆公])[，。 ]|(?<!下次){EVENT}我?会[来去]"
+    f"{EVENT}完[^，。]*假|中[间途][^，。]{{0,2}}出去|不上开头|(?<!提)前{LENGTH}|[党驾夜]校的?{EVENT}我?请|^(?:爸|妈|哥|姐|老师|老[婆公])[，。 ]|(?<!下次){EVENT}我?会[来去]"
 )
 """Or not of ours, or not said to us."""
 _IS_NOT_SURE = phrase(

@@ -20,3 +20,14 @@ def is_said_of_anything(words: str) -> bool:
 
 def is_of_all_of_it(said: Said, _deed: Reading) -> bool:
     return not _ONLY_A_PART.search(said.words)
+
+
+_ONLY_A_SLIP = phrase(
+    "(?>[，。！ ]|不请|不对|不好意思|抱歉|[哎啊哦呀]|手滑了?|算了|(?<![请批签验交])[发说弄搞点按打记登]?错了|刚[才刚]?的?|[那这上]一?[条个]|最后|一条|把|那|就|帮我|给我|麻烦|请|谢谢"
+    "|撤[销回掉]?|取消|删[掉除]?|作废|[一下了吧])*"
+)
+
+
+def says_more_than_undo(words: str) -> bool:
+    """庭改期了，撤销; 先发的那条撤销: the rest may tell which of two is meant."""
+    return _ONLY_A_SLIP.fullmatch(words) is None

@@ -1,0 +1,30 @@
+"""确认; 刚才那个发吧; 支委会就这样: words that say which matter they agree to [decision 148]."""
+
+from bot.language.intents import Waiting
+from bot.language.marking.said import Said
+from bot.language.phrase import phrase
+
+_BACK = phrase("确认|确定|刚[才那]|[这那][个条](?:提醒|通知)|那就?发吧?。?$|前面|之前|上面|上一?条|卡片")
+_OF_ANY_CARD = phrase("通知|提醒|取消|作废|登记|转告|更[改正]|预告|撤[销回]|同志")
+
+
+def points_back(said: Said, waiting: Waiting, title: str) -> bool:
+    """`title`: what the card is called."""
+    its_own = _OF_ANY_CARD.sub("，", title)
+    pairs = (its_own[at : at + 2] for at in range(len(its_own) - 1))
+    names_its_meeting = any(said.event_code() == one.slots.get("event", "") for one in waiting.readings)
+    return (
+        bool(_BACK.search(said.words))
+        or names_its_meeting
+        or any(one in said.words for one in pairs if "，" not in one)
+    )
+
+
+_WHAT_IT_IS = phrase(
+    "那?([0-9]{1,3})号(?:问题)?(?:是|写的是?|说的是?)?(?:什么|啥|哪一?[个条])(?:问题|内容|情况|来着)?[啊呀？]*"
+)
+
+
+def only_asked_about(words: str) -> int | None:
+    found = _WHAT_IT_IS.fullmatch(words)
+    return int(found[1]) if found else None
