@@ -18,6 +18,7 @@ from bot.language.cards.one_change import EVERYBODY
 from bot.language.intents import PEOPLE, Intent, Slots
 from bot.language.marking.cues import Cue
 from bot.language.slots.pledging import STEP
+from bot.language.slots.service_words import is_only_of_them, what_it_was_for
 from bot.store.work import Work
 
 routes = Router()
@@ -57,7 +58,7 @@ def _service(message: Message, work: Work, on: date, kind: ServiceKind) -> Reply
         kind,
         tuple(names(_participants(message, on))),
         _hours(message),
-        _topic(message),
+        _topic(message) if message.confirmed else what_it_was_for(_topic(message), message.said),
         message.says(Cue.FOR_THE_PUBLIC) or PUBLIC in message.slots,
     )
     before = made_before(message, work)
@@ -69,6 +70,7 @@ def _service(message: Message, work: Work, on: date, kind: ServiceKind) -> Reply
     if message.confirmed:
         return Reply(_logged(entry.service), done="已登记", aside=f"{name}已登记，详情已私信您。")
     slots = {**_with(message, told.participants), **({PUBLIC: True} if told.for_public else {})}
+    slots |= {"topic": told.topic} if told.topic != _topic(message) else {}
     note = IN_ITS_PLACE * (before is not None) + _note(message, entry, told)
     return Proposal(name, _facts(entry.service), slots, note)
 
@@ -86,6 +88,7 @@ def _participants(message: Message, on: date) -> Sequence[Person]:
     named = [name for name in message.slots.get("names", took_part) if name not in told.left_out]
     alone = not named and "count" not in message.slots
     himself = speaker not in told.left_out and (alone or speaker in told.named or message.says(Cue.TOGETHER))
+    himself = himself and (message.alone or not is_only_of_them(named, message.said))
     return _members(message, [*[speaker] * himself, *named], on)
 
 

@@ -47,6 +47,8 @@ _PLAIN = phrase(
     f"(?>{NAME}|{PART}|{LENGTH}|{NUMBER}[次回]?|还有|[，。；：、\n ~]|[我和跟与同找带是的了过完也又还都各就去做干花]|谈[心话]?|心|话|聊|自?学|志愿(?:服务|者)?|参加|同志|已|一起"
     "|另外|然后|[帮给]我|麻烦|辛苦|请|先|把|那[次个]|登记?|记[上下录]?|一?下)*"
 )
+_ON_BOTH_DAYS = phrase(f"^我?({DAY})[、和]?({DAY}){LENGTH}?都?([^，。]{{2,8}})，?每天({LENGTH})。?$")
+"""周六周日两天都去做志愿了，每天3小时: twice, and not once for six hours."""
 _SO_MANY = phrase(f"{NUMBER}[次回]")
 _HE_TOO = phrase("(?<![帮给])我")
 _IN_ITS_WORDS = phrase(f"自学[^，。；]*{LENGTH}[^，。； ]*")
@@ -62,6 +64,7 @@ class _OfADay:
 
 def day_by_day(said: Said, as_read: Understanding, read: Read) -> Understanding | None:
     """None where it has been read so anyway, or a day's words are unclear. It is shown before it is written."""
+    said = said.part(_ON_BOTH_DAYS.sub(r"\1和\2都\3，各\4", said.text)) if "每天" in said.text else said
     deeds = [deed for deed, word in _DEEDS.items() if word.search(said.words)]
     if (
         len(deeds) != 1

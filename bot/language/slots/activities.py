@@ -136,6 +136,15 @@ def _on_all_its_days(said: Said) -> int | None:
     )
 
 
+_EACH_OF_THEM = phrase(f"每人({LENGTH})")
+
+
+def _of_each_of_them(said: Said) -> int | None:
+    """一共4小时，每人2小时"""
+    each = _EACH_OF_THEM.search(said.text)
+    return said.marks.value(each[1]).minutes if each else None
+
+
 def _activity(said: Said) -> list[Reading]:
     kind, words = _kind(said)
     return [
@@ -143,7 +152,7 @@ def _activity(said: Said) -> list[Reading]:
             Intent.LOG_ACTIVITY,
             activity=kind or ("training" if _WAS_TRAINED.search(said.words) else "volunteering"),
             date=_done_on(said.part(_PROMISED_BY.sub("", said.text)) if kind == "pioneer_pledge" else said),
-            minutes=_on_all_its_days(said) or part_by_part(said) or said.minutes(),
+            minutes=_on_all_its_days(said) or _of_each_of_them(said) or part_by_part(said) or said.minutes(),
             count=_count(said),
             names=_names(said),
             topic=_aim(said, kind, words),

@@ -1,0 +1,24 @@
+"""What is told around a service is not what it was for, nor who took part."""
+
+from collections.abc import Sequence
+
+from bot.language.phrase import phrase
+
+_IS_CALLED = phrase("主题|内容|题目|项目|《")
+_IS_TALK = phrase("没(?!收)|不是|^号|^第次|^志愿$|[顶替][他她]|都要|[上下]周")
+_HALF_A_VERB = phrase("(?<=[区院村校口站])[去干搞做]$")
+_CLAUSE = phrase("[^，。；\n]+")
+_HE_TOO = phrase("(?<![帮给替])[我俺咱]|一[起块]")
+
+
+def what_it_was_for(topic: str, words: str) -> str:
+    """Empty where the `topic` is a stray clause of the `words`: it would stand in the branch's books."""
+    if _IS_CALLED.search(words):
+        return topic
+    return "" if _IS_TALK.search(topic) else _HALF_A_VERB.sub("", topic)
+
+
+def is_only_of_them(names: Sequence[str], words: str) -> bool:
+    """我周六去的，陈立周日去的: of several services, the clause that names them does not count him in."""
+    theirs = [one for one in _CLAUSE.findall(words) if any(name in one for name in names)]
+    return bool(theirs) and not any(map(_HE_TOO.search, theirs))
