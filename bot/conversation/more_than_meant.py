@@ -13,7 +13,7 @@ from bot.conversation.waiting import LAST_FEW
 from bot.domain.ledger import Dues, Pledge, Service
 from bot.language.context import replies
 from bot.language.context.how_it_went import is_a_receipt
-from bot.language.context.known_words.undoing import is_said_of_anything, says_more_than_undo
+from bot.language.context.known_words.undoing import is_of_a_leave, is_said_of_anything, says_more_than_undo
 from bot.language.context.of_another_record import time_to_revoke
 from bot.language.marking.cues import Cue
 from bot.language.text.normalise import clean
@@ -45,7 +45,7 @@ def to_be_shown(message: Message, entry: OwnRecord, work: Work) -> Proposal | No
         remark = "您上一句话没有登记什么，这是在它之前的一条。不是要撤这条的，请取消。"
     elif message.at - entry.recorded_at > JUST and is_said_of_anything(message.text):
         remark = "这是您最近登记的一条。不是要撤这条的，请取消。"
-    elif _may_be_of_the_one_before(message, work):
+    elif _may_be_of_the_one_before(message, entry, work):
         remark = "您刚才办了不止一件事，这是最后一件。不是要撤这条的，请取消，再说是哪件事，如“撤销请假”。"
     elif last_was_done_elsewhere(message, work):
         remark = "这一条不是在那个群里登记的。不是要撤这条的，请取消。"
@@ -55,12 +55,17 @@ def to_be_shown(message: Message, entry: OwnRecord, work: Work) -> Proposal | No
     return Proposal(f"撤销{described(entry)}", facts, {}, remark, correctable=False)
 
 
-def _may_be_of_the_one_before(message: Message, work: Work) -> bool:
+def _may_be_of_the_one_before(message: Message, entry: OwnRecord, work: Work) -> bool:
     """He names no kind of record and no day, and says more than that it was a slip."""
     if message.slots or message.particulars.records or not says_more_than_undo(clean(message.text)):
         return False
+    if entry.leave is not None and is_of_a_leave(message.text):
+        return False
     lately = work.inbox.answers(str(message.address), message.at - JUST, LAST_FEW)
-    return len({one.text for one, _ in lately if is_a_receipt(one.text)}) > 1
+    return (
+        len({one.text for one, _ in lately if is_a_receipt(one.text) and not replies.has_replaced(one.text)})
+        > 1
+    )
 
 
 def _is_back(message: Message, entry: OwnRecord) -> bool:

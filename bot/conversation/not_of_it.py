@@ -16,7 +16,7 @@ from bot.conversation.joining import joined
 from bot.conversation.last_look import to_a_colleague
 from bot.conversation.last_step import INSTEAD_OF
 from bot.conversation.leave_again import REPLACES
-from bot.conversation.own_record import last_own
+from bot.conversation.out_of_sight import has_gone_on, undoes_a_later_deed
 from bot.conversation.router import Message
 from bot.conversation.scene import in_scene
 from bot.conversation.spoken_of import shown_before_the_notice
@@ -41,8 +41,9 @@ def is_a_guess(pending: Pending) -> bool:
 
 def is_behind_him(message: Message, alone: Understanding, card: Pending, how: Settles, work: Work) -> bool:
     """不对，是昨天 puts right what he has recorded since, where it can; and of yesterday's card he is not reminded."""
-    takes_back = message.intent is Intent.REVOKE and how in (Settles.ASIDE, Settles.CANCEL)
-    if takes_back and has_gone_on(message, card, work):
+    if how is Settles.CANCEL:
+        return undoes_a_later_deed(message, card, work)
+    if how is Settles.ASIDE and message.intent is Intent.REVOKE and has_gone_on(message, card, work):
         return True
     if how is Settles.ASIDE:
         return card.asked_at.date() != message.today and not is_polite(message.text)
@@ -125,11 +126,6 @@ def as_its_own(
             raise Unwanted
         return reply if is_a_card else joined([reply, Reply(waiting.keeps_waiting(pending))])
     return None
-
-
-def has_gone_on(message: Message, card: Pending, work: Work) -> bool:
-    own = last_own(message, work, message.at - card.asked_at)
-    return own is not None and own.at > card.asked_at
 
 
 def waits_in_private(message: Message, work: Work) -> Reply | None:

@@ -4,10 +4,11 @@
 """
 
 from bot.conversation import last_question, waiting
-from bot.conversation.not_of_it import has_gone_on
+from bot.conversation.own_record import last_own
 from bot.conversation.router import Message
 from bot.language.cards.points_back import only_asked_about, points_back
 from bot.language.context import replies
+from bot.language.context.known_words.undoing import says_more_than_undo
 from bot.language.context.urging import is_to_them, only_urges
 from bot.language.intents import Intent, Settled, Settles, Understanding
 from bot.language.marking.said import reading
@@ -26,7 +27,7 @@ def is_no_yes_to_it(message: Message, card: Pending, settled: Settled, work: Wor
     if points_back(message.reader.marked(message.text, message.sender, message.at), waits, card.shown):
         return False
     is_weighty = has_gone_on(message, card, work) or waits.readings[0].intent in _CALL_OFF
-    return message.intent is not Intent.CONFIRM or is_weighty
+    return is_weighty or message.intent is not Intent.CONFIRM
 
 
 def may_put_right_a_later_deed(message: Message, card: Pending, settled: Settled, work: Work) -> bool:
@@ -37,9 +38,22 @@ def may_put_right_a_later_deed(message: Message, card: Pending, settled: Settled
     return has_gone_on(message, card, work) and not points_back(said, waiting.waits(card), card.shown)
 
 
+def undoes_a_later_deed(message: Message, card: Pending, work: Work) -> bool:
+    """撤了吧, and no more, right behind its receipt."""
+    is_bare = message.intent is Intent.REVOKE and not says_more_than_undo(clean(message.text))
+    return is_bare and has_gone_on(message, card, work) and _is_out_of_sight(message, card, work)
+
+
+def has_gone_on(message: Message, card: Pending, work: Work) -> bool:
+    """He has recorded something since it was shown."""
+    own = last_own(message, work, message.at - card.asked_at)
+    return own is not None and own.at > card.asked_at
+
+
 def is_for_those_listed_since(message: Message, card: Pending, work: Work) -> bool:
     """提醒他俩 neither sends the card nor adds a notice to it."""
-    urges = is_to_them(message.text) or only_urges(clean(message.text))
+    is_a_notice = card.readings[0]["intent"] == Intent.NOTIFY
+    urges = is_to_them(message.text) or (only_urges(clean(message.text)) and not is_a_notice)
     has_asked = urges and last_question.asked_since(message, card.asked_at, work)
     return message.intent is Intent.NOTIFY and has_asked and _is_out_of_sight(message, card, work)
 
@@ -48,7 +62,10 @@ def problem_asked_about(message: Message, card: Pending) -> Understanding | None
     """3号是什么 does not put that one on the card."""
     is_of_one = bool(card.shown) and all("item" in kept["slots"] for kept in card.readings)
     number = only_asked_about(clean(message.text)) if is_of_one and message.tap is None else None
-    return Understanding((reading(Intent.QUERY_ITEMS, item=number),)) if number else None
+    is_another = number is not None and all(
+        str(kept["slots"]["item"]) != str(number) for kept in card.readings
+    )
+    return Understanding((reading(Intent.QUERY_ITEMS, item=number),)) if is_another else None
 
 
 def _is_out_of_sight(message: Message, card: Pending, work: Work) -> bool:

@@ -39,7 +39,8 @@ def what_comes_of_it(
     """A card that is put right is shown again, whatever its handler would write at once."""
     settled = by_who_came.as_answered(message, settled, waiting.waits(pending))
     if is_no_yes_to_it(message, pending, settled, work):
-        return Reply(waiting.keeps_waiting(pending))
+        again = _once_more(message, pending, waiting.STILL_WAITS, work)
+        return _where_it_waits(message, pending, again or Reply(waiting.keeps_waiting(pending)))
     if not pending.shown and _is_in_vain(message, settled, pending, work):
         work.pending.drop(pending.address)
         return joined([Reply(waiting.GIVEN_UP), own_matter(message, understanding, work)])
@@ -128,13 +129,17 @@ def _as_it_stands(message: Message, pending: Pending, work: Work) -> Reply:
     """That something is wrong was said, not what, or what is there already: a card is shown once more."""
     if not pending.shown:
         return Reply(waiting.question(pending))
+    lead = waiting.AS_IT_READS if message.says(Cue.ASKS_HOW_IT_IS_DOWN) else waiting.unchanged(pending)
+    return _once_more(message, pending, lead, work) or Reply(waiting.not_understood(pending))
+
+
+def _once_more(message: Message, pending: Pending, lead: str, work: Work) -> Reply | None:
     readings = waiting.waits(pending).readings
     with work.savepoint(keep=False):  # some are written at once now that the card has said which is meant
         is_shown = together(message, readings, work).card is not None
     if not is_shown:
-        return Reply(waiting.not_understood(pending))
+        return None
     work.pending.drop(pending.address)
-    lead = waiting.AS_IT_READS if message.says(Cue.ASKS_HOW_IT_IS_DOWN) else waiting.unchanged(pending)
     return joined([Reply(lead), together(message, readings, work)])
 
 

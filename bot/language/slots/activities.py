@@ -136,7 +136,7 @@ def _on_all_its_days(said: Said) -> int | None:
     )
 
 
-_EACH_OF_THEM = phrase(f"每人({LENGTH})")
+_EACH_OF_THEM = phrase(f"(?:[一总]?共|合计){LENGTH}，?每人({LENGTH})。?$")
 
 
 def _of_each_of_them(said: Said) -> int | None:

@@ -5,10 +5,10 @@ from collections.abc import Sequence
 from bot.language.phrase import phrase
 
 _IS_CALLED = phrase("主题|内容|题目|项目|《")
-_IS_TALK = phrase("没(?!收)|不是|^号|^第次|^志愿$|[顶替][他她]|都要|[上下]周")
+_IS_TALK = phrase("^没(?!收)|没(?:[去来定]|参加)|不是|^号|^第次|^志愿$|[顶替][他她]|都要|[上下]周")
 _HALF_A_VERB = phrase("(?<=[区院村校口站])[去干搞做]$")
 _CLAUSE = phrase("[^，。；\n]+")
-_HE_TOO = phrase("(?<![帮给替])[我俺咱]|一[起块]")
+_HE_TOO = phrase("(?<![帮给替])[我俺咱]|一[起块]|也|(?:^|[周日号天都一二三四五六])[和跟与同带陪]")
 
 
 def what_it_was_for(topic: str, words: str) -> str:

@@ -31,3 +31,10 @@ _ONLY_A_SLIP = phrase(
 def says_more_than_undo(words: str) -> bool:
     """庭改期了，撤销; 先发的那条撤销: the rest may tell which of two is meant."""
     return _ONLY_A_SLIP.fullmatch(words) is None
+
+
+_OF_A_LEAVE = phrase("请错|假|能[来去]|出差|庭")
+
+
+def is_of_a_leave(words: str) -> bool:
+    return _OF_A_LEAVE.search(words) is not None
