@@ -183,10 +183,8 @@ def _of_any_branch(message: Message) -> bool:
 
 def _vetoed(message: Message, work: Work) -> Reply:
     """Of all branches that he looks after, each with its first cause."""
-    year, his = (
-        year_meant(message),
-        {one.name for one in duties.looked_after(work, message.sender, message.today)},
-    )
+    year = year_meant(message)
+    his = {one.name for one in duties.looked_after(work, message.sender, message.today)}
     found = [
         now
         for now in kept.standings(work, message.house, year, message.today)

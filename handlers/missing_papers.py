@@ -182,6 +182,7 @@ def dues_missing(message: Message, work: Work) -> Reply:
         his = among_his(message, len(branches))
     for branch in branches:
         permissions.require_reading_total(message.sender, branch, message.today)
+    aside = wording.IN_PRIVATE if his else ""  # among his may be one that is drawn for a spot check
     lacking = {branch: _incomplete(work, branch, months) for branch in branches}
     behind = {branch: names for branch, names in lacking.items() if names}
     when = wording.listed(f"{month.month}月" for month in months)
@@ -198,21 +199,24 @@ def dues_missing(message: Message, work: Work) -> Reply:
                     *lines,
                     *["其余月份各支部都已收齐。"] * (len(lines) < len(months)),
                 ]
-            )
+            ),
+            aside=aside,
         )
     if len(branches) > 1:
         head = f"{his}{when}党费还没有登记收齐的支部{len(behind)}个"
         return Reply(
             f"{head}：{these(behind, message.roster.branches)}。"
             if behind
-            else f"{his}{when}党费，各支部都已登记收齐。"
+            else f"{his}{when}党费，各支部都已登记收齐。",
+            aside=aside,
         )
     (branch,) = branches
     if not behind:
-        return Reply(f"{branch}{when}党费已登记收齐。")
+        return Reply(f"{branch}{when}党费已登记收齐。", aside=aside)
     others = "其余月份都已收齐。" * (len(behind[branch]) < len(months))
     return Reply(
-        f"{branch}{wording.listed(behind[branch])}党费还没有登记收齐。{others}{_whom_to_ask(message, branch)}"
+        f"{branch}{wording.listed(behind[branch])}党费还没有登记收齐。{others}{_whom_to_ask(message, branch)}",
+        aside=aside,
     )
 
 

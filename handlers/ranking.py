@@ -7,6 +7,7 @@ from bot.affairs import kept
 from bot.affairs.ranking import Running, answer, last_ones, mean_of, place_of, side_by_side, those_with
 from bot.chat import Reply
 from bot.conversation.router import Audience, Message, Router
+from bot.conversation.slots import year_meant
 from bot.domain import permissions
 from bot.domain.people import Role
 from bot.domain.scoring import Standing
@@ -69,7 +70,9 @@ def of_his_branches(message: Message, work: Work) -> Reply:
     }
     if not his:
         return Reply("眼下没有分给您检查的支部。要看哪个支部，可以问“三支部几分”。")
-    found = [now for now in kept.standings(work, message.house, today.year, today) if now.branch in his]
+    found = [
+        now for now in kept.standings(work, message.house, year_meant(message), today) if now.branch in his
+    ]
     lines = (
         f"{now.branch}：已扣{wording.points(now.lost)}{'，触及一票否决' * bool(now.vetoes)}"
         for now in sorted(found, key=lambda now: -now.lost)

@@ -4,10 +4,15 @@ from bot.language.intents import Intent, Waiting
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
-_BACK = phrase("确认|确定|刚[才那]|[这那][个条](?:提醒|通知)|那就?发吧?。?$|前面|之前|上面|上一?条|卡片")
+_BACK = phrase(
+    "确认|确定|刚[才那]|方才|[前上]述|那个会|[这那][个条](?:提醒|通知)|那就?发吧?。?$|前面|之前|上面|上一?条|卡片"
+)
 _OF_ANY_CARD = phrase("通知|提醒|取消|作废|登记|转告|更[改正]|预告|撤[销回]|同志|问题")
 _THIS_ONE = phrase("这[个条](?!提醒|通知)|也")
-_ITS_VERB = {Intent.MOVE_MEETING: phrase("改期?吧"), Intent.NOTIFY: phrase("(?:通知|提醒)发吧")}
+_ITS_VERB = {
+    Intent.MOVE_MEETING: phrase("改期?吧"),
+    Intent.NOTIFY: phrase("(?:通知|提醒|那个)[^，。]{0,4}发"),
+}
 
 
 def points_back(said: Said, waiting: Waiting, title: str) -> bool:

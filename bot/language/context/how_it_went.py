@@ -73,4 +73,5 @@ _A_RECEIPT = phrase(
 
 
 def is_a_receipt(shown: str) -> bool:
-    return _A_RECEIPT.match(shown) is not None
+    """Not the answer that tells of a meeting on record."""
+    return _A_RECEIPT.match(shown) is not None and ("应到" not in shown or "有误可回复" in shown)

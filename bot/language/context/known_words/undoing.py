@@ -33,7 +33,7 @@ def says_more_than_undo(words: str) -> bool:
     return _ONLY_A_SLIP.fullmatch(words) is None
 
 
-_OF_A_LEAVE = phrase("请错|假|能[来去]|出差|庭")
+_OF_A_LEAVE = phrase("请错|不请|假|能[来去]|出差|庭")
 
 
 def is_of_a_leave(words: str) -> bool:
