@@ -39,8 +39,8 @@ def what_comes_of_it(
     """A card that is put right is shown again, whatever its handler would write at once."""
     settled = by_who_came.as_answered(message, settled, waiting.waits(pending))
     if is_no_yes_to_it(message, pending, settled, work):
-        again = _once_more(message, pending, waiting.STILL_WAITS, work)
-        return _where_it_waits(message, pending, again or Reply(waiting.keeps_waiting(pending)))
+        card = _once_more(message, pending, waiting.STILL_WAITS, work)
+        return _where_it_waits(message, pending, card or Reply(waiting.keeps_waiting(pending)))
     if not pending.shown and _is_in_vain(message, settled, pending, work):
         work.pending.drop(pending.address)
         return joined([Reply(waiting.GIVEN_UP), own_matter(message, understanding, work)])
