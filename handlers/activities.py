@@ -10,6 +10,7 @@ from bot.chat import Reply
 from bot.conversation.completing import IN_ITS_PLACE, made_before
 from bot.conversation.one_of_them import UNEVEN
 from bot.conversation.router import Audience, Message, Proposal, Question, Router
+from bot.conversation.service_told import its_topic, went_without_him
 from bot.domain import permissions
 from bot.domain.activity import Training
 from bot.domain.ledger import PLEDGE_STEP_NAMES, SERVICE_NAMES, Pledge, PledgeStep, Service, ServiceKind
@@ -18,7 +19,6 @@ from bot.language.cards.one_change import EVERYBODY
 from bot.language.intents import PEOPLE, Intent, Slots
 from bot.language.marking.cues import Cue
 from bot.language.slots.pledging import STEP
-from bot.language.slots.service_words import is_only_of_them, what_it_was_for
 from bot.store.work import Work
 
 routes = Router()
@@ -58,7 +58,7 @@ def _service(message: Message, work: Work, on: date, kind: ServiceKind) -> Reply
         kind,
         tuple(names(_participants(message, on))),
         _hours(message),
-        _topic(message) if message.confirmed else what_it_was_for(_topic(message), message.said),
+        its_topic(message),
         message.says(Cue.FOR_THE_PUBLIC) or PUBLIC in message.slots,
     )
     before = made_before(message, work)
@@ -88,7 +88,7 @@ def _participants(message: Message, on: date) -> Sequence[Person]:
     named = [name for name in message.slots.get("names", took_part) if name not in told.left_out]
     alone = not named and "count" not in message.slots
     himself = speaker not in told.left_out and (alone or speaker in told.named or message.says(Cue.TOGETHER))
-    himself = himself and (message.alone or not is_only_of_them(named, message.said))
+    himself = himself and not went_without_him(message, named)
     return _members(message, [*[speaker] * himself, *named], on)
 
 

@@ -14,6 +14,7 @@ from bot.conversation.own_record import last_meeting
 from bot.conversation.router import Message, Router
 from bot.conversation.slots import branch_of, event_of, period_of, year_meant
 from bot.conversation.spoken_of import shown_last
+from bot.conversation.study_to_come import asks_of_a_cancelled_one
 from bot.domain import permissions
 from bot.domain.activity import AWAY, EVENT_NAMES, Event
 from bot.domain.application import closing_day, opening_day
@@ -21,7 +22,6 @@ from bot.domain.ledger import Application
 from bot.domain.rectification import SEVERITY_NAMES
 from bot.domain.scoring import Standing
 from bot.domain.standard import Standard
-from bot.language.context.study_to_come import is_of_a_cancelled_one
 from bot.language.exactly.his_branches import only_inspects
 from bot.language.intents import Intent
 from bot.language.marking.branches import ALL
@@ -35,7 +35,7 @@ routes = Router()
 @routes.on(Intent.QUERY_RULE, title="用不用补学", reads=True, about="must_make_up")
 def must_make_up(message: Message, work: Work) -> Reply:
     house, event = message.house, event_of(message) or _spoken_of(message, work)
-    if is_of_a_cancelled_one(message.text, shown_last(message, work)):
+    if asks_of_a_cancelled_one(message, work):
         return Reply(
             "整场取消的学习，个人不用请假，也不用补学。少组织一次算在支部的开展率里；同一周换一天学的，请说“学习改到周四”。"
         )

@@ -4,8 +4,9 @@ from bot import wording
 from bot.conversation.by_themselves import noted
 from bot.conversation.just_planned import changed
 from bot.conversation.router import Message
+from bot.conversation.spoken_of import shown_last
 from bot.domain.activity import Event, State
-from bot.language.context.study_to_come import study_changed, without_its_chair
+from bot.language.context.study_to_come import is_of_a_cancelled_one, study_changed, without_its_chair
 from bot.language.intents import Intent, Understanding
 from bot.language.marking.said import Said, reading
 from bot.store.work import Work
@@ -32,3 +33,7 @@ def with_its_chair(message: Message, said: Said, _work: Work) -> Understanding |
         return None if words is None else Understanding((reading(Intent.OTHER, kind="chair to come"),))
     read = message.reader.closely(words, message.sender, message.at)
     return read if [one.intent for one in read.readings] == [Intent.PLAN_MEETING] else None
+
+
+def asks_of_a_cancelled_one(message: Message, work: Work) -> bool:
+    return is_of_a_cancelled_one(message.text, shown_last(message, work))
