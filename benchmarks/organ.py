@@ -7,6 +7,7 @@ audit row along, and ten thousand branches have more than twenty million of them
 import json
 import sqlite3
 from collections.abc import Iterable, Iterator, Sequence
+from contextlib import closing
 from dataclasses import dataclass
 from datetime import date, timedelta
 from functools import cached_property
@@ -27,7 +28,7 @@ MEMBERS, GROUPS, YEAR = 30, 2, 2026
 _SECRETARY, _MOVED = 0, MEMBERS - 1
 _OFFICES = ("secretary", "deputy_secretary", "organisation_member", "publicity_member", "discipline_member")
 _AT = "2026-11-01 08:00:00.000000"
-_ORIGIN = {"state": "confirmed", "source": "wecom", "recorded_at": _AT}
+ORIGIN = {"state": "confirmed", "source": "wecom", "recorded_at": _AT}
 _TOGETHER = 200
 """So many branches are made before they are written."""
 
@@ -38,26 +39,37 @@ def load(url: str, branches: int) -> None:
     """Fill an empty data base with so many branches."""
     upgrade(url)
     database = _Sqlite(url) if url.startswith("sqlite") else _Postgres(url)
-    for start in range(0, branches, _TOGETHER):
+    _write(database, [BranchRows(number, branches) for number in range(branches)])
+    database.write("roster_version", [{"version": 1}])
+    database.finish()
+
+
+def add(url: str, branches: Sequence["BranchRows"]) -> None:
+    """To a SQLite file that nobody has open. As in real use, it is left without statistics."""
+    with closing(_Sqlite(url)) as database:
+        _write(database, branches)
+
+
+def _write(database: "_Sqlite | _Postgres", branches: Sequence["BranchRows"]) -> None:
+    for start in range(0, len(branches), _TOGETHER):
         tables: dict[str, list[Row]] = {}
-        for number in range(start, min(start + _TOGETHER, branches)):
-            for table, row in _BranchRows(number, branches).rows():
+        for branch in branches[start : start + _TOGETHER]:
+            for table, row in branch.rows():
                 tables.setdefault(table, []).append(row)
         for table, written in tables.items():
             database.write(table, written)
-    database.write("roster_version", [{"version": 1}])
-    database.finish()
 
 
 # ---------------------------------------------------------------------- one branch
 
 
 @dataclass(frozen=True)
-class _BranchRows:
+class BranchRows:
     """All rows of one branch, numbered so that no two branches share an id."""
 
     number: int
     of: int
+    first: int = 0
 
     @cached_property
     def chance(self) -> Random:
@@ -84,8 +96,7 @@ class _BranchRows:
     def member_id(self, place: int) -> int:
         return self.number * MEMBERS + place + 1
 
-    @staticmethod
-    def member_name(place: int) -> str:
+    def member_name(self, place: int) -> str:
         return f"党员{chr(0x4E00 + place)}"
 
     def _people(self) -> Iterator[tuple[str, Row]]:
@@ -107,7 +118,7 @@ class _BranchRows:
             yield "memberships", {**membership, "from_on": since}
             if moved:
                 yield "memberships", {
-                    "member_id": id_, "branch_id": (self.number * 7 + 3) % self.of + 1, "current": False,
+                    "member_id": id_, "branch_id": self.first + (self.number * 7 + 3) % self.of + 1, "current": False,
                     "until_on": since,
                 }  # fmt: skip
             office = _OFFICES[place] if place < len(_OFFICES) else "part_time_cadre" if place == 5 else None
@@ -137,7 +148,7 @@ class _BranchRows:
                 "topic": "学习", "lecturers": json.dumps([self.member_name(number % 3)] if event == "party_lecture" else []),
                 "party_work": event == "committee_meeting" and day.month % 3 == 0,
                 "steps": json.dumps(list(STEP_NAMES) if number >= len(held) - 2 else []),
-                "recorded_by": f"m{self.number:05}00", "revision": 1, **_ORIGIN,
+                "recorded_by": f"m{self.number:05}00", "revision": 1, **ORIGIN,
             }  # fmt: skip
             yield from self._attendance(id_, day, self._expected(event, group, day))
 
@@ -163,7 +174,7 @@ class _BranchRows:
             made_up = (day + timedelta(days=5)).isoformat() if presence == "made_up" else None
             yield "attendance", {
                 "id": id_, "activity_id": activity, "member_id": self.member_id(place), "presence": presence,
-                "at": _AT if presence == "present" else None, "made_up_on": made_up, "revision": 1, **_ORIGIN,
+                "at": _AT if presence == "present" else None, "made_up_on": made_up, "revision": 1, **ORIGIN,
             }  # fmt: skip
             if made_up is not None and draw < 0.004:  # was absent without leave, and made up for it
                 yield "revisions", {
@@ -176,18 +187,18 @@ class _BranchRows:
     def _facts(self) -> Iterator[tuple[str, Row]]:
         for place in range(1, MEMBERS):
             yield "talks", {
-                "branch_id": self.id, "on_day": f"{YEAR}-{place % 12 + 1:02}-09", **_ORIGIN,
+                "branch_id": self.id, "on_day": f"{YEAR}-{place % 12 + 1:02}-09", **ORIGIN,
                 "speakers": json.dumps([self.member_name(_SECRETARY)]), "partners": json.dumps([self.member_name(place)]),
             }  # fmt: skip
         for place in (*range(6), *range(MEMBERS)):
             yield "trainings", {
                 "member_id": self.member_id(place), "on_day": f"{YEAR}-{self.chance.randint(1, 12):02}-18",
-                "hours": self.chance.randint(2, 8), "online": self.chance.random() < 0.3, **_ORIGIN,
+                "hours": self.chance.randint(2, 8), "online": self.chance.random() < 0.3, **ORIGIN,
             }  # fmt: skip
 
     def _books(self) -> Iterator[tuple[str, Row]]:
         for table, row in self._book_rows():
-            yield table, {**row, "revision": 1, **_ORIGIN}
+            yield table, {**row, "revision": 1, **ORIGIN}
 
     def _book_rows(self) -> Iterator[tuple[str, Row]]:
         mine: Row = {"branch_id": self.id}
@@ -263,6 +274,9 @@ class _Sqlite:
 
     def finish(self) -> None:
         self._db.execute("ANALYZE")
+        self.close()
+
+    def close(self) -> None:
         self._db.close()
 
 

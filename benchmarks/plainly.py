@@ -97,10 +97,10 @@ class Chat:
 
     def __init__(self, work: Work) -> None:
         self.house = House(shipped_standard(), load_calendar())
-        self._work, self._dialogue = work, Dialogue(all_routes(), self.house)
+        self.work, self._dialogue = work, Dialogue(all_routes(), self.house)
 
     def says(self, who: Person, text: str) -> Reply:
-        work, address = self._work, Address(COURT.home, who.account)
+        work, address = self.work, Address(COURT.home, who.account)
         work.at += BETWEEN
         heard = self._dialogue.hear(Incoming(f"{work.at:%X}", address, work.at, text), work.people.roster())
         if heard.sense.only_reads:
