@@ -21,6 +21,7 @@ from typing import Any
 
 from benchmarks import organ
 from benchmarks.plainly import COURT, IN_SCENE, MORNING, THEN, Chat, Court
+from bot.affairs import kept
 from bot.language.phrase import compile_all
 from bot.store import Store, Work
 from bot.store.schema import upgrade
@@ -54,6 +55,15 @@ class BusyBranch(organ.BranchRows):
             yield "study_entries", {**his, "on_day": "2026-12-15", "minutes": 60}
             address = f"{COURT.home}:m{self.number:05}{place}"
             yield "inbox", {"key": address, "address": address, "received_at": _JUST_NOW, "answer": "{}"}
+        for place in range(100):
+            yield "promises", {
+                "key": f"study:{self.id}:{place}", "recipient": "", "reply": "{}", "urgent": False, "in_hours": True,
+                "not_before": _JUST_NOW, "state": "sent", "attempts": 1, "promised_at": _JUST_NOW,
+            }  # fmt: skip
+            yield "audit", {
+                "id": 1_000 * self.id + place, "at": _JUST_NOW, "action": "marked", "object": f"attendance:{place}",
+                "previous": "", "hash": "",
+            }  # fmt: skip
 
 
 @dataclass(frozen=True, slots=True)
@@ -66,11 +76,13 @@ class Cost:
 
 
 class Place:
-    """Whatever is said here is unsaid again."""
+    """Whatever is said here is unsaid again. Standings are kept, as a running program has them."""
 
     def __init__(self, store: Store) -> None:
         self.roster = store.read_now(lambda work: work.people.roster())
         self._store, self._chat = store, store.read_now(Chat)
+        house, every_one = self._chat.house, len(self.roster.branches)
+        store.run_now(lambda work: kept.keep(work, kept.renewed(work, house, work.today, every_one)))
 
     def cost(self, name: str, messages: Sequence[str]) -> Cost:
         who, counted = self.roster.named(name)[0], list[None]()

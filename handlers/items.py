@@ -294,11 +294,7 @@ def _history(message: Message, work: Work, case: Case) -> str:
     if officer and case.request is not None:
         lines.append(_decided_by(message, case))
     asks_who = message.says(ProblemCue.WHO_IS_MEANT) and not message.says(ProblemCue.WHO_ANSWERS_FOR_IT)
-    if (
-        asks_who
-        and case.request is None
-        and not any(one.name in item.problem for one in message.roster.people)
-    ):
+    if asks_who and case.request is None and not message.roster.named_in(item.problem):
         lines.append(_names_nobody(message, case))
     if officer and case.stage is Stage.SUBMITTED:
         lines += _verified_by(message, case)

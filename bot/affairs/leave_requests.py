@@ -7,7 +7,7 @@ from bot import wording
 from bot.chat import Button, Card, Reply
 from bot.domain import permissions
 from bot.domain.activity import Leave
-from bot.domain.people import Person
+from bot.domain.people import Person, Role
 from bot.store.work import Work
 
 LATELY, AHEAD = timedelta(days=31), timedelta(days=180)
@@ -114,7 +114,8 @@ def waiting(work: Work, by: Person, today: date) -> list[Request]:
     """The requests that this person may decide, newest last."""
     roster = work.people.roster()
     # a secretary's leave is decided by the full-time deputy, who may belong to any branch
-    asked = work.studies.pending_leaves(today - LATELY, today + AHEAD, "" if by.roles else by.branch)
+    branch = "" if Role.FULL_TIME_DEPUTY in by.roles else by.branch
+    asked = work.studies.pending_leaves(today - LATELY, today + AHEAD, branch)
     return [
         Request(leave, person, by)
         for leave in asked

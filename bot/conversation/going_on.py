@@ -76,7 +76,7 @@ def _those_in_that_place(message: Message, whole: Reading, work: Work) -> Unders
     ):
         return None
     shown = its_answer(message, work)
-    listed = sorted({one.name for one in message.roster.people if one.name in shown}, key=shown.index)
+    listed = sorted({one.name for one in message.roster.named_in(shown)}, key=shown.index)
     if not listed or replies.refers_to_somebody(shown):
         return None
     names = by_their_place(message.text, listed)

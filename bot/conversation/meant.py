@@ -95,7 +95,7 @@ def _spoken_of(message: Message, word: Pronoun, work: Work) -> Iterator[list[str
                 return
         people = (
             one
-            for one in message.roster.people
+            for one in message.roster.named_in(text)
             if message.sender.roles or one.branch == message.sender.branch
         )
         named = _in(text, [one.name for one in people if one != message.sender])

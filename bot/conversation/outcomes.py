@@ -20,7 +20,7 @@ JUST, LATELY = timedelta(minutes=30), timedelta(days=31)
 
 def outcome_of(message: Message) -> Proceedings:
     """What the words tell beside the numbers."""
-    return outcome(message.said, [person.name for person in message.roster.people])
+    return outcome(message.said, message.roster.all_names)
 
 
 def told(message: Message) -> Slots:
@@ -54,7 +54,7 @@ def onto_card(
 ) -> tuple[Reading, ...]:
     """The one meeting that waits for its yes, with what is told of it now; nothing where the message is about something else."""
     unclear = understanding.asked is not None or understanding.readings in ((), (Reading(Intent.OTHER),))
-    tells_nothing_else = not without_outcome(message.text, [person.name for person in message.roster.people])
+    tells_nothing_else = not without_outcome(message.text, message.roster.all_names)
     if not (unclear or tells_nothing_else) or [one.intent for one in waits] != [Intent.LOG_MEETING]:
         return ()
     slots, found, named = waits[0].slots, outcome_of(message), said.event()

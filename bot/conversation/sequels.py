@@ -254,7 +254,7 @@ def _passed_on(message: Message, read: Understanding, said: Said, last: Exchange
     may_be_this = ("event", "leave") if replies.untold(last.shown) else ("event",)
     if not whom or (is_a_reminder and first.slots.get("what") not in may_be_this):
         return None
-    was_for_somebody = any(one.name in last.words for one in message.roster.people)
+    was_for_somebody = bool(message.roster.named_in(last.words))
     is_another_matter = own and last.before is Before.REFERS and was_for_somebody and not of_the_approver
     words = own if is_another_matter else "，".join(filter(None, (_to_be_told(message, last), own)))
     is_for_some = words or (whom[TO] == PASSED_ON and not is_a_reminder)
@@ -264,7 +264,7 @@ def _passed_on(message: Message, read: Understanding, said: Said, last: Exchange
 def _spoken_of(message: Message, last: Exchange) -> Slots:
     """Who was said not to have been told, else the first whom the answer names."""
     told = replies.without_examples(last.shown)
-    people = (one.name for one in message.roster.people if one != message.sender and one.name in told)
+    people = (one.name for one in message.roster.named_in(told) if one != message.sender)
     names = replies.untold(last.shown) or sorted(people, key=last.shown.index)[:1]
     return {TO: PASSED_ON, "names": names} if names else {}
 

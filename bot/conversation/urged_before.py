@@ -38,7 +38,7 @@ def of_those_urged(message: Message, said: Said, work: Work) -> Understanding | 
     branch = ALL if permissions.may_rank(message.sender) else message.sender.branch
     if slots.get("duty") != "rectification":
         return Understanding((reading(Intent.QUERY_MISSING, branch=branch, **slots),))
-    theirs = list(dict.fromkeys(one.branch for one in message.roster.people if one.name in card))
+    theirs = list(dict.fromkeys(one.branch for one in message.roster.named_in(card)))
     branches = theirs if 0 < len(theirs) <= MOST_BRANCHES else [branch]
     return Understanding(tuple(reading(Intent.QUERY_ITEMS, branch=one) for one in branches))
 

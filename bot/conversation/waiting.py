@@ -73,7 +73,7 @@ def _remarks(proposed: Sequence[Proposal]) -> list[str]:
 
 def _for_all_to_read(message: Message, title: str) -> str:
     """崔永红请假 would tell a whole group whose it is."""
-    names_one = message.address.chat and any(one.name in title for one in message.roster.people)
+    names_one = message.address.chat and message.roster.named_in(title)
     return "" if names_one else f"“{title}”"
 
 
@@ -192,7 +192,7 @@ def _names_others(message: Message, asked: Asked) -> bool:
     """Whether a question says who or which problem is meant, or might be: not for a whole group to read."""
     words = "\n".join([asked.text, *(choice.label for choice in asked.choices)])
     of_problems = any(has_a_number(choice.label) for choice in asked.choices)
-    return of_problems or any(one.name in words and one != message.sender for one in message.roster.people)
+    return of_problems or any(one != message.sender for one in message.roster.named_in(words))
 
 
 # ---------------------------------------------------------------------- the sentences

@@ -176,9 +176,7 @@ def people_named(message: Message) -> list[Person]:
     """Whoever is called by his full name, of whatever branch: who looks after all speaks of all."""
     if not message.sender.roles & problems.LOOKS_EVERYWHERE:
         return []
-    return [
-        one for one in message.roster.people if message.particulars.names(one.name) and one != message.sender
-    ]
+    return [one for one in message.roster.named_in(message.said) if one != message.sender]
 
 
 def person_called(message: Message, name: str) -> Person | None:

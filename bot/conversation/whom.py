@@ -26,7 +26,7 @@ def secretary_of(message: Message, branch: str) -> str:
 
 def _secretaries(message: Message, branch: str) -> list[Person]:
     today = message.today
-    its_people = (one for one in message.roster.people if one.branch_on(today) == branch)
+    its_people = message.roster.members(branch, today)
     return [one for one in its_people if Office.SECRETARY in one.offices_on(today)]
 
 

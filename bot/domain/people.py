@@ -253,7 +253,29 @@ class Roster:
         return self._by_branch_name.get(name)
 
     def named(self, name: str) -> tuple[Person, ...]:
-        return tuple(person for person in self.people if person.name == name)
+        return tuple(self.people[place] for place in self._places.get(name, ()))
+
+    def named_in(self, text: str) -> list[Person]:
+        """Everybody whose full name stands in a text, in roster order. The text is gone through, and not the roster."""
+        pieces = {text[at : at + size] for size in self._name_lengths for at in range(len(text))}
+        places = sorted(place for one in pieces for place in self._places.get(one, ()))
+        return [self.people[place] for place in places]
+
+    @cached_property
+    def _places(self) -> dict[str, list[int]]:
+        """Where those of each name stand in the roster."""
+        found: dict[str, list[int]] = {}
+        for place, person in enumerate(self.people):
+            found.setdefault(person.name, []).append(place)
+        return found
+
+    @cached_property
+    def _name_lengths(self) -> frozenset[int]:
+        return frozenset(map(len, self._places))
+
+    @cached_property
+    def all_names(self) -> tuple[str, ...]:
+        return tuple(self._places)
 
     def members(self, branch: str, day: date) -> list[Person]:
         """Everybody who belongs to the branch on a day."""

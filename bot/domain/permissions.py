@@ -357,7 +357,7 @@ def may_approve_leave(roster: Roster, approver: Person, person: Person, today: d
         return False
     if Office.SECRETARY in person.offices_on(today):
         return Role.FULL_TIME_DEPUTY in approver.roles
-    turn = leave_approver(roster, person, today)
+    turn = leave_approver(roster, person, today) if person.branch in approver.homes else None
     if turn is not None and turn.account == approver.account:
         return True
     same_branch = approver.branch_on(today) == person.branch_on(today)

@@ -121,7 +121,7 @@ class Reader:
         self._branches = BranchNames(roster)
         self._people = Directory(roster, self._branches)
         self._subjects = Subjects(standard)
-        self._names = tuple(person.name for person in roster.people)
+        self._names = roster.all_names
         self._refrains: dict[Position, Understanding] = {}
         self._taught = Taught(roster, self.whole)
         self._closely = lru_cache(OF_ONE_TURN)(self._closely_anew)

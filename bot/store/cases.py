@@ -5,12 +5,12 @@ step writes its audit row. A number once given is never given again.
 """
 
 from collections import defaultdict
-from collections.abc import Collection, Iterable
+from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from datetime import date, datetime
 from typing import TYPE_CHECKING, Any
 
-from sqlalchemy import Select, bindparam, func, insert, select, update
+from sqlalchemy import ColumnElement, bindparam, func, insert, select, update
 
 from bot.domain.case import Action, Case, Instruction, Stage, Step, issued
 from bot.domain.rectification import Item
@@ -24,18 +24,44 @@ if TYPE_CHECKING:
     from bot.store.work import Work
 
 _REGISTER = BY_RECORD[Item]
-_items = _REGISTER.table
+_items, _s = _REGISTER.table, item_steps.c
 _first_number = insert_once(item_numbers, ("id", "last"))
 _show = put(shown_items, "address", ("numbers", "shown_at"))
 _shown = Prepared(
     select(shown_items.c.numbers, shown_items.c.shown_at).where(shown_items.c.address == bindparam("a"))
 )
-_COLUMNS = (
-    item_steps.c.action, item_steps.c.by, item_steps.c.at, item_steps.c.stage, item_steps.c.note, item_steps.c.until,
-    item_steps.c.responsible, item_steps.c.reference, item_steps.c.message_id,
-)  # fmt: skip
+_COLUMNS = (_s.action, _s.by, _s.at, _s.stage, _s.note, _s.until, _s.responsible, _s.reference, _s.message_id)
 LONGEST_NUMBER = 6
 """Numbers of more digits were not given out here; they are somebody's own filing marks."""
+
+
+class _Selection:
+    """Some of the problems, and the steps of just these."""
+
+    def __init__(self, *conditions: ColumnElement[bool]) -> None:
+        self.items = Prepared(select(*_REGISTER.columns).where(*conditions).order_by(_items.c.id))
+        of_these = _s.item_id.in_(select(_items.c.id).where(*conditions))
+        self.steps = Prepared(select(_s.item_id, *_COLUMNS).where(of_these).order_by(_s.id))
+
+
+class _SelectionBySteps(_Selection):
+    """Those of which such a step was taken; `order` is that of the last such step of each."""
+
+    def __init__(self, *conditions: ColumnElement[bool]) -> None:
+        ids = select(_s.item_id).where(*conditions).correlate(None)
+        super().__init__(_items.c.id.in_(ids))
+        self.order = Prepared(ids.order_by(_s.id))
+
+
+_stands = _items.c.state != "revoked"
+_ALL = _Selection(_stands)
+_BY_NUMBER = _Selection(_items.c.number == bindparam("number"))
+_OF_BRANCH = _Selection(_stands, _items.c.branch_id == bindparam("branch"))
+_OPEN = _Selection(_stands, _items.c.closed_on.is_(None) | _items.c.relapsed_on.is_not(None))
+_CLOSED_SINCE = _Selection(_stands, _items.c.closed_on >= bindparam("first"))
+_FOUND = _Selection(_stands, _items.c.found_on.between(bindparam("first"), bindparam("last")))
+_SAID_WITH = _SelectionBySteps(_s.message_id == bindparam("message"), _s.action == bindparam("action"))
+_TOUCHED = _SelectionBySteps(_s.by == bindparam("account"), _s.at >= bindparam("since"))
 
 
 class Cases:
@@ -46,16 +72,16 @@ class Cases:
 
     def get(self, number: str) -> Case | None:
         """The problem of that 编号, cancelled or not."""
-        found = self._read(_items.c.number == number)
+        found = self._read(_BY_NUMBER, number=number)
         return found[0] if found else None
 
     def of_branch(self, branch: str) -> list[Case]:
         """Everything that counts of a branch, oldest first."""
-        return self._read(_standing(), _items.c.branch_id == self._work.people.branch_id(branch))
+        return self._read(_OF_BRANCH, branch=self._work.people.branch_id(branch))
 
     def all(self) -> list[Case]:
         """Everything that counts, of all branches."""
-        return self._read(_standing())
+        return self._read(_ALL)
 
     def under_way(self) -> set[str]:
         """The numbers of those of which a step was taken here."""
@@ -64,42 +90,29 @@ class Cases:
 
     def open(self) -> list[Case]:
         """What is not closed yet, or was opened again."""
-        found = self._read(_standing(), (_items.c.closed_on.is_(None)) | (_items.c.relapsed_on.is_not(None)))
-        return [case for case in found if case.open]
+        return [case for case in self._read(_OPEN) if case.open]
 
     def closed_since(self, first: date) -> list[Case]:
         """What was closed on that day or later; it may have been opened again."""
-        return self._read(_standing(), _items.c.closed_on >= first)
+        return self._read(_CLOSED_SINCE, first=first)
 
     def found(self, first: date, last: date) -> list[Case]:
         """What was found within these days, closed or not."""
-        return self._read(_standing(), _items.c.found_on.between(first, last))
+        return self._read(_FOUND, first=first, last=last)
 
     def count_found(self, first: date, last: date) -> int:
         """How many that are."""
         within = _items.c.found_on.between(first, last)
-        statement = select(func.count()).select_from(_items).where(_standing(), within)
+        statement = select(func.count()).select_from(_items).where(_stands, within)
         return int(self._work.connection.execute(statement).scalar_one())
 
     def said_with(self, message_id: str, action: Action) -> list[Case]:
         """Those of whom this step was taken with one message, in the order of the steps."""
-        ids = self._work.connection.execute(
-            select(item_steps.c.item_id)
-            .where(item_steps.c.message_id == message_id, item_steps.c.action == action.value)
-            .order_by(item_steps.c.id)
-        ).scalars()
-        order = {id_: position for position, id_ in enumerate(ids)}
-        return sorted(self._read(_items.c.id.in_(order)), key=lambda case: order[case.item.id])
+        return self._by_steps(_SAID_WITH, message=message_id, action=action.value)
 
     def touched(self, account: str, since: datetime) -> list[Case]:
         """Those this person took a step of since then, the last one first."""
-        ids = self._work.connection.execute(
-            select(item_steps.c.item_id)
-            .where(item_steps.c.by == account, item_steps.c.at >= since)
-            .order_by(item_steps.c.id.desc())
-        ).scalars()
-        order = {id_: position for position, id_ in reversed(list(enumerate(ids)))}
-        return sorted(self._read(_items.c.id.in_(order)), key=lambda case: order[case.item.id])
+        return self._by_steps(_TOUCHED, account=account, since=since)[::-1]
 
     def shown(self, address: str, since: datetime | None = None) -> list[str]:
         """The numbers of the list this chat saw last, in its order; none where that was before `since`."""
@@ -174,43 +187,21 @@ class Cases:
 
     # ------------------------------------------------------------------ rows to cases
 
-    def _read(self, *conditions: Any) -> list[Case]:
-        statement: Select[Any] = select(*_REGISTER.columns).where(*conditions).order_by(_items.c.id)
-        read = reader(self._work.people, Item)
-        items = [read(row) for row in self._work.connection.execute(statement)]
-        steps = self._steps([item.id for item in items])
-        return [Case(item, tuple(steps[item.id])) for item in items]
+    def _read(self, which: _Selection, **values: object) -> list[Case]:
+        rows = which.items(self._work.connection, **values)
+        if not rows:
+            return []
+        steps: dict[int, list[Step]] = defaultdict(list)
+        for id_, *step in which.steps(self._work.connection, **values):
+            steps[id_].append(_step(step))
+        return [Case(item, tuple(steps[item.id])) for item in map(reader(self._work.people, Item), rows)]
 
-    def _steps(self, ids: Collection[int]) -> dict[int, list[Step]]:
-        found: dict[int, list[Step]] = defaultdict(list)
-        if not ids:
-            return found
-        every = select(item_steps.c.item_id, *_COLUMNS).order_by(item_steps.c.id)
-        statement = every.where(item_steps.c.item_id.in_(ids)) if len(ids) <= MANY else every
-        for (
-            id_,
-            action,
-            by,
-            at,
-            stage,
-            note,
-            until,
-            responsible,
-            reference,
-            message_id,
-        ) in self._work.connection.execute(statement):
-            found[id_].append(
-                Step(
-                    Action(action), by, at, Stage(stage), note or "", until, responsible or "", reference or "",
-                    message_id or "",
-                )
-            )  # fmt: skip
-        return found
+    def _by_steps(self, which: _SelectionBySteps, **values: object) -> list[Case]:
+        order = {id_: place for place, (id_,) in enumerate(which.order(self._work.connection, **values))}
+        cases = self._read(which, **values) if order else []
+        return sorted((one for one in cases if one.item.id in order), key=lambda one: order[one.item.id])
 
 
-MANY = 1_000
-"""Of more items than these the steps are read whole: cheaper than so many ids in one statement."""
-
-
-def _standing() -> Any:
-    return _items.c.state != "revoked"
+def _step(row: Sequence[Any]) -> Step:
+    action, by, at, stage, note, until, *others = row
+    return Step(Action(action), by, at, Stage(stage), note or "", until, *(one or "" for one in others))

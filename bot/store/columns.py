@@ -1,9 +1,9 @@
 """What the tables have in common: one metadata with the names of constraints, CHECKs of codes, and where a fact came from."""
 
 from collections.abc import Iterable
-from typing import Any
 
-from sqlalchemy import CheckConstraint, Column, MetaData, String
+from sqlalchemy import CheckConstraint, Column, Index, MetaData, String
+from sqlalchemy.schema import SchemaItem
 
 from bot.store.types import Moment
 
@@ -38,9 +38,15 @@ _said = (
 )
 
 
-def recorded() -> list[Column[Any]]:
+def recorded() -> list[SchemaItem]:
     """The columns every small fact has: where it came from, and whether it stands."""
     return [
         *(Column(n, t, nullable=nullable) for n, t, nullable in _said),
         Column("recorded_at", Moment, nullable=False),
+        by_who_recorded(),
     ]
+
+
+def by_who_recorded() -> Index:
+    """Nearly every message may be of what its sender recorded last [decision 149]."""
+    return Index(None, "recorded_by", "recorded_at")

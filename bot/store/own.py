@@ -45,7 +45,7 @@ _last_signed_in = Prepared(
     .join(activities, _a.id == _m.activity_id)
     .where(*_marked_by_him, _m.member_id != bindparam("member"))
     .where(_m.presence == Presence.PRESENT.value, _a.due.is_(None))
-    .order_by(_m.recorded_at.desc())
+    .order_by(_m.recorded_at.desc(), _m.id)
     .limit(1)
 )
 

@@ -4,6 +4,7 @@ due → sending (claimed with a lease) → sent | due again | dead; due → expi
 due again: its process died, and whether its message went out is unknown, so the same bytes are sent once more.
 """
 
+import sys
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
@@ -113,6 +114,9 @@ _done = Prepared(
 )
 _kept = Prepared(delete(promises).where(_c.key == bindparam("k"), _c.state == "due", _c.attempts == 0))
 _known = Prepared(select(_c.id).where(_c.key == bindparam("k")))
+_begins_so = and_(_c.key >= bindparam("first"), _c.key < bindparam("beyond"))
+_count_under = Prepared(select(func.count()).where(_begins_so, _c.state != "expired"))
+_under = Prepared(select(*_READ_MORE).where(_begins_so, _c.promised_at >= bindparam("since")).order_by(_c.id))
 _unasked = select(_c.reply, _c.not_before).where(
     _c.recipient == bindparam("to"),
     _c.not_before.between(bindparam("since"), bindparam("now")),
@@ -182,17 +186,11 @@ class Promises:
 
     def count(self, beginning: str) -> int:
         """How many were promised under keys that begin so, and have not lapsed."""
-        statement = select(func.count()).where(
-            _c.key.startswith(beginning, autoescape=True), _c.state != "expired"
-        )
-        return int(self._work.connection.execute(statement).scalar_one())
+        return int(_count_under(self._work.connection, **_keys_from(beginning))[0][0])
 
     def under(self, beginning: str, since: datetime) -> list[Promise]:
         """What was promised under keys that begin so, in the order in which it was promised."""
-        statement = select(*_READ_MORE).where(
-            _c.key.startswith(beginning, autoescape=True), _c.promised_at >= since
-        )
-        return [_promise(tuple(row)) for row in self._work.connection.execute(statement.order_by(_c.id))]
+        return list(map(_promise, _under(self._work.connection, since=since, **_keys_from(beginning))))
 
     def rewrite(
         self,
@@ -364,6 +362,11 @@ class Promises:
             _c.id == promise.id, _c.attempts == promise.attempts, _c.state == "sending"
         )
         return self._work.connection.execute(statement.values(values)).rowcount == 1
+
+
+def _keys_from(beginning: str) -> dict[str, str]:
+    """As a range: keys are kept for ever, and LIKE would go through them all."""
+    return {"first": beginning, "beyond": beginning + chr(sys.maxunicode)}
 
 
 def _promise(row: Row) -> Promise:

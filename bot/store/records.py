@@ -66,6 +66,13 @@ _mark_of = Prepared(
         _m.activity_id == bindparam("activity"), _m.member_id == bindparam("member")
     )
 )
+_attended = Prepared(
+    select(*_activity_columns, *_mark_columns)
+    .join(attendance, _m.activity_id == _a.id)
+    .where(_m.member_id == bindparam("member"), _m.state != State.REVOKED.value)
+    .where(_a.state != State.REVOKED.value, _a.held_on.between(bindparam("first"), bindparam("last")))
+    .order_by(_a.held_on, _a.starts_at, _a.id)
+)
 _add = Prepared(
     insert(activities)
     .values({name: bindparam(name) for name in (*_FIELDS[:-1], "message_id")})
@@ -246,15 +253,8 @@ class Records:
 
     def attended(self, account: str, first: date, last: date) -> list[tuple[Activity, Attendance]]:
         """Everything this member has a mark for, in order of the days."""
-        statement = (
-            select(*_activity_columns, *_mark_columns)
-            .join(attendance, _m.activity_id == _a.id)
-            .where(_m.member_id == self._work.people.member_id(account), _m.state != State.REVOKED.value)
-            .where(_a.state != State.REVOKED.value, _a.held_on.between(first, last))
-            .order_by(_a.held_on, _a.starts_at, _a.id)
-        )
-        width = len(_activity_columns)
-        rows = [tuple(row) for row in self._work.connection.execute(statement)]
+        member, width = self._work.people.member_id(account), len(_activity_columns)
+        rows = _attended(self._work.connection, member=member, first=first, last=last)
         return [(self._activity(row[:width]), self._mark(row[width:])) for row in rows]
 
     def mark(

@@ -12,7 +12,7 @@ from bot.domain.people import Person
 from bot.store.entry import OwnRecord
 from bot.store.origin import recorded_values
 from bot.store.prepared import Prepared
-from bot.store.tables import audit, leaves, memberships, study_entries, talks, trainings
+from bot.store.tables import LOOKED_UP, audit, leaves, memberships, study_entries, talks, trainings
 
 if TYPE_CHECKING:
     from bot.store.work import Work
@@ -26,6 +26,17 @@ _of_a_day = Prepared(
     .where(memberships.c.branch_id == bindparam("branch"))
     .where(_c.start_on == bindparam("day"), _c.end_on == bindparam("day"))
 )
+_touching = (
+    select(leaves)
+    .where(_c.start_on <= bindparam("last"), _c.end_on >= bindparam("first"), _c.state != REVOKED)
+    .order_by(_c.id)
+)
+_his_leaves = Prepared(_touching.where(_c.member_id == bindparam("member")))
+_its_members = select(memberships.c.member_id).where(
+    memberships.c.branch_id == bindparam("branch"), memberships.c.current
+)
+_its_leaves = Prepared(_touching.where(_c.member_id.in_(_its_members)))
+_pending = Prepared(_touching.where(_c.state == "pending"))
 _OWN = {"study": study_entries, "leave": leaves, "talk": talks, "training": trainings}
 """What members record themselves, by the kind of an entry."""
 Row = RowMapping | Mapping[str, Any]
@@ -97,8 +108,7 @@ class Studies:
 
     def leaves(self, account: str, first: date, last: date) -> list[Leave]:
         """Requests of a member that touch the time, newest last."""
-        asked = self._of_member(leaves, account).where(leaves.c.start_on <= last, leaves.c.end_on >= first)
-        return [self._leave(row) for row in self._rows(asked.order_by(leaves.c.id))]
+        return self._leaves(_his_leaves, member=self._work.people.member_id(account), first=first, last=last)
 
     def has_asked_for(self, person: Person, day: date) -> bool:
         """Whether leave of that one day was ever asked for, whatever became of it. Asked at every check-in."""
@@ -113,7 +123,9 @@ class Studies:
         of_it = (_c.member_id == self._work.people.member_id(account), _c.start_on == day, _c.end_on == day)
         found = []
         for row in self._rows(select(leaves).where(*of_it, _c.state == REVOKED)):
-            noted = select(audit.c.action, audit.c.at).where(audit.c.object == f"leave:{row['id']}")
+            noted = select(audit.c.action, audit.c.at).where(
+                LOOKED_UP, audit.c.object == f"leave:{row['id']}"
+            )
             steps = {one["action"]: one["at"] for one in self._rows(noted.order_by(audit.c.id))}
             if steps.get("leave_revoked") == moment:
                 state = "approved" if "leave_approved" in steps else "pending"
@@ -122,10 +134,7 @@ class Studies:
 
     def dealt_with(self, account: str, since: datetime) -> list[tuple[Leave, datetime]]:
         """Those that this person granted, refused or took back since then, and that stand so; the last one first."""
-        # the audit is in the order of time and has no other index: it is read from its end
-        older = select(audit.c.id).where(audit.c.at < since).order_by(audit.c.id.desc()).limit(1)
-        after = self._work.connection.execute(older).scalar() or 0
-        done = (audit.c.id > after, audit.c.actor == account, audit.c.action.in_(_DEALT_WITH))
+        done = (LOOKED_UP, audit.c.actor == account, audit.c.at >= since, audit.c.action.in_(_DEALT_WITH))
         noted = select(audit.c.object, audit.c.action, audit.c.at).where(*done).order_by(audit.c.id.desc())
         found: dict[int, tuple[Leave, datetime]] = {}
         for one in self._rows(noted):
@@ -136,18 +145,17 @@ class Studies:
 
     def leaves_of_branch(self, branch: str, first: date, last: date) -> list[Leave]:
         """Requests of all members of a branch that touch the time, newest last."""
-        asked = self._of_branch(_touching(first, last), branch).where(leaves.c.state != REVOKED)
-        return [self._leave(row) for row in self._rows(asked)]
+        return self._leaves(_its_leaves, branch=self._work.people.branch_id(branch), first=first, last=last)
 
     def pending_leaves(self, first: date, last: date, branch: str = "") -> list[Leave]:
         """Requests that touch the time and wait for an answer, of one branch or of all, newest last."""
-        asked = _touching(first, last).where(leaves.c.state == "pending")
-        return [self._leave(row) for row in self._rows(self._of_branch(asked, branch) if branch else asked)]
+        if branch:  # asked by their state, SQLite would go through those of all branches
+            return [one for one in self.leaves_of_branch(branch, first, last) if one.state == "pending"]
+        return self._leaves(_pending, first=first, last=last)
 
-    def _of_branch(self, asked: Select[Any], branch: str) -> Select[Any]:
-        of_member = memberships.c.member_id == leaves.c.member_id
-        here = memberships.c.branch_id == self._work.people.branch_id(branch)
-        return asked.join(memberships, of_member).where(here, memberships.c.current)
+    def _leaves(self, statement: Prepared, **values: object) -> list[Leave]:
+        rows, names = statement(self._work.connection, **values), _c.keys()
+        return [self._leave(dict(zip(names, row, strict=True))) for row in rows]
 
     def decide_leave(self, id_: int, state: str) -> None:
         """`state` is approved, refused or revoked; pending where it stands again."""
@@ -280,7 +288,7 @@ class Studies:
                 audit.c.at == written_at,
                 audit.c.before_hash.is_not(None),
             )
-            if self._rows(select(audit.c.id).where(*replaced)):
+            if self._rows(select(audit.c.id).where(LOOKED_UP, *replaced)):
                 self._work.connection.execute(update(trainings).where(columns.id == id_).values(state=STANDS))
                 self._work.audit.note("training_restored", f"training:{id_}")
 
@@ -350,7 +358,3 @@ class Studies:
     def _training(self, row: Row) -> Training:
         account, title = self._account(row), row["title"] or ""
         return Training(account, row["on_day"], title, row["hours"], row["online"], row["id"])
-
-
-def _touching(first: date, last: date) -> Select[Any]:
-    return select(leaves).where(leaves.c.start_on <= last, leaves.c.end_on >= first).order_by(leaves.c.id)

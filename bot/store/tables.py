@@ -15,11 +15,12 @@ from sqlalchemy import (
     Table,
     Text,
     UniqueConstraint,
+    text,
 )
 
 from bot.domain.activity import Event, Presence, Reason, State
 from bot.domain.people import Office, Role, Status
-from bot.store.columns import metadata, one_of, recorded
+from bot.store.columns import by_who_recorded, metadata, one_of, recorded
 from bot.store.types import BigId, Moment
 
 branches = Table(
@@ -137,6 +138,7 @@ activities = Table(
     one_of("state", State),
     CheckConstraint("due IS NULL OR present IS NULL OR present <= due", name="present"),
     Index(None, "branch_id", "held_on"),
+    by_who_recorded(),
 )
 
 attendance = Table(
@@ -160,6 +162,7 @@ attendance = Table(
     one_of("reason", Reason, often=True),
     one_of("state", State, often=True),
     Index(None, "member_id"),
+    by_who_recorded(),
 )
 
 study_entries = Table(
@@ -241,6 +244,7 @@ inbox = Table(
     Column("incoming", JSON),  # kept only until it is answered
     Column("answer", JSON),
     Index(None, "received_at"),
+    Index(None, "address", "received_at"),
 )
 
 pendings = Table(
@@ -262,7 +266,10 @@ promises = Table(
     "promises",
     metadata,
     Column("id", BigId, primary_key=True),
-    Column("key", String(255), nullable=False, unique=True),
+    # in the order of their bytes, so that those that begin alike stand together
+    Column(
+        "key", String(255).with_variant(String(255, collation="C"), "postgresql"), nullable=False, unique=True
+    ),
     Column("recipient", String(200), nullable=False),
     Column("reply", JSON, nullable=False),
     Column("payload", LargeBinary),  # a picture's or document's bytes
@@ -284,6 +291,11 @@ promises = Table(
     Index(None, "recipient"),
 )
 
+LOOKED_UP = text(
+    "(action = 'leave_approved' OR action = 'leave_refused' OR action = 'leave_revoked' OR action = 'training_revoked')"
+)
+"""The few rows of the audit that a conversation comes back to. Only a statement with these very words has their indexes."""
+
 audit = Table(
     "audit",
     metadata,
@@ -300,6 +312,8 @@ audit = Table(
     Column("on_behalf_of", String(64)),
     Column("previous", String(64), nullable=False),
     Column("hash", String(64), nullable=False),
+    Index(None, "actor", "at", sqlite_where=LOOKED_UP, postgresql_where=LOOKED_UP),
+    Index(None, "object", sqlite_where=LOOKED_UP, postgresql_where=LOOKED_UP),
 )
 
 audit_head = Table(

@@ -85,8 +85,8 @@ def loosely(said: Said, roster: Roster) -> list[Naming]:
 
 def by_secretary(words: str, roster: Roster) -> Iterator[Naming]:
     """方浩他们, 祝慧敏那边"""
-    for person in roster.people:
-        if person.name in words and Office.SECRETARY in person.offices:
+    for person in roster.named_in(words):
+        if Office.SECRETARY in person.offices:
             for found in re.finditer(f"{person.name}{_THEIRS}", words):
                 yield Naming(found.start(), found.end(), branch=person.branch)
 

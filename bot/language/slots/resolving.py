@@ -132,8 +132,10 @@ def _of_nobody(told: list[_Told], names: Collection[str]) -> Iterator[_Told]:
     """发言要点 are points of the meeting where no person stands in them. Where one does, any line may be his."""
     spoken = "\n".join(part for one in told if one.kind == SPEECH for part in one.parts)
     words = _ALL_SAY.sub("", _SUMMED_UP.sub("", spoken))
-    personal = _SOMEBODY.search(words) or _NEVER.search(words) or any(name[-2:] in words for name in names)
-    common = _SUMMED_UP.search(spoken) is not None and bool(_of(told, SPEECH)) and not personal
+    is_summed_up = _SUMMED_UP.search(spoken) is not None and bool(_of(told, SPEECH))
+    common = is_summed_up and not (
+        _SOMEBODY.search(words) or _NEVER.search(words) or any(name[-2:] in words for name in names)
+    )
     return (replace(one, kind=POINT) if common and one.kind == SPEECH else one for one in told)
 
 
