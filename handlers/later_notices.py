@@ -53,7 +53,7 @@ def _moved(message: Message, work: Work, notice: NotOut) -> Reply | Proposal:
             else f"已经是这个时间了：{_line(notice)}"
         )
     with work.savepoint(keep=False):
-        many = notices_in_words.move(work, message.house, notice, at)
+        many = notices_in_words.move(work, message.house, message.sender, notice, at)
     if not many:
         return Reply(
             f"没有改：同样的话{wording.day(goes.date())}已经发过，或已经定好了。这一条照旧：{_line(notice)}"
@@ -65,7 +65,7 @@ def _moved(message: Message, work: Work, notice: NotOut) -> Reply | Proposal:
         )
         note = "\n".join([f"内容：{notice.words}", *put_off.remarks(message, notice.words)])
         return Proposal("改通知的发送时间", facts, message.slots, note, correctable=False)
-    notices_in_words.move(work, message.house, notice, at)
+    notices_in_words.move(work, message.house, message.sender, notice, at)
     people = notices_in_words.those_of(work, notice)
     whom = wording.listed(one.name for one in people) if len(people) <= MOST_NAMES else "原来那些同志"
     if at > message.at:

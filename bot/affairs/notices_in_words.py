@@ -15,7 +15,6 @@ from bot.domain.refusal import NotAllowed
 from bot.store.promises import Promise
 from bot.store.work import Work
 
-OWN_WORDS = "nudge:notice:"
 _NOTICES = ("nudge:", "meeting:")
 """What their keys begin with."""
 LATELY = timedelta(days=7)
@@ -101,22 +100,21 @@ def to_inspectors(work: Work, by: Person, words: str) -> list[Nudge]:
 
 def sent_last(work: Work, by: Person, since: datetime) -> tuple[str, list[Promise]] | None:
     """The words of his newest notice, and what was promised of it to each who is to get it."""
-    promised, signed = work.promises.under(OWN_WORDS, since), f"\n（{wording.comrade(by)}发）"
+    promised, signed = work.promises.under(_his_keys(by), since), f"\n（{wording.comrade(by)}发）"
     last = next((one for one in reversed(promised) if one.reply.text.endswith(signed)), None)
     if last is None:
         return None
     matter = f"{last.key.rpartition(':')[0]}:"
     words = last.reply.text.removesuffix(signed).partition("】")[2]
-    return words, [one for one in promised if one.key.startswith(matter) and by.name in one.reply.text]
+    return words, [one for one in promised if one.key.startswith(matter)]
 
 
 def not_out_yet(work: Work, by: Person) -> list[NotOut]:
     """His own, the newest last."""
     signed, told = f"\n（{wording.comrade(by)}发）", f"{wording.comrade(by)}让我转告："
     his: dict[str, list[Promise]] = {}
-    for one in work.promises.under(OWN_WORDS, work.at - FARTHEST - LATELY):
-        if one.reply.text.endswith(signed) or one.reply.text.startswith(told):
-            his.setdefault(one.key.rpartition(":")[0], []).append(one)
+    for one in work.promises.under(_his_keys(by), work.at - FARTHEST - LATELY):
+        his.setdefault(one.key.rpartition(":")[0], []).append(one)
 
     def words(text: str) -> str:
         return (
@@ -136,10 +134,10 @@ def call_off(work: Work, notice: NotOut) -> None:
         work.promises.kept(one.key)
 
 
-def move(work: Work, house: House, notice: NotOut, to: datetime) -> int:
+def move(work: Work, house: House, by: Person, notice: NotOut, to: datetime) -> int:
     """To the same people. Returns how many."""
     call_off(work, notice)
-    return nudges.send(work, house, _as_promised(work, notice.promised), matter_of(notice.words), to)
+    return nudges.send(work, house, _as_promised(work, notice.promised), matter_of(by, notice.words), to)
 
 
 def those_of(work: Work, notice: NotOut) -> list[Person]:
@@ -152,9 +150,14 @@ def _as_promised(work: Work, promised: Iterable[Promise]) -> list[Nudge]:
     return [Nudge(person, text) for person, text in people if person is not None]
 
 
-def matter_of(words: str) -> str:
-    """The same words go to somebody once a day."""
-    return f"notice:{crc32(words.encode())}"
+def matter_of(by: Person, words: str) -> str:
+    """The same words of one sender go to somebody once a day."""
+    return f"notice:{by.account}:{crc32(words.encode())}"
+
+
+def _his_keys(by: Person) -> str:
+    """What they begin with. His name under the words may be somebody else's, too."""
+    return f"nudge:notice:{by.account}:"
 
 
 def to_the_same(work: Work, by: Person, words: str) -> list[Nudge]:

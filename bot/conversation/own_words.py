@@ -27,7 +27,8 @@ def in_own_words(message: Message, work: Work) -> Reply | Proposal:
     if is_to_nobody_yet(message.slots):
         return Reply("没有发：不知道“他们”是哪几位。请带上名字再说一遍，如“通知某某、某某：……”。")
     meant, called_so = _all_who_get_it(message, work, circles)
-    matter, whom, at = notices_in_words.matter_of(words), "和".join(called_so), put_off.wanted_at(message)
+    matter = notices_in_words.matter_of(message.sender, words)
+    whom, at = "和".join(called_so), put_off.wanted_at(message)
     if at > message.at + notices_in_words.FARTHEST:
         return Reply(TOO_FAR)
     found = nudges.not_yet_sent(work, message.house, meant, matter, at)

@@ -139,7 +139,9 @@ class Stage:
 
     def _address(self, name: str, chat: str = "") -> Address:
         accounts = {"外人": "stranger"} | {
-            person.name: person.account for person in reversed(self.roster.people)
+            called: person.account
+            for person in reversed(self.roster.people)
+            for called in (person.name, *person.aliases)
         }
         return Address(self.platform, accounts[name], chat)
 
