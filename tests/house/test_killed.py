@@ -1,12 +1,9 @@
 """kill -9 at any moment under load, restart, the platform delivers again: every acknowledged check-in exactly once."""
 
 import asyncio
-import os
-import signal
-import subprocess
-import sys
 import time
 from collections import Counter
+from itertools import islice
 from pathlib import Path
 from urllib.parse import urlencode
 
@@ -17,10 +14,10 @@ from bot.lab.sealing import Sealing
 from bot.store import Store
 from bot.store.facts import facts
 from tests import make
+from tests.serving import Serving
 
 TOKEN, KEY, CORP, AGENT = "t0ken", "k" * 42 + "A", "wwtest", 1000002
 MEMBERS, KILLS = 120, 5
-REPOSITORY = Path(__file__).parents[2]
 
 
 def configuration(folder: Path, url: str, port: int) -> Path:
@@ -33,10 +30,6 @@ def configuration(folder: Path, url: str, port: int) -> Path:
     )
     config.chmod(0o600)
     return config
-
-
-def start(config: Path) -> "subprocess.Popen[bytes]":
-    return subprocess.Popen([sys.executable, "-m", "bot", "serve", "--config", str(config)], cwd=REPOSITORY)
 
 
 async def until_ready(port: int, session: aiohttp.ClientSession) -> None:
@@ -85,7 +78,7 @@ async def test_every_acknowledged_check_in_is_stored_exactly_once(
     seeded.close()
     config = configuration(tmp_path, url, unused_tcp_port)
     waiting, acknowledged, kills = set(range(MEMBERS)), Counter[int](), 0
-    process = start(config)
+    process = Serving(config, "all")
     try:
         async with aiohttp.ClientSession(timeout=aiohttp.ClientTimeout(total=5)) as session:
             await until_ready(unused_tcp_port, session)
@@ -93,12 +86,14 @@ async def test_every_acknowledged_check_in_is_stored_exactly_once(
                 batch = sorted(waiting)[:24]
                 deliveries = [asyncio.create_task(check_in(session, unused_tcp_port, n)) for n in batch]
                 if kills < KILLS:
-                    # a different moment each time: before, within and after the commit of the batch
-                    await asyncio.sleep(0.004 * (kills + 1))
-                    os.kill(process.pid, signal.SIGKILL)
+                    # a different moment each time: before any of the batch is committed, and while some are
+                    for answered in islice(asyncio.as_completed(deliveries), kills):
+                        await answered
+                    await asyncio.sleep(0.004)
+                    process.kill()
                     process.wait()
                     kills += 1
-                    process = start(config)
+                    process = Serving(config, "all")
                 results = await asyncio.gather(*deliveries)
                 await until_ready(unused_tcp_port, session)
                 acknowledged.update(n for n, fine in zip(batch, results, strict=True) if fine)
