@@ -312,8 +312,9 @@ audit = Table(
     Column("on_behalf_of", String(64)),
     Column("previous", String(64), nullable=False),
     Column("hash", String(64), nullable=False),
-    Index(None, "actor", "at", sqlite_where=LOOKED_UP, postgresql_where=LOOKED_UP),
-    Index(None, "object", sqlite_where=LOOKED_UP, postgresql_where=LOOKED_UP),
+    # on PostgreSQL too, by their migration: to say so here would load its dialect at every start
+    Index(None, "actor", "at", sqlite_where=LOOKED_UP),
+    Index(None, "object", sqlite_where=LOOKED_UP),
 )
 
 audit_head = Table(
