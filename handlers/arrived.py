@@ -9,6 +9,7 @@ from bot.chat import Reply
 from bot.conversation import set_aside, waiting
 from bot.conversation.router import Message, Router
 from bot.conversation.spoken_of import receipt_of_the_last_sent, shown_before_the_notice
+from bot.domain.people import Person
 from bot.ground.clock import ZONE
 from bot.language.context import replies
 from bot.language.exactly.arrived import ARRIVED, FOR_HIM, NOTICE_ARRIVED
@@ -33,16 +34,22 @@ def arrived(message: Message, work: Work) -> Reply:
         waits = unsent is cards[0] and unsent.expires_at > message.at
         return Reply(f"还没有发给{whom}：您还没有确认。{'' if waits else set_aside.HOW}")
     promised = work.promises.of(work.people.reach(person), message.at - LATELY)
-    his = [
-        one
-        for one in promised
-        if message.sender.name in one.reply.text and one.key.startswith(_ON_HIS_BEHALF)
-    ]
+    his = [one for one in promised if _is_on_his_behalf(one, message, person)]
     if not his:  # most reminders do not say who asked for them
         return Reply(
             f"最近{LATELY.days}天没有以您的名义发给{whom}的话。您确认过的提醒是照发的，看没看到我不知道。"
         )
     return Reply(_became_of(his[-1], whom))
+
+
+def _is_on_his_behalf(promise: Promise, message: Message, to: Person) -> bool:
+    """His own words, his leave, or a reminder that bears his name; not the words of others that speak of him."""
+    by, text = message.sender, promise.reply.text
+    if promise.key.startswith(notices_in_words.OWN_WORDS):
+        return notices_in_words.is_from(promise, by)
+    bears_it = by.name in message.roster.without_longer_names(text.partition("\n附言：")[0], by.name)
+    has_to_do_with_him = to.branch == by.branch or bool(by.roles or to.roles)
+    return promise.key.startswith(_ON_HIS_BEHALF) and bears_it and has_to_do_with_him
 
 
 def _became_of(promise: Promise, whom: str) -> str:

@@ -8,6 +8,7 @@ from bot.affairs import leave, leave_changes, leave_requests, leave_verdicts
 from bot.affairs.leave_requests import Request
 from bot.affairs.plans import planned_days
 from bot.chat import Reply
+from bot.conversation import namesakes
 from bot.conversation.completing import INSTEAD, made_before
 from bot.conversation.leave_again import REPLACES
 from bot.conversation.leave_listed import leaves_them_out, those_on_it
@@ -17,11 +18,12 @@ from bot.conversation.slots import day_of, event_of
 from bot.conversation.spoken_of import shown_last
 from bot.conversation.verdicts import other_requests
 from bot.conversation.which_problem import people_named
+from bot.conversation.which_request import CHOSEN, which_request
 from bot.domain import permissions
 from bot.domain.activity import Event, Leave, Presence, Reason
 from bot.domain.people import Person
 from bot.domain.refusal import NoLeaveWaits, NotAllowed, NotFound, NotOpenHere
-from bot.language.intents import SHOWN_FIRST, Choice, Intent
+from bot.language.intents import SHOWN_FIRST, Intent
 from bot.language.marking.cues import Cue
 from bot.store.work import Work
 
@@ -29,7 +31,6 @@ routes = Router()
 
 _GRANTED, _REFUSED = "已批准", "未予批准"
 
-MOST_CHOICES = 5
 """So many people are offered beside 全部."""
 
 
@@ -194,7 +195,8 @@ def _taken_back(message: Message, work: Work) -> str:
         return ""
     before = leave_verdicts.lately(work, message.sender, message.at)
     id_, name = message.slots[INSTEAD_OF_RULING], message.slots["name"]
-    of_another = any(one.leave.id == id_ and one.person.name != name for one in before)
+    whose = (one.person for one in before if one.leave.id == id_)
+    of_another = any(one.name != name or not _may_be_his(message, one) for one in whose)
     return leave_verdicts.take_back(work, message.sender, id_, message.at, tell=of_another).name
 
 
@@ -260,6 +262,7 @@ def _meant(message: Message, work: Work) -> list[Leave] | Question:
     name = message.slots.get("name") or next(
         (one.name for one in known if message.particulars.names(one.name)), None
     )
+    waiting = [one for one in waiting if _may_be_his(message, one.person)]
     if name in (None, "all"):
         listed = those_on_it(message, waiting, work)
         waiting = (
@@ -291,8 +294,17 @@ def _meant(message: Message, work: Work) -> list[Leave] | Question:
         and not all_of_his
         and len({(one.person.account, one.leave.start, one.leave.end) for one in fitting}) > 1
     ):
-        return _which(fitting, "批准" if message.intent is Intent.APPROVE else "不同意")
+        return which_request(
+            message.roster, fitting, "批准" if message.intent is Intent.APPROVE else "不同意"
+        )
     return [request.leave for request in fitting]
+
+
+def _may_be_his(message: Message, person: Person) -> bool:
+    """Of namesakes the one whom he has chosen, or whom his words tell."""
+    chosen = message.roster.person(message.slots.get(CHOSEN, ""))
+    is_another = chosen is not None and chosen.name == person.name and chosen != person
+    return not is_another and namesakes.may_be_meant(message, person)
 
 
 def _require_deciding(message: Message, name: str | None) -> None:
@@ -356,27 +368,6 @@ def _record_stays(message: Message, granted: Request, work: Work) -> str:
     return "".join(
         f"{wording.what_and_when(session)}登记的是{granted.person.name}到会，没有改动；确实没到的，请登记的同志更正。"
         for session in leave.counted_as_there(work, message.house, granted.leave, granted.person)
-    )
-
-
-def _which(requests: list[Request], verdict: str) -> Question:
-    """By name, and by day where somebody asked for several."""
-    names = [request.person.name for request in requests]
-    whole = [
-        one.person.name + (wording.day(one.leave.start) if names.count(one.person.name) > 1 else "")
-        for one in requests
-    ]
-    each = {
-        label: {"name": one.person.name, "date": one.leave.start.isoformat()}
-        for label, one in zip(whole[:MOST_CHOICES], requests, strict=False)
-    }
-    choices = [Choice(label, slots) for label, slots in each.items()]
-    days = {one.leave.start for one in requests}
-    if len(set(names)) > 1:  # all of those that are offered, where he has named their day
-        of_that_day = f"{wording.day(min(days))}的" if len(days) == 1 else ""
-        choices.insert(0, Choice("全部", sentence=f"{verdict}{of_that_day}全部请假"))
-    return Question(
-        f"有{len(requests)}条请假等您批准（{wording.listed(whole)}），请问{verdict}哪一条？", tuple(choices)
     )
 
 

@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import replace
+from zlib import crc32
 
 from bot import wording
 from bot.affairs import announcements, nudges
@@ -81,7 +82,7 @@ def _notify(message: Message, work: Work) -> Reply | Proposal | Question:
         return _a_word_instead(message, work)
     if not found:
         return Reply(_nobody(message, what, work))
-    matter = f"{what}{message.slots.get('event', '') if what == 'branches' else ''}"
+    matter = _matter(message, what, found[0])
     found = nudges.not_yet_sent(work, message.house, found, matter, message.at)
     if not found:
         return Reply(_told(message, 0))
@@ -109,6 +110,18 @@ def _notify(message: Message, work: Work) -> Reply | Proposal | Question:
     if not is_shown and (what in ("review", "application") or its_season(message)):
         words = f"每人收到的，如：{_words(found[:1])[0][1]}。"
     return Proposal(f"提醒{_whom(message, what)}", facts, slots, words, correctable=False)
+
+
+def _matter(message: Message, what: str, first: Nudge) -> str:
+    """Of which one is reminded once a day: another meeting or month, or a new term, is another."""
+    slots = message.slots
+    which = {
+        "branches": slots.get("event"),
+        "check_in": first.text,
+        "dues": time_owed(message, what),
+    }
+    its_own = which.get(what), slots.get("until")
+    return f"{what}:{crc32(str(its_own).encode())}" if any(its_own) else what  # as the pages call it
 
 
 def _nobody(message: Message, what: str, work: Work) -> str:

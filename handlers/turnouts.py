@@ -8,10 +8,9 @@ from bot import wording
 from bot.affairs import lacking, records, standings, turnouts
 from bot.affairs.turnouts import OfPerson
 from bot.chat import Reply
-from bot.conversation import whom
+from bot.conversation import namesakes, whom
 from bot.conversation.router import Audience, Message, Router
 from bot.conversation.slots import event_of, period_of
-from bot.domain import permissions
 from bot.domain.activity import THERE
 from bot.domain.measures.outcome import rounded
 from bot.domain.people import Person
@@ -106,9 +105,8 @@ def of_a_colleague(message: Message, work: Work) -> Reply:
     first, last = period_of(message) or (date(today.year, 1, 1), today)
     lines = []
     for name in message.slots["names"]:
-        elsewhere = [one for one in message.roster.named(name) if by.roles & permissions.OVERSEEING]
-        person = message.roster.member_named(by.branch, name, today)
-        person = person or (elsewhere[0] if len(elsewhere) == 1 else None)
+        fitting = namesakes.called_so(message, name)
+        person = fitting[0] if len(fitting) == 1 else None
         if person is None:
             return Reply(f"别的支部同志的记录，请在网页上看，或问{whom.office(message)}。")
         marks = records.presences(

@@ -81,7 +81,7 @@ def announce(
     people = to_be_told(work, by, meeting, at.date(), spared)
     for person in people:
         work.promises.add(
-            f"meeting:{meeting.branch}:{meeting.event}:{meeting.held_on}:{at:%Y-%m-%dT%H:%M:%S}:{person.account}",
+            f"{_its_keys(meeting)}{at:%Y-%m-%dT%H:%M:%S}:{person.account}",
             work.people.reach(person),
             Reply(text),
             not_before=opening(house, at),
@@ -115,7 +115,13 @@ def _is_coming(meeting: Activity | None, today: date) -> bool:
 
 def told(work: Work, meeting: Activity) -> int:
     """How many were told of it, or are about to be."""
-    return work.promises.count(f"meeting:{meeting.branch}:{meeting.event}:{meeting.held_on}:")
+    return len({key.rpartition(":")[2] for key in work.promises.keys(_its_keys(meeting))})
+
+
+def _its_keys(meeting: Activity) -> str:
+    """What they begin with; they end with who is told. Two groups may meet on one day."""
+    group = meeting.group if meeting.event is Event.GROUP_MEETING else None
+    return f"meeting:{meeting.branch}:{meeting.event}{group or ''}:{meeting.held_on}:"
 
 
 def day_of_notice(house: House, meeting: Activity) -> date:

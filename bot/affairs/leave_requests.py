@@ -97,7 +97,7 @@ def no_longer(work: Work, person: Person, at: datetime) -> None:
         if rest:
             work.promises.rewrite(key, work.people.reach(approver), _asks_together(rest, key))
         else:
-            work.promises.unsay(key)
+            work.promises.kept(key)  # its key is free again for who asks within the same minutes
 
 
 def undecided(work: Work, approver: Person, today: date) -> list[Request]:

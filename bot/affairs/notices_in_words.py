@@ -1,13 +1,13 @@
 """Somebody's own words to those whom he may address [decision 44]."""
 
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
-from zlib import crc32
 
 from bot import wording
 from bot.affairs import nudges
 from bot.affairs.house import House
+from bot.affairs.notices import opening
 from bot.affairs.nudges import Nudge, reached_in
 from bot.domain import permissions
 from bot.domain.people import Office, Person, Role
@@ -15,12 +15,15 @@ from bot.domain.refusal import NotAllowed
 from bot.store.promises import Promise
 from bot.store.work import Work
 
+OWN_WORDS = "nudge:notice:"
 _NOTICES = ("nudge:", "meeting:")
 """What their keys begin with."""
 LATELY = timedelta(days=7)
 """So long a notice is spoken of."""
 FARTHEST = timedelta(days=31)
 """So long it can be put off."""
+A_REPETITION = timedelta(hours=1)
+"""The same words within so long were sent twice; after that they are meant to be heard again."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -113,7 +116,7 @@ def not_out_yet(work: Work, by: Person) -> list[NotOut]:
     """His own, the newest last."""
     signed, told = f"\n（{wording.comrade(by)}发）", f"{wording.comrade(by)}让我转告："
     his: dict[str, list[Promise]] = {}
-    for one in work.promises.under(_his_keys(by), work.at - FARTHEST - LATELY):
+    for one in _his(work, by):
         his.setdefault(one.key.rpartition(":")[0], []).append(one)
 
     def words(text: str) -> str:
@@ -137,7 +140,7 @@ def call_off(work: Work, notice: NotOut) -> None:
 def move(work: Work, house: House, by: Person, notice: NotOut, to: datetime) -> int:
     """To the same people. Returns how many."""
     call_off(work, notice)
-    return nudges.send(work, house, _as_promised(work, notice.promised), matter_of(by, notice.words), to)
+    return send(work, house, by, not_twice(work, house, by, _as_promised(work, notice.promised), to), to)
 
 
 def those_of(work: Work, notice: NotOut) -> list[Person]:
@@ -146,18 +149,50 @@ def those_of(work: Work, notice: NotOut) -> list[Person]:
 
 def _as_promised(work: Work, promised: Iterable[Promise]) -> list[Nudge]:
     roster = work.people.roster()
-    people = ((roster.person(one.key.rpartition(":")[2]), one.reply.text) for one in promised)
+    people = ((roster.person(_account(one)), one.reply.text) for one in promised)
     return [Nudge(person, text) for person, text in people if person is not None]
 
 
-def matter_of(by: Person, words: str) -> str:
-    """The same words of one sender go to somebody once a day."""
-    return f"notice:{by.account}:{crc32(words.encode())}"
+def not_twice(work: Work, house: House, by: Person, meant: Iterable[Nudge], at: datetime) -> list[Nudge]:
+    """Without who has just these words as his last notice, or his last word passed on, of about that time."""
+    goes = opening(house, at)
+    near = (one for one in _his(work, by) if abs(one.not_before - goes) < A_REPETITION)
+    last = {(_account(one), _is_a_notice(one.reply.text)): one.reply.text for one in near}
+    return [one for one in meant if last.get((one.person.account, _is_a_notice(one.text))) != one.text]
+
+
+def send(work: Work, house: House, by: Person, meant: Sequence[Nudge], at: datetime) -> int:
+    """His last notice to more people stays one notice. Any other is known by what he had promised before it."""
+    his, goes = _his(work, by), opening(house, at)
+    matter = f"notice:{by.account}:{his[-1].id if his else 0}"
+    if his and max(his[-1].not_before, work.at) == max(goes, work.at):
+        last = nudges.matter_in(his[-1].key)
+        are_its_words = any(one.text == his[-1].reply.text for one in meant)
+        if are_its_words and nudges.not_yet_sent(work, house, meant, last, at) == list(meant):
+            matter = last
+    return nudges.send(work, house, meant, matter, at)
+
+
+def _is_a_notice(text: str) -> bool:
+    return text.startswith("【")
+
+
+def is_from(promise: Promise, by: Person) -> bool:
+    return promise.key.startswith(_his_keys(by))
+
+
+def _his(work: Work, by: Person) -> list[Promise]:
+    return work.promises.under(_his_keys(by), work.at - FARTHEST - LATELY)
+
+
+def _account(promise: Promise) -> str:
+    """Of who is to get it."""
+    return promise.key.rpartition(":")[2]
 
 
 def _his_keys(by: Person) -> str:
     """What they begin with. His name under the words may be somebody else's, too."""
-    return f"nudge:notice:{by.account}:"
+    return f"{OWN_WORDS}{by.account}:"
 
 
 def to_the_same(work: Work, by: Person, words: str) -> list[Nudge]:

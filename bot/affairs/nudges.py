@@ -291,6 +291,10 @@ def _key(nudge: Nudge, what: str, moment: datetime) -> str:
     return f"nudge:{what}:{moment:%Y-%m-%d}:{nudge.person.account}"
 
 
+def matter_in(key: str) -> str:
+    return key.removeprefix("nudge:").rsplit(":", 2)[0]
+
+
 def send(work: Work, house: House, nudges: Iterable[Nudge], what: str, at: datetime) -> int:
     """Tell each at the next hour at which anything is said unasked, once a day about one matter. Returns how many."""
     moment = opening(house, at)

@@ -1,20 +1,20 @@
-"""通知支委和孙涛：…: somebody's own words are shown word for word with who gets them, and go to each once a day [decision 80]."""
+"""通知支委和孙涛：…: somebody's own words are shown word for word with who gets them, and go to nobody twice in a row [decision 80, 151]."""
 
 from collections.abc import Sequence
 from dataclasses import replace
 
 from bot import wording
-from bot.affairs import notices_in_words, nudges
+from bot.affairs import notices_in_words
 from bot.affairs.nudges import Nudge
 from bot.chat import Reply
-from bot.conversation import put_off
+from bot.conversation import namesakes, put_off
 from bot.conversation.behind import these
 from bot.conversation.router import Message, Proposal
 from bot.conversation.who_owes import posts_told
 from bot.domain.people import COMMITTEE_OFFICES, OFFICE_NAMES, Office, Person
 from bot.language.exactly.addressees import BUT, MEMBERS, THE_SAME, circles_of, is_to_nobody_yet
 from bot.language.exactly.addressing import INSPECTORS, PASSED_ON, TO
-from bot.language.intents import Slots
+from bot.language.intents import SAID, Slots
 from bot.language.slots.nudging import ONLY, WORDS
 from bot.store.work import Work
 
@@ -26,12 +26,14 @@ def in_own_words(message: Message, work: Work) -> Reply | Proposal:
     words, circles = message.slots[WORDS], circles_of(message.slots)
     if is_to_nobody_yet(message.slots):
         return Reply("没有发：不知道“他们”是哪几位。请带上名字再说一遍，如“通知某某、某某：……”。")
+    for name in (name for one in circles if one.get(TO) == PASSED_ON for name in one.get("names", ())):
+        if len(namesakes.called_so(message, name)) > 1:
+            return Reply(f"没有发：不止一位{name}。请带上支部，或用名册里的别名，再说一遍。")
     meant, called_so = _all_who_get_it(message, work, circles)
-    matter = notices_in_words.matter_of(message.sender, words)
     whom, at = "和".join(called_so), put_off.wanted_at(message)
     if at > message.at + notices_in_words.FARTHEST:
         return Reply(TOO_FAR)
-    found = nudges.not_yet_sent(work, message.house, meant, matter, at)
+    found = notices_in_words.not_twice(work, message.house, message.sender, meant, at)
     if not found:
         nobody = (
             "这样就没有人要通知了，没有发。"
@@ -46,7 +48,7 @@ def in_own_words(message: Message, work: Work) -> Reply | Proposal:
         return Reply(twice if meant else nobody)
     is_passed_on = [one.get(TO) for one in circles] == [PASSED_ON]
     if message.confirmed:
-        many = nudges.send(work, message.house, found, matter, at)
+        many = notices_in_words.send(work, message.house, message.sender, found, at)
         if at > message.at:
             return put_off_until(message, f"转告{whom}同志" if is_passed_on else f"通知{many}人：{whom}")
         if is_passed_on:
@@ -72,7 +74,9 @@ def _all_who_get_it(message: Message, work: Work, circles: Sequence[Slots]) -> t
     called_so = []
     for circle in sorted(circles, key=lambda one: one.get(TO) == PASSED_ON):
         spared = () if circle.get(TO) == PASSED_ON and len(circles) > 1 else message.slots.get(BUT, ())
-        of_it = replace(message, slots={**circle, WORDS: message.slots[WORDS], BUT: spared})
+        of_it = replace(
+            message, slots={**circle, WORDS: message.slots[WORDS], BUT: spared, SAID: message.said}
+        )
         more = {
             one.person: one for one in but_the_spared(of_it, _nudges(of_it, work)) if one.person not in meant
         }
@@ -88,8 +92,8 @@ def _nudges(circle: Message, work: Work) -> list[Nudge]:
     if to == INSPECTORS:
         return notices_in_words.to_inspectors(work, by, words)
     if to == PASSED_ON:
-        named = [one for name in circle.slots.get("names", ()) for one in circle.roster.named(name)]
-        return notices_in_words.passed_on(by, [one for one in named if _is_the_one(one, named, by)], words)
+        named = (namesakes.called_so(circle, name) for name in circle.slots.get("names", ()))
+        return notices_in_words.passed_on(by, [one[0] for one in named if len(one) == 1], words)
     if to == MEMBERS:
         return notices_in_words.to_all_members(work, by, words, circle.today)
     if to is not None:
@@ -106,7 +110,10 @@ def _name_of(circle: Message, people: Sequence[Person]) -> str:
     if to in (None, MEMBERS):
         branches = f"{these(only, circle.roster.branches)}的" if only else "各支部"
         return branches + ("全体党员" if to == MEMBERS else called(posts_told(circle)))
-    if to == PASSED_ON or len(people) <= MOST_NAMES:
+    if to == PASSED_ON:
+        known = circle.roster if circle.sender.roles else circle.roster.ever_in(circle.sender.branch)
+        return wording.listed(namesakes.told_apart(known, one) for one in people)
+    if len(people) <= MOST_NAMES:
         return wording.listed(one.name for one in people)
     group = circle.slots.get("group")
     return f"{wording.group_name(group)}的同志" if group else "本支部同志"
@@ -123,11 +130,6 @@ def but_the_spared(message: Message, meant: Sequence[Nudge]) -> list[Nudge]:
     spared, only = message.slots.get(BUT, ()), message.slots.get(ONLY)
     meant = [one for one in meant if not only or one.person.branch in only]
     return [one for one in meant if {one.person.name, one.person.branch}.isdisjoint(spared)]
-
-
-def _is_the_one(one: Person, named: Sequence[Person], by: Person) -> bool:
-    """Of several of one name only he of the speaker's branch."""
-    return one.branch == by.branch or sum(other.name == one.name for other in named) == 1
 
 
 def _addressed(circle: Message) -> list[Person]:

@@ -78,7 +78,7 @@ class Message:
     @property
     def particulars(self) -> Particulars:
         """What the words tell beside the slots. A handler asks this, or `says`, and never the text [decision 31]."""
-        return Particulars(self.said)
+        return Particulars(self.said, self.roster)
 
     @property
     def company(self) -> Company:

@@ -261,6 +261,13 @@ class Roster:
         places = sorted(place for one in pieces for place in self._places.get(one, ()))
         return [self.people[place] for place in places]
 
+    def without_longer_names(self, text: str, name: str) -> str:
+        """The text in which to look for somebody: 张明远 does not name 张明."""
+        for other in self.named_in(text) if name in text and name in self._places else ():
+            if name in other.name != name:
+                text = text.replace(other.name, "某" * len(other.name))
+        return text
+
     @cached_property
     def _places(self) -> dict[str, list[int]]:
         """Where those of each name stand in the roster."""

@@ -115,7 +115,7 @@ _done = Prepared(
 _kept = Prepared(delete(promises).where(_c.key == bindparam("k"), _c.state == "due", _c.attempts == 0))
 _known = Prepared(select(_c.id).where(_c.key == bindparam("k")))
 _begins_so = and_(_c.key >= bindparam("first"), _c.key < bindparam("beyond"))
-_count_under = Prepared(select(func.count()).where(_begins_so, _c.state != "expired"))
+_keys_under = Prepared(select(_c.key).where(_begins_so, _c.state != "expired"))
 _under = Prepared(select(*_READ_MORE).where(_begins_so, _c.promised_at >= bindparam("since")).order_by(_c.id))
 _unasked = select(_c.reply, _c.not_before).where(
     _c.recipient == bindparam("to"),
@@ -184,9 +184,9 @@ class Promises:
         """Whether this was promised, whatever became of it."""
         return bool(_known(self._work.connection, k=key))
 
-    def count(self, beginning: str) -> int:
-        """How many were promised under keys that begin so, and have not lapsed."""
-        return int(_count_under(self._work.connection, **_keys_from(beginning))[0][0])
+    def keys(self, beginning: str) -> list[str]:
+        """Those that begin so, of what has not lapsed."""
+        return [key for (key,) in _keys_under(self._work.connection, **_keys_from(beginning))]
 
     def under(self, beginning: str, since: datetime) -> list[Promise]:
         """What was promised under keys that begin so, in the order in which it was promised."""

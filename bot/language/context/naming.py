@@ -12,7 +12,7 @@ from enum import Enum, auto
 from bot.domain.people import Office, Person, Roster
 from bot.language.marking.branches import ALL, OWN
 from bot.language.marking.items import as_items
-from bot.language.marking.marks import BRANCH, EVENT, ITEM, NUMBER
+from bot.language.marking.marks import BRANCH, EVENT, ITEM, NAME, NUMBER
 from bot.language.marking.numbers import CHINESE, small
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
@@ -93,7 +93,8 @@ def by_secretary(words: str, roster: Roster) -> Iterator[Naming]:
 
 def things_in(said: Said, things: Sequence[Thing]) -> list[Naming]:
     """In the order of the words. A name counts more than a word of a problem."""
-    found = [*_by_number(said, things), *_by_person(said.words, things)]
+    by_person = (one for one in _by_person(said.words, things) if not _is_part_of_a_longer_name(said, one))
+    found = [*_by_number(said, things), *by_person]
     for branch in branches_in(said):
         theirs = [one for one in things if one.branch == branch.branch]
         found += [Naming(branch.start, branch.end, one) for one in theirs if len(theirs) == 1]
@@ -141,6 +142,17 @@ def _by_person(words: str, things: Sequence[Thing]) -> Iterator[Naming]:
         names = [name for person in thing.people for name in _called(person) if name not in others]
         for found in re.finditer("|".join(names), words) if names else ():
             yield Naming(found.start(), found.end(), thing)
+
+
+def _is_part_of_a_longer_name(said: Said, one: Naming) -> bool:
+    """张明 in 张明远"""
+    around = (
+        said.marks.value(mark)
+        for start, end, mark in places(said, NAME)
+        if start <= one.start < one.end <= end
+    )
+    his = [person.name for person in one.thing.people] if one.thing else []
+    return any(it.person and it.words == it.person.name and it.words not in his for it in around)
 
 
 def _called(person: Person) -> list[str]:

@@ -11,6 +11,7 @@ from enum import Enum, auto
 
 from bot.domain.calendar import WorkCalendar
 from bot.domain.ledger import PLEDGE_STEP_NAMES, PledgeStep
+from bot.domain.people import Roster
 from bot.domain.standard import Standard
 from bot.language.cards.meeting_changes import with_topic
 from bot.language.context import pointing, referring, verdicts
@@ -88,17 +89,25 @@ class Tone(Enum):
     UNKNOWN = auto()
 
 
+_NOBODY = Roster()
+
+
 class Particulars:
     """Of one message."""
 
-    __slots__ = ("_words",)
+    __slots__ = ("_roster", "_words")
 
-    def __init__(self, words: str) -> None:
-        self._words = words
+    def __init__(self, words: str, roster: Roster = _NOBODY) -> None:
+        self._words, self._roster = words, roster
 
     def names(self, *names: str) -> bool:
         """Whether something is called by one of the names that the store or the standard has for it."""
-        return any(name and name in self._words for name in names)
+        return any(name and name in self._roster.without_longer_names(self._words, name) for name in names)
+
+    @property
+    def may_miss_it(self) -> bool:
+        """赶不到: its beginning, or all of it."""
+        return "赶不" in self._words
 
     def beside(self, number: str) -> "Particulars":
         """Of the clauses alone that have this number, where any has."""

@@ -78,7 +78,9 @@ def of_a_notice(said: Said, notice: Reading) -> Reading:
     is_of_what_is_owed = is_of_what_is_owed or bool(said.speaker.roles and "branch" in slots)
     if is_of_what_is_owed and WORDS not in slots and (more := more_to_say(said)):
         slots |= {"note": more, "names": None}
-    if NOT_LOGGED.search(said.words):
+    if said.speaker.roles and (month := _DUES_OF.search(said.text)):
+        slots["within"] = said.part(month[1]).span(Tense.PAST)
+    elif NOT_LOGGED.search(said.words):
         slots["within"] = said.aside().part(_BY_THEN.sub("，", said.text)).span(Tense.PAST)
     return reading(
         notice.intent,
@@ -95,6 +97,7 @@ _IS_WAITED_FOR = phrase(
 )
 """刘洋还没来，催他一下"""
 _THEIR_SECRETARIES = phrase("[没未][^，。]*的(?:支部)?的?书记|他们的?书记")
+_DUES_OF = phrase(f"({PERIOD})的?(?:还?[没未](?:交|收|登记?)齐?)?党费")
 _WITHIN = phrase(f"({PERIOD})(?:之|以)?内")
 _BY_THEN = phrase(
     f"({DAY}(?=(?:{PART}|{TIME}|下班)*[之以]?前|[之以]内)|(?<=最[迟晚]){DAY}|{DAY}(?=是?(?:最后(?:期限|.天?了?。?$)|截止)))(?:(?:{PART}|{TIME}|下班)*[之以]?[前内])?"

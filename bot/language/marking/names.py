@@ -36,6 +36,10 @@ _OF_A_BRANCH = phrase(f"([{CHINESE}\\d]+)党?(支部的)?$")
 _OF_A_MARKED_BRANCH = phrase(f"({BRANCH})的$")
 _OF_SEVERAL = phrase("(?:[这那哪]些|[这那哪]几个|各个?|每个|所有)(?:支部的)?$")
 _TITLE_BESIDE = phrase(rf"({NAME})(?:同志|{_TITLE}|(?:{_COURTESY}))(?![{CJK}]?组)|(?:{_TITLE})({NAME})")
+_WITH_HIS_GROUP = phrase(
+    f"^((?:请|麻烦|帮我|你){{0,3}}(?:转告|告诉|通知|[跟给]))第?[一二三四五1-5](?:党?小)?组(?:的(?={NAME})|(?={NAME}：))"
+)
+"""转告一组的张明: it is not the group that is told."""
 
 _LABEL = (
     "(?:请假|缺席|缺|迟到|主持人?|记录[人员]?|主讲人?|领学人?|授课人?|病假|事假|出差|未到|没来|名单"
@@ -161,6 +165,7 @@ class Directory:
         text = branch.mark_leaders(text, marks) if "组长" in text or "正副" in text else text
         text = branch.mark_groups(text, marks) if "组的" in text else text
         if marks.has(MarkKind.NAME):
+            text = _WITH_HIS_GROUP.sub(r"\1", text)
             text = _TITLE_BESIDE.sub(lambda found: _without_his_title(found, marks), text)
         if _SPOKEN_HINT.search(text):
             text = _SPOKEN.sub(lambda found: self._spoken(found, speaker, marks), text)
