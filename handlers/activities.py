@@ -10,7 +10,7 @@ from bot.chat import Reply
 from bot.conversation.completing import IN_ITS_PLACE, made_before
 from bot.conversation.one_of_them import UNEVEN
 from bot.conversation.router import Audience, Message, Proposal, Question, Router
-from bot.conversation.service_told import its_topic, went_without_him
+from bot.conversation.service_told import its_topic, went_with_them, went_without_him
 from bot.domain import permissions
 from bot.domain.activity import Training
 from bot.domain.ledger import PLEDGE_STEP_NAMES, SERVICE_NAMES, Pledge, PledgeStep, Service, ServiceKind
@@ -87,7 +87,8 @@ def _participants(message: Message, on: date) -> Sequence[Person]:
     took_part = [name for name in told.named if name != speaker and message.particulars.took_part(name)]
     named = [name for name in message.slots.get("names", took_part) if name not in told.left_out]
     alone = not named and "count" not in message.slots
-    himself = speaker not in told.left_out and (alone or speaker in told.named or message.says(Cue.TOGETHER))
+    together = went_with_them(message, named)
+    himself = speaker not in told.left_out and (alone or speaker in told.named or together)
     himself = himself and not went_without_him(message, named)
     return _members(message, [*[speaker] * himself, *named], on)
 

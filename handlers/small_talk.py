@@ -121,6 +121,7 @@ def _expect(message: Message, work: Work) -> Reply:
         return Reply("知道了。您今天已经签到，不用再说。")
     at_which = (wording.session(event, on) if event else wording.day(on)) if on > message.today else ""
     here = "还没有给您签到，到了说“签到”就行。" if not at_which and _is_on(message, work) else ""
+    here += "整场来不了的，请说“今天请假”。" * bool(here and message.particulars.may_miss_it)
     noted = f"{at_which}晚到按到会计算。" if at_which else f"路上注意安全。{here}"
     secretary = message.roster.person(message.slots.get("to", ""))
     secretary = secretary or message.roster.secretary(message.sender.branch, message.today)

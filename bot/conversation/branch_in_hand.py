@@ -13,6 +13,7 @@ from bot.language.marking.branches import ALL
 from bot.language.marking.cues import Cue
 from bot.language.marking.marks import BRANCH
 from bot.language.marking.said import Said, reading
+from bot.language.slots.nudging import WORDS
 from bot.store.work import Work
 
 WITHIN = timedelta(hours=2)
@@ -93,3 +94,24 @@ def on_his_round(message: Message, alone: Understanding, said: Said, work: Work)
         else None
     )
     return told if told and fault and [one.intent for one in told.readings] == [Intent.ADD_FINDING] else None
+
+
+def to_their_secretary(
+    message: Message, alone: Understanding, said: Said, work: Work
+) -> Understanding | None:
+    """跟他们书记说一下: never the speaker's own, whom 书记 means otherwise."""
+    if (
+        not message.sender.roles
+        or len(alone.readings) != 1
+        or not of_that_branch.tells_their_secretary(said.words)
+    ):
+        return None
+    (told,), own = alone.readings, message.roster.secretary(message.sender.branch, message.today)
+    if own is None or WORDS not in told.slots or told.slots.get("names") != [own.name]:
+        return None
+    asked = last_question.asked_last(message, work)
+    branch = in_hand(message, work) or (asked.slots.get("branch", "") if asked is not None else "")
+    theirs = message.roster.secretary(branch, message.today)
+    if theirs is None or theirs == own:
+        return noted("没有发：不知道是哪个支部的书记。请带上名字再说一遍，如“转告某某：……”。")
+    return Understanding((Reading(told.intent, {**told.slots, "names": [theirs.name]}),))

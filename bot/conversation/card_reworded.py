@@ -35,6 +35,7 @@ from bot.language.context.readdressing import (
     spared_its_notice,
 )
 from bot.language.context.replies import counted_despite_leave
+from bot.language.context.whether_it_counts import wants_it_logged
 from bot.language.intents import (
     PEOPLE,
     SHOWN_FIRST,
@@ -146,7 +147,9 @@ def as_a_yes(message: Message, card: Pending) -> Settled | None:
         return None
     waits = waiting.waits(card)
     if not card.shown:
-        agrees = not waits.choices and agrees_to_the_guess(message.text, waits)
+        agrees = not waits.choices and (
+            agrees_to_the_guess(message.text, waits) or wants_it_logged(clean(message.text), waits)
+        )
         return message.reader.settle("确认", message.sender, message.at, waits) if agrees else None
     said = message.reader.marked(message.text, message.sender, message.at)
     is_a_yes = ends_in_a_yes(said, waits) or is_a_yes_to_this_card(said, waits)

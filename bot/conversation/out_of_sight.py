@@ -9,7 +9,7 @@ from bot.conversation.router import Message
 from bot.language.cards.points_back import only_asked_about, points_back
 from bot.language.context import replies
 from bot.language.context.known_words.undoing import says_more_than_undo
-from bot.language.context.urging import is_to_them, only_urges
+from bot.language.context.urging import is_to_them, only_urges, sends_to_them
 from bot.language.intents import Intent, Settled, Settles, Understanding
 from bot.language.marking.said import reading
 from bot.language.text.normalise import clean
@@ -17,10 +17,22 @@ from bot.store.pendings import Pending
 from bot.store.work import Work
 
 _CALL_OFF = frozenset({Intent.CANCEL_MEETING, Intent.CANCEL_ITEM})
+_ONLY_RECORDED = frozenset(
+    {
+        Intent.LOG_DUES,
+        Intent.LOG_MEETING,
+        Intent.LOG_ACTIVITY,
+        Intent.LOG_TALK,
+        Intent.LOG_STUDY,
+        Intent.AMEND,
+    }
+)
 
 
 def is_no_yes_to_it(message: Message, card: Pending, settled: Settled, work: Work) -> bool:
     """对 and 没错 still are, unless he has recorded something since, or the card calls something off."""
+    if settled.how is Settles.CONFIRM and _would_send_what_is_only_recorded(message, card):
+        return True
     if settled.how is not Settles.CONFIRM or not _is_out_of_sight(message, card, work):
         return False
     waits = waiting.waits(card)
@@ -54,8 +66,15 @@ def is_for_those_listed_since(message: Message, card: Pending, work: Work) -> bo
     """提醒他俩 neither sends the card nor adds a notice to it."""
     is_a_notice = card.readings[0]["intent"] == Intent.NOTIFY
     urges = is_to_them(message.text) or (only_urges(clean(message.text)) and not is_a_notice)
+    if not urges and _would_send_what_is_only_recorded(message, card):
+        urges = replies.counts_some(last_question.its_answer(message, work))
     has_asked = urges and last_question.asked_since(message, card.asked_at, work)
     return message.intent is Intent.NOTIFY and has_asked and _is_out_of_sight(message, card, work)
+
+
+def _would_send_what_is_only_recorded(message: Message, card: Pending) -> bool:
+    """发给他们, however often it is said, records no dues."""
+    return sends_to_them(message.text) and all(kept["intent"] in _ONLY_RECORDED for kept in card.readings)
 
 
 def problem_asked_about(message: Message, card: Pending) -> Understanding | None:

@@ -4,12 +4,14 @@ Whatever comes of it that writes or sends is shown first.
 """
 
 from bot import wording
+from bot.conversation.counts_after_all import to_be_logged
 from bot.conversation.last_exchange import Exchange, last_exchange
 from bot.conversation.put_otherwise import with_any_change
 from bot.conversation.record_put_right import corrected
 from bot.conversation.router import Message
 from bot.domain.activity import Reason, State
 from bot.language.context import replies
+from bot.language.context.errands import hands_it_over_himself
 from bot.language.context.particulars import Tone
 from bot.language.context.referring import is_only_a_day
 from bot.language.exactly import addressing, for_others
@@ -22,7 +24,6 @@ from bot.language.marking.cues import Cue
 from bot.language.marking.marks import NAME
 from bot.language.marking.problem_cues import ProblemCue
 from bot.language.marking.said import Said, reading
-from bot.language.slots.fills import fill
 from bot.language.slots.nudging import WORDS, owed_in
 from bot.language.slots.those_there import only_says_who_took_part
 from bot.language.weighed.free_words import is_weighed
@@ -66,6 +67,8 @@ def of_the_exchange(message: Message, read: Understanding, work: Work) -> Unders
     is_typed = message.text and message.tap is None and not message.address.chat
     is_typed = is_typed and not message.says(Cue.HE_ASKS_HIMSELF)
     needed = _needed(message, read) if is_typed and read.readings else None
+    if is_typed and (deed := to_be_logged(message, work, is_unclear=needed is not None)):
+        return deed
     last = last_exchange(message, work) if needed is not None else None
     if needed is None or last is None:
         return None
@@ -77,8 +80,6 @@ def of_the_exchange(message: Message, read: Understanding, work: Work) -> Unders
     of_his_leader = read.readings[0].slots.get("what") == "leaders" and not message.sender.offices
     if of_his_leader and replies.awaits_approval(last.shown):
         return Understanding((Reading(Intent.NOTIFY, {"what": "leave"}),))  # 催催组长, who is to approve it
-    if (served := _counts_after_all(message, said, last)) is not None:
-        return served
     moves_it = (
         read.readings[0].intent is Intent.AMEND and "to" in read.readings[0].slots and said.event() is None
     )
@@ -95,7 +96,9 @@ def of_the_exchange(message: Message, read: Understanding, work: Work) -> Unders
         return None
     match meant:
         case Sequel.TELL:
-            is_no_errand = said.says(Cue.IS_A_VERDICT) or only_says_who_took_part(said)
+            is_no_errand = (
+                said.says(Cue.IS_A_VERDICT) or only_says_who_took_part(said) or hands_it_over_himself(said)
+            )
             is_no_errand = is_no_errand or read.readings[0].slots.get("what") in ("by_proxy", "paid")
             return None if is_no_errand else _passed_on(message, read, said, last)
         case Sequel.CHANGE:
@@ -171,19 +174,6 @@ def _on_leave_too(said: Said, last: Exchange) -> Understanding | None:
     alike = {**days, "event": leave.event and leave.event.value, SHOWN_FIRST: True}
     why = reason(said) or (leave.reason.value if leave.reason is Reason.OFFICIAL_DUTY else None)
     return Understanding(tuple(reading(Intent.LEAVE, name=one.name, reason=why, **alike) for one in others))
-
-
-def _counts_after_all(message: Message, said: Said, last: Exchange) -> Understanding | None:
-    """书记说算的，给我登记上: what he had told when he asked whether it counts."""
-    if not last.words or not said.says(Cue.THEN_LOG_IT) or said.names_a_day():
-        return None
-    told = message.reader.marked(last.words, message.sender, message.at)
-    if not told.says(Cue.OF_SERVICES) or not told.names_a_day():
-        return None
-    long = {"minutes": said.minutes()} if said.minutes() else {}
-    return Understanding(
-        tuple(Reading(one.intent, {**one.slots, **long}) for one in fill(told, Intent.LOG_ACTIVITY))
-    )
 
 
 def _names_another(said: Said, last: Exchange) -> bool:

@@ -17,12 +17,14 @@ from bot.domain.refusal import Refusal
 from bot.language.cards import needed
 from bot.language.cards.choosing import offered
 from bot.language.cards.drafting.orders import may_be_of_its_words
+from bot.language.cards.on_hold import asks_to_wait, is_over
 from bot.language.cards.plain_choice import is_a_plain_choice, may_not_mean_its_button
 from bot.language.cards.plain_yes import has_second_thoughts, only_acknowledges
 from bot.language.choice.offering import none_of_these
 from bot.language.intents import SAID, Intent, Reading, Settled, Settles, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.text.courtesy import without_courtesy
+from bot.language.text.normalise import clean
 from bot.language.weighed.talk import is_polite
 from bot.store.pendings import Pending
 from bot.store.work import Work
@@ -41,6 +43,8 @@ def what_comes_of_it(
     if is_no_yes_to_it(message, pending, settled, work):
         card = _once_more(message, pending, waiting.STILL_WAITS, work)
         return _where_it_waits(message, pending, card or Reply(waiting.keeps_waiting(pending)))
+    if pending.shown and _is_on_hold(message, pending, settled, work):
+        return _where_it_waits(message, pending, Reply(waiting.on_hold(pending)))
     if not pending.shown and _is_in_vain(message, settled, pending, work):
         work.pending.drop(pending.address)
         return joined([Reply(waiting.GIVEN_UP), own_matter(message, understanding, work)])
@@ -81,6 +85,15 @@ def what_comes_of_it(
             return whom.refusal(message, refused)
         work.pending.put(pending)
         return joined([whom.refusal(message, refused), Reply(waiting.stays_as_it_was(pending))])
+
+
+def _is_on_hold(message: Message, card: Pending, settled: Settled, work: Work) -> bool:
+    """He asks us to wait; or says 好的 to our answer that we will."""
+    words = without_courtesy(clean(message.text))
+    if not only_acknowledges(words):
+        return (settled.how is Settles.ASIDE or is_as_before(settled, card)) and asks_to_wait(words)
+    last = work.inbox.last_answer(str(message.address), card.asked_at)
+    return last is not None and last[0].text == waiting.on_hold(card) and not is_over(words)
 
 
 def _where_it_waits(message: Message, pending: Pending, reply: Reply) -> Reply:

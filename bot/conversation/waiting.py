@@ -220,12 +220,20 @@ def keeps_waiting(pending: Pending, *, may_reword: bool = False) -> str:
     """It is beside the matter: what waits is named, so that nobody takes it for done."""
     if not pending.shown:
         return f"刚才的事还没有登记，等您回答：{question(pending)}"
-    undone = "还没有办" if _takes_back(pending) else f"还{_not_done(pending)}"
+    undone = _undone(pending)
     if may_reword and _has_words(pending):
         return (
             f"“{pending.shown}”{undone}，等您确认：没有错请回复“确认”，不要了请回复“取消”。{_HOW_TO_REWORD}"
         )
     return f"“{pending.shown}”{undone}，等您确认：没有错请回复“确认”，要改请直接说，不要了请回复“取消”。"
+
+
+def on_hold(card: Pending) -> str:
+    return f"“{card.shown}”{_undone(card)}，等您确认，不着急：要办时回复“确认”，不要了请回复“取消”。"
+
+
+def _undone(card: Pending) -> str:
+    return "还没有办" if _takes_back(card) else f"还{_not_done(card)}"
 
 
 def unchanged(pending: Pending) -> str:

@@ -29,7 +29,7 @@ from bot.conversation.all_that_is_owed import of_each_member
 from bot.conversation.as_file import another_file
 from bot.conversation.as_it_was import correction_taken_back
 from bot.conversation.away_today import on_leave_from_it
-from bot.conversation.branch_in_hand import asked_of_it, on_his_round
+from bot.conversation.branch_in_hand import asked_of_it, on_his_round, to_their_secretary
 from bot.conversation.decider_urged import to_decide_it, to_grant_leave
 from bot.conversation.draw_over import of_the_draw
 from bot.conversation.errands import for_a_third
@@ -145,6 +145,7 @@ TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     of_the_office.as_it_is_meant,
     on_his_round,
     asked_of_it,
+    to_their_secretary,
     _however_read(its_stages.asked_about),
     its_stages.afterwards,
     what_counts.its_length,

@@ -198,3 +198,13 @@ def _to_him(said: Said, found: re.Match[str], since: int = 0) -> Errand | None:
     how = found["how"] if found["how"] in ("", "由", "找", "交给", "派给") else "请"
     words = f"{said.text[since : found.start()]}{how}您{_TELL_HIM.sub('', said.text[found.end() :])}"
     return Errand(whom, without_numbers(said.plain(words))) if whom not in (None, said.speaker) else None
+
+
+_HANDED_OVER = phrase(
+    f"(?:我|已经?|刚才?|微信)*[转交发拿]给{NAME}了[哈啊。]*|.*[转交]给(?:谁|哪个)[啊呀呢？]*"
+)
+
+
+def hands_it_over_himself(said: Said) -> bool:
+    """转给李娜了; 微信转给谁: it is money or a paper, and no word for us to pass on."""
+    return _HANDED_OVER.fullmatch(said.text) is not None

@@ -43,3 +43,10 @@ def asked_of(said: Said, branch: str) -> str:
         return ""
     spelled_out, changed = _THEY.subn(branch, words, count=1)
     return spelled_out if changed else branch + words.removeprefix("那")
+
+
+_TO_THEIR_SECRETARY = phrase("[^，。：]{0,4}(?:[跟给和]|告诉|转告|通知)[他她]们的?(?:支部的?)?书记")
+
+
+def tells_their_secretary(words: str) -> bool:
+    return _TO_THEIR_SECRETARY.match(words) is not None

@@ -18,6 +18,7 @@ from bot.language.exactly.addressing import ALL, PASSED_ON, TO
 from bot.language.exactly.put_off import NOW, sent_at
 from bot.language.exactly.who_is_told import told_as_well
 from bot.language.intents import Intent, Reading, Slots, Values
+from bot.language.marking import away
 from bot.language.marking.marks import NAME
 from bot.language.marking.mood import asks
 from bot.language.marking.said import Said
@@ -27,12 +28,14 @@ from bot.language.text.secrecy import without_numbers
 
 LONGEST, MOST_OF_IT = 60, 0.7
 MAY_READDRESS = phrase(
-    "^[就只]|应该是：|签|发|通知|催|提醒|附言|去掉|删|加|还有|漏|不用|不要|除|不是|[改换][成为]"
+    "^[就只]|应该是：|签|发|通知|催|提醒|附言|去掉|删|加|还有|漏|不用|不要|除|不是|(?:委员|干部)也|[改换][成为]"
 )
 _TO = "(?:发给?|通知|给|告诉|提醒|催)"
 _ONE = "([^，。；]{1,30}?)"
 _OFF = f"(?:不[用要必]|别|不)(?:再)?{_TO}"
 _NOT_TO_ALL = f"(?:不用|别|不要?)(?:群发|{_TO}(?:大家|所有人|全体))了?"
+_HIM = "[他她][们俩]?"
+_NEEDS_NONE = f"(?:已经?)?(?:[交补写][过完]?|知道|我?[说讲]过|在?(?:{away.REASON})|请了?假|不在)了?"
 _CHANGES = tuple(
     (
         how,
@@ -52,8 +55,10 @@ _CHANGES = tuple(
         ("on", f"{_ONE}(?:漏了|都[要得]{_TO})"),
         ("off", f"(?:去掉|删掉|除了|{_OFF}){_ONE}"),
         ("off", f"把?{_ONE}(?:已经[^，。]{{1,6}}，?)?[就先也]?(?:去掉|删掉|除外|{_OFF}|不用)"),
+        ("off", f"{_ONE}都?{_NEEDS_NONE}[， ]?就?(?:{_OFF}{_HIM}|(?:不用|别)给{_HIM}发)"),
         ("on", f"(?:[再还也]要?{_TO}一?下?|再?加[上个]?|还有|漏了){_ONE}"),
         ("on", f"把?{_ONE}(?:(?:也|还是)[要得]?(?:一[起并块])?(?:{_TO}一?[下份]?|加上)|加上)"),
+        ("along", "((?:组织|宣传|纪检)委员|党务干部)也[要得]?(?:一起)?(?:参加|来)"),
     )
 )
 _OF_SENDING = phrase(_TO)
@@ -173,6 +178,8 @@ def _changed(how: str, whom: _Whom, rows: list[list[Values]]) -> _Whom | None:
         return _Whom([_with_its_post(one, whom) for one in rows[0]], ())
     if how == "on":
         return _with(whom, rows[0])
+    if how == "along":  # with the secretaries; of which branch it would be beside one person is not said
+        return _with(whom, rows[0]) if all(TO not in one for one in whom.circles) else None
     if how == "off":
         return _without(whom, rows[0])
     old, new = rows

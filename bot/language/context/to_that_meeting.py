@@ -1,7 +1,7 @@
 """那就25号下午三点吧; 学监察法; 加个议题：…: what an officer settles of the meeting that he has just asked about [decision 144]."""
 
 from bot.language.marking.days import Tense
-from bot.language.marking.marks import DAY, LENGTH, NAME, NUMBER, PART, PERIOD, TIME
+from bot.language.marking.marks import DAY, EVENT, LENGTH, NAME, NUMBER, PART, PERIOD, TIME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
@@ -9,8 +9,10 @@ _WELL = "(?:[那就好行，。 ]|我们|咱们?)*"
 _WHEN = f"(?:{DAY}|{PERIOD})(?:{DAY}|{PART}|{TIME})*"
 _ITS_TIME = phrase(
     f"{_WELL}(?:(?:安排|[定放排])[在到]?|我|{NAME})?(?P<when>{_WHEN})(?P<room>在[^，。]{{1,8}}[室厅])?(?:再?[开上搞](?:{NUMBER}[次个])?|举行|(?:我|{NAME})?来?讲)?吧?"
-    f"(?:[， ](?P<rest>(?:在?[^，。]{{1,8}}[室厅]|(?:我|{NAME})来?主?讲)吧?))?。?"
+    f"(?:[， ](?P<rest>(?:在?[^，。]{{1,8}}[室厅]|(?:我|{NAME})来?主?讲)吧?))?"
+    f"(?:，(?P<topic>(?:{EVENT}|研究|讨论|传达)(?:(?!{DAY}|{TIME}|{EVENT}|{NAME})[^，。了请没不改]){{4,30}}))?。?"
 )
+_IS_A_TOPIC = phrase("学习(?![日也就的照])|研究|讨论|传达")
 _I_LECTURE = phrase("我[^，。]*讲")
 _A_TOPIC = f"(?P<topic>(?:(?!{DAY}|{TIME}|{LENGTH}|[请没不]).){{2,30}}?)吧?。?"
 _ITS_TOPIC = phrase(
@@ -24,7 +26,7 @@ _MAY_BE_A_PROBLEM = phrase("[0-9]{1,2}号。?")
 
 
 def to_be_held(said: Said, meeting: str) -> str:
-    """The sentence that plans the `meeting`; empty where more is said than when, where and who is to lecture."""
+    """The sentence that plans the `meeting`; empty where more is said than when, where, on what and who is to lecture."""
     found = None if said.asks or _MAY_BE_A_PROBLEM.fullmatch(said.words) else _ITS_TIME.fullmatch(said.text)
     day = said.aside().part(found["when"]).glance(Tense.FUTURE) if found else None
     if found is None or (day and day <= said.today) or (day and not _is_ahead(said)):
@@ -32,12 +34,17 @@ def to_be_held(said: Said, meeting: str) -> str:
     lecturer = said.speaker if _I_LECTURE.search(said.words) else next(iter(said.known()), None)
     room = said.plain(found["room"] or found["rest"] or "") if "讲" not in (found["rest"] or "") else ""
     told = (f"计划{said.plain(found['when'])}开{meeting}", room, f"{lecturer.name}主讲" if lecturer else "")
-    return "，".join(filter(None, told))
+    topic = said.plain(found["topic"] or "")
+    if topic and not _IS_A_TOPIC.match(topic):
+        return ""
+    return "，".join(filter(None, (*told, topic and f"主题是{topic}")))
 
 
 def is_one_more(said: Said) -> bool:
     """那下周一再开一次, though none is lacking."""
-    return "再开" in said.words and _ITS_TIME.fullmatch(said.text) is not None
+    return ("再开" in said.words or said.words.startswith("那就定")) and _ITS_TIME.fullmatch(
+        said.text
+    ) is not None
 
 
 NEAR = 45

@@ -57,7 +57,9 @@ _WAITS = {
 }
 
 
-_TO_THEM = phrase("(?:提醒|催|通知).{0,2}(?:[他她][们俩]|[这那][两俩几])")
+_THEM = "(?:[他她][们俩]|[这那][两俩几])"
+_TO_THEM = phrase(f"(?:提醒|催|通知).{{0,2}}{_THEM}")
+_SENT_TO_THEM = phrase(f"(?:那|就|你|都|帮我)*(?:发给?{_THEM}|给{_THEM}.{{0,2}}发).{{0,4}}")
 _TO_GRANT_LEAVE = phrase(
     "[^，。]*(?:催|提醒)[^，。]{1,10}?(?:赶紧|抓紧|尽快|快点)?(?:把假批了|批一?下?请?假|(?<=[紧快点])批)[吧啊。]*"
 )
@@ -66,6 +68,11 @@ _IS_HIS_OWN = phrase("我的|[催醒]我|延")
 
 def is_to_them(text: str) -> bool:
     return _TO_THEM.search(text) is not None
+
+
+def sends_to_them(text: str) -> bool:
+    """发给他们: to a card that goes out to somebody, that may be a yes."""
+    return _SENT_TO_THEM.fullmatch(text) is not None
 
 
 def urges_to_grant_leave(words: str) -> bool:

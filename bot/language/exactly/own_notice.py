@@ -17,6 +17,9 @@ _TELL_THEM_ALL = phrase(
     "[，。 ]*[^，。 ]{0,6}(?:(?:发个)?通知[让叫请]?|告诉|[跟给和喊叫])一?下?(?:大家|大伙儿?|全体|各位)[^，。 ]{0,5}(?=[，。！ ]*$|，自愿)"
     "|[，。 ]+(?:你|帮我|给)*(?:发个?通知|通知一?下)(?=[，。！ ]|$)"
 )
+_WHAT_THEY_ARE_TO_DO = phrase(
+    "(?:大家|大伙儿?|全体|各位)请?((?:报名|参加|[穿带戴]|自[带愿]|[准按]时|积极|别迟到|记得|注意)[^，。！吧啊哈 ]{0,4})[，。！吧啊哈 ]*$"
+)
 
 
 def to_inspectors(said: Said) -> Understanding | None:
@@ -37,6 +40,8 @@ def of_a_service(said: Said, read: Understanding) -> Understanding | None:
         or (day == said.today and read.readings[0].intent is Intent.LOG_ACTIVITY)
     ):
         return None
+    if (wanted := _WHAT_THEY_ARE_TO_DO.search(said.words)) and wanted[1] not in words:
+        words = f"{words.rstrip('。！')}，请大家{wanted[1]}"
     return Understanding((reading(Intent.NOTIFY, **{WORDS: words.removeprefix("那就"), TO: ALL}),))
 
 

@@ -73,11 +73,13 @@ _TELL_THEM = phrase(
     "|[，。 ]+(?:请|麻烦|帮我)*(?:通知|发给|告诉)一?下?各[个位]?党?支部(?:书记)?们?[。 ]*$"
     "|[，。 ]+(?:请|麻烦|帮我|你)*[跟和给][^，。]{0,8}书记们说一?[声下][吧。 ]*$"
 )
+_TELL_IT = phrase("(?<!的)[，。 ]+(?:麻烦|帮我|你)*(?:通知一?下|发个通知)[吧。 ]*$")
 
 
 def as_a_notice(text: str) -> str:
     """通知各支部，18号前报自评: without the words that are said to the bot."""
-    return _TELL_THEM.sub("", text) or text
+    words = _TELL_THEM.sub("", text)
+    return (_TELL_IT.sub("", text) if words == text else words) or text
 
 
 def notices(said: Said) -> list[Reading]:

@@ -22,3 +22,12 @@ def is_only_of_them(names: Sequence[str], words: str) -> bool:
     """我周六去的，陈立周日去的: of several services, the clause that names them does not count him in."""
     theirs = [one for one in _CLAUSE.findall(words) if any(name in one for name in names)]
     return bool(theirs) and not any(map(_HE_TOO.search, theirs))
+
+
+_WITH_WHOM = phrase("[，, ][和跟][^，, ]+$")
+
+
+def ends_with_his_company(names: Sequence[str], words: str) -> bool:
+    """志愿服务3小时 跟高翔: nobody is named before the 跟."""
+    found = _WITH_WHOM.search(words)
+    return found is not None and bool(names) and all(one in found[0] for one in names)

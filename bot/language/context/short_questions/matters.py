@@ -52,7 +52,7 @@ MATTERS = (
         who_decides="{who}的假批了吗", why="{who}为什么请假", how_it_stands="{who}今年请了几次假", who_lacks="有哪些假要批",
         proof="请假要交假条吗",
     ),
-    _matter("迟到", "迟到|早退", points="迟到扣分吗", if_not="迟到扣分吗"),
+    _matter("迟到", "迟到|(?<![最今昨明])晚到|早退", points="迟到扣分吗", if_not="迟到扣分吗"),
     _matter(
         "谈心谈话", "谈[心话]|谈了",
         points="谈心谈话怎么计分", if_not="谈心谈话怎么计分", required="谈心谈话怎么计分", by_when="谈心谈话怎么计分",
