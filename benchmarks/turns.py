@@ -57,7 +57,7 @@ class BusyBranch(organ.BranchRows):
             yield "inbox", {"key": address, "address": address, "received_at": _JUST_NOW, "answer": "{}"}
         for place in range(100):
             yield "promises", {
-                "key": f"nudge:notice:m{self.number:05}00:{place}", "recipient": "", "reply": "{}", "urgent": False, "in_hours": True,
+                "key": f"study:{self.id}:{place}", "recipient": "", "reply": "{}", "urgent": False, "in_hours": True,
                 "not_before": _JUST_NOW, "state": "sent", "attempts": 1, "promised_at": _JUST_NOW,
             }  # fmt: skip
             yield "audit", {
