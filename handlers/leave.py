@@ -31,8 +31,6 @@ routes = Router()
 
 _GRANTED, _REFUSED = "已批准", "未予批准"
 
-"""So many people are offered beside 全部."""
-
 
 def _days(message: Message, work: Work) -> list[date]:
     """党课请假: the days on which that meeting is planned. Study is held every week, so nothing follows from its plan."""

@@ -10,6 +10,7 @@ from bot.domain.people import Roster
 from bot.language.intents import Choice
 
 MOST_CHOICES = 5
+"""So many people are offered beside 全部."""
 CHOSEN = "account"
 """The slot that tells two of one name apart."""
 
