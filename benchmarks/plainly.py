@@ -68,6 +68,9 @@ class Mark(StrEnum):
     WRONG = "other, at once"
 
 
+HEADING = f"{'lines':>22}" + "".join(f"{one:>19}" for one in Mark)
+
+
 @dataclass(frozen=True, slots=True)
 class Outcome:
     written: Rows
@@ -168,9 +171,9 @@ def _is_a_card(reply: Reply) -> bool:
     return "【请确认】" in reply.text
 
 
-def measured(court: Court, collection: Path, *, misses: bool) -> Iterator[str]:
+def measured(court: Court, title: str, lines: Sequence[str], *, misses: bool) -> Iterator[str]:
     counted: Counter[Mark] = Counter()
-    for line in collection.read_text(encoding="utf-8").splitlines():
+    for line in lines:
         name, said, *plain = line.split("\t")
         *before, message = said.split(THEN)
         meant = court.outcome(name, plain)
@@ -180,7 +183,7 @@ def measured(court: Court, collection: Path, *, misses: bool) -> Iterator[str]:
         counted[mark := found.against(meant)] += 1
         if misses and mark is not Mark.SAME:
             yield f"{mark.name} {name}：{said}\n    = {' + '.join(plain)}\n    → {found.text!r}"
-    yield f"{collection.stem:16}{counted.total():6}" + "".join(f"{counted[one]:19}" for one in Mark)
+    yield f"{title:16}{counted.total():6}" + "".join(f"{counted[one]:19}" for one in Mark)
 
 
 def main(arguments: Sequence[str]) -> None:
@@ -188,9 +191,10 @@ def main(arguments: Sequence[str]) -> None:
 
     def run(work: Work) -> None:
         court = Court(work)
-        print(f"{'lines':>22}" + "".join(f"{one:>19}" for one in Mark))
+        print(HEADING)
         for one in collections:
-            print("\n".join(measured(court, one, misses="--misses" in arguments)), flush=True)
+            lines = one.read_text(encoding="utf-8").splitlines()
+            print("\n".join(measured(court, one.stem, lines, misses="--misses" in arguments)), flush=True)
 
     in_a_court(run)
 
