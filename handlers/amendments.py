@@ -134,6 +134,8 @@ def _meant(message: Message, work: Work) -> Activity:
         NotFound: nothing fits.
     """
     pinned = work.records.get(message.slots["record"]) if "record" in message.slots else None
+    if pinned is not None and pinned.state in (State.REVOKED, State.PLANNED):
+        raise NotFound(meetings.no_record())
     if pinned is not None:
         return pinned
     on = day_of(message)

@@ -54,7 +54,9 @@ def asking_leave(message: Message, work: Work) -> Reply:
     approver = permissions.leave_approver(message.roster, message.sender, message.today)
     decides = f"您的假由{wording.comrade(approver)}批。" if approver else ""
     if message.says(Cue.LEAVE_OF_AN_OFFICER):
-        deputies = wording.listed(one.name for one in message.roster.holders(Role.FULL_TIME_DEPUTY))
+        deputies = wording.listed(
+            one.name for one in message.roster.holders(Role.FULL_TIME_DEPUTY, message.today)
+        )
         return Reply(
             f"支部书记的假由专职副书记{deputies}批；支委、党小组长的由支部书记批；其他党员的由本组组长批，书记、副书记也能批。"
         )

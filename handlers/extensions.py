@@ -157,7 +157,7 @@ def _how_long(case: Case) -> str:
 
 
 def _asked_for(message: Message, case: Case, until: date) -> str:
-    deciders = extensions.deciders(message.roster, message.sender)
+    deciders = extensions.deciders(message.roster, message.sender, message.today)
     who = wording.comrade(deciders[0]) if deciders else "专职副书记"
     return f"{problems.label(case.item)}延期至{wording.day_of_week(until)}的申请已转{who}批准，结果会通知您。批准前期限不变。"
 

@@ -104,7 +104,7 @@ def _wanted(message: Message) -> Wanted | None:
 
 def _by_those_named(message: Message, wanted: Wanted, work: Work) -> tuple[Wanted, str]:
     """Where they are too few for it, all inspect, and that is said."""
-    everybody = {one.name: one.account for one in message.roster.holders(Role.INSPECTOR)}
+    everybody = {one.name: one.account for one in message.roster.holders(Role.INSPECTOR, message.today)}
     named = {**message.particulars.who_inspects(list(everybody)), **message.slots}.get(INSPECTORS)
     if named is None:
         return wanted, ""

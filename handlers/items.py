@@ -309,7 +309,7 @@ def _history(message: Message, work: Work, case: Case) -> str:
 
 
 def _decided_by(message: Message, case: Case) -> str:
-    deputies = message.roster.holders(Role.FULL_TIME_DEPUTY)
+    deputies = message.roster.holders(Role.FULL_TIME_DEPUTY, message.today)
     if message.sender in deputies:
         number = wording.item_number(case.item.number)
         return f"延期等您批：回复“同意{number}延期”或“不同意{number}延期”。"

@@ -106,7 +106,7 @@ def who_inspects(message: Message, work: Work) -> Reply:
         )
     known = work.inspections.lately(message.today)
     if not known:
-        inspectors = wording.listed(one.name for one in message.roster.holders(Role.INSPECTOR))
+        inspectors = wording.listed(one.name for one in message.roster.holders(Role.INSPECTOR, message.today))
         return Reply(
             f"今年还没有启动检查，由机关党委启动，分工在启动时排定。{f'检查员有{inspectors}' if inspectors else '名册里还没有检查员'}。"
         )
@@ -122,7 +122,7 @@ def who_inspects(message: Message, work: Work) -> Reply:
     his_own = message.says(Cue.SPEAKER) and not named and bool(inspection.of_inspector(by.account))
     whose = {
         one.account
-        for one in message.roster.holders(Role.INSPECTOR)
+        for one in message.roster.holders(Role.INSPECTOR, message.today)
         if one.name in message.slots.get("names", ())
     }
     lines = [
@@ -343,7 +343,9 @@ def _looked_through(inspection: Inspection, duties: Sequence[Assignment]) -> str
 def _of_each_inspector(message: Message, inspection: Inspection) -> str:
     """Where they are asked about."""
     named = [
-        one.account for one in message.roster.holders(Role.INSPECTOR) if message.particulars.names(one.name)
+        one.account
+        for one in message.roster.holders(Role.INSPECTOR, message.today)
+        if message.particulars.names(one.name)
     ]
     if not named and not message.says(ProblemCue.INSPECTORS):
         return ""

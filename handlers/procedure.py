@@ -64,7 +64,10 @@ def _objecting(message: Message, case: Case | None) -> str:
 
 
 def _extending(message: Message, case: Case | None) -> str:
-    rules, deputies = message.house.standard.rectifying, message.roster.holders(Role.FULL_TIME_DEPUTY)
+    rules, deputies = (
+        message.house.standard.rectifying,
+        message.roster.holders(Role.FULL_TIME_DEPUTY, message.today),
+    )
     had = (
         f"{problems.label(case.item)}{f'已延期{case.extensions}次' if case.extensions else '还没有延过期'}。"
         if case
@@ -88,7 +91,7 @@ def _late(message: Message, _case: Case | None) -> str:
 
 def _verifier(message: Message, case: Case | None) -> str:
     if case is None:
-        inspectors = [person.name for person in message.roster.holders(Role.INSPECTOR)]
+        inspectors = [person.name for person in message.roster.holders(Role.INSPECTOR, message.today)]
         return (
             f"检查员有{wording.listed(inspectors)}。"
             if inspectors
@@ -114,7 +117,10 @@ def _proof(_message: Message, case: Case | None) -> str:
 
 
 def _roster(message: Message, _case: Case | None) -> str:
-    keepers = [*message.roster.holders(Role.ORGAN_OFFICE), *message.roster.holders(Role.FULL_TIME_DEPUTY)]
+    keepers = [
+        *message.roster.holders(Role.ORGAN_OFFICE, message.today),
+        *message.roster.holders(Role.FULL_TIME_DEPUTY, message.today),
+    ]
     how = f"在党员名册的“角色”列写上“检查员”，到{message.house.address}/board/import导入"
     if message.sender in keepers:
         return f"请{how}就行。"

@@ -95,9 +95,13 @@ def revoke(message: Message, work: Work) -> Reply | Proposal | Question:
     if (
         entry is not None
         and not message.confirmed
-        and not names_one
+        and (
+            not names_one
+            or (records.is_of(entry, event, on) and records.has_only_corrected(work, message.sender, entry))
+        )
         and (card := to_be_shown(message, entry, work))
     ):
+        records.require_undoing(work, message.sender, entry)
         return card
     if entry is None and not names_one and (older := withdrawing.older_leave(message, work)):
         return older

@@ -25,7 +25,7 @@ def due(work: Work, day: date, house: House) -> Iterable[Notice]:
     roster = work.people.roster()
     missing = [branch for branch in roster.branches if not has_applied(work, branch.name, day.year)]
     if after and missing:
-        for person in roster.holders(Role.ORGAN_OFFICE):
+        for person in roster.holders(Role.ORGAN_OFFICE, day):
             text = _missed([branch.short_name or branch.name for branch in missing])
             yield Notice(
                 f"application:{day.year}:missed", person.account, text, at(day), "申报截止，尚未申报的支部"

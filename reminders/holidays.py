@@ -17,7 +17,7 @@ def due(work: Work, day: date, house: House) -> Iterable[Notice]:
     first = house.calendar.next_workday(max(monday, day.replace(day=1)))
     if day.month != DECEMBER or first != day or not house.calendar.is_provisional(date(day.year + 1, 1, 2)):
         return
-    for person in work.people.roster().holders(Role.SYSADMIN):
+    for person in work.people.roster().holders(Role.SYSADMIN, day):
         yield Notice(
             f"holidays:{day.year + 1}:{monday}",
             person.account,

@@ -38,7 +38,7 @@ def _for_the_committee(work: Work, day: date, house: House) -> Iterable[Notice]:
             names = wording.listed(name(duty) for duty in missing)
             behind.append(f"{branch.short_name or branch.name}：{names}")
     if behind:
-        for person in roster.holders(Role.FULL_TIME_DEPUTY):
+        for person in roster.holders(Role.FULL_TIME_DEPUTY, day):
             text = "\n".join([f"【本月情况】{len(behind)}个支部本月会议尚未登记齐：", *behind])
             yield Notice(
                 f"monthly_duties:{day:%Y-%m}:behind", person.account, text, at(day), "月末提醒专职副书记关注"

@@ -46,7 +46,7 @@ def at_risk(work: Work, day: date, house: House) -> Iterable[Notice]:
         if (missing := _missing(work, branch, quarter, house))
     ]
     if behind:
-        for person in roster.holders(Role.FULL_TIME_DEPUTY):
+        for person in roster.holders(Role.FULL_TIME_DEPUTY, day):
             key = f"branches_at_risk:{quarter.first:%Y-%m}"
             yield Notice(key, person.account, _behind(quarter, behind), at(day), "季度初提醒专职副书记关注")
 

@@ -64,7 +64,7 @@ def _told(
             for person in problems.keepers(roster, case.item.branch, day):
                 yield person, _overdue(case, late)
         else:
-            for person in roster.holders(Role(office)):
+            for person in roster.holders(Role(office), day):
                 yield person, _to_report(case, late) if report else _escalated(case, late)
 
 
@@ -95,8 +95,7 @@ def _unverified(case: Case, day: date, house: House, roster: Roster) -> Iterator
 def _responsible(case: Case, day: date, roster: Roster) -> list[Person]:
     people = problems.keepers(roster, case.item.branch, day)
     has_to = case.responsible and problems.is_up_to(case, case.responsible)
-    person = roster.person(case.responsible) if has_to else None
-    return people + ([person] if person is not None and person not in people else [])
+    return people + [one for one in problems.entrusted(roster, case, day) if has_to and one not in people]
 
 
 # ---------------------------------------------------------------------- the sentences

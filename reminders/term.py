@@ -19,7 +19,7 @@ def due(work: Work, day: date, house: House) -> Iterable[Notice]:
     if not house.calendar.is_workday(day):
         return
     rules, roster = house.standard.terms, work.people.roster()
-    office = roster.holders(Role.ORGAN_OFFICE)
+    office = roster.holders(Role.ORGAN_OFFICE, day)
     for branch in roster.branches:
         terms = known_terms(work.ledger.of_branch(Term, branch.name), branch, rules.branch_years, day)
         if not terms:

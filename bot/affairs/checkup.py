@@ -1,7 +1,7 @@
 """What the house itself needs in order to work, step by step, for the administrator: data base, folders, font, roster."""
 
 import stat
-from datetime import timedelta
+from datetime import date, timedelta
 from pathlib import Path
 
 from bot import wording
@@ -26,7 +26,7 @@ NO_FONT = "请安装：sudo apt-get install -y fonts-noto-cjk，或在 [pictures
 def check_house(settings: Settings, clock: Clock) -> tuple[list[Diagnosis], Roster]:
     """Every step, and the roster for whoever wants to check more."""
     base, roster = _data_base(settings, clock)
-    people = [_people(roster), *_silent(settings, clock)] if roster is not None else []
+    people = [_people(roster, clock().date()), *_silent(settings, clock)] if roster is not None else []
     found = [
         *folders(settings),
         *_modes(settings),
@@ -76,13 +76,13 @@ def _data_base(settings: Settings, clock: Clock) -> tuple[Diagnosis, Roster | No
     return Diagnosis(step, Condition.OK, "能读能写，结构是最新的"), roster
 
 
-def _people(roster: Roster) -> Diagnosis:
+def _people(roster: Roster, today: date) -> Diagnosis:
     step = "名册"
     if not roster.people:
         return Diagnosis(
             step, Condition.WARN, "名册是空的，助手谁也不认识", "请导入：fivestar import roster 名册.xlsx"
         )
-    if not roster.holders(Role.SYSADMIN):
+    if not roster.holders(Role.SYSADMIN, today):
         cure = "请在名册的“角色”一列给您自己填上“系统管理员”，再导入一次"
         return Diagnosis(step, Condition.WARN, "没有系统管理员，出了问题没有人会收到提醒", cure)
     return Diagnosis(step, Condition.OK, f"{len(roster.branches)}个支部，{len(roster.people)}人")

@@ -38,7 +38,7 @@ def _matters(roster: Roster, case: Case, person: Person, today: date) -> Iterato
     if case.stage is Stage.ISSUED and permissions.may_answer(person, case.item.branch, today):
         yield Matter.SIGNATURE
     asked = roster.person(case.request.by) if case.request is not None else None
-    if asked is not None and person in extensions.deciders(roster, asked):
+    if asked is not None and person in extensions.deciders(roster, asked, today):
         yield Matter.EXTENSION
     if case.objection is not None and permissions.allows(permissions.require_proposing, person):
         yield Matter.OBJECTION

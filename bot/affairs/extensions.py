@@ -39,7 +39,7 @@ def ask(work: Work, house: House, by: Person, case: Case, until: date, reason: s
     if may_be_changed(case):
         case = problems.step(work, house, case, Action.TAKE_BACK, Instruction(by, at))
     after = problems.step(work, house, case, Action.ASK_EXTENSION, Instruction(by, at, reason, until))
-    deputies = deciders(work.people.roster(), by)
+    deputies = deciders(work.people.roster(), by, at.date())
     problems.tell(
         work, by, [after], lambda _one: deputies, lambda cases, person: _to_grant(house, cases, person)
     )
@@ -93,9 +93,9 @@ def refuse(work: Work, house: House, by: Person, case: Case, note: str, at: date
     return _decide(work, house, case, Action.REFUSE_EXTENSION, Instruction(by, at, note))
 
 
-def deciders(roster: Roster, by: Person) -> list[Person]:
+def deciders(roster: Roster, by: Person, today: date) -> list[Person]:
     """Who is asked for more time: a full-time deputy, and nobody for himself."""
-    return [person for person in roster.holders(Role.FULL_TIME_DEPUTY) if person.account != by.account]
+    return [person for person in roster.holders(Role.FULL_TIME_DEPUTY, today) if person.account != by.account]
 
 
 def _decide(work: Work, house: House, case: Case, action: Action, instruction: Instruction) -> Case:

@@ -17,7 +17,7 @@ from bot.domain import permissions
 from bot.domain.activity import THERE, Activity, Attendance, Event, Leave, Presence, State
 from bot.domain.calendar import days
 from bot.domain.people import Office, Person
-from bot.domain.refusal import LeaveKnown, NotFound, NothingThatDay
+from bot.domain.refusal import LeaveKnown, NoLeaveToPassOn, NotFound, NothingThatDay
 from bot.store.work import Work
 
 LATELY, AHEAD = timedelta(days=31), timedelta(days=180)
@@ -42,6 +42,8 @@ def ask(work: Work, house: House, by: Person, leave: Leave, at: datetime) -> Req
     leave = _where_it_is_held(work, person, leave)
     for known in work.studies.leaves(person.account, leave.start, leave.end):
         if known.state != "refused" and _covers(known, leave):
+            if known.asked_by != by.account and not _may_know(work, by, OnLeave(person, known), at.date()):
+                raise NoLeaveToPassOn(wording.comrade(person))
             raise LeaveKnown(f"{wording.comrade(person)}的{wording.leave(known)}", known.state == "approved")
     of_study = leave.event in (None, Event.FRIDAY_STUDY)
     if of_study and leave.start == leave.end and not _sessions(work, house, leave, person):

@@ -260,6 +260,13 @@ def corrected(work: Work, house: House, by: Person, wanted: Activity, away: Away
     if record is None:
         raise NotFound(no_record())
     permissions.require_logging(by, record, at.date())
+    of_others = not all(permissions.may_see_to(by, one, record, at.date()) for one, *_ in away.marks)
+    if (
+        of_others
+        and not permissions.may_keep_books(by, record.branch, at.date())
+        and work.own.first_logged(record)[0] != by.account
+    ):
+        raise NotAllowed("支部书记、支委或本组党小组长")
     require_unlocked(house, record, at)
     change = correction(record, wanted, away, work.records.attendance(record.id))
     if change.after == record and not change.people:

@@ -98,7 +98,7 @@ def to_inspectors(work: Work, by: Person, words: str) -> list[Nudge]:
     """
     permissions.require_opening(by)
     text = f"【检查通知】{words}\n（{wording.comrade(by)}发）"
-    return [Nudge(one, text) for one in work.people.roster().holders(Role.INSPECTOR) if one != by]
+    return [Nudge(one, text) for one in work.people.roster().holders(Role.INSPECTOR, work.today) if one != by]
 
 
 def sent_last(work: Work, by: Person, since: datetime) -> tuple[str, list[Promise]] | None:

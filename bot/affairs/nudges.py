@@ -215,7 +215,7 @@ def still_to_visit(work: Work, by: Person, today: date) -> list[Nudge]:
             person,
             f"【检查提醒】{one.title}{wording.day(one.last)}截止，您还没有检查：{wording.listed(left)}。",
         )
-        for person in work.people.roster().holders(Role.INSPECTOR)
+        for person in work.people.roster().holders(Role.INSPECTOR, work.today)
         for one in work.inspections.of_inspector(person.account, today)
         if (left := to_visit(one, person))
     ]

@@ -25,7 +25,7 @@ def object_to(work: Work, house: House, by: Person, case: Case, reason: str, at:
     if not reason:
         raise ReasonMissing(case.item.number)
     after = problems.step(work, house, case, Action.OBJECT, Instruction(by, at, reason))
-    reviewers = problems.reviewers(work.people.roster())
+    reviewers = problems.reviewers(work.people.roster(), work.today)
     problems.tell(work, by, [after], lambda _one: reviewers, _to_review)
     return after
 
@@ -63,7 +63,7 @@ def _review(work: Work, house: House, case: Case, action: Action, instruction: I
     roster, today = work.people.roster(), instruction.at.date()
     problems.tell(
         work, instruction.actor, [after],
-        lambda one: problems.keepers(roster, one.item.branch, today) + problems.on_roster(roster, one.inspector),
+        lambda one: problems.working_on(roster, one, today) + problems.on_roster(roster, one.inspector),
         lambda cases, _person: Reply("\n".join(reviewed(house, one) for one in cases)),
     )  # fmt: skip
     return after

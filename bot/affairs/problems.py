@@ -34,7 +34,7 @@ def visible(work: Work, person: Person) -> list[Case]:
     """The problems this person may speak of: of the own branch, with a role in the organ of all."""
     if person.roles & LOOKS_EVERYWHERE:
         return work.cases.all()
-    return work.cases.of_branch(person.branch)
+    return work.cases.of_branch(person.branch_on(work.today) or "")
 
 
 def of_branch(work: Work, by: Person, branch: str) -> list[Case]:
@@ -44,7 +44,7 @@ def of_branch(work: Work, by: Person, branch: str) -> list[Case]:
         NotAllowed: it is another branch than the reader's, and he has no role in the organ.
         NotFound: there is no such branch.
     """
-    if branch != by.branch and not by.roles & LOOKS_EVERYWHERE:
+    if not sees(by, branch, work.today):
         raise NotAllowed("该支部党员、检查员或机关党委")
     if work.people.roster().branch(branch) is None:
         raise NotFound(branch)
@@ -107,23 +107,47 @@ def take_back(work: Work, house: House, by: Person, case: Case, at: datetime) ->
         permissions.require_cancelling(by, case.inspector)
         after = step(work, house, case, Action.CANCEL, Instruction(by, at, _TAKEN_BACK))
     else:
+        _require_still_deciding(by, case, today)
         after = step(work, house, case, Action.TAKE_BACK, Instruction(by, at))
-    correction = Reply(f"【更正】{last_done(case)}已撤销。")
-    for person in _told_of_it(roster, case, today):
+    again = entrusted(roster, after, today) if after.responsible != case.responsible else []
+    for person in (*_told_of_it(roster, case, today), *_also_told(work, case), *again):
+        correction = Reply(f"【更正】{last_done(case)}已撤销{'，仍由您负责' * (person in again)}。")
         if person.account != by.account:  # a message for each problem: several may go with one yes
             key = f"items:undone:{after.item.number}-{len(after.steps)}:{person.account}"
             work.promises.add(key, work.people.reach(person), correction, urgent=True)
     return after
 
 
+def _require_still_deciding(by: Person, case: Case, today: date) -> None:
+    undone = case.steps[-1].action
+    if undone in (Action.CLOSE, Action.RETURN):
+        permissions.require_verifying(by, case.item.branch, today)
+    if undone in (Action.GRANT_EXTENSION, Action.REFUSE_EXTENSION):
+        permissions.require_granting(by)
+
+
+def _also_told(work: Work, case: Case) -> list[Person]:
+    """Those of its branch to whom its last step went out."""
+    last, roster = case.steps[-1], work.people.roster()
+    keys = work.promises.keys(f"items:{last.action.value}:{occasion([case])}:")
+    involved = {case.responsible, *(one.by for one in case.steps)}
+    told = on_roster(roster, *sorted(involved.intersection(key.rpartition(":")[2] for key in keys)))
+    return [one for one in told if one.branch_on(work.today) == case.item.branch]
+
+
+def entrusted(roster: Roster, case: Case, today: date) -> list[Person]:
+    """Who is to put it right, as long as he is of its branch."""
+    return [one for one in on_roster(roster, case.responsible) if one.branch_on(today) == case.item.branch]
+
+
 def working_on(roster: Roster, case: Case, today: date) -> list[Person]:
     """Who answers for its branch, and whom he has entrusted with it."""
-    return keepers(roster, case.item.branch, today) + on_roster(roster, case.responsible)
+    return keepers(roster, case.item.branch, today) + entrusted(roster, case, today)
 
 
-def reviewers(roster: Roster) -> Sequence[Person]:
+def reviewers(roster: Roster, today: date) -> Sequence[Person]:
     """Who looks into objections: the committee's office, else the full-time deputy."""
-    return roster.holders(Role.ORGAN_OFFICE) or roster.holders(Role.FULL_TIME_DEPUTY)
+    return roster.holders(Role.ORGAN_OFFICE, today) or roster.holders(Role.FULL_TIME_DEPUTY, today)
 
 
 def _told_of_it(roster: Roster, case: Case, today: date) -> Sequence[Person]:
@@ -131,9 +155,9 @@ def _told_of_it(roster: Roster, case: Case, today: date) -> Sequence[Person]:
     if last.action is Action.SUBMIT:
         return verifiers(roster, case, today)
     if last.action is Action.ASK_EXTENSION:
-        return roster.holders(Role.FULL_TIME_DEPUTY)
+        return roster.holders(Role.FULL_TIME_DEPUTY, today)
     if last.action is Action.OBJECT:
-        return reviewers(roster)
+        return reviewers(roster, today)
     if last.action is Action.PLAN:
         return on_roster(roster, last.responsible)
     return keepers(roster, case.item.branch, today)
@@ -172,11 +196,11 @@ def verifiers(roster: Roster, case: Case, today: date) -> list[Person]:
     inspector = roster.person(case.inspector) if case.inspector else None
     if (
         inspector is not None
-        and Role.INSPECTOR in inspector.roles
+        and Role.INSPECTOR in inspector.acting_on(today).roles
         and inspector.branch_on(today) != case.item.branch
     ):
         return [inspector]
-    of_roles = (roster.holders(role) for role in (Role.INSPECTOR, Role.FULL_TIME_DEPUTY))
+    of_roles = (roster.holders(role, today) for role in (Role.INSPECTOR, Role.FULL_TIME_DEPUTY))
     elsewhere = ([one for one in held if one.branch_on(today) != case.item.branch] for held in of_roles)
     return next(filter(None, elsewhere), [])
 

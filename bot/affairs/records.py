@@ -103,7 +103,7 @@ def take_back(
         NothingToRevoke: there is none, or it is not of the event or day named.
     """
     entry = work.own.last(by.account, at - REVOCABLE)
-    if entry is None or not _is_of(entry, event, on):
+    if entry is None or not is_of(entry, event, on):
         entry = _leave_to_come(work, by, at, event, on)
     if entry is None:
         raise NothingToRevoke
@@ -111,7 +111,23 @@ def take_back(
     return entry
 
 
+def has_only_corrected(work: Work, by: Person, entry: OwnRecord) -> bool:
+    """A meeting that somebody else has logged, or he himself longer ago."""
+    if entry.kind != "activity" or entry.activity is None or entry.activity.due is None:
+        return False
+    who, when = work.own.first_logged(entry.activity)
+    return who != by.account or (when is not None and when < entry.recorded_at - REVOCABLE)
+
+
+def require_undoing(work: Work, by: Person, entry: OwnRecord) -> None:
+    """Raises NotAllowed where that would void a meeting, and he may not."""
+    may_void = entry.activity is not None and permissions.may_void(by, entry.activity, work.today)
+    if not may_void and has_only_corrected(work, by, entry):
+        raise NotAllowed("支部书记或副书记")
+
+
 def undo(work: Work, by: Person, entry: OwnRecord) -> None:
+    require_undoing(work, by, entry)
     if entry.leave is not None:
         leave.withdraw(work, by, entry.leave)
     else:
@@ -191,7 +207,7 @@ def _leave_to_come(
     return OwnRecord("leave", found.id, at, leave=found) if found is not None else None
 
 
-def _is_of(entry: OwnRecord, event: Event | None, on: date | None) -> bool:
+def is_of(entry: OwnRecord, event: Event | None, on: date | None) -> bool:
     if entry.leave is not None:
         return leave.concerns(entry.leave, event, on)
     activity = entry.activity

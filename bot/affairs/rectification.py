@@ -84,7 +84,7 @@ def hand_in(work: Work, house: House, by: Person, case: Case, note: str, at: dat
     if in_charge:
         _ask_verifiers(work, house, by, after, today)
         if case.request is not None:
-            deputies = work.people.roster().holders(Role.FULL_TIME_DEPUTY)
+            deputies = work.people.roster().holders(Role.FULL_TIME_DEPUTY, work.today)
             problems.no_longer(work, by, after, deputies, "已提交整改，延期申请不用批了")
     else:
         _tell_keepers(work, by, after, today)
@@ -94,7 +94,7 @@ def hand_in(work: Work, house: House, by: Person, case: Case, note: str, at: dat
 def _ask_verifiers(work: Work, house: House, by: Person, case: Case, today: date) -> None:
     roster = work.people.roster()
     if not problems.verifiers(roster, case, today):  # whoever keeps the roster finds somebody
-        overseers = reviewers(roster)
+        overseers = reviewers(roster, work.today)
         problems.tell(work, by, [case], lambda _one: overseers, lambda cases, _person: _nobody(cases))
         return
     problems.tell(

@@ -128,7 +128,7 @@ def comment(work: Work, by: Person, name: str, text: str, at: datetime) -> None:
     if kept.state is not StandardState.COMMENTING:
         raise NotCommenting(kept.year)
     reply = Reply(f"【征求意见】{branch}对{kept.year}年度评定标准（{kept.name}）的意见：{text}")
-    for person in reviewers(work.people.roster()):
+    for person in reviewers(work.people.roster(), work.today):
         key = f"standard:{kept.id}:comment:{by.account}:{at.isoformat()}:{person.account}"
         work.promises.add(key, work.people.reach(person), reply)
     work.audit.note("standard_commented", f"standard:{kept.name}", None, text)

@@ -40,7 +40,10 @@ def accept(work: Work, house: House, by: Person, case: Case, note: str, at: date
     _tell_branch(work, by, after, lambda one: _closed(by, one, at.date()), at.date())
     if case.objection is not None:
         roster = work.people.roster()
-        waiting = [*problems.reviewers(roster), *problems.keepers(roster, case.item.branch, at.date())]
+        waiting = [
+            *problems.reviewers(roster, work.today),
+            *problems.keepers(roster, case.item.branch, at.date()),
+        ]
         problems.no_longer(work, by, after, waiting, "已销号，对它的异议不再复核")
     return after
 
@@ -91,7 +94,7 @@ def _concerned(roster: Roster, case: Case, today: date) -> list[Person]:
 
 
 def _tell_deputy(work: Work, house: House, by: Person, case: Case) -> None:
-    deputies = work.people.roster().holders(Role.FULL_TIME_DEPUTY)
+    deputies = work.people.roster().holders(Role.FULL_TIME_DEPUTY, work.today)
     most = house.standard.rectifying.max_returns
     problems.tell(
         work, by, [case],

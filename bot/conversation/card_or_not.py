@@ -359,7 +359,7 @@ def _inspected_otherwise(message: Message, said: Said, waits: Waiting) -> tuple[
     if reading.intent is not Intent.OPEN_INSPECTION or reading.slots.get("what") == "inspected":
         return ()
     days = time_of_it(message.text, message.today, message.house.calendar)
-    everybody = [one.name for one in message.roster.holders(Role.INSPECTOR)]
+    everybody = [one.name for one in message.roster.holders(Role.INSPECTOR, message.today)]
     who = who_inspects(said.words, reading.slots.get(INSPECTORS, everybody), everybody)
     if who and said.says(Cue.ON_DUTY):
         days = {}  # those on which he is away

@@ -50,7 +50,7 @@ from bot.conversation.this_one import and_another
 from bot.conversation.those_shown import with_the_others
 from bot.conversation.undone import left_undone, meetings_left_out
 from bot.conversation.with_its_words import step_with_its_words
-from bot.domain.refusal import NothingPending, NotOpenHere, Refusal
+from bot.domain.refusal import HasLeft, NothingPending, NotOpenHere, Refusal
 from bot.language.cards import needed
 from bot.language.choice.labels import named
 from bot.language.choice.offering import is_shown_anyway
@@ -316,13 +316,16 @@ def _handled(message: Message, work: Work) -> Reply | Proposal | Question:
     ):
         message = replace(message, slots={**message.slots, SHOWN_FIRST: True})
     is_shown = SHOWN_FIRST in message.slots and not message.confirmed
+    noted = work.audit.noted
     if last_step.INSTEAD_OF in message.slots:
         answer = last_step.in_its_place(message, work, route.handler)
     else:
         answer = _on_trial(route, message, work) if is_shown else route.handler(message, work)
     if isinstance(answer, Reply):
         repeating.remember(message, work)
-    if message.intent is Intent.REVOKE and message.confirmed and isinstance(answer, Reply):
+    if isinstance(answer, Reply) and in_a_group.may_tell_of_his_records(
+        message, wrote=work.audit.noted > noted
+    ):
         return in_a_group.for_him_alone(message, answer)
     if route.in_group and isinstance(answer, Reply) and answer and not answer.aside:
         return replace(answer, aside=route.in_group)
@@ -361,8 +364,14 @@ def _route(message: Message, reading: Reading) -> Route:
             if reading.intent in (Intent.CONFIRM, Intent.CANCEL)
             else NotOpenHere(reading.intent)
         )
+    if message.sender.has_left(message.today) and reading.intent not in _LEFT_TO_WHO_HAS_LEFT:
+        raise HasLeft
     return route
 
+
+_LEFT_TO_WHO_HAS_LEFT = frozenset(
+    {Intent.QUERY_OWN, Intent.QUERY_RULE, Intent.HELP, Intent.MUTE, Intent.REFUSE_SECRET, Intent.OTHER}
+)
 
 _GO_BY_WORDS = frozenset(
     {

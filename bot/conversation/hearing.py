@@ -120,6 +120,7 @@ class Listener:
         if both := apart_from_its_quote(incoming.text):
             incoming = replace(incoming, quoted=both[0], text=both[1])
         speaker, text = roster.at(incoming.address.platform, incoming.address.user), words_of(incoming)
+        speaker = speaker and speaker.acting_on(incoming.at.date())
         if speaker is None or not text:
             return Heard(incoming, roster, speaker, text, NO_SENSE)
         reader = self.reader(roster)

@@ -8,6 +8,7 @@ from bot.affairs.records import REVOCABLE
 from bot.chat import Address, Reply
 from bot.conversation.router import Message
 from bot.language.cards.plain_yes import is_in_so_many_words
+from bot.language.intents import Intent
 from bot.store.pendings import Pending
 from bot.store.work import Work
 
@@ -38,6 +39,13 @@ def _was_answered_here(message: Message, moment: datetime, work: Work) -> bool:
         return min([IN_ONE_TURN, *(abs(at - moment) for _, at in answers)])
 
     return nearest(message.address) < nearest(message.address.private)
+
+
+def may_tell_of_his_records(message: Message, *, wrote: bool) -> bool:
+    """Why nothing was taken back or put right is told by what stands; so is what went after a card."""
+    if message.intent is Intent.REVOKE and message.confirmed:
+        return True
+    return not wrote and message.intent in (Intent.REVOKE, Intent.AMEND, Intent.LEAVE)
 
 
 def for_him_alone(message: Message, reply: Reply) -> Reply:

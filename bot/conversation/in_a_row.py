@@ -16,7 +16,7 @@ from bot.conversation.handling import Unwanted, own_matter, together
 from bot.conversation.joining import joined
 from bot.conversation.router import Message
 from bot.conversation.scene import in_scene
-from bot.conversation.settled import is_as_before, what_comes_of_it
+from bot.conversation.settled import agreed_to, is_as_before, what_comes_of_it
 from bot.conversation.spoken_of import shown_before_the_notice, shown_last
 from bot.domain.refusal import Refusal
 from bot.language.cards.and_more import AndMore, cuts, has_more_to_settle, yes_first
@@ -186,7 +186,7 @@ class InARow:
     def _confirmed(self, rest: str) -> Reply:
         with self.work.savepoint():
             self.work.pending.drop(self.pending.address)
-            done = together(self.message, waiting.waits(self.pending).readings, self.work, confirmed=True)
+            done = agreed_to(self.message, self.pending, waiting.waits(self.pending).readings, self.work)
         try:
             return joined([done, self.goes_on(rest)]) if rest else done
         except Refusal as refused:

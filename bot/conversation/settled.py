@@ -1,9 +1,10 @@
 """What comes of a card or a question once it is known what a message is to it."""
 
+from collections.abc import Sequence
 from dataclasses import replace
 
 from bot.chat import NOTHING, Reply
-from bot.conversation import by_who_came, in_a_group, set_aside, waiting, whom
+from bot.conversation import by_who_came, in_a_group, meanwhile, set_aside, waiting, whom
 from bot.conversation.beside_the_subject import may_mean_a_later_list
 from bot.conversation.for_others import shown_first
 from bot.conversation.handling import own_matter, together
@@ -70,7 +71,7 @@ def what_comes_of_it(
     if settled.asked is not None and settled.asked.lacks != needed.ANYTHING:
         return waiting.ask(message, work, settled.asked, settled.readings)
     if settled.how is Settles.CONFIRM and pending.shown:
-        return together(message, settled.readings, work, confirmed=True)
+        return agreed_to(message, pending, settled.readings, work)
     try:
         with work.savepoint():
             readings = (
@@ -85,6 +86,20 @@ def what_comes_of_it(
             return whom.refusal(message, refused)
         work.pending.put(pending)
         return joined([whom.refusal(message, refused), Reply(waiting.stays_as_it_was(pending))])
+
+
+def agreed_to(message: Message, card: Pending, readings: Sequence[Reading], work: Work) -> Reply:
+    """The yes to a card. Where what it is about has changed while it waited, it is shown anew [decision 152]."""
+    if meanwhile.is_as_it_stood(message, card, work):
+        return together(message, readings, work, confirmed=True)
+    if any(one.intent is Intent.REVOKE for one in readings) or meanwhile.is_of_another_roster(message, card):
+        return Reply(meanwhile.SAY_IT_ANEW)
+    try:
+        with work.savepoint():
+            anew = together(message, [shown_first(one) for one in readings], work)
+    except Refusal as refused:
+        return whom.refusal(message, refused)
+    return joined([Reply(meanwhile.OVERTAKEN), anew]) if anew.card else anew
 
 
 def _is_on_hold(message: Message, card: Pending, settled: Settled, work: Work) -> bool:

@@ -139,7 +139,7 @@ class Dialogue:
             reply = self._at_its_best(message, heard.sense, before, work)
             reply = discreetly(message, in_a_group.not_of_other_branches(message, reply, work), work)
         except Refusal as refused:
-            reply = whom.refusal(message, refused)
+            reply = discreetly(message, whom.refusal(message, refused), work)
         if may_write:
             last_exchange.remember(message, reply, work)
         return reply

@@ -10,7 +10,7 @@ from datetime import datetime, time, timedelta
 from zlib import crc32
 
 from bot.chat import Button, Card, Reply
-from bot.conversation import in_a_group, set_aside
+from bot.conversation import in_a_group, meanwhile, set_aside
 from bot.conversation.router import Message, Proposal
 from bot.language.choice.offering import SAY_YES
 from bot.language.context.among_cards import BOTH
@@ -170,7 +170,7 @@ def _keep(
         address=str(message.address.private if private or shown else message.address),
         shown=shown,
         question=asked.text,
-        readings=_as_kept(readings),
+        readings=meanwhile.noted(message, _as_kept(readings), work) if shown else _as_kept(readings),
         choices=[
             [choice.label, dict(choice.slots), choice.sentence, _as_kept(choice.readings)]
             for choice in asked.choices

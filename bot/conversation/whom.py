@@ -5,9 +5,10 @@ from bot.chat import Reply
 from bot.conversation.router import Message
 from bot.domain import permissions
 from bot.domain.people import ROLE_NAMES, Office, Person, Role
-from bot.domain.refusal import NotAllowed, Refusal
+from bot.domain.refusal import LeaveKnown, LoggedAbsent, NoLeaveToPassOn, NotAllowed, Refusal
 from bot.language.intents import Intent
 
+NOT_DONE = "没有办，原因已私信您。"
 _WORTH_PASSING_ON = frozenset(
     {Intent.LOG_ACTIVITY, Intent.LOG_MEETING, Intent.EXTEND_ITEM, Intent.OBJECT_ITEM}
 )
@@ -39,6 +40,8 @@ def to_ask(message: Message) -> str:
 
 def refusal(message: Message, reason: Refusal) -> Reply:
     """Who may not do a thing hears the name of somebody who may; a group is told no names."""
+    if message.address.chat and _tells_of_records(message, reason):
+        return Reply(refusals.sentence(reason), aside=NOT_DONE)
     if type(reason) is not NotAllowed or message.address.chat:
         return Reply(refusals.sentence(reason))
     own = message.slots.get("branch", message.sender.branch) == message.sender.branch
@@ -47,7 +50,9 @@ def refusal(message: Message, reason: Refusal) -> Reply:
     names = [secretary(message)] if own and reason.who.startswith("支部书记") else []
     for role in (Role.ORGAN_OFFICE, Role.FULL_TIME_DEPUTY, Role.ORGAN_SECRETARY):
         if ROLE_NAMES[role] in reason.who or reason.who.endswith("机关党委"):
-            names += [one.name for one in message.roster.holders(role) if one != message.sender]
+            names += [
+                one.name for one in message.roster.holders(role, message.today) if one != message.sender
+            ]
     name = next(filter(None, names), "")
     offer = "要我转告，请回复“转告”。" * (message.intent in _WORTH_PASSING_ON)
     return Reply(
@@ -55,10 +60,21 @@ def refusal(message: Message, reason: Refusal) -> Reply:
     )
 
 
+def _tells_of_records(message: Message, reason: Refusal) -> bool:
+    """Where the answer is not for a group, neither is why there is none."""
+    route = message.routes.get(message.reading)
+    is_private = route is not None and bool(route.in_group) and not isinstance(reason, NotAllowed)
+    return is_private or isinstance(reason, LoggedAbsent | LeaveKnown | NoLeaveToPassOn)
+
+
 def office(message: Message) -> str:
     """机关党委办公室吴敏"""
     roles = (Role.ORGAN_OFFICE, Role.FULL_TIME_DEPUTY)
-    held = [(ROLE_NAMES[role], person.name) for role in roles for person in message.roster.holders(role)]
+    held = [
+        (ROLE_NAMES[role], person.name)
+        for role in roles
+        for person in message.roster.holders(role, message.today)
+    ]
     where, who = next(
         (one for one in held if one[1] != message.sender.name), (ROLE_NAMES[Role.ORGAN_OFFICE], "")
     )

@@ -19,7 +19,7 @@ def raise_alert(work: Work, promise: Promise, code: str, cure: str) -> None:
     roster = work.people.roster()
     person = roster.at(promise.to.platform, promise.to.user)
     hour = f"{work.at:%Y-%m-%dT%H}"
-    for admin in roster.holders(Role.SYSADMIN):
+    for admin in roster.holders(Role.SYSADMIN, work.today):
         if admin is not person:
             to = work.people.reach(admin)
             key = f"{PREFIX}{promise.to.platform}:{code}:{hour}:{admin.account}"

@@ -31,6 +31,6 @@ def _warn(work: Work, postman: Postman, platform: str, month: date, what: str, u
     words = Reply(
         f"【用量提醒】{month.month}月{what}已用{used}次，达到平台每月{most}次的{percent}%。{postman.cure('month')}"
     )
-    for admin in work.people.roster().holders(Role.SYSADMIN):
+    for admin in work.people.roster().holders(Role.SYSADMIN, work.today):
         key = f"allowance:{platform}:{what}:{month}:{percent}:{admin.account}"
         work.promises.add(key, work.people.reach(admin), words)

@@ -93,7 +93,7 @@ class Watch:
         work.leases.take("watch", "watch", EVERY_S)
         return [
             list(dict.fromkeys([work.people.reach(admin), *self._accounts(work.people.roster(), admin)]))
-            for admin in work.people.roster().holders(Role.SYSADMIN)
+            for admin in work.people.roster().holders(Role.SYSADMIN, work.today)
         ]
 
     def _accounts(self, roster: Roster, admin: Person) -> list[Address]:

@@ -114,7 +114,7 @@ def next_phase(inspection: Inspection) -> Phase:
 
 def inspectors_of(roster: Roster, day: date) -> list[Person]:
     """Everybody appointed inspector who still belongs to a branch, in roster order."""
-    return [person for person in roster.holders(Role.INSPECTOR) if person.branch_on(day) is not None]
+    return [person for person in roster.holders(Role.INSPECTOR, day) if person.branch_on(day) is not None]
 
 
 def assign(

@@ -1,7 +1,7 @@
 """Branches and their people, as they stand on a day [members 1, 2, 3]."""
 
 from collections.abc import Iterable
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date
 from enum import StrEnum
 from functools import cached_property
@@ -156,6 +156,13 @@ class Person:
         if self.office_until is not None and day >= self.office_until:
             return frozenset()
         return self.offices
+
+    def has_left(self, day: date) -> bool:
+        return self.left_branch_on is not None and day >= self.left_branch_on
+
+    def acting_on(self, day: date) -> "Person":
+        """As he comes in at a door: who has left has no role any more, though his row may still name one."""
+        return replace(self, roles=frozenset()) if self.roles and self.has_left(day) else self
 
     def on_committee(self, day: date) -> bool:
         return bool(self.offices_on(day) & COMMITTEE_OFFICES)
@@ -346,8 +353,8 @@ class Roster:
         """The secretary on a day: the first such person in roster order."""
         return next((p for p in self.members(branch, day) if Office.SECRETARY in p.offices_on(day)), None)
 
-    def holders(self, role: Role) -> tuple[Person, ...]:
-        return tuple(person for person in self._with_roles if role in person.roles)
+    def holders(self, role: Role, day: date) -> tuple[Person, ...]:
+        return tuple(one for one in self._with_roles if role in one.roles and not one.has_left(day))
 
     @cached_property
     def _with_roles(self) -> tuple[Person, ...]:

@@ -342,7 +342,7 @@ def leave_approver(roster: Roster, person: Person, today: date) -> Person | None
     """Who decides on a leave: group leader, for committee members and leaders the secretary, for him the full-time deputy [members 6]."""
     offices = person.offices_on(today)
     if Office.SECRETARY in offices:
-        deputies = roster.holders(Role.FULL_TIME_DEPUTY)
+        deputies = roster.holders(Role.FULL_TIME_DEPUTY, today)
         return deputies[0] if deputies else None
     if not offices & (COMMITTEE_OFFICES | {Office.GROUP_LEADER}):
         for leader in roster.members(person.branch, today):

@@ -85,6 +85,10 @@ class NothingPending(Refusal):
     pass
 
 
+class HasLeft(Refusal):
+    """By the roster he belongs to no branch any more: he reads his own records, and writes none."""
+
+
 class RecordedSince(Refusal):
     """What was to be put right is no longer the last that this person recorded."""
 
@@ -112,6 +116,13 @@ class NotFound(Refusal):
     """No record fits what was said."""
 
     what: str
+
+
+@dataclass(eq=False)
+class NoLeaveToPassOn(Refusal):
+    """It was asked for before; for how long, and whether it is granted, is not for a colleague to know."""
+
+    whose: str
 
 
 @dataclass(eq=False)

@@ -90,6 +90,16 @@ class Own:
         row = version(self._work, "activity", now.id, now.revision - 1)
         return now.due is not None and row is not None and row["due"] is not None
 
+    def first_logged(self, now: Activity) -> tuple[str, datetime | None]:
+        """By whom and when: to put a meeting right does not make it one's own entry."""
+        who, when = now.recorded_by, now.recorded_at
+        for revision in range(now.revision - 1, 0, -1):
+            row = version(self._work, "activity", now.id, revision)
+            if row is None or row["due"] is None:
+                break
+            who, when = row["recorded_by"], datetime.fromisoformat(row["recorded_at"])
+        return who, when
+
     def lately(self, account: str, since: datetime) -> list[OwnRecord]:
         """All of it, in the order in which it was recorded. What is taken back together is one."""
         told = self._work.studies.own(account, since, MOST)

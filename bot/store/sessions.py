@@ -32,7 +32,8 @@ class Sessions:
         rows = _find(self._work.connection, d=_digest(secret)) if secret else []
         if not rows or rows[0][1] <= self._work.at:
             return None
-        return self._work.people.roster().person(rows[0][0])
+        person = self._work.people.roster().person(rows[0][0])
+        return person and person.acting_on(self._work.today)
 
     def end(self, secret: str) -> None:
         _end(self._work.connection, d=_digest(secret))

@@ -27,7 +27,7 @@ def test_there_are_24_branches_and_300_members() -> None:
 
 
 def test_every_office_of_the_organ_is_held() -> None:
-    assert {role for role in Role if ROSTER.holders(role)} == set(Role)
+    assert {role for role in Role if ROSTER.holders(role, date.max)} == set(Role)
 
 
 def test_the_third_branch_is_as_the_guide_says() -> None:

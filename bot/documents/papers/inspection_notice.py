@@ -29,7 +29,7 @@ def make(work: Work, house: House, wanted: WantedDocument) -> bytes:
     )
     every = all_branches(roster, wanted.today)
     inspected = [duty.branch for duty in opened.duties] if opened is not None else every
-    office = wording.listed(person.name for person in roster.holders(Role.ORGAN_OFFICE)[:2])
+    office = wording.listed(person.name for person in roster.holders(Role.ORGAN_OFFICE, work.today)[:2])
     return filled(
         house,
         "inspection_notice",

@@ -13,6 +13,6 @@ CALLED = "应知应会"
 
 def lay_out(work: Work, house: House) -> None:
     """As the organ committee's office would have uploaded it."""
-    (office, *_) = work.people.roster().holders(Role.ORGAN_OFFICE)
+    (office, *_) = work.people.roster().holders(Role.ORGAN_OFFICE, work.today)
     work.acting(actor=office.account, source="import")
     handbook.take_in(work, house, office, handbook.read(CALLED, f"{CALLED}.txt", HANDBOOK.read_bytes()))

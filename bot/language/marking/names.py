@@ -3,6 +3,7 @@
 import re
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
+from datetime import date
 
 from bot.domain.people import Person, Role, Roster
 from bot.language.marking.away import LEAVE, STATUS
@@ -85,7 +86,10 @@ class Directory:
             self._members[person.branch].append(person)
             self._lengths[person.name[:1]].add(len(person.name))
         self._branches: dict[str, Colleagues] = {}
-        self._above = (*roster.holders(Role.ORGAN_SECRETARY), *roster.holders(Role.FULL_TIME_DEPUTY))
+        self._above = (
+            *roster.holders(Role.ORGAN_SECRETARY, date.min),
+            *roster.holders(Role.FULL_TIME_DEPUTY, date.min),
+        )
 
     def is_name(self, words: str) -> bool:
         return words in self._exact
