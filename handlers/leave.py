@@ -11,7 +11,7 @@ from bot.chat import Reply
 from bot.conversation import namesakes
 from bot.conversation.completing import INSTEAD, made_before
 from bot.conversation.leave_again import REPLACES
-from bot.conversation.leave_listed import leaves_them_out, those_on_it
+from bot.conversation.leave_listed import came_after_his_list, leaves_them_out, those_on_it
 from bot.conversation.leave_ruled import INSTEAD_OF_RULING
 from bot.conversation.router import Audience, Message, Proposal, Question, Router
 from bot.conversation.slots import day_of, event_of
@@ -316,7 +316,8 @@ def _require_deciding(message: Message, name: str | None) -> None:
 
 def _is_guessed(message: Message, work: Work, meant: list[Leave]) -> bool:
     """等会儿，不能批, said after one leave was granted, is not of the next that waits."""
-    if message.slots.get("name") == "all" and not message.confirmed and leaves_them_out(message, meant, work):
+    is_of_all = message.slots.get("name") == "all" and not message.confirmed
+    if is_of_all and (leaves_them_out(message, meant, work) or came_after_his_list(message, meant, work)):
         return True
     if message.confirmed or "name" in message.slots:
         return SHOWN_FIRST in message.slots and not message.confirmed

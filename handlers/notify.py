@@ -13,7 +13,6 @@ from bot.conversation.among import some_of
 from bot.conversation.just_planned import last_plan
 from bot.conversation.own_words import (
     MOST_NAMES,
-    announced,
     at_once,
     but_the_spared,
     called,
@@ -192,20 +191,22 @@ def _of_a_meeting(message: Message, work: Work) -> Reply | Proposal | Question:
     name = wording.what_and_when(meeting)
     group = message.slots.get("group") or (by.group if message.says(Cue.OUR_GROUP) else None)
     group = group or (message.circle.group if message.says(Cue.TELLS_A_GROUP) else None)
-    reached = replace(meeting, group=meeting.group or group)
+    group = None if meeting.group else group
     but = message.slots.get(BUT, ())
     spared = {one.account for one in message.roster.members(by.branch, message.today) if one.name in but}
     spared |= announcements.on_leave(work, meeting, "pending") if ON_LEAVE in but else set()
+    notice = announcements.Announcement(by, meeting, at, group=group, spared=spared)
     if message.confirmed:
         text = announcements.with_note(announcements.invitation(meeting), message.slots.get("note", ""))
-        many = announcements.announce(work, message.house, by, reached, text, at, spared)
-        return Reply(announced(message, name, many), done="已通知")
+        return Reply(
+            f"{notice.send(work, message.house, text) or '没有需要通知的人'}：{name}。", done="已通知"
+        )
     slots = {**message.slots, "event": meeting.event.value, "date": meeting.held_on.isoformat()}
     before = announcements.told(work, meeting)
     note = f"已经通知过{before}人，确认后再发一次。" if before else ""
     facts = (
-        *([("范围", wording.group_name(group))] if group and reached != meeting else []),
-        ("通知", announcements.how_many(work, by, reached, message.today, spared)),
+        *([("范围", wording.group_name(group))] if group else []),
+        ("通知", notice.how_many(work, message.house)),
         *([("不发", wording.listed(but))] if but else []),
         *([("附言", slots["note"])] if "note" in slots else []),
     )

@@ -5,9 +5,11 @@ from datetime import date, timedelta
 
 from bot import wording
 from bot.affairs import announcements, plans
+from bot.affairs.announcements import Announcement
 from bot.affairs.materials import mention
 from bot.affairs.meetings import existing
 from bot.affairs.notices import opening
+from bot.affairs.study import is_study_day
 from bot.chat import Reply
 from bot.conversation import meanwhile, what_counts
 from bot.conversation.card_reworded import ALL_ARE_INVITED
@@ -54,9 +56,8 @@ def plan(message: Message, work: Work) -> Reply | Proposal:
     message = meanwhile.as_it_stands(message, _announced(before))
     if message.confirmed:
         planned = plans.plan(work, message.sender, meeting, message.at)
-        told = _tell(
-            message, work, planned, announcements.invitation(planned, mention(work, message.house, planned))
-        )
+        invitation = announcements.invitation(planned, mention(work, message.house, planned))
+        told = _tell(message, work, planned, before, invitation) or _too_late(message, work, planned)
         return Reply(f"已预告：{wording.line_of(planned)}。{told}", done="已预告")
     permissions.require_logging(message.sender, meeting, message.today)
     was = (before.starts_at, before.place) if before is not None and before.state is State.PLANNED else ()
@@ -74,7 +75,7 @@ def plan(message: Message, work: Work) -> Reply | Proposal:
     note += _ALL_ARE_INVITED * (ALL_ARE_INVITED in message.slots or message.says(Cue.PICKS_WHO_IS_INVITED))
     if message.alone and not meeting.starts_at and message.particulars.names_a_part_of_the_day:
         note += "只记了日期；要写上钟点请直接说，如“九点”。"
-    facts = (*_facts(meeting), *_to_tell(message, work, meeting))
+    facts = (*_facts(meeting), *_to_tell(message, work, meeting, before))
     return Proposal(f"预告{_name(meeting)}", facts, message.slots, note)
 
 
@@ -137,11 +138,14 @@ def move(message: Message, work: Work) -> Reply | Proposal:
             before = plans.planned(work, message.sender, meeting, message.at)
             lapses = _what_lapses(work, plans.relocated(before, to), before.held_on)
             moved = plans.move(work, message.sender, meeting, to, message.at, back=back)
-            told = _tell(message, work, moved, announcements.moved(moved, meeting.held_on) + lapses)
+            told = _tell(message, work, moved, before, announcements.moved(moved, meeting.held_on) + lapses)
             told += _tell_those_on_leave(message, work, before)
             if _when(moved) == _when(before):
                 return Reply(f"已更改：{wording.line_of(moved)}。{told}", done="已更改")
-            return Reply(f"已改期：{wording.line_of(moved)}，原定{was}。{told}", done="已改期")
+            return Reply(
+                f"已改期：{wording.line_of(moved)}，原定{was}。{told or _too_late(message, work, moved)}",
+                done="已改期",
+            )
         planned = plans.planned(work, message.sender, meeting, message.at)
         if to.topic and not to.topic.startswith(planned.topic):
             to = replace(to, topic=message.particulars.topic(planned.topic, to.topic))
@@ -156,18 +160,27 @@ def move(message: Message, work: Work) -> Reply | Proposal:
         )
     message = replace(message, slots={**message.slots, PLAN: planned.id})
     elsewhere = (_when(moved), moved.place) != (_when(planned), planned.place)
-    message = _and_notify(message, work, planned) if elsewhere and planned.id else message
+    message = _and_notify(message, work, planned) if elsewhere else message
+    if (
+        moved.event is Event.FRIDAY_STUDY
+        and moved.held_on < planned.held_on
+        and announcements.is_announced(message.house, moved.held_on, message.at)
+    ):
+        message = replace(message, slots={**message.slots, "notify": True})  # or all would come on Friday
     if _when(moved) == _when(planned):
         gone = [value for name, value in _facts(planned) if name not in dict(_facts(moved))]
         note = f"去掉刚才加上的“{wording.listed(gone)}”。" if gone else ""
         return Proposal(
-            f"更改{_name(moved)}", (*_facts(moved), *_to_tell(message, work, moved)), message.slots, note
+            f"更改{_name(moved)}",
+            (*_facts(moved), *_to_tell(message, work, moved, planned)),
+            message.slots,
+            note,
         )
     where = (("地点", to.place),) if to.place else ()
     also = (fact for fact in _facts(moved) if fact[0] in ("主题", "主讲") and fact not in _facts(planned))
     return Proposal(
         f"{_name(moved)}改期",
-        (("原定", was), ("改到", _when(moved)), *where, *also, *_to_tell(message, work, moved)),
+        (("原定", was), ("改到", _when(moved)), *where, *also, *_to_tell(message, work, moved, planned)),
         message.slots,
         _is_of_all(meeting, planned)
         + _week_without(planned, moved)
@@ -187,15 +200,15 @@ def cancel(message: Message, work: Work) -> Reply | Proposal:
     try:
         if message.confirmed:
             cancelled = plans.cancel(work, message.sender, meeting, message.at)
-            told = _tell(message, work, cancelled, announcements.called_off(cancelled))
+            told = _tell(message, work, cancelled, cancelled, announcements.called_off(cancelled))
             told += _tell_those_on_leave(message, work, cancelled)
             return Reply(f"已取消：{wording.line_of(cancelled)}。{told}", done="已取消")
         planned = plans.planned(work, message.sender, meeting, message.at)
     except NotFound:
         return _changed_since(message, work) or Reply(f"没有登记过{_session(meeting)}的安排，不用取消。")
     message = replace(message, slots={**message.slots, PLAN: planned.id})
-    message = _and_notify(message, work, planned) if planned.id else message
-    facts = (("时间", _when(planned)), *_to_tell(message, work, planned))
+    message = _and_notify(message, work, planned)
+    facts = (("时间", _when(planned)), *_to_tell(message, work, planned, planned))
     return Proposal(f"取消{_name(planned)}", facts, message.slots, _is_of_all(meeting, planned))
 
 
@@ -226,6 +239,11 @@ def _on_another_day(message: Message, work: Work, meant: Activity) -> Reply | No
 
 def _and_notify(message: Message, work: Work, plan: Activity) -> Message:
     """Who has been told of it hears what becomes of it, or he comes in vain."""
+    on = plan.held_on
+    if not plan.id and (
+        on < message.today or not is_study_day(work, message.house.calendar, plan.branch, on)
+    ):
+        return message
     is_known = announcements.told(work, plan) or announcements.is_announced(
         message.house, plan.held_on, message.at
     )
@@ -255,14 +273,22 @@ def _meeting(message: Message) -> Activity:
     )
 
 
-def _tell(message: Message, work: Work, meeting: Activity, text: str) -> str:
+def _tell(message: Message, work: Work, meeting: Activity, was: Activity | None, text: str) -> str:
     """Where that was asked for, those expected are told; the sentence that says how many."""
     if not message.slots.get("notify"):
         return ""
     text = announcements.with_note(text, message.slots.get("note", ""))
-    many = announcements.announce(work, message.house, message.sender, meeting, text, message.at)
-    at_once = message.house.window.allows(message.at, message.house.calendar)
-    return f"{'正在通知' if at_once else '上班时间再通知'}{many}人。" if many else "没有需要通知的人。"
+    told = Announcement(message.sender, meeting, message.at, was).send(work, message.house, text)
+    return f"{told or '没有需要通知的人'}。"
+
+
+def _too_late(message: Message, work: Work, plan: Activity) -> str:
+    """He counts on the notice of the day before, and its hour has passed."""
+    has_passed = plan.held_on > message.today and announcements.is_announced(
+        message.house, plan.held_on, message.at
+    )
+    is_unknown = plan.event is not Event.FRIDAY_STUDY and not announcements.told(work, plan)
+    return "已过自动通知的时间，要通知请说“通知大家”。" * (has_passed and is_unknown)
 
 
 def _tell_those_on_leave(message: Message, work: Work, was: Activity) -> str:
@@ -278,11 +304,13 @@ def _tell_those_on_leave(message: Message, work: Work, was: Activity) -> str:
     return f"另告诉请了假的{len(told)}人。" if told else ""
 
 
-def _to_tell(message: Message, work: Work, meeting: Activity) -> tuple[tuple[str, str], ...]:
+def _to_tell(
+    message: Message, work: Work, meeting: Activity, was: Activity | None
+) -> tuple[tuple[str, str], ...]:
     """On the card: how many will be told."""
     if not message.slots.get("notify"):
         return ()
-    many = announcements.how_many(work, message.sender, meeting, message.today)
+    many = Announcement(message.sender, meeting, message.at, was).how_many(work, message.house)
     return (("通知", many), *([("附言", message.slots["note"])] if "note" in message.slots else []))
 
 
@@ -293,7 +321,7 @@ def _plan_anew(message: Message, work: Work, meeting: Activity, to: Activity) ->
     moved = meeting.held_on != day_of(message, "to")
     return Proposal(
         f"预告{_name(to)}",
-        (*_facts(to), *_to_tell(message, work, to)),
+        (*_facts(to), *_to_tell(message, work, to, None)),
         {**slots, "date": to.held_on.isoformat()},
         f"原定的{_session(meeting)}没有登记过，按新的时间预告。" if moved else "",
         intent=Intent.PLAN_MEETING,

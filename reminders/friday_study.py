@@ -1,35 +1,40 @@
 """周五学习: the notice of the day before, and the word to those who log it [reminders 2]."""
 
 from collections.abc import Iterable
+from dataclasses import replace
 from datetime import date, time, timedelta
 
 from bot import wording
-from bot.affairs.announcements import ANNOUNCED, begins
+from bot.affairs.announcements import ANNOUNCED, begins, day_of_notice, expected, key_of_its_notice
 from bot.affairs.house import House
 from bot.affairs.materials import mention
 from bot.affairs.meetings import is_called_off
+from bot.affairs.plans import agenda
 from bot.domain.activity import Activity, Event, State
 from bot.domain.people import Office
 from bot.store.work import Work
-from reminders.kind import Notice, Reminder, at
+from reminders.kind import FREE_DAYS, Notice, Reminder, at
 
 TO_BE_LOGGED = time(16, 30)
 
 
 def notice(work: Work, day: date, house: House) -> Iterable[Notice]:
     """On the working day before a session, 16:00, to every member of the branch."""
-    roster = work.people.roster()
-    for branch in roster.branches:
-        session = _next_session(work, branch.name, day, house)
-        if session is None or house.calendar.previous_workday(session.held_on - timedelta(days=1)) != day:
-            continue
-        key = f"friday_study_notice:{branch.name}:{session.held_on}"
-        excused = _excused(work, branch.name, session.held_on)
-        for person in roster.due(branch.name, session.held_on):
-            if person.account not in excused:
+    for branch in work.people.roster().branches:
+        for session in agenda(work, house, branch.name, day + timedelta(days=1), day + FREE_DAYS):
+            is_to_come = session.event is Event.FRIDAY_STUDY and (
+                not session.id or session.state is State.PLANNED
+            )
+            if not is_to_come or day_of_notice(house, session) != day:
+                continue
+            text, of_all = (
+                _notice(session, day, mention(work, house, session)),
+                not _has_a_sister(work, session),
+            )
+            for person in expected(work, replace(session, group=None) if of_all else session):
                 yield Notice(
-                    key, person.account, _notice(session, day, mention(work, house, session)), at(day, ANNOUNCED),
-                    "学习日前一个工作日通知本支部党员", apart=True, until=at(session.held_on, begins(session)), shared=True,
+                    key_of_its_notice(session), person.account, text, at(day, ANNOUNCED), "学习日前一个工作日通知本支部党员",
+                    apart=True, invites=True, until=at(session.held_on, begins(session)), shared=of_all,
                 )  # fmt: skip
 
 
@@ -41,35 +46,28 @@ def to_log(work: Work, day: date, house: House) -> Iterable[Notice]:
         held_today = bool(sessions) or (
             house.calendar.is_study_friday(day) and not _moved(work, branch.name, day)
         )
-        if not held_today or any(a.state is not State.PLANNED for a in sessions):
+        logged = {one.group for one in sessions if one.state is not State.PLANNED}
+        if not held_today or None in logged:
             continue
         leaders = [p for p in roster.members(branch.name, day) if Office.GROUP_LEADER in p.offices_on(day)]
         secretary = roster.secretary(branch.name, day)
-        for person in leaders or ([secretary] if secretary is not None else []):
+        owing = [one for one in leaders if one.group not in logged]
+        for person in owing if leaders or logged else filter(None, [secretary]):
             key = f"friday_study_log:{branch.name}:{day}"
             yield Notice(
                 key, person.account, _to_log(), at(day, TO_BE_LOGGED), "学习日当天尚未登记", apart=True
             )
 
 
-def _excused(work: Work, branch: str, day: date) -> set[str]:
-    """Who is on leave from that session already, and need not be asked to be excused."""
-    return {
-        leave.account
-        for leave in work.studies.leaves_of_branch(branch, day, day)
-        if leave.state == "approved" and leave.event in (None, Event.FRIDAY_STUDY)
-    }
-
-
-def _next_session(work: Work, branch: str, day: date, house: House) -> Activity | None:
-    """The study session of the coming days: the one written down for this week, else the working Friday's."""
-    friday = day + timedelta(days=(4 - day.weekday()) % 7 or 7)
-    monday = friday - timedelta(days=4)
-    planned = work.records.find(branch, monday, friday + timedelta(days=2), event=Event.FRIDAY_STUDY)
-    if planned:
-        return planned[0] if planned[0].state is State.PLANNED and planned[0].held_on > day else None
-    usual = house.calendar.is_workday(friday) and not is_called_off(work, branch, friday)
-    return Activity(branch, Event.FRIDAY_STUDY, friday) if usual else None
+def _has_a_sister(work: Work, session: Activity) -> bool:
+    """Another group has a study of its own that week. Else the one that is written down stands for the whole branch's."""
+    monday = session.held_on - timedelta(days=session.held_on.weekday())
+    week = (
+        work.records.find(session.branch, monday, monday + timedelta(days=6), event=session.event)
+        if session.group
+        else ()
+    )
+    return any(one.group != session.group for one in week)
 
 
 def _moved(work: Work, branch: str, friday: date) -> bool:

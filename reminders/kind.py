@@ -6,13 +6,15 @@ missed, and the key keeps anybody from saying it twice.
 
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
-from datetime import date, datetime, time
+from datetime import date, datetime, time, timedelta
 
 from bot.affairs.house import House
 from bot.domain.calendar import WorkCalendar
 from bot.ground.clock import ZONE
 from bot.store.work import Work
 
+FREE_DAYS = timedelta(days=10)
+"""So far ahead a working day looks for what follows it: no holiday is longer."""
 MORNING = time(9, 0)
 """When everything is said that need not be said at a certain hour: one message for each person."""
 
@@ -23,7 +25,8 @@ class Notice:
 
     `apart`: a message of its own at its own hour (the notice of a meeting), never part of a digest. `deadline`: said
     even to who wants no reminders, and to the deputy while the secretary is on leave. `until`: no use afterwards.
-    `shared`: the whole branch hears the same, and may hear it in its own conversation.
+    `shared`: the whole branch hears the same, and may hear it in its own conversation. `invites`: to a later day,
+    so it is said to who is on leave today. `concerns`: the accounts of those who cannot stand in for its reader.
     """
 
     key: str
@@ -35,6 +38,8 @@ class Notice:
     deadline: bool = False
     until: datetime | None = None
     shared: bool = False
+    invites: bool = False
+    concerns: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)

@@ -2,18 +2,16 @@
 
 from collections import defaultdict
 from collections.abc import Iterable
-from datetime import date, timedelta
+from datetime import date
 
 from bot import wording
 from bot.affairs.house import House
+from bot.affairs.plans import what_became_of
 from bot.domain import permissions
 from bot.domain.activity import Leave
 from bot.domain.people import Person
 from bot.store.work import Work
-from reminders.kind import Notice, Reminder, at
-
-FREE_DAYS = timedelta(days=10)
-"""Leave that begins on a free day is decided on the working day before it; no holiday is longer."""
+from reminders.kind import FREE_DAYS, Notice, Reminder, at
 
 
 def due(work: Work, day: date, house: House) -> Iterable[Notice]:
@@ -27,12 +25,12 @@ def due(work: Work, day: date, house: House) -> Iterable[Notice]:
             if one.state != "pending" or not begins_now or person is None:
                 continue
             approver = permissions.leave_approver(roster, person, day)
-            if approver is not None:
+            if approver is not None and not what_became_of(work, person, one):
                 waiting[approver.account].append((person, one))
     for account, requests in waiting.items():
         yield Notice(
             f"leave_waiting:{day}", account, _text(requests), at(day), "请假当天仍未批复",
-            deadline=True, until=at(day, house.window.closes),
+            deadline=True, until=at(day, house.window.closes), concerns=tuple(one.account for one, _ in requests),
         )  # fmt: skip
 
 

@@ -72,8 +72,9 @@ def addressed(owed: Iterable[Owed], roster: Roster, absences: Mapping[date, Abse
         account = one.notice.account
         if one.notice.deadline:
             substitute = _deputy_for(account, roster, day, missing) if account in missing.away else None
+            substitute = None if substitute in one.notice.concerns else substitute
             said.append(replace(one, notice=replace(one.notice, account=substitute or account)))
-        elif account not in missing.away | missing.muted:
+        elif account not in missing.muted and (one.notice.invites or account not in missing.away):
             said.append(one)
     return list({one.key: one for one in said}.values())
 

@@ -1,6 +1,7 @@
 """通知大家一声: those who are expected at a coming meeting hear that it is planned, moved or called off [reminders 2]."""
 
 from collections.abc import Collection
+from dataclasses import dataclass
 from datetime import date, datetime, time, timedelta
 
 from bot import wording
@@ -50,45 +51,71 @@ def expected(work: Work, meeting: Activity) -> list[Person]:
     return [person for person in everybody if person.account not in excused]
 
 
-def to_be_told(
-    work: Work, by: Person, meeting: Activity, today: date, spared: Collection[str] = ()
-) -> list[Person]:
-    """Those expected, but not who announces it, who wants to be left alone, or whose account is `spared`."""
-    not_told = {by.account, *work.reminded.muted(today), *spared}
-    return [one for one in expected(work, meeting) if one.account not in not_told]
+@dataclass(frozen=True, slots=True)
+class Announcement:
+    """What somebody has to say of a meeting at a moment. `was`: its plan before it was changed or called off."""
+
+    by: Person
+    meeting: Activity
+    at: datetime
+    was: Activity | None = None
+    group: int | None = None  # only its members are told
+    spared: Collection[str] = ()
+
+    def people(self, work: Work) -> list[Person]:
+        """Those expected who do not want to be left alone; and whoever was invited hears what has become of it."""
+        muted, invited = work.reminded.muted(self.at.date()), those_told(work, self.was) if self.was else []
+        coming = (one for one in expected(work, self.meeting) if one.account not in muted)
+        return [
+            one
+            for one in dict.fromkeys((*coming, *invited))
+            if one.account not in (self.by.account, *self.spared) and self.group in (None, one.group)
+        ]
+
+    def cannot_wait(self, house: House) -> bool:
+        """It is after hours, and by the next opening people would have missed it, or come in vain [decision 153]."""
+        plans = filter(None, (self.meeting, self.was))
+        beginnings = (datetime.combine(one.held_on, begins(one), self.at.tzinfo) for one in plans)
+        return any(self.at < one <= opening(house, self.at) for one in beginnings)
+
+    def goes_at(self, house: House) -> datetime:
+        return self.at if self.cannot_wait(house) else opening(house, self.at)
+
+    def how_many(self, work: Work, house: House) -> str:
+        """For a card: with why it is fewer than the branch has, or goes out after hours."""
+        meeting, many = self.meeting, len(self.people(work))
+        if self.cannot_wait(house):
+            return f"{many}人（等上班来不及，确认就发）"
+        members = work.people.roster().members(meeting.branch, self.at.date())
+        its_own = (one for one in members if (meeting.group or self.group) in (None, one.group))
+        exempt = sum(one.is_exempt(meeting.held_on) for one in its_own if one != self.by)
+        is_fewer = exempt and meeting.event is not Event.COMMITTEE_MEETING
+        return f"{many}人（不含您和免于参加的{exempt}人）" if is_fewer else f"{many}人"
+
+    def send(self, work: Work, house: House, text: str) -> str:
+        """Returns how many are told, and when: 正在通知9人. Empty where nobody is."""
+        people, goes_at, in_hours = self.people(work), self.goes_at(house), not self.cannot_wait(house)
+        if self.was is not None:
+            _not_after(work, self.was, goes_at)
+        lapses = house.window.closes if in_hours else time.max
+        for person in people:
+            work.promises.add(
+                f"{_its_keys(self.meeting)}{self.at:%Y-%m-%dT%H:%M:%S}:{person.account}",
+                work.people.reach(person),
+                Reply(text),
+                not_before=goes_at,
+                expires=datetime.combine(self.meeting.held_on, lapses, self.at.tzinfo),
+                in_hours=in_hours,
+            )
+        return f"{'正在' if goes_at == self.at else '上班时间再'}通知{len(people)}人" if people else ""
 
 
-def how_many(work: Work, by: Person, meeting: Activity, today: date, spared: Collection[str] = ()) -> str:
-    """For a card: with why it is fewer than the branch has."""
-    many, roster = len(to_be_told(work, by, meeting, today, spared)), work.people.roster()
-    members = [one for one in roster.members(meeting.branch, today) if meeting.group in (None, one.group)]
-    exempt = sum(one.is_exempt(meeting.held_on) for one in members if one != by) * (
-        meeting.event is not Event.COMMITTEE_MEETING
-    )
-    return f"{many}人（不含您和免于参加的{exempt}人）" if exempt else f"{many}人"
-
-
-def announce(
-    work: Work,
-    house: House,
-    by: Person,
-    meeting: Activity,
-    text: str,
-    at: datetime,
-    spared: Collection[str] = (),
-) -> int:
-    """Tell everybody at the next hour at which anything is said unasked. Returns how many are told."""
-    people = to_be_told(work, by, meeting, at.date(), spared)
-    for person in people:
-        work.promises.add(
-            f"{_its_keys(meeting)}{at:%Y-%m-%dT%H:%M:%S}:{person.account}",
-            work.people.reach(person),
-            Reply(text),
-            not_before=opening(house, at),
-            expires=datetime.combine(meeting.held_on, house.window.closes, at.tzinfo),
-            in_hours=True,
-        )
-    return len(people)
+def _not_after(work: Work, was: Activity, news: datetime) -> None:
+    """No invitation to what is off or moved arrives later than the news of that."""
+    for beginning in _all_its_keys(was):
+        for one in work.promises.under(beginning, work.at - COMING):
+            if one.not_before > news:
+                work.promises.unsay(one.key)
 
 
 def meant(
@@ -115,7 +142,25 @@ def _is_coming(meeting: Activity | None, today: date) -> bool:
 
 def told(work: Work, meeting: Activity) -> int:
     """How many were told of it, or are about to be."""
-    return len({key.rpartition(":")[2] for key in work.promises.keys(_its_keys(meeting))})
+    return len(those_told(work, meeting))
+
+
+def those_told(work: Work, meeting: Activity) -> list[Person]:
+    """Each in his own chat: at somebody's word, or on the day before."""
+    accounts = {key.rpartition(":")[2] for one in _all_its_keys(meeting) for key in work.promises.keys(one)}
+    members = work.people.roster().members(meeting.branch, meeting.held_on)
+    return [one for one in members if one.account in accounts and meeting.group in (None, one.group)]
+
+
+def key_of_its_notice(meeting: Activity) -> str:
+    """Of the one that goes out by itself."""
+    if meeting.event is Event.FRIDAY_STUDY:
+        return f"friday_study_notice:{meeting.branch}:{meeting.held_on}"
+    return f"meeting_notice:{meeting.branch}:{meeting.event}:{meeting.group or ''}:{meeting.held_on}"
+
+
+def _all_its_keys(meeting: Activity) -> tuple[str, str]:
+    return _its_keys(meeting), f"{key_of_its_notice(meeting)}:"
 
 
 def _its_keys(meeting: Activity) -> str:
@@ -168,5 +213,9 @@ def how_it_stands(work: Work, house: House, meeting: Activity, today: date) -> s
     if many:
         return f"{name}已通知{many}人。流动在外和免于参加的同志不通知。"
     on = day_of_notice(house, meeting)
-    when = f"{wording.day(on)}{ANNOUNCED:%H:%M}自动通知应到的同志" if on >= today else "没有再通知"
+    came_too_late = meeting.recorded_at is not None and is_announced(
+        house, meeting.held_on, meeting.recorded_at
+    )
+    is_to_come = on >= today and not came_too_late
+    when = f"{wording.day(on)}{ANNOUNCED:%H:%M}自动通知应到的同志" if is_to_come else "没有再通知"
     return f"{name}：{when}。想现在就通知，请说“通知大家”。"

@@ -8,6 +8,7 @@ from bot.chat import Button, Card, Reply
 from bot.domain import permissions
 from bot.domain.activity import Leave
 from bot.domain.people import Person, Role
+from bot.store.promises import Promise
 from bot.store.work import Work
 
 LATELY, AHEAD = timedelta(days=31), timedelta(days=180)
@@ -74,10 +75,30 @@ def call_off(work: Work, leave: Leave, person: Person, by: Person, *, shortened:
     if approver is None or approver == by:
         return
     key = f"leave:{leave.id}:ask"
-    if work.promises.has(key) and not work.promises.unsay(key):
+    was_asked = (
+        not work.promises.unsay(key)
+        if work.promises.has(key)
+        else _was_gathered(work, leave, person, approver)
+    )
+    if was_asked:
         now = "改短了，请按新的申请批" if shortened else "已撤回，不用批了"
         told = Reply(f"{wording.comrade(person)}的{wording.leave(leave)}{now}。")
         work.promises.add(f"leave:{leave.id}:off", work.people.reach(approver), told)
+
+
+def gathered(work: Work, approver: Person) -> list[Promise]:
+    """The messages of several requests that he has got lately, or is about to get."""
+    return work.promises.under(f"leave:asks:{approver.account}:", work.at - LATELY)
+
+
+def _was_gathered(work: Work, leave: Leave, person: Person, approver: Person) -> bool:
+    """Into a message that has gone out."""
+    return any(one.attempts and line_of(person, leave) in one.reply.text for one in gathered(work, approver))
+
+
+def line_of(person: Person, leave: Leave) -> str:
+    """How a request begins in every list of them."""
+    return f"{person.name}：{wording.leave(leave)}"
 
 
 def _gathered(approver: Person, at: datetime) -> tuple[str, datetime]:

@@ -2,15 +2,13 @@
 
 from datetime import date
 
-from bot import wording
-from bot.affairs.leave_requests import Request
+from bot.affairs.leave_requests import Request, gathered, line_of
 from bot.affairs.plans import agenda
 from bot.conversation import last_question
 from bot.conversation.for_others import shown_first
 from bot.conversation.just_planned import changed
 from bot.conversation.router import Message
 from bot.domain.activity import Leave
-from bot.domain.people import Person
 from bot.language.intents import Intent, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
@@ -49,18 +47,26 @@ def of_its_day(message: Message, alone: Understanding, said: Said, work: Work) -
 def those_on_it(message: Message, waiting: list[Request], work: Work) -> list[Request]:
     """All, where no such list has just been shown, or none of them is on it."""
     shown = _shown(message, work)
-    return [one for one in waiting if _line(one.person, one.leave) in shown] or waiting
+    return [one for one in waiting if line_of(one.person, one.leave) in shown] or waiting
 
 
 def leaves_them_out(message: Message, meant: list[Leave], work: Work) -> bool:
     """Such a list has just been shown, and one of these was not on it."""
     shown = _shown(message, work)
     whose = ((message.roster.person(one.account), one) for one in meant)
-    return bool(shown) and not all(who is not None and _line(who, one) in shown for who, one in whose)
+    return bool(shown) and not all(who is not None and line_of(who, one) in shown for who, one in whose)
 
 
-def _line(who: Person, one: Leave) -> str:
-    return f"{who.name}：{wording.leave(one)}"
+def came_after_his_list(message: Message, meant: list[Leave], work: Work) -> bool:
+    """全部批准, where one more was asked for since he was shown what waits, and he has not been told of that one yet."""
+    asked, kept = last_question.asked_last(message, work), last_question.kept(message, work)
+    lists = gathered(work, message.sender)
+    seen = [one.not_before for one in lists if one.attempts and one.not_before.date() == message.today]
+    seen += [kept.asked_at] if kept and asked and asked.intent is Intent.QUERY_TODO else []
+    if not seen or all(one.not_before <= message.at for one in lists):
+        return False
+    since = (entry for one in meant for entry in work.studies.own(one.asked_by, max(seen)))
+    return any(entry.leave in meant and entry.recorded_at > max(seen) for entry in since)
 
 
 def _its_day(message: Message, work: Work) -> date | None:

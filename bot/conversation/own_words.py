@@ -54,7 +54,11 @@ def in_own_words(message: Message, work: Work) -> Reply | Proposal:
         if is_passed_on:
             return Reply(f"{'正在' if at_once(message) else '上班时间再'}转告{whom}同志。", done="已转告")
         return Reply(announced(message, whom, many), done="已通知")
-    later = [("发送时间", wording.moment(put_off.goes_at(message)))] if at > message.at else []
+    later = (
+        [("发送时间", wording.moment(put_off.goes_at(message)))]
+        if at > message.at or not at_once(message)
+        else []
+    )
     remarks = put_off.remarks(message, words)
     if is_passed_on:
         return Proposal(f"转告{whom}", (*later, ("内容", words)), message.slots, "\n".join(remarks))

@@ -48,7 +48,7 @@ def goes_at(message: Message) -> datetime:
 def remarks(message: Message, words: str) -> list[str]:
     """On its card: why not at the very moment, and what would be misread then."""
     wanted, goes = wanted_at(message), goes_at(message)
-    if wanted == message.at:
+    if goes == message.at:
         return []
     word = put_off.misread_then(words, message.today, goes.date())
     return [

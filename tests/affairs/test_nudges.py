@@ -37,7 +37,7 @@ def test_so_does_that_of_a_meeting_on_the_same_evening(store: Store) -> None:
         secretary = work.people.roster().person("m0")
         assert secretary is not None
         meeting = Activity(make.BRANCH, Event.BRANCH_ASSEMBLY, make.FRIDAY)
-        announcements.announce(work, OPEN_LATE, secretary, meeting, "今晚七点半开会", EVENING)
+        announcements.Announcement(secretary, meeting, EVENING).send(work, OPEN_LATE, "今晚七点半开会")
 
     store.run_now(announce)
 
