@@ -48,6 +48,10 @@ def log_meeting(message: Message, work: Work) -> Reply | Proposal | Question:
     meetings.require_unlocked(message.house, known, message.at)
     message = replace(message, slots=what_counts.with_what_is_known(message, known))
     meeting = _meeting(message)
+    if meeting.group and not (meeting.due or meeting.present or _due(message, meeting)):
+        return Reply(
+            f"没有登记：名册上{meeting.branch}没有{wording.group_name(meeting.group)}的党员。名册有误请找机关党委办公室更正。"
+        )
     if month := month_without_its_day(message):
         name = wording.event_name(meeting.event, meeting.group)
         return Reply(f"还没有登记：请连日子一起说，如“{month}月15日{name}全到”。")

@@ -40,7 +40,11 @@ def of_all(message: Message, work: Work) -> Reply:
         return Reply(f"{head}{these(owed, looked_after)}。{signed}")
     common = _common(owed)
     rest = {name: [one for one in missed if duties.label(one) not in common] for name, missed in owed.items()}
-    lines = [f"其中大多数支部都差{wording.listed(common)}，另外："] if common else []
+    lines = (
+        [f"其中大多数支部都差{wording.listed(common)}{'，另外：' if any(rest.values()) else '。'}"]
+        if common
+        else []
+    )
     lines += [_of_branch(name, missed, event) for name, missed in rest.items() if missed]
     return Reply("\n".join([head, *lines]))
 

@@ -101,7 +101,7 @@ def _has_known_words(message: Message, said: Said) -> bool:
 
 
 def _by_its_words(message: Message) -> Wavers | None:
-    if message.address.chat and _may_be_to_others(message):
+    if _may_be_to_others(message) if message.address.chat else to_a_colleague(message):
         return Wavers.UNSURE
     words = clean(message.text)
     if is_left_out(words, message.slots.get("item")):

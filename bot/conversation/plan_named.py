@@ -82,7 +82,21 @@ def of_a_planned_one(message: Message, alone: Understanding, said: Said, work: W
             for one, now in zip(found.meant[:MOST_CHOICES], each, strict=False)
         )
         return Understanding((Reading(each[0].intent),), Asked("请问是哪一个？", tuple(choices)))
-    return Understanding((*held, *with_notice(each, message.text)), asked)
+    return Understanding(
+        (*held, *_new_beside_it(alone, found, coming), *with_notice(each, message.text)), asked
+    )
+
+
+def _new_beside_it(alone: Understanding, found: Replanned, coming: Sequence[Activity]) -> list[Reading]:
+    """28号三点开党员大会，支委会取消: the change of one does not swallow the other."""
+    known = {(one.event, str(one.held_on)) for one in coming}
+    return [
+        one
+        for one in alone.readings
+        if one.intent is Intent.PLAN_MEETING and {"event", "date"} <= one.slots.keys()
+        if one.slots["event"] != found.meant[0].event and (one.slots["event"], one.slots["date"]) not in known
+        if any(other.intent in _CHANGES for other in alone.readings)
+    ]
 
 
 def _tells_who_came(one: Reading) -> bool:

@@ -190,4 +190,6 @@ class Training:
 def by_its_secretary(lecture: Activity, roster: Roster) -> bool:
     """Whether who was secretary on that day gave it."""
     secretary = roster.secretary(lecture.branch, lecture.held_on)
-    return secretary is not None and secretary.name in lecture.lecturers
+    return secretary is not None and not {secretary.name, *secretary.former_names}.isdisjoint(
+        lecture.lecturers
+    )

@@ -120,6 +120,7 @@ class Person:
     office_until: date | None = None  # first day the person no longer holds the offices
     exempt: Spell | None = None
     mobile: Spell | None = None
+    former_names: tuple[str, ...] = field(default=(), compare=False)  # kept by the store, for older records
     id: int = 0
 
     def account_on(self, platform: str) -> str:
@@ -317,7 +318,13 @@ class Roster:
                 for name in {person.name, person.account, *person.aliases}:
                     key = (branch, name.lower())  # accounts are kept in lower case, and written in any
                     called[key] = person if called.get(key, person) is person else None
-        return called
+        former = {
+            (home, name.lower()): one
+            for one in self.people
+            for name in one.former_names
+            for home in one.homes
+        }
+        return former | called
 
     def member_named(self, branch: str, name: str, day: date) -> Person | None:
         """The one of that name in the branch, else the one of that name in the organ; None when nobody or two fit."""

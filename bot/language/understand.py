@@ -36,14 +36,7 @@ from bot.language.choice.taught import Taught
 from bot.language.exactly.closely import Closely
 from bot.language.exactly.own_file import MAY_WANT_ONE, own_file
 from bot.language.exactly.which_file import as_described
-from bot.language.intents import (
-    Choice,
-    Intent,
-    Reading,
-    Settled,
-    Understanding,
-    Waiting,
-)
+from bot.language.intents import Choice, Intent, Reading, Settled, Understanding, Waiting
 from bot.language.marking.as_words import with_topics_as_words
 from bot.language.marking.branches import BranchNames
 from bot.language.marking.corrections import as_corrected
@@ -53,11 +46,7 @@ from bot.language.marking.events import mark_events
 from bot.language.marking.headed import with_their_labels
 from bot.language.marking.items import mark_items
 from bot.language.marking.marks import BRANCH, DAY, MarkKind, Marks
-from bot.language.marking.mood import (
-    Mood,
-    forwarded,
-    speaks_of_somebody,
-)
+from bot.language.marking.mood import Mood, forwarded, speaks_of_somebody
 from bot.language.marking.names import Directory
 from bot.language.marking.numbers import mark_numbers
 from bot.language.marking.said import Said, reading
@@ -66,6 +55,7 @@ from bot.language.phrase import phrase
 from bot.language.pruning.abridging import abridged, for_a_card
 from bot.language.pruning.day_by_day import day_by_day
 from bot.language.pruning.letter import its_body, without_formulas
+from bot.language.pruning.row_by_row import row_by_row
 from bot.language.pruning.standing import Read, what_stands
 from bot.language.pruning.two_meetings import of_one_day_and_room, with_the_next_one
 from bot.language.slots.desk import documents
@@ -79,7 +69,8 @@ from bot.language.slots.resolving import without_outcome
 from bot.language.slots.telling import with_notice
 from bot.language.slots.topics import take_topic
 from bot.language.text.courtesy import without_courtesy
-from bot.language.text.normalise import as_meant, as_restarted, clean, without_pictures
+from bot.language.text.misheard import as_meant
+from bot.language.text.normalise import as_restarted, clean, without_pictures
 from bot.language.text.secrecy import must_not_enter
 from bot.language.text.tables import as_sentences
 from bot.language.weighed.dictation import as_dictated, with_its_pauses
@@ -237,7 +228,10 @@ class Reader:
             return Understanding((Reading(Intent.OTHER),))
         whole = added_up(with_its_pauses(self._marked(plain, speaker, at, marks)))
         again = partial(self._read, speaker=speaker, at=at, marks=marks, is_part=True)
-        found = (what_stands if is_part else _in_the_end)(whole, self._as_said(whole, plain), again)
+        as_said = self._as_said(whole, plain)
+        if not is_part and (rows := row_by_row(whole, as_said, again)):
+            return rows
+        found = (what_stands if is_part else _in_the_end)(whole, as_said, again)
         if is_part or is_abridged:
             return found
         return self._abridge(

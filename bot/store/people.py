@@ -145,6 +145,7 @@ class People:
             (member_id,) = connection.execute(insert(members).values(values).returning(members.c.id)).one()
         else:
             member_id = before.id
+            values = {**values, "former_names": sorted({*before.former_names, before.name} - {person.name})}
             connection.execute(update(members).where(members.c.id == member_id).values(values))
         self._save_memberships(member_id, person, branch_ids)
         self._save_posts(member_id, person, branch_ids)
@@ -346,6 +347,7 @@ def _person(
             Role(post["code"]) for post in held if post["branch_id"] is None and post["until_on"] is None
         ),
         aliases=tuple(row["aliases"]),
+        former_names=tuple(row["former_names"] or ()),
         elsewhere=tuple((row["elsewhere"] or {}).items()),
         joined_party_on=row["joined_party_on"],
         joined_branch_on=membership["from_on"],

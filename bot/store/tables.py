@@ -51,6 +51,7 @@ members = Table(
     Column("name", String(50), nullable=False),
     Column("status", String(20), nullable=False),
     Column("aliases", JSON, nullable=False),
+    Column("former_names", JSON),
     Column("joined_party_on", Date),
     Column("exempt", Boolean, nullable=False),
     Column("exempt_from", Date),

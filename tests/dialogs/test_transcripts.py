@@ -1,7 +1,9 @@
 """The transcripts beside this file, spoken to the real program on a real store, through the doors of the platforms."""
 
+from dataclasses import replace
 from datetime import date, datetime
 from pathlib import Path
+from typing import Any
 
 import pytest
 
@@ -102,6 +104,12 @@ class Stage:
         if self.wire is not None:
             self.wire.admit(self.roster)
 
+    def changes(self, name: str, /, **now: Any) -> None:
+        """The office puts somebody's row of the roster right."""
+        people = tuple(replace(one, **now) if one.name == name else one for one in self.roster.people)
+        self.roster = replace(self.roster, people=people)
+        self.store.run_now(lambda work: work.people.save(self.roster))
+
     def restart(self) -> None:
         self.store.close()
         self._open()
@@ -193,6 +201,10 @@ async def play(stage: Stage, script: list[str]) -> None:
             stage.now = datetime.fromisoformat(block[3:]).replace(tzinfo=ZONE)
         elif block.startswith("名册 "):
             stage.fill(block[3:])
+        elif block.startswith("转出 "):
+            stage.changes(block[3:], left_branch_on=stage.now.date())
+        elif block.startswith("改名 "):
+            stage.changes(block.split()[1], name=block.split()[2])
         elif block.startswith("手册 "):
             stage.uploads(block[3:])
         elif block == "取回文件":

@@ -11,7 +11,7 @@ from bot.language.intents import Understanding
 from bot.language.openings import ANYTHING, openings
 from bot.language.phrase import many_ways
 from bot.language.pruning import second_thoughts
-from bot.language.text import normalise
+from bot.language.text import misheard
 from bot.language.text.replacing import Replacements
 from tests.language.corpus import collections, reader, roster, utterances
 
@@ -59,7 +59,7 @@ def test_replacements_are_made_from_the_left_and_by_the_first_that_fits() -> Non
 
 
 def test_slips_of_dictation_are_mended_as_by_one_pattern_of_them_all() -> None:
-    slips = normalise._CONFUSIONS
+    slips = misheard._CONFUSIONS
     whole = re.compile("|".join(f"(?P<slip{at}>{heard})" for at, (heard, _) in enumerate(slips)))
     each, mended = Replacements(slips), 0
     in_their_own_words = ["".join(re.findall("[一-鿿，。]", heard)) for heard, _ in slips]

@@ -14,7 +14,7 @@ from types import FrameType, ModuleType
 import pytest
 
 import bot.language
-from bot.language.text import normalise
+from bot.language.text import misheard
 
 REPETITIONS, FOR_EVER = 60, 20
 _REPEATS_A_GROUP = re.compile(r"\)(?:[*+]|\{\d*,)")
@@ -75,5 +75,5 @@ def test_no_repetition_makes_the_bot_stand_still(name: str) -> None:
 
 
 def test_nor_does_one_in_a_slip_of_dictation() -> None:
-    slips = [re.compile(heard) for heard, _ in normalise._CONFUSIONS if _REPEATS_A_GROUP.search(heard)]
+    slips = [re.compile(heard) for heard, _ in misheard._CONFUSIONS if _REPEATS_A_GROUP.search(heard)]
     assert [one.pattern for one in slips if not comes_to_an_end(one, whole=False)] == []

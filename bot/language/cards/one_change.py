@@ -41,6 +41,7 @@ def with_one_change(said: Said, card: Reading, marked: Marked) -> Values | None:
         _fault,
         _its_term,
         _topics,
+        _another_was_away,
         _not_signed_in,
         _to_whom,
         _room,
@@ -266,6 +267,30 @@ def _room(said: Said, card: Reading) -> Values:
         return {}
     place, changed = re.subn("[0-9]{3,4}", found["room"], card.slots.get("place", ""))
     return {"place": place if changed == 1 else found["room"]}
+
+
+_NOT_HE_BUT = phrase(
+    f"{_WELL}(?P<old>{NAME})[改换][成为]?(?P<new>{NAME}){_END}|(?:我?[说打写记]错人?了|不对)[， ]?(?:应该)?是(?P<who>{NAME})(?P<how>请假|缺席){_END}"
+)
+
+
+def _another_was_away(said: Said, card: Reading) -> Values:
+    """把孙涛改成张明; 说错了，是张明请假, where one is on leave."""
+    found = _NOT_HE_BUT.fullmatch(said.text) if card.intent is Intent.LOG_MEETING else None
+    new = said.part(found["new"] or found["who"]).known() if found else []
+    if found is None or len(new) != 1:
+        return {}
+    away = {slot: one for slot in ("leave", "absent") if isinstance(one := card.slots.get(slot), list)}
+    names = [(slot, one["name"] if slot == "leave" else one) for slot, each in away.items() for one in each]
+    old = [one.name for one in said.part(found["old"] or "").known()]
+    how = {"请假": "leave", "缺席": "absent"}.get(found["how"])
+    meant = [(slot, name) for slot, name in names if name in old or slot == how]
+    if len(meant) != 1 or any(name == new[0].name for _, name in names):
+        return {}
+    (slot, gone), name = meant[0], new[0].name
+    if slot == "absent":
+        return {slot: [name if one == gone else one for one in away[slot]]}
+    return {slot: [{**one, "name": name} if one["name"] == gone else one for one in away[slot]]}
 
 
 _NOT_HIM = phrase(f"{_WELL}(?P<who>{NAME})(?:还?没[到来][，。 ])?先?(?:别|不用|不要)(?:给[他她])?签到?{_END}")

@@ -12,7 +12,7 @@ from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.slots.nudging import WORDS
 from bot.language.slots.restating import OFF
-from bot.language.text.normalise import LAST_DAY
+from bot.language.text.misheard import LAST_DAY
 
 _LEAD = "(?:[嗯哦啊呃那个就是先请，。… ]|当然|时间|日期|我想想|放[到在]|定在|改到)*"
 _WHEN = f"{PERIOD}?{DAY}(?:(?:到|至|[-~和、]){DAY})?(?:{PART}|{TIME}|[，的]|那[天个])*{EVENT}?"

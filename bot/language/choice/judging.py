@@ -73,6 +73,8 @@ def judged(said: Said, weights: Weights, weigh: Weigh) -> list[Reading]:
         weights = _without(Intent.CHECK_IN, weights)
     if said.speaker.offices and _LOGGED_LATE.fullmatch(said.text):
         weights = _as_one(Intent.LOG_MEETING, Intent.MAKE_UP, weights)
+    if said.speaker.offices and _WAS_CONVENED.match(said.text):
+        weights = _as_one(Intent.LOG_MEETING, Intent.AMEND, weights)
     if _HOW_THE_DUES_STAND.search(said.words):
         weights = _as_one(Intent.QUERY_MISSING, Intent.LOG_DUES, weights)
     if _WANTS_TO_SEE.fullmatch(said.words):
@@ -183,6 +185,9 @@ def _as_one(meant: Intent, alike: Intent, weights: Weights) -> Weights:
 
 _LOGGED_LATE = phrase(f"{DAY}的?{EVENT}，?补登记?(?:一下)?。?|补登记?(?:一下)?：?{DAY}的?{EVENT}。?")
 """As the list of what is missing says it."""
+_WAS_CONVENED = phrase(
+    f"{DAY}(?:{PART}|{TIME})*(?:召开了?|开了){EVENT}[， ](?!.*(?:[改错漏补]|更正|不[是对]|应[该为]))"
+)
 _DAY_AND_MEETING = phrase(f"{DAY}的?{EVENT}。?")
 _MEETING_AND_DAY = phrase(f"{EVENT}[， ]?{DAY}(?:{PART}|{TIME})*。?")
 

@@ -22,7 +22,10 @@ _OF_THAT_WEEK = phrase(f"我?把?({PERIOD})的(?:我|已经?|都|也)*补")
 def day_meant(said: Said, deed: Reading) -> date | None:
     """None where it is as it was read."""
     if deed.intent is Intent.LEAVE and "date" in deed.slots:
-        return _the_friday_before(said, date.fromisoformat(deed.slots["date"]))
+        read = date.fromisoformat(deed.slots["date"])
+        if any(one.holiday for one in said.values(DAY)):
+            return read  # how long it lasts may not be published yet, so he is shown the day
+        return _the_friday_before(said, read) or _in_the_week_ahead(said, read)
     week = (
         _OF_THAT_WEEK.match(said.text) if deed.intent is Intent.MAKE_UP and "date" not in deed.slots else None
     )
@@ -39,6 +42,15 @@ def _the_friday_before(said: Said, coming: date) -> date | None:
     is_bare = _FRIDAY.match(said.words) is not None and len(re.findall(DAY, said.text)) <= 1
     is_far = coming.isoweekday() == FRIDAY and FROM_MONDAY <= (coming - said.today).days < A_WEEK
     return coming - timedelta(days=A_WEEK) if is_bare and is_far and said.has(_LOOKS_BACK) else None
+
+
+_THIS_WEEK = phrase("(?!.*(?:[补忘没]|当时|那天|[^不]了)).*[这本]个?(?:周|星期|礼拜)")
+
+
+def _in_the_week_ahead(said: Said, past: date) -> date | None:
+    """这周五要开庭, said on Sunday: for him the new week has begun."""
+    is_such = said.today.isoweekday() == A_WEEK and 0 < (said.today - past).days < A_WEEK
+    return past + timedelta(days=A_WEEK) if is_such and _THIS_WEEK.match(said.words) else None
 
 
 _ONLY_A_DAY = phrase(

@@ -113,6 +113,8 @@ def passed_on(said: Said, read: Understanding, part: Callable[[str], Understandi
         or (_HAVE_IT_LOGGED.search(said.words) and not _TELLS.search(said.words))
     ):
         return None
+    if said.has(_ONLY_A_PLAN):
+        return None
     place = _to_its_end(said, whom, _from_its_start(said, place), read, part)
     start, end = place.start, place.end
     word = reading(Intent.NOTIFY, **{WORDS: _words(said, place)}, **whom.slots)
@@ -132,6 +134,8 @@ def passed_on(said: Said, read: Understanding, part: Callable[[str], Understandi
     return None if has_its_way else Understanding((_with_its_occasion(said, whom, place, word),))
 
 
+_ONLY_A_PLAN = phrase(f"^(?:{DAY}|{PART}|{TIME})+召?开{EVENT}[， ](?:在|地点)[^，。 ]+[室厅庭]。?$")
+"""The 党员 of 支部党员大会 are not spoken to."""
 _ITS_OCCASION = phrase(
     f"(?:还有|另外|对了|，)*(?P<what>(?=[^我不没]*$).*(?:{DAY}|{TIME}).*?)[，。 ]+(?:麻烦|请|你|[帮替]我|帮忙)*(?:问{{1,2}}|问.下|通知.?下?|告诉)"
 )

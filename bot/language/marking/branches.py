@@ -69,27 +69,30 @@ class BranchNames:
                 for spoken in _spoken(stem):
                     self._by_stem.setdefault(spoken, branch.name)
             for short in (
+                _stem(branch.name),
                 _stem(branch.short_name),
                 branch.department if sharing[branch.department] == 1 else "",
             ):
-                if len(short) > 2 and short[-1] in "庭局室队处心部科":
+                if (len(short) > 2 and short[-1] in "庭局室队处心部科") or short[1:] == "庭":
                     departments[short] = branch.name
+        shorter = [(one, branch.name) for branch in roster.branches for one in _shortened(_stem(branch.name))]
+        alike = Counter(one for one, _ in shorter)
+        self._by_stem = {one: name for one, name in shorter if alike[one] == 1} | self._by_stem
+        self._all = [branch.name for branch in roster.branches]
         self._departments = departments
         any_of = "|".join(map(re.escape, sorted(departments, key=len, reverse=True))) or "(?!)"
         self._department = phrase(f"(?:{any_of})(?={_CONCERNS})")
+        self._its_secretary = phrase(
+            f"^(通知|告诉)((?:{any_of})|第?[{CHINESE}0-9]{{1,3}}(?=党?支部的))(?:党?支部)?的?书记(?!员)"
+        )
         self._any_department = phrase(f"{_NO_ROOM}(?:{any_of}){_DOES_NOT_ACT}")
 
     def mark(self, text: str, marks: Marks) -> str:
         """Replace what names a branch; the value is its full name, ALL or OWN."""
+        text = self._its_secretary.sub(r"\1\2支部书记", text) if "书记" in text else text
         if "支部" in text or "全院" in text:
             text = _OWN.sub(lambda found: marks.put(MarkKind.BRANCH, OWN, found[0]), text)
-            text = _EVERY.sub(
-                lambda found: (
-                    (found["which"] or "")
-                    + marks.put(MarkKind.BRANCH, ALL, found[0].removeprefix(found["which"] or ""))
-                ),
-                text,
-            )
+            text = _EVERY.sub(lambda found: self._all_of_them(found, marks), text)
             text = _FROM_TO.sub(self._one_by_one, text)
             text = self._named(_IN_A_ROW.sub(r"\g<0>支部", text), marks)
         if not marks.has(MarkKind.BRANCH):
@@ -97,6 +100,13 @@ class BranchNames:
                 lambda found: marks.put(MarkKind.BRANCH, self._departments[found[0]], found[0]), text
             )
         return text
+
+    def _all_of_them(self, found: re.Match[str], marks: Marks) -> str:
+        """Not 审管办支部还有哪些问题."""
+        if not _stem(found[0]) and self._stem_before(found.string, 0, found.start(), joint=False) is not None:
+            return found[0]
+        which = found["which"] or ""
+        return which + marks.put(MarkKind.BRANCH, ALL, found[0].removeprefix(which))
 
     def mark_bare(self, text: str, marks: Marks) -> str:
         """13和19帮我催下, 11咋扣这么多: of who looks after all branches, their numbers alone."""
@@ -112,7 +122,7 @@ class BranchNames:
         return text if marks.has(MarkKind.BRANCH) else _BARE.sub(each, text)
 
     def all_but(self, named: Container[str]) -> list[str]:
-        return [one for one in dict.fromkeys(self._by_stem.values()) if one not in named]
+        return [one for one in self._all if one not in named]
 
     def called(self, stem: str) -> str | None:
         """十一, without 支部."""
@@ -160,6 +170,21 @@ class BranchNames:
 
 def _stem(name: str) -> str:
     return name.removesuffix("支部").removesuffix("党")
+
+
+_OF_A_DEPARTMENT = phrase(f"(?P<of>.{{2,}}?)(?P<nth>第[{CHINESE}]{{1,3}})")
+_IN_BRACKETS = phrase("[（(].*?[）)]")
+
+
+def _shortened(stem: str) -> set[str]:
+    """执行局一 for 执行局第一, 民一 for 民一庭, 城关法庭 for 城关人民法庭联合; each counts where it fits no other branch."""
+    plain = _stem(_IN_BRACKETS.sub("", stem)).removesuffix("联合")
+    found = {plain, plain.replace("人民法庭", "法庭"), plain.replace("离退休", "退休")}
+    found |= {re.sub("(?<=..)(?:(?:人民)?法庭|[庭局])$", "", plain)}
+    if numbered := _OF_A_DEPARTMENT.fullmatch(plain):
+        whose = {numbered["of"], numbered["of"].removesuffix("局"), numbered["of"].removesuffix("机关")}
+        found |= {one + nth for one in whose for nth in _spoken(numbered["nth"])}
+    return found - {""}
 
 
 def _spoken(stem: str) -> list[str]:

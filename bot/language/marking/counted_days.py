@@ -5,6 +5,7 @@ import re
 from bot.domain.activity import Event
 from bot.language.marking.dates import FESTIVALS, MONTH_SHIFTS, WEEK_SHIFTS, weekday_of
 from bot.language.marking.days import LAST, Counted, Day
+from bot.language.marking.holidays import HOLIDAY
 from bot.language.marking.marks import EVENT, MarkKind, Marks
 from bot.language.marking.numbers import small
 from bot.language.phrase import phrase
@@ -14,7 +15,7 @@ _WEEK = "(?:周|星期|礼拜)"
 _MAY_BE = phrase("第|头一?[个次]|最后|那[个次]|的今天|[前后]的")
 _NTH = phrase(
     "(?:(?:(?P<month>1[0-2]|[1-9]|十[一二]?|[一二三四五六七八九])月份?|(?P<shift>[上本这下])个?月)(?P<end>底)?|(?P<ends>月底)"
-    f"|(?P<festival>{'|'.join(FESTIVALS)})节?(?:假期)?[之以过]?(?P<side>[前后])(?:上班)?)的?"
+    f"|(?P<festival>{'|'.join(FESTIVALS)}|{HOLIDAY}|(?<![0-9一两二三半])年(?=后))节?(?:假期)?[之以过]?(?P<side>[前后])(?:上班)?)的?"
     "(?:第(?P<nth>[一二三四五1-5])|(?P<first>头一?)|(?P<last>最后一?)|那一?)"
     f"(?:个?{_WEEK}(?P<weekday>[一二三四五六日天])|个?(?P<working>工作日)|(?<!那)(?<!那一)(?P<day>天)(?!了)|[个次回](?=(?P<event>{EVENT})))"
 )
@@ -42,10 +43,10 @@ def mark_counted_days(text: str, marks: Marks) -> str:
 def _nth(found: re.Match[str], weekday: int | None) -> Day | None:
     nth = small(found["nth"]) if found["nth"] else 1
     if found["festival"]:
-        month, day = FESTIVALS[found["festival"]]
-        return Day(
-            month=month, day=day, then=Counted(nth if found["side"] == "后" else -1, weekday, working=True)
-        )
+        name, then = found["festival"], Counted(nth if found["side"] == "后" else -1, weekday, working=True)
+        if name in FESTIVALS:
+            return Day(month=FESTIVALS[name][0], day=FESTIVALS[name][1], then=then)
+        return Day(holiday="春节" if name == "年" else name, then=then)
     from_its_end = bool(found["last"] or found["end"] or found["ends"])
     if not (from_its_end or found["nth"] or found["first"]):
         return None  # 上个月那次学习

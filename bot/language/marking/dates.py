@@ -143,10 +143,17 @@ def _beside(found: re.Match[str], marks: Marks) -> str:
     return marks.put(MarkKind.DAY, day, marks.plain(found[0]))
 
 
+_OF_A_TERM = phrase("[之以]?前?(?:来不及|完不成|[改弄]不完|交不了|就?到期)")
+"""1号下周四来不及: a problem, and its day."""
+
+
 def _merge(found: re.Match[str], marks: Marks) -> str:
     """11月19日周五, 11月19日（周五）: one day, whose weekday is to be checked."""
     first, second = marks.value(found[1]), marks.value(found[3])
-    if bool(found[2]) != bool(found[4]):
+    is_a_term = (
+        first.month is None and second.week is not None and _OF_A_TERM.match(found.string, found.end())
+    )
+    if is_a_term or bool(found[2]) != bool(found[4]):
         return found[0]
     if first.day is not None and second.weekday is not None and second.day is None:
         return marks.put(MarkKind.DAY, _checked(first, second.weekday), found[0])
@@ -190,7 +197,7 @@ def _made(kind: MarkKind, value: object) -> tuple[MarkKind, Any]:
 def _day(**said: int | None) -> tuple[MarkKind, Day | None]:
     month, day = said.get("month"), said.get("day")
     plausible = (month is None or 1 <= month <= 12) and (day is None or 0 <= day <= 31)
-    return MarkKind.DAY, Day(then=None, **said) if plausible else None
+    return MarkKind.DAY, Day(then=None, holiday="", **said) if plausible else None
 
 
 _A_SEASON = phrase(

@@ -9,10 +9,12 @@ from functools import lru_cache
 from itertools import islice
 
 from bot.domain.calendar import WorkCalendar
+from bot.language.marking.holidays import first_day
 
 WEEKDAYS = "一二三四五六日"
 LAST = 0
 """As `Day.day`: the last day of the month (月底)."""
+HALF_A_YEAR = 185
 FARTHEST_COUNTED = 62
 NEARLY_A_YEAR = 300
 """A day that comes again only in so many days is the one that has just been, in whatever tense it is spoken of."""
@@ -64,6 +66,7 @@ class Day:
     day: int | None = None
     checked: int | None = None
     workdays: int | None = None
+    holiday: str = ""  # the first day of the nearest such
     then: Counted | None = None
 
     def on(self, today: date, tense: Tense, calendar: WorkCalendar) -> date | None:
@@ -74,6 +77,9 @@ class Day:
     def _named(self, today: date, tense: Tense, calendar: WorkCalendar) -> date | None:
         if self.shift is not None:
             return today + timedelta(days=self.shift)
+        if self.holiday:
+            days = (first_day(self.holiday, today.year + later, calendar) for later in (-1, 0, 1))
+            return next((one for one in days if one and abs((one - today).days) <= HALF_A_YEAR), None)
         if self.workdays is not None:
             return calendar.add_workdays(today, self.workdays)
         if self.week is not None and self.weekday is not None:

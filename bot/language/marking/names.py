@@ -67,10 +67,15 @@ _IS_SOMEBODY = phrase(
 
 def _stands_out(text: str, at: int, name: str) -> bool:
     """Who looks after all branches speaks of anybody: at the head of a clause, or behind his office."""
-    return name[0] not in _NOT_A_NAME and _AT_THE_HEAD.search(text, 0, at) is not None
+    is_no_word = name[0] not in _NOT_A_NAME or _IS_A_NAME_HERE.match(text, at) is not None
+    return is_no_word and _AT_THE_HEAD.search(text, 0, at) is not None
 
 
-_AT_THE_HEAD = phrase("(?:^|[，。； ：]|书记|委员|[给和跟告])$")
+_AT_THE_HEAD = phrase("(?:^|[，。； ：]|书记|委员|[给和跟告]|[查看]一?下)$")
+_IS_A_NAME_HERE = phrase(
+    "(?<=[查看问催醒记知]一下)|(?<=[查看问催]下)(?!.[一二三四五六日天末])|(?<=由)..(?:主[讲持]|负责|记录|领学)"
+)
+"""查一下周涛; 由于洋主讲"""
 
 
 class Directory:
@@ -138,6 +143,7 @@ class Directory:
             and (len(words) < 3 or words[1] in "一二三四五六日天末")
             and before in _NOT_A_NAME.get(words[0], "")
             and not text.endswith("不对", 0, at)
+            and not _IS_A_NAME_HERE.match(text, at)
         ):
             return False
         if before and before in "老小" and words[-1] in "明今昨后" and text.startswith("天", at + len(words)):

@@ -314,8 +314,8 @@ class Said:
 
     def indicator(self) -> str | None:
         """The indicator that is spoken of, by its id or its subject [talk 14]."""
-        event = self.event()
-        return self.subjects.indicator(self.words, event.event if event is not None else None)
+        event, words = self.event(), self.marks.plain(re.sub(BRANCH, "支部", self.text))  # 政治部, 老干部
+        return self.subjects.indicator(words, event.event if event is not None else None)
 
     def aspect(self) -> str | None:
         return self.subjects.aspect(self.words)

@@ -72,11 +72,11 @@ def in_that_week(said: Said, target: Day, planned: date, to: date | None) -> dat
 
 
 _TO_TIME = phrase(
-    rf"(?:[挪改移调换]|推迟|提前|延后|顺延|推)(?:期|开)?(?:到|至|为|成|在)了?[^，。；{TIME[1:-1]}]{{0,6}}?({TIME})"
+    rf"(?:[挪改移调换延]|推[迟后]?|提[前早]|延[后迟]|调整|变更)(?:期|开)?(?:到|至|为|成|在)了?[^，。；{TIME[1:-1]}]{{0,6}}?({TIME})"
 )
 
 
-_MOVES_TO = phrase(f"[挪改移换](?=[到至在去]|{NUMBER}楼)")
+_MOVES_TO = phrase(f"[挪改移换](?=[到至在去]|{NUMBER}楼)|(?<=[室厅庭])(?:调整?|变更|[改换])[为成到至]")
 """The room that is named before it is the one that cannot be had."""
 
 

@@ -41,7 +41,7 @@ from bot.language.slots.one_heading import under_one_heading
 from bot.language.slots.pauses import with_pauses
 from bot.language.slots.persons import his_own_study
 from bot.language.slots.plainly_told import plainly_told
-from bot.language.slots.planned import HELD_WITH_IT, plans
+from bot.language.slots.planned import HELD_WITH_IT, plans, without_other_hours
 from bot.language.slots.rectification import decision, item_action
 from bot.language.slots.restating import without_the_old_end
 from bot.language.slots.some_day import without_a_made_up_day
@@ -267,7 +267,7 @@ OF_ITEMS = frozenset(
 _OF_BRANCHES = frozenset(
     {
         Intent.ADD_FINDING, Intent.GRADE, Intent.OPEN_INSPECTION, Intent.NOTIFY, Intent.QUERY_STANDING, Intent.QUERY_GAP,
-        Intent.QUERY_WHAT_IF, Intent.QUERY_TERM, Intent.QUERY_MISSING, Intent.QUERY_ITEMS,
+        Intent.QUERY_WHAT_IF, Intent.QUERY_TERM, Intent.QUERY_MISSING, Intent.QUERY_ITEMS, Intent.EXPORT,
     }
 )  # fmt: skip
 """Of these 立案庭 is a branch, not a place."""
@@ -360,6 +360,7 @@ def prepared(said: Said, intent: Intent) -> Said:
         if intent is Intent.LEAVE
         else said
     )
+    said = without_other_hours(said) if intent is Intent.PLAN_MEETING else said
     said = plainly_told(said) if intent is Intent.LOG_MEETING else said
     said = without_asides(said) if intent in (Intent.LOG_MEETING, Intent.AMEND) else said
     said = activities.with_its_leader(said) if intent is Intent.LOG_ACTIVITY else said

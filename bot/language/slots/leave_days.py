@@ -60,7 +60,12 @@ def is_one_stretch(said: Said) -> bool:
     """Every day that is named belongs to it, so that none is a stray one."""
     many = len(list(said.values(DAY)))
     is_told = goes_and_returns(said) or (said.has(_AWAY_UNTIL) and said.has(_IS_BACK))
-    return is_told and many == 2 + said.has(_FIRST_TO_LAST)
+    return (is_told and many == 2 + said.has(_FIRST_TO_LAST)) or said.has(_FROM_THEN_SO_LONG)
+
+
+_FROM_THEN_SO_LONG = phrase(
+    f"^我?从?{DAY}(?:起|开始)[要去]*(?:出差|培训|住院|休假|外出){LENGTH}[， ]?请个?假。?$"
+)
 
 
 def _names_the_hour(said: Said) -> bool:

@@ -4,7 +4,7 @@ import re
 
 from bot.domain.activity import Event
 from bot.language.intents import Intent, Reading
-from bot.language.marking.marks import DAY, EVENT, NAME, PART
+from bot.language.marking.marks import DAY, EVENT, NAME, PART, TIME
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
 from bot.language.slots import leave, reports, study
@@ -32,6 +32,17 @@ _WHO_LECTURES = phrase(f"[， ]{EVENT}(?=由?(?:我|{NAME})[来主]?讲(?:$|[，
 
 _WHEN_IT_IS_OVER = phrase(f"^(?:{DAY}|{PART}|的)*{EVENT}(?:结束|完了?)[之以]?后")
 """明天学习结束后开支委会: the study only tells when."""
+
+
+_NOT_ITS_BEGINNING = phrase(
+    f"[， ](?:大[概约]|预计|估计|争取|请|大家)*(?:{TIME}(?:左右|[之以]?前|开始|起)*(?:结束|散会|开完|[到入进]场|到[齐位]|签到)|开到{TIME})(?=$|[，。 ])"
+)
+
+
+def without_other_hours(said: Said) -> Said:
+    """两点开会，一点五十签到，四点结束: it begins at two."""
+    text = _NOT_ITS_BEGINNING.sub("", said.text)
+    return said.part(text) if text != said.text and re.search(TIME, text) else said
 
 
 def plans(said: Said) -> list[Reading]:

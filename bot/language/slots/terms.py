@@ -6,12 +6,13 @@ from math import ceil
 
 from bot.language.intents import Values
 from bot.language.marking.days import DaySpan, Tense
+from bot.language.marking.holidays import HOLIDAY
 from bot.language.marking.marks import DAY, LENGTH, NUMBER, PART, PERIOD
 from bot.language.marking.numbers import CHINESE, small
 from bot.language.marking.problem_cues import ProblemCue
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
-from bot.language.slots.eves import HOLIDAY, eve
+from bot.language.slots.eves import eve
 
 _TERM_WORDS = "说明|说清|整改|改[好完正掉]?|补[齐好上]?|完成|内|前|期|限|销号|解决|落实|交|到位|弄好"
 _TERM = phrase(

@@ -116,6 +116,10 @@ def _is_asked_for_him(said: Said, asking: str) -> bool:
     called = [one for one in said.values(NAME) if one.person and one.words not in one.person.aliases]
     is_a_guess = any(_BY_HIS_SURNAME.fullmatch(one.words) for one in called) and not away.reason(said.words)
     rest = said.text.partition(asking)[2]
+    by_his_given_name = any(
+        one.words != one.person.name and one.person.name.endswith(one.words) for one in called
+    )
+    is_a_guess = is_a_guess or (by_his_given_name and re.search(NAME, rest) is not None)  # 请假，延安培训
     if not re.search(f"{NAME}|[他她]", asking) and _IS_HIS_REASON.match(said.text):
         return False
     return said.has(_FOR_HIM) or not (is_a_guess or _OF_HIS_WORK.search(rest))
