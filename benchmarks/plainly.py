@@ -41,7 +41,7 @@ THEN, YES, MOST_CARDS = " ‖ ", "确认", 3
 COURT = COURTS[0]
 
 _WRITTEN = {
-    "activities": "branch_id, event, held_on, group_no, starts_at, place, due, present, state",
+    "activities": "branch_id, event, held_on, group_no, starts_at, place, due, present, CAST(lecturers AS TEXT), state",
     "attendance": "member_id, presence, made_up_on, state",
     "leaves": "member_id, start_on, end_on, coalesce(event, 'friday_study'), state",
     "item_steps": "CASE action WHEN 'issue' THEN 0 ELSE item_id END, action, until, responsible",
@@ -146,7 +146,8 @@ class Court:
                         now = self._rows()
                 rows = now
         self._work.at = began
-        return Outcome(rows - self._before, at_once, answers, told)
+        gone = Rows(("gone", *one) for one in self._before - rows if one[0] in ("leaves", "activities"))
+        return Outcome(rows - self._before + gone, at_once, answers, told)
 
     def answers(self, name: str, messages: Sequence[str]) -> list[str]:
         began = self._work.at

@@ -84,7 +84,7 @@ def grade(message: Message, work: Work) -> Reply | Proposal | Question:
     whole = Proposal(
         "检查评分",
         facts,
-        {**slots, "points": float(points), **its_part},
+        {**slots, "indicator": indicator.id, "points": float(points), **its_part},
         f"已经评过：{before}。确认后以本条为准。" if before and message.alone else _can_be_corrected(),
         correctable=False,
     )

@@ -165,7 +165,11 @@ def not_applied(message: Message, work: Work) -> Reply:
 
 def _star_applied_for(message: Message, work: Work, year: int) -> str:
     branch = str(message.slots.get("branch", message.sender.branch))
-    if not permissions.may_read_total(message.sender, branch, message.today) or message.address.chat:
+    if (
+        branch == ALL
+        or message.address.chat
+        or not permissions.may_read_total(message.sender, branch, message.today)
+    ):
         return ""
     return "".join(
         wording.star(one.star) for one in work.ledger.of_branch(Application, branch) if one.year == year

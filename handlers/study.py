@@ -11,7 +11,7 @@ from bot.conversation.completing import INSTEAD, made_before
 from bot.conversation.one_breath import in_its_place
 from bot.conversation.router import Message, Proposal, Question, Router
 from bot.conversation.slots import day_of, event_of
-from bot.domain.activity import COUNTED, Activity, Event, Presence
+from bot.domain.activity import COUNTED, THERE, Activity, Event, Presence
 from bot.domain.measures.study_hours import credit
 from bot.domain.people import Person
 from bot.domain.refusal import NotAllowed, NotFound
@@ -113,7 +113,11 @@ def _of_somebody_else(message: Message, work: Work) -> Reply | Proposal:
         raise NotFound(leave.member_of_branch(message.slots["name"]))
     who, on, event = wording.comrade(member), day_of(message), event_of(message)
     before = made_before(message, work)
-    if on is not None and event is None and _is_when_he_did_it(message, work, member, on):
+    if (
+        on is not None
+        and event in (None, Event.FRIDAY_STUDY)
+        and _is_when_he_did_it(message, work, member, on)
+    ):
         on = None
     try:
         with work.savepoint(keep=message.confirmed):
@@ -154,7 +158,10 @@ def _is_when_he_did_it(message: Message, work: Work, member: Person, on: date) -
     house = message.house
     owed = study.owed(work, house, member, message.today)
     is_later = len(owed) == 1 and owed[0].held_on < on <= message.today
-    return is_later and not work.records.on_day(member.branch, on) and not house.calendar.is_study_friday(on)
+    was_away = any(mark.presence not in THERE for _, mark in work.records.attended(member.account, on, on))
+    held = work.records.on_day(member.branch, on)
+    may_be_of_it = was_away or any(one.due is None or one.event is Event.FRIDAY_STUDY for one in held)
+    return is_later and not may_be_of_it and not house.calendar.is_study_friday(on)
 
 
 def _was_told_before(message: Message, work: Work, on: date, minutes: int | None, topic: str) -> bool:

@@ -15,6 +15,7 @@ from bot.domain.activity import THERE
 from bot.domain.measures.outcome import rounded
 from bot.domain.people import Person
 from bot.language.intents import Intent
+from bot.language.marking.branches import ALL
 from bot.language.marking.cues import Cue
 from bot.store.work import Work
 
@@ -33,6 +34,10 @@ NAMES, LATEST = 30, 5
 )
 def of_everybody(message: Message, work: Work) -> Reply:
     today, branch = message.today, str(message.slots.get("branch", message.sender.branch))
+    if branch == ALL:
+        return Reply(
+            "每个人的到会情况按支部查，请说是哪个支部。全院的可以问“全院到会率多少”“哪些支部周五学习还没登记”。"
+        )
     group = message.slots.get("group")
     whose = f"{branch}{wording.group_name(group) if group else ''}"
 

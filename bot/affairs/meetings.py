@@ -260,7 +260,8 @@ def corrected(work: Work, house: House, by: Person, wanted: Activity, away: Away
     if record is None:
         raise NotFound(no_record())
     permissions.require_logging(by, record, at.date())
-    of_others = not all(permissions.may_see_to(by, one, record, at.date()) for one, *_ in away.marks)
+    named = (*away.came, *(one for one, *_ in away.marks))
+    of_others = not all(permissions.may_see_to(by, one, record, at.date()) for one in named)
     if (
         of_others
         and not permissions.may_keep_books(by, record.branch, at.date())

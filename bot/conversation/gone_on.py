@@ -36,7 +36,7 @@ from bot.language.intents import (
 )
 from bot.language.marking import mood
 from bot.language.marking.cues import Cue
-from bot.language.slots.nudging import WORDS
+from bot.language.slots.nudging import SEND_AT, WORDS
 from bot.language.text.normalise import clean
 from bot.store.pendings import Pending
 from bot.store.work import Work
@@ -152,7 +152,9 @@ def is_another_of_its_kind(message: Message, alone: Understanding, card: Pending
     if any({WORDS, BUT} <= one.slots.keys() for one in alone.readings):
         return True  # who is spared a notice has not stayed away from the meeting on the card
     if shown.slots.get("what") == "remind_me":
-        return is_for_others(clean(message.text))
+        return is_for_others(clean(message.text)) or any(
+            {WORDS, SEND_AT} <= one.slots.keys() for one in alone.readings
+        )
     if is_a_reminder(shown):
         owed = [one.slots.get("what") for one in alone.readings if one.intent is Intent.NOTIFY]
         of_a_meeting = owed == ["event"] and message.says(Cue.TO_MEET) and shown.slots["what"] == "item"

@@ -13,6 +13,7 @@ from bot.language.context.spelled_out import may_spare_words, spelled_out
 from bot.language.context.standing_apart import only_whether
 from bot.language.intents import WRITES, Intent, PartSaid, Reading, Sure, Understanding
 from bot.language.marking.said import Said
+from bot.language.pruning.row_by_row import timetable
 from bot.store.work import Work
 
 
@@ -20,6 +21,8 @@ def sentence_by_sentence(message: Message, as_usual: AsUsual, work: Work) -> tup
     """Nothing unless each is plain by itself, and the usual reading says something else."""
     if not is_his_own(message) or not may_spare_words(message.text):
         return ()
+    if timetable(_marked(message, message.text)):
+        return ()  # the reader has taken it row by row
     for sentences in spelled_out(_marked(message, message.text)):
         parts = _each_alone(message, sentences, work)
         found = _readings(message, parts)

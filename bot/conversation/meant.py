@@ -51,6 +51,8 @@ def by_name(message: Message, alone: Understanding, work: Work) -> tuple[Message
     )
     if word is None or names is None or _is_his_own(message, alone, work):
         return None
+    if message.sender.roles and [one.slots.get("what") for one in alone.readings] == ["members"]:
+        return None  # 他们有多少党员 is of a branch
     text = pronouns.spelled_out(said, word, names)
     found = message.reader.closely(text, message.sender, message.at)
     carried = str([one.slots.get(slot) for one in found.readings for slot in _WHO])

@@ -129,6 +129,8 @@ def after_the_session(message: Message, said: Said, work: Work) -> Understanding
         one.due is not None and event in (None, one.event)
         for one in work.records.on_day(message.sender.branch, day)
     )
-    return (
-        None if is_logged else Understanding((reading(Intent.CHECK_IN, names=names, event=event, date=day),))
+    if is_logged and not (event and said.names_a_day()):
+        return None
+    return Understanding(
+        (reading(Intent.AMEND if is_logged else Intent.CHECK_IN, names=names, event=event, date=day),)
     )

@@ -70,6 +70,9 @@ def _plain(said: Said, told: Told, before: Reading, now: Reading) -> list[Found]
     return [one for one in free_words(said, told, [new]) if one.span.weight > PLAINLY]
 
 
+_ITS_VERB = phrase("(?:改|应该?|更正)?[为成是]")
+
+
 def _of_a_meeting(said: Said, before: Reading, now: Reading) -> Values:
     """What the rules changed and the weights do not see stays as it was."""
     found = _plain(said, Told.TO_A_MEETING, before, now)
@@ -77,6 +80,8 @@ def _of_a_meeting(said: Said, before: Reading, now: Reading) -> Values:
     for slot, what in (("topic", Free.TOPIC), ("place", Free.PLACE)):
         old, by_rules = str(before.slots.get(slot, "")), str(now.slots.get(slot, ""))
         words = "、".join(one for one in words_of(found, what) if one != old)
+        is_with_its_verb = by_rules and _ITS_VERB.fullmatch(words.removesuffix(by_rules))
+        words = by_rules if is_with_its_verb else words
         added = by_rules != old and old and old in by_rules and not _INSTEAD.search(said.words)
         if added or "集合" in by_rules:
             continue  # added to it

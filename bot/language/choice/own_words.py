@@ -48,6 +48,7 @@ OWN_WORDS: Mapping[str, OwnWords] = {
     Intent.MAKE_UP: OwnWords(
         to_write=(phrase("[补还顶]|[没冇缺落欠漏误假]|错过|回放|那[天周次]|上[周次]|[周期拜]五"),)
     ),
+    "urge_verifiers": OwnWords(at_all=phrase("^(?!.*验收(?:不合格|不通过|未通过))")),
     Intent.OTHER: OwnWords(nothing_but=phrase(f"(?:{DAY}的?)?{EVENT}的事[儿情]?")),
     Intent.LOG_MEETING: OwnWords(
         nothing_but=phrase(

@@ -62,7 +62,10 @@ def how_he_stands(said: Said, who: str, among: Collection[Recorded] = PARTS) -> 
 
 def as_told(said: Said, before: Slots, concerned: Collection[str]) -> Values:
     """Without those who only come into its story. How the others stand stays as it was read, unless a leave has been overlooked."""
-    concern, in_so_many_words = cast.concern(said), _with_their_standing(said)
+    concern, in_so_many_words = (
+        cast.concern(said),
+        _with_their_standing(said.part(_NOT_HE_BUT.sub(r"\2\1", said.text))),
+    )
     now: Values = {
         name: value for name, value in before.items() if name not in _told_in_passing(said, before)
     }
@@ -88,6 +91,7 @@ def as_told(said: Said, before: Slots, concerned: Collection[str]) -> Values:
     return now
 
 
+_NOT_HE_BUT = phrase(f"(请假|缺席|迟到)的人?不是{NAME}[， ]?而?是({NAME})")
 _A_STORY = phrase(
     "[跟向找托替问说讲查核批准叫接领]|反映|发现|告诉|带话|主持|电话|登记|漏|报告|对[了过]|组长|书记"
 )

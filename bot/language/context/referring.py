@@ -107,9 +107,13 @@ def reports_without_its_meeting(said: Said, understanding: Understanding) -> boo
     return lacks_it and understanding.readings[0].intent is Intent.LOG_MEETING and names_no_time(said)
 
 
+_OF_ITS_NAME = phrase(f"(?<={DAY}{TIME}){DAY}(?={EVENT})")
+"""12月11日16:00周五学习 names one day."""
+
+
 def session_named(shown: Said) -> str:
     """12月11日周五学习, where a text speaks of one day alone; empty where it speaks of several, or of none."""
-    days = {shown.marks.plain(mark) for mark in re.findall(DAY, shown.text)}
+    days = {shown.marks.plain(mark) for mark in re.findall(DAY, _OF_ITS_NAME.sub("", shown.text))}
     if len(days) != 1:
         return ""
     events = {said.event for said in shown.values(EVENT)}

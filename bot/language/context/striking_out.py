@@ -5,9 +5,9 @@ from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
 _PLEASE = "(?:请|麻烦|帮我|给我|你)*"
-_STRIKE = "(?:撤[销掉了]|删[掉除了]|作废)"
+_STRIKE = f"(?:撤[销掉了]|删[掉除了]|[删撤](?:一|{NUMBER})下|作废)"
 _MEETING = f"{DAY}(?:{PART}|{TIME}|[开上搞]的|那[次个场]|的|第?{NUMBER}(?:党?小?组)?)*{EVENT}(?:的?(?:那条)?(?:记录|登记))?"
-_WHY = "(?:[， ]?(?:其实|根本|是)?(?:[登记录报](?:[错重]了|重复了)|没有?[开上搞]成?|多[登记录]的))?"
+_WHY = "(?:[， ]?(?:其实|实际上?|根本|是)?(?:[登记录报](?:[错重]了|重复了)|没有?[开上搞]成?|多[登记录]的))?"
 _WAYS = phrase(
     f"{_PLEASE}(?:{_STRIKE}{_MEETING}|把?{_MEETING}{_WHY}[， ]?{_PLEASE}{_STRIKE})[了吧]*{_WHY}。?"
 )

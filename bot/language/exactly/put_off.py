@@ -23,12 +23,12 @@ CALLS_OFF = "取消这条通知"
 
 MAY_BE_PUT_OFF = phrase("^.{2,16}?(?:通知|提醒|催|告诉|转告|说)|发(?:出去?|送)?[吧啊。]*$")
 _WHEN = f"(?P<when>(?:{DAY}|{PART}|{TIME}|一早|一?上班后?|{LENGTH}[之以]?后){{1,3}})(?:的时候|左右)?"
-_POLITELY = "(?:请|麻烦|那|你|[帮替给]我|记得|再|[等到在]){0,4}"
+_POLITELY = "(?:请|麻烦|那|你|[帮替给]我|记得|再|[等到在于]){0,4}"
 _TELLS = f"(?:发个?)?(?:通知|提醒|催|告诉|转告)(?!一?[下声]?[我俺]|[过了的])|[跟和给](?:{NAME}|{BRANCH}|大家)(?:说|发个?通知)"
 _BEFORE_IT = phrase(f"{_POLITELY}{_WHEN}，?{_POLITELY}(?P<rest>(?:{_TELLS}).+)")
 _SENDS = "(?:再|才|定时|准时)?(?:发(?:出去?|送)?|通知|催)"
 _BEHIND_IT = phrase(
-    f"(?P<rest>.*(?:通知|告诉|转告).+)[，。 ](?:这条|这个?通知|定时){_POLITELY}{_WHEN}{_SENDS}[吧啊。]*"
+    f"(?P<rest>.*(?:通知|告诉|转告).+)[，。 ](?:这条|这个?通知|定时|(?=(?:{DAY})?{TIME}(?:再发|发送))){_POLITELY}{_WHEN}{_SENDS}[吧啊。]*"
 )
 """Without 这条 it may be of whatever the words speak of: 徽章到了，明天发."""
 

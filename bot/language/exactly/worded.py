@@ -15,6 +15,7 @@ from bot.language.slots.fills import fill
 from bot.language.slots.free import Found, free_words, from_first_to_last, words_of
 from bot.language.slots.inspection import is_still_to_come
 from bot.language.slots.nudging import WORDS
+from bot.language.slots.topics import THEMED
 from bot.language.weighed.free_words import Free, Told, is_weighed
 
 Readings = tuple[Reading, ...]
@@ -54,7 +55,9 @@ def _worded(said: Said, readings: Readings) -> Readings:
 def _of_meetings(said: Said, meetings: Readings) -> Readings:
     """Of several, a topic is of the one that was named before it."""
     found, events = free_words(said, Told.MEETING, meetings), [one.slots.get("event") for one in meetings]
-    if said.has(_WHAT_CAME_OF_IT):  # resolving.py tells topics from points and resolutions
+    if said.has(THEMED) or said.has(
+        _WHAT_CAME_OF_IT
+    ):  # resolving.py tells topics from points and resolutions
         return meetings
     if len(meetings) == 1:
         return (_with_its_title(said, _of_a_meeting(meetings[0], found)),)

@@ -39,7 +39,7 @@ def row_by_row(said: Said, as_said: Understanding, read: Read) -> Understanding 
     intents = {one.intent for one in as_said.readings}
     if intents == {Intent.EXTEND_ITEM}:
         return _each_its_term(said, read)
-    rows = _timetable(said) if Intent.PLAN_MEETING in intents else []
+    rows = timetable(said) if Intent.PLAN_MEETING in intents else []
     each = [read(said.marks.plain(one)) for one in rows]
     plans = tuple(one for row in each for one in row.readings if row.asked is None)
     kinds = {(one.slots.get("event"), one.slots.get("group")) for one in plans}
@@ -47,7 +47,7 @@ def row_by_row(said: Said, as_said: Understanding, read: Read) -> Understanding 
     return Understanding(plans) if are_plans and len(kinds) == len(plans) == len(rows) > 1 else None
 
 
-def _timetable(said: Said) -> list[str]:
+def timetable(said: Said) -> list[str]:
     """The meetings of one day, each as a sentence of its own."""
     heading = _HEADING.match(said.text)
     clauses = _PAUSES.split(said.text[heading.end() :].rstrip("。")) if heading else []

@@ -356,7 +356,9 @@ def prepared(said: Said, intent: Intent) -> Said:
     """With what its marks mean in this matter."""
     said = said.with_departments() if intent in _OF_BRANCHES else said
     said = (
-        without_the_days_of_its_reason(without_the_old_end(each_by_its_date(said)))
+        without_the_days_of_its_reason(
+            without_the_old_end(each_by_its_date(leave.without_what_he_does_elsewhere(said)))
+        )
         if intent is Intent.LEAVE
         else said
     )
@@ -368,5 +370,6 @@ def prepared(said: Said, intent: Intent) -> Said:
     said = as_it_came(said) if intent in _TOLD_AT_LENGTH else said
     said = revoking.without_what_stays(said) if intent is Intent.REVOKE else said
     said = his_own_study(said) if intent in (Intent.LOG_STUDY, Intent.MAKE_UP) else said
+    said = study.for_the_day_missed(said) if intent is Intent.MAKE_UP else said
     said = with_pauses(said) if intent in _DICTATED else said
     return said if intent in NAMES_ITEMS else as_days(said)

@@ -185,6 +185,17 @@ def _without_one_that_is_over(said: Said) -> Said:
     return rest if is_over and asks_leave(rest) and rest.first(DAY) is not None else said
 
 
+_LECTURES_ELSEWHERE = phrase(f"(?:去|到|给)[^，。； ]{{2,10}}[讲上搞]({EVENT})(?=$|[，。； ])")
+_FROM_A_MEETING = phrase(f"{EVENT}我?(?:请个?假|[去来]不了|参加不了)")
+
+
+def without_what_he_does_elsewhere(said: Said) -> Said:
+    """学习请假，要去社区讲党课: that is no meeting of ours."""
+    found = _LECTURES_ELSEWHERE.search(said.text)
+    is_why = found is not None and said.has(_FROM_A_MEETING)
+    return said.part(said.text.replace(found[1], said.marks.plain(found[1]))) if found and is_why else said
+
+
 def read_leaves(said: Said) -> list[Reading]:
     """One reading for each day, and for each event, that is not in one stretch."""
     said = without_messengers(_without_what_is_attended(_without_one_that_is_over(without_a_stand_in(said))))

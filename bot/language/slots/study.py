@@ -72,6 +72,14 @@ _WHEN_DONE = phrase(
 )
 
 
+_THEN_FOR_THAT_DAY = phrase(f"^我?{DAY}(?:{PART})?(?=(?:在家|[花用]了?{LENGTH})+补学?了?，?{DAY})")
+
+
+def for_the_day_missed(said: Said) -> Said:
+    """前天花了一小时补学11号的内容: the first day is no rival of the second."""
+    return said.part(_THEN_FOR_THAT_DAY.sub("", said.text)) if said.has(_THEN_FOR_THAT_DAY) else said
+
+
 def _without_day_of_doing(said: Said) -> str:
     """昨晚补的, 趁周日把…: when it was made up for, unless what was missed is said to be of that day."""
 

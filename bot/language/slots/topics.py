@@ -116,12 +116,16 @@ class Topic:
     party_work: bool
 
 
+THEMED = phrase("(?<![可所予])以“?(?P<t>[^，。；“” ]{2,24})”?为主?题的?")
 _HE_DID = phrase(f"{NAME}|我|本人")
 
 
 def take_topic(said: Said, *, studied: bool = False) -> tuple[Topic | None, Said]:
     """The topic, and the sentence without it: words of a topic are no slots of their own."""
     named = PUT_RIGHT.search(said.text) or _IS_THE_TOPIC.search(said.text) or _IN_TWO_HALVES.search(said.text)
+    if (themed := THEMED.search(said.text)) and named is None:
+        topic = Topic(_readable(said, themed["t"]), PARTY_WORK.search(said.plain(themed["t"])) is not None)
+        return topic, said.part(said.text.replace(themed[0], ""))
     if named is not None:
         return Topic(_readable(said, named["t"]), False), said.part(said.text.replace(named[0], "，"))
     long_title = _TO_THE_END.search(said.text)
