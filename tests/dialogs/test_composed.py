@@ -1,6 +1,6 @@
 """Sentences that are put together of plain parts (benchmarks/composed.toml), of the kinds that once went wrong."""
 
-from random import Random
+from random import Random  # noqa: TID251 - always with the same seed
 
 from benchmarks.composed import PARTS, drawn
 from benchmarks.plainly import THEN, Court, Mark, in_a_court
