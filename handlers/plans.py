@@ -1,7 +1,7 @@
 """Meetings to come: planned, moved, called off; and what the calendar holds."""
 
 from dataclasses import replace
-from datetime import date, timedelta
+from datetime import date, datetime, timedelta
 
 from bot import wording
 from bot.affairs import announcements, plans
@@ -32,6 +32,7 @@ _ALL_ARE_INVITED = "会议通知发给全部应到的同志，不能增减。要
 
 FAR_AHEAD = timedelta(days=150)
 """A day so far ahead may be meant of this year."""
+NOBODY_COMES_ANY_MORE = timedelta(hours=2)
 NEAR = timedelta(days=6)
 PLAN = "plan"
 """On a card: the record that it would move or call off."""
@@ -166,7 +167,7 @@ def move(message: Message, work: Work) -> Reply | Proposal:
         and moved.held_on < planned.held_on
         and announcements.is_announced(message.house, moved.held_on, message.at)
     ):
-        message = replace(message, slots={**message.slots, "notify": True})  # or all would come on Friday
+        message = replace(message, slots={"notify": True, **message.slots})  # or all would come on Friday
     if _when(moved) == _when(planned):
         gone = [value for name, value in _facts(planned) if name not in dict(_facts(moved))]
         note = f"去掉刚才加上的“{wording.listed(gone)}”。" if gone else ""
@@ -207,7 +208,8 @@ def cancel(message: Message, work: Work) -> Reply | Proposal:
     except NotFound:
         return _changed_since(message, work) or Reply(f"没有登记过{_session(meeting)}的安排，不用取消。")
     message = replace(message, slots={**message.slots, PLAN: planned.id})
-    message = _and_notify(message, work, planned)
+    begun = message.at - datetime.combine(planned.held_on, announcements.begins(planned), message.at.tzinfo)
+    message = _and_notify(message, work, planned) if begun < NOBODY_COMES_ANY_MORE else message
     facts = (("时间", _when(planned)), *_to_tell(message, work, planned, planned))
     return Proposal(f"取消{_name(planned)}", facts, message.slots, _is_of_all(meeting, planned))
 
@@ -238,7 +240,7 @@ def _on_another_day(message: Message, work: Work, meant: Activity) -> Reply | No
 
 
 def _and_notify(message: Message, work: Work, plan: Activity) -> Message:
-    """Who has been told of it hears what becomes of it, or he comes in vain."""
+    """Who has been told of it hears what becomes of it, or he comes in vain; unless that is not wanted."""
     on = plan.held_on
     if not plan.id and (
         on < message.today or not is_study_day(work, message.house.calendar, plan.branch, on)
@@ -247,7 +249,7 @@ def _and_notify(message: Message, work: Work, plan: Activity) -> Message:
     is_known = announcements.told(work, plan) or announcements.is_announced(
         message.house, plan.held_on, message.at
     )
-    return replace(message, slots={**message.slots, "notify": True}) if is_known else message
+    return replace(message, slots={"notify": True, **message.slots}) if is_known else message
 
 
 def _own_group(message: Message) -> int | None:

@@ -51,7 +51,12 @@ def to_log(work: Work, day: date, house: House) -> Iterable[Notice]:
             continue
         leaders = [p for p in roster.members(branch.name, day) if Office.GROUP_LEADER in p.offices_on(day)]
         secretary = roster.secretary(branch.name, day)
-        owing = [one for one in leaders if one.group not in logged]
+        apart = {one.group for one in _of_that_week(work, branch.name, day) if one.group} - {
+            one.group for one in sessions
+        }
+        all_study = house.calendar.is_study_friday(day) or not logged
+        due = (one for one in leaders if all_study or any(its.group == one.group for its in sessions))
+        owing = [one for one in due if one.group not in logged | apart]
         for person in owing if leaders or logged else filter(None, [secretary]):
             key = f"friday_study_log:{branch.name}:{day}"
             yield Notice(
@@ -61,19 +66,17 @@ def to_log(work: Work, day: date, house: House) -> Iterable[Notice]:
 
 def _has_a_sister(work: Work, session: Activity) -> bool:
     """Another group has a study of its own that week. Else the one that is written down stands for the whole branch's."""
-    monday = session.held_on - timedelta(days=session.held_on.weekday())
-    week = (
-        work.records.find(session.branch, monday, monday + timedelta(days=6), event=session.event)
-        if session.group
-        else ()
-    )
+    week = _of_that_week(work, session.branch, session.held_on) if session.group else []
     return any(one.group != session.group for one in week)
 
 
+def _of_that_week(work: Work, branch: str, day: date) -> list[Activity]:
+    monday = day - timedelta(days=day.weekday())
+    return work.records.find(branch, monday, monday + timedelta(days=6), event=Event.FRIDAY_STUDY)
+
+
 def _moved(work: Work, branch: str, friday: date) -> bool:
-    week = work.records.find(
-        branch, friday - timedelta(days=4), friday + timedelta(days=2), event=Event.FRIDAY_STUDY
-    )
+    week = _of_that_week(work, branch, friday)
     return any(a.held_on != friday for a in week) or is_called_off(work, branch, friday)
 
 

@@ -96,7 +96,7 @@ class Announcement:
         """Returns how many are told, and when: 正在通知9人. Empty where nobody is."""
         people, goes_at, in_hours = self.people(work), self.goes_at(house), not self.cannot_wait(house)
         if self.was is not None:
-            _not_after(work, self.was, goes_at)
+            _not_after(work, self.was, goes_at, [self.by, *people])
         lapses = house.window.closes if in_hours else time.max
         for person in people:
             work.promises.add(
@@ -110,11 +110,12 @@ class Announcement:
         return f"{'正在' if goes_at == self.at else '上班时间再'}通知{len(people)}人" if people else ""
 
 
-def _not_after(work: Work, was: Activity, news: datetime) -> None:
+def _not_after(work: Work, was: Activity, news: datetime, people: Collection[Person]) -> None:
     """No invitation to what is off or moved arrives later than the news of that."""
+    theirs = tuple(f":{one.account}" for one in people)
     for beginning in _all_its_keys(was):
         for one in work.promises.under(beginning, work.at - COMING):
-            if one.not_before > news:
+            if one.not_before > news and (was.group is None or one.key.endswith(theirs)):
                 work.promises.unsay(one.key)
 
 

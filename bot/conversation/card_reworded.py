@@ -54,6 +54,7 @@ from bot.language.marking.said import Said
 from bot.language.slots.nudging import WORDS
 from bot.language.slots.places import on_another_floor
 from bot.language.slots.registers import with_other_votes
+from bot.language.slots.telling import quietly
 from bot.language.text.normalise import clean
 from bot.store.pendings import Pending
 from bot.store.work import Work
@@ -129,6 +130,7 @@ def for_other_people(message: Message, card: Pending) -> Settled | None:
     said = message.reader.marked(message.text, message.sender, message.at)
     shown = waiting.waits(card).readings
     notice = (readdressed(said, shown[0]) or spared_its_notice(said, shown[0])) if len(shown) == 1 else None
+    notice = notice or (quietly(said.words, shown[0], says_no_more=True) if len(shown) == 1 else None)
     now = (notice,) if notice is not None else reminder_changed.changed(message, said, shown)
     if not now and len(shown) == 1 and shown[0].slots.get("notify") and (note := another_note(said.words)):
         now = (Reading(shown[0].intent, {**shown[0].slots, "note": note}),)

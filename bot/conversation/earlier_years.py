@@ -35,7 +35,7 @@ def only_its_star(message: Message, work: Work) -> str | None:
 def _begun_late(message: Message, work: Work) -> str:
     year = int(message.slots.get("year", message.today.year))
     branch = message.slots.get("branch", message.sender.branch)
-    if year >= message.today.year or work.ratings.published(year) is not None:
+    if branch == "all" or year >= message.today.year or work.ratings.published(year) is not None:
         return ""
     first = min(
         (one.held_on for one in work.records.find(branch, date(year, 1, 1), date(year, 12, 31))), default=None

@@ -3,7 +3,9 @@
 from bot.conversation.by_themselves import noted
 from bot.conversation.card_of_a_step import number_on
 from bot.conversation.chasing import NO_SUCH_PLACE
+from bot.conversation.just_said import JUST
 from bot.conversation.last_question import asked_last, asks_only_details, its_answer, meeting_asked_about
+from bot.conversation.own_record import record_shown
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import shown_last
 from bot.domain.activity import Event
@@ -48,7 +50,7 @@ def of_the_last_question(message: Message, understanding: Understanding, work: W
     if (
         now.intent is Intent.QUERY_MISSING
         and message.says(Cue.ONLY_WHO_WAS_AWAY)
-        and (of_it := _one_held(message, work))
+        and (of_it := _one_held(message, work) or _one_shown(message, work))
     ):
         return Understanding((Reading(now.intent, {**now.slots, **of_it}),))
     if now.intent is Intent.QUERY_MISSING and message.says(Cue.ONLY_WHETHER_HELD):
@@ -104,6 +106,15 @@ def _one_held(message: Message, work: Work) -> Slots:
         if last and days and days["from"] == days["to"]
         else {}
     )
+
+
+def _one_shown(message: Message, work: Work) -> Slots:
+    """上次党员大会是哪天: only the answer has named its day."""
+    shown = record_shown(message, work, JUST)
+    if shown is None:
+        return {}
+    days = dict.fromkeys(("from", "to"), str(shown.held_on))
+    return {"event": shown.event.value, "period": days, **({"group": shown.group} if shown.group else {})}
 
 
 def on_that_day(message: Message, now: Reading, work: Work) -> Reading:

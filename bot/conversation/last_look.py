@@ -37,6 +37,7 @@ from bot.language.marking.said import Said, reading
 from bot.language.pruning.disowned import is_given_up
 from bot.language.pruning.standing import turns_back
 from bot.language.slots import places
+from bot.language.slots.telling import quietly
 from bot.language.slots.whose_leave import speaks_of_himself, without_messengers
 from bot.language.text.normalise import clean
 
@@ -156,6 +157,8 @@ _THE_OTHER_WAY = {Intent.APPROVE: Intent.REFUSE, Intent.VERIFY_ITEM: Intent.RETU
 
 def as_it_is_meant(message: Message) -> Message:
     """1号难以通过, read as a yes: the no is shown. And a room goes by its name."""
+    if not message.confirmed and (unannounced := quietly(clean(message.text), message.reading)):
+        message = replace(message, slots=unannounced.slots)
     if message.intent is Intent.MOVE_MEETING and places.is_only_why(
         str(message.slots.get("place", "")), message.text
     ):

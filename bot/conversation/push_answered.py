@@ -182,6 +182,8 @@ def _to_a_request(it: Answering) -> Understanding | None:
         return _shown(Understanding(tuple(each)))
     if it.stance is Stance.HOW:
         return _one(Intent.QUERY_MISSING, duty="leave", waiting=names)
+    if it.stance is None and not it.said.known() and not it.said.says(Cue.LEAVE):
+        return None
     return noted(
         f"知道了。{wording.listed(names)}的请假还没有批，在您的待办里。定下来回复“批准”或“不同意”就行。"
     )

@@ -3,15 +3,16 @@
 from datetime import date
 
 from bot.language.marking.days import Tense
-from bot.language.marking.marks import DAY
+from bot.language.marking.marks import DAY, PERIOD
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
-_ASKS_FOR_IT = phrase("[帮替给代要想将补批]|不了|不能|请个|[让托]我|说")
+_ASKS_FOR_IT = phrase(f"^(?!{DAY})|[帮替给代要想将补批]|不了|不能|请个|[让托]我|说|那天|到时")
+"""A report begins with its day."""
 
 
 def asks_ahead(said: Said) -> bool:
-    return said.asks or said.has(_ASKS_FOR_IT)
+    return said.asks or said.has(_ASKS_FOR_IT) or said.first(PERIOD) is not None
 
 
 def looking_back(said: Said, ahead: date) -> date | None:

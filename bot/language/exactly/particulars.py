@@ -48,7 +48,9 @@ def of_a_plan(said: Said, plan: Reading) -> Reading:
 _ASKED_OF_ALL = phrase("[请让叫](?:大家|各位|同志们)")
 _I_LECTURE = phrase("(?<![跟和听给])我(?:自己|亲自|来)*主?讲(?![啊一两几])")
 _THEN_I_LECTURE = phrase(f"(?<![跟和听给])我(?:{DAY}|{PART}|{TIME})+(?:来|主)*讲{EVENT}")
-_HE_LECTURES = phrase(f"(?<![跟和听给])({NAME})(?:同志)?来?(?:讲(?=$|[，。 ])|(?:给大家)?[讲上](?={EVENT}))")
+_HE_LECTURES = phrase(
+    f"(?<![跟和听给])({NAME})(?:同志)?来?(?:讲(?=$|[，。 ])|(?:给大家[讲上]|讲|(?:(?<=[由请].)|(?<=[由请].同志))上)(?={EVENT}))"
+)
 _AS_ALWAYS = phrase("老地方|原来的?地方|地[点方](?:都|也)?(?:不变|照旧|[同跟和]上[周次回])")
 _SAME_HOUR = phrase("老时间|时间[、和]?(?:地[点方])?(?:都|也)?(?:不变|照旧|[同跟和]上[周次回])")
 

@@ -28,7 +28,7 @@ _TELLS = f"(?:发个?)?(?:通知|提醒|催|告诉|转告)(?!一?[下声]?[我�
 _BEFORE_IT = phrase(f"{_POLITELY}{_WHEN}，?{_POLITELY}(?P<rest>(?:{_TELLS}).+)")
 _SENDS = "(?:再|才|定时|准时)?(?:发(?:出去?|送)?|通知|催)"
 _BEHIND_IT = phrase(
-    f"(?P<rest>.*(?:通知|告诉|转告).+)[，。 ](?:这条|这个?通知|定时|(?=(?:{DAY})?{TIME}(?:再发|发送))){_POLITELY}{_WHEN}{_SENDS}[吧啊。]*"
+    f"(?P<rest>.*(?:通知|告诉|转告).+)[，。 ](?:这条|这个?通知|定时){_POLITELY}{_WHEN}{_SENDS}[吧啊。]*"
 )
 """Without 这条 it may be of whatever the words speak of: 徽章到了，明天发."""
 

@@ -356,7 +356,7 @@ class Cue(Shade):
     WHETHER_IT_IS_IN = "[记登报请][上好]?了|[记登]上|[记登]的|登记|名下|收到"
     TELLS_ITS_TOPIC = "(?:研究|讨论)的是|(?:这个?|那个?)会的(?:议题|主题)"
     OF_A_NOTICE_GIVEN = "预告"
-    ONLY_WHO_WAS_AWAY = "^那?都?有?谁没[到来]的?[啊呀呢？?。]*$"
+    ONLY_WHO_WAS_AWAY = "^那?都?有?谁没(?:[到来去]|参加)的?[啊呀呢？?。]*$"
     WITH_HIS_OWN_LEADER = "^[^我]*[跟和][他她]的?组长"
     WHETHER_THIS_COUNTS = "^[这那]个?能?算不?算?学时"
     SOMETHING_LACKS = "还[差没缺剩在]"

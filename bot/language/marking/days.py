@@ -14,7 +14,6 @@ from bot.language.marking.holidays import first_day
 WEEKDAYS = "一二三四五六日"
 LAST = 0
 """As `Day.day`: the last day of the month (月底)."""
-HALF_A_YEAR = 185
 FARTHEST_COUNTED = 62
 NEARLY_A_YEAR = 300
 """A day that comes again only in so many days is the one that has just been, in whatever tense it is spoken of."""
@@ -25,6 +24,10 @@ class Tense(Enum):
 
     PAST = "past"
     FUTURE = "future"
+
+
+_AROUND_A_HOLIDAY = {Tense.PAST: (-270, 90), Tense.FUTURE: (-30, 330)}
+"""So many days from today it may lie: what is counted from it can be on the other side."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -79,7 +82,8 @@ class Day:
             return today + timedelta(days=self.shift)
         if self.holiday:
             days = (first_day(self.holiday, today.year + later, calendar) for later in (-1, 0, 1))
-            return next((one for one in days if one and abs((one - today).days) <= HALF_A_YEAR), None)
+            first, last = _AROUND_A_HOLIDAY[tense]
+            return next((one for one in days if one and first <= (one - today).days <= last), None)
         if self.workdays is not None:
             return calendar.add_workdays(today, self.workdays)
         if self.week is not None and self.weekday is not None:

@@ -267,10 +267,12 @@ OF_ITEMS = frozenset(
 _OF_BRANCHES = frozenset(
     {
         Intent.ADD_FINDING, Intent.GRADE, Intent.OPEN_INSPECTION, Intent.NOTIFY, Intent.QUERY_STANDING, Intent.QUERY_GAP,
-        Intent.QUERY_WHAT_IF, Intent.QUERY_TERM, Intent.QUERY_MISSING, Intent.QUERY_ITEMS, Intent.EXPORT,
+        Intent.QUERY_WHAT_IF, Intent.QUERY_TERM, Intent.QUERY_MISSING, Intent.QUERY_ITEMS,
     }
 )  # fmt: skip
 """Of these 立案庭 is a branch, not a place."""
+_FOR_SOMEBODY = phrase("[给交送要]|(?<![申通汇])报(?![告表])|发(?!我)")
+"""导出台账给政治部 names no branch."""
 
 _DICTATED = frozenset({Intent.LOG_MEETING, Intent.LOG_STUDY, Intent.LOG_TALK, Intent.APPROVE, Intent.REFUSE})
 
@@ -354,7 +356,8 @@ def _loses_one_of_a_row(said: Said, sifted: Said) -> bool:
 
 def prepared(said: Said, intent: Intent) -> Said:
     """With what its marks mean in this matter."""
-    said = said.with_departments() if intent in _OF_BRANCHES else said
+    of_a_branch = intent in _OF_BRANCHES or (intent is Intent.EXPORT and not said.has(_FOR_SOMEBODY))
+    said = said.with_departments() if of_a_branch else said
     said = (
         without_the_days_of_its_reason(
             without_the_old_end(each_by_its_date(leave.without_what_he_does_elsewhere(said)))

@@ -50,12 +50,15 @@ _SEVERAL_PEOPLE = phrase(
     rf"(?:我|本人|{NAME})(?:同志)?(?:[、，和跟与及]*{NAME}(?:同志)?)+(?:[、，和跟与及]+我)?|{NAME}[、，和跟与及]+我"
     rf"|{NAME}(?:[ ]{NAME})+"
 )
+_WITH_ME = phrase(f"^({NAME})((?:{DAY}|{PART})+)(?=[跟和]我.*[我俺咱](?:们|{NUMBER})+个?人?都请个?假)")
+"""孙涛明天跟我出车，我俩都请假"""
 _CHANGED_PLACES = phrase("(?:对调|[换调]了?个?值?班)(?!.*(?:[都俩]|一[起并块]|[两二]个?人))")
 """我和孙涛换了值班: then he is the one who is free."""
 
 
 def each_person(said: Said) -> list[Said]:
     """田斌、韩玲去赣州执行，一并请假: one part of the message for each person, the same words otherwise."""
+    said = said.part(_WITH_ME.sub(r"\2\1", said.text))
     found = _SEVERAL_PEOPLE.search(said.text)
     if found is None or _CHANGED_PLACES.match(said.text, found.end()):
         return [said]

@@ -41,8 +41,9 @@ _NOT_ITS_BEGINNING = phrase(
 
 def without_other_hours(said: Said) -> Said:
     """两点开会，一点五十签到，四点结束: it begins at two."""
-    text = _NOT_ITS_BEGINNING.sub("", said.text)
-    return said.part(text) if text != said.text and re.search(TIME, text) else said
+    other = _NOT_ITS_BEGINNING.search(said.text)
+    is_behind_it = other is not None and re.search(TIME, said.text[: other.start()]) is not None
+    return said.part(_NOT_ITS_BEGINNING.sub("", said.text)) if is_behind_it else said
 
 
 def plans(said: Said) -> list[Reading]:

@@ -96,3 +96,16 @@ def with_notice(readings: Sequence[Reading], words: str) -> list[Reading]:
     if not wants_all_told(words) and not (to_be_said(words) and "通知里" in words):
         return list(readings)
     return to_be_told(readings, to_be_said(words))
+
+
+_QUIETLY = phrase(
+    "(?:^|[，。 ])就?(?:不[用必要]|无需|别)再?发?通知(?:大家)?[了啦吧]*(?:[，。 ]我[^，。不没]{2,12}[了说])?。?$"
+)
+
+
+def quietly(words: str, change: Reading, *, says_no_more: bool = False) -> Reading | None:
+    """明天学习取消，不用通知; None where he does not say so."""
+    look = _QUIETLY.match if says_no_more else _QUIETLY.search
+    if change.intent not in (Intent.MOVE_MEETING, Intent.CANCEL_MEETING) or not look(words):
+        return None
+    return Reading(change.intent, {**change.slots, "notify": False})

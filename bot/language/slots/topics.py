@@ -116,7 +116,10 @@ class Topic:
     party_work: bool
 
 
-THEMED = phrase("(?<![可所予])以“?(?P<t>[^，。；“” ]{2,24})”?为主?题的?")
+THEMED = phrase(
+    f"^[^{EVENT[1:-1]}究论筹量]*?(?<![可所予])(?P<all>以“?(?P<t>[^，。；“” ]{{2,24}})”?为主?题的?)(?=[^，。]{{0,4}}{EVENT})"
+)
+"""以廉洁司法为主题的党课, where that is the first meeting that is named."""
 _HE_DID = phrase(f"{NAME}|我|本人")
 
 
@@ -125,7 +128,7 @@ def take_topic(said: Said, *, studied: bool = False) -> tuple[Topic | None, Said
     named = PUT_RIGHT.search(said.text) or _IS_THE_TOPIC.search(said.text) or _IN_TWO_HALVES.search(said.text)
     if (themed := THEMED.search(said.text)) and named is None:
         topic = Topic(_readable(said, themed["t"]), PARTY_WORK.search(said.plain(themed["t"])) is not None)
-        return topic, said.part(said.text.replace(themed[0], ""))
+        return topic, said.part(said.text.replace(themed["all"], ""))
     if named is not None:
         return Topic(_readable(said, named["t"]), False), said.part(said.text.replace(named[0], "，"))
     long_title = _TO_THE_END.search(said.text)

@@ -50,7 +50,7 @@ _LATIN_STOP = phrase(
     r"|(?<=[\u4e00-\u9fff])\.(?=[\u4e00-\u9fff\n ]|$)|\.$"
 )
 _TICKS = "√✓✔☑✅"
-_TICKED = phrase(f"(?<=[\u4e00-\u9fff])(?:[{_TICKS}×✗✘❌]| [{_TICKS}×✗✘❌](?![\u4e00-\u9fff]))")
+_TICKED = phrase(f"(?<=[\u4e00-\u9fff])[ ]?[{_TICKS}×✗✘❌](?![今明昨]天)")
 """雷鸣√ 李强×: a list of who came, ticked off."""
 _PLAIN = phrase(r"[\u4e00-\u9fff，。、；？！]*|[\u4e00-\u9fff]+(?: [\u4e00-\u9fff]+)+")
 """Nothing in it has another form; most messages are like that."""
