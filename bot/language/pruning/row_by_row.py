@@ -20,7 +20,7 @@ _HEADING = phrase(
     f"(?:[，： ]?(?:召?开|有|安排)?(?:(?P<event>{EVENT})(?:[和、跟]{EVENT})*|{NUMBER}[个场]会议?)(?=[，： \n]))?[，： \n]*"
 )
 _ROW = phrase(
-    f"(?:(?P<time>{TIME})|(?P<group>{_GROUP})|(?P<event>{EVENT})|先|再|接着|然后|召?开始?|[上搞是]|定在|(?P<room>{_ROOM}))+"
+    f"(?>(?P<time>{TIME})|(?P<group>{_GROUP})|(?P<event>{EVENT})|先|再|接着|然后|召?开始?|[上搞是]|定在|(?P<room>{_ROOM})){{1,8}}"
 )
 _OF_ALL = phrase(f"(?:地点)?都{_ROOM}|地点{_ROOM}|通知大家")
 _PAUSES = phrase("[，。； \n]+")
