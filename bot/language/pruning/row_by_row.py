@@ -5,9 +5,11 @@ The weights take the second of two like values for a correction of the first. He
 
 import re
 from collections.abc import Sequence
+from dataclasses import replace
+from itertools import takewhile
 
 from bot.language.intents import Intent, Understanding
-from bot.language.marking.marks import DAY, EVENT, ITEM, NUMBER, PART, TIME
+from bot.language.marking.marks import ANY_MARK, DAY, EVENT, ITEM, NUMBER, PART, TIME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.pruning.standing import Read
@@ -30,6 +32,7 @@ _TWO_TERMS = (
     phrase(f"(?P<one>{_WHICH})[和、跟](?P<other>{_WHICH})分别{_LATER}[和、](?P<then>{DAY})"),
     phrase(f"(?P<one>{_WHICH}){_LATER}[，； ](?P<other>{_WHICH})[到至](?P<then>{DAY})(?=$|[，。])"),
 )
+_VERDICT_FIRST = phrase(f"((?:不?(?:同意|批准?)|驳回){_WHICH})的?(延期)?")
 
 
 def row_by_row(said: Said, as_said: Understanding, read: Read) -> Understanding | None:
@@ -39,6 +42,8 @@ def row_by_row(said: Said, as_said: Understanding, read: Read) -> Understanding 
     intents = {one.intent for one in as_said.readings}
     if intents == {Intent.EXTEND_ITEM}:
         return _each_its_term(said, read)
+    if intents <= {Intent.APPROVE, Intent.REFUSE}:
+        return _each_its_verdict(said, as_said, read)
     rows = timetable(said) if Intent.PLAN_MEETING in intents else []
     each = [read(said.marks.plain(one)) for one in rows]
     plans = tuple(one for row in each for one in row.readings if row.asked is None)
@@ -77,3 +82,21 @@ def _each_its_term(said: Said, read: Read) -> Understanding | None:
     words = said.marks.plain(said.text.replace(found[0], both))
     anew = read(words)
     return Understanding(anew.readings, anew.asked, stands=words) if len(anew.readings) == 2 else None
+
+
+def _each_its_verdict(said: Said, as_said: Understanding, read: Read) -> Understanding | None:
+    """不同意8号延期，批准7号: cut behind its first word, 8号 would get the other verdict. It is shown first."""
+    clauses = _PAUSES.split(said.text.rstrip("。"))
+    rows = list(filter(None, takewhile(bool, map(_VERDICT_FIRST.fullmatch, clauses))))
+    rest = clauses[len(rows) :]
+    if len(rows) < 2 or not any(row[2] for row in rows) or any(map(ANY_MARK.search, rest)):
+        is_cut_off = rows and len(as_said.readings) > 1 and not as_said.readings[0].slots
+        return replace(as_said, stands=said.words, turned=True) if is_cut_off else None
+    sentences = [said.marks.plain(f"{row[1]}延期") for row in rows]
+    sentences[-1] = "，".join([sentences[-1], *rest])
+    each = tuple(one for words in sentences for one in read(words).readings)
+    now, then = ([(one.intent, one.slots.get("item")) for one in found] for found in (each, as_said.readings))
+    are_apart = len({str(item) for _, item in now if item}) == len(rows)
+    return (
+        Understanding(each, stands="，".join(sentences), turned=True) if are_apart and now != then else None
+    )
