@@ -250,7 +250,11 @@ def services(served: Sequence[Service]) -> str:
 
 def stretch(first: date, last: date) -> str:
     """11月, 四季度, or from day to day."""
-    whole = [*periods(first.year, "month"), *periods(first.year, "quarter")]
+    whole = [
+        *periods(first.year, "month"),
+        *periods(first.year, "quarter"),
+        *periods(first.year, "half_year"),
+    ]
     if (first, last) == (date(first.year, 1, 1), date(first.year, 12, 31)):
         return f"{first.year}年"
     names = (period.name for period in whole if (period.first, period.last) == (first, last))

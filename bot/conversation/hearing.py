@@ -43,6 +43,7 @@ from bot.language.context.verdicts import verdict
 from bot.language.context.worries import may_be_of_his_matter, worry
 from bot.language.exactly import put_off
 from bot.language.exactly.gists import has_gist
+from bot.language.figures import question
 from bot.language.intents import WRITES, Intent, Reading, Sure, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.marks import NAME
@@ -66,7 +67,7 @@ class Sense:
     `goes_on`: perhaps with what was asked before. `only_asks`: as it is read, nothing of it writes.
     `plain`: a check-in in a private chat, which takes the short way unless something waits.
     `halves`: it tells of a deed, and asks something. `meant`: he says what he had meant.
-    `is_short`: a question of a few words, whose matter may be left out.
+    `is_short`: a question of a few words, whose matter may be left out. `may_compare`: the figures asked for before.
     """
 
     understanding: Understanding
@@ -76,11 +77,13 @@ class Sense:
     halves: Halves | None = None
     meant: SetStraight | None = None
     is_short: bool = False
+    may_compare: bool = False
 
     @property
     def only_reads(self) -> bool:
         """It may be answered from a reader connection."""
-        return self.only_asks and self.halves is None and self.meant is None and not self.is_short
+        leans = self.is_short or self.may_compare
+        return self.only_asks and self.halves is None and self.meant is None and not leans
 
 
 class Heard(NamedTuple):
@@ -148,6 +151,15 @@ class Listener:
         return heard._replace(text=heard.typed, sense=sense, typed="")
 
     def _sense(self, incoming: Incoming, speaker: Person, text: str, reader: Reader) -> Sense:
+        sense = self._as_weighed(incoming, speaker, text, reader)
+        if incoming.tap is not None or not question.may_ask(speaker, text):
+            return sense
+        said = reader.marked(text, speaker, incoming.at)
+        if (compares := question.asked(said, sense.understanding)) is not None:
+            sense = Sense(Understanding((compares,)), only_asks=not incoming.address.chat)
+        return replace(sense, may_compare=question.may_go_on(said))
+
+    def _as_weighed(self, incoming: Incoming, speaker: Person, text: str, reader: Reader) -> Sense:
         understanding = (reader.closely if incoming.tap is None else reader.read)(text, speaker, incoming.at)
         is_secret = any(one.intent is Intent.REFUSE_SECRET for one in understanding.readings)
         is_his_own = incoming.tap is None and not incoming.address.chat and not is_secret

@@ -209,10 +209,15 @@ def asked_last(message: Message, work: Work) -> Reading | None:
 
 def in_full(message: Message, work: Work) -> str:
     """A few words that go on with the question just before them, as a whole one; else empty."""
-    last = kept(message, work) if same_question.may_go_on(message.text) and not message.address.chat else None
+    last = just_before(message, work) if same_question.may_go_on(message.text) else None
+    return same_question.in_full(message.text, last.question) if last is not None else ""
+
+
+def just_before(message: Message, work: Work) -> Pending | None:
+    """The last question, where nothing has been said since its answer. In a group others have spoken."""
+    last = None if message.address.chat else kept(message, work)
     answer = work.inbox.last_answer(str(message.address), last.asked_at) if last is not None else None
-    is_just_before = last is not None and answer is not None and answer[0].text == its_answer(message, work)
-    return same_question.in_full(message.text, last.question) if last is not None and is_just_before else ""
+    return last if answer is not None and answer[0].text == its_answer(message, work) else None
 
 
 def its_answer(message: Message, work: Work) -> str:

@@ -17,6 +17,7 @@ from bot.conversation import (
     binding,
     called_off,
     faults_changed,
+    figures,
     gone_on,
     in_a_group,
     in_pieces,
@@ -127,9 +128,8 @@ class Dialogue:
             bound = binding.answered(message, work)
             if bound is not None:
                 return bound
-            link = pages.answered(message, work)
-            if link is not None:
-                return discreetly(message, link, work)
+            if told := pages.answered(message, work) or figures.answered(message, heard.sense, work):
+                return discreetly(message, told, work)
             before = in_pieces.so_far(message, work)
             if heard.sense.only_reads and not is_of_what_waits(message, before, work, may_write=may_write):
                 reply = own_matter(message, heard.sense.understanding, work, may_write=may_write)

@@ -60,17 +60,21 @@ def personal_sessions(
     work: "Work", person: Person, first: date, last: date, standard: Standard
 ) -> list[Session]:
     """Confirmed sessions of a member's branches within a time, for his own hours."""
-    roster = work.people.roster()
-    names = sorted(person.homes)
+    held = held_sessions(work, sorted(person.homes), first, last, standard)
+    return [session for sessions in held.values() for session in sessions]
+
+
+def held_sessions(
+    work: "Work", names: Sequence[str], first: date, last: date, standard: Standard
+) -> dict[str, list[Session]]:
+    """By branch. A make-up counts for the session that was missed, also where it came after that time."""
+    roster, as_of = work.people.roster(), max(last, work.today)
     held = _by_branch(work.records.of_branches(names, first, last, COUNTED))
     marks = away_marks(work, names, first, last)
-    return [
-        session
+    return {
+        name: _completed(held[name], marks, roster.branch(name), roster.ever_in(name), as_of, standard)
         for name in names
-        for session in _completed(
-            held[name], marks, roster.branch(name), roster.ever_in(name), last, standard
-        )
-    ]
+    }
 
 
 class _Batch:
@@ -101,7 +105,7 @@ class _Batch:
         )
         self._marks = away_marks(work, names, first, last)
         self._talks = _talks(work, names, new_year, new_years_eve)
-        self._trainings = _trainings(work, accounts, new_year, new_years_eve)
+        self._trainings = trainings_of(work, accounts, new_year, new_years_eve)
         self._shelf = work.ledger.books(sorted(own), accounts, elsewhere)
 
     def year_of(self, branch: Branch, calendar: WorkCalendar) -> BranchYear:
@@ -198,7 +202,7 @@ def _talks(work: "Work", branches: Collection[str], first: date, last: date) -> 
     return found
 
 
-def _trainings(work: "Work", accounts: Sequence[str], first: date, last: date) -> dict[str, list[Training]]:
+def trainings_of(work: "Work", accounts: Sequence[str], first: date, last: date) -> dict[str, list[Training]]:
     """What these people were trained in, without reading the whole organ's."""
     found = defaultdict[str, list[Training]](list)
     for some in portions([work.people.member_id(account) for account in accounts]):

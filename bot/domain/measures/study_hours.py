@@ -1,7 +1,7 @@
 """study_hours: members with their hours of collective study [scoring 13]."""
 
 from collections import defaultdict
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
@@ -95,6 +95,20 @@ def hours_of(
     """
     own = [training for training in trainings if training.on.year == year and training.on <= as_of]
     return _collective(sessions, study)[account] + _trained(own, study, required)
+
+
+def hours_of_each(
+    people: Iterable[Person],
+    sessions: Iterable[Session],
+    trainings: Mapping[str, Sequence[Training]],
+    standard: Standard,
+    today: date,
+) -> Iterator[tuple[Person, Fraction]]:
+    """The same of many; the trainings are by account, and all of them count."""
+    collective = _collective(sessions, standard.study)
+    for one in people:
+        required = required_hours(standard, one, today) or Fraction(0)
+        yield one, collective[one.account] + _trained(trainings[one.account], standard.study, required)
 
 
 def credit(session: Activity, study: Study) -> Decimal:

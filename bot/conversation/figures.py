@@ -1,0 +1,34 @@
+"""A question that compares figures needs no scene, but the question before it [decision 155]."""
+
+from dataclasses import replace
+
+from bot.chat import Reply
+from bot.conversation import last_question, waiting
+from bot.conversation.handling import together
+from bot.conversation.hearing import Sense
+from bot.conversation.router import Message
+from bot.language.figures import question
+from bot.language.intents import Reading, Understanding
+from bot.store.work import Work
+
+
+def answered(message: Message, sense: Sense, work: Work) -> Reply | None:
+    """None where it is no such question."""
+    goes_on = _going_on(message, work) if sense.may_compare else None
+    if goes_on is None and message.slots.get("what") != question.FIGURES:
+        return None
+    whole = goes_on or message.reading
+    if not sense.only_reads:
+        last_question.remember(message.address, message.text, Understanding((whole,)), message.at, work)
+    return together(replace(message, intent=whole.intent, slots=whole.slots), [whole], work)
+
+
+def _going_on(message: Message, work: Work) -> Reading | None:
+    said = message.reader.marked(message.text, message.sender, message.at)
+    last = last_question.just_before(message, work)
+    if last is None or ((waits := waiting.current(message, work)) and waits.asked_at >= last.asked_at):
+        return None
+    before = last.readings[0]["slots"]
+    if before.get("what") != question.FIGURES:
+        before = question.subject_of(message.reader.marked(last.question, message.sender, message.at))
+    return question.going_on(said, before) if before else None

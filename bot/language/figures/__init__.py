@@ -1,0 +1,1 @@
+"""Questions that compare figures, read word by word [decision 155]."""
