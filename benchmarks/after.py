@@ -16,7 +16,7 @@ from unittest.mock import patch
 
 from benchmarks.plainly import Chat, in_a_court
 from benchmarks.reading import UNSEEN
-from bot.conversation import handling
+from bot.conversation import to_its_handler
 from bot.domain.people import Office, Person, Roster
 from bot.language.intents import WRITES, Intent
 from bot.store import Work
@@ -54,7 +54,10 @@ def exchanges(who: Person, people: Roster) -> Iterator[tuple[str, Exchange]]:
 
 def handled(chat: Chat, work: Work, line: Line, at: datetime) -> Handled:
     work.at, noted = at, work.audit.noted
-    with work.savepoint(keep=False), patch.object(handling, "_handled", wraps=handling._handled) as calls:
+    with (
+        work.savepoint(keep=False),
+        patch.object(to_its_handler, "handled", wraps=to_its_handler.handled) as calls,
+    ):
         answer = chat.says(line.speaker, line.text).text
         intents = frozenset(call.args[0].intent for call in calls.call_args_list)
         return Handled(

@@ -18,6 +18,7 @@ from bot.domain.standard import Indicator
 from bot.language.exactly.at_a_meeting import FROM_AFAR, UP_TO_THE_BRANCH
 from bot.language.intents import Intent
 from bot.language.marking.cues import Cue
+from bot.store.ratings import LATEST_MONTH
 from bot.store.work import Work
 
 routes = Router()
@@ -258,8 +259,9 @@ def rectifying(message: Message, work: Work) -> Reply:
 @routes.on(Intent.QUERY_RULE, title="星级什么时候定", reads=True, about="results")
 def results(message: Message, work: Work) -> Reply:
     standard, year = message.house.standard, work.ratings.being_rated(message.today)
+    year -= message.today.month <= LATEST_MONTH and year == message.today.year  # it has just been published
     state = (
-        "已经公布，可以问“评定结果”"
+        f"已经公布，可以问“{year}年评定结果”"
         if work.ratings.published(year)
         else f"还没有公布，日期请问{whom.office(message)}"
     )

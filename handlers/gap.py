@@ -6,6 +6,7 @@ from bot import wording
 from bot.affairs import duties
 from bot.affairs.standings import as_read_by, is_still_to_be_rated, year_of
 from bot.chat import Reply
+from bot.conversation import earlier_years
 from bot.conversation.router import Message, Router
 from bot.conversation.slots import year_meant
 from bot.conversation.what_is_put_right import month_named
@@ -42,6 +43,7 @@ def gap(message: Message, work: Work) -> Reply:
         permissions.may_read_detail(message.sender, now.branch, message.today) and not message.address.chat
     )
     lines = [
+        *filter(None, [earlier_years.beside_its_result(work, now.branch, now.year)]),
         f"{now.branch}{f'{now.year}年度' * (now.year != message.today.year)} 距{wording.star(wanted)}级（截至{wording.day(now.as_of)}）",
         *_verdict(now, wanted, detail=detail),
     ]
@@ -66,7 +68,9 @@ def _facts(message: Message, work: Work) -> BranchYear:
     branch, today = str(message.slots.get("branch", message.sender.branch)), message.today
     if message.roster.branch(branch) is None:
         raise OneBranchOnly
-    year = year_meant(message) if is_still_to_be_rated(work, [branch], today.year - 1, today) else today.year
+    year = year_meant(message)
+    if not (work.ratings.published(year) or is_still_to_be_rated(work, [branch], today.year - 1, today)):
+        year = today.year
     return year_of(work, message.house, message.sender, branch, year, today)
 
 

@@ -8,7 +8,7 @@ from fractions import Fraction
 from bot import wording
 from bot.affairs import registers
 from bot.chat import Reply
-from bot.conversation import meanwhile
+from bot.conversation import meanwhile, rated_year
 from bot.conversation.router import Audience, Message, Proposal, Question, Router
 from bot.domain import permissions
 from bot.domain.measures.grading import highest, points_of
@@ -64,7 +64,7 @@ def grade(message: Message, work: Work) -> Reply | Proposal | Question:
     message = meanwhile.as_it_stands(message, before)
     try:
         with work.savepoint(keep=message.confirmed):
-            year = registers.grade(work, message.sender, branch.name, indicator, scores, note, message.at)
+            registers.grade(work, message.sender, branch.name, indicator, scores, note, message.at)
     except (ScoreBetweenSteps, ScoreTooHigh) as misfit:
         return _another_figure(branch.name, misfit)
     given = {part.name: _scored(part, score) for part, score in scores.items()}
@@ -74,7 +74,7 @@ def grade(message: Message, work: Work) -> Reply | Proposal | Question:
     its_part = {"part": next(iter(scores)).id} if len(scores) == 1 else {}
     facts = (
         ("支部", branch.name),
-        *((("年度", str(year)),) if year != message.today.year else ()),
+        *rated_year.on_its_card(message, work),
         ("指标", f"{indicator.id}{indicator.name}"),
         *given.items(),
         *((("原来", before),) if before and not message.alone else ()),
@@ -119,7 +119,7 @@ def full_marks(message: Message, work: Work) -> Reply | Proposal:
         return Reply(f"{branch.name}{others}各项都评过了，没有改动；要改哪一项，请说名称和分数。{still}")
     each = wording.listed(f"{part.name}{wording.points(part.most)}" for _, part in left)
     if not message.confirmed:
-        facts = (("支部", branch.name), ("评满分", each))
+        facts = (("支部", branch.name), *rated_year.on_its_card(message, work), ("评满分", each))
         return Proposal("检查评分", facts, message.slots, f"{'已经评过的不变。' * bool(done)}{still}")
     for one, part in left:
         registers.grade(work, message.sender, branch.name, one, {part: part.most}, "", message.at)

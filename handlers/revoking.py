@@ -27,6 +27,8 @@ from bot.store.work import Work
 
 routes = Router()
 
+_UNDONE = "已撤销，详情已私信您。"
+
 
 @routes.on(Intent.REVOKE, title="撤销", examples=("刚才那条撤销",))
 def revoke(message: Message, work: Work) -> Reply | Proposal | Question:
@@ -73,7 +75,7 @@ def revoke(message: Message, work: Work) -> Reply | Proposal | Question:
                 f"撤销{problems.last_done(case)}", (("支部", case.item.branch),), {}, correctable=False
             )
         problems.take_back(work, message.house, message.sender, case, message.at)
-        return Reply(f"已撤销：{problems.last_done(case)}。")
+        return Reply(f"已撤销：{problems.last_done(case)}。", aside=_UNDONE)
     event, on = event_of(message), day_of(message)
     other = withdrawing.leave_meant(message, work, on) if entry is None or entry.leave is not None else None
     if other is not None:
@@ -106,9 +108,15 @@ def revoke(message: Message, work: Work) -> Reply | Proposal | Question:
     if entry is None and not names_one and (older := withdrawing.older_leave(message, work)):
         return older
     gone = records.take_back(work, message.sender, message.at, event=event, on=on)
+    is_private = gone.talk is not None or (
+        gone.leave is not None and gone.leave.account != message.sender.account
+    )
     left = what_is_left(gone, work) + of_the_same_message(message, gone, work)
     left = left or not_restored(message, gone, work) * (not names_one)
-    return Reply(f"已撤销：{in_full(message, gone)}。{left}{_leave_again(message, work, gone)}")
+    return Reply(
+        f"已撤销：{in_full(message, gone)}。{left}{_leave_again(message, work, gone)}",
+        aside=_UNDONE * is_private,
+    )
 
 
 @routes.on(Intent.REVOKE, title="撤销指名的登记", about=RECORDS, in_group=wording.IN_PRIVATE)

@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from bot import wording
 from bot.affairs import registers
 from bot.chat import Reply
+from bot.conversation import rated_year
 from bot.conversation.router import Audience, Message, Proposal, Router
 from bot.domain import permissions
 from bot.domain.ledger import RoomItem
@@ -34,14 +35,14 @@ def log_room(message: Message, work: Work) -> Reply | Proposal:
         permissions.require_grading(message.sender, branch.name, message.today)
         return Reply(_which(items, branch.short_name or branch.name))
     with work.savepoint(keep=message.confirmed):
-        year = registers.log_room(work, message.house, message.sender, branch.name, missing, message.at)
+        registers.log_room(work, message.house, message.sender, branch.name, missing, message.at)
     if message.confirmed:
         state = f"缺{_listed(missing)}" if missing else "齐全"
         return Reply(f"已登记：{branch.name}党员活动室“八有”{state}。", done="已登记")
     there = [item for item in items if item not in missing]
     facts = (
         ("支部", branch.name),
-        *((("年度", str(year)),) if year != message.today.year else ()),
+        *rated_year.on_its_card(message, work),
         ("有", _listed(there) or "无"),
         ("缺", _listed(missing) or "无"),
     )

@@ -114,7 +114,8 @@ def _standing(message: Message, work: Work) -> Reply:
         else []
     )
     first, *rest = _told(message, now)
-    return Reply(_lines([first, *([] if message.says(ScoreCue.WHY) else ranked), *rest]))
+    rated = filter(None, [earlier_years.beside_its_result(work, branch, year)])
+    return Reply(_lines([*rated, first, *([] if message.says(ScoreCue.WHY) else ranked), *rest]))
 
 
 def _told(message: Message, now: Standing) -> list[str]:

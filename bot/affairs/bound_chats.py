@@ -8,14 +8,15 @@ from bot.store.work import Work
 
 
 def bind(work: Work, by: Person, branch: str, conversation: Address) -> None:
-    """Raises NotAllowed: neither its secretary nor the office."""
+    """Raises NotAllowed: neither its secretary nor the office; or it is another branch's already."""
     require_binding(by, branch, work.today)
+    require_binding(by, work.bound_chats.whose(conversation) or branch, work.today)
     work.bound_chats.bind(conversation, branch)
 
 
 def unbind(work: Work, by: Person, conversation: Address) -> bool:
     """False where it was bound to nothing."""
-    require_binding(by, by.branch, work.today)
+    require_binding(by, work.bound_chats.whose(conversation) or by.branch, work.today)
     return work.bound_chats.leave(conversation)
 
 

@@ -5,8 +5,9 @@ from datetime import date, datetime, timedelta
 
 from bot import wording
 from bot.affairs import problems
+from bot.affairs.buttons import deciding
 from bot.affairs.house import House
-from bot.chat import Button, Card, Reply
+from bot.chat import Card, Reply
 from bot.domain import permissions
 from bot.domain.case import Action, Case, Instruction
 from bot.domain.people import Person, Role, Roster
@@ -132,7 +133,7 @@ def _to_grant(house: House, cases: Sequence[Case], person: Person) -> Reply:
             task_id=f"extend-{problems.occasion(cases)}-{person.account}",
             title="整改延期申请",
             subtitle="\n".join(lines),
-            buttons=(Button("同意", f"say:{yes}", says=yes), Button("不同意", f"say:{no}", says=no, style=2)),
+            buttons=(deciding("同意", yes, cases), deciding("不同意", no, cases, style=2)),
         ),
     )
 

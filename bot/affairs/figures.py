@@ -16,7 +16,7 @@ from bot.domain import figures, permissions
 from bot.domain.activity import COUNTED, EVENT_NAMES, Activity, Event
 from bot.domain.case import Stage
 from bot.domain.facts import Session, existed
-from bot.domain.figures import Across, Quantity, Tally
+from bot.domain.figures import Across, Quantity, Summed
 from bot.domain.ledger import Service, ServiceKind
 from bot.domain.measures.outcome import periods
 from bot.domain.measures.study_hours import hours_of_each
@@ -27,9 +27,9 @@ from bot.store.year import held_sessions, trainings_of
 A_MONTH = timedelta(days=31)
 
 
-class Counted(NamedTuple):
+class Contribution(NamedTuple):
     branch: str
-    tally: Tally
+    tally: Summed
     person: Person | None = None
     meeting: Activity | None = None
 
@@ -74,26 +74,26 @@ class Counting:
         around = self.first - A_MONTH, min(self.first + A_MONTH, self.last)
         return bool(self.work.records.of_branches(self.branches, *around, COUNTED))
 
-    def rows(self) -> dict[str, Tally]:
+    def rows(self) -> dict[str, Summed]:
         """In the order of the roster, or of time. Of what nothing is known there is no row."""
         if self.first > self._until:
             return {}
         if self.across in (Across.MONTH, Across.QUARTER):
             return dict(self._one_after_another())
-        rows, heads = defaultdict[str, Tally](Tally), defaultdict[str, set[str]](set)
+        rows, heads = defaultdict[str, Summed](Summed), defaultdict[str, set[str]](set)
         for one in self._entries():
             if (label := self._label(one)) is not None:
                 rows[label] += one.tally
                 heads[label].add(one.person.account if one.person else "")
         return {
-            name: Tally(one.part, len(heads[name])) if self.per_head else one for name, one in rows.items()
+            name: Summed(one.part, len(heads[name])) if self.per_head else one for name, one in rows.items()
         }
 
     @property
     def _until(self) -> date:
         return min(self.last, self.work.today)
 
-    def _one_after_another(self) -> Iterator[tuple[str, Tally]]:
+    def _one_after_another(self) -> Iterator[tuple[str, Summed]]:
         for year in range(self.first.year, self._until.year + 1):
             for one in periods(year, self.across):
                 first, last = max(one.first, self.first), min(one.last, self.last)
@@ -101,7 +101,7 @@ class Counting:
                 for tally in replace(self, across=Across.NOTHING, first=first, last=last).rows().values():
                     yield f"{year}年" * (self.first.year != self._until.year) + name, tally
 
-    def _label(self, entry: Counted) -> str | None:
+    def _label(self, entry: Contribution) -> str | None:
         person, meeting = entry.person, entry.meeting
         whose = entry.branch * (len(self.branches) > 1)
         if self.across is Across.PERSON and person is not None:
@@ -118,7 +118,7 @@ class Counting:
             return EVENT_NAMES[meeting.event] if meeting else None
         return entry.branch if self.across is Across.BRANCH else ""
 
-    def _entries(self) -> Iterator[Counted]:
+    def _entries(self) -> Iterator[Contribution]:
         roster = self.work.people.roster()
         branches = [one for one in self.branches if existed(roster.branch(one), self._until)]
         sources = (
@@ -149,18 +149,22 @@ class Counting:
     def _sessions(self, branches: Sequence[str]) -> dict[str, list[Session]]:
         return held_sessions(self.work, branches, self.first, self._until, self.house.standard)
 
-    def _of_meetings(self, branches: Sequence[str]) -> Iterator[Counted]:
-        events = self.events or ((Event.FRIDAY_STUDY,) if self.figure is Quantity.STUDY_RATE else tuple(Event))
+    def _of_meetings(self, branches: Sequence[str]) -> Iterator[Contribution]:
+        events = self.events or (
+            (Event.FRIDAY_STUDY,) if self.figure is Quantity.STUDY_RATE else tuple(Event)
+        )
         for branch, sessions in self._sessions(branches).items():
             held = [one for one in sessions if one.event in events]
             if self.figure is Quantity.HELD:
-                yield from [Counted(branch, Tally())] * self._holds_such(branch)
-                yield from (Counted(branch, Tally(1), meeting=one.activity) for one in held)
+                yield from [Contribution(branch, Summed())] * self._holds_such(branch)
+                yield from (Contribution(branch, Summed(1), meeting=one.activity) for one in held)
             elif self.by_name:
                 for person in self._people(branch):
                     yield from self._of_his_meetings(branch, person, held)
             else:
-                yield from (Counted(branch, self._tally(one), meeting=one.activity) for one in held if one.due)
+                yield from (
+                    Contribution(branch, self._tally(one), meeting=one.activity) for one in held if one.due
+                )
 
     def _holds_such(self, name: str) -> bool:
         """One without a committee is not the one with the fewest of its meetings."""
@@ -171,19 +175,21 @@ class Counting:
         }
         return not self.events or any(has.get(one, True) for one in self.events)
 
-    def _of_his_meetings(self, branch: str, person: Person, held: Sequence[Session]) -> Iterator[Counted]:
+    def _of_his_meetings(
+        self, branch: str, person: Person, held: Sequence[Session]
+    ) -> Iterator[Contribution]:
         he = frozenset({person.account})
         his = [one for one in held if he <= one.expected and one.names_everybody_away]
         if self.figure is Quantity.IN_A_ROW:
             away = {one.sitting: he <= one.away for one in his}.values()
-            yield Counted(branch, Tally(max((sum(run) for _, run in groupby(away)), default=0)), person)
+            yield Contribution(branch, Summed(max((sum(run) for _, run in groupby(away)), default=0)), person)
             return
         for one in his:
             marks = one.leave & he, one.absent & he, one.made_up & he
             alone = Session(one.activity, 1, len(he - one.away), he, *marks, one.enough)
-            yield Counted(branch, self._tally(alone), person, one.activity)
+            yield Contribution(branch, self._tally(alone), person, one.activity)
 
-    def _tally(self, one: Session) -> Tally:
+    def _tally(self, one: Session) -> Summed:
         away = one.due - one.present
         if self.figure in (Quantity.LEAVE, Quantity.LEAVE_RATE):
             part = len(one.leave)
@@ -191,36 +197,38 @@ class Counting:
             part = len(one.absent) if self.figure is Quantity.ABSENT else away
         else:
             part = one.present + min(len(one.made_up), away) * self.with_made_up
-        return Tally(part, one.due * (self.figure in figures.RATES))
+        return Summed(part, one.due * (self.figure in figures.RATES))
 
-    def _of_hours(self, branches: Sequence[str]) -> Iterator[Counted]:
+    def _of_hours(self, branches: Sequence[str]) -> Iterator[Contribution]:
         people = {person: branch for branch in branches for person in self._assessed(branch)}
         held = self._sessions(sorted({home for one in people for home in one.homes}))
         trainings = trainings_of(self.work, [one.account for one in people], self.first, self._until)
         sessions = [one for its in held.values() for one in its]
         for person, hours in hours_of_each(people, sessions, trainings, self.house.standard, self.work.today):
-            yield Counted(people[person], Tally(hours, 1), person)
+            yield Contribution(people[person], Summed(hours, 1), person)
 
-    def _of_services(self, branches: Sequence[str]) -> Iterator[Counted]:
-        roster, tallies = self.work.people.roster(), defaultdict[str | Person | None, Tally](Tally)
+    def _of_services(self, branches: Sequence[str]) -> Iterator[Contribution]:
+        roster, tallies = self.work.people.roster(), defaultdict[str | Person | None, Summed](Summed)
         for one in self.work.ledger.find(Service):
             if one.kind is ServiceKind.VOLUNTEERING and self.first <= one.on <= self._until:
                 each = Fraction(one.hours or 0) if self.figure is Quantity.SERVICE_HOURS else 1
-                tallies[one.branch] += Tally(
+                tallies[one.branch] += Summed(
                     1 if self.figure is Quantity.SERVICES else each * len(one.participants)
                 )
                 for name in one.participants:
-                    tallies[roster.who(one.branch, name)] += Tally(each)
+                    tallies[roster.who(one.branch, name)] += Summed(each)
         for branch in branches:
             if self.by_name:
-                yield from (Counted(branch, tallies[person], person) for person in self._assessed(branch))
+                yield from (
+                    Contribution(branch, tallies[person], person) for person in self._assessed(branch)
+                )
             else:
-                yield Counted(branch, tallies[branch])
+                yield Contribution(branch, tallies[branch])
 
-    def _of_problems(self, branches: Sequence[str]) -> Iterator[Counted]:
+    def _of_problems(self, branches: Sequence[str]) -> Iterator[Contribution]:
         """By the day on which they were found."""
         is_a_rate, rules = self.figure is Quantity.CLOSED_RATE, self.house.standard.rectifying
-        yield from (Counted(branch, Tally()) for branch in branches if not is_a_rate)
+        yield from (Contribution(branch, Summed()) for branch in branches if not is_a_rate)
         for case in self.work.cases.found(self.first, self._until):
             if case.item.branch in branches and case.stage is not Stage.CANCELLED:
                 counts = {
@@ -229,23 +237,25 @@ class Counting:
                     Quantity.OVERDUE: case.open
                     and case.overdue(rules, self.house.calendar, self.work.today) > 0,
                 }.get(self.figure, case.stage is Stage.CLOSED)
-                yield Counted(case.item.branch, Tally(int(counts), int(is_a_rate)))
+                yield Contribution(case.item.branch, Summed(int(counts), int(is_a_rate)))
 
-    def _of_the_roster(self, branches: Sequence[str]) -> Iterator[Counted]:
+    def _of_the_roster(self, branches: Sequence[str]) -> Iterator[Contribution]:
         for branch in branches:
             members = self.work.people.roster().members(branch, self._until)
-            such = [one for one in members if self.figure is Quantity.MEMBERS or one.status is not Status.FULL]
-            yield Counted(branch, Tally(len(such)))
+            such = [
+                one for one in members if self.figure is Quantity.MEMBERS or one.status is not Status.FULL
+            ]
+            yield Contribution(branch, Summed(len(such)))
 
-    def _of_points(self, branches: Sequence[str]) -> Iterator[Counted]:
+    def _of_points(self, branches: Sequence[str]) -> Iterator[Contribution]:
         for now in kept.standings(self.work, self.house, self.first.year, self.work.today):
             if now.branch in branches:
                 points = now.lost if self.figure is Quantity.LOST else now.final_attainable
-                yield Counted(now.branch, Tally(Fraction(points)))
+                yield Contribution(now.branch, Summed(Fraction(points)))
 
-    def _of_talks(self, branches: Sequence[str]) -> Iterator[Counted]:
+    def _of_talks(self, branches: Sequence[str]) -> Iterator[Contribution]:
         """How many have had one: no more is for the committee to know [privacy 2]."""
         such = [one for one in self.work.people.roster().branches if one.name in branches]
         for facts in years(self.work, self.house, self.first.year, self.work.today, such):
             if (talks := lacking.talks(facts)) is not None and talks.asked:
-                yield Counted(facts.branch.name, Tally(talks.asked - len(talks.open), talks.asked))
+                yield Contribution(facts.branch.name, Summed(talks.asked - len(talks.open), talks.asked))

@@ -380,11 +380,11 @@ def _refused(person: Person, leave: Leave, by: Person) -> str:
 
 def _asked_for_you(request: Request, by: Person) -> Reply:
     """Who did not want it undoes it in one word."""
-    leave, no = request.leave, "撤掉"
+    leave, no = request.leave, f"撤回{wording.leave(request.leave)}"
     state = f"，待{wording.comrade(request.approver)}批准" if request.approver is not None else "，已批准"
     said = f"{wording.comrade(by)}为您提出了{wording.leave(leave)}{state}。"
     return Reply(
-        text=f"【代您请假】{said}不需要的话，回复“{no}”。",
+        text=f"【代您请假】{said}不需要的话，回复“撤掉”。",
         card=Card(
             task_id=f"leave-{leave.id}-for",
             title="代您请假",

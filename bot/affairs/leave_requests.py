@@ -4,7 +4,8 @@ from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 
 from bot import wording
-from bot.chat import Button, Card, Reply
+from bot.affairs.buttons import deciding
+from bot.chat import Card, Reply
 from bot.domain import permissions
 from bot.domain.activity import Leave
 from bot.domain.people import Person, Role
@@ -165,8 +166,8 @@ def _asks(request: Request, key: str) -> Reply:
             subtitle=asked,
             # the button means this very request, whatever else the same person has asked for since
             buttons=(
-                Button("批准", f"say:批准{name}{day}请假", says=f"批准{name}{day}请假"),
-                Button("不同意", f"say:不同意{name}{day}请假", says=f"不同意{name}{day}请假", style=2),
+                deciding("批准", f"批准{name}{day}请假", [leave]),
+                deciding("不同意", f"不同意{name}{day}请假", [leave], style=2),
             ),
         ),
     )
@@ -183,7 +184,7 @@ def _asks_together(requests: list[Request], key: str) -> Reply:
         task_id=key.replace(":", "-"),
         title=f"{len(requests)}条请假等您批准",
         facts=facts,
-        buttons=(Button("全部批准", f"say:{yes}", says=yes),),
+        buttons=(deciding("全部批准", yes, (one.leave for one in requests)),),
     )
     return Reply(
         text="\n".join(

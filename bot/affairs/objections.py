@@ -5,8 +5,9 @@ from datetime import datetime
 
 from bot import wording
 from bot.affairs import problems
+from bot.affairs.buttons import deciding
 from bot.affairs.house import House
-from bot.chat import Button, Card, Reply
+from bot.chat import Card, Reply
 from bot.domain import permissions
 from bot.domain.case import Action, Case, Instruction, Stage
 from bot.domain.people import Person
@@ -96,8 +97,8 @@ def _to_review(cases: Sequence[Case], person: Person) -> Reply:
             title="异议复核",
             subtitle="\n".join(lines),
             buttons=(
-                Button("异议成立", f"say:{yes}", says=yes),
-                Button("不成立", f"say:{no}", says=no, style=2),
+                deciding("异议成立", yes, cases),
+                deciding("不成立", no, cases, style=2),
             ),
         ),
     )

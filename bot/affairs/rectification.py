@@ -5,6 +5,7 @@ from datetime import date, datetime, timedelta
 
 from bot import wording
 from bot.affairs import problems
+from bot.affairs.buttons import deciding
 from bot.affairs.house import House
 from bot.affairs.problems import reviewers
 from bot.chat import Button, Card, Reply
@@ -158,8 +159,8 @@ def _to_verify(work: Work, house: House, cases: Sequence[Case], person: Person, 
             subtitle="\n".join(lines),
             note=f"请于{wording.day(last)}前验收",
             buttons=(
-                Button("通过", f"say:{passes}", says=passes),
-                Button("退回", f"say:{returns}", says=returns, style=2),
+                deciding("通过", passes, cases),
+                deciding("退回", returns, cases, style=2),
                 *_look(work, cases),
             ),
         ),

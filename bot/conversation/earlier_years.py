@@ -8,6 +8,7 @@ from bot.conversation.last_year import pointer
 from bot.conversation.router import Message
 from bot.domain import permissions
 from bot.language.marking.cues import Cue
+from bot.store.ratings import LATEST_MONTH
 from bot.store.work import Work
 
 
@@ -15,6 +16,9 @@ def last_year_too(message: Message, work: Work) -> str:
     """In January nothing is lost yet, and the stars to come are last year's."""
     today, branch = message.today, str(message.slots.get("branch", message.sender.branch))
     is_plain = message.alone and {"year", "indicator", "aspect"}.isdisjoint(message.slots) and branch != "all"
+    published = work.ratings.published(today.year - 1) if is_plain and today.month <= LATEST_MONTH else None
+    if published is not None and (result := published.of(branch)) is not None:
+        return f"\n以上是{today.year}年的。{today.year - 1}年度评定结果：{wording.star(result.star)}。"
     waits = is_plain and is_still_to_be_rated(work, [branch], today.year - 1, today)
     return f"\n{pointer(today)}" * waits
 
@@ -23,6 +27,16 @@ def of_a_part(message: Message, work: Work) -> str:
     """Of a past year in whose course the branch began to log, the points tell little."""
     begun = _begun_late(message, work)
     return f"{begun}，之前的都按没做算，下面不是当年的评定结果。\n" if begun else ""
+
+
+def beside_its_result(work: Work, branch: str, year: int) -> str:
+    """What is worked out anew of a year that has been rated may differ from its result."""
+    published = work.ratings.published(year)
+    result = published.of(branch) if published is not None else None
+    if result is None:
+        return ""
+    stands = f"{wording.star(result.star)}，综合{wording.points(result.final)}"
+    return f"{year}年度评定结果已公布：{stands}。下面按现在的记录算，不改变评定结果。"
 
 
 def only_its_star(message: Message, work: Work) -> str | None:

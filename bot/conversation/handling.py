@@ -8,23 +8,17 @@ from functools import partial
 from bot import wording
 from bot.chat import NOTHING, Reply
 from bot.conversation import (
-    in_a_group,
     in_doubt,
     its_stages,
     last_look,
-    last_step,
     last_year,
     meanwhile,
     nearest,
-    own_leave,
-    repeating,
     waiting,
     whom,
 )
 from bot.conversation.alarms import each_reminder
-from bot.conversation.beside_the_subject import by_its_subject, by_what_it_tells
 from bot.conversation.chasing import by_his_name
-from bot.conversation.completing import INSTEAD
 from bot.conversation.decider_urged import to_verify_it
 from bot.conversation.down_the_list import of_the_listed
 from bot.conversation.each_its_verdict import of_each_request
@@ -41,27 +35,24 @@ from bot.conversation.leave_recalled import only_the_question
 from bot.conversation.missed import keep_as_missed
 from bot.conversation.of_a_known_problem import one_problem
 from bot.conversation.problem_named import by_the_list
-from bot.conversation.router import Message, Proposal, Question, Route
+from bot.conversation.router import Message, Proposal, Question
 from bot.conversation.said_once_more import in_place_of_the_last
 from bot.conversation.scene import in_scene
 from bot.conversation.selected import of_each_handed_in, of_each_problem, of_those_selected
 from bot.conversation.tacked_on import and_what_is_tacked_on
 from bot.conversation.this_one import and_another
 from bot.conversation.those_shown import with_the_others
+from bot.conversation.to_its_handler import each_answered, route_of
 from bot.conversation.undone import left_undone, meetings_left_out
 from bot.conversation.with_its_words import step_with_its_words
-from bot.domain.refusal import HasLeft, NothingPending, NotOpenHere, Refusal
-from bot.language.cards import needed
+from bot.domain.refusal import Refusal
 from bot.language.choice.labels import named
 from bot.language.choice.offering import is_shown_anyway
-from bot.language.context.another_number import is_no_reason
-from bot.language.context.replies import is_at_a_loss, what_was_done
+from bot.language.context.replies import is_at_a_loss
 from bot.language.context.wavering import Wavers
 from bot.language.intents import (
     NONE_OF_THESE,
     SAID,
-    SHOWN_FIRST,
-    WRITES,
     Asked,
     Choice,
     Intent,
@@ -116,7 +107,7 @@ def own_matter(
         sentence_by_sentence(as_said, partial(_as_usual, message, understanding, parts, work), work) or parts
     )
     matters = [one for part in parts for one in _each(message.about(part), part.understanding.readings)]
-    if not may_write and not all(_route(one, one.reading).reads for one in matters):
+    if not may_write and not all(route_of(one, one.reading).reads for one in matters):
         raise MustWrite
     if matters:
         return _all_of(message, matters, work)
@@ -184,7 +175,7 @@ def _one_matter(message: Message, understanding: Understanding, work: Work, *, m
     )
     if asked is not None and last_look.is_put_off(message, readings):
         asked = None  # he need not be asked whether he wants it
-    if not may_write and (asked is not None or not all(_route(message, one).reads for one in readings)):
+    if not may_write and (asked is not None or not all(route_of(message, one).reads for one in readings)):
         raise MustWrite
     if asked is None:
         reply = in_doubt.hedged(together(message, readings, work), understanding)
@@ -194,9 +185,9 @@ def _one_matter(message: Message, understanding: Understanding, work: Work, *, m
             return joined([Reply(left_out), reply])
         undone = left_undone(message, readings) if reply.card is None else ""
         return joined([reply, Reply(undone)]) if undone else reply
-    route = _route(message, message.reading)  # what is not open here need not be asked about
+    route = route_of(message, message.reading)  # what is not open here need not be asked about
     several_planned = route.knows and asked.lacks == "date" and len(readings) > 1
-    if several_planned or (asked.lacks == "item" and any(_route(message, one).finds for one in readings)):
+    if several_planned or (asked.lacks == "item" and any(route_of(message, one).finds for one in readings)):
         return together(message, readings, work)
     days = route.knows(message, work) if route.knows and asked.lacks == "date" and not asked.name_into else ()
     choices = tuple(
@@ -261,9 +252,7 @@ def _all_of(message: Message, matters: Sequence[Message], work: Work) -> Reply:
     matters = [last_look.as_it_is_meant(one) for one in matters]
     if whose := last_look.granted_and_refused(matters):
         return Reply(f"没有办：没听明白{whose}的假批还是不批。请回复“批准{whose}请假”或“不同意{whose}请假”。")
-    answers = [
-        (one, _handled(one, work) if len(matters) == 1 else _among_others(one, work)) for one in matters
-    ]
+    answers = each_answered(matters, work)
     replies = [answer for _, answer in answers if isinstance(answer, Reply)]
     proposed = [
         (_told_in(one.said, one.reading), answer) for one, answer in answers if isinstance(answer, Proposal)
@@ -272,13 +261,17 @@ def _all_of(message: Message, matters: Sequence[Message], work: Work) -> Reply:
     waits: list[Reply] = []
     if any(meanwhile.is_overtaken(one, answer) for one, answer in answers):
         waits.append(Reply(meanwhile.OVERTAKEN))
+    if any(
+        isinstance(answer, Proposal) and meanwhile.is_of_an_older_card(one, work) for one, answer in answers
+    ):
+        waits.append(Reply(meanwhile.OLDER_CARD))
     if proposed:
         waits.append(waiting.propose(message, work, proposed))
     elif questions:
         one, question = questions.pop(0)
         asked = Asked(question.text, question.choices, fills=question.fills)
         waits.append(
-            waiting.ask(one, work, asked, [one.reading], private=bool(_route(one, one.reading).in_group))
+            waiting.ask(one, work, asked, [one.reading], private=bool(route_of(one, one.reading).in_group))
         )
     left = [Reply(_still_to_say(one, question), aside=wording.IN_PRIVATE) for one, question in questions]
     return joined([*replies, *left, *waits])
@@ -289,89 +282,6 @@ def _still_to_say(message: Message, question: Question) -> str:
     why = question.text.removesuffix("请问打几分？")
     return f"还没有办：{named(message.reading)}，请接着单独说一遍。{why}"
 
-
-def _handled(message: Message, work: Work) -> Reply | Proposal | Question:
-    if message.intent is Intent.RETURN_ITEM and is_no_reason(str(message.slots.get("note", ""))):
-        message = replace(message, slots={name: one for name, one in message.slots.items() if name != "note"})
-    message = by_what_it_tells(by_its_subject(message, work), work)
-    reading = message.reading
-    route, missing = _route(message, reading), needed.lacking(reading)
-    days = route.knows(message, work) if missing and route.knows and "date" not in message.slots else ()
-    if len(days) == 1:  # of the one meeting of that kind that is planned
-        message = replace(message, slots={**message.slots, "date": days[0].isoformat()})
-        missing = needed.lacking(message.reading)
-    if message.intent is Intent.LEAVE and route.knows and not (message.alone or message.confirmed):
-        message = last_look.on_its_own_day(message, route.knows(message, work))
-    if missing is not None and not last_look.is_put_off(message, (reading,)):
-        return Question(missing)
-    doubt = last_look.doubt(message)
-    if doubt in last_look.LEFT_AS_IT_IS:
-        return Reply(last_look.LEFT_AS_IT_IS[doubt])
-    if (
-        doubt is Wavers.UNSURE
-        or own_leave.may_plead_for_it(message, work)
-        or own_leave.may_be_of_somebody_else(message, work)
-        or (message.is_pieced and message.intent in WRITES)
-        or (INSTEAD in message.slots and in_a_group.last_was_done_elsewhere(message, work))
-    ):
-        message = replace(message, slots={**message.slots, SHOWN_FIRST: True})
-    is_shown = SHOWN_FIRST in message.slots and not message.confirmed
-    noted = work.audit.noted
-    if last_step.INSTEAD_OF in message.slots:
-        answer = last_step.in_its_place(message, work, route.handler)
-    else:
-        answer = _on_trial(route, message, work) if is_shown else route.handler(message, work)
-    if isinstance(answer, Reply):
-        repeating.remember(message, work)
-    if isinstance(answer, Reply) and in_a_group.may_tell_of_his_records(
-        message, wrote=work.audit.noted > noted
-    ):
-        return in_a_group.for_him_alone(message, answer)
-    if route.in_group and isinstance(answer, Reply) and answer and not answer.aside:
-        return replace(answer, aside=route.in_group)
-    return answer
-
-
-def _on_trial(route: Route, message: Message, work: Work) -> Reply | Proposal | Question:
-    """What its handler would write at once is undone, and shown."""
-    before = work.audit.noted
-    with work.savepoint(keep=False):
-        answer, wrote = route.handler(message, work), work.audit.noted > before
-    if not wrote or not isinstance(answer, Reply):
-        return answer
-    done = what_was_done(answer.text)
-    begins_with_its_day = "，内容：" in done or "自学" in done
-    facts = (("更正为" if INSTEAD in message.slots else "时间" if begins_with_its_day else "内容", done),)
-    takes_back = "撤回请假" if "请假" in done else "撤销登记"
-    title = takes_back if message.intent is Intent.REVOKE else named(message.reading)
-    return Proposal(title, facts, message.slots, correctable=False)
-
-
-def _among_others(message: Message, work: Work) -> Reply | Proposal | Question:
-    """One of several matters: what is refused does not keep the others from being dealt with."""
-    try:
-        with work.savepoint():
-            return _handled(message, work)
-    except Refusal as refused:
-        return whom.refusal(message, refused)
-
-
-def _route(message: Message, reading: Reading) -> Route:
-    route = message.routes.get(reading)
-    if route is None:
-        raise (
-            NothingPending
-            if reading.intent in (Intent.CONFIRM, Intent.CANCEL)
-            else NotOpenHere(reading.intent)
-        )
-    if message.sender.has_left(message.today) and reading.intent not in _LEFT_TO_WHO_HAS_LEFT:
-        raise HasLeft
-    return route
-
-
-_LEFT_TO_WHO_HAS_LEFT = frozenset(
-    {Intent.QUERY_OWN, Intent.QUERY_RULE, Intent.HELP, Intent.MUTE, Intent.REFUSE_SECRET, Intent.OTHER}
-)
 
 _GO_BY_WORDS = frozenset(
     {

@@ -3,6 +3,7 @@
 from dataclasses import dataclass, replace
 from typing import NamedTuple
 
+from bot.affairs.buttons import stamps_and_words
 from bot.affairs.house import House
 from bot.chat import ENTERED, Incoming
 from bot.conversation import last_question, waiting
@@ -279,7 +280,8 @@ def words_of(incoming: Incoming) -> str:
     if incoming.tap is None:
         return incoming.text
     kind, _, rest = incoming.tap.key.partition(":")
-    return {waiting.CONFIRM: "确认", waiting.CANCEL: "取消", waiting.SAY: rest}.get(kind, "")
+    says = {waiting.CONFIRM: "确认", waiting.CANCEL: "取消", waiting.SAY: rest}
+    return says.get(kind) or stamps_and_words(incoming.tap.key)[1]
 
 
 def unread(incoming: Incoming) -> Reading:

@@ -13,12 +13,14 @@ from bot.store.pendings import Pending
 from bot.store.work import Work
 
 LAST_FEW, IN_ONE_TURN = 20, timedelta(seconds=30)
+IN_VIEW = timedelta(minutes=15)
 
 
 def reaches(message: Message, private: Pending, work: Work) -> bool:
-    """Whether words in a group may be for what waits in private: it was begun here, or they are 确认 or 取消."""
+    """Whether words in a group may be for what waits in private: it was just begun here, or they are 确认 or 取消."""
     is_outright = message.tap is not None or is_in_so_many_words(message.text)
-    return is_outright or _was_answered_here(message, private.asked_at, work)
+    is_fresh = message.at - private.asked_at <= IN_VIEW
+    return is_outright or (is_fresh and _was_answered_here(message, private.asked_at, work))
 
 
 def last_was_done_elsewhere(message: Message, work: Work) -> bool:
@@ -56,8 +58,8 @@ def for_him_alone(message: Message, reply: Reply) -> Reply:
 
 
 def not_of_other_branches(message: Message, reply: Reply, work: Work) -> Reply:
-    """A branch's own group reads nothing of another branch that only the organ committee may know."""
-    if not message.address.chat or not message.sender.roles or reply.aside:
+    """A branch's own group reads nothing of another branch, whoever asks."""
+    if not message.address.chat or reply.aside:
         return reply
     whose = work.bound_chats.whose(message.address)
     others = (one.name for one in message.roster.branches if whose not in (None, one.name))

@@ -5,8 +5,10 @@ from dataclasses import replace
 from datetime import date
 from zlib import crc32
 
-from bot.affairs import leave_requests, problems
+from bot.affairs import buttons, leave_requests, problems
 from bot.affairs.records import REVOCABLE
+from bot.conversation.card_of_a_step import number_on
+from bot.conversation.rated_year import FOR_THE_RATING
 from bot.conversation.router import Message, Proposal
 from bot.domain.ledger import Dues
 from bot.language.intents import Intent, Slots, Values
@@ -17,6 +19,7 @@ SEEN = "seen"
 """On a card: how that stood which it changes."""
 OVERTAKEN = "还没有登记：等您确认的时候，这条记录有了变化，请再看一遍。"
 SAY_IT_ANEW = "没有办：等您确认的时候，记录或名册有了变化。还要办的话，请把要办的事重新说一遍。"
+OLDER_CARD = "还没有办：那张卡片发出以后，申请有了变化。现在的是："
 _STOOD, _PEOPLE = "stood", "people"
 """Kept beside each reading of a card."""
 
@@ -29,6 +32,22 @@ def as_it_stands(message: Message, stands: str) -> Message:
 
 def is_overtaken(yes: Message, answer: object) -> bool:
     return yes.confirmed and isinstance(answer, Proposal) and answer.slots.get(SEEN) != yes.slots.get(SEEN)
+
+
+def is_of_an_older_card(message: Message, work: Work) -> bool:
+    """The button that was tapped would decide a request that its card has not shown."""
+    stamps = buttons.stamps_and_words(message.tap.key)[0] if message.tap is not None else set()
+    if not stamps:
+        return False
+    if "item" in message.slots:
+        case = work.cases.get(number_on(message.reading))
+        return case is not None and buttons.stamp(case) not in stamps
+    his = [
+        buttons.stamp(one.leave)
+        for one in leave_requests.waiting(work, message.sender, message.today)
+        if message.slots.get("name") in (None, "all", one.person.name)
+    ]
+    return stamps.isdisjoint(his) if len(stamps) == 1 else not stamps.issuperset(his)
 
 
 # ---------------------------------------------------------------------- what a yes would look up anew
@@ -105,7 +124,12 @@ def _months_collected(message: Message, slots: Slots, work: Work) -> object:
     return sorted(one.month for one in known if one.complete)
 
 
+def _its_year(message: Message, _slots: Slots, work: Work) -> object:
+    return work.ratings.being_rated(message.today)
+
+
 _ABOUT: Mapping[Intent, Callable[[Message, Slots, Work], object]] = {
+    **dict.fromkeys(FOR_THE_RATING, _its_year),
     Intent.REVOKE: _his_last,
     Intent.APPROVE: _what_is_asked,
     Intent.REFUSE: _what_is_asked,

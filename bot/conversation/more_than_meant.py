@@ -30,6 +30,7 @@ def to_be_shown(message: Message, entry: OwnRecord, work: Work) -> Proposal | No
     if meeting is not None and work.own.was_logged_before(meeting):
         facts = (("现在", f"应到{meeting.due}人，实到{meeting.present}人"),)
         remark = "撤销的是整条记录，不只是刚才的改动。只想改回去的，请取消，再说正确的内容。"
+        remark += "各小组先前的登记已并入这一条，会一起撤销。" * work.own.was_logged_by_groups(meeting)
         return Proposal(f"撤销{described(entry)}", facts, {}, remark, correctable=False)
     if message.says(Cue.SENT_TWICE) and not _has_a_twin(message, entry, work):
         remark = "这一条只登记了一次，重复发的没有另记。撤了就没有了，要留着请取消。"
@@ -37,7 +38,9 @@ def to_be_shown(message: Message, entry: OwnRecord, work: Work) -> Proposal | No
         remark = "这条假还没有开始。以前的假到期就结束，不用销；不是要撤这条的，请取消。"
     elif message.says(Cue.THE_CHANGE):
         remark = "撤销的是整条登记，改之前的不会恢复。只想改回去的，请取消，再说正确的内容。"
-    elif done_since(message, work, entry.recorded_at):
+    elif done_since(message, work, entry.recorded_at) or work.own.was_overruled(
+        message.sender.account, entry.recorded_at
+    ):
         remark = "您最后办的那件事不能用“撤销”收回，这是在它之前的一条。不是要撤这条的，请取消。"
     elif has_undone_since(message, entry.recorded_at, work) and not message.says(Cue.ALSO):
         remark = "刚才那条已经撤销了，这是在它之前的另一条。不是要撤这条的，请取消。"

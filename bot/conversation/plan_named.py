@@ -290,6 +290,8 @@ def _first_version_undone(message: Message, plan: Activity, work: Work) -> Readi
     was = next((one.held_on for one in called_off if one.recorded_at == plan.recorded_at), None)
     which = {"event": plan.event.value, "group": plan.group, "date": plan.held_on}
     is_taken_back_quietly = plan.starts_at is not None and not announcements.told(work, plan)
+    if plan.event is not Event.FRIDAY_STUDY and plan.starts_at and work.records.attendance(plan.id):
+        return reading(Intent.CANCEL_MEETING, **which)  # others have counted on it
     if is_taken_back_quietly or not replies.tells_of_a_plan(told):
         return None
     if was is not None:
@@ -316,7 +318,7 @@ def _changed_last(message: Message, said: Said, work: Work) -> list[Activity]:
             by.branch, today, today + plans.COMING, states=[State.PLANNED, State.REVOKED]
         )
         if one.recorded_by == by.account and one.recorded_at is not None and one.recorded_at >= since
-        if said.event_code() in (None, one.event)
+        if said.event_code() in (None, one.event) and one.due is None
     ]
     last = max((at for at, _ in changed), default=None)
     together = sorted((one for at, one in changed if at == last), key=lambda one: one.id)

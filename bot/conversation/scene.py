@@ -290,8 +290,13 @@ def may_be_of_a_leave(message: Message, pending: Pending, work: Work) -> bool:
 
 def takes_back(message: Message, work: Work) -> bool:
     """算了，不登了, where nothing waits any more: it is of what was recorded, or set, just now."""
-    return message.intent is Intent.CANCEL and (
-        last_own(message, work, JUST) is not None or is_own_reminder(shown_before_the_notice(message, work))
+    return (
+        message.intent is Intent.CANCEL
+        and message.tap is None
+        and (
+            last_own(message, work, JUST) is not None
+            or is_own_reminder(shown_before_the_notice(message, work))
+        )
     )
 
 

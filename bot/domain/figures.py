@@ -61,13 +61,23 @@ class End(StrEnum):
 
 THREE_AND_ONE = (Event.BRANCH_ASSEMBLY, Event.COMMITTEE_MEETING, Event.GROUP_MEETING, Event.PARTY_LECTURE)
 NOT_THERE = frozenset({Quantity.LEAVE, Quantity.ABSENT, Quantity.AWAY, Quantity.IN_A_ROW})
-OF_MEETINGS = NOT_THERE | {Quantity.TURNOUT, Quantity.STUDY_RATE, Quantity.LEAVE_RATE, Quantity.CAME, Quantity.HELD}
+OF_MEETINGS = NOT_THERE | {
+    Quantity.TURNOUT,
+    Quantity.STUDY_RATE,
+    Quantity.LEAVE_RATE,
+    Quantity.CAME,
+    Quantity.HELD,
+}
 OF_SERVICES = frozenset({Quantity.SERVICES, Quantity.SERVED, Quantity.SERVICE_HOURS})
-OF_PROBLEMS = frozenset({Quantity.FOUND, Quantity.OPEN, Quantity.OVERDUE, Quantity.CLOSED, Quantity.CLOSED_RATE})
+OF_PROBLEMS = frozenset(
+    {Quantity.FOUND, Quantity.OPEN, Quantity.OVERDUE, Quantity.CLOSED, Quantity.CLOSED_RATE}
+)
 OF_THE_ROSTER = frozenset({Quantity.MEMBERS, Quantity.PROBATIONARY})
 OF_POINTS = frozenset({Quantity.POINTS, Quantity.LOST})
 OF_A_YEAR = OF_POINTS | {Quantity.TALKED}
-RATES = frozenset({Quantity.TURNOUT, Quantity.STUDY_RATE, Quantity.LEAVE_RATE, Quantity.TALKED, Quantity.CLOSED_RATE})
+RATES = frozenset(
+    {Quantity.TURNOUT, Quantity.STUDY_RATE, Quantity.LEAVE_RATE, Quantity.TALKED, Quantity.CLOSED_RATE}
+)
 UNWELCOME = NOT_THERE | {Quantity.LEAVE_RATE, Quantity.LOST, Quantity.FOUND, Quantity.OPEN, Quantity.OVERDUE}
 
 _OF_MANY = frozenset(Quantity) - {Quantity.IN_A_ROW}
@@ -76,7 +86,8 @@ KEPT: Mapping[Across, frozenset[Quantity]] = {
     Across.NOTHING: _IN_TIME,
     Across.BRANCH: _OF_MANY,
     Across.GROUP: (OF_MEETINGS & _OF_MANY) | {Quantity.HOURS, Quantity.SERVED, Quantity.SERVICE_HOURS},
-    Across.PERSON: (OF_MEETINGS - {Quantity.HELD}) | {Quantity.HOURS, Quantity.SERVED, Quantity.SERVICE_HOURS},
+    Across.PERSON: (OF_MEETINGS - {Quantity.HELD})
+    | {Quantity.HOURS, Quantity.SERVED, Quantity.SERVICE_HOURS},
     Across.MONTH: _IN_TIME,
     Across.QUARTER: _IN_TIME,
     Across.MEETING: (OF_MEETINGS & _OF_MANY) - {Quantity.HELD},
@@ -87,23 +98,23 @@ BEYOND = {"below": operator.lt, "at_most": operator.le, "at_least": operator.ge,
 
 
 @dataclass(frozen=True, slots=True)
-class Tally:
+class Summed:
     """A sum; with a `whole`, a share of that."""
 
     part: Fraction | int = 0
     whole: int = 0
 
-    def __add__(self, other: "Tally") -> "Tally":
-        return Tally(self.part + other.part, self.whole + other.whole)
+    def __add__(self, other: "Summed") -> "Summed":
+        return Summed(self.part + other.part, self.whole + other.whole)
 
     @property
     def value(self) -> Fraction:
         return Fraction(self.part) / (self.whole or 1)
 
 
-def mean(tallies: Iterable[Tally]) -> Fraction:
+def mean(tallies: Iterable[Summed]) -> Fraction:
     """Of shares it is the share of all together, so that a small branch does not weigh as much as a large one."""
-    return sum((Tally(one.part, one.whole or 1) for one in tallies), Tally()).value
+    return sum((Summed(one.part, one.whole or 1) for one in tallies), Summed()).value
 
 
 def from_its_end(values: Mapping[str, Fraction], end: End, many: int | None = None) -> list[str]:

@@ -76,11 +76,21 @@ def away_again(work: "Work", mark: Attendance) -> bool:
 
 def own_word_again(work: "Work", mark: Attendance) -> bool:
     """The check-in that a report had overruled stands again. False: there was none, or he took it back himself."""
+    before = _own_word(work, mark)
+    if before is not None:
+        _restore(work, mark, before)
+    return before is not None
+
+
+def signed_in_before(work: "Work", mark: Attendance) -> datetime | None:
+    """When that check-in was recorded."""
+    before = _own_word(work, mark)
+    return datetime.fromisoformat(before["recorded_at"]) if before is not None else None
+
+
+def _own_word(work: "Work", mark: Attendance) -> Columns | None:
     before = next((row for row in _earlier(work, mark) if row["at"] or _is_revoked(row)), None)
-    if before is None or _is_revoked(before) or before[_WHY] == TAKEN_BACK:
-        return False
-    _restore(work, mark, before)
-    return True
+    return None if before is None or _is_revoked(before) or before[_WHY] == TAKEN_BACK else before
 
 
 def as_before(work: "Work", mark: Attendance, written_at: datetime) -> None:

@@ -9,7 +9,7 @@ from sqlalchemy import bindparam, or_, select
 
 from bot.domain.activity import THERE, Activity, Attendance, Event, Presence, State, StudyEntry
 from bot.store.entry import OwnRecord
-from bot.store.marks import away_again, own_word_again
+from bot.store.marks import away_again, own_word_again, signed_in_before
 from bot.store.prepared import Prepared
 from bot.store.revising import version
 from bot.store.tables import activities, attendance
@@ -37,6 +37,9 @@ _own_marks = Prepared(
     select(_m.id, _m.activity_id, _m.recorded_at)
     .where(*_marked_by_him, _m.member_id == bindparam("member"))
     .where(_m.presence != Presence.ON_LEAVE.value)  # it goes with the leave, or with the meeting
+    .where(
+        _m.at.is_not(None) | ((_m.presence != Presence.ABSENT.value) & (_m.presence != Presence.LATE.value))
+    )
     .order_by(_m.recorded_at.desc(), _m.id.desc())
     .limit(bindparam("most"))
 )
@@ -90,6 +93,11 @@ class Own:
         row = version(self._work, "activity", now.id, now.revision - 1)
         return now.due is not None and row is not None and row["due"] is not None
 
+    def was_logged_by_groups(self, now: Activity) -> bool:
+        """The whole branch's report has taken the place of theirs."""
+        rows = (version(self._work, "activity", now.id, one) for one in range(1, now.revision))
+        return now.group is None and any(row and row["group_no"] and row["due"] for row in rows)
+
     def first_logged(self, now: Activity) -> tuple[str, datetime | None]:
         """By whom and when: to put a meeting right does not make it one's own entry."""
         who, when = now.recorded_by, now.recorded_at
@@ -99,6 +107,13 @@ class Own:
                 break
             who, when = row["recorded_by"], datetime.fromisoformat(row["recorded_at"])
         return who, when
+
+    def was_overruled(self, account: str, since: datetime) -> bool:
+        """He has signed in after that moment, and a report has put its own word in the place of his."""
+        marks = (mark for _, mark in self._work.records.attended(account, since.date(), self._work.today))
+        return any(
+            (at := signed_in_before(self._work, one)) and at > since for one in marks if one.at is None
+        )
 
     def lately(self, account: str, since: datetime) -> list[OwnRecord]:
         """All of it, in the order in which it was recorded. What is taken back together is one."""
@@ -149,7 +164,7 @@ class Own:
         if (row := self._announcement(logged)) is not None:
             records.as_it_was(logged, row)
         elif records.attendance(logged.id):
-            records.change(replace(logged, state=State.PLANNED, due=None, present=None), reason="撤销")
+            records.strip(logged)
         else:
             records.revoke(logged)
 

@@ -319,9 +319,14 @@ class Records:
         together = (_m.activity_id == activity.id, _m.recorded_at == activity.recorded_at)
         self._work.connection.execute(update(attendance).where(*together).values(state=State.REVOKED.value))
         if self.attendance(activity.id):
-            self.change(replace(activity, state=State.PLANNED, due=None, present=None), reason="撤销")
+            self.strip(activity)
         else:
             self._revoke(activities, "activity", activity.id)
+
+    def strip(self, activity: Activity) -> None:
+        """Nothing stays of what was said of it; the session does, for the marks that people have there."""
+        bare = Activity(activity.branch, activity.event, activity.held_on, activity.group, id=activity.id)
+        self.change(replace(bare, state=State.PLANNED), reason="撤销")
 
     def void(self, activity: Activity) -> None:
         """A meeting that was not held as it is logged, with whatever anybody has said of being there."""

@@ -117,3 +117,13 @@ def long_ago_or_next(said: Said, first: str) -> str:
     return (
         f"{was.year}年{said.marks.plain(bare[0]).removesuffix('的')}" if is_near and str(was) == first else ""
     )
+
+
+_SCORED_FOR = phrase(f"^(?:{PERIOD}的?，)?[^，。；]*")
+_COMPARES = phrase(f"[比和跟与同按照]{PERIOD}")
+
+
+def scored_for(said: Said) -> int | None:
+    """三支部去年八有齐全. Not one that is named in the reason, or for comparison."""
+    first = _SCORED_FOR.match(_COMPARES.sub("", said.text))
+    return said.part(first[0]).year() if first else None
