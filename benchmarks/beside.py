@@ -11,11 +11,12 @@ from collections.abc import Iterator, Sequence
 from functools import partial
 from random import Random
 
-from benchmarks.plainly import Chat, in_a_court
+from benchmarks.plainly import COURT, Court, in_a_court
 from bot.chat import Address
 from bot.conversation.last_question import QUESTIONS
-from bot.lab.courts import COURT
+from bot.language.intents import SAID, SHOWN_FIRST
 from bot.store import Work
+from bot.store.pendings import Pending
 from learning.examples import CORPORA, lines
 
 CARDS = (
@@ -47,7 +48,7 @@ FATES = ("stays", "changed", "gone")
 
 
 def measured(work: Work, asked: Sequence[str], chosen: argparse.Namespace) -> Iterator[str]:
-    chat, began, chance = Chat(work), work.at, Random(chosen.seed)
+    chat, began, chance = Court(work).chat, work.at, Random(chosen.seed)
     counted: Counter[str] = Counter()
     for name, words in CARDS:
         who, work.at = work.people.roster().named(name)[0], began
@@ -65,13 +66,24 @@ def measured(work: Work, asked: Sequence[str], chosen: argparse.Namespace) -> It
                     "gone"
                     if now is None or not now.shown
                     else "stays"
-                    if now.shown == card.shown
+                    if _its(now) == _its(card)
                     else "changed"
                 )
                 counted[fate] += 1
                 if chosen.misses and fate != "stays":
                     yield f"{fate}\t{name}：{words} ‖ {question}\t{answer!r}"
     yield ", ".join(f"{fate} {counted[fate]}" for fate in FATES)
+
+
+def _its(card: Pending) -> list[object]:
+    """Without how it came about."""
+    return [
+        (
+            one["intent"],
+            {name: value for name, value in one["slots"].items() if name not in (SAID, SHOWN_FIRST)},
+        )
+        for one in card.readings
+    ]
 
 
 def main() -> None:

@@ -119,8 +119,8 @@ class Court:
     """The sample court in one transaction, so that whatever is said there can be unsaid."""
 
     def __init__(self, work: Work) -> None:
-        self._work, self._chat = work, Chat(work)
-        house = self._chat.house
+        self._work, self.chat = work, Chat(work)
+        house = self.chat.house
         furnish(work, work.today, house.calendar, house.standard, COURT.tables)
         let_wait(work, work.today, house.calendar)
         for line in (IN_SCENE / "scene.txt").read_text(encoding="utf-8").splitlines():
@@ -157,7 +157,7 @@ class Court:
         return answers
 
     def _says(self, name: str, text: str) -> Reply:
-        return self._chat.says(self._work.people.roster().named(name)[0], text)
+        return self.chat.says(self._work.people.roster().named(name)[0], text)
 
     def _rows(self) -> Rows:
         return Counter(

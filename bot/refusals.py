@@ -25,6 +25,7 @@ _PLAIN: dict[type[why.Refusal], str] = {
     why.ChangedSince: "“{file}”写入的内容，后来有{records}处又登记或更改过，不能整批撤销，一条也没有动。请直接更正有错的记录，或者改好表格再导入一次。",
     why.NotUndoable: "没有可以撤销的导入：已经撤销过，或者超过了24小时。有错的记录请直接更正，或者改好表格再导入一次。",
     why.RecordedSince: "您后来又办了别的事，这一条没有更正，原来的登记还在。请找书记或机关党委办公室更正。",
+    why.NotDue: "没有改动：按名册，{names}不是这次会的应到人员。是别的会，请说会名和日期。",
     why.HasLeft: "名册上您已经转出，这里只能查本人的记录。名册有误请找机关党委办公室更正。",
     why.NoLeaveToPassOn: "{whose}这次不用您代请了，没有另外登记。",
     why.NothingPending: "目前没有等待您确认的内容。",

@@ -17,7 +17,7 @@ from bot.conversation.router import Audience, Message, Proposal, Router
 from bot.conversation.slots import away_of, day_of, event_of, not_expected
 from bot.conversation.what_is_put_right import is_of_other_books, month_named
 from bot.domain import permissions
-from bot.domain.activity import THERE, Activity, Attendance, Event, Presence, Reason, State
+from bot.domain.activity import AWAY, THERE, Activity, Attendance, Event, Presence, Reason, State
 from bot.domain.minutes import Away, Correction
 from bot.domain.refusal import NotFound
 from bot.language.intents import Intent, Slots
@@ -262,7 +262,15 @@ def _facts(change: Correction) -> tuple[tuple[str, str], ...]:
         *((label, _rewritten(old, new)) for label, old, new in texts if old != new),
         *([("专题研究党建", "记上" if change.after.party_work else "去掉")] * is_otherwise),
         *_steps(change.before.steps, change.after.steps),
-        *((person, f"由{names[was]}改为{names[becomes]}") for person, was, becomes in change.people),
+        *(
+            (
+                person,
+                f"记为{names[becomes]}，补学仍然算数"
+                if was is Presence.MADE_UP and becomes in AWAY
+                else f"由{names[was]}改为{names[becomes]}",
+            )
+            for person, was, becomes in change.people
+        ),
     )
 
 

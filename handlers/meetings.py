@@ -8,10 +8,10 @@ from bot import refusals, wording
 from bot.affairs import leave, meetings
 from bot.affairs.meetings import MeetingDraft
 from bot.chat import Reply
-from bot.conversation import its_stages, meanwhile, outcomes, what_counts
+from bot.conversation import its_stages, meanwhile, one_sitting, outcomes, what_counts
 from bot.conversation.by_who_came import UNNAMED
 from bot.conversation.his_plans import IN_PLACE_OF
-from bot.conversation.known_leave import signed_in, with_known_leave
+from bot.conversation.known_leave import beside_a_number, signed_in, with_known_leave
 from bot.conversation.router import Audience, Message, Proposal, Question, Router
 from bot.conversation.slots import away_of, month_without_its_day, not_expected
 from bot.domain.activity import Activity, Event, Presence, Reason, due_people
@@ -69,7 +69,7 @@ def log_meeting(message: Message, work: Work) -> Reply | Proposal | Question:
     silent = _not_mentioned(message, meeting, listed=0)
     slots, excused = with_known_leave(message, work, meeting.branch, meeting.event, meeting.held_on, silent)
     message = replace(message, slots=slots)
-    away = away_of(message, meeting.branch, meeting.held_on)
+    away = beside_a_number(message, work, away_of(message, meeting.branch, meeting.held_on), meeting.held_on)
     seen = f"{known.id}.{known.revision}" if known is not None and known.due is not None else "none"
     message = meanwhile.as_it_stands(message, seen)
     try:
@@ -92,9 +92,13 @@ def log_meeting(message: Message, work: Work) -> Reply | Proposal | Question:
     if draft.minutes.activity.topic:  # as it was announced, for what is added to it
         slots = {**slots, "topic": draft.minutes.activity.topic}
     not_due = [f"{wording.listed(others)}在名册上不是支委，不记请假、缺席。"] * bool(others)
-    return Proposal(
-        title, _facts(draft.minutes), slots, "".join([*excused, *not_due, *_remarks(message, draft)])
+    remarks = (
+        *excused,
+        *not_due,
+        *_remarks(message, draft),
+        *one_sitting.remarks(message, draft.minutes.activity, work),
     )
+    return Proposal(title, _facts(draft.minutes), slots, "".join(remarks))
 
 
 def _are_those_who_came(message: Message, meeting: Activity) -> bool:

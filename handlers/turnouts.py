@@ -75,7 +75,9 @@ def _of_each(message: Message, span: str, found: Sequence[OfPerson]) -> list[str
     return [
         f"{span}的到会情况{share}：",
         *(f"{one.person.name}：{_counted(one)}" for one in missed[:NAMES]),
-        f"{'其余' if missed else ''}{rest}人每次都到了。" if rest else "",
+        f"{'其余' if missed else ''}{rest}人每次都到了{'（含按期补学）' * any(one.made_up for one in found if one not in missed)}。"
+        if rest
+        else "",
     ]
 
 

@@ -62,7 +62,11 @@ def _same_thing(known: Iterable[Service], told: Service, *, roughly: bool) -> Se
         and len(told.participants) < 2
     ):
         exact = exact or same  # it only says what was done there
-    pairs = [told.topic[at : at + 2] for at in range(len(told.topic) - 1)] if roughly else []
+    pairs = [told.topic[at : at + 2] for at in range(len(told.topic) - 1)]
+    if not roughly:  # but some of its people may have told of it before, in fewer words
+        same = [
+            one for one in same if one.topic in told.topic and set(one.participants) < set(told.participants)
+        ]
     return next(iter(exact or [one for one in same if any(pair in one.topic for pair in pairs)]), None)
 
 

@@ -9,7 +9,7 @@ from bot import wording
 from bot.affairs import leave_requests
 from bot.affairs.house import House
 from bot.affairs.leave_requests import Request
-from bot.affairs.meetings import mark_the_excused, of_his_group, session_of
+from bot.affairs.meetings import excuse, mark_the_excused, of_his_group, session_of
 from bot.affairs.plans import what_became_of
 from bot.affairs.study import is_study_day, make_up_by
 from bot.chat import Button, Card, Reply
@@ -301,15 +301,13 @@ def _request(work: Work, by: Person, leave: Leave, today: date) -> Request:
 
 
 def _grant(work: Work, house: House, leave: Leave, person: Person) -> None:
-    """Approve, and write the leave beside every session that is known to fall into it, unless he was there or has made up for it."""
+    """Approve, and write the leave beside every session that is known to fall into it, unless he was there."""
     work.studies.decide_leave(leave.id, "approved")
     for session in _sessions(work, house, leave, person):
         known = session if session.id else session_of(work, person.branch, session.event, session.held_on)
         known = of_his_group(work, known, person)
         if not _was_at(work, known, person, leave):
-            work.records.mark(
-                known, person, Presence.ON_LEAVE, reason=leave.reason, unless={Presence.MADE_UP}
-            )
+            excuse(work, known, person, leave.reason)
 
 
 def counted_as_there(work: Work, house: House, leave: Leave, person: Person) -> list[Activity]:

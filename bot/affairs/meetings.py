@@ -7,10 +7,21 @@ from datetime import date, datetime, timedelta
 from bot import wording
 from bot.affairs.house import House
 from bot.domain import permissions
-from bot.domain.activity import AWAY, THERE, Activity, Attendance, Event, Leave, Presence, State, due_people
+from bot.domain.activity import (
+    AWAY,
+    THERE,
+    Activity,
+    Attendance,
+    Event,
+    Leave,
+    Presence,
+    Reason,
+    State,
+    due_people,
+)
 from bot.domain.minutes import Away, Correction, Minutes, completed, correction
 from bot.domain.people import Person
-from bot.domain.refusal import LoggedForAll, NotAllowed, NotFound, NotYetHeld, TooLateToChange
+from bot.domain.refusal import LoggedForAll, NotAllowed, NotDue, NotFound, NotYetHeld, TooLateToChange
 from bot.store.work import Work
 
 NEARBY = timedelta(days=6)
@@ -69,6 +80,13 @@ def mark_the_excused(work: Work, plan: Activity) -> None:
         if person.account in excused:
             why = excused[person.account].reason
             work.records.mark(plan, person, Presence.ON_LEAVE, reason=why, unless=set(Presence))
+
+
+def excuse(work: Work, session: Activity, person: Person, reason: Reason | None) -> None:
+    """What he has made up for stays made up; of a logged meeting it was no absence without leave, then."""
+    made_up = work.records.mark(session, person, Presence.ON_LEAVE, reason=reason, unless={Presence.MADE_UP})
+    if made_up is not None and session.state is not State.PLANNED:
+        _mark(work, session, Away(leave=((person, reason),)))
 
 
 # ---------------------------------------------------------------------- logging
@@ -143,7 +161,7 @@ def _contradicted(work: Work, minutes: Minutes, known: Sequence[Activity]) -> It
                 yield mark
 
 
-def _regroup(work: Work, logged: Activity, earlier: Activity) -> None:
+def regroup(work: Work, logged: Activity, earlier: Activity) -> None:
     """A group that logs its part leaves the others theirs; the whole branch gathers the parts."""
     roster = work.people.roster()
     for part in _other_groups(work, logged, earlier):
@@ -172,7 +190,7 @@ def log(work: Work, by: Person, meeting: Activity, away: Away, at: datetime) -> 
     ready = draft(work, by, meeting, away, at)
     logged = _write(work, ready.minutes.activity, ready.earlier)
     if ready.earlier is not None:
-        _regroup(work, logged, ready.earlier)
+        regroup(work, logged, ready.earlier)
     if ready.minutes.everybody_is_accounted_for:
         for mark in work.records.attendance(logged.id):
             if mark.presence not in THERE and mark.account not in away.accounts:
@@ -198,8 +216,12 @@ def _with_what_is_known(meeting: Activity, earlier: Activity | None, away: Away)
             lecturers=tuple(one for one in earlier.lecturers if one not in gone),
             chair="" if earlier.chair in gone else earlier.chair,
         )
+    votes = sum(filter(None, (earlier.yes, earlier.no, earlier.abstain)))
+    if {meeting.yes, meeting.no, meeting.abstain} == {None} and votes <= (meeting.present or 0):
+        meeting = replace(meeting, yes=earlier.yes, no=earlier.no, abstain=earlier.abstain)
     return replace(
         meeting,
+        observers=earlier.observers if meeting.observers is None else meeting.observers,
         starts_at=meeting.starts_at or earlier.starts_at,
         place=meeting.place or earlier.place,
         topic=meeting.topic or earlier.topic,
@@ -235,15 +257,17 @@ def _said_to_be_made_up(work: Work, meeting: Activity, person: Person) -> date |
 
 def _excused(work: Work, minutes: Minutes, earlier: Activity | None) -> tuple[Person, ...]:
     """Whose leave for this session was granted, and who would count as present."""
-    if earlier is None or earlier.state is not State.PLANNED or not minutes.everybody_is_accounted_for:
+    if earlier is None or earlier.state is not State.PLANNED:
         return ()
     roster = work.people.roster()
-    return tuple(
+    excused = tuple(
         person
         for mark in work.records.attendance(earlier.id)
         if mark.presence is Presence.ON_LEAVE and mark.account not in minutes.away.accounts
         if (person := roster.person(mark.account)) is not None
     )
+    unnamed = minutes.count.due - minutes.count.present - len(minutes.away.accounts)
+    return excused if len(excused) > unnamed else ()
 
 
 # ---------------------------------------------------------------------- correcting
@@ -254,7 +278,7 @@ def corrected(work: Work, house: House, by: Person, wanted: Activity, away: Away
 
     Raises:
         NotFound: there is no such record, or nothing would change.
-        NotAllowed, TooLateToChange, NumbersDoNotFit
+        NotAllowed, NotDue, TooLateToChange, NumbersDoNotFit
     """
     record = work.records.get(wanted.id)
     if record is None:
@@ -269,6 +293,10 @@ def corrected(work: Work, house: House, by: Person, wanted: Activity, away: Away
     ):
         raise NotAllowed("支部书记、支委或本组党小组长")
     require_unlocked(house, record, at)
+    due = expected(work, wanted)
+    others = [one.name for one, presence, _ in away.marks if presence in AWAY and one not in due]
+    if others and wanted.due == len(due):
+        raise NotDue(wording.listed(others))
     change = correction(record, wanted, away, work.records.attendance(record.id))
     if change.after == record and not change.people:
         raise NotFound(_no_change())

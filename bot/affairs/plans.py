@@ -1,11 +1,20 @@
 """Meetings to come: planned, moved, called off; and what the calendar holds."""
 
+from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date, datetime, timedelta
 
 from bot import wording
 from bot.affairs.house import House
-from bot.affairs.meetings import excused_from, existing, expected, is_called_off, mark_the_excused, session_of
+from bot.affairs.meetings import (
+    excused_from,
+    existing,
+    expected,
+    is_called_off,
+    mark_the_excused,
+    regroup,
+    session_of,
+)
 from bot.domain import permissions
 from bot.domain.activity import THERE, Activity, Attendance, Event, Leave, Presence, State
 from bot.domain.calendar import days
@@ -27,7 +36,13 @@ def plan(work: Work, by: Person, meeting: Activity, at: datetime) -> Activity:
     wanted = replace(meeting, state=State.PLANNED)
     earlier = existing(work, meeting.branch, meeting.event, meeting.held_on, meeting.group)
     if earlier is not None and earlier.state is State.PLANNED:
-        return work.records.change(replace(wanted, id=earlier.id), reason="预告")
+        changed = work.records.change(replace(wanted, id=earlier.id), reason="预告")
+        if all(
+            one.state is State.PLANNED
+            for one in work.records.on_day(wanted.branch, wanted.held_on, wanted.event)
+        ):
+            regroup(work, changed, earlier)
+        return changed
     added = work.records.add(wanted)
     mark_the_excused(work, added)
     return added
@@ -73,8 +88,21 @@ def move(
         work.records.add(_called_off(before))
     moved = work.records.change(moved, reason="改期") if moved.id else work.records.add(moved)
     if moved.held_on != before.held_on:
+        _in_place_of_its_twin(work, moved)
         as_of_its_day(work, moved)
     return moved
+
+
+def _in_place_of_its_twin(work: Work, moved: Activity) -> None:
+    """A plan of its new day that says nothing else is the same meeting."""
+    for one in work.records.on_day(moved.branch, moved.held_on, moved.event):
+        is_alike = one.state is State.PLANNED and one.group == moved.group and relocated(moved, one) == moved
+        if (
+            one.id != moved.id
+            and is_alike
+            and all(mark.presence is Presence.ON_LEAVE for mark in work.records.attendance(one.id))
+        ):
+            work.records.void(one)
 
 
 def as_it_will_be(work: Work, plan: Activity, to: Activity, *, back: bool) -> Activity:
@@ -100,8 +128,9 @@ def as_of_its_day(work: Work, plan: Activity) -> None:
 
 def signed_in_too_early(work: Work, moved: Activity, today: date) -> list[Attendance]:
     """Who had come to a meeting that is put off has not been to it."""
-    marks = work.records.attendance(moved.id) if moved.id and moved.held_on > today else []
-    return [one for one in marks if one.presence in (*THERE, Presence.MADE_UP)]
+    marks = work.records.attendance(moved.id) if moved.id and moved.held_on >= today else []
+    sooner = (one for one in marks if moved.held_on > today or (one.at and one.at.date() < today))
+    return [one for one in sooner if one.presence in (*THERE, Presence.MADE_UP)]
 
 
 def relocated(meeting: Activity, to: Activity) -> Activity:
@@ -162,14 +191,28 @@ def agenda(work: Work, house: House, branch: str, first: date, last: date) -> li
     sooner = work.records.find(
         branch, first - timedelta(days=first.weekday()), first, event=Event.FRIDAY_STUDY
     )
-    weeks = {one.held_on.isocalendar()[:2] for one in (*sooner, *held) if one.event is Event.FRIDAY_STUDY}
+    studies = [one for one in (*sooner, *held) if one.event is Event.FRIDAY_STUDY]
     usual = [
-        Activity(branch, Event.FRIDAY_STUDY, on)
+        Activity(branch, Event.FRIDAY_STUDY, on, group)
         for on in days(first, min(last, first + COMING))
-        if house.calendar.is_study_friday(on) and on.isocalendar()[:2] not in weeks
+        if house.calendar.is_study_friday(on)
+        for group in _still_to_study(work, branch, on, studies)
         if not is_called_off(work, branch, on)
     ]
     return sorted([*held, *usual], key=lambda one: (one.held_on, one.event, one.group or 0, one.id))
+
+
+def _still_to_study(
+    work: Work, branch: str, friday: date, studies: Sequence[Activity]
+) -> Sequence[int | None]:
+    """None for the whole branch; the other groups, where some have studied sooner."""
+    week = [one for one in studies if one.held_on.isocalendar()[:2] == friday.isocalendar()[:2]]
+    if not week:
+        return [None]
+    if any(one.group is None or one.state is State.PLANNED or one.held_on == friday for one in week):
+        return []
+    groups = {one.group for one in work.people.roster().due(branch, friday) if one.group}
+    return sorted(groups.difference(one.group for one in week))
 
 
 def with_leave_from(work: Work, plan: Activity, on: date) -> list[tuple[Person, Leave]]:

@@ -9,7 +9,7 @@ from bot.affairs.meetings import existing, is_called_off, of_his_group, session_
 from bot.affairs.took_part import attended
 from bot.chat import Reply
 from bot.domain import permissions
-from bot.domain.activity import AWAY, THERE, Activity, Attendance, Event, Presence, State, StudyEntry
+from bot.domain.activity import AWAY, COUNTED, THERE, Activity, Attendance, Event, Presence, State, StudyEntry
 from bot.domain.calendar import WorkCalendar
 from bot.domain.people import Person
 from bot.domain.refusal import LoggedAbsent, NotAllowed, NotFound, TooEarly
@@ -181,7 +181,19 @@ def owed(work: Work, house: House, person: Person, today: date) -> list[Activity
         session
         for session, mark in known
         if session.event is Event.FRIDAY_STUDY and mark.presence in AWAY and session.id not in settled
+        if not _was_held_sooner(work, session, person)
     ]
+
+
+def _was_held_sooner(work: Work, study: Activity, person: Person) -> bool:
+    """It is only written down for somebody's leave: that week's was logged on another day, and nobody has come to this one."""
+    if study.state is not State.PLANNED or study.starts_at:
+        return False
+    monday = study.held_on - timedelta(days=study.held_on.weekday())
+    week = work.records.find(study.branch, monday, study.held_on, event=study.event, states=COUNTED)
+    return any(one.group in (None, person.group) for one in week) and not any(
+        mark.presence in THERE for mark in work.records.attendance(study.id)
+    )
 
 
 def _missed(work: Work, by: Person, today: date, event: Event | None) -> Activity | None:

@@ -49,6 +49,12 @@ def of_each_request(message: Message, as_usual: AsUsual, work: Work) -> tuple[Pa
     steps = [_as_a_reading(one) for one in ruled if one.verdict is not Verdict.LATER]
     is_clear = bool(steps) and len(ruled) > 1
     plain = plainly_read(as_usual) if is_clear or has_yes_and_no(words) else []
+    sent_back = {one.of.branch for one in ruled if one.verdict is Verdict.NO}
+    plain = [
+        one
+        for one in plain
+        if one.intent is not Intent.ADD_FINDING or one.slots.get("branch") not in sent_back
+    ]
     if any(one.intent not in _YES | _NO | _EASILY_TAKEN_FOR for one in plain):
         return ()
     taken = {_what(one) for one in plain if one.intent in _YES | _NO}

@@ -14,6 +14,7 @@ from bot.conversation import (
     last_year,
     meanwhile,
     nearest,
+    one_sitting,
     waiting,
     whom,
 )
@@ -249,7 +250,7 @@ def _each(message: Message, readings: Sequence[Reading], *, confirmed: bool = Fa
 
 def _all_of(message: Message, matters: Sequence[Message], work: Work) -> Reply:
     """One thing at most waits [talk 20]: the card; without one the first question. What does not is said."""
-    matters = [last_look.as_it_is_meant(one) for one in matters]
+    matters = one_sitting.as_one([last_look.as_it_is_meant(one) for one in matters], work)
     if whose := last_look.granted_and_refused(matters):
         return Reply(f"没有办：没听明白{whose}的假批还是不批。请回复“批准{whose}请假”或“不同意{whose}请假”。")
     answers = each_answered(matters, work)

@@ -5,8 +5,10 @@ from dataclasses import replace
 from datetime import date
 
 from bot import wording
+from bot.conversation.one_sitting import ONE_SITTING
 from bot.conversation.router import Message
 from bot.domain.activity import THERE, Event, Leave, due_people
+from bot.domain.minutes import Away
 from bot.domain.people import Person
 from bot.language.intents import Slots
 from bot.language.marking.cues import Cue
@@ -34,10 +36,11 @@ def with_known_leave(
     if message.confirmed or not isinstance(absent, list):
         return slots, []
     asked: dict[str, Leave] = {}
+    silent = silent or _just_those_lacking(message, work, branch, event, on)
     came = signed_in(message, work, branch, event, on) if silent else ()
     for name in (*absent, *(one for one in silent if one not in came)):
         person = message.roster.member_named(branch, name, on) if name not in shown else None
-        leave = _leave_of(work, person, event, on) if person is not None else None
+        leave = _leave_of(message, work, person, on) if person is not None else None
         if leave is not None:
             asked[name] = leave
     if not asked:
@@ -46,6 +49,35 @@ def with_known_leave(
     rest = [name for name in absent if name not in asked]
     moved = {**slots, "leave": on_leave, "absent": rest, EXCUSED: [*shown, *asked]}
     return {name: value for name, value in moved.items() if value != []}, _remarks(asked)
+
+
+def beside_a_number(message: Message, work: Work, away: Away, on: date) -> Away:
+    """张明没来，另有2人请假: the same, where the slot is taken by that number."""
+    asked = {
+        one: leave
+        for one in away.absent
+        if away.more_on_leave and (leave := _leave_of(message, work, one, on))
+    }
+    on_leave = (*away.leave, *((one, leave.reason) for one, leave in asked.items()))
+    return replace(away, leave=on_leave, absent=tuple(one for one in away.absent if one not in asked))
+
+
+def _just_those_lacking(message: Message, work: Work, branch: str, event: Event, on: date) -> list[str]:
+    """应到11实到10, and nobody named: who has been granted leave, where that is just so many."""
+    slots = message.slots
+    if not isinstance(slots.get("present"), int) or slots.keys() & {"leave", "absent"}:
+        return []
+    due, came = (
+        due_people(message.roster, event, branch, on, slots.get("group")),
+        signed_in(message, work, branch, event, on),
+    )
+    such = [
+        one.name
+        for one in due
+        if (leave := _leave_of(message, work, one, on)) and leave.state == "approved"
+        if one.name not in came and not message.particulars.names(one.name)
+    ]
+    return such if slots.get("due", len(due)) == len(due) == slots["present"] + len(such) else []
 
 
 def _so_many_by_name(
@@ -61,7 +93,7 @@ def _so_many_by_name(
     asked = {
         one.name: leave
         for one in due
-        if one.name not in (*came, *slots.get("absent", ())) and (leave := _leave_of(work, one, event, on))
+        if one.name not in (*came, *slots.get("absent", ())) and (leave := _leave_of(message, work, one, on))
     }
     if not asked or len(asked) != slots["leave"]:
         return slots, []
@@ -70,17 +102,22 @@ def _so_many_by_name(
 
 def signed_in(message: Message, work: Work, branch: str, event: Event, on: date) -> set[str]:
     """One may come in the midst of a long leave."""
-    sessions = (one for one in work.records.on_day(branch, on) if one.event is event)
+    sessions = (
+        one
+        for one in work.records.on_day(branch, on)
+        if one.event in (event, *message.slots.get(ONE_SITTING, ()))
+    )
     there = {
         mark.account for one in sessions for mark in work.records.attendance(one.id) if mark.presence in THERE
     }
     return {one.name for one in message.roster.members(branch, on) if one.account in there}
 
 
-def _leave_of(work: Work, person: Person, event: Event, on: date) -> Leave | None:
+def _leave_of(message: Message, work: Work, person: Person, on: date) -> Leave | None:
     """Granted, or not decided yet: it was asked for either way."""
     known = work.studies.leaves(person.account, on, on)
-    return next((one for one in known if one.state in _COUNTS and one.event in (None, event)), None)
+    events = (None, message.slots["event"], *message.slots.get(ONE_SITTING, ()))
+    return next((one for one in known if one.state in _COUNTS and one.event in events), None)
 
 
 _COUNTS = {"approved": "已批准", "pending": "还没批"}

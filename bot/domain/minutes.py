@@ -93,6 +93,8 @@ def correction(record: Activity, wanted: Activity, away: Away, marks: Sequence[A
     """
     late = {person.account for person in away.late}
     came = {person.account for person in away.came} - late
+    if wanted.present == wanted.due == record.due != record.present and not away.accounts:  # all were there
+        came |= {mark.account for mark in marks if mark.presence not in THERE} - late
     returned = tuple(mark for mark in marks if mark.presence is not Presence.PRESENT and mark.account in came)
     was = {mark.account: mark.presence for mark in marks}
     marked = [(p.name, was.get(p.account, Presence.PRESENT), presence) for p, presence, _ in away.marks]
@@ -124,4 +126,7 @@ def _recounted(activity: Activity, away: Away, marks: Sequence[Attendance], retu
     marked = {mark.account for mark in marks if mark.presence not in THERE}
     unnamed = max(0, activity.due - activity.present - len(marked))
     fewer = max(0, len(away.accounts - marked) - unnamed)
-    return replace(activity, present=activity.present - fewer + returned)
+    counted = max(
+        0, activity.present + len(marked) - activity.due
+    )  # the number was put right before the name
+    return replace(activity, present=max(0, activity.present - fewer + max(0, returned - counted)))

@@ -184,6 +184,13 @@ class NumbersDoNotFit(Refusal):
 
 
 @dataclass(eq=False)
+class NotDue(Refusal):
+    """Nobody is away from a meeting at which he was not expected."""
+
+    names: str
+
+
+@dataclass(eq=False)
 class NotYetHeld(Refusal):
     """What lies ahead is announced, not logged."""
 

@@ -23,8 +23,9 @@ Marked = Callable[[str], Said]
 SHORTEST, LONGEST = 4, 90
 LEAVE, EXTENSION, VERIFICATION = "leave", "extension", "verification"
 _GRANTS = "同意|批准|通过|销号|合格|[批准](?![评备时确发])"
+_SOME_TIME = "[明后改]天|下[周次午]|回头|以后|过两天|晚点"
 _VERDICT = phrase(
-    f"(?P<LATER>再(?:说|议|看看?|讲)|先[放等缓]|先?别动|还没看|(?:暂时?|先)[不别]予?(?:{_GRANTS}|过))"
+    f"(?P<LATER>(?:{_SOME_TIME})?再(?:说|议|看看?|讲|定|验收?)|(?:{_SOME_TIME})再(?:{_GRANTS})|先[放等缓]|先?别动|还没看|(?:暂时?|先)[不别]予?(?:{_GRANTS}|过))"
     f"|(?P<NO>(?:不(?:予以?|能|给|要|可以)?|别)(?:{_GRANTS}|给?延(?![到至]))|不(?:行|能?过(?=$|[，。； ]))|[驳退打]回去?)[了哈啊吧]*"
     f"|(?P<YES>(?<![没未待])(?:{_GRANTS})|(?:(?<=[的个都也给号假，： ])|(?<=延期)|(?<=支部))(?:行(?![政程动车])|过(?![来去程期于年]))|可以|ok|OK"
     "|让[他她]们延|给[他她]们?宽限)"
@@ -89,7 +90,7 @@ def each_its_verdict(
         waiting = [one for one in waiting if one.kind != LEAVE]
     ruled: dict[Awaiting, Ruled] = {}
     last: list[Awaiting] = []
-    for before, verdict in _cut(_FROM_TO.sub(_one_by_one, words)):
+    for before, verdict in _cut(_verdicts_last(_FROM_TO.sub(_one_by_one, words))):
         reason, subject = _apart(before, lambda text: _named(text, waiting, marked, in_view=in_view))
         is_why = bool(last) and ruled[last[0]].verdict is not Verdict.YES
         if not _only_names(subject, waiting, marked, in_view=in_view) or not (
@@ -126,6 +127,20 @@ def _says_nothing(text: str) -> bool:
 
 def _listed(waiting: Sequence[Awaiting]) -> list[ListedProblem]:
     return [ListedProblem(one.number or one.text, one.text * (one.kind != LEAVE)) for one in waiting]
+
+
+_WHICH = "[0-9]{1,3}号(?:[、和][0-9]{1,3}号)*|第?[0-9一二三四五六七八九十]{1,3}党?支部的"
+_VERDICT_FIRST = phrase(
+    f"(?<![^，。； ])(不?(?:同意|批准?|通过)|[退驳]回)((?:{_WHICH})的?(?:延期)?)(?![^，。； ])"
+)
+_REASON_FIRST = phrase(
+    f"(?<![^，。； ])({_WHICH})([^，。；号]{{0,10}}(?:不[全齐清够符]|[缺没差少])[^，。；号]{{0,8}})，([退驳打]回)(?![^，。； ])"
+)
+
+
+def _verdicts_last(words: str) -> str:
+    """不同意8号; 七支部的材料不全，退回: first which, then the verdict, then why."""
+    return _REASON_FIRST.sub(r"\1\3，\2", _VERDICT_FIRST.sub(r"\2\1", words))
 
 
 def _one_by_one(found: re.Match[str]) -> str:

@@ -77,3 +77,11 @@ def of_each_named(said: Said, asked: Reading) -> tuple[Reading, ...]:
     if slots.get(slot) not in named:
         return (asked,)
     return tuple(Reading(asked.intent, {**slots, slot: one}) for one in dict.fromkeys(named))
+
+
+_ONE_SITTING = phrase(f"{EVENT}[是都也]*(?:{_AS_ONE.pattern})|(?<![不没是])合并[开召上办搞举进]")
+
+
+def were_held_as_one(said: Said) -> bool:
+    """Not one after the other."""
+    return said.has(_ONE_SITTING)

@@ -193,6 +193,8 @@ def _times(new: Parts, words: Words, before: Parts | None, today: date) -> Parts
             else now or _running(12, today)
         )
         return {"period": later, "against": _a_year_before(later, today)}
+    if len(times) == 2 and times[0]["to"] >= times[1]["from"]:
+        raise Unclear
     if len(times) == 2:
         return {"against": times[0], "period": times[1]}
     if times and "than" in words and times[0]["to"] < str(today):
@@ -259,7 +261,9 @@ def _is_something_else(said: Said, words: Words, usual: Understanding) -> bool:
 
 def _compares(said: Said, words: Words, slots: Parts) -> bool:
     """Not so 一组二组都开了吗, or 二支部跟三支部的问题列一下."""
-    across = slots["across"]
+    across, period = slots["across"], slots.get("period")
+    if across is Across.PERSON and period and period["from"] == period["to"]:
+        return False  # that day's roll tells it
     is_a_number = slots["figure"] in {*figures.RATES, Quantity.HOURS} or _A_NUMBER.search(said.words)
     if not (
         is_a_number or slots.keys() & {*_PICKS, "way", "per_head"} or words.keys() & {*COMPARING, "course"}
