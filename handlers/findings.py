@@ -9,6 +9,7 @@ from bot.chat import Reply
 from bot.conversation import meanwhile, which_problem
 from bot.conversation.router import Audience, Message, Proposal, Question, Router
 from bot.conversation.same_branch import IN_PLACE_OF
+from bot.conversation.which_problem import likest
 from bot.domain import permissions
 from bot.domain.case import Action, Case, due_on
 from bot.domain.people import Branch, Person
@@ -51,6 +52,7 @@ def add_finding(message: Message, work: Work) -> Reply | Proposal:
             and case.item.problem == item.problem
             and case in problems.visible(work, message.sender)
         ]
+        remarks += _perhaps_known(message, item, work)
         slots = {**message.slots, SAID_ON: item.found_on.isoformat()}
         return Proposal("检查问题", _facts(message, item), slots, "".join(remarks))
     case = findings.issue(work, message.house, message.sender, item, message.at)
@@ -222,3 +224,13 @@ def _issued(message: Message, case: Case) -> str:
 
 def _told(keepers: list[Person]) -> str:
     return f"已通知{wording.comrade(keepers[0])}签收。" if keepers else "该支部没有登记书记，请另行通知。"
+
+
+def _perhaps_known(message: Message, item: Item, work: Work) -> list[str]:
+    """公开栏还是没换 may be said of a problem that is open already."""
+    still = work.cases.of_branch(item.branch) if message.says(ProblemCue.STILL_SO) else []
+    alike = likest(item.problem, [one for one in still if one.open and one.item.problem != item.problem])
+    return [
+        f"这个支部还有{problems.label(one.item)}没有销号；说的是它请取消，再下达会重复扣分。"
+        for one in alike[:1]
+    ]

@@ -77,6 +77,8 @@ def _proof(message: Message, work: Work, case: Case) -> Reply:
     shown = evidence.show(work, message.house, message.sender, case, to, message.at)
     if not shown:
         what_was_said = f"\n{_history(message, work, case)}" if message.says(ProblemCue.HISTORY) else ""
+        note = case.submission.note if case.submission is not None else ""
+        what_was_said = what_was_said or f"提交时的说明：{note}" * bool(note)
         return Reply(_no_proof(case, len(work.evidence.of_item(case.item.id))) + what_was_said)
     return Reply(f"{problems.label(case.item)}的佐证材料{shown}件，随后发给您。")
 

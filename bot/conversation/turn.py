@@ -26,6 +26,7 @@ from bot.conversation import (
     matter_in_hand,
     meant,
     not_of_it,
+    open_question,
     out_of_sight,
     pages,
     said_anew,
@@ -136,7 +137,8 @@ class Dialogue:
                 return inviting(reply, message, work) if incoming.event == ENTERED else reply
             if not may_write:
                 raise MustWrite
-            reply = self._at_its_best(message, heard.sense, before, work)
+            usual = partial(self._at_its_best, message, heard.sense, before, work)
+            reply = open_question.beside_a_card(message, heard.sense.understanding, usual, work)
             reply = discreetly(message, in_a_group.not_of_other_branches(message, reply, work), work)
         except Refusal as refused:
             reply = discreetly(message, whom.refusal(message, refused), work)

@@ -16,7 +16,7 @@ from bot.language.choice.offering import SAY_YES
 from bot.language.context.among_cards import BOTH
 from bot.language.context.replies import has_a_number
 from bot.language.exactly.put_off import NOT_OUT
-from bot.language.intents import SAID, Asked, Choice, Intent, Reading, Slots, Values, Waiting
+from bot.language.intents import SAID, WRITES, Asked, Choice, Intent, Reading, Slots, Values, Waiting
 from bot.language.marking.cues import Cue
 from bot.language.slots.nudging import WORDS
 from bot.store.pendings import Pending
@@ -93,6 +93,18 @@ def ask(
         private: it is not for a whole group to read.
     """
     private = private or _names_others(message, asked)
+    card = (
+        current(message, work) if asked.name_into and not asked.choices and not message.address.chat else None
+    )
+    if (
+        card is not None
+        and card.shown
+        and card.expires_at > message.at
+        and WRITES.isdisjoint(one.intent for one in readings)
+    ):
+        return Reply(
+            f"{asked.text}请连问题一起再说一遍。\n{keeps_waiting(card)}"
+        )  # a slip in a question costs no card
     midnight = datetime.combine(message.today + timedelta(days=1), time(0), message.at.tzinfo)
     token, replaced = _keep(message, work, readings, midnight, asked=asked, private=private)
     labels = [choice.label for choice in asked.choices]

@@ -252,7 +252,7 @@ def _coming(said: Said, asked: Reading) -> Reading:
     slots |= _not_next_year(said, slots)
     another = None if _HELD_JOINTLY.search(said.words) else said.branch_name(default=False)
     if another not in (None, ALL, said.speaker.branch):
-        return reading(asked.intent, **slots, what="all_calendars", branches=[another])
+        return reading(asked.intent, **{**slots, "what": "all_calendars", "branches": [another]})
     if _WHETHER_STUDY.search(said.words):  # 上午上了党课，下午还学不学
         slots["event"] = Event.FRIDAY_STUDY.value
     return reading(asked.intent, **{**slots, "details": details(said) or None})
