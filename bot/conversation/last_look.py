@@ -12,6 +12,7 @@ from bot.conversation.leave_again import REPLACES
 from bot.conversation.router import Message
 from bot.conversation.which_problem import people_named
 from bot.domain.activity import Event
+from bot.language.choice import unreal
 from bot.language.choice.offering import CARDS
 from bot.language.choice.undecided import Decided, how_far
 from bot.language.context import among_many, plain_deed, plain_word
@@ -37,6 +38,7 @@ from bot.language.marking.said import Said, reading
 from bot.language.pruning.disowned import is_given_up
 from bot.language.pruning.standing import turns_back
 from bot.language.slots import places
+from bot.language.slots.rectification import more_workdays
 from bot.language.slots.telling import quietly
 from bot.language.slots.whose_leave import speaks_of_himself, without_messengers
 from bot.language.text.normalise import clean
@@ -63,6 +65,13 @@ def doubt(message: Message) -> Wavers | None:
         return None
     if not message.answers and is_not_to_be_done(clean(message.text), message.intent):
         return Wavers.NOT_WANTED
+    may_be_unreal = (
+        message.alone and not message.answers and len(message.text) > BARE and message.intent in WRITES
+    )
+    if may_be_unreal and unreal.is_unreal(
+        message.reader.marked(message.text, message.sender, message.at), message.intent
+    ):
+        return Wavers.NOT_DONE if message.intent in unreal.REPORTS else Wavers.NOT_WANTED
     if message.intent is Intent.REVOKE and withdraws_a_paper(clean(message.text)):
         return Wavers.NOT_WANTED
     if message.intent not in _AT_ONCE:
@@ -155,10 +164,18 @@ _MORE_TIME = ("延期", "申请延期", "要延期", "延一下")
 _THE_OTHER_WAY = {Intent.APPROVE: Intent.REFUSE, Intent.VERIFY_ITEM: Intent.RETURN_ITEM}
 
 
+def _from_its_term(message: Message) -> Message:
+    many = more_workdays(message.reader.marked(message.text, message.sender, message.at))
+    rest = {name: one for name, one in message.slots.items() if name != "until"}
+    return replace(message, slots={**rest, "workdays": many}) if many else message
+
+
 def as_it_is_meant(message: Message) -> Message:
     """1号难以通过, read as a yes: the no is shown. And a room goes by its name."""
     if not message.confirmed and (unannounced := quietly(clean(message.text), message.reading)):
         message = replace(message, slots=unannounced.slots)
+    if message.intent is Intent.EXTEND_ITEM and "until" in message.slots and message.alone:
+        message = _from_its_term(message)
     if message.intent is Intent.MOVE_MEETING and places.is_only_why(
         str(message.slots.get("place", "")), message.text
     ):

@@ -63,7 +63,7 @@ OWN_WORDS: Mapping[str, OwnWords] = {
     Intent.REVOKE: OwnWords(
         to_offer=phrase("[撤删消销错不没别掉回算废退]"),
         nothing_but=phrase(
-            "(?:我[要想]?|麻烦|请|帮我)*(?:取消|撤销|撤回)(?:我的)?请假[了吧。]*|(?:我?(?:已经?)?回来了[，。 ]?)?销假[了。]*"
+            "(?:我[要想]?|麻烦|请|帮我)*(?:取消|撤销|撤回)(?:(?:我的)?请假|刚才的登记)[了吧。]*|登错了，删[了掉]吧?。?|(?:我?(?:已经?)?回来了[，。 ]?)?销假[了。]*"
             "|签到[点按]错了[， ]?撤[了销回掉]吧?。?"
         ),
     ),
@@ -192,7 +192,8 @@ OWN_WORDS: Mapping[str, OwnWords] = {
     Intent.QUERY_WHAT_IF: OwnWords(unless_clear=phrase("[分星扣涨加]|影响|后果|怎么?样|咋样|多少|够")),
     Intent.QUERY_GAP: OwnWords(unless_clear=phrase("[分星差缺补冲保评]|否决|希望|努力|有戏|提[高升]")),
     "often_away": OwnWords(
-        unless_clear=phrase("[出考全缺]勤|缺|请假|[没不][来到去]|到会|参[加会学]|来得|率")
+        at_all=phrase("^(?![^年月季]*有没有(?:同志|人)请假[了的]?[啊呀？。]*$)"),
+        unless_clear=phrase("[出考全缺]勤|缺|请假|[没不][来到去]|到会|参[加会学]|来得|率"),
     ),
     "all_calendars": OwnWords(unless_clear=phrase("安排|计划|活动|[开有]会|定在|哪天|几点|时候")),
     "wrong_record": OwnWords(unless_clear=phrase("[错漏改]|更正|申诉|缺|请假|没有?[我记登]|明明|不对")),

@@ -3,6 +3,7 @@
 import re
 from datetime import timedelta
 
+from bot.language.choice import unreal
 from bot.language.intents import Intent, Reading
 from bot.language.marking.days import Tense, monday
 from bot.language.marking.marks import DAY, EVENT, ITEM, LENGTH, NAME, NUMBER, PART, PERIOD
@@ -93,8 +94,15 @@ def without_what_is_still_to_do(said: Said, found: list[Reading]) -> list[Readin
         return [
             Reading(Intent.OTHER, {"kind": "not held", "date": one.slots["date"], "event": "friday_study"})
         ]
+    if one.intent not in unreal.REPORTS and unreal.is_unreal(said, one.intent):
+        said.questions.clear()
+        return [Reading(Intent.OTHER, {"kind": "remark"})]
     is_promised = one.intent in _PROMISED and _PROMISED[one.intent].search(said.words)
-    if is_promised or (one.intent is Intent.LOG_ACTIVITY and _goes_there_soon(said)):
+    if (
+        is_promised
+        or (one.intent in unreal.REPORTS and unreal.is_unreal(said, one.intent))
+        or (one.intent is Intent.LOG_ACTIVITY and _goes_there_soon(said))
+    ):
         said.questions.clear()
         return [Reading(Intent.OTHER, {"kind": NOT_YET})]
     undone = _NOT_DONE.get(one.intent)

@@ -58,7 +58,7 @@ _DATES = phrase(
   | (?P<edge>(?:(?P<em>{_N})月份?|(?P<er>(?<![不对])上|本|这|当|下)个?月(?:的)?|(?P<bare_month>月)|(?P<ey>去年|今年|本年|明年)?年)
         (?P<end>底|末)(?!考))
   | (?P<relative>(?:大?大前天|大后天|(?!(?<=跟)前儿|(?<=[注写标载])明日)[今明昨后前](?:[天日]|儿个?(?!童)))|[今明昨](?=[早晚上中下夜])|(?<![^，。\ ])[今明昨](?={EVENT}|[\ 赴])|[前后](?=晚)|当天(?!气)|[今明]朝)
-  | (?P<ago>(?P<an>{_N})天(?:之|以)?(?P<ad>[前后]))
+  | (?P<ago>(?P<an>{_N}|(?<![^，。\ 我们])两)(?:天|(?P<aw>个?{_WEEK})(?=[之以]?[前后](?:[上下]午|开|召开)))(?:之|以)?(?P<ad>[前后]))
   | (?P<workday>下一?个工作日)
   | (?P<weekday>(?P<wr>上上|(?<![一看查请问])下下|上|这|本|当|下)(?:一)?个?{_WEEK}(?:的)?(?:{_WEEK})?(?P<wd>[一二三四五六日天1-6])(?![个些程常历]|志(?!愿)|{_OF_A_NUMBER}))
   | (?P<week>(?P<kr>上上|(?<![一看查请问])下下|上|这|本|当|下)(?:一)?个?(?:周|星期|礼拜)末?)
@@ -265,7 +265,7 @@ _MAKERS: dict[str, Callable[[re.Match[str]], tuple[MarkKind, Any]]] = {
     "moon": lambda f: _day(month_shift=MONTH_SHIFTS[f["mr"]], day=small(f["md"]) or 99),
     "edge": _edge,
     "relative": lambda f: _day(shift=_RELATIVE[f["relative"].removesuffix("个")]),
-    "ago": lambda f: _day(shift=small(f["an"]) * (-1 if f["ad"] == "前" else 1)),
+    "ago": lambda f: _day(shift=small(f["an"]) * (7 if f["aw"] else 1) * (-1 if f["ad"] == "前" else 1)),
     "workday": lambda f: _day(workdays=1),
     "weekday": lambda f: _day(week=WEEK_SHIFTS[f["wr"]], weekday=weekday_of(f["wd"])),
     "week": lambda f: _made(MarkKind.PERIOD, DaySpan("week", shift=WEEK_SHIFTS[f["kr"]])),

@@ -5,7 +5,7 @@ from datetime import timedelta
 
 from bot.language.intents import Intent, Reading, Values
 from bot.language.marking.days import DaySpan, Tense
-from bot.language.marking.marks import NAME, NUMBER
+from bot.language.marking.marks import DAY, NAME, NUMBER, PERIOD
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
 
@@ -15,16 +15,18 @@ _ALL_PAID = phrase(
     "|上交)|收缴完毕|交纳完毕|齐了|无欠缴|没有欠"
 )
 _UNPAID = phrase(
-    r"(?:没(?:有)?|未|不)(?:交|缴|收|上交|按时|齐|够)|没(?:来得及|顾上)[交收]|欠|(?<!不)差|还有(?!.?[桩件]|.?个?事|就是)|还剩|除了?|除去|就剩|只剩|只差|拖|漏(?![登记录报])|缺|待交|未收"
+    r"(?:没(?:有)?|未|不)(?:交|缴|收|上交|按时|齐|够)|(?:没(?:来得及|顾上)|[没未]能|[没未]有?全部?|忘[记了]{0,2})[交收缴]|欠|(?<!不)差|还有(?!.?[桩件]|.?个?事|就是)|还剩|除了?|除去|就剩|只剩|只差|拖|漏(?![登记录报])|缺|待[交缴]|未收"
 )
 
 
-_NAMED_WITHOUT = phrase(f"{NAME}[^，。；]{{0,6}}[没未]|[没未][^，。；]{{0,6}}{NAME}")
+_NAMED_WITHOUT = phrase(
+    f"{NAME}[^，。；]{{0,6}}[没未]|[没未][^，。；]{{0,6}}{NAME}|{NAME}说?(?:{DAY}|{PERIOD})再?补?[交缴](?![^，。；])"
+)
 """Whoever is named with any 没 has not paid: 党费收了，崔浩还没给."""
 
 
 _HAS_PAID = phrase(
-    f"(?<![差剩欠除])(?<!除了){NAME}(?:[、和跟]?{NAME})*[^，。；没未不其别都外{NAME[1:-1]}]{{0,12}}(?:转|交|缴|补|带|给|送|付)[过来上交给我齐清]*[了啦]"
+    f"(?<![差剩欠除])(?<!除了){NAME}(?:[、和跟]?{NAME})*[^，。；没未不忘其别都外{NAME[1:-1]}]{{0,12}}(?:转|交|缴|补|带|给|送|付)[过来上交给我齐清]*[了啦]"
 )
 
 
@@ -83,6 +85,7 @@ def _somebody_owes(said: Said) -> bool:
 
 _ONLY_SOME = phrase(
     f"^(?!.*[都全齐]).*收[了到]{NUMBER}个?人的?。?$|^[^，。和、]*{NUMBER}(?:党?小)?组的?[收交]齐了。?$|(?:基本上?|差不多|大部分|快要?)都?[收交缴]?[齐完]了?。?$"
+    "|(?:大部分|大?多数)人?都?已?[收交缴]了。?$"
     f"|^[^齐]*[收交缴](?:了|到了?|上来了?)(?:{NUMBER}[大小]?[半成]|一[大小]?半|[七八九]成|[一大]部分|大半|一些)多?。?$"
 )
 _OF_SO_MANY = phrase(
@@ -98,7 +101,7 @@ def _short_by(said: Said) -> int | None:
 
 
 _NOBODY = phrase(
-    "无(?:人)?欠|没有?(?:人)?(?:欠|漏|拖欠|不交|没交|未交)|一个(?:都)?(?:没|不)[落少差缺欠]|一分不[少差]"
+    "无(?:人)?拖?欠|没有?(?:人)?(?:欠|漏|拖欠|不交|没交|未交)|一个(?:都)?(?:没|不)[落少差缺欠]|一分不[少差]"
 )
 _NUMBER_UNPAID = phrase(
     f"(?:还有|还剩|还差|差|欠|剩|只差|就差|只剩|缺|除了?)(?:着)?({NUMBER})(?:个|名|位)?(?:人|同志|党员|老同志)?"

@@ -270,9 +270,10 @@ def rates_a_fault(said: Said) -> bool:
     """十七支部组织关系转接拖了两个月，较重: a branch, some words and how bad that is, whatever the words are about."""
     rated = _RATED.search(said.text)
     is_told = bool(said.speaker.roles) and not said.puts_a_question and _AT_A_BRANCH.match(said.text)
-    return bool(rated and is_told and rated.start() > _A_FAULT_AT_LEAST)
+    return bool(is_told and (said.has(_AGAINST_THE_RULES) or (rated and rated.start() > _A_FAULT_AT_LEAST)))
 
 
+_AGAINST_THE_RULES = phrase(f"^{BRANCH}未按(?:规定|要求)[^，。的]{{2,12}}。?$")
 _A_FAULT_AT_LEAST = 6
 
 
@@ -297,8 +298,14 @@ _PUT_RIGHT = phrase(
 )
 
 
+_NOT_SO_BAD = phrase(
+    "(?:不构成|不属于?|够不上|谈不上|[未没]达到)[严较]重|不[是算](?:一般|较重)(?=问题|[，。])"
+)
+
+
 def severity_of(words: str) -> str | None:
     """较重 is looked for before 严重: 较严重 is serious, not grave."""
+    words = _NOT_SO_BAD.sub("", words)
     for code in ("serious", "minor", "grave"):
         if dict(_SEVERITIES)[code].search(words):
             return code

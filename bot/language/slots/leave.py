@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from datetime import date, timedelta
 from itertools import pairwise
 
-from bot.domain.activity import Event
+from bot.domain.activity import Event, Reason
 from bot.language.intents import Choice, Intent, Reading
 from bot.language.marking import away
 from bot.language.marking.days import Tense, nearest_weekday
@@ -268,12 +268,18 @@ def _last_reason(said: Said) -> str | None:
     said = said.part(_IS_SEEN_TO.sub("", said.text))
     if (back := _IS_BEHIND_HIM.search(said.text)) and away.reason(said.text[back.end() :]):
         said = said.part(said.text.replace(back[0], ""))
+    said = said.part(_CANNOT_COME.sub("来不了", said.text))
+    if said.has(_OF_HIS_OWN) and away.reason(said.words) is Reason.OTHER:
+        return Reason.OTHER.value
     turn = TAKES_BACK.search(said.text)
     instead = _INSTEAD.match(said.text, turn.end()) if turn else None
     behind = said.part(instead[1]) if instead else None
     return reason(behind if behind is not None and away.reason(behind.words) else said)
 
 
+_CANNOT_COME = phrase("(?:本人)?(?:[没无]法|不能)(?:按时)?(?:参[加会]|出席|到[场会])(?:，特此)?")
+"""Who writes so is mostly on duty; but he has not said that he is."""
+_OF_HIS_OWN = phrase("个人(?:原因|事)|因私|私事")
 _INSTEAD = phrase(
     f"[，。 ]*(?:{away.REASON}[是在](?:{DAY}|{PART})+[，。 ]+(?:{DAY}|{PART})+)?(?:应该)?是([^，。 我]+)(?![^，。 ])"
 )

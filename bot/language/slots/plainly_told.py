@@ -11,6 +11,7 @@ from bot.language.phrase import phrase
 _BEGINS, _ENDS = "(?<=[，。；： ])", "(?=$|[，。； \n])"
 _NAMES = f"{NAME}(?:[、和跟]?{NAME})*"
 _WE = f"(?:我|{NAME})(?:[、和跟]?(?:我|{NAME}))*"
+_NOT_THERE = "(?:没[来到]|(?:因故)?未能?(?:到[会场]?|参[加会]|出席))"
 _AND_THEN = phrase(
     f"(?<![，。； ])(?:(?:然后|嗯)+(?:那个)?(?=主持人|地点|(?:请假|缺席|没来)的)|(?<={NAME})(?=内容就?是))"
 )
@@ -19,7 +20,7 @@ _AND_THAT_ONE = phrase(f"(?<={NAME})还有那个(?={NAME})")
 _BUT_FOR = phrase(f"(?<![开免排解])除({_NAMES})[之以]?外(?![出地勤派调省])，?")
 _HE_ONLY_SPOKE = phrase(f"我(?=(?:传达|通报|汇报|介绍|宣读)[^。；]*{NAME}主持)")
 _HAD_ASKED = phrase(
-    f"({_NAMES})(?:都)?没[来到]，(?:都|事先|提前|已经?|之前|[跟和给]我)*(?:请[过了]假了?|请假了|说[过了]了?|打[过了]招呼了?){_ENDS}"
+    f"({_NAMES})(?:都)?{_NOT_THERE}，(?:[都均]|事先|提前|已经?|之前|[跟和给]我)*(?:请[过了]假了?|请假了|(?<=已)请假|说[过了]了?|打[过了]招呼了?){_ENDS}"
 )
 _ALL_HAD_ASKED = phrase(f"缺了?({NUMBER})个?人?，?都(?:请了?假了?|在[^，。]{{0,4}}{away.REASON}.?){_ENDS}")
 _KEPT_THE_MINUTES = phrase(f"{_BEGINS}(?:({NAME})记的|记录[让是由]({NAME})[写记做]的){_ENDS}")
@@ -46,7 +47,7 @@ _GUESTS = phrase(f"{_BEGINS}列席[：:]?({_NAMES}){_ENDS}")
 _GUEST_OF_A_GROUP = phrase(f"{_BEGINS}{NUMBER}组的?({_NAMES})(?:列席|旁听|过来一起听了){_ENDS}")
 _OF_ANOTHER_BRANCH = phrase(f"{_BEGINS}{BRANCH}也来了{NUMBER}个?人{_ENDS}")
 _SOME_HAD_ASKED = phrase(
-    f"{_BEGINS}(?:未到(?:人员)?({_NAMES})|({_NAMES})没[来到])，(?:其中|只有)({_NAMES})已?请(?:[了过]假|假了?){_ENDS}"
+    f"{_BEGINS}(?:未到(?:人员)?({_NAMES})|({_NAMES}){_NOT_THERE})，(?:其中|只有|(?=[^，。]*，{_NAMES}没请))({_NAMES})已?请(?:[了过]假|假了?)(?:，{_NAMES}没请假?)?{_ENDS}"
 )
 _ONE_AND_THE_OTHER = phrase(
     f"({NAME})[和跟、]({NAME})，?(?:一|{NUMBER})个(?P<his>生?{away.REASON})，?(?:一|{NUMBER})个(?P<hers>生?{away.REASON})"
@@ -66,6 +67,26 @@ _EACH_FOR_ITS_REASON = phrase(
     f"(?<!实到{NUMBER}，)(?<!实到{NUMBER}人，){_BEGINS}({NUMBER})个?人(?P<why>请假|病假|事假|出差)[，、]({NUMBER})个?人(?!(?P=why))(?:请假|病假|事假|出差){_ENDS}(?!.{NUMBER})"
 )
 """3人请假，1人出差"""
+_KINDS_OF_LEAVE = phrase(f"{_BEGINS}[病事公]假{NUMBER}人(?:[，、][病事公]假{NUMBER}人){{1,2}}{_ENDS}")
+_SOME_OF_THOSE_AWAY = phrase(
+    f"{_BEGINS}(?:(?:未到|缺席)({NUMBER})人|({NUMBER})个?人{_NOT_THERE})，其中(?:请假({NUMBER})人|({NUMBER})个?人请假)"
+    f"(?:，{NUMBER}个?人(?:无故)?缺席)?(?=。?$)"
+)
+_BUT_SO_MANY = phrase(f"除了?({NUMBER})人请假[，、]?({NUMBER})人缺席[以之]?外，?(?:其[他余]人?)?都到了")
+_HE = f"{_BEGINS}({_NAMES})(?:同志)?"
+_IN_OTHER_WORDS = tuple(
+    (phrase(f"{_HE}(?:{words}){_ENDS}"), plainly)
+    for words, plainly in (
+        ("授课|作了?(?:专题)?辅导(?:报告)?", r"主讲人\1"),
+        ("[替代]我主持的?", r"\1主持"),
+        ("执笔|做的?笔录", r"记录人\1"),
+        ("到得晚|没按时到|后来才?赶到的?|开到.半才[来到]", r"\1迟到"),
+        ("(?:事先|提前)打过招呼|跟我说过了?来不了|休息", r"\1请假"),
+        ("缺会|忘了来|联系不上|未参会|请假未获批准(?:，按缺席记)?|算缺席，?不算请假", r"\1缺席"),
+        ("并(?:未|没有?)(?:缺席|迟到)", ""),
+    )
+)
+"""A whole clause that tells of people in a rarer way."""
 _COUNTED_AND_NAMED = phrase(f"{NUMBER}[名人位](?:因公)?请假（({_NAMES})）")
 
 
@@ -77,6 +98,10 @@ def plainly_told(said: Said) -> Said:
 
     def so_many(names: str) -> str:
         return number(len(re.findall(f"我|{NAME}", names)))
+
+    def leave_and_absence(found: re.Match[str]) -> str:
+        away, on_leave = (said.marks.value(one) for one in found.groups() if one)
+        return f"请假{number(on_leave)}人，缺席{number(away - on_leave)}人" if away > on_leave else found[0]
 
     ways: tuple[tuple[re.Pattern[str], str | Callable[[re.Match[str]], str]], ...] = (
         (_AND_THEN, "，"),
@@ -103,6 +128,17 @@ def plainly_told(said: Said) -> Said:
         (_SOME_HAD_ASKED, lambda found: _each_as_he_was(said, found)),
         (_ONE_AND_THE_OTHER, r"\1\g<his>，\2\g<hers>"),
         (_EACH_FOR_HIS, _each_with_his_reason),
+        *_IN_OTHER_WORDS,
+        (
+            _KINDS_OF_LEAVE,
+            lambda found: (
+                ""
+                if re.search(f"请假{NUMBER}", said.text)
+                else f"请假{number(sum(said.part(found[0]).values(NUMBER)))}人"
+            ),
+        ),
+        (_SOME_OF_THOSE_AWAY, leave_and_absence),
+        (_BUT_SO_MANY, r"请假\1人，缺席\2人"),
         (_ELECTED, ""),
         (_ONLY_NEARLY, ""),
         (

@@ -8,6 +8,7 @@ from collections.abc import Callable
 
 from bot.language.phrase import many_ways, phrase
 from bot.language.text.replacing import Replacements
+from bot.language.text.synonyms import SYNONYMS
 
 _IN_ENGLISH = {
     "approved?": "批", "volunteer(?:ing)?": "志愿服务", "remind me": "提醒我", "remind": "提醒", "late": "迟到", "materials?": "材料", "topic": "主题",
@@ -251,7 +252,7 @@ _TEN_FOR_REAL = phrase(
     "((?:应|英|因|硬|迎)到[ ：]?[二三四五六七八九]?十[一二三四五六七八九])十到(?=[ ：]?[0-9一二两三四五六七八九十廿])"
 )
 """应到十三十到十二: after a whole number 十到 is 实到."""
-_VOICE = Replacements(_CONFUSIONS)
+_VOICE = Replacements((*_CONFUSIONS, *SYNONYMS))
 
 
 _NOT_THAT_DAY = phrase(
