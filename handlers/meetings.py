@@ -69,7 +69,8 @@ def log_meeting(message: Message, work: Work) -> Reply | Proposal | Question:
     silent = _not_mentioned(message, meeting, listed=0)
     slots, excused = with_known_leave(message, work, meeting.branch, meeting.event, meeting.held_on, silent)
     message = replace(message, slots=slots)
-    away = beside_a_number(message, work, away_of(message, meeting.branch, meeting.held_on), meeting.held_on)
+    away = away_of(message, meeting.branch, meeting.held_on)
+    away = beside_a_number(message, work, away, meeting.event, meeting.held_on)
     seen = f"{known.id}.{known.revision}" if known is not None and known.due is not None else "none"
     message = meanwhile.as_it_stands(message, seen)
     try:

@@ -378,7 +378,7 @@ def _refused(person: Person, leave: Leave, by: Person) -> str:
 
 def _asked_for_you(request: Request, by: Person) -> Reply:
     """Who did not want it undoes it in one word."""
-    leave, no = request.leave, f"撤回{wording.leave(request.leave)}"
+    leave, no = request.leave, f"撤回{wording.days(request.leave.start, request.leave.end)}请假"
     state = f"，待{wording.comrade(request.approver)}批准" if request.approver is not None else "，已批准"
     said = f"{wording.comrade(by)}为您提出了{wording.leave(leave)}{state}。"
     return Reply(

@@ -10,7 +10,7 @@ from bot.conversation.router import Message
 from bot.domain.activity import THERE, Event, Leave, due_people
 from bot.domain.minutes import Away
 from bot.domain.people import Person
-from bot.language.intents import Slots
+from bot.language.intents import Intent, Slots
 from bot.language.marking.cues import Cue
 from bot.store.work import Work
 
@@ -40,7 +40,7 @@ def with_known_leave(
     came = signed_in(message, work, branch, event, on) if silent else ()
     for name in (*absent, *(one for one in silent if one not in came)):
         person = message.roster.member_named(branch, name, on) if name not in shown else None
-        leave = _leave_of(message, work, person, on) if person is not None else None
+        leave = _leave_of(message, work, person, event, on) if person is not None else None
         if leave is not None:
             asked[name] = leave
     if not asked:
@@ -51,12 +51,12 @@ def with_known_leave(
     return {name: value for name, value in moved.items() if value != []}, _remarks(asked)
 
 
-def beside_a_number(message: Message, work: Work, away: Away, on: date) -> Away:
+def beside_a_number(message: Message, work: Work, away: Away, event: Event, on: date) -> Away:
     """张明没来，另有2人请假: the same, where the slot is taken by that number."""
     asked = {
         one: leave
         for one in away.absent
-        if away.more_on_leave and (leave := _leave_of(message, work, one, on))
+        if away.more_on_leave and (leave := _leave_of(message, work, one, event, on))
     }
     on_leave = (*away.leave, *((one, leave.reason) for one, leave in asked.items()))
     return replace(away, leave=on_leave, absent=tuple(one for one in away.absent if one not in asked))
@@ -65,7 +65,11 @@ def beside_a_number(message: Message, work: Work, away: Away, on: date) -> Away:
 def _just_those_lacking(message: Message, work: Work, branch: str, event: Event, on: date) -> list[str]:
     """应到11实到10, and nobody named: who has been granted leave, where that is just so many."""
     slots = message.slots
-    if not isinstance(slots.get("present"), int) or slots.keys() & {"leave", "absent"}:
+    if (
+        message.intent is not Intent.LOG_MEETING
+        or not isinstance(slots.get("present"), int)
+        or slots.keys() & {"leave", "absent"}
+    ):
         return []
     due, came = (
         due_people(message.roster, event, branch, on, slots.get("group")),
@@ -74,7 +78,7 @@ def _just_those_lacking(message: Message, work: Work, branch: str, event: Event,
     such = [
         one.name
         for one in due
-        if (leave := _leave_of(message, work, one, on)) and leave.state == "approved"
+        if (leave := _leave_of(message, work, one, event, on)) and leave.state == "approved"
         if one.name not in came and not message.particulars.names(one.name)
     ]
     return such if slots.get("due", len(due)) == len(due) == slots["present"] + len(such) else []
@@ -93,7 +97,8 @@ def _so_many_by_name(
     asked = {
         one.name: leave
         for one in due
-        if one.name not in (*came, *slots.get("absent", ())) and (leave := _leave_of(message, work, one, on))
+        if one.name not in (*came, *slots.get("absent", ()))
+        and (leave := _leave_of(message, work, one, event, on))
     }
     if not asked or len(asked) != slots["leave"]:
         return slots, []
@@ -113,10 +118,10 @@ def signed_in(message: Message, work: Work, branch: str, event: Event, on: date)
     return {one.name for one in message.roster.members(branch, on) if one.account in there}
 
 
-def _leave_of(message: Message, work: Work, person: Person, on: date) -> Leave | None:
+def _leave_of(message: Message, work: Work, person: Person, event: Event, on: date) -> Leave | None:
     """Granted, or not decided yet: it was asked for either way."""
     known = work.studies.leaves(person.account, on, on)
-    events = (None, message.slots["event"], *message.slots.get(ONE_SITTING, ()))
+    events = (None, event, *message.slots.get(ONE_SITTING, ()))
     return next((one for one in known if one.state in _COUNTS and one.event in events), None)
 
 

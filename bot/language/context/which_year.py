@@ -69,7 +69,7 @@ def bare_day(said: Said) -> int | None:
     return days[0].day if len(days) == 1 and days[0] == Day(day=days[0].day) else None
 
 
-_OTHER_BOOKS = phrase("[承践评]诺|谈过?了?[心话]|志愿|党费|收齐|微党课|自学")
+_OTHER_BOOKS = phrase("[承践评]诺|谈过?了?[心话]|志愿|党费|收齐|微党课|自学|[没未]能?参加[^，。]{0,6}培训")
 
 
 def is_of_other_books(said: Said) -> bool:
