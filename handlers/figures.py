@@ -105,7 +105,11 @@ def _as_asked(message: Message, work: Work) -> Counting:
         today.month == 1 and figure not in figures.OF_THE_ROSTER and last_year.is_open(message, work)
     )
     first, last = period_of(message) or (date(year, 1, 1), date(year, 12, 31))
-    if "period" not in slots and figure in (Quantity.OPEN, Quantity.OVERDUE):
+    if (
+        "period" not in slots
+        and figure in (Quantity.OPEN, Quantity.OVERDUE)
+        and across in (Across.BRANCH, Across.NOTHING)
+    ):
         first, last = date.min, today
     everybody = [one.name for one in message.roster.branches] if may_compare(by, figure) else [by.branch]
     branches = everybody if across is Across.BRANCH else slots.get("branches", everybody)
@@ -238,7 +242,9 @@ class FigureTable:
         if of.first == date.min or (of.figure in figures.OF_THE_ROSTER and of.last >= self.today):
             return ""
         told = wording.stretch(of.first, of.last)
-        return told if "年" in told or of.first.year == self.today.year else f"{of.first.year}年{told}"
+        return (
+            told if told[:4].isdecimal() or of.first.year == self.today.year else f"{of.first.year}年{told}"
+        )
 
     @property
     def _name(self) -> str:

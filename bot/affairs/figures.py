@@ -94,11 +94,16 @@ class Counting:
         return min(self.last, self.work.today)
 
     def _one_after_another(self) -> Iterator[tuple[str, Summed]]:
+        has_begun = False
         for year in range(self.first.year, self._until.year + 1):
             for one in periods(year, self.across):
                 first, last = max(one.first, self.first), min(one.last, self.last)
                 name = one.name if first == one.first else wording.days(first, last)
-                for tally in replace(self, across=Across.NOTHING, first=first, last=last).rows().values():
+                part = replace(self, across=Across.NOTHING, first=first, last=last)
+                for tally in part.rows().values():
+                    has_begun = has_begun or bool(tally.part) or part.was_kept
+                    if not has_begun:
+                        continue
                     yield f"{year}年" * (self.first.year != self._until.year) + name, tally
 
     def _label(self, entry: Contribution) -> str | None:

@@ -37,15 +37,17 @@ def plan(work: Work, by: Person, meeting: Activity, at: datetime) -> Activity:
     earlier = existing(work, meeting.branch, meeting.event, meeting.held_on, meeting.group)
     if earlier is not None and earlier.state is State.PLANNED:
         changed = work.records.change(replace(wanted, id=earlier.id), reason="预告")
-        if all(
-            one.state is State.PLANNED
-            for one in work.records.on_day(wanted.branch, wanted.held_on, wanted.event)
-        ):
+        if changed.group and _is_bare(earlier):
             regroup(work, changed, earlier)
         return changed
     added = work.records.add(wanted)
     mark_the_excused(work, added)
     return added
+
+
+def _is_bare(plan: Activity) -> bool:
+    """Nobody has announced it: it is there for what people have said of it."""
+    return not (plan.starts_at or plan.place or plan.topic or plan.lecturers)
 
 
 def as_usual(work: Work, meeting: Activity) -> tuple[str | None, str]:
@@ -94,9 +96,9 @@ def move(
 
 
 def _in_place_of_its_twin(work: Work, moved: Activity) -> None:
-    """A plan of its new day that says nothing else is the same meeting."""
+    """What was written down of its new day for somebody's leave is the same meeting."""
     for one in work.records.on_day(moved.branch, moved.held_on, moved.event):
-        is_alike = one.state is State.PLANNED and one.group == moved.group and relocated(moved, one) == moved
+        is_alike = one.state is State.PLANNED and one.group == moved.group and _is_bare(one)
         if (
             one.id != moved.id
             and is_alike

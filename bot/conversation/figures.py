@@ -26,7 +26,8 @@ def answered(message: Message, sense: Sense, work: Work) -> Reply | None:
 def _going_on(message: Message, work: Work) -> Reading | None:
     said = message.reader.marked(message.text, message.sender, message.at)
     last = last_question.just_before(message, work)
-    if last is None or ((waits := waiting.current(message, work)) and waits.asked_at >= last.asked_at):
+    waits = waiting.current(message, work)
+    if last is None or (waits and (waits.asked_at >= last.asked_at or question.may_be_a_value(said))):
         return None
     before = last.readings[0]["slots"]
     if before.get("what") != question.FIGURES:

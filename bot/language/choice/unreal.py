@@ -54,21 +54,33 @@ ORDERS = {
         f"并未|并没有?|差一?点儿?|{_NOT_WANTED}", "撤[回销掉]?|删[除掉]?|销假|取消|[登记]错"
     ),
 }
-_NO_FAULT = phrase("(?:并未|并无|无人?|不)(?:缺[漏席失项]?|遗漏|欠[缴交]|拖欠)(?![^，。； ])|无[需须]整改")
+_NO_FAULT = phrase("(?:并未|并无|无人?|不)(?:缺[漏席失项]?|遗漏|欠[缴交]|拖欠)。?$|无[需须]整改。?$")
 _HAS_BEEN = phrase("[了已完好]|[登记]")
+_MAY_END_SO = phrase("忘|[差剩]|[无没]法|来不及|报名了|方案|即将|不再|无[需须]")
+"""Behind any other, 了 tells that it has been: 报名参加了."""
+_IS_ITS_CONTENT = phrase("我承诺|承诺[：是]|(?:按|根据)[^，。]{0,5}计划")
+_PAUSES = phrase("[，。； ]")
 _A_PAUSE = phrase("[，。； ].")
 
 
 def is_unreal(said: Said, deed: Intent) -> bool:
     """Not where other words tell that it has been done all the same, or order something else."""
     if deed is Intent.ADD_FINDING:  # 会议记录无缺漏
-        return said.has(_NO_FAULT) and not (
-            FAULT.search(_NO_FAULT.sub("", said.text)) or severity_of(said.words)
+        is_all = said.source.rstrip("。").endswith(said.words.rstrip("。")) and (
+            not said.has(_A_PAUSE) or "整改" in said.words
+        )
+        return (
+            is_all
+            and said.has(_NO_FAULT)
+            and not (FAULT.search(_NO_FAULT.sub("", said.text)) or severity_of(said.words))
         )
     words = REPORTS.get(deed) or ORDERS.get(deed)
     if words is None or len(said.words) > LONGEST or not said.has(words[0]):
         return False
-    rest = words[0].sub("", said.text)
+    rest = words[0].sub(
+        lambda found: "了" * (found[0].endswith("了") and not _MAY_END_SO.search(found[0])), said.text
+    )
     if deed in ORDERS:
         return not said.has(_A_PAUSE) and not words[1].search(rest)
-    return not _HAS_BEEN.search(rest)
+    others = "".join(one for one in _PAUSES.split(said.text) if not words[0].search(one))
+    return not (_HAS_BEEN.search(rest) or words[1].search(others) or said.has(_IS_ITS_CONTENT))

@@ -21,6 +21,7 @@ _PICKS = frozenset({"limits", "ends", "many", "order", "mean", "rank"})
 _OF_A_CHANGE = frozenset({"against", "way"})
 _OF_A_PERSON = figures.NOT_THERE | {Quantity.HOURS}
 _IN_TIME = (Across.MONTH, Across.QUARTER)
+_BY_POINTS = frozenset({"rank", "in_order", End.BEST, End.WORST})
 _UNITS = {1: "month", 3: "quarter", 6: "half", 12: "year"}
 _SURELY_ASKS = phrase("[哪谁几各每按排]|的(?:党?支部|党员|同志|人)?。?$|对比|比较|比一?下|[走趋]势|[同环]比")
 _OF_THE_RULES = phrase(
@@ -31,6 +32,8 @@ _LEAVES_NO_DOUBT = phrase(
     "[哪谁]|的.{0,3}支部|[平人月]均|[对环同]比|比.+[多少高低]|[走趋]势|第几|率.*[最前后排]|每.*率"
 )
 _A_NUMBER = phrase("多少|(?<!差)几[次场回条项个]|[次人题]数|数量|人次|时长|[环同]比|变化|统计")
+_SAYS_MORE = phrase("[了开做搞是报]|上的|检查|汇总|参加|哪些|名单")
+"""It tells of a deed, or wants a list or a file."""
 _LEANS = phrase("^那|^只|呢[？。]?$|的[？。]?$|的也")
 
 
@@ -42,9 +45,20 @@ def may_ask(speaker: Person, text: str) -> bool:
 def may_go_on(said: Said) -> bool:
     """A few such words, which name no matter of their own, or lean on what was asked before."""
     words = words_of(said) if len(said.words) <= A_FEW_WORDS else {}
+    if _SAYS_MORE.search(said.words) and words.keys().isdisjoint({*End, *figures.BEYOND, *COMPARING, "mean"}):
+        return False
     names_a_matter = words.keys() & {*Quantity, "event", "meetings", "heads"}
     return (
         bool(words) and UNKNOWN not in words and (not names_a_matter or _LEANS.search(said.words) is not None)
+    )
+
+
+def may_be_a_value(said: Said) -> bool:
+    """昨天的, 五支部: where a card waits, it may be meant for that."""
+    return (
+        not said.asks
+        and "呢" not in said.words
+        and words_of(said).keys() <= {"time", "named", "event", "many"}
     )
 
 
@@ -82,6 +96,12 @@ def going_on(said: Said, before: Slots) -> Reading | None:
         ):
             new["figure"] = _unnamed(words, new)
         slots = _changed(dict(before), dict(new), words, said)
+        if (
+            before.get("what") != FIGURES
+            and before["figure"] not in figures.RATES
+            and words.keys() & _BY_POINTS
+        ):
+            return None
         is_new = bool(new or "of_all" in words) and slots != before
         is_ours = before.get("what") == FIGURES or (new.keys() & {*_PICKS, "across"} or "against" in slots)
         if (
@@ -277,14 +297,13 @@ def _compares(said: Said, words: Words, slots: Parts) -> bool:
 
 
 def _has_its_own_answer(slots: Parts, speaker: Person) -> bool:
-    """The ranking, a branch's place in it and those at its end are told with stars and reasons."""
+    """The ranking, a branch's place in it and those at its ends are told with stars and reasons."""
     if slots["across"] == Across.PERSON and "limits" not in slots and not speaker.roles:
         return slots["figure"] in {*figures.NOT_THERE, Quantity.TURNOUT}  # 每个人的到会情况
     if slots["figure"] not in figures.OF_POINTS or "limits" in slots:
         return False
-    good = End.BEST.of(slots["figure"])
-    are_the_best = [End(one).of(slots["figure"]) for one in slots.get("ends", ())] == [good]
-    return not are_the_best and not (slots["figure"] == Quantity.LOST and "mean" in slots)
+    has_lost_least = [End(one).of(Quantity.LOST) for one in slots.get("ends", ())] == [End.LOW]
+    return slots["figure"] == Quantity.POINTS or not (has_lost_least or "mean" in slots)
 
 
 def _as_a_reading(slots: Parts) -> Reading | None:
@@ -294,6 +313,8 @@ def _as_a_reading(slots: Parts) -> Reading | None:
         figure = Quantity.SERVED
     if figure == Quantity.HELD and across == Across.PERSON:
         figure = Quantity.CAME
+    if figure in figures.RATES and any(one.startswith("0.") for one in slots.get("limits", {}).values()):
+        return None  # of one, or of a hundred
     is_of_a_year = "against" not in slots and ("period" not in slots or _months(slots["period"]) == 12)
     faults = (
         figure not in figures.KEPT[across],

@@ -279,7 +279,7 @@ def _last_reason(said: Said) -> str | None:
 
 _CANNOT_COME = phrase("(?:本人)?(?:[没无]法|不能)(?:按时)?(?:参[加会]|出席|到[场会])(?:，特此)?")
 """Who writes so is mostly on duty; but he has not said that he is."""
-_OF_HIS_OWN = phrase("个人(?:原因|事)|因私|私事")
+_OF_HIS_OWN = phrase("(?<!不是)(?<!非)(?:个人(?:原因|事)|因私|私事)")
 _INSTEAD = phrase(
     f"[，。 ]*(?:{away.REASON}[是在](?:{DAY}|{PART})+[，。 ]+(?:{DAY}|{PART})+)?(?:应该)?是([^，。 我]+)(?![^，。 ])"
 )

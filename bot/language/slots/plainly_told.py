@@ -73,9 +73,10 @@ _SOME_OF_THOSE_AWAY = phrase(
     f"(?:，{NUMBER}个?人(?:无故)?缺席)?(?=。?$)"
 )
 _BUT_SO_MANY = phrase(f"除了?({NUMBER})人请假[，、]?({NUMBER})人缺席[以之]?外，?(?:其[他余]人?)?都到了")
+_MORE_OF_HIM = f"，(?!{NAME})[^，。；]*(?:假|晚|迟|{away.REASON})"
 _HE = f"{_BEGINS}({_NAMES})(?:同志)?"
 _IN_OTHER_WORDS = tuple(
-    (phrase(f"{_HE}(?:{words}){_ENDS}"), plainly)
+    (phrase(f"{_HE}(?:{words}){_ENDS}(?!{_MORE_OF_HIM})"), plainly)
     for words, plainly in (
         ("授课|作了?(?:专题)?辅导(?:报告)?", r"主讲人\1"),
         ("[替代]我主持的?", r"\1主持"),

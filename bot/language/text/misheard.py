@@ -8,7 +8,7 @@ from collections.abc import Callable
 
 from bot.language.phrase import many_ways, phrase
 from bot.language.text.replacing import Replacements
-from bot.language.text.synonyms import SYNONYMS
+from bot.language.text.synonyms import in_known_words
 
 _IN_ENGLISH = {
     "approved?": "批", "volunteer(?:ing)?": "志愿服务", "remind me": "提醒我", "remind": "提醒", "late": "迟到", "materials?": "材料", "topic": "主题",
@@ -252,7 +252,7 @@ _TEN_FOR_REAL = phrase(
     "((?:应|英|因|硬|迎)到[ ：]?[二三四五六七八九]?十[一二三四五六七八九])十到(?=[ ：]?[0-9一二两三四五六七八九十廿])"
 )
 """应到十三十到十二: after a whole number 十到 is 实到."""
-_VOICE = Replacements((*_CONFUSIONS, *SYNONYMS))
+_VOICE = Replacements(_CONFUSIONS)
 
 
 _NOT_THAT_DAY = phrase(
@@ -286,5 +286,5 @@ def as_meant(text: str, is_name: Callable[[str, int, int], bool]) -> str:
     """Read dictation's slips as meant. `is_name(text, start, end)`: a member's name covers those characters."""
     text = _LETTERS.sub(lambda found: _SPELLED.get(found[0], found[0]), text)
     text = _BARE_DAYS.sub(_as_days, _NOT_THAT_DAY.sub("是", _LEFT_OUT.sub("主题：", text)))
-    text = _WHAT_DO_YOU_MEAN.sub("不对，是", text)
+    text = in_known_words(_WHAT_DO_YOU_MEAN.sub("不对，是", text), is_name)
     return _VOICE.made(_TEN_FOR_REAL.sub(r"\1实到", text) if "十到" in text else text, is_name)

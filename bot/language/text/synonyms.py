@@ -1,7 +1,12 @@
 """未参会, 晚间, 准予: correct Chinese, mostly of the written kind, in the words that the rest of the reader knows [decision 158].
 
-Each holds only where it can mean nothing else, and so that words passed on to others still say the same.
+Each holds only where it can mean nothing else. Words for others go out as they were said.
 """
+
+from collections.abc import Callable
+
+from bot.language.phrase import phrase
+from bot.language.text.replacing import Replacements
 
 _A_NUMBER = "[0-9一二两三四五六七八九十]"
 _HOURS = ("一", "[二两]", *"三四五六七八九十")
@@ -10,7 +15,7 @@ _BEGINS, _ENDS = "(?<![^，。； ])", "(?![^，。； ])"
 _A_REQUEST = "(?=[^，。； 请延]{2,6}(?:请假|延期)(?:申请)?。?$)"
 _OF_A_REQUEST = "(?:(?<=[请的]假)|(?<=延期)|(?<=[假期]申请))"
 
-SYNONYMS: tuple[tuple[str, str], ...] = (
+_SYNONYMS: tuple[tuple[str, str], ...] = (
     # when
     (f"(?:晚间|夜间|晚饭后|晚上(?:大[概约]|，)){_AN_HOUR}", "晚上"),
     (f"(?<=[今明昨])晨{_AN_HOUR}", "早"),
@@ -19,7 +24,7 @@ SYNONYMS: tuple[tuple[str, str], ...] = (
     ("(?<![一这那])整个(?=[上下]午。?$)", "一"),
     (f"{_BEGINS}个半(?=小时|钟头)", "一个半"),
     (f"(?<=请假{_A_NUMBER})日{_ENDS}", "天"),
-    ("(?<=[下本这]周)(?:[前头]三天|一二三(?![四五]))", "一到周三"),
+    ("(?<=[下本这]周)(?:[前头]三天|一二三(?=[请都出休，]))", "一到周三"),
     ("(?<=[下本这]周)[前头]两天", "一到周二"),
     *((f"(?<!十){one}点五(?=个?[小学]时)", f"{at}.5") for at, one in enumerate(_HOURS[:9], 1)),
     *((f"差一刻{one}点|(?<!十){one}点差一刻", f"{at}点45分") for at, one in enumerate(_HOURS[1:], 1)),
@@ -28,7 +33,7 @@ SYNONYMS: tuple[tuple[str, str], ...] = (
     ("(?<=，)(?:限期[至到]|不得?[晚迟]于)(?=[0-9月]{1,5}[号日]。?$)", "最迟"),
     # who came
     ("(?<=[会课习日]，)(?:出勤|到会)率(?:100%|百分之百)(?=。?$)", "全部到齐"),
-    (f"{_BEGINS}(?:应到尽到|无一人?缺[席勤]|没有一个人?(?:没来|缺席)的?){_ENDS}", "全部到齐"),
+    (f"{_BEGINS}(?:无一人?缺[席勤]|没有一个人?(?:没来|缺席)的?){_ENDS}", "全部到齐"),
     (f"未(?:到会|参会|出席)(?=人数|{_A_NUMBER}{{1,2}}[人名])", "未到"),
     (f"(?:未经请假(?:擅自)?缺席|不假不到|擅自(?:不参加|缺席)){_ENDS}", "无故缺席"),
     ("(?<![没未])(?<!没有)(?:履行|办理)了?请假手续(?![吗么的])(?<=已.{6})", "请假"),
@@ -57,3 +62,11 @@ SYNONYMS: tuple[tuple[str, str], ...] = (
     ("(?<=假，)(?:不是私事|非因私)，是?(?=公务|因公)|(?<=假，)(?:非|不是)公务，", ""),
     ("(?<=[天日五])(?:无[需须]|不再)请假了?。?$", "不用请假了"),
 )
+_KNOWN_WORDS = Replacements(_SYNONYMS)
+_FOR_OTHERS = phrase("通知|告[诉知]|转告|提醒(?!我)|[跟和给][^，。]{1,8}说|内容")
+
+
+def in_known_words(text: str, is_name: Callable[[str, int, int], bool]) -> str:
+    return _KNOWN_WORDS.made(
+        text, lambda _, start, end: is_name(text, start, end) or bool(_FOR_OTHERS.search(text, 0, start))
+    )
