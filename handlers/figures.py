@@ -17,7 +17,7 @@ from bot.domain.activity import EVENT_NAMES, Event
 from bot.domain.figures import Across, End, Quantity, from_its_end
 from bot.domain.measures.outcome import rounded
 from bot.domain.refusal import NotAllowed
-from bot.language.figures.question import FIGURES
+from bot.language.figures.question import FIGURES, rises
 from bot.language.figures.words import UNKNOWN
 from bot.language.intents import Intent, Slots
 from bot.store.work import Work
@@ -156,7 +156,7 @@ class FigureTable:
             head += "、".join(
                 _LIMITS[kind] + (one + self._unit if one else "平均数") for kind, one in limits.items()
             )
-            end = End.LOW if limits.keys() <= {"below", "at_most"} else End.HIGH
+            end = End.LOW if rises(self.wanted) else End.HIGH
             return self._so_many(head, self._in_order(values, end), told)
         if not self._ends:
             return [f"{head}：", *_fitting(self._in_order(values, End.HIGH), told)]

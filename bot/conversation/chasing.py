@@ -10,6 +10,7 @@ from bot.conversation.router import Message
 from bot.conversation.which_problem import people_named, pointed_at
 from bot.conversation.who_owes import UNSIGNED, owed_and_by_whom
 from bot.domain import permissions
+from bot.domain.figures import OF_POINTS
 from bot.domain.people import Office, Person
 from bot.language.context import naming, replies
 from bot.language.context.following_up import (
@@ -24,6 +25,7 @@ from bot.language.context.following_up import (
 from bot.language.exactly.addressing import INSPECTORS, TO
 from bot.language.exactly.gist_slots import is_office
 from bot.language.exactly.to_a_secretary import wanted_of_him
+from bot.language.figures.question import FIGURES, rises
 from bot.language.intents import Asked, Intent, PartSaid, Reading, Slots, Understanding
 from bot.language.marking.branches import ALL
 from bot.language.marking.cues import Cue
@@ -213,8 +215,11 @@ def reminder_of(last: Reading) -> Slots:
 
 
 def ranked(message: Message, last: Reading, work: Work) -> list[str]:
-    """Best first, where their points were asked about."""
-    if last.intent is not Intent.QUERY_RANKING:
+    """Best first, where their points were asked about; highest first, where another figure was."""
+    is_of_figures = last.slots.get("what") == FIGURES
+    if is_of_figures and last.slots["figure"] not in OF_POINTS:
+        return _listed(message, work)[:: -1 if rises(last.slots) else 1]
+    if last.intent is not Intent.QUERY_RANKING and not is_of_figures:
         return []
     last_year = message.today.year - 1
     year = (

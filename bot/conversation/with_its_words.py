@@ -6,7 +6,7 @@ from bot.conversation.router import Message
 from bot.conversation.selected import may_be_taken
 from bot.domain.case import Case
 from bot.language.context.standing_apart import is_a_matter, only_whether
-from bot.language.context.verdicts import gives_time
+from bot.language.context.verdicts import gives_time, may_name_a_term
 from bot.language.context.with_a_step import WithAStep, at_its_head, names_another
 from bot.language.intents import WRITES, Intent, PartSaid, Reading, Understanding
 from bot.language.marking.cues import Cue
@@ -36,6 +36,10 @@ def step_with_its_words(message: Message, alone: Understanding, work: Work) -> t
         return ()
     step = _step(message, told, case)
     if step is None or not may_be_taken(message, step)(case) or _is_more(message, told, step, alone):
+        return ()
+    if step.intent is Intent.APPROVE and may_name_a_term(
+        message.reader.marked(told.words, message.sender, message.at)
+    ):
         return ()
     fitting = list(filter(may_be_taken(message, step), cases))
     if any(one != case for one in by_words("，".join(told.others), fitting, least=2)):

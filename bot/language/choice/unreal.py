@@ -1,86 +1,147 @@
-"""承诺尚未兑现, 拟与孙涛谈话, 1号正在验收: the deed's verb stands behind a word that denies it, or puts it ahead [decision 158].
+"""承诺尚未兑现, 拟与孙涛谈话, 参会人员须签到: the deed is named, in a clause that does not say that it is so [decision 158].
 
-Weights go by the words that are there; which of them governs which is grammar.
+Weights go by the words that are there. The few words that deny, intend, oblige or bid turn all the others round.
 """
 
 import re
 from collections.abc import Mapping
 
 from bot.language.intents import Intent
-from bot.language.marking.marks import DAY, EVENT, NAME, PART, PERIOD
+from bot.language.marking.marks import EVENT, NAME, NUMBER
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.slots.findings import FAULT, severity_of
 
-LONGEST = 40
-_NEVER = "并未|并没有?|未曾|不曾|没来得及|没顾上|忘[记了]{0,2}|差一?点儿?"
-_FAILED = "尚未|[仍还暂]未|[未没]能|[无没]法|难以|来不及"
-_AHEAD = "即将|将要|将(?=参加|于)|(?<![草模])拟|(?<![按原的])计划|打算|准备|预计|争取|力争|保证|确保|会尽快|正在|[有尚]待|方可"
-_NOT_WANTED = "无[需须]|不[必得再]|勿|暂不"
-_BETWEEN = f"(?:[按如][时期]|及时|尽快|全部|完全|完成|进行|开展|[再去在于前内能会]|{DAY}|{PERIOD}|{PART}|[和跟与同找对](?:{NAME}、?){{1,4}}(?:同志)?){{0,5}}"
-_UNDONE = f"{_NEVER}|{_FAILED}|{_AHEAD}"
-_UNDECIDED = f"{_NEVER}|正在|(?<![接对期])待|方可"
-"""拟同意 is how a yes is written, and 无法通过 is a no."""
+LONGEST, ONE_CLAUSE = 40, 20
+"""A longer clause is several, dictated without a pause."""
+_CLAUSE = phrase("[^，。；！\n ]+")
 
+# ---------------------------------------------------------------------- what is told as done
 
-def _behind(governs: str, verb: str, otherwise: str = "(?!)") -> tuple[re.Pattern[str], re.Pattern[str]]:
-    """Where the verb is governed, and where it is at all. Before 的 it only tells which: 尚未完成的."""
-    governed = f"(?:{governs}){_BETWEEN}(?:{verb}){{1,3}}(?![^，。； ]{{0,3}}的(?!请?假))了?|{otherwise}"
-    return phrase(governed), phrase(f"(?:{verb})(?!.{{0,2}}的)")
-
-
-_A_VERDICT = _behind(_UNDECIDED, "审?批准?|同意|验收|销号|[驳退]回|通过")
-_OF_A_PLAN = _behind(f"{_NEVER}|{_NOT_WANTED}", "取消|调整|推迟|[改延]期|变[更动]")
-REPORTS: Mapping[Intent, tuple[re.Pattern[str], re.Pattern[str]]] = {
-    Intent.MAKE_UP: _behind(_UNDONE, "补[学课上完]?"),
-    Intent.LOG_STUDY: _behind(_UNDONE, f"自学|学完|参加{EVENT}"),
-    Intent.LOG_TALK: _behind(_UNDONE, "谈过?[心话]?|聊", f"^(?:谈[心话]){{1,2}}[就还只][差剩]{NAME}了?"),
-    Intent.LOG_DUES: _behind(_AHEAD, "[收交缴][齐完缴纳清]?"),
-    Intent.LOG_ACTIVITY: _behind(
-        f"{_UNDONE}|报名",
-        "参加|兑现|落实|履行|完成|[签写交]",
-        "报名了|培训[^，。]{0,2}(?:还差|不足|不够)|需要?补[^，。]{0,4}培训",
-    ),
-    Intent.SUBMIT_ITEM: _behind(
-        f"{_UNDONE}|已?部分|离",
-        "整改|完成|到位|[改弄][好完]",
-        f"整改方案已经?(?:制定|拟定)好?了?|已经?安排{NAME}(?:同志)?整改",
-    ),
+_TO_DO = "[去做开召上学自补谈找和跟与同参交缴收写签讲完整改兑落履提组作催筹办]"
+_THEM = f"(?:{NAME}|我|大家|同志们|党员|各|第?{NUMBER}党?小?组|第?{NUMBER}{EVENT})"
+_DENIED = (
+    f"(?:并未|并没有?|未曾|不曾|[尚仍还暂]未|[未没]能|[无没]法|难以|不是都|来不及|没顾上|差一?点儿?就?)(?=[按如及全成]|{_TO_DO})"
+    "|忘[记了]{0,2}(?=参加|补(?![登记录报签])|交|学)"
+)
+_INTENDED = (
+    "即将|将要?(?=参加|于|召?开)|(?<![草模虚])拟(?!定|好)|原计划|本来要|(?<![^我们天部])计划|打算|准备(?!好|工作|情况|$)|预计|争取|力争|答应"
+    f"|(?:保证|确保)(?=[按如整补完])|(?:一定|尽快|抽空|回头再?|这就|待会儿?|(?<=我)会)(?={_TO_DO})|(?:申请|被推荐)(?=参加)|报名"
+)
+_OBLIGED = (
+    f"(?<![无全])须|务必|应当|抓紧(?!时间)|(?:[还都]得|应|需要?)(?=[去开补]|自?学(?!{NUMBER})|完成)|[有尚]待"
+)
+_UNDER_WAY = "正在|陆续在|还在等|接近(?=完)"
+_HOLDS_UNLESS_DONE = phrase(f"{_DENIED}|{_INTENDED}|{_OBLIGED}|{_UNDER_WAY}")
+_BIDDEN = f"(?:已经?)?(?:(?:(?<![邀申聘])请(?!我)|[让叫](?!我代?[报说])|安排|布置|嘱咐(?!我)|动员|号召|责成|希望|建议|要求){_THEM}|(?:建议|要求)召?开|由{NAME}负责)"
+_CAME_TO_NOTHING = "(?:取消|延期|改期|推迟|叫停|停办|泡汤|耽误|给忘|没来得及|没人去|暂缓(?:开展)?|还没办|收不上来)了?$|(?<=忘了)补了$|(?<=忘)交了$|报名了|错过了(?!.*补)"
+_IN_PART = (
+    "(?:[才只](?:补|完成)了(?:个开头|第?.步|.点)|[补写]了.(?:半|部分)|已经?着手了?|快完成了|该补学?了|(?<=点就)补完了)$|已?部分(?=整改|收缴|完成)"
+    "|整改方案已经?[制拟]定好?了?$|离整改完成|[齐完]后再报"
+)
+_HOLDS = phrase(f"{_BIDDEN}|{_CAME_TO_NOTHING}|{_IN_PART}")
+"""Its own 已 and 了 tell nothing of the deed."""
+_IS_OWED = phrase("[还就尚][差欠缺]|不[足够]")
+_MAY_BE_OWED = frozenset({Intent.LOG_ACTIVITY, Intent.LOG_TALK})
+REPORTS: Mapping[Intent, re.Pattern[str]] = {
+    Intent.CHECK_IN: phrase("签到|参加"),
+    Intent.MAKE_UP: phrase("补"),
+    Intent.LOG_STUDY: phrase(f"[学看读]|{EVENT}"),
+    Intent.LOG_TALK: phrase("[谈聊]"),
+    Intent.LOG_DUES: phrase("党费"),
+    Intent.LOG_ACTIVITY: phrase("志愿|培训|[承践]诺|微党课|共建"),
+    Intent.LOG_MEETING: phrase(EVENT),
+    Intent.SUBMIT_ITEM: phrase("改|完成"),
 }
-ORDERS = {
+"""The words by which its clause is known."""
+_WHAT_IT_WAS_ABOUT = phrase(
+    "(?:[《“]|主题|内容|议题|题目|研究|讨论|传达|部署|商量|关于|(?<=我承诺)|(?<=承诺)[是：])[^，。； ]*"
+)
+_WHICH_ONE = phrase("^(?:[^了]|了的)*(?:的(?=.)|(?:按|根据).{0,6}(?:计划|要求|安排))")
+"""尚未完成的, 书记让我学的, 按计划: they tell which, or why."""
+_HAS_BEEN = phrase("[了已刚登记]|(?<![不错])过|实到|[请病事]假|缺席|全到|(?<!会..)的(?![^，。； ])")
+
+# ---------------------------------------------------------------------- what is to be done now
+
+_LEFT_OPEN = (
+    "并未|并没有?|没说|没来得及|忘[记了]|差一?点|本来?想|在?考虑(?!到)|是否|要不要|正在|看情况|别急|无权|没资格|需经|方可|有人建议|支部(?:要求|希望)"
+    "|(?:[后来完楚]|过.天|不行|明年)再|(?<![接对招])待(?=审?批|验收)"
+)
+_NOT_WANTED = "无[需须]|不[必得再用持]|勿|暂[不缓]|放弃|并无|别把|没有(?=[登记]错)"
+_PERHAPS = "可能|也许|的话就"
+
+
+def _behind(governs: str, verb: str) -> tuple[re.Pattern[str], re.Pattern[str]]:
+    """Where its verb is so governed, and where it is at all."""
+    return phrase(f"(?:{governs})[^，。； 了]{{0,5}}?(?:{verb})+|(?:{verb})(?:与否|才行)"), phrase(verb)
+
+
+_A_VERDICT = _behind(_LEFT_OPEN, "审?批准?|同意|验收|销号|[驳退]回|通过")
+"""拟同意 is how a yes is written, and 无法通过 is a no."""
+_OF_A_PLAN = _behind(f"{_LEFT_OPEN}|{_NOT_WANTED}|{_PERHAPS}", "取消|调整|推迟|[改延]期|变[更动]")
+_TAKEN_BACK = _behind(
+    f"{_LEFT_OPEN}|{_NOT_WANTED}|{_PERHAPS}", "撤[回销掉]?|删[除掉]?|销假|取消|作废|[登记]错|不用请"
+)
+_ORDERS = {
     **dict.fromkeys((Intent.APPROVE, Intent.REFUSE, Intent.VERIFY_ITEM, Intent.RETURN_ITEM), _A_VERDICT),
     **dict.fromkeys((Intent.CANCEL_MEETING, Intent.MOVE_MEETING), _OF_A_PLAN),
-    Intent.REVOKE: _behind(
-        f"并未|并没有?|差一?点儿?|{_NOT_WANTED}", "撤[回销掉]?|删[除掉]?|销假|取消|[登记]错"
+    **dict.fromkeys((Intent.REVOKE, Intent.CANCEL_ITEM), _TAKEN_BACK),
+    Intent.OBJECT_ITEM: _behind(f"{_LEFT_OPEN}|{_NOT_WANTED}", "异议|申诉|不同意见"),
+    Intent.EXTEND_ITEM: _behind("本来?想|在考虑|不行再|无[需须]|暂不|放弃", "延期"),
+    Intent.APPLY_STAR: _behind(f"{_LEFT_OPEN}|{_NOT_WANTED}", "申报"),
+    Intent.LEAVE: (
+        phrase(f"(?:有事须|者[请须需应要]|[让叫]{NAME}自己).{{0,4}}请假|请假(?:[须需]书面|的事再说)"),
+        phrase("请假"),
     ),
 }
-_NO_FAULT = phrase("(?:并未|并无|无人?|不)(?:缺[漏席失项]?|遗漏|欠[缴交]|拖欠)。?$|无[需须]整改。?$")
-_HAS_BEEN = phrase("[了已完好]|[登记]")
-_MAY_END_SO = phrase("忘|[差剩]|[无没]法|来不及|报名了|方案|即将|不再|无[需须]")
-"""Behind any other, 了 tells that it has been: 报名参加了."""
-_IS_ITS_CONTENT = phrase("我承诺|承诺[：是]|(?:按|根据)[^，。]{0,5}计划")
-_PAUSES = phrase("[，。； ]")
-_A_PAUSE = phrase("[，。； ].")
+_GIVEN_UP = phrase("，(?:还是|后来|现在)(?:算了|不用了)。?$")
+_NO_FAULT = phrase(
+    "^[^，。；]*(?:(?:并未|并无|无人?|不)(?:缺[漏席失项]?|遗漏|欠[缴交]|拖欠)|，?无[需须]整改)。?$"
+)
+_A_DENIAL = phrase("(?:并未|并无|[无不]).{1,3}。?$")
 
 
 def is_unreal(said: Said, deed: Intent) -> bool:
     """Not where other words tell that it has been done all the same, or order something else."""
-    if deed is Intent.ADD_FINDING:  # 会议记录无缺漏
-        is_all = said.source.rstrip("。").endswith(said.words.rstrip("。")) and (
-            not said.has(_A_PAUSE) or "整改" in said.words
-        )
-        return (
-            is_all
-            and said.has(_NO_FAULT)
-            and not (FAULT.search(_NO_FAULT.sub("", said.text)) or severity_of(said.words))
-        )
-    words = REPORTS.get(deed) or ORDERS.get(deed)
-    if words is None or len(said.words) > LONGEST or not said.has(words[0]):
+    if len(said.words) > LONGEST:
         return False
-    rest = words[0].sub(
-        lambda found: "了" * (found[0].endswith("了") and not _MAY_END_SO.search(found[0])), said.text
+    if deed in REPORTS:
+        return _has_not_been(said.text, deed)
+    if deed is Intent.ADD_FINDING:
+        return _finds_no_fault(said)
+    if deed not in _ORDERS or said.puts_a_question:
+        return False
+    (governed, verb), clauses = _ORDERS[deed], _CLAUSE.findall(_GIVEN_UP.sub("", said.text))
+    words = (
+        said.marks.plain(clauses[0])
+        if len(clauses) == 1 and deed is not Intent.LEAVE
+        else "".join(clauses[:1])
     )
-    if deed in ORDERS:
-        return not said.has(_A_PAUSE) and not words[1].search(rest)
-    others = "".join(one for one in _PAUSES.split(said.text) if not words[0].search(one))
-    return not (_HAS_BEEN.search(rest) or words[1].search(others) or said.has(_IS_ITS_CONTENT))
+    return len(clauses) == 1 and bool(governed.search(words)) and not verb.search(governed.sub("", words))
+
+
+def _has_not_been(text: str, deed: Intent) -> bool:
+    """By every clause that names it."""
+    if not (_HOLDS_UNLESS_DONE.search(text) or _HOLDS.search(text.rstrip("。")) or _IS_OWED.search(text)):
+        return False
+    clauses = _CLAUSE.findall(_WHAT_IT_WAS_ABOUT.sub("", text))
+    its = [_WHICH_ONE.sub("", one) for one in clauses if REPORTS[deed].search(one)]
+    others = "，".join(one for one in clauses if not REPORTS[deed].search(one))
+    return bool(its) and not _HAS_BEEN.search(others) and all(_is_not_so(one, deed) for one in its)
+
+
+def _is_not_so(clause: str, deed: Intent) -> bool:
+    if len(clause) > ONE_CLAUSE:
+        return False
+    if deed in _MAY_BE_OWED and _IS_OWED.search(clause):
+        return not _HAS_BEEN.search(clause.removesuffix("了"))
+    rest = _HOLDS_UNLESS_DONE.sub("", _HOLDS.sub("", clause))
+    if re.search("并[未没]|[未不]曾|忘了|我会", clause) and rest != clause:
+        rest = re.sub("过|忘了|的$", "", rest)
+    return rest != clause and not _HAS_BEEN.search(rest)
+
+
+def _finds_no_fault(said: Said) -> bool:
+    """会议记录无缺漏, and no more."""
+    is_all = said.source.rstrip("。").endswith(said.words.rstrip("。")) and said.has(_NO_FAULT)
+    return is_all and not (FAULT.search(_A_DENIAL.sub("", said.text)) or severity_of(said.words))

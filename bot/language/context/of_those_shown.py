@@ -5,7 +5,7 @@ from enum import Enum
 from bot.language.phrase import phrase
 
 _SO, _END = "(?:那么?|[，。 ])*", "[呢啊呀吗？?。 ]*"
-_THEY = "(?:他们|这[些几][个家]?(?:支部)?|那[些几][个家]?(?:支部)?)"
+_THEY = "(?:他们|这[些几两三俩][个家]?(?:支部)?|那[些几两三俩][个家]?(?:支部)?)"
 
 
 class Asks(Enum):

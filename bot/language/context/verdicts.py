@@ -163,6 +163,11 @@ _GIVES = phrase(
 )
 
 
+def may_name_a_term(said: Said) -> bool:
+    """Beside a yes to more time, a day or a length is no mere remark."""
+    return as_days(said).names_a_day() or said.length() is not None
+
+
 def gives_time(said: Said) -> bool:
     """给他到4号吧, 最多到1月4号: a day by which something is to be done, and no day of a meeting."""
     return len(said.words) <= SHORT and _GIVES.search(said.text) is not None

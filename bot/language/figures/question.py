@@ -113,6 +113,14 @@ def going_on(said: Said, before: Slots) -> Reading | None:
     return None
 
 
+def rises(asked: Slots) -> bool:
+    """Whether its answer begins with the lowest."""
+    if "limits" in asked and "order" not in asked:
+        return set(asked["limits"]) <= {"below", "at_most"}
+    ends = asked.get("ends") or [asked.get("order", End.HIGH)]
+    return End(ends[0]).of(Quantity(asked["figure"])) is End.LOW
+
+
 def _whole(said: Said, words: Words) -> Parts:
     slots = parts_of(said, words)
     slots["figure"] = slots.get("figure") or _unnamed(words, slots)

@@ -101,6 +101,16 @@ def activity(said: Said) -> list[Reading]:
 _LED_BY = phrase(f"(?<={NAME})带队，还有(?=我|{NAME})")
 
 
+_AND_WHO_DID_NOT = phrase(
+    f"({NAME}都?(?:参加|去)[了的]?)，(?:不含{NAME}|(?:{NAME}[、和]?){{1,4}}(?:请假|缺席|没去|(?:因故)?未能?参加)了?)。?$"
+)
+
+
+def without_who_did_not(said: Said) -> Said:
+    """张明参加了，孙涛请假: where those who went are named, the others would only be taken for them."""
+    return said.part(_AND_WHO_DID_NOT.sub(r"\1", said.text)) if said.has(_AND_WHO_DID_NOT) else said
+
+
 def with_its_leader(said: Said) -> Said:
     """张华带队，还有李娜: he is one of them."""
     return said.part(_LED_BY.sub("、", said.text)) if said.has(_LED_BY) else said
@@ -334,7 +344,7 @@ _AS_ON_A_FORM = phrase(
 
 _WHAT_FOR = phrase(
     f"受{NAME}(?:同志)?的?委托|就[^，。{NAME[1:-1]}]{{2,12}}(?:一事|问题|情况)(?=，?[与和同跟找]{NAME})"
-    f"|，(?:{DAY})再?找{NAME}。?$|(?<![和跟与同找、]){NAME}(?:准备|打算){DAY}再?谈。?$"
+    f"|，(?:{DAY}|{PERIOD}|下[次回]|改天|回头)再?找{NAME}。?$|(?<![和跟与同找、]){NAME}(?:准备|打算){DAY}再?谈。?$"
 )
 """Its days and people are not those of the talk."""
 

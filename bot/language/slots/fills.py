@@ -368,7 +368,11 @@ def prepared(said: Said, intent: Intent) -> Said:
     said = without_other_hours(said) if intent is Intent.PLAN_MEETING else said
     said = plainly_told(said) if intent is Intent.LOG_MEETING else said
     said = without_asides(said) if intent in (Intent.LOG_MEETING, Intent.AMEND) else said
-    said = activities.with_its_leader(said) if intent is Intent.LOG_ACTIVITY else said
+    said = (
+        activities.with_its_leader(activities.without_who_did_not(said))
+        if intent is Intent.LOG_ACTIVITY
+        else said
+    )
     said = activities.as_a_sentence(said) if intent is Intent.LOG_TALK else said
     said = as_it_came(said) if intent in _TOLD_AT_LENGTH else said
     said = revoking.without_what_stays(said) if intent is Intent.REVOKE else said

@@ -13,6 +13,9 @@ _A_PART = phrase(
     f"(?<![^，。；：、 ])(?P<part>第?{NUMBER}党?小?组|(?:在职|离?退休|正式|预备)(?:党员|同志)?)的?：?"
     f"(?:应到(?P<due>{NUMBER}){_HEADS}，?)?(?P<verb>实到|[到来]了?|参加了?)?(?P<came>{NUMBER}){_HEADS}(?![^，。；、 ])"
 )
+_IN_TWO = phrase(
+    f"(?:实到正式党员({NUMBER})[人名][、，]预备党员|先[到来]了?({NUMBER})个?人，后来又[到来]了)({NUMBER})个?[人名](?=。?$)"
+)
 _OF_THE_BRANCH = frozenset(Event) - {Event.GROUP_MEETING, Event.FRIDAY_STUDY}
 """Those two are held group by group."""
 _RIGHT_BEHIND_IT = phrase(f"{EVENT}[，： ]$")
@@ -21,6 +24,11 @@ _THE_WHOLE = phrase(f"(?:(?<!应)[到来]了?|共|合计){NUMBER}|参加{NUMBER}
 
 def added_up(said: Said) -> Said:
     """With one count in the place of the first; as it is where the whole is counted too, or only who belongs to it."""
+    if both := _IN_TWO.search(said.text):
+        many = sum(said.marks.value(one) for one in both.groups() if one)
+        return said.part(
+            said.text.replace(both[0], f"实到{said.marks.put(MarkKind.NUMBER, many, str(many))}人")
+        )
     parts = list(_A_PART.finditer(said.text))
     if len({said.marks.plain(one["part"]) for one in parts}) < max(len(parts), 2):
         return said

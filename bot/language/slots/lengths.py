@@ -52,7 +52,7 @@ _ONE_AND_ANOTHER = phrase(
 
 
 _WORDS = f"[^，。没不{LENGTH[1:-1]}{PART[1:-1]}]{{0,8}}"
-_PART_BY_PART = phrase(f"{_WORDS}{PART}(?:自?学习?了?)?{LENGTH}(?:，?{PART}{LENGTH})+{_WORDS}。?")
+_PART_BY_PART = phrase(f"{_WORDS}，?{PART}(?:自?学习?了?)?{LENGTH}(?:，?{PART}{LENGTH})+{_WORDS}。?")
 
 
 _OF_A_PART = phrase(f"({PART})[又还再]?(?:[做干搞]|服务)?了?({LENGTH})")

@@ -47,7 +47,7 @@ _GUESTS = phrase(f"{_BEGINS}列席[：:]?({_NAMES}){_ENDS}")
 _GUEST_OF_A_GROUP = phrase(f"{_BEGINS}{NUMBER}组的?({_NAMES})(?:列席|旁听|过来一起听了){_ENDS}")
 _OF_ANOTHER_BRANCH = phrase(f"{_BEGINS}{BRANCH}也来了{NUMBER}个?人{_ENDS}")
 _SOME_HAD_ASKED = phrase(
-    f"{_BEGINS}(?:未到(?:人员)?({_NAMES})|({_NAMES}){_NOT_THERE})，(?:其中|只有|(?=[^，。]*，{_NAMES}没请))({_NAMES})已?请(?:[了过]假|假了?)(?:，{_NAMES}没请假?)?{_ENDS}"
+    f"{_BEGINS}(?:未到(?:人员)?({_NAMES})|({_NAMES})都?{_NOT_THERE})，(?:其中|只有|(?=[^，。]*，{_NAMES}没请))({_NAMES})已?请(?:[了过]假|假了?)(?:，{_NAMES}没请假?)?{_ENDS}"
 )
 _ONE_AND_THE_OTHER = phrase(
     f"({NAME})[和跟、]({NAME})，?(?:一|{NUMBER})个(?P<his>生?{away.REASON})，?(?:一|{NUMBER})个(?P<hers>生?{away.REASON})"
@@ -82,9 +82,12 @@ _IN_OTHER_WORDS = tuple(
         ("[替代]我主持的?", r"\1主持"),
         ("执笔|做的?笔录", r"记录人\1"),
         ("到得晚|没按时到|后来才?赶到的?|开到.半才[来到]", r"\1迟到"),
-        ("(?:事先|提前)打过招呼|跟我说过了?来不了|休息", r"\1请假"),
-        ("缺会|忘了来|联系不上|未参会|请假未获批准(?:，按缺席记)?|算缺席，?不算请假", r"\1缺席"),
-        ("并(?:未|没有?)(?:缺席|迟到)", ""),
+        ("(?:事先|提前)打过招呼|跟我说过了?来不了|休息|不是缺席，是请假|未到，有假条", r"\1请假"),
+        (
+            "缺会|忘了来|联系不上|未参会|请假未获批准(?:，按缺席记)?|请假没批也没来|未履行请假手续未到会?|算缺席，?不算请假",
+            r"\1缺席",
+        ),
+        ("并?(?:未|没有?)缺席|并(?:未|没有?)迟到|放弃休假来?参[加会]", ""),
     )
 )
 """A whole clause that tells of people in a rarer way."""
