@@ -170,6 +170,8 @@ def _item(message: Message, branch: str) -> tuple[Item, list[str]]:
     else:
         until = due_on(severity, found_on, rules)
         remarks.append(_term_assumed(severity, rules.default_days[severity]))
+    if until < message.today:
+        remarks.append("这个期限已经过了，一下达就算逾期，请核对。")
     item = Item(
         "",
         branch,

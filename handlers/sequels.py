@@ -105,6 +105,12 @@ def _of_a_meeting(message: Message, record: Activity) -> str:
 
 def _let_be(message: Message, work: Work) -> Reply:
     last = last_exchange(message, work)
+    if (
+        last is not None
+        and last.before in WROTE
+        and message.reader.marked(message.said, message.sender, message.at).known()
+    ):
+        return _unchanged(message, work)  # 于到不用了: a bare 好的 would pass for its undoing
     return Reply(
         "好的，没有告诉别人。"
         if last is not None and last.before in (Before.REFERS, Before.LIST)

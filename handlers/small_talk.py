@@ -16,6 +16,7 @@ from bot.conversation.missed import keep_as_missed
 from bot.conversation.own_record import Revocable, last_meeting, last_own
 from bot.conversation.router import Message, Proposal, Router
 from bot.conversation.slots import day_of, event_of
+from bot.conversation.spoken_of import shown_before_the_notice
 from bot.conversation.useful import useful_now
 from bot.domain.activity import COUNTED, EVENT_NAMES, THERE, Activity, Event, due_people
 from bot.language.choice.still_to_do import NO_LEAVE_NEEDED, NOT_YET
@@ -182,6 +183,12 @@ def _help_to_say_it(message: Message, work: Work) -> Reply:
 def _take_back(message: Message, work: Work) -> Reply | Proposal:
     """点错了, 我还没到: what was recorded last is offered to be taken back, never denied."""
     own = last_own(message, work)
+    if (
+        own is not None
+        and message.at - own.at > JUST
+        and shown_before_the_notice(message, work).startswith(_noted(own))
+    ):
+        return Reply("没关系，刚才那句没有登记。")
     if own is not None:
         slots = {"event": own.event, "date": own.on} if own.event else {}
         return Proposal(

@@ -254,8 +254,24 @@ def _may_be_of_a_part(said: Said, shown: Sequence[Reading]) -> bool:
     return said.says(Cue.OF_THE_CARDS_WORDS) or (len(shown) > 1 and shown[0].intent is Intent.ADD_FINDING)
 
 
+def _on_the_day_it_is_moved_to(alone: Understanding, shown: tuple[Reading, ...]) -> tuple[Reading, ...]:
+    """党课顺延至24日，地点不变, where that plan is still a card."""
+    if [one.intent for one in (*shown, *alone.readings)] != [Intent.PLAN_MEETING, Intent.MOVE_MEETING]:
+        return ()
+    plan, move = shown[0].slots, dict(alone.readings[0].slots)
+    to = move.pop("to", None)
+    is_of_it = (
+        to
+        and "event" in move
+        and all(move.get(one) in (None, plan.get(one)) for one in ("event", "date", "group"))
+    )
+    return (Reading(Intent.PLAN_MEETING, {**plan, **move, "date": to}),) if is_of_it else ()
+
+
 def _beside_it(alone: Understanding, said: Said, shown: tuple[Reading, ...]) -> tuple[Reading, ...]:
     """The card with what is dictated in so many words, or with what leads nowhere by itself and is all that it lacked."""
+    if moved := _on_the_day_it_is_moved_to(alone, shown):
+        return moved
     if said.says(Cue.DICTATES):
         return reworded(said, shown, shown)
     if shown[0].intent in (Intent.NOTIFY, Intent.ADD_FINDING) or not _leads_nowhere(alone, said):

@@ -1,7 +1,5 @@
 """1号3号都改完能到几分: a question for something, whose days and numbers are its own and no card's [decision 157]."""
 
-import re
-
 from bot.language.marking.marks import ANY_MARK, NAME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
@@ -12,8 +10,8 @@ _MAY_BE_OF_THE_CARD = phrase(
     f"|题目|内容|[讲学]的是|[甭别]记|地点|时间|主[题持讲]|期限|[应实]到|[都全]到|通知|一般|[较严]重|{NAME}[^哪谁几]*(?:[，。； ]|[来到在]了的)|(?:谁|哪个)说"
 )
 _CLAUSES = phrase("[，。；？！\n ]+")
-A_VALUE = 3
-"""So many characters beside its marks a clause may have that only names an hour, a room or a number."""
+_A_VALUE = phrase(f"^(?:{ANY_MARK.pattern}|[是在的吧个人分前内都也到来了给]|开始?|请假|缺席)*$|[室楼厅]$")
+"""A clause that only names an hour, a room or a number."""
 
 
 def is_an_open_question(said: Said) -> bool:
@@ -22,4 +20,4 @@ def is_an_open_question(said: Said) -> bool:
     told = (
         one for one in _CLAUSES.split(said.text) if one and not _ASKS_FOR_SOMETHING.search(said.plain(one))
     )
-    return not any(len(ANY_MARK.sub("", one)) <= A_VALUE or re.search("[室楼厅]$", one) for one in told)
+    return not any(map(_A_VALUE.search, told))

@@ -128,7 +128,9 @@ _OF_A_REQUEST = phrase(
 )
 
 
-_IS_AWAY_HIMSELF = phrase("^(?!.*(?:[他她批准]|同意|知道))[^。]*我[^。]*(?:[来去]|参加)不了")
+_IS_AWAY_HIMSELF = phrase(
+    "^(?!.*(?:[他她批准]|同意|知道))(?:[^。]*我[^。]*(?:[来去]|参加)不了|.{1,6}[， ](?:不去了?|[来去]不了)$)"
+)
 
 
 def is_away_himself(said: Said) -> bool:

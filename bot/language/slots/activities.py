@@ -98,24 +98,6 @@ def activity(said: Said) -> list[Reading]:
     return [one for part in _each_kind(only_who_took_part(said)) for one in _activity(part)]
 
 
-_LED_BY = phrase(f"(?<={NAME})带队，还有(?=我|{NAME})")
-
-
-_AND_WHO_DID_NOT = phrase(
-    f"({NAME}都?(?:参加|去)[了的]?)，(?:不含{NAME}|(?:{NAME}[、和]?){{1,4}}(?:请假|缺席|没去|(?:因故)?未能?参加)了?)。?$"
-)
-
-
-def without_who_did_not(said: Said) -> Said:
-    """张明参加了，孙涛请假: where those who went are named, the others would only be taken for them."""
-    return said.part(_AND_WHO_DID_NOT.sub(r"\1", said.text)) if said.has(_AND_WHO_DID_NOT) else said
-
-
-def with_its_leader(said: Said) -> Said:
-    """张华带队，还有李娜: he is one of them."""
-    return said.part(_LED_BY.sub("、", said.text)) if said.has(_LED_BY) else said
-
-
 def _each_kind(said: Said) -> list[Said]:
     """承诺书今天交了，微党课也讲了，10分钟: cut before every clause that names another kind; the day is that of all."""
     starts: dict[str, int] = {}
@@ -343,6 +325,7 @@ _AS_ON_A_FORM = phrase(
 
 
 _WHAT_FOR = phrase(
+    f"^[没未]有?[和跟与同找]{NAME}谈话?，|，[聊谈提][到起]了{NAME}。?$|"
     f"受{NAME}(?:同志)?的?委托|就[^，。{NAME[1:-1]}]{{2,12}}(?:一事|问题|情况)(?=，?[与和同跟找]{NAME})"
     f"|，(?:{DAY}|{PERIOD}|下[次回]|改天|回头)再?找{NAME}。?$|(?<![和跟与同找、]){NAME}(?:准备|打算){DAY}再?谈。?$"
 )

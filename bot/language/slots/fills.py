@@ -21,6 +21,7 @@ from bot.language.slots import (
     lookups,
     materials,
     nudging,
+    only_named,
     own,
     registers,
     reports,
@@ -369,7 +370,7 @@ def prepared(said: Said, intent: Intent) -> Said:
     said = plainly_told(said) if intent is Intent.LOG_MEETING else said
     said = without_asides(said) if intent in (Intent.LOG_MEETING, Intent.AMEND) else said
     said = (
-        activities.with_its_leader(activities.without_who_did_not(said))
+        only_named.with_its_leader(only_named.without_who_did_not(said))
         if intent is Intent.LOG_ACTIVITY
         else said
     )

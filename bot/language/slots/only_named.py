@@ -105,6 +105,24 @@ def only_who_took_part(said: Said) -> Said:
     )
 
 
+_LED_BY = phrase(f"(?<={NAME})带队，还有(?=我|{NAME})")
+
+
+_AND_WHO_DID_NOT = phrase(
+    f"({NAME}都?(?:参加|去)[了的]?)，(?:不含{NAME}|(?:{NAME}[、和]?){{1,4}}(?:请假|缺席|没去|(?:因故)?未能?参加)了?)。?$"
+)
+
+
+def without_who_did_not(said: Said) -> Said:
+    """张明参加了，孙涛请假: where those who went are named, the others would only be taken for them."""
+    return said.part(_AND_WHO_DID_NOT.sub(r"\1", said.text)) if said.has(_AND_WHO_DID_NOT) else said
+
+
+def with_its_leader(said: Said) -> Said:
+    """张华带队，还有李娜: he is one of them."""
+    return said.part(_LED_BY.sub("、", said.text)) if said.has(_LED_BY) else said
+
+
 def _as_words(said: Said) -> Callable[[re.Match[str]], str]:
     """A name that is no mark stays in a topic, and plays no part."""
     return lambda found: said.marks.plain(found[0])

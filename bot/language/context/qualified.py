@@ -1,0 +1,38 @@
+"""4号验收中, 1号改完就提交, 补不了了: one clause, in which a word of grammar qualifies the deed [decision 158].
+
+Which way it does is not worked out: nothing is written without a card.
+"""
+
+from bot.language.intents import Intent
+from bot.language.marking.marks import NAME
+from bot.language.marking.said import Said
+from bot.language.phrase import phrase
+
+LONGEST = 14
+"""A longer one is dictated, and has several."""
+_ANY = "失败|(?<!刚)才|[完好后]就|(?<!集)中$|马上|抽空把|还在|须|不代表|的同志|的(?:找|请找)|可以(?=撤)|没人"
+_OR_DENIED = phrase(f"{_ANY}|[不没未](?!问题|错|意见|毛病|[^的]*的)")
+_OF_ITS_CLAUSE = {
+    **dict.fromkeys(
+        (
+            Intent.MAKE_UP,
+            Intent.SUBMIT_ITEM,
+            Intent.VERIFY_ITEM,
+            Intent.ACKNOWLEDGE_ITEM,
+            Intent.PLAN_ITEM,
+            Intent.APPROVE,
+        ),
+        _OR_DENIED,
+    ),
+    **dict.fromkeys((Intent.OBJECT_ITEM, Intent.REVOKE), phrase(_ANY)),
+    Intent.LEAVE: phrase("不了的(?:同志|请?找)"),
+}
+_SEVERAL = phrase("[，。；！ ].")
+_NOT_WITH_HIM = phrase(f"[没未]有?[和跟与同找]{NAME}|[聊谈提][到起]了?{NAME}")
+
+
+def is_qualified(said: Said, deed: Intent) -> bool:
+    if deed is Intent.LOG_TALK:
+        return said.has(_NOT_WITH_HIM)
+    words = _OF_ITS_CLAUSE.get(deed)
+    return words is not None and len(said.words) <= LONGEST and not said.has(_SEVERAL) and said.has(words)
