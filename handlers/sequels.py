@@ -108,7 +108,7 @@ def _let_be(message: Message, work: Work) -> Reply:
     if (
         last is not None
         and last.before in WROTE
-        and message.reader.marked(message.said, message.sender, message.at).known()
+        and message.particulars.names(*(one.name for one in message.roster.named_in(last.shown)))
     ):
         return _unchanged(message, work)  # 于到不用了: a bare 好的 would pass for its undoing
     return Reply(

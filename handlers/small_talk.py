@@ -19,14 +19,14 @@ from bot.conversation.slots import day_of, event_of
 from bot.conversation.spoken_of import shown_before_the_notice
 from bot.conversation.useful import useful_now
 from bot.domain.activity import COUNTED, EVENT_NAMES, THERE, Activity, Event, due_people
-from bot.language.choice.still_to_do import NO_LEAVE_NEEDED, NOT_YET
+from bot.language.choice.still_to_do import GIVEN_UP, NO_LEAVE_NEEDED, NOT_YET
 from bot.language.context.following import OF_WHAT
 from bot.language.context.particulars import Tone
 from bot.language.exactly.which_branches import NOT_COUNTED
 from bot.language.exactly.word_of_mouth import BY_WORD_OF_MOUTH, PRAISE
 from bot.language.intents import SAID, Intent
 from bot.language.marking.cues import Cue
-from bot.language.pruning.standing import GIVEN_UP, MENTIONED, NOT_HIS_STUDY
+from bot.language.pruning.standing import MENTIONED, NOT_HIS_STUDY
 from bot.store.work import Work
 
 routes = Router()

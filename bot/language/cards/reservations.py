@@ -13,7 +13,9 @@ _END = "[吧啊的了。]*$"
 _ON_ITS_CARD = {
     Intent.NOTIFY: phrase(f"除外{_END}|^发群里"),
     Intent.LOG_DUES: phrase(f"，还?差{NUMBER}[个位]?人?(?:没交)?{_END}|^是我自?己?交了"),
-    Intent.ADD_FINDING: phrase(f"，不扣分{_END}|(?:^是|，不过)(?:他们)?(?:已经?|当场)*(?:整?改好?|补上)了"),
+    Intent.ADD_FINDING: phrase(
+        f"，不扣分{_END}|(?:^是|，(?:不过|但是?|可是))(?:他们)?(?:已经?|当场)*(?:整?改好?|补上)了"
+    ),
     Intent.PLAN_MEETING: phrase(f"，改成?线上{_END}|^是(?:补登|已经开了|开过了)"),
     Intent.CANCEL_ITEM: phrase("^(?:是|确认)销号"),
     Intent.CANCEL_MEETING: phrase(f"^是我?请假{_END}"),

@@ -11,7 +11,7 @@ from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 from bot.language.slots.leave_days import is_one_stretch
 
-NOT_YET, NO_LEAVE_NEEDED = "not yet", "no leave needed"
+NOT_YET, NO_LEAVE_NEEDED, GIVEN_UP = "not yet", "no leave needed", "given up"
 _UNFINISHED = "还?没有?(?:[看学补读弄])完|(?:[看学补读]|完成)了?[一大小]半(?![天年])|快[看学补读]?完了|还[剩差](?:一半|一点|一些|一截)"
 _BEGUN = "[看学补读]了一?[小大]?部分。?$|[看学补读]了第[一二1][篇章节集讲]，还[有剩差]|开始补[学课]?了。?$"
 _TOLD_TO_MAKE_UP = (
@@ -96,7 +96,7 @@ def without_what_is_still_to_do(said: Said, found: list[Reading]) -> list[Readin
         ]
     if one.intent not in unreal.REPORTS and unreal.is_unreal(said, one.intent):
         said.questions.clear()
-        return [Reading(Intent.OTHER, {"kind": "remark"})]
+        return [Reading(Intent.OTHER, {"kind": "remark" if one.intent is Intent.ADD_FINDING else GIVEN_UP})]
     is_promised = one.intent in _PROMISED and _PROMISED[one.intent].search(said.words)
     if (
         is_promised

@@ -5,7 +5,7 @@ from dataclasses import replace
 
 from bot.language.choice import twice
 from bot.language.choice.offering import CARDS, shall_i
-from bot.language.choice.still_to_do import NOT_YET
+from bot.language.choice.still_to_do import GIVEN_UP, NOT_YET
 from bot.language.intents import WRITES, Asked, Intent, Reading, Understanding
 from bot.language.marking.items import as_items, numbered
 from bot.language.marking.marks import BRANCH
@@ -59,7 +59,7 @@ _NAME_WHAT_IS_FALSE = frozenset(
 )
 """…是瞎编的，退回"""
 _ARE_NO_DEEDS = frozenset({Intent.REVOKE, Intent.MUTE, Intent.UNMUTE})
-GIVEN_UP, NOT_HIS_STUDY, MENTIONED = "given up", "not his study", "mentioned"
+NOT_HIS_STUDY, MENTIONED = "not his study", "mentioned"
 _ONLY_MENTIONED = {
     Mentioned.AT_ALL: {"kind": MENTIONED},
     Mentioned.IN_A_QUESTION: {},
