@@ -1,6 +1,7 @@
 """志愿服务, 结对共建, 微党课, 先锋创绩, 培训: what is done beside meetings, told in a sentence [members 8] [meetings 11]."""
 
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 
@@ -24,7 +25,7 @@ from bot.store.work import Work
 routes = Router()
 
 _HOUR, FEW = 60, 4
-PUBLIC, ONLINE = "for_public", "online"
+PUBLIC, ONLINE, ONE_MORE = "for_public", "online", "one_more"
 """The slots that keep what the first words told, when the card is corrected with others."""
 
 
@@ -194,7 +195,12 @@ def _training(message: Message, work: Work, on: date) -> Reply | Proposal | Ques
     if hours is None:  # whoever may not log it is not asked for more
         permissions.require_bookkeeping(message.sender, message.sender.branch, message.today)
         return Question("请问这次培训是几个学时？例如“8个小时”。")
-    people = _participants(message, on) or [message.sender]
+    people = _participants(message, on)
+    if not people:
+        permissions.require_bookkeeping(message.sender, message.sender.branch, message.today)
+        return Reply(
+            "还没有登记：请说是本支部哪几位参加的，如“昨天张明、李娜参加培训8学时”。别的支部的同志由他的支部登记。"
+        )
     said_so = message.says(Cue.ONLINE) if message.alone else Cue.ONLINE.is_in(_topic(message))
     online = bool(message.slots.get(ONLINE, said_so))
     told = Training(message.sender.account, on, _topic(message), hours, online)
@@ -203,12 +209,21 @@ def _training(message: Message, work: Work, on: date) -> Reply | Proposal | Ques
         if before is not None:
             work.own.take_back(before)
         known = {one.name: work.studies.trainings(one.account, on, on) for one in people}
+        if ONE_MORE in message.slots or message.says(Cue.STUDIED_AGAIN):
+            told, message = _one_more(known, told), replace(message, slots={**message.slots, ONE_MORE: True})
         activities.log_training(work, message.sender, people, told, message.at)
     if message.confirmed:
         return Reply(_trained(people, told), done="已登记", aside="培训已登记，详情已私信您。")
     note = IN_ITS_PLACE * (before is not None) + _of_that_day(known, told)
     slots = {**_with(message, names(people)), **({ONLINE: online} if online or not message.alone else {})}
     return Proposal("培训", _training_facts(people, told), slots, note)
+
+
+def _one_more(known: Mapping[str, Sequence[Training]], told: Training) -> Training:
+    """下午又参加: under the same title it would replace the morning's."""
+    if all(one.title != told.title for each in known.values() for one in each):
+        return told
+    return replace(told, title=f"{told.title or '培训'}（第{max(map(len, known.values())) + 1}场）")
 
 
 # ---------------------------------------------------------------------- the sentences
@@ -234,7 +249,8 @@ def _logged(service: Service) -> str:
 def _note(message: Message, entry: activities.LoggedService, told: Service) -> str:
     joined = "当天已有这项活动的登记，合并为一次。" if entry.joined else ""
     if told.hours is not None and entry.service.hours not in (None, told.hours):
-        joined += f"时长按已登记的{wording.number(entry.service.hours or 0)}小时算，不对的话请支委更正。"
+        how = "不对的话请支委更正" if entry.himself else "要改请把参加的人说全"
+        joined += f"时长按已登记的{wording.number(entry.service.hours or 0)}小时算，{how}。"
     if UNEVEN in message.slots:
         joined += "一次活动只记一个时长，按最长的记；每人都算参加一次。"
     if entry.himself:

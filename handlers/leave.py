@@ -53,6 +53,12 @@ def ask_for_leave(message: Message, work: Work) -> Reply | Proposal:
     if not message.confirmed and (longer := _overlapped(message, work, wanted)) is not None:
         message = replace(message, slots={**message.slots, REPLACES: longer.id})
     before = _replaced(message, work)
+    if (
+        before is None
+        and _who(message) != message.sender
+        and (his := leave_changes.asked_before(work, message.house, wanted))
+    ):
+        wanted = replace(wanted, event=his.event)  # it is the request that waits, and no second one
     if before is not None and REPLACES in message.slots and not message.confirmed:
         ends = wanted.start == before.start
         now = f"{wording.day(wanted.end)}止" if ends else wording.days(wanted.start, wanted.end)

@@ -12,6 +12,7 @@ from bot.conversation import owed_study
 from bot.conversation.among import Some, some_of
 from bot.conversation.router import Audience, Message, Router
 from bot.conversation.slots import period_of
+from bot.conversation.which_problem import person_called
 from bot.domain import permissions
 from bot.domain.activity import Activity, Event
 from bot.domain.measures.outcome import rounded
@@ -53,9 +54,7 @@ def who_lacks(message: Message, work: Work) -> Reply:
     if not found:
         return Reply(_not_asked_for(branch))
     if names := message.slots.get("names") or ([message.slots["name"]] if "name" in message.slots else []):
-        return Reply(
-            "\n".join(_of_person(message, work, found, name) for name in names), aside="个人记录已私信您。"
-        )
+        return Reply("\n".join(_of_person(message, work, name) for name in names), aside="个人记录已私信您。")
     may_know = message.slots["duty"] != "talk" or permissions.may_read_talks(
         message.sender, branch, message.today
     )
@@ -177,24 +176,49 @@ def _found(message: Message, work: Work, branch: str) -> list[Lacking]:
     return lacking.of_branch(work, message.house, message.sender, duty, branch, _year(message), today)
 
 
-def _of_person(message: Message, work: Work, found: list[Lacking], name: str) -> str:
+def _of_person(message: Message, work: Work, name: str) -> str:
     """张明谈过话没有: for those who may know it by name.
 
     Raises:
         NotAllowed
     """
-    lacks = [one for one in found if name in {person.name for person in one.named}]
-    person = message.roster.member_named(message.sender.branch, name, message.today)
-    may_know = person is not None and permissions.may_read_records(message.sender, person, message.today)
-    if not lacks and any(one.others for one in found) and (message.slots["duty"] == "talk" or not may_know):
+    there = message.roster.member_named(str(message.slots.get("branch", "")), name, message.today)
+    person = there or person_called(message, name)
+    if person is None:
+        raise NotFound(f"{name}同志")
+    found, by, today = _found(message, work, person.branch), message.sender, message.today
+    lacks = [one for one in found if person in one.named or (one.oneself and person == by)]
+    if (
+        not lacks
+        and not (
+            permissions.may_read_talks(by, person.branch, today)
+            if message.slots["duty"] == "talk"
+            else permissions.may_read_records(by, person, today)
+        )
+        and any(one.others for one in found)
+    ):
         raise NotAllowed("支部书记")
-    if message.slots["duty"] == "make_up" and person is not None:
+    if message.slots["duty"] == "training" and permissions.may_read_records(by, person, today) and not lacks:
+        return _his_trainings(message, work, person)
+    if message.slots["duty"] == "make_up":
         told = "还有学习要补" if lacks else "没有要补的学习"
         return "\n".join([f"{name}同志目前{told}。", *owed_study.of_a_colleague(message, work, person)])
-    done = [one.what for one in found if one not in lacks]
+    done = [one.what for one in found if person in one.asked and one not in lacks]
+    if not done and not lacks:
+        return f"{name}同志{_when(message)}不在{wording.listed(one.what for one in found)}的考核名单里。"
     enough = "已经够了" if message.slots["duty"] in _COUNTED else "已有登记"
     told = "，".join(filter(None, [f"{wording.listed(done)}{enough}" * bool(done), lacking.in_a_word(lacks)]))
     return f"{name}同志{_when(message)}{told}。"
+
+
+def _his_trainings(message: Message, work: Work, person: Person) -> str:
+    year = _year(message)
+    each = [
+        f"{wording.day(one.on)}{one.title or '培训'}，{wording.number(one.hours)}学时"
+        for one in work.studies.trainings(person.account, date(year, 1, 1), date(year, 12, 31))
+    ]
+    told = f"已登记培训{len(each)}次：" if each else "没有培训的登记。"
+    return "\n".join([f"{wording.comrade(person)}{_when(message)}{told}", *each])
 
 
 def _by_branch(message: Message, work: Work) -> Reply:

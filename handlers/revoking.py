@@ -9,7 +9,13 @@ from bot.chat import Reply
 from bot.conversation import which_problem, withdrawing
 from bot.conversation.completing import LATELY
 from bot.conversation.in_a_group import last_was_done_elsewhere
-from bot.conversation.more_than_meant import is_of_another_time, not_restored, to_be_shown
+from bot.conversation.more_than_meant import (
+    another_step,
+    is_of_another_time,
+    not_restored,
+    of_that_time,
+    to_be_shown,
+)
 from bot.conversation.own_record import described, done_since, in_full, of_the_same_message, what_is_left
 from bot.conversation.record_named import RECORDS, in_detail
 from bot.conversation.router import Message, Proposal, Question, Router
@@ -18,7 +24,7 @@ from bot.domain.activity import (
     THERE,
 )
 from bot.domain.case import Case
-from bot.domain.ledger import Pledge
+from bot.domain.ledger import Dues, Pledge
 from bot.domain.refusal import RecordedSince
 from bot.language.intents import SAID, SHOWN_FIRST, Choice, Intent
 from bot.language.marking.cues import Cue
@@ -82,6 +88,12 @@ def revoke(message: Message, work: Work) -> Reply | Proposal | Question:
         return other
     if entry is not None and not message.confirmed and is_of_another_time(message, entry):
         return Reply(f"什么也没有撤销：您最近登记的是{in_detail(entry, work)}，不是那个时间的。")
+    if entry is not None and (some := of_that_time(message, entry)) != entry:
+        records.undo(work, message.sender, some)
+        months = wording.listed(f"{one.month.month}月" for one in some.books if isinstance(one, Dues))
+        return Reply(f"已撤销：{months}的党费收缴登记。一起登记的其他月份还在。")
+    if entry is not None and not message.confirmed and (step := another_step(message, entry, work)):
+        return Reply(f"什么也没有撤销：您最近登记的是{step}。更早的要先撤销这一条，或请机关党委办公室更正。")
     called = "" if names_one or message.confirmed else message.particulars.called_by
     if entry is not None and not message.confirmed and (of_others := _of_other_people(message, entry)):
         return of_others

@@ -35,13 +35,13 @@ def log_service(work: Work, by: Person, told: Service, at: datetime) -> LoggedSe
     if himself:
         told = _of_himself(by, told)
     before = _same_thing(work.ledger.of_branch(Service, told.branch), told, roughly=himself)
-    if himself and before is not None and before.participants != told.participants:
-        told = replace(told, hours=before.hours or told.hours)  # the hours of others are not his to change
+    if before is not None and told.participants and not set(before.participants) <= set(told.participants):
+        told = replace(told, hours=before.hours or told.hours)  # what is told of some is not so of the others
     service = told if before is None else _together(before, told)
     if before is not None and before.topic != service.topic:
-        work.ledger.revoke(before)  # the topic is part of what a record is found by
-        service = replace(service, id=0)
-    work.ledger.save([service])
+        work.ledger.rename(before, service)  # the topic is part of what a record is found by
+    else:
+        work.ledger.save([service])
     return LoggedService(service, before is not None, himself)
 
 
@@ -63,11 +63,23 @@ def _same_thing(known: Iterable[Service], told: Service, *, roughly: bool) -> Se
     ):
         exact = exact or same  # it only says what was done there
     pairs = [told.topic[at : at + 2] for at in range(len(told.topic) - 1)]
+    same = [one for one in same if not _is_one_more(one, told)]
     if not roughly:  # but some of its people may have told of it before, in fewer words
         same = [
-            one for one in same if one.topic in told.topic and set(one.participants) < set(told.participants)
+            one for one in same if one.topic in told.topic and set(one.participants) <= set(told.participants)
         ]
     return next(iter(exact or [one for one in same if any(pair in one.topic for pair in pairs)]), None)
+
+
+def _is_one_more(known: Service, told: Service) -> bool:
+    """Of the same people: neither topic holds the other, and it took another time."""
+    differ = known.topic not in told.topic and told.topic not in known.topic
+    return (
+        differ
+        and known.participants == told.participants
+        and None not in (known.hours, told.hours)
+        and known.hours != told.hours
+    )
 
 
 def _together(known: Service, told: Service) -> Service:

@@ -29,6 +29,7 @@ class Lacking:
     others: int
     oneself: bool = False  # the reader is one of them
     done: tuple[Person, ...] = ()  # who has done it, of those whom the reader may know
+    asked: tuple[Person, ...] = ()  # of whom the standard asks it at all
 
     @property
     def count(self) -> int:
@@ -62,7 +63,7 @@ def within(work: Work, house: House, by: Person, duty: str, facts: BranchYear, t
         named = tuple(person for person in people if may_know(by, person, today))
         if named == (by,) and len(people) > 1:  # who may read nobody else's record reads the numbers alone
             named = ()
-        return Lacking(what, lack, named, len(people) - len(named), by in people, done)
+        return Lacking(what, lack, named, len(people) - len(named), by in people, done, tuple(asked))
 
     if duty == "make_up":
         members = work.people.roster().due(facts.branch.name, today)

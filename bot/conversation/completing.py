@@ -16,6 +16,7 @@ from bot.domain.refusal import RecordedSince
 from bot.language.cards import bare_number
 from bot.language.cards.card_changes import with_changes
 from bot.language.context.beside_the_subject import names_himself
+from bot.language.context.how_it_went import was_known_already
 from bot.language.context.just_after import begins_with_a_colleague, tells_of_that_study, tells_when_he_did_it
 from bot.language.context.of_another_record import is_of_another
 from bot.language.context.plainly import CLAUSE
@@ -122,6 +123,9 @@ def _loses_much(before: Reading, now: Reading) -> bool:
 
 def _has_spoken_since(message: Message, own: OwnRecord, work: Work) -> bool:
     """下周五学什么 ‖ 说错了，是1月8号: it may be the question that he puts right."""
+    last = work.inbox.last_answer(str(message.address), own.recorded_at)
+    if last is not None and was_known_already(last[0].text):
+        return True
     return last_question.asked_since(message, own.recorded_at, work) or bool(
         done_since(message, work, own.recorded_at)
     )

@@ -39,6 +39,7 @@ from bot.language.context.repeating import likewise
 from bot.language.context.scored_again import may_go_on_scoring
 from bot.language.context.short_questions import whole
 from bot.language.context.short_way import speaks_for_itself
+from bot.language.context.subject.parts import is_a_lookup, leaves_something_out
 from bot.language.context.tacked_on import may_have_an_errand
 from bot.language.context.verdicts import verdict
 from bot.language.context.worries import may_be_of_his_matter, worry
@@ -69,6 +70,7 @@ class Sense:
     `plain`: a check-in in a private chat, which takes the short way unless something waits.
     `halves`: it tells of a deed, and asks something. `meant`: he says what he had meant.
     `is_short`: a question of a few words, whose matter may be left out. `may_compare`: the figures asked for before.
+    `is_partial`: a question that leaves out of what, whose or when it is, or is not plainly read as one.
     """
 
     understanding: Understanding
@@ -79,11 +81,12 @@ class Sense:
     meant: SetStraight | None = None
     is_short: bool = False
     may_compare: bool = False
+    is_partial: bool = False
 
     @property
     def only_reads(self) -> bool:
         """It may be answered from a reader connection."""
-        leans = self.is_short or self.may_compare
+        leans = self.is_short or self.may_compare or self.is_partial
         return self.only_asks and self.halves is None and self.meant is None and not leans
 
 
@@ -153,6 +156,9 @@ class Listener:
 
     def _sense(self, incoming: Incoming, speaker: Person, text: str, reader: Reader) -> Sense:
         sense = self._as_weighed(incoming, speaker, text, reader)
+        if _is_his_own(incoming, sense.understanding) and is_a_lookup(clean(text)):
+            is_whole = sense.only_asks and not leaves_something_out(reader.marked(text, speaker, incoming.at))
+            sense = replace(sense, is_partial=not is_whole)
         if incoming.tap is not None or not question.may_ask(speaker, text):
             return sense
         said = reader.marked(text, speaker, incoming.at)
@@ -162,8 +168,7 @@ class Listener:
 
     def _as_weighed(self, incoming: Incoming, speaker: Person, text: str, reader: Reader) -> Sense:
         understanding = (reader.closely if incoming.tap is None else reader.read)(text, speaker, incoming.at)
-        is_secret = any(one.intent is Intent.REFUSE_SECRET for one in understanding.readings)
-        is_his_own = incoming.tap is None and not incoming.address.chat and not is_secret
+        is_his_own = _is_his_own(incoming, understanding)
         told = meant(clean(text)) if is_his_own else None
         goes_on = incoming.tap is None and last_question.may_go_on(text, speaker, incoming.at, reader)
         is_short = is_his_own and whole.may_need_its_matter(clean(text), understanding)
@@ -209,6 +214,11 @@ class Listener:
             return False
         routes = [self._router.get(reading) for reading in understanding.readings]
         return bool(routes) and all(route is not None and route.reads for route in routes)
+
+
+def _is_his_own(incoming: Incoming, understanding: Understanding) -> bool:
+    is_secret = any(one.intent is Intent.REFUSE_SECRET for one in understanding.readings)
+    return incoming.tap is None and not incoming.address.chat and not is_secret
 
 
 def _deed_and_question(incoming: Incoming, speaker: Person, text: str, reader: Reader) -> Halves | None:

@@ -60,7 +60,7 @@ def remember(message: Message, reply: Reply, work: Work) -> None:
 
 def _has_asked_back(message: Message, work: Work) -> bool:
     """About a matter that has just been begun."""
-    asked = waiting.current(message, work) if message.intent in COMPLETED else None
+    asked = waiting.current(message, work) if message.intent in (*COMPLETED, Intent.LOG_ACTIVITY) else None
     return asked is not None and not asked.shown and asked.asked_at == message.at
 
 

@@ -57,6 +57,12 @@ def where_it_is_meant(message: Message, found: Understanding, work: Work) -> Und
     is_of_december = len(found.readings) == 1 and which_year.is_of_its_last_days(said)
     if is_of_december and (then := _of_its_last_days(found, message.today.year - 1)):
         return then
+    if [one.intent for one in found.readings] == [Intent.LOG_DUES] and which_year.is_of_a_whole_year(said):
+        year = message.today.year - 1
+        period = {"from": f"{year}-01-01", "to": f"{year}-12-31"}
+        return replace(
+            found, readings=(Reading(Intent.LOG_DUES, {**found.readings[0].slots, "period": period}),)
+        )
     if found.readings[0].intent in _DEEDS:
         return _done_then(message, found, said, work) if len(found.readings) == 1 else found
     if not any(map(_is_of_a_year, found.readings)) or which_year.names_another_time(said):
@@ -159,8 +165,8 @@ def _done_then(message: Message, found: Understanding, said: Said, work: Work) -
     is_named = may_be and _is_called(message, deed, which_year.last_years_deed(said))
     is_listed = (
         may_be
-        and deed.intent is Intent.LOG_TALK
-        and _was_spoken_of(message, work, *deed.slots.get("names", ()))
+        and (deed.intent is Intent.LOG_TALK or (deed.intent is Intent.LOG_ACTIVITY and bool(said.known())))
+        and _was_spoken_of(message, work, *deed.slots.get("names", [one.name for one in said.known()]))
     )
     if not (is_named or is_listed) or message.tap is not None:
         return found

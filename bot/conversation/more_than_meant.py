@@ -1,5 +1,6 @@
 """撤销 alone is shown first where it would take more, or something else, than what was just done [decision 72]."""
 
+from dataclasses import replace
 from datetime import date, datetime, timedelta
 
 from bot import wording
@@ -12,7 +13,7 @@ from bot.conversation.router import Message, Proposal
 from bot.conversation.waiting import LAST_FEW
 from bot.domain.ledger import Dues, Pledge, Service
 from bot.language.context import replies
-from bot.language.context.how_it_went import is_a_receipt
+from bot.language.context.how_it_went import is_a_receipt, was_known_already
 from bot.language.context.known_words.undoing import is_of_a_leave, is_said_of_anything, says_more_than_undo
 from bot.language.context.of_another_record import time_to_revoke
 from bot.language.marking.cues import Cue
@@ -86,7 +87,7 @@ def _has_told_something_since(message: Message, entry: OwnRecord, work: Work) ->
     if last is None or last[0].done:
         return False
     answer, asked = last[0].text, last_question.kept(message, work)
-    if replies.has_recorded_nothing(answer) or replies.is_at_a_loss(answer):
+    if replies.has_recorded_nothing(answer) or was_known_already(answer) or replies.is_at_a_loss(answer):
         return True
     is_its_receipt = last[1] - entry.recorded_at <= AT_ONCE or replies.keeps_to_the_record(answer)
     return not is_its_receipt and not (asked is not None and abs(asked.asked_at - last[1]) <= AT_ONCE)
@@ -114,6 +115,18 @@ def is_of_another_time(message: Message, entry: OwnRecord) -> bool:
     return not any(span["from"] <= str(one) <= span["to"] for one in days)
 
 
+def of_that_time(message: Message, entry: OwnRecord) -> OwnRecord:
+    """撤销1月的党费: of several months that were told together, those that he names."""
+    months = [one for one in entry.books if isinstance(one, Dues)]
+    span = (
+        time_to_revoke(message.reader.marked(message.text, message.sender, message.at))
+        if months[1:]
+        else None
+    )
+    named = tuple(one for one in months if span and span["from"] <= str(one.month) < span["to"])
+    return replace(entry, books=named) if named else entry
+
+
 def _days(entry: OwnRecord) -> list[date]:
     """None of a session or a leave: those are looked for by their day."""
     done = (entry.study if entry.mark is None else None, entry.talk, *entry.trainings)
@@ -131,3 +144,18 @@ def not_restored(message: Message, gone: OwnRecord, work: Work) -> str:
     is_its_receipt = bool(answers) and answers[0][1] - gone.recorded_at <= AT_ONCE and gone.mark is None
     has_replaced = is_its_receipt and replies.has_replaced(*(one.text for one, _ in answers))
     return "改之前的那条没有恢复，还要的话请重新说一遍。" * has_replaced
+
+
+def another_step(message: Message, entry: OwnRecord, work: Work) -> str:
+    """撤销祁佳的承诺, where her 评诺 was recorded last: the name of that step; else empty."""
+    pledge = next((one for one in entry.books if isinstance(one, Pledge)), None)
+    if pledge is None:
+        return ""
+    before = work.ledger.earlier(pledge) or Pledge(pledge.account)
+    added = {
+        "承诺": pledge.pledged - before.pledged,
+        "践诺": pledge.progress - before.progress,
+        "评诺": pledge.reviewed - before.reviewed,
+    }
+    last = [name for name, days in added.items() if days]
+    return wording.listed(last) * (message.particulars.names(*added) and not message.particulars.names(*last))

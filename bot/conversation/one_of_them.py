@@ -8,12 +8,14 @@ from bot.conversation.just_said import JUST
 from bot.conversation.put_otherwise import as_trained
 from bot.conversation.record_named import taking_back
 from bot.conversation.router import Message
+from bot.conversation.spoken_of import shown_before_the_notice
 from bot.domain import permissions
 from bot.language.cards.company import company_of_a_deed
 from bot.language.context.one_of_them import (
     own_lengths,
     tells_who_it_was,
     who_has_not_made_up,
+    who_needs_none,
     whose_is_withdrawn,
 )
 from bot.language.intents import PEOPLE, Intent, Reading, Slots, Understanding
@@ -85,10 +87,15 @@ def with_their_hours(said: Said, shown: Sequence[Reading]) -> tuple[Reading, ...
 
 
 def not_for_him_after_all(
-    message: Message, alone: Understanding, said: Said, _work: Work
+    message: Message, alone: Understanding, said: Said, work: Work
 ) -> Understanding | None:
     """刘洋的不用请了 withdraws no leave of his own."""
     named = whose_is_withdrawn(said) if [one.intent for one in alone.readings] == [Intent.REVOKE] else None
+    if (spared := who_needs_none(said)) is not None:
+        lately = work.own.lately(message.sender.account, message.at - JUST)
+        his = [one for one in lately if one.leave and one.leave.account == spared.account]
+        if len(his) == 1 and spared.name in shown_before_the_notice(message, work):
+            return Understanding((taking_back(his),))
     if named is None or named == message.sender or "what" in alone.readings[0].slots:
         return None
     return Understanding((reading(Intent.REVOKE, what="his_leave", name=named.name),))

@@ -116,7 +116,7 @@ def _is_shown_again(kept: Mapping[str, Any], *, lapsed: bool) -> bool:
     intent = Intent(kept["intent"])
     if intent in (Intent.LEAVE, Intent.REVOKE):
         return lapsed
-    if intent in _TOLD_OF_HIMSELF and SHOWN_FIRST in kept["slots"]:
+    if intent in (*_TOLD_OF_HIMSELF, Intent.SUBMIT_ITEM) and SHOWN_FIRST in kept["slots"]:
         return True
     return intent in CARDS - {Intent.PLAN_ITEM} or (intent is Intent.MAKE_UP and "name" in kept["slots"])
 

@@ -11,7 +11,7 @@ from bot.affairs.notices_in_words import LATELY
 from bot.chat import Reply
 from bot.conversation.in_private import privacy_notice
 from bot.conversation.router import Message
-from bot.language.context import replies
+from bot.language.context import how_it_went, replies
 from bot.language.context.referring import (
     is_bare,
     points_back,
@@ -94,6 +94,13 @@ def before_his_eyes(message: Message, work: Work) -> str:
     midnight = datetime.combine(message.today, time(0), message.at.tzinfo)
     answer = work.inbox.last_answer(str(message.address), midnight)
     pushed = work.promises.told_since(message.address.private, answer[1] if answer is not None else midnight)
+    if (
+        answer is not None
+        and not pushed
+        and message.at - answer[1] > FRESH
+        and how_it_went.puts_it_off(answer[0].text)
+    ):
+        return ""  # he has been at another one since the last push
     return "\n".join(one.text for one in pushed if one != privacy_notice(message.address)[1]) or shown_last(
         message, work
     )

@@ -8,6 +8,7 @@ from bot.domain.activity import Presence
 from bot.language.context.replies import has_logged
 from bot.language.context.those_absent import as_it_turns_out
 from bot.language.intents import Intent, Understanding
+from bot.language.marking import away
 from bot.language.marking.said import Said, reading
 from bot.store.work import Work
 
@@ -19,7 +20,8 @@ def not_absent_after_all(
     is_read = alone.asked is None and any(
         one.intent in (Intent.AMEND, Intent.LEAVE) for one in alone.readings
     )
-    may_be = message.sender.offices and not is_read and has_logged(shown_last(message, work))
+    shown = shown_last(message, work) if message.sender.offices and not is_read else ""
+    may_be = has_logged(shown) or shown.startswith("已更正")
     last = last_meeting(message, work, JUST) if may_be else None
     if last is None:
         return None
@@ -30,7 +32,10 @@ def not_absent_after_all(
     if found is None:
         return None
     names, presence = found
+    why = {"reason": told.value} if (told := away.reason(said.words)) else {}
     change = (
-        {"leave": [{"name": one} for one in names]} if presence is Presence.ON_LEAVE else {"names": names}
+        {"leave": [{"name": one, **why} for one in names]}
+        if presence is Presence.ON_LEAVE
+        else {"names": names}
     )
     return Understanding((reading(Intent.AMEND, record=last.id, **change),))

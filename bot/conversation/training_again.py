@@ -16,7 +16,7 @@ _MAY_BE = frozenset({Intent.AMEND, Intent.OTHER})
 
 
 def with_other_hours(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
-    """Of one person: that of the day which is named, else the last. None where nothing is said to be otherwise."""
+    """Of one person: that of the day or title which is named, else the last. None where nothing is said to be otherwise."""
     corrects = {one.intent for one in alone.readings} <= _MAY_BE or alone.sure is Sure.HARDLY
     corrects = corrects or (
         said.says(Cue.PUTS_RIGHT) and WRITES.isdisjoint(one.intent for one in alone.readings)
@@ -37,7 +37,7 @@ def with_other_hours(message: Message, alone: Understanding, said: Said, work: W
     is_told = new.minutes() is not None or new.says(Cue.ONLINE) or scored_words.was_in_person(new.words)
     if not known or not is_told:
         return None
-    it = known[-1]
+    it = next((one for one in reversed(known) if _is_named(one.title, message.text)), known[-1])
     online = not scored_words.was_in_person(new.words) and (it.online or new.says(Cue.ONLINE))
     told = {
         "date": it.on,
@@ -48,3 +48,8 @@ def with_other_hours(message: Message, alone: Understanding, said: Said, work: W
     return Understanding(
         (reading(Intent.LOG_ACTIVITY, activity="training", **told, **{PEOPLE: [whose.name]}),)
     )
+
+
+def _is_named(title: str, words: str) -> bool:
+    own = title.removesuffix("班").removesuffix("培训")
+    return bool(own) and own in words

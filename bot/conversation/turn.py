@@ -30,6 +30,7 @@ from bot.conversation import (
     out_of_sight,
     pages,
     said_anew,
+    same_subject,
     set_aside,
     short_question,
     task_given,
@@ -166,8 +167,15 @@ class Dialogue:
             reply = Misunderstood(message, sense.meant, waits, goes_on, work).answered(usual)
         elif sense.halves is not None and waits is None:
             reply = asked_along.AskedAlong(message, alone, sense.halves, goes_on, work).answered(usual)
-        elif sense.is_short and (waits is None or not_of_it.is_a_guess(waits)):
-            reply = short_question.answered(message, usual, goes_on, work)
+        elif (sense.is_short or sense.is_partial) and (waits is None or not_of_it.is_a_guess(waits)):
+            by_its_point = (
+                partial(short_question.answered, message, usual, goes_on, work) if sense.is_short else usual
+            )
+            reply = (
+                same_subject.answered(message, by_its_point, goes_on, work)
+                if sense.is_partial and waits is None
+                else by_its_point()
+            )
         else:
             reply = asked_along.after_the_yes(message, waits, usual, goes_on, work)
         pieces.remember(reply, wrote=work.audit.noted > noted)
@@ -274,7 +282,7 @@ class Dialogue:
         """Some of its words, as a message that follows it."""
         heard = self.hear(Incoming(message.id, message.address, message.at, words), message.roster)
         part = replace(self._message(heard, message.sender), is_pieced=is_pieced)
-        return self._in_context(part, heard.sense, work)
+        return figures.answered(part, heard.sense, work) or self._in_context(part, heard.sense, work)
 
     def _answer(
         self, message: Message, understanding: Understanding, pending: Pending | None, work: Work

@@ -19,7 +19,7 @@ from bot.store.work import Work
 
 SHORT = 5
 _TOLD_BESIDE = ("topic", "more_topics", "party_work", "minutes", "lecturer", "place")
-_HAVE_BEEN = frozenset({Intent.LOG_MEETING, Intent.LOG_TALK})
+_HAVE_BEEN = frozenset({Intent.LOG_ACTIVITY, Intent.LOG_MEETING, Intent.LOG_TALK})
 _MEETINGS = frozenset({Intent.LOG_MEETING, Intent.PLAN_MEETING})
 
 

@@ -125,6 +125,15 @@ class Ledger:
             by_kind[type(record)][key_of(record)] = record
         return sum((self._save(BY_RECORD[kind], wanted) for kind, wanted in by_kind.items()), SaveCounts())
 
+    def rename(self, before: Entry, record: Entry) -> None:
+        """A change of its key, to be taken back like any other; unless a record that was revoked has that key."""
+        register = BY_RECORD[type(record)]
+        if key_of(record) in self._known(register, [record]):
+            self.revoke(before)
+            self.save([record])
+        else:
+            self._change(register, before.id, before, record)
+
     def unite(self, pledges: Collection[Pledge]) -> SaveCounts:
         """Add days to people's pledges: all that is known of one person is one record [workbooks 4]."""
         known = self.of_people(Pledge, {pledge.account for pledge in pledges})

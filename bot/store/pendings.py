@@ -20,6 +20,7 @@ class Beside(StrEnum):
     """What else is kept of a chat, each in a row of its own: no two may share one, or they overwrite each other."""
 
     LAST_QUESTION = "?"
+    SUBJECT = "="
     LAST_EXCHANGE = "<"
     LAST_DEED = "+"
     WAY_BACK = "^"

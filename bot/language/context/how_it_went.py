@@ -75,3 +75,12 @@ _A_RECEIPT = phrase(
 def is_a_receipt(shown: str) -> bool:
     """Not the answer that tells of a meeting on record."""
     return _A_RECEIPT.match(shown) is not None and ("应到" not in shown or "有误可回复" in shown)
+
+
+def puts_it_off(shown: str) -> bool:
+    return shown.startswith("好的，先不办")
+
+
+def was_known_already(shown: str) -> bool:
+    """And so nothing was written."""
+    return "已经登记过，没有重复记" in shown and "已登记" not in shown and "已撤销" not in shown

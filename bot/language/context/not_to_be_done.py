@@ -25,12 +25,15 @@ _HE_SEES_TO_IT = phrase(
     f"|(?:回头|自己|当面|打电话)+[去来再]?{_URGES}(?:一?下|催|他们)*|(?:那个)?通知先?[不别]用?发了)[吧啊。]*"
 )
 """催过了; 我回头催一下: nothing is to be sent."""
+_IS_NOT_HIS = phrase("[^，。 ]{2,6}(?:不[归由是让用]|别让)[一-鿿]{2,4}(?:管|负责)[的了。]*")
 LONGEST = 40
 
 
 def is_not_to_be_done(words: str, deed: Intent) -> bool:
     if deed is Intent.NOTIFY:
         return _HE_SEES_TO_IT.fullmatch(words) is not None
+    if deed is Intent.PLAN_ITEM:
+        return _IS_NOT_HIS.fullmatch(words) is not None
     its_word = _ITS_WORD.get(deed)
     if its_word is None or len(words) > LONGEST or _MAY_TURN_IT.search(words):
         return False

@@ -110,3 +110,11 @@ _HIS_DAY = phrase(f"(?:不对，?)?[跟和]?{NAME}的?(?:是|改[成到]){DAY}(?
 def is_his_day(said: Said) -> bool:
     """孙涛是今天"""
     return _HIS_DAY.fullmatch(said.text) is not None
+
+
+_NEEDS_NONE = phrase(f"{ON_SECOND_THOUGHT}{NAME}的?(?:不用了|不要了|算了)。?")
+
+
+def who_needs_none(said: Said) -> Person | None:
+    """于到不用了"""
+    return next(iter(said.known()), None) if _NEEDS_NONE.fullmatch(said.text) else None

@@ -25,8 +25,13 @@ _OF_ITS_CLAUSE = {
         _OR_DENIED,
     ),
     **dict.fromkeys((Intent.OBJECT_ITEM, Intent.REVOKE), phrase(_ANY)),
+    Intent.CHECK_IN: phrase("(?:马上|这就)[去来]?签"),
     Intent.LEAVE: phrase("不了的(?:同志|请?找)"),
 }
+_ONLY_GOES_WITH_HIM = phrase(
+    f"^(?!.*(?:[都俩也]|我们|一起请|[人个]请)).*我[跟随]着?{NAME}[^，。]{{0,3}}[去出下]"
+)
+"""It may be his leave alone."""
 _SEVERAL = phrase("[，。；！ ].")
 _NOT_WITH_HIM = phrase(f"[没未]有?[和跟与同找]{NAME}|[聊谈提][到起]了?{NAME}")
 
@@ -34,5 +39,7 @@ _NOT_WITH_HIM = phrase(f"[没未]有?[和跟与同找]{NAME}|[聊谈提][到起]
 def is_qualified(said: Said, deed: Intent) -> bool:
     if deed is Intent.LOG_TALK:
         return said.has(_NOT_WITH_HIM)
+    if deed is Intent.LEAVE and said.has(_ONLY_GOES_WITH_HIM):
+        return True
     words = _OF_ITS_CLAUSE.get(deed)
     return words is not None and len(said.words) <= LONGEST and not said.has(_SEVERAL) and said.has(words)

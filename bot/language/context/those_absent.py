@@ -7,6 +7,7 @@ from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
 _THEY = f"(?:[他她]们?(?:{NUMBER}个?)?|[这那]?{NUMBER}[个位]?人?|{NAME}(?:[、和跟]?{NAME}){{0,8}})(?:同志)?"
+_ONLY_WHY = phrase(f"[他她]?是?[去在]?{away.REASON}去?了?。?")
 _TURNS_OUT = phrase(
     f"(?:(?:核实|[查问]过?|[搞记弄]错|对)了，)?(?P<they>{_THEY})(?:其实|[都均是])*"
     f"(?:(?P<leave>{away.LEAVE}|有假)|在场?|[来到]了)[了的啦呀啊哈]*(?:，(?:[^，。{NAME[1:-1]}]{{0,6}}[忘没漏].?[签打][^，。]{{0,3}}|[改算]成?(?:请假|到会?)吧?))?。?"
@@ -15,6 +16,8 @@ _TURNS_OUT = phrase(
 
 def as_it_turns_out(said: Said, absent: list[str]) -> tuple[list[str], Presence] | None:
     """Who of the `absent` was there, or had leave."""
+    if len(absent) == 1 and _ONLY_WHY.fullmatch(said.words):
+        return absent, Presence.ON_LEAVE
     found = _TURNS_OUT.fullmatch(said.text) if not said.asks else None
     if found is None:
         return None

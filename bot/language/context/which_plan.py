@@ -30,6 +30,9 @@ _OF_A_RECORD = phrase(
     "登记|记录|[记写登报弄]错|[实应]到|上[次回周]|上个?月|[昨前]天|已经开|开过|才开|后来|[开上]的是|请假|假|问题|整改|通知|提醒|主题(?!党日)|议[题程]|环节|主[讲持]"
 )
 _STAYS = phrase("[，。 ][^，。 ]*照[常旧][^，。 ]*")
+_WILL_NOT_DO = phrase(
+    f"(?<=[，。 ]){DAY}[^，。 ]{{0,4}}(?:没空|不行|有[事庭会]|冲突|开庭|出差|不在)[，。 ](?=就?[改挪推放])"
+)
 _TELL_THEM = phrase(
     f"(?:^|[，。 ])(?:请|帮我|麻烦)?(?:通知一?下?大家一?下?|[跟和给]大家[说讲](?:一|{NUMBER})?[声下])[吧啊]?(?:[，。 ]|$)"
 )
@@ -155,6 +158,7 @@ def _is_that_day(called: Said, day: Day, on: date) -> bool:
 def what_is_new(new: Said, one: Activity) -> Values:
     """Day, hour and place. Half a day that its hour does not lie in is an hour that is not known: `time` is None."""
     told: Values = {}
+    new = new.part(_WILL_NOT_DO.sub("", new.text))
     target, shifted, time = new.first(DAY), SHIFTED.search(new.text), new.time()
     if target is not None:
         told["to"] = in_that_week(new, target, one.held_on, new.aside().day(Tense.FUTURE))

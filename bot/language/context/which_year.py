@@ -127,3 +127,10 @@ def scored_for(said: Said) -> int | None:
     """三支部去年八有齐全. Not one that is named in the reason, or for comparison."""
     first = _SCORED_FOR.match(_COMPARES.sub("", said.text))
     return said.part(first[0]).year() if first else None
+
+
+def is_of_a_whole_year(said: Said) -> bool:
+    """全年党费收齐了, in its first months, is of the one that is over."""
+    return "全年" in said.words and not any(
+        one in said.words for one in ("今年", "月", "预", str(said.today.year))
+    )

@@ -327,7 +327,7 @@ _AS_ON_A_FORM = phrase(
 _WHAT_FOR = phrase(
     f"^[没未]有?[和跟与同找]{NAME}谈话?，|，[聊谈提][到起]了{NAME}。?$|"
     f"受{NAME}(?:同志)?的?委托|就[^，。{NAME[1:-1]}]{{2,12}}(?:一事|问题|情况)(?=，?[与和同跟找]{NAME})"
-    f"|，(?:{DAY}|{PERIOD}|下[次回]|改天|回头)再?找{NAME}。?$|(?<![和跟与同找、]){NAME}(?:准备|打算){DAY}再?谈。?$"
+    f"|，(?:{DAY}|{PERIOD}|下[次回]|改天|回头)再?找{NAME}。?$|(?<![和跟与同找、]){NAME}，?(?:准备|打算)，?{DAY}再?谈。?$"
 )
 """Its days and people are not those of the talk."""
 

@@ -64,7 +64,8 @@ def _until(said: Said) -> object:
         return said.resolve(said.marks.value(found[1]), Tense.FUTURE)
     day = said.part(_BEFORE_THE_LAST.sub("", said.text)).day(Tense.FUTURE)
     if day is not None:
-        return day
+        so_long = said.length() if re.search(f"{DAY}(?:起|开始)的?{LENGTH}", said.text) else None
+        return day + timedelta(days=so_long.days - 1) if so_long and so_long.days else day
     period: DaySpan | None = said.first(PERIOD)
     if period is not None and not _FOREVER.search(said.words):
         return period.span(said.today, Tense.FUTURE)[1]

@@ -256,6 +256,10 @@ _ALL_THERE_IS = phrase(
 
 _IS_BEHIND_HIM = phrase("(?:出差|培训)刚?回来(?![，。 ]|再)")
 """出差回来感冒了"""
+_TIME_OFF_FOR_IT = phrase("[值加夜]班[后完的]?[要得]?[补调倒]休")
+_TAKES_A_CHILD_THERE = phrase(
+    "[送接陪带](?:我家?)?(?:孩子|小孩|娃|儿子|女儿|闺女|孙[子女])(?:[去上]|参加)*培训"
+)
 _IS_SEEN_TO = phrase(
     f"[，。； ](?:(?:{DAY}|{PERIOD}|{EVENT}|[的我就都能再]|以后|之后)*(?:正常|照常)(?:参加|上班|[来去到]|{EVENT})*[的啊哈]?"
     "|[^，。； ]{0,4}(?:(?:案子|案件|工作)[我都也]*已经?(?:交接好?|安排好)|庭已经?[调换]开)了?)(?=$|[，。； ])"
@@ -271,6 +275,8 @@ def _last_reason(said: Said) -> str | None:
     said = said.part(_CANNOT_COME.sub("来不了", said.text))
     if said.has(_OF_HIS_OWN) and away.reason(said.words) is Reason.OTHER:
         return Reason.OTHER.value
+    if said.has(_TIME_OFF_FOR_IT) or said.has(_TAKES_A_CHILD_THERE):
+        return (Reason.OTHER if said.has(_TIME_OFF_FOR_IT) else Reason.FAMILY).value
     turn = TAKES_BACK.search(said.text)
     instead = _INSTEAD.match(said.text, turn.end()) if turn else None
     behind = said.part(instead[1]) if instead else None

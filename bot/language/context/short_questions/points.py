@@ -57,9 +57,9 @@ _OF_ANY_MATTER = phrase(
 )
 
 
-def what_else(words: str) -> str:
+def what_else(words: str, gap: str = "") -> str:
     """What is left without the words that may be asked of anything: a subject of its own."""
-    return _OF_ANY_MATTER.sub("", words)
+    return _OF_ANY_MATTER.sub(gap, words)
 
 
 def point_of(words: str) -> PointAsked | None:

@@ -1,0 +1,172 @@
+"""A question whose usual answer has lost the subject of the one before it is asked in full [decision 159]. That writes nothing."""
+
+from collections.abc import Callable
+from contextlib import suppress
+from dataclasses import asdict, dataclass
+from functools import partial
+from zlib import crc32
+
+from bot.chat import Reply
+from bot.conversation import in_doubt, last_exchange, last_question
+from bot.conversation.handling import Unwanted
+from bot.conversation.joining import joined
+from bot.conversation.router import Message
+from bot.conversation.second_try import Tried, tried
+from bot.conversation.short_question import A_VERB
+from bot.language.context import how_it_went, replies
+from bot.language.context.following import OF_WHAT
+from bot.language.context.subject import asking, carrying, parts
+from bot.language.context.subject.parts import Subject, named_in
+from bot.language.intents import WRITES
+from bot.language.marking.mood import asks
+from bot.language.marking.said import Said
+from bot.store.pendings import Beside, Pending
+from bot.store.work import Work
+
+ITS_HEAD = 200
+
+
+@dataclass(frozen=True, slots=True)
+class AskedBefore:
+    subject: Subject
+    question: str
+    shown: str
+
+
+@dataclass(frozen=True, slots=True)
+class InFull:
+    """What it is `of`, and the `questions` that it may stand for. Not `is_sure`: only where the usual answer is none."""
+
+    of: Subject
+    questions: list[str]
+    is_sure: bool
+
+
+def answered(
+    message: Message, usual: Callable[[], Reply], goes_on: Callable[[str], Reply], work: Work
+) -> Reply:
+    """`goes_on` answers other words as if he had said them."""
+    whole = _going_on(message, work) or _by_itself(message)
+    if whole is None:
+        return usual()
+    with suppress(Unwanted), work.savepoint():
+        first = tried(message, usual, work)
+        if _is_to_it(message, whole.of, first, was_asked=False):
+            return (
+                _kept(message, whole.of, whole.questions[0], first.reply, work)
+                if whole.is_sure
+                else first.reply
+            )
+        if _stands(message, first, whole):
+            return first.reply
+        raise Unwanted
+    for question in whole.questions:
+        with suppress(Unwanted), work.savepoint():
+            second = tried(message, partial(goes_on, question), work)
+            if not _is_to_it(message, whole.of, second, was_asked=True):
+                raise Unwanted
+            is_plain = whole.is_sure or whole.of.item or replies.is_hedged(second.reply.text)
+            reply = second.reply if is_plain else joined([Reply(in_doubt.NOT_SURE), second.reply])
+            return _kept(message, whole.of, question, reply, work)
+    return Reply(OF_WHAT) if first.wrote else usual()
+
+
+def _going_on(message: Message, work: Work) -> InFull | None:
+    """None where nothing of the question before it holds on."""
+    before = _asked_before(message, work)
+    words = before and carrying.spelt_out(
+        message.text, before.subject, _marked(message, before.shown[:ITS_HEAD])
+    )
+    if not before or not words:
+        return None
+    said = _marked(message, words)
+    if words == message.text and not parts.leaves_something_out(said):
+        return None
+    is_the_same = carrying.asks_the_same(said, before.question)
+    subject = before.subject if is_the_same else carrying.as_answered(before.subject, before.shown)
+    of = carrying.carried(subject, said, before.shown, is_the_same=is_the_same)
+    is_known = _is_all_known(said, before.question)
+    if (
+        of is None
+        or (of == named_in(said) and words == message.text)
+        or not (is_known or parts.points_back(message.text))
+    ):
+        return None
+    return InFull(
+        of,
+        asking.whole_questions(of, _marked(message, before.question), said, is_the_same=is_the_same),
+        is_known,
+    )
+
+
+def _by_itself(message: Message) -> InFull | None:
+    """It names its topic, and whose it is; or it must not be taken for a deed."""
+    said = _marked(message, message.text)
+    of = named_in(said)
+    may_be = of.item or of.whose or parts.only_wants_to_know(said.words)
+    questions = list(asking.in_general(of, said)) if of.topic and may_be and _is_all_known(said, "") else []
+    return InFull(of, questions, is_sure=False) if questions else None
+
+
+def _is_all_known(said: Said, before: str) -> bool:
+    return len("".join(parts.unknown_words(parts.its_point(said), before))) <= A_VERB
+
+
+def _stands(message: Message, first: Tried, whole: InFull) -> bool:
+    """Though it is of something else: 都批了吧 is a deed, and a word of its own may have been understood."""
+    shown = first.reply.text
+    is_a_deed = first.wrote or (
+        any(one.intent in WRITES for one in first.waits) and not replies.is_at_a_loss(shown)
+    )
+    if is_a_deed:
+        return not (
+            parts.only_wants_to_know(message.text)
+            or (whole.is_sure and not first.wrote and parts.asks_whether(message.text))
+        )
+    return not whole.is_sure and not (how_it_went.has_understood_nothing(shown) or shown.startswith("知道了"))
+
+
+def _is_to_it(message: Message, of: Subject, answer: Tried, *, was_asked: bool) -> bool:
+    shown = answer.reply.text.removeprefix(in_doubt.NOT_SURE).strip()
+    if (
+        answer.wrote
+        or answer.is_refused
+        or answer.waits
+        or how_it_went.has_no_answer(shown)
+        or replies.takes_note(shown)
+    ):
+        return False
+    return asking.is_of(of, _marked(message, of.when + of.event), shown, was_asked=was_asked)
+
+
+def _kept(message: Message, of: Subject, question: str, reply: Reply, work: Work) -> Reply:
+    """For the next one, if that follows this answer."""
+    at, place = message.at, Beside.SUBJECT.of(message.address)
+    work.pending.put(
+        Pending(place, "", question, [asdict(of)], _mark(reply.text), at, at + last_question.FRESH)
+    )
+    return reply
+
+
+def _asked_before(message: Message, work: Work) -> AskedBefore | None:
+    """None where the last answer was to no question, or something has been pushed to him since."""
+    last = work.inbox.last_answer(str(message.address), message.at - last_question.FRESH)
+    pushed = work.promises.last_to(message.address, last[1]) if last else None
+    if last is None or message.quoted or (pushed is not None and replies.is_a_notice(pushed[0].text)):
+        return None
+    shown, kept = last[0].text, work.pending.get(Beside.SUBJECT.of(message.address))
+    if kept is not None and kept.expires_at > message.at and kept.token == _mark(shown):
+        return AskedBefore(Subject(**kept.readings[0]), kept.question, shown)
+    asked = last_question.just_before(message, work)
+    question = asked.question if asked is not None else last_exchange.words_before(message, work)
+    if (asked is None and not asks(question)) or how_it_went.has_understood_nothing(shown):
+        return None
+    return AskedBefore(named_in(_marked(message, question)), question, shown)
+
+
+def _marked(message: Message, text: str) -> Said:
+    return message.reader.marked(text, message.sender, message.at)
+
+
+def _mark(shown: str) -> str:
+    return f"{crc32(shown.encode()):x}"

@@ -1,0 +1,21 @@
+"""Dues are kept for a whole branch, by that branch."""
+
+from bot.chat import Reply
+from bot.conversation.router import Message
+from bot.language.context.dues_stand import is_of_one_group
+from bot.language.intents import Intent
+from bot.language.marking.branches import ALL
+
+
+def not_of_his_branch(message: Message) -> Reply | None:
+    """Why nothing is recorded, where they are those of one group or of another branch."""
+    if message.intent is not Intent.LOG_DUES or message.confirmed or not message.alone:
+        return None
+    said = message.reader.marked(message.text, message.sender, message.at)
+    if (branch := said.branch_name(default=False)) not in (None, ALL, message.sender.branch):
+        return Reply(f"没有登记：{branch}的党费由那个支部自己登记。")
+    if message.slots.get("present") == "all" and is_of_one_group(said):
+        return Reply(
+            f"知道了，还没有登记：党费按整个支部记。各小组都收齐以后，说一声“{message.today.month}月党费收齐了”。"
+        )
+    return None
