@@ -19,6 +19,7 @@ from bot.domain.people import Person, names
 from bot.language.cards.one_change import EVERYBODY
 from bot.language.intents import PEOPLE, Intent, Slots
 from bot.language.marking.cues import Cue
+from bot.language.marking.deed_cues import DeedCue
 from bot.language.slots.pledging import STEP
 from bot.store.work import Work
 
@@ -195,7 +196,7 @@ def _training(message: Message, work: Work, on: date) -> Reply | Proposal | Ques
     if hours is None:  # whoever may not log it is not asked for more
         permissions.require_bookkeeping(message.sender, message.sender.branch, message.today)
         return Question("请问这次培训是几个学时？例如“8个小时”。")
-    people = _participants(message, on)
+    people = _participants(message, on) or [message.sender] * message.says(DeedCue.HE_TOOK_PART)
     if not people:
         permissions.require_bookkeeping(message.sender, message.sender.branch, message.today)
         return Reply(
@@ -209,7 +210,7 @@ def _training(message: Message, work: Work, on: date) -> Reply | Proposal | Ques
         if before is not None:
             work.own.take_back(before)
         known = {one.name: work.studies.trainings(one.account, on, on) for one in people}
-        if ONE_MORE in message.slots or message.says(Cue.STUDIED_AGAIN):
+        if ONE_MORE in message.slots or message.says(DeedCue.TOOK_PART_AGAIN):
             told, message = _one_more(known, told), replace(message, slots={**message.slots, ONE_MORE: True})
         activities.log_training(work, message.sender, people, told, message.at)
     if message.confirmed:

@@ -59,6 +59,12 @@ def ask_for_leave(message: Message, work: Work) -> Reply | Proposal:
         and (his := leave_changes.asked_before(work, message.house, wanted))
     ):
         wanted = replace(wanted, event=his.event)  # it is the request that waits, and no second one
+        if permissions.may_approve_leave(message.roster, message.sender, _who(message), message.today):
+            name = _who(message).name
+            return Reply(
+                f"{name}同志已经提了{wording.leave(his)}，还没有批。同意请回复“批准{name}请假”。",
+                aside=_in_private(),
+            )
     if before is not None and REPLACES in message.slots and not message.confirmed:
         ends = wanted.start == before.start
         now = f"{wording.day(wanted.end)}止" if ends else wording.days(wanted.start, wanted.end)

@@ -93,6 +93,10 @@ def log_meeting(message: Message, work: Work) -> Reply | Proposal | Question:
     if draft.minutes.activity.topic:  # as it was announced, for what is added to it
         slots = {**slots, "topic": draft.minutes.activity.topic}
     not_due = [f"{wording.listed(others)}在名册上不是支委，不记请假、缺席。"] * bool(others)
+    if meeting.event is Event.GROUP_MEETING and meeting.group:
+        theirs = names_away(_of_those_due(message, meeting).slots)
+        strangers = [name for name in names_away(message.slots) if name not in theirs]
+        not_due += [f"{wording.listed(strangers)}在名册上不是这个小组应到的人，请核对。"] * bool(strangers)
     remarks = (
         *excused,
         *not_due,

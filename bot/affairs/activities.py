@@ -72,8 +72,8 @@ def _same_thing(known: Iterable[Service], told: Service, *, roughly: bool) -> Se
 
 
 def _is_one_more(known: Service, told: Service) -> bool:
-    """Of the same people: neither topic holds the other, and it took another time."""
-    differ = known.topic not in told.topic and told.topic not in known.topic
+    """Of the same people: under another topic, and it took another time."""
+    differ = known.topic != told.topic
     return (
         differ
         and known.participants == told.participants

@@ -15,6 +15,7 @@ from bot.language.cards.card_words import topic_told
 from bot.language.cards.choosing import agrees_to_the_guess
 from bot.language.cards.company import company
 from bot.language.cards.drafting.orders import is_of_a_part
+from bot.language.cards.of_its_plan import as_it_is_now
 from bot.language.cards.one_change import only_to_their_secretaries, with_one_change
 from bot.language.cards.one_more_meeting import held_with
 from bot.language.cards.plain_yes import ends_in_a_yes, is_a_yes_to_this_card
@@ -169,6 +170,15 @@ def come_back_to(message: Message, card: Pending) -> Settled | None:
     if pointed_at.is_a_yes(rest):
         return Settled(Settles.CONFIRM, waiting.waits(card).readings)
     return one_change(replace(message, text=rest), card)
+
+
+def with_another_plan(message: Message, card: Pending) -> Settled | None:
+    if not card.shown or message.tap:
+        return None
+    now = as_it_is_now(
+        message.reader.marked(message.text, message.sender, message.at), waiting.waits(card).readings
+    )
+    return Settled(Settles.AMEND, (now,)) if now is not None else None
 
 
 def to_another_star(message: Message, card: Pending, work: Work) -> Settled | None:

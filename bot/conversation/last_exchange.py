@@ -76,6 +76,14 @@ def words_before(message: Message, work: Work) -> str:
     return _words(message, last[1], work) if last is not None else ""
 
 
+def very_last_words(message: Message, work: Work) -> str:
+    """The same, where it is certain that he has said nothing since, however quickly."""
+    kept = work.pending.get(_place(message.address))
+    if kept is None or kept.expires_at <= message.at:
+        return ""
+    return kept.question * (len(work.inbox.answers(str(message.address), kept.asked_at, LAST_FEW)) == 1)
+
+
 def words_at(message: Message, at: datetime, work: Work) -> str:
     """What he said at that moment, where it has been kept."""
     kept = work.pending.get(_place(message.address))

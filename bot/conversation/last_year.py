@@ -165,7 +165,14 @@ def _done_then(message: Message, found: Understanding, said: Said, work: Work) -
     is_named = may_be and _is_called(message, deed, which_year.last_years_deed(said))
     is_listed = (
         may_be
-        and (deed.intent is Intent.LOG_TALK or (deed.intent is Intent.LOG_ACTIVITY and bool(said.known())))
+        and (
+            deed.intent is Intent.LOG_TALK
+            or (
+                deed.intent is Intent.LOG_ACTIVITY
+                and bool(said.known())
+                and not message.particulars.names("新", "今年", "承诺")
+            )
+        )
         and _was_spoken_of(message, work, *deed.slots.get("names", [one.name for one in said.known()]))
     )
     if not (is_named or is_listed) or message.tap is not None:

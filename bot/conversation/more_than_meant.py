@@ -17,6 +17,7 @@ from bot.language.context.how_it_went import is_a_receipt, was_known_already
 from bot.language.context.known_words.undoing import is_of_a_leave, is_said_of_anything, says_more_than_undo
 from bot.language.context.of_another_record import time_to_revoke
 from bot.language.marking.cues import Cue
+from bot.language.marking.deed_cues import DeedCue
 from bot.language.text.normalise import clean
 from bot.store.entry import OwnRecord
 from bot.store.work import Work
@@ -124,7 +125,7 @@ def of_that_time(message: Message, entry: OwnRecord) -> OwnRecord:
         else None
     )
     named = tuple(one for one in months if span and span["from"] <= str(one.month) < span["to"])
-    return replace(entry, books=named) if named else entry
+    return replace(entry, books=named) if named and not message.says(DeedCue.THE_ONE_JUST_TOLD) else entry
 
 
 def _days(entry: OwnRecord) -> list[date]:
@@ -149,7 +150,7 @@ def not_restored(message: Message, gone: OwnRecord, work: Work) -> str:
 def another_step(message: Message, entry: OwnRecord, work: Work) -> str:
     """撤销祁佳的承诺, where her 评诺 was recorded last: the name of that step; else empty."""
     pledge = next((one for one in entry.books if isinstance(one, Pledge)), None)
-    if pledge is None:
+    if pledge is None or message.says(DeedCue.THE_ONE_JUST_TOLD):
         return ""
     before = work.ledger.earlier(pledge) or Pledge(pledge.account)
     added = {

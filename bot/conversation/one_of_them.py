@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 
+from bot import wording
 from bot.affairs import records
 from bot.conversation.completing import INSTEAD
 from bot.conversation.just_said import JUST
@@ -94,7 +95,7 @@ def not_for_him_after_all(
     if (spared := who_needs_none(said)) is not None:
         lately = work.own.lately(message.sender.account, message.at - JUST)
         his = [one for one in lately if one.leave and one.leave.account == spared.account]
-        if len(his) == 1 and spared.name in shown_before_the_notice(message, work):
+        if len(his) == 1 and f"{wording.comrade(spared)}的" in shown_before_the_notice(message, work):
             return Understanding((taking_back(his),))
     if named is None or named == message.sender or "what" in alone.readings[0].slots:
         return None

@@ -43,7 +43,7 @@ def needless(message: Message, understanding: Understanding, said: Said, work: W
         return Understanding((Reading(Intent.OTHER, {"kind": "will come"}),)) if nothing_else else None
     if (
         named is not None
-        and (said.event() or can_only_come(said))
+        and (said.event() or can_only_come(said) or not message.says(Cue.BARE_WEEKDAY))
         and not any(one.start <= named <= one.end for one in meant)
     ):
         return Understanding((Reading(Intent.OTHER, {"kind": "will come then"}),))

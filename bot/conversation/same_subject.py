@@ -2,10 +2,11 @@
 
 from collections.abc import Callable
 from contextlib import suppress
-from dataclasses import asdict, dataclass
+from dataclasses import asdict, dataclass, replace
 from functools import partial
 from zlib import crc32
 
+from bot.affairs.today import on_now
 from bot.chat import Reply
 from bot.conversation import in_doubt, last_exchange, last_question
 from bot.conversation.handling import Unwanted
@@ -17,13 +18,14 @@ from bot.language.context import how_it_went, replies
 from bot.language.context.following import OF_WHAT
 from bot.language.context.subject import asking, carrying, parts
 from bot.language.context.subject.parts import Subject, named_in
-from bot.language.intents import WRITES
+from bot.language.intents import WRITES, Intent
 from bot.language.marking.mood import asks
 from bot.language.marking.said import Said
 from bot.store.pendings import Beside, Pending
 from bot.store.work import Work
 
 ITS_HEAD = 200
+_NEED_NONE = frozenset({Intent.WHOAMI, Intent.QUERY_TERM, Intent.PRIVACY})
 
 
 @dataclass(frozen=True, slots=True)
@@ -40,6 +42,8 @@ class InFull:
     of: Subject
     questions: list[str]
     is_sure: bool
+    when_said: str
+    """上次, where the answer has told which day that was: of another branch it is another."""
 
 
 def answered(
@@ -53,9 +57,7 @@ def answered(
         first = tried(message, usual, work)
         if _is_to_it(message, whole.of, first, was_asked=False):
             return (
-                _kept(message, whole.of, whole.questions[0], first.reply, work)
-                if whole.is_sure
-                else first.reply
+                _kept(message, whole, whole.questions[0], first.reply, work) if whole.is_sure else first.reply
             )
         if _stands(message, first, whole):
             return first.reply
@@ -67,7 +69,7 @@ def answered(
                 raise Unwanted
             is_plain = whole.is_sure or whole.of.item or replies.is_hedged(second.reply.text)
             reply = second.reply if is_plain else joined([Reply(in_doubt.NOT_SURE), second.reply])
-            return _kept(message, whole.of, question, reply, work)
+            return _kept(message, whole, question, reply, work)
     return Reply(OF_WHAT) if first.wrote else usual()
 
 
@@ -80,11 +82,10 @@ def _going_on(message: Message, work: Work) -> InFull | None:
     if not before or not words:
         return None
     said = _marked(message, words)
-    if words == message.text and not parts.leaves_something_out(said):
+    if (words == message.text and not parts.leaves_something_out(said)) or _is_of_now(message, work):
         return None
     is_the_same = carrying.asks_the_same(said, before.question)
-    subject = before.subject if is_the_same else carrying.as_answered(before.subject, before.shown)
-    of = carrying.carried(subject, said, before.shown, is_the_same=is_the_same)
+    of = carrying.carried(before.subject, said, before.shown, is_the_same=is_the_same)
     is_known = _is_all_known(said, before.question)
     if (
         of is None
@@ -92,10 +93,16 @@ def _going_on(message: Message, work: Work) -> InFull | None:
         or not (is_known or parts.points_back(message.text))
     ):
         return None
-    return InFull(
-        of,
-        asking.whole_questions(of, _marked(message, before.question), said, is_the_same=is_the_same),
-        is_known,
+    questions = asking.whole_questions(of, _marked(message, before.question), said, is_the_same=is_the_same)
+    is_known = is_known and (is_the_same or message.intent not in _NEED_NONE)
+    is_its_day = of.when and not named_in(said).when
+    return InFull(of, questions, is_known, before.subject.when if is_its_day else of.when)
+
+
+def _is_of_now(message: Message, work: Work) -> bool:
+    """我签到了吗, while a session is on."""
+    return parts.is_of_signing_in(message.text) and bool(
+        on_now(work, message.house, message.sender, message.at)
     )
 
 
@@ -105,7 +112,7 @@ def _by_itself(message: Message) -> InFull | None:
     of = named_in(said)
     may_be = of.item or of.whose or parts.only_wants_to_know(said.words)
     questions = list(asking.in_general(of, said)) if of.topic and may_be and _is_all_known(said, "") else []
-    return InFull(of, questions, is_sure=False) if questions else None
+    return InFull(of, questions, is_sure=False, when_said=of.when) if questions else None
 
 
 def _is_all_known(said: Said, before: str) -> bool:
@@ -139,8 +146,12 @@ def _is_to_it(message: Message, of: Subject, answer: Tried, *, was_asked: bool) 
     return asking.is_of(of, _marked(message, of.when + of.event), shown, was_asked=was_asked)
 
 
-def _kept(message: Message, of: Subject, question: str, reply: Reply, work: Work) -> Reply:
+def _kept(message: Message, whole: InFull, question: str, reply: Reply, work: Work) -> Reply:
     """For the next one, if that follows this answer."""
+    of, question = (
+        replace(whole.of, when=whole.when_said),
+        question.replace(whole.of.when, whole.when_said, 1),
+    )
     at, place = message.at, Beside.SUBJECT.of(message.address)
     work.pending.put(
         Pending(place, "", question, [asdict(of)], _mark(reply.text), at, at + last_question.FRESH)
@@ -158,10 +169,20 @@ def _asked_before(message: Message, work: Work) -> AskedBefore | None:
     if kept is not None and kept.expires_at > message.at and kept.token == _mark(shown):
         return AskedBefore(Subject(**kept.readings[0]), kept.question, shown)
     asked = last_question.just_before(message, work)
-    question = asked.question if asked is not None else last_exchange.words_before(message, work)
-    if (asked is None and not asks(question)) or how_it_went.has_understood_nothing(shown):
+    question = asked.question if asked is not None else last_exchange.very_last_words(message, work)
+    if (
+        how_it_went.has_understood_nothing(shown)
+        or how_it_went.is_withheld(shown)
+        or not (asked or asks(question))
+    ):
         return None
-    return AskedBefore(named_in(_marked(message, question)), question, shown)
+    subject = named_in(_marked(message, question))
+    is_in_general = asked is None or asked.readings[0]["intent"] == Intent.QUERY_RULE
+    return (
+        None
+        if is_in_general and not (subject.whose or subject.when)
+        else AskedBefore(subject, question, shown)
+    )
 
 
 def _marked(message: Message, text: str) -> Said:

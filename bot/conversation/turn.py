@@ -52,6 +52,7 @@ from bot.conversation.card_reworded import (
     of_those_on_leave,
     one_change,
     to_another_star,
+    with_another_plan,
 )
 from bot.conversation.following_up import has_asked_since, of_our_list, of_the_list
 from bot.conversation.handling import as_it_is_read, own_matter, together
@@ -213,6 +214,7 @@ class Dialogue:
         if pending is not None and (
             plain := to_another_star(message, pending, work)
             or at_another_moment(message, pending)
+            or with_another_plan(message, pending)
             or as_a_yes(message, pending)
             or come_back_to(message, pending)
             or for_other_people(message, pending)

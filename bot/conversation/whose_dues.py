@@ -2,6 +2,7 @@
 
 from bot.chat import Reply
 from bot.conversation.router import Message
+from bot.domain import permissions
 from bot.language.context.dues_stand import is_of_one_group
 from bot.language.intents import Intent
 from bot.language.marking.branches import ALL
@@ -12,7 +13,13 @@ def not_of_his_branch(message: Message) -> Reply | None:
     if message.intent is not Intent.LOG_DUES or message.confirmed or not message.alone:
         return None
     said = message.reader.marked(message.text, message.sender, message.at)
-    if (branch := said.branch_name(default=False)) not in (None, ALL, message.sender.branch):
+    if not permissions.may_keep_books(message.sender, message.sender.branch, message.today):
+        return None  # he is told who does
+    if (branch := said.part(said.text.partition("党费")[0]).branch_name(default=False)) not in (
+        None,
+        ALL,
+        message.sender.branch,
+    ):
         return Reply(f"没有登记：{branch}的党费由那个支部自己登记。")
     if message.slots.get("present") == "all" and is_of_one_group(said):
         return Reply(

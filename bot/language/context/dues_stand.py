@@ -88,5 +88,5 @@ def _one(found: re.Match[str]) -> DuesStand | None:
 
 def is_of_one_group(said: Said) -> bool:
     """二组也收齐了 may tell that now all are."""
-    is_one = said.group() is not None and said.words.count("组") == 1
-    return is_one and not any(one in said.words for one in ("也", "支部", "、", "两", "最后"))
+    is_one = said.group() is not None and said.words.count("组") == 1 and "，" not in said.words
+    return is_one and not any(one in said.words for one in ("也", "支部", "、", "和", "两", "最后"))

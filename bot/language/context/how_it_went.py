@@ -84,3 +84,7 @@ def puts_it_off(shown: str) -> bool:
 def was_known_already(shown: str) -> bool:
     """And so nothing was written."""
     return "已经登记过，没有重复记" in shown and "已登记" not in shown and "已撤销" not in shown
+
+
+def is_withheld(shown: str) -> bool:
+    return "只有本人和" in shown or shown.startswith("这件事由")

@@ -58,7 +58,7 @@ def _with_its_point(of: Subject, before: Said, said: Said) -> str:
     """九支部12月16日主题党日到了几个人"""
     point = _WHICH_BRANCH.sub("哪些支部", its_point(said)).replace("垫底", "最低")
     if of.item:
-        return f"{of.item}号问题{re.sub('^(?:[第头].|最后.?)[个条项]?', '', point)}"
+        return f"{of.item}号问题{re.sub('^(?:[第头下].|最后.?)[个条项]?', '', point)}"
     is_named = named_in(said, of_a_session=bool(of.event)).topic == of.topic or of.topic == MEETINGS.name
     whose = "" if "支部" in point else of.whose
     stand = _HOW_THEY_STAND.search(before.words) if of.topic == PROBLEMS.name else None
@@ -84,7 +84,7 @@ def _of_a_meeting(of: Subject) -> list[str]:
     if of.topic == ATTENDANCE.name:
         points = ["参加了吗" if of.who else "谁没来"]
     else:
-        points = ["是谁记录的", "几点在哪"] if of.when.endswith(tuple("日号天次回")) else ["开了几次"]
+        points = ["是谁记录的", "几点在哪"] if parts.is_a_day(of.when) else ["开了几次"]
     return ["{whose}{when}{event}" + one for one in points]
 
 
@@ -92,7 +92,7 @@ def is_of_its_topic(of: Subject, shown: str) -> bool:
     head = its_head(shown)
     if of.item:
         return re.search(f"(?<![0-9]){of.item}号", head.partition("\n")[0]) is not None
-    if of.event and "尚未登记：" in head:
+    if of.event and ("尚未登记：" in head or "还没有安排" in head):
         return True
     return BY_NAME[of.topic].shown.search(shown if "各支部合计" in head else head) is not None
 
@@ -116,7 +116,7 @@ def _is_theirs(of: Subject, session: Said, shown: str, *, was_asked: bool) -> bo
         return of.who in head or (was_asked and of.topic == "党费")
     if of.where == ALL_BRANCHES:
         is_of_one = len(set(_A_BRANCH.findall(shown))) == 1 and (_A_BRANCH.match(head) or "排第" in head)
-        return not is_of_one and re.search("(?:各|全部|个|的)支部|查出|延期", shown) is not None
+        return not is_of_one and re.search("(?:各|全部|个|的)支部|查出|延期|各自", shown) is not None
     if of.where in ("", OUR_BRANCH, by.branch) or of.where in head:
         return True
     return was_asked and (of.where.endswith("组") or not _A_BRANCH.search(head))

@@ -3,7 +3,15 @@
 from dataclasses import replace
 from datetime import timedelta
 
-from bot.language.context.subject.parts import HIMSELF, OUR_BRANCH, Subject, its_point, named_in
+from bot.language.context.subject.parts import (
+    ALL_BRANCHES,
+    HIMSELF,
+    OUR_BRANCH,
+    Subject,
+    is_a_day,
+    its_point,
+    named_in,
+)
 from bot.language.context.subject.topics import (
     ATTENDANCE,
     BY_NAME,
@@ -12,6 +20,7 @@ from bot.language.context.subject.topics import (
     MORE_TIME,
     OF_A_SESSION,
     PAPERS,
+    POINTS,
     PROBLEMS,
     ROSTER,
 )
@@ -29,9 +38,13 @@ _OF_OTHERS = phrase("其[他余]|别[的人]|另外|还有[谁哪]|剩下|大家
 _OF_PEOPLE = phrase(
     "(?<![和跟给找由是])谁(?![批谈讲主记负评那手]|[去跟和找给])|[些个几少有]人|齐|哪些(?=没|还)|名单"
 )
-_BY_ITS_PLACE = phrase("^那?(?:[第头]([一二三四五1-5])|最后[那一])[个条项]")
+_IS_THERE_ANY = phrase("^还?有(?:没有|无|.*的)|到会率")
+_OF_OTHER_BRANCHES = phrase("谁|平均|几[个家]|哪[个些几]?家|第一|最[高低后差好]|[前后].名")
+_THEIRS = phrase("[他她]们|[这那该]个?(?:家|支部)")
+_OF_A_TERM, _WHAT_ELSE = phrase("[逾超过]期|截止"), phrase("(?:我们|现在)*还[差缺欠](?:什么|啥)[啊呀？]*")
+_BY_ITS_PLACE = phrase("^那?(?:[第头]([一二三四五1-5])|最后[那一]|下一)[个条项]")
 _OF_ALL_TIMES = phrase(
-    "[几少][次回]|哪几?[个些]月|每个?月|最多|最少|一共|总共|以前|之前|待批|[要等]我?批|[没要]批|假[^，]*批"
+    "我.{0,2}出勤率|[缺请]过|[几少][次回]|哪几?[个些]月|每个?月|最多|最少|一共|总共|以前|之前|待批|[要等]我?批|[没要]批|假[^，]*批"
 )
 _ONLY_ASKS_THE_SAME = phrase(
     "怎么样|咋样|如何|在里[面头]|一样|那[块边]|方面|[这那][天样]|以后|[呢吗吧么不没有是也的了过占又都还]|多少|几[个次回人家条]*"
@@ -41,8 +54,6 @@ _ONLY_ASKS_THE_SAME = phrase(
 def as_answered(asked: Subject, shown: str) -> Subject:
     """With the one problem or session that its answer was of."""
     problems, sessions = set(_A_PROBLEM.findall(shown)), set(_A_SESSION.findall(shown))
-    if asked.item and (branch := _ITS_BRANCH.match(shown)):
-        return replace(asked, where=branch[0])
     if asked.topic in (PROBLEMS.name, MORE_TIME.name) and len(problems) == 1 and "第1条" not in shown:
         return replace(asked, item=problems.pop())
     is_of_one = asked.topic == MEETINGS.name or (asked.topic in OF_A_SESSION and asked.event)
@@ -54,18 +65,20 @@ def as_answered(asked: Subject, shown: str) -> Subject:
 
 _HE = phrase("(?<!其)[他她](?![们俩])")
 _WHOM_TO_ASK = phrase("(?:[问找在由等]|支部书记|办公室|主[持讲]：|记录：)+[一-鿿]{2,4}|“[^”]*”")
-_ANOTHER_TIME = phrase("往[前后]|[前后]面|[前后][一两俩][次回期周月天]|上上次|年初")
+_SOME_OTHER = phrase(
+    "(?:其[他余]|别)的?支部|往[前后]|[前后]面|[前后][一两俩][次回期周月天]|上上次|再[上下]一?[次回]|年初"
+)
 _A_WEEK_AWAY = phrase("再往?(?:([上前])|[下后])一?个?(?:周|星期|礼拜)五?")
 
 
 def spelt_out(words: str, before: Subject, shown: Said) -> str:
-    """他 by his name, and 再上一周 by its day; empty where it is not known who he is, or which time is meant."""
+    """他 by his name, and 再上一周 by its day; empty where it is not known who he is, or which time or branch is meant."""
     week = _A_WEEK_AWAY.search(words)
     days = [one for tense in Tense if week and (one := shown.glance(tense))]
     if week and days:
         day = min(days, key=lambda one: abs(one - shown.today)) + timedelta(weeks=-1 if week[1] else 1)
         words = words.replace(week[0], f"{day.month}月{day.day}日")
-    if _ANOTHER_TIME.search(words):
+    if _SOME_OTHER.search(words):
         return ""
     if not _HE.search(words):
         return words
@@ -83,56 +96,98 @@ def asks_the_same(said: Said, before: str) -> bool:
 
 
 def carried(before: Subject, said: Said, shown: str, *, is_the_same: bool) -> Subject | None:
-    """None where neither has a topic."""
-    now = named_in(said, of_a_session=bool(before.event))
-    if item := _its_problem(before, now, said.words, shown):
-        return Subject(PROBLEMS.name, where=before.where, item=item)
+    """None where neither has a topic, or what is asked cannot be of that one."""
+    now, words = named_in(said, of_a_session=bool(before.event)), said.words
+    listed = before.listed.split() or list(dict.fromkeys(_A_PROBLEM.findall(shown))) * ("第1条" not in shown)
+    if item := _its_problem(as_answered(before, shown), now, words, listed):
+        return Subject(PROBLEMS.name, where=before.where, item=item, listed=" ".join(listed))
+    if _THEIRS.search(words) and before.item and (branch := _ITS_BRANCH.match(shown)):
+        before = replace(before, where=branch[0])
+    if before.topic == POINTS.name and now.event and is_the_same:
+        return None  # of the points for it
     if before.topic == DUTIES.name and now.event:
         before = replace(before, topic=ATTENDANCE.name if before.who else MEETINGS.name)
-    keeps_its_topic = is_the_same and (not now.event or before.topic in OF_A_SESSION)
-    topic = before.topic if keeps_its_topic else now.topic or before.topic
-    stays = keeps_its_topic or not now.topic
-    of_its_session = {topic, before.topic} <= set(OF_A_SESSION) and not now.event
-    of_its_session = of_its_session and (stays or not (now.when or MEETINGS.words.search(said.words)))
-    counts = (
-        not is_the_same and _OF_ALL_TIMES.search(said.words) and before.when.endswith(tuple("日号天次五"))
-    )
-    who, where = (now.who, now.where) if now.whose else _whose(before, topic, said.words, stays=stays)
-    when = now.when or before.when * ((stays or of_its_session) and not counts)
-    whole = Subject(
-        topic, who, where, when, now.event or before.event * (of_its_session and not (counts and now.topic))
-    )
-    return whole if topic else None
+    if is_the_same and (not now.event or before.topic in OF_A_SESSION):
+        who, where = (now.who, now.where) if now.whose else (before.who, before.where)
+        whole = Subject(before.topic, who, where, now.when or before.when, now.event or before.event)
+    elif not now.topic and not _may_be_of(before.topic, now, words):
+        return None
+    else:
+        who, where = (now.who, now.where) if now.whose else _whose(before, now, words)
+        whole = Subject(
+            now.topic or before.topic, who, where, *_its_session(as_answered(before, shown), now, words)
+        )
+    return whole if whole.topic else None
 
 
-def _its_problem(before: Subject, now: Subject, words: str, shown: str) -> str:
+def _may_be_of(topic: str, now: Subject, words: str) -> bool:
+    """Hours are never overdue, and dues are of no day."""
+    if _OF_A_TERM.search(words):
+        return topic in (PROBLEMS.name, MORE_TIME.name, "补学", "待办")
+    if _BY_ITS_PLACE.match(words) or _WHAT_ELSE.fullmatch(words):
+        return topic == DUTIES.name
+    return bool(topic) and (topic in OF_A_SESSION or not is_a_day(now.when))
+
+
+def _its_session(before: Subject, now: Subject, words: str) -> tuple[str, str]:
+    """Its time and its meeting. Who counts, or asks what waits, does not mean one day."""
+    is_of_one_day = is_a_day(before.when) and not _OF_ALL_TIMES.search(words)
+    when = before.when if (is_of_one_day or not is_a_day(before.when)) and "现在" not in words else ""
+    if not now.topic:
+        return now.when or when, before.event
+    is_of_it = {now.topic, before.topic} <= set(OF_A_SESSION) and when == before.when
+    if not is_of_it or now.when or now.event or MEETINGS.words.search(words):
+        return now.when, now.event
+    return when, before.event
+
+
+def _its_problem(before: Subject, now: Subject, words: str, listed: list[str]) -> str:
     """第二个 is counted down the list."""
     if before.topic not in (PROBLEMS.name, MORE_TIME.name) or now.whose or now.when or now.event:
         return ""
     if place := _BY_ITS_PLACE.match(words):
-        listed = list(dict.fromkeys(_A_PROBLEM.findall(shown)))
-        is_plain = "第1条" not in shown
-        return "".join(listed[small(place[1]) - 1 :][:1] if place[1] else listed[-1:]) * is_plain
+        the_next = listed.index(before.item) + 1 if before.item in listed else len(listed)
+        at = small(place[1]) - 1 if place[1] else the_next if "下" in place[0] else -1
+        return "".join(listed[at:][:1]) * (len(listed) > 1)
     is_of_several = _OF_OTHERS.search(words) or _SEVERAL_PROBLEMS.search(words)
     return before.item * (now.topic in ("", PROBLEMS.name, MORE_TIME.name, PAPERS.name) and not is_of_several)
 
 
 _SEVERAL_PROBLEMS = phrase(
-    "哪些|几[个条项]|多少(?![天分])|都|^有|谁申请|[的率]$(?<=[收号期成].)|整改(?:情况|怎么样)"
+    "还[差缺](?:什么|啥)|哪些|几[个条项]|多少(?![天分])|都|^有|谁申请|[的率]$(?<=[收号期成].)|整改(?:情况|怎么样)"
 )
 
 
-def _whose(before: Subject, topic: str, words: str, *, stays: bool) -> tuple[str, str]:
-    """A person holds for what can be asked of one; of another topic, oneself and one's branch need not be said."""
-    is_of_one = (
-        BY_NAME[topic].of_one and (stays or topic not in (MEETINGS.name, ROSTER.name, "待办"))
-        if topic
-        else False
+def _whose(before: Subject, now: Subject, words: str) -> tuple[str, str]:
+    """A person holds for what can be asked of one. Of another topic, oneself and one's branch need not be said."""
+    topic, stays = now.topic or before.topic, not now.topic
+    is_of_many = (
+        _OF_OTHERS.search(words) or _OF_PEOPLE.search(words) or (now.topic and _IS_THERE_ANY.search(words))
     )
-    who = before.who if is_of_one and not (_OF_OTHERS.search(words) or _OF_PEOPLE.search(words)) else ""
-    if stays or topic in OF_A_SESSION:
+    is_personal = BY_NAME[topic].of_one and (stays or topic not in (MEETINGS.name, ROSTER.name, "待办"))
+    who = before.who if is_personal and not is_of_many and not (now.topic and now.when) else ""
+    is_a_group = before.where.endswith("组")
+    if (
+        not is_a_group
+        and before.where != ALL_BRANCHES
+        and _OF_OTHER_BRANCHES.search(words)
+        and topic == POINTS.name
+    ):
+        return "", ""
+    if (
+        topic != before.topic
+        and topic in (PROBLEMS.name, MORE_TIME.name)
+        and is_of_many
+        and not _THEIRS.search(words)
+    ):
+        return "", ""
+    if is_a_group and now.topic and now.when:
+        return "", ""
+    if stays or (topic in OF_A_SESSION and before.topic in OF_A_SESSION and not (now.event or now.when)):
         return who, before.where
-    is_of_a_branch = topic in (PROBLEMS.name, "得分", "党费") and before.where.endswith("组")
-    return who * (who != HIMSELF), before.where * (
-        before.where != OUR_BRANCH and not is_of_a_branch and topic != "待办"
+    is_not_theirs = (
+        topic == "待办"
+        or (before.where == ALL_BRANCHES and topic == MEETINGS.name and not now.event)
+        or (is_a_group and topic in (PROBLEMS.name, POINTS.name, MEETINGS.name, DUTIES.name, "党费"))
     )
+    return who * (who != HIMSELF), before.where * (before.where != OUR_BRANCH and not is_not_theirs)

@@ -16,7 +16,7 @@ HIMSELF, ALL_BRANCHES, OUR_BRANCH = "我", "全院", "我们支部"
 
 _HIS_GROUP = f"{NAME}(?:[他她]们|那个?)小?组"
 _GROUP = f"{_HIS_GROUP}|第?{NUMBER}党?小?组(?!长)|(?:我们?|咱们?|本)党?小?组|组里"
-_OURS = "(?:整个|全|本)?(?<![哪几]个)(?<![些的星])支部里?|我们|咱们?"
+_OURS = "(?:整个|全|本)?(?<![哪几]个)(?<![些的星该])支部里?|我们|咱们?"
 _HE = "(?<![跟和找给待等要])我(?![们组]|负责)(?:自己|本人)?|自己"
 _THE_LAST = f"[上下]{NUMBER}?[次回]|最近{NUMBER}[次回]"
 WHOSE = phrase(f"(?:哪[些个]|哪?几个)?{BRANCH}|{_GROUP}|{_OURS}|{NAME}(?:同志)?|{_HE}")
@@ -41,6 +41,8 @@ class Subject:
     when: str = ""
     event: str = ""
     item: str = ""
+    listed: str = ""
+    """The numbers of the list that `item` was picked from, with blanks between them."""
 
     @property
     def whose(self) -> str:
@@ -51,7 +53,7 @@ def named_in(said: Said, *, of_a_session: bool = False) -> Subject:
     """`of_a_session`: one has been spoken of, so that 去了吗 and 几点 tell a topic."""
     event, when, item = (_words(said, one) for one in (EVENT, WHEN.pattern, ITEM))
     topic = next((one.name for one in TOPICS if one.words.search(said.words)), "")
-    of_a_session = of_a_session or "领学" in said.words
+    of_a_session = of_a_session or "领学" in said.words or said.first(DAY) is not None or "周" in when
     if (event or of_a_session) and topic in ("", MEETINGS.name):
         is_of_it = event or _ITS_PARTICULARS.search(said.words)
         topic = ATTENDANCE.name if _WHO_CAME.search(said.words) else MEETINGS.name if is_of_it else topic
@@ -59,6 +61,11 @@ def named_in(said: Said, *, of_a_session: bool = False) -> Subject:
     if number is not None:
         return Subject(PROBLEMS.name, item=number[0])
     return Subject(topic, _who(said), _where(said), when, event)
+
+
+def is_a_day(when: str) -> bool:
+    """Or one session: 上次."""
+    return when.endswith(tuple("日号天次回午一二三四五"))
 
 
 def _words(said: Said, part: str) -> str:
@@ -93,7 +100,7 @@ def _where(said: Said) -> str:
 
 _BY_THE_WAY = phrase("^(?:(?:对了|[哦噢嗯]+|好的?|这样啊)[，。 ])+")
 _LEADS_IN = phrase(
-    "^(?:那么?(?![次天回场条个])|[哦噢嗯，]|对了|好的|人家|里[面头]|请问|其中|具体|主要|[和跟])+|[那这][次天回场条]|当时|[他她][们俩]?(?<!其他)|来着|[啊呀？。]+$"
+    "^(?:那么?(?![次天回场条个])|[哦噢嗯，]|对了|好的|人家|里[面头]|请问|其中|具体|主要|[和跟])+|[那这][次天回场条]|该支部|当时|[他她][们俩]?(?<!其他)|来着|[啊呀？。]+$"
 )
 
 
@@ -106,7 +113,7 @@ def its_point(said: Said) -> str:
 _OF_ANY_RECORD = phrase(
     "分别|合计|加起来|总[额数]|金额|平均|人均|完成|兑现|时[长间]|日[子期]|[逾超过]期|按[时期]|原[来定]|名[单字]|情况|结果|进[展度步]|状态|具体|主要"
     "|其[中他余]|另外|里[面头]|垫底|最[高低近早先久新差好]|责任人?|申请|佐证|材料|提交|通过|[退打]回|确认|预备|正式|后来|已经|目前|总算|是否|[何]时|同志"
-    "|措施|意见|异议|同意|合格|签收|催办|落实|到位|事先|当初|本来|真正|因为|为了|[前后]面|以[后来]|下来|那边|方面|这块|人家|一下|人次|交纳|收缴|动静"
+    "|措施|意见|异议|同意|合格|签收|催办|落实|到位|事先|当初|本来|真正|因为|为了|[前后]面|以[后来]|下来|那边|方面|这块|人家|一下|人次|交纳|收缴|动静|尚未|参加|有无|覆盖"
 )
 _A_LITTLE_WORD = phrase(
     "[三四五家条件场期笔份位名类种些人钱填报提催空超销退排查叫签数事组会间长比光只共全别俩挂丢赶录传聊成点头往从离率]"
@@ -129,8 +136,18 @@ _WANTS_TO_KNOW = phrase(
 )
 
 
+_ONLY_SPEAKS_OF_IT = phrase(
+    "看不[出清]|没[写说]|不清楚|[写说][清明]|^不?同意|[是为当做任][0-9]+号|不通过.|退回(?!的?[理原]|过)."
+)
+
+
 def asks_whether(words: str) -> bool:
-    return words.rstrip("啊呀？?。").endswith(("吗", "没", "没有", "呢"))
+    return words.rstrip("啊呀？?。").endswith(("吗", "没", "没有"))
+
+
+def is_of_signing_in(words: str) -> bool:
+    """And of no other day."""
+    return re.search("签|还没[来到]", words) is not None and not points_back(words)
 
 
 def points_back(words: str) -> bool:
@@ -139,15 +156,19 @@ def points_back(words: str) -> bool:
 
 def only_wants_to_know(words: str) -> bool:
     """1号的责任人是谁, 7号延期理由: nothing is to be done, whichever deed it names."""
-    return _WANTS_TO_KNOW.search(words) is not None
+    return _WANTS_TO_KNOW.search(words) is not None and not _ONLY_SPEAKS_OF_IT.search(words)
 
 
 _SOUNDS_ASKED = phrase(
-    "(?:[呢没不]|没有|[有没过都也是].*吧|[交签谈批开]上?了吧)[啊呀？。]*$|几|哪|啥|谁|还是"
+    "(?:[呢没不]|没有|[有没过都也是].*吧|[交签谈批开]上?了吧)[啊呀？。]*$|几|哪|啥|谁|还是|是否|有无"
 )
 _IS_NO_LOOKUP = phrase(
-    "^那?[一二三四五六七八九十0-9]+(?:的|那边)?呢|[帮替]我|麻烦|提醒|通知|告诉|转告|导出|撤|取消|你|谢|[，。 ].|能(?!排)|可[以不否]|行[吗不]|好[吗不]|(?:怎么|咋|如何)(?!样|$)|意思|规定|(?<![号题的])为[啥什]|^催(?!过|了)|一?下$|算不算|要不要|需要|[要用得该].{1,5}(?:[吗不]|(?<!什)么)"
+    "^那?[一二三四五六七八九十0-9]+(?:的|那边)?呢|[帮替]我|麻烦|提醒|通知|告诉|转告|导出|撤|取消|你|谢|[，。 ].|能(?!排)|可[以不否]|行[吗不]|好[吗不]|(?:怎么|咋|如何)(?!样|$)|意思|规定|(?<![号题的])为[啥什]|^催(?!过|了)|一?下$|算不算|要不要|需要|用不用|[要用得该].{1,5}(?:[吗不]|(?<!什)么)"
 )
+_IS_WHOLE = phrase(
+    "^(?:还?在[吗不么]在?|有人在?[吗没]|今天是?(?:几号|[周星礼]).*|现在几点|(?:现在)?几点了|还有别的[吗没]|一共有?几个支部|我还[差缺](?:什么|啥))[啊呀？]*$|(?:什么|啥)(?:事|没[做办完弄]|[要等]我?[做办批])|我是谁|第一名|有哪些人$|找谁|在哪[儿里]?[签交请补]"
+)
+"""Asked of no record, or of all that is to be done."""
 _OF_THE_RULES = frozenset(
     {PointAsked.POINTS, PointAsked.QUORUM, PointAsked.REQUIRED, PointAsked.IF_NOT, PointAsked.WAY_OUT, PointAsked.COUNTS_AS_HOURS}
 )  # fmt: skip
@@ -156,7 +177,7 @@ _OF_THE_RULES = frozenset(
 def is_a_lookup(words: str) -> bool:
     """A short question for what is on record: no wish, and none about the rules."""
     words = _BY_THE_WAY.sub("", words)
-    if not 1 < len(words) <= LONGEST or _IS_NO_LOOKUP.search(words):
+    if not 1 < len(words) <= LONGEST or _IS_NO_LOOKUP.search(words) or _IS_WHOLE.search(words):
         return False
     return (asks(words) or only_wants_to_know(words) or _SOUNDS_ASKED.search(words) is not None) and point_of(
         words
