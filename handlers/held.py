@@ -259,4 +259,7 @@ def _lines(message: Message, meetings: Sequence[Activity]) -> Iterator[str]:
         came = f"，实到{one.present}人" if one.present is not None else ""
         posts = f"，主持：{one.chair or '没有登记'}，记录：{one.recorder or '没有登记'}"
         line = f"{wording.what_and_when(one)}{came}，{one.topic or '没有登记主题'}"
-        yield line + posts * message.says(Cue.WHO_CHAIRED)
+        by_whom = f"，主讲：{wording.listed(one.lecturers)}" * (
+            bool(one.lecturers) and message.particulars.names("谁讲", "主讲")
+        )
+        yield line + by_whom + posts * message.says(Cue.WHO_CHAIRED)

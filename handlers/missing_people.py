@@ -15,6 +15,7 @@ from bot.conversation.slots import period_of
 from bot.conversation.which_problem import person_called
 from bot.domain import permissions
 from bot.domain.activity import Activity, Event
+from bot.domain.ledger import Service, ServiceKind
 from bot.domain.measures.outcome import rounded
 from bot.domain.people import Person
 from bot.domain.refusal import NotAllowed, NotFound
@@ -208,7 +209,20 @@ def _of_person(message: Message, work: Work, name: str) -> str:
         return f"{name}同志{_when(message)}不在{wording.listed(one.what for one in found)}的考核名单里。"
     enough = "已经够了" if message.slots["duty"] in _COUNTED else "已有登记"
     told = "，".join(filter(None, [f"{wording.listed(done)}{enough}" * bool(done), lacking.in_a_word(lacks)]))
-    return f"{name}同志{_when(message)}{told}。"
+    each = _his_services(message, work, person) if message.slots["duty"] == "volunteering" else []
+    return "\n".join([f"{name}同志{_when(message)}{told}。", *each])
+
+
+def _his_services(message: Message, work: Work, person: Person) -> list[str]:
+    may_know = permissions.may_read_records(message.sender, person, message.today)
+    return [
+        f"{wording.day(one.on)} {one.topic or '志愿服务'}"
+        + (f"，{wording.number(one.hours)}小时" if one.hours else "")
+        for one in (work.ledger.of_branch(Service, person.branch) if may_know else ())
+        if one.kind is ServiceKind.VOLUNTEERING
+        and one.on.year == _year(message)
+        and person.name in one.participants
+    ]
 
 
 def _his_trainings(message: Message, work: Work, person: Person) -> str:

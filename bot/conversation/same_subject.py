@@ -18,7 +18,7 @@ from bot.language.context import how_it_went, replies
 from bot.language.context.following import OF_WHAT
 from bot.language.context.subject import asking, carrying, parts
 from bot.language.context.subject.parts import Subject, named_in
-from bot.language.intents import WRITES, Intent
+from bot.language.intents import WRITES, Intent, Understanding
 from bot.language.marking.mood import asks
 from bot.language.marking.said import Said
 from bot.store.pendings import Beside, Pending
@@ -107,12 +107,13 @@ def _is_of_now(message: Message, work: Work) -> bool:
 
 
 def _by_itself(message: Message) -> InFull | None:
-    """It names its topic, and whose it is; or it must not be taken for a deed."""
+    """It names its topic, and whose or when it is; or it must not be taken for a deed."""
     said = _marked(message, message.text)
     of = named_in(said)
-    may_be = of.item or of.whose or parts.only_wants_to_know(said.words)
+    may_be = of.item or of.whose or of.when or parts.only_wants_to_know(said.words)
     questions = list(asking.in_general(of, said)) if of.topic and may_be and _is_all_known(said, "") else []
-    return InFull(of, questions, is_sure=False, when_said=of.when) if questions else None
+    is_misread = parts.is_read_as_another(said, Understanding((message.reading,)))
+    return InFull(of, questions, is_misread, of.when) if questions else None
 
 
 def _is_all_known(said: Said, before: str) -> bool:

@@ -20,7 +20,7 @@ _A_DAY, _A_BRANCH = phrase("([0-9]+)月([0-9]+)日"), phrase("第[^，：]{1,3}�
 
 
 _HOW_THEY_STAND = phrase("待验收|[逾超]期|[未没已]销号")
-_WHO_PLAYED_A_PART = phrase("记录|主持|谁讲|讲的[啊呀？]*$")
+_WHO_PLAYED_A_PART = phrase("记录|主持")
 
 
 def whole_questions(of: Subject, before: Said, said: Said, *, is_the_same: bool) -> list[str]:

@@ -190,4 +190,6 @@ def _whose(before: Subject, now: Subject, words: str) -> tuple[str, str]:
         or (before.where == ALL_BRANCHES and topic == MEETINGS.name and not now.event)
         or (is_a_group and topic in (PROBLEMS.name, POINTS.name, MEETINGS.name, DUTIES.name, "党费"))
     )
-    return who * (who != HIMSELF), before.where * (before.where != OUR_BRANCH and not is_not_theirs)
+    return who * (who != HIMSELF or words.endswith("呢")), before.where * (
+        before.where != OUR_BRANCH and not is_not_theirs
+    )

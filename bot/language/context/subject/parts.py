@@ -4,7 +4,8 @@ import re
 from dataclasses import dataclass
 
 from bot.language.context.short_questions.points import PointAsked, point_of, what_else
-from bot.language.context.subject.topics import ATTENDANCE, MEETINGS, PROBLEMS, TOPICS
+from bot.language.context.subject.topics import ATTENDANCE, MEETINGS, PROBLEMS, READ_AS, TOPICS
+from bot.language.intents import Understanding
 from bot.language.marking.branches import ALL, OWN
 from bot.language.marking.marks import BRANCH, DAY, EVENT, ITEM, NAME, NUMBER, PART, PERIOD
 from bot.language.marking.mood import asks
@@ -19,7 +20,7 @@ _GROUP = f"{_HIS_GROUP}|第?{NUMBER}党?小?组(?!长)|(?:我们?|咱们?|本)�
 _OURS = "(?:整个|全|本)?(?<![哪几]个)(?<![些的星该])支部里?|我们|咱们?"
 _HE = "(?<![跟和找给待等要])我(?![们组]|负责)(?:自己|本人)?|自己"
 _THE_LAST = f"[上下]{NUMBER}?[次回]|最近{NUMBER}[次回]"
-WHOSE = phrase(f"(?:哪[些个]|哪?几个)?{BRANCH}|{_GROUP}|{_OURS}|{NAME}(?:同志)?|{_HE}")
+WHOSE = phrase(f"全院|(?:哪[些个]|哪?几个)?{BRANCH}|{_GROUP}|{_OURS}|{NAME}(?:同志)?|{_HE}")
 WHEN = phrase(f"(?:{DAY}|{PERIOD})+{PART}?|{_THE_LAST}")
 MEETING = phrase(f"{EVENT}|{NUMBER}会一课")
 _BY_ITS_STEP = phrase("[0-9]+(?=号[^假会]*(?:退回|合格|验收|销号|签收|责任人|措施|谁同意))")
@@ -90,6 +91,8 @@ def _where(said: Said) -> str:
     branch = said.first(BRANCH)
     if branch not in (None, OWN):
         return ALL_BRANCHES if branch == ALL else str(branch)
+    if "全院" in said.words:
+        return ALL_BRANCHES
     group = said.group() or (said.speaker.group if re.search(_GROUP, said.text) else None)
     if re.search(_HIS_GROUP, said.text) and said.known():
         group = said.known()[0].group
@@ -113,10 +116,10 @@ def its_point(said: Said) -> str:
 _OF_ANY_RECORD = phrase(
     "分别|合计|加起来|总[额数]|金额|平均|人均|完成|兑现|时[长间]|日[子期]|[逾超过]期|按[时期]|原[来定]|名[单字]|情况|结果|进[展度步]|状态|具体|主要"
     "|其[中他余]|另外|里[面头]|垫底|最[高低近早先久新差好]|责任人?|申请|佐证|材料|提交|通过|[退打]回|确认|预备|正式|后来|已经|目前|总算|是否|[何]时|同志"
-    "|措施|意见|异议|同意|合格|签收|催办|落实|到位|事先|当初|本来|真正|因为|为了|[前后]面|以[后来]|下来|那边|方面|这块|人家|一下|人次|交纳|收缴|动静|尚未|参加|有无|覆盖"
+    "|措施|意见|异议|同意|合格|签收|催办|落实|到位|事先|当初|本来|真正|因为|为了|[前后]面|以[后来]|下来|那边|方面|这块|人家|一下|人次|交纳|收缴|动静|会议|人员|尚未|参加|有无|覆盖"
 )
 _A_LITTLE_WORD = phrase(
-    "[三四五家条件场期笔份位名类种些人钱填报提催空超销退排查叫签数事组会间长比光只共全别俩挂丢赶录传聊成点头往从离率]"
+    "[三四五家条件场期笔份位名类种些人钱填报提催空超销退排查叫签数事组会间长比光只共全别俩挂丢赶录传聊成点头往从离率里和待出]"
 )
 
 
@@ -166,7 +169,7 @@ _IS_NO_LOOKUP = phrase(
     "^那?[一二三四五六七八九十0-9]+(?:的|那边)?呢|[帮替]我|麻烦|提醒|通知|告诉|转告|导出|撤|取消|你|谢|[，。 ].|能(?!排)|可[以不否]|行[吗不]|好[吗不]|(?:怎么|咋|如何)(?!样|$)|意思|规定|(?<![号题的])为[啥什]|^催(?!过|了)|一?下$|算不算|要不要|需要|用不用|[要用得该].{1,5}(?:[吗不]|(?<!什)么)"
 )
 _IS_WHOLE = phrase(
-    "^(?:还?在[吗不么]在?|有人在?[吗没]|今天是?(?:几号|[周星礼]).*|现在几点|(?:现在)?几点了|还有别的[吗没]|一共有?几个支部|我还[差缺](?:什么|啥))[啊呀？]*$|(?:什么|啥)(?:事|没[做办完弄]|[要等]我?[做办批])|我是谁|第一名|有哪些人$|找谁|在哪[儿里]?[签交请补]"
+    "^(?:还?在[吗不么]在?|有人在?[吗没]|今天是?(?:几号|[周星礼]).*|现在几点|(?:现在)?几点了|还有别的[吗没]|一共有?几个支部|我还[差缺](?:什么|啥))[啊呀？]*$|(?:什么|啥)(?:事|没[做办完弄]|[要等]我?[做办批])|我是谁|书记员|第一名|有哪些人$|找谁|在哪[儿里]?[签交请补]"
 )
 """Asked of no record, or of all that is to be done."""
 _OF_THE_RULES = frozenset(
@@ -182,6 +185,15 @@ def is_a_lookup(words: str) -> bool:
     return (asks(words) or only_wants_to_know(words) or _SOUNDS_ASKED.search(words) is not None) and point_of(
         words
     ) not in _OF_THE_RULES
+
+
+def is_read_as_another(said: Said, alone: Understanding) -> bool:
+    """十九支部党费情况怎么样, taken for a question about its points: it names one topic, and whose or when."""
+    named, its = [one.name for one in TOPICS if one.words.search(said.words)], named_in(said)
+    if len(named) != 1 or named[0] not in READ_AS or not (its.whose or its.when) or its.event:
+        return False
+    read = {str(value) for one in alone.readings for value in (one.intent, *one.slots.values())}
+    return read.isdisjoint(READ_AS[named[0]])
 
 
 def leaves_something_out(said: Said) -> bool:

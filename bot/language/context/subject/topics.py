@@ -53,9 +53,10 @@ POINTS = _topic(
     many="{whose}扣分明细",
 )
 ROSTER = _topic(
-    "党员", "(?<=[少个名些备式])党员(?!大会)|入党|党龄|转正|(?<=[记长员])是谁|(?<=[是在]哪个)(?:支部|党?小?组)", "党员|书记|组长",
+    "党员", "(?<=[少个名些备式])党员(?!大会)|入党|党龄|转正|(?<=[是在]哪个)(?:支部|党?小?组)", "党员|书记|组长",
     one="{whose}什么时候入党的", many="{whose}有多少党员",
 )
+OFFICES = _topic("支委", "(?<=[记长员委])(?:都?是|有)(?:谁|哪)|几[位个]支委", "书记|组长", many="{whose}支委都有谁")
 TOPICS = (
     _topic(
         "补学", "补(?:过几次)?[学课]|欠课|[没要]补(?![登开救])|补[上完]?了", "要补|前补学|没补|补学没|经补学|天内补学|补学.{0,4}(?:最|次数)",
@@ -63,7 +64,7 @@ TOPICS = (
     ),
     _topic("自学", "自学", "自学", one="{whose}{when}自学了多少小时"),
     _topic(
-        "谈心谈话", "谈心谈话|谈[了过的]?(?:几次)?[心话]|谈[了过]", "谈心谈话",
+        "谈心谈话", "谈心谈话|谈[了过的]?(?:几次)?[心话]|谈[了过]", "谈心谈话|别人之间",
         one="{whose}{when}和谁谈过话", many="{whose}{when}谈心谈话几次了", lacks="{whose}还有谁没谈心谈话",
     ),
     _topic(
@@ -83,9 +84,17 @@ TOPICS = (
     LEAVE, MORE_TIME, PROBLEMS, POINTS,
     _topic("检查", "[检抽督自]查|谁来?查|查到哪", "[检抽]查", lacks="哪些支部还没检查"),
     _topic("待办", "待办|任务|事没办|[要等]我?(?:审核|处理)", "要您办", one="我有什么待办"),
-    PAPERS, ATTENDANCE, ROSTER, DUTIES, MEETINGS,
+    PAPERS, ATTENDANCE, OFFICES, ROSTER, DUTIES, MEETINGS,
 )
 # fmt: on
 """Of several that are named, the first is meant."""
 BY_NAME = {one.name: one for one in TOPICS}
 OF_A_SESSION = (LEAVE.name, ATTENDANCE.name, MEETINGS.name, PAPERS.name)
+READ_AS = {
+    "党费": {"dues", "paying", "paid"},
+    "承诺": {"pledge"},
+    "谈心谈话": {"talk", "talks"},
+    "学时": {"hours", "figures"},
+    DUTIES.name: {"held", "owed", "figures", "query_own", "query_calendar", "export"},
+}
+"""Of the topics whose word means nothing else: by which intent or slot a reading is known to be of it."""

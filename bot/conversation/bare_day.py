@@ -1,0 +1,41 @@
+"""22号支委会谁参加, asked on the 17th: the one that is planned, where last month's 22nd had none [decision 159]."""
+
+from dataclasses import replace
+from datetime import date
+
+from bot.affairs.plans import agenda
+from bot.conversation.router import Message
+from bot.domain.activity import Event
+from bot.language.intents import Intent, Reading, Understanding
+from bot.language.marking.days import Tense
+from bot.language.marking.said import Said
+from bot.store.work import Work
+
+
+def of_the_one_to_come(
+    message: Message, alone: Understanding, said: Said, work: Work
+) -> Understanding | None:
+    """None where the words can only be of one day."""
+    if [one.intent for one in alone.readings] != [Intent.QUERY_MISSING] or (
+        code := said.event_code()
+    ) is None:
+        return None
+    slots, branch = alone.readings[0].slots, message.sender.branch
+    past, ahead = said.glance(Tense.PAST), said.glance(Tense.FUTURE)
+    if (
+        past is None
+        or ahead is None
+        or past.day != ahead.day
+        or past == ahead
+        or slots.get("branch", branch) != branch
+    ):
+        return None
+    if not _has_one(message, ahead, Event(code), work) or _has_one(message, past, Event(code), work):
+        return None
+    then = {"date": str(ahead), "period": {"from": str(ahead), "to": str(ahead)}}
+    now = {name: then.get(name, one) for name, one in slots.items()}
+    return replace(alone, readings=(Reading(Intent.QUERY_MISSING, now),)) if now != slots else None
+
+
+def _has_one(message: Message, on: date, event: Event, work: Work) -> bool:
+    return any(one.event is event for one in agenda(work, message.house, message.sender.branch, on, on))
