@@ -13,7 +13,7 @@ from bot.conversation.handling import Unwanted
 from bot.conversation.joining import joined
 from bot.conversation.router import Message
 from bot.conversation.second_try import Tried, tried
-from bot.conversation.short_question import A_VERB
+from bot.conversation.short_question import A_VERB, last_understood
 from bot.language.context import how_it_went, replies
 from bot.language.context.following import OF_WHAT
 from bot.language.context.subject import asking, carrying, parts
@@ -84,7 +84,7 @@ def _going_on(message: Message, work: Work) -> InFull | None:
     said = _marked(message, words)
     if (words == message.text and not parts.leaves_something_out(said)) or _is_of_now(message, work):
         return None
-    is_the_same = carrying.asks_the_same(said, before.question)
+    is_the_same = bool(before.question) and carrying.asks_the_same(said, before.question)
     of = carrying.carried(before.subject, said, before.shown, is_the_same=is_the_same)
     is_known = _is_all_known(said, before.question)
     if (
@@ -95,6 +95,7 @@ def _going_on(message: Message, work: Work) -> InFull | None:
         return None
     questions = asking.whole_questions(of, _marked(message, before.question), said, is_the_same=is_the_same)
     is_known = is_known and (is_the_same or message.intent not in _NEED_NONE)
+    is_known = is_known and bool(of.item or words != message.text or not parts.may_be_of_the_rules(words))
     is_its_day = of.when and not named_in(said).when
     return InFull(of, questions, is_known, before.subject.when if is_its_day else of.when)
 
@@ -161,29 +162,21 @@ def _kept(message: Message, whole: InFull, question: str, reply: Reply, work: Wo
 
 
 def _asked_before(message: Message, work: Work) -> AskedBefore | None:
-    """None where the last answer was to no question, or something has been pushed to him since."""
-    last = work.inbox.last_answer(str(message.address), message.at - last_question.FRESH)
-    pushed = work.promises.last_to(message.address, last[1]) if last else None
-    if last is None or message.quoted or (pushed is not None and replies.is_a_notice(pushed[0].text)):
+    """Of the last exchange that has led anywhere, if that was a question or one of his own records."""
+    shown = "" if message.quoted else last_understood(message, work)
+    if not shown or how_it_went.is_withheld(shown):
         return None
-    shown, kept = last[0].text, work.pending.get(Beside.SUBJECT.of(message.address))
+    kept = work.pending.get(Beside.SUBJECT.of(message.address))
     if kept is not None and kept.expires_at > message.at and kept.token == _mark(shown):
         return AskedBefore(Subject(**kept.readings[0]), kept.question, shown)
-    asked = last_question.just_before(message, work)
+    asked = last_question.kept(message, work) if last_question.its_answer(message, work) == shown else None
+    if asked is None and how_it_went.is_a_receipt(shown):
+        return AskedBefore(carrying.of_a_receipt(_marked(message, shown.partition("。")[0])), "", shown)
     question = asked.question if asked is not None else last_exchange.very_last_words(message, work)
-    if (
-        how_it_went.has_understood_nothing(shown)
-        or how_it_went.is_withheld(shown)
-        or not (asked or asks(question))
-    ):
-        return None
     subject = named_in(_marked(message, question))
-    is_in_general = asked is None or asked.readings[0]["intent"] == Intent.QUERY_RULE
-    return (
-        None
-        if is_in_general and not (subject.whose or subject.when)
-        else AskedBefore(subject, question, shown)
-    )
+    is_of_records = asked is not None and asked.readings[0]["intent"] != Intent.QUERY_RULE
+    is_one = is_of_records or (asks(question) and (subject.whose or subject.when))
+    return AskedBefore(subject, question, shown) if is_one else None
 
 
 def _marked(message: Message, text: str) -> Said:

@@ -82,22 +82,29 @@ def _is_better(answer: Tried, of: SpokenOf, *, is_known: bool) -> bool:
     return is_known or _is_of_it(answer, of)
 
 
-def _just_spoken_of(message: Message, work: Work) -> SpokenOf | None:
-    """By his question, else by our answer: of the last exchange that has led anywhere."""
+def last_understood(message: Message, work: Work) -> str:
+    """Our answer in the last exchange that has led anywhere; empty where he has had a notice since."""
     answers = work.inbox.answers(str(message.address), message.at - FRESH, LAST_FEW)
     last = next((one for one in answers if not how_it_went.has_understood_nothing(one[0].text)), None)
     pushed = work.promises.last_to(message.address, last[1]) if last else None
     if last is None or (pushed is not None and replies.is_a_notice(pushed[0].text)):
+        return ""
+    return last[0].text
+
+
+def _just_spoken_of(message: Message, work: Work) -> SpokenOf | None:
+    """By his question, else by our answer."""
+    if not (shown := last_understood(message, work)):
         return None
 
     def marked(text: str) -> Said:
         return message.reader.marked(text, message.sender, message.at)
 
     asked = last_question.kept(message, work)
-    if asked is not None and last_question.its_answer(message, work) == last[0].text:
+    if asked is not None and last_question.its_answer(message, work) == shown:
         of = whole.spoken_of(marked(asked.question), is_his=True)
         if of is not None:
             return of
     return whole.spoken_of(
-        marked(last[0].text.removeprefix(in_doubt.NOT_SURE).strip().partition("\n")[0]), is_his=False
+        marked(shown.removeprefix(in_doubt.NOT_SURE).strip().partition("\n")[0]), is_his=False
     )

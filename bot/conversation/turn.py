@@ -174,7 +174,7 @@ class Dialogue:
             )
             reply = (
                 same_subject.answered(message, by_its_point, goes_on, work)
-                if sense.is_partial and waits is None
+                if sense.is_partial and not _may_choose(message, waits)
                 else by_its_point()
             )
         else:
@@ -366,3 +366,8 @@ class Dialogue:
             attachment=incoming.attachment,
             quoted=incoming.quoted,
         )
+
+
+def _may_choose(message: Message, guess: Pending | None) -> bool:
+    """谁没补学 may be the label of a button."""
+    return guess is not None and is_offered(message, guess)

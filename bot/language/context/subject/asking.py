@@ -72,19 +72,23 @@ def in_general(of: Subject, said: Said) -> Iterator[str]:
     if of.item:
         questions = ["{item}号问题怎么样了"]
     elif of.event and topic in (ATTENDANCE, MEETINGS):
-        questions = _of_a_meeting(of)
+        questions = _of_a_meeting(of, its_point(said))
     else:
         questions = [topic.of_one] if of.who else [topic.lacks * bool(lacks), topic.of_many]
     when = "" if of.when.endswith(("次", "回")) and not of.event else of.when
     return (one.format(whose=of.whose, when=when, event=of.event, item=of.item) for one in questions if one)
 
 
-def _of_a_meeting(of: Subject) -> list[str]:
+def _of_a_meeting(of: Subject, point: str) -> list[str]:
     """It may have been, or be to come."""
     if of.topic == ATTENDANCE.name:
         points = ["参加了吗" if of.who else "谁没来"]
     else:
-        points = ["是谁记录的", "几点在哪"] if parts.is_a_day(of.when) else ["开了几次"]
+        points = (
+            [*["的内容是什么"] * ("题" in point), "是谁记录的", "几点在哪"]
+            if parts.is_a_day(of.when)
+            else ["开了几次"]
+        )
     return ["{whose}{when}{event}" + one for one in points]
 
 

@@ -40,6 +40,7 @@ _OF_PEOPLE = phrase(
 )
 _IS_THERE_ANY = phrase("^还?有(?:没有|无|.*的)|到会率")
 _OF_OTHER_BRANCHES = phrase("谁|平均|几[个家]|哪[个些几]?家|第一|最[高低后差好]|[前后].名")
+_WHO_ELSE = phrase("(?:谁|哪[些个家几]+)也")
 _THEIRS = phrase("[他她]们|[这那该]个?(?:家|支部)")
 _OF_A_TERM, _WHAT_ELSE = phrase("[逾超过]期|截止"), phrase("(?:我们|现在)*还[差缺欠](?:什么|啥)[啊呀？]*")
 _BY_ITS_PLACE = phrase("^那?(?:[第头]([一二三四五1-5])|最后[那一]|下一)[个条项]")
@@ -69,6 +70,14 @@ _SOME_OTHER = phrase(
     "(?:其[他余]|别)的?支部|往[前后]|[前后]面|[前后][一两俩][次回期周月天]|上上次|再[上下]一?[次回]|年初"
 )
 _A_WEEK_AWAY = phrase("再往?(?:([上前])|[下后])一?个?(?:周|星期|礼拜)五?")
+
+
+def of_a_receipt(shown: Said) -> Subject:
+    """What he has just recorded; of no topic where a question after it is as likely of anything else."""
+    topic = named_in(shown).topic
+    if topic in ("志愿服务", "谈心谈话", "自学", "承诺"):
+        return Subject(topic, HIMSELF * (shown.speaker.name in shown.words))
+    return Subject("党费" * (topic == "党费"))
 
 
 def spelt_out(words: str, before: Subject, shown: Said) -> str:
@@ -181,6 +190,8 @@ def _whose(before: Subject, now: Subject, words: str) -> tuple[str, str]:
         and not _THEIRS.search(words)
     ):
         return "", ""
+    if before.where.endswith("党支部") and _WHO_ELSE.search(words):
+        return "", ALL_BRANCHES
     if is_a_group and now.topic and now.when:
         return "", ""
     if stays or (topic in OF_A_SESSION and before.topic in OF_A_SESSION and not (now.event or now.when)):
