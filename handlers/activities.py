@@ -38,6 +38,8 @@ PUBLIC, ONLINE, ONE_MORE = "for_public", "online", "one_more"
 )
 def log_activity(message: Message, work: Work) -> Reply | Proposal | Question:
     on = date.fromisoformat(message.slots["date"])
+    if message.says(DeedCue.TOOK_PART_AGAIN):
+        message = replace(message, slots={**message.slots, ONE_MORE: True})
     match message.slots["activity"]:
         case "pioneer_pledge":
             return _pledge(message, work, on)
@@ -67,7 +69,9 @@ def _service(message: Message, work: Work, on: date, kind: ServiceKind) -> Reply
     with work.savepoint(keep=message.confirmed):
         if before is not None:
             work.own.take_back(before)
-        entry = activities.log_service(work, message.sender, told, message.at)
+        entry = activities.log_service(
+            work, message.sender, told, message.at, is_another=ONE_MORE in message.slots
+        )
     name = SERVICE_NAMES[kind]
     if message.confirmed:
         return Reply(_logged(entry.service), done="已登记", aside=f"{name}已登记，详情已私信您。")
@@ -210,8 +214,7 @@ def _training(message: Message, work: Work, on: date) -> Reply | Proposal | Ques
         if before is not None:
             work.own.take_back(before)
         known = {one.name: work.studies.trainings(one.account, on, on) for one in people}
-        if ONE_MORE in message.slots or message.says(DeedCue.TOOK_PART_AGAIN):
-            told, message = _one_more(known, told), replace(message, slots={**message.slots, ONE_MORE: True})
+        told = _one_more(known, told) if ONE_MORE in message.slots else told
         activities.log_training(work, message.sender, people, told, message.at)
     if message.confirmed:
         return Reply(_trained(people, told), done="已登记", aside="培训已登记，详情已私信您。")

@@ -15,11 +15,13 @@ from bot.conversation.known_leave import with_known_leave
 from bot.conversation.own_record import last_meeting, last_own, record_shown
 from bot.conversation.router import Audience, Message, Proposal, Router
 from bot.conversation.slots import away_of, day_of, event_of, not_expected
+from bot.conversation.spoken_of import shown_last
 from bot.conversation.what_is_put_right import is_of_other_books, month_named
 from bot.domain import permissions
 from bot.domain.activity import AWAY, THERE, Activity, Attendance, Event, Presence, Reason, State
 from bot.domain.minutes import Away, Correction
 from bot.domain.refusal import NotFound
+from bot.language.context.how_it_went import has_logged_a_service
 from bot.language.intents import Intent, Slots
 from bot.language.marking.cues import Cue
 from bot.store.work import Work
@@ -49,6 +51,10 @@ def amend(message: Message, work: Work) -> Reply | Proposal:
         return Reply(_OF_A_TRAINING)
     if other:
         return Reply(_say_it_anew(other))
+    if not {"event", "record", "date"} & set(message.slots) and has_logged_a_service(
+        shown_last(message, work)
+    ):
+        return Reply("什么也没有改：这次志愿服务后来有别的同志补登过。要改请找机关党委办公室。")
     if is_of_other_books(message):
         return Reply(
             "什么也没有改。党费、承诺践诺刚登错的，请先说“撤销”，再把对的整句说一遍，如“11月党费收齐了”“我6月20日践诺了”。"

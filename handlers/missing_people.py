@@ -199,8 +199,12 @@ def _of_person(message: Message, work: Work, name: str) -> str:
         and any(one.others for one in found)
     ):
         raise NotAllowed("支部书记")
-    if message.slots["duty"] == "training" and permissions.may_read_records(by, person, today) and not lacks:
-        return _his_trainings(message, work, person)
+    if message.slots["duty"] == "training" and not lacks:
+        if not permissions.may_read_records(by, person, today):
+            raise NotAllowed("支部书记")
+        return _his_trainings(message, work, person) + "\n不欠党务干部培训。" * message.particulars.names(
+            "够", "达标"
+        )
     if message.slots["duty"] == "make_up":
         told = "还有学习要补" if lacks else "没有要补的学习"
         return "\n".join([f"{name}同志目前{told}。", *owed_study.of_a_colleague(message, work, person)])

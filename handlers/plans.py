@@ -1,5 +1,6 @@
 """Meetings to come: planned, moved, called off; and what the calendar holds."""
 
+from calendar import FRIDAY
 from dataclasses import replace
 from datetime import date, datetime, timedelta
 
@@ -207,6 +208,8 @@ def cancel(message: Message, work: Work) -> Reply | Proposal:
         planned = plans.planned(work, message.sender, meeting, message.at)
     except NotFound:
         return _changed_since(message, work) or Reply(f"没有登记过{_session(meeting)}的安排，不用取消。")
+    if not planned.id and planned.held_on.weekday() != FRIDAY:
+        return Reply(f"{wording.day_of_week(planned.held_on)}没有安排学习，不用取消。")
     message = replace(message, slots={**message.slots, PLAN: planned.id})
     begun = message.at - datetime.combine(planned.held_on, announcements.begins(planned), message.at.tzinfo)
     message = _and_notify(message, work, planned) if begun < NOBODY_COMES_ANY_MORE else message

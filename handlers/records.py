@@ -5,7 +5,7 @@ from itertools import compress
 
 from bot import wording
 from bot.affairs import leave, records
-from bot.affairs.study import is_study_day
+from bot.affairs.study import is_study_day, make_up_by
 from bot.affairs.took_part import attended
 from bot.chat import Reply
 from bot.conversation import whom
@@ -63,7 +63,7 @@ def own_records(message: Message, work: Work) -> Reply:
     lines = [f"{wording.comrade(message.sender)}，{span}："]
     if what in ("all", "attendance"):
         lines += _tallies(mine, events)
-        lines += [_rate(mine)] if message.says(Cue.RATE) and mine else []
+        lines += [_rate(message, mine)] if message.says(Cue.RATE) and mine else []
     if what in ("all", "hours"):
         lines.append(_hours(message, work, first, last) + _not_counted_yet(mine, message))
     if what == "hours" and (first == last or message.says(Cue.BY_HIMSELF)):
@@ -209,8 +209,13 @@ def _tallies(mine: list[tuple[Activity, Attendance]], events: list[Event]) -> li
     ]
 
 
-def _rate(mine: list[tuple[Activity, Attendance]]) -> str:
-    came = sum(mark.presence not in AWAY for _, mark in mine)
+def _rate(message: Message, mine: list[tuple[Activity, Attendance]]) -> str:
+    """What was made up too late does not count."""
+    came = sum(
+        mark.presence not in AWAY
+        and (mark.made_up_on or one.held_on) <= make_up_by(message.house, one.held_on)
+        for one, mark in mine
+    )
     return f"应参加{len(mine)}次，参加{came}次（含补学），占{came / len(mine):.1%}。"
 
 

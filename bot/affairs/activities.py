@@ -24,8 +24,13 @@ class LoggedService:
     himself: bool
 
 
-def log_service(work: Work, by: Person, told: Service, at: datetime) -> LoggedService:
+def log_service(
+    work: Work, by: Person, told: Service, at: datetime, *, is_another: bool = False
+) -> LoggedService:
     """A member tells it of himself, an officer of whomever he names; who tells of the same thing later adds to it.
+
+    Args:
+        is_another: he says so; then only the very same topic makes it the same thing.
 
     Raises:
         DayAhead, NotAllowed
@@ -34,7 +39,9 @@ def log_service(work: Work, by: Person, told: Service, at: datetime) -> LoggedSe
     himself = not permissions.may_keep_books(by, told.branch, at.date())
     if himself:
         told = _of_himself(by, told)
-    before = _same_thing(work.ledger.of_branch(Service, told.branch), told, roughly=himself)
+    known = work.ledger.of_branch(Service, told.branch)
+    known = [one for one in known if not (is_another and told.topic) or one.topic == told.topic]
+    before = _same_thing(known, told, roughly=himself)
     if before is not None and told.participants and not set(before.participants) <= set(told.participants):
         told = replace(told, hours=before.hours or told.hours)  # what is told of some is not so of the others
     service = told if before is None else _together(before, told)

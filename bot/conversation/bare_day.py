@@ -30,6 +30,8 @@ def of_the_one_to_come(
         or slots.get("branch", branch) != branch
     ):
         return None
+    if ahead - message.today > message.today - past:
+        return None
     if not _has_one(message, ahead, Event(code), work) or _has_one(message, past, Event(code), work):
         return None
     then = {"date": str(ahead), "period": {"from": str(ahead), "to": str(ahead)}}

@@ -39,6 +39,7 @@ from bot.language.context.repeating import likewise
 from bot.language.context.scored_again import may_go_on_scoring
 from bot.language.context.short_questions import whole
 from bot.language.context.short_way import speaks_for_itself
+from bot.language.context.subject.no_deed import only_wants_to_know
 from bot.language.context.subject.parts import is_a_lookup, is_read_as_another, leaves_something_out
 from bot.language.context.tacked_on import may_have_an_errand
 from bot.language.context.verdicts import verdict
@@ -156,7 +157,10 @@ class Listener:
 
     def _sense(self, incoming: Incoming, speaker: Person, text: str, reader: Reader) -> Sense:
         sense = self._as_weighed(incoming, speaker, text, reader)
-        if _is_his_own(incoming, sense.understanding) and is_a_lookup(clean(text)):
+        is_his_own = _is_his_own(incoming, sense.understanding)
+        if is_his_own and not sense.only_asks and only_wants_to_know(clean(text)):
+            sense = replace(sense, is_partial=True)
+        elif is_his_own and is_a_lookup(clean(text)):
             said = reader.marked(text, speaker, incoming.at)
             is_whole = sense.only_asks and not (
                 leaves_something_out(said) or is_read_as_another(said, sense.understanding)

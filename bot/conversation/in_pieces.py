@@ -16,6 +16,7 @@ from bot.conversation.second_try import SecondTry, Tried
 from bot.language.context import how_it_went, in_pieces, replies
 from bot.language.context.openers import is_its_topic
 from bot.language.context.standing_apart import is_a_matter
+from bot.language.context.subject.no_deed import only_wants_to_know
 from bot.language.intents import WRITES, Intent, PartSaid, Reading, Understanding
 from bot.language.marking import mood
 from bot.language.marking.said import Said
@@ -81,6 +82,7 @@ class Pieces:
             and not how_it_went.has_ended_it(reply.text)
             and in_pieces.may_begin(piece)
             and is_his_own(message)
+            and (not only_wants_to_know(piece) or how_it_went.has_no_answer(reply.text))
         )
         if is_open and in_pieces.may_be_kept(words):
             self.work.pending.put(

@@ -56,7 +56,9 @@ def beside_a_number(message: Message, work: Work, away: Away, event: Event, on: 
     asked = {
         one: leave
         for one in away.absent
-        if away.more_on_leave and (leave := _leave_of(message, work, one, event, on))
+        if away.more_on_leave
+        and not message.particulars.names("无故", "旷")
+        and (leave := _leave_of(message, work, one, event, on))
     }
     on_leave = (*away.leave, *((one, leave.reason) for one, leave in asked.items()))
     return replace(away, leave=on_leave, absent=tuple(one for one in away.absent if one not in asked))

@@ -22,7 +22,7 @@ from bot.language.context.in_one_run import is_easily_mistaken
 from bot.language.context.known_words import is_in_known_words
 from bot.language.context.not_to_be_done import is_not_to_be_done
 from bot.language.context.of_last_week import day_meant
-from bot.language.context.qualified import is_qualified
+from bot.language.context.qualified import is_only_named, is_qualified
 from bot.language.context.some_problems import is_left_out
 from bot.language.context.swapping import swapped
 from bot.language.context.talk_of_others import as_it_was_held
@@ -93,7 +93,7 @@ def _is_of_something_else(message: Message) -> bool:
         said = message.reader.marked(message.text, message.sender, message.at)
         if may_be_of_his_work(said, message.intent) or is_easily_mistaken(said, message.reading):
             return True
-        if is_qualified(said, message.intent):
+        if is_qualified(said, message.intent) or (message.alone and is_only_named(said, message.reading)):
             return True
         if message.alone and (
             may_be_talked_about(said, message.intent)

@@ -21,7 +21,7 @@ from bot.language.context import pushes, replies
 from bot.language.context.pushes import Demand, Stance
 from bot.language.context.referring import is_only_a_day, names_no_time
 from bot.language.context.short_questions.whole import is_far_from_leave
-from bot.language.context.subject.parts import only_wants_to_know
+from bot.language.context.subject.no_deed import only_wants_to_know
 from bot.language.exactly.addressing import PASSED_ON, TO
 from bot.language.intents import WRITES, Intent, Reading, Understanding
 from bot.language.marking.cues import Cue

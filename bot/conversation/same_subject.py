@@ -15,16 +15,20 @@ from bot.conversation.router import Message
 from bot.conversation.second_try import Tried, tried
 from bot.conversation.short_question import A_VERB, last_understood
 from bot.language.context import how_it_went, replies
-from bot.language.context.following import OF_WHAT
 from bot.language.context.subject import asking, carrying, parts
+from bot.language.context.subject.no_deed import only_wants_to_know
 from bot.language.context.subject.parts import Subject, named_in
+from bot.language.context.subject.topics import LEAVE
 from bot.language.intents import WRITES, Intent, Understanding
 from bot.language.marking.mood import asks
 from bot.language.marking.said import Said
+from bot.language.text.normalise import clean
 from bot.store.pendings import Beside, Pending
 from bot.store.work import Work
 
 ITS_HEAD = 200
+WHICH_OF_THEM = "还没有办：刚才只看了其中一条。请说编号或名字，如“4号、6号通过”“批准张明请假”。"
+ONLY_ASKED = "没听明白您想查什么，什么也没有办。请把话说全，如“我的假批了吗”“1号问题怎么样了”。"
 _NEED_NONE = frozenset({Intent.WHOAMI, Intent.QUERY_TERM, Intent.PRIVACY})
 
 
@@ -55,7 +59,7 @@ def answered(
         return usual()
     with suppress(Unwanted), work.savepoint():
         first = tried(message, usual, work)
-        if _is_to_it(message, whole.of, first, was_asked=False):
+        if whole.questions and _is_to_it(message, whole.of, first, was_asked=False):
             return (
                 _kept(message, whole, whole.questions[0], first.reply, work) if whole.is_sure else first.reply
             )
@@ -70,12 +74,12 @@ def answered(
             is_plain = whole.is_sure or whole.of.item or replies.is_hedged(second.reply.text)
             reply = second.reply if is_plain else joined([Reply(in_doubt.NOT_SURE), second.reply])
             return _kept(message, whole, question, reply, work)
-    return Reply(OF_WHAT) if first.wrote else usual()
+    return Reply(ONLY_ASKED) if _is_a_deed(first) and only_wants_to_know(clean(message.text)) else usual()
 
 
 def _going_on(message: Message, work: Work) -> InFull | None:
     """None where nothing of the question before it holds on."""
-    before = _asked_before(message, work)
+    before = _asked_before(message, work) if parts.is_a_lookup(clean(message.text)) else None
     words = before and carrying.spelt_out(
         message.text, before.subject, _marked(message, before.shown[:ITS_HEAD])
     )
@@ -86,7 +90,7 @@ def _going_on(message: Message, work: Work) -> InFull | None:
         return None
     is_the_same = bool(before.question) and carrying.asks_the_same(said, before.question)
     of = carrying.carried(before.subject, said, before.shown, is_the_same=is_the_same)
-    is_known = _is_all_known(said, before.question)
+    is_known = _is_all_known(said, before.question) and (bool(before.question) or parts.counts(words))
     if (
         of is None
         or (of == named_in(said) and words == message.text)
@@ -110,11 +114,14 @@ def _is_of_now(message: Message, work: Work) -> bool:
 def _by_itself(message: Message) -> InFull | None:
     """It names its topic, and whose or when it is; or it must not be taken for a deed."""
     said = _marked(message, message.text)
-    of = named_in(said)
-    may_be = of.item or of.whose or of.when or parts.only_wants_to_know(said.words)
-    questions = list(asking.in_general(of, said)) if of.topic and may_be and _is_all_known(said, "") else []
-    is_misread = parts.is_read_as_another(said, Understanding((message.reading,)))
-    return InFull(of, questions, is_misread, of.when) if questions else None
+    of, is_no_deed = named_in(said), only_wants_to_know(clean(message.text))
+    is_plain = (of.whose or of.when) and _is_all_known(said, "") and parts.is_a_lookup(clean(message.text))
+    may_be = is_plain or (of.item and _is_all_known(said, "")) or (is_no_deed and (of.item or of.who))
+    questions = list(asking.in_general(of, said)) if of.topic and may_be else []
+    is_misread = bool(questions and is_plain) and parts.is_read_as_another(
+        said, Understanding((message.reading,))
+    )
+    return InFull(of, questions, is_misread, of.when) if questions or is_no_deed else None
 
 
 def _is_all_known(said: Said, before: str) -> bool:
@@ -123,16 +130,20 @@ def _is_all_known(said: Said, before: str) -> bool:
 
 def _stands(message: Message, first: Tried, whole: InFull) -> bool:
     """Though it is of something else: 都批了吧 is a deed, and a word of its own may have been understood."""
-    shown = first.reply.text
-    is_a_deed = first.wrote or (
-        any(one.intent in WRITES for one in first.waits) and not replies.is_at_a_loss(shown)
-    )
-    if is_a_deed:
+    shown, words = first.reply.text, clean(message.text)
+    if _is_a_deed(first):
         return not (
-            parts.only_wants_to_know(message.text)
-            or (whole.is_sure and not first.wrote and parts.asks_whether(message.text))
+            only_wants_to_know(words) or (whole.is_sure and not first.wrote and parts.asks_whether(words))
         )
-    return not whole.is_sure and not (how_it_went.has_understood_nothing(shown) or shown.startswith("知道了"))
+    is_lost = how_it_went.has_understood_nothing(shown) or shown.startswith("知道了")
+    return not whole.questions or not (whole.is_sure or is_lost)
+
+
+def _is_a_deed(answer: Tried) -> bool:
+    is_begun = any(one.intent in WRITES for one in answer.waits) and not replies.is_at_a_loss(
+        answer.reply.text
+    )
+    return answer.wrote or is_begun
 
 
 def _is_to_it(message: Message, of: Subject, answer: Tried, *, was_asked: bool) -> bool:
@@ -177,6 +188,20 @@ def _asked_before(message: Message, work: Work) -> AskedBefore | None:
     is_of_records = asked is not None and asked.readings[0]["intent"] != Intent.QUERY_RULE
     is_one = is_of_records or (asks(question) and (subject.whose or subject.when))
     return AskedBefore(subject, question, shown) if is_one else None
+
+
+def is_of_the_list_before(message: Message, work: Work) -> bool:
+    """其他的通过, where one of a list has just been asked about: it is not of that one, and he is asked which."""
+    if message.tap is not None or message.quoted or not carrying.picks_others(_marked(message, message.text)):
+        return False
+    kept = work.pending.get(Beside.SUBJECT.of(message.address))
+    is_last = (
+        kept is not None
+        and kept.expires_at > message.at
+        and kept.token == _mark(last_understood(message, work))
+    )
+    of = Subject(**kept.readings[0]) if kept is not None and is_last else Subject()
+    return " " in of.listed or (of.topic == LEAVE.name and of.who not in ("", parts.HIMSELF))
 
 
 def _marked(message: Message, text: str) -> Said:

@@ -154,6 +154,8 @@ class Dialogue:
         """As usual; else as a piece of the words `before` it, or as a change of the plan in hand."""
         alone, noted = sense.understanding, work.audit.noted
         waits, goes_on = waiting.current(message, work), partial(self._goes_on, message, work)
+        if waits is None and same_subject.is_of_the_list_before(message, work):
+            return Reply(same_subject.WHICH_OF_THEM)
         pieces = in_pieces.Pieces(message, alone, before, waits, work)
         others = [
             *called_off.the_record(message, work),

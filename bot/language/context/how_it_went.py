@@ -88,3 +88,7 @@ def was_known_already(shown: str) -> bool:
 
 def is_withheld(shown: str) -> bool:
     return "只有本人和" in shown or shown.startswith("这件事由")
+
+
+def has_logged_a_service(shown: str) -> bool:
+    return shown.startswith("已登记：") and "日志愿服务" in shown

@@ -3,7 +3,7 @@
 Which way it does is not worked out: nothing is written without a card.
 """
 
-from bot.language.intents import Intent
+from bot.language.intents import Intent, Reading
 from bot.language.marking.marks import NAME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
@@ -43,3 +43,17 @@ def is_qualified(said: Said, deed: Intent) -> bool:
         return True
     words = _OF_ITS_CLAUSE.get(deed)
     return words is not None and len(said.words) <= LONGEST and not said.has(_SEVERAL) and said.has(words)
+
+
+_TELLS_ITS_MEASURES = phrase("[，：。 ]|措施[是为]|打算|准备|计划|正在|整改中|[在先]改|开始")
+_TELLS_THAT_HE_CAME = phrase("[了已过的补我]|签|到|打卡")
+
+
+def is_only_named(said: Said, deed: Reading) -> bool:
+    """3号措施修改历史, 22号支委会参加范围: no word says that these are the measures, or that he was there that day."""
+    if deed.intent is Intent.PLAN_ITEM:
+        return {"name", "due_on"}.isdisjoint(deed.slots) and not _TELLS_ITS_MEASURES.search(
+            said.words.rstrip("。")
+        )
+    is_of_another_day = deed.intent is Intent.CHECK_IN and deed.slots.get("date", "~") < str(said.today)
+    return is_of_another_day and not said.has(_TELLS_THAT_HE_CAME)

@@ -132,5 +132,5 @@ def scored_for(said: Said) -> int | None:
 def is_of_a_whole_year(said: Said) -> bool:
     """全年党费收齐了, in its first months, is of the one that is over."""
     return "全年" in said.words and not any(
-        one in said.words for one in ("今年", "本年", "月", "预", str(said.today.year))
+        one in said.words for one in ("今年", "本年", "新", "月", "预", str(said.today.year))
     )

@@ -7,6 +7,6 @@ from bot.language.marking.cues import Shade
 
 @unique
 class DeedCue(Shade):
-    HE_TOOK_PART = "(?:参加|听)了?[^，。]{2,8}(?:主持|主?讲|组织|授课)的"
+    HE_TOOK_PART = "(?:参加|听)了?[^，。]{2,10}的|[替代陪跟][^，。]{2,5}参加"
     TOOK_PART_AGAIN = "又(?:去?参加|去|培训|[学上听]了)|另一[场个次]"
     THE_ONE_JUST_TOLD = "刚|应该是|不是|(?:登记?|记|报)的"

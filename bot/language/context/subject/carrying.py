@@ -9,6 +9,7 @@ from bot.language.context.subject.parts import (
     OUR_BRANCH,
     Subject,
     is_a_day,
+    is_a_lookup,
     its_point,
     named_in,
 )
@@ -36,16 +37,19 @@ _A_SESSION = phrase(
 )
 _OF_OTHERS = phrase("其[他余]|别[的人]|另外|还有[谁哪]|剩下|大家|就.{1,3}一个")
 _OF_PEOPLE = phrase(
-    "(?<![和跟给找由是])谁(?![批谈讲主记负评那手]|[去跟和找给])|[些个几少有]人|齐|哪些(?=没|还)|名单"
+    "(?<![和跟给找由是])谁(?![批谈讲主记负评那手]|[去跟和找给])|[些个几少有]人|齐|都(?:登记|完成|做完|交|够)|哪些(?=没|还)|名单"
 )
 _IS_THERE_ANY = phrase("^还?有(?:没有|无|.*的)|到会率")
 _OF_OTHER_BRANCHES = phrase("谁|平均|几[个家]|哪[个些几]?家|第一|最[高低后差好]|[前后].名")
 _WHO_ELSE = phrase("(?:谁|哪[些个家几]+)也")
 _THEIRS = phrase("[他她]们|[这那该]个?(?:家|支部)")
-_OF_A_TERM, _WHAT_ELSE = phrase("[逾超过]期|截止"), phrase("(?:我们|现在)*还[差缺欠](?:什么|啥)[啊呀？]*")
+_OF_A_TERM, _WHAT_ELSE = (
+    phrase("[逾超过]期|截止"),
+    phrase(".*(?:(?:还[差缺欠]|有)(?:什么|啥)|[月度年周]都完成了吗)[啊呀？]*"),
+)
 _BY_ITS_PLACE = phrase("^那?(?:[第头]([一二三四五1-5])|最后[那一]|下一)[个条项]")
 _OF_ALL_TIMES = phrase(
-    "我.{0,2}出勤率|[缺请]过|[几少][次回]|哪几?[个些]月|每个?月|最多|最少|一共|总共|以前|之前|待批|[要等]我?批|[没要]批|假[^，]*批"
+    "我.{0,2}出勤率|[缺请]过|[几少][次回]|哪几?[个些]月|每个?月|最多|最少|一共|总共|以前|之前|待批|[要等]我?批|[没要]批|假[^，]*(?:批|哪天)"
 )
 _ONLY_ASKS_THE_SAME = phrase(
     "怎么样|咋样|如何|在里[面头]|一样|那[块边]|方面|[这那][天样]|以后|[呢吗吧么不没有是也的了过占又都还]|多少|几[个次回人家条]*"
@@ -95,6 +99,15 @@ def spelt_out(words: str, before: Subject, shown: Said) -> str:
     people = {before.who} - {"", HIMSELF} or {one.name for one in shown.known() if one.name in told}
     people.discard(shown.speaker.name)
     return _HE.sub(people.pop(), words) if len(people) == 1 else ""
+
+
+_PICKS_OTHERS = phrase(
+    "那?(?:第.[个条]|另外?.[个条]|(?:其[他余]|别|剩下)的?|都(?=通过|销号))[^0-9吗没几谁哪]*(?:同意|批|准|通过|销号|退回|负责|改[好完]|签收|延)[^吗没]*"
+)
+
+
+def picks_others(said: Said) -> bool:
+    return _PICKS_OTHERS.fullmatch(said.words) is not None and not is_a_lookup(said.words)
 
 
 def asks_the_same(said: Said, before: str) -> bool:
@@ -163,7 +176,7 @@ def _its_problem(before: Subject, now: Subject, words: str, listed: list[str]) -
 
 
 _SEVERAL_PROBLEMS = phrase(
-    "还[差缺](?:什么|啥)|哪些|几[个条项]|多少(?![天分])|都|^有|谁申请|[的率]$(?<=[收号期成].)|整改(?:情况|怎么样)"
+    "学习|还[差缺](?:什么|啥)|哪些|几[个条项]|多少(?![天分])|都|^有|谁申请|[的率]$(?<=[收号期成].)|整改(?:情况|怎么样)"
 )
 
 

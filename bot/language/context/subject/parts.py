@@ -133,15 +133,6 @@ def unknown_words(point: str, known: str) -> list[str]:
 
 
 _POINTS_BACK = phrase("其中|里[面头]|[那这][次天回场条俩些]|当时|[他她]|分别|的都?(?:有|是)(?:谁|哪|几|多少)")
-_WANTS_TO_KNOW = phrase(
-    "(?<![没不])(?<!没有)(?:是谁|[是了有](?:什么|啥)|哪[天些]|过几[次回]|多少|过.{0,2}[吗没]|(?:延期|退回)的?(?:理由|原因)|验收意见|(?<=[号题的])(?:责任人|(?:整改)?措施))[啊呀呢？。]*$"
-    "|(?:号|问题)的?(?:为什么|什么时候|哪里|是?谁.{2}的)|谁[和跟]谁|谁没"
-)
-
-
-_ONLY_SPEAKS_OF_IT = phrase(
-    "看不[出清]|没[写说]|不清楚|[写说][清明]|^不?同意|[是为当做任][0-9]+号|不通过.|退回(?!的?[理原]|过)."
-)
 
 
 def asks_whether(words: str) -> bool:
@@ -150,7 +141,7 @@ def asks_whether(words: str) -> bool:
 
 def is_of_signing_in(words: str) -> bool:
     """And of no other day."""
-    return re.search("签|还没[来到]", words) is not None and not points_back(words)
+    return re.search("签|还没[来到]|[来到]了(?:几|多少)|人.?齐", words) is not None and not points_back(words)
 
 
 def may_be_of_the_rules(words: str) -> bool:
@@ -158,23 +149,22 @@ def may_be_of_the_rules(words: str) -> bool:
     return point_of(words) in (PointAsked.BY_WHEN, PointAsked.WHO_DECIDES)
 
 
+def counts(words: str) -> bool:
+    return re.search("(?:几|多少|好多)个?(?:[次回]|小时|钟头)", words) is not None
+
+
 def points_back(words: str) -> bool:
     return _POINTS_BACK.search(words) is not None
-
-
-def only_wants_to_know(words: str) -> bool:
-    """1号的责任人是谁, 7号延期理由: nothing is to be done, whichever deed it names."""
-    return _WANTS_TO_KNOW.search(words) is not None and not _ONLY_SPEAKS_OF_IT.search(words)
 
 
 _SOUNDS_ASKED = phrase(
     "(?:[呢没不]|没有|[有没过都也是].*吧|[交签谈批开]上?了吧)[啊呀？。]*$|几|哪|啥|谁|还是|是否|有无|好多(?!了)"
 )
 _IS_NO_LOOKUP = phrase(
-    "^那?[一二三四五六七八九十0-9]+(?:的|那边)?呢|[帮替]我|麻烦|提醒|通知|告诉|转告|导出|撤|取消|你|谢|[，。 ].|能(?!排)|可[以不否]|行[吗不]|好[吗不]|(?:怎么|咋|如何)(?!样|$)|意思|规定|(?<![号题的])为[啥什]|^催(?!过|了)|一?下$|算不算|要不要|需要|用不用|[要用得该].{1,5}(?:[吗不]|(?<!什)么)"
+    "^那?[一二三四五六七八九十0-9]+(?:的|那边)?呢|[帮替]我|麻烦|提醒|通知|告诉|转告|导出|撤|取消|你|谢|[，。 ].|能(?!排)|可[以不否]|行[吗不]|好[吗不]|(?:怎么|咋|如何)(?!样|$)|意思|规定|[些么啥]要求|(?<![号题的])为[啥什]|^催(?!过|了)|一?下$|算不算|要不要|需要|用不用|[要用得该].{1,5}(?:[吗不]|(?<!什)么)"
 )
 _IS_WHOLE = phrase(
-    "^(?:还?在[吗不么]在?|有人在?[吗没]|今天是?(?:几号|[周星礼]).*|现在几点|(?:现在)?几点了|还有别的[吗没]|一共有?几个支部|我还[差缺](?:什么|啥))[啊呀？]*$|(?:什么|啥)(?:事|没[做办完弄]|[要等]我?[做办批])|我是谁|书记员|第一名|有哪些人$|找(?:谁|哪个)|跟谁说|谁来[登记评]|^个人|在哪[儿里]?[签交请补]"
+    "^(?:还?在[吗不么]在?|有人在?[吗没]|今天是?(?:几号|[周星礼]).*|现在几点|(?:现在)?几点了|还有别的[吗没]|一共有?几个支部|我还[差缺](?:什么|啥))[啊呀？]*$|(?:什么|啥)(?:事|没[做办完弄]|[要等]我?[做办批])|我是谁|申报|换届|支部有(?:几个|多少)人$|书记员|第一名|有哪些人$|找(?:谁|哪个)|跟谁说|谁来[登记评]|^个人|在哪[儿里]?[签交请补]"
 )
 """Asked of no record, or of all that is to be done."""
 _OF_THE_RULES = frozenset(
@@ -187,15 +177,19 @@ def is_a_lookup(words: str) -> bool:
     words = _BY_THE_WAY.sub("", words)
     if not 1 < len(words) <= LONGEST or _IS_NO_LOOKUP.search(words) or _IS_WHOLE.search(words):
         return False
-    return (asks(words) or only_wants_to_know(words) or _SOUNDS_ASKED.search(words) is not None) and point_of(
-        words
-    ) not in _OF_THE_RULES
+    return (asks(words) or _SOUNDS_ASKED.search(words) is not None) and point_of(words) not in _OF_THE_RULES
 
 
 def is_read_as_another(said: Said, alone: Understanding) -> bool:
     """十九支部党费情况怎么样, taken for a question about its points: it names one topic, and whose or when."""
     named, its = [one.name for one in TOPICS if one.words.search(said.words)], named_in(said)
-    if len(named) != 1 or named[0] not in READ_AS or not (its.whose or its.when) or its.event:
+    if (
+        len(named) != 1
+        or named[0] not in READ_AS
+        or not (its.whose or its.when)
+        or its.event
+        or may_be_of_the_rules(said.words)
+    ):
         return False
     read = {str(value) for one in alone.readings for value in (one.intent, *one.slots.values())}
     return read.isdisjoint(READ_AS[named[0]])
