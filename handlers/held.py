@@ -18,6 +18,7 @@ from bot.domain.activity import COUNTED, EVENT_NAMES, Activity, Event, State, by
 from bot.domain.people import Branch
 from bot.language.intents import Intent
 from bot.language.marking.cues import Cue
+from bot.language.marking.deed_cues import DeedCue
 from bot.store.work import Work
 
 routes = Router()
@@ -260,6 +261,6 @@ def _lines(message: Message, meetings: Sequence[Activity]) -> Iterator[str]:
         posts = f"，主持：{one.chair or '没有登记'}，记录：{one.recorder or '没有登记'}"
         line = f"{wording.what_and_when(one)}{came}，{one.topic or '没有登记主题'}"
         by_whom = f"，主讲：{wording.listed(one.lecturers)}" * (
-            bool(one.lecturers) and message.particulars.names("谁讲", "主讲")
+            bool(one.lecturers) and message.says(DeedCue.WHO_LECTURED)
         )
         yield line + by_whom + posts * message.says(Cue.WHO_CHAIRED)

@@ -22,6 +22,7 @@ from bot.domain.refusal import NotAllowed, NotFound
 from bot.language.intents import Intent
 from bot.language.marking.branches import ALL
 from bot.language.marking.cues import Cue
+from bot.language.marking.deed_cues import DeedCue
 from bot.store.work import Work
 
 routes = Router()
@@ -202,8 +203,8 @@ def _of_person(message: Message, work: Work, name: str) -> str:
     if message.slots["duty"] == "training" and not lacks:
         if not permissions.may_read_records(by, person, today):
             raise NotAllowed("支部书记")
-        return _his_trainings(message, work, person) + "\n不欠党务干部培训。" * message.particulars.names(
-            "够", "达标"
+        return _his_trainings(message, work, person) + "\n不欠党务干部培训。" * message.says(
+            DeedCue.WHETHER_ENOUGH
         )
     if message.slots["duty"] == "make_up":
         told = "还有学习要补" if lacks else "没有要补的学习"

@@ -16,6 +16,7 @@ from bot.language.choice.offering import CARDS
 from bot.language.context import anew, in_its_words, its_subject, naming, standing_apart
 from bot.language.context.pointing import bare_numbers, may_be_problems, only_a_number
 from bot.language.context.replies import problems_in
+from bot.language.context.subject.parts import is_of_something_unknown
 from bot.language.context.verdicts import verdict
 from bot.language.intents import SAID, WRITES, Intent, PartSaid, Reading, Sure, Understanding, Waiting
 from bot.language.marking.branches import ALL
@@ -87,7 +88,7 @@ def asked_anew(
     if _is_several_matters(alone) and not anew.puts_right(said.words):
         return None
     found = _at_its_end(message, said, branch) or _with_others(message, said, before)
-    if found is None and not is_a_slip and not _is_answered(usual):
+    if found is None and not is_a_slip and not _is_answered(usual) and not is_of_something_unknown(said):
         found = _with_its_subject(message, said, before, last)
     if found is None and is_a_slip:
         what = Understanding((Reading(Intent.OTHER, {"kind": "more what"}),))

@@ -17,7 +17,7 @@ from bot.conversation.short_question import A_VERB, last_understood
 from bot.language.context import how_it_went, replies
 from bot.language.context.subject import asking, carrying, parts
 from bot.language.context.subject.no_deed import only_wants_to_know
-from bot.language.context.subject.parts import Subject, named_in
+from bot.language.context.subject.parts import AskedOf, named_in
 from bot.language.context.subject.topics import LEAVE
 from bot.language.intents import WRITES, Intent, Understanding
 from bot.language.marking.mood import asks
@@ -29,12 +29,12 @@ from bot.store.work import Work
 ITS_HEAD = 200
 WHICH_OF_THEM = "还没有办：刚才只看了其中一条。请说编号或名字，如“4号、6号通过”“批准张明请假”。"
 ONLY_ASKED = "没听明白您想查什么，什么也没有办。请把话说全，如“我的假批了吗”“1号问题怎么样了”。"
-_NEED_NONE = frozenset({Intent.WHOAMI, Intent.QUERY_TERM, Intent.PRIVACY})
+_NEED_NONE = frozenset({Intent.CONFIRM, Intent.CANCEL, Intent.WHOAMI, Intent.QUERY_TERM, Intent.PRIVACY})
 
 
 @dataclass(frozen=True, slots=True)
 class AskedBefore:
-    subject: Subject
+    subject: AskedOf
     question: str
     shown: str
 
@@ -43,7 +43,7 @@ class AskedBefore:
 class InFull:
     """What it is `of`, and the `questions` that it may stand for. Not `is_sure`: only where the usual answer is none."""
 
-    of: Subject
+    of: AskedOf
     questions: list[str]
     is_sure: bool
     when_said: str
@@ -98,10 +98,19 @@ def _going_on(message: Message, work: Work) -> InFull | None:
     ):
         return None
     questions = asking.whole_questions(of, _marked(message, before.question), said, is_the_same=is_the_same)
-    is_known = is_known and (is_the_same or message.intent not in _NEED_NONE)
-    is_known = is_known and bool(of.item or words != message.text or not parts.may_be_of_the_rules(words))
+    is_known = is_known and (is_the_same or not _may_be_a_new_one(message, said, before, of))
     is_its_day = of.when and not named_in(said).when
     return InFull(of, questions, is_known, before.subject.when if is_its_day else of.when)
+
+
+def _may_be_a_new_one(message: Message, said: Said, before: AskedBefore, of: AskedOf) -> bool:
+    """Then an answer that it gets by itself stands."""
+    if message.intent in _NEED_NONE or message.slots.get("kind") == "human":
+        return True
+    if parts.may_be_of_the_rules(said.words):
+        return not (of.item or parts.points_back(message.text))
+    names_its_topic = named_in(said, of_a_session=bool(of.event)).topic
+    return bool(before.question) and not names_its_topic and parts.has_a_subject_of_its_own(said)
 
 
 def _is_of_now(message: Message, work: Work) -> bool:
@@ -146,7 +155,7 @@ def _is_a_deed(answer: Tried) -> bool:
     return answer.wrote or is_begun
 
 
-def _is_to_it(message: Message, of: Subject, answer: Tried, *, was_asked: bool) -> bool:
+def _is_to_it(message: Message, of: AskedOf, answer: Tried, *, was_asked: bool) -> bool:
     shown = answer.reply.text.removeprefix(in_doubt.NOT_SURE).strip()
     if (
         answer.wrote
@@ -179,7 +188,7 @@ def _asked_before(message: Message, work: Work) -> AskedBefore | None:
         return None
     kept = work.pending.get(Beside.SUBJECT.of(message.address))
     if kept is not None and kept.expires_at > message.at and kept.token == _mark(shown):
-        return AskedBefore(Subject(**kept.readings[0]), kept.question, shown)
+        return AskedBefore(AskedOf(**kept.readings[0]), kept.question, shown)
     asked = last_question.kept(message, work) if last_question.its_answer(message, work) == shown else None
     if asked is None and how_it_went.is_a_receipt(shown):
         return AskedBefore(carrying.of_a_receipt(_marked(message, shown.partition("。")[0])), "", shown)
@@ -200,7 +209,7 @@ def is_of_the_list_before(message: Message, work: Work) -> bool:
         and kept.expires_at > message.at
         and kept.token == _mark(last_understood(message, work))
     )
-    of = Subject(**kept.readings[0]) if kept is not None and is_last else Subject()
+    of = AskedOf(**kept.readings[0]) if kept is not None and is_last else AskedOf()
     return " " in of.listed or (of.topic == LEAVE.name and of.who not in ("", parts.HIMSELF))
 
 

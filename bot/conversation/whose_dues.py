@@ -3,7 +3,7 @@
 from bot.chat import Reply
 from bot.conversation.router import Message
 from bot.domain import permissions
-from bot.language.context.dues_stand import is_of_one_group
+from bot.language.context.dues_stand import is_of_one_group, whose_they_are
 from bot.language.intents import Intent
 from bot.language.marking.branches import ALL
 
@@ -15,7 +15,7 @@ def not_of_his_branch(message: Message) -> Reply | None:
     said = message.reader.marked(message.text, message.sender, message.at)
     if not permissions.may_keep_books(message.sender, message.sender.branch, message.today):
         return None  # he is told who does
-    if (branch := said.part(said.text.partition("党费")[0]).branch_name(default=False)) not in (
+    if (branch := whose_they_are(said)) not in (
         None,
         ALL,
         message.sender.branch,

@@ -90,3 +90,8 @@ def is_of_one_group(said: Said) -> bool:
     """二组也收齐了 may tell that now all are."""
     is_one = said.group() is not None and said.words.count("组") == 1 and "，" not in said.words
     return is_one and not any(one in said.words for one in ("也", "支部", "、", "和", "两", "最后"))
+
+
+def whose_they_are(said: Said) -> str | None:
+    """The branch that is named before them; one behind them may be where they went."""
+    return said.part(said.text.partition("党费")[0]).branch_name(default=False)

@@ -1,4 +1,4 @@
-"""Shades of what is told of trainings, pledges and dues [decision 160]."""
+"""Shades of what is told or asked of lectures, trainings, pledges and dues [decision 160]."""
 
 from enum import unique
 
@@ -9,4 +9,6 @@ from bot.language.marking.cues import Shade
 class DeedCue(Shade):
     HE_TOOK_PART = "(?:参加|听)了?[^，。]{2,10}的|[替代陪跟][^，。]{2,5}参加"
     TOOK_PART_AGAIN = "又(?:去?参加|去|培训|[学上听]了)|另一[场个次]"
+    WHO_LECTURED = "谁讲|主讲"
+    WHETHER_ENOUGH = "够|达标"
     THE_ONE_JUST_TOLD = "刚|应该是|不是|(?:登记?|记|报)的"

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from bot.domain.activity import EVENT_NAMES
 from bot.language.context.how_it_went import its_head
 from bot.language.context.subject import parts
-from bot.language.context.subject.parts import ALL_BRANCHES, HIMSELF, OUR_BRANCH, Subject, its_point, named_in
+from bot.language.context.subject.parts import ALL_BRANCHES, HIMSELF, OUR_BRANCH, AskedOf, its_point, named_in
 from bot.language.context.subject.topics import ATTENDANCE, BY_NAME, DUTIES, MEETINGS, OF_A_SESSION, PROBLEMS
 from bot.language.marking.days import Tense
 from bot.language.marking.said import Said
@@ -23,7 +23,7 @@ _HOW_THEY_STAND = phrase("待验收|[逾超]期|[未没已]销号")
 _WHO_PLAYED_A_PART = phrase("记录|主持")
 
 
-def whole_questions(of: Subject, before: Said, said: Said, *, is_the_same: bool) -> list[str]:
+def whole_questions(of: AskedOf, before: Said, said: Said, *, is_the_same: bool) -> list[str]:
     """A name cannot take the place of 谁 or 多少人."""
     was = named_in(before)
     again = [_once_more(before, said)] if is_the_same and bool(was.who) == bool(of.who) else []
@@ -54,7 +54,7 @@ def _once_more(before: Said, said: Said) -> str:
     return before.marks.plain(text)
 
 
-def _with_its_point(of: Subject, before: Said, said: Said) -> str:
+def _with_its_point(of: AskedOf, before: Said, said: Said) -> str:
     """九支部12月16日主题党日到了几个人"""
     point = _WHICH_BRANCH.sub("哪些支部", its_point(said)).replace("垫底", "最低")
     if of.item:
@@ -66,7 +66,7 @@ def _with_its_point(of: Subject, before: Said, said: Said) -> str:
     return f"{whose}{of.when}{of.event}{topic * (not is_named)}{point}"
 
 
-def in_general(of: Subject, said: Said) -> Iterator[str]:
+def in_general(of: AskedOf, said: Said) -> Iterator[str]:
     """Those that show all that is on record of it."""
     topic, lacks = BY_NAME[of.topic], _WHO_LACKS.search(its_point(said))
     if of.item:
@@ -79,7 +79,7 @@ def in_general(of: Subject, said: Said) -> Iterator[str]:
     return (one.format(whose=of.whose, when=when, event=of.event, item=of.item) for one in questions if one)
 
 
-def _of_a_meeting(of: Subject, point: str) -> list[str]:
+def _of_a_meeting(of: AskedOf, point: str) -> list[str]:
     """It may have been, or be to come."""
     if of.topic == ATTENDANCE.name:
         points = ["参加了吗" if of.who else "谁没来"]
@@ -92,7 +92,7 @@ def _of_a_meeting(of: Subject, point: str) -> list[str]:
     return ["{whose}{when}{event}" + one for one in points]
 
 
-def is_of_its_topic(of: Subject, shown: str) -> bool:
+def is_of_its_topic(of: AskedOf, shown: str) -> bool:
     head = its_head(shown)
     if of.item:
         return re.search(f"(?<![0-9]){of.item}号", head.partition("\n")[0]) is not None
@@ -101,7 +101,7 @@ def is_of_its_topic(of: Subject, shown: str) -> bool:
     return BY_NAME[of.topic].shown.search(shown if "各支部合计" in head else head) is not None
 
 
-def is_of(of: Subject, session: Said, shown: str, *, was_asked: bool) -> bool:
+def is_of(of: AskedOf, session: Said, shown: str, *, was_asked: bool) -> bool:
     """`session`: its time and meeting, marked. Where it `was_asked` in full, an answer need not repeat whose it is."""
     if of.item or not is_of_its_topic(of, shown):
         return is_of_its_topic(of, shown)
@@ -110,7 +110,7 @@ def is_of(of: Subject, session: Said, shown: str, *, was_asked: bool) -> bool:
     )
 
 
-def _is_theirs(of: Subject, session: Said, shown: str, *, was_asked: bool) -> bool:
+def _is_theirs(of: AskedOf, session: Said, shown: str, *, was_asked: bool) -> bool:
     head, by = its_head(shown), session.speaker
     if of.who in (HIMSELF, by.name):
         return was_asked or "您" in shown or by.name in head
@@ -126,7 +126,7 @@ def _is_theirs(of: Subject, session: Said, shown: str, *, was_asked: bool) -> bo
     return was_asked and (of.where.endswith("组") or not _A_BRANCH.search(head))
 
 
-def _is_then(of: Subject, session: Said, shown: str, *, was_asked: bool) -> bool:
+def _is_then(of: AskedOf, session: Said, shown: str, *, was_asked: bool) -> bool:
     """The first day that it names lies in that time, and it is of no other meeting."""
     if of.topic not in (*OF_A_SESSION, "党费"):
         return True

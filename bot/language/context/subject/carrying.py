@@ -7,7 +7,7 @@ from bot.language.context.subject.parts import (
     ALL_BRANCHES,
     HIMSELF,
     OUR_BRANCH,
-    Subject,
+    AskedOf,
     is_a_day,
     is_a_lookup,
     its_point,
@@ -56,7 +56,7 @@ _ONLY_ASKS_THE_SAME = phrase(
 )
 
 
-def as_answered(asked: Subject, shown: str) -> Subject:
+def as_answered(asked: AskedOf, shown: str) -> AskedOf:
     """With the one problem or session that its answer was of."""
     problems, sessions = set(_A_PROBLEM.findall(shown)), set(_A_SESSION.findall(shown))
     if asked.topic in (PROBLEMS.name, MORE_TIME.name) and len(problems) == 1 and "第1条" not in shown:
@@ -76,15 +76,15 @@ _SOME_OTHER = phrase(
 _A_WEEK_AWAY = phrase("再往?(?:([上前])|[下后])一?个?(?:周|星期|礼拜)五?")
 
 
-def of_a_receipt(shown: Said) -> Subject:
+def of_a_receipt(shown: Said) -> AskedOf:
     """What he has just recorded; of no topic where a question after it is as likely of anything else."""
     topic = named_in(shown).topic
     if topic in ("志愿服务", "谈心谈话", "自学", "承诺"):
-        return Subject(topic, HIMSELF * (shown.speaker.name in shown.words))
-    return Subject("党费" * (topic == "党费"))
+        return AskedOf(topic, HIMSELF * (shown.speaker.name in shown.words))
+    return AskedOf("党费" * (topic == "党费"))
 
 
-def spelt_out(words: str, before: Subject, shown: Said) -> str:
+def spelt_out(words: str, before: AskedOf, shown: Said) -> str:
     """他 by his name, and 再上一周 by its day; empty where it is not known who he is, or which time or branch is meant."""
     week = _A_WEEK_AWAY.search(words)
     days = [one for tense in Tense if week and (one := shown.glance(tense))]
@@ -117,12 +117,12 @@ def asks_the_same(said: Said, before: str) -> bool:
     return bool(its.whose or its.when or its.event) and not is_new
 
 
-def carried(before: Subject, said: Said, shown: str, *, is_the_same: bool) -> Subject | None:
+def carried(before: AskedOf, said: Said, shown: str, *, is_the_same: bool) -> AskedOf | None:
     """None where neither has a topic, or what is asked cannot be of that one."""
     now, words = named_in(said, of_a_session=bool(before.event)), said.words
     listed = before.listed.split() or list(dict.fromkeys(_A_PROBLEM.findall(shown))) * ("第1条" not in shown)
     if item := _its_problem(as_answered(before, shown), now, words, listed):
-        return Subject(PROBLEMS.name, where=before.where, item=item, listed=" ".join(listed))
+        return AskedOf(PROBLEMS.name, where=before.where, item=item, listed=" ".join(listed))
     if _THEIRS.search(words) and before.item and (branch := _ITS_BRANCH.match(shown)):
         before = replace(before, where=branch[0])
     if before.topic == POINTS.name and now.event and is_the_same:
@@ -131,18 +131,18 @@ def carried(before: Subject, said: Said, shown: str, *, is_the_same: bool) -> Su
         before = replace(before, topic=ATTENDANCE.name if before.who else MEETINGS.name)
     if is_the_same and (not now.event or before.topic in OF_A_SESSION):
         who, where = (now.who, now.where) if now.whose else (before.who, before.where)
-        whole = Subject(before.topic, who, where, now.when or before.when, now.event or before.event)
+        whole = AskedOf(before.topic, who, where, now.when or before.when, now.event or before.event)
     elif not now.topic and not _may_be_of(before.topic, now, words):
         return None
     else:
         who, where = (now.who, now.where) if now.whose else _whose(before, now, words)
-        whole = Subject(
+        whole = AskedOf(
             now.topic or before.topic, who, where, *_its_session(as_answered(before, shown), now, words)
         )
     return whole if whole.topic else None
 
 
-def _may_be_of(topic: str, now: Subject, words: str) -> bool:
+def _may_be_of(topic: str, now: AskedOf, words: str) -> bool:
     """Hours are never overdue, and dues are of no day."""
     if _OF_A_TERM.search(words):
         return topic in (PROBLEMS.name, MORE_TIME.name, "补学", "待办")
@@ -151,7 +151,7 @@ def _may_be_of(topic: str, now: Subject, words: str) -> bool:
     return bool(topic) and (topic in OF_A_SESSION or not is_a_day(now.when))
 
 
-def _its_session(before: Subject, now: Subject, words: str) -> tuple[str, str]:
+def _its_session(before: AskedOf, now: AskedOf, words: str) -> tuple[str, str]:
     """Its time and its meeting. Who counts, or asks what waits, does not mean one day."""
     is_of_one_day = is_a_day(before.when) and not _OF_ALL_TIMES.search(words)
     when = before.when if (is_of_one_day or not is_a_day(before.when)) and "现在" not in words else ""
@@ -163,7 +163,7 @@ def _its_session(before: Subject, now: Subject, words: str) -> tuple[str, str]:
     return when, before.event
 
 
-def _its_problem(before: Subject, now: Subject, words: str, listed: list[str]) -> str:
+def _its_problem(before: AskedOf, now: AskedOf, words: str, listed: list[str]) -> str:
     """第二个 is counted down the list."""
     if before.topic not in (PROBLEMS.name, MORE_TIME.name) or now.whose or now.when or now.event:
         return ""
@@ -180,7 +180,7 @@ _SEVERAL_PROBLEMS = phrase(
 )
 
 
-def _whose(before: Subject, now: Subject, words: str) -> tuple[str, str]:
+def _whose(before: AskedOf, now: AskedOf, words: str) -> tuple[str, str]:
     """A person holds for what can be asked of one. Of another topic, oneself and one's branch need not be said."""
     topic, stays = now.topic or before.topic, not now.topic
     is_of_many = (

@@ -33,7 +33,7 @@ _ITS_PARTICULARS = phrase(
 
 
 @dataclass(frozen=True, slots=True)
-class Subject:
+class AskedOf:
     """Of which `topic`, of a person (`who`) or a group or branch (`where`), `when`, of which meeting or problem."""
 
     topic: str = ""
@@ -50,7 +50,7 @@ class Subject:
         return self.who or self.where
 
 
-def named_in(said: Said, *, of_a_session: bool = False) -> Subject:
+def named_in(said: Said, *, of_a_session: bool = False) -> AskedOf:
     """`of_a_session`: one has been spoken of, so that 去了吗 and 几点 tell a topic."""
     event, when, item = (_words(said, one) for one in (EVENT, WHEN.pattern, ITEM))
     topic = next((one.name for one in TOPICS if one.words.search(said.words)), "")
@@ -60,8 +60,8 @@ def named_in(said: Said, *, of_a_session: bool = False) -> Subject:
         topic = ATTENDANCE.name if _WHO_CAME.search(said.words) else MEETINGS.name if is_of_it else topic
     number = re.match("[0-9]+(?=号)", item) or (None if event else _BY_ITS_STEP.match(said.words))
     if number is not None:
-        return Subject(PROBLEMS.name, item=number[0])
-    return Subject(topic, _who(said), _where(said), when, event)
+        return AskedOf(PROBLEMS.name, item=number[0])
+    return AskedOf(topic, _who(said), _where(said), when, event)
 
 
 def is_a_day(when: str) -> bool:
@@ -116,7 +116,7 @@ def its_point(said: Said) -> str:
 _OF_ANY_RECORD = phrase(
     "分别|合计|加起来|总[额数]|金额|平均|人均|完成|兑现|时[长间]|日[子期]|[逾超过]期|按[时期]|原[来定]|名[单字]|情况|结果|进[展度步]|状态|具体|主要"
     "|其[中他余]|另外|里[面头]|垫底|最[高低近早先久新差好]|责任人?|申请|佐证|材料|提交|通过|[退打]回|确认|预备|正式|后来|已经|目前|总算|是否|[何]时|同志"
-    "|措施|意见|异议|同意|合格|签收|催办|落实|到位|事先|当初|本来|真正|因为|为了|[前后]面|以[后来]|下来|那边|方面|这块|人家|一下|人次|交纳|收缴|动静|好多|啥子|会议|人员|尚未|参加|有无|覆盖"
+    "|措施|意见|异议|同意|合格|签收|催办|(?<!责任)落实|到位|事先|当初|本来|真正|因为|为了|[前后]面|以[后来]|下来|那边|方面|这块|人家|一下|人次|交纳|收缴|动静|好多|啥子|会议|人员|尚未|参加|有无|覆盖"
 )
 _A_LITTLE_WORD = phrase(
     "[三四五家条件场期笔份位名类种些人钱填报提催空超销退排查叫签数事组会间长比光只共全别俩挂丢赶录传聊成点头往从离率里和待出]"
@@ -149,6 +149,22 @@ def may_be_of_the_rules(words: str) -> bool:
     return point_of(words) in (PointAsked.BY_WHEN, PointAsked.WHO_DECIDES)
 
 
+def has_a_subject_of_its_own(said: Said) -> bool:
+    """我们还有几条没改完, 六月都排了什么: he may have turned to something else, in words that name no topic."""
+    its = named_in(said)
+    return (
+        its.who == HIMSELF
+        or its.where == OUR_BRANCH
+        or (bool(its.when) and not its.when.endswith(("次", "回")))
+    )
+
+
+def is_of_something_unknown(said: Said) -> bool:
+    """食堂几点开门 begins with a subject of its own."""
+    first, *more = unknown_words(its_point(said), "") or [""]
+    return bool(more) and len(first) > 1 and said.words.startswith(first)
+
+
 def counts(words: str) -> bool:
     return re.search("(?:几|多少|好多)个?(?:[次回]|小时|钟头)", words) is not None
 
@@ -158,13 +174,13 @@ def points_back(words: str) -> bool:
 
 
 _SOUNDS_ASKED = phrase(
-    "(?:[呢没不]|没有|[有没过都也是].*吧|[交签谈批开]上?了吧)[啊呀？。]*$|几|哪|啥|谁|还是|是否|有无|好多(?!了)"
+    "(?:[呢没不]|没有|[有没过都也是].*吧|[交签谈批开]上?了吧)[啊呀？。]*$|几|哪|啥|谁|还是(?![没不])|是否|有无|好多(?!了)"
 )
 _IS_NO_LOOKUP = phrase(
-    "^那?[一二三四五六七八九十0-9]+(?:的|那边)?呢|[帮替]我|麻烦|提醒|通知|告诉|转告|导出|撤|取消|你|谢|[，。 ].|能(?!排)|可[以不否]|行[吗不]|好[吗不]|(?:怎么|咋|如何)(?!样|$)|意思|规定|[些么啥]要求|(?<![号题的])为[啥什]|^催(?!过|了)|一?下$|算不算|要不要|需要|用不用|[要用得该].{1,5}(?:[吗不]|(?<!什)么)"
+    "^那?[一二三四五六七八九十0-9]+(?:的|那边)?呢|[帮替]我|麻烦|提醒|通知|告诉|转告|导出|撤|取消|你|谢|[，。 ].|能(?!排)|可[以不否]|行[吗不]|好[吗不]|(?:怎么|咋|如何)(?!样|$)|意思|刚才|再[说定]|前几天|算.{1,2}吗|按哪|^[是好对]的呢|还早|图|^[^谁哪几]*还没.{1,5}呢$|几分钟|[那这好]几.*了$|规定|[些么啥]要求|(?<![号题的])为[啥什]|^催(?!过|了)|一?下$|算不算|要不要|需要|用不用|[要用得该].{1,5}(?:[吗不]|(?<!什)么)"
 )
 _IS_WHOLE = phrase(
-    "^(?:还?在[吗不么]在?|有人在?[吗没]|今天是?(?:几号|[周星礼]).*|现在几点|(?:现在)?几点了|还有别的[吗没]|一共有?几个支部|我还[差缺](?:什么|啥))[啊呀？]*$|(?:什么|啥)(?:事|没[做办完弄]|[要等]我?[做办批])|我是谁|申报|换届|支部有(?:几个|多少)人$|书记员|第一名|有哪些人$|找(?:谁|哪个)|跟谁说|谁来[登记评]|^个人|在哪[儿里]?[签交请补]"
+    "^(?:还?在[吗不么]在?|有人在?[吗没]|今天是?(?:几号|[周星礼]).*|现在几点|(?:现在)?几点了|还有别的[吗没]|一共有?几个支部|我还[差缺](?:什么|啥))[啊呀？]*$|(?:什么|啥)(?:事|没[做办完弄]|[要等]我?[做办批])|我是谁|^待批|我是不是|[要等待]着?我(?:审?批|点头|签字|验收|[搞做办])|我要[做办干]|有事[没吗]|申报|换届|支部有(?:几个|多少)人$|书记员|第一名|有哪些人$|找(?:谁|哪个)|跟谁说|谁来[登记评]|^个人|在哪[儿里]?[签交请补]"
 )
 """Asked of no record, or of all that is to be done."""
 _OF_THE_RULES = frozenset(
@@ -199,4 +215,8 @@ def leaves_something_out(said: Said) -> bool:
     """我们几分 does not; 我签到了吗 may."""
     its = named_in(said)
     is_whole = its.topic and its.whose and (its.when or its.topic not in (ATTENDANCE.name, "请假"))
-    return not (is_whole or its.item) and len(said.known()) < 2 and len(set(said.values(BRANCH))) < 2
+    return (
+        not (is_whole or its.item)
+        and len(re.findall(NAME, said.text)) == len(said.known()) < 2
+        and len(set(said.values(BRANCH))) < 2
+    )
