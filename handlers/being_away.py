@@ -24,6 +24,9 @@ def no_absence(message: Message, work: Work) -> Reply:
     rule = (
         f"请了假的记请假，不记缺席。{wording.cost_of_leave(message.house.standard.study.makeup_within_days)}"
     )
+    today = work.records.attended(message.sender.account, message.today, message.today)
+    if there := [wording.what_and_when(session) for session, mark in today if mark.presence in THERE]:
+        return Reply(f"{wording.listed(there)}您已记到会。\n{rule}", aside=rule)
     mine = leave.standing(work, message.sender, message.today - NEARBY, message.today + NEARBY)[-1:]
     return Reply("\n".join([rule, *map(_how_it_stands, mine)]), aside=rule if mine else "")
 

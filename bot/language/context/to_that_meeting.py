@@ -42,9 +42,9 @@ def to_be_held(said: Said, meeting: str) -> str:
 
 def is_one_more(said: Said) -> bool:
     """那下周一再开一次, though none is lacking."""
-    return ("再开" in said.words or said.words.startswith("那就定")) and _ITS_TIME.fullmatch(
-        said.text
-    ) is not None
+    return (
+        "再开" in said.words or said.words.startswith(("那就定", "定到", "定在"))
+    ) and _ITS_TIME.fullmatch(said.text) is not None
 
 
 NEAR = 45
