@@ -87,7 +87,7 @@ class Sense:
     @property
     def only_reads(self) -> bool:
         """It may be answered from a reader connection."""
-        leans = self.is_short or self.may_compare or self.is_partial
+        leans = self.is_short or self.may_compare
         return self.only_asks and self.halves is None and self.meant is None and not leans
 
 

@@ -24,6 +24,7 @@ from bot.language.context.not_to_be_done import is_not_to_be_done
 from bot.language.context.of_last_week import day_meant
 from bot.language.context.qualified import is_only_named, is_qualified
 from bot.language.context.some_problems import is_left_out
+from bot.language.context.subject.no_deed import only_wants_to_know
 from bot.language.context.swapping import swapped
 from bot.language.context.talk_of_others import as_it_was_held
 from bot.language.context.talked_about import is_of_an_earlier_one, may_be_talked_about, may_not_be_his
@@ -93,6 +94,8 @@ def _is_of_something_else(message: Message) -> bool:
         said = message.reader.marked(message.text, message.sender, message.at)
         if may_be_of_his_work(said, message.intent) or is_easily_mistaken(said, message.reading):
             return True
+        if message.alone and only_wants_to_know(said.source):
+            return True  # in a group, or beside a card
         if is_qualified(said, message.intent) or (message.alone and is_only_named(said, message.reading)):
             return True
         if message.alone and (

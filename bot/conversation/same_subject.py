@@ -19,6 +19,7 @@ from bot.language.context.subject import asking, carrying, parts
 from bot.language.context.subject.no_deed import only_wants_to_know
 from bot.language.context.subject.parts import AskedOf, named_in
 from bot.language.context.subject.topics import LEAVE
+from bot.language.figures.question import FIGURES
 from bot.language.intents import WRITES, Intent, Understanding
 from bot.language.marking.mood import asks
 from bot.language.marking.said import Said
@@ -75,6 +76,15 @@ def answered(
             reply = second.reply if is_plain else joined([Reply(in_doubt.NOT_SURE), second.reply])
             return _kept(message, whole, question, reply, work)
     return Reply(ONLY_ASKED) if _is_a_deed(first) and only_wants_to_know(clean(message.text)) else usual()
+
+
+def needs_trying(message: Message, work: Work) -> bool:
+    """Else a plain question is answered from a reader connection, and keeps no writer waiting."""
+    if message.slots.get("what") == FIGURES:
+        return False
+    return _going_on(message, work) is not None or (
+        (alone := _by_itself(message)) is not None and alone.is_sure
+    )
 
 
 def _going_on(message: Message, work: Work) -> InFull | None:
@@ -181,14 +191,20 @@ def _kept(message: Message, whole: InFull, question: str, reply: Reply, work: Wo
     return reply
 
 
+def _kept_with(message: Message, shown: str, work: Work) -> AskedBefore | None:
+    kept = work.pending.get(Beside.SUBJECT.of(message.address))
+    if kept is None or kept.expires_at <= message.at or kept.token != _mark(shown):
+        return None
+    return AskedBefore(AskedOf(**kept.readings[0]), kept.question, shown)
+
+
 def _asked_before(message: Message, work: Work) -> AskedBefore | None:
     """Of the last exchange that has led anywhere, if that was a question or one of his own records."""
     shown = "" if message.quoted else last_understood(message, work)
     if not shown or how_it_went.is_withheld(shown):
         return None
-    kept = work.pending.get(Beside.SUBJECT.of(message.address))
-    if kept is not None and kept.expires_at > message.at and kept.token == _mark(shown):
-        return AskedBefore(AskedOf(**kept.readings[0]), kept.question, shown)
+    if kept := _kept_with(message, shown, work):
+        return kept
     asked = last_question.kept(message, work) if last_question.its_answer(message, work) == shown else None
     if asked is None and how_it_went.is_a_receipt(shown):
         return AskedBefore(carrying.of_a_receipt(_marked(message, shown.partition("。")[0])), "", shown)
@@ -203,13 +219,8 @@ def is_of_the_list_before(message: Message, work: Work) -> bool:
     """其他的通过, where one of a list has just been asked about: it is not of that one, and he is asked which."""
     if message.tap is not None or message.quoted or not carrying.picks_others(_marked(message, message.text)):
         return False
-    kept = work.pending.get(Beside.SUBJECT.of(message.address))
-    is_last = (
-        kept is not None
-        and kept.expires_at > message.at
-        and kept.token == _mark(last_understood(message, work))
-    )
-    of = AskedOf(**kept.readings[0]) if kept is not None and is_last else AskedOf()
+    kept = _kept_with(message, last_understood(message, work), work)
+    of = kept.subject if kept is not None else AskedOf()
     return " " in of.listed or (of.topic == LEAVE.name and of.who not in ("", parts.HIMSELF))
 
 

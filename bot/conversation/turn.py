@@ -102,9 +102,16 @@ class Dialogue:
     def remember(self, heard: Heard, work: Work) -> None:
         """What is asked, for what may go on with it."""
         incoming = heard.incoming
+        if self._leans(heard, work):
+            return  # the question before it is still needed
         last_question.remember(incoming.address, heard.text, heard.sense.understanding, incoming.at, work)
         if any(one.intent is Intent.HELP and one.slots for one in heard.sense.understanding.readings):
             last_exchange.keep(incoming.address, heard.text, incoming.at, work)
+
+    def _leans(self, heard: Heard, work: Work) -> bool:
+        if heard.speaker is None or not heard.sense.is_partial:
+            return False
+        return same_subject.needs_trying(self._message(heard, heard.speaker), work)
 
     def turn(self, heard: Heard, work: Work, *, may_write: bool = True) -> Reply:
         """Answer. A refusal undoes what its handler did and becomes a sentence.
@@ -134,7 +141,8 @@ class Dialogue:
             if told := pages.answered(message, work) or figures.answered(message, heard.sense, work):
                 return discreetly(message, told, work)
             before = in_pieces.so_far(message, work)
-            if heard.sense.only_reads and not is_of_what_waits(message, before, work, may_write=may_write):
+            is_plain = heard.sense.only_reads and not self._leans(heard, work)
+            if is_plain and not is_of_what_waits(message, before, work, may_write=may_write):
                 reply = own_matter(message, heard.sense.understanding, work, may_write=may_write)
                 return inviting(reply, message, work) if incoming.event == ENTERED else reply
             if not may_write:

@@ -27,7 +27,6 @@ from bot.language.choice.offering import picked, taken
 from bot.language.choice.overruling import what_it_is
 from bot.language.intents import (
     BLANK,
-    NONE_OF_THESE,
     Asked,
     Choice,
     Intent,
@@ -86,12 +85,7 @@ class Settling:
         if changed is not None and changed.how is Settles.AMEND and changed.readings != waiting.readings:
             return replace(changed, readings=tuple(with_notice(changed.readings, text)))
         settled = self._settle(text)
-        is_said_in_full = NONE_OF_THESE in waiting.choices and settled.readings == self.read(text).readings
-        if (
-            settled.how in (Settles.AMEND, Settles.ANSWER)
-            and chosen(text, waiting) is None
-            and not is_said_in_full
-        ):
+        if settled.how in (Settles.AMEND, Settles.ANSWER) and chosen(text, waiting) is None:
             settled = as_weighed(settled, self.marked(text), waiting)
             settled = replace(settled, readings=tuple(map(_as_quoted, settled.readings)))
             settled = replace(settled, readings=with_a_part_there(settled.readings, waiting.readings))

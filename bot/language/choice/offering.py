@@ -323,6 +323,8 @@ def picked(
         return None
     place = chosen(text, waiting)
     word_for_word = tapped(text, waiting) is not None
+    if place is not None and not word_for_word and _names_a_day_for(alone, waiting.choices[place]):
+        return Settled(Settles.NEW, alone.readings)
     if place is not None and (word_for_word or not _is_of_another(alone, waiting.choices[place])):
         return taken(waiting.choices[place], branch)
     if place is not None and any("name" in one.slots or one.intent in WRITES for one in alone.readings):
@@ -337,6 +339,13 @@ def picked(
 def only_asks(alone: Understanding) -> bool:
     """A question of its own is answered, and what waits goes on waiting."""
     return alone.asked is None and all(one.intent.value.startswith("query_") for one in alone.readings)
+
+
+def _names_a_day_for(alone: Understanding, choice: Choice) -> bool:
+    """12.18已补学, where a bare 登记补学 is offered: to choose that would lose the day."""
+    if alone.asked is not None or len(alone.readings) != 1 or "date" not in alone.readings[0].slots:
+        return False
+    return choice.readings == (Reading(alone.readings[0].intent),)
 
 
 def _is_of_another(alone: Understanding, choice: Choice) -> bool:

@@ -114,7 +114,7 @@ _QUESTIONS = (
     ),
     _same(_anybody, "(?P<when>[0-9]{1,2}[号日])谁来不了", r"\g<when>谁请假了"),
     _same(_an_officer, "今天(?:最后|一共)?实到(?:多少|几个?)人?", "今天到了多少人"),
-    _same(_an_officer, f"补学{_HOW_FAR}", "谁还没补学"),
+    _same(_an_officer, f"补学{_HOW_FAR}|待补学", "谁还没补学"),
     _same(
         lambda one: one.offices or may_rank(one), "我有没?有?(?:请?假要批|要批的请?假)的?吗?", "有哪些假要批"
     ),

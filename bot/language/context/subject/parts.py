@@ -146,7 +146,7 @@ def is_of_signing_in(words: str) -> bool:
 
 def may_be_of_the_rules(words: str) -> bool:
     """最晚哪天, 归谁管"""
-    return point_of(words) in (PointAsked.BY_WHEN, PointAsked.WHO_DECIDES)
+    return point_of(words.replace("在哪", "")) in (PointAsked.BY_WHEN, PointAsked.WHO_DECIDES)
 
 
 def has_a_subject_of_its_own(said: Said) -> bool:
