@@ -15,7 +15,7 @@ from bot.domain.ledger import Dues, Pledge, Service
 from bot.language.context import replies
 from bot.language.context.how_it_went import is_a_receipt, was_known_already
 from bot.language.context.known_words.undoing import is_of_a_leave, is_said_of_anything, says_more_than_undo
-from bot.language.context.of_another_record import time_to_revoke
+from bot.language.context.of_another_record import months_to_revoke, time_to_revoke
 from bot.language.marking.cues import Cue
 from bot.language.marking.deed_cues import DeedCue
 from bot.language.text.normalise import clean
@@ -120,12 +120,12 @@ def of_that_time(message: Message, entry: OwnRecord) -> OwnRecord:
     """撤销1月的党费: of several months that were told together, those that he names."""
     months = [one for one in entry.books if isinstance(one, Dues)]
     span = (
-        time_to_revoke(message.reader.marked(message.text, message.sender, message.at))
+        months_to_revoke(message.reader.marked(message.text, message.sender, message.at))
         if months[1:]
         else None
     )
     named = tuple(one for one in months if span and span["from"] <= str(one.month) < span["to"])
-    return replace(entry, books=named) if named and not message.says(DeedCue.THE_ONE_JUST_TOLD) else entry
+    return replace(entry, books=named) if named and not message.says(DeedCue.TOLD_IN_THAT_MONTH) else entry
 
 
 def _days(entry: OwnRecord) -> list[date]:

@@ -5,7 +5,7 @@ from datetime import date
 
 from bot.language.intents import PEOPLE, Intent, Reading, Slots
 from bot.language.marking.days import Tense
-from bot.language.marking.marks import DAY, LENGTH, NAME
+from bot.language.marking.marks import DAY, LENGTH, NAME, PERIOD
 from bot.language.marking.said import Said, reading
 from bot.language.phrase import phrase
 
@@ -78,3 +78,10 @@ def time_to_revoke(said: Said) -> Slots | None:
     clause = _TAKES_BACK.search(said.text)
     is_the_last = re.search("刚才|刚刚|上一条", said.words)
     return said.aside().part(clause[0]).span(Tense.PAST) if clause and not is_the_last else None
+
+
+def months_to_revoke(said: Said) -> Slots | None:
+    """撤销刚才登记的1月党费: 刚才 tells which entry, and the month which part of it."""
+    clause = _TAKES_BACK.search(said.text)
+    months = re.findall(PERIOD, clause[0]) if clause else []
+    return said.aside().part(months[0]).span(Tense.PAST) if len(months) == 1 else None

@@ -11,4 +11,5 @@ class DeedCue(Shade):
     TOOK_PART_AGAIN = "又(?:去?参加|去|培训|[学上听]了)|另一[场个次]"
     WHO_LECTURED = "谁讲|主讲"
     WHETHER_ENOUGH = "够|达标"
+    TOLD_IN_THAT_MONTH = "月(?:登记?|记|报)的"
     THE_ONE_JUST_TOLD = "刚|应该是|不是|(?:登记?|记|报)的"
