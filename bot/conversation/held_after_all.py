@@ -23,7 +23,8 @@ def it_was_held(message: Message, said: Said, work: Work) -> Understanding | Non
     if not replies.says_it_is_lacking(shown) or len(events) != 1 or None in events or days is None:
         return None
     (event,) = events
-    words = f"{EVENT_NAMES[event]}，{said.words}"
+    month = f"{int(days['from'][5:7])}月的" * (days["from"][:7] == days["to"][:7])
+    words = f"{month}{EVENT_NAMES[event]}，{said.words}"
     told = read_report(message.reader.whole(words, message.sender, message.at), surely=True)[:1]
     if (
         not told

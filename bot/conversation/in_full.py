@@ -23,6 +23,8 @@ def sentence_by_sentence(message: Message, as_usual: AsUsual, work: Work) -> tup
         return ()
     if timetable(_marked(message, message.text)):
         return ()  # the reader has taken it row by row
+    if _marked(message, message.text).has_a_framed_day():
+        return ()
     for sentences in spelled_out(_marked(message, message.text)):
         parts = _each_alone(message, sentences, work)
         found = _readings(message, parts)

@@ -28,10 +28,15 @@ class Tried:
         return not self.wrote and (self.is_refused or how_it_went.has_made_little_of_it(self.reply.text))
 
 
+def _leads_on(second: Tried) -> bool:
+    return bool(second.waits) and not second.wrote and not second.is_poor
+
+
 @dataclass(frozen=True, slots=True)
 class SecondTry:
     is_needed: Callable[[Tried], bool]
     answer: Callable[[], Reply]
+    is_good: Callable[[Tried], bool] = _leads_on
 
 
 def tried(message: Message, answer: Callable[[], Reply], work: Work) -> Tried:
@@ -58,7 +63,7 @@ def or_rather(message: Message, usual: Callable[[], Reply], others: Sequence[Sec
     for one in others:
         with suppress(Unwanted), work.savepoint():
             second = tried(message, one.answer, work)
-            if second.waits and not second.wrote and not second.is_poor:
+            if one.is_good(second):
                 return second.reply
             raise Unwanted
     return usual()

@@ -11,6 +11,7 @@ from bot import refusals
 from bot.affairs.house import House
 from bot.chat import ENTERED, NOTHING, Incoming, Reply
 from bot.conversation import (
+    about_it,
     among_cards,
     asked_along,
     asked_back,
@@ -71,6 +72,7 @@ from bot.conversation.router import Message, Router
 from bot.conversation.scene import takes_back
 from bot.conversation.second_try import or_rather
 from bot.conversation.settled import is_as_before, what_comes_of_it
+from bot.conversation.spelt_out import with_its_month
 from bot.conversation.those_shown import of_those_shown
 from bot.conversation.to_what_waits import what_it_is_to_it
 from bot.domain.people import Person, Roster
@@ -119,6 +121,7 @@ class Dialogue:
         Raises:
             MustWrite: it may not, and the scene made more of a question than its words showed.
         """
+        heard = with_its_month(heard, self._listener, work)
         if not heard.typed:
             return self._turn(heard, work, may_write=may_write)
         return or_as_typed(heard, work, self._turn, self._listener, may_write=may_write)
@@ -170,6 +173,7 @@ class Dialogue:
             *pieces.second_try(),
             *matter_in_hand.as_weighed(message, alone, work),
             *task_given.to_be_told(message, work),
+            *(about_it.second_tries(message, goes_on, work) if waits is None else ()),
         ]
         usual = partial(or_rather, message, lambda: self._in_context(message, sense, work), others, work)
         if sense.only_asks and not is_of_what_waits(message, before, work, may_write=True):

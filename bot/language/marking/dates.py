@@ -7,6 +7,7 @@ from typing import Any
 
 from bot.language.marking import times
 from bot.language.marking.days import LAST, WEEKDAYS, Counted, Day, DaySpan
+from bot.language.marking.framed import in_that_evening, within_their_frames
 from bot.language.marking.marks import DAY, EVENT, NAME, PERIOD, MarkKind, Marks
 from bot.language.marking.numbers import small
 from bot.language.phrase import phrase
@@ -70,7 +71,7 @@ _DATES = phrase(
   | (?P<length>{times.LENGTH})
   | (?P<year>{_YEAR.format("yy")}度?|(?P<this_year>本年度|全年|今年度|年内))
   | (?P<monthday>(?<![第\d编])(?!(?<=[路街巷])\d+号(?:送达|执行|保全|调[查解]|勘|查封|取证))(?P<bn>{_N})(?:号|日)(?!内|之内|以内|楼|安检|[门口窗岗车机院厅案令线桌位]|文(?!明)|会议室|调解室|法庭|审判庭|{_ITEM_AHEAD}))
-  | (?P<festival>(?:(?:宪法日|圣诞节?|双十一)(?=那天|当天)|七一|建党节|五四|八一|元旦|国庆|五一)(?:节|青年节)?(?:当天|那[天日]|那个(?=周五|星期五)|这天|(?=[上下中早晚]|前[一几]天|的{EVENT}))|(?<=[延缓给假号日][到至])(?:元旦|国庆|五一)(?![节以之前后过假])|元旦(?=[到至][0-9一十])|(?<![^，。\ 我])元旦(?=参加了|组织了|提醒我|[和跟]{NAME}))
+  | (?P<festival>(?:(?:宪法日|圣诞节?|双十一)(?=那天|当天)|七一|建党节|五四|八一|元旦|国庆|五一)(?:节|青年节)?(?:当天|那[天日]|那个(?=周五|星期五)|这天|(?=[上下中早晚]|前[一几]天|的{EVENT}))|(?<=[延缓给假号日][到至])(?:元旦|国庆|五一)(?![节以之前后过假])|元旦(?=[到至][0-9一十])|(?<![^，。\ 我])元旦(?=参加了|组织了|自学了|做了|提醒我|[和跟]{NAME}))
   | (?P<part>凌晨|清早|清晨|早上|早晨|上午|中午|午后|下午|傍晚|晚上|夜里|[早晚](?=\d|上))
     )""",
     re.VERBOSE,
@@ -100,7 +101,8 @@ def mark_dates(text: str, marks: Marks) -> str:
     marked = _ITS_WEEK_FIRST.sub(lambda found: _of_that_week(found, marks), marked)
     marked = _HELD_INSTEAD.sub(lambda found: _of_that_month(found, marks), marked)
     marked = _SIDE_BY_SIDE.sub(lambda found: _of_that_month(found, marks), marked)
-    return _ITS_EVE.sub(lambda found: _beside(found, marks), marked)
+    marked = in_that_evening(marked, marks) if "晚" in text else marked
+    return within_their_frames(_ITS_EVE.sub(lambda found: _beside(found, marks), marked), marks)
 
 
 _ITS_WEEK_FIRST = phrase(f"^({PERIOD})([^{DAY[1:-1]}。]+，是?)({DAY})(?=$|[，。])")
@@ -197,7 +199,7 @@ def _made(kind: MarkKind, value: object) -> tuple[MarkKind, Any]:
 def _day(**said: int | None) -> tuple[MarkKind, Day | None]:
     month, day = said.get("month"), said.get("day")
     plausible = (month is None or 1 <= month <= 12) and (day is None or 0 <= day <= 31)
-    return MarkKind.DAY, Day(then=None, holiday="", **said) if plausible else None
+    return MarkKind.DAY, Day(then=None, holiday="", near=None, **said) if plausible else None
 
 
 _A_SEASON = phrase(

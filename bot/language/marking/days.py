@@ -2,7 +2,7 @@
 
 from calendar import monthrange
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date, timedelta
 from enum import Enum
 from functools import lru_cache
@@ -14,7 +14,7 @@ from bot.language.marking.holidays import first_day
 WEEKDAYS = "一二三四五六日"
 LAST = 0
 """As `Day.day`: the last day of the month (月底)."""
-FARTHEST_COUNTED = 62
+FARTHEST_COUNTED, FARTHEST_AHEAD = 62, 100
 NEARLY_A_YEAR = 300
 """A day that comes again only in so many days is the one that has just been, in whatever tense it is spoken of."""
 
@@ -71,11 +71,55 @@ class Day:
     workdays: int | None = None
     holiday: str = ""  # the first day of the nearest such
     then: Counted | None = None
+    near: "Day | DaySpan | None" = field(default=None, compare=False)
+    """What was named before a bare day, and may tell its month or week."""
+
+    @property
+    def is_bare(self) -> bool:
+        """6号, 周三"""
+        return self in (Day(day=self.day), Day(weekday=self.weekday))
+
+    def may_lie_in(self, frame: "Day | DaySpan") -> bool:
+        if isinstance(frame, DaySpan):
+            return frame.unit == ("month" if self.day else "week")
+        return bool(frame.day and (frame.month or frame.month_shift) if self.day else frame.week)
+
+    def beside(self, other: date) -> date | None:
+        """A bare day, in the month or the week of another."""
+        if self.weekday:
+            return in_the_week_of(other, self.weekday)
+        return _date(other.year, other.month, self.day or LAST)
 
     def on(self, today: date, tense: Tense, calendar: WorkCalendar) -> date | None:
         """The date, or None when there is no such day (2月30号)."""
         day = self._named(today, tense, calendar)
+        if self.near is not None and day is not None and self.is_bare:
+            return self._in_its_frame(self.near, day, today, tense, calendar)
         return day if day is None or self.then is None else self.then.from_day(day, calendar)
+
+    def needs_its_frame(self, today: date, calendar: WorkCalendar) -> bool:
+        """Its clause would mean another day if it were read alone."""
+        return self.near is not None and any(
+            self.on(today, one, calendar) != self._named(today, one, calendar) for one in Tense
+        )
+
+    def _in_its_frame(
+        self, frame: "Day | DaySpan", usual: date, today: date, tense: Tense, calendar: WorkCalendar
+    ) -> date:
+        """The `usual` one where the frame is of the other tense, or is a day that this lies nearer to."""
+        named = (
+            frame.span(today, tense)[0] if isinstance(frame, DaySpan) else frame.on(today, tense, calendar)
+        )
+        there = named and self.beside(named)
+        if named is None or there is None:
+            return usual
+        ahead = (there - today).days
+        fits = ahead <= 0 if tense is Tense.PAST else 0 <= ahead <= FARTHEST_AHEAD
+        return (
+            there
+            if fits and (isinstance(frame, DaySpan) or abs(there - named) < abs(usual - named))
+            else usual
+        )
 
     def _named(self, today: date, tense: Tense, calendar: WorkCalendar) -> date | None:
         if self.shift is not None:
@@ -163,6 +207,12 @@ class DaySpan:
         if self.unit == "year" and self.shift is not None:
             return today.year + self.shift
         return self.year if self.year_shift is None else today.year + self.year_shift
+
+
+def as_shown(month: int, day: int, today: date) -> date | None:
+    """A date in one of our own answers, which name no year."""
+    coming, past = (_of_calendar(Day(month=month, day=day), today, one) for one in (Tense.FUTURE, Tense.PAST))
+    return coming if coming is not None and (coming - today).days <= FARTHEST_AHEAD else past
 
 
 def in_the_week_of(day: date, weekday: int) -> date:

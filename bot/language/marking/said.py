@@ -10,6 +10,7 @@ from bot.domain.activity import Event
 from bot.domain.calendar import WorkCalendar
 from bot.domain.people import Branch, Person
 from bot.language.intents import BLANK, Asked, Choice, Intent, Reading
+from bot.language.marking import asking_back
 from bot.language.marking.branches import ALL, OWN, BranchNames
 from bot.language.marking.colleagues import NameSaid
 from bot.language.marking.cues import Shade
@@ -174,6 +175,9 @@ class Said:
     def names_a_day(self) -> bool:
         return self._day_said() is not None
 
+    def has_a_framed_day(self) -> bool:
+        return any(one.needs_its_frame(self.today, self.calendar) for one in self.values(DAY))
+
     def _day_said(self) -> Day | None:
         if not _A_DAY.search(self.text):
             return None
@@ -205,9 +209,9 @@ class Said:
                 day,
             )
         if day is None:
-            self.ask(_no_such_day(said))
+            self.ask(asking_back.no_such_day(said))
         elif said.checked is not None and day.isoweekday() != said.checked:
-            self.ask(_not_that_weekday(day, said.checked))
+            self.ask(asking_back.not_that_weekday(day, said.checked))
         return day
 
     def session_day(self, event: EventSaid | None, tense: Tense) -> date | None:
@@ -245,7 +249,7 @@ class Said:
     def check_not_future(self, day: date | None) -> None:
         """A report about the future is asked about [talk 4]."""
         if day is not None and day > self.today:
-            self.ask(_still_to_come(day))
+            self.ask(asking_back.still_to_come(day))
 
     def check_session(self, event: EventSaid | None, day: date | None) -> None:
         """A Friday that was free has no session to report [talk 4]."""
@@ -259,7 +263,7 @@ class Said:
         said: Day | None = self.first(DAY)
         by_weekday = said is None or said.weekday == FRIDAY
         if by_weekday and day < self.today and not self.calendar.is_workday(day):
-            self.ask(_no_session(day))
+            self.ask(asking_back.no_session(day))
 
     # ------------------------------------------------------------------ other slots
 
@@ -352,7 +356,7 @@ class Said:
             names = list(dict.fromkeys(person.name for person in said.people))
             fitting = names if 1 < len(names) <= MOST_CHOICES else []
             self.ask(
-                _which_person(said),
+                asking_back.which_person(said),
                 [Choice(name, sentence=self.source.replace(said.words, name)) for name in fitting],
                 name_into=self.source.replace(said.words, BLANK),
             )
@@ -369,31 +373,3 @@ def reading(intent: Intent, **slots: object) -> Reading:
             if value is not None and value != ""
         },
     )
-
-
-def _which_person(said: NameSaid) -> str:
-    if not said.people:
-        return f"名册里没有找到“{said.words}”，请说全名。"
-    names = "、".join(person.name for person in said.people[:4])
-    if len({person.name for person in said.people}) == 1:
-        # which branches they belong to is not said: the sender may know his own branch's members only
-        return f"不止一位{said.words}，请说明是哪个支部的。"
-    return f"“{said.words}”可能是{names}，请问是哪一位？"
-
-
-def _no_such_day(said: Day) -> str:
-    month = f"{said.month}月" if said.month else ""
-    return f"没有{month}{said.day}日这一天，请再说一下日期。"
-
-
-def _not_that_weekday(day: date, weekday: int) -> str:
-    names = "一二三四五六日"
-    return f"{day.month}月{day.day}日是周{names[day.weekday()]}，不是周{names[weekday - 1]}，请核对日期。"
-
-
-def _still_to_come(day: date) -> str:
-    return f"{day.month}月{day.day}日还没到，日期对吗？请核对后再说一遍。"
-
-
-def _no_session(day: date) -> str:
-    return f"{day.month}月{day.day}日（周五）放假，没有学习安排。请说明是哪天的学习。"

@@ -38,6 +38,8 @@ def abridged(said: Said, as_said: Understanding, read: Read) -> Understanding:
         return as_said
     if _deeds(as_said) == [Intent.LOG_STUDY] and in_all(said) is not None:
         return as_said  # its lengths add up, so none of them is a slip
+    if said.has_a_framed_day():
+        return as_said
     table = shipped(cutting.CLAUSES)
     parts = [table.weighed(*cutting.of_a_clause(message, at)) for at in range(len(message.clauses))]
     best = max(_tried(message, parts, read), key=lambda one: one.weight, default=None)

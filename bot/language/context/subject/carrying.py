@@ -30,9 +30,9 @@ from bot.language.marking.numbers import small
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
-_A_PROBLEM = phrase(r"(?<![0-9月])([0-9]+)号[“ ]")
+A_PROBLEM = phrase(r"(?<![0-9月])([0-9]+)号[“ ]")
 _ITS_BRANCH = phrase("第.{1,3}党支部")
-_A_SESSION = phrase(
+A_SESSION = phrase(
     "([0-9]+月[0-9]+日)(?:（周.）)?(?:[0-9:]{5})?(?:第.)?(周五学习|支委会|党小组会|支部党员大会|党课|主题党日|组织生活会)"
 )
 _OF_OTHERS = phrase("其[他余]|别[的人]|另外|还有[谁哪]|剩下|大家|就.{1,3}一个")
@@ -58,7 +58,7 @@ _ONLY_ASKS_THE_SAME = phrase(
 
 def as_answered(asked: AskedOf, shown: str) -> AskedOf:
     """With the one problem or session that its answer was of."""
-    problems, sessions = set(_A_PROBLEM.findall(shown)), set(_A_SESSION.findall(shown))
+    problems, sessions = set(A_PROBLEM.findall(shown)), set(A_SESSION.findall(shown))
     if asked.topic in (PROBLEMS.name, MORE_TIME.name) and len(problems) == 1 and "第1条" not in shown:
         return replace(asked, item=problems.pop())
     is_of_one = asked.topic == MEETINGS.name or (asked.topic in OF_A_SESSION and asked.event)
@@ -120,7 +120,7 @@ def asks_the_same(said: Said, before: str) -> bool:
 def carried(before: AskedOf, said: Said, shown: str, *, is_the_same: bool) -> AskedOf | None:
     """None where neither has a topic, or what is asked cannot be of that one."""
     now, words = named_in(said, of_a_session=bool(before.event)), said.words
-    listed = before.listed.split() or list(dict.fromkeys(_A_PROBLEM.findall(shown))) * ("第1条" not in shown)
+    listed = before.listed.split() or list(dict.fromkeys(A_PROBLEM.findall(shown))) * ("第1条" not in shown)
     if item := _its_problem(as_answered(before, shown), now, words, listed):
         return AskedOf(PROBLEMS.name, where=before.where, item=item, listed=" ".join(listed))
     if _THEIRS.search(words) and before.item and (branch := _ITS_BRANCH.match(shown)):

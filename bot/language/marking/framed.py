@@ -1,0 +1,91 @@
+"""11月5号和张明谈了，6号和李婧; 下周的党课定在周四: a day without its month or week has that of what went before [decision 161]."""
+
+import re
+from dataclasses import replace
+from itertools import pairwise
+
+from bot.domain.activity import Event
+from bot.language.marking.days import Day, DaySpan
+from bot.language.marking.marks import DAY, EVENT, PART, PERIOD, TIME, MarkKind, Marks
+from bot.language.marking.times import Time
+from bot.language.phrase import phrase
+
+_A_TIME = phrase(f"{DAY}|{PERIOD}")
+_PAUSE = phrase("[，。；？！\n ]")
+FARTHEST = 40
+"""So many characters may lie between the two."""
+_OF_ANOTHER_TIME = phrase("提醒|通知|补(?![登录记报])|才(?!回)|整改|销号|^[之以]?前")
+"""What is done about it, sooner or later."""
+_ONWARDS = phrase("[推延拖]|往后|(?<![改挪调换前全都])[到至]|[-~—]")
+_PUT_RIGHT = phrase("不对|错|不是|应该|[改挪调换]|提前")
+_NOT_THEN = phrase("[没未]有?(?:来得及|顾上)?[开上搞谈]|提前|[推延拖挪]|改[到在]|补[开上]")
+_HEADS_A_DEED = phrase(
+    f"(?:我们?|补?[登录记]|一?下|把|更正|：)*{PERIOD}(?![初底末]?[工任计总安情])[^，。]{{0,8}}?(?:{EVENT}|谈|自学|志愿|培训)"
+)
+_LEADS_TO_ITS_DAY = phrase(
+    "(?:时间|日[期子]|就|是|：)*|.*(?:[定放排]在|暂定|初定|[定是])|.{0,3}" + f"{EVENT}"
+)
+_ONLY_ITS_DAY = phrase(f"$|{PART}|{TIME}|那天|吧|[开上搞谈讲学去做](?:的|吧|$)")
+_IN_THE_EVENING = phrase(
+    f"晚[^{DAY[1:-1]}{PART[1:-1]}{TIME[1:-1]}]{{0,20}}[， ]({TIME})(?=(?:开始|吧|整)?(?:$|[，。 ]))"
+)
+
+
+def within_their_frames(text: str, marks: Marks) -> str:
+    """Which date that makes is left to the tense: a term is never in the month of the fault."""
+    frames: dict[str, Day | DaySpan] = {}
+    for first, second in pairwise(_A_TIME.finditer(text)):
+        before, day = marks.value(first[0]), marks.value(second[0])
+        if isinstance(day, Day) and day.is_bare and _holds_on(first, second, marks):
+            frame = frames.get(first[0], before)
+            if day.may_lie_in(frame):
+                frames[second[0]] = frame
+    for mark, frame in frames.items():
+        text = text.replace(mark, marks.put(MarkKind.DAY, replace(marks.value(mark), near=frame), mark))
+    return text
+
+
+def _holds_on(first: re.Match[str], second: re.Match[str], marks: Marks) -> bool:
+    text = first.string
+    between = text[first.end() : second.start()]
+    if len(between) > FARTHEST:
+        return False
+    leads, follows = _PAUSE.split(between)[-1], _PAUSE.split(text[second.end() :], 1)[0]
+    opening = _PAUSE.split(text[: first.start()])[-1] + first[0] + _PAUSE.split(between)[0]
+    if _OF_ANOTHER_TIME.search(follows):
+        return False
+    before, day = marks.value(first[0]), marks.value(second[0])
+    if isinstance(before, DaySpan):
+        is_its_day = _LEADS_TO_ITS_DAY.fullmatch(leads) and _ONLY_ITS_DAY.match(follows)
+        is_of_it = _HEADS_A_DEED.match(opening) and _kinds(between + follows, marks) <= _kinds(opening, marks)
+        is_missed = day.weekday and Event.FRIDAY_STUDY in _kinds(opening, marks)
+        return bool(is_its_day and is_of_it) and not (is_missed or _NOT_THEN.search(between))
+    if _kinds(opening, marks) and Event.FRIDAY_STUDY in _kinds(follows, marks) - _kinds(opening, marks):
+        return False
+    is_later = (day.day or day.weekday) > (before.day or before.weekday or 0)
+    if day.weekday and (before.week or 0) > 0:
+        return is_later and "回" in follows  # else tomorrow's may be meant; plans see to it themselves
+    if is_later:
+        return "提前" not in leads
+    return _PUT_RIGHT.search(between) is not None and not _ONWARDS.search(leads)
+
+
+def _kinds(text: str, marks: Marks) -> set[Event | None]:
+    return {marks.value(one).event for one in re.findall(EVENT, text)}
+
+
+def in_that_evening(text: str, marks: Marks) -> str:
+    """明晚开党课，8点开始"""
+    in_words = re.sub(PART, lambda part: "晚" if "晚" in marks.plain(part[0]) else part[0], text)
+    found = _IN_THE_EVENING.search(in_words)
+    if found is None or not re.search(f"{EVENT}|提醒", found[0]) or not is_a_bare_hour(marks.plain(found[1])):
+        return text
+    time: Time = marks.value(found[1])
+    if not "06" <= time.at < "11":
+        return text
+    later = replace(time, at=f"{int(time.at[:2]) + 12}{time.at[2:]}")
+    return text.replace(found[1], marks.put(MarkKind.TIME, later, found[1]))
+
+
+def is_a_bare_hour(words: str) -> bool:
+    return re.match("[1-9五六七八九十]", words) is not None
