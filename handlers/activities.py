@@ -153,7 +153,7 @@ def _pledge(message: Message, work: Work, on: date) -> Reply | Proposal:
         if again
         else "只登记日期，不记承诺内容。"
     )
-    if message.particulars.names_the_year_before(on.year):
+    if on.year == message.today.year and message.particulars.names_the_year_before(on.year):
         note = f"按这个日期计入{on.year}年度；是{on.year - 1}年内做的，请说那天的日期。"
     note = IN_ITS_PLACE if before is not None else note
     return Proposal("先锋创绩", facts, _with(message, names(people)), note)

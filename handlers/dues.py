@@ -1,7 +1,7 @@
 """党费: whether a month's are in; never who owes, never how much [privacy 3]."""
 
 from collections.abc import Sequence
-from datetime import date
+from datetime import date, timedelta
 
 from bot import wording
 from bot.affairs import registers
@@ -9,11 +9,14 @@ from bot.chat import Reply
 from bot.conversation.router import Audience, Message, Proposal, Router
 from bot.domain.ledger import Dues
 from bot.language.intents import Intent
+from bot.language.marking.days import NEARLY_A_YEAR
 from bot.store.work import Work
 
 routes = Router()
 
 FEW = 3
+EARLY = 10
+"""Up to this day of a month, dues that have come in may be the last one's."""
 
 
 @routes.on(Intent.LOG_DUES, title="登记党费收缴", examples=("11月党费收齐了",), audience=Audience.BRANCH)
@@ -36,6 +39,16 @@ def log_dues(message: Message, work: Work) -> Reply | Proposal:
         [each.month for each in dues if any(one.month == each.month for one in known)], message.today.year
     )
     note = f"{stood}已经登记过收齐{'，不会重复计' if complete else '，确认后改为没有收齐'}。" if stood else ""
+    before = (first - timedelta(days=1)).replace(day=1)
+    if (
+        first.month == message.today.month
+        and known
+        and all(one.month != before for one in known)
+        and message.today.day <= EARLY
+    ):
+        note += f"{_name(before, message.today.year)}的还没有登记收齐；说的是它的话，请说“{before.month}月党费收齐了”。"
+    if len(dues) == 1 and first.year == message.today.year and (message.today - first).days > NEARLY_A_YEAR:
+        note += f"这是{first.year}年{first.month}月的。"
     return Proposal(
         "党费收缴", facts, message.slots, f"{note}只登记是否收齐，不记名单和金额。", correctable=False
     )

@@ -22,6 +22,7 @@ from bot.language.cards.card_matters import SIGNED_IN
 from bot.language.cards.meeting_changes import ADDED_UP, ON_ROSTER, names_away
 from bot.language.intents import SAID, Intent, Slots
 from bot.language.marking.cues import Cue
+from bot.language.marking.deed_cues import DeedCue
 from bot.store.work import Work
 
 routes = Router()
@@ -46,6 +47,16 @@ def log_meeting(message: Message, work: Work) -> Reply | Proposal | Question:
     meeting = _meeting(message)
     known = meetings.existing(work, meeting.branch, meeting.event, meeting.held_on, meeting.group)
     meetings.require_unlocked(message.house, known, message.at)
+    if (
+        known is not None
+        and known.due is not None
+        and not message.confirmed
+        and message.alone
+        and message.says(DeedCue.HELD_ONCE_MORE)
+    ):
+        return Reply(
+            f"没有登记：{wording.what_and_when(known)}已有记录，同一天同一种会只记一条。原记录没有改动。"
+        )
     message = replace(message, slots=what_counts.with_what_is_known(message, known))
     meeting = _meeting(message)
     if meeting.group and not (meeting.due or meeting.present or _due(message, meeting)):
@@ -266,6 +277,7 @@ def _remarks(message: Message, draft: MeetingDraft) -> Iterable[str]:
         yield f"{wording.listed(excused)}已批准请假，如没有到会请补充“{excused[0]}请假”。"
     if (message.today - minutes.activity.held_on).days > late_after:
         yield f"距活动已超过{late_after}天，将标为补登。"
+    yield from what_counts.which_time(message, minutes.activity)
     yield what_counts.counts_as(message, minutes.activity)
     yield from what_counts.warnings(message, minutes.activity)
     for plan in draft.plans:

@@ -7,6 +7,7 @@ from itertools import compress
 from bot import wording
 from bot.affairs import attendance, leave, records, study
 from bot.chat import Reply
+from bot.conversation import owed_study
 from bot.conversation.completing import INSTEAD, made_before
 from bot.conversation.one_breath import in_its_place
 from bot.conversation.router import Message, Proposal, Question, Router
@@ -236,7 +237,8 @@ def _last_missed(message: Message, work: Work) -> date | None:
     by, today = message.sender, message.today
     if event_of(message) is not None or by.is_exempt(today) or study.owed(work, message.house, by, today):
         return None
-    return attendance.last_study(work, message.house, by, today)
+    on_leave = [on for on in owed_study.days_to_come(message, work) if on < today]
+    return max(on_leave, default=None) or attendance.last_study(work, message.house, by, today)
 
 
 def _make_room(message: Message, work: Work) -> bool:

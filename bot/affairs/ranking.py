@@ -28,6 +28,7 @@ class Awarded:
 
     year: int
     stars: Mapping[str, int] | None
+    by_roster: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -50,7 +51,7 @@ def side_by_side(work: Work, house: House, by: Person, year: int, today: date) -
         return Awarded(year, {result.branch: result.star for result in published.results})
     names = [one.name for one in work.people.roster().branches]
     if year < today.year and not is_still_to_be_rated(work, names, year, today):
-        return Awarded(year, _of_last_year(work.people.roster(), year, today))
+        return Awarded(year, _of_last_year(work.people.roster(), year, today), by_roster=True)
     if not permissions.may_rank(by):
         raise NotAllowed("机关党委")
     best_first = sorted(
@@ -136,7 +137,12 @@ def _awarded(compared: Awarded, wanted: int | None) -> str:
     for star in sorted({star for star in stars.values() if wanted in (None, star)}, reverse=True):
         names = [name for name, its in stars.items() if its == star]
         lines.append(f"{wording.star(star)}：{wording.listed(names)}（{len(names)}个）")
-    return "\n".join([f"{year}年度评定结果", *lines]) if lines else f"{year}年度没有这样的支部。"
+    head = (
+        f"名册上记的上年星级（{year}年度的评定结果没有在这里公布过）"
+        if compared.by_roster
+        else f"{year}年度评定结果"
+    )
+    return "\n".join([head, *lines]) if lines else f"{year}年度没有这样的支部。"
 
 
 def _head(compared: Running, wanted: int | None) -> str:

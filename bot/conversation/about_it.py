@@ -38,7 +38,7 @@ def second_tries(message: Message, goes_on: AnswersAlone, work: Work) -> Iterato
 
 
 def _in_view(message: Message, shown: str, work: Work) -> InView | None:
-    if not shown or replies.proposes(shown) or how_it_went.is_withheld(shown):
+    if not shown or replies.proposes(shown):
         return None
     asked = last_question.kept(message, work) if last_question.its_answer(message, work) == shown else None
     if asked is None and in_view.is_a_receipt(shown):

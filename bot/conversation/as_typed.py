@@ -7,7 +7,9 @@ from bot.chat import Reply
 from bot.conversation import waiting
 from bot.conversation.handling import Unwanted
 from bot.conversation.hearing import Heard, Listener, MustWrite
+from bot.conversation.not_of_it import is_a_guess
 from bot.language.context import replies
+from bot.language.context.subject.catchwords import may_be_an_answer
 from bot.language.slots.nudging import WORDS
 from bot.store.work import Work
 
@@ -30,6 +32,12 @@ def or_as_typed(heard: Heard, work: Work, answer: OneTurn, listener: Listener, *
 
 
 def _is_dictated(heard: Heard, work: Work) -> bool:
-    """Words that were asked for, to be passed on, keep their thanks."""
+    """Words that were asked for, to be passed on, keep their thanks; and an answer is no catchword."""
     pending = work.pending.get(str(heard.incoming.address))
-    return pending is not None and not pending.shown and waiting.waits(pending).fills == WORDS
+    if pending is None or pending.shown:
+        return False
+    is_open = pending.expires_at > heard.incoming.at and not is_a_guess(pending)
+    is_reworded = heard.text not in heard.typed
+    return waiting.waits(pending).fills == WORDS or (
+        is_open and is_reworded and may_be_an_answer(heard.typed)
+    )

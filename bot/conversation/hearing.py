@@ -39,6 +39,7 @@ from bot.language.context.repeating import likewise
 from bot.language.context.scored_again import may_go_on_scoring
 from bot.language.context.short_questions import whole
 from bot.language.context.short_way import speaks_for_itself
+from bot.language.context.subject import catchwords
 from bot.language.context.subject.no_deed import only_wants_to_know
 from bot.language.context.subject.parts import is_a_lookup, is_read_as_another, leaves_something_out
 from bot.language.context.tacked_on import may_have_an_errand
@@ -134,7 +135,7 @@ class Listener:
         reader = self.reader(roster)
         text = text if speaker.offices else own_line(text, speaker.name)  # an officer reports the whole list
         point = text if incoming.tap else reader.to_the_point(text, speaker, incoming.at)
-        point = point if incoming.tap else as_it_is_known(point, speaker)
+        point = point if incoming.tap else _as_a_known_question(point, speaker, incoming, reader)
         typed, text = text * (point != text), point
         if incoming.tap is not None or incoming.address.chat:
             return Heard(incoming, roster, speaker, text, self._sense(incoming, speaker, text, reader), typed)
@@ -221,6 +222,18 @@ class Listener:
             return False
         routes = [self._router.get(reading) for reading in understanding.readings]
         return bool(routes) and all(route is not None and route.reads for route in routes)
+
+
+def _as_a_known_question(text: str, speaker: Person, incoming: Incoming, reader: Reader) -> str:
+    """What the unit has taught stays as it is."""
+    known, at = as_it_is_known(text, speaker), incoming.at
+    if known != text or not catchwords.may_be_some(text):
+        return known
+    question = catchwords.as_a_question(reader.marked(text, speaker, at))
+    if not question or reader.was_taught(text, speaker, at):
+        return text
+    usual = reader.closely(text, speaker, at)
+    return text if catchwords.is_read_well(text, usual) else question
 
 
 def _is_his_own(incoming: Incoming, understanding: Understanding) -> bool:

@@ -11,7 +11,7 @@ from bot.affairs.standings import is_still_to_be_rated
 from bot.chat import Reply
 from bot.conversation.router import Message
 from bot.conversation.spoken_of import FRESH
-from bot.domain.activity import Event
+from bot.domain.activity import EVENT_NAMES, Event
 from bot.domain.measures import yearly_meeting
 from bot.language.choice.offering import SAY_YES
 from bot.language.context import replies, which_year
@@ -28,12 +28,14 @@ from bot.language.intents import (
     Waiting,
 )
 from bot.language.marking.cues import Cue
+from bot.language.marking.marks import PERIOD
 from bot.language.marking.said import Said
 from bot.store.ratings import LATEST_MONTH
 from bot.store.work import Work
 
 _OF_POINTS = frozenset({Intent.QUERY_STANDING, Intent.QUERY_GAP, Intent.QUERY_RANKING, Intent.QUERY_WHAT_IF})
 _YEARLY = frozenset({"talk", "pledge", "hours", "volunteering", "training", "owed", "lectured"})
+_OF_A_WHOLE_YEAR = frozenset({"ledger", "minutes", "hours"})
 _DEEDS = frozenset({Intent.LOG_MEETING, Intent.LOG_TALK, Intent.LOG_ACTIVITY})
 LAST_OF_DECEMBER = 31
 WHICH_DAY = "请问是去年几月几日？今年做的请说今年的日子，计入今年。"
@@ -63,6 +65,11 @@ def where_it_is_meant(message: Message, found: Understanding, work: Work) -> Und
         return replace(
             found, readings=(Reading(Intent.LOG_DUES, {**found.readings[0].slots, "period": period}),)
         )
+    is_of_no_month = [one.intent for one in found.readings] == [Intent.LOG_DUES] and said.first(
+        PERIOD
+    ) is None
+    if is_of_no_month and _was_spoken_of(message, work, "12月党费"):
+        return _of_its_last_days(found, message.today.year - 1) or found
     if found.readings[0].intent in _DEEDS:
         return _done_then(message, found, said, work) if len(found.readings) == 1 else found
     if not any(map(_is_of_a_year, found.readings)) or which_year.names_another_time(said):
@@ -133,6 +140,8 @@ def _is_of_a_year(one: Reading) -> bool:
     about = one.slots.get("what") or one.slots.get("duty")
     if one.intent in (Intent.QUERY_MISSING, Intent.QUERY_OWN):
         return about in _YEARLY or (about == "held" and "period" in one.slots)
+    if one.intent is Intent.EXPORT:
+        return one.slots.get("document") in _OF_A_WHOLE_YEAR and "period" not in one.slots
     is_a_veto = one.intent is Intent.QUERY_RULE and about == "veto" and "branch" in one.slots
     return is_a_veto or (
         one.intent in _OF_POINTS and about in (None, "few_stars", "weak_spots", "worst", "star_counts")
@@ -143,7 +152,7 @@ def _of_year(one: Reading, year: int) -> Reading:
     if not _is_of_a_year(one):
         return one
     whole: Slots = {"period": {"from": f"{year}-01-01", "to": f"{year}-12-31"}}
-    by_days = one.intent in (Intent.QUERY_MISSING, Intent.QUERY_OWN)
+    by_days = one.intent in (Intent.QUERY_MISSING, Intent.QUERY_OWN, Intent.EXPORT)
     return Reading(one.intent, {**one.slots, **(whole if by_days else {"year": year})})
 
 
@@ -169,12 +178,14 @@ def _done_then(message: Message, found: Understanding, said: Said, work: Work) -
             deed.intent is Intent.LOG_TALK
             or (
                 deed.intent is Intent.LOG_ACTIVITY
-                and bool(said.known())
+                and (bool(said.known()) or message.particulars.names("评诺"))
                 and not message.particulars.names("新", "今年", "承诺")
             )
         )
         and _was_spoken_of(message, work, *deed.slots.get("names", [one.name for one in said.known()]))
     )
+    if event is not None and may_be and event is not Event.FRIDAY_STUDY:
+        is_listed = _was_spoken_of(message, work, EVENT_NAMES[event]) and which_year.was_done_long_ago(said)
     if not (is_named or is_listed) or message.tap is not None:
         return found
     if not said.names_a_day() and not which_year.is_of_just_now(said):

@@ -1,6 +1,6 @@
 """What somebody has to make up for: which study, by when, what it was about, and what there is to read."""
 
-from datetime import timedelta
+from datetime import date, timedelta
 
 from bot import wording
 from bot.affairs import leave, records, study
@@ -51,6 +51,13 @@ def of_a_colleague(message: Message, work: Work, person: Person) -> list[str]:
 
 
 def to_come(message: Message, work: Work) -> list[str]:
+    return [
+        f"{wording.day(on)}的学习您请了假，之后在{wording.day(study.make_up_by(message.house, on))}前补学。"
+        for on in days_to_come(message, work)
+    ]
+
+
+def days_to_come(message: Message, work: Work) -> list[date]:
     """The study that he has asked leave of, and will owe: also one that has been, and is not logged yet."""
     house, today = message.house, message.today
     logged = {one.held_on for one, _ in work.records.attended(message.sender.account, today - AHEAD, today)}
@@ -68,7 +75,7 @@ def to_come(message: Message, work: Work) -> list[str]:
         one.held_on for one, mark in there if one.event is Event.FRIDAY_STUDY and mark.presence not in AWAY
     }
     return [
-        f"{wording.day(on)}的学习您请了假，之后在{wording.day(study.make_up_by(house, on))}前补学。"
+        on
         for on in dict.fromkeys(on_leave)
         if on not in owed and study.is_study_day(work, house.calendar, message.sender.branch, on)
     ]

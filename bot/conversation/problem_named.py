@@ -115,7 +115,8 @@ def asked_about(message: Message, alone: Understanding, said: Said, work: Work) 
     )
     is_of_problems = any(one.intent is Intent.QUERY_ITEMS for one in alone.readings)
     is_that_one = of_papers or (
-        said.says(Cue.SAYS_THAT_ONE) and (is_of_problems or said.says(ProblemCue.WHETHER_PUT_RIGHT))
+        (said.says(Cue.SAYS_THAT_ONE) or said.says(ProblemCue.BY_ITS_MATTER))
+        and (is_of_problems or said.says(ProblemCue.WHETHER_PUT_RIGHT))
     )
     is_named = numbered(said) or (branch and message.sender.roles) or is_that_one
     may_be = first.intent in _MAY_RESEMBLE or (

@@ -40,6 +40,21 @@ def chair_to_come(message: Message, _alone: Understanding, said: Said, _work: Wo
     return Understanding((Reading(Intent.OTHER, {"kind": "chair to come"}),)) if meant else None
 
 
+def within_its_topic(message: Message, said: Said, work: Work) -> Understanding | None:
+    """Of the latest record whose topic has those words."""
+    words = referring.words_of_its_topic(said) if message.sender.offices else None
+    its = (
+        [one for one in _recent(message, said, work) if words[0] in one.card.slots.get("topic", "")]
+        if words
+        else []
+    )
+    if not words or not its:
+        return None
+    return Understanding(
+        (reading(Intent.AMEND, record=its[-1].id, topic=its[-1].card.slots["topic"].replace(*words)),)
+    )
+
+
 def corrected(
     message: Message, read: Understanding, work: Work, *, surely: bool = False
 ) -> Understanding | None:

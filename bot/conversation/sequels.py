@@ -11,6 +11,7 @@ from bot.conversation.record_put_right import corrected
 from bot.conversation.router import Message
 from bot.domain.activity import Reason, State
 from bot.language.context import replies
+from bot.language.context.about_it import remarks
 from bot.language.context.errands import hands_it_over_himself
 from bot.language.context.particulars import Tone
 from bot.language.context.referring import is_only_a_day
@@ -100,6 +101,7 @@ def of_the_exchange(message: Message, read: Understanding, work: Work) -> Unders
                 said.says(Cue.IS_A_VERDICT) or only_says_who_took_part(said) or hands_it_over_himself(said)
             )
             is_no_errand = is_no_errand or read.readings[0].slots.get("what") in ("by_proxy", "paid")
+            is_no_errand = is_no_errand or remarks.asks_no_errand(said)
             return None if is_no_errand else _passed_on(message, read, said, last)
         case Sequel.CHANGE:
             return _changed(message, read, said, last, work) if WORDS not in read.readings[0].slots else None

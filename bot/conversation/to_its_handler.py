@@ -17,6 +17,7 @@ from bot.conversation import (
 from bot.conversation.beside_the_subject import by_its_subject, by_what_it_tells
 from bot.conversation.completing import INSTEAD
 from bot.conversation.router import Message, Proposal, Question, Route
+from bot.conversation.what_is_put_right import of_no_meeting
 from bot.conversation.whose_dues import not_of_his_branch
 from bot.domain.refusal import HasLeft, NothingPending, NotOpenHere, Refusal
 from bot.language.cards import needed
@@ -53,7 +54,11 @@ def handled(message: Message, work: Work) -> Reply | Proposal | Question:
         message = last_look.on_its_own_day(message, route.knows(message, work))
     if missing is not None and not last_look.is_put_off(message, (reading,)):
         return Question(missing)
-    if (refused := rated_year.of_another(message, work) or not_of_his_branch(message)) is not None:
+    if (
+        refused := rated_year.of_another(message, work)
+        or not_of_his_branch(message)
+        or of_no_meeting(message, work)
+    ) is not None:
         return refused
     doubt = last_look.doubt(message)
     if doubt in last_look.LEFT_AS_IT_IS:

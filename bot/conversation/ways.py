@@ -71,7 +71,7 @@ from bot.conversation.plan_named import (
 )
 from bot.conversation.put_otherwise import put_otherwise
 from bot.conversation.record_named import of_one_of_several
-from bot.conversation.record_put_right import chair_to_come
+from bot.conversation.record_put_right import chair_to_come, within_its_topic
 from bot.conversation.repeating import for_the_next
 from bot.conversation.router import Message
 from bot.conversation.same_branch import of_somebody_there
@@ -107,6 +107,7 @@ def _however_read(way: Callable[[Message, Said, Work], Understanding | None]) ->
 TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     another_file,
     of_the_one_to_come,
+    _however_read(within_its_topic),
     as_reports,
     as_it_is_begun,
     for_a_third,

@@ -1,6 +1,7 @@
 """What the points of a meeting depend on is seen to when it is logged, and not found wanting at the quarter's end [decision 73]."""
 
 from collections.abc import Iterator, Sequence
+from datetime import date
 
 from bot import wording
 from bot.affairs.meetings import expected
@@ -10,11 +11,13 @@ from bot.conversation.own_record import last_meeting, named_by_its_day
 from bot.conversation.router import Message
 from bot.conversation.slots import event_of
 from bot.domain.activity import Activity, Event
+from bot.domain.measures import yearly_meeting
 from bot.domain.measures.meeting_count import MeetingCount
-from bot.language.context import scored_words
+from bot.language.context import scored_words, which_year
 from bot.language.context.particulars import Particulars
 from bot.language.intents import Intent, Reading, Slots, Understanding
 from bot.language.marking.cues import Cue
+from bot.language.marking.days import FARTHEST_AHEAD, NEARLY_A_YEAR
 from bot.language.marking.marks import NAME
 from bot.language.marking.said import Said
 from bot.language.slots.headcount import head_count
@@ -143,6 +146,22 @@ def warnings(message: Message, meeting: Activity) -> Iterator[str]:
         yield f"实到不足应到的{least.numerator}/{least.denominator}，按标准这一次不计次，需要再组织一次。"
     yield its_stages.too_many(message, meeting)
     yield its_stages.what_lacks(message, meeting)
+
+
+def which_time(message: Message, meeting: Activity) -> Iterator[str]:
+    """On its card, where it does not count for the time that he may think."""
+    on, standard = meeting.held_on, message.house.standard
+    if (message.today - on).days > NEARLY_A_YEAR and on.year != message.today.year:
+        yield f"这是{on.year}年的{wording.day(on)}，请核对年份。"
+    meant = which_year.meant_for(message.reader.marked(message.said, message.sender, message.at))
+    if meant is not None and message.alone and not yearly_meeting.rule_of(standard, meeting.event):
+        last = date.fromisoformat(meant[1])
+        late, is_quarterly = (on - last).days, meeting.event in (Event.PARTY_LECTURE, Event.BRANCH_ASSEMBLY)
+        if (
+            not (is_quarterly and last.month % 3)
+            and standard.meetings.month_grace_days < late < FARTHEST_AHEAD
+        ):
+            yield f"按开会的日子计次，{wording.day(on)}开的不算{meant[0]}的。"
 
 
 def beside_it(message: Message, meeting: Activity) -> Iterator[str]:

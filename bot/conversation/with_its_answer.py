@@ -12,6 +12,7 @@ from bot.language.cards.filling import filled
 from bot.language.cards.labelled import doubts, only_tells_who_was_away
 from bot.language.context.of_last_week import day_within
 from bot.language.intents import Intent, Reading, Settled, Settles, Sure, Waiting
+from bot.language.marking.days import Tense
 from bot.language.marking.marks import DAY
 from bot.language.marking.said import Said
 from bot.store.pendings import Pending
@@ -35,7 +36,12 @@ def as_one_message(
     if asked.intent is Intent.GRADE and (other := _of_another_part(message, asked)):
         return Settled(Settles.ANSWER, (other,))
     is_taken = settled.how in (Settles.ANSWER, Settles.AMEND)
-    if is_taken and asked.intent in _HAVE_BEEN and (day := _in_its_stretch(message, said, question, work)):
+    tense = Tense.PAST if asked.intent in _HAVE_BEEN else Tense.FUTURE
+    if (
+        is_taken
+        and asked.intent in _HAVE_BEEN | _MEETINGS
+        and (day := _in_its_stretch(message, said, question, tense, work))
+    ):
         return replace(
             settled,
             readings=tuple(Reading(one.intent, {**one.slots, "date": str(day)}) for one in settled.readings),
@@ -70,9 +76,13 @@ def as_one_message(
     return settled
 
 
-def _in_its_stretch(message: Message, said: Said, question: Pending, work: Work) -> date | None:
+def _in_its_stretch(message: Message, said: Said, question: Pending, tense: Tense, work: Work) -> date | None:
     first = last_exchange.words_at(message, question.asked_at, work)
-    return day_within(message.reader.marked(first, message.sender, message.at), said.words) if first else None
+    return (
+        day_within(message.reader.marked(first, message.sender, message.at), said.words, tense)
+        if first
+        else None
+    )
 
 
 def _of_another_part(message: Message, asked: Reading) -> Reading | None:

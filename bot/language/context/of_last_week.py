@@ -54,7 +54,7 @@ def _in_the_week_ahead(said: Said, past: date) -> date | None:
 
 
 _ONLY_A_DAY = phrase(
-    "是?(?:(?:周|星期|礼拜)(?P<weekday>[一二三四五六日天])|(?P<day>[0-9]{1,2})[号日])(?:[上下]午|晚上)?的?[吧啊。]*"
+    "是?(?:(?:周|星期|礼拜)(?P<weekday>[一二三四五六日天])|(?P<day>[0-9]{1,2})[号日])(?:[上下]午|晚上)?(?:.{1,2}点半?)?的?[吧啊。]*"
 )
 
 
@@ -64,10 +64,10 @@ def its_stretch(first: Said) -> str:
     return first.marks.plain(named[0]) if len(named) == 1 and not first.names_a_day() else ""
 
 
-def day_within(first: Said, answer: str) -> date | None:
+def day_within(first: Said, answer: str, tense: Tense = Tense.PAST) -> date | None:
     """上周和张明谈了心 ‖ 周三: the day that is asked for is one of the week or month that he had named."""
     found = _ONLY_A_DAY.fullmatch(answer)
-    span = first.span(Tense.PAST) if found and its_stretch(first) else None
+    span = first.span(tense) if found and its_stretch(first) else None
     if found is None or span is None:
         return None
     begins, ends = date.fromisoformat(span["from"]), date.fromisoformat(span["to"])
@@ -81,4 +81,4 @@ def day_within(first: Said, answer: str) -> date | None:
             else one.day == int(found["day"])
         )
     ]
-    return fitting[0] if len(fitting) == 1 and fitting[0] <= first.today else None
+    return fitting[0] if len(fitting) == 1 and (fitting[0] <= first.today) == (tense is Tense.PAST) else None

@@ -255,7 +255,8 @@ _THAT_MONTHS = phrase(f"^(?:补登记?|登记)?[：，]?({PERIOD})份?的?[^，�
 
 def month_of_a_meeting(said: Said) -> int | None:
     """Where a report names its month, and no day."""
-    found = _THAT_MONTHS.search(said.text) if said.first(DAY) is None and said.first(PART) is None else None
+    has_no_day = all(one.near is not None for one in said.values(DAY)) and said.first(PART) is None
+    found = _THAT_MONTHS.search(said.text) if has_no_day else None
     span = said.part(found[1]).span(Tense.PAST) if found is not None else None
     is_a_month = span is not None and span["from"][:7] == span["to"][:7] and span["from"].endswith("-01")
     return date.fromisoformat(span["from"]).month if span is not None and is_a_month else None
@@ -311,3 +312,22 @@ _A_COLLEAGUE_COMES = phrase(
 def is_of_a_colleague(said: Said) -> bool:
     """张明不请假了 says nothing of the speaker's leave."""
     return said.has(_A_COLLEAGUE_COMES) and said.speaker not in said.known()
+
+
+_WITHIN_ITS_TOPIC = phrase(
+    "(?:主题|议题|题目)[里中]的?“?([^“”，。]{1,12}?)”?(?:改[成为]|应该?[是为]|换成)“?([^“”，。]{1,20})”?。?$"
+)
+
+
+def words_of_its_topic(said: Said) -> tuple[str, str] | None:
+    """主题里“进乡村”改为“进社区”: the wrong ones, and the right ones."""
+    found = _WITHIN_ITS_TOPIC.search(said.words)
+    return (found[1], found[2]) if found else None
+
+
+def names_only_the_right_day(said: Said) -> bool:
+    return (
+        said.first(EVENT) is None
+        and len(list(said.values(DAY))) == 1
+        and not re.search("[会课]|活动", said.words)
+    )

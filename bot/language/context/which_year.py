@@ -4,7 +4,7 @@ import re
 
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Day, Tense
-from bot.language.marking.marks import DAY, PERIOD
+from bot.language.marking.marks import DAY, EVENT, PART, PERIOD
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
@@ -134,3 +134,19 @@ def is_of_a_whole_year(said: Said) -> bool:
     return "全年" in said.words and not any(
         one in said.words for one in ("今年", "本年", "新", "月", "预", str(said.today.year))
     )
+
+
+def was_done_long_ago(said: Said) -> bool:
+    """党课上过了, and not 下午上了党课."""
+    return re.search("[开上搞讲]过|其实|早就|补登", said.words) is not None and said.first(PART) is None
+
+
+_OF_A_TIME = phrase(f"(?:^|[，了开上])({PERIOD})的?{EVENT}")
+
+
+def meant_for(said: Said) -> tuple[str, str] | None:
+    """今天补开了12月的支委会: the words for that time, and its last day."""
+    found = _OF_A_TIME.search(said.text)
+    is_such = found is not None and said.marks.value(found[1]).unit in ("month", "quarter")
+    span = said.aside().part(found[1]).span(Tense.PAST) if found and is_such else None
+    return (said.marks.plain(found[1]), span["to"]) if found and span else None

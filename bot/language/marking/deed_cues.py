@@ -13,3 +13,4 @@ class DeedCue(Shade):
     WHETHER_ENOUGH = "够|达标"
     TOLD_IN_THAT_MONTH = "月(?:登记?|记|报)的"
     THE_ONE_JUST_TOLD = "刚|应该是|不是|(?:登记?|记|报)的"
+    HELD_ONCE_MORE = "^[^，。]{0,8}(?:又|再次)召?[开上]了"

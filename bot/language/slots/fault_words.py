@@ -30,7 +30,8 @@ def term_in(said: Said, words: str, when: str) -> Values:
         return only_a_term(said.part(when))
     if said.marks.plain(when).endswith("日") and re.search(f"限期?{when}(?![之以]?前)|^{when}改", words):
         return term_of(said.part(f"，{words}"))
-    return only_a_term(said.part(when + ("内" if "内" in words else "前")))
+    is_within = "内" in words or (re.fullmatch(PERIOD, when) and "前" not in words)
+    return only_a_term(said.part(when + ("内" if is_within else "前")))
 
 
 def rows_at(said: Said, found: re.Match[str], count: int) -> frozenset[int]:

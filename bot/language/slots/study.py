@@ -66,7 +66,7 @@ _OF_WHAT_WAS_MISSED = phrase(f"(?:{PART})?(?:的|那|这|{EVENT}|缺|没|未|落
 
 
 _WEEKEND = (6, 7)
-_AFTER_ITS_WEEK = phrase(f"{PERIOD}的?{EVENT}我?{DAY}补")
+_AFTER_ITS_WEEK = phrase(f"(?:{PERIOD}的?{EVENT}|[缺落欠]下?的那?[次回])我?{DAY}补|^{DAY}我?把{PERIOD}")
 _WHEN_DONE = phrase(
     f"于{DAY}(?=完成了?补学)|(?:趁着?|利用){DAY}|{DAY}(?:{PART})?(?:在家|抽空|我|就|已经?)*(?=把{DAY})"
 )

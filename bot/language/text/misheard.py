@@ -7,6 +7,7 @@ import re
 from collections.abc import Callable
 
 from bot.language.phrase import many_ways, phrase
+from bot.language.text.regional import REGIONAL
 from bot.language.text.replacing import Replacements
 from bot.language.text.synonyms import in_known_words
 
@@ -208,7 +209,7 @@ _CONFUSIONS: tuple[tuple[str, str], ...] = (
     ("(?<=[会习日课][开搞])不了(?=了?(?:$|[，。 ]))", "不成"),
     ("(?<=[天一二三四五号日周我])年休(?=了?(?:$|[，。 ]))", "休年假"),
     ("(?<=[这本上]周)一共", "总共"),
-    ("(?<=[件条个项])均(?=同意|通过|批)", "都"),
+    ("(?<=[件条个项外余])均(?=同意|通过|批)", "都"),
     ("小吋", "小时"),
     ("批淮", "批准"),
     ("(?<![秦江黄两])淮(?=假|[他她]的?假)", "准"),
@@ -252,7 +253,7 @@ _TEN_FOR_REAL = phrase(
     "((?:应|英|因|硬|迎)到[ ：]?[二三四五六七八九]?十[一二三四五六七八九])十到(?=[ ：]?[0-9一二两三四五六七八九十廿])"
 )
 """应到十三十到十二: after a whole number 十到 is 实到."""
-_VOICE = Replacements(_CONFUSIONS)
+_VOICE = Replacements((*REGIONAL, *_CONFUSIONS))
 
 
 _NOT_THAT_DAY = phrase(

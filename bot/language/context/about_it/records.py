@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from bot.language.context.about_it.in_view import InView, WholeDeed, its_words, names_no_other
 from bot.language.intents import Intent
 from bot.language.marking.days import Tense
-from bot.language.marking.marks import BRANCH, DAY, LENGTH, NAME, PERIOD
+from bot.language.marking.marks import DAY, LENGTH, NAME, PERIOD
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
@@ -30,14 +30,19 @@ _FILES = {
     "党费": "党费收缴登记", "谈心谈话": "谈心谈话登记", "志愿服务": "志愿服务登记", "承诺": "先锋创绩登记", "学时": "学时登记表",
     "整改": "整改台账", "党员": "党员名册",
 }  # fmt: skip
-_THE_SAME = phrase(f"({BRANCH})(?:也是?|的?情况)?(?:一模一样|一样|同上|同样|这样)。?")
-_A_FAULT = phrase("(第.{1,3}党支部)[^“]*“([^”]+)”")
+_ITS_TERM = phrase(f"[限让给]他们({DAY}|{LENGTH})之?[前内]?(?:整?改[完好]?|完成|时间)?。?")
+_WAS_TOO_LONG = phrase("延期最多[0-9]+天，([0-9]+号)最晚可以延到([0-9月]+日).*再申请")
+_THEN_UNTIL = phrase(f"[好行那就改成延到，]*(?:({DAY})|[这那]天)[吧。]*")
+_A_BRANCH = phrase("第.{1,3}党支部")
 _ONE_MORE = phrase("^(?:还有|另外)(?:一[条个])?[，： ]+")
 
 
 def whole_deeds(said: Said, view: InView) -> Iterator[WholeDeed]:
-    if view.shown.startswith("已下达") and (fault := _A_FAULT.search(view.shown)):
-        yield from _another_fault(said, *fault.groups())
+    if view.shown.startswith("已下达") and (branch := _A_BRANCH.search(view.shown)):
+        yield from _after_a_finding(said, branch[0])
+    if (too_long := _WAS_TOO_LONG.match(view.shown)) and (until := _THEN_UNTIL.fullmatch(said.text)):
+        day = said.marks.plain(until[1]) if until[1] else too_long[2]
+        yield WholeDeed(f"{too_long[1]}申请延期到{day}", (Intent.EXTEND_ITEM,), telling="延期")
     if not names_no_other(said):
         return
     words = its_words(said)
@@ -61,9 +66,9 @@ def whole_deeds(said: Said, view: InView) -> Iterator[WholeDeed]:
         yield WholeDeed(f"{view.of.where}{view.of.when}党费收齐了", (Intent.LOG_DUES,))
 
 
-def _another_fault(said: Said, branch: str, fault: str) -> Iterator[WholeDeed]:
-    if same := _THE_SAME.fullmatch(said.text):
-        yield WholeDeed(f"记个问题：{said.marks.plain(same[1])}{fault}", (Intent.ADD_FINDING,))
+def _after_a_finding(said: Said, branch: str) -> Iterator[WholeDeed]:
+    if term := _ITS_TERM.fullmatch(said.text):
+        yield WholeDeed(f"期限改成{said.marks.plain(term[1])}", (Intent.ADD_FINDING,))
     elif names_no_other(said) and _ONE_MORE.match(said.words) and re.search("[不没未缺]", said.words):
         yield WholeDeed(f"记个问题：{branch}{_ONE_MORE.sub('', said.words)}", (Intent.ADD_FINDING,))
 

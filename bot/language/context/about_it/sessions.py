@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterator
 from datetime import date
 
+from bot.domain.activity import Reason
 from bot.language.context.about_it.in_view import InView, SessionShown, WholeDeed, its_words, names_no_other
 from bot.language.intents import Intent
 from bot.language.marking import away
@@ -39,6 +40,12 @@ _IS_BUSY = phrase("庭(?!长)|出差|值班|假|不[行了在]|没空|有事|提
 _LETS_HAVE_ONE = phrase(
     "(?:重新|再|先)?[整来搞开排补]一[个场次]吧?|[定排]上吧?|(?:安排|[定排放])[在到]?(?=[0-9下这本明后周礼星月])"
 )
+_REASONS = {
+    Reason.OFFICIAL_DUTY: "，因公",
+    Reason.ILLNESS: "，生病",
+    Reason.FAMILY: "，家里有事",
+    Reason.OTHER: "，个人原因",
+}
 _HE = phrase("(?<!其)[他她](?![们俩])")
 
 
@@ -85,19 +92,25 @@ def _leave(said: Said, view: InView, coming: list[SessionShown]) -> Iterator[Who
         return
     if view.colleague and "我" not in words:
         is_of_him = True
-    if (is_of_him and not view.colleague) or (is_his_leave and view.is_a_receipt):
+    if (is_of_him and not view.colleague) or (
+        view.of.topic == "请假" and view.is_a_receipt and not view.shown.startswith("已撤销")
+    ):
         return
     who, why = view.colleague * is_of_him, _why(words)
-    if len(coming) == 1 or (len(coming) == 2 and re.search("[两俩].?都", words)):
-        yield WholeDeed(f"{who}{'和'.join(map(str, coming))}请假{why}", (Intent.LEAVE,))
+    if len(coming) == 1 or (
+        len(coming) == 2 and coming[0].event == coming[1].event and re.search("[两俩].?都", words)
+    ):
+        yield WholeDeed(
+            f"{who}{'和'.join(_in_words(one.day) for one in coming)}{coming[0].event}请假{why}",
+            (Intent.LEAVE,),
+        )
     elif not view.sessions and view.day and named is None:
         yield WholeDeed(f"{who}{_in_words(view.day)}请假{why}", (Intent.LEAVE,))
 
 
 def _why(words: str) -> str:
-    return {"official": "，因公", "illness": "，生病", "family": "，家里有事"}.get(
-        away.reason(words) or "", ""
-    )
+    reason = away.reason(words)
+    return _REASONS[reason] if reason else ""
 
 
 def _of_its_plan(said: Said, plan: SessionShown) -> Iterator[WholeDeed]:
@@ -130,7 +143,7 @@ def _one_of_that_kind(said: Said, view: InView) -> Iterator[WholeDeed]:
         return
     kind = view.of.where * (is_of_a_group and "小组" in kind) + kind
     if _HAS_BEEN_HELD.search(words) and not re.search("[开上]了?[一个天]*庭", words):
-        yield WholeDeed(f"{kind}，{words}", (Intent.LOG_MEETING,))
+        yield WholeDeed(f"{kind}，{words}", (Intent.LOG_MEETING,), telling=kind[-2:])
     elif not _IS_BUSY.search(words) and (
         _SETTLES_IT.search(said.words) or (said.time() and _ONLY_WHEN.fullmatch(said.text))
     ):
