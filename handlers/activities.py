@@ -257,6 +257,8 @@ def _note(message: Message, entry: activities.LoggedService, told: Service) -> s
         joined += f"时长按已登记的{wording.number(entry.service.hours or 0)}小时算，{how}。"
     if UNEVEN in message.slots:
         joined += "一次活动只记一个时长，按最长的记；每人都算参加一次。"
+    elif message.says(DeedCue.THE_OTHERS_AS_THEY_WERE):
+        joined += "一次活动只记一个时长，确认后每人都按这个记。"
     if entry.himself:
         return joined + (
             "只登记您本人，其他同志请本人或支委登记。"

@@ -29,7 +29,11 @@ def second_tries(message: Message, goes_on: AnswersAlone, work: Work) -> Iterato
     said = _marked(message, message.text)
     may_be_a_deed, may_be_a_remark = in_view.may_be_a_deed(said.words), remarks.may_be_one(said)
     shown = last_understood(message, work) if may_be_a_deed or may_be_a_remark else ""
-    if may_be_a_deed and (view := _in_view(message, shown, work)):
+    if (
+        may_be_a_deed
+        and (view := _in_view(message, shown, work))
+        and not in_view.names_its_own_matter(said, view)
+    ):
         for deed in (*sessions.whole_deeds(said, view), *records.whole_deeds(said, view)):
             answer = partial(goes_on, deed.words, is_pieced=True)
             yield SecondTry(partial(_has_missed, deed), answer, partial(_is_that_deed, message, deed))
@@ -51,13 +55,17 @@ def _has_missed(deed: WholeDeed, usual: Tried) -> bool:
     shown = usual.reply.text
     if usual.wrote or shown.startswith("好的"):
         return False
+    if replies.proposes(shown) and not any(
+        one.intent in (*deed.intents, Intent.AMEND) for one in usual.waits
+    ):
+        return False  # it is a deed of another kind
     is_whole = replies.proposes(shown) or usual.reply.document is not None
     return deed.telling not in shown if is_whole else True
 
 
 def _is_that_deed(message: Message, deed: WholeDeed, second: Tried) -> bool:
     """Also where he is told who may do it."""
-    if second.wrote:
+    if second.wrote or (Intent.AMEND in deed.intents and not replies.proposes(second.reply.text)):
         return False
     if second.reply.document is not None or how_it_went.is_withheld(second.reply.text):
         return (

@@ -10,8 +10,11 @@ from bot.conversation.hearing import Heard, Listener, MustWrite
 from bot.conversation.not_of_it import is_a_guess
 from bot.language.context import replies
 from bot.language.context.subject.catchwords import may_be_an_answer
+from bot.language.intents import Intent
 from bot.language.slots.nudging import WORDS
 from bot.store.work import Work
+
+_HAVE_A_TOPIC = (Intent.LOG_MEETING, Intent.PLAN_MEETING, Intent.ADD_FINDING)
 
 
 class OneTurn(Protocol):
@@ -34,10 +37,11 @@ def or_as_typed(heard: Heard, work: Work, answer: OneTurn, listener: Listener, *
 def _is_dictated(heard: Heard, work: Work) -> bool:
     """Words that were asked for, to be passed on, keep their thanks; and an answer is no catchword."""
     pending = work.pending.get(str(heard.incoming.address))
-    if pending is None or pending.shown:
+    if pending is None:
         return False
-    is_open = pending.expires_at > heard.incoming.at and not is_a_guess(pending)
+    may_get_words = not pending.shown or any(one["intent"] in _HAVE_A_TOPIC for one in pending.readings)
+    is_open = may_get_words and pending.expires_at > heard.incoming.at and not is_a_guess(pending)
     is_reworded = heard.text not in heard.typed
-    return waiting.waits(pending).fills == WORDS or (
+    return (not pending.shown and waiting.waits(pending).fills == WORDS) or (
         is_open and is_reworded and may_be_an_answer(heard.typed)
     )

@@ -8,7 +8,7 @@ from bot.conversation.router import Message
 from bot.domain.activity import Event
 from bot.language.intents import Intent, Reading, Understanding
 from bot.language.marking.days import Tense
-from bot.language.marking.said import Said
+from bot.language.marking.said import Said, reading
 from bot.store.work import Work
 
 
@@ -41,3 +41,26 @@ def of_the_one_to_come(
 
 def _has_one(message: Message, on: date, event: Event, work: Work) -> bool:
     return any(one.event is event for one in agenda(work, message.house, message.sender.branch, on, on))
+
+
+def its_plan_instead(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
+    """把25号学习的地点改为五楼 puts no record right, where there is none and such a session is to come."""
+    if (
+        [one.intent for one in alone.readings] != [Intent.AMEND]
+        or not message.sender.offices
+        or not said.event_code()
+    ):
+        return None
+    branch, slots, event = message.sender.branch, alone.readings[0].slots, Event(str(said.event_code()))
+    past, coming = said.glance(Tense.PAST), said.glance(Tense.FUTURE)
+    if past is None or coming is None or coming <= message.today:
+        return None
+    if any(one.due is not None for one in work.records.on_day(branch, past, event)):
+        return None
+    plans = [one for one in agenda(work, message.house, branch, coming, coming) if one.event is event]
+    told = {name: one for name, one in slots.items() if name not in ("event", "date")}
+    if plans and set(told) == {"chair"}:
+        return Understanding((Reading(Intent.OTHER, {"kind": "chair to come"}),))
+    if len(plans) != 1 or plans[0].starts_at or not told or not set(told) <= {"place", "topic", "time"}:
+        return None  # one that has been announced is known anyway
+    return Understanding((reading(Intent.PLAN_MEETING, event=event.value, date=coming, **told),))

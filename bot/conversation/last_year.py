@@ -35,7 +35,9 @@ from bot.store.work import Work
 
 _OF_POINTS = frozenset({Intent.QUERY_STANDING, Intent.QUERY_GAP, Intent.QUERY_RANKING, Intent.QUERY_WHAT_IF})
 _YEARLY = frozenset({"talk", "pledge", "hours", "volunteering", "training", "owed", "lectured"})
-_OF_A_WHOLE_YEAR = frozenset({"ledger", "minutes", "hours"})
+_OF_A_WHOLE_YEAR = frozenset(
+    {"ledger", "minutes", "hours", "duties", "talks", "dues", "services", "friday_study"}
+)
 _DEEDS = frozenset({Intent.LOG_MEETING, Intent.LOG_TALK, Intent.LOG_ACTIVITY})
 LAST_OF_DECEMBER = 31
 WHICH_DAY = "请问是去年几月几日？今年做的请说今年的日子，计入今年。"
@@ -68,7 +70,7 @@ def where_it_is_meant(message: Message, found: Understanding, work: Work) -> Und
     is_of_no_month = [one.intent for one in found.readings] == [Intent.LOG_DUES] and said.first(
         PERIOD
     ) is None
-    if is_of_no_month and _was_spoken_of(message, work, "12月党费"):
+    if is_of_no_month and _was_spoken_of(message, work, "12月党费没有", "12月党费还没有"):
         return _of_its_last_days(found, message.today.year - 1) or found
     if found.readings[0].intent in _DEEDS:
         return _done_then(message, found, said, work) if len(found.readings) == 1 else found

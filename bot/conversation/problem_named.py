@@ -13,14 +13,14 @@ from bot.language.context import pointing
 from bot.language.context.pointing import may_be_problems
 from bot.language.context.replies import numbers_in, problems_in
 from bot.language.context.standing_apart import only_whether
-from bot.language.context.verdicts import Verdict, puts_something_off, verdict
+from bot.language.context.verdicts import Verdict, puts_something_off, reason, verdict
 from bot.language.intents import WRITES, Intent, PartSaid, Reading, Understanding
 from bot.language.marking.branches import ALL
 from bot.language.marking.cues import Cue
 from bot.language.marking.items import numbered
 from bot.language.marking.marks import BRANCH
 from bot.language.marking.problem_cues import ProblemCue
-from bot.language.marking.said import Said
+from bot.language.marking.said import Said, reading
 from bot.language.slots.fills import OF_ITEMS
 from bot.language.slots.nudging import WORDS
 from bot.language.text.likeness import telling_pairs
@@ -263,3 +263,18 @@ def to_be_urged(message: Message, alone: Understanding, said: Said, work: Work) 
         if branches
         else None
     )
+
+
+def sent_back(message: Message, alone: Understanding, said: Said, work: Work) -> Understanding | None:
+    """驳回5号 refuses no more time, where that one has been handed in and none was asked for."""
+    if (
+        [one.intent for one in alone.readings] != [Intent.REFUSE]
+        or not message.sender.roles
+        or not said.says(ProblemCue.TURNS_IT_DOWN)
+    ):
+        return None
+    slots = {name: one for name, one in alone.readings[0].slots.items() if name != "what"}
+    case = work.cases.get(str(slots["item"])) if "item" in slots else None
+    if case is None or case.stage is not Stage.SUBMITTED or case.request is not None:
+        return None
+    return Understanding((shown_first(reading(Intent.RETURN_ITEM, **{"note": reason(said), **slots})),))

@@ -12,7 +12,7 @@ from bot.conversation.known_leave import EXCUSED
 from bot.conversation.own_record import last_of_its_kind, named_by_its_day, record_shown
 from bot.conversation.router import Message
 from bot.domain import permissions
-from bot.domain.activity import Activity, Presence, due_people
+from bot.domain.activity import Activity, Presence, State, due_people
 from bot.language.cards import on_record, roll
 from bot.language.cards.labelled import those_on_leave, with_its_topic_as_words
 from bot.language.cards.on_record import Logged
@@ -49,6 +49,11 @@ def within_its_topic(message: Message, said: Said, work: Work) -> Understanding 
         else []
     )
     if not words or not its:
+        return None
+    planned = work.records.find(
+        message.sender.branch, message.today, message.today + RECENT * 3, states=[State.PLANNED]
+    )
+    if any(words[0] in one.topic for one in planned):
         return None
     return Understanding(
         (reading(Intent.AMEND, record=its[-1].id, topic=its[-1].card.slots["topic"].replace(*words)),)

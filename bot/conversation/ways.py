@@ -30,7 +30,7 @@ from bot.conversation.as_file import another_file
 from bot.conversation.as_it_was import correction_taken_back
 from bot.conversation.away_from_one_held import as_reports
 from bot.conversation.away_today import on_leave_from_it
-from bot.conversation.bare_day import of_the_one_to_come
+from bot.conversation.bare_day import its_plan_instead, of_the_one_to_come
 from bot.conversation.branch_in_hand import asked_of_it, on_his_round, to_their_secretary
 from bot.conversation.decider_urged import to_decide_it, to_grant_leave
 from bot.conversation.draw_over import of_the_draw
@@ -225,6 +225,8 @@ TOLD_BY_THE_SCENE: tuple[Way, ...] = (
     studied_otherwise,
     of_somebody_there,
     chair_to_come,
+    its_plan_instead,
+    problem_named.sent_back,
     put_otherwise,
     of_a_logged_one,
     owed_study.by_its_topic,

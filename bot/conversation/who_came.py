@@ -14,6 +14,7 @@ from bot.conversation.slots import event_of
 from bot.domain import permissions
 from bot.domain.activity import Event
 from bot.domain.turnout import Turnout
+from bot.language.marking.deed_cues import DeedCue
 from bot.store.work import Work
 
 NAMES = 30
@@ -35,11 +36,33 @@ def who_came(message: Message, missing: Missing) -> Reply:
         return joined([reply, late])
     there = missing.turnout.there
     may_know = all(permissions.may_read_records(message.sender, one, message.today) for one in there)
+    if (
+        session.due is not None
+        and message.says(DeedCue.WHERE_OR_BY_WHOM)
+        and permissions.may_log(message.sender, session, message.today)
+    ):
+        return Reply(wording.record(session), aside=wording.IN_PRIVATE)
+    if session.due is not None and message.says(DeedCue.WHO_TOOK_PART):
+        return _with_those_there(message, missing, reply)
     if not (message.circle.have_done and there and may_know and session.due is None):
         return reply
     counts, *rest = reply.text.split("\n")
     names = f"已签到：{wording.listed(one.name for one in there[:NAMES])}{'等' * (len(there) > NAMES)}。"
     return Reply("\n".join([counts, names, *rest]), aside=f"{counts}名单已私信您。")
+
+
+def _with_those_there(message: Message, missing: Missing, counted: Reply) -> Reply:
+    """Only where the names come to the number that was logged."""
+    known, away = missing.turnout, (*missing.named, *missing.made_up)
+    there = [one for one in (*known.there, *known.silent) if one not in away]
+    may_know = all(
+        permissions.may_read_records(message.sender, one, message.today) for one in (*there, *away)
+    )
+    if not may_know or missing.others or len(there) != missing.session.present or len(there) > NAMES:
+        return counted
+    return Reply(
+        f"{counted.text}\n到会：{wording.listed(one.name for one in there)}。", aside=wording.IN_PRIVATE
+    )
 
 
 def _late(message: Message, missing: Missing, some: Some | None) -> Reply:

@@ -6,6 +6,7 @@ from bot.domain import permissions
 from bot.language.context.dues_stand import is_of_one_group, whose_they_are
 from bot.language.intents import Intent
 from bot.language.marking.branches import ALL
+from bot.language.marking.deed_cues import DeedCue
 
 
 def not_of_his_branch(message: Message) -> Reply | None:
@@ -21,6 +22,10 @@ def not_of_his_branch(message: Message) -> Reply | None:
         message.sender.branch,
     ):
         return Reply(f"没有登记：{branch}的党费由那个支部自己登记。")
+    if message.slots.get("present") == "all" and said.says(DeedCue.ONLY_HE_HAS_PAID):
+        return Reply(
+            f"知道了。个人的党费不逐笔登记；全支部收齐以后，说一声“{message.today.month}月党费收齐了”就行。"
+        )
     if message.slots.get("present") == "all" and is_of_one_group(said):
         return Reply(
             f"知道了，还没有登记：党费按整个支部记。各小组都收齐以后，说一声“{message.today.month}月党费收齐了”。"

@@ -43,6 +43,7 @@ from bot.language.marking.corrections import as_corrected
 from bot.language.marking.counted_days import mark_counted_days
 from bot.language.marking.dates import mark_dates
 from bot.language.marking.events import mark_events
+from bot.language.marking.framed import within_their_frames
 from bot.language.marking.headed import with_their_labels
 from bot.language.marking.items import mark_items
 from bot.language.marking.marks import BRANCH, DAY, MarkKind, Marks
@@ -350,7 +351,7 @@ class Reader:
         text = mark_events(text, marks)
         text = self._people.mark_spoken(text, speaker, marks)
         text = mark_items(mark_counted_days(text, marks), marks)
-        text = mark_dates(text, marks)
+        text = within_their_frames(mark_dates(text, marks), marks, at.date())
         text = with_their_labels(self._people.mark_inexact(text, speaker, marks))
         text = with_topics_as_words(as_corrected(mark_numbers(text, marks), marks), marks)
         branch = self._roster.branch(speaker.branch)

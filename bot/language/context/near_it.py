@@ -3,7 +3,7 @@
 import re
 
 from bot.language.context import how_it_went, replies
-from bot.language.marking.days import Day, Tense, as_shown
+from bot.language.marking.days import Day, Tense, as_shown, is_another_friday
 from bot.language.marking.framed import is_a_bare_hour
 from bot.language.marking.marks import DAY, EVENT, NAME, PART, PERIOD, TIME
 from bot.language.marking.said import Said
@@ -13,7 +13,9 @@ LONGEST = 24
 _MAY_HAVE_ONE = phrase("[0-9一二三四五六七八九十][号日点]|(?:周|星期|礼拜)[一二三四五六日天]")
 _LITTLE = "(?:不对|不是|不好意思|[说记写打弄搞]错|日[期子]|时间|期限|应该|还是|其实|[开上谈学]的|[哦噢啊那就是改成到为挪调换吧了的前，。 ])"
 _PUTS_RIGHT = phrase(f"(?:{_LITTLE}|{DAY}|{TIME}|{PART})+")
-_ONE_MORE = phrase(f"(?:还有|另外|对了|[那，])*{DAY}(?:的|那[天次]|[和跟]{NAME}|{EVENT})*也[请谈是学不去]")
+_ONE_MORE = phrase(
+    f"(?:还有|另外|对了|[那，])*{DAY}(?:的|那[天次]|[和跟]{NAME}|{EVENT})*也(?:[请谈是不去]|自学)"
+)
 _THAT_ONE = phrase(f"{DAY}的?那[次天回场]")
 _A_DATE, _AN_HOUR = phrase("([0-9]{1,2})月([0-9]{1,2})日"), phrase("([0-9]{2}):[0-9]{2}")
 _QUOTED = phrase("“[^”]*”")
@@ -56,11 +58,15 @@ def _near_that_day(said: Said, mark: str, head: str) -> str:
     dates = _A_DATE.findall(head)
     shown = as_shown(int(dates[-1][0]), int(dates[-1][1]), said.today) if dates else None
     is_a_problem = "号" in head and said.text.startswith(mark)
-    if shown is None or is_a_problem:
+    if shown is None or is_a_problem or bare.beside(shown) == shown:
         return mark
     tense = Tense.FUTURE if shown > said.today else Tense.PAST
     usual, there = bare.on(said.today, tense, said.calendar), bare.beside(shown)
     if usual is None or there is None or (there > said.today) != (shown > said.today):
+        return mark
+    if f"{usual.month}月{usual.day}日" in head or (
+        re.search("学习|假", head) and is_another_friday(shown, there, usual)
+    ):
         return mark
     return f"{there.month}月{there.day}日" if abs(there - shown) < abs(usual - shown) else mark
 

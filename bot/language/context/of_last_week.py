@@ -66,7 +66,8 @@ def its_stretch(first: Said) -> str:
 
 def day_within(first: Said, answer: str, tense: Tense = Tense.PAST) -> date | None:
     """上周和张明谈了心 ‖ 周三: the day that is asked for is one of the week or month that he had named."""
-    found = _ONLY_A_DAY.fullmatch(answer)
+    is_its_own = tense is Tense.PAST or re.search(f"{PERIOD}[^，。 ]*{EVENT}", first.text)
+    found = _ONLY_A_DAY.fullmatch(answer) if is_its_own else None
     span = first.span(tense) if found and its_stretch(first) else None
     if found is None or span is None:
         return None

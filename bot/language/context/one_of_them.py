@@ -112,7 +112,7 @@ def is_his_day(said: Said) -> bool:
     return _HIS_DAY.fullmatch(said.text) is not None
 
 
-_NEEDS_NONE = phrase(f"{ON_SECOND_THOUGHT}{NAME}的?(?:不用了|不要了|算了)。?")
+_NEEDS_NONE = phrase(f"{ON_SECOND_THOUGHT}{NAME}的?(?:不用了|不要了|算了|不出差了|不开庭了|又?能来了)。?")
 
 
 def who_needs_none(said: Said) -> Person | None:

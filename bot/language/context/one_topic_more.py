@@ -23,7 +23,7 @@ def one_topic_more(said: Said) -> str:
 
 
 _ITS_MEETING = phrase(
-    f"{_LEAD}(?P<which>(?:{DAY}|{PART}|的)*{EVENT})(?:上|的(?=内容|主题|议))?[， ]?(?P<rest>.+)"
+    f"{_LEAD}给?(?P<which>(?:{DAY}|{PART}|的)*{EVENT})(?:上|的(?=内容|主题|议))?[， ]?(?P<rest>.+)"
 )
 _DEALS_WITH = "研究|讨论|商量|议"
 _ADDS = "[再还]?(?:新增|增加|加上?|补充?)"

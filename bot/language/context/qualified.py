@@ -49,11 +49,16 @@ _TELLS_ITS_MEASURES = phrase("[，：。 ]|措施[是为]|打算|准备|计划|�
 _TELLS_THAT_HE_CAME = phrase("[了已过的补我]|签|到|打卡")
 
 
+_A_NAME_AND_A_TALK = phrase(f"{NAME}[ 的]?(?:谈[心话]){{1,2}}|(?:谈[心话]){{1,2}} ?{NAME}")
+
+
 def is_only_named(said: Said, deed: Reading) -> bool:
     """3号措施修改历史, 22号支委会参加范围: no word says that these are the measures, or that he was there that day."""
     if deed.intent is Intent.PLAN_ITEM:
         return {"name", "due_on"}.isdisjoint(deed.slots) and not _TELLS_ITS_MEASURES.search(
             said.words.rstrip("。")
         )
+    if deed.intent is Intent.LOG_TALK:
+        return _A_NAME_AND_A_TALK.fullmatch(said.text) is not None
     is_of_another_day = deed.intent is Intent.CHECK_IN and deed.slots.get("date", "~") < str(said.today)
     return is_of_another_day and not said.has(_TELLS_THAT_HE_CAME)

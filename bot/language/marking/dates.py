@@ -7,7 +7,6 @@ from typing import Any
 
 from bot.language.marking import times
 from bot.language.marking.days import LAST, WEEKDAYS, Counted, Day, DaySpan
-from bot.language.marking.framed import in_that_evening, within_their_frames
 from bot.language.marking.marks import DAY, EVENT, NAME, PERIOD, MarkKind, Marks
 from bot.language.marking.numbers import small
 from bot.language.phrase import phrase
@@ -101,8 +100,7 @@ def mark_dates(text: str, marks: Marks) -> str:
     marked = _ITS_WEEK_FIRST.sub(lambda found: _of_that_week(found, marks), marked)
     marked = _HELD_INSTEAD.sub(lambda found: _of_that_month(found, marks), marked)
     marked = _SIDE_BY_SIDE.sub(lambda found: _of_that_month(found, marks), marked)
-    marked = in_that_evening(marked, marks) if "晚" in text else marked
-    return within_their_frames(_ITS_EVE.sub(lambda found: _beside(found, marks), marked), marks)
+    return _ITS_EVE.sub(lambda found: _beside(found, marks), marked)
 
 
 _ITS_WEEK_FIRST = phrase(f"^({PERIOD})([^{DAY[1:-1]}。]+，是?)({DAY})(?=$|[，。])")
@@ -199,7 +197,7 @@ def _made(kind: MarkKind, value: object) -> tuple[MarkKind, Any]:
 def _day(**said: int | None) -> tuple[MarkKind, Day | None]:
     month, day = said.get("month"), said.get("day")
     plausible = (month is None or 1 <= month <= 12) and (day is None or 0 <= day <= 31)
-    return MarkKind.DAY, Day(then=None, holiday="", near=None, **said) if plausible else None
+    return MarkKind.DAY, Day(then=None, holiday="", near=None, said_on=None, **said) if plausible else None
 
 
 _A_SEASON = phrase(

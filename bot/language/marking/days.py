@@ -1,6 +1,6 @@
 """Days and periods as said, before the tense of the sentence makes dates of them [talk 3, 4, 6]."""
 
-from calendar import monthrange
+from calendar import FRIDAY, monthrange
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 from datetime import date, timedelta
@@ -73,6 +73,8 @@ class Day:
     then: Counted | None = None
     near: "Day | DaySpan | None" = field(default=None, compare=False)
     """What was named before a bare day, and may tell its month or week."""
+    said_on: date | None = field(default=None, compare=False)
+    """That holds only as seen from this day: the end of a stretch is looked at from its beginning."""
 
     @property
     def is_bare(self) -> bool:
@@ -93,7 +95,7 @@ class Day:
     def on(self, today: date, tense: Tense, calendar: WorkCalendar) -> date | None:
         """The date, or None when there is no such day (2月30号)."""
         day = self._named(today, tense, calendar)
-        if self.near is not None and day is not None and self.is_bare:
+        if self.near is not None and day is not None and today == self.said_on and self.is_bare:
             return self._in_its_frame(self.near, day, today, tense, calendar)
         return day if day is None or self.then is None else self.then.from_day(day, calendar)
 
@@ -112,6 +114,8 @@ class Day:
         )
         there = named and self.beside(named)
         if named is None or there is None:
+            return usual
+        if isinstance(frame, Day) and self.day and is_another_friday(named, there, usual):
             return usual
         ahead = (there - today).days
         fits = ahead <= 0 if tense is Tense.PAST else 0 <= ahead <= FARTHEST_AHEAD
@@ -207,6 +211,11 @@ class DaySpan:
         if self.unit == "year" and self.shift is not None:
             return today.year + self.shift
         return self.year if self.year_shift is None else today.year + self.year_shift
+
+
+def is_another_friday(named: date, there: date, usual: date) -> bool:
+    """Beside one study day, a bare day is rather another than the Monday of the same month."""
+    return named.weekday() == usual.weekday() == FRIDAY != there.weekday()
 
 
 def as_shown(month: int, day: int, today: date) -> date | None:

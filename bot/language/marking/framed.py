@@ -2,6 +2,7 @@
 
 import re
 from dataclasses import replace
+from datetime import date
 from itertools import pairwise
 
 from bot.domain.activity import Event
@@ -14,10 +15,11 @@ _A_TIME = phrase(f"{DAY}|{PERIOD}")
 _PAUSE = phrase("[，。；？！\n ]")
 FARTHEST = 40
 """So many characters may lie between the two."""
-_OF_ANOTHER_TIME = phrase("提醒|通知|补(?![登录记报])|才(?!回)|整改|销号|^[之以]?前")
+_OF_ANOTHER_TIME = phrase("提醒|通知|补(?![登录记报])|才|整改|销号|^[之以]?前")
 """What is done about it, sooner or later."""
 _ONWARDS = phrase("[推延拖]|往后|(?<![改挪调换前全都])[到至]|[-~—]")
 _PUT_RIGHT = phrase("不对|错|不是|应该|[改挪调换]|提前")
+_DEEDS = ("假", "谈", "自学", "志愿", "培训", EVENT)
 _NOT_THEN = phrase("[没未]有?(?:来得及|顾上)?[开上搞谈]|提前|[推延拖挪]|改[到在]|补[开上]")
 _HEADS_A_DEED = phrase(
     f"(?:我们?|补?[登录记]|一?下|把|更正|：)*{PERIOD}(?![初底末]?[工任计总安情])[^，。]{{0,8}}?(?:{EVENT}|谈|自学|志愿|培训)"
@@ -27,11 +29,11 @@ _LEADS_TO_ITS_DAY = phrase(
 )
 _ONLY_ITS_DAY = phrase(f"$|{PART}|{TIME}|那天|吧|[开上搞谈讲学去做](?:的|吧|$)")
 _IN_THE_EVENING = phrase(
-    f"晚[^{DAY[1:-1]}{PART[1:-1]}{TIME[1:-1]}]{{0,20}}[， ]({TIME})(?=(?:开始|吧|整)?(?:$|[，。 ]))"
+    f"(?<={DAY})晚(?![点些一了到{TIME[1:-1]}])[^，。 {DAY[1:-1]}{PART[1:-1]}{TIME[1:-1]}]{{0,20}}[， ]({TIME})(?=(?:开始|吧|整)?(?:$|[，。 ]))"
 )
 
 
-def within_their_frames(text: str, marks: Marks) -> str:
+def within_their_frames(text: str, marks: Marks, today: date) -> str:
     """Which date that makes is left to the tense: a term is never in the month of the fault."""
     frames: dict[str, Day | DaySpan] = {}
     for first, second in pairwise(_A_TIME.finditer(text)):
@@ -41,8 +43,10 @@ def within_their_frames(text: str, marks: Marks) -> str:
             if day.may_lie_in(frame):
                 frames[second[0]] = frame
     for mark, frame in frames.items():
-        text = text.replace(mark, marks.put(MarkKind.DAY, replace(marks.value(mark), near=frame), mark))
-    return text
+        text = text.replace(
+            mark, marks.put(MarkKind.DAY, replace(marks.value(mark), near=frame, said_on=today), mark)
+        )
+    return _in_that_evening(text, marks) if marks.has(MarkKind.TIME) else text
 
 
 def _holds_on(first: re.Match[str], second: re.Match[str], marks: Marks) -> bool:
@@ -60,21 +64,34 @@ def _holds_on(first: re.Match[str], second: re.Match[str], marks: Marks) -> bool
         is_of_it = _HEADS_A_DEED.match(opening) and _kinds(between + follows, marks) <= _kinds(opening, marks)
         is_missed = day.weekday and Event.FRIDAY_STUDY in _kinds(opening, marks)
         return bool(is_its_day and is_of_it) and not (is_missed or _NOT_THEN.search(between))
+    if not _is_the_same_deed(opening, leads, follows):
+        return False
     if _kinds(opening, marks) and Event.FRIDAY_STUDY in _kinds(follows, marks) - _kinds(opening, marks):
         return False
     is_later = (day.day or day.weekday) > (before.day or before.weekday or 0)
     if day.weekday and (before.week or 0) > 0:
-        return is_later and "回" in follows  # else tomorrow's may be meant; plans see to it themselves
+        return False  # tomorrow's may be meant; plans see to it themselves
     if is_later:
         return "提前" not in leads
+    if day.weekday and re.search("[改挪调换]到", leads):
+        return False  # to the next week, as likely
     return _PUT_RIGHT.search(between) is not None and not _ONWARDS.search(leads)
+
+
+def _is_the_same_deed(opening: str, leads: str, follows: str) -> bool:
+    """Not 1月5号要考试，18号请假; and not another meeting that is moved."""
+    first, second = (
+        next((one for one in _DEEDS if re.search(one, words)), "") for words in (opening, leads + follows)
+    )
+    moves_another = leads not in opening and re.search(f"{EVENT}.*[改挪推调换]", leads)
+    return bool(first) and second in (first, "") and not moves_another
 
 
 def _kinds(text: str, marks: Marks) -> set[Event | None]:
     return {marks.value(one).event for one in re.findall(EVENT, text)}
 
 
-def in_that_evening(text: str, marks: Marks) -> str:
+def _in_that_evening(text: str, marks: Marks) -> str:
     """明晚开党课，8点开始"""
     in_words = re.sub(PART, lambda part: "晚" if "晚" in marks.plain(part[0]) else part[0], text)
     found = _IN_THE_EVENING.search(in_words)

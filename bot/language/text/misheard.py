@@ -7,7 +7,6 @@ import re
 from collections.abc import Callable
 
 from bot.language.phrase import many_ways, phrase
-from bot.language.text.regional import REGIONAL
 from bot.language.text.replacing import Replacements
 from bot.language.text.synonyms import in_known_words
 
@@ -31,6 +30,7 @@ _CONFUSIONS: tuple[tuple[str, str], ...] = (
     ("只为会|直委会|支尾会|只委会|之委会|支委汇|支伟会|知委会|支为会|支位会|指委会", "支委会"),
     ("党小祖会|党晓组会|党小组汇|党小组回|挡小组会|当小组会|党校组会", "党小组会"),
     ("小祖会", "小组会"),
+    ("(?<=主题|议题|内容|地点|日期|时间|持人|讲人|录人)(?:设[置定]?|变更|更新)[为成]", "改为"),
     ("(?<![自知克律利])己(?=[到经交补签完学])", "已"),
     ("(?<=主题|议题|内容|地点|日期)更正[为成]|(?<=地点)应为|(?<=[0-9][日号])更正为", "改成"),
     ("(?<=假[，。； ])余(?:均|都)?到(?=$|[，。； ])", "其余都到"),
@@ -253,7 +253,7 @@ _TEN_FOR_REAL = phrase(
     "((?:应|英|因|硬|迎)到[ ：]?[二三四五六七八九]?十[一二三四五六七八九])十到(?=[ ：]?[0-9一二两三四五六七八九十廿])"
 )
 """应到十三十到十二: after a whole number 十到 is 实到."""
-_VOICE = Replacements((*REGIONAL, *_CONFUSIONS))
+_VOICE = Replacements(_CONFUSIONS)
 
 
 _NOT_THAT_DAY = phrase(

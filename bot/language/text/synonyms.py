@@ -6,6 +6,7 @@ Each holds only where it can mean nothing else. Words for others go out as they 
 from collections.abc import Callable
 
 from bot.language.phrase import phrase
+from bot.language.text.regional import REGIONAL
 from bot.language.text.replacing import Replacements
 
 _A_NUMBER = "[0-9一二两三四五六七八九十]"
@@ -57,6 +58,13 @@ _SYNONYMS: tuple[tuple[str, str], ...] = (
     ("(?<![，。])(?:不予?给分|不予计分|全扣|分数扣完)(?=。?$)", "不得分"),
     ("不予扣分", "不扣分"),
     ("满分[0-9]分?，?(?=扣[0-9])", ""),
+    # as to a program
+    ("(?<=责任人)设[置定]?[为成]", "是"),
+    ("(?<=[号题])指派给", "交给"),
+    ("^(?:新增|添加)(?:一条)?(?=志愿|谈[心话]|自学|培训)", "登记"),
+    ("^(?:新[增建]|添加|设置)提醒[： ]", "提醒我"),
+    ("添加(?=议题)", "增加"),
+    (f"应[该当]?记为?公假{_ENDS}", "因公请假"),
     # verdicts
     ("恕难(?=批准|同意)", "不予"),
     ("(?<=[0-9]号)不用退回，(?=通过)", ""),
@@ -75,7 +83,7 @@ _SYNONYMS: tuple[tuple[str, str], ...] = (
     ("(?<=假，)(?:不是私事|非因私)，是?(?=公务|因公|出差|开庭)|(?<=假，)(?:非|不是)公务，", ""),
     ("(?<=[天日五])(?:无[需须]|不再)请假了?。?$", "不用请假了"),
 )
-_KNOWN_WORDS = Replacements(_SYNONYMS)
+_KNOWN_WORDS = Replacements((*_SYNONYMS, *REGIONAL))
 _FOR_OTHERS = phrase("通知|告[诉知]|转告|提醒(?!我)|[跟和给][^，。]{1,8}说|内容")
 
 

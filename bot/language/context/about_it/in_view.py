@@ -5,6 +5,7 @@ from dataclasses import dataclass, replace
 from datetime import date
 
 from bot.language.context import how_it_went, replies
+from bot.language.context.about_it.remarks import wants_to_know
 from bot.language.context.subject.carrying import A_PROBLEM, A_SESSION
 from bot.language.context.subject.parts import HIMSELF, AskedOf, named_in
 from bot.language.intents import Intent
@@ -19,9 +20,10 @@ _WELL = phrase(
     "^(?:(?:好[的嘞吧]?|收到|行|得|糟了|坏了|哎呀|不好意思)[，。！ ]+|[啊哦噢嗯呜，]|好[的嘞](?=那)|那(?![天次回场个条会])就?)+"
 )
 _THAT_ONE = phrase("(?:最?后面?[那一]+|第一|[这那]一?)(?:[天次回场条]|个(?![月星礼季])|会儿)")
+_A_MATTER = phrase("党费|志愿|培训(?!.*(?:假|不了))|谈[心话]|提醒[改我]|[承践评]诺")
 _IS_NOT_SETTLED = phrase(
     "可能|也许|估计|够呛|恐怕|说不[定准好]|不一定|再[说看定议]|[没未]有?定|先别|不急|[想考][想虑]|本来|原本|差点|幸好|以为|记得|去年|以[前后]|平时|[每年][次年]|总是|老是|听说"
-    "|^等|[，。 ]等(?!新)|回头|改天|到时|自己(?:[去跟找]|通知|提醒)|当面|应该(?!是)|希望|但愿|[吗么呢？?]$|怎么|咋|为[啥什]|谁|是不是|要不要|能不能"
+    "|^等|[，。 ]等(?!新)|回头|改天|到时|自己(?:[去跟找]|通知|提醒)|当面|应该(?!是)|希望|但愿|[吗么呢？?]$|怎么|咋|为[啥什]|谁|是不是|要不要|能不能|流程|规定|后果|影响|不算|扣分"
 )
 
 
@@ -59,13 +61,19 @@ class WholeDeed:
 
 
 def may_be_a_deed(words: str) -> bool:
-    is_open = _IS_NOT_SETTLED.search(words) or supposes(words) or forwarded(words)
+    is_open = _IS_NOT_SETTLED.search(words) or wants_to_know(words) or supposes(words) or forwarded(words)
     return 1 < len(words) <= LONGEST and not is_open
 
 
 def names_no_other(said: Said) -> bool:
     """No problem and no branch."""
     return said.first(ITEM) is None and (said.first(BRANCH) is None or said.names_own_branch())
+
+
+def names_its_own_matter(said: Said, view: InView) -> bool:
+    """党费其实收齐了 is not of the meeting that he has asked about."""
+    named = _A_MATTER.search(said.words)
+    return named is not None and named[0] not in view.of.topic + view.shown * bool(view.of.item)
 
 
 def its_words(said: Said) -> str:

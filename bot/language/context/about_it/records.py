@@ -9,17 +9,20 @@ from bot.language.marking.days import Tense
 from bot.language.marking.marks import DAY, LENGTH, NAME, PERIOD
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
+from bot.language.slots.fault_words import DEFECT
 
 _STEPS_OF_THE_ORGAN = (Intent.VERIFY_ITEM, Intent.RETURN_ITEM, Intent.APPROVE, Intent.REFUSE)
 _DENIES = phrase("[不没别未莫]")
-_CLOSES_IT = phrase("销号|销了吧|通过|算过|过了?吧|关掉")
-_SENDS_IT_BACK = phrase("(?<![不别用])(?:退回|打回|重[报做新]|再改改)|不通过")
+_CLOSES_IT = phrase("销号|销了吧|通过|算过|(?<![^，。 就给])过了?吧|关掉")
+_SENDS_IT_BACK = phrase("(?<![不别用])(?:退回|打回|重新?[报做]|再改改)|不通过")
 _GIVES_TIME = phrase(f"(?:给|只|延)到({DAY})|({DAY})为限|再给(?:他们)?({LENGTH})")
 _REFUSES_TIME, _GRANTS_TIME = phrase("不同意|不批|不能再?延|驳回"), phrase("同意|[批准]了吧?$|批准")
 _ASKS_FOR_TIME = phrase(f"(?:宽限|延期?|申请到).{{0,2}}({DAY}|{LENGTH})")
-_HANDS_IT_IN = phrase("申请验收|送审|提交|报验收|报一?下|报上去")
+_HANDS_IT_IN = phrase(
+    "(?:^|[，。 ])(?:[帮给]我|麻烦|请|那就|可以)*(?:申请验收|送审|提交(?:验收|一?下)?|报验收|报一?下|报上去)[了吧]*(?:$|[，。 ])"
+)
 _TAKES_IT = phrase("^(?:我来(?:负责|[办弄改])?|我负责|写我的?名字?|[交归]给?我)吧?$")
-_HAS_TALKED = phrase("(?<![没未])(?:[谈聊唠](?:[过完]|了|的)|补记)")
+_HAS_TALKED = phrase("(?:^|[，。 ])[^，。 不没未]*(?:[谈聊唠](?:过|完(?!.*[再告就])|了|的)|补记)")
 _ADDS_ONE = phrase("加(?:一?[次下]|上)|漏了|没[算记]|也?[算记登](?:上|一?[下笔])")
 _ALL_HAVE_PAID = phrase("(?:大家|全)都?[转交给]我?[了啦]|都[转交]我[了啦]")
 _WANTS_A_FILE = phrase(
@@ -27,8 +30,8 @@ _WANTS_A_FILE = phrase(
 )
 _A_FILE = phrase("表|导|下载|电子版|(?i:word|excel)")
 _FILES = {
-    "党费": "党费收缴登记", "谈心谈话": "谈心谈话登记", "志愿服务": "志愿服务登记", "承诺": "先锋创绩登记", "学时": "学时登记表",
-    "整改": "整改台账", "党员": "党员名册",
+    "党费": "党费收缴登记", "谈心谈话": "谈心谈话登记", "志愿服务": "志愿服务登记", "学时": "学时登记表",
+    "整改": "整改台账", "党员": "党员花名册",
 }  # fmt: skip
 _ITS_TERM = phrase(f"[限让给]他们({DAY}|{LENGTH})之?[前内]?(?:整?改[完好]?|完成|时间)?。?")
 _WAS_TOO_LONG = phrase("延期最多[0-9]+天，([0-9]+号)最晚可以延到([0-9月]+日).*再申请")
@@ -62,14 +65,19 @@ def whole_deeds(said: Said, view: InView) -> Iterator[WholeDeed]:
         if when and not re.search("学|培训", words):
             telling = f"参加人：{who or said.speaker.name}"
             yield WholeDeed(f"{who or '我'}{when}参加志愿服务{length}", (Intent.LOG_ACTIVITY,), telling)
-    elif view.of.topic == "党费" and _ALL_HAVE_PAID.search(words) and not re.search("[不没差除]", words):
+    elif view.of.topic == "党费" and _ALL_HAVE_PAID.search(words) and not re.search("[不没差除组]", words):
         yield WholeDeed(f"{view.of.where}{view.of.when}党费收齐了", (Intent.LOG_DUES,))
 
 
 def _after_a_finding(said: Said, branch: str) -> Iterator[WholeDeed]:
     if term := _ITS_TERM.fullmatch(said.text):
         yield WholeDeed(f"期限改成{said.marks.plain(term[1])}", (Intent.ADD_FINDING,))
-    elif names_no_other(said) and _ONE_MORE.match(said.words) and re.search("[不没未缺]", said.words):
+    elif (
+        names_no_other(said)
+        and _ONE_MORE.match(said.words)
+        and DEFECT.search(said.words)
+        and "我" not in said.words
+    ):
         yield WholeDeed(f"记个问题：{branch}{_ONE_MORE.sub('', said.words)}", (Intent.ADD_FINDING,))
 
 
@@ -92,7 +100,7 @@ def _of_the_organ(said: Said, view: InView, it: str) -> Iterator[WholeDeed]:
 
 def _of_the_branch(said: Said, _view: InView, it: str) -> Iterator[WholeDeed]:
     words = its_words(said)
-    if more := _ASKS_FOR_TIME.search(said.text):
+    if (more := _ASKS_FOR_TIME.search(said.text)) and not re.search("[不别没].{0,3}延", words):
         why = [
             one for one in re.split("[，。 ]", said.text) if one and not re.search(f"宽限|延|{more[1]}", one)
         ]

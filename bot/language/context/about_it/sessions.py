@@ -9,7 +9,7 @@ from bot.language.context.about_it.in_view import InView, SessionShown, WholeDee
 from bot.language.intents import Intent
 from bot.language.marking import away
 from bot.language.marking.days import Day, Tense
-from bot.language.marking.marks import DAY, NAME, PART, PERIOD, TIME
+from bot.language.marking.marks import DAY, NAME, NUMBER, PART, PERIOD, TIME
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
@@ -17,14 +17,16 @@ _STAYS_AWAY = phrase(
     "[请告报](?:个|一下|次)?[病事公]?假(?![的条])|请一[个次下]|请上|也请|[还得]请(?:了|吧|$|[，。 ])|^[病事公]假|(?:[去来到]|参加)不[了成]|不(?:[去来]|参加)了|赶不[回过]|[没无]法[去来参]"
 )
 _NO_LEAVE = phrase(
-    "(?:不|不用|没|别|已经?|很少)[请告]|请[过了]假|请过|撤|取消|批|同意|大家|的人|他们|[也都]请假了|没关系|就算"
+    "(?:不|不用|没有?|别|已经?|很少)[请告]|不了[那这]么|要补|[扣算].*吧|请[过了]假|请过|撤|取消|批|同意|大家|的人|他们|[也都]请假了|没关系|就算"
 )
 _GIVES_IT_BACK = phrase("不请[了啦]|当我没请|不要了|(?:取消|去掉|[撤删][了掉销回])[了吧啦]*(?:$|[，。 ])")
+_OF_IT = "(?:^|[，。 ])(?:[那就先也]|[这此]个?会|会议?|时间|地[点方]|干脆|要不|[帮给]我|麻烦|把它?)*"
+"""At the head of its clause, so that nothing else is its subject."""
 _CALLS_IT_OFF = phrase(
-    "不[开学搞上办][了啦]|(?<![不别能])(?:取消|撤掉|作罢|暂停|停一[次回])(?:掉|了吧|吧|算了)?(?:$|[，。 ])"
+    f"{_OF_IT}(?:不[开学搞上办][了啦]|(?:取消|撤掉|作罢|暂停|停一[次回])(?:掉|了吧|吧|算了)?)(?:$|[，。 ])"
 )
 _MOVES_IT = phrase(
-    f"(?<![不别没])(?:[改挪推换调放]|顺延|延[到后]|提前(?![到去来]?[，。 ]?$)|往[前后])|还是{TIME}|错.*(?:{DAY}|{TIME})"
+    f"{_OF_IT}(?:[改挪推换调放]|顺延|延[到后]|往[前后]|还是.{{1,5}}[点号日]|提前(?![^，。]+[到去来发走印]))|错[^，]*，是?[0-9下]"
 )
 _TELLS_ALL = phrase(
     "(?:[帮替]我|帮忙|麻烦|请|你|再|[跟给和]|大[家伙]儿?|他们|都)*(?:通知|提醒|提个醒|发个?通知|说一声|吆喝)(?:大[家伙]儿?|他们|一?下+|一声|吧)*"
@@ -33,9 +35,12 @@ _MADE_IT_UP = phrase(
     "(?<![没未])(?:补[过上完好]?|[学看读]完|自学过|学过|搞定)[了啦]|刚[学看读补]完|算[我他她](?:补|完成)"
 )
 _PUTS_IT_RIGHT = phrase("改[成为]|记错|登错|其实|实际|更正|漏")
-_HAS_BEEN_HELD = phrase("[开上讲搞][过完]?了|[开上讲搞]的|已于.*召开")
-_SETTLES_IT = phrase("[定排放]|安排|开(?![庭车始])|[整来搞补]一[个场次]|讲|那就|吧")
-_ONLY_WHEN = phrase(f"(?:{DAY}|{PART}|{TIME}|[，。 ])+")
+_HAS_BEEN_HELD = phrase("[开上讲搞][过完]?了|(?<![网早晚线路会])[开上讲搞]的|已于.*召开")
+_SETTLES_IT = phrase(
+    f"(?:^|[，。 ])(?:[那就再先]|我们|咱们?|{NAME}说|安排|[定排放][在到]?)*(?:{DAY}|{PART}|{TIME}| )+"
+    f"(?:重新|[再就补开上搞整来排定]|(?:{NUMBER}|一)[个场次]|我来?讲|吧)*(?:$|[，。 ]|同)"
+)
+"""The clause of its day says nothing else."""
 _IS_BUSY = phrase("庭(?!长)|出差|值班|假|不[行了在]|没空|有事|提醒|[吃饭约]")
 _LETS_HAVE_ONE = phrase(
     "(?:重新|再|先)?[整来搞开排补]一[个场次]吧?|[定排]上吧?|(?:安排|[定排放])[在到]?(?=[0-9下这本明后周礼星月])"
@@ -117,7 +122,7 @@ def _of_its_plan(said: Said, plan: SessionShown) -> Iterator[WholeDeed]:
     words = its_words(said)
     if _TELLS_ALL.fullmatch(words):
         yield WholeDeed(f"通知大家{plan}", (Intent.NOTIFY,), telling=plan.event)
-    elif said.has(_MOVES_IT):
+    elif _MOVES_IT.search(words):
         words = re.sub("^(?:还是|.*错[^，]*，是?)", "改到", words)
         yield WholeDeed(f"{plan}{words}", (Intent.MOVE_MEETING,))
     elif _CALLS_IT_OFF.search(words) and not said.names_a_day() and not re.search("我(?!们)|庭.?取消", words):
@@ -144,8 +149,10 @@ def _one_of_that_kind(said: Said, view: InView) -> Iterator[WholeDeed]:
     kind = view.of.where * (is_of_a_group and "小组" in kind) + kind
     if _HAS_BEEN_HELD.search(words) and not re.search("[开上]了?[一个天]*庭", words):
         yield WholeDeed(f"{kind}，{words}", (Intent.LOG_MEETING,), telling=kind[-2:])
-    elif not _IS_BUSY.search(words) and (
-        _SETTLES_IT.search(said.words) or (said.time() and _ONLY_WHEN.fullmatch(said.text))
+    elif (
+        not _IS_BUSY.search(words)
+        and said.has(_SETTLES_IT)
+        and (said.time() or re.search("[定排放开吧讲]|那就", said.words))
     ):
         is_planned = any(one.day >= said.today for one in view.sessions) and not view.shown.startswith(
             "已取消"
