@@ -94,6 +94,8 @@ def _is_of_something_else(message: Message) -> bool:
         said = message.reader.marked(message.text, message.sender, message.at)
         if may_be_of_his_work(said, message.intent) or is_easily_mistaken(said, message.reading):
             return True
+        if "from" not in message.slots and said.has_a_framed_day():
+            return True
         if message.alone and only_wants_to_know(said.source):
             return True  # in a group, or beside a card
         if is_qualified(said, message.intent) or (message.alone and is_only_named(said, message.reading)):

@@ -8,7 +8,7 @@ from bot.language.choice.offering import CARDS, shall_i
 from bot.language.choice.still_to_do import GIVEN_UP, NOT_YET
 from bot.language.intents import WRITES, Asked, Intent, Reading, Understanding
 from bot.language.marking.items import as_items, numbered
-from bot.language.marking.marks import BRANCH
+from bot.language.marking.marks import BRANCH, PERIOD
 from bot.language.marking.said import Said
 from bot.language.marking.turns import CLAUSE, PAUSE, TAKES_BACK
 from bot.language.phrase import phrase
@@ -90,8 +90,9 @@ def what_stands(said: Said, as_said: Understanding, read: Read) -> Understanding
         OF_SEVERAL_LINES if "\n" in said.words else LONGEST
     ):
         return anew or each_by_its_own_words(said, as_said, read) or as_said
+    tells_its_day = said.first(PERIOD) is not None and said.has_a_framed_day()  # 10月谈过，是12号
     return (
-        _put_right(said, anew or as_said, read)
+        (None if tells_its_day else _put_right(said, anew or as_said, read))
         or anew
         or decided_anew(said, read)
         or _with_another_topic(said, as_said)

@@ -83,7 +83,8 @@ def its_words(said: Said) -> str:
 
 def is_a_receipt(shown: str) -> bool:
     return (
-        how_it_went.is_a_receipt(shown) or re.match("已(?:预告|改期|更改|取消|撤销|下达)", shown) is not None
+        how_it_went.is_a_receipt(shown)
+        or re.match("已(?:预告|改期|更改|取消：|撤销|下达)", shown) is not None
     )
 
 
