@@ -55,7 +55,7 @@ def log_meeting(message: Message, work: Work) -> Reply | Proposal | Question:
         and message.says(DeedCue.HELD_ONCE_MORE)
     ):
         return Reply(
-            f"没有登记：{wording.what_and_when(known)}已有记录，同一天同一种会只记一条。原记录没有改动。"
+            f"没有登记：{wording.what_and_when(known)}已有记录，同一天同一种会只记一条。原记录没有改动；要换成这一次的，请再说一遍，加上“以这次为准”。"
         )
     message = replace(message, slots=what_counts.with_what_is_known(message, known))
     meeting = _meeting(message)

@@ -14,7 +14,7 @@ from bot.language.intents import Intent
 from bot.language.slots.nudging import WORDS
 from bot.store.work import Work
 
-_HAVE_A_TOPIC = (Intent.LOG_MEETING, Intent.PLAN_MEETING, Intent.ADD_FINDING)
+_MAY_GET_WORDS = (Intent.LOG_DUES, Intent.LOG_MEETING, Intent.PLAN_MEETING, Intent.ADD_FINDING)
 
 
 class OneTurn(Protocol):
@@ -39,7 +39,7 @@ def _is_dictated(heard: Heard, work: Work) -> bool:
     pending = work.pending.get(str(heard.incoming.address))
     if pending is None:
         return False
-    may_get_words = not pending.shown or any(one["intent"] in _HAVE_A_TOPIC for one in pending.readings)
+    may_get_words = not pending.shown or any(one["intent"] in _MAY_GET_WORDS for one in pending.readings)
     is_open = may_get_words and pending.expires_at > heard.incoming.at and not is_a_guess(pending)
     is_reworded = heard.text not in heard.typed
     return (not pending.shown and waiting.waits(pending).fills == WORDS) or (

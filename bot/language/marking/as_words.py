@@ -42,8 +42,17 @@ _WHERE_THEY_MAY_BE = (
     (phrase("地点[是在：]?[0-9]{3}"), _A_ROOMS_NUMBER),
 )
 """What the plain words must have, and what is then looked for among the marks."""
-_MAY_BE = many_ways("|".join([*(one.pattern for one, _ in _WHERE_THEY_MAY_BE), "[会课日]，学习"]))
+_MAY_BE = many_ways(
+    "|".join(
+        [*(one.pattern for one, _ in _WHERE_THEY_MAY_BE), "[会课日]，学习", "，(?:主要)?[聊谈][了的]", "题目"]
+    )
+)
 
+_WHAT_WAS_TALKED_OF = phrase(
+    f"(?P<before>{NAME}[^，。]{{0,4}}谈[^，。]{{0,4}}，(?:主要)?[聊谈](?:了|的是))(?P<words>[^，。{LENGTH[1:-1]}]{{0,6}}(?:{DAY}的|{NAME}[^，。、和跟{LENGTH[1:-1]}]{{2}}))"
+)
+"""和孙涛谈心，聊了王院长交办的案子: no second partner, and not its day."""
+_ITS_TITLE = phrase(f"(?P<before>{DAY}[^。]{{0,24}}，题目[是：叫])(?P<words>[^，。 ]{{2,20}})")
 _WHAT_IS_STUDIED = phrase(
     f"(?<=[开了]{EVENT}，)(?P<verb>{EVENT})(?![的完是在和跟、]|内容|主题)(?P<topic>(?:(?!{DAY}|{PART}|{TIME}|{NAME})[^，。；： ]){{4,20}})(?=[，。；]|$)"
 )
@@ -52,10 +61,20 @@ _IS_A_SUBJECT = phrase(
 )
 
 
+_IS_OF_THE_STUDY = phrase(
+    "[了也都没再还就不《我你吗呢吧]|改(?!革)|照[常旧]|正常|取消|[暂先]停|停一|顺延|推[迟到]|往后|提前|[挪放并][到在]|请假|一[起块并]|合并|同时|结束|时[间长]|地点|材料|笔记|全到|[应实]到|小时|钟头|分钟$|通知"
+)
+"""开支委会，学习照常进行 tells of the study."""
+
+
 def with_topics_as_words(text: str, marks: Marks) -> str:
     words = marks.plain(text) if len(text) <= LONGEST else ""
     if not _MAY_BE.search(words):
         return text
+    text = _WHAT_WAS_TALKED_OF.sub(lambda found: found["before"] + marks.plain(found["words"]), text)
+    text = _ITS_TITLE.sub(
+        lambda found: found["before"] + re.sub(DAY, lambda day: marks.plain(day[0]), found["words"]), text
+    )
     for may_be, pattern in _WHERE_THEY_MAY_BE:
         text = pattern.sub(lambda found: _as_words(found, marks), text) if may_be.search(words) else text
     return _WHAT_IS_STUDIED.sub(lambda found: _as_its_topic(found, marks), text)
@@ -70,8 +89,7 @@ def _as_words(found: re.Match[str], marks: Marks) -> str:
 def _as_its_topic(found: re.Match[str], marks: Marks) -> str:
     """开支委会，学习请假制度: no second meeting, and no leave."""
     topic = marks.plain(found["topic"])
-    return (
-        f"主题：{topic}"
-        if marks.plain(found["verb"]) == "学习" and _IS_A_SUBJECT.fullmatch(topic)
-        else found[0]
-    )
+    is_planned = found.string[found.start() - 3] == "开"
+    may_be_any = (is_planned or re.match(NUMBER, found["topic"])) and not _IS_OF_THE_STUDY.search(topic)
+    is_its_topic = marks.plain(found["verb"]) == "学习" and (may_be_any or _IS_A_SUBJECT.fullmatch(topic))
+    return f"主题：{topic}" if is_its_topic else found[0]

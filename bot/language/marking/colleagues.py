@@ -31,6 +31,13 @@ LISTING = "和跟与及同给帮替让请由"
 BOUNDARY = phrase(rf"(?:^|[^{CJK}]|[{LISTING}是缺差除]|除[了去]|刨[掉去])$")
 _BEGINS_A_NAME = phrase(f"(?:^|[^{CJK}]|[和跟与给]|除了)$")
 """Not 上周庭多, 由于委员出差."""
+_ENDS_A_WORD = phrase(
+    "(?:[关由对至属]于|[如任为]何|[提最]高|[紧主]张|[上下本这]周|[小同及按]时|[担新责]任|[地双对]方)$"
+)
+_OF_OUTSIDE = phrase(
+    "(?:陪同?.(?:院长|局长)|(?:当事人|居民|群众|看望|慰问|接待|帮助).(?:大[爷妈]|阿姨|师傅)|志愿.*帮.(?:大[爷妈]|阿姨))$"
+)
+"""Whom one goes with, or looks after, is no colleague who happens to have that surname."""
 _POSITION = phrase(
     rf"(?:同志)?(?:[也都又还要说因]|因为|今天|昨天)?[ ]?(?:{STATUS}|请个假|[、（]|[，。 ）]?$|{NAME})"
 )
@@ -204,6 +211,8 @@ class Colleagues:
         is_a_word = found["style"] in ("庭", "委员") and not _BEGINS_A_NAME.search(
             found.string, 0, found.start()
         )
+        is_a_word = is_a_word or _ENDS_A_WORD.search(found.string, 0, found.start() + 1) is not None
+        guest = guest or _OF_OUTSIDE.search(found.string, 0, found.end()) is not None
         people = [] if guest or is_a_word else self._by_surname.get(found["styled"], [])
         people = [one for one in people if found["style"] != "委员" or one.offices & COMMITTEE_OFFICES]
         return marks.put(MarkKind.NAME, NameSaid(words, tuple(people)), words) if people else words

@@ -7,6 +7,7 @@ import re
 from collections.abc import Callable
 
 from bot.language.phrase import many_ways, phrase
+from bot.language.text.ordinary import cuts_a_word
 from bot.language.text.replacing import Replacements
 from bot.language.text.synonyms import in_known_words
 
@@ -234,7 +235,7 @@ _CONFUSIONS: tuple[tuple[str, str], ...] = (
     ("后晌|下晌|(?<=[天日])下半天", "下午"),
     ("逗号", "，"),
     ("(?<!画上)(?<!画个)句号", "。"),
-    ("元月", "1月"),
+    ("(?<![0-9千百万])元月", "1月"),
     ("(?<=[，。 ])[哦噢]，?[看查翻]了一?下，(?=是|应该是)", "不对，"),
     ("(?<=[0-9])(?<![月.:][0-9])(?<![月.:][0-9][0-9])[到至](?=[0-9]{1,2}月(?![0-9底]))", "月到"),
     ("(?<=[0-9十五])分[种中]", "分钟"),
@@ -283,9 +284,22 @@ def _as_days(found: re.Match[str]) -> str:
     return f"{found[1]}号{found[2]}号" if follow else found[0]
 
 
+_BEFORE_ITS_WORDS = phrase("(?:请|麻烦|帮我)*(?:通知|转告|告诉)[^，。：]{2,16}：")
+"""What follows goes out to others as it was typed."""
+
+
 def as_meant(text: str, is_name: Callable[[str, int, int], bool]) -> str:
     """Read dictation's slips as meant. `is_name(text, start, end)`: a member's name covers those characters."""
     text = _LETTERS.sub(lambda found: _SPELLED.get(found[0], found[0]), text)
     text = _BARE_DAYS.sub(_as_days, _NOT_THAT_DAY.sub("是", _LEFT_OUT.sub("主题：", text)))
     text = in_known_words(_WHAT_DO_YOU_MEAN.sub("不对，是", text), is_name)
-    return _VOICE.made(_TEN_FOR_REAL.sub(r"\1实到", text) if "十到" in text else text, is_name)
+    text = _TEN_FOR_REAL.sub(r"\1实到", text) if "十到" in text else text
+    heading = _BEFORE_ITS_WORDS.match(text)
+
+    def is_spared(words: str, start: int, end: int) -> bool:
+        is_dictated = (
+            heading is not None and start >= heading.end() and words[start:end] not in ("逗号", "句号")
+        )
+        return is_dictated or cuts_a_word(words, start, end) or is_name(words, start, end)
+
+    return _VOICE.made(text, is_spared)

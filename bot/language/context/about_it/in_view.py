@@ -10,7 +10,7 @@ from bot.language.context.subject.carrying import A_PROBLEM, A_SESSION
 from bot.language.context.subject.parts import HIMSELF, AskedOf, named_in
 from bot.language.intents import Intent
 from bot.language.marking.days import Tense, as_shown
-from bot.language.marking.marks import BRANCH, ITEM
+from bot.language.marking.marks import BRANCH, ITEM, NAME
 from bot.language.marking.mood import forwarded, supposes
 from bot.language.marking.said import Said
 from bot.language.phrase import phrase
@@ -94,8 +94,8 @@ def in_view(asked: Said, shown: str, *, is_a_receipt: bool) -> InView:
     problems = set(A_PROBLEM.findall(shown))
     if len(problems) == 1 and "第1条" not in shown and "编号" not in shown:
         of = replace(of, item=problems.pop())
-    if is_a_receipt:
-        of = replace(of, who="")  # it names him, and who is told
+    if is_a_receipt or re.search(f"[找跟向]{NAME}(?![谈聊])|主[持讲]|领学|讲", asked.text):
+        of = replace(of, who="")  # who is named is not who it is of
     day = asked.glance(Tense.FUTURE)
     day = day if day and day == as_shown(day.month, day.day, asked.today) and day >= asked.today else None
     return InView(of, shown, _sessions(asked, of, told, day), day, is_a_receipt)

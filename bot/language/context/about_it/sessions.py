@@ -14,10 +14,12 @@ from bot.language.marking.said import Said
 from bot.language.phrase import phrase
 
 _STAYS_AWAY = phrase(
-    "[请告报](?:个|一下|次)?[病事公]?假(?![的条])|请一[个次下]|请上|也请|[还得]请(?:了|吧|$|[，。 ])|^[病事公]假|(?:[去来到]|参加)不[了成]|不(?:[去来]|参加)了|赶不[回过]|[没无]法[去来参]"
+    "(?:^|[，。 ])(?:[我他她那也就得想要都先]|[帮给替]|还是|只[能好]|实在|肯定|麻烦|说一声|两次|(?:[在要得去有][^，。 两几人]{1,6}|出[差警]|开庭|值班)(?=[去来]不))*"
+    "(?:[请告报](?:个|一下|次)?[病事公]?假(?![的条])|请(?:一[个次下]|上|了|吧|(?=$|[，。 ]))|[病事公]假|(?:[去来到]|参加)不[了成]|不(?:[去来]|参加)了|赶不[回过]|[没无]法[去来参])"
 )
+"""At the head of its clause: 同事来不了 is not of him."""
 _NO_LEAVE = phrase(
-    "(?:不|不用|没有?|别|已经?|很少)[请告]|不了[那这]么|要补|[扣算].*吧|请[过了]假|请过|撤|取消|批|同意|大家|的人|他们|[也都]请假了|没关系|就算"
+    "(?:不|不用|没有?|别|已经?|很少)[请告]|不了[那这]么|要补|[扣算].*吧|请[过了]假|请过|撤|取消|批|同意|大家|的人|他们|[也都]请假了|没关系|就算|也不说|再请|下[次回]"
 )
 _GIVES_IT_BACK = phrase("不请[了啦]|当我没请|不要了|(?:取消|去掉|[撤删][了掉销回])[了吧啦]*(?:$|[，。 ])")
 _OF_IT = "(?:^|[，。 ])(?:[那就先也]|[这此]个?会|会议?|时间|地[点方]|干脆|要不|[帮给]我|麻烦|把它?)*"
@@ -26,7 +28,7 @@ _CALLS_IT_OFF = phrase(
     f"{_OF_IT}(?:不[开学搞上办][了啦]|(?:取消|撤掉|作罢|暂停|停一[次回])(?:掉|了吧|吧|算了)?)(?:$|[，。 ])"
 )
 _MOVES_IT = phrase(
-    f"{_OF_IT}(?:[改挪推换调放]|顺延|延[到后]|往[前后]|还是.{{1,5}}[点号日]|提前(?![^，。]+[到去来发走印]))|错[^，]*，是?[0-9下]"
+    f"{_OF_IT}(?:[改挪推换调放]|顺延|延[到后]|往[前后]|还是.{{1,5}}[点号日]半?吧|提前(?![^，。]+[到去来发走印醒知]))|错[^，]*，是?[0-9下]"
 )
 _TELLS_ALL = phrase(
     "(?:[帮替]我|帮忙|麻烦|请|你|再|[跟给和]|大[家伙]儿?|他们|都)*(?:通知|提醒|提个醒|发个?通知|说一声|吆喝)(?:大[家伙]儿?|他们|一?下+|一声|吧)*"
@@ -51,6 +53,7 @@ _REASONS = {
     Reason.FAMILY: "，家里有事",
     Reason.OTHER: "，个人原因",
 }
+_LISTS_PEOPLE = phrase("未签到|请假[0-9]+人|请假：")
 _HE = phrase("(?<!其)[他她](?![们俩])")
 
 
@@ -62,7 +65,12 @@ def whole_deeds(said: Said, view: InView) -> Iterator[WholeDeed]:
         return
     coming = _picked(said, [one for one in view.sessions if one.day >= said.today])
     yield from _leave(said, view, coming)
-    if said.speaker.offices and len(coming) == 1 and view.of.topic != "请假":
+    if (
+        said.speaker.offices
+        and len(coming) == 1
+        and view.of.topic != "请假"
+        and not _LISTS_PEOPLE.search(view.shown)
+    ):
         yield from _of_its_plan(said, coming[0])
     if len(view.sessions) == 1 and view.sessions[0].day < said.today:
         yield from _of_one_held(said, view, view.sessions[0])
@@ -95,8 +103,8 @@ def _leave(said: Said, view: InView, coming: list[SessionShown]) -> Iterator[Who
         yield WholeDeed(f"撤回{coming[0]}请假", (Intent.REVOKE,))
     if not _STAYS_AWAY.search(words) or _NO_LEAVE.search(words):
         return
-    if view.colleague and "我" not in words:
-        is_of_him = True
+    if "我" not in words and not is_of_him and (view.colleague or _LISTS_PEOPLE.search(view.shown)):
+        return  # it is not known of whom
     if (is_of_him and not view.colleague) or (
         view.of.topic == "请假" and view.is_a_receipt and not view.shown.startswith("已撤销")
     ):

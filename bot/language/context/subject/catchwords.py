@@ -109,7 +109,7 @@ def as_a_question(said: Said) -> str:
     is_of_a_branch = (
         said.speaker.roles and of.where.endswith(("党支部", ALL_BRANCHES)) and topic not in ("延期", "得分")
     )
-    looks = looks or topic == "学时" or (topic == "党费" and said.words != topic)
+    looks = looks or topic == "学时" or said.words in ("党费收缴", "本月党费")
     return _of_a_register(said, of, topic) if (looks or is_of_a_branch) and not is_a_day(of.when) else ""
 
 
@@ -121,7 +121,7 @@ def _of_a_facet(said: Said, words: str) -> str:
     for point, facet in _FACETS.items():
         rest = re.sub(f"^(?:{facet})|的?(?:{facet})$", "", words)
         is_a_report = point is PointAsked.WHO_LACKS and not (said.speaker.offices or said.speaker.roles)
-        for matter in MATTERS if rest != words and not is_a_report else ():
+        for matter in MATTERS if rest not in (words, "党费") and not is_a_report else ():
             if rest == matter.name or matter.words.fullmatch(rest):
                 return matter.questions.get(point, "").format(it=rest, who=HIMSELF, where="", all="")
     return ""
