@@ -23,6 +23,7 @@ from bot.language.context.which_year import is_of_other_books
 from bot.language.intents import SHOWN_FIRST, Intent, Reading, Slots, Sure, Understanding
 from bot.language.marking.cues import Cue
 from bot.language.marking.days import Tense
+from bot.language.marking.deed_cues import DeedCue
 from bot.language.marking.marks import DAY, EVENT, NAME, PERIOD
 from bot.language.marking.problem_cues import ProblemCue
 from bot.language.marking.said import Said, reading
@@ -148,6 +149,8 @@ def _is_too_far_fetched(said: Said, read: Understanding, record: Logged, slots: 
         return True  # 16号开的支委会，赵磊也去了
     if said.event() is not None or said.names_a_day():
         return False
+    if set(slots) == {"lecturer"} and not record.just and not said.says(DeedCue.GAVE_THE_LECTURE):
+        return True  # 高翔讲发了工资再交
     is_a_service = told.intent is Intent.LOG_ACTIVITY and "activity" in told.slots
     only_sits_there = told.intent is Intent.CHECK_IN and not those_there(said).people and not came(said)
     return not record.just and (is_a_service or (only_sits_there and not said.says(Cue.OF_THE_PAST)))

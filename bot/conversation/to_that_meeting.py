@@ -3,6 +3,7 @@
 from bot import wording
 from bot.affairs.announcements import ANNOUNCED
 from bot.affairs.plans import COMING, agenda
+from bot.affairs.study import is_study_day
 from bot.conversation import last_question
 from bot.conversation.by_themselves import noted
 from bot.conversation.just_planned import changed
@@ -12,7 +13,13 @@ from bot.domain import permissions
 from bot.domain.activity import EVENT_NAMES, Activity, Event, State
 from bot.language.context import replies
 from bot.language.context.after_an_answer import wants_to_hear_of_it
-from bot.language.context.to_that_meeting import is_one_more, its_topic, says_what_to_study, to_be_held
+from bot.language.context.to_that_meeting import (
+    is_one_more,
+    its_topic,
+    says_what_to_study,
+    to_be_held,
+    to_be_studied,
+)
 from bot.language.intents import Intent, Understanding
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import DAY
@@ -43,6 +50,21 @@ def settles_it(message: Message, said: Said, work: Work) -> Understanding | None
         return changed([coming], {"topic": topic})
     return Understanding(
         (reading(Intent.PLAN_MEETING, event=coming.event.value, date=coming.held_on, topic=topic),)
+    )
+
+
+def with_its_topic(message: Message, said: Said, work: Work) -> Understanding | None:
+    """Of a study day to come, by who may announce it."""
+    topic = to_be_studied(said) if message.sender.offices else ""
+    day = said.glance(Tense.PAST) if topic else None
+    if (
+        day is None
+        or day <= message.today
+        or not is_study_day(work, message.house.calendar, message.sender.branch, day)
+    ):
+        return None
+    return Understanding(
+        (reading(Intent.PLAN_MEETING, event=Event.FRIDAY_STUDY.value, date=day, topic=topic),)
     )
 
 

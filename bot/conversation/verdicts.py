@@ -11,6 +11,7 @@ from bot.language.context import rulings
 from bot.language.context.replies import is_of_leave
 from bot.language.intents import Asked, Intent, Reading, Understanding
 from bot.language.marking.cues import Cue
+from bot.language.marking.deed_cues import DeedCue
 from bot.language.marking.said import Said
 from bot.language.slots.deciding import may_decide, verdicts
 from bot.language.understand import Reader
@@ -32,6 +33,8 @@ def on_requests(
     is_of_all = understanding.readings == (Reading(Intent.APPROVE, {"what": "leave", "name": "all"}),)
     if is_of_all and understanding.asked is not None and is_of_leave(shown_last(message, work)):
         return Understanding((shown_first(understanding.readings[0]),))  # 都批, of those before his eyes
+    if message.says(DeedCue.ONLY_ASKS_FOR_HIM):
+        return None
     if not may_decide(message.text) or not {one.intent for one in understanding.readings} <= _MAY_BE:
         return None
     if any(

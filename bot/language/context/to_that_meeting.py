@@ -1,5 +1,8 @@
 """那就25号下午三点吧; 学监察法; 加个议题：…: what an officer settles of the meeting that he has just asked about [decision 144]."""
 
+import re
+
+from bot.language.marking.as_words import is_a_subject
 from bot.language.marking.days import Tense
 from bot.language.marking.marks import DAY, EVENT, LENGTH, NAME, NUMBER, PART, PERIOD, TIME
 from bot.language.marking.said import Said
@@ -71,3 +74,18 @@ def its_topic(said: Said, known: str, *, is_a_study: bool) -> str:
         return "、".join(filter(None, (known, said.plain(more["topic"]))))
     found = _ITS_TOPIC.fullmatch(said.text) or (_WHAT_IS_STUDIED.fullmatch(said.text) if is_a_study else None)
     return said.plain(found["topic"]) if found else ""
+
+
+_STUDIED_THEN = phrase(f"{DAY}{PART}?(?:我们|咱们)?(?P<words>.+?)。?")
+
+
+def to_be_studied(said: Said) -> str:
+    """明天学习党章: its topic."""
+    found = _STUDIED_THEN.fullmatch(said.text)
+    before, _, topic = said.marks.plain(found["words"] if found else "").partition("学习")
+    is_one = (
+        not before
+        and is_a_subject(topic.strip("《》"))
+        and not re.search("[，。：； ]|主题|内容|^[学讲]", topic)
+    )
+    return topic.strip("《》") * (is_one and not said.known() and said.time() is None)

@@ -2,6 +2,7 @@
 
 import re
 
+from bot.domain.activity import Event
 from bot.language.marking.marks import BRANCH, DAY, EVENT, LENGTH, NAME, NUMBER, PART, PERIOD, TIME, Marks
 from bot.language.phrase import many_ways, phrase
 
@@ -28,7 +29,9 @@ _STUDY_ELSEWHERE = phrase(
 _A_BRANCHS_ROOM = phrase(f"(?P<before>在)(?P<words>{BRANCH})(?=的?(?:党员)?(?:活动室|会议室))")
 _A_ROOMS_NUMBER = phrase(f"(?P<before>地点[是在：]?)(?P<words>{NUMBER})(?=室?(?:[，。 ]|$))")
 _ITS_NEW_TOPIC = phrase(f"(?P<before>(?:主题|题目|议题|内容)[改换][成为])(?P<words>{EVENT})(?=[^，。； ])")
+_COUNTS_NOBODY = phrase(f"(?P<before>)(?P<words>{NUMBER})(?=小时|周年|点半课堂)")
 _WHERE_THEY_MAY_BE = (
+    (phrase("24小时|小时[以之]外|周年|点半课堂"), _COUNTS_NOBODY),
     (phrase("[题容][改换][成为]学习"), _ITS_NEW_TOPIC),
     (phrase("总结|回顾|点评|商量了"), _LOOKED_BACK_ON),
     (phrase("总结|回顾|点评"), _HOW_IT_HAS_GONE),
@@ -42,9 +45,17 @@ _WHERE_THEY_MAY_BE = (
     (phrase("地点[是在：]?[0-9]{3}"), _A_ROOMS_NUMBER),
 )
 """What the plain words must have, and what is then looked for among the marks."""
+_A_FORMULA = "两个(?:确立|维护|结合)|三个务必|四个(?:意识|自信|全面)|五个必须|六个坚持|七个有之|四下基层|一岗双责|三严三实"
+"""Their numbers count nobody."""
 _MAY_BE = many_ways(
     "|".join(
-        [*(one.pattern for one, _ in _WHERE_THEY_MAY_BE), "[会课日]，学习", "，(?:主要)?[聊谈][了的]", "题目"]
+        [
+            *(one.pattern for one, _ in _WHERE_THEY_MAY_BE),
+            "[会课日]，?学习",
+            _A_FORMULA,
+            "，(?:主要)?[聊谈][了的]",
+            "题目",
+        ]
     )
 )
 
@@ -61,6 +72,15 @@ _IS_A_SUBJECT = phrase(
 )
 
 
+_STUDIED_AT_IT = phrase(
+    f"(?P<meeting>{EVENT})，?(?P<verb>{EVENT})(?P<topic>(?:(?!{DAY}|{PART}|{TIME}|{NAME})[^，。；： ]){{2,20}})(?=[，。； ]|$)"
+)
+_MAY_BE_A_FORMULA = phrase(
+    f"(?:(?<=[学习讲])|(?<=[学习讲]了))(?:{NUMBER}|[一三四])[一-鿿]{{3}}(?=[，。； ]|$|{LENGTH})"
+)
+_IS_A_TEACHING = phrase(
+    f".*(?:党章|[^办想看没无]法|法典|史|[^参]观|生产力|精神|思想|条例|准则|规定|规划|报告|讲话|贺词|责任制|论述|{_A_FORMULA})"
+)
 _IS_OF_THE_STUDY = phrase(
     "[了也都没再还就不《我你吗呢吧]|改(?!革)|照[常旧]|正常|取消|[暂先]停|停一|顺延|推[迟到]|往后|提前|[挪放并][到在]|请假|一[起块并]|合并|同时|结束|时[间长]|地点|材料|笔记|全到|[应实]到|小时|钟头|分钟$|通知"
 )
@@ -77,7 +97,32 @@ def with_topics_as_words(text: str, marks: Marks) -> str:
     )
     for may_be, pattern in _WHERE_THEY_MAY_BE:
         text = pattern.sub(lambda found: _as_words(found, marks), text) if may_be.search(words) else text
-    return _WHAT_IS_STUDIED.sub(lambda found: _as_its_topic(found, marks), text)
+    text = _WHAT_IS_STUDIED.sub(lambda found: _as_its_topic(found, marks), text)
+    text = _STUDIED_AT_IT.sub(lambda found: _at_that_meeting(found, marks), text)
+    return _MAY_BE_A_FORMULA.sub(lambda found: _as_a_title(found, marks), text)
+
+
+def is_a_subject(words: str) -> bool:
+    """Of study, by how it ends."""
+    is_one = _IS_A_SUBJECT.fullmatch(words) or _IS_A_TEACHING.fullmatch(words)
+    return (
+        bool(is_one)
+        and not _IS_OF_THE_STUDY.search(words)
+        and not re.search("^的|[谁啥哪几么]|[要带发]", words)
+    )
+
+
+def _at_that_meeting(found: re.Match[str], marks: Marks) -> str:
+    """开党员大会学习党章 is one meeting."""
+    topic = marks.plain(found["topic"])
+    is_a_meeting = marks.value(found["meeting"]).event not in (None, Event.FRIDAY_STUDY)
+    is_its_topic = is_a_meeting and marks.plain(found["verb"]) == "学习" and is_a_subject(topic)
+    return f"{found['meeting']}，主题：学习{topic}" if is_its_topic else found[0]
+
+
+def _as_a_title(found: re.Match[str], marks: Marks) -> str:
+    words = marks.plain(found[0])
+    return f"《{words}》" if re.fullmatch(_A_FORMULA, words) else found[0]
 
 
 def _as_words(found: re.Match[str], marks: Marks) -> str:

@@ -31,7 +31,7 @@ _MOVES_IT = phrase(
     f"{_OF_IT}(?:[改挪推换调放]|顺延|延[到后]|往[前后]|还是.{{1,5}}[点号日]半?吧|提前(?![^，。]+[到去来发走印醒知]))|错[^，]*，是?[0-9下]"
 )
 _TELLS_ALL = phrase(
-    "(?:[帮替]我|帮忙|麻烦|请|你|再|[跟给和]|大[家伙]儿?|他们|都)*(?:通知|提醒|提个醒|发个?通知|说一声|吆喝)(?:大[家伙]儿?|他们|一?下+|一声|吧)*"
+    "(?:[帮替]我|帮忙|麻烦|请|你|再|[跟给和]|大[家伙]儿?|他们|都)*(?:通知|提醒|提个醒|发个?通知|说一声|吆喝|喊)(?:大[家伙]儿?|他们|一?下|一声|[吧咯])*"
 )
 _MADE_IT_UP = phrase(
     "(?<![没未])(?:补[过上完好]?|[学看读]完|自学过|学过|搞定)[了啦]|刚[学看读补]完|算[我他她](?:补|完成)"
@@ -133,7 +133,11 @@ def _of_its_plan(said: Said, plan: SessionShown) -> Iterator[WholeDeed]:
     elif _MOVES_IT.search(words):
         words = re.sub("^(?:还是|.*错[^，]*，是?)", "改到", words)
         yield WholeDeed(f"{plan}{words}", (Intent.MOVE_MEETING,))
-    elif _CALLS_IT_OFF.search(words) and not said.names_a_day() and not re.search("我(?!们)|庭.?取消", words):
+    elif (
+        _CALLS_IT_OFF.search(words)
+        and said.glance(Tense.FUTURE) in (None, plan.day)
+        and not re.search("我(?!们)|庭.?取消", words)
+    ):
         yield WholeDeed(f"取消{plan}", (Intent.CANCEL_MEETING,))
 
 
