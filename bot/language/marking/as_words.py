@@ -55,6 +55,7 @@ _MAY_BE = many_ways(
             _A_FORMULA,
             "，(?:主要)?[聊谈][了的]",
             "题目",
+            "(?:研究|讨论).{0,8}(?:换届|申报|假制度|安排)",
         ]
     )
 )
@@ -72,11 +73,15 @@ _IS_A_SUBJECT = phrase(
 )
 
 
+_A_DEED_DEALT_WITH = phrase(
+    f"(?P<before>^[^。研讨学]*{EVENT}(?:，全到|，都到了)?)，?(?:研究|讨论)了?(?P<words>换届|[^，。 ]{{2,3}}申报|请销?假制度|{PERIOD}的?{EVENT}安排)(?=[，。]|$)"
+)
+"""讨论五星申报 applies for nothing."""
 _STUDIED_AT_IT = phrase(
     f"(?P<meeting>{EVENT})，?(?P<verb>{EVENT})(?P<topic>(?:(?!{DAY}|{PART}|{TIME}|{NAME})[^，。；： ]){{2,20}})(?=[，。； ]|$)"
 )
 _MAY_BE_A_FORMULA = phrase(
-    f"(?:(?<=[学习讲])|(?<=[学习讲]了))(?:{NUMBER}|[一三四])[一-鿿]{{3}}(?=[，。； ]|$|{LENGTH})"
+    f"(?:(?<=[学习讲])|(?<=[学习讲{EVENT[1:-1]}]了))(?:{NUMBER}|[一三四])[一-鿿]{{3}}(?=[，。； ]|$|{LENGTH})"
 )
 _IS_A_TEACHING = phrase(
     f".*(?:党章|[^办想看没无]法|法典|史|[^参]观|生产力|精神|思想|条例|准则|规定|规划|报告|讲话|贺词|责任制|论述|{_A_FORMULA})"
@@ -98,6 +103,9 @@ def with_topics_as_words(text: str, marks: Marks) -> str:
     for may_be, pattern in _WHERE_THEY_MAY_BE:
         text = pattern.sub(lambda found: _as_words(found, marks), text) if may_be.search(words) else text
     text = _WHAT_IS_STUDIED.sub(lambda found: _as_its_topic(found, marks), text)
+    text = _A_DEED_DEALT_WITH.sub(
+        lambda found: f"{found['before']}，主题：{marks.plain(found['words'])}", text
+    )
     text = _STUDIED_AT_IT.sub(lambda found: _at_that_meeting(found, marks), text)
     return _MAY_BE_A_FORMULA.sub(lambda found: _as_a_title(found, marks), text)
 
