@@ -53,7 +53,7 @@ def _in_view(message: Message, shown: str, work: Work) -> InView | None:
 
 def _has_missed(deed: WholeDeed, usual: Tried) -> bool:
     shown = usual.reply.text
-    if usual.wrote or shown.startswith("好的"):
+    if usual.wrote or shown.startswith("好的，"):
         return False
     if replies.proposes(shown) and not any(
         one.intent in (*deed.intents, Intent.AMEND) for one in usual.waits

@@ -12,6 +12,7 @@ from bot.language.context import replies
 from bot.language.context.subject.catchwords import may_be_an_answer
 from bot.language.intents import Intent
 from bot.language.slots.nudging import WORDS
+from bot.store.pendings import Pending
 from bot.store.work import Work
 
 _MAY_GET_WORDS = (Intent.LOG_DUES, Intent.LOG_MEETING, Intent.PLAN_MEETING, Intent.ADD_FINDING)
@@ -34,13 +35,24 @@ def or_as_typed(heard: Heard, work: Work, answer: OneTurn, listener: Listener, *
     return answer(listener.as_typed(heard), work, may_write=True)
 
 
+def _offers_dues(guess: Pending) -> bool:
+    """收齐了 — 12月党费"""
+    return any(
+        one.intent is Intent.LOG_DUES for choice in waiting.waits(guess).choices for one in choice.readings
+    )
+
+
 def _is_dictated(heard: Heard, work: Work) -> bool:
     """Words that were asked for, to be passed on, keep their thanks; and an answer is no catchword."""
     pending = work.pending.get(str(heard.incoming.address))
     if pending is None:
         return False
     may_get_words = not pending.shown or any(one["intent"] in _MAY_GET_WORDS for one in pending.readings)
-    is_open = may_get_words and pending.expires_at > heard.incoming.at and not is_a_guess(pending)
+    is_open = (
+        may_get_words
+        and pending.expires_at > heard.incoming.at
+        and (not is_a_guess(pending) or _offers_dues(pending))
+    )
     is_reworded = heard.text not in heard.typed
     return (not pending.shown and waiting.waits(pending).fills == WORDS) or (
         is_open and is_reworded and may_be_an_answer(heard.typed)

@@ -3,14 +3,13 @@
 import re
 from typing import Any
 
-from bot.language.marking.dates import A_ROOM
 from bot.language.marking.days import Day
 from bot.language.marking.marks import BRANCH, DAY, EVENT, ITEM, NAME, NUMBER, PART, PERIOD, MarkKind, Marks
 from bot.language.marking.numbers import CHINESE, small
 from bot.language.marking.said import Said
 from bot.language.phrase import many_ways, phrase
 
-NO_PLACE = f"(?!楼|线(?![上下])|{A_ROOM})"
+NO_PLACE = "(?!楼|线(?![上下])|法庭|审判庭|会议室|调解室)"
 """Behind 号: 1号楼 and 3号法庭 are no problems."""
 _N = rf"(?:\d{{1,4}}|[{CHINESE}]{{1,3}})"
 _AND = "(?:[、，]|和|跟|与|及|以及|还有)"
@@ -27,7 +26,7 @@ _ACTED_ON = (
 _ITEM = many_ways(
     rf"""
     (?:第|整改|^(?=\d\d?号?到\d\d?号(?:整改|问题|都?(?:{_ACTED_ON}))))(?P<from>{_N})[条项号]?(?:到|至|[-~])第?(?P<to>{_N})(?:条|项|个问题|号问题|号(?=都?(?:{_ACTED_ON})))
-  | (?<!党章|条例|细则|规定|准则)(?<!》)第(?P<nth>{_N}{_MORE})(?:条|项(?!议[题程])|个(?:问题|整改)|号(?:问题|整改))(?:{_MATTER})?
+  | 第(?P<nth>{_N}{_MORE})(?:条|项(?!议[题程])|个(?:问题|整改)|号(?:问题|整改))(?:{_MATTER})?
   | 编号[为是：#]?(?P<coded>{_N}{_MORE})(?:号)?(?:的)?(?:{_MATTER})?
   | (?:整改|问题|清单)(?:编号|项)?[：#]?(?P<behind>{_N}(?:号)?(?:(?:{_AND}|(?<=号)){_N}号?)*)(?<=号)(?:那[条项])?
   | (?:整改|问题|(?=\#))\#?(?P<bare>\d{{1,4}}(?:[、和]\d{{1,4}})*)(?![\d个条项处天家月日点周次名人位年分.])

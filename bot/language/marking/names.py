@@ -20,7 +20,7 @@ _NOT_A_NAME = {
 }  # fmt: skip
 """Characters that stand before a name's first character in ordinary words: 上周到 is no 周到."""
 
-_TITLE = rf"(?<!总)(?<!党委|党组|法委|纪委|市委|县委|区委|省委|团委|第一|社区)(?<!村)(?<!当)(?<!我[给找跟]他们)(?:{'|'.join(TITLES)})(?!员|抓|培训|述职|处|是谁|办)"
+_TITLE = rf"(?<!总)(?<!党委|党组|法委|纪委|市委|县委|区委|省委|团委|第一)(?<!驻村)(?<!当)(?<!我[给找跟]他们)(?:{'|'.join(TITLES)})(?!员|抓|培训|述职|处|是谁|办)"
 _SURNAME = f"(?:{'|'.join(COMPOUND_SURNAMES)}|[{''.join(sorted(SURNAMES))}])"
 _ONE_SURNAME = f"[{''.join(sorted(SURNAMES))}]"
 _COURTESY = (
@@ -29,7 +29,7 @@ _COURTESY = (
     f"|老(?!师|同|人|[伴婆公家爸妈母父年]|带新|干部|党员|百姓|{_SURNAME})"
 )
 _SPOKEN = many_ways(
-    f"(?P<nick>[老小阿](?P<by>{_SURNAME}))(?![庄村湾镇屯]|(?<=毛)病)(?:同志)?|(?P<titled>(?!(?<=[{CHINESE}\\d])党支部){_SURNAME})?(?P<title>{_TITLE}|(?<={_ONE_SURNAME})书记(?=培训(?:没来|不来|请假)))"
+    f"(?P<nick>[老小阿](?P<by>{_SURNAME}))(?![庄村湾镇屯](?![里上])|(?<=毛)病|(?<=党)员)(?:同志)?|(?P<titled>(?!(?<=[{CHINESE}\\d])党支部){_SURNAME})?(?P<title>{_TITLE}|(?<={_ONE_SURNAME})书记(?=培训(?:没来|不来|请假)))"
     f"|(?P<styled>{_SURNAME})(?P<style>{_COURTESY})"
 )
 _SPOKEN_HINT = phrase("[老小阿]|书记|支书|委员|组长|[长任官姐哥叔姨工爷妈傅庭]|老师")
@@ -56,7 +56,7 @@ _INEXACT_HINT = many_ways(rf"{LEAVE}|{STATUS}|请.{{1,8}}假|谈[心话了]")
 _WHERE_OR_WHAT_FOR = phrase(f"^(?!.*{NAME}).*(?:出差|[去到] ?)[ ]?$")
 """出差 万州 送达: where nobody else is named, what follows a journey is no stranger."""
 _NO_PERSON = phrase(
-    ".{1,2}[院州口村县市区省镇局所校厂站脚腿手眼夜]|孙[子女]|房[产屋子]|应[急诉]|支援|包[片案]|安[保检全]|车[辆子间]|金融|保全|常规|周末|武汉|明细|查询"
+    ".[院州口村县市区省镇局所校厂站脚腿手眼夜]|平安夜|孙[子女]|房[产屋子]|应[急诉]|支援|包[片案]|安[保检全]|车[辆子间]|金融|保全|常规|周末|武汉|明细|查询"
 )
 """Where and why somebody is away, though it begins like a name."""
 _BEGINS_A_LEAVE = phrase("(?:[今明后]天|[下本这]?周[一二三四五])[^，。]{0,8}请个?假")

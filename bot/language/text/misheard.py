@@ -284,22 +284,10 @@ def _as_days(found: re.Match[str]) -> str:
     return f"{found[1]}号{found[2]}号" if follow else found[0]
 
 
-_BEFORE_ITS_WORDS = phrase("(?:请|麻烦|帮我)*(?:通知|转告|告诉)[^，。：]{2,16}：")
-"""What follows goes out to others as it was typed."""
-
-
 def as_meant(text: str, is_name: Callable[[str, int, int], bool]) -> str:
     """Read dictation's slips as meant. `is_name(text, start, end)`: a member's name covers those characters."""
     text = _LETTERS.sub(lambda found: _SPELLED.get(found[0], found[0]), text)
     text = _BARE_DAYS.sub(_as_days, _NOT_THAT_DAY.sub("是", _LEFT_OUT.sub("主题：", text)))
     text = in_known_words(_WHAT_DO_YOU_MEAN.sub("不对，是", text), is_name)
     text = _TEN_FOR_REAL.sub(r"\1实到", text) if "十到" in text else text
-    heading = _BEFORE_ITS_WORDS.match(text)
-
-    def is_spared(words: str, start: int, end: int) -> bool:
-        is_dictated = (
-            heading is not None and start >= heading.end() and words[start:end] not in ("逗号", "句号")
-        )
-        return is_dictated or cuts_a_word(words, start, end) or is_name(words, start, end)
-
-    return _VOICE.made(text, is_spared)
+    return _VOICE.made(text, lambda *where: cuts_a_word(*where) or is_name(*where))

@@ -109,7 +109,7 @@ def as_a_question(said: Said) -> str:
     is_of_a_branch = (
         said.speaker.roles and of.where.endswith(("党支部", ALL_BRANCHES)) and topic not in ("延期", "得分")
     )
-    looks = looks or topic == "学时" or said.words in ("党费收缴", "本月党费")
+    looks = looks or topic == "学时" or (topic == "党费" and said.words != topic)
     return _of_a_register(said, of, topic) if (looks or is_of_a_branch) and not is_a_day(of.when) else ""
 
 
